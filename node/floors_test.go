@@ -20,15 +20,15 @@ import (
 // review.
 var floors = map[string][]string{
 	"cmd/otherday":               {},
-	"cmd/serasi":                 {"node", "node/nodetest/cable", "node/settings", "testdata"},
+	"cmd/serasi":                 {"node", "node/client", "node/nodetest/cable", "node/settings", "testdata"},
 	"node":                       {"*"},
 	"node/nodetest":              {"*"},
 	"node/nodetest/cable":        {},
 	"node/nodetest/wait":         {},
-	"node/api":                   {"node/casework", "node/desk", "node/once"},
+	"node/api":                   forDoors,
 	"node/desk":                  {"node/casework"},
 	"node/once":                  {"node/casework"},
-	"node/web":                   {"node/casework", "node/desk", "node/once", "node/web/ui", "node/web/words"},
+	"node/web":                   append([]string{"node/web/ui", "node/web/words"}, forDoors...),
 	"node/web/ui":                {"node/casework", "node/web/words"},
 	"node/web/words":             {"node/casework"},
 	"node/web/gen":               {},
@@ -57,6 +57,14 @@ var floors = map[string][]string{
 	"federation/federationpb":    {},
 	"replication":                {"replication/ledger"},
 	"replication/ledger":         {},
+}
+
+// forDoors are the rooms that REST and the pages may import. None of them
+// reaches the store, the vault or the ledger.
+var forDoors = []string{
+	"node/casework", "node/desk", "node/once",
+	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
+	"node/letter", "node/partner", "node/report", "node/waits",
 }
 
 // fences gives a library the only rooms it may be used in, so that replacing it
