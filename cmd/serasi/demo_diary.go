@@ -43,6 +43,7 @@ type entry struct {
 	File     string            // a table, in place of a body
 	Keep     map[string]string // names for fields of the answer
 	Soon     bool              // what it is about comes over the line first
+	Refused  bool              // the call waits for a second person, so 403 is the right answer
 	Register string            // key of an invented person
 	Scene    string
 	With     map[string]string // words for the scene
@@ -250,6 +251,12 @@ func (s *scribe) write(e entry, with map[string]string) error {
 		}
 		return err == nil, err
 	})
+	if e.Refused && isStatus(err, http.StatusForbidden) {
+		return nil
+	}
+	if e.Refused && err == nil {
+		err = errors.New("the node did not ask for a second person")
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %s: %w", e.As, e.Do, err)
 	}
