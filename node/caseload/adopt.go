@@ -117,7 +117,7 @@ func (cs *Cases) receiving(tx casework.Tx, b casework.Bundle, a casework.Arrival
 // number, register, who has it. Secrecy groups add up and never fall away, and those of
 // the categories are among them unless somebody there took the case out, with a reason.
 func arriving(c casework.Case, b casework.Bundle, a casework.Arrival) casework.Case {
-	t := b.Case
+	t := b.AssessedCase()
 	c.Handoff, c.From, c.To, c.Epoch = a.Handoff, a.From, "", max(c.Epoch, a.Epoch)
 	c.Stage, c.Mode, c.Cluster, c.PPKS, c.Ragam = t.Stage, t.Mode, t.Cluster, t.PPKS, t.Ragam
 	c.Urgency, c.Basis, c.Need, c.NumberThere = t.Urgency, t.Basis, t.Need, t.Number
@@ -126,8 +126,9 @@ func arriving(c casework.Case, b casework.Bundle, a casework.Arrival) casework.C
 			c.Secrecy = append(slices.Clone(c.Secrecy), s)
 		}
 	}
-	c.Cleared = t.Cleared
+	c.Cleared, c.Assessed = t.Cleared, t.Assessed
 	c = c.Kept(casework.Case{})
+	c.Assessed = nil // as stored, or the same packet a second time would count as a change
 	slices.SortFunc(c.Secrecy, func(a, b casework.Secrecy) int { return strings.Compare(string(a), string(b)) })
 	return c
 }

@@ -41,6 +41,11 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 				return err
 			}
 		}
+		assessed, err := casework.AssessedGroups(f.tx, id)
+		if err != nil {
+			return err
+		}
+		f.was.Assessed, f.c.Assessed = assessed, assessed
 		f.c = p.Apply(f.c)
 		if err := f.loosened(d, p); err != nil || reflect.DeepEqual(f.c, f.was) {
 			return err
@@ -60,6 +65,9 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 func (cs *Cases) classes(by casework.Actor, id casework.CaseID, p casework.Patch) (yes bool, err error) {
 	err = cs.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
+		if err == nil {
+			c.Assessed, err = casework.AssessedGroups(tx, id)
+		}
 		if err != nil || p.Loosens(c) {
 			yes = err == nil
 			return err

@@ -40,6 +40,11 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 			return err
 		}
 		o.Case, o.Initials = c, ""
+		if cs.cfg.Gate.MaySee(tx, by, c, casework.Specific, "") == nil { // the class of the section that tells it
+			if o.Case.Assessed, err = casework.AssessedGroups(tx, id); err != nil {
+				return err
+			}
+		}
 		if err := cs.lets(c); err != nil && c.State == casework.Open {
 			_, o.Held = casework.Explain(err)
 		}

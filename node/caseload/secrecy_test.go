@@ -206,3 +206,60 @@ func TestGiveWorker(t *testing.T) {
 		t.Errorf("%s leads it", o.Case.Lead)
 	}
 }
+
+// What form F3 said of a child before such answers made a case secret counts like a
+// category of that time: the head decides, and the next balai keeps the case secret.
+func TestTheHeadDecidesAboutOldAssessments(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	head := casework.Actor{User: id[casework.UserID]("3"), Roles: []casework.Role{casework.Head}}
+	assessed := func(versions ...string) casework.Case {
+		c := opened(t, d)
+		sheet, err := d.Forms().Begin(ctx, worker, c.ID, casework.FormAssessment)
+		ok(t, err)
+		for i, code := range versions {
+			a := casework.FormAnswer{Sheet: sheet.ID, Case: c.ID, Section: "anak", At: sheet.At, Balai: "SRK"}
+			a.Version, a.Values = uint64(i+1), casework.Values{"ampk": {code}}
+			ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
+				return tx.Put(casework.FormAnswers, string(c.ID), a.RowID(), a)
+			}))
+		}
+		return c
+	}
+	const emergency, livesWithHIV = "01", "07"
+	kept, cleared, leaving := assessed(livesWithHIV), assessed(emergency, livesWithHIV), assessed(livesWithHIV)
+	assessed(livesWithHIV, emergency) // a mistake that the worker corrected
+	d.Waits().Stale()
+	none, hiv, need := []casework.Secrecy{}, []casework.Secrecy{casework.SecretHIV}, "kursi roda"
+	wantWaiting := func(n int) {
+		t.Helper()
+		page, err := d.Waits().Errands(ctx, head, casework.ErrandQuery{Kind: casework.ToClass})
+		if err != nil || len(page.Items) != n || !slices.Equal(page.Items[0].Groups, hiv) {
+			t.Fatalf("the head is asked about %+v, %v; want %d cases", page.Items, err, n)
+		}
+	}
+	edit := func(by casework.Actor, c *casework.Case, p casework.Patch) {
+		t.Helper()
+		var err error
+		*c, err = d.Edit(ctx, by, c.ID, c.Version, p)
+		ok(t, err)
+	}
+	edit(worker, &kept, casework.Patch{Need: &need})
+	wantWaiting(3)
+	o, err := d.Get(ctx, head, kept.ID)
+	ok(t, err)
+	groups := o.Case.Undecided()
+	edit(head, &kept, casework.Patch{Secrecy: &groups})
+	edit(head, &cleared, casework.Patch{Secrecy: &none, Why: "salah isi, sudah diperiksa ulang"})
+	edit(worker, &cleared, casework.Patch{Need: &need})
+	wantWaiting(1)
+	if !slices.Equal(kept.Secrecy, hiv) || len(cleared.Secrecy) != 0 {
+		t.Errorf("kept in %v, cleared and in %v", kept.Secrecy, cleared.Secrecy)
+	}
+	b, mgl := offered(t, d, leaving.ID, h1, "MGL"), newDesk(t, "MGL", wib)
+	if groups := b.Summary(leaving.Opened).Groups(); !slices.Equal(groups, hiv) {
+		t.Errorf("the offer is in %v", groups)
+	}
+	if there := mgl.apply(t, mgl.adopt(b, mgl.arrival(t, d, b, h1))); !slices.Equal(there.Secrecy, hiv) {
+		t.Errorf("the next balai keeps it in %v", there.Secrecy)
+	}
+}

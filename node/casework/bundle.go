@@ -189,7 +189,7 @@ func (s Step) Check() []Fault {
 // person (data level "Tingkat 1"): no name, no number, no address, no day of
 // birth. Why, what is wanted and what was given are for the caller to add.
 func (b Bundle) Summary(at time.Time) Summary {
-	groups := append([]Secrecy{}, b.Case.Kept(Case{}).Secrecy...) // none is said, too
+	groups := append([]Secrecy{}, b.AssessedCase().Kept(Case{}).Secrecy...) // none is said, too
 	s := Summary{
 		Initials: b.Person.Initials(), AgeBand: b.Person.AgeBand(at), Sex: b.Person.Value(ClaimSex), Cluster: b.Case.Cluster,
 		PPKS: b.Case.PPKS, Ragam: b.Case.Ragam, Urgency: b.Case.Urgency, Basis: b.Case.Basis, Number: b.Case.Number,

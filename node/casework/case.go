@@ -134,6 +134,7 @@ type Case struct {
 	Ragam       []string  `json:"ragam,omitempty"`   // kinds of disability: fisik, intelektual, mental, sensorik
 	Secrecy     []Secrecy `json:"secrecy,omitempty"`
 	Cleared     []Secrecy `json:"cleared,omitempty"` // groups of its categories that it was taken out of, with a reason
+	Assessed    []Secrecy `json:"-"`                 // groups that its assessments call for; not stored: see AssessedGroups
 	Urgency     Urgency   `json:"urgency"`
 	Basis       Basis     `json:"basis"`
 	Source      string    `json:"source,omitempty"` // cara masuk, form F1

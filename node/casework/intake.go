@@ -97,7 +97,7 @@ func (p Patch) CheckWhy() []Fault {
 func (p Patch) Apply(c Case) Case {
 	was := c
 	if p.Loosens(c) {
-		c.Cleared = groupsOf(c.PPKS) // but for those it stays in
+		c.Cleared = c.calledFor() // but for those it stays in
 	}
 	set(&c.Mode, p.Mode)
 	set(&c.Cluster, p.Cluster)

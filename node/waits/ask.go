@@ -405,6 +405,11 @@ func (x *Index) dressed(tx casework.Tx, by casework.Actor, f found) (casework.Er
 			f.Name = p.Name()
 		}
 		if f.Kind == casework.ToClass {
+			if slices.Contains(by.Roles, casework.Head) { // not every member of the team may read the assessment
+				if c.Assessed, err = casework.AssessedGroups(tx, c.ID); err != nil {
+					return f.Errand, err
+				}
+			}
 			f.Groups = c.Undecided()
 		}
 	}

@@ -79,7 +79,7 @@ func (f CaseFile) needsBed() bool {
 }
 
 // Unclassed reports whether the kepala balai has yet to say if a case is secret: its
-// category is, and it was opened before categories made it so. Until then all see it who
+// category or assessment is, and dates from before that made it so. Until then all see it who
 // saw it before.
 func Unclassed(c casework.Case) bool {
 	return (c.State == casework.Open || c.State == casework.Closed) && len(c.Undecided()) > 0

@@ -224,8 +224,11 @@ func (r *reader) again(at row) (t *thing, on casework.CaseID, err error) {
 
 // ofCase reads all that waits in a case.
 func (r *reader) ofCase(c casework.Case) (*thing, error) {
-	t := &thing{own: true, on: subjectOf(c), unclassed: Unclassed(c)}
 	var err error
+	if c.Assessed, err = casework.AssessedGroups(r.tx, c.ID); err != nil {
+		return nil, err
+	}
+	t := &thing{own: true, on: subjectOf(c), unclassed: Unclassed(c)}
 	if t.dues, err = r.dues(c); err != nil {
 		return nil, err
 	}
