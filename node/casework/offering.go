@@ -186,7 +186,7 @@ func (f *faults) prose(field, text string, limit int, needed bool) {
 // it; the rest must be empty.
 type Said struct {
 	Text        string            `json:"text,omitempty" doc:"Goes sealed to the other side: a question, conditions, advice"`
-	Form        map[string]string `json:"form,omitempty" doc:"The handover record (form F8), for receive"`
+	Form        map[string]string `json:"form,omitempty" doc:"The handover record (form F8), for receive. With depart: handedBy, belongings, documents and medicines, which the receiver finds filled in"`
 	Reason      string            `json:"reason,omitempty" doc:"Code of why: decline, redirect, withdraw, cancel, report"`
 	Redirect    BalaiCode         `json:"redirect,omitempty" doc:"Balai that may help instead, for redirect"`
 	Expected    time.Time         `json:"expected,omitzero" doc:"When a place may come free, for wait"`
@@ -198,6 +198,9 @@ type Said struct {
 // RecordFields are the fields of the handover record (form F8). The first
 // RecordNeeded must be filled in when the person is handed over.
 var RecordFields = []string{"time", "place", "handedBy", "receivedBy", "condition", "belongings", "documents", "medicines", "notes", "witness"}
+
+// DepartureFields are the RecordFields that the sender knows when the person sets out.
+var DepartureFields = []string{"handedBy", "belongings", "documents", "medicines"}
 
 // RecordNeeded is how many of RecordFields are required.
 const RecordNeeded = recordMust
@@ -261,8 +264,12 @@ func (s Said) Check(act string, h Handoff) []Fault {
 // checkRecord checks the handover record.
 func (s Said) checkRecord(f *faults, act string, residential bool) {
 	if act != "receive" {
-		if len(s.Form) > 0 {
-			f.add("form", "does not go with %s", act)
+		for k, v := range s.Form {
+			if act != "depart" || !slices.Contains(DepartureFields, k) {
+				f.add("form", "does not go with %s", act)
+				return
+			}
+			f.prose("form."+k, v, MaxValue, false)
 		}
 		return
 	}

@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // steps are the acts of the ledger by their word in the address, in the order
@@ -174,9 +173,7 @@ func (v *visit) stepPage() error {
 	}
 	f := v.form("langkah-"+s.Slug+"-"+string(h.ID), h.Case)
 	if s.Act == "receive" {
-		f.Set("form.time", words.Time(v.ctx, v.now()))
-		f.Set("form.place", v.cfg.Name)
-		f.Set("form.receivedBy", v.by.Name)
+		v.fillRecord(f, h)
 	}
 	return v.showStep(f, h, s)
 }
@@ -204,14 +201,7 @@ func (v *visit) said(f *ui.Form, s stepLink) casework.Said {
 	}
 	if s.Act == "receive" || s.Act == "depart" {
 		in.Day = casework.Day(f.Date("day"))
-	}
-	if s.Act == "receive" {
-		in.Form = map[string]string{}
-		for _, k := range casework.RecordFields {
-			if t := f.Trim("form." + k); t != "" {
-				in.Form[k] = t
-			}
-		}
+		in.Form = recordOf(f)
 	}
 	return in
 }

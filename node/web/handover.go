@@ -1,0 +1,47 @@
+package web
+
+import (
+	"serasi/node/casework"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// arrivedWell is the condition that the receiver states with one button. The record is
+// Indonesian whatever the language of the page.
+const arrivedWell = "Baik, tanpa keluhan"
+
+// fillRecord begins the handover record with what is known: time, place and receiver, and
+// what the sender wrote at the departure. Only the receiver can tell the condition.
+func (v *visit) fillRecord(f *ui.Form, h casework.Handoff) {
+	f.Set("form.time", words.Time(v.ctx, v.now()))
+	f.Set("form.place", v.cfg.Name)
+	f.Set("form.receivedBy", v.by.Name)
+	sent := departureRecord(h)
+	for _, k := range casework.DepartureFields {
+		f.Set("form."+k, sent[k])
+	}
+}
+
+// departureRecord is the sender's part of the handover record; nil if they wrote none.
+func departureRecord(h casework.Handoff) map[string]string {
+	for _, r := range h.Talk {
+		if r.Act == "depart" {
+			return r.Form
+		}
+	}
+	return nil
+}
+
+// recordOf reads the handover record from a form.
+func recordOf(f *ui.Form) map[string]string {
+	if f.Value("tiba") == "baik" && f.Trim("form.condition") == "" {
+		f.Values.Set("form.condition", arrivedWell)
+	}
+	record := map[string]string{}
+	for _, k := range casework.RecordFields {
+		if text := f.Trim("form." + k); text != "" {
+			record[k] = text
+		}
+	}
+	return record
+}
