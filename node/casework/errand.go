@@ -31,6 +31,7 @@ const (
 	ToApprove   = "plan"       // a service plan waits for its approval
 	LetterWaits = "letter "    // a letter waits for its next step; followed by its state
 
+	ToBring         = "partner letter"   // a letter to a partner is signed now, and has to be brought there
 	PartnerSilent   = "partner silent"   // a partner has not answered in time
 	PartnerAnswered = "partner answered" // the answer of a partner was not read yet
 	ToHear          = "complaint"        // a complaint waits for an answer
@@ -50,7 +51,7 @@ const (
 
 // An Errand is one thing that waits for somebody, for the page of the day.
 type Errand struct {
-	Kind    string    `json:"kind" doc:"answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, secrecy, sign, sent back, unfinished, plan, letter and its state, partner silent, partner answered, complaint, import, around, around answered, judge, asked, confirm, tell, second, seconded, or notice and its kind"`
+	Kind    string    `json:"kind" doc:"answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, judge, asked, confirm, tell, second, seconded, or notice and its kind"`
 	Words   string    `json:"words,omitempty" doc:"More about it, as somebody wrote it"`
 	Reason  string    `json:"reason,omitempty" doc:"Coded reason of an offer that came to nothing"`
 	Case    CaseID    `json:"case,omitempty" doc:"Where it leads, if it is about a case"`

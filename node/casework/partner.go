@@ -185,6 +185,8 @@ type Outside struct {
 	Why      string     `json:"why,omitempty"` // why it was recalled
 	Warnings []string   `json:"warnings,omitempty"`
 	Version  uint64     `json:"version"`
+
+	SignedLater bool `json:"signedLater,omitempty" doc:"The letter was not signed with the referral: it goes through the office first"`
 }
 
 // An OutsideMoment is what the timeline of a case shows of a referral to a

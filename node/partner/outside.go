@@ -97,7 +97,13 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	if kind, _ := casework.Explain(err); err != nil && kind == casework.Internal {
 		return o, fmt.Errorf("write the letter to a partner: %w", err)
 	}
-	return o, nil // what the letter lacks is finished later
+	letters, err := casework.RowsOf[casework.Letter](tx, casework.Letters, id)
+	signed := func(l casework.Letter) bool { return l.Handoff == o.ID && l.State.Final() }
+	if err != nil || slices.ContainsFunc(letters, signed) {
+		return o, err
+	}
+	o.SignedLater = true // others check it first, or it lacks something
+	return o, put(tx, o)
 }
 
 // Outside returns one referral. That it was read is recorded before it is

@@ -37,6 +37,17 @@ func OfLetter(l casework.LetterCard, self casework.BalaiCode, c *casework.Case, 
 	return []Wait{{Errand: e, For: who}}
 }
 
+// ofLateLetter returns who brings a letter to a partner that was signed after its referral
+// was made. That waits until the letter is marked as delivered, or the partner answers.
+func ofLateLetter(l casework.LetterCard, o casework.Outside, c casework.Case, staff Staff) []Wait {
+	if !o.SignedLater || o.State != casework.OutsideSent || l.State == casework.LetterDelivered || l.Revoked || l.Replaced {
+		return nil
+	}
+	e := casework.Errand{Kind: casework.ToBring, Case: c.ID, Number: c.Number, Words: o.Name, Since: l.Changed}
+	e.Path, e.Urgency = "/surat/"+string(l.ID), pressing(c)
+	return []Wait{{Errand: e, For: staff.or(casework.ReadCase, c.Lead, l.By)}}
+}
+
 // OfOutside returns for whom a referral to a partner waits. Until the day on which
 // the partner should have answered it waits for the partner.
 func OfOutside(o casework.Outside, c *casework.Case, zone *time.Location, staff Staff) []Wait {

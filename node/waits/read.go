@@ -363,6 +363,11 @@ func (r *reader) alone(at row, decode func(any) error) (*thing, error) {
 			if c == nil && err == nil && l.Handoff != "" {
 				err = r.unseen(t, l.Handoff)
 			}
+			if c != nil && err == nil && l.Handoff != "" && l.State.Final() {
+				var o casework.Outside
+				_, err := r.tx.Get(casework.Outsides, string(c.ID), string(l.Handoff), &o)
+				return ofLateLetter(l, o, *c, r.staff), err
+			}
 			return OfLetter(l, r.cfg.Balai, c, r.staff), err
 		})
 	case casework.Outsides:

@@ -157,22 +157,30 @@ func (v *visit) outsidePage() error {
 }
 
 func (v *visit) showOutside(f *ui.Form, o casework.Outside) error {
-	return v.show(ui.PageProps{Title: v.t("outside.one"), Form: f, Print: true}, outsideBody(v, f, o, v.paperOf(o)))
+	return v.show(ui.PageProps{Title: v.t("outside.one"), Form: f, Print: true}, outsideBody(v, f, o, v.paperOf(o.ID)))
 }
 
-// paperOf is the page of the letter that goes to a partner, or "".
-func (v *visit) paperOf(o casework.Outside) string {
-	if v.cfg.Letters == nil {
-		return ""
+// referred says what to do with the letter of a referral that was made just now.
+func (v *visit) referred(id casework.HandoffID) string {
+	if v.paperOf(id).State.Final() {
+		return v.t("outside.sent")
 	}
-	page, err := v.cfg.Letters.List(v.ctx, v.by, casework.LetterQuery{Handoff: o.ID, Limit: 1})
+	return v.t("outside.sent.unsigned")
+}
+
+// paperOf is the letter that goes to a partner; it is zero if there is none.
+func (v *visit) paperOf(id casework.HandoffID) casework.LetterCard {
+	if v.cfg.Letters == nil {
+		return casework.LetterCard{}
+	}
+	page, err := v.cfg.Letters.List(v.ctx, v.by, casework.LetterQuery{Handoff: id, Limit: 1})
 	if err != nil {
 		v.cfg.Log.Warn("the letter to a partner cannot be found", "request", v.id, "err", err)
 	}
 	if len(page.Items) == 0 {
-		return ""
+		return casework.LetterCard{}
 	}
-	return "/surat/" + string(page.Items[0].ID)
+	return page.Items[0]
 }
 
 func (v *visit) replyOf(f *ui.Form) casework.Reply {

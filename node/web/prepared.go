@@ -106,7 +106,7 @@ func (v *visit) preparedAct() error {
 		return err
 	}
 	if p.What.Outside != nil && len(p.Sent) > 0 {
-		return v.done(f, sentPath(p, p.Sent[0]), v.t("outside.sent"))
+		return v.done(f, sentPath(p, p.Sent[0]), v.referred(p.Sent[0]))
 	}
 	if len(p.Sent) > 0 {
 		return v.done(f, sentPath(p, p.Sent[0]), v.t("prepared.done."+p.State))

@@ -138,7 +138,7 @@ func (v *visit) referOutside() error {
 	if err == nil && v.may(casework.Offer) && f.Value("siapan") == "" {
 		var sent casework.Outside
 		if sent, err = v.cfg.Partners.Refer(v.ctx, v.by, v.caseID(), o); err == nil {
-			return v.done(f, "/rujukan/luar/"+string(sent.ID), v.t("outside.sent"))
+			return v.done(f, "/rujukan/luar/"+string(sent.ID), v.referred(sent.ID))
 		}
 	} else if err == nil {
 		var p casework.Prepared
