@@ -14,7 +14,7 @@ import (
 func (n *Node) openReports() (err error) {
 	n.reports, err = report.New(report.Config{
 		Guard: n.guard(), Spread: exchange.Spread, Clock: n.clock,
-		Balai: casework.BalaiCode(n.id.Code), Zone: n.zone, Calendar: caseload.CalendarOf,
+		Balai: casework.BalaiCode(n.id.Code), Zone: n.zone, Calendar: caseload.CalendarOf, Tell: n.accounts.Tell,
 	})
 	if err != nil {
 		return fmt.Errorf("reports: %w", err)

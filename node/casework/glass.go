@@ -85,6 +85,7 @@ const (
 	NoticeLetter   = "letter"      // a letter to a partner is signed: it has to be brought there
 	NoticeAsked    = "asked after" // somebody who may not know of a case looked for its person; About: the case they opened
 	NoticeHere     = "here"        // the person of a case is at the counter
+	NoticeReport   = "report"      // the report of a month was signed; About: the month
 )
 
 // A Notice tells one user that something happened that they must know of. It

@@ -20,6 +20,8 @@ type Config struct {
 
 	// Calendar returns the working days and deadlines of the balai.
 	Calendar func(casework.Tx) (casework.Calendar, error)
+	// Tell gives a notice to these accounts. nil: nobody is told.
+	Tell func(tx casework.Tx, n casework.Notice, to ...casework.UserID) error
 }
 
 // Check returns all that is wrong with c.

@@ -68,12 +68,30 @@ func (d *Desk) Sign(ctx context.Context, by casework.Actor, month casework.Month
 		if err := tx.Put(casework.Reports, casework.NodeOwner, string(month), s); err != nil {
 			return fmt.Errorf("keep a signed report: %w", err)
 		}
-		return nil
+		return d.tellAuditors(tx, by, month)
 	})
 	if err != nil {
 		return casework.Report{}, err
 	}
 	return shown(now, &s), nil
+}
+
+// tellAuditors says that the figures of a month are final and can be examined.
+func (d *Desk) tellAuditors(tx casework.Tx, by casework.Actor, month casework.Month) error {
+	if d.cfg.Tell == nil {
+		return nil
+	}
+	users, err := casework.RowsOf[casework.User](tx, casework.Users, casework.NodeOwner)
+	if err != nil {
+		return err
+	}
+	var auditors []casework.UserID
+	for _, u := range users {
+		if !u.Disabled && slices.Contains(u.Roles, casework.Auditor) {
+			auditors = append(auditors, u.ID)
+		}
+	}
+	return d.cfg.Tell(tx, casework.Notice{Kind: casework.NoticeReport, About: string(month), By: by.Name}, auditors...)
 }
 
 // corrections compares what is counted now with what was signed.

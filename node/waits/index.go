@@ -119,13 +119,14 @@ var ofCase = map[casework.Table]bool{
 var alone = map[casework.Table]bool{
 	casework.Handoffs: true, casework.LetterCards: true, casework.HeardInquiries: true, casework.InquiryIndex: true, casework.Complaints: true,
 	casework.Imports: true, casework.Erasures: true, casework.Incidents: true, casework.Seconds: true, casework.Notices: true,
+	casework.Users:        true,
 	casework.PreparedRows: false, casework.Outsides: false, casework.Requests: false, casework.GlassRows: false, casework.Drafts: false,
 }
 
 // Wrote says that a row was written or removed.
 func (x *Index) Wrote(t casework.Table, owner, id string) {
 	_, byItself := alone[t]
-	if !byItself && !ofCase[t] && t != casework.Users && t != casework.Houses {
+	if !byItself && !ofCase[t] && t != casework.Houses {
 		return
 	}
 	x.mu.Lock()
@@ -134,7 +135,7 @@ func (x *Index) Wrote(t casework.Table, owner, id string) {
 		x.known = false
 		return
 	}
-	if byItself || t == casework.Users {
+	if byItself {
 		x.mark(row{t, owner, id})
 	}
 	if ofCase[t] && owner != casework.NodeOwner {

@@ -19,10 +19,18 @@ func OfGlass(g casework.Glass) []Wait {
 	if g.Verdict != "" {
 		return nil
 	}
-	return []Wait{{
-		Errand: casework.Errand{Kind: casework.ToJudge, Number: g.Number, Path: "/privasi", Due: g.Due, Since: g.At},
-		For:    For{Roles: reviewers, Not: g.User, May: casework.Review},
-	}}
+	e := casework.Errand{Kind: casework.ToJudge, Number: g.Number, Path: "/privasi", Due: g.Due, Since: g.At}
+	return append(overdue(e), Wait{Errand: e, For: For{Roles: reviewers, Not: g.User, May: casework.Review}})
+}
+
+// overdue tells the auditor of a duty of data protection from its deadline on. The auditor
+// cannot do it, but asks why nobody did.
+func overdue(e casework.Errand) []Wait {
+	if e.Due.IsZero() {
+		return nil
+	}
+	e.Kind, e.Path = casework.Overdue+e.Kind, "/privasi"
+	return []Wait{{Errand: e, For: For{Roles: []casework.Role{casework.Auditor}, May: casework.Oversee}, From: e.Due}}
 }
 
 // OfRequest returns who answers what a person asked of their data.
@@ -62,7 +70,18 @@ func (s Staff) guarded(e casework.Errand) []Wait {
 	if e.Due.IsZero() {
 		last = e.Since.Add(week)
 	}
-	return s.rises(e, casework.KeepPrivacy, casework.DPO, guards, last)
+	return append(overdue(e), s.rises(e, casework.KeepPrivacy, casework.DPO, guards, last)...)
+}
+
+// ofAccount returns who helps a colleague who has yet to set up their account.
+func ofAccount(u casework.User) []Wait {
+	if !u.Unclaimed || u.Disabled {
+		return nil
+	}
+	return []Wait{{
+		Errand: casework.Errand{Kind: casework.ToSetUp, Words: u.Name, Path: "/pengguna/" + string(u.ID)},
+		For:    For{Roles: []casework.Role{casework.AdminIT}, May: casework.ManageUsers},
+	}}
 }
 
 // seconds are who may be the second person of an admin IT.

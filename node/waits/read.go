@@ -120,7 +120,7 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 		}
 		for todo := slices.AppendSeq(moved, maps.Keys(rows)); len(todo) > 0; todo = todo[1:] {
 			r := todo[0]
-			if _, done := fresh[r]; done || r.table == casework.Users {
+			if _, done := fresh[r]; done {
 				continue
 			}
 			if err := ctx.Err(); err != nil {
@@ -404,6 +404,8 @@ func (r *reader) alone(at row, decode func(any) error) (*thing, error) {
 		t.waits, err = one(decode, func(b casework.Breach) ([]Wait, error) { return OfBreach(b, r.staff), nil })
 	case casework.Seconds:
 		t.waits, err = one(decode, func(s casework.Second) ([]Wait, error) { return OfSecond(s, r.staff), nil })
+	case casework.Users:
+		t.waits, err = one(decode, plain(ofAccount))
 	case casework.Notices:
 		t.waits, err = one(decode, func(n casework.Notice) ([]Wait, error) { return OfNotice(n, r.staff), nil })
 	}

@@ -305,6 +305,8 @@ func (v *visit) noticePath(n casework.Notice) string {
 		return "/kasus/" + string(n.Case) + "/ganda"
 	case n.Kind == casework.NoticeIncident:
 		return "/privasi/insiden/" + n.About
+	case n.Kind == casework.NoticeReport:
+		return "/laporan/" + n.About
 	case n.Kind == casework.NoticeLetter:
 		return "/rujukan/luar/" + n.About
 	case n.Kind == casework.NoticeErasure:

@@ -1,0 +1,43 @@
+package waits_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/casework"
+)
+
+func TestTheAuditorHearsOfMissedDeadlines(t *testing.T) {
+	b := newBalai(t)
+	b.open("c1")
+	due := now.Add(time.Hour)
+	b.put(casework.GlassRows, "c1", "x", casework.Glass{ID: "x", Due: due})
+	b.put(casework.Requests, "c1", "x", casework.SubjectRequest{ID: "x", Due: due.Add(time.Minute)})
+	b.put(casework.Incidents, "", "x", casework.Breach{ID: "x", Due: due.Add(2 * time.Minute)})
+	want := func(when string, kinds ...string) {
+		t.Helper()
+		if got := b.told()[casework.Auditor]; !slices.Equal(got, kinds) {
+			t.Errorf("%s the auditor reads %v, want %v", when, got, kinds)
+		}
+	}
+	want("before the deadlines")
+	b.now = due.Add(time.Hour)
+	want("after them", "overdue judge", "overdue asked", "overdue tell")
+	b.put(casework.GlassRows, "c1", "x", casework.Glass{ID: "x", Due: due, Verdict: casework.Justified})
+	b.put(casework.Incidents, "", "x", casework.Breach{ID: "x", Due: due, ToldAgency: now, ToldPeople: now})
+	want("once two are done", "overdue asked")
+}
+
+func TestAnAccountWaitsUntilItIsSetUp(t *testing.T) {
+	b := newBalai(t)
+	for _, u := range []casework.User{{Unclaimed: true}, {}, {Unclaimed: true}, {Unclaimed: true, Disabled: true}} {
+		u.ID = "new"
+		b.put(casework.Users, "", "new", u)
+		told := b.told()
+		waits := slices.Equal(told[casework.AdminIT], []string{casework.ToSetUp})
+		if waits != (u.Unclaimed && !u.Disabled) || len(told) > 1 {
+			t.Errorf("%+v: %v", u, told)
+		}
+	}
+}
