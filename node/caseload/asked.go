@@ -108,38 +108,3 @@ func digits(text string) string {
 		return -1
 	}, text)
 }
-
-// Announce tells who looks after a case that its person is here and waits, and returns
-// the card of the case. It takes no more than finding the case: whoever sits at the
-// counter need not open it.
-//
-// The error is NotFound, Forbidden, or Conflict if nobody here works with the case any
-// more: then a new episode begins.
-func (cs *Cases) Announce(ctx context.Context, by casework.Actor, id casework.CaseID) (card casework.Card, err error) {
-	d := deed{by, casework.Register, ofCase}
-	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
-			return err
-		}
-		c, err := cs.found(tx, by, id)
-		if err != nil {
-			return err
-		}
-		if c.State == casework.Closed || c.State == casework.HandedOver {
-			return casework.Conflict.Because("nobody here works with this case any more; open a new episode")
-		}
-		if card, err = cs.cardFor(tx, by, c); err != nil {
-			return err
-		}
-		if cs.cfg.Tell != nil {
-			if err := cs.cfg.Tell(tx, c, casework.Notice{Kind: casework.NoticeHere, Case: id, Number: c.Number, By: by.Name}, by.User); err != nil {
-				return err
-			}
-		}
-		return cs.record(tx, d, id, c.Person)
-	})
-	if err != nil {
-		return casework.Card{}, cs.denied(ctx, d, "", err)
-	}
-	return card, nil
-}

@@ -99,4 +99,6 @@ type Notice struct {
 	Number string    `json:"number,omitempty"` // of the case
 	About  string    `json:"about,omitempty"`  // id of what it tells of
 	By     string    `json:"by,omitempty"`     // who did it
+
+	Urgency Urgency `json:"urgency,omitempty"` // of somebody at the counter
 }

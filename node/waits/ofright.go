@@ -142,7 +142,7 @@ func OfNotice(n casework.Notice, staff Staff) []Wait {
 	}
 	e := casework.Errand{Kind: casework.ToKnow + n.Kind, Number: n.Number, Words: n.By, Path: "/pemberitahuan", Since: n.At}
 	if n.Kind == casework.NoticeHere {
-		e.Due = n.At.Add(atCounter)
+		e.Due, e.Urgency = n.At.Add(atCounter), urgent(n.Urgency)
 	}
 	return []Wait{{Errand: e, For: For{Users: []casework.UserID{n.To}}}}
 }

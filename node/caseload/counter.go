@@ -1,0 +1,112 @@
+package caseload
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// A Message is what the counter heard from somebody who has a case already. It may be empty.
+type Message struct {
+	Text         string           `json:"text,omitempty" doc:"Becomes a note of the case, in the name of whoever sends it"`
+	Urgency      casework.Urgency `json:"urgency,omitempty" doc:"24h, 3d or normal: how the notice is marked. The case keeps its own urgency"`
+	Confidential bool             `json:"confidential,omitempty" doc:"The note is confidential"`
+}
+
+// note is m as the case keeps it. Notes are Indonesian.
+func (m Message) note(at time.Time) casework.Note {
+	return casework.Note{
+		Kind:         "progress",
+		Place:        "Loket",
+		Text:         m.Text,
+		Confidential: m.Confidential,
+		At:           at,
+		Written:      at,
+		Version:      1,
+	}
+}
+
+func (m Message) check() (faults []casework.Fault) {
+	if m.Text != "" {
+		faults = m.note(time.Unix(1, 0)).Check()
+	}
+	urgencies := []string{string(casework.Within24h), string(casework.Within3d), string(casework.NotUrgent)}
+	if m.Urgency != "" && !slices.Contains(urgencies, string(m.Urgency)) {
+		faults = append(faults, casework.Fault{Field: "urgency", Words: "must be one of: " + strings.Join(urgencies, ", ")})
+	}
+	return faults
+}
+
+// Announce is TellWorker without a message.
+func (cs *Cases) Announce(ctx context.Context, by casework.Actor, id casework.CaseID) (casework.Card, error) {
+	return cs.TellWorker(ctx, by, id, Message{})
+}
+
+// TellWorker tells who looks after a case that its person is here and waits, and returns
+// the card of the case. It takes no more than finding the case: whoever sits at the
+// counter need not open it.
+//
+// The error is Invalid, NotFound, Forbidden, or Conflict if nobody here works with the case any
+// more: then a new episode begins.
+func (cs *Cases) TellWorker(ctx context.Context, by casework.Actor, id casework.CaseID, m Message) (card casework.Card, err error) {
+	if err := casework.Faulty(m.check()...); err != nil {
+		return card, err
+	}
+	d := deed{by, casework.Register, ofCase}
+	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
+			return err
+		}
+		c, err := cs.found(tx, by, id)
+		if err != nil {
+			return err
+		}
+		if c.State == casework.Closed || c.State == casework.HandedOver {
+			return casework.Conflict.Because("nobody here works with this case any more; open a new episode")
+		}
+		if card, err = cs.cardFor(tx, by, c); err != nil {
+			return err
+		}
+		if err := cs.keepMessage(tx, by, id, m); err != nil {
+			return err
+		}
+		if cs.cfg.Tell != nil {
+			n := casework.Notice{Kind: casework.NoticeHere, Case: id, Number: c.Number, By: by.Name, Urgency: m.Urgency}
+			if err := cs.cfg.Tell(tx, c, n, by.User); err != nil {
+				return err
+			}
+		}
+		return cs.record(tx, d, id, c.Person)
+	})
+	if err != nil {
+		return casework.Card{}, cs.denied(ctx, d, "", err)
+	}
+	return card, nil
+}
+
+// keepMessage writes the text into the case and not into the notice: there it is sealed,
+// read and erased like the rest of the file.
+func (cs *Cases) keepMessage(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) error {
+	if m.Text == "" {
+		return nil
+	}
+	f, err := cs.file(tx, id, by.User)
+	if err != nil {
+		return err
+	}
+	how, err := cs.addition(f.c, true)
+	if err != nil {
+		return err
+	}
+	n := m.note(f.now)
+	n.ID, n.Case, n.By, n.Balai = casework.NoteID(cs.cfg.NewID()), id, by.User, cs.cfg.Balai
+	n.Addendum, n.Handoff, n.Epoch = how.addendum, how.under, how.epoch
+	if err := put(tx, casework.Notes, id, string(n.ID), n); err != nil {
+		return err
+	}
+	return errors.Join(f.save(true), cs.record(tx, deed{by, casework.Register, ofNotes}, id, f.c.Person))
+}
