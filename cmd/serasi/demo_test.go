@@ -196,10 +196,10 @@ func readDemo(t *testing.T, dir string) (f demoFile) {
 	return f
 }
 
-// nothingThere are the pages that stay empty for a role, whatever happens: an
-// auditor and the IT have no errands on a good day, and the front desk may not
+// nothingThere are the pages that stay empty for a role, whatever happens:
+// the IT has no errands on a good day, and the front desk may not
 // read the cases that tasks are about.
-var nothingThere = map[string]string{"auditor": "/", "admin": "/", "loket": "/tugas"}
+var nothingThere = map[string]string{"admin": "/", "loket": "/tugas"}
 
 // lookAround opens every page of the menu at the first balai as everybody, with
 // one browser for each, which is signed in at all others too.
