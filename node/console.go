@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -8,8 +9,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"serasi/node/api"
 	"serasi/node/casework"
+	"serasi/node/membership"
 )
 
 // console is the node and the network as its pages show them. Everybody may see
@@ -24,83 +25,54 @@ func (c console) Checkup(ctx context.Context, by casework.Actor) (casework.Check
 	return found, nil
 }
 
-func (c console) Fellows(ctx context.Context, by casework.Actor) (out []casework.Fellow, err error) {
+func (c console) Members(ctx context.Context, by casework.Actor) ([]membership.Member, error) {
 	if err := door(c).Allow(ctx, by, casework.ManageNode); err != nil {
 		return nil, err
 	}
-	list, err := membership(c).List(ctx)
-	for _, m := range list {
-		out = append(out, casework.Fellow{
-			Code: m.Code, Standing: m.Standing, Voter: m.Voter, Leader: m.Leader, Signed: m.Heard, Reachable: m.Reachable, Key: m.Key, Approvals: m.Approvals, Needed: m.Needed,
-		})
-	}
-	return out, err
+	return roll(c).List(ctx)
 }
 
-func (c console) Verdict(ctx context.Context, by casework.Actor, code casework.BalaiCode, act string) (casework.Sentence, error) {
+func (c console) Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode) (membership.Invitation, error) {
 	if err := door(c).Allow(ctx, by, casework.ManageNode); err != nil {
-		return casework.Sentence{}, err
+		return membership.Invitation{}, err
 	}
-	return c.verdict(ctx, code, act)
+	const validHours = 24
+	return roll(c).Invite(ctx, by, code, validHours)
 }
 
-func (c console) verdict(ctx context.Context, code casework.BalaiCode, act string) (out casework.Sentence, err error) {
-	if !slices.Contains(casework.SentenceActs, act) {
-		return out, casework.NotFound.Because("officers do not decide that")
+func (c console) Motion(ctx context.Context, by casework.Actor, m membership.Matter) (membership.Motion, error) {
+	if err := cmp.Or(door(c).Allow(ctx, by, casework.ManageNode), checkSanction(m)); err != nil {
+		return membership.Motion{}, err
 	}
-	matter := api.Matter{Act: act, Code: code}
-	x, err := membership(c).motion(matter)
-	if err != nil {
-		return out, err
-	}
-	m, err := membership(c).Motion(ctx, matter)
-	if err != nil {
-		return out, err
-	}
-	out = casework.Sentence{
-		Balai: code, Act: act, Standing: x.standing.String(), Have: m.Have, Need: m.Need, Cases: m.Effect.Cases, Handoffs: m.Effect.Handoffs,
-		Voters: m.Effect.Before.Voters, After: m.Effect.After.Voters, Majority: m.Effect.After.Needed, Heard: m.Effect.After.Heard,
-	}
-	out.Print = MotionFingerprint(m)
-	out.Content, err = json.MarshalIndent(m, "", "  ")
-	return out, err
+	return roll(c).Motion(ctx, m)
 }
 
-func (c console) Judge(ctx context.Context, by casework.Actor, code casework.BalaiCode, act, typed, signature string) (out casework.Sentence, err error) {
+func (c console) Sign(
+	ctx context.Context, by casework.Actor, m membership.Matter, typed, signature string,
+) (membership.Decision, error) {
 	if err := door(c).Allow(ctx, by, casework.LeaveGroup); err != nil {
-		return out, err
+		return membership.Decision{}, err
 	}
 	var faults []casework.Fault
-	if typed != string(code) {
+	if typed != string(m.Code) {
 		faults = append(faults, casework.Fault{Field: "code", Words: "is not the code of that balai"})
 	}
-	var s api.Signature
+	var s membership.Signature
 	if json.Unmarshal([]byte(signature), &s) != nil {
 		faults = append(faults, casework.Fault{Field: "signature", Words: "is not a signature"})
 	}
-	if err := casework.Faulty(faults...); err != nil {
-		return out, err
+	if err := cmp.Or(casework.Faulty(faults...), checkSanction(m)); err != nil {
+		return membership.Decision{}, err
 	}
-	if out, err = c.verdict(ctx, code, act); err != nil {
-		return out, err
-	}
-	d, err := membership(c).Sign(ctx, by, api.Matter{Act: act, Code: code}, s)
-	out.Have, out.Need, out.Standing = d.Have, d.Need, d.Standing
-	if d.Done {
-		out.Have = max(out.Have, out.Need)
-	}
-	return out, err
+	return roll(c).Sign(ctx, by, m, s)
 }
 
-// inviteHours is how long an invitation of the page is good.
-const inviteHours = 24
-
-func (c console) Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode) (text string, until time.Time, err error) {
-	if err := door(c).Allow(ctx, by, casework.ManageNode); err != nil {
-		return "", until, err
+// checkSanction refuses the acts that the pages do not offer.
+func checkSanction(m membership.Matter) error {
+	if !slices.Contains(membership.Sanctions, m.Act) {
+		return casework.NotFound.Because("officers do not decide that")
 	}
-	i, err := membership(c).Invite(ctx, by, code, inviteHours)
-	return i.Text, i.Expires, err
+	return nil
 }
 
 func (c console) Backups(ctx context.Context, by casework.Actor) (casework.Backups, error) {

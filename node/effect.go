@@ -14,7 +14,7 @@ import (
 
 // heard are the members that this node hears now, itself included. Gossip is a
 // hint: it warns people and decides nothing.
-func (m membership) heard(b *bond) map[ledger.NodeID]bool {
+func (m roll) heard(b *bond) map[ledger.NodeID]bool {
 	all := map[ledger.NodeID]bool{m.n.id.Code: true}
 	if gossip := b.gossip.Load(); gossip != nil {
 		for _, p := range gossip.Peers() {
@@ -96,7 +96,7 @@ func burden(v ledger.View, code ledger.NodeID) (cases, handoffs int) {
 	return cases, handoffs
 }
 
-func (m membership) Realm(context.Context) (out api.Realm, err error) {
+func (m roll) Realm(context.Context) (out api.Realm, err error) {
 	b, err := m.n.bonded()
 	if err != nil {
 		return out, err
@@ -137,7 +137,7 @@ func kindOf(k ledger.SubjectKind) string {
 	return map[ledger.SubjectKind]string{ledger.OfFederation: "federation", ledger.OfMember: "member", ledger.OfHandoff: "handoff", ledger.OfCase: "case"}[k]
 }
 
-func (m membership) Estate(_ context.Context, code casework.BalaiCode) (out api.Estate, err error) {
+func (m roll) Estate(_ context.Context, code casework.BalaiCode) (out api.Estate, err error) {
 	b, err := m.n.bonded()
 	if err != nil {
 		return out, err

@@ -27,6 +27,7 @@ var floors = map[string][]string{
 	"node/nodetest/wait":         {},
 	"node/api":                   forDoors,
 	"node/desk":                  {"node/casework"},
+	"node/membership":            {"node/casework"},
 	"node/once":                  {"node/casework"},
 	"node/web":                   append([]string{"node/web/ui", "node/web/words"}, forDoors...),
 	"node/web/ui":                {"node/casework", "node/web/words"},
@@ -62,7 +63,7 @@ var floors = map[string][]string{
 // forDoors are the rooms that REST and the pages may import. None of them
 // reaches the store, the vault or the ledger.
 var forDoors = []string{
-	"node/casework", "node/desk", "node/once",
+	"node/casework", "node/desk", "node/membership", "node/once",
 	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
 	"node/letter", "node/partner", "node/report", "node/waits",
 }
@@ -101,7 +102,7 @@ var fences = map[string][]string{
 }
 
 // pure rooms run the same everywhere, so they may not touch the world.
-var pure = []string{"node/casework", "node/waits", "replication/ledger"}
+var pure = []string{"node/casework", "node/membership", "node/waits", "replication/ledger"}
 
 var world = []string{"os", "net", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "runtime", "syscall", "unsafe"}
 

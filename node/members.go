@@ -13,11 +13,11 @@ import (
 	"serasi/replication/ledger"
 )
 
-// membership is what the people's port may ask about members. What officers
+// roll is what the people's port may ask about members. What officers
 // decide comes signed by their keys; the node only carries it.
-type membership struct{ n *Node }
+type roll struct{ n *Node }
 
-func (m membership) List(ctx context.Context) ([]api.Member, error) {
+func (m roll) List(ctx context.Context) ([]api.Member, error) {
 	b, err := m.n.bonded()
 	if err != nil {
 		return nil, err
@@ -70,7 +70,7 @@ func describe(v ledger.View, realm ledger.Realm, x ledger.Member, p federation.P
 	return out
 }
 
-func (m membership) Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode, hours int) (api.Invitation, error) {
+func (m roll) Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode, hours int) (api.Invitation, error) {
 	b, err := m.n.bonded()
 	if err != nil {
 		return api.Invitation{}, err
@@ -106,7 +106,7 @@ func (m membership) Invite(ctx context.Context, by casework.Actor, code casework
 }
 
 // record writes the audit line of an act on members before it is done.
-func (m membership) record(ctx context.Context, by casework.Actor, act string) error {
+func (m roll) record(ctx context.Context, by casework.Actor, act string) error {
 	return m.n.db.Update(ctx, func(tx casework.Tx) error {
 		return m.n.trail.Record(tx, by.Did(casework.Action(act), ""))
 	})

@@ -28,7 +28,7 @@ var officerActs = []string{"activate", "suspend", "revoke", "succeed", "seat", "
 
 // motion makes what officers sign of a matter, and refuses what could not be
 // carried out: they should not be asked for that.
-func (m membership) motion(matter api.Matter) (out motion, err error) {
+func (m roll) motion(matter api.Matter) (out motion, err error) {
 	b, err := m.n.bonded()
 	if err != nil {
 		return motion{}, err
@@ -210,14 +210,14 @@ func reassignable(v ledger.View, realm ledger.Realm, s ledger.Subject, to ledger
 	return nil
 }
 
-func (m membership) Motion(_ context.Context, matter api.Matter) (api.Motion, error) {
+func (m roll) Motion(_ context.Context, matter api.Matter) (api.Motion, error) {
 	x, err := m.motion(matter)
 	if err != nil {
 		return api.Motion{}, err
 	}
 	out := api.Motion{
 		Act: x.Act.String(), Code: matter.Code, Content: x.Content.String(), Hash: x.Hash().String(), Bytes: x.Bytes(), Have: len(x.have), Need: x.need,
-		Terms: x.matter.Terms, Effect: x.effect,
+		Terms: x.matter.Terms, Effect: x.effect, Standing: x.standing.String(),
 	}
 	if x.foundation != nil {
 		out.Content = Fingerprint(*x.foundation)
@@ -227,7 +227,7 @@ func (m membership) Motion(_ context.Context, matter api.Matter) (api.Motion, er
 
 // Sign takes one officer's signature to the ledger, and carries the motion out
 // once there are enough.
-func (m membership) Sign(ctx context.Context, by casework.Actor, matter api.Matter, s api.Signature) (api.Decision, error) {
+func (m roll) Sign(ctx context.Context, by casework.Actor, matter api.Matter, s api.Signature) (api.Decision, error) {
 	x, err := m.motion(matter)
 	if err != nil {
 		return api.Decision{}, err
@@ -269,7 +269,7 @@ func approvalOf(s api.Signature) (a ledger.Approval, err error) {
 }
 
 // carryOut proposes what officers have decided, if enough of them have.
-func (m membership) carryOut(ctx context.Context, was motion) (api.Decision, error) {
+func (m roll) carryOut(ctx context.Context, was motion) (api.Decision, error) {
 	x, err := m.motion(was.matter)
 	if err != nil || x.Motion != was.Motion { // another node was quicker
 		return m.decision(was, true)
@@ -288,7 +288,7 @@ func (m membership) carryOut(ctx context.Context, was motion) (api.Decision, err
 	return m.decision(x, true)
 }
 
-func (m membership) decision(x motion, done bool) (api.Decision, error) {
+func (m roll) decision(x motion, done bool) (api.Decision, error) {
 	code := x.matter.Code
 	d := api.Decision{Act: x.Act.String(), Code: code, Have: len(x.have), Need: x.need, Done: done, Standing: x.standing.String()}
 	b, err := m.n.bonded()

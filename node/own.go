@@ -134,7 +134,7 @@ func (o own) Relocate(ctx context.Context, by casework.Actor, address string) (a
 	if err := o.n.tried(ctx, b, address); err != nil {
 		return out, err
 	}
-	if err := membership(o).record(ctx, by, "relocate"); err != nil {
+	if err := roll(o).record(ctx, by, "relocate"); err != nil {
 		return out, err
 	}
 	before := b.port.Advertised()
@@ -169,7 +169,7 @@ func (o own) Leave(ctx context.Context, by casework.Actor, code casework.BalaiCo
 	case len(out.Stays) > 0:
 		return out, refusal(ledger.NotInForce)
 	}
-	if err := membership(o).record(ctx, by, "leave"); err != nil {
+	if err := roll(o).record(ctx, by, "leave"); err != nil {
 		return out, err
 	}
 	if err := o.n.said(ctx, ledger.Leave, &ledger.LeaveBody{}); err != nil {
@@ -237,7 +237,7 @@ func (n *Node) knownToOthers(b *bond, event uint64) bool {
 	if gossip == nil {
 		return true
 	}
-	heard := membership{n}.heard(b)
+	heard := roll{n}.heard(b)
 	for _, p := range gossip.Peers() {
 		if heard[ledger.NodeID(p.ID)] && p.Position.Event < event {
 			return false

@@ -41,7 +41,7 @@ func (n *Node) openPeople() (*people, error) {
 	door := door{n}
 	book := once.New(n.db, n.clock, nil)
 	rest, err := api.New(api.Config{
-		Cases: n.cases, Forms: n.cases.Forms(), Care: n.cases.Care(), Handoffs: n.desk, Directory: n.places, Partners: n.partners, Access: door, People: n.privacy, Logins: n.accounts.Sessions(), Privacy: n.privacy, Letters: n.letters, Reports: n.reports, Imports: n.exchange, Ledger: history{n}, Members: membership{n}, Own: own{n}, Node: m, Trail: lines{n}, Waits: n.cases.Waits(),
+		Cases: n.cases, Forms: n.cases.Forms(), Care: n.cases.Care(), Handoffs: n.desk, Directory: n.places, Partners: n.partners, Access: door, People: n.privacy, Logins: n.accounts.Sessions(), Privacy: n.privacy, Letters: n.letters, Reports: n.reports, Imports: n.exchange, Ledger: history{n}, Members: roll{n}, Own: own{n}, Node: m, Trail: lines{n}, Waits: n.cases.Waits(),
 		Replays: book, Metrics: n.meter.Handler(m.reading), Version: n.cfg.Version, Log: n.log, Clock: n.clock,
 	})
 	if err != nil {

@@ -51,11 +51,11 @@ func (o own) Rotate(ctx context.Context, by casework.Actor, use string) (api.Mem
 	var err error
 	switch use {
 	case "sign", "tls":
-		if err = membership(o).record(ctx, by, "rotate "+use); err == nil {
+		if err = roll(o).record(ctx, by, "rotate "+use); err == nil {
 			err = o.n.rotate(ctx, use)
 		}
 	case "seal":
-		if err = membership(o).record(ctx, by, "rotate seal"); err == nil {
+		if err = roll(o).record(ctx, by, "rotate seal"); err == nil {
 			err = o.n.desk.RotateKey(ctx)
 		}
 	default:

@@ -202,4 +202,4 @@ func (n *Node) Status(ctx context.Context) (api.Status, error) {
 }
 
 // Members are the balai of the federation as this node knows them.
-func (n *Node) Members(ctx context.Context) ([]api.Member, error) { return membership{n}.List(ctx) }
+func (n *Node) Members(ctx context.Context) ([]api.Member, error) { return roll{n}.List(ctx) }

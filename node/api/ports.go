@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"serasi/node/casework"
+	"serasi/node/membership"
 )
 
 // Access knows people and decides what needs no case.
@@ -63,42 +64,42 @@ type Tokens interface {
 type Ledger interface {
 	// Events returns at most limit events with numbers from from on, oldest
 	// first.
-	Events(ctx context.Context, from uint64, limit int) ([]Event, error)
-	Head(ctx context.Context) (Head, error)
+	Events(ctx context.Context, from uint64, limit int) ([]membership.Event, error)
+	Head(ctx context.Context) (membership.Head, error)
 }
 
 // Members are the balai of the federation. What officers decide comes signed;
 // the node only carries it.
 type Members interface {
-	List(ctx context.Context) ([]Member, error)
+	List(ctx context.Context) ([]membership.Member, error)
 	// Invite lets one balai ask to join. The text is given out this once.
-	Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode, hours int) (Invitation, error)
+	Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode, hours int) (membership.Invitation, error)
 	// Realm is the federation as a whole.
-	Realm(ctx context.Context) (Realm, error)
+	Realm(ctx context.Context) (membership.Realm, error)
 	// Estate is what a balai answers for. The error is NotFound.
-	Estate(ctx context.Context, code casework.BalaiCode) (Estate, error)
+	Estate(ctx context.Context, code casework.BalaiCode) (membership.Estate, error)
 	// Motion returns what an officer signs to decide a matter as it stands now.
 	// The error is NotFound, Conflict or Invalid.
-	Motion(ctx context.Context, m Matter) (Motion, error)
+	Motion(ctx context.Context, m membership.Matter) (membership.Motion, error)
 	// Sign hands in one officer's signature, and does the act once there are
 	// enough. The error is Invalid if the signature does not fit, Conflict if
 	// the motion is no longer the one that was signed.
-	Sign(ctx context.Context, by casework.Actor, m Matter, s Signature) (Decision, error)
+	Sign(ctx context.Context, by casework.Actor, m membership.Matter, s membership.Signature) (membership.Decision, error)
 }
 
 // Own is what this balai does about its own membership. Each asks for permission
 // itself.
 type Own interface {
-	Membership(ctx context.Context, by casework.Actor) (Membership, error)
+	Membership(ctx context.Context, by casework.Actor) (membership.Membership, error)
 	// Relocate tells the federation where others dial this node from now on. The
 	// error is Invalid if nobody could, Conflict if it is so already.
-	Relocate(ctx context.Context, by casework.Actor, address string) (Membership, error)
+	Relocate(ctx context.Context, by casework.Actor, address string) (membership.Membership, error)
 	// Rotate replaces a key: sign, tls or seal. A new signing key makes the node
 	// open again by itself once the ledger has it.
-	Rotate(ctx context.Context, by casework.Actor, use string) (Membership, error)
+	Rotate(ctx context.Context, by casework.Actor, use string) (membership.Membership, error)
 	// Leave ends the membership for good. The error is Conflict while this balai
 	// answers for something, Invalid unless code is its own.
-	Leave(ctx context.Context, by casework.Actor, code casework.BalaiCode) (Membership, error)
+	Leave(ctx context.Context, by casework.Actor, code casework.BalaiCode) (membership.Membership, error)
 }
 
 // Node is the machine itself.

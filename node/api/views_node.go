@@ -4,58 +4,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/membership"
 )
-
-// An Event is one line of the ledger. It names balai and random ids only.
-type Event struct {
-	Index   uint64             `json:"index"`
-	Time    time.Time          `json:"time" doc:"Ledger time, which never runs backwards"`
-	Act     string             `json:"act"`
-	Actor   casework.BalaiCode `json:"actor,omitempty" doc:"Empty if the clock did it"`
-	Kind    string             `json:"kind" doc:"federation, member, handoff or case"`
-	Subject string             `json:"subject,omitempty" doc:"Code of a member, or id of a handoff or case"`
-	Handle  string             `json:"handle,omitempty" doc:"The case in the ledger, of a transfer"`
-	From    casework.BalaiCode `json:"from,omitempty"`
-	To      casework.BalaiCode `json:"to,omitempty"`
-	Stage   string             `json:"stage,omitempty" doc:"Stage of the handoff after it"`
-	Epoch   uint64             `json:"epoch,omitempty" doc:"Custody epoch of the case after it"`
-	Command string             `json:"command,omitempty" doc:"Id of the signed command"`
-	Hash    string             `json:"hash" doc:"Running hash of the ledger up to here"`
-}
-
-// A Head is how far this node has followed the ledger.
-type Head struct {
-	Index      uint64    `json:"index"`
-	Hash       string    `json:"hash"`
-	Time       time.Time `json:"time,omitzero"`
-	Federation string    `json:"federation"`
-}
-
-// A Member is one balai of the federation as this node knows it.
-type Member struct {
-	Code      casework.BalaiCode `json:"code"`
-	Standing  string             `json:"standing" doc:"invited, requested, active, suspended, revoked or merged"`
-	Voter     bool               `json:"voter"`
-	Leader    bool               `json:"leader,omitempty"`
-	Address   string             `json:"address,omitempty"`
-	Since     time.Time          `json:"since,omitzero" doc:"First active"`
-	Until     time.Time          `json:"until,omitzero" doc:"Of a suspension"`
-	Heard     time.Time          `json:"heard,omitzero" doc:"When it last signed an event"`
-	Reachable bool               `json:"reachable" doc:"By gossip, so only a hint"`
-	Applied   uint64             `json:"applied,omitempty" doc:"Last event it says it has"`
-	Version   string             `json:"version,omitempty" doc:"Of its program, as it last said"`
-	Key       string             `json:"key,omitempty" doc:"Fingerprint of its signing key"`
-	Successor casework.BalaiCode `json:"successor,omitempty"`
-	Approvals int                `json:"approvals,omitempty" doc:"Signatures in the ledger on the request to join"`
-	Needed    int                `json:"needed,omitempty" doc:"Signatures that decide"`
-}
-
-// An Invitation lets one balai ask to join.
-type Invitation struct {
-	Code    casework.BalaiCode `json:"code"`
-	Text    string             `json:"text" doc:"What the other balai gives to serasi join; shown once"`
-	Expires time.Time          `json:"expires"`
-}
 
 // A Status is one node as an operator sees it.
 type Status struct {
@@ -65,7 +15,7 @@ type Status struct {
 	Started    time.Time          `json:"started"`
 	Now        time.Time          `json:"now" doc:"The node's clock"`
 	Raft       RaftStatus         `json:"raft"`
-	Ledger     Head               `json:"ledger"`
+	Ledger     membership.Head    `json:"ledger"`
 	Disk       DiskStatus         `json:"disk"`
 	Clock      ClockStatus        `json:"clock"`
 	Outbox     OutboxStatus       `json:"outbox"`

@@ -104,19 +104,6 @@ type Following struct {
 // Spare is how many more voters may fall silent before nothing is decided.
 func (g Following) Spare() int { return max(0, g.Reachable-g.Voters/2-1) }
 
-// A Fellow is one balai of the federation by the ledger.
-type Fellow struct {
-	Code      BalaiCode
-	Standing  string
-	Voter     bool
-	Leader    bool
-	Signed    time.Time // when it last signed an event
-	Reachable bool
-	Key       string // fingerprint of its signing key
-	Approvals int    // signatures on its request to join
-	Needed    int
-}
-
 // Backups is what a node knows of the copies of its store.
 type Backups struct {
 	Made   time.Time      `json:"made" doc:"when the newest was made; the year 1 if never"`

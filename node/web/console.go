@@ -4,27 +4,27 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"serasi/node/casework"
+	"serasi/node/membership"
 	"serasi/node/web/ui"
 )
 
-// Console is the node and the network, for who runs it. Every method decides
+// Console is the node and the network, for whoever runs it. Every method decides
 // about permissions itself.
 type Console interface {
 	Checkup(ctx context.Context, by casework.Actor) (casework.Checkup, error)
-	Fellows(ctx context.Context, by casework.Actor) ([]casework.Fellow, error)
+	Members(ctx context.Context, by casework.Actor) ([]membership.Member, error)
 	// Invite lets a balai ask to join; the text is shown once. The error is
-	// Invalid for a code that is none.
-	Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode) (text string, until time.Time, err error)
-	// Verdict is what officers sign to suspend or revoke a balai. The error is
+	// Invalid for a malformed code.
+	Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode) (membership.Invitation, error)
+	// Motion returns what officers sign to suspend or revoke a balai. The error is
 	// NotFound, or Conflict if there is nothing to decide.
-	Verdict(ctx context.Context, by casework.Actor, code casework.BalaiCode, act string) (casework.Sentence, error)
-	// Judge hands in what serasi officer sign wrote, for somebody who proved again
-	// who they are and typed the code of the balai. The error is Invalid if it
-	// does not fit.
-	Judge(ctx context.Context, by casework.Actor, code casework.BalaiCode, act, typed, signature string) (casework.Sentence, error)
+	Motion(ctx context.Context, by casework.Actor, m membership.Matter) (membership.Motion, error)
+	// Sign hands in what serasi officer sign wrote. The user must have signed in
+	// again and typed the code of the balai. The error is Invalid if code or
+	// signature do not fit.
+	Sign(ctx context.Context, by casework.Actor, m membership.Matter, typed, signature string) (membership.Decision, error)
 	// VerifyTrail recomputes the chain of the audit trail and records that it
 	// was done.
 	VerifyTrail(ctx context.Context, by casework.Actor) (lines uint64, head string, err error)
@@ -65,7 +65,7 @@ func (v *visit) checkup() (casework.Checkup, error) {
 	return c.In(v.look.Lang), err
 }
 
-// graveAilments are those of the node that stop work, for who runs it.
+// graveAilments are those of the node that stop work, for whoever runs it.
 func (v *visit) graveAilments() (out []casework.Ailment) {
 	if v.cfg.Console == nil || !v.may(casework.ManageNode) {
 		return nil
@@ -116,10 +116,10 @@ func (v *visit) contactPage() error {
 	return v.show(ui.PageProps{Title: v.t("console.one"), Head: string(code), Again: v.reloads(), State: stateOf(c)}, contactBody(v, c, c.Balais[i], v.figures(c)))
 }
 
-func (v *visit) fellowsPage() error { return v.showFellows(v.plain(), "", time.Time{}) }
+func (v *visit) fellowsPage() error { return v.showMembers(v.plain(), membership.Invitation{}) }
 
-func (v *visit) showFellows(f *ui.Form, invitation string, until time.Time) error {
-	list, err := v.cfg.Console.Fellows(v.ctx, v.by)
+func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error {
+	list, err := v.cfg.Console.Members(v.ctx, v.by)
 	if err != nil {
 		return err
 	}
@@ -127,22 +127,22 @@ func (v *visit) showFellows(f *ui.Form, invitation string, until time.Time) erro
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("console.fellows"), Wide: true, Form: f}, fellowsBody(v, f, list, c.Group, invitation, until))
+	return v.show(ui.PageProps{Title: v.t("console.fellows"), Wide: true, Form: f}, membersBody(v, f, list, c.Group, invitation))
 }
 
 // invite shows the invitation on the page itself: it is shown once and kept
 // nowhere.
 func (v *visit) invite() error {
 	f := v.plain()
-	text, until, err := v.cfg.Console.Invite(v.ctx, v.by, casework.BalaiCode(strings.ToUpper(f.Trim("code"))))
+	invitation, err := v.cfg.Console.Invite(v.ctx, v.by, casework.BalaiCode(strings.ToUpper(f.Trim("code"))))
 	if v.mend(f, err) {
-		return v.showFellows(f, "", time.Time{})
+		return v.showMembers(f, membership.Invitation{})
 	}
 	if err != nil {
 		return err
 	}
 	v.fresh = true
-	return v.showFellows(f, text, until)
+	return v.showMembers(f, invitation)
 }
 
 func (v *visit) consensusPage() error {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/membership"
 	"serasi/node/web"
 )
 
@@ -44,35 +45,34 @@ func (c *console) Checkup(context.Context, casework.Actor) (casework.Checkup, er
 	return c.found, c.err
 }
 
-func (c *console) Verdict(_ context.Context, _ casework.Actor, code casework.BalaiCode, act string) (casework.Sentence, error) {
-	if code != "BKS" {
-		return casework.Sentence{}, casework.NotFound.Because("there is no such balai")
+func (c *console) Motion(_ context.Context, _ casework.Actor, m membership.Matter) (membership.Motion, error) {
+	if m.Code != "BKS" {
+		return membership.Motion{}, casework.NotFound.Because("there is no such balai")
 	}
-	return casework.Sentence{
-		Balai: code, Act: act, Standing: "active", Have: c.signed, Need: 2, Content: []byte(`{"act":"` + act + `"}`), Cases: 7, Voters: 3, After: 2, Majority: 2, Heard: 1,
-	}, c.err
+	effect := &membership.Effect{Cases: 7, After: membership.Quorum{Voters: 2, Needed: 2, Heard: 1}}
+	return membership.Motion{Code: m.Code, Act: m.Act, Standing: "active", Have: c.signed, Need: 2, Effect: effect}, c.err
 }
 
-func (c *console) Judge(ctx context.Context, by casework.Actor, code casework.BalaiCode, act, typed, signature string) (casework.Sentence, error) {
+func (c *console) Sign(_ context.Context, by casework.Actor, m membership.Matter, typed, signature string) (membership.Decision, error) {
 	if !by.StepUp {
-		return casework.Sentence{}, prove{}
+		return membership.Decision{}, prove{}
 	}
-	if typed != string(code) || signature == "" {
-		return casework.Sentence{}, casework.Faulty(casework.Fault{Field: "code", Words: "is not the code of that balai"})
+	if typed != string(m.Code) || signature == "" {
+		return membership.Decision{}, casework.Faulty(casework.Fault{Field: "code", Words: "is not the code of that balai"})
 	}
 	c.signed++
-	return c.Verdict(ctx, by, code, act)
+	return membership.Decision{Done: c.signed >= 2}, c.err
 }
 
-func (c *console) Fellows(context.Context, casework.Actor) ([]casework.Fellow, error) {
-	return []casework.Fellow{{Code: "SRK", Standing: "active", Voter: true, Key: "ab12"}, {Code: "GWA", Standing: "requested", Approvals: 1, Needed: 2}}, c.err
+func (c *console) Members(context.Context, casework.Actor) ([]membership.Member, error) {
+	return []membership.Member{{Code: "SRK", Standing: "active", Voter: true, Key: "ab12"}, {Code: "GWA", Standing: "requested", Approvals: 1, Needed: 2}}, c.err
 }
 
-func (c *console) Invite(_ context.Context, _ casework.Actor, code casework.BalaiCode) (string, time.Time, error) {
+func (c *console) Invite(_ context.Context, _ casework.Actor, code casework.BalaiCode) (membership.Invitation, error) {
 	if code != "LMP" {
-		return "", time.Time{}, casework.Faulty(casework.Fault{Field: "code", Words: "must be 3 to 8 capital letters and digits, a letter first"})
+		return membership.Invitation{}, casework.Faulty(casework.Fault{Field: "code", Words: "must be 3 to 8 capital letters and digits, a letter first"})
 	}
-	return "serasi-invitation-1:abc", noon.Add(time.Hour), c.err
+	return membership.Invitation{Text: "serasi-invitation-1:abc", Expires: noon.Add(time.Hour)}, c.err
 }
 
 func (c *console) VerifyTrail(context.Context, casework.Actor) (uint64, string, error) {

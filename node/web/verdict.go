@@ -1,22 +1,25 @@
 package web
 
 import (
+	"encoding/json"
+
 	"serasi/node/casework"
+	"serasi/node/membership"
 	"serasi/node/web/ui"
 )
 
 // verdict is what is to be decided against the balai of the path. The key of an
 // officer never comes to a node: the page gives out what is to be signed and
 // takes the signature.
-func (v *visit) verdict() (casework.Sentence, error) {
+func (v *visit) verdict() (membership.Motion, error) {
 	act := v.query("putusan")
 	if act == "" {
 		act = v.plain().Value("putusan")
 	}
 	if act == "" {
-		act = casework.SentenceActs[0]
+		act = membership.Sanctions[0]
 	}
-	return v.cfg.Console.Verdict(v.ctx, v.by, casework.BalaiCode(v.part("balai")), act)
+	return v.cfg.Console.Motion(v.ctx, v.by, membership.Matter{Act: act, Code: casework.BalaiCode(v.part("balai"))})
 }
 
 func (v *visit) verdictPage() error {
@@ -27,8 +30,8 @@ func (v *visit) verdictPage() error {
 	return v.showVerdict(v.plain(), x)
 }
 
-func (v *visit) showVerdict(f *ui.Form, x casework.Sentence) error {
-	return v.show(ui.PageProps{Title: v.t("verdict." + x.Act), Head: string(x.Balai), Form: f}, verdictBody(v, f, x))
+func (v *visit) showVerdict(f *ui.Form, x membership.Motion) error {
+	return v.show(ui.PageProps{Title: v.t("verdict." + x.Act), Head: string(x.Code), Form: f}, verdictBody(v, f, x))
 }
 
 func (v *visit) verdictFile() error {
@@ -36,7 +39,11 @@ func (v *visit) verdictFile() error {
 	if err != nil {
 		return err
 	}
-	return v.download("application/json", x.Act+"-"+string(x.Balai)+".json", x.Content)
+	file, err := json.MarshalIndent(x, "", "  ")
+	if err != nil {
+		return err
+	}
+	return v.download("application/json", x.Act+"-"+string(x.Code)+".json", file)
 }
 
 func (v *visit) judge() error {
@@ -45,15 +52,16 @@ func (v *visit) judge() error {
 	if err != nil {
 		return err
 	}
-	after, err := v.cfg.Console.Judge(v.ctx, v.by, x.Balai, x.Act, f.Trim("code"), f.Trim("signature"))
+	matter := membership.Matter{Act: x.Act, Code: x.Code}
+	decision, err := v.cfg.Console.Sign(v.ctx, v.by, matter, f.Trim("code"), f.Trim("signature"))
 	if v.mend(f, err) {
 		return v.showVerdict(f, x)
 	}
 	if err != nil {
 		return err
 	}
-	if after.Have < after.Need {
-		return v.done(nil, "/anggota/"+string(x.Balai)+"?putusan="+x.Act, v.t("verdict.taken"))
+	if !decision.Done {
+		return v.done(nil, "/anggota/"+string(x.Code)+"?putusan="+x.Act, v.t("verdict.taken"))
 	}
 	return v.done(nil, "/anggota", v.t("verdict.done"))
 }
