@@ -20,7 +20,7 @@ import (
 // review.
 var floors = map[string][]string{
 	"cmd/otherday":               {},
-	"cmd/serasi":                 {"node", "node/client", "node/nodetest/cable", "node/settings", "testdata"},
+	"cmd/serasi":                 {"node", "node/client", "node/client", "node/nodetest/cable", "node/settings", "testdata"},
 	"node":                       {"*"},
 	"node/nodetest":              {"*"},
 	"node/nodetest/cable":        {},
@@ -35,6 +35,7 @@ var floors = map[string][]string{
 	"node/web/gen":               {},
 	"node/web/gen/outline":       {},
 	"node/e2e":                   {},
+	"node/client":                {},
 	"node/health":                {"node/casework"},
 	"node/settings":              {"node/casework"},
 	"node/access":                {"node/casework"},
