@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
 )
@@ -134,7 +135,7 @@ func (w *sweep) operation(method, path string, s *schema) {
 		case p.Status < 400 || p.Status > 499 || p.Type == "" || p.Detail == "" && len(p.Errors) == 0:
 			w.t.Errorf("%s: %v %s", name, p, p.Body)
 		}
-		named := slices.ContainsFunc(p.Errors, func(e struct{ Location, Message string }) bool {
+		named := slices.ContainsFunc(p.Errors, func(e client.FieldError) bool {
 			return strings.Contains(e.Location+" "+e.Message, bad.field)
 		})
 		if !named {

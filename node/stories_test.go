@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/client"
 	"serasi/node/nodetest"
 )
 
@@ -42,7 +43,7 @@ func refused(t *testing.T, err error, status int, field string) {
 	if !errors.As(err, &p) || p.Status != status {
 		t.Fatalf("%v, want status %d", err, status)
 	}
-	if field != "" && !slices.ContainsFunc(p.Errors, func(e struct{ Location, Message string }) bool { return strings.HasSuffix(e.Location, field) }) {
+	if field != "" && !slices.ContainsFunc(p.Errors, func(e client.FieldError) bool { return strings.HasSuffix(e.Location, field) }) {
 		t.Errorf("%v, want a word about %s", err, field)
 	}
 }
@@ -63,16 +64,20 @@ func TestAChildGoesFromMagelangToSurakarta(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Shared(t)
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
-	child := mgl.Open("Rahmat", map[string]any{
-		"urgency": "24h", "basis": "public task", "ppks": []string{"05"}, "ragam": []string{"fisik"}, "source": "Dinsos",
-		"claims": []map[string]string{
-			{"kind": "name", "value": "Rahmat", "standing": "stated", "source": "nenek"},
-			{"kind": "born", "value": "2014..2016", "standing": "estimated"},
-			{"kind": "nik", "value": casework.NotYet, "standing": "not known", "source": "belum akta"},
+	child := mgl.Open("Rahmat", client.IntakeInput{
+		Urgency: "24h",
+		Basis:   "public task",
+		PPKS:    []string{"05"},
+		Ragam:   []string{"fisik"},
+		Source:  "Dinsos",
+		Claims: []client.ClaimInput{
+			{Kind: "name", Value: "Rahmat", Standing: "stated", Source: "nenek"},
+			{Kind: "born", Value: "2014..2016", Standing: "estimated"},
+			{Kind: "nik", Value: casework.NotYet, Standing: "not known", Source: "belum akta"},
 		},
 	})
 	mgl.Note(child.ID, "rapid assessment", "Kurang gizi, kontraktur, aman bersama nenek.")
-	mgl.Consent(child.ID, map[string]any{"scope": "processing", "purpose": "layanan", "how": "thumbprint", "givenBy": "guardian", "witness": "TKSK"})
+	mgl.Consent(child.ID, client.ConsentInput{Scope: "processing", Purpose: "layanan", How: "thumbprint", GivenBy: "guardian", Witness: "TKSK"})
 	mgl.MoveStage(child.ID, casework.Agreement, "")
 	mgl.Document(child.ID, "medical", "Asesmen fisioterapi", "Perlu kursi roda dan fisioterapi tiga bulan.")
 
@@ -80,8 +85,13 @@ func TestAChildGoesFromMagelangToSurakarta(t *testing.T) {
 	if _, err := mgl.TryOffer(child.ID, "SRK", byConsent); err == nil {
 		t.Fatal("a file left without the consent to share it")
 	}
-	mgl.Consent(child.ID, map[string]any{
-		"scope": "sharing", "recipient": "SRK", "purpose": "rujukan", "how": "thumbprint", "givenBy": "guardian", "witness": "TKSK",
+	mgl.Consent(child.ID, client.ConsentInput{
+		Scope:     "sharing",
+		Recipient: "SRK",
+		Purpose:   "rujukan",
+		How:       "thumbprint",
+		GivenBy:   "guardian",
+		Witness:   "TKSK",
 	})
 	h := mgl.Offer(child.ID, "SRK", byConsent)
 	srk.WaitStage(h.ID, "offered")
@@ -89,7 +99,7 @@ func TestAChildGoesFromMagelangToSurakarta(t *testing.T) {
 		t.Errorf("what Surakarta decides on: %+v", s)
 	}
 
-	srk.Act(h.ID, "accept", map[string]any{"conditional": true, "text": "Hasil rontgen menyusul, wali ikut."})
+	srk.Act(h.ID, "accept", client.Said{Conditional: true, Text: "Hasil rontgen menyusul, wali ikut."})
 	mgl.WaitStage(h.ID, "accepted")
 	if got := mgl.Handoff(h.ID); !got.Conditional || len(got.Talk) != 1 || got.Talk[0].Text != "Hasil rontgen menyusul, wali ikut." {
 		t.Errorf("the conditions as Magelang reads them: %v %+v", got.Conditional, got.Talk)
@@ -107,13 +117,13 @@ func TestAChildGoesFromMagelangToSurakarta(t *testing.T) {
 	there := here(c, srk, h.ID)
 	srk.Note(there, "progress", "Tiba 13.40 WIB, diperiksa perawat.")
 	refused(t, srk.TryAct(h.ID, "receive", nil), http.StatusUnprocessableEntity, "form.handedBy")
-	srk.Act(h.ID, "receive", map[string]any{"form": nodetest.Record})
+	srk.Act(h.ID, "receive", client.Said{Form: nodetest.Record})
 	moved(t, mgl, child.ID, srk, h.ID)
 	c.WaitFor("the X-ray at Surakarta", func() bool { return len(srk.Documents(there)) == 2 })
 
 	srk.Claim(there, casework.ClaimNIK, "3307014508150003", casework.Verified, "Dukcapil Wonosobo")
 	srk.MoveStage(there, casework.Agreement, "")
-	srk.Consent(there, map[string]any{"scope": "sharing", "recipient": "MGL", "purpose": "sekolah", "how": "thumbprint", "givenBy": "guardian", "witness": "Puskesos"})
+	srk.Consent(there, client.ConsentInput{Scope: "sharing", Recipient: "MGL", Purpose: "sekolah", How: "thumbprint", GivenBy: "guardian", Witness: "Puskesos"})
 	back := srk.Offer(there, "MGL", map[string]any{"basis": "consent", "basisWhy": "", "wanted": "sekolah dan pascalayanan"})
 	mgl.WaitStage(back.ID, "offered")
 	mgl.Act(back.ID, "accept", nil)
@@ -135,11 +145,12 @@ func TestAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "BKS", "GWA")
 	bks, gwa := c.Of("BKS"), c.Of("GWA")
-	woman := bks.Open("Tidak dikenal", map[string]any{
-		"urgency": "24h", "claims": []map[string]string{
-			{"kind": "name", "value": casework.NotYet, "standing": "not known"},
-			{"kind": "born", "value": "1950..1954", "standing": "estimated"},
-			{"kind": "language", "value": "Makassar", "standing": "stated"},
+	woman := bks.Open("Tidak dikenal", client.IntakeInput{
+		Urgency: "24h",
+		Claims: []client.ClaimInput{
+			{Kind: "name", Value: casework.NotYet, Standing: "not known"},
+			{Kind: "born", Value: "1950..1954", Standing: "estimated"},
+			{Kind: "language", Value: "Makassar", Standing: "stated"},
 		},
 	})
 	bks.Document(woman.ID, "police", "Surat keterangan", "Ditemukan di terminal pukul 23.10 WIB, membawa Rp47.000 dan cincin.")
@@ -147,14 +158,14 @@ func TestAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 		bks.Claim(woman.ID, casework.ClaimName, name, casework.Stated, "yang bersangkutan")
 	}
 	bks.Claim(woman.ID, casework.ClaimNIK, "7306014107500021", casework.Verified, "Dukcapil Kota Bekasi")
-	h := bks.Offer(woman.ID, "GWA", map[string]any{"residential": true, "journey": "dua pendamping, satu perempuan"})
+	h := bks.Offer(woman.ID, "GWA", client.Terms{Residential: true, Journey: "dua pendamping, satu perempuan"})
 	gwa.WaitStage(h.ID, "offered")
-	gwa.Act(h.ID, "ask", map[string]any{"text": "BPJS aktif di Gowa?"})
+	gwa.Act(h.ID, "ask", client.Said{Text: "BPJS aktif di Gowa?"})
 	gwa.WaitStage(h.ID, "asked")
 	bks.WaitStage(h.ID, "asked")
-	bks.Act(h.ID, "answer", map[string]any{"text": "Dipindahkan minggu lalu."})
+	bks.Act(h.ID, "answer", client.Said{Text: "Dipindahkan minggu lalu."})
 	gwa.WaitStage(h.ID, "offered")
-	gwa.Act(h.ID, "accept", map[string]any{"conditional": true, "text": "Dua pendamping, satu perempuan."})
+	gwa.Act(h.ID, "accept", client.Said{Conditional: true, Text: "Dua pendamping, satu perempuan."})
 	bks.WaitStage(h.ID, "accepted")
 	bks.Act(h.ID, "depart", nil)
 	gwa.WaitStage(h.ID, "departed")
@@ -167,7 +178,7 @@ func TestAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 		paper[k] = v
 	}
 	paper["time"], paper["place"], paper["notes"] = "22.30 WITA", "Bandara Sultan Hasanuddin", "BAST kertas, dipindai keesokan hari"
-	gwa.Act(h.ID, "receive", map[string]any{"form": paper})
+	gwa.Act(h.ID, "receive", client.Said{Form: paper})
 	if x := gwa.Handoff(h.ID); x.Stage != "departed" || x.Pending != "receive" {
 		t.Errorf("without a link the handoff is %s with %q on its way, want departed with receive", x.Stage, x.Pending)
 	}
@@ -208,14 +219,14 @@ func TestTenMenGoUnderOneLetter(t *testing.T) {
 	bks, btr := c.Of("BKS"), c.Of("BTR")
 	var men []casework.CaseID
 	for i := range 10 {
-		man := bks.Open(fmt.Sprintf("Mr. X %d", i+1), map[string]any{"claims": []map[string]string{
-			{"kind": "alias", "value": fmt.Sprintf("Mr. X %d", i+1), "standing": "estimated"},
-			{"kind": "found", "value": fmt.Sprintf("barak B, baris %d", 31+i), "standing": "stated"},
+		man := bks.Open(fmt.Sprintf("Mr. X %d", i+1), client.IntakeInput{Claims: []client.ClaimInput{
+			{Kind: "alias", Value: fmt.Sprintf("Mr. X %d", i+1), Standing: "estimated"},
+			{Kind: "found", Value: fmt.Sprintf("barak B, baris %d", 31+i), Standing: "stated"},
 		}})
 		bks.Note(man.ID, "progress", fmt.Sprintf("Baris %d daftar pengirim.", 31+i))
 		men = append(men, man.ID)
 	}
-	group := bks.OfferGroup(men, "BTR", map[string]any{"residential": true, "reason": "panti penuh", "wanted": "rehabilitasi"})
+	group := bks.OfferGroup(men, "BTR", client.Terms{Residential: true, Reason: "panti penuh", Wanted: "rehabilitasi"})
 	c.WaitFor("ten offers at Baturraden", func() bool {
 		theirs := slices.DeleteFunc(btr.Handoffs(casework.In, "offered"), func(h casework.Handoff) bool { return h.Group != group[0].Group })
 		return len(theirs) == 10
@@ -226,17 +237,17 @@ func TestTenMenGoUnderOneLetter(t *testing.T) {
 		}
 	}
 
-	btr.Act(group[9].ID, "decline", map[string]any{"reason": "kriteria penerimaan", "text": "perlu rumah sakit dahulu"})
-	btr.Act(group[8].ID, "redirect", map[string]any{"reason": "perlu layanan lain dahulu", "redirect": "SRK"})
-	btr.Act(group[7].ID, "ask", map[string]any{"text": "hasil uji usap?"})
+	btr.Act(group[9].ID, "decline", client.Said{Reason: "kriteria penerimaan", Text: "perlu rumah sakit dahulu"})
+	btr.Act(group[8].ID, "redirect", client.Said{Reason: "perlu layanan lain dahulu", Redirect: "SRK"})
+	btr.Act(group[7].ID, "ask", client.Said{Text: "hasil uji usap?"})
 	btr.WaitStage(group[7].ID, "asked")
 	bks.WaitStage(group[7].ID, "asked")
-	bks.Act(group[7].ID, "answer", map[string]any{"text": "negatif"})
+	bks.Act(group[7].ID, "answer", client.Said{Text: "negatif"})
 	btr.WaitStage(group[7].ID, "offered")
 	for i, h := range group[:8] {
-		in := map[string]any{}
+		in := client.Said{}
 		if i%2 == 1 {
-			in = map[string]any{"conditional": true, "text": "obat tujuh hari"}
+			in = client.Said{Conditional: true, Text: "obat tujuh hari"}
 		}
 		btr.Act(h.ID, "accept", in)
 	}
@@ -245,14 +256,14 @@ func TestTenMenGoUnderOneLetter(t *testing.T) {
 		bks.Act(h.ID, "depart", nil)
 	}
 	bks.WaitStage(group[6].ID, "departed")
-	bks.Act(group[6].ID, "cancel", map[string]any{"reason": "gagal berangkat"})
+	bks.Act(group[6].ID, "cancel", client.Said{Reason: "gagal berangkat"})
 	btr.WaitStage(group[6].ID, "cancelling")
 	btr.Act(group[6].ID, "confirm-cancel", nil)
 	taken := slices.Concat(group[:6], group[7:8])
 	for _, h := range taken {
 		btr.WaitStage(h.ID, "departed")
 		c.WaitFor("the packet", func() bool { return btr.Handoff(h.ID).Packet == "here" })
-		btr.Act(h.ID, "receive", map[string]any{"form": nodetest.Record})
+		btr.Act(h.ID, "receive", client.Said{Form: nodetest.Record})
 	}
 	for _, h := range taken {
 		moved(t, bks, h.Case, btr, h.ID)
@@ -267,7 +278,7 @@ func TestTenMenGoUnderOneLetter(t *testing.T) {
 	first := btr.Handoff(group[0].ID).Case
 	btr.Assign(first)
 	btr.Note(first, "incident", "Keluarga mencari di Bekasi.")
-	returned := btr.Offer(first, "BKS", map[string]any{"reason": "keluarga ditemukan"})
+	returned := btr.Offer(first, "BKS", client.Terms{Reason: "keluarga ditemukan"})
 	bks.WaitStage(returned.ID, "offered")
 	bks.Act(returned.ID, "accept", nil)
 	c.WaitFor("the packet of the man who returns", func() bool { return bks.Handoff(returned.ID).Packet == "here" })

@@ -1,12 +1,8 @@
 package nodetest
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"sync"
@@ -16,7 +12,7 @@ import (
 	"serasi/node"
 	"serasi/node/api"
 	"serasi/node/casework"
-	"serasi/node/nodetest/wait"
+	"serasi/node/client"
 )
 
 // Balai is one node under test, as one test sees it.
@@ -62,7 +58,8 @@ var people = []struct {
 // makePeople claims the first account and makes one for each role.
 func (b *Balai) makePeople() {
 	b.c.T.Helper()
-	b.Must("", http.MethodPost, "/first-admin", map[string]any{"code": b.first, "login": "admin", "password": password}, nil)
+	_, err := b.As("").ClaimFirst(background, client.ClaimFirstInput{Code: b.first, Login: "admin", Password: password})
+	b.require("claim the first account", err)
 	b.tokens.Store("admin", b.token("admin", []string{"read", "node"}))
 	for _, p := range people {
 		b.Hire(p.login, p.role, p.scopes...)
@@ -71,100 +68,15 @@ func (b *Balai) makePeople() {
 
 func (b *Balai) token(login string, scopes []string) string {
 	b.c.T.Helper()
-	var out struct{ Token string }
-	b.Must("", http.MethodPost, "/tokens", map[string]any{
-		"login": login, "password": password, "label": "uji", "scopes": scopes,
-	}, &out)
+	in := client.CreateTokenInput{Login: login, Password: password, Label: "uji", Scopes: scopes}
+	out, err := b.As("").CreateToken(background, in)
+	b.require("make a token for "+login, err)
 	return out.Token
-}
-
-// A Problem is what the REST door answers when it does not do what was asked.
-type Problem struct {
-	Status int
-	Type   string
-	Detail string
-	Errors []struct{ Location, Message string }
-	Body   []byte
-}
-
-func (p *Problem) Error() string {
-	return fmt.Sprintf("%d %s: %s %v", p.Status, p.Type, p.Detail, p.Errors)
-}
-
-// Do asks the REST door of the balai as one of its people ("" for nobody), and
-// decodes the answer into out. The error is a *Problem if the door said no.
-func (b *Balai) Do(role, method, path string, in, out any) error {
-	var body io.Reader
-	media := ""
-	if in != nil {
-		text, err := json.Marshal(in)
-		if err != nil {
-			return err
-		}
-		body, media = bytes.NewReader(text), "application/json"
-	}
-	name, value := "", ""
-	if h, ok := in.(interface{ header() (name, value string) }); ok {
-		name, value = h.header()
-	}
-	answer, err := b.send(role, method, path, body, media, name, value)
-	if err != nil || out == nil {
-		return err
-	}
-	return json.Unmarshal(answer, out)
-}
-
-// send is Do with any body, perhaps one more header, and the whole answer.
-func (b *Balai) send(role, method, path string, body io.Reader, media string, header ...string) ([]byte, error) {
-	l := b.life.Load()
-	if l == nil {
-		return nil, errors.New("the node never ran")
-	}
-	ctx, cancel := context.WithTimeout(l.ctx, wait.Stretch(30*time.Second))
-	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, method, "http://"+b.config.People+"/api/v1"+path, body)
-	if err != nil {
-		return nil, err
-	}
-	if media != "" {
-		req.Header.Set("Content-Type", media)
-	}
-	if len(header) == 2 && header[0] != "" {
-		req.Header.Set(header[0], header[1])
-	}
-	if role != "" {
-		token, _ := b.tokens.Load(role)
-		req.Header.Set("Authorization", fmt.Sprintf("Bearer %v", token))
-	}
-	resp, err := b.http.Do(req)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = resp.Body.Close() }()
-	answer, err := io.ReadAll(resp.Body)
-	if err = errors.Join(err, ctx.Err()); err != nil { // a dead node gives no answers, even if one is on its way
-		return nil, err
-	}
-	if resp.StatusCode >= 300 {
-		p := &Problem{Status: resp.StatusCode, Body: answer}
-		_ = json.Unmarshal(answer, p)
-		p.Status = resp.StatusCode
-		return nil, p
-	}
-	return answer, nil
-}
-
-// Must is Do for what has to work.
-func (b *Balai) Must(role, method, path string, in, out any) {
-	b.c.T.Helper()
-	if err := b.Do(role, method, path, in, out); err != nil {
-		b.c.T.Fatalf("%s: %s %s: %v", b.Code, method, path, err)
-	}
 }
 
 // Status is the node's own view of itself.
 func (b *Balai) Status() (s api.Status, err error) {
-	err = b.Do("admin", http.MethodGet, "/node/status", nil, &s)
+	s, err = convert[api.Status](b.As("admin").NodeStatus(background))
 	if _, known := b.tokens.Load("admin"); err != nil && !known { // before there are accounts
 		return b.node.Status(context.Background())
 	}
@@ -178,8 +90,7 @@ func (b *Balai) Checkup() casework.Checkup { return b.node.Checkup(context.Backg
 func (b *Balai) Adjust(f func(*node.Config)) { f(&b.config) }
 
 func (b *Balai) members() (all []api.Member) {
-	var out struct{ Items []api.Member }
-	if b.Do("admin", http.MethodGet, "/members", nil, &out) == nil {
+	if out, err := convert[client.Page[api.Member]](b.As("admin").ListMembers(background)); err == nil {
 		return out.Items
 	}
 	list, err := b.node.Members(context.Background())
@@ -207,31 +118,32 @@ func (b *Balai) voters() (n int) {
 	return n
 }
 
-// Open opens a case and returns it.
-func (b *Balai) Open(name string, more map[string]any) casework.Case {
+func usualIntake(name string) client.IntakeInput {
+	return client.IntakeInput{
+		Urgency: "normal",
+		Basis:   "vital interest",
+		Claims:  []client.ClaimInput{{Kind: "name", Value: name, Standing: "stated"}},
+	}
+}
+
+// Open opens a case and returns it. more is nil, or says what differs from a usual case:
+// as a client.IntakeInput, or as a map.
+func (b *Balai) Open(name string, more any) casework.Case {
 	b.c.T.Helper()
-	in := map[string]any{
-		"urgency": "normal", "basis": "vital interest",
-		"claims": []map[string]string{{"kind": "name", "value": name, "standing": "stated"}},
-	}
-	for k, v := range more {
-		in[k] = v
-	}
+	in := b.merge(usualIntake(name), more)
 	var out struct{ Case casework.Case }
 	b.Must("worker", http.MethodPost, "/cases", in, &out)
 	b.c.keep(paper{of: out.Case.Handle, at: b.Code, opened: out.Case.ID})
 	return out.Case
 }
 
-// Case reads a case as its social worker, else as the head.
+// Case reads a case as the head.
 func (b *Balai) Case(id casework.CaseID) (casework.Overview, error) {
-	var out casework.Overview
-	err := b.Do("head", http.MethodGet, "/cases/"+string(id), nil, &out)
-	return out, err
+	return convert[casework.Overview](b.As("head").GetCase(background, string(id)))
 }
 
-// Offer offers a case to another balai.
-func (b *Balai) Offer(id casework.CaseID, to string, more map[string]any) casework.Handoff {
+// Offer offers a case to another balai. more is nil, a client.Terms or a map, as for Open.
+func (b *Balai) Offer(id casework.CaseID, to string, more any) casework.Handoff {
 	b.c.T.Helper()
 	h, err := b.TryOffer(id, to, more)
 	if err != nil {
@@ -241,8 +153,8 @@ func (b *Balai) Offer(id casework.CaseID, to string, more map[string]any) casewo
 }
 
 // TryOffer is Offer that may fail.
-func (b *Balai) TryOffer(id casework.CaseID, to string, more map[string]any) (h casework.Handoff, err error) {
-	if err = b.Do("head", http.MethodPost, "/cases/"+string(id)+"/transfers", letter(to, more), &h); err == nil {
+func (b *Balai) TryOffer(id casework.CaseID, to string, more any) (h casework.Handoff, err error) {
+	if err = b.Do("head", http.MethodPost, "/cases/"+string(id)+"/transfers", b.merge(usualTerms(to), more), &h); err == nil {
 		b.c.keep(paper{at: b.Code, offer: h.ID})
 	}
 	return h, err
@@ -250,9 +162,9 @@ func (b *Balai) TryOffer(id casework.CaseID, to string, more map[string]any) (h 
 
 // OfferGroup offers several cases under one letter; the handoffs come back in
 // the order of the cases.
-func (b *Balai) OfferGroup(ids []casework.CaseID, to string, more map[string]any) []casework.Handoff {
+func (b *Balai) OfferGroup(ids []casework.CaseID, to string, more any) []casework.Handoff {
 	b.c.T.Helper()
-	in := letter(to, more)
+	in := b.merge(usualTerms(to), more)
 	in["kind"], in["cases"] = casework.Transfer, ids
 	var out struct{ Handoffs []casework.Handoff }
 	b.Must("head", http.MethodPost, "/groups", in, &out)
@@ -262,17 +174,12 @@ func (b *Balai) OfferGroup(ids []casework.CaseID, to string, more map[string]any
 	return out.Handoffs
 }
 
-// letter is an offer that says enough, and more.
-func letter(to string, more map[string]any) map[string]any {
-	in := map[string]any{"to": to, "reason": "uji", "wanted": "fisioterapi", "basis": "vital interest", "basisWhy": "darurat"}
-	for k, v := range more {
-		in[k] = v
-	}
-	return in
+func usualTerms(to string) client.Terms {
+	return client.Terms{To: to, Reason: "uji", Wanted: "fisioterapi", Basis: "vital interest", BasisWhy: "darurat"}
 }
 
-// Act takes a step of a handoff as the head.
-func (b *Balai) Act(id casework.HandoffID, act string, in map[string]any) {
+// Act takes a step of a handoff as the head. in is nil, a client.Said or a map.
+func (b *Balai) Act(id casework.HandoffID, act string, in any) {
 	b.c.T.Helper()
 	if err := b.TryAct(id, act, in); err != nil {
 		b.c.T.Fatalf("%s: %s: %v", b.Code, act, err)
@@ -280,16 +187,13 @@ func (b *Balai) Act(id casework.HandoffID, act string, in map[string]any) {
 }
 
 // TryAct is Act that may fail.
-func (b *Balai) TryAct(id casework.HandoffID, act string, in map[string]any) error {
-	if in == nil {
-		in = map[string]any{}
-	}
-	return b.Do("head", http.MethodPost, "/handoffs/"+string(id)+"/"+act, in, nil)
+func (b *Balai) TryAct(id casework.HandoffID, act string, in any) error {
+	return b.Do("head", http.MethodPost, "/handoffs/"+string(id)+"/"+act, b.merge(in), nil)
 }
 
 // Handoff reads a handoff as the head; a zero one if it is not known here.
 func (b *Balai) Handoff(id casework.HandoffID) (h casework.Handoff) {
-	_ = b.Do("head", http.MethodGet, "/handoffs/"+string(id), nil, &h)
+	h, _ = convert[casework.Handoff](b.As("head").GetHandoff(background, string(id)))
 	return h
 }
 

@@ -1,48 +1,29 @@
 package nodetest
 
 import (
-	"bytes"
-	"encoding/json"
-	"io"
-	"mime/multipart"
-	"net/http"
+	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/client"
 )
 
 // Upload uploads a table of people as the head, and takes its columns for what
 // their headings say. It returns the import once every row was tried.
-func (b *Balai) Upload(file string) (u casework.Upload) {
+func (b *Balai) Upload(file string) casework.Upload {
 	b.c.T.Helper()
-	var form bytes.Buffer
-	w := multipart.NewWriter(&form)
-	part, err := w.CreateFormFile("file", "daftar.csv")
-	if err == nil {
-		_, err = io.WriteString(part, file)
-	}
-	if err == nil {
-		err = w.Close()
-	}
-	if err != nil {
-		b.c.T.Fatal(err)
-	}
-	answer, err := b.send("head", http.MethodPost, "/imports", &form, w.FormDataContentType())
-	if err == nil {
-		err = json.Unmarshal(answer, &u)
-	}
-	if err != nil {
-		b.c.T.Fatalf("%s uploads a table: %v", b.Code, err)
-	}
-	b.Must("head", http.MethodPost, "/imports/"+string(u.ID)+"/mapping", At{u.Version, map[string]any{
-		"targets": u.Targets, "urgency": u.Defaults.Urgency, "basis": u.Defaults.Basis,
-	}}, nil)
-	return b.Imported(u.ID)
+	u, err := b.As("head").UploadTable(background, client.File{Name: "daftar.csv", Content: strings.NewReader(file)})
+	b.require("upload a table", err)
+	mapping := client.MapImportInput{Targets: u.Targets, Urgency: u.Defaults.Urgency, Basis: u.Defaults.Basis}
+	_, err = b.As("head").MapImport(background, u.ID, u.Version, mapping)
+	b.require("map the columns of a table", err)
+	return b.Imported(casework.ImportID(u.ID))
 }
 
 // RunImport opens a case for each good row of an import.
 func (b *Balai) RunImport(u casework.Upload) casework.Upload {
 	b.c.T.Helper()
-	b.Must("head", http.MethodPost, "/imports/"+string(u.ID)+"/run", At{u.Version, map[string]any{}}, nil)
+	_, err := b.As("head").RunImport(background, string(u.ID), u.Version, client.RunImportInput{})
+	b.require("run an import", err)
 	return b.Imported(u.ID)
 }
 
@@ -50,8 +31,9 @@ func (b *Balai) RunImport(u casework.Upload) casework.Upload {
 func (b *Balai) Imported(id casework.ImportID) (u casework.Upload) {
 	b.c.T.Helper()
 	b.c.WaitFor("the import to be done", func() bool {
-		u = casework.Upload{}
-		return b.Do("head", http.MethodGet, "/imports/"+string(id), nil, &u) == nil && !u.Working()
+		var err error
+		u, err = convert[casework.Upload](b.As("head").GetImport(background, string(id)))
+		return err == nil && !u.Working()
 	})
 	return u
 }

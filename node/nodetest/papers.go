@@ -1,15 +1,11 @@
 package nodetest
 
 import (
-	"bytes"
-	"encoding/json"
-	"io"
-	"mime/multipart"
 	"net/http"
-	"net/url"
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/client"
 )
 
 // Edit changes a case as its social worker, against the version it had.
@@ -29,25 +25,20 @@ func (b *Balai) TryEdit(was casework.Case, p casework.Patch) error {
 func (b *Balai) Assign(id casework.CaseID) {
 	b.c.T.Helper()
 	over, err := b.Case(id)
-	if err != nil {
-		b.c.T.Fatalf("%s reads the case to assign it: %v", b.Code, err)
-	}
-	b.Must("head", http.MethodPost, "/cases/"+string(id)+"/assign", At{over.Case.Version, map[string]any{"lead": b.Worker()}}, nil)
+	b.require("read a case", err)
+	in := client.AssignCaseInput{Lead: new(string(b.Worker()))}
+	_, err = b.As("head").AssignCase(background, string(id), over.Case.Version, in)
+	b.require("assign a case", err)
 }
 
 // Worker is the id of the account of the social worker.
 func (b *Balai) Worker() casework.UserID {
 	b.c.T.Helper()
-	var out struct {
-		Items []struct {
-			ID    casework.UserID
-			Login string
-		}
-	}
-	b.Must("admin", http.MethodGet, "/users", nil, &out)
+	out, err := b.As("admin").ListUsers(background)
+	b.require("list the accounts", err)
 	for _, u := range out.Items {
 		if u.Login == "worker" {
-			return u.ID
+			return casework.UserID(u.ID)
 		}
 	}
 	b.c.T.Fatalf("%s has no social worker", b.Code)
@@ -58,24 +49,25 @@ func (b *Balai) Worker() casework.UserID {
 func (b *Balai) MoveStage(id casework.CaseID, to casework.Stage, why string) {
 	b.c.T.Helper()
 	over, err := b.Case(id)
-	if err != nil {
-		b.c.T.Fatalf("%s reads the case to move it: %v", b.Code, err)
-	}
-	b.Must("worker", http.MethodPost, "/cases/"+string(id)+"/stage", At{over.Case.Version, map[string]any{"stage": to, "why": why}}, nil)
+	b.require("read a case", err)
+	in := client.MoveStageInput{Stage: int(to), Why: why}
+	_, err = b.As("worker").MoveStage(background, string(id), over.Case.Version, in)
+	b.require("move a case to another stage", err)
 }
 
 // Note adds a note as the social worker; an addendum if the case is on its way.
 // From here on Check wants to find it.
 func (b *Balai) Note(id casework.CaseID, kind, text string) casework.Note {
 	b.c.T.Helper()
-	var n casework.Note
-	b.Must("worker", http.MethodPost, "/cases/"+string(id)+"/notes", map[string]any{"kind": kind, "text": text, "addendum": true}, &n)
+	in := client.NoteInput{Kind: kind, Text: text, Addendum: true}
+	n, err := convert[casework.Note](b.As("worker").AddNote(background, string(id), in))
+	b.require("add a note", err)
 	b.c.keep(paper{of: b.handle(id), at: b.Code, note: n.ID, text: text})
 	return n
 }
 
-// Consent adds a consent as the social worker.
-func (b *Balai) Consent(id casework.CaseID, in map[string]any) {
+// Consent adds a consent as the social worker. in is a client.ConsentInput or a map.
+func (b *Balai) Consent(id casework.CaseID, in any) {
 	b.c.T.Helper()
 	b.Must("worker", http.MethodPost, "/cases/"+string(id)+"/consents", in, nil)
 }
@@ -83,40 +75,19 @@ func (b *Balai) Consent(id casework.CaseID, in map[string]any) {
 // Claim adds what somebody said or showed about the person.
 func (b *Balai) Claim(id casework.CaseID, kind casework.ClaimKind, value string, s casework.Standing, source string) {
 	b.c.T.Helper()
-	b.Must("worker", http.MethodPost, "/cases/"+string(id)+"/claims", map[string]any{
-		"claims": []map[string]any{{"kind": kind, "value": value, "standing": s, "source": source}},
-	}, nil)
+	claims := []client.ClaimInput{{Kind: string(kind), Value: value, Standing: string(s), Source: source}}
+	_, err := b.As("worker").AddClaims(background, string(id), client.AddClaimsInput{Claims: claims})
+	b.require("add a claim", err)
 }
 
 // Document adds a document as the social worker; an addendum if the case is on
 // its way. From here on Check wants to find it, with this content.
 func (b *Balai) Document(id casework.CaseID, kind, title, content string) casework.Document {
 	b.c.T.Helper()
-	var form bytes.Buffer
-	w := multipart.NewWriter(&form)
-	for _, f := range [][2]string{{"kind", kind}, {"title", title}, {"addendum", "true"}} {
-		if err := w.WriteField(f[0], f[1]); err != nil {
-			b.c.T.Fatal(err)
-		}
-	}
-	file, err := w.CreateFormFile("file", "berkas.txt")
-	if err != nil {
-		b.c.T.Fatal(err)
-	}
-	if _, err := io.WriteString(file, content); err != nil {
-		b.c.T.Fatal(err)
-	}
-	if err := w.Close(); err != nil {
-		b.c.T.Fatal(err)
-	}
-	answer, err := b.send("worker", http.MethodPost, "/cases/"+string(id)+"/documents", &form, w.FormDataContentType())
-	if err != nil {
-		b.c.T.Fatalf("%s adds a document: %v", b.Code, err)
-	}
-	var d casework.Document
-	if err := json.Unmarshal(answer, &d); err != nil {
-		b.c.T.Fatal(err)
-	}
+	in := client.AddDocumentInput{Kind: kind, Title: title, Addendum: true}
+	file := client.File{Name: "berkas.txt", Content: strings.NewReader(content)}
+	d, err := convert[casework.Document](b.As("worker").AddDocument(background, string(id), in, file))
+	b.require("add a document", err)
 	b.c.keep(paper{of: b.handle(id), at: b.Code, document: d.ID, text: content})
 	return d
 }
@@ -124,94 +95,69 @@ func (b *Balai) Document(id casework.CaseID, kind, title, content string) casewo
 // Notes returns all notes of a case, newest first, as the head sees them.
 func (b *Balai) Notes(id casework.CaseID) []casework.Note {
 	b.c.T.Helper()
-	return pages[casework.Note](b, "/cases/"+string(id)+"/notes")
+	return wholeList[casework.Note](b, func(cursor string) (client.Page[client.Note], error) {
+		return b.As("head").ListNotes(background, string(id), client.ListNotesQuery{Cursor: cursor, Limit: new(100)})
+	})
 }
 
 // Documents returns all documents of a case, as the head sees them.
 func (b *Balai) Documents(id casework.CaseID) []casework.Document {
 	b.c.T.Helper()
-	return pages[casework.Document](b, "/cases/"+string(id)+"/documents")
+	return wholeList[casework.Document](b, func(cursor string) (client.Page[client.Document], error) {
+		return b.As("head").ListDocuments(background, string(id), client.ListDocumentsQuery{Cursor: cursor, Limit: new(100)})
+	})
 }
 
 // Outbox returns all commands of a balai in a state; "" is all.
 func (b *Balai) Outbox(state string) []casework.Queued {
 	b.c.T.Helper()
-	return pages[casework.Queued](b, "/outbox"+query("state", state))
+	return wholeList[casework.Queued](b, func(cursor string) (client.Page[client.Queued], error) {
+		return b.As("head").Outbox(background, client.OutboxQuery{State: state, Cursor: cursor, Limit: new(100)})
+	})
 }
 
 // Handoffs returns all handoffs of a balai in a box and a state; "" is all.
 func (b *Balai) Handoffs(box casework.Box, state string) []casework.Handoff {
 	b.c.T.Helper()
-	return pages[casework.Handoff](b, "/handoffs"+query("box", string(box), "state", state))
+	return wholeList[casework.Handoff](b, b.handoffPages(box, state))
+}
+
+func (b *Balai) handoffPages(box casework.Box, state string) func(string) (client.Page[client.Handoff], error) {
+	return func(cursor string) (client.Page[client.Handoff], error) {
+		q := client.ListHandoffsQuery{Box: string(box), State: state, Cursor: cursor, Limit: new(100)}
+		return b.As("head").ListHandoffs(background, q)
+	}
 }
 
 // Inbox returns what a balai knows of the handoffs to it; nothing if it cannot be
 // asked now.
 func (b *Balai) Inbox() map[casework.HandoffID]casework.Handoff {
 	all := map[casework.HandoffID]casework.Handoff{}
-	cursor := ""
-	for {
-		var page casework.Page[casework.Handoff]
-		if b.Do("head", http.MethodGet, "/handoffs"+query("box", string(casework.In), "limit", "100", "cursor", cursor), nil, &page) != nil {
-			return all
-		}
-		for _, h := range page.Items {
+	for item, err := range client.All(b.handoffPages(casework.In, "")) {
+		if h, err := convert[casework.Handoff](item, err); err == nil {
 			all[h.ID] = h
 		}
-		if cursor = page.Next; cursor == "" {
-			return all
-		}
 	}
-}
-
-// query is the part of an address that narrows a list; what is empty is left out.
-func query(pairs ...string) string {
-	v := url.Values{}
-	for i := 0; i < len(pairs); i += 2 {
-		if pairs[i+1] != "" {
-			v.Set(pairs[i], pairs[i+1])
-		}
-	}
-	if len(v) == 0 {
-		return ""
-	}
-	return "?" + v.Encode()
-}
-
-// pages reads a whole list as the head.
-func pages[T any](b *Balai, path string) (all []T) {
-	b.c.T.Helper()
-	mark := "?"
-	if strings.Contains(path, "?") {
-		mark = "&"
-	}
-	cursor := ""
-	for {
-		var page casework.Page[T]
-		at := path + mark + "limit=100"
-		if cursor != "" {
-			at += "&cursor=" + cursor
-		}
-		b.Must("head", http.MethodGet, at, nil, &page)
-		all = append(all, page.Items...)
-		if cursor = page.Next; cursor == "" {
-			return all
-		}
-	}
+	return all
 }
 
 // handle is the name of a case here in the ledger.
 func (b *Balai) handle(id casework.CaseID) string {
 	b.c.T.Helper()
 	over, err := b.Case(id)
-	if err != nil {
-		b.c.T.Fatalf("%s reads a case: %v", b.Code, err)
-	}
+	b.require("read a case", err)
 	return over.Case.Handle
 }
 
 // content reads a document as the head.
 func (b *Balai) content(id casework.CaseID, d casework.DocumentID) (string, error) {
-	text, err := b.send("head", http.MethodGet, "/cases/"+string(id)+"/documents/"+string(d), nil, "")
+	text, err := client.ReadAll(b.As("head").GetDocument(background, string(id), string(d)))
 	return string(text), err
+}
+
+// Close ends a case of a person who has died, which needs no more papers.
+func (b *Balai) Close(c casework.Case) {
+	b.c.T.Helper()
+	_, err := b.As("worker").CloseCase(background, string(c.ID), c.Version, client.CloseCaseInput{Reason: "meninggal dunia"})
+	b.require("close a case", err)
 }

@@ -1,0 +1,41 @@
+package nodetest
+
+import "os"
+
+// An Image is all that lay on the disk of a balai at one moment, as the snapshot of a
+// virtual machine holds it.
+type Image struct {
+	dir    string
+	key    string // that opens it
+	papers int    // how much had been acknowledged by then
+}
+
+// Image copies the disk of a balai that has stopped.
+func (b *Balai) Image() Image {
+	b.c.T.Helper()
+	tree, err := map[string]glance(nil), error(nil)
+	b.c.WaitFor("the disk of "+b.Code+" to be quiet", func() bool {
+		tree, err = look(b.Dir)
+		return tree != nil || err != nil
+	})
+	dir := ""
+	if err == nil {
+		dir, err = copyTree(b.c.dir, b.Code, b.Dir, tree)
+	}
+	if err != nil {
+		b.c.T.Fatal(err)
+	}
+	return Image{dir, b.config.Key, b.c.acknowledged()}
+}
+
+// PutBack gives a balai that has stopped the disk that it had then. What it wrote
+// since is gone, and Check no longer asks for it.
+func (b *Balai) PutBack(i Image) {
+	b.c.T.Helper()
+	old := b.Dir
+	b.Dir, b.config.Dir, b.config.Key = i.dir, i.dir, i.key
+	if err := os.RemoveAll(old); err != nil {
+		b.c.T.Fatal(err)
+	}
+	b.c.forget(b.Code, i.papers)
+}
