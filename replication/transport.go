@@ -34,6 +34,7 @@ type transport struct {
 	peers                  contacts
 	away                   away
 	loads                  loads
+	noBatches              sync.Map // addresses of peers whose program is older
 	arriving               *arriving
 	beat                   time.Duration // the longest pause of raft between two heartbeats to a peer that is away
 
@@ -110,8 +111,7 @@ func (t *transport) AppendEntries(id raft.ServerID, to raft.ServerAddress, req *
 func (t *transport) append(id raft.ServerID, to raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	heartbeat := req.PrevLogEntry == 0 && len(req.Entries) == 0
 	made := time.Now()
-	req.Entries = portion(req.Entries, t.loads.get(string(to))) // raft goes on behind the last
-	err := t.NetworkTransport.AppendEntries(id, to, req, resp)
+	err := t.sendEntries(id, to, req, resp)
 	if err == nil && resp.Term == req.Term {
 		t.peers.follows(string(to), req.Term, made)
 	}
@@ -249,6 +249,10 @@ func (t *transport) forward(peer string, calls <-chan raft.RPC) {
 func (t *transport) pass(peer string, call raft.RPC) {
 	if part := partIn(call.Command); part != nil {
 		t.wg.Go(func() { t.takePart(peer, call, part) }) // heartbeats do not wait for it
+		return
+	}
+	if err := expandBatch(call.Command); err != nil {
+		t.refuse(peer, call, err)
 		return
 	}
 	if err := t.judge.signatures(call.Command); err != nil {
