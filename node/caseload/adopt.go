@@ -22,7 +22,7 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 	m := &merge{file: f, from: from, blobs: blobs}
 	for _, part := range []func() error{
 		func() error { return m.person(casework.Person{Claims: a.Claims}, false) },
-		func() error { return m.notes(a.Notes) },
+		func() error { return m.lateNotes(a.Notes) },
 		func() error { return m.documents(a.Documents) },
 		func() error { return m.consents(a.Consents) },
 		func() error { return m.filled(a.Filled) },
@@ -70,6 +70,9 @@ func (cs *Cases) Adopt(tx casework.Tx, b casework.Bundle, a casework.Arrival) (c
 			return f.c, err
 		}
 		return f.c, f.save(true)
+	}
+	if err := m.keepChanges(b, a.Handoff); err != nil {
+		return f.c, err
 	}
 	t := turn{
 		handoff: a.Handoff, from: linkNone, to: linkArriving, state: casework.Arriving, step: casework.Step{What: casework.Came, Other: a.From},

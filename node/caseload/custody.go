@@ -163,6 +163,20 @@ func (cs *Cases) Revive(tx casework.Tx, id casework.CaseID, h casework.HandoffID
 	return f.setLink(h, linkNone)
 }
 
+// Unclose opens a case that is closed here though the ledger gave it to another balai, so
+// that it can be handed over: it was not for this balai to close. Any other case stays as it is.
+func (cs *Cases) Unclose(tx casework.Tx, id casework.CaseID) error {
+	f, err := cs.file(tx, id, "")
+	if err != nil || f.c.State != casework.Closed {
+		return err
+	}
+	f.c.State, f.c.Ended, f.c.Reason = casework.Open, time.Time{}, ""
+	if err := f.save(false); err != nil { // first, so that the step is no edit that follows the case
+		return err
+	}
+	return f.step(casework.Step{What: casework.WasReopened})
+}
+
 // SawEpoch notes the custody epoch of a case as the ledger has it. It never
 // goes back, and changes nothing that people edit.
 func (cs *Cases) SawEpoch(tx casework.Tx, id casework.CaseID, epoch uint64) error {

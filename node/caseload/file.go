@@ -144,7 +144,7 @@ func (f *file) step(s casework.Step) error {
 	} else {
 		s.Written = f.now
 	}
-	return put(f.tx, casework.Steps, f.c.ID, s.ID, s)
+	return put(f.tx, casework.Steps, f.c.ID, s.ID, f.withChanges(s))
 }
 
 // write runs f on a case as one use case: gate, change, audit line.

@@ -74,6 +74,11 @@ func (cs *Cases) Addenda(tx casework.Tx, id casework.CaseID, of casework.Owed) (
 	})
 	if !of.Since.IsZero() {
 		a.Claims = slices.DeleteFunc(b.Person.Claims, func(c casework.Claim) bool { return c.Balai != cs.cfg.Balai })
+		changes, err := changeNotes(tx, b.Case, of.Handoff)
+		if err != nil {
+			return a, err
+		}
+		a.Notes = append(a.Notes, changes...)
 	}
 	a.Letters = b.Letters // all of them: that of an offer is signed when the packet is packed already
 	return a, nil

@@ -51,6 +51,8 @@ type Moves interface {
 	Thaw(tx casework.Tx, id casework.CaseID, h casework.HandoffID) (casework.Case, error)
 	// Revive lets a transfer that had ended here freeze the case again.
 	Revive(tx casework.Tx, id casework.CaseID, h casework.HandoffID) error
+	// Unclose opens a case that is closed here though another balai received it.
+	Unclose(tx casework.Tx, id casework.CaseID) error
 	// HandOver leaves a stub of a case that another balai has received.
 	HandOver(tx casework.Tx, s casework.Stub) (casework.Case, error)
 	// TakeOver makes an arriving case editable here. at is when the person came; zero: now.

@@ -137,6 +137,11 @@ func (d *Desk) newRecord(tx casework.Tx, s seen) (rec record, err error) {
 		return rec, err
 	}
 	rec.Held = string(rec.Case)
+	if h.Stage == ledger.Received {
+		if err := d.cfg.Cases.Unclose(tx, rec.Case); err != nil {
+			return rec, err
+		}
+	}
 	b, err := d.cfg.Cases.Export(tx, rec.Case)
 	if err != nil {
 		return rec, err
@@ -421,6 +426,9 @@ func (d *Desk) endOpen(tx casework.Tx, c *casework.Case, s seen) error {
 }
 
 func (d *Desk) takenAway(tx casework.Tx, id casework.CaseID, by casework.HandoffID, to casework.BalaiCode, s seen) error {
+	if err := d.cfg.Cases.Unclose(tx, id); err != nil {
+		return err
+	}
 	b, err := d.cfg.Cases.Export(tx, id)
 	if err != nil {
 		return err

@@ -1,0 +1,131 @@
+package caseload
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+)
+
+// A node whose whole disk was set back cannot know it before it hears the ledger, and lets
+// people edit a case that has left since. Such an edit must not overwrite what the
+// responsible balai decided, and must not be lost: it follows the case as an addendum.
+//
+// The addendum has the id of its step. A balai that has this step got the edit with the
+// file and drops the addendum. So no clock, which may be set back too, decides what is new.
+
+// stepRow is a row of Steps. Only the Step travels with the file.
+type stepRow struct {
+	casework.Step
+	Changes []string `json:"changes,omitempty"` // one line for each field, in Indonesian as all of the file
+}
+
+var urgencyWords = map[casework.Urgency]string{
+	casework.Within24h: "darurat, 24 jam",
+	casework.Within3d:  "mendesak, 3 hari",
+	casework.NotUrgent: "biasa",
+}
+
+// sharedFields are the names and values of those fields of c that matter to another balai.
+func sharedFields(c casework.Case) [][2]string {
+	state := "terbuka"
+	if c.State == casework.Closed {
+		state = "ditutup, " + c.Reason
+	}
+	return [][2]string{
+		{"Keadaan kasus", state},
+		{"Tahap", fmt.Sprint(uint8(c.Stage))},
+		{"Urgensi", urgencyWords[c.Urgency]},
+		{"Model layanan", string(c.Mode)},
+		{"Klaster", c.Cluster},
+		{"Kategori PPKS", casework.Joined(c.PPKS)},
+		{"Ragam disabilitas", casework.Joined(c.Ragam)},
+		{"Kelompok rahasia", casework.Joined(c.Secrecy)},
+		{"Dasar pemrosesan", string(c.Basis)},
+		{"Cara masuk", c.Source},
+		{"Kebutuhan", c.Need},
+	}
+}
+
+// withChanges returns the row of a step, with the fields that somebody changed by it.
+func (f *file) withChanges(s casework.Step) stepRow {
+	row := stepRow{Step: s}
+	switch s.What {
+	case casework.WasEdited, casework.WasMoved, casework.WasClosed, casework.WasReopened:
+		before := sharedFields(f.was)
+		for i, field := range sharedFields(f.c) {
+			if field != before[i] {
+				row.Changes = append(row.Changes, field[0]+": "+cmp.Or(field[1], "-"))
+			}
+		}
+	}
+	return row
+}
+
+// changeNotes returns an addendum for each step by which somebody here changed fields of c.
+func changeNotes(tx casework.Tx, c casework.Case, h casework.HandoffID) (notes []casework.Note, err error) {
+	rows, err := casework.RowsOf[stepRow](tx, casework.Steps, c.ID)
+	for _, s := range rows {
+		if len(s.Changes) == 0 {
+			continue
+		}
+		n := casework.Note{
+			ID:           casework.NoteID(s.ID),
+			Case:         c.ID,
+			At:           s.At,
+			Written:      cmp.Or(s.Written, s.At),
+			By:           s.By,
+			Balai:        s.Balai,
+			Kind:         "progress",
+			Confidential: len(c.Secrecy)+len(c.Cleared) > 0, // the case may not be secret there yet
+			Addendum:     true,
+			Handoff:      h,
+			Version:      1,
+		}
+		text := []rune(strings.TrimSpace(fmt.Sprintf(
+			"Diubah di %s sebelum balai itu tahu bahwa kasus sudah pindah. Periksa, lalu terapkan bila perlu.\n%s\n%s",
+			s.Balai, strings.Join(s.Changes, "\n"), s.Words,
+		)))
+		for _, part := range []*string{&n.Text, &n.Response, &n.FollowUp} { // one field alone may fill a note
+			size := min(len(text), casework.MaxText)
+			*part, text = string(text[:size]), text[size:]
+		}
+		notes = append(notes, n)
+	}
+	return notes, err
+}
+
+// withoutSteps returns the notes that tell of none of these steps.
+func withoutSteps(notes []casework.Note, steps []casework.Step) []casework.Note {
+	known := make(map[string]bool, len(steps))
+	for _, s := range steps {
+		known[s.ID] = true
+	}
+	return slices.DeleteFunc(slices.Clone(notes), func(n casework.Note) bool { return known[string(n.ID)] })
+}
+
+// lateNotes adds the notes that follow a case, except those about edits that came with its file.
+func (m *merge) lateNotes(list []casework.Note) error {
+	steps, err := casework.RowsOf[casework.Step](m.tx, casework.Steps, m.c.ID)
+	if err != nil {
+		return err
+	}
+	return m.notes(withoutSteps(list, steps))
+}
+
+// keepChanges saves as addenda the edits made here that a returning file lacks, before its
+// fields overwrite them.
+func (m *merge) keepChanges(b casework.Bundle, h casework.HandoffID) error {
+	notes, err := changeNotes(m.tx, m.c, h)
+	if err != nil {
+		return err
+	}
+	for _, n := range withoutSteps(notes, b.Steps) {
+		if err := m.missing(casework.Notes, string(n.ID), n); err != nil {
+			return err
+		}
+	}
+	return nil
+}

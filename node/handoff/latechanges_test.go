@@ -1,0 +1,70 @@
+package handoff_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/nodetest/wait"
+)
+
+// People edit a case on a disk that was set back as a whole. Whoever has the case now reads
+// each such edit as an addendum, and none that came with the file; no field changes there.
+func TestEditsOnAnOldDiskFollowTheCase(t *testing.T) {
+	for name, tt := range map[string]struct {
+		way    []casework.BalaiCode
+		closed bool
+	}{
+		"it left":                {[]casework.BalaiCode{"GWA"}, false},
+		"it went on":             {[]casework.BalaiCode{"GWA", "MGL"}, false},
+		"it came back":           {[]casework.BalaiCode{"GWA", "SRK"}, false},
+		"closed, and it left":    {[]casework.BalaiCode{"GWA"}, true},
+		"closed, and it is back": {[]casework.BalaiCode{"GWA", "SRK"}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := found(t, 67, "MGL", "SRK", "GWA")
+			srk := w.balai["SRK"]
+			id := srk.open("GWA", "MGL", "SRK")
+			edit := func(need string) {
+				if _, err := srk.cases.Edit(t.Context(), head, id, srk.theCase(id).Version, casework.Patch{Need: &need}); err != nil {
+					t.Fatal(err)
+				}
+			}
+			edit("a bed")
+			srk.level()
+			old := srk.snapshot()
+			has, there := srk, id
+			for _, code := range tt.way {
+				_, there = has.moves(there, w.balai[code])
+				has = w.balai[code]
+			}
+			w.settled()
+			srk.cable(false)
+			srk.turnBack(old, false)
+			edit("insulin " + strings.Repeat("x", casework.MaxText-8))
+			want := []string{"Kebutuhan: insulin"}
+			if tt.closed {
+				if _, err := srk.cases.Close(t.Context(), head, id, srk.theCase(id).Version, "meninggal dunia", ""); err != nil {
+					t.Fatal(err)
+				}
+				want = append(want, "ditutup, meninggal dunia")
+			}
+			srk.cable(true)
+			told := func(text string) bool {
+				return slices.ContainsFunc(has.notes(there), func(n string) bool { return strings.Contains(n, text) })
+			}
+			for _, text := range want {
+				wait.For(t, text, func() bool { return told(text) })
+			}
+			wait.For(t, "the case to stand right", func() bool { return len(w.custodyFaults()) == 0 })
+			w.settled()
+			if told("a bed") {
+				t.Error("an edit that came with the file came again")
+			}
+			if c := has.theCase(there); c.Need != "a bed" || c.State != casework.Open {
+				t.Errorf("the case is %s and needs %.20q", c.State, c.Need)
+			}
+		})
+	}
+}
