@@ -147,3 +147,60 @@ func (w *bench) nothingSays(tx casework.Tx, word string) error {
 	}
 	return nil
 }
+
+// Three people of a family are offered with one letter, and two of them go. When one is
+// erased, at either end, the others keep that letter without the name, and can travel on.
+func TestErasedFromACollectiveOffer(t *testing.T) {
+	t.Parallel()
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	srk, mgl := c.Of("SRK"), c.Of("MGL")
+	ids := []casework.CaseID{srk.Open(rare+" Kencana", nil).ID, srk.Open("Budi Kencana", nil).ID, srk.Open("Tono Kencana", nil).ID}
+	group := srk.OfferGroup(ids, "MGL", map[string]any{
+		"basisWhy": rare + " sakit",
+		"reason":   "Budi Kencana ikut " + strings.ToUpper(rare) + ", kakaknya",
+	})
+	of := map[casework.CaseID]casework.HandoffID{}
+	for _, h := range group {
+		of[h.Case] = h.ID
+		mgl.WaitStage(h.ID, "offered")
+	}
+	mgl.Act(of[ids[2]], "decline", map[string]any{"reason": "penuh", "text": "hanya " + rare + " dan Budi"})
+	srk.WaitStage(of[ids[2]], "declined")
+	for _, id := range ids[:2] {
+		mgl.Act(of[id], "accept", map[string]any{"text": "sekamar dengan " + rare, "worker": mgl.Open("Pengantar", nil).Lead})
+		c.WaitFor("the packet", func() bool { return mgl.Handoff(of[id]).Packet == "here" })
+		mgl.Act(of[id], "receive", nil)
+		srk.WaitStage(of[id], "received")
+		mgl.WaitStage(of[id], "received")
+		c.WaitFor("the letter to follow", func() bool {
+			var letters struct{ Items []casework.LetterCard }
+			mgl.Must("head", http.MethodGet, "/letters?kind=referral&handoff="+string(of[id]), nil, &letters)
+			return len(letters.Items) > 0
+		})
+	}
+	arrived, err := mgl.Case(mgl.Handoff(of[ids[0]]).Case)
+	if err != nil {
+		t.Fatal(err)
+	}
+	mgl.Close(arrived.Case)
+	for b, id := range map[*nodetest.Balai]casework.CaseID{srk: ids[0], mgl: arrived.Case.ID} {
+		var e casework.Erasure
+		b.Must("head", http.MethodPost, "/cases/"+string(id)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
+		w := &bench{t: t, b: b}
+		dpo := w.enter("dpo", casework.DPO, casework.SameBalai)
+		if status, text := w.once(dpo, "tegaskan", http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {
+			t.Fatalf("confirm: %d %s", status, text)
+		}
+	}
+	brother := mgl.Handoff(of[ids[1]])
+	if got := brother.Summary.Reason; got != "Budi Kencana ikut […], kakaknya" {
+		t.Errorf("the brother's offer says %q", got)
+	}
+	given(c, mgl, c.Of("GWA"), brother.Case)
+	for _, b := range []*nodetest.Balai{srk, mgl, c.Of("GWA")} {
+		b.Stop()
+	}
+	for _, b := range []*nodetest.Balai{srk, mgl} {
+		b.Inside(func(tx casework.Tx) error { return (&bench{t: t, b: b}).nothingSays(tx, rare) })
+	}
+}

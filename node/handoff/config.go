@@ -144,6 +144,8 @@ type Letters interface {
 	Along(tx casework.Tx, by casework.Actor, h casework.Handoff, act string, said casework.Said) error
 	// Void revokes the letter of an act that does not count.
 	Void(tx casework.Tx, id casework.HandoffID, act, why string) error
+	// Redact takes an erased person out of the letters of a handoff.
+	Redact(tx casework.Tx, id casework.HandoffID, redact func(texts ...*string) bool) error
 }
 
 // Partners run no node. partner.Register is one.

@@ -191,68 +191,6 @@ func (d *Desk) forgetParcel(ctx context.Context, id casework.HandoffID) error {
 	})
 }
 
-// Forget removes the sealed copies of cases that are to be erased, whoever they were
-// sealed to, and returns all handoffs about them: what people wrote in one lies under
-// the case or under the handoff. It may be called again.
-func (d *Desk) Forget(ctx context.Context, cases []casework.CaseID) (about []casework.HandoffID, err error) {
-	var due []record
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		handles := map[string]bool{}
-		for _, id := range cases {
-			c, err := casework.CaseOf(tx, id)
-			if err != nil && !errors.Is(err, casework.NotFound) {
-				return err
-			}
-			handles[c.Handle] = c.Handle != ""
-		}
-		return eachRecord(tx, "", func(r record) (bool, error) {
-			if slices.Contains(cases, r.Case) || handles[r.Handle] {
-				due, about = append(due, r), append(about, r.ID)
-			}
-			return true, nil
-		})
-	})
-	if err != nil {
-		return nil, err
-	}
-	for _, r := range due {
-		if err := errors.Join(d.cfg.Files.DropPacket("in-"+string(r.ID)), d.dropPacket(ctx, r)); err != nil {
-			return nil, err
-		}
-	}
-	return about, d.strike(ctx, cases)
-}
-
-// strike takes cases out of offers that were prepared for several people and lie with
-// the case of another. One that still waits goes back to who prepared it: its letter
-// spoke of all of them.
-func (d *Desk) strike(ctx context.Context, cases []casework.CaseID) error {
-	gone := func(id casework.CaseID) bool { return slices.Contains(cases, id) }
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		due := map[string]casework.Prepared{}
-		err := tx.All(casework.PreparedRows, func(owner, _ string, decode func(any) error) (bool, error) {
-			if gone(casework.CaseID(owner)) {
-				return true, nil // gone with its key
-			}
-			var p casework.Prepared
-			err := decode(&p)
-			if o := p.What.Offer; o != nil && slices.ContainsFunc(o.Cases, gone) {
-				due[owner+p.ID] = p
-			}
-			return true, err
-		})
-		for _, p := range due {
-			o := p.What.Offer
-			p.What = casework.NewPrepared{Offer: &casework.NewOffer{Kind: o.Kind, To: o.To, Cases: slices.DeleteFunc(o.Cases, gone)}}
-			if p.Talk, p.Version, p.Changed = nil, p.Version+1, d.now(); p.Open() {
-				p.State = casework.PreparedReturned
-			}
-			err = errors.Join(err, putPrepared(tx, string(p.Case), p))
-		}
-		return err
-	})
-}
-
 // Blobs calls f for the name of each blob that handoffs still need. Whoever
 // sweeps blobs that no row names must keep these.
 func (d *Desk) Blobs(f func(name string)) error {

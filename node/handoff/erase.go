@@ -1,0 +1,266 @@
+package handoff
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"serasi/node/casework"
+)
+
+// Forget removes the sealed copies of cases that are to be erased, whoever they were
+// sealed to, and returns all handoffs about them: what people wrote in one lies under
+// the case or under the handoff. It may be called again.
+func (d *Desk) Forget(ctx context.Context, cases []casework.CaseID) (about []casework.HandoffID, err error) {
+	var due []record
+	err = d.cfg.Store.View(func(tx casework.Tx) error {
+		handles := map[string]bool{}
+		for _, id := range cases {
+			c, err := casework.CaseOf(tx, id)
+			if err != nil && !errors.Is(err, casework.NotFound) {
+				return err
+			}
+			handles[c.Handle] = c.Handle != ""
+		}
+		return eachRecord(tx, "", func(r record) (bool, error) {
+			if slices.Contains(cases, r.Case) || handles[r.Handle] {
+				due, about = append(due, r), append(about, r.ID)
+			}
+			return true, nil
+		})
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range due {
+		if err := errors.Join(d.cfg.Files.DropPacket("in-"+string(r.ID)), d.dropPacket(ctx, r)); err != nil {
+			return nil, err
+		}
+	}
+	if err := d.strike(ctx, cases); err != nil {
+		return nil, err
+	}
+	return about, d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.redactCompanions(tx, cases, due) })
+}
+
+// strike takes cases out of offers that were prepared for several people and lie with
+// the case of another. One that still waits goes back to who prepared it: its letter
+// spoke of all of them.
+func (d *Desk) strike(ctx context.Context, cases []casework.CaseID) error {
+	gone := func(id casework.CaseID) bool { return slices.Contains(cases, id) }
+	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		due := map[string]casework.Prepared{}
+		err := tx.All(casework.PreparedRows, func(owner, _ string, decode func(any) error) (bool, error) {
+			if gone(casework.CaseID(owner)) {
+				return true, nil // gone with its key
+			}
+			var p casework.Prepared
+			err := decode(&p)
+			if o := p.What.Offer; o != nil && slices.ContainsFunc(o.Cases, gone) {
+				due[owner+p.ID] = p
+			}
+			return true, err
+		})
+		for _, p := range due {
+			o := p.What.Offer
+			p.What = casework.NewPrepared{Offer: &casework.NewOffer{Kind: o.Kind, To: o.To, Cases: slices.DeleteFunc(o.Cases, gone)}}
+			if p.Talk, p.Version, p.Changed = nil, p.Version+1, d.now(); p.Open() {
+				p.State = casework.PreparedReturned
+			}
+			err = errors.Join(err, putPrepared(tx, string(p.Case), p))
+		}
+		return err
+	})
+}
+
+// A collective offer has one text for all its people, and each of their files keeps a copy:
+// in the handoff, in its letters, and in later offers that began with that text. When one
+// of them is erased, the others keep the text, which their care rests on, without the names
+// and numbers of that person.
+
+// erasedMark stands where a name stood. It is no longer than any name, so that no text
+// outgrows the limit at which another balai would refuse the file.
+const erasedMark = "[…]"
+
+// identifying are the claims by which a text names a person.
+var identifying = []casework.ClaimKind{
+	casework.ClaimName, casework.ClaimAlias, casework.ClaimNIK, casework.ClaimKK, casework.ClaimPhone, casework.ClaimBPJS,
+}
+
+// nameSet holds words that name people, in lower case.
+type nameSet map[string]bool
+
+func betweenWords(r rune) bool {
+	return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !unicode.IsMark(r)
+}
+
+// namesOf returns the words that name the people of those cases that are still here.
+func namesOf(tx casework.Tx, cases ...casework.CaseID) (nameSet, error) {
+	names := nameSet{}
+	for _, id := range cases {
+		c, err := casework.CaseOf(tx, id)
+		if errors.Is(err, casework.NotFound) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		p, err := casework.PersonOf(tx, c)
+		if err != nil {
+			return nil, err
+		}
+		for _, claim := range p.Claims {
+			if !slices.Contains(identifying, claim.Kind) || claim.Value == casework.NotYet {
+				continue
+			}
+			for w := range strings.FieldsFuncSeq(strings.ToLower(claim.Value), betweenWords) {
+				names[w] = utf8.RuneCountInString(w) > 2 // "M." and "di" name nobody
+			}
+		}
+	}
+	return names, nil
+}
+
+// redact replaces the names in texts, and reports whether it found any.
+func (names nameSet) redact(texts ...*string) (found bool) {
+	for _, text := range texts {
+		var out strings.Builder
+		rest := *text
+		for w := range strings.FieldsFuncSeq(*text, betweenWords) {
+			var gap string
+			gap, rest, _ = strings.Cut(rest, w)
+			if names[strings.ToLower(w)] {
+				w, found = erasedMark, true
+			}
+			out.WriteString(gap + w)
+		}
+		*text = out.String() + rest
+	}
+	return found
+}
+
+// companions returns all handoffs of the people who were offered together with the erased.
+func companions(tx casework.Tx, erased []record) (list []record, err error) {
+	if !slices.ContainsFunc(erased, func(e record) bool { return e.Group != "" }) {
+		return nil, nil
+	}
+	together := func(r record) bool {
+		return r.Group != "" && slices.ContainsFunc(erased, func(e record) bool { return e.Group == r.Group && e.From == r.From })
+	}
+	cases := map[casework.CaseID]bool{}
+	err = eachRecord(tx, "", func(r record) (bool, error) {
+		if together(r) && r.Case != "" {
+			cases[r.Case] = true
+		}
+		return true, nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	err = eachRecord(tx, "", func(r record) (bool, error) {
+		if (together(r) || cases[r.Case]) && !slices.ContainsFunc(erased, func(e record) bool { return e.ID == r.ID }) {
+			list = append(list, r)
+		}
+		return true, nil
+	})
+	return list, err
+}
+
+// redactCompanions takes the people of cases out of the handoffs and letters of those who
+// were offered with them. A name that a companion has too, such as that of the family, stays.
+func (d *Desk) redactCompanions(tx casework.Tx, cases []casework.CaseID, erased []record) error {
+	others, err := companions(tx, erased)
+	if err != nil {
+		return err
+	}
+	for _, r := range others {
+		names, err := namesOf(tx, cases...)
+		if err != nil {
+			return err
+		}
+		if r.Case != "" {
+			own, err := namesOf(tx, r.Case)
+			if err != nil {
+				return err
+			}
+			maps.DeleteFunc(names, func(w string, _ bool) bool { return own[w] })
+		}
+		if err := errors.Join(names.redactHandoff(tx, r), names.redactPrepared(tx, r)); err != nil {
+			return err
+		}
+		if d.cfg.Letters != nil {
+			if err := d.cfg.Letters().Redact(tx, r.ID, names.redact); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (names nameSet) redactOffer(o *casework.NewOffer) bool {
+	return o != nil && names.redact(&o.Reason, &o.Wanted, &o.Given, &o.Health, &o.Journey, &o.Contact, &o.BasisWhy)
+}
+
+func (names nameSet) redactRemark(text *string, form map[string]string) bool {
+	found := names.redact(text)
+	for key, value := range form {
+		if names.redact(&value) {
+			form[key], found = value, true
+		}
+	}
+	return found
+}
+
+func (names nameSet) redactHandoff(tx casework.Tx, r record) error {
+	if r.Held == "" { // it was forgotten after its term
+		return nil
+	}
+	p, err := loadParcel(tx, r)
+	if err != nil {
+		return err
+	}
+	found := names.redactOffer(p.Terms)
+	if s := p.Summary; s != nil {
+		found = names.redact(&s.Reason, &s.Wanted, &s.Given, &s.Health, &s.Journey, &s.Contact) || found
+	}
+	for i := range p.Talk {
+		found = names.redactRemark(&p.Talk[i].Text, p.Talk[i].Form) || found
+	}
+	if !found {
+		return nil
+	}
+	return putParcel(tx, r, p)
+}
+
+// redactPrepared covers the offers and answers that somebody prepared for the person of r.
+func (names nameSet) redactPrepared(tx casework.Tx, r record) error {
+	for _, owner := range []string{string(r.Case), r.Held} {
+		if owner == "" {
+			continue
+		}
+		list, err := casework.RowsOf[casework.Prepared](tx, casework.PreparedRows, casework.CaseID(owner))
+		if err != nil {
+			return err
+		}
+		for _, p := range list {
+			found := names.redactOffer(p.What.Offer)
+			found = names.redactRemark(&p.What.Said.Text, p.What.Said.Form) || found
+			found = names.redact(&p.What.Note) || found
+			for i := range p.Talk {
+				found = names.redact(&p.Talk[i].Text) || found
+			}
+			if !found {
+				continue
+			}
+			p.Version++
+			if err := putPrepared(tx, owner, p); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,59 @@
+package letter
+
+import (
+	"errors"
+
+	"serasi/node/casework"
+)
+
+// redactedWords explains in the history of a letter why its text has gaps.
+const redactedWords = "Nama orang lain yang datanya sudah dihapus dihilangkan dari salinan ini. " +
+	"Jika surat sudah ditandatangani, salinan ini tidak cocok lagi dengan segelnya; surat aslinya tetap sah."
+
+// Redact takes an erased person out of the letters of somebody else's handoff. redact
+// changes the texts it is given and reports whether it did.
+//
+// This is the one change that a signed letter allows: the right to erasure weighs more than
+// a copy that matches its seal. The register stays as it is, so the paper is still genuine.
+func (d *Desk) Redact(tx casework.Tx, id casework.HandoffID, redact func(texts ...*string) bool) error {
+	cards, err := casework.RowsOf[casework.ShelvedCard](tx, casework.LetterCards, casework.NodeOwner)
+	if err != nil {
+		return err
+	}
+	for _, card := range cards {
+		if card.Handoff != id {
+			continue
+		}
+		f, err := d.open(tx, card.ID)
+		if errors.Is(err, casework.NotFound) { // erased with its case
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		if !redact(typedTexts(&f.l)...) {
+			continue
+		}
+		d.step(f, casework.Actor{Name: "SERASI"}, casework.LetterWrite, redactedWords)
+		if err := f.save(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// typedTexts are the places of l where people write about people.
+func typedTexts(l *casework.Letter) []*string {
+	texts := []*string{&l.Subject, &l.Enclosures, &l.RevokedWhy, &l.Delivered}
+	for i := range l.Parts {
+		part := &l.Parts[i]
+		texts = append(texts, &part.Text)
+		for j := range part.Rows {
+			texts = append(texts, &part.Rows[j].Value)
+		}
+	}
+	for i := range l.Steps {
+		texts = append(texts, &l.Steps[i].Words)
+	}
+	return texts
+}
