@@ -235,6 +235,10 @@ func TestLateWordsFollow(t *testing.T) {
 	_, third := gwa.moves(second, bks)
 	mgl.cable(true)
 	bks.waitsFor(third, "she needs insulin")
+	wait.For(t, "its writer to see where it went", func() bool {
+		page, err := mgl.cases.Notes(t.Context(), head, home, "", 100)
+		return err == nil && slices.ContainsFunc(page.Items, func(n casework.Note) bool { return n.Addendum && n.Went == "BKS" })
+	})
 	w.settled()
 	docs, err := bks.cases.Documents(t.Context(), head, third, "", 50)
 	if err != nil || len(docs.Items) != 2 {

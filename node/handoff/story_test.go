@@ -397,6 +397,8 @@ func TestTwoOffersOfOneCase(t *testing.T) {
 func TestSealedAgainAfterRotation(t *testing.T) {
 	w := found(t, 9, "MGL", "SRK")
 	mgl, srk := w.balai["MGL"], w.balai["SRK"]
+	mgl.waits = 1000 * time.Hour // what is signed anew goes at once, or never
+	mgl.restart()
 	id := mgl.open("SRK")
 	w.with(faults{lost: 100})
 	mgl.cable(false)

@@ -420,6 +420,10 @@ func (b *balai) start() {
 			desk, _ := b.current()
 			return desk.Editable(c)
 		},
+		Went: func(tx casework.Tx, c casework.Case) casework.BalaiCode {
+			desk, _ := b.current()
+			return desk.Went(tx, c)
+		},
 	})
 	if err != nil {
 		b.t.Fatal(err)
