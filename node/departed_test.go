@@ -78,7 +78,8 @@ func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 	b := c.Of("SRK")
 	opened := b.Open("Paimin Rahasia", nil)
 	at := "/cases/" + string(opened.ID)
-	b.Hire("asing", casework.Worker)
+	b.HireConfirmed("asing")
+	b.Hire("baru", casework.Worker)
 	b.Hire("dpo2", casework.DPO)
 	w := &bench{t: t, b: b, fill: strings.NewReplacer("{c}", string(opened.ID))}
 	asing := w.enter("asing", casework.Worker, casework.SameUnit)
@@ -86,7 +87,11 @@ func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 	if w.rest(asing, asing.sure, read) {
 		t.Fatal("a case of somebody else was read")
 	}
-	if !w.rest(asing, asing.sure, right{rest: "POST /cases/{c}/break-glass", body: `{"reason":"keadaan darurat","why":"anak demam tinggi malam ini"}`}) {
+	emergency := right{rest: "POST /cases/{c}/break-glass", body: `{"reason":"keadaan darurat","why":"anak demam tinggi malam ini"}`}
+	if baru := w.enter("baru", casework.Worker, casework.SameUnit); w.rest(baru, baru.sure, emergency) {
+		t.Error("a password that the admin IT typed opened a case")
+	}
+	if !w.rest(asing, asing.sure, emergency) {
 		t.Fatal("the emergency was refused")
 	}
 	if !w.rest(asing, asing.plain, read) {

@@ -99,6 +99,9 @@ type account struct {
 	FailedAt time.Time `json:"failedAt,omitzero"`
 	Browsers []string  `json:"browsers,omitempty"` // hashes of the secrets of browsers that the owner signed in with
 	Left     time.Time `json:"left,omitzero"`      // when it was closed or got other roles: its cases wait for a worker since
+
+	SoleAdmin     casework.UserID `json:"soleAdmin,omitempty"`     // who alone let its owner in, until a second person confirms
+	GivenPassword bool            `json:"givenPassword,omitempty"` // an admin IT typed its password
 }
 
 // actor is what a use case may know of a, but for its grants.

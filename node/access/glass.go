@@ -35,8 +35,10 @@ func eachGlass(tx casework.Tx, id casework.CaseID, f func(casework.Glass) bool) 
 }
 
 // BreakGlass lets by see one case for half an hour, and tells those who watch
-// over it at once. It needs a fresh proof of who one is, and a grant if the case
-// is in a secrecy group. The error is Invalid with the faulty fields, Conflict
+// over it at once. It needs a fresh proof of who one is, a confirmed account (see
+// newcomer.go), and a grant if the case is in a secrecy group.
+//
+// The error is Invalid with the faulty fields, Conflict
 // if by may read the case anyway, NotFound or Forbidden.
 func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casework.CaseID, in casework.NewGlass) (casework.Glass, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
@@ -51,6 +53,9 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 		if a.gate.Check(tx, by, casework.ReadCase, &c) == nil {
 			return casework.Conflict.Because("you may read this case already")
 		}
+		if err := needConfirmedOwner(tx, by.User); err != nil {
+			return err
+		}
 		g.Number = c.Number
 		if err := tx.Put(casework.GlassRows, string(id), g.ID, g); err != nil {
 			return fmt.Errorf("break glass: %w", err)
@@ -61,6 +66,9 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 		}
 		return a.tell(tx, casework.Notice{Kind: casework.NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name}, to...)
 	})
+	if waits := (secondError{}); errors.As(err, &waits) {
+		err = errors.Join(err, a.AskSecond(ctx, waits.ask))
+	}
 	if err != nil {
 		return casework.Glass{}, err
 	}

@@ -116,9 +116,11 @@ func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.U
 				return id, err
 			}
 			row.Seconded = s.ID
-			if err := putAccount(tx, row); err != nil {
-				return id, err
-			}
+		} else if err := markUnconfirmed(tx, by, &row); err != nil {
+			return id, err
+		}
+		if err := putAccount(tx, row); err != nil {
+			return id, err
 		}
 		s, who, err := secondOf(tx, row)
 		switch {
@@ -286,11 +288,16 @@ func (a *Accounts) finishLink(tx casework.Tx, l link, in casework.LinkClaim) (by
 		return by, out, err
 	}
 	if s.Code, row.Seconded = "", ""; who != "" {
+		row.SoleAdmin = "" // the second person met its owner
 		if err := putSecond(tx, s); err != nil {
 			return by, out, err
 		}
 	}
 	row.Password, row.Failed, row.Era, row.Version, row.Browsers, row.Unclaimed = l.Password, 0, row.Era+1, row.Version+1, nil, false
+	row.GivenPassword = false
+	if err := a.askAboutOwner(tx, row); err != nil {
+		return by, out, err
+	}
 	if err := revokeAll(tx, row.ID); err != nil {
 		return by, out, err
 	}

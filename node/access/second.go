@@ -147,19 +147,21 @@ func putSecond(tx casework.Tx, s casework.Second) error {
 
 // AskSecond asks for a second person, once for the same.
 func (a *Accounts) AskSecond(ctx context.Context, ask casework.Second) error {
+	return a.store.Update(ctx, func(tx casework.Tx) error { return a.askSecond(tx, ask) })
+}
+
+func (a *Accounts) askSecond(tx casework.Tx, ask casework.Second) error {
 	now := a.clock().UTC()
-	return a.store.Update(ctx, func(tx casework.Tx) error {
-		var there bool
-		err := eachSecond(tx, func(s casework.Second) {
-			there = there || s.Act == ask.Act && s.About == ask.About && s.AskedBy == ask.AskedBy && s.Open(now)
-		})
-		if err != nil || there {
-			return err
-		}
-		ask.ID, ask.Asked = sortableID(now), now
-		by := casework.Actor{User: ask.AskedBy, Name: ask.Asker, Via: "node"}
-		return errors.Join(putSecond(tx, ask), a.trail.Record(tx, lineOf(by, "ask for a second person", casework.Done, ask.Act+" "+ask.ID)))
+	var there bool
+	err := eachSecond(tx, func(s casework.Second) {
+		there = there || s.Act == ask.Act && s.About == ask.About && s.AskedBy == ask.AskedBy && s.Open(now)
 	})
+	if err != nil || there {
+		return err
+	}
+	ask.ID, ask.Asked = sortableID(now), now
+	by := casework.Actor{User: ask.AskedBy, Name: ask.Asker, Via: "node"}
+	return errors.Join(putSecond(tx, ask), a.trail.Record(tx, lineOf(by, "ask for a second person", casework.Done, ask.Act+" "+ask.ID)))
 }
 
 // AskedSecond reports whether a second person was ever asked about something.
@@ -216,6 +218,12 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id strin
 			return casework.Forbidden.Because("a second person has to confirm what you asked for")
 		case s.Act == casework.SecondKeyInUse && !slices.Contains(by.Roles, casework.Head):
 			return casework.Forbidden.Because("the kepala balai confirms this")
+		}
+		if yes && s.Act == casework.SecondOwner {
+			s.Used = now // nobody has to do anything again
+			if err := confirmOwner(tx, by, casework.UserID(s.About)); err != nil {
+				return err
+			}
 		}
 		if s.Second = by.User; yes {
 			if s.Confirmed = now; s.Opens() {

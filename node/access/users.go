@@ -55,6 +55,10 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in casework.Ne
 			}
 			row.Seconded = s.ID
 		}
+		row.GivenPassword = in.Password != ""
+		if err := markUnconfirmed(tx, by, &row); err != nil {
+			return row.ID, err
+		}
 		return row.ID, add(tx, row)
 	})
 	if err != nil {
@@ -149,6 +153,10 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 				}
 				row = account{User: row.User, Era: row.Era + 1, Look: row.Look, Seconded: s.ID}
 				next.SecondFactor, next.Unclaimed = false, true
+			}
+		} else if mayBreakGlass(next.Roles) && !mayBreakGlass(row.Roles) {
+			if err := markUnconfirmed(tx, by, &row); err != nil {
+				return id, err
 			}
 		}
 		if slices.Contains(row.Roles, casework.Head) {
@@ -248,6 +256,15 @@ func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casewo
 			}
 		}
 		now.Password, now.Failed, now.Era, now.Browsers, now.Unclaimed = hash, 0, now.Era+1, nil, false
+		now.GivenPassword = !own || now.GivenPassword && password == old
+		if own {
+			err = a.askAboutOwner(tx, now)
+		} else {
+			err = markUnconfirmed(tx, by, &now)
+		}
+		if err != nil {
+			return id, err
+		}
 		if err := putAccount(tx, now); err != nil {
 			return id, err
 		}

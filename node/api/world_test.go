@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -165,7 +166,8 @@ func (w *world) populate() {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	for login, p := range people {
+	for _, login := range slices.Sorted(maps.Keys(people)) { // budi before the head: then he has emergency access
+		p := people[login]
 		w.hire(by, login, p.role)
 		w.token(login, p.scopes...)
 	}

@@ -15,6 +15,7 @@ const (
 	SecondLink     = "give account link"  // for an account that is in use
 	SecondKey      = "backup key"         // whom backups open to
 	SecondKeyInUse = "backup key in use"  // one that an admin IT chose alone before
+	SecondOwner    = "account owner"      // of a caseworker whom one admin IT let in, before it has emergency access
 )
 
 // ByTwo are the roles whose accounts it takes two people to make: who reads the cases
@@ -25,7 +26,7 @@ var ByTwo = []Role{Supervisor, Head, AdminIT, DPO}
 // asked then does the same again, once.
 type Second struct {
 	ID        string    `json:"id"`
-	Act       string    `json:"act" doc:"create account, change account, change unit, drop second factor, give account link, backup key, or backup key in use"`
+	Act       string    `json:"act" doc:"create account, change account, change unit, drop second factor, give account link, backup key, backup key in use, or account owner"`
 	About     string    `json:"about" doc:"What exactly: an account, a login and its roles, or a key"`
 	Name      string    `json:"name,omitempty" doc:"Of the person whose account it is"`
 	Roles     []Role    `json:"roles,omitempty" doc:"That the account gets"`

@@ -11,7 +11,7 @@ import (
 // down: the officer of these tests has a token that only reads.
 func (w *world) guarded(id string) {
 	at := "/cases/" + id
-	w.srk.Hire("asing", casework.Worker, "read", "write", "stepup")
+	w.srk.HireConfirmed("asing", "read", "write", "stepup")
 	head := string(w.srk.Hire("kepala2", casework.Head))
 	var glass, request, erasure, incident struct{ ID string }
 	w.srk.Must("asing", "POST", at+"/break-glass", map[string]string{"reason": "keadaan darurat", "why": "anak demam tinggi malam ini"}, &glass)
