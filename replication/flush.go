@@ -46,8 +46,8 @@ func (b *book) stir() {
 	}
 }
 
-// harvest is what one flush writes.
-type harvest struct {
+// flushBatch is what one flush writes.
+type flushBatch struct {
 	rows        *layer
 	index, term uint64
 	runs        []run
@@ -79,14 +79,14 @@ func (b *book) flush() {
 	b.rang()
 }
 
-func (b *book) take() (harvest, bool) {
+func (b *book) take() (flushBatch, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !b.dirty || b.broken {
-		return harvest{}, false
+		return flushBatch{}, false
 	}
 	b.flushing, b.active, b.dirty = b.active, &layer{}, false
-	h := harvest{rows: b.flushing, index: b.applied.Load(), term: b.term}
+	h := flushBatch{rows: b.flushing, index: b.applied.Load(), term: b.term}
 	if b.claimed {
 		h.seen, b.claimed = maps.Clone(b.seen), false
 	}
@@ -97,7 +97,7 @@ func (b *book) take() (harvest, bool) {
 	return h, true
 }
 
-func (b *book) write(h harvest) (at mark, err error) {
+func (b *book) write(h flushBatch) (at mark, err error) {
 	defer b.dog.watch("writing ledger.db")()
 	if err := b.point("fsm.before-flush"); err != nil {
 		return at, err

@@ -16,13 +16,13 @@ import (
 // newHclog passes what raft logs on to ours.
 func newHclog(to *slog.Logger) hclog.Logger {
 	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Output: io.Discard, Level: hclog.Off})
-	l.RegisterSink(bridge{to, &refrain{said: map[string]verse{}}})
+	l.RegisterSink(bridge{to, &logLimiter{said: map[string]lastLogged{}}})
 	return l
 }
 
 type bridge struct {
 	*slog.Logger
-	refrain *refrain
+	limiter *logLimiter
 }
 
 var levels = map[hclog.Level]slog.Level{
@@ -42,7 +42,7 @@ func (b bridge) Accept(name string, level hclog.Level, msg string, args ...any) 
 		}
 	}
 	if to >= slog.LevelWarn {
-		missed, again := b.refrain.again(msg, args)
+		missed, again := b.limiter.again(msg, args)
 		if again {
 			return
 		}
@@ -53,26 +53,26 @@ func (b bridge) Accept(name string, level hclog.Level, msg string, args ...any) 
 	b.Log(context.Background(), to, msg, append([]any{"by", name}, args...)...)
 }
 
-// refrainEvery is how often the same trouble with the same peer is logged. Raft
+// logAgainAfter is how often the same trouble with the same peer is logged. Raft
 // tells of a peer that is away about twice a second, and a balai may be away for
 // days.
-const refrainEvery = 10 * time.Minute
+const logAgainAfter = 10 * time.Minute
 
-// refrain knows what was logged lately about whom.
-type refrain struct {
+// logLimiter knows what was logged lately about whom.
+type logLimiter struct {
 	mu   sync.Mutex // guards said
-	said map[string]verse
+	said map[string]lastLogged
 }
 
-// A verse is when something was logged, and how often it was not since.
-type verse struct {
+// A lastLogged is when something was logged, and how often it was not since.
+type lastLogged struct {
 	at     time.Time
 	missed int
 }
 
 // again reports whether this was logged a short while ago; if not, how often it
 // was kept back since. What names no peer is always new.
-func (r *refrain) again(msg string, args []any) (missed int, yes bool) {
+func (r *logLimiter) again(msg string, args []any) (missed int, yes bool) {
 	i := slices.IndexFunc(args, func(a any) bool { return a == "peer" || a == "server-id" })
 	if i < 0 || i+1 == len(args) {
 		return 0, false
@@ -81,11 +81,11 @@ func (r *refrain) again(msg string, args []any) (missed int, yes bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	v, now := r.said[key], time.Now()
-	if yes = !v.at.IsZero() && now.Sub(v.at) < refrainEvery; yes {
-		r.said[key] = verse{v.at, v.missed + 1}
+	if yes = !v.at.IsZero() && now.Sub(v.at) < logAgainAfter; yes {
+		r.said[key] = lastLogged{v.at, v.missed + 1}
 		return 0, true
 	}
-	maps.DeleteFunc(r.said, func(_ string, old verse) bool { return now.Sub(old.at) >= 2*refrainEvery })
-	r.said[key] = verse{at: now}
+	maps.DeleteFunc(r.said, func(_ string, old lastLogged) bool { return now.Sub(old.at) >= 2*logAgainAfter })
+	r.said[key] = lastLogged{at: now}
 	return v.missed, false
 }

@@ -33,7 +33,7 @@ type Log struct {
 	reign      atomic.Pointer[reign]
 	budgets    budgets
 	latency    durations
-	house      house
+	house      housekeeping
 	remembered *mark // the witness, until the ledger has passed it
 	unsure     bool  // there was a witness, and it is damaged
 

@@ -152,10 +152,10 @@ func (l *Log) SetBudget(limit Budget) {
 type budgets struct {
 	mu    sync.Mutex // guards both
 	limit Budget
-	all   map[string]purse
+	all   map[string]memberBudget
 }
 
-type purse struct {
+type memberBudget struct {
 	left float64
 	at   time.Time
 }
@@ -165,12 +165,12 @@ func (b *budgets) spend(from string) bool {
 	defer b.mu.Unlock()
 	limit := b.limit
 	if b.all == nil {
-		b.all = map[string]purse{}
+		b.all = map[string]memberBudget{}
 	}
 	now := time.Now()
 	p, known := b.all[from]
 	if !known {
-		p = purse{float64(limit.Burst), now}
+		p = memberBudget{float64(limit.Burst), now}
 	}
 	p.left = min(float64(limit.Burst), p.left+now.Sub(p.at).Seconds()*limit.PerSecond)
 	p.at = now

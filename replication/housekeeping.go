@@ -22,9 +22,9 @@ const (
 	witnessEvery = time.Minute
 )
 
-// house is what housekeeping remembers between two rounds. Only its goroutine
+// housekeeping is what housekeeping remembers between two rounds. Only its goroutine
 // uses it.
-type house struct {
+type housekeeping struct {
 	term      uint64
 	since     time.Time // leading since then
 	seatRest  time.Time // no proposal of seats before
