@@ -26,12 +26,12 @@ const (
 // and is stored hashed; roles are read from the store at each request. It may
 // be used by many at once.
 type Sessions struct {
-	a   *Accounts
-	jar *scs.SessionManager
+	a       *Accounts
+	cookies *scs.SessionManager
 }
 
 // Sessions returns the login sessions of these accounts.
-func (a *Accounts) Sessions() *Sessions { return &Sessions{a: a, jar: newJar()} }
+func (a *Accounts) Sessions() *Sessions { return &Sessions{a: a, cookies: newCookieManager()} }
 
 // over is the one answer to a cookie that never was, has ended, or whose
 // account has changed since.
@@ -76,12 +76,12 @@ func (s *Sessions) begin(ctx context.Context, user casework.UserID, row account)
 		if err := s.makeRoom(tx, user, now); err != nil {
 			return err
 		}
-		ctx, err := s.jar.Load(withTx(ctx, tx), "")
+		ctx, err := s.cookies.Load(withTx(ctx, tx), "")
 		if err != nil {
 			return err
 		}
-		s.jar.Put(ctx, theSession, one)
-		cookie, _, err = s.jar.Commit(ctx)
+		s.cookies.Put(ctx, theSession, one)
+		cookie, _, err = s.cookies.Commit(ctx)
 		return err
 	})
 	if err != nil {
@@ -147,10 +147,10 @@ func (s *Sessions) find(ctx context.Context, tx casework.Tx, cookie string, now 
 	if len(cookie) < 20 || len(cookie) > 100 {
 		return one, row, over()
 	}
-	if ctx, err = s.jar.Load(ctx, cookie); err != nil {
+	if ctx, err = s.cookies.Load(ctx, cookie); err != nil {
 		return one, row, err
 	}
-	one, ok := s.jar.Get(ctx, theSession).(session)
+	one, ok := s.cookies.Get(ctx, theSession).(session)
 	if !ok || one.ended(now) {
 		return one, row, over()
 	}
@@ -172,7 +172,7 @@ func (s *Sessions) change(ctx context.Context, cookie string, f func(casework.Tx
 
 func (s *Sessions) changeIn(ctx context.Context, tx casework.Tx, cookie string, f func(casework.Tx, *session) error) error {
 	now := s.a.clock().UTC()
-	ctx, err := s.jar.Load(withTx(ctx, tx), cookie)
+	ctx, err := s.cookies.Load(withTx(ctx, tx), cookie)
 	if err != nil {
 		return err
 	}
@@ -184,8 +184,8 @@ func (s *Sessions) changeIn(ctx context.Context, tx casework.Tx, cookie string, 
 	if err := f(tx, &one); err != nil {
 		return err
 	}
-	s.jar.Put(ctx, theSession, one)
-	_, _, err = s.jar.Commit(ctx)
+	s.cookies.Put(ctx, theSession, one)
+	_, _, err = s.cookies.Commit(ctx)
 	return err
 }
 
@@ -226,11 +226,11 @@ func (s *Sessions) Lock(ctx context.Context, cookie string) error {
 // SignOut ends a session; that there is none is no error.
 func (s *Sessions) SignOut(ctx context.Context, cookie string) error {
 	return s.a.store.Update(ctx, func(tx casework.Tx) error {
-		ctx, err := s.jar.Load(withTx(ctx, tx), cookie)
+		ctx, err := s.cookies.Load(withTx(ctx, tx), cookie)
 		if err != nil {
 			return err
 		}
-		one, ok := s.jar.Get(ctx, theSession).(session)
+		one, ok := s.cookies.Get(ctx, theSession).(session)
 		if !ok {
 			return nil
 		}
@@ -238,7 +238,7 @@ func (s *Sessions) SignOut(ctx context.Context, cookie string) error {
 		if err != nil {
 			return err
 		}
-		if err := s.jar.Destroy(ctx); err != nil {
+		if err := s.cookies.Destroy(ctx); err != nil {
 			return err
 		}
 		return s.a.trail.Record(tx, lineOf(row.actor("web"), "sign out", casework.Done, ""))

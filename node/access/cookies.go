@@ -27,12 +27,12 @@ type session struct {
 // theSession is the one value that the library keeps for us in its own.
 const theSession = "session"
 
-// newJar returns the library that makes cookies, hashes them for the store and
+// newCookieManager returns the library that makes cookies, hashes them for the store and
 // finds what lies under one. When a session ends is decided by our own clock. It
 // is not made with New, which also starts a goroutine for a store in memory, and
 // nobody can stop that one safely.
-func newJar() *scs.SessionManager {
-	return &scs.SessionManager{HashTokenInStore: true, Store: shelf{}, Codec: plainCodec{}, Lifetime: sessionAtMost}
+func newCookieManager() *scs.SessionManager {
+	return &scs.SessionManager{HashTokenInStore: true, Store: sessionStore{}, Codec: plainCodec{}, Lifetime: sessionAtMost}
 }
 
 // plainCodec writes a session as JSON.
@@ -54,9 +54,9 @@ func (plainCodec) Decode(b []byte) (time.Time, map[string]any, error) {
 	return s.Began.Add(sessionAtMost), map[string]any{theSession: s}, nil
 }
 
-// shelf is the table Sessions as the library wants it. The transaction comes
+// sessionStore is the table Sessions as the library wants it. The transaction comes
 // with the context, so that reading, changing and writing a session is one.
-type shelf struct{}
+type sessionStore struct{}
 
 type txKey struct{}
 
@@ -74,7 +74,7 @@ func txOf(ctx context.Context) (casework.Tx, error) {
 	return tx, nil
 }
 
-func (shelf) FindCtx(ctx context.Context, hash string) ([]byte, bool, error) {
+func (sessionStore) FindCtx(ctx context.Context, hash string) ([]byte, bool, error) {
 	tx, err := txOf(ctx)
 	if err != nil {
 		return nil, false, err
@@ -84,7 +84,7 @@ func (shelf) FindCtx(ctx context.Context, hash string) ([]byte, bool, error) {
 	return row, found, err
 }
 
-func (shelf) CommitCtx(ctx context.Context, hash string, b []byte, _ time.Time) error {
+func (sessionStore) CommitCtx(ctx context.Context, hash string, b []byte, _ time.Time) error {
 	tx, err := txOf(ctx)
 	if err != nil {
 		return err
@@ -92,7 +92,7 @@ func (shelf) CommitCtx(ctx context.Context, hash string, b []byte, _ time.Time) 
 	return tx.Put(casework.Sessions, casework.NodeOwner, hash, json.RawMessage(b))
 }
 
-func (shelf) DeleteCtx(ctx context.Context, hash string) error {
+func (sessionStore) DeleteCtx(ctx context.Context, hash string) error {
 	tx, err := txOf(ctx)
 	if err != nil {
 		return err
@@ -101,6 +101,6 @@ func (shelf) DeleteCtx(ctx context.Context, hash string) error {
 }
 
 // Without a context there is no transaction; the library never asks like that.
-func (shelf) Find(string) ([]byte, bool, error)      { return nil, false, errNoTx }
-func (shelf) Commit(string, []byte, time.Time) error { return errNoTx }
-func (shelf) Delete(string) error                    { return errNoTx }
+func (sessionStore) Find(string) ([]byte, bool, error)      { return nil, false, errNoTx }
+func (sessionStore) Commit(string, []byte, time.Time) error { return errNoTx }
+func (sessionStore) Delete(string) error                    { return errNoTx }
