@@ -23,7 +23,7 @@ func (d *Desk) Print(ctx context.Context, by casework.Actor, id casework.LetterI
 
 func (d *Desk) get(ctx context.Context, by casework.Actor, id casework.LetterID, why string) (casework.LetterView, error) {
 	var view casework.LetterView
-	x := deed{by: by, act: casework.ReadCase, what: ofLetter, why: why}
+	x := auditEntry{by: by, act: casework.ReadCase, what: ofLetter, why: why}
 	err := d.cfg.Store.View(func(tx casework.Tx) error {
 		f, err := d.open(tx, id)
 		if err != nil {
@@ -62,7 +62,7 @@ func (d *Desk) dress(l *casework.Letter, s casework.LetterSettings) {
 // write changes a letter as one use case and returns it as it is then.
 func (d *Desk) write(ctx context.Context, by casework.Actor, id casework.LetterID, why string, change func(*file) error) (casework.LetterView, error) {
 	var view casework.LetterView
-	x := deed{by: by, act: casework.PrepareOffer, what: ofLetter, why: why}
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: why}
 	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		f, err := d.open(tx, id)
 		if err != nil {

@@ -50,7 +50,7 @@ func (d *Desk) along(tx casework.Tx, by casework.Actor, b begun) error {
 	if err != nil {
 		return err
 	}
-	x := deed{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(casework.LetterWrite)}
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(casework.LetterWrite)}
 	x.about(f)
 	s, err := d.settings(tx)
 	if err == nil && !slices.Contains(s.Checked, b.in.Kind) {

@@ -61,7 +61,7 @@ func (d *Desk) Begin(ctx context.Context, by casework.Actor, in casework.NewLett
 		}
 		b.h = &h
 	}
-	x := deed{by: by, act: casework.PrepareOffer, what: ofLetter, id: b.in.Case, handoff: in.Handoff}
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, id: b.in.Case, handoff: in.Handoff}
 	if x.id == "" {
 		x.act = casework.PrepareAnswer
 	}
@@ -285,7 +285,7 @@ func (d *Desk) initials(f *file) (string, error) {
 // replaced before.
 func (d *Desk) Correct(ctx context.Context, by casework.Actor, id casework.LetterID) (casework.LetterView, error) {
 	var view casework.LetterView
-	x := deed{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(casework.LetterCorrect)}
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(casework.LetterCorrect)}
 	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		f, err := d.open(tx, id)
 		if err != nil {

@@ -15,8 +15,8 @@ const (
 	ofSettings = "letter settings"
 )
 
-// A deed is who does what, as the gate judges it and the trail records it.
-type deed struct {
+// An auditEntry is who does what, as the gate judges it and the trail records it.
+type auditEntry struct {
 	by      casework.Actor
 	act     casework.Action
 	what    string
@@ -119,14 +119,14 @@ func unseen(tx casework.Tx, l casework.Letter) (*casework.Case, error) {
 	return casework.Unseen(tx, l.Handoff)
 }
 
-func (x deed) line() casework.Line {
+func (x auditEntry) line() casework.Line {
 	line := x.by.Did(x.act, x.what)
 	line.Case, line.Handoff, line.Why = x.id, x.handoff, x.why
 	return line
 }
 
 // about notes in x what f is about.
-func (x *deed) about(f *file) {
+func (x *auditEntry) about(f *file) {
 	x.handoff = f.l.Handoff
 	if f.c != nil {
 		x.id = f.c.ID

@@ -23,7 +23,7 @@ func (d *Desk) List(ctx context.Context, by casework.Actor, q casework.LetterQue
 	if q.Limit == 0 {
 		q.Limit = usualPage
 	}
-	x := deed{by: by, act: casework.Find, what: ofLetters, id: q.Case, handoff: q.Handoff}
+	x := auditEntry{by: by, act: casework.Find, what: ofLetters, id: q.Case, handoff: q.Handoff}
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
 		if err := d.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
@@ -116,7 +116,7 @@ func (d *Desk) Register(ctx context.Context, by casework.Actor, year string) ([]
 		return nil, err
 	}
 	var list []casework.RegisterEntry
-	x := deed{by: by, act: casework.Find, what: ofRegister, why: year}
+	x := auditEntry{by: by, act: casework.Find, what: ofRegister, why: year}
 	err := d.cfg.Store.View(func(tx casework.Tx) error {
 		if err := d.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err

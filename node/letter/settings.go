@@ -25,7 +25,7 @@ func (d *Desk) settings(tx casework.Tx) (casework.LetterSettings, error) {
 
 // Settings returns letterheads, officials, delegations, numbering and the rest.
 func (d *Desk) Settings(ctx context.Context, by casework.Actor) (s casework.LetterSettings, err error) {
-	x := deed{by: by, act: casework.Find, what: ofSettings}
+	x := auditEntry{by: by, act: casework.Find, what: ofSettings}
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
 		if err := d.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
@@ -48,7 +48,7 @@ func (d *Desk) SetUp(ctx context.Context, by casework.Actor, version uint64, s c
 	if err := casework.Faulty(s.Check()...); err != nil {
 		return s, err
 	}
-	x := deed{by: by, act: casework.SetUp, what: ofSettings}
+	x := auditEntry{by: by, act: casework.SetUp, what: ofSettings}
 	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := d.cfg.Gate.Check(tx, by, casework.SetUp, nil); err != nil {
 			return err
