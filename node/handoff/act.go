@@ -42,8 +42,16 @@ var gates = map[ledger.Act]casework.Action{
 // A receive waits in the outbox until the file is here and checked. A withdraw
 // of an offer that was never sent ends it at once.
 //
-// The error is NotFound, Forbidden, Invalid with the fields, or Conflict if the
-// step is not possible now or another one is on its way.
+// Nothing happens unless all of this holds:
+//
+//   - act is a step that people take (else Invalid)
+//   - the ledger of this node has not diverged, and was heard since a restore (else Unavailable)
+//   - the handoff is known here (else NotFound)
+//   - by has the right that gates names for the step (else Forbidden)
+//   - no other step of the handoff waits in the outbox (else Conflict)
+//   - the table of moves allows the step to this balai now (else Conflict)
+//   - for a receive, the file is not known to be lost (else Conflict)
+//   - in is well formed, with its day and its worker (else Invalid with the fields)
 func (d *Desk) Act(ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in casework.Said) (casework.Handoff, error) {
 	return d.act(ctx, by, id, act, in, func(casework.Tx) error { return nil })
 }
@@ -63,7 +71,7 @@ func (d *Desk) act(
 	if err := d.level(ctx, id); err != nil {
 		return casework.Handoff{}, err
 	}
-	x := deed{by: by, act: gate, what: act, handoff: id}
+	x := auditEntry{by: by, act: gate, what: act, handoff: id}
 	var out casework.Handoff
 	end := d.cfg.Step(id, "decide "+act)
 	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
@@ -157,7 +165,7 @@ func (d *Desk) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.
 			return err
 		}
 	}
-	w := newWord(a.String(), strings.TrimSpace(in.Text), in.Form)
+	w := newMessage(a.String(), strings.TrimSpace(in.Text), in.Form)
 	if err := d.onDay(&w, in.Day, a, rec); err != nil {
 		return err
 	}
@@ -171,12 +179,12 @@ func (d *Desk) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.
 	if err := d.enqueue(tx, &row); err != nil || !row.HasWord {
 		return err
 	}
-	return d.putWord(tx, row, w)
+	return d.putMessage(tx, row, w)
 }
 
 // onDay puts into w when the person set out or came: both balai count by it. What waits
 // for a line has the day on which it was written.
-func (d *Desk) onDay(w *word, day casework.Day, a ledger.Act, rec record) error {
+func (d *Desk) onDay(w *message, day casework.Day, a ledger.Act, rec record) error {
 	today := casework.DayOf(d.now().In(d.cfg.Zone))
 	switch {
 	case day == "" && a == ledger.Receive && w.said():
@@ -245,7 +253,7 @@ func (d *Desk) takeBack(tx casework.Tx, rec record, row outRow, in casework.Said
 			row.Prev = r.proposal().Hash()
 		}
 	}
-	if row.Step, err = stepOf(in, ledger.Withdraw, rec, word{}); err != nil {
+	if row.Step, err = stepOf(in, ledger.Withdraw, rec, message{}); err != nil {
 		return err
 	}
 	return d.enqueue(tx, &row)
@@ -253,7 +261,7 @@ func (d *Desk) takeBack(tx casework.Tx, rec record, row outRow, in casework.Said
 
 // stepOf makes the terms of an act. The record of a handover is named by the
 // digest of the words that carry it.
-func stepOf(in casework.Said, a ledger.Act, rec record, w word) (*ledger.StepBody, error) {
+func stepOf(in casework.Said, a ledger.Act, rec record, w message) (*ledger.StepBody, error) {
 	b := &ledger.StepBody{Conditional: in.Conditional, Redirect: ledger.NodeID(in.Redirect)}
 	if in.Reason != "" {
 		b.Reason = uint8(1 + slices.Index(casework.ActReasons(a.String()), in.Reason))

@@ -48,7 +48,7 @@ func (d *Desk) fetchAsked(ctx context.Context, id string) (from casework.BalaiCo
 		return a.From, err
 	}
 	file := "in-" + string(a.Handoff) + "-" + a.Part + "-" + strings.ToLower(string(a.From))
-	p := parcelled{id: casework.HandoffID(askErrand + id), from: a.From, file: file, name: string(a.Handoff) + suffixes[a.Part]}
+	p := incomingPart{id: casework.HandoffID(askErrand + id), from: a.From, file: file, name: string(a.Handoff) + suffixes[a.Part]}
 	sealed, err := d.bring(ctx, p)
 	if errors.Is(err, casework.NotFound) || errors.Is(err, ErrLost) {
 		return a.From, d.refusedPart(ctx, a, err)
@@ -123,7 +123,7 @@ func (d *Desk) mended(tx casework.Tx, rec record, id casework.CaseID) error {
 	if rec.leaving() { // the other end waits for a file that this is not
 		rec.Trouble = inWords(errLostHere)
 	}
-	d.crooked.Store(true)
+	d.misaligned.Store(true)
 	return putRecord(tx, rec)
 }
 

@@ -22,7 +22,7 @@ func (d *Desk) Assign(ctx context.Context, by casework.Actor, ids []casework.Han
 	if err := casework.Faulty(f...); err != nil {
 		return err
 	}
-	x := deed{by: by, act: casework.PrepareAnswer, what: "assign handoff"}
+	x := auditEntry{by: by, act: casework.PrepareAnswer, what: "assign handoff"}
 	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if _, faults, err := casework.MayWork(tx, "to", to, false); err != nil || len(faults) > 0 {
 			return errors.Join(casework.Faulty(faults...), err)
@@ -52,7 +52,7 @@ func (d *Desk) Assign(ctx context.Context, by casework.Actor, ids []casework.Han
 // come back and report after all, the handoff goes on. An offer that came to
 // nothing is laid aside when the person stays here.
 func (d *Desk) LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (h casework.Handoff, err error) {
-	x := deed{by: by, act: casework.PrepareOffer, what: "lay aside", handoff: id}
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: "lay aside", handoff: id}
 	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {

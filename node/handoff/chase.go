@@ -165,7 +165,7 @@ func (d *Desk) chaseNow(which func(chase) bool) {
 // way to the ledger, and packets on their way here. It does nothing that the node
 // would not do by itself, so whoever may see the outbox may ask for it.
 func (d *Desk) TryNow(ctx context.Context, by casework.Actor) error {
-	x := deed{by: by, act: casework.ReadStatus, what: "try now"}
+	x := auditEntry{by: by, act: casework.ReadStatus, what: "try now"}
 	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := d.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err

@@ -23,16 +23,16 @@ type Desk struct {
 	cfg    Config
 	outbox *sender
 
-	arrivals chan struct{} // rings when there may be a packet to fetch
-	house    chan struct{} // rings when housekeeping cannot wait
-	diverged atomic.Bool   // the ledger here is not the one the cursor comes from
-	restored atomic.Bool   // back from a backup and not yet level with the ledger
-	crooked  atomic.Bool   // a case here may not stand as the ledger says: see straighten
-	heard    atomic.Int64  // ledger time of the last event pulled, ms
-	heardAt  atomic.Int64  // when that was, in ns since opened
-	opened   time.Time     // with a monotonic reading
-	old      time.Time     // of a node that comes from a backup: when the last case in it was opened
-	past     *past         // what was followed before this node returned; nil else. Only Pull uses it once Run began
+	arrivals   chan struct{} // rings when there may be a packet to fetch
+	house      chan struct{} // rings when housekeeping cannot wait
+	diverged   atomic.Bool   // the ledger here is not the one the cursor comes from
+	restored   atomic.Bool   // back from a backup and not yet level with the ledger
+	misaligned atomic.Bool   // a case here may not stand as the ledger says: see straighten
+	heard      atomic.Int64  // ledger time of the last event pulled, ms
+	heardAt    atomic.Int64  // when that was, in ns since opened
+	opened     time.Time     // with a monotonic reading
+	old        time.Time     // of a node that comes from a backup: when the last case in it was opened
+	past       *past         // what was followed before this node returned; nil else. Only Pull uses it once Run began
 
 	sealMu  sync.Mutex      // guards sealing
 	sealing map[string]bool // parts being sealed for a peer, by packet name
@@ -56,7 +56,7 @@ func Open(cfg Config) (*Desk, error) {
 		cfg: cfg.withDefaults(), opened: time.Now(), arrivals: make(chan struct{}, 1), house: make(chan struct{}, 1),
 		sealing: map[string]bool{}, wanted: map[casework.HandoffID]chase{}, fetched: map[casework.HandoffID]progress{},
 	}
-	d.crooked.Store(true)
+	d.misaligned.Store(true)
 	d.outbox = newSender(d)
 	if err := d.holdRestored(); err != nil {
 		return nil, fmt.Errorf("open the handoff desk: %w", err)
@@ -185,8 +185,8 @@ func (d *Desk) writable() error {
 	return nil
 }
 
-// deed is who does what, as the gate judges it and the trail records it.
-type deed struct {
+// auditEntry is who does what, as the gate judges it and the trail records it.
+type auditEntry struct {
 	by      casework.Actor
 	act     casework.Action
 	what    string
@@ -194,7 +194,7 @@ type deed struct {
 	on      casework.CaseID
 }
 
-func (x deed) line() casework.Line {
+func (x auditEntry) line() casework.Line {
 	line := x.by.Did(x.act, x.what)
 	line.Case, line.Handoff = x.on, x.handoff
 	return line
@@ -204,9 +204,9 @@ func (d *Desk) guard() casework.Guard {
 	return casework.Guard{Store: d.cfg.Store, Gate: d.cfg.Gate, Trail: d.cfg.Trail}
 }
 
-func (d *Desk) record(tx casework.Tx, x deed) error { return d.guard().Record(tx, x.line()) }
+func (d *Desk) record(tx casework.Tx, x auditEntry) error { return d.guard().Record(tx, x.line()) }
 
-func (d *Desk) denied(ctx context.Context, x deed, err error) error {
+func (d *Desk) denied(ctx context.Context, x auditEntry, err error) error {
 	return d.guard().Deny(ctx, x.line(), err)
 }
 

@@ -219,7 +219,7 @@ func (names nameSet) redactHandoff(tx casework.Tx, r record) error {
 	if r.Held == "" { // it was forgotten after its term
 		return nil
 	}
-	p, err := loadParcel(tx, r)
+	p, err := loadCorrespondence(tx, r)
 	if err != nil {
 		return err
 	}
@@ -233,7 +233,7 @@ func (names nameSet) redactHandoff(tx casework.Tx, r record) error {
 	if !found {
 		return nil
 	}
-	return putParcel(tx, r, p)
+	return putCorrespondence(tx, r, p)
 }
 
 // redactPrepared covers the offers and answers that somebody prepared for the person of r.

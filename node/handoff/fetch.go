@@ -55,8 +55,8 @@ func (d *Desk) recordNow(id casework.HandoffID) (rec record, err error) {
 	return rec, err
 }
 
-// parcelled is a sealed part that comes into a file here.
-type parcelled struct {
+// incomingPart is a sealed part that comes into a file here.
+type incomingPart struct {
 	id         casework.HandoffID // of the errand, for its progress
 	from       casework.BalaiCode
 	file, name string // here and there
@@ -65,7 +65,7 @@ type parcelled struct {
 // bring fetches a sealed part into a file and returns it open. It goes on where
 // it stopped. A part that its source has sealed anew meanwhile does not fit what
 // is here; Commit notices, and it comes again from the start.
-func (d *Desk) bring(ctx context.Context, p parcelled) (io.ReadCloser, error) {
+func (d *Desk) bring(ctx context.Context, p incomingPart) (io.ReadCloser, error) {
 	file := p.file
 	whole, err := d.cfg.Files.Packet(file)
 	if err == nil || !errors.Is(err, casework.NotFound) {
@@ -121,7 +121,7 @@ func (d *Desk) fetchPacket(ctx context.Context, rec record) error {
 		return errors.Join(err, errNewer)
 	}
 	file := "in-" + string(rec.ID)
-	sealed, err := d.bring(ctx, parcelled{rec.ID, rec.From, file, string(rec.ID)})
+	sealed, err := d.bring(ctx, incomingPart{rec.ID, rec.From, file, string(rec.ID)})
 	if errors.Is(err, ErrLost) {
 		return d.lostThere(ctx, rec.ID)
 	}
@@ -353,7 +353,7 @@ func (d *Desk) fetchAddenda(ctx context.Context, rec record) error {
 		return d.followed(ctx, rec.ID, nil, nil)
 	}
 	file := "in-" + string(rec.ID) + "-" + suffixes[partAddenda]
-	sealed, err := d.bring(ctx, parcelled{rec.ID, rec.other(), file, string(rec.ID) + suffixes[partAddenda]})
+	sealed, err := d.bring(ctx, incomingPart{rec.ID, rec.other(), file, string(rec.ID) + suffixes[partAddenda]})
 	if err != nil {
 		return err
 	}

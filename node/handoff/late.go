@@ -17,8 +17,8 @@ import (
 // however often it moved on. So this balai tells the one that the ledger names, and
 // that one fetches it, and passes it on likewise if the case has left there too.
 
-// lateWords is a row of LateWords.
-type lateWords struct {
+// lateAddenda is a row of LateWords.
+type lateAddenda struct {
 	Case    casework.CaseID    `json:"case"`
 	Handoff casework.HandoffID `json:"handoff"`        // a transfer of the case that this balai took part in
 	Since   time.Time          `json:"since,omitzero"` // see casework.Owed
@@ -37,8 +37,8 @@ const (
 	lostErrand = "lost " // followed by the id of a handoff to us whose file was lost
 )
 
-// bell is what a balai is told that has a case: there is something for it.
-type bell struct {
+// lateNotice is what a balai is told that has a case: there is something for it.
+type lateNotice struct {
 	Late casework.HandoffID `json:"late"`
 }
 
@@ -49,7 +49,7 @@ func (d *Desk) passOn(tx casework.Tx, c casework.Case, at time.Time) error {
 	if err != nil || !found {
 		return err
 	}
-	var row lateWords
+	var row lateAddenda
 	if _, err := tx.Get(casework.LateWords, casework.NodeOwner, c.Handle, &row); err != nil {
 		return err
 	}
@@ -79,7 +79,7 @@ func (d *Desk) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 	if err != nil || c.State != casework.HandedOver || owner == d.cfg.Self {
 		return ""
 	}
-	var row lateWords
+	var row lateAddenda
 	waits, err := tx.Get(casework.LateWords, casework.NodeOwner, c.Handle, &row)
 	took, found, also := loadRecord(tx, c.Handoff)
 	_, fetched := took.Ready[partAddenda]
@@ -107,7 +107,7 @@ func (d *Desk) tellLate(ctx context.Context, handle string) (to casework.BalaiCo
 		return "", err
 	}
 	to = casework.BalaiCode(known[handle].Owner)
-	var row lateWords
+	var row lateAddenda
 	found := false
 	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
 		found, err = tx.Get(casework.LateWords, casework.NodeOwner, handle, &row)
@@ -117,7 +117,7 @@ func (d *Desk) tellLate(ctx context.Context, handle string) (to casework.BalaiCo
 		return to, err
 	}
 	if to != d.cfg.Self {
-		text, err := json.Marshal(bell{Late: row.Handoff})
+		text, err := json.Marshal(lateNotice{Late: row.Handoff})
 		if err == nil {
 			err = d.cfg.Peers.Tell(ctx, to, text)
 		}
@@ -129,7 +129,7 @@ func (d *Desk) tellLate(ctx context.Context, handle string) (to casework.BalaiCo
 		}
 	}
 	return to, d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		var now lateWords
+		var now lateAddenda
 		found, err := tx.Get(casework.LateWords, casework.NodeOwner, handle, &now)
 		switch {
 		case err != nil || !found:
@@ -146,7 +146,7 @@ func (d *Desk) tellLate(ctx context.Context, handle string) (to casework.BalaiCo
 
 // followedPacket reports whether a balai has fetched with the addenda of its transfer
 // what was written here.
-func (d *Desk) followedPacket(row lateWords, to casework.BalaiCode) (did bool) {
+func (d *Desk) followedPacket(row lateAddenda, to casework.BalaiCode) (did bool) {
 	err := d.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, row.Case)
 		if err != nil {
@@ -164,7 +164,7 @@ func (d *Desk) followedPacket(row lateWords, to casework.BalaiCode) (did bool) {
 // false. The error is NotFound if that balai has no part in a case that is here, and
 // Unavailable while the file of the case is still to come.
 func (d *Desk) Hear(ctx context.Context, from casework.BalaiCode, text []byte) (mine bool, err error) {
-	var b bell
+	var b lateNotice
 	if json.Unmarshal(text, &b) != nil || b.Late == "" {
 		return false, nil
 	}

@@ -81,7 +81,7 @@ func (d *Desk) askAgain(ctx context.Context, id casework.HandoffID) (from casewo
 	if err != nil || !rec.missesFile() {
 		return rec.From, err
 	}
-	sealed, err := d.bring(ctx, parcelled{id, rec.From, "in-" + string(id), string(id)})
+	sealed, err := d.bring(ctx, incomingPart{id, rec.From, "in-" + string(id), string(id)})
 	if errors.Is(err, ErrLost) {
 		return rec.From, errStillLost
 	}

@@ -34,10 +34,15 @@ const (
 // Offer puts the cases on offer, each under a handoff of its own, and returns
 // the handoffs as they wait in the outbox. It works with every cable cut.
 //
-// The cases of a transfer are frozen until the ledger says how it ended. The
-// error is Invalid if o or a consent is not in order, Conflict or Frozen if a
-// case cannot be offered now, Forbidden if by may not, and then nothing has
-// happened.
+// The cases of a transfer are frozen until the ledger says how it ended. Nothing
+// happens unless all of this holds:
+//
+//   - o is well formed, and its text fits beside a command (else Invalid)
+//   - the ledger of this node has not diverged, and was heard since a restore (else Unavailable)
+//   - the destination, or its successor, is a member (else Invalid)
+//   - by may offer each case, and none is restricted (else Forbidden)
+//   - each case has a consent for this destination, or another basis (else Invalid)
+//   - each case is open here, and did not change while it was packed (else Conflict or Frozen)
 func (d *Desk) Offer(ctx context.Context, by casework.Actor, o casework.NewOffer) ([]casework.Handoff, error) {
 	return d.offer(ctx, by, o, func(casework.Tx, []casework.Handoff) error { return nil })
 }
@@ -59,7 +64,7 @@ func (d *Desk) offer(ctx context.Context, by casework.Actor, o casework.NewOffer
 	if len(o.Cases) > 1 {
 		group = d.cfg.NewID()
 		if err := d.groundless(by, o); err != nil {
-			return nil, d.denied(ctx, deed{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
+			return nil, d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
 		}
 	}
 	drafts := make([]draft, 0, len(o.Cases))
@@ -67,7 +72,7 @@ func (d *Desk) offer(ctx context.Context, by casework.Actor, o casework.NewOffer
 		dr, err := d.draft(ctx, by, o, id)
 		if err != nil {
 			d.dropDrafts(drafts)
-			return nil, d.denied(ctx, deed{by: by, act: casework.Offer, what: string(o.Kind), on: id}, err)
+			return nil, d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: id}, err)
 		}
 		dr.rec.Group = group
 		drafts = append(drafts, dr)
@@ -97,7 +102,7 @@ func (d *Desk) offer(ctx context.Context, by casework.Actor, o casework.NewOffer
 	}
 	if err != nil {
 		d.dropDrafts(drafts)
-		return nil, d.denied(ctx, deed{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
+		return nil, d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
 	}
 	d.cfg.Point("offer.queued")
 	return made(drafts), nil
@@ -252,7 +257,7 @@ func (d *Desk) dropDrafts(drafts []draft) {
 	}
 }
 
-// queueOffer writes all of one offer: freeze, handoff, parcel, outbox row, audit
+// queueOffer writes all of one offer: freeze, handoff, correspondence, outbox row, audit
 // line.
 func (d *Desk) queueOffer(tx casework.Tx, by casework.Actor, o casework.NewOffer, dr *draft) error {
 	rec := &dr.rec
@@ -289,10 +294,10 @@ func (d *Desk) queueOffer(tx casework.Tx, by casework.Actor, o casework.NewOffer
 	alone := o.Alone(rec.Case) // what is said of one person is not kept with another
 	row := outRow{Queued: casework.Queued{Handoff: rec.ID, Act: ledger.Offer.String(), To: o.To}, Handle: rec.Handle, Offer: terms, By: by.User}
 	row.Staff = staff(rec.Salt, by.User)
-	if err := errors.Join(putRecord(tx, *rec), putParcel(tx, *rec, parcel{Summary: &dr.sum, Terms: &alone}), d.enqueue(tx, &row)); err != nil {
+	if err := errors.Join(putRecord(tx, *rec), putCorrespondence(tx, *rec, correspondence{Summary: &dr.sum, Terms: &alone}), d.enqueue(tx, &row)); err != nil {
 		return err
 	}
-	x := deed{by: by, act: casework.Offer, what: string(o.Kind), handoff: rec.ID, on: rec.Case}
+	x := auditEntry{by: by, act: casework.Offer, what: string(o.Kind), handoff: rec.ID, on: rec.Case}
 	if rec.Basis != casework.ByConsent {
 		x.what += ", basis " + string(rec.Basis)
 	}

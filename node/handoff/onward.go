@@ -14,7 +14,7 @@ func (d *Desk) Onward(ctx context.Context, by casework.Actor, id casework.Handof
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return o, err
 	}
-	x := deed{by: by, act: casework.PrepareOffer, what: "onward", handoff: id}
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: "onward", handoff: id}
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {

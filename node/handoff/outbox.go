@@ -107,22 +107,22 @@ func loadOut(tx casework.Tx, id string) (r outRow, waits bool, err error) {
 	return r, waits, nil
 }
 
-// wordRow is the row of Parcels for what a person wrote with an act that waits.
+// messageRow is the row of Parcels for what a person wrote with an act that waits.
 // It lies with the case, so that it is erased with it.
-func wordRow(outID string) string { return "word " + outID }
+func messageRow(outID string) string { return "word " + outID }
 
-func (d *Desk) putWord(tx casework.Tx, r outRow, w word) error {
-	if err := tx.Put(casework.Parcels, r.Held, wordRow(r.ID), w); err != nil {
+func (d *Desk) putMessage(tx casework.Tx, r outRow, w message) error {
+	if err := tx.Put(casework.Parcels, r.Held, messageRow(r.ID), w); err != nil {
 		return fmt.Errorf("write the words of outbox row %s: %w", r.ID, err)
 	}
 	return nil
 }
 
-func loadWord(tx casework.Tx, r outRow) (w word, err error) {
+func loadMessage(tx casework.Tx, r outRow) (w message, err error) {
 	if !r.HasWord {
 		return w, nil
 	}
-	if _, err := tx.Get(casework.Parcels, r.Held, wordRow(r.ID), &w); err != nil {
+	if _, err := tx.Get(casework.Parcels, r.Held, messageRow(r.ID), &w); err != nil {
 		return w, fmt.Errorf("read the words of outbox row %s: %w", r.ID, err)
 	}
 	return w, nil
@@ -133,7 +133,7 @@ func loadWord(tx casework.Tx, r outRow) (w word, err error) {
 func (d *Desk) end(tx casework.Tx, r outRow, state, reason string, event uint64) error {
 	r.State, r.Reason, r.Event, r.Ended = state, reason, event, d.now()
 	if r.HasWord {
-		if err := tx.Delete(casework.Parcels, r.Held, wordRow(r.ID)); err != nil {
+		if err := tx.Delete(casework.Parcels, r.Held, messageRow(r.ID)); err != nil {
 			return fmt.Errorf("drop the words of outbox row %s: %w", r.ID, err)
 		}
 	}

@@ -149,8 +149,8 @@ func (c *counter) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// packed is a packet as it lies here, encrypted with the key of its case.
-type packed struct {
+// packetInfo is a packet as it lies here, encrypted with the key of its case.
+type packetInfo struct {
 	Blob   string   `json:"blob"`
 	Size   int64    `json:"size"`
 	Digest [32]byte `json:"digest"` // SHA-256 of the plain packet
@@ -158,7 +158,7 @@ type packed struct {
 
 // pack writes a packet into a blob of a case. The file is durable before any
 // row names it.
-func (d *Desk) pack(ctx context.Context, owner casework.CaseID, line string, v any, docs []casework.Document) (packed, error) {
+func (d *Desk) pack(ctx context.Context, owner casework.CaseID, line string, v any, docs []casework.Document) (packetInfo, error) {
 	r, w := io.Pipe()
 	done := make(chan struct{})
 	go func() {
@@ -169,11 +169,11 @@ func (d *Desk) pack(ctx context.Context, owner casework.CaseID, line string, v a
 	r.CloseWithError(io.ErrClosedPipe) // lets the writer go if the blob failed
 	<-done
 	if err != nil {
-		return packed{}, fmt.Errorf("write a packet: %w", err)
+		return packetInfo{}, fmt.Errorf("write a packet: %w", err)
 	}
-	p := packed{Blob: name, Size: size}
+	p := packetInfo{Blob: name, Size: size}
 	if n, err := hex.Decode(p.Digest[:], []byte(digest)); err != nil || n != len(p.Digest) {
-		return packed{}, fmt.Errorf("write a packet: %q is no digest", digest)
+		return packetInfo{}, fmt.Errorf("write a packet: %q is no digest", digest)
 	}
 	return p, nil
 }

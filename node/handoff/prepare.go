@@ -15,8 +15,8 @@ import (
 // maxPrepared is how many things may wait for the head at once.
 const maxPrepared = 500
 
-// shelfMark says where a row of PreparedRows lies. It holds nothing of the case.
-type shelfMark struct {
+// preparedPlace says where a row of PreparedRows lies. It holds nothing of the case.
+type preparedPlace struct {
 	Owner string `json:"owner"`
 	Open  bool   `json:"open"`
 }
@@ -90,7 +90,7 @@ func (d *Desk) keepPrepared(
 			return casework.Prepared{}, err
 		}
 	}
-	x := deed{by: by, act: casework.PrepareOffer, what: "prepare", handoff: in.Handoff}
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: "prepare", handoff: in.Handoff}
 	if in.Handoff != "" {
 		x.act = casework.PrepareAnswer
 	}
@@ -172,7 +172,7 @@ func (d *Desk) mayPrepare(tx casework.Tx, by casework.Actor, in casework.NewPrep
 // Prepared returns one preparation. That it was read is recorded before it is
 // returned.
 func (d *Desk) Prepared(ctx context.Context, by casework.Actor, id string) (p casework.Prepared, err error) {
-	x := deed{by: by, act: casework.ReadCase, what: "prepared handoff"}
+	x := auditEntry{by: by, act: casework.ReadCase, what: "prepared handoff"}
 	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if p, err = loadPrepared(tx, id); err != nil {
 			return err
@@ -268,7 +268,7 @@ func (d *Desk) SignPrepared(ctx context.Context, by casework.Actor, id string, v
 		return err
 	})
 	if err != nil {
-		return casework.Prepared{}, d.denied(ctx, deed{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
+		return casework.Prepared{}, d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
 	}
 	done := func(tx casework.Tx, sent ...casework.HandoffID) error {
 		return d.decidePrepared(tx, &p, version, casework.PreparedSent, sent)
@@ -309,7 +309,7 @@ func (d *Desk) sendOutside(ctx context.Context, by casework.Actor, p casework.Pr
 		}
 		return done(tx, o.ID)
 	})
-	return d.denied(ctx, deed{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
+	return d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
 }
 
 // decidePrepared notes what became of a preparation that was seen at version.
@@ -345,7 +345,7 @@ func (d *Desk) DropPrepared(ctx context.Context, by casework.Actor, id string, v
 }
 
 func (d *Desk) turnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, state, text string) (p casework.Prepared, err error) {
-	x := deed{by: by, act: casework.PrepareOffer, what: "prepared " + state}
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: "prepared " + state}
 	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if p, err = loadPrepared(tx, id); err != nil {
 			return err
@@ -372,7 +372,7 @@ func (d *Desk) turnPrepared(ctx context.Context, by casework.Actor, id string, v
 	return p, nil
 }
 
-func markOf(tx casework.Tx, id string) (m shelfMark, err error) {
+func markOf(tx casework.Tx, id string) (m preparedPlace, err error) {
 	found, err := tx.Get(casework.PreparedIndex, casework.NodeOwner, id, &m)
 	if err != nil {
 		return m, fmt.Errorf("read where prepared %s lies: %w", id, err)
@@ -408,7 +408,7 @@ func putPrepared(tx casework.Tx, owner string, p casework.Prepared) error {
 	if err := tx.Put(casework.PreparedRows, owner, p.ID, p); err != nil {
 		return fmt.Errorf("write prepared %s: %w", p.ID, err)
 	}
-	if err := tx.Put(casework.PreparedIndex, casework.NodeOwner, p.ID, shelfMark{Owner: owner, Open: p.Open()}); err != nil {
+	if err := tx.Put(casework.PreparedIndex, casework.NodeOwner, p.ID, preparedPlace{Owner: owner, Open: p.Open()}); err != nil {
 		return fmt.Errorf("write where prepared %s lies: %w", p.ID, err)
 	}
 	return nil
@@ -417,7 +417,7 @@ func putPrepared(tx casework.Tx, owner string, p casework.Prepared) error {
 // openMarks returns the ids of what waits.
 func openMarks(tx casework.Tx) (ids []string, err error) {
 	err = tx.Each(casework.PreparedIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-		var m shelfMark
+		var m preparedPlace
 		if err := decode(&m); err != nil {
 			return false, err
 		}

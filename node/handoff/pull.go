@@ -91,16 +91,16 @@ func (d *Desk) sameHistory(at cursor) error {
 	return nil
 }
 
-// seen is one event with all that its effect needs, read and opened before the
+// pulledEvent is one event with all that its effect needs, read and opened before the
 // transaction.
-type seen struct {
+type pulledEvent struct {
 	ledger.Event
 	cmd     ledger.Command // zero for events of the clock
 	h       ledger.Handoff // as the ledger has it now, perhaps later than the event
 	step    ledger.StepBody
 	payload []byte
 	summary *casework.Summary
-	word    *word
+	message *message
 	digest  ledger.Hash // of the text of word
 	closed  bool        // the payload did not open
 }
@@ -130,7 +130,7 @@ func (d *Desk) pullBatch(ctx context.Context, at cursor, events []ledger.Event) 
 			return fmt.Errorf("the cursor moved from %d to %d meanwhile", at.N, now.N)
 		}
 		for _, s := range ours {
-			if err := d.effect(tx, s); err != nil {
+			if err := d.applyEvent(tx, s); err != nil {
 				return fmt.Errorf("event %d, %s: %w", s.N, s.Act, err)
 			}
 		}
@@ -144,11 +144,11 @@ func (d *Desk) pullBatch(ctx context.Context, at cursor, events []ledger.Event) 
 
 // gather picks the events that concern this balai and copies what they need out
 // of the ledger in one short view.
-func (d *Desk) gather(events []ledger.Event) (ours []seen, err error) {
+func (d *Desk) gather(events []ledger.Event) (ours []pulledEvent, err error) {
 	self := ledger.NodeID(d.cfg.Self)
 	err = d.cfg.Ledger.View(func(v ledger.View) error {
 		for _, e := range events {
-			s := seen{Event: e}
+			s := pulledEvent{Event: e}
 			if !e.Derived() {
 				if s.cmd, err = e.Command(); err != nil {
 					return fmt.Errorf("event %d: %w", e.N, err)
@@ -186,7 +186,7 @@ func (d *Desk) gather(events []ledger.Event) (ours []seen, err error) {
 // why the ledger has checked the signature first, and the digest is checked
 // here. What does not open, because its key died with an old disk, leaves a gap
 // that people see.
-func (d *Desk) openPayload(keys keyring, s *seen) {
+func (d *Desk) openPayload(keys keyring, s *pulledEvent) {
 	if len(s.payload) == 0 {
 		return
 	}
@@ -201,12 +201,12 @@ func (d *Desk) openPayload(keys keyring, s *seen) {
 		_, err = openText(s.payload, keys, at, s.summary)
 	} else {
 		var text []byte
-		s.word = new(word)
-		text, err = openText(s.payload, keys, at, s.word)
+		s.message = new(message)
+		text, err = openText(s.payload, keys, at, s.message)
 		s.digest = sha256.Sum256(text)
 	}
 	if err != nil {
 		d.cfg.Log.Warn("what came with an event does not open", "event", s.N, "handoff", s.h.ID, "err", err)
-		s.summary, s.word, s.closed = nil, nil, true
+		s.summary, s.message, s.closed = nil, nil, true
 	}
 }

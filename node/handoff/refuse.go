@@ -18,7 +18,7 @@ const (
 	needless                   // it is so already
 )
 
-// remedyFor is the one place where a refusal of the ledger becomes a deed. A
+// remedyFor is the one place where a refusal of the ledger gets its remedy. A
 // refusal that is final means that those bytes never took effect and never will,
 // so a new command for the same wish cannot double it.
 func remedyFor(r outRow, why ledger.Reason) remedy {

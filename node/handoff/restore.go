@@ -248,7 +248,7 @@ func (d *Desk) LastReconciled() (r Reconciled, ok bool, err error) {
 // after all, or dropped and what was done here because of it undone. The error
 // is NotFound if no such row is undecided.
 func (d *Desk) Decide(ctx context.Context, by casework.Actor, outID string, send bool) error {
-	x := deed{by: by, act: casework.Offer, what: "undecided command"}
+	x := auditEntry{by: by, act: casework.Offer, what: "undecided command"}
 	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		r, waiting, err := loadOut(tx, outID)
 		if err != nil {

@@ -22,7 +22,7 @@ import (
 type past struct {
 	First  uint64 `json:"first"`            // number of the first event below
 	Heads  []byte `json:"heads"`            // of each event, the first bytes of H(n)
-	Deeds  []byte `json:"deeds"`            // and of what was done, see deedOf
+	Deeds  []byte `json:"deeds"`            // and of what was done, see effectPrint
 	Parted bool   `json:"parted,omitempty"` // the ledger turned out to be another from some event on
 	Gone   bool   `json:"gone,omitempty"`   // all of it: the federation is a new one
 	again  map[print]bool
@@ -32,8 +32,8 @@ const printSize = 16
 
 type print [printSize]byte
 
-// deedOf names what an event did, whatever its number.
-func deedOf(e ledger.Event) print {
+// effectPrint names what an event did, whatever its number.
+func effectPrint(e ledger.Event) print {
 	if !e.Derived() {
 		h := e.Signed.Hash()
 		return print(h[:])
@@ -65,8 +65,8 @@ func Remember(tx casework.Tx, followed ledger.View, base uint64) error {
 		if !ok {
 			return nil
 		}
-		deed := deedOf(e)
-		p.Heads, p.Deeds = append(p.Heads, e.Hash[:printSize]...), append(p.Deeds, deed[:]...)
+		effect := effectPrint(e)
+		p.Heads, p.Deeds = append(p.Heads, e.Hash[:printSize]...), append(p.Deeds, effect[:]...)
 	}
 	return tx.Put(casework.Settings, casework.NodeOwner, pastRow, p)
 }
@@ -345,7 +345,7 @@ func (d *Desk) put(tx casework.Tx, c casework.Case, k ledger.Custody) error {
 func (d *Desk) follows(tx casework.Tx, c casework.Case, k ledger.Custody) error {
 	by := casework.HandoffID(ledger.ID(k.Head[:len(ledger.ID{})]).String()) // this state of the ledger moved it
 	if k.Owner != ledger.NodeID(d.cfg.Self) {
-		s := seen{Event: ledger.Event{Time: k.Since, Outcome: ledger.Outcome{Epoch: k.Epoch}}}
+		s := pulledEvent{Event: ledger.Event{Time: k.Since, Outcome: ledger.Outcome{Epoch: k.Epoch}}}
 		if c.State == casework.OnOffer {
 			if _, err := d.cfg.Cases.Thaw(tx, c.ID, c.Handoff); err != nil {
 				return err

@@ -52,14 +52,14 @@ const (
 )
 
 // record is a row of Handoffs: a casework.Handoff, as other rooms read it, and
-// what only this room needs. Talk and Summary lie in a parcel.
+// what only this room needs. Talk and Summary lie in the correspondence.
 type record struct {
 	casework.Handoff
-	Held     string                `json:"held"` // owner of the parcel
+	Held     string                `json:"held"` // owner of the correspondence
 	Head     ledger.Hash           `json:"head"` // of the handoff, as pulled
 	Last     string                `json:"lastBy,omitempty"`
 	Content  ledger.Hash           `json:"content"`
-	Packed   *packed               `json:"packed,omitempty"`   // source: the packet as offered
+	Packed   *packetInfo           `json:"packed,omitempty"`   // source: the packet as offered
 	Docs     []casework.DocumentID `json:"docs"`               // source: documents in it; nil: not known
 	Frozen   uint64                `json:"frozen,omitempty"`   // source: revision of the case once it was on offer
 	Forgot   bool                  `json:"forgot,omitempty"`   // source: learned from the ledger, because this node comes from an older state
@@ -87,8 +87,8 @@ type sealedFile struct {
 	Key    string   `json:"key"`    // id of the key it is sealed to
 }
 
-// parcel is a row of Parcels: what people wrote and may read at this end.
-type parcel struct {
+// correspondence is a row of Parcels: what people wrote and may read at this end.
+type correspondence struct {
 	Summary *casework.Summary  `json:"summary,omitempty"`
 	Terms   *casework.NewOffer `json:"terms,omitempty"` // source: the offer as it was made
 	Talk    []casework.Remark  `json:"talk,omitempty"`
@@ -158,16 +158,16 @@ func putRecord(tx casework.Tx, r record) error {
 	return nil
 }
 
-func loadParcel(tx casework.Tx, r record) (p parcel, err error) {
+func loadCorrespondence(tx casework.Tx, r record) (p correspondence, err error) {
 	if _, err := tx.Get(casework.Parcels, r.Held, string(r.ID), &p); err != nil {
-		return p, fmt.Errorf("read parcel of handoff %s: %w", r.ID, err)
+		return p, fmt.Errorf("read correspondence of handoff %s: %w", r.ID, err)
 	}
 	return p, nil
 }
 
-func putParcel(tx casework.Tx, r record, p parcel) error {
+func putCorrespondence(tx casework.Tx, r record, p correspondence) error {
 	if err := tx.Put(casework.Parcels, r.Held, string(r.ID), p); err != nil {
-		return fmt.Errorf("write parcel of handoff %s: %w", r.ID, err)
+		return fmt.Errorf("write correspondence of handoff %s: %w", r.ID, err)
 	}
 	return nil
 }

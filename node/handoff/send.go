@@ -281,7 +281,7 @@ func (s *sender) ready(ctx context.Context, r outRow) (outRow, string, error) {
 	if r.stored() {
 		return r, "", nil
 	}
-	var w word
+	var w message
 	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if r.act() == ledger.Receive {
 			rec, err := needRecord(tx, r.Handoff)
@@ -296,7 +296,7 @@ func (s *sender) ready(ctx context.Context, r outRow) (outRow, string, error) {
 			}
 			return s.mayShare(tx, rec.Basis, rec.Case, rec.To)
 		}
-		w, err = loadWord(tx, r)
+		w, err = loadMessage(tx, r)
 		return err
 	})
 	switch {
@@ -351,7 +351,7 @@ func (s *sender) storeBytes(tx casework.Tx, r outRow) error {
 
 // command makes the command of a row, with its payload sealed to the key that
 // is in force now.
-func (s *sender) command(r *outRow, w word) (ledger.Command, string, error) {
+func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
 	id, err := ledger.ParseID(s.cfg.NewID())
 	if err != nil {
 		return ledger.Command{}, "", fmt.Errorf("make a command id: %w", err)
@@ -406,7 +406,7 @@ func (s *sender) summaryOf(r outRow) (sum casework.Summary, err error) {
 		if err != nil {
 			return err
 		}
-		p, err := loadParcel(tx, rec)
+		p, err := loadCorrespondence(tx, rec)
 		if err != nil {
 			return err
 		}

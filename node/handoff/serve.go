@@ -187,7 +187,7 @@ func (d *Desk) keepReady(ctx context.Context, id casework.HandoffID, part string
 			rec.Ready = map[string]sealedFile{}
 		}
 		rec.Ready[part] = ready
-		x := deed{by: casework.Actor{Via: "node"}, act: "send file", what: part, handoff: id, on: rec.Case}
+		x := auditEntry{by: casework.Actor{Via: "node"}, act: "send file", what: part, handoff: id, on: rec.Case}
 		return errors.Join(d.record(tx, x), putRecord(tx, rec))
 	})
 	return ready, err
@@ -252,7 +252,7 @@ func (d *Desk) writeAddenda(owner casework.CaseID, a casework.Addenda) func(io.W
 
 // plainLate writes what came to a case after it had left.
 func (d *Desk) plainLate(rec record) (func(io.Writer) error, error) {
-	var row lateWords
+	var row lateAddenda
 	var a casework.Addenda
 	err := d.cfg.Store.View(func(tx casework.Tx) error {
 		found, err := tx.Get(casework.LateWords, casework.NodeOwner, rec.Handle, &row)
@@ -300,7 +300,7 @@ func (d *Desk) plainCopy(rec record) (func(io.Writer) error, error) {
 
 // wasTold reports whether a balai was told that there is more of a case.
 func (d *Desk) wasTold(handle ledger.ID, code casework.BalaiCode) bool {
-	var row lateWords
+	var row lateAddenda
 	err := d.cfg.Store.View(func(tx casework.Tx) error {
 		_, err := tx.Get(casework.LateWords, casework.NodeOwner, handle.String(), &row)
 		return err

@@ -13,7 +13,7 @@ import (
 // Strong first waits until this node has applied all that was committed when it
 // was asked; the error is then Unavailable if no leader can be reached.
 func (d *Desk) Custody(ctx context.Context, by casework.Actor, id casework.CaseID, strong bool) (c casework.Custody, err error) {
-	x := deed{by: by, act: casework.ReadCase, what: "custody", on: id}
+	x := auditEntry{by: by, act: casework.ReadCase, what: "custody", on: id}
 	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		local, err := casework.CaseOf(tx, id)
 		if err != nil {

@@ -107,7 +107,7 @@ func (d *Desk) List(ctx context.Context, by casework.Actor, f casework.HandoffQu
 	if err = errors.Join(checkQuery(f), err); err != nil {
 		return page, err
 	}
-	x, now := deed{by: by, act: casework.ReadCase, what: "handoffs"}, d.now()
+	x, now := auditEntry{by: by, act: casework.ReadCase, what: "handoffs"}, d.now()
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
 		if err := d.mayList(tx, by); err != nil {
 			return err
@@ -175,7 +175,7 @@ func (d *Desk) glance(tx casework.Tx, by casework.Actor, r record, s sight) (cas
 	if err != nil {
 		return h, err
 	}
-	p, err := loadParcel(tx, r)
+	p, err := loadCorrespondence(tx, r)
 	switch {
 	case p.Summary == nil:
 	case s == outline:
@@ -259,7 +259,7 @@ func (d *Desk) Read(ctx context.Context, by casework.Actor, id casework.HandoffI
 }
 
 func (d *Desk) get(ctx context.Context, by casework.Actor, id casework.HandoffID, opened bool) (h casework.Handoff, err error) {
-	x := deed{by: by, act: casework.ReadCase, what: "handoff", handoff: id}
+	x := auditEntry{by: by, act: casework.ReadCase, what: "handoff", handoff: id}
 	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {
@@ -318,7 +318,7 @@ func (d *Desk) view(tx casework.Tx, by casework.Actor, id casework.HandoffID) (c
 	if err != nil {
 		return h, err
 	}
-	p, err := loadParcel(tx, rec)
+	p, err := loadCorrespondence(tx, rec)
 	if err != nil {
 		return h, err
 	}

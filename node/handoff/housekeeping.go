@@ -88,7 +88,7 @@ func (d *Desk) forgetLate(ctx context.Context) error {
 	var old []string
 	err := d.cfg.Store.View(func(tx casework.Tx) error {
 		return tx.Each(casework.LateWords, casework.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
-			var row lateWords
+			var row lateAddenda
 			err := decode(&row)
 			if row.To != "" && casework.Since(d.now(), row.At) > d.cfg.KeepSealed {
 				old = append(old, handle)
@@ -124,7 +124,7 @@ func (d *Desk) forgetStrangers(ctx context.Context, due []record) error {
 	}
 	var errs []error
 	for _, r := range due {
-		errs = append(errs, d.forgetParcel(ctx, r.ID))
+		errs = append(errs, d.forgetCorrespondence(ctx, r.ID))
 	}
 	return errors.Join(errs...)
 }
@@ -177,14 +177,14 @@ func (d *Desk) forgettable(r record, now time.Time) bool {
 	return r.Box == casework.In && r.Case == "" && r.Held != "" && r.ended() && casework.Since(now, r.Ended) > d.cfg.KeepSealed
 }
 
-func (d *Desk) forgetParcel(ctx context.Context, id casework.HandoffID) error {
+func (d *Desk) forgetCorrespondence(ctx context.Context, id casework.HandoffID) error {
 	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		now, err := needRecord(tx, id)
 		if err != nil {
 			return err
 		}
 		if err := tx.Delete(casework.Parcels, now.Held, string(id)); err != nil {
-			return fmt.Errorf("drop a parcel: %w", err)
+			return fmt.Errorf("drop the correspondence: %w", err)
 		}
 		now.Held = ""
 		return putRecord(tx, now)

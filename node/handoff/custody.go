@@ -121,12 +121,12 @@ func (d *Desk) astray(here casework.State, k ledger.Custody) bool {
 // straighten lets the cases here stand as the ledger says, once all of it is
 // written here: after a start, and when something could not be carried out.
 func (d *Desk) straighten(ctx context.Context) error {
-	if !d.crooked.Swap(false) {
+	if !d.misaligned.Swap(false) {
 		return nil
 	}
 	err := d.straightenNow(ctx)
 	if err != nil {
-		d.crooked.Store(true)
+		d.misaligned.Store(true)
 	}
 	return err
 }
@@ -183,7 +183,7 @@ func (d *Desk) stand(tx casework.Tx, id casework.CaseID) error {
 		return err
 	}
 	if !level {
-		d.crooked.Store(true)
+		d.misaligned.Store(true)
 		return nil
 	}
 	return d.put(tx, c, k)

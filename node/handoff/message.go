@@ -56,9 +56,9 @@ func unpad(b []byte) ([]byte, error) {
 	return b[4 : 4+n], nil
 }
 
-// A word is what rides sealed beside a step. The salt keeps anyone from testing
+// A message is what rides sealed beside a step. The salt keeps anyone from testing
 // guesses against its digest, which the ledger holds as the handover record.
-type word struct {
+type message struct {
 	Salt string            `json:"salt"`
 	Act  string            `json:"act"`
 	Text string            `json:"text,omitempty"`
@@ -66,13 +66,13 @@ type word struct {
 	Day  casework.Day      `json:"day,omitempty"` // when the person set out or came
 }
 
-// said reports whether there is anything in w that the other side should read.
-func (w word) said() bool { return w.Text != "" || len(w.Form) > 0 || w.Day != "" }
+// said reports whether there is anything in m that the other side should read.
+func (m message) said() bool { return m.Text != "" || len(m.Form) > 0 || m.Day != "" }
 
-func newWord(act, text string, form map[string]string) word {
+func newMessage(act, text string, form map[string]string) message {
 	var salt [16]byte
 	_, _ = rand.Read(salt[:]) // never fails
-	return word{Salt: hex.EncodeToString(salt[:]), Act: act, Text: text, Form: form}
+	return message{Salt: hex.EncodeToString(salt[:]), Act: act, Text: text, Form: form}
 }
 
 // sealText seals a value as the payload of a command.
@@ -113,14 +113,14 @@ func openText(payload []byte, keys keyring, at place, into any) ([]byte, error) 
 	return text, nil
 }
 
-// remark makes a word as it stands in the talk of a handoff. What another balai
+// remark makes a message as it stands in the talk of a handoff. What another balai
 // wrote is cut to what a person here could have written.
-func (w word) remark(by casework.BalaiCode, at ledger.Time) casework.Remark {
-	r := casework.Remark{Act: w.Act, By: by, At: at.Time(), Text: clip(w.Text, casework.MaxSaid)}
-	if w.Day.Valid() {
-		r.Day = w.Day
+func (m message) remark(by casework.BalaiCode, at ledger.Time) casework.Remark {
+	r := casework.Remark{Act: m.Act, By: by, At: at.Time(), Text: clip(m.Text, casework.MaxSaid)}
+	if m.Day.Valid() {
+		r.Day = m.Day
 	}
-	for k, v := range w.Form {
+	for k, v := range m.Form {
 		if len(r.Form) >= maxForm {
 			break
 		}

@@ -13,9 +13,9 @@ import (
 // unread stands in the talk for words that did not open.
 const unread = "[cannot be opened: it was sealed to a key that is not here any more]"
 
-// effect writes what one event means here. It depends on the event and on what
+// applyEvent writes what one event means here. It depends on the event and on what
 // is stored, and the same event again changes nothing.
-func (d *Desk) effect(tx casework.Tx, s seen) error {
+func (d *Desk) applyEvent(tx casework.Tx, s pulledEvent) error {
 	own, mine, err := d.closeOwn(tx, s)
 	if err != nil {
 		return err
@@ -46,7 +46,7 @@ func (d *Desk) effect(tx casework.Tx, s seen) error {
 		}
 	}
 	d.follow(&rec, s)
-	if found && d.parted() && d.past.again[deedOf(s.Event)] {
+	if found && d.parted() && d.past.again[effectPrint(s.Event)] {
 		return putRecord(tx, rec) // it was carried out before this node returned
 	}
 	if err := d.say(tx, rec, s, own, mine); err != nil {
@@ -56,7 +56,7 @@ func (d *Desk) effect(tx casework.Tx, s seen) error {
 		if !settled(err) {
 			return err
 		}
-		d.crooked.Store(true)
+		d.misaligned.Store(true)
 		if !rec.Forgot {
 			rec.Trouble = inWords(err)
 			d.cfg.Log.Error("an event could not be carried out here", "event", s.N, "act", s.Act, "handoff", rec.ID, "err", err)
@@ -67,7 +67,7 @@ func (d *Desk) effect(tx casework.Tx, s seen) error {
 
 // closeOwn closes the outbox rows that an event of this balai answers, and
 // returns what was written on them.
-func (d *Desk) closeOwn(tx casework.Tx, s seen) (w word, mine bool, err error) {
+func (d *Desk) closeOwn(tx casework.Tx, s pulledEvent) (w message, mine bool, err error) {
 	if s.Actor != ledger.NodeID(d.cfg.Self) {
 		return w, false, nil
 	}
@@ -83,7 +83,7 @@ func (d *Desk) closeOwn(tx casework.Tx, s seen) (w word, mine bool, err error) {
 			continue
 		}
 		mine = true
-		if w, err = loadWord(tx, r); err != nil {
+		if w, err = loadMessage(tx, r); err != nil {
 			return w, false, err
 		}
 		if err := d.end(tx, r, Committed, "", s.N); err != nil {
@@ -96,7 +96,7 @@ func (d *Desk) closeOwn(tx casework.Tx, s seen) (w word, mine bool, err error) {
 // answers reports whether s is what r asked for: its command, or, for a row out
 // of a backup, the same act of the same handoff, which this node signed after
 // the backup was made and has forgotten.
-func answers(s seen, r outRow) bool {
+func answers(s pulledEvent, r outRow) bool {
 	if r.Command == s.cmd.ID {
 		return true
 	}
@@ -105,15 +105,15 @@ func answers(s seen, r outRow) bool {
 
 // overtakes reports whether s is the withdrawal of an offer that waits in r: the
 // ledger will never take that offer.
-func overtakes(s seen, r outRow) bool {
+func overtakes(s pulledEvent, r outRow) bool {
 	return s.Act == ledger.Withdraw && r.Offer != nil && sameHandoff(s, r)
 }
 
-func sameHandoff(s seen, r outRow) bool { return string(r.Handoff) == s.h.ID.String() }
+func sameHandoff(s pulledEvent, r outRow) bool { return string(r.Handoff) == s.h.ID.String() }
 
 // newRecord makes the row of a handoff that is new here: an offer to us, or one
 // of our own that this node forgot because it was restored.
-func (d *Desk) newRecord(tx casework.Tx, s seen) (rec record, err error) {
+func (d *Desk) newRecord(tx casework.Tx, s pulledEvent) (rec record, err error) {
 	h := s.h
 	rec = record{Handoff: casework.Handoff{
 		ID: casework.HandoffID(h.ID.String()), Kind: kindWord(h.Kind), Box: casework.In, From: casework.BalaiCode(h.From),
@@ -150,7 +150,7 @@ func (d *Desk) newRecord(tx casework.Tx, s seen) (rec record, err error) {
 		if !settled(err) {
 			return rec, err
 		}
-		d.crooked.Store(true) // it may have left more than once since
+		d.misaligned.Store(true) // it may have left more than once since
 	}
 	return rec, nil
 }
@@ -176,7 +176,7 @@ func (d *Desk) caseOf(tx casework.Tx, handle string) (casework.CaseID, error) {
 }
 
 // follow copies into rec what the event and the ledger say.
-func (d *Desk) follow(rec *record, s seen) {
+func (d *Desk) follow(rec *record, s pulledEvent) {
 	rec.Event = s.N
 	if s.Act != ledger.Deliver && s.Act != ledger.Read && s.Act != ledger.Fade {
 		rec.Aside = wall(0) // the other side is there after all
@@ -195,11 +195,11 @@ func (d *Desk) follow(rec *record, s seen) {
 }
 
 // say files what was said along with the event.
-func (d *Desk) say(tx casework.Tx, rec record, s seen, own word, mine bool) error {
-	if s.summary == nil && s.word == nil && !mine && !s.closed {
+func (d *Desk) say(tx casework.Tx, rec record, s pulledEvent, own message, mine bool) error {
+	if s.summary == nil && s.message == nil && !mine && !s.closed {
 		return nil
 	}
-	p, err := loadParcel(tx, rec)
+	p, err := loadCorrespondence(tx, rec)
 	if err != nil {
 		return err
 	}
@@ -207,19 +207,19 @@ func (d *Desk) say(tx casework.Tx, rec record, s seen, own word, mine bool) erro
 	switch {
 	case mine:
 		p.Talk = append(p.Talk, own.remark(by, s.Time))
-	case s.word != nil:
-		s.word.Act = s.Act.String() // what was done is what was signed
+	case s.message != nil:
+		s.message.Act = s.Act.String() // what was done is what was signed
 		if s.Act == ledger.Receive && !s.step.Record.IsZero() && s.step.Record != s.digest {
-			s.word.Text = "[this is not the handover record that was signed] " + s.word.Text
+			s.message.Text = "[this is not the handover record that was signed] " + s.message.Text
 		}
-		p.Talk = append(p.Talk, s.word.remark(by, s.Time))
+		p.Talk = append(p.Talk, s.message.remark(by, s.Time))
 	case s.summary != nil:
 		sum := clipSummary(*s.summary)
 		p.Summary = &sum
 	case s.closed:
 		p.Talk = append(p.Talk, casework.Remark{Act: s.Act.String(), By: by, At: s.Time.Time(), Text: unread})
 	}
-	return putParcel(tx, rec, p)
+	return putCorrespondence(tx, rec, p)
 }
 
 // clipSummary cuts what another balai wrote to what a person here could have
@@ -240,7 +240,7 @@ func clipSummary(s casework.Summary) casework.Summary {
 }
 
 // custody lets the case here follow the handoff.
-func (d *Desk) custody(tx casework.Tx, rec *record, s seen) error {
+func (d *Desk) custody(tx casework.Tx, rec *record, s pulledEvent) error {
 	if rec.Box == casework.In {
 		return d.atDestination(tx, rec, s)
 	}
@@ -248,13 +248,13 @@ func (d *Desk) custody(tx casework.Tx, rec *record, s seen) error {
 		return nil
 	}
 	if rec.Case == "" { // if it is here after all, it stands as the ledger says
-		d.crooked.Store(true)
+		d.misaligned.Store(true)
 		return nil
 	}
 	return d.atSource(tx, rec, s)
 }
 
-func (d *Desk) atSource(tx casework.Tx, rec *record, s seen) error {
+func (d *Desk) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
 	if err := d.cfg.Cases.SawEpoch(tx, rec.Case, s.Outcome.Epoch); err != nil {
 		return err
 	}
@@ -267,7 +267,7 @@ func (d *Desk) atSource(tx casework.Tx, rec *record, s seen) error {
 		if rec.Packet == packetLost {
 			rec.Trouble = ""
 		}
-		p, err := loadParcel(tx, *rec)
+		p, err := loadCorrespondence(tx, *rec)
 		if err != nil {
 			return err
 		}
@@ -320,7 +320,7 @@ func contactIn(talk []casework.Remark, at casework.BalaiCode) (contact string) {
 	return contact
 }
 
-func (d *Desk) atDestination(tx casework.Tx, rec *record, s seen) error {
+func (d *Desk) atDestination(tx casework.Tx, rec *record, s pulledEvent) error {
 	transfer := rec.Kind == casework.Transfer
 	switch stage := s.Outcome.Stage; {
 	case s.Act == ledger.Offer:
@@ -337,7 +337,7 @@ func (d *Desk) atDestination(tx casework.Tx, rec *record, s seen) error {
 		if rec.Case == "" { // restored: the file comes again, and the case is ours with it
 			return nil
 		}
-		p, err := loadParcel(tx, *rec)
+		p, err := loadCorrespondence(tx, *rec)
 		if err == nil {
 			_, err = d.cfg.Cases.TakeOver(tx, rec.Case, rec.ID, s.Outcome.Epoch, d.cameOn(*rec, p.Talk, s.Time.Time()))
 		}
@@ -372,7 +372,7 @@ func (d *Desk) queueReceipt(tx casework.Tx, rec record, act ledger.Act) error {
 // reassigned carries out what officers decided about a case whose balai was
 // silent beyond its lease. If it was ours it is not any more: what is here is
 // kept, read-only.
-func (d *Desk) reassigned(tx casework.Tx, s seen) error {
+func (d *Desk) reassigned(tx casework.Tx, s pulledEvent) error {
 	id, err := d.caseOf(tx, s.Subject.ID().String())
 	if err != nil || id == "" {
 		return err
@@ -404,7 +404,7 @@ func (d *Desk) reassigned(tx casework.Tx, s seen) error {
 }
 
 // endOpen ends the transfer that was open when a case was reassigned.
-func (d *Desk) endOpen(tx casework.Tx, c *casework.Case, s seen) error {
+func (d *Desk) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) error {
 	if c.State != casework.OnOffer && c.State != casework.Arriving {
 		return nil
 	}
@@ -425,7 +425,7 @@ func (d *Desk) endOpen(tx casework.Tx, c *casework.Case, s seen) error {
 	return putRecord(tx, rec)
 }
 
-func (d *Desk) takenAway(tx casework.Tx, id casework.CaseID, by casework.HandoffID, to casework.BalaiCode, s seen) error {
+func (d *Desk) takenAway(tx casework.Tx, id casework.CaseID, by casework.HandoffID, to casework.BalaiCode, s pulledEvent) error {
 	if err := d.cfg.Cases.Unclose(tx, id); err != nil {
 		return err
 	}
