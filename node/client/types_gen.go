@@ -901,7 +901,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, secrecy, sign, sent back, unfinished, plan, letter and its state, partner silent, partner answered, complaint, import, around, around answered, judge, asked, confirm, tell, second, seconded, or notice and its kind
+	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind
 	Words   string    `json:"words,omitempty"`   // More about it, as somebody wrote it
 	Reason  string    `json:"reason,omitempty"`  // Coded reason of an offer that came to nothing
 	Case    string    `json:"case,omitempty"`    // Where it leads, if it is about a case
@@ -2223,14 +2223,15 @@ type NoteInput struct {
 
 // Notice is the schema Notice of the OpenAPI document.
 type Notice struct {
-	ID     string    `json:"id"`
-	To     string    `json:"to"`
-	Kind   string    `json:"kind"`
-	At     time.Time `json:"at"`
-	Case   string    `json:"case,omitempty"`
-	Number string    `json:"number,omitempty"`
-	About  string    `json:"about,omitempty"`
-	By     string    `json:"by,omitempty"`
+	ID      string    `json:"id"`
+	To      string    `json:"to"`
+	Kind    string    `json:"kind"`
+	At      time.Time `json:"at"`
+	Case    string    `json:"case,omitempty"`
+	Number  string    `json:"number,omitempty"`
+	About   string    `json:"about,omitempty"`
+	By      string    `json:"by,omitempty"`
+	Urgency string    `json:"urgency,omitempty"`
 }
 
 // Numbering is the schema Numbering of the OpenAPI document.
@@ -2333,23 +2334,24 @@ type OutboxStatus struct {
 
 // Outside is the schema Outside of the OpenAPI document.
 type Outside struct {
-	ID       string     `json:"id"`
-	Case     string     `json:"case"`
-	Number   string     `json:"number"`
-	Partner  string     `json:"partner"`
-	Name     string     `json:"name"`
-	State    string     `json:"state"`
-	Letter   NewOutside `json:"letter"`
-	Code     string     `json:"code"`
-	Initials string     `json:"initials"`
-	By       string     `json:"by"`
-	At       time.Time  `json:"at"`
-	Due      string     `json:"due"`
-	Overdue  bool       `json:"overdue,omitempty"`
-	Reply    *Reply     `json:"reply,omitempty"`
-	Why      string     `json:"why,omitempty"`
-	Warnings []string   `json:"warnings,omitempty"`
-	Version  uint64     `json:"version"`
+	ID          string     `json:"id"`
+	Case        string     `json:"case"`
+	Number      string     `json:"number"`
+	Partner     string     `json:"partner"`
+	Name        string     `json:"name"`
+	State       string     `json:"state"`
+	Letter      NewOutside `json:"letter"`
+	Code        string     `json:"code"`
+	Initials    string     `json:"initials"`
+	By          string     `json:"by"`
+	At          time.Time  `json:"at"`
+	Due         string     `json:"due"`
+	Overdue     bool       `json:"overdue,omitempty"`
+	Reply       *Reply     `json:"reply,omitempty"`
+	Why         string     `json:"why,omitempty"`
+	Warnings    []string   `json:"warnings,omitempty"`
+	Version     uint64     `json:"version"`
+	SignedLater bool       `json:"signedLater,omitempty"` // The letter was not signed with the referral: it goes through the office first
 }
 
 // OutsideMoment is the schema OutsideMoment of the OpenAPI document.
@@ -2984,7 +2986,7 @@ type RunImportInput struct {
 // Said is the schema Said of the OpenAPI document.
 type Said struct {
 	Text        string            `json:"text,omitempty"`        // Goes sealed to the other side: a question, conditions, advice
-	Form        map[string]string `json:"form,omitempty"`        // The handover record (form F8), for receive
+	Form        map[string]string `json:"form,omitempty"`        // The handover record (form F8), for receive. With depart: handedBy, belongings, documents and medicines, which the receiver finds filled in
 	Reason      string            `json:"reason,omitempty"`      // Code of why: decline, redirect, withdraw, cancel, report
 	Redirect    string            `json:"redirect,omitempty"`    // Balai that may help instead, for redirect
 	Expected    time.Time         `json:"expected,omitzero"`     // When a place may come free, for wait
@@ -3020,7 +3022,7 @@ type SearchInput struct {
 // Second is the schema Second of the OpenAPI document.
 type Second struct {
 	ID        string    `json:"id"`
-	Act       string    `json:"act"`             // create account, change account, change unit, drop second factor, give account link, backup key, or backup key in use
+	Act       string    `json:"act"`             // create account, change account, change unit, drop second factor, give account link, backup key, backup key in use, or account owner
 	About     string    `json:"about"`           // What exactly: an account, a login and its roles, or a key
 	Name      string    `json:"name,omitempty"`  // Of the person whose account it is
 	Roles     []string  `json:"roles,omitempty"` // That the account gets
