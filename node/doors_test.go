@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"serasi/node/api"
+	"serasi/node/caseload"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/desk"
 	"serasi/node/once"
@@ -139,7 +140,6 @@ func handlers(t *testing.T) (names []string) {
 // Names of their own: an embedded Partners would hide the method Partners.
 type (
 	aAccess    = api.Access
-	aCare      = desk.Care
 	aCases     = desk.Cases
 	aDirectory = desk.Directory
 	aForms     = desk.Forms
@@ -167,7 +167,7 @@ func operations(t *testing.T) []string { return slices.Sorted(maps.Keys(callRigh
 func callRights(t *testing.T) map[string][]string {
 	t.Helper()
 	a, err := api.New(api.Config{
-		Cases: struct{ aCases }{}, Forms: struct{ aForms }{}, Care: struct{ aCare }{}, Handoffs: struct{ aHandoffs }{}, Directory: struct{ aDirectory }{},
+		Cases: struct{ aCases }{}, Forms: struct{ aForms }{}, Care: &caseload.Care{}, Handoffs: struct{ aHandoffs }{}, Directory: struct{ aDirectory }{},
 		Partners: struct{ aPartners }{}, Letters: struct{ aLetters }{}, Reports: struct{ aReports }{}, Imports: struct{ aImports }{}, Access: struct{ aAccess }{},
 		People: struct{ aPeople }{}, Logins: struct{ aLogins }{}, Privacy: struct{ aPrivacy }{}, Ledger: struct{ aLedger }{}, Members: struct{ aMembers }{}, Own: struct{ anOwn }{},
 		Node: struct{ aNode }{}, Trail: struct{ aTrail }{}, Waits: struct{ someWaits }{}, Replays: once.New(&caseworktest.Store{}, time.Now, nil), Metrics: http.NotFoundHandler(), Version: "1.0",

@@ -14,51 +14,54 @@ import (
 	"github.com/danielgtaylor/huma/v2/validation"
 )
 
-// An API is the REST door of a node. It starts no goroutine and needs no
-// closing; its handler may be used by many at once.
+// An API is the REST interface of a node. It starts no goroutine, needs no closing, and is safe for concurrent use.
 type API struct {
 	cfg     Config
 	mux     *http.ServeMux
 	huma    huma.API
-	ops     map[string]op       // by pattern
+	routes  map[string]route    // by pattern
 	methods map[string][]string // by path of the pattern
 	spec    func() ([]byte, error)
+
+	problemResponse *huma.Response // the same for all routes
 }
 
-var problemGoType = reflect.TypeFor[Problem]()
-
-// New returns the API, or what Check says.
+// New returns the API, or the error of Check.
 func New(c Config) (*API, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
-	a := &API{
-		cfg: c.withDefaults(), mux: http.NewServeMux(), ops: map[string]op{}, methods: map[string][]string{},
-	}
-	a.huma = humago.New(a.mux, a.describe())
-	a.routes()
-	a.plain(op{method: "GET", path: prefix + "/openapi.json", name: "openapi", tag: tagNode, public: true, summary: "This document"}, a.document31)
-	schemas := a.huma.OpenAPI().Components.Schemas.Map()
-	delete(schemas, "ErrorModel") // the library's, which this API never sends
-	delete(schemas, "ErrorDetail")
+	a := &API{cfg: c.withDefaults(), mux: http.NewServeMux()}
+	a.routes, a.methods = map[string]route{}, map[string][]string{}
+	a.huma = humago.New(a.mux, a.humaConfig())
+	schemas := a.huma.OpenAPI().Components.Schemas
+	a.problemResponse = &huma.Response{Description: "A problem (RFC 9457)", Content: map[string]*huma.MediaType{
+		problemType: {Schema: huma.SchemaFromType(schemas, reflect.TypeFor[Problem]())},
+	}}
+	a.addRoutes()
+	delete(schemas.Map(), "ErrorModel") // huma's own errors, which this API never sends
+	delete(schemas.Map(), "ErrorDetail")
 	a.spec = sync.OnceValues(a.writeSpec)
 	return a, nil
 }
 
-// describe is the head of the OpenAPI document and how bodies are read.
-func (a *API) describe() huma.Config {
+// humaConfig sets the head of the OpenAPI document and how huma reads requests.
+func (a *API) humaConfig() huma.Config {
 	c := huma.DefaultConfig("SERASI", a.cfg.Version)
 	c.Info.Description = "One node of SERASI: the cases of one balai, their handoffs to others, and the ledger all balai share."
 	c.CreateHooks = nil // no $schema in what we answer
 	c.OpenAPIPath, c.DocsPath, c.SchemasPath = "", "", ""
 	c.RejectUnknownQueryParameters = true
-	c.Formats = map[string]huma.Format{"application/json": jsonFormat, "json": jsonFormat}
+	c.Formats = map[string]huma.Format{jsonType: jsonFormat, "json": jsonFormat}
 	c.Transformers = []huma.Transformer{a.asProblem}
+	c.Components.Schemas = huma.NewMapRegistry("#/components/schemas/", schemaName)
 	c.Components.SecuritySchemes = map[string]*huma.SecurityScheme{
 		"token": {Type: "http", Scheme: "bearer", BearerFormat: "srs_ and 43 characters"},
 	}
 	return c
 }
+
+const jsonType = "application/json"
 
 var jsonFormat = huma.Format{
 	Marshal: func(w io.Writer, v any) error {
@@ -69,24 +72,26 @@ var jsonFormat = huma.Format{
 	Unmarshal: readJSON,
 }
 
-// asProblem makes what the library says of bad input a Problem. Nothing that a
-// caller typed is repeated.
+// asProblem turns huma's report of bad input into a Problem, which repeats nothing that the caller typed.
 func (a *API) asProblem(ctx huma.Context, _ string, v any) (any, error) {
-	ex := exchangeOf(ctx.Context())
+	req := requestOf(ctx.Context())
 	switch e := v.(type) {
 	case *Problem:
-		return ex.spoken(e), nil
+		return req.forCaller(e), nil
 	case *huma.ErrorModel:
-		p := httpProblem(e.Status, bodyWords(e.Status))
+		p := httpProblem(e.Status, badInputDetail(e.Status))
+		if len(e.Errors) == 0 || e.Errors[0].Message != "unknown query parameter" { // which is refused first, alone
+			p.Errors = req.pathFaults
+		}
 		for _, d := range e.Errors {
 			p.Errors = append(p.Errors, plainFault(d))
 		}
-		return ex.spoken(p), nil
+		return req.forCaller(p), nil
 	}
 	return v, nil
 }
 
-func bodyWords(status int) string {
+func badInputDetail(status int) string {
 	switch status {
 	case http.StatusBadRequest:
 		return "the body is missing or no JSON"
@@ -100,8 +105,7 @@ func bodyWords(status int) string {
 	return http.StatusText(status)
 }
 
-// plainFault is one thing the library found wrong, with the field in its place
-// and no words about Go.
+// plainFault rewrites a fault that huma found, so that it names the field and says nothing about Go.
 func plainFault(d *huma.ErrorDetail) ProblemError {
 	f := ProblemError{Location: d.Location, Message: d.Message}
 	before, after, _ := strings.Cut(validation.MsgExpectedRequiredProperty, "%s")
@@ -111,27 +115,27 @@ func plainFault(d *huma.ErrorDetail) ProblemError {
 	if strings.HasPrefix(f.Message, "required ") && strings.HasSuffix(f.Message, " is missing") {
 		f.Message = "is missing"
 	}
-	if strings.HasPrefix(f.Message, "json: ") || strings.Contains(f.Message, "time.Time") || strings.HasPrefix(f.Message, "parsing time") {
+	if strings.HasPrefix(f.Message, "json: ") || strings.Contains(f.Message, "time.Time") ||
+		strings.HasPrefix(f.Message, "parsing time") {
 		f.Message = "is not what this call takes here"
 	}
 	f.Location = plainLocation(f.Location)
 	return f
 }
 
-// writeSpec writes the OpenAPI document. It is written when it is first asked
-// for: that takes longer than all else a node does when it starts.
+// writeSpec runs at the first request for the document, because it takes longer than the whole start of a node.
 func (a *API) writeSpec() ([]byte, error) {
 	spec, err := json.Marshal(a.huma.OpenAPI())
 	if err != nil {
 		return nil, fmt.Errorf("write the OpenAPI document: %w", err)
 	}
-	return nameCodes(spec)
+	return addCodes(spec)
 }
 
-func (a *API) document31(w http.ResponseWriter, r *http.Request) {
+func (a *API) serveSpec(w http.ResponseWriter, r *http.Request) {
 	spec, err := a.spec()
 	if err != nil {
-		a.fail(w, exchangeOf(r.Context()), a.problem(err, ""))
+		a.fail(w, requestOf(r.Context()), a.problem(err, ""))
 		return
 	}
 	w.Header().Set("Content-Type", "application/openapi+json")

@@ -324,6 +324,32 @@ func TestVersionsAreAskedFor(t *testing.T) {
 	}
 }
 
+func TestTheOrderOfRefusals(t *testing.T) {
+	w := newWorld(t)
+	good, bad := w.open(), base+"/cases/x"
+	for name, tt := range map[string]struct {
+		login, path, body string
+		status            int
+		faults            string
+	}{
+		"who is asking":                 {"", bad + "?zzz=1", `{"need":7}`, 401, ""},
+		"then an unknown query":         {"audit", bad + "?zzz=1", `{"need":7}`, 422, "query.zzz"},
+		"then path and body at once":    {"audit", bad, `{"need":7}`, 422, "path.id body.need"},
+		"the path before the version":   {"audit", bad, `{}`, 422, "path.id"},
+		"the version before permission": {"audit", good, `{}`, 428, "header.If-Match"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var got []string
+			for _, e := range w.in(t).do(tt.login, "PATCH", tt.path, tt.body).want(tt.status).problem().Errors {
+				got = append(got, e.Location)
+			}
+			if strings.Join(got, " ") != tt.faults {
+				t.Errorf("faults at %v, want %s", got, tt.faults)
+			}
+		})
+	}
+}
+
 func TestAStaleEditShowsBothVersions(t *testing.T) {
 	w := newWorld(t)
 	at := w.open()

@@ -1,47 +1,122 @@
 package api
 
 import (
-	"context"
-	"net/http"
 	"time"
 
 	"serasi/node/casework"
 )
 
-const tagCases = "cases"
+var caseETag = etag(func(c casework.Case) uint64 { return c.Version })
 
 func (a *API) caseRoutes() {
-	handle(a, op{method: "POST", path: prefix + "/cases", name: "openCase", tag: tagCases, status: http.StatusCreated,
-		summary: "Open a case (form F1); only urgency and basis are required"}, a.openCase)
-	handle(a, op{method: "GET", path: prefix + "/cases", name: "listCases", tag: tagCases,
-		summary: "Cases, newest change first; q finds by number (names belong in POST /cases/search)"}, a.listCases)
-	handle(a, op{method: "POST", path: prefix + "/cases/search", name: "searchCases", tag: tagCases, reads: true,
-		summary: "Cases by name or number, best first; nothing searched for stands in an address"}, a.searchCases)
-	handle(a, op{method: "GET", path: prefix + "/cases/{id}", name: "getCase", tag: tagCases, summary: "One case"}, a.getCase)
-	handle(a, op{method: "PATCH", path: prefix + "/cases/{id}", name: "editCase", tag: tagCases,
-		summary: "Edit a case; fields that are left out stay"}, a.editCase)
-	handle(a, op{method: "POST", path: prefix + "/cases/{id}/assign", name: "assignCase", tag: tagCases,
-		summary: "Say who has the case; possible while it is on its way"}, a.assignCase)
-	handle(a, op{method: "POST", path: prefix + "/cases/{id}/worker", name: "giveWorker", tag: tagCases, status: http.StatusNoContent,
-		summary: "Give a worker to a case that nobody looks after; the kepala balai and whoever is on duty, without seeing the case"}, a.giveWorker)
-	handle(a, op{method: "POST", path: prefix + "/cases/{id}/claims", name: "addClaims", tag: tagCases, status: http.StatusCreated,
-		summary: "Add what somebody said or showed about the person; nothing is overwritten"}, a.addClaims)
+	r, cases := a.chapter("cases"), a.cfg.Cases
+	openedETag := etag(func(o openedCase) uint64 { return o.Case.Version })
+	openedURL := location(func(o openedCase) string { return "/cases/" + string(o.Case.ID) })
+	overviewETag := etag(func(o casework.Overview) uint64 { return o.Case.Version })
+	r.post("/cases", "openCase", created, openedETag, openedURL).does(
+		"Open a case (form F1); only urgency and basis are required", withBody(a.openCase))
+	r.get("/cases", "listCases").does(
+		"Cases, newest change first; q finds by number (names belong in POST /cases/search)",
+		withParams(func(c call, q listCasesQuery) (casework.Page[casework.Card], error) {
+			return a.findCases(c, q.Filters, casework.Query{Text: q.Q, Cursor: q.Cursor, Limit: q.Limit})
+		}))
+	r.post("/cases/search", "searchCases", readOnly).does(
+		"Cases by name or number, best first; nothing searched for stands in an address",
+		withBody(func(c call, b searchInput) (casework.Page[casework.Card], error) {
+			return a.findCases(c, b.Filters, casework.Query{Text: b.Q, Limit: b.Limit})
+		}))
+	r.get("/cases/{id}", "getCase", overviewETag).does("One case", passID(cases.Get))
+	r.patch("/cases/{id}", "editCase", ifMatch, caseETag).does("Edit a case; fields that are left out stay",
+		passIDVersionBody(cases.Edit))
+	r.post("/cases/{id}/assign", "assignCase", ifMatch, caseETag).does(
+		"Say who has the case; possible while it is on its way",
+		withBody(func(c call, b assignInBody) (casework.Case, error) {
+			if b.Lead == nil && b.Unit == nil {
+				return casework.Case{}, fault("body.lead", "is missing, and so is unit; one of them is needed")
+			}
+			return cases.Edit(c, c.by, c.caseID(), c.version, into[casework.Patch](b))
+		}))
+	r.post("/cases/{id}/worker", "giveWorker").does(
+		"Give a worker to a case that nobody looks after; "+
+			"the kepala balai and whoever is on duty, without seeing the case",
+		withBody(func(c call, b workerInBody) (noContent, error) {
+			return done(cases.GiveWorker(c, c.by, c.caseID(), casework.UserID(b.Worker)))
+		}))
+	r.post("/cases/{id}/claims", "addClaims", created).does(
+		"Add what somebody said or showed about the person; nothing is overwritten",
+		withBody(func(c call, b claimsInBody) (claimed, error) {
+			person, warnings, err := cases.AddClaims(c, c.by, c.caseID(), into[[]casework.Claim](b.Claims))
+			return claimed{person, orEmpty(warnings)}, err
+		}))
+
+	r.post("/cases/{id}/stage", "moveStage", ifMatch, caseETag).does("Take a case to another of the seven stages",
+		withBody(func(c call, b stageInBody) (casework.Case, error) {
+			return cases.MoveStage(c, c.by, c.caseID(), c.version, casework.Stage(b.Stage), b.Why, b.Day)
+		}))
+	r.post("/cases/{id}/close", "closeCase", ifMatch, caseETag).does("End a case",
+		withBody(func(c call, b closeInBody) (casework.Case, error) {
+			return cases.Close(c, c.by, c.caseID(), c.version, b.Reason, b.Day)
+		}))
+	r.post("/cases/{id}/reopen", "reopenCase", ifMatch, caseETag).does("Open a closed case again",
+		withBody(func(c call, b *OnDay) (casework.Case, error) {
+			return cases.Reopen(c, c.by, c.caseID(), c.version, orZero(b).Day)
+		}))
+	r.post("/cases/{id}/dates", "redateCase", ifMatch, caseETag).does(
+		"Correct the day on which a step of a case happened, or on which the person came",
+		withBody(func(c call, b redateInBody) (casework.Case, error) {
+			return cases.Redate(c, c.by, c.caseID(), c.version, string(b.Step), b.Day)
+		}))
+	r.get("/cases/{id}/timeline", "timeline").does("All that happened in a case, newest first",
+		withParams(func(c call, q timelineQuery) (casework.Page[casework.Moment], error) {
+			return cases.History(c, c.by, c.caseID(), q.Kind, q.Cursor, q.Limit)
+		}))
+
+	r.post("/doubles", "findDoubles", readOnly).does(
+		"Who may be registered already as the person these claims describe; ask before you open a case",
+		withBody(func(c call, b suspectsInBody) ([]casework.Double, error) {
+			return cases.Suspects(c, c.by, into[[]casework.Claim](b.Claims))
+		}))
+	r.post("/cases/{id}/here", "announce").does(
+		"Tell who looks after a case that its person is at the counter; it takes no more than finding the case",
+		passID(cases.Announce))
+	r.get("/cases/{id}/doubles", "listDoubles").does(
+		"Cases that may be of the same person, with what was decided about each", passID(cases.Doubles))
+	r.put("/cases/{id}/doubles/{other}", "judgeDouble").does(
+		"Say that two cases are of one person, that they are not, or take that back",
+		withBody(func(c call, b judgeInBody) (casework.PairDecision, error) {
+			return cases.Judge(c, c.by, c.caseID(), casework.CaseID(c.param("other")), into[casework.Judgement](b))
+		}))
 }
 
-// claimInput is a claim as a caller may make one; the node adds who and when.
+func (a *API) openCase(c call, b intakeInput) (o openedCase, err error) {
+	if o.Case, o.Person, o.Warnings, err = a.cfg.Cases.Open(c, c.by, into[casework.Intake](b)); err != nil {
+		return o, err
+	}
+	o.Warnings = orEmpty(o.Warnings)
+	if o.Case.Lead != c.by.User {
+		if o.Told, err = a.cfg.Waits.Told(c, c.by, o.Case.ID); err != nil { // the case is open all the same
+			a.cfg.Log.Error("it is not known who was told of a new case", "err", err)
+		}
+	}
+	return o, nil
+}
+
+func (a *API) findCases(c call, f Filters, q casework.Query) (casework.Page[casework.Card], error) {
+	q.Stage, q.Lead = casework.Stage(f.Stage), casework.UserID(f.Lead)
+	if f.State != "" {
+		if err := q.State.UnmarshalText([]byte(f.State)); err != nil {
+			return casework.Page[casework.Card]{}, err
+		}
+	}
+	return a.cfg.Cases.List(c, c.by, q)
+}
+
+// claimInput is what a caller may write of a claim. The node adds who made it and when.
 type claimInput struct {
 	Kind     string `json:"kind"`
 	Value    string `json:"value,omitempty"`
 	Standing string `json:"standing,omitempty" default:"stated"`
 	Source   string `json:"source,omitempty" doc:"Who or what says so"`
-}
-
-func claimsOf(in []claimInput) []casework.Claim {
-	out := make([]casework.Claim, len(in))
-	for i, c := range in {
-		out[i] = casework.Claim{Kind: casework.ClaimKind(c.Kind), Value: c.Value, Standing: casework.Standing(c.Standing), Source: c.Source}
-	}
-	return out
 }
 
 // intakeInput is casework.Intake as a caller may fill it in.
@@ -64,16 +139,7 @@ type intakeInput struct {
 	At      time.Time    `json:"at,omitzero" doc:"When the person came; without it: now"`
 }
 
-func (in intakeInput) intake() casework.Intake {
-	return casework.Intake{
-		Claims: claimsOf(in.Claims), Unborn: in.Unborn, Mother: casework.CaseID(in.Mother), Again: casework.CaseID(in.Again),
-		Mode: casework.Mode(in.Mode), Cluster: in.Cluster, PPKS: in.PPKS, Ragam: in.Ragam, Secrecy: stringsTo[casework.Secrecy](in.Secrecy),
-		Urgency: casework.Urgency(in.Urgency), Basis: casework.Basis(in.Basis), Source: in.Source, Need: in.Need,
-		Lead: casework.UserID(in.Lead), Unit: in.Unit, At: in.At,
-	}
-}
-
-type opened struct {
+type openedCase struct {
 	Case     casework.Case      `json:"case"`
 	Person   casework.Person    `json:"person"`
 	Warnings []casework.Warning `json:"warnings" doc:"Doubts; they never block"`
@@ -81,63 +147,11 @@ type opened struct {
 	Told []casework.Colleague `json:"told,omitempty" doc:"Whose page says that the person has come, whoever is on duty first"`
 }
 
-type openedOut struct {
-	Location string `header:"Location"`
-	ETag     string `header:"ETag"`
-	Body     opened
-}
-
-func (a *API) openCase(ctx context.Context, by casework.Actor, in *struct{ Body intakeInput }) (*openedOut, error) {
-	c, p, warnings, err := a.cfg.Cases.Open(ctx, by, in.Body.intake())
-	if err != nil {
-		return nil, err
-	}
-	var told []casework.Colleague
-	if c.Lead != by.User {
-		if told, err = a.cfg.Waits.Told(ctx, by, c.ID); err != nil { // the case is open all the same
-			a.cfg.Log.Error("it is not known who was told of a new case", "err", err)
-		}
-	}
-	return &openedOut{Location: prefix + "/cases/" + string(c.ID), ETag: etag(c.Version), Body: opened{c, p, orEmpty(warnings), told}}, nil
-}
-
-func orEmpty[T any](list []T) []T {
-	if list == nil {
-		return []T{}
-	}
-	return list
-}
-
 // Filters narrow a list of cases.
 type Filters struct {
 	Stage int    `query:"stage" json:"stage,omitempty" minimum:"1" maximum:"7"`
 	State string `query:"state" json:"state,omitempty" enum:"open,on offer,handed over,closed,arriving"`
-	Lead  string `query:"lead" json:"lead,omitempty" pattern:"^[0-9a-f]{32}$" patternDescription:"an id of 32 hex digits"`
-}
-
-func (f Filters) query(text, cursor string, limit int) (casework.Query, error) {
-	q := casework.Query{Text: text, Stage: casework.Stage(f.Stage), Lead: casework.UserID(f.Lead), Cursor: cursor, Limit: limit}
-	if f.State != "" {
-		if err := q.State.UnmarshalText([]byte(f.State)); err != nil {
-			return q, err
-		}
-	}
-	return q, nil
-}
-
-type listCasesIn struct {
-	Q string `query:"q" maxLength:"200" doc:"For numbers; it stands in the address. Names: POST /cases/search"`
-	Filters
-	Paging
-}
-
-func (a *API) listCases(ctx context.Context, by casework.Actor, in *listCasesIn) (*pageOut[casework.Card], error) {
-	q, err := in.query(in.Q, in.Cursor, in.Limit)
-	if err != nil {
-		return nil, err
-	}
-	p, err := a.cfg.Cases.List(ctx, by, q)
-	return paged(ctx, p, err)
+	Lead  hexID  `query:"lead" json:"lead,omitempty"`
 }
 
 type searchInput struct {
@@ -146,105 +160,61 @@ type searchInput struct {
 	Limit int `json:"limit,omitempty" minimum:"1" maximum:"100"`
 }
 
-func (a *API) searchCases(ctx context.Context, by casework.Actor, in *struct{ Body searchInput }) (*pageOut[casework.Card], error) {
-	q, err := in.Body.query(in.Body.Q, "", in.Body.Limit)
-	if err != nil {
-		return nil, err
-	}
-	p, err := a.cfg.Cases.List(ctx, by, q)
-	return paged(ctx, p, err)
-}
-
-type overviewOut struct {
-	ETag string `header:"ETag"`
-	Body casework.Overview
-}
-
-func (a *API) getCase(ctx context.Context, by casework.Actor, in *OfCase) (*overviewOut, error) {
-	o, err := a.cfg.Cases.Get(ctx, by, in.id())
-	if err != nil {
-		return nil, err
-	}
-	return &overviewOut{ETag: etag(o.Case.Version), Body: o}, nil
-}
-
-type caseOut struct {
-	ETag string `header:"ETag"`
-	Body casework.Case
-}
-
-func caseAnswer(c casework.Case, err error) (*caseOut, error) {
-	if err != nil {
-		return nil, err
-	}
-	return &caseOut{ETag: etag(c.Version), Body: c}, nil
-}
-
-type editIn struct {
-	OfCase
-	IfMatch
-	Body casework.Patch
-}
-
-func (a *API) editCase(ctx context.Context, by casework.Actor, in *editIn) (*caseOut, error) {
-	version, err := in.version()
-	if err != nil {
-		return nil, err
-	}
-	return caseAnswer(a.cfg.Cases.Edit(ctx, by, in.id(), version, in.Body))
-}
-
-type assignIn struct {
-	OfCase
-	IfMatch
-	Body struct {
-		Lead *string `json:"lead,omitempty" doc:"Id of the account that has the case"`
-		Unit *string `json:"unit,omitempty"`
-	}
-}
-
-func (a *API) assignCase(ctx context.Context, by casework.Actor, in *assignIn) (*caseOut, error) {
-	version, err := in.version()
-	switch {
-	case err != nil:
-		return nil, err
-	case in.Body.Lead == nil && in.Body.Unit == nil:
-		return nil, fault("body.lead", "is missing, and so is unit; one of them is needed")
-	}
-	p := casework.Patch{Unit: in.Body.Unit}
-	if in.Body.Lead != nil {
-		p.Lead = ptr(casework.UserID(*in.Body.Lead))
-	}
-	return caseAnswer(a.cfg.Cases.Edit(ctx, by, in.id(), version, p))
-}
-
-type workerIn struct {
-	OfCase
-	Body struct {
-		Worker string `json:"worker" pattern:"^[0-9a-f]{32}$" patternDescription:"an id of 32 hex digits" doc:"Id of the account that shall have the case"`
-	}
-}
-
-func (a *API) giveWorker(ctx context.Context, by casework.Actor, in *workerIn) (*struct{}, error) {
-	return done(a.cfg.Cases.GiveWorker(ctx, by, in.id(), casework.UserID(in.Body.Worker)))
-}
-
-type claimsIn struct {
-	OfCase
-	Body struct {
-		Claims []claimInput `json:"claims" minItems:"1" maxItems:"200"`
-	}
-}
-
 type claimed struct {
 	Person   casework.Person    `json:"person"`
 	Warnings []casework.Warning `json:"warnings"`
 }
 
-func (a *API) addClaims(ctx context.Context, by casework.Actor, in *claimsIn) (*bodyOut[claimed], error) {
-	p, warnings, err := a.cfg.Cases.AddClaims(ctx, by, in.id(), claimsOf(in.Body.Claims))
-	if err != nil {
-		return nil, err
-	}
-	return &bodyOut[claimed]{claimed{p, orEmpty(warnings)}}, nil
+// OnDay is the day of a step, which may be earlier than the day on which somebody enters it.
+type OnDay struct {
+	Day casework.Day `json:"day,omitempty" doc:"2006-01-02, when it happened; without it: today"`
+}
+
+type listCasesQuery struct {
+	Q string `query:"q" maxLength:"200" doc:"For numbers; it stands in the address. Names: POST /cases/search"`
+	Filters
+	Paging
+}
+
+type assignInBody struct {
+	Lead *casework.UserID `json:"lead,omitempty" doc:"Id of the account that has the case"`
+	Unit *string          `json:"unit,omitempty"`
+}
+
+type workerInBody struct {
+	Worker hexID `json:"worker" doc:"Id of the account that shall have the case"`
+}
+
+type claimsInBody struct {
+	Claims []claimInput `json:"claims" minItems:"1" maxItems:"200"`
+}
+
+type stageInBody struct {
+	Stage int    `json:"stage" minimum:"1" maximum:"7"`
+	Why   string `json:"why,omitempty" maxLength:"20000" doc:"Kept with the step; from stage 3 on, why there can be no consent"`
+	OnDay
+}
+
+type closeInBody struct {
+	Reason string `json:"reason" doc:"One of the endings, such as: tujuan tercapai"`
+	OnDay
+}
+
+type redateInBody struct {
+	Step hexID        `json:"step,omitempty" doc:"Of the timeline; without it: when the person came"`
+	Day  casework.Day `json:"day" doc:"2006-01-02"`
+}
+
+type timelineQuery struct {
+	Paging
+	Kind string `query:"kind" enum:"step,note,document,consent,handoff,form,care,letter,partner" doc:"One kind only"`
+}
+
+type suspectsInBody struct {
+	Claims []claimInput `json:"claims" minItems:"1" maxItems:"200"`
+}
+
+type judgeInBody struct {
+	Verdict string `json:"verdict" doc:"undecided, same or different"`
+	Why     string `json:"why,omitempty"`
 }

@@ -40,7 +40,7 @@ type Config struct {
 	MaxBody int64            // bytes of a JSON body; 0: 1 MiB. Documents have casework.MaxDocument
 }
 
-const usualBody = 1 << 20
+const defaultMaxBody = 1 << 20
 
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
@@ -63,7 +63,7 @@ func (c Config) withDefaults() Config {
 		c.Clock = time.Now
 	}
 	if c.MaxBody == 0 {
-		c.MaxBody = usualBody
+		c.MaxBody = defaultMaxBody
 	}
 	return c
 }

@@ -1,22 +1,51 @@
 package api
 
-import (
-	"context"
-
-	"serasi/node/casework"
-)
-
-const tagDirectory = "directory"
+import "serasi/node/casework"
 
 func (a *API) directoryRoutes() {
-	a.inquiryRoutes()
-	handle(a, op{method: "GET", path: prefix + "/directory", name: "directory", tag: tagDirectory,
-		summary: "All balai, with what they say of themselves; places are as of placesAt"}, a.directory)
-	handle(a, op{method: "GET", path: prefix + "/directory/own", name: "ownProfile", tag: tagDirectory, summary: "What this balai says of itself"}, a.ownProfile)
-	handle(a, op{method: "PUT", path: prefix + "/directory/own", name: "setOwnProfile", tag: tagDirectory,
-		summary: "Say it anew; the others hear of it by themselves"}, a.setOwnProfile)
-	handle(a, op{method: "GET", path: prefix + "/cases/{id}/advice", name: "advice", tag: tagDirectory,
-		summary: "Where a case could go, best first, with the reasons, and what the letter may begin with"}, a.advice)
+	r, dir := a.chapter("directory"), a.cfg.Directory
+	profileETag := etag(func(p casework.Profile) uint64 { return p.Version })
+	r.get("/directory", "directory").does("All balai, with what they say of themselves; places are as of placesAt",
+		withParams(a.listBalai))
+	r.get("/directory/own", "ownProfile", profileETag).does("What this balai says of itself", passActor(dir.Profile))
+	r.put("/directory/own", "setOwnProfile", ifMatch, profileETag).does(
+		"Say it anew; the others hear of it by themselves",
+		withBody(func(c call, b casework.Profile) (casework.Profile, error) {
+			return dir.SetProfile(c, c.by, c.version, b)
+		}))
+	r.get("/cases/{id}/advice", "advice").does(
+		"Where a case could go, best first, with the reasons, and what the letter may begin with", passID(dir.Suggest))
+
+	r.post("/cases/{id}/inquiries", "askAround", created).does("Ask several balai for a place, without saying for whom",
+		withBody(func(c call, b askAroundInBody) (casework.Inquiry, error) {
+			return dir.AskAround(c, c.by, c.caseID(), b.To)
+		}))
+	r.get("/cases/{id}/inquiries", "listInquiries").does("What was asked about a case without a name, and the answers",
+		passID(dir.Inquiries))
+	r.get("/inquiries", "listHeard").does("What other balai ask, those without an answer first", passActor(dir.Heard))
+	r.put("/inquiries/{inquiry}/answer", "answerInquiry").does("Say whether there is a place; it promises nothing",
+		withBody(func(c call, b answerInquiryInBody) (casework.HeardInquiry, error) {
+			return dir.AnswerInquiry(c, c.by, c.id(), into[casework.PlaceAnswer](b))
+		}))
+}
+
+func (a *API) listBalai(c call, q directoryQuery) (list []listedBalai, err error) {
+	all, err := a.cfg.Directory.All(c, c.by)
+	for _, b := range all {
+		if !b.Called(q.Q) {
+			continue
+		}
+		var former []formerName
+		for _, u := range b.Former {
+			former = append(former, formerName{u.Name, u.Short, u.Location, u.Region, casework.LastUnitDay, u.Merged()})
+		}
+		list = append(list, listedBalai{b.Profile, b.Location, b.Connected, b.Described, former, b.Gone})
+	}
+	return list, err
+}
+
+type directoryQuery struct {
+	Q string `query:"q" maxLength:"100" doc:"Words of its name now or before, abbreviation, code or place"`
 }
 
 type listedBalai struct {
@@ -37,59 +66,12 @@ type formerName struct {
 	Merged   bool   `json:"merged,omitempty" doc:"It was a balai of its own"`
 }
 
-type directoryIn struct {
-	Q string `query:"q" maxLength:"100" doc:"Words of its name now or before, abbreviation, code or place"`
+type askAroundInBody struct {
+	To []casework.BalaiCode `json:"to" doc:"Codes of the balai to ask, at most 8"`
 }
 
-type directoryList struct {
-	Items []listedBalai `json:"items"`
-}
-
-func (a *API) directory(ctx context.Context, by casework.Actor, in *directoryIn) (*bodyOut[directoryList], error) {
-	all, err := a.cfg.Directory.All(ctx, by)
-	out := directoryList{Items: []listedBalai{}}
-	for _, c := range all {
-		if !c.Called(in.Q) {
-			continue
-		}
-		b := listedBalai{Profile: c.Profile, Location: c.Location, Connected: c.Connected, Described: c.Described, Gone: c.Gone}
-		for _, u := range c.Former {
-			b.Former = append(b.Former, formerName{u.Name, u.Short, u.Location, u.Region, casework.LastUnitDay, u.Merged()})
-		}
-		out.Items = append(out.Items, b)
-	}
-	return answer(out, err)
-}
-
-type profileOut struct {
-	ETag string `header:"ETag"`
-	Body casework.Profile
-}
-
-func profileAnswer(p casework.Profile, err error) (*profileOut, error) {
-	if err != nil {
-		return nil, err
-	}
-	return &profileOut{etag(p.Version), p}, nil
-}
-
-func (a *API) ownProfile(ctx context.Context, by casework.Actor, _ *struct{}) (*profileOut, error) {
-	return profileAnswer(a.cfg.Directory.Profile(ctx, by))
-}
-
-type profileIn struct {
-	IfMatch
-	Body casework.Profile
-}
-
-func (a *API) setOwnProfile(ctx context.Context, by casework.Actor, in *profileIn) (*profileOut, error) {
-	version, err := in.version()
-	if err != nil {
-		return nil, err
-	}
-	return profileAnswer(a.cfg.Directory.SetProfile(ctx, by, version, in.Body))
-}
-
-func (a *API) advice(ctx context.Context, by casework.Actor, in *OfCase) (*bodyOut[casework.Advice], error) {
-	return answer(a.cfg.Directory.Suggest(ctx, by, in.id()))
+type answerInquiryInBody struct {
+	Answer string `json:"answer" doc:"place, waiting list or no"`
+	From   string `json:"from,omitempty" doc:"Day from which there is a place: 2006-01-02"`
+	Text   string `json:"text,omitempty" doc:"Conditions, or advice"`
 }

@@ -1,13 +1,13 @@
-// Package api serves the people's port to programs: REST and JSON under
-// /api/v1, described by OpenAPI 3.1, and what a machine room asks of a node
-// (/healthz, /readyz, /metrics).
+// Package api serves programs: REST and JSON under /api/v1, described by OpenAPI 3.1, and /healthz, /readyz and
+// /metrics. It reads a request strictly, finds out who is asking, calls a use case, and turns the result or the
+// error into HTTP. It decides nothing about cases, handoffs or permissions, and does not know how they are stored.
 //
-// It reads requests strictly, knows who is asking, hands over to a use case and
-// turns its answer or its error into HTTP. The routes of a subject stand at the
-// top of its file, and one table says which kind of error becomes which status
-// (problem.go).
+// Each call is one row in the file of its subject: path, operation id, options (routes.go, result.go), summary
+// and handler (handler.go).
 //
-// The room decides nothing about cases, handoffs or permissions, and does not
-// know how any of them is stored. It keeps one thing itself: the answers to
-// writes that named an Idempotency-Key, for a day.
+//	r.post("/cases/{id}/stays/move", "moveBed", ifMatch, stayETag).does("Another bed from a day on",
+//		passIDVersionBody(care.MoveBed))
+//
+// A new call also needs its name in rights.go and a request in TestEveryCall. The names of body and result types
+// are published as the names of schemas: see schemas.go before renaming one.
 package api

@@ -1,99 +1,124 @@
 package api
 
 import (
-	"context"
-	"net/http"
+	"strconv"
 
 	"serasi/node/casework"
 )
 
-const tagMembers = "members"
-
-// officerActs are what officers decide about a member, by the last word of the
-// path; the value is the act they sign.
-var officerActs = map[string]string{"approve": "activate", "suspend": "suspend", "revoke": "revoke"}
-
 func (a *API) memberRoutes() {
-	handle(a, op{method: "GET", path: prefix + "/members", name: "listMembers", folder: true, tag: tagMembers, summary: "The balai of the federation"}, a.members)
-	handle(a, op{method: "POST", path: prefix + "/invitations", name: "invite", tag: tagMembers, status: http.StatusCreated, secret: true,
-		summary: "Let one balai ask to join; the text is shown once"}, a.invite)
-	handle(a, op{method: "GET", path: prefix + "/members/{code}/motion", name: "motion", tag: tagMembers,
-		summary: "What an officer signs to activate, suspend or revoke a balai"}, a.motion)
-	handle(a, op{method: "GET", path: prefix + "/members/{code}/estate", name: "estate", tag: tagMembers,
-		summary: "What the ledger says a balai answers for"}, a.estate)
-	handle(a, op{method: "GET", path: prefix + "/federation", name: "federation", folder: true, tag: tagMembers,
-		summary: "Who decides, who votes, what is in force, and which motions wait"}, a.realm)
-	handle(a, op{method: "POST", path: prefix + "/motions", name: "prepareMotion", tag: tagMembers,
-		summary: "What an officer signs to decide any matter, and what would follow from it; nothing is kept"}, a.prepareMotion)
-	handle(a, op{method: "POST", path: prefix + "/motions/signatures", name: "signMotion", tag: tagMembers, status: http.StatusAccepted,
-		summary: "Hand in one officer's signature on any matter"}, a.signMotion)
-	handle(a, op{method: "GET", path: prefix + "/membership", name: "membership", folder: true, tag: tagMembers,
-		summary: "This balai in the federation: address, keys, and what keeps it from leaving"}, a.membership)
-	handle(a, op{method: "PUT", path: prefix + "/membership/address", name: "relocate", tag: tagMembers,
-		summary: "Tell the federation where others dial this node"}, a.relocate)
-	handle(a, op{method: "POST", path: prefix + "/membership/keys", name: "rotateKey", tag: tagMembers, status: http.StatusAccepted,
-		summary: "Replace a key of this node"}, a.rotateKey)
-	handle(a, op{method: "POST", path: prefix + "/membership/leave", name: "leaveFederation", tag: tagMembers, status: http.StatusAccepted,
-		summary: "Leave the federation for good"}, a.leaveFederation)
-	for _, word := range []string{"approve", "suspend", "revoke"} {
-		handle(a, op{method: "POST", path: prefix + "/members/{code}/" + word, name: word + "Member", tag: tagMembers, status: http.StatusAccepted,
-			summary: "Hand in one officer's signature to " + word + " a balai"}, a.sign(officerActs[word]))
+	r, members, own := a.chapter("members"), a.cfg.Members, a.cfg.Own
+	r.get("/members", "listMembers", folderToken, needs(casework.ReadStatus)).does("The balai of the federation",
+		noInput(func(c call) ([]Member, error) { return members.List(c) }))
+	r.post("/invitations", "invite", created, shownOnce, needs(casework.ManageNode)).does(
+		"Let one balai ask to join; the text is shown once",
+		withBody(func(c call, b inviteInBody) (Invitation, error) {
+			return members.Invite(c, c.by, casework.BalaiCode(b.Code), b.Hours)
+		}))
+	r.get("/members/{code}/motion", "motion", needs(casework.ManageNode)).does(
+		"What an officer signs to activate, suspend or revoke a balai",
+		withParams(func(c call, q motionQuery) (Motion, error) {
+			return members.Motion(c, Matter{Act: q.Act, Code: c.code()})
+		}))
+	r.get("/members/{code}/estate", "estate", needs(casework.ManageNode)).does(
+		"What the ledger says a balai answers for",
+		noInput(func(c call) (Estate, error) {
+			e, err := members.Estate(c, c.code())
+			e.Cases, e.Referrals = orEmpty(e.Cases), orEmpty(e.Referrals)
+			return e, err
+		}))
+	r.get("/federation", "federation", folderToken, needs(casework.ReadStatus)).does(
+		"Who decides, who votes, what is in force, and which motions wait",
+		noInput(func(c call) (Realm, error) {
+			f, err := members.Realm(c)
+			f.Officers, f.Voters, f.Open = orEmpty(f.Officers), orEmpty(f.Voters), orEmpty(f.Open)
+			return f, err
+		}))
+	r.post("/motions", "prepareMotion", needs(casework.ManageNode)).does(
+		"What an officer signs to decide any matter, and what would follow from it; nothing is kept",
+		withBody(func(c call, b Matter) (Motion, error) { return members.Motion(c, b) }))
+	r.post("/motions/signatures", "signMotion", accepted, needs(casework.ManageNode)).does(
+		"Hand in one officer's signature on any matter",
+		withBody(func(c call, b signMotionInBody) (Decision, error) {
+			return members.Sign(c, c.by, b.Matter, b.Signature)
+		}))
+	for verb, act := range map[string]string{"approve": "activate", "suspend": "suspend", "revoke": "revoke"} {
+		r.post("/members/{code}/"+verb, verb+"Member", accepted, needs(casework.ManageNode)).does(
+			"Hand in one officer's signature to "+verb+" a balai",
+			withBody(func(c call, b Signature) (Decision, error) {
+				return members.Sign(c, c.by, Matter{Act: act, Code: c.code()}, b)
+			}))
 	}
-}
 
-type memberList struct {
-	Items []Member `json:"items"`
-}
-
-func (a *API) members(ctx context.Context, by casework.Actor, _ *struct{}) (*bodyOut[memberList], error) {
-	if err := a.cfg.Access.Allow(ctx, by, casework.ReadStatus); err != nil {
-		return nil, err
+	view := func(m Membership, err error) (Membership, error) {
+		m.Keys, m.Stays = orEmpty(m.Keys), orEmpty(m.Stays)
+		return m, err
 	}
-	list, err := a.cfg.Members.List(ctx)
-	return answer(memberList{orEmpty(list)}, err)
+	r.get("/membership", "membership", folderToken).does(
+		"This balai in the federation: address, keys, and what keeps it from leaving",
+		noInput(func(c call) (Membership, error) { return view(own.Membership(c, c.by)) }))
+	r.put("/membership/address", "relocate").does("Tell the federation where others dial this node",
+		withBody(func(c call, b relocateInBody) (Membership, error) { return view(own.Relocate(c, c.by, b.Address)) }))
+	r.post("/membership/keys", "rotateKey", accepted).does("Replace a key of this node",
+		withBody(func(c call, b rotateInBody) (Membership, error) { return view(own.Rotate(c, c.by, b.Use)) }))
+	r.post("/membership/leave", "leaveFederation", accepted).does("Leave the federation for good",
+		withBody(func(c call, b leaveFederationInBody) (Membership, error) {
+			return view(own.Leave(c, c.by, casework.BalaiCode(b.Code)))
+		}))
+
+	r = a.chapter("ledger")
+	r.get("/ledger/events", "ledgerEvents", needs(casework.ReadStatus), header("Link", nextEventsLink)).does(
+		"The history all balai share, oldest first: ids, balai and digests",
+		withParams(func(c call, q eventsQuery) (events, error) {
+			list, err := a.cfg.Ledger.Events(c, q.From, q.Limit)
+			if len(list) != q.Limit {
+				return events{Items: list}, err
+			}
+			return events{Items: list, Next: list[len(list)-1].Index + 1}, err
+		}))
+	r.get("/ledger/head", "ledgerHead", needs(casework.ReadStatus)).does("How far this node has followed the ledger",
+		noInput(func(c call) (Head, error) { return a.cfg.Ledger.Head(c) }))
 }
 
-type inviteIn struct {
-	Body struct {
-		Code  string `json:"code" pattern:"^[A-Z][A-Z0-9]{2,7}$" patternDescription:"the code of a balai: 3 to 8 capital letters and digits" doc:"Of the balai that may ask to join"`
-		Hours int    `json:"hours,omitempty" minimum:"1" maximum:"24" default:"24"`
+func nextEventsLink(c call, e events) string {
+	if e.Next == 0 {
+		return ""
 	}
+	return nextLink(c.url, "from", strconv.FormatUint(e.Next, 10))
 }
 
-func (a *API) invite(ctx context.Context, by casework.Actor, in *inviteIn) (*bodyOut[Invitation], error) {
-	if err := a.cfg.Access.Allow(ctx, by, casework.ManageNode); err != nil {
-		return nil, err
-	}
-	return answer(a.cfg.Members.Invite(ctx, by, casework.BalaiCode(in.Body.Code), in.Body.Hours))
+type events struct {
+	Items []Event `json:"items"`
+	Next  uint64  `json:"next,omitempty" doc:"from of the next page, if there was a full one"`
 }
 
-// OfMember names a balai in the path.
-type OfMember struct {
-	Code string `path:"code" pattern:"^[A-Z][A-Z0-9]{2,7}$" patternDescription:"the code of a balai: 3 to 8 capital letters and digits"`
+type inviteInBody struct {
+	Code  string `json:"code" pattern:"^[A-Z][A-Z0-9]{2,7}$" patternDescription:"the code of a balai: 3 to 8 capital letters and digits" doc:"Of the balai that may ask to join"`
+	Hours int    `json:"hours,omitempty" minimum:"1" maximum:"24" default:"24"`
 }
 
-type motionIn struct {
-	OfMember
+type motionQuery struct {
 	Act string `query:"act" required:"true" enum:"activate,suspend,revoke"`
 }
 
-func (a *API) motion(ctx context.Context, by casework.Actor, in *motionIn) (*bodyOut[Motion], error) {
-	if err := a.cfg.Access.Allow(ctx, by, casework.ManageNode); err != nil {
-		return nil, err
-	}
-	return answer(a.cfg.Members.Motion(ctx, Matter{Act: in.Act, Code: casework.BalaiCode(in.Code)}))
+type signMotionInBody struct {
+	Matter
+	Signature Signature `json:"signature"`
 }
 
-type signatureIn struct {
-	OfMember
-	Body Signature
+type relocateInBody struct {
+	Address string `json:"address" maxLength:"100" doc:"host:port that other balai dial"`
 }
 
-func (a *API) sign(act string) func(context.Context, casework.Actor, *signatureIn) (*bodyOut[Decision], error) {
-	return func(ctx context.Context, by casework.Actor, in *signatureIn) (*bodyOut[Decision], error) {
-		if err := a.cfg.Access.Allow(ctx, by, casework.ManageNode); err != nil {
-			return nil, err
-		}
-		return answer(a.cfg.Members.Sign(ctx, by, Matter{Act: act, Code: casework.BalaiCode(in.Code)}, in.Body))
-	}
+type rotateInBody struct {
+	Use string `json:"use" enum:"sign,tls,seal" doc:"Which key"`
+}
+
+type leaveFederationInBody struct {
+	Code string `json:"code" maxLength:"8" doc:"Of this balai: whoever types another one is at another node"`
+}
+
+type eventsQuery struct {
+	From  uint64 `query:"from" default:"1" minimum:"1" doc:"First index"`
+	Limit int    `query:"limit" minimum:"1" maximum:"100" default:"50"`
 }

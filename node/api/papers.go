@@ -1,79 +1,127 @@
 package api
 
 import (
-	"context"
+	"io"
+	"mime/multipart"
 	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
 
 	"serasi/node/casework"
 )
 
-const tagPapers = "papers"
-
 func (a *API) paperRoutes() {
-	handle(a, op{method: "POST", path: prefix + "/cases/{id}/notes", name: "addNote", tag: tagPapers, status: http.StatusCreated,
-		summary: "Add a note; while the case is on its way, an addendum"}, a.addNote)
-	handle(a, op{method: "GET", path: prefix + "/cases/{id}/notes", name: "listNotes", tag: tagPapers, summary: "Notes, newest first"}, a.notes)
-	handle(a, op{method: "POST", path: prefix + "/cases/{id}/consents", name: "addConsent", tag: tagPapers, status: http.StatusCreated,
-		summary: "Add a consent (one tick of form F4)"}, a.addConsent)
-	handle(a, op{method: "GET", path: prefix + "/cases/{id}/consents", name: "listConsents", tag: tagPapers,
-		summary: "All consents of a case, with those withdrawn"}, a.consents)
-	handle(a, op{method: "POST", path: prefix + "/cases/{id}/consents/{consent}/withdraw", name: "withdrawConsent", tag: tagPapers,
-		summary: "End a consent now; possible in every state of a case"}, a.withdrawConsent)
-	handle(a, op{method: "GET", path: prefix + "/cases/{id}/documents", name: "listDocuments", tag: tagPapers,
-		summary: "Documents, newest first, without their contents"}, a.documents)
-	a.documentRoutes()
+	r, cases := a.chapter("papers"), a.cfg.Cases
+	r.post("/cases/{id}/notes", "addNote", created).does("Add a note; while the case is on its way, an addendum",
+		withBody(func(c call, b noteInput) (casework.Note, error) {
+			return cases.AddNote(c, c.by, c.caseID(), into[casework.Note](b))
+		}))
+	r.get("/cases/{id}/notes", "listNotes").does("Notes, newest first",
+		withParams(func(c call, q Paging) (casework.Page[casework.Note], error) {
+			return cases.Notes(c, c.by, c.caseID(), q.Cursor, q.Limit)
+		}))
+	r.post("/cases/{id}/consents", "addConsent", created).does("Add a consent (one tick of form F4)",
+		withBody(func(c call, b consentInput) (casework.Consent, error) {
+			return cases.AddConsent(c, c.by, c.caseID(), into[casework.Consent](b))
+		}))
+	r.get("/cases/{id}/consents", "listConsents").does("All consents of a case, with those withdrawn",
+		passID(cases.Consents))
+	r.post("/cases/{id}/consents/{consent}/withdraw", "withdrawConsent").does(
+		"End a consent now; possible in every state of a case",
+		noInput(func(c call) (casework.Consent, error) {
+			return cases.WithdrawConsent(c, c.by, c.caseID(), casework.ConsentID(c.param("consent")))
+		}))
+
+	documentForm := form(map[string]*huma.Schema{
+		"kind":     {Type: huma.TypeString},
+		"title":    {Type: huma.TypeString},
+		"addendum": {Type: huma.TypeString, Enum: []any{"true", "false"}},
+		"file":     {Type: huma.TypeString, Format: "binary", Description: "The last part"},
+	}, "kind", "title", "file")
+	r.get("/cases/{id}/documents", "listDocuments").does("Documents, newest first, without their contents",
+		withParams(func(c call, q Paging) (casework.Page[casework.Document], error) {
+			return cases.Documents(c, c.by, c.caseID(), q.Cursor, q.Limit)
+		}))
+	r.post("/cases/{id}/documents", "addDocument", created, streams, documentForm).does(
+		"Add a document of at most 25 MiB. A form with kind, title, perhaps addendum, and file as the last part",
+		noInput(a.addDocument))
+	r.get("/cases/{id}/documents/{document}", "getDocument", streams).does("The content of a document",
+		noInput(a.getDocument))
+	r.post("/cases/{id}/archive", "archiveCase", readOnly, streams).does(
+		"A case as a ZIP that is readable without this program; an export, recorded as one",
+		withBody(func(c call, b archiveInBody) (download, error) {
+			f, err := a.cfg.Imports.Archive(c, c.by, c.caseID(), b.Kind)
+			h := http.Header{"Content-Type": {f.Media}, "Content-Disposition": {disposition(f.Name)}}
+			return download{h, f.Write}, err
+		}))
 }
 
-type noteIn struct {
-	OfCase
-	Body noteInput
-}
-
-func (a *API) addNote(ctx context.Context, by casework.Actor, in *noteIn) (*bodyOut[casework.Note], error) {
-	return answer(a.cfg.Cases.AddNote(ctx, by, in.id(), in.Body.note()))
-}
-
-// answer is a body or an error.
-func answer[T any](v T, err error) (*bodyOut[T], error) {
-	if err != nil {
-		return nil, err
+func (a *API) addDocument(c call) (doc casework.Document, err error) {
+	boundary, ok := formBoundary(c.media)
+	if !ok {
+		return doc, httpProblem(http.StatusUnsupportedMediaType, "send the document as "+multipartType)
 	}
-	return &bodyOut[T]{v}, nil
+	u := &upload{parts: multipart.NewReader(c.body, boundary), sum: newFormSum()}
+	file, err := u.fields()
+	if err != nil {
+		return doc, err
+	}
+	doc, err = a.cfg.Cases.AddDocument(c, c.by, c.caseID(), u.doc, file)
+	c.digest = u.sum.end()
+	return doc, err
 }
 
-func (a *API) notes(ctx context.Context, by casework.Actor, in *casePageIn) (*pageOut[casework.Note], error) {
-	p, err := a.cfg.Cases.Notes(ctx, by, in.id(), in.Cursor, in.Limit)
-	return paged(ctx, p, err)
+// getDocument names the file by its id, because the title may name a person.
+func (a *API) getDocument(c call) (download, error) {
+	doc, content, err := a.cfg.Cases.OpenDocument(c, c.by, c.caseID(), casework.DocumentID(c.param("document")))
+	if err != nil {
+		return download{}, err
+	}
+	medium, _ := casework.MediumOf(doc.Media)
+	d := attachment(medium.Type, string(doc.ID), func(w io.Writer) error {
+		defer func() { _ = content.Close() }()
+		_, err := io.Copy(w, content)
+		return err
+	})
+	d.header.Set("Content-Length", strconv.FormatInt(doc.Size, 10))
+	return d, nil
 }
 
-type consentIn struct {
-	OfCase
-	Body consentInput
+// noteInput is a note as a caller may write one (form F6).
+type noteInput struct {
+	Kind         string    `json:"kind,omitempty" default:"progress" doc:"progress, visit, incident, conference or rapid assessment"`
+	Text         string    `json:"text" doc:"What was observed"`
+	At           time.Time `json:"at,omitzero" doc:"When it happened; without it: now"`
+	Place        string    `json:"place,omitempty"`
+	Profession   string    `json:"profession,omitempty" doc:"Of who writes: pekerja sosial, perawat"`
+	Activity     string    `json:"activity,omitempty" doc:"What was done"`
+	Response     string    `json:"response,omitempty" doc:"How the person took it"`
+	FollowUp     string    `json:"followUp,omitempty"`
+	Event        string    `json:"event,omitempty" doc:"For kind incident: sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya"`
+	Confidential bool      `json:"confidential,omitempty"`
+	Addendum     bool      `json:"addendum,omitempty" doc:"You know that the case is on its way"`
+	Corrects     string    `json:"corrects,omitempty" doc:"A note of your own that this one takes the place of; it stays readable"`
 }
 
-func (a *API) addConsent(ctx context.Context, by casework.Actor, in *consentIn) (*bodyOut[casework.Consent], error) {
-	return answer(a.cfg.Cases.AddConsent(ctx, by, in.id(), in.Body.consent()))
+type consentInput struct {
+	Scope     string    `json:"scope" doc:"processing, sharing, medical or photo"`
+	Recipient string    `json:"recipient,omitempty" doc:"Code of the balai, for sharing"`
+	Partner   string    `json:"partner,omitempty" doc:"For sharing with one that runs no node: a hospital, an LKS"`
+	Purpose   string    `json:"purpose"`
+	How       string    `json:"how" doc:"written, spoken, thumbprint, guardian or video"`
+	GivenBy   string    `json:"givenBy" doc:"person, guardian, family or officer"`
+	Name      string    `json:"name,omitempty" doc:"Who gave it, if that is not the person"`
+	Witness   string    `json:"witness,omitempty"`
+	Text      string    `json:"text,omitempty" doc:"Version of the consent text"`
+	Language  string    `json:"language,omitempty" doc:"It was explained in"`
+	Means     string    `json:"means,omitempty" doc:"speech, signs, braille, pictures or companion"`
+	Why       string    `json:"why,omitempty" doc:"Why an officer gave it"`
+	At        time.Time `json:"at,omitzero" doc:"When it was given; without it: now"`
+	Until     time.Time `json:"until,omitzero" doc:"When it ends by itself; without it: when it is withdrawn"`
 }
 
-type consentList struct {
-	Items []casework.Consent `json:"items"`
-}
-
-func (a *API) consents(ctx context.Context, by casework.Actor, in *OfCase) (*bodyOut[consentList], error) {
-	list, err := a.cfg.Cases.Consents(ctx, by, in.id())
-	return answer(consentList{orEmpty(list)}, err)
-}
-
-type withdrawIn struct {
-	OfCase
-	Consent string `path:"consent" pattern:"^[0-9a-f]{32}$" patternDescription:"an id of 32 hex digits"`
-}
-
-func (a *API) withdrawConsent(ctx context.Context, by casework.Actor, in *withdrawIn) (*bodyOut[casework.Consent], error) {
-	return answer(a.cfg.Cases.WithdrawConsent(ctx, by, in.id(), casework.ConsentID(in.Consent)))
-}
-
-func (a *API) documents(ctx context.Context, by casework.Actor, in *casePageIn) (*pageOut[casework.Document], error) {
-	p, err := a.cfg.Cases.Documents(ctx, by, in.id(), in.Cursor, in.Limit)
-	return paged(ctx, p, err)
+type archiveInBody struct {
+	Kind string `json:"kind" doc:"whole, or subject: the copy for the person it is about"`
 }

@@ -11,9 +11,8 @@ import (
 	"serasi/node/casework"
 )
 
-// statuses says which HTTP status each kind of error becomes. This is the one
-// place where that is decided. Waiting is no success: what was asked for now has
-// not happened, because an earlier act is still on its way.
+// statuses says which HTTP status each kind of error becomes. Waiting is not a success: the node has not done
+// what the caller asked, because an earlier act is still on its way.
 var statuses = map[casework.Kind]int{
 	casework.Invalid:     http.StatusUnprocessableEntity,
 	casework.Unknown:     http.StatusUnauthorized,
@@ -81,13 +80,13 @@ type ProblemError struct {
 
 func (p *Problem) Error() string { return p.Detail }
 
-// GetStatus is asked for by huma.
+// GetStatus is for huma.
 func (p *Problem) GetStatus() int { return p.Status }
 
-// GetHeaders is asked for by huma.
+// GetHeaders is for huma.
 func (p *Problem) GetHeaders() http.Header { return p.headers }
 
-// ContentType is asked for by huma.
+// ContentType is for huma.
 func (p *Problem) ContentType(string) string { return problemType }
 
 const problemType = "application/problem+json"
@@ -113,17 +112,29 @@ func httpProblem(status int, detail string, faults ...ProblemError) *Problem {
 	return &Problem{Type: "urn:serasi:problem:" + kind, Title: title, Status: status, Detail: detail, Errors: faults}
 }
 
-// fault is an Invalid problem that names one place.
-func fault(location, message string) *Problem {
-	return httpProblem(http.StatusUnprocessableEntity, "some fields need a correction", ProblemError{location, message})
+func invalid(faults ...ProblemError) *Problem {
+	return httpProblem(http.StatusUnprocessableEntity, "some fields need a correction", faults...)
 }
 
-// retryAfter is when a refused caller may come again. The waits of the door
-// begin with it and grow; to come too early costs nothing but another refusal.
+// fault is an Invalid problem that names one field.
+func fault(location, message string) *Problem { return invalid(ProblemError{location, message}) }
+
+// refuse turns an error into a problem. It notes whether the error was a refusal, because after any other error
+// nobody knows what has changed.
+func (a *API) refuse(req *request, err error) *Problem {
+	p := a.problem(err, req.route.faultLocation())
+	req.refused = p.Status != http.StatusInternalServerError
+	if !req.refused {
+		a.cfg.Log.Error("request failed", "request", req.id, "route", req.route.pattern(), "err", err)
+	}
+	return p
+}
+
+// retryAfter is when a refused caller may try again. The delay after wrong passwords starts there and grows; a
+// caller who comes too early is only refused again.
 const retryAfter = 5 * time.Second
 
-// problem turns an error into what the caller reads. Fields at fault are looked
-// for in place: body or query.
+// problem turns an error into what the caller reads. place is where the fields at fault are: body or query.
 func (a *API) problem(err error, place string) *Problem {
 	var made *Problem
 	if errors.As(err, &made) {
@@ -134,7 +145,10 @@ func (a *API) problem(err error, place string) *Problem {
 		words = "It has been noted in the log of this node, under the number of this request."
 	}
 	p := &Problem{
-		Type: "urn:serasi:problem:" + strings.ReplaceAll(string(kind), " ", "-"), Title: titles[kind], Status: statuses[kind], Detail: words,
+		Type:   "urn:serasi:problem:" + strings.ReplaceAll(string(kind), " ", "-"),
+		Title:  titles[kind],
+		Status: statuses[kind],
+		Detail: words,
 	}
 	for _, f := range casework.Faults(err) {
 		p.Errors = append(p.Errors, ProblemError{place + "." + indexed(f.Field), f.Words})
@@ -173,8 +187,7 @@ func indexed(field string) string {
 	return b.String()
 }
 
-// plainLocation keeps a place that a caller named harmless: a field may have
-// been called anything.
+// plainLocation makes the name of a field safe to repeat: a caller may send any name.
 func plainLocation(s string) string {
 	s = strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) || !unicode.IsPrint(r) {

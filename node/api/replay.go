@@ -15,43 +15,39 @@ import (
 	"serasi/node/once"
 )
 
-// A write that names an Idempotency-Key is done once a day and account, whatever
-// the clock is set to meanwhile. Its key
-// is reserved durably before it runs, and the answer is stored after. What
-// stands between the two is told apart like this:
+// The node does a write with an Idempotency-Key once per day and account, even if somebody changes the clock. It
+// reserves the key durably before the write and stores the answer after it. A second request finds one of these:
 //
-//   - the write was refused, so that nothing has changed: the key is free again;
-//   - it succeeded: the same request gets the stored answer, another one with
-//     the same key a refusal;
-//   - it still runs: 409, come back;
-//   - this process ended in between, or a fault of ours hides what happened:
-//     409 for the rest of the day. Nobody knows, so nothing is done again;
-//     whoever asks must look, and may then use a new key.
+//   - The write was refused and changed nothing: the key is free again.
+//   - It succeeded: the same request gets the stored answer, and a different one is refused.
+//   - It is still running: 409, try again.
+//   - The process ended, or an internal error hides the outcome: 409 for the rest of the day. The caller must
+//     look at what happened, and may then use a new key.
 
 const (
 	keyHeader    = "Idempotency-Key"
 	replayHeader = "Idempotency-Replayed"
 	maxKey       = 200
-	maxKept      = 4 << 20 // bytes of one answer; longer ones are only noted
+	maxKept      = 4 << 20 // bytes of one answer; of a longer one only the success is stored
 )
 
-// replayed runs next under the key of r.
-func (a *API) replayed(w http.ResponseWriter, r *http.Request, ex *exchange, next http.Handler) {
+// serveOnce runs next, unless the key of r is known.
+func (a *API) serveOnce(w http.ResponseWriter, r *http.Request, req *request, next http.Handler) {
 	key := r.Header.Values(keyHeader)
 	if len(key) != 1 || !goodKey(key[0]) {
-		a.fail(w, ex, fault("header."+keyHeader, "must be one key of 1 to 200 printable characters"))
+		a.fail(w, req, fault("header."+keyHeader, "must be one key of 1 to 200 printable characters"))
 		return
 	}
-	old, found, err := a.cfg.Replays.Reserve(r.Context(), ex.by.User, key[0], ex.op.pattern())
+	old, found, err := a.cfg.Replays.Reserve(r.Context(), req.by.User, key[0], req.route.pattern())
 	switch {
 	case err != nil:
-		a.fail(w, ex, a.refuse(ex, fmt.Errorf("reserve an idempotency key: %w", err)))
+		a.fail(w, req, a.refuse(req, fmt.Errorf("reserve an idempotency key: %w", err)))
 		return
 	case found:
-		a.again(w, r, ex, old)
+		a.replay(w, r, req, old)
 		return
 	}
-	// Whoever hangs up must not turn a write half done into one nobody knows.
+	// A caller who hangs up must not leave a write with an unknown outcome.
 	ctx := context.WithoutCancel(r.Context())
 	sum := sha256.New()
 	r = r.WithContext(ctx)
@@ -59,18 +55,18 @@ func (a *API) replayed(w http.ResponseWriter, r *http.Request, ex *exchange, nex
 		io.Reader
 		io.Closer
 	}{io.TeeReader(r.Body, sum), r.Body}
-	ex.body = r.Body
-	kept := &answerKeeper{under: w, header: w.Header()}
+	req.body = r.Body
+	kept := &answerBuffer{under: w, header: w.Header()}
 	settled := false
 	defer func() { // also if next panics
 		if !settled {
-			a.settle(ctx, ex, key[0], once.Outcome{State: once.Unknown, Route: ex.op.pattern()})
+			a.settle(ctx, req, key[0], once.Outcome{State: once.Unknown, Route: req.route.pattern()})
 		}
 	}()
 	next.ServeHTTP(kept, r)
 	_, _ = io.Copy(io.Discard, r.Body) // so that sum covers all of it
 	settled = true
-	a.settle(ctx, ex, key[0], kept.outcome(ex, requestDigest(r, ex.digest, sum.Sum(nil))))
+	a.settle(ctx, req, key[0], kept.outcome(req, requestDigest(r, req.digest, sum.Sum(nil))))
 	kept.send(w)
 }
 
@@ -78,38 +74,38 @@ func goodKey(key string) bool {
 	return key != "" && len(key) <= maxKey && strings.IndexFunc(key, func(r rune) bool { return r <= ' ' || r > '~' }) < 0
 }
 
-// settle keeps what became of a key.
-func (a *API) settle(ctx context.Context, ex *exchange, key string, o once.Outcome) {
-	if err := a.cfg.Replays.Settle(ctx, ex.by.User, key, o); err != nil {
+// settle stores the outcome for a key.
+func (a *API) settle(ctx context.Context, req *request, key string, o once.Outcome) {
+	if err := a.cfg.Replays.Settle(ctx, req.by.User, key, o); err != nil {
 		a.cfg.Log.Error("the answer for an idempotency key was not stored", "route", o.Route, "err", err)
 	}
 }
 
-// again answers a request whose key is known.
-func (a *API) again(w http.ResponseWriter, r *http.Request, ex *exchange, old once.Outcome) {
+// replay answers a request whose key is known.
+func (a *API) replay(w http.ResponseWriter, r *http.Request, req *request, old once.Outcome) {
 	switch {
 	case a.cfg.Replays.Runs(old):
-		a.fail(w, ex, httpProblem(http.StatusConflict, "the first request with this key still runs").with("Retry-After", "1"))
+		a.fail(w, req, httpProblem(http.StatusConflict, "the first request with this key still runs").with("Retry-After", "1"))
 		return
 	case old.State != once.Done:
 		p := httpProblem(http.StatusConflict, "nobody knows whether the first request with this key was done: look, and use a new key if it was not")
-		a.fail(w, ex, p.with("Location", r.URL.EscapedPath()))
+		a.fail(w, req, p.with("Location", r.URL.EscapedPath()))
 		return
 	}
 	sum, err := bodyDigest(r)
 	var large *http.MaxBytesError
 	switch {
 	case errors.As(err, &large):
-		a.fail(w, ex, httpProblem(http.StatusRequestEntityTooLarge, "the body is too large"))
+		a.fail(w, req, httpProblem(http.StatusRequestEntityTooLarge, "the body is too large"))
 	case err != nil:
-		a.fail(w, ex, httpProblem(http.StatusBadRequest, "the body cannot be read"))
-	case old.Route != ex.op.pattern() || old.Digest != requestDigest(r, sum, sum):
-		a.fail(w, ex, fault("header."+keyHeader, "was used for another request; use a new key for each thing you want done"))
+		a.fail(w, req, httpProblem(http.StatusBadRequest, "the body cannot be read"))
+	case old.Route != req.route.pattern() || old.Digest != requestDigest(r, sum, sum):
+		a.fail(w, req, fault("header."+keyHeader, "was used for another request; use a new key for each thing you want done"))
 	case old.Shown:
-		a.fail(w, ex, httpProblem(http.StatusConflict, "this was done with this key already, and its answer is shown only once"))
+		a.fail(w, req, httpProblem(http.StatusConflict, "this was done with this key already, and its answer is shown only once"))
 	default:
 		w.Header().Set(replayHeader, "true")
-		(&answerKeeper{header: old.Header, status: old.Status, body: *bytes.NewBuffer(old.Body)}).send(w)
+		(&answerBuffer{header: old.Header, status: old.Status, body: *bytes.NewBuffer(old.Body)}).send(w)
 	}
 }
 
@@ -147,8 +143,8 @@ func requestDigest(r *http.Request, form, raw []byte) string {
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
-// answerKeeper holds an answer back until it is stored.
-type answerKeeper struct {
+// answerBuffer holds an answer back until it is stored.
+type answerBuffer struct {
 	under  http.ResponseWriter // for deadlines only
 	header http.Header
 	status int
@@ -156,30 +152,30 @@ type answerKeeper struct {
 }
 
 // Unwrap lets deadlines through.
-func (k *answerKeeper) Unwrap() http.ResponseWriter { return k.under }
+func (k *answerBuffer) Unwrap() http.ResponseWriter { return k.under }
 
-func (k *answerKeeper) Header() http.Header { return k.header }
+func (k *answerBuffer) Header() http.Header { return k.header }
 
-func (k *answerKeeper) WriteHeader(status int) {
+func (k *answerBuffer) WriteHeader(status int) {
 	if k.status == 0 {
 		k.status = status
 	}
 }
 
-func (k *answerKeeper) Write(b []byte) (int, error) {
+func (k *answerBuffer) Write(b []byte) (int, error) {
 	k.WriteHeader(http.StatusOK)
 	return k.body.Write(b)
 }
 
-// outcome is what is kept of k; without a state if the key is free again.
-func (k *answerKeeper) outcome(ex *exchange, digest string) once.Outcome {
-	r := once.Outcome{Route: ex.op.pattern(), Path: ex.url.Path, Digest: digest, Status: k.status}
+// outcome is what to store of k. It has no state if the key is free again.
+func (k *answerBuffer) outcome(req *request, digest string) once.Outcome {
+	r := once.Outcome{Route: req.route.pattern(), Path: req.url.Path, Digest: digest, Status: k.status}
 	switch {
-	case !ex.ran || ex.refused:
+	case !req.ran || req.refused:
 		return once.Outcome{Route: r.Route}
 	case k.status >= http.StatusMultipleChoices:
 		r.State = once.Unknown
-	case ex.op.secret || k.body.Len() > maxKept:
+	case req.route.shownOnce || k.body.Len() > maxKept:
 		r.State, r.Shown = once.Done, true
 	default:
 		r.State, r.Body, r.Header = once.Done, k.body.Bytes(), http.Header{}
@@ -192,7 +188,7 @@ func (k *answerKeeper) outcome(ex *exchange, digest string) once.Outcome {
 	return r
 }
 
-func (k *answerKeeper) send(w http.ResponseWriter) {
+func (k *answerBuffer) send(w http.ResponseWriter) {
 	for name, v := range k.header {
 		w.Header()[name] = v
 	}

@@ -8,8 +8,8 @@ import (
 )
 
 // rights says which actions of the permission table each call asks for; the
-// document names them as x-right. A call with several asks for one of them, by
-// what is in the request or by how the case stands.
+// document names them as x-right. A call with several asks for one of them, depending
+// on the request or on the state of the case.
 var rights = map[casework.Action]string{
 	casework.Register: "openCase register announce complain",
 	casework.Find: `listCases searchCases findDoubles listTasks listHouses listLetters letterRegister letterRegisterCSV letterSettings
@@ -58,22 +58,22 @@ var rights = map[casework.Action]string{
 	casework.SetUp:         "previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setUpLetters actOnLetter",
 }
 
-// unasked are the calls that ask nothing of the table: those for everybody, and
-// those about oneself.
-const unasked = `healthz readyz openapi signIn claimFirst firstLink behindLink claimLink createToken verifyLetter lookUpReply reply
+// needNoRight lists the calls that are public or only about the caller's own account.
+const needNoRight = `healthz readyz openapi signIn claimFirst firstLink behindLink claimLink createToken verifyLetter lookUpReply reply
 	me getDisplay setDisplay startSecondFactor confirmSecondFactor listTokens revokeToken setPassword listLogins endLogin endLogins
 	listNotices dropNotice listErrands`
 
-// asks returns the rights of a call, in the order of their names; nil if it is in no
-// row.
-func asks(name string) (out []string) {
-	has := func(row string) bool { return slices.Contains(strings.Fields(row), name) }
+// rightsOf returns the sorted rights of a call, or nil if no row names it.
+func rightsOf(name string) (out []string) {
+	has := func(row string) bool {
+		return strings.Contains(row, name) && slices.Contains(strings.Fields(row), name)
+	}
 	for act, row := range rights {
 		if has(row) {
 			out = append(out, string(act))
 		}
 	}
-	if has(unasked) {
+	if has(needNoRight) {
 		out = append(out, "")
 	}
 	slices.Sort(out)

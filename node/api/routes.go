@@ -3,7 +3,8 @@ package api
 import (
 	"context"
 	"net/http"
-	"strings"
+	"reflect"
+	"strconv"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -11,136 +12,184 @@ import (
 	"serasi/node/casework"
 )
 
-// prefix is where the calls of this version lie.
+// prefix begins the path of every call of this version.
 const prefix = "/api/v1"
 
-// op is one row of the table of routes.
-type op struct {
-	method, path string
-	name         string // operation id
-	summary      string
-	status       int  // of success; 0: 200
-	public       bool // needs no token
-	reads        bool // changes nothing, though the method may say otherwise
-	folder       bool // also for whoever may read the node's data folder: a question, and none about people
-	secret       bool // the answer is shown once: it is not kept for an Idempotency-Key
-	streams      bool // takes or sends large content: more time
-	tag          string
-}
-
-func (o op) pattern() string { return o.method + " " + o.path }
-
-// writes reports whether o may change something.
-func (o op) writes() bool { return o.method != http.MethodGet && !o.reads }
-
-// place is where the fields of o's input are.
-func (o op) place() string {
-	if o.method == http.MethodGet {
-		return "query"
-	}
-	return "body"
-}
-
-// handle adds a route. f is called with who is asking; its error becomes a
-// problem.
-func handle[I, O any](a *API, o op, f func(ctx context.Context, by casework.Actor, in *I) (*O, error)) {
-	a.add(o)
-	huma.Register(a.huma, a.operation(o), func(ctx context.Context, in *I) (*O, error) {
-		ex := exchangeOf(ctx)
-		ex.ran = true
-		out, err := f(ctx, ex.by, in)
-		if err != nil {
-			return nil, a.refuse(ex, err)
-		}
-		return out, nil
-	})
-}
-
-// refuse turns the error of a use case into a problem, and notes whether it was
-// a decision: of all else nobody knows what it left behind.
-func (a *API) refuse(ex *exchange, err error) *Problem {
-	p := a.problem(err, ex.op.place())
-	ex.refused = p.Status != http.StatusInternalServerError
-	if !ex.refused {
-		a.cfg.Log.Error("request failed", "request", ex.id, "route", ex.op.pattern(), "err", err)
-	}
-	p.Instance = instance(ex)
-	return p
-}
-
-func instance(ex *exchange) string { return "urn:serasi:request:" + ex.id }
-
-func (a *API) add(o op) {
-	a.ops[o.pattern()] = o
-	a.methods[o.path] = append(a.methods[o.path], o.method)
-}
-
-// bodyTime is how long a caller may take to begin to send JSON.
-const bodyTime = 30 * time.Second
-
-// operation describes o for the router and the document.
-func (a *API) operation(o op) huma.Operation {
-	d := huma.Operation{
-		OperationID: o.name, Method: o.method, Path: o.path, Summary: o.summary, Tags: []string{o.tag}, DefaultStatus: o.status,
-		MaxBodyBytes: a.cfg.MaxBody, BodyReadTimeout: bodyTime, RejectUnknownQueryParameters: true,
-		Security:   []map[string][]string{{"token": {}}},
-		Responses:  map[string]*huma.Response{"default": a.problemResponse()},
-		Extensions: map[string]any{"x-right": asks(o.name)},
-	}
-	if o.public {
-		d.Security = []map[string][]string{}
-	}
-	if o.writes() && !o.public {
-		d.Parameters = append(d.Parameters, &huma.Param{
-			Name: keyHeader, In: "header", Schema: &huma.Schema{Type: huma.TypeString, MinLength: ptr(1), MaxLength: ptr(maxKey)},
-			Description: "Up to 200 printable characters, new for each thing you want done. The same request with the same key within a day is done once and answered alike.",
-		})
-	}
-	return d
-}
-
-func (a *API) problemResponse() *huma.Response {
-	return &huma.Response{Description: "A problem (RFC 9457)", Content: map[string]*huma.MediaType{
-		problemType: {Schema: huma.SchemaFromType(a.huma.OpenAPI().Components.Schemas, problemGoType)},
-	}}
-}
-
-func ptr[T any](v T) *T { return &v }
-
-// allow returns the methods that a path takes, or "" if there is no such path.
-func (a *API) allow(path string) string {
-	for _, m := range []string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete} {
-		if _, pattern := a.mux.Handler(&http.Request{Method: m, URL: urlOf(path), Host: "node"}); pattern != "" {
-			_, route, _ := strings.Cut(pattern, " ")
-			return strings.Join(a.methods[route], ", ")
-		}
-	}
-	return ""
-}
-
-// routes are all there are.
-func (a *API) routes() {
-	a.doorRoutes()
-	a.linkRoutes()
+// addRoutes adds every call. Each subject has its rows in a file of its own.
+func (a *API) addRoutes() {
+	a.signInRoutes()
 	a.userRoutes()
-	a.secondRoutes()
 	a.peopleRoutes()
 	a.privacyRoutes()
 	a.caseRoutes()
 	a.paperRoutes()
-	a.doubleRoutes()
 	a.formRoutes()
-	a.lifeRoutes()
 	a.careRoutes()
-	a.errandRoutes()
+	a.taskRoutes()
+	a.stayRoutes()
 	a.handoffRoutes()
 	a.preparedRoutes()
 	a.directoryRoutes()
 	a.partnerRoutes()
 	a.letterRoutes()
-	a.ledgerRoutes()
 	a.memberRoutes()
 	a.nodeRoutes()
+	a.officeRoutes()
 	a.reportRoutes()
 	a.importRoutes()
+}
+
+// A route is one call of the API.
+type route struct {
+	api          *API
+	method, path string
+	name         string // the operation id
+	tag          string // the chapter of the OpenAPI document
+	status       int    // of success
+	needs        casework.Action
+	headers      []resultHeader
+	form         *huma.Schema // of a multipart body, which the handler reads itself
+
+	public, readOnly, folderToken, shownOnce, streams, ifMatch bool // see the options of the same names
+}
+
+func (r route) pattern() string { return r.method + " " + r.path }
+
+// writes reports whether the call may change something.
+func (r route) writes() bool { return r.method != http.MethodGet && !r.readOnly }
+
+// faultLocation is the part of a request that holds the fields a use case may refuse.
+func (r route) faultLocation() string {
+	if r.method == http.MethodGet {
+		return "query"
+	}
+	return "body"
+}
+
+// An option says how a route differs from the usual one, which needs a token and answers 200.
+type option func(*route)
+
+func created(r *route)     { r.status = http.StatusCreated }
+func accepted(r *route)    { r.status = http.StatusAccepted }
+func public(r *route)      { r.public = true }      // needs no token
+func readOnly(r *route)    { r.readOnly = true }    // changes nothing, although it is a POST
+func folderToken(r *route) { r.folderToken = true } // the token in the data folder will do; never for personal data
+func shownOnce(r *route)   { r.shownOnce = true }   // the answer is a secret, so no Idempotency-Key stores it
+func streams(r *route)     { r.streams = true }     // takes or sends large content, without a time limit
+func ifMatch(r *route)     { r.ifMatch = true }     // an edit: the caller must name the version they saw
+
+// needs checks a permission first. It is for the ports that do not check it themselves, as use cases do.
+func needs(act casework.Action) option { return func(r *route) { r.needs = act } }
+
+// A chapter makes routes that share a tag in the OpenAPI document.
+type chapter struct {
+	api         *API
+	tag, prefix string
+}
+
+func (a *API) chapter(tag string) chapter { return chapter{a, tag, prefix} }
+
+func (c chapter) get(path, name string, o ...option) route   { return c.route("GET", path, name, o) }
+func (c chapter) post(path, name string, o ...option) route  { return c.route("POST", path, name, o) }
+func (c chapter) put(path, name string, o ...option) route   { return c.route("PUT", path, name, o) }
+func (c chapter) patch(path, name string, o ...option) route { return c.route("PATCH", path, name, o) }
+func (c chapter) delete(path, name string, o ...option) route {
+	return c.route("DELETE", path, name, o)
+}
+
+func (c chapter) route(method, path, name string, options []option) route {
+	r := route{api: c.api, method: method, path: c.prefix + path, name: name, tag: c.tag, status: http.StatusOK}
+	for _, set := range options {
+		set(&r)
+	}
+	return r
+}
+
+// does adds the route to the API, with its summary for the OpenAPI document.
+func (r route) does(summary string, h handler) {
+	if h.result == reflect.TypeFor[noContent]() {
+		r.status = http.StatusNoContent
+	}
+	if isPage(h.result) {
+		r.headers = append(r.headers, nextPageLink)
+	}
+	op, params := r.add(summary), pathParams(r.path, h.input)
+	op.Parameters = append(op.Parameters, params...)
+	if r.ifMatch {
+		op.Parameters = append(op.Parameters, ifMatchParam)
+	}
+	op.Responses[strconv.Itoa(r.status)] = r.describeResult(h.result)
+	op.Middlewares = huma.Middlewares{checkPath(params)}
+	h.register(r.api.huma, op, func(ctx context.Context, in any) (*huma.StreamResponse, error) {
+		c := call{Context: ctx, request: requestOf(ctx)}
+		out, err := r.run(c, h, in)
+		if err != nil {
+			return nil, r.api.refuse(c.request, err)
+		}
+		return out, nil
+	})
+	if r.form != nil { // only now, or huma would read the whole upload into memory
+		content := map[string]*huma.MediaType{multipartType: {Schema: r.form}}
+		r.api.huma.OpenAPI().Paths[r.path].Post.RequestBody = &huma.RequestBody{Required: true, Content: content}
+	}
+}
+
+// run serves a request whose query and body are well formed. Callers rely on the order of the refusals.
+func (r route) run(c call, h handler, in any) (_ *huma.StreamResponse, err error) {
+	if len(c.pathFaults) > 0 {
+		return nil, invalid(c.pathFaults...)
+	}
+	if r.ifMatch {
+		if c.version, err = parseIfMatch(c.huma.Header(ifMatchParam.Name)); err != nil {
+			return nil, err
+		}
+	}
+	c.ran = true
+	if r.needs != "" {
+		if err := r.api.cfg.Access.Allow(c, c.by, r.needs); err != nil {
+			return nil, err
+		}
+	}
+	result, err := h.run(c, in)
+	if err != nil {
+		return nil, err
+	}
+	return r.respond(c, result)
+}
+
+// doesHTTP is like does, for a handler that reads the request and writes the answer itself.
+func (r route) doesHTTP(summary string, h http.HandlerFunc) {
+	op := r.add(summary)
+	op.Responses["200"] = &huma.Response{Description: http.StatusText(http.StatusOK)}
+	r.api.huma.OpenAPI().AddOperation(&op)
+	r.api.mux.HandleFunc(r.pattern(), h)
+}
+
+// bodyTime is how long a caller may take to send a JSON body.
+const bodyTime = 30 * time.Second
+
+// add enters r in the table of routes, and returns the part of its description that all routes have.
+func (r route) add(summary string) huma.Operation {
+	a := r.api
+	a.routes[r.pattern()] = r
+	a.methods[r.path] = append(a.methods[r.path], r.method)
+	op := huma.Operation{
+		OperationID:     r.name,
+		Method:          r.method,
+		Path:            r.path,
+		Summary:         summary,
+		Tags:            []string{r.tag},
+		DefaultStatus:   r.status,
+		MaxBodyBytes:    a.cfg.MaxBody,
+		BodyReadTimeout: bodyTime,
+		Security:        []map[string][]string{{"token": {}}},
+		Responses:       map[string]*huma.Response{"default": a.problemResponse},
+		Extensions:      map[string]any{"x-right": rightsOf(r.name)},
+	}
+	if r.public {
+		op.Security = []map[string][]string{}
+	} else if r.writes() {
+		op.Parameters = []*huma.Param{keyParam}
+	}
+	return op
 }

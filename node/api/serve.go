@@ -7,6 +7,7 @@ import (
 	"errors"
 	"net"
 	"net/http"
+	"net/url"
 	"path"
 	"runtime/debug"
 	"strings"
@@ -29,37 +30,42 @@ const (
 	writeTime = 2 * time.Minute
 )
 
-// serve is what every request goes through: it is named, answered with strict
-// headers, and logged.
+// serve gives every request an id, strict headers and a line in the log.
 func (a *API) serve(rw http.ResponseWriter, r *http.Request) {
 	began := time.Now()
-	ex := &exchange{id: strings.ToLower(rand.Text()[:16]), url: r.URL, media: r.Header.Get("Content-Type"), from: address(r), lang: languageOf(r)}
+	req := &request{
+		id:    strings.ToLower(rand.Text()[:16]),
+		url:   r.URL,
+		media: r.Header.Get("Content-Type"),
+		from:  address(r),
+		lang:  languageOf(r),
+	}
 	w := &recorder{ResponseWriter: rw}
 	h := w.Header()
 	h.Set("Cache-Control", "no-store")
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
-	h.Set("X-Request-Id", ex.id)
+	h.Set("X-Request-Id", req.id)
 	defer func() {
 		cause := recover()
 		if cause != nil && !isAbort(cause) {
-			a.cfg.Log.Error("a handler panicked", "request", ex.id, "route", ex.op.pattern(), "stack", string(debug.Stack()))
+			a.cfg.Log.Error("a handler panicked", "request", req.id, "route", req.route.pattern(), "stack", string(debug.Stack()))
 			if w.status == 0 {
-				a.fail(w, ex, a.problem(casework.Internal, ""))
+				a.fail(w, req, a.problem(casework.Internal, ""))
 				cause = nil
 			}
 		}
-		a.log(r, ex, w, time.Since(began))
+		a.log(r, req, w, time.Since(began))
 		if cause != nil {
 			panic(http.ErrAbortHandler)
 		}
 	}()
-	if p := a.admit(r, ex); p != nil {
-		a.fail(w, ex, p)
+	if p := a.admit(r, req); p != nil {
+		a.fail(w, req, p)
 		return
 	}
-	a.run(w, r, ex)
+	a.run(w, r, req)
 }
 
 func address(r *http.Request) string {
@@ -71,7 +77,7 @@ func address(r *http.Request) string {
 }
 
 // admit finds the route and lets the caller in, or says why not.
-func (a *API) admit(r *http.Request, ex *exchange) *Problem {
+func (a *API) admit(r *http.Request, req *request) *Problem {
 	if r.URL.Path == "" || path.Clean(r.URL.Path) != r.URL.Path || r.Method == http.MethodConnect {
 		return httpProblem(http.StatusNotFound, "there is nothing at this address")
 	}
@@ -80,10 +86,10 @@ func (a *API) admit(r *http.Request, ex *exchange) *Problem {
 	if method == http.MethodHead { // the mux lets it share the routes of GET
 		method = http.MethodGet
 	}
-	ex.op, ex.found = a.ops[pattern]
-	if !ex.found || ex.op.method != method {
-		ex.found = false
-		if allowed := a.allow(r.URL.Path); allowed != "" {
+	req.route, req.found = a.routes[pattern]
+	if !req.found || req.route.method != method {
+		req.found = false
+		if allowed := a.allowedMethods(r.URL.Path); allowed != "" {
 			return httpProblem(http.StatusMethodNotAllowed, "this address takes "+allowed).with("Allow", allowed)
 		}
 		return httpProblem(http.StatusNotFound, "there is nothing at this address")
@@ -91,21 +97,33 @@ func (a *API) admit(r *http.Request, ex *exchange) *Problem {
 	if len(r.URL.RawQuery) > maxQuery {
 		return httpProblem(http.StatusRequestURITooLong, "the query is too long")
 	}
-	if ex.op.method != http.MethodGet || !ex.op.public {
+	if req.route.method != http.MethodGet || !req.route.public {
 		if len(r.Header.Values("Cookie")) > 0 {
-			return httpProblem(http.StatusBadRequest, "cookies are not accepted here; send a token in Authorization", ProblemError{"header.Cookie", "is not accepted"})
+			return httpProblem(http.StatusBadRequest, "cookies are not accepted here; send a token in Authorization",
+				ProblemError{"header.Cookie", "is not accepted"})
 		}
 	}
-	if !ex.op.public {
-		if err := a.authenticate(r, ex); err != nil {
+	if !req.route.public {
+		if err := a.authenticate(r, req); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// allowedMethods returns the methods that a path takes, or "" if there is no such path.
+func (a *API) allowedMethods(path string) string {
+	for _, m := range []string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete} {
+		if _, pattern := a.mux.Handler(&http.Request{Method: m, URL: &url.URL{Path: path}, Host: "node"}); pattern != "" {
+			_, route, _ := strings.Cut(pattern, " ")
+			return strings.Join(a.methods[route], ", ")
+		}
+	}
+	return ""
+}
+
 // authenticate finds out who is asking.
-func (a *API) authenticate(r *http.Request, ex *exchange) *Problem {
+func (a *API) authenticate(r *http.Request, req *request) *Problem {
 	values := r.Header.Values("Authorization")
 	if len(values) == 0 {
 		p := a.problem(casework.Unknown.Because("send a token: Authorization: Bearer srs_..."), "")
@@ -117,49 +135,49 @@ func (a *API) authenticate(r *http.Request, ex *exchange) *Problem {
 	}
 	by, err := a.cfg.Access.Authenticate(r.Context(), bearer)
 	if err != nil {
-		return a.refuse(ex, err)
+		return a.refuse(req, err)
 	}
-	if by.Via == casework.ViaFolder && (!ex.op.folder || ex.op.writes()) {
-		return a.refuse(ex, casework.Unknown.Because("the token in the data folder only tells how the node is; sign in for this"))
+	if by.Via == casework.ViaFolder && (!req.route.folderToken || req.route.writes()) {
+		return a.refuse(req, casework.Unknown.Because("the token in the data folder only tells how the node is; sign in for this"))
 	}
-	ex.by = by
+	req.by = by
 	return nil
 }
 
 // run hands the request to its route, under its limits.
-func (a *API) run(w *recorder, r *http.Request, ex *exchange) {
-	limit := a.cfg.MaxBody + 1 // one more than the route allows, which then tells better words
-	if ex.op.streams && ex.op.writes() {
+func (a *API) run(w *recorder, r *http.Request, req *request) {
+	limit := a.cfg.MaxBody + 1 // one more than the route allows, so that huma refuses with a clearer message
+	if req.route.streams && req.route.writes() {
 		limit = casework.MaxDocument + 64<<10 // the form around it
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, limit)
-	ex.body = r.Body
-	ctx, cancel := context.WithValue(r.Context(), exchangeKey{}, ex), func() {}
+	req.body = r.Body
+	ctx, cancel := context.WithValue(r.Context(), requestKey{}, req), func() {}
 	switch {
-	case ex.op.streams: // as long as something moves
-	case ex.op.writes():
+	case req.route.streams: // no limit while bytes flow
+	case req.route.writes():
 		ctx, cancel = context.WithTimeout(ctx, writeTime)
 	default:
 		ctx, cancel = context.WithTimeout(ctx, readTime)
 	}
 	defer cancel()
 	r = r.WithContext(ctx)
-	if ex.op.writes() && !ex.op.public && len(r.Header.Values(keyHeader)) > 0 {
-		a.replayed(w, r, ex, a.mux)
+	if req.route.writes() && !req.route.public && len(r.Header.Values(keyHeader)) > 0 {
+		a.serveOnce(w, r, req, a.mux)
 		return
 	}
 	a.mux.ServeHTTP(w, r)
 }
 
 // fail writes a problem where no handler does.
-func (a *API) fail(w http.ResponseWriter, ex *exchange, p *Problem) {
-	p = ex.spoken(p)
+func (a *API) fail(w http.ResponseWriter, req *request, p *Problem) {
+	p = req.forCaller(p)
 	for name, v := range p.headers {
 		w.Header()[name] = v
 	}
 	w.Header().Set("Content-Type", problemType)
 	w.WriteHeader(p.Status)
-	_ = json.NewEncoder(w).Encode(p) // a caller that has gone
+	_ = json.NewEncoder(w).Encode(p) // fails only if the caller has gone
 }
 
 // isAbort reports whether a handler was ended on purpose, to cut a stream.

@@ -2,81 +2,72 @@ package api
 
 import (
 	"context"
-	"net/http"
 
 	"serasi/node/casework"
 )
 
-const tagUsers = "users"
-
 func (a *API) userRoutes() {
-	handle(a, op{method: "GET", path: prefix + "/users", name: "listUsers", tag: tagUsers, summary: "All accounts; admin IT"}, a.users)
-	handle(a, op{method: "POST", path: prefix + "/users", name: "createUser", tag: tagUsers, status: http.StatusCreated,
-		summary: "Make an account; admin IT"}, a.createUser)
-	handle(a, op{method: "PATCH", path: prefix + "/users/{id}", name: "changeUser", tag: tagUsers,
-		summary: "Change an account; new roles, and disabling, end its tokens"}, a.changeUser)
-	handle(a, op{method: "PUT", path: prefix + "/users/{id}/password", name: "setPassword", tag: tagUsers, status: http.StatusNoContent,
-		summary: "Set a password: your own with the old one; admin IT any other"}, a.setPassword)
-	handle(a, op{method: "DELETE", path: prefix + "/users/{id}/second-factor", name: "dropSecondFactor", tag: tagUsers, status: http.StatusNoContent,
-		summary: "Take a lost second factor off another's account; admin IT"}, a.dropSecondFactor)
+	r, accounts, logins, people := a.chapter("users"), a.cfg.Access, a.cfg.Logins, a.cfg.People
+	userETag := etag(func(u User) uint64 { return u.Version })
+	r.get("/users", "listUsers").does("All accounts; admin IT", passActor(accounts.Users))
+	r.post("/users", "createUser", created, userETag).does("Make an account; admin IT", passBody(accounts.CreateUser))
+	r.patch("/users/{id}", "changeUser", ifMatch, userETag).does(
+		"Change an account; new roles, and disabling, end its tokens", passIDVersionBody(accounts.ChangeUser))
+	r.put("/users/{id}/password", "setPassword").does("Set a password: your own with the old one; admin IT any other",
+		withBody(func(c call, b passwordInBody) (noContent, error) {
+			return done(accounts.SetPassword(c, c.by, c.userID(), b.Old, b.Password))
+		}))
+	r.delete("/users/{id}/second-factor", "dropSecondFactor").does(
+		"Take a lost second factor off another's account; admin IT", passIDNoContent(accounts.DropSecondFactor))
+	r.post("/users/{id}/link", "linkUser", created, shownOnce).does(
+		"A link by which somebody chooses password and second factor anew; admin IT", passID(accounts.LinkFor))
+	r.get("/users/{id}/logins", "listLogins").does("Where an account is signed in: your own; admin IT any",
+		passID(logins.Logins))
+	r.delete("/users/{id}/logins", "endLogins").does("Sign an account out everywhere: your own; admin IT any",
+		passIDNoContent(logins.EndLogins))
+	r.delete("/users/{id}/logins/{login}", "endLogin").does("Sign an account out in one place",
+		noInput(func(c call) (noContent, error) {
+			return done(logins.EndLogin(c, c.by, c.userID(), c.param("login")))
+		}))
+
+	r.get("/seconds", "listSeconds").does(
+		"Acts of admin IT that wait for a second person, or did; kepala balai, DPO, admin IT",
+		passActor(accounts.Seconds))
+	r.post("/seconds/{second}/confirm", "confirmSecond", shownOnce).does(
+		"Be the second person: who asked may then do it once. "+
+			"If that opens an account, the answer has a code for its owner",
+		noInput(func(c call) (casework.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), true) }))
+	r.post("/seconds/{second}/refuse", "refuseSecond").does("Refuse it, or take back what you asked",
+		noInput(func(c call) (casework.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), false) }))
+
+	r.get("/second-factor/policy", "getFactorPolicy").does(
+		"Which roles must have a second factor to use the pages and tokens; admin IT",
+		noInput(func(c call) (casework.FactorPolicy, error) {
+			p, err := people.FactorPolicy(c, c.by)
+			p.Roles = orEmpty(p.Roles)
+			return p, err
+		}))
+	r.put("/second-factor/policy", "setFactorPolicy").does("Say which roles must; admin IT, with step-up",
+		withBody(func(c call, b casework.FactorPolicy) (noContent, error) {
+			return done(people.SetFactorPolicy(c, c.by, b))
+		}))
+	r.get("/grants", "listGrants").does("Who may see which secrecy group, now and in the past",
+		passActor(people.Grants))
+	r.post("/grants", "createGrant", created).does(
+		"Let somebody see the cases of a secrecy group; kepala balai, with step-up", passBody(people.Grant))
+	r.delete("/grants/{grant}", "endGrant").does("Take a grant back", passIDNoContent(people.EndGrant))
 }
 
-type userList struct {
-	Items []User `json:"items"`
+// Seconds lets a second person confirm what an admin IT may not do alone.
+type Seconds interface {
+	// Seconds returns the acts that wait or waited for a second person, newest first.
+	Seconds(ctx context.Context, by casework.Actor) ([]casework.Second, error)
+	// AnswerSecond confirms or refuses it. The error is NotFound, Conflict if it
+	// does not wait any more, or Forbidden, also for whoever asked.
+	AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (casework.Second, error)
 }
 
-func (a *API) users(ctx context.Context, by casework.Actor, _ *struct{}) (*bodyOut[userList], error) {
-	list, err := a.cfg.Access.Users(ctx, by)
-	return answer(userList{orEmpty(list)}, err)
-}
-
-type userOut struct {
-	ETag string `header:"ETag"`
-	Body User
-}
-
-func userAnswer(u User, err error) (*userOut, error) {
-	if err != nil {
-		return nil, err
-	}
-	return &userOut{ETag: etag(u.Version), Body: u}, nil
-}
-
-func (a *API) createUser(ctx context.Context, by casework.Actor, in *struct{ Body NewUser }) (*userOut, error) {
-	return userAnswer(a.cfg.Access.CreateUser(ctx, by, in.Body))
-}
-
-// OfUser names an account in the path.
-type OfUser struct {
-	ID string `path:"id" pattern:"^[0-9a-f]{32}$" patternDescription:"an id of 32 hex digits"`
-}
-
-type changeUserIn struct {
-	OfUser
-	IfMatch
-	Body UserPatch
-}
-
-func (a *API) changeUser(ctx context.Context, by casework.Actor, in *changeUserIn) (*userOut, error) {
-	version, err := in.version()
-	if err != nil {
-		return nil, err
-	}
-	return userAnswer(a.cfg.Access.ChangeUser(ctx, by, casework.UserID(in.ID), version, in.Body))
-}
-
-type passwordIn struct {
-	OfUser
-	Body struct {
-		Old      string `json:"old,omitempty" maxLength:"1000" doc:"Your present password; not for another's account"`
-		Password string `json:"password" maxLength:"1000" doc:"At least 12 characters"`
-	}
-}
-
-func (a *API) setPassword(ctx context.Context, by casework.Actor, in *passwordIn) (*struct{}, error) {
-	return done(a.cfg.Access.SetPassword(ctx, by, casework.UserID(in.ID), in.Body.Old, in.Body.Password))
-}
-
-func (a *API) dropSecondFactor(ctx context.Context, by casework.Actor, in *OfUser) (*struct{}, error) {
-	return done(a.cfg.Access.DropSecondFactor(ctx, by, casework.UserID(in.ID)))
+type passwordInBody struct {
+	Old      string `json:"old,omitempty" maxLength:"1000" doc:"Your present password; not for another's account"`
+	Password string `json:"password" maxLength:"1000" doc:"At least 12 characters"`
 }

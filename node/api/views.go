@@ -2,7 +2,7 @@ package api
 
 import "serasi/node/casework"
 
-// The words of accounts are those of the house.
+// Short names for the types of accounts.
 type (
 	User      = casework.User
 	NewUser   = casework.NewUser

@@ -8,11 +8,10 @@ import (
 	"serasi/node/casework"
 )
 
-// secrets are the fields that hold a password, which is taken as it is.
-var secrets = []string{"old", "password"}
+// passwordFields are never cleaned: every character of a password counts.
+var passwordFields = []string{"old", "password"}
 
-// readJSON is json.Unmarshal for bodies, whose texts may have been pasted: see
-// casework.Typed.
+// readJSON is json.Unmarshal that also cleans pasted text: see casework.Typed.
 func readJSON(body []byte, into any) error {
 	escaped := bytes.Contains(body, []byte(`\u`))
 	if text := string(body); !escaped && casework.Typed(text) == text || !json.Valid(body) {
@@ -24,25 +23,25 @@ func readJSON(body []byte, into any) error {
 	if err := d.Decode(&all); err != nil {
 		return err
 	}
-	clean, err := json.Marshal(typed(all))
+	clean, err := json.Marshal(cleanTexts(all))
 	if err != nil {
 		return err
 	}
 	return json.Unmarshal(clean, into)
 }
 
-func typed(v any) any {
+func cleanTexts(v any) any {
 	switch v := v.(type) {
 	case string:
 		return casework.Typed(v)
 	case []any:
 		for i := range v {
-			v[i] = typed(v[i])
+			v[i] = cleanTexts(v[i])
 		}
 	case map[string]any:
 		for name := range v {
-			if !slices.Contains(secrets, name) {
-				v[name] = typed(v[name])
+			if !slices.Contains(passwordFields, name) {
+				v[name] = cleanTexts(v[name])
 			}
 		}
 	}

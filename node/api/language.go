@@ -8,7 +8,7 @@ import (
 	"serasi/node/casework"
 )
 
-var spoken = language.NewMatcher([]language.Tag{language.English, language.Indonesian})
+var languages = language.NewMatcher([]language.Tag{language.English, language.Indonesian})
 
 // languageOf returns the language a caller wants words in. Programs that ask for
 // none get English; people get theirs from the page or the command line.
@@ -17,7 +17,7 @@ func languageOf(r *http.Request) casework.Language {
 	if err != nil || len(tags) == 0 {
 		return casework.English
 	}
-	if _, i, _ := spoken.Match(tags...); i == 1 {
+	if _, i, _ := languages.Match(tags...); i == 1 {
 		return casework.Indonesian
 	}
 	return casework.English
@@ -26,11 +26,19 @@ func languageOf(r *http.Request) casework.Language {
 // in returns p with its words in l. The fields, kinds and numbers stay: they are
 // for programs.
 func (p *Problem) in(l casework.Language) *Problem {
-	said := *p
-	said.Title, said.Detail, said.Hint = l.Words(p.Title), l.Words(p.Detail), l.Words(p.Hint)
-	said.Errors = nil
+	out := *p
+	out.Title, out.Detail, out.Hint = l.Words(p.Title), l.Words(p.Detail), l.Words(p.Hint)
+	out.Errors = nil
 	for _, e := range p.Errors {
-		said.Errors = append(said.Errors, ProblemError{e.Location, l.Words(e.Message)})
+		out.Errors = append(out.Errors, ProblemError{e.Location, l.Words(e.Message)})
 	}
-	return &said
+	return &out
+}
+
+func translateAll(l casework.Language, texts []string) []string {
+	out := make([]string, len(texts))
+	for i, t := range texts {
+		out[i] = l.Words(t)
+	}
+	return out
 }

@@ -1,0 +1,97 @@
+package api
+
+import (
+	"cmp"
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"path"
+	"reflect"
+	"strings"
+)
+
+// publishedNames keeps the name of a schema when its Go type has another one: generated clients and codes.json
+// depend on these names. To rename a type that REST shows, add a line such as "letter.View": "LetterView". It also
+// holds inside Page[...], Record[...] and lists. TestPublishedSchemasStay tells when a line is missing.
+var publishedNames = map[string]string{
+	"api.issuedToken":        "Issued",
+	"api.openedCase":         "Opened",
+	"api.sheetSignatureBody": "SignInBody",
+
+	// A type without a name of its own, such as a list, is keyed by the name that it would get.
+	"ListCarer":         "CarerList",
+	"ListConsent":       "ConsentList",
+	"ListDouble":        "DoublesOut",
+	"ListForm":          "FormList",
+	"ListHeardInquiry":  "HeardList",
+	"ListInquiry":       "InquiryList",
+	"ListListedBalai":   "DirectoryList",
+	"ListMember":        "MemberList",
+	"ListMonthLine":     "MonthsOut",
+	"ListPartner":       "PartnerList",
+	"ListPreparedView":  "PreparedList",
+	"ListRegisterEntry": "RegisterList",
+	"ListRegistered":    "RegisteredList",
+	"ListSecond":        "SecondList",
+	"ListStaff":         "StaffList",
+	"ListToken":         "TokenList",
+	"ListUpload":        "ImportsOut",
+	"ListUser":          "UserList",
+}
+
+// schemaName names the schema of t: casework.Page[casework.Card] is PageCard, and the hint []casework.Look is ListLook.
+func schemaName(t reflect.Type, hint string) (name string) {
+	for t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	if t.Name() != "" {
+		hint = t.String()
+	}
+	isSeparator := func(r rune) bool { return strings.ContainsRune("[]*,", r) }
+	for part := range strings.FieldsFuncSeq(strings.ReplaceAll(hint, "[]", "List["), isSeparator) {
+		part = cmp.Or(publishedNames[path.Base(part)], part[strings.LastIndex(part, ".")+1:])
+		name += strings.ToUpper(part[:1]) + part[1:]
+	}
+	return cmp.Or(publishedNames[name], name)
+}
+
+// codesFile lists the codes that a field of a body takes, by published schema name and field. A test of package
+// node keeps the file true: it sends wrong codes to a running node and reads the refusals.
+//
+//go:embed codes.json
+var codesFile []byte
+
+// addCodes writes the codes into the OpenAPI document only. The use cases check them, and report all faults at once.
+func addCodes(spec []byte) ([]byte, error) {
+	var codes map[string][]string
+	if err := json.Unmarshal(codesFile, &codes); err != nil {
+		return nil, fmt.Errorf("read the codes of the OpenAPI document: %w", err)
+	}
+	var document map[string]any
+	if err := json.Unmarshal(spec, &document); err != nil {
+		return nil, fmt.Errorf("read the OpenAPI document: %w", err)
+	}
+	for at, list := range codes {
+		schema, field, _ := strings.Cut(at, ".")
+		p, ok := within(document, "components", "schemas", schema, "properties", field)
+		if !ok {
+			continue // a test reports this; callers still get the other codes
+		}
+		if items, many := within(p, "items"); many {
+			p = items
+		}
+		p["enum"] = list
+	}
+	return json.Marshal(document)
+}
+
+func within(from map[string]any, path ...string) (map[string]any, bool) {
+	for _, name := range path {
+		next, ok := from[name].(map[string]any)
+		if !ok {
+			return nil, false
+		}
+		from = next
+	}
+	return from, true
+}

@@ -1,0 +1,26 @@
+package api
+
+import (
+	"reflect"
+	"testing"
+
+	"serasi/node/casework"
+)
+
+func TestARenamedTypeKeepsItsSchemaNameEverywhere(t *testing.T) {
+	for _, tt := range []struct {
+		result any
+		want   string
+	}{
+		{issuedToken{}, "Issued"},
+		{&issuedToken{}, "Issued"},
+		{[]issuedToken{}, "ListIssued"},
+		{casework.Page[casework.Record[issuedToken]]{}, "PageRecordIssued"},
+		{[]User{}, "UserList"},
+	} {
+		result := reflect.TypeOf(tt.result)
+		if got := schemaName(bodyType(result), result.String()); got != tt.want {
+			t.Errorf("%s is published as %s, want %s", result, got, tt.want)
+		}
+	}
+}

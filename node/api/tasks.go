@@ -1,0 +1,72 @@
+package api
+
+import "serasi/node/casework"
+
+func (a *API) taskRoutes() {
+	r, care := a.chapter("tasks"), a.cfg.Care
+	taskETag := recordETag[casework.Task]()
+	r.get("/tasks", "listTasks").does("What is due in the cases you may read, late first", withParams(a.listTasks))
+	r.get("/cases/{id}/tasks", "getTasks", etag(caseVersion)).does("What is due in a case, and its tasks",
+		a.carePart(casework.PartTasks))
+	r.post("/cases/{id}/tasks", "addTask", created, taskETag).does("Write down something to be done",
+		withBody(func(c call, b taskInBody) (casework.Record[casework.Task], error) {
+			return care.AddTask(c, c.by, c.caseID(), into[casework.Task](b))
+		}))
+	r.post("/cases/{id}/tasks/{task}/done", "finishTask", taskETag).does(
+		"Say that something is done, also what came by itself",
+		withBody(func(c call, b taskDoneInBody) (casework.Record[casework.Task], error) {
+			return care.FinishTask(c, c.by, c.caseID(), casework.CareID(c.param("task")), b.Result)
+		}))
+	r.get("/errands", "listErrands").does(
+		"All that waits for you, what is urgent first and then by deadline: "+
+			"handoffs, cases without a worker, signatures, tasks, notices, drafts",
+		withParams(func(c call, q errandsQuery) (casework.Errands, error) {
+			return a.cfg.Waits.Errands(c, c.by, into[casework.ErrandQuery](q))
+		}))
+
+	calendarETag := etag(func(c casework.Calendar) uint64 { return c.Version })
+	r.get("/calendar", "getCalendar", calendarETag).does("Holidays and deadlines of this balai",
+		passActor(care.Calendar))
+	r.put("/calendar", "setCalendar", ifMatch, calendarETag).does("Replace holidays and deadlines",
+		withBody(func(c call, b calendarInBody) (casework.Calendar, error) {
+			return care.SetCalendar(c, c.by, c.version, into[casework.Calendar](b))
+		}))
+}
+
+func (a *API) listTasks(c call, q tasksQuery) (page casework.Page[casework.Due], err error) {
+	query := casework.TaskQuery{Whose: q.Whose, Late: q.Late != "", Kind: q.Kind, Cursor: q.Cursor, Limit: q.Limit}
+	if query.Within, err = daysOf(q.Within); err != nil {
+		return page, err
+	}
+	return a.cfg.Care.Tasks(c, c.by, query)
+}
+
+type tasksQuery struct {
+	Whose  string `query:"whose" enum:"mine,unit,balai" doc:"Without it: mine"`
+	Late   string `query:"late" enum:"true" doc:"Only what is overdue"`
+	Within string `query:"within" pattern:"^[1-9][0-9]{0,2}$" patternDescription:"a number of days" doc:"Only what is due within so many days"`
+	Kind   string `query:"kind" enum:"task,stage,consent,review,goal,feedback,double,aftercare"`
+	Paging
+}
+
+type taskInBody struct {
+	What string `json:"what"`
+	Due  string `json:"due" doc:"2006-01-02"`
+	For  string `json:"for,omitempty" doc:"Id of the account that does it; without it: the lead of the case"`
+}
+
+type taskDoneInBody struct {
+	Result string `json:"result,omitempty"`
+}
+
+type errandsQuery struct {
+	Case   string `query:"case" pattern:"^([0-9a-f]{32})?$" patternDescription:"an id of 32 hex digits" doc:"Only what waits in this case, whoever is waited for"`
+	Kind   string `query:"kind" maxLength:"100" doc:"Only errands of this kind; secrecy: each case of a secret category that is in no secrecy group"`
+	Cursor string `query:"cursor" maxLength:"100" doc:"next of the page before"`
+	Limit  int    `query:"limit" minimum:"1" maximum:"200" default:"200"`
+}
+
+type calendarInBody struct {
+	Holidays  []casework.Holiday `json:"holidays"`
+	Deadlines casework.Deadlines `json:"deadlines"`
+}
