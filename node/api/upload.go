@@ -93,9 +93,18 @@ func (u *upload) field(name string, part io.Reader) error {
 type lastPart struct {
 	from io.Reader
 	rest *multipart.Reader
+	err  error
 }
 
-func (l *lastPart) Read(b []byte) (int, error) {
+// Read repeats its first error: a reader that only peeks at the content may have dropped it.
+func (l *lastPart) Read(b []byte) (n int, err error) {
+	if l.err == nil {
+		n, l.err = l.read(b)
+	}
+	return n, l.err
+}
+
+func (l *lastPart) read(b []byte) (int, error) {
 	n, err := l.from.Read(b)
 	switch {
 	case err == nil:
