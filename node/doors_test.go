@@ -2,7 +2,6 @@ package node_test
 
 import (
 	"encoding/json"
-	"log/slog"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -14,11 +13,18 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/api"
 	"serasi/node/caseload"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/desk"
+	"serasi/node/directory"
+	"serasi/node/exchange"
+	"serasi/node/letter"
 	"serasi/node/once"
+	"serasi/node/partner"
+	reports "serasi/node/report"
+	"serasi/node/waits"
 )
 
 // programs says for each page and act of the desk, by the name of its handler,
@@ -137,41 +143,35 @@ func handlers(t *testing.T) (names []string) {
 	return names
 }
 
-// Names of their own: an embedded Partners would hide the method Partners.
-type (
-	aAccess    = api.Access
-	aCases     = desk.Cases
-	aDirectory = desk.Directory
-	aForms     = desk.Forms
-	aHandoffs  = desk.Handoffs
-	aImports   = desk.Imports
-	aLedger    = api.Ledger
-	aLetters   = desk.Letters
-	aLogins    = desk.Logins
-	aMembers   = api.Members
-	anOwn      = api.Own
-	aNode      = api.Node
-	aPartners  = desk.Partners
-	aPeople    = desk.People
-	aPrivacy   = desk.Privacy
-	aReports   = desk.Reports
-	aTrail     = api.Trail
-	someWaits  = desk.Waits
-)
-
 // operations are the calls of the document.
 func operations(t *testing.T) []string { return slices.Sorted(maps.Keys(callRights(t))) }
 
-// callRights are the calls of the document, with nobody behind the door, and which
-// rights each asks for.
+// callRights returns the rights that each call of the OpenAPI document asks for. The document needs no use case.
 func callRights(t *testing.T) map[string][]string {
 	t.Helper()
 	a, err := api.New(api.Config{
-		Cases: struct{ aCases }{}, Forms: struct{ aForms }{}, Care: &caseload.Care{}, Handoffs: struct{ aHandoffs }{}, Directory: struct{ aDirectory }{},
-		Partners: struct{ aPartners }{}, Letters: struct{ aLetters }{}, Reports: struct{ aReports }{}, Imports: struct{ aImports }{}, Access: struct{ aAccess }{},
-		People: struct{ aPeople }{}, Logins: struct{ aLogins }{}, Privacy: struct{ aPrivacy }{}, Ledger: struct{ aLedger }{}, Members: struct{ aMembers }{}, Own: struct{ anOwn }{},
-		Node: struct{ aNode }{}, Trail: struct{ aTrail }{}, Waits: struct{ someWaits }{}, Replays: once.New(&caseworktest.Store{}, time.Now, nil), Metrics: http.NotFoundHandler(), Version: "1.0",
-		Log: slog.New(slog.DiscardHandler),
+		Cases:     &caseload.Cases{},
+		Forms:     &caseload.Forms{},
+		Care:      &caseload.Care{},
+		Directory: &directory.Directory{},
+		Partners:  &partner.Register{},
+		Letters:   &letter.Desk{},
+		Reports:   &reports.Desk{},
+		Imports:   &exchange.Desk{},
+		People:    &access.Privacy{},
+		Logins:    &access.Sessions{},
+		Privacy:   &access.Privacy{},
+		Waits:     &waits.Index{},
+		Handoffs:  struct{ desk.Handoffs }{},
+		Access:    struct{ api.Access }{},
+		Ledger:    struct{ api.Ledger }{},
+		Members:   struct{ api.Members }{},
+		Own:       struct{ api.Own }{},
+		Node:      struct{ api.Node }{},
+		Trail:     struct{ api.Trail }{},
+		Replays:   once.New(&caseworktest.Store{}, time.Now, nil),
+		Metrics:   http.NotFoundHandler(),
+		Version:   "1.0",
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -113,7 +113,7 @@ func TestEveryFieldRefusesAnotherType(t *testing.T) {
 
 // state is all that bad input must leave alone.
 func (w *world) state() string {
-	return fmt.Sprint(w.cases.changed(), w.desk.taken(), w.shared.count(), w.store.Count(casework.Users), w.store.Count(casework.Tokens), w.store.Count(casework.Replays))
+	return fmt.Sprint(w.disk.changed(), w.handoffs.taken(), w.node.count(), w.store.Count(casework.Users), w.store.Count(casework.Tokens), w.store.Count(casework.Replays))
 }
 
 func TestEveryParameterRefusesNonsense(t *testing.T) {
@@ -201,8 +201,7 @@ func TestBadWords(t *testing.T) {
 		"a letter with a control char":   {"head", "POST", at + "/transfers", `{"to":"BTR","reason":"a\u0000","wanted":"b"}`, "body.reason"},
 		"an answer in no time":           {"head", "POST", at + "/transfers", `{"to":"BTR","reason":"a","wanted":"b","answerIn":-1}`, "body.answerIn"},
 		"a group of nobody":              {"head", "POST", base + "/groups", `{"kind":"transfer","cases":[],"to":"BTR","reason":"a","wanted":"b"}`, "body.cases"},
-		"a cursor of another list":       {"budi", "GET", base + "/cases?cursor=zzz", "", "query.cursor"},
-		"a cursor of another case":       {"budi", "GET", at + "/notes?cursor=zzz", "", "query.cursor"},
+		"a cursor in a search":           {"budi", "GET", base + "/cases?q=a&cursor=zzz", "", "query.cursor"},
 		"a cursor of the handoffs":       {"head", "GET", base + "/handoffs?cursor=zzz", "", "query.cursor"},
 		"a cursor of the outbox":         {"head", "GET", base + "/outbox?cursor=zzz", "", "query.cursor"},
 		"a cursor of the trail":          {"audit", "GET", base + "/audit?cursor=zzz", "", "query.cursor"},
@@ -236,6 +235,8 @@ func TestBadWords(t *testing.T) {
 			}
 		})
 	}
+	w.do("budi", "GET", base+"/cases?cursor=zzz", "").want(422).problem()
+	w.do("audit", "GET", base+"/audit?cursor=zzz&case="+tail(at), "").want(422).problem()
 	if after := w.state(); after != before {
 		t.Errorf("bad input changed something: %s, was %s", after, before)
 	}
@@ -248,7 +249,7 @@ func TestBadWords(t *testing.T) {
 func TestStepsThatCannotBeTaken(t *testing.T) {
 	w := newWorld(t)
 	at := w.do("head", "POST", w.open()+"/transfers", letter).want(202).Header().Get("Location")
-	before := w.desk.taken()
+	before := w.handoffs.taken()
 	w.do("head", "POST", at+"/dance", "").want(422).fault("path.act")
 	w.do("head", "POST", at+"/wait", "{}").want(422).fault("body.expected")
 	w.do("head", "POST", at+"/accept", `{"text":"a\u0000"}`).want(422).fault("body.text")
@@ -256,7 +257,7 @@ func TestStepsThatCannotBeTaken(t *testing.T) {
 	w.do("head", "POST", at+"/depart", "{}").want(http.StatusConflict).problem()
 	w.do("head", "POST", base+"/handoffs/"+strings.Repeat("b", 32)+"/accept", "{}").want(http.StatusNotFound).problem()
 	w.do("budi", "POST", at+"/accept", "{}").want(http.StatusForbidden).problem()
-	if w.desk.taken() != before {
+	if w.handoffs.taken() != before {
 		t.Error("a step was taken")
 	}
 }
@@ -274,7 +275,8 @@ func TestBadForms(t *testing.T) {
 		"no file":            {make("kind", "letter", "title", "a"), 422, "body.file"},
 		"no title":           {make("kind", "letter", "file", "a"), 422, "body.title"},
 		"no kind":            {make("title", "a", "file", "a"), 422, "body.kind"},
-		"the file first":     {make("file", "a", "kind", "letter", "title", "a"), 422, "body.file"},
+		"the file first":     {make("file", "a", "kind", "letter", "title", "a"), 422, "body.kind"},
+		"the file not last":  {make("kind", "letter", "title", "a", "file", "a", "addendum", "true"), 422, "body.file"},
 		"a field twice":      {make("kind", "letter", "kind", "ktp", "title", "a", "file", "a"), 422, "body.kind"},
 		"an unknown field":   {make("kind", "letter", "zzz", "1", "title", "a", "file", "a"), 422, "body.zzz"},
 		"a title too long":   {make("kind", "letter", "title", strings.Repeat("a", 9000), "file", "a"), 422, "body.title"},
@@ -283,7 +285,8 @@ func TestBadForms(t *testing.T) {
 		"no form":            {[2]string{"{}", "application/json"}, 415, ""},
 		"a form of nothing":  {[2]string{"", goodType}, 422, "body.file"},
 		"without a boundary": {[2]string{good, "multipart/form-data"}, 415, ""},
-		"too large":          {make("kind", "letter", "title", "a", "file", strings.Repeat("a", casework.MaxDocument+(64<<10))), 413, ""},
+		"a file too large":   {make("kind", "letter", "title", "a", "file", strings.Repeat("a", casework.MaxDocument+1)), 422, "body.content"},
+		"a form too large":   {[2]string{strings.Repeat(strings.Repeat("a", 1023)+"\n", 26<<10) + good, goodType}, 413, ""},
 	}
 	before := w.state()
 	for name, tt := range tests {

@@ -1,69 +1,21 @@
 package api_test
 
 import (
-	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
-	"iter"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
-	"serasi/node/access"
-	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
-// nothing is an index that finds nobody, and blobs that nobody puts.
-type nothing struct{}
-
-func (nothing) Put(casework.Entry) error                               { return nil }
-func (nothing) Load(iter.Seq[casework.Entry]) error                    { return nil }
-func (nothing) Find(casework.Query) []casework.CaseID                  { return nil }
-func (nothing) List(casework.Query) ([]casework.CaseID, string, error) { return nil, "", nil }
-func (nothing) Doubles(casework.Person, int) []casework.Match          { return nil }
-func (nothing) OpenBlob(string, string) (io.ReadCloser, error)         { return nil, errors.ErrUnsupported }
-func (nothing) DropBlob(string) error                                  { return nil }
-func (nothing) PutBlob(context.Context, string, io.Reader) (string, int64, string, error) {
-	return "", 0, "", errors.ErrUnsupported
-}
-
-// careRoom is the real use cases of care, on the store of the world.
-func (w *world) careRoom() *caseload.Cases {
-	w.t.Helper()
-	var mu sync.Mutex
-	made := 0
-	trail := access.Trail{Clock: w.clock.now}
-	cs, err := caseload.New(caseload.Config{
-		Store: w.store, Gate: access.Gate{}, Trail: access.CaseTrail{Trail: trail, Store: w.store}, Index: nothing{}, Blobs: nothing{},
-		Clock: w.clock.now, Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600),
-		NewID: func() string {
-			mu.Lock()
-			defer mu.Unlock()
-			made++
-			sum := sha256.Sum256(fmt.Appendf(nil, "care %d", made))
-			return hex.EncodeToString(sum[:16])
-		},
-	})
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	return cs
-}
-
-// served opens a case of budi's in the care room, and returns its address.
+// served opens a case that budi leads, and returns its address.
 func (w *world) served() string {
 	w.t.Helper()
-	by, err := w.door.Authenticate(w.t.Context(), w.tokens["budi"])
+	by, err := w.accounts.Authenticate(w.t.Context(), w.tokens["budi"])
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	c, _, _, err := w.care.Open(w.t.Context(), by, casework.Intake{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Lead: by.User, Unit: "anak"})
+	c, _, _, err := w.cases.Open(w.t.Context(), by, casework.Intake{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Lead: by.User, Unit: "anak"})
 	if err != nil {
 		w.t.Fatal(err)
 	}

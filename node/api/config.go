@@ -5,32 +5,40 @@ import (
 	"net/http"
 	"time"
 
+	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/desk"
+	"serasi/node/directory"
+	"serasi/node/exchange"
+	"serasi/node/letter"
 	"serasi/node/once"
+	"serasi/node/partner"
+	"serasi/node/report"
+	"serasi/node/waits"
 )
 
 // Config is what an API needs. All but Log, Clock and MaxBody is required.
 type Config struct {
-	Cases     desk.Cases
-	Forms     desk.Forms
-	Care      desk.Care
+	Cases     *caseload.Cases
+	Forms     *caseload.Forms
+	Care      *caseload.Care
 	Handoffs  desk.Handoffs
-	Directory desk.Directory
-	Partners  desk.Partners
-	Letters   desk.Letters
-	Reports   desk.Reports
-	Imports   desk.Imports
+	Directory *directory.Directory
+	Partners  *partner.Register
+	Letters   *letter.Desk
+	Reports   *report.Desk
+	Imports   *exchange.Desk
 	Access    Access
-	People    desk.People
-	Logins    desk.Logins
-	Privacy   desk.Privacy
+	People    *access.Privacy
+	Logins    *access.Sessions
+	Privacy   *access.Privacy
 	Ledger    Ledger
 	Members   Members
 	Own       Own
 	Node      Node
 	Trail     Trail
-	Waits     desk.Waits
+	Waits     *waits.Index
 	Replays   *once.Book   // remembers the writes that name an Idempotency-Key
 	Metrics   http.Handler // Prometheus text
 
@@ -46,12 +54,11 @@ const defaultMaxBody = 1 << 20
 func (c Config) Check() error {
 	return casework.Lacking("api", map[string]bool{
 		"Cases": c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil, "Handoffs": c.Handoffs == nil,
-		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "Letters": c.Letters == nil, "Reports": c.Reports == nil,
+		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "Letters": c.Letters == nil,
 		"Imports": c.Imports == nil, "Access": c.Access == nil, "People": c.People == nil, "Logins": c.Logins == nil,
 		"Privacy": c.Privacy == nil, "Ledger": c.Ledger == nil, "Members": c.Members == nil, "Own": c.Own == nil,
 		"Node": c.Node == nil, "Trail": c.Trail == nil, "Waits": c.Waits == nil, "Replays": c.Replays == nil,
-		"Metrics": c.Metrics == nil, "Version": c.Version == "",
-		"MaxBody": c.MaxBody < 0,
+		"Metrics": c.Metrics == nil, "Reports": c.Reports == nil, "Version": c.Version == "", "MaxBody": c.MaxBody < 0,
 	})
 }
 

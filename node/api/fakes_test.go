@@ -12,13 +12,15 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/api"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
 )
 
-// tray is a handoff room that keeps what it is told.
-type tray struct {
-	cases *cases
+// fakeHandoffs keeps what it is told. The real room needs a ledger.
+type fakeHandoffs struct {
+	disk  *disk
+	cases *caseload.Cases
 
 	mu       sync.Mutex // guards all below
 	handoffs []casework.Handoff
@@ -28,10 +30,22 @@ type tray struct {
 	shelf    shelf
 }
 
-func (d *tray) taken() int {
+func (d *fakeHandoffs) taken() int {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.acts
+}
+
+func (d *fakeHandoffs) may(by casework.Actor, act casework.Action) error {
+	return d.disk.View(func(tx casework.Tx) error { return access.Gate{}.Check(tx, by, act, nil) })
+}
+
+func mayOnCase(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) error {
+	c, err := casework.CaseOf(tx, id)
+	if err != nil {
+		return err
+	}
+	return access.Gate{}.Check(tx, by, act, &c)
 }
 
 func texts(fields map[string]string) error {
@@ -47,7 +61,7 @@ func texts(fields map[string]string) error {
 	return casework.Faulty(f...)
 }
 
-func (d *tray) Offer(_ context.Context, by casework.Actor, o casework.NewOffer) (out []casework.Handoff, err error) {
+func (d *fakeHandoffs) Offer(ctx context.Context, by casework.Actor, o casework.NewOffer) (out []casework.Handoff, err error) {
 	if err := texts(map[string]string{"reason": o.Reason, "wanted": o.Wanted, "contact": o.Contact}); err != nil {
 		return nil, err
 	}
@@ -55,18 +69,24 @@ func (d *tray) Offer(_ context.Context, by casework.Actor, o casework.NewOffer) 
 		return nil, casework.Faulty(casework.Fault{Field: "to", Words: "must be the code of another balai"})
 	}
 	for _, id := range o.Cases {
-		f, free, err := d.cases.on(by, casework.Offer, id)
-		if err != nil {
-			return nil, err
-		}
-		h := casework.Handoff{ID: casework.HandoffID(d.cases.newID()), Kind: o.Kind, Box: casework.Out, From: "SRK", To: o.To, Case: id, Stage: "queued"}
+		h := casework.Handoff{ID: casework.HandoffID(d.disk.newID()), Kind: o.Kind, Box: casework.Out, From: "SRK", To: o.To, Case: id, Stage: "queued"}
 		if len(o.Cases) > 1 {
 			h.Group = strings.Repeat("9", 32)
 		}
-		if o.Kind == casework.Transfer {
-			f.c.State = casework.OnOffer
+		err := d.disk.Update(ctx, func(tx casework.Tx) error {
+			if err := mayOnCase(tx, by, casework.Offer, id); err != nil || o.Kind != casework.Transfer {
+				return err
+			}
+			b, err := d.cases.Export(tx, id)
+			if err != nil {
+				return err
+			}
+			_, err = d.cases.Freeze(tx, by.User, id, b.Mark(), h.ID, o.To)
+			return err
+		})
+		if err != nil {
+			return nil, err
 		}
-		free()
 		out = append(out, h)
 	}
 	d.mu.Lock()
@@ -76,7 +96,7 @@ func (d *tray) Offer(_ context.Context, by casework.Actor, o casework.NewOffer) 
 	return out, nil
 }
 
-func (d *tray) find(id casework.HandoffID) (casework.Handoff, error) {
+func (d *fakeHandoffs) find(id casework.HandoffID) (casework.Handoff, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, h := range d.handoffs {
@@ -87,7 +107,7 @@ func (d *tray) find(id casework.HandoffID) (casework.Handoff, error) {
 	return casework.Handoff{}, casework.NotFound.Because("there is no such handoff")
 }
 
-func (d *tray) Act(_ context.Context, by casework.Actor, id casework.HandoffID, act string, in casework.Said) (h casework.Handoff, err error) {
+func (d *fakeHandoffs) Act(_ context.Context, by casework.Actor, id casework.HandoffID, act string, in casework.Said) (h casework.Handoff, err error) {
 	if h, err = d.find(id); err != nil {
 		return h, err
 	}
@@ -98,7 +118,7 @@ func (d *tray) Act(_ context.Context, by casework.Actor, id casework.HandoffID, 
 	default:
 		return h, casework.Invalid.Because("there is no such step of a handoff")
 	}
-	if err := errors.Join(d.cases.may(by, casework.Offer, nil), texts(map[string]string{"text": in.Text, "reason": in.Reason})); err != nil {
+	if err := errors.Join(d.may(by, casework.Offer), texts(map[string]string{"text": in.Text, "reason": in.Reason})); err != nil {
 		return h, err
 	}
 	if act == "wait" && in.Expected.IsZero() {
@@ -111,20 +131,20 @@ func (d *tray) Act(_ context.Context, by casework.Actor, id casework.HandoffID, 
 	return h, nil
 }
 
-func (d *tray) Read(_ context.Context, _ casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (d *fakeHandoffs) Read(_ context.Context, _ casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
 	return d.find(id)
 }
 
-func (d *tray) Get(_ context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (d *fakeHandoffs) Get(_ context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
 	h, err := d.find(id)
 	if err != nil {
 		return h, err
 	}
 	h.Actions = []string{"withdraw"}
-	return h, d.cases.may(by, casework.ReadStatus, nil)
+	return h, d.may(by, casework.ReadStatus)
 }
 
-func (d *tray) List(_ context.Context, by casework.Actor, q casework.HandoffQuery) (p casework.Page[casework.Handoff], err error) {
+func (d *fakeHandoffs) List(_ context.Context, by casework.Actor, q casework.HandoffQuery) (p casework.Page[casework.Handoff], err error) {
 	if q.Cursor != "" {
 		return p, casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one of ours"})
 	}
@@ -135,35 +155,33 @@ func (d *tray) List(_ context.Context, by casework.Actor, q casework.HandoffQuer
 			p.Items = append(p.Items, h)
 		}
 	}
-	return p, d.cases.may(by, casework.ReadStatus, nil)
+	return p, d.may(by, casework.ReadStatus)
 }
 
-func (d *tray) Outbox(_ context.Context, by casework.Actor, state, cursor string, _ int) (p casework.Page[casework.Queued], err error) {
+func (d *fakeHandoffs) Outbox(_ context.Context, by casework.Actor, state, cursor string, _ int) (p casework.Page[casework.Queued], err error) {
 	if cursor != "" {
 		return p, casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one of ours"})
 	}
 	p.Items = []casework.Queued{{ID: "0000000000000001", Act: "offer", State: "pending"}}
-	return p, d.cases.may(by, casework.ReadStatus, nil)
+	return p, d.may(by, casework.ReadStatus)
 }
 
-func (d *tray) TryNow(context.Context, casework.Actor) error { return nil }
+func (d *fakeHandoffs) TryNow(context.Context, casework.Actor) error { return nil }
 
-func (d *tray) Decide(_ context.Context, by casework.Actor, outID string, _ bool) error {
+func (d *fakeHandoffs) Decide(_ context.Context, by casework.Actor, outID string, _ bool) error {
 	if outID != "0000000000000001" {
 		return casework.NotFound.Because("no such command waits for a decision")
 	}
 	d.mu.Lock()
 	d.acts++
 	d.mu.Unlock()
-	return d.cases.may(by, casework.Offer, nil)
+	return d.may(by, casework.Offer)
 }
 
-func (d *tray) Custody(_ context.Context, by casework.Actor, id casework.CaseID, strong bool) (c casework.Custody, err error) {
-	_, free, err := d.cases.on(by, casework.ReadCase, id)
-	if err != nil {
+func (d *fakeHandoffs) Custody(_ context.Context, by casework.Actor, id casework.CaseID, strong bool) (c casework.Custody, err error) {
+	if err := d.disk.View(func(tx casework.Tx) error { return mayOnCase(tx, by, casework.ReadCase, id) }); err != nil {
 		return c, err
 	}
-	free()
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if strong && !d.quorum {
@@ -172,37 +190,37 @@ func (d *tray) Custody(_ context.Context, by casework.Actor, id casework.CaseID,
 	return casework.Custody{Case: id, Owner: "SRK", AsOf: 7, Strong: strong}, nil
 }
 
-// door is the real access room behind the interface of this one.
-type door struct {
+// accountsPort is the real access room as an api.Access.
+type accountsPort struct {
 	*access.Accounts
 	store *caseworktest.Store
 	trail access.Trail
 }
 
-func (d door) Allow(ctx context.Context, by casework.Actor, act casework.Action) error {
+func (d accountsPort) Allow(ctx context.Context, by casework.Actor, act casework.Action) error {
 	err := d.store.View(func(tx casework.Tx) error { return access.Gate{}.Check(tx, by, act, nil) })
 	return casework.Guard{Store: d.store, Trail: d.trail}.Deny(ctx, by.Did(act, ""), err)
 }
 
-func (d door) NeedsStepUp(err error) bool { return access.NeedsStepUp(err) }
+func (d accountsPort) NeedsStepUp(err error) bool { return access.NeedsStepUp(err) }
 
-func (d door) ClaimFirst(ctx context.Context, code, login, password string) (api.User, error) {
+func (d accountsPort) ClaimFirst(ctx context.Context, code, login, password string) (api.User, error) {
 	return d.Accounts.ClaimFirst(ctx, code, login, password)
 }
 
-func (d door) Users(_ context.Context, by casework.Actor) ([]api.User, error) {
+func (d accountsPort) Users(_ context.Context, by casework.Actor) ([]api.User, error) {
 	return d.Accounts.List(by)
 }
 
-func (d door) CreateUser(ctx context.Context, by casework.Actor, in api.NewUser) (api.User, error) {
+func (d accountsPort) CreateUser(ctx context.Context, by casework.Actor, in api.NewUser) (api.User, error) {
 	return d.Accounts.Create(ctx, by, in)
 }
 
-func (d door) ChangeUser(ctx context.Context, by casework.Actor, id casework.UserID, version uint64, p api.UserPatch) (api.User, error) {
+func (d accountsPort) ChangeUser(ctx context.Context, by casework.Actor, id casework.UserID, version uint64, p api.UserPatch) (api.User, error) {
 	return d.Accounts.Change(ctx, by, id, version, p)
 }
 
-func (d door) Issue(ctx context.Context, who casework.SignIn, in api.NewToken) (string, api.Token, error) {
+func (d accountsPort) Issue(ctx context.Context, who casework.SignIn, in api.NewToken) (string, api.Token, error) {
 	by, err := d.SignIn(ctx, access.Credentials{Login: who.Login, Password: who.Password, Code: who.Code, Source: who.Source, Via: "api"})
 	if err != nil {
 		return "", api.Token{}, err
@@ -210,12 +228,12 @@ func (d door) Issue(ctx context.Context, who casework.SignIn, in api.NewToken) (
 	return d.CreateToken(ctx, by, in)
 }
 
-func (d door) Tokens(by casework.Actor, of casework.UserID) ([]api.Token, error) {
+func (d accountsPort) Tokens(by casework.Actor, of casework.UserID) ([]api.Token, error) {
 	return d.Accounts.Tokens(by, of)
 }
 
-// shared is the ledger, the federation, the machine and the trail.
-type shared struct {
+// fakeNode is the ledger, the federation, the machine and the trail.
+type fakeNode struct {
 	mu     sync.Mutex // guards all below
 	ready  bool
 	cut    bool // a backup breaks off
@@ -223,42 +241,42 @@ type shared struct {
 	lines  api.LineFilter
 }
 
-func (s *shared) count() int {
+func (s *fakeNode) count() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.signed
 }
 
-func (s *shared) Events(_ context.Context, from uint64, limit int) (out []api.Event, err error) {
+func (s *fakeNode) Events(_ context.Context, from uint64, limit int) (out []api.Event, err error) {
 	for n := from; n <= 5 && len(out) < limit; n++ {
 		out = append(out, api.Event{Index: n, Time: start, Act: "offer", Actor: "SRK", Kind: "handoff", Hash: strings.Repeat("a", 64)})
 	}
 	return out, nil
 }
 
-func (s *shared) Head(context.Context) (api.Head, error) {
+func (s *fakeNode) Head(context.Context) (api.Head, error) {
 	return api.Head{Index: 5, Hash: strings.Repeat("a", 64), Time: start}, nil
 }
 
-func (s *shared) List(context.Context) ([]api.Member, error) {
+func (s *fakeNode) List(context.Context) ([]api.Member, error) {
 	return []api.Member{{Code: "SRK", Standing: "active"}}, nil
 }
 
-func (s *shared) Invite(_ context.Context, _ casework.Actor, code casework.BalaiCode, hours int) (api.Invitation, error) {
+func (s *fakeNode) Invite(_ context.Context, _ casework.Actor, code casework.BalaiCode, hours int) (api.Invitation, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.signed++
 	return api.Invitation{Code: code, Text: "serasi-invitation-1:secret", Expires: start.Add(time.Duration(hours) * time.Hour)}, nil
 }
 
-func (s *shared) Motion(_ context.Context, m api.Matter) (api.Motion, error) {
+func (s *fakeNode) Motion(_ context.Context, m api.Matter) (api.Motion, error) {
 	if m.Code != "BKS" && m.Terms == nil {
 		return api.Motion{}, casework.NotFound.Because("no such balai asks to join")
 	}
 	return api.Motion{Act: m.Act, Code: m.Code, Terms: m.Terms, Bytes: []byte("sign me"), Need: 2}, nil
 }
 
-func (s *shared) Sign(_ context.Context, _ casework.Actor, m api.Matter, g api.Signature) (api.Decision, error) {
+func (s *fakeNode) Sign(_ context.Context, _ casework.Actor, m api.Matter, g api.Signature) (api.Decision, error) {
 	if strings.HasPrefix(g.Signature, "ffff") {
 		return api.Decision{}, casework.Faulty(casework.Fault{Field: "signature", Words: "does not fit the motion"})
 	}
@@ -268,14 +286,14 @@ func (s *shared) Sign(_ context.Context, _ casework.Actor, m api.Matter, g api.S
 	return api.Decision{Act: m.Act, Code: m.Code, Have: s.signed, Need: 2}, nil
 }
 
-func (s *shared) Realm(context.Context) (api.Realm, error) { return api.Realm{Version: 1, K: 2}, nil }
+func (s *fakeNode) Realm(context.Context) (api.Realm, error) { return api.Realm{Version: 1, K: 2}, nil }
 
-func (s *shared) Estate(_ context.Context, code casework.BalaiCode) (api.Estate, error) {
+func (s *fakeNode) Estate(_ context.Context, code casework.BalaiCode) (api.Estate, error) {
 	return api.Estate{Code: code}, nil
 }
 
 // ownFake is the membership of a balai that may do everything and does nothing.
-type ownFake struct{ s *shared }
+type ownFake struct{ s *fakeNode }
 
 func (o ownFake) Membership(_ context.Context, by casework.Actor) (api.Membership, error) {
 	if !slices.Contains(by.Roles, casework.AdminIT) {
@@ -310,11 +328,11 @@ func (o ownFake) Leave(ctx context.Context, by casework.Actor, code casework.Bal
 	return o.did(ctx, by, code != "SRK", "code")
 }
 
-func (s *shared) Status(context.Context) (api.Status, error) {
+func (s *fakeNode) Status(context.Context) (api.Status, error) {
 	return api.Status{Balai: "SRK", Ready: true}, nil
 }
 
-func (s *shared) Health(context.Context) api.Health {
+func (s *fakeNode) Health(context.Context) api.Health {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.ready {
@@ -323,27 +341,27 @@ func (s *shared) Health(context.Context) api.Health {
 	return api.Health{Flags: []string{"the search index is still being built"}}
 }
 
-func (s *shared) VerifyTrail(context.Context, casework.Actor) (uint64, string, error) {
+func (s *fakeNode) VerifyTrail(context.Context, casework.Actor) (uint64, string, error) {
 	return 12, "0123", nil
 }
 
-func (s *shared) Footprint(context.Context, casework.Actor) (casework.Footprint, error) {
+func (s *fakeNode) Footprint(context.Context, casework.Actor) (casework.Footprint, error) {
 	return casework.Footprint{Since: start, Served: 7}, nil
 }
 
-func (s *shared) Backups(context.Context, casework.Actor) (casework.Backups, error) {
+func (s *fakeNode) Backups(context.Context, casework.Actor) (casework.Backups, error) {
 	return casework.Backups{Keyed: true, Kept: []casework.BackupOnDisk{{Name: "SRK-20261122T020000Z.age", Bytes: 4096}}}, nil
 }
 
-func (s *shared) BackUp(context.Context, casework.Actor) error { return nil }
+func (s *fakeNode) BackUp(context.Context, casework.Actor) error { return nil }
 
-func (s *shared) Tail(context.Context) []string { return []string{`{"msg":"started"}`} }
+func (s *fakeNode) Tail(context.Context) []string { return []string{`{"msg":"started"}`} }
 
-func (s *shared) Checkup(context.Context) casework.Checkup {
+func (s *fakeNode) Checkup(context.Context) casework.Checkup {
 	return casework.Checkup{Balai: "SRK", Lamp: casework.Healthy, Title: "Everything works.", Ailments: []casework.Ailment{}, Balais: []casework.Contact{}, Checked: []string{"disk.full"}}
 }
 
-func (s *shared) Backup(_ context.Context, _ casework.Actor, recipient string, w io.Writer) error {
+func (s *fakeNode) Backup(_ context.Context, _ casework.Actor, recipient string, w io.Writer) error {
 	if recipient == "nobody" {
 		return casework.Faulty(casework.Fault{Field: "recipient", Words: "is not an age recipient"})
 	}
@@ -357,7 +375,7 @@ func (s *shared) Backup(_ context.Context, _ casework.Actor, recipient string, w
 	return err
 }
 
-func (s *shared) Lines(_ context.Context, _ casework.Actor, f api.LineFilter, cursor string, _ int) (p casework.Page[casework.Line], err error) {
+func (s *fakeNode) Lines(_ context.Context, _ casework.Actor, f api.LineFilter, cursor string, _ int) (p casework.Page[casework.Line], err error) {
 	if cursor != "" {
 		return p, casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one of ours"})
 	}

@@ -159,13 +159,21 @@ func everyCaseCall(w *world, do doer) {
 	}
 	do(w, "budi", "POST", base+"/cases", intake, 201)
 	do(w, "budi", "GET", base+"/cases?limit=1&stage=1&state=open", "", 200)
-	do(w, "budi", "GET", base+"/cases?q=Rahayu", "", 200)
-	if w.cases.last.Text != "Rahayu" {
-		t.Errorf("asked for %+v", w.cases.last)
-	}
-	do(w, "budi", "POST", base+"/cases/search", `{"q":"rahayu","stage":1,"limit":20}`, 200)
-	if w.cases.last.Text != "rahayu" || w.cases.last.Limit != 20 || w.cases.last.Stage != casework.Access {
-		t.Errorf("searched for %+v", w.cases.last)
+	for _, search := range []struct {
+		method, path, body string
+		found              int
+	}{
+		{"GET", "/cases?q=Rahayu", "", 2},
+		{"GET", "/cases?q=Tugiman", "", 0},
+		{"POST", "/cases/search", `{"q":"rahayu","stage":1,"limit":20}`, 2},
+		{"POST", "/cases/search", `{"q":"rahayu","limit":1}`, 1},
+		{"POST", "/cases/search", `{"q":"rahayu","stage":2}`, 0},
+		{"POST", "/cases/search", `{"q":"tugiman"}`, 0},
+	} {
+		var p casework.Page[casework.Card]
+		if do(w, "budi", search.method, base+search.path, search.body, 200).into(&p); len(p.Items) != search.found {
+			t.Errorf("%+v found %d cases", search, len(p.Items))
+		}
 	}
 	if tag := do(w, "budi", "GET", at, "", 200).Header().Get("ETag"); tag != `"1"` {
 		t.Errorf("ETag %s", tag)
@@ -173,7 +181,7 @@ func everyCaseCall(w *world, do doer) {
 	if tag := do(w, "budi", "PATCH", at, `{"need":"rumah"}`, 200, ifMatch(`"1"`)).Header().Get("ETag"); tag != `"2"` {
 		t.Errorf("ETag after an edit %s", tag)
 	}
-	do(w, "head", "POST", at+"/assign", `{"lead":"`+string(w.users["budi"].ID)+`"}`, 200, ifMatch(`"2"`))
+	do(w, "head", "POST", at+"/assign", `{"lead":"`+string(w.users["budi"].ID)+`","unit":"lansia"}`, 200, ifMatch(`"2"`))
 	do(w, "budi", "POST", at+"/claims", `{"claims":[{"kind":"nik","value":"33720112","standing":"stated"}]}`, 201)
 	do(w, "budi", "POST", at+"/notes", `{"kind":"visit","text":"bertemu nenek","at":"2026-03-01T10:00:00+07:00"}`, 201)
 	do(w, "budi", "GET", at+"/notes", "", 200)
@@ -197,8 +205,8 @@ func everyCaseCall(w *world, do doer) {
 	do(w, "head", "POST", at+"/worker", `{"worker":"`+string(w.users["budi"].ID)+`"}`, 204)
 	do(w, "audit", "GET", base+"/audit?case="+string(opened.Case.ID), "", 200)
 	do(w, "audit", "GET", base+"/audit?user="+string(w.users["budi"].ID), "", 200)
-	if w.shared.lines.User != w.users["budi"].ID {
-		t.Errorf("asked the trail for %+v", w.shared.lines)
+	if w.node.lines.User != w.users["budi"].ID {
+		t.Errorf("asked the trail for %+v", w.node.lines)
 	}
 }
 
@@ -236,8 +244,8 @@ func everyHandoffCall(w *world, do doer) {
 	do(w, "head", "POST", at+"/accept", `{"conditional":true,"text":"bawa kartu"}`, 202)
 	do(w, "head", "POST", at+"/receive", `{"form":{"place":"terminal"}}`, 202)
 	do(w, "head", "POST", at+"/withdraw", "", 202)
-	if w.desk.said["accept"].Text != "bawa kartu" || !w.desk.said["accept"].Conditional || w.desk.said["receive"].Form["place"] != "terminal" {
-		t.Errorf("said %+v", w.desk.said)
+	if w.handoffs.said["accept"].Text != "bawa kartu" || !w.handoffs.said["accept"].Conditional || w.handoffs.said["receive"].Form["place"] != "terminal" {
+		t.Errorf("said %+v", w.handoffs.said)
 	}
 	do(w, "head", "POST", at+"/read", "", 200)
 	do(w, "head", "GET", base+"/outbox?state=pending", "", 200)
@@ -248,9 +256,9 @@ func everyHandoffCall(w *world, do doer) {
 	if c.Owner != "SRK" || c.Strong {
 		t.Errorf("custody %+v", c)
 	}
-	w.desk.quorum = true
+	w.handoffs.quorum = true
 	do(w, "budi", "GET", one+"/custody?consistency=strong", "", 200)
-	w.desk.quorum = false
+	w.handoffs.quorum = false
 	if p := w.do("budi", "GET", one+"/custody?consistency=strong", "").want(503).problem(); !strings.Contains(p.Detail, "majority") {
 		t.Errorf("strong without a majority: %+v", p)
 	}
@@ -320,7 +328,7 @@ func everyPeopleCall(w *world, do doer) {
 
 	fresh := newWorld(t)
 	fresh.store.Drop(func(caseworktest.Key) bool { return true })
-	code, err := fresh.door.FirstCode(t.Context())
+	code, err := fresh.accounts.FirstCode(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -411,7 +419,7 @@ func TestPagesLinkToTheNext(t *testing.T) {
 
 func TestReadyTellsWhatIsMissing(t *testing.T) {
 	w := newWorld(t)
-	w.shared.ready = false
+	w.node.ready = false
 	w.do("", "GET", "/healthz", "").want(http.StatusOK)
 	a := w.do("", "GET", "/readyz", "").want(http.StatusServiceUnavailable)
 	if p := a.problem(); !strings.Contains(p.Detail, "index") || a.Header().Get("Retry-After") == "" {

@@ -19,9 +19,9 @@ func importDesk(t testing.TB, w *world) *exchange.Desk {
 	t.Helper()
 	months := reportDesk(t, w.store, w.clock)
 	desk, err := exchange.New(exchange.Config{
-		Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}}, Cases: w.care, Files: nothing{},
+		Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}}, Cases: w.cases, Files: w.disk,
 		Doubles: func(casework.Person, int) []casework.Match { return nil }, Forget: func(casework.CaseID) {},
-		Shred: func(context.Context, ...string) error { return nil }, Copy: w.care.Export, Report: months.Get, Served: months.Served, Clock: w.clock.now, NewID: w.newID(), Balai: "SRK", Zone: time.UTC,
+		Shred: func(context.Context, ...string) error { return nil }, Copy: w.cases.Export, Report: months.Get, Served: months.Served, Clock: w.clock.now, NewID: w.disk.newID, Balai: "SRK", Zone: time.UTC,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -34,18 +34,6 @@ func importDesk(t testing.TB, w *world) *exchange.Desk {
 		all.Wait()
 	})
 	return desk
-}
-
-// newID makes ids that no other room of the world makes.
-func (w *world) newID() func() string {
-	var mu sync.Mutex
-	made := 0
-	return func() string {
-		mu.Lock()
-		defer mu.Unlock()
-		made++
-		return strings.Repeat("e", 24) + strings.Repeat("0", 7) + string("0123456789abcdef"[made%16])
-	}
 }
 
 const tableFile = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"daftar.csv\"\r\n\r\nNama;L/P\nSiti Rekaan;P\nBudi Rekaan;salah\n\r\n--x--\r\n"

@@ -9,16 +9,15 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/desk"
 	office "serasi/node/letter"
 )
 
 // office is the real desk of letters on the store of the test.
-func (w *world) office() desk.Letters {
+func (w *world) office() *office.Desk {
 	w.t.Helper()
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	d, err := office.New(office.Config{
-		Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600), Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}, Handoffs: w.desk, Clock: w.clock.now, NewID: w.cases.newID, Sign: func(b []byte) []byte { return ed25519.Sign(key, b) },
+		Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600), Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}, Handoffs: w.handoffs, Clock: w.clock.now, NewID: w.disk.newID, Sign: func(b []byte) []byte { return ed25519.Sign(key, b) },
 		Keys: func(casework.BalaiCode) []ed25519.PublicKey {
 			return []ed25519.PublicKey{key.Public().(ed25519.PublicKey)}
 		},
@@ -37,9 +36,9 @@ func (w *world) office() desk.Letters {
 // filed puts a case of budi into the store, where letters look for it.
 func (w *world) filed() casework.Case {
 	w.t.Helper()
-	p := casework.Person{ID: casework.PersonID(w.cases.newID()), Claims: []casework.Claim{{Kind: casework.ClaimName, Value: "Siti Rahayu", Standing: casework.Stated}}}
+	p := casework.Person{ID: casework.PersonID(w.disk.newID()), Claims: []casework.Claim{{Kind: casework.ClaimName, Value: "Siti Rahayu", Standing: casework.Stated}}}
 	c := casework.Case{
-		ID: casework.CaseID(w.cases.newID()), Number: "SRK-2026-00009", Person: p.ID, State: casework.Open, Stage: casework.Assessment,
+		ID: casework.CaseID(w.disk.newID()), Number: "SRK-2026-00009", Person: p.ID, State: casework.Open, Stage: casework.Assessment,
 		Urgency: casework.NotUrgent, Basis: casework.ByConsent, Lead: w.users["budi"].ID, Unit: "anak",
 	}
 	err := w.store.Update(w.t.Context(), func(tx casework.Tx) error {

@@ -9,25 +9,24 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/desk"
 	"serasi/node/directory"
 	"serasi/node/partner"
 )
 
 // rooms are the real directory and register of partners, on the test's store.
-func (w *world) rooms() (desk.Directory, desk.Partners) {
+func (w *world) rooms() (*directory.Directory, *partner.Register) {
 	w.t.Helper()
 	trail, gate := access.Trail{Clock: w.clock.now}, access.Gate{Clock: w.clock.now}
 	dir, err := directory.Open(directory.Config{
 		Self: "SRK", Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail}, Files: exporter{}, Clock: w.clock.now,
 		Gossip: func() directory.Gossip { return nil }, Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "BTR"} },
-		Tell: func(context.Context, casework.BalaiCode, []byte) error { return errors.New("away") }, NewID: w.cases.newID,
+		Tell: func(context.Context, casework.BalaiCode, []byte) error { return errors.New("away") }, NewID: w.disk.newID,
 	})
 	if err != nil {
 		w.t.Fatal(err)
 	}
 	partners, err := partner.Open(partner.Config{
-		Self: "SRK", Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail}, Cases: exporter{}, Clock: w.clock.now, Zone: time.UTC, NewID: w.cases.newID,
+		Self: "SRK", Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail}, Cases: exporter{}, Clock: w.clock.now, Zone: time.UTC, NewID: w.disk.newID,
 	})
 	if err != nil {
 		w.t.Fatal(err)
@@ -48,7 +47,7 @@ func (exporter) Export(tx casework.Tx, id casework.CaseID) (b casework.Bundle, e
 // stored puts a case into the store, where the real rooms look.
 func (w *world) stored(lead casework.UserID) casework.CaseID {
 	w.t.Helper()
-	id := casework.CaseID(w.cases.newID())
+	id := casework.CaseID(w.disk.newID())
 	c := casework.Case{ID: id, Number: "SRK-2026-00001", State: casework.Open, Lead: lead, Need: "kursi roda"}
 	if err := w.store.Update(context.Background(), func(tx casework.Tx) error { return tx.Put(casework.Cases, string(id), string(id), c) }); err != nil {
 		w.t.Fatal(err)

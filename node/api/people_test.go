@@ -16,14 +16,13 @@ import (
 	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
-	"serasi/node/desk"
 )
 
 // watch builds the real rooms for people and privacy on the store of the test.
-func (w *world) watch() (desk.People, desk.Logins, desk.Privacy) {
+func (w *world) watch() (*access.Privacy, *access.Sessions, *access.Privacy) {
 	w.t.Helper()
 	p, err := access.NewPrivacy(access.PrivacyConfig{
-		Accounts: w.door.Accounts, Zone: time.UTC, Forget: func(casework.CaseID) {},
+		Accounts: w.accounts.Accounts, Zone: time.UTC, Forget: func(casework.CaseID) {},
 		Shred: func(_ context.Context, owners ...string) error {
 			w.store.Drop(func(k caseworktest.Key) bool { return slices.Contains(owners, k.Owner) })
 			return nil
@@ -32,10 +31,10 @@ func (w *world) watch() (desk.People, desk.Logins, desk.Privacy) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return p, w.door.Accounts.Sessions(), p
+	return p, w.accounts.Accounts.Sessions(), p
 }
 
-func (d door) StartSecondFactor(ctx context.Context, who casework.SignIn) (casework.SecondFactor, error) {
+func (d accountsPort) StartSecondFactor(ctx context.Context, who casework.SignIn) (casework.SecondFactor, error) {
 	by, err := d.Accounts.SignIn(ctx, access.Credentials{Login: who.Login, Password: who.Password, Code: who.Code})
 	if err != nil {
 		return casework.SecondFactor{}, err
@@ -43,7 +42,7 @@ func (d door) StartSecondFactor(ctx context.Context, who casework.SignIn) (casew
 	return d.Accounts.StartSecondFactor(ctx, by)
 }
 
-func (d door) ConfirmSecondFactor(ctx context.Context, who casework.SignIn, first string, want api.NewToken) (recovery []string, in api.SignedIn, err error) {
+func (d accountsPort) ConfirmSecondFactor(ctx context.Context, who casework.SignIn, first string, want api.NewToken) (recovery []string, in api.SignedIn, err error) {
 	by, err := d.SignIn(ctx, access.Credentials{Login: who.Login, Password: who.Password, Code: who.Code, Via: "api"})
 	if err != nil {
 		return nil, in, err
@@ -55,14 +54,14 @@ func (d door) ConfirmSecondFactor(ctx context.Context, who casework.SignIn, firs
 	return recovery, in, err
 }
 
-func (d door) FirstLink(ctx context.Context, token string) (casework.AccountLink, error) {
+func (d accountsPort) FirstLink(ctx context.Context, token string) (casework.AccountLink, error) {
 	if token != "folder" {
 		return casework.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")
 	}
 	return d.Accounts.FirstLink(ctx)
 }
 
-func (d door) ClaimLink(ctx context.Context, in casework.LinkClaim, want api.NewToken) (out casework.Admitted, signed api.SignedIn, err error) {
+func (d accountsPort) ClaimLink(ctx context.Context, in casework.LinkClaim, want api.NewToken) (out casework.Admitted, signed api.SignedIn, err error) {
 	by, out, err := d.Accounts.ClaimLink(ctx, in)
 	if err != nil {
 		return out, signed, err
@@ -91,7 +90,7 @@ func (w *world) row(id casework.CaseID, state casework.State, lead string) strin
 // staff makes an account with a token.
 func (w *world) staff(login string, role casework.Role, scopes ...casework.Scope) {
 	w.t.Helper()
-	by, err := w.door.Authenticate(w.t.Context(), w.tokens["sari"])
+	by, err := w.accounts.Authenticate(w.t.Context(), w.tokens["sari"])
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -9,11 +9,11 @@ import (
 // shelf is what waits for the head, kept by the fake desk.
 type shelf struct{ rows map[string]casework.Prepared }
 
-func (d *tray) Prepare(_ context.Context, by casework.Actor, in casework.NewPrepared) (casework.Prepared, error) {
-	return d.keep(casework.Prepared{ID: d.cases.newID(), By: by.User}, 0, in, casework.PreparedDraft)
+func (d *fakeHandoffs) Prepare(_ context.Context, by casework.Actor, in casework.NewPrepared) (casework.Prepared, error) {
+	return d.keep(casework.Prepared{ID: d.disk.newID(), By: by.User}, 0, in, casework.PreparedDraft)
 }
 
-func (d *tray) keep(p casework.Prepared, version uint64, in casework.NewPrepared, state string) (casework.Prepared, error) {
+func (d *fakeHandoffs) keep(p casework.Prepared, version uint64, in casework.NewPrepared, state string) (casework.Prepared, error) {
 	if err := casework.Faulty(in.Check("SRK")...); err != nil {
 		return p, err
 	}
@@ -34,7 +34,7 @@ func (d *tray) keep(p casework.Prepared, version uint64, in casework.NewPrepared
 	return p, nil
 }
 
-func (d *tray) Prepared(_ context.Context, _ casework.Actor, id string) (casework.Prepared, error) {
+func (d *fakeHandoffs) Prepared(_ context.Context, _ casework.Actor, id string) (casework.Prepared, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	p, ok := d.shelf.rows[id]
@@ -44,7 +44,7 @@ func (d *tray) Prepared(_ context.Context, _ casework.Actor, id string) (casewor
 	return p, nil
 }
 
-func (d *tray) turn(by casework.Actor, id string, version uint64, state string) (casework.Prepared, error) {
+func (d *fakeHandoffs) turn(by casework.Actor, id string, version uint64, state string) (casework.Prepared, error) {
 	p, err := d.Prepared(context.Background(), by, id)
 	if err != nil {
 		return p, err
@@ -52,7 +52,7 @@ func (d *tray) turn(by casework.Actor, id string, version uint64, state string) 
 	return d.keep(p, version, p.What, state)
 }
 
-func (d *tray) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in casework.NewPrepared) (casework.Prepared, error) {
+func (d *fakeHandoffs) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in casework.NewPrepared) (casework.Prepared, error) {
 	p, err := d.Prepared(ctx, by, id)
 	if err != nil {
 		return p, err
@@ -60,7 +60,7 @@ func (d *tray) ChangePrepared(ctx context.Context, by casework.Actor, id string,
 	return d.keep(p, version, in, casework.PreparedDraft)
 }
 
-func (d *tray) Preparations(context.Context, casework.Actor) (list []casework.Prepared, err error) {
+func (d *fakeHandoffs) Preparations(context.Context, casework.Actor) (list []casework.Prepared, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, p := range d.shelf.rows {
@@ -69,22 +69,22 @@ func (d *tray) Preparations(context.Context, casework.Actor) (list []casework.Pr
 	return list, nil
 }
 
-func (d *tray) SignPrepared(_ context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
+func (d *fakeHandoffs) SignPrepared(_ context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
 	return d.turn(by, id, version, casework.PreparedSent)
 }
 
-func (d *tray) ReturnPrepared(_ context.Context, by casework.Actor, id string, version uint64, text string) (casework.Prepared, error) {
+func (d *fakeHandoffs) ReturnPrepared(_ context.Context, by casework.Actor, id string, version uint64, text string) (casework.Prepared, error) {
 	if err := casework.Faulty(casework.Aside{Text: text}.Check()...); err != nil {
 		return casework.Prepared{}, err
 	}
 	return d.turn(by, id, version, casework.PreparedReturned)
 }
 
-func (d *tray) DropPrepared(_ context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
+func (d *fakeHandoffs) DropPrepared(_ context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
 	return d.turn(by, id, version, casework.PreparedDropped)
 }
 
-func (d *tray) SendOn(_ context.Context, _ casework.Actor, id casework.HandoffID, in casework.NewOnward) (casework.Handoff, error) {
+func (d *fakeHandoffs) SendOn(_ context.Context, _ casework.Actor, id casework.HandoffID, in casework.NewOnward) (casework.Handoff, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return casework.Handoff{}, err
 	}
@@ -93,7 +93,7 @@ func (d *tray) SendOn(_ context.Context, _ casework.Actor, id casework.HandoffID
 	return h, err
 }
 
-func (d *tray) Assign(_ context.Context, _ casework.Actor, ids []casework.HandoffID, to casework.UserID) error {
+func (d *fakeHandoffs) Assign(_ context.Context, _ casework.Actor, ids []casework.HandoffID, to casework.UserID) error {
 	if to != "" && !casework.IsID(string(to)) {
 		return casework.Faulty(casework.Fault{Field: "to", Words: "is not an id"})
 	}
@@ -101,6 +101,6 @@ func (d *tray) Assign(_ context.Context, _ casework.Actor, ids []casework.Handof
 	return err
 }
 
-func (d *tray) LayAside(_ context.Context, _ casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (d *fakeHandoffs) LayAside(_ context.Context, _ casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
 	return d.find(id)
 }

@@ -13,7 +13,6 @@ import (
 
 	"serasi/node/api"
 	"serasi/node/casework"
-	"serasi/node/desk"
 )
 
 // kinds reads the kinds of errors from where they are declared, so that a new
@@ -59,7 +58,7 @@ func TestEveryKindHasAStatus(t *testing.T) {
 	for _, k := range all {
 		t.Run(string(k), func(t *testing.T) {
 			w := w.in(t)
-			w.cases.fail = fmt.Errorf("store: %w", k.Because("words for a person"))
+			w.disk.fail = fmt.Errorf("store: %w", k.Because("words for a person"))
 			p := w.do("budi", "POST", at+"/notes", `{"kind":"visit","text":"a"}`).want(want[k]).problem()
 			if p.Type != "urn:serasi:problem:"+strings.ReplaceAll(string(k), " ", "-") {
 				t.Errorf("type %s", p.Type)
@@ -74,7 +73,7 @@ func TestEveryKindHasAStatus(t *testing.T) {
 func TestFaultsOfOursStayInTheLog(t *testing.T) {
 	w := newWorld(t)
 	at := w.open()
-	w.cases.fail = errors.New("bbolt: page 7 of Siti is broken")
+	w.disk.fail = errors.New("bbolt: page 7 of Siti is broken")
 	a := w.do("budi", "POST", at+"/notes", `{"kind":"visit","text":"a"}`).want(http.StatusInternalServerError)
 	p := a.problem()
 	if strings.Contains(a.Body.String(), "bbolt") {
@@ -86,12 +85,9 @@ func TestFaultsOfOursStayInTheLog(t *testing.T) {
 	}
 }
 
-type panics struct{ desk.Cases }
-
 func TestAPanicIsAProblem(t *testing.T) {
 	w := newWorld(t)
-	w.conf.Cases = panics{}
-	w.restart()
+	w.disk.panics = true
 	w.do("budi", "POST", base+"/cases", intake).want(http.StatusInternalServerError).problem()
 	if !strings.Contains(w.logs.String(), "panicked") {
 		t.Error("the log does not tell about it")
@@ -106,8 +102,8 @@ func TestABrokenStreamIsCut(t *testing.T) {
 	body, ct := form("kind", "letter", "title", "a", "file", "isi surat yang panjang")
 	var d casework.Document
 	w.do("budi", "POST", at+"/documents", body, media(ct)).want(201).into(&d)
-	w.cases.gone = 1
-	w.shared.cut = true
+	w.disk.cut = true
+	w.node.cut = true
 	for name, tt := range map[string]struct{ login, method, path, body string }{
 		"a document": {"budi", "GET", at + "/documents/" + string(d.ID), ""},
 		"a backup":   {"sari", "POST", base + "/node/backup", "{}"},
@@ -119,7 +115,7 @@ func TestABrokenStreamIsCut(t *testing.T) {
 			}
 		})
 	}
-	w.cases.gone, w.shared.cut = 0, false
+	w.disk.cut, w.node.cut = false, false
 	if err := w.read("sari", "POST", base+"/node/backup", "{}"); err != nil {
 		t.Errorf("a whole backup: %v", err)
 	}

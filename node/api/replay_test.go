@@ -42,14 +42,14 @@ func TestAKeyDoesAThingOnce(t *testing.T) {
 		second.Header().Get("ETag") != `"1"` || second.Header().Get("Idempotency-Replayed") != "true" || first.Header().Get("Idempotency-Replayed") != "" {
 		t.Errorf("the second answer is another one: %s %v", second.Body, second.Header())
 	}
-	if n := w.cases.changed(); n != 1 {
+	if n := w.disk.changed(); n != 1 {
 		t.Errorf("done %d times", n)
 	}
 	w.restart() // and after a restart
 	w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(201)
 	w.do("head", "POST", base+"/cases", intake, withKey(key)).want(201) // another person's key is another key
 	w.do("budi", "POST", base+"/cases", intake).want(201)
-	if n := w.cases.changed(); n != 3 {
+	if n := w.disk.changed(); n != 3 {
 		t.Errorf("done %d times, want 3", n)
 	}
 }
@@ -72,7 +72,7 @@ func TestAKeyIsForOneRequest(t *testing.T) {
 		})
 	}
 	w.do("budi", "PATCH", at, `{"need":"a"}`, ifMatch(`"1"`), withKey(key)).want(200)
-	if n := w.cases.changed(); n != 2 {
+	if n := w.disk.changed(); n != 2 {
 		t.Errorf("done %d times, want 2", n)
 	}
 }
@@ -82,28 +82,28 @@ func TestARefusalFreesTheKey(t *testing.T) {
 	w.do("budi", "POST", base+"/cases", `{"urgency":"soon","basis":"consent"}`, withKey(key)).want(422)
 	w.do("budi", "POST", base+"/cases", `{"zzz":1}`, withKey(key)).want(422)
 	w.do("budi", "POST", base+"/cases", `{`, withKey(key)).want(400)
-	w.cases.fail = casework.Unavailable.Because("the disk is full")
+	w.disk.fail = casework.Unavailable.Because("the disk is full")
 	w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(503)
-	w.cases.fail = nil
+	w.disk.fail = nil
 	w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(201)
 }
 
 func TestTwoAtOnceDoAThingOnce(t *testing.T) {
 	w := newWorld(t)
-	w.cases.enter, w.cases.leave = make(chan struct{}), make(chan struct{})
+	w.disk.enter, w.disk.leave = make(chan struct{}), make(chan struct{})
 	first := make(chan int, 1)
 	go func() { first <- w.do("budi", "POST", base+"/cases", intake, withKey(key)).Code }()
-	<-w.cases.enter
+	<-w.disk.enter
 	a := w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(http.StatusConflict)
 	if a.problem(); a.Header().Get("Retry-After") == "" {
 		t.Error("nobody says when to come back")
 	}
-	close(w.cases.leave)
+	close(w.disk.leave)
 	if code := <-first; code != 201 {
 		t.Errorf("the first got %d", code)
 	}
 	w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(201)
-	if n := w.cases.changed(); n != 1 {
+	if n := w.disk.changed(); n != 1 {
 		t.Errorf("done %d times", n)
 	}
 }
@@ -113,7 +113,7 @@ func TestTwoAtOnceDoAThingOnce(t *testing.T) {
 func TestNobodyKnows(t *testing.T) {
 	t.Run("the process ended", func(t *testing.T) {
 		w := newWorld(t)
-		w.cases.enter, w.cases.leave = make(chan struct{}), make(chan struct{})
+		w.disk.enter, w.disk.leave = make(chan struct{}), make(chan struct{})
 		done := make(chan struct{})
 		old := w.api
 		go func() {
@@ -123,33 +123,31 @@ func TestNobodyKnows(t *testing.T) {
 			r.Header.Set("Idempotency-Key", key)
 			old.Handler().ServeHTTP(httptest.NewRecorder(), r)
 		}()
-		<-w.cases.enter
+		<-w.disk.enter
 		w.restart()
 		a := w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(http.StatusConflict)
 		if p := a.problem(); !strings.Contains(p.Detail, "nobody knows") || a.Header().Get("Location") != base+"/cases" {
 			t.Errorf("%+v %v", p, a.Header())
 		}
-		close(w.cases.leave)
+		close(w.disk.leave)
 		<-done
 	})
 	t.Run("a fault of ours", func(t *testing.T) {
 		w := newWorld(t)
-		w.cases.fail = errors.New("the store did not answer")
+		w.disk.fail = errors.New("the store did not answer")
 		w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(500)
-		w.cases.fail = nil
+		w.disk.fail = nil
 		w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(http.StatusConflict).problem()
-		if n := w.cases.changed(); n != 0 {
+		if n := w.disk.changed(); n != 0 {
 			t.Errorf("done %d times", n)
 		}
 		w.do("budi", "POST", base+"/cases", intake, withKey(key+"2")).want(201)
 	})
 	t.Run("a panic", func(t *testing.T) {
 		w := newWorld(t)
-		good := w.conf.Cases
-		w.conf.Cases = panics{}
-		w.restart()
+		w.disk.panics = true
 		w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(500)
-		w.conf.Cases = good
+		w.disk.panics = false
 		w.restart()
 		w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(http.StatusConflict)
 	})
@@ -160,7 +158,7 @@ func TestAKeyLastsADay(t *testing.T) {
 	w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(201)
 	w.clock.pass(23 * time.Hour)
 	w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(201)
-	if n := w.cases.changed(); n != 1 {
+	if n := w.disk.changed(); n != 1 {
 		t.Fatalf("done %d times within a day", n)
 	}
 	w.clock.pass(time.Hour)
@@ -192,12 +190,12 @@ func TestAClockThatIsPutRightRepeatsNothing(t *testing.T) {
 			w.restart()
 			w.clock.pass(17 * time.Hour)
 			w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(201)
-			if n := w.cases.changed(); n != 2 {
+			if n := w.disk.changed(); n != 2 {
 				t.Errorf("two writes were done %d times", n)
 			}
 			w.clock.pass(2 * time.Hour)
 			w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(201)
-			if n := w.cases.changed(); n != 3 {
+			if n := w.disk.changed(); n != 3 {
 				t.Errorf("after a day %d writes were done, want 3", n)
 			}
 		})
@@ -214,7 +212,7 @@ func TestSecretsAreNotKept(t *testing.T) {
 		t.Errorf("again: %+v", p)
 	}
 	w.do("", "POST", base+"/sign-in", `{"login":"budi","password":"`+password+`"}`, withKey(key)).want(201)
-	if w.store.Holds(casework.Replays, "secret") || w.store.Holds(casework.Replays, "srs_") || w.shared.count() != 1 {
+	if w.store.Holds(casework.Replays, "secret") || w.store.Holds(casework.Replays, "srs_") || w.node.count() != 1 {
 		t.Error("a secret is kept, or was made twice")
 	}
 }
@@ -224,7 +222,7 @@ func TestSecretsAreNotKept(t *testing.T) {
 func TestAFormIsTheSameWithAnotherBoundary(t *testing.T) {
 	w := newWorld(t)
 	at := w.open() + "/documents"
-	before := w.cases.changed()
+	before := w.disk.changed()
 	body, ct := form("kind", "letter", "title", "a", "file", "isi")
 	first := w.do("budi", "POST", at, body, media(ct), withKey(key)).want(201)
 	again, ct2 := form("kind", "letter", "title", "a", "file", "isi")
@@ -232,7 +230,7 @@ func TestAFormIsTheSameWithAnotherBoundary(t *testing.T) {
 		t.Fatal("the boundaries are the same")
 	}
 	second := w.do("budi", "POST", at, again, media(ct2), withKey(key)).want(201)
-	if first.Body.String() != second.Body.String() || w.cases.changed() != before+1 {
+	if first.Body.String() != second.Body.String() || w.disk.changed() != before+1 {
 		t.Errorf("uploaded twice: %s", second.Body)
 	}
 	other, ct3 := form("kind", "letter", "title", "a", "file", "lain")

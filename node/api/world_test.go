@@ -62,17 +62,17 @@ func (c *clock) passed() time.Duration {
 // world is a node as the API sees it, with one account of each role that tests
 // need and a token for each.
 type world struct {
-	t      testing.TB
-	api    *api.API
-	store  *caseworktest.Store
-	clock  *clock
-	cases  *cases
-	care   *caseload.Cases
-	desk   *tray
-	shared *shared
-	door   door
-	logs   *lockedBuffer
-	conf   api.Config
+	t        testing.TB
+	api      *api.API
+	store    *caseworktest.Store
+	clock    *clock
+	disk     *disk
+	cases    *caseload.Cases
+	handoffs *fakeHandoffs
+	node     *fakeNode
+	accounts accountsPort
+	logs     *lockedBuffer
+	conf     api.Config
 
 	users  map[string]api.User
 	tokens map[string]string // by login
@@ -110,30 +110,30 @@ var people = map[string]struct {
 func newWorld(t testing.TB) *world {
 	t.Helper()
 	w := &world{
-		t: t, store: &caseworktest.Store{}, clock: &clock{at: start}, shared: &shared{ready: true},
+		t: t, store: &caseworktest.Store{}, clock: &clock{at: start}, node: &fakeNode{ready: true},
 		users: map[string]api.User{}, tokens: map[string]string{}, logs: &lockedBuffer{},
 	}
 	accounts, err := access.New(access.Config{Store: w.store, Clock: w.clock.now, Cost: access.Cost{Time: 1, Memory: 64, Threads: 1}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.door = door{Accounts: accounts, store: w.store, trail: access.Trail{Clock: w.clock.now}}
-	w.cases = &cases{store: w.store, now: w.clock.now, files: map[casework.CaseID]*file{}}
-	w.desk = &tray{cases: w.cases, said: map[string]casework.Said{}}
+	w.accounts = accountsPort{Accounts: accounts, store: w.store, trail: access.Trail{Clock: w.clock.now}}
+	w.disk = &disk{Store: w.store}
+	w.cases = w.newCases()
+	w.handoffs = &fakeHandoffs{disk: w.disk, cases: w.cases, said: map[string]casework.Said{}}
 	w.conf = api.Config{
-		Cases: w.cases, Handoffs: w.desk, Access: w.door, Ledger: w.shared, Members: w.shared, Own: ownFake{w.shared}, Node: w.shared, Trail: w.shared,
+		Cases: w.cases, Handoffs: w.handoffs, Access: w.accounts, Ledger: w.node, Members: w.node, Own: ownFake{w.node}, Node: w.node, Trail: w.node,
 		Metrics: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "serasi_up 1\n") }),
 		MaxBody: 64 << 10, Version: "1.0", Log: slog.New(slog.NewTextHandler(w.logs, nil)), Clock: w.clock.now,
 	}
 	w.conf.Directory, w.conf.Partners = w.rooms()
 	w.conf.Letters = w.office()
 	w.conf.People, w.conf.Logins, w.conf.Privacy = w.watch()
-	w.care = w.careRoom()
-	w.conf.Care = w.care.Care()
-	w.conf.Forms = w.care.Forms()
+	w.conf.Care = w.cases.Care()
+	w.conf.Forms = w.cases.Forms()
 	w.conf.Reports = reportDesk(t, w.store, w.clock)
 	w.conf.Imports = importDesk(t, w)
-	w.conf.Waits = w.care.Waits()
+	w.conf.Waits = w.cases.Waits()
 	w.restart()
 	w.populate()
 	return w
@@ -152,17 +152,17 @@ func (w *world) restart() {
 
 func (w *world) populate() {
 	w.t.Helper()
-	code, err := w.door.FirstCode(w.t.Context())
+	code, err := w.accounts.FirstCode(w.t.Context())
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	admin, err := w.door.ClaimFirst(w.t.Context(), code, "sari", password)
+	admin, err := w.accounts.ClaimFirst(w.t.Context(), code, "sari", password)
 	if err != nil {
 		w.t.Fatal(err)
 	}
 	w.users["sari"] = admin
 	w.token("sari", "read", "write", "node", "stepup")
-	by, err := w.door.Authenticate(w.t.Context(), w.tokens["sari"])
+	by, err := w.accounts.Authenticate(w.t.Context(), w.tokens["sari"])
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -177,28 +177,28 @@ func (w *world) populate() {
 func (w *world) hire(by casework.Actor, login string, role casework.Role) {
 	w.t.Helper()
 	in := api.NewUser{Login: login, Name: "Orang " + login, Roles: []casework.Role{role}, Unit: "anak", Password: password}
-	u, err := w.door.CreateUser(w.t.Context(), by, in)
+	u, err := w.accounts.CreateUser(w.t.Context(), by, in)
 	if errors.Is(err, casework.Invalid) { // its owner has to set it up
 		in.Password = ""
-		_, err = w.door.CreateUser(w.t.Context(), by, in)
+		_, err = w.accounts.CreateUser(w.t.Context(), by, in)
 		second := casework.Actor{User: "second", Roles: []casework.Role{casework.Head}, StepUp: true}
-		all, failed := w.door.Seconds(w.t.Context(), second)
+		all, failed := w.accounts.Seconds(w.t.Context(), second)
 		i := slices.IndexFunc(all, func(s casework.Second) bool { return s.Open(w.clock.now()) })
 		if failed != nil || i < 0 {
 			w.t.Fatalf("%v, %v", err, failed)
 		}
-		s, failed := w.door.AnswerSecond(w.t.Context(), second, all[i].ID, true)
+		s, failed := w.accounts.AnswerSecond(w.t.Context(), second, all[i].ID, true)
 		if failed != nil {
 			w.t.Fatal(failed)
 		}
-		if u, err = w.door.CreateUser(w.t.Context(), by, in); err != nil {
+		if u, err = w.accounts.CreateUser(w.t.Context(), by, in); err != nil {
 			w.t.Fatal(err)
 		}
-		l, failed := w.door.LinkFor(w.t.Context(), by, u.ID)
+		l, failed := w.accounts.LinkFor(w.t.Context(), by, u.ID)
 		if failed != nil {
 			w.t.Fatal(failed)
 		}
-		_, _, err = w.door.Accounts.ClaimLink(w.t.Context(), casework.LinkClaim{Code: l.Code, Second: s.Code, Password: password})
+		_, _, err = w.accounts.Accounts.ClaimLink(w.t.Context(), casework.LinkClaim{Code: l.Code, Second: s.Code, Password: password})
 	}
 	if err != nil {
 		w.t.Fatal(err)
@@ -208,7 +208,7 @@ func (w *world) hire(by casework.Actor, login string, role casework.Role) {
 
 func (w *world) token(login string, scopes ...casework.Scope) string {
 	w.t.Helper()
-	bearer, _, err := w.door.Issue(w.t.Context(), casework.SignIn{Login: login, Password: password}, api.NewToken{Label: "test", Scopes: scopes})
+	bearer, _, err := w.accounts.Issue(w.t.Context(), casework.SignIn{Login: login, Password: password}, api.NewToken{Label: "test", Scopes: scopes})
 	if err != nil {
 		w.t.Fatal(err)
 	}
