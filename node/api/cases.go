@@ -3,6 +3,7 @@ package api
 import (
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
@@ -78,7 +79,9 @@ func (a *API) caseRoutes() {
 		}))
 	r.post("/cases/{id}/here", "announce").does(
 		"Tell who looks after a case that its person is at the counter; it takes no more than finding the case",
-		passID(cases.Announce))
+		withBody(func(c call, b *caseload.Message) (casework.Card, error) {
+			return cases.TellWorker(c, c.by, c.caseID(), orZero(b))
+		}))
 	r.get("/cases/{id}/doubles", "listDoubles").does(
 		"Cases that may be of the same person, with what was decided about each", passID(cases.Doubles))
 	r.put("/cases/{id}/doubles/{other}", "judgeDouble").does(

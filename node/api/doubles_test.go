@@ -21,6 +21,10 @@ func doubleCalls(w *world, do doer, at string) {
 	if card := do(w, "desk", "POST", other+"/here", "", 200); !strings.Contains(card.Body.String(), `"initials":true`) {
 		t.Errorf("who sits at the counter is told %s", card.Body)
 	}
+	do(w, "desk", "POST", other+"/here", `{"text":"obat habis","urgency":"24h"}`, 200)
+	if notes := do(w, "budi", "GET", other+"/notes", "", 200).Body.String(); !strings.Contains(notes, "obat habis") {
+		t.Errorf("the message from the counter is not among the notes: %s", notes)
+	}
 	do(w, "budi", "GET", at+"/doubles", "", 200).into(&found)
 	if !slices.ContainsFunc(found.Items, func(d casework.Double) bool { return string(d.Card.ID) == id }) {
 		t.Fatalf("doubles %+v", found.Items)
