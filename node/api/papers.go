@@ -80,7 +80,7 @@ func (a *API) getDocument(c call) (download, error) {
 		return download{}, err
 	}
 	medium, _ := casework.MediumOf(doc.Media)
-	d := attachment(medium.Type, string(doc.ID), func(w io.Writer) error {
+	d := attachment(medium.Type, string(doc.ID)+medium.End, func(w io.Writer) error {
 		defer func() { _ = content.Close() }()
 		_, err := io.Copy(w, content)
 		return err
