@@ -109,7 +109,7 @@ func into[T any](input any) (record T) {
 
 func copyFields(to, from reflect.Value) {
 	switch {
-	case from.Kind() == to.Kind() && from.CanConvert(to.Type()):
+	case from.Kind() == to.Kind() && from.CanConvert(to.Type()), from.CanInt() && to.CanInt():
 		to.Set(from.Convert(to.Type()))
 	case from.Kind() == reflect.Slice:
 		to.Set(reflect.MakeSlice(to.Type(), from.Len(), from.Len()))

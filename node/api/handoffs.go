@@ -110,8 +110,8 @@ type Terms struct {
 	BasisWhy    string                              `json:"basisWhy,omitempty" doc:"For every basis but consent"`
 	Grounds     map[casework.CaseID]casework.Ground `json:"grounds,omitempty" doc:"By case, of a collective offer: cases that rest on another basis than the rest"`
 	Residential bool                                `json:"residential,omitempty" doc:"Transfers: the person travels and is handed over with a record"`
-	AnswerIn    int64                               `json:"answerIn,omitempty" minimum:"1" maximum:"7776000" doc:"Seconds to answer; without it: 1 or 3 days for an urgent case, else 7 days, or more over holidays, so that five working days are left"`
-	ArriveIn    int64                               `json:"arriveIn,omitempty" minimum:"1" maximum:"7776000" doc:"Transfers: seconds from acceptance to receipt; without it: 14 days"`
+	AnswerIn    int                                 `json:"answerIn,omitempty" minimum:"1" maximum:"7776000" doc:"Seconds to answer; without it: 1 or 3 days for an urgent case, else 7 days, or more over holidays, so that five working days are left"`
+	ArriveIn    int                                 `json:"arriveIn,omitempty" minimum:"1" maximum:"7776000" doc:"Transfers: seconds from acceptance to receipt; without it: 14 days"`
 }
 
 type group struct {
