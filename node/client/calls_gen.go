@@ -261,8 +261,8 @@ func (c *Client) SignSheet(ctx context.Context, id string, sheet string, in Sign
 
 // Announce calls POST /api/v1/cases/{id}/here.
 // Tell who looks after a case that its person is at the counter; it takes no more than finding the case.
-func (c *Client) Announce(ctx context.Context, id string) (Card, error) {
-	return call[Card](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/here"})
+func (c *Client) Announce(ctx context.Context, id string, in Message) (Card, error) {
+	return call[Card](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/here", Body: in})
 }
 
 // GetHold calls GET /api/v1/cases/{id}/hold.
@@ -651,7 +651,7 @@ func (c *Client) SetOwnProfile(ctx context.Context, version uint64, in Profile) 
 
 // FindDoubles calls POST /api/v1/doubles.
 // Who may be registered already as the person these claims describe; ask before you open a case.
-func (c *Client) FindDoubles(ctx context.Context, in AddClaimsInput) (Page[Double], error) {
+func (c *Client) FindDoubles(ctx context.Context, in FindDoublesInput) (Page[Double], error) {
 	return call[Page[Double]](ctx, c, Request{Method: "POST", Path: "/api/v1/doubles", Body: in})
 }
 

@@ -1005,6 +1005,11 @@ type Figure struct {
 	List   bool    `json:"list,omitempty"`
 }
 
+// FindDoublesInput is the schema SuspectsInBody of the OpenAPI document.
+type FindDoublesInput struct {
+	Claims []ClaimInput `json:"claims"`
+}
+
 // FinishTaskInput is the schema TaskDoneInBody of the OpenAPI document.
 type FinishTaskInput struct {
 	Result string `json:"result,omitempty"`
@@ -1947,6 +1952,13 @@ type Memo struct {
 	Scope  string `json:"scope,omitempty"`
 	From   string `json:"from"`
 	Until  string `json:"until"`
+}
+
+// Message is the schema Message of the OpenAPI document.
+type Message struct {
+	Confidential bool   `json:"confidential,omitempty"` // The note is confidential
+	Text         string `json:"text,omitempty"`         // Becomes a note of the case, in the name of whoever sends it
+	Urgency      string `json:"urgency,omitempty"`      // 24h, 3d or normal: how the notice is marked. The case keeps its own urgency
 }
 
 // Moment is the schema Moment of the OpenAPI document.
