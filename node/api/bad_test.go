@@ -12,8 +12,7 @@ import (
 	"serasi/node/casework"
 )
 
-// someone who may do every call that there is a rule about, so that only the
-// input can be at fault.
+// entitled returns a login that may make the call, so that only the input can be at fault.
 func entitled(path, method string) string {
 	for _, part := range []string{"/users", "/members", "/motions", "/invitations", "/node/backup", "/node/log"} {
 		if strings.Contains(path, part) {
@@ -229,7 +228,7 @@ func TestBadWords(t *testing.T) {
 			w := w.in(t)
 			a := w.do(tt.login, tt.method, tt.path, tt.body, ifMatch(`"1"`)).want(http.StatusUnprocessableEntity)
 			a.fault(tt.location)
-			_, said, _ := strings.Cut(a.Body.String(), `"errors"`) // before it stands an id by the dice
+			_, said, _ := strings.Cut(a.Body.String(), `"errors"`) // a random id comes before it
 			if strings.Contains(said, "nowhere") || strings.Contains(said, "33x") {
 				t.Errorf("what was typed is repeated: %s", a.Body)
 			}
@@ -248,7 +247,7 @@ func TestBadWords(t *testing.T) {
 
 func TestStepsThatCannotBeTaken(t *testing.T) {
 	w := newWorld(t)
-	at := w.do("head", "POST", w.open()+"/transfers", letter).want(202).Header().Get("Location")
+	at := w.do("head", "POST", w.open()+"/transfers", offerBody).want(202).Header().Get("Location")
 	before := w.handoffs.taken()
 	w.do("head", "POST", at+"/dance", "").want(422).fault("path.act")
 	w.do("head", "POST", at+"/wait", "{}").want(422).fault("body.expected")
@@ -374,7 +373,7 @@ func TestAStaleEditShowsBothVersions(t *testing.T) {
 func TestAFrozenCaseTakesAddendaOnly(t *testing.T) {
 	w := newWorld(t)
 	at := w.open()
-	w.do("head", "POST", at+"/transfers", letter).want(202)
+	w.do("head", "POST", at+"/transfers", offerBody).want(202)
 	for _, a := range []answer{
 		w.do("budi", "PATCH", at, `{"need":"x"}`, ifMatch(`"1"`)).want(http.StatusLocked),
 		w.do("budi", "POST", at+"/notes", `{"kind":"visit","text":"a"}`).want(http.StatusLocked),
@@ -407,7 +406,7 @@ func FuzzBodies(f *testing.F) {
 	for i := range targets {
 		targets[i].at = concrete(targets[i].at, map[string]string{"id": tail(at)})
 	}
-	for _, seed := range []string{intake, letter, `{}`, `[]`, `null`, `{"claims":null}`, `{"stage":1e99}`, `{"at":"9999-99-99T00:00:00Z"}`,
+	for _, seed := range []string{intake, offerBody, `{}`, `[]`, `null`, `{"claims":null}`, `{"stage":1e99}`, `{"at":"9999-99-99T00:00:00Z"}`,
 		`{"code":"` + strings.Repeat("A", 9) + `"}`, `{"form":{"a":"b"},"expected":"2026-03-02T00:00:00Z"}`, `{"q":"\u0000"}`, "\x00", `{"login":"x","password":"y"}`} {
 		for i := range targets {
 			f.Add(uint8(i), seed)

@@ -27,7 +27,7 @@ type fakeHandoffs struct {
 	said     map[string]casework.Said // by act
 	acts     int
 	quorum   bool
-	shelf    shelf
+	prepared map[string]casework.Prepared // by id
 }
 
 func (d *fakeHandoffs) taken() int {
@@ -292,17 +292,17 @@ func (s *fakeNode) Estate(_ context.Context, code casework.BalaiCode) (api.Estat
 	return api.Estate{Code: code}, nil
 }
 
-// ownFake is the membership of a balai that may do everything and does nothing.
-type ownFake struct{ s *fakeNode }
+// fakeOwn is the membership of a balai that may do everything and does nothing.
+type fakeOwn struct{ s *fakeNode }
 
-func (o ownFake) Membership(_ context.Context, by casework.Actor) (api.Membership, error) {
+func (o fakeOwn) Membership(_ context.Context, by casework.Actor) (api.Membership, error) {
 	if !slices.Contains(by.Roles, casework.AdminIT) {
 		return api.Membership{}, casework.Forbidden.Because("the admin IT does this")
 	}
 	return api.Membership{Code: "SRK", Standing: "active"}, nil
 }
 
-func (o ownFake) did(ctx context.Context, by casework.Actor, wrong bool, field string) (api.Membership, error) {
+func (o fakeOwn) did(ctx context.Context, by casework.Actor, wrong bool, field string) (api.Membership, error) {
 	m, err := o.Membership(ctx, by)
 	switch {
 	case err != nil:
@@ -316,15 +316,15 @@ func (o ownFake) did(ctx context.Context, by casework.Actor, wrong bool, field s
 	return m, nil
 }
 
-func (o ownFake) Relocate(ctx context.Context, by casework.Actor, address string) (api.Membership, error) {
+func (o fakeOwn) Relocate(ctx context.Context, by casework.Actor, address string) (api.Membership, error) {
 	return o.did(ctx, by, !strings.Contains(address, ":"), "address")
 }
 
-func (o ownFake) Rotate(ctx context.Context, by casework.Actor, _ string) (api.Membership, error) {
+func (o fakeOwn) Rotate(ctx context.Context, by casework.Actor, _ string) (api.Membership, error) {
 	return o.did(ctx, by, false, "")
 }
 
-func (o ownFake) Leave(ctx context.Context, by casework.Actor, code casework.BalaiCode) (api.Membership, error) {
+func (o fakeOwn) Leave(ctx context.Context, by casework.Actor, code casework.BalaiCode) (api.Membership, error) {
 	return o.did(ctx, by, code != "SRK", "code")
 }
 

@@ -99,7 +99,7 @@ func form(pairs ...string) (body, contentType string) {
 	return b.String(), m.FormDataContentType()
 }
 
-const letter = `{"to":"BTR","reason":"keluarga di sana","wanted":"pengasuhan","residential":true,"answerIn":60,"arriveIn":120}`
+const offerBody = `{"to":"BTR","reason":"keluarga di sana","wanted":"pengasuhan","residential":true,"answerIn":60,"arriveIn":120}`
 
 // TestEveryCall does every call of the document once and asks whether it works.
 // A new route without a row here is noticed.
@@ -215,7 +215,7 @@ func everyHandoffCall(w *world, do doer) {
 	t := w.t
 	one, two := w.open(), w.open()
 	var h casework.Handoff
-	a := do(w, "head", "POST", one+"/transfers", letter, 202)
+	a := do(w, "head", "POST", one+"/transfers", offerBody, 202)
 	a.into(&h)
 	at := a.Header().Get("Location")
 	if at != base+"/handoffs/"+string(h.ID) || h.Stage != "queued" || h.Kind != casework.Transfer {
@@ -226,7 +226,7 @@ func everyHandoffCall(w *world, do doer) {
 		Group    string
 		Handoffs []casework.Handoff
 	}
-	body := `{"kind":"transfer","cases":["` + tail(w.open()) + `","` + tail(w.open()) + `"],` + letter[1:]
+	body := `{"kind":"transfer","cases":["` + tail(w.open()) + `","` + tail(w.open()) + `"],` + offerBody[1:]
 	do(w, "head", "POST", base+"/groups", body, 202).into(&g)
 	if g.Group == "" || len(g.Handoffs) != 2 || g.Handoffs[1].To != "BTR" {
 		t.Errorf("group %+v", g)

@@ -13,11 +13,10 @@ import (
 	"serasi/node/exchange"
 )
 
-// importDesk is the real desk on the store of the world, at work until the test
-// ends.
-func importDesk(t testing.TB, w *world) *exchange.Desk {
+// newImports returns the real use cases of imports, which run until the test ends.
+func newImports(t testing.TB, w *world) *exchange.Desk {
 	t.Helper()
-	months := reportDesk(t, w.store, w.clock)
+	months := newReports(t, w.store, w.clock)
 	desk, err := exchange.New(exchange.Config{
 		Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}}, Cases: w.cases, Files: w.disk,
 		Doubles: func(casework.Person, int) []casework.Match { return nil }, Forget: func(casework.CaseID) {},

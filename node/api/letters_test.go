@@ -9,14 +9,14 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
-	office "serasi/node/letter"
+	"serasi/node/letter"
 )
 
-// office is the real desk of letters on the store of the test.
-func (w *world) office() *office.Desk {
+// newLetters returns the real use cases of letters on the store of the test.
+func (w *world) newLetters() *letter.Desk {
 	w.t.Helper()
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
-	d, err := office.New(office.Config{
+	d, err := letter.New(letter.Config{
 		Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600), Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}, Handoffs: w.handoffs, Clock: w.clock.now, NewID: w.disk.newID, Sign: func(b []byte) []byte { return ed25519.Sign(key, b) },
 		Keys: func(casework.BalaiCode) []ed25519.PublicKey {
 			return []ed25519.PublicKey{key.Public().(ed25519.PublicKey)}

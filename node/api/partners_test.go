@@ -108,9 +108,9 @@ func everyPartnerCall(w *world, do doer) {
 	do(w, "budi", "GET", at, "", 200)
 	do(w, "budi", "GET", base+"/partners?q=moewardi", "", 200)
 	id := w.stored(w.users["budi"].ID)
-	letter := `{"partner":"` + tail(at) + `","reason":"demam","wanted":"rawat","basis":"vital interest","basisWhy":"darurat"}`
+	offerBody := `{"partner":"` + tail(at) + `","reason":"demam","wanted":"rawat","basis":"vital interest","basisWhy":"darurat"}`
 	var o casework.Outside
-	a := do(w, "head", "POST", base+"/cases/"+string(id)+"/outside", letter, 201)
+	a := do(w, "head", "POST", base+"/cases/"+string(id)+"/outside", offerBody, 201)
 	a.into(&o)
 	at = a.Header().Get("Location")
 	if o.Code == "" || len(o.Warnings) == 0 {
@@ -127,7 +127,7 @@ func everyPartnerCall(w *world, do doer) {
 	do(w, "budi", "POST", at+"/answer", `{"answer":"sudah dilayani","signed":"poli"}`, 200)
 	do(w, "budi", "POST", at+"/close", "", 200)
 	var other casework.Outside
-	do(w, "head", "POST", base+"/cases/"+string(id)+"/outside", letter, 201).into(&other)
+	do(w, "head", "POST", base+"/cases/"+string(id)+"/outside", offerBody, 201).into(&other)
 	do(w, "budi", "POST", base+"/outside/"+string(other.ID)+"/recall", `{"text":"sembuh"}`, 200)
 }
 
@@ -135,7 +135,7 @@ func everyPartnerCall(w *world, do doer) {
 func everyPreparedCall(w *world, do doer) {
 	t := w.t
 	one := tail(w.open())
-	body := `{"offer":{"kind":"transfer","cases":["` + one + `"],` + letter[1:] + `,"ask":true}`
+	body := `{"offer":{"kind":"transfer","cases":["` + one + `"],` + offerBody[1:] + `,"ask":true}`
 	var p casework.Prepared
 	a := do(w, "budi", "POST", base+"/prepared", body, 201)
 	a.into(&p)
@@ -150,7 +150,7 @@ func everyPreparedCall(w *world, do doer) {
 	do(w, "head", "POST", at+"/sign", "", 202, ifMatch(`"3"`))
 	do(w, "budi", "POST", at+"/drop", "", 200, ifMatch(`"4"`))
 	var h casework.Handoff
-	do(w, "head", "POST", base+"/cases/"+one+"/transfers", letter, 202).into(&h)
+	do(w, "head", "POST", base+"/cases/"+one+"/transfers", offerBody, 202).into(&h)
 	do(w, "head", "POST", base+"/handoffs/assign", `{"ids":["`+string(h.ID)+`"]}`, 204)
 	do(w, "head", "POST", base+"/handoffs/"+string(h.ID)+"/onward", `{"reason":"dikembalikan","text":"perlu rumah sakit"}`, 202)
 	do(w, "head", "POST", base+"/handoffs/"+string(h.ID)+"/lay-aside", "", 200)

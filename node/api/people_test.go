@@ -18,8 +18,8 @@ import (
 	"serasi/node/casework/caseworktest"
 )
 
-// watch builds the real rooms for people and privacy on the store of the test.
-func (w *world) watch() (*access.Privacy, *access.Sessions, *access.Privacy) {
+// newPrivacy builds the real rooms for people and privacy on the store of the test.
+func (w *world) newPrivacy() (*access.Privacy, *access.Sessions, *access.Privacy) {
 	w.t.Helper()
 	p, err := access.NewPrivacy(access.PrivacyConfig{
 		Accounts: w.accounts.Accounts, Zone: time.UTC, Forget: func(casework.CaseID) {},
@@ -98,7 +98,7 @@ func (w *world) staff(login string, role casework.Role, scopes ...casework.Scope
 	w.token(login, scopes...)
 }
 
-// guarded is a world with somebody who watches over it.
+// guarded is a world that also has a DPO and a supervisor.
 func guarded(t testing.TB) *world {
 	w := newWorld(t)
 	w.staff("dpo", casework.DPO, "read", "write", "stepup")

@@ -6,9 +6,6 @@ import (
 	"serasi/node/casework"
 )
 
-// shelf is what waits for the head, kept by the fake desk.
-type shelf struct{ rows map[string]casework.Prepared }
-
 func (d *fakeHandoffs) Prepare(_ context.Context, by casework.Actor, in casework.NewPrepared) (casework.Prepared, error) {
 	return d.keep(casework.Prepared{ID: d.disk.newID(), By: by.User}, 0, in, casework.PreparedDraft)
 }
@@ -27,17 +24,17 @@ func (d *fakeHandoffs) keep(p casework.Prepared, version uint64, in casework.New
 	if in.Ask && state == casework.PreparedDraft {
 		p.State = casework.PreparedWaiting
 	}
-	if d.shelf.rows == nil {
-		d.shelf.rows = map[string]casework.Prepared{}
+	if d.prepared == nil {
+		d.prepared = map[string]casework.Prepared{}
 	}
-	d.shelf.rows[p.ID] = p
+	d.prepared[p.ID] = p
 	return p, nil
 }
 
 func (d *fakeHandoffs) Prepared(_ context.Context, _ casework.Actor, id string) (casework.Prepared, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	p, ok := d.shelf.rows[id]
+	p, ok := d.prepared[id]
 	if !ok {
 		return p, casework.NotFound.Because("there is nothing prepared under this number")
 	}
@@ -63,7 +60,7 @@ func (d *fakeHandoffs) ChangePrepared(ctx context.Context, by casework.Actor, id
 func (d *fakeHandoffs) Preparations(context.Context, casework.Actor) (list []casework.Prepared, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	for _, p := range d.shelf.rows {
+	for _, p := range d.prepared {
 		list = append(list, p)
 	}
 	return list, nil

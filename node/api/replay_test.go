@@ -108,8 +108,8 @@ func TestTwoAtOnceDoAThingOnce(t *testing.T) {
 	}
 }
 
-// TestNobodyKnows ends the process between the effect and its answer, and lets a
-// fault of ours hide what happened. The thing must not be done again.
+// TestNobodyKnows ends the process between the effect and its answer, and lets an
+// internal error hide what happened. The thing must not be done again.
 func TestNobodyKnows(t *testing.T) {
 	t.Run("the process ended", func(t *testing.T) {
 		w := newWorld(t)

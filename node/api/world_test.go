@@ -122,17 +122,17 @@ func newWorld(t testing.TB) *world {
 	w.cases = w.newCases()
 	w.handoffs = &fakeHandoffs{disk: w.disk, cases: w.cases, said: map[string]casework.Said{}}
 	w.conf = api.Config{
-		Cases: w.cases, Handoffs: w.handoffs, Access: w.accounts, Ledger: w.node, Members: w.node, Own: ownFake{w.node}, Node: w.node, Trail: w.node,
+		Cases: w.cases, Handoffs: w.handoffs, Access: w.accounts, Ledger: w.node, Members: w.node, Own: fakeOwn{w.node}, Node: w.node, Trail: w.node,
 		Metrics: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "serasi_up 1\n") }),
 		MaxBody: 64 << 10, Version: "1.0", Log: slog.New(slog.NewTextHandler(w.logs, nil)), Clock: w.clock.now,
 	}
 	w.conf.Directory, w.conf.Partners = w.rooms()
-	w.conf.Letters = w.office()
-	w.conf.People, w.conf.Logins, w.conf.Privacy = w.watch()
+	w.conf.Letters = w.newLetters()
+	w.conf.People, w.conf.Logins, w.conf.Privacy = w.newPrivacy()
 	w.conf.Care = w.cases.Care()
 	w.conf.Forms = w.cases.Forms()
-	w.conf.Reports = reportDesk(t, w.store, w.clock)
-	w.conf.Imports = importDesk(t, w)
+	w.conf.Reports = newReports(t, w.store, w.clock)
+	w.conf.Imports = newImports(t, w)
 	w.conf.Waits = w.cases.Waits()
 	w.restart()
 	w.populate()

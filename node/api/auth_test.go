@@ -8,8 +8,7 @@ import (
 	"serasi/node/casework"
 )
 
-// TestNobodyGetsIn asks every call that needs somebody, as nobody and with bad
-// papers.
+// TestNobodyGetsIn makes every call that needs a token, without one and with bad ones.
 func TestNobodyGetsIn(t *testing.T) {
 	w := newWorld(t)
 	before := w.state()
@@ -108,7 +107,7 @@ func TestStepUpIsOffered(t *testing.T) {
 	w := newWorld(t)
 	at := w.open()
 	w.tokens["plain"] = w.token("head", "read", "handoff")
-	p := w.do("plain", "POST", at+"/transfers", letter).want(http.StatusForbidden).problem()
+	p := w.do("plain", "POST", at+"/transfers", offerBody).want(http.StatusForbidden).problem()
 	if !p.StepUp {
 		t.Errorf("to sign in again would help, and nobody says so: %+v", p)
 	}
