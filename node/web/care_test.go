@@ -1,66 +1,20 @@
 package web_test
 
 import (
-	"context"
-	"errors"
-	"io"
-	"iter"
 	"net/http"
 	"net/url"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/caseworktest"
 	"serasi/node/web"
 )
 
-// freely lets ani do all that may holds, and everybody all if it is nil.
-type freely struct{ may func(casework.Action) bool }
-
-func (g *freely) Check(_ casework.Tx, _ casework.Actor, act casework.Action, _ *casework.Case) error {
-	if g.may == nil || g.may(act) {
-		return nil
-	}
-	return casework.Forbidden.Because("your role may not do this")
-}
-
-func (g *freely) MaySee(casework.Tx, casework.Actor, casework.Case, casework.Class, casework.Secrecy) error {
-	return nil
-}
-
-type noTrail struct{}
-
-func (noTrail) Record(casework.Tx, casework.Line) error { return nil }
-func (noTrail) OfCase(casework.CaseID, string, int) ([]casework.Line, string, error) {
-	return nil, "", nil
-}
-
-type noIndex struct{}
-
-func (noIndex) Put(casework.Entry) error                               { return nil }
-func (noIndex) Load(iter.Seq[casework.Entry]) error                    { return nil }
-func (noIndex) Find(casework.Query) []casework.CaseID                  { return nil }
-func (noIndex) List(casework.Query) ([]casework.CaseID, string, error) { return nil, "", nil }
-func (noIndex) Doubles(casework.Person, int) []casework.Match          { return nil }
-
-type noBlobs struct{}
-
-func (noBlobs) PutBlob(context.Context, string, io.Reader) (string, int64, string, error) {
-	return "", 0, "", errors.ErrUnsupported
-}
-func (noBlobs) OpenBlob(string, string) (io.ReadCloser, error) { return nil, errors.ErrUnsupported }
-func (noBlobs) DropBlob(string) error                          { return nil }
-
-// careWorld is the pages of care over the real use cases.
+// careWorld is a world with one case.
 type careWorld struct {
 	*world
-	load *caseload.Cases
-	gate *freely
 	c    casework.Case
 	at   string // address of the case
 	ever []casework.Action
@@ -69,47 +23,14 @@ type careWorld struct {
 // mayEver says what pages offer, beside what the use cases decide.
 func (w *careWorld) mayEver(acts ...casework.Action) { w.ever = acts }
 
-var ani = casework.Actor{User: casework.UserID(strings.Repeat("a", 32)), Name: "Ani"}
-
-// realID gives ani the id of an account, as use cases want one.
-type realID struct{ web.Door }
-
-func (d realID) Session(ctx context.Context, cookie string) (casework.Actor, casework.Session, error) {
-	by, s, err := d.Door.Session(ctx, cookie)
-	if by.User != "" {
-		by.User = ani.User
-	}
-	return by, s, err
-}
-
 func newCareWorld(t *testing.T) *careWorld {
 	t.Helper()
-	w := &careWorld{gate: &freely{}}
-	made := 0
-	var err error
-	w.load, err = caseload.New(caseload.Config{
-		Store: &caseworktest.Store{}, Gate: w.gate, Trail: noTrail{}, Index: noIndex{}, Blobs: noBlobs{},
-		Clock: func() time.Time { return noon }, Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600),
-		NewID: func() string {
-			made++
-			return strings.Repeat("0", 28) + string("0123456789abcdef"[made/4096%16]) + string("0123456789abcdef"[made/256%16]) + string("0123456789abcdef"[made/16%16]) + string("0123456789abcdef"[made%16])
-		},
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	w := &careWorld{}
 	w.world = newWorld(t, func(c *web.Config) {
-		c.Care, c.Door = w.load.Care(), realID{c.Door}
 		c.Allowed = func(_ casework.Actor, act casework.Action) bool { return slices.Contains(w.ever, act) }
 	})
 	w.signIn()
-	w.c, _, _, err = w.load.Open(t.Context(), ani, casework.Intake{
-		Claims:  []casework.Claim{{Kind: casework.ClaimName, Value: "Siti <b>Contoh</b>", Standing: casework.Stated}},
-		Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Lead: ani.User,
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	w.c = w.open(casework.NotUrgent, named("Siti <b>Contoh</b>"))
 	w.at = "/kasus/" + string(w.c.ID)
 	return w
 }
@@ -284,6 +205,9 @@ func TestEverySheetOnPages(t *testing.T) {
 
 func TestTasksOnPages(t *testing.T) {
 	w := newCareWorld(t)
+	moved := ani
+	moved.Unit = "lansia" // the case stays in her former unit
+	w.become(moved)
 	w.ask(w.at + "/tugas")
 	if a := w.post(w.at+"/tugas", "what", "", "due.d", "1"); a.StatusCode != http.StatusUnprocessableEntity || !a.has(`href="#f-what"`) {
 		t.Fatalf("an empty task: %d", a.StatusCode)

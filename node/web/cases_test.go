@@ -2,9 +2,6 @@ package web_test
 
 import (
 	"bytes"
-	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"html"
 	"io"
@@ -13,155 +10,25 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/caseworktest"
-	"serasi/node/desk"
 	"serasi/node/web"
 )
 
-// pile keeps the contents of documents in a map.
-type pile map[string][]byte
-
-func (p pile) PutBlob(_ context.Context, owner string, r io.Reader) (string, int64, string, error) {
-	content, err := io.ReadAll(r)
-	if err != nil {
-		return "", 0, "", err
-	}
-	name := fmt.Sprintf("blob%d", len(p))
-	p[owner+name] = content
-	sum := sha256.Sum256(content)
-	return name, int64(len(content)), hex.EncodeToString(sum[:]), nil
-}
-
-func (p pile) OpenBlob(owner, name string) (io.ReadCloser, error) {
-	return io.NopCloser(bytes.NewReader(p[owner+name])), nil
-}
-
-func (p pile) DropBlob(string) error { return nil }
-
-// alike is an index that takes everybody of one name for one person.
-type alike struct {
-	noIndex
-	names map[casework.CaseID][]string
-}
-
-func (x *alike) Put(e casework.Entry) error {
-	x.names[e.ID] = e.Names
-	return nil
-}
-
-func (x *alike) Doubles(p casework.Person, _ int) (out []casework.Match) {
-	for id, names := range x.names {
-		if p.Value(casework.ClaimName) != "" && len(names) > 0 && names[0] == p.Value(casework.ClaimName) {
-			out = append(out, casework.Match{Case: id, Strong: true, Reasons: []string{"name"}})
-		}
-	}
-	return out
-}
-
-// guarded is a gate that knows secrecy groups.
-type guarded struct {
-	freely
-	hidden casework.Secrecy
-	refuse error // of who adds to a case
-	held   error // of the ledger, which does not let this balai edit
-}
-
-func (g *guarded) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	if g.refuse != nil && act == casework.AddToCase {
-		return g.refuse
-	}
-	return g.freely.Check(tx, by, act, c)
-}
-
-func (g *guarded) MaySee(_ casework.Tx, _ casework.Actor, _ casework.Case, _ casework.Class, group casework.Secrecy) error {
-	if group != "" && group == g.hidden {
-		return casework.Forbidden.Because("this part of the case needs a grant that you do not have")
-	}
-	return nil
-}
-
-// caseWorld is the pages of a case over the real use cases.
-type caseWorld struct {
-	*careWorld
-	gate  *guarded
-	load  *caseload.Cases
-	shelf *caseworktest.Store
-}
-
-func newCaseWorld(t *testing.T, claims ...casework.Claim) *caseWorld {
+// newCaseWorld has an urgent case, and its pages offer everything.
+func newCaseWorld(t *testing.T, claims ...casework.Claim) *careWorld {
 	t.Helper()
-	w := &caseWorld{careWorld: &careWorld{}, gate: &guarded{}, shelf: &caseworktest.Store{}}
-	made := 0
-	var err error
-	w.load, err = caseload.New(caseload.Config{
-		Store: w.shelf, Gate: w.gate, Trail: noTrail{}, Index: &alike{names: map[casework.CaseID][]string{}}, Blobs: pile{},
-		Clock: func() time.Time { return noon }, Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600),
-		Lets: func(casework.Case) error { return w.gate.held },
-		NewID: func() string {
-			made++
-			return fmt.Sprintf("%032x", made)
-		},
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := w.load.Rebuild(t.Context(), nil); err != nil {
-		t.Fatal(err)
-	}
-	w.world = newWorld(t, func(c *web.Config) {
-		c.Door = idDoor{c.Door}
-		c.Cases, c.Forms, c.Care = w.load, w.load.Forms(), w.load.Care()
+	w := &careWorld{world: newWorld(t, func(c *web.Config) {
 		c.Allowed = func(casework.Actor, casework.Action) bool { return true }
-		c.Reports = roster{}
-		c.People = colleagues{}
-	})
+	})}
 	w.signIn()
 	if len(claims) == 0 {
-		claims = []casework.Claim{{Kind: casework.ClaimName, Value: "Siti <b>Contoh</b>", Standing: casework.Stated}}
+		claims = []casework.Claim{named("Siti <b>Contoh</b>")}
 	}
-	w.c, _, _, err = w.load.Open(t.Context(), ani, casework.Intake{Claims: claims, Urgency: casework.Within24h, Basis: casework.ByPublicTask, Lead: ani32})
-	if err != nil {
-		t.Fatal(err)
-	}
+	w.c = w.open(casework.Within24h, claims...)
 	w.at = "/kasus/" + string(w.c.ID)
 	return w
 }
-
-// colleagues are one.
-type colleagues struct{ desk.People }
-
-func (colleagues) Colleagues(context.Context, casework.Actor) ([]casework.Colleague, error) {
-	return []casework.Colleague{{ID: ani32, Name: "Ani Pekerja", Roles: []casework.Role{casework.Worker}}}, nil
-}
-
-func (colleagues) Team(context.Context, casework.Actor, casework.CaseID) ([]casework.TeamMember, error) {
-	return nil, nil
-}
-
-// roster is the register of staff, with one certificate.
-type roster struct{ desk.Reports }
-
-func (roster) Staff(context.Context, casework.Actor, bool) ([]casework.Staff, error) {
-	return []casework.Staff{{NewStaff: casework.NewStaff{Name: "Ani", Account: ani32, Certificates: []casework.Certificate{{Kind: "kompetensi", Name: "Pendamping Rehabilitasi Sosial"}}}}}, nil
-}
-
-// idDoor is a door whose accounts have ids of the shape of ids.
-type idDoor struct{ web.Door }
-
-func (d idDoor) Session(ctx context.Context, cookie string) (casework.Actor, casework.Session, error) {
-	by, s, err := d.Door.Session(ctx, cookie)
-	if by.User != "" {
-		by.User = ani32
-	}
-	return by, s, err
-}
-
-// ani32 is an account of the shape that cases are led by.
-const ani32 = casework.UserID("a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1")
 
 func TestACaseOnItsPage(t *testing.T) {
 	w := newCaseWorld(t)
@@ -189,6 +56,13 @@ func TestACaseOnItsPage(t *testing.T) {
 			w.ask(link[1])
 		}
 	}
+	_, err := w.reports.AddStaff(t.Context(), head, casework.NewStaff{
+		Name:         "Ani",
+		Profession:   "pekerja sosial",
+		Account:      ani.User,
+		Certificates: []casework.Certificate{{Kind: "kompetensi", Name: "Pendamping Rehabilitasi Sosial"}},
+	})
+	w.ok(err)
 	if a := w.ask(w.at + "/tugaskan"); !a.has("Ani Pekerja: Pendamping Rehabilitasi Sosial") {
 		t.Error("who assigns a case does not see the certificates")
 	}

@@ -5,39 +5,46 @@ import (
 	"log/slog"
 	"time"
 
+	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/desk"
+	"serasi/node/directory"
+	"serasi/node/exchange"
+	"serasi/node/letter"
 	"serasi/node/once"
+	"serasi/node/partner"
+	"serasi/node/report"
+	"serasi/node/waits"
 )
 
 // Config is what the pages need. The ports of a domain stand in its own file.
 type Config struct {
 	Door   Door
 	Drafts Drafts
-	Cases  desk.Cases
-	Forms  desk.Forms // nil: there are no pages of a case
-	Care   desk.Care  // nil: there are no pages of plans, services and places
+	Cases  *caseload.Cases
+	Forms  *caseload.Forms // nil: there are no pages of a case
+	Care   *caseload.Care  // nil: there are no pages of plans, services and places
 	News   News
 
 	Handoffs  Handoffs // nil, as each of the two below: there are no pages of handoffs
-	Directory desk.Directory
-	Partners  desk.Partners
+	Directory *directory.Directory
+	Partners  *partner.Register
 
 	Accounts Accounts // nil, as each of the three below: there are no pages of people and privacy
-	Logins   desk.Logins
-	People   desk.People
-	Privacy  desk.Privacy
+	Logins   *access.Sessions
+	People   *access.Privacy
+	Privacy  *access.Privacy
 
-	Letters desk.Letters // nil: there are no pages of letters
+	Letters *letter.Desk // nil: there are no pages of letters
 
 	Console Console // nil: there are no pages about the node and the network
 
-	Waits desk.Waits // nil: nothing waits for anybody
+	Waits *waits.Index // nil: nothing waits for anybody
 
 	Once *once.Book // remembers the forms that were sent
 
-	Reports desk.Reports // nil: there are no pages of reports
-	Imports desk.Imports // nil: there are no pages of imports and archives
+	Reports *report.Desk   // nil: there are no pages of reports
+	Imports *exchange.Desk // nil: there are no pages of imports and archives
 
 	// Allowed reports whether somebody may ever do something, so that a page
 	// need not show what would be refused. The use cases decide.

@@ -115,7 +115,7 @@ func TestTextSurvivesATimeOut(t *testing.T) {
 		t.Fatalf("what was sent is kept as %q", kept)
 	}
 	w.post("/masuk", "login", "ani", "password", "benar", "_kembali", "/", "_isi", strings.ReplaceAll(kept, "&amp;", "&"))
-	if d := w.drafts.rows["notec1"]; len(d.Fields["text"]) != 1 || d.Fields["text"][0] != "Ibu datang <b>pagi</b>" || d.By != "ani" {
+	if d := w.drafts.rows["notec1"]; len(d.Fields["text"]) != 1 || d.Fields["text"][0] != "Ibu datang <b>pagi</b>" || d.By != ani.User {
 		t.Errorf("the draft is %+v", d)
 	}
 }
@@ -129,14 +129,14 @@ func between(s, from, to string) string {
 func TestStepUpDoesWhatWasMeant(t *testing.T) {
 	w := newWorld(t)
 	w.signIn()
-	w.cases.err = prove{casework.Forbidden.Because("sign in again to confirm this")}
+	w.gate.failure = prove{casework.Forbidden.Because("sign in again to confirm this")}
 	if a := w.get("/kasus?tahap=3"); a.Request.URL.Path != "/masuk/ulang" || !a.has("kata sandi diminta sekali lagi") {
 		t.Fatalf("led to %s", a.Request.URL)
 	}
 	if a := w.prove("salah"); a.StatusCode != http.StatusUnprocessableEntity || !a.has(`role="alert"`) {
 		t.Errorf("a wrong password: %d", a.StatusCode)
 	}
-	w.cases.err = nil
+	w.gate.failure = nil
 	if a := w.prove("benar"); a.Request.URL.RequestURI() != "/kasus?tahap=3" {
 		t.Errorf("led to %s", a.Request.URL)
 	}

@@ -12,8 +12,8 @@ import (
 // open with a reason.
 func TestTheHeadDecidesOnThePages(t *testing.T) {
 	w := newCaseWorld(t)
-	w.rooms = w.load.Waits()
-	other, _, _, err := w.load.Open(t.Context(), ani, casework.Intake{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Lead: ani32})
+	w.become(head)
+	other, _, _, err := w.load.Open(t.Context(), ani, casework.Intake{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Lead: ani.User})
 	if err != nil {
 		t.Fatal(err)
 	}

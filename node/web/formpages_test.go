@@ -13,7 +13,7 @@ import (
 var sheetLink = regexp.MustCompile(`/kasus/[0-9a-f]{32}/formulir/[0-9a-f]{32}`)
 
 // begun begins a form on its page and returns the address of the sheet.
-func (w *caseWorld) begun(code string) string {
+func (w *careWorld) begun(code string) string {
 	w.t.Helper()
 	a := w.post(w.at+"/formulir", "form", code)
 	if a.StatusCode != http.StatusOK || !sheetLink.MatchString(a.Request.URL.Path) {
@@ -216,7 +216,7 @@ func TestAnIntakeOnItsPage(t *testing.T) {
 }
 
 // caseOf finds the page of the case of somebody.
-func (w *caseWorld) caseOf(name string) string {
+func (w *careWorld) caseOf(name string) string {
 	w.t.Helper()
 	for k, raw := range w.shelf.Rows() {
 		if k.Table == casework.Persons && strings.Contains(string(raw), name) {

@@ -21,7 +21,7 @@ var (
 
 // typed is what a browser sends of the form of a page, with some fields filled
 // in.
-func (w *caseWorld) typed(at string, fields ...string) url.Values {
+func (w *careWorld) typed(at string, fields ...string) url.Values {
 	w.t.Helper()
 	sent := url.Values{}
 	for _, input := range oneInput.FindAllString(oneForm.FindString(w.ask(at).body), -1) {

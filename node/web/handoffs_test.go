@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"context"
+	"encoding/json"
 	"net/http"
 	"slices"
 	"strings"
@@ -9,7 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/desk"
+	"serasi/node/directory"
 	"serasi/node/web"
 )
 
@@ -21,12 +22,13 @@ const (
 // tray is the handoffs of a test: one, which somebody may act on.
 type tray struct {
 	web.Handoffs
-	h        casework.Handoff
-	acts     []string
-	said     casework.Said
-	prepared casework.NewPrepared
-	offered  casework.NewOffer
-	refused  error
+	h         casework.Handoff
+	acts      []string
+	said      casework.Said
+	prepared  casework.NewPrepared
+	offered   casework.NewOffer
+	refused   error
+	consented casework.CaseID // the one case that may be offered on a consent
 }
 
 func (d *tray) Read(context.Context, casework.Actor, casework.HandoffID) (casework.Handoff, error) {
@@ -92,28 +94,35 @@ func (d *tray) TryNow(context.Context, casework.Actor) error {
 	return nil
 }
 
-// guide knows two balai.
-type guide struct{ desk.Directory }
-
-func (guide) All(context.Context, casework.Actor) ([]casework.Candidate, error) {
-	return []casework.Candidate{
-		{Profile: casework.Profile{Code: "MGL", Name: "Sentra Antasena", Places: []casework.Places{{Name: "A", Total: 5, Free: 2}}, PlacesAt: noon.Add(-48 * time.Hour)}, Connected: true, Described: true},
-		{Profile: casework.Profile{Name: "Sentra Jauh"}, Former: casework.UnitsOf(2)},
-	}, nil
+// putHandoff writes the rows by which the other rooms know of a handoff.
+func (r *rooms) putHandoff(h casework.Handoff) {
+	id := string(h.ID)
+	r.put(casework.Parcels, id, id, map[string]any{"summary": h.Summary})
+	r.put(casework.Handoffs, casework.NodeOwner, id, struct {
+		casework.Handoff
+		Held string `json:"held"`
+	}{h, id})
+	if h.Case != "" {
+		r.put(casework.CaseHandoffs, string(h.Case), id, map[string]any{"handoff": id, "at": h.Created})
+	}
 }
 
-// nobody knows no partner.
-type nobody struct{ partners }
-
-type partners = desk.Partners
-
-func (nobody) Partners(context.Context, casework.Actor, string) ([]casework.Partner, error) {
-	return nil, nil
+// hearOf keeps what gossip told of a balai: two of five places were free two days ago.
+func (r *rooms) hearOf(code casework.BalaiCode, name string) {
+	body, err := json.Marshal(casework.Profile{
+		Code:       code,
+		Name:       name,
+		Components: []string{"K7"},
+		Places:     []casework.Places{{Name: "A", Total: 5, Free: 2}},
+		PlacesAt:   noon.Add(-48 * time.Hour),
+	})
+	r.ok(err)
+	r.put(casework.Directory, casework.NodeOwner, string(code), directory.Entry{Owner: code, Version: 1, Body: body})
 }
 
 func desks(d *tray) func(*web.Config) {
 	return func(c *web.Config) {
-		c.Handoffs, c.Directory, c.Partners = d, guide{}, nobody{}
+		c.Handoffs = d
 		c.Allowed = func(_ casework.Actor, act casework.Action) bool { return act != casework.Offer }
 	}
 }
@@ -141,11 +150,12 @@ func TestHandoffPages(t *testing.T) {
 		"print":     {"/rujukan/cetak?h=" + hid, []string{"fisioterapi"}, []string{"fisioterapi"}, "<roda>"},
 		"outbox":    {"/antrean", []string{"belum ada jawaban dari buku besar"}, []string{"there is no answer from the ledger yet"}, ""},
 		"directory": {"/direktori", []string{"2 dari 5 tempat kosong", "lebih dari 24 jam", "Belum tersambung"}, []string{"2 of 5 places free", "Not connected yet"}, ""},
-		"old name":  {"/direktori?cari=budhi+dharma", []string{"Sentra Jauh", "Nama sampai Februari 2022", "Gabungan dari"}, []string{"Merged into it"}, "Antasena"},
+		"old name":  {"/direktori?cari=budhi+dharma", []string{"Pangudi Luhur", "Nama sampai Februari 2022", "Gabungan dari"}, []string{"Merged into it"}, "Antasena"},
 		"prepared":  {"/rujukan/disiapkan/" + hid, []string{"Menunggu persetujuan kepala", "lengkapi &lt;b&gt;surat&lt;/b&gt;"}, []string{"Waits for the head"}, "<b>surat"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, desks(&tray{h: offered()}))
+			w.hearOf("MGL", "Sentra Antasena")
 			w.signIn()
 			check := func(want []string) {
 				t.Helper()

@@ -27,7 +27,7 @@ func (a answer) filled(t *testing.T, pairs ...string) url.Values {
 	return fields
 }
 
-func (w *caseWorld) notes() int {
+func (w *careWorld) notes() int {
 	w.t.Helper()
 	page, err := w.load.Notes(w.t.Context(), ani, w.c.ID, "", 100)
 	if err != nil {

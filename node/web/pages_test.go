@@ -91,9 +91,9 @@ func TestErrorPages(t *testing.T) {
 	} {
 		w := newWorld(t)
 		w.signIn()
-		w.cases.err = fmt.Errorf("list: %w", kind.Because("there is no such case"))
+		w.gate.failure = fmt.Errorf("list: %w", kind.Because("there is no such case"))
 		if want.noReason {
-			w.cases.err = errors.New("write node.db: disk on fire")
+			w.gate.failure = errors.New("write node.db: disk on fire")
 		}
 		a := w.get("/kasus")
 		if a.StatusCode != want.status || !a.has("<h1>"+want.id) || a.has("disk on fire") || a.has("kasus tidak ditemukan") == want.noReason {
@@ -112,7 +112,7 @@ func TestErrorPages(t *testing.T) {
 func TestStaleEditShowsBothTexts(t *testing.T) {
 	w := newWorld(t)
 	w.signIn()
-	w.cases.err = casework.Stale(casework.Case{Need: "kursi roda", Version: 3}, casework.Case{Need: "kruk <i>", Version: 2})
+	w.gate.failure = casework.Stale(casework.Case{Need: "kursi roda", Version: 3}, casework.Case{Need: "kruk <i>", Version: 2})
 	a := w.get("/kasus")
 	if a.StatusCode != http.StatusConflict || !a.has("kursi roda") || !a.has("kruk &lt;i&gt;") || !a.has("Kebutuhan") || a.has("version") {
 		t.Errorf("%d %s", a.StatusCode, a.body)
@@ -125,28 +125,35 @@ func TestToday(t *testing.T) {
 	if a := w.get("/"); !a.has("Tidak ada yang menunggu.") || !a.has("Minggu, 22 November 2026") {
 		t.Errorf("an empty day: %s", a.body)
 	}
-	w.waits = []casework.Errand{
-		{Kind: casework.ToAnswer, Handoff: "h1", Balai: "MGL", Due: noon.Add(-time.Hour), Urgency: casework.Within24h},
-		{Kind: casework.IsDue, Case: "c1", Words: "<script>alert(1)</script>", Due: noon.Add(50 * time.Hour)},
-		{Kind: casework.Resting, Case: "c2", Number: "SRK-2026-00002", Name: "B. B.", Since: noon.AddDate(0, -1, 0)},
+	untouched := func() casework.Case {
+		c := w.open(casework.NotUrgent)
+		c.Stage, c.Changed = casework.Implementation, noon.AddDate(0, -1, 0) // a stage without a deadline
+		w.put(casework.Cases, string(c.ID), string(c.ID), c)
+		return c
 	}
+	_, err := w.load.Care().AddTask(t.Context(), ani, untouched().ID, casework.Task{What: "<script>alert(1)</script>", Due: "2026-11-24"})
+	w.ok(err)
+	untouched()
+	h := offered()
+	h.Deadline, h.Summary.Urgency = noon.Add(-time.Hour), casework.Within24h
+	w.putHandoff(h)
 	a := w.get("/")
 	late, soon, rest := strings.Index(a.body, "Lewat tenggat"), strings.Index(a.body, "2 hari lagi"), strings.Index(a.body, "SRK-2026-00002")
-	if late < 0 || late > soon || soon > rest || !a.has(`href="/rujukan/h1"`) || !a.has("Darurat: 24 jam") || a.has("<script>alert") {
+	if late < 0 || late > soon || soon > rest || !a.has(`href="/rujukan/`+hid) || !a.has("Darurat: 24 jam") || a.has("<script>alert") {
 		t.Errorf("%d %d %d in %s", late, soon, rest, a.body)
 	}
-	w.broken = errors.New("a source is away")
+	w.gate.failure = errors.New("a source is away")
 	if a = w.get("/"); a.StatusCode != http.StatusOK || !a.has("Daftar ini belum lengkap") || a.has("Tidak ada yang menunggu") {
 		t.Errorf("a broken source: %d", a.StatusCode)
 	}
-	w.broken = nil
+	w.gate.failure = nil
 	for range 40 {
-		w.waits = append(w.waits, casework.Errand{Kind: casework.Resting, Case: "c3"})
+		untouched()
 	}
-	if a = w.get("/"); strings.Count(a.body, "Lama tidak disentuh") != 23 || !a.has(`href="/?dari=more">Dan 18 lagi.</a>`) {
+	if a = w.get("/"); strings.Count(a.body, "Lama tidak disentuh") != 23 || !a.has(`">Dan 18 lagi.</a>`) {
 		t.Errorf("a long day: %d", strings.Count(a.body, "Lama tidak disentuh"))
 	}
-	if a = w.get("/?dari=more"); strings.Count(a.body, "Lama tidak disentuh") != 18 || a.has("lagi.") {
+	if a = w.next(a); strings.Count(a.body, "Lama tidak disentuh") != 18 || a.has("lagi.") {
 		t.Errorf("the rest of a long day: %d", strings.Count(a.body, "Lama tidak disentuh"))
 	}
 }
@@ -154,26 +161,33 @@ func TestToday(t *testing.T) {
 func TestFind(t *testing.T) {
 	w := newWorld(t)
 	w.signIn()
-	if a := w.get("/kasus"); !a.has("Tidak ketemu") || w.cases.asked.Limit != 25 {
+	if a := w.get("/kasus"); !a.has("Tidak ketemu") {
 		t.Errorf("an empty list: %s", a.body)
 	}
-	w.cases.page = casework.Page[casework.Card]{Next: "c9", Items: []casework.Card{
-		{ID: "c1", Number: "SRK-2026-00001", Name: "Siti <b>", Stage: casework.Planning, State: casework.OnOffer, Urgency: casework.Within24h, Sex: "P", AgeBand: "18-24"},
-	}}
-	a := w.get("/kasus?tahap=4&keadaan=on+offer&milik=1")
-	if q := w.cases.asked; q.Stage != casework.Planning || q.State != casework.OnOffer || q.Lead != "ani" {
-		t.Errorf("asked %+v", q)
+	add := func(name string, stage casework.Stage, state casework.State, lead casework.UserID) {
+		c := w.open(casework.Within24h, named(name), stated(casework.ClaimSex, "P"))
+		c.Stage, c.State, c.Lead = stage, state, lead
+		w.put(casework.Cases, string(c.ID), string(c.ID), c)
 	}
-	for _, want := range []string{"Siti &lt;b&gt;", "4 Perencanaan layanan", "Sedang ditawarkan", "Darurat: 24 jam", "perempuan", "dari=c9", `href="/kasus?keadaan=on+offer&amp;milik=1"`} {
-		if !a.has(want) {
-			t.Errorf("no %q in %s", want, a.body)
-		}
+	for range 26 {
+		add("Wati <b>", casework.Planning, casework.OnOffer, ani.User)
+	}
+	add("Siti Aminah", casework.Access, casework.OnOffer, ani.User)
+	add("Siti Aminah", casework.Planning, casework.Open, ani.User)
+	add("Siti Aminah", casework.Planning, casework.OnOffer, supervisor.User)
+	w.ok(w.load.Rebuild(t.Context(), nil))
+	a := w.get("/kasus?tahap=4&keadaan=on+offer&milik=1")
+	w.see(a, "Wati &lt;b&gt;", "4 Perencanaan layanan", "Sedang ditawarkan", "Darurat: 24 jam", "perempuan")
+	w.see(a, `href="/kasus?keadaan=on+offer&amp;milik=1"`)
+	found := func(a answer) int { return strings.Count(a.body, "SRK-2026-") }
+	if rest := w.next(a); found(a) != 25 || found(rest) != 1 || a.has("Aminah") || rest.has("Aminah") {
+		t.Errorf("the filter finds %d and %d", found(a), found(rest))
 	}
 	a = w.post("/kasus", "text", " Siti Aminah ")
-	if w.cases.asked.Text != "Siti Aminah" || strings.Contains(a.Request.URL.String(), "Siti") || strings.Contains(between(a.body, "<title>", "</title>"), "Siti") {
-		t.Errorf("a search: asked %q at %s", w.cases.asked.Text, a.Request.URL)
+	if found(a) != 3 || strings.Contains(a.Request.URL.String()+between(a.body, "<title>", "</title>"), "Siti") {
+		t.Errorf("a search finds %d at %s", found(a), a.Request.URL)
 	}
-	if w.get(a.Request.URL.RequestURI()); w.cases.asked.Text != "Siti Aminah" {
+	if found(w.get(a.Request.URL.RequestURI())) != 3 {
 		t.Error("coming back forgets what was looked for")
 	}
 	if a = w.get("/kasus?keadaan=nosuch"); a.StatusCode != http.StatusUnprocessableEntity {

@@ -9,22 +9,12 @@ import (
 	"serasi/node/web"
 )
 
-// adviser tells where a case could go.
-type adviser struct {
-	guide
-	advice casework.Advice
-}
-
-func (a adviser) Suggest(context.Context, casework.Actor, casework.CaseID) (casework.Advice, error) {
-	return a.advice, nil
-}
-
 func (d *tray) Offer(_ context.Context, _ casework.Actor, o casework.NewOffer) ([]casework.Handoff, error) {
 	o = o.WithDefaults()
 	d.offered = o
 	var faults []casework.Fault
 	for _, id := range o.Cases {
-		if o.Ground(id).Basis == casework.ByConsent && id != consented {
+		if o.Ground(id).Basis == casework.ByConsent && id != d.consented {
 			faults = append(faults, casework.Fault{Field: "grounds." + string(id) + ".basis", Words: "there is no consent to share this case with that balai; record it, or name another basis"})
 		}
 	}
@@ -38,52 +28,46 @@ func (d *tray) Offer(_ context.Context, _ casework.Actor, o casework.NewOffer) (
 // with its words; what was typed since stays.
 func TestALetterGoesOnFromARedirectedOne(t *testing.T) {
 	was := casework.Handoff{
-		ID: hid, Kind: casework.Referral, Box: casework.Out, From: "SRK", To: "GWA", Redirect: "MGL", Stage: "redirected", Case: hid,
+		ID: hid, Kind: casework.Referral, Box: casework.Out, From: "SRK", To: "GWA", Redirect: "MGL", Stage: "redirected", Ended: noon,
 		Summary: &casework.Summary{Reason: "kontraktur <kedua> tungkai", Wanted: "fisioterapi", Journey: "kursi roda", Contact: "Ani"},
 		Talk:    []casework.Remark{{Act: "redirect", Text: "bengkel kursi roda ada di sana"}},
 	}
-	advice := casework.Advice{
-		Reason: "dari berkas", Wanted: "dari rencana", Given: "asesmen cepat",
-		Choices: []casework.Choice{{Code: "SRG", Name: "Sentra Lain", Connected: true}, {Code: "MGL", Name: "Sentra Antasena", Connected: true}},
-	}
-	page := func(after casework.HandoffID) (*world, answer) {
-		advice.After = after
-		w := newWorld(t, desks(&tray{h: was}), func(c *web.Config) { c.Directory = adviser{advice: advice} })
-		w.signIn()
-		a := w.get("/kasus/" + hid + "/rujuk")
-		if a.StatusCode != http.StatusOK {
-			t.Fatalf("%d: %s", a.StatusCode, a.body)
-		}
-		return w, a
-	}
-	_, plain := page("")
-	if !plain.has(`value="SRG" checked`) || !plain.has("dari berkas") || plain.has("kontraktur") {
+	d := &tray{}
+	w := newWorld(t, desks(d))
+	w.signIn()
+	w.hearOf("BKS", "Sentra Pangudi Luhur")
+	c := w.open(casework.NotUrgent, named("Paimin"), stated(casework.ClaimBorn, "1944"))
+	w.put(casework.Plans, string(c.ID), hid, casework.Record[casework.Plan]{ID: hid, Case: c.ID, Data: casework.Plan{
+		Number: 1,
+		Goals: []casework.Goal{
+			{Problem: "dari berkas", Component: "K7", Activity: "dari rencana"},
+			{Component: "K1", Activity: "asesmen cepat", Outcome: "tercapai"},
+		},
+	}})
+	at := "/kasus/" + string(c.ID) + "/rujuk"
+	if plain := w.get(at); !plain.has(`value="BKS" checked`) || !plain.has("dari berkas") || plain.has("kontraktur") {
 		t.Fatalf("the control: without a redirected letter\n%s", plain.body)
 	}
-	w, a := page(hid)
+	was.Case = c.ID
+	d.h = was
+	w.putHandoff(was)
+	a := w.get(at)
 	for _, s := range []string{
 		`value="MGL" checked`, `value="` + string(casework.Referral) + `" checked`, "kontraktur &lt;kedua&gt; tungkai", "GWA sudah ditanya dan menyarankan MGL. bengkel kursi roda ada di sana",
-		`<p class="whose">Paimin · SRK-2026-00012 · 81 sampai 82 tahun</p>`, ">fisioterapi<", ">kursi roda<", ">asesmen cepat<",
+		`<p class="whose">Paimin · SRK-2026-00001 · 81 sampai 82 tahun</p>`, ">fisioterapi<", ">kursi roda<", ">K1: asesmen cepat<",
 	} {
 		if !a.has(s) {
 			t.Errorf("the letter lacks %q\n%s", s, a.body)
 		}
 	}
-	if a.has("dari rencana") || a.has(`value="SRG" checked`) {
+	if a.has("dari rencana") || a.has(`value="BKS" checked`) {
 		t.Error("what the file says takes the place of the letter")
 	}
-	w.post("/draf", "_draf", "rujuk", "_kasus", hid, "to", "SRG", "kind", string(casework.Transfer), "reason", "diketik sendiri", "wanted", "x")
-	if a = w.get("/kasus/" + hid + "/rujuk"); !a.has("diketik sendiri") || a.has("sudah ditanya") || !a.has(`value="SRG" checked`) {
+	w.post("/draf", "_draf", "rujuk", "_kasus", string(c.ID), "to", "BKS", "kind", string(casework.Transfer), "reason", "diketik sendiri", "wanted", "x")
+	if a = w.get(at); !a.has("diketik sendiri") || a.has("sudah ditanya") || !a.has(`value="BKS" checked`) {
 		t.Errorf("the draft is overwritten\n%s", a.body)
 	}
 }
-
-// consented is who has consented; gone and mute have not.
-const (
-	consented = "0000000000000000000000000000000a"
-	gone      = "0000000000000000000000000000000b"
-	mute      = "0000000000000000000000000000000c"
-)
 
 // Of a letter for several people each rests on a consent or on a basis of its
 // own. The page asks it of those who need it, and of nobody else.
@@ -92,12 +76,12 @@ func TestACollectiveLetterWithBases(t *testing.T) {
 	w := newWorld(t, desks(d), func(c *web.Config) {
 		c.Allowed = func(casework.Actor, casework.Action) bool { return true }
 	})
-	for id, name := range map[casework.CaseID]string{consented: "Ani", gone: "Budi", mute: "Citra"} {
-		w.cases.page.Items = append(w.cases.page.Items, casework.Card{ID: id, Name: name, Number: "SRK-" + name})
-	}
+	open := func(name string) string { return string(w.open(casework.NotUrgent, named(name)).ID) }
+	consented, gone, mute := open("Ani"), open("Budi"), open("Citra")
+	d.consented = casework.CaseID(consented)
 	w.signIn()
 	const at = "/rujukan/kolektif"
-	if a := w.get(at); a.has("dasar.") || !a.has("SRK-Budi") {
+	if a := w.get(at); a.has("dasar.") || !a.has("SRK-2026-00002") {
 		t.Fatal("before anybody is chosen, the page asks for a basis")
 	}
 	letter := []string{"to", "MGL", "kind", string(casework.Transfer), "reason", "penuh", "wanted", "tempat", "answerIn", "7", "cases", consented}
@@ -116,7 +100,7 @@ func TestACollectiveLetterWithBases(t *testing.T) {
 	if a.Request.URL.Path != "/rujukan/kelompok/"+group {
 		t.Fatalf("not sent: %s, %d\n%s", a.Request.URL.Path, a.StatusCode, a.body)
 	}
-	if g := d.offered.Ground(gone); g.Basis != casework.ByVitalInterest || g.Why != "tidak sadar <b>" || d.offered.Ground(consented).Basis != casework.ByConsent || len(d.offered.Cases) != 2 {
+	if g := d.offered.Ground(casework.CaseID(gone)); g.Basis != casework.ByVitalInterest || g.Why != "tidak sadar <b>" || d.offered.Ground(d.consented).Basis != casework.ByConsent || len(d.offered.Cases) != 2 {
 		t.Errorf("offered %+v", d.offered)
 	}
 }

@@ -4,50 +4,64 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"html"
 	"io"
 	"net/http"
 	"net/http/cookiejar"
 	"net/http/httptest"
 	"net/url"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
-	"serasi/node/desk"
 	"serasi/node/once"
 	"serasi/node/web"
 )
 
 var noon = time.Date(2026, 11, 22, 5, 0, 0, 0, time.UTC)
 
-// world is the pages over a small house of fakes.
+// world is the pages over the real rooms, and a browser.
 type world struct {
-	t      *testing.T
+	*rooms
 	door   *door
 	drafts *drafts
-	cases  *cases
-	store  *caseworktest.Store // of the forms that were sent
-	waits  []casework.Errand
-	broken error      // what the source of the day fails with
-	rooms  desk.Waits // has the errands of one kind
 	srv    *httptest.Server
 	http   *http.Client
 }
 
 func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 	t.Helper()
-	w := &world{t: t, door: &door{sessions: map[string]*session{}}, drafts: &drafts{rows: map[string]casework.Draft{}}, cases: &cases{}, store: &caseworktest.Store{}}
-	cfg := web.Config{
-		Door: w.door, Drafts: w.drafts, Cases: w.cases, News: news{},
-		Allowed:     func(by casework.Actor, act casework.Action) bool { return act == casework.Find && by.User == "ani" },
-		NeedsStepUp: func(err error) bool { return errors.As(err, new(prove)) },
-		Once:        once.New(w.store, func() time.Time { return noon }, nil),
-		Balai:       "SRK", Name: "Sentra Terpadu Soeharso", Zone: time.FixedZone("WIB", 7*3600), Clock: func() time.Time { return noon },
+	w := &world{
+		rooms:  newRooms(t),
+		door:   &door{who: ani, sessions: map[string]*session{}},
+		drafts: &drafts{rows: map[string]casework.Draft{}},
 	}
-	cfg.Waits = w
+	cfg := web.Config{
+		Door:        w.door,
+		Drafts:      w.drafts,
+		News:        news{},
+		Cases:       w.load,
+		Forms:       w.load.Forms(),
+		Care:        w.load.Care(),
+		Waits:       w.load.Waits(),
+		People:      w.people,
+		Letters:     w.letters,
+		Reports:     w.reports,
+		Directory:   w.directory,
+		Partners:    w.partners,
+		Allowed:     func(by casework.Actor, act casework.Action) bool { return act == casework.Find && by.User != "" },
+		NeedsStepUp: func(err error) bool { return errors.As(err, new(prove)) },
+		Once:        once.New(&caseworktest.Store{}, w.clock, nil),
+		Balai:       "SRK",
+		Name:        "Sentra Terpadu Soeharso",
+		Zone:        wib,
+		Clock:       w.clock,
+	}
 	for _, f := range change {
 		f(&cfg)
 	}
@@ -62,32 +76,44 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 	return w
 }
 
-func (w *world) Carers(context.Context, casework.Actor, casework.HandoffID) ([]casework.Carer, error) {
-	return []casework.Carer{{ID: "w2", Name: "Ratna", Cases: 3}, {ID: "w1", Name: "Budi", Cases: 12}}, nil
+// newStrictWorld is a world in which the permission table decides, with who signed in.
+func newStrictWorld(t *testing.T, who casework.Actor, change ...func(*web.Config)) *world {
+	t.Helper()
+	w := newWorld(t, append(change, func(c *web.Config) { c.Allowed = access.Gate{}.Ever })...)
+	w.gate.real = true
+	w.signIn()
+	w.become(who)
+	return w
 }
 
-// Errands is a page of what waits, in the order that w has it.
-func (w *world) Errands(ctx context.Context, by casework.Actor, q casework.ErrandQuery) (casework.Errands, error) {
-	if q.Kind != "" {
-		return w.rooms.Errands(ctx, by, q)
+// become gives the open session to somebody else, who has just proved who they are.
+func (w *world) become(who casework.Actor) {
+	w.door.mu.Lock()
+	defer w.door.mu.Unlock()
+	w.door.who = who
+	for _, s := range w.door.sessions {
+		s.proven = true
 	}
-	if q.Case != "" { // see node/waits
-		return casework.Errands{}, nil
-	}
-	list := w.waits
-	if q.Cursor != "" {
-		list = list[q.Limit:]
-	}
-	page := casework.Errands{Items: list[:min(q.Limit, len(list))]}
-	if page.More = len(list) - len(page.Items); page.More > 0 {
-		page.Next = "more"
-	}
-	return page, w.broken
 }
 
-// Told is nobody.
-func (w *world) Told(context.Context, casework.Actor, casework.CaseID) ([]casework.Colleague, error) {
-	return nil, nil
+// see fails the test for each text that a page lacks.
+func (w *world) see(a answer, texts ...string) {
+	w.t.Helper()
+	for _, text := range texts {
+		if !a.has(text) {
+			w.t.Errorf("%s (%d) lacks %q:\n%s", a.Request.URL.Path, a.StatusCode, text, between(a.body, "<main", "</main>"))
+		}
+	}
+}
+
+// next follows the link to the next page of a list.
+func (w *world) next(a answer) answer {
+	w.t.Helper()
+	link := regexp.MustCompile(`href="([^"]*dari=[^"]*)"`).FindStringSubmatch(a.body)
+	if link == nil {
+		w.t.Fatalf("%s has no next page", a.Request.URL)
+	}
+	return w.get(html.UnescapeString(link[1]))
 }
 
 // newBrowser forgets all cookies.
@@ -181,7 +207,8 @@ type prove struct{ error }
 
 // door lets ani in.
 type door struct {
-	mu       sync.Mutex // guards sessions
+	mu       sync.Mutex // guards who and sessions
+	who      casework.Actor
 	sessions map[string]*session
 	first    error
 	look     casework.Display // of ani's account
@@ -201,7 +228,7 @@ func (d *door) SignIn(_ context.Context, in casework.SignIn) (string, casework.S
 	defer d.mu.Unlock()
 	cookie := rand.Text()
 	d.sessions[cookie] = &session{kept: map[string]string{}}
-	return cookie, casework.Session{User: "ani", Name: "Ani"}, nil
+	return cookie, casework.Session{User: d.who.User, Name: d.who.Name}, nil
 }
 
 func (d *door) Session(_ context.Context, cookie string) (casework.Actor, casework.Session, error) {
@@ -212,9 +239,11 @@ func (d *door) Session(_ context.Context, cookie string) (casework.Actor, casewo
 	case s == nil:
 		return casework.Actor{}, casework.Session{}, casework.Unknown.Because("your session has ended; sign in again")
 	case s.locked:
-		return casework.Actor{}, casework.Session{User: "ani", Name: "Ani", Locked: true}, nil
+		return casework.Actor{}, casework.Session{User: d.who.User, Name: d.who.Name, Locked: true}, nil
 	}
-	return casework.Actor{User: "ani", Name: "Ani", StepUp: s.proven}, casework.Session{User: "ani", Name: "Ani", Display: d.look}, nil
+	by := d.who
+	by.StepUp = s.proven
+	return by, casework.Session{User: d.who.User, Name: d.who.Name, Display: d.look}, nil
 }
 
 func (d *door) KeepDisplay(_ context.Context, _ casework.Actor, look casework.Display) error {
@@ -302,30 +331,6 @@ func (d *drafts) DropDraft(_ context.Context, _ casework.Actor, form string, id 
 }
 
 func (d *drafts) Drafts(context.Context, casework.Actor) ([]casework.Draft, error) { return nil, nil }
-
-// cases lists what the test put there, and keeps what was judged.
-type cases struct {
-	desk.Cases // what a test does not use it must not call
-	page       casework.Page[casework.Card]
-	asked      casework.Query
-	err        error
-
-	doubles []casework.Double
-	other   casework.CaseID
-	judged  casework.Judgement
-}
-
-func (c *cases) List(_ context.Context, _ casework.Actor, q casework.Query) (casework.Page[casework.Card], error) {
-	c.asked = q
-	return c.page, c.err
-}
-
-// Get is what the heading of a page about a case asks.
-func (c *cases) Get(_ context.Context, _ casework.Actor, id casework.CaseID) (casework.Overview, error) {
-	return casework.Overview{Case: casework.Case{ID: id, Number: "SRK-2026-00012"}, Person: casework.Person{Claims: []casework.Claim{
-		{Kind: casework.ClaimName, Value: "Paimin", Standing: casework.Stated}, {Kind: casework.ClaimBorn, Value: "1944", Standing: casework.Stated},
-	}}}, c.err
-}
 
 // news has one handoff waiting, and then nothing more.
 type news struct{}
