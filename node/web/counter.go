@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -29,15 +30,75 @@ func active(c casework.Card) bool {
 	return c.State != casework.Closed && c.State != casework.HandedOver
 }
 
-// announce tells who looks after somebody that they are here. What was typed to find
-// them is of no more use.
+// announce tells the worker of a case that its person is here. What was typed into the
+// intake goes along as a confidential note: it may hold a NIK or a secret category.
 func (v *visit) announce(form *ui.Form, id casework.CaseID) error {
-	card, err := v.cfg.Cases.Announce(v.ctx, v.by, id)
+	def, err := v.intakeForm()
+	if err != nil {
+		return err
+	}
+	// Of a group it is not known which one has this case: nothing about the others may get into it.
+	group := form.Trim("others") != ""
+	m := caseload.Message{Urgency: casework.Urgency(form.Value("urgency")), Confidential: true}
+	if !group {
+		m.Text = v.intakeText(form, def)
+	}
+	card, err := v.cfg.Cases.TellWorker(v.ctx, v.by, id, m)
 	if err != nil {
 		return err
 	}
 	who, _ := v.people()
-	return v.done(form, "/kasus", v.t("counter.told", "who", cmp.Or(who[card.Lead], v.t("counter.told.chiefs")), "number", card.Number))
+	told := v.t("counter.told", "who", cmp.Or(who[card.Lead], v.t("counter.told.chiefs")), "number", card.Number)
+	if m.Text != "" {
+		return v.done(form, "/kasus", told+" "+v.t("counter.told.note"))
+	}
+	v.stored = true
+	if !group { // from the list of cases: a draft of the intake is about somebody else
+		return v.done(nil, "/kasus", told)
+	}
+	form.Values.Del("sini")
+	form.Values.Set("_draf", intakeDraft)
+	if err := v.keep(form.Values, "/kasus/baru"); err != nil {
+		return err
+	}
+	return v.done(nil, "/kasus/baru", told+" "+v.t("counter.told.group"))
+}
+
+// intakeText is what stands in an intake, a line for each answer and unchecked; "" if
+// nothing does.
+func (v *visit) intakeText(form *ui.Form, def casework.Form) string {
+	var f facts
+	f.add(v.t("field.need"), lines(form, "need"))
+	f.add(v.t("field.urgency"), v.code("urgency", form.Value("urgency")))
+	for _, kind := range claimKinds {
+		f.add(v.code("claim", string(kind)), form.Trim(string(kind)))
+	}
+	if born := form.Date("born"); born != "" {
+		f.add(v.t("claim.born"), v.bornWords(born))
+	}
+	f.add(v.t("intake.age"), form.Trim("age"))
+	f.add(v.t("intake.age.to"), form.Trim("age_to"))
+	f.add(v.t("claim.source"), form.Trim("standing_source"))
+	f.add(v.t("intake.at"), words.Dotted(v.asWritten(form.Date("at")), form.Trim("at.t")))
+	f.add(v.t("field.cluster"), v.groups(casework.ByCluster, chosen[string](form, "cluster")...))
+	f.add(v.t("field.ppks"), v.groups(casework.ByPPKS, chosen[string](form, "ppks")...))
+	for _, list := range []string{"ragam", "source", "mode", "secrecy"} {
+		f.add(v.t("field."+list), strings.Join(v.codes(list, chosen[string](form, list)), ", "))
+	}
+	for _, s := range def.Sections {
+		answers := s.Clean(answersOf(form, "f1."+s.Key+".", s))
+		for _, field := range s.Fields {
+			f.add(field.Label.In(v.look.Lang), def.Read(field, answers, v.look.Lang))
+		}
+	}
+	if len(f) == 0 {
+		return ""
+	}
+	text := []string{v.t("counter.note")}
+	for _, one := range f {
+		text = append(text, one.Label+": "+one.Value)
+	}
+	return strings.Join(text, "\n")
 }
 
 // cardWords tell a case and its person from others.

@@ -1,0 +1,36 @@
+package web_test
+
+import (
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+)
+
+func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
+	w := newStrictWorld(t, actor(0xa4, "Loket", casework.FrontDesk))
+	c := w.open(casework.NotUrgent, named("Rahmat Hidayatullah"))
+	id := string(c.ID)
+	typed := []string{
+		"sini", id, "name", "Rahmat Hidayatullah", "urgency", "24h", "need", "obat habis sejak kemarin",
+		"phone", "0812 000", "born.y", "1950", "cluster", "", "source", "", "ppks", "16",
+	}
+	a := w.post("/kasus/baru", append(typed, "others", "Siti; P; 7")...)
+	w.see(a, "sudah diberi tahu", "belum terdaftar", "Siti; P; 7", "obat habis sejak kemarin")
+	w.see(w.post("/kasus/baru", "sini", id), "sudah diberi tahu") // the button in the list of cases
+	w.see(w.get("/kasus/baru"), "Siti; P; 7")
+	w.see(w.post("/kasus/baru", typed...), "Ani Pekerja sudah diberi tahu", "ikut sebagai catatan")
+
+	notes, err := w.load.Notes(t.Context(), ani, c.ID, "", 10)
+	if err != nil || len(notes.Items) != 1 || !notes.Items[0].Confidential {
+		t.Fatalf("the notes are %+v, %v", notes.Items, err)
+	}
+	if text := notes.Items[0].Text; strings.Count(text, "\n") != 6 {
+		t.Errorf("the note has not a line for each of six answers:\n%s", text)
+	}
+	w.become(ani)
+	w.see(w.get("/kasus/"+id), "Kebutuhan: obat habis sejak kemarin", "0812 000", "1950", "HIV")
+	if first := between(w.get("/").body, `class="cards rows"`, "</li>"); !strings.Contains(first, "Darurat: 24 jam") {
+		t.Errorf("on top of the worker's page is %s", first)
+	}
+}
