@@ -301,7 +301,7 @@ func (d *Desk) sendOutside(ctx context.Context, by casework.Actor, p casework.Pr
 		if err != nil {
 			return err
 		}
-		if d.cfg.Tell != nil && p.By != by.User {
+		if d.cfg.Tell != nil && p.By != by.User && !o.SignedLater {
 			n := casework.Notice{Kind: casework.NoticeLetter, Case: p.Case, Number: o.Number, About: string(o.ID), By: o.Name}
 			if err := d.cfg.Tell(tx, n, p.By); err != nil {
 				return err

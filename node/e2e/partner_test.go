@@ -1,0 +1,58 @@
+package e2e_test
+
+import (
+	"net/http"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/nodetest"
+)
+
+// Where others check referral letters first, nobody is told to hand over a draft. The
+// worker is told once the letter is signed, and until it is delivered.
+func TestACheckedLetterToAPartnerIsAnnouncedOnceSigned(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
+	var settings casework.LetterSettings
+	srk.Must("head", http.MethodGet, "/letters/settings", nil, &settings)
+	checked := map[string]any{"heads": settings.Heads, "numberings": settings.Numberings, "checked": []string{"referral"}}
+	srk.Must("head", http.MethodPut, "/letters/settings", nodetest.At{Version: settings.Version, Body: checked}, nil)
+	srk.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
+	referral := map[string]string{
+		"partner": "M00001", "reason": "demam", "wanted": "rawat inap", "basis": "vital interest", "basisWhy": "darurat",
+	}
+	var prepared casework.Prepared
+	id := srk.Open("Wagiyem", nil).ID
+	srk.Must("worker", http.MethodPost, "/prepared", map[string]any{"outside": referral, "case": id, "ask": true}, &prepared)
+
+	head, worker := open(t, srk), open(t, srk)
+	head.signIn("head")
+	head.visit("/rujukan/disiapkan/" + prepared.ID)
+	head.submit()
+	head.proveAgain()
+	head.see("Suratnya masih draf", "Surat belum ditandatangani")
+	head.click("Buka draf surat")
+	at := "/letters/" + head.part(2)
+	worker.signIn("worker")
+	for _, step := range []struct {
+		by, act string
+		told    bool
+	}{
+		{"worker", "submit", false},
+		{"supervisor", "check", false},
+		{"supervisor", "initial", false},
+		{"head", "sign", true},
+		{"worker", "archive", true},
+		{"worker", "deliver", false},
+	} {
+		var v casework.LetterView
+		srk.Must(step.by, http.MethodGet, at, nil, &v)
+		said := nodetest.At{Version: v.Letter.Version, Body: map[string]string{"words": "diantar"}}
+		srk.Must(step.by, http.MethodPost, at+"/acts/"+step.act, said, nil)
+		worker.visit("/")
+		if worker.says("Surat ke mitra sudah ditandatangani") != step.told {
+			t.Errorf("after %s the worker reads:\n%s", step.act, worker.text())
+		}
+	}
+}
