@@ -171,6 +171,9 @@ func (d *Desk) ofHandoff(f facts, h casework.Handoff) {
 		f.set("dataWay", "Dikirim langsung antarsimpul, diperiksa terhadap sidik digital di buku besar")
 	}
 	for _, r := range h.Talk {
+		if r.Act != "receive" { // what was said to go along may not have arrived
+			continue
+		}
 		for key, v := range r.Form {
 			f.set("form."+key, v)
 		}
