@@ -160,7 +160,8 @@ func (d *Directory) ownIn(tx casework.Tx) (p casework.Profile, err error) {
 			p.Region = s.Region
 		}
 	}
-	return p, nil
+	p, _, err = d.withBeds(tx, p)
+	return p, err
 }
 
 // Profile returns what this balai says of itself. Anybody may know it: it names
@@ -175,7 +176,7 @@ func (d *Directory) Profile(_ context.Context, _ casework.Actor) (p casework.Pro
 
 // SetProfile replaces what this balai says of itself and was seen at version.
 // The others hear of it by themselves. If the places changed they count as
-// counted now, unless p says when.
+// counted now, unless p says when. Where beds are registered, they give the places.
 func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version uint64, p casework.Profile) (casework.Profile, error) {
 	p.Code, p.Region, p.Areas = d.cfg.Self, casework.RegionCode(p.Region), slices.Clone(p.Areas)
 	for i, a := range p.Areas {
@@ -191,6 +192,12 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 		}
 		if now.Version != version {
 			return casework.Stale(now, p)
+		}
+		if p, _, err = d.withBeds(tx, p); err != nil {
+			return err
+		}
+		if p.PlacesAt.IsZero() && slices.Equal(p.Places, now.Places) {
+			p.PlacesAt = now.PlacesAt
 		}
 		if p.PlacesAt.IsZero() || p.PlacesAt.After(d.now()) {
 			p.PlacesAt = d.now()

@@ -28,11 +28,7 @@ func (v *visit) servicesPage() error {
 	f.add(v.t("directory.opening"), p.Opening)
 	f.add(v.t("directory.phone"), p.Phone)
 	f.add(v.t("directory.clusters"), v.groups(casework.ByCluster, p.Clusters...))
-	var services []string
-	for _, k := range p.Components {
-		services = append(services, v.t("directory.component."+strings.ToLower(k)))
-	}
-	f.prose(v.t("services.given"), strings.Join(services, "\n"))
+	f.prose(v.t("services.given"), strings.Join(v.serviceNames(p), "\n"))
 	f.add(v.t("directory.capabilities"), capabilityWords(p.Capabilities))
 	f.prose(v.t("services.asks"), p.Asks)
 	f.add(v.t("services.time"), v.t("services.time.more"))
@@ -125,7 +121,11 @@ func rowsOf(f *ui.Form, kind string) (n int) {
 }
 
 func (v *visit) showProfile(f *ui.Form, rows int) error {
-	return v.show(ui.PageProps{Title: v.t("directory.own"), Form: f}, profileBody(v, f, rows))
+	counted, err := v.cfg.Directory.CountsBeds()
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("directory.own"), Form: f}, profileBody(v, f, rows, counted))
 }
 
 func (v *visit) saveProfile() error {
@@ -134,6 +134,9 @@ func (v *visit) saveProfile() error {
 		Name: f.Trim("name"), Region: f.Trim("region"), Areas: splitList(f.Value("areas"), ",;\n"), Clusters: chosen[string](f, "clusters"),
 		Components: chosen[string](f, "components"), Capabilities: splitList(f.Value("capabilities"), ",;\n "), Opening: f.Trim("opening"),
 		Phone: f.Trim("phone"), Asks: f.Trim("asks"), Sites: splitList(f.Value("sites"), "\n"),
+	}
+	if f.Value("counted") != "" {
+		p.PlacesAt = v.now()
 	}
 	bad := func(field string) {
 		f.Faults = append(f.Faults, casework.Fault{Field: field, Words: v.t("directory.number")})
@@ -213,7 +216,7 @@ func (v *visit) profileFacts(c casework.Candidate) []ui.Fact {
 	f.add(v.t("directory.merged"), strings.Join(merged, "; "))
 	f.prose(v.t("directory.sites"), strings.Join(p.Sites, "\n"))
 	f.add(v.t("directory.clusters"), v.groups(casework.ByCluster, p.Clusters...))
-	f.add(v.t("directory.components"), strings.Join(p.Components, ", "))
+	f.add(v.t("directory.components"), strings.Join(v.serviceNames(p), "; "))
 	f.add(v.t("directory.capabilities"), capabilityWords(p.Capabilities))
 	f.add(v.t("directory.areas"), strings.Join(areaNames(p.Areas), ", "))
 	if len(p.Places) > 0 {
@@ -241,4 +244,11 @@ func (v *visit) offeredOptions() (out []ui.Option) {
 // capabilityWords are what a balai can do, from the codes that matching goes by.
 func capabilityWords(codes []string) string {
 	return strings.NewReplacer("_", " ", ":", ": ").Replace(strings.Join(codes, ", "))
+}
+
+func (v *visit) serviceNames(p casework.Profile) (names []string) {
+	for _, k := range p.Components {
+		names = append(names, v.t("directory.component."+strings.ToLower(k)))
+	}
+	return names
 }

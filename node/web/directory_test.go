@@ -1,0 +1,51 @@
+package web_test
+
+import (
+	"testing"
+
+	"serasi/node/casework"
+)
+
+// Places that somebody typed are as old as their count. Once beds are registered, nobody
+// types places any more.
+func TestFreePlacesAreAsFreshAsTheyLook(t *testing.T) {
+	w := newStrictWorld(t, head, desks(&tray{}))
+	save := func(version string, more ...string) answer {
+		w.post("/direktori/balai", append(more,
+			"_versi", version, "name", "Sentra Uji", "places.0.name", "Asrama", "places.0.total", "100", "places.0.free", "18",
+		)...)
+		return w.get("/direktori?cari=sentra+uji")
+	}
+	const stale = "lebih dari 24 jam"
+	save("0")
+	w.now = noon.AddDate(0, 0, 2)
+	w.see(save("1", "capabilities", "vokasional:otomotif", "components", "K7"), "18 dari 100", stale,
+		"vokasional: otomotif", "<dd>K7 Dukungan")
+	if save("2", "counted", "1").has(stale) {
+		t.Error("places that were counted again look old")
+	}
+	beds := []casework.Bed{{Name: "1"}, {Name: "2"}, {Name: "3", Closed: true}}
+	house, err := w.load.Care().PutHouse(t.Context(), head, 0, casework.House{Name: "Melati", Beds: beds})
+	w.ok(err)
+	w.see(save("3"), "2 dari 2 tempat kosong")
+	w.now = noon.AddDate(0, 0, 5)
+	_, err = w.load.Care().Admit(t.Context(), ani, w.serve("Wati", "1990").ID, casework.Admission{Bed: house.Beds[0].ID, From: "2026-11-27"})
+	w.ok(err)
+	a := w.get("/direktori?cari=sentra+uji")
+	if w.see(a, "1 dari 2 tempat kosong"); a.has(stale) || w.get("/direktori/balai").has("places.0.free") {
+		t.Error("places that are counted look old, or can be typed")
+	}
+}
+
+func TestAnAdminITAddsAPartner(t *testing.T) {
+	w := newStrictWorld(t, ani, desks(&tray{}))
+	a := w.get("/kasus/" + string(w.open(casework.NotUrgent).ID) + "/rujuk/mitra")
+	if w.see(a, "Minta supervisor"); a.has("/mitra/baru") {
+		t.Error("a social worker is led to a form that they cannot save")
+	}
+	w.become(actor(0xa5, "Admin", casework.AdminIT))
+	w.see(w.get("/mitra"), `href="/mitra/baru"`)
+	w.see(w.post("/mitra/baru", "name", "RSUD Contoh", "kind", "rumah sakit"), "Mitra tersimpan", `value="RSUD Contoh"`)
+	w.see(w.post("/mitra/M00001", "_versi", "1", "name", "RSUD Baru", "kind", "rumah sakit"), `value="RSUD Baru"`)
+	w.see(w.get("/mitra"), `href="/mitra/M00001"`)
+}
