@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.f50e1bec5a10.css"
+	styleFile  = "/aset/app.427dc8300b03.css"
 	scriptFile = "/aset/app.0dbccd97954b.js"
 )

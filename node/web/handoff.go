@@ -42,6 +42,11 @@ type stepLink struct {
 	Prepare   bool // for the head to decide
 }
 
+// givesUp reports whether s ends a handoff before the person was helped. No page proposes that.
+func (s stepLink) givesUp() bool {
+	return s.Act == "withdraw" || s.Act == "cancel" || s.Act == "lay-aside"
+}
+
 // stepsOf are what the reader may do, or prepare, with h.
 func stepsOf(h casework.Handoff) (list []stepLink) {
 	for _, s := range steps {

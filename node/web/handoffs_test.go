@@ -249,3 +249,21 @@ func TestFilterHandoffs(t *testing.T) {
 		t.Errorf("a deadline that is no number: %d", a.StatusCode)
 	}
 }
+
+// The sender is led to the case or to the next balai, and the history says why an offer ended.
+func TestNoPageProposesToGiveUp(t *testing.T) {
+	d := &tray{h: offered()}
+	w := newWorld(t, desks(d))
+	w.signIn()
+	c := w.open(casework.NotUrgent)
+	d.h.Box, d.h.Case, d.h.Actions, d.h.Prepares = casework.Out, c.ID, []string{"withdraw"}, nil
+	at := "/kasus/" + string(c.ID)
+	w.see(w.get("/rujukan/"+hid), `class="button" href="`+at+`"`, `class="button danger" href="/rujukan/`+hid+`/tarik"`)
+	d.h.Stage, d.h.Reason, d.h.Ended, d.h.Actions = "declined", "penuh", noon, []string{"lay-aside"}
+	a := w.get("/rujukan/" + hid)
+	if w.see(a, `class="button" href="`+at+`/rujuk"`, "Sisihkan"); a.has(`class="main"`) {
+		t.Error("the main button lays the offer aside")
+	}
+	w.putHandoff(d.h)
+	w.see(w.get(at), "<p>Ditolak · Penuh</p>")
+}
