@@ -359,3 +359,13 @@ func TestNothingOfAPersonInAddressesAndTitles(t *testing.T) {
 		}
 	}
 }
+
+func TestNoVisitIsDueAfterADeath(t *testing.T) {
+	w := newCareWorld(t)
+	w.see(w.ask(w.at+"/pascalayanan"), "bulan ke-3")
+	_, err := w.load.Close(t.Context(), ani, w.c.ID, w.c.Version, "meninggal dunia", "")
+	w.ok(err)
+	if w.ask(w.at + "/pascalayanan").has("bulan ke-3") {
+		t.Error("the page asks for visits")
+	}
+}
