@@ -50,6 +50,9 @@ func TestLostMajorityStandsOnTheFirstPage(t *testing.T) {
 			t.Errorf("the first page does not say %q", want)
 		}
 	}
+	if strings.Contains(text, "Tidak ada yang menunggu") {
+		t.Error("the first page says that nothing waits")
+	}
 	if s, err := srk.Status(); err != nil || s.Raft.Quorum || s.Raft.Reachable != 1 || s.Lamp != casework.CutOff {
 		t.Errorf("the status says %+v, %v", s, err)
 	}

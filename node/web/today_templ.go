@@ -186,7 +186,7 @@ func todayBody(v *visit, page casework.Errands) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-		} else if !page.Partial {
+		} else if !page.Partial && len(v.graveAilments()) == 0 {
 			templ_7745c5c3_Var9 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
