@@ -226,9 +226,9 @@ func TestCheckingALetter(t *testing.T) {
 	}
 	w.see(w.get("/v/"+code), "Surat ini asli")
 	for words, fields := range map[string][]string{
-		"Surat ini tidak asli":        {"code", code, "number", "9/SRK/2026"},
-		"Surat ini sudah dicabut":     {"code", revoked.Letter.Code},
-		"Tidak dikenal di simpul ini": {"code", "SRK-7K3M9Q2X"},
+		"Surat ini tidak asli":       {"code", code, "number", "9/SRK/2026"},
+		"Surat ini sudah dicabut":    {"code", revoked.Letter.Code},
+		"Tidak dikenal di balai ini": {"code", "SRK-7K3M9Q2X"},
 	} {
 		if a := w.post("/v", fields...); !a.has(words) || a.has("Surat ini asli") {
 			t.Errorf("%v: %s", fields, a.body)
