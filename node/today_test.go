@@ -15,8 +15,8 @@ import (
 	"serasi/node/nodetest"
 )
 
-// BenchmarkFirstPage asks for the first page of a social worker with forty cases, in a
-// balai with few others and with very many, alone and sixteen at once.
+// BenchmarkFirstPage asks for the first page of a social worker with forty cases and a
+// draft, in a balai with few others and with very many, alone and sixteen at once.
 func BenchmarkFirstPage(b *testing.B) {
 	for _, cases := range []int{2_000, 20_000, 200_000} {
 		b.Run(fmt.Sprintf("cases=%d", cases), func(b *testing.B) { benchFirstPage(b, cases) })
@@ -32,8 +32,9 @@ func benchFirstPage(b *testing.B, cases int) {
 		}
 	})
 	srk.Start()
+	var last casework.Case
 	for i := range 40 {
-		srk.Open(fmt.Sprintf("Suparti %d", i), map[string]any{"urgency": casework.Within24h})
+		last = srk.Open(fmt.Sprintf("Suparti %d", i), map[string]any{"urgency": casework.Within24h})
 	}
 	jar, err := cookiejar.New(nil)
 	if err != nil {
@@ -52,6 +53,11 @@ func benchFirstPage(b *testing.B, cases int) {
 		}
 	}
 	read(browser.PostForm(srk.URL()+"/masuk", url.Values{"login": {"worker"}, "password": {nodetest.Password}}))
+	saved, err := browser.PostForm(srk.URL()+"/draf", url.Values{"_draf": {"catatan"}, "_kasus": {string(last.ID)}, "text": {"x"}})
+	if err != nil || saved.StatusCode != http.StatusNoContent {
+		b.Fatalf("the draft was not saved: %v, %v", saved, err)
+	}
+	_ = saved.Body.Close()
 	for _, at := range []int{1, 16} {
 		b.Run(fmt.Sprintf("at=%d", at), func(b *testing.B) {
 			for b.Loop() {
