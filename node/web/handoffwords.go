@@ -303,3 +303,14 @@ func queueKind(q casework.Queued) string {
 	}
 	return ui.Wait
 }
+
+// offerState says how far the offer of a case has come.
+func (v *visit) offerState(c casework.Case) string {
+	if v.cfg.Handoffs != nil {
+		h, err := v.cfg.Handoffs.Get(v.ctx, v.by, c.Handoff)
+		if err == nil && (h.Stage == "accepted" || h.Stage == "departed") {
+			return v.t("casefile.frozen.accepted", "balai", string(h.To))
+		}
+	}
+	return v.t("casefile.frozen")
+}
