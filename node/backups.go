@@ -1,12 +1,11 @@
 package node
 
 import (
+	"cmp"
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"math"
 	"os"
 	"path/filepath"
@@ -14,67 +13,40 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/member"
 	"serasi/node/store"
-	"serasi/node/vault"
 	"serasi/replication/ledger"
 )
 
-// A node backs itself up every day, once it knows for which recovery key, into
-// the folder backups in its data folder, which is to be copied to another disk.
-// Once a week the new backup is restored into a scratch folder, all of it, and
-// thrown away again: for that it is also made for a key that lives in memory
-// until the test is over.
 const (
 	backupEvery = 24 * time.Hour
 	proveEvery  = 7 * 24 * time.Hour
 	backupLook  = 10 * time.Minute // how often the node looks whether one is due
 
-	backupName = "20060102T150405Z"
-	scratch    = ".test-"
+	recipientID = "backup recipient" // row of Settings: the public half of the recovery key
+	backedUpID  = "backed up"        // row of Settings: the time of the newest backup
+	provenID    = "backup proven"    // row of Settings: the time of the last tested restore
 )
 
-// provenID is the row of Settings with the time of the last tested restore.
-const provenID = "backup proven"
-
-// A KeptBackup is one file in the folder of backups.
-type KeptBackup struct {
-	File  string    `json:"file"`
-	Made  time.Time `json:"made"`
-	Bytes int64     `json:"bytes"`
+// backupKeeper backs the node up every day, once it knows the recovery key, into the
+// folder "backups", which the operator copies to another disk. Once a week it restores
+// the new backup as a test, with a second key that exists only in memory.
+type backupKeeper struct {
+	folder   *folder.Folder
+	member   *member.Member
+	accounts *access.Accounts
+	handoffs *handoff.Desk
+	turn     chan struct{} // holds a token while a backup is made
+	bell     chan struct{} // rings when the recovery key becomes known
 }
 
-// Backups lists the backups that the node in dir keeps, the newest first.
-func Backups(dir string) ([]KeptBackup, error) {
-	folder := filepath.Join(dir, "backups")
-	entries, err := os.ReadDir(folder)
-	if errors.Is(err, os.ErrNotExist) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	var all []KeptBackup
-	for _, e := range entries {
-		stem, ok := strings.CutSuffix(e.Name(), ".age")
-		made, err := time.Parse(backupName, stem[strings.LastIndexByte(stem, '-')+1:])
-		if !ok || err != nil {
-			continue // not ours
-		}
-		info, err := e.Info()
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, KeptBackup{File: filepath.Join(folder, e.Name()), Made: made, Bytes: info.Size()})
-	}
-	slices.SortFunc(all, func(a, b KeptBackup) int { return b.Made.Compare(a.Made) })
-	return all, nil
-}
-
-// keepBackups makes a backup whenever one is due, until ctx ends.
-func (n *Node) keepBackups(ctx context.Context) {
-	if left, err := filepath.Glob(filepath.Join(n.cfg.Dir, "backups", scratch+"*")); err == nil {
+// run makes a backup whenever one is due, until ctx ends.
+func (k *backupKeeper) run(ctx context.Context) {
+	if left, err := filepath.Glob(filepath.Join(k.folder.Config.Dir, "backups", scratchPrefix+"*")); err == nil {
 		for _, path := range left { // of a test that a crash ended
 			_ = os.RemoveAll(path)
 		}
@@ -82,34 +54,38 @@ func (n *Node) keepBackups(ctx context.Context) {
 	look := time.NewTicker(backupLook)
 	defer look.Stop()
 	for {
-		if err := errors.Join(n.askAboutKey(ctx), n.backUpIfDue(ctx)); err != nil && ctx.Err() == nil {
-			n.log.Error("the daily backup failed", "err", err)
+		if err := errors.Join(k.askAboutKey(ctx), k.backUpIfDue(ctx)); err != nil && ctx.Err() == nil {
+			k.folder.Log.Error("the daily backup failed", "err", err)
 		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-look.C:
-		case <-n.backupBell:
+		case <-k.bell:
 		}
 	}
 }
 
-// listBackups is what is kept, and when a copy was last made and tested.
-func (n *Node) listBackups(ctx context.Context, by casework.Actor) (b casework.Backups, err error) {
-	if err := (door{n}).Allow(ctx, by, casework.ManageNode); err != nil {
+// Backups lists what the node keeps, and when it last made and tested a backup.
+func (k *backupKeeper) Backups(ctx context.Context, by casework.Actor) (b casework.Backups, err error) {
+	if err := k.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return b, err
 	}
-	b.Made, b.Proven = n.backups()
-	to, err := n.recipient()
+	b.Made, b.Proven = lastBackups(k.folder)
+	to, err := k.recipient()
 	if err != nil {
 		return b, err
 	}
 	b.Keyed, b.Kept = to != "", []casework.BackupOnDisk{}
-	kept, err := Backups(n.cfg.Dir)
-	for _, k := range kept {
-		b.Kept = append(b.Kept, casework.BackupOnDisk{Name: filepath.Base(k.File), Made: k.Made, Bytes: k.Bytes})
+	kept, err := Backups(k.folder.Config.Dir)
+	for _, file := range kept {
+		b.Kept = append(b.Kept, casework.BackupOnDisk{
+			Name:  filepath.Base(file.File),
+			Made:  file.Made,
+			Bytes: file.Bytes,
+		})
 	}
-	if r, ever, also := n.desk.LastReconciled(); also != nil {
+	if r, ever, also := k.handoffs.LastReconciled(); also != nil {
 		err = errors.Join(err, also)
 	} else if ever {
 		b.Return = &casework.Return{At: r.At, Cases: r.Cases, Missing: len(r.Missing), Astray: len(r.Astray)}
@@ -117,123 +93,188 @@ func (n *Node) listBackups(ctx context.Context, by casework.Actor) (b casework.B
 	return b, err
 }
 
-// addBackup makes one more backup in the node's folder. The error is Conflict
-// before the node knows for which recovery key.
-func (n *Node) addBackup(ctx context.Context, by casework.Actor) error {
-	if err := (door{n}).Allow(ctx, by, casework.ManageNode); err != nil {
+// BackUp makes one more backup in the node's folder. The error is Conflict
+// while the node has no recovery key.
+func (k *backupKeeper) BackUp(ctx context.Context, by casework.Actor) error {
+	if err := k.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return err
 	}
-	to, err := n.recipient()
+	to, err := k.recipient()
 	if err == nil && to == "" {
 		err = casework.Conflict.Because("there is no recovery key yet: make one with serasi recovery new, and give its public half to serasi backup")
 	}
 	if err != nil {
 		return err
 	}
-	line := by.Did("backup", "")
-	return n.backUp(ctx, to, line)
+	return k.backUp(ctx, to, by.Did("backup", ""))
 }
 
-// askAboutKey asks the head once about a key that an admin IT chose alone. Backups are
-// made for it until it is replaced: none is worse.
-func (n *Node) askAboutKey(ctx context.Context) error {
-	to, err := n.recipient()
+// Backup writes an encrypted copy of the node for an age recipient, and
+// remembers the recipient: without one, the next backup is for the same. A second
+// person must confirm a new recipient, because its key opens every case.
+func (k *backupKeeper) Backup(ctx context.Context, by casework.Actor, recipient string, w io.Writer) error {
+	kept, err := k.recipient()
+	if err != nil {
+		return err
+	}
+	recipient = strings.TrimSpace(cmp.Or(recipient, kept))
+	if recipient == "" {
+		return casework.Faulty(casework.Fault{
+			Field: "recipient",
+			Words: "is needed the first time: the public half of a recovery key",
+		})
+	}
+	if recipient != strings.TrimSpace(kept) {
+		if err := k.chooseKey(ctx, by, recipient); err != nil {
+			return err
+		}
+	}
+	if err := k.folder.Record(ctx, by.Did("backup", "")); err != nil {
+		return err
+	}
+	if err := k.member.RememberMembers(ctx); err != nil {
+		return err
+	}
+	if _, err := k.save(ctx, w, recipient); err != nil {
+		return err
+	}
+	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
+		tx.After(func() {
+			select {
+			case k.bell <- struct{}{}:
+			default:
+			}
+		})
+		return tx.Put(casework.Settings, casework.NodeOwner, backedUpID, k.folder.Clock().UTC())
+	})
+}
+
+// chooseKey sets the recovery key of all later backups.
+func (k *backupKeeper) chooseKey(ctx context.Context, by casework.Actor, recipient string) error {
+	if err := store.CheckRecipients(recipient); err != nil {
+		return err
+	}
+	line := by.Did("set backup key", "")
+	line.Why = KeyFingerprint(recipient)
+	ask := casework.Second{Act: casework.SecondKey, About: line.Why}
+	return k.accounts.ByTwo(ctx, by, ask, func(tx casework.Tx) error {
+		// The backup itself has to know: a restored node goes on making them.
+		if err := tx.Put(casework.Settings, casework.NodeOwner, recipientID, recipient); err != nil {
+			return err
+		}
+		return k.folder.Trail().Record(tx, line)
+	})
+}
+
+// askAboutKey asks the head once about a key that admin IT chose alone. The node uses
+// the key until somebody replaces it, because having no backup is worse.
+func (k *backupKeeper) askAboutKey(ctx context.Context) error {
+	to, err := k.recipient()
 	if err != nil || to == "" {
 		return err
 	}
-	asked, err := n.accounts.AskedSecond(KeyFingerprint(to))
+	asked, err := k.accounts.AskedSecond(KeyFingerprint(to))
 	if err != nil || asked {
 		return err
 	}
-	return n.accounts.AskSecond(ctx, casework.Second{Act: casework.SecondKeyInUse, About: KeyFingerprint(to)})
+	return k.accounts.AskSecond(ctx, casework.Second{Act: casework.SecondKeyInUse, About: KeyFingerprint(to)})
 }
 
-// recipient is whom backups are made for, empty before anybody said so.
-func (n *Node) recipient() (to string, err error) {
-	err = n.db.View(func(tx casework.Tx) error {
-		_, err := tx.Get(casework.Settings, casework.NodeOwner, recipientID, &to)
-		return err
-	})
+// recipient returns the public half of the recovery key, or "" if none is set.
+func (k *backupKeeper) recipient() (to string, err error) {
+	err = k.folder.Setting(recipientID, &to)
 	return to, err
 }
 
-func (n *Node) backUpIfDue(ctx context.Context) error {
-	kept, err := Backups(n.cfg.Dir)
-	fresh := func(k KeptBackup) bool { return casework.Elapsed(n.clock(), k.Made) < backupEvery }
+// lastBackups returns when the node last made a backup and last tested one; zero if
+// never. An unreadable store has a health check of its own.
+func lastBackups(f *folder.Folder) (made, proven time.Time) {
+	_, _ = f.Setting(backedUpID, &made), f.Setting(provenID, &proven)
+	return made, proven
+}
+
+func (k *backupKeeper) backUpIfDue(ctx context.Context) error {
+	kept, err := Backups(k.folder.Config.Dir)
+	fresh := func(file KeptBackup) bool { return casework.Elapsed(k.folder.Clock(), file.Made) < backupEvery }
 	if err != nil || slices.ContainsFunc(kept, fresh) {
 		return err
 	}
-	to, err := n.recipient()
+	to, err := k.recipient()
 	if err != nil || to == "" {
 		return err
 	}
-	if err := n.backUp(ctx, to, casework.Line{Name: "SERASI", Via: "node", Act: "backup", Outcome: casework.Done}); err != nil {
+	if err := k.backUp(ctx, to, casework.Line{
+		Name:    "SERASI",
+		Via:     "node",
+		Act:     "backup",
+		Outcome: casework.Done,
+	}); err != nil {
 		return err
 	}
-	kept, err = Backups(n.cfg.Dir)
+	kept, err = Backups(k.folder.Config.Dir)
 	if err != nil {
 		return err
 	}
 	made := make([]time.Time, len(kept))
-	for i, k := range kept {
-		made[i] = k.Made
+	for i, file := range kept {
+		made[i] = file.Made
 	}
-	for _, i := range store.Surplus(n.clock(), made) {
+	for _, i := range store.Surplus(k.folder.Clock(), made) {
 		err = errors.Join(err, os.Remove(kept[i].File))
 	}
 	return err
 }
 
 // backUp makes one backup, and tests it if a test is due. One is made at a time.
-func (n *Node) backUp(ctx context.Context, recipient string, line casework.Line) error {
+func (k *backupKeeper) backUp(ctx context.Context, recipient string, line casework.Line) error {
 	select {
-	case n.backupTurn <- struct{}{}:
-		defer func() { <-n.backupTurn }()
+	case k.turn <- struct{}{}:
+		defer func() { <-k.turn }()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	if err := n.rememberMembers(ctx); err != nil {
+	if err := k.member.RememberMembers(ctx); err != nil {
 		return err
 	}
-	_, proven := n.backups()
+	_, proven := lastBackups(k.folder)
 	recipients, key := recipient, ""
-	if casework.Elapsed(n.clock(), proven) >= proveEvery {
+	if casework.Elapsed(k.folder.Clock(), proven) >= proveEvery {
 		extra, identity, err := store.TestKey(recipient)
 		if err != nil {
 			return err
 		}
 		recipients, key = recipient+"\n"+extra, identity
 	}
-	folder := filepath.Join(n.cfg.Dir, "backups")
-	if err := os.MkdirAll(folder, 0o700); err != nil {
+	dir := filepath.Join(k.folder.Config.Dir, "backups")
+	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	path := filepath.Join(folder, string(n.id.Code)+"-"+n.clock().UTC().Format(backupName)+".age")
-	if err := n.writeBackup(ctx, path, recipients); err != nil {
+	path := filepath.Join(dir, string(k.folder.ID.Code)+"-"+k.folder.Clock().UTC().Format(backupName)+".age")
+	if err := k.writeBackup(ctx, path, recipients); err != nil {
 		return errors.Join(err, os.RemoveAll(path+".part"))
 	}
 	if key != "" {
-		if _, err := TestBackup(ctx, n.cfg, path, key); err != nil {
+		if _, err := TestBackup(ctx, k.folder.Config, path, key); err != nil {
 			return fmt.Errorf("the new backup does not restore: %w", errors.Join(err, os.Remove(path)))
 		}
 	}
-	return n.db.Update(ctx, func(tx casework.Tx) error {
-		now := n.clock().UTC()
+	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
+		now := k.folder.Clock().UTC()
 		err := tx.Put(casework.Settings, casework.NodeOwner, backedUpID, now)
 		if key != "" {
 			err = errors.Join(err, tx.Put(casework.Settings, casework.NodeOwner, provenID, now))
 		}
-		return errors.Join(err, n.trail.Record(tx, line))
+		return errors.Join(err, k.folder.Trail().Record(tx, line))
 	})
 }
 
 // writeBackup leaves a whole file under path, or none.
-func (n *Node) writeBackup(ctx context.Context, path, recipients string) error {
+func (k *backupKeeper) writeBackup(ctx context.Context, path, recipients string) error {
 	f, err := os.OpenFile(path+".part", os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}
-	_, err = n.save(ctx, f, recipients)
+	_, err = k.save(ctx, f, recipients)
 	if err == nil {
 		err = f.Sync()
 	}
@@ -243,48 +284,18 @@ func (n *Node) writeBackup(ctx context.Context, path, recipients string) error {
 	return os.Rename(path+".part", path)
 }
 
-// save writes a backup that knows which history it was made in: the federation may
-// have been recovered without it when it is restored.
-func (n *Node) save(ctx context.Context, w io.Writer, recipients string) (store.BackupInfo, error) {
-	desk, err := n.desk.Status()
-	if b := n.current(); b != nil && err == nil && !desk.Restoring { // while it returns, what it noted before counts
-		err = b.log.View(func(v ledger.View) error {
-			return n.db.Update(ctx, func(tx casework.Tx) error { return handoff.Remember(tx, v, math.MaxUint64) })
+// save writes a backup that records the history of the ledger, because the federation
+// may be recovered without this node before somebody restores it.
+func (k *backupKeeper) save(ctx context.Context, w io.Writer, recipients string) (store.BackupInfo, error) {
+	handoffs, err := k.handoffs.Status()
+	conn := k.member.Connection()
+	if conn != nil && err == nil && !handoffs.Restoring { // a returning node keeps its earlier record
+		err = conn.Ledger().View(func(v ledger.View) error {
+			return k.folder.DB.Update(ctx, func(tx casework.Tx) error { return handoff.Remember(tx, v, math.MaxUint64) })
 		})
 	}
 	if err != nil {
-		n.log.Warn("the backup does not know the history of the ledger", "err", err)
+		k.folder.Log.Warn("the backup does not know the history of the ledger", "err", err)
 	}
-	return n.db.Backup(ctx, w, recipients)
-}
-
-// TestBackup restores a backup into a scratch folder beside it, opens every row
-// and file of it, and throws it away. The keys of the copy are only in memory.
-// The error is Invalid if the file does not restore with that recovery key.
-func TestBackup(ctx context.Context, cfg Config, path, recovery string) (_ KeptBackup, err error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return KeptBackup{}, err
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	dir, err := os.MkdirTemp(filepath.Dir(path), scratch)
-	if err != nil {
-		return KeptBackup{}, err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	if err := os.Mkdir(filepath.Join(dir, "kek"), 0o700); err != nil {
-		return KeptBackup{}, err
-	}
-	pass := []byte(rand.Text())
-	keys, err := vault.Open(filepath.Join(dir, "kek"), vault.Passphrase(filepath.Join(dir, "kek", "salt"), func() ([]byte, error) { return slices.Clone(pass), nil }))
-	if err != nil {
-		return KeptBackup{}, fmt.Errorf("make keys for the test: %w", err)
-	}
-	cfg.Dir = dir
-	info, err := store.Restore(ctx, storeConfig(cfg, keys, clock(cfg.Clock), slog.New(slog.DiscardHandler), func(error) {}), f, recovery)
-	if err != nil {
-		return KeptBackup{}, err
-	}
-	size, err := f.Seek(0, io.SeekEnd)
-	return KeptBackup{File: path, Made: info.Made, Bytes: size}, err
+	return k.folder.DB.Backup(ctx, w, recipients)
 }

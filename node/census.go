@@ -7,11 +7,12 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/health"
+	"serasi/node/member"
 	"serasi/replication/ledger"
 )
 
-// census counts what of the ledger is this balai's. It reads all handoffs there
-// ever were, so it counts again only now and then.
+// census keeps the last count of this balai's part of the ledger. Counting reads all
+// handoffs there ever were, so the monitor does it only now and then.
 type census struct {
 	mu   sync.Mutex // guards last and at
 	last counted
@@ -30,8 +31,8 @@ type counted struct {
 	holidays  int // year whose list of holidays should be entered now; 0: none
 }
 
-// censusEvery is how long a count stands while nothing but the clock moves, and
-// censusRest how long it stands in any case.
+// censusEvery is how long a count stays valid while the ledger is unchanged, and
+// censusRest how long it stays valid in any case.
 const (
 	censusEvery = time.Minute
 	censusRest  = 5 * time.Second
@@ -40,12 +41,12 @@ const (
 // answerWithin is how many working days an offer may wait for its answer.
 const answerWithin = 2
 
-func (c *census) of(n *Node, now time.Time) counted {
-	b := n.current()
-	if b == nil {
+func (m *monitor) countLedger(now time.Time) counted {
+	conn := m.member.Connection()
+	if conn == nil {
 		return counted{}
 	}
-	head := b.log.Status().Event
+	c, head := &m.census, conn.Ledger().Status().Event
 	c.mu.Lock()
 	old := casework.Elapsed(now, c.at)
 	if !c.at.IsZero() && (old < censusRest || head == c.head && old < censusEvery) {
@@ -53,39 +54,39 @@ func (c *census) of(n *Node, now time.Time) counted {
 		return c.last
 	}
 	c.mu.Unlock()
-	found := n.count(b, now)
+	found := m.recount(conn, now)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.last, c.at, c.head = found, now, head
 	return found
 }
 
-func (n *Node) count(b *bond, now time.Time) counted {
+func (m *monitor) recount(conn *member.Connection, now time.Time) counted {
 	c := counted{stuck: map[string]int{}, open: map[health.HandoffPart]int{}}
 	calendar := casework.DefaultCalendar()
-	_ = n.db.View(func(tx casework.Tx) error {
+	_ = m.folder.DB.View(func(tx casework.Tx) error {
 		own, err := caseload.CalendarOf(tx)
 		if err == nil {
 			calendar = own
 		}
 		return err
 	})
-	c.holidays = calendar.Missing(casework.DayOf(now.In(n.zone)))
-	_ = b.log.View(func(v ledger.View) error { // nothing in it fails
+	c.holidays = calendar.Missing(casework.DayOf(now.In(m.folder.Zone)))
+	_ = conn.Ledger().View(func(v ledger.View) error { // nothing in it fails
 		v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
-			c.handoff(h, n.id.Code, now, func(t time.Time) bool {
-				return calendar.Between(casework.DayOf(t.In(n.zone)), casework.DayOf(now.In(n.zone))) > answerWithin
+			c.handoff(h, m.folder.ID.Code, now, func(t time.Time) bool {
+				return calendar.Between(casework.DayOf(t.In(m.folder.Zone)), casework.DayOf(now.In(m.folder.Zone))) > answerWithin
 			})
 			return true
 		})
 		v.Custodies(func(x ledger.Custody) bool {
-			if x.Owner == n.id.Code {
+			if x.Owner == m.folder.ID.Code {
 				c.custody++
 			}
 			return true
 		})
-		for _, m := range v.Members() {
-			switch m.Standing {
+		for _, balai := range v.Members() {
+			switch balai.Standing {
 			case ledger.Active:
 				c.members++
 			case ledger.Requested:

@@ -17,11 +17,11 @@ import (
 	"time"
 )
 
-// The node's own certificate. Telephones and computers of Apple refuse one that is for
-// longer than 825 days.
+// Apple's telephones and computers refuse a certificate that is valid for more than
+// 825 days.
 const (
 	certificateFor   = 800 * 24 * time.Hour
-	certificateSpare = 30 * 24 * time.Hour // before its end it is made anew
+	certificateSpare = 30 * 24 * time.Hour // the node renews its own this long before the end
 )
 
 // certificate is the one that was configured, or one that the node makes itself: people
@@ -63,9 +63,16 @@ func makeCertificate(certFile, keyFile, addr string, now time.Time) error {
 	}
 	names, addresses := ownNames(addr)
 	template := &x509.Certificate{
-		SerialNumber: serial, Subject: pkix.Name{CommonName: names[0]}, DNSNames: names,
-		IPAddresses: addresses, NotBefore: now.Add(-24 * time.Hour), NotAfter: now.Add(certificateFor - 24*time.Hour),
-		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}, BasicConstraintsValid: true, IsCA: true,
+		SerialNumber:          serial,
+		Subject:               pkix.Name{CommonName: names[0]},
+		DNSNames:              names,
+		IPAddresses:           addresses,
+		NotBefore:             now.Add(-24 * time.Hour),
+		NotAfter:              now.Add(certificateFor - 24*time.Hour),
+		KeyUsage:              x509.KeyUsageDigitalSignature,
+		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+		BasicConstraintsValid: true,
+		IsCA:                  true,
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, &key.PublicKey, key)
 	if err != nil {
@@ -75,7 +82,10 @@ func makeCertificate(certFile, keyFile, addr string, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(keyFile, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: secret}), 0o600); err != nil {
+	if err := os.WriteFile(keyFile, pem.EncodeToMemory(&pem.Block{
+		Type:  "PRIVATE KEY",
+		Bytes: secret,
+	}), 0o600); err != nil {
 		return err
 	}
 	return os.WriteFile(certFile, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), 0o644)

@@ -76,7 +76,7 @@ func TestACertificateThatEndsIsTold(t *testing.T) {
 
 func TestOnlyAuthenticatedSuites(t *testing.T) {
 	t.Parallel()
-	p := &people{file: filepath.Join(t.TempDir(), "people.url")}
+	p := &peoplePort{file: filepath.Join(t.TempDir(), "people.url")}
 	if err := p.certify(Config{Dir: t.TempDir(), People: "127.0.0.1:0"}, time.Now()); err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func TestOnlyAuthenticatedSuites(t *testing.T) {
 		"GCM": {tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, true},
 	} {
 		here, there := net.Pipe()
-		server := tls.Server(there, p.secure())
+		server := tls.Server(there, p.tlsConfig())
 		done := make(chan error, 1)
 		go func() { done <- server.HandshakeContext(t.Context()) }()
 		err := tls.Client(here, &tls.Config{InsecureSkipVerify: true, MaxVersion: tls.VersionTLS12, CipherSuites: []uint16{tt.suite}}).HandshakeContext(t.Context())

@@ -5,52 +5,56 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"time"
 
-	"golang.org/x/sys/unix"
-
+	"serasi/node/access"
+	"serasi/node/api"
 	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/member"
 	"serasi/node/membership"
 )
 
-// console is the node and the network as its pages show them. Everybody may see
-// how the node is; what changes something is for who runs it.
-type console struct{ n *Node }
+// console serves the operator's pages. It checks the permissions that REST checks in
+// its routes.
+type console struct {
+	operations
+	folder *folder.Folder
+	member *member.Member
+}
 
 func (c console) Checkup(ctx context.Context, by casework.Actor) (casework.Checkup, error) {
-	if err := door(c).Allow(ctx, by, casework.ManageNode); err != nil {
+	if err := c.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return casework.Checkup{}, err
 	}
-	_, found := c.n.examine()
-	return found, nil
+	return c.monitor.Checkup(ctx), nil
 }
 
 func (c console) Members(ctx context.Context, by casework.Actor) ([]membership.Member, error) {
-	if err := door(c).Allow(ctx, by, casework.ManageNode); err != nil {
+	if err := c.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return nil, err
 	}
-	return roll(c).List(ctx)
+	return c.member.List(ctx)
 }
 
 func (c console) Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode) (membership.Invitation, error) {
-	if err := door(c).Allow(ctx, by, casework.ManageNode); err != nil {
+	if err := c.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return membership.Invitation{}, err
 	}
 	const validHours = 24
-	return roll(c).Invite(ctx, by, code, validHours)
+	return c.member.Invite(ctx, by, code, validHours)
 }
 
 func (c console) Motion(ctx context.Context, by casework.Actor, m membership.Matter) (membership.Motion, error) {
-	if err := cmp.Or(door(c).Allow(ctx, by, casework.ManageNode), checkSanction(m)); err != nil {
+	if err := cmp.Or(c.folder.Allow(ctx, by, casework.ManageNode), checkSanction(m)); err != nil {
 		return membership.Motion{}, err
 	}
-	return roll(c).Motion(ctx, m)
+	return c.member.Motion(ctx, m)
 }
 
 func (c console) Sign(
 	ctx context.Context, by casework.Actor, m membership.Matter, typed, signature string,
 ) (membership.Decision, error) {
-	if err := door(c).Allow(ctx, by, casework.LeaveGroup); err != nil {
+	if err := c.folder.Allow(ctx, by, casework.LeaveGroup); err != nil {
 		return membership.Decision{}, err
 	}
 	var faults []casework.Fault
@@ -64,7 +68,7 @@ func (c console) Sign(
 	if err := cmp.Or(casework.Faulty(faults...), checkSanction(m)); err != nil {
 		return membership.Decision{}, err
 	}
-	return roll(c).Sign(ctx, by, m, s)
+	return c.member.Sign(ctx, by, m, s)
 }
 
 // checkSanction refuses the acts that the pages do not offer.
@@ -75,43 +79,37 @@ func checkSanction(m membership.Matter) error {
 	return nil
 }
 
-func (c console) Backups(ctx context.Context, by casework.Actor) (casework.Backups, error) {
-	return c.n.listBackups(ctx, by)
+// auditTrail lets people read and verify the audit trail. Doing so is a line of its own.
+type auditTrail struct{ folder *folder.Folder }
+
+// Lines returns the lines that by may see, after the line about this read is durable.
+func (t auditTrail) Lines(
+	ctx context.Context, by casework.Actor, f api.LineFilter, cursor string, limit int,
+) (page casework.Page[casework.Line], err error) {
+	look := by.Did(casework.ReadAudit, "")
+	look.Case = f.Case
+	narrow := access.Filter{Case: f.Case, User: f.User}
+	err = t.folder.DB.Update(ctx, func(tx casework.Tx) error {
+		if narrow, err = t.folder.Gate().Narrow(tx, by, narrow); err != nil {
+			return err
+		}
+		return t.folder.Trail().Record(tx, look)
+	})
+	if err != nil {
+		return page, t.folder.Guard().Deny(ctx, look, err)
+	}
+	page.Items, page.Next, err = t.folder.Trail().List(t.folder.DB, narrow, cursor, limit)
+	return page, err
 }
 
-func (c console) BackUp(ctx context.Context, by casework.Actor) error { return c.n.addBackup(ctx, by) }
-
-// VerifyTrail recomputes the chain of the audit trail. The look at it is a line
-// of its own.
-func (c console) VerifyTrail(ctx context.Context, by casework.Actor) (lines uint64, head string, err error) {
-	if err := door(c).Allow(ctx, by, casework.ManageNode); err != nil {
+// VerifyTrail recomputes the chain of the audit trail.
+func (t auditTrail) VerifyTrail(ctx context.Context, by casework.Actor) (lines uint64, head string, err error) {
+	if err := t.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return 0, "", err
 	}
-	lines, head, err = c.n.trail.Verify(c.n.db, 0)
+	lines, head, err = t.folder.Trail().Verify(t.folder.DB, 0)
 	if err != nil {
 		return lines, head, err
 	}
-	line := by.Did("verify audit", "")
-	return lines, head, c.n.db.Update(ctx, func(tx casework.Tx) error { return c.n.trail.Record(tx, line) })
-}
-
-func (c console) Footprint(ctx context.Context, by casework.Actor) (f casework.Footprint, err error) {
-	if err := door(c).Allow(ctx, by, casework.ManageNode); err != nil {
-		return f, err
-	}
-	f = casework.Footprint{Since: c.n.started, Written: written(), Served: c.n.meter.Served()}
-	var use unix.Rusage
-	if unix.Getrusage(unix.RUSAGE_SELF, &use) == nil {
-		f.CPU = (time.Duration(use.Utime.Nano()) + time.Duration(use.Stime.Nano())).Seconds()
-	}
-	if b := c.n.current(); b != nil {
-		port := b.port.Stats()
-		for _, n := range port.In {
-			f.Between += n
-		}
-		for _, n := range port.Out {
-			f.Between += n
-		}
-	}
-	return f, nil
+	return lines, head, t.folder.Record(ctx, by.Did("verify audit", ""))
 }

@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -59,6 +60,19 @@ var floors = map[string][]string{
 	"federation/federationpb":    {},
 	"replication":                {"replication/ledger"},
 	"replication/ledger":         {},
+
+	"node/bench": {
+		"node/caseload", "node/casework", "node/folder", "node/member", "node/nodetest/cable", "node/search", "node/vault",
+		"federation/link", "replication", "replication/ledger",
+	},
+	"node/member": {
+		"node/access", "node/casework", "node/directory", "node/folder", "node/handoff", "node/health", "node/membership",
+		"node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
+	},
+	"node/folder": {
+		"node/access", "node/caseload", "node/casework", "node/handoff", "node/letter", "node/search", "node/store",
+		"node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
+	},
 }
 
 // forDoors are the rooms that REST and the pages may import. None of them
@@ -147,6 +161,12 @@ func TestFloorsNoticeFaults(t *testing.T) {
 		"a room without floor":    {"node/misc", `package p`},
 		"an exit inside":          {"node/store", `package p; import "os"; func f() { os.Exit(1) }`},
 		"an init":                 {"node/store", `package p; func init() {}`},
+		"a second name for Node":  {"node", `package p; type door struct{ n *Node }`},
+		"a Node among others":     {"node", `package p; type machine struct{ *Node; version string }`},
+		"a type made of Member":   {"node/member", `package p; type own Member`},
+		"a wrapped Member":        {"node", `package p; type own struct{ m *member.Member }`},
+		"a wrapped Connection":    {"node/member", `package p; type gate struct{ c *Connection }`},
+		"a second opener":         {"node/member", `package p; var db, _ = store.Open(c)`},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -236,7 +256,7 @@ func faults(room string, file *ast.File) (all []string) {
 	if slices.Contains(pure, room) {
 		all = append(all, impurities(room, file)...)
 	}
-	return append(all, habits(room, file)...)
+	return slices.Concat(all, habits(room, file), secondNames(room, file))
 }
 
 func importFaults(room, imp string, may []string) (all []string) {
@@ -271,8 +291,8 @@ func impurities(room string, file *ast.File) (all []string) {
 	return all
 }
 
-// habits finds what no room may do: end the process, or run code by being
-// imported. Only cmd ends the process.
+// habits finds what no room may do: end the process (only cmd does), open the
+// database (only node/folder does), or run code by being imported.
 func habits(room string, file *ast.File) (all []string) {
 	generated := ast.IsGenerated(file)
 	ast.Inspect(file, func(n ast.Node) bool {
@@ -282,9 +302,38 @@ func habits(room string, file *ast.File) (all []string) {
 			if ok && (pkg.Name == "os" && n.Sel.Name == "Exit" || pkg.Name == "log" && strings.HasPrefix(n.Sel.Name, "Fatal")) && !strings.HasPrefix(room, "cmd/") {
 				all = append(all, room+" must not end the process: return the error")
 			}
+			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore") && room != "node/folder" && room != "node/nodetest" {
+				all = append(all, room+" must not open the database: take a *folder.Folder")
+			}
 		case *ast.FuncDecl:
 			if n.Recv == nil && n.Name.Name == "init" && !generated {
 				all = append(all, room+" must not have an init function: a list in the room that wires")
+			}
+		}
+		return true
+	})
+	return all
+}
+
+// secondNames finds a type that holds the whole Node or Member of its own room, or
+// that only wraps a Member or a Connection. Such a type reaches everything, so a
+// reader cannot tell what it needs.
+func secondNames(room string, file *ast.File) (all []string) {
+	whole, checked := map[string]string{"node": "Node", "node/member": "Member"}[room]
+	ast.Inspect(file, func(n ast.Node) bool {
+		spec, ok := n.(*ast.TypeSpec)
+		if !ok {
+			return checked
+		}
+		parts := []*ast.Field{{Type: spec.Type}}
+		if s, ok := spec.Type.(*ast.StructType); ok {
+			parts = s.Fields.List
+		}
+		for _, part := range parts {
+			name := strings.TrimPrefix(types.ExprString(part.Type), "*")
+			wraps := len(parts) == 1 && slices.Contains([]string{"member.Member", "member.Connection", "Connection"}, name)
+			if name == whole || wraps {
+				all = append(all, fmt.Sprintf("%s is a second name for %s: give it only what it needs", spec.Name, name))
 			}
 		}
 		return true

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"strings"
 
+	"serasi/node/member"
 	"serasi/node/vault"
 	"serasi/replication/ledger"
 )
@@ -37,6 +38,23 @@ func (o OfficerKey) ID() ledger.KeyID { return ledger.KeyIDOf(o.Public()) }
 func (o OfficerKey) Sign(motion []byte) (officer, signature string) {
 	return o.ID().String(), hex.EncodeToString(ed25519.Sign(o.key, motion))
 }
+
+// SignMotion signs a motion that CheckMotion lets pass.
+func (o OfficerKey) SignMotion(m Motion) (Signature, error) {
+	if err := CheckMotion(m); err != nil {
+		return Signature{}, err
+	}
+	officer, sig := o.Sign(m.Bytes)
+	return Signature{Officer: officer, Signature: sig}, nil
+}
+
+// CheckMotion returns nil if the bytes of m are what its words say: that act, on
+// that balai or case, with those terms. An officer must not sign otherwise: an
+// attacker may control the node that wrote m.
+func CheckMotion(m Motion) error { return member.CheckMotion(m) }
+
+// MotionFingerprint is what an officer compares by telephone before signing m.
+func MotionFingerprint(m Motion) string { return m.Fingerprint() }
 
 // Lock writes the key for a file that only the passphrase opens.
 func (o OfficerKey) Lock(passphrase []byte) ([]byte, error) {
@@ -68,4 +86,19 @@ func UnlockOfficerKey(file, passphrase []byte) (OfficerKey, error) {
 		return OfficerKey{}, errors.New("the file of the officer key is damaged")
 	}
 	return OfficerKey{ed25519.NewKeyFromSeed(seed)}, nil
+}
+
+const officerPublic = "serasi-officer-public-1:"
+
+// PublicText is what an officer gives to whoever founds a federation: one line.
+func (o OfficerKey) PublicText() string { return officerPublic + hex.EncodeToString(o.Public()) }
+
+// ParseOfficerPublic reads what PublicText wrote.
+func ParseOfficerPublic(text string) ([]byte, error) {
+	rest, ok := strings.CutPrefix(strings.TrimSpace(text), officerPublic)
+	key, err := hex.DecodeString(rest)
+	if !ok || err != nil || len(key) != ed25519.PublicKeySize {
+		return nil, fmt.Errorf("this is not the public key of an officer; it begins with %s", officerPublic)
+	}
+	return key, nil
 }

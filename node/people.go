@@ -12,75 +12,67 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"time"
 
-	"serasi/node/api"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/member"
 	"serasi/node/once"
 )
 
-// people is the people's port: the pages and the REST door over HTTPS.
-type people struct {
+// peoplePort serves the pages and REST over HTTPS.
+type peoplePort struct {
 	ln     net.Listener
 	http   *http.Server
 	url    string
 	file   string // where commands on this machine find the door
 	clock  func() time.Time
 	log    *slog.Logger
-	unused unused
+	unused unusedConns
 	cert   atomic.Pointer[tls.Certificate] // in force; nil without HTTPS
 	own    atomic.Pointer[Config]          // with which the certificate in force was made; nil if it is not ours
 	// once remembers what was done, for whoever sends it again.
 	once *once.Book
 }
 
-// openPeople binds the people's port. The listener takes connections from now
-// on; they are answered by run.
-func (n *Node) openPeople() (*people, error) {
-	m := machine{n, n.cfg.Version}
-	door := door{n}
-	book := once.New(n.db, n.clock, nil)
-	rest, err := api.New(api.Config{
-		Cases: n.cases, Forms: n.cases.Forms(), Care: n.cases.Care(), Handoffs: n.desk, Directory: n.places, Partners: n.partners, Access: door, People: n.privacy, Logins: n.accounts.Sessions(), Privacy: n.privacy, Letters: n.letters, Reports: n.reports, Imports: n.exchange, Ledger: history{n}, Members: roll{n}, Own: own{n}, Node: m, Trail: lines{n}, Waits: n.cases.Waits(),
-		Replays: book, Metrics: n.meter.Handler(m.reading), Version: n.cfg.Version, Log: n.log, Clock: n.clock,
-	})
+// open binds the port, which takes connections from now on; run answers them.
+func (p *peoplePort) open(f *folder.Folder, book *once.Book, doors http.Handler, onShutdown func()) error {
+	ln, err := net.Listen("tcp", f.Config.People)
 	if err != nil {
-		return nil, fmt.Errorf("the people's port: %w", err)
+		return fmt.Errorf("open the people's port: %w", err)
 	}
-	pages, err := n.site(book)
-	if err != nil {
-		return nil, fmt.Errorf("the people's port: %w", err)
-	}
-	ln, err := net.Listen("tcp", n.cfg.People)
-	if err != nil {
-		return nil, fmt.Errorf("open the people's port: %w", err)
-	}
-	p := &people{ln: ln, once: book, url: "http://" + nearby(ln.Addr()), file: filepath.Join(n.cfg.Dir, "people.url"), clock: n.clock, log: n.log}
-	p.http = &http.Server{
-		Handler: moving(standstill, split(n.meter.Door("api", rest.Handler()), n.meter.Door("pages", pages.Handler()))), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 32 << 10,
-		ErrorLog: slog.NewLogLogger(n.log.Handler(), slog.LevelInfo),
-	}
-	p.http.ConnState = p.unused.follow
-	p.http.RegisterOnShutdown(pages.Stop)
-	if !n.cfg.InsecureHTTP {
-		p.url = "https://" + nearby(ln.Addr())
-		p.ln = tls.NewListener(ln, p.secure())
-		err = p.certify(n.cfg, n.clock())
-	} else {
+	p.once, p.file, p.clock, p.log = book, filepath.Join(f.Config.Dir, "people.url"), f.Clock, f.Log
+	if f.Config.InsecureHTTP {
+		p.ln, p.url = ln, "http://"+localAddress(ln.Addr())
 		err = p.use(nil)
+	} else {
+		p.ln, p.url = tls.NewListener(ln, p.tlsConfig()), "https://"+localAddress(ln.Addr())
+		err = p.certify(f.Config, f.Clock())
 	}
 	if err != nil {
-		return nil, errors.Join(err, p.ln.Close())
+		return errors.Join(err, p.ln.Close())
 	}
-	return p, nil
+	p.http = &http.Server{
+		Handler:           withDeadlines(standstill, doors),
+		ReadHeaderTimeout: 10 * time.Second,
+		IdleTimeout:       2 * time.Minute,
+		MaxHeaderBytes:    32 << 10,
+		ErrorLog:          slog.NewLogLogger(f.Log.Handler(), slog.LevelInfo),
+		ConnState:         p.unused.follow,
+	}
+	p.http.RegisterOnShutdown(onShutdown)
+	return nil
 }
 
-// secure takes of TLS 1.2 only what encrypts and authenticates in one step, as all of
-// TLS 1.3 does.
-func (p *people) secure() *tls.Config {
+// tlsConfig allows only the suites of TLS 1.2 with authenticated encryption, which
+// all suites of TLS 1.3 have.
+func (p *peoplePort) tlsConfig() *tls.Config {
 	return &tls.Config{
 		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return p.cert.Load(), nil },
-		MinVersion:     tls.VersionTLS12, NextProtos: []string{"h2", "http/1.1"},
+		MinVersion:     tls.VersionTLS12,
+		NextProtos:     []string{"h2", "http/1.1"},
 		CipherSuites: []uint16{
 			tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, tls.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,
 			tls.TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384, tls.TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,
@@ -90,7 +82,7 @@ func (p *people) secure() *tls.Config {
 }
 
 // certify takes the certificate that cfg names into use, or the node's own.
-func (p *people) certify(cfg Config, now time.Time) error {
+func (p *peoplePort) certify(cfg Config, now time.Time) error {
 	cert, err := certificate(cfg, now)
 	if err != nil {
 		return err
@@ -107,7 +99,7 @@ func (p *people) certify(cfg Config, now time.Time) error {
 }
 
 // renew replaces a certificate of the node's own in time.
-func (p *people) renew(now time.Time) error {
+func (p *peoplePort) renew(now time.Time) error {
 	cfg, cert := p.own.Load(), p.cert.Load()
 	if cfg == nil || cert == nil || lasts(cert.Leaf, now) {
 		return nil
@@ -115,27 +107,38 @@ func (p *people) renew(now time.Time) error {
 	return p.certify(*cfg, now)
 }
 
-// nearby is where this machine finds a listener: one for every address is at
-// none of them.
-func nearby(addr net.Addr) string {
+// localAddress is where this machine dials a listener, also one on every address.
+func localAddress(addr net.Addr) string {
 	if tcp, ok := addr.(*net.TCPAddr); ok && tcp.IP.IsUnspecified() {
 		return net.JoinHostPort("127.0.0.1", strconv.Itoa(tcp.Port))
 	}
 	return addr.String()
 }
 
+// addressed adds the address at which a link opens. If the port listens on every
+// address, that is the one of this machine in its network.
+func (p *peoplePort) addressed(l AccountLink, err error) (AccountLink, error) {
+	if err != nil {
+		return l, err
+	}
+	at := p.url
+	if tcp, ok := p.ln.Addr().(*net.TCPAddr); ok && tcp.IP.IsUnspecified() {
+		scheme, _, _ := strings.Cut(at, "://")
+		at = fmt.Sprintf("%s://%s", scheme, net.JoinHostPort(member.MachineAddress(), fmt.Sprint(tcp.Port)))
+	}
+	l.Address = at + casework.LinkPage + "#" + l.Code
+	return l, nil
+}
+
 // use takes a certificate into use, or none. Commands on this machine find the
 // door and the fingerprint of its certificate in a file: the certificate is made
 // out to the name that people type, so that its names would tell them nothing.
-func (p *people) use(cert *tls.Certificate) error {
+func (p *peoplePort) use(cert *tls.Certificate) error {
 	text := p.url + "\n"
 	if cert != nil {
 		text += fmt.Sprintf("%x\n", sha256.Sum256(cert.Certificate[0]))
 	}
-	if err := os.WriteFile(p.file+".tmp", []byte(text), 0o600); err != nil {
-		return err
-	}
-	if err := os.Rename(p.file+".tmp", p.file); err != nil {
+	if err := folder.ReplaceFile(p.file, text); err != nil {
 		return err
 	}
 	p.cert.Store(cert)
@@ -143,7 +146,7 @@ func (p *people) use(cert *tls.Certificate) error {
 }
 
 // run answers until ctx ends, and gives requests under way ten seconds.
-func (p *people) run(ctx context.Context, fail func(error)) {
+func (p *peoplePort) run(ctx context.Context, fail func(error)) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
@@ -174,25 +177,13 @@ func (p *people) run(ctx context.Context, fail func(error)) {
 	<-done
 }
 
-func (p *people) close() error {
+func (p *peoplePort) close() error {
+	if p.http == nil { // never opened
+		return nil
+	}
 	err := p.http.Close()
 	if lnErr := p.ln.Close(); lnErr != nil && !errors.Is(lnErr, net.ErrClosed) {
 		err = errors.Join(err, lnErr)
 	}
 	return errors.Join(err, os.Remove(p.file))
 }
-
-// URL is the address of the people's port.
-func (n *Node) URL() string { return n.people.url }
-
-// Addr is the address of the port between balai, or "" if the node is not a
-// member yet.
-func (n *Node) Addr() string {
-	if b := n.current(); b != nil {
-		return b.port.Addr().String()
-	}
-	return ""
-}
-
-// Code is the code of the balai.
-func (n *Node) Code() string { return string(n.id.Code) }

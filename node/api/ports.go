@@ -10,7 +10,7 @@ import (
 
 // Access knows people and decides what needs no case.
 type Access interface {
-	Door
+	Permissions
 	Accounts
 	Tokens
 	SecondFactor
@@ -18,10 +18,8 @@ type Access interface {
 	Seconds
 }
 
-// Door lets people in.
-type Door interface {
-	// Authenticate returns who a token belongs to. The error is Unknown.
-	Authenticate(ctx context.Context, bearer string) (casework.Actor, error)
+// Permissions decide about acts that concern no case.
+type Permissions interface {
 	// Allow returns nil if by may do act where no case is concerned. A refusal
 	// is in the audit trail before it is returned; it is Forbidden.
 	Allow(ctx context.Context, by casework.Actor, act casework.Action) error
@@ -50,6 +48,8 @@ type Accounts interface {
 
 // Tokens are what programs show at the door.
 type Tokens interface {
+	// Authenticate returns who a token belongs to. The error is Unknown.
+	Authenticate(ctx context.Context, bearer string) (casework.Actor, error)
 	// Issue makes a token for whoever proves to be somebody. The bearer is
 	// given out this once. The error is Unknown, TooMany, or Invalid with the
 	// fields of the token.

@@ -1,0 +1,146 @@
+package node
+
+import (
+	"context"
+	"errors"
+
+	"serasi/node/access"
+	"serasi/node/api"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/health"
+)
+
+// auth adapts the accounts to REST. It adds the status token, calls that carry a
+// password instead of a token, and the addresses of links.
+type auth struct {
+	*access.Accounts
+	folder *folder.Folder
+	meter  *health.Meter
+	people *peoplePort
+}
+
+func (a auth) Authenticate(ctx context.Context, bearer string) (casework.Actor, error) {
+	if a.folder.IsToken(bearer) {
+		return casework.Actor{Via: casework.ViaFolder}, nil
+	}
+	return a.Accounts.Authenticate(ctx, bearer)
+}
+
+func (a auth) Allow(ctx context.Context, by casework.Actor, act casework.Action) error {
+	return a.folder.Allow(ctx, by, act)
+}
+
+func (auth) NeedsStepUp(err error) bool { return access.NeedsStepUp(err) }
+
+func (a auth) Users(_ context.Context, by casework.Actor) (users []casework.User, err error) {
+	return a.Accounts.List(by)
+}
+
+func (a auth) CreateUser(ctx context.Context, by casework.Actor, in casework.NewUser) (casework.User, error) {
+	return a.Accounts.Create(ctx, by, in)
+}
+
+func (a auth) ChangeUser(
+	ctx context.Context, by casework.Actor, id casework.UserID, version uint64, p casework.UserPatch,
+) (casework.User, error) {
+	return a.Accounts.Change(ctx, by, id, version, p)
+}
+
+func (a auth) Issue(ctx context.Context, who casework.SignIn, in casework.NewToken) (string, casework.Token, error) {
+	actor, err := a.signIn(ctx, who)
+	if err != nil {
+		return "", casework.Token{}, err
+	}
+	return a.Accounts.CreateToken(ctx, actor, in)
+}
+
+func (a auth) StartSecondFactor(ctx context.Context, who casework.SignIn) (casework.SecondFactor, error) {
+	actor, err := a.signIn(ctx, who)
+	if err != nil {
+		return casework.SecondFactor{}, err
+	}
+	return a.Accounts.StartSecondFactor(ctx, actor)
+}
+
+func (a auth) ConfirmSecondFactor(
+	ctx context.Context, who casework.SignIn, first string, want casework.NewToken,
+) (recovery []string, in api.SignedIn, err error) {
+	actor, err := a.signIn(ctx, who)
+	if err != nil {
+		return nil, in, err
+	}
+	if recovery, err = a.Accounts.ConfirmSecondFactor(ctx, actor, first); err != nil {
+		return nil, in, err
+	}
+	return recovery, a.issueAfterSetup(ctx, actor, want), nil
+}
+
+// signIn lets somebody in for one call.
+func (a auth) signIn(ctx context.Context, who casework.SignIn) (casework.Actor, error) {
+	by, err := a.Accounts.SignIn(ctx, access.Credentials{
+		Login:    who.Login,
+		Password: who.Password,
+		Code:     who.Code,
+		Source:   who.Source,
+		Via:      "api",
+	})
+	countSignIn(a.meter, err)
+	return by, err
+}
+
+func (a auth) FirstLink(ctx context.Context, token string) (casework.AccountLink, error) {
+	if !a.folder.IsToken(token) { // whoever may read the folder may make the first account
+		return casework.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")
+	}
+	return a.people.addressed(a.Accounts.FirstLink(ctx))
+}
+
+func (a auth) LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (casework.AccountLink, error) {
+	return a.people.addressed(a.Accounts.LinkFor(ctx, by, id))
+}
+
+func (a auth) ClaimLink(
+	ctx context.Context, in casework.LinkClaim, want casework.NewToken,
+) (casework.Admitted, api.SignedIn, error) {
+	by, out, err := a.Accounts.ClaimLink(ctx, in)
+	if err != nil {
+		return out, api.SignedIn{}, err
+	}
+	return out, a.issueAfterSetup(ctx, by, want), nil
+}
+
+// issueAfterSetup gives a token to a user who has just set up an account or a second
+// factor. It must not fail the call, whose answer shows the recovery codes only once.
+func (a auth) issueAfterSetup(ctx context.Context, by casework.Actor, want casework.NewToken) (in api.SignedIn) {
+	bearer, token, err := a.Accounts.CreateToken(ctx, by, want)
+	if err != nil {
+		a.folder.Log.Warn("somebody who set up a second factor has to sign in again", "user", by.User, "err", err)
+		return api.SignedIn{}
+	}
+	return api.SignedIn{Bearer: bearer, Token: token}
+}
+
+// countedSessions counts the attempts to sign in on the pages.
+type countedSessions struct {
+	*access.Sessions
+	meter *health.Meter
+}
+
+func (c countedSessions) SignIn(ctx context.Context, in casework.SignIn) (string, casework.Session, error) {
+	cookie, s, err := c.Sessions.SignIn(ctx, in)
+	countSignIn(c.meter, err)
+	return cookie, s, err
+}
+
+// countSignIn counts an attempt by its outcome, unless the node itself failed.
+func countSignIn(m *health.Meter, err error) {
+	switch kind, _ := casework.Explain(err); {
+	case err == nil:
+		m.SignIn(health.SignedIn)
+	case errors.Is(err, casework.TooMany):
+		m.SignIn(health.SignInThrottled)
+	case kind != casework.Internal:
+		m.SignIn(health.SignInRefused)
+	}
+}

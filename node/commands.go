@@ -1,0 +1,117 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"io"
+
+	"serasi/node/bench"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/member"
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// The commands on a stopped node. Package member carries them out.
+
+// Init makes the data folder of the first node of a new federation: its keys,
+// the charter, the first lines of the ledger. The error is Conflict if the
+// folder holds a node already.
+func Init(ctx context.Context, cfg Config, f Founding) (Made, error) { return member.Init(ctx, cfg, f) }
+
+// Join makes the data folder of a node that was invited, and asks to be
+// admitted. Run then waits for the officers; local work is possible meanwhile.
+// Asking again with the same invitation goes on where it stopped.
+func Join(ctx context.Context, cfg Config, zone, invitation string) (Made, error) {
+	return member.Join(ctx, cfg, zone, invitation)
+}
+
+// ReadInvitation says for which balai an invitation is, and until when. It asks
+// nobody.
+func ReadInvitation(text string) (Invitation, error) {
+	inv, err := member.ParseInvitation(text)
+	return Invitation{Code: casework.BalaiCode(inv.Code), Text: text, Expires: inv.Expires}, err
+}
+
+// Fingerprint is what a newcomer and an officer compare on the telephone: ten
+// groups of four hex digits over all keys and the address of the newcomer.
+func Fingerprint(f ledger.Founding) string { return member.Fingerprint(f) }
+
+// Restore builds a node in an empty folder from a backup, with the recovery
+// identity that opens it. The node comes back as a new incarnation: it runs
+// under a new raft id and a new sealing key, is no voter, and edits nothing that
+// the ledger knows until it has asked the ledger what became of its cases.
+// Everything it had is kept; what was written after the backup is not in it.
+//
+// The federation takes a node back by its signing key. If the officers have
+// revoked that, or another took its place after the backup, the node needs an
+// invitation, draws new keys and asks to be admitted again; else invitation is
+// empty.
+func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery, invitation string) (Made, error) {
+	return member.Restore(ctx, cfg, backup, recovery, invitation)
+}
+
+// Move builds a node from a backup as Restore does, for another federation that
+// invited the balai, because that of the backup is gone.
+func Move(ctx context.Context, cfg Config, backup io.Reader, recovery, invitation string) (Made, error) {
+	return member.Move(ctx, cfg, backup, recovery, invitation)
+}
+
+// PlanReturn looks at the node in cfg.Dir, which must not run, and changes
+// nothing. A node that was never admitted can only return by an invitation.
+func PlanReturn(cfg Config, invitation string) (Return, error) {
+	return folder.Use(cfg, func(f *folder.Folder) (Return, error) { return member.PlanReturn(f, invitation) })
+}
+
+// Rejoin gives a node whose raft files are lost, rolled back or damaged, or
+// that the federation was recovered without, a new incarnation. All its cases,
+// its outbox and its keys stay. What it knows of the last days of the old group
+// it tells the federation again when it runs, and then compares its cases with
+// the ledger, before it edits any that the ledger knows.
+//
+// An invitation gives it new keys as well, see Restore.
+func Rejoin(ctx context.Context, cfg Config, invitation string) (Made, error) {
+	return folder.Use(cfg, func(f *folder.Folder) (Made, error) { return member.Rejoin(ctx, f, invitation) })
+}
+
+// PlanRecovery looks at the ledger in cfg.Dir, whose node must not run, and asks
+// the other members whether they are there. It changes nothing. The error is
+// Conflict if the federation needs no recovery, or not at this node.
+func PlanRecovery(ctx context.Context, cfg Config) (Recovery, error) {
+	return member.Recover(ctx, cfg, nil)
+}
+
+// Recover begins a new group of voters with this node alone, once k officers
+// have signed the motion of PlanRecovery. Every other node, also one that was
+// only cut off, returns as a new incarnation: see Rejoin. The errors are those
+// of PlanRecovery, and Forbidden if too few officers signed.
+func Recover(ctx context.Context, cfg Config, signatures []Signature) (Recovery, error) {
+	return member.Recover(ctx, cfg, signatures)
+}
+
+// VerifyLedger replays the ledger in a data folder, whether its node runs or
+// not, and returns how far it goes. The error says what is not true about it.
+func VerifyLedger(dir string) (Head, error) {
+	head, _, err := VerifyLedgerAt(dir, 0)
+	return head, err
+}
+
+// VerifyLedgerAt is VerifyLedger that returns the hash at an event as well, or nothing
+// if the ledger does not go so far.
+func VerifyLedgerAt(dir string, event uint64) (head Head, hash string, err error) {
+	h, e, err := replication.VerifyAt(dir, event)
+	if err != nil {
+		return Head{}, "", fmt.Errorf("verify the ledger: %w", err)
+	}
+	if e.N > 0 {
+		hash = e.Hash.String()
+	}
+	return Head{Index: h.Events, Hash: h.Head.String(), Federation: h.Federation.String()}, hash, nil
+}
+
+// FillInvented puts n invented cases into the store of a stopped node, for
+// measurements. Never use it on a folder that holds real people.
+func FillInvented(ctx context.Context, cfg Config, n int) error {
+	return bench.FillInvented(ctx, cfg, n)
+}

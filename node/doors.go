@@ -1,0 +1,115 @@
+package node
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/api"
+	"serasi/node/folder"
+	"serasi/node/once"
+	"serasi/node/web"
+)
+
+// openDoors puts REST and the pages on the people's port.
+func (n *Node) openDoors() error {
+	n.folder.WriteToken()
+	book := once.New(n.folder.DB, n.folder.Clock, nil)
+	ops := operations{n.monitor, n.backups, n.tail, auditTrail{n.folder}}
+	rest, err := n.restDoor(book, ops)
+	if err != nil {
+		return fmt.Errorf("the people's port: %w", err)
+	}
+	pages, err := n.pagesDoor(book, ops)
+	if err != nil {
+		return fmt.Errorf("the people's port: pages: %w", err)
+	}
+	count := n.monitor.meter.CountRequests
+	return n.people.open(n.folder, book, route(count("api", rest.Handler()), count("pages", pages.Handler())), pages.Stop)
+}
+
+// operations is what both doors offer to whoever runs the node.
+type operations struct {
+	*monitor
+	*backupKeeper
+	*logTail
+	auditTrail
+}
+
+func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
+	f := n.folder
+	return api.New(api.Config{
+		Cases:     n.cases,
+		Forms:     n.cases.Forms(),
+		Care:      n.cases.Care(),
+		Handoffs:  n.handoffs,
+		Directory: n.directory,
+		Partners:  n.partners,
+		Access:    auth{n.accounts, f, n.monitor.meter, n.people},
+		People:    n.privacy,
+		Logins:    n.accounts.Sessions(),
+		Privacy:   n.privacy,
+		Letters:   n.letters,
+		Reports:   n.reports,
+		Imports:   n.exchange,
+		Ledger:    n.member,
+		Members:   n.member,
+		Own:       n.member,
+		Node:      ops,
+		Trail:     ops.auditTrail,
+		Waits:     n.cases.Waits(),
+		Replays:   book,
+		Metrics:   n.monitor.meter.Handler(n.monitor.reading),
+		Version:   f.Config.Version,
+		Log:       f.Log,
+		Clock:     f.Clock,
+	})
+}
+
+func (n *Node) pagesDoor(book *once.Book, ops operations) (*web.Site, error) {
+	f := n.folder
+	return web.New(web.Config{
+		Letters:     n.letters,
+		Door:        countedSessions{n.accounts.Sessions(), n.monitor.meter},
+		Drafts:      n.cases,
+		Cases:       n.cases,
+		Forms:       n.cases.Forms(),
+		Care:        n.cases.Care(),
+		News:        inboxNews{f.DB, n.cases},
+		Accounts:    n.privacy,
+		Logins:      n.accounts.Sessions(),
+		People:      n.privacy,
+		Privacy:     n.privacy,
+		Console:     console{ops, f, n.member},
+		Handoffs:    n.handoffs,
+		Directory:   n.directory,
+		Partners:    n.partners,
+		Reports:     n.reports,
+		Imports:     n.exchange,
+		Waits:       n.cases.Waits(),
+		Once:        book,
+		Allowed:     f.Gate().Ever,
+		NeedsStepUp: access.NeedsStepUp,
+		Balai:       f.ID.Balai(),
+		Name:        folder.BalaiName(f.ID.Balai()),
+		Zone:        f.Zone,
+		Secure:      !f.Config.InsecureHTTP,
+		HSTS:        f.Config.HSTS,
+		Version:     f.Config.Version,
+		Clock:       f.Clock,
+		Log:         f.Log,
+	})
+}
+
+// route sends programs to the REST door and people to the pages.
+func route(rest, pages http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch p := r.URL.Path; {
+		case strings.HasPrefix(p, "/api/"), p == "/healthz", p == "/readyz", p == "/metrics":
+			rest.ServeHTTP(w, r)
+		default:
+			pages.ServeHTTP(w, r)
+		}
+	})
+}

@@ -1,0 +1,181 @@
+// Package folder is the data folder of a node: its settings, its root key, its
+// database, and the identity stored there.
+//
+// Only this package opens the database. A running node, or a command that works on
+// a stopped one, gets one Folder from Create, Open or Restore, passes it to whatever
+// needs it, and closes it.
+package folder
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/handoff"
+	"serasi/node/store"
+	"serasi/node/vault"
+)
+
+// A Folder is an open data folder.
+type Folder struct {
+	Config Config
+	Clock  func() time.Time
+	Log    *slog.Logger // never nil
+	Vault  *vault.Vault
+	DB     *store.DB
+
+	// ID is the identity at the time of opening; Identity reads the current one.
+	// Create leaves ID and Zone empty.
+	ID   Identity
+	Zone *time.Location
+
+	starts []time.Time       // of the node, this one included
+	token  [sha256.Size]byte // hash of the status token; zero without one
+}
+
+// Create opens a folder that holds no node yet, or one whose creation was cut
+// short. The error is Conflict if it holds a node.
+func Create(cfg Config) (*Folder, error) {
+	f, err := unlock(cfg, "unlock the keys")
+	if err != nil {
+		return nil, err
+	}
+	return f.open(nil, func() error {
+		id, err := f.Identity()
+		switch {
+		case errors.Is(err, errNoIdentity):
+			return nil
+		case err == nil && (id.Admitted || id.Invitation != ""):
+			return casework.Conflict.Because("this folder holds the node of %s already", id.Code)
+		}
+		return err
+	})
+}
+
+// Open opens the folder of a node. The database calls fatal, unless it is nil, when
+// it stops for good.
+func Open(cfg Config, fatal func(error)) (*Folder, error) {
+	f, err := unlock(cfg, "unlock the keys")
+	if err != nil {
+		return nil, err
+	}
+	return f.open(fatal, f.identify)
+}
+
+// Use checks the settings, opens the folder of a stopped node for one command, which
+// logs nothing, and closes it again.
+func Use[T any](cfg Config, command func(*Folder) (T, error)) (out T, err error) {
+	if err := cfg.Check(); err != nil {
+		return out, err
+	}
+	cfg.Log = nil
+	f, err := Open(cfg, nil)
+	if err != nil {
+		return out, err
+	}
+	out, err = command(f)
+	return out, errors.Join(err, f.Close())
+}
+
+// Close closes the database.
+func (f *Folder) Close() error { return f.DB.Close() }
+
+// unlock opens the vault, or makes one. An error of the vault begins with doing.
+func unlock(cfg Config, doing string) (*Folder, error) {
+	if err := os.MkdirAll(cfg.Dir, 0o700); err != nil {
+		return nil, fmt.Errorf("make the data folder: %w", err)
+	}
+	source, err := cfg.KeySource()
+	if err != nil {
+		return nil, err
+	}
+	keys, err := vault.Open(filepath.Join(cfg.Dir, "kek"), source)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", doing, err)
+	}
+	return &Folder{
+		Config: cfg,
+		Clock:  cfg.clock(),
+		Log:    cmp.Or(cfg.Log, slog.New(slog.DiscardHandler)),
+		Vault:  keys,
+	}, nil
+}
+
+// open opens the database, and closes it again if the first step on it fails.
+func (f *Folder) open(fatal func(error), first func() error) (_ *Folder, err error) {
+	if f.DB, err = store.Open(f.storeConfig(fatal)); err != nil {
+		return nil, fmt.Errorf("open the database: %w", err)
+	}
+	if err := first(); err != nil {
+		return nil, errors.Join(err, f.Close())
+	}
+	return f, nil
+}
+
+func (f *Folder) identify() (err error) {
+	if f.ID, err = f.Identity(); err == nil {
+		f.Zone, err = Zone(f.ID.Zone)
+	}
+	return err
+}
+
+func (f *Folder) storeConfig(fatal func(error)) store.Config {
+	c := store.Config{
+		Dir:      f.Config.Dir,
+		Vault:    f.Vault,
+		NoBackup: notInBackup,
+		Reserve:  onLowDisk,
+		MinFree:  f.Config.Tuning.MinFree,
+		Now:      f.Clock,
+		Fatal:    fatal,
+		Log:      f.Log,
+	}
+	if ask := f.Config.Tuning.System.Room; ask != nil {
+		c.Free = func(dir string) (uint64, error) {
+			free, _, err := ask(dir)
+			return free, err
+		}
+	}
+	if f.Config.Tuning.MinFree == 1 { // tests: no ballast either, and small journals
+		c.Ballast, c.Journal = -1, 1<<20
+	}
+	return c
+}
+
+// notInBackup keeps out of a backup what must not come back with it: sealing
+// keys, and the sessions of people who had signed in.
+func notInBackup(t casework.Table, owner, id string) bool {
+	return t == casework.Sessions || handoff.IsSealingKey(t, owner, id)
+}
+
+// onLowDisk reports the tables that the store writes until the disk is completely
+// full. The node must record a sign-in or a read before it allows one, and a nearly
+// full disk is no reason to keep people from their files.
+func onLowDisk(t casework.Table) bool {
+	switch t {
+	case casework.Audit, casework.AuditByCase, casework.Settings,
+		casework.Users, casework.Sessions, casework.Tokens, casework.GlassRows, casework.Notices:
+		return true
+	}
+	return false
+}
+
+// Setting reads one of the node's own rows. It leaves value alone if there is none.
+func (f *Folder) Setting(id string, value any) error {
+	return f.DB.View(func(tx casework.Tx) error {
+		_, err := tx.Get(casework.Settings, casework.NodeOwner, id, value)
+		return err
+	})
+}
+
+// SaveSetting writes one of the node's own rows.
+func (f *Folder) SaveSetting(ctx context.Context, id string, value any) error {
+	return f.DB.Update(ctx, func(tx casework.Tx) error { return tx.Put(casework.Settings, casework.NodeOwner, id, value) })
+}

@@ -1,0 +1,75 @@
+package folder
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/letter"
+	"serasi/node/search"
+	"serasi/node/store"
+	"serasi/node/vault"
+)
+
+// A restored node leaves out more numbers than a balai gives between two backups.
+// Papers with those numbers may be out, and no number may be given twice.
+const (
+	skippedCases   = 1000 // of a year
+	skippedLetters = 100  // of each register
+)
+
+// Restore fills an empty folder from a backup, which the recovery key opens, and
+// returns the folder open.
+func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (*Folder, error) {
+	f, err := unlock(cfg, "make new keys")
+	if err != nil {
+		return nil, err
+	}
+	if _, err := store.Restore(ctx, f.storeConfig(nil), backup, recovery); err != nil {
+		return nil, err
+	}
+	if f, err = f.open(nil, func() error { return f.skipNumbers(ctx) }); err != nil {
+		return nil, fmt.Errorf("skip numbers that may have been given: %w", err)
+	}
+	return f, nil
+}
+
+func (f *Folder) skipNumbers(ctx context.Context) error {
+	if err := f.identify(); err != nil {
+		return err
+	}
+	cases, err := caseload.New(f.CaseConfig(search.New()))
+	if err != nil {
+		return err
+	}
+	const why = "perhaps given after the backup from which this node was restored"
+	if err := cases.SkipNumbers(ctx, skippedCases, why); err != nil {
+		return err
+	}
+	letters, err := letter.New(f.LetterConfig())
+	if err != nil {
+		return err
+	}
+	return letters.SkipNumbers(ctx, skippedLetters, why)
+}
+
+// TryRestore restores a backup into the scratch folder cfg.Dir, under a passphrase
+// that exists only in memory, and returns when the backup was made.
+func TryRestore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (made time.Time, err error) {
+	if err := os.Mkdir(filepath.Join(cfg.Dir, "kek"), 0o700); err != nil {
+		return made, err
+	}
+	passphrase := rand.Text()
+	cfg.Key, cfg.Ask, cfg.Log = vault.KindPassphrase, func() ([]byte, error) { return []byte(passphrase), nil }, nil
+	f, err := unlock(cfg, "make keys for the test")
+	if err != nil {
+		return made, err
+	}
+	info, err := store.Restore(ctx, f.storeConfig(nil), backup, recovery)
+	return info.Made, err
+}

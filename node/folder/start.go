@@ -1,0 +1,81 @@
+package folder
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/handoff"
+)
+
+const (
+	diskID     = "disk"   // row of Settings: the disk on which this store was last open
+	startsID   = "starts" // row of Settings: the times of the last starts
+	mostStarts = 20
+)
+
+// NoticeCopy finds out whether the data folder is a copy. A copy may be of an earlier
+// day, and cases may have left since; package handoff must know before anybody
+// writes. A disk that was set back as a whole looks unchanged: only the ledger shows it.
+func (f *Folder) NoticeCopy() error {
+	mark := f.Config.Tuning.System.Disk
+	if mark == nil {
+		mark = f.DB.Birthmark
+	}
+	now, err := mark()
+	if err != nil {
+		f.Log.Warn("the disk does not say whether it is a copy", "err", err)
+		return nil
+	}
+	was := ""
+	if err := f.Setting(diskID, &was); err != nil || was == now {
+		return err
+	}
+	err = f.DB.Update(context.Background(), func(tx casework.Tx) error {
+		if was != "" {
+			f.Log.Warn("the data folder is a copy: what may have left since is not edited until the ledger was heard")
+			if err := handoff.Copied(tx); err != nil {
+				return err
+			}
+		}
+		return tx.Put(casework.Settings, casework.NodeOwner, diskID, now)
+	})
+	if err != nil {
+		return fmt.Errorf("note which disk this is: %w", err)
+	}
+	return nil
+}
+
+// NoteStart remembers that the node started. A full disk is no reason not to start,
+// because people can still read.
+func (f *Folder) NoteStart(at time.Time) error {
+	var starts []time.Time
+	if err := f.Setting(startsID, &starts); err != nil {
+		return fmt.Errorf("read the starts of this node: %w", err)
+	}
+	starts = append(starts, at.UTC())
+	f.starts = starts[max(0, len(starts)-mostStarts):]
+	if err := f.SaveSetting(context.Background(), startsID, f.starts); err != nil {
+		f.Log.Warn("the start of this node is not noted", "err", err)
+	}
+	return nil
+}
+
+// ForgetStart takes the last start back. A node that stops on purpose calls it, so
+// that only crashes count as a sign of trouble.
+func (f *Folder) ForgetStart() {
+	if err := f.SaveSetting(context.Background(), startsID, f.starts[:max(0, len(f.starts)-1)]); err != nil {
+		f.Log.Warn("a start is counted that is no sign of trouble", "err", err)
+	}
+}
+
+// StartsSince counts the starts after t, this one included.
+func (f *Folder) StartsSince(t time.Time) (count int) {
+	for _, at := range f.starts {
+		if at.After(t) && !at.After(f.Clock()) {
+			count++
+		}
+	}
+	return count
+}

@@ -1,0 +1,148 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"runtime/debug"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/handoff"
+	"serasi/node/member"
+	"serasi/node/search"
+)
+
+// housekeeper does the slow work in the background of a node.
+type housekeeper struct {
+	folder   *folder.Folder
+	member   *member.Member
+	index    *search.Index
+	cases    *caseload.Cases
+	handoffs *handoff.Desk
+	privacy  *access.Privacy
+	found    *findings
+}
+
+// findings are what the housekeeper tells the monitor.
+type findings struct {
+	indexed atomic.Bool  // every readable case can be found
+	damage  atomic.Int64 // faults that the last reading of the database found
+}
+
+// orphanAge is how old a file without a row must be before the node removes it. At
+// most one transaction lies between a file and its row, so a day is plenty.
+const orphanAge = 24 * time.Hour
+
+// scrubEvery is how often the node reads and decrypts all it has. The database has no
+// checksums, and damage should show before somebody needs the row.
+const scrubEvery = 7 * 24 * time.Hour
+
+// buildIndex reads all cases into the search index.
+func (h housekeeper) buildIndex(ctx context.Context) {
+	if err := h.cases.Rebuild(ctx, nil); err != nil && ctx.Err() == nil {
+		h.folder.Log.Error("not every case can be found", "err", err) // work on all others goes on
+		h.scrub(ctx)
+	}
+	h.found.indexed.Store(ctx.Err() == nil)
+	// Reading every person took memory that is not needed again.
+	if h.index.Len() > 1000 {
+		debug.FreeOSMemory()
+	}
+}
+
+// run removes orphaned files and old drafts once a day, and replaces an old TLS key.
+// Once a week, and after a crash, it reads the whole database.
+func (h housekeeper) run(ctx context.Context) {
+	scrubbed := time.Now()
+	if err := h.privacy.FinishErasures(ctx); err != nil && ctx.Err() == nil {
+		h.folder.Log.Error("an erasure could not be finished", "err", err)
+	}
+	if h.folder.DB.Stats().Unclean {
+		h.scrub(ctx)
+	} else {
+		h.checkAltered()
+	}
+	for every := time.NewTicker(orphanAge); ; {
+		if err := h.sweep(); err != nil && ctx.Err() == nil {
+			h.folder.Log.Error("orphaned files could not be swept", "err", err)
+		}
+		if _, err := h.cases.SweepDrafts(ctx); err != nil && ctx.Err() == nil {
+			h.folder.Log.Error("old drafts could not be swept", "err", err)
+		}
+		if err := h.member.RotateIfOld(ctx); err != nil && ctx.Err() == nil {
+			h.folder.Log.Error("an old key could not be replaced", "err", err)
+		}
+		if time.Since(scrubbed) > scrubEvery {
+			h.scrub(ctx)
+			scrubbed = time.Now()
+		}
+		select {
+		case <-ctx.Done():
+			every.Stop()
+			return
+		case <-every.C:
+		}
+	}
+}
+
+// scrub reads everything once and remembers what does not open.
+func (h housekeeper) scrub(ctx context.Context) {
+	r, err := h.folder.DB.Check(ctx)
+	switch {
+	case err != nil && ctx.Err() == nil:
+		h.folder.Log.Error("the database could not be read through", "err", err)
+	case err == nil && !r.Sound():
+		h.folder.Log.Error("the database is damaged", "faults", r.Faults)
+		h.found.damage.Store(int64(len(r.Faults)))
+	case err == nil:
+		h.found.damage.Store(0)
+	}
+}
+
+// checkAltered looks whether somebody changed the database while the node was off.
+func (h housekeeper) checkAltered() {
+	switch places, err := h.folder.DB.Altered(); {
+	case err != nil:
+		h.folder.Log.Error("the database could not be compared with what was written last", "err", err)
+	case places > 0:
+		h.folder.Log.Error("the database was changed while the node was off: rows are older than they were, or missing", "places", places)
+		h.found.damage.Store(int64(places))
+	}
+}
+
+func (h housekeeper) sweep() error {
+	// The names are read before the files are listed, and younger files are left
+	// alone, so that a file whose row comes in between is safe.
+	named := map[string]bool{}
+	err := h.folder.DB.View(func(tx casework.Tx) error {
+		return tx.All(casework.Documents, func(_, _ string, decode func(any) error) (bool, error) {
+			var d casework.Document
+			err := decode(&d)
+			named[d.Blob] = true
+			return true, err
+		})
+	})
+	if err != nil {
+		return fmt.Errorf("list the documents: %w", err)
+	}
+	if err := h.handoffs.Blobs(func(name string) { named[name] = true }); err != nil {
+		return fmt.Errorf("list the packets: %w", err)
+	}
+	gone, err := h.folder.DB.SweepBlobs(func(name string) bool { return named[name] }, orphanAge)
+	if err != nil {
+		return err
+	}
+	// Packets on their way are named after handoffs, and package handoff drops them
+	// itself; a transfer that never comes back to life leaves one for 180 days.
+	keep := func(name string) bool { return !strings.HasPrefix(name, "in-") && !strings.HasPrefix(name, "out-") }
+	stale, err := h.folder.DB.SweepPackets(keep, 180*24*time.Hour)
+	if gone+stale > 0 {
+		h.folder.Log.Info("orphaned files swept", "blobs", gone, "packets", stale)
+	}
+	return err
+}

@@ -1,0 +1,304 @@
+package member
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"serasi/federation"
+	"serasi/federation/link"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/health"
+	"serasi/node/membership"
+	"serasi/replication/ledger"
+)
+
+// Relocate tells the federation a new address, after another balai has dialled it.
+// That also works while the others have a wrong one, because this node dials them.
+func (m *Member) Relocate(ctx context.Context, by casework.Actor, address string) (membership.Membership, error) {
+	var out membership.Membership
+	if err := m.folder.Allow(ctx, by, casework.ManageNode); err != nil {
+		return out, err
+	}
+	if err := link.CheckAddr(address); err != nil {
+		return out, casework.Faulty(casework.Fault{
+			Field: "address",
+			Words: "is not host:port that other balai can dial",
+		})
+	}
+	c, err := m.connected()
+	if err == nil {
+		out, err = c.membership()
+	}
+	if err != nil {
+		return out, err
+	}
+	if out.Address == address && c.port.Advertised() == address {
+		return out, casework.Conflict.Because("the federation has this address already")
+	}
+	if err := c.checkAddress(ctx, address); err != nil {
+		return out, err
+	}
+	if err := m.record(ctx, by, "relocate"); err != nil {
+		return out, err
+	}
+	before := c.port.Advertised()
+	if !c.useAddress(address, func(id *folder.Identity) { id.Given, id.Overruled = "", c.cfg.Advertise }) {
+		return out, casework.Unavailable.Because("the address could not be kept on this node")
+	}
+	if _, err = c.tellAddress(ctx); err != nil && !errors.Is(err, casework.Unavailable) { // the ledger will never take it
+		c.useAddress(before, func(*folder.Identity) {})
+		return out, err
+	}
+	c.reopen("others dial it at another address now") // keepAddress then tells the ledger, if need be
+	return c.membership()
+}
+
+// checkAddress asks other balai whether an address leads to this node, before it counts.
+func (c *Connection) checkAddress(ctx context.Context, address string) error {
+	gossip := c.gossip.Load()
+	if gossip == nil {
+		return casework.Unavailable.Because("this node is not ready yet")
+	}
+	switch t := gossip.Try(ctx, address); {
+	case len(t.Found) > 0 || t.Members == 0:
+		return nil
+	case len(t.Lost) > 0:
+		slices.Sort(t.Lost)
+		return casework.Faulty(casework.Fault{
+			Field: "address",
+			Words: fmt.Sprintf("does not lead here: %s dialled it and did not find this node; the old address stays", strings.Join(t.Lost, ", ")),
+		})
+	case t.Silent > 0:
+		c.log.Warn("no other balai could try the new address of this node: their programs are older, or they are told to dial elsewhere", "address", address)
+		return nil
+	default:
+		return casework.Unavailable.Because("no other balai can be reached from here to try the address; the old one stays")
+	}
+}
+
+// addressState is what other balai found when they dialled this node as a trial.
+type addressState struct {
+	telling sync.Mutex // held by tellAddress, so that an older address cannot overtake a newer one
+
+	mu      sync.Mutex // guards what follows
+	lost    []string   // balai that did not find the node at its current address
+	refused string     // address of the settings that does not count, because nobody found the node there
+}
+
+func (a *addressState) note(lost []string) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.lost = lost
+}
+
+func (a *addressState) refuse(addr string) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.refused = addr
+}
+
+func (a *addressState) facts(at string) *health.Address {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return &health.Address{At: at, Lost: len(a.lost), Refused: a.refused}
+}
+
+// keepAddress makes sure that other balai find this node while it runs. An address
+// counts once another balai has reached the node there. If that fails, the machine has
+// moved or somebody mistyped, and the node tries the addresses it seems to have now.
+func (c *Connection) keepAddress() {
+	for {
+		sure := c.settleAddress()
+		told, err := c.tellAddress(c.done)
+		if err != nil && c.done.Err() == nil {
+			c.log.Info("the ledger does not have the address of this node yet", "err", err)
+		}
+		if c.reopening.Load() {
+			return
+		}
+		wait := 720 * c.retryInterval() // an hour
+		switch {
+		case !sure || !told:
+			wait = c.retryInterval()
+		case c.ledger.Status().Leader == "":
+			wait = 6 * c.retryInterval()
+		}
+		if !c.awaitNextTrial(wait) {
+			return
+		}
+	}
+}
+
+// awaitNextTrial waits, but ends early if the node loses its leader or the members
+// change: both are reasons to try again. It returns false when the connection ends.
+func (c *Connection) awaitNextTrial(wait time.Duration) bool {
+	members := len(c.port.Registry().Peers())
+	for end := time.Now().Add(wait); pause(c.done, min(wait, 6*c.retryInterval())); {
+		if !time.Now().Before(end) || c.ledger.Status().Leader == "" || len(c.port.Registry().Peers()) != members {
+			return true
+		}
+	}
+	return false
+}
+
+// settleAddress tries the address that the operator wants, then the current one, then
+// guesses. It reports whether one works.
+func (c *Connection) settleAddress() bool {
+	gossip := c.gossip.Load()
+	id, err := c.folder.Identity()
+	if err != nil || gossip == nil {
+		return false
+	}
+	now := c.port.Advertised()
+	setting := c.cfg.Advertise
+	if setting == id.Overruled {
+		setting = ""
+	}
+	c.address.refuse("")
+	for _, want := range []string{setting, id.Given} {
+		if want == "" || want == now {
+			continue
+		}
+		switch t := gossip.Try(c.done, want); {
+		case reachesUs(t):
+			return c.useAddress(want, func(id *folder.Identity) {
+				if id.Given = ""; want == setting {
+					id.Overruled = ""
+				}
+			})
+		case len(t.Lost) > 0 && want == setting:
+			c.address.refuse(want)
+		}
+	}
+	t := gossip.Try(c.done, now)
+	if reachesUs(t) {
+		c.address.note(nil)
+		return true
+	}
+	if len(t.Lost) == 0 {
+		return false // nobody could be asked
+	}
+	for _, guess := range c.guesses(now, t.Seen) {
+		if len(gossip.Try(c.done, guess).Found) > 0 {
+			c.log.Warn("nobody found this node at its address, so it has another one now", "before", now, "now", guess)
+			return c.useAddress(guess, func(id *folder.Identity) {
+				if id.Given == "" {
+					id.Given = now
+				}
+			})
+		}
+	}
+	c.address.note(t.Lost)
+	return false
+}
+
+// reachesUs reports whether a trial speaks for an address. If no other balai exists or
+// can tell, the node believes the operator: older programs do not know the question.
+func reachesUs(t federation.Trial) bool {
+	return len(t.Found) > 0 || t.Members == 0 || len(t.Lost) == 0 && t.Silent > 0
+}
+
+// guesses are the addresses under which this machine might be found: as its settings
+// have it, and as others see where it calls from.
+func (c *Connection) guesses(now string, seen []string) (all []string) {
+	add := func(host, port string) {
+		if addr := net.JoinHostPort(host, port); host != "" && addr != now && !slices.Contains(all, addr) {
+			all = append(all, addr)
+		}
+	}
+	own := advertised(c.cfg)
+	if own != now {
+		all = append(all, own)
+	}
+	_, listen, _ := net.SplitHostPort(c.cfg.Listen)
+	_, before, _ := net.SplitHostPort(now)
+	add(MachineAddress(), listen)
+	for _, host := range seen {
+		add(host, listen)
+		add(host, before) // a router may lead another port here
+	}
+	return all[:min(len(all), 6)]
+}
+
+// useAddress makes an address the one in force. The others hear it at once from this node
+// itself; the ledger follows.
+func (c *Connection) useAddress(addr string, change func(*folder.Identity)) bool {
+	err := c.folder.ChangeIdentity(context.WithoutCancel(c.done), func(id *folder.Identity) { change(id); id.Advertise = addr })
+	if err == nil {
+		err = c.port.Advertise(addr)
+	}
+	if err != nil {
+		c.log.Error("the new address of this node does not count yet", "err", err)
+		return false
+	}
+	c.address.note(nil)
+	c.address.refuse("")
+	if gossip := c.gossip.Load(); gossip != nil {
+		gossip.Speak()
+	}
+	return true
+}
+
+// tellAddress brings the address of this node into the ledger if it has another, and
+// reports whether it is there.
+func (c *Connection) tellAddress(ctx context.Context) (told bool, err error) {
+	c.address.telling.Lock()
+	defer c.address.telling.Unlock()
+	at, known := c.port.Advertised(), false
+	err = c.ledger.View(func(v ledger.View) error {
+		m, ok := v.Member(c.id.Code)
+		known = ok && m.Raft == c.id.Raft && m.Standing == ledger.Active
+		told = known && m.Addr == at
+		return nil
+	})
+	if !known || told || err != nil || c.reopening.Load() {
+		return told, err
+	}
+	err = c.announce(ctx, c.id.Code, ledger.Relocate, &ledger.RelocateBody{Addr: at})
+	return err == nil, err
+}
+
+// applyAddress takes the address from the settings, unless the operator has overruled
+// exactly that one with Relocate.
+func applyAddress(id *folder.Identity, setting string) {
+	if setting != "" && setting != id.Overruled {
+		id.Advertise, id.Overruled = setting, ""
+	}
+}
+
+// advertised is the address the node tells others.
+func advertised(cfg folder.Config) string {
+	if cfg.Advertise != "" {
+		return cfg.Advertise
+	}
+	host, port, err := net.SplitHostPort(cfg.Listen)
+	if ip := net.ParseIP(host); err != nil || host != "" && !ip.IsUnspecified() {
+		return cfg.Listen
+	}
+	return net.JoinHostPort(MachineAddress(), port)
+}
+
+// MachineAddress returns the IP address of this machine towards the world, or on its
+// local network. A node that listens on every address must not advertise 0.0.0.0.
+func MachineAddress() string {
+	if conn, err := net.Dial("udp", "192.0.2.1:9"); err == nil { // looks up the way there, and sends nothing
+		defer func() { _ = conn.Close() }()
+		if at, ok := conn.LocalAddr().(*net.UDPAddr); ok {
+			return at.IP.String()
+		}
+	}
+	all, _ := net.InterfaceAddrs()
+	for _, a := range all {
+		if at, ok := a.(*net.IPNet); ok && at.IP.IsGlobalUnicast() {
+			return at.IP.String()
+		}
+	}
+	return "127.0.0.1"
+}

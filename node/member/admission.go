@@ -1,0 +1,211 @@
+package member
+
+import (
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"time"
+
+	"serasi/federation/link"
+	"serasi/federation/rpc"
+	"serasi/node/casework"
+	"serasi/node/membership"
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// Invite lets one balai ask to join. The node does not keep the text.
+func (m *Member) Invite(
+	ctx context.Context, by casework.Actor, code casework.BalaiCode, hours int,
+) (membership.Invitation, error) {
+	c, err := m.connected()
+	if err != nil {
+		return membership.Invitation{}, err
+	}
+	if !ledger.NodeID(code).Valid() {
+		return membership.Invitation{}, casework.Faulty(casework.Fault{
+			Field: "code",
+			Words: "must be 3 to 8 capital letters and digits, a letter first",
+		})
+	}
+	expires := m.clock().Add(time.Duration(hours) * time.Hour).Truncate(time.Minute)
+	self, err := m.id.TLSKey()
+	if err != nil {
+		return membership.Invitation{}, err
+	}
+	inv := rpc.Invitation{
+		Federation: m.id.Federation,
+		Inviter:    string(m.id.Code),
+		Endpoints:  []string{c.port.Advertised()},
+		Pin:        self.Key(),
+		Seed:       rpc.NewSeed(),
+		Code:       string(code),
+		Expires:    expires,
+	}
+	text, err := inv.Encode()
+	if err != nil {
+		return membership.Invitation{}, fmt.Errorf("write the invitation: %w", err)
+	}
+	body := &ledger.InviteBody{Key: inv.Key(), Expires: ledger.At(expires)}
+	if err := m.record(ctx, by, "invite"); err != nil {
+		return membership.Invitation{}, err
+	}
+	if err := c.announce(ctx, ledger.NodeID(code), ledger.Invite, body); err != nil {
+		return membership.Invitation{}, err
+	}
+	return membership.Invitation{Code: code, Text: text, Expires: expires}, nil
+}
+
+// ParseInvitation reads the text of an invitation. The error is Invalid.
+func ParseInvitation(text string) (rpc.Invitation, error) {
+	inv, err := rpc.ParseInvitation(text)
+	if err != nil {
+		return inv, casework.Faulty(casework.Fault{
+			Field: "invitation",
+			Words: "is not an invitation, or not a whole one",
+		})
+	}
+	return inv, nil
+}
+
+// joinEntry is what a newcomer sends: its entry, and the one-time key's
+// signature that every member will check in the ledger.
+func joinEntry(inv rpc.Invitation, entry ledger.Founding) []byte {
+	sig := inv.Sign(ledger.RequestBytes(inv.Federation, entry))
+	return append(sig[:], entry.Encode()...)
+}
+
+func splitJoinEntry(b []byte) (sig [ed25519.SignatureSize]byte, entry ledger.Founding, err error) {
+	if len(b) < len(sig) {
+		return sig, entry, ledger.ErrMalformed
+	}
+	copy(sig[:], b)
+	entry, err = ledger.DecodeFounding(b[len(sig):])
+	return sig, entry, err
+}
+
+// joinService answers newcomers at the node that invited them.
+type joinService struct {
+	ledger  *replication.Log
+	propose func(context.Context, ledger.Command) (ledger.Result, error)
+}
+
+// Join files a request in the ledger, which judges it. The newcomer gets the same
+// kind of error for every final refusal.
+func (s joinService) Join(ctx context.Context, r rpc.JoinRequest) (rpc.JoinReply, error) {
+	sig, entry, err := splitJoinEntry(r.Entry)
+	if err != nil || string(entry.Code) != r.Code {
+		return rpc.JoinReply{}, rpc.Invalid.Because("the entry is malformed")
+	}
+	if _, err := link.CheckCertificate(r.Code, entry.TLS); err != nil || string(entry.TLS) != string(r.Certificate) {
+		return rpc.JoinReply{}, rpc.Invalid.Because("the entry carries another certificate")
+	}
+	reply, filed, err := s.standing(entry.Code, entry)
+	if err != nil || filed {
+		return reply, err
+	}
+	res, err := s.propose(ctx, ledger.Command{
+		Act:     ledger.Request,
+		Subject: ledger.MemberOf(entry.Code),
+		Body:    &ledger.RequestBody{Entry: entry, Key: r.Invitation, Sig: sig},
+	})
+	if err != nil {
+		return rpc.JoinReply{}, toPeer(err)
+	}
+	if res.Refused != ledger.NotRefused {
+		return rpc.JoinReply{}, rpc.Forbidden.Because("the ledger refused: %s", res.Refused)
+	}
+	reply, _, err = s.standing(entry.Code, entry)
+	return reply, err
+}
+
+// Progress says how a request stands.
+func (s joinService) Progress(_ context.Context, r rpc.JoinRequest) (rpc.JoinReply, error) {
+	var found ledger.Founding
+	err := s.ledger.View(func(v ledger.View) error {
+		m, ok := v.Member(ledger.NodeID(r.Code))
+		switch {
+		case ok && m.Pending != nil && string(m.Pending.TLS) == string(r.Certificate):
+			found = *m.Pending
+		case ok && m.Standing == ledger.Active && len(m.TLS) > 0 && string(m.TLS[0]) == string(r.Certificate):
+			found = ledger.Founding{Code: m.Code, TLS: m.TLS[0]}
+		default:
+			return rpc.NotFound.Because("no such request")
+		}
+		return nil
+	})
+	if err != nil {
+		return rpc.JoinReply{}, err
+	}
+	reply, _, err := s.standing(ledger.NodeID(r.Code), found)
+	return reply, err
+}
+
+// standing says how the request of one newcomer stands, and whether it is filed.
+func (s joinService) standing(code ledger.NodeID, entry ledger.Founding) (reply rpc.JoinReply, filed bool, err error) {
+	err = s.ledger.View(func(v ledger.View) error {
+		realm, ok := v.Realm()
+		if !ok {
+			return rpc.Unavailable.Because("not ready")
+		}
+		reply.Genesis, reply.Needed, reply.State = realm.ID, int(realm.K), rpc.JoinWaiting
+		m, _ := v.Member(code)
+		if m.Pending != nil && string(m.Pending.Encode()) == string(entry.Encode()) {
+			filed = true
+			reply.Approved = approvalsToJoin(v, m)
+			return nil
+		}
+		if m.Standing == ledger.Active && len(m.TLS) > 0 && string(m.TLS[0]) == string(entry.TLS) {
+			filed, reply.State = true, rpc.JoinAdmitted
+			reply.Peers = activePeers(v.Members())
+		}
+		return nil
+	})
+	return reply, filed, err
+}
+
+// approvalsToJoin counts the officers who have signed the pending request of m.
+func approvalsToJoin(v ledger.View, m ledger.Member) int {
+	content := ledger.ContentOf(&ledger.ActivateBody{Entry: *m.Pending})
+	return len(v.Approvals(v.MotionFor(ledger.Activate, ledger.MemberOf(m.Code), content)))
+}
+
+// AwaitAdmission asks the inviter about this node's request until the officers have
+// admitted it, and then connects. For an admitted node it returns at once.
+func (m *Member) AwaitAdmission(ctx context.Context) error {
+	if m.Connection() != nil {
+		return nil
+	}
+	inv, err := rpc.ParseInvitation(m.id.Invitation)
+	if err != nil {
+		return errors.New("this node was never admitted and holds no invitation: make it anew")
+	}
+	self, err := m.id.TLSKey()
+	if err != nil {
+		return err
+	}
+	for {
+		reply, err := rpc.JoinProgress(ctx, self, inv)
+		switch {
+		case err != nil && ctx.Err() == nil:
+			m.log.Info("the inviting balai cannot be asked", "err", err)
+		case err == nil && reply.State == rpc.JoinAdmitted:
+			return m.admitted(ctx, reply)
+		}
+		if !pause(ctx, m.retryInterval()) {
+			return nil
+		}
+	}
+}
+
+// admitted stores the members that the inviter named, and connects to them.
+func (m *Member) admitted(ctx context.Context, reply rpc.JoinReply) error {
+	id := m.id
+	id.Admitted, id.Invitation, id.Introduced = true, "", storedPeers(reply.Peers)
+	if err := m.folder.SaveIdentity(ctx, id); err != nil {
+		return err
+	}
+	m.log.Info("admitted to the federation", "members", len(reply.Peers))
+	return m.connect(id)
+}

@@ -1,0 +1,33 @@
+// Package member is this balai as a member of the federation: how it gets its keys,
+// how the others come to trust them, and how that trust changes and ends.
+//
+// A node has three keys. It signs commands and letters with its signing key, shows
+// its TLS key to other nodes, and opens what they send with its sealing key, which
+// package handoff keeps. The ledger says which keys are in force.
+//
+// Read the files in the order of the life of a key:
+//
+//	init.go        the node draws its keys, and founds a federation or asks to join one
+//	admission.go   a member invites it and files its request; the newcomer waits
+//	motions.go     officers admit it; later they may suspend or revoke it
+//	signing.go     what an officer checks before signing
+//	connection.go  the admitted node opens port, ledger and gossip
+//	trust.go       each node trusts the keys in the ledger, and cuts off revoked ones
+//	rotate.go      the node replaces a key
+//	restore.go     it returns from a backup, or with new keys after a revocation
+//	rejoin.go      it returns after it lost its raft files
+//	renew.go       it tells the ledger that it has returned
+//	recover.go     one survivor goes on after most voters are lost
+//	leave.go       the balai leaves
+//
+// Init, Join, Restore, Move, Rejoin and Recover work on a stopped node. A running node
+// has one Member, which has a Connection once the officers have admitted it. The other
+// files serve these two:
+//
+//	member.go, pending.go  the Member, and its ledger before the admission
+//	propose.go             how a command gets into the ledger
+//	address.go             where others dial this node
+//	peers.go, gossip.go    calls between nodes, and what they tell each other unasked
+//	views.go, impact.go    members, history and the effect of a motion, for people
+//	facts.go               what the health checks know of the federation
+package member

@@ -1,0 +1,126 @@
+package member
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"serasi/federation"
+	"serasi/node/casework"
+	"serasi/node/handoff"
+	"serasi/node/health"
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// AddFacts adds the node's part in the ledger, and what it knows of the others.
+func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
+	st := c.ledger.Status()
+	f.Disk.AppendP99, f.Disk.Hanging = st.Fsync.P99, max(f.Disk.Hanging, st.Hanging)
+	ahead, known := c.ClockSkew()
+	f.Clock.Ahead, f.Clock.Known, f.Clock.Refuses = ahead, known, st.Skewed
+	g := &health.Group{
+		Halted:     st.Halted,
+		Superseded: st.Halted == replication.ErrSuperseded.Error(),
+		Replaced:   st.Halted == replication.ErrReplaced.Error(),
+		Newer:      st.Newer,
+		Diverged:   st.Diverge,
+		Leader:     casework.BalaiCode(st.Leader),
+		Term:       st.Term,
+		Votes:      st.Voter,
+		Event:      st.Event,
+		Applied:    -1,
+		Restoring:  handoffs.Restoring,
+		Foreign:    handoffs.Diverged,
+	}
+	if st.Time != 0 {
+		g.Applied = casework.Since(f.Now, st.Time.Time())
+	}
+	if st.Commit > st.Applied {
+		g.Lag = st.Commit - st.Applied
+	}
+	f.Group, f.Peers, f.Up, f.Address = g, []health.Peer{}, time.Since(c.since), c.address.facts(c.port.Advertised())
+	raft := map[ledger.NodeID]replication.Peer{}
+	for _, p := range st.Peers {
+		raft[p.Code] = p
+	}
+	for _, p := range c.peers() {
+		x := health.Peer{
+			Code:      casework.BalaiCode(p.ID),
+			Ledger:    -1,
+			Gossip:    -1,
+			Leads:     string(st.Leader) == p.ID,
+			Alive:     p.State != federation.Away,
+			RoundTrip: p.RoundTrip,
+			Clock:     p.Clock,
+			Event:     p.Position.Event,
+			Degraded:  p.Position.Flags&federation.Degraded != 0,
+			Address:   p.Addr,
+			Odd:       slices.Contains(st.Odd, p.ID),
+			Forgot:    slices.Contains(st.Regress, p.ID),
+			Refuses:   c.port.Refuses(p.ID),
+			Deserted:  c.port.Deserted(p.ID),
+			Version:   c.versionOf(ledger.NodeID(p.ID)),
+		}
+		if !p.LastHeard.IsZero() {
+			x.Gossip = p.Quiet
+		}
+		x.MissedBy, x.Missed = missedBy(p, st)
+		if r, in := raft[ledger.NodeID(p.ID)]; in {
+			x.Voter, x.Ledger, x.Match = r.Voter, r.Age, r.Match
+		}
+		if x.Leads && st.LastContact >= 0 {
+			x.Ledger = st.LastContact
+		}
+		g.Newest = max(g.Newest, x.Event)
+		f.Peers = append(f.Peers, x)
+	}
+	g.Keyless = c.hasStaleKey()
+	c.countVoters(st, f)
+}
+
+// hasStaleKey reports whether the ledger lists another signing key than the node has.
+// That happens when somebody sets the disk back to a day before a rotation.
+func (c *Connection) hasStaleKey() bool {
+	for _, m := range c.members() {
+		if m.Code == c.id.Code {
+			return m.SignKey() != nil && !bytes.Equal(m.SignKey(), c.public)
+		}
+	}
+	return false
+}
+
+// countVoters counts the voters and the reachable ones by the rule of the health
+// checks. It adds the telephone number of each balai that people may have to call.
+func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
+	if st.Voter {
+		f.Group.Voters, f.Group.Reachable = 1, 1
+	}
+	for i := range f.Peers {
+		p := &f.Peers[i]
+		silent := p.Silent(*f)
+		if silent || p.Degraded {
+			p.Phone = c.rooms.Directory.Phone(p.Code)
+		}
+		if p.Voter {
+			f.Group.Voters++
+			if !silent {
+				f.Group.Reachable++
+			}
+		}
+	}
+}
+
+// missedBy says who misses a voter, and for how long: the leader, which hears all
+// voters, or without one the voter that heard it last.
+func missedBy(p federation.Peer, st replication.Status) (by casework.BalaiCode, silent time.Duration) {
+	if st.Leader != "" {
+		return casework.BalaiCode(st.Leader), p.Missed[string(st.Leader)]
+	}
+	for who, age := range p.Missed {
+		if by == "" || age < silent {
+			by, silent = casework.BalaiCode(who), age
+		}
+	}
+	return by, silent
+}

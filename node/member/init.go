@@ -1,0 +1,230 @@
+package member
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"serasi/federation/link"
+	"serasi/federation/rpc"
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/handoff"
+	"serasi/node/membership"
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// Founding describes the first node of a new federation.
+type Founding struct {
+	Code     string   // of the balai
+	Zone     string   // WIB, WITA or WIT
+	Officers [][]byte // public keys of the officers
+	K        int      // officers who must sign
+	Seats    int      // voters to grow to; 0 means 5
+
+	// Backup, which Recovery opens, is of a balai whose federation is gone or never
+	// had a second member. The new federation begins with its cases, and Code and
+	// Zone come from the backup.
+	Backup   io.Reader
+	Recovery string
+}
+
+func (f *Founding) check() error {
+	var faults []casework.Fault
+	blame := func(bad bool, field, words string) {
+		if bad {
+			faults = append(faults, casework.Fault{Field: field, Words: words})
+		}
+	}
+	if f.Seats == 0 {
+		f.Seats = 5
+	}
+	if f.Backup == nil {
+		blame(!ledger.NodeID(f.Code).Valid(), "code", "must be 3 to 8 capital letters and digits, a letter first")
+		_, err := folder.Zone(f.Zone)
+		blame(err != nil, "zone", "must be WIB, WITA or WIT")
+	}
+	blame(len(f.Officers) == 0, "officer", "name at least one officer key")
+	blame(f.K < 1 || f.K > len(f.Officers), "k", "must be at least 1 and at most the number of officers")
+	blame(f.Seats%2 == 0 || f.Seats < 1 || f.Seats > 7, "seats", "must be 1, 3, 5 or 7")
+	for _, o := range f.Officers {
+		blame(len(o) != ed25519.PublicKeySize, "officer", "is not the public key of an officer")
+	}
+	return casework.Faulty(faults...)
+}
+
+// Made describes the node that a command has made.
+type Made struct {
+	Code        string
+	Federation  string // id, hex
+	Fingerprint string // of what officers approve, to be read out on the telephone; joiners only
+	FirstCode   string // one-time code that makes the first account
+	Address     string // that other balai dial
+}
+
+// NewIdentity draws the signing key, the TLS key and the raft id of a node.
+func NewIdentity(code ledger.NodeID, zone, advertise string, now time.Time) (id folder.Identity, err error) {
+	id = folder.Identity{
+		Code:        code,
+		Zone:        zone,
+		Sign:        newSigningKey(),
+		Incarnation: 1,
+		Advertise:   advertise,
+		Created:     now,
+	}
+	_, _ = rand.Read(id.Raft[:])
+	id.TLS, err = newTLSKey(code)
+	return id, err
+}
+
+func newSigningKey() []byte {
+	seed := make([]byte, ed25519.SeedSize)
+	_, _ = rand.Read(seed) // never fails since Go 1.24
+	return seed
+}
+
+func newTLSKey(code ledger.NodeID) ([]byte, error) {
+	key, err := link.NewIdentity(string(code), nil)
+	if err != nil {
+		return nil, fmt.Errorf("make the node's key: %w", err)
+	}
+	pem, err := key.Marshal()
+	if err != nil {
+		return nil, fmt.Errorf("write the node's key: %w", err)
+	}
+	return pem, nil
+}
+
+// Init makes the first node of a new federation.
+func Init(ctx context.Context, cfg folder.Config, founding Founding) (Made, error) {
+	if err := errors.Join(cfg.Check(), founding.check()); err != nil {
+		return Made{}, err
+	}
+	if founding.Backup != nil {
+		return initFromBackup(ctx, cfg, founding)
+	}
+	return create(ctx, cfg, founding.Code, founding.Zone, func(f *folder.Folder, id *folder.Identity) (string, error) {
+		return "", foundLedger(ctx, f, id, founding)
+	})
+}
+
+// Join makes a node that was invited, and files its request to join.
+func Join(ctx context.Context, cfg folder.Config, zone, invitation string) (Made, error) {
+	inv, err := ParseInvitation(invitation)
+	_, badZone := folder.Zone(zone)
+	if err := cmp.Or(err, badZone, cfg.Check()); err != nil {
+		return Made{}, err
+	}
+	return create(ctx, cfg, inv.Code, zone, func(f *folder.Folder, id *folder.Identity) (string, error) {
+		return askToJoin(ctx, f, id, invitation, inv)
+	})
+}
+
+// create makes a node in an empty folder. It stores the identity only after enter
+// has brought it to a federation, so that the operator can repeat a failed attempt.
+func create(
+	ctx context.Context, cfg folder.Config, code, zone string,
+	enter func(*folder.Folder, *folder.Identity) (fingerprint string, err error),
+) (_ Made, err error) {
+	f, err := folder.Create(cfg)
+	if err != nil {
+		return Made{}, err
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+	id, err := NewIdentity(ledger.NodeID(code), zone, advertised(cfg), f.Clock().UTC())
+	if err != nil {
+		return Made{}, err
+	}
+	fingerprint, err := enter(f, &id)
+	if err != nil {
+		return Made{}, err
+	}
+	if err := f.SaveIdentity(ctx, id); err != nil {
+		return Made{}, err
+	}
+	accounts, err := access.New(access.Config{Store: f.DB, Clock: f.Clock, Cost: cfg.Tuning.Password})
+	if err != nil {
+		return Made{}, err
+	}
+	first, err := accounts.FirstCode(ctx)
+	return Made{
+		Code:        code,
+		Federation:  id.Federation.String(),
+		Fingerprint: fingerprint,
+		FirstCode:   first,
+		Address:     id.Advertise,
+	}, err
+}
+
+// newEntry draws a sealing key and returns what the ledger will list of the node.
+func newEntry(ctx context.Context, f *folder.Folder, id folder.Identity) (ledger.Founding, error) {
+	seal, err := handoff.NewSealKey(ctx, f.DB, f.Clock())
+	if err != nil {
+		return ledger.Founding{}, err
+	}
+	return id.Entry(seal)
+}
+
+// foundLedger writes the charter of a new federation, with id as its first member.
+func foundLedger(ctx context.Context, f *folder.Folder, id *folder.Identity, founding Founding) error {
+	entry, err := newEntry(ctx, f, *id)
+	if err != nil {
+		return err
+	}
+	officers := slices.Clone(founding.Officers)
+	slices.SortFunc(officers, bytes.Compare)
+	charter := ledger.Charter{
+		Minute:   f.Clock().Unix() / 60,
+		K:        uint8(founding.K),
+		Seats:    uint8(founding.Seats),
+		Officers: slices.CompactFunc(officers, bytes.Equal),
+		Founders: []ledger.Founding{entry},
+	}
+	_, _ = rand.Read(charter.Nonce[:])
+	id.Federation = charter.Federation()
+	body := &ledger.GenesisBody{Core: charter.Encode()}
+	body.Sigs = append(body.Sigs, [ed25519.SignatureSize]byte(id.SignBytes(ledger.CharterBytes(body.Core))))
+	genesis, err := id.SignCommand(ledger.Command{Act: ledger.Genesis, Subject: ledger.Federation(), Body: body})
+	if err != nil {
+		return fmt.Errorf("sign the charter: %w", err)
+	}
+	if err := replication.Found(ledgerConfig(f, *id), genesis); err != nil {
+		return fmt.Errorf("begin the ledger: %w", err)
+	}
+	id.Admitted = true
+	return nil
+}
+
+// askToJoin files the request of an invited node, and returns the fingerprint that
+// the officers compare with it.
+func askToJoin(
+	ctx context.Context, f *folder.Folder, id *folder.Identity, invitation string, inv rpc.Invitation,
+) (fingerprint string, err error) {
+	id.Federation, id.Invitation = inv.Federation, invitation
+	entry, err := newEntry(ctx, f, *id)
+	if err != nil {
+		return "", err
+	}
+	self, err := id.TLSKey()
+	if err != nil {
+		return "", err
+	}
+	if _, err := rpc.AskToJoin(ctx, self, inv, joinEntry(inv, entry)); err != nil {
+		return "", fromPeer(err)
+	}
+	return Fingerprint(entry), nil
+}
+
+// Fingerprint covers all keys and the address of a newcomer.
+func Fingerprint(entry ledger.Founding) string {
+	return membership.Fingerprint(ledger.ContentOf(&ledger.ActivateBody{Entry: entry}))
+}

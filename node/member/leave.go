@@ -1,0 +1,128 @@
+package member
+
+import (
+	"context"
+
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/membership"
+	"serasi/replication/ledger"
+)
+
+// Membership describes this balai in the federation, and what keeps it from leaving.
+func (m *Member) Membership(ctx context.Context, by casework.Actor) (membership.Membership, error) {
+	c, err := m.authorize(ctx, by, casework.ManageNode)
+	if err != nil {
+		return membership.Membership{}, err
+	}
+	return c.membership()
+}
+
+func (c *Connection) membership() (out membership.Membership, err error) {
+	id, err := c.folder.Identity()
+	if err != nil {
+		return out, err
+	}
+	out = membership.Membership{Code: id.Balai(), Advertise: id.Advertise}
+	states, err := c.rooms.CaseStates()
+	if err != nil {
+		return out, err
+	}
+	for state, n := range states {
+		if state != casework.Closed && state != casework.HandedOver {
+			out.Files += n
+		}
+	}
+	handoffs, err := c.rooms.Handoffs.Status()
+	if err != nil {
+		return out, err
+	}
+	out.Waiting = handoffs.Pending
+	err = c.ledger.View(func(v ledger.View) error {
+		realm, _ := v.Realm()
+		m, known := v.Member(id.Code)
+		if !known {
+			return casework.Unavailable.Because("this node has not caught up with its own admission yet")
+		}
+		out.Standing, out.Voter, out.Address = m.Standing.String(), m.Voter, m.Addr
+		out.Cases, out.Handoffs = countHeld(v, id.Code)
+		out.Keys = keysOf(v, m, id)
+		for _, why := range []struct {
+			is   bool
+			word string
+		}{
+			{out.Cases > 0, "cases"},
+			{out.Files > 0, "files"},
+			{out.Handoffs > 0, "handoffs"},
+			{out.Waiting > 0, "outbox"},
+			{soleVoter(v, m), "voter"},
+			{realm.Version < ledger.Least(ledger.Leave, ledger.OfMember), "version"},
+		} {
+			if why.is {
+				out.Stays = append(out.Stays, why.word)
+			}
+		}
+		return nil
+	})
+	return out, err
+}
+
+// keysOf lists the keys that are in force.
+func keysOf(v ledger.View, m ledger.Member, id folder.Identity) []membership.MemberKey {
+	sign := membership.MemberKey{Use: "sign"}
+	if key := m.SignKey(); key != nil {
+		sign.Fingerprint = ledger.KeyIDOf(key).String()
+	}
+	if len(m.Sign) > 0 {
+		if e, ok := v.Event(m.Sign[len(m.Sign)-1].From); ok {
+			sign.Since = e.Time.Time()
+		}
+	}
+	tls := membership.MemberKey{Use: "tls", Since: tlsSince(id)}
+	for i, cert := range m.TLS {
+		if fingerprint := ledger.KeyIDOf(cert).String(); i == 0 {
+			tls.Fingerprint = fingerprint
+		} else {
+			tls.Before = fingerprint
+		}
+	}
+	return []membership.MemberKey{sign, tls, {
+		Use:         "seal",
+		Fingerprint: m.SealKey().String(),
+		Since:       m.SealSince.Time(),
+	}}
+}
+
+// Leave ends the membership for good. The error is Conflict while this balai answers
+// for something, and Invalid unless code is its own.
+func (m *Member) Leave(ctx context.Context, by casework.Actor, code casework.BalaiCode) (membership.Membership, error) {
+	var out membership.Membership
+	if err := m.folder.Allow(ctx, by, casework.LeaveGroup); err != nil {
+		return out, err
+	}
+	if ledger.NodeID(code) != m.id.Code {
+		return out, casework.Faulty(casework.Fault{Field: "code", Words: "is not that of this node"})
+	}
+	c, err := m.connected()
+	if err == nil {
+		out, err = c.membership()
+	}
+	if err != nil {
+		return out, err
+	}
+	switch {
+	case out.Cases+out.Handoffs+out.Waiting+out.Files > 0: // nobody could take over what only this node has
+		return out, casework.Conflict.Because("this balai still answers for cases or handoffs; hand them on first")
+	case len(out.Stays) > 0 && out.Stays[0] == "voter":
+		return out, casework.Conflict.Because("this balai is the only voter: the ledger would end with it")
+	case len(out.Stays) > 0:
+		return out, refusal(ledger.NotInForce)
+	}
+	if err := m.record(ctx, by, "leave"); err != nil {
+		return out, err
+	}
+	if err := c.announce(ctx, m.id.Code, ledger.Leave, &ledger.LeaveBody{}); err != nil {
+		return out, err
+	}
+	return c.membership()
+}

@@ -1,0 +1,130 @@
+package member
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/folder"
+	"serasi/node/handoff"
+	"serasi/node/trace"
+	"serasi/replication/ledger"
+)
+
+// A Member is the balai of a running node, admitted or still waiting.
+type Member struct {
+	local
+	ledger *pendingLedger
+	conn   atomic.Pointer[Connection] // nil until admitted
+}
+
+// local is what a Member and its Connection know of their own node.
+type local struct {
+	folder *folder.Folder
+	cfg    folder.Config
+	id     folder.Identity // fixed: the node opens again to use a new key
+	clock  func() time.Time
+	log    *slog.Logger
+	rooms  Rooms
+}
+
+// Rooms are the parts of the node that a member calls.
+type Rooms struct {
+	Handoffs     *handoff.Desk
+	Directory    *directory.Directory
+	Tracer       *trace.Tracer
+	CaseStates   func() (map[casework.State]int, error) // counts the local cases
+	CannotStore  func() bool                            // the disk is full or hangs
+	LedgerFailed func(error)                            // the replicated log stopped for good
+	Fail         func(error)                            // the node cannot go on
+}
+
+// ErrAgain asks whoever runs the node to close it and open it again.
+var ErrAgain = errors.New("node: must be opened again")
+
+// New returns the member of a folder. It talks to nobody before Open, so that the
+// caller can first build the rooms that need its ledger.
+func New(f *folder.Folder) *Member {
+	id := f.ID
+	// An established member keeps its address until another balai has tried the new one.
+	if !id.Admitted || id.Renew || id.Advertise == "" {
+		applyAddress(&id, f.Config.Advertise)
+	}
+	return &Member{
+		local:  local{folder: f, cfg: f.Config, id: id, clock: f.Clock, log: f.Log},
+		ledger: &pendingLedger{arrived: make(chan struct{})},
+	}
+}
+
+// Open connects a member that is admitted. AwaitAdmission connects any other.
+func (m *Member) Open(rooms Rooms) error {
+	m.rooms = rooms
+	if !m.id.Admitted {
+		return nil
+	}
+	return m.connect(m.id)
+}
+
+// Close ends the connection, if there is one.
+func (m *Member) Close() error {
+	if c := m.Connection(); c != nil {
+		return c.close()
+	}
+	return nil
+}
+
+// Ledger returns the ledger, which is empty until the node is admitted.
+func (m *Member) Ledger() handoff.Ledger { return m.ledger }
+
+// Connection returns the connection, or nil until the node is admitted.
+func (m *Member) Connection() *Connection { return m.conn.Load() }
+
+// connected returns the connection, or why there is none.
+func (m *Member) connected() (*Connection, error) {
+	if c := m.Connection(); c != nil {
+		return c, nil
+	}
+	return nil, casework.Unavailable.Because("this node waits for the officers to admit it; local work goes on")
+}
+
+// authorize returns the connection if by may do act.
+func (m *Member) authorize(ctx context.Context, by casework.Actor, act casework.Action) (*Connection, error) {
+	if err := m.folder.Allow(ctx, by, act); err != nil {
+		return nil, err
+	}
+	return m.connected()
+}
+
+// view reads the ledger of an admitted node.
+func (m *Member) view(read func(*Connection, ledger.View) error) error {
+	c, err := m.connected()
+	if err != nil {
+		return err
+	}
+	return c.ledger.View(func(v ledger.View) error { return read(c, v) })
+}
+
+// record writes the audit line of an act on members, before the act.
+func (m *Member) record(ctx context.Context, by casework.Actor, act string) error {
+	return m.folder.Record(ctx, by.Did(casework.Action(act), ""))
+}
+
+// retryInterval is how long the node waits before it asks the same again.
+func (l *local) retryInterval() time.Duration {
+	return cmp.Or(max(l.cfg.Tuning.GossipInterval, 0), 5*time.Second)
+}
+
+// pause waits for d, and reports false if ctx ends first.
+func pause(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(d):
+		return true
+	}
+}

@@ -1,0 +1,28 @@
+package member
+
+import "testing"
+
+// Of two survivors the one goes first whose log has the later term, and then the
+// later entry; how many events it has says less.
+func TestWhichSurvivorGoesFirst(t *testing.T) {
+	here := Recovery{Term: 4, Last: 100, Event: 50}
+	for name, tt := range map[string]struct {
+		other  Survivor
+		beyond bool
+	}{
+		"as far":                              {Survivor{Term: 4, Entry: 100, Event: 50}, false},
+		"an entry more":                       {Survivor{Term: 4, Entry: 101, Event: 50}, true},
+		"a later term and less of all":        {Survivor{Term: 5, Entry: 90, Event: 45}, true},
+		"more of a term that was overtaken":   {Survivor{Term: 3, Entry: 120, Event: 60}, false},
+		"an older program with as many":       {Survivor{Event: 50}, false},
+		"an older program with an event more": {Survivor{Event: 51}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tt.other.Answers = true
+			here.Members = []Survivor{tt.other, {Voter: true}, {Voter: true}}
+			if err := checkRecovery(here, true); (err != nil) != tt.beyond {
+				t.Errorf("recover here: %v", err)
+			}
+		})
+	}
+}

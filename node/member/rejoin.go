@@ -1,0 +1,109 @@
+package member
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/handoff"
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// A Return describes what Rejoin would do to a node.
+type Return struct {
+	Code        string     `json:"code"`
+	Incarnation uint32     `json:"incarnation"`    // the one to come
+	Superseded  bool       `json:"superseded"`     // the federation was recovered without this node
+	Event       uint64     `json:"event"`          // the last event this node has
+	Base        uint64     `json:"base,omitempty"` // the last that the recovered federation has in common with it, at most
+	Lost        []Affected `json:"lost"`           // handoffs that went on after that, here and not in the federation
+}
+
+// PlanReturn describes what Rejoin would do, and changes nothing.
+func PlanReturn(f *folder.Folder, invitation string) (r Return, err error) {
+	id := f.ID
+	if !id.Admitted && invitation == "" {
+		return r, casework.Conflict.Because("this node was never admitted: it waits for the officers")
+	}
+	r = Return{Code: string(id.Code), Incarnation: id.Incarnation + 1, Lost: []Affected{}}
+	if r.Base, r.Superseded, err = replication.Superseded(f.Config.Dir); err != nil {
+		return r, errors.Join(casework.Conflict.Because("what the others told this node of a recovery is damaged: start it once, and they tell it again"), err)
+	}
+	err = replication.Peek(f.Config.Dir, func(v ledger.View) error {
+		r.Event, _, _ = v.Head()
+		if r.Superseded && r.Event > r.Base {
+			r.Lost = touchedSince(v, r.Base)
+		}
+		if voters := votersOf(v); !r.Superseded && len(voters) == 1 && voters[0] == id.Balai() {
+			return casework.Conflict.Because("nobody else votes: there is no federation that could take this node back")
+		}
+		return nil
+	})
+	if err != nil && !r.Superseded && !errors.Is(err, casework.Conflict) { // a ledger that cannot be read is why it returns
+		err = nil
+	}
+	return r, err
+}
+
+// touchedSince are the handoffs of the events after n.
+func touchedSince(v ledger.View, n uint64) []Affected {
+	seen, all := map[ledger.ID]bool{}, []Affected{}
+	head, _, _ := v.Head()
+	for _, e := range v.Since(n, int(head-n)) {
+		if id := e.Subject.ID(); e.Subject.Kind == ledger.OfHandoff && !seen[id] {
+			seen[id] = true
+			if h, ok := v.Handoff(id); ok {
+				all = append(all, affected(h))
+			}
+		}
+	}
+	return all
+}
+
+// Rejoin makes a new incarnation of a node whose raft files are of no use any more.
+func Rejoin(ctx context.Context, f *folder.Folder, invitation string) (Made, error) {
+	r, err := PlanReturn(f, invitation)
+	if err != nil {
+		return Made{}, err
+	}
+	known := knownPeers(f.Config.Dir)
+	if r.Superseded {
+		if err := keepLostEvents(ctx, f, r.Base-min(r.Base, doubtfulEvents)); err != nil {
+			return Made{}, fmt.Errorf("keep what the federation lost: %w", err)
+		}
+	}
+	return reincarnate(ctx, f, f.ID, known, invitation)
+}
+
+// doubtfulEvents is how many events before a recovery may differ at the survivor: it
+// had stored them, but not yet heard that they were decided.
+const doubtfulEvents = 64
+
+// keepLostEvents stores the commands after base for resendLost. It can be repeated,
+// because the files of the old incarnation go only afterwards.
+func keepLostEvents(ctx context.Context, f *folder.Folder, base uint64) error {
+	lost, err := replication.Lost(ledgerConfig(f, f.ID), base)
+	if err == nil {
+		err = replication.Peek(f.Config.Dir, func(v ledger.View) error {
+			return f.DB.Update(ctx, func(tx casework.Tx) error {
+				return errors.Join(handoff.Remember(tx, v, base), handoff.Rewind(tx, lost))
+			})
+		})
+	}
+	return errors.Join(err, replication.Forget(f.Config.Dir))
+}
+
+// knownPeers returns the members in the old ledger, whom the next incarnation can ask.
+func knownPeers(dir string) (all []folder.Peer) {
+	err := replication.Peek(dir, func(v ledger.View) error {
+		all = storedPeers(activePeers(v.Members()))
+		return nil
+	})
+	if err != nil {
+		return nil // the introduced members must suffice
+	}
+	return all
+}

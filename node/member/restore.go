@@ -1,0 +1,140 @@
+package member
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/handoff"
+	"serasi/replication"
+)
+
+// RememberMembers stores the members beside the cases, so that a node restored from
+// the next backup finds somebody to ask.
+func (m *Member) RememberMembers(ctx context.Context) error {
+	c := m.Connection()
+	if c == nil {
+		return nil
+	}
+	members := c.members()
+	if !c.isAmong(members) { // the list may be out of date
+		return nil
+	}
+	return m.folder.ChangeIdentity(ctx, func(id *folder.Identity) { id.Introduced = storedPeers(activePeers(members)) })
+}
+
+// Restore builds a new incarnation of a node from a backup. With an invitation it
+// draws new keys and asks to be admitted again.
+func Restore(ctx context.Context, cfg folder.Config, backup io.Reader, recovery, invitation string) (_ Made, err error) {
+	if err := cfg.Check(); err != nil {
+		return Made{}, err
+	}
+	f, err := folder.Restore(ctx, cfg, backup, recovery)
+	if err != nil {
+		return Made{}, err
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+	return reincarnate(ctx, f, f.ID, nil, invitation)
+}
+
+// Move restores a node for another federation, which has invited the balai.
+func Move(ctx context.Context, cfg folder.Config, backup io.Reader, recovery, invitation string) (_ Made, err error) {
+	inv, err := ParseInvitation(invitation)
+	if err = errors.Join(err, cfg.Check()); err != nil {
+		return Made{}, err
+	}
+	f, err := folder.Restore(ctx, cfg, backup, recovery)
+	if err != nil {
+		return Made{}, err
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+	id := f.ID
+	id.Federation = inv.Federation
+	if err := errors.Join(f.SaveIdentity(ctx, id), f.DB.Update(ctx, handoff.Begin)); err != nil {
+		return Made{}, err
+	}
+	return reincarnate(ctx, f, id, nil, invitation)
+}
+
+// initFromBackup founds a new federation with what a backup holds. The balai keeps
+// its signing key, because people check its letters with it.
+func initFromBackup(ctx context.Context, cfg folder.Config, founding Founding) (_ Made, err error) {
+	f, err := folder.Restore(ctx, cfg, founding.Backup, founding.Recovery)
+	if err != nil {
+		return Made{}, err
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+	id := f.ID
+	_, _ = rand.Read(id.Raft[:])
+	id.Incarnation++
+	id.Advertise, id.Invitation, id.Introduced, id.Renew, id.Seal, id.Next = advertised(cfg), "", nil, false, nil, nil
+	if err := foundLedger(ctx, f, &id, founding); err != nil {
+		return Made{}, err
+	}
+	if err := f.SaveIdentity(ctx, id); err != nil {
+		return Made{}, err
+	}
+	made := Made{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise}
+	return made, f.DB.Update(ctx, handoff.Begin)
+}
+
+// reincarnate draws a new raft id and sealing key, or all keys if there is an
+// invitation, and removes the raft files. The known members, if any, replace those
+// that the node was introduced to. The identity is durable before the files go, so
+// that openLedger can finish the removal after a crash.
+func reincarnate(
+	ctx context.Context, f *folder.Folder, id folder.Identity, known []folder.Peer, invitation string,
+) (made Made, err error) {
+	made = Made{Code: string(id.Code), Federation: id.Federation.String()}
+	applyAddress(&id, f.Config.Advertise)
+	if invitation != "" {
+		id, made.Fingerprint, err = askWithNewKeys(ctx, f, id, invitation)
+	} else {
+		_, _ = rand.Read(id.Raft[:])
+		id.Renew = true
+		id.Seal, err = handoff.NewSealKey(ctx, f.DB, f.Clock())
+	}
+	if err != nil {
+		return made, err
+	}
+	id.Incarnation++
+	if len(known) > 0 {
+		id.Introduced = known
+	}
+	if err := errors.Join(f.SaveIdentity(ctx, id), recordOffline(ctx, f, "return as a new incarnation")); err != nil {
+		return made, err
+	}
+	return made, replication.Wipe(f.Config.Dir)
+}
+
+// askWithNewKeys gives a former member new keys, and asks the officers to admit them.
+func askWithNewKeys(
+	ctx context.Context, f *folder.Folder, id folder.Identity, invitation string,
+) (next folder.Identity, fingerprint string, err error) {
+	inv, err := ParseInvitation(invitation)
+	if err != nil {
+		return id, "", err
+	}
+	if inv.Code != string(id.Code) || inv.Federation != id.Federation {
+		return id, "", casework.Faulty(casework.Fault{
+			Field: "invitation",
+			Words: fmt.Sprintf("is not for %s in its federation", id.Code),
+		})
+	}
+	next, err = NewIdentity(id.Code, id.Zone, id.Advertise, id.Created)
+	if err != nil {
+		return id, "", err
+	}
+	next.Incarnation, next.Overruled = id.Incarnation, id.Overruled
+	fingerprint, err = askToJoin(ctx, f, &next, invitation, inv)
+	return next, fingerprint, err
+}
+
+// recordOffline writes the audit line of a command on a stopped node, which has no user.
+func recordOffline(ctx context.Context, f *folder.Folder, act string) error {
+	return f.Record(ctx, casework.Line{Via: "machine", Act: act, Outcome: casework.Done})
+}

@@ -1,0 +1,157 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"serasi/node/api"
+	"serasi/node/bench"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/member"
+	"serasi/node/membership"
+	"serasi/node/store"
+	"serasi/node/web/words"
+	"serasi/replication/ledger"
+)
+
+// The settings of a node. Package folder documents their fields.
+type (
+	Config = folder.Config
+	Tuning = folder.Tuning
+	System = folder.System
+)
+
+// What the commands on a stopped node take and return.
+type (
+	Founding = member.Founding
+	Made     = member.Made
+	Return   = member.Return
+	Recovery = member.Recovery
+	Survivor = member.Survivor
+	Affected = member.Affected
+	Bench    = bench.Bench
+	Figure   = bench.Figure
+)
+
+// The types of REST, for programs that call it and need not know the rooms behind it.
+type (
+	Case        = casework.Case
+	Person      = casework.Person
+	Claim       = casework.Claim
+	Card        = casework.Card
+	Overview    = casework.Overview
+	Note        = casework.Note
+	Document    = casework.Document
+	Consent     = casework.Consent
+	Warning     = casework.Warning
+	Handoff     = casework.Handoff
+	Queued      = casework.Queued
+	Line        = casework.Line
+	Custody     = casework.Custody
+	Event       = membership.Event
+	Head        = membership.Head
+	Member      = membership.Member
+	Invitation  = membership.Invitation
+	BalaiCode   = casework.BalaiCode
+	Motion      = membership.Motion
+	Matter      = membership.Matter
+	MotionTerms = membership.MotionTerms
+	Effect      = membership.Effect
+	Quorum      = membership.Quorum
+	Realm       = membership.Realm
+	Estate      = membership.Estate
+	Membership  = membership.Membership
+	Signature   = membership.Signature
+	Decision    = membership.Decision
+	Status      = api.Status
+	Health      = api.Health
+	Checkup     = casework.Checkup
+	Ailment     = casework.Ailment
+	Silent      = casework.Silent
+	Lamp        = casework.Lamp
+	Language    = casework.Language
+	User        = api.User
+	AccountLink = casework.AccountLink
+	Linked      = casework.LinkedAccount
+	Admitted    = casework.Admitted
+	Colleague   = casework.Colleague
+	Token       = api.Token
+	Problem     = api.Problem
+	Erasure     = casework.Erasure
+	Second      = casework.Second
+	Errand      = casework.Errand
+	Errands     = casework.Errands
+)
+
+// A Page is one page of a list.
+type Page[T any] = casework.Page[T]
+
+// DataVersions are the versions of what a node keeps.
+type DataVersions = casework.DataVersions
+
+// What a checkup says of a node and of what ails it.
+const (
+	CutOff  = casework.CutOff
+	Healthy = casework.Healthy
+	Grave   = casework.Grave
+)
+
+// KnownVersions are the newest versions of the ledger and of the store's format that
+// this program reads and writes.
+func KnownVersions() (ledgerVersion, storeFormat int) { return int(ledger.Version), store.Format }
+
+// ErasureReasons are the coded reasons to erase a person.
+func ErasureReasons() []string { return slices.Clone(casework.ErasureReasons) }
+
+// Roles are the roles that an account may hold.
+func Roles() string { return casework.Joined(casework.Roles) }
+
+// Clusters are the clusters in force today, by code and name.
+func Clusters() string { return casework.Joined(casework.ClusterNames(time.Now())) }
+
+// ActReasons are the coded reasons that a step of a handoff may give.
+func ActReasons(act string) string { return casework.Joined(casework.ActReasons(act)) }
+
+// Place names the region of a code.
+func Place(code string) string { return casework.Place(code) }
+
+// ErrandWords say what waits and what it is about, as the pages do.
+func ErrandWords(l Language, e Errand) (what, about string) {
+	books, err := words.Open(time.Local)
+	if err != nil {
+		return e.Kind, e.Words
+	}
+	ctx := words.With(context.Background(), books[l])
+	what, about = words.Errand(ctx, e)
+	return what, words.Dotted(about, words.Advice(ctx, e.Kind))
+}
+
+// Words returns what was said in English in a language, id or en.
+func Words(lang, english string) string { return casework.Language(lang).Words(english) }
+
+// Explain returns what a person may read of an error of this package, with the
+// fields at fault, if it has such words.
+func Explain(language string, err error) (words string, fields map[string]string) {
+	kind, words := casework.Say(casework.Language(language), err)
+	if kind == casework.Internal {
+		return "", nil
+	}
+	fields = map[string]string{}
+	for _, f := range casework.SayFaults(casework.Language(language), err) {
+		fields[f.Field] = f.Words
+	}
+	return words, fields
+}
+
+// WriteFigure prints one figure as a line of a table for people.
+func WriteFigure(w io.Writer, f Figure) {
+	spread := "" // a single operation has none
+	if f.P99 > 0 {
+		spread = fmt.Sprintf("p50 %9v   p99 %9v", f.P50.Round(time.Microsecond), f.P99.Round(time.Microsecond))
+	}
+	_, _ = fmt.Fprintf(w, "%-34s %5d at once %10.0f /s   %-29s   %s\n", f.Name, f.Workers, f.PerSec, spread, f.Note)
+}

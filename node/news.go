@@ -1,0 +1,46 @@
+package node
+
+import (
+	"context"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/store"
+)
+
+// inboxNews tells open pages when the number of waiting handoffs changes.
+type inboxNews struct {
+	db    *store.DB
+	cases *caseload.Cases
+}
+
+// newsEvery is how often Watch counts.
+const newsEvery = 3 * time.Second
+
+// Now returns the number of waiting handoffs. Its mark is that number plus one, so
+// that an empty inbox differs from no mark.
+func (n inboxNews) Now(ctx context.Context, by casework.Actor) (casework.News, error) {
+	inbox, err := n.cases.Waits().Inbox(ctx, by)
+	return casework.News{Mark: uint64(inbox) + 1, Inbox: inbox}, err
+}
+
+// Watch waits until the mark differs from after.
+func (n inboxNews) Watch(ctx context.Context, by casework.Actor, after uint64) (casework.News, error) {
+	tick := time.NewTicker(newsEvery)
+	defer tick.Stop()
+	for looked, first := uint64(0), true; ; first = false {
+		// The number cannot change without a write.
+		if updates := n.db.Stats().Updates; first || updates != looked {
+			looked = updates
+			if news, err := n.Now(ctx, by); err != nil || news.Mark != after {
+				return news, err
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return casework.News{}, ctx.Err()
+		case <-tick.C:
+		}
+	}
+}

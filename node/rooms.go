@@ -1,0 +1,251 @@
+package node
+
+import (
+	"fmt"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/exchange"
+	"serasi/node/folder"
+	"serasi/node/handoff"
+	"serasi/node/health"
+	"serasi/node/letter"
+	"serasi/node/member"
+	"serasi/node/partner"
+	"serasi/node/report"
+	"serasi/node/search"
+	"serasi/node/store"
+	"serasi/node/trace"
+)
+
+func (n *Node) openTracer() (err error) {
+	f := n.folder
+	n.tracer, err = trace.New(trace.Config{
+		Endpoint: f.Config.Traces,
+		Balai:    string(f.ID.Code),
+		Version:  f.Config.Version,
+		Log:      f.Log,
+	})
+	return err
+}
+
+// openCases builds the accounts, and the cases that they work on.
+func (n *Node) openCases() (err error) {
+	f := n.folder
+	n.accounts, err = access.New(access.Config{
+		Store:        f.DB,
+		Clock:        f.Clock,
+		Cost:         f.Config.Tuning.Password,
+		SecondFactor: secondFactorRoles(f.Config),
+		Issuer:       "SERASI " + string(f.ID.Code),
+		Log:          f.Log,
+	})
+	if err != nil {
+		return fmt.Errorf("accounts: %w", err)
+	}
+	n.index = search.New()
+	conf := f.CaseConfig(n.index)
+	conf.Tell, conf.Off = n.accounts.TellLead, n.member.ClockIsOff
+	// Cases and handoffs call each other, and n.handoffs does not exist yet.
+	conf.Lets = func(c casework.Case) error { return n.handoffs.Editable(c) }
+	conf.Went = func(tx casework.Tx, c casework.Case) casework.BalaiCode { return n.handoffs.Went(tx, c) }
+	if n.cases, err = caseload.New(conf); err != nil {
+		return fmt.Errorf("cases: %w", err)
+	}
+	f.DB.Watch(n.cases.Waits().Wrote)
+	return nil
+}
+
+// secondFactorRoles are the roles that must have a second factor on the pages: those
+// who sign and accept, and those who keep the accounts.
+func secondFactorRoles(c Config) []casework.Role {
+	if c.Tuning.NoSecondFactor {
+		return nil
+	}
+	return []casework.Role{casework.Head, casework.Supervisor, casework.AdminIT}
+}
+
+// openHandoffs builds the outbox and the inbox, which work before the admission too.
+func (n *Node) openHandoffs() (err error) {
+	f := n.folder
+	n.handoffs, err = handoff.Open(handoff.Config{
+		Self:       f.ID.Balai(),
+		Federation: f.ID.Federation,
+		Store:      f.DB,
+		Ledger:     n.member.Ledger(),
+		Cases:      n.cases,
+		Gate:       f.Gate(),
+		Trail:      f.Trail(),
+		Files:      packetFiles{f.DB},
+		Peers:      n.member,
+		Sign:       f.ID.SignCommand,
+		Clock:      f.Clock,
+		Zone:       f.Zone,
+		NewID:      folder.NewID,
+		Shred:      f.DB.Shred,
+		Tell:       n.accounts.Tell,
+		Letters:    func() handoff.Letters { return n.letters },
+		Partners:   func() handoff.Partners { return n.partners },
+		Log:        f.Log,
+		Point:      f.Config.Point,
+		Step:       func(id casework.HandoffID, name string) func(error) { return n.tracer.Step(string(id), name) },
+		MaxBackoff: f.Config.Tuning.RetryAtMost,
+	})
+	return inRoom("handoffs", err)
+}
+
+// packetFiles adapts the store to package handoff.
+type packetFiles struct{ *store.DB }
+
+func (f packetFiles) Partial(name string) (handoff.Partial, error) { return f.DB.Partial(name) }
+
+func (n *Node) openLetters() (err error) {
+	conf := n.folder.LetterConfig()
+	conf.Handoffs, conf.Keys = n.handoffs, n.member.SigningKeys
+	n.letters, err = letter.New(conf)
+	return inRoom("letters", err)
+}
+
+// openReports builds the monthly reports, and the import and export of tables.
+func (n *Node) openReports() (err error) {
+	f := n.folder
+	n.reports, err = report.New(report.Config{
+		Guard:    f.Guard(),
+		Spread:   exchange.Spread,
+		Clock:    f.Clock,
+		Balai:    f.ID.Balai(),
+		Zone:     f.Zone,
+		Calendar: caseload.CalendarOf,
+		Tell:     n.accounts.Tell,
+	})
+	if err != nil {
+		return fmt.Errorf("reports: %w", err)
+	}
+	n.exchange, err = exchange.New(exchange.Config{
+		Guard:   f.Guard(),
+		Cases:   n.cases,
+		Files:   f.DB,
+		Doubles: f.CaseConfig(n.index).Index.Doubles,
+		Forget:  n.index.Remove,
+		Shred:   f.DB.Shred,
+		Copy:    n.cases.Export,
+		Report:  n.reports.Get,
+		Served:  n.reports.Served,
+		Clock:   f.Clock,
+		NewID:   folder.NewID,
+		Balai:   f.ID.Balai(),
+		Zone:    f.Zone,
+		Log:     f.Log,
+	})
+	return inRoom("exchange", err)
+}
+
+// openDirectory builds what this node knows of other balai, and of partners that
+// run none.
+func (n *Node) openDirectory() (err error) {
+	f := n.folder
+	conf := directory.Config{
+		Self:    f.ID.Balai(),
+		Guard:   f.Guard(),
+		Files:   n.cases,
+		Gossip:  n.member.Gossip,
+		Members: n.member.Codes,
+		Tell:    n.member.Tell,
+		NewID:   folder.NewID,
+		Clock:   f.Clock,
+		Zone:    f.Zone,
+		Log:     f.Log,
+	}
+	if every := f.Config.Tuning.GossipInterval; every > 0 {
+		conf.Poll = 5 * every
+	}
+	if n.directory, err = directory.Open(conf); err != nil {
+		return fmt.Errorf("directory: %w", err)
+	}
+	n.partners, err = partner.Open(partner.Config{
+		Self:    f.ID.Balai(),
+		Guard:   f.Guard(),
+		Cases:   n.cases,
+		Letters: n.letters,
+		Clock:   f.Clock,
+		Zone:    f.Zone,
+		NewID:   folder.NewID,
+	})
+	return inRoom("partners", err)
+}
+
+func (n *Node) openPrivacy() (err error) {
+	n.privacy, err = access.NewPrivacy(access.PrivacyConfig{
+		Accounts:  n.accounts,
+		Shred:     n.folder.DB.Shred,
+		Zone:      n.folder.Zone,
+		Leftovers: eraser{n.folder, n.handoffs, n.exchange}.removeLeftovers,
+		Forget: func(id casework.CaseID) { // what memory holds of a case goes before its key
+			n.index.Remove(id)
+			n.cases.Waits().Changed(id)
+		},
+	})
+	return inRoom("privacy", err)
+}
+
+// openMonitor builds the backups, and the monitor that watches them with all else.
+func (n *Node) openMonitor() error {
+	n.backups = &backupKeeper{
+		folder:   n.folder,
+		member:   n.member,
+		accounts: n.accounts,
+		handoffs: n.handoffs,
+		turn:     make(chan struct{}, 1),
+		bell:     make(chan struct{}, 1),
+	}
+	n.monitor = &monitor{
+		folder:   n.folder,
+		member:   n.member,
+		index:    n.index,
+		cases:    n.cases,
+		handoffs: n.handoffs,
+		people:   n.people,
+		meter:    health.NewMeter(),
+		fail:     n.fail,
+	}
+	return nil
+}
+
+func (n *Node) openMember() error {
+	return n.member.Open(member.Rooms{
+		Handoffs:     n.handoffs,
+		Directory:    n.directory,
+		Tracer:       n.tracer,
+		CaseStates:   n.cases.States,
+		CannotStore:  n.monitor.cannotStore,
+		LedgerFailed: n.monitor.ledgerFailed,
+		Fail:         n.fail,
+	})
+}
+
+func (n *Node) noteStart() error {
+	n.monitor.started = n.folder.Clock()
+	return n.folder.NoteStart(n.monitor.started)
+}
+
+func (n *Node) housekeeper() housekeeper {
+	return housekeeper{
+		folder:   n.folder,
+		member:   n.member,
+		index:    n.index,
+		cases:    n.cases,
+		handoffs: n.handoffs,
+		privacy:  n.privacy,
+		found:    &n.monitor.found,
+	}
+}
+
+// inRoom puts the name of a room before its error, if there is one.
+func inRoom(name string, err error) error {
+	if err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	return nil
+}

@@ -1,0 +1,69 @@
+package node
+
+import (
+	"crypto/ed25519"
+	"encoding/hex"
+	"fmt"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/member"
+	"serasi/replication"
+)
+
+// A Roster holds the signing keys of balai, for those who verify letters without
+// a node.
+type Roster map[string][]ed25519.PublicKey
+
+// LedgerRoster reads the keys of all balai from the ledger in a data folder,
+// whether its node runs or not. The ledger is verified on the way.
+func LedgerRoster(dir string) (Roster, error) {
+	members, err := replication.Members(dir)
+	if err != nil {
+		return nil, fmt.Errorf("read the keys from the ledger: %w", err)
+	}
+	r := Roster{}
+	for _, m := range members {
+		r[string(m.Code)] = member.SigningKeysOf(m)
+	}
+	return r, nil
+}
+
+// ParseRoster reads a line for each key: the code of its balai, then the key in hex.
+func ParseRoster(text string) (Roster, error) {
+	r := Roster{}
+	for i, line := range strings.Split(text, "\n") {
+		if line = strings.TrimSpace(line); line == "" || strings.HasPrefix(line, "#") {
+			continue
+		}
+		f := strings.Fields(line)
+		key, err := hex.DecodeString(f[len(f)-1])
+		if len(f) != 2 || err != nil || len(key) != ed25519.PublicKeySize || !casework.IsBalai(casework.BalaiCode(f[0])) {
+			return nil, fmt.Errorf("line %d is no key of a balai: it has the code of the balai and 64 hex digits", i+1)
+		}
+		r[f[0]] = append(r[f[0]], key)
+	}
+	return r, nil
+}
+
+// Lines are the keys of r, a line each.
+func (r Roster) Lines() (out [][]string) {
+	for code, keys := range r {
+		for _, k := range keys {
+			out = append(out, []string{code, hex.EncodeToString(k)})
+		}
+	}
+	return out
+}
+
+// VerifyLetter checks a letter with the keys of r. Whether it was revoked only
+// the node of its balai knows.
+func (r Roster) VerifyLetter(p LetterProof) LetterVerdict {
+	return casework.VerifyLetter(p, func(code casework.BalaiCode) []ed25519.PublicKey { return r[string(code)] })
+}
+
+// What VerifyLetter takes and returns.
+type (
+	LetterProof   = casework.LetterProof
+	LetterVerdict = casework.LetterVerdict
+)

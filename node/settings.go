@@ -1,0 +1,106 @@
+package node
+
+import (
+	"crypto/tls"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/store"
+	"serasi/node/vault"
+	"serasi/replication"
+)
+
+// Zone returns the time zone of a balai by its Indonesian name: WIB, WITA or WIT.
+func Zone(name string) (*time.Location, error) { return folder.Zone(name) }
+
+// ParseProfile returns the profile with that name, lan or wan.
+func ParseProfile(name string) (replication.Profile, error) {
+	p := replication.Profile(name)
+	if p != replication.LAN && p != replication.WAN {
+		return "", errors.New("profile must be lan or wan")
+	}
+	return p, nil
+}
+
+// Rehearsal is the tuning of nodes in a demonstration: a newcomer may vote soon,
+// gossip is quick, faults show soon, and password hashes are cheap (19 MiB, the
+// least that OWASP advises). The root key may lie in a file.
+func Rehearsal() Tuning {
+	return Tuning{
+		PromoteAfter:   2 * time.Second,
+		GossipInterval: 200 * time.Millisecond,
+		LetAnybodyKey:  true,
+		NoSecondFactor: true,
+		Patience:       5 * time.Second,
+		Password:       access.Cost{Time: 2, Memory: 19 << 10, Threads: 1},
+	}
+}
+
+// NewRootKey writes a new root key for Config.Key "file:PATH". One that is there
+// already stays as it is, and that is no error.
+func NewRootKey(path string) error {
+	if err := vault.NewFile(path); err != nil && !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	return nil
+}
+
+// CheckFiles returns all that is wrong with the files that cfg names. It opens
+// nothing for writing and needs no node to be there. The error is Invalid.
+func CheckFiles(cfg Config) error {
+	var faults []casework.Fault
+	add := func(field string, err error) {
+		if err != nil {
+			faults = append(faults, casework.Faults(unusable(field, err))...)
+		}
+	}
+	if cfg.Certificate != "" {
+		_, err := tls.LoadX509KeyPair(cfg.Certificate, cfg.CertKey)
+		add("certificate", err)
+	}
+	if cfg.Peers != "" {
+		_, err := os.Stat(cfg.Peers)
+		add("peers", err)
+	}
+	// A key in a file is there once the node is; other kinds can only be asked
+	// for by the node itself.
+	if source, err := cfg.KeySource(); err == nil && source.String() == vault.KindFile {
+		if _, err := os.Stat(filepath.Join(cfg.Dir, "kek")); err == nil {
+			_, err = source.Root()
+			add("key", err)
+		}
+	}
+	return casework.Faulty(faults...)
+}
+
+func unusable(field string, err error) error {
+	var path *os.PathError
+	if errors.As(err, &path) {
+		err = errors.New(path.Path + ": " + path.Err.Error())
+	}
+	return casework.Faulty(casework.Fault{Field: field, Words: "cannot be used: " + err.Error()})
+}
+
+// roomToStart is what a new node writes at once beyond what must stay free.
+const roomToStart = 200e6
+
+// SmallDisk reports the room on the disk where a data folder is, or will be, and how
+// much of it a node never uses; small is true if little is left between the two.
+func SmallDisk(cfg Config) (free, reserve uint64, small bool) {
+	dir := cfg.Dir
+	for {
+		if _, err := os.Stat(dir); err == nil || dir == filepath.Dir(dir) {
+			break
+		}
+		dir = filepath.Dir(dir)
+	}
+	free, _, err := cfg.System().Room(dir)
+	reserve = store.Reserve(cfg.Tuning.MinFree)
+	return free, reserve, err == nil && free < reserve+roomToStart
+}
