@@ -18,7 +18,7 @@ import (
 // so it asks the members it knows for the leader, and hands the command in there.
 func (c *Connection) renew() {
 	body := &ledger.RenewBody{Raft: c.id.Raft, TLS: c.cert, Seal: c.id.Seal, Addr: c.id.Advertise}
-	for c.done.Err() == nil {
+	for ; c.done.Err() == nil; pause(c.done, c.retryInterval()) {
 		// This comes first, while the messages of others are still sealed to keys that are in force.
 		err, done := c.resendLost(), false
 		if err == nil {
@@ -28,14 +28,12 @@ func (c *Connection) renew() {
 			c.log.Info("the ledger does not have this incarnation yet", "err", err)
 		}
 		if done {
-			break
-		}
-		if !pause(c.done, c.retryInterval()) {
+			renewed := func(id *folder.Identity) { id.Renew, id.Seal = false, nil }
+			if err := c.folder.ChangeIdentity(context.WithoutCancel(c.done), renewed); err != nil {
+				c.rooms.Fail(fmt.Errorf("note that this incarnation is in the ledger: %w", err))
+			}
 			return
 		}
-	}
-	if err := c.folder.ChangeIdentity(context.WithoutCancel(c.done), func(id *folder.Identity) { id.Renew, id.Seal = false, nil }); err != nil {
-		c.rooms.Fail(fmt.Errorf("note that this incarnation is in the ledger: %w", err))
 	}
 }
 
