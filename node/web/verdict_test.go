@@ -1,9 +1,11 @@
 package web_test
 
 import (
+	"encoding/json"
 	"net/http"
 	"testing"
 
+	"serasi/node/membership"
 	"serasi/node/web"
 )
 
@@ -21,7 +23,10 @@ func TestVerdict(t *testing.T) {
 			t.Errorf("%q: %s", act, a.body)
 		}
 	}
-	if a := w.get("/anggota/BKS/berkas?putusan=revoke"); a.body != `{"act":"revoke"}` || a.Header.Get("Content-Disposition") != `attachment; filename="revoke-BKS.json"` {
+	a := w.get("/anggota/BKS/berkas?putusan=revoke")
+	var file membership.Motion
+	if json.Unmarshal([]byte(a.body), &file) != nil || file.Act != "revoke" || file.Code != "BKS" || file.Standing != "" ||
+		a.Header.Get("Content-Disposition") != `attachment; filename="revoke-BKS.json"` {
 		t.Errorf("the file: %v %s", a.Header, a.body)
 	}
 	if a := w.get("/anggota/XYZ"); a.StatusCode != http.StatusNotFound {
