@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/folder"
 	"serasi/node/health"
 	"serasi/node/store"
 	"serasi/node/vault"
@@ -26,7 +27,7 @@ func Diagnose(cfg Config, wrong string) casework.Checkup {
 		Stranded: &health.Stranded{},
 		Machine:  &health.Machine{Starts: 1},
 	}
-	f.Machine.Available, f.Machine.Memory = cfg.System().Memory()
+	f.Machine.Available, f.Machine.Memory = folder.SystemOf(cfg).Memory()
 	s := f.Stranded
 	s.Folder = folderFault(cfg.Dir)
 	s.Settings = wrong

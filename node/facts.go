@@ -31,7 +31,7 @@ func (m *monitor) gather() health.Facts {
 	f.Disk = diskFacts(m.folder.Config, st.MinFree)
 	f.Disk.WriteP99, f.Disk.Hanging = st.CommitP99, st.Hanging
 	f.Store.Stopped, f.Store.Damaged = st.Stopped, int(m.found.damage.Load())
-	f.Clock.Moved = m.folder.Config.ClockOffset()
+	f.Clock.Moved = folder.ClockOffset(m.folder.Config)
 	handoffs, err := m.handoffs.Status()
 	if conn := m.member.Connection(); conn != nil {
 		conn.AddFacts(handoffs, &f)
@@ -48,7 +48,7 @@ func (m *monitor) gather() health.Facts {
 // are kept free.
 func diskFacts(cfg Config, reserve uint64) *health.Disk {
 	d := &health.Disk{Reserve: reserve}
-	if free, total, err := cfg.System().Room(cfg.Dir); err == nil {
+	if free, total, err := folder.SystemOf(cfg).Room(cfg.Dir); err == nil {
 		d.Free, d.Total, d.Full = free, total, free < d.Reserve // as the store decides at each write
 	}
 	return d
@@ -56,7 +56,7 @@ func diskFacts(cfg Config, reserve uint64) *health.Disk {
 
 // machineFacts describes the computer and this process.
 func (m *monitor) machineFacts(peers []health.Peer) *health.Machine {
-	system := m.folder.Config.System()
+	system := folder.SystemOf(m.folder.Config)
 	out := &health.Machine{
 		Goroutines: system.Goroutines(),
 		Starts:     m.folder.StartsSince(m.folder.Clock().Add(-time.Hour)),

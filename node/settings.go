@@ -70,7 +70,7 @@ func CheckFiles(cfg Config) error {
 	}
 	// A key in a file is there once the node is; other kinds can only be asked
 	// for by the node itself.
-	if source, err := cfg.KeySource(); err == nil && source.String() == vault.KindFile {
+	if source, err := folder.KeySource(cfg); err == nil && source.String() == vault.KindFile {
 		if _, err := os.Stat(filepath.Join(cfg.Dir, "kek")); err == nil {
 			_, err = source.Root()
 			add("key", err)
@@ -100,7 +100,7 @@ func SmallDisk(cfg Config) (free, reserve uint64, small bool) {
 		}
 		dir = filepath.Dir(dir)
 	}
-	free, _, err := cfg.System().Room(dir)
+	free, _, err := folder.SystemOf(cfg).Room(dir)
 	reserve = store.Reserve(cfg.Tuning.MinFree)
 	return free, reserve, err == nil && free < reserve+roomToStart
 }

@@ -87,7 +87,7 @@ func (c Config) Check() error {
 	if c.Dir == "" {
 		fault("dir", "is missing")
 	}
-	if _, err := c.KeySource(); err != nil {
+	if _, err := KeySource(c); err != nil {
 		fault("key", "%v", err)
 	}
 	for _, at := range []struct{ name, addr string }{{"listen", c.Listen}, {"people", c.People}} {
@@ -129,7 +129,7 @@ func IsLoopback(addr string) bool {
 }
 
 // KeySource returns where the root key comes from.
-func (c Config) KeySource() (vault.Source, error) {
+func KeySource(c Config) (vault.Source, error) {
 	kind, rest, _ := strings.Cut(c.Key, ":")
 	switch {
 	case kind == vault.KindFile && rest != "":
@@ -150,12 +150,12 @@ func (c Config) clock() func() time.Time {
 	if c.Clock == "" {
 		return time.Now
 	}
-	return func() time.Time { return time.Now().Add(c.ClockOffset()).Round(0) }
+	return func() time.Time { return time.Now().Add(ClockOffset(c)).Round(0) }
 }
 
 // ClockOffset reads the file c.Clock anew, because tests and rehearsals change it
 // while the node runs. Without a readable file the offset is zero.
-func (c Config) ClockOffset() time.Duration {
+func ClockOffset(c Config) time.Duration {
 	b, err := os.ReadFile(c.Clock)
 	if err != nil {
 		return 0

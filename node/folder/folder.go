@@ -92,7 +92,7 @@ func unlock(cfg Config, doing string) (*Folder, error) {
 	if err := os.MkdirAll(cfg.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the data folder: %w", err)
 	}
-	source, err := cfg.KeySource()
+	source, err := KeySource(cfg)
 	if err != nil {
 		return nil, err
 	}

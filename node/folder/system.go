@@ -22,9 +22,9 @@ type System struct {
 	Disk       func() (string, error) // what tells the data folder from a copy of it
 }
 
-// System returns c.Tuning.System with the operating system in place of nil fields.
+// SystemOf returns c.Tuning.System with the operating system in place of nil fields.
 // Disk stays nil, because its default needs the database.
-func (c Config) System() System {
+func SystemOf(c Config) System {
 	s := c.Tuning.System
 	if s.Room == nil {
 		s.Room = room
