@@ -71,7 +71,7 @@ var programs = map[string]string{
 	"askRequest": "askRequest", "requestPage": "listRequests", "answerRequest": "answerRequest", "restrict": "restrictCase", "lift": "liftRestriction",
 	"askErasure": "askErasure", "hold": "holdCase endHold getHold", "erasurePage": "listErasures", "decideErasure": "confirmErasure dropErasure",
 	"newIncidentPage": onlyForm, "newIncident": "noteIncident", "incidentPage": "listIncidents listAffected", "changeIncident": "changeIncident", "affectedList": "listAffected",
-	"statePage": "health nodeStatus", "contactPage": "health", "consensusPage": "health", "fellowsPage": "listMembers", "verdictPage": "prepareMotion", "verdictFile": "prepareMotion", "judge": "signMotion", "invite": "invite", "trailPage": "audit health", "verifyTrail": "verifyAudit",
+	"statePage": "health nodeStatus", "contactPage": "health", "consensusPage": "health", "membersPage": "listMembers", "verdictPage": "prepareMotion", "verdictFile": "prepareMotion", "judge": "signMotion", "invite": "invite", "trailPage": "audit health", "verifyTrail": "verifyAudit",
 	"backupsPage": "backups", "backUp": "backUp", "greenPage": "footprint",
 	"reportsPage": "listReports", "reportPage": "getReport", "breakdownPage": "getReport", "behindPage": "listBehindFigure", "takePeople": "exportBehindFigure", "entriesPage": "getReportEntries", "saveEntries": "editReportEntries",
 	"staffPage": "listStaff", "newStaffPage": onlyForm, "addStaff": "addStaff", "oneOfStaffPage": "getStaff", "changeStaff": "changeStaff",

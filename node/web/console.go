@@ -37,7 +37,7 @@ type Console interface {
 func (s *Site) consoleRoutes() {
 	s.page("GET /simpul", (*visit).statePage)
 	s.page("GET /simpul/{balai}", (*visit).contactPage)
-	s.page("GET /anggota", (*visit).fellowsPage)
+	s.page("GET /anggota", (*visit).membersPage)
 	s.page("POST /anggota", (*visit).invite)
 	s.page("GET /anggota/{balai}", (*visit).verdictPage)
 	s.page("GET /anggota/{balai}/berkas", (*visit).verdictFile)
@@ -116,7 +116,7 @@ func (v *visit) contactPage() error {
 	return v.show(ui.PageProps{Title: v.t("console.one"), Head: string(code), Again: v.reloads(), State: stateOf(c)}, contactBody(v, c, c.Balais[i], v.figures(c)))
 }
 
-func (v *visit) fellowsPage() error { return v.showMembers(v.plain(), membership.Invitation{}) }
+func (v *visit) membersPage() error { return v.showMembers(v.plain(), membership.Invitation{}) }
 
 func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error {
 	list, err := v.cfg.Console.Members(v.ctx, v.by)
