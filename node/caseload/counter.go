@@ -41,11 +41,6 @@ func (m Message) check() (faults []casework.Fault) {
 	return faults
 }
 
-// Announce is TellWorker without a message.
-func (cs *Cases) Announce(ctx context.Context, by casework.Actor, id casework.CaseID) (casework.Card, error) {
-	return cs.TellWorker(ctx, by, id, Message{})
-}
-
 // TellWorker tells who looks after a case that its person is here and waits, and returns
 // the card of the case. It takes no more than finding the case: whoever sits at the
 // counter need not open it.
