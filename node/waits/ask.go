@@ -55,8 +55,7 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q casework.Erran
 		if err != nil {
 			return err
 		}
-		list, err = x.shown(tx, by, list)
-		if err != nil {
+		if list, page.Partial, err = x.shownToToken(tx, by, list); err != nil {
 			return err
 		}
 		for i, f := range list {
@@ -91,7 +90,7 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q casework.Erran
 		return casework.Errands{}, fmt.Errorf("what waits: %w", err)
 	}
 	x.mu.Lock()
-	page.Partial = x.lost > 0
+	page.Partial = page.Partial || x.lost > 0
 	x.mu.Unlock()
 	return page, nil
 }
@@ -334,6 +333,17 @@ func (x *Index) task(d casework.Due) Wait {
 		e.Urgency = urgent(d.Urgency)
 	}
 	return Wait{Errand: e, For: For{May: casework.ReadCase}}
+}
+
+// shownToToken is shown, and reports whether the scopes of a token hide some of what waits
+// for its owner. Such a list must not pass for complete.
+func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []found) (out []found, hides bool, err error) {
+	if out, err = x.shown(tx, by, list); err != nil || by.Token == "" || len(out) == len(list) {
+		return out, false, err
+	}
+	by.Token = ""
+	all, err := x.shown(tx, by, list)
+	return out, len(all) > len(out), err
 }
 
 // shown leaves out what by may not know of, and veils what they may only know to wait.

@@ -41,3 +41,20 @@ func TestAnAccountWaitsUntilItIsSetUp(t *testing.T) {
 		}
 	}
 }
+
+// A token that may only read is not shown what its owner has to do, and is told so.
+func TestANarrowTokenIsToldThatMoreWaits(t *testing.T) {
+	b := newBalai(t)
+	const id = "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
+	b.put(casework.Tokens, "", id, casework.Token{
+		ID: id, User: user(casework.DPO), Scopes: []casework.Scope{casework.ScopeRead}, Expires: now.Add(time.Hour),
+	})
+	by := casework.Actor{User: user(casework.DPO), Roles: []casework.Role{casework.DPO}, Token: id}
+	for _, more := range []bool{false, true} {
+		page, err := b.Errands(t.Context(), by, casework.ErrandQuery{})
+		if err != nil || len(page.Items) > 0 || page.Partial != more {
+			t.Errorf("more waits: %t; the token reads %+v, %v", more, page, err)
+		}
+		b.put(casework.Incidents, "", "x", casework.Breach{ID: "x"})
+	}
+}
