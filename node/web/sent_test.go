@@ -100,3 +100,12 @@ func TestNobodySpools(t *testing.T) {
 		}
 	}
 }
+
+func TestAFileThatIsTooLargeLosesNoText(t *testing.T) {
+	w := newCaseWorld(t)
+	body, media := fileForm(t, casework.MaxDocument+1<<20, "kind", "letter", "title", "Surat dari desa")
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, w.srv.URL+w.at+"/dokumen", body)
+	w.ok(err)
+	req.Header.Set("Content-Type", media)
+	w.see(w.do(req), `role="alert"`, "25 M", `value="Surat dari desa"`)
+}
