@@ -37,6 +37,7 @@ type journal struct {
 	offset int64 // where the next record goes
 	buf    []byte
 	seal   *seal // signs the records
+	used   bool  // a record was added since it was opened
 }
 
 // openJournal opens a journal and fills it with zeros up to size: a sync of
@@ -83,6 +84,12 @@ func (j *journal) add(seq uint64, items []*item) error {
 	j.buf = b
 	if cap(j.buf) > 4<<20 {
 		j.buf = nil // one large commit should not keep its memory
+	}
+	if !j.used {
+		// Filling and reading the file left it in the page cache in pieces of up to a MiB, and
+		// the kernel counts a whole piece as written for each record. This is only advice.
+		_ = unix.Fadvise(int(j.f.Fd()), 0, 0, unix.FADV_DONTNEED)
+		j.used = true
 	}
 	if _, err := j.f.WriteAt(b, j.offset); err != nil {
 		return fmt.Errorf("store: journal: %w", err)
