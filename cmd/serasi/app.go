@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -10,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-
 	"golang.org/x/term"
+
 	"serasi/node"
 )
 
@@ -46,6 +47,9 @@ type app struct {
 
 	verb  *cobra.Command // what runs
 	began bool           // the command line was understood
+
+	// fieldName names a field that the node refused as the person typed it; nil is flagOf.
+	fieldName func(field string) string
 }
 
 func newApp(args []string, stdin io.Reader, stdout, stderr io.Writer) *app {
@@ -107,7 +111,7 @@ func (a *app) root() *cobra.Command {
 	root.SetOut(a.stdout)
 	root.SetErr(a.stderr)
 	f := root.PersistentFlags()
-	f.StringVar(&a.dir, "dir", firstOf(os.Getenv("SERASI_DIR"), home()), a.t("folder data simpul ($SERASI_DIR)", "data folder of the node ($SERASI_DIR)"))
+	f.StringVar(&a.dir, "dir", cmp.Or(os.Getenv("SERASI_DIR"), home()), a.t("folder data simpul ($SERASI_DIR)", "data folder of the node ($SERASI_DIR)"))
 	f.StringVar(&a.url, "url", os.Getenv("SERASI_URL"), a.t("alamat simpul yang berjalan ($SERASI_URL)", "address of the running node ($SERASI_URL)"))
 	f.StringVar(&a.tokenFile, "token-file", "", a.t("berkas token; - untuk stdin ($SERASI_TOKEN: token atau berkas)", "file of the token; - for stdin ($SERASI_TOKEN: token or file)"))
 	f.StringVarP(&a.output, "output", "o", "table", a.t("table atau json", "table or json"))
@@ -201,6 +205,14 @@ func (a *app) group(use, short string, verbs ...*cobra.Command) *cobra.Command {
 	return cmd
 }
 
+func (a *app) dryRunFlag(cmd *cobra.Command, dry *bool) {
+	cmd.Flags().BoolVar(dry, "dry-run", false, a.t("hanya perlihatkan apa yang akan terjadi", "only show what would happen"))
+}
+
+func (a *app) cursorFlag(cmd *cobra.Command, cursor *string) {
+	cmd.Flags().StringVar(cursor, "cursor", "", a.t("halaman berikut", "next page"))
+}
+
 // command writes a command line as somebody would type it now.
 func (a *app) command(words ...string) string {
 	if words[0] == "run" && ofPackage(a.dir) {
@@ -215,14 +227,5 @@ func (a *app) command(words ...string) string {
 
 // file is a path in the data folder.
 func (a *app) file(name string) string { return filepath.Join(a.dir, name) }
-
-func firstOf(all ...string) string {
-	for _, s := range all {
-		if s != "" {
-			return s
-		}
-	}
-	return ""
-}
 
 var errMissing = errors.New("missing")

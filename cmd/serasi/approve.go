@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) approveVerb() *cobra.Command {
@@ -19,8 +20,7 @@ func (a *app) approveVerb() *cobra.Command {
 			if v.officer == "" && v.signature == "" {
 				v.officer = a.ownOfficer()
 			}
-			_, err := a.decide(cmd.Context(), node.Matter{Act: "activate", Code: node.BalaiCode(args[0])}, v)
-			return err
+			return a.decide(cmd.Context(), client.Matter{Act: "activate", Code: args[0]}, v)
 		},
 	}
 	a.voteFlags(cmd, &v)
@@ -37,7 +37,7 @@ func (a *app) ownOfficer() string {
 	return a.dir + ".officer"
 }
 
-// compare makes sure that a human compared the keys of who asks to join.
+// compare makes sure that a human compared the keys of the balai that asks to join.
 func (a *app) compare(m node.Motion, v vote) error {
 	if v.fingerprint != "" {
 		if plainHex(v.fingerprint) != plainHex(m.Content) {

@@ -1,49 +1,42 @@
 package main
 
 import (
+	"context"
+
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) auditVerb() *cobra.Command {
-	var ref, user, cursor string
-	var limit int
+	var q client.AuditQuery
 	cmd := &cobra.Command{
 		Use: "audit", Short: a.t("Siapa membaca atau mengubah apa", "Who read or changed what"), Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.signedIn()
-			if err != nil {
-				return err
-			}
-			id := ""
-			if ref != "" {
-				if id, err = a.caseID(cmd.Context(), c, ref); err != nil {
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) (err error) {
+			if q.Case != "" {
+				if q.Case, err = a.caseID(ctx, c, q.Case); err != nil {
 					return err
 				}
 			}
-			if user != "" && !isID(user) {
+			if q.User != "" && !isID(q.User) {
 				return usage("--user", "%s", a.t("bukan id akun", "is not the id of an account"))
 			}
-			var p node.Page[node.Line]
-			if err := c.get(cmd.Context(), "/audit", queryOf("case", id, "user", user, "cursor", cursor, "limit", number(limit)), &p); err != nil {
+			p, err := c.Audit(ctx, q)
+			if err != nil {
 				return err
 			}
 			var rows [][]string
 			for _, l := range p.Items {
-				rows = append(rows, []string{number(l.Seq), when(l.At), l.Name, string(l.Role), l.Act, l.What, string(l.Case)[:min(8, len(l.Case))], l.Outcome})
+				rows = append(rows, []string{number(l.Seq), when(l.At), l.Name, l.Role, l.Act, l.What, prefix(l.Case, 8), l.Outcome})
 			}
-			err = a.show(p, []string{
-				"NO", a.t("WAKTU", "TIME"), a.t("NAMA", "NAME"), a.t("PERAN", "ROLE"), a.t("TINDAKAN", "ACT"), a.t("BAGIAN", "PART"), a.t("KASUS", "CASE"), a.t("HASIL", "OUTCOME"),
-			}, rows)
-			a.more(p.Next)
-			return err
-		},
+			columns := a.columns("NO|WAKTU|NAMA|PERAN|TINDAKAN|BAGIAN|KASUS|HASIL", "NO|TIME|NAME|ROLE|ACT|PART|CASE|OUTCOME")
+			return a.showPage(p, p.Next, columns, rows)
+		}),
 	}
 	f := cmd.Flags()
-	f.StringVar(&ref, "case", "", a.t("satu kasus", "one case"))
-	f.StringVar(&user, "user", "", a.t("id akun", "id of an account"))
-	f.StringVar(&cursor, "cursor", "", a.t("halaman berikut", "next page"))
-	f.IntVar(&limit, "limit", 50, "1-100")
+	f.StringVar(&q.Case, "case", "", a.t("satu kasus", "one case"))
+	f.StringVar(&q.User, "user", "", a.t("id akun", "id of an account"))
+	a.cursorFlag(cmd, &q.Cursor)
+	q.Limit = f.Int("limit", 50, "1-100")
 	return cmd
 }

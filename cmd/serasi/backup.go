@@ -3,13 +3,13 @@ package main
 import (
 	"errors"
 	"io"
-	"net/http"
 	"os"
 
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) backupVerb() *cobra.Command {
@@ -32,13 +32,12 @@ func (a *app) backupVerb() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			body := withoutEmpty(map[string]any{"recipient": recipient})
-			resp, err := c.send(cmd.Context(), request{method: http.MethodPost, path: "/node/backup", body: body})
+			content, err := c.Backup(cmd.Context(), client.BackupInput{Recipient: recipient})
 			if err != nil {
 				return err
 			}
-			defer func() { _ = resp.Body.Close() }()
-			size, err := a.download(resp.Body, args[0])
+			defer func() { _ = content.Close() }()
+			size, err := a.download(content, args[0])
 			if err != nil {
 				return err
 			}
@@ -158,10 +157,8 @@ func (a *app) backupList() *cobra.Command {
 			for _, k := range kept {
 				rows = append(rows, []string{k.File, when(k.Made), number(k.Bytes)})
 			}
-			list := struct {
-				Items []node.KeptBackup `json:"items"`
-			}{append([]node.KeptBackup{}, kept...)}
-			if err := a.show(list, []string{a.t("BERKAS", "FILE"), a.t("DIBUAT", "MADE"), a.t("BYTE", "BYTES")}, rows); err != nil {
+			list := client.Page[node.KeptBackup]{Items: append([]node.KeptBackup{}, kept...)}
+			if err := a.show(list, a.columns("BERKAS|DIBUAT|BYTE", "FILE|MADE|BYTES"), rows); err != nil {
 				return err
 			}
 			if len(kept) > 0 {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"strconv"
@@ -86,11 +87,8 @@ func (a *app) benchSearch() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "search", Short: a.t("mencari nama yang salah ketik", "finding misspelt names"), Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if b.people < 1 || b.people > 50_000_000 {
-				return usage("--people", "1-50000000")
-			}
-			if b.queries < 1 || b.queries > b.people {
-				return usage("--queries", "1-%d", b.people)
+			if err := cmp.Or(inRange("--people", b.people, 1, 50_000_000), inRange("--queries", b.queries, 1, b.people)); err != nil {
+				return err
 			}
 			return a.measured(cmd, b, func(ctx context.Context, n node.Bench) error { return n.Search(ctx, b.people, b.queries) })
 		},
@@ -108,14 +106,8 @@ func (a *app) benchCatchUp() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "catchup", Short: a.t("simpul yang absen menyusul buku besar: lewat log, dan lewat snapshot", "a node that was away catches up with the ledger: by log, and by snapshot"), Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if events < 100 || events > 1_000_000 {
-				return usage("--events", "100-1000000")
-			}
-			if day < 0 || day > 100_000 {
-				return usage("--day", "0-100000")
-			}
 			line, err := a.checkLine(worst)
-			if err != nil {
+			if err := cmp.Or(inRange("--events", events, 100, 1_000_000), inRange("--day", day, 0, 100_000), err); err != nil {
 				return err
 			}
 			return a.measured(cmd, b, func(ctx context.Context, n node.Bench) error {

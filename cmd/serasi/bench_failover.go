@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) benchFailover() *cobra.Command {
@@ -19,18 +20,12 @@ func (a *app) benchFailover() *cobra.Command {
 	cmd.Flags().StringVar(&profile, "profile", "lan", a.t("lan atau wan", "lan or wan"))
 	cmd.Flags().IntVar(&rounds, "rounds", 10, a.t("berapa kali", "how many times"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
-		if profile != "lan" && profile != "wan" {
-			return nil, usage("--profile", "%s", a.t("harus lan atau wan", "must be lan or wan"))
-		}
-		if rounds < 1 || rounds > 1000 {
-			return nil, usage("--rounds", "1-1000")
-		}
-		f, err := a.newFleet(ctx, in, 5, profile)
-		if err != nil {
+		if err := cmp.Or(a.checkProfile(profile), inRange("--rounds", rounds, 1, 1000)); err != nil {
 			return nil, err
 		}
-		all, err := f.failovers(ctx, rounds)
-		return all, errors.Join(err, f.dismiss())
+		return a.withFleet(ctx, in, 5, profile, func(f *fleet) ([]finding, error) {
+			return f.failovers(ctx, rounds)
+		})
 	})
 }
 
@@ -38,7 +33,7 @@ func (a *app) benchFailover() *cobra.Command {
 func (f *fleet) failovers(ctx context.Context, rounds int) ([]finding, error) {
 	var took []time.Duration
 	for range rounds {
-		if err := f.voting(ctx, 5); err != nil {
+		if err := f.voting(ctx); err != nil {
 			return nil, err
 		}
 		leader, err := f.leader(ctx)
@@ -73,25 +68,18 @@ func (f *fleet) failovers(ctx context.Context, rounds int) ([]finding, error) {
 
 // nextCommit returns once a survivor knows of an entry that another leader than
 // the dead one, in a later term, has had a majority store.
-func (f *fleet) nextCommit(ctx context.Context, dead string, before node.Status) error {
-	ctx, stop := context.WithTimeout(ctx, 3*time.Minute)
-	defer stop()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for {
+func (f *fleet) nextCommit(ctx context.Context, dead string, before client.Status) error {
+	late := errors.New("no commit after the leader died")
+	return poll(ctx, 20*time.Millisecond, 3*time.Minute, late, func() (bool, error) {
 		for _, n := range f.state.Nodes {
 			if n.Code == dead {
 				continue
 			}
 			s, err := f.status(ctx, n.Code)
-			if err == nil && s.Raft.Term > before.Raft.Term && s.Raft.Leader != "" && string(s.Raft.Leader) != dead && s.Raft.Committed > before.Raft.Committed {
-				return nil
+			if err == nil && s.Raft.Term > before.Raft.Term && s.Raft.Leader != "" && s.Raft.Leader != dead && s.Raft.Committed > before.Raft.Committed {
+				return true, nil
 			}
 		}
-		select {
-		case <-ctx.Done():
-			return fmt.Errorf("no commit after the leader died: %w", ctx.Err())
-		case <-tick.C:
-		}
-	}
+		return false, nil
+	})
 }

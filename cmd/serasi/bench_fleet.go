@@ -1,12 +1,10 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -16,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 // A finding is one line of a measurement of whole nodes.
@@ -27,7 +26,7 @@ type finding struct {
 }
 
 // fleet is a federation of n nodes in processes of their own, with nobody in
-// it, in a folder that goes when it is dismissed.
+// it, in a folder that is removed afterwards.
 type fleet struct {
 	*demo
 	founding time.Duration // from the first node's charter to the last one's approval
@@ -46,9 +45,11 @@ func (f *fleet) note(all *[]finding, more ...finding) {
 // machine and a good line.
 const patience = 10 * time.Minute
 
-// newFleet founds it. Its nodes rehearse: a newcomer votes after two seconds
-// and not after ten minutes.
-func (a *app) newFleet(ctx context.Context, in string, n int, profile string) (f *fleet, err error) {
+// withFleet founds a fleet, measures it, and removes it. Its nodes rehearse: a newcomer
+// votes after two seconds and not after ten minutes.
+func (a *app) withFleet(
+	ctx context.Context, in string, n int, profile string, measure func(*fleet) ([]finding, error),
+) (_ []finding, err error) {
 	if in, err = filepath.Abs(in); err != nil { // each node has a working folder of its own
 		return nil, err
 	}
@@ -58,32 +59,34 @@ func (a *app) newFleet(ctx context.Context, in string, n int, profile string) (f
 	}
 	quiet := *a
 	quiet.stderr = io.Discard
-	f = &fleet{demo: &demo{app: &quiet, dir: dir, profile: profile, children: map[string]*child{}}}
+	f := &fleet{demo: &demo{app: &quiet, dir: dir, profile: profile, children: map[string]*child{}}}
 	f.news = func(n finding) { a.tell("%s: %.2f %s", n.Name, n.N, n.Unit) }
 	f.state = &demoState{Password: newPassword(), Cases: map[string]string{}}
 	for i := range n {
 		f.state.Nodes = append(f.state.Nodes, &demoNode{Code: fmt.Sprintf("N%02d", i+1), Zone: "WIB"})
 	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, f.dismiss())
-		}
-	}()
+	defer func() { err = errors.Join(err, f.stopAll(), os.RemoveAll(dir)) }()
 	if err = f.choosePorts(); err != nil {
-		return f, err
+		return nil, err
 	}
 	a.tell(a.t("menyiapkan %d simpul di %s", "setting up %d nodes in %s"), n, dir)
 	began := time.Now()
 	if err = f.federate(ctx); err != nil {
-		return f, err
+		return nil, err
 	}
 	f.founding = time.Since(began)
-	return f, f.voting(ctx, min(n-(1-n%2), 5))
+	if err = f.voting(ctx); err != nil {
+		return nil, err
+	}
+	return measure(f)
 }
 
 // federate founds the federation, and has everyone join through the first.
 func (f *fleet) federate(ctx context.Context) error {
-	officers, err := f.officers()
+	officers, kept, err := f.newOfficers()
+	if err == nil {
+		err = kept()
+	}
 	if err != nil {
 		return err
 	}
@@ -113,21 +116,19 @@ func (f *fleet) federate(ctx context.Context) error {
 // unbind lets the accounts of a node work without a second factor when it no
 // longer rehearses: nobody is there to read codes.
 func (f *fleet) unbind(ctx context.Context, n *demoNode) error {
-	c, err := f.as(n.Code, "")
+	c := f.as(n.Code, "")
+	scopes := []string{"read", "node", "stepup"}
+	t, err := c.CreateToken(ctx, client.CreateTokenInput{Login: "admin", Password: f.state.Password, Label: "bench", Scopes: scopes})
 	if err != nil {
 		return err
 	}
-	var t issued
-	body := map[string]any{"login": "admin", "password": f.state.Password, "label": "bench", "scopes": []string{"read", "node", "stepup"}}
-	if err := c.post(ctx, "/tokens", body, &t); err != nil {
-		return err
-	}
-	c.token = t.Token
-	return c.call(ctx, request{method: http.MethodPut, path: "/second-factor/policy", body: map[string]any{"roles": []string{}}}, nil)
+	c.Token = t.Token
+	return c.SetFactorPolicy(ctx, client.FactorPolicy{Roles: []string{}})
 }
 
-// voting waits until that many vote, and every node follows a leader.
-func (f *fleet) voting(ctx context.Context, voters int) error {
+// voting waits until all seats are taken, and every node follows a leader.
+func (f *fleet) voting(ctx context.Context) error {
+	voters := min(len(f.state.Nodes)-(1-len(f.state.Nodes)%2), 5)
 	return waitUpTo(ctx, patience, fmt.Sprintf("%d voters", voters), func() (bool, error) {
 		for _, n := range f.state.Nodes {
 			s, err := f.status(ctx, n.Code)
@@ -139,14 +140,10 @@ func (f *fleet) voting(ctx context.Context, voters int) error {
 	})
 }
 
-func (f *fleet) status(ctx context.Context, code string) (s node.Status, err error) {
+func (f *fleet) status(ctx context.Context, code string) (client.Status, error) {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	c, err := f.as(code, admin)
-	if err == nil {
-		err = c.get(ctx, "/node/status", nil, &s)
-	}
-	return s, err
+	return f.as(code, admin).NodeStatus(ctx)
 }
 
 // leader is the node that leads, by its own word.
@@ -162,32 +159,18 @@ func (f *fleet) leader(ctx context.Context) (string, error) {
 // scrape reads the metrics of a node: name and labels as they are written, and
 // the value.
 func (f *fleet) scrape(ctx context.Context, code string) (map[string]float64, error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, f.children[code].url+"/metrics", nil)
-	if err != nil {
-		return nil, err
-	}
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = resp.Body.Close() }()
+	text, err := client.ReadAll(f.session(code, "").Metrics(ctx))
 	out := map[string]float64{}
-	lines := bufio.NewScanner(resp.Body)
-	for lines.Scan() {
-		name, v, ok := strings.Cut(lines.Text(), "} ")
-		if ok {
-			name += "}"
-		} else {
-			name, v, ok = strings.Cut(lines.Text(), " ")
-		}
-		if x, err := strconv.ParseFloat(v, 64); ok && err == nil && !strings.HasPrefix(name, "#") {
-			out[name] = x
+	for line := range strings.Lines(string(text)) {
+		space := strings.LastIndexByte(line, ' ')
+		if x, err := strconv.ParseFloat(strings.TrimSpace(line[space+1:]), 64); err == nil && space > 0 && line[0] != '#' {
+			out[line[:space]] = x
 		}
 	}
-	if len(out) == 0 {
-		return nil, fmt.Errorf("%s shows no metrics: status %s", code, resp.Status)
+	if err == nil && len(out) == 0 {
+		err = fmt.Errorf("%s shows no metrics", code)
 	}
-	return out, lines.Err()
+	return out, err
 }
 
 // weight is the memory of a process that is in RAM now, in bytes. Pages of
@@ -218,8 +201,13 @@ func (c *child) resident() (w weight, err error) {
 	return w, nil
 }
 
-// dismiss stops all nodes and takes the folder away.
-func (f *fleet) dismiss() error { return errors.Join(f.stopAll(), os.RemoveAll(f.dir)) }
+// checkProfile refuses a --profile that nodes do not have.
+func (a *app) checkProfile(profile string) error {
+	if profile != "lan" && profile != "wan" {
+		return usage("--profile", "%s", a.t("harus lan atau wan", "must be lan or wan"))
+	}
+	return nil
+}
 
 // benchFleet is a verb that measures a fleet.
 func (a *app) benchFleet(cmd *cobra.Command, in *string, do func(ctx context.Context) ([]finding, error)) *cobra.Command {
@@ -237,7 +225,8 @@ func (a *app) benchFleet(cmd *cobra.Command, in *string, do func(ctx context.Con
 		for _, f := range all {
 			rows = append(rows, []string{f.Name, strconv.FormatFloat(f.N, 'f', 2, 64), f.Unit, f.Note})
 		}
-		return a.show(map[string]any{"figures": all}, []string{a.t("ANGKA", "FIGURE"), a.t("NILAI", "VALUE"), a.t("SATUAN", "UNIT"), a.t("CATATAN", "NOTE")}, rows)
+		columns := a.columns("ANGKA|NILAI|SATUAN|CATATAN", "FIGURE|VALUE|UNIT|NOTE")
+		return a.show(map[string]any{"figures": all}, columns, rows)
 	}
 	return cmd
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,21 +21,12 @@ func (a *app) benchIdle() *cobra.Command {
 	cmd.Flags().IntVar(&nodes, "nodes", 5, a.t("banyaknya simpul, tiap simpul satu proses", "how many nodes, each a process"))
 	cmd.Flags().Float64Var(&seconds, "seconds", 1200, a.t("lama pengukuran; pertukaran penuh terjadi tiap 15 menit", "how long to measure; full exchanges come every 15 minutes"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
-		if profile != "lan" && profile != "wan" {
-			return nil, usage("--profile", "%s", a.t("harus lan atau wan", "must be lan or wan"))
-		}
-		if nodes < 1 || nodes > 200 {
-			return nil, usage("--nodes", "1-200")
-		}
-		if seconds < 1 || seconds > 86400 {
-			return nil, usage("--seconds", "1-86400")
-		}
-		f, err := a.newFleet(ctx, in, nodes, "lan")
-		if err != nil {
+		if err := cmp.Or(a.checkProfile(profile), inRange("--nodes", nodes, 1, 200), inRange("--seconds", seconds, 1, 86400)); err != nil {
 			return nil, err
 		}
-		all, err := f.idle(ctx, profile, time.Duration(seconds*float64(time.Second)))
-		return all, errors.Join(err, f.dismiss())
+		return a.withFleet(ctx, in, nodes, "lan", func(f *fleet) ([]finding, error) {
+			return f.idle(ctx, profile, time.Duration(seconds*float64(time.Second)))
+		})
 	})
 }
 
@@ -44,16 +36,11 @@ func (f *fleet) idle(ctx context.Context, profile string, window time.Duration) 
 		return nil, err
 	}
 	f.profile, f.real = profile, true
-	for _, n := range f.state.Nodes {
-		if _, err := f.prepare(n); err != nil {
-			return nil, err
-		}
-	}
-	if err := f.startAll(ctx); err != nil {
+	if err := f.restartAll(ctx); err != nil {
 		return nil, err
 	}
 	// All know each other, and what is only said at the start has been said.
-	if err := f.voting(ctx, min(len(f.state.Nodes)-(1-len(f.state.Nodes)%2), 5)); err != nil {
+	if err := f.voting(ctx); err != nil {
 		return nil, err
 	}
 	if err := rest(ctx, 30*time.Second); err != nil {
@@ -73,17 +60,6 @@ func (f *fleet) idle(ctx context.Context, profile string, window time.Duration) 
 	return f.daily(before, after, window)
 }
 
-func rest(ctx context.Context, d time.Duration) error {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
 // sent is, by protocol and node, what each has sent since it was started.
 func (f *fleet) sent(ctx context.Context) (map[string]map[string]float64, error) {
 	out := map[string]map[string]float64{}
@@ -93,10 +69,10 @@ func (f *fleet) sent(ctx context.Context) (map[string]map[string]float64, error)
 			return nil, err
 		}
 		for name, v := range m {
-			if !strings.HasPrefix(name, `serasi_port_bytes_total{direction="out",protocol="`) {
+			if !strings.HasPrefix(name, metricSentAt) {
 				continue
 			}
-			proto, _, _ := strings.Cut(strings.TrimPrefix(name, `serasi_port_bytes_total{direction="out",protocol="`), `"`)
+			proto, _, _ := strings.Cut(strings.TrimPrefix(name, metricSentAt), `"`)
 			if out[proto] == nil {
 				out[proto] = map[string]float64{}
 			}
@@ -123,14 +99,9 @@ func (f *fleet) daily(before, after map[string]map[string]float64, window time.D
 		return nil, errors.New("the nodes count no bytes")
 	}
 	slices.SortFunc(all, func(a, b finding) int { return strings.Compare(a.Name, b.Name) })
-	var memory []float64
-	for _, c := range f.children {
-		w, err := c.resident()
-		if err != nil {
-			return nil, err
-		}
-		memory = append(memory, float64(w.own)/(1<<20))
+	weights, err := f.weights("without cases")
+	if err != nil {
+		return nil, err
 	}
-	slices.Sort(memory)
-	return append(all, finding{"memory of its own, median node", memory[len(memory)/2], "MiB", "without cases"}), nil
+	return append(all, weights[0]), nil // the median
 }

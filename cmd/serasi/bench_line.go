@@ -1,9 +1,9 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 	"serasi/node/nodetest/cable"
 )
 
@@ -56,30 +57,22 @@ func (a *app) benchLine() *cobra.Command {
 	a.dayAway(cmd, &day)
 	a.poorLine(cmd, &worst)
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
-		switch {
-		case profile != "lan" && profile != "wan":
-			return nil, usage("--profile", "%s", a.t("harus lan atau wan", "must be lan or wan"))
-		case nodes < 2 || nodes > 41:
-			return nil, usage("--nodes", "2-41")
-		case handoffs < 1 || handoffs > 1000:
-			return nil, usage("--handoffs", "1-1000")
-		case atOnce < 1 || atOnce > handoffs:
-			return nil, usage("--at-once", "1-%d", handoffs)
-		case kib < 1 || kib > 10<<10:
-			return nil, usage("--attachment", "1-10240")
-		case day < 0 || day > 100_000:
-			return nil, usage("--day", "0-100000")
-		}
-		p, err := a.checkLine(worst)
-		if err != nil {
+		p, badLine := a.checkLine(worst)
+		if err := cmp.Or(
+			a.checkProfile(profile),
+			inRange("--nodes", nodes, 2, 41),
+			inRange("--handoffs", handoffs, 1, 1000),
+			inRange("--at-once", atOnce, 1, handoffs),
+			inRange("--attachment", kib, 1, 10<<10),
+			inRange("--day", day, 0, 100_000),
+			badLine,
+		); err != nil {
 			return nil, err
 		}
-		f, err := a.newFleet(ctx, in, nodes, "lan")
-		if err != nil {
-			return nil, err
-		}
-		all, err := f.line(ctx, profile, p, handoffs, atOnce, kib<<10)
-		if err = errors.Join(err, f.dismiss()); err != nil || day == 0 {
+		all, err := a.withFleet(ctx, in, nodes, "lan", func(f *fleet) ([]finding, error) {
+			return f.line(ctx, profile, p, handoffs, atOnce, kib<<10)
+		})
+		if err != nil || day == 0 {
 			return all, err
 		}
 		err = node.Bench{Dir: in, Out: func(f node.Figure) {
@@ -132,15 +125,8 @@ func (l *load) attach(ctx context.Context, size int) error {
 		content := make([]byte, size)
 		_, _ = rand.Read(content)
 		copy(content, "\x89PNG\r\n\x1a\n")
-		r, err := upload(path("cases", s.id, "documents"), "medical", "Lampiran", "lampiran.png", content, false)
-		if err != nil {
-			return err
-		}
-		c, err := l.as(s.from, worker)
-		if err != nil {
-			return err
-		}
-		if err := c.call(ctx, r, nil); err != nil {
+		in := client.AddDocumentInput{Kind: "medical", Title: "Lampiran"}
+		if _, err := l.as(s.from, worker).AddDocument(ctx, s.id, in, documentFile("lampiran.png", content)); err != nil {
 			return err
 		}
 		l.ready <- s
@@ -231,8 +217,6 @@ type journey struct {
 // journeys sends the cases, some at once, and tells how long each step took and
 // what went over the lines for it.
 func (l *load) journeys(ctx context.Context, w *network, p cable.Poor, n, atOnce int) ([]finding, error) {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
 	before, err := l.look(ctx)
 	if err != nil {
 		return nil, err
@@ -243,27 +227,9 @@ func (l *load) journeys(ctx context.Context, w *network, p cable.Poor, n, atOnce
 	}
 	carried := w.carried()
 	w.cutting(ctx, p)
-	var all sync.WaitGroup
-	var mu sync.Mutex // guards done
-	var done []journey
-	var begun atomic.Int64
-	for range atOnce {
-		all.Go(func() {
-			for ctx.Err() == nil && begun.Add(1) <= int64(n) {
-				j, err := l.journey(ctx, <-l.ready)
-				if err != nil {
-					cancel(err)
-					return
-				}
-				mu.Lock()
-				done = append(done, j)
-				mu.Unlock()
-			}
-		})
-	}
-	all.Wait()
+	done, err := sendAll(ctx, l, n, atOnce, l.journey)
 	w.calm()
-	if err := context.Cause(ctx); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	after, err := l.look(ctx)
@@ -318,25 +284,21 @@ func (f *fleet) received(ctx context.Context) (sum float64, err error) {
 
 // journey brings one case from its balai to another, as the heads of both do.
 func (l *load) journey(ctx context.Context, s sending) (j journey, err error) {
-	h, err := l.offer(ctx, s)
-	if err != nil {
-		return j, fmt.Errorf("%s offers to %s: %w", s.from, s.to, err)
-	}
-	id := string(h.ID)
-	h, err = l.until(ctx, s.from, id, "the tick of the destination's node", func(h node.Handoff) bool { return !h.Ticks.Delivered.IsZero() })
+	h, err := l.sendOne(ctx, s)
 	if err != nil {
 		return j, err
 	}
+	id := h.ID
 	j.committed, j.delivered = h.Ticks.Committed.Sub(h.Ticks.Queued).Seconds(), h.Ticks.Delivered.Sub(h.Ticks.Queued).Seconds()
 	accepted, err := l.act(ctx, s.to, id, "accept")
 	if err != nil {
 		return j, err
 	}
-	if _, err = l.until(ctx, s.from, id, "the answer", func(h node.Handoff) bool { return h.Stage == "accepted" }); err != nil {
+	if _, err = l.until(ctx, s.from, id, "the answer", func(h client.Handoff) bool { return h.Stage == "accepted" }); err != nil {
 		return j, err
 	}
 	j.answered = time.Since(accepted).Seconds()
-	h, err = l.until(ctx, s.to, id, "the packet", func(h node.Handoff) bool { return h.Packet == "here" && h.Summary != nil })
+	h, err = l.until(ctx, s.to, id, "the packet", func(h client.Handoff) bool { return h.Packet == "here" && h.Summary != nil })
 	if err != nil {
 		return j, err
 	}
@@ -345,7 +307,7 @@ func (l *load) journey(ctx context.Context, s sending) (j journey, err error) {
 	if err != nil {
 		return j, err
 	}
-	_, err = l.until(ctx, s.from, id, "the receipt", func(h node.Handoff) bool { return h.Stage == "received" })
+	_, err = l.until(ctx, s.from, id, "the receipt", func(h client.Handoff) bool { return h.Stage == "received" })
 	j.received = time.Since(received).Seconds()
 	return j, err
 }
@@ -353,10 +315,7 @@ func (l *load) journey(ctx context.Context, s sending) (j journey, err error) {
 // act takes a step as the head of a balai, and returns when it was asked for.
 func (f *fleet) act(ctx context.Context, balai, id, act string) (time.Time, error) {
 	asked := time.Now()
-	c, err := f.as(balai, head)
-	if err == nil {
-		err = c.post(ctx, path("handoffs", id, act), map[string]any{}, nil)
-	}
+	_, err := f.as(balai, head).ActOnHandoff(ctx, id, act, client.Said{})
 	if err != nil {
 		err = fmt.Errorf("%s: %s: %w", balai, act, err)
 	}

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 // load is what a fleet is given to do: cases of invented people at some of its
@@ -41,82 +41,45 @@ func (f *fleet) newLoad(ctx context.Context, senders, n int) (*load, error) {
 		if to == from {
 			to = all[(i+1)%len(all)]
 		}
-		id, err := f.openCase(ctx, from.Code, fmt.Sprintf("Orang Karangan %d", i))
+		o, err := f.as(from.Code, worker).OpenCase(ctx, client.IntakeInput{
+			Urgency: "normal",
+			Basis:   "vital interest",
+			Claims:  []client.ClaimInput{{Kind: "name", Value: fmt.Sprintf("Orang Karangan %d", i), Standing: "stated"}},
+		})
 		if err != nil {
 			return nil, err
 		}
-		l.ready <- sending{from.Code, to.Code, id}
+		l.ready <- sending{from.Code, to.Code, o.Case.ID}
 	}
 	return l, nil
 }
 
-func (f *fleet) openCase(ctx context.Context, balai, name string) (id string, err error) {
-	c, err := f.as(balai, worker)
-	if err != nil {
-		return "", err
-	}
-	var o node.Overview
-	err = c.post(ctx, "/cases", map[string]any{
-		"urgency": "normal", "basis": "vital interest", "claims": []map[string]string{{"kind": "name", "value": name, "standing": "stated"}},
-	}, &o)
-	return string(o.Case.ID), err
-}
-
-func (f *fleet) offer(ctx context.Context, s sending) (h node.Handoff, err error) {
-	c, err := f.as(s.from, head)
-	if err == nil {
-		err = c.post(ctx, path("cases", s.id, "transfers"), map[string]any{
-			"to": s.to, "reason": "pengukuran", "wanted": "rehabilitasi", "basis": "vital interest", "basisWhy": "darurat",
-		}, &h)
-	}
-	return h, err
-}
-
 // until asks for a handoff as the head of a balai until it is as wanted.
-func (f *fleet) until(ctx context.Context, balai, id, what string, yes func(node.Handoff) bool) (h node.Handoff, err error) {
-	c, err := f.as(balai, head)
-	if err != nil {
-		return h, err
-	}
-	return h, waitUpTo(ctx, patience, balai+": "+what, func() (bool, error) {
-		err := c.get(ctx, path("handoffs", id), nil, &h)
+func (f *fleet) until(ctx context.Context, balai, id, what string, yes func(client.Handoff) bool) (h client.Handoff, err error) {
+	err = waitUpTo(ctx, patience, balai+": "+what, func() (bool, error) {
+		h, err = f.as(balai, head).GetHandoff(ctx, id)
 		return err == nil && yes(h), nil //nolint:nilerr // it is asked again
 	})
+	return h, err
 }
 
 // send offers n of the cases, some at once, each of them waiting for the
 // destination's node before the next, and tells how long it took.
 func (l *load) send(ctx context.Context, n, atOnce int) ([]finding, error) {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	var all sync.WaitGroup
-	var mu sync.Mutex // guards the two below
-	var committed, delivered []float64
-	var begun atomic.Int64
 	before, err := l.scrape(ctx, l.state.Nodes[0].Code)
 	if err != nil {
 		return nil, err
 	}
 	start := time.Now()
-	for range atOnce {
-		all.Go(func() {
-			for ctx.Err() == nil && begun.Add(1) <= int64(n) {
-				h, err := l.sendOne(ctx, <-l.ready)
-				if err != nil {
-					cancel(err)
-					return
-				}
-				mu.Lock()
-				committed = append(committed, h.Ticks.Committed.Sub(h.Ticks.Queued).Seconds()*1000)
-				delivered = append(delivered, h.Ticks.Delivered.Sub(h.Ticks.Queued).Seconds()*1000)
-				mu.Unlock()
-			}
-		})
-	}
-	all.Wait()
-	took := time.Since(start).Seconds()
-	if err := context.Cause(ctx); err != nil {
+	sent, err := sendAll(ctx, l, n, atOnce, l.sendOne)
+	if err != nil {
 		return nil, err
+	}
+	took := time.Since(start).Seconds()
+	var committed, delivered []float64
+	for _, h := range sent {
+		committed = append(committed, h.Ticks.Committed.Sub(h.Ticks.Queued).Seconds()*1000)
+		delivered = append(delivered, h.Ticks.Delivered.Sub(h.Ticks.Queued).Seconds()*1000)
 	}
 	after, err := l.scrape(ctx, l.state.Nodes[0].Code)
 	if err != nil {
@@ -128,12 +91,34 @@ func (l *load) send(ctx context.Context, n, atOnce int) ([]finding, error) {
 	return append(out, spread(fmt.Sprintf("from sent to the destination's node, %d at once", atOnce), "ms", note, delivered)...), nil
 }
 
-func (l *load) sendOne(ctx context.Context, s sending) (node.Handoff, error) {
-	h, err := l.offer(ctx, s)
+// sendAll calls send for n of the cases, atOnce at a time. The first error stops all.
+func sendAll[T any](ctx context.Context, l *load, n, atOnce int, send func(context.Context, sending) (T, error)) ([]T, error) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	results := make([]T, n)
+	var all sync.WaitGroup
+	var begun atomic.Int64
+	for range atOnce {
+		all.Go(func() {
+			for i := begun.Add(1); ctx.Err() == nil && i <= int64(n); i = begun.Add(1) {
+				var err error
+				if results[i-1], err = send(ctx, <-l.ready); err != nil {
+					cancel(err)
+				}
+			}
+		})
+	}
+	all.Wait()
+	return results, context.Cause(ctx)
+}
+
+func (l *load) sendOne(ctx context.Context, s sending) (client.Handoff, error) {
+	terms := client.Terms{To: s.to, Reason: "pengukuran", Wanted: "rehabilitasi", Basis: "vital interest", BasisWhy: "darurat"}
+	h, err := l.as(s.from, head).OfferTransfer(ctx, s.id, terms)
 	if err != nil {
 		return h, fmt.Errorf("%s offers to %s: %w", s.from, s.to, err)
 	}
-	return l.until(ctx, s.from, string(h.ID), "the tick of the destination's node", func(h node.Handoff) bool { return !h.Ticks.Delivered.IsZero() })
+	return l.until(ctx, s.from, h.ID, "the tick of the destination's node", func(h client.Handoff) bool { return !h.Ticks.Delivered.IsZero() })
 }
 
 // spread is the median and the bad end of figures, of which there is one at

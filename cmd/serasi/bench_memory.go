@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -20,12 +19,9 @@ func (a *app) benchMemory() *cobra.Command {
 		if cases < 1 || cases > 2_000_000 {
 			return nil, usage("--cases", "1-2000000")
 		}
-		f, err := a.newFleet(ctx, in, 1, "wan")
-		if err != nil {
-			return nil, err
-		}
-		all, err := f.memory(ctx, cases)
-		return all, errors.Join(err, f.dismiss())
+		return a.withFleet(ctx, in, 1, "wan", func(f *fleet) ([]finding, error) {
+			return f.memory(ctx, cases)
+		})
 	})
 }
 

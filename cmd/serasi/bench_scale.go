@@ -1,21 +1,19 @@
 package main
 
 import (
-	"bufio"
+	"bytes"
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 const (
@@ -41,24 +39,20 @@ func (a *app) benchScale() *cobra.Command {
 	cmd.Flags().Float64Var(&seconds, "seconds", 1200, a.t("lama simpul dibiarkan menganggur", "how long the nodes are left idle"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
 		counts, err := parseCounts(atOnce)
-		switch {
-		case err != nil:
-			return nil, usage("--at-once", "%q: 1-1024, %s", atOnce, a.t("dipisah koma", "separated by commas"))
-		case profile != "lan" && profile != "wan":
-			return nil, usage("--profile", "%s", a.t("harus lan atau wan", "must be lan or wan"))
-		case nodes < 2 || nodes > 200:
-			return nil, usage("--nodes", "2-200")
-		case handoffs < 1 || handoffs > 10_000:
-			return nil, usage("--handoffs", "1-10000")
-		case seconds < 1 || seconds > 86400:
-			return nil, usage("--seconds", "1-86400")
-		}
-		f, err := a.newFleet(ctx, in, nodes, profile)
 		if err != nil {
+			return nil, usage("--at-once", "%q: 1-1024, %s", atOnce, a.t("dipisah koma", "separated by commas"))
+		}
+		if err := cmp.Or(
+			a.checkProfile(profile),
+			inRange("--nodes", nodes, 2, 200),
+			inRange("--handoffs", handoffs, 1, 10_000),
+			inRange("--seconds", seconds, 1, 86400),
+		); err != nil {
 			return nil, err
 		}
-		all, err := f.scale(ctx, handoffs, counts, time.Duration(seconds*float64(time.Second)))
-		return all, errors.Join(err, f.dismiss())
+		return a.withFleet(ctx, in, nodes, profile, func(f *fleet) ([]finding, error) {
+			return f.scale(ctx, handoffs, counts, time.Duration(seconds*float64(time.Second)))
+		})
 	})
 }
 
@@ -131,7 +125,7 @@ func (f *fleet) agree(ctx context.Context) (time.Duration, error) {
 
 // agreeNow returns the first thing in which the nodes do not agree.
 func (f *fleet) agreeNow(ctx context.Context) error {
-	var first node.Status
+	var first client.Status
 	for i, n := range f.state.Nodes {
 		s, err := f.status(ctx, n.Code)
 		if err != nil {
@@ -235,26 +229,14 @@ func (f *fleet) steady(ctx context.Context, idle time.Duration) ([]finding, erro
 	return append(out, more...), err
 }
 
-// said counts the lines of all logs with some words in them, behind a place.
+// said counts how often all logs have some words, after an offset in each.
 func (f *fleet) said(from map[string]int64, words string) (n int, err error) {
 	for _, c := range f.children {
-		file, err := os.Open(c.log.Name())
+		log, err := os.ReadFile(c.log.Name())
 		if err != nil {
 			return n, err
 		}
-		if _, err := file.Seek(from[c.code], io.SeekStart); err != nil {
-			return n, errors.Join(err, file.Close())
-		}
-		lines := bufio.NewScanner(file)
-		lines.Buffer(nil, 1<<20)
-		for lines.Scan() {
-			if strings.Contains(lines.Text(), words) {
-				n++
-			}
-		}
-		if err := errors.Join(lines.Err(), file.Close()); err != nil {
-			return n, err
-		}
+		n += bytes.Count(log[from[c.code]:], []byte(words))
 	}
 	return n, nil
 }

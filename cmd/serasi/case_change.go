@@ -2,66 +2,51 @@ package main
 
 import (
 	"context"
-	"net/http"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
-// overview reads a case to learn the version that an edit names.
-func (c *client) overview(ctx context.Context, id string) (o node.Overview, err error) {
-	err = c.get(ctx, path("cases", id), nil, &o)
-	return o, err
-}
-
-// change posts an edit of the case as it is now.
-func (a *app) change(cmd *cobra.Command, ref, act string, body any) error {
-	return a.onCase(cmd, ref, func(ctx context.Context, c *client, id string) error {
-		o, err := c.overview(ctx, id)
-		if err != nil {
-			return err
+// editCase runs an edit against the present version of a case, and shows the result. It
+// reads *in only then, after the flags have filled it.
+func editCase[T any](a *app, in *T, edit func(*client.Client, context.Context, string, uint64, T) (client.Case, error)) runFunc {
+	return a.onCase(func(ctx context.Context, c *client.Client, id string) error {
+		o, err := c.GetCase(ctx, id)
+		if err == nil {
+			o.Case, err = edit(c, ctx, id, o.Case.Version, *in)
 		}
-		r := request{method: http.MethodPost, path: path("cases", id, act), version: o.Case.Version, body: body}
-		if err := c.call(ctx, r, &o.Case); err != nil {
-			return err
-		}
-		return a.showOverview(o)
+		return a.showOverview(o, err)
 	})
 }
 
 func (a *app) caseStage() *cobra.Command {
-	var stage int
-	var why string
+	var in client.MoveStageInput
 	cmd := &cobra.Command{
 		Use: "stage CASE", Short: a.t("Pindahkan ke tahap lain", "Move to another stage"), Args: cobra.ExactArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if stage < 1 || stage > 7 {
-				return usage("--stage", "1-7")
-			}
-			return a.change(cmd, args[0], "stage", withoutEmpty(map[string]any{"stage": stage, "why": why}))
-		},
+		PreRunE: func(*cobra.Command, []string) error { return inRange("--stage", in.Stage, 1, 7) },
+		RunE:    editCase(a, &in, (*client.Client).MoveStage),
 	}
-	cmd.Flags().IntVar(&stage, "stage", 0, "1-7")
-	cmd.Flags().StringVar(&why, "why", "", a.t("alasan; dari tahap 3 bila belum ada persetujuan", "why; from stage 3 on if there is no consent"))
+	cmd.Flags().IntVar(&in.Stage, "stage", 0, "1-7")
+	cmd.Flags().StringVar(&in.Why, "why", "", a.t("alasan; dari tahap 3 bila belum ada persetujuan", "why; from stage 3 on if there is no consent"))
 	return cmd
 }
 
 // colleague finds the id of somebody who works here by the name.
-func (a *app) colleague(ctx context.Context, c *client, who string) (string, error) {
+func (a *app) colleague(ctx context.Context, c *client.Client, who string) (string, error) {
 	if who == "" || isID(who) {
 		return who, nil
 	}
-	var all struct{ Items []node.Colleague }
-	if err := c.get(ctx, "/colleagues", nil, &all); err != nil {
+	all, err := c.ListColleagues(ctx)
+	if err != nil {
 		return "", err
 	}
 	var found, names []string
 	for _, x := range all.Items {
 		names = append(names, x.Name)
 		if strings.EqualFold(x.Name, who) {
-			found = append(found, string(x.ID))
+			found = append(found, x.ID)
 		}
 	}
 	switch len(found) {
@@ -89,7 +74,8 @@ func (a *app) caseAssign() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.change(cmd, args[0], "assign", withoutEmpty(map[string]any{"lead": id, "unit": unit}))
+			in := client.AssignCaseInput{Lead: ifGiven(id), Unit: ifGiven(unit)}
+			return editCase(a, &in, (*client.Client).AssignCase)(cmd, args)
 		},
 	}
 	cmd.Flags().StringVar(&lead, "lead", "", a.t("nama atau id PJ kasus", "name or id of who leads the case"))
@@ -97,52 +83,47 @@ func (a *app) caseAssign() *cobra.Command {
 	return cmd
 }
 
+// ifGiven returns nil for an empty flag, so that an edit leaves its field alone.
+func ifGiven(value string) *string {
+	if value == "" {
+		return nil
+	}
+	return &value
+}
+
 func (a *app) caseClose() *cobra.Command {
-	var why string
+	var in client.CloseCaseInput
 	cmd := &cobra.Command{
 		Use: "close CASE", Short: a.t("Akhiri kasus (terminasi)", "End a case"), Args: cobra.ExactArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := a.need(&why, "reason", a.t("Alasan (mis. tujuan tercapai)", "Reason (such as: tujuan tercapai)")); err != nil {
-				return err
-			}
-			return a.change(cmd, args[0], "close", map[string]any{"reason": why})
+		PreRunE: func(*cobra.Command, []string) error {
+			return a.need(&in.Reason, "reason", a.t("Alasan (mis. tujuan tercapai)", "Reason (such as: tujuan tercapai)"))
 		},
+		RunE: editCase(a, &in, (*client.Client).CloseCase),
 	}
-	cmd.Flags().StringVar(&why, "reason", "", "tujuan tercapai, reunifikasi, mengundurkan diri, pindah alamat, meninggal dunia, lainnya")
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "tujuan tercapai, reunifikasi, mengundurkan diri, pindah alamat, meninggal dunia, lainnya")
 	return cmd
 }
 
 func (a *app) caseClaim() *cobra.Command {
 	var claims []string
+	var in client.AddClaimsInput
 	cmd := &cobra.Command{
 		Use: "claim CASE", Short: a.t("Tambah keterangan identitas; yang lama tetap ada", "Add a claim about the person; nothing is overwritten"), Args: cobra.ExactArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			in := intake{claims: claims, standing: "stated", values: map[string]*string{}}
-			var none string
-			for _, c := range claimFlags {
-				in.values[c.flag] = &none
+		PreRunE: func(*cobra.Command, []string) (err error) {
+			if len(claims) == 0 {
+				return usage("--claim", "%s", a.t("wajib diisi", "is needed"))
 			}
-			list, from, err := in.said(a)
+			in.Claims, err = a.claimsOf(intake{claims: claims, standing: "stated"})
+			return err
+		},
+		RunE: a.onCase(func(ctx context.Context, c *client.Client, id string) error {
+			out, err := c.AddClaims(ctx, id, in)
 			if err != nil {
 				return err
 			}
-			if len(list) == 0 {
-				return usage("--claim", "%s", a.t("wajib diisi", "is needed"))
-			}
-			return a.onCase(cmd, args[0], func(ctx context.Context, c *client, id string) error {
-				c.flag = func(field string) string { return a.intakeFlag(field, from) }
-				var out opened
-				if err := c.post(ctx, path("cases", id, "claims"), map[string]any{"claims": list}, &out); err != nil {
-					return err
-				}
-				a.warn(out.Warnings)
-				o, err := c.overview(ctx, id)
-				if err != nil {
-					return err
-				}
-				return a.showOverview(o)
-			})
-		},
+			a.warn(out.Warnings)
+			return a.showOverview(c.GetCase(ctx, id))
+		}),
 	}
 	cmd.Flags().StringArrayVar(&claims, "claim", nil, a.t("JENIS=NILAI[;STATUS[;SUMBER]]", "KIND=VALUE[;STANDING[;SOURCE]]"))
 	return cmd

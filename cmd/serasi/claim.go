@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 // newAccount is what somebody says who sets up their account at the terminal, behind the
@@ -18,35 +19,28 @@ type newAccount struct {
 	stepUp            bool
 }
 
-// admitted is the answer to a claim.
-type admitted struct {
-	node.Admitted
-	SignedIn issued `json:"signedIn"`
-}
-
 // firstLink asks the node on this machine for a link for the first account. Whoever
 // may read the data folder may have one.
-func (a *app) firstLink(ctx context.Context, c *client) (l node.AccountLink, err error) {
+func (a *app) firstLink(ctx context.Context, c *client.Client) (l client.AccountLink, err error) {
 	token, err := os.ReadFile(a.file("status.token"))
 	if a.url != "" || err != nil {
 		return l, usage("--code", "%s", a.t("wajib untuk simpul di komputer lain", "is needed for a node on another machine"))
 	}
-	err = c.post(ctx, "/first-link", map[string]any{"token": string(firstLine(token))}, &l)
-	return l, err
+	return c.FirstLink(ctx, client.FirstLinkInput{Token: string(firstLine(token))})
 }
 
 // take asks for all that the account behind a link needs, until it is right, and ends
 // signed in.
-func (a *app) take(ctx context.Context, c *client, code string, in newAccount) error {
-	var l node.Linked
-	if err := c.post(ctx, "/account-link", map[string]any{"code": code}, &l); err != nil {
+func (a *app) take(ctx context.Context, c *client.Client, code string, in newAccount) error {
+	l, err := c.BehindLink(ctx, client.BehindLinkInput{Code: code})
+	if err != nil {
 		return err
 	}
 	if a.noInput && l.Demands {
 		return usage("--no-input", "%s", a.t("peran ini memerlukan kode dari telepon; --link memberi tautan", "this role needs a code from a telephone; --link gives a link"))
 	}
-	c.flag = a.asked
-	body := map[string]any{"code": code, "stepUp": in.stepUp}
+	a.fieldName = a.asked
+	body := &client.ClaimLinkInput{Code: code, StepUp: in.stepUp}
 	for shown := false; ; shown = true {
 		if err := a.fill(body, l, in); err != nil {
 			return err
@@ -57,8 +51,7 @@ func (a *app) take(ctx context.Context, c *client, code string, in newAccount) e
 		if err := a.firstCode(body, l.Demands); err != nil {
 			return err
 		}
-		var done admitted
-		err := c.post(ctx, "/account-link/claim", withoutEmpty(body), &done)
+		done, err := c.ClaimLink(ctx, *body)
 		if err == nil {
 			return a.welcome(done)
 		}
@@ -86,28 +79,28 @@ func (a *app) asked(field string) string {
 }
 
 // fill asks for what is not in body yet.
-func (a *app) fill(body map[string]any, l node.Linked, in newAccount) error {
-	if _, there := body["login"]; l.Founds && !there {
+func (a *app) fill(body *client.ClaimLinkInput, l client.LinkedAccount, in newAccount) error {
+	if l.Founds && body.Login == "" {
 		if err := a.need(&in.name, "name", a.t("Nama lengkap Anda", "Your full name")); err != nil {
 			return err
 		}
 		if err := a.need(&in.login, "login", a.t("Nama akun untuk masuk, mis. agus", "Login, such as agus")); err != nil {
 			return err
 		}
-		body["name"], body["login"] = in.name, in.login
+		body.Name, body.Login = in.name, in.login
 	}
-	if _, there := body["second"]; l.Second != "" && !there {
+	if l.Second != "" && body.Second == "" {
 		code, err := a.ask("second", fmt.Sprintf(a.t("Kode dari %s, yang menegaskan akun ini", "Code from %s, who confirmed this account"), l.Second))
 		if err != nil {
 			return err
 		}
-		body["second"] = strings.TrimSpace(code)
+		body.Second = strings.TrimSpace(code)
 	}
-	if _, there := body["password"]; there {
+	if body.Password != "" {
 		return nil
 	}
 	secret, err := a.newSecret(in.pass, "password-file", a.t("Sandi baru (minimal 12 karakter)", "New password (at least 12 characters)"))
-	body["password"] = string(secret)
+	body.Password = string(secret)
 	return err
 }
 
@@ -118,7 +111,7 @@ func (a *app) showFactor(address, secret string) {
 	a.tell("%s", secret)
 }
 
-func (a *app) firstCode(body map[string]any, must bool) error {
+func (a *app) firstCode(body *client.ClaimLinkInput, must bool) error {
 	if a.noInput {
 		return nil
 	}
@@ -127,15 +120,15 @@ func (a *app) firstCode(body map[string]any, must bool) error {
 		question += a.t(" (Enter: tanpa telepon)", " (Enter: without a phone)")
 	}
 	first, err := a.ask("first", question)
-	body["first"] = strings.TrimSpace(first)
+	body.First = strings.TrimSpace(first)
 	return err
 }
 
 // mistyped says what has to be typed again, and takes it out of body; false if typing
 // does not help.
-func (a *app) mistyped(err error, body map[string]any, in newAccount) bool {
+func (a *app) mistyped(err error, body *client.ClaimLinkInput, in newAccount) bool {
 	var f *failure
-	var r *refusal
+	var r *client.Problem
 	if a.noInput || !errors.As(err, &r) || !errors.As(err, &f) || r.Status != http.StatusUnprocessableEntity {
 		return false
 	}
@@ -144,9 +137,11 @@ func (a *app) mistyped(err error, body map[string]any, in newAccount) bool {
 		case field == "password" && in.pass != "", (field == "name" || field == "login") && in.login != "":
 			return false // it comes from a flag
 		case field == "name" || field == "login":
-			delete(body, "login")
-		default:
-			delete(body, field)
+			body.Login = ""
+		case field == "password":
+			body.Password = ""
+		case field == "second":
+			body.Second = ""
 		}
 	}
 	a.tell("%s", strings.Join(f.list, "\n"))
@@ -154,8 +149,9 @@ func (a *app) mistyped(err error, body map[string]any, in newAccount) bool {
 }
 
 // welcome shows the recovery codes, this once, and keeps the token.
-func (a *app) welcome(done admitted) error {
-	err := a.showCodes(done.Recovery, done.Admitted)
+func (a *app) welcome(done client.Admitted) error {
+	withoutToken, err := convert[node.Admitted](done, nil)
+	err = errors.Join(err, a.showCodes(done.Recovery, withoutToken))
 	return errors.Join(err, a.signedInNow(done.SignedIn, done.User.Login))
 }
 
@@ -173,12 +169,12 @@ func (a *app) showCodes(codes []string, v any) error {
 	for _, code := range codes {
 		rows = append(rows, []string{code})
 	}
-	return a.table([]string{a.t("KODE", "CODE")}, rows)
+	return a.table(a.columns("KODE", "CODE"), rows)
 }
 
 // signedInNow keeps the token of somebody who has just proved to be one. To sign in
 // with the same code once more would be refused.
-func (a *app) signedInNow(t issued, login string) error {
+func (a *app) signedInNow(t client.Issued, login string) error {
 	if t.Token == "" {
 		a.next("sign-in", "--login", login)
 		return nil

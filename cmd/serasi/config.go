@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 
 	"github.com/spf13/cobra"
@@ -62,13 +63,13 @@ func (a *app) configShow() *cobra.Command {
 			var all []setting
 			var rows [][]string
 			for _, k := range settings.Keys() {
-				s := setting{Key: k.Name, Value: c.Value(k.Name), From: firstOf(c.From(k.Name), "default"), Reloaded: k.Live}
+				s := setting{Key: k.Name, Value: c.Value(k.Name), From: cmp.Or(c.From(k.Name), "default"), Reloaded: k.Live}
 				all = append(all, s)
-				from := firstOf(c.From(k.Name), a.t("bawaan", "default"))
+				from := cmp.Or(c.From(k.Name), a.t("bawaan", "default"))
 				rows = append(rows, []string{s.Key, s.Value, from, yesNo(s.Reloaded, "SIGHUP", a.t("jalankan ulang", "restart"))})
 			}
 			return a.show(map[string]any{"settings": all},
-				[]string{a.t("SETELAN", "SETTING"), a.t("NILAI", "VALUE"), a.t("DARI", "FROM"), a.t("BERLAKU SETELAH", "TAKES EFFECT")}, rows)
+				a.columns("SETELAN|NILAI|DARI|BERLAKU SETELAH", "SETTING|VALUE|FROM|TAKES EFFECT"), rows)
 		},
 	}
 	a.settingsFlags(cmd.Flags())

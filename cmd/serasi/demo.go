@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -13,6 +14,8 @@ import (
 	"unicode"
 
 	"github.com/spf13/cobra"
+
+	"serasi/testdata"
 )
 
 // demo is five balai on this machine: real nodes in processes of their own,
@@ -131,15 +134,7 @@ func (d *demo) tellStories(ctx context.Context, w demoWish) error {
 		}
 		return nil
 	}
-	errs := make(chan error, len(stories))
-	for n := range stories {
-		go func() { errs <- d.play(ctx, n+1, w.again && n == 0, n > 0) }()
-	}
-	var all []error
-	for range stories {
-		all = append(all, <-errs)
-	}
-	return errors.Join(all...)
+	return inParallel([]int{1, 2, 3}, func(n int) error { return d.play(ctx, n, w.again && n == 1, n > 1) })
 }
 
 // rise brings the five nodes up, founding them if they are not there yet.
@@ -277,29 +272,6 @@ func (d *demo) inWords(role string) string {
 	return role
 }
 
-// waitFor asks until the answer is yes, or says what never came.
-func waitFor(ctx context.Context, what string, yes func() (bool, error)) error {
-	return waitUpTo(ctx, 2*time.Minute, what, yes)
-}
-
-func waitUpTo(ctx context.Context, limit time.Duration, what string, yes func() (bool, error)) error {
-	ctx, cancel := context.WithTimeout(ctx, limit)
-	defer cancel()
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
-	for {
-		ok, err := yes()
-		if err != nil || ok {
-			return err
-		}
-		select {
-		case <-ctx.Done():
-			return fmt.Errorf("%s: %w", what, ctx.Err())
-		case <-tick.C:
-		}
-	}
-}
-
 // openFolder makes the folder of the demo, or takes the one of an earlier start.
 // A folder with anything else in it is left alone.
 func openFolder(dir string) error {
@@ -312,4 +284,16 @@ func openFolder(dir string) error {
 		return usage("--dir", "%s: not empty, and not a demo", dir)
 	}
 	return os.MkdirAll(dir, 0o700)
+}
+
+// readTestdata decodes one of the embedded files of invented data.
+func readTestdata(name string, out any) error {
+	b, err := testdata.Files.ReadFile(name)
+	if err == nil {
+		err = json.Unmarshal(b, out)
+	}
+	if err != nil {
+		return fmt.Errorf("read %s: %w", name, err)
+	}
+	return nil
 }

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 // belongs is who the ledger says is responsible for a case.
@@ -60,16 +60,11 @@ func (d *demo) check(ctx context.Context) error {
 // checkAtHome asks a majority, through the balai where the case began.
 func (d *demo) checkAtHome(ctx context.Context, r *round, key, owner string, told chronicle) error {
 	for _, n := range d.state.Nodes {
-		c, err := d.as(n.Code, head)
-		if err != nil {
-			return err
-		}
-		var x node.Custody
-		err = c.get(ctx, path("cases", r.Cases[key], "custody"), queryOf("consistency", "strong"), &x)
+		x, err := d.as(n.Code, head).Custody(ctx, r.Cases[key], client.CustodyQuery{Consistency: "strong"})
 		if err != nil {
 			continue // the case did not begin here
 		}
-		if string(x.Owner) != owner || x.Epoch != told.owner[r.Handles[key]].epoch {
+		if x.Owner != owner || x.Epoch != told.owner[r.Handles[key]].epoch {
 			return fmt.Errorf("%s: a majority says that %s is with %s (epoch %d)", n.Code, key, x.Owner, x.Epoch)
 		}
 		return nil
@@ -81,7 +76,7 @@ func (d *demo) checkAtHome(ctx context.Context, r *round, key, owner string, tol
 func (d *demo) chronicles(ctx context.Context) (map[string]chronicle, error) {
 	var upto uint64
 	for _, n := range d.state.Nodes {
-		h, err := d.head(ctx, n)
+		h, err := d.as(n.Code, admin).LedgerHead(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -90,7 +85,7 @@ func (d *demo) chronicles(ctx context.Context) (map[string]chronicle, error) {
 	told := map[string]chronicle{}
 	for _, n := range d.state.Nodes {
 		err := waitFor(ctx, n.Code+": "+d.t("buku besar menyusul", "the ledger catches up"), func() (bool, error) {
-			h, err := d.head(ctx, n)
+			h, err := d.as(n.Code, admin).LedgerHead(ctx)
 			return err == nil && h.Index >= upto, err
 		})
 		if err != nil {
@@ -103,24 +98,13 @@ func (d *demo) chronicles(ctx context.Context) (map[string]chronicle, error) {
 	return told, nil
 }
 
-func (d *demo) head(ctx context.Context, n *demoNode) (h node.Head, err error) {
-	c, err := d.as(n.Code, admin)
-	if err != nil {
-		return h, err
-	}
-	return h, c.get(ctx, "/ledger/head", nil, &h)
-}
-
 // chronicle replays the events of one node: custody begins with the source of
 // the first offer, and moves at each receive.
 func (d *demo) chronicle(ctx context.Context, n *demoNode, upto uint64) (chronicle, error) {
 	told := chronicle{owner: map[string]belongs{}}
-	c, err := d.as(n.Code, admin)
-	if err != nil {
-		return told, err
-	}
+	c := d.as(n.Code, admin)
 	for from := uint64(1); from != 0 && from <= upto; {
-		page, err := c.events(ctx, from, 100)
+		page, err := c.LedgerEvents(ctx, client.LedgerEventsQuery{From: &from, Limit: new(100)})
 		if err != nil {
 			return told, err
 		}
@@ -139,14 +123,14 @@ func (d *demo) chronicle(ctx context.Context, n *demoNode, upto uint64) (chronic
 	return told, nil
 }
 
-func (t chronicle) learn(e node.Event) {
+func (t chronicle) learn(e client.Event) {
 	at, known := t.owner[e.Handle]
 	switch {
 	case e.Handle == "":
 	case e.Act == "offer" && !known:
-		t.owner[e.Handle] = belongs{string(e.From), e.Epoch}
+		t.owner[e.Handle] = belongs{e.From, e.Epoch}
 	case e.Act == "receive":
-		t.owner[e.Handle] = belongs{string(e.To), max(e.Epoch, at.epoch+1)}
+		t.owner[e.Handle] = belongs{e.To, max(e.Epoch, at.epoch+1)}
 	}
 }
 
@@ -155,14 +139,10 @@ func (t chronicle) learn(e node.Event) {
 func (d *demo) drained(ctx context.Context) error {
 	var faults []error
 	for _, n := range d.state.Nodes {
-		c, err := d.as(n.Code, head)
-		if err != nil {
-			return err
-		}
+		c := d.as(n.Code, head)
 		for _, state := range []string{"pending", "rejected", "undecided"} {
 			err := waitFor(ctx, n.Code+": "+d.t("kotak keluar", "outbox")+" "+state, func() (bool, error) {
-				var p node.Page[node.Queued]
-				err := c.get(ctx, "/outbox", queryOf("state", state), &p)
+				p, err := c.Outbox(ctx, client.OutboxQuery{State: state})
 				if err == nil && state != "pending" && len(p.Items) > 0 {
 					err = fmt.Errorf("%s: %s %s: %s", n.Code, p.Items[0].Act, state, p.Items[0].Reason)
 				}

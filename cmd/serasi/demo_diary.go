@@ -1,14 +1,12 @@
 package main
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"mime/multipart"
 	"net/http"
-	"net/textproto"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -17,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/client"
 	"serasi/testdata"
 )
 
@@ -59,17 +58,12 @@ type scribe struct {
 	now    time.Time // on the clock of the balai
 
 	known sync.Map // what {name} stands for
-	doors sync.Map // clients by balai and role
 }
 
 func (d *demo) scribe(ctx context.Context) (*scribe, *diary, error) {
 	var all diary
-	b, err := testdata.Files.ReadFile("people/diary.json")
-	if err == nil {
-		err = json.Unmarshal(b, &all)
-	}
-	if err != nil {
-		return nil, nil, fmt.Errorf("read the diary: %w", err)
+	if err := readTestdata("people/diary.json", &all); err != nil {
+		return nil, nil, err
 	}
 	now := time.Now().In(wib)
 	s := &scribe{demo: d, ctx: ctx, scenes: all.Scenes, people: map[string]invented{}, today: now, now: now}
@@ -126,7 +120,7 @@ func (d *demo) turnBack() error {
 	if d.day.IsZero() {
 		return nil
 	}
-	return d.each(func(n *demoNode) error {
+	return inParallel(d.state.Nodes, func(n *demoNode) error {
 		n.clock = d.clockOf(n.Code)
 		return moveClock(n.clock, time.Until(d.day))
 	})
@@ -153,15 +147,7 @@ func (d *demo) together(ctx context.Context) error {
 }
 
 func (s *scribe) play(threads [][]entry) error {
-	errs := make(chan error, len(threads))
-	for _, t := range threads {
-		go func() { errs <- s.run(t, nil) }()
-	}
-	var all []error
-	for range threads {
-		all = append(all, <-errs)
-	}
-	return errors.Join(all...)
+	return inParallel(threads, func(thread []entry) error { return s.run(thread, nil) })
 }
 
 func (s *scribe) run(entries []entry, with map[string]string) error {
@@ -190,11 +176,8 @@ func (s *scribe) run(entries []entry, with map[string]string) error {
 
 // comes registers somebody, with all that was written up to now.
 func (s *scribe) comes(e entry) error {
-	role := firstOf(e.As, worker)
-	c, err := s.door(s.state.Nodes[0].Code, role)
-	if err != nil {
-		return err
-	}
+	role := cmp.Or(e.As, worker)
+	c := s.session(s.state.Nodes[0].Code, role)
 	p := s.people[e.Register].upTo(s.now.Add(-time.Hour))
 	mother, _ := s.known.Load(p.Mother)
 	id, _ := mother.(string)
@@ -206,28 +189,25 @@ func (s *scribe) comes(e entry) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", e.Register, err)
 	}
-	s.known.Store(p.Key, string(o.Case.ID))
+	s.known.Store(p.Key, o.Case.ID)
 	return nil
 }
 
 // write makes the call of an entry.
-func (s *scribe) write(e entry, with map[string]string) error {
-	c, err := s.door(firstOf(e.At, s.state.Nodes[0].Code), e.As)
-	if err != nil {
-		return err
-	}
+func (s *scribe) write(e entry, with map[string]string) (err error) {
+	c := s.session(cmp.Or(e.At, s.state.Nodes[0].Code), e.As)
 	fill := func(text string) string {
 		filled, one := s.fill(text, with)
 		err = errors.Join(err, one)
 		return filled
 	}
-	r := request{}
-	r.method, r.path, _ = strings.Cut(fill(e.Do), " ")
+	method, path, _ := strings.Cut(fill(e.Do), " ")
+	r := client.Request{Method: method, Path: client.Prefix + path}
 	if body := fill(string(e.Say)); body != "" {
-		r.body = json.RawMessage(body)
+		r.Body = json.RawMessage(body)
 	}
 	if e.File != "" {
-		r.raw, r.media = tableForm(fill(e.File))
+		r.File = &client.File{Name: "penjangkauan.csv", Media: "text/csv", Content: strings.NewReader(fill(e.File))}
 	}
 	seen := fill(e.Seen)
 	if err != nil {
@@ -235,23 +215,23 @@ func (s *scribe) write(e entry, with map[string]string) error {
 	}
 	if from, field, elsewhere := strings.Cut(seen, " "); elsewhere {
 		var there any
-		if err := c.get(s.ctx, from, nil, &there); err != nil {
+		if err := c.Do(s.ctx, client.Request{Path: client.Prefix + from}, &there); err != nil {
 			return err
 		}
 		seen = dig(there, field)
 	}
 	if seen != "" {
-		r.match = `"` + seen + `"`
+		r.IfMatch = `"` + seen + `"`
 	}
 	var answer any
 	err = waitFor(s.ctx, e.Do, func() (bool, error) {
-		err := c.call(s.ctx, r, &answer)
-		if e.Soon && (isStatus(err, http.StatusNotFound) || isStatus(err, http.StatusConflict)) {
+		err := c.Do(s.ctx, r, &answer)
+		if e.Soon && (client.IsStatus(err, http.StatusNotFound) || client.IsStatus(err, http.StatusConflict)) {
 			return false, nil
 		}
 		return err == nil, err
 	})
-	if e.Refused && isStatus(err, http.StatusForbidden) {
+	if e.Refused && client.IsStatus(err, http.StatusForbidden) {
 		return nil
 	}
 	if e.Refused && err == nil {
@@ -264,20 +244,6 @@ func (s *scribe) write(e entry, with map[string]string) error {
 		s.known.Store(fill(name), dig(answer, field))
 	}
 	return err
-}
-
-// door is a client that keeps its connection, unlike those of the stories.
-func (s *scribe) door(balai, role string) (*client, error) {
-	if c, there := s.doors.Load(balai + role); there {
-		return c.(*client), nil
-	}
-	c, err := s.as(balai, role)
-	if err != nil {
-		return nil, err
-	}
-	keepAlive(c, true)
-	s.doors.Store(balai+role, c)
-	return c, nil
 }
 
 var braces = regexp.MustCompile(`\{[^{}"]+\}`)
@@ -353,22 +319,6 @@ func dig(from any, field string) string {
 	return fmt.Sprint(from)
 }
 
-// tableForm is a form with a file of comma-separated values.
-func tableForm(text string) (form []byte, media string) {
-	var b bytes.Buffer // which takes all that is written
-	w := multipart.NewWriter(&b)
-	part, err := w.CreatePart(textproto.MIMEHeader{
-		"Content-Disposition": {`form-data; name="file"; filename="penjangkauan.csv"`}, "Content-Type": {"text/csv"},
-	})
-	if err == nil {
-		_, err = part.Write([]byte(text))
-	}
-	if errors.Join(err, w.Close()) != nil {
-		return nil, ""
-	}
-	return b.Bytes(), w.FormDataContentType()
-}
-
 // setUp opens the houses of the first balai and enters its partners, so that the
 // diary can name them.
 func (s *scribe) setUp(n *demoNode) error {
@@ -376,15 +326,10 @@ func (s *scribe) setUp(n *demoNode) error {
 	if err != nil {
 		return err
 	}
-	c, err := s.door(n.Code, head)
-	if err != nil {
-		return err
-	}
+	c := s.session(n.Code, head)
 	for _, h := range office.Houses {
-		var made struct {
-			Beds []struct{ ID, Name string }
-		}
-		if err := c.post(s.ctx, "/houses", h, &made); err != nil {
+		made, err := c.AddHouse(s.ctx, h)
+		if err != nil {
 			return fmt.Errorf("houses: %w", err)
 		}
 		for _, b := range made.Beds {
@@ -392,8 +337,8 @@ func (s *scribe) setUp(n *demoNode) error {
 		}
 	}
 	for _, p := range office.Partners {
-		var made struct{ Code, Name string }
-		if err := c.post(s.ctx, "/partners", p, &made); err != nil {
+		made, err := c.AddPartner(s.ctx, p)
+		if err != nil {
 			return fmt.Errorf("partners: %w", err)
 		}
 		s.known.Store("partner "+made.Name, made.Code)
@@ -403,8 +348,9 @@ func (s *scribe) setUp(n *demoNode) error {
 
 // office is what a balai has: houses, partners, and what it tells the others.
 type office struct {
-	Profile          map[string]any
-	Houses, Partners []map[string]any
+	Profile  client.Profile
+	Houses   []client.HousePlan
+	Partners []client.PartnerBody
 }
 
 // officesWritten is the day of which offices.json speaks. Its days move with

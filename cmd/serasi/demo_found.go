@@ -1,16 +1,18 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"serasi/node"
+	"serasi/node/client"
 	"serasi/node/settings"
 )
 
@@ -64,11 +66,8 @@ func (d *demo) found(ctx context.Context) (err error) {
 // lookAfter does for a node what its IT officer did in the weeks that the node
 // remembers: a new sealing key, and a backup for a key of its own.
 func (d *demo) lookAfter(ctx context.Context, n *demoNode) error {
-	c, err := d.as(n.Code, admin)
-	if err != nil {
-		return err
-	}
-	if err := c.post(ctx, "/membership/keys", map[string]any{"use": "seal"}, nil); err != nil {
+	c := d.as(n.Code, admin)
+	if _, err := c.RotateKey(ctx, client.RotateKeyInput{Use: "seal"}); err != nil {
 		return err
 	}
 	recipient, identity, err := node.NewRecoveryKey()
@@ -77,12 +76,8 @@ func (d *demo) lookAfter(ctx context.Context, n *demoNode) error {
 	}
 	var backup []byte
 	err = d.byTwo(ctx, n, func() error {
-		resp, err := c.send(ctx, request{method: http.MethodPost, path: "/node/backup", body: map[string]any{"recipient": recipient}})
-		if err != nil {
-			return err
-		}
-		backup, err = io.ReadAll(resp.Body)
-		return errors.Join(err, resp.Body.Close())
+		backup, err = client.ReadAll(c.Backup(ctx, client.BackupInput{Recipient: recipient}))
+		return err
 	})
 	return errors.Join(err,
 		writeFile(d.folder(n.Code)+".backup", backup, 0o600), writeFile(d.folder(n.Code)+".recovery", []byte(identity+"\n"), 0o600))
@@ -90,17 +85,14 @@ func (d *demo) lookAfter(ctx context.Context, n *demoNode) error {
 
 // byTwo does what an admin IT may not do alone: the head confirms it.
 func (d *demo) byTwo(ctx context.Context, n *demoNode, do func() error) error {
-	if err := do(); !isStatus(err, http.StatusForbidden) {
+	if err := do(); !client.IsStatus(err, http.StatusForbidden) {
 		return err
 	}
-	c, err := d.as(n.Code, head)
-	if err != nil {
-		return err
-	}
-	all, err := c.seconds(ctx)
+	c := d.as(n.Code, head)
+	all, err := c.ListSeconds(ctx)
 	for _, s := range all.Items {
 		if err == nil && s.Confirmed.IsZero() {
-			err = c.post(ctx, path("seconds", s.ID, "confirm"), nil, nil)
+			_, err = c.ConfirmSecond(ctx, s.ID)
 		}
 	}
 	if err != nil {
@@ -143,17 +135,8 @@ func (d *demo) admitAll(ctx context.Context, officers []node.OfficerKey) error {
 // longAgo is before everything that the diary tells.
 const longAgo = 80 * 24 * time.Hour
 
-// officers makes three keys, and keeps them in the folder to play with.
-func (d *demo) officers() ([]node.OfficerKey, error) {
-	keys, kept, err := d.newOfficers()
-	if err != nil {
-		return nil, err
-	}
-	return keys, kept()
-}
-
-// newOfficers is officers that does not wait until the keys are locked, which is
-// slow on purpose: kept does.
+// newOfficers makes three keys and writes them into the folder. Locking a key is slow on
+// purpose, so it happens in the background; kept waits for it.
 func (d *demo) newOfficers() (keys []node.OfficerKey, kept func() error, err error) {
 	for range 3 {
 		key, err := node.NewOfficerKey()
@@ -181,7 +164,7 @@ func (d *demo) newOfficers() (keys []node.OfficerKey, kept func() error, err err
 func (d *demo) prepare(n *demoNode) (node.Config, error) {
 	var c chosen
 	c.Settings = settings.Defaults()
-	c.Listen, c.People, c.Key, c.Profile = n.Listen, n.People, "file:"+d.folder(n.Code)+".key", firstOf(d.profile, "lan")
+	c.Listen, c.People, c.Key, c.Profile = n.Listen, n.People, "file:"+d.folder(n.Code)+".key", cmp.Or(d.profile, "lan")
 	c.InsecureHTTP, c.Rehearsal, c.Peers = true, !d.real, n.peers
 	if err := errors.Join(os.MkdirAll(d.folder(n.Code), 0o700), node.NewRootKey(d.folder(n.Code)+".key")); err != nil {
 		return node.Config{}, err
@@ -198,48 +181,34 @@ func (d *demo) moveIn(ctx context.Context, n *demoNode, made node.Made) error {
 	if err := d.start(ctx, n); err != nil {
 		return err
 	}
-	door, err := d.as(n.Code, "")
+	in := client.ClaimFirstInput{Code: made.FirstCode, Login: "admin", Password: d.state.Password}
+	u, err := d.as(n.Code, "").ClaimFirst(ctx, in)
 	if err != nil {
-		return err
-	}
-	var u node.User
-	if err := door.post(ctx, "/first-admin", map[string]any{"code": made.FirstCode, "login": "admin", "password": d.state.Password}, &u); err != nil {
 		return fmt.Errorf("first account: %w", err)
 	}
-	n.Users[admin] = string(u.ID)
-	return d.token(ctx, n, admin)
+	return d.enrol(ctx, n, admin, u.ID)
 }
 
-// token makes the token of one role.
-func (d *demo) token(ctx context.Context, n *demoNode, role string) error {
-	door, err := d.as(n.Code, "")
+// enrol makes a token for the new account of a role, and remembers both.
+func (d *demo) enrol(ctx context.Context, n *demoNode, role, user string) error {
+	p := cast[slices.IndexFunc(cast, func(p demoAccount) bool { return p.role == role })]
+	in := client.CreateTokenInput{Login: p.login, Password: d.state.Password, Label: "demo", Scopes: p.scopes, Days: 365}
+	t, err := d.as(n.Code, "").CreateToken(ctx, in)
 	if err != nil {
-		return err
+		return fmt.Errorf("token of %s: %w", role, err)
 	}
-	for _, p := range cast {
-		if p.role != role {
-			continue
-		}
-		body := map[string]any{"login": p.login, "password": d.state.Password, "label": "demo", "scopes": p.scopes, "days": 365}
-		var t issued
-		if err := door.post(ctx, "/tokens", body, &t); err != nil {
-			return fmt.Errorf("token of %s: %w", role, err)
-		}
-		d.mu.Lock()
-		n.Tokens[role] = t.Token
-		d.mu.Unlock()
-	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	n.Users[role], n.Tokens[role] = user, t.Token
 	return nil
 }
 
 // admit takes one balai into the federation.
 func (d *demo) admit(ctx context.Context, host, n *demoNode, officers []node.OfficerKey) error {
-	c, err := d.as(host.Code, admin)
-	if err != nil {
-		return err
-	}
-	var inv node.Invitation
-	err = insist(ctx, func() error { return c.post(ctx, "/invitations", map[string]any{"code": n.Code, "hours": 24}, &inv) })
+	c := d.as(host.Code, admin)
+	inv, err := insist(ctx, func() (client.Invitation, error) {
+		return c.Invite(ctx, client.InviteInput{Code: n.Code, Hours: 24})
+	})
 	if err != nil {
 		return err
 	}
@@ -261,9 +230,9 @@ func (d *demo) admit(ctx context.Context, host, n *demoNode, officers []node.Off
 	return d.moveIn(ctx, n, made)
 }
 
-func (d *demo) approve(ctx context.Context, c *client, n *demoNode, made node.Made, o node.OfficerKey) error {
-	var m node.Motion
-	if err := c.get(ctx, path("members", n.Code, "motion"), queryOf("act", "activate"), &m); err != nil {
+func (d *demo) approve(ctx context.Context, c *client.Client, n *demoNode, made node.Made, o node.OfficerKey) error {
+	m, err := convert[node.Motion](c.Motion(ctx, n.Code, client.MotionQuery{Act: "activate"}))
+	if err != nil {
 		return err
 	}
 	if m.Content != made.Fingerprint {
@@ -273,19 +242,18 @@ func (d *demo) approve(ctx context.Context, c *client, n *demoNode, made node.Ma
 	if err != nil {
 		return err
 	}
-	return insist(ctx, func() error { return c.post(ctx, path("members", n.Code, "approve"), sig, nil) })
+	_, err = insist(ctx, func() (client.Decision, error) { return c.ApproveMember(ctx, n.Code, client.Signature(sig)) })
+	return err
 }
 
-// insist asks again while the federation has not answered; what was done already
-// is told as done.
-func insist(ctx context.Context, ask func() error) error {
-	return waitFor(ctx, "an answer of the federation", func() (bool, error) {
-		err := ask()
-		if isStatus(err, http.StatusServiceUnavailable) {
-			return false, nil
-		}
-		return err == nil, err
+// insist repeats a call while the federation is unavailable. The node answers a
+// repetition of what it has done as a success.
+func insist[T any](ctx context.Context, call func() (T, error)) (answer T, err error) {
+	late := waitFor(ctx, "an answer of the federation", func() (bool, error) {
+		answer, err = call()
+		return !client.IsStatus(err, http.StatusServiceUnavailable), nil
 	})
+	return answer, cmp.Or(late, err)
 }
 
 // accounts makes the accounts and tokens of all roles, side by side: each costs
@@ -299,46 +267,29 @@ func (d *demo) accounts(ctx context.Context, n *demoNode) error {
 	if err := d.hire(ctx, n, func(role string) bool { return role == head }); err != nil {
 		return err
 	}
-	c, err := d.as(n.Code, head)
-	if err != nil {
-		return err
-	}
-	duty := map[string]any{"users": []string{n.Users[worker]}}
-	if err := c.call(ctx, request{method: http.MethodPut, path: "/duty", body: duty}, nil); err != nil {
+	if _, err := d.as(n.Code, head).SetDuty(ctx, client.Duty{Users: []string{n.Users[worker]}}); err != nil {
 		return fmt.Errorf("%s: who is on duty: %w", n.Code, err)
 	}
 	return nil
 }
 
 func (d *demo) hire(ctx context.Context, n *demoNode, wanted func(role string) bool) error {
-	c, err := d.as(n.Code, admin)
-	if err != nil {
-		return err
-	}
-	errs := make(chan error, len(cast))
-	for _, p := range cast {
-		go func() {
-			if !wanted(p.role) {
-				errs <- nil
-				return
-			}
-			var u node.User
-			body := map[string]any{"login": p.login, "name": p.role + " " + n.Code, "roles": []string{p.role}, "unit": "rehabilitasi", "password": d.state.Password}
-			if err := c.post(ctx, "/users", body, &u); err != nil {
-				errs <- fmt.Errorf("%s: account %s: %w", n.Code, p.login, err)
-				return
-			}
-			d.mu.Lock()
-			n.Users[p.role] = string(u.ID)
-			d.mu.Unlock()
-			errs <- d.token(ctx, n, p.role)
-		}()
-	}
-	var all []error
-	for range cast {
-		all = append(all, <-errs)
-	}
-	return errors.Join(all...)
+	return inParallel(cast, func(p demoAccount) error {
+		if !wanted(p.role) {
+			return nil
+		}
+		u, err := d.as(n.Code, admin).CreateUser(ctx, client.NewUser{
+			Login:    p.login,
+			Name:     p.role + " " + n.Code,
+			Roles:    []string{p.role},
+			Unit:     "rehabilitasi",
+			Password: d.state.Password,
+		})
+		if err != nil {
+			return fmt.Errorf("%s: account %s: %w", n.Code, p.login, err)
+		}
+		return d.enrol(ctx, n, p.role, u.ID)
+	})
 }
 
 // writeTokens puts each token in a file of its own, for --token-file, and that
@@ -364,20 +315,15 @@ func (d *demo) writeTokens() error {
 func (d *demo) settle(ctx context.Context) error {
 	return waitFor(ctx, d.t("kelima simpul saling mengenal", "the five nodes know each other"), func() (bool, error) {
 		for _, n := range d.state.Nodes {
-			c, err := d.as(n.Code, admin)
-			if err != nil {
-				return false, err
-			}
-			var s node.Status
-			err = c.get(ctx, "/node/status", nil, &s)
-			if isStatus(err, http.StatusUnauthorized) {
+			c := d.as(n.Code, admin)
+			s, err := c.NodeStatus(ctx)
+			if client.IsStatus(err, http.StatusUnauthorized) {
 				return false, err
 			}
 			if err != nil || s.Raft.Leader == "" || !s.Indexed {
 				return false, nil
 			}
-			var l memberList
-			if c.get(ctx, "/members", nil, &l) != nil || len(l.Items) != len(d.state.Nodes) {
+			if l, err := c.ListMembers(ctx); err != nil || len(l.Items) != len(d.state.Nodes) {
 				return false, nil
 			}
 		}

@@ -1,21 +1,25 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"math/rand/v2"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
 	"time"
 
+	"serasi/node/client"
 	"serasi/node/settings"
 )
 
@@ -64,7 +68,7 @@ func (d *demo) start(ctx context.Context, n *demoNode) error {
 		return err
 	}
 	cmd := exec.Command(program)
-	cmd.Args = []string{"serasi", "--dir", d.folder(n.Code), "--lang", d.lang, "run", "--log-level", firstOf(d.level, "info"), "--until-stdin-ends"}
+	cmd.Args = []string{"serasi", "--dir", d.folder(n.Code), "--lang", d.lang, "run", "--log-level", cmp.Or(d.level, "info"), "--until-stdin-ends"}
 	if n.clock != "" {
 		cmd.Args = append(cmd.Args, "--clock", n.clock)
 	}
@@ -95,15 +99,11 @@ func (d *demo) start(ctx context.Context, n *demoNode) error {
 
 // answers waits until a child serves people, or tells why it never will.
 func (d *demo) answers(ctx context.Context, c *child) error {
-	door, err := newClient(c.url, nil)
-	if err != nil {
-		return err
-	}
 	return waitFor(ctx, c.code, func() (bool, error) {
 		if c.ended() {
 			return false, c.fate()
 		}
-		err := door.get(ctx, "//healthz", nil, nil)
+		_, err := d.as(c.code, "").Healthz(ctx)
 		return err == nil, nil
 	})
 }
@@ -139,33 +139,13 @@ func (c *child) stop() error {
 func (d *demo) stopAll() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	errs := make(chan error, len(d.children))
-	for _, c := range d.children {
-		go func() { errs <- c.stop() }()
-	}
-	var all []error
-	for range d.children {
-		all = append(all, <-errs)
-	}
-	clear(d.children)
-	return errors.Join(all...)
+	defer clear(d.children)
+	keptConnections.CloseIdleConnections() // a node that stops would wait for them
+	return inParallel(slices.Collect(maps.Values(d.children)), (*child).stop)
 }
 
 func (d *demo) startAll(ctx context.Context) error {
-	return d.each(func(n *demoNode) error { return d.start(ctx, n) })
-}
-
-// each does something for the five nodes at once.
-func (d *demo) each(do func(*demoNode) error) error {
-	errs := make(chan error, len(d.state.Nodes))
-	for _, n := range d.state.Nodes {
-		go func() { errs <- do(n) }()
-	}
-	var all []error
-	for range d.state.Nodes {
-		all = append(all, <-errs)
-	}
-	return errors.Join(all...)
+	return inParallel(d.state.Nodes, func(n *demoNode) error { return d.start(ctx, n) })
 }
 
 // choosePorts gives each node two ports: those from the port that was asked for
@@ -293,27 +273,24 @@ func anyPort() (string, error) {
 	return "", errors.New("no free port between 10000 and 30000")
 }
 
-// as is a client of one balai in one of its roles.
-func (d *demo) as(balai, role string) (*client, error) {
+// as returns the client of one role at a balai. It keeps no connection, because stories
+// and benchmarks stop and start nodes.
+func (d *demo) as(balai, role string) *client.Client {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	c := d.children[balai]
-	if c == nil {
-		return nil, errors.New(balai + " does not run")
-	}
-	door, err := newClient(c.url, nil)
-	if err != nil {
-		return nil, err
-	}
-	door.token = d.at(balai).Tokens[role]
-	door.http.Timeout = time.Minute
-	keepAlive(door, false) // a story stops and starts nodes
-	return door, nil
+	c := (&app{lang: "en"}).newClient("http://"+d.at(balai).People, freshConnections)
+	c.Token = d.at(balai).Tokens[role]
+	return c
 }
 
-// keepAlive says whether a client keeps its connection.
-func keepAlive(c *client, yes bool) {
-	if tr, ok := c.http.Transport.(*http.Transport); ok {
-		tr.DisableKeepAlives = !yes
-	}
+// session is like as, for many calls to a node that keeps running.
+func (d *demo) session(balai, role string) *client.Client {
+	c := d.as(balai, role)
+	c.HTTP = keptConnections
+	return c
 }
+
+var (
+	freshConnections = &http.Client{Timeout: time.Minute, Transport: &http.Transport{DisableKeepAlives: true}}
+	keptConnections  = &http.Client{Timeout: time.Minute, Transport: &http.Transport{MaxIdleConnsPerHost: 16}}
+)

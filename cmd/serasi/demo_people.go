@@ -2,30 +2,24 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"math"
 	"slices"
 	"time"
 
-	"serasi/node"
-	"serasi/testdata"
+	"serasi/node/client"
 )
 
 // invented is one person of the test data.
 type invented struct {
-	Key    string         `json:"key"`
-	Balai  string         `json:"balai"`
-	Unborn bool           `json:"unborn"`
-	Mother string         `json:"mother"` // key
-	Claims []claim        `json:"claims"`
-	Case   map[string]any `json:"case"`
-	Notes  []struct {
-		Kind string    `json:"kind"`
-		At   time.Time `json:"at"`
-		Text string    `json:"text"`
-	} `json:"notes"`
-	Consents  []consented `json:"consents"`
+	Key       string                `json:"key"`
+	Balai     string                `json:"balai"`
+	Unborn    bool                  `json:"unborn"`
+	Mother    string                `json:"mother"` // key
+	Claims    []client.ClaimInput   `json:"claims"`
+	Case      client.IntakeInput    `json:"case"`
+	Notes     []client.NoteInput    `json:"notes"`
+	Consents  []client.ConsentInput `json:"consents"`
 	Documents []struct {
 		Kind  string    `json:"kind"`
 		Title string    `json:"title"`
@@ -34,32 +28,18 @@ type invented struct {
 	} `json:"documents"`
 }
 
-// consented is a consent that an invented person gave.
-type consented struct {
-	Scope     string    `json:"scope"`
-	Recipient string    `json:"recipient"`
-	Purpose   string    `json:"purpose"`
-	How       string    `json:"how"`
-	GivenBy   string    `json:"givenBy"`
-	Witness   string    `json:"witness"`
-	Text      string    `json:"text"`
-	At        time.Time `json:"at"`
-}
-
 // child1 is the person of the first story, who is registered before our eyes.
 const child1 = "mgl-rizal"
 
 // people reads the invented people.
-func people() ([]invented, error) {
-	b, err := testdata.Files.ReadFile("people/people.json")
-	var all []invented
-	if err == nil {
-		err = json.Unmarshal(b, &all)
+func people() (all []invented, err error) {
+	err = readTestdata("people/people.json", &all)
+	for _, p := range all {
+		for i := range p.Notes {
+			p.Notes[i].Confidential = false // the demo hides no note from its visitors
+		}
 	}
-	if err != nil {
-		return nil, fmt.Errorf("read the invented people: %w", err)
-	}
-	return all, nil
+	return all, err
 }
 
 // upTo is p with all dates moved by whole days, so that the last thing was
@@ -105,24 +85,10 @@ func (p *invented) came() time.Time {
 }
 
 // intake is the body that opens the case.
-func (p *invented) intake(motherCase, lead string) map[string]any {
-	body := map[string]any{"claims": p.Claims}
-	for k, v := range p.Case {
-		body[k] = v
-	}
-	if p.Unborn {
-		body["unborn"] = true
-	}
-	if motherCase != "" {
-		body["mother"] = motherCase
-	}
-	if lead != "" {
-		body["lead"] = lead
-	}
-	if t := p.came(); !t.IsZero() {
-		body["at"] = t
-	}
-	return body
+func (p *invented) intake(motherCase, lead string) client.IntakeInput {
+	in := p.Case
+	in.Claims, in.Unborn, in.Mother, in.Lead, in.At = p.Claims, p.Unborn, motherCase, lead, p.came()
+	return in
 }
 
 // furnish says what a balai can do, and gives it houses and partners.
@@ -140,22 +106,15 @@ func (d *demo) furnish(ctx context.Context, n *demoNode) error {
 	if err != nil {
 		return err
 	}
-	c, err := s.door(n.Code, head)
-	if err != nil {
-		return err
-	}
-	own.Profile["code"], own.Profile["name"] = n.Code, n.Name
-	return c.call(ctx, request{method: "PUT", path: "/directory/own", body: own.Profile, match: `"0"`}, nil)
+	own.Profile.Code, own.Profile.Name = n.Code, n.Name
+	_, err = d.as(n.Code, head).SetOwnProfile(ctx, 0, own.Profile)
+	return err
 }
 
 // loadAt registers the people of one balai, those with a mother after the rest,
 // by its social worker. The child of the first story comes later.
 func (d *demo) loadAt(ctx context.Context, n *demoNode, all []invented) error {
-	c, err := d.as(n.Code, worker)
-	if err != nil {
-		return err
-	}
-	keepAlive(c, true)
+	c := d.session(n.Code, worker)
 	here := map[string]string{}
 	for _, late := range []bool{false, true} {
 		for _, p := range all {
@@ -170,9 +129,9 @@ func (d *demo) loadAt(ctx context.Context, n *demoNode, all []invented) error {
 			if err != nil {
 				return fmt.Errorf("%s: %w", p.Key, err)
 			}
-			here[p.Key] = string(o.Case.ID)
+			here[p.Key] = o.Case.ID
 			d.book.Lock()
-			d.state.Cases[p.Key] = string(o.Case.ID)
+			d.state.Cases[p.Key] = o.Case.ID
 			d.book.Unlock()
 		}
 	}
@@ -181,18 +140,13 @@ func (d *demo) loadAt(ctx context.Context, n *demoNode, all []invented) error {
 
 // underWay takes a case that began days ago and has its agreement into the
 // assessment: nobody lets it lie at the door for weeks.
-func (d *demo) underWay(ctx context.Context, c *client, p invented, now node.Case) error {
-	agreed := slices.ContainsFunc(p.Consents, func(x consented) bool { return x.Scope == "processing" })
+func (d *demo) underWay(ctx context.Context, c *client.Client, p invented, now client.Case) error {
+	agreed := slices.ContainsFunc(p.Consents, func(x client.ConsentInput) bool { return x.Scope == "processing" })
 	if !agreed || time.Since(p.came()) < 48*time.Hour {
 		return nil
 	}
 	for stage := 2; stage <= 3; stage++ {
-		var moved node.Overview
-		if err := c.get(ctx, path("cases", string(now.ID)), nil, &moved); err != nil {
-			return err
-		}
-		body := map[string]any{"stage": stage, "why": "Asesmen cepat ada di berkas kertas."}
-		if err := c.call(ctx, request{method: "POST", path: path("cases", string(now.ID), "stage"), body: body, version: moved.Case.Version}, nil); err != nil {
+		if err := moveStage(ctx, c, now.ID, client.MoveStageInput{Stage: stage, Why: "Asesmen cepat ada di berkas kertas."}); err != nil {
 			return err
 		}
 	}
@@ -201,30 +155,30 @@ func (d *demo) underWay(ctx context.Context, c *client, p invented, now node.Cas
 
 // register opens a case and writes all that is known about the person. Each
 // write has a key, so that a second try doubles nothing.
-func (d *demo) register(ctx context.Context, c *client, p invented, intake map[string]any, key string) (o opened, err error) {
-	n := 0
-	send := func(r request, out any) {
-		if err != nil {
-			return
-		}
-		n++
-		r.method, r.key = "POST", fmt.Sprintf("demo-%s-%s-%d", d.state.ID, key, n)
-		err = c.call(ctx, r, out)
+func (d *demo) register(ctx context.Context, c *client.Client, p invented, intake client.IntakeInput, key string) (client.Opened, error) {
+	writes := 0
+	next := func() *client.Client {
+		writes++
+		return c.WithKey(fmt.Sprintf("demo-%s-%s-%d", d.state.ID, key, writes))
 	}
-	send(request{path: "/cases", body: intake}, &o)
-	id := string(o.Case.ID)
-	for _, x := range p.Consents {
-		send(request{path: path("cases", id, "consents"), body: x}, nil)
+	o, err := next().OpenCase(ctx, intake)
+	for i := 0; err == nil && i < len(p.Consents); i++ {
+		_, err = next().AddConsent(ctx, o.Case.ID, p.Consents[i])
 	}
-	for _, x := range p.Notes {
-		send(request{path: path("cases", id, "notes"), body: x}, nil)
+	for i := 0; err == nil && i < len(p.Notes); i++ {
+		_, err = next().AddNote(ctx, o.Case.ID, p.Notes[i])
 	}
-	for _, x := range p.Documents {
-		up, upErr := upload(path("cases", id, "documents"), x.Kind, x.Title, "isi.txt", []byte(x.Text), false)
-		if err == nil {
-			err = upErr
-		}
-		send(up, &node.Document{})
+	for i := 0; err == nil && i < len(p.Documents); i++ {
+		in := client.AddDocumentInput{Kind: p.Documents[i].Kind, Title: p.Documents[i].Title}
+		_, err = next().AddDocument(ctx, o.Case.ID, in, documentFile("isi.txt", []byte(p.Documents[i].Text)))
 	}
 	return o, err
+}
+
+func moveStage(ctx context.Context, c *client.Client, id string, in client.MoveStageInput) error {
+	o, err := c.GetCase(ctx, id)
+	if err == nil {
+		_, err = c.MoveStage(ctx, id, o.Case.Version, in)
+	}
+	return err
 }

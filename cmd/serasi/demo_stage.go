@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 // story is one of the three, told in steps. A step that was done is not done
@@ -31,11 +31,12 @@ var stories = []story{
 // the rest of the step do nothing.
 type stage struct {
 	*demo
-	ctx   context.Context
-	r     *round // a copy, which becomes the round when the step is done
-	seq   int    // writes of this step
-	quiet bool   // the story is not told, and no node is stopped for it
-	err   error
+	ctx    context.Context // ends with the first error
+	cancel context.CancelFunc
+	r      *round // a copy, which becomes the round when the step is done
+	seq    int    // writes of this step
+	quiet  bool   // the story is not told, and no node is stopped for it
+	err    error
 }
 
 // play tells a story, from where it was left; one that is done only if again.
@@ -53,8 +54,10 @@ func (d *demo) play(ctx context.Context, n int, again, quiet bool) error {
 		d.tell("%s", d.paint(bold, d.title(n)))
 	}
 	for steps := stories[n-1].steps; r.Step < len(steps); {
-		s := &stage{demo: d, ctx: ctx, r: r.copy(), quiet: quiet}
+		s := &stage{demo: d, r: r.copy(), quiet: quiet}
+		s.ctx, s.cancel = context.WithCancel(ctx)
 		steps[r.Step](s)
+		s.cancel()
 		if s.err != nil {
 			return fmt.Errorf(d.t("cerita %d, langkah %d: %w", "story %d, step %d: %w"), n, r.Step+1, s.err)
 		}
@@ -110,46 +113,34 @@ func (r *round) copy() *round {
 
 func (d *demo) title(n int) string { return d.t(stories[n-1].id, stories[n-1].en) }
 
-// send makes one call in somebody's name.
-func (s *stage) send(balai, role string, r request, out any) {
-	if s.err != nil {
-		return
-	}
-	c, err := s.as(balai, role)
-	if err != nil {
+// fail ends the step, unless err is nil.
+func (s *stage) fail(err error) {
+	if s.err == nil && err != nil {
 		s.err = err
-		return
-	}
-	if r.method != http.MethodGet {
-		s.seq++
-		r.key = fmt.Sprintf("demo-%s-%d-%d-%d-%d", s.state.ID, s.r.Story, s.r.Began.Unix(), s.r.Step, s.seq)
-	}
-	if err := c.call(s.ctx, r, out); err != nil {
-		s.err = fmt.Errorf("%s, %s: %s %s: %w", balai, role, r.method, r.path, err)
+		s.cancel()
 	}
 }
 
-func (s *stage) post(balai, role, path string, body, out any) {
-	s.send(balai, role, request{method: http.MethodPost, path: path, body: body}, out)
-}
+// must is fail for a call whose answer the story does not need.
+func (s *stage) must(_ any, err error) { s.fail(err) }
 
-func (s *stage) get(balai, role, path string, out any) {
-	s.send(balai, role, request{method: http.MethodGet, path: path}, out)
+// writer returns the client for the next write of this step.
+func (s *stage) writer(balai, role string) *client.Client {
+	s.seq++
+	key := fmt.Sprintf("demo-%s-%d-%d-%d-%d", s.state.ID, s.r.Story, s.r.Began.Unix(), s.r.Step, s.seq)
+	return s.as(balai, role).WithKey(key)
 }
 
 // person finds somebody of the test data.
 func (s *stage) person(key string) (p invented) {
 	all, err := people()
-	if err != nil {
-		s.err = err
-		return p
-	}
+	s.fail(err)
 	for _, p := range all {
 		if p.Key == key {
 			return p.upTo(s.r.Began.Add(-time.Hour))
 		}
 	}
-	s.err = errors.New("nobody is called " + key)
+	s.fail(errors.New("nobody is called " + key))
 	return p
 }
 
@@ -160,14 +151,13 @@ func (s *stage) begin(balai, key string) {
 	id := s.state.Cases[key]
 	if used || id == "" {
 		p := s.person(key)
-		c, err := s.as(balai, worker)
-		if s.err = errors.Join(s.err, err); s.err != nil {
-			return
-		}
-		o, err := s.register(s.ctx, c, p, p.intake("", ""), fmt.Sprintf("round-%d-%s", s.r.Began.Unix(), key))
-		s.err, id = err, string(o.Case.ID)
+		o, err := s.register(s.ctx, s.as(balai, worker), p, p.intake("", ""), fmt.Sprintf("round-%d-%s", s.r.Began.Unix(), key))
+		s.fail(err)
+		id = o.Case.ID
 	}
-	s.follow(balai, key, id)
+	o, err := s.as(balai, worker).GetCase(s.ctx, id)
+	s.fail(err)
+	s.r.Cases[key], s.r.Handles[key] = id, o.Case.Handle
 }
 
 // used reports whether an earlier round had the case of a person.
@@ -179,70 +169,88 @@ func (s *stage) used(key string) bool {
 	})
 }
 
-// follow notes a case and its handle in the ledger.
-func (s *stage) follow(balai, key, id string) {
-	var o node.Overview
-	s.get(balai, worker, path("cases", id), &o)
-	s.r.Cases[key], s.r.Handles[key] = id, o.Case.Handle
-}
-
 // handoff reads a handoff as one balai sees it.
-func (s *stage) handoff(balai, name string) (h node.Handoff) {
-	s.get(balai, head, path("handoffs", s.r.Handoffs[name]), &h)
+func (s *stage) handoff(balai, name string) client.Handoff {
+	h, err := s.as(balai, head).GetHandoff(s.ctx, s.r.Handoffs[name])
+	s.fail(err)
 	return h
 }
 
 // await waits until a handoff is, at one balai, as the story needs it.
-func (s *stage) await(balai, name, what string, yes func(node.Handoff) bool) (h node.Handoff) {
-	if s.err != nil {
-		return h
-	}
-	c, err := s.as(balai, head)
-	if err != nil {
-		s.err = err
-		return h
-	}
-	s.err = waitFor(s.ctx, balai+": "+what, func() (bool, error) {
-		var now node.Handoff
-		err := c.get(s.ctx, path("handoffs", s.r.Handoffs[name]), nil, &now)
-		if isStatus(err, http.StatusNotFound) {
+func (s *stage) await(balai, name, what string, yes func(client.Handoff) bool) (h client.Handoff) {
+	s.fail(waitFor(s.ctx, balai+": "+what, func() (bool, error) {
+		now, err := s.as(balai, head).GetHandoff(s.ctx, s.r.Handoffs[name])
+		if client.IsStatus(err, http.StatusNotFound) {
 			return false, nil // it has not come yet
 		}
 		h = now
 		return err == nil && yes(now), err
-	})
+	}))
 	return h
 }
 
 // reaches waits until a handoff stands at a stage at one balai.
-func (s *stage) reaches(balai, name, stage string) node.Handoff {
-	return s.await(balai, name, stage, func(h node.Handoff) bool { return h.Stage == stage && h.Pending == "" })
+func (s *stage) reaches(balai, name, stage string) client.Handoff {
+	return s.await(balai, name, stage, func(h client.Handoff) bool { return h.Stage == stage && h.Pending == "" })
 }
 
-// act takes a step of a handoff in the name of a head.
-func (s *stage) act(balai, role, name, act string, body map[string]any) {
-	if body == nil {
-		body = map[string]any{}
+// act takes a step of a handoff.
+func (s *stage) act(balai, role, name, act string, said client.Said) {
+	s.must(s.writer(balai, role).ActOnHandoff(s.ctx, s.r.Handoffs[name], act, said))
+}
+
+func packetIsHere(h client.Handoff) bool { return h.Packet == "here" && h.Case != "" }
+
+func (s *stage) note(balai, id string, in client.NoteInput) {
+	s.must(s.writer(balai, worker).AddNote(s.ctx, id, in))
+}
+
+func (s *stage) claim(balai, id string, claims ...client.ClaimInput) {
+	s.must(s.writer(balai, worker).AddClaims(s.ctx, id, client.AddClaimsInput{Claims: claims}))
+}
+
+// consent records the consents of one scope that a person gave.
+func (s *stage) consent(balai, key, scope string) {
+	for _, c := range s.person(key).Consents {
+		if c.Scope == scope {
+			s.must(s.writer(balai, worker).AddConsent(s.ctx, s.r.Cases[key], c))
+		}
 	}
-	var h node.Handoff
-	s.post(balai, role, path("handoffs", s.r.Handoffs[name], act), body, &h)
 }
 
-// offer puts the case of a person on offer and keeps the handoff under name.
-func (s *stage) offer(balai, key, name, kind string, letter map[string]any) {
-	var h node.Handoff
-	s.post(balai, head, path("cases", s.r.Cases[key], kind), letter, &h)
-	s.r.Handoffs[name] = string(h.ID)
+// assess fills in the comprehensive assessment section by section, as its pages
+// do; the team signs, and the social worker last.
+func (s *stage) assess(balai, key, id string) {
+	var all map[string]struct {
+		Form     string
+		Sections map[string]map[string][]string
+		Team     []client.SignSheetInput
+	}
+	s.fail(readTestdata("people/assessments.json", &all))
+	sheet, err := s.writer(balai, worker).BeginSheet(s.ctx, id, client.BeginSheetInput{Form: all[key].Form})
+	s.fail(err)
+	for _, section := range slices.Sorted(maps.Keys(all[key].Sections)) {
+		in := client.SaveSectionInput{Values: all[key].Sections[section]}
+		s.must(s.writer(balai, worker).SaveSection(s.ctx, id, sheet.ID, section, 0, in))
+	}
+	for _, member := range append(all[key].Team, client.SignSheetInput{Profession: worker}) {
+		s.must(s.writer(balai, worker).SignSheet(s.ctx, id, sheet.ID, member))
+	}
+}
+
+// offer offers to transfer a case, and keeps the handoff under name.
+func (s *stage) offer(balai, id, name string, terms client.Terms) {
+	h, err := s.writer(balai, head).OfferTransfer(s.ctx, id, terms)
+	s.fail(err)
+	s.r.Handoffs[name] = h.ID
 }
 
 // assign gives a case to the social worker of a balai.
 func (s *stage) assign(balai, id string) {
-	var o node.Overview
-	s.get(balai, head, path("cases", id), &o)
-	s.send(balai, head, request{
-		method: http.MethodPost, path: path("cases", id, "assign"), version: o.Case.Version,
-		body: map[string]any{"lead": s.at(balai).Users[worker], "unit": "rehabilitasi"},
-	}, nil)
+	o, err := s.as(balai, head).GetCase(s.ctx, id)
+	s.fail(err)
+	in := client.AssignCaseInput{Lead: new(s.at(balai).Users[worker]), Unit: new("rehabilitasi")}
+	s.must(s.writer(balai, head).AssignCase(s.ctx, id, o.Case.Version, in))
 }
 
 // say prints a scene, unless the step has failed.
@@ -252,8 +260,8 @@ func (s *stage) say(balai, role, id, en string, args ...any) {
 	}
 }
 
-// ticks prints how far the sender sees its offer.
-func (s *stage) showTicks(h node.Handoff) {
+// showTicks prints how far the sender sees its offer.
+func (s *stage) showTicks(h client.Handoff) {
 	if s.err != nil || s.quiet {
 		return
 	}
@@ -267,13 +275,13 @@ func (s *stage) showTicks(h node.Handoff) {
 	} {
 		parts = append(parts, yesNo(t.at.IsZero(), "· "+t.word, s.paint(green, "✓ "+t.word)))
 	}
-	s.tell("      %s %s", s.paint(dim, string(h.From)+":"), strings.Join(parts, "  "))
+	s.tell("      %s %s", s.paint(dim, h.From+":"), strings.Join(parts, "  "))
 }
 
 // record is a handover record (BAST) of this round.
-func (s *stage) record(zone, place, handedBy, receivedBy, condition, belongings, notes string) map[string]any {
+func (s *stage) record(zone, place, handedBy, receivedBy, condition, belongings, notes string) client.Said {
 	at := s.r.Began.In(map[string]*time.Location{"WIB": time.FixedZone("WIB", 7*3600), "WITA": time.FixedZone("WITA", 8*3600)}[zone])
-	return map[string]any{"form": map[string]string{
+	return client.Said{Form: map[string]string{
 		"time": at.Format("02/01/2006 15.04 MST"), "place": place, "handedBy": handedBy, "receivedBy": receivedBy, "condition": condition,
 		"belongings": belongings, "documents": "berkas kasus lengkap", "notes": notes,
 	}}
@@ -281,9 +289,5 @@ func (s *stage) record(zone, place, handedBy, receivedBy, condition, belongings,
 
 // stageTo takes a case to one of the seven stages.
 func (s *stage) stageTo(balai, id string, stage int) {
-	var o node.Overview
-	s.get(balai, worker, path("cases", id), &o)
-	s.send(balai, worker, request{
-		method: http.MethodPost, path: path("cases", id, "stage"), version: o.Case.Version, body: map[string]any{"stage": stage},
-	}, nil)
+	s.fail(moveStage(s.ctx, s.writer(balai, worker), id, client.MoveStageInput{Stage: stage}))
 }

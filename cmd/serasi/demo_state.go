@@ -4,13 +4,10 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
-
-	"serasi/testdata"
 )
 
 // demoState is what a demo folder remembers from one start to the next. It
@@ -51,14 +48,16 @@ type round struct {
 	Owners   map[string]string `json:"owners"`   // where each handle must end
 }
 
-// cast are the accounts of every balai.
-var cast = []struct {
+type demoAccount struct {
 	role, login string
 	file        string // of the token
 	scopes      []string
 	en          string    // the role in English
 	day         [2]string // what such a day is about
-}{
+}
+
+// cast are the accounts of every balai.
+var cast = []demoAccount{
 	{worker, "peksos", "worker", []string{"read", "write", "handoff", "stepup"}, "social worker", [2]string{"hari kerja: tugas, kasus, asrama", "a working day: tasks, cases, beds"}},
 	{head, "kepala", "head", []string{"read", "write", "handoff", "stepup"}, "head of the balai", [2]string{"rujukan yang menunggu jawaban, surat, laporan bulanan", "referrals that wait for an answer, letters, the month's report"}},
 	{"supervisor", "supervisor", "supervisor", []string{"read", "write", "handoff"}, "supervisor", [2]string{"rencana, pengaduan, impor", "plans, complaints, imports"}},
@@ -104,12 +103,8 @@ func (d *demo) open() error {
 // it was made by this demo and holds nobody.
 func (d *demo) begin() error {
 	d.state = &demoState{ID: strings.ToLower(rand.Text()[:10]), Password: newPassword(), Cases: map[string]string{}}
-	b, err := testdata.Files.ReadFile("pilots.json")
-	if err == nil {
-		err = json.Unmarshal(b, &d.state.Nodes)
-	}
-	if err != nil {
-		return fmt.Errorf("read the pilots: %w", err)
+	if err := readTestdata("pilots.json", &d.state.Nodes); err != nil {
+		return err
 	}
 	for _, n := range d.state.Nodes {
 		for _, p := range []string{d.folder(n.Code), d.folder(n.Code) + ".key", d.folder(n.Code) + ".log", d.clockOf(n.Code)} {

@@ -3,7 +3,7 @@ package main
 import (
 	"fmt"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 const men = 10
@@ -19,38 +19,45 @@ var story3 = []func(*stage){
 			s.begin("BKS", man(i))
 			ids = append(ids, s.r.Cases[man(i)])
 		}
-		var g groupAnswer
-		s.post("BKS", head, "/groups", map[string]any{
-			"kind": "transfer", "cases": ids, "to": "BTR", "residential": true, "reason": "Rumah singgah penuh; daftar pengirim baris 31 sampai 40, barak B.",
-			"wanted": "Rehabilitasi sosial; perekaman identitas.", "given": "Tempat tinggal, makan, pemeriksaan kesehatan.",
-			"journey": "Satu bus, dua pendamping.", "contact": "Loket Pangudi Luhur",
-			"basis": "public task", "basisWhy": "Tidak ada keluarga; identitas belum diketahui.",
-		}, &g)
+		g, err := s.writer("BKS", head).OfferGroup(s.ctx, client.OfferGroupInput{
+			Kind:        "transfer",
+			Cases:       ids,
+			To:          "BTR",
+			Residential: true,
+			Reason:      "Rumah singgah penuh; daftar pengirim baris 31 sampai 40, barak B.",
+			Wanted:      "Rehabilitasi sosial; perekaman identitas.",
+			Given:       "Tempat tinggal, makan, pemeriksaan kesehatan.",
+			Journey:     "Satu bus, dua pendamping.",
+			Contact:     "Loket Pangudi Luhur",
+			Basis:       "public task",
+			BasisWhy:    "Tidak ada keluarga; identitas belum diketahui.",
+		})
+		s.fail(err)
 		for _, h := range g.Handoffs {
 			for key, id := range s.r.Cases {
-				if id == string(h.Case) {
-					s.r.Handoffs[key] = string(h.ID)
+				if id == h.Case {
+					s.r.Handoffs[key] = h.ID
 				}
 			}
 		}
-		if s.err == nil && len(s.r.Handoffs) != men {
-			s.fault(fmt.Sprintf("%d handoffs for %d men", len(s.r.Handoffs), men))
+		if len(s.r.Handoffs) != men {
+			s.fail(fmt.Errorf("%d handoffs for %d men", len(s.r.Handoffs), men))
 		}
 		s.say("BKS", head, "satu surat, sepuluh orang (Mr. X 1 sampai 10) ke BTR", "one letter, ten men (Mr. X 1 to 10) to BTR")
 	},
 	func(s *stage) {
 		for i := 1; i <= men; i++ {
 			s.reaches("BTR", man(i), "offered")
-			s.act("BTR", head, man(i), "accept", nil)
+			s.act("BTR", head, man(i), "accept", client.Said{})
 		}
 		s.say("BTR", head, "tim memilih di tempat dan menerima kesepuluhnya", "the team selects on site and accepts all ten")
 	},
 	func(s *stage) {
 		for i := 1; i <= men; i++ {
-			h := s.await("BTR", man(i), "packet", func(h node.Handoff) bool { return h.Packet == "here" && h.Case != "" })
-			s.assign("BTR", string(h.Case))
+			h := s.await("BTR", man(i), "packet", packetIsHere)
+			s.assign("BTR", h.Case)
 			s.reaches("BKS", man(i), "accepted")
-			s.act("BKS", head, man(i), "depart", nil)
+			s.act("BKS", head, man(i), "depart", client.Said{})
 		}
 		s.say("BKS", head, "satu bus berangkat", "one bus leaves")
 	},
@@ -69,30 +76,32 @@ var story3 = []func(*stage){
 	},
 	func(s *stage) {
 		for i := 1; i <= men; i++ {
-			s.post("BTR", worker, path("cases", string(s.handoff("BTR", man(i)).Case), "notes"), map[string]any{
-				"kind": "progress", "text": "Dirawat di RSUD untuk rehabilitasi medis dahulu; tanggung jawab tetap di Satria.",
-			}, nil)
+			s.note("BTR", s.handoff("BTR", man(i)).Case, client.NoteInput{
+				Kind: "progress",
+				Text: "Dirawat di RSUD untuk rehabilitasi medis dahulu; tanggung jawab tetap di Satria.",
+			})
 		}
 		for i, name := range []string{"Slamet Raharjo Widodo", "Karto"} {
-			s.post("BTR", worker, path("cases", string(s.handoff("BTR", man(i+1)).Case), "claims"), map[string]any{
-				"claims": []claim{{Kind: "name", Value: name, Standing: "verified", Source: "biometrik Dukcapil Banyumas"}},
-			}, nil)
+			claim := client.ClaimInput{Kind: "name", Value: name, Standing: "verified", Source: "biometrik Dukcapil Banyumas"}
+			s.claim("BTR", s.handoff("BTR", man(i+1)).Case, claim)
 		}
 		s.say("BTR", worker, "kesepuluhnya ke RSUD dahulu; dua dikenali lewat biometrik", "all ten to the hospital first; two are identified by biometrics")
 	},
 	func(s *stage) { // one goes back: a new transfer of the same case
 		last := man(men)
-		var back node.Handoff
-		s.post("BTR", head, path("cases", string(s.handoff("BTR", last).Case), "transfers"), map[string]any{
-			"to": "BKS", "residential": true, "reason": "Keluarga ternyata dekat balai pengirim.", "wanted": "Penelusuran keluarga dan reunifikasi.",
-			"basis": "public task", "basisWhy": "Dikembalikan menurut kesepakatan kedua balai.",
-		}, &back)
-		s.r.Handoffs["return"] = string(back.ID)
+		s.offer("BTR", s.handoff("BTR", last).Case, "return", client.Terms{
+			To:          "BKS",
+			Residential: true,
+			Reason:      "Keluarga ternyata dekat balai pengirim.",
+			Wanted:      "Penelusuran keluarga dan reunifikasi.",
+			Basis:       "public task",
+			BasisWhy:    "Dikembalikan menurut kesepakatan kedua balai.",
+		})
 		s.reaches("BKS", "return", "offered")
-		s.act("BKS", head, "return", "accept", nil)
-		s.await("BKS", "return", "packet", func(h node.Handoff) bool { return h.Packet == "here" && h.Case != "" })
+		s.act("BKS", head, "return", "accept", client.Said{})
+		s.await("BKS", "return", "packet", packetIsHere)
 		s.reaches("BTR", "return", "accepted")
-		s.act("BTR", head, "return", "depart", nil)
+		s.act("BTR", head, "return", "depart", client.Said{})
 		s.reaches("BKS", "return", "departed")
 		s.act("BKS", head, "return", "receive", s.record("WIB", "Sentra Pangudi Luhur, Bekasi", "peksos Satria", "peksos Pangudi Luhur",
 			"baik", "satu tas", "Dikembalikan atas kesepakatan."))

@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 // The people of the demo have always been written about up to today, on whatever
@@ -254,22 +254,22 @@ func lookAround(t *testing.T, f demoFile) {
 // Custody as the check of the demo reads it from the events.
 func TestChronicle(t *testing.T) {
 	tests := map[string]struct {
-		events []node.Event
+		events []client.Event
 		want   belongs
 	}{
 		"never offered": {nil, belongs{}},
-		"offered":       {[]node.Event{{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}}, belongs{"MGL", 1}},
-		"declined": {[]node.Event{
+		"offered":       {[]client.Event{{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}}, belongs{"MGL", 1}},
+		"declined": {[]client.Event{
 			{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}, {Act: "decline", Handle: "c", From: "MGL", To: "SRK", Epoch: 1},
 		}, belongs{"MGL", 1}},
-		"received": {[]node.Event{
+		"received": {[]client.Event{
 			{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}, {Act: "receive", Handle: "c", From: "MGL", To: "SRK", Epoch: 2},
 		}, belongs{"SRK", 2}},
-		"and back": {[]node.Event{
+		"and back": {[]client.Event{
 			{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}, {Act: "receive", Handle: "c", From: "MGL", To: "SRK", Epoch: 2},
 			{Act: "offer", Handle: "c", From: "SRK", To: "MGL", Epoch: 2}, {Act: "receive", Handle: "c", From: "SRK", To: "MGL", Epoch: 3},
 		}, belongs{"MGL", 3}},
-		"another case": {[]node.Event{{Act: "receive", Handle: "d", To: "SRK", Epoch: 2}, {Act: "seat"}}, belongs{}},
+		"another case": {[]client.Event{{Act: "receive", Handle: "d", To: "SRK", Epoch: 2}, {Act: "seat"}}, belongs{}},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) doctorVerb() *cobra.Command {
@@ -20,8 +22,8 @@ func (a *app) doctorVerb() *cobra.Command {
 			"Asks the running node. If none answers, the data folder, disk, clock, settings, addresses and key are examined directly.\n\nExit codes: 0 well, 3 something needs mending, 4 the node does not run and no cause was found, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			err := a.consult(cmd)
-			var f *failure
-			if a.url != "" || !errors.As(err, &f) || f.code != exitUnreachable {
+			f := unreachable(err)
+			if a.url != "" || f == nil {
 				return err
 			}
 			a.tell("%s", f.Error())
@@ -39,8 +41,9 @@ func (a *app) doctorVerb() *cobra.Command {
 
 // consult has the running node examine itself.
 func (a *app) consult(cmd *cobra.Command) error {
-	var found node.Checkup
-	if summed, err := a.inquire(cmd, "/health", &found); summed || err != nil {
+	answer, summarized, err := askAboutNode(cmd.Context(), a, (*client.Client).Health)
+	found, err := convert[node.Checkup](answer, err)
+	if summarized || err != nil {
 		return err
 	}
 	if err := a.showCheckup(found); err != nil {
@@ -111,10 +114,10 @@ func (a *app) showCheckup(c node.Checkup) error {
 		line("")
 		line("%s %s  (%s)", a.paint(tone, mark), a.paint(bold, plainText(x.Title)), x.Code)
 		line("  %s %s", a.t("Dampak:", "Impact:"), plainText(x.Impact))
-		line("  %s %s (%s %s)", a.t("Bukti:", "Evidence:"), plainText(x.Evidence), firstOf(string(x.By), a.t("mesin ini", "this machine")), when(x.At))
+		line("  %s %s (%s %s)", a.t("Bukti:", "Evidence:"), plainText(x.Evidence), cmp.Or(string(x.By), a.t("mesin ini", "this machine")), when(x.At))
 		line("  %s %s", a.t("Sejak:", "Since:"), when(x.Since))
 		for _, s := range x.Silent {
-			line("  %s %s", a.t("Telepon:", "Telephone:"), plainText(a.callee(s)))
+			line("  %s %s", a.t("Telepon:", "Telephone:"), plainText(a.phoneLine(s)))
 		}
 		line("  %s %s", a.t("Langkah pertama:", "First step:"), plainText(x.Step))
 		if x.Command != "" {
@@ -136,4 +139,13 @@ func (a *app) showCheckup(c node.Checkup) error {
 	}
 	_, err := fmt.Fprint(a.stdout, b.String())
 	return err
+}
+
+// phoneLine names a balai that does not answer, and its telephone number.
+func (a *app) phoneLine(s node.Silent) string {
+	out := string(s.Balai) + " " + cmp.Or(s.Phone, a.t("(belum menulis nomor di direktori)", "(no number in the directory)"))
+	if !s.Heard.IsZero() {
+		out += fmt.Sprintf(a.t(", simpulnya terakhir terdengar %s", ", its node was last heard %s"), when(s.Heard))
+	}
+	return out
 }

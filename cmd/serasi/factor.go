@@ -1,9 +1,12 @@
 package main
 
 import (
+	"context"
 	"errors"
 
 	"github.com/spf13/cobra"
+
+	"serasi/node/client"
 )
 
 // factorVerb sets up a second factor for whoever proves to be somebody: the way
@@ -17,44 +20,34 @@ func (a *app) factorVerb() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "second-factor", Aliases: []string{"faktor-kedua"}, Args: cobra.NoArgs,
 		Short: a.t("Aktifkan faktor kedua untuk akun sendiri", "Set up a second factor for your own account"),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.node()
-			if err != nil {
-				return err
-			}
-			body, err := a.prove(&l)
+		RunE: a.asGuest(func(ctx context.Context, c *client.Client, _ []string) error {
+			password, err := a.prove(&l)
 			if err != nil {
 				return err
 			}
 			if first == "" {
-				var factor struct {
-					Address string `json:"address"`
-					Secret  string `json:"secret"`
-				}
-				if err := c.post(cmd.Context(), "/second-factor", body, &factor); err != nil {
+				factor, err := c.StartSecondFactor(ctx, client.StartSecondFactorInput{Login: l.name, Password: password, Code: l.code})
+				if err != nil {
 					return err
 				}
 				if a.noInput {
 					a.tell("%s", a.t("Masukkan rahasia ini ke aplikasi autentikator.", "Enter this secret in an authenticator app."))
 					a.next("second-factor", "--login", l.name, "--first", "123456")
-					return a.show(factor, []string{a.t("RAHASIA", "SECRET"), a.t("ALAMAT", "ADDRESS")}, [][]string{{factor.Secret, factor.Address}})
+					return a.show(factor, a.columns("RAHASIA|ALAMAT", "SECRET|ADDRESS"), [][]string{{factor.Secret, factor.Address}})
 				}
 				a.showFactor(factor.Address, factor.Secret)
 				if err := a.need(&first, "first", a.t("Kode pertama dari aplikasi", "First code of the app")); err != nil {
 					return err
 				}
 			}
-			body["first"], body["stepUp"] = first, stepUp
-			var kept struct {
-				Recovery []string `json:"recovery"`
-				SignedIn issued   `json:"signedIn"`
-			}
-			if err := c.post(cmd.Context(), "/second-factor/confirm", body, &kept); err != nil {
+			in := client.ConfirmSecondFactorInput{Login: l.name, Password: password, Code: l.code, First: first, StepUp: stepUp}
+			kept, err := c.ConfirmSecondFactor(ctx, in)
+			if err != nil {
 				return err
 			}
 			err = a.showCodes(kept.Recovery, map[string]any{"recovery": kept.Recovery})
 			return errors.Join(err, a.signedInNow(kept.SignedIn, l.name))
-		},
+		}),
 	}
 	a.loginFlags(cmd, &l)
 	cmd.Flags().StringVar(&first, "first", "", a.t("kode pertama dari aplikasi, untuk rahasia yang terakhir ditampilkan", "first code of the app, for the secret shown last"))

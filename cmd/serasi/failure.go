@@ -1,14 +1,18 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
+	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 // Exit codes. Scripts depend on them: only ever add.
@@ -40,6 +44,14 @@ func (f *failure) Unwrap() error { return f.cause }
 // usage says what is wrong with a flag or argument.
 func usage(name, format string, args ...any) error {
 	return &failure{code: exitUsage, words: name + ": " + fmt.Sprintf(format, args...)}
+}
+
+// inRange refuses the value of a flag that lies outside its bounds.
+func inRange[T int | float64](flag string, value, least, most T) error {
+	if value < least || value > most {
+		return usage(flag, "%v-%v", least, most)
+	}
+	return nil
 }
 
 // finish prints what went wrong and returns the exit code.
@@ -101,4 +113,66 @@ func (a *app) flagOf(field string) string {
 		return "--" + b.String()
 	}
 	return field
+}
+
+// nameField makes refusals call one field by the name of an argument.
+func (a *app) nameField(field, name string) {
+	a.fieldName = func(f string) string { return yesNo(f == field, name, a.flagOf(f)) }
+}
+
+// callFailure says what became of a call to the node at base.
+func (a *app) callFailure(base string, err error) error {
+	if p, ok := errors.AsType[*client.Problem](err); ok {
+		return a.refusal(p)
+	}
+	if errors.Is(err, client.ErrUnreadable) {
+		return &failure{code: exitFailed, words: a.t("jawaban simpul tidak terbaca", "the answer of the node cannot be read"), cause: err}
+	}
+	if u, ok := errors.AsType[*url.Error](err); ok && !errors.Is(err, context.Canceled) {
+		words := fmt.Sprintf(a.t("simpul di %s tidak menjawab", "the node at %s does not answer"), base)
+		return &failure{code: exitUnreachable, words: words, list: []string{u.Err.Error()}, cause: err}
+	}
+	return err
+}
+
+// unreachable returns the failure in err if it says that no node answers, else nil.
+func unreachable(err error) *failure {
+	if f, ok := errors.AsType[*failure](err); ok && f.code == exitUnreachable {
+		return f
+	}
+	return nil
+}
+
+// exits says which exit code each status of a refusal becomes; all others fail.
+var exits = map[int]int{
+	http.StatusBadRequest:            exitUsage,
+	http.StatusUnprocessableEntity:   exitUsage,
+	http.StatusRequestEntityTooLarge: exitUsage,
+	http.StatusUnauthorized:          exitNotAllowed,
+	http.StatusForbidden:             exitNotAllowed,
+	http.StatusServiceUnavailable:    exitNoQuorum,
+}
+
+func (a *app) refusal(p *client.Problem) *failure {
+	if p.Title == "" {
+		words := fmt.Sprintf(a.t("simpul menjawab %d %s", "the node answered %d %s"), p.Status, http.StatusText(p.Status))
+		return &failure{code: exitFailed, words: words}
+	}
+	f := &failure{code: cmp.Or(exits[p.Status], exitFailed), words: plainText(cmp.Or(p.Detail, p.Title)), cause: p}
+	name := a.flagOf
+	if a.fieldName != nil {
+		name = a.fieldName
+	}
+	for _, e := range p.Errors {
+		f.list = append(f.list, plainText(name(e.Location)+": "+e.Message))
+	}
+	switch {
+	case p.StepUp:
+		f.hint = a.t("Masuk lagi untuk menegaskan: serasi sign-in --step-up", "Sign in again to confirm: serasi sign-in --step-up")
+	case p.Current != nil:
+		f.list = append(f.list, a.t("sudah diubah orang lain; lihat lagi lalu ulangi", "someone else changed it; look again, then repeat"))
+	default:
+		f.hint = plainText(p.Hint)
+	}
+	return f
 }

@@ -1,8 +1,9 @@
 package main
 
 import (
+	"cmp"
+	"context"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 // What officers decide about the federation as a whole, a command each. All of
@@ -21,22 +23,17 @@ func (a *app) federationVerb() *cobra.Command {
 	return &cobra.Command{
 		Use: "federation", Args: cobra.NoArgs,
 		Short: a.t("Siapa memutuskan, siapa memilih, versi yang berlaku", "Who decides, who votes, which version is in force"),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.reader()
-			if err != nil {
-				return err
-			}
-			var r node.Realm
-			if err := c.get(cmd.Context(), "/federation", nil, &r); err != nil {
-				return err
-			}
-			return a.showRealm(r)
-		},
+		RunE: a.asReader(func(ctx context.Context, c *client.Client, _ []string) error {
+			return a.showRealm(c.Federation(ctx))
+		}),
 	}
 }
 
-func (a *app) showRealm(r node.Realm) error {
-	err := a.facts(r,
+func (a *app) showRealm(r client.Realm, err error) error {
+	if err != nil {
+		return err
+	}
+	err = a.facts(r,
 		a.t("Federasi", "Federation"), r.ID,
 		a.t("Versi berlaku", "Version in force"), fmt.Sprintf(a.t("%d; program ini mengenal sampai %d", "%d; this program knows up to %d"), r.Version, r.Knows),
 		a.t("Petugas", "Officers"), fmt.Sprintf(a.t("%d dari %d memutuskan", "%d of %d decide"), r.K, len(r.Officers)),
@@ -49,14 +46,14 @@ func (a *app) showRealm(r node.Realm) error {
 	for _, o := range r.Officers {
 		rows = append(rows, []string{o.ID, "serasi-officer-public-1:" + o.Public})
 	}
-	if err := a.table([]string{a.t("PETUGAS", "OFFICER"), a.t("KUNCI PUBLIK", "PUBLIC KEY")}, rows); err != nil || len(r.Open) == 0 {
+	if err := a.table(a.columns("PETUGAS|KUNCI PUBLIK", "OFFICER|PUBLIC KEY"), rows); err != nil || len(r.Open) == 0 {
 		return err
 	}
 	rows = nil
 	for _, m := range r.Open {
 		rows = append(rows, []string{m.Act, m.Subject, fmt.Sprintf("%d / %d", len(m.Signed), m.Need), strings.Join(m.Signed, " ")})
 	}
-	return a.table([]string{a.t("KEPUTUSAN", "MOTION"), a.t("TENTANG", "ABOUT"), a.t("TANDA TANGAN", "SIGNATURES"), a.t("OLEH", "BY")}, rows)
+	return a.table(a.columns("KEPUTUSAN|TENTANG|TANDA TANGAN|OLEH", "MOTION|ABOUT|SIGNATURES|BY"), rows)
 }
 
 func (a *app) votersVerb() *cobra.Command {
@@ -66,33 +63,28 @@ func (a *app) votersVerb() *cobra.Command {
 		Short: a.t("Siapa yang memilih; dengan kode-kode balai: ubah (k petugas)", "Who votes; with codes of balai: change it (k officers)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				c, err := a.signedIn()
-				if err != nil {
-					return err
-				}
-				var r node.Realm
-				if err := c.get(cmd.Context(), "/federation", nil, &r); err != nil {
-					return err
-				}
-				return a.facts(r.Quorum, a.t("Pemilih", "Voters"), codesOf(r.Voters), a.t("Harus ada", "Must be there"), number(r.Quorum.Needed),
-					a.t("Terdengar", "Heard"), number(r.Quorum.Heard), a.t("Boleh hilang", "May be lost"), number(r.Quorum.Bears))
+				return a.asUser(a.showVoters)(cmd, args)
 			}
-			t := &node.MotionTerms{}
-			for _, code := range args {
-				t.Voters = append(t.Voters, node.BalaiCode(code))
-			}
-			_, err := a.decide(cmd.Context(), node.Matter{Act: "seat", Terms: t}, v)
-			return err
+			return a.decide(cmd.Context(), client.Matter{Act: "seat", Terms: &client.MotionTerms{Voters: args}}, v)
 		},
 	}
 	a.voteFlags(cmd, &v)
 	return cmd
 }
 
+func (a *app) showVoters(ctx context.Context, c *client.Client, _ []string) error {
+	r, err := c.Federation(ctx)
+	if err != nil {
+		return err
+	}
+	return a.facts(r.Quorum, a.t("Pemilih", "Voters"), codesOf(r.Voters), a.t("Harus ada", "Must be there"), number(r.Quorum.Needed),
+		a.t("Terdengar", "Heard"), number(r.Quorum.Heard), a.t("Boleh hilang", "May be lost"), number(r.Quorum.Bears))
+}
+
 func (a *app) councilVerb() *cobra.Command {
 	var v vote
 	var keys []string
-	t := &node.MotionTerms{}
+	t := &client.MotionTerms{}
 	cmd := &cobra.Command{
 		Use: "council", Args: cobra.NoArgs,
 		Short: a.t("Ganti petugas federasi, berapa yang memutuskan, atau jumlah kursi pemilih (k petugas)", "Change the officers, how many decide, or the seats of voters (k officers)"),
@@ -108,8 +100,7 @@ func (a *app) councilVerb() *cobra.Command {
 				t.Officers = append(t.Officers, hex.EncodeToString(key))
 			}
 			slices.Sort(t.Officers)
-			_, err := a.decide(cmd.Context(), node.Matter{Act: "council", Terms: t}, v)
-			return err
+			return a.decide(cmd.Context(), client.Matter{Act: "council", Terms: t}, v)
 		},
 	}
 	a.voteFlags(cmd, &v)
@@ -146,8 +137,7 @@ func (a *app) switchVerb() *cobra.Command {
 			if err != nil || n < 1 {
 				return usage("VERSION", "%s", a.t("harus angka", "must be a number"))
 			}
-			_, err = a.decide(cmd.Context(), node.Matter{Act: "switch", Terms: &node.MotionTerms{Version: n}}, v)
-			return err
+			return a.decide(cmd.Context(), client.Matter{Act: "switch", Terms: &client.MotionTerms{Version: n}}, v)
 		},
 	}
 	a.voteFlags(cmd, &v)
@@ -160,9 +150,8 @@ func (a *app) memberSuccessor() *cobra.Command {
 		Use: "successor CODE SUCCESSOR", Args: cobra.ExactArgs(2),
 		Short: a.t("CODE melebur ke, atau berganti nama menjadi, SUCCESSOR (k petugas)", "CODE becomes part of, or is now called, SUCCESSOR (k officers)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			m := node.Matter{Act: "succeed", Code: node.BalaiCode(args[0]), Terms: &node.MotionTerms{Successor: node.BalaiCode(args[1])}}
-			_, err := a.decide(cmd.Context(), m, v)
-			return err
+			m := client.Matter{Act: "succeed", Code: args[0], Terms: &client.MotionTerms{Successor: args[1]}}
+			return a.decide(cmd.Context(), m, v)
 		},
 	}
 	a.voteFlags(cmd, &v)
@@ -184,7 +173,9 @@ func (a *app) reassignVerb() *cobra.Command {
 		Long: a.t(
 			"Setiap kasus yang menurut buku besar dipegang CODE kembali ke balai yang mengirimnya, yang masih menyimpan berkasnya; --to menyebut balai lain.\nRujukan layanan yang diterima CODE dan belum ada hasilnya diakhiri; kasusnya memang tidak pernah berpindah.",
 			"Every case that CODE answers for by the ledger goes back to the balai that sent it, which still keeps the file; --to names another.\nService referrals that CODE accepted and has not reported on end; their cases never left the sender."),
-		RunE: func(cmd *cobra.Command, args []string) error { return a.reassign(cmd, args[0], h) },
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error {
+			return a.reassign(ctx, c, args[0], h)
+		}),
 	}
 	a.voteFlags(cmd, &h.vote)
 	f := cmd.Flags()
@@ -193,14 +184,10 @@ func (a *app) reassignVerb() *cobra.Command {
 	return cmd
 }
 
-func (a *app) reassign(cmd *cobra.Command, code string, h heir) error {
-	c, err := a.signedIn()
+func (a *app) reassign(ctx context.Context, c *client.Client, code string, h heir) error {
+	a.fieldName = a.matterFlag
+	e, err := c.Estate(ctx, code)
 	if err != nil {
-		return err
-	}
-	c.flag = a.matterFlag
-	var e node.Estate
-	if err := c.get(cmd.Context(), path("members", code, "estate"), nil, &e); err != nil {
 		return err
 	}
 	matters, err := a.estate(e, h)
@@ -219,56 +206,52 @@ func (a *app) reassign(cmd *cobra.Command, code string, h heir) error {
 		if len(matters) > 1 {
 			return usage("--only", "%s", a.t("satu berkas untuk satu keputusan: sebutkan satu id", "one file is for one motion: name one id"))
 		}
-		_, err := a.decide(cmd.Context(), matters[0], h.vote)
-		return err
+		return a.decide(ctx, matters[0], h.vote)
 	}
 	question := fmt.Sprintf(a.t("%d keputusan: sejak itu %s tidak bertanggung jawab lagi.", "%d motions: from then on %s is not responsible any more."), len(matters), code)
 	if err := a.confirm(code, question); err != nil {
 		return err
 	}
-	return a.decideAll(cmd, c, matters, h.vote)
+	return a.decideAll(ctx, c, matters, h.vote)
 }
 
 // estate lists what is to be decided and shows it.
-func (a *app) estate(e node.Estate, h heir) (matters []node.Matter, err error) {
+func (a *app) estate(e client.Estate, h heir) (matters []client.Matter, err error) {
 	var rows [][]string
 	for _, x := range e.Cases {
-		to := node.BalaiCode(firstOf(h.to, string(x.Before)))
+		to := cmp.Or(h.to, x.Before)
 		if h.one != "" && h.one != x.Case {
 			continue
 		}
 		if to == "" {
 			return nil, usage("--to", a.t("kasus %s tidak pernah dikirim balai lain: sebutkan penerimanya", "case %s was never sent by another balai: say who gets it"), x.Case)
 		}
-		rows = append(rows, []string{a.t("kasus", "case"), x.Case, string(to)})
-		matters = append(matters, node.Matter{Act: "reassign", Terms: &node.MotionTerms{Case: x.Case, To: to}})
+		rows = append(rows, []string{a.t("kasus", "case"), x.Case, to})
+		matters = append(matters, client.Matter{Act: "reassign", Terms: &client.MotionTerms{Case: x.Case, To: to}})
 	}
 	for _, x := range e.Referrals {
 		if h.one != "" && h.one != x.Handoff {
 			continue
 		}
-		rows = append(rows, []string{a.t("rujukan layanan", "referral"), x.Handoff, string(x.From)})
-		matters = append(matters, node.Matter{Act: "reassign", Terms: &node.MotionTerms{Handoff: x.Handoff, To: x.From}})
+		rows = append(rows, []string{a.t("rujukan layanan", "referral"), x.Handoff, x.From})
+		matters = append(matters, client.Matter{Act: "reassign", Terms: &client.MotionTerms{Handoff: x.Handoff, To: x.From}})
 	}
 	if len(rows) == 0 {
 		return nil, nil
 	}
-	return matters, a.show(e, []string{a.t("APA", "WHAT"), "ID", a.t("KEPADA", "TO")}, rows)
+	return matters, a.show(e, a.columns("APA|ID|KEPADA", "WHAT|ID|TO"), rows)
 }
 
 // decideAll signs many motions with one key. An officer may have 32 signed and
 // not yet decided; the rest waits for the other officers.
-func (a *app) decideAll(cmd *cobra.Command, c *client, matters []node.Matter, v vote) error {
-	if err := a.need(&v.officer, "officer", a.t("Berkas kunci petugas", "File of the officer key")); err != nil {
-		return err
-	}
-	key, err := a.openOfficer(v.officer, "--officer", v.pass)
+func (a *app) decideAll(ctx context.Context, c *client.Client, matters []client.Matter, v vote) error {
+	key, err := a.signingKey(v)
 	if err != nil {
 		return err
 	}
 	done, waiting := 0, 0
 	for _, m := range matters {
-		motion, err := a.motion(cmd.Context(), c, m)
+		motion, err := a.motion(ctx, c, m)
 		if err != nil {
 			return err
 		}
@@ -276,13 +259,10 @@ func (a *app) decideAll(cmd *cobra.Command, c *client, matters []node.Matter, v 
 		if err != nil {
 			return err
 		}
-		var d node.Decision
-		in := struct {
-			node.Matter
-			Signature node.Signature `json:"signature"`
-		}{m, sig}
-		if err := c.post(cmd.Context(), "/motions/signatures", in, &d); err != nil {
-			return errors.Join(err, a.reassigned(done, waiting))
+		d, err := c.SignMotion(ctx, client.SignMotionInput{Act: m.Act, Terms: m.Terms, Signature: client.Signature(sig)})
+		if err != nil {
+			a.reassigned(done, waiting)
+			return err
 		}
 		if d.Done {
 			done++
@@ -290,13 +270,13 @@ func (a *app) decideAll(cmd *cobra.Command, c *client, matters []node.Matter, v 
 			waiting++
 		}
 	}
-	return a.reassigned(done, waiting)
+	a.reassigned(done, waiting)
+	return nil
 }
 
-func (a *app) reassigned(done, waiting int) error {
+func (a *app) reassigned(done, waiting int) {
 	a.tell(a.t("%d diputuskan, %d menunggu petugas lain, yang menjalankan perintah yang sama.", "%d decided, %d wait for other officers, who run the same command."), done, waiting)
 	if done > 0 {
 		a.next("ledger", "log")
 	}
-	return nil
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 // act is one step of a handoff, and which flags it has.
@@ -38,66 +40,53 @@ var acts = []act{
 }
 
 func (a *app) handoffAct(x act) *cobra.Command {
-	var text, why, redirect, expected string
-	var conditional bool
+	var in client.Said
+	var expected string
 	cmd := &cobra.Command{
 		Use: x.name + " [HANDOFF]", Short: a.t(x.id, x.en), Args: cobra.MaximumNArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			at, err := parseTime(a, "expected", expected)
-			if err != nil {
-				return err
-			}
-			body := withoutEmpty(map[string]any{"text": text, "reason": why, "redirect": redirect, "conditional": conditional})
-			if !at.IsZero() {
-				body["expected"] = at
-			}
-			return a.act(cmd, args, x.name, body)
+		PreRunE: func(*cobra.Command, []string) (err error) {
+			in.Expected, err = parseTime(a, "expected", expected)
+			return err
 		},
+		RunE: a.act(x.name, &in),
 	}
 	f := cmd.Flags()
-	f.StringVar(&text, "text", "", a.t("pesan untuk balai lain (tersegel)", "message to the other balai (sealed)"))
+	f.StringVar(&in.Text, "text", "", a.t("pesan untuk balai lain (tersegel)", "message to the other balai (sealed)"))
 	if x.reason {
-		f.StringVar(&why, "reason", "", a.t("alasan: ", "reason: ")+node.ActReasons(x.name))
+		f.StringVar(&in.Reason, "reason", "", a.t("alasan: ", "reason: ")+node.ActReasons(x.name))
 	}
 	if x.redirect {
-		f.StringVar(&redirect, "redirect", "", a.t("kode balai yang disarankan", "code of the balai that may help"))
+		f.StringVar(&in.Redirect, "redirect", "", a.t("kode balai yang disarankan", "code of the balai that may help"))
 	}
 	if x.expected {
 		f.StringVar(&expected, "expected", "", a.t("perkiraan tanggal tersedia", "when a place may come free"))
 	}
 	if x.conditions {
-		f.BoolVar(&conditional, "conditional", false, a.t("bersyarat; syaratnya di --text", "with conditions, which --text names"))
+		f.BoolVar(&in.Conditional, "conditional", false, a.t("bersyarat; syaratnya di --text", "with conditions, which --text names"))
 	}
 	return cmd
 }
 
-// act takes one step of a handoff. Without a name it is the only one that waits for
-// that step here.
-func (a *app) act(cmd *cobra.Command, args []string, name string, body map[string]any) error {
-	ref := ""
-	if len(args) > 0 {
-		ref = args[0]
-	} else {
-		c, err := a.signedIn()
+// act takes one step of a handoff. Without an argument it takes the only handoff that
+// waits for that step here.
+func (a *app) act(step string, in *client.Said) runFunc {
+	return a.asUser(func(ctx context.Context, c *client.Client, args []string) (err error) {
+		var id string
+		if len(args) > 0 {
+			id, err = a.handoffID(ctx, c, args[0])
+		} else {
+			id, err = a.waiting(ctx, c, step)
+		}
 		if err != nil {
 			return err
 		}
-		if ref, err = a.waiting(cmd.Context(), c, name); err != nil {
-			return err
-		}
-	}
-	return a.onHandoff(cmd, ref, func(ctx context.Context, c *client, id string) error {
-		c.flag = func(field string) string {
+		a.fieldName = func(field string) string {
 			if key, ok := strings.CutPrefix(field, "body.form."); ok {
 				return "--record " + key
 			}
 			return a.flagOf(field)
 		}
-		var h node.Handoff
-		if err := c.post(ctx, path("handoffs", id, name), body, &h); err != nil {
-			return err
-		}
-		return a.showHandoff(h)
+		return a.showHandoff(c.ActOnHandoff(ctx, id, step, *in))
 	})
 }
 
@@ -106,65 +95,53 @@ func (a *app) act(cmd *cobra.Command, args []string, name string, body map[strin
 const onItsWay = 20 * time.Second
 
 // waiting finds the only handoff that can take a step now.
-func (a *app) waiting(ctx context.Context, c *client, step string) (string, error) {
-	tick := time.NewTicker(500 * time.Millisecond)
-	defer tick.Stop()
-	for late, first := time.After(onItsWay), true; ; first = false {
-		var p node.Page[node.Handoff]
-		if err := c.get(ctx, "/handoffs", queryOf("state", "open", "limit", "100"), &p); err != nil {
-			return "", err
-		}
-		var found []string
+func (a *app) waiting(ctx context.Context, c *client.Client, step string) (string, error) {
+	hint := a.command("handoff", "list")
+	late := &failure{code: exitFailed, words: a.t("tidak ada serah terima yang menunggu langkah ini", "no handoff waits for this step"), hint: hint}
+	var found []string
+	told := false
+	err := poll(ctx, 500*time.Millisecond, onItsWay, late, func() (bool, error) {
+		p, err := c.ListHandoffs(ctx, client.ListHandoffsQuery{State: "open", Limit: new(100)})
 		for _, h := range p.Items {
 			if slices.Contains(h.Actions, step) {
-				found = append(found, string(h.ID))
+				found = append(found, h.ID)
 			}
 		}
-		if len(found) == 1 {
-			return found[0], nil
-		}
-		if len(found) > 1 {
-			return "", &failure{code: exitUsage, words: "HANDOFF: " + fmt.Sprintf(a.t("ada %d yang dapat begitu; sebut salah satu", "%d can take this step; name one"), len(found)), list: found, hint: a.command("handoff", "list")}
-		}
-		if first {
+		if err == nil && len(found) == 0 && !told {
 			a.tell("%s", a.t("Belum ada yang menunggu langkah ini; ditunggu sebentar…", "Nothing waits for this step yet; waiting a moment…"))
+			told = true
 		}
-		select {
-		case <-ctx.Done():
-			return "", ctx.Err()
-		case <-tick.C:
-		case <-late:
-			return "", &failure{code: exitFailed, words: a.t("tidak ada serah terima yang menunggu langkah ini", "no handoff waits for this step"), hint: a.command("handoff", "list")}
-		}
+		return len(found) > 0, err
+	})
+	if len(found) > 1 {
+		words := fmt.Sprintf(a.t("ada %d yang dapat begitu; sebut salah satu", "%d can take this step; name one"), len(found))
+		return "", &failure{code: exitUsage, words: "HANDOFF: " + words, list: found, hint: hint}
 	}
+	return cmp.Or(found...), err
 }
 
 // handoffReceive is the step at which custody moves; it carries the handover
 // record (BAST).
 func (a *app) handoffReceive() *cobra.Command {
-	var text string
+	in := client.Said{Form: map[string]string{}}
 	var record []string
 	cmd := &cobra.Command{
 		Use: "receive [HANDOFF]", Args: cobra.MaximumNArgs(1),
 		Short: a.t("Terima orang dan berkasnya: tanggung jawab pindah ke sini", "Receive the person and the file: responsibility moves here"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			form := map[string]string{}
+		PreRunE: func(*cobra.Command, []string) error {
 			for _, r := range record {
 				key, value, ok := strings.Cut(r, "=")
 				if !ok || key == "" {
 					return usage("--record", "%q: %s", plainText(r), a.t("tulis BAGIAN=ISI", "write FIELD=TEXT"))
 				}
-				form[key] = value
+				in.Form[key] = value
 			}
-			body := withoutEmpty(map[string]any{"text": text})
-			if len(form) > 0 {
-				body["form"] = form
-			}
-			return a.act(cmd, args, "receive", body)
+			return nil
 		},
+		RunE: a.act("receive", &in),
 	}
 	f := cmd.Flags()
-	f.StringVar(&text, "text", "", a.t("pesan untuk balai pengirim", "message to the sender"))
+	f.StringVar(&in.Text, "text", "", a.t("pesan untuk balai pengirim", "message to the sender"))
 	f.StringArrayVar(&record, "record", nil, a.t("bagian BAST: time, place, handedBy, receivedBy, condition, belongings, documents, medicines, notes, witness",
 		"field of the record: time, place, handedBy, receivedBy, condition, belongings, documents, medicines, notes, witness"))
 	return cmd

@@ -7,44 +7,30 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 // letter is what the flags of an offer say (form F7).
 type letter struct {
-	to, reason, wanted, given, health, journey, contact, basis, basisWhy string
-	residential, referral                                                bool
-	answerIn, arriveIn                                                   time.Duration
+	client.Terms
+	referral           bool
+	answerIn, arriveIn time.Duration
 }
 
 func (a *app) letterFlags(f *pflag.FlagSet, l *letter) {
-	f.StringVar(&l.to, "to", "", a.t("kode balai tujuan", "code of the destination"))
-	f.StringVar(&l.reason, "reason", "", a.t("mengapa diserahkan", "why the person is handed on"))
-	f.StringVar(&l.wanted, "wanted", "", a.t("apa yang diminta", "what is asked for"))
-	f.StringVar(&l.given, "given", "", a.t("layanan yang sudah diberikan", "services already given"))
-	f.StringVar(&l.health, "health", "", a.t("kesehatan", "health"))
-	f.StringVar(&l.journey, "journey", "", a.t("kebutuhan di perjalanan", "needs on the way"))
-	f.StringVar(&l.contact, "contact", "", a.t("kontak kantor", "office contact"))
-	f.StringVar(&l.basis, "basis", "", "consent, legal duty, vital interest, public task")
-	f.StringVar(&l.basisWhy, "basis-why", "", a.t("penjelasan bila bukan consent", "why, unless it is consent"))
-	f.BoolVar(&l.residential, "residential", false, a.t("orangnya ikut pindah; perlu BAST", "the person travels; needs a record"))
+	f.StringVar(&l.To, "to", "", a.t("kode balai tujuan", "code of the destination"))
+	f.StringVar(&l.Reason, "reason", "", a.t("mengapa diserahkan", "why the person is handed on"))
+	f.StringVar(&l.Wanted, "wanted", "", a.t("apa yang diminta", "what is asked for"))
+	f.StringVar(&l.Given, "given", "", a.t("layanan yang sudah diberikan", "services already given"))
+	f.StringVar(&l.Health, "health", "", a.t("kesehatan", "health"))
+	f.StringVar(&l.Journey, "journey", "", a.t("kebutuhan di perjalanan", "needs on the way"))
+	f.StringVar(&l.Contact, "contact", "", a.t("kontak kantor", "office contact"))
+	f.StringVar(&l.Basis, "basis", "", "consent, legal duty, vital interest, public task")
+	f.StringVar(&l.BasisWhy, "basis-why", "", a.t("penjelasan bila bukan consent", "why, unless it is consent"))
+	f.BoolVar(&l.Residential, "residential", false, a.t("orangnya ikut pindah; perlu BAST", "the person travels; needs a record"))
 	f.BoolVar(&l.referral, "referral", false, a.t("rujukan layanan: tanggung jawab tetap di sini", "a referral: responsibility stays here"))
 	f.DurationVar(&l.answerIn, "answer-in", 0, a.t("tenggat jawaban (kosong: 1, 3, atau 7 hari menurut kemendesakan; lebih lama bila ada hari libur)", "time to answer (none: 1, 3 or 7 days, as urgent as the case is; longer over holidays)"))
 	f.DurationVar(&l.arriveIn, "arrive-in", 0, a.t("tenggat tiba (kosong: 14 hari)", "time to arrive (none: 14 days)"))
-}
-
-func (l letter) body() map[string]any {
-	return withoutEmpty(map[string]any{
-		"to": l.to, "reason": l.reason, "wanted": l.wanted, "given": l.given, "health": l.health, "journey": l.journey, "contact": l.contact,
-		"basis": l.basis, "basisWhy": l.basisWhy, "residential": l.residential,
-		"answerIn": int(l.answerIn.Seconds()), "arriveIn": int(l.arriveIn.Seconds()),
-	})
-}
-
-// group is a collective handoff: one letter, one handoff a case.
-type groupAnswer struct {
-	Group    string         `json:"group,omitempty"`
-	Handoffs []node.Handoff `json:"handoffs"`
 }
 
 func (a *app) handoffOffer() *cobra.Command {
@@ -52,14 +38,14 @@ func (a *app) handoffOffer() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "offer CASE...", Args: cobra.MinimumNArgs(1),
 		Short: a.t("Tawarkan kasus ke balai lain; jalan walau jaringan putus", "Offer cases to another balai; works with every cable cut"),
-		RunE: func(cmd *cobra.Command, args []string) error {
+		PreRunE: func(*cobra.Command, []string) error {
 			for _, q := range []struct {
 				value          *string
 				flag, question string
 			}{
-				{&l.to, "to", a.t("Kode balai tujuan", "Code of the destination")},
-				{&l.reason, "reason", a.t("Mengapa diserahkan", "Why the person is handed on")},
-				{&l.wanted, "wanted", a.t("Apa yang diminta", "What is asked for")},
+				{&l.To, "to", a.t("Kode balai tujuan", "Code of the destination")},
+				{&l.Reason, "reason", a.t("Mengapa diserahkan", "Why the person is handed on")},
+				{&l.Wanted, "wanted", a.t("Apa yang diminta", "What is asked for")},
 			} {
 				if err := a.need(q.value, q.flag, q.question); err != nil {
 					return err
@@ -68,18 +54,16 @@ func (a *app) handoffOffer() *cobra.Command {
 			if l.answerIn < 0 || l.arriveIn < 0 {
 				return usage("--answer-in", "%s", a.t("tidak boleh negatif", "must not be negative"))
 			}
-			c, err := a.signedIn()
-			if err != nil {
-				return err
-			}
-			return a.offer(cmd.Context(), c, l, args)
+			l.AnswerIn, l.ArriveIn = int(l.answerIn.Seconds()), int(l.arriveIn.Seconds())
+			return nil
 		},
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error { return a.offer(ctx, c, l, args) }),
 	}
 	a.letterFlags(cmd.Flags(), &l)
 	return cmd
 }
 
-func (a *app) offer(ctx context.Context, c *client, l letter, refs []string) error {
+func (a *app) offer(ctx context.Context, c *client.Client, l letter, refs []string) error {
 	var ids []string
 	for _, ref := range refs {
 		id, err := a.caseID(ctx, c, ref)
@@ -88,23 +72,30 @@ func (a *app) offer(ctx context.Context, c *client, l letter, refs []string) err
 		}
 		ids = append(ids, id)
 	}
-	body := l.body()
 	if len(ids) == 1 {
-		var h node.Handoff
-		if err := c.post(ctx, path("cases", ids[0], yesNo(l.referral, "referrals", "transfers")), body, &h); err != nil {
+		offer := c.OfferTransfer
+		if l.referral {
+			offer = c.OfferReferral
+		}
+		h, err := offer(ctx, ids[0], l.Terms)
+		if err != nil {
 			return err
 		}
 		a.tell("%s", a.t("Masuk kotak keluar; berangkat sendiri begitu ada jaringan.", "It is in the outbox and leaves by itself."))
-		return a.showHandoff(h)
+		return a.showHandoff(h, nil)
 	}
-	body["kind"], body["cases"] = yesNo(l.referral, "referral", "transfer"), ids
-	var g groupAnswer
-	if err := c.post(ctx, "/groups", body, &g); err != nil {
+	in, err := convert[client.OfferGroupInput](l.Terms, nil)
+	if err != nil {
+		return err
+	}
+	in.Kind, in.Cases = yesNo(l.referral, "referral", "transfer"), ids
+	g, err := c.OfferGroup(ctx, in)
+	if err != nil {
 		return err
 	}
 	var rows [][]string
 	for _, h := range g.Handoffs {
-		rows = append(rows, []string{string(h.ID), string(h.Case), a.stageOf(h)})
+		rows = append(rows, []string{h.ID, h.Case, a.stageOf(h)})
 	}
-	return a.show(g, []string{"ID", a.t("KASUS", "CASE"), a.t("TAHAP", "STAGE")}, rows)
+	return a.show(g, a.columns("ID|KASUS|TAHAP", "ID|CASE|STAGE"), rows)
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
@@ -271,7 +272,7 @@ func (a *app) made(made node.Made) error {
 		a.t("Kode akun pertama", "Code of the first account"), made.FirstCode,
 	)
 	if a.dry {
-		a.tell("%s", a.t("Tidak ada yang diubah.", "Nothing was changed."))
+		a.tellUnchanged()
 		a.next(a.verb.Name())
 		return err
 	}
@@ -323,7 +324,7 @@ func (a *app) readOfficers(f *node.Founding, in found) error {
 	if len(in.officers) > 0 {
 		return nil
 	}
-	path := firstOf(in.officerOut, a.dir+".officer")
+	path := cmp.Or(in.officerOut, a.dir+".officer")
 	key, err := a.newOfficer(path, "officer-out", in.officerPass, "officer-passphrase-file")
 	if err != nil {
 		return err

@@ -111,9 +111,9 @@ func (a *app) answering(ctx context.Context) error {
 	for {
 		c, err := a.node()
 		if err == nil {
-			err = c.get(ctx, "//healthz", nil, nil)
+			_, err = c.Healthz(ctx)
 		}
-		if f := (*failure)(nil); !errors.As(err, &f) || f.code != exitUnreachable {
+		if unreachable(err) == nil {
 			return nil // also if it is not well: doctor says that
 		}
 		select {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) inviteVerb() *cobra.Command {
@@ -23,14 +23,9 @@ func (a *app) inviteVerb() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			c.flag = func(field string) string {
-				if field == "body.code" {
-					return "CODE"
-				}
-				return a.flagOf(field)
-			}
-			var inv node.Invitation
-			if err := c.post(cmd.Context(), "/invitations", map[string]any{"code": args[0], "hours": int(expires.Hours())}, &inv); err != nil {
+			a.nameField("body.code", "CODE")
+			inv, err := c.Invite(cmd.Context(), client.InviteInput{Code: args[0], Hours: int(expires.Hours())})
+			if err != nil {
 				return err
 			}
 			if out != "" {

@@ -67,7 +67,7 @@ func (a *app) lookAt(invitation string) error {
 		return err
 	}
 	err = a.facts(i, "Balai", string(i.Code), a.t("Berlaku sampai", "Good until"), when(i.Expires))
-	a.tell("%s", a.t("Tidak ada yang diubah.", "Nothing was changed."))
+	a.tellUnchanged()
 	return err
 }
 

@@ -9,80 +9,55 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) ledgerVerb() *cobra.Command {
 	return a.group("ledger", a.t("Buku besar bersama", "The shared ledger"), a.ledgerLog(), a.ledgerHead(), a.ledgerVerify())
 }
 
-// events is one page of the ledger.
-type events struct {
-	Items []node.Event `json:"items"`
-	Next  uint64       `json:"next,omitempty"`
-}
-
-func (c *client) events(ctx context.Context, from uint64, limit int) (e events, err error) {
-	err = c.get(ctx, "/ledger/events", queryOf("from", number(from), "limit", number(limit)), &e)
-	return e, err
-}
-
 func (a *app) ledgerLog() *cobra.Command {
-	var from uint64
-	var limit int
+	var q client.LedgerEventsQuery
 	cmd := &cobra.Command{
 		Use: "log", Short: a.t("Peristiwa, terlama dulu", "Events, oldest first"), Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.signedIn()
-			if err != nil {
-				return err
-			}
-			e, err := c.events(cmd.Context(), from, limit)
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
+			e, err := c.LedgerEvents(ctx, q)
 			if err != nil {
 				return err
 			}
 			var rows [][]string
 			for _, x := range e.Items {
-				way := ""
-				if x.From != "" {
-					way = string(x.From) + " > " + string(x.To)
-				}
+				way := yesNo(x.From != "", x.From+" > "+x.To, "")
 				rows = append(rows, []string{
-					number(x.Index), when(x.Time), string(x.Actor), x.Act, x.Subject[:min(8, len(x.Subject))], way, a.code(x.Stage), yesNo(x.Epoch > 0, number(x.Epoch), ""), x.Hash[:min(12, len(x.Hash))],
+					number(x.Index), when(x.Time), x.Actor, x.Act, prefix(x.Subject, 8), way, a.code(x.Stage), ifPositive(x.Epoch), prefix(x.Hash, 12),
 				})
 			}
-			err = a.show(e, []string{
-				"NO", a.t("WAKTU", "TIME"), a.t("OLEH", "BY"), a.t("LANGKAH", "ACT"), a.t("PERIHAL", "SUBJECT"), a.t("DARI > KE", "FROM > TO"),
-				a.t("TAHAP", "STAGE"), "EPOCH", "HASH",
-			}, rows)
+			columns := a.columns("NO|WAKTU|OLEH|LANGKAH|PERIHAL|DARI > KE|TAHAP|EPOCH|HASH", "NO|TIME|BY|ACT|SUBJECT|FROM > TO|STAGE|EPOCH|HASH")
+			err = a.show(e, columns, rows)
 			if e.Next > 0 {
 				a.tell(a.t("Masih ada: tambahkan --from %d", "There is more: add --from %d"), e.Next)
 			}
 			return err
-		},
+		}),
 	}
-	cmd.Flags().Uint64Var(&from, "from", 1, a.t("nomor pertama", "first number"))
-	cmd.Flags().IntVar(&limit, "limit", 50, "1-100")
+	q.From = cmd.Flags().Uint64("from", 1, a.t("nomor pertama", "first number"))
+	q.Limit = cmd.Flags().Int("limit", 50, "1-100")
 	return cmd
 }
 
 func (a *app) ledgerHead() *cobra.Command {
 	return &cobra.Command{
 		Use: "head", Short: a.t("Sampai mana simpul ini mengikuti", "How far this node has followed"), Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.signedIn()
-			if err != nil {
-				return err
-			}
-			var h node.Head
-			if err := c.get(cmd.Context(), "/ledger/head", nil, &h); err != nil {
-				return err
-			}
-			return a.showHead(h)
-		},
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
+			return a.showHead(c.LedgerHead(ctx))
+		}),
 	}
 }
 
-func (a *app) showHead(h node.Head) error {
+func (a *app) showHead(h client.Head, err error) error {
+	if err != nil {
+		return err
+	}
 	return a.facts(h, a.t("Peristiwa", "Event"), number(h.Index), "Hash", h.Hash, a.t("Waktu", "Time"), when(h.Time), a.t("Federasi", "Federation"), h.Federation)
 }
 
@@ -99,10 +74,7 @@ func (a *app) ledgerVerify() *cobra.Command {
 				return err
 			}
 			h, here, err := node.VerifyLedgerAt(a.dir, event)
-			if err != nil {
-				return err
-			}
-			if err := a.showHead(h); err != nil {
+			if err := a.showHead(client.Head(h), err); err != nil {
 				return err
 			}
 			switch {

@@ -1,10 +1,8 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"slices"
 	"strings"
@@ -12,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) letterVerb() *cobra.Command {
@@ -104,10 +103,10 @@ func (a *app) judged(cmd *cobra.Command, p node.LetterProof, roster string, offl
 	}
 	c, err := a.node()
 	if err == nil {
-		err = c.call(cmd.Context(), request{method: http.MethodPost, path: "/verify", body: map[string]string{"qr": p.QR, "file": p.File, "number": p.Number, "code": p.Code}}, &v)
+		in := client.VerifyLetterInput{QR: p.QR, File: p.File, Number: p.Number, Code: p.Code}
+		v, err = convert[node.LetterVerdict](c.VerifyLetter(cmd.Context(), in))
 	}
-	var f *failure
-	if errors.As(err, &f) && f.code == exitUnreachable && sealed {
+	if f := unreachable(err); f != nil && sealed {
 		f.hint = a.t("Tanpa simpul: tambahkan --offline, atau --roster FILE", "Without a node: add --offline, or --roster FILE")
 	}
 	return v, err

@@ -1,11 +1,12 @@
 package main
 
 import (
+	"context"
 	"fmt"
 
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) memberVerb() *cobra.Command {
@@ -18,36 +19,29 @@ func (a *app) memberVerb() *cobra.Command {
 }
 
 type memberList struct {
-	Items []node.Member      `json:"items"`
-	Data  *node.DataVersions `json:"data,omitempty"` // a node of before does not tell them
+	Items []client.Member      `json:"items"`
+	Data  *client.DataVersions `json:"data,omitempty"` // an older node does not send them
 }
 
 func (a *app) memberList() *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: a.t("Daftar anggota", "List the members"), Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.reader()
+		RunE: a.asReader(func(ctx context.Context, c *client.Client, _ []string) error {
+			members, err := c.ListMembers(ctx)
 			if err != nil {
 				return err
 			}
-			var l memberList
-			if err := c.get(cmd.Context(), "/members", nil, &l); err != nil {
-				return err
-			}
-			if found := (node.Checkup{}); c.get(cmd.Context(), "/health", nil, &found) == nil {
-				l.Data = found.Data
-			}
+			checkup, _ := c.Health(ctx) // the list is of use without it
+			l := memberList{members.Items, checkup.Data}
 			var rows [][]string
 			for _, m := range l.Items {
 				rows = append(rows, []string{
-					string(m.Code), a.code(m.Standing), a.part(m), yesNo(m.Reachable, a.t("terhubung", "connected"), a.t("tak terdengar", "not heard")),
-					yesNo(m.Applied > 0, number(m.Applied), ""), m.Address, yesNo(m.Needed > 0, fmt.Sprintf("%d/%d", m.Approvals, m.Needed), ""), m.Version,
+					m.Code, a.code(m.Standing), a.part(m), yesNo(m.Reachable, a.t("terhubung", "connected"), a.t("tak terdengar", "not heard")),
+					ifPositive(m.Applied), m.Address, yesNo(m.Needed > 0, fmt.Sprintf("%d/%d", m.Approvals, m.Needed), ""), m.Version,
 				})
 			}
-			err = a.show(l, []string{
-				a.t("BALAI", "BALAI"), a.t("KEADAAN", "STANDING"), a.t("PERAN", "PART"), a.t("HUBUNGAN", "LINK"), a.t("PERISTIWA", "EVENT"),
-				a.t("ALAMAT", "ADDRESS"), a.t("SETUJU", "APPROVED"), a.t("VERSI", "VERSION"),
-			}, rows)
+			columns := a.columns("BALAI|KEADAAN|PERAN|HUBUNGAN|PERISTIWA|ALAMAT|SETUJU|VERSI", "BALAI|STANDING|PART|LINK|EVENT|ADDRESS|APPROVED|VERSION")
+			err = a.show(l, columns, rows)
 			if err != nil || a.output == "json" {
 				return err
 			}
@@ -55,11 +49,11 @@ func (a *app) memberList() *cobra.Command {
 				a.tell(a.t("Buku besar: versi %d berlaku, simpul ini mengenal sampai %d. Format data: %d.", "Ledger: version %d is in force, this node knows up to %d. Format of the data: %d."), d.Ledger, d.Knows, d.Store)
 			}
 			return nil
-		},
+		}),
 	}
 }
 
-func (a *app) part(m node.Member) string {
+func (a *app) part(m client.Member) string {
 	switch {
 	case m.Leader:
 		return a.t("pemimpin", "leader")
@@ -73,26 +67,22 @@ func (a *app) part(m node.Member) string {
 func (a *app) memberShow() *cobra.Command {
 	return &cobra.Command{
 		Use: "show CODE", Short: a.t("Satu anggota", "One member"), Args: cobra.ExactArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := a.reader()
+		RunE: a.asReader(func(ctx context.Context, c *client.Client, args []string) error {
+			l, err := c.ListMembers(ctx)
 			if err != nil {
 				return err
 			}
-			var l memberList
-			if err := c.get(cmd.Context(), "/members", nil, &l); err != nil {
-				return err
-			}
-			var all []node.BalaiCode
+			var all []string
 			for _, m := range l.Items {
 				all = append(all, m.Code)
-				if string(m.Code) == args[0] {
-					return a.facts(m, "Balai", string(m.Code), a.t("Keadaan", "Standing"), a.code(m.Standing), a.t("Peran", "Part"), a.part(m),
+				if m.Code == args[0] {
+					return a.facts(m, "Balai", m.Code, a.t("Keadaan", "Standing"), a.code(m.Standing), a.t("Peran", "Part"), a.part(m),
 						a.t("Alamat", "Address"), m.Address, a.t("Versi program", "Program version"), m.Version, a.t("Sejak", "Since"), when(m.Since), a.t("Sampai", "Until"), when(m.Until),
 						a.t("Terakhir terdengar", "Last heard"), when(m.Heard), a.t("Kunci", "Key"), m.Key)
 				}
 			}
 			return &failure{code: exitFailed, words: fmt.Sprintf(a.t("tidak ada anggota %s; yang ada: %s", "there is no member %s; there are: %s"), args[0], codesOf(all))}
-		},
+		}),
 	}
 }
 
@@ -101,8 +91,7 @@ func (a *app) memberVerdict(act, short string) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: act + " CODE", Short: short, Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			_, err := a.decide(cmd.Context(), node.Matter{Act: act, Code: node.BalaiCode(args[0])}, v)
-			return err
+			return a.decide(cmd.Context(), client.Matter{Act: act, Code: args[0]}, v)
 		},
 	}
 	a.voteFlags(cmd, &v)

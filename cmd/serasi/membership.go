@@ -1,22 +1,22 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"net/http"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 // What a balai does about its own membership. It needs no officers.
 
-func (a *app) ownMembership(ctx context.Context, door func() (*client, error)) (c *client, m node.Membership, err error) {
-	if c, err = door(); err == nil {
-		err = c.get(ctx, "/membership", nil, &m)
+func (a *app) ownMembership(ctx context.Context, connect func() (*client.Client, error)) (c *client.Client, m client.Membership, err error) {
+	if c, err = connect(); err == nil {
+		m, err = c.Membership(ctx)
 	}
 	return c, m, err
 }
@@ -27,11 +27,11 @@ func (a *app) addressVerb() *cobra.Command {
 		Use: "address [HOST:PORT]", Args: cobra.MaximumNArgs(1),
 		Short: a.t("Alamat yang dihubungi balai lain; dengan HOST:PORT: ganti", "The address that other balai dial; with HOST:PORT: change it"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			door := a.signedIn
+			connect := a.signedIn
 			if len(args) == 0 {
-				door = a.reader
+				connect = a.reader
 			}
-			c, m, err := a.ownMembership(cmd.Context(), door)
+			c, m, err := a.ownMembership(cmd.Context(), connect)
 			if err != nil {
 				return err
 			}
@@ -40,17 +40,17 @@ func (a *app) addressVerb() *cobra.Command {
 			}
 			a.tell("%s: %s -> %s", m.Code, m.Address, args[0])
 			if dry {
-				a.tell("%s", a.t("Tidak ada yang diubah.", "Nothing was changed."))
+				a.tellUnchanged()
 				return nil
 			}
-			c.flag = func(field string) string { return yesNo(field == "body.address", "HOST:PORT", a.flagOf(field)) }
+			a.nameField("body.address", "HOST:PORT")
 			question := a.t("Mulai sekarang balai lain hanya menghubungi alamat itu.", "From now on other balai dial only that address.")
-			if err := a.confirm(string(m.Code), question); err != nil {
+			if err := a.confirm(m.Code, question); err != nil {
 				return err
 			}
 			err = a.reopening(cmd.Context(), c, func() error {
-				in := map[string]any{"address": args[0]}
-				return c.call(cmd.Context(), request{method: http.MethodPut, path: "/membership/address", body: in}, &m)
+				m, err = c.Relocate(cmd.Context(), client.RelocateInput{Address: args[0]})
+				return err
 			})
 			if err != nil {
 				return err
@@ -61,39 +61,29 @@ func (a *app) addressVerb() *cobra.Command {
 			return err
 		},
 	}
-	cmd.Flags().BoolVar(&dry, "dry-run", false, a.t("hanya perlihatkan apa yang akan terjadi", "only show what would happen"))
+	a.dryRunFlag(cmd, &dry)
 	return cmd
 }
 
 // reopening does what makes a node open again, and waits until it has.
-func (a *app) reopening(ctx context.Context, c *client, do func() error) error {
-	var before node.Status
-	if err := c.get(ctx, "/node/status", nil, &before); err != nil {
+func (a *app) reopening(ctx context.Context, c *client.Client, do func() error) error {
+	before, err := c.NodeStatus(ctx)
+	if err != nil {
 		return err
 	}
 	if err := do(); err != nil {
 		return err
 	}
 	a.tell("%s", a.t("Simpul membuka diri lagi…", "The node opens again…"))
-	tick := time.NewTicker(200 * time.Millisecond)
-	defer tick.Stop()
-	for deadline := time.After(time.Minute); ; {
-		var now node.Status
+	late := &failure{code: exitUnreachable, words: a.t("sudah diterima federasi, tetapi simpul belum terbuka lagi", "the federation has it, but the node has not opened again"), hint: a.command("doctor")}
+	return poll(ctx, 200*time.Millisecond, time.Minute, late, func() (bool, error) {
+		var now client.Status
 		c, err := a.signedIn()
 		if err == nil {
-			err = c.get(ctx, "/node/status", nil, &now)
+			now, err = c.NodeStatus(ctx)
 		}
-		if err == nil && now.Started.After(before.Started) {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-tick.C:
-		case <-deadline:
-			return &failure{code: exitUnreachable, words: a.t("sudah diterima federasi, tetapi simpul belum terbuka lagi", "the federation has it, but the node has not opened again"), hint: a.command("doctor")}
-		}
-	}
+		return err == nil && now.Started.After(before.Started), nil
+	})
 }
 
 func (a *app) keysVerb() *cobra.Command {
@@ -110,12 +100,12 @@ func (a *app) keysVerb() *cobra.Command {
 	return a.group("keys", a.t("Kunci simpul ini", "The keys of this node"), list, a.keysRotate())
 }
 
-func (a *app) showKeys(m node.Membership) error {
+func (a *app) showKeys(m client.Membership) error {
 	var rows [][]string
 	for _, k := range m.Keys {
 		rows = append(rows, []string{k.Use, k.Fingerprint, when(k.Since), k.Before})
 	}
-	return a.show(m.Keys, []string{a.t("GUNA", "USE"), a.t("SIDIK", "FINGERPRINT"), a.t("SEJAK", "SINCE"), a.t("SEBELUMNYA", "BEFORE")}, rows)
+	return a.show(m.Keys, a.columns("GUNA|SIDIK|SEJAK|SEBELUMNYA", "USE|FINGERPRINT|SINCE|BEFORE"), rows)
 }
 
 func (a *app) keysRotate() *cobra.Command {
@@ -129,18 +119,21 @@ func (a *app) keysRotate() *cobra.Command {
 				return err
 			}
 			if dry {
-				a.tell("%s", a.t("Tidak ada yang diubah.", "Nothing was changed."))
+				a.tellUnchanged()
 				return a.showKeys(m)
 			}
 			if args[0] == "sign" {
 				question := a.t("Cadangan yang lebih tua tidak dapat kembali ke federasi tanpa petugas: buat cadangan sesudahnya.",
 					"An older backup cannot return to the federation without the officers: make a backup after it.")
-				if err := a.confirm(string(m.Code), question); err != nil {
+				if err := a.confirm(m.Code, question); err != nil {
 					return err
 				}
 			}
-			c.flag = func(field string) string { return yesNo(field == "body.use", "sign|tls|seal", a.flagOf(field)) }
-			rotate := func() error { return c.post(cmd.Context(), "/membership/keys", map[string]any{"use": args[0]}, &m) }
+			a.nameField("body.use", "sign|tls|seal")
+			rotate := func() error {
+				m, err = c.RotateKey(cmd.Context(), client.RotateKeyInput{Use: args[0]})
+				return err
+			}
 			if args[0] == "seal" { // the only one that the node takes without opening again
 				err = rotate()
 			} else if err = a.reopening(cmd.Context(), c, rotate); err == nil {
@@ -158,7 +151,7 @@ func (a *app) keysRotate() *cobra.Command {
 			return err
 		},
 	}
-	cmd.Flags().BoolVar(&dry, "dry-run", false, a.t("hanya perlihatkan apa yang akan terjadi", "only show what would happen"))
+	a.dryRunFlag(cmd, &dry)
 	return cmd
 }
 
@@ -172,7 +165,7 @@ func (a *app) leaveVerb() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			err = a.facts(m, "Balai", string(m.Code), a.t("Keadaan", "Standing"), m.Standing,
+			err = a.facts(m, "Balai", m.Code, a.t("Keadaan", "Standing"), m.Standing,
 				a.t("Kasus yang dipegang menurut buku besar", "Cases it answers for by the ledger"), number(m.Cases),
 				a.t("Rujukan berjalan", "Handoffs under way"), number(m.Handoffs), a.t("Menunggu di antrean", "Waiting in the outbox"), number(m.Waiting),
 				a.t("Kasus terbuka di sini", "Cases open here"), number(m.Files))
@@ -187,10 +180,10 @@ func (a *app) leaveVerb() *cobra.Command {
 				return nil
 			}
 			question := fmt.Sprintf(a.t("%s tidak lagi mengirim atau menerima rujukan.", "%s sends and takes no handoffs any more."), m.Code)
-			if err := a.confirm(string(m.Code), question); err != nil {
+			if err := a.confirm(m.Code, question); err != nil {
 				return err
 			}
-			if err := c.post(cmd.Context(), "/membership/leave", map[string]any{"code": m.Code}, &m); err != nil {
+			if _, err := c.LeaveFederation(cmd.Context(), client.LeaveFederationInput{Code: m.Code}); err != nil {
 				return err
 			}
 			a.tell("%s", a.t("Keluar. Kasus di sini tetap dapat dibaca.", "It has left. The cases here can still be read."))
@@ -198,7 +191,7 @@ func (a *app) leaveVerb() *cobra.Command {
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&dry, "dry-run", false, a.t("hanya perlihatkan apa yang akan terjadi", "only show what would happen"))
+	a.dryRunFlag(cmd, &dry)
 	return cmd
 }
 
@@ -214,7 +207,7 @@ func (a *app) stays(why []string) string {
 	}
 	var all []string
 	for _, w := range why {
-		all = append(all, firstOf(words[w], w))
+		all = append(all, cmp.Or(words[w], w))
 	}
 	return strings.Join(all, "; ")
 }

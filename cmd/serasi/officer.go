@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"os"
@@ -71,10 +72,8 @@ func (a *app) showOfficer(file, id, public string) error {
 // newOfficer writes a key under a passphrase to path and its public half to
 // path.pub. Nothing is overwritten. The flags are those that a fault names.
 func (a *app) newOfficer(path, pathFlag, passFile, flag string) (key node.OfficerKey, err error) {
-	for _, p := range []string{path, path + ".pub"} {
-		if _, err := os.Lstat(p); err == nil {
-			return key, &failure{code: exitFailed, words: p + ": " + a.t("sudah ada", "exists already")}
-		}
+	if err := a.noKeyAt(path); err != nil {
+		return key, err
 	}
 	pass, err := a.newSecret(passFile, flag, a.t("Sandi kunci petugas (minimal 8 karakter)", "Passphrase of the officer key (at least 8 characters)"))
 	if err != nil {
@@ -95,6 +94,16 @@ func (a *app) newOfficer(path, pathFlag, passFile, flag string) (key node.Office
 		return key, usage("--"+pathFlag, "%s", reason(err))
 	}
 	return key, nil
+}
+
+// noKeyAt refuses a path at which a key or its public half would be overwritten.
+func (a *app) noKeyAt(path string) error {
+	for _, p := range []string{path, path + ".pub"} {
+		if _, err := os.Lstat(p); err == nil {
+			return &failure{code: exitFailed, words: p + ": " + a.t("sudah ada", "exists already")}
+		}
+	}
+	return nil
 }
 
 // openOfficer reads a key file and asks for its passphrase.
@@ -137,14 +146,12 @@ func (a *app) officerSign() *cobra.Command {
 				return err
 			}
 			m.Effect = nil // it is not signed
-			if err := a.preview(m); err != nil {
-				return err
-			}
+			a.preview(m)
 			a.tell(a.t("Sidik yang akan ditandatangani (%s):\n  %s", "Fingerprint of what is to be signed (%s):\n  %s"), strings.TrimSpace(m.Act+" "+string(m.Code)), a.paint(bold, node.MotionFingerprint(m)))
 			if err := a.need(&officer, "officer", a.t("Berkas kunci petugas", "File of the officer key")); err != nil {
 				return err
 			}
-			if err := a.confirm(firstOf(string(m.Code), m.Act), a.whomToCall(m)); err != nil {
+			if err := a.confirm(cmp.Or(string(m.Code), m.Act), a.whomToCall(m)); err != nil {
 				return err
 			}
 			key, err := a.openOfficer(officer, "--officer", pass)

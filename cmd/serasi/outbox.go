@@ -1,38 +1,34 @@
 package main
 
 import (
+	"cmp"
+	"context"
+
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) outboxVerb() *cobra.Command {
-	var state, cursor string
+	var q client.OutboxQuery
 	cmd := &cobra.Command{
 		Use: "outbox", Short: a.t("Kotak keluar: yang masih menuju buku besar", "The outbox: what is on its way to the ledger"), Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.signedIn()
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
+			p, err := c.Outbox(ctx, q)
 			if err != nil {
-				return err
-			}
-			var p node.Page[node.Queued]
-			if err := c.get(cmd.Context(), "/outbox", queryOf("state", state, "cursor", cursor), &p); err != nil {
 				return err
 			}
 			var rows [][]string
 			for _, q := range p.Items {
 				rows = append(rows, []string{
-					when(q.Created), q.Act, string(q.To), q.State, firstOf(q.Reason, q.Waits), number(q.Tries), string(q.Handoff)[:min(8, len(q.Handoff))],
+					when(q.Created), q.Act, q.To, q.State, cmp.Or(q.Reason, q.Waits), number(q.Tries), prefix(q.Handoff, 8),
 				})
 			}
-			err = a.show(p, []string{
-				a.t("DIBUAT", "MADE"), a.t("LANGKAH", "ACT"), a.t("KE", "TO"), a.t("KEADAAN", "STATE"), a.t("SEBAB", "WHY"), a.t("COBA", "TRIES"), a.t("SERAH TERIMA", "HANDOFF"),
-			}, rows)
-			a.more(p.Next)
-			return err
-		},
+			columns := a.columns("DIBUAT|LANGKAH|KE|KEADAAN|SEBAB|COBA|SERAH TERIMA", "MADE|ACT|TO|STATE|WHY|TRIES|HANDOFF")
+			return a.showPage(p, p.Next, columns, rows)
+		}),
 	}
-	cmd.Flags().StringVar(&state, "state", "", "pending, committed, rejected, undecided")
-	cmd.Flags().StringVar(&cursor, "cursor", "", a.t("halaman berikut", "next page"))
+	cmd.Flags().StringVar(&q.State, "state", "", "pending, committed, rejected, undecided")
+	a.cursorFlag(cmd, &q.Cursor)
 	return cmd
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -19,6 +20,8 @@ func (a *app) tell(format string, args ...any) {
 func (a *app) say(format string, args ...any) {
 	_, _ = fmt.Fprintf(a.stderr, format, args...)
 }
+
+func (a *app) tellUnchanged() { a.tell("%s", a.t("Tidak ada yang diubah.", "Nothing was changed.")) }
 
 // next names the command that usually follows.
 func (a *app) next(words ...string) {
@@ -53,6 +56,22 @@ func (a *app) show(v any, head []string, rows [][]string) error {
 	return a.table(head, rows)
 }
 
+// showPage is show for one page of a list. It also says how to get the next page.
+func (a *app) showPage(page any, next string, head []string, rows [][]string) error {
+	defer a.more(next)
+	return a.show(page, head, rows)
+}
+
+// more says how to get the next page.
+func (a *app) more(cursor string) {
+	if cursor != "" {
+		a.tell(a.t("Masih ada: tambahkan --cursor %s", "There is more: add --cursor %s"), cursor)
+	}
+}
+
+// columns returns the head of a table, from names that are separated by |.
+func (a *app) columns(id, en string) []string { return strings.Split(a.t(id, en), "|") }
+
 func writeJSON(w io.Writer, v any) error {
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
@@ -61,31 +80,24 @@ func writeJSON(w io.Writer, v any) error {
 }
 
 func (a *app) table(head []string, rows [][]string) error {
+	var text strings.Builder
+	for _, row := range append([][]string{head}, rows...) {
+		text.WriteString(strings.Join(clean(row), "\t") + "\n")
+	}
 	if a.plain {
-		for _, row := range append([][]string{head}, rows...) {
-			if _, err := fmt.Fprintln(a.stdout, strings.Join(clean(row), "\t")); err != nil {
-				return err
-			}
-		}
-		return nil
+		_, err := io.WriteString(a.stdout, text.String())
+		return err
 	}
 	w := tabwriter.NewWriter(a.stdout, 0, 4, 2, ' ', 0)
-	for _, row := range append([][]string{head}, rows...) {
-		if _, err := fmt.Fprintln(w, strings.Join(clean(row), "\t")); err != nil {
-			return err
-		}
-	}
-	return w.Flush()
+	_, err := io.WriteString(w, text.String())
+	return cmp.Or(err, w.Flush())
 }
 
 // clean keeps a cell in its cell, and the terminal from being told what to do.
 func clean(row []string) []string {
 	out := make([]string, len(row))
 	for i, s := range row {
-		out[i] = plainText(s)
-		if out[i] == "" {
-			out[i] = "-"
-		}
+		out[i] = cmp.Or(plainText(s), "-")
 	}
 	return out
 }
@@ -140,3 +152,8 @@ func yesNo(b bool, yes, no string) string {
 }
 
 func number[T int | int64 | uint64](n T) string { return fmt.Sprint(n) }
+
+func ifPositive[T int | uint64](n T) string { return yesNo(n > 0, number(n), "") }
+
+// prefix shortens an id or a hash.
+func prefix(s string, n int) string { return s[:min(n, len(s))] }

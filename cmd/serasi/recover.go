@@ -35,7 +35,7 @@ func (a *app) recoverVerb() *cobra.Command {
 	f.StringArrayVar(&in.passes, "officer-passphrase-file", nil, a.t("berkas sandinya, urutannya sama; satu cukup bila sama semua", "file of its passphrase, in the same order; one if all are the same"))
 	f.StringArrayVar(&in.signatures, "signature", nil, a.t("berkas dari serasi officer sign; boleh diulang", "file from serasi officer sign; may be repeated"))
 	f.StringVar(&in.motionOut, "motion-out", "", a.t("tulis yang harus ditandatangani ke berkas, untuk petugas di tempat lain", "write what is to be signed to a file, for officers elsewhere"))
-	f.BoolVar(&in.dry, "dry-run", false, a.t("hanya perlihatkan apa yang akan terjadi", "only show what would happen"))
+	a.dryRunFlag(cmd, &in.dry)
 	return cmd
 }
 
@@ -52,17 +52,12 @@ func (a *app) recover(cmd *cobra.Command, in rescue) error {
 		return err
 	}
 	if in.motionOut != "" {
-		b, err := json.MarshalIndent(plan.Motion, "", "  ")
-		if err != nil {
+		if err := a.writeMotion(plan.Motion, in.motionOut); err != nil {
 			return err
 		}
-		if err := writeFile(in.motionOut, append(b, '\n'), 0o644); err != nil {
-			return usage("--motion-out", "%s", reason(err))
-		}
-		a.readOut(plan.Motion)
 	}
 	if in.dry || in.motionOut != "" {
-		a.tell("%s", a.t("Tidak ada yang diubah.", "Nothing was changed."))
+		a.tellUnchanged()
 		a.next("recover", "--officer", "FILE")
 		return nil
 	}
@@ -131,7 +126,7 @@ func (a *app) showRecovery(p node.Recovery) error {
 	err := a.facts(p,
 		"Balai", string(p.Code), a.t("Term", "Term"), number(p.Term), a.t("Entri", "Entry"), number(p.Last),
 		a.t("Peristiwa", "Event"), number(p.Event), a.t("Waktu", "Time"), when(p.Time),
-		a.t("Belum pernah pasti", "Never decided"), yesNo(p.Unheard > 0, number(p.Unheard), ""),
+		a.t("Belum pernah pasti", "Never decided"), ifPositive(p.Unheard),
 		a.t("Petugas yang harus menandatangani", "Officers who must sign"), number(p.Need))
 	if err != nil {
 		return err
@@ -145,7 +140,7 @@ func (a *app) showRecovery(p node.Recovery) error {
 			yesNo(m.Answers, number(m.Event), ""), m.Address,
 		})
 	}
-	if err := a.table([]string{"BALAI", a.t("PERAN", "PART"), a.t("HUBUNGAN", "LINK"), a.t("PERISTIWA", "EVENT"), a.t("ALAMAT", "ADDRESS")}, rows); err != nil {
+	if err := a.table(a.columns("BALAI|PERAN|HUBUNGAN|PERISTIWA|ALAMAT", "BALAI|PART|LINK|EVENT|ADDRESS"), rows); err != nil {
 		return err
 	}
 	if silent {
@@ -165,7 +160,7 @@ func (a *app) affected(list []node.Affected) error {
 	for _, h := range list {
 		rows = append(rows, []string{h.ID[:8], h.Kind, h.From + " > " + h.To, h.Stage})
 	}
-	return a.table([]string{a.t("RUJUKAN", "HANDOFF"), a.t("JENIS", "KIND"), a.t("DARI > KE", "FROM > TO"), a.t("TAHAP", "STAGE")}, rows)
+	return a.table(a.columns("RUJUKAN|JENIS|DARI > KE|TAHAP", "HANDOFF|KIND|FROM > TO|STAGE"), rows)
 }
 
 func (a *app) rejoinVerb() *cobra.Command {
@@ -221,7 +216,7 @@ func (a *app) rejoinVerb() *cobra.Command {
 		},
 	}
 	a.settingsFlags(cmd.Flags())
-	cmd.Flags().BoolVar(&dry, "dry-run", false, a.t("hanya perlihatkan apa yang akan terjadi", "only show what would happen"))
+	a.dryRunFlag(cmd, &dry)
 	invited = a.invited(cmd)
 	return cmd
 }

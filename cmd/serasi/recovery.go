@@ -18,10 +18,8 @@ func (a *app) recoveryVerb() *cobra.Command {
 			if err := a.need(&out, "out", a.t("Berkas kunci", "File of the key")); err != nil {
 				return err
 			}
-			for _, p := range []string{out, out + ".pub"} {
-				if _, err := os.Lstat(p); err == nil {
-					return &failure{code: exitFailed, words: p + ": " + a.t("sudah ada", "exists already")}
-				}
+			if err := a.noKeyAt(out); err != nil {
+				return err
 			}
 			recipient, identity, err := node.NewRecoveryKey()
 			if err != nil {

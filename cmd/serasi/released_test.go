@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/client"
 	"serasi/node/nodetest/wait"
 )
 
@@ -260,14 +261,11 @@ func inquire(t *testing.T, d demoFile) testimony {
 	all := testimony{"now": time.Now().UTC().Format(time.RFC3339)}
 	for _, n := range d.Nodes {
 		for _, q := range asked {
-			c, err := newClient(n.URL, nil)
-			if err != nil {
-				t.Fatal(err)
-			}
-			c.token = n.Tokens[q.role]
-			defer c.http.CloseIdleConnections()
+			c := (&app{lang: "en"}).newClient(n.URL, keptConnections)
+			c.Token = n.Tokens[q.role]
+			defer c.HTTP.CloseIdleConnections()
 			get := func(path string, query url.Values) (said any) {
-				if err := c.get(t.Context(), path, query, &said); err != nil {
+				if err := c.Do(t.Context(), client.Request{Path: client.Prefix + path, Query: query}, &said); err != nil {
 					said = err.Error()
 				}
 				return said

@@ -1,12 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) secondVerb() *cobra.Command {
@@ -18,43 +19,31 @@ func (a *app) secondVerb() *cobra.Command {
 func (a *app) secondList() *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Args: cobra.NoArgs, Short: a.t("Yang menunggu orang kedua, yang terbaru dahulu", "What waits for a second person, newest first"),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.signedIn()
-			if err != nil {
-				return err
-			}
-			all, err := c.seconds(cmd.Context())
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
+			all, err := c.ListSeconds(ctx)
 			if err != nil {
 				return err
 			}
 			var rows [][]string
 			for _, s := range all.Items {
-				rows = append(rows, []string{s.ID, s.Act, firstOf(s.Name, s.About), s.Asker, when(s.Asked), a.secondState(s)})
+				rows = append(rows, []string{s.ID, s.Act, cmp.Or(s.Name, s.About), s.Asker, when(s.Asked), a.secondState(s)})
 			}
-			return a.show(all, []string{"ID", a.t("APA", "WHAT"), a.t("UNTUK", "FOR"), a.t("DIMINTA OLEH", "ASKED BY"), a.t("DIMINTA", "ASKED"), a.t("KEADAAN", "STATE")}, rows)
-		},
+			columns := a.columns("ID|APA|UNTUK|DIMINTA OLEH|DIMINTA|KEADAAN", "ID|WHAT|FOR|ASKED BY|ASKED|STATE")
+			return a.show(all, columns, rows)
+		}),
 	}
-}
-
-func (c *client) seconds(ctx context.Context) (all node.Page[node.Second], err error) {
-	err = c.get(ctx, "/seconds", nil, &all)
-	return all, err
 }
 
 // secondAnswer answers the one with that id; without an id the only one that waits.
 func (a *app) secondAnswer(answer, short string) *cobra.Command {
 	return &cobra.Command{
 		Use: answer + " [ID]", Args: cobra.MaximumNArgs(1), Short: short,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := a.signedIn()
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error {
+			all, err := c.ListSeconds(ctx)
 			if err != nil {
 				return err
 			}
-			all, err := c.seconds(cmd.Context())
-			if err != nil {
-				return err
-			}
-			var found []node.Second
+			var found []client.Second
 			for _, s := range all.Items {
 				if len(args) == 0 && s.Confirmed.IsZero() && s.Refused.IsZero() || len(args) > 0 && len(args[0]) > 3 && strings.HasPrefix(s.ID, args[0]) {
 					found = append(found, s)
@@ -63,17 +52,21 @@ func (a *app) secondAnswer(answer, short string) *cobra.Command {
 			if len(found) != 1 {
 				return &failure{code: exitFailed, words: a.t("sebutkan yang mana", "say which one"), hint: a.t("Lihat: ", "See: ") + a.command("second", "list")}
 			}
-			var s node.Second
-			if err := c.post(cmd.Context(), path("seconds", found[0].ID, answer), nil, &s); err != nil {
+			send := c.ConfirmSecond
+			if answer == "refuse" {
+				send = c.RefuseSecond
+			}
+			s, err := send(ctx, found[0].ID)
+			if err != nil {
 				return err
 			}
-			return a.facts(s, "Id", s.ID, a.t("Apa", "What"), s.Act, a.t("Untuk", "For"), firstOf(s.Name, s.About), a.t("Diminta oleh", "Asked by"), s.Asker,
+			return a.facts(s, "Id", s.ID, a.t("Apa", "What"), s.Act, a.t("Untuk", "For"), cmp.Or(s.Name, s.About), a.t("Diminta oleh", "Asked by"), s.Asker,
 				a.t("Keadaan", "State"), a.secondState(s), a.t("Kode untuk pemiliknya", "Code for its owner"), s.Code)
-		},
+		}),
 	}
 }
 
-func (a *app) secondState(s node.Second) string {
+func (a *app) secondState(s client.Second) string {
 	switch {
 	case !s.Refused.IsZero():
 		return a.t("ditolak", "refused")

@@ -1,16 +1,16 @@
 package main
 
 import (
-	"net/http"
+	"cmp"
+	"context"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
-// login is how somebody proves to be one.
+// login is what the flags say about an account; pass is a file.
 type login struct {
 	name, pass, code string
 }
@@ -22,26 +22,13 @@ func (a *app) loginFlags(cmd *cobra.Command, l *login) {
 	f.StringVar(&l.code, "code", "", a.t("kode sekali pakai, bila akun memakainya", "one-time code, if the account has one"))
 }
 
-// prove asks for what is missing and returns the body of a sign-in.
-func (a *app) prove(l *login) (map[string]any, error) {
+// prove asks for the login if it is missing, and returns the password.
+func (a *app) prove(l *login) (string, error) {
 	if err := a.need(&l.name, "login", a.t("Nama akun", "Login")); err != nil {
-		return nil, err
+		return "", err
 	}
-	pass, err := a.secret(l.pass, "password-file", a.t("Sandi", "Password"))
-	if err != nil {
-		return nil, err
-	}
-	return map[string]any{"login": l.name, "password": string(pass), "code": l.code}, nil
-}
-
-// issued is a token as it is given out, once.
-type issued struct {
-	Token   string    `json:"token"`
-	ID      string    `json:"id"`
-	User    string    `json:"user"`
-	Label   string    `json:"label"`
-	Scopes  []string  `json:"scopes"`
-	Expires time.Time `json:"expires"`
+	password, err := a.secret(l.pass, "password-file", a.t("Sandi", "Password"))
+	return string(password), err
 }
 
 func (a *app) signInVerb() *cobra.Command {
@@ -51,27 +38,22 @@ func (a *app) signInVerb() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "sign-in", Aliases: []string{"masuk"}, Args: cobra.NoArgs,
 		Short: a.t("Masuk; token sehari disimpan di folder data", "Sign in; a token for a day is kept in the data folder"),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.node()
-			if err != nil {
-				return err
-			}
-			body, err := a.prove(&l)
+		RunE: a.asGuest(func(ctx context.Context, c *client.Client, _ []string) error {
+			password, err := a.prove(&l)
 			if err != nil {
 				return err
 			}
 			if l.code == "" && a.typed != nil && !a.noInput {
-				if body["code"], err = a.ask("code", a.t("Kode dari aplikasi autentikator (Enter bila belum ada)", "Code of the authenticator app (Enter if there is none yet)")); err != nil {
+				if l.code, err = a.ask("code", a.t("Kode dari aplikasi autentikator (Enter bila belum ada)", "Code of the authenticator app (Enter if there is none yet)")); err != nil {
 					return err
 				}
 			}
-			body["stepUp"] = stepUp
-			var t issued
-			if err := c.post(cmd.Context(), "/sign-in", body, &t); err != nil {
+			t, err := c.SignIn(ctx, client.SignInInput{Login: l.name, Password: password, Code: l.code, StepUp: stepUp})
+			if err != nil {
 				return err
 			}
-			return a.keep(t, firstOf(out, a.file("token")))
-		},
+			return a.keep(t, cmp.Or(out, a.file("token")))
+		}),
 	}
 	a.loginFlags(cmd, &l)
 	cmd.Flags().BoolVar(&stepUp, "step-up", false, a.t("token yang boleh menegaskan (kepala balai)", "a token that may confirm (kepala balai)"))
@@ -80,7 +62,7 @@ func (a *app) signInVerb() *cobra.Command {
 }
 
 // keep writes a token where only its owner reads it.
-func (a *app) keep(t issued, path string) error {
+func (a *app) keep(t client.Issued, path string) error {
 	if err := writeFile(path, []byte(t.Token+"\n"), 0o600); err != nil {
 		return usage("--out", "%s", reason(err))
 	}
@@ -98,41 +80,33 @@ func (a *app) tokenVerb() *cobra.Command {
 
 func (a *app) tokenNew() *cobra.Command {
 	var l login
-	var label, scopes, out string
-	var days int
+	var in client.CreateTokenInput
+	var scopes, out string
 	cmd := &cobra.Command{
 		Use: "new", Short: a.t("Buat token", "Make a token"), Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := a.need(&label, "label", a.t("Untuk apa token ini", "What the token is for")); err != nil {
+		PreRunE: func(*cobra.Command, []string) error {
+			if err := a.need(&in.Label, "label", a.t("Untuk apa token ini", "What the token is for")); err != nil {
 				return err
 			}
-			if err := a.need(&out, "out", a.t("Berkas token", "File of the token")); err != nil {
+			return a.need(&out, "out", a.t("Berkas token", "File of the token"))
+		},
+		RunE: a.asGuest(func(ctx context.Context, c *client.Client, _ []string) (err error) {
+			if in.Password, err = a.prove(&l); err != nil {
 				return err
 			}
-			c, err := a.node()
+			in.Login, in.Code, in.Scopes = l.name, l.code, strings.Split(scopes, ",")
+			t, err := c.CreateToken(ctx, in)
 			if err != nil {
-				return err
-			}
-			body, err := a.prove(&l)
-			if err != nil {
-				return err
-			}
-			body["label"], body["scopes"] = label, strings.Split(scopes, ",")
-			if days != 0 {
-				body["days"] = days
-			}
-			var t issued
-			if err := c.post(cmd.Context(), "/tokens", body, &t); err != nil {
 				return err
 			}
 			return a.keep(t, out)
-		},
+		}),
 	}
 	a.loginFlags(cmd, &l)
 	f := cmd.Flags()
-	f.StringVar(&label, "label", "", a.t("untuk apa", "what it is for"))
+	f.StringVar(&in.Label, "label", "", a.t("untuk apa", "what it is for"))
 	f.StringVar(&scopes, "scopes", "read", "read,write,handoff,node,stepup")
-	f.IntVar(&days, "days", 0, a.t("masa berlaku dalam hari (0: 90)", "days it is good (0: 90)"))
+	f.IntVar(&in.Days, "days", 0, a.t("masa berlaku dalam hari (0: 90)", "days it is good (0: 90)"))
 	f.StringVar(&out, "out", "", a.t("berkas token", "file of the token"))
 	return cmd
 }
@@ -140,29 +114,19 @@ func (a *app) tokenNew() *cobra.Command {
 func (a *app) tokenList() *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: a.t("Token milik sendiri", "Your tokens"), Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.signedIn()
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
+			l, err := c.ListTokens(ctx, client.ListTokensQuery{})
 			if err != nil {
-				return err
-			}
-			var l struct {
-				Items []node.Token `json:"items"`
-			}
-			if err := c.get(cmd.Context(), "/tokens", nil, &l); err != nil {
 				return err
 			}
 			var rows [][]string
 			for _, t := range l.Items {
-				may := make([]string, len(t.Scopes))
-				for i, s := range t.Scopes {
-					may[i] = string(s)
-				}
 				rows = append(rows, []string{
-					t.ID, t.Label, strings.Join(may, ","), when(t.Expires), when(t.Used), yesNo(t.Revoked, a.t("dicabut", "revoked"), ""),
+					t.ID, t.Label, strings.Join(t.Scopes, ","), when(t.Expires), when(t.Used), yesNo(t.Revoked, a.t("dicabut", "revoked"), ""),
 				})
 			}
-			return a.show(l, []string{"ID", "LABEL", a.t("BOLEH", "SCOPES"), a.t("SAMPAI", "UNTIL"), a.t("DIPAKAI", "USED"), ""}, rows)
-		},
+			return a.show(l, a.columns("ID|LABEL|BOLEH|SAMPAI|DIPAKAI|", "ID|LABEL|SCOPES|UNTIL|USED|"), rows)
+		}),
 	}
 }
 
@@ -177,7 +141,7 @@ func (a *app) tokenRevoke() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := c.call(cmd.Context(), request{method: http.MethodDelete, path: "/tokens/" + args[0]}, nil); err != nil {
+			if err := c.RevokeToken(cmd.Context(), args[0]); err != nil {
 				return err
 			}
 			a.tell("%s", a.t("Token dicabut.", "The token is revoked."))
@@ -233,13 +197,13 @@ func (a *app) firstByCode(cmd *cobra.Command, code string, in newAccount) error 
 	if err != nil {
 		return err
 	}
-	c.flag = a.passwordFlag
+	a.fieldName = a.passwordFlag
 	secret, err := a.newSecret(in.pass, "password-file", a.t("Sandi baru (minimal 12 karakter)", "New password (at least 12 characters)"))
 	if err != nil {
 		return err
 	}
-	var u node.User
-	if err := c.post(cmd.Context(), "/first-admin", map[string]any{"code": code, "login": in.login, "password": string(secret)}, &u); err != nil {
+	u, err := c.ClaimFirst(cmd.Context(), client.ClaimFirstInput{Code: code, Login: in.login, Password: string(secret)})
+	if err != nil {
 		return err
 	}
 	err = a.showUser(u)
@@ -248,7 +212,7 @@ func (a *app) firstByCode(cmd *cobra.Command, code string, in newAccount) error 
 }
 
 // showLink writes a link, and nothing else, to stdout.
-func (a *app) showLink(l node.AccountLink) error {
+func (a *app) showLink(l client.AccountLink) error {
 	if a.output == "json" {
 		return writeJSON(a.stdout, l)
 	}
@@ -267,11 +231,7 @@ func (a *app) passwordFlag(field string) string {
 	return a.flagOf(field)
 }
 
-func (a *app) showUser(u node.User) error {
-	var roles []string
-	for _, r := range u.Roles {
-		roles = append(roles, string(r))
-	}
-	return a.facts(u, "Id", string(u.ID), "Login", u.Login, a.t("Nama", "Name"), u.Name, a.t("Peran", "Roles"), strings.Join(roles, ", "),
+func (a *app) showUser(u client.User) error {
+	return a.facts(u, "Id", u.ID, "Login", u.Login, a.t("Nama", "Name"), u.Name, a.t("Peran", "Roles"), strings.Join(u.Roles, ", "),
 		"Unit", u.Unit, a.t("Keadaan", "State"), yesNo(u.Disabled, a.t("dinonaktifkan", "disabled"), ""))
 }

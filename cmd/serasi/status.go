@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"net/http"
@@ -10,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) statusVerb() *cobra.Command {
@@ -22,10 +24,10 @@ func (a *app) statusVerb() *cobra.Command {
 			"How the node is, in figures. What can wait is named and does not make a node unhealthy; serasi doctor says what to do.\n\nExit codes: 0 well, 3 not ready or something is grave, 4 unreachable, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if ready {
-				return a.ready(cmd)
+				return a.asGuest(a.ready)(cmd, nil)
 			}
-			var s node.Status
-			if summed, err := a.inquire(cmd, "/node/status", &s); summed || err != nil {
+			s, summarized, err := askAboutNode(cmd.Context(), a, (*client.Client).NodeStatus)
+			if summarized || err != nil {
 				return err
 			}
 			if err := a.showStatus(s); err != nil {
@@ -40,13 +42,9 @@ func (a *app) statusVerb() *cobra.Command {
 
 // ready is for whoever restarts or bypasses a node that does not serve. Nothing else
 // matters to it: a node that is cut off serves its own people.
-func (a *app) ready(cmd *cobra.Command) error {
-	c, err := a.node()
+func (a *app) ready(ctx context.Context, c *client.Client, _ []string) error {
+	h, err := c.Healthz(ctx)
 	if err != nil {
-		return err
-	}
-	var h node.Health
-	if err := c.get(cmd.Context(), "//healthz", nil, &h); err != nil {
 		return err
 	}
 	if !h.Ready {
@@ -55,27 +53,29 @@ func (a *app) ready(cmd *cobra.Command) error {
 	return nil
 }
 
-// inquire puts a question about the node to it. Where the node does not know who asks,
-// it gives the summary that is for everybody, which is shown: summed is true then.
-func (a *app) inquire(cmd *cobra.Command, path string, out any) (summed bool, err error) {
-	c, unknown := a.reader()
+// askAboutNode asks a node about itself. If the node does not know the caller, it shows
+// the public summary instead, and reports that as summarized.
+func askAboutNode[T any](
+	ctx context.Context, a *app, ask func(*client.Client, context.Context) (T, error),
+) (answer T, summarized bool, err error) {
+	c, noToken := a.reader()
 	if c == nil {
-		return false, unknown
+		return answer, false, noToken
 	}
-	if unknown == nil {
-		err = c.get(cmd.Context(), path, nil, out)
+	if noToken == nil {
+		answer, err = ask(c, ctx)
 	}
-	if unknown != nil || isStatus(err, http.StatusUnauthorized) { // over, perhaps by a clock that is wrong
-		return true, a.health(cmd, c)
+	if noToken != nil || client.IsStatus(err, http.StatusUnauthorized) { // expired, perhaps by a wrong clock
+		return answer, true, a.health(ctx, c)
 	}
-	return false, err
+	return answer, false, err
 }
 
 // health is what a node tells without asking who wants to know.
-func (a *app) health(cmd *cobra.Command, c *client) error {
-	c.token = "" // one that is over would be refused even here
-	var h node.Health
-	if err := c.get(cmd.Context(), "//healthz", nil, &h); err != nil {
+func (a *app) health(ctx context.Context, c *client.Client) error {
+	c.Token = "" // an expired token would be refused even here
+	h, err := c.Healthz(ctx)
+	if err != nil {
 		return err
 	}
 	if err := a.facts(h, a.t("Siap", "Ready"), fmt.Sprint(h.Ready)); err != nil {
@@ -85,7 +85,7 @@ func (a *app) health(cmd *cobra.Command, c *client) error {
 	return a.verdict(h.Ready, h.Lamp, false, h.Flags)
 }
 
-func (a *app) showStatus(s node.Status) error {
+func (a *app) showStatus(s client.Status) error {
 	var cases []string
 	for _, state := range slices.Sorted(maps.Keys(s.Cases)) {
 		if s.Cases[state] > 0 {
@@ -93,11 +93,11 @@ func (a *app) showStatus(s node.Status) error {
 		}
 	}
 	return a.facts(s,
-		"Balai", string(s.Balai), a.t("Versi", "Version"), s.Version, a.t("Federasi", "Federation"), s.Federation,
-		a.t("Melayani orang", "Serves people"), fmt.Sprint(s.Indexed), a.t("Peran", "Role"), a.code(s.Raft.Role), a.t("Pemimpin", "Leader"), string(s.Raft.Leader),
+		"Balai", s.Balai, a.t("Versi", "Version"), s.Version, a.t("Federasi", "Federation"), s.Federation,
+		a.t("Melayani orang", "Serves people"), fmt.Sprint(s.Indexed), a.t("Peran", "Role"), a.code(s.Raft.Role), a.t("Pemimpin", "Leader"), s.Raft.Leader,
 		a.t("Pemilih terjangkau", "Voters reachable"), fmt.Sprintf("%d / %d", s.Raft.Reachable, s.Raft.Voters),
 		a.t("Buku besar", "Ledger"), fmt.Sprintf("%d  %.16s", s.Ledger.Index, s.Ledger.Hash),
-		a.t("Tertinggal", "Lag"), yesNo(s.Raft.Lag > 0, number(s.Raft.Lag), ""),
+		a.t("Tertinggal", "Lag"), ifPositive(s.Raft.Lag),
 		a.t("Kotak keluar", "Outbox"), number(s.Outbox.Pending), a.t("Kasus", "Cases"), strings.Join(cases, ", "),
 		a.t("Ruang disk", "Disk free"), fmt.Sprintf("%.1f GB / %.1f GB", float64(s.Disk.Free)/1e9, float64(s.Disk.Total)/1e9),
 		a.t("Selisih jam", "Clock offset"), yesNo(s.Clock.Trusted, fmt.Sprintf("%+.1f s", s.Clock.Offset), ""),
@@ -107,11 +107,11 @@ func (a *app) showStatus(s node.Status) error {
 
 // verdict turns a status into the exit code. Advice that can wait is told and leaves
 // a node well: whoever watches the code would else learn to overlook it.
-func (a *app) verdict(ready bool, lamp node.Lamp, alone bool, faults []string) error {
+func (a *app) verdict(ready bool, lamp string, alone bool, faults []string) error {
 	switch {
 	case alone:
 		return &failure{code: exitNoQuorum, words: a.t("mayoritas pemilih tidak terjangkau; kerja lokal tetap jalan", "no majority of the voters can be reached; local work goes on"), list: faults}
-	case !ready || lamp != node.Healthy:
+	case !ready || node.Lamp(lamp) != node.Healthy:
 		return &failure{code: exitUnhealthy, words: a.t("ada yang tidak beres", "something is not as it should be"), list: faults, hint: a.t("Sebab dan langkahnya: ", "The cause and what to do: ") + a.command("doctor")}
 	case len(faults) > 0:
 		a.tell("%s", a.paint(green, a.t("Simpul bekerja. Yang perlu dilihat:", "The node works. To look at:")))

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"strings"
 	"time"
@@ -15,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 	"serasi/node/settings"
 )
 
@@ -66,12 +66,12 @@ func (a *app) supportParts(cmd *cobra.Command) ([]enclosure, error) {
 	c, err := a.reader()
 	if err == nil {
 		var more []enclosure
-		if more, err = c.supportParts(cmd.Context()); err == nil {
+		if more, err = nodeAnswers(cmd.Context(), c); err == nil {
 			return append(parts, more...), nil
 		}
 	}
-	var f *failure
-	if !errors.As(err, &f) || f.code != exitUnreachable {
+	f := unreachable(err)
+	if f == nil {
 		return nil, err
 	}
 	a.tell("%s", f.Error())
@@ -79,17 +79,21 @@ func (a *app) supportParts(cmd *cobra.Command) ([]enclosure, error) {
 	return append(parts, enclosure{"health.json", found}), err
 }
 
-// supportParts are the answers of a node that belong into a bundle.
-func (c *client) supportParts(ctx context.Context) (parts []enclosure, err error) {
+// nodeAnswers returns the answers that belong in a bundle, as the node wrote them.
+func nodeAnswers(ctx context.Context, c *client.Client) (parts []enclosure, err error) {
 	for _, p := range []struct{ name, path string }{
-		{"health.json", "/health"}, {"status.json", "/node/status"}, {"members.json", "/members"}, {"log.json", "/node/log"}, {"metrics.txt", "//metrics"},
+		{"health.json", client.Prefix + "/health"},
+		{"status.json", client.Prefix + "/node/status"},
+		{"members.json", client.Prefix + "/members"},
+		{"log.json", client.Prefix + "/node/log"},
+		{"metrics.txt", "/metrics"},
 	} {
-		resp, err := c.send(ctx, request{method: http.MethodGet, path: p.path})
+		content, err := c.Stream(ctx, client.Request{Path: p.path})
 		if err != nil {
 			return nil, err
 		}
-		body, err := io.ReadAll(io.LimitReader(resp.Body, 8<<20))
-		if err = errors.Join(err, resp.Body.Close()); err != nil {
+		body, err := io.ReadAll(io.LimitReader(content, 8<<20))
+		if err = errors.Join(err, content.Close()); err != nil {
 			return nil, fmt.Errorf("%s: %w", p.path, err)
 		}
 		if p.name == "health.json" {

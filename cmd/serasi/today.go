@@ -1,34 +1,31 @@
 package main
 
 import (
+	"context"
+
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) todayVerb() *cobra.Command {
-	var limit int
-	var cursor string
+	var q client.ListErrandsQuery
 	cmd := &cobra.Command{
 		Use: "today", Short: a.t("Yang menunggu Anda, yang mendesak dulu", "What waits for you, the urgent first"), Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.signedIn()
-			if err != nil {
-				return err
-			}
-			var page node.Errands
-			if err := c.get(cmd.Context(), "/errands", queryOf("cursor", cursor, "limit", number(limit)), &page); err != nil {
-				return err
-			}
-			return a.showErrands(page)
-		},
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
+			return a.showErrands(convert[node.Errands](c.ListErrands(ctx, q)))
+		}),
 	}
-	cmd.Flags().IntVar(&limit, "limit", 50, a.t("paling banyak, 1 sampai 200", "at most, 1 to 200"))
-	cmd.Flags().StringVar(&cursor, "cursor", "", a.t("lanjutan dari daftar sebelumnya", "where the list before ended"))
+	q.Limit = cmd.Flags().Int("limit", 50, a.t("paling banyak, 1 sampai 200", "at most, 1 to 200"))
+	cmd.Flags().StringVar(&q.Cursor, "cursor", "", a.t("lanjutan dari daftar sebelumnya", "where the list before ended"))
 	return cmd
 }
 
-func (a *app) showErrands(page node.Errands) error {
+func (a *app) showErrands(page node.Errands, err error) error {
+	if err != nil {
+		return err
+	}
 	var rows [][]string
 	for _, e := range page.Items {
 		what, about := node.ErrandWords(node.Language(a.lang), e)
@@ -38,7 +35,7 @@ func (a *app) showErrands(page node.Errands) error {
 		a.tell("%s", a.t("Tidak ada yang menunggu.", "Nothing waits."))
 		return nil
 	}
-	err := a.show(page, []string{a.t("MENDESAK", "URGENT"), a.t("BATAS", "DUE"), a.t("APA", "WHAT"), a.t("TENTANG", "ABOUT")}, rows)
+	err = a.show(page, a.columns("MENDESAK|BATAS|APA|TENTANG", "URGENT|DUE|WHAT|ABOUT"), rows)
 	if page.Partial {
 		a.tell("%s", a.t("Sebagian simpanan tidak dapat dibaca: mungkin ada lagi yang menunggu.", "A part of what is stored could not be read: more may wait."))
 	}

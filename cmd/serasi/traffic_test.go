@@ -14,7 +14,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"serasi/node"
+	"serasi/node/client"
 )
 
 // traffic is one handoff after the other from one balai to another, whatever
@@ -26,8 +26,8 @@ type traffic struct {
 	enough   context.CancelFunc
 	sent     chan error // holds why the sender ended
 	received chan error
-	offered  []node.Handoff    // of the sender until it ended
-	offers   chan node.Handoff // on their way to who receives
+	offered  []client.Handoff    // of the sender until it ended
+	offers   chan client.Handoff // on their way to who receives
 }
 
 type trafficKey struct{}
@@ -51,7 +51,7 @@ func keepTraffic(ts *testscript.TestScript, _ bool, args []string) {
 }
 
 func (t *traffic) begin(ts *testscript.TestScript, from, to string) {
-	*t = traffic{work: ts.MkAbs("."), from: from, to: to, sent: make(chan error, 1), received: make(chan error, 1), offers: make(chan node.Handoff, 10_000)}
+	*t = traffic{work: ts.MkAbs("."), from: from, to: to, sent: make(chan error, 1), received: make(chan error, 1), offers: make(chan client.Handoff, 10_000)}
 	ctx, cancel := context.WithTimeout(context.Background(), 15*time.Minute) // a busy machine takes long
 	ts.Defer(cancel)
 	enough, stop := context.WithCancel(ctx)
@@ -66,43 +66,53 @@ func (t *traffic) begin(ts *testscript.TestScript, from, to string) {
 }
 
 // as is somebody at a node, by the token that sign-in left.
-func (t *traffic) as(dir, who string) (*client, error) {
+func (t *traffic) as(dir, who string) (*client.Client, error) {
 	a := newApp(nil, strings.NewReader(""), io.Discard, io.Discard)
 	a.dir, a.tokenFile = filepath.Join(t.work, dir), filepath.Join(t.work, dir+"."+who)
 	return a.signedIn()
 }
 
 // insist posts until there is an answer, under one key: it is done once.
-func (t *traffic) insist(ctx context.Context, dir, who, path string, body, out any) error {
-	r := request{method: http.MethodPost, path: path, body: body, key: rand.Text()}
+func (t *traffic) insist(ctx context.Context, dir, who string, write func(*client.Client) error) error {
+	key := rand.Text()
 	for {
 		c, err := t.as(dir, who)
 		if err == nil {
-			err = c.call(ctx, r, out)
+			err = write(c.WithKey(key))
 		}
-		var no *refusal
+		var no *client.Problem
 		if err == nil || errors.As(err, &no) && no.Status < http.StatusInternalServerError {
 			return err
 		}
 		if rest(ctx, pace) != nil {
-			return fmt.Errorf("%s at %s: %w", path, dir, err)
+			return fmt.Errorf("%s at %s: %w", who, dir, err)
 		}
 	}
 }
 
 func (t *traffic) send(ctx, enough context.Context) error {
 	for n := 1; enough.Err() == nil; n++ {
-		var o opened
-		err := t.insist(ctx, t.from, "worker", "/cases", map[string]any{
-			"urgency": "24h", "basis": "vital interest", "claims": []claim{{Kind: "name", Value: fmt.Sprintf("Penumpang %d", n), Standing: "stated"}},
-		}, &o)
+		var o client.Opened
+		err := t.insist(ctx, t.from, "worker", func(c *client.Client) (err error) {
+			o, err = c.OpenCase(ctx, client.IntakeInput{
+				Urgency: "24h", Basis: "vital interest", Claims: []client.ClaimInput{{Kind: "name", Value: fmt.Sprintf("Penumpang %d", n), Standing: "stated"}},
+			})
+			return err
+		})
 		if err != nil {
 			return err
 		}
-		var h node.Handoff
-		err = t.insist(ctx, t.from, "head", path("cases", string(o.Case.ID), "transfers"), map[string]any{
-			"to": strings.ToUpper(t.to), "reason": "kursi", "wanted": "asrama", "basis": "vital interest", "basisWhy": "harus pindah",
-		}, &h)
+		var h client.Handoff
+		err = t.insist(ctx, t.from, "head", func(c *client.Client) (err error) {
+			h, err = c.OfferTransfer(ctx, o.Case.ID, client.Terms{
+				To:       strings.ToUpper(t.to),
+				Reason:   "kursi",
+				Wanted:   "asrama",
+				Basis:    "vital interest",
+				BasisWhy: "harus pindah",
+			})
+			return err
+		})
 		if err != nil {
 			return err
 		}
@@ -115,9 +125,9 @@ func (t *traffic) send(ctx, enough context.Context) error {
 
 // receive takes what the sender offers, until as many arrived as were sent.
 func (t *traffic) receive(ctx context.Context, all <-chan int) error {
-	record := map[string]any{"form": map[string]string{"time": "13.40", "place": "Magelang", "handedBy": "peksos", "receivedBy": "perawat", "condition": "baik", "belongings": "tas"}}
+	record := client.Said{Form: map[string]string{"time": "13.40", "place": "Magelang", "handedBy": "peksos", "receivedBy": "perawat", "condition": "baik", "belongings": "tas"}}
 	sent, arrived, last := -1, 0, error(nil)
-	var open []node.Handoff
+	var open []client.Handoff
 	for {
 		select {
 		case sent = <-all:
@@ -150,23 +160,28 @@ func (t *traffic) receive(ctx context.Context, all <-chan int) error {
 
 // take does the next thing that the receiver can do about h, and reports whether
 // it has been received.
-func (t *traffic) take(ctx context.Context, h node.Handoff, record any) (bool, error) {
+func (t *traffic) take(ctx context.Context, h client.Handoff, record client.Said) (bool, error) {
 	c, err := t.as(t.to, "head")
 	if err != nil {
 		return false, err
 	}
-	at := path("handoffs", string(h.ID))
-	var now node.Handoff
-	if err := c.get(ctx, at, nil, &now); err != nil || now.Pending != "" {
+	act := func(step string, said client.Said) error {
+		return t.insist(ctx, t.to, "head", func(c *client.Client) error {
+			_, err := c.ActOnHandoff(ctx, h.ID, step, said)
+			return err
+		})
+	}
+	now, err := c.GetHandoff(ctx, h.ID)
+	if err != nil || now.Pending != "" {
 		return false, err
 	}
 	switch {
 	case now.Stage == "received":
 		return true, nil
 	case slices.Contains(now.Actions, "accept"):
-		return false, t.insist(ctx, t.to, "head", at+"/accept", nil, nil)
+		return false, act("accept", client.Said{})
 	case slices.Contains(now.Actions, "receive") && now.Packet == "here":
-		return false, t.insist(ctx, t.to, "head", at+"/receive", record, nil)
+		return false, act("receive", record)
 	}
 	return false, nil
 }
@@ -181,11 +196,11 @@ func (t *traffic) check() error {
 		return fmt.Errorf("only %d cases were offered: this shows nothing", len(t.offered))
 	}
 	for _, h := range t.offered {
-		var now node.Custody
-		if err := c.get(context.Background(), path("cases", string(h.Case), "custody"), queryOf("consistency", "strong"), &now); err != nil {
+		now, err := c.Custody(context.Background(), h.Case, client.CustodyQuery{Consistency: "strong"})
+		if err != nil {
 			return err
 		}
-		if string(now.Owner) != strings.ToUpper(t.to) || now.Epoch != 2 {
+		if now.Owner != strings.ToUpper(t.to) || now.Epoch != 2 {
 			return fmt.Errorf("a case is at %s, and changed hands %d times", now.Owner, now.Epoch-1)
 		}
 	}

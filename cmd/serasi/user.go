@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 func (a *app) userVerb() *cobra.Command {
@@ -18,25 +19,26 @@ func (a *app) userVerb() *cobra.Command {
 }
 
 func (a *app) userAdd() *cobra.Command {
-	var name, unit, pass string
-	var roles, grants []string
+	var in client.NewUser
+	var pass string
+	var grants []string
 	var here, stepUp bool
 	cmd := &cobra.Command{
 		Use: "add LOGIN", Short: a.t("Buat akun", "Make an account"), Args: cobra.ExactArgs(1),
 		Long: a.t("Tanpa sandi, perintah ini memberi tautan: orangnya memilih sendiri sandi dan faktor keduanya. Dengan --here ia melakukannya sekarang, di terminal ini.",
 			"Without a password this gives a link by which they choose password and second factor by themselves. With --here they do that now, at this terminal."),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := a.need(&name, "name", a.t("Nama lengkap", "Full name")); err != nil {
+			if err := a.need(&in.Name, "name", a.t("Nama lengkap", "Full name")); err != nil {
 				return err
 			}
-			if len(roles) == 0 {
+			if len(in.Roles) == 0 {
 				return usage("--role", "pekerja sosial, supervisor, kepala balai, petugas loket, admin it, auditor, ppdp")
 			}
 			c, err := a.signedIn()
 			if err != nil {
 				return err
 			}
-			c.flag = func(field string) string {
+			a.fieldName = func(field string) string {
 				switch {
 				case field == "body.login":
 					return "LOGIN"
@@ -53,9 +55,9 @@ func (a *app) userAdd() *cobra.Command {
 					return err
 				}
 			}
-			body := map[string]any{"login": args[0], "name": name, "roles": roles, "unit": unit, "grants": grants, "password": string(secret)}
-			var u node.User
-			if err := c.post(cmd.Context(), "/users", withoutEmpty(body), &u); err != nil {
+			in.Login, in.Password = args[0], string(secret)
+			u, err := createUser(cmd.Context(), c, in, grants)
+			if err != nil {
 				return err
 			}
 			if len(secret) > 0 {
@@ -65,9 +67,9 @@ func (a *app) userAdd() *cobra.Command {
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&name, "name", "", a.t("nama lengkap", "full name"))
-	f.StringArrayVar(&roles, "role", nil, a.t("peran; boleh diulang: ", "role; may be repeated: ")+node.Roles())
-	f.StringVar(&unit, "unit", "", a.t("unit kerja", "work unit"))
+	f.StringVar(&in.Name, "name", "", a.t("nama lengkap", "full name"))
+	f.StringArrayVar(&in.Roles, "role", nil, a.t("peran; boleh diulang: ", "role; may be repeated: ")+node.Roles())
+	f.StringVar(&in.Unit, "unit", "", a.t("unit kerja", "work unit"))
 	f.StringArrayVar(&grants, "grant", nil, a.t("kelompok rahasia yang boleh dilihat: ABH, NAPZA, HIV, TPPO", "secrecy group: ABH, NAPZA, HIV, TPPO"))
 	f.StringVar(&pass, "password-file", "", a.t("berkas sandi; - untuk stdin", "file of the password; - for stdin"))
 	a.hereFlags(cmd, &here, &stepUp)
@@ -79,17 +81,9 @@ func (a *app) userLink() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "link LOGIN", Args: cobra.ExactArgs(1),
 		Short: a.t("Beri tautan: pemilik akun memilih sandi dan faktor kedua yang baru", "Give a link by which the owner of an account chooses a new password and second factor"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := a.signedIn()
-			if err != nil {
-				return err
-			}
-			u, err := a.account(cmd.Context(), c, args[0])
-			if err != nil {
-				return err
-			}
-			return a.invitePerson(cmd.Context(), c, u, here, stepUp)
-		},
+		RunE: onRecord(a, a.account, func(ctx context.Context, c *client.Client, u client.User) error {
+			return a.invitePerson(ctx, c, u, here, stepUp)
+		}),
 	}
 	a.hereFlags(cmd, &here, &stepUp)
 	return cmd
@@ -101,9 +95,9 @@ func (a *app) hereFlags(cmd *cobra.Command, here, stepUp *bool) {
 }
 
 // invitePerson lets the owner of a new account set it up, here or behind a link.
-func (a *app) invitePerson(ctx context.Context, c *client, u node.User, here, stepUp bool) error {
-	var l node.AccountLink
-	if err := c.post(ctx, "/users/"+string(u.ID)+"/link", nil, &l); err != nil {
+func (a *app) invitePerson(ctx context.Context, c *client.Client, u client.User, here, stepUp bool) error {
+	l, err := c.LinkUser(ctx, u.ID)
+	if err != nil {
 		return err
 	}
 	if here {
@@ -114,92 +108,59 @@ func (a *app) invitePerson(ctx context.Context, c *client, u node.User, here, st
 	return a.showLink(l)
 }
 
-// withoutEmpty leaves out what was not said, so that the node's defaults hold.
-func withoutEmpty(body map[string]any) map[string]any {
-	for k, v := range body {
-		switch v := v.(type) {
-		case string:
-			if v == "" {
-				delete(body, k)
-			}
-		case []string:
-			if len(v) == 0 {
-				delete(body, k)
-			}
-		case bool:
-			if !v {
-				delete(body, k)
-			}
-		case int:
-			if v == 0 {
-				delete(body, k)
-			}
-		}
-	}
-	return body
-}
-
-func (a *app) users(ctx context.Context, c *client) ([]node.User, error) {
-	var l struct {
-		Items []node.User `json:"items"`
-	}
-	err := c.get(ctx, "/users", nil, &l)
-	return l.Items, err
+// createUser makes an account. The REST call has no field for grants. They are sent all
+// the same, so that the node refuses --grant and nobody believes that it took effect.
+func createUser(ctx context.Context, c *client.Client, in client.NewUser, grants []string) (u client.User, err error) {
+	body := struct {
+		client.NewUser
+		Grants []string `json:"grants,omitempty"`
+	}{in, grants}
+	err = c.Do(ctx, client.Request{Method: http.MethodPost, Path: client.Prefix + "/users", Body: body}, &u)
+	return u, err
 }
 
 func (a *app) userList() *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: a.t("Daftar akun", "List the accounts"), Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.signedIn()
-			if err != nil {
-				return err
-			}
-			list, err := a.users(cmd.Context(), c)
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
+			list, err := c.ListUsers(ctx)
 			if err != nil {
 				return err
 			}
 			var rows [][]string
-			for _, u := range list {
-				var roles []string
-				for _, r := range u.Roles {
-					roles = append(roles, string(r))
-				}
-				rows = append(rows, []string{u.Login, u.Name, strings.Join(roles, ", "), u.Unit, yesNo(u.Disabled, a.t("nonaktif", "disabled"), ""), string(u.ID)})
+			for _, u := range list.Items {
+				rows = append(rows, []string{u.Login, u.Name, strings.Join(u.Roles, ", "), u.Unit, yesNo(u.Disabled, a.t("nonaktif", "disabled"), ""), u.ID})
 			}
-			return a.show(map[string]any{"items": list}, []string{"LOGIN", a.t("NAMA", "NAME"), a.t("PERAN", "ROLES"), "UNIT", "", "ID"}, rows)
-		},
+			columns := a.columns("LOGIN|NAMA|PERAN|UNIT||ID", "LOGIN|NAME|ROLES|UNIT||ID")
+			return a.show(list, columns, rows)
+		}),
 	}
 }
 
 // account finds an account by its login or id.
-func (a *app) account(ctx context.Context, c *client, ref string) (node.User, error) {
-	list, err := a.users(ctx, c)
-	for _, u := range list {
-		if u.Login == ref || string(u.ID) == ref {
+func (a *app) account(ctx context.Context, c *client.Client, ref string) (client.User, error) {
+	list, err := c.ListUsers(ctx)
+	for _, u := range list.Items {
+		if u.Login == ref || u.ID == ref {
 			return u, nil
 		}
 	}
 	if err == nil {
 		err = &failure{code: exitFailed, words: a.t("tidak ada akun ", "there is no account ") + ref}
 	}
-	return node.User{}, err
+	return client.User{}, err
 }
 
 func (a *app) userPassword() *cobra.Command {
 	var oldFile, newFile string
 	cmd := &cobra.Command{
 		Use: "set-password [LOGIN]", Short: a.t("Ganti sandi sendiri, atau (admin IT) pasang sandi pertama akun lain", "Change your password, or (admin IT) set the first one of another's"), Args: cobra.MaximumNArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := a.signedIn()
-			if err != nil {
-				return err
-			}
-			c.flag = func(field string) string {
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error {
+			a.fieldName = func(field string) string {
 				return yesNo(field == "body.old", "--old-password-file", a.passwordFlag(field))
 			}
-			body := map[string]any{}
-			id, err := a.whose(cmd.Context(), c, args)
+			var body client.SetPasswordInput
+			id, err := a.whose(ctx, c, args)
 			if err != nil {
 				return err
 			}
@@ -208,14 +169,14 @@ func (a *app) userPassword() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				body["old"] = string(old)
+				body.Old = string(old)
 			}
 			secret, err := a.newSecret(newFile, "password-file", a.t("Sandi baru (minimal 12 karakter)", "New password (at least 12 characters)"))
 			if err != nil {
 				return err
 			}
-			body["password"] = string(secret)
-			if err := c.call(cmd.Context(), request{method: http.MethodPut, path: "/users/" + id + "/password", body: body}, nil); err != nil {
+			body.Password = string(secret)
+			if err := c.SetPassword(ctx, id, body); err != nil {
 				return err
 			}
 			a.tell("%s", a.t("Sandi diganti. Token yang dibuat sebelumnya berakhir.", "The password is changed. Tokens made before have ended."))
@@ -223,7 +184,7 @@ func (a *app) userPassword() *cobra.Command {
 				a.next("sign-in")
 			}
 			return nil
-		},
+		}),
 	}
 	cmd.Flags().StringVar(&oldFile, "old-password-file", "", a.t("berkas sandi sekarang", "file of the present password"))
 	cmd.Flags().StringVar(&newFile, "password-file", "", a.t("berkas sandi baru; - untuk stdin", "file of the new password; - for stdin"))
@@ -231,35 +192,24 @@ func (a *app) userPassword() *cobra.Command {
 }
 
 // whose is the id of the account an argument names, or one's own.
-func (a *app) whose(ctx context.Context, c *client, args []string) (string, error) {
+func (a *app) whose(ctx context.Context, c *client.Client, args []string) (string, error) {
 	if len(args) > 0 {
 		u, err := a.account(ctx, c, args[0])
-		return string(u.ID), err
+		return u.ID, err
 	}
-	var me struct {
-		User string `json:"user"`
-	}
-	err := c.get(ctx, "/me", nil, &me)
+	me, err := c.Me(ctx)
 	return me.User, err
 }
 
 func (a *app) userSwitch(use string, off bool, short string) *cobra.Command {
 	return &cobra.Command{
 		Use: use + " LOGIN", Short: short, Args: cobra.ExactArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := a.signedIn()
+		RunE: onRecord(a, a.account, func(ctx context.Context, c *client.Client, u client.User) error {
+			u, err := c.ChangeUser(ctx, u.ID, u.Version, client.UserPatch{Disabled: &off})
 			if err != nil {
-				return err
-			}
-			u, err := a.account(cmd.Context(), c, args[0])
-			if err != nil {
-				return err
-			}
-			r := request{method: http.MethodPatch, path: "/users/" + string(u.ID), version: u.Version, body: map[string]any{"disabled": off}}
-			if err := c.call(cmd.Context(), r, &u); err != nil {
 				return err
 			}
 			return a.showUser(u)
-		},
+		}),
 	}
 }

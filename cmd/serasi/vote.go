@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 // vote is what an officer decides with: a key that is here, or a signature that
@@ -24,52 +26,50 @@ func (a *app) voteFlags(cmd *cobra.Command, v *vote) {
 	f.StringVar(&v.pass, "passphrase-file", "", a.t("berkas sandinya; - untuk stdin", "file of its passphrase; - for stdin"))
 	f.StringVar(&v.signature, "signature", "", a.t("berkas dari serasi officer sign, di tempat --officer", "file from serasi officer sign, in place of --officer"))
 	f.StringVar(&v.motionOut, "motion-out", "", a.t("tulis yang harus ditandatangani ke berkas, untuk petugas di tempat lain", "write what is to be signed to a file, for officers elsewhere"))
-	f.BoolVar(&v.dry, "dry-run", false, a.t("hanya perlihatkan apa yang akan terjadi", "only show what would happen"))
+	a.dryRunFlag(cmd, &v.dry)
 }
 
 // decide fetches what is to be decided, shows what follows from it, lets the
 // officer confirm and sign it, and hands the signature in.
-func (a *app) decide(ctx context.Context, m node.Matter, v vote) (d node.Decision, err error) {
+func (a *app) decide(ctx context.Context, m client.Matter, v vote) error {
 	if v.officer != "" && v.signature != "" {
-		return d, usage("--signature", "%s", a.t("tidak bersama --officer: satu tanda tangan sekali jalan", "not together with --officer: one signature at a time"))
+		return usage("--signature", "%s", a.t("tidak bersama --officer: satu tanda tangan sekali jalan", "not together with --officer: one signature at a time"))
 	}
 	c, err := a.signedIn()
 	if err != nil {
-		return d, err
+		return err
 	}
-	c.flag = a.matterFlag
+	a.fieldName = a.matterFlag
 	motion, err := a.motion(ctx, c, m)
 	if err != nil {
-		return d, err
+		return err
 	}
-	if err := a.preview(motion); err != nil {
-		return d, err
-	}
+	a.preview(motion)
 	if v.dry || v.motionOut != "" {
-		return d, a.handOut(motion, v)
+		return a.handOut(motion, v)
 	}
 	if motion.Act == "activate" {
 		err = a.compare(motion, v)
 	} else {
-		err = a.confirm(wordFor(motion), a.warning(motion))
+		err = a.confirm(cmp.Or(m.Code, m.Act), a.warning(motion))
 	}
 	if err != nil {
-		return d, err
+		return err
 	}
 	sig, err := a.signature(motion, v)
 	if err != nil {
-		return d, err
+		return err
 	}
 	return a.handIn(ctx, c, motion, sig)
 }
 
 // motion asks the node for a motion and believes it only as far as its bytes
 // bear it out.
-func (a *app) motion(ctx context.Context, c *client, m node.Matter) (motion node.Motion, err error) {
-	if err := c.post(ctx, "/motions", m, &motion); err != nil {
+func (a *app) motion(ctx context.Context, c *client.Client, m client.Matter) (motion node.Motion, err error) {
+	if motion, err = convert[node.Motion](c.PrepareMotion(ctx, m)); err != nil {
 		return motion, err
 	}
-	if motion.Act != m.Act || motion.Code != m.Code || !sameTerms(m, motion) {
+	if motion.Act != m.Act || string(motion.Code) != m.Code || !sameTerms(m, motion) {
 		return motion, &failure{code: exitFailed, words: a.t("simpul memberi keputusan lain dari yang diminta", "the node gave out another motion than was asked for")}
 	}
 	return motion, node.CheckMotion(motion)
@@ -77,7 +77,7 @@ func (a *app) motion(ctx context.Context, c *client, m node.Matter) (motion node
 
 // sameTerms reports whether the node left what was asked for as it was. It may
 // only add to what a council leaves open.
-func sameTerms(m node.Matter, motion node.Motion) bool {
+func sameTerms(m client.Matter, motion node.Motion) bool {
 	if m.Act == "council" || m.Terms == nil {
 		return m.Terms == nil || motion.Terms != nil && (len(m.Terms.Officers) == 0 || len(m.Terms.Officers) == len(motion.Terms.Officers))
 	}
@@ -88,24 +88,28 @@ func sameTerms(m node.Matter, motion node.Motion) bool {
 
 func (a *app) handOut(m node.Motion, v vote) error {
 	if v.motionOut != "" {
-		b, err := json.MarshalIndent(m, "", "  ")
-		if err == nil {
-			err = writeFile(v.motionOut, append(b, '\n'), 0o644)
+		if err := a.writeMotion(m, v.motionOut); err != nil {
+			return err
 		}
-		if err != nil {
-			return usage("--motion-out", "%s", reason(err))
-		}
-		a.readOut(m)
 		a.next("officer", "sign", v.motionOut)
 	}
-	a.tell("%s", a.t("Tidak ada yang diubah.", "Nothing was changed."))
+	a.tellUnchanged()
 	return nil
 }
 
-// readOut shows whoever hands out a motion what the officer elsewhere will see of it.
-func (a *app) readOut(m node.Motion) {
+// writeMotion writes a motion for an officer elsewhere, and shows the fingerprint that
+// the officer will see.
+func (a *app) writeMotion(m node.Motion, file string) error {
+	b, err := json.MarshalIndent(m, "", "  ")
+	if err == nil {
+		err = writeFile(file, append(b, '\n'), 0o644)
+	}
+	if err != nil {
+		return usage("--motion-out", "%s", reason(err))
+	}
 	a.tell(a.t("Sidiknya; petugas melihat yang sama dan membandingkannya lewat telepon:\n  %s", "Its fingerprint; the officer sees the same and compares it by telephone:\n  %s"),
 		a.paint(bold, node.MotionFingerprint(m)))
+	return nil
 }
 
 func (a *app) signature(m node.Motion, v vote) (s node.Signature, err error) {
@@ -115,25 +119,30 @@ func (a *app) signature(m node.Motion, v vote) (s node.Signature, err error) {
 		}
 		return s, nil
 	}
-	if err := a.need(&v.officer, "officer", a.t("Berkas kunci petugas", "File of the officer key")); err != nil {
-		return s, err
-	}
-	key, err := a.openOfficer(v.officer, "--officer", v.pass)
+	key, err := a.signingKey(v)
 	if err != nil {
 		return s, err
 	}
 	return key.SignMotion(m)
 }
 
-func (a *app) handIn(ctx context.Context, c *client, m node.Motion, sig node.Signature) (d node.Decision, err error) {
-	in := struct {
-		node.Matter
-		Signature node.Signature `json:"signature"`
-	}{node.Matter{Act: m.Act, Code: m.Code, Terms: m.Terms}, sig}
-	if err := c.post(ctx, "/motions/signatures", in, &d); err != nil {
-		return d, err
+func (a *app) signingKey(v vote) (key node.OfficerKey, err error) {
+	if err := a.need(&v.officer, "officer", a.t("Berkas kunci petugas", "File of the officer key")); err != nil {
+		return key, err
 	}
-	err = a.facts(d, a.t("Keputusan", "Motion"), d.Act, "Balai", string(d.Code), a.t("Tanda tangan", "Signatures"), fmt.Sprintf("%d / %d", d.Have, d.Need),
+	return a.openOfficer(v.officer, "--officer", v.pass)
+}
+
+func (a *app) handIn(ctx context.Context, c *client.Client, m node.Motion, sig node.Signature) error {
+	terms, err := convert[*client.MotionTerms](m.Terms, nil)
+	if err != nil {
+		return err
+	}
+	d, err := c.SignMotion(ctx, client.SignMotionInput{Act: m.Act, Code: string(m.Code), Terms: terms, Signature: client.Signature(sig)})
+	if err != nil {
+		return err
+	}
+	err = a.facts(d, a.t("Keputusan", "Motion"), d.Act, "Balai", d.Code, a.t("Tanda tangan", "Signatures"), fmt.Sprintf("%d / %d", d.Have, d.Need),
 		a.t("Keadaan", "Standing"), d.Standing)
 	if !d.Done {
 		a.tell(a.t("Perlu %d tanda tangan lagi: petugas lain menjalankan perintah yang sama di simpul mana pun.", "%d more signatures are needed: other officers run the same command at any node."), d.Need-d.Have)
@@ -142,15 +151,7 @@ func (a *app) handIn(ctx context.Context, c *client, m node.Motion, sig node.Sig
 	} else {
 		a.next("federation")
 	}
-	return d, err
-}
-
-// wordFor is what somebody types who means it.
-func wordFor(m node.Motion) string {
-	if m.Code != "" {
-		return string(m.Code)
-	}
-	return m.Act
+	return err
 }
 
 // warning is the last sentence before the signature.
@@ -172,18 +173,16 @@ func (a *app) warning(m node.Motion) string {
 }
 
 // preview shows a motion and what follows from it.
-func (a *app) preview(m node.Motion) error {
-	if m.Act == "activate" && a.output != "json" {
-		return nil // the fingerprint is what matters, and is asked about
-	}
-	if a.output == "json" {
-		return nil // one document on stdout: the decision
+func (a *app) preview(m node.Motion) {
+	// For a newcomer only the fingerprint matters. With -o json only the decision is written.
+	if m.Act == "activate" || a.output == "json" {
+		return
 	}
 	var what []string
 	if t := m.Terms; t != nil {
 		what = []string{
 			a.t("Pemilih", "Voters"), codesOf(t.Voters), a.t("Penerus", "Successor"), string(t.Successor), a.t("Kepada", "To"), string(t.To),
-			a.t("Kasus", "Case"), t.Case, a.t("Rujukan", "Handoff"), t.Handoff, a.t("Versi", "Version"), yesNo(t.Version > 0, number(t.Version), ""),
+			a.t("Kasus", "Case"), t.Case, a.t("Rujukan", "Handoff"), t.Handoff, a.t("Versi", "Version"), ifPositive(t.Version),
 		}
 		if t.K > 0 {
 			what = append(what, a.t("Petugas", "Officers"), fmt.Sprintf(a.t("%d dari %d memutuskan", "%d of %d decide"), t.K, len(t.Officers)), a.t("Kursi pemilih", "Seats"), number(t.Seats))
@@ -202,7 +201,6 @@ func (a *app) preview(m node.Motion) error {
 	} else if e != nil && e.After.Bears == 0 && e.Before.Bears > 0 {
 		a.tell("%s", a.paint(amber, a.t("Sesudah itu satu pemilih yang hilang menghentikan buku besar.", "After it the loss of one voter stops the ledger.")))
 	}
-	return nil
 }
 
 func (a *app) effect(e node.Effect) []string {
@@ -215,11 +213,11 @@ func (a *app) effect(e node.Effect) []string {
 	}
 	return append(facts,
 		a.t("Mendapat suara", "Gain a vote"), codesOf(e.Gain), a.t("Kehilangan suara", "Lose it"), codesOf(e.Lose), a.t("Tidak terdengar", "Not heard"), codesOf(e.Silent),
-		a.t("Kasus yang dipegangnya", "Cases it answers for"), yesNo(e.Cases > 0, number(e.Cases), ""),
-		a.t("Rujukan berjalan", "Handoffs under way"), yesNo(e.Handoffs > 0, number(e.Handoffs), ""))
+		a.t("Kasus yang dipegangnya", "Cases it answers for"), ifPositive(e.Cases),
+		a.t("Rujukan berjalan", "Handoffs under way"), ifPositive(e.Handoffs))
 }
 
-func codesOf(codes []node.BalaiCode) string {
+func codesOf[T ~string](codes []T) string {
 	all := make([]string, len(codes))
 	for i, c := range codes {
 		all[i] = string(c)

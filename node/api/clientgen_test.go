@@ -185,6 +185,10 @@ func (g *clientGenerator) goType(t reflect.Type) string {
 	return t.Kind().String()
 }
 
+// omitsRequired are the bodies that leave out even a required field if it is empty. The node
+// then answers "is missing", which the command line shows for a flag that was not given.
+var omitsRequired = []string{"ConsentInput", "NewUser"}
+
 func (g *clientGenerator) structType(t reflect.Type) string {
 	schemaName := g.schema[t]
 	schema := g.schemas.Map()[schemaName]
@@ -210,7 +214,7 @@ func (g *clientGenerator) structType(t reflect.Type) string {
 		switch {
 		case g.requests && tagName(tag) == "limit": // as in queries
 			kind = "*" + kind
-		case name == "ConsentInput" && tag == tagName(tag): // so that the node answers "is missing"
+		case slices.Contains(omitsRequired, name) && tag == tagName(tag):
 			tag += ",omitempty"
 		}
 		lines = append(lines, fieldLine(kind, "json", tag, schema.Properties[tagName(tag)].Description))

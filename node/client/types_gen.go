@@ -2175,10 +2175,10 @@ type NewTeamMember struct {
 
 // NewUser is the schema NewUser of the OpenAPI document.
 type NewUser struct {
-	Login    string   `json:"login"` // 3 to 32 of a-z, 0-9, dot, dash and underscore
-	Name     string   `json:"name"`
+	Login    string   `json:"login,omitempty"` // 3 to 32 of a-z, 0-9, dot, dash and underscore
+	Name     string   `json:"name,omitempty"`
 	Password string   `json:"password,omitempty"` // At least 12 characters; without one nobody can sign in yet
-	Roles    []string `json:"roles"`
+	Roles    []string `json:"roles,omitempty"`
 	Unit     string   `json:"unit,omitempty"`
 }
 
