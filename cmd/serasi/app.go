@@ -120,9 +120,13 @@ func (a *app) root() *cobra.Command {
 	f.BoolVar(&a.noInput, "no-input", false, a.t("jangan pernah bertanya", "never ask"))
 	f.BoolVar(&a.yes, "yes", false, a.t("jawab ya untuk semua konfirmasi", "confirm everything"))
 	root.AddCommand(
-		a.offline(a.initVerb(), true), a.officerVerb(), a.recoveryVerb(), a.runVerb(), a.inviteVerb(), a.offline(a.joinVerb(), true), a.approveVerb(), a.memberVerb(), a.federationVerb(), a.votersVerb(), a.councilVerb(), a.switchVerb(), a.reassignVerb(),
+		a.offline(a.initVerb(), true), a.officerVerb(), a.recoveryVerb(), a.runVerb(), a.inviteVerb(),
+		a.offline(a.joinVerb(), true), a.approveVerb(), a.memberVerb(), a.federationVerb(), a.votersVerb(),
+		a.councilVerb(), a.switchVerb(), a.reassignVerb(),
 		a.addressVerb(), a.keysVerb(), a.leaveVerb(), a.statusVerb(), a.doctorVerb(), a.supportVerb(),
-		a.firstAdminVerb(), a.signInVerb(), a.factorVerb(), a.tokenVerb(), a.userVerb(), a.secondVerb(), a.todayVerb(), a.caseVerb(), a.erasureVerb(), a.handoffVerb(), a.letterVerb(), a.outboxVerb(), a.ledgerVerb(), a.auditVerb(),
+		a.firstAdminVerb(), a.signInVerb(), a.factorVerb(), a.tokenVerb(), a.userVerb(), a.secondVerb(),
+		a.todayVerb(), a.caseVerb(), a.erasureVerb(), a.handoffVerb(), a.letterVerb(), a.outboxVerb(),
+		a.ledgerVerb(), a.auditVerb(),
 		a.configVerb(), a.backupVerb(), a.offline(a.restoreVerb(), true),
 		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false),
 		a.demoVerb(), a.benchVerb(), a.versionVerb(),
@@ -156,7 +160,7 @@ func (a *app) sayArgs(verbs *cobra.Command) {
 
 // misused is the answer to a command line that a verb does not understand.
 func (a *app) misused(cmd *cobra.Command, words string) error {
-	return &failure{code: exitUsage, words: a.parsed(words), hint: a.t("Lihat: ", "See: ") + cmd.CommandPath() + " --help"}
+	return &failure{code: exitUsage, words: a.translateParser(words), hint: a.t("Lihat: ", "See: ") + cmd.CommandPath() + " --help"}
 }
 
 // begin checks what is common to all verbs.
@@ -179,9 +183,9 @@ func (a *app) begin(cmd *cobra.Command) error {
 	return nil
 }
 
-// parsed gives what the parser of the command line says in the language of who
-// typed it.
-func (a *app) parsed(words string) string {
+// translateParser gives what the parser of the command line says in the language of
+// whoever typed it.
+func (a *app) translateParser(words string) string {
 	if a.lang == "en" {
 		return words
 	}

@@ -37,8 +37,8 @@ func (a *app) ownOfficer() string {
 	return a.dir + ".officer"
 }
 
-// compare makes sure that a human compared the keys of the balai that asks to join.
-func (a *app) compare(m node.Motion, v vote) error {
+// compareFingerprint makes sure that a human compared the keys of the balai that asks to join.
+func (a *app) compareFingerprint(m node.Motion, v vote) error {
 	if v.fingerprint != "" {
 		if plainHex(v.fingerprint) != plainHex(m.Content) {
 			return &failure{

@@ -93,7 +93,7 @@ func (a *app) restoreVerb() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := a.empty(); err != nil {
+			if err := a.checkEmptyFolder(); err != nil {
 				return err
 			}
 			if a.dry {
@@ -106,11 +106,11 @@ func (a *app) restoreVerb() *cobra.Command {
 				return err
 			}
 			if a.dry {
-				return a.made(made)
+				return a.showMade(made)
 			}
 			a.tell("%s", a.t("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
 				"The node first asks the ledger what became of its cases before it edits them."))
-			return a.made(made)
+			return a.showMade(made)
 		},
 	}
 	a.settingsFlags(cmd.Flags())
@@ -178,7 +178,7 @@ func (a *app) backupTest() *cobra.Command {
 		Use: "test FILE", Args: cobra.ExactArgs(1),
 		Short: a.t("Pulihkan FILE ke folder sementara, periksa seluruhnya, lalu buang", "Restore FILE into a scratch folder, check all of it, and throw it away"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			cfg, err := a.stored(cmd)
+			cfg, err := a.storedConfig(cmd)
 			if err != nil {
 				return err
 			}

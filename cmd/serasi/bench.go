@@ -35,8 +35,8 @@ func (a *app) benchFlags(cmd *cobra.Command, b *bench) {
 	cmd.Flags().Bool("json", false, a.t("sama dengan -o json", "the same as -o json"))
 }
 
-// measured runs one benchmark and prints its figures, the disk's first.
-func (a *app) measured(cmd *cobra.Command, b bench, do func(ctx context.Context, n node.Bench) error) error {
+// runBench runs one benchmark and prints its figures, the disk's first.
+func (a *app) runBench(cmd *cobra.Command, b bench, do func(ctx context.Context, n node.Bench) error) error {
 	if b.seconds <= 0 || b.seconds > 3600 {
 		return usage("--seconds", "%s", a.t("lebih dari 0, paling banyak 3600", "more than 0, at most 3600"))
 	}
@@ -74,7 +74,7 @@ func (a *app) benchOne(use, at, short string, do func(node.Bench, context.Contex
 			if err != nil {
 				return usage("--at-once", "%q: 1-1024, %s", b.at, a.t("dipisah koma", "separated by commas"))
 			}
-			return a.measured(cmd, b, func(ctx context.Context, n node.Bench) error { return do(n, ctx, workers) })
+			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error { return do(n, ctx, workers) })
 		},
 	}
 	a.benchFlags(cmd, &b)
@@ -90,7 +90,7 @@ func (a *app) benchSearch() *cobra.Command {
 			if err := cmp.Or(inRange("--people", b.people, 1, 50_000_000), inRange("--queries", b.queries, 1, b.people)); err != nil {
 				return err
 			}
-			return a.measured(cmd, b, func(ctx context.Context, n node.Bench) error { return n.Search(ctx, b.people, b.queries) })
+			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error { return n.Search(ctx, b.people, b.queries) })
 		},
 	}
 	a.benchFlags(cmd, &b)
@@ -110,7 +110,7 @@ func (a *app) benchCatchUp() *cobra.Command {
 			if err := cmp.Or(inRange("--events", events, 100, 1_000_000), inRange("--day", day, 0, 100_000), err); err != nil {
 				return err
 			}
-			return a.measured(cmd, b, func(ctx context.Context, n node.Bench) error {
+			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error {
 				if err := n.CatchUp(ctx, events); err != nil || day == 0 {
 					return err
 				}

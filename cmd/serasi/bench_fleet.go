@@ -99,23 +99,23 @@ func (f *fleet) federate(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(f.moveIn(ctx, first, made), f.unbind(ctx, first)); err != nil {
+	if err := errors.Join(f.startWithAdmin(ctx, first, made), f.waiveSecondFactor(ctx, first)); err != nil {
 		return err
 	}
 	for _, n := range f.state.Nodes[1:] {
 		if err := f.admit(ctx, first, n, officers[:1]); err != nil {
 			return fmt.Errorf("%s: %w", n.Code, err)
 		}
-		if err := f.unbind(ctx, n); err != nil {
+		if err := f.waiveSecondFactor(ctx, n); err != nil {
 			return fmt.Errorf("%s: %w", n.Code, err)
 		}
 	}
 	return nil
 }
 
-// unbind lets the accounts of a node work without a second factor when it no
+// waiveSecondFactor lets the accounts of a node work without a second factor when it no
 // longer rehearses: nobody is there to read codes.
-func (f *fleet) unbind(ctx context.Context, n *demoNode) error {
+func (f *fleet) waiveSecondFactor(ctx context.Context, n *demoNode) error {
 	c := f.as(n.Code, "")
 	scopes := []string{"read", "node", "stepup"}
 	t, err := c.CreateToken(ctx, client.CreateTokenInput{Login: "admin", Password: f.state.Password, Label: "bench", Scopes: scopes})
@@ -173,12 +173,12 @@ func (f *fleet) scrape(ctx context.Context, code string) (map[string]float64, er
 	return out, err
 }
 
-// weight is the memory of a process that is in RAM now, in bytes. Pages of
+// residentMemory is the memory of a process that is in RAM now, in bytes. Pages of
 // files are the program itself and what of the database was read of late; the
 // system takes them back whenever it needs room.
-type weight struct{ own, files uint64 }
+type residentMemory struct{ own, files uint64 }
 
-func (c *child) resident() (w weight, err error) {
+func (c *child) resident() (w residentMemory, err error) {
 	b, err := os.ReadFile(filepath.Join("/proc", strconv.Itoa(c.cmd.Process.Pid), "status"))
 	if err != nil {
 		return w, err

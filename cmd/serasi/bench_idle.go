@@ -99,7 +99,7 @@ func (f *fleet) daily(before, after map[string]map[string]float64, window time.D
 		return nil, errors.New("the nodes count no bytes")
 	}
 	slices.SortFunc(all, func(a, b finding) int { return strings.Compare(a.Name, b.Name) })
-	weights, err := f.weights("without cases")
+	weights, err := f.memoryFigures("without cases")
 	if err != nil {
 		return nil, err
 	}

@@ -100,7 +100,7 @@ func (f *fleet) line(ctx context.Context, profile string, p cable.Poor, handoffs
 	if err := f.stopAll(); err != nil {
 		return nil, err
 	}
-	lines, err := f.lay(p)
+	lines, err := f.layCables(p)
 	defer lines.close()
 	if err != nil {
 		return nil, err
@@ -142,8 +142,8 @@ type network struct {
 	all   sync.WaitGroup
 }
 
-// lay makes the lines and tells the nodes of them. Nobody cuts yet.
-func (f *fleet) lay(p cable.Poor) (*network, error) {
+// layCables makes the lines and tells the nodes of them. Nobody cuts yet.
+func (f *fleet) layCables(p cable.Poor) (*network, error) {
 	w := &network{stop: func() {}}
 	files := map[string]*strings.Builder{}
 	for _, n := range f.state.Nodes {
@@ -217,7 +217,7 @@ type journey struct {
 // journeys sends the cases, some at once, and tells how long each step took and
 // what went over the lines for it.
 func (l *load) journeys(ctx context.Context, w *network, p cable.Poor, n, atOnce int) ([]finding, error) {
-	before, err := l.look(ctx)
+	before, err := l.readCounters(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -232,7 +232,7 @@ func (l *load) journeys(ctx context.Context, w *network, p cable.Poor, n, atOnce
 	if err != nil {
 		return nil, err
 	}
-	after, err := l.look(ctx)
+	after, err := l.readCounters(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -53,7 +53,7 @@ func (f *fleet) memory(ctx context.Context, cases int) ([]finding, error) {
 		return nil, err
 	}
 	searched := time.Since(began)
-	var most, now weight
+	var most, now residentMemory
 	for range 12 {
 		if err := rest(ctx, 10*time.Second); err != nil {
 			return nil, err

@@ -156,15 +156,15 @@ func (f *fleet) agreeNow(ctx context.Context) error {
 	return nil
 }
 
-// quirks are what memberlist says when it doubts somebody, by what it means.
-var quirks = []struct{ what, says string }{
+// gossipWarnings are what memberlist says when it doubts somebody, by what it means.
+var gossipWarnings = []struct{ what, says string }{
 	{"suspicions while idle", "memberlist: Suspect "},
 	{"members given up while idle", "memberlist: Marking "},
 	{"suspicions refuted while idle", "memberlist: Refuting a "},
 }
 
-// still is what is counted before and after the nodes were idle.
-type still struct {
+// fleetCounters is what is counted before and after the nodes were idle.
+type fleetCounters struct {
 	at    time.Time
 	term  uint64
 	sent  map[string]map[string]float64
@@ -173,8 +173,8 @@ type still struct {
 	roles map[string]string
 }
 
-func (f *fleet) look(ctx context.Context) (s still, err error) {
-	s = still{busy: map[string]float64{}, logs: map[string]int64{}, roles: map[string]string{}}
+func (f *fleet) readCounters(ctx context.Context) (s fleetCounters, err error) {
+	s = fleetCounters{busy: map[string]float64{}, logs: map[string]int64{}, roles: map[string]string{}}
 	if s.sent, err = f.sent(ctx); err != nil {
 		return s, err
 	}
@@ -203,34 +203,34 @@ func (f *fleet) steady(ctx context.Context, idle time.Duration) ([]finding, erro
 	if err := rest(ctx, min(30*time.Second, idle)); err != nil { // what is only said at the start has been said
 		return nil, err
 	}
-	before, err := f.look(ctx)
+	before, err := f.readCounters(ctx)
 	if err != nil {
 		return nil, err
 	}
 	if err := rest(ctx, idle); err != nil {
 		return nil, err
 	}
-	after, err := f.look(ctx)
+	after, err := f.readCounters(ctx)
 	if err != nil {
 		return nil, err
 	}
 	window := after.at.Sub(before.at)
 	note := fmt.Sprintf("%d nodes, profile %s, over %v", len(f.state.Nodes), f.profile, window.Round(time.Second))
 	out := []finding{{"elections while idle", float64(after.term - before.term), "", note}}
-	for _, q := range quirks {
-		n, err := f.said(before.logs, q.says)
+	for _, q := range gossipWarnings {
+		n, err := f.countInLogs(before.logs, q.says)
 		if err != nil {
 			return out, err
 		}
 		out = append(out, finding{q.what, float64(n), "", note})
 	}
 	out = append(out, rates(before, after, window, note)...)
-	more, err := f.weights(note)
+	more, err := f.memoryFigures(note)
 	return append(out, more...), err
 }
 
-// said counts how often all logs have some words, after an offset in each.
-func (f *fleet) said(from map[string]int64, words string) (n int, err error) {
+// countInLogs counts how often all logs have some words, after an offset in each.
+func (f *fleet) countInLogs(from map[string]int64, words string) (n int, err error) {
 	for _, c := range f.children {
 		log, err := os.ReadFile(c.log.Name())
 		if err != nil {
@@ -243,7 +243,7 @@ func (f *fleet) said(from map[string]int64, words string) (n int, err error) {
 
 // rates are the bytes an hour and the processor's time, by what a node is to
 // the ledger.
-func rates(before, after still, window time.Duration, note string) (out []finding) {
+func rates(before, after fleetCounters, window time.Duration, note string) (out []finding) {
 	for _, role := range []struct{ is, called string }{{"leader", "the leader"}, {"follower", "a voter"}, {"learner", "a non-voter"}} {
 		var busy []float64
 		for code, is := range after.roles {
@@ -271,8 +271,8 @@ func rates(before, after still, window time.Duration, note string) (out []findin
 	return out
 }
 
-// weights are what the processes hold in memory now.
-func (f *fleet) weights(note string) ([]finding, error) {
+// memoryFigures are what the processes hold in memory now.
+func (f *fleet) memoryFigures(note string) ([]finding, error) {
 	var own, files []float64
 	for _, c := range f.children {
 		w, err := c.resident()

@@ -104,7 +104,10 @@ func (a *app) showCards(p client.Page[client.Card], err error) error {
 	}
 	var rows [][]string
 	for _, c := range p.Items {
-		rows = append(rows, []string{c.Number, cmp.Or(c.Letters, c.Name), c.Sex, cmp.Or(c.Age, c.AgeBand), c.From, number(int(c.Stage)), a.code(c.State), a.code(c.Urgency), c.ID})
+		rows = append(rows, []string{
+			c.Number, cmp.Or(c.Letters, c.Name), c.Sex, cmp.Or(c.Age, c.AgeBand), c.From,
+			number(int(c.Stage)), a.code(c.State), a.code(c.Urgency), c.ID,
+		})
 	}
 	columns := a.columns("NOMOR|NAMA|JK|UMUR|ASAL|TAHAP|KEADAAN|URGENSI|ID", "NUMBER|NAME|SEX|AGE|FROM|STAGE|STATE|URGENCY|ID")
 	return a.showPage(p, p.Next, columns, rows)

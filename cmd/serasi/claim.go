@@ -29,9 +29,9 @@ func (a *app) firstLink(ctx context.Context, c *client.Client) (l client.Account
 	return c.FirstLink(ctx, client.FirstLinkInput{Token: string(firstLine(token))})
 }
 
-// take asks for all that the account behind a link needs, until it is right, and ends
+// claimAccount asks for all that the account behind a link needs, until it is right, and ends
 // signed in.
-func (a *app) take(ctx context.Context, c *client.Client, code string, in newAccount) error {
+func (a *app) claimAccount(ctx context.Context, c *client.Client, code string, in newAccount) error {
 	l, err := c.BehindLink(ctx, client.BehindLinkInput{Code: code})
 	if err != nil {
 		return err
@@ -39,10 +39,10 @@ func (a *app) take(ctx context.Context, c *client.Client, code string, in newAcc
 	if a.noInput && l.Demands {
 		return usage("--no-input", "%s", a.t("peran ini memerlukan kode dari telepon; --link memberi tautan", "this role needs a code from a telephone; --link gives a link"))
 	}
-	a.fieldName = a.asked
+	a.fieldName = a.questionOf
 	body := &client.ClaimLinkInput{Code: code, StepUp: in.stepUp}
 	for shown := false; ; shown = true {
-		if err := a.fill(body, l, in); err != nil {
+		if err := a.askForAccount(body, l, in); err != nil {
 			return err
 		}
 		if !shown {
@@ -53,7 +53,7 @@ func (a *app) take(ctx context.Context, c *client.Client, code string, in newAcc
 		}
 		done, err := c.ClaimLink(ctx, *body)
 		if err == nil {
-			return a.welcome(done)
+			return a.showNewAccount(done)
 		}
 		if !a.mistyped(err, body, in) {
 			return err
@@ -61,8 +61,8 @@ func (a *app) take(ctx context.Context, c *client.Client, code string, in newAcc
 	}
 }
 
-// asked names a field as the question did that filled it.
-func (a *app) asked(field string) string {
+// questionOf names a field as the question did that filled it.
+func (a *app) questionOf(field string) string {
 	switch strings.TrimPrefix(field, "body.") {
 	case "name":
 		return a.t("Nama", "Name")
@@ -78,8 +78,8 @@ func (a *app) asked(field string) string {
 	return a.flagOf(field)
 }
 
-// fill asks for what is not in body yet.
-func (a *app) fill(body *client.ClaimLinkInput, l client.LinkedAccount, in newAccount) error {
+// askForAccount asks for what is not in body yet.
+func (a *app) askForAccount(body *client.ClaimLinkInput, l client.LinkedAccount, in newAccount) error {
 	if l.Founds && body.Login == "" {
 		if err := a.need(&in.name, "name", a.t("Nama lengkap Anda", "Your full name")); err != nil {
 			return err
@@ -148,11 +148,11 @@ func (a *app) mistyped(err error, body *client.ClaimLinkInput, in newAccount) bo
 	return true
 }
 
-// welcome shows the recovery codes, this once, and keeps the token.
-func (a *app) welcome(done client.Admitted) error {
+// showNewAccount shows the recovery codes, this once, and keeps the token.
+func (a *app) showNewAccount(done client.Admitted) error {
 	withoutToken, err := convert[node.Admitted](done, nil)
 	err = errors.Join(err, a.showCodes(done.Recovery, withoutToken))
-	return errors.Join(err, a.signedInNow(done.SignedIn, done.User.Login))
+	return errors.Join(err, a.saveNewSignIn(done.SignedIn, done.User.Login))
 }
 
 func (a *app) showCodes(codes []string, v any) error {
@@ -172,9 +172,9 @@ func (a *app) showCodes(codes []string, v any) error {
 	return a.table(a.columns("KODE", "CODE"), rows)
 }
 
-// signedInNow keeps the token of somebody who has just proved to be one. To sign in
-// with the same code once more would be refused.
-func (a *app) signedInNow(t client.Issued, login string) error {
+// saveNewSignIn keeps the token of somebody who has just set up an account or a
+// second factor. The node would refuse a sign-in with the same code.
+func (a *app) saveNewSignIn(t client.Issued, login string) error {
 	if t.Token == "" {
 		a.next("sign-in", "--login", login)
 		return nil

@@ -37,7 +37,7 @@ type demo struct {
 
 	mu       sync.Mutex // guards children
 	children map[string]*child
-	book     sync.Mutex // guards the rounds and cases of state, and its file
+	stateMu  sync.Mutex // guards the rounds and cases of state, and its file
 }
 
 // demoWish is what the flags say.
@@ -85,7 +85,7 @@ func (a *app) demo(ctx context.Context, w demoWish) error {
 	}
 	err = d.perform(ctx, w)
 	if err != nil && ctx.Err() == nil {
-		err = errors.Join(err, d.obituary())
+		err = errors.Join(err, d.exitReports())
 	}
 	err = errors.Join(err, d.stopAll())
 	if err == nil || errors.Is(err, context.Canceled) {
@@ -105,7 +105,7 @@ func roomy() []string {
 
 // perform is the demo from the first node's start to the last one's end.
 func (d *demo) perform(ctx context.Context, w demoWish) error {
-	if err := d.rise(ctx); err != nil {
+	if err := d.bringUp(ctx); err != nil {
 		return err
 	}
 	if err := d.tellStories(ctx, w); err != nil {
@@ -137,8 +137,8 @@ func (d *demo) tellStories(ctx context.Context, w demoWish) error {
 	return inParallel([]int{1, 2, 3}, func(n int) error { return d.play(ctx, n, w.again && n == 1, n > 1) })
 }
 
-// rise brings the five nodes up, founding them if they are not there yet.
-func (d *demo) rise(ctx context.Context) error {
+// bringUp brings the five nodes up, founding them if they are not there yet.
+func (d *demo) bringUp(ctx context.Context) error {
 	if !d.state.Ready {
 		if err := d.found(ctx); err != nil {
 			return fmt.Errorf("%s: %w", d.t("menyiapkan demo", "set the demo up"), err)
@@ -236,13 +236,13 @@ func (d *demo) stay(ctx context.Context) error {
 	}
 }
 
-// obituary tells the last words of nodes that ended by themselves.
-func (d *demo) obituary() (err error) {
+// exitReports returns the end of the log of those nodes that ended by themselves.
+func (d *demo) exitReports() (err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, c := range d.children {
 		if c.ended() {
-			err = errors.Join(err, c.fate())
+			err = errors.Join(err, c.exitReport())
 		}
 	}
 	return err

@@ -8,23 +8,23 @@ import (
 	"serasi/node/client"
 )
 
-// belongs is who the ledger says is responsible for a case.
-type belongs struct {
+// custodian is the balai that the ledger says is responsible for a case.
+type custodian struct {
 	owner string
 	epoch uint64
 }
 
-// chronicle is what one node's ledger tells.
-type chronicle struct {
+// ledgerReplay is what one node's ledger tells.
+type ledgerReplay struct {
 	head  uint64
 	hash  string
-	owner map[string]belongs // by the handle of the case
+	owner map[string]custodian // by the handle of the case
 }
 
 // check looks at all five nodes: each case that travelled must end where its
 // story says, under the same epoch everywhere, and the ledgers must be one.
 func (d *demo) check(ctx context.Context) error {
-	told, err := d.chronicles(ctx)
+	told, err := d.replayLedgers(ctx)
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (d *demo) check(ctx context.Context) error {
 }
 
 // checkAtHome asks a majority, through the balai where the case began.
-func (d *demo) checkAtHome(ctx context.Context, r *round, key, owner string, told chronicle) error {
+func (d *demo) checkAtHome(ctx context.Context, r *round, key, owner string, told ledgerReplay) error {
 	for _, n := range d.state.Nodes {
 		x, err := d.as(n.Code, head).Custody(ctx, r.Cases[key], client.CustodyQuery{Consistency: "strong"})
 		if err != nil {
@@ -72,8 +72,8 @@ func (d *demo) checkAtHome(ctx context.Context, r *round, key, owner string, tol
 	return fmt.Errorf("no balai knows the case of %s", key)
 }
 
-// chronicles reads the ledger of every node up to an event that all have.
-func (d *demo) chronicles(ctx context.Context) (map[string]chronicle, error) {
+// replayLedgers reads the ledger of every node up to an event that all have.
+func (d *demo) replayLedgers(ctx context.Context) (map[string]ledgerReplay, error) {
 	var upto uint64
 	for _, n := range d.state.Nodes {
 		h, err := d.as(n.Code, admin).LedgerHead(ctx)
@@ -82,7 +82,7 @@ func (d *demo) chronicles(ctx context.Context) (map[string]chronicle, error) {
 		}
 		upto = max(upto, h.Index)
 	}
-	told := map[string]chronicle{}
+	told := map[string]ledgerReplay{}
 	for _, n := range d.state.Nodes {
 		err := waitFor(ctx, n.Code+": "+d.t("buku besar menyusul", "the ledger catches up"), func() (bool, error) {
 			h, err := d.as(n.Code, admin).LedgerHead(ctx)
@@ -91,17 +91,17 @@ func (d *demo) chronicles(ctx context.Context) (map[string]chronicle, error) {
 		if err != nil {
 			return nil, err
 		}
-		if told[n.Code], err = d.chronicle(ctx, n, upto); err != nil {
+		if told[n.Code], err = d.replayLedger(ctx, n, upto); err != nil {
 			return nil, fmt.Errorf("%s: %w", n.Code, err)
 		}
 	}
 	return told, nil
 }
 
-// chronicle replays the events of one node: custody begins with the source of
+// replayLedger replays the events of one node: custody begins with the source of
 // the first offer, and moves at each receive.
-func (d *demo) chronicle(ctx context.Context, n *demoNode, upto uint64) (chronicle, error) {
-	told := chronicle{owner: map[string]belongs{}}
+func (d *demo) replayLedger(ctx context.Context, n *demoNode, upto uint64) (ledgerReplay, error) {
+	told := ledgerReplay{owner: map[string]custodian{}}
 	c := d.as(n.Code, admin)
 	for from := uint64(1); from != 0 && from <= upto; {
 		page, err := c.LedgerEvents(ctx, client.LedgerEventsQuery{From: &from, Limit: new(100)})
@@ -123,14 +123,14 @@ func (d *demo) chronicle(ctx context.Context, n *demoNode, upto uint64) (chronic
 	return told, nil
 }
 
-func (t chronicle) learn(e client.Event) {
+func (t ledgerReplay) learn(e client.Event) {
 	at, known := t.owner[e.Handle]
 	switch {
 	case e.Handle == "":
 	case e.Act == "offer" && !known:
-		t.owner[e.Handle] = belongs{e.From, e.Epoch}
+		t.owner[e.Handle] = custodian{e.From, e.Epoch}
 	case e.Act == "receive":
-		t.owner[e.Handle] = belongs{e.To, max(e.Epoch, at.epoch+1)}
+		t.owner[e.Handle] = custodian{e.To, max(e.Epoch, at.epoch+1)}
 	}
 }
 

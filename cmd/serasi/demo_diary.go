@@ -20,7 +20,7 @@ import (
 )
 
 // diary is what has happened at the big balai before the demo begins, and what
-// all five do on the day of the demo. It is a list of calls to their REST doors:
+// all five do on the day of the demo. It is a list of calls to their REST APIs:
 // a page of the past is played while the clock of the balai shows that day.
 type diary struct {
 	Scenes map[string][]entry // entries that recur, for somebody
@@ -48,8 +48,8 @@ type entry struct {
 	With     map[string]string // words for the scene
 }
 
-// scribe plays the entries of a diary. Threads run side by side.
-type scribe struct {
+// diaryPlayer plays the entries of a diary. Threads run side by side.
+type diaryPlayer struct {
 	*demo
 	ctx    context.Context
 	scenes map[string][]entry
@@ -60,13 +60,13 @@ type scribe struct {
 	known sync.Map // what {name} stands for
 }
 
-func (d *demo) scribe(ctx context.Context) (*scribe, *diary, error) {
+func (d *demo) newDiaryPlayer(ctx context.Context) (*diaryPlayer, *diary, error) {
 	var all diary
 	if err := readTestdata("people/diary.json", &all); err != nil {
 		return nil, nil, err
 	}
 	now := time.Now().In(wib)
-	s := &scribe{demo: d, ctx: ctx, scenes: all.Scenes, people: map[string]invented{}, today: now, now: now}
+	s := &diaryPlayer{demo: d, ctx: ctx, scenes: all.Scenes, people: map[string]invented{}, today: now, now: now}
 	for role, id := range d.state.Nodes[0].Users {
 		s.known.Store("@"+role, id)
 	}
@@ -79,10 +79,10 @@ func (d *demo) scribe(ctx context.Context) (*scribe, *diary, error) {
 
 var wib = time.FixedZone("WIB", 7*3600)
 
-// remember plays the past of the first balai, which is alone then: moving the
+// playPast plays the past of the first balai, which is alone then: moving the
 // clock of one among others would look like a fault.
-func (d *demo) remember(ctx context.Context) error {
-	s, all, err := d.scribe(ctx)
+func (d *demo) playPast(ctx context.Context) error {
+	s, all, err := d.newDiaryPlayer(ctx)
 	if err != nil {
 		return err
 	}
@@ -134,9 +134,9 @@ func (d *demo) now() time.Time {
 	return d.day.Add(time.Since(d.began))
 }
 
-// together plays what takes more than one balai.
-func (d *demo) together(ctx context.Context) error {
-	s, all, err := d.scribe(ctx)
+// playTogether plays what takes more than one balai.
+func (d *demo) playTogether(ctx context.Context) error {
+	s, all, err := d.newDiaryPlayer(ctx)
 	if err != nil {
 		return err
 	}
@@ -146,11 +146,11 @@ func (d *demo) together(ctx context.Context) error {
 	return s.play(all.Together)
 }
 
-func (s *scribe) play(threads [][]entry) error {
+func (s *diaryPlayer) play(threads [][]entry) error {
 	return inParallel(threads, func(thread []entry) error { return s.run(thread, nil) })
 }
 
-func (s *scribe) run(entries []entry, with map[string]string) error {
+func (s *diaryPlayer) run(entries []entry, with map[string]string) error {
 	for _, e := range entries {
 		var err error
 		switch {
@@ -163,9 +163,9 @@ func (s *scribe) run(entries []entry, with map[string]string) error {
 			}
 			err = s.run(s.scenes[e.Scene], words)
 		case e.Register != "":
-			err = s.comes(e)
+			err = s.registerPerson(e)
 		default:
-			err = s.write(e, with)
+			err = s.call(e, with)
 		}
 		if err != nil {
 			return err
@@ -174,15 +174,15 @@ func (s *scribe) run(entries []entry, with map[string]string) error {
 	return nil
 }
 
-// comes registers somebody, with all that was written up to now.
-func (s *scribe) comes(e entry) error {
+// registerPerson registers somebody, with all that was written up to now.
+func (s *diaryPlayer) registerPerson(e entry) error {
 	role := cmp.Or(e.As, worker)
 	c := s.session(s.state.Nodes[0].Code, role)
 	p := s.people[e.Register].upTo(s.now.Add(-time.Hour))
 	mother, _ := s.known.Load(p.Mother)
 	id, _ := mother.(string)
 	intake := p.intake(id, "")
-	if role == desk { // who opens a case there and writes nothing in it
+	if role == desk { // the front desk opens a case but writes nothing in it
 		p.Notes, p.Consents, p.Documents = nil, nil, nil
 	}
 	o, err := s.register(s.ctx, c, p, intake, "diary-"+p.Key)
@@ -193,8 +193,8 @@ func (s *scribe) comes(e entry) error {
 	return nil
 }
 
-// write makes the call of an entry.
-func (s *scribe) write(e entry, with map[string]string) (err error) {
+// call makes the call of an entry.
+func (s *diaryPlayer) call(e entry, with map[string]string) (err error) {
 	c := s.session(cmp.Or(e.At, s.state.Nodes[0].Code), e.As)
 	fill := func(text string) string {
 		filled, one := s.fill(text, with)
@@ -250,7 +250,7 @@ var braces = regexp.MustCompile(`\{[^{}"]+\}`)
 
 // fill puts what is known in the place of what stands in braces, the innermost
 // first.
-func (s *scribe) fill(text string, with map[string]string) (string, error) {
+func (s *diaryPlayer) fill(text string, with map[string]string) (string, error) {
 	var err error
 	for err == nil && braces.MatchString(text) {
 		text = braces.ReplaceAllStringFunc(text, func(name string) string {
@@ -321,7 +321,7 @@ func dig(from any, field string) string {
 
 // setUp opens the houses of the first balai and enters its partners, so that the
 // diary can name them.
-func (s *scribe) setUp(n *demoNode) error {
+func (s *diaryPlayer) setUp(n *demoNode) error {
 	office, err := s.office(n.Code)
 	if err != nil {
 		return err
@@ -359,7 +359,7 @@ var officesWritten = time.Date(2026, 12, 1, 0, 0, 0, 0, wib)
 
 var anyDay = regexp.MustCompile(`\b\d{4}-\d{2}-\d{2}\b`)
 
-func (s *scribe) office(code string) (o office, err error) {
+func (s *diaryPlayer) office(code string) (o office, err error) {
 	b, err := testdata.Files.ReadFile("people/offices.json")
 	if err != nil {
 		return o, err

@@ -44,13 +44,13 @@ func (d *demo) found(ctx context.Context) (err error) {
 		return err
 	}
 	d.scene(first.Code, admin, d.t("mendirikan federasi %.8s", "founds the federation %.8s"), made.Federation)
-	if err := errors.Join(d.moveIn(ctx, first, made), d.accounts(ctx, first)); err != nil {
+	if err := errors.Join(d.startWithAdmin(ctx, first, made), d.accounts(ctx, first)); err != nil {
 		return err
 	}
-	if err := d.remember(ctx); err != nil {
+	if err := d.playPast(ctx); err != nil {
 		return fmt.Errorf("%s: %w", first.Code, err)
 	}
-	if err := d.lookAfter(ctx, first); err != nil {
+	if err := d.rotateAndBackUp(ctx, first); err != nil {
 		return fmt.Errorf("%s: %w", first.Code, err)
 	}
 	d.scene(first.Code, worker, "%s", d.t("sebelas pekan kerja: orang di asrama, surat, laporan", "eleven weeks of work: people in the beds, letters, reports"))
@@ -60,12 +60,12 @@ func (d *demo) found(ctx context.Context) (err error) {
 	if err := d.writeTokens(); err != nil {
 		return err
 	}
-	return d.together(ctx)
+	return d.playTogether(ctx)
 }
 
-// lookAfter does for a node what its IT officer did in the weeks that the node
+// rotateAndBackUp does for a node what its IT officer did in the weeks that the node
 // remembers: a new sealing key, and a backup for a key of its own.
-func (d *demo) lookAfter(ctx context.Context, n *demoNode) error {
+func (d *demo) rotateAndBackUp(ctx context.Context, n *demoNode) error {
 	c := d.as(n.Code, admin)
 	if _, err := c.RotateKey(ctx, client.RotateKeyInput{Use: "seal"}); err != nil {
 		return err
@@ -175,8 +175,8 @@ func (d *demo) prepare(n *demoNode) (node.Config, error) {
 	return cfg, errors.Join(err, c.save(here.dir))
 }
 
-// moveIn starts a node and makes its first account with the console's code.
-func (d *demo) moveIn(ctx context.Context, n *demoNode, made node.Made) error {
+// startWithAdmin starts a node and makes its first account with the console's code.
+func (d *demo) startWithAdmin(ctx context.Context, n *demoNode, made node.Made) error {
 	n.Tokens, n.Users = map[string]string{}, map[string]string{}
 	if err := d.start(ctx, n); err != nil {
 		return err
@@ -227,7 +227,7 @@ func (d *demo) admit(ctx context.Context, host, n *demoNode, officers []node.Off
 		}
 	}
 	d.scene(host.Code, d.t("petugas fed.", "officers"), d.t("dua dari tiga petugas menyetujui %s", "two of three officers approve %s"), n.Code)
-	return d.moveIn(ctx, n, made)
+	return d.startWithAdmin(ctx, n, made)
 }
 
 func (d *demo) approve(ctx context.Context, c *client.Client, n *demoNode, made node.Made, o node.OfficerKey) error {
@@ -260,11 +260,11 @@ func insist[T any](ctx context.Context, call func() (T, error)) (answer T, err e
 // the node two hashes of a password. The head comes last: from then on some accounts
 // take two people.
 func (d *demo) accounts(ctx context.Context, n *demoNode) error {
-	err := d.hire(ctx, n, func(role string) bool { return role != admin && role != head })
+	err := d.createAccounts(ctx, n, func(role string) bool { return role != admin && role != head })
 	if err != nil {
 		return err
 	}
-	if err := d.hire(ctx, n, func(role string) bool { return role == head }); err != nil {
+	if err := d.createAccounts(ctx, n, func(role string) bool { return role == head }); err != nil {
 		return err
 	}
 	if _, err := d.as(n.Code, head).SetDuty(ctx, client.Duty{Users: []string{n.Users[worker]}}); err != nil {
@@ -273,7 +273,7 @@ func (d *demo) accounts(ctx context.Context, n *demoNode) error {
 	return nil
 }
 
-func (d *demo) hire(ctx context.Context, n *demoNode, wanted func(role string) bool) error {
+func (d *demo) createAccounts(ctx context.Context, n *demoNode, wanted func(role string) bool) error {
 	return inParallel(cast, func(p demoAccount) error {
 		if !wanted(p.role) {
 			return nil

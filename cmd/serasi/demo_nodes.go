@@ -45,8 +45,8 @@ func (c *child) ended() bool {
 	}
 }
 
-// fate is how a child that has ended did so, with its last words.
-func (c *child) fate() error {
+// exitReport says how a child ended, with the end of its log.
+func (c *child) exitReport() error {
 	how := c.err
 	if how == nil {
 		how = errors.New("ended")
@@ -101,14 +101,14 @@ func (d *demo) start(ctx context.Context, n *demoNode) error {
 func (d *demo) answers(ctx context.Context, c *child) error {
 	return waitFor(ctx, c.code, func() (bool, error) {
 		if c.ended() {
-			return false, c.fate()
+			return false, c.exitReport()
 		}
 		_, err := d.as(c.code, "").Healthz(ctx)
 		return err == nil, nil
 	})
 }
 
-// tail returns the last words of a log.
+// tail returns the end of a log.
 func tail(path string) string {
 	b, err := os.ReadFile(path)
 	if err != nil {

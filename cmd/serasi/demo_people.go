@@ -28,7 +28,7 @@ type invented struct {
 	} `json:"documents"`
 }
 
-// child1 is the person of the first story, who is registered before our eyes.
+// child1 is the person of the first story, whom the story itself registers.
 const child1 = "mgl-rizal"
 
 // people reads the invented people.
@@ -93,7 +93,7 @@ func (p *invented) intake(motherCase, lead string) client.IntakeInput {
 
 // furnish says what a balai can do, and gives it houses and partners.
 func (d *demo) furnish(ctx context.Context, n *demoNode) error {
-	s, _, err := d.scribe(ctx)
+	s, _, err := d.newDiaryPlayer(ctx)
 	if err != nil {
 		return err
 	}
@@ -130,23 +130,24 @@ func (d *demo) loadAt(ctx context.Context, n *demoNode, all []invented) error {
 				return fmt.Errorf("%s: %w", p.Key, err)
 			}
 			here[p.Key] = o.Case.ID
-			d.book.Lock()
+			d.stateMu.Lock()
 			d.state.Cases[p.Key] = o.Case.ID
-			d.book.Unlock()
+			d.stateMu.Unlock()
 		}
 	}
 	return nil
 }
 
 // underWay takes a case that began days ago and has its agreement into the
-// assessment: nobody lets it lie at the door for weeks.
+// assessment: no real case stays at intake for weeks.
 func (d *demo) underWay(ctx context.Context, c *client.Client, p invented, now client.Case) error {
 	agreed := slices.ContainsFunc(p.Consents, func(x client.ConsentInput) bool { return x.Scope == "processing" })
 	if !agreed || time.Since(p.came()) < 48*time.Hour {
 		return nil
 	}
 	for stage := 2; stage <= 3; stage++ {
-		if err := moveStage(ctx, c, now.ID, client.MoveStageInput{Stage: stage, Why: "Asesmen cepat ada di berkas kertas."}); err != nil {
+		in := client.MoveStageInput{Stage: stage, Why: "Asesmen cepat ada di berkas kertas."}
+		if err := moveStage(ctx, c, now.ID, in); err != nil {
 			return err
 		}
 	}

@@ -63,7 +63,7 @@ func (d *demo) play(ctx context.Context, n int, again, quiet bool) error {
 		}
 		s.r.Step++
 		s.r.Done = s.r.Step == len(steps)
-		if err := d.turn(r, s.r); err != nil {
+		if err := d.saveRound(r, s.r); err != nil {
 			return err
 		}
 	}
@@ -73,8 +73,8 @@ func (d *demo) play(ctx context.Context, n int, again, quiet bool) error {
 // roundOf is the round in which a story is under way, or a new one; nil if the
 // story is done and not to be played again.
 func (d *demo) roundOf(n int, again bool) *round {
-	d.book.Lock()
-	defer d.book.Unlock()
+	d.stateMu.Lock()
+	defer d.stateMu.Unlock()
 	var r *round
 	for _, x := range d.state.Rounds {
 		if x.Story == n {
@@ -95,10 +95,10 @@ func (d *demo) roundOf(n int, again bool) *round {
 	return r
 }
 
-// turn makes a round what a step has made of it, and keeps it.
-func (d *demo) turn(r, now *round) error {
-	d.book.Lock()
-	defer d.book.Unlock()
+// saveRound makes a round what a step has made of it, and keeps it.
+func (d *demo) saveRound(r, now *round) error {
+	d.stateMu.Lock()
+	defer d.stateMu.Unlock()
 	*r = *now
 	return d.save()
 }
@@ -162,8 +162,8 @@ func (s *stage) begin(balai, key string) {
 
 // used reports whether an earlier round had the case of a person.
 func (s *stage) used(key string) bool {
-	s.book.Lock()
-	defer s.book.Unlock()
+	s.stateMu.Lock()
+	defer s.stateMu.Unlock()
 	return slices.ContainsFunc(s.state.Rounds, func(x *round) bool {
 		return !(x.Story == s.r.Story && x.Began.Equal(s.r.Began)) && x.Cases[key] != ""
 	})

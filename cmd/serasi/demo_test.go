@@ -255,25 +255,25 @@ func lookAround(t *testing.T, f demoFile) {
 func TestChronicle(t *testing.T) {
 	tests := map[string]struct {
 		events []client.Event
-		want   belongs
+		want   custodian
 	}{
-		"never offered": {nil, belongs{}},
-		"offered":       {[]client.Event{{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}}, belongs{"MGL", 1}},
+		"never offered": {nil, custodian{}},
+		"offered":       {[]client.Event{{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}}, custodian{"MGL", 1}},
 		"declined": {[]client.Event{
 			{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}, {Act: "decline", Handle: "c", From: "MGL", To: "SRK", Epoch: 1},
-		}, belongs{"MGL", 1}},
+		}, custodian{"MGL", 1}},
 		"received": {[]client.Event{
 			{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}, {Act: "receive", Handle: "c", From: "MGL", To: "SRK", Epoch: 2},
-		}, belongs{"SRK", 2}},
+		}, custodian{"SRK", 2}},
 		"and back": {[]client.Event{
 			{Act: "offer", Handle: "c", From: "MGL", To: "SRK", Epoch: 1}, {Act: "receive", Handle: "c", From: "MGL", To: "SRK", Epoch: 2},
 			{Act: "offer", Handle: "c", From: "SRK", To: "MGL", Epoch: 2}, {Act: "receive", Handle: "c", From: "SRK", To: "MGL", Epoch: 3},
-		}, belongs{"MGL", 3}},
-		"another case": {[]client.Event{{Act: "receive", Handle: "d", To: "SRK", Epoch: 2}, {Act: "seat"}}, belongs{}},
+		}, custodian{"MGL", 3}},
+		"another case": {[]client.Event{{Act: "receive", Handle: "d", To: "SRK", Epoch: 2}, {Act: "seat"}}, custodian{}},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			c := chronicle{owner: map[string]belongs{}}
+			c := ledgerReplay{owner: map[string]custodian{}}
 			for _, e := range tt.events {
 				c.learn(e)
 			}

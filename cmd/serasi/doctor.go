@@ -21,26 +21,26 @@ func (a *app) doctorVerb() *cobra.Command {
 			"Bertanya kepada simpul yang berjalan. Kalau tidak ada yang menjawab, folder data, disk, jam, setelan, alamat, dan kunci diperiksa langsung.\n\nKode keluar: 0 baik, 3 ada yang perlu dibereskan, 4 simpul tidak berjalan dan tidak ada sebab yang ditemukan, 6 tanpa mayoritas.",
 			"Asks the running node. If none answers, the data folder, disk, clock, settings, addresses and key are examined directly.\n\nExit codes: 0 well, 3 something needs mending, 4 the node does not run and no cause was found, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			err := a.consult(cmd)
+			err := a.checkRunningNode(cmd)
 			f := unreachable(err)
 			if a.url != "" || f == nil {
 				return err
 			}
 			a.tell("%s", f.Error())
-			if ofPackage(a.dir) && a.empty() == nil {
+			if ofPackage(a.dir) && a.checkEmptyFolder() == nil {
 				f.hint = a.t("Buat: serasi init, serasi join atau serasi restore. Bila dulu ada simpul di sini, disknya belum terpasang.",
 					"Make one: serasi init, serasi join or serasi restore. If there was a node here, its disk is not mounted.")
 				return f
 			}
-			return a.examine(cmd)
+			return a.checkStoppedNode(cmd)
 		},
 	}
 	a.settingsFlags(cmd.Flags())
 	return cmd
 }
 
-// consult has the running node examine itself.
-func (a *app) consult(cmd *cobra.Command) error {
+// checkRunningNode has the running node examine itself.
+func (a *app) checkRunningNode(cmd *cobra.Command) error {
 	answer, summarized, err := askAboutNode(cmd.Context(), a, (*client.Client).Health)
 	found, err := convert[node.Checkup](answer, err)
 	if summarized || err != nil {
@@ -58,8 +58,8 @@ func (a *app) consult(cmd *cobra.Command) error {
 	return nil
 }
 
-// examine looks at a node that does not answer.
-func (a *app) examine(cmd *cobra.Command) error {
+// checkStoppedNode looks at a node that does not answer.
+func (a *app) checkStoppedNode(cmd *cobra.Command) error {
 	now, wrong := a.loaded(cmd)
 	var f *failure
 	if name, kept := strings.CutPrefix(now.Key, "systemd:"); wrong == nil && kept && errors.As(a.credential(name, false), &f) {

@@ -9,7 +9,7 @@ import (
 	"serasi/node/client"
 )
 
-// factorVerb sets up a second factor for whoever proves to be somebody: the way
+// factorVerb sets up a second factor for whoever knows the password: the way
 // in for accounts whose role must have one, from a machine without a browser. It
 // shows a secret and asks for the first code; with --first it takes that code for
 // the secret that was shown last. It ends signed in.
@@ -21,7 +21,7 @@ func (a *app) factorVerb() *cobra.Command {
 		Use: "second-factor", Aliases: []string{"faktor-kedua"}, Args: cobra.NoArgs,
 		Short: a.t("Aktifkan faktor kedua untuk akun sendiri", "Set up a second factor for your own account"),
 		RunE: a.asGuest(func(ctx context.Context, c *client.Client, _ []string) error {
-			password, err := a.prove(&l)
+			password, err := a.askPassword(&l)
 			if err != nil {
 				return err
 			}
@@ -46,7 +46,7 @@ func (a *app) factorVerb() *cobra.Command {
 				return err
 			}
 			err = a.showCodes(kept.Recovery, map[string]any{"recovery": kept.Recovery})
-			return errors.Join(err, a.signedInNow(kept.SignedIn, l.name))
+			return errors.Join(err, a.saveNewSignIn(kept.SignedIn, l.name))
 		}),
 	}
 	a.loginFlags(cmd, &l)

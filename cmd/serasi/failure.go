@@ -75,7 +75,7 @@ func (a *app) finish(err error) int {
 // explain finds words for an error that has no exit code of its own.
 func (a *app) explain(err error) *failure {
 	if !a.began { // cobra refused the command line
-		return &failure{code: exitUsage, words: a.parsed(err.Error()), hint: a.t("Lihat: serasi --help", "See: serasi --help")}
+		return &failure{code: exitUsage, words: a.translateParser(err.Error()), hint: a.t("Lihat: serasi --help", "See: serasi --help")}
 	}
 	if errors.Is(err, context.Canceled) {
 		return &failure{code: exitFailed, words: a.t("dihentikan", "interrupted")}

@@ -158,14 +158,14 @@ func (a *app) memberSuccessor() *cobra.Command {
 	return cmd
 }
 
-// heir is what is to become of the cases of a balai that is gone.
-type heir struct {
+// reassignFlags is what is to become of the cases of a balai that is gone.
+type reassignFlags struct {
 	vote
 	to, one string
 }
 
 func (a *app) reassignVerb() *cobra.Command {
-	var h heir
+	var h reassignFlags
 	cmd := &cobra.Command{
 		Use: "reassign CODE", Args: cobra.ExactArgs(1),
 		Short: a.t("Balai CODE hilang untuk selamanya: berikan kasusnya kepada balai lain (k petugas, 15 hari setelah terakhir terdengar)",
@@ -184,7 +184,7 @@ func (a *app) reassignVerb() *cobra.Command {
 	return cmd
 }
 
-func (a *app) reassign(ctx context.Context, c *client.Client, code string, h heir) error {
+func (a *app) reassign(ctx context.Context, c *client.Client, code string, h reassignFlags) error {
 	a.fieldName = a.matterFlag
 	e, err := c.Estate(ctx, code)
 	if err != nil {
@@ -216,7 +216,7 @@ func (a *app) reassign(ctx context.Context, c *client.Client, code string, h hei
 }
 
 // estate lists what is to be decided and shows it.
-func (a *app) estate(e client.Estate, h heir) (matters []client.Matter, err error) {
+func (a *app) estate(e client.Estate, h reassignFlags) (matters []client.Matter, err error) {
 	var rows [][]string
 	for _, x := range e.Cases {
 		to := cmp.Or(h.to, x.Before)
@@ -261,7 +261,7 @@ func (a *app) decideAll(ctx context.Context, c *client.Client, matters []client.
 		}
 		d, err := c.SignMotion(ctx, client.SignMotionInput{Act: m.Act, Terms: m.Terms, Signature: client.Signature(sig)})
 		if err != nil {
-			a.reassigned(done, waiting)
+			a.tellReassigned(done, waiting)
 			return err
 		}
 		if d.Done {
@@ -270,11 +270,11 @@ func (a *app) decideAll(ctx context.Context, c *client.Client, matters []client.
 			waiting++
 		}
 	}
-	a.reassigned(done, waiting)
+	a.tellReassigned(done, waiting)
 	return nil
 }
 
-func (a *app) reassigned(done, waiting int) {
+func (a *app) tellReassigned(done, waiting int) {
 	a.tell(a.t("%d diputuskan, %d menunggu petugas lain, yang menjalankan perintah yang sama.", "%d decided, %d wait for other officers, who run the same command."), done, waiting)
 	if done > 0 {
 		a.next("ledger", "log")

@@ -75,7 +75,7 @@ func (a *app) act(step string, in *client.Said) runFunc {
 		if len(args) > 0 {
 			id, err = a.handoffID(ctx, c, args[0])
 		} else {
-			id, err = a.waiting(ctx, c, step)
+			id, err = a.handoffWaitingFor(ctx, c, step)
 		}
 		if err != nil {
 			return err
@@ -94,8 +94,8 @@ func (a *app) act(step string, in *client.Said) runFunc {
 // moment ago at the other balai is still on its way.
 const onItsWay = 20 * time.Second
 
-// waiting finds the only handoff that can take a step now.
-func (a *app) waiting(ctx context.Context, c *client.Client, step string) (string, error) {
+// handoffWaitingFor finds the only handoff that can take a step now.
+func (a *app) handoffWaitingFor(ctx context.Context, c *client.Client, step string) (string, error) {
 	hint := a.command("handoff", "list")
 	late := &failure{code: exitFailed, words: a.t("tidak ada serah terima yang menunggu langkah ini", "no handoff waits for this step"), hint: hint}
 	var found []string

@@ -10,14 +10,14 @@ import (
 	"serasi/node/client"
 )
 
-// letter is what the flags of an offer say (form F7).
-type letter struct {
+// offerTerms is what the flags of an offer say (form F7).
+type offerTerms struct {
 	client.Terms
 	referral           bool
 	answerIn, arriveIn time.Duration
 }
 
-func (a *app) letterFlags(f *pflag.FlagSet, l *letter) {
+func (a *app) letterFlags(f *pflag.FlagSet, l *offerTerms) {
 	f.StringVar(&l.To, "to", "", a.t("kode balai tujuan", "code of the destination"))
 	f.StringVar(&l.Reason, "reason", "", a.t("mengapa diserahkan", "why the person is handed on"))
 	f.StringVar(&l.Wanted, "wanted", "", a.t("apa yang diminta", "what is asked for"))
@@ -34,7 +34,7 @@ func (a *app) letterFlags(f *pflag.FlagSet, l *letter) {
 }
 
 func (a *app) handoffOffer() *cobra.Command {
-	var l letter
+	var l offerTerms
 	cmd := &cobra.Command{
 		Use: "offer CASE...", Args: cobra.MinimumNArgs(1),
 		Short: a.t("Tawarkan kasus ke balai lain; jalan walau jaringan putus", "Offer cases to another balai; works with every cable cut"),
@@ -63,7 +63,7 @@ func (a *app) handoffOffer() *cobra.Command {
 	return cmd
 }
 
-func (a *app) offer(ctx context.Context, c *client.Client, l letter, refs []string) error {
+func (a *app) offer(ctx context.Context, c *client.Client, l offerTerms, refs []string) error {
 	var ids []string
 	for _, ref := range refs {
 		id, err := a.caseID(ctx, c, ref)

@@ -17,8 +17,8 @@ import (
 	"serasi/node"
 )
 
-// found is what init is told.
-type found struct {
+// initFlags is what init is told.
+type initFlags struct {
 	code, zone  string
 	officers    []string
 	officerOut  string
@@ -36,7 +36,7 @@ func (o *origin) flags(a *app, f *pflag.FlagSet) {
 }
 
 func (a *app) initVerb() *cobra.Command {
-	var in found
+	var in initFlags
 	cmd := &cobra.Command{
 		Use:   "init",
 		Short: a.t("Buat simpul pertama sebuah federasi", "Make the first node of a federation"),
@@ -58,7 +58,7 @@ func (a *app) initVerb() *cobra.Command {
 	return cmd
 }
 
-func (a *app) init(cmd *cobra.Command, in found) error {
+func (a *app) init(cmd *cobra.Command, in initFlags) error {
 	if err := in.check(a, cmd); err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (a *app) init(cmd *cobra.Command, in found) error {
 		return err
 	}
 	founding.Code, founding.Zone = in.code, in.zone
-	if err := a.empty(); err != nil {
+	if err := a.checkEmptyFolder(); err != nil {
 		return err
 	}
 	made, err := a.makeNew(cmd, func(cfg node.Config) (node.Made, error) {
@@ -92,25 +92,25 @@ func (a *app) init(cmd *cobra.Command, in found) error {
 // madeAndRun shows what was made, and runs it if that was asked for.
 func (a *app) madeAndRun(cmd *cobra.Command, made node.Made) error {
 	if !a.goesOn || a.dry || ofPackage(a.dir) {
-		return a.made(made)
+		return a.showMade(made)
 	}
 	made.FirstCode = "" // a link follows
-	if err := a.made(made); err != nil {
+	if err := a.showMade(made); err != nil {
 		return err
 	}
 	return a.serve(cmd.Context(), cmd)
 }
 
 // place asks which balai it is.
-func (a *app) place(in *found) error {
+func (a *app) place(in *initFlags) error {
 	if err := a.need(&in.code, "code", a.t("Kode balai (mis. SRK)", "Code of the balai (such as SRK)")); err != nil {
 		return err
 	}
 	return a.need(&in.zone, "zone", a.t("Zona waktu (WIB, WITA, WIT)", "Time zone (WIB, WITA, WIT)"))
 }
 
-// empty refuses a folder that holds a node or anything else.
-func (a *app) empty() error {
+// checkEmptyFolder refuses a folder that holds a node or anything else.
+func (a *app) checkEmptyFolder() error {
 	entries, err := os.ReadDir(a.dir)
 	if err != nil && !os.IsNotExist(err) {
 		return usage("--dir", "%s", reason(err))
@@ -256,7 +256,7 @@ func (a *app) takeAway() {
 	}
 }
 
-func (a *app) made(made node.Made) error {
+func (a *app) showMade(made node.Made) error {
 	v := struct {
 		Code        string `json:"code"`
 		Federation  string `json:"federation"`
@@ -296,7 +296,7 @@ func (o origin) check(a *app, cmd *cobra.Command) error {
 }
 
 // foundingOfficers reads the officers' public keys, or makes the first key.
-func (a *app) foundingOfficers(f *node.Founding, in found) error {
+func (a *app) foundingOfficers(f *node.Founding, in initFlags) error {
 	if err := a.readOfficers(f, in); err != nil {
 		return err
 	}
@@ -306,7 +306,7 @@ func (a *app) foundingOfficers(f *node.Founding, in found) error {
 	return nil
 }
 
-func (a *app) readOfficers(f *node.Founding, in found) error {
+func (a *app) readOfficers(f *node.Founding, in initFlags) error {
 	if a.dry {
 		in.officerOut = "" // in the scratch folder
 	}

@@ -93,7 +93,7 @@ func (a *app) standingStill(ctx context.Context, fresh, looks bool, do func() er
 	if !ran {
 		start = []string{"enable", "--now"}
 	}
-	if err := errors.Join(err, a.systemctl(start...), a.answering(ctx)); err != nil {
+	if err := errors.Join(err, a.systemctl(start...), a.waitForNode(ctx)); err != nil {
 		return err
 	}
 	if !ran {
@@ -102,8 +102,8 @@ func (a *app) standingStill(ctx context.Context, fresh, looks bool, do func() er
 	return nil
 }
 
-// answering waits until the package's node answers.
-func (a *app) answering(ctx context.Context) error {
+// waitForNode waits until the package's node answers.
+func (a *app) waitForNode(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	tick := time.NewTicker(200 * time.Millisecond)

@@ -37,7 +37,7 @@ func (a *app) joinVerb() *cobra.Command {
 			} else if err := a.need(&zone, "zone", a.t("Zona waktu (WIB, WITA, WIT)", "Time zone (WIB, WITA, WIT)")); err != nil {
 				return err
 			}
-			if err := a.empty(); err != nil {
+			if err := a.checkEmptyFolder(); err != nil {
 				return err
 			}
 			if a.dry {

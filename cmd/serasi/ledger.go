@@ -32,7 +32,9 @@ func (a *app) ledgerLog() *cobra.Command {
 					number(x.Index), when(x.Time), x.Actor, x.Act, prefix(x.Subject, 8), way, a.code(x.Stage), ifPositive(x.Epoch), prefix(x.Hash, 12),
 				})
 			}
-			columns := a.columns("NO|WAKTU|OLEH|LANGKAH|PERIHAL|DARI > KE|TAHAP|EPOCH|HASH", "NO|TIME|BY|ACT|SUBJECT|FROM > TO|STAGE|EPOCH|HASH")
+			columns := a.columns(
+				"NO|WAKTU|OLEH|LANGKAH|PERIHAL|DARI > KE|TAHAP|EPOCH|HASH",
+				"NO|TIME|BY|ACT|SUBJECT|FROM > TO|STAGE|EPOCH|HASH")
 			err = a.show(e, columns, rows)
 			if e.Next > 0 {
 				a.tell(a.t("Masih ada: tambahkan --from %d", "There is more: add --from %d"), e.Next)

@@ -41,7 +41,7 @@ func (a *app) letterVerify() *cobra.Command {
 			if p.File == "" && p.QR == "" && p.Code == "" {
 				return usage("FILE", "%s", a.t("beri berkas surat, --qr, atau --code dengan --number", "give the file of a letter, --qr, or --code with --number"))
 			}
-			v, err := a.judged(cmd, p, roster, offline)
+			v, err := a.verifyLetter(cmd, p, roster, offline)
 			if err != nil {
 				return err
 			}
@@ -77,8 +77,8 @@ func (a *app) letterFile(path string) (string, error) {
 	return string(b), nil
 }
 
-// judged asks the running node, or works from keys alone.
-func (a *app) judged(cmd *cobra.Command, p node.LetterProof, roster string, offline bool) (v node.LetterVerdict, err error) {
+// verifyLetter asks the running node, or works from keys alone.
+func (a *app) verifyLetter(cmd *cobra.Command, p node.LetterProof, roster string, offline bool) (v node.LetterVerdict, err error) {
 	sealed := p.File != "" || p.QR != ""
 	if !sealed && (roster != "" || offline) {
 		return v, usage("--code", "%s", a.t("nomor dan kode hanya dikenal simpul balai penerbit", "number and code are known to the node of the balai that wrote it"))
@@ -119,7 +119,7 @@ func (a *app) tellVerdict(v node.LetterVerdict) error {
 		"genuine": a.t("ASLI", "GENUINE"), "not genuine": a.t("TIDAK ASLI", "NOT GENUINE"), "revoked": a.t("DICABUT", "REVOKED"),
 		"unknown": a.t("TIDAK DIKENAL", "UNKNOWN"),
 	}[v.Result]
-	err := a.facts(v, a.t("Hasil", "Result"), words, a.t("Sebab", "Why"), a.said(v.Why), a.t("Nomor", "Number"), v.Number, a.t("Tanggal", "Date"), v.Date,
+	err := a.facts(v, a.t("Hasil", "Result"), words, a.t("Sebab", "Why"), a.translate(v.Why), a.t("Nomor", "Number"), v.Number, a.t("Tanggal", "Date"), v.Date,
 		a.t("Dari", "From"), string(v.From), a.t("Kepada", "To"), v.To, a.t("Kode", "Code"), v.Code, a.t("Digantikan oleh", "Replaced by"), v.Replaced,
 		a.t("Isi berkas", "Words of the file"), yesNo(v.File, a.t("ikut diperiksa", "compared too"), ""))
 	if err != nil || v.Result == "genuine" {
@@ -128,8 +128,8 @@ func (a *app) tellVerdict(v node.LetterVerdict) error {
 	return &failure{code: exitFailed}
 }
 
-// said is what the node wrote in English, in the language of the terminal.
-func (a *app) said(english string) string { return node.Words(a.lang, english) }
+// translate is what the node wrote in English, in the language of the terminal.
+func (a *app) translate(english string) string { return node.Words(a.lang, english) }
 
 func (a *app) letterRoster() *cobra.Command {
 	return &cobra.Command{

@@ -36,11 +36,13 @@ func (a *app) memberList() *cobra.Command {
 			var rows [][]string
 			for _, m := range l.Items {
 				rows = append(rows, []string{
-					m.Code, a.code(m.Standing), a.part(m), yesNo(m.Reachable, a.t("terhubung", "connected"), a.t("tak terdengar", "not heard")),
+					m.Code, a.code(m.Standing), a.raftRole(m), yesNo(m.Reachable, a.t("terhubung", "connected"), a.t("tak terdengar", "not heard")),
 					ifPositive(m.Applied), m.Address, yesNo(m.Needed > 0, fmt.Sprintf("%d/%d", m.Approvals, m.Needed), ""), m.Version,
 				})
 			}
-			columns := a.columns("BALAI|KEADAAN|PERAN|HUBUNGAN|PERISTIWA|ALAMAT|SETUJU|VERSI", "BALAI|STANDING|PART|LINK|EVENT|ADDRESS|APPROVED|VERSION")
+			columns := a.columns(
+				"BALAI|KEADAAN|PERAN|HUBUNGAN|PERISTIWA|ALAMAT|SETUJU|VERSI",
+				"BALAI|STANDING|PART|LINK|EVENT|ADDRESS|APPROVED|VERSION")
 			err = a.show(l, columns, rows)
 			if err != nil || a.output == "json" {
 				return err
@@ -53,7 +55,7 @@ func (a *app) memberList() *cobra.Command {
 	}
 }
 
-func (a *app) part(m client.Member) string {
+func (a *app) raftRole(m client.Member) string {
 	switch {
 	case m.Leader:
 		return a.t("pemimpin", "leader")
@@ -76,7 +78,7 @@ func (a *app) memberShow() *cobra.Command {
 			for _, m := range l.Items {
 				all = append(all, m.Code)
 				if m.Code == args[0] {
-					return a.facts(m, "Balai", m.Code, a.t("Keadaan", "Standing"), a.code(m.Standing), a.t("Peran", "Part"), a.part(m),
+					return a.facts(m, "Balai", m.Code, a.t("Keadaan", "Standing"), a.code(m.Standing), a.t("Peran", "Part"), a.raftRole(m),
 						a.t("Alamat", "Address"), m.Address, a.t("Versi program", "Program version"), m.Version, a.t("Sejak", "Since"), when(m.Since), a.t("Sampai", "Until"), when(m.Until),
 						a.t("Terakhir terdengar", "Last heard"), when(m.Heard), a.t("Kunci", "Key"), m.Key)
 				}

@@ -173,7 +173,7 @@ func (a *app) leaveVerb() *cobra.Command {
 				return err
 			}
 			if len(m.Stays) > 0 {
-				return &failure{code: exitFailed, words: a.t("belum dapat keluar: ", "cannot leave yet: ") + a.stays(m.Stays)}
+				return &failure{code: exitFailed, words: a.t("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m.Stays)}
 			}
 			if dry {
 				a.tell("%s", a.t("Dapat keluar. Tidak ada yang diubah.", "It can leave. Nothing was changed."))
@@ -195,8 +195,8 @@ func (a *app) leaveVerb() *cobra.Command {
 	return cmd
 }
 
-// stays says what keeps a balai in the federation, and what to do about it.
-func (a *app) stays(why []string) string {
+// reasonsToStay says what keeps a balai in the federation, and what to do about it.
+func (a *app) reasonsToStay(why []string) string {
 	words := map[string]string{
 		"cases":    a.t("ia memegang kasus (serasi handoff offer)", "it answers for cases (serasi handoff offer)"),
 		"files":    a.t("ada kasus terbuka di sini: serahkan atau akhiri (serasi case list --state open)", "cases are open here: hand them on or end them (serasi case list --state open)"),

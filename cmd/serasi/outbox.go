@@ -24,7 +24,9 @@ func (a *app) outboxVerb() *cobra.Command {
 					when(q.Created), q.Act, q.To, q.State, cmp.Or(q.Reason, q.Waits), number(q.Tries), prefix(q.Handoff, 8),
 				})
 			}
-			columns := a.columns("DIBUAT|LANGKAH|KE|KEADAAN|SEBAB|COBA|SERAH TERIMA", "MADE|ACT|TO|STATE|WHY|TRIES|HANDOFF")
+			columns := a.columns(
+				"DIBUAT|LANGKAH|KE|KEADAAN|SEBAB|COBA|SERAH TERIMA",
+				"MADE|ACT|TO|STATE|WHY|TRIES|HANDOFF")
 			return a.showPage(p, p.Next, columns, rows)
 		}),
 	}

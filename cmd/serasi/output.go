@@ -26,7 +26,7 @@ func (a *app) tellUnchanged() { a.tell("%s", a.t("Tidak ada yang diubah.", "Noth
 // next names the command that usually follows.
 func (a *app) next(words ...string) {
 	if words[0] == "run" && ofPackage(a.dir) && os.Getenv("CREDENTIALS_DIRECTORY") != "" {
-		return // who called this verb starts the node
+		return // whoever called this verb starts the node
 	}
 	a.tell("%s %s", a.paint(dim, a.t("Berikutnya:", "Next:")), a.command(words...))
 }
@@ -58,12 +58,12 @@ func (a *app) show(v any, head []string, rows [][]string) error {
 
 // showPage is show for one page of a list. It also says how to get the next page.
 func (a *app) showPage(page any, next string, head []string, rows [][]string) error {
-	defer a.more(next)
+	defer a.tellNextPage(next)
 	return a.show(page, head, rows)
 }
 
-// more says how to get the next page.
-func (a *app) more(cursor string) {
+// tellNextPage says how to get the next page.
+func (a *app) tellNextPage(cursor string) {
 	if cursor != "" {
 		a.tell(a.t("Masih ada: tambahkan --cursor %s", "There is more: add --cursor %s"), cursor)
 	}

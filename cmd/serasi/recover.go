@@ -10,15 +10,15 @@ import (
 	"serasi/node"
 )
 
-// rescue is what recover is told.
-type rescue struct {
+// recoverFlags is what recover is told.
+type recoverFlags struct {
 	officers, passes, signatures []string
 	motionOut                    string
 	dry                          bool
 }
 
 func (a *app) recoverVerb() *cobra.Command {
-	var in rescue
+	var in recoverFlags
 	cmd := &cobra.Command{
 		Use: "recover", Args: cobra.NoArgs,
 		Short: a.t("Mayoritas pemilih hilang: mulai lagi dari simpul ini, dengan k petugas", "Most voters are lost: begin again from this node, with k officers"),
@@ -39,8 +39,8 @@ func (a *app) recoverVerb() *cobra.Command {
 	return cmd
 }
 
-func (a *app) recover(cmd *cobra.Command, in rescue) error {
-	cfg, err := a.stored(cmd)
+func (a *app) recover(cmd *cobra.Command, in recoverFlags) error {
+	cfg, err := a.storedConfig(cmd)
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (a *app) recover(cmd *cobra.Command, in rescue) error {
 		a.next("recover", "--officer", "FILE")
 		return nil
 	}
-	signatures, err := a.gather(plan.Motion, in)
+	signatures, err := a.gatherSignatures(plan.Motion, in)
 	if err != nil {
 		return err
 	}
@@ -78,8 +78,8 @@ func (a *app) recover(cmd *cobra.Command, in rescue) error {
 	return nil
 }
 
-// gather collects the officers' signatures, from keys at hand and from files.
-func (a *app) gather(m node.Motion, in rescue) (all []node.Signature, err error) {
+// gatherSignatures collects the officers' signatures, from keys at hand and from files.
+func (a *app) gatherSignatures(m node.Motion, in recoverFlags) (all []node.Signature, err error) {
 	for i, path := range in.officers {
 		pass := ""
 		if len(in.passes) > 0 {
@@ -152,10 +152,10 @@ func (a *app) showRecovery(p node.Recovery) error {
 	}
 	a.tell("%s", a.t("Rujukan yang belum selesai. Langkah terakhirnya mungkin hanya ada di simpul yang hilang; tanyakan kepada kedua balai:",
 		"Handoffs that are not over. Their last step may be only at nodes that are lost; ask both balai:"))
-	return a.affected(p.Handoffs)
+	return a.showAffected(p.Handoffs)
 }
 
-func (a *app) affected(list []node.Affected) error {
+func (a *app) showAffected(list []node.Affected) error {
 	var rows [][]string
 	for _, h := range list {
 		rows = append(rows, []string{h.ID[:8], h.Kind, h.From + " > " + h.To, h.Stage})
@@ -170,7 +170,7 @@ func (a *app) rejoinVerb() *cobra.Command {
 		Use: "rejoin", Args: cobra.NoArgs,
 		Short: a.t("Kembali ke federasi sebagai inkarnasi baru; semua kasus tetap", "Return to the federation as a new incarnation; all cases stay"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			cfg, err := a.stored(cmd)
+			cfg, err := a.storedConfig(cmd)
 			if err != nil {
 				return err
 			}
@@ -191,7 +191,7 @@ func (a *app) rejoinVerb() *cobra.Command {
 			if len(plan.Lost) > 0 && a.output != "json" {
 				a.tell("%s", a.paint(amber, a.t("Rujukan ini maju sesudah itu, dan federasi belum mengetahuinya. Simpul ini memberitahukannya saat kembali; yang tidak diterima lagi diberi tanda:",
 					"These handoffs went on after it, and the federation does not know yet. This node tells it when it returns; what is not taken any more is marked:")))
-				if err := a.affected(plan.Lost); err != nil {
+				if err := a.showAffected(plan.Lost); err != nil {
 					return err
 				}
 			}
@@ -221,8 +221,8 @@ func (a *app) rejoinVerb() *cobra.Command {
 	return cmd
 }
 
-// stored is the configuration of the node in the data folder.
-func (a *app) stored(cmd *cobra.Command) (node.Config, error) {
+// storedConfig is the configuration of the node in the data folder.
+func (a *app) storedConfig(cmd *cobra.Command) (node.Config, error) {
 	s, err := a.loaded(cmd)
 	if err != nil {
 		return node.Config{}, err

@@ -41,7 +41,7 @@ func (a *app) serve(ctx context.Context, cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if now.Key == "" || a.empty() == nil { // where anything written would keep a node from being made
+	if now.Key == "" || a.checkEmptyFolder() == nil { // where anything written would keep a node from being made
 		return usage("--key", "%s", a.t("folder ini belum berisi simpul: serasi init, atau serasi join", "this folder holds no node yet: serasi init, or serasi join"))
 	}
 	if a.goesOn && now.From("log-level") == "" {

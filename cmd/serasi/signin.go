@@ -22,8 +22,8 @@ func (a *app) loginFlags(cmd *cobra.Command, l *login) {
 	f.StringVar(&l.code, "code", "", a.t("kode sekali pakai, bila akun memakainya", "one-time code, if the account has one"))
 }
 
-// prove asks for the login if it is missing, and returns the password.
-func (a *app) prove(l *login) (string, error) {
+// askPassword asks for the login if it is missing, and returns the password.
+func (a *app) askPassword(l *login) (string, error) {
 	if err := a.need(&l.name, "login", a.t("Nama akun", "Login")); err != nil {
 		return "", err
 	}
@@ -39,7 +39,7 @@ func (a *app) signInVerb() *cobra.Command {
 		Use: "sign-in", Aliases: []string{"masuk"}, Args: cobra.NoArgs,
 		Short: a.t("Masuk; token sehari disimpan di folder data", "Sign in; a token for a day is kept in the data folder"),
 		RunE: a.asGuest(func(ctx context.Context, c *client.Client, _ []string) error {
-			password, err := a.prove(&l)
+			password, err := a.askPassword(&l)
 			if err != nil {
 				return err
 			}
@@ -52,7 +52,7 @@ func (a *app) signInVerb() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.keep(t, cmp.Or(out, a.file("token")))
+			return a.saveToken(t, cmp.Or(out, a.file("token")))
 		}),
 	}
 	a.loginFlags(cmd, &l)
@@ -61,8 +61,8 @@ func (a *app) signInVerb() *cobra.Command {
 	return cmd
 }
 
-// keep writes a token where only its owner reads it.
-func (a *app) keep(t client.Issued, path string) error {
+// saveToken writes a token where only its owner reads it.
+func (a *app) saveToken(t client.Issued, path string) error {
 	if err := writeFile(path, []byte(t.Token+"\n"), 0o600); err != nil {
 		return usage("--out", "%s", reason(err))
 	}
@@ -91,7 +91,7 @@ func (a *app) tokenNew() *cobra.Command {
 			return a.need(&out, "out", a.t("Berkas token", "File of the token"))
 		},
 		RunE: a.asGuest(func(ctx context.Context, c *client.Client, _ []string) (err error) {
-			if in.Password, err = a.prove(&l); err != nil {
+			if in.Password, err = a.askPassword(&l); err != nil {
 				return err
 			}
 			in.Login, in.Code, in.Scopes = l.name, l.code, strings.Split(scopes, ",")
@@ -99,7 +99,7 @@ func (a *app) tokenNew() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.keep(t, out)
+			return a.saveToken(t, out)
 		}),
 	}
 	a.loginFlags(cmd, &l)
@@ -176,7 +176,7 @@ func (a *app) firstAdminVerb() *cobra.Command {
 			}
 			a.tell(a.t("Di peramban (berlaku satu kali, sampai %s): %s", "In a browser (good once, until %s): %s"), clock(l.Expires), a.paint(bold, l.Address))
 			a.tell("%s", a.t("Atau di sini:", "Or here:"))
-			return a.take(cmd.Context(), c, l.Code, in)
+			return a.claimAccount(cmd.Context(), c, l.Code, in)
 		},
 	}
 	f := cmd.Flags()

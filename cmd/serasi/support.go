@@ -50,22 +50,22 @@ func (a *app) supportVerb() *cobra.Command {
 	return cmd
 }
 
-// enclosure is one file of a bundle.
-type enclosure struct {
+// bundleFile is one file of a bundle.
+type bundleFile struct {
 	name string
 	body []byte
 }
 
 // supportParts asks the node for all that helps to help. A node that does not
 // answer leaves what can be seen from outside.
-func (a *app) supportParts(cmd *cobra.Command) ([]enclosure, error) {
-	parts := []enclosure{{"version.txt", []byte(version + "\n")}}
+func (a *app) supportParts(cmd *cobra.Command) ([]bundleFile, error) {
+	parts := []bundleFile{{"version.txt", []byte(version + "\n")}}
 	if own, err := a.settingsPart(cmd); err == nil {
 		parts = append(parts, own)
 	}
 	c, err := a.reader()
 	if err == nil {
-		var more []enclosure
+		var more []bundleFile
 		if more, err = nodeAnswers(cmd.Context(), c); err == nil {
 			return append(parts, more...), nil
 		}
@@ -76,11 +76,11 @@ func (a *app) supportParts(cmd *cobra.Command) ([]enclosure, error) {
 	}
 	a.tell("%s", f.Error())
 	found, err := json.MarshalIndent(node.Diagnose(node.Config{Dir: a.dir, Version: version}, ""), "", "  ")
-	return append(parts, enclosure{"health.json", found}), err
+	return append(parts, bundleFile{"health.json", found}), err
 }
 
 // nodeAnswers returns the answers that belong in a bundle, as the node wrote them.
-func nodeAnswers(ctx context.Context, c *client.Client) (parts []enclosure, err error) {
+func nodeAnswers(ctx context.Context, c *client.Client) (parts []bundleFile, err error) {
 	for _, p := range []struct{ name, path string }{
 		{"health.json", client.Prefix + "/health"},
 		{"status.json", client.Prefix + "/node/status"},
@@ -101,7 +101,7 @@ func nodeAnswers(ctx context.Context, c *client.Client) (parts []enclosure, err 
 				return nil, fmt.Errorf("%s: %w", p.path, err)
 			}
 		}
-		parts = append(parts, enclosure{p.name, body})
+		parts = append(parts, bundleFile{p.name, body})
 	}
 	return parts, nil
 }
@@ -117,10 +117,10 @@ func without(object []byte, field string) ([]byte, error) {
 }
 
 // settingsPart is how the node is set, without where its secrets lie.
-func (a *app) settingsPart(cmd *cobra.Command) (enclosure, error) {
+func (a *app) settingsPart(cmd *cobra.Command) (bundleFile, error) {
 	c, err := a.loaded(cmd)
 	if err != nil {
-		return enclosure{}, err
+		return bundleFile{}, err
 	}
 	shown := map[string]string{}
 	for _, k := range settings.Keys() {
@@ -131,11 +131,11 @@ func (a *app) settingsPart(cmd *cobra.Command) (enclosure, error) {
 		shown[k.Name] = v
 	}
 	body, err := json.MarshalIndent(shown, "", "  ")
-	return enclosure{"settings.json", body}, err
+	return bundleFile{"settings.json", body}, err
 }
 
 // writeZip writes parts to a file that is whole or not there.
-func writeZip(name string, parts []enclosure) (err error) {
+func writeZip(name string, parts []bundleFile) (err error) {
 	f, err := os.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err != nil {
 		return usage("--out", "%s", reason(err))

@@ -39,6 +39,6 @@ func (a *app) showErrands(page node.Errands, err error) error {
 	if page.Partial {
 		a.tell("%s", a.t("Sebagian simpanan tidak dapat dibaca: mungkin ada lagi yang menunggu.", "A part of what is stored could not be read: more may wait."))
 	}
-	a.more(page.Next)
+	a.tellNextPage(page.Next)
 	return err
 }

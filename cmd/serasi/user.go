@@ -102,7 +102,7 @@ func (a *app) invitePerson(ctx context.Context, c *client.Client, u client.User,
 	}
 	if here {
 		a.tell(a.t("Sekarang %s yang mengetik.", "Now it is %s who types."), u.Name)
-		return a.take(ctx, c, l.Code, newAccount{stepUp: stepUp})
+		return a.claimAccount(ctx, c, l.Code, newAccount{stepUp: stepUp})
 	}
 	a.tell(a.t("Berikan tautan ini kepada %s saja.", "Give this link to %s and nobody else."), u.Name)
 	return a.showLink(l)
@@ -160,7 +160,7 @@ func (a *app) userPassword() *cobra.Command {
 				return yesNo(field == "body.old", "--old-password-file", a.passwordFlag(field))
 			}
 			var body client.SetPasswordInput
-			id, err := a.whose(ctx, c, args)
+			id, err := a.accountID(ctx, c, args)
 			if err != nil {
 				return err
 			}
@@ -191,8 +191,8 @@ func (a *app) userPassword() *cobra.Command {
 	return cmd
 }
 
-// whose is the id of the account an argument names, or one's own.
-func (a *app) whose(ctx context.Context, c *client.Client, args []string) (string, error) {
+// accountID is the id of the account an argument names, or one's own.
+func (a *app) accountID(ctx context.Context, c *client.Client, args []string) (string, error) {
 	if len(args) > 0 {
 		u, err := a.account(ctx, c, args[0])
 		return u.ID, err

@@ -58,7 +58,7 @@ func (a *app) versionVerb() *cobra.Command {
 		Use: "version", Short: a.t("Versi program", "Version of the program"), Args: cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			if sbom {
-				return a.parts()
+				return a.writeSBOM()
 			}
 			ledger, store := node.KnownVersions()
 			v := struct {
@@ -77,31 +77,31 @@ func (a *app) versionVerb() *cobra.Command {
 	return cmd
 }
 
-// part is one component of the bill of materials.
-type part struct {
+// sbomComponent is one component of the bill of materials.
+type sbomComponent struct {
 	Type    string `json:"type"`
 	Name    string `json:"name"`
 	Version string `json:"version"`
 	PURL    string `json:"purl,omitempty"`
 }
 
-// parts writes what this program was built from, by what it carries itself: not
+// writeSBOM writes what this program was built from, by what it carries itself: not
 // what could be in it, but what is.
-func (a *app) parts() error {
+func (a *app) writeSBOM() error {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return errors.New("the program does not know its parts")
 	}
-	all := []part{{"library", "std", info.GoVersion, "pkg:golang/std@" + info.GoVersion}}
+	all := []sbomComponent{{"library", "std", info.GoVersion, "pkg:golang/std@" + info.GoVersion}}
 	for _, m := range info.Deps {
 		if m.Replace != nil {
 			m = m.Replace
 		}
-		all = append(all, part{"library", m.Path, m.Version, "pkg:golang/" + m.Path + "@" + m.Version})
+		all = append(all, sbomComponent{"library", m.Path, m.Version, "pkg:golang/" + m.Path + "@" + m.Version})
 	}
 	return writeJSON(a.stdout, map[string]any{
 		"bomFormat": "CycloneDX", "specVersion": "1.5", "version": 1,
-		"metadata":   map[string]any{"component": part{"application", "serasi", version, ""}},
+		"metadata":   map[string]any{"component": sbomComponent{"application", "serasi", version, ""}},
 		"components": all,
 	})
 }

@@ -49,7 +49,7 @@ func (a *app) decide(ctx context.Context, m client.Matter, v vote) error {
 		return a.handOut(motion, v)
 	}
 	if motion.Act == "activate" {
-		err = a.compare(motion, v)
+		err = a.compareFingerprint(motion, v)
 	} else {
 		err = a.confirm(cmp.Or(m.Code, m.Act), a.warning(motion))
 	}
@@ -138,7 +138,8 @@ func (a *app) handIn(ctx context.Context, c *client.Client, m node.Motion, sig n
 	if err != nil {
 		return err
 	}
-	d, err := c.SignMotion(ctx, client.SignMotionInput{Act: m.Act, Code: string(m.Code), Terms: terms, Signature: client.Signature(sig)})
+	in := client.SignMotionInput{Act: m.Act, Code: string(m.Code), Terms: terms, Signature: client.Signature(sig)}
+	d, err := c.SignMotion(ctx, in)
 	if err != nil {
 		return err
 	}
