@@ -196,10 +196,9 @@ func readDemo(t *testing.T, dir string) (f demoFile) {
 	return f
 }
 
-// nothingThere are the pages that stay empty for a role, whatever happens:
-// the IT has no errands on a good day, and the front desk may not
-// read the cases that tasks are about.
-var nothingThere = map[string]string{"admin": "/", "loket": "/tugas"}
+// nothingThere are the pages that stay empty for a role, whatever happens: the front desk
+// may not read the cases that tasks are about.
+var nothingThere = map[string]string{"loket": "/tugas"}
 
 // lookAround opens every page of the menu at the first balai as everybody, with
 // one browser for each, which is signed in at all others too.
@@ -233,7 +232,7 @@ func lookAround(t *testing.T, f demoFile) {
 		}
 		home := f.Nodes[0].URL
 		first := open(http.MethodGet, home+"/", nil)
-		if waits := strings.Count(first, "<h3>"); nothingThere[login] != "/" && (waits < 2 || waits > 6) {
+		if waits := strings.Count(first, "<h3>"); waits < 2 || waits > 6 {
 			t.Errorf("%d things wait for %s:\n%s", waits, login, regexp.MustCompile(`(?s)<h3>.*?</h3>`).FindAllString(first, -1))
 		}
 		_, menu, _ := strings.Cut(first, "<nav")
