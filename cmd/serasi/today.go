@@ -37,7 +37,9 @@ func (a *app) showErrands(page node.Errands, err error) error {
 	}
 	err = a.show(page, a.columns("MENDESAK|BATAS|APA|TENTANG", "URGENT|DUE|WHAT|ABOUT"), rows)
 	if page.Partial {
-		a.tell("%s", a.t("Sebagian simpanan tidak dapat dibaca: mungkin ada lagi yang menunggu.", "A part of what is stored could not be read: more may wait."))
+		a.tell("%s", a.t(
+			"Daftar ini belum lengkap: cakupan token menyembunyikan sebagian, atau sebagian simpanan tidak terbaca.",
+			"This list is not complete: the scopes of the token hide a part, or a part of what is stored could not be read."))
 	}
 	a.tellNextPage(page.Next)
 	return err
