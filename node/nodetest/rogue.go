@@ -178,7 +178,7 @@ func (c *Cluster) open(r *Rogue, self link.Identity) {
 
 // read replays the stolen snapshot.
 func (r *Rogue) read() {
-	rows := shelf{}
+	rows := memoryLedger{}
 	replay := ledger.Replay{Federation: r.realm, Update: func(f func(ledger.KV) error) error { return f(rows) }}
 	if _, err := replay.Read(bytes.NewReader(r.history)); err != nil {
 		r.t.Fatal(err)
