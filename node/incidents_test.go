@@ -350,15 +350,19 @@ var federated = []incident{
 		name: "most voters tell another history", told: []string{"ledger.diverged"}, hides: []string{"peer.odd"},
 		happens: func(s *scene) {
 			s.at = s.Of("SRK")
-			now, err := s.at.Status()
-			if err != nil {
-				s.t.Fatal(err)
+			// A node ignores a claim about an older event than the peer has named before. Events
+			// of the last incident may still arrive, so the lie is always about the newest.
+			lie := func() federation.Position {
+				now, _ := s.at.Status() // without an answer, the next beat asks again
+				return federation.Position{Event: now.Ledger.Index, Hash8: [8]byte{1, 2, 3}}
 			}
-			s.Of("MGL").WaitWritten()
-			s.Of("GWA").WaitWritten()
-			lie := federation.Position{Event: now.Ledger.Index, Hash8: [8]byte{1, 2, 3}}
 			for _, code := range []string{"MGL", "GWA"} {
 				fallen := s.Of(code)
+				fallen.WaitWritten()
+				s.WaitFor("SRK to have all events of "+code, func() bool {
+					theirs, err := fallen.Status()
+					return err == nil && theirs.Ledger.Index <= lie().Event
+				})
 				hush := fallen.Fall().Gossip(lie)
 				if code == "MGL" { // one liar is odd, and that is all that becomes of it
 					s.sees(s.at, []string{"peer.odd"}, nil)

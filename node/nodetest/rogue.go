@@ -219,11 +219,11 @@ func (r *Rogue) Propose(ctx context.Context, to string, proposal []byte) (ledger
 
 // Gossip says in gossip that the rogue stands at a position, as a balai does,
 // until what it returns is called.
-func (r *Rogue) Gossip(at federation.Position) (hush func()) {
+func (r *Rogue) Gossip(at func() federation.Position) (hush func()) {
 	timing, _ := federation.LAN.Timing()
 	timing.Beat, timing.Spread, timing.Rejoin = 200*time.Millisecond, 200*time.Millisecond, 200*time.Millisecond
 	g, err := federation.Open(federation.Config{
-		Port: r.Port, Incarnation: r.life, Profile: federation.LAN, Timing: &timing, Position: func() federation.Position { return at },
+		Port: r.Port, Incarnation: r.life, Profile: federation.LAN, Timing: &timing, Position: at,
 		Sign: func(msg []byte) []byte { return ed25519.Sign(r.sign, msg) }, Verify: func(string, []byte, []byte) bool { return true },
 	})
 	if err != nil {
