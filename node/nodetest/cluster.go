@@ -10,13 +10,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -245,28 +243,6 @@ func (c *Cluster) tie(from, to *Balai) {
 	if cerr := f.Close(); err != nil || cerr != nil {
 		c.T.Fatal(err, cerr)
 	}
-}
-
-// given counts the ports that were given to nodes. The ports are the machine's,
-// so all tests of a process count together: none gets one that another test's
-// node, stopped at that moment, will want again.
-var given atomic.Int64
-
-// FreePort finds a port that a node can have again after a restart: one below
-// those that the system gives to connections by itself. Processes begin at
-// different places.
-func FreePort(t testing.TB) string {
-	t.Helper()
-	for range 1000 {
-		ln, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", 10_000+(int64(os.Getpid())*1009+given.Add(1))%20_000))
-		if err != nil {
-			continue // taken
-		}
-		defer func() { _ = ln.Close() }()
-		return ln.Addr().String()
-	}
-	t.Fatal("no port is free")
-	return ""
 }
 
 func (b *Balai) found() {
