@@ -23,17 +23,31 @@ import (
 // TestMain lets the scripts run this very program as serasi, and lets the demo
 // start it again for its nodes.
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"serasi": main})
+	testscript.Main(parallelSuite{m}, map[string]func(){"serasi": main})
+}
+
+// parallelSuite reads the flags of tests only if this process runs tests, and not serasi.
+type parallelSuite struct{ *testing.M }
+
+func (s parallelSuite) Run() int {
+	wait.Parallel(32) // TestScripts has its own limit
+	return s.M.Run()
 }
 
 // TestScripts runs the manual: each file tells one task from the first command
 // to the last, against real nodes in processes of their own.
 func TestScripts(t *testing.T) {
+	running := make(chan struct{}, 4) // more would starve the nodes of other packages
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/script",
 		Setup: func(e *testscript.Env) error {
+			if !strings.HasSuffix(e.WorkDir, "-bench") { // it waits for a minute, so it must not start last
+				running <- struct{}{}
+				e.Defer(func() { <-running })
+			}
 			e.Setenv("LANG", "en_US.UTF-8")
 			e.Setenv("TMPDIR", e.WorkDir)
+			e.Setenv("GOGC", os.Getenv("GOGC"))
 			e.Setenv("TZ", "Asia/Jakarta")
 			e.Values[trafficKey{}] = &traffic{}
 			return nil
@@ -43,7 +57,7 @@ func TestScripts(t *testing.T) {
 			"approve": approve, "before": before, "onetime": onetime, "traffic": keepTraffic, "disk": disk,
 		},
 		Condition: func(name string) (bool, error) {
-			proof := os.Getenv("PROOF") != "" // set by make proof, which tries what takes long, too
+			proof := wait.Proof()
 			switch name {
 			case "proof":
 				return proof, nil

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
@@ -38,11 +39,17 @@ var chromium struct {
 // TestMain fails if the tests together broke a promise on the federation that they
 // share.
 func TestMain(m *testing.M) {
+	wait.Parallel(4)
 	withBrowser(m)
 	if err := nodetest.EndShared(); err != nil {
 		panic(err)
 	}
 }
+
+// unusedFeatures of Chromium cost processor time and change nothing on a page: to keep
+// a page that was left, to prepare the next, and the browser's own controls.
+const unusedFeatures = "Translate,BackForwardCache,SpareRendererForSitePerProcess,RenderDocument," +
+	"InitialWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup"
 
 // withBrowser runs the tests while the browser does.
 func withBrowser(m *testing.M) {
@@ -60,8 +67,9 @@ func withBrowser(m *testing.M) {
 	alloc, stop := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.WindowSize(1280, 900), chromedp.Flag("accept-lang", "id,en"),
 		chromedp.Flag("force-color-profile", "srgb"), chromedp.WSURLReadTimeout(time.Minute),
-		// A page that was left is not kept, and none is made before it is asked for.
-		chromedp.Flag("disable-features", "Translate,BackForwardCache,SpareRendererForSitePerProcess"),
+		chromedp.Flag("disable-features", unusedFeatures), chromedp.Flag("enable-features", "NetworkServiceInProcess2"),
+		// No script runs long enough to repay an optimising compiler.
+		chromedp.Flag("js-flags", "--max-lazy --no-opt --no-maglev --no-flush-bytecode --min-semi-space-size=32"),
 		chromedp.Flag("disable-gpu", true), chromedp.Flag("disable-gpu-rasterization", true))...)
 	defer stop()
 	chromium.alloc = alloc
@@ -128,6 +136,7 @@ func open(t testing.TB, b *nodetest.Balai) *tab {
 	if err := chromedp.Do(ctx); err != nil {
 		t.Fatal(err)
 	}
+	ask(p, css.Disable, cdp.Empty{}) // the inspector would parse the style of each page again
 	ask(p, network.Enable, network.EnableParams{})
 	ask(p, log.Enable, cdp.Empty{})
 	ask(p, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})

@@ -213,9 +213,14 @@ func (p *tab) violations() []string { return p.breaches(nil) }
 func (p *tab) breaches(without []string) (all []string) {
 	p.t.Helper()
 	if !p.checker {
-		ask(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: axe, RunImmediately: new(true)})
+		ask(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
+			// To start axe-core costs more than to load a page, and many pages are only passed through.
+			Source:         "function startAxe() {\n" + axe + "\n}",
+			RunImmediately: new(true),
+		})
 		p.checker = true
 	}
+	p.must("void (window.axe || startAxe())", nil)
 	var found []struct {
 		ID, Help string
 		Nodes    []struct{ HTML, FailureSummary string }

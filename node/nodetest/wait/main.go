@@ -2,27 +2,26 @@ package wait
 
 import (
 	"flag"
+	"strconv"
 	"testing"
 	"time"
 
 	"go.uber.org/goleak"
 )
 
-// together is how many tests of a package run side by side if nobody says another
-// number: they wait far more than they work.
-const together = "12"
+// Parallel lets n tests run side by side, unless the command line names a number.
+// Go's default, one for each core, is too few for tests that mostly wait.
+func Parallel(n int) {
+	if err := flag.Set("test.parallel", strconv.Itoa(n)); err != nil {
+		panic(err)
+	}
+	flag.Parse()
+}
 
 // Main runs the tests of a package, for its TestMain, and panics if a goroutine
 // stays. Whatever else ends with the tests goes into end, and may fail.
 func Main(m *testing.M, end ...func() error) {
-	flag.Parse()
-	said := false
-	flag.Visit(func(f *flag.Flag) { said = said || f.Name == "test.parallel" })
-	if !said {
-		if err := flag.Set("test.parallel", together); err != nil {
-			panic(err)
-		}
-	}
+	Parallel(12)
 	failed := m.Run() != 0
 	for _, f := range end {
 		if err := f(); err != nil {
