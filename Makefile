@@ -8,6 +8,13 @@ VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo 
 LDFLAGS     := -s -w -X main.version=$(VERSION)
 DEMO        ?= demo-data
 
+# Go compiles a package anew for each set of flags. So the program, the tests, the tools
+# and whatever a test builds all get the same. The linker would drop the DWARF anyway.
+BUILDFLAGS  := -trimpath -gcflags=all=-dwarf=false
+export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS)
+export CGO_ENABLED := 0
+INSTALL     := GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
+
 .PHONY: dist install release nfpm linter demo test proof prove-races prove-deaths prove-doors prove-days prove-packages screenshots axe bench lint fuzz histories build golden generate fresh vuln clean
 
 ## demo: five balai on this machine, invented people, a real handoff; stays up until Ctrl-C
@@ -17,27 +24,29 @@ demo: build
 ## test: every package and every behaviour, once, built with the flags of the program.
 ## The last lines name what was not tried for want of a tool; Chromium is one that
 ## shows much (Debian: apt-get install chromium).
-## Whole nodes run by themselves: beside other tests they would measure who gets the
-## processor.
 ## RAPID_SEED=0 tries the properties with other dice each time; a gate answers the
 ## same twice.
 export RAPID_SEED ?= 1
 SUM     := gotestsum
 SUM_VER := v1.13.0
-SUMMED   = bin/$(SUM)-$(SUM_VER) --format pkgname --hide-summary skipped --jsonfile bin/$@.json $(AGAIN) --packages
-UNTRIED  = grep -oh 'not tried, for want of [^"\\]*' bin/$@.json | sort -u
+SUMMED   = GOGC=400 bin/$(SUM)-$(SUM_VER) --format pkgname --hide-summary skipped --jsonfile bin/$@.json $(AGAIN) --packages
+UNTRIED  = grep -oh 'not tried, for want of [^"\\]*' bin/$@*.json | sort -u
 ## A test that fails is tried once more by itself, for a browser may crash; the last
 ## lines tell of both tries. A data race is never tried again.
 AGAIN   := --rerun-fails=1 --rerun-fails-run-root-test --rerun-fails-abort-on-data-race
-PLAIN   := CGO_ENABLED=0
-ROOMS    = $$($(GO) list ./... | grep -vx serasi/node)
+## To cache a result, go would log and examine each file that hundreds of nodes open.
+TESTFLAGS := -vet=off -count=1 -timeout 20m
+DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
+QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node $(DOORS)))
+## Three packages run at a time: while one waits for a timer, another works. The doors
+## come afterwards: their many processes would starve the one that holds all whole nodes.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(PLAIN) $(SUMMED) serasi/node -- -trimpath -vet=off -timeout 15m; nodes=$$?; \
-	$(PLAIN) $(SUMMED) "$(ROOMS)" -- -trimpath -vet=off -timeout 15m; rooms=$$?; $(UNTRIED); exit $$((nodes + rooms))
+	@$(SUMMED) "serasi/node $(QUICK)" -- $(TESTFLAGS) -p 3; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):
 	mkdir -p bin
-	CGO_ENABLED=0 GOBIN=$(CURDIR)/bin $(GO) install -trimpath gotest.tools/gotestsum@$(SUM_VER)
+	$(INSTALL) gotest.tools/gotestsum@$(SUM_VER)
 	mv bin/$(SUM) $@
 
 ## proof: what a change must pass before it lands, after lint and test: deploy/guide/testing.md
@@ -46,28 +55,26 @@ proof: prove-races prove-deaths prove-doors prove-days prove-packages
 	$(MAKE) fuzz FUZZTIME=500x
 
 SWEEPS := ^(TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks)$$
-DOORS  := serasi/cmd/serasi serasi/node/e2e serasi/deploy
-QUICK   = $$($(GO) list ./... | grep -vxE 'serasi/(node|cmd/serasi|node/e2e|deploy)')
 prove-races prove-deaths prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
 prove-races: export PROOF = 1
 prove-races:
-	CGO_ENABLED=1 $(SUMMED) "$(QUICK)" -- -race -vet=off -timeout 15m -p 3
-	CGO_ENABLED=1 $(SUMMED) serasi/node -- -race -vet=off -timeout 20m -parallel 3 -skip '$(SWEEPS)|^TestHistories$$'
+	CGO_ENABLED=1 $(SUMMED) "$(QUICK)" -- -race $(TESTFLAGS) -p 3
+	CGO_ENABLED=1 $(SUMMED) serasi/node -- -race $(TESTFLAGS) -parallel 3 -skip '$(SWEEPS)|^TestHistories$$'
 
 ## prove-deaths: without the race detector, for they are many; node/handoff dies them with it
 prove-deaths: export PROOF = 1
 prove-deaths:
-	$(PLAIN) $(SUMMED) serasi/node -- -trimpath -vet=off -timeout 15m -parallel 4 -run '$(SWEEPS)'
+	$(SUMMED) serasi/node -- $(TESTFLAGS) -parallel 4 -run '$(SWEEPS)'
 
 ## prove-doors: other programs do most of the work here: a browser, nodes, a Debian
 prove-doors: export PROOF = 1
 prove-doors:
-	@$(PLAIN) $(SUMMED) '$(DOORS)' -- -trimpath -vet=off -timeout 20m -parallel 4; code=$$?; $(UNTRIED); exit $$code
+	@$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; code=$$?; $(UNTRIED); exit $$code
 
 DAYS ?= 2026-12-31T23:50+07:00 2028-02-29
 prove-days:
 	@set -e; for day in $(DAYS); do echo "as on $$day:"; \
-	  $(PLAIN) $(GO) run ./cmd/otherday $$day $(SUMMED) "$(QUICK)" -- -trimpath -vet=off -timeout 15m; done
+	  $(GO) run ./cmd/otherday $$day env $(SUMMED) "$(QUICK)" -- $(TESTFLAGS) -p 4; done
 
 prove-packages: bin/nfpm-$(NFPM_VER)
 	$(MAKE) -s dist ARCHES=amd64
@@ -91,7 +98,7 @@ bench: build
 	./bin/serasi bench search
 
 build:
-	CGO_ENABLED=0 $(GO) build -trimpath -ldflags '$(LDFLAGS)' -o bin/serasi ./cmd/serasi
+	$(GO) build -ldflags '$(LDFLAGS)' -o bin/serasi ./cmd/serasi
 
 ## install: the program for everybody on this machine
 PREFIX ?= /usr/local
@@ -110,21 +117,27 @@ lint: bin/$(LINT)-$(LINT_VER)
 linter: bin/$(LINT)-$(LINT_VER)
 bin/$(LINT)-$(LINT_VER):
 	mkdir -p bin
-	GOBIN=$(CURDIR)/bin $(GO) install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(LINT_VER)
+	$(INSTALL) github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(LINT_VER)
 	mv bin/$(LINT) $@
 
 ## histories: one random history of five nodes after the other, for HISTORY; SEED=N
 ## repeats one
 HISTORY ?= 1h
 histories:
-	HISTORY=$(HISTORY) $(PLAIN) $(GO) test -trimpath -count 1 -timeout 25h -v -run '^TestHistories$$' ./node
+	HISTORY=$(HISTORY) $(GO) test -count 1 -timeout 25h -v -run '^TestHistories$$' ./node
 
-## fuzz: every fuzz target for FUZZTIME each
+## fuzz: every fuzz target for FUZZTIME each; a package is linked once for all its targets
 FUZZTIME ?= 10s
 fuzz:
 	@set -e; for pkg in $$($(GO) list ./...); do \
-	  for f in $$($(GO) test -list '^Fuzz' $$pkg | grep '^Fuzz' || true); do \
-	    echo "fuzz $$pkg $$f"; $(GO) test -run '^$$' -fuzz "^$$f\$$" -fuzztime $(FUZZTIME) $$pkg; \
+	  dir=.$${pkg#$$($(GO) list -m)}; \
+	  grep -qs '^func Fuzz' $$dir/*_test.go || continue; \
+	  $(GO) test -c -vet=off -ldflags=-s -fuzz . -o bin/fuzz.test $$pkg; \
+	  targets=$$(bin/fuzz.test -test.list '^Fuzz'); \
+	  for f in $$targets; do \
+	    echo "fuzz $$pkg $$f"; \
+	    (cd $$dir && "$(CURDIR)/bin/fuzz.test" -test.run '^$$' -test.fuzz "^$$f\$$" -test.fuzztime $(FUZZTIME) \
+	      -test.fuzzcachedir "$$($(GO) env GOCACHE)/fuzz/$$pkg"); \
 	  done; done
 
 ## golden: keep a folder that this program wrote, which every later one must open
@@ -143,7 +156,7 @@ fresh: generate
 ## It is built first: go run hides its exit code, which tells findings from faults.
 VULN_VER := v1.1.4
 vuln:
-	@GOBIN=$(CURDIR)/bin $(GO) install golang.org/x/vuln/cmd/govulncheck@$(VULN_VER) || { echo "vulnerability scan skipped: its program cannot be fetched here"; exit 0; }; \
+	@$(INSTALL) golang.org/x/vuln/cmd/govulncheck@$(VULN_VER) || { echo "vulnerability scan skipped: its program cannot be fetched here"; exit 0; }; \
 	bin/govulncheck ./...; code=$$?; [ $$code -ne 3 ] || exit 1; \
 	[ $$code -eq 0 ] || echo "vulnerability scan skipped: its database cannot be reached here"
 
@@ -158,15 +171,15 @@ DEB_VERSION := 0.$(shell TZ=UTC git log -1 --date=format-local:%Y%m%d.%H%M --for
 dist: bin/nfpm-$(NFPM_VER)
 	rm -rf bin/dist && mkdir -p bin/dist
 	@set -e; for arch in $(ARCHES); do \
-	  CGO_ENABLED=0 GOOS=linux GOARCH=$$arch $(GO) build -trimpath -buildvcs=false -ldflags '$(LDFLAGS) -X main.installed=yes -buildid=' -o bin/dist/serasi-linux-$$arch ./cmd/serasi; \
+	  GOOS=linux GOARCH=$$arch $(GO) build -buildvcs=false -ldflags '$(LDFLAGS) -X main.installed=yes -buildid=' -o bin/dist/serasi-linux-$$arch ./cmd/serasi; \
 	  ARCH=$$arch DEB_VERSION=$(DEB_VERSION) SOURCE_DATE_EPOCH=$(EPOCH) bin/nfpm-$(NFPM_VER) package -f deploy/debian/nfpm.yaml -p deb -t bin/dist/; \
 	done
-	CGO_ENABLED=0 $(GO) run -trimpath -buildvcs=false ./cmd/serasi version --sbom >bin/dist/serasi.cdx.json
+	$(GO) run -buildvcs=false ./cmd/serasi version --sbom >bin/dist/serasi.cdx.json
 	cd bin/dist && sha256sum * >SHA256SUMS
 	@cat bin/dist/SHA256SUMS
 
 nfpm: bin/nfpm-$(NFPM_VER)
 bin/nfpm-$(NFPM_VER):
 	mkdir -p bin
-	GOFLAGS= GOBIN=$(CURDIR)/bin $(GO) install github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VER)
+	$(INSTALL) github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VER)
 	mv bin/nfpm $@

@@ -30,7 +30,7 @@ func TestGoInstallFromAnAddress(t *testing.T) {
 			"GIT_CONFIG_KEY_0=url.file://"+repository+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+strings.TrimSuffix(module, ".git"),
 			// A cache of its own: the next commit has the same version, and nothing is left behind.
 			"GOMODCACHE="+filepath.Join(filepath.Dir(repository), "modules"), "GOPROXY=file://"+filepath.Join(strings.TrimSpace(string(cache)), "cache", "download"),
-			"GOSUMDB=off", "GOPRIVATE=example.test", "GOFLAGS=-mod=mod -trimpath -modcacherw", "CGO_ENABLED=0",
+			"GOSUMDB=off", "GOPRIVATE=example.test", "GOFLAGS="+os.Getenv("GOFLAGS")+" -mod=mod -trimpath -modcacherw", "CGO_ENABLED=0",
 			"GOBIN="+filepath.Dir(repository))
 		out, err := cmd.CombinedOutput()
 		if err != nil {
@@ -39,7 +39,7 @@ func TestGoInstallFromAnAddress(t *testing.T) {
 		return strings.TrimSpace(string(out))
 	}
 	if err := exec.Command("git", "rev-parse", "--git-dir").Run(); err != nil {
-		t.Skip("not tried: the release branch, for this is no checkout of a git repository")
+		t.Skip("not tried, for want of a git checkout: the release branch")
 	}
 	top := in(".", "git", "rev-parse", "--show-toplevel")
 	in(".", "git", "clone", "--quiet", "--shared", top, repository)
