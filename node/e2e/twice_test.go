@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"serasi/node/casework"
@@ -82,6 +83,11 @@ func TestEveryFormCountsOnce(t *testing.T) {
 				}
 				var first, second sent
 				p.must("ready["+quote(n)+"].send()", &first)
+				// An import that runs, or is undone, goes on writing to the audit trail.
+				rest, isImport := strings.CutPrefix(form.To, "/impor/")
+				if id, act, _ := strings.Cut(rest, "/"); isImport && first.Led && act != "buang" {
+					w.srk.Imported(casework.ImportID(id))
+				}
 				before := done(w.srk, who)
 				p.must("ready["+quote(n)+"].send()", &second)
 				if !first.Led {
