@@ -2,11 +2,10 @@ package nodetest
 
 import (
 	"bytes"
-	"fmt"
-	"net/http"
 	"os"
 
 	"serasi/node"
+	"serasi/node/client"
 	"serasi/node/vault"
 )
 
@@ -78,8 +77,7 @@ func (b *Balai) Backup() Saved {
 	papers := b.c.acknowledged()
 	var file []byte
 	b.byTwo(func(admin string) error {
-		body := bytes.NewBufferString(fmt.Sprintf("{%q:%q}", "recipient", recipient))
-		file, err = b.send(admin, http.MethodPost, "/node/backup", body, "application/json")
+		file, err = client.ReadAll(b.As(admin).Backup(b.c.T.Context(), client.BackupInput{Recipient: recipient}))
 		return err
 	})
 	return Saved{file: file, identity: identity, papers: papers}

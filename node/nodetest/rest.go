@@ -75,12 +75,6 @@ func (b *Balai) Must(login, method, path string, in, out any) {
 	}
 }
 
-// send is Do with a body that is JSON already, and the whole answer.
-func (b *Balai) send(login, method, path string, body *bytes.Buffer, _ string) ([]byte, error) {
-	r := client.Request{Method: method, Path: client.Prefix + path, Body: json.RawMessage(body.Bytes())}
-	return client.ReadAll(b.As(login).Stream(background, r))
-}
-
 // require ends the test if a call failed.
 func (b *Balai) require(what string, err error) {
 	b.c.T.Helper()
