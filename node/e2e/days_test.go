@@ -48,7 +48,7 @@ func TestDaysOfEachRole(t *testing.T) {
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	for _, b := range c.Balai {
-		b.Hire("asing", casework.Worker)
+		b.HireConfirmed("asing")
 		b.Hire("auditor", casework.Auditor)
 	}
 	srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
