@@ -4,15 +4,15 @@ import (
 	"context"
 	"time"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/store"
+	"serasi/node/waits"
 )
 
 // inboxNews tells open pages when the number of waiting handoffs changes.
 type inboxNews struct {
 	db    *store.DB
-	cases *caseload.Cases
+	waits *waits.Index
 }
 
 // newsEvery is how often Watch counts.
@@ -21,7 +21,7 @@ const newsEvery = 3 * time.Second
 // Now returns the number of waiting handoffs. Its mark is that number plus one, so
 // that an empty inbox differs from no mark.
 func (n inboxNews) Now(ctx context.Context, by casework.Actor) (casework.News, error) {
-	inbox, err := n.cases.Waits().Inbox(ctx, by)
+	inbox, err := n.waits.Inbox(ctx, by)
 	return casework.News{Mark: uint64(inbox) + 1, Inbox: inbox}, err
 }
 

@@ -28,6 +28,7 @@ import (
 	"serasi/node/report"
 	"serasi/node/search"
 	"serasi/node/trace"
+	"serasi/node/waits"
 	"serasi/replication"
 )
 
@@ -40,6 +41,7 @@ type Node struct {
 	accounts  *access.Accounts
 	index     *search.Index
 	cases     *caseload.Cases
+	waits     *waits.Index
 	handoffs  *handoff.Desk
 	letters   *letter.Desk
 	reports   *report.Desk

@@ -18,6 +18,7 @@ import (
 	"serasi/node/search"
 	"serasi/node/store"
 	"serasi/node/trace"
+	"serasi/node/waits"
 )
 
 func (n *Node) openTracer() (err error) {
@@ -54,7 +55,8 @@ func (n *Node) openCases() (err error) {
 	if n.cases, err = caseload.New(conf); err != nil {
 		return fmt.Errorf("cases: %w", err)
 	}
-	f.DB.Watch(n.cases.Waits().Wrote)
+	n.waits = waits.Over(n.cases)
+	f.DB.Watch(n.waits.Wrote)
 	return nil
 }
 
@@ -184,7 +186,7 @@ func (n *Node) openPrivacy() (err error) {
 		Leftovers: eraser{n.folder, n.handoffs, n.exchange}.removeLeftovers,
 		Forget: func(id casework.CaseID) { // what memory holds of a case goes before its key
 			n.index.Remove(id)
-			n.cases.Waits().Changed(id)
+			n.waits.Changed(id)
 		},
 	})
 	return inRoom("privacy", err)

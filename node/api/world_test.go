@@ -21,6 +21,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/once"
+	"serasi/node/waits"
 )
 
 var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
@@ -133,7 +134,7 @@ func newWorld(t testing.TB) *world {
 	w.conf.Forms = w.cases.Forms()
 	w.conf.Reports = newReports(t, w.store, w.clock)
 	w.conf.Imports = newImports(t, w)
-	w.conf.Waits = w.cases.Waits()
+	w.conf.Waits = waits.Over(w.cases)
 	w.restart()
 	w.populate()
 	return w

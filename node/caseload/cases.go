@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/waits"
 )
 
 // Gate decides who may do what.
@@ -112,7 +111,7 @@ type Cases struct {
 	ready   bool                         // Rebuild has been through
 	fresh   map[casework.CaseID]struct{} // changed while Rebuild runs; nil otherwise
 
-	waits *waits.Index
+	waits Waits
 }
 
 // New returns the use cases, with nothing in the index yet: see Rebuild.
@@ -123,17 +122,8 @@ func New(c Config) (*Cases, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	cs := &Cases{cfg: c}
-	cs.waits = waits.New(waits.Config{
-		Store: c.Store, Gate: c.Gate, Trail: c.Trail, Clock: c.Clock, Zone: c.Zone, Balai: c.Balai, Log: c.Log.Error,
-		Dues: cs.duesIn, Shows: cs.shows, Shares: cs.inShares,
-	})
-	return cs, nil
+	return &Cases{cfg: c, waits: noWaits{}}, nil
 }
-
-// Waits knows what waits for whom in the whole balai. The store has to tell it of what
-// other rooms write.
-func (cs *Cases) Waits() *waits.Index { return cs.waits }
 
 // now is the time that goes into rows: in UTC, without a monotonic reading.
 func (cs *Cases) now() time.Time { return cs.cfg.Clock().UTC().Round(0) }

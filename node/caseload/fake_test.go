@@ -19,6 +19,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/waits"
 )
 
 // gate is a permission table in one function.
@@ -222,6 +223,7 @@ func (b *blobs) count() int {
 // desk is the case room of one balai with everything around it faked.
 type desk struct {
 	*caseload.Cases
+	waits *waits.Index
 	conf  caseload.Config
 	store *caseworktest.Store
 	trail *trail
@@ -307,7 +309,8 @@ func newDesk(t failer, code casework.BalaiCode, zone *time.Location) *desk {
 		t.Fatalf("Rebuild: %v", err)
 	}
 	d.Cases = cs
-	d.store.Wrote = cs.Waits().Wrote
+	d.waits = waits.Over(cs)
+	d.store.Wrote = d.waits.Wrote
 	return d
 }
 

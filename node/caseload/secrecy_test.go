@@ -136,7 +136,7 @@ func TestTheHeadDecidesAboutOldCases(t *testing.T) {
 	ok(t, err)
 	waiting := func(by casework.Actor) (n int) {
 		t.Helper()
-		page, err := d.Waits().Errands(ctx, by, casework.ErrandQuery{Kind: casework.ToClass})
+		page, err := d.waits.Errands(ctx, by, casework.ErrandQuery{Kind: casework.ToClass})
 		ok(t, err)
 		for _, e := range page.Items {
 			if !slices.Equal(e.Groups, []casework.Secrecy{casework.SecretNAPZA}) {
@@ -151,7 +151,7 @@ func TestTheHeadDecidesAboutOldCases(t *testing.T) {
 	if len(old[0].Secrecy) != 0 || waiting(head) != 3 || waiting(worker) != 0 {
 		t.Fatalf("an edit decided: %v; %d wait for the head, %d for the worker", old[0].Secrecy, waiting(head), waiting(worker))
 	}
-	page, err := d.Waits().Errands(ctx, head, casework.ErrandQuery{})
+	page, err := d.waits.Errands(ctx, head, casework.ErrandQuery{})
 	ok(t, err)
 	if !slices.ContainsFunc(page.Items, func(e casework.Errand) bool { return e.Kind == casework.ToClass && e.Count == 3 }) {
 		t.Errorf("the page of the head has %+v", page.Items)
@@ -228,11 +228,11 @@ func TestTheHeadDecidesAboutOldAssessments(t *testing.T) {
 	const emergency, livesWithHIV = "01", "07"
 	kept, cleared, leaving := assessed(livesWithHIV), assessed(emergency, livesWithHIV), assessed(livesWithHIV)
 	assessed(livesWithHIV, emergency) // a mistake that the worker corrected
-	d.Waits().Stale()
+	d.waits.Stale()
 	none, hiv, need := []casework.Secrecy{}, []casework.Secrecy{casework.SecretHIV}, "kursi roda"
 	wantWaiting := func(n int) {
 		t.Helper()
-		page, err := d.Waits().Errands(ctx, head, casework.ErrandQuery{Kind: casework.ToClass})
+		page, err := d.waits.Errands(ctx, head, casework.ErrandQuery{Kind: casework.ToClass})
 		if err != nil || len(page.Items) != n || !slices.Equal(page.Items[0].Groups, hiv) {
 			t.Fatalf("the head is asked about %+v, %v; want %d cases", page.Items, err, n)
 		}

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/store"
 	"serasi/node/vault"
+	"serasi/node/waits"
 )
 
 // BenchmarkErrands is what waits for a social worker who leads forty cases, with a draft
@@ -88,7 +89,7 @@ func crowd(b *testing.B, n int) interface {
 			return nil
 		}))
 	}
-	return room.Waits()
+	return waits.Over(room)
 }
 
 func upTo(n int) iter.Seq[int] {

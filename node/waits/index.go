@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
@@ -106,6 +107,18 @@ func New(c Config) *Index {
 		}
 	}
 	return &Index{cfg: c}
+}
+
+// Over returns the index of a balai and connects its cases to it. The store has to
+// tell it of every row that is written: see Wrote.
+func Over(cases *caseload.Cases) *Index {
+	x := &Index{}
+	s := cases.UseWaits(x)
+	x.cfg = Config{
+		Store: s.Store, Gate: s.Gate, Trail: s.Trail, Clock: s.Clock, Zone: s.Zone, Balai: s.Balai, Log: s.Log.Error,
+		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares,
+	}
+	return x
 }
 
 // ofCase are the tables whose rows say what waits in the case that owns them.

@@ -23,6 +23,7 @@ import (
 	"serasi/node/partner"
 	"serasi/node/report"
 	"serasi/node/search"
+	"serasi/node/waits"
 )
 
 var (
@@ -48,6 +49,7 @@ type rooms struct {
 	gate  *gate
 
 	load      *caseload.Cases
+	waits     *waits.Index
 	people    *access.Privacy
 	letters   *letter.Desk
 	reports   *report.Desk
@@ -110,7 +112,8 @@ func (r *rooms) openCases() {
 		Lets:  func(casework.Case) error { return r.gate.held },
 	})
 	r.ok(err)
-	r.shelf.Wrote = r.load.Waits().Wrote
+	r.waits = waits.Over(r.load)
+	r.shelf.Wrote = r.waits.Wrote
 	r.ok(r.load.Rebuild(r.t.Context(), nil))
 }
 

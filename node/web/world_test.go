@@ -48,7 +48,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		Cases:       w.load,
 		Forms:       w.load.Forms(),
 		Care:        w.load.Care(),
-		Waits:       w.load.Waits(),
+		Waits:       w.waits,
 		People:      w.people,
 		Letters:     w.letters,
 		Reports:     w.reports,
