@@ -39,7 +39,7 @@ type backupKeeper struct {
 	folder   *folder.Folder
 	member   *member.Member
 	accounts *access.Accounts
-	handoffs *handoff.Desk
+	handoffs *handoff.Service
 	turn     chan struct{} // holds a token while a backup is made
 	bell     chan struct{} // rings when the recovery key becomes known
 }

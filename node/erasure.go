@@ -15,8 +15,8 @@ import (
 // eraser finds what mentions an erased case outside the rows under the case's own key.
 type eraser struct {
 	folder   *folder.Folder
-	handoffs *handoff.Desk
-	exchange *exchange.Desk
+	handoffs *handoff.Service
+	exchange *exchange.Service
 }
 
 // A leftover is a row that mentions an erased case and lies under another key.

@@ -23,7 +23,7 @@ type housekeeper struct {
 	member   *member.Member
 	index    *search.Index
 	cases    *caseload.Cases
-	handoffs *handoff.Desk
+	handoffs *handoff.Service
 	privacy  *access.Privacy
 	found    *findings
 }

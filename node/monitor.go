@@ -26,7 +26,7 @@ type monitor struct {
 	member   *member.Member
 	index    *search.Index
 	cases    *caseload.Cases
-	handoffs *handoff.Desk
+	handoffs *handoff.Service
 	people   *peoplePort
 	meter    *health.Meter
 	fail     func(error)

@@ -42,10 +42,10 @@ type Node struct {
 	index     *search.Index
 	cases     *caseload.Cases
 	waits     *waits.Index
-	handoffs  *handoff.Desk
-	letters   *letter.Desk
-	reports   *report.Desk
-	exchange  *exchange.Desk
+	handoffs  *handoff.Service
+	letters   *letter.Service
+	reports   *report.Service
+	exchange  *exchange.Service
 	directory *directory.Directory
 	partners  *partner.Register
 	privacy   *access.Privacy

@@ -26,9 +26,9 @@ type Config struct {
 	Handoffs  desk.Handoffs
 	Directory *directory.Directory
 	Partners  *partner.Register
-	Letters   *letter.Desk
-	Reports   *report.Desk
-	Imports   *exchange.Desk
+	Letters   *letter.Service
+	Reports   *report.Service
+	Imports   *exchange.Service
 	Access    Access
 	People    *access.Privacy
 	Logins    *access.Sessions

@@ -14,7 +14,7 @@ import (
 )
 
 // newImports returns the real use cases of imports, which run until the test ends.
-func newImports(t testing.TB, w *world) *exchange.Desk {
+func newImports(t testing.TB, w *world) *exchange.Service {
 	t.Helper()
 	months := newReports(t, w.store, w.clock)
 	desk, err := exchange.New(exchange.Config{

@@ -13,7 +13,7 @@ import (
 )
 
 // newLetters returns the real use cases of letters on the store of the test.
-func (w *world) newLetters() *letter.Desk {
+func (w *world) newLetters() *letter.Service {
 	w.t.Helper()
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	d, err := letter.New(letter.Config{

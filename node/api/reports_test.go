@@ -12,7 +12,7 @@ import (
 	"serasi/node/report"
 )
 
-func newReports(t testing.TB, store *caseworktest.Store, c *clock) *report.Desk {
+func newReports(t testing.TB, store *caseworktest.Store, c *clock) *report.Service {
 	t.Helper()
 	desk, err := report.New(report.Config{
 		Guard: casework.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: c.now}}, Spread: exchange.Spread, Clock: c.now, Balai: "MGL", Zone: time.UTC,

@@ -8,7 +8,7 @@ import (
 	"serasi/node/casework"
 )
 
-// Letters are the use cases on letters and their register. letter.Desk is one.
+// Letters are the use cases on letters and their register. letter.Service is one.
 // Every method decides about permissions itself and writes its audit line. The
 // kinds of its errors are Invalid with the fields, NotFound, Forbidden, and
 // Conflict, which carries both versions if an edit was stale.
@@ -40,7 +40,7 @@ type LetterOffice interface {
 	SetUp(ctx context.Context, by casework.Actor, version uint64, s casework.LetterSettings) (casework.LetterSettings, error)
 }
 
-// Reports are the use cases on monthly reports. report.Desk is one. Every
+// Reports are the use cases on monthly reports. report.Service is one. Every
 // method decides about permissions itself and writes its audit line.
 type Reports interface {
 	Months(ctx context.Context, by casework.Actor, last casework.Month) ([]casework.MonthLine, error)
@@ -57,7 +57,7 @@ type Reports interface {
 }
 
 // Office are the registers that a balai keeps about itself: who works there, and
-// who complained. report.Desk is one.
+// who complained. report.Service is one.
 type Office interface {
 	Staff(ctx context.Context, by casework.Actor, gone bool) ([]casework.Staff, error)
 	OneOfStaff(ctx context.Context, by casework.Actor, id string) (casework.Staff, error)
@@ -70,7 +70,7 @@ type Office interface {
 }
 
 // Imports are the use cases on tables that come in and archives that go out.
-// exchange.Desk is one. Every method decides about permissions itself and writes
+// exchange.Service is one. Every method decides about permissions itself and writes
 // its audit line.
 type Imports interface {
 	Upload(ctx context.Context, by casework.Actor, name string, r io.Reader) (casework.Upload, error)

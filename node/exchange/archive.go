@@ -28,39 +28,39 @@ import (
 // copy for the person while an open request of that case asks for it.
 //
 // The error is Invalid for an unknown kind, NotFound or Forbidden.
-func (d *Desk) Archive(ctx context.Context, by casework.Actor, id casework.CaseID, kind string) (casework.Archive, error) {
+func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.CaseID, kind string) (casework.Archive, error) {
 	if kind != casework.WholeCase && kind != casework.SubjectCopy {
 		return casework.Archive{}, casework.Faulty(casework.Fault{Field: "kind", Words: "must be whole or subject"})
 	}
 	var b casework.Bundle
 	line := by.Did(casework.Export, "archive "+kind)
 	line.Case = id
-	err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		c, err := casework.CaseOf(tx, id)
 		if err != nil {
 			return err
 		}
-		if err := d.mayTake(tx, by, c, kind); err != nil {
+		if err := svc.mayTake(tx, by, c, kind); err != nil {
 			return err
 		}
-		b, err = d.cfg.Copy(tx, id)
+		b, err = svc.cfg.Copy(tx, id)
 		return err
 	})
 	if err != nil {
-		return casework.Archive{}, d.cfg.Deny(ctx, line, err)
+		return casework.Archive{}, svc.cfg.Deny(ctx, line, err)
 	}
 	b.Filled.Answers = granted(by, b)
 	line.Person = b.Person.ID
-	if err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.cfg.Record(tx, line) }); err != nil {
+	if err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, line) }); err != nil {
 		return casework.Archive{}, err
 	}
 	if kind == casework.SubjectCopy {
 		b = b.ForSubject()
 	}
-	at := d.now().In(d.cfg.Zone)
+	at := svc.now().In(svc.cfg.Zone)
 	return casework.Archive{
 		Name: fmt.Sprintf("kasus-%s-%s.zip", b.Case.Number, at.Format("20060102")), Media: "application/zip",
-		Write: func(w io.Writer) error { return d.pack(w, b, kind, at) },
+		Write: func(w io.Writer) error { return svc.pack(w, b, kind, at) },
 	}, nil
 }
 
@@ -123,7 +123,7 @@ func (t *tally) Write(b []byte) (int, error) {
 	return n, err
 }
 
-func (d *Desk) pack(w io.Writer, b casework.Bundle, kind string, at time.Time) error {
+func (svc *Service) pack(w io.Writer, b casework.Bundle, kind string, at time.Time) error {
 	p := &packer{z: zip.NewWriter(w), at: at}
 	names := documentNames(b.Documents)
 	if err := p.put("index.html", func(w io.Writer) error { return writePage(w, b, kind, at, names) }); err != nil {
@@ -138,11 +138,11 @@ func (d *Desk) pack(w io.Writer, b casework.Bundle, kind string, at time.Time) e
 		return err
 	}
 	for i, doc := range b.Documents {
-		if err := p.put(names[i], func(w io.Writer) error { return d.copyBlob(w, b.Case.ID, doc) }); err != nil {
+		if err := p.put(names[i], func(w io.Writer) error { return svc.copyBlob(w, b.Case.ID, doc) }); err != nil {
 			return err
 		}
 	}
-	m := manifest{Format: 1, Balai: d.cfg.Balai, Case: b.Case.Number, Kind: kind, Made: at, Files: p.files}
+	m := manifest{Format: 1, Balai: svc.cfg.Balai, Case: b.Case.Number, Kind: kind, Made: at, Files: p.files}
 	err = p.put("manifest.json", func(w io.Writer) error {
 		e := json.NewEncoder(w)
 		e.SetIndent("", "  ")
@@ -156,8 +156,8 @@ func (d *Desk) pack(w io.Writer, b casework.Bundle, kind string, at time.Time) e
 
 // copyBlob writes a document and compares it with its digest: an archive never
 // holds something else than what was put into the case.
-func (d *Desk) copyBlob(w io.Writer, id casework.CaseID, doc casework.Document) error {
-	r, err := d.cfg.Files.OpenBlob(string(id), doc.Blob)
+func (svc *Service) copyBlob(w io.Writer, id casework.CaseID, doc casework.Document) error {
+	r, err := svc.cfg.Files.OpenBlob(string(id), doc.Blob)
 	if err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ type Files interface {
 	OpenBlob(owner, name string) (io.ReadCloser, error)
 }
 
-// Config is what a Desk needs. All but Log is required.
+// Config is what a Service needs. All but Log is required.
 type Config struct {
 	casework.Guard
 	Cases   Cases
@@ -55,9 +55,9 @@ func (c Config) Check() error {
 	})
 }
 
-// Desk holds the use cases on imports and archives. Long work is done by Run;
+// Service holds the use cases on imports and archives. Long work is done by Run;
 // all methods may be called at once.
-type Desk struct {
+type Service struct {
 	cfg  Config
 	bell chan struct{} // there is work
 
@@ -68,22 +68,22 @@ type Desk struct {
 }
 
 // New returns the use cases. Nothing long moves before Run.
-func New(c Config) (*Desk, error) {
+func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Desk{cfg: c, bell: make(chan struct{}, 1), step: make(chan struct{})}, nil
+	return &Service{cfg: c, bell: make(chan struct{}, 1), step: make(chan struct{})}, nil
 }
 
-func (d *Desk) now() time.Time { return d.cfg.Clock().UTC().Round(0) }
+func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }
 
 // ring wakes Run.
-func (d *Desk) ring() {
+func (svc *Service) ring() {
 	select {
-	case d.bell <- struct{}{}:
+	case svc.bell <- struct{}{}:
 	default: // a token is waiting; one is enough
 	}
 }

@@ -22,23 +22,23 @@ import (
 // those whose use is restricted.
 //
 // The error is Invalid or Forbidden.
-func (d *Desk) Feed(ctx context.Context, by casework.Actor, o casework.FeedOrder) (casework.File, error) {
+func (svc *Service) Feed(ctx context.Context, by casework.Actor, o casework.FeedOrder) (casework.File, error) {
 	if err := casework.Faulty(o.Check()...); err != nil {
 		return casework.File{}, err
 	}
-	f := casework.Feed{Layout: casework.FeedLayout, Balai: d.cfg.Balai, Month: o.Month, Made: d.now()}
+	f := casework.Feed{Layout: casework.FeedLayout, Balai: svc.cfg.Balai, Month: o.Month, Made: svc.now()}
 	name := "angka"
 	var err error
 	if o.People {
 		name, f.Basis, f.Reason = "orang", o.Basis, o.Reason
-		f.People, err = d.feedPeople(ctx, by, o)
+		f.People, err = svc.feedPeople(ctx, by, o)
 	} else {
-		f.Values, err = d.feedValues(ctx, by, o.Month)
+		f.Values, err = svc.feedValues(ctx, by, o.Month)
 	}
 	if err != nil {
 		return casework.File{}, err
 	}
-	out := casework.File{Name: fmt.Sprintf("register-%s-%s-%s.%s", d.cfg.Balai, o.Month, name, o.Format)}
+	out := casework.File{Name: fmt.Sprintf("register-%s-%s-%s.%s", svc.cfg.Balai, o.Month, name, o.Format)}
 	var b bytes.Buffer
 	if o.Format == "csv" {
 		out.Media, err = "text/csv; charset=utf-8", writeCSV(&b, []casework.Worksheet{feedSheet(f, o.People)})
@@ -55,8 +55,8 @@ func (d *Desk) Feed(ctx context.Context, by casework.Actor, o casework.FeedOrder
 	return out, nil
 }
 
-func (d *Desk) feedValues(ctx context.Context, by casework.Actor, month casework.Month) ([]casework.FeedValue, error) {
-	r, err := d.cfg.Report(ctx, by, month, true)
+func (svc *Service) feedValues(ctx context.Context, by casework.Actor, month casework.Month) ([]casework.FeedValue, error) {
+	r, err := svc.cfg.Report(ctx, by, month, true)
 	if err != nil {
 		return nil, err
 	}
@@ -85,24 +85,24 @@ func (d *Desk) feedValues(ctx context.Context, by casework.Actor, month casework
 	return out, nil
 }
 
-func (d *Desk) feedPeople(ctx context.Context, by casework.Actor, o casework.FeedOrder) ([]casework.FeedPerson, error) {
+func (svc *Service) feedPeople(ctx context.Context, by casework.Actor, o casework.FeedOrder) ([]casework.FeedPerson, error) {
 	what := "register " + string(o.Month)
 	out := []casework.FeedPerson{}
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := d.cfg.Gate.Check(tx, by, casework.FeedRegister, nil); err != nil {
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if err := svc.cfg.Gate.Check(tx, by, casework.FeedRegister, nil); err != nil {
 			return err
 		}
-		ids, err := d.cfg.Served(tx, o.Month)
+		ids, err := svc.cfg.Served(tx, o.Month)
 		if err != nil {
 			return err
 		}
 		line := by.Did(casework.FeedRegister, what)
 		line.Why = o.Basis + ": " + o.Reason
-		if err := d.cfg.Record(tx, line); err != nil {
+		if err := svc.cfg.Record(tx, line); err != nil {
 			return err
 		}
 		for _, id := range ids {
-			p, err := d.feedPerson(tx, by, id, what)
+			p, err := svc.feedPerson(tx, by, id, what)
 			switch {
 			case errors.Is(err, casework.Forbidden), errors.Is(err, casework.NotFound): // it stays here, or was erased
 			case err != nil:
@@ -113,11 +113,11 @@ func (d *Desk) feedPeople(ctx context.Context, by casework.Actor, o casework.Fee
 		}
 		return nil
 	})
-	return out, d.cfg.Deny(ctx, by.Did(casework.FeedRegister, what), err)
+	return out, svc.cfg.Deny(ctx, by.Did(casework.FeedRegister, what), err)
 }
 
 // feedPerson reads one row and writes its line.
-func (d *Desk) feedPerson(tx casework.Tx, by casework.Actor, id casework.CaseID, what string) (out casework.FeedPerson, err error) {
+func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.CaseID, what string) (out casework.FeedPerson, err error) {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return out, err
@@ -125,31 +125,31 @@ func (d *Desk) feedPerson(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	if c.Withheld() {
 		return out, casework.Forbidden.Because("cases of secrecy groups go to no register")
 	}
-	if err := d.cfg.Gate.Check(tx, by, casework.Export, &c); err != nil {
+	if err := svc.cfg.Gate.Check(tx, by, casework.Export, &c); err != nil {
 		return out, err
 	}
-	b, err := d.cfg.Copy(tx, id)
+	b, err := svc.cfg.Copy(tx, id)
 	if err != nil {
 		return out, err
 	}
 	line := by.Did(casework.Export, what)
 	line.Case, line.Person = id, c.Person
-	if err := d.cfg.Record(tx, line); err != nil {
+	if err := svc.cfg.Record(tx, line); err != nil {
 		return out, err
 	}
 	p := b.Person
 	return casework.FeedPerson{
 		Number: c.Number, Name: p.Name(), NIK: p.Value(casework.ClaimNIK), Sex: p.Value(casework.ClaimSex), Born: p.Value(casework.ClaimBorn),
 		Region: p.Value(casework.ClaimRegion), Cluster: c.Cluster, PPKS: c.PPKS, Ragam: c.Ragam, Stage: c.Stage,
-		Opened: d.dayOf(c.Opened), Ended: d.dayOf(c.Ended), Reason: c.Reason,
+		Opened: svc.dayOf(c.Opened), Ended: svc.dayOf(c.Ended), Reason: c.Reason,
 	}, nil
 }
 
-func (d *Desk) dayOf(t time.Time) casework.Day {
+func (svc *Service) dayOf(t time.Time) casework.Day {
 	if t.IsZero() {
 		return ""
 	}
-	return casework.DayOf(t.In(d.cfg.Zone))
+	return casework.DayOf(t.In(svc.cfg.Zone))
 }
 
 // feedSheet is f as one table. Its headings are those of the layout, in no

@@ -23,11 +23,11 @@ type erased struct {
 // Forget removes the rows about the people of some cases that are about to be erased,
 // and that were never opened as one. Where a row does not tell two people of one name
 // apart it goes, too.
-func (d *Desk) Forget(ctx context.Context, cases []casework.CaseID) error {
-	d.writing.Lock()
-	defer d.writing.Unlock()
+func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
+	svc.writing.Lock()
+	defer svc.writing.Unlock()
 	due := map[casework.ImportID][]casework.ImportRow{}
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		var who []erased
 		for _, id := range cases {
 			people, err := casework.RowsOf[casework.Person](tx, casework.Persons, id)
@@ -38,10 +38,10 @@ func (d *Desk) Forget(ctx context.Context, cases []casework.CaseID) error {
 				who = append(who, known(p))
 			}
 		}
-		all, err := d.all(tx)
+		all, err := svc.all(tx)
 		for _, u := range all {
-			reader := casework.Reader{Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, Rounded: u.Rounded, Today: d.now().In(d.cfg.Zone)}
-			rows, _, failed := d.rows(tx, u.ID, 0, MaxRows+1, func(r casework.ImportRow) bool {
+			reader := casework.Reader{Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, Rounded: u.Rounded, Today: svc.now().In(svc.cfg.Zone)}
+			rows, _, failed := svc.rows(tx, u.ID, 0, MaxRows+1, func(r casework.ImportRow) bool {
 				if len(r.Cells) == 0 {
 					return false
 				}
@@ -59,9 +59,9 @@ func (d *Desk) Forget(ctx context.Context, cases []casework.CaseID) error {
 	if err != nil || len(due) == 0 {
 		return err
 	}
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for id, rows := range due {
-			if err := d.strike(tx, id, rows); err != nil {
+			if err := svc.strike(tx, id, rows); err != nil {
 				return fmt.Errorf("forget rows of an import: %w", err)
 			}
 		}
@@ -69,8 +69,8 @@ func (d *Desk) Forget(ctx context.Context, cases []casework.CaseID) error {
 	})
 }
 
-func (d *Desk) strike(tx casework.Tx, id casework.ImportID, rows []casework.ImportRow) error {
-	u, err := d.load(tx, id)
+func (svc *Service) strike(tx casework.Tx, id casework.ImportID, rows []casework.ImportRow) error {
+	u, err := svc.load(tx, id)
 	if errors.Is(err, casework.NotFound) { // thrown away meanwhile
 		return nil
 	}
@@ -84,7 +84,7 @@ func (d *Desk) strike(tx casework.Tx, id casework.ImportID, rows []casework.Impo
 		gone := casework.ImportRow{No: r.No, State: casework.RowBad, Faults: []casework.CellFault{{Column: -1, Words: struck}}}
 		err = errors.Join(err, putRow(tx, id, gone))
 	}
-	return errors.Join(err, d.save(tx, &u))
+	return errors.Join(err, svc.save(tx, &u))
 }
 
 // known is what tells p from others.

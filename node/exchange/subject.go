@@ -9,12 +9,12 @@ import (
 )
 
 // mayTake says whether by may take an archive of c out of the balai.
-func (d *Desk) mayTake(tx casework.Tx, by casework.Actor, c casework.Case, kind string) error {
-	err := d.cfg.Gate.Check(tx, by, casework.Export, &c)
+func (svc *Service) mayTake(tx casework.Tx, by casework.Actor, c casework.Case, kind string) error {
+	err := svc.cfg.Gate.Check(tx, by, casework.Export, &c)
 	if !errors.Is(err, casework.Forbidden) || kind != casework.SubjectCopy || !slices.Contains(by.Roles, casework.DPO) {
 		return err
 	}
-	if d.cfg.Gate.Check(tx, by, casework.KeepPrivacy, &c) != nil {
+	if svc.cfg.Gate.Check(tx, by, casework.KeepPrivacy, &c) != nil {
 		return err
 	}
 	asked, readErr := copyAsked(tx, c.ID)

@@ -16,7 +16,7 @@ import (
 // kept is how long an upload that nobody runs is kept.
 const kept = 30 * 24 * time.Hour
 
-func (d *Desk) load(tx casework.Tx, id casework.ImportID) (casework.Upload, error) {
+func (svc *Service) load(tx casework.Tx, id casework.ImportID) (casework.Upload, error) {
 	var u casework.Upload
 	if !casework.IsID(string(id)) {
 		return u, casework.NotFound.Because("there is no such import")
@@ -31,9 +31,9 @@ func (d *Desk) load(tx casework.Tx, id casework.ImportID) (casework.Upload, erro
 	return u, nil
 }
 
-func (d *Desk) save(tx casework.Tx, u *casework.Upload) error {
+func (svc *Service) save(tx casework.Tx, u *casework.Upload) error {
 	u.Version++
-	u.Changed = d.now()
+	u.Changed = svc.now()
 	if err := tx.Put(casework.Imports, casework.NodeOwner, string(u.ID), u); err != nil {
 		return fmt.Errorf("keep an import: %w", err)
 	}
@@ -55,17 +55,17 @@ func putRow(tx casework.Tx, id casework.ImportID, r casework.ImportRow) error {
 // columns are guessed from the headings.
 //
 // The error is Invalid with what is wrong with the file, or Forbidden.
-func (d *Desk) Upload(ctx context.Context, by casework.Actor, name string, r io.Reader) (casework.Upload, error) {
+func (svc *Service) Upload(ctx context.Context, by casework.Actor, name string, r io.Reader) (casework.Upload, error) {
 	u := casework.Upload{
-		ID: casework.ImportID(d.cfg.NewID()), Name: fileName(name), By: by.User, ByName: by.Name, At: d.now(), State: casework.ImportMapping,
+		ID: casework.ImportID(svc.cfg.NewID()), Name: fileName(name), By: by.User, ByName: by.Name, At: svc.now(), State: casework.ImportMapping,
 		Defaults: casework.ImportDefaults{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Unit: by.Unit},
 	}
 	// Who may not must not be received from either.
-	err := d.cfg.Store.View(func(tx casework.Tx) error { return d.cfg.Gate.Check(tx, by, casework.PrepareImport, nil) })
+	err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.cfg.Gate.Check(tx, by, casework.PrepareImport, nil) })
 	if err != nil {
-		return casework.Upload{}, d.cfg.Deny(ctx, by.Did(casework.PrepareImport, "upload"), err)
+		return casework.Upload{}, svc.cfg.Deny(ctx, by.Did(casework.PrepareImport, "upload"), err)
 	}
-	if err := d.sweep(ctx); err != nil {
+	if err := svc.sweep(ctx); err != nil {
 		return casework.Upload{}, err
 	}
 	content, err := io.ReadAll(io.LimitReader(r, MaxFile+1))
@@ -80,12 +80,12 @@ func (d *Desk) Upload(ctx context.Context, by casework.Actor, name string, r io.
 		return casework.Upload{}, err
 	}
 	u.Headings, u.Targets = t.headings, casework.GuessTargets(t.headings)
-	if err := d.putRows(ctx, &u, t); err != nil {
-		return casework.Upload{}, errors.Join(err, d.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
+	if err := svc.putRows(ctx, &u, t); err != nil {
+		return casework.Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
 	}
-	err = d.cfg.Change(ctx, by, casework.PrepareImport, "upload", func(tx casework.Tx) error { return d.save(tx, &u) })
+	err = svc.cfg.Change(ctx, by, casework.PrepareImport, "upload", func(tx casework.Tx) error { return svc.save(tx, &u) })
 	if err != nil {
-		return casework.Upload{}, errors.Join(err, d.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
+		return casework.Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
 	}
 	return u, nil
 }
@@ -107,11 +107,11 @@ func fileName(name string) string {
 // batch is how many rows go into one transaction.
 const batch = 200
 
-func (d *Desk) putRows(ctx context.Context, u *casework.Upload, t table) error {
+func (svc *Service) putRows(ctx context.Context, u *casework.Upload, t table) error {
 	rows := t.numbered()
 	u.Rows = len(rows)
 	for some := range slices.Chunk(rows, batch) {
-		err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 			for _, r := range some {
 				if err := putRow(tx, u.ID, r); err != nil {
 					return err
@@ -127,16 +127,16 @@ func (d *Desk) putRows(ctx context.Context, u *casework.Upload, t table) error {
 }
 
 // sweep throws away what was uploaded long ago and never run.
-func (d *Desk) sweep(ctx context.Context) error {
+func (svc *Service) sweep(ctx context.Context) error {
 	var old []string
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		all, err := d.all(tx)
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		all, err := svc.all(tx)
 		for _, u := range all {
-			if now := d.now(); casework.Elapsed(now, u.Changed) > kept && u.Changed.After(now) { // by a clock that was ahead: its time begins now
+			if now := svc.now(); casework.Elapsed(now, u.Changed) > kept && u.Changed.After(now) { // by a clock that was ahead: its time begins now
 				u.Changed = now
 				err = errors.Join(err, tx.Put(casework.Imports, casework.NodeOwner, string(u.ID), u))
 			}
-			if casework.Since(d.now(), u.Changed) > kept && (u.State == casework.ImportMapping || u.State == casework.ImportChecked || u.State == casework.ImportUndone) {
+			if casework.Since(svc.now(), u.Changed) > kept && (u.State == casework.ImportMapping || u.State == casework.ImportChecked || u.State == casework.ImportUndone) {
 				old = append(old, string(u.ID))
 				err = errors.Join(err, tx.Delete(casework.Imports, casework.NodeOwner, string(u.ID)))
 			}
@@ -146,10 +146,10 @@ func (d *Desk) sweep(ctx context.Context) error {
 	if err != nil || len(old) == 0 {
 		return err
 	}
-	return d.cfg.Shred(ctx, old...)
+	return svc.cfg.Shred(ctx, old...)
 }
 
-func (d *Desk) all(tx casework.Tx) (out []casework.Upload, err error) {
+func (svc *Service) all(tx casework.Tx) (out []casework.Upload, err error) {
 	err = tx.Each(casework.Imports, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 		var u casework.Upload
 		if err := decode(&u); err != nil {
@@ -163,9 +163,9 @@ func (d *Desk) all(tx casework.Tx) (out []casework.Upload, err error) {
 }
 
 // Uploads returns all imports, newest first.
-func (d *Desk) Uploads(ctx context.Context, by casework.Actor) (out []casework.Upload, err error) {
-	err = d.cfg.Look(ctx, by, casework.PrepareImport, "imports", func(tx casework.Tx) (err error) {
-		out, err = d.all(tx)
+func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []casework.Upload, err error) {
+	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "imports", func(tx casework.Tx) (err error) {
+		out, err = svc.all(tx)
 		return err
 	})
 	if err != nil {
@@ -176,9 +176,9 @@ func (d *Desk) Uploads(ctx context.Context, by casework.Actor) (out []casework.U
 
 // Get returns one import as it stands. If the node works on it, Get waits for a
 // moment for it to end, so that a short one needs no second look.
-func (d *Desk) Get(ctx context.Context, by casework.Actor, id casework.ImportID, patience time.Duration) (u casework.Upload, err error) {
-	err = d.cfg.Look(ctx, by, casework.PrepareImport, "import", func(tx casework.Tx) (err error) {
-		u, err = d.load(tx, id)
+func (svc *Service) Get(ctx context.Context, by casework.Actor, id casework.ImportID, patience time.Duration) (u casework.Upload, err error) {
+	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "import", func(tx casework.Tx) (err error) {
+		u, err = svc.load(tx, id)
 		return err
 	})
 	if err != nil {
@@ -187,10 +187,10 @@ func (d *Desk) Get(ctx context.Context, by casework.Actor, id casework.ImportID,
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	for u.Working() {
-		d.mu.Lock()
-		step := d.step
-		d.mu.Unlock()
-		if err := d.cfg.Store.View(func(tx casework.Tx) (err error) { u, err = d.load(tx, id); return err }); err != nil || !u.Working() {
+		svc.mu.Lock()
+		step := svc.step
+		svc.mu.Unlock()
+		if err := svc.cfg.Store.View(func(tx casework.Tx) (err error) { u, err = svc.load(tx, id); return err }); err != nil || !u.Working() {
 			return u, err
 		}
 		select {
@@ -207,7 +207,7 @@ const rowsPage = 25
 
 // Rows returns a page of the rows of an import in the order of the file: those
 // in a state, or all if it is "".
-func (d *Desk) Rows(ctx context.Context, by casework.Actor, id casework.ImportID, state, cursor string) (page casework.Page[casework.ImportRow], err error) {
+func (svc *Service) Rows(ctx context.Context, by casework.Actor, id casework.ImportID, state, cursor string) (page casework.Page[casework.ImportRow], err error) {
 	states := []string{"", casework.RowGood, casework.RowBad, casework.RowDouble, casework.RowOpened, casework.RowUndone, casework.RowKept}
 	var faults []casework.Fault
 	if !slices.Contains(states, state) {
@@ -219,8 +219,8 @@ func (d *Desk) Rows(ctx context.Context, by casework.Actor, id casework.ImportID
 	if err := casework.Faulty(faults...); err != nil {
 		return page, err
 	}
-	err = d.cfg.Look(ctx, by, casework.PrepareImport, "import rows", func(tx casework.Tx) error {
-		if _, err := d.load(tx, id); err != nil {
+	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "import rows", func(tx casework.Tx) error {
+		if _, err := svc.load(tx, id); err != nil {
 			return err
 		}
 		return tx.Each(casework.ImportRows, string(id), cursor, func(at string, decode func(any) error) (bool, error) {
@@ -247,9 +247,9 @@ func (d *Desk) Rows(ctx context.Context, by casework.Actor, id casework.ImportID
 
 // begin takes an import from one of some states to another, for somebody who
 // may do act, and wakes the work.
-func (d *Desk) begin(ctx context.Context, by casework.Actor, act casework.Action, what string, id casework.ImportID, version uint64, from []string, set func(*casework.Upload) error) (u casework.Upload, err error) {
-	err = d.cfg.Change(ctx, by, act, what, func(tx casework.Tx) error {
-		if u, err = d.load(tx, id); err != nil {
+func (svc *Service) begin(ctx context.Context, by casework.Actor, act casework.Action, what string, id casework.ImportID, version uint64, from []string, set func(*casework.Upload) error) (u casework.Upload, err error) {
+	err = svc.cfg.Change(ctx, by, act, what, func(tx casework.Tx) error {
+		if u, err = svc.load(tx, id); err != nil {
 			return err
 		}
 		if u.Version != version {
@@ -263,12 +263,12 @@ func (d *Desk) begin(ctx context.Context, by casework.Actor, act casework.Action
 		if err := set(&u); err != nil {
 			return err
 		}
-		return d.save(tx, &u)
+		return svc.save(tx, &u)
 	})
 	if err != nil {
 		return casework.Upload{}, err
 	}
-	d.ring()
+	svc.ring()
 	return u, nil
 }
 
@@ -277,10 +277,10 @@ func (d *Desk) begin(ctx context.Context, by casework.Actor, act casework.Action
 //
 // The error is Invalid with the fields, Conflict if somebody else was quicker or
 // the import has been run, NotFound or Forbidden.
-func (d *Desk) Map(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64, m casework.Mapping) (casework.Upload, error) {
+func (svc *Service) Map(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64, m casework.Mapping) (casework.Upload, error) {
 	from := []string{casework.ImportMapping, casework.ImportChecked}
-	return d.begin(ctx, by, casework.PrepareImport, "map import", id, version, from, func(u *casework.Upload) error {
-		if err := casework.Faulty(m.Check(len(u.Headings), casework.Listed(d.now().In(d.cfg.Zone)))...); err != nil {
+	return svc.begin(ctx, by, casework.PrepareImport, "map import", id, version, from, func(u *casework.Upload) error {
+		if err := casework.Faulty(m.Check(len(u.Headings), casework.Listed(svc.now().In(svc.cfg.Zone)))...); err != nil {
 			return err
 		}
 		u.Targets, u.Defaults, u.State = m.Targets, m.Defaults, casework.ImportChecking
@@ -292,8 +292,8 @@ func (d *Desk) Map(ctx context.Context, by casework.Actor, id casework.ImportID,
 // Start opens a case for each row that is good, and for those that may be
 // registered already too if doubles is true. It goes on by itself, also after a
 // restart. The errors are those of Map.
-func (d *Desk) Start(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64, doubles bool) (casework.Upload, error) {
-	return d.begin(ctx, by, casework.Import, "run import", id, version, []string{casework.ImportChecked}, func(u *casework.Upload) error {
+func (svc *Service) Start(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64, doubles bool) (casework.Upload, error) {
+	return svc.begin(ctx, by, casework.Import, "run import", id, version, []string{casework.ImportChecked}, func(u *casework.Upload) error {
 		u.State, u.Also = casework.ImportRunning, doubles
 		return nil
 	})
@@ -301,8 +301,8 @@ func (d *Desk) Start(ctx context.Context, by casework.Actor, id casework.ImportI
 
 // Undo takes back the cases of an import that nobody has touched since; the
 // others stay, each with why. The errors are those of Map.
-func (d *Desk) Undo(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64) (casework.Upload, error) {
-	return d.begin(ctx, by, casework.Import, "undo import", id, version, []string{casework.ImportDone, casework.ImportUndone}, func(u *casework.Upload) error {
+func (svc *Service) Undo(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64) (casework.Upload, error) {
+	return svc.begin(ctx, by, casework.Import, "undo import", id, version, []string{casework.ImportDone, casework.ImportUndone}, func(u *casework.Upload) error {
 		u.State, u.Kept = casework.ImportUndoing, 0
 		return nil
 	})
@@ -310,9 +310,9 @@ func (d *Desk) Undo(ctx context.Context, by casework.Actor, id casework.ImportID
 
 // Discard throws an import away, with all that was uploaded. Cases that it
 // opened stay, and can no longer be taken back together.
-func (d *Desk) Discard(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64) error {
-	err := d.cfg.Change(ctx, by, casework.PrepareImport, "discard import", func(tx casework.Tx) error {
-		u, err := d.load(tx, id)
+func (svc *Service) Discard(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64) error {
+	err := svc.cfg.Change(ctx, by, casework.PrepareImport, "discard import", func(tx casework.Tx) error {
+		u, err := svc.load(tx, id)
 		switch {
 		case err != nil:
 			return err
@@ -326,5 +326,5 @@ func (d *Desk) Discard(ctx context.Context, by casework.Actor, id casework.Impor
 	if err != nil {
 		return err
 	}
-	return d.cfg.Shred(ctx, string(id))
+	return svc.cfg.Shred(ctx, string(id))
 }

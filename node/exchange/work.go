@@ -17,11 +17,11 @@ const pause = 10 * time.Second
 // Run does the long work of imports until ctx ends: dry runs, opening and
 // taking back. Each batch is one transaction that also says how far it came, so
 // a crash neither loses a row nor opens one twice.
-func (d *Desk) Run(ctx context.Context) {
+func (svc *Service) Run(ctx context.Context) {
 	for ctx.Err() == nil {
-		busy, err := d.work(ctx)
+		busy, err := svc.work(ctx)
 		if err != nil && ctx.Err() == nil {
-			d.cfg.Log.Error("an import does not go on", "err", err)
+			svc.cfg.Log.Error("an import does not go on", "err", err)
 		}
 		if busy && err == nil {
 			continue
@@ -29,7 +29,7 @@ func (d *Desk) Run(ctx context.Context) {
 		wait := time.NewTimer(pause)
 		select {
 		case <-ctx.Done():
-		case <-d.bell:
+		case <-svc.bell:
 		case <-wait.C:
 		}
 		wait.Stop()
@@ -37,12 +37,12 @@ func (d *Desk) Run(ctx context.Context) {
 }
 
 // work does one batch of the first import that has work.
-func (d *Desk) work(ctx context.Context) (busy bool, err error) {
-	d.writing.Lock()
-	defer d.writing.Unlock()
+func (svc *Service) work(ctx context.Context) (busy bool, err error) {
+	svc.writing.Lock()
+	defer svc.writing.Unlock()
 	var next casework.Upload
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		all, err := d.all(tx)
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		all, err := svc.all(tx)
 		if i := slices.IndexFunc(all, casework.Upload.Working); i >= 0 {
 			next = all[i]
 		}
@@ -53,22 +53,22 @@ func (d *Desk) work(ctx context.Context) (busy bool, err error) {
 	}
 	switch next.State {
 	case casework.ImportChecking:
-		err = d.check(ctx, next)
+		err = svc.check(ctx, next)
 	case casework.ImportRunning:
-		err = d.open(ctx, next)
+		err = svc.open(ctx, next)
 	case casework.ImportUndoing:
-		err = d.takeBack(ctx, next)
+		err = svc.takeBack(ctx, next)
 	}
-	d.mu.Lock()
-	close(d.step)
-	d.step = make(chan struct{})
-	d.mu.Unlock()
+	svc.mu.Lock()
+	close(svc.step)
+	svc.step = make(chan struct{})
+	svc.mu.Unlock()
 	return true, err
 }
 
 // rows reads up to n rows of an import that f wants, from the row numbered from
 // on, and the number of the row after them, or 0.
-func (d *Desk) rows(tx casework.Tx, id casework.ImportID, from, n int, f func(casework.ImportRow) bool) (out []casework.ImportRow, next int, err error) {
+func (svc *Service) rows(tx casework.Tx, id casework.ImportID, from, n int, f func(casework.ImportRow) bool) (out []casework.ImportRow, next int, err error) {
 	err = tx.Each(casework.ImportRows, string(id), rowID(from), func(_ string, decode func(any) error) (bool, error) {
 		var r casework.ImportRow
 		if err := decode(&r); err != nil {
@@ -88,10 +88,10 @@ func (d *Desk) rows(tx casework.Tx, id casework.ImportID, from, n int, f func(ca
 
 // check is the dry run of the whole table. It is short enough to be done at
 // once: nothing is written but what it found.
-func (d *Desk) check(ctx context.Context, u casework.Upload) error {
+func (svc *Service) check(ctx context.Context, u casework.Upload) error {
 	var rows []casework.ImportRow
-	err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
-		rows, _, err = d.rows(tx, u.ID, 0, MaxRows+1, nil)
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		rows, _, err = svc.rows(tx, u.ID, 0, MaxRows+1, nil)
 		return err
 	})
 	if err != nil {
@@ -99,13 +99,13 @@ func (d *Desk) check(ctx context.Context, u casework.Upload) error {
 	}
 	u.Rounded = rounded(u, rows)
 	u.American, u.Mixed = u.DayColumns(rows)
-	reader := d.reader(u)
+	reader := svc.reader(u)
 	twins := map[string]int{}
 	u.Good, u.Bad, u.Doubles, u.Done = 0, 0, 0, 0
 	for some := range slices.Chunk(rows, batch) {
 		for i := range some {
 			if len(some[i].Cells) > 0 { // else see Forget
-				d.try(reader, twins, u, &some[i])
+				svc.try(reader, twins, u, &some[i])
 			}
 			switch some[i].State {
 			case casework.RowGood:
@@ -120,29 +120,29 @@ func (d *Desk) check(ctx context.Context, u casework.Upload) error {
 		if u.Done == len(rows) {
 			u.State = casework.ImportChecked
 		}
-		if err := d.keep(ctx, &u, some); err != nil {
+		if err := svc.keep(ctx, &u, some); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (d *Desk) reader(u casework.Upload) casework.Reader {
+func (svc *Service) reader(u casework.Upload) casework.Reader {
 	return casework.Reader{
 		Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, Rounded: u.Rounded, American: u.American, Mixed: u.Mixed,
-		Today: d.now().In(d.cfg.Zone),
+		Today: svc.now().In(svc.cfg.Zone),
 	}
 }
 
 // keep writes rows and how far the work is, in one transaction.
-func (d *Desk) keep(ctx context.Context, u *casework.Upload, rows []casework.ImportRow) error {
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+func (svc *Service) keep(ctx context.Context, u *casework.Upload, rows []casework.ImportRow) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for _, r := range rows {
 			if err := putRow(tx, u.ID, r); err != nil {
 				return err
 			}
 		}
-		return d.save(tx, u)
+		return svc.save(tx, u)
 	})
 }
 
@@ -165,7 +165,7 @@ func rounded(u casework.Upload, rows []casework.ImportRow) bool {
 }
 
 // try reads one row, and looks for who it may be: in the file and here.
-func (d *Desk) try(reader casework.Reader, twins map[string]int, u casework.Upload, r *casework.ImportRow) {
+func (svc *Service) try(reader casework.Reader, twins map[string]int, u casework.Upload, r *casework.ImportRow) {
 	l, bad, doubts := reader.Read(r.Cells)
 	r.State, r.Faults, r.Doubts, r.Twins, r.Same = casework.RowGood, bad, doubts, nil, 0
 	if len(bad) > 0 {
@@ -180,10 +180,10 @@ func (d *Desk) try(reader casework.Reader, twins map[string]int, u casework.Uplo
 			twins[key] = r.No
 		}
 	}
-	for _, m := range d.cfg.Doubles(p, 5) {
+	for _, m := range svc.cfg.Doubles(p, 5) {
 		r.Twins = append(r.Twins, m.Case)
 	}
-	if r.Twins = d.visible(u.Worker.Actor(), r.Twins); len(r.Twins) > 0 || r.Same != 0 {
+	if r.Twins = svc.visible(u.Worker.Actor(), r.Twins); len(r.Twins) > 0 || r.Same != 0 {
 		r.State = casework.RowDouble
 	}
 }
@@ -202,41 +202,41 @@ func keysOf(p casework.Person) (keys []string) {
 
 // visible drops the cases that by may not find: not even that they are there is
 // told.
-func (d *Desk) visible(by casework.Actor, ids []casework.CaseID) (out []casework.CaseID) {
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
+func (svc *Service) visible(by casework.Actor, ids []casework.CaseID) (out []casework.CaseID) {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		for _, id := range ids {
 			var c casework.Case
 			found, err := tx.Get(casework.Cases, string(id), string(id), &c)
 			if err != nil {
 				return err
 			}
-			if found && d.cfg.Gate.Check(tx, by, casework.Find, &c) == nil {
+			if found && svc.cfg.Gate.Check(tx, by, casework.Find, &c) == nil {
 				out = append(out, id)
 			}
 		}
 		return nil
 	})
 	if err != nil {
-		d.cfg.Log.Warn("possible doubles could not be read", "err", err)
+		svc.cfg.Log.Warn("possible doubles could not be read", "err", err)
 	}
 	return out
 }
 
 // open opens the cases of one batch.
-func (d *Desk) open(ctx context.Context, u casework.Upload) error {
-	reader := d.reader(u)
+func (svc *Service) open(ctx context.Context, u casework.Upload) error {
+	reader := svc.reader(u)
 	by := u.Worker.Actor()
 	wanted := func(r casework.ImportRow) bool {
 		return r.State == casework.RowGood || u.Also && r.State == casework.RowDouble
 	}
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rows, next, err := d.rows(tx, u.ID, u.Done, batch/4, wanted)
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		rows, next, err := svc.rows(tx, u.ID, u.Done, batch/4, wanted)
 		if err != nil {
 			return err
 		}
 		for _, r := range rows {
 			l, _, _ := reader.Read(r.Cells)
-			c, mark, err := d.cfg.Cases.Enter(tx, by, l)
+			c, mark, err := svc.cfg.Cases.Enter(tx, by, l)
 			switch {
 			case errors.Is(err, casework.Invalid), errors.Is(err, casework.Forbidden):
 				_, words := casework.Explain(err)
@@ -255,24 +255,24 @@ func (d *Desk) open(ctx context.Context, u casework.Upload) error {
 		if u.Done = next; next == 0 {
 			u.State, u.Done = casework.ImportDone, u.Rows
 		}
-		return d.save(tx, &u)
+		return svc.save(tx, &u)
 	})
 }
 
 // takeBack withdraws the cases of one batch, and shreds all that were withdrawn
 // after the last.
-func (d *Desk) takeBack(ctx context.Context, u casework.Upload) error {
+func (svc *Service) takeBack(ctx context.Context, u casework.Upload) error {
 	by := u.Worker.Actor()
 	var gone []casework.CaseID
 	opened := func(r casework.ImportRow) bool { return r.State == casework.RowOpened || r.State == casework.RowKept }
 	last := false
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rows, next, err := d.rows(tx, u.ID, u.Done, batch/4, opened)
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		rows, next, err := svc.rows(tx, u.ID, u.Done, batch/4, opened)
 		if err != nil {
 			return err
 		}
 		for _, r := range rows {
-			why, err := d.cfg.Cases.Withdraw(tx, by, r.Case, r.Mark)
+			why, err := svc.cfg.Cases.Withdraw(tx, by, r.Case, r.Mark)
 			if err != nil {
 				return fmt.Errorf("take back row %d: %w", r.No, err)
 			}
@@ -288,28 +288,28 @@ func (d *Desk) takeBack(ctx context.Context, u casework.Upload) error {
 		if last = next == 0; !last {
 			u.Done = next
 		}
-		return d.save(tx, &u)
+		return svc.save(tx, &u)
 	})
 	if err != nil {
 		return err
 	}
 	for _, id := range gone {
-		d.cfg.Forget(id)
+		svc.cfg.Forget(id)
 	}
 	if !last {
 		return nil
 	}
-	return d.shred(ctx, u)
+	return svc.shred(ctx, u)
 }
 
 // shred destroys what is left of the cases that were taken back: their keys, and
 // with them the lines that name them in the file of the case. It is done before
 // the import says that it is undone, so a crash repeats it.
-func (d *Desk) shred(ctx context.Context, u casework.Upload) error {
+func (svc *Service) shred(ctx context.Context, u casework.Upload) error {
 	var owners []string
 	u.Opened, u.Undone, u.Kept = 0, 0, 0
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
-		rows, _, err := d.rows(tx, u.ID, 0, MaxRows+1, func(r casework.ImportRow) bool { return r.Case != "" })
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
+		rows, _, err := svc.rows(tx, u.ID, 0, MaxRows+1, func(r casework.ImportRow) bool { return r.Case != "" })
 		for _, r := range rows {
 			if r.State == casework.RowUndone {
 				owners = append(owners, string(r.Case))
@@ -324,11 +324,11 @@ func (d *Desk) shred(ctx context.Context, u casework.Upload) error {
 	if err != nil {
 		return err
 	}
-	if err := d.cfg.Shred(ctx, owners...); err != nil {
+	if err := svc.cfg.Shred(ctx, owners...); err != nil {
 		return fmt.Errorf("erase the cases that were taken back: %w", err)
 	}
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		u.State, u.Done = casework.ImportUndone, u.Rows
-		return d.save(tx, &u)
+		return svc.save(tx, &u)
 	})
 }

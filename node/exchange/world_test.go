@@ -43,7 +43,7 @@ type world struct {
 	db    *store.DB
 	cases *caseload.Cases
 	index *index
-	desk  *exchange.Desk
+	desk  *exchange.Service
 	now   time.Time
 	conf  exchange.Config
 

@@ -52,12 +52,12 @@ var gates = map[ledger.Act]casework.Action{
 //   - the table of moves allows the step to this balai now (else Conflict)
 //   - for a receive, the file is not known to be lost (else Conflict)
 //   - in is well formed, with its day and its worker (else Invalid with the fields)
-func (d *Desk) Act(ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in casework.Said) (casework.Handoff, error) {
-	return d.act(ctx, by, id, act, in, func(casework.Tx) error { return nil })
+func (svc *Service) Act(ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in casework.Said) (casework.Handoff, error) {
+	return svc.act(ctx, by, id, act, in, func(casework.Tx) error { return nil })
 }
 
 // act is Act with more to write in its transaction.
-func (d *Desk) act(
+func (svc *Service) act(
 	ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in casework.Said, also func(casework.Tx) error,
 ) (casework.Handoff, error) {
 	a, ok := ledger.ParseAct(act)
@@ -65,40 +65,40 @@ func (d *Desk) act(
 	if !ok || !mine {
 		return casework.Handoff{}, casework.Invalid.Because("there is no such step of a handoff")
 	}
-	if err := d.writable(); err != nil {
+	if err := svc.writable(); err != nil {
 		return casework.Handoff{}, err
 	}
-	if err := d.level(ctx, id); err != nil {
+	if err := svc.level(ctx, id); err != nil {
 		return casework.Handoff{}, err
 	}
 	x := auditEntry{by: by, act: gate, what: act, handoff: id}
 	var out casework.Handoff
-	end := d.cfg.Step(id, "decide "+act)
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	end := svc.cfg.Step(id, "decide "+act)
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {
 			return err
 		}
 		x.on = rec.Case
-		if err := d.may(tx, by, gate, rec); err != nil {
+		if err := svc.may(tx, by, gate, rec); err != nil {
 			return err
 		}
-		if err := d.queueAct(tx, by, rec, a, in); err != nil {
+		if err := svc.queueAct(tx, by, rec, a, in); err != nil {
 			return err
 		}
-		if err := errors.Join(d.record(tx, x), also(tx)); err != nil {
+		if err := errors.Join(svc.record(tx, x), also(tx)); err != nil {
 			return err
 		}
-		if out, err = d.view(tx, by, id); err != nil {
+		if out, err = svc.view(tx, by, id); err != nil {
 			return err
 		}
-		return d.onPaper(tx, by, out, act, in)
+		return svc.onPaper(tx, by, out, act, in)
 	})
 	end(err)
 	if err != nil {
-		return casework.Handoff{}, d.denied(ctx, x, err)
+		return casework.Handoff{}, svc.denied(ctx, x, err)
 	}
-	d.cfg.Point("act.queued")
+	svc.cfg.Point("act.queued")
 	return out, nil
 }
 
@@ -106,12 +106,12 @@ func (d *Desk) act(
 // so that nobody decides on a view that is old already: an answer of the ledger
 // is here a moment before its effects. It waits for a short while only; what
 // comes later is found by the ledger itself.
-func (d *Desk) level(ctx context.Context, id casework.HandoffID) error {
+func (svc *Service) level(ctx context.Context, id casework.HandoffID) error {
 	give, cancel := context.WithTimeout(ctx, levelWithin)
 	defer cancel()
 	for {
 		var rec record
-		err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
+		err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 			rec, err = needRecord(tx, id)
 			return err
 		})
@@ -119,7 +119,7 @@ func (d *Desk) level(ctx context.Context, id casework.HandoffID) error {
 			return err
 		}
 		var head ledger.Hash
-		err = d.cfg.Ledger.View(func(v ledger.View) error {
+		err = svc.cfg.Ledger.View(func(v ledger.View) error {
 			h, _ := v.Handoff(rec.id())
 			head = h.Head
 			return nil
@@ -136,7 +136,7 @@ const (
 	levelEvery  = 20 * time.Millisecond
 )
 
-func (d *Desk) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in casework.Said) error {
+func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in casework.Said) error {
 	waiting, busy, err := pendingAct(tx, rec.ID)
 	if err != nil {
 		return err
@@ -147,26 +147,26 @@ func (d *Desk) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.
 	}
 	switch {
 	case a == ledger.Withdraw && rec.Stage == stageQueued && rec.Box == casework.Out:
-		return d.takeBack(tx, rec, row, in)
+		return svc.takeBack(tx, rec, row, in)
 	case busy && waiting.act() == a:
 		return casework.Conflict.Because("this is on its way to the ledger already")
 	case busy:
 		return casework.Conflict.Because("%s is on its way to the ledger; wait for its answer", waiting.Act)
 	case a == ledger.Receive && rec.Packet == packetLost:
 		return errLostThere
-	case !slices.Contains(rec.asLedger().Actions(ledger.NodeID(d.cfg.Self)), a):
+	case !slices.Contains(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Self)), a):
 		return casework.Conflict.Because("%s is not possible now: the handoff is %s", a, rec.Stage)
 	}
 	if err := casework.Faulty(in.Check(a.String(), rec.Handoff)...); err != nil {
 		return err
 	}
 	if in.Worker != "" {
-		if err := d.entrust(tx, by, rec, in.Worker); err != nil {
+		if err := svc.entrust(tx, by, rec, in.Worker); err != nil {
 			return err
 		}
 	}
 	w := newMessage(a.String(), strings.TrimSpace(in.Text), in.Form)
-	if err := d.onDay(&w, in.Day, a, rec); err != nil {
+	if err := svc.onDay(&w, in.Day, a, rec); err != nil {
 		return err
 	}
 	row.HasWord = w.said()
@@ -176,22 +176,22 @@ func (d *Desk) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.
 	if row.Step, err = stepOf(in, a, rec, w); err != nil {
 		return err
 	}
-	if err := d.enqueue(tx, &row); err != nil || !row.HasWord {
+	if err := svc.enqueue(tx, &row); err != nil || !row.HasWord {
 		return err
 	}
-	return d.putMessage(tx, row, w)
+	return svc.putMessage(tx, row, w)
 }
 
 // onDay puts into w when the person set out or came: both balai count by it. What waits
 // for a line has the day on which it was written.
-func (d *Desk) onDay(w *message, day casework.Day, a ledger.Act, rec record) error {
-	today := casework.DayOf(d.now().In(d.cfg.Zone))
+func (svc *Service) onDay(w *message, day casework.Day, a ledger.Act, rec record) error {
+	today := casework.DayOf(svc.now().In(svc.cfg.Zone))
 	switch {
 	case day == "" && a == ledger.Receive && w.said():
 		day = today
 	case day > today:
 		return casework.Faulty(casework.Fault{Field: "day", Words: "is in the future"})
-	case day != "" && day < casework.DayOf(rec.Created.In(d.cfg.Zone)):
+	case day != "" && day < casework.DayOf(rec.Created.In(svc.cfg.Zone)):
 		return casework.Faulty(casework.Fault{Field: "day", Words: "is before the offer was made"})
 	}
 	w.Day = day
@@ -200,11 +200,11 @@ func (d *Desk) onDay(w *message, day casework.Day, a ledger.Act, rec record) err
 
 // cameOn is when the person was received, as the balai that has them says, and as the
 // ledger has it if that cannot be.
-func (d *Desk) cameOn(rec record, talk []casework.Remark, at time.Time) time.Time {
-	day := casework.DayOf(at.In(d.cfg.Zone))
+func (svc *Service) cameOn(rec record, talk []casework.Remark, at time.Time) time.Time {
+	day := casework.DayOf(at.In(svc.cfg.Zone))
 	for _, r := range talk {
-		if r.Act == ledger.Receive.String() && r.By == rec.To && r.Day != "" && r.Day < day && r.Day >= casework.DayOf(rec.Created.In(d.cfg.Zone)) {
-			return r.Day.In(d.cfg.Zone).Add(12 * time.Hour)
+		if r.Act == ledger.Receive.String() && r.By == rec.To && r.Day != "" && r.Day < day && r.Day >= casework.DayOf(rec.Created.In(svc.cfg.Zone)) {
+			return r.Day.In(svc.cfg.Zone).Add(12 * time.Hour)
 		}
 	}
 	return at
@@ -212,7 +212,7 @@ func (d *Desk) cameOn(rec record, talk []casework.Remark, at time.Time) time.Tim
 
 // entrust notes who looks after the person at this balai. A case that is still on its
 // way gets its worker when it is here.
-func (d *Desk) entrust(tx casework.Tx, by casework.Actor, rec record, worker casework.UserID) error {
+func (svc *Service) entrust(tx casework.Tx, by casework.Actor, rec record, worker casework.UserID) error {
 	_, faults, err := casework.MayWork(tx, "worker", worker, true)
 	if err := errors.Join(casework.Faulty(faults...), err); err != nil {
 		return err
@@ -225,17 +225,17 @@ func (d *Desk) entrust(tx casework.Tx, by casework.Actor, rec record, worker cas
 	if err != nil || c.Lead == worker || c.State == casework.HandedOver { // it comes back: see adopt
 		return err
 	}
-	if err := d.cfg.Gate.Check(tx, by, casework.Assign, &c); err != nil {
+	if err := svc.cfg.Gate.Check(tx, by, casework.Assign, &c); err != nil {
 		return err
 	}
-	return d.cfg.Cases.Entrust(tx, by.User, rec.Case, worker)
+	return svc.cfg.Cases.Entrust(tx, by.User, rec.Case, worker)
 }
 
 // takeBack withdraws an offer that the ledger has not answered. One that was
 // never sent ends here. Of one that was, nobody knows; the withdrawal names it
 // as its predecessor and makes it void should it come later. It carries no
 // words, because there may be nobody to read them.
-func (d *Desk) takeBack(tx casework.Tx, rec record, row outRow, in casework.Said) error {
+func (svc *Service) takeBack(tx casework.Tx, rec record, row outRow, in casework.Said) error {
 	rows, err := pendingOf(tx, ofHandoff(rec.ID))
 	if err != nil {
 		return err
@@ -248,7 +248,7 @@ func (d *Desk) takeBack(tx casework.Tx, rec record, row outRow, in casework.Said
 		case r.act() == ledger.Withdraw:
 			return casework.Conflict.Because("this is on its way to the ledger already")
 		case r.Offer != nil && !r.stored():
-			return d.reject(tx, r, "withdrawn before it was sent")
+			return svc.reject(tx, r, "withdrawn before it was sent")
 		case r.Offer != nil:
 			row.Prev = r.proposal().Hash()
 		}
@@ -256,7 +256,7 @@ func (d *Desk) takeBack(tx casework.Tx, rec record, row outRow, in casework.Said
 	if row.Step, err = stepOf(in, ledger.Withdraw, rec, message{}); err != nil {
 		return err
 	}
-	return d.enqueue(tx, &row)
+	return svc.enqueue(tx, &row)
 }
 
 // stepOf makes the terms of an act. The record of a handover is named by the

@@ -15,8 +15,8 @@ const unread = "[cannot be opened: it was sealed to a key that is not here any m
 
 // applyEvent writes what one event means here. It depends on the event and on what
 // is stored, and the same event again changes nothing.
-func (d *Desk) applyEvent(tx casework.Tx, s pulledEvent) error {
-	own, mine, err := d.closeOwn(tx, s)
+func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
+	own, mine, err := svc.closeOwn(tx, s)
 	if err != nil {
 		return err
 	}
@@ -26,10 +26,10 @@ func (d *Desk) applyEvent(tx casework.Tx, s pulledEvent) error {
 	switch s.Subject.Kind {
 	case ledger.OfHandoff:
 	case ledger.OfCase:
-		return d.reassigned(tx, s)
+		return svc.reassigned(tx, s)
 	default:
-		if s.Act == ledger.Rotate && s.Actor == ledger.NodeID(d.cfg.Self) { // a node that was put back to an earlier day may not have that key
-			tx.After(func() { ring(d.house) })
+		if s.Act == ledger.Rotate && s.Actor == ledger.NodeID(svc.cfg.Self) { // a node that was put back to an earlier day may not have that key
+			tx.After(func() { ring(svc.house) })
 		}
 		return nil
 	}
@@ -41,25 +41,25 @@ func (d *Desk) applyEvent(tx casework.Tx, s pulledEvent) error {
 		return nil
 	}
 	if !found {
-		if rec, err = d.newRecord(tx, s); err != nil {
+		if rec, err = svc.newRecord(tx, s); err != nil {
 			return err
 		}
 	}
-	d.follow(&rec, s)
-	if found && d.parted() && d.past.again[effectPrint(s.Event)] {
+	svc.follow(&rec, s)
+	if found && svc.parted() && svc.past.again[effectPrint(s.Event)] {
 		return putRecord(tx, rec) // it was carried out before this node returned
 	}
-	if err := d.say(tx, rec, s, own, mine); err != nil {
+	if err := svc.say(tx, rec, s, own, mine); err != nil {
 		return err
 	}
-	if err := d.custody(tx, &rec, s); err != nil {
+	if err := svc.custody(tx, &rec, s); err != nil {
 		if !settled(err) {
 			return err
 		}
-		d.misaligned.Store(true)
+		svc.misaligned.Store(true)
 		if !rec.Forgot {
 			rec.Trouble = inWords(err)
-			d.cfg.Log.Error("an event could not be carried out here", "event", s.N, "act", s.Act, "handoff", rec.ID, "err", err)
+			svc.cfg.Log.Error("an event could not be carried out here", "event", s.N, "act", s.Act, "handoff", rec.ID, "err", err)
 		}
 	}
 	return putRecord(tx, rec)
@@ -67,8 +67,8 @@ func (d *Desk) applyEvent(tx casework.Tx, s pulledEvent) error {
 
 // closeOwn closes the outbox rows that an event of this balai answers, and
 // returns what was written on them.
-func (d *Desk) closeOwn(tx casework.Tx, s pulledEvent) (w message, mine bool, err error) {
-	if s.Actor != ledger.NodeID(d.cfg.Self) {
+func (svc *Service) closeOwn(tx casework.Tx, s pulledEvent) (w message, mine bool, err error) {
+	if s.Actor != ledger.NodeID(svc.cfg.Self) {
 		return w, false, nil
 	}
 	rows, err := pendingOf(tx, func(r outRow) bool { return answers(s, r) || overtakes(s, r) })
@@ -77,7 +77,7 @@ func (d *Desk) closeOwn(tx casework.Tx, s pulledEvent) (w message, mine bool, er
 	}
 	for _, r := range rows {
 		if overtakes(s, r) {
-			if err := d.end(tx, r, Rejected, "withdrawn before the ledger had it", 0); err != nil {
+			if err := svc.end(tx, r, Rejected, "withdrawn before the ledger had it", 0); err != nil {
 				return w, false, err
 			}
 			continue
@@ -86,7 +86,7 @@ func (d *Desk) closeOwn(tx casework.Tx, s pulledEvent) (w message, mine bool, er
 		if w, err = loadMessage(tx, r); err != nil {
 			return w, false, err
 		}
-		if err := d.end(tx, r, Committed, "", s.N); err != nil {
+		if err := svc.end(tx, r, Committed, "", s.N); err != nil {
 			return w, false, err
 		}
 	}
@@ -113,7 +113,7 @@ func sameHandoff(s pulledEvent, r outRow) bool { return string(r.Handoff) == s.h
 
 // newRecord makes the row of a handoff that is new here: an offer to us, or one
 // of our own that this node forgot because it was restored.
-func (d *Desk) newRecord(tx casework.Tx, s pulledEvent) (rec record, err error) {
+func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err error) {
 	h := s.h
 	rec = record{Handoff: casework.Handoff{
 		ID: casework.HandoffID(h.ID.String()), Kind: kindWord(h.Kind), Box: casework.In, From: casework.BalaiCode(h.From),
@@ -126,39 +126,39 @@ func (d *Desk) newRecord(tx casework.Tx, s pulledEvent) (rec record, err error) 
 		rec.Handle = h.Case.String()
 	}
 	rec.Held = string(rec.ID)
-	if h.Side(ledger.NodeID(d.cfg.Self)) == ledger.Destination {
+	if h.Side(ledger.NodeID(svc.cfg.Self)) == ledger.Destination {
 		return rec, nil
 	}
 	rec.Box, rec.Forgot = casework.Out, true
 	if rec.Handle == "" {
 		return rec, nil
 	}
-	if rec.Case, err = d.caseOf(tx, rec.Handle); err != nil || rec.Case == "" {
+	if rec.Case, err = svc.caseOf(tx, rec.Handle); err != nil || rec.Case == "" {
 		return rec, err
 	}
 	rec.Held = string(rec.Case)
 	if h.Stage == ledger.Received {
-		if err := d.cfg.Cases.Unclose(tx, rec.Case); err != nil {
+		if err := svc.cfg.Cases.Unclose(tx, rec.Case); err != nil {
 			return rec, err
 		}
 	}
-	b, err := d.cfg.Cases.Export(tx, rec.Case)
+	b, err := svc.cfg.Cases.Export(tx, rec.Case)
 	if err != nil {
 		return rec, err
 	}
-	if _, err = d.cfg.Cases.Freeze(tx, "", rec.Case, b.Mark(), rec.ID, rec.To); err != nil {
+	if _, err = svc.cfg.Cases.Freeze(tx, "", rec.Case, b.Mark(), rec.ID, rec.To); err != nil {
 		if !settled(err) {
 			return rec, err
 		}
-		d.misaligned.Store(true) // it may have left more than once since
+		svc.misaligned.Store(true) // it may have left more than once since
 	}
 	return rec, nil
 }
 
 // caseOf finds the case here that has a handle, also one that this node does not
 // know to have travelled.
-func (d *Desk) caseOf(tx casework.Tx, handle string) (casework.CaseID, error) {
-	id, known, err := d.cfg.Cases.Place(tx, handle)
+func (svc *Service) caseOf(tx casework.Tx, handle string) (casework.CaseID, error) {
+	id, known, err := svc.cfg.Cases.Place(tx, handle)
 	if err != nil || known {
 		return id, err
 	}
@@ -176,7 +176,7 @@ func (d *Desk) caseOf(tx casework.Tx, handle string) (casework.CaseID, error) {
 }
 
 // follow copies into rec what the event and the ledger say.
-func (d *Desk) follow(rec *record, s pulledEvent) {
+func (svc *Service) follow(rec *record, s pulledEvent) {
 	rec.Event = s.N
 	if s.Act != ledger.Deliver && s.Act != ledger.Read && s.Act != ledger.Fade {
 		rec.Aside = wall(0) // the other side is there after all
@@ -195,7 +195,7 @@ func (d *Desk) follow(rec *record, s pulledEvent) {
 }
 
 // say files what was said along with the event.
-func (d *Desk) say(tx casework.Tx, rec record, s pulledEvent, own message, mine bool) error {
+func (svc *Service) say(tx casework.Tx, rec record, s pulledEvent, own message, mine bool) error {
 	if s.summary == nil && s.message == nil && !mine && !s.closed {
 		return nil
 	}
@@ -240,22 +240,22 @@ func clipSummary(s casework.Summary) casework.Summary {
 }
 
 // custody lets the case here follow the handoff.
-func (d *Desk) custody(tx casework.Tx, rec *record, s pulledEvent) error {
+func (svc *Service) custody(tx casework.Tx, rec *record, s pulledEvent) error {
 	if rec.Box == casework.In {
-		return d.atDestination(tx, rec, s)
+		return svc.atDestination(tx, rec, s)
 	}
 	if rec.Kind != casework.Transfer {
 		return nil
 	}
 	if rec.Case == "" { // if it is here after all, it stands as the ledger says
-		d.misaligned.Store(true)
+		svc.misaligned.Store(true)
 		return nil
 	}
-	return d.atSource(tx, rec, s)
+	return svc.atSource(tx, rec, s)
 }
 
-func (d *Desk) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
-	if err := d.cfg.Cases.SawEpoch(tx, rec.Case, s.Outcome.Epoch); err != nil {
+func (svc *Service) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
+	if err := svc.cfg.Cases.SawEpoch(tx, rec.Case, s.Outcome.Epoch); err != nil {
 		return err
 	}
 	stage := s.Outcome.Stage
@@ -275,22 +275,22 @@ func (d *Desk) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
 		if err != nil {
 			return err
 		}
-		_, err = d.cfg.Cases.HandOver(tx, casework.Stub{
-			Case: rec.Case, Handoff: rec.ID, To: rec.To, Epoch: s.Outcome.Epoch, At: d.cameOn(*rec, p.Talk, s.Time.Time()), Contact: contactIn(p.Talk, rec.To),
+		_, err = svc.cfg.Cases.HandOver(tx, casework.Stub{
+			Case: rec.Case, Handoff: rec.ID, To: rec.To, Epoch: s.Outcome.Epoch, At: svc.cameOn(*rec, p.Talk, s.Time.Time()), Contact: contactIn(p.Talk, rec.To),
 		})
 		if err != nil && !settled(err) || !rec.Forgot && before.Revision == rec.Frozen {
 			return err
 		}
-		return errors.Join(err, d.wrote(tx, *rec))
+		return errors.Join(err, svc.wrote(tx, *rec))
 	default:
 		if rec.Packet == packetLost {
 			rec.Trouble = ""
 		}
 		if rec.Accepted { // the other side may have written addenda
 			rec.Follow = followWanted
-			d.expect(tx, rec.ID)
+			svc.expect(tx, rec.ID)
 		}
-		_, err := d.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
+		_, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
 		return err
 	}
 	return nil
@@ -298,7 +298,7 @@ func (d *Desk) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
 
 // wrote lets what was written since a case was on offer follow it. The other end may
 // have fetched the addenda before this node was set back to an earlier day.
-func (d *Desk) wrote(tx casework.Tx, rec record) error {
+func (svc *Service) wrote(tx casework.Tx, rec record) error {
 	c, err := casework.CaseOf(tx, rec.Case)
 	if err != nil || c.State != casework.HandedOver {
 		return err
@@ -307,7 +307,7 @@ func (d *Desk) wrote(tx casework.Tx, rec record) error {
 	if rec.Forgot {
 		forgotten = rec.Created
 	}
-	return errors.Join(putRecord(tx, rec), d.passOn(tx, c, forgotten))
+	return errors.Join(putRecord(tx, rec), svc.passOn(tx, c, forgotten))
 }
 
 // contactIn is whom to call at a balai, as its handover record says.
@@ -320,26 +320,26 @@ func contactIn(talk []casework.Remark, at casework.BalaiCode) (contact string) {
 	return contact
 }
 
-func (d *Desk) atDestination(tx casework.Tx, rec *record, s pulledEvent) error {
+func (svc *Service) atDestination(tx casework.Tx, rec *record, s pulledEvent) error {
 	transfer := rec.Kind == casework.Transfer
 	switch stage := s.Outcome.Stage; {
 	case s.Act == ledger.Offer:
 		if s.h.Delivered == 0 && !s.h.Stage.Ended() {
-			return d.queueReceipt(tx, *rec, ledger.Deliver)
+			return svc.queueReceipt(tx, *rec, ledger.Deliver)
 		}
 	case s.Act == ledger.Deliver, s.Act == ledger.Read, s.Act == ledger.Fade, !transfer:
 	case s.Act == ledger.Accept:
 		rec.Accepted, rec.Packet = true, packetFetching
-		d.expect(tx, rec.ID)
+		svc.expect(tx, rec.ID)
 	case stage == ledger.Received:
 		rec.Follow = followWanted
-		d.expect(tx, rec.ID)
+		svc.expect(tx, rec.ID)
 		if rec.Case == "" { // restored: the file comes again, and the case is ours with it
 			return nil
 		}
 		p, err := loadCorrespondence(tx, *rec)
 		if err == nil {
-			_, err = d.cfg.Cases.TakeOver(tx, rec.Case, rec.ID, s.Outcome.Epoch, d.cameOn(*rec, p.Talk, s.Time.Time()))
+			_, err = svc.cfg.Cases.TakeOver(tx, rec.Case, rec.ID, s.Outcome.Epoch, svc.cameOn(*rec, p.Talk, s.Time.Time()))
 		}
 		return err
 	case stage.Ended():
@@ -353,27 +353,27 @@ func (d *Desk) atDestination(tx casework.Tx, rec *record, s pulledEvent) error {
 		if rec.Case == "" {
 			return nil
 		}
-		_, err := d.cfg.Cases.Release(tx, rec.Case, rec.ID)
+		_, err := svc.cfg.Cases.Release(tx, rec.Case, rec.ID)
 		return err
 	}
 	return nil
 }
 
 // queueReceipt tells the sender that the last word is here, or was read.
-func (d *Desk) queueReceipt(tx casework.Tx, rec record, act ledger.Act) error {
+func (svc *Service) queueReceipt(tx casework.Tx, rec record, act ledger.Act) error {
 	waiting, err := pendingOf(tx, func(r outRow) bool { return r.Handoff == rec.ID && r.Receipt && r.act() == act })
 	if err != nil || len(waiting) > 0 {
 		return err
 	}
 	row := outRow{Queued: casework.Queued{Handoff: rec.ID, Act: act.String(), To: rec.other()}, Receipt: true}
-	return d.enqueue(tx, &row)
+	return svc.enqueue(tx, &row)
 }
 
 // reassigned carries out what officers decided about a case whose balai was
 // silent beyond its lease. If it was ours it is not any more: what is here is
 // kept, read-only.
-func (d *Desk) reassigned(tx casework.Tx, s pulledEvent) error {
-	id, err := d.caseOf(tx, s.Subject.ID().String())
+func (svc *Service) reassigned(tx casework.Tx, s pulledEvent) error {
+	id, err := svc.caseOf(tx, s.Subject.ID().String())
 	if err != nil || id == "" {
 		return err
 	}
@@ -385,26 +385,26 @@ func (d *Desk) reassigned(tx casework.Tx, s pulledEvent) error {
 	// The command of the officers is the transfer that moved the case.
 	by := casework.HandoffID(s.cmd.ID.String())
 	switch {
-	case to == d.cfg.Self && c.State != casework.Open:
-		if err = d.endOpen(tx, &c, s); err == nil {
-			_, err = d.cfg.Cases.TakeBack(tx, id, by, s.Outcome.Epoch)
+	case to == svc.cfg.Self && c.State != casework.Open:
+		if err = svc.endOpen(tx, &c, s); err == nil {
+			_, err = svc.cfg.Cases.TakeBack(tx, id, by, s.Outcome.Epoch)
 		}
-	case to == d.cfg.Self || c.State == casework.HandedOver:
-		return d.cfg.Cases.SawEpoch(tx, id, s.Outcome.Epoch)
+	case to == svc.cfg.Self || c.State == casework.HandedOver:
+		return svc.cfg.Cases.SawEpoch(tx, id, s.Outcome.Epoch)
 	default:
-		if err = d.endOpen(tx, &c, s); err == nil {
-			err = d.takenAway(tx, id, by, to, s)
+		if err = svc.endOpen(tx, &c, s); err == nil {
+			err = svc.takenAway(tx, id, by, to, s)
 		}
 	}
 	if settled(err) {
-		d.cfg.Log.Error("what officers decided about a case could not be carried out here", "case", id, "event", s.N, "err", err)
+		svc.cfg.Log.Error("what officers decided about a case could not be carried out here", "case", id, "event", s.N, "err", err)
 		return nil
 	}
 	return err
 }
 
 // endOpen ends the transfer that was open when a case was reassigned.
-func (d *Desk) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) error {
+func (svc *Service) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) error {
 	if c.State != casework.OnOffer && c.State != casework.Arriving {
 		return nil
 	}
@@ -415,9 +415,9 @@ func (d *Desk) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) error {
 	rec.Stage, rec.Head, rec.Event, rec.Ended = ledger.Lapsed.String(), s.Outcome.Head, s.N, s.Time.Time()
 	rec.Deadline = wall(0)
 	if c.State == casework.OnOffer {
-		_, err = d.cfg.Cases.Thaw(tx, c.ID, rec.ID)
+		_, err = svc.cfg.Cases.Thaw(tx, c.ID, rec.ID)
 	} else {
-		_, err = d.cfg.Cases.Release(tx, c.ID, rec.ID)
+		_, err = svc.cfg.Cases.Release(tx, c.ID, rec.ID)
 	}
 	if err != nil && !settled(err) {
 		return err
@@ -425,23 +425,23 @@ func (d *Desk) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) error {
 	return putRecord(tx, rec)
 }
 
-func (d *Desk) takenAway(tx casework.Tx, id casework.CaseID, by casework.HandoffID, to casework.BalaiCode, s pulledEvent) error {
-	if err := d.cfg.Cases.Unclose(tx, id); err != nil {
+func (svc *Service) takenAway(tx casework.Tx, id casework.CaseID, by casework.HandoffID, to casework.BalaiCode, s pulledEvent) error {
+	if err := svc.cfg.Cases.Unclose(tx, id); err != nil {
 		return err
 	}
-	b, err := d.cfg.Cases.Export(tx, id)
+	b, err := svc.cfg.Cases.Export(tx, id)
 	if err != nil {
 		return err
 	}
 	if b.Case.State == casework.HandedOver {
 		return nil
 	}
-	if _, err := d.cfg.Cases.Freeze(tx, "", id, b.Mark(), by, to); err != nil {
+	if _, err := svc.cfg.Cases.Freeze(tx, "", id, b.Mark(), by, to); err != nil {
 		return fmt.Errorf("freeze: %w", err)
 	}
-	c, err := d.cfg.Cases.HandOver(tx, casework.Stub{Case: id, Handoff: by, To: to, Epoch: s.Outcome.Epoch, At: s.Time.Time()})
+	c, err := svc.cfg.Cases.HandOver(tx, casework.Stub{Case: id, Handoff: by, To: to, Epoch: s.Outcome.Epoch, At: s.Time.Time()})
 	if err != nil {
 		return err
 	}
-	return d.passOn(tx, c, s.Time.Time())
+	return svc.passOn(tx, c, s.Time.Time())
 }

@@ -31,16 +31,16 @@ func (a asked) id() string { return a.Part + " " + string(a.Handoff) + " " + str
 const enoughNo = 5
 
 // ask notes what to fetch, and lets it be fetched.
-func (d *Desk) ask(tx casework.Tx, a asked) error {
-	d.expect(tx, casework.HandoffID(askErrand+a.id()))
+func (svc *Service) ask(tx casework.Tx, a asked) error {
+	svc.expect(tx, casework.HandoffID(askErrand+a.id()))
 	return tx.Put(casework.FilesAsked, casework.NodeOwner, a.id(), a)
 }
 
 // fetchAsked brings one part that was asked for.
-func (d *Desk) fetchAsked(ctx context.Context, id string) (from casework.BalaiCode, err error) {
+func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.BalaiCode, err error) {
 	var a asked
 	found := false
-	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		found, err = tx.Get(casework.FilesAsked, casework.NodeOwner, id, &a)
 		return err
 	})
@@ -49,46 +49,46 @@ func (d *Desk) fetchAsked(ctx context.Context, id string) (from casework.BalaiCo
 	}
 	file := "in-" + string(a.Handoff) + "-" + a.Part + "-" + strings.ToLower(string(a.From))
 	p := incomingPart{id: casework.HandoffID(askErrand + id), from: a.From, file: file, name: string(a.Handoff) + suffixes[a.Part]}
-	sealed, err := d.bring(ctx, p)
+	sealed, err := svc.bring(ctx, p)
 	if errors.Is(err, casework.NotFound) || errors.Is(err, ErrLost) {
-		return a.From, d.refusedPart(ctx, a, err)
+		return a.From, svc.refusedPart(ctx, a, err)
 	}
 	if err != nil {
 		return a.From, fmt.Errorf("%s of a case: %w", a.Part, err)
 	}
 	hid, _ := ledger.ParseID(string(a.Handoff)) // checked when it was asked for
-	at := place{Federation: d.cfg.Federation, Handoff: hid, From: ledger.NodeID(a.From), To: ledger.NodeID(d.cfg.Self), Part: a.Part}
-	plain, err := openSealed(sealed, d.keys(), at)
+	at := place{Federation: svc.cfg.Federation, Handoff: hid, From: ledger.NodeID(a.From), To: ledger.NodeID(svc.cfg.Self), Part: a.Part}
+	plain, err := openSealed(sealed, svc.keys(), at)
 	if err == nil {
 		if a.Part == partLate {
-			err = d.takeLate(ctx, a, plain)
+			err = svc.takeLate(ctx, a, plain)
 		} else {
-			err = d.takeCopy(ctx, a, plain)
+			err = svc.takeCopy(ctx, a, plain)
 		}
 	}
 	if err = errors.Join(err, sealed.Close()); err != nil && !settled(err) {
-		return a.From, errors.Join(err, d.cfg.Files.DropPacket(file))
+		return a.From, errors.Join(err, svc.cfg.Files.DropPacket(file))
 	}
 	if err != nil { // to fetch it again would change nothing
-		d.cfg.Log.Error("what another balai sent of a case cannot be added", "handoff", a.Handoff, "from", a.From, "part", a.Part, "err", err)
+		svc.cfg.Log.Error("what another balai sent of a case cannot be added", "handoff", a.Handoff, "from", a.From, "part", a.Part, "err", err)
 	}
-	return a.From, errors.Join(d.doneAsking(ctx, a), d.cfg.Files.DropPacket(file))
+	return a.From, errors.Join(svc.doneAsking(ctx, a), svc.cfg.Files.DropPacket(file))
 }
 
 // refusedPart notes that a balai has nothing, and believes it in the end.
-func (d *Desk) refusedPart(ctx context.Context, a asked, why error) error {
+func (svc *Service) refusedPart(ctx context.Context, a asked, why error) error {
 	if a.No++; a.No >= enoughNo || errors.Is(why, ErrLost) {
-		return d.doneAsking(ctx, a)
+		return svc.doneAsking(ctx, a)
 	}
-	return errors.Join(why, d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return errors.Join(why, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		return tx.Put(casework.FilesAsked, casework.NodeOwner, a.id(), a)
 	}))
 }
 
 // doneAsking forgets a question. If it was the last one about a lost file, and
 // nobody had a copy, people are told.
-func (d *Desk) doneAsking(ctx context.Context, a asked) error {
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+func (svc *Service) doneAsking(ctx context.Context, a asked) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := tx.Delete(casework.FilesAsked, casework.NodeOwner, a.id()); err != nil || a.For == "" {
 			return err
 		}
@@ -103,8 +103,8 @@ func (d *Desk) doneAsking(ctx context.Context, a asked) error {
 		if err = errors.Join(err, also); err != nil || more || rec.Case != "" {
 			return err
 		}
-		if here, err := d.caseOf(tx, rec.Handle); err != nil || here != "" { // as a backup had it
-			return errors.Join(err, d.mended(tx, rec, here))
+		if here, err := svc.caseOf(tx, rec.Handle); err != nil || here != "" { // as a backup had it
+			return errors.Join(err, svc.mended(tx, rec, here))
 		}
 		rec.Trouble = inWords(casework.Conflict.Because("the file was lost, and no balai that had it has a copy: register the person anew, and ask those balai for papers"))
 		if rec.leaving() {
@@ -115,7 +115,7 @@ func (d *Desk) doneAsking(ctx context.Context, a asked) error {
 }
 
 // mended ties the handoff whose file was lost to the case as it is here now.
-func (d *Desk) mended(tx casework.Tx, rec record, id casework.CaseID) error {
+func (svc *Service) mended(tx casework.Tx, rec record, id casework.CaseID) error {
 	if rec.Case = id; rec.Box == casework.In {
 		rec.Packet = packetHere
 	}
@@ -123,15 +123,15 @@ func (d *Desk) mended(tx casework.Tx, rec record, id casework.CaseID) error {
 	if rec.leaving() { // the other end waits for a file that this is not
 		rec.Trouble = inWords(errLostHere)
 	}
-	d.misaligned.Store(true)
+	svc.misaligned.Store(true)
 	return putRecord(tx, rec)
 }
 
 // takeLate adds what was written elsewhere of a case that is here, or was.
-func (d *Desk) takeLate(ctx context.Context, a asked, plain io.Reader) error {
+func (svc *Service) takeLate(ctx context.Context, a asked, plain io.Reader) error {
 	var owner casework.CaseID
-	err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
-		owner, err = d.caseOf(tx, a.Handle)
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		owner, err = svc.caseOf(tx, a.Handle)
 		return err
 	})
 	if err != nil || owner == "" {
@@ -140,34 +140,34 @@ func (d *Desk) takeLate(ctx context.Context, a asked, plain io.Reader) error {
 	var in casework.Addenda
 	blobs := map[casework.DocumentID]string{}
 	docs := func() ([]casework.Document, error) { return in.Documents, casework.Faulty(in.Check()...) }
-	if err = readPacket(plain, addendaLine, &in, docs, d.keeper(ctx, owner, blobs)); err == nil {
-		err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.attach(tx, owner, a.From, in, blobs) })
+	if err = readPacket(plain, addendaLine, &in, docs, svc.keeper(ctx, owner, blobs)); err == nil {
+		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.attach(tx, owner, a.From, in, blobs) })
 	}
 	if err != nil {
-		d.dropBlobs(blobs)
+		svc.dropBlobs(blobs)
 	}
 	return err
 }
 
 // attach adds addenda to a case. If it has moved on since, they follow it.
-func (d *Desk) attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, in casework.Addenda, blobs map[casework.DocumentID]string) error {
+func (svc *Service) attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, in casework.Addenda, blobs map[casework.DocumentID]string) error {
 	before, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return err
 	}
-	if err := d.cfg.Cases.Attach(tx, id, from, in, blobs); err != nil {
+	if err := svc.cfg.Cases.Attach(tx, id, from, in, blobs); err != nil {
 		return err
 	}
 	after, err := casework.CaseOf(tx, id)
 	if err != nil || after.State != casework.HandedOver || after.Revision == before.Revision {
 		return err
 	}
-	return d.passOn(tx, after, d.now())
+	return svc.passOn(tx, after, svc.now())
 }
 
 // seek asks every balai that had the files of cases for its copies: this balai has
 // the cases, and no files. It returns how many are asked.
-func (d *Desk) seek(tx casework.Tx, lost ...record) (n int, err error) {
+func (svc *Service) seek(tx casework.Tx, lost ...record) (n int, err error) {
 	had := map[string]map[ledger.NodeID]ledger.ID{} // by handle; the ledger is gone through once
 	for _, rec := range lost {
 		had[rec.Handle] = map[ledger.NodeID]ledger.ID{}
@@ -175,10 +175,10 @@ func (d *Desk) seek(tx casework.Tx, lost ...record) (n int, err error) {
 	if len(had) == 0 {
 		return 0, nil
 	}
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
 			for _, code := range []ledger.NodeID{h.From, h.To} {
-				if by := had[h.Case.String()]; by != nil && code != ledger.NodeID(d.cfg.Self) && hadFile(v, h, code) {
+				if by := had[h.Case.String()]; by != nil && code != ledger.NodeID(svc.cfg.Self) && hadFile(v, h, code) {
 					by[code] = h.ID
 				}
 			}
@@ -189,7 +189,7 @@ func (d *Desk) seek(tx casework.Tx, lost ...record) (n int, err error) {
 	for _, rec := range lost {
 		for code, id := range had[rec.Handle] {
 			n++
-			err = errors.Join(err, d.ask(tx, asked{From: casework.BalaiCode(code), Handoff: casework.HandoffID(id.String()), Handle: rec.Handle, Part: partCopy, For: rec.ID}))
+			err = errors.Join(err, svc.ask(tx, asked{From: casework.BalaiCode(code), Handoff: casework.HandoffID(id.String()), Handle: rec.Handle, Part: partCopy, For: rec.ID}))
 		}
 	}
 	return n, err
@@ -203,12 +203,12 @@ func hadFile(v ledger.View, h ledger.Handoff, code ledger.NodeID) bool {
 
 // takeCopy puts the copy of another balai in the place of a file that was lost, or
 // adds to it what that one has more.
-func (d *Desk) takeCopy(ctx context.Context, a asked, plain io.Reader) error {
-	rec, err := d.recordNow(a.For)
+func (svc *Service) takeCopy(ctx context.Context, a asked, plain io.Reader) error {
+	rec, err := svc.recordNow(a.For)
 	if err != nil {
 		return err
 	}
-	owner, err := d.arrivesAs(ctx, rec)
+	owner, err := svc.arrivesAs(ctx, rec)
 	if err != nil {
 		return err
 	}
@@ -220,11 +220,11 @@ func (d *Desk) takeCopy(ctx context.Context, a asked, plain io.Reader) error {
 		}
 		return b.Documents, casework.Faulty(b.Check()...)
 	}
-	if err = readPacket(plain, packetLine, &b, docs, d.keeper(ctx, owner, in.Blobs)); err == nil {
-		err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.adoptCopy(tx, a, b, in) })
+	if err = readPacket(plain, packetLine, &b, docs, svc.keeper(ctx, owner, in.Blobs)); err == nil {
+		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.adoptCopy(tx, a, b, in) })
 	}
 	if err != nil {
-		d.dropBlobs(in.Blobs)
+		svc.dropBlobs(in.Blobs)
 	}
 	return err
 }
@@ -235,14 +235,14 @@ func (a asked) arrival() casework.HandoffID {
 	return casework.HandoffID(hex.EncodeToString(sum[:len(ledger.ID{})]))
 }
 
-func (d *Desk) adoptCopy(tx casework.Tx, a asked, b casework.Bundle, in casework.Arrival) error {
+func (svc *Service) adoptCopy(tx casework.Tx, a asked, b casework.Bundle, in casework.Arrival) error {
 	rec, err := needRecord(tx, a.For)
 	if err != nil {
 		return err
 	}
-	c, err := d.takeFile(tx, b, in)
+	c, err := svc.takeFile(tx, b, in)
 	if err != nil {
 		return err
 	}
-	return d.mended(tx, rec, c.ID)
+	return svc.mended(tx, rec, c.ID)
 }

@@ -11,7 +11,7 @@ import (
 // Assign says who at this balai sees to handoffs; an empty user, nobody in
 // particular. It is for the list of work and gives no right to anything. Of
 // several all are assigned or none.
-func (d *Desk) Assign(ctx context.Context, by casework.Actor, ids []casework.HandoffID, to casework.UserID) error {
+func (svc *Service) Assign(ctx context.Context, by casework.Actor, ids []casework.HandoffID, to casework.UserID) error {
 	var f []casework.Fault
 	if n := len(ids); n == 0 || n > longPage {
 		f = append(f, casework.Fault{Field: "ids", Words: "must name 1 to 100 handoffs"})
@@ -23,7 +23,7 @@ func (d *Desk) Assign(ctx context.Context, by casework.Actor, ids []casework.Han
 		return err
 	}
 	x := auditEntry{by: by, act: casework.PrepareAnswer, what: "assign handoff"}
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if _, faults, err := casework.MayWork(tx, "to", to, false); err != nil || len(faults) > 0 {
 			return errors.Join(casework.Faulty(faults...), err)
 		}
@@ -33,17 +33,17 @@ func (d *Desk) Assign(ctx context.Context, by casework.Actor, ids []casework.Han
 				return err
 			}
 			x.handoff, x.on = id, rec.Case
-			if err := errors.Join(d.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil), d.mayRead(tx, by, rec)); err != nil {
+			if err := errors.Join(svc.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil), svc.mayRead(tx, by, rec)); err != nil {
 				return err
 			}
 			rec.Staff = to
-			if err := errors.Join(putRecord(tx, rec), d.record(tx, x)); err != nil {
+			if err := errors.Join(putRecord(tx, rec), svc.record(tx, x)); err != nil {
 				return err
 			}
 		}
 		return nil
 	})
-	return d.denied(ctx, x, err)
+	return svc.denied(ctx, x, err)
 }
 
 // LayAside ends a service referral for this balai alone, when the other one has
@@ -51,29 +51,29 @@ func (d *Desk) Assign(ctx context.Context, by casework.Actor, ids []casework.Han
 // because what the other side does not say cannot be said for it. Should it
 // come back and report after all, the handoff goes on. An offer that came to
 // nothing is laid aside when the person stays here.
-func (d *Desk) LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (h casework.Handoff, err error) {
+func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (h casework.Handoff, err error) {
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: "lay aside", handoff: id}
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {
 			return err
 		}
 		x.on = rec.Case
-		if err := d.may(tx, by, casework.PrepareOffer, rec); err != nil {
+		if err := svc.may(tx, by, casework.PrepareOffer, rec); err != nil {
 			return err
 		}
-		if !d.orphaned(rec) && !rec.open() {
+		if !svc.orphaned(rec) && !rec.open() {
 			return casework.Conflict.Because("only an offer that came to nothing, or a service referral to a balai that has left, can be laid aside")
 		}
-		rec.Aside = d.now()
-		if err := errors.Join(putRecord(tx, rec), d.record(tx, x)); err != nil {
+		rec.Aside = svc.now()
+		if err := errors.Join(putRecord(tx, rec), svc.record(tx, x)); err != nil {
 			return err
 		}
-		h, err = d.view(tx, by, id)
+		h, err = svc.view(tx, by, id)
 		return err
 	})
 	if err != nil {
-		return casework.Handoff{}, d.denied(ctx, x, err)
+		return casework.Handoff{}, svc.denied(ctx, x, err)
 	}
 	return h, nil
 }
@@ -83,10 +83,10 @@ func (d *Desk) LayAside(ctx context.Context, by casework.Actor, id casework.Hand
 func (r record) open() bool { return r.CameToNothing() && r.Aside.IsZero() }
 
 // orphaned reports whether r waits for a balai that has left for good.
-func (d *Desk) orphaned(r record) bool {
+func (svc *Service) orphaned(r record) bool {
 	if r.Kind != casework.Referral || r.Box != casework.Out || r.ended() || !r.Aside.IsZero() {
 		return false
 	}
-	m, known, err := d.member(r.To)
+	m, known, err := svc.member(r.To)
 	return err == nil && known && (m.Standing.Out() || m.Standing == ledger.Merged)
 }

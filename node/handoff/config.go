@@ -137,7 +137,7 @@ type Peers interface {
 	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(size int64, digest [32]byte) error) (written int64, err error)
 }
 
-// Letters go on paper, inside our transactions. letter.Desk is one.
+// Letters go on paper, inside our transactions. letter.Service is one.
 type Letters interface {
 	// Along writes the letter that an act calls for, signed by that act. A refusal
 	// holds up no act.
@@ -154,7 +154,7 @@ type Partners interface {
 	Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in casework.NewOutside) (casework.Outside, error)
 }
 
-// Config is what a Desk needs. What has no usual value in its comment is
+// Config is what a Service needs. What has no usual value in its comment is
 // required.
 type Config struct {
 	Self       casework.BalaiCode

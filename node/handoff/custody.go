@@ -14,9 +14,9 @@ import (
 // a case may have left, come back and left again while the disk here was another.
 
 // custodies returns what the ledger says of the cases with these handles.
-func (d *Desk) custodies(handles ...string) (map[string]ledger.Custody, error) {
+func (svc *Service) custodies(handles ...string) (map[string]ledger.Custody, error) {
 	all := map[string]ledger.Custody{}
-	err := d.cfg.Ledger.View(func(v ledger.View) error {
+	err := svc.cfg.Ledger.View(func(v ledger.View) error {
 		for _, handle := range handles {
 			id, err := ledger.ParseID(handle)
 			if err != nil {
@@ -38,27 +38,27 @@ func (d *Desk) custodies(handles ...string) (map[string]ledger.Custody, error) {
 // has here. It is Unavailable while the ledger here contradicts what was seen
 // before. It is Frozen if the ledger names another balai, or may do so without this
 // node knowing it: addenda stay possible, and follow the case.
-func (d *Desk) Editable(c casework.Case) error {
+func (svc *Service) Editable(c casework.Case) error {
 	switch {
-	case d.diverged.Load():
+	case svc.diverged.Load():
 		return casework.Unavailable.Because("the ledger of this node contradicts what it showed before; editing stops until that is resolved")
-	case d.restored.Load() && d.mayHaveLeft(c):
+	case svc.restored.Load() && svc.mayHaveLeft(c):
 		return casework.Frozen.Because("this node was restored, or its disk was copied, and it has not heard yet who has this case now; write an addendum, which follows the case")
 	}
-	known, err := d.custodies(c.Handle)
+	known, err := svc.custodies(c.Handle)
 	if err != nil {
 		return casework.Frozen.Because("the ledger cannot be read here; write an addendum, which follows the case")
 	}
 	switch k, there := known[c.Handle]; {
 	case !there: // it never left
-	case k.Owner != ledger.NodeID(d.cfg.Self):
+	case k.Owner != ledger.NodeID(svc.cfg.Self):
 		return casework.Frozen.Because("%s has this case now; write an addendum, which follows the case", k.Owner)
 	case !k.Open.IsZero():
 		return casework.Frozen.Because("this case is on offer to another balai; write an addendum, which follows the case")
 	case k.Epoch > max(c.Epoch, 1):
 		return casework.Frozen.Because("this case was elsewhere, and its newest file is still on its way here; until then only addenda are possible")
 	}
-	if c.Epoch != 0 && d.silence() > Lease {
+	if c.Epoch != 0 && svc.silence() > Lease {
 		return casework.Frozen.Because("this node has not heard of the others for %d days; until it does, only addenda are possible", int(Lease.Hours()/24))
 	}
 	return nil
@@ -67,30 +67,30 @@ func (d *Desk) Editable(c casework.Case) error {
 // mayHaveLeft reports whether c may be elsewhere though a node that is not level
 // with the ledger does not know it. After a backup only what was opened since is
 // surely here; a node that returned with its own disk knows which never left.
-func (d *Desk) mayHaveLeft(c casework.Case) bool {
-	return c.Epoch != 0 || !d.old.IsZero() && !c.Opened.After(d.old)
+func (svc *Service) mayHaveLeft(c casework.Case) bool {
+	return c.Epoch != 0 || !svc.old.IsZero() && !c.Opened.After(svc.old)
 }
 
 // silence is how long this node has not heard of the ledger. A clock that was set
 // back makes it no shorter than what this process saw pass.
-func (d *Desk) silence() time.Duration {
-	heard := ledger.Time(d.heard.Load())
+func (svc *Service) silence() time.Duration {
+	heard := ledger.Time(svc.heard.Load())
 	if heard == 0 {
 		return 0
 	}
-	return max(casework.Since(d.now(), heard.Time()), time.Duration(time.Since(d.opened).Nanoseconds()-d.heardAt.Load()))
+	return max(casework.Since(svc.now(), heard.Time()), time.Duration(time.Since(svc.opened).Nanoseconds()-svc.heardAt.Load()))
 }
 
 // hear notes the time of the last event.
-func (d *Desk) hear(last ledger.Time) {
-	if d.heard.Swap(int64(last)) != int64(last) {
-		d.heardAt.Store(time.Since(d.opened).Nanoseconds())
+func (svc *Service) hear(last ledger.Time) {
+	if svc.heard.Swap(int64(last)) != int64(last) {
+		svc.heardAt.Store(time.Since(svc.opened).Nanoseconds())
 	}
 }
 
 // custodyOf returns what the ledger says of a case, and whether all that it says of
 // it was carried out here.
-func (d *Desk) custodyOf(tx casework.Tx, handle string) (k ledger.Custody, level bool, err error) {
+func (svc *Service) custodyOf(tx casework.Tx, handle string) (k ledger.Custody, level bool, err error) {
 	id, err := ledger.ParseID(handle)
 	if err != nil {
 		return k, false, fmt.Errorf("handle of a case: %w", err)
@@ -99,7 +99,7 @@ func (d *Desk) custodyOf(tx casework.Tx, handle string) (k ledger.Custody, level
 	if err != nil {
 		return k, false, err
 	}
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		k, _ = v.Custody(id)
 		head, _, _ := v.Head()
 		news := v.Since(at.N, pullBatch)
@@ -113,25 +113,25 @@ func (d *Desk) custodyOf(tx casework.Tx, handle string) (k ledger.Custody, level
 }
 
 // astray reports whether a case that stands so here does not stand as the ledger says.
-func (d *Desk) astray(here casework.State, k ledger.Custody) bool {
+func (svc *Service) astray(here casework.State, k ledger.Custody) bool {
 	held := here == casework.Open || here == casework.OnOffer || here == casework.Closed
-	return held != (k.Owner == ledger.NodeID(d.cfg.Self)) && here != casework.Arriving || here == casework.Open && !k.Open.IsZero()
+	return held != (k.Owner == ledger.NodeID(svc.cfg.Self)) && here != casework.Arriving || here == casework.Open && !k.Open.IsZero()
 }
 
 // straighten lets the cases here stand as the ledger says, once all of it is
 // written here: after a start, and when something could not be carried out.
-func (d *Desk) straighten(ctx context.Context) error {
-	if !d.misaligned.Swap(false) {
+func (svc *Service) straighten(ctx context.Context) error {
+	if !svc.misaligned.Swap(false) {
 		return nil
 	}
-	err := d.straightenNow(ctx)
+	err := svc.straightenNow(ctx)
 	if err != nil {
-		d.misaligned.Store(true)
+		svc.misaligned.Store(true)
 	}
 	return err
 }
 
-func (d *Desk) straightenNow(ctx context.Context) error {
+func (svc *Service) straightenNow(ctx context.Context) error {
 	type place struct {
 		id     casework.CaseID
 		handle string
@@ -139,7 +139,7 @@ func (d *Desk) straightenNow(ctx context.Context) error {
 	}
 	var all []place
 	var handles []string
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		return tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 			var c casework.Case
 			err := decode(&c)
@@ -150,20 +150,20 @@ func (d *Desk) straightenNow(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	theirs, err := d.custodies(handles...)
+	theirs, err := svc.custodies(handles...)
 	if err != nil {
 		return err
 	}
 	all = slices.DeleteFunc(all, func(c place) bool {
 		k, known := theirs[c.handle]
-		return !known || !d.astray(c.state, k)
+		return !known || !svc.astray(c.state, k)
 	})
 	if len(all) == 0 {
 		return nil
 	}
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for _, c := range all {
-			if err := d.stand(tx, c.id); err != nil {
+			if err := svc.stand(tx, c.id); err != nil {
 				return err
 			}
 		}
@@ -173,25 +173,25 @@ func (d *Desk) straightenNow(ctx context.Context) error {
 
 // stand lets one case stand as the ledger says. What is on its way here by events or
 // as a file is left to them.
-func (d *Desk) stand(tx casework.Tx, id casework.CaseID) error {
+func (svc *Service) stand(tx casework.Tx, id casework.CaseID) error {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return err
 	}
-	k, level, err := d.custodyOf(tx, c.Handle)
-	if err != nil || k.Owner == "" || !d.astray(c.State, k) {
+	k, level, err := svc.custodyOf(tx, c.Handle)
+	if err != nil || k.Owner == "" || !svc.astray(c.State, k) {
 		return err
 	}
 	if !level {
-		d.misaligned.Store(true)
+		svc.misaligned.Store(true)
 		return nil
 	}
-	return d.put(tx, c, k)
+	return svc.put(tx, c, k)
 }
 
 // comes reports whether a file of a case is still to be fetched that is newer than
 // an epoch.
-func (d *Desk) comes(tx casework.Tx, handle string, than uint64) (found bool, err error) {
+func (svc *Service) comes(tx casework.Tx, handle string, than uint64) (found bool, err error) {
 	err = eachRecord(tx, "", func(r record) (bool, error) {
 		found = r.Handle == handle && r.wantsPacket() && r.Epoch > than
 		return !found, nil

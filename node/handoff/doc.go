@@ -3,7 +3,7 @@
 // is pulled into an inbox, and files travel as sealed packets. Here the ledger's
 // words become the node's words, and its refusals the node's errors.
 //
-// A [Desk] does all of it. People use Offer, Act, Read, List, Get and Outbox;
+// A [Service] does all of it. People use Offer, Act, Read, List, Get and Outbox;
 // other nodes ask OpenPacket; Run keeps it moving.
 //
 // Three rules carry the room. What must be true together is written together:

@@ -15,9 +15,9 @@ import (
 // Forget removes the sealed copies of cases that are to be erased, whoever they were
 // sealed to, and returns all handoffs about them: what people wrote in one lies under
 // the case or under the handoff. It may be called again.
-func (d *Desk) Forget(ctx context.Context, cases []casework.CaseID) (about []casework.HandoffID, err error) {
+func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) (about []casework.HandoffID, err error) {
 	var due []record
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		handles := map[string]bool{}
 		for _, id := range cases {
 			c, err := casework.CaseOf(tx, id)
@@ -37,22 +37,22 @@ func (d *Desk) Forget(ctx context.Context, cases []casework.CaseID) (about []cas
 		return nil, err
 	}
 	for _, r := range due {
-		if err := errors.Join(d.cfg.Files.DropPacket("in-"+string(r.ID)), d.dropPacket(ctx, r)); err != nil {
+		if err := errors.Join(svc.cfg.Files.DropPacket("in-"+string(r.ID)), svc.dropPacket(ctx, r)); err != nil {
 			return nil, err
 		}
 	}
-	if err := d.strike(ctx, cases); err != nil {
+	if err := svc.strike(ctx, cases); err != nil {
 		return nil, err
 	}
-	return about, d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.redactCompanions(tx, cases, due) })
+	return about, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.redactCompanions(tx, cases, due) })
 }
 
 // strike takes cases out of offers that were prepared for several people and lie with
 // the case of another. One that still waits goes back to who prepared it: its letter
 // spoke of all of them.
-func (d *Desk) strike(ctx context.Context, cases []casework.CaseID) error {
+func (svc *Service) strike(ctx context.Context, cases []casework.CaseID) error {
 	gone := func(id casework.CaseID) bool { return slices.Contains(cases, id) }
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		due := map[string]casework.Prepared{}
 		err := tx.All(casework.PreparedRows, func(owner, _ string, decode func(any) error) (bool, error) {
 			if gone(casework.CaseID(owner)) {
@@ -68,7 +68,7 @@ func (d *Desk) strike(ctx context.Context, cases []casework.CaseID) error {
 		for _, p := range due {
 			o := p.What.Offer
 			p.What = casework.NewPrepared{Offer: &casework.NewOffer{Kind: o.Kind, To: o.To, Cases: slices.DeleteFunc(o.Cases, gone)}}
-			if p.Talk, p.Version, p.Changed = nil, p.Version+1, d.now(); p.Open() {
+			if p.Talk, p.Version, p.Changed = nil, p.Version+1, svc.now(); p.Open() {
 				p.State = casework.PreparedReturned
 			}
 			err = errors.Join(err, putPrepared(tx, string(p.Case), p))
@@ -172,7 +172,7 @@ func companions(tx casework.Tx, erased []record) (list []record, err error) {
 
 // redactCompanions takes the people of cases out of the handoffs and letters of those who
 // were offered with them. A name that a companion has too, such as that of the family, stays.
-func (d *Desk) redactCompanions(tx casework.Tx, cases []casework.CaseID, erased []record) error {
+func (svc *Service) redactCompanions(tx casework.Tx, cases []casework.CaseID, erased []record) error {
 	others, err := companions(tx, erased)
 	if err != nil {
 		return err
@@ -192,8 +192,8 @@ func (d *Desk) redactCompanions(tx casework.Tx, cases []casework.CaseID, erased 
 		if err := errors.Join(names.redactHandoff(tx, r), names.redactPrepared(tx, r)); err != nil {
 			return err
 		}
-		if d.cfg.Letters != nil {
-			if err := d.cfg.Letters().Redact(tx, r.ID, names.redact); err != nil {
+		if svc.cfg.Letters != nil {
+			if err := svc.cfg.Letters().Redact(tx, r.ID, names.redact); err != nil {
 				return err
 			}
 		}

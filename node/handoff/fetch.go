@@ -14,41 +14,41 @@ import (
 
 // fetchAll brings what is missing of one handoff: the packet, then the addenda.
 // It tells from whom. Other errands run likewise.
-func (d *Desk) fetchAll(ctx context.Context, id casework.HandoffID) (from casework.BalaiCode, err error) {
+func (svc *Service) fetchAll(ctx context.Context, id casework.HandoffID) (from casework.BalaiCode, err error) {
 	switch kind, about := errandOf(id); kind {
 	case tellErrand:
-		return d.tellLate(ctx, about)
+		return svc.tellLate(ctx, about)
 	case askErrand:
-		return d.fetchAsked(ctx, about)
+		return svc.fetchAsked(ctx, about)
 	case lostErrand:
-		return d.askAgain(ctx, casework.HandoffID(about))
+		return svc.askAgain(ctx, casework.HandoffID(about))
 	}
-	rec, err := d.recordNow(id)
+	rec, err := svc.recordNow(id)
 	if err != nil {
 		return from, err
 	}
 	from = rec.other()
 	if rec.wantsPacket() {
-		end := d.cfg.Step(id, "fetch packet")
-		err := d.fetchPacket(ctx, rec)
+		end := svc.cfg.Step(id, "fetch packet")
+		err := svc.fetchPacket(ctx, rec)
 		if end(err); err != nil {
 			return from, fmt.Errorf("packet: %w", err)
 		}
-		d.outbox.kick() // a receive may have waited for it
-		if rec, err = d.recordNow(id); err != nil {
+		svc.outbox.kick() // a receive may have waited for it
+		if rec, err = svc.recordNow(id); err != nil {
 			return from, err
 		}
 	}
 	if rec.Follow == followWanted {
-		if err := d.fetchAddenda(ctx, rec); err != nil {
+		if err := svc.fetchAddenda(ctx, rec); err != nil {
 			return from, fmt.Errorf("addenda: %w", err)
 		}
 	}
 	return from, nil
 }
 
-func (d *Desk) recordNow(id casework.HandoffID) (rec record, err error) {
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
+func (svc *Service) recordNow(id casework.HandoffID) (rec record, err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		rec, err = needRecord(tx, id)
 		return err
 	})
@@ -65,27 +65,27 @@ type incomingPart struct {
 // bring fetches a sealed part into a file and returns it open. It goes on where
 // it stopped. A part that its source has sealed anew meanwhile does not fit what
 // is here; Commit notices, and it comes again from the start.
-func (d *Desk) bring(ctx context.Context, p incomingPart) (io.ReadCloser, error) {
+func (svc *Service) bring(ctx context.Context, p incomingPart) (io.ReadCloser, error) {
 	file := p.file
-	whole, err := d.cfg.Files.Packet(file)
+	whole, err := svc.cfg.Files.Packet(file)
 	if err == nil || !errors.Is(err, casework.NotFound) {
 		return whole, err
 	}
-	part, err := d.cfg.Files.Partial(file)
+	part, err := svc.cfg.Files.Partial(file)
 	if err != nil {
 		return nil, err
 	}
-	w := &appender{to: part, tell: func(got, of int64) { d.progress(p.id, got, of) }}
+	w := &appender{to: part, tell: func(got, of int64) { svc.progress(p.id, got, of) }}
 	var digest [32]byte
-	_, err = d.cfg.Peers.FetchPacket(ctx, p.from, p.name, part.Size(), w, func(size int64, sum [32]byte) error {
+	_, err = svc.cfg.Peers.FetchPacket(ctx, p.from, p.name, part.Size(), w, func(size int64, sum [32]byte) error {
 		w.of, digest = size, sum
 		return nil
 	})
-	d.cfg.Point("fetch.received")
+	svc.cfg.Point("fetch.received")
 	if err != nil || part.Size() != w.of {
 		err = errors.Join(err, part.Close())
 		if errors.Is(err, casework.Invalid) { // what is here is longer than the part
-			err = errors.Join(err, d.cfg.Files.DropPacket(file))
+			err = errors.Join(err, svc.cfg.Files.DropPacket(file))
 		}
 		if err == nil {
 			err = errors.New("it was cut off")
@@ -95,8 +95,8 @@ func (d *Desk) bring(ctx context.Context, p incomingPart) (io.ReadCloser, error)
 	if err := part.Commit(hex.EncodeToString(digest[:])); err != nil {
 		return nil, err
 	}
-	d.cfg.Point("fetch.committed")
-	return d.cfg.Files.Packet(file)
+	svc.cfg.Point("fetch.committed")
+	return svc.cfg.Files.Packet(file)
 }
 
 // appender writes behind what is there.
@@ -116,37 +116,37 @@ func (a *appender) Write(p []byte) (int, error) {
 
 // fetchPacket brings the file of a case, checks it against what was offered, and
 // adopts it.
-func (d *Desk) fetchPacket(ctx context.Context, rec record) error {
-	if newer, err := d.newerComes(rec); err != nil || newer {
+func (svc *Service) fetchPacket(ctx context.Context, rec record) error {
+	if newer, err := svc.newerComes(rec); err != nil || newer {
 		return errors.Join(err, errNewer)
 	}
 	file := "in-" + string(rec.ID)
-	sealed, err := d.bring(ctx, incomingPart{rec.ID, rec.From, file, string(rec.ID)})
+	sealed, err := svc.bring(ctx, incomingPart{rec.ID, rec.From, file, string(rec.ID)})
 	if errors.Is(err, ErrLost) {
-		return d.lostThere(ctx, rec.ID)
+		return svc.lostThere(ctx, rec.ID)
 	}
 	if err != nil {
 		return err
 	}
-	b, a, err := d.unpack(ctx, rec, sealed)
+	b, a, err := svc.unpack(ctx, rec, sealed)
 	if err = errors.Join(err, sealed.Close()); err != nil {
 		if isBad(err) {
-			d.cfg.Log.Error("a packet is not what was offered; it is fetched again", "handoff", rec.ID, "from", rec.From, "err", err)
-			err = errors.Join(err, d.cfg.Files.DropPacket(file))
+			svc.cfg.Log.Error("a packet is not what was offered; it is fetched again", "handoff", rec.ID, "from", rec.From, "err", err)
+			err = errors.Join(err, svc.cfg.Files.DropPacket(file))
 		}
 		return err
 	}
-	d.cfg.Point("fetch.unpacked")
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.adopt(tx, rec.ID, b, a) })
+	svc.cfg.Point("fetch.unpacked")
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.adopt(tx, rec.ID, b, a) })
 	if err != nil {
-		d.dropBlobs(a.Blobs)
+		svc.dropBlobs(a.Blobs)
 		if settled(err) {
-			return errors.Join(err, d.trouble(ctx, rec.ID, err))
+			return errors.Join(err, svc.trouble(ctx, rec.ID, err))
 		}
 		return err
 	}
-	d.cfg.Point("fetch.adopted")
-	return d.cfg.Files.DropPacket(file)
+	svc.cfg.Point("fetch.adopted")
+	return svc.cfg.Files.DropPacket(file)
 }
 
 // isBad reports whether fetching the same bytes again may help, because these
@@ -158,8 +158,8 @@ func isBad(err error) bool {
 var errContent = errors.New("handoff: the packet is not the one that was offered")
 
 // trouble shows people why the file of a handoff cannot be taken in.
-func (d *Desk) trouble(ctx context.Context, id casework.HandoffID, why error) error {
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+func (svc *Service) trouble(ctx context.Context, id casework.HandoffID, why error) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {
 			return err
@@ -171,9 +171,9 @@ func (d *Desk) trouble(ctx context.Context, id casework.HandoffID, why error) er
 
 // arrivesAs is the case here that a packet belongs to: one that comes back, or a
 // new id that stays the same however often the packet is unpacked.
-func (d *Desk) arrivesAs(ctx context.Context, rec record) (id casework.CaseID, err error) {
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		known, found, err := d.cfg.Cases.Place(tx, rec.Handle)
+func (svc *Service) arrivesAs(ctx context.Context, rec record) (id casework.CaseID, err error) {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		known, found, err := svc.cfg.Cases.Place(tx, rec.Handle)
 		if err != nil {
 			return err
 		}
@@ -186,7 +186,7 @@ func (d *Desk) arrivesAs(ctx context.Context, rec record) (id casework.CaseID, e
 			id = known
 			return nil
 		case now.Arrives == "":
-			now.Arrives = casework.CaseID(d.cfg.NewID())
+			now.Arrives = casework.CaseID(svc.cfg.NewID())
 			err = putRecord(tx, now)
 		}
 		id = now.Arrives
@@ -197,13 +197,13 @@ func (d *Desk) arrivesAs(ctx context.Context, rec record) (id casework.CaseID, e
 
 // unpack opens a sealed packet, stores the contents of its documents, and
 // returns its bundle, once all of it was checked against the ledger.
-func (d *Desk) unpack(ctx context.Context, rec record, sealed io.Reader) (b casework.Bundle, a casework.Arrival, err error) {
-	owner, err := d.arrivesAs(ctx, rec)
+func (svc *Service) unpack(ctx context.Context, rec record, sealed io.Reader) (b casework.Bundle, a casework.Arrival, err error) {
+	owner, err := svc.arrivesAs(ctx, rec)
 	if err != nil {
 		return b, a, err
 	}
 	a = casework.Arrival{Case: owner, Handoff: rec.ID, From: rec.From, Epoch: rec.Epoch, Blobs: map[casework.DocumentID]string{}}
-	plain, err := openSealed(sealed, d.keys(), d.placeOf(rec, partPacket))
+	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec, partPacket))
 	if err != nil {
 		return b, a, err
 	}
@@ -214,28 +214,28 @@ func (d *Desk) unpack(ctx context.Context, rec record, sealed io.Reader) (b case
 		}
 		return b.Documents, casework.Faulty(b.Check()...)
 	}
-	err = readPacket(io.TeeReader(plain, sum), packetLine, &b, docs, d.keeper(ctx, owner, a.Blobs))
+	err = readPacket(io.TeeReader(plain, sum), packetLine, &b, docs, svc.keeper(ctx, owner, a.Blobs))
 	if err == nil && ledger.Hash(sum.Sum(nil)) != rec.Content {
 		err = errContent
 	}
 	if err != nil {
-		d.dropBlobs(a.Blobs)
+		svc.dropBlobs(a.Blobs)
 	}
 	return b, a, err
 }
 
 // placeOf is where a part that the other side sealed for us belongs.
-func (d *Desk) placeOf(rec record, part string) place {
-	return place{Federation: d.cfg.Federation, Handoff: rec.id(), From: ledger.NodeID(rec.other()), To: ledger.NodeID(d.cfg.Self), Part: part}
+func (svc *Service) placeOf(rec record, part string) place {
+	return place{Federation: svc.cfg.Federation, Handoff: rec.id(), From: ledger.NodeID(rec.other()), To: ledger.NodeID(svc.cfg.Self), Part: part}
 }
 
 // keeper stores the contents of documents as blobs of a case.
-func (d *Desk) keeper(ctx context.Context, owner casework.CaseID, blobs map[casework.DocumentID]string) func(casework.Document, io.Reader) error {
+func (svc *Service) keeper(ctx context.Context, owner casework.CaseID, blobs map[casework.DocumentID]string) func(casework.Document, io.Reader) error {
 	return func(doc casework.Document, content io.Reader) error {
 		if _, twice := blobs[doc.ID]; twice {
 			return errPacket
 		}
-		name, _, _, err := d.cfg.Files.PutBlob(ctx, string(owner), content)
+		name, _, _, err := svc.cfg.Files.PutBlob(ctx, string(owner), content)
 		if err == nil {
 			blobs[doc.ID] = name
 		}
@@ -245,10 +245,10 @@ func (d *Desk) keeper(ctx context.Context, owner casework.CaseID, blobs map[case
 
 // dropBlobs removes contents that no row names. What stays because this fails is
 // swept later.
-func (d *Desk) dropBlobs(blobs map[casework.DocumentID]string) {
+func (svc *Service) dropBlobs(blobs map[casework.DocumentID]string) {
 	for _, name := range blobs {
-		if err := d.cfg.Files.DropBlob(name); err != nil {
-			d.cfg.Log.Warn("content that is not needed stays behind", "err", err)
+		if err := svc.cfg.Files.DropBlob(name); err != nil {
+			svc.cfg.Log.Warn("content that is not needed stays behind", "err", err)
 		}
 	}
 }
@@ -256,7 +256,7 @@ func (d *Desk) dropBlobs(blobs map[casework.DocumentID]string) {
 // adopt takes the case in. If the ledger says already that it was received, this
 // node lost the file and has fetched it again: where the case stands now is another
 // matter.
-func (d *Desk) adopt(tx casework.Tx, id casework.HandoffID, b casework.Bundle, a casework.Arrival) error {
+func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b casework.Bundle, a casework.Arrival) error {
 	rec, err := needRecord(tx, id)
 	if err != nil {
 		return err
@@ -267,15 +267,15 @@ func (d *Desk) adopt(tx casework.Tx, id casework.HandoffID, b casework.Bundle, a
 	a.Epoch = rec.Epoch
 	var c casework.Case
 	if rec.Stage == ledger.Received.String() {
-		c, err = d.takeFile(tx, b, a)
+		c, err = svc.takeFile(tx, b, a)
 	} else {
-		c, err = d.cfg.Cases.Adopt(tx, b, a)
+		c, err = svc.cfg.Cases.Adopt(tx, b, a)
 	}
 	if err != nil {
 		return err
 	}
 	if rec.Worker != "" {
-		if err := d.cfg.Cases.Entrust(tx, "", c.ID, rec.Worker); err != nil && !settled(err) { // who has left since gets no case
+		if err := svc.cfg.Cases.Entrust(tx, "", c.ID, rec.Worker); err != nil && !settled(err) { // who has left since gets no case
 			return err
 		}
 	}
@@ -286,13 +286,13 @@ func (d *Desk) adopt(tx casework.Tx, id casework.HandoffID, b casework.Bundle, a
 // takeFile takes in a file of a case that was received long ago. The case opens if
 // it is here now, by the ledger, and was not here already; else it stands where the
 // ledger says, or gets what it lacks.
-func (d *Desk) takeFile(tx casework.Tx, b casework.Bundle, a casework.Arrival) (casework.Case, error) {
-	k, _, err := d.custodyOf(tx, b.Case.Handle)
+func (svc *Service) takeFile(tx casework.Tx, b casework.Bundle, a casework.Arrival) (casework.Case, error) {
+	k, _, err := svc.custodyOf(tx, b.Case.Handle)
 	if err != nil {
 		return casework.Case{}, err
 	}
-	ours := k.Owner == ledger.NodeID(d.cfg.Self)
-	if here, known, err := d.cfg.Cases.Place(tx, b.Case.Handle); err != nil {
+	ours := k.Owner == ledger.NodeID(svc.cfg.Self)
+	if here, known, err := svc.cfg.Cases.Place(tx, b.Case.Handle); err != nil {
 		return casework.Case{}, err
 	} else if known {
 		c, err := casework.CaseOf(tx, here)
@@ -304,19 +304,19 @@ func (d *Desk) takeFile(tx casework.Tx, b casework.Bundle, a casework.Arrival) (
 	if ours {
 		a.Epoch = k.Epoch
 	}
-	c, err := d.cfg.Cases.Adopt(tx, b, a)
+	c, err := svc.cfg.Cases.Adopt(tx, b, a)
 	if err != nil || a.Old {
 		return c, err
 	}
-	if c, err = d.cfg.Cases.TakeOver(tx, c.ID, a.Handoff, a.Epoch, d.now()); err != nil {
+	if c, err = svc.cfg.Cases.TakeOver(tx, c.ID, a.Handoff, a.Epoch, svc.now()); err != nil {
 		return c, err
 	}
-	return c, errors.Join(d.claim(tx, c), d.stand(tx, c.ID))
+	return c, errors.Join(svc.claim(tx, c), svc.stand(tx, c.ID))
 }
 
 // claim ties handoffs that were followed while the case was not here to it: also the one
 // that takes it away again.
-func (d *Desk) claim(tx casework.Tx, c casework.Case) error {
+func (svc *Service) claim(tx casework.Tx, c casework.Case) error {
 	var without []record
 	err := eachRecord(tx, "", func(r record) (bool, error) {
 		if r.Handle == c.Handle && r.Case == "" {
@@ -326,7 +326,7 @@ func (d *Desk) claim(tx casework.Tx, c casework.Case) error {
 	})
 	for _, r := range without {
 		r.Case = c.ID
-		err = errors.Join(err, putRecord(tx, r), d.cfg.Cases.Link(tx, c.ID, r.ID))
+		err = errors.Join(err, putRecord(tx, r), svc.cfg.Cases.Link(tx, c.ID, r.ID))
 	}
 	return err
 }
@@ -335,12 +335,12 @@ func (d *Desk) claim(tx casework.Tx, c casework.Case) error {
 // added to.
 var errNewer = errors.New("handoff: a newer file of this case comes first")
 
-func (d *Desk) newerComes(rec record) (newer bool, err error) {
+func (svc *Service) newerComes(rec record) (newer bool, err error) {
 	if rec.Stage != ledger.Received.String() {
 		return false, nil
 	}
-	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
-		newer, err = d.comes(tx, rec.Handle, rec.Epoch)
+	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		newer, err = svc.comes(tx, rec.Handle, rec.Epoch)
 		return err
 	})
 	return newer, err
@@ -348,18 +348,18 @@ func (d *Desk) newerComes(rec record) (newer bool, err error) {
 
 // fetchAddenda brings what the other end wrote while the transfer was under way,
 // and attaches it.
-func (d *Desk) fetchAddenda(ctx context.Context, rec record) error {
+func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
 	if rec.Case == "" { // there are none
-		return d.followed(ctx, rec.ID, nil, nil)
+		return svc.followed(ctx, rec.ID, nil, nil)
 	}
 	file := "in-" + string(rec.ID) + "-" + suffixes[partAddenda]
-	sealed, err := d.bring(ctx, incomingPart{rec.ID, rec.other(), file, string(rec.ID) + suffixes[partAddenda]})
+	sealed, err := svc.bring(ctx, incomingPart{rec.ID, rec.other(), file, string(rec.ID) + suffixes[partAddenda]})
 	if err != nil {
 		return err
 	}
 	var a casework.Addenda
 	blobs := map[casework.DocumentID]string{}
-	plain, err := openSealed(sealed, d.keys(), d.placeOf(rec, partAddenda))
+	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec, partAddenda))
 	if err == nil {
 		docs := func() ([]casework.Document, error) {
 			if a.Handoff != rec.ID {
@@ -367,29 +367,29 @@ func (d *Desk) fetchAddenda(ctx context.Context, rec record) error {
 			}
 			return a.Documents, casework.Faulty(a.Check()...)
 		}
-		err = readPacket(plain, addendaLine, &a, docs, d.keeper(ctx, rec.Case, blobs))
+		err = readPacket(plain, addendaLine, &a, docs, svc.keeper(ctx, rec.Case, blobs))
 	}
 	if err = errors.Join(err, sealed.Close()); err != nil {
-		d.dropBlobs(blobs)
-		return errors.Join(err, d.cfg.Files.DropPacket(file))
+		svc.dropBlobs(blobs)
+		return errors.Join(err, svc.cfg.Files.DropPacket(file))
 	}
-	if err := d.followed(ctx, rec.ID, &a, blobs); err != nil {
-		d.dropBlobs(blobs)
+	if err := svc.followed(ctx, rec.ID, &a, blobs); err != nil {
+		svc.dropBlobs(blobs)
 		return err
 	}
-	return d.cfg.Files.DropPacket(file)
+	return svc.cfg.Files.DropPacket(file)
 }
 
 // followed attaches the addenda, if there can be any, and notes that they are
 // here.
-func (d *Desk) followed(ctx context.Context, id casework.HandoffID, a *casework.Addenda, blobs map[casework.DocumentID]string) error {
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+func (svc *Service) followed(ctx context.Context, id casework.HandoffID, a *casework.Addenda, blobs map[casework.DocumentID]string) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {
 			return err
 		}
 		if a != nil && !a.Empty() {
-			if err := d.attach(tx, rec.Case, rec.other(), *a, blobs); err != nil {
+			if err := svc.attach(tx, rec.Case, rec.other(), *a, blobs); err != nil {
 				return err
 			}
 		}

@@ -20,24 +20,24 @@ type anchored struct {
 
 // anchorIfDue queues the head of the audit trail for the ledger, where this node
 // cannot change it any more.
-func (d *Desk) anchorIfDue(ctx context.Context) error {
-	self, ok, err := d.member(d.cfg.Self)
+func (svc *Service) anchorIfDue(ctx context.Context) error {
+	self, ok, err := svc.member(svc.cfg.Self)
 	if err != nil || !ok || self.Standing != ledger.Active {
 		return err
 	}
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		var last anchored
 		if _, err := tx.Get(casework.Settings, casework.NodeOwner, anchorRow, &last); err != nil {
 			return fmt.Errorf("read the last anchor: %w", err)
 		}
-		if casework.Elapsed(d.now(), last.At) < d.cfg.AnchorEvery {
+		if casework.Elapsed(svc.now(), last.At) < svc.cfg.AnchorEvery {
 			return nil
 		}
 		waiting, err := pendingOf(tx, func(r outRow) bool { return r.Anchor != nil })
 		if err != nil || len(waiting) > 0 {
 			return err
 		}
-		count, hash, err := d.cfg.Trail.Head(tx)
+		count, hash, err := svc.cfg.Trail.Head(tx)
 		if err != nil || count <= self.Audit.Count {
 			return err
 		}
@@ -46,25 +46,25 @@ func (d *Desk) anchorIfDue(ctx context.Context) error {
 			return fmt.Errorf("the head of the audit trail is no SHA-256")
 		}
 		row := outRow{Queued: casework.Queued{Act: ledger.Anchor.String()}, Anchor: body}
-		if err := d.enqueue(tx, &row); err != nil {
+		if err := svc.enqueue(tx, &row); err != nil {
 			return err
 		}
-		return tx.Put(casework.Settings, casework.NodeOwner, anchorRow, anchored{Count: count, At: d.now()})
+		return tx.Put(casework.Settings, casework.NodeOwner, anchorRow, anchored{Count: count, At: svc.now()})
 	})
 }
 
 // tidy drops what handoffs that ended have kept for their time: the packet of
 // one that moved nothing at once, that of one that was received after
 // KeepSealed, and what was told about people that never came here likewise.
-func (d *Desk) tidy(ctx context.Context) error {
+func (svc *Service) tidy(ctx context.Context) error {
 	var due []record
-	now, err := d.ledgerNow()
+	now, err := svc.ledgerNow()
 	if err != nil {
 		return err
 	}
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		return eachRecord(tx, "", func(r record) (bool, error) {
-			if d.droppable(r, now) || d.forgettable(r, now) {
+			if svc.droppable(r, now) || svc.forgettable(r, now) {
 				due = append(due, r)
 			}
 			return true, nil
@@ -75,22 +75,22 @@ func (d *Desk) tidy(ctx context.Context) error {
 	}
 	var errs []error
 	for _, r := range due {
-		if d.droppable(r, now) {
-			errs = append(errs, d.dropPacket(ctx, r))
+		if svc.droppable(r, now) {
+			errs = append(errs, svc.dropPacket(ctx, r))
 		}
 	}
-	errs = append(errs, d.forgetLate(ctx))
-	return errors.Join(append(errs, d.forgetStrangers(ctx, slices.DeleteFunc(due, func(r record) bool { return !d.forgettable(r, now) })))...)
+	errs = append(errs, svc.forgetLate(ctx))
+	return errors.Join(append(errs, svc.forgetStrangers(ctx, slices.DeleteFunc(due, func(r record) bool { return !svc.forgettable(r, now) })))...)
 }
 
 // forgetLate drops the notes of what followed a case long ago.
-func (d *Desk) forgetLate(ctx context.Context) error {
+func (svc *Service) forgetLate(ctx context.Context) error {
 	var old []string
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		return tx.Each(casework.LateWords, casework.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
 			var row lateAddenda
 			err := decode(&row)
-			if row.To != "" && casework.Since(d.now(), row.At) > d.cfg.KeepSealed {
+			if row.To != "" && casework.Since(svc.now(), row.At) > svc.cfg.KeepSealed {
 				old = append(old, handle)
 			}
 			return true, err
@@ -99,7 +99,7 @@ func (d *Desk) forgetLate(ctx context.Context) error {
 	if err != nil || len(old) == 0 {
 		return err
 	}
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
 		for _, handle := range old {
 			err = errors.Join(err, tx.Delete(casework.LateWords, casework.NodeOwner, handle))
 		}
@@ -109,7 +109,7 @@ func (d *Desk) forgetLate(ctx context.Context) error {
 
 // forgetStrangers destroys what was told about people who never came here. The
 // keys go first, so that a crash between leaves something to do again.
-func (d *Desk) forgetStrangers(ctx context.Context, due []record) error {
+func (svc *Service) forgetStrangers(ctx context.Context, due []record) error {
 	if len(due) == 0 {
 		return nil
 	}
@@ -117,22 +117,22 @@ func (d *Desk) forgetStrangers(ctx context.Context, due []record) error {
 	for i, r := range due {
 		owners[i] = r.Held
 	}
-	if d.cfg.Shred != nil {
-		if err := d.cfg.Shred(ctx, owners...); err != nil {
+	if svc.cfg.Shred != nil {
+		if err := svc.cfg.Shred(ctx, owners...); err != nil {
 			return fmt.Errorf("destroy what was told of people who never came: %w", err)
 		}
 	}
 	var errs []error
 	for _, r := range due {
-		errs = append(errs, d.forgetCorrespondence(ctx, r.ID))
+		errs = append(errs, svc.forgetCorrespondence(ctx, r.ID))
 	}
 	return errors.Join(errs...)
 }
 
 // ledgerNow is the time of the last event. What ended by the ledger grows old by it:
 // no clock of this node can set it ahead.
-func (d *Desk) ledgerNow() (now time.Time, err error) {
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+func (svc *Service) ledgerNow() (now time.Time, err error) {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		_, _, last := v.Head()
 		now = last.Time()
 		return nil
@@ -141,25 +141,25 @@ func (d *Desk) ledgerNow() (now time.Time, err error) {
 }
 
 // droppable reports whether what was sealed for others of r has had its time.
-func (d *Desk) droppable(r record, now time.Time) bool {
+func (svc *Service) droppable(r record, now time.Time) bool {
 	if !r.ended() || r.Packed == nil && len(r.Ready) == 0 {
 		return false
 	}
-	return r.Box == casework.Out && r.Stage != ledger.Received.String() || casework.Since(now, r.Ended) > d.cfg.KeepSealed
+	return r.Box == casework.Out && r.Stage != ledger.Received.String() || casework.Since(now, r.Ended) > svc.cfg.KeepSealed
 }
 
-func (d *Desk) dropPacket(ctx context.Context, r record) error {
+func (svc *Service) dropPacket(ctx context.Context, r record) error {
 	for _, f := range r.Ready {
-		if err := d.cfg.Files.DropPacket(f.Name); err != nil {
+		if err := svc.cfg.Files.DropPacket(f.Name); err != nil {
 			return fmt.Errorf("drop a packet: %w", err)
 		}
 	}
 	if r.Packed != nil {
-		if err := d.cfg.Files.DropBlob(r.Packed.Blob); err != nil {
+		if err := svc.cfg.Files.DropBlob(r.Packed.Blob); err != nil {
 			return fmt.Errorf("drop a packet: %w", err)
 		}
 	}
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		now, err := needRecord(tx, r.ID)
 		if err != nil {
 			return err
@@ -173,12 +173,12 @@ func (d *Desk) dropPacket(ctx context.Context, r record) error {
 
 // forgettable reports whether r is about somebody who never came here, and long
 // over.
-func (d *Desk) forgettable(r record, now time.Time) bool {
-	return r.Box == casework.In && r.Case == "" && r.Held != "" && r.ended() && casework.Since(now, r.Ended) > d.cfg.KeepSealed
+func (svc *Service) forgettable(r record, now time.Time) bool {
+	return r.Box == casework.In && r.Case == "" && r.Held != "" && r.ended() && casework.Since(now, r.Ended) > svc.cfg.KeepSealed
 }
 
-func (d *Desk) forgetCorrespondence(ctx context.Context, id casework.HandoffID) error {
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.HandoffID) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		now, err := needRecord(tx, id)
 		if err != nil {
 			return err
@@ -193,8 +193,8 @@ func (d *Desk) forgetCorrespondence(ctx context.Context, id casework.HandoffID) 
 
 // Blobs calls f for the name of each blob that handoffs still need. Whoever
 // sweeps blobs that no row names must keep these.
-func (d *Desk) Blobs(f func(name string)) error {
-	return d.cfg.Store.View(func(tx casework.Tx) error {
+func (svc *Service) Blobs(f func(name string)) error {
+	return svc.cfg.Store.View(func(tx casework.Tx) error {
 		return eachRecord(tx, "", func(r record) (bool, error) {
 			if r.Packed != nil {
 				f(r.Packed.Blob)

@@ -40,7 +40,7 @@ type keyNote struct {
 
 // NewSealKey makes a sealing key, keeps its private half in the store, and
 // returns the public half. The node that joins or comes back after a restore
-// gives it to the ledger; later keys are made by the Desk itself.
+// gives it to the ledger; later keys are made by the Service itself.
 func NewSealKey(ctx context.Context, store casework.Store, now time.Time) (public []byte, err error) {
 	key, err := hpke.MLKEM768X25519().GenerateKey()
 	if err != nil {
@@ -71,9 +71,9 @@ func keepKey(tx casework.Tx, key hpke.PrivateKey, now time.Time) error {
 }
 
 // keys returns the keyring of this node as it is now.
-func (d *Desk) keys() keyring {
+func (svc *Service) keys() keyring {
 	return func(id ledger.KeyID) (key hpke.PrivateKey) {
-		err := d.cfg.Store.View(func(tx casework.Tx) error {
+		err := svc.cfg.Store.View(func(tx casework.Tx) error {
 			var row sealingKey
 			found, err := tx.Get(casework.Settings, keyOwner+id.String(), "key", &row)
 			if err != nil || !found {
@@ -83,7 +83,7 @@ func (d *Desk) keys() keyring {
 			return err
 		})
 		if err != nil {
-			d.cfg.Log.Error("a sealing key cannot be read", "key", id, "err", err)
+			svc.cfg.Log.Error("a sealing key cannot be read", "key", id, "err", err)
 			return nil
 		}
 		return key
@@ -92,56 +92,56 @@ func (d *Desk) keys() keyring {
 
 // rotateIfOld queues a new sealing key for the ledger if the one in force is old,
 // or is not here because this node was restored from a backup.
-func (d *Desk) rotateIfOld(ctx context.Context) error {
-	self, ok, err := d.member(d.cfg.Self)
+func (svc *Service) rotateIfOld(ctx context.Context) error {
+	self, ok, err := svc.member(svc.cfg.Self)
 	if err != nil || !ok || self.Standing != ledger.Active {
 		return err
 	}
-	here := d.keys()(self.SealKey()) != nil
-	if now, err := d.ledgerNow(); err != nil || here && casework.Since(now, self.SealSince.Time()) < d.cfg.RotateEvery {
+	here := svc.keys()(self.SealKey()) != nil
+	if now, err := svc.ledgerNow(); err != nil || here && casework.Since(now, self.SealSince.Time()) < svc.cfg.RotateEvery {
 		return err
 	}
-	return d.newSealKey(ctx, self, here)
+	return svc.newSealKey(ctx, self, here)
 }
 
 // RotateKey queues a new sealing key for the ledger, however old the one in
 // force is. What was sealed to that one can still be opened while it is needed.
-func (d *Desk) RotateKey(ctx context.Context) error {
-	self, ok, err := d.member(d.cfg.Self)
+func (svc *Service) RotateKey(ctx context.Context) error {
+	self, ok, err := svc.member(svc.cfg.Self)
 	if err == nil && (!ok || self.Standing != ledger.Active) {
 		err = casework.Conflict.Because("this balai is no active member")
 	}
 	if err != nil {
 		return err
 	}
-	if err := d.newSealKey(ctx, self, d.keys()(self.SealKey()) != nil); err != nil {
+	if err := svc.newSealKey(ctx, self, svc.keys()(self.SealKey()) != nil); err != nil {
 		return err
 	}
-	d.outbox.kick()
+	svc.outbox.kick()
 	return nil
 }
 
-func (d *Desk) newSealKey(ctx context.Context, self ledger.Member, here bool) error {
+func (svc *Service) newSealKey(ctx context.Context, self ledger.Member, here bool) error {
 	key, err := hpke.MLKEM768X25519().GenerateKey()
 	if err != nil {
 		return fmt.Errorf("make a sealing key: %w", err)
 	}
 	queued := false
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		waiting, err := pendingOf(tx, func(r outRow) bool { return r.Rotate != nil })
 		if err != nil || len(waiting) > 0 {
 			return err
 		}
-		if err := keepKey(tx, key, d.now()); err != nil {
+		if err := keepKey(tx, key, svc.now()); err != nil {
 			return err
 		}
 		queued = true
 		row := outRow{Queued: casework.Queued{Act: ledger.Rotate.String()}}
 		row.Rotate = &ledger.RotateBody{Use: ledger.ForSealing, Key: key.PublicKey().Bytes()}
-		return d.enqueue(tx, &row)
+		return svc.enqueue(tx, &row)
 	})
 	if err == nil && queued {
-		d.cfg.Log.Info("a new sealing key goes to the ledger", "old", self.SealKey(), "old key is here", here)
+		svc.cfg.Log.Info("a new sealing key goes to the ledger", "old", self.SealKey(), "old key is here", here)
 	}
 	return err
 }
@@ -149,16 +149,16 @@ func (d *Desk) newSealKey(ctx context.Context, self ledger.Member, here bool) er
 // destroyOldKeys shreds the keys that nothing can still be opened with: replaced
 // in the ledger, and used by no handoff whose packet may yet come. What was
 // sealed to them, on whatever disk a copy lies, cannot be opened from then on.
-func (d *Desk) destroyOldKeys(ctx context.Context) error {
-	self, ok, err := d.member(d.cfg.Self)
-	if err != nil || !ok || d.cfg.Shred == nil {
+func (svc *Service) destroyOldKeys(ctx context.Context) error {
+	self, ok, err := svc.member(svc.cfg.Self)
+	if err != nil || !ok || svc.cfg.Shred == nil {
 		return err
 	}
-	if behind, err := d.behind(); err != nil || behind {
+	if behind, err := svc.behind(); err != nil || behind {
 		return err // an event that was not pulled yet may need an old key
 	}
 	var old []ledger.KeyID
-	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		old, err = oldKeys(tx, self.SealKey())
 		return err
 	})
@@ -171,11 +171,11 @@ func (d *Desk) destroyOldKeys(ctx context.Context) error {
 	}
 	// First the keys, then the list: a crash between leaves names of keys that
 	// are gone, and the next time they are destroyed again.
-	if err := d.cfg.Shred(ctx, owners...); err != nil {
+	if err := svc.cfg.Shred(ctx, owners...); err != nil {
 		return fmt.Errorf("destroy old sealing keys: %w", err)
 	}
-	d.cfg.Log.Info("sealing keys are destroyed", "keys", len(old))
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	svc.cfg.Log.Info("sealing keys are destroyed", "keys", len(old))
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		var list keyList
 		if _, err := tx.Get(casework.Settings, casework.NodeOwner, keysRow, &list); err != nil {
 			return fmt.Errorf("read the list of sealing keys: %w", err)

@@ -44,8 +44,8 @@ type lateNotice struct {
 
 // passOn lets what came to a case that is elsewhere follow it. If it left by a
 // transfer that was forgotten here, at is when.
-func (d *Desk) passOn(tx casework.Tx, c casework.Case, at time.Time) error {
-	known, found, err := d.shared(tx, c.Handle)
+func (svc *Service) passOn(tx casework.Tx, c casework.Case, at time.Time) error {
+	known, found, err := svc.shared(tx, c.Handle)
 	if err != nil || !found {
 		return err
 	}
@@ -53,7 +53,7 @@ func (d *Desk) passOn(tx casework.Tx, c casework.Case, at time.Time) error {
 	if _, err := tx.Get(casework.LateWords, casework.NodeOwner, c.Handle, &row); err != nil {
 		return err
 	}
-	row.Case, row.Handoff, row.To, row.At = c.ID, known.ID, "", d.now()
+	row.Case, row.Handoff, row.To, row.At = c.ID, known.ID, "", svc.now()
 	took, there, err := loadRecord(tx, c.Handoff)
 	switch {
 	case err != nil:
@@ -67,16 +67,16 @@ func (d *Desk) passOn(tx casework.Tx, c casework.Case, at time.Time) error {
 		row.Since = at
 	}
 	delete(known.Ready, partLate) // it was sealed without this
-	d.expect(tx, casework.HandoffID(tellErrand+c.Handle))
+	svc.expect(tx, casework.HandoffID(tellErrand+c.Handle))
 	return errors.Join(putRecord(tx, known), tx.Put(casework.LateWords, casework.NodeOwner, c.Handle, row))
 }
 
 // Went returns who has got what was written here of a case since it was on offer, or
 // "" while it is on its way.
-func (d *Desk) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
-	known, err := d.custodies(c.Handle)
+func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
+	known, err := svc.custodies(c.Handle)
 	owner := casework.BalaiCode(known[c.Handle].Owner)
-	if err != nil || c.State != casework.HandedOver || owner == d.cfg.Self {
+	if err != nil || c.State != casework.HandedOver || owner == svc.cfg.Self {
 		return ""
 	}
 	var row lateAddenda
@@ -90,7 +90,7 @@ func (d *Desk) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 }
 
 // shared returns the last transfer of a case that this balai took part in.
-func (d *Desk) shared(tx casework.Tx, handle string) (last record, found bool, err error) {
+func (svc *Service) shared(tx casework.Tx, handle string) (last record, found bool, err error) {
 	err = eachRecord(tx, "", func(r record) (bool, error) {
 		if r.Handle == handle && r.Kind == casework.Transfer && r.Event > 0 && (r.Box == casework.Out || r.Accepted) && (!found || r.Event > last.Event) {
 			last, found = r, true
@@ -101,40 +101,40 @@ func (d *Desk) shared(tx casework.Tx, handle string) (last record, found bool, e
 }
 
 // tellLate tells the balai that has a case that there is something to fetch.
-func (d *Desk) tellLate(ctx context.Context, handle string) (to casework.BalaiCode, err error) {
-	known, err := d.custodies(handle)
+func (svc *Service) tellLate(ctx context.Context, handle string) (to casework.BalaiCode, err error) {
+	known, err := svc.custodies(handle)
 	if err != nil {
 		return "", err
 	}
 	to = casework.BalaiCode(known[handle].Owner)
 	var row lateAddenda
 	found := false
-	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		found, err = tx.Get(casework.LateWords, casework.NodeOwner, handle, &row)
 		return err
 	})
 	if err != nil || !found || row.To == to {
 		return to, err
 	}
-	if to != d.cfg.Self {
+	if to != svc.cfg.Self {
 		text, err := json.Marshal(lateNotice{Late: row.Handoff})
 		if err == nil {
-			err = d.cfg.Peers.Tell(ctx, to, text)
+			err = svc.cfg.Peers.Tell(ctx, to, text)
 		}
-		if errors.Is(err, casework.Invalid) && d.followedPacket(row, to) { // its program is older
+		if errors.Is(err, casework.Invalid) && svc.followedPacket(row, to) { // its program is older
 			err = nil
 		}
 		if err != nil {
 			return to, fmt.Errorf("tell %s that there is more of a case: %w", to, err)
 		}
 	}
-	return to, d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return to, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		var now lateAddenda
 		found, err := tx.Get(casework.LateWords, casework.NodeOwner, handle, &now)
 		switch {
 		case err != nil || !found:
 			return err
-		case to == d.cfg.Self: // the case came back, and what was written is with it
+		case to == svc.cfg.Self: // the case came back, and what was written is with it
 			return tx.Delete(casework.LateWords, casework.NodeOwner, handle)
 		case now != row: // there is more since
 			return nil
@@ -146,8 +146,8 @@ func (d *Desk) tellLate(ctx context.Context, handle string) (to casework.BalaiCo
 
 // followedPacket reports whether a balai has fetched with the addenda of its transfer
 // what was written here.
-func (d *Desk) followedPacket(row lateAddenda, to casework.BalaiCode) (did bool) {
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
+func (svc *Service) followedPacket(row lateAddenda, to casework.BalaiCode) (did bool) {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, row.Case)
 		if err != nil {
 			return err
@@ -163,7 +163,7 @@ func (d *Desk) followedPacket(row lateAddenda, to casework.BalaiCode) (did bool)
 // Hear takes what another node told this one, if it is about handoffs; else mine is
 // false. The error is NotFound if that balai has no part in a case that is here, and
 // Unavailable while the file of the case is still to come.
-func (d *Desk) Hear(ctx context.Context, from casework.BalaiCode, text []byte) (mine bool, err error) {
+func (svc *Service) Hear(ctx context.Context, from casework.BalaiCode, text []byte) (mine bool, err error) {
 	var b lateNotice
 	if json.Unmarshal(text, &b) != nil || b.Late == "" {
 		return false, nil
@@ -173,7 +173,7 @@ func (d *Desk) Hear(ctx context.Context, from casework.BalaiCode, text []byte) (
 		return true, casework.Invalid.Because("this is not the id of a handoff")
 	}
 	var h ledger.Handoff
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		h, _ = v.Handoff(id)
 		return nil
 	})
@@ -183,15 +183,15 @@ func (d *Desk) Hear(ctx context.Context, from casework.BalaiCode, text []byte) (
 	if !had(h, ledger.NodeID(from)) {
 		return true, casework.NotFound.Because("there is no such handoff of this balai")
 	}
-	return true, d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		here, err := d.caseOf(tx, h.Case.String())
+	return true, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		here, err := svc.caseOf(tx, h.Case.String())
 		if err == nil && here == "" {
 			err = casework.Unavailable.Because("the file of this case is not here yet")
 		}
 		if err != nil {
 			return err
 		}
-		return d.ask(tx, asked{From: from, Handoff: b.Late, Handle: h.Case.String(), Part: partLate})
+		return svc.ask(tx, asked{From: from, Handoff: b.Late, Handle: h.Case.String(), Part: partLate})
 	})
 }
 

@@ -13,8 +13,8 @@ import (
 
 // lostHere notes at the source that the other end has asked for a sealed file in
 // vain.
-func (d *Desk) lostHere(ctx context.Context, id casework.HandoffID) error {
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+func (svc *Service) lostHere(ctx context.Context, id casework.HandoffID) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {
 			return err
@@ -42,24 +42,24 @@ var errLostThere = casework.Conflict.Because("the sealed file was lost with the 
 // lostThere notes at the destination that the file will not come. An arrival that
 // waited for it is refused, and who recorded it is told. If the ledger says that the
 // case is here already, the balai that had it before are asked for their copies.
-func (d *Desk) lostThere(ctx context.Context, id casework.HandoffID) error {
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+func (svc *Service) lostThere(ctx context.Context, id casework.HandoffID) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil || !rec.wantsPacket() {
 			return err
 		}
 		rec.Packet, rec.Trouble = packetLost, inWords(errLostThere)
 		if rec.Stage == ledger.Received.String() {
-			if rec.Trouble, err = d.seekOrSay(tx, rec); err != nil {
+			if rec.Trouble, err = svc.seekOrSay(tx, rec); err != nil {
 				return err
 			}
 		}
 		waiting, err := pendingOf(tx, func(r outRow) bool { return r.Handoff == id && r.act() == ledger.Receive })
 		for _, r := range waiting {
-			err = errors.Join(err, d.reject(tx, r, inWords(errLostThere)), d.tellRefused(tx, r))
+			err = errors.Join(err, svc.reject(tx, r, inWords(errLostThere)), svc.tellRefused(tx, r))
 		}
 		if rec.missesFile() {
-			d.expect(tx, casework.HandoffID(lostErrand+id))
+			svc.expect(tx, casework.HandoffID(lostErrand+id))
 		}
 		return errors.Join(err, putRecord(tx, rec))
 	})
@@ -76,37 +76,37 @@ var errStillLost = errors.New("handoff: the file is lost still")
 // askAgain asks the source of a lost file now and then. It may have forgotten that it
 // was lost, if its disk was lost once more, and then its people learn of it; or the old
 // disk is found.
-func (d *Desk) askAgain(ctx context.Context, id casework.HandoffID) (from casework.BalaiCode, err error) {
-	rec, err := d.recordNow(id)
+func (svc *Service) askAgain(ctx context.Context, id casework.HandoffID) (from casework.BalaiCode, err error) {
+	rec, err := svc.recordNow(id)
 	if err != nil || !rec.missesFile() {
 		return rec.From, err
 	}
-	sealed, err := d.bring(ctx, incomingPart{id, rec.From, "in-" + string(id), string(id)})
+	sealed, err := svc.bring(ctx, incomingPart{id, rec.From, "in-" + string(id), string(id)})
 	if errors.Is(err, ErrLost) {
 		return rec.From, errStillLost
 	}
 	if err != nil {
 		return rec.From, err
 	}
-	return rec.From, errors.Join(sealed.Close(), d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return rec.From, errors.Join(sealed.Close(), svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil || !rec.missesFile() {
 			return err
 		}
 		rec.Packet, rec.Trouble = packetFetching, ""
-		d.expect(tx, id)
+		svc.expect(tx, id)
 		return putRecord(tx, rec)
 	}))
 }
 
 // seekOrSay looks for copies of the file of a case that is here by the ledger, and
 // returns what people read meanwhile.
-func (d *Desk) seekOrSay(tx casework.Tx, rec record) (string, error) {
-	known, err := d.custodies(rec.Handle)
-	if err != nil || known[rec.Handle].Owner != ledger.NodeID(d.cfg.Self) {
+func (svc *Service) seekOrSay(tx casework.Tx, rec record) (string, error) {
+	known, err := svc.custodies(rec.Handle)
+	if err != nil || known[rec.Handle].Owner != ledger.NodeID(svc.cfg.Self) {
 		return "", err // it has moved on, and what is lost is old
 	}
-	n, err := d.seek(tx, rec)
+	n, err := svc.seek(tx, rec)
 	if n == 0 {
 		return inWords(casework.Conflict.Because("the file was lost, and no other balai had it: register the person anew")), err
 	}

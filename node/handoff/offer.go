@@ -43,55 +43,55 @@ const (
 //   - by may offer each case, and none is restricted (else Forbidden)
 //   - each case has a consent for this destination, or another basis (else Invalid)
 //   - each case is open here, and did not change while it was packed (else Conflict or Frozen)
-func (d *Desk) Offer(ctx context.Context, by casework.Actor, o casework.NewOffer) ([]casework.Handoff, error) {
-	return d.offer(ctx, by, o, func(casework.Tx, []casework.Handoff) error { return nil })
+func (svc *Service) Offer(ctx context.Context, by casework.Actor, o casework.NewOffer) ([]casework.Handoff, error) {
+	return svc.offer(ctx, by, o, func(casework.Tx, []casework.Handoff) error { return nil })
 }
 
 // offer is Offer with more to write in its transaction.
-func (d *Desk) offer(ctx context.Context, by casework.Actor, o casework.NewOffer, also func(casework.Tx, []casework.Handoff) error) ([]casework.Handoff, error) {
+func (svc *Service) offer(ctx context.Context, by casework.Actor, o casework.NewOffer, also func(casework.Tx, []casework.Handoff) error) ([]casework.Handoff, error) {
 	o = o.WithDefaults()
 	var err error
-	if o.To, err = d.heir(o.To); err != nil {
+	if o.To, err = svc.heir(o.To); err != nil {
 		return nil, err
 	}
-	if err := errors.Join(casework.Faulty(o.Check(d.cfg.Self)...), d.writable()); err != nil {
+	if err := errors.Join(casework.Faulty(o.Check(svc.cfg.Self)...), svc.writable()); err != nil {
 		return nil, err
 	}
-	if err := d.knows(o.To); err != nil {
+	if err := svc.knows(o.To); err != nil {
 		return nil, err
 	}
 	group := ""
 	if len(o.Cases) > 1 {
-		group = d.cfg.NewID()
-		if err := d.groundless(by, o); err != nil {
-			return nil, d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
+		group = svc.cfg.NewID()
+		if err := svc.groundless(by, o); err != nil {
+			return nil, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
 		}
 	}
 	drafts := make([]draft, 0, len(o.Cases))
 	for _, id := range o.Cases {
-		dr, err := d.draft(ctx, by, o, id)
+		dr, err := svc.draft(ctx, by, o, id)
 		if err != nil {
-			d.dropDrafts(drafts)
-			return nil, d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: id}, err)
+			svc.dropDrafts(drafts)
+			return nil, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: id}, err)
 		}
 		dr.rec.Group = group
 		drafts = append(drafts, dr)
 	}
-	d.cfg.Point("offer.packed")
+	svc.cfg.Point("offer.packed")
 	var ends []func(error)
 	for _, dr := range drafts {
-		ends = append(ends, d.cfg.Step(dr.rec.ID, ledger.Offer.String()))
+		ends = append(ends, svc.cfg.Step(dr.rec.ID, ledger.Offer.String()))
 	}
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for i := range drafts {
-			if err := d.queueOffer(tx, by, o, &drafts[i]); err != nil {
+			if err := svc.queueOffer(tx, by, o, &drafts[i]); err != nil {
 				return err
 			}
 		}
 		list := made(drafts)
 		for i, h := range list {
 			h.Deadline = drafts[i].due
-			if err := d.onPaper(tx, by, h, ledger.Offer.String(), casework.Said{}); err != nil {
+			if err := svc.onPaper(tx, by, h, ledger.Offer.String(), casework.Said{}); err != nil {
 				return err
 			}
 		}
@@ -101,10 +101,10 @@ func (d *Desk) offer(ctx context.Context, by casework.Actor, o casework.NewOffer
 		end(err)
 	}
 	if err != nil {
-		d.dropDrafts(drafts)
-		return nil, d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
+		svc.dropDrafts(drafts)
+		return nil, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
 	}
-	d.cfg.Point("offer.queued")
+	svc.cfg.Point("offer.queued")
 	return made(drafts), nil
 }
 
@@ -121,9 +121,9 @@ func made(drafts []draft) []casework.Handoff {
 
 // heir is the balai that goes on for the one with a code: its successor if it
 // was merged, and otherwise itself. A letter may still name the old one.
-func (d *Desk) heir(code casework.BalaiCode) (casework.BalaiCode, error) {
+func (svc *Service) heir(code casework.BalaiCode) (casework.BalaiCode, error) {
 	for {
-		m, _, err := d.member(code)
+		m, _, err := svc.member(code)
 		if err != nil || m.Successor == "" {
 			return code, err
 		}
@@ -133,8 +133,8 @@ func (d *Desk) heir(code casework.BalaiCode) (casework.BalaiCode, error) {
 
 // knows refuses a destination that the ledger has never heard of. One that is
 // away or suspended is only waited for.
-func (d *Desk) knows(to casework.BalaiCode) error {
-	m, ok, err := d.member(to)
+func (svc *Service) knows(to casework.BalaiCode) error {
+	m, ok, err := svc.member(to)
 	if err != nil {
 		return err
 	}
@@ -156,34 +156,34 @@ type draft struct {
 }
 
 // draft packs one case. Nothing names the packet yet.
-func (d *Desk) draft(ctx context.Context, by casework.Actor, o casework.NewOffer, id casework.CaseID) (dr draft, err error) {
+func (svc *Service) draft(ctx context.Context, by casework.Actor, o casework.NewOffer, id casework.CaseID) (dr draft, err error) {
 	var b casework.Bundle
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		if err := d.check(tx, by, casework.Offer, id); err != nil {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		if err := svc.check(tx, by, casework.Offer, id); err != nil {
 			return err
 		}
 		var err error
-		if b, err = d.cfg.Cases.Export(tx, id); err != nil {
+		if b, err = svc.cfg.Cases.Export(tx, id); err != nil {
 			return err
 		}
 		if o.Kind == casework.Referral && b.Case.State != casework.Open || b.Case.State == casework.Closed {
 			return casework.Conflict.Because("case %s is %s", b.Case.Number, b.Case.State)
 		}
-		return d.mayShare(tx, o.Ground(id).Basis, id, o.To)
+		return svc.mayShare(tx, o.Ground(id).Basis, id, o.To)
 	})
 	if err != nil {
 		return dr, err
 	}
-	now := d.now()
+	now := svc.now()
 	dr.mark = b.Mark()
-	dr.sum = b.Summary(now.In(d.cfg.Zone))
+	dr.sum = b.Summary(now.In(svc.cfg.Zone))
 	dr.sum.Reason, dr.sum.Wanted, dr.sum.Given, dr.sum.Health = o.Reason, o.Wanted, o.Given, o.Health
 	dr.sum.Journey, dr.sum.Contact, dr.sum.Basis = o.Journey, o.Contact, o.Ground(id).Basis
 	if err := fits(dr.sum); err != nil {
 		return dr, err
 	}
 	dr.rec = record{Handoff: casework.Handoff{
-		ID: casework.HandoffID(d.cfg.NewID()), Kind: o.Kind, Box: casework.Out, From: d.cfg.Self, To: o.To, Case: id,
+		ID: casework.HandoffID(svc.cfg.NewID()), Kind: o.Kind, Box: casework.Out, From: svc.cfg.Self, To: o.To, Case: id,
 		Stage: stageQueued, Ticks: casework.Ticks{Queued: now}, Residential: o.Residential, Packet: packetNone, Created: now,
 		Follows: o.Follows,
 	}, Held: string(id), Salt: newSalt(), Basis: o.Ground(id).Basis}
@@ -191,7 +191,7 @@ func (d *Desk) draft(ctx context.Context, by casework.Actor, o casework.NewOffer
 		return dr, nil
 	}
 	dr.rec.Handle = b.Case.Handle
-	p, err := d.pack(ctx, id, packetLine, travelling(b), b.Documents)
+	p, err := svc.pack(ctx, id, packetLine, travelling(b), b.Documents)
 	if err != nil {
 		return dr, err
 	}
@@ -211,11 +211,11 @@ func newSalt() string {
 
 // mayShare asks for what the sending rests on (UU 27/2022 art. 20): a consent
 // for this recipient, or another basis with its reason.
-func (d *Desk) mayShare(tx casework.Tx, basis casework.Basis, id casework.CaseID, to casework.BalaiCode) error {
+func (svc *Service) mayShare(tx casework.Tx, basis casework.Basis, id casework.CaseID, to casework.BalaiCode) error {
 	if basis != casework.ByConsent {
 		return nil
 	}
-	_, ok, err := d.cfg.Cases.ConsentFor(tx, id, to, d.now())
+	_, ok, err := svc.cfg.Cases.ConsentFor(tx, id, to, svc.now())
 	if err == nil && !ok {
 		err = casework.Faulty(casework.Fault{Field: "basis", Words: "there is no consent to share this case with " + string(to) + "; record one, or name another basis and why"})
 	}
@@ -224,14 +224,14 @@ func (d *Desk) mayShare(tx casework.Tx, basis casework.Basis, id casework.CaseID
 
 // groundless names every case of a collective offer that there is no basis to
 // share, so that all of them can be seen to at once.
-func (d *Desk) groundless(by casework.Actor, o casework.NewOffer) error {
+func (svc *Service) groundless(by casework.Actor, o casework.NewOffer) error {
 	var faults []casework.Fault
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		for _, id := range o.Cases {
-			if err := d.check(tx, by, casework.Offer, id); err != nil {
+			if err := svc.check(tx, by, casework.Offer, id); err != nil {
 				return err
 			}
-			err := d.mayShare(tx, o.Ground(id).Basis, id, o.To)
+			err := svc.mayShare(tx, o.Ground(id).Basis, id, o.To)
 			if err != nil && !errors.Is(err, casework.Invalid) {
 				return err
 			}
@@ -246,25 +246,25 @@ func (d *Desk) groundless(by casework.Actor, o casework.NewOffer) error {
 
 // dropDrafts removes packets that no row names. One that stays behind because
 // this fails too is swept later.
-func (d *Desk) dropDrafts(drafts []draft) {
+func (svc *Service) dropDrafts(drafts []draft) {
 	for _, dr := range drafts {
 		if dr.rec.Packed == nil {
 			continue
 		}
-		if err := d.cfg.Files.DropBlob(dr.rec.Packed.Blob); err != nil {
-			d.cfg.Log.Warn("a packet that was not offered stays behind", "err", err)
+		if err := svc.cfg.Files.DropBlob(dr.rec.Packed.Blob); err != nil {
+			svc.cfg.Log.Warn("a packet that was not offered stays behind", "err", err)
 		}
 	}
 }
 
 // queueOffer writes all of one offer: freeze, handoff, correspondence, outbox row, audit
 // line.
-func (d *Desk) queueOffer(tx casework.Tx, by casework.Actor, o casework.NewOffer, dr *draft) error {
+func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o casework.NewOffer, dr *draft) error {
 	rec := &dr.rec
-	if err := errors.Join(d.check(tx, by, casework.Offer, rec.Case), d.mayShare(tx, rec.Basis, rec.Case, o.To)); err != nil {
+	if err := errors.Join(svc.check(tx, by, casework.Offer, rec.Case), svc.mayShare(tx, rec.Basis, rec.Case, o.To)); err != nil {
 		return err
 	}
-	usual, err := d.cfg.Cases.AnswerIn(tx, dr.sum.Urgency)
+	usual, err := svc.cfg.Cases.AnswerIn(tx, dr.sum.Urgency)
 	if err != nil {
 		return err
 	}
@@ -282,10 +282,10 @@ func (d *Desk) queueOffer(tx casework.Tx, by casework.Actor, o casework.NewOffer
 		terms.Group = group
 	}
 	if o.Kind == casework.Transfer {
-		if err := d.freeze(tx, by, dr, terms); err != nil {
+		if err := svc.freeze(tx, by, dr, terms); err != nil {
 			return err
 		}
-	} else if err := d.cfg.Cases.Link(tx, rec.Case, rec.ID); err != nil {
+	} else if err := svc.cfg.Cases.Link(tx, rec.Case, rec.ID); err != nil {
 		return err
 	}
 	if err := follows(tx, *rec); err != nil {
@@ -294,21 +294,21 @@ func (d *Desk) queueOffer(tx casework.Tx, by casework.Actor, o casework.NewOffer
 	alone := o.Alone(rec.Case) // what is said of one person is not kept with another
 	row := outRow{Queued: casework.Queued{Handoff: rec.ID, Act: ledger.Offer.String(), To: o.To}, Handle: rec.Handle, Offer: terms, By: by.User}
 	row.Staff = staff(rec.Salt, by.User)
-	if err := errors.Join(putRecord(tx, *rec), putCorrespondence(tx, *rec, correspondence{Summary: &dr.sum, Terms: &alone}), d.enqueue(tx, &row)); err != nil {
+	if err := errors.Join(putRecord(tx, *rec), putCorrespondence(tx, *rec, correspondence{Summary: &dr.sum, Terms: &alone}), svc.enqueue(tx, &row)); err != nil {
 		return err
 	}
 	x := auditEntry{by: by, act: casework.Offer, what: string(o.Kind), handoff: rec.ID, on: rec.Case}
 	if rec.Basis != casework.ByConsent {
 		x.what += ", basis " + string(rec.Basis)
 	}
-	return d.record(tx, x)
+	return svc.record(tx, x)
 }
 
 // freeze freezes the case as packed and notes the custody the offer rests on:
 // of two offers of one case the ledger takes one.
-func (d *Desk) freeze(tx casework.Tx, by casework.Actor, dr *draft, terms *ledger.OfferBody) error {
+func (svc *Service) freeze(tx casework.Tx, by casework.Actor, dr *draft, terms *ledger.OfferBody) error {
 	rec := &dr.rec
-	c, err := d.cfg.Cases.Freeze(tx, by.User, rec.Case, dr.mark, rec.ID, rec.To)
+	c, err := svc.cfg.Cases.Freeze(tx, by.User, rec.Case, dr.mark, rec.ID, rec.To)
 	if err != nil {
 		return err
 	}
@@ -318,7 +318,7 @@ func (d *Desk) freeze(tx casework.Tx, by casework.Actor, dr *draft, terms *ledge
 		return fmt.Errorf("handle of case %s: %w", rec.Case, err)
 	}
 	terms.Case, terms.SizeBucket = handle, bucketOf(rec.Packed.Size)
-	return d.cfg.Ledger.View(func(v ledger.View) error {
+	return svc.cfg.Ledger.View(func(v ledger.View) error {
 		c, _ := v.Custody(handle)
 		terms.CaseHead = c.Head
 		return nil
@@ -326,8 +326,8 @@ func (d *Desk) freeze(tx casework.Tx, by casework.Actor, dr *draft, terms *ledge
 }
 
 // openDoc opens the content of a document of a case here.
-func (d *Desk) openDoc(owner casework.CaseID) func(casework.Document) (io.ReadCloser, error) {
+func (svc *Service) openDoc(owner casework.CaseID) func(casework.Document) (io.ReadCloser, error) {
 	return func(doc casework.Document) (io.ReadCloser, error) {
-		return d.cfg.Files.OpenBlob(string(owner), doc.Blob)
+		return svc.cfg.Files.OpenBlob(string(owner), doc.Blob)
 	}
 }

@@ -10,18 +10,18 @@ import (
 // Onward returns the offer that sends on somebody who was received here: back
 // to where they came from, or to a third balai. Nothing is sent by it: it is the
 // beginning of an Offer or of something prepared.
-func (d *Desk) Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in casework.NewOnward) (o casework.NewOffer, err error) {
+func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in casework.NewOnward) (o casework.NewOffer, err error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return o, err
 	}
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: "onward", handoff: id}
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {
 			return err
 		}
 		x.on = rec.Case
-		if err := d.may(tx, by, casework.PrepareOffer, rec); err != nil {
+		if err := svc.may(tx, by, casework.PrepareOffer, rec); err != nil {
 			return err
 		}
 		if rec.Box != casework.In || rec.Stage != ledger.Received.String() || rec.Case == "" {
@@ -43,18 +43,18 @@ func (d *Desk) Onward(ctx context.Context, by casework.Actor, id casework.Handof
 		return nil
 	})
 	if err != nil {
-		return casework.NewOffer{}, d.denied(ctx, x, err)
+		return casework.NewOffer{}, svc.denied(ctx, x, err)
 	}
 	return o.WithDefaults(), nil
 }
 
 // SendOn is Onward and Offer in one step.
-func (d *Desk) SendOn(ctx context.Context, by casework.Actor, id casework.HandoffID, in casework.NewOnward) (casework.Handoff, error) {
-	o, err := d.Onward(ctx, by, id, in)
+func (svc *Service) SendOn(ctx context.Context, by casework.Actor, id casework.HandoffID, in casework.NewOnward) (casework.Handoff, error) {
+	o, err := svc.Onward(ctx, by, id, in)
 	if err != nil {
 		return casework.Handoff{}, err
 	}
-	made, err := d.Offer(ctx, by, o)
+	made, err := svc.Offer(ctx, by, o)
 	if err != nil {
 		return casework.Handoff{}, err
 	}

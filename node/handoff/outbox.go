@@ -59,7 +59,7 @@ func (r *outRow) forget() {
 
 // enqueue gives r an id, the next in order, and writes it. The worker is called
 // once the transaction is durable.
-func (d *Desk) enqueue(tx casework.Tx, r *outRow) error {
+func (svc *Service) enqueue(tx casework.Tx, r *outRow) error {
 	var last uint64
 	if _, err := tx.Get(casework.Settings, casework.NodeOwner, counterRow, &last); err != nil {
 		return fmt.Errorf("read the outbox counter: %w", err)
@@ -68,8 +68,8 @@ func (d *Desk) enqueue(tx casework.Tx, r *outRow) error {
 	if err := tx.Put(casework.Settings, casework.NodeOwner, counterRow, last); err != nil {
 		return fmt.Errorf("write the outbox counter: %w", err)
 	}
-	r.ID, r.State, r.Created = fmt.Sprintf("%016x", last), Pending, d.now()
-	tx.After(d.outbox.kick)
+	r.ID, r.State, r.Created = fmt.Sprintf("%016x", last), Pending, svc.now()
+	tx.After(svc.outbox.kick)
 	return putOut(tx, *r)
 }
 
@@ -111,7 +111,7 @@ func loadOut(tx casework.Tx, id string) (r outRow, waits bool, err error) {
 // It lies with the case, so that it is erased with it.
 func messageRow(outID string) string { return "word " + outID }
 
-func (d *Desk) putMessage(tx casework.Tx, r outRow, w message) error {
+func (svc *Service) putMessage(tx casework.Tx, r outRow, w message) error {
 	if err := tx.Put(casework.Parcels, r.Held, messageRow(r.ID), w); err != nil {
 		return fmt.Errorf("write the words of outbox row %s: %w", r.ID, err)
 	}
@@ -130,15 +130,15 @@ func loadMessage(tx casework.Tx, r outRow) (w message, err error) {
 
 // end closes r. What was written on it has gone to the talk of the handoff, or
 // is of no use any more, and what was sealed is in the ledger or void.
-func (d *Desk) end(tx casework.Tx, r outRow, state, reason string, event uint64) error {
-	r.State, r.Reason, r.Event, r.Ended = state, reason, event, d.now()
+func (svc *Service) end(tx casework.Tx, r outRow, state, reason string, event uint64) error {
+	r.State, r.Reason, r.Event, r.Ended = state, reason, event, svc.now()
 	if r.HasWord {
 		if err := tx.Delete(casework.Parcels, r.Held, messageRow(r.ID)); err != nil {
 			return fmt.Errorf("drop the words of outbox row %s: %w", r.ID, err)
 		}
 	}
 	r.HasWord, r.Bytes, r.Payload, r.Sig = false, nil, nil, [64]byte{}
-	tx.After(func() { d.outbox.forget(r.ID) })
+	tx.After(func() { svc.outbox.forget(r.ID) })
 	if err := tx.Put(casework.Outbox, sentOwner, r.ID, r); err != nil {
 		return fmt.Errorf("close outbox row %s: %w", r.ID, err)
 	}
@@ -150,12 +150,12 @@ func (d *Desk) end(tx casework.Tx, r outRow, state, reason string, event uint64)
 
 // reject closes a row that can never take effect, and undoes what was done here
 // because of it.
-func (d *Desk) reject(tx casework.Tx, r outRow, words string) error {
-	if err := d.end(tx, r, Rejected, words, 0); err != nil {
+func (svc *Service) reject(tx casework.Tx, r outRow, words string) error {
+	if err := svc.end(tx, r, Rejected, words, 0); err != nil {
 		return err
 	}
-	if d.cfg.Letters != nil && r.Handoff != "" {
-		if err := d.cfg.Letters().Void(tx, r.Handoff, r.Act, words); err != nil {
+	if svc.cfg.Letters != nil && r.Handoff != "" {
+		if err := svc.cfg.Letters().Void(tx, r.Handoff, r.Act, words); err != nil {
 			return fmt.Errorf("revoke the letter of a step: %w", err)
 		}
 	}
@@ -166,12 +166,12 @@ func (d *Desk) reject(tx casework.Tx, r outRow, words string) error {
 	if err != nil || !found || rec.Stage != stageQueued {
 		return err
 	}
-	rec.Stage, rec.Ended, rec.Reason = stageRejected, d.now(), words
+	rec.Stage, rec.Ended, rec.Reason = stageRejected, svc.now(), words
 	if rec.Kind == casework.Transfer {
-		if _, err := d.cfg.Cases.Thaw(tx, rec.Case, rec.ID); err != nil && !settled(err) {
+		if _, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID); err != nil && !settled(err) {
 			return fmt.Errorf("thaw case %s: %w", rec.Case, err)
 		}
-		if err := d.stand(tx, rec.Case); err != nil { // perhaps it was refused because the case is elsewhere
+		if err := svc.stand(tx, rec.Case); err != nil { // perhaps it was refused because the case is elsewhere
 			return err
 		}
 	}

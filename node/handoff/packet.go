@@ -158,14 +158,14 @@ type packetInfo struct {
 
 // pack writes a packet into a blob of a case. The file is durable before any
 // row names it.
-func (d *Desk) pack(ctx context.Context, owner casework.CaseID, line string, v any, docs []casework.Document) (packetInfo, error) {
+func (svc *Service) pack(ctx context.Context, owner casework.CaseID, line string, v any, docs []casework.Document) (packetInfo, error) {
 	r, w := io.Pipe()
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		w.CloseWithError(writePacket(w, line, v, docs, d.openDoc(owner))) // nil becomes io.EOF
+		w.CloseWithError(writePacket(w, line, v, docs, svc.openDoc(owner))) // nil becomes io.EOF
 	}()
-	name, size, digest, err := d.cfg.Files.PutBlob(ctx, string(owner), r)
+	name, size, digest, err := svc.cfg.Files.PutBlob(ctx, string(owner), r)
 	r.CloseWithError(io.ErrClosedPipe) // lets the writer go if the blob failed
 	<-done
 	if err != nil {

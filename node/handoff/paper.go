@@ -8,13 +8,13 @@ import (
 
 // onPaper writes the letter of an act. What the letter lacks holds up no act: it is
 // finished later.
-func (d *Desk) onPaper(tx casework.Tx, by casework.Actor, h casework.Handoff, act string, said casework.Said) error {
-	if d.cfg.Letters == nil {
+func (svc *Service) onPaper(tx casework.Tx, by casework.Actor, h casework.Handoff, act string, said casework.Said) error {
+	if svc.cfg.Letters == nil {
 		return nil
 	}
-	err := d.cfg.Letters().Along(tx, by, h, act, said)
+	err := svc.cfg.Letters().Along(tx, by, h, act, said)
 	if kind, _ := casework.Explain(err); err != nil && kind != casework.Internal {
-		d.cfg.Log.Info("the letter of a step is not signed yet", "handoff", h.ID, "act", act, "why", kind)
+		svc.cfg.Log.Info("the letter of a step is not signed yet", "handoff", h.ID, "act", act, "why", kind)
 		return nil
 	}
 	if err != nil {

@@ -27,9 +27,9 @@ type preparedPlace struct {
 //
 // The error is Invalid with the fields, Forbidden, NotFound, or Conflict if the
 // step is not possible now.
-func (d *Desk) Prepare(ctx context.Context, by casework.Actor, in casework.NewPrepared) (casework.Prepared, error) {
-	p := casework.Prepared{ID: d.cfg.NewID(), By: by.User, Name: by.Name, Created: d.now()}
-	return d.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
+func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in casework.NewPrepared) (casework.Prepared, error) {
+	p := casework.Prepared{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.now()}
+	return svc.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
 		waiting, err := openMarks(tx)
 		if err == nil && len(waiting) >= maxPrepared {
 			err = casework.TooMany.Because("too much waits for the head already; have some of it decided first")
@@ -40,16 +40,16 @@ func (d *Desk) Prepare(ctx context.Context, by casework.Actor, in casework.NewPr
 
 // ChangePrepared replaces what was prepared and was seen at version. The error
 // is that of Prepare, or Conflict with both versions if the edit was stale.
-func (d *Desk) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in casework.NewPrepared) (casework.Prepared, error) {
+func (svc *Service) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in casework.NewPrepared) (casework.Prepared, error) {
 	var p casework.Prepared
-	err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		p, err = loadPrepared(tx, id)
 		return err
 	})
 	if err != nil {
 		return casework.Prepared{}, err
 	}
-	return d.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
+	return svc.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
 		now, err := loadPrepared(tx, id)
 		if err != nil {
 			return err
@@ -62,7 +62,7 @@ func (d *Desk) ChangePrepared(ctx context.Context, by casework.Actor, id string,
 		case !now.Open():
 			return casework.Conflict.Because("this was decided already")
 		}
-		if err := d.mayPrepare(tx, by, now.What); err != nil {
+		if err := svc.mayPrepare(tx, by, now.What); err != nil {
 			return err
 		}
 		p.Version, p.Talk = now.Version, now.Talk
@@ -71,22 +71,22 @@ func (d *Desk) ChangePrepared(ctx context.Context, by casework.Actor, id string,
 }
 
 // keepPrepared checks and writes one preparation.
-func (d *Desk) keepPrepared(
+func (svc *Service) keepPrepared(
 	ctx context.Context, by casework.Actor, p casework.Prepared, in casework.NewPrepared, first func(casework.Tx) error,
 ) (casework.Prepared, error) {
 	if in.Offer != nil {
 		whole := in.Offer.WithDefaults()
 		var err error
-		if whole.To, err = d.heir(whole.To); err != nil {
+		if whole.To, err = svc.heir(whole.To); err != nil {
 			return casework.Prepared{}, err
 		}
 		in.Offer = &whole
 	}
-	if err := casework.Faulty(in.Check(d.cfg.Self)...); err != nil {
+	if err := casework.Faulty(in.Check(svc.cfg.Self)...); err != nil {
 		return casework.Prepared{}, err
 	}
 	if in.Offer != nil {
-		if err := d.knows(in.Offer.To); err != nil {
+		if err := svc.knows(in.Offer.To); err != nil {
 			return casework.Prepared{}, err
 		}
 	}
@@ -94,23 +94,23 @@ func (d *Desk) keepPrepared(
 	if in.Handoff != "" {
 		x.act = casework.PrepareAnswer
 	}
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := errors.Join(first(tx), d.mayPrepare(tx, by, in)); err != nil {
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if err := errors.Join(first(tx), svc.mayPrepare(tx, by, in)); err != nil {
 			return err
 		}
-		owner, err := d.place(tx, &p, in)
+		owner, err := svc.place(tx, &p, in)
 		if err != nil {
 			return err
 		}
 		x.on = p.Case
-		p.What, p.Version, p.Changed, p.State = in, p.Version+1, d.now(), casework.PreparedDraft
+		p.What, p.Version, p.Changed, p.State = in, p.Version+1, svc.now(), casework.PreparedDraft
 		if in.Ask {
 			p.State = casework.PreparedWaiting
 		}
-		return errors.Join(putPrepared(tx, owner, p), d.record(tx, x))
+		return errors.Join(putPrepared(tx, owner, p), svc.record(tx, x))
 	})
 	if err != nil {
-		return casework.Prepared{}, d.denied(ctx, x, err)
+		return casework.Prepared{}, svc.denied(ctx, x, err)
 	}
 	return p, nil
 }
@@ -126,7 +126,7 @@ func steps() (all []string) {
 
 // place finds whom a preparation belongs to, and checks an answer against the
 // handoff it is for.
-func (d *Desk) place(tx casework.Tx, p *casework.Prepared, in casework.NewPrepared) (owner string, err error) {
+func (svc *Service) place(tx casework.Tx, p *casework.Prepared, in casework.NewPrepared) (owner string, err error) {
 	if in.Offer != nil {
 		p.Case, p.To = in.Offer.Cases[0], in.Offer.To
 		return string(p.Case), nil
@@ -144,7 +144,7 @@ func (d *Desk) place(tx casework.Tx, p *casework.Prepared, in casework.NewPrepar
 	if _, mine := gates[a]; !ok || !mine {
 		return "", casework.Faulty(casework.Fault{Field: "act", Words: "must be one of: " + strings.Join(steps(), ", ")})
 	}
-	if !slices.Contains(rec.asLedger().Actions(ledger.NodeID(d.cfg.Self)), a) {
+	if !slices.Contains(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Self)), a) {
 		return "", casework.Conflict.Because("%s is not possible now: the handoff is %s", a, rec.Stage)
 	}
 	p.Case, p.To = rec.Case, rec.other()
@@ -153,16 +153,16 @@ func (d *Desk) place(tx casework.Tx, p *casework.Prepared, in casework.NewPrepar
 
 // mayPrepare asks the gate about each case of an offer, or about the handoff
 // that is answered.
-func (d *Desk) mayPrepare(tx casework.Tx, by casework.Actor, in casework.NewPrepared) error {
+func (svc *Service) mayPrepare(tx casework.Tx, by casework.Actor, in casework.NewPrepared) error {
 	if in.Handoff != "" {
 		rec, err := needRecord(tx, in.Handoff)
 		if err != nil {
 			return err
 		}
-		return errors.Join(d.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil), d.mayRead(tx, by, rec))
+		return errors.Join(svc.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil), svc.mayRead(tx, by, rec))
 	}
 	for _, id := range in.About() {
-		if err := d.check(tx, by, casework.PrepareOffer, id); err != nil {
+		if err := svc.check(tx, by, casework.PrepareOffer, id); err != nil {
 			return err
 		}
 	}
@@ -171,29 +171,29 @@ func (d *Desk) mayPrepare(tx casework.Tx, by casework.Actor, in casework.NewPrep
 
 // Prepared returns one preparation. That it was read is recorded before it is
 // returned.
-func (d *Desk) Prepared(ctx context.Context, by casework.Actor, id string) (p casework.Prepared, err error) {
+func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) (p casework.Prepared, err error) {
 	x := auditEntry{by: by, act: casework.ReadCase, what: "prepared handoff"}
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if p, err = loadPrepared(tx, id); err != nil {
 			return err
 		}
 		x.on, x.handoff = p.Case, p.What.Handoff
-		if err := d.mayPrepare(tx, by, p.What); err != nil {
+		if err := svc.mayPrepare(tx, by, p.What); err != nil {
 			return err
 		}
-		if p, err = d.closed(tx, by, p); err != nil {
+		if p, err = svc.closed(tx, by, p); err != nil {
 			return err
 		}
-		return d.record(tx, x)
+		return svc.record(tx, x)
 	})
 	if err != nil {
-		return casework.Prepared{}, d.denied(ctx, x, err)
+		return casework.Prepared{}, svc.denied(ctx, x, err)
 	}
 	return p, nil
 }
 
 // closed leaves out of p what was written about people whom another balai has now.
-func (d *Desk) closed(tx casework.Tx, by casework.Actor, p casework.Prepared) (casework.Prepared, error) {
+func (svc *Service) closed(tx casework.Tx, by casework.Actor, p casework.Prepared) (casework.Prepared, error) {
 	about := p.What.About()
 	if len(about) == 0 && p.Case != "" {
 		about = []casework.CaseID{p.Case}
@@ -206,7 +206,7 @@ func (d *Desk) closed(tx casework.Tx, by casework.Actor, p casework.Prepared) (c
 		if err != nil {
 			return p, err
 		}
-		whole, err := casework.Sees(tx, d.cfg.Gate, by, c)
+		whole, err := casework.Sees(tx, svc.cfg.Gate, by, c)
 		if err != nil {
 			return p, err
 		}
@@ -226,9 +226,9 @@ func (d *Desk) closed(tx casework.Tx, by casework.Actor, p casework.Prepared) (c
 
 // Preparations returns what waits for somebody and by may see, oldest first,
 // without what was written in it.
-func (d *Desk) Preparations(_ context.Context, by casework.Actor) (list []casework.Prepared, err error) {
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		if err := d.mayList(tx, by); err != nil {
+func (svc *Service) Preparations(_ context.Context, by casework.Actor) (list []casework.Prepared, err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		if err := svc.mayList(tx, by); err != nil {
 			return err
 		}
 		ids, err := openMarks(tx)
@@ -243,7 +243,7 @@ func (d *Desk) Preparations(_ context.Context, by casework.Actor) (list []casewo
 			if err != nil {
 				return err
 			}
-			if d.mayPrepare(tx, by, p.What) == nil {
+			if svc.mayPrepare(tx, by, p.What) == nil {
 				p.What, p.Talk = casework.NewPrepared{Handoff: p.What.Handoff, Act: p.What.Act}, nil
 				list = append(list, p)
 			}
@@ -259,23 +259,23 @@ func (d *Desk) Preparations(_ context.Context, by casework.Actor) (list []casewo
 // SignPrepared does what was prepared, in the name of the balai: the offer or
 // the answer goes out as if by had made it. Only who may offer or answer may
 // sign; all else is as for Offer and Act.
-func (d *Desk) SignPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
+func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
 	var p casework.Prepared
-	err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if p, err = loadPrepared(tx, id); err == nil {
-			err = d.mayPrepare(tx, by, p.What)
+			err = svc.mayPrepare(tx, by, p.What)
 		}
 		return err
 	})
 	if err != nil {
-		return casework.Prepared{}, d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
+		return casework.Prepared{}, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
 	}
 	done := func(tx casework.Tx, sent ...casework.HandoffID) error {
-		return d.decidePrepared(tx, &p, version, casework.PreparedSent, sent)
+		return svc.decidePrepared(tx, &p, version, casework.PreparedSent, sent)
 	}
 	switch w := p.What; {
 	case w.Offer != nil:
-		_, err = d.offer(ctx, by, *w.Offer, func(tx casework.Tx, made []casework.Handoff) error {
+		_, err = svc.offer(ctx, by, *w.Offer, func(tx casework.Tx, made []casework.Handoff) error {
 			ids := make([]casework.HandoffID, 0, len(made))
 			for _, h := range made {
 				ids = append(ids, h.ID)
@@ -283,9 +283,9 @@ func (d *Desk) SignPrepared(ctx context.Context, by casework.Actor, id string, v
 			return done(tx, ids...)
 		})
 	case w.Outside != nil:
-		err = d.sendOutside(ctx, by, p, done)
+		err = svc.sendOutside(ctx, by, p, done)
 	default:
-		_, err = d.act(ctx, by, w.Handoff, w.Act, w.Said, func(tx casework.Tx) error { return done(tx, w.Handoff) })
+		_, err = svc.act(ctx, by, w.Handoff, w.Act, w.Said, func(tx casework.Tx) error { return done(tx, w.Handoff) })
 	}
 	if err != nil {
 		return casework.Prepared{}, err
@@ -295,25 +295,25 @@ func (d *Desk) SignPrepared(ctx context.Context, by casework.Actor, id string, v
 
 // sendOutside sends a letter to a partner, and tells who prepared it: the letter is on
 // paper, and somebody has to bring it there.
-func (d *Desk) sendOutside(ctx context.Context, by casework.Actor, p casework.Prepared, done func(casework.Tx, ...casework.HandoffID) error) error {
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		o, err := d.cfg.Partners().Send(tx, by, p.Case, *p.What.Outside)
+func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p casework.Prepared, done func(casework.Tx, ...casework.HandoffID) error) error {
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		o, err := svc.cfg.Partners().Send(tx, by, p.Case, *p.What.Outside)
 		if err != nil {
 			return err
 		}
-		if d.cfg.Tell != nil && p.By != by.User && !o.SignedLater {
+		if svc.cfg.Tell != nil && p.By != by.User && !o.SignedLater {
 			n := casework.Notice{Kind: casework.NoticeLetter, Case: p.Case, Number: o.Number, About: string(o.ID), By: o.Name}
-			if err := d.cfg.Tell(tx, n, p.By); err != nil {
+			if err := svc.cfg.Tell(tx, n, p.By); err != nil {
 				return err
 			}
 		}
 		return done(tx, o.ID)
 	})
-	return d.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
+	return svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
 }
 
 // decidePrepared notes what became of a preparation that was seen at version.
-func (d *Desk) decidePrepared(tx casework.Tx, p *casework.Prepared, version uint64, state string, sent []casework.HandoffID) error {
+func (svc *Service) decidePrepared(tx casework.Tx, p *casework.Prepared, version uint64, state string, sent []casework.HandoffID) error {
 	now, err := loadPrepared(tx, p.ID)
 	if err != nil {
 		return err
@@ -324,7 +324,7 @@ func (d *Desk) decidePrepared(tx casework.Tx, p *casework.Prepared, version uint
 	case now.Version != version:
 		return casework.Stale(now, *p)
 	}
-	now.State, now.Version, now.Changed, now.Sent, now.Talk = state, now.Version+1, d.now(), sent, append(now.Talk, p.Talk[min(len(now.Talk), len(p.Talk)):]...)
+	now.State, now.Version, now.Changed, now.Sent, now.Talk = state, now.Version+1, svc.now(), sent, append(now.Talk, p.Talk[min(len(now.Talk), len(p.Talk)):]...)
 	*p = now
 	owner, err := markOf(tx, p.ID)
 	if err != nil {
@@ -335,39 +335,39 @@ func (d *Desk) decidePrepared(tx casework.Tx, p *casework.Prepared, version uint
 
 // ReturnPrepared sends back what waits, with words for who prepared it. Who
 // prepared something does not send it back to themselves.
-func (d *Desk) ReturnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, text string) (casework.Prepared, error) {
-	return d.turnPrepared(ctx, by, id, version, casework.PreparedReturned, text)
+func (svc *Service) ReturnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, text string) (casework.Prepared, error) {
+	return svc.turnPrepared(ctx, by, id, version, casework.PreparedReturned, text)
 }
 
 // DropPrepared ends what was prepared: it will not be sent.
-func (d *Desk) DropPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
-	return d.turnPrepared(ctx, by, id, version, casework.PreparedDropped, "")
+func (svc *Service) DropPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
+	return svc.turnPrepared(ctx, by, id, version, casework.PreparedDropped, "")
 }
 
-func (d *Desk) turnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, state, text string) (p casework.Prepared, err error) {
+func (svc *Service) turnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, state, text string) (p casework.Prepared, err error) {
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: "prepared " + state}
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if p, err = loadPrepared(tx, id); err != nil {
 			return err
 		}
 		x.on, x.handoff = p.Case, p.What.Handoff
-		if err := d.mayPrepare(tx, by, p.What); err != nil {
+		if err := svc.mayPrepare(tx, by, p.What); err != nil {
 			return err
 		}
 		if state == casework.PreparedReturned {
 			if p.By == by.User {
 				return casework.Conflict.Because("you prepared this yourself: change it, or drop it")
 			}
-			word := casework.Aside{By: by.User, Name: by.Name, At: d.now(), Text: strings.TrimSpace(text)}
+			word := casework.Aside{By: by.User, Name: by.Name, At: svc.now(), Text: strings.TrimSpace(text)}
 			if err := casework.Faulty(word.Check()...); err != nil {
 				return err
 			}
 			p.Talk = append(p.Talk, word)
 		}
-		return errors.Join(d.decidePrepared(tx, &p, version, state, nil), d.record(tx, x))
+		return errors.Join(svc.decidePrepared(tx, &p, version, state, nil), svc.record(tx, x))
 	})
 	if err != nil {
-		return casework.Prepared{}, d.denied(ctx, x, err)
+		return casework.Prepared{}, svc.denied(ctx, x, err)
 	}
 	return p, nil
 }

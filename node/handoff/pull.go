@@ -32,47 +32,47 @@ func loadCursor(tx casework.Tx) (c cursor, err error) {
 // into one transaction, so a crash loses nothing and doubles nothing. Run calls
 // it; only one call may run at a time. The error is ErrDiverged, ErrBehind, or
 // one of the store or the ledger.
-func (d *Desk) Pull(ctx context.Context) error {
+func (svc *Service) Pull(ctx context.Context) error {
 	for {
 		var at cursor
-		err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
+		err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 			at, err = loadCursor(tx)
 			return err
 		})
 		if err != nil {
 			return err
 		}
-		if err := d.sameHistory(at); err != nil {
-			turned, also := d.turnBack(ctx, at)
+		if err := svc.sameHistory(at); err != nil {
+			turned, also := svc.turnBack(ctx, at)
 			if !turned {
 				return errors.Join(err, also)
 			}
 			continue
 		}
-		events, err := d.cfg.Ledger.Since(at.N, pullBatch)
+		events, err := svc.cfg.Ledger.Since(at.N, pullBatch)
 		if err != nil {
 			return fmt.Errorf("read events after %d: %w", at.N, err)
 		}
 		if len(events) == 0 {
-			return d.finishRestore(ctx, at)
+			return svc.finishRestore(ctx, at)
 		}
-		d.cfg.Point("pull.before")
-		if err := d.pullBatch(ctx, at, events); err != nil {
+		svc.cfg.Point("pull.before")
+		if err := svc.pullBatch(ctx, at, events); err != nil {
 			return err
 		}
-		d.cfg.Point("pull.after")
+		svc.cfg.Point("pull.after")
 	}
 }
 
 // sameHistory compares the ledger with the cursor.
-func (d *Desk) sameHistory(at cursor) error {
+func (svc *Service) sameHistory(at cursor) error {
 	var hash ledger.Hash
 	var known bool
 	var head uint64
-	err := d.cfg.Ledger.View(func(v ledger.View) error {
+	err := svc.cfg.Ledger.View(func(v ledger.View) error {
 		var last ledger.Time
 		head, _, last = v.Head()
-		d.hear(last)
+		svc.hear(last)
 		hash, known = v.HashAt(at.N)
 		return nil
 	})
@@ -84,10 +84,10 @@ func (d *Desk) sameHistory(at cursor) error {
 	case !known || head < at.N:
 		return fmt.Errorf("%w: event %d of %d", ErrBehind, head, at.N)
 	case hash != at.Hash:
-		d.diverged.Store(true)
+		svc.diverged.Store(true)
 		return fmt.Errorf("%w: event %d", ErrDiverged, at.N)
 	}
-	d.diverged.Store(false)
+	svc.diverged.Store(false)
 	return nil
 }
 
@@ -105,23 +105,23 @@ type pulledEvent struct {
 	closed  bool        // the payload did not open
 }
 
-func (d *Desk) pullBatch(ctx context.Context, at cursor, events []ledger.Event) error {
-	ours, err := d.gather(events)
+func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Event) error {
+	ours, err := svc.gather(events)
 	if err != nil {
 		return err
 	}
-	keys := d.keys()
+	keys := svc.keys()
 	for i := range ours {
-		d.openPayload(keys, &ours[i])
+		svc.openPayload(keys, &ours[i])
 	}
 	last := events[len(events)-1]
 	var ends []func(error)
 	for _, s := range ours {
 		if s.Subject.Kind == ledger.OfHandoff {
-			ends = append(ends, d.cfg.Step(casework.HandoffID(s.Subject.ID().String()), "follow "+s.Act.String()))
+			ends = append(ends, svc.cfg.Step(casework.HandoffID(s.Subject.ID().String()), "follow "+s.Act.String()))
 		}
 	}
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		now, err := loadCursor(tx)
 		if err != nil {
 			return err
@@ -130,7 +130,7 @@ func (d *Desk) pullBatch(ctx context.Context, at cursor, events []ledger.Event) 
 			return fmt.Errorf("the cursor moved from %d to %d meanwhile", at.N, now.N)
 		}
 		for _, s := range ours {
-			if err := d.applyEvent(tx, s); err != nil {
+			if err := svc.applyEvent(tx, s); err != nil {
 				return fmt.Errorf("event %d, %s: %w", s.N, s.Act, err)
 			}
 		}
@@ -144,9 +144,9 @@ func (d *Desk) pullBatch(ctx context.Context, at cursor, events []ledger.Event) 
 
 // gather picks the events that concern this balai and copies what they need out
 // of the ledger in one short view.
-func (d *Desk) gather(events []ledger.Event) (ours []pulledEvent, err error) {
-	self := ledger.NodeID(d.cfg.Self)
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+func (svc *Service) gather(events []ledger.Event) (ours []pulledEvent, err error) {
+	self := ledger.NodeID(svc.cfg.Self)
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		for _, e := range events {
 			s := pulledEvent{Event: e}
 			if !e.Derived() {
@@ -186,7 +186,7 @@ func (d *Desk) gather(events []ledger.Event) (ours []pulledEvent, err error) {
 // why the ledger has checked the signature first, and the digest is checked
 // here. What does not open, because its key died with an old disk, leaves a gap
 // that people see.
-func (d *Desk) openPayload(keys keyring, s *pulledEvent) {
+func (svc *Service) openPayload(keys keyring, s *pulledEvent) {
 	if len(s.payload) == 0 {
 		return
 	}
@@ -194,7 +194,7 @@ func (d *Desk) openPayload(keys keyring, s *pulledEvent) {
 		s.closed = true
 		return
 	}
-	at := place{Federation: d.cfg.Federation, Handoff: s.h.ID, From: s.Actor, To: ledger.NodeID(d.cfg.Self), Part: s.Act.String()}
+	at := place{Federation: svc.cfg.Federation, Handoff: s.h.ID, From: s.Actor, To: ledger.NodeID(svc.cfg.Self), Part: s.Act.String()}
 	var err error
 	if s.Act == ledger.Offer {
 		at.Part, s.summary = partSummary, new(casework.Summary)
@@ -206,7 +206,7 @@ func (d *Desk) openPayload(keys keyring, s *pulledEvent) {
 		s.digest = sha256.Sum256(text)
 	}
 	if err != nil {
-		d.cfg.Log.Warn("what came with an event does not open", "event", s.N, "handoff", s.h.ID, "err", err)
+		svc.cfg.Log.Warn("what came with an event does not open", "event", s.N, "handoff", s.h.ID, "err", err)
 		s.summary, s.message, s.closed = nil, nil, true
 	}
 }

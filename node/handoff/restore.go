@@ -38,17 +38,17 @@ func Copied(tx casework.Tx) error {
 // holdRestored looks whether this node comes from a backup or a copy. Of a backup,
 // what waited in its outbox does not go out again by itself: perhaps it was committed,
 // perhaps people have decided otherwise since.
-func (d *Desk) holdRestored() error {
+func (svc *Service) holdRestored() error {
 	var since restoration
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		found, err := tx.Get(casework.Settings, casework.NodeOwner, restoredRow, &since)
-		d.restored.Store(found)
-		return errors.Join(err, d.loadPast(tx))
+		svc.restored.Store(found)
+		return errors.Join(err, svc.loadPast(tx))
 	})
-	if err != nil || !d.restored.Load() || since.Returned {
+	if err != nil || !svc.restored.Load() || since.Returned {
 		return err
 	}
-	return d.cfg.Store.Update(context.Background(), func(tx casework.Tx) error {
+	return svc.cfg.Store.Update(context.Background(), func(tx casework.Tx) error {
 		if since.Old.IsZero() {
 			if since.Old, err = lastOpened(tx); err != nil {
 				return err
@@ -57,14 +57,14 @@ func (d *Desk) holdRestored() error {
 				return err
 			}
 		}
-		if d.old = since.Old; since.Copied {
+		if svc.old = since.Old; since.Copied {
 			return nil
 		}
 		rows, err := pendingOf(tx, func(r outRow) bool { return r.State == Pending })
 		for i := 0; err == nil && i < len(rows); i++ {
 			r := rows[i]
 			if !r.stored() && r.Handoff == "" { // about this node itself: it is made anew
-				err = d.end(tx, r, Rejected, "this node was restored from a backup", 0)
+				err = svc.end(tx, r, Rejected, "this node was restored from a backup", 0)
 				continue
 			}
 			r.State = Undecided
@@ -92,42 +92,42 @@ func lastOpened(tx casework.Tx) (last time.Time, err error) {
 // written here. The pull has done most of it: handoffs made after the backup
 // were followed event by event, and rows that the ledger has were closed by the
 // ids of their commands.
-func (d *Desk) finishRestore(ctx context.Context, at cursor) error {
-	if !d.restored.Load() {
-		return errors.Join(d.forgetPast(ctx), d.straighten(ctx))
+func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
+	if !svc.restored.Load() {
+		return errors.Join(svc.forgetPast(ctx), svc.straighten(ctx))
 	}
-	asOf, err := d.cfg.Ledger.Fresh(ctx)
+	asOf, err := svc.cfg.Ledger.Fresh(ctx)
 	if err != nil {
 		return fmt.Errorf("a restored node waits for a leader: %w", err)
 	}
 	if asOf > at.N {
 		return nil // pull on
 	}
-	theirs, err := d.ownCustodies()
+	theirs, err := svc.ownCustodies()
 	if err != nil {
 		return err
 	}
-	astray, err := d.strays()
+	astray, err := svc.strays()
 	if err != nil {
 		return err
 	}
 	var report Reconciled
 	var since restoration
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if _, err := tx.Get(casework.Settings, casework.NodeOwner, restoredRow, &since); err != nil {
 			return err
 		}
-		report = Reconciled{At: d.now(), AsOf: at.N}
+		report = Reconciled{At: svc.now(), AsOf: at.N}
 		for _, s := range astray {
-			if err := d.bringHome(tx, s); err != nil {
+			if err := svc.bringHome(tx, s); err != nil {
 				return err
 			}
 			report.Astray = append(report.Astray, s.id)
 		}
-		if err := d.align(tx, theirs); err != nil {
+		if err := svc.align(tx, theirs); err != nil {
 			return err
 		}
-		if err := d.compareCases(tx, theirs, &report); err != nil {
+		if err := svc.compareCases(tx, theirs, &report); err != nil {
 			return err
 		}
 		rows, err := pendingOf(tx, func(r outRow) bool { return r.State == Undecided })
@@ -135,14 +135,14 @@ func (d *Desk) finishRestore(ctx context.Context, at cursor) error {
 			return err
 		}
 		for _, r := range rows {
-			if d.parted() && d.past.Gone && r.Handoff != "" { // it was for a member of the federation before
-				if err := d.reject(tx, r, inWords(casework.Conflict.Because("it was for a federation that is gone: offer again"))); err != nil {
+			if svc.parted() && svc.past.Gone && r.Handoff != "" { // it was for a member of the federation before
+				if err := svc.reject(tx, r, inWords(casework.Conflict.Because("it was for a federation that is gone: offer again"))); err != nil {
 					return err
 				}
 				continue
 			}
 			if r.Handoff == "" || r.Receipt { // nobody needs to decide these
-				if err := d.end(tx, r, Rejected, "this node was restored from a backup", 0); err != nil {
+				if err := svc.end(tx, r, Rejected, "this node was restored from a backup", 0); err != nil {
 					return err
 				}
 				continue
@@ -162,19 +162,19 @@ func (d *Desk) finishRestore(ctx context.Context, at cursor) error {
 	if err != nil {
 		return fmt.Errorf("reconcile after a restore: %w", err)
 	}
-	d.restored.Store(false)
-	d.past = nil
-	d.cfg.Log.Warn("this node was restored and is level with the ledger", "copy", since.Copied, "cases", report.Cases, "archived", len(report.Archived),
+	svc.restored.Store(false)
+	svc.past = nil
+	svc.cfg.Log.Warn("this node was restored and is level with the ledger", "copy", since.Copied, "cases", report.Cases, "archived", len(report.Archived),
 		"missing", len(report.Missing), "undecided", len(report.Undecided), "astray", len(report.Astray))
-	d.outbox.kick()
-	ring(d.house) // which rested: the sealing key in force may be younger than the backup
+	svc.outbox.kick()
+	ring(svc.house) // which rested: the sealing key in force may be younger than the backup
 	return nil
 }
 
 // ownCustodies copies the custody of all cases that the ledger knows.
-func (d *Desk) ownCustodies() (map[string]ledger.Custody, error) {
+func (svc *Service) ownCustodies() (map[string]ledger.Custody, error) {
 	all := map[string]ledger.Custody{}
-	err := d.cfg.Ledger.View(func(v ledger.View) error {
+	err := svc.cfg.Ledger.View(func(v ledger.View) error {
 		v.Custodies(func(c ledger.Custody) bool {
 			all[c.Case.String()] = c
 			return true
@@ -190,9 +190,9 @@ func (d *Desk) ownCustodies() (map[string]ledger.Custody, error) {
 // compareCases looks at each case here by owner and epoch. One that another
 // balai has is archived already by the pull, if its handoff was followed; what
 // is left is told to people.
-func (d *Desk) compareCases(tx casework.Tx, theirs map[string]ledger.Custody, report *Reconciled) error {
+func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custody, report *Reconciled) error {
 	here := map[string]bool{}
-	self := ledger.NodeID(d.cfg.Self)
+	self := ledger.NodeID(svc.cfg.Self)
 	err := tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		if err := decode(&c); err != nil {
@@ -230,14 +230,14 @@ func (d *Desk) compareCases(tx casework.Tx, theirs map[string]ledger.Custody, re
 		}
 	}
 	if err == nil {
-		_, err = d.seek(tx, lost...)
+		_, err = svc.seek(tx, lost...)
 	}
 	return err
 }
 
 // LastReconciled returns what came of the last restore; false if there was none.
-func (d *Desk) LastReconciled() (r Reconciled, ok bool, err error) {
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
+func (svc *Service) LastReconciled() (r Reconciled, ok bool, err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		ok, err = tx.Get(casework.Settings, casework.NodeOwner, doneRow, &r)
 		return err
 	})
@@ -247,9 +247,9 @@ func (d *Desk) LastReconciled() (r Reconciled, ok bool, err error) {
 // Decide says what becomes of a command that waited in a backup: it is sent
 // after all, or dropped and what was done here because of it undone. The error
 // is NotFound if no such row is undecided.
-func (d *Desk) Decide(ctx context.Context, by casework.Actor, outID string, send bool) error {
+func (svc *Service) Decide(ctx context.Context, by casework.Actor, outID string, send bool) error {
 	x := auditEntry{by: by, act: casework.Offer, what: "undecided command"}
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		r, waiting, err := loadOut(tx, outID)
 		if err != nil {
 			return err
@@ -265,18 +265,18 @@ func (d *Desk) Decide(ctx context.Context, by casework.Actor, outID string, send
 			x.act = gate
 		}
 		x.handoff, x.on = r.Handoff, rec.Case
-		if err := d.may(tx, by, x.act, rec); err != nil {
+		if err := svc.may(tx, by, x.act, rec); err != nil {
 			return err
 		}
-		if err := d.record(tx, x); err != nil {
+		if err := svc.record(tx, x); err != nil {
 			return err
 		}
 		if !send {
-			return d.reject(tx, r, "dropped after this node was restored from a backup")
+			return svc.reject(tx, r, "dropped after this node was restored from a backup")
 		}
 		r.State = Pending
-		tx.After(d.outbox.kick)
+		tx.After(svc.outbox.kick)
 		return putOut(tx, r)
 	})
-	return d.denied(ctx, x, err)
+	return svc.denied(ctx, x, err)
 }

@@ -141,7 +141,7 @@ func SayAgain(ctx context.Context, store casework.Store, say func(ledger.Proposa
 }
 
 // loadPast reads what Rewind wrote, if a return is not over yet.
-func (d *Desk) loadPast(tx casework.Tx) error {
+func (svc *Service) loadPast(tx casework.Tx) error {
 	var p past
 	found, err := tx.Get(casework.Settings, casework.NodeOwner, pastRow, &p)
 	if err != nil || !found {
@@ -151,7 +151,7 @@ func (d *Desk) loadPast(tx casework.Tx) error {
 	for i := 0; i < len(p.Deeds); i += printSize {
 		p.again[print(p.Deeds[i:])] = true
 	}
-	d.past = &p
+	svc.past = &p
 	return nil
 }
 
@@ -169,13 +169,13 @@ func (p *past) holds(v ledger.View, n uint64) (h ledger.Hash, same bool) {
 // turnBack moves the cursor to the last event that the ledger here has in common
 // with what was followed, if it is past the point where they part. Only who has
 // returned or was restored may do so: to all others another history is a fault.
-func (d *Desk) turnBack(ctx context.Context, at cursor) (turned bool, err error) {
-	p := d.past
-	if p == nil || !d.restored.Load() {
+func (svc *Service) turnBack(ctx context.Context, at cursor) (turned bool, err error) {
+	p := svc.past
+	if p == nil || !svc.restored.Load() {
 		return false, nil
 	}
 	var common cursor
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		head, _, _ := v.Head()
 		top := min(head, at.N, p.last())
 		for n := top; n >= p.First; n-- {
@@ -193,7 +193,7 @@ func (d *Desk) turnBack(ctx context.Context, at cursor) (turned bool, err error)
 	if err != nil || common.N == 0 {
 		return false, err
 	}
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		var ahead []record
 		err := eachRecord(tx, "", func(r record) (bool, error) {
 			if r.Event > common.N {
@@ -219,22 +219,22 @@ func (d *Desk) turnBack(ctx context.Context, at cursor) (turned bool, err error)
 		return false, fmt.Errorf("go back to event %d: %w", common.N, err)
 	}
 	p.Parted = true
-	d.diverged.Store(false)
-	d.cfg.Log.Warn("the federation went on without this node from an earlier event", "event", common.N, "followed", at.N)
+	svc.diverged.Store(false)
+	svc.cfg.Log.Warn("the federation went on without this node from an earlier event", "event", common.N, "followed", at.N)
 	return true, nil
 }
 
 // parted reports whether this node followed events that the ledger does not have.
-func (d *Desk) parted() bool { return d.past != nil && d.past.Parted }
+func (svc *Service) parted() bool { return svc.past != nil && svc.past.Parted }
 
 // forgetPast ends the return of a node that was level with the ledger all along.
-func (d *Desk) forgetPast(ctx context.Context) error {
-	if d.past == nil {
+func (svc *Service) forgetPast(ctx context.Context) error {
+	if svc.past == nil {
 		return nil
 	}
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(casework.Settings, casework.NodeOwner, pastRow) })
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(casework.Settings, casework.NodeOwner, pastRow) })
 	if err == nil {
-		d.past = nil
+		svc.past = nil
 	}
 	return err
 }
@@ -248,14 +248,14 @@ type stray struct {
 }
 
 // strays are those whose last words the ledger did not take again.
-func (d *Desk) strays() (all []stray, err error) {
-	if !d.parted() {
+func (svc *Service) strays() (all []stray, err error) {
+	if !svc.parted() {
 		return nil, nil
 	}
 	var ours []record
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		return eachRecord(tx, "", func(r record) (bool, error) {
-			if r.Event > 0 && !(d.past.Gone && r.ended()) {
+			if r.Event > 0 && !(svc.past.Gone && r.ended()) {
 				ours = append(ours, r)
 			}
 			return true, nil
@@ -264,7 +264,7 @@ func (d *Desk) strays() (all []stray, err error) {
 	if err != nil {
 		return nil, err
 	}
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		for _, r := range ours {
 			if h, known := v.Handoff(r.id()); !known || h.Head != r.Head {
 				all = append(all, stray{r.ID, h, known})
@@ -277,7 +277,7 @@ func (d *Desk) strays() (all []stray, err error) {
 
 // bringHome lets people go on with a handoff whose last words are lost: an offer
 // that nobody knows frees its case, and of all others they are told.
-func (d *Desk) bringHome(tx casework.Tx, s stray) error {
+func (svc *Service) bringHome(tx casework.Tx, s stray) error {
 	rec, err := needRecord(tx, s.id)
 	if err != nil {
 		return err
@@ -291,13 +291,13 @@ func (d *Desk) bringHome(tx casework.Tx, s stray) error {
 	case rec.ended():
 		return nil
 	default:
-		rec.Stage, rec.Ended = stageRejected, d.now()
+		rec.Stage, rec.Ended = stageRejected, svc.now()
 		rec.Reason = inWords(casework.Conflict.Because("the federation does not know this offer, since it was recovered: offer again"))
 		if rec.Kind == casework.Transfer && rec.Case != "" {
 			if rec.Box == casework.Out {
-				_, err = d.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
+				_, err = svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
 			} else {
-				_, err = d.cfg.Cases.Release(tx, rec.Case, rec.ID)
+				_, err = svc.cfg.Cases.Release(tx, rec.Case, rec.ID)
 			}
 		}
 		if err != nil && !settled(err) {
@@ -309,52 +309,52 @@ func (d *Desk) bringHome(tx casework.Tx, s stray) error {
 
 // align gives each case here the custodian that the ledger names, where what was
 // followed here says otherwise. What is here is kept, if only to be read.
-func (d *Desk) align(tx casework.Tx, theirs map[string]ledger.Custody) error {
+func (svc *Service) align(tx casework.Tx, theirs map[string]ledger.Custody) error {
 	var wrong []casework.Case
 	err := tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		err := decode(&c)
-		if k, known := theirs[c.Handle]; known && d.astray(c.State, k) {
+		if k, known := theirs[c.Handle]; known && svc.astray(c.State, k) {
 			wrong = append(wrong, c)
 		}
 		return true, err
 	})
 	for i := 0; err == nil && i < len(wrong); i++ {
-		err = d.put(tx, wrong[i], theirs[wrong[i].Handle])
+		err = svc.put(tx, wrong[i], theirs[wrong[i].Handle])
 	}
 	return err
 }
 
 // put does to one case what custody says, unless a newer file of it is on its way.
-func (d *Desk) put(tx casework.Tx, c casework.Case, k ledger.Custody) error {
+func (svc *Service) put(tx casework.Tx, c casework.Case, k ledger.Custody) error {
 	if c.State == casework.HandedOver {
-		if comes, err := d.comes(tx, c.Handle, c.Epoch); err != nil || comes {
+		if comes, err := svc.comes(tx, c.Handle, c.Epoch); err != nil || comes {
 			return err
 		}
 	}
-	err := d.follows(tx, c, k)
+	err := svc.follows(tx, c, k)
 	if settled(err) {
-		d.cfg.Log.Error("a case does not stand as the ledger says", "case", c.ID, "err", err)
+		svc.cfg.Log.Error("a case does not stand as the ledger says", "case", c.ID, "err", err)
 		return nil
 	}
-	d.cfg.Log.Warn("a case stands again as the ledger says", "case", c.ID, "owner", k.Owner, "epoch", k.Epoch, "was", c.State)
+	svc.cfg.Log.Warn("a case stands again as the ledger says", "case", c.ID, "owner", k.Owner, "epoch", k.Epoch, "was", c.State)
 	return err
 }
 
 // follows does to one case what custody says.
-func (d *Desk) follows(tx casework.Tx, c casework.Case, k ledger.Custody) error {
+func (svc *Service) follows(tx casework.Tx, c casework.Case, k ledger.Custody) error {
 	by := casework.HandoffID(ledger.ID(k.Head[:len(ledger.ID{})]).String()) // this state of the ledger moved it
-	if k.Owner != ledger.NodeID(d.cfg.Self) {
+	if k.Owner != ledger.NodeID(svc.cfg.Self) {
 		s := pulledEvent{Event: ledger.Event{Time: k.Since, Outcome: ledger.Outcome{Epoch: k.Epoch}}}
 		if c.State == casework.OnOffer {
-			if _, err := d.cfg.Cases.Thaw(tx, c.ID, c.Handoff); err != nil {
+			if _, err := svc.cfg.Cases.Thaw(tx, c.ID, c.Handoff); err != nil {
 				return err
 			}
 		}
-		return d.takenAway(tx, c.ID, by, casework.BalaiCode(k.Owner), s)
+		return svc.takenAway(tx, c.ID, by, casework.BalaiCode(k.Owner), s)
 	}
 	if c.State == casework.HandedOver {
-		if _, err := d.cfg.Cases.TakeBack(tx, c.ID, by, k.Epoch); err != nil {
+		if _, err := svc.cfg.Cases.TakeBack(tx, c.ID, by, k.Epoch); err != nil {
 			return err
 		}
 	}
@@ -362,13 +362,13 @@ func (d *Desk) follows(tx casework.Tx, c casework.Case, k ledger.Custody) error 
 	if err != nil || !found {
 		return err
 	}
-	if err := d.cfg.Cases.Revive(tx, c.ID, rec.ID); err != nil {
+	if err := svc.cfg.Cases.Revive(tx, c.ID, rec.ID); err != nil {
 		return err
 	}
-	b, err := d.cfg.Cases.Export(tx, c.ID)
+	b, err := svc.cfg.Cases.Export(tx, c.ID)
 	if err != nil {
 		return err
 	}
-	_, err = d.cfg.Cases.Freeze(tx, "", c.ID, b.Mark(), rec.ID, rec.To)
+	_, err = svc.cfg.Cases.Freeze(tx, "", c.ID, b.Mark(), rec.ID, rec.To)
 	return err
 }

@@ -20,7 +20,7 @@ const lanes = 8 // destinations served at once
 // sender brings the rows of the outbox to the ledger: one lane a destination,
 // in order within a handoff.
 type sender struct {
-	*Desk
+	*Service
 	bell chan struct{}
 
 	mu    sync.Mutex         // guards tries
@@ -37,8 +37,8 @@ type attempt struct {
 	anew     bool   // its command was made anew, and that was not answered yet
 }
 
-func newSender(d *Desk) *sender {
-	return &sender{Desk: d, bell: make(chan struct{}, 1), tries: map[string]attempt{}}
+func newSender(d *Service) *sender {
+	return &sender{Service: d, bell: make(chan struct{}, 1), tries: map[string]attempt{}}
 }
 
 func (s *sender) kick() { ring(s.bell) }

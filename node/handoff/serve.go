@@ -28,18 +28,18 @@ var ErrLost = errors.New("handoff: the packet was lost with the disk of its bala
 // The size and the SHA-256 are those of the sealed bytes. The error is NotFound
 // for all who may not have it, so that a guess learns nothing, Unavailable if it may
 // be had later, and ErrLost if it never will.
-func (d *Desk) OpenPacket(ctx context.Context, caller casework.BalaiCode, name string) (content io.ReadSeekCloser, size int64, digest [32]byte, err error) {
-	ready, err := d.readyPart(ctx, caller, name)
+func (svc *Service) OpenPacket(ctx context.Context, caller casework.BalaiCode, name string) (content io.ReadSeekCloser, size int64, digest [32]byte, err error) {
+	ready, err := svc.readyPart(ctx, caller, name)
 	if err != nil {
 		return nil, 0, digest, err
 	}
-	if content, err = d.cfg.Files.Packet(ready.Name); err != nil {
+	if content, err = svc.cfg.Files.Packet(ready.Name); err != nil {
 		return nil, 0, digest, fmt.Errorf("open a sealed packet: %w", err)
 	}
 	return content, ready.Size, ready.Digest, nil
 }
 
-func (d *Desk) readyPart(ctx context.Context, caller casework.BalaiCode, name string) (sealedFile, error) {
+func (svc *Service) readyPart(ctx context.Context, caller casework.BalaiCode, name string) (sealedFile, error) {
 	id, part := name, partPacket
 	for p, suffix := range suffixes {
 		if handoff, is := strings.CutSuffix(name, suffix); is && len(name) > 2*len(ledger.ID{}) {
@@ -50,16 +50,16 @@ func (d *Desk) readyPart(ctx context.Context, caller casework.BalaiCode, name st
 	if err != nil {
 		return sealedFile{}, errNoPacket
 	}
-	key, err := d.mayFetch(caller, hid, part)
+	key, err := svc.mayFetch(caller, hid, part)
 	if err != nil {
 		return sealedFile{}, err
 	}
-	rec, err := d.recordNow(casework.HandoffID(id))
+	rec, err := svc.recordNow(casework.HandoffID(id))
 	if err != nil {
 		return sealedFile{}, err
 	}
 	if part == partPacket && !rec.ended() {
-		err := d.cfg.Store.View(func(tx casework.Tx) error { return d.mayShare(tx, rec.Basis, rec.Case, rec.To) })
+		err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.mayShare(tx, rec.Basis, rec.Case, rec.To) })
 		if errors.Is(err, casework.Invalid) {
 			return sealedFile{}, casework.Unavailable.Because("the consent to send this file was withdrawn")
 		}
@@ -68,11 +68,11 @@ func (d *Desk) readyPart(ctx context.Context, caller casework.BalaiCode, name st
 		}
 	}
 	if ready, ok := rec.Ready[part]; ok && ready.Key == ledger.KeyIDOf(key.seal).String() {
-		if content, err := d.cfg.Files.Packet(ready.Name); err == nil {
+		if content, err := svc.cfg.Files.Packet(ready.Name); err == nil {
 			return ready, content.Close()
 		}
 	}
-	return d.sealPart(ctx, rec, part, key)
+	return svc.sealPart(ctx, rec, part, key)
 }
 
 var errNoPacket = casework.NotFound.Because("there is no such packet for this balai")
@@ -86,11 +86,11 @@ type recipient struct {
 }
 
 // mayFetch decides by the ledger who gets what.
-func (d *Desk) mayFetch(caller casework.BalaiCode, id ledger.ID, part string) (r recipient, err error) {
+func (svc *Service) mayFetch(caller casework.BalaiCode, id ledger.ID, part string) (r recipient, err error) {
 	var h ledger.Handoff
 	var known bool
 	var has ledger.NodeID
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		h, known = v.Handoff(id)
 		k, _ := v.Custody(h.Case)
 		has = k.Owner
@@ -102,7 +102,7 @@ func (d *Desk) mayFetch(caller casework.BalaiCode, id ledger.ID, part string) (r
 	if err != nil {
 		return r, fmt.Errorf("read the ledger: %w", err)
 	}
-	self, other := ledger.NodeID(d.cfg.Self), ledger.NodeID(caller)
+	self, other := ledger.NodeID(svc.cfg.Self), ledger.NodeID(caller)
 	ok := false
 	switch h.Stage {
 	case ledger.Accepted, ledger.Departed, ledger.Cancelling:
@@ -113,7 +113,7 @@ func (d *Desk) mayFetch(caller casework.BalaiCode, id ledger.ID, part string) (r
 		ok = part == partAddenda && h.To == self && h.From == other
 	}
 	if part == partLate || part == partCopy { // for who has the case now
-		ok = had(h, self) && (has == other || part == partLate && d.wasTold(h.Case, caller))
+		ok = had(h, self) && (has == other || part == partLate && svc.wasTold(h.Case, caller))
 	}
 	if !known || !ok || h.Kind != ledger.Transfer {
 		return r, errNoPacket
@@ -123,20 +123,20 @@ func (d *Desk) mayFetch(caller casework.BalaiCode, id ledger.ID, part string) (r
 
 // sealPart seals a part for the other end and keeps it, so that a fetch that was
 // cut off goes on with the same bytes.
-func (d *Desk) sealPart(ctx context.Context, rec record, part string, to recipient) (sealedFile, error) {
+func (svc *Service) sealPart(ctx context.Context, rec record, part string, to recipient) (sealedFile, error) {
 	file := "out-" + string(rec.ID) + "-" + part
-	if !d.startSealing(file) {
+	if !svc.startSealing(file) {
 		return sealedFile{}, casework.Unavailable.Because("the packet is being sealed; ask again")
 	}
-	defer d.stopSealing(file)
-	write, err := d.plainPart(rec, part)
+	defer svc.stopSealing(file)
+	write, err := svc.plainPart(rec, part)
 	if part == partPacket && errors.Is(err, ErrLost) { // who has no copy to give has lost nothing
-		err = errors.Join(err, d.lostHere(ctx, rec.ID))
+		err = errors.Join(err, svc.lostHere(ctx, rec.ID))
 	}
 	if err != nil {
 		return sealedFile{}, err
 	}
-	at := place{Federation: d.cfg.Federation, Handoff: rec.id(), From: ledger.NodeID(d.cfg.Self), To: ledger.NodeID(to.code), Part: part}
+	at := place{Federation: svc.cfg.Federation, Handoff: rec.id(), From: ledger.NodeID(svc.cfg.Self), To: ledger.NodeID(to.code), Part: part}
 	plain, plainW := io.Pipe()
 	sealed, sealedW := io.Pipe()
 	done := make(chan struct{}, 2)
@@ -147,7 +147,7 @@ func (d *Desk) sealPart(ctx context.Context, rec record, part string, to recipie
 		sealedW.CloseWithError(err)
 		done <- struct{}{}
 	}()
-	size, digest, err := d.cfg.Files.PutPacket(ctx, file, sealed)
+	size, digest, err := svc.cfg.Files.PutPacket(ctx, file, sealed)
 	sealed.CloseWithError(io.ErrClosedPipe)
 	<-done
 	<-done
@@ -158,27 +158,27 @@ func (d *Desk) sealPart(ctx context.Context, rec record, part string, to recipie
 	if n, err := hex.Decode(ready.Digest[:], []byte(digest)); err != nil || n != len(ready.Digest) {
 		return sealedFile{}, fmt.Errorf("seal the %s of handoff %s: %q is no digest", part, rec.ID, digest)
 	}
-	return d.keepReady(ctx, rec.ID, part, ready)
+	return svc.keepReady(ctx, rec.ID, part, ready)
 }
 
-func (d *Desk) startSealing(file string) bool {
-	d.sealMu.Lock()
-	defer d.sealMu.Unlock()
-	if d.sealing[file] {
+func (svc *Service) startSealing(file string) bool {
+	svc.sealMu.Lock()
+	defer svc.sealMu.Unlock()
+	if svc.sealing[file] {
 		return false
 	}
-	d.sealing[file] = true
+	svc.sealing[file] = true
 	return true
 }
 
-func (d *Desk) stopSealing(file string) {
-	d.sealMu.Lock()
-	defer d.sealMu.Unlock()
-	delete(d.sealing, file)
+func (svc *Service) stopSealing(file string) {
+	svc.sealMu.Lock()
+	defer svc.sealMu.Unlock()
+	delete(svc.sealing, file)
 }
 
-func (d *Desk) keepReady(ctx context.Context, id casework.HandoffID, part string, ready sealedFile) (sealedFile, error) {
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+func (svc *Service) keepReady(ctx context.Context, id casework.HandoffID, part string, ready sealedFile) (sealedFile, error) {
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {
 			return err
@@ -188,24 +188,24 @@ func (d *Desk) keepReady(ctx context.Context, id casework.HandoffID, part string
 		}
 		rec.Ready[part] = ready
 		x := auditEntry{by: casework.Actor{Via: "node"}, act: "send file", what: part, handoff: id, on: rec.Case}
-		return errors.Join(d.record(tx, x), putRecord(tx, rec))
+		return errors.Join(svc.record(tx, x), putRecord(tx, rec))
 	})
 	return ready, err
 }
 
 // plainPart returns what writes a part in plain.
-func (d *Desk) plainPart(rec record, part string) (func(io.Writer) error, error) {
+func (svc *Service) plainPart(rec record, part string) (func(io.Writer) error, error) {
 	switch {
 	case part == partAddenda:
-		return d.plainAddenda(rec)
+		return svc.plainAddenda(rec)
 	case part == partLate:
-		return d.plainLate(rec)
+		return svc.plainLate(rec)
 	case part == partCopy:
-		return d.plainCopy(rec)
+		return svc.plainCopy(rec)
 	case rec.Packed == nil:
 		return nil, ErrLost
 	}
-	blob, err := d.cfg.Files.OpenBlob(string(rec.Case), rec.Packed.Blob)
+	blob, err := svc.cfg.Files.OpenBlob(string(rec.Case), rec.Packed.Blob)
 	if errors.Is(err, casework.NotFound) {
 		return nil, ErrLost
 	}
@@ -216,7 +216,7 @@ func (d *Desk) plainPart(rec record, part string) (func(io.Writer) error, error)
 		return nil, fmt.Errorf("open the packet of handoff %s: %w", rec.ID, err)
 	}
 	return func(w io.Writer) error {
-		blob, err := d.cfg.Files.OpenBlob(string(rec.Case), rec.Packed.Blob)
+		blob, err := svc.cfg.Files.OpenBlob(string(rec.Case), rec.Packed.Blob)
 		if err != nil {
 			return fmt.Errorf("open the packet of handoff %s: %w", rec.ID, err)
 		}
@@ -227,34 +227,34 @@ func (d *Desk) plainPart(rec record, part string) (func(io.Writer) error, error)
 
 // plainAddenda writes what was added here while the transfer was under way. It
 // is complete only once this node, too, has seen the transfer end.
-func (d *Desk) plainAddenda(rec record) (func(io.Writer) error, error) {
+func (svc *Service) plainAddenda(rec record) (func(io.Writer) error, error) {
 	if !rec.ended() {
 		return nil, casework.Unavailable.Because("this node has not seen the transfer end yet; ask again")
 	}
 	a := casework.Addenda{Handoff: rec.ID}
 	if rec.Case != "" {
-		err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
-			a, err = d.cfg.Cases.Addenda(tx, rec.Case, casework.Owed{Handoff: rec.ID, Has: rec.Docs})
+		err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+			a, err = svc.cfg.Cases.Addenda(tx, rec.Case, casework.Owed{Handoff: rec.ID, Has: rec.Docs})
 			return err
 		})
 		if err != nil {
 			return nil, err
 		}
 	}
-	return d.writeAddenda(rec.Case, a), nil
+	return svc.writeAddenda(rec.Case, a), nil
 }
 
-func (d *Desk) writeAddenda(owner casework.CaseID, a casework.Addenda) func(io.Writer) error {
+func (svc *Service) writeAddenda(owner casework.CaseID, a casework.Addenda) func(io.Writer) error {
 	docs := a.Documents
 	a.Documents = withoutBlobs(docs)
-	return func(w io.Writer) error { return writePacket(w, addendaLine, a, docs, d.openDoc(owner)) }
+	return func(w io.Writer) error { return writePacket(w, addendaLine, a, docs, svc.openDoc(owner)) }
 }
 
 // plainLate writes what came to a case after it had left.
-func (d *Desk) plainLate(rec record) (func(io.Writer) error, error) {
+func (svc *Service) plainLate(rec record) (func(io.Writer) error, error) {
 	var row lateAddenda
 	var a casework.Addenda
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		found, err := tx.Get(casework.LateWords, casework.NodeOwner, rec.Handle, &row)
 		if err == nil && !found {
 			err = errNoPacket
@@ -270,38 +270,38 @@ func (d *Desk) plainLate(rec record) (func(io.Writer) error, error) {
 		if err != nil {
 			return err
 		}
-		a, err = d.cfg.Cases.Addenda(tx, row.Case, casework.Owed{Handoff: rec.ID, Has: took.Docs, Since: row.Since})
+		a, err = svc.cfg.Cases.Addenda(tx, row.Case, casework.Owed{Handoff: rec.ID, Has: took.Docs, Since: row.Since})
 		return err
 	})
-	return d.writeAddenda(row.Case, a), err
+	return svc.writeAddenda(row.Case, a), err
 }
 
 // plainCopy writes the file of a case as it lies here.
-func (d *Desk) plainCopy(rec record) (func(io.Writer) error, error) {
+func (svc *Service) plainCopy(rec record) (func(io.Writer) error, error) {
 	var b casework.Bundle
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
-		id, err := d.caseOf(tx, rec.Handle)
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
+		id, err := svc.caseOf(tx, rec.Handle)
 		if err == nil && id == "" {
 			err = ErrLost
 		}
 		if err != nil {
 			return err
 		}
-		b, err = d.cfg.Cases.Export(tx, id)
+		b, err = svc.cfg.Cases.Export(tx, id)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
 	return func(w io.Writer) error {
-		return writePacket(w, packetLine, travelling(b), b.Documents, d.openDoc(b.Case.ID))
+		return writePacket(w, packetLine, travelling(b), b.Documents, svc.openDoc(b.Case.ID))
 	}, nil
 }
 
 // wasTold reports whether a balai was told that there is more of a case.
-func (d *Desk) wasTold(handle ledger.ID, code casework.BalaiCode) bool {
+func (svc *Service) wasTold(handle ledger.ID, code casework.BalaiCode) bool {
 	var row lateAddenda
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		_, err := tx.Get(casework.LateWords, casework.NodeOwner, handle.String(), &row)
 		return err
 	})

@@ -12,26 +12,26 @@ import (
 // Custody reads from the ledger of this node who is responsible for a case here.
 // Strong first waits until this node has applied all that was committed when it
 // was asked; the error is then Unavailable if no leader can be reached.
-func (d *Desk) Custody(ctx context.Context, by casework.Actor, id casework.CaseID, strong bool) (c casework.Custody, err error) {
+func (svc *Service) Custody(ctx context.Context, by casework.Actor, id casework.CaseID, strong bool) (c casework.Custody, err error) {
 	x := auditEntry{by: by, act: casework.ReadCase, what: "custody", on: id}
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		local, err := casework.CaseOf(tx, id)
 		if err != nil {
 			return err
 		}
-		if _, err := casework.Sees(tx, d.cfg.Gate, by, local); err != nil {
+		if _, err := casework.Sees(tx, svc.cfg.Gate, by, local); err != nil {
 			return err
 		}
-		c = casework.Custody{Case: id, Handle: local.Handle, Owner: d.cfg.Self, Strong: strong}
+		c = casework.Custody{Case: id, Handle: local.Handle, Owner: svc.cfg.Self, Strong: strong}
 		c.Missing = local.State == casework.HandedOver
-		return d.record(tx, x)
+		return svc.record(tx, x)
 	})
 	if err != nil {
-		return casework.Custody{}, d.denied(ctx, x, err)
+		return casework.Custody{}, svc.denied(ctx, x, err)
 	}
 	if strong {
-		if _, err := d.cfg.Ledger.Fresh(ctx); err != nil {
-			d.cfg.Log.Info("a strong read found no leader", "err", err)
+		if _, err := svc.cfg.Ledger.Fresh(ctx); err != nil {
+			svc.cfg.Log.Info("a strong read found no leader", "err", err)
 			return casework.Custody{}, casework.Unavailable.Because("no leader answers now; ask for the local state instead")
 		}
 	}
@@ -39,7 +39,7 @@ func (d *Desk) Custody(ctx context.Context, by casework.Actor, id casework.CaseI
 	if err != nil {
 		return casework.Custody{}, fmt.Errorf("handle of case %s: %w", id, err)
 	}
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		c.AsOf, _, _ = v.Head()
 		if have, ok := v.Custody(handle); ok {
 			c.Owner, c.Epoch, c.Since = casework.BalaiCode(have.Owner), have.Epoch, have.Since.Time()
@@ -49,7 +49,7 @@ func (d *Desk) Custody(ctx context.Context, by casework.Actor, id casework.CaseI
 		}
 		return nil
 	})
-	c.Missing = c.Missing && c.Owner == d.cfg.Self
+	c.Missing = c.Missing && c.Owner == svc.cfg.Self
 	return c, err
 }
 
@@ -70,20 +70,20 @@ type Status struct {
 }
 
 // Status returns how the desk stands now.
-func (d *Desk) Status() (s Status, err error) {
-	s.Diverged, s.Restoring = d.diverged.Load(), d.restored.Load()
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+func (svc *Service) Status() (s Status, err error) {
+	s.Diverged, s.Restoring = svc.diverged.Load(), svc.restored.Load()
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		s.Head, _, _ = v.Head()
-		if m, ok := v.Member(ledger.NodeID(d.cfg.Self)); ok {
-			s.KeyAge = casework.Since(d.now(), m.SealSince.Time())
+		if m, ok := v.Member(ledger.NodeID(svc.cfg.Self)); ok {
+			s.KeyAge = casework.Since(svc.now(), m.SealSince.Time())
 		}
 		return nil
 	})
 	if err != nil {
 		return s, err
 	}
-	d.fetchMu.Lock()
-	for id := range d.wanted {
+	svc.fetchMu.Lock()
+	for id := range svc.wanted {
 		switch kind, _ := errandOf(id); kind {
 		case "":
 			s.Awaited = append(s.Awaited, id)
@@ -94,8 +94,8 @@ func (d *Desk) Status() (s Status, err error) {
 			s.Late++
 		}
 	}
-	d.fetchMu.Unlock()
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
+	svc.fetchMu.Unlock()
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		at, err := loadCursor(tx)
 		if err != nil {
 			return err

@@ -6,8 +6,8 @@ import (
 
 // tellRefused tells who took a step that it does not count: they prepare a bed, or
 // believe that somebody is on the way.
-func (d *Desk) tellRefused(tx casework.Tx, r outRow) error {
-	if r.By == "" || r.Handoff == "" || d.cfg.Tell == nil {
+func (svc *Service) tellRefused(tx casework.Tx, r outRow) error {
+	if r.By == "" || r.Handoff == "" || svc.cfg.Tell == nil {
 		return nil
 	}
 	rec, err := needRecord(tx, r.Handoff)
@@ -22,5 +22,5 @@ func (d *Desk) tellRefused(tx casework.Tx, r outRow) error {
 		}
 		n.Number = c.Number
 	}
-	return d.cfg.Tell(tx, n, r.By)
+	return svc.cfg.Tell(tx, n, r.By)
 }

@@ -102,14 +102,14 @@ func (r record) fits(f casework.HandoffQuery, now time.Time) bool {
 
 // List returns the handoffs that by may read, newest first, with a glance of whom
 // they are about and without what was said in them.
-func (d *Desk) List(ctx context.Context, by casework.Actor, f casework.HandoffQuery) (page casework.Page[casework.Handoff], err error) {
+func (svc *Service) List(ctx context.Context, by casework.Actor, f casework.HandoffQuery) (page casework.Page[casework.Handoff], err error) {
 	limit, err := pageSize(f.Limit)
 	if err = errors.Join(checkQuery(f), err); err != nil {
 		return page, err
 	}
-	x, now := auditEntry{by: by, act: casework.ReadCase, what: "handoffs"}, d.now()
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		if err := d.mayList(tx, by); err != nil {
+	x, now := auditEntry{by: by, act: casework.ReadCase, what: "handoffs"}, svc.now()
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		if err := svc.mayList(tx, by); err != nil {
 			return err
 		}
 		var wanted []record
@@ -123,14 +123,14 @@ func (d *Desk) List(ctx context.Context, by casework.Actor, f casework.HandoffQu
 			return err
 		}
 		slices.SortFunc(wanted, func(a, b record) int { return strings.Compare(a.place(), b.place()) })
-		page, err = d.page(tx, by, wanted, limit)
+		page, err = svc.page(tx, by, wanted, limit)
 		return err
 	})
 	if err == nil {
-		err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.record(tx, x) })
+		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.record(tx, x) })
 	}
 	if err != nil {
-		return casework.Page[casework.Handoff]{}, d.denied(ctx, x, err)
+		return casework.Page[casework.Handoff]{}, svc.denied(ctx, x, err)
 	}
 	return page, nil
 }
@@ -141,10 +141,10 @@ func (r record) place() string {
 }
 
 // page takes the first handoffs that by may see.
-func (d *Desk) page(tx casework.Tx, by casework.Actor, from []record, limit int) (page casework.Page[casework.Handoff], err error) {
+func (svc *Service) page(tx casework.Tx, by casework.Actor, from []record, limit int) (page casework.Page[casework.Handoff], err error) {
 	last := ""
 	for _, r := range from {
-		s, err := d.listed(tx, by, r)
+		s, err := svc.listed(tx, by, r)
 		if err != nil {
 			return page, err
 		}
@@ -155,7 +155,7 @@ func (d *Desk) page(tx casework.Tx, by casework.Actor, from []record, limit int)
 			page.Next = last
 			break
 		}
-		h, err := d.glance(tx, by, r, s)
+		h, err := svc.glance(tx, by, r, s)
 		if err != nil {
 			return page, err
 		}
@@ -165,13 +165,13 @@ func (d *Desk) page(tx casework.Tx, by casework.Actor, from []record, limit int)
 }
 
 // glance is one handoff in a list, with whom it is about.
-func (d *Desk) glance(tx casework.Tx, by casework.Actor, r record, s sight) (casework.Handoff, error) {
+func (svc *Service) glance(tx casework.Tx, by casework.Actor, r record, s sight) (casework.Handoff, error) {
 	if s == veiled {
 		h := r.Handoff
 		h.Handle, h.Secret = "", true
 		return h, nil
 	}
-	h, err := d.shown(tx, by, r)
+	h, err := svc.shown(tx, by, r)
 	if err != nil {
 		return h, err
 	}
@@ -187,8 +187,8 @@ func (d *Desk) glance(tx casework.Tx, by casework.Actor, r record, s sight) (cas
 }
 
 // mayList lets in whoever may prepare an answer: the others read no handoff.
-func (d *Desk) mayList(tx casework.Tx, by casework.Actor) error {
-	return d.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil)
+func (svc *Service) mayList(tx casework.Tx, by casework.Actor) error {
+	return svc.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil)
 }
 
 // sight is how much somebody sees of a handoff.
@@ -204,9 +204,9 @@ const (
 // look returns how much by may see of r, and the refusal if that is nothing. Of an
 // offer that has only come in there is no case yet: whoever may prepare an answer
 // may read it, if they have the grants of its secrecy groups.
-func (d *Desk) look(tx casework.Tx, by casework.Actor, r record) (sight, error) {
+func (svc *Service) look(tx casework.Tx, by casework.Actor, r record) (sight, error) {
 	if r.Case == "" {
-		if err := d.may(tx, by, casework.PrepareAnswer, r); err != nil {
+		if err := svc.may(tx, by, casework.PrepareAnswer, r); err != nil {
 			return hidden, err
 		}
 		return whole, nil
@@ -215,7 +215,7 @@ func (d *Desk) look(tx casework.Tx, by casework.Actor, r record) (sight, error) 
 	if err != nil {
 		return hidden, err
 	}
-	switch all, err := casework.Sees(tx, d.cfg.Gate, by, c); {
+	switch all, err := casework.Sees(tx, svc.cfg.Gate, by, c); {
 	case err != nil:
 		return hidden, err
 	case all:
@@ -224,15 +224,15 @@ func (d *Desk) look(tx casework.Tx, by casework.Actor, r record) (sight, error) 
 	return outline, nil
 }
 
-func (d *Desk) mayRead(tx casework.Tx, by casework.Actor, r record) error {
-	_, err := d.look(tx, by, r)
+func (svc *Service) mayRead(tx casework.Tx, by casework.Actor, r record) error {
+	_, err := svc.look(tx, by, r)
 	return err
 }
 
 // listed is look for a list, where a refusal is no error. Of an offer that needs a
 // grant whoever gives grants is told that it is there: else nobody might answer it.
-func (d *Desk) listed(tx casework.Tx, by casework.Actor, r record) (sight, error) {
-	s, err := d.look(tx, by, r)
+func (svc *Service) listed(tx casework.Tx, by casework.Actor, r record) (sight, error) {
+	s, err := svc.look(tx, by, r)
 	switch {
 	case err == nil, errors.Is(err, casework.NotFound): // erased
 		return s, nil
@@ -240,7 +240,7 @@ func (d *Desk) listed(tx casework.Tx, by casework.Actor, r record) (sight, error
 		return s, err
 	}
 	by.StepUp = true // one more proof is asked for when the grant is given
-	if r.Case == "" && d.mayList(tx, by) == nil && d.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil {
+	if r.Case == "" && svc.mayList(tx, by) == nil && svc.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil {
 		s = veiled
 	}
 	return s, nil
@@ -248,50 +248,50 @@ func (d *Desk) listed(tx casework.Tx, by casework.Actor, r record) (sight, error
 
 // Get returns one handoff with what was said in it and the acts that by may take
 // now. That it was read is recorded before it is returned.
-func (d *Desk) Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
-	return d.get(ctx, by, id, false)
+func (svc *Service) Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+	return svc.get(ctx, by, id, false)
 }
 
 // Read is Get by a person who opened the handoff: the first time, the other side
 // is told that its last word was read.
-func (d *Desk) Read(ctx context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
-	return d.get(ctx, by, id, true)
+func (svc *Service) Read(ctx context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+	return svc.get(ctx, by, id, true)
 }
 
-func (d *Desk) get(ctx context.Context, by casework.Actor, id casework.HandoffID, opened bool) (h casework.Handoff, err error) {
+func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.HandoffID, opened bool) (h casework.Handoff, err error) {
 	x := auditEntry{by: by, act: casework.ReadCase, what: "handoff", handoff: id}
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {
 			return err
 		}
 		x.on = rec.Case
-		if err := d.mayRead(tx, by, rec); err != nil {
+		if err := svc.mayRead(tx, by, rec); err != nil {
 			return err
 		}
 		if opened {
-			if err := d.tellRead(tx, rec); err != nil {
+			if err := svc.tellRead(tx, rec); err != nil {
 				return err
 			}
 		}
-		if err := d.record(tx, x); err != nil {
+		if err := svc.record(tx, x); err != nil {
 			return err
 		}
-		h, err = d.view(tx, by, id)
+		h, err = svc.view(tx, by, id)
 		return err
 	})
 	if err != nil {
-		return casework.Handoff{}, d.denied(ctx, x, err)
+		return casework.Handoff{}, svc.denied(ctx, x, err)
 	}
 	return h, nil
 }
 
 // tellRead queues the receipt that the last word of the other side was read, if
 // the ledger does not have it yet.
-func (d *Desk) tellRead(tx casework.Tx, rec record) error {
+func (svc *Service) tellRead(tx casework.Tx, rec record) error {
 	var h ledger.Handoff
 	var known bool
-	err := d.cfg.Ledger.View(func(v ledger.View) error {
+	err := svc.cfg.Ledger.View(func(v ledger.View) error {
 		h, known = v.Handoff(rec.id())
 		return nil
 	})
@@ -305,16 +305,16 @@ func (d *Desk) tellRead(tx casework.Tx, rec record) error {
 	if !unreadThere {
 		return nil
 	}
-	return d.queueReceipt(tx, rec, ledger.Read)
+	return svc.queueReceipt(tx, rec, ledger.Read)
 }
 
 // view is one handoff as its page shows it to by.
-func (d *Desk) view(tx casework.Tx, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
 	rec, err := needRecord(tx, id)
 	if err != nil {
 		return casework.Handoff{}, err
 	}
-	h, err := d.shown(tx, by, rec)
+	h, err := svc.shown(tx, by, rec)
 	if err != nil {
 		return h, err
 	}
@@ -323,7 +323,7 @@ func (d *Desk) view(tx casework.Tx, by casework.Actor, id casework.HandoffID) (c
 		return h, err
 	}
 	h.Talk, h.Summary = p.Talk, p.Summary
-	switch s, err := d.look(tx, by, rec); {
+	switch s, err := svc.look(tx, by, rec); {
 	case err != nil && !errors.Is(err, casework.Forbidden):
 		return h, err
 	case s == whole:
@@ -337,7 +337,7 @@ func (d *Desk) view(tx casework.Tx, by casework.Actor, id casework.HandoffID) (c
 }
 
 // shown is a handoff in a list: no words of it.
-func (d *Desk) shown(tx casework.Tx, by casework.Actor, rec record) (casework.Handoff, error) {
+func (svc *Service) shown(tx casework.Tx, by casework.Actor, rec record) (casework.Handoff, error) {
 	h := rec.Handoff
 	waiting, busy, err := pendingAct(tx, rec.ID)
 	if err != nil {
@@ -346,26 +346,26 @@ func (d *Desk) shown(tx casework.Tx, by casework.Actor, rec record) (casework.Ha
 	if busy {
 		h.Pending = waiting.Act
 	}
-	d.fetchMu.Lock()
-	if p, ok := d.fetched[rec.ID]; ok && h.Packet == packetFetching {
+	svc.fetchMu.Lock()
+	if p, ok := svc.fetched[rec.ID]; ok && h.Packet == packetFetching {
 		h.Got, h.Of = p.got, p.of
 	}
-	d.fetchMu.Unlock()
+	svc.fetchMu.Unlock()
 	var acts []ledger.Act
 	switch {
 	case rec.Stage == stageQueued && waiting.act() == ledger.Offer:
 		acts = []ledger.Act{ledger.Withdraw}
 	case !busy:
-		acts = rec.asLedger().Actions(ledger.NodeID(d.cfg.Self))
+		acts = rec.asLedger().Actions(ledger.NodeID(svc.cfg.Self))
 	}
-	if (d.orphaned(rec) || rec.open()) && d.may(tx, by, casework.PrepareOffer, rec) == nil {
+	if (svc.orphaned(rec) || rec.open()) && svc.may(tx, by, casework.PrepareOffer, rec) == nil {
 		h.Actions = append(h.Actions, layAside)
 	}
 	by.StepUp = true // one more proof is asked for when the act is done
 	for _, a := range acts {
-		if d.may(tx, by, gates[a], rec) == nil {
+		if svc.may(tx, by, gates[a], rec) == nil {
 			h.Actions = append(h.Actions, a.String())
-		} else if d.mayPrepareAct(tx, by, rec) {
+		} else if svc.mayPrepareAct(tx, by, rec) {
 			h.Prepares = append(h.Prepares, a.String())
 		}
 	}
@@ -373,8 +373,8 @@ func (d *Desk) shown(tx casework.Tx, by casework.Actor, rec record) (casework.Ha
 }
 
 // mayPrepareAct reports whether by may prepare a step of a handoff for the head.
-func (d *Desk) mayPrepareAct(tx casework.Tx, by casework.Actor, rec record) bool {
-	return d.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil) == nil && d.mayRead(tx, by, rec) == nil
+func (svc *Service) mayPrepareAct(tx casework.Tx, by casework.Actor, rec record) bool {
+	return svc.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil) == nil && svc.mayRead(tx, by, rec) == nil
 }
 
 // layAside is the one action that is no act of the ledger.
@@ -383,7 +383,7 @@ const layAside = "lay-aside"
 // Outbox returns the commands of this node on their way to the ledger, newest
 // first: those in one state (Pending, Committed, Rejected, Undecided), or all.
 // The cursor is Next of the page before.
-func (d *Desk) Outbox(_ context.Context, by casework.Actor, state, cursor string, limit int) (page casework.Page[casework.Queued], err error) {
+func (svc *Service) Outbox(_ context.Context, by casework.Actor, state, cursor string, limit int) (page casework.Page[casework.Queued], err error) {
 	limit, err = pageSize(limit)
 	if err == nil && !slices.Contains([]string{"", Pending, Committed, Rejected, Undecided}, state) {
 		err = casework.Faulty(casework.Fault{Field: "state", Words: "must be pending, committed, rejected or undecided"})
@@ -397,18 +397,18 @@ func (d *Desk) Outbox(_ context.Context, by casework.Actor, state, cursor string
 	if err != nil {
 		return page, err
 	}
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		if err := d.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		if err := svc.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
 		}
-		page, err = d.outRows(tx, state, before, limit)
+		page, err = svc.outRows(tx, state, before, limit)
 		return err
 	})
 	return page, err
 }
 
 // outRows walks the rows down by number, those that wait and those that ended.
-func (d *Desk) outRows(tx casework.Tx, state string, before uint64, limit int) (page casework.Page[casework.Queued], err error) {
+func (svc *Service) outRows(tx casework.Tx, state string, before uint64, limit int) (page casework.Page[casework.Queued], err error) {
 	var last uint64
 	if _, err := tx.Get(casework.Settings, casework.NodeOwner, counterRow, &last); err != nil {
 		return page, fmt.Errorf("read the outbox counter: %w", err)
@@ -428,16 +428,16 @@ func (d *Desk) outRows(tx casework.Tx, state string, before uint64, limit int) (
 			page.Next = page.Items[limit-1].ID
 			return page, nil
 		}
-		page.Items = append(page.Items, d.queued(r))
+		page.Items = append(page.Items, svc.queued(r))
 	}
 	return page, nil
 }
 
 // queued is a row as people see it, with what the sender knows of it by now.
-func (d *Desk) queued(r outRow) casework.Queued {
+func (svc *Service) queued(r outRow) casework.Queued {
 	q := r.Queued
 	if r.State == Pending {
-		a := d.outbox.attempt(r.ID)
+		a := svc.outbox.attempt(r.ID)
 		q.Tries += a.n
 		q.Waits = a.waits
 	}

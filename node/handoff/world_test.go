@@ -90,7 +90,7 @@ type balai struct {
 	// read through current only.
 	incMu sync.Mutex // guards the three below against other nodes
 	*life
-	desk  *handoff.Desk
+	desk  *handoff.Service
 	cases *caseload.Cases
 
 	point func(string) bool // true: the node crashes there
@@ -395,7 +395,7 @@ func (p peers) Tell(ctx context.Context, to casework.BalaiCode, text []byte) err
 }
 
 // current is the incarnation of a node as others meet it.
-func (b *balai) current() (*handoff.Desk, *life) {
+func (b *balai) current() (*handoff.Service, *life) {
 	b.incMu.Lock()
 	defer b.incMu.Unlock()
 	return b.desk, b.life

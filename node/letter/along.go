@@ -16,75 +16,75 @@ import (
 // The error may be a refusal, such as that of a letter that lacks something, or of a day
 // on which no numbering holds. Then the letter is a draft, or there is none, and the act
 // need not wait for it.
-func (d *Desk) Along(tx casework.Tx, by casework.Actor, h casework.Handoff, act string, said casework.Said) error {
+func (svc *Service) Along(tx casework.Tx, by casework.Actor, h casework.Handoff, act string, said casework.Said) error {
 	kind, wanted := casework.LetterOfAct(act)
 	if !wanted {
 		return nil
 	}
-	return d.along(tx, by, begun{in: casework.NewLetter{Kind: kind, Handoff: h.ID, Case: h.Case}, h: &h, act: act, said: said})
+	return svc.along(tx, by, begun{in: casework.NewLetter{Kind: kind, Handoff: h.ID, Case: h.Case}, h: &h, act: act, said: said})
 }
 
 // ToPartner is Along for a referral to a partner. The letter tells the reply code.
-func (d *Desk) ToPartner(tx casework.Tx, by casework.Actor, o casework.Outside, address string) error {
+func (svc *Service) ToPartner(tx casework.Tx, by casework.Actor, o casework.Outside, address string) error {
 	l := o.Letter
 	h := casework.Handoff{
-		ID: o.ID, Box: casework.Out, From: d.cfg.Balai, To: o.Partner, Case: o.Case, Deadline: o.Due.In(d.cfg.Zone),
+		ID: o.ID, Box: casework.Out, From: svc.cfg.Balai, To: o.Partner, Case: o.Case, Deadline: o.Due.In(svc.cfg.Zone),
 		Summary: &casework.Summary{
 			Initials: o.Initials, Reason: l.Reason, Wanted: l.Wanted, Given: l.Given, Health: l.Health, Journey: l.Journey, Contact: l.Contact, Basis: l.Basis,
 		},
 	}
-	return d.along(tx, by, begun{
+	return svc.along(tx, by, begun{
 		in: casework.NewLetter{Kind: casework.ReferralLetter, Handoff: o.ID, Case: o.Case}, h: &h, reply: o.Code,
 		to: casework.Addressee{Name: o.Name, Place: address},
 	})
 }
 
-func (d *Desk) along(tx casework.Tx, by casework.Actor, b begun) error {
-	if there, err := d.standing(tx, b); err != nil || there != nil {
+func (svc *Service) along(tx casework.Tx, by casework.Actor, b begun) error {
+	if there, err := svc.standing(tx, b); err != nil || there != nil {
 		return err
 	}
 	if err := fits(b.in, *b.h); err != nil {
 		return err
 	}
-	f, err := d.begin(tx, by, b)
+	f, err := svc.begin(tx, by, b)
 	if err != nil {
 		return err
 	}
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(casework.LetterWrite)}
 	x.about(f)
-	s, err := d.settings(tx)
+	s, err := svc.settings(tx)
 	if err == nil && !slices.Contains(s.Checked, b.in.Kind) {
-		if err = d.signNow(f, by); err == nil {
+		if err = svc.signNow(f, by); err == nil {
 			x.why = string(casework.LetterSign)
 		}
 	}
-	if lost := d.cfg.Record(tx, x.line()); lost != nil {
+	if lost := svc.cfg.Record(tx, x.line()); lost != nil {
 		return lost
 	}
 	return err
 }
 
 // signNow takes a draft past the office: by has read what stands in it.
-func (d *Desk) signNow(f *file, by casework.Actor) error {
-	if err := d.ready(f, casework.LetterSign); err != nil {
+func (svc *Service) signNow(f *file, by casework.Actor) error {
+	if err := svc.ready(f, casework.LetterSign); err != nil {
 		return err
 	}
 	signed := *f // a refusal leaves the draft as it is
 	signed.l.State = casework.LetterSigned
-	d.step(&signed, by, casework.LetterSign, "")
-	if err := d.sign(&signed, by); err != nil {
+	svc.step(&signed, by, casework.LetterSign, "")
+	if err := svc.sign(&signed, by); err != nil {
 		return err
 	}
 	return signed.save()
 }
 
 // Void revokes the letter that was signed with an act, because the act does not count.
-func (d *Desk) Void(tx casework.Tx, id casework.HandoffID, act, why string) error {
+func (svc *Service) Void(tx casework.Tx, id casework.HandoffID, act, why string) error {
 	kind, wanted := casework.LetterOfAct(act)
 	if !wanted {
 		return nil
 	}
-	f, err := d.standing(tx, begun{in: casework.NewLetter{Kind: kind, Handoff: id}, h: &casework.Handoff{}, act: act})
+	f, err := svc.standing(tx, begun{in: casework.NewLetter{Kind: kind, Handoff: id}, h: &casework.Handoff{}, act: act})
 	if errors.Is(err, casework.NotFound) { // erased with its case
 		return nil
 	}
@@ -92,7 +92,7 @@ func (d *Desk) Void(tx casework.Tx, id casework.HandoffID, act, why string) erro
 		return err
 	}
 	why = casework.Indonesian.Words(why) // as all that stands in letters
-	d.step(f, casework.Actor{Name: "SERASI"}, casework.LetterRevoke, why)
-	f.l.Changed = d.cfg.Clock()
-	return errors.Join(d.revoke(f, why), f.save())
+	svc.step(f, casework.Actor{Name: "SERASI"}, casework.LetterRevoke, why)
+	f.l.Changed = svc.cfg.Clock()
+	return errors.Join(svc.revoke(f, why), f.save())
 }

@@ -9,14 +9,14 @@ import (
 	"serasi/node/casework"
 )
 
-// Handoffs tells what is known of a handoff. handoff.Desk is one.
+// Handoffs tells what is known of a handoff. handoff.Service is one.
 type Handoffs interface {
 	// Get returns a handoff with what was said in it. It decides about
 	// permissions itself; the error is NotFound or Forbidden.
 	Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error)
 }
 
-// Config is what a Desk needs; all of it is required but Defaults.
+// Config is what a Service needs; all of it is required but Defaults.
 type Config struct {
 	Balai casework.BalaiCode
 	Zone  *time.Location
@@ -50,16 +50,16 @@ func (c Config) Check() error {
 	return errors.Join(errs...)
 }
 
-// A Desk is where letters are written. It may be used by many at once and needs
+// A Service is where letters are written. It may be used by many at once and needs
 // no closing.
-type Desk struct {
+type Service struct {
 	cfg     Config
 	kinds   kinds
 	guesses guesses
 }
 
 // New returns the desk, or what Check says.
-func New(c Config) (*Desk, error) {
+func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func New(c Config) (*Desk, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Desk{cfg: c, kinds: k}, nil
+	return &Service{cfg: c, kinds: k}, nil
 }
 
-func (d *Desk) today() string { return d.cfg.Clock().In(d.cfg.Zone).Format("2006-01-02") }
+func (svc *Service) today() string { return svc.cfg.Clock().In(svc.cfg.Zone).Format("2006-01-02") }

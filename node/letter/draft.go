@@ -43,13 +43,13 @@ func (b begun) answer() string {
 //
 // The error is Invalid, NotFound, Forbidden, or Conflict if the handoff is not
 // so far.
-func (d *Desk) Begin(ctx context.Context, by casework.Actor, in casework.NewLetter) (casework.LetterView, error) {
+func (svc *Service) Begin(ctx context.Context, by casework.Actor, in casework.NewLetter) (casework.LetterView, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return casework.LetterView{}, err
 	}
 	b := begun{in: in}
 	if in.Handoff != "" {
-		h, err := d.cfg.Handoffs.Get(ctx, by, in.Handoff)
+		h, err := svc.cfg.Handoffs.Get(ctx, by, in.Handoff)
 		if err != nil {
 			return casework.LetterView{}, err
 		}
@@ -66,16 +66,16 @@ func (d *Desk) Begin(ctx context.Context, by casework.Actor, in casework.NewLett
 		x.act = casework.PrepareAnswer
 	}
 	var view casework.LetterView
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
 		var f *file
-		if f, err = d.begin(tx, by, b); err != nil {
+		if f, err = svc.begin(tx, by, b); err != nil {
 			return err
 		}
-		view = d.view(f, by)
-		return d.cfg.Record(tx, x.line())
+		view = svc.view(f, by)
+		return svc.cfg.Record(tx, x.line())
 	})
 	if err != nil {
-		return casework.LetterView{}, d.cfg.Deny(ctx, x.line(), err)
+		return casework.LetterView{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return view, nil
 }
@@ -104,25 +104,25 @@ func fits(in casework.NewLetter, h casework.Handoff) error {
 
 // standing returns the letter of a handoff that was begun before and still holds, or
 // nil.
-func (d *Desk) standing(tx casework.Tx, b begun) (*file, error) {
+func (svc *Service) standing(tx casework.Tx, b begun) (*file, error) {
 	if b.h == nil {
 		return nil, nil
 	}
-	have, err := d.lookup(tx, b.key())
+	have, err := svc.lookup(tx, b.key())
 	if err != nil || have == "" {
 		return nil, err
 	}
-	f, err := d.open(tx, casework.LetterID(have))
+	f, err := svc.open(tx, casework.LetterID(have))
 	if err != nil || f.l.State == casework.LetterDropped || !f.l.Revoked.IsZero() {
 		return nil, err
 	}
 	return f, nil
 }
 
-func (d *Desk) begin(tx casework.Tx, by casework.Actor, b begun) (*file, error) {
-	if f, err := d.standing(tx, b); err != nil || f != nil {
+func (svc *Service) begin(tx casework.Tx, by casework.Actor, b begun) (*file, error) {
+	if f, err := svc.standing(tx, b); err != nil || f != nil {
 		if err == nil {
-			err = d.reads(by, f)
+			err = svc.reads(by, f)
 		}
 		return f, err
 	}
@@ -134,20 +134,20 @@ func (d *Desk) begin(tx casework.Tx, by casework.Actor, b begun) (*file, error) 
 		}
 		c = &here
 	}
-	if err := d.prepares(by, &file{tx: tx, c: c, l: casework.Letter{Handoff: b.in.Handoff}}); err != nil {
+	if err := svc.prepares(by, &file{tx: tx, c: c, l: casework.Letter{Handoff: b.in.Handoff}}); err != nil {
 		return nil, err
 	}
-	known, err := d.gather(tx, by, c, b)
+	known, err := svc.gather(tx, by, c, b)
 	if err != nil {
 		return nil, err
 	}
-	f := &file{tx: tx, c: c, l: d.draft(by, b, c, known)}
-	s, err := d.settings(tx)
+	f := &file{tx: tx, c: c, l: svc.draft(by, b, c, known)}
+	s, err := svc.settings(tx)
 	if err != nil {
 		return nil, err
 	}
-	f.l.Copies = s.CopiesOn(f.l.Kind, d.today())
-	if n, ok := s.NumberingOn(f.l.Kind, d.today()); ok {
+	f.l.Copies = s.CopiesOn(f.l.Kind, svc.today())
+	if n, ok := s.NumberingOn(f.l.Kind, svc.today()); ok {
 		f.l.Class = n.Class
 	}
 	f.owner = string(f.l.ID)
@@ -155,7 +155,7 @@ func (d *Desk) begin(tx casework.Tx, by casework.Actor, b begun) (*file, error) 
 		f.owner = string(c.ID)
 	}
 	if b.h != nil {
-		if err := d.look(tx, b.key(), string(f.l.ID)); err != nil {
+		if err := svc.look(tx, b.key(), string(f.l.ID)); err != nil {
 			return nil, err
 		}
 	}
@@ -163,12 +163,12 @@ func (d *Desk) begin(tx casework.Tx, by casework.Actor, b begun) (*file, error) 
 }
 
 // draft is the letter as it begins.
-func (d *Desk) draft(by casework.Actor, b begun, c *casework.Case, known facts) casework.Letter {
-	now := d.cfg.Clock()
-	t := d.kinds.Kinds[b.in.Kind]
+func (svc *Service) draft(by casework.Actor, b begun, c *casework.Case, known facts) casework.Letter {
+	now := svc.cfg.Clock()
+	t := svc.kinds.Kinds[b.in.Kind]
 	l := casework.Letter{
-		ID: casework.LetterID(d.cfg.NewID()), Kind: b.in.Kind, State: casework.LetterDraft, Case: b.in.Case, Handoff: b.in.Handoff,
-		Balai: d.cfg.Balai, Nature: casework.OrdinaryLetter, Subject: t.Subject, Boxes: t.Boxes, Parts: t.fill(known), By: by.User,
+		ID: casework.LetterID(svc.cfg.NewID()), Kind: b.in.Kind, State: casework.LetterDraft, Case: b.in.Case, Handoff: b.in.Handoff,
+		Balai: svc.cfg.Balai, Nature: casework.OrdinaryLetter, Subject: t.Subject, Boxes: t.Boxes, Parts: t.fill(known), By: by.User,
 		Created: now, Changed: now, Steps: []casework.LetterStep{{Act: casework.LetterWrite, At: now, By: by.User, Name: by.Name}},
 	}
 	if c != nil {
@@ -185,7 +185,7 @@ func (d *Desk) draft(by casework.Actor, b begun, c *casework.Case, known facts) 
 		if b.h.Box == casework.In {
 			other = b.h.From
 		}
-		l.To = casework.Addressee{Name: "Kepala " + d.cfg.Name(other, d.today()), Balai: other}
+		l.To = casework.Addressee{Name: "Kepala " + svc.cfg.Name(other, svc.today()), Balai: other}
 		if b.reply != "" {
 			l.To = b.to
 			at := slices.IndexFunc(l.Parts, func(p casework.LetterPart) bool { return p.Key == "answer" })
@@ -195,7 +195,7 @@ func (d *Desk) draft(by casework.Actor, b begun, c *casework.Case, known facts) 
 			l.CaseNumber = b.h.Summary.Number
 		}
 	}
-	d.kinds.arrange(&l, known.one["initials"], l.CaseNumber)
+	svc.kinds.arrange(&l, known.one["initials"], l.CaseNumber)
 	return l
 }
 
@@ -203,32 +203,32 @@ func (d *Desk) draft(by casework.Actor, b begun, c *casework.Case, known facts) 
 //
 // The error is Invalid with the fields, NotFound, Forbidden, or Conflict: with
 // both texts if somebody else changed it meanwhile.
-func (d *Desk) Edit(ctx context.Context, by casework.Actor, id casework.LetterID, version uint64, p casework.LetterPatch) (casework.LetterView, error) {
+func (svc *Service) Edit(ctx context.Context, by casework.Actor, id casework.LetterID, version uint64, p casework.LetterPatch) (casework.LetterView, error) {
 	if err := casework.Faulty(p.Check()...); err != nil {
 		return casework.LetterView{}, err
 	}
-	return d.write(ctx, by, id, string(casework.LetterWrite), func(f *file) error {
-		if err := d.prepares(by, f); err != nil {
+	return svc.write(ctx, by, id, string(casework.LetterWrite), func(f *file) error {
+		if err := svc.prepares(by, f); err != nil {
 			return err
 		}
 		if f.l.State != casework.LetterDraft {
 			return casework.Conflict.Because("only a draft can be changed; a signed letter is corrected by a new one")
 		}
 		yours := f.l
-		if err := d.patch(f, &yours, p); err != nil {
+		if err := svc.patch(f, &yours, p); err != nil {
 			return err
 		}
 		if version != f.l.Version {
 			return casework.Stale(f.l, yours)
 		}
 		f.l = yours
-		d.step(f, by, casework.LetterWrite, "")
+		svc.step(f, by, casework.LetterWrite, "")
 		f.l.By = by.User
 		return nil
 	})
 }
 
-func (d *Desk) patch(f *file, l *casework.Letter, p casework.LetterPatch) error {
+func (svc *Service) patch(f *file, l *casework.Letter, p casework.LetterPatch) error {
 	for _, s := range []struct {
 		to   *string
 		from *string
@@ -258,15 +258,15 @@ func (d *Desk) patch(f *file, l *casework.Letter, p casework.LetterPatch) error 
 		return casework.Faulty(casework.Fault{Field: "nature", Words: "must be secret: the case is"})
 	}
 	l.Nature = *p.Nature
-	initials, err := d.initials(f)
+	initials, err := svc.initials(f)
 	if err != nil {
 		return err
 	}
-	d.kinds.arrange(l, initials, l.CaseNumber)
+	svc.kinds.arrange(l, initials, l.CaseNumber)
 	return nil
 }
 
-func (d *Desk) initials(f *file) (string, error) {
+func (svc *Service) initials(f *file) (string, error) {
 	if f.c == nil {
 		return "", nil
 	}
@@ -283,59 +283,59 @@ func (d *Desk) initials(f *file) (string, error) {
 //
 // The error is NotFound, Forbidden, or Conflict if it is not signed or was
 // replaced before.
-func (d *Desk) Correct(ctx context.Context, by casework.Actor, id casework.LetterID) (casework.LetterView, error) {
+func (svc *Service) Correct(ctx context.Context, by casework.Actor, id casework.LetterID) (casework.LetterView, error) {
 	var view casework.LetterView
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(casework.LetterCorrect)}
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		f, err := d.open(tx, id)
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		f, err := svc.open(tx, id)
 		if err != nil {
 			return err
 		}
 		x.about(f)
-		if err := d.prepares(by, f); err != nil {
+		if err := svc.prepares(by, f); err != nil {
 			return err
 		}
-		fresh, err := d.correct(f, by)
+		fresh, err := svc.correct(f, by)
 		if err != nil {
 			return err
 		}
-		view = d.view(fresh, by)
-		return d.cfg.Record(tx, x.line())
+		view = svc.view(fresh, by)
+		return svc.cfg.Record(tx, x.line())
 	})
 	if err != nil {
-		return casework.LetterView{}, d.cfg.Deny(ctx, x.line(), err)
+		return casework.LetterView{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return view, nil
 }
 
-func (d *Desk) correct(f *file, by casework.Actor) (*file, error) {
+func (svc *Service) correct(f *file, by casework.Actor) (*file, error) {
 	switch {
-	case d.ours(f.l) != nil:
-		return nil, d.ours(f.l)
+	case svc.ours(f.l) != nil:
+		return nil, svc.ours(f.l)
 	case !f.l.State.Final():
 		return nil, casework.Conflict.Because("this letter is not signed yet; change the draft")
 	case f.l.ReplacedBy != "":
 		return nil, casework.Conflict.Because("this letter was replaced before; correct the newer one")
 	}
 	key := correctKey(f.l.ID)
-	have, err := d.lookup(f.tx, key)
+	have, err := svc.lookup(f.tx, key)
 	if err != nil {
 		return nil, err
 	}
 	if have != "" {
-		old, err := d.open(f.tx, casework.LetterID(have))
+		old, err := svc.open(f.tx, casework.LetterID(have))
 		if err != nil || old.l.State != casework.LetterDropped {
 			return old, err
 		}
 	}
-	now, was := d.cfg.Clock(), f.l
+	now, was := svc.cfg.Clock(), f.l
 	l := casework.Letter{
-		ID: casework.LetterID(d.cfg.NewID()), Kind: was.Kind, State: casework.LetterDraft, Case: was.Case, CaseNumber: was.CaseNumber,
-		Handoff: was.Handoff, Balai: d.cfg.Balai, Nature: was.Nature, Subject: was.Subject, Enclosures: was.Enclosures, Class: was.Class,
+		ID: casework.LetterID(svc.cfg.NewID()), Kind: was.Kind, State: casework.LetterDraft, Case: was.Case, CaseNumber: was.CaseNumber,
+		Handoff: was.Handoff, Balai: svc.cfg.Balai, Nature: was.Nature, Subject: was.Subject, Enclosures: was.Enclosures, Class: was.Class,
 		To: was.To, Parts: was.Parts, Boxes: was.Boxes, Copies: was.Copies, Replaces: was.ID, ReplacesNumber: was.Number,
 		By: by.User, Created: now, Changed: now, Steps: []casework.LetterStep{{Act: casework.LetterWrite, At: now, By: by.User, Name: by.Name}},
 	}
-	if err := d.look(f.tx, key, string(l.ID)); err != nil {
+	if err := svc.look(f.tx, key, string(l.ID)); err != nil {
 		return nil, err
 	}
 	fresh := &file{tx: f.tx, owner: f.owner, l: l, c: f.c}

@@ -13,11 +13,11 @@ import (
 
 // gather collects what is known and may be said in a letter, so that nobody
 // types again what the case already holds.
-func (d *Desk) gather(tx casework.Tx, by casework.Actor, c *casework.Case, b begun) (facts, error) {
+func (svc *Service) gather(tx casework.Tx, by casework.Actor, c *casework.Case, b begun) (facts, error) {
 	f := facts{one: map[string]string{}, list: map[string][]casework.LetterRow{}}
-	f.set("laws", d.laws())
+	f.set("laws", svc.laws())
 	if b.reply != "" {
-		s, err := d.settings(tx)
+		s, err := svc.settings(tx)
 		if err != nil {
 			return f, err
 		}
@@ -26,18 +26,18 @@ func (d *Desk) gather(tx casework.Tx, by casework.Actor, c *casework.Case, b beg
 		}
 	}
 	if b.h != nil {
-		d.ofSaid(f, b)
-		d.ofHandoff(f, *b.h)
+		svc.ofSaid(f, b)
+		svc.ofHandoff(f, *b.h)
 	}
 	if c == nil {
 		return f, nil
 	}
-	p, err := casework.PersonFor(tx, d.cfg.Gate, by, *c)
+	p, err := casework.PersonFor(tx, svc.cfg.Gate, by, *c)
 	if err != nil {
 		return f, err
 	}
-	d.ofCase(f, *c, p)
-	for _, read := range []func(casework.Tx, casework.Actor, *casework.Case, facts) error{d.ofConsents, d.ofPapers, d.ofCare, d.ofReport} {
+	svc.ofCase(f, *c, p)
+	for _, read := range []func(casework.Tx, casework.Actor, *casework.Case, facts) error{svc.ofConsents, svc.ofPapers, svc.ofCare, svc.ofReport} {
 		if err := read(tx, by, c, f); err != nil {
 			return f, err
 		}
@@ -47,9 +47,9 @@ func (d *Desk) gather(tx casework.Tx, by casework.Actor, c *casework.Case, b beg
 
 // laws are the rules that a handoff rests on today. They are the same for
 // everybody: one that holds only for some would tell what the letter must not.
-func (d *Desk) laws() string {
+func (svc *Service) laws() string {
 	var codes []string
-	for _, l := range casework.LawsFor("referral", d.today()) {
+	for _, l := range casework.LawsFor("referral", svc.today()) {
 		codes = append(codes, l.Code)
 	}
 	return strings.Join(codes, "; ")
@@ -62,14 +62,14 @@ var basisWords = map[casework.Basis]string{
 	casework.ByVitalInterest: "Kepentingan vital", casework.ByPublicTask: "Tugas pelayanan publik", casework.ByLegitimate: "Kepentingan yang sah",
 }
 
-func (d *Desk) ofCase(f facts, c casework.Case, p casework.Person) {
-	now := d.cfg.Clock().In(d.cfg.Zone) // people grow older at midnight here
+func (svc *Service) ofCase(f facts, c casework.Case, p casework.Person) {
+	now := svc.cfg.Clock().In(svc.cfg.Zone) // people grow older at midnight here
 	for name, v := range map[string]string{
 		"name": p.Name(), "initials": p.Initials(), "number": c.Number, "numberThere": c.NumberThere, "alias": p.Value(casework.ClaimAlias),
 		"nik": p.Value(casework.ClaimNIK), "sex": sexWords[p.Value(casework.ClaimSex)], "age": p.AgeBand(now), "birthplace": p.Value(casework.ClaimBirthplace),
 		"born": born(p.Value(casework.ClaimBorn)), "mother": p.Value(casework.ClaimMother), "address": p.Value(casework.ClaimAddress),
 		"domicile": p.Value(casework.ClaimDomicile), "region": casework.Place(p.Value(casework.ClaimRegion)), "found": p.Value(casework.ClaimFound),
-		"marks": p.Value(casework.ClaimMarks), "basis": basisWords[c.Basis], "source": c.Source, "opened": d.day(c.Opened),
+		"marks": p.Value(casework.ClaimMarks), "basis": basisWords[c.Basis], "source": c.Source, "opened": svc.day(c.Opened),
 	} {
 		f.set(name, v)
 	}
@@ -79,10 +79,10 @@ func (d *Desk) ofCase(f facts, c casework.Case, p casework.Person) {
 		}
 	}
 	f.set("wanted", c.Need)
-	f.set("to", d.cfg.Name(d.cfg.Balai, d.today()))
+	f.set("to", svc.cfg.Name(svc.cfg.Balai, svc.today()))
 	for _, cl := range p.Claims {
 		if name := claimWords[cl.Kind]; name != "" && cl.Value != casework.NotYet {
-			f.list["claims"] = append(f.list["claims"], casework.LetterRow{Name: name, Value: d.claim(cl)})
+			f.list["claims"] = append(f.list["claims"], casework.LetterRow{Name: name, Value: svc.claim(cl)})
 		}
 	}
 }
@@ -105,7 +105,7 @@ var standingWords = map[casework.Standing]string{
 	casework.Recording: "dalam proses rekam", casework.NotKnown: "tidak dikenal",
 }
 
-func (d *Desk) claim(cl casework.Claim) string {
+func (svc *Service) claim(cl casework.Claim) string {
 	value := cl.Value
 	if cl.Kind == casework.ClaimBorn {
 		value = born(value)
@@ -114,7 +114,7 @@ func (d *Desk) claim(cl casework.Claim) string {
 	if cl.Source != "" {
 		from += ", " + cl.Source
 	}
-	return fmt.Sprintf("%s (%s; %s)", value, from, d.day(cl.At))
+	return fmt.Sprintf("%s (%s; %s)", value, from, svc.day(cl.At))
 }
 
 // born writes a birth date with its precision.
@@ -128,11 +128,11 @@ func born(v string) string {
 	return v
 }
 
-func (d *Desk) day(t time.Time) string {
+func (svc *Service) day(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return casework.IndonesianDay(t.In(d.cfg.Zone).Format(time.DateOnly))
+	return casework.IndonesianDay(t.In(svc.cfg.Zone).Format(time.DateOnly))
 }
 
 // answerWords say what was decided, by the stage of a handoff or the act that
@@ -143,18 +143,18 @@ var answerWords = map[string]string{
 	"departed": "Diterima", "received": "Diterima", "in-service": "Diterima", "on-hold": "Diterima", "reported": "Diterima",
 }
 
-func (d *Desk) ofHandoff(f facts, h casework.Handoff) {
-	on := d.today()
-	f.set("from", d.cfg.Name(h.From, on))
-	f.set("to", d.cfg.Name(h.To, on))
-	f.set("deadline", d.day(h.Deadline))
-	f.set("expected", d.day(h.Expected))
+func (svc *Service) ofHandoff(f facts, h casework.Handoff) {
+	on := svc.today()
+	f.set("from", svc.cfg.Name(h.From, on))
+	f.set("to", svc.cfg.Name(h.To, on))
+	f.set("deadline", svc.day(h.Deadline))
+	f.set("expected", svc.day(h.Expected))
 	if h.Conditional && f.one["answer"] == "Diterima" {
 		f.one["answer"] = "Diterima bersyarat"
 	}
 	f.set("answerReason", h.Reason)
 	if h.Redirect != "" {
-		f.set("redirect", d.cfg.Name(h.Redirect, on))
+		f.set("redirect", svc.cfg.Name(h.Redirect, on))
 	}
 	if s := h.Summary; s != nil {
 		for name, v := range map[string]string{
@@ -179,23 +179,23 @@ func (d *Desk) ofHandoff(f facts, h casework.Handoff) {
 		}
 	}
 	for _, r := range slices.Backward(h.Talk) { // the last word counts
-		if r.By == d.cfg.Balai && answerWords[r.Act] != "" {
+		if r.By == svc.cfg.Balai && answerWords[r.Act] != "" {
 			f.set("said", r.Text)
 		}
 	}
 }
 
 // ofSaid takes what was said just now, which the handoff may not show yet.
-func (d *Desk) ofSaid(f facts, b begun) {
+func (svc *Service) ofSaid(f facts, b begun) {
 	f.set("answer", answerWords[b.answer()])
 	if b.said.Conditional {
 		f.one["answer"] = "Diterima bersyarat"
 	}
 	f.set("said", b.said.Text)
 	f.set("answerReason", b.said.Reason)
-	f.set("expected", d.day(b.said.Expected))
+	f.set("expected", svc.day(b.said.Expected))
 	if b.said.Redirect != "" {
-		f.set("redirect", d.cfg.Name(b.said.Redirect, d.today()))
+		f.set("redirect", svc.cfg.Name(b.said.Redirect, svc.today()))
 	}
 	for key, v := range b.said.Form {
 		f.set("form."+key, v)
@@ -210,15 +210,15 @@ func answering(act string) string {
 	return act
 }
 
-func (d *Desk) ofConsents(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
+func (svc *Service) ofConsents(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
 	list, err := casework.RowsOf[casework.Consent](tx, casework.Consents, c.ID)
 	if err != nil {
 		return err
 	}
 	slices.SortFunc(list, func(a, b casework.Consent) int { return b.At.Compare(a.At) })
 	for _, v := range list {
-		if v.Valid(d.cfg.Clock()) && v.Scope == casework.ForSharing {
-			f.set("consent", strings.TrimSpace(giverWords[v.GivenBy]+", "+wayWords[v.How]+", "+d.day(v.At)))
+		if v.Valid(svc.cfg.Clock()) && v.Scope == casework.ForSharing {
+			f.set("consent", strings.TrimSpace(giverWords[v.GivenBy]+", "+wayWords[v.How]+", "+svc.day(v.At)))
 			break
 		}
 	}
@@ -236,7 +236,7 @@ var paperWords = map[string]string{
 
 // ofPapers lists the kinds of the documents, not their titles, which may say
 // anything.
-func (d *Desk) ofPapers(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
+func (svc *Service) ofPapers(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
 	list, err := casework.RowsOf[casework.Document](tx, casework.Documents, c.ID)
 	if err != nil {
 		return err
@@ -256,7 +256,7 @@ func (d *Desk) ofPapers(tx casework.Tx, _ casework.Actor, c *casework.Case, f fa
 }
 
 // ofCare takes the conference, the services and the end of the case.
-func (d *Desk) ofCare(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
+func (svc *Service) ofCare(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
 	meetings, err := newest[casework.Conference](tx, casework.Conferences, c.ID)
 	if err != nil {
 		return err
@@ -297,7 +297,7 @@ const reportForm = "F9"
 
 // ofReport takes the newest social report form. A section of a secrecy group
 // goes only to who may see it.
-func (d *Desk) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case, f facts) error {
+func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case, f facts) error {
 	sheets, err := casework.RowsOf[casework.FormSheet](tx, casework.FormSheets, c.ID)
 	if err != nil {
 		return err

@@ -34,7 +34,7 @@ type file struct {
 	c     *casework.Case
 }
 
-func (d *Desk) open(tx casework.Tx, id casework.LetterID) (*file, error) {
+func (svc *Service) open(tx casework.Tx, id casework.LetterID) (*file, error) {
 	var k casework.ShelvedCard
 	found, err := tx.Get(casework.LetterCards, casework.NodeOwner, string(id), &k)
 	if err != nil {
@@ -86,27 +86,27 @@ func (f *file) save() error {
 
 // prepares is the permission to write letters: that of preparing an offer, or
 // an answer where there is no case yet.
-func (d *Desk) prepares(by casework.Actor, f *file) error {
-	if err := d.reads(by, f); err != nil || f.c == nil {
+func (svc *Service) prepares(by casework.Actor, f *file) error {
+	if err := svc.reads(by, f); err != nil || f.c == nil {
 		return err
 	}
-	return d.cfg.Gate.Check(f.tx, by, casework.PrepareOffer, f.c)
+	return svc.cfg.Gate.Check(f.tx, by, casework.PrepareOffer, f.c)
 }
 
 // reads is the permission to read a letter: that of reading its case. Without one
 // the secrecy groups of the handoff narrow who may. Of a case that was handed over
 // what nobody has signed yet can still be finished.
-func (d *Desk) reads(by casework.Actor, f *file) error {
+func (svc *Service) reads(by casework.Actor, f *file) error {
 	if f.c == nil {
 		c, err := unseen(f.tx, f.l)
 		if err != nil {
 			return err
 		}
-		return d.cfg.Gate.Check(f.tx, by, casework.PrepareAnswer, c)
+		return svc.cfg.Gate.Check(f.tx, by, casework.PrepareAnswer, c)
 	}
-	whole, err := casework.Sees(f.tx, d.cfg.Gate, by, *f.c)
+	whole, err := casework.Sees(f.tx, svc.cfg.Gate, by, *f.c)
 	if err == nil && !whole && (f.l.ID == "" || f.l.State.Final()) {
-		err = d.cfg.Gate.Check(f.tx, by, casework.ReadCase, f.c)
+		err = svc.cfg.Gate.Check(f.tx, by, casework.ReadCase, f.c)
 	}
 	return err
 }

@@ -279,7 +279,7 @@ func TestNumbersWithoutGaps(t *testing.T) {
 	all.Wait()
 	w.store.Fail = nil
 	w.now = w.now.AddDate(0, 2, 0) // January: the register begins anew
-	w.Desk = w.open()              // as after a restart
+	w.Service = w.open()           // as after a restart
 	first := w.signed(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Orang Januari").ID}))
 	if first.Letter.Number != "1/4.13/RH.01/1/2027" {
 		t.Errorf("the first letter of the year has the number %s", first.Letter.Number)

@@ -16,7 +16,7 @@ const usualPage = 50
 // List returns a page of letters, newest change first. Cards hold nothing of a
 // person, so whoever may look for cases may see them; the letters of a secret
 // case are listed for those who may read it only.
-func (d *Desk) List(ctx context.Context, by casework.Actor, q casework.LetterQuery) (page casework.Page[casework.LetterCard], err error) {
+func (svc *Service) List(ctx context.Context, by casework.Actor, q casework.LetterQuery) (page casework.Page[casework.LetterCard], err error) {
 	if err := casework.Faulty(q.Check()...); err != nil {
 		return page, err
 	}
@@ -24,30 +24,30 @@ func (d *Desk) List(ctx context.Context, by casework.Actor, q casework.LetterQue
 		q.Limit = usualPage
 	}
 	x := auditEntry{by: by, act: casework.Find, what: ofLetters, id: q.Case, handoff: q.Handoff}
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		if err := d.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
 		}
-		page, err = d.page(tx, by, q)
+		page, err = svc.page(tx, by, q)
 		return err
 	})
 	if err == nil {
-		err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.cfg.Record(tx, x.line()) })
+		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, x.line()) })
 	}
 	if err != nil {
-		return casework.Page[casework.LetterCard]{}, d.cfg.Deny(ctx, x.line(), err)
+		return casework.Page[casework.LetterCard]{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return page, nil
 }
 
-func (d *Desk) page(tx casework.Tx, by casework.Actor, q casework.LetterQuery) (page casework.Page[casework.LetterCard], err error) {
+func (svc *Service) page(tx casework.Tx, by casework.Actor, q casework.LetterQuery) (page casework.Page[casework.LetterCard], err error) {
 	var list []casework.LetterCard
 	err = tx.Each(casework.LetterCards, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 		var k casework.ShelvedCard
 		if err := decode(&k); err != nil {
 			return false, err
 		}
-		if d.lists(q, k.LetterCard) && wants(q, k.LetterCard) && (q.Cursor == "" || place(k.LetterCard) < q.Cursor) {
+		if svc.lists(q, k.LetterCard) && wants(q, k.LetterCard) && (q.Cursor == "" || place(k.LetterCard) < q.Cursor) {
 			list = append(list, k.LetterCard)
 		}
 		return true, nil
@@ -62,7 +62,7 @@ func (d *Desk) page(tx casework.Tx, by casework.Actor, q casework.LetterQuery) (
 			page.Next = place(page.Items[len(page.Items)-1])
 			break
 		}
-		shown, err := d.listed(tx, by, k)
+		shown, err := svc.listed(tx, by, k)
 		if err != nil {
 			return page, err
 		}
@@ -74,23 +74,23 @@ func (d *Desk) page(tx casework.Tx, by casework.Actor, q casework.LetterQuery) (
 }
 
 // lists keeps what came from other balai to the lists of its case and handoff.
-func (d *Desk) lists(q casework.LetterQuery, k casework.LetterCard) bool {
-	return k.Balai == "" || k.Balai == d.cfg.Balai || q.Case != "" || q.Handoff != ""
+func (svc *Service) lists(q casework.LetterQuery, k casework.LetterCard) bool {
+	return k.Balai == "" || k.Balai == svc.cfg.Balai || q.Case != "" || q.Handoff != ""
 }
 
 // listed hides the letters of a case that by may not even find, and those about an
 // offer whose secrecy groups are closed to them.
-func (d *Desk) listed(tx casework.Tx, by casework.Actor, k casework.LetterCard) (bool, error) {
+func (svc *Service) listed(tx casework.Tx, by casework.Actor, k casework.LetterCard) (bool, error) {
 	if k.Case == "" {
 		c, err := unseen(tx, casework.Letter{Handoff: k.Handoff})
-		return c == nil || d.cfg.Gate.Check(tx, by, casework.Find, c) == nil, err
+		return c == nil || svc.cfg.Gate.Check(tx, by, casework.Find, c) == nil, err
 	}
 	var c casework.Case
 	found, err := tx.Get(casework.Cases, string(k.Case), string(k.Case), &c)
 	if err != nil {
 		return false, fmt.Errorf("read case %s: %w", k.Case, err)
 	}
-	return !found || d.cfg.Gate.Check(tx, by, casework.Find, &c) == nil, nil
+	return !found || svc.cfg.Gate.Check(tx, by, casework.Find, &c) == nil, nil
 }
 
 // place is where a card stands in the list; newer ones are greater.
@@ -111,14 +111,14 @@ func wants(q casework.LetterQuery, k casework.LetterCard) bool {
 
 // Register returns the numbers of a year, in order of register and serial: each
 // one that was given, with its letter, and each that is void, with the reason.
-func (d *Desk) Register(ctx context.Context, by casework.Actor, year string) ([]casework.RegisterEntry, error) {
+func (svc *Service) Register(ctx context.Context, by casework.Actor, year string) ([]casework.RegisterEntry, error) {
 	if err := casework.Faulty(casework.LetterQuery{Year: year}.Check()...); err != nil {
 		return nil, err
 	}
 	var list []casework.RegisterEntry
 	x := auditEntry{by: by, act: casework.Find, what: ofRegister, why: year}
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
-		if err := d.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
+		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
 		}
 		return tx.Each(casework.LetterNumbers, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
@@ -131,17 +131,17 @@ func (d *Desk) Register(ctx context.Context, by casework.Actor, year string) ([]
 		})
 	})
 	if err == nil {
-		err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.cfg.Record(tx, x.line()) })
+		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, x.line()) })
 	}
 	if err != nil {
-		return nil, d.cfg.Deny(ctx, x.line(), err)
+		return nil, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return list, nil
 }
 
 // RegisterCSV writes the register of a year, or of all, for a spreadsheet.
-func (d *Desk) RegisterCSV(ctx context.Context, by casework.Actor, year string, w io.Writer) error {
-	list, err := d.Register(ctx, by, year)
+func (svc *Service) RegisterCSV(ctx context.Context, by casework.Actor, year string, w io.Writer) error {
+	list, err := svc.Register(ctx, by, year)
 	if err != nil {
 		return err
 	}

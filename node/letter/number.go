@@ -46,14 +46,14 @@ func numberKey(number string) string         { return "number " + number }
 func correctKey(id casework.LetterID) string { return "correct " + string(id) }
 func putErr(what string, err error) error    { return fmt.Errorf("write %s: %w", what, err) }
 
-func (d *Desk) lookup(tx casework.Tx, key string) (to string, err error) {
+func (svc *Service) lookup(tx casework.Tx, key string) (to string, err error) {
 	if _, err := tx.Get(casework.LetterLookups, casework.NodeOwner, key, &to); err != nil {
 		return "", fmt.Errorf("look up a letter: %w", err)
 	}
 	return to, nil
 }
 
-func (d *Desk) look(tx casework.Tx, key, to string) error {
+func (svc *Service) look(tx casework.Tx, key, to string) error {
 	if err := tx.Put(casework.LetterLookups, casework.NodeOwner, key, to); err != nil {
 		return putErr("a pointer to a letter", err)
 	}
@@ -62,12 +62,12 @@ func (d *Desk) look(tx casework.Tx, key, to string) error {
 
 // sign gives the letter its number, letterhead, signature block and seal, all in
 // the transaction it is signed in.
-func (d *Desk) sign(f *file, by casework.Actor) error {
-	s, err := d.settings(f.tx)
+func (svc *Service) sign(f *file, by casework.Actor) error {
+	s, err := svc.settings(f.tx)
 	if err != nil {
 		return err
 	}
-	day := d.today()
+	day := svc.today()
 	head, ok := s.HeadOn(day)
 	if !ok {
 		return casework.Conflict.Because("no letterhead holds today; enter one in the settings of letters")
@@ -80,23 +80,23 @@ func (d *Desk) sign(f *file, by casework.Actor) error {
 		return casework.Forbidden.Because("the kepala balai signs, or who is named to act for the head")
 	}
 	f.l.Head, f.l.Signer, f.l.Date, f.l.Parts = &head, &signer, day, tidy(f.l.Parts)
-	f.l.Salt = d.cfg.NewID()
-	if f.l.Code, ok = casework.NewLetterCode(d.cfg.Balai, d.cfg.NewID()); !ok {
+	f.l.Salt = svc.cfg.NewID()
+	if f.l.Code, ok = casework.NewLetterCode(svc.cfg.Balai, svc.cfg.NewID()); !ok {
 		return casework.Internal.Because("no code could be made for the letter")
 	}
-	if err := d.number(f, s); err != nil {
+	if err := svc.number(f, s); err != nil {
 		return err
 	}
 	a := f.l.Attest()
-	f.l.Seal = &casework.LetterSeal{Hash: fmt.Sprintf("%x", a.Hash), Token: a.Token(d.cfg.Sign(a.SignBytes()))}
-	if err := d.enter(f, signer); err != nil {
+	f.l.Seal = &casework.LetterSeal{Hash: fmt.Sprintf("%x", a.Hash), Token: a.Token(svc.cfg.Sign(a.SignBytes()))}
+	if err := svc.enter(f, signer); err != nil {
 		return err
 	}
-	return d.supersede(f)
+	return svc.supersede(f)
 }
 
 // number gives the letter the next number of its register and year.
-func (d *Desk) number(f *file, s casework.LetterSettings) error {
+func (svc *Service) number(f *file, s casework.LetterSettings) error {
 	numbering, ok := s.NumberingOn(f.l.Kind, f.l.Date)
 	if !ok {
 		return casework.Conflict.Because("no numbering holds today for this kind of letter; enter one in the settings of letters")
@@ -112,8 +112,8 @@ func (d *Desk) number(f *file, s casework.LetterSettings) error {
 	if class == "" {
 		class = numbering.Class
 	}
-	f.l.Number, f.l.Register = numbering.Write(n.Last[at], class, d.cfg.Balai, f.l.Date), rowOfSerial(numbering.Register, year, n.Last[at])
-	taken, err := d.lookup(f.tx, numberKey(f.l.Number))
+	f.l.Number, f.l.Register = numbering.Write(n.Last[at], class, svc.cfg.Balai, f.l.Date), rowOfSerial(numbering.Register, year, n.Last[at])
+	taken, err := svc.lookup(f.tx, numberKey(f.l.Number))
 	if err != nil {
 		return err
 	}
@@ -124,28 +124,28 @@ func (d *Desk) number(f *file, s casework.LetterSettings) error {
 }
 
 // enter writes the letter into the register.
-func (d *Desk) enter(f *file, signer casework.LetterSigner) error {
+func (svc *Service) enter(f *file, signer casework.LetterSigner) error {
 	e := casework.RegisterEntry{
 		Row: f.l.Register, Number: f.l.Number, Kind: f.l.Kind, Letter: f.l.ID, Code: f.l.Code, Date: f.l.Date, To: f.l.PublicTo(),
-		Hash: f.l.Seal.Hash, Signer: signer.Title(), At: d.cfg.Clock(),
+		Hash: f.l.Seal.Hash, Signer: signer.Title(), At: svc.cfg.Clock(),
 	}
-	if err := d.putEntry(f.tx, e); err != nil {
+	if err := svc.putEntry(f.tx, e); err != nil {
 		return err
 	}
-	if err := d.look(f.tx, codeKey(e.Code), e.Row); err != nil {
+	if err := svc.look(f.tx, codeKey(e.Code), e.Row); err != nil {
 		return err
 	}
-	return d.look(f.tx, numberKey(e.Number), e.Row)
+	return svc.look(f.tx, numberKey(e.Number), e.Row)
 }
 
-func (d *Desk) putEntry(tx casework.Tx, e casework.RegisterEntry) error {
+func (svc *Service) putEntry(tx casework.Tx, e casework.RegisterEntry) error {
 	if err := tx.Put(casework.LetterNumbers, casework.NodeOwner, e.Row, e); err != nil {
 		return putErr("the register of letters", err)
 	}
 	return nil
 }
 
-func (d *Desk) entry(tx casework.Tx, row string) (e casework.RegisterEntry, found bool, err error) {
+func (svc *Service) entry(tx casework.Tx, row string) (e casework.RegisterEntry, found bool, err error) {
 	if found, err = tx.Get(casework.LetterNumbers, casework.NodeOwner, row, &e); err != nil {
 		return e, false, fmt.Errorf("read the register of letters: %w", err)
 	}
@@ -153,11 +153,11 @@ func (d *Desk) entry(tx casework.Tx, row string) (e casework.RegisterEntry, foun
 }
 
 // supersede marks the letter that this one replaces.
-func (d *Desk) supersede(f *file) error {
+func (svc *Service) supersede(f *file) error {
 	if f.l.Replaces == "" {
 		return nil
 	}
-	old, err := d.open(f.tx, f.l.Replaces)
+	old, err := svc.open(f.tx, f.l.Replaces)
 	if err != nil {
 		return err
 	}
@@ -168,23 +168,23 @@ func (d *Desk) supersede(f *file) error {
 	if err := old.save(); err != nil {
 		return err
 	}
-	e, found, err := d.entry(f.tx, old.l.Register)
+	e, found, err := svc.entry(f.tx, old.l.Register)
 	if err != nil || !found {
 		return err
 	}
 	e.Replaced = f.l.Number
-	return d.putEntry(f.tx, e)
+	return svc.putEntry(f.tx, e)
 }
 
 // revoke marks a letter and its number; both stay.
-func (d *Desk) revoke(f *file, why string) error {
-	f.l.Revoked, f.l.RevokedWhy = d.cfg.Clock(), why
-	e, found, err := d.entry(f.tx, f.l.Register)
+func (svc *Service) revoke(f *file, why string) error {
+	f.l.Revoked, f.l.RevokedWhy = svc.cfg.Clock(), why
+	e, found, err := svc.entry(f.tx, f.l.Register)
 	if err != nil || !found {
 		return err
 	}
 	e.Revoked, e.Cancelled = f.l.Revoked, why
-	return d.putEntry(f.tx, e)
+	return svc.putEntry(f.tx, e)
 }
 
 // maxSkip bounds how many numbers one call may leave out.
@@ -194,12 +194,12 @@ const maxSkip = 10_000
 // restored from a backup calls it before it signs a letter, because it cannot
 // know which numbers were given since. They stay in the register as cancelled,
 // with reason, so that the gap is seen.
-func (d *Desk) SkipNumbers(ctx context.Context, n uint64, reason string) error {
+func (svc *Service) SkipNumbers(ctx context.Context, n uint64, reason string) error {
 	if n < 1 || n > maxSkip {
 		return casework.Faulty(casework.Fault{Field: "n", Words: "must be 1 to " + strconv.Itoa(maxSkip)})
 	}
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		s, err := d.settings(tx)
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		s, err := svc.settings(tx)
 		if err != nil {
 			return err
 		}
@@ -207,7 +207,7 @@ func (d *Desk) SkipNumbers(ctx context.Context, n uint64, reason string) error {
 		if err != nil {
 			return err
 		}
-		day := d.today()
+		day := svc.today()
 		skipped := map[string]bool{}
 		for _, kind := range casework.LetterKinds() {
 			numbering, ok := s.NumberingOn(kind, day)
@@ -215,27 +215,27 @@ func (d *Desk) SkipNumbers(ctx context.Context, n uint64, reason string) error {
 				continue
 			}
 			skipped[numbering.Register] = true
-			if err := d.skip(tx, all, numbering, n, reason); err != nil {
+			if err := svc.skip(tx, all, numbering, n, reason); err != nil {
 				return err
 			}
 		}
 		if err := all.write(tx); err != nil {
 			return err
 		}
-		return d.cfg.Trail.Record(tx, casework.Line{At: d.cfg.Clock(), Via: "node", Act: "skip letter numbers", Outcome: "done", Why: reason})
+		return svc.cfg.Trail.Record(tx, casework.Line{At: svc.cfg.Clock(), Via: "node", Act: "skip letter numbers", Outcome: "done", Why: reason})
 	})
 }
 
-func (d *Desk) skip(tx casework.Tx, all counters, numbering casework.Numbering, n uint64, reason string) error {
-	day := d.today()
+func (svc *Service) skip(tx casework.Tx, all counters, numbering casework.Numbering, n uint64, reason string) error {
+	day := svc.today()
 	at := numbering.Register + "/" + day[:4]
 	for range n {
 		all.Last[at]++
 		e := casework.RegisterEntry{
-			Row: rowOfSerial(numbering.Register, day[:4], all.Last[at]), Date: day, At: d.cfg.Clock(), Cancelled: reason,
-			Number: numbering.Write(all.Last[at], numbering.Class, d.cfg.Balai, day),
+			Row: rowOfSerial(numbering.Register, day[:4], all.Last[at]), Date: day, At: svc.cfg.Clock(), Cancelled: reason,
+			Number: numbering.Write(all.Last[at], numbering.Class, svc.cfg.Balai, day),
 		}
-		if err := d.putEntry(tx, e); err != nil {
+		if err := svc.putEntry(tx, e); err != nil {
 			return err
 		}
 	}

@@ -15,7 +15,7 @@ const redactedWords = "Nama orang lain yang datanya sudah dihapus dihilangkan da
 //
 // This is the one change that a signed letter allows: the right to erasure weighs more than
 // a copy that matches its seal. The register stays as it is, so the paper is still genuine.
-func (d *Desk) Redact(tx casework.Tx, id casework.HandoffID, redact func(texts ...*string) bool) error {
+func (svc *Service) Redact(tx casework.Tx, id casework.HandoffID, redact func(texts ...*string) bool) error {
 	cards, err := casework.RowsOf[casework.ShelvedCard](tx, casework.LetterCards, casework.NodeOwner)
 	if err != nil {
 		return err
@@ -24,7 +24,7 @@ func (d *Desk) Redact(tx casework.Tx, id casework.HandoffID, redact func(texts .
 		if card.Handoff != id {
 			continue
 		}
-		f, err := d.open(tx, card.ID)
+		f, err := svc.open(tx, card.ID)
 		if errors.Is(err, casework.NotFound) { // erased with its case
 			continue
 		}
@@ -34,7 +34,7 @@ func (d *Desk) Redact(tx casework.Tx, id casework.HandoffID, redact func(texts .
 		if !redact(typedTexts(&f.l)...) {
 			continue
 		}
-		d.step(f, casework.Actor{Name: "SERASI"}, casework.LetterWrite, redactedWords)
+		svc.step(f, casework.Actor{Name: "SERASI"}, casework.LetterWrite, redactedWords)
 		if err := f.save(); err != nil {
 			return err
 		}

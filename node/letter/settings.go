@@ -11,30 +11,30 @@ import (
 // casework.LetterSettingsRow is the row of Settings that holds the office's letterheads, people
 // and numbering.
 
-func (d *Desk) settings(tx casework.Tx) (casework.LetterSettings, error) {
+func (svc *Service) settings(tx casework.Tx) (casework.LetterSettings, error) {
 	var s casework.LetterSettings
 	found, err := tx.Get(casework.Settings, casework.NodeOwner, casework.LetterSettingsRow, &s)
 	if err != nil {
 		return s, fmt.Errorf("read the settings of letters: %w", err)
 	}
 	if !found {
-		return d.cfg.Defaults, nil
+		return svc.cfg.Defaults, nil
 	}
 	return s, nil
 }
 
 // Settings returns letterheads, officials, delegations, numbering and the rest.
-func (d *Desk) Settings(ctx context.Context, by casework.Actor) (s casework.LetterSettings, err error) {
+func (svc *Service) Settings(ctx context.Context, by casework.Actor) (s casework.LetterSettings, err error) {
 	x := auditEntry{by: by, act: casework.Find, what: ofSettings}
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		if err := d.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
 		}
-		s, err = d.settings(tx)
+		s, err = svc.settings(tx)
 		return err
 	})
 	if err != nil {
-		return casework.LetterSettings{}, d.cfg.Deny(ctx, x.line(), err)
+		return casework.LetterSettings{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return s, nil
 }
@@ -44,16 +44,16 @@ func (d *Desk) Settings(ctx context.Context, by casework.Actor) (s casework.Lett
 //
 // The error is Invalid with the fields, Forbidden, or Conflict with both texts
 // if somebody else changed them meanwhile.
-func (d *Desk) SetUp(ctx context.Context, by casework.Actor, version uint64, s casework.LetterSettings) (casework.LetterSettings, error) {
+func (svc *Service) SetUp(ctx context.Context, by casework.Actor, version uint64, s casework.LetterSettings) (casework.LetterSettings, error) {
 	if err := casework.Faulty(s.Check()...); err != nil {
 		return s, err
 	}
 	x := auditEntry{by: by, act: casework.SetUp, what: ofSettings}
-	err := d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := d.cfg.Gate.Check(tx, by, casework.SetUp, nil); err != nil {
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if err := svc.cfg.Gate.Check(tx, by, casework.SetUp, nil); err != nil {
 			return err
 		}
-		was, err := d.settings(tx)
+		was, err := svc.settings(tx)
 		if err != nil {
 			return err
 		}
@@ -62,7 +62,7 @@ func (d *Desk) SetUp(ctx context.Context, by casework.Actor, version uint64, s c
 		}
 		// Who may sign for the head only the head can say.
 		if !reflect.DeepEqual(was.Delegations, s.Delegations) {
-			if err := d.cfg.Gate.Check(tx, by, casework.Offer, nil); err != nil {
+			if err := svc.cfg.Gate.Check(tx, by, casework.Offer, nil); err != nil {
 				return err
 			}
 		}
@@ -70,10 +70,10 @@ func (d *Desk) SetUp(ctx context.Context, by casework.Actor, version uint64, s c
 		if err := tx.Put(casework.Settings, casework.NodeOwner, casework.LetterSettingsRow, s); err != nil {
 			return putErr("the settings of letters", err)
 		}
-		return d.cfg.Record(tx, x.line())
+		return svc.cfg.Record(tx, x.line())
 	})
 	if err != nil {
-		return casework.LetterSettings{}, d.cfg.Deny(ctx, x.line(), err)
+		return casework.LetterSettings{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return s, nil
 }

@@ -11,16 +11,16 @@ import (
 // Verify says whether a letter is genuine, to anybody who asks. The answer holds
 // nothing of a person. The error is Invalid if nothing was shown, and TooMany if
 // the same place asks too often.
-func (d *Desk) Verify(p casework.LetterProof) (casework.LetterVerdict, error) {
+func (svc *Service) Verify(p casework.LetterProof) (casework.LetterVerdict, error) {
 	if p.QR == "" && p.File == "" && p.Code == "" {
 		return casework.LetterVerdict{}, casework.Faulty(casework.Fault{Field: "code", Words: "is missing"})
 	}
-	if !d.guesses.let(p.Source, d.cfg.Clock()) {
+	if !svc.guesses.let(p.Source, svc.cfg.Clock()) {
 		return casework.LetterVerdict{}, casework.TooMany.Because("too many letters were checked from here; try again in a minute")
 	}
 	var v casework.LetterVerdict
 	if p.QR != "" || p.File != "" {
-		v = casework.VerifyLetter(p, d.cfg.Keys)
+		v = casework.VerifyLetter(p, svc.cfg.Keys)
 		if v.Result != casework.LetterGenuine {
 			return v, nil
 		}
@@ -30,10 +30,10 @@ func (d *Desk) Verify(p casework.LetterProof) (casework.LetterVerdict, error) {
 	if !casework.IsLetterCode(p.Code) {
 		return casework.LetterVerdict{Result: casework.LetterUnknown, Why: "the code has another form, such as SRK-7K3M9Q2X"}, nil
 	}
-	if casework.IssuerOf(p.Code) != d.cfg.Balai {
+	if casework.IssuerOf(p.Code) != svc.cfg.Balai {
 		return elsewhere(v, p), nil
 	}
-	return d.compare(v, p)
+	return svc.compare(v, p)
 }
 
 // elsewhere is the answer about a letter of another balai: the seal proves it,
@@ -50,15 +50,15 @@ func elsewhere(v casework.LetterVerdict, p casework.LetterProof) casework.Letter
 }
 
 // compare looks the letter up in the register of this balai.
-func (d *Desk) compare(v casework.LetterVerdict, p casework.LetterProof) (casework.LetterVerdict, error) {
+func (svc *Service) compare(v casework.LetterVerdict, p casework.LetterProof) (casework.LetterVerdict, error) {
 	var e casework.RegisterEntry
 	found := false
-	err := d.cfg.Store.View(func(tx casework.Tx) error {
-		row, err := d.lookup(tx, codeKey(p.Code))
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
+		row, err := svc.lookup(tx, codeKey(p.Code))
 		if err != nil || row == "" {
 			return err
 		}
-		e, found, err = d.entry(tx, row)
+		e, found, err = svc.entry(tx, row)
 		return err
 	})
 	switch {
@@ -68,12 +68,12 @@ func (d *Desk) compare(v casework.LetterVerdict, p casework.LetterProof) (casewo
 		v.Result, v.Why = casework.LetterUnknown, "the seal is ours, but the letter is not in the register; ask the balai"
 		return v, nil
 	case !found:
-		return casework.LetterVerdict{Result: casework.LetterUnknown, From: d.cfg.Balai, Why: "no letter of this balai has this code"}, nil
+		return casework.LetterVerdict{Result: casework.LetterUnknown, From: svc.cfg.Balai, Why: "no letter of this balai has this code"}, nil
 	case p.Number != "" && !sameNumber(p.Number, e.Number):
-		return casework.LetterVerdict{Result: casework.LetterForged, From: d.cfg.Balai, Why: "the number does not belong to this code"}, nil
+		return casework.LetterVerdict{Result: casework.LetterForged, From: svc.cfg.Balai, Why: "the number does not belong to this code"}, nil
 	}
 	v.Result, v.Why, v.Here = casework.LetterGenuine, "", true
-	v.Kind, v.Number, v.Date, v.From, v.To, v.Code, v.Replaced = e.Kind, e.Number, e.Date, d.cfg.Balai, e.To, e.Code, e.Replaced
+	v.Kind, v.Number, v.Date, v.From, v.To, v.Code, v.Replaced = e.Kind, e.Number, e.Date, svc.cfg.Balai, e.To, e.Code, e.Replaced
 	if !e.Revoked.IsZero() {
 		v.Result, v.Why = casework.LetterRevoked, "the balai has revoked this letter"
 	}

@@ -40,7 +40,7 @@ func id(n int) casework.UserID { return casework.UserID(fmt.Sprintf("%032x", n))
 
 // world is the office of one balai.
 type world struct {
-	*letter.Desk
+	*letter.Service
 	t        *testing.T
 	store    *caseworktest.Store
 	handoffs handoffs
@@ -59,11 +59,11 @@ func newWorld(t *testing.T) *world {
 		key: ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)),
 	}
 	w.keys = map[casework.BalaiCode][]ed25519.PublicKey{"MGL": {w.key.Public().(ed25519.PublicKey)}}
-	w.Desk = w.open()
+	w.Service = w.open()
 	return w
 }
 
-func (w *world) open() *letter.Desk {
+func (w *world) open() *letter.Service {
 	w.t.Helper()
 	d, err := letter.New(letter.Config{
 		Balai: "MGL", Zone: time.FixedZone("WIB", 7*3600), Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock}}, Handoffs: w.handoffs, Clock: w.clock, NewID: w.newID, Sign: func(b []byte) []byte { return ed25519.Sign(w.key, b) },

@@ -35,7 +35,7 @@ type local struct {
 
 // Rooms are the parts of the node that a member calls.
 type Rooms struct {
-	Handoffs     *handoff.Desk
+	Handoffs     *handoff.Service
 	Directory    *directory.Directory
 	Tracer       *trace.Tracer
 	CaseStates   func() (map[casework.State]int, error) // counts the local cases

@@ -150,7 +150,7 @@ func (s ledgerService) Fetch(_ context.Context, _ string, from uint64, _ int) ([
 // that a case which came from them has additions.
 type inquiryService struct {
 	directory *directory.Directory
-	handoffs  *handoff.Desk
+	handoffs  *handoff.Service
 }
 
 func (s inquiryService) Hear(ctx context.Context, caller string, message []byte) error {
@@ -163,7 +163,7 @@ func (s inquiryService) Hear(ctx context.Context, caller string, message []byte)
 
 // packetService opens sealed packets for other nodes.
 type packetService struct {
-	handoffs *handoff.Desk
+	handoffs *handoff.Service
 	tracer   *trace.Tracer
 }
 

@@ -12,7 +12,7 @@ type Cases interface {
 	Export(tx casework.Tx, id casework.CaseID) (casework.Bundle, error)
 }
 
-// Letters go on paper, inside our transactions. letter.Desk is one.
+// Letters go on paper, inside our transactions. letter.Service is one.
 type Letters interface {
 	// ToPartner writes the letter of a referral, signed by whoever sends it. A refusal
 	// holds up no referral.

@@ -19,14 +19,14 @@ const pageSize = 25
 // by may not find. code is that of an indicator, or breakdown/group/column.
 //
 // The error is NotFound if there is no list behind it, Invalid or Forbidden.
-func (d *Desk) Behind(ctx context.Context, by casework.Actor, month casework.Month, code, cursor string) (casework.Behind, error) {
+func (svc *Service) Behind(ctx context.Context, by casework.Actor, month casework.Month, code, cursor string) (casework.Behind, error) {
 	out := casework.Behind{Code: code}
 	from, err := startOf(cursor)
 	if err := casework.Faulty(append(month.Check(), casework.Faults(err)...)...); err != nil {
 		return out, err
 	}
-	err = d.cfg.Look(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx casework.Tx) error {
-		l, err := d.listed(tx, month, code)
+	err = svc.cfg.Look(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx casework.Tx) error {
+		l, err := svc.listed(tx, month, code)
 		if err != nil {
 			return err
 		}
@@ -41,7 +41,7 @@ func (d *Desk) Behind(ctx context.Context, by casework.Actor, month casework.Mon
 			out.Things, err = named(tx, l.things[from:until])
 			return err
 		}
-		return d.cards(tx, by, l, from, until, &out)
+		return svc.cards(tx, by, l, from, until, &out)
 	})
 	if err != nil {
 		return casework.Behind{}, err
@@ -50,9 +50,9 @@ func (d *Desk) Behind(ctx context.Context, by casework.Actor, month casework.Mon
 }
 
 // cards puts a page of the cases of l into out.
-func (d *Desk) cards(tx casework.Tx, by casework.Actor, l list, from, until int, out *casework.Behind) error {
+func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, from, until int, out *casework.Behind) error {
 	for i := from; i < until; i++ {
-		card, err := d.card(tx, by, l.cases[i])
+		card, err := svc.card(tx, by, l.cases[i])
 		if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
 			out.Hidden++
 			continue
@@ -89,7 +89,7 @@ type list struct {
 
 // listed returns what lies behind a figure: of a signed month what was counted
 // then.
-func (d *Desk) listed(tx casework.Tx, month casework.Month, code string) (list, error) {
+func (svc *Service) listed(tx casework.Tx, month casework.Month, code string) (list, error) {
 	was, err := snapshotOf(tx, month)
 	if err != nil {
 		return list{}, err
@@ -97,7 +97,7 @@ func (d *Desk) listed(tx casework.Tx, month casework.Month, code string) (list, 
 	var s sum
 	if was != nil {
 		s = sum{lists: was.lists, movers: was.Movers}
-	} else if s, _, err = d.both(tx, month); err != nil {
+	} else if s, _, err = svc.both(tx, month); err != nil {
 		return list{}, err
 	}
 	if ids, ok := s.Cases[code]; ok {
@@ -116,12 +116,12 @@ func (d *Desk) listed(tx casework.Tx, month casework.Month, code string) (list, 
 
 // Served returns the cases that the report of a month counts: those of its
 // beginning, and those that came in. It asks no permission.
-func (d *Desk) Served(tx casework.Tx, month casework.Month) ([]casework.CaseID, error) {
-	first, err := d.listed(tx, month, "open")
+func (svc *Service) Served(tx casework.Tx, month casework.Month) ([]casework.CaseID, error) {
+	first, err := svc.listed(tx, month, "open")
 	if err != nil {
 		return nil, err
 	}
-	more, err := d.listed(tx, month, "in")
+	more, err := svc.listed(tx, month, "in")
 	if err != nil {
 		return nil, err
 	}
@@ -146,14 +146,14 @@ func caseOf(tx casework.Tx, id casework.CaseID) (c casework.Case, p casework.Per
 }
 
 // card returns the card of a case as by may see it.
-func (d *Desk) card(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Card, error) {
+func (svc *Service) card(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Card, error) {
 	c, p, err := caseOf(tx, id)
 	if err != nil {
 		return casework.Card{}, err
 	}
-	if err := d.cfg.Gate.Check(tx, by, casework.Find, &c); err != nil {
+	if err := svc.cfg.Gate.Check(tx, by, casework.Find, &c); err != nil {
 		return casework.Card{}, err
 	}
-	full := d.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil
-	return casework.CardOf(c, p, full, d.now().In(d.cfg.Zone)), nil
+	full := svc.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil
+	return casework.CardOf(c, p, full, svc.now().In(svc.cfg.Zone)), nil
 }

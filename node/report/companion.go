@@ -10,7 +10,7 @@ import (
 // Companion returns the monthly report of one pendamping: what that account did
 // in a month. One's own needs no more than the right to find cases; that of
 // another needs the right to read reports.
-func (d *Desk) Companion(ctx context.Context, by casework.Actor, month casework.Month, user casework.UserID) (casework.Companion, error) {
+func (svc *Service) Companion(ctx context.Context, by casework.Actor, month casework.Month, user casework.UserID) (casework.Companion, error) {
 	out := casework.Companion{Month: month, User: user}
 	if err := checkCompanion(month, user); err != nil {
 		return out, err
@@ -19,9 +19,9 @@ func (d *Desk) Companion(ctx context.Context, by casework.Actor, month casework.
 	if user == by.User {
 		act, out.Name = casework.Find, by.Name
 	}
-	err := d.cfg.Look(ctx, by, act, "companion "+string(month), func(tx casework.Tx) error {
-		from, until := month.Bounds(d.cfg.Zone)
-		s, err := d.read(tx, from, until)
+	err := svc.cfg.Look(ctx, by, act, "companion "+string(month), func(tx casework.Tx) error {
+		from, until := month.Bounds(svc.cfg.Zone)
+		s, err := svc.read(tx, from, until)
 		if err != nil {
 			return err
 		}
@@ -29,7 +29,7 @@ func (d *Desk) Companion(ctx context.Context, by casework.Actor, month casework.
 		if err != nil {
 			return err
 		}
-		p := period{month: month, from: from, until: until, zone: d.cfg.Zone, calendar: s.calendar}
+		p := period{month: month, from: from, until: until, zone: svc.cfg.Zone, calendar: s.calendar}
 		t := p.companion(s, user)
 		for _, code := range casework.CompanionCodes {
 			f := casework.Figure{Code: code, ByHand: code == "obstacles", Text: words, Known: words != ""}
@@ -38,7 +38,7 @@ func (d *Desk) Companion(ctx context.Context, by casework.Actor, month casework.
 			}
 			out.Figures = append(out.Figures, f)
 		}
-		out.Computed = d.now()
+		out.Computed = svc.now()
 		return nil
 	})
 	if err != nil {
@@ -115,12 +115,12 @@ func obstacles(tx casework.Tx, month casework.Month, user casework.UserID) (stri
 
 // Tell keeps what by says about obstacles in the own report of a month. The
 // last word counts: nobody else writes there.
-func (d *Desk) Tell(ctx context.Context, by casework.Actor, month casework.Month, words string) error {
-	e := casework.Entries{Month: month, Values: map[string]string{"obstacles": words}, By: by.User, At: d.now()}
+func (svc *Service) Tell(ctx context.Context, by casework.Actor, month casework.Month, words string) error {
+	e := casework.Entries{Month: month, Values: map[string]string{"obstacles": words}, By: by.User, At: svc.now()}
 	if err := casework.Faulty(e.Check()...); err != nil {
 		return err
 	}
-	return d.cfg.Change(ctx, by, casework.Find, "companion "+string(month), func(tx casework.Tx) error {
+	return svc.cfg.Change(ctx, by, casework.Find, "companion "+string(month), func(tx casework.Tx) error {
 		if err := tx.Put(casework.ReportEntries, casework.NodeOwner, companionRow(month, by.User), e); err != nil {
 			return fmt.Errorf("keep the words of a companion: %w", err)
 		}

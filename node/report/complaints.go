@@ -10,12 +10,12 @@ import (
 
 // Complain enters a complaint. Whoever may take in people may take in what they
 // have to say; reading the register is for others.
-func (d *Desk) Complain(ctx context.Context, by casework.Actor, in casework.NewComplaint) (c casework.Complaint, err error) {
-	if err := casework.Faulty(in.Check(d.now())...); err != nil {
+func (svc *Service) Complain(ctx context.Context, by casework.Actor, in casework.NewComplaint) (c casework.Complaint, err error) {
+	if err := casework.Faulty(in.Check(svc.now())...); err != nil {
 		return c, err
 	}
-	err = d.cfg.Change(ctx, by, casework.Register, "complaint", func(tx casework.Tx) error {
-		id, err := nextID(tx, casework.Complaints, strconv.Itoa(d.now().In(d.cfg.Zone).Year())+"-")
+	err = svc.cfg.Change(ctx, by, casework.Register, "complaint", func(tx casework.Tx) error {
+		id, err := nextID(tx, casework.Complaints, strconv.Itoa(svc.now().In(svc.cfg.Zone).Year())+"-")
 		if err != nil {
 			return err
 		}
@@ -29,12 +29,12 @@ func (d *Desk) Complain(ctx context.Context, by casework.Actor, in casework.NewC
 // without an answer.
 //
 // The error is Invalid or Forbidden.
-func (d *Desk) Complaints(ctx context.Context, by casework.Actor, open bool, cursor string) (out casework.Page[casework.Complaint], err error) {
+func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool, cursor string) (out casework.Page[casework.Complaint], err error) {
 	from, err := startOf(cursor)
 	if err != nil {
 		return out, err
 	}
-	err = d.cfg.Look(ctx, by, casework.ReadReport, "complaints", func(tx casework.Tx) (err error) {
+	err = svc.cfg.Look(ctx, by, casework.ReadReport, "complaints", func(tx casework.Tx) (err error) {
 		out.Items, err = own[casework.Complaint](tx, casework.Complaints)
 		return err
 	})
@@ -53,8 +53,8 @@ func (d *Desk) Complaints(ctx context.Context, by casework.Actor, open bool, cur
 }
 
 // Complaint returns one of them.
-func (d *Desk) Complaint(ctx context.Context, by casework.Actor, id string) (c casework.Complaint, err error) {
-	err = d.cfg.Look(ctx, by, casework.ReadReport, "complaint "+id, func(tx casework.Tx) (err error) {
+func (svc *Service) Complaint(ctx context.Context, by casework.Actor, id string) (c casework.Complaint, err error) {
+	err = svc.cfg.Look(ctx, by, casework.ReadReport, "complaint "+id, func(tx casework.Tx) (err error) {
 		c, err = rowOf[casework.Complaint](tx, casework.Complaints, id)
 		return err
 	})
@@ -65,11 +65,11 @@ func (d *Desk) Complaint(ctx context.Context, by casework.Actor, id string) (c c
 // time of the first one stays, because that is what is measured.
 //
 // The error is Conflict with both versions if the edit was stale.
-func (d *Desk) AnswerComplaint(ctx context.Context, by casework.Actor, id string, version uint64, words string) (c casework.Complaint, err error) {
+func (svc *Service) AnswerComplaint(ctx context.Context, by casework.Actor, id string, version uint64, words string) (c casework.Complaint, err error) {
 	if err := casework.Faulty(casework.CheckAnswer(words)...); err != nil {
 		return c, err
 	}
-	err = d.cfg.Change(ctx, by, casework.WriteReport, "complaint "+id, func(tx casework.Tx) error {
+	err = svc.cfg.Change(ctx, by, casework.WriteReport, "complaint "+id, func(tx casework.Tx) error {
 		was, err := rowOf[casework.Complaint](tx, casework.Complaints, id)
 		if err != nil {
 			return err
@@ -77,7 +77,7 @@ func (d *Desk) AnswerComplaint(ctx context.Context, by casework.Actor, id string
 		c = was
 		c.Answer, c.Version = words, was.Version+1
 		if c.Answered.IsZero() {
-			c.Answered, c.AnsweredBy = d.now(), by.User
+			c.Answered, c.AnsweredBy = svc.now(), by.User
 		}
 		if was.Version != version {
 			return casework.Stale(was, c)

@@ -10,7 +10,7 @@ import (
 // Spread writes worksheets as a file: format is csv or xlsx.
 type Spread func(w io.Writer, format string, sheets []casework.Worksheet) error
 
-// Config is what a Desk needs. All of it is required.
+// Config is what a Service needs. All of it is required.
 type Config struct {
 	casework.Guard
 	Spread Spread
@@ -32,15 +32,15 @@ func (c Config) Check() error {
 	})
 }
 
-// Desk holds the use cases on reports. All methods may be called at once.
-type Desk struct{ cfg Config }
+// Service holds the use cases on reports. All methods may be called at once.
+type Service struct{ cfg Config }
 
 // New returns the use cases.
-func New(c Config) (*Desk, error) {
+func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
-	return &Desk{cfg: c}, nil
+	return &Service{cfg: c}, nil
 }
 
-func (d *Desk) now() time.Time { return d.cfg.Clock().UTC().Round(0) }
+func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }

@@ -17,11 +17,11 @@ func entriesOf(tx casework.Tx, month casework.Month) (casework.Entries, error) {
 }
 
 // Entries returns what was entered by hand for a month.
-func (d *Desk) Entries(ctx context.Context, by casework.Actor, month casework.Month) (e casework.Entries, err error) {
+func (svc *Service) Entries(ctx context.Context, by casework.Actor, month casework.Month) (e casework.Entries, err error) {
 	if err := casework.Faulty(month.Check()...); err != nil {
 		return e, err
 	}
-	err = d.cfg.Look(ctx, by, casework.ReadReport, "entries "+string(month), func(tx casework.Tx) (err error) {
+	err = svc.cfg.Look(ctx, by, casework.ReadReport, "entries "+string(month), func(tx casework.Tx) (err error) {
 		e, err = entriesOf(tx, month)
 		return err
 	})
@@ -37,7 +37,7 @@ func (d *Desk) Entries(ctx context.Context, by casework.Actor, month casework.Mo
 //
 // The error is Invalid with the fields, Conflict with both versions if somebody
 // else was quicker, or Forbidden.
-func (d *Desk) Enter(ctx context.Context, by casework.Actor, version uint64, in casework.Entries) (casework.Entries, error) {
+func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64, in casework.Entries) (casework.Entries, error) {
 	faults := in.Check()
 	for code := range in.Values {
 		if i, ok := casework.IndicatorOf(code); ok && counted(i) {
@@ -48,7 +48,7 @@ func (d *Desk) Enter(ctx context.Context, by casework.Actor, version uint64, in 
 		return casework.Entries{}, err
 	}
 	var e casework.Entries
-	err := d.cfg.Change(ctx, by, casework.WriteReport, "entries "+string(in.Month), func(tx casework.Tx) error {
+	err := svc.cfg.Change(ctx, by, casework.WriteReport, "entries "+string(in.Month), func(tx casework.Tx) error {
 		was, err := entriesOf(tx, in.Month)
 		if err != nil {
 			return err
@@ -68,7 +68,7 @@ func (d *Desk) Enter(ctx context.Context, by casework.Actor, version uint64, in 
 		if maps.Equal(was.Values, e.Values) {
 			return nil
 		}
-		e.Version, e.By, e.At = was.Version+1, by.User, d.now()
+		e.Version, e.By, e.At = was.Version+1, by.User, svc.now()
 		if err := tx.Put(casework.ReportEntries, casework.NodeOwner, string(in.Month), e); err != nil {
 			return fmt.Errorf("keep what was entered for a report: %w", err)
 		}

@@ -33,7 +33,7 @@ type span struct {
 const aftercare = 7 // months
 
 // facts reads the cases that matter to the time from from until until.
-func (d *Desk) facts(tx casework.Tx, keeps map[casework.Table]bool, from, until time.Time) ([]fact, error) {
+func (svc *Service) facts(tx casework.Tx, keeps map[casework.Table]bool, from, until time.Time) ([]fact, error) {
 	var out []fact
 	err := tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
@@ -54,7 +54,7 @@ func (d *Desk) facts(tx casework.Tx, keeps map[casework.Table]bool, from, until 
 		if out[i].over {
 			continue
 		}
-		if err := d.fill(tx, keeps, &out[i]); err != nil {
+		if err := svc.fill(tx, keeps, &out[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -62,7 +62,7 @@ func (d *Desk) facts(tx casework.Tx, keeps map[casework.Table]bool, from, until 
 	return out, nil
 }
 
-func (d *Desk) fill(tx casework.Tx, keeps map[casework.Table]bool, f *fact) error {
+func (svc *Service) fill(tx casework.Tx, keeps map[casework.Table]bool, f *fact) error {
 	home := f.c.Home
 	if home == "" {
 		home = f.c.ID
@@ -86,7 +86,7 @@ func (d *Desk) fill(tx casework.Tx, keeps map[casework.Table]bool, f *fact) erro
 			return err
 		}
 	}
-	f.spans = spansOf(f.c, again, f.steps, d.cfg.Balai)
+	f.spans = spansOf(f.c, again, f.steps, svc.cfg.Balai)
 	if f.care, err = careOf(tx, keeps, f.c.ID); err != nil || !keeps[casework.FormSheets] {
 		return err
 	}

@@ -54,17 +54,17 @@ type dataset struct {
 	complaints []casework.Complaint
 }
 
-func (d *Desk) read(tx casework.Tx, from, until time.Time) (s dataset, err error) {
+func (svc *Service) read(tx casework.Tx, from, until time.Time) (s dataset, err error) {
 	if s.keeps, err = kept(tx); err != nil {
 		return s, err
 	}
-	if s.facts, err = d.facts(tx, s.keeps, from, until); err != nil {
+	if s.facts, err = svc.facts(tx, s.keeps, from, until); err != nil {
 		return s, err
 	}
 	if s.handoffs, err = handoffs(tx, from, until); err != nil {
 		return s, err
 	}
-	if s.calendar, err = d.cfg.Calendar(tx); err != nil {
+	if s.calendar, err = svc.cfg.Calendar(tx); err != nil {
 		return s, err
 	}
 	if s.beds, err = bedsOf(tx); err != nil {
@@ -84,17 +84,17 @@ func (d *Desk) read(tx casework.Tx, from, until time.Time) (s dataset, err error
 }
 
 // sum counts a month. What is not counted takes what was entered by hand.
-func (d *Desk) sum(month casework.Month, s dataset, e casework.Entries) (sum, error) {
-	from, until := month.Bounds(d.cfg.Zone)
-	p := period{month: month, from: from, until: until, zone: d.cfg.Zone, calendar: s.calendar}
+func (svc *Service) sum(month casework.Month, s dataset, e casework.Entries) (sum, error) {
+	from, until := month.Bounds(svc.cfg.Zone)
+	p := period{month: month, from: from, until: until, zone: svc.cfg.Zone, calendar: s.calendar}
 	t, movers := p.count(s.facts)
 	p.handoffs(t, s.handoffs)
 	p.care(t, s)
 	p.house(t, s)
-	now := d.now()
+	now := svc.now()
 	out := sum{movers: movers, lists: newLists()}
 	out.report = casework.Report{
-		Month: month, Balai: d.cfg.Balai, Entries: e.Version, Over: !now.Before(until), Computed: now, Clusters: clustersOf(from, until),
+		Month: month, Balai: svc.cfg.Balai, Entries: e.Version, Over: !now.Before(until), Computed: now, Clusters: clustersOf(from, until),
 	}
 	for _, i := range casework.Indicators() {
 		out.report.Figures = append(out.report.Figures, figure(i, t[i.Code], e.Values[i.Code]))
@@ -164,20 +164,20 @@ func hashOf(r casework.Report) (string, error) {
 // live. Outside hides what is fewer than five: it is for what leaves the balai.
 //
 // The error is Invalid or Forbidden.
-func (d *Desk) Get(ctx context.Context, by casework.Actor, month casework.Month, outside bool) (casework.Report, error) {
-	r, err := d.get(ctx, by, month, string(month))
+func (svc *Service) Get(ctx context.Context, by casework.Actor, month casework.Month, outside bool) (casework.Report, error) {
+	r, err := svc.get(ctx, by, month, string(month))
 	if err == nil && outside {
 		r = veil(r)
 	}
 	return r, err
 }
 
-func (d *Desk) get(ctx context.Context, by casework.Actor, month casework.Month, what string) (r casework.Report, err error) {
+func (svc *Service) get(ctx context.Context, by casework.Actor, month casework.Month, what string) (r casework.Report, err error) {
 	if err := casework.Faulty(month.Check()...); err != nil {
 		return r, err
 	}
-	err = d.cfg.Look(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
-		now, was, err := d.both(tx, month)
+	err = svc.cfg.Look(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
+		now, was, err := svc.both(tx, month)
 		if err != nil {
 			return err
 		}
@@ -191,21 +191,21 @@ func (d *Desk) get(ctx context.Context, by casework.Actor, month casework.Month,
 }
 
 // both counts a month and returns what was signed of it; nil if nothing was.
-func (d *Desk) both(tx casework.Tx, month casework.Month) (now sum, was *snapshot, err error) {
-	from, until := month.Bounds(d.cfg.Zone)
-	s, err := d.read(tx, from, until)
+func (svc *Service) both(tx casework.Tx, month casework.Month) (now sum, was *snapshot, err error) {
+	from, until := month.Bounds(svc.cfg.Zone)
+	s, err := svc.read(tx, from, until)
 	if err != nil {
 		return now, nil, err
 	}
-	return d.sumOf(tx, month, s)
+	return svc.sumOf(tx, month, s)
 }
 
-func (d *Desk) sumOf(tx casework.Tx, month casework.Month, s dataset) (now sum, was *snapshot, err error) {
+func (svc *Service) sumOf(tx casework.Tx, month casework.Month, s dataset) (now sum, was *snapshot, err error) {
 	e, err := entriesOf(tx, month)
 	if err != nil {
 		return now, nil, err
 	}
-	if now, err = d.sum(month, s, e); err != nil {
+	if now, err = svc.sum(month, s, e); err != nil {
 		return now, nil, err
 	}
 	was, err = snapshotOf(tx, month)
@@ -225,23 +225,23 @@ func shown(now sum, was *snapshot) casework.Report {
 
 // Months returns the months up to and with last, newest first, and none before
 // anything happened here. Zero stands for the month that is running.
-func (d *Desk) Months(ctx context.Context, by casework.Actor, last casework.Month) ([]casework.MonthLine, error) {
+func (svc *Service) Months(ctx context.Context, by casework.Actor, last casework.Month) ([]casework.MonthLine, error) {
 	if last == "" {
-		last = casework.MonthOf(d.now().In(d.cfg.Zone))
+		last = casework.MonthOf(svc.now().In(svc.cfg.Zone))
 	}
 	if err := casework.Faulty(last.Check()...); err != nil {
 		return nil, err
 	}
 	var out []casework.MonthLine
-	err := d.cfg.Look(ctx, by, casework.ReadReport, "months", func(tx casework.Tx) error {
-		from, _ := last.Add(1 - casework.MaxMonths).Bounds(d.cfg.Zone)
-		_, until := last.Bounds(d.cfg.Zone)
-		s, err := d.read(tx, from, until)
+	err := svc.cfg.Look(ctx, by, casework.ReadReport, "months", func(tx casework.Tx) error {
+		from, _ := last.Add(1 - casework.MaxMonths).Bounds(svc.cfg.Zone)
+		_, until := last.Bounds(svc.cfg.Zone)
+		s, err := svc.read(tx, from, until)
 		if err != nil {
 			return err
 		}
 		for i := range casework.MaxMonths {
-			now, was, err := d.sumOf(tx, last.Add(-i), s)
+			now, was, err := svc.sumOf(tx, last.Add(-i), s)
 			if err != nil {
 				return err
 			}

@@ -18,24 +18,24 @@ var formats = map[string]string{
 // Download returns the report of a month as a file, in the words of l. It says
 // nothing of any person; to read it is enough to read the report, and the trail
 // says that it was taken out.
-func (d *Desk) Download(ctx context.Context, by casework.Actor, month casework.Month, format string, outside bool, l casework.Language) (casework.File, error) {
+func (svc *Service) Download(ctx context.Context, by casework.Actor, month casework.Month, format string, outside bool, l casework.Language) (casework.File, error) {
 	media, ok := formats[format]
 	if !ok {
 		return casework.File{}, casework.Faulty(casework.Fault{Field: "format", Words: "must be csv or xlsx"})
 	}
-	r, err := d.get(ctx, by, month, "export "+string(month)+" "+format)
+	r, err := svc.get(ctx, by, month, "export "+string(month)+" "+format)
 	if err != nil {
 		return casework.File{}, err
 	}
 	if outside {
 		r = veil(r)
 	}
-	return d.file(fmt.Sprintf("laporan-%s-%s.%s", d.cfg.Balai, month, format), media, format, sheets(r, l))
+	return svc.file(fmt.Sprintf("laporan-%s-%s.%s", svc.cfg.Balai, month, format), media, format, sheets(r, l))
 }
 
-func (d *Desk) file(name, media, format string, sheets []casework.Worksheet) (casework.File, error) {
+func (svc *Service) file(name, media, format string, sheets []casework.Worksheet) (casework.File, error) {
 	var b bytes.Buffer
-	if err := d.cfg.Spread(&b, format, sheets); err != nil {
+	if err := svc.cfg.Spread(&b, format, sheets); err != nil {
 		return casework.File{}, fmt.Errorf("write a worksheet: %w", err)
 	}
 	return casework.File{Name: name, Media: media, Content: b.Bytes()}, nil
@@ -127,7 +127,7 @@ const maxPeople = 2000
 // has its line in the trail. Cases that by may not export are left out.
 //
 // The error is that of Behind; Forbidden if by may export none of them.
-func (d *Desk) People(ctx context.Context, by casework.Actor, month casework.Month, code, format string, l casework.Language) (casework.File, error) {
+func (svc *Service) People(ctx context.Context, by casework.Actor, month casework.Month, code, format string, l casework.Language) (casework.File, error) {
 	media, ok := formats[format]
 	faults := month.Check()
 	if !ok {
@@ -142,8 +142,8 @@ func (d *Desk) People(ctx context.Context, by casework.Actor, month casework.Mon
 	}
 	sheet := casework.Worksheet{Title: h["words"][7], Columns: h["people"]}
 	what := "export list " + string(month) + " " + code
-	err := d.cfg.Change(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
-		behind, err := d.listed(tx, month, code)
+	err := svc.cfg.Change(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
+		behind, err := svc.listed(tx, month, code)
 		if err != nil {
 			return err
 		}
@@ -154,7 +154,7 @@ func (d *Desk) People(ctx context.Context, by casework.Actor, month casework.Mon
 		}
 		var refused error
 		for _, id := range behind.cases[:min(len(behind.cases), maxPeople)] {
-			row, err := d.exported(tx, by, id, l)
+			row, err := svc.exported(tx, by, id, l)
 			switch {
 			case errors.Is(err, casework.Forbidden):
 				refused = err
@@ -173,7 +173,7 @@ func (d *Desk) People(ctx context.Context, by casework.Actor, month casework.Mon
 	if err != nil {
 		return casework.File{}, err
 	}
-	return d.file(fmt.Sprintf("daftar-%s-%s.%s", d.cfg.Balai, month, format), media, format, []casework.Worksheet{sheet})
+	return svc.file(fmt.Sprintf("daftar-%s-%s.%s", svc.cfg.Balai, month, format), media, format, []casework.Worksheet{sheet})
 }
 
 func thingRows(tx casework.Tx, things []casework.Thing) (rows [][]casework.Cell, err error) {
@@ -189,23 +189,23 @@ func thingRows(tx casework.Tx, things []casework.Thing) (rows [][]casework.Cell,
 }
 
 // exported reads one row of People and writes its line.
-func (d *Desk) exported(tx casework.Tx, by casework.Actor, id casework.CaseID, l casework.Language) ([]casework.Cell, error) {
+func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.CaseID, l casework.Language) ([]casework.Cell, error) {
 	c, p, err := caseOf(tx, id)
 	if err != nil {
 		return nil, err
 	}
-	if err := d.cfg.Gate.Check(tx, by, casework.Export, &c); err != nil {
+	if err := svc.cfg.Gate.Check(tx, by, casework.Export, &c); err != nil {
 		return nil, err
 	}
 	line := by.Did(casework.Export, "list of a report")
 	line.Case, line.Person = id, p.ID
-	if err := d.cfg.Record(tx, line); err != nil {
+	if err := svc.cfg.Record(tx, line); err != nil {
 		return nil, err
 	}
 	text := casework.TextCell
 	return []casework.Cell{
 		text(c.Number), text(p.Name()), text(p.Value(casework.ClaimNIK)), text(p.Value(casework.ClaimSex)), text(p.Value(casework.ClaimBorn)),
 		text(casework.GroupName(l, casework.ByCluster, c.Cluster)), text(casework.GroupName(l, casework.ByPPKS, first(c.PPKS))), text(strconv.Itoa(int(c.Stage))),
-		text(c.Opened.In(d.cfg.Zone).Format("02-01-2006")),
+		text(c.Opened.In(svc.cfg.Zone).Format("02-01-2006")),
 	}, nil
 }

@@ -33,28 +33,28 @@ func snapshotOf(tx casework.Tx, month casework.Month) (*snapshot, error) {
 // Sign freezes the report of a month. hash is that of the figures the kepala
 // balai has seen: if they have changed since, the error is Conflict, as it is
 // for a month that is signed already or has not ended.
-func (d *Desk) Sign(ctx context.Context, by casework.Actor, month casework.Month, hash string) (casework.Report, error) {
+func (svc *Service) Sign(ctx context.Context, by casework.Actor, month casework.Month, hash string) (casework.Report, error) {
 	if err := casework.Faulty(month.Check()...); err != nil {
 		return casework.Report{}, err
 	}
 	var now sum
 	what := "sign " + string(month)
-	err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if err := d.cfg.Gate.Check(tx, by, casework.SignReport, nil); err != nil {
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if err := svc.cfg.Gate.Check(tx, by, casework.SignReport, nil); err != nil {
 			return err
 		}
-		now, _, err = d.both(tx, month)
+		now, _, err = svc.both(tx, month)
 		return err
 	})
 	if err != nil {
-		return casework.Report{}, d.cfg.Deny(ctx, by.Did(casework.SignReport, what), err)
+		return casework.Report{}, svc.cfg.Deny(ctx, by.Did(casework.SignReport, what), err)
 	}
 	if !now.report.Over {
 		return casework.Report{}, casework.Conflict.Because("the month %s has not ended yet; it can be signed from its last midnight on", month)
 	}
 	s := snapshot{Report: now.report, lists: now.lists, Movers: now.movers}
-	s.Signature = casework.ReportSignature{By: by.User, Name: by.Name, At: d.now(), Hash: now.report.Hash}
-	err = d.cfg.Change(ctx, by, casework.SignReport, what, func(tx casework.Tx) error {
+	s.Signature = casework.ReportSignature{By: by.User, Name: by.Name, At: svc.now(), Hash: now.report.Hash}
+	err = svc.cfg.Change(ctx, by, casework.SignReport, what, func(tx casework.Tx) error {
 		if was, err := snapshotOf(tx, month); err != nil {
 			return err
 		} else if was != nil {
@@ -68,7 +68,7 @@ func (d *Desk) Sign(ctx context.Context, by casework.Actor, month casework.Month
 		if err := tx.Put(casework.Reports, casework.NodeOwner, string(month), s); err != nil {
 			return fmt.Errorf("keep a signed report: %w", err)
 		}
-		return d.tellAuditors(tx, by, month)
+		return svc.tellAuditors(tx, by, month)
 	})
 	if err != nil {
 		return casework.Report{}, err
@@ -77,8 +77,8 @@ func (d *Desk) Sign(ctx context.Context, by casework.Actor, month casework.Month
 }
 
 // tellAuditors says that the figures of a month are final and can be examined.
-func (d *Desk) tellAuditors(tx casework.Tx, by casework.Actor, month casework.Month) error {
-	if d.cfg.Tell == nil {
+func (svc *Service) tellAuditors(tx casework.Tx, by casework.Actor, month casework.Month) error {
+	if svc.cfg.Tell == nil {
 		return nil
 	}
 	users, err := casework.RowsOf[casework.User](tx, casework.Users, casework.NodeOwner)
@@ -91,7 +91,7 @@ func (d *Desk) tellAuditors(tx casework.Tx, by casework.Actor, month casework.Mo
 			auditors = append(auditors, u.ID)
 		}
 	}
-	return d.cfg.Tell(tx, casework.Notice{Kind: casework.NoticeReport, About: string(month), By: by.Name}, auditors...)
+	return svc.cfg.Tell(tx, casework.Notice{Kind: casework.NoticeReport, About: string(month), By: by.Name}, auditors...)
 }
 
 // corrections compares what is counted now with what was signed.

@@ -10,7 +10,7 @@ import (
 	"serasi/node/casework"
 )
 
-func (d *Desk) today() casework.Day { return casework.DayOf(d.now().In(d.cfg.Zone)) }
+func (svc *Service) today() casework.Day { return casework.DayOf(svc.now().In(svc.cfg.Zone)) }
 
 // rowOf reads a row of one of the registers. The error is NotFound if there is none.
 func rowOf[T any](tx casework.Tx, t casework.Table, id string) (v T, err error) {
@@ -50,15 +50,15 @@ func nextID(tx casework.Tx, t casework.Table, prefix string) (string, error) {
 // have left come only if they are asked for.
 //
 // The error is Forbidden.
-func (d *Desk) Staff(ctx context.Context, by casework.Actor, gone bool) (out []casework.Staff, err error) {
-	err = d.cfg.Look(ctx, by, casework.ReadReport, "staff", func(tx casework.Tx) (err error) {
+func (svc *Service) Staff(ctx context.Context, by casework.Actor, gone bool) (out []casework.Staff, err error) {
+	err = svc.cfg.Look(ctx, by, casework.ReadReport, "staff", func(tx casework.Tx) (err error) {
 		out, err = own[casework.Staff](tx, casework.StaffRows)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	today := d.today()
+	today := svc.today()
 	out = slices.DeleteFunc(out, func(s casework.Staff) bool { return !gone && s.Until != "" && s.Until < today })
 	slices.SortFunc(out, func(a, b casework.Staff) int {
 		return cmp.Or(cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)), cmp.Compare(a.ID, b.ID))
@@ -67,8 +67,8 @@ func (d *Desk) Staff(ctx context.Context, by casework.Actor, gone bool) (out []c
 }
 
 // OneOfStaff returns one row of the register of staff.
-func (d *Desk) OneOfStaff(ctx context.Context, by casework.Actor, id string) (s casework.Staff, err error) {
-	err = d.cfg.Look(ctx, by, casework.ReadReport, "staff", func(tx casework.Tx) (err error) {
+func (svc *Service) OneOfStaff(ctx context.Context, by casework.Actor, id string) (s casework.Staff, err error) {
+	err = svc.cfg.Look(ctx, by, casework.ReadReport, "staff", func(tx casework.Tx) (err error) {
 		s, err = rowOf[casework.Staff](tx, casework.StaffRows, id)
 		return err
 	})
@@ -76,16 +76,16 @@ func (d *Desk) OneOfStaff(ctx context.Context, by casework.Actor, id string) (s 
 }
 
 // AddStaff enters somebody who works at the balai.
-func (d *Desk) AddStaff(ctx context.Context, by casework.Actor, in casework.NewStaff) (s casework.Staff, err error) {
+func (svc *Service) AddStaff(ctx context.Context, by casework.Actor, in casework.NewStaff) (s casework.Staff, err error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return s, err
 	}
-	err = d.cfg.Change(ctx, by, casework.WriteReport, "staff", func(tx casework.Tx) error {
+	err = svc.cfg.Change(ctx, by, casework.WriteReport, "staff", func(tx casework.Tx) error {
 		id, err := nextID(tx, casework.StaffRows, "P")
 		if err != nil {
 			return err
 		}
-		s = casework.Staff{ID: id, NewStaff: in, Version: 1, Changed: d.now()}
+		s = casework.Staff{ID: id, NewStaff: in, Version: 1, Changed: svc.now()}
 		return keep(tx, casework.StaffRows, id, s)
 	})
 	return s, err
@@ -95,16 +95,16 @@ func (d *Desk) AddStaff(ctx context.Context, by casework.Actor, in casework.NewS
 // day; the row stays, because months before count it.
 //
 // The error is Conflict with both versions if the edit was stale.
-func (d *Desk) ChangeStaff(ctx context.Context, by casework.Actor, id string, version uint64, in casework.NewStaff) (s casework.Staff, err error) {
+func (svc *Service) ChangeStaff(ctx context.Context, by casework.Actor, id string, version uint64, in casework.NewStaff) (s casework.Staff, err error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return s, err
 	}
-	err = d.cfg.Change(ctx, by, casework.WriteReport, "staff", func(tx casework.Tx) error {
+	err = svc.cfg.Change(ctx, by, casework.WriteReport, "staff", func(tx casework.Tx) error {
 		was, err := rowOf[casework.Staff](tx, casework.StaffRows, id)
 		if err != nil {
 			return err
 		}
-		s = casework.Staff{ID: id, NewStaff: in, Version: was.Version + 1, Changed: d.now()}
+		s = casework.Staff{ID: id, NewStaff: in, Version: was.Version + 1, Changed: svc.now()}
 		if was.Version != version {
 			return casework.Stale(was, s)
 		}

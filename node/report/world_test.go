@@ -51,7 +51,7 @@ type world struct {
 	testing.TB
 	db    *store.DB
 	cases *caseload.Cases
-	desk  *report.Desk
+	desk  *report.Service
 	now   time.Time
 	zone  *time.Location
 	ids   int

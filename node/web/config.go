@@ -35,7 +35,7 @@ type Config struct {
 	People   *access.Privacy
 	Privacy  *access.Privacy
 
-	Letters *letter.Desk // nil: there are no pages of letters
+	Letters *letter.Service // nil: there are no pages of letters
 
 	Console Console // nil: there are no pages about the node and the network
 
@@ -43,8 +43,8 @@ type Config struct {
 
 	Once *once.Book // remembers the forms that were sent
 
-	Reports *report.Desk   // nil: there are no pages of reports
-	Imports *exchange.Desk // nil: there are no pages of imports and archives
+	Reports *report.Service   // nil: there are no pages of reports
+	Imports *exchange.Service // nil: there are no pages of imports and archives
 
 	// Allowed reports whether somebody may ever do something, so that a page
 	// need not show what would be refused. The use cases decide.

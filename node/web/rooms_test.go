@@ -51,8 +51,8 @@ type rooms struct {
 	load      *caseload.Cases
 	waits     *waits.Index
 	people    *access.Privacy
-	letters   *letter.Desk
-	reports   *report.Desk
+	letters   *letter.Service
+	reports   *report.Service
 	directory *directory.Directory
 	partners  *partner.Register
 }

@@ -17,9 +17,9 @@ import (
 // another balai only after ledger.Lease, which is a day more.
 const Lease = ledger.Lease - 24*time.Hour
 
-// A Desk moves cases between this balai and others. All methods may be called
+// A Service moves cases between this balai and others. All methods may be called
 // at once; Run is called once.
-type Desk struct {
+type Service struct {
 	cfg    Config
 	outbox *sender
 
@@ -48,11 +48,11 @@ type progress struct{ got, of int64 }
 // Open returns the desk of this node. It starts nothing: see Run. Rows that
 // waited when the backup was made from which this node was restored do not go
 // out again by themselves: they are Undecided from here on.
-func Open(cfg Config) (*Desk, error) {
+func Open(cfg Config) (*Service, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err
 	}
-	d := &Desk{
+	d := &Service{
 		cfg: cfg.withDefaults(), opened: time.Now(), arrivals: make(chan struct{}, 1), house: make(chan struct{}, 1),
 		sealing: map[string]bool{}, wanted: map[casework.HandoffID]chase{}, fetched: map[casework.HandoffID]progress{},
 	}
@@ -65,19 +65,19 @@ func Open(cfg Config) (*Desk, error) {
 }
 
 // now is the time that goes into rows: in UTC, without a monotonic reading.
-func (d *Desk) now() time.Time { return d.cfg.Clock().UTC().Round(0) }
+func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }
 
 // Run pulls, sends, fetches and keeps house until ctx ends, and returns when all
 // of it has stopped.
-func (d *Desk) Run(ctx context.Context) {
-	bell, cancel := d.cfg.Ledger.Subscribe()
+func (svc *Service) Run(ctx context.Context) {
+	bell, cancel := svc.cfg.Ledger.Subscribe()
 	defer cancel()
 	rung := make(chan struct{}, 1) // for the sender, which also wakes on the ledger
 	var all sync.WaitGroup
-	all.Go(func() { d.pullLoop(ctx, bell, rung) })
-	all.Go(func() { d.outbox.loop(ctx, rung) })
-	all.Go(func() { d.fetchLoop(ctx) })
-	all.Go(func() { d.houseLoop(ctx) })
+	all.Go(func() { svc.pullLoop(ctx, bell, rung) })
+	all.Go(func() { svc.outbox.loop(ctx, rung) })
+	all.Go(func() { svc.fetchLoop(ctx) })
+	all.Go(func() { svc.houseLoop(ctx) })
 	all.Wait()
 }
 
@@ -104,18 +104,18 @@ func pause(ctx context.Context, bell <-chan struct{}, atMost time.Duration) bool
 }
 
 // pullLoop follows the ledger. It looks once before it waits.
-func (d *Desk) pullLoop(ctx context.Context, bell <-chan struct{}, rung chan struct{}) {
+func (svc *Service) pullLoop(ctx context.Context, bell <-chan struct{}, rung chan struct{}) {
 	var said string
 	for {
-		err := d.Pull(ctx)
+		err := svc.Pull(ctx)
 		if err != nil && ctx.Err() == nil && err.Error() != said {
 			said = err.Error()
-			d.cfg.Log.Error("the inbox is behind the ledger", "err", err)
+			svc.cfg.Log.Error("the inbox is behind the ledger", "err", err)
 		}
 		if err == nil {
 			said = ""
 		}
-		if !pause(ctx, bell, d.cfg.Poll) {
+		if !pause(ctx, bell, svc.cfg.Poll) {
 			return
 		}
 		ring(rung)
@@ -123,12 +123,12 @@ func (d *Desk) pullLoop(ctx context.Context, bell <-chan struct{}, rung chan str
 }
 
 // houseLoop does what needs no hurry.
-func (d *Desk) houseLoop(ctx context.Context) {
+func (svc *Service) houseLoop(ctx context.Context) {
 	for {
-		if err := d.KeepHouse(ctx); err != nil && ctx.Err() == nil {
-			d.cfg.Log.Warn("housekeeping of handoffs", "err", err)
+		if err := svc.KeepHouse(ctx); err != nil && ctx.Err() == nil {
+			svc.cfg.Log.Warn("housekeeping of handoffs", "err", err)
 		}
-		if !pause(ctx, d.house, d.cfg.KeepHouse) {
+		if !pause(ctx, svc.house, svc.cfg.KeepHouse) {
 			return
 		}
 	}
@@ -137,16 +137,16 @@ func (d *Desk) houseLoop(ctx context.Context) {
 // KeepHouse rotates the sealing key, anchors the audit trail, drops what has had
 // its time and destroys old keys, each if it is due. Run calls it; a test or an
 // operator may.
-func (d *Desk) KeepHouse(ctx context.Context) error {
-	if d.diverged.Load() || d.restored.Load() {
+func (svc *Service) KeepHouse(ctx context.Context) error {
+	if svc.diverged.Load() || svc.restored.Load() {
 		return nil
 	}
-	return errors.Join(d.rotateIfOld(ctx), d.anchorIfDue(ctx), d.tidy(ctx), d.destroyOldKeys(ctx))
+	return errors.Join(svc.rotateIfOld(ctx), svc.anchorIfDue(ctx), svc.tidy(ctx), svc.destroyOldKeys(ctx))
 }
 
 // member returns what the ledger knows of a balai.
-func (d *Desk) member(code casework.BalaiCode) (m ledger.Member, ok bool, err error) {
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+func (svc *Service) member(code casework.BalaiCode) (m ledger.Member, ok bool, err error) {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		m, ok = v.Member(ledger.NodeID(code))
 		return nil
 	})
@@ -157,9 +157,9 @@ func (d *Desk) member(code casework.BalaiCode) (m ledger.Member, ok bool, err er
 }
 
 // behind reports whether the ledger has events that were not pulled.
-func (d *Desk) behind() (bool, error) {
+func (svc *Service) behind() (bool, error) {
 	var at cursor
-	err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		at, err = loadCursor(tx)
 		return err
 	})
@@ -167,7 +167,7 @@ func (d *Desk) behind() (bool, error) {
 		return false, err
 	}
 	var head uint64
-	err = d.cfg.Ledger.View(func(v ledger.View) error {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		head, _, _ = v.Head()
 		return nil
 	})
@@ -175,11 +175,11 @@ func (d *Desk) behind() (bool, error) {
 }
 
 // writable refuses new handoffs while the ledger here cannot be trusted.
-func (d *Desk) writable() error {
-	if d.diverged.Load() {
+func (svc *Service) writable() error {
+	if svc.diverged.Load() {
 		return casework.Unavailable.Because("the ledger of this node contradicts what it showed before; no handoff is possible until that is resolved")
 	}
-	if d.restored.Load() {
+	if svc.restored.Load() {
 		return casework.Unavailable.Because("this node was restored and is still catching up with the ledger")
 	}
 	return nil
@@ -200,34 +200,36 @@ func (x auditEntry) line() casework.Line {
 	return line
 }
 
-func (d *Desk) guard() casework.Guard {
-	return casework.Guard{Store: d.cfg.Store, Gate: d.cfg.Gate, Trail: d.cfg.Trail}
+func (svc *Service) guard() casework.Guard {
+	return casework.Guard{Store: svc.cfg.Store, Gate: svc.cfg.Gate, Trail: svc.cfg.Trail}
 }
 
-func (d *Desk) record(tx casework.Tx, x auditEntry) error { return d.guard().Record(tx, x.line()) }
+func (svc *Service) record(tx casework.Tx, x auditEntry) error {
+	return svc.guard().Record(tx, x.line())
+}
 
-func (d *Desk) denied(ctx context.Context, x auditEntry, err error) error {
-	return d.guard().Deny(ctx, x.line(), err)
+func (svc *Service) denied(ctx context.Context, x auditEntry, err error) error {
+	return svc.guard().Deny(ctx, x.line(), err)
 }
 
 // check asks the gate about a case.
-func (d *Desk) check(tx casework.Tx, by casework.Actor, act casework.Action, on casework.CaseID) error {
+func (svc *Service) check(tx casework.Tx, by casework.Actor, act casework.Action, on casework.CaseID) error {
 	c, err := casework.CaseOf(tx, on)
 	if err != nil {
 		return err
 	}
-	return d.cfg.Gate.Check(tx, by, act, &c)
+	return svc.cfg.Gate.Check(tx, by, act, &c)
 }
 
 // may asks the gate about the case of a handoff. If it is not here, the secrecy
 // groups that came with the offer speak for it.
-func (d *Desk) may(tx casework.Tx, by casework.Actor, act casework.Action, r record) error {
+func (svc *Service) may(tx casework.Tx, by casework.Actor, act casework.Action, r record) error {
 	if r.Case != "" {
-		return d.check(tx, by, act, r.Case)
+		return svc.check(tx, by, act, r.Case)
 	}
 	c, err := casework.Unseen(tx, r.ID)
 	if err != nil {
 		return err
 	}
-	return d.cfg.Gate.Check(tx, by, act, c)
+	return svc.cfg.Gate.Check(tx, by, act, c)
 }
