@@ -11,22 +11,6 @@ import (
 	"serasi/node/casework"
 )
 
-// statuses says which HTTP status each kind of error becomes. Waiting is not a success: the node has not done
-// what the caller asked, because an earlier act is still on its way.
-var statuses = map[casework.Kind]int{
-	casework.Invalid:     http.StatusUnprocessableEntity,
-	casework.Unknown:     http.StatusUnauthorized,
-	casework.Forbidden:   http.StatusForbidden,
-	casework.NotFound:    http.StatusNotFound,
-	casework.Conflict:    http.StatusConflict,
-	casework.Frozen:      http.StatusLocked,
-	casework.Waiting:     http.StatusConflict,
-	casework.TooMany:     http.StatusTooManyRequests,
-	casework.Unavailable: http.StatusServiceUnavailable,
-	casework.Unsupported: http.StatusNotImplemented,
-	casework.Internal:    http.StatusInternalServerError,
-}
-
 // titles are the short names of the kinds. They do not change from one
 // occurrence to the next (RFC 9457, 3.1.3).
 var titles = map[casework.Kind]string{
@@ -147,7 +131,7 @@ func (a *API) problem(err error, place string) *Problem {
 	p := &Problem{
 		Type:   "urn:serasi:problem:" + strings.ReplaceAll(string(kind), " ", "-"),
 		Title:  titles[kind],
-		Status: statuses[kind],
+		Status: kind.HTTPStatus(),
 		Detail: words,
 	}
 	for _, f := range casework.Faults(err) {

@@ -11,8 +11,7 @@ import (
 // errors.Is(err, Conflict) asks for it, however deep it is wrapped.
 type Kind string
 
-// The kinds. Each becomes one HTTP status, one gRPC code and one exit code, in
-// one table a door.
+// The kinds. Each becomes one HTTP status, one gRPC code and one exit code.
 const (
 	Invalid     Kind = "invalid"     // mend the input; Faults names the fields
 	Unknown     Kind = "unknown"     // who is asking: sign in again
@@ -28,6 +27,15 @@ const (
 )
 
 func (k Kind) Error() string { return string(k) }
+
+// HTTPStatus is the status that REST and the pages answer k with, or 0 if k is no kind.
+// Waiting is not a success: an earlier act is still on its way, and this one was not done.
+func (k Kind) HTTPStatus() int { return httpStatuses[k] }
+
+var httpStatuses = map[Kind]int{
+	Unknown: 401, Forbidden: 403, NotFound: 404, Conflict: 409, Waiting: 409, Invalid: 422, Frozen: 423, TooMany: 429,
+	Internal: 500, Unsupported: 501, Unavailable: 503,
+}
 
 // Because makes an error of kind k with words for the person at the screen.
 // The words never name a client and never repeat what was typed into a field.

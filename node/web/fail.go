@@ -9,14 +9,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-// statuses is the one place where kinds become statuses of pages.
-var statuses = map[casework.Kind]int{
-	casework.Invalid: http.StatusUnprocessableEntity, casework.Unknown: http.StatusUnauthorized, casework.Forbidden: http.StatusForbidden,
-	casework.NotFound: http.StatusNotFound, casework.Conflict: http.StatusConflict, casework.Frozen: http.StatusLocked,
-	casework.Waiting: http.StatusConflict, casework.TooMany: http.StatusTooManyRequests, casework.Unavailable: http.StatusServiceUnavailable,
-	casework.Unsupported: http.StatusNotImplemented, casework.Internal: http.StatusInternalServerError,
-}
-
 // fail shows an error once, as a page of its kind: what, why, and what to do.
 func (v *visit) fail(err error) {
 	switch {
@@ -38,7 +30,7 @@ func (v *visit) fail(err error) {
 	if errors.Is(err, v.ctx.Err()) && v.ctx.Err() != nil {
 		kind = casework.Unavailable
 	}
-	status := statuses[kind]
+	status := kind.HTTPStatus()
 	if status == 0 {
 		kind, status = casework.Internal, http.StatusInternalServerError
 	}
