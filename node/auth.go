@@ -37,34 +37,34 @@ func (a auth) Users(_ context.Context, by casework.Actor) (users []casework.User
 	return a.Accounts.List(by)
 }
 
-func (a auth) CreateUser(ctx context.Context, by casework.Actor, in casework.NewUser) (casework.User, error) {
+func (a auth) CreateUser(ctx context.Context, by casework.Actor, in access.NewUser) (casework.User, error) {
 	return a.Accounts.Create(ctx, by, in)
 }
 
 func (a auth) ChangeUser(
-	ctx context.Context, by casework.Actor, id casework.UserID, version uint64, p casework.UserPatch,
+	ctx context.Context, by casework.Actor, id casework.UserID, version uint64, p access.UserPatch,
 ) (casework.User, error) {
 	return a.Accounts.Change(ctx, by, id, version, p)
 }
 
-func (a auth) Issue(ctx context.Context, who casework.SignIn, in casework.NewToken) (string, casework.Token, error) {
+func (a auth) Issue(ctx context.Context, who access.SignIn, in access.NewToken) (string, access.Token, error) {
 	actor, err := a.signIn(ctx, who)
 	if err != nil {
-		return "", casework.Token{}, err
+		return "", access.Token{}, err
 	}
 	return a.Accounts.CreateToken(ctx, actor, in)
 }
 
-func (a auth) StartSecondFactor(ctx context.Context, who casework.SignIn) (casework.SecondFactor, error) {
+func (a auth) StartSecondFactor(ctx context.Context, who access.SignIn) (access.SecondFactor, error) {
 	actor, err := a.signIn(ctx, who)
 	if err != nil {
-		return casework.SecondFactor{}, err
+		return access.SecondFactor{}, err
 	}
 	return a.Accounts.StartSecondFactor(ctx, actor)
 }
 
 func (a auth) ConfirmSecondFactor(
-	ctx context.Context, who casework.SignIn, first string, want casework.NewToken,
+	ctx context.Context, who access.SignIn, first string, want access.NewToken,
 ) (recovery []string, in api.SignedIn, err error) {
 	actor, err := a.signIn(ctx, who)
 	if err != nil {
@@ -77,7 +77,7 @@ func (a auth) ConfirmSecondFactor(
 }
 
 // signIn lets somebody in for one call.
-func (a auth) signIn(ctx context.Context, who casework.SignIn) (casework.Actor, error) {
+func (a auth) signIn(ctx context.Context, who access.SignIn) (casework.Actor, error) {
 	by, err := a.Accounts.SignIn(ctx, access.Credentials{
 		Login:    who.Login,
 		Password: who.Password,
@@ -89,20 +89,20 @@ func (a auth) signIn(ctx context.Context, who casework.SignIn) (casework.Actor, 
 	return by, err
 }
 
-func (a auth) FirstLink(ctx context.Context, token string) (casework.AccountLink, error) {
+func (a auth) FirstLink(ctx context.Context, token string) (access.AccountLink, error) {
 	if !a.folder.IsToken(token) { // whoever may read the folder may make the first account
-		return casework.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")
+		return access.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")
 	}
 	return a.people.addressed(a.Accounts.FirstLink(ctx))
 }
 
-func (a auth) LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (casework.AccountLink, error) {
+func (a auth) LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (access.AccountLink, error) {
 	return a.people.addressed(a.Accounts.LinkFor(ctx, by, id))
 }
 
 func (a auth) ClaimLink(
-	ctx context.Context, in casework.LinkClaim, want casework.NewToken,
-) (casework.Admitted, api.SignedIn, error) {
+	ctx context.Context, in access.LinkClaim, want access.NewToken,
+) (access.Admitted, api.SignedIn, error) {
 	by, out, err := a.Accounts.ClaimLink(ctx, in)
 	if err != nil {
 		return out, api.SignedIn{}, err
@@ -112,7 +112,7 @@ func (a auth) ClaimLink(
 
 // issueAfterSetup gives a token to a user who has just set up an account or a second
 // factor. It must not fail the call, whose answer shows the recovery codes only once.
-func (a auth) issueAfterSetup(ctx context.Context, by casework.Actor, want casework.NewToken) (in api.SignedIn) {
+func (a auth) issueAfterSetup(ctx context.Context, by casework.Actor, want access.NewToken) (in api.SignedIn) {
 	bearer, token, err := a.Accounts.CreateToken(ctx, by, want)
 	if err != nil {
 		a.folder.Log.Warn("somebody who set up a second factor has to sign in again", "user", by.User, "err", err)
@@ -127,7 +127,7 @@ type countedSessions struct {
 	meter *health.Meter
 }
 
-func (c countedSessions) SignIn(ctx context.Context, in casework.SignIn) (string, casework.Session, error) {
+func (c countedSessions) SignIn(ctx context.Context, in access.SignIn) (string, access.Session, error) {
 	cookie, s, err := c.Sessions.SignIn(ctx, in)
 	countSignIn(c.meter, err)
 	return cookie, s, err

@@ -15,8 +15,10 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/health"
 	"serasi/node/member"
 	"serasi/node/store"
 	"serasi/replication/ledger"
@@ -67,7 +69,7 @@ func (k *backupKeeper) run(ctx context.Context) {
 }
 
 // Backups lists what the node keeps, and when it last made and tested a backup.
-func (k *backupKeeper) Backups(ctx context.Context, by casework.Actor) (b casework.Backups, err error) {
+func (k *backupKeeper) Backups(ctx context.Context, by casework.Actor) (b health.Backups, err error) {
 	if err := k.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return b, err
 	}
@@ -76,10 +78,10 @@ func (k *backupKeeper) Backups(ctx context.Context, by casework.Actor) (b casewo
 	if err != nil {
 		return b, err
 	}
-	b.Keyed, b.Kept = to != "", []casework.BackupOnDisk{}
+	b.Keyed, b.Kept = to != "", []health.BackupOnDisk{}
 	kept, err := Backups(k.folder.Config.Dir)
 	for _, file := range kept {
-		b.Kept = append(b.Kept, casework.BackupOnDisk{
+		b.Kept = append(b.Kept, health.BackupOnDisk{
 			Name:  filepath.Base(file.File),
 			Made:  file.Made,
 			Bytes: file.Bytes,
@@ -88,7 +90,7 @@ func (k *backupKeeper) Backups(ctx context.Context, by casework.Actor) (b casewo
 	if r, ever, also := k.handoffs.LastReconciled(); also != nil {
 		err = errors.Join(err, also)
 	} else if ever {
-		b.Return = &casework.Return{At: r.At, Cases: r.Cases, Missing: len(r.Missing), Astray: len(r.Astray)}
+		b.Return = &health.Return{At: r.At, Cases: r.Cases, Missing: len(r.Missing), Astray: len(r.Astray)}
 	}
 	return b, err
 }
@@ -145,7 +147,7 @@ func (k *backupKeeper) Backup(ctx context.Context, by casework.Actor, recipient 
 			default:
 			}
 		})
-		return tx.Put(casework.Settings, casework.NodeOwner, backedUpID, k.folder.Clock().UTC())
+		return tx.Put(table.Settings, casework.NodeOwner, backedUpID, k.folder.Clock().UTC())
 	})
 }
 
@@ -156,10 +158,10 @@ func (k *backupKeeper) chooseKey(ctx context.Context, by casework.Actor, recipie
 	}
 	line := by.Did("set backup key", "")
 	line.Why = KeyFingerprint(recipient)
-	ask := casework.Second{Act: casework.SecondKey, About: line.Why}
+	ask := access.Second{Act: access.SecondKey, About: line.Why}
 	return k.accounts.ByTwo(ctx, by, ask, func(tx casework.Tx) error {
 		// The backup itself has to know: a restored node goes on making them.
-		if err := tx.Put(casework.Settings, casework.NodeOwner, recipientID, recipient); err != nil {
+		if err := tx.Put(table.Settings, casework.NodeOwner, recipientID, recipient); err != nil {
 			return err
 		}
 		return k.folder.Trail().Record(tx, line)
@@ -177,7 +179,7 @@ func (k *backupKeeper) askAboutKey(ctx context.Context) error {
 	if err != nil || asked {
 		return err
 	}
-	return k.accounts.AskSecond(ctx, casework.Second{Act: casework.SecondKeyInUse, About: KeyFingerprint(to)})
+	return k.accounts.AskSecond(ctx, access.Second{Act: access.SecondKeyInUse, About: KeyFingerprint(to)})
 }
 
 // recipient returns the public half of the recovery key, or "" if none is set.
@@ -260,9 +262,9 @@ func (k *backupKeeper) backUp(ctx context.Context, recipient string, line casewo
 	}
 	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
 		now := k.folder.Clock().UTC()
-		err := tx.Put(casework.Settings, casework.NodeOwner, backedUpID, now)
+		err := tx.Put(table.Settings, casework.NodeOwner, backedUpID, now)
 		if key != "" {
-			err = errors.Join(err, tx.Put(casework.Settings, casework.NodeOwner, provenID, now))
+			err = errors.Join(err, tx.Put(table.Settings, casework.NodeOwner, provenID, now))
 		}
 		return errors.Join(err, k.folder.Trail().Record(tx, line))
 	})

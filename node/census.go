@@ -6,6 +6,8 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
 	"serasi/node/health"
 	"serasi/node/member"
 	"serasi/replication/ledger"
@@ -63,7 +65,7 @@ func (m *monitor) countLedger(now time.Time) counted {
 
 func (m *monitor) recount(conn *member.Connection, now time.Time) counted {
 	c := counted{stuck: map[string]int{}, open: map[health.HandoffPart]int{}}
-	calendar := casework.DefaultCalendar()
+	calendar := care.DefaultCalendar()
 	_ = m.folder.DB.View(func(tx casework.Tx) error {
 		own, err := caseload.CalendarOf(tx)
 		if err == nil {
@@ -99,14 +101,14 @@ func (m *monitor) recount(conn *member.Connection, now time.Time) counted {
 }
 
 func (c *counted) handoff(h ledger.Handoff, self ledger.NodeID, now time.Time, late func(time.Time) bool) {
-	var box casework.Box
+	var box referral.Box
 	switch {
 	case h.Stage.Ended():
 		return
 	case h.To == self:
-		box = casework.In
+		box = referral.In
 	case h.From == self:
-		box = casework.Out
+		box = referral.Out
 	default:
 		return
 	}
@@ -114,7 +116,7 @@ func (c *counted) handoff(h ledger.Handoff, self ledger.NodeID, now time.Time, l
 	if h.Deadline != 0 && now.After(h.Deadline.Time()) {
 		c.stuck[h.Stage.String()]++
 	}
-	if box == casework.In && h.Stage == ledger.Offered && late(h.Offered.Time()) {
+	if box == referral.In && h.Stage == ledger.Offered && late(h.Offered.Time()) {
 		c.overdue++
 	}
 }

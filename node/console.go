@@ -10,6 +10,7 @@ import (
 	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/health"
 	"serasi/node/member"
 	"serasi/node/membership"
 )
@@ -22,9 +23,9 @@ type console struct {
 	member *member.Member
 }
 
-func (c console) Checkup(ctx context.Context, by casework.Actor) (casework.Checkup, error) {
+func (c console) Checkup(ctx context.Context, by casework.Actor) (health.Checkup, error) {
 	if err := c.folder.Allow(ctx, by, casework.ManageNode); err != nil {
-		return casework.Checkup{}, err
+		return health.Checkup{}, err
 	}
 	return c.monitor.Checkup(ctx), nil
 }

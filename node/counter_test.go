@@ -8,8 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/waits"
 )
 
 // told is what the door says to somebody, also if it says no.
@@ -37,10 +39,10 @@ func (r *rawText) UnmarshalJSON(b []byte) error {
 // noticed returns the notices on somebody's page of the day about a case.
 func noticed(b *nodetest.Balai, role, number string) (kinds []string) {
 	for cursor := ""; ; {
-		var page casework.Errands
+		var page waits.Errands
 		b.Must(role, http.MethodGet, "/errands?limit=200&cursor="+cursor, nil, &page)
 		for _, e := range page.Items {
-			if e.Number == number && strings.HasPrefix(e.Kind, casework.ToKnow) {
+			if e.Number == number && strings.HasPrefix(e.Kind, waits.ToKnow) {
 				kinds = append(kinds, e.Kind)
 			}
 		}
@@ -75,10 +77,10 @@ func TestTheCounterKnowsOfNoSecretPerson(t *testing.T) {
 	name, other := surname()+" "+surname(), surname()+" "+surname()
 	secret := srk.Open(name, map[string]any{"secrecy": []string{"HIV"}, "claims": append(called(name), map[string]string{"kind": "nik", "value": nik, "standing": "stated"})})
 	id := string(secret.ID)
-	asked := func() (n []casework.Notice) {
-		var page struct{ Items []casework.Notice }
+	asked := func() (n []access.Notice) {
+		var page struct{ Items []access.Notice }
 		srk.Must("worker", http.MethodGet, "/notices", nil, &page)
-		return slices.DeleteFunc(page.Items, func(n casework.Notice) bool { return n.Case != secret.ID || n.Kind != casework.NoticeAsked })
+		return slices.DeleteFunc(page.Items, func(n access.Notice) bool { return n.Case != secret.ID || n.Kind != access.NoticeAsked })
 	}
 	forget := func() {
 		for _, n := range asked() {
@@ -118,7 +120,7 @@ func TestTheCounterKnowsOfNoSecretPerson(t *testing.T) {
 	if n := asked(); len(n) != 1 || n[0].About != string(opened.Case.ID) {
 		t.Errorf("after the registration the worker has the notices %+v", n)
 	}
-	if kinds := noticed(srk, "worker", secret.Number); !slices.Contains(kinds, casework.ToKnow+casework.NoticeAsked) {
+	if kinds := noticed(srk, "worker", secret.Number); !slices.Contains(kinds, waits.ToKnow+access.NoticeAsked) {
 		t.Errorf("on the page of the worker is %v", kinds)
 	}
 	if trail := told(t, srk, "desk", "GET", "/audit?limit=100", nil); strings.Contains(trail, id) {
@@ -151,7 +153,7 @@ func TestTheCounterKnowsWhoIsWho(t *testing.T) {
 	if card.Lead != c.Lead {
 		t.Errorf("told was %s, who has the case is %s", card.Lead, c.Lead)
 	}
-	if kinds := noticed(srk, "worker", c.Number); !slices.Contains(kinds, casework.ToKnow+casework.NoticeHere) {
+	if kinds := noticed(srk, "worker", c.Number); !slices.Contains(kinds, waits.ToKnow+access.NoticeHere) {
 		t.Errorf("on the page of the worker is %v", kinds)
 	}
 	srk.Close(c)

@@ -15,6 +15,7 @@ import (
 
 	"serasi/node"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
 )
@@ -305,7 +306,7 @@ func (s *shift) advance(j *job) bool {
 	return false
 }
 
-func (s *shift) try(b *nodetest.Balai, h casework.Handoff, act string, in map[string]any) {
+func (s *shift) try(b *nodetest.Balai, h referral.Handoff, act string, in map[string]any) {
 	s.t.Helper()
 	if slices.Contains(h.Actions, act) {
 		s.tolerate(b.TryAct(h.ID, act, in))
@@ -324,7 +325,7 @@ func (s *shift) tolerate(err error) {
 // nobody was told.
 func (s *shift) offered(id casework.CaseID) casework.HandoffID {
 	for cursor := ""; ; {
-		var page casework.Page[casework.Handoff]
+		var page casework.Page[referral.Handoff]
 		if s.sender.Do("head", http.MethodGet, "/handoffs?box=out&limit=100&cursor="+cursor, nil, &page) != nil {
 			return ""
 		}

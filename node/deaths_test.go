@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/api"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -30,7 +31,7 @@ type move struct {
 
 // push does at the destination what comes next, if it can be done now. Whether
 // an act was taken shows at the next look, so that its error says nothing.
-func (m move) push(h casework.Handoff) (received bool) {
+func (m move) push(h referral.Handoff) (received bool) {
 	switch {
 	case h.Stage == "received":
 		return true
@@ -50,7 +51,7 @@ func (m move) look() (received bool) { return m.push(m.to.Handoff(m.id)) }
 // all moves to one balai at once, because every look is a line of its audit
 // trail.
 func pushAll(all []move) (received int) {
-	at := map[*nodetest.Balai]map[casework.HandoffID]casework.Handoff{}
+	at := map[*nodetest.Balai]map[casework.HandoffID]referral.Handoff{}
 	for _, m := range all {
 		if at[m.to] == nil {
 			at[m.to] = m.to.Inbox()

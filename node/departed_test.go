@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
@@ -23,9 +24,9 @@ func TestWhoAnswersAndFollowsUp(t *testing.T) {
 	staff := func(b *nodetest.Balai, id casework.CaseID, h casework.HandoffID) (*bench, []*person) {
 		w := &bench{t: t, b: b, truth: truthOf(t), fill: strings.NewReplacer("{c}", string(id), "{h}", string(h))}
 		return w, []*person{
-			w.enter("worker", casework.Worker, casework.Assigned), w.enter("supervisor", casework.Supervisor, casework.SameUnit),
-			w.enter("desk", casework.FrontDesk, casework.SameBalai), w.enter("dpo", casework.DPO, casework.SameBalai),
-			w.enter("admin", casework.AdminIT, casework.SameBalai), w.enter("head", casework.Head, casework.SameBalai),
+			w.enter("worker", casework.Worker, access.Assigned), w.enter("supervisor", casework.Supervisor, access.SameUnit),
+			w.enter("desk", casework.FrontDesk, access.SameBalai), w.enter("dpo", casework.DPO, access.SameBalai),
+			w.enter("admin", casework.AdminIT, access.SameBalai), w.enter("head", casework.Head, access.SameBalai),
 		}
 	}
 	left := from.Open("Sulastri", map[string]any{"need": "kursi roda lipat"})
@@ -82,13 +83,13 @@ func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 	b.Hire("baru", casework.Worker)
 	b.Hire("dpo2", casework.DPO)
 	w := &bench{t: t, b: b, fill: strings.NewReplacer("{c}", string(opened.ID))}
-	asing := w.enter("asing", casework.Worker, casework.SameUnit)
+	asing := w.enter("asing", casework.Worker, access.SameUnit)
 	read := right{rest: "GET /cases/{c}"}
 	if w.rest(asing, asing.sure, read) {
 		t.Fatal("a case of somebody else was read")
 	}
 	emergency := right{rest: "POST /cases/{c}/break-glass", body: `{"reason":"keadaan darurat","why":"anak demam tinggi malam ini"}`}
-	if baru := w.enter("baru", casework.Worker, casework.SameUnit); w.rest(baru, baru.sure, emergency) {
+	if baru := w.enter("baru", casework.Worker, access.SameUnit); w.rest(baru, baru.sure, emergency) {
 		t.Error("a password that the admin IT typed opened a case")
 	}
 	if !w.rest(asing, asing.sure, emergency) {
@@ -102,9 +103,9 @@ func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 		t.Error("after half an hour it is still open")
 	}
 
-	dpo := w.enter("dpo2", casework.DPO, casework.SameBalai)
-	head := w.enter("head", casework.Head, casework.SameBalai)
-	w.byTwoPages(w.enter("admin", casework.AdminIT, casework.SameBalai), head)
+	dpo := w.enter("dpo2", casework.DPO, access.SameBalai)
+	head := w.enter("head", casework.Head, access.SameBalai)
+	w.byTwoPages(w.enter("admin", casework.AdminIT, access.SameBalai), head)
 	ask := right{rest: "POST /cases/{c}/erasure", body: `{"reason":"masa simpan habis","letter":"7/2026"}`}
 	if status, _ := w.send(head, http.DefaultClient, head.sure, "POST", "/api/v1"+at+"/erasure", ask.body, "application/json"); status != http.StatusConflict {
 		t.Errorf("an open case can be erased: %d", status)
@@ -114,7 +115,7 @@ func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	shut(w, head, over.Case)
-	var e casework.Erasure
+	var e access.Erasure
 	if status, text := w.send(head, http.DefaultClient, head.sure, "POST", "/api/v1"+at+"/erasure", ask.body, "application/json"); status != http.StatusCreated || json.Unmarshal([]byte(text), &e) != nil {
 		t.Fatalf("ask for the erasure: %d %s", status, text)
 	}
@@ -123,7 +124,7 @@ func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 		t.Fatal("one person alone erased somebody")
 	}
 	status, text := w.send(dpo, http.DefaultClient, dpo.sure, "POST", "/api/v1/erasures/"+e.ID+"/confirm", "", "")
-	if status != http.StatusOK || json.Unmarshal([]byte(text), &e) != nil || e.Gone.Sub(e.Done) != casework.BackupsKept {
+	if status != http.StatusOK || json.Unmarshal([]byte(text), &e) != nil || e.Gone.Sub(e.Done) != access.BackupsKept {
 		t.Fatalf("confirm: %d %s", status, text)
 	}
 	var p *nodetest.Problem
@@ -144,7 +145,7 @@ func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 // shut closes a case as the worker who leads it.
 func shut(w *bench, p *person, c casework.Case) {
 	w.t.Helper()
-	worker := w.enter("worker", casework.Worker, casework.Assigned)
+	worker := w.enter("worker", casework.Worker, access.Assigned)
 	req, err := http.NewRequestWithContext(w.t.Context(), http.MethodPost, w.b.URL()+"/api/v1/cases/"+string(c.ID)+"/close", strings.NewReader(`{"reason":"meninggal dunia"}`))
 	if err != nil {
 		w.t.Fatal(err)

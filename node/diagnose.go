@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/health"
 	"serasi/node/store"
@@ -20,7 +19,7 @@ import (
 // Diagnose examines the folder and the machine of a node that does not answer, by the
 // same checks as a running node. wrong says why the settings were refused, if they
 // were. It starts nothing; to time the disk it writes one small file and removes it.
-func Diagnose(cfg Config, wrong string) casework.Checkup {
+func Diagnose(cfg Config, wrong string) health.Checkup {
 	f := health.Facts{
 		Now:      time.Now(),
 		Version:  cfg.Version,

@@ -17,7 +17,7 @@ import (
 	"serasi/node/api"
 	"serasi/node/caseload"
 	"serasi/node/casework/caseworktest"
-	"serasi/node/desk"
+	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/letter"
@@ -162,7 +162,7 @@ func callRights(t *testing.T) map[string][]string {
 		Logins:    &access.Sessions{},
 		Privacy:   &access.Privacy{},
 		Waits:     &waits.Index{},
-		Handoffs:  struct{ desk.Handoffs }{},
+		Handoffs:  struct{ referral.Service }{},
 		Access:    struct{ api.Access }{},
 		Ledger:    struct{ api.Ledger }{},
 		Members:   struct{ api.Members }{},

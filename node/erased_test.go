@@ -12,7 +12,10 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
 	"serasi/node/nodetest"
 )
 
@@ -51,7 +54,7 @@ func TestWhatWasErasedIsGone(t *testing.T) {
 	today := time.Now().UTC()
 	fill := strings.NewReplacer("{c}", string(id), "{o}", string(other), "{p}", partner.Code, "{W}", rare, "{d}", today.Format(time.DateOnly), "{t}", today.AddDate(0, 0, 5).Format(time.DateOnly))
 	w := &bench{t: t, b: b, fill: fill}
-	people := map[string]*person{"worker": w.enter("worker", casework.Worker, casework.Assigned), "head": w.enter("head", casework.Head, casework.SameBalai), "dpo": w.enter("dpo", casework.DPO, casework.SameBalai)}
+	people := map[string]*person{"worker": w.enter("worker", casework.Worker, access.Assigned), "head": w.enter("head", casework.Head, access.SameBalai), "dpo": w.enter("dpo", casework.DPO, access.SameBalai)}
 	for i, say := range saidOf {
 		method, path, _ := strings.Cut(fill.Replace(say[1]), " ")
 		if status, text := w.once(people[say[0]], fmt.Sprint("kunci", i), method, path, fill.Replace(say[2])); status >= http.StatusMultipleChoices {
@@ -83,7 +86,7 @@ func TestWhatWasErasedIsGone(t *testing.T) {
 	}
 	b.Close(over.Case)
 
-	var e casework.Erasure
+	var e access.Erasure
 	status, text := w.once(people["head"], "minta", http.MethodPost, "/cases/"+string(id)+"/erasure", `{"reason":"masa simpan habis","letter":"7/2026"}`)
 	if status != http.StatusCreated || json.Unmarshal([]byte(text), &e) != nil {
 		t.Fatalf("ask for the erasure: %d %s", status, text)
@@ -117,17 +120,17 @@ func (k keyed) RoundTrip(r *http.Request) (*http.Response, error) {
 	return http.DefaultTransport.RoundTrip(r)
 }
 
-var tableName = regexp.MustCompile(`Table = "([^"]+)"`)
+var tableName = regexp.MustCompile(`Name = "([^"]+)"`)
 
 // nothingSays looks for a word in every row there is.
 func (w *bench) nothingSays(tx casework.Tx, word string) error {
-	src, err := os.ReadFile(filepath.Join("casework", "tx.go"))
+	src, err := os.ReadFile(filepath.Join("casework", "table", "table.go"))
 	if err != nil {
 		return err
 	}
 	tables, rows := tableName.FindAllStringSubmatch(string(src), -1), 0
 	for _, m := range tables {
-		err := tx.All(casework.Table(m[1]), func(owner, id string, decode func(any) error) (bool, error) {
+		err := tx.All(table.Name(m[1]), func(owner, id string, decode func(any) error) (bool, error) {
 			var text json.RawMessage
 			rows++
 			if err := decode(&text); err != nil {
@@ -173,7 +176,7 @@ func TestErasedFromACollectiveOffer(t *testing.T) {
 		srk.WaitStage(of[id], "received")
 		mgl.WaitStage(of[id], "received")
 		c.WaitFor("the letter to follow", func() bool {
-			var letters struct{ Items []casework.LetterCard }
+			var letters struct{ Items []letter.Card }
 			mgl.Must("head", http.MethodGet, "/letters?kind=referral&handoff="+string(of[id]), nil, &letters)
 			return len(letters.Items) > 0
 		})
@@ -184,10 +187,10 @@ func TestErasedFromACollectiveOffer(t *testing.T) {
 	}
 	mgl.Close(arrived.Case)
 	for b, id := range map[*nodetest.Balai]casework.CaseID{srk: ids[0], mgl: arrived.Case.ID} {
-		var e casework.Erasure
+		var e access.Erasure
 		b.Must("head", http.MethodPost, "/cases/"+string(id)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
 		w := &bench{t: t, b: b}
-		dpo := w.enter("dpo", casework.DPO, casework.SameBalai)
+		dpo := w.enter("dpo", casework.DPO, access.SameBalai)
 		if status, text := w.once(dpo, "tegaskan", http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {
 			t.Fatalf("confirm: %d %s", status, text)
 		}

@@ -6,10 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/letter"
 )
 
 // eraser finds what mentions an erased case outside the rows under the case's own key.
@@ -21,7 +24,7 @@ type eraser struct {
 
 // A leftover is a row that mentions an erased case and lies under another key.
 type leftover struct {
-	table     casework.Table
+	table     table.Name
 	owner, id string
 }
 
@@ -50,7 +53,7 @@ func (e eraser) removeLeftovers(ctx context.Context, cases []casework.CaseID) (o
 			return err
 		}
 		for _, id := range cases {
-			people, err := casework.RowsOf[casework.Person](tx, casework.Persons, id)
+			people, err := casework.RowsOf[casework.Person](tx, table.Persons, id)
 			if err != nil {
 				return err
 			}
@@ -92,8 +95,8 @@ func (e eraser) removeLeftovers(ctx context.Context, cases []casework.CaseID) (o
 
 // lettersBeside are the letters about handoffs that lie under keys of their own.
 func lettersBeside(tx casework.Tx, about []casework.HandoffID) (owners []string, err error) {
-	err = tx.Each(casework.LetterCards, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-		var k casework.ShelvedCard
+	err = tx.Each(table.LetterCards, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		var k letter.ShelvedCard
 		err := decode(&k)
 		if k.Owner == id && slices.Contains(about, k.Handoff) {
 			owners = append(owners, id)
@@ -105,13 +108,13 @@ func lettersBeside(tx casework.Tx, about []casework.HandoffID) (owners []string,
 
 // mentionTests returns, for each table that may hold leftovers, a test whether a row
 // mentions one of the marks.
-func mentionTests(marks []string) map[casework.Table]func(decode func(any) error) (bool, error) {
+func mentionTests(marks []string) map[table.Name]func(decode func(any) error) (bool, error) {
 	marked := func(s string) bool {
 		return slices.ContainsFunc(marks, func(m string) bool { return strings.Contains(s, m) })
 	}
-	return map[casework.Table]func(func(any) error) (bool, error){
-		casework.Drafts: func(decode func(any) error) (bool, error) {
-			var d casework.Draft
+	return map[table.Name]func(func(any) error) (bool, error){
+		table.Drafts: func(decode func(any) error) (bool, error) {
+			var d caseload.Draft
 			err := decode(&d)
 			yes := marked(d.Form)
 			for _, values := range d.Fields {
@@ -119,17 +122,17 @@ func mentionTests(marks []string) map[casework.Table]func(decode func(any) error
 			}
 			return yes, err
 		},
-		casework.Decisions: func(decode func(any) error) (bool, error) {
+		table.Decisions: func(decode func(any) error) (bool, error) {
 			var d casework.PairDecision
 			err := decode(&d)
 			return marked(string(d.Cases[0])) || marked(string(d.Cases[1])), err
 		},
-		casework.InquiryIndex: func(decode func(any) error) (bool, error) {
+		table.InquiryIndex: func(decode func(any) error) (bool, error) {
 			var q struct{ Case casework.CaseID }
 			err := decode(&q)
 			return marked(string(q.Case)), err
 		},
-		casework.Replays: func(decode func(any) error) (bool, error) { // answers of REST, kept for a day
+		table.Replays: func(decode func(any) error) (bool, error) { // answers of REST, kept for a day
 			var r struct {
 				Path string
 				Body []byte

@@ -120,8 +120,8 @@ func (m *monitor) backupFacts(now time.Time) *health.Backup {
 }
 
 // dataVersions are those that this node works with.
-func (m *monitor) dataVersions() *casework.DataVersions {
-	v := &casework.DataVersions{Knows: int(ledger.Version), Store: store.Format}
+func (m *monitor) dataVersions() *health.DataVersions {
+	v := &health.DataVersions{Knows: int(ledger.Version), Store: store.Format}
 	if conn := m.member.Connection(); conn != nil {
 		_ = conn.Ledger().View(func(view ledger.View) error { // nothing in it fails
 			realm, _ := view.Realm()

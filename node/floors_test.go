@@ -18,48 +18,55 @@ import (
 
 // floors lists, for each room of the house, every room of ours it may import.
 // A new arrow is a change to this table, and so a thing to talk about in
-// review.
+// review. Whoever may import node/casework may import its parts, too.
 var floors = map[string][]string{
-	"cmd/otherday":               {},
-	"cmd/serasi":                 {"node", "node/client", "node/client", "node/nodetest/cable", "node/settings", "testdata"},
-	"node":                       {"*"},
-	"node/nodetest":              {"*"},
-	"node/nodetest/cable":        {},
-	"node/nodetest/wait":         {},
-	"node/api":                   forDoors,
-	"node/desk":                  {"node/casework"},
-	"node/membership":            {"node/casework"},
-	"node/once":                  {"node/casework"},
-	"node/web":                   append([]string{"node/web/ui", "node/web/words"}, forDoors...),
-	"node/web/ui":                {"node/casework", "node/web/words"},
-	"node/web/words":             {"node/casework"},
-	"node/web/gen":               {},
-	"node/web/gen/outline":       {},
-	"node/e2e":                   {},
-	"node/client":                {},
-	"node/health":                {"node/casework"},
-	"node/settings":              {"node/casework"},
-	"node/access":                {"node/casework"},
-	"node/caseload":              {"node/casework"},
-	"node/handoff":               {"node/casework", "replication", "replication/ledger"},
-	"node/directory":             {"node/casework"},
-	"node/partner":               {"node/casework"},
-	"node/search":                {"node/casework"},
-	"node/store":                 {"node/casework"},
-	"node/letter":                {"node/casework"},
-	"node/report":                {"node/casework"},
-	"node/exchange":              {"node/casework"},
-	"node/vault":                 {},
-	"node/waits":                 {"node/casework", "node/caseload"},
-	"node/trace":                 {},
-	"node/casework":              {},
+	"cmd/otherday":            {},
+	"cmd/serasi":              {"node", "node/client", "node/nodetest/cable", "node/settings", "testdata"},
+	"node":                    {"*"},
+	"node/nodetest":           {"*"},
+	"node/nodetest/cable":     {},
+	"node/nodetest/wait":      {},
+	"node/api":                forDoors,
+	"node/membership":         {"node/casework"},
+	"node/once":               {"node/casework"},
+	"node/web":                append([]string{"node/web/ui", "node/web/words"}, forDoors...),
+	"node/web/ui":             {"node/casework", "node/web/words"},
+	"node/web/words":          {"node/casework", "node/waits"},
+	"node/web/gen":            {},
+	"node/web/gen/outline":    {},
+	"node/e2e":                {},
+	"node/client":             {},
+	"node/health":             {"node/casework"},
+	"node/settings":           {"node/casework"},
+	"node/search":             {"node/casework"},
+	"node/store":              {"node/casework"},
+	"node/vault":              {},
+	"node/trace":              {},
+	"federation":              {"federation/link"},
+	"federation/rpc":          {"federation/link", "federation/federationpb"},
+	"federation/link":         {},
+	"federation/federationpb": {},
+	"replication":             {"replication/ledger"},
+	"replication/ledger":      {},
+
+	// The use cases, each after those whose words it uses.
+	"node/access":    {"node/casework"},
+	"node/letter":    {"node/casework"},
+	"node/caseload":  {"node/casework", "node/access", "node/letter"},
+	"node/directory": {"node/casework", "node/caseload"},
+	"node/partner":   {"node/casework", "node/caseload", "node/letter"},
+	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/partner", "replication", "replication/ledger"},
+	"node/report":    {"node/casework", "node/access", "node/partner"},
+	"node/exchange":  {"node/casework", "node/access", "node/caseload", "node/report"},
+	"node/waits":     {"node/casework", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report"},
+
+	"node/casework":              {"node/casework/lists", "node/casework/table"},
+	"node/casework/care":         {"node/casework"},
 	"node/casework/caseworktest": {"node/casework"},
-	"federation":                 {"federation/link"},
-	"federation/rpc":             {"federation/link", "federation/federationpb"},
-	"federation/link":            {},
-	"federation/federationpb":    {},
-	"replication":                {"replication/ledger"},
-	"replication/ledger":         {},
+	"node/casework/forms":        {"node/casework"},
+	"node/casework/lists":        {},
+	"node/casework/referral":     {"node/casework"},
+	"node/casework/table":        {},
 
 	"node/bench": {
 		"node/caseload", "node/casework", "node/folder", "node/member", "node/nodetest/cable", "node/search", "node/vault",
@@ -70,17 +77,22 @@ var floors = map[string][]string{
 		"node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
 	},
 	"node/folder": {
-		"node/access", "node/caseload", "node/casework", "node/handoff", "node/letter", "node/search", "node/store",
-		"node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
+		"node/access", "node/caseload", "node/casework", "node/directory", "node/handoff", "node/letter", "node/search",
+		"node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
 }
 
 // forDoors are the rooms that REST and the pages may import. None of them
 // reaches the store, the vault or the ledger.
 var forDoors = []string{
-	"node/casework", "node/desk", "node/membership", "node/once",
+	"node/casework", "node/membership", "node/once",
 	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
 	"node/letter", "node/partner", "node/report", "node/waits",
+}
+
+// caseworkParts are the ground floor beside node/casework itself.
+var caseworkParts = []string{
+	"node/casework/care", "node/casework/forms", "node/casework/lists", "node/casework/referral", "node/casework/table",
 }
 
 // fences gives a library the only rooms it may be used in, so that replacing it
@@ -117,7 +129,7 @@ var fences = map[string][]string{
 }
 
 // pure rooms run the same everywhere, so they may not touch the world.
-var pure = []string{"node/casework", "node/membership", "node/waits", "replication/ledger"}
+var pure = append([]string{"node/casework", "node/membership", "node/waits", "replication/ledger"}, caseworkParts...)
 
 var world = []string{"os", "net", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "runtime", "syscall", "unsafe"}
 
@@ -260,6 +272,9 @@ func faults(room string, file *ast.File) (all []string) {
 }
 
 func importFaults(room, imp string, may []string) (all []string) {
+	if slices.Contains(may, "node/casework") {
+		may = slices.Concat(may, caseworkParts)
+	}
 	if ours, is := strings.CutPrefix(imp, "serasi/"); is && !slices.Contains(may, ours) && !slices.Contains(may, "*") {
 		all = append(all, fmt.Sprintf("%s must not import %s", room, ours))
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -80,8 +81,8 @@ func (p *colleague) heard(err error) {
 }
 
 // handoffs are the open ones of the balai.
-func (p *colleague) handoffs() []casework.Handoff {
-	var page casework.Page[casework.Handoff]
+func (p *colleague) handoffs() []referral.Handoff {
+	var page casework.Page[referral.Handoff]
 	if p.at.Do("head", http.MethodGet, "/handoffs?state=open&limit=100", nil, &page) != nil {
 		return nil
 	}
@@ -90,7 +91,7 @@ func (p *colleague) handoffs() []casework.Handoff {
 
 // answer takes the next step of a handoff. Who is about to go home takes only steps
 // that bring it to its end: a file that was lost has to be offered again.
-func (p *colleague) answer(h casework.Handoff, last bool) {
+func (p *colleague) answer(h referral.Handoff, last bool) {
 	acts := []string{"accept", "receive", "depart", "confirm-cancel"}
 	if h.Packet == "lost" || !last && p.dice.IntN(8) == 0 {
 		acts = []string{"confirm-cancel", "decline", "withdraw", "cancel"}
@@ -100,7 +101,7 @@ func (p *colleague) answer(h casework.Handoff, last bool) {
 			continue
 		}
 		in := map[string]any{}
-		if reasons := casework.ActReasons(act); reasons != nil {
+		if reasons := referral.ActReasons(act); reasons != nil {
 			in["reason"] = reasons[0]
 		}
 		if act == "receive" {

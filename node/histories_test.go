@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"serasi/node"
-	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
 )
@@ -143,7 +143,7 @@ func (h *history) tell() {
 			over, err := b.Case(card.ID)
 			h.t.Logf("%s: case %s is %s since %s, %v", b.Code, over.Case.Handle, over.Case.State, over.Case.Changed.Format("15:04:05"), err)
 		}
-		for _, x := range append(b.Handoffs(casework.In, ""), b.Handoffs(casework.Out, "")...) {
+		for _, x := range append(b.Handoffs(referral.In, ""), b.Handoffs(referral.Out, "")...) {
 			h.t.Logf("%s: handoff of %s, %s to %s, is %s, packet %s, event %d; %s", b.Code, x.Handle, x.From, x.To, x.Stage, x.Packet, x.Event, x.Trouble)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/member"
@@ -120,7 +121,7 @@ func (h housekeeper) sweep() error {
 	// alone, so that a file whose row comes in between is safe.
 	named := map[string]bool{}
 	err := h.folder.DB.View(func(tx casework.Tx) error {
-		return tx.All(casework.Documents, func(_, _ string, decode func(any) error) (bool, error) {
+		return tx.All(table.Documents, func(_, _ string, decode func(any) error) (bool, error) {
 			var d casework.Document
 			err := decode(&d)
 			named[d.Blob] = true

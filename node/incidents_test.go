@@ -12,6 +12,8 @@ import (
 	"serasi/federation"
 	"serasi/node"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
 	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
@@ -107,7 +109,7 @@ func (s *scene) later(f func()) { s.undo = append(s.undo, f) }
 // sees waits until a node tells these codes, and names the others with the first.
 func (s *scene) sees(b *nodetest.Balai, told, hides []string) {
 	s.t.Helper()
-	var c casework.Checkup
+	var c health.Checkup
 	missing := func() (codes []string) {
 		c = b.Checkup()
 		var follows, behindDisk []string
@@ -448,7 +450,7 @@ var regrouped = []incident{
 			s.clocks(untilWorkingDay(3))
 			s.later(func() { s.clocks(0) })
 			s.later(func() {
-				for _, open := range s.at.Handoffs(casework.In, "offered") { // that of the wrong clock too
+				for _, open := range s.at.Handoffs(referral.In, "offered") { // that of the wrong clock too
 					s.at.Act(open.ID, "decline", map[string]any{"reason": "penuh"})
 				}
 			})
@@ -481,7 +483,7 @@ var restless = []incident{
 // in all of Indonesia. Before a feast that is longer than a week.
 func untilWorkingDay(n int) time.Duration {
 	today := casework.DayOf(time.Now())
-	last := casework.DefaultCalendar().After(today.Plus(1), n)
+	last := care.DefaultCalendar().After(today.Plus(1), n)
 	return last.Plus(1).In(time.UTC).Sub(today.In(time.UTC))
 }
 

@@ -9,13 +9,16 @@ import (
 	"sync"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/nodetest"
+	"serasi/node/waits"
 )
 
 // stepped takes a letter a step on, as one of the people of the balai.
-func stepped(b *nodetest.Balai, role string, v *casework.LetterView, act casework.LetterAct, words string) error {
-	var now casework.LetterView // a fresh one: what an answer leaves out must not stay
+func stepped(b *nodetest.Balai, role string, v *letter.View, act letter.Act, words string) error {
+	var now letter.View // a fresh one: what an answer leaves out must not stay
 	err := b.Do(role, http.MethodPost, "/letters/"+string(v.Letter.ID)+"/acts/"+string(act), nodetest.At{
 		Version: v.Letter.Version, Body: map[string]string{"words": words},
 	}, &now)
@@ -26,12 +29,12 @@ func stepped(b *nodetest.Balai, role string, v *casework.LetterView, act casewor
 }
 
 // toSign takes a draft of the worker to the table of the head.
-func toSign(t *testing.T, b *nodetest.Balai, v *casework.LetterView) {
+func toSign(t *testing.T, b *nodetest.Balai, v *letter.View) {
 	t.Helper()
 	for _, step := range []struct {
 		role string
-		act  casework.LetterAct
-	}{{"worker", casework.LetterSubmit}, {"supervisor", casework.LetterCheck}, {"supervisor", casework.LetterInitial}} {
+		act  letter.Act
+	}{{"worker", letter.Submit}, {"supervisor", letter.Check}, {"supervisor", letter.Initial}} {
 		if err := stepped(b, step.role, v, step.act, ""); err != nil {
 			t.Fatalf("%s: %v", step.act, err)
 		}
@@ -39,10 +42,10 @@ func toSign(t *testing.T, b *nodetest.Balai, v *casework.LetterView) {
 }
 
 // report begins a social report of a new person, with an addressee.
-func report(t *testing.T, b *nodetest.Balai, name string) *casework.LetterView {
+func report(t *testing.T, b *nodetest.Balai, name string) *letter.View {
 	t.Helper()
 	c := b.Open(name, nil)
-	v := &casework.LetterView{}
+	v := &letter.View{}
 	b.Must("worker", http.MethodPost, "/letters", map[string]string{"kind": "report", "case": string(c.ID)}, v)
 	b.Must("worker", http.MethodPatch, "/letters/"+string(v.Letter.ID), nodetest.At{Version: v.Letter.Version, Body: map[string]any{
 		"to": map[string]string{"name": "Dinas Dukcapil Contoh"},
@@ -50,21 +53,21 @@ func report(t *testing.T, b *nodetest.Balai, name string) *casework.LetterView {
 	return v
 }
 
-func verdict(t *testing.T, b *nodetest.Balai, proof map[string]string) casework.LetterVerdict {
+func verdict(t *testing.T, b *nodetest.Balai, proof map[string]string) letter.Verdict {
 	t.Helper()
-	var v casework.LetterVerdict
+	var v letter.Verdict
 	b.Must("", http.MethodPost, "/verify", proof, &v)
 	return v
 }
 
-func letterOf(t *testing.T, b *nodetest.Balai, h casework.HandoffID) *casework.LetterView {
+func letterOf(t *testing.T, b *nodetest.Balai, h casework.HandoffID) *letter.View {
 	t.Helper()
-	var page casework.Page[casework.LetterCard]
+	var page casework.Page[letter.Card]
 	b.Must("head", http.MethodGet, "/letters?handoff="+string(h), nil, &page)
 	if len(page.Items) != 1 {
 		t.Fatalf("%s has %d letters of the handoff", b.Code, len(page.Items))
 	}
-	v := &casework.LetterView{}
+	v := &letter.View{}
 	b.Must("head", http.MethodGet, "/letters/"+string(page.Items[0].ID), nil, v)
 	return v
 }
@@ -79,7 +82,7 @@ func TestALetterIsGenuineAtEveryBalai(t *testing.T) {
 	child := mgl.Open("Rahmat Contoh", nil)
 	h := mgl.Offer(child.ID, "SRK", map[string]any{"wanted": "fisioterapi tiga bulan"})
 	v := letterOf(t, mgl, h.ID)
-	if v.Letter.Kind != casework.ReferralLetter || !strings.Contains(string(v.Letter.Canonical()), "fisioterapi tiga bulan") {
+	if v.Letter.Kind != letter.ReferralLetter || !strings.Contains(string(v.Letter.Canonical()), "fisioterapi tiga bulan") {
 		t.Errorf("the letter says:\n%s", v.Letter.Canonical())
 	}
 	if !v.Intact || v.Letter.Number == "" {
@@ -88,9 +91,9 @@ func TestALetterIsGenuineAtEveryBalai(t *testing.T) {
 	unfinished := func(b *nodetest.Balai) {
 		t.Helper()
 		for _, role := range []string{"worker", "supervisor", "head"} {
-			var page casework.Errands
+			var page waits.Errands
 			b.Must(role, http.MethodGet, "/errands", nil, &page)
-			if i := slices.IndexFunc(page.Items, func(e casework.Errand) bool { return strings.HasPrefix(e.Kind, casework.LetterWaits) }); i >= 0 {
+			if i := slices.IndexFunc(page.Items, func(e waits.Errand) bool { return strings.HasPrefix(e.Kind, waits.LetterWaits) }); i >= 0 {
 				t.Errorf("%s of %s has still to see to a letter: %+v", role, b.Code, page.Items[i])
 			}
 		}
@@ -99,26 +102,26 @@ func TestALetterIsGenuineAtEveryBalai(t *testing.T) {
 	proofs := map[string]map[string]string{"QR": {"qr": v.QR}, "file": {"file": string(v.Letter.File())}}
 	for name, proof := range proofs {
 		for _, b := range []*nodetest.Balai{mgl, srk} {
-			if got := verdict(t, b, proof); got.Result != casework.LetterGenuine || got.Number != v.Letter.Number || strings.Contains(fmt.Sprint(got), "Rahmat") {
+			if got := verdict(t, b, proof); got.Result != letter.Genuine || got.Number != v.Letter.Number || strings.Contains(fmt.Sprint(got), "Rahmat") {
 				t.Errorf("%s at %s: %+v", name, b.Code, got)
 			}
 		}
 	}
 	changed := map[string]string{"file": strings.Replace(string(v.Letter.File()), "tiga bulan", "enam bulan", 1)}
-	if got := verdict(t, srk, changed); got.Result != casework.LetterForged {
+	if got := verdict(t, srk, changed); got.Result != letter.Forged {
 		t.Errorf("a changed letter: %+v", got)
 	}
-	if err := stepped(mgl, "head", v, casework.LetterRevoke, "salah alamat"); err != nil {
+	if err := stepped(mgl, "head", v, letter.Revoke, "salah alamat"); err != nil {
 		t.Fatal(err)
 	}
 	mgl.Stop()
 	mgl.Start()
-	if got := verdict(t, mgl, proofs["QR"]); got.Result != casework.LetterRevoked {
+	if got := verdict(t, mgl, proofs["QR"]); got.Result != letter.Revoked {
 		t.Errorf("revoked: %+v", got)
 	}
 	srk.WaitStage(h.ID, "offered")
 	srk.Act(h.ID, "decline", map[string]any{"reason": "penuh", "text": "coba bulan depan"})
-	if answer := letterOf(t, srk, h.ID); answer.Letter.Kind != casework.AnswerLetter || !strings.Contains(string(answer.Letter.Canonical()), "coba bulan depan") {
+	if answer := letterOf(t, srk, h.ID); answer.Letter.Kind != letter.AnswerLetter || !strings.Contains(string(answer.Letter.Canonical()), "coba bulan depan") {
 		t.Errorf("the answer says:\n%s", answer.Letter.Canonical())
 	}
 	unfinished(srk)
@@ -133,7 +136,7 @@ func TestLettersTravelWithTheFile(t *testing.T) {
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	v := report(t, mgl, "Rahmat Contoh")
 	toSign(t, mgl, v)
-	if err := stepped(mgl, "head", v, casework.LetterSign, ""); err != nil {
+	if err := stepped(mgl, "head", v, letter.Sign, ""); err != nil {
 		t.Fatal(err)
 	}
 	h := mgl.Offer(v.Letter.Case, "SRK", nil)
@@ -144,26 +147,26 @@ func TestLettersTravelWithTheFile(t *testing.T) {
 	srk.Act(h.ID, "receive", map[string]any{"form": nodetest.Record})
 	srk.WaitStage(h.ID, "received")
 	here := srk.Handoff(h.ID).Case
-	var page casework.Page[casework.Moment]
+	var page casework.Page[caseload.Moment]
 	c.WaitFor("both letters are here, and the record of the receipt", func() bool {
 		srk.Must("head", http.MethodGet, "/cases/"+string(here)+"/timeline?kind=letter", nil, &page)
 		return len(page.Items) == 3
 	})
-	for _, want := range []*casework.LetterView{v, late} {
-		got := casework.LetterView{}
+	for _, want := range []*letter.View{v, late} {
+		got := letter.View{}
 		srk.Must("head", http.MethodGet, "/letters/"+string(want.Letter.ID), nil, &got)
-		if got.Verdict == nil || got.Verdict.Result != casework.LetterGenuine || !got.Verdict.File || string(got.Letter.Canonical()) != string(want.Letter.Canonical()) {
+		if got.Verdict == nil || got.Verdict.Result != letter.Genuine || !got.Verdict.File || string(got.Letter.Canonical()) != string(want.Letter.Canonical()) {
 			t.Errorf("%s at the receiver: %+v", want.Letter.Kind, got.Verdict)
 		}
 		if len(got.Actions) > 0 || got.Edit || got.Attach || got.Correct {
 			t.Errorf("the receiver may change it: %+v", got)
 		}
 		var no *nodetest.Problem
-		if err := stepped(srk, "head", &got, casework.LetterRevoke, "bukan milik kami"); !errors.As(err, &no) || no.Status != http.StatusConflict {
+		if err := stepped(srk, "head", &got, letter.Revoke, "bukan milik kami"); !errors.As(err, &no) || no.Status != http.StatusConflict {
 			t.Errorf("the receiver revoked it: %v", err)
 		}
 	}
-	var all casework.Page[casework.LetterCard]
+	var all casework.Page[letter.Card]
 	srk.Must("head", http.MethodGet, "/letters", nil, &all)
 	for _, k := range all.Items {
 		if k.Balai != "SRK" {
@@ -178,7 +181,7 @@ func TestLetterNumbersOverDeaths(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	mgl := c.Of("MGL")
-	var waiting []*casework.LetterView
+	var waiting []*letter.View
 	for i := range 24 {
 		v := report(t, mgl, fmt.Sprintf("Orang %d", i))
 		toSign(t, mgl, v)
@@ -190,7 +193,7 @@ func TestLetterNumbersOverDeaths(t *testing.T) {
 		}
 		var all sync.WaitGroup
 		for _, v := range waiting {
-			all.Go(func() { _ = stepped(mgl, "head", v, casework.LetterSign, "") }) // whether it was signed shows below
+			all.Go(func() { _ = stepped(mgl, "head", v, letter.Sign, "") }) // whether it was signed shows below
 		}
 		if round < 3 {
 			c.Kill("MGL")
@@ -199,19 +202,19 @@ func TestLetterNumbersOverDeaths(t *testing.T) {
 		if round < 3 {
 			mgl.Start()
 		}
-		waiting = slices.DeleteFunc(waiting, func(v *casework.LetterView) bool {
-			var now casework.LetterView
+		waiting = slices.DeleteFunc(waiting, func(v *letter.View) bool {
+			var now letter.View
 			mgl.Must("head", http.MethodGet, "/letters/"+string(v.Letter.ID), nil, &now)
 			*v = now
-			return v.Letter.State == casework.LetterSigned
+			return v.Letter.State == letter.Signed
 		})
 	}
-	var list struct{ Items []casework.RegisterEntry }
+	var list struct{ Items []letter.RegisterEntry }
 	mgl.Must("head", http.MethodGet, "/letters/register", nil, &list)
 	if len(list.Items) != 24 {
 		t.Errorf("%d numbers for 24 letters", len(list.Items))
 	}
-	seen := map[casework.LetterID]bool{}
+	seen := map[letter.ID]bool{}
 	for i, e := range list.Items {
 		if !strings.HasSuffix(e.Row, fmt.Sprintf("/%06d", i+1)) || e.Letter == "" || seen[e.Letter] {
 			t.Errorf("row %d: %+v", i+1, e)
@@ -225,10 +228,10 @@ func TestLetterNumbersAfterARestore(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	mgl := c.Of("MGL")
-	sign := func(name string) casework.Letter {
+	sign := func(name string) letter.Letter {
 		v := report(t, mgl, name)
 		toSign(t, mgl, v)
-		if err := stepped(mgl, "head", v, casework.LetterSign, ""); err != nil {
+		if err := stepped(mgl, "head", v, letter.Sign, ""); err != nil {
 			t.Fatal(err)
 		}
 		return v.Letter
@@ -243,7 +246,7 @@ func TestLetterNumbersAfterARestore(t *testing.T) {
 	if after.Register <= lost.Register || after.Number == lost.Number || after.Number == before.Number {
 		t.Errorf("the number after the restore is %s; %s was out", after.Number, lost.Number)
 	}
-	var list struct{ Items []casework.RegisterEntry }
+	var list struct{ Items []letter.RegisterEntry }
 	mgl.Must("head", http.MethodGet, "/letters/register", nil, &list)
 	for i, e := range list.Items {
 		if !strings.HasSuffix(e.Row, fmt.Sprintf("/%06d", i+1)) || e.Letter == "" && e.Cancelled == "" {
@@ -252,7 +255,7 @@ func TestLetterNumbersAfterARestore(t *testing.T) {
 	}
 	// The seal of the letter that the backup does not hold is still ours, and
 	// nobody is told that it is in the register.
-	if got := verdict(t, mgl, map[string]string{"file": string(lost.File())}); got.Result != casework.LetterUnknown || got.Why == "" {
+	if got := verdict(t, mgl, map[string]string{"file": string(lost.File())}); got.Result != letter.Unknown || got.Why == "" {
 		t.Errorf("a letter lost with the disk: %+v", got)
 	}
 	var p *nodetest.Problem

@@ -11,6 +11,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -111,7 +112,7 @@ type traveller struct {
 // journey moves the case once. It returns false as soon as stop is closed.
 func (v *traveller) journey(stop <-chan struct{}) bool {
 	from, to := v.ends[v.here], v.ends[1-v.here]
-	var h casework.Handoff
+	var h referral.Handoff
 	do := deed{v.handle, "offer", from.Code, from.Code}
 	if !v.write(stop, do, func() error {
 		var err error
@@ -168,7 +169,7 @@ func until(stop <-chan struct{}, yes func() bool) bool {
 // watch reads the custody at one end, strongly, again and again.
 func (v *traveller) watch(stop <-chan struct{}, at *nodetest.Balai, id casework.CaseID) {
 	until(stop, func() bool {
-		var c casework.Custody
+		var c referral.Custody
 		call := v.now()
 		if at.Do("head", http.MethodGet, "/cases/"+string(id)+"/custody?consistency=strong", nil, &c) == nil {
 			v.add(deed{handle: v.handle, kind: "read"}, outcome{custodian: custodian{string(c.Owner), c.Epoch}}, call)
@@ -292,7 +293,7 @@ func finish(c *nodetest.Cluster, cases []*traveller) {
 		c.WaitFor("the last journey to end", func() bool {
 			open := false
 			for _, b := range v.ends {
-				var page casework.Page[casework.Handoff]
+				var page casework.Page[referral.Handoff]
 				if b.Do("head", http.MethodGet, "/handoffs?state=open&limit=100", nil, &page) != nil {
 					return false
 				}
@@ -302,7 +303,7 @@ func finish(c *nodetest.Cluster, cases []*traveller) {
 					}
 					open = true
 					for _, act := range []string{"accept", "receive"} {
-						if h.Box == casework.In && slices.Contains(h.Actions, act) {
+						if h.Box == referral.In && slices.Contains(h.Actions, act) {
 							_ = b.TryAct(h.ID, act, map[string]any{})
 						}
 					}

@@ -11,7 +11,8 @@ import (
 	"time"
 
 	"serasi/node"
-	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/health"
 	"serasi/node/nodetest"
 )
 
@@ -28,7 +29,7 @@ func TestLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	mgl.Must("head", http.MethodPut, "/directory/own", nodetest.At{Body: map[string]any{"code": "MGL", "name": "Balai Rekaan", "phone": phone}}, nil)
 	c.WaitFor("SRK to know the number", func() bool {
 		var list struct {
-			Items []struct{ Profile casework.Profile }
+			Items []struct{ Profile directory.Profile }
 		}
 		srk.Must("head", http.MethodGet, "/directory", nil, &list)
 		for _, i := range list.Items {
@@ -53,7 +54,7 @@ func TestLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	if strings.Contains(text, "Tidak ada yang menunggu") {
 		t.Error("the first page says that nothing waits")
 	}
-	if s, err := srk.Status(); err != nil || s.Raft.Quorum || s.Raft.Reachable != 1 || s.Lamp != casework.CutOff {
+	if s, err := srk.Status(); err != nil || s.Raft.Quorum || s.Raft.Reachable != 1 || s.Lamp != health.CutOff {
 		t.Errorf("the status says %+v, %v", s, err)
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"serasi/node/caseload"
-	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
@@ -39,7 +38,7 @@ type monitor struct {
 	mu      sync.Mutex // guards what follows
 	history health.History
 	facts   health.Facts
-	last    casework.Checkup
+	last    health.Checkup
 	at      time.Time // of the last examination; zero before the first
 }
 
@@ -51,7 +50,7 @@ const (
 )
 
 // examine looks at the node, unless somebody just did.
-func (m *monitor) examine() (health.Facts, casework.Checkup) {
+func (m *monitor) examine() (health.Facts, health.Checkup) {
 	m.mu.Lock()
 	if !m.at.IsZero() && time.Since(m.at) < watchRest {
 		defer m.mu.Unlock()

@@ -7,13 +7,19 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/api"
 	"serasi/node/bench"
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/exchange"
 	"serasi/node/folder"
+	"serasi/node/health"
 	"serasi/node/member"
 	"serasi/node/membership"
 	"serasi/node/store"
+	"serasi/node/waits"
 	"serasi/node/web/words"
 	"serasi/replication/ledger"
 )
@@ -43,15 +49,15 @@ type (
 	Person      = casework.Person
 	Claim       = casework.Claim
 	Card        = casework.Card
-	Overview    = casework.Overview
+	Overview    = caseload.Overview
 	Note        = casework.Note
 	Document    = casework.Document
 	Consent     = casework.Consent
 	Warning     = casework.Warning
-	Handoff     = casework.Handoff
-	Queued      = casework.Queued
+	Handoff     = referral.Handoff
+	Queued      = referral.Queued
 	Line        = casework.Line
-	Custody     = casework.Custody
+	Custody     = referral.Custody
 	Event       = membership.Event
 	Head        = membership.Head
 	Member      = membership.Member
@@ -69,35 +75,35 @@ type (
 	Decision    = membership.Decision
 	Status      = api.Status
 	Health      = api.Health
-	Checkup     = casework.Checkup
-	Ailment     = casework.Ailment
-	Silent      = casework.Silent
-	Lamp        = casework.Lamp
+	Checkup     = health.Checkup
+	Ailment     = health.Ailment
+	Silent      = health.Silent
+	Lamp        = health.Lamp
 	Language    = casework.Language
 	User        = api.User
-	AccountLink = casework.AccountLink
-	Linked      = casework.LinkedAccount
-	Admitted    = casework.Admitted
+	AccountLink = access.AccountLink
+	Linked      = access.LinkedAccount
+	Admitted    = access.Admitted
 	Colleague   = casework.Colleague
 	Token       = api.Token
 	Problem     = api.Problem
-	Erasure     = casework.Erasure
-	Second      = casework.Second
-	Errand      = casework.Errand
-	Errands     = casework.Errands
+	Erasure     = access.Erasure
+	Second      = access.Second
+	Errand      = waits.Errand
+	Errands     = waits.Errands
 )
 
 // A Page is one page of a list.
 type Page[T any] = casework.Page[T]
 
 // DataVersions are the versions of what a node keeps.
-type DataVersions = casework.DataVersions
+type DataVersions = health.DataVersions
 
 // What a checkup says of a node and of what ails it.
 const (
-	CutOff  = casework.CutOff
-	Healthy = casework.Healthy
-	Grave   = casework.Grave
+	CutOff  = health.CutOff
+	Healthy = health.Healthy
+	Grave   = health.Grave
 )
 
 // KnownVersions are the newest versions of the ledger and of the store's format that
@@ -105,16 +111,16 @@ const (
 func KnownVersions() (ledgerVersion, storeFormat int) { return int(ledger.Version), store.Format }
 
 // ErasureReasons are the coded reasons to erase a person.
-func ErasureReasons() []string { return slices.Clone(casework.ErasureReasons) }
+func ErasureReasons() []string { return slices.Clone(access.ErasureReasons) }
 
 // Roles are the roles that an account may hold.
 func Roles() string { return casework.Joined(casework.Roles) }
 
 // Clusters are the clusters in force today, by code and name.
-func Clusters() string { return casework.Joined(casework.ClusterNames(time.Now())) }
+func Clusters() string { return casework.Joined(exchange.ClusterNames(time.Now())) }
 
 // ActReasons are the coded reasons that a step of a handoff may give.
-func ActReasons(act string) string { return casework.Joined(casework.ActReasons(act)) }
+func ActReasons(act string) string { return casework.Joined(referral.ActReasons(act)) }
 
 // Place names the region of a code.
 func Place(code string) string { return casework.Place(code) }

@@ -20,13 +20,13 @@ const newsEvery = 3 * time.Second
 
 // Now returns the number of waiting handoffs. Its mark is that number plus one, so
 // that an empty inbox differs from no mark.
-func (n inboxNews) Now(ctx context.Context, by casework.Actor) (casework.News, error) {
+func (n inboxNews) Now(ctx context.Context, by casework.Actor) (waits.News, error) {
 	inbox, err := n.waits.Inbox(ctx, by)
-	return casework.News{Mark: uint64(inbox) + 1, Inbox: inbox}, err
+	return waits.News{Mark: uint64(inbox) + 1, Inbox: inbox}, err
 }
 
 // Watch waits until the mark differs from after.
-func (n inboxNews) Watch(ctx context.Context, by casework.Actor, after uint64) (casework.News, error) {
+func (n inboxNews) Watch(ctx context.Context, by casework.Actor, after uint64) (waits.News, error) {
 	tick := time.NewTicker(newsEvery)
 	defer tick.Stop()
 	for looked, first := uint64(0), true; ; first = false {
@@ -39,7 +39,7 @@ func (n inboxNews) Watch(ctx context.Context, by casework.Actor, after uint64) (
 		}
 		select {
 		case <-ctx.Done():
-			return casework.News{}, ctx.Err()
+			return waits.News{}, ctx.Err()
 		case <-tick.C:
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
 )
@@ -39,10 +39,10 @@ func TestATransferFromKnockToReceipt(t *testing.T) {
 	to.Act(h.ID, "receive", map[string]any{"form": nodetest.Record})
 	to.WaitStage(h.ID, "received")
 	from.WaitStage(h.ID, "received")
-	var due struct{ Items []casework.Due }
+	var due struct{ Items []care.Due }
 	to.Must("head", http.MethodGet, "/tasks?whose=balai&kind=double", nil, &due)
 	there := to.Handoff(h.ID).Case
-	toLookAt := slices.ContainsFunc(due.Items, func(d casework.Due) bool { return d.Case == there })
+	toLookAt := slices.ContainsFunc(due.Items, func(d care.Due) bool { return d.Case == there })
 	if o, err := to.Case(there); err != nil || o.Likely != 1 || !toLookAt {
 		t.Errorf("of somebody known here the case says %d (%v) and the tasks %+v", o.Likely, err, due.Items)
 	}

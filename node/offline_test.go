@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -23,7 +25,7 @@ func TestABalaiWorksAlone(t *testing.T) {
 		last = fmt.Sprintf("suntingan %d", i+1)
 		edited = mgl.Edit(edited, casework.Patch{Need: &last})
 	}
-	var offers []casework.Handoff
+	var offers []referral.Handoff
 	for i := range 20 {
 		opened := mgl.Open(fmt.Sprintf("Klien %d", i+1), nil)
 		mgl.Note(opened.ID, "progress", fmt.Sprintf("Dicatat tanpa jaringan, %d.", i+1))
@@ -101,7 +103,7 @@ func TestBothSidesActAcrossACutLine(t *testing.T) {
 	if row := mgl.Outbox("rejected")[0]; row.Act != "withdraw" || row.Reason == "" {
 		t.Errorf("the refused command: %+v", row)
 	}
-	var told casework.Page[casework.Notice]
+	var told casework.Page[access.Notice]
 	if mgl.Must("head", "GET", "/notices", nil, &told); len(told.Items) != 1 || told.Items[0].Kind != "refused withdraw" || told.Items[0].About != string(h.ID) {
 		t.Errorf("who withdrew is told: %+v", told.Items)
 	}

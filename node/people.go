@@ -16,7 +16,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/access"
 	"serasi/node/folder"
 	"serasi/node/member"
 	"serasi/node/once"
@@ -126,7 +126,7 @@ func (p *peoplePort) addressed(l AccountLink, err error) (AccountLink, error) {
 		scheme, _, _ := strings.Cut(at, "://")
 		at = fmt.Sprintf("%s://%s", scheme, net.JoinHostPort(member.MachineAddress(), fmt.Sprint(tcp.Port)))
 	}
-	l.Address = at + casework.LinkPage + "#" + l.Code
+	l.Address = at + access.LinkPage + "#" + l.Code
 	return l, nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -80,7 +81,7 @@ func TestTwoOffersOfOneCase(t *testing.T) {
 	mgl := c.Of("MGL")
 	for i := range 4 {
 		opened := mgl.Open(fmt.Sprintf("Klien %d", i+1), nil)
-		var toSRK, toGWA casework.Handoff
+		var toSRK, toGWA referral.Handoff
 		var errSRK, errGWA error
 		atOnce(
 			func() { toSRK, errSRK = mgl.TryOffer(opened.ID, "SRK", nil) },

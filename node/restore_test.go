@@ -9,6 +9,7 @@ import (
 
 	"serasi/node"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -128,7 +129,7 @@ func TestRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
 	if len(rows) != 2 || rows[first.ID] == "" || rows[second.ID] == "" {
 		t.Fatalf("people are asked about %v, want the two offers", rows)
 	}
-	if len(gwa.Handoffs(casework.In, "")) != 0 {
+	if len(gwa.Handoffs(referral.In, "")) != 0 {
 		t.Error("an offer went out again by itself")
 	}
 	for id, send := range map[casework.HandoffID]bool{first.ID: true, second.ID: false} {

@@ -15,7 +15,9 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -170,7 +172,7 @@ func truthOf(t *testing.T) map[string]bool {
 // person is somebody with a token of each strength and a browser.
 type person struct {
 	role        casework.Role
-	relation    casework.Relation
+	relation    access.Relation
 	plain, sure string // bearer tokens
 	browser     *http.Client
 }
@@ -241,7 +243,7 @@ func (w *bench) page(p *person, r right) bool {
 }
 
 // enter signs somebody in at both doors.
-func (w *bench) enter(login string, role casework.Role, rel casework.Relation) *person {
+func (w *bench) enter(login string, role casework.Role, rel access.Relation) *person {
 	w.t.Helper()
 	scopes := []string{"read", "write", "handoff", "node"}
 	token := func(more ...string) string {
@@ -269,16 +271,16 @@ func TestEveryRoleAtEveryDoor(t *testing.T) {
 	opened := b.Open("Paimin Rahasia", nil)
 	helper := b.Hire("penolong", casework.Worker)
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
-	var waits casework.Prepared
+	var waits referral.Prepared
 	b.Must("worker", http.MethodPost, "/prepared", map[string]any{"case": opened.ID, "outside": json.RawMessage(strings.Replace(partnerLetter, "RSUD", "M00001", 1))}, &waits)
 	w := &bench{t: t, b: b, truth: truthOf(t), fill: strings.NewReplacer("{c}", string(opened.ID), "{u}", string(helper), "{p}", waits.ID)}
 	b.Hire("asing", casework.Worker)
 	b.Hire("auditor", casework.Auditor)
 	people := []*person{
-		w.enter("worker", casework.Worker, casework.Assigned), w.enter("asing", casework.Worker, casework.SameUnit),
-		w.enter("supervisor", casework.Supervisor, casework.SameUnit), w.enter("head", casework.Head, casework.SameBalai),
-		w.enter("desk", casework.FrontDesk, casework.SameBalai), w.enter("dpo", casework.DPO, casework.SameBalai),
-		w.enter("auditor", casework.Auditor, casework.SameBalai), w.enter("admin", casework.AdminIT, casework.SameBalai),
+		w.enter("worker", casework.Worker, access.Assigned), w.enter("asing", casework.Worker, access.SameUnit),
+		w.enter("supervisor", casework.Supervisor, access.SameUnit), w.enter("head", casework.Head, access.SameBalai),
+		w.enter("desk", casework.FrontDesk, access.SameBalai), w.enter("dpo", casework.DPO, access.SameBalai),
+		w.enter("auditor", casework.Auditor, access.SameBalai), w.enter("admin", casework.AdminIT, access.SameBalai),
 	}
 	asked := 0
 	for _, p := range people {
@@ -298,7 +300,7 @@ func (w *bench) ask(p *person, r right, asked *int) {
 	w.t.Helper()
 	rel := p.relation
 	if r.none {
-		rel = casework.NoRelation
+		rel = access.NoRelation
 	}
 	want := func(sure bool) bool { return w.truth[fmt.Sprint(r.act, "|", rel, "|", sure, "|", p.role)] }
 	// An emergency would open what the next rows find closed: it is asked of

@@ -73,11 +73,11 @@ func meanings(t *testing.T) map[string]string {
 
 // nearest names the cases a role may do an act to, from the widest to the narrowest.
 var nearest = []struct {
-	rel  casework.Relation
+	rel  access.Relation
 	word string
 }{
-	{casework.NoRelation, "yes"}, {casework.SameBalai, "balai"}, {casework.OnDuty, "duty"}, {casework.SameUnit, "unit"}, {casework.InTeam, "team"},
-	{casework.Assigned, "lead"}, {casework.Own, "own"},
+	{access.NoRelation, "yes"}, {access.SameBalai, "balai"}, {access.OnDuty, "duty"}, {access.SameUnit, "unit"}, {access.InTeam, "team"},
+	{access.Assigned, "lead"}, {access.Own, "own"},
 }
 
 // cellOf is what the guide says of a role and an act.

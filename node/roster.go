@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/replication"
 )
@@ -59,11 +60,11 @@ func (r Roster) Lines() (out [][]string) {
 // VerifyLetter checks a letter with the keys of r. Whether it was revoked only
 // the node of its balai knows.
 func (r Roster) VerifyLetter(p LetterProof) LetterVerdict {
-	return casework.VerifyLetter(p, func(code casework.BalaiCode) []ed25519.PublicKey { return r[string(code)] })
+	return letter.Verify(p, func(code casework.BalaiCode) []ed25519.PublicKey { return r[string(code)] })
 }
 
-// What VerifyLetter takes and returns.
+// What Verify takes and returns.
 type (
-	LetterProof   = casework.LetterProof
-	LetterVerdict = casework.LetterVerdict
+	LetterProof   = letter.Proof
+	LetterVerdict = letter.Verdict
 )

@@ -12,7 +12,9 @@ import (
 	"time"
 
 	"serasi/node"
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -62,7 +64,7 @@ func TestNothingLeaks(t *testing.T) {
 	told := openedWithCanaries(srk)
 	letter := map[string]any{"reason": canaries["reason"], "wanted": canaries["wanted"], "journey": canaries["journey"], "residential": true}
 
-	var waits casework.Prepared
+	var waits referral.Prepared
 	srk.Must("worker", http.MethodPost, "/prepared", map[string]any{"offer": map[string]any{
 		"kind": "transfer", "cases": []casework.CaseID{told.ID}, "to": "MGL", "reason": canaries["reason"], "wanted": canaries["wanted"],
 	}}, &waits)
@@ -204,8 +206,8 @@ func TestASecretOfferIsForThoseWithTheGrant(t *testing.T) {
 	let(srk, casework.SecretHIV)
 	told := srk.Open("Sri Rahayu", map[string]any{"ppks": []string{"16"}}) // which makes it secret
 	h := srk.Offer(told.ID, "MGL", map[string]any{"reason": canaries["reason"]})
-	listed := func(by string) (found casework.Handoff) {
-		var page casework.Page[casework.Handoff]
+	listed := func(by string) (found referral.Handoff) {
+		var page casework.Page[referral.Handoff]
 		mgl.Must(by, http.MethodGet, "/handoffs?box=in&limit=100", nil, &page)
 		for _, one := range page.Items {
 			if one.ID == h.ID {
@@ -247,7 +249,7 @@ func TestASecretEmergencyWaitsForNobodysGrant(t *testing.T) {
 	srk := nodetest.Shared(t).Of("SRK")
 	duty := fmt.Sprintf("jaga-%d", time.Now().UnixNano())
 	jaga := srk.Hire(duty, casework.Worker, "read", "write")
-	srk.Must("supervisor", http.MethodPut, "/duty", casework.Duty{Users: []casework.UserID{jaga}}, nil)
+	srk.Must("supervisor", http.MethodPut, "/duty", access.Duty{Users: []casework.UserID{jaga}}, nil)
 	var in struct {
 		Case casework.Case
 		Told []casework.Colleague

@@ -98,17 +98,17 @@ func (m *monitor) Health(context.Context) api.Health {
 }
 
 // Checkup is how the node finds itself and the others.
-func (m *monitor) Checkup(context.Context) casework.Checkup {
+func (m *monitor) Checkup(context.Context) health.Checkup {
 	_, checkup := m.examine()
 	return checkup
 }
 
 // Footprint is what the node has used since it started.
-func (m *monitor) Footprint(ctx context.Context, by casework.Actor) (f casework.Footprint, err error) {
+func (m *monitor) Footprint(ctx context.Context, by casework.Actor) (f health.Footprint, err error) {
 	if err := m.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return f, err
 	}
-	f = casework.Footprint{Since: m.started, Written: folder.BytesWritten(), Served: m.meter.Served()}
+	f = health.Footprint{Since: m.started, Written: folder.BytesWritten(), Served: m.meter.Served()}
 	var use unix.Rusage
 	if unix.Getrusage(unix.RUSAGE_SELF, &use) == nil {
 		f.CPU = (time.Duration(use.Utime.Nano()) + time.Duration(use.Stime.Nano())).Seconds()

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 )
@@ -228,7 +229,7 @@ func TestTenMenGoUnderOneLetter(t *testing.T) {
 	}
 	group := bks.OfferGroup(men, "BTR", client.Terms{Residential: true, Reason: "panti penuh", Wanted: "rehabilitasi"})
 	c.WaitFor("ten offers at Baturraden", func() bool {
-		theirs := slices.DeleteFunc(btr.Handoffs(casework.In, "offered"), func(h casework.Handoff) bool { return h.Group != group[0].Group })
+		theirs := slices.DeleteFunc(btr.Handoffs(referral.In, "offered"), func(h referral.Handoff) bool { return h.Group != group[0].Group })
 		return len(theirs) == 10
 	})
 	for _, h := range group {

@@ -6,19 +6,23 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/directory"
 	"serasi/node/nodetest"
+	"serasi/node/waits"
 )
 
 // waiting returns what waits at a balai for somebody about a case or a handoff, but for
 // tasks, which depend on the calendar.
 func waiting(b *nodetest.Balai, role string, ids ...string) (kinds []string) {
 	for cursor := ""; ; {
-		var page casework.Errands
+		var page waits.Errands
 		b.Must(role, http.MethodGet, "/errands?limit=200&cursor="+cursor, nil, &page)
 		for _, e := range page.Items {
 			about := slices.Contains(ids, string(e.Case)) || slices.Contains(ids, string(e.Handoff))
-			if about && !strings.HasPrefix(e.Kind, casework.IsDue) {
+			if about && !strings.HasPrefix(e.Kind, waits.IsDue) {
 				kinds = append(kinds, e.Kind)
 			}
 		}
@@ -65,7 +69,7 @@ func TestBothEndsAreTold(t *testing.T) {
 		told(stage, from, "worker", "ended "+stage, id)
 		told(stage, to, "head", "", string(h.ID))
 	}
-	var advice casework.Advice
+	var advice directory.Advice
 	from.Must("worker", http.MethodGet, "/cases/"+id+"/advice", nil, &advice)
 	if last := len(advice.Choices) - 1; advice.After == "" || advice.Choices[last].Code != "MGL" {
 		t.Errorf("after it was refused, by %s: %s is the last of %d", advice.After, advice.Choices[last].Code, last+1)
@@ -113,11 +117,11 @@ func TestALetterToAPartnerWaitsForTheHead(t *testing.T) {
 	var p struct{ Code casework.BalaiCode }
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, &p)
 	letter := map[string]any{"partner": p.Code, "reason": "demam", "wanted": "rawat inap"}
-	var got casework.Prepared
+	var got referral.Prepared
 	refused(t, b.Do("worker", http.MethodPost, "/cases/"+string(id)+"/outside", letter, nil), http.StatusForbidden, "")
 	refused(t, b.Do("worker", http.MethodPost, "/prepared", map[string]any{"outside": letter, "ask": true}, nil), http.StatusUnprocessableEntity, "")
 	b.Must("worker", http.MethodPost, "/prepared", map[string]any{"outside": letter, "case": id, "ask": true}, &got)
-	if told := waiting(b, "head", string(id)); !slices.Equal(told, []string{casework.ToSign}) {
+	if told := waiting(b, "head", string(id)); !slices.Equal(told, []string{waits.ToSign}) {
 		t.Errorf("the head is told %v", told)
 	}
 	sign := func() error {
@@ -130,9 +134,9 @@ func TestALetterToAPartnerWaitsForTheHead(t *testing.T) {
 	if err := sign(); err != nil || len(got.Sent) != 1 || got.Partner != "RSUD Contoh" {
 		t.Fatalf("signed: %+v, %v", got, err)
 	}
-	var o casework.Outside
+	var o referral.Outside
 	b.Must("worker", http.MethodGet, "/outside/"+string(got.Sent[0]), nil, &o)
-	if o.State != casework.OutsideSent || o.Code == "" || o.Letter.Wanted != "rawat inap" {
+	if o.State != referral.OutsideSent || o.Code == "" || o.Letter.Wanted != "rawat inap" {
 		t.Errorf("sent: %+v", o)
 	}
 	if told := waiting(b, "head", string(id)); len(told) != 0 {
@@ -142,9 +146,9 @@ func TestALetterToAPartnerWaitsForTheHead(t *testing.T) {
 	if text := string(paper.Canonical()); paper.Number == "" || paper.To.Name != "RSUD Contoh" || !strings.Contains(text, o.Code) || !strings.Contains(text, "rawat inap") {
 		t.Errorf("the letter to the hospital, %s:\n%s", paper.State, text)
 	}
-	var news struct{ Items []casework.Notice }
+	var news struct{ Items []access.Notice }
 	b.Must("worker", http.MethodGet, "/notices", nil, &news)
-	if !slices.ContainsFunc(news.Items, func(n casework.Notice) bool { return n.Kind == casework.NoticeLetter && n.About == string(o.ID) }) {
+	if !slices.ContainsFunc(news.Items, func(n access.Notice) bool { return n.Kind == access.NoticeLetter && n.About == string(o.ID) }) {
 		t.Errorf("who prepared the letter is not told to bring it there: %+v", news.Items)
 	}
 	b.Must("worker", http.MethodPost, "/outside/"+string(o.ID)+"/recall", map[string]string{"text": "sembuh"}, nil)

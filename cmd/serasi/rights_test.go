@@ -142,12 +142,12 @@ func leaves(cmd *cobra.Command) (all []string) {
 // as their role can be.
 func allowed(role casework.Role, act casework.Action, onCase bool) bool {
 	by := casework.Actor{User: "u", Roles: []casework.Role{role}, StepUp: true}
-	near := map[casework.Role]casework.Relation{casework.Worker: casework.Assigned, casework.Supervisor: casework.SameUnit}[role]
+	near := map[casework.Role]access.Relation{casework.Worker: access.Assigned, casework.Supervisor: access.SameUnit}[role]
 	switch {
 	case !onCase:
-		near = casework.NoRelation
+		near = access.NoRelation
 	case near == "":
-		near = casework.SameBalai
+		near = access.SameBalai
 	}
 	return access.Gate{}.Rule(by, act, near) == nil
 }

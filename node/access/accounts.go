@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Config is what Accounts needs.
@@ -90,7 +91,7 @@ type account struct {
 	Era      uint64    `json:"era,omitempty"`      // grows when all login sessions shall end
 	Look     string    `json:"look,omitempty"`     // casework.Display in one word; empty: they never said
 	Password string    `json:"password,omitempty"` // as hashed.String; "": cannot sign in
-	Seconded string    `json:"seconded,omitempty"` // id of the casework.Second whose code it takes to set the account up
+	Seconded string    `json:"seconded,omitempty"` // id of the access.Second whose code it takes to set the account up
 	Secret   string    `json:"secret,omitempty"`   // of the one-time codes
 	Pending  string    `json:"pending,omitempty"`  // the same, not confirmed by a first code yet
 	Step     int64     `json:"step,omitempty"`     // time step of the last code taken
@@ -179,7 +180,7 @@ func (a *Accounts) guard() casework.Guard {
 
 func getAccount(tx casework.Tx, id casework.UserID) (account, error) {
 	var row account
-	found, err := tx.Get(casework.Users, casework.NodeOwner, string(id), &row)
+	found, err := tx.Get(table.Users, casework.NodeOwner, string(id), &row)
 	switch {
 	case err != nil:
 		return row, fmt.Errorf("account: %w", err)
@@ -190,7 +191,7 @@ func getAccount(tx casework.Tx, id casework.UserID) (account, error) {
 }
 
 func putAccount(tx casework.Tx, row account) error {
-	if err := tx.Put(casework.Users, casework.NodeOwner, string(row.ID), row); err != nil {
+	if err := tx.Put(table.Users, casework.NodeOwner, string(row.ID), row); err != nil {
 		return fmt.Errorf("account: %w", err)
 	}
 	return nil
@@ -198,7 +199,7 @@ func putAccount(tx casework.Tx, row account) error {
 
 // eachAccount calls f for each account until it returns false.
 func eachAccount(tx casework.Tx, f func(account) bool) error {
-	return tx.Each(casework.Users, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+	return tx.Each(table.Users, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 		var row account
 		if err := decode(&row); err != nil {
 			return false, fmt.Errorf("account: %w", err)

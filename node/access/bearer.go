@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // idLen is how much of a token's hash names it: 128 bits, too many to collide.
@@ -30,10 +31,10 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (casework.Ac
 	// The row is found by the hash of what was sent, so how long the look-up
 	// takes says nothing about the tokens that are stored.
 	hash, now := hashOf(bearer), a.clock()
-	var t casework.Token
+	var t Token
 	var by casework.Actor
 	err := a.store.View(func(tx casework.Tx) error {
-		found, err := tx.Get(casework.Tokens, casework.NodeOwner, hash, &t)
+		found, err := tx.Get(table.Tokens, casework.NodeOwner, hash, &t)
 		if err != nil {
 			return err
 		}
@@ -53,7 +54,7 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (casework.Ac
 	if err != nil {
 		return casework.Actor{}, err
 	}
-	by.Token, by.StepUp = t.ID, hasScope(t, casework.ScopeStepUp)
+	by.Token, by.StepUp = t.ID, hasScope(t, ScopeStepUp)
 	a.touch(ctx, hash, t.Used, now)
 	return by, nil
 }
@@ -65,13 +66,13 @@ func (a *Accounts) touch(ctx context.Context, hash string, used, now time.Time) 
 		return
 	}
 	a.note(ctx, func(tx casework.Tx) error {
-		var t casework.Token
-		found, err := tx.Get(casework.Tokens, casework.NodeOwner, hash, &t)
+		var t Token
+		found, err := tx.Get(table.Tokens, casework.NodeOwner, hash, &t)
 		if err != nil || !found || !minute.After(t.Used) {
 			return err
 		}
 		t.Used = minute
-		return tx.Put(casework.Tokens, casework.NodeOwner, hash, t)
+		return tx.Put(table.Tokens, casework.NodeOwner, hash, t)
 	})
 }
 
@@ -85,14 +86,14 @@ func wellFormed(s string) bool {
 	return err == nil && len(raw) == 32 // the decoder skips line breaks
 }
 
-func hasScope(t casework.Token, s casework.Scope) bool {
+func hasScope(t Token, s Scope) bool {
 	return slices.Contains(t.Scopes, s)
 }
 
 // eachToken calls f with the row id and token of each token, until f says no.
-func eachToken(tx casework.Tx, f func(hash string, t casework.Token) (bool, error)) error {
-	return tx.Each(casework.Tokens, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-		var t casework.Token
+func eachToken(tx casework.Tx, f func(hash string, t Token) (bool, error)) error {
+	return tx.Each(table.Tokens, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		var t Token
 		if err := decode(&t); err != nil {
 			return false, fmt.Errorf("token: %w", err)
 		}
@@ -102,11 +103,11 @@ func eachToken(tx casework.Tx, f func(hash string, t casework.Token) (bool, erro
 
 // tokenByID finds a token by the first half of its hash. The error is Unknown if
 // there is none.
-func tokenByID(tx casework.Tx, id string) (t casework.Token, hash string, err error) {
+func tokenByID(tx casework.Tx, id string) (t Token, hash string, err error) {
 	if len(id) != idLen {
 		return t, "", casework.Unknown.Because("%s", badToken)
 	}
-	err = tx.Each(casework.Tokens, casework.NodeOwner, id, func(row string, decode func(any) error) (bool, error) {
+	err = tx.Each(table.Tokens, casework.NodeOwner, id, func(row string, decode func(any) error) (bool, error) {
 		if !strings.HasPrefix(row, id) {
 			return false, nil
 		}
@@ -125,8 +126,8 @@ func tokenByID(tx casework.Tx, id string) (t casework.Token, hash string, err er
 // revokeAll ends all tokens of an account. The rows are read before any is
 // written: a walk must not meet its own changes.
 func revokeAll(tx casework.Tx, of casework.UserID) error {
-	live := map[string]casework.Token{}
-	err := eachToken(tx, func(hash string, t casework.Token) (bool, error) {
+	live := map[string]Token{}
+	err := eachToken(tx, func(hash string, t Token) (bool, error) {
 		if t.User == of && !t.Revoked {
 			live[hash] = t
 		}
@@ -137,7 +138,7 @@ func revokeAll(tx casework.Tx, of casework.UserID) error {
 	}
 	for hash, t := range live {
 		t.Revoked = true
-		if err := tx.Put(casework.Tokens, casework.NodeOwner, hash, t); err != nil {
+		if err := tx.Put(table.Tokens, casework.NodeOwner, hash, t); err != nil {
 			return fmt.Errorf("token: %w", err)
 		}
 	}
@@ -147,7 +148,7 @@ func revokeAll(tx casework.Tx, of casework.UserID) error {
 // roomForToken bounds how many live tokens one account has.
 func roomForToken(tx casework.Tx, of casework.UserID, now time.Time) error {
 	n := 0
-	err := eachToken(tx, func(_ string, t casework.Token) (bool, error) {
+	err := eachToken(tx, func(_ string, t Token) (bool, error) {
 		if t.User == of && !t.Revoked && now.Before(t.Expires) {
 			n++
 		}

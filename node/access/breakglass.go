@@ -9,7 +9,78 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// How long an emergency opens a case, and how soon somebody must look at why.
+const (
+	GlassFor  = 30 * time.Minute
+	ReviewFor = 72 * time.Hour
+)
+
+// The reasons for opening a case that is not one's own.
+var GlassReasons = []string{
+	"keadaan darurat",         // life or health is at stake
+	"petugas berhalangan",     // the lead cannot be reached
+	"penjangkauan mendesak",   // the person stands at the door
+	"permintaan aparat hukum", // police, prosecutor or court, with a letter
+	"lainnya",
+}
+
+// The verdicts of a review.
+const (
+	Justified = "dapat dibenarkan"
+	Misused   = "penyalahgunaan"
+)
+
+// NewGlass asks to see one case for half an hour.
+type NewGlass struct {
+	Reason string `json:"reason" doc:"One of the coded reasons"`
+	Why    string `json:"why" doc:"At least 20 characters"`
+}
+
+// Check returns what is wrong with n.
+func (n NewGlass) Check() []casework.Fault {
+	var f casework.Checker
+	f.OneOf("reason", n.Reason, GlassReasons...)
+	f.Reason("why", n.Why, 20)
+	return f
+}
+
+// A Glass is one case opened in an emergency by somebody who had no right to it.
+type Glass struct {
+	ID       string          `json:"id"`
+	Case     casework.CaseID `json:"case"`
+	Number   string          `json:"number"` // of the case
+	User     casework.UserID `json:"user"`
+	Name     string          `json:"name"` // of the user, as then
+	Reason   string          `json:"reason"`
+	Why      string          `json:"why"`
+	At       time.Time       `json:"at"`
+	Until    time.Time       `json:"until"`
+	Due      time.Time       `json:"due"` // of the review
+	Verdict  string          `json:"verdict,omitempty"`
+	Words    string          `json:"words,omitempty"` // of the reviewer
+	Reviewer casework.UserID `json:"reviewer,omitempty"`
+	Reviewed time.Time       `json:"reviewed,omitzero"`
+}
+
+// Overdue reports whether nobody has judged g in time.
+func (g Glass) Overdue(at time.Time) bool { return g.Verdict == "" && at.After(g.Due) }
+
+// A GlassReview judges an emergency.
+type GlassReview struct {
+	Verdict string `json:"verdict" doc:"dapat dibenarkan or penyalahgunaan"`
+	Words   string `json:"words" doc:"At least 10 characters"`
+}
+
+// Check returns what is wrong with v.
+func (v GlassReview) Check() []casework.Fault {
+	var f casework.Checker
+	f.OneOf("verdict", v.Verdict, Justified, Misused)
+	f.Reason("words", v.Words, 10)
+	return f
+}
 
 // glassOpen reports whether an account has opened a case in an emergency that
 // still lasts.
@@ -17,16 +88,16 @@ func glassOpen(tx casework.Tx, user casework.UserID, id casework.CaseID, at time
 	if id == "" || user == "" {
 		return false, nil
 	}
-	err = eachGlass(tx, id, func(g casework.Glass) bool {
+	err = eachGlass(tx, id, func(g Glass) bool {
 		open = g.User == user && at.Before(g.Until) && !at.Before(g.At)
 		return !open
 	})
 	return open, err
 }
 
-func eachGlass(tx casework.Tx, id casework.CaseID, f func(casework.Glass) bool) error {
-	return tx.Each(casework.GlassRows, string(id), "", func(_ string, decode func(any) error) (bool, error) {
-		var g casework.Glass
+func eachGlass(tx casework.Tx, id casework.CaseID, f func(Glass) bool) error {
+	return tx.Each(table.BreakGlass, string(id), "", func(_ string, decode func(any) error) (bool, error) {
+		var g Glass
 		if err := decode(&g); err != nil {
 			return false, fmt.Errorf("break glass: %w", err)
 		}
@@ -40,14 +111,14 @@ func eachGlass(tx casework.Tx, id casework.CaseID, f func(casework.Glass) bool) 
 //
 // The error is Invalid with the faulty fields, Conflict
 // if by may read the case anyway, NotFound or Forbidden.
-func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casework.CaseID, in casework.NewGlass) (casework.Glass, error) {
+func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casework.CaseID, in NewGlass) (Glass, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
-		return casework.Glass{}, err
+		return Glass{}, err
 	}
 	now := a.clock().UTC()
-	g := casework.Glass{
+	g := Glass{
 		ID: sortableID(now), Case: id, User: by.User, Name: by.Name, Reason: in.Reason, Why: in.Why,
-		At: now, Until: now.Add(casework.GlassFor), Due: now.Add(casework.ReviewFor),
+		At: now, Until: now.Add(GlassFor), Due: now.Add(ReviewFor),
 	}
 	err := a.onCase(ctx, by, casework.BreakGlass, in.Reason, id, func(tx casework.Tx, c casework.Case) error {
 		if a.gate.Check(tx, by, casework.ReadCase, &c) == nil {
@@ -57,20 +128,20 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 			return err
 		}
 		g.Number = c.Number
-		if err := tx.Put(casework.GlassRows, string(id), g.ID, g); err != nil {
+		if err := tx.Put(table.BreakGlass, string(id), g.ID, g); err != nil {
 			return fmt.Errorf("break glass: %w", err)
 		}
 		to, err := watchers(tx, c)
 		if err != nil {
 			return err
 		}
-		return a.tell(tx, casework.Notice{Kind: casework.NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name}, to...)
+		return a.tell(tx, Notice{Kind: NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name}, to...)
 	})
 	if waits := (secondError{}); errors.As(err, &waits) {
 		err = errors.Join(err, a.AskSecond(ctx, waits.ask))
 	}
 	if err != nil {
-		return casework.Glass{}, err
+		return Glass{}, err
 	}
 	return g, nil
 }
@@ -78,11 +149,11 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 // Emergencies returns the cases that were opened in an emergency: those not
 // judged yet first, by when they are due, then the others, newest first. Those
 // who oversee the balai may.
-func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]casework.Glass, error) {
-	var list []casework.Glass
+func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass, error) {
+	var list []Glass
 	err := a.oversee(ctx, by, casework.Oversee, "emergencies", func(tx casework.Tx) error {
-		return tx.All(casework.GlassRows, func(_, _ string, decode func(any) error) (bool, error) {
-			var g casework.Glass
+		return tx.All(table.BreakGlass, func(_, _ string, decode func(any) error) (bool, error) {
+			var g Glass
 			if err := decode(&g); err != nil {
 				return false, err
 			}
@@ -97,7 +168,7 @@ func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]casewo
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(list, func(x, y casework.Glass) int {
+	slices.SortFunc(list, func(x, y Glass) int {
 		if (x.Verdict == "") != (y.Verdict == "") {
 			return cmp.Compare(len(x.Verdict), len(y.Verdict))
 		}
@@ -131,12 +202,12 @@ func (a *Accounts) oversee(ctx context.Context, by casework.Actor, act casework.
 
 // JudgeEmergency says whether an emergency was one. Nobody judges their own. A second
 // verdict is a Conflict; the other errors are Invalid, NotFound and Forbidden.
-func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id casework.CaseID, glass string, v casework.GlassReview) (g casework.Glass, err error) {
+func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id casework.CaseID, glass string, v GlassReview) (g Glass, err error) {
 	if err := casework.Faulty(v.Check()...); err != nil {
 		return g, err
 	}
 	err = a.onCase(ctx, by, casework.Review, "emergency", id, func(tx casework.Tx, c casework.Case) error {
-		found, err := tx.Get(casework.GlassRows, string(id), glass, &g)
+		found, err := tx.Get(table.BreakGlass, string(id), glass, &g)
 		switch {
 		case err != nil:
 			return fmt.Errorf("break glass: %w", err)
@@ -153,20 +224,20 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id cas
 			return casework.Forbidden.Because("this case needs a grant that you do not have")
 		}
 		g.Verdict, g.Words, g.Reviewer, g.Reviewed = v.Verdict, v.Words, by.User, a.clock().UTC()
-		if err := tx.Put(casework.GlassRows, string(id), g.ID, g); err != nil {
+		if err := tx.Put(table.BreakGlass, string(id), g.ID, g); err != nil {
 			return fmt.Errorf("break glass: %w", err)
 		}
-		if v.Verdict != casework.Misused {
+		if v.Verdict != Misused {
 			return nil
 		}
 		to, err := watchers(tx, c)
 		if err != nil {
 			return err
 		}
-		return a.tell(tx, casework.Notice{Kind: casework.NoticeMisused, Case: id, Number: c.Number, About: g.ID, By: g.Name}, to...)
+		return a.tell(tx, Notice{Kind: NoticeMisused, Case: id, Number: c.Number, About: g.ID, By: g.Name}, to...)
 	})
 	if err != nil {
-		return casework.Glass{}, err
+		return Glass{}, err
 	}
 	return g, nil
 }

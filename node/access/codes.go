@@ -21,7 +21,7 @@ const period = 30 // seconds a one-time code is for (RFC 6238, 5.2)
 // StartSecondFactor makes a new secret for by's own account and returns the
 // otpauth:// address that an authenticator app reads, and the secret itself. Nothing is asked for at
 // sign-in until ConfirmSecondFactor. The error is Forbidden without step-up.
-func (a *Accounts) StartSecondFactor(ctx context.Context, by casework.Actor) (out casework.SecondFactor, err error) {
+func (a *Accounts) StartSecondFactor(ctx context.Context, by casework.Actor) (out SecondFactor, err error) {
 	if err := provenNow(by); err != nil {
 		return out, a.denied(ctx, by, "set second factor", err)
 	}
@@ -90,7 +90,7 @@ func (a *Accounts) DropSecondFactor(ctx context.Context, by casework.Actor, id c
 		if err != nil {
 			return id, err
 		}
-		if _, err := a.second(tx, by, casework.Second{Act: casework.SecondDrop, About: string(id), Name: row.Name, Roles: row.Roles}); err != nil {
+		if _, err := a.second(tx, by, Second{Act: SecondDrop, About: string(id), Name: row.Name, Roles: row.Roles}); err != nil {
 			return id, err
 		}
 		row.Secret, row.Pending, row.Recovery, row.SecondFactor = "", "", nil, false

@@ -10,6 +10,7 @@ import (
 	"github.com/alexedwards/scs/v2"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // session is the row of somebody who signed in with a browser. Times are the
@@ -80,7 +81,7 @@ func (sessionStore) FindCtx(ctx context.Context, hash string) ([]byte, bool, err
 		return nil, false, err
 	}
 	var row json.RawMessage
-	found, err := tx.Get(casework.Sessions, casework.NodeOwner, hash, &row)
+	found, err := tx.Get(table.Sessions, casework.NodeOwner, hash, &row)
 	return row, found, err
 }
 
@@ -89,7 +90,7 @@ func (sessionStore) CommitCtx(ctx context.Context, hash string, b []byte, _ time
 	if err != nil {
 		return err
 	}
-	return tx.Put(casework.Sessions, casework.NodeOwner, hash, json.RawMessage(b))
+	return tx.Put(table.Sessions, casework.NodeOwner, hash, json.RawMessage(b))
 }
 
 func (sessionStore) DeleteCtx(ctx context.Context, hash string) error {
@@ -97,7 +98,7 @@ func (sessionStore) DeleteCtx(ctx context.Context, hash string) error {
 	if err != nil {
 		return err
 	}
-	return tx.Delete(casework.Sessions, casework.NodeOwner, hash)
+	return tx.Delete(table.Sessions, casework.NodeOwner, hash)
 }
 
 // Without a context there is no transaction; the library never asks like that.

@@ -2,22 +2,49 @@ package access
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// Duty is who looks after whoever comes while nobody else is there. They see that a case
+// waits for a worker, whatever it is about, and give it one.
+type Duty struct {
+	Users []casework.UserID `json:"users" doc:"Ids of accounts"`
+}
+
+// dutyRow is the id of the one Duty among the Settings.
+const dutyRow = "duty"
+
+// DutyOf reads who is on duty.
+func DutyOf(tx casework.Tx) (d Duty, err error) {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, dutyRow, &d); err != nil {
+		return d, fmt.Errorf("read who is on duty: %w", err)
+	}
+	return d, nil
+}
+
+// Put writes who is on duty.
+func (d Duty) Put(tx casework.Tx) error {
+	if err := tx.Put(table.Settings, casework.NodeOwner, dutyRow, d); err != nil {
+		return fmt.Errorf("write who is on duty: %w", err)
+	}
+	return nil
+}
 
 // maxDuty is how many may be on duty at once.
 const maxDuty = 50
 
 // Duty returns who is on duty. Everybody who works here may know whom to call. Whoever
 // has left is not on duty any more.
-func (a *Accounts) Duty(_ context.Context, by casework.Actor) (d casework.Duty, err error) {
+func (a *Accounts) Duty(_ context.Context, by casework.Actor) (d Duty, err error) {
 	err = a.store.View(func(tx casework.Tx) error {
 		if err := a.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
 		}
-		if d, err = casework.DutyOf(tx); err != nil {
+		if d, err = DutyOf(tx); err != nil {
 			return err
 		}
 		here, err := those(tx, func(row account) bool { return slices.Contains(d.Users, row.ID) })
@@ -29,14 +56,14 @@ func (a *Accounts) Duty(_ context.Context, by casework.Actor) (d casework.Duty, 
 
 // SetDuty says who is on duty. The kepala balai and the supervisors may. The error is
 // Invalid with the field "users", or Forbidden.
-func (a *Accounts) SetDuty(ctx context.Context, by casework.Actor, d casework.Duty) (casework.Duty, error) {
+func (a *Accounts) SetDuty(ctx context.Context, by casework.Actor, d Duty) (Duty, error) {
 	fault := func(words string) error { return casework.Faulty(casework.Fault{Field: "users", Words: words}) }
 	if len(d.Users) > maxDuty {
 		return d, fault("are more than 50")
 	}
 	err := a.guard().Change(ctx, by, casework.SetDuty, "duty", func(tx casework.Tx) error {
 		able, err := those(tx, func(row account) bool {
-			return a.gate.Rule(casework.Actor{User: row.ID, Roles: row.Roles}, casework.Entrust, casework.OnDuty) == nil
+			return a.gate.Rule(casework.Actor{User: row.ID, Roles: row.Roles}, casework.Entrust, OnDuty) == nil
 		})
 		if err != nil {
 			return err

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -14,7 +15,7 @@ func TestDuty(t *testing.T) {
 	w.c.Lead = ""
 	desk := w.as("loket", casework.FrontDesk)
 	set := func(by casework.Actor, users ...casework.UserID) error {
-		_, err := w.SetDuty(t.Context(), by, casework.Duty{Users: users})
+		_, err := w.SetDuty(t.Context(), by, access.Duty{Users: users})
 		return err
 	}
 	for name, by := range map[string]casework.Actor{"admin it": w.admin, "worker": w.psi, "ppdp": w.dpo, "counter": desk} {

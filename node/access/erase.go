@@ -7,18 +7,19 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // AskErasure is the first of the two people it takes to erase the person of a
 // case with all their cases here. All must be closed or handed over: nobody is
 // erased while somebody works with them. The error is Invalid with the faulty
 // fields, Conflict, NotFound or Forbidden.
-func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework.CaseID, in casework.NewErasure) (casework.Erasure, error) {
+func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework.CaseID, in NewErasure) (Erasure, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
-		return casework.Erasure{}, err
+		return Erasure{}, err
 	}
 	now := p.clock().UTC()
-	e := casework.Erasure{ID: sortableID(now), Reason: in.Reason, Letter: in.Letter, Asked: now, AskedBy: by.User}
+	e := Erasure{ID: sortableID(now), Reason: in.Reason, Letter: in.Letter, Asked: now, AskedBy: by.User}
 	err := p.onCase(ctx, by, casework.Erase, "asked", id, func(tx casework.Tx, c casework.Case) error {
 		all, err := p.casesWith(tx, by, c)
 		if err != nil {
@@ -45,10 +46,10 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 		if err != nil {
 			return err
 		}
-		return p.tell(tx, casework.Notice{Kind: casework.NoticeErasure, Number: c.Number, About: e.ID, By: by.Name}, to...)
+		return p.tell(tx, Notice{Kind: NoticeErasure, Number: c.Number, About: e.ID, By: by.Name}, to...)
 	})
 	if err != nil {
-		return casework.Erasure{}, err
+		return Erasure{}, err
 	}
 	return e, nil
 }
@@ -99,7 +100,7 @@ func casesOf(tx casework.Tx, c casework.Case) (ids []casework.CaseID, err error)
 	all, ids := []record{first}, []casework.CaseID{c.ID}
 	for i := 0; i < len(all); i++ {
 		var person casework.Person
-		if _, err := tx.Get(casework.Persons, string(all[i].home), string(all[i].id), &person); err != nil {
+		if _, err := tx.Get(table.Persons, string(all[i].home), string(all[i].id), &person); err != nil {
 			return nil, fmt.Errorf("person of the case: %w", err)
 		}
 		for _, id := range person.Cases {
@@ -107,7 +108,7 @@ func casesOf(tx casework.Tx, c casework.Case) (ids []casework.CaseID, err error)
 				ids = append(ids, id)
 			}
 		}
-		joined, err := casework.RowsOf[casework.PairDecision](tx, casework.Decisions, all[i].home)
+		joined, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, all[i].home)
 		if err != nil {
 			return nil, err
 		}
@@ -122,9 +123,9 @@ func casesOf(tx casework.Tx, c casework.Case) (ids []casework.CaseID, err error)
 	return ids, nil
 }
 
-func erasures(tx casework.Tx) (list []casework.Erasure, err error) {
-	err = tx.Each(casework.Erasures, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var e casework.Erasure
+func erasures(tx casework.Tx) (list []Erasure, err error) {
+	err = tx.Each(table.Erasures, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		var e Erasure
 		if err := decode(&e); err != nil {
 			return false, fmt.Errorf("erasure: %w", err)
 		}
@@ -134,8 +135,8 @@ func erasures(tx casework.Tx) (list []casework.Erasure, err error) {
 	return list, err
 }
 
-func getErasure(tx casework.Tx, id string) (e casework.Erasure, err error) {
-	found, err := tx.Get(casework.Erasures, casework.NodeOwner, id, &e)
+func getErasure(tx casework.Tx, id string) (e Erasure, err error) {
+	found, err := tx.Get(table.Erasures, casework.NodeOwner, id, &e)
 	switch {
 	case err != nil:
 		return e, fmt.Errorf("erasure: %w", err)
@@ -145,8 +146,8 @@ func getErasure(tx casework.Tx, id string) (e casework.Erasure, err error) {
 	return e, nil
 }
 
-func putErasure(tx casework.Tx, e casework.Erasure) error {
-	if err := tx.Put(casework.Erasures, casework.NodeOwner, e.ID, e); err != nil {
+func putErasure(tx casework.Tx, e Erasure) error {
+	if err := tx.Put(table.Erasures, casework.NodeOwner, e.ID, e); err != nil {
 		return fmt.Errorf("erasure: %w", err)
 	}
 	return nil
@@ -156,8 +157,8 @@ func putErasure(tx casework.Tx, e casework.Erasure) error {
 // their keys before it returns; only backups made before still hold them, until
 // the day the certificate names. If it fails half-way, it is done by the next
 // FinishErasures. The error is Conflict, NotFound or Forbidden.
-func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id string) (casework.Erasure, error) {
-	var e casework.Erasure
+func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id string) (Erasure, error) {
+	var e Erasure
 	line := lineOf(by, string(casework.Erase), casework.Done, "erasure "+id)
 	line.What = "confirmed"
 	err := p.store.Update(ctx, func(tx casework.Tx) (err error) {
@@ -189,13 +190,13 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 		return errors.Join(putErasure(tx, e), p.trail.Record(tx, line))
 	})
 	if err != nil {
-		return casework.Erasure{}, p.guard().Deny(ctx, line, err)
+		return Erasure{}, p.guard().Deny(ctx, line, err)
 	}
 	return p.finish(ctx, e)
 }
 
 // finish erases what two people decided. It may be done again.
-func (p *Privacy) finish(ctx context.Context, e casework.Erasure) (casework.Erasure, error) {
+func (p *Privacy) finish(ctx context.Context, e Erasure) (Erasure, error) {
 	ctx = context.WithoutCancel(ctx) // half an erasure is none
 	var owners []string
 	if p.cfg.Leftovers != nil {
@@ -216,7 +217,7 @@ func (p *Privacy) finish(ctx context.Context, e casework.Erasure) (casework.Eras
 	}
 	err := p.store.Update(ctx, func(tx casework.Tx) error {
 		e.Done = p.clock().UTC()
-		e.Gone = e.Done.Add(casework.BackupsKept)
+		e.Gone = e.Done.Add(BackupsKept)
 		line := casework.Line{Via: "node", Act: string(casework.Erase), What: "done", Outcome: casework.Done, Why: "erasure " + e.ID}
 		return errors.Join(putErasure(tx, e), p.trail.Record(tx, line))
 	})
@@ -226,7 +227,7 @@ func (p *Privacy) finish(ctx context.Context, e casework.Erasure) (casework.Eras
 // FinishErasures does what two people decided and a crash cut short. The node
 // calls it when it starts.
 func (p *Privacy) FinishErasures(ctx context.Context) error {
-	var all []casework.Erasure
+	var all []Erasure
 	err := p.store.View(func(tx casework.Tx) (err error) {
 		all, err = erasures(tx)
 		return err
@@ -252,7 +253,7 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 		}
 		proven := by
 		proven.StepUp = true // nothing is lost by it
-		if err := p.gate.Rule(proven, casework.Erase, casework.SameBalai); err != nil {
+		if err := p.gate.Rule(proven, casework.Erase, SameBalai); err != nil {
 			return err
 		}
 		if err := scoped(tx, by, casework.Erase); err != nil {
@@ -268,7 +269,7 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 }
 
 // Erasures returns all erasures, newest first. Those who oversee the balai may.
-func (p *Privacy) Erasures(ctx context.Context, by casework.Actor) (list []casework.Erasure, err error) {
+func (p *Privacy) Erasures(ctx context.Context, by casework.Actor) (list []Erasure, err error) {
 	err = p.oversee(ctx, by, casework.Oversee, "erasures", func(tx casework.Tx) (err error) {
 		list, err = erasures(tx)
 		return err

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 func TestErasureTakesTwo(t *testing.T) {
@@ -40,7 +41,7 @@ func TestErasureTakesTwo(t *testing.T) {
 	if _, err = o.ConfirmErasure(ctx, stale, e.ID); !access.NeedsStepUp(err) {
 		t.Errorf("without a fresh proof: %v", err)
 	}
-	if len(o.shredded) != 0 || o.told(o.dpo, casework.NoticeErasure) != 1 {
+	if len(o.shredded) != 0 || o.told(o.dpo, access.NoticeErasure) != 1 {
 		t.Fatal("something was erased, or the second person was not told")
 	}
 	o.broken = errors.New("the disk is full")
@@ -76,10 +77,10 @@ func TestACourtKeepsACaseFromErasure(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	court := casework.NewHold{Needed: "PN Surakarta, perkara perwalian", Paper: "W12-U2/77"}
+	court := access.NewHold{Needed: "PN Surakarta, perkara perwalian", Paper: "W12-U2/77"}
 	_, err = o.Hold(ctx, o.budi, wardCase, court)
 	wants(t, "held by a worker", err, casework.Forbidden)
-	_, err = o.Hold(ctx, o.dpo, wardCase, casework.NewHold{Needed: strings.Repeat(" ", 25), Paper: "1"})
+	_, err = o.Hold(ctx, o.dpo, wardCase, access.NewHold{Needed: strings.Repeat(" ", 25), Paper: "1"})
 	wants(t, "for no reason", err, casework.Invalid)
 	if _, err := o.Hold(ctx, o.dpo, wardCase, court); err != nil {
 		t.Fatal(err)
@@ -114,9 +115,9 @@ func TestAPersonIsErasedWhole(t *testing.T) {
 	err := o.store.Update(ctx, func(tx casework.Tx) error {
 		c := casework.Case{ID: other, Number: "SRK-2026-00002", Person: "q", State: casework.HandedOver}
 		return errors.Join(
-			tx.Put(casework.Cases, string(other), string(other), c),
-			tx.Put(casework.Persons, string(other), "q", casework.Person{ID: "q", Cases: []casework.CaseID{other}}),
-			tx.Put(casework.Decisions, string(wardCase), "q", d), tx.Put(casework.Decisions, string(other), "p", d),
+			tx.Put(table.Cases, string(other), string(other), c),
+			tx.Put(table.Persons, string(other), "q", casework.Person{ID: "q", Cases: []casework.CaseID{other}}),
+			tx.Put(table.Decisions, string(wardCase), "q", d), tx.Put(table.Decisions, string(other), "p", d),
 		)
 	})
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // memory is a casework.Store in a map: one writer at a time, all or nothing.
@@ -21,7 +22,7 @@ type memory struct {
 }
 
 type rowKey struct {
-	table     casework.Table
+	table     table.Name
 	owner, id string
 }
 
@@ -69,7 +70,7 @@ func (m *memory) set(k rowKey, v []byte) {
 }
 
 // change writes a row behind everybody's back, as a tamperer would.
-func (m *memory) change(t casework.Table, id string, edit func(was []byte) []byte) {
+func (m *memory) change(t table.Name, id string, edit func(was []byte) []byte) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	k := rowKey{t, casework.NodeOwner, id}
@@ -94,7 +95,7 @@ type memoryTx struct {
 	after []func()
 }
 
-func (tx *memoryTx) Get(t casework.Table, owner, id string, into any) (bool, error) {
+func (tx *memoryTx) Get(t table.Name, owner, id string, into any) (bool, error) {
 	b, ok := tx.m.rows[rowKey{t, owner, id}]
 	if !ok {
 		return false, nil
@@ -102,7 +103,7 @@ func (tx *memoryTx) Get(t casework.Table, owner, id string, into any) (bool, err
 	return true, json.Unmarshal(b, into)
 }
 
-func (tx *memoryTx) Put(t casework.Table, owner, id string, v any) error {
+func (tx *memoryTx) Put(t table.Name, owner, id string, v any) error {
 	b, err := json.Marshal(v)
 	if err != nil {
 		return err
@@ -110,7 +111,7 @@ func (tx *memoryTx) Put(t casework.Table, owner, id string, v any) error {
 	return tx.write(rowKey{t, owner, id}, b)
 }
 
-func (tx *memoryTx) Delete(t casework.Table, owner, id string) error {
+func (tx *memoryTx) Delete(t table.Name, owner, id string) error {
 	return tx.write(rowKey{t, owner, id}, nil)
 }
 
@@ -125,7 +126,7 @@ func (tx *memoryTx) write(k rowKey, v []byte) error {
 	return nil
 }
 
-func (tx *memoryTx) Each(t casework.Table, owner, from string, f func(string, func(any) error) (bool, error)) error {
+func (tx *memoryTx) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
 	for _, id := range tx.sorted(t, owner) {
 		if id < from {
 			continue
@@ -137,7 +138,7 @@ func (tx *memoryTx) Each(t casework.Table, owner, from string, f func(string, fu
 	return nil
 }
 
-func (tx *memoryTx) All(t casework.Table, f func(string, string, func(any) error) (bool, error)) error {
+func (tx *memoryTx) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
 	for k := range maps.Keys(tx.m.rows) {
 		if k.table != t {
 			continue
@@ -149,7 +150,7 @@ func (tx *memoryTx) All(t casework.Table, f func(string, string, func(any) error
 	return nil
 }
 
-func (tx *memoryTx) Last(t casework.Table, owner string) (string, error) {
+func (tx *memoryTx) Last(t table.Name, owner string) (string, error) {
 	ids := tx.sorted(t, owner)
 	if len(ids) == 0 {
 		return "", nil
@@ -159,7 +160,7 @@ func (tx *memoryTx) Last(t casework.Table, owner string) (string, error) {
 
 func (tx *memoryTx) After(f func()) { tx.after = append(tx.after, f) }
 
-func (tx *memoryTx) sorted(t casework.Table, owner string) []string {
+func (tx *memoryTx) sorted(t table.Name, owner string) []string {
 	return slices.Sorted(maps.Keys(tx.m.ids[rowKey{t, owner, ""}]))
 }
 

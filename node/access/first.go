@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 const firstCodeID = "first code"
@@ -33,7 +34,7 @@ func (a *Accounts) FirstCode(ctx context.Context) (string, error) {
 			return err
 		}
 		row := firstCode{Hash: hashOf(foldCode(code)), Made: a.clock().UTC()}
-		return tx.Put(casework.Settings, casework.NodeOwner, firstCodeID, row)
+		return tx.Put(table.Settings, casework.NodeOwner, firstCodeID, row)
 	})
 	if err != nil {
 		return "", fmt.Errorf("first code: %w", err)
@@ -46,7 +47,7 @@ func (a *Accounts) FirstCode(ctx context.Context) (string, error) {
 // code is wrong, old or spent, or TooMany after wrong tries.
 func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string) (casework.User, error) {
 	login = foldLogin(login)
-	in := casework.NewUser{Login: login, Name: login, Roles: []casework.Role{casework.AdminIT}, Password: password}
+	in := NewUser{Login: login, Name: login, Roles: []casework.Role{casework.AdminIT}, Password: password}
 	faults := newUserFaults(in)
 	if password == "" {
 		faults = append(faults, passwordFaults("password", password, login)...)
@@ -68,7 +69,7 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 		if err := a.firstFits(tx, code); err != nil { // someone may have been faster
 			return err
 		}
-		if err := tx.Delete(casework.Settings, casework.NodeOwner, firstCodeID); err != nil {
+		if err := tx.Delete(table.Settings, casework.NodeOwner, firstCodeID); err != nil {
 			return err
 		}
 		if err := putAccount(tx, row); err != nil {
@@ -86,7 +87,7 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 // firstFits returns nil if code may make the first account now.
 func (a *Accounts) firstFits(tx casework.Tx, code string) error {
 	var row firstCode
-	found, err := tx.Get(casework.Settings, casework.NodeOwner, firstCodeID, &row)
+	found, err := tx.Get(table.Settings, casework.NodeOwner, firstCodeID, &row)
 	if err != nil {
 		return fmt.Errorf("first code: %w", err)
 	}
@@ -111,6 +112,6 @@ func (a *Accounts) Any() (any bool) {
 }
 
 func anyAccount(tx casework.Tx) (bool, error) {
-	last, err := tx.Last(casework.Users, casework.NodeOwner)
+	last, err := tx.Last(table.Users, casework.NodeOwner)
 	return last != "", err
 }

@@ -76,17 +76,17 @@ func departed(act casework.Action, c *casework.Case) error {
 // yet looks again at what was refused: whoever is in the team of the case, is on duty,
 // or opened it in an emergency, may do it all the same. A team is over with its case.
 func (g Gate) yet(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) (bool, error) {
-	if departed(act, c) == nil && g.Rule(by, act, casework.OnDuty) == nil {
-		if d, err := casework.DutyOf(tx); err != nil || slices.Contains(d.Users, by.User) {
+	if departed(act, c) == nil && g.Rule(by, act, OnDuty) == nil {
+		if d, err := DutyOf(tx); err != nil || slices.Contains(d.Users, by.User) {
 			return err == nil, err
 		}
 	}
-	if departed(act, c) == nil && g.Rule(by, act, casework.InTeam) == nil {
+	if departed(act, c) == nil && g.Rule(by, act, InTeam) == nil {
 		if in, err := inTeam(tx, by.User, c.ID, g.now()); in || err != nil {
 			return in, err
 		}
 	}
-	if act == casework.ReadCase && g.Rule(by, casework.ReadCase, casework.Assigned) == nil {
+	if act == casework.ReadCase && g.Rule(by, casework.ReadCase, Assigned) == nil {
 		return glassOpen(tx, by.User, c.ID, g.now())
 	}
 	return false, nil
@@ -103,7 +103,7 @@ func (g Gate) now() time.Time {
 // case as rel says. It is for callers who know the relation from elsewhere, such
 // as the author of a line, and for showing what somebody could do. It looks
 // neither at secrecy groups nor at scopes, so it is no substitute for Check.
-func (Gate) Rule(by casework.Actor, act casework.Action, rel casework.Relation) error {
+func (Gate) Rule(by casework.Actor, act casework.Action, rel Relation) error {
 	if by.User == "" {
 		return casework.Unknown.Because("sign in first")
 	}
@@ -136,7 +136,7 @@ func (Gate) Rule(by casework.Actor, act casework.Action, rel casework.Relation) 
 // permission.
 func (g Gate) Ever(by casework.Actor, act casework.Action) bool {
 	by.StepUp = true
-	for _, rel := range []casework.Relation{casework.NoRelation, casework.SameBalai, casework.Assigned, casework.Own} {
+	for _, rel := range []Relation{NoRelation, SameBalai, Assigned, Own} {
 		if g.Rule(by, act, rel) == nil {
 			return true
 		}
@@ -145,16 +145,16 @@ func (g Gate) Ever(by casework.Actor, act casework.Action) bool {
 }
 
 // relation is how by stands to c, the nearest that holds.
-func relation(by casework.Actor, c *casework.Case) casework.Relation {
+func relation(by casework.Actor, c *casework.Case) Relation {
 	switch {
 	case c == nil:
-		return casework.NoRelation
+		return NoRelation
 	case c.Lead != "" && c.Lead == by.User:
-		return casework.Assigned
+		return Assigned
 	case c.Unit != "" && c.Unit == by.Unit:
-		return casework.SameUnit
+		return SameUnit
 	default: // every account of a node is of its balai
-		return casework.SameBalai
+		return SameBalai
 	}
 }
 

@@ -5,9 +5,55 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// A Grant lets one account see the cases of one secrecy group for a time.
+type Grant struct {
+	ID      string           `json:"id"`
+	User    casework.UserID  `json:"user"`
+	Group   casework.Secrecy `json:"group"`
+	From    time.Time        `json:"from"`
+	Until   time.Time        `json:"until"`
+	Why     string           `json:"why"`
+	By      casework.UserID  `json:"by"`
+	Ended   time.Time        `json:"ended,omitzero"` // taken back before its time
+	EndedBy casework.UserID  `json:"endedBy,omitempty"`
+}
+
+// Holds reports whether g lets its account see the group at that time.
+func (g Grant) Holds(at time.Time) bool {
+	return g.Ended.IsZero() && !at.Before(g.From) && at.Before(g.Until)
+}
+
+// NewGrant is what a grant is made of.
+type NewGrant struct {
+	User  casework.UserID  `json:"user"`
+	Group casework.Secrecy `json:"group" doc:"ABH, NAPZA, HIV or TPPO"`
+	Until time.Time        `json:"until" doc:"At most a year from now"`
+	Why   string           `json:"why" doc:"At least 10 characters"`
+}
+
+// Check returns what is wrong with n at that time, if a grant lasts days at most.
+func (n NewGrant) Check(at time.Time, days int) []casework.Fault {
+	var f casework.Checker
+	f.Need("user", string(n.User), casework.MaxValue)
+	f.ID("user", string(n.User))
+	f.OneOf("group", string(n.Group), casework.StringsOf(casework.Secrecies...)...)
+	f.Reason("why", n.Why, 10)
+	switch {
+	case n.Until.IsZero():
+		f.Addf("until", "is missing")
+	case !n.Until.After(at):
+		f.Addf("until", "lies in the past")
+	case n.Until.After(at.AddDate(0, 0, days)):
+		f.Addf("until", "is more than %d days from now", days)
+	}
+	return f
+}
 
 // maxGrantDays is how long one grant may last; who needs a group for longer is
 // asked about again.
@@ -17,7 +63,7 @@ const maxGrantDays = 366
 func (a *Accounts) actorAt(tx casework.Tx, row account, via string) (casework.Actor, error) {
 	by := row.actor(via)
 	now := a.clock()
-	err := eachGrant(tx, row.ID, func(g casework.Grant) {
+	err := eachGrant(tx, row.ID, func(g Grant) {
 		if g.Holds(now) && !slices.Contains(by.Grants, g.Group) {
 			by.Grants = append(by.Grants, g.Group)
 		}
@@ -26,15 +72,15 @@ func (a *Accounts) actorAt(tx casework.Tx, row account, via string) (casework.Ac
 }
 
 // grantRow is the id of a grant's row: those of one account lie together.
-func grantRow(g casework.Grant) string { return string(g.User) + " " + g.ID }
+func grantRow(g Grant) string { return string(g.User) + " " + g.ID }
 
 // eachGrant calls f for the grants of an account, or of all if of is empty.
-func eachGrant(tx casework.Tx, of casework.UserID, f func(casework.Grant)) error {
-	return tx.Each(casework.Grants, casework.NodeOwner, string(of), func(id string, decode func(any) error) (bool, error) {
+func eachGrant(tx casework.Tx, of casework.UserID, f func(Grant)) error {
+	return tx.Each(table.Grants, casework.NodeOwner, string(of), func(id string, decode func(any) error) (bool, error) {
 		if !strings.HasPrefix(id, string(of)) {
 			return false, nil
 		}
-		var g casework.Grant
+		var g Grant
 		if err := decode(&g); err != nil {
 			return false, fmt.Errorf("grant: %w", err)
 		}
@@ -46,12 +92,12 @@ func eachGrant(tx casework.Tx, of casework.UserID, f func(casework.Grant)) error
 // Grant lets an account see the cases of a secrecy group. Only the kepala balai
 // may, after a fresh proof, and not for somebody who may never see a case. The
 // error is Invalid with the faulty fields, NotFound or Forbidden.
-func (a *Accounts) Grant(ctx context.Context, by casework.Actor, in casework.NewGrant) (casework.Grant, error) {
+func (a *Accounts) Grant(ctx context.Context, by casework.Actor, in NewGrant) (Grant, error) {
 	now := a.clock().UTC()
-	g := casework.Grant{ID: newID(), User: in.User, Group: in.Group, From: now, Until: in.Until.UTC(), Why: in.Why, By: by.User}
+	g := Grant{ID: newID(), User: in.User, Group: in.Group, From: now, Until: in.Until.UTC(), Why: in.Why, By: by.User}
 	err := casework.Faulty(in.Check(now, maxGrantDays)...)
 	if err != nil {
-		return casework.Grant{}, err
+		return Grant{}, err
 	}
 	err = a.store.Update(ctx, func(tx casework.Tx) error {
 		if err := a.gate.Check(tx, by, casework.GrantSecrecy, nil); err != nil {
@@ -64,13 +110,13 @@ func (a *Accounts) Grant(ctx context.Context, by casework.Actor, in casework.New
 		if slices.Contains(row.Roles, casework.AdminIT) {
 			return casework.Faulty(casework.Fault{Field: "user", Words: "an admin it never sees a case"})
 		}
-		if err := tx.Put(casework.Grants, casework.NodeOwner, grantRow(g), g); err != nil {
+		if err := tx.Put(table.Grants, casework.NodeOwner, grantRow(g), g); err != nil {
 			return fmt.Errorf("grant: %w", err)
 		}
 		return a.trail.Record(tx, lineOf(by, string(casework.GrantSecrecy), casework.Done, "account "+string(g.User)))
 	})
 	if err != nil {
-		return casework.Grant{}, a.denied(ctx, by, string(casework.GrantSecrecy), err)
+		return Grant{}, a.denied(ctx, by, string(casework.GrantSecrecy), err)
 	}
 	return g, nil
 }
@@ -85,8 +131,8 @@ func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) e
 		if err := a.gate.Check(tx, proven, casework.GrantSecrecy, nil); err != nil {
 			return err
 		}
-		var g casework.Grant
-		err := eachGrant(tx, "", func(one casework.Grant) {
+		var g Grant
+		err := eachGrant(tx, "", func(one Grant) {
 			if one.ID == id {
 				g = one
 			}
@@ -100,7 +146,7 @@ func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) e
 			return nil
 		}
 		g.Ended, g.EndedBy = a.clock().UTC(), by.User
-		if err := tx.Put(casework.Grants, casework.NodeOwner, grantRow(g), g); err != nil {
+		if err := tx.Put(table.Grants, casework.NodeOwner, grantRow(g), g); err != nil {
 			return fmt.Errorf("grant: %w", err)
 		}
 		return a.trail.Record(tx, lineOf(by, act, casework.Done, "account "+string(g.User)))
@@ -110,14 +156,14 @@ func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) e
 
 // Grants returns who may see which secrecy group, now and in the past, newest
 // first. Those who oversee the balai may.
-func (a *Accounts) Grants(ctx context.Context, by casework.Actor) ([]casework.Grant, error) {
+func (a *Accounts) Grants(ctx context.Context, by casework.Actor) ([]Grant, error) {
 	const act = "read grants"
-	var list []casework.Grant
+	var list []Grant
 	err := a.store.Update(ctx, func(tx casework.Tx) error {
 		if err := a.gate.Check(tx, by, casework.Oversee, nil); err != nil {
 			return err
 		}
-		if err := eachGrant(tx, "", func(g casework.Grant) { list = append(list, g) }); err != nil {
+		if err := eachGrant(tx, "", func(g Grant) { list = append(list, g) }); err != nil {
 			return err
 		}
 		return a.trail.Record(tx, lineOf(by, act, casework.Done, ""))
@@ -125,6 +171,6 @@ func (a *Accounts) Grants(ctx context.Context, by casework.Actor) ([]casework.Gr
 	if err != nil {
 		return nil, a.denied(ctx, by, act, err)
 	}
-	slices.SortFunc(list, func(x, y casework.Grant) int { return y.From.Compare(x.From) })
+	slices.SortFunc(list, func(x, y Grant) int { return y.From.Compare(x.From) })
 	return list, nil
 }

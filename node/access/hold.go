@@ -5,11 +5,12 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // holdOf returns why a case must not be erased.
-func holdOf(tx casework.Tx, id casework.CaseID) (h casework.Hold, found bool, err error) {
-	found, err = tx.Get(casework.Holds, string(id), string(id), &h)
+func holdOf(tx casework.Tx, id casework.CaseID) (h Hold, found bool, err error) {
+	found, err = tx.Get(table.Holds, string(id), string(id), &h)
 	if err != nil {
 		return h, false, fmt.Errorf("hold: %w", err)
 	}
@@ -19,16 +20,16 @@ func holdOf(tx casework.Tx, id casework.CaseID) (h casework.Hold, found bool, er
 // Hold keeps a case from being erased, because a court or another authority needs
 // it. A second one takes the place of the first. The error is Invalid with the
 // faulty fields, NotFound or Forbidden.
-func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseID, in casework.NewHold) (casework.Hold, error) {
+func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseID, in NewHold) (Hold, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
-		return casework.Hold{}, err
+		return Hold{}, err
 	}
-	h := casework.Hold{Case: id, Since: p.clock().UTC(), By: by.User, NewHold: in}
+	h := Hold{Case: id, Since: p.clock().UTC(), By: by.User, NewHold: in}
 	err := p.onCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx casework.Tx, _ casework.Case) error {
-		return tx.Put(casework.Holds, string(id), string(id), h)
+		return tx.Put(table.Holds, string(id), string(id), h)
 	})
 	if err != nil {
-		return casework.Hold{}, err
+		return Hold{}, err
 	}
 	return h, nil
 }
@@ -36,19 +37,19 @@ func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseI
 // EndHold lets a case be erased again; twice is once.
 func (p *Privacy) EndHold(ctx context.Context, by casework.Actor, id casework.CaseID) error {
 	return p.onCase(ctx, by, casework.KeepPrivacy, "hold ended", id, func(tx casework.Tx, _ casework.Case) error {
-		return tx.Delete(casework.Holds, string(id), string(id))
+		return tx.Delete(table.Holds, string(id), string(id))
 	})
 }
 
 // Held returns why a case must not be erased. Those who keep the privacy of cases
 // may know.
-func (p *Privacy) Held(ctx context.Context, by casework.Actor, id casework.CaseID) (h casework.Hold, found bool, err error) {
+func (p *Privacy) Held(ctx context.Context, by casework.Actor, id casework.CaseID) (h Hold, found bool, err error) {
 	err = p.onCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx casework.Tx, _ casework.Case) (err error) {
 		h, found, err = holdOf(tx, id)
 		return err
 	})
 	if err != nil {
-		return casework.Hold{}, false, err
+		return Hold{}, false, err
 	}
 	return h, found, nil
 }

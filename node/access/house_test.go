@@ -80,7 +80,7 @@ func (h *house) restart() {
 // add makes an account with goodPassword.
 func (h *house) add(login string, roles ...casework.Role) casework.User {
 	h.t.Helper()
-	in := casework.NewUser{Login: login, Name: "Staf " + login, Roles: roles, Unit: "anak", Password: goodPassword}
+	in := access.NewUser{Login: login, Name: "Staf " + login, Roles: roles, Unit: "anak", Password: goodPassword}
 	u, err := h.Create(h.t.Context(), h.admin, in)
 	if errors.Is(err, casework.Invalid) { // from the first head on some accounts take two people
 		in.Password = ""
@@ -102,7 +102,7 @@ func (h *house) add(login string, roles ...casework.Role) casework.User {
 func (h *house) claim(id casework.UserID, code string) error {
 	l, err := h.LinkFor(h.t.Context(), h.admin, id)
 	if err == nil {
-		_, _, err = h.ClaimLink(h.t.Context(), casework.LinkClaim{Code: l.Code, Second: code, Password: goodPassword})
+		_, _, err = h.ClaimLink(h.t.Context(), access.LinkClaim{Code: l.Code, Second: code, Password: goodPassword})
 	}
 	return err
 }
@@ -146,9 +146,9 @@ func (h *house) signIn(login, password string) casework.Actor {
 }
 
 // token makes a token for by.
-func (h *house) token(by casework.Actor, scopes ...casework.Scope) (string, casework.Token) {
+func (h *house) token(by casework.Actor, scopes ...access.Scope) (string, access.Token) {
 	h.t.Helper()
-	bearer, tok, err := h.CreateToken(h.t.Context(), by, casework.NewToken{Label: "test", Scopes: scopes})
+	bearer, tok, err := h.CreateToken(h.t.Context(), by, access.NewToken{Label: "test", Scopes: scopes})
 	if err != nil {
 		h.t.Fatalf("create token: %v", err)
 	}

@@ -9,19 +9,20 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // NoteIncident writes down that data may have got out. The clock of 3x24 hours runs
 // from when the balai came to know. The error is Invalid with the faulty fields,
 // or Forbidden.
-func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in casework.NewBreach) (casework.Breach, error) {
+func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in NewBreach) (Breach, error) {
 	now := p.clock().UTC()
 	in.Digest = strings.ToLower(in.Digest)
 	if err := casework.Faulty(in.Check(now)...); err != nil {
-		return casework.Breach{}, err
+		return Breach{}, err
 	}
 	in.Known, in.From, in.To = in.Known.UTC(), in.From.UTC(), in.To.UTC()
-	i := casework.Breach{ID: sortableID(now), NewBreach: in, By: by.User, Due: in.Known.Add(casework.SubjectTime), Version: 1}
+	i := Breach{ID: sortableID(now), NewBreach: in, By: by.User, Due: in.Known.Add(SubjectTime), Version: 1}
 	err := p.oversee(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
 		copies, err := copiesOf(tx, in.Digest)
 		if err == nil && in.Digest != "" && len(copies) == 0 {
@@ -39,23 +40,23 @@ func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in casewo
 		if err != nil {
 			return err
 		}
-		return p.tell(tx, casework.Notice{Kind: casework.NoticeIncident, About: i.ID, By: by.Name}, to...)
+		return p.tell(tx, Notice{Kind: NoticeIncident, About: i.ID, By: by.Name}, to...)
 	})
 	if err != nil {
-		return casework.Breach{}, err
+		return Breach{}, err
 	}
 	return i, nil
 }
 
-func putIncident(tx casework.Tx, i casework.Breach) error {
-	if err := tx.Put(casework.Incidents, casework.NodeOwner, i.ID, i); err != nil {
+func putIncident(tx casework.Tx, i Breach) error {
+	if err := tx.Put(table.Incidents, casework.NodeOwner, i.ID, i); err != nil {
 		return fmt.Errorf("incident: %w", err)
 	}
 	return nil
 }
 
-func getIncident(tx casework.Tx, id string) (i casework.Breach, err error) {
-	found, err := tx.Get(casework.Incidents, casework.NodeOwner, id, &i)
+func getIncident(tx casework.Tx, id string) (i Breach, err error) {
+	found, err := tx.Get(table.Incidents, casework.NodeOwner, id, &i)
 	switch {
 	case err != nil:
 		return i, fmt.Errorf("incident: %w", err)
@@ -68,8 +69,8 @@ func getIncident(tx casework.Tx, id string) (i casework.Breach, err error) {
 // ChangeIncident says how far an incident is. A stale edit is a Conflict with
 // both versions; the other errors are Invalid, NotFound and Forbidden.
 func (p *Privacy) ChangeIncident(
-	ctx context.Context, by casework.Actor, id string, version uint64, in casework.BreachPatch,
-) (out casework.Breach, err error) {
+	ctx context.Context, by casework.Actor, id string, version uint64, in BreachPatch,
+) (out Breach, err error) {
 	now := p.clock().UTC()
 	err = p.oversee(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
 		was, err := getIncident(tx, id)
@@ -86,12 +87,12 @@ func (p *Privacy) ChangeIncident(
 		return putIncident(tx, out)
 	})
 	if err != nil {
-		return casework.Breach{}, err
+		return Breach{}, err
 	}
 	return out, nil
 }
 
-func patched(i casework.Breach, in casework.BreachPatch, now time.Time) casework.Breach {
+func patched(i Breach, in BreachPatch, now time.Time) Breach {
 	if in.Measures != nil {
 		i.Measures = *in.Measures
 	}
@@ -111,7 +112,7 @@ func patched(i casework.Breach, in casework.BreachPatch, now time.Time) casework
 	return i
 }
 
-func patchFaults(i casework.Breach, now time.Time) []casework.Fault {
+func patchFaults(i Breach, now time.Time) []casework.Fault {
 	faults := i.Check(now)
 	for field, at := range map[string]time.Time{"toldAgency": i.ToldAgency, "toldPeople": i.ToldPeople} {
 		if at.After(now) {
@@ -126,10 +127,10 @@ func patchFaults(i casework.Breach, now time.Time) []casework.Fault {
 
 // Incidents returns all incidents, newest first. Those who oversee the balai
 // may.
-func (p *Privacy) Incidents(ctx context.Context, by casework.Actor) (list []casework.Breach, err error) {
+func (p *Privacy) Incidents(ctx context.Context, by casework.Actor) (list []Breach, err error) {
 	err = p.oversee(ctx, by, casework.Oversee, "incidents", func(tx casework.Tx) error {
-		return tx.Each(casework.Incidents, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var i casework.Breach
+		return tx.Each(table.Incidents, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+			var i Breach
 			err := decode(&i)
 			list = append(list, i)
 			return true, err
@@ -145,7 +146,7 @@ func (p *Privacy) Incidents(ctx context.Context, by casework.Actor) (list []case
 // Affected returns an incident and the cases it may concern: those that the
 // trail says were read or changed in its time, by its account and token if it
 // names them. The newest comes first.
-func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i casework.Breach, list []casework.Affected, err error) {
+func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i Breach, list []Affected, err error) {
 	err = p.oversee(ctx, by, casework.KeepPrivacy, "people affected", func(tx casework.Tx) (err error) {
 		i, err = getIncident(tx, id)
 		return err
@@ -153,7 +154,7 @@ func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i
 	if err != nil {
 		return i, nil, err
 	}
-	s := sifter{i: i, found: map[casework.CaseID]*casework.Affected{}}
+	s := sifter{i: i, found: map[casework.CaseID]*Affected{}}
 	err = p.store.View(func(tx casework.Tx) (err error) {
 		s.copies, err = copiesOf(tx, i.Digest)
 		return err
@@ -173,12 +174,12 @@ func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i
 		}
 		return nil
 	})
-	slices.SortFunc(list, func(x, y casework.Affected) int { return y.Last.Compare(x.Last) })
+	slices.SortFunc(list, func(x, y Affected) int { return y.Last.Compare(x.Last) })
 	return i, list, err
 }
 
 // name fills in what by may know of the case of a.
-func (p *Privacy) name(tx casework.Tx, by casework.Actor, a *casework.Affected) error {
+func (p *Privacy) name(tx casework.Tx, by casework.Actor, a *Affected) error {
 	c, err := casework.CaseOf(tx, a.Case)
 	if errors.Is(err, casework.NotFound) {
 		return nil
@@ -191,7 +192,7 @@ func (p *Privacy) name(tx casework.Tx, by casework.Actor, a *casework.Affected) 
 		home = c.ID
 	}
 	var who casework.Person
-	if _, err := tx.Get(casework.Persons, string(home), string(c.Person), &who); err != nil {
+	if _, err := tx.Get(table.Persons, string(home), string(c.Person), &who); err != nil {
 		return fmt.Errorf("person of the case: %w", err)
 	}
 	a.Number, a.Unit, a.Lead = c.Number, c.Unit, c.Lead
@@ -208,7 +209,7 @@ func copiesOf(tx casework.Tx, digest string) (map[casework.CaseID][]casework.Doc
 		return nil, nil
 	}
 	copies := map[casework.CaseID][]casework.DocumentID{}
-	err := tx.All(casework.Documents, func(_, _ string, decode func(any) error) (bool, error) {
+	err := tx.All(table.Documents, func(_, _ string, decode func(any) error) (bool, error) {
 		var d casework.Document
 		if err := decode(&d); err != nil {
 			return false, err
@@ -226,9 +227,9 @@ func copiesOf(tx casework.Tx, digest string) (map[casework.CaseID][]casework.Doc
 
 // sifter looks through the trail for what an incident may concern.
 type sifter struct {
-	i      casework.Breach
+	i      Breach
 	copies map[casework.CaseID][]casework.DocumentID // of its document, if it names one
-	found  map[casework.CaseID]*casework.Affected
+	found  map[casework.CaseID]*Affected
 }
 
 // walk goes down the trail in views of bounded length until it is older than
@@ -249,7 +250,7 @@ func (s sifter) walk(store casework.Store, t Trail) error {
 					return nil
 				}
 				var line casework.Line
-				if _, err := tx.Get(casework.Audit, casework.NodeOwner, lineID(next), &line); err != nil {
+				if _, err := tx.Get(table.Audit, casework.NodeOwner, lineID(next), &line); err != nil {
 					return err
 				}
 				if next--; line.At.Before(s.i.From) {
@@ -275,7 +276,7 @@ func (s sifter) take(line casework.Line) {
 	}
 	a := s.found[line.Case]
 	if a == nil {
-		a = &casework.Affected{Case: line.Case, First: line.At, Last: line.At}
+		a = &Affected{Case: line.Case, First: line.At, Last: line.At}
 		s.found[line.Case] = a
 	}
 	a.Times++

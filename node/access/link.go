@@ -11,7 +11,54 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// An AccountLink lets one person set up an account by themselves, once: nobody else
+// knows the password then. Its code stands behind the # of the address, which
+// browsers send to nobody: no log and no Referer holds it.
+type AccountLink struct {
+	Address string    `json:"address,omitempty" doc:"To be opened in a browser"`
+	Code    string    `json:"code" doc:"The same for programs"`
+	Expires time.Time `json:"expires"`
+	Second  string    `json:"second,omitempty" doc:"Name of who confirmed it: they have a code that its owner needs, too"`
+}
+
+// LinkPage is the page of an AccountLink.
+const LinkPage = "/awal"
+
+// A LinkedAccount is what stands behind an AccountLink that still holds. To look at it
+// uses nothing up.
+type LinkedAccount struct {
+	Founds  bool         `json:"founds" doc:"It makes the first account, an admin IT, who chooses login and name"`
+	Login   string       `json:"login,omitempty"`
+	Name    string       `json:"name,omitempty"`
+	Demands bool         `json:"demands" doc:"The role must have a second factor"`
+	Kept    bool         `json:"kept" doc:"A password was chosen already, and only a code was wrong"`
+	Second  string       `json:"second,omitempty" doc:"Name of who confirmed it: they have a code that is needed, too"`
+	Factor  SecondFactor `json:"factor"`
+	Expires time.Time    `json:"expires"`
+}
+
+// A LinkClaim is what somebody types who sets up their account.
+type LinkClaim struct {
+	Code     string `json:"code" maxLength:"100" doc:"Of the link"`
+	Login    string `json:"login,omitempty" maxLength:"100" doc:"For the first account"`
+	Name     string `json:"name,omitempty" maxLength:"1000" doc:"For the first account"`
+	Password string `json:"password,omitempty" maxLength:"1000" doc:"May be left out if one is kept"`
+	First    string `json:"first,omitempty" maxLength:"100" doc:"The present code of the app"`
+	// Who gives the link and who confirmed it each have one half, so that neither opens
+	// the account of somebody else.
+	Second string `json:"second,omitempty" maxLength:"100" doc:"Of who confirmed it, if somebody did"`
+	Source string `json:"-"` // address the try comes from; never stored
+	Via    string `json:"-"`
+}
+
+// Admitted is somebody who has just set up an account.
+type Admitted struct {
+	User     casework.User `json:"user"`
+	Recovery []string      `json:"recovery,omitempty" doc:"Each is good for one sign-in without the app; shown this once"`
+}
 
 // How long a link is good: the one for the first account lies on a screen where
 // anybody may pass, the others travel to somebody who is not at their desk.
@@ -24,11 +71,11 @@ const (
 // link is an account link as it is kept. It holds until it was used or is over: to
 // look at it, to load its page again and to mistype change nothing.
 type link struct {
-	Hash   string                `json:"hash"`
-	User   casework.UserID       `json:"user,omitempty"` // whose account; empty: it makes the first one
-	Era    uint64                `json:"era,omitempty"`  // of that account then: a new password or role ends the link
-	Until  time.Time             `json:"until"`
-	Factor casework.SecondFactor `json:"factor"`
+	Hash   string          `json:"hash"`
+	User   casework.UserID `json:"user,omitempty"` // whose account; empty: it makes the first one
+	Era    uint64          `json:"era,omitempty"`  // of that account then: a new password or role ends the link
+	Until  time.Time       `json:"until"`
+	Factor SecondFactor    `json:"factor"`
 	// What was typed well before a wrong first code: nobody types it again.
 	Login    string `json:"login,omitempty"`
 	Name     string `json:"name,omitempty"`
@@ -41,7 +88,7 @@ const linksID = "account links"
 const deadLink = "this link is wrong, too old, or was used; ask for a new one"
 
 func readLinks(tx casework.Tx, now time.Time) (all []link, err error) {
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, linksID, &all); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, linksID, &all); err != nil {
 		return nil, fmt.Errorf("account links: %w", err)
 	}
 	return slices.DeleteFunc(all, func(l link) bool { return !now.Before(l.Until) }), nil
@@ -68,7 +115,7 @@ func replaceLink(tx casework.Tx, now time.Time, l link) error {
 }
 
 func writeLinks(tx casework.Tx, all []link) error {
-	if err := tx.Put(casework.Settings, casework.NodeOwner, linksID, all[max(0, len(all)-maxLinks):]); err != nil {
+	if err := tx.Put(table.Settings, casework.NodeOwner, linksID, all[max(0, len(all)-maxLinks):]); err != nil {
 		return fmt.Errorf("account links: %w", err)
 	}
 	return nil
@@ -77,7 +124,7 @@ func writeLinks(tx casework.Tx, all []link) error {
 // FirstLink returns a link that makes the first account, for whoever sits at the
 // machine or may read its data folder. It is good for an hour and for one account;
 // those given out before go on. The error is Conflict if there is an account.
-func (a *Accounts) FirstLink(ctx context.Context) (out casework.AccountLink, err error) {
+func (a *Accounts) FirstLink(ctx context.Context) (out AccountLink, err error) {
 	err = a.store.Update(ctx, func(tx casework.Tx) error {
 		taken, err := anyAccount(tx)
 		if err != nil {
@@ -98,7 +145,7 @@ func (a *Accounts) FirstLink(ctx context.Context) (out casework.AccountLink, err
 // that account is in use. If a second person confirmed the account or the link, its owner
 // needs their code as well; who has that code gets no link. The error is NotFound or
 // Forbidden.
-func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (out casework.AccountLink, err error) {
+func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (out AccountLink, err error) {
 	err = a.manage(ctx, by, "give account link", func(tx casework.Tx) (casework.UserID, error) {
 		if id == by.User {
 			return id, casework.Forbidden.Because("another admin IT has to do this")
@@ -111,7 +158,7 @@ func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.U
 			return id, casework.Conflict.Because("this account is disabled")
 		}
 		if row.Password != "" || row.SecondFactor {
-			s, err := a.second(tx, by, casework.Second{Act: casework.SecondLink, About: string(id), Name: row.Name, Roles: row.Roles})
+			s, err := a.second(tx, by, Second{Act: SecondLink, About: string(id), Name: row.Name, Roles: row.Roles})
 			if err != nil {
 				return id, err
 			}
@@ -136,25 +183,25 @@ func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.U
 	return out, err
 }
 
-func (a *Accounts) addLink(tx casework.Tx, l link, login string) (casework.AccountLink, error) {
+func (a *Accounts) addLink(tx casework.Tx, l link, login string) (AccountLink, error) {
 	all, err := readLinks(tx, a.clock())
 	if err != nil {
-		return casework.AccountLink{}, err
+		return AccountLink{}, err
 	}
 	if l.User != "" {
 		all = slices.DeleteFunc(all, func(old link) bool { return old.User == l.User })
 	}
 	code := newCode()
 	l.Hash, l.Factor = hashOf(foldCode(code)), a.newFactor(login)
-	return casework.AccountLink{Code: code, Expires: l.Until}, writeLinks(tx, append(all, l))
+	return AccountLink{Code: code, Expires: l.Until}, writeLinks(tx, append(all, l))
 }
 
 // newFactor draws a secret for an authenticator app. Its address leaves out what apps
 // take for granted, so that the QR code fits on a terminal.
-func (a *Accounts) newFactor(login string) casework.SecondFactor {
+func (a *Accounts) newFactor(login string) SecondFactor {
 	secret := base32.StdEncoding.EncodeToString(random(20))
 	label := url.PathEscape(a.issuer) + ":" + url.PathEscape(login)
-	return casework.SecondFactor{Address: "otpauth://totp/" + label + "?secret=" + secret + "&issuer=" + url.PathEscape(a.issuer), Secret: secret}
+	return SecondFactor{Address: "otpauth://totp/" + label + "?secret=" + secret + "&issuer=" + url.PathEscape(a.issuer), Secret: secret}
 }
 
 // findLink returns the link with a code and the account it is for, with what was kept
@@ -201,12 +248,12 @@ func (a *Accounts) lookUpLink(code, source string) (l link, row account, err err
 
 // BehindLink returns what a link is for. To look uses nothing up. The error is
 // Forbidden if the link is wrong, over or used, or TooMany.
-func (a *Accounts) BehindLink(_ context.Context, code, source string) (casework.LinkedAccount, error) {
+func (a *Accounts) BehindLink(_ context.Context, code, source string) (LinkedAccount, error) {
 	l, row, err := a.lookUpLink(code, source)
 	if err != nil {
-		return casework.LinkedAccount{}, err
+		return LinkedAccount{}, err
 	}
-	out := casework.LinkedAccount{Founds: l.User == "", Login: row.Login, Name: row.Name, Kept: l.Password != "", Factor: l.Factor, Expires: l.Until}
+	out := LinkedAccount{Founds: l.User == "", Login: row.Login, Name: row.Name, Kept: l.Password != "", Factor: l.Factor, Expires: l.Until}
 	err = a.store.View(func(tx casework.Tx) (err error) {
 		if _, out.Second, err = secondOf(tx, row); err != nil {
 			return err
@@ -221,7 +268,7 @@ func (a *Accounts) BehindLink(_ context.Context, code, source string) (casework.
 // ClaimLink sets up the account of a link with the password and the second factor of
 // its owner, and uses the link up. By is then who has just proved to be one. The error
 // is Invalid with the faulty fields, and the link goes on; or Forbidden, or TooMany.
-func (a *Accounts) ClaimLink(ctx context.Context, in casework.LinkClaim) (by casework.Actor, out casework.Admitted, err error) {
+func (a *Accounts) ClaimLink(ctx context.Context, in LinkClaim) (by casework.Actor, out Admitted, err error) {
 	l, row, err := a.lookUpLink(in.Code, in.Source)
 	if err == nil {
 		err = a.fillIn(ctx, &l, row, in)
@@ -241,7 +288,7 @@ func (a *Accounts) ClaimLink(ctx context.Context, in casework.LinkClaim) (by cas
 		err = mistyped
 	}
 	if err != nil {
-		return casework.Actor{}, casework.Admitted{}, a.denied(ctx, casework.Actor{Via: in.Via}, claimAccount, err)
+		return casework.Actor{}, Admitted{}, a.denied(ctx, casework.Actor{Via: in.Via}, claimAccount, err)
 	}
 	return by, out, nil
 }
@@ -251,12 +298,12 @@ const claimAccount = "claim account"
 
 // fillIn puts what was typed into l, if it will do. The password is hashed outside of
 // any transaction.
-func (a *Accounts) fillIn(ctx context.Context, l *link, row account, in casework.LinkClaim) (err error) {
+func (a *Accounts) fillIn(ctx context.Context, l *link, row account, in LinkClaim) (err error) {
 	l.Login, l.Name = row.Login, row.Name
 	if l.User == "" {
 		l.Login, l.Name = foldLogin(in.Login), strings.TrimSpace(in.Name)
 	}
-	faults := newUserFaults(casework.NewUser{Login: l.Login, Name: l.Name, Roles: row.Roles, Unit: row.Unit})
+	faults := newUserFaults(NewUser{Login: l.Login, Name: l.Name, Roles: row.Roles, Unit: row.Unit})
 	if in.Password != "" || l.Password == "" {
 		faults = append(faults, passwordFaults("password", in.Password, l.Login)...)
 	}
@@ -269,7 +316,7 @@ func (a *Accounts) fillIn(ctx context.Context, l *link, row account, in casework
 
 // finishLink stores the account of l as its owner wants it, unless the first code is
 // wrong or somebody was faster.
-func (a *Accounts) finishLink(tx casework.Tx, l link, in casework.LinkClaim) (by casework.Actor, out casework.Admitted, err error) {
+func (a *Accounts) finishLink(tx casework.Tx, l link, in LinkClaim) (by casework.Actor, out Admitted, err error) {
 	_, row, err := a.findLink(tx, in.Code)
 	if err != nil {
 		return by, out, err

@@ -26,7 +26,7 @@ func emptyHouse(t *testing.T) *house {
 	return h
 }
 
-func (h *house) behind(code string) casework.LinkedAccount {
+func (h *house) behind(code string) access.LinkedAccount {
 	h.t.Helper()
 	l, err := h.BehindLink(h.t.Context(), code, "10.0.0.1")
 	if err != nil {
@@ -52,8 +52,8 @@ func TestFirstAccountByLink(t *testing.T) {
 	if !l.Founds || !l.Demands || l.Kept || !strings.HasPrefix(l.Factor.Address, "otpauth://totp/SERASI%20SRK:admin?secret="+l.Factor.Secret) {
 		t.Errorf("behind the link: %+v", l)
 	}
-	claim := func(login, password, first string) (casework.Actor, casework.Admitted, error) {
-		return h.ClaimLink(ctx, casework.LinkClaim{Code: strings.ToLower(given.Code), Name: "Sari Dewi", Login: login, Password: password, First: first, Via: "web"})
+	claim := func(login, password, first string) (casework.Actor, access.Admitted, error) {
+		return h.ClaimLink(ctx, access.LinkClaim{Code: strings.ToLower(given.Code), Name: "Sari Dewi", Login: login, Password: password, First: first, Via: "web"})
 	}
 	code := func() string { return codeOf(t, l.Factor.Address, h.clock.now()) }
 	for _, in := range [][4]string{ // the last one is the field at fault
@@ -128,7 +128,7 @@ func TestLinksAreNotGuessed(t *testing.T) {
 // An admin IT gives somebody a link, and never knows their password.
 func TestLinkForAColleague(t *testing.T) {
 	h, ctx := newHouse(t), t.Context()
-	u, err := h.Create(ctx, h.admin, casework.NewUser{Login: "wati", Name: "Wati", Roles: []casework.Role{casework.Worker}, Unit: "anak"})
+	u, err := h.Create(ctx, h.admin, access.NewUser{Login: "wati", Name: "Wati", Roles: []casework.Role{casework.Worker}, Unit: "anak"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,12 +145,12 @@ func TestLinkForAColleague(t *testing.T) {
 	if l := h.behind(given.Code); l.Founds || l.Demands || l.Login != "wati" {
 		t.Errorf("behind the link: %+v", l)
 	}
-	by, out, err := h.ClaimLink(ctx, casework.LinkClaim{Code: given.Code, Login: "raja", Name: "Raja", Password: goodPassword, Via: "web"})
+	by, out, err := h.ClaimLink(ctx, access.LinkClaim{Code: given.Code, Login: "raja", Name: "Raja", Password: goodPassword, Via: "web"})
 	if err != nil || by.User != u.ID || by.Name != "Wati" || by.Unit != "anak" || out.Recovery != nil || out.User.SecondFactor {
 		t.Fatalf("%+v, %+v, %v", by, out, err)
 	}
 	wati := h.signIn("wati", goodPassword)
-	bearer, _ := h.token(wati, casework.ScopeRead)
+	bearer, _ := h.token(wati, access.ScopeRead)
 
 	_, err = h.LinkFor(ctx, wati, h.admin.User)
 	wants(t, "a link from somebody else", err, casework.Forbidden)
@@ -168,7 +168,7 @@ func TestLinkForAColleague(t *testing.T) {
 	if _, err := h.Authenticate(ctx, bearer); err != nil {
 		t.Errorf("to give a link ended a token: %v", err)
 	}
-	_, out, err = h.ClaimLink(ctx, casework.LinkClaim{Code: again.Code, Password: "sebelas ikan di kolam", First: codeOf(t, l.Factor.Address, h.clock.now())})
+	_, out, err = h.ClaimLink(ctx, access.LinkClaim{Code: again.Code, Password: "sebelas ikan di kolam", First: codeOf(t, l.Factor.Address, h.clock.now())})
 	if err != nil || len(out.Recovery) != 10 {
 		t.Fatalf("%+v, %v", out, err)
 	}
@@ -193,7 +193,7 @@ func TestLinkEndsSignedIn(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := h.Sessions()
-	in := casework.LinkClaim{Code: given.Code, Name: "Sari", Login: "sari", Password: sariPassword, First: codeOf(t, h.behind(given.Code).Factor.Address, h.clock.now())}
+	in := access.LinkClaim{Code: given.Code, Name: "Sari", Login: "sari", Password: sariPassword, First: codeOf(t, h.behind(given.Code).Factor.Address, h.clock.now())}
 	cookie, _, err := s.ClaimLink(t.Context(), in)
 	if err != nil {
 		t.Fatal(err)

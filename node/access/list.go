@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // A Filter picks lines of the trail. Its zero value picks all.
@@ -34,11 +35,11 @@ func (g Gate) Narrow(tx casework.Tx, by casework.Actor, f Filter) (Filter, error
 	if err := scoped(tx, by, casework.ReadAudit); err != nil {
 		return f, err
 	}
-	whole := g.Rule(by, casework.ReadAudit, casework.NoRelation)
+	whole := g.Rule(by, casework.ReadAudit, NoRelation)
 	if whole == nil && blind(by, casework.ReadAudit) {
 		return f, nil
 	}
-	if whole != nil && g.Rule(by, casework.ReadAudit, casework.Assigned) != nil {
+	if whole != nil && g.Rule(by, casework.ReadAudit, Assigned) != nil {
 		return f, whole
 	}
 	f.by = &by
@@ -127,7 +128,7 @@ func (r *reader) down(tx casework.Tx, seq uint64) error {
 // ofCase reads the lines filed under a case, and no others.
 func (r *reader) ofCase(tx casework.Tx, before uint64) error {
 	var ids []string
-	err := tx.Each(casework.AuditByCase, string(r.f.Case), "", func(id string, _ func(any) error) (bool, error) {
+	err := tx.Each(table.AuditByCase, string(r.f.Case), "", func(id string, _ func(any) error) (bool, error) {
 		if id >= lineID(before) {
 			return false, nil
 		}
@@ -158,7 +159,7 @@ func (r *reader) take(tx casework.Tx, seq uint64) (more bool, err error) {
 	}
 	r.looked++
 	var line casework.Line
-	found, err := tx.Get(casework.Audit, casework.NodeOwner, lineID(seq), &line)
+	found, err := tx.Get(table.Audit, casework.NodeOwner, lineID(seq), &line)
 	if err != nil {
 		return false, err
 	}
@@ -199,7 +200,7 @@ func (r *reader) visible(tx casework.Tx, id casework.CaseID) (bool, error) {
 	var c *casework.Case
 	if id != "" {
 		var row casework.Case
-		found, err := tx.Get(casework.Cases, string(id), string(id), &row)
+		found, err := tx.Get(table.Cases, string(id), string(id), &row)
 		if err != nil {
 			return false, fmt.Errorf("case of an audit line: %w", err)
 		}

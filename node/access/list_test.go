@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // page is all seqs of all pages of a filter, and the size of the longest page.
@@ -42,7 +43,7 @@ func aTrail(t *testing.T) *memory {
 			{ID: "c1", Lead: "u1", Unit: "anak", State: casework.Open},
 			{ID: "c2", Lead: "u2", Unit: "lansia", State: casework.Open, Secrecy: []casework.Secrecy{casework.SecretHIV}},
 		} {
-			if err := tx.Put(casework.Cases, string(c.ID), string(c.ID), c); err != nil {
+			if err := tx.Put(table.Cases, string(c.ID), string(c.ID), c); err != nil {
 				return err
 			}
 		}

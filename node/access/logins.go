@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // loginID names a session in lists: the first half of the cookie's hash in hex.
@@ -19,7 +20,7 @@ func (k kept) loginID() string {
 
 // Logins returns the login sessions of an account that hold, oldest first: one's
 // own, or for an admin IT anybody's.
-func (s *Sessions) Logins(_ context.Context, by casework.Actor, of casework.UserID) (list []casework.LoginSession, err error) {
+func (s *Sessions) Logins(_ context.Context, by casework.Actor, of casework.UserID) (list []LoginSession, err error) {
 	now := s.a.clock().UTC()
 	err = s.a.store.View(func(tx casework.Tx) error {
 		if err := s.a.overTokens(tx, by, of); err != nil {
@@ -33,7 +34,7 @@ func (s *Sessions) Logins(_ context.Context, by casework.Actor, of casework.User
 		for _, k := range live {
 			if k.Era == row.Era {
 				id := k.loginID()
-				list = append(list, casework.LoginSession{ID: id, Began: k.Began, Seen: k.Seen, Here: id == by.Session})
+				list = append(list, LoginSession{ID: id, Began: k.Began, Seen: k.Seen, Here: id == by.Session})
 			}
 		}
 		return err
@@ -66,7 +67,7 @@ func (s *Sessions) end(ctx context.Context, by casework.Actor, of casework.UserI
 			if !which(k) {
 				continue
 			}
-			if err := tx.Delete(casework.Sessions, casework.NodeOwner, k.hash); err != nil {
+			if err := tx.Delete(table.Sessions, casework.NodeOwner, k.hash); err != nil {
 				return err
 			}
 		}
@@ -87,7 +88,7 @@ func (a *Accounts) spare(tx casework.Tx, by casework.Actor, row account) error {
 	for _, k := range live {
 		if k.loginID() == by.Session {
 			k.session.Era = row.Era
-			return tx.Put(casework.Sessions, casework.NodeOwner, k.hash, k.session)
+			return tx.Put(table.Sessions, casework.NodeOwner, k.hash, k.session)
 		}
 	}
 	return nil

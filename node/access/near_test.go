@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // ward is a house with a case of unit anak, led by the worker budi, and people
@@ -24,7 +25,7 @@ func newWard(t *testing.T, groups ...casework.Secrecy) *ward {
 	w.budi, w.psi, w.asing = w.as("budi", casework.Worker), w.as("psi", casework.Worker), w.as("asing", casework.Worker)
 	w.supervisor, w.head, w.dpo = w.as("supervisor", casework.Supervisor), w.as("kepala", casework.Head), w.as("dpo", casework.DPO)
 	w.c = casework.Case{ID: wardCase, Number: "SRK-2026-00001", Lead: w.budi.User, Unit: "anak", Secrecy: groups, State: casework.Open}
-	err := w.store.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(casework.Cases, string(wardCase), string(wardCase), w.c) })
+	err := w.store.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Cases, string(wardCase), string(wardCase), w.c) })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,10 +68,10 @@ func TestATeamSeesAndAddsAndNoMore(t *testing.T) {
 	w := newWard(t)
 	ctx := t.Context()
 	wants(t, "before", w.may(w.psi, casework.ReadCase), casework.Forbidden)
-	_, err := w.AddMember(ctx, w.budi, wardCase, casework.NewTeamMember{User: w.psi.User, As: "psikolog"})
+	_, err := w.AddMember(ctx, w.budi, wardCase, access.NewTeamMember{User: w.psi.User, As: "psikolog"})
 	wants(t, "the lead does not choose the team", err, casework.Forbidden)
 	until := w.clock.now().Add(24 * time.Hour)
-	if _, err := w.AddMember(ctx, w.supervisor, wardCase, casework.NewTeamMember{User: w.psi.User, As: "psikolog", Until: until}); err != nil {
+	if _, err := w.AddMember(ctx, w.supervisor, wardCase, access.NewTeamMember{User: w.psi.User, As: "psikolog", Until: until}); err != nil {
 		t.Fatal(err)
 	}
 	for act, kind := range map[casework.Action]casework.Kind{
@@ -80,7 +81,7 @@ func TestATeamSeesAndAddsAndNoMore(t *testing.T) {
 		wants(t, "a member: "+string(act), w.may(w.psi, act), kind)
 	}
 	wants(t, "somebody else", w.may(w.asing, casework.ReadCase), casework.Forbidden)
-	if w.told(w.psi, casework.NoticeTeam) != 1 {
+	if w.told(w.psi, access.NoticeTeam) != 1 {
 		t.Error("the new member was not told")
 	}
 	list, err := w.Team(ctx, w.psi, wardCase)
@@ -94,18 +95,18 @@ func TestATeamSeesAndAddsAndNoMore(t *testing.T) {
 func TestTeamsRefuse(t *testing.T) {
 	w := newWard(t)
 	for name, tt := range map[string]struct {
-		in   casework.NewTeamMember
+		in   access.NewTeamMember
 		kind casework.Kind
 	}{
-		"an admin it":     {casework.NewTeamMember{User: w.admin.User, As: "perawat"}, casework.Invalid},
-		"nobody":          {casework.NewTeamMember{User: "00000000000000000000000000000000", As: "perawat"}, casework.NotFound},
-		"no part":         {casework.NewTeamMember{User: w.psi.User}, casework.Invalid},
-		"until yesterday": {casework.NewTeamMember{User: w.psi.User, As: "perawat", Until: w.clock.now().Add(-time.Hour)}, casework.Invalid},
+		"an admin it":     {access.NewTeamMember{User: w.admin.User, As: "perawat"}, casework.Invalid},
+		"nobody":          {access.NewTeamMember{User: "00000000000000000000000000000000", As: "perawat"}, casework.NotFound},
+		"no part":         {access.NewTeamMember{User: w.psi.User}, casework.Invalid},
+		"until yesterday": {access.NewTeamMember{User: w.psi.User, As: "perawat", Until: w.clock.now().Add(-time.Hour)}, casework.Invalid},
 	} {
 		_, err := w.AddMember(t.Context(), w.supervisor, wardCase, tt.in)
 		wants(t, name, err, tt.kind)
 	}
-	if _, err := w.AddMember(t.Context(), w.head, wardCase, casework.NewTeamMember{User: w.psi.User, As: "perawat"}); err != nil {
+	if _, err := w.AddMember(t.Context(), w.head, wardCase, access.NewTeamMember{User: w.psi.User, As: "perawat"}); err != nil {
 		t.Fatal(err)
 	}
 	if err := w.DropMember(t.Context(), w.head, wardCase, w.psi.User); err != nil {
@@ -122,7 +123,7 @@ func TestGrantsComeFromTheHead(t *testing.T) {
 	// The head needs a grant to choose the team of a secret case, and may give
 	// it to themselves: the data protection officer sees that.
 	week := w.clock.now().Add(7 * 24 * time.Hour)
-	grant := casework.NewGrant{User: w.psi.User, Group: casework.SecretHIV, Until: week, Why: "mendampingi pengobatan"}
+	grant := access.NewGrant{User: w.psi.User, Group: casework.SecretHIV, Until: week, Why: "mendampingi pengobatan"}
 	for name, by := range map[string]casework.Actor{"admin it": w.admin, "supervisor": w.supervisor, "ppdp": w.dpo, "worker": w.psi} {
 		_, err := w.Grant(ctx, by, grant)
 		wants(t, "granted by "+name, err, casework.Forbidden)
@@ -143,7 +144,7 @@ func TestGrantsComeFromTheHead(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.head = w.signIn("kepala", goodPassword)
-	if _, err := w.AddMember(ctx, w.head, wardCase, casework.NewTeamMember{User: w.psi.User, As: "psikolog"}); err != nil {
+	if _, err := w.AddMember(ctx, w.head, wardCase, access.NewTeamMember{User: w.psi.User, As: "psikolog"}); err != nil {
 		t.Fatal(err)
 	}
 	wants(t, "an actor from before the grant", w.may(w.psi, casework.ReadCase), casework.Forbidden)
@@ -171,7 +172,7 @@ func TestGrantsComeFromTheHead(t *testing.T) {
 func TestSectionsAreForThoseWhoNeedThem(t *testing.T) {
 	w := newWard(t)
 	for who, as := range map[*casework.Actor]string{&w.psi: "psikolog", &w.asing: "pengasuh"} {
-		if _, err := w.AddMember(t.Context(), w.supervisor, wardCase, casework.NewTeamMember{User: who.User, As: as}); err != nil {
+		if _, err := w.AddMember(t.Context(), w.supervisor, wardCase, access.NewTeamMember{User: who.User, As: as}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -198,7 +199,7 @@ func TestSectionsAreForThoseWhoNeedThem(t *testing.T) {
 	}
 }
 
-var emergency = casework.NewGlass{Reason: "keadaan darurat", Why: "anak demam tinggi malam ini, perlu riwayat obat"}
+var emergency = access.NewGlass{Reason: "keadaan darurat", Why: "anak demam tinggi malam ini, perlu riwayat obat"}
 
 func TestBreakGlass(t *testing.T) {
 	w := newWard(t)
@@ -219,33 +220,33 @@ func TestBreakGlass(t *testing.T) {
 	wants(t, "another case", err, casework.Forbidden)
 	wants(t, "another worker", w.may(w.psi, casework.ReadCase), casework.Forbidden)
 	for name, by := range map[string]casework.Actor{"lead": w.budi, "supervisor": w.supervisor, "head": w.head, "officer": w.dpo} {
-		if w.told(by, casework.NoticeGlass) != 1 {
+		if w.told(by, access.NoticeGlass) != 1 {
 			t.Errorf("the %s was not told", name)
 		}
 	}
-	if w.told(w.psi, casework.NoticeGlass)+w.told(w.admin, casework.NoticeGlass) != 0 {
+	if w.told(w.psi, access.NoticeGlass)+w.told(w.admin, access.NoticeGlass) != 0 {
 		t.Error("somebody was told whom it does not concern")
 	}
 	_, err = w.BreakGlass(ctx, w.asing, wardCase, emergency)
 	wants(t, "once more meanwhile", err, casework.Conflict)
-	w.clock.pass(casework.GlassFor)
+	w.clock.pass(access.GlassFor)
 	wants(t, "after half an hour", w.may(w.asing, casework.ReadCase), casework.Forbidden)
 
 	list, err := w.Emergencies(ctx, w.dpo)
 	if err != nil || len(list) != 1 || list[0].ID != g.ID || list[0].Overdue(w.clock.now()) {
 		t.Fatalf("%+v, %v", list, err)
 	}
-	w.clock.pass(casework.ReviewFor)
+	w.clock.pass(access.ReviewFor)
 	if !list[0].Overdue(w.clock.now()) {
 		t.Error("after three days it is not overdue")
 	}
-	_, err = w.JudgeEmergency(ctx, w.asing, wardCase, g.ID, casework.GlassReview{Verdict: casework.Justified, Words: "sudah benar begitu"})
+	_, err = w.JudgeEmergency(ctx, w.asing, wardCase, g.ID, access.GlassReview{Verdict: access.Justified, Words: "sudah benar begitu"})
 	wants(t, "judged by a worker", err, casework.Forbidden)
-	bad := casework.GlassReview{Verdict: casework.Misused, Words: "tidak ada keadaan darurat"}
+	bad := access.GlassReview{Verdict: access.Misused, Words: "tidak ada keadaan darurat"}
 	if _, err := w.JudgeEmergency(ctx, w.dpo, wardCase, g.ID, bad); err != nil {
 		t.Fatal(err)
 	}
-	if w.told(w.head, casework.NoticeMisused) != 1 {
+	if w.told(w.head, access.NoticeMisused) != 1 {
 		t.Error("the head was not told of the misuse")
 	}
 	_, err = w.JudgeEmergency(ctx, w.supervisor, wardCase, g.ID, bad)
@@ -265,14 +266,14 @@ func TestBreakGlassRefuses(t *testing.T) {
 	}
 	for name, tt := range map[string]struct {
 		by   casework.Actor
-		in   casework.NewGlass
+		in   access.NewGlass
 		kind casework.Kind
 	}{
 		"admin it":         {w.admin, emergency, casework.Forbidden},
 		"officer":          {w.dpo, emergency, casework.Forbidden},
 		"who may anyway":   {w.budi, emergency, casework.Conflict},
-		"no reason":        {w.asing, casework.NewGlass{Why: emergency.Why}, casework.Invalid},
-		"hardly any words": {w.asing, casework.NewGlass{Reason: "lainnya", Why: "perlu"}, casework.Invalid},
+		"no reason":        {w.asing, access.NewGlass{Why: emergency.Why}, casework.Invalid},
+		"hardly any words": {w.asing, access.NewGlass{Reason: "lainnya", Why: "perlu"}, casework.Invalid},
 	} {
 		_, err := w.BreakGlass(ctx, tt.by, wardCase, tt.in)
 		wants(t, name, err, tt.kind)
@@ -288,7 +289,7 @@ func TestBreakGlassRefuses(t *testing.T) {
 		t.Fatal(err)
 	}
 	move := func() error {
-		_, err := w.Change(ctx, w.admin, own.User, u.Version, casework.UserPatch{Unit: &other})
+		_, err := w.Change(ctx, w.admin, own.User, u.Version, access.UserPatch{Unit: &other})
 		return err
 	}
 	wants(t, "another unit, by one person", move(), casework.Forbidden)
@@ -301,7 +302,7 @@ func TestBreakGlassRefuses(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = w.JudgeEmergency(ctx, own, wardCase, g.ID, casework.GlassReview{Verdict: casework.Justified, Words: "saya sendiri yang membuka"})
+	_, err = w.JudgeEmergency(ctx, own, wardCase, g.ID, access.GlassReview{Verdict: access.Justified, Words: "saya sendiri yang membuka"})
 	wants(t, "judging oneself", err, casework.Forbidden)
 }
 
@@ -329,7 +330,7 @@ func TestNoticesArePutAside(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if w.told(w.budi, casework.NoticeGlass) != 0 || w.told(w.head, casework.NoticeGlass) != 1 {
+	if w.told(w.budi, access.NoticeGlass) != 0 || w.told(w.head, access.NoticeGlass) != 1 {
 		t.Error("one's own goes, and only that")
 	}
 }
@@ -342,16 +343,16 @@ func TestWhoIsToldInPlaceOfTheLead(t *testing.T) {
 		groups                []casework.Secrecy
 		supervisor, head, dpo int
 	}{
-		"asked after":         {casework.NoticeAsked, nil, 1, 1, 1},
-		"asked after, secret": {casework.NoticeAsked, []casework.Secrecy{casework.SecretHIV}, 0, 1, 0},
-		"at the counter":      {casework.NoticeHere, nil, 2, 2, 0},
+		"asked after":         {access.NoticeAsked, nil, 1, 1, 1},
+		"asked after, secret": {access.NoticeAsked, []casework.Secrecy{casework.SecretHIV}, 0, 1, 0},
+		"at the counter":      {access.NoticeHere, nil, 2, 2, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWard(t, row.groups...)
 			w.c.Lead = ""
 			for range 2 { // the same name is typed twice
 				err := w.store.Update(t.Context(), func(tx casework.Tx) error {
-					return w.TellLead(tx, w.c, casework.Notice{Kind: row.kind, Case: wardCase, Number: w.c.Number}, w.asing.User)
+					return w.TellLead(tx, w.c, access.Notice{Kind: row.kind, Case: wardCase, Number: w.c.Number}, w.asing.User)
 				})
 				if err != nil {
 					t.Fatal(err)

@@ -37,10 +37,10 @@ func mayBreakGlass(roles []casework.Role) bool {
 }
 
 // ownerQuestion asks a second person whether an account belongs to whom it names.
-func ownerQuestion(tx casework.Tx, row account) (casework.Second, error) {
+func ownerQuestion(tx casework.Tx, row account) (Second, error) {
 	admin, err := getAccount(tx, row.SoleAdmin)
-	return casework.Second{
-		Act:     casework.SecondOwner,
+	return Second{
+		Act:     SecondOwner,
 		About:   string(row.ID),
 		Name:    row.Name + ", " + row.Login, // two accounts may have one name
 		Roles:   row.Roles,

@@ -3,6 +3,7 @@ package access_test
 import (
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -11,7 +12,7 @@ import (
 func TestOneAdminOpensNoCaseByANewCaseworker(t *testing.T) {
 	workers := []casework.Role{casework.Worker}
 	unclaimed := func(w *ward) casework.UserID {
-		u, err := w.Create(w.t.Context(), w.admin, casework.NewUser{Login: "baru", Name: "Baru", Roles: workers})
+		u, err := w.Create(w.t.Context(), w.admin, access.NewUser{Login: "baru", Name: "Baru", Roles: workers})
 		wants(w.t, "an account", err, "")
 		return u.ID
 	}
@@ -24,7 +25,7 @@ func TestOneAdminOpensNoCaseByANewCaseworker(t *testing.T) {
 		"given a link":         {func(w *ward) error { return w.claim(unclaimed(w), "") }, false},
 		"given the role": {func(w *ward) error {
 			u := w.add("baru", casework.FrontDesk)
-			_, err := w.Change(w.t.Context(), w.admin, u.ID, u.Version, casework.UserPatch{Roles: &workers})
+			_, err := w.Change(w.t.Context(), w.admin, u.ID, u.Version, access.UserPatch{Roles: &workers})
 			return err
 		}, true},
 	} {

@@ -9,25 +9,57 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// Kinds of notices. They are stored: add, never rename.
+const (
+	NoticeGlass    = "break glass" // a case was opened in an emergency
+	NoticeMisused  = "misuse"      // a review found that it should not have been
+	NoticeErasure  = "erasure"     // an erasure waits for its second person
+	NoticeRequest  = "request"     // a person asked something of their data
+	NoticeIncident = "incident"    // data may have got out
+	NoticeTeam     = "team"        // somebody became member of a team
+	NoticeRefused  = "refused "    // a step of a handoff does not count; followed by the act
+	NoticeEpisode  = "new episode" // a case was opened for the person of another one
+	NoticeLetter   = "letter"      // a letter to a partner is signed: it has to be brought there
+	NoticeAsked    = "asked after" // somebody who may not know of a case looked for its person; About: the case they opened
+	NoticeHere     = "here"        // the person of a case is at the counter
+	NoticeReport   = "report"      // the report of a month was signed; About: the month
+)
+
+// A Notice tells one user that something happened that they must know of. It
+// holds no content of a case.
+type Notice struct {
+	ID     string          `json:"id"`
+	To     casework.UserID `json:"to"`
+	Kind   string          `json:"kind"`
+	At     time.Time       `json:"at"`
+	Case   casework.CaseID `json:"case,omitempty"`
+	Number string          `json:"number,omitempty"` // of the case
+	About  string          `json:"about,omitempty"`  // id of what it tells of
+	By     string          `json:"by,omitempty"`     // who did it
+
+	Urgency casework.Urgency `json:"urgency,omitempty"` // of somebody at the counter
+}
 
 // maxNotices is how many of one account are kept; the oldest go.
 const maxNotices = 200
 
-func noticeRow(n casework.Notice) string { return string(n.To) + " " + n.ID }
+func noticeRow(n Notice) string { return string(n.To) + " " + n.ID }
 
 // tell writes a notice to each of these accounts.
-func (a *Accounts) tell(tx casework.Tx, n casework.Notice, to ...casework.UserID) error {
+func (a *Accounts) tell(tx casework.Tx, n Notice, to ...casework.UserID) error {
 	n.At = a.clock().UTC()
 	slices.Sort(to)
 	for _, user := range slices.Compact(to) {
 		n.To, n.ID = user, sortableID(n.At)
-		if n.Kind == casework.NoticeAsked {
+		if n.Kind == NoticeAsked {
 			if err := onceADay(tx, &n); err != nil {
 				return err
 			}
 		}
-		if err := tx.Put(casework.Notices, casework.NodeOwner, noticeRow(n), n); err != nil {
+		if err := tx.Put(table.Notices, casework.NodeOwner, noticeRow(n), n); err != nil {
 			return fmt.Errorf("notice: %w", err)
 		}
 	}
@@ -36,10 +68,10 @@ func (a *Accounts) tell(tx casework.Tx, n casework.Notice, to ...casework.UserID
 
 // onceADay gives n the place of the notice of its day about the same case: who types a
 // name five times asks once. What was opened for the person stays named.
-func onceADay(tx casework.Tx, n *casework.Notice) error {
+func onceADay(tx casework.Tx, n *Notice) error {
 	n.ID = fmt.Sprintf("%012x%.20s", n.At.Truncate(24*time.Hour).UnixMilli(), string(n.Case))
-	var before casework.Notice
-	if _, err := tx.Get(casework.Notices, casework.NodeOwner, noticeRow(*n), &before); err != nil {
+	var before Notice
+	if _, err := tx.Get(table.Notices, casework.NodeOwner, noticeRow(*n), &before); err != nil {
 		return fmt.Errorf("notice: %w", err)
 	}
 	n.About = cmp.Or(n.About, before.About)
@@ -47,7 +79,7 @@ func onceADay(tx casework.Tx, n *casework.Notice) error {
 }
 
 // Tell writes a notice of another room to each of these accounts.
-func (a *Accounts) Tell(tx casework.Tx, n casework.Notice, to ...casework.UserID) error {
+func (a *Accounts) Tell(tx casework.Tx, n Notice, to ...casework.UserID) error {
 	return a.tell(tx, n, to...)
 }
 
@@ -74,7 +106,7 @@ func watchers(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
 
 // around are those who can come for somebody whom nobody looks after yet.
 func around(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
-	duty, err := casework.DutyOf(tx)
+	duty, err := DutyOf(tx)
 	if err != nil {
 		return nil, err
 	}
@@ -88,11 +120,11 @@ func around(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
 // a secret case these are the kepala balai and who has the grant. That its person waits at
 // the counter is for those who can come: whoever is on duty, too, and not the data
 // protection officers. Whoever did it is not told.
-func (a *Accounts) TellLead(tx casework.Tx, c casework.Case, n casework.Notice, by casework.UserID) error {
+func (a *Accounts) TellLead(tx casework.Tx, c casework.Case, n Notice, by casework.UserID) error {
 	to, err := those(tx, func(row account) bool { return row.ID == c.Lead })
 	switch {
 	case err != nil || len(to) > 0:
-	case n.Kind == casework.NoticeHere:
+	case n.Kind == NoticeHere:
 		to, err = around(tx, c)
 	default:
 		to, err = watchers(tx, c)
@@ -124,12 +156,12 @@ func (a *Accounts) initiated(tx casework.Tx, c casework.Case, among []casework.U
 	return to, nil
 }
 
-func noticesOf(tx casework.Tx, of casework.UserID) (list []casework.Notice, err error) {
-	err = tx.Each(casework.Notices, casework.NodeOwner, string(of), func(id string, decode func(any) error) (bool, error) {
+func noticesOf(tx casework.Tx, of casework.UserID) (list []Notice, err error) {
+	err = tx.Each(table.Notices, casework.NodeOwner, string(of), func(id string, decode func(any) error) (bool, error) {
 		if !strings.HasPrefix(id, string(of)) {
 			return false, nil
 		}
-		var n casework.Notice
+		var n Notice
 		if err := decode(&n); err != nil {
 			return false, fmt.Errorf("notice: %w", err)
 		}
@@ -140,7 +172,7 @@ func noticesOf(tx casework.Tx, of casework.UserID) (list []casework.Notice, err 
 }
 
 // Notices returns what by must know of and has not put aside, newest first.
-func (a *Accounts) Notices(_ context.Context, by casework.Actor) (list []casework.Notice, err error) {
+func (a *Accounts) Notices(_ context.Context, by casework.Actor) (list []Notice, err error) {
 	if by.User == "" {
 		return nil, casework.Unknown.Because("sign in first")
 	}
@@ -158,6 +190,6 @@ func (a *Accounts) DropNotice(ctx context.Context, by casework.Actor, id string)
 		return casework.Unknown.Because("sign in first")
 	}
 	return a.store.Update(ctx, func(tx casework.Tx) error {
-		return tx.Delete(casework.Notices, casework.NodeOwner, noticeRow(casework.Notice{To: by.User, ID: id}))
+		return tx.Delete(table.Notices, casework.NodeOwner, noticeRow(Notice{To: by.User, ID: id}))
 	})
 }

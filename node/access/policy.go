@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 const policyID = "second factor"
@@ -13,8 +14,8 @@ const policyID = "second factor"
 // policyAt returns the roles that must have a second factor to use the node:
 // what the balai has set, else what the node was started with.
 func (a *Accounts) policyAt(tx casework.Tx) ([]casework.Role, error) {
-	var p casework.FactorPolicy
-	found, err := tx.Get(casework.Settings, casework.NodeOwner, policyID, &p)
+	var p FactorPolicy
+	found, err := tx.Get(table.Settings, casework.NodeOwner, policyID, &p)
 	if err != nil {
 		return nil, fmt.Errorf("second factor: %w", err)
 	}
@@ -44,7 +45,7 @@ func (a *Accounts) bound(tx casework.Tx, row account) error {
 }
 
 // FactorPolicy returns who must have a second factor. Only admin IT may.
-func (a *Accounts) FactorPolicy(_ context.Context, by casework.Actor) (p casework.FactorPolicy, err error) {
+func (a *Accounts) FactorPolicy(_ context.Context, by casework.Actor) (p FactorPolicy, err error) {
 	err = a.store.View(func(tx casework.Tx) error {
 		if err := a.gate.Check(tx, by, casework.ManageUsers, nil); err != nil {
 			return err
@@ -60,7 +61,7 @@ func (a *Accounts) FactorPolicy(_ context.Context, by casework.Actor) (p casewor
 // their tokens are good for nothing until then. Only admin
 // IT may, after a fresh proof. The error is Invalid with the field "roles", or
 // Forbidden.
-func (a *Accounts) SetFactorPolicy(ctx context.Context, by casework.Actor, p casework.FactorPolicy) error {
+func (a *Accounts) SetFactorPolicy(ctx context.Context, by casework.Actor, p FactorPolicy) error {
 	const act = "set second factor policy"
 	for i, r := range p.Roles {
 		if !knownRole(r) || slices.Contains(p.Roles[:i], r) {
@@ -74,7 +75,7 @@ func (a *Accounts) SetFactorPolicy(ctx context.Context, by casework.Actor, p cas
 		if !by.StepUp {
 			return stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
 		}
-		if err := tx.Put(casework.Settings, casework.NodeOwner, policyID, p); err != nil {
+		if err := tx.Put(table.Settings, casework.NodeOwner, policyID, p); err != nil {
 			return fmt.Errorf("second factor: %w", err)
 		}
 		return a.trail.Record(tx, lineOf(by, act, casework.Done, ""))

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // PrivacyConfig is what Privacy needs. All but Leftovers is required.
@@ -49,44 +50,44 @@ func NewPrivacy(c PrivacyConfig) (*Privacy, error) {
 // AskRequest writes down what a person asks of the data of a case. The clock of 3x24
 // hours runs from when it was asked. The error is Invalid with the faulty
 // fields, NotFound or Forbidden.
-func (p *Privacy) AskRequest(ctx context.Context, by casework.Actor, id casework.CaseID, in casework.NewSubjectRequest) (casework.SubjectRequest, error) {
+func (p *Privacy) AskRequest(ctx context.Context, by casework.Actor, id casework.CaseID, in NewSubjectRequest) (SubjectRequest, error) {
 	now := p.clock().UTC()
 	if err := casework.Faulty(in.Check(now)...); err != nil {
-		return casework.SubjectRequest{}, err
+		return SubjectRequest{}, err
 	}
 	if in.At.IsZero() {
 		in.At = now
 	}
-	r := casework.SubjectRequest{
+	r := SubjectRequest{
 		ID: sortableID(now), Case: id, Kind: in.Kind, From: in.From, Words: in.Words, At: in.At.UTC(), By: by.User,
-		Due: in.At.UTC().Add(casework.SubjectTime),
+		Due: in.At.UTC().Add(SubjectTime),
 	}
 	err := p.onCase(ctx, by, casework.KeepPrivacy, "request", id, func(tx casework.Tx, c casework.Case) error {
 		r.Number = c.Number
-		if err := tx.Put(casework.Requests, string(id), r.ID, r); err != nil {
+		if err := tx.Put(table.Requests, string(id), r.ID, r); err != nil {
 			return fmt.Errorf("request: %w", err)
 		}
 		to, err := watchers(tx, c)
 		if err != nil {
 			return err
 		}
-		return p.tell(tx, casework.Notice{Kind: casework.NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name}, to...)
+		return p.tell(tx, Notice{Kind: NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name}, to...)
 	})
 	if err != nil {
-		return casework.SubjectRequest{}, err
+		return SubjectRequest{}, err
 	}
 	return r, nil
 }
 
 // AnswerRequest says what was done about a request. A second answer is a Conflict.
 func (p *Privacy) AnswerRequest(
-	ctx context.Context, by casework.Actor, id casework.CaseID, request string, in casework.SubjectAnswer,
-) (r casework.SubjectRequest, err error) {
+	ctx context.Context, by casework.Actor, id casework.CaseID, request string, in SubjectAnswer,
+) (r SubjectRequest, err error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return r, err
 	}
 	err = p.onCase(ctx, by, casework.KeepPrivacy, "request", id, func(tx casework.Tx, _ casework.Case) error {
-		found, err := tx.Get(casework.Requests, string(id), request, &r)
+		found, err := tx.Get(table.Requests, string(id), request, &r)
 		switch {
 		case err != nil:
 			return fmt.Errorf("request: %w", err)
@@ -96,20 +97,20 @@ func (p *Privacy) AnswerRequest(
 			return casework.Conflict.Because("this request has been answered already")
 		}
 		r.Done, r.DoneBy, r.Refused, r.Answer = p.clock().UTC(), by.User, in.Refused, in.Answer
-		return tx.Put(casework.Requests, string(id), r.ID, r)
+		return tx.Put(table.Requests, string(id), r.ID, r)
 	})
 	if err != nil {
-		return casework.SubjectRequest{}, err
+		return SubjectRequest{}, err
 	}
 	return r, nil
 }
 
 // Requests returns what people asked: those not answered yet first, by when
 // they are due, then the others, newest first. Those who oversee the balai may.
-func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []casework.SubjectRequest, err error) {
+func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []SubjectRequest, err error) {
 	err = p.oversee(ctx, by, casework.Oversee, "requests", func(tx casework.Tx) error {
-		return tx.All(casework.Requests, func(_, _ string, decode func(any) error) (bool, error) {
-			var r casework.SubjectRequest
+		return tx.All(table.Requests, func(_, _ string, decode func(any) error) (bool, error) {
+			var r SubjectRequest
 			if err := decode(&r); err != nil {
 				return false, err
 			}
@@ -124,7 +125,7 @@ func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []casew
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(list, func(x, y casework.SubjectRequest) int {
+	slices.SortFunc(list, func(x, y SubjectRequest) int {
 		switch {
 		case x.Done.IsZero() && y.Done.IsZero():
 			return x.Due.Compare(y.Due)
@@ -143,7 +144,7 @@ func restricted(tx casework.Tx, id casework.CaseID) (bool, error) {
 	if id == "" {
 		return false, nil
 	}
-	found, err := tx.Get(casework.Limits, string(id), string(id), new(casework.Restriction))
+	found, err := tx.Get(table.Limits, string(id), string(id), new(Restriction))
 	if err != nil {
 		return false, fmt.Errorf("restriction: %w", err)
 	}
@@ -152,22 +153,22 @@ func restricted(tx casework.Tx, id casework.CaseID) (bool, error) {
 
 // Restrict stops new offers and exports of a case; twice is once. What was
 // offered before goes on.
-func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.CaseID, in casework.NewRestriction) (casework.Restriction, error) {
+func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRestriction) (Restriction, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
-		return casework.Restriction{}, err
+		return Restriction{}, err
 	}
-	r := casework.Restriction{Case: id, Since: p.clock().UTC(), By: by.User, Why: in.Why}
+	r := Restriction{Case: id, Since: p.clock().UTC(), By: by.User, Why: in.Why}
 	err := p.onCase(ctx, by, casework.KeepPrivacy, "restriction", id, func(tx casework.Tx, _ casework.Case) error {
-		var was casework.Restriction
-		found, err := tx.Get(casework.Limits, string(id), string(id), &was)
+		var was Restriction
+		found, err := tx.Get(table.Limits, string(id), string(id), &was)
 		if err != nil || found {
 			r = was
 			return err
 		}
-		return tx.Put(casework.Limits, string(id), string(id), r)
+		return tx.Put(table.Limits, string(id), string(id), r)
 	})
 	if err != nil {
-		return casework.Restriction{}, err
+		return Restriction{}, err
 	}
 	return r, nil
 }
@@ -175,13 +176,13 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 // Lift ends the restriction of a case; twice is once.
 func (p *Privacy) Lift(ctx context.Context, by casework.Actor, id casework.CaseID) error {
 	return p.onCase(ctx, by, casework.KeepPrivacy, "restriction lifted", id, func(tx casework.Tx, _ casework.Case) error {
-		return tx.Delete(casework.Limits, string(id), string(id))
+		return tx.Delete(table.Limits, string(id), string(id))
 	})
 }
 
 // Restriction returns whether the use of a case is restricted, and why. Those
 // who may read the case or keep its privacy may.
-func (p *Privacy) Restriction(ctx context.Context, by casework.Actor, id casework.CaseID) (r casework.Restriction, found bool, err error) {
+func (p *Privacy) Restriction(ctx context.Context, by casework.Actor, id casework.CaseID) (r Restriction, found bool, err error) {
 	act := casework.KeepPrivacy
 	err = p.store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
@@ -200,11 +201,11 @@ func (p *Privacy) Restriction(ctx context.Context, by casework.Actor, id casewor
 		return r, false, err
 	}
 	err = p.onCase(ctx, by, act, "restriction", id, func(tx casework.Tx, _ casework.Case) (err error) {
-		found, err = tx.Get(casework.Limits, string(id), string(id), &r)
+		found, err = tx.Get(table.Limits, string(id), string(id), &r)
 		return err
 	})
 	if err != nil {
-		return casework.Restriction{}, false, err
+		return Restriction{}, false, err
 	}
 	return r, found, nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // office is a ward with somebody who keeps its privacy.
@@ -70,11 +71,11 @@ func (o *office) put(c casework.Case, cases ...casework.CaseID) {
 	who := casework.Person{ID: "p", Cases: cases, Claims: []casework.Claim{{Kind: casework.ClaimName, Value: "Sri Rahayu"}}}
 	err := o.store.Update(o.t.Context(), func(tx casework.Tx) error {
 		if c.Home == "" {
-			if err := tx.Put(casework.Persons, string(c.ID), "p", who); err != nil {
+			if err := tx.Put(table.Persons, string(c.ID), "p", who); err != nil {
 				return err
 			}
 		}
-		return tx.Put(casework.Cases, string(c.ID), string(c.ID), c)
+		return tx.Put(table.Cases, string(c.ID), string(c.ID), c)
 	})
 	if err != nil {
 		o.t.Fatal(err)
@@ -82,8 +83,8 @@ func (o *office) put(c casework.Case, cases ...casework.CaseID) {
 }
 
 var (
-	asked = casework.NewSubjectRequest{Kind: casework.AskCopy, From: "wali", Words: "minta salinan berkas"}
-	erase = casework.NewErasure{Reason: casework.ErasureReasons[0], Letter: "12/2026"}
+	asked = access.NewSubjectRequest{Kind: access.AskCopy, From: "wali", Words: "minta salinan berkas"}
+	erase = access.NewErasure{Reason: access.ErasureReasons[0], Letter: "12/2026"}
 )
 
 func TestRequestsRunAgainstTheClock(t *testing.T) {
@@ -101,7 +102,7 @@ func TestRequestsRunAgainstTheClock(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if o.told(o.head, casework.NoticeRequest) != 2 {
+	if o.told(o.head, access.NoticeRequest) != 2 {
 		t.Error("the head was not told of both")
 	}
 	list, err := o.Requests(ctx, o.dpo)
@@ -112,7 +113,7 @@ func TestRequestsRunAgainstTheClock(t *testing.T) {
 	if !second.Overdue(o.clock.now()) || first.Overdue(o.clock.now()) {
 		t.Error("overdue is wrong")
 	}
-	done := casework.SubjectAnswer{Answer: "salinan diserahkan hari ini"}
+	done := access.SubjectAnswer{Answer: "salinan diserahkan hari ini"}
 	if _, err := o.AnswerRequest(ctx, o.dpo, wardCase, second.ID, done); err != nil {
 		t.Fatal(err)
 	}
@@ -125,7 +126,7 @@ func TestRequestsRunAgainstTheClock(t *testing.T) {
 func TestARestrictionStopsWhatGoesOut(t *testing.T) {
 	o := newOffice(t)
 	ctx := t.Context()
-	why := casework.NewRestriction{Why: "wali keberatan"}
+	why := access.NewRestriction{Why: "wali keberatan"}
 	if _, err := o.Restrict(ctx, o.dpo, wardCase, why); err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +142,7 @@ func TestARestrictionStopsWhatGoesOut(t *testing.T) {
 	}
 	_, _, err = o.Restriction(ctx, o.asing, wardCase)
 	wants(t, "seen by somebody else", err, casework.Forbidden)
-	again, err := o.Restrict(ctx, o.supervisor, wardCase, casework.NewRestriction{Why: "alasan yang lain"})
+	again, err := o.Restrict(ctx, o.supervisor, wardCase, access.NewRestriction{Why: "alasan yang lain"})
 	if err != nil || again.Why != why.Why {
 		t.Errorf("restricted twice: %+v, %v", again, err)
 	}
@@ -169,13 +170,13 @@ func TestAPersonIsToldRolesAndPurposes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []casework.Look{
-		{Day: "2026-03-03", Role: casework.Worker, What: casework.LookEmergency, Times: 1},
-		{Day: "2026-03-02", Role: casework.Worker, What: casework.LookRefused, Times: 1},
-		{Day: "2026-03-02", Role: casework.Worker, What: casework.LookRead, Times: 2},
+	want := []access.Look{
+		{Day: "2026-03-03", Role: casework.Worker, What: access.LookEmergency, Times: 1},
+		{Day: "2026-03-02", Role: casework.Worker, What: access.LookRefused, Times: 1},
+		{Day: "2026-03-02", Role: casework.Worker, What: access.LookRead, Times: 2},
 	}
-	slices.SortFunc(looks, func(a, b casework.Look) int { return a.Times - b.Times })
-	slices.SortFunc(want, func(a, b casework.Look) int { return a.Times - b.Times })
+	slices.SortFunc(looks, func(a, b access.Look) int { return a.Times - b.Times })
+	slices.SortFunc(want, func(a, b access.Look) int { return a.Times - b.Times })
 	for _, l := range want {
 		if !slices.Contains(looks, l) {
 			t.Errorf("%+v is missing of %+v", l, looks)
@@ -211,7 +212,7 @@ func TestWordsAboutASecretCaseAreHidden(t *testing.T) {
 			t.Errorf("%v reads %q and %q", by.Roles, glass[0].Why, requests[0].Words)
 		}
 	}
-	verdict := casework.GlassReview{Verdict: casework.Justified, Words: "sudah benar begitu"}
+	verdict := access.GlassReview{Verdict: access.Justified, Words: "sudah benar begitu"}
 	_, err = o.JudgeEmergency(ctx, o.supervisor, wardCase, g.ID, verdict)
 	wants(t, "judged unseen", err, casework.Forbidden)
 	_, err = o.JudgeEmergency(ctx, o.dpo, wardCase, g.ID, verdict)
@@ -227,7 +228,7 @@ func TestABreachNamesThoseAffected(t *testing.T) {
 		t.Fatal(err)
 	}
 	o.clock.pass(time.Hour)
-	breach := casework.NewBreach{
+	breach := access.NewBreach{
 		Kinds: []string{"identitas"}, How: "telepon petugas hilang dengan sesi terbuka", Known: o.clock.now(), From: from, To: o.clock.now(), User: o.budi.User,
 	}
 	_, err := o.NoteIncident(ctx, o.budi, breach)
@@ -243,11 +244,11 @@ func TestABreachNamesThoseAffected(t *testing.T) {
 	if _, who, err = o.Affected(ctx, o.head, i.ID); err != nil || who[0].Name != "Sri Rahayu" {
 		t.Errorf("the head sees %+v, %v", who, err)
 	}
-	for name, narrow := range map[string]func(*casework.NewBreach){
-		"another account": func(b *casework.NewBreach) { b.User = o.psi.User },
-		"another token":   func(b *casework.NewBreach) { b.Token = "00000000000000000000000000000001" },
-		"another case":    func(b *casework.NewBreach) { b.Case = "000000000000000000000000000000c9" },
-		"another time":    func(b *casework.NewBreach) { b.From, b.To = from.Add(-2*time.Hour), from.Add(-time.Hour) },
+	for name, narrow := range map[string]func(*access.NewBreach){
+		"another account": func(b *access.NewBreach) { b.User = o.psi.User },
+		"another token":   func(b *access.NewBreach) { b.Token = "00000000000000000000000000000001" },
+		"another case":    func(b *access.NewBreach) { b.Case = "000000000000000000000000000000c9" },
+		"another time":    func(b *access.NewBreach) { b.From, b.To = from.Add(-2*time.Hour), from.Add(-time.Hour) },
 	} {
 		b := breach
 		narrow(&b)
@@ -260,12 +261,12 @@ func TestABreachNamesThoseAffected(t *testing.T) {
 		}
 	}
 	yes, now := true, o.clock.now()
-	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, casework.BreachPatch{Closed: &yes})
+	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, access.BreachPatch{Closed: &yes})
 	wants(t, "closed before anybody was told", err, casework.Invalid)
-	if i, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, casework.BreachPatch{ToldAgency: &now, ToldPeople: &now, Closed: &yes}); err != nil || !i.Told() {
+	if i, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, access.BreachPatch{ToldAgency: &now, ToldPeople: &now, Closed: &yes}); err != nil || !i.Told() {
 		t.Fatalf("%+v, %v", i, err)
 	}
-	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, casework.BreachPatch{Closed: &yes})
+	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, access.BreachPatch{Closed: &yes})
 	wants(t, "a stale edit", err, casework.Conflict)
 	if both, ok := casework.BothVersions(err); !ok || both.Current == nil {
 		t.Error("the two versions are not shown")
@@ -300,7 +301,7 @@ func TestABreachOfOneDocument(t *testing.T) {
 				continue
 			}
 			for id, sum := range map[casework.DocumentID]string{leaked: digest, other: strings.Repeat("cd", 32)} {
-				if err := tx.Put(casework.Documents, string(l.Case), string(id), casework.Document{ID: id, Case: l.Case, Digest: sum}); err != nil {
+				if err := tx.Put(table.Documents, string(l.Case), string(id), casework.Document{ID: id, Case: l.Case, Digest: sum}); err != nil {
 					return err
 				}
 			}
@@ -310,7 +311,7 @@ func TestABreachOfOneDocument(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	breach := casework.NewBreach{Kinds: []string{"dokumen"}, How: "surat beredar di percakapan warga", Known: from, From: from, To: o.clock.now()}
+	breach := access.NewBreach{Kinds: []string{"dokumen"}, How: "surat beredar di percakapan warga", Known: from, From: from, To: o.clock.now()}
 	affected := func(digest string) (cases []string) {
 		t.Helper()
 		breach.Digest = digest
@@ -362,7 +363,7 @@ func TestABreachReadsTheWholeTrail(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	i, err := o.NoteIncident(t.Context(), o.dpo, casework.NewBreach{
+	i, err := o.NoteIncident(t.Context(), o.dpo, access.NewBreach{
 		Kinds: []string{"identitas"}, How: "seluruh jejak diperiksa sampai awal", Known: from, From: from, To: o.clock.now(),
 	})
 	if err != nil {

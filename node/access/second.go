@@ -9,13 +9,14 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // secondError is the refusal of an act that waits for a second person. Rooms that may
 // not import this one ask for its method with errors.As.
 type secondError struct {
 	error
-	ask casework.Second
+	ask Second
 }
 
 func (e secondError) Unwrap() error { return e.error }
@@ -26,7 +27,7 @@ const askSecond = "a second person has to confirm this first, the kepala balai, 
 // ByTwo runs f in a transaction, if by proved just now who it is and a second person
 // confirmed what ask says. Until the balai has its first head by may do it alone. Else
 // the error is Forbidden, and the second person is asked.
-func (a *Accounts) ByTwo(ctx context.Context, by casework.Actor, ask casework.Second, f func(casework.Tx) error) error {
+func (a *Accounts) ByTwo(ctx context.Context, by casework.Actor, ask Second, f func(casework.Tx) error) error {
 	err := a.store.Update(ctx, func(tx casework.Tx) error {
 		if _, err := a.second(tx, by, ask); err != nil {
 			return err
@@ -38,7 +39,7 @@ func (a *Accounts) ByTwo(ctx context.Context, by casework.Actor, ask casework.Se
 
 // second returns the confirmation by which by may do now what ask says, and uses it up.
 // It is zero in a balai that never had a head.
-func (a *Accounts) second(tx casework.Tx, by casework.Actor, ask casework.Second) (found casework.Second, err error) {
+func (a *Accounts) second(tx casework.Tx, by casework.Actor, ask Second) (found Second, err error) {
 	headed, err := anyHead(tx)
 	if err != nil || !headed {
 		return found, err
@@ -47,7 +48,7 @@ func (a *Accounts) second(tx casework.Tx, by casework.Actor, ask casework.Second
 		return found, stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
 	}
 	now := a.clock().UTC()
-	err = eachSecond(tx, func(s casework.Second) {
+	err = eachSecond(tx, func(s Second) {
 		if s.Act == ask.Act && s.About == ask.About && s.AskedBy == by.User && (s.Holds(now) || s.Open(now)) && found.Confirmed.IsZero() {
 			found = s
 		}
@@ -55,7 +56,7 @@ func (a *Accounts) second(tx casework.Tx, by casework.Actor, ask casework.Second
 	if err != nil {
 		return found, err
 	}
-	if found.ID != "" && !found.Holds(now) && casework.Elapsed(now, found.Asked) >= casework.SecondAlone {
+	if found.ID != "" && !found.Holds(now) && casework.Elapsed(now, found.Asked) >= SecondAlone {
 		others, err := seconds(tx, by, ask)
 		if err != nil {
 			return found, err
@@ -73,7 +74,7 @@ func (a *Accounts) second(tx casework.Tx, by casework.Actor, ask casework.Second
 }
 
 // seconds are those who could confirm what by asks, but for the person it is about.
-func seconds(tx casework.Tx, by casework.Actor, ask casework.Second) ([]casework.UserID, error) {
+func seconds(tx casework.Tx, by casework.Actor, ask Second) ([]casework.UserID, error) {
 	return those(tx, func(row account) bool {
 		return row.ID != by.User && !strings.HasPrefix(ask.About, string(row.ID)) && row.Password != "" && mayConfirm(row.Roles)
 	})
@@ -88,7 +89,7 @@ func mayConfirm(roles []casework.Role) bool {
 const headID = "had a head"
 
 func anyHead(tx casework.Tx) (had bool, err error) {
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, headID, &had); err != nil || had {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, headID, &had); err != nil || had {
 		return had, err
 	}
 	err = eachAccount(tx, func(row account) bool {
@@ -101,13 +102,13 @@ func anyHead(tx casework.Tx) (had bool, err error) {
 // gained are the roles of after that take two people and that before lacks.
 func gained(before, after []casework.Role) []casework.Role {
 	return slices.DeleteFunc(slices.Clone(after), func(r casework.Role) bool {
-		return slices.Contains(before, r) || !slices.Contains(casework.ByTwo, r)
+		return slices.Contains(before, r) || !slices.Contains(ByTwo, r)
 	})
 }
 
-func eachSecond(tx casework.Tx, f func(casework.Second)) error {
-	return tx.Each(casework.Seconds, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var s casework.Second
+func eachSecond(tx casework.Tx, f func(Second)) error {
+	return tx.Each(table.Seconds, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		var s Second
 		if err := decode(&s); err != nil {
 			return false, fmt.Errorf("what waits for a second person: %w", err)
 		}
@@ -118,11 +119,11 @@ func eachSecond(tx casework.Tx, f func(casework.Second)) error {
 
 // secondOf returns the confirmation with whose code an account is set up, and the name of
 // who has that code; "" if it takes none.
-func secondOf(tx casework.Tx, row account) (s casework.Second, who string, err error) {
+func secondOf(tx casework.Tx, row account) (s Second, who string, err error) {
 	if row.Seconded == "" {
 		return s, "", nil
 	}
-	found, err := tx.Get(casework.Seconds, casework.NodeOwner, row.Seconded, &s)
+	found, err := tx.Get(table.Seconds, casework.NodeOwner, row.Seconded, &s)
 	switch {
 	case err != nil:
 		return s, "", fmt.Errorf("who confirmed an account: %w", err)
@@ -138,22 +139,22 @@ func secondOf(tx casework.Tx, row account) (s casework.Second, who string, err e
 	return s, cmp.Or(with.Name, with.Login, string(s.Second)), err
 }
 
-func putSecond(tx casework.Tx, s casework.Second) error {
-	if err := tx.Put(casework.Seconds, casework.NodeOwner, s.ID, s); err != nil {
+func putSecond(tx casework.Tx, s Second) error {
+	if err := tx.Put(table.Seconds, casework.NodeOwner, s.ID, s); err != nil {
 		return fmt.Errorf("what waits for a second person: %w", err)
 	}
 	return nil
 }
 
 // AskSecond asks for a second person, once for the same.
-func (a *Accounts) AskSecond(ctx context.Context, ask casework.Second) error {
+func (a *Accounts) AskSecond(ctx context.Context, ask Second) error {
 	return a.store.Update(ctx, func(tx casework.Tx) error { return a.askSecond(tx, ask) })
 }
 
-func (a *Accounts) askSecond(tx casework.Tx, ask casework.Second) error {
+func (a *Accounts) askSecond(tx casework.Tx, ask Second) error {
 	now := a.clock().UTC()
 	var there bool
-	err := eachSecond(tx, func(s casework.Second) {
+	err := eachSecond(tx, func(s Second) {
 		there = there || s.Act == ask.Act && s.About == ask.About && s.AskedBy == ask.AskedBy && s.Open(now)
 	})
 	if err != nil || there {
@@ -171,20 +172,20 @@ func (a *Accounts) AskedSecond(about string) (asked bool, err error) {
 			asked = true // there is nobody to be asked yet
 			return err
 		}
-		return eachSecond(tx, func(s casework.Second) { asked = asked || s.About == about })
+		return eachSecond(tx, func(s Second) { asked = asked || s.About == about })
 	})
 	return asked, err
 }
 
 // Seconds returns what waited for a second person or still does, newest first, for
 // those who may confirm.
-func (a *Accounts) Seconds(_ context.Context, by casework.Actor) (list []casework.Second, err error) {
+func (a *Accounts) Seconds(_ context.Context, by casework.Actor) (list []Second, err error) {
 	by.StepUp = true // to look takes no proof
 	err = a.store.View(func(tx casework.Tx) error {
 		if err := a.gate.Check(tx, by, casework.Confirm, nil); err != nil {
 			return err
 		}
-		return eachSecond(tx, func(s casework.Second) {
+		return eachSecond(tx, func(s Second) {
 			if s.Second != by.User {
 				s.Code = ""
 			}
@@ -197,7 +198,7 @@ func (a *Accounts) Seconds(_ context.Context, by casework.Actor) (list []casewor
 
 // AnswerSecond confirms or refuses what somebody else asked. The error is NotFound,
 // Conflict if it does not wait any more, or Forbidden.
-func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (s casework.Second, err error) {
+func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (s Second, err error) {
 	now, act := a.clock().UTC(), "refuse"
 	if yes {
 		act = "confirm"
@@ -206,7 +207,7 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id strin
 		if err := a.gate.Check(tx, by, casework.Confirm, nil); err != nil {
 			return err
 		}
-		found, err := tx.Get(casework.Seconds, casework.NodeOwner, id, &s)
+		found, err := tx.Get(table.Seconds, casework.NodeOwner, id, &s)
 		switch {
 		case err != nil:
 			return fmt.Errorf("what waits for a second person: %w", err)
@@ -216,10 +217,10 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id strin
 			return casework.Conflict.Because("this does not wait any more")
 		case yes && s.AskedBy == by.User:
 			return casework.Forbidden.Because("a second person has to confirm what you asked for")
-		case s.Act == casework.SecondKeyInUse && !slices.Contains(by.Roles, casework.Head):
+		case s.Act == SecondKeyInUse && !slices.Contains(by.Roles, casework.Head):
 			return casework.Forbidden.Because("the kepala balai confirms this")
 		}
-		if yes && s.Act == casework.SecondOwner {
+		if yes && s.Act == SecondOwner {
 			s.Used = now // nobody has to do anything again
 			if err := confirmOwner(tx, by, casework.UserID(s.About)); err != nil {
 				return err

@@ -31,7 +31,7 @@ func newTwo(t *testing.T) *two {
 func (w *two) deeds() map[string]func(context.Context, casework.Actor) error {
 	role := func(login string, r casework.Role) func(context.Context, casework.Actor) error {
 		return func(ctx context.Context, by casework.Actor) error {
-			_, err := w.Create(ctx, by, casework.NewUser{Login: login, Name: "Baru", Roles: []casework.Role{r}})
+			_, err := w.Create(ctx, by, access.NewUser{Login: login, Name: "Baru", Roles: []casework.Role{r}})
 			return err
 		}
 	}
@@ -41,22 +41,22 @@ func (w *two) deeds() map[string]func(context.Context, casework.Actor) error {
 		"the role of a head": func(ctx context.Context, by casework.Actor) error {
 			u, err := w.Self(ctx, casework.Actor{User: w.wati.ID})
 			if err == nil {
-				_, err = w.Change(ctx, by, u.ID, u.Version, casework.UserPatch{Roles: &heads})
+				_, err = w.Change(ctx, by, u.ID, u.Version, access.UserPatch{Roles: &heads})
 			}
 			return err
 		},
 		"another unit to supervise": func(ctx context.Context, by casework.Actor) error {
 			unit := "lansia"
-			_, err := w.Change(ctx, by, w.tuti.ID, w.tuti.Version, casework.UserPatch{Unit: &unit})
+			_, err := w.Change(ctx, by, w.tuti.ID, w.tuti.Version, access.UserPatch{Unit: &unit})
 			return err
 		},
 		"an account that was closed": func(ctx context.Context, by casework.Actor) error {
 			u, err := w.Self(ctx, casework.Actor{User: w.tuti.ID})
 			if yes := true; err == nil && u.Version == 1 {
-				u, err = w.Change(ctx, w.admin, u.ID, u.Version, casework.UserPatch{Disabled: &yes})
+				u, err = w.Change(ctx, w.admin, u.ID, u.Version, access.UserPatch{Disabled: &yes})
 			}
 			if no := false; err == nil {
-				_, err = w.Change(ctx, by, u.ID, u.Version, casework.UserPatch{Disabled: &no})
+				_, err = w.Change(ctx, by, u.ID, u.Version, access.UserPatch{Disabled: &no})
 			}
 			return err
 		},
@@ -66,7 +66,7 @@ func (w *two) deeds() map[string]func(context.Context, casework.Actor) error {
 			return err
 		},
 		"a key": func(ctx context.Context, by casework.Actor) error {
-			return w.ByTwo(ctx, by, casework.Second{Act: casework.SecondKey, About: "age1"}, func(casework.Tx) error { return nil })
+			return w.ByTwo(ctx, by, access.Second{Act: access.SecondKey, About: "age1"}, func(casework.Tx) error { return nil })
 		},
 	}
 }
@@ -101,7 +101,7 @@ func TestNobodyOpensEverythingAlone(t *testing.T) {
 			}
 			wants(t, "once more", do(ctx, w.admin), casework.Forbidden)
 			all, err = w.Seconds(ctx, w.head)
-			i := slices.IndexFunc(all, func(s casework.Second) bool { return s.Open(w.clock.now()) })
+			i := slices.IndexFunc(all, func(s access.Second) bool { return s.Open(w.clock.now()) })
 			if err != nil || i < 0 {
 				t.Fatalf("nothing waits: %+v, %v", all, err)
 			}
@@ -117,7 +117,7 @@ func TestNobodyOpensEverythingAlone(t *testing.T) {
 func TestWhatOneAdminDoesAlone(t *testing.T) {
 	w := newTwo(t)
 	ctx := t.Context()
-	u, err := w.Create(ctx, w.admin, casework.NewUser{Login: "budi", Name: "Budi", Roles: []casework.Role{casework.Worker}})
+	u, err := w.Create(ctx, w.admin, access.NewUser{Login: "budi", Name: "Budi", Roles: []casework.Role{casework.Worker}})
 	wants(t, "an account", err, "")
 	_, err = w.LinkFor(ctx, w.admin, u.ID)
 	wants(t, "its first link", err, "")
@@ -126,10 +126,10 @@ func TestWhatOneAdminDoesAlone(t *testing.T) {
 }
 
 // confirmed has by confirm what waits, and returns it with the code that by gets.
-func (w *two) confirmed(by casework.Actor) casework.Second {
+func (w *two) confirmed(by casework.Actor) access.Second {
 	w.t.Helper()
 	all, err := w.Seconds(w.t.Context(), by)
-	i := slices.IndexFunc(all, func(s casework.Second) bool { return s.Open(w.clock.now()) })
+	i := slices.IndexFunc(all, func(s access.Second) bool { return s.Open(w.clock.now()) })
 	if err != nil || i < 0 {
 		w.t.Fatalf("nothing waits: %+v, %v", all, err)
 	}
@@ -147,26 +147,26 @@ func (w *two) sees(by casework.Actor, code string) bool {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return slices.ContainsFunc(all, func(s casework.Second) bool { return s.Code == code })
+	return slices.ContainsFunc(all, func(s access.Second) bool { return s.Code == code })
 }
 
 // Neither who asks nor who confirms opens an account alone that reads the cases of
 // others: one has a link, the other a code, and its owner needs both.
 func TestTwoHalvesOpenAnAccount(t *testing.T) {
 	heads, yes, no := []casework.Role{casework.Head}, true, false
-	change := func(w *two, u casework.User, version uint64, p casework.UserPatch) (casework.UserID, error) {
+	change := func(w *two, u casework.User, version uint64, p access.UserPatch) (casework.UserID, error) {
 		_, err := w.Change(w.t.Context(), w.admin, u.ID, version, p)
 		return u.ID, err
 	}
 	for name, do := range map[string]func(w *two) (casework.UserID, error){
 		"a new head": func(w *two) (casework.UserID, error) {
-			u, err := w.Create(w.t.Context(), w.admin, casework.NewUser{Login: "dua", Name: "Dua", Roles: heads})
+			u, err := w.Create(w.t.Context(), w.admin, access.NewUser{Login: "dua", Name: "Dua", Roles: heads})
 			return u.ID, err
 		},
-		"a worker becomes head": func(w *two) (casework.UserID, error) { return change(w, w.wati, 1, casework.UserPatch{Roles: &heads}) },
+		"a worker becomes head": func(w *two) (casework.UserID, error) { return change(w, w.wati, 1, access.UserPatch{Roles: &heads}) },
 		"a closed account becomes head, and is in use again": func(w *two) (casework.UserID, error) {
-			_, _ = change(w, w.wati, 1, casework.UserPatch{Roles: &heads, Disabled: &yes})
-			return change(w, w.wati, 2, casework.UserPatch{Disabled: &no})
+			_, _ = change(w, w.wati, 1, access.UserPatch{Roles: &heads, Disabled: &yes})
+			return change(w, w.wati, 2, access.UserPatch{Disabled: &no})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -205,7 +205,7 @@ func TestTwoHalvesOpenAnAccount(t *testing.T) {
 func (w *two) halves(link, code string, id casework.UserID) {
 	w.t.Helper()
 	claim := func(link, code string) error {
-		_, done, err := w.ClaimLink(w.t.Context(), casework.LinkClaim{Code: link, Second: code, Password: "sebelas ikan di kolam"})
+		_, done, err := w.ClaimLink(w.t.Context(), access.LinkClaim{Code: link, Second: code, Password: "sebelas ikan di kolam"})
 		if err == nil && done.User.ID != id {
 			w.t.Errorf("it opened another account: %+v", done)
 		}
@@ -238,7 +238,7 @@ func TestWhoTakesARoleOnKeepsThePassword(t *testing.T) {
 	w.add("agus", casework.AdminIT)
 	heads := []casework.Role{casework.Head}
 	change := func() error {
-		_, err := w.Change(t.Context(), w.admin, w.account("sari"), 1, casework.UserPatch{Roles: &heads})
+		_, err := w.Change(t.Context(), w.admin, w.account("sari"), 1, access.UserPatch{Roles: &heads})
 		return err
 	}
 	wants(t, "alone", change(), casework.Forbidden)
@@ -254,11 +254,11 @@ func TestWhoTakesARoleOnKeepsThePassword(t *testing.T) {
 func TestNobodyIsThereToConfirm(t *testing.T) {
 	w := newTwo(t)
 	ctx, yes := t.Context(), true
-	_, err := w.Change(ctx, w.admin, w.head.User, 1, casework.UserPatch{Disabled: &yes})
+	_, err := w.Change(ctx, w.admin, w.head.User, 1, access.UserPatch{Disabled: &yes})
 	wants(t, "disable the head", err, "")
 	again := w.deeds()["a second head"]
 	wants(t, "at once", again(ctx, w.admin), casework.Forbidden)
-	w.clock.pass(casework.SecondAlone - time.Minute)
+	w.clock.pass(access.SecondAlone - time.Minute)
 	wants(t, "too early", again(ctx, w.admin), casework.Forbidden)
 	w.clock.pass(time.Minute)
 	wants(t, "after three days", again(ctx, w.admin), "")
@@ -267,7 +267,7 @@ func TestNobodyIsThereToConfirm(t *testing.T) {
 func TestTheHeadAnswersForAKeyInUse(t *testing.T) {
 	w := newTwo(t)
 	ctx := t.Context()
-	ask := casework.Second{Act: casework.SecondKeyInUse, About: "1234-5678"}
+	ask := access.Second{Act: access.SecondKeyInUse, About: "1234-5678"}
 	for range 2 {
 		if err := w.AskSecond(ctx, ask); err != nil {
 			t.Fatal(err)

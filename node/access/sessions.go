@@ -10,7 +10,29 @@ import (
 	"github.com/alexedwards/scs/v2"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// A SignIn is what somebody types at the door of the pages.
+type SignIn struct {
+	Login    string
+	Password string
+	Code     string // one-time code, or a recovery code; ignored by accounts without one
+	Source   string // address the try comes from; never stored
+	Browser  string // a secret that this browser keeps for long, by which it is known again
+}
+
+// A Session is somebody who signed in with a browser.
+type Session struct {
+	User    casework.UserID
+	Name    string // for the screen; never for a log
+	Roles   []casework.Role
+	Expires time.Time        // when it ends for want of use, or for good if that is sooner
+	Locked  bool             // asks for the password before it shows anything again
+	StepUp  time.Time        // until when it counts as having proved again who it is; zero: not
+	Display casework.Display // how they want the pages; zero: they never said
+	Enrol   bool             // may do nothing yet but set up the second factor that its role must have
+}
 
 // How long a login session lives, and how much it may keep.
 const (
@@ -39,7 +61,7 @@ func over() error { return casework.Unknown.Because("your session has ended; sig
 
 // SignIn proves who somebody is and begins a session. The cookie is given out
 // this once. The errors are those of Accounts.SignIn.
-func (s *Sessions) SignIn(ctx context.Context, in casework.SignIn) (cookie string, out casework.Session, err error) {
+func (s *Sessions) SignIn(ctx context.Context, in SignIn) (cookie string, out Session, err error) {
 	by, row, err := s.a.prove(ctx, credentialsOf(in), "sign in")
 	if err != nil {
 		return "", out, err
@@ -49,7 +71,7 @@ func (s *Sessions) SignIn(ctx context.Context, in casework.SignIn) (cookie strin
 
 // ClaimLink sets up the account of a link and signs its owner in. The errors are
 // those of Accounts.ClaimLink.
-func (s *Sessions) ClaimLink(ctx context.Context, in casework.LinkClaim) (cookie string, out casework.Admitted, err error) {
+func (s *Sessions) ClaimLink(ctx context.Context, in LinkClaim) (cookie string, out Admitted, err error) {
 	in.Via = "web"
 	by, out, err := s.a.ClaimLink(ctx, in)
 	if err != nil {
@@ -64,12 +86,12 @@ func (s *Sessions) ClaimLink(ctx context.Context, in casework.LinkClaim) (cookie
 }
 
 // BehindLink returns what a link is for. See Accounts.BehindLink.
-func (s *Sessions) BehindLink(ctx context.Context, code, source string) (casework.LinkedAccount, error) {
+func (s *Sessions) BehindLink(ctx context.Context, code, source string) (LinkedAccount, error) {
 	return s.a.BehindLink(ctx, code, source)
 }
 
 // begin starts a session for somebody who has just proved to be one.
-func (s *Sessions) begin(ctx context.Context, user casework.UserID, row account) (cookie string, out casework.Session, err error) {
+func (s *Sessions) begin(ctx context.Context, user casework.UserID, row account) (cookie string, out Session, err error) {
 	now := s.a.clock().UTC()
 	one := session{User: user, Era: row.Era, Began: now, Seen: now, StepUp: now.Add(stepUpFor)}
 	err = s.a.store.Update(ctx, func(tx casework.Tx) error {
@@ -90,14 +112,14 @@ func (s *Sessions) begin(ctx context.Context, user casework.UserID, row account)
 	return cookie, one.shown(row, now), nil
 }
 
-func credentialsOf(in casework.SignIn) Credentials {
+func credentialsOf(in SignIn) Credentials {
 	return Credentials{Login: in.Login, Password: in.Password, Code: in.Code, Source: in.Source, Via: "web", Browser: in.Browser}
 }
 
 // Session returns who a cookie belongs to, with the roles of now, and counts as
 // a use of the session. A locked session has an actor who may do nothing, one
 // that must set up a second factor first an actor without a role. The error is Unknown if the session is over.
-func (s *Sessions) Session(ctx context.Context, cookie string) (by casework.Actor, out casework.Session, err error) {
+func (s *Sessions) Session(ctx context.Context, cookie string) (by casework.Actor, out Session, err error) {
 	now := s.a.clock().UTC()
 	var one session
 	err = s.a.store.View(func(tx casework.Tx) error {
@@ -118,7 +140,7 @@ func (s *Sessions) Session(ctx context.Context, cookie string) (by casework.Acto
 		return err
 	})
 	if err != nil {
-		return casework.Actor{}, casework.Session{}, err
+		return casework.Actor{}, Session{}, err
 	}
 	if casework.Elapsed(now, one.Seen) >= time.Minute {
 		s.a.note(ctx, func(tx casework.Tx) error {
@@ -129,12 +151,12 @@ func (s *Sessions) Session(ctx context.Context, cookie string) (by casework.Acto
 }
 
 // shown is the session as the pages see it.
-func (one session) shown(row account, now time.Time) casework.Session {
+func (one session) shown(row account, now time.Time) Session {
 	ends := now.Add(sessionIdle)
 	if last := one.Began.Add(sessionAtMost); last.Before(ends) {
 		ends = last
 	}
-	out := casework.Session{User: row.ID, Name: row.Name, Roles: row.Roles, Expires: ends, Locked: one.Locked, Display: shownTo(row)}
+	out := Session{User: row.ID, Name: row.Name, Roles: row.Roles, Expires: ends, Locked: one.Locked, Display: shownTo(row)}
 	if now.Before(one.StepUp) {
 		out.StepUp = one.StepUp
 	}
@@ -193,7 +215,7 @@ func (s *Sessions) changeIn(ctx context.Context, tx casework.Tx, cookie string, 
 // opens a locked session, and for five minutes it counts as a fresh proof. The
 // login of in is not looked at. The error is Unknown, in the same words whatever
 // was wrong, or TooMany.
-func (s *Sessions) StepUp(ctx context.Context, cookie string, in casework.SignIn) error {
+func (s *Sessions) StepUp(ctx context.Context, cookie string, in SignIn) error {
 	var row account
 	err := s.a.store.View(func(tx casework.Tx) (err error) {
 		_, row, err = s.find(withTx(ctx, tx), tx, cookie, s.a.clock().UTC())
@@ -333,7 +355,7 @@ type kept struct {
 // anybody that have ended. A walk must not meet its own changes, so nothing is
 // written here.
 func sessionsOf(tx casework.Tx, of casework.UserID, now time.Time) (live, ended []kept, err error) {
-	err = tx.Each(casework.Sessions, casework.NodeOwner, "", func(hash string, decode func(any) error) (bool, error) {
+	err = tx.Each(table.Sessions, casework.NodeOwner, "", func(hash string, decode func(any) error) (bool, error) {
 		one := kept{hash: hash}
 		if err := decode(&one.session); err != nil {
 			return false, fmt.Errorf("session: %w", err)
@@ -361,7 +383,7 @@ func (s *Sessions) makeRoom(tx casework.Tx, of casework.UserID, now time.Time) e
 		gone = append(gone, live[:n]...)
 	}
 	for _, one := range gone {
-		if err := tx.Delete(casework.Sessions, casework.NodeOwner, one.hash); err != nil {
+		if err := tx.Delete(table.Sessions, casework.NodeOwner, one.hash); err != nil {
 			return err
 		}
 	}

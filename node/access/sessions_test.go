@@ -28,7 +28,7 @@ func newDesk(t *testing.T) *desk {
 
 func (d *desk) enter(login string) string {
 	d.t.Helper()
-	cookie, _, err := d.Sessions.SignIn(d.t.Context(), casework.SignIn{Login: login, Password: goodPassword})
+	cookie, _, err := d.Sessions.SignIn(d.t.Context(), access.SignIn{Login: login, Password: goodPassword})
 	if err != nil {
 		d.t.Fatalf("sign in: %v", err)
 	}
@@ -77,9 +77,9 @@ func TestSessionEnds(t *testing.T) {
 		},
 		"when the account is disabled": func(d *desk) {
 			yes := true
-			d.mustChange(casework.UserPatch{Disabled: &yes})
+			d.mustChange(access.UserPatch{Disabled: &yes})
 		},
-		"when the role changes": func(d *desk) { d.mustChange(casework.UserPatch{Roles: &[]casework.Role{casework.FrontDesk}}) },
+		"when the role changes": func(d *desk) { d.mustChange(access.UserPatch{Roles: &[]casework.Role{casework.FrontDesk}}) },
 		"when an admin sets the password": func(d *desk) {
 			if err := d.SetPassword(d.t.Context(), d.admin, d.budi.ID, "", "angin di atas bukit"); err != nil {
 				d.t.Fatal(err)
@@ -121,7 +121,7 @@ func TestSessionEnds(t *testing.T) {
 	}
 }
 
-func (d *desk) mustChange(p casework.UserPatch) {
+func (d *desk) mustChange(p access.UserPatch) {
 	d.t.Helper()
 	if _, err := d.Change(d.t.Context(), d.admin, d.budi.ID, 1, p); err != nil {
 		d.t.Fatal(err)
@@ -162,11 +162,11 @@ func TestALockedSessionShowsNothing(t *testing.T) {
 		t.Fatalf("%+v, %+v, %v", by, s, err)
 	}
 	wants(t, "find", access.Gate{}.Check(nil, by, casework.Find, nil), casework.Unknown)
-	wants(t, "unlock with a wrong password", d.StepUp(t.Context(), d.cookie, casework.SignIn{Password: "salah salah salah"}), casework.Unknown)
+	wants(t, "unlock with a wrong password", d.StepUp(t.Context(), d.cookie, access.SignIn{Password: "salah salah salah"}), casework.Unknown)
 	if _, s, _ = d.Session(t.Context(), d.cookie); !s.Locked {
 		t.Error("a wrong password unlocked it")
 	}
-	if err := d.StepUp(t.Context(), d.cookie, casework.SignIn{Password: goodPassword}); err != nil {
+	if err := d.StepUp(t.Context(), d.cookie, access.SignIn{Password: goodPassword}); err != nil {
 		t.Fatal(err)
 	}
 	if by := d.here("unlocked", ""); !by.StepUp || by.User != d.budi.ID {
@@ -180,16 +180,16 @@ func TestStepUpLastsFiveMinutes(t *testing.T) {
 	if d.here("later", "").StepUp {
 		t.Error("it still counts as fresh")
 	}
-	if err := d.StepUp(t.Context(), d.cookie, casework.SignIn{Login: "sari", Password: goodPassword}); err != nil {
+	if err := d.StepUp(t.Context(), d.cookie, access.SignIn{Login: "sari", Password: goodPassword}); err != nil {
 		t.Fatalf("the login somebody typed was looked at: %v", err)
 	}
 	if !d.here("again", "").StepUp {
 		t.Error("proved again, and it does not count")
 	}
 	for range 5 {
-		_ = d.StepUp(t.Context(), d.cookie, casework.SignIn{Password: "salah salah salah"})
+		_ = d.StepUp(t.Context(), d.cookie, access.SignIn{Password: "salah salah salah"})
 	}
-	err := d.StepUp(t.Context(), d.cookie, casework.SignIn{Password: goodPassword})
+	err := d.StepUp(t.Context(), d.cookie, access.SignIn{Password: goodPassword})
 	wants(t, "after five wrong ones", err, casework.TooMany)
 	if err == nil || !strings.Contains(err.Error(), "30s") {
 		t.Errorf("how long to wait is not said: %v", err)
@@ -258,7 +258,7 @@ func TestTheLookFollowsTheAccount(t *testing.T) {
 func TestRolesThatMustHaveASecondFactor(t *testing.T) {
 	d := newDesk(t)
 	ctx := t.Context()
-	must := casework.FactorPolicy{Roles: []casework.Role{casework.Worker}}
+	must := access.FactorPolicy{Roles: []casework.Role{casework.Worker}}
 	stale := d.admin
 	stale.StepUp = false
 	if err := d.SetFactorPolicy(ctx, stale, must); !access.NeedsStepUp(err) {
@@ -267,11 +267,11 @@ func TestRolesThatMustHaveASecondFactor(t *testing.T) {
 	wants(t, "by a worker", d.SetFactorPolicy(ctx, d.here("before", ""), must), casework.Forbidden)
 	sure := d.here("before", "")
 	sure.StepUp = true
-	token, _, err := d.CreateToken(ctx, sure, casework.NewToken{Label: "skrip", Scopes: []casework.Scope{casework.ScopeRead}})
+	token, _, err := d.CreateToken(ctx, sure, access.NewToken{Label: "skrip", Scopes: []access.Scope{access.ScopeRead}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	wants(t, "of no role", d.SetFactorPolicy(ctx, d.admin, casework.FactorPolicy{Roles: []casework.Role{"raja"}}), casework.Invalid)
+	wants(t, "of no role", d.SetFactorPolicy(ctx, d.admin, access.FactorPolicy{Roles: []casework.Role{"raja"}}), casework.Invalid)
 	if err := d.SetFactorPolicy(ctx, d.admin, must); err != nil {
 		t.Fatal(err)
 	}
@@ -282,7 +282,7 @@ func TestRolesThatMustHaveASecondFactor(t *testing.T) {
 	wants(t, "find", access.Gate{}.Check(nil, by, casework.Find, nil), casework.Forbidden)
 	_, err = d.Authenticate(ctx, token)
 	wants(t, "a token from before", err, casework.Forbidden)
-	_, _, err = d.CreateToken(ctx, sure, casework.NewToken{Label: "skrip", Scopes: []casework.Scope{casework.ScopeRead}})
+	_, _, err = d.CreateToken(ctx, sure, access.NewToken{Label: "skrip", Scopes: []access.Scope{access.ScopeRead}})
 	wants(t, "a new token", err, casework.Forbidden)
 	factor, err := d.StartSecondFactor(ctx, by)
 	if err != nil {

@@ -19,6 +19,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 func TestSignInSaysNoMoreThanItMust(t *testing.T) {
@@ -26,10 +27,10 @@ func TestSignInSaysNoMoreThanItMust(t *testing.T) {
 	off := h.add("mati", casework.Worker)
 	h.add("wati", casework.Worker)
 	yes := true
-	if _, err := h.Change(t.Context(), h.admin, off.ID, 1, casework.UserPatch{Disabled: &yes}); err != nil {
+	if _, err := h.Change(t.Context(), h.admin, off.ID, 1, access.UserPatch{Disabled: &yes}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := h.Create(t.Context(), h.admin, casework.NewUser{Login: "baru", Name: "Baru", Roles: []casework.Role{casework.Worker}}); err != nil {
+	if _, err := h.Create(t.Context(), h.admin, access.NewUser{Login: "baru", Name: "Baru", Roles: []casework.Role{casework.Worker}}); err != nil {
 		t.Fatal(err)
 	}
 	var words []string
@@ -178,7 +179,7 @@ func TestAGuesserKeepsNobodyOut(t *testing.T) {
 	const hers, his = "the secret of the browser of wati", "the secret of another browser, his"
 	door := h.Sessions()
 	try := func(browser, password string) (cookie string, err error) {
-		cookie, _, err = door.SignIn(t.Context(), casework.SignIn{Login: "wati", Password: password, Source: "10.0.0.9", Browser: browser})
+		cookie, _, err = door.SignIn(t.Context(), access.SignIn{Login: "wati", Password: password, Source: "10.0.0.9", Browser: browser})
 		return cookie, err
 	}
 	cookie, err := try(hers, goodPassword)
@@ -193,7 +194,7 @@ func TestAGuesserKeepsNobodyOut(t *testing.T) {
 	wants(t, "from a browser that is no secret", err, casework.TooMany)
 	_, err = try(hers, goodPassword)
 	wants(t, "the owner meanwhile", err, "")
-	wants(t, "her session meanwhile", door.StepUp(t.Context(), cookie, casework.SignIn{Password: goodPassword}), "")
+	wants(t, "her session meanwhile", door.StepUp(t.Context(), cookie, access.SignIn{Password: goodPassword}), "")
 	_, err = try(his, goodPassword)
 	wants(t, "the guesser, after she came in", err, casework.TooMany)
 	for range 5 {
@@ -401,7 +402,7 @@ func TestDamagedHash(t *testing.T) {
 		"more fields":    {"p=1", "p=1,x=1"},
 	} {
 		h := newHouse(t)
-		h.store.change(casework.Users, string(h.admin.User), func(was []byte) []byte {
+		h.store.change(table.Users, string(h.admin.User), func(was []byte) []byte {
 			now := bytes.Replace(was, []byte(edit[0]), []byte(edit[1]), 1)
 			if bytes.Equal(was, now) {
 				t.Fatalf("%s: nothing to damage", name)
@@ -428,8 +429,8 @@ func TestGoldenRows(t *testing.T) {
 		t.Fatal(err)
 	}
 	h := newHouse(t)
-	h.store.change(casework.Users, g.User, func([]byte) []byte { return g.Account })
-	h.store.change(casework.Tokens, g.TokenRow, func([]byte) []byte { return g.Token })
+	h.store.change(table.Users, g.User, func([]byte) []byte { return g.Account })
+	h.store.change(table.Tokens, g.TokenRow, func([]byte) []byte { return g.Token })
 	h.clock.pass(time.Hour)
 	code, err := totp.GenerateCode(g.Secret, h.clock.now())
 	if err != nil {

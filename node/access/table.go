@@ -5,31 +5,31 @@ import "serasi/node/casework"
 // A grant is one cell of the permission table. The zero grant denies.
 type grant struct {
 	may    bool
-	never  bool              // beats every other role of the same person
-	near   casework.Relation // how the actor must stand to the case
-	stepUp bool              // only after having proved again who one is
-	blind  bool              // secrecy groups do not narrow it, because it shows no case
-	words  string            // for the person who is refused
+	never  bool     // beats every other role of the same person
+	near   Relation // how the actor must stand to the case
+	stepUp bool     // only after having proved again who one is
+	blind  bool     // secrecy groups do not narrow it, because it shows no case
+	words  string   // for the person who is refused
 }
 
 // What a cell may say. The words for a refusal are the cell's own, because what
 // somebody should do next depends on what they may do instead.
 var (
-	always   = grant{may: true, near: casework.NoRelation}
-	assigned = grant{may: true, near: casework.Assigned, words: "this case is not assigned to you"}
-	team     = grant{may: true, near: casework.InTeam, words: "this case is not assigned to you"}
-	unit     = grant{may: true, near: casework.SameUnit, words: "this case is not in your unit"}
-	balai    = grant{may: true, near: casework.SameBalai, words: "name the case this is about"}
+	always   = grant{may: true, near: NoRelation}
+	assigned = grant{may: true, near: Assigned, words: "this case is not assigned to you"}
+	team     = grant{may: true, near: InTeam, words: "this case is not assigned to you"}
+	unit     = grant{may: true, near: SameUnit, words: "this case is not in your unit"}
+	balai    = grant{may: true, near: SameBalai, words: "name the case this is about"}
 	prepare  = grant{words: "you may prepare this; the kepala balai decides"}
 	approve  = grant{words: "the admin IT does this"}
 	headOnly = grant{words: "only the kepala balai may do this, and says why"}
 	never    = grant{never: true, words: "an admin IT runs the node and never sees a case"}
-	ownLines = grant{may: true, near: casework.Own, words: "you may see the record of your own cases and your own work"}
-	unitLine = grant{may: true, near: casework.SameUnit, words: "you may see the record of the cases of your unit"}
-	watch    = grant{may: true, near: casework.NoRelation, blind: true}
-	allLines = grant{may: true, near: casework.NoRelation, blind: true}
-	onDuty   = grant{may: true, near: casework.OnDuty, blind: true, words: "who is on duty gives this case a worker"}
-	anyCase  = grant{may: true, near: casework.SameBalai, blind: true, words: "name the case this is about"}
+	ownLines = grant{may: true, near: Own, words: "you may see the record of your own cases and your own work"}
+	unitLine = grant{may: true, near: SameUnit, words: "you may see the record of the cases of your unit"}
+	watch    = grant{may: true, near: NoRelation, blind: true}
+	allLines = grant{may: true, near: NoRelation, blind: true}
+	onDuty   = grant{may: true, near: OnDuty, blind: true, words: "who is on duty gives this case a worker"}
+	anyCase  = grant{may: true, near: SameBalai, blind: true, words: "name the case this is about"}
 )
 
 // confirmed is g for those who have just proved again who they are.
@@ -41,9 +41,9 @@ func confirmed(g grant) grant {
 // cells are the grants of one action by role; a role left out is denied.
 type cells map[casework.Role]grant
 
-// table is the whole law of the house. It is read by allow and changed by
+// permissions is the whole law of the house. It is read by allow and changed by
 // nobody; testdata/truth.txt spells out what follows from it.
-var table = map[casework.Action]cells{
+var permissions = map[casework.Action]cells{
 	casework.Register: {
 		casework.Worker: always, casework.Supervisor: always, casework.Head: always, casework.FrontDesk: always,
 		casework.AdminIT: never,
@@ -169,17 +169,17 @@ var table = map[casework.Action]cells{
 var ends = map[casework.Action]bool{casework.ReadCase: true}
 
 // allow is the table as a function. What it does not know it denies.
-func allow(role casework.Role, act casework.Action) grant { return table[act][role] }
+func allow(role casework.Role, act casework.Action) grant { return permissions[act][role] }
 
 // suffices lists, for each relation a grant asks for, the relations that are
 // near enough. Own does not stand in for Assigned: to have opened a case is not
 // to be responsible for it.
-var suffices = map[casework.Relation][]casework.Relation{
-	casework.NoRelation: {casework.NoRelation, casework.SameBalai, casework.OnDuty, casework.SameUnit, casework.InTeam, casework.Assigned, casework.Own},
-	casework.SameBalai:  {casework.SameBalai, casework.OnDuty, casework.SameUnit, casework.InTeam, casework.Assigned, casework.Own},
-	casework.OnDuty:     {casework.OnDuty},
-	casework.SameUnit:   {casework.SameUnit, casework.Assigned},
-	casework.InTeam:     {casework.InTeam, casework.Assigned},
-	casework.Assigned:   {casework.Assigned},
-	casework.Own:        {casework.Own, casework.Assigned},
+var suffices = map[Relation][]Relation{
+	NoRelation: {NoRelation, SameBalai, OnDuty, SameUnit, InTeam, Assigned, Own},
+	SameBalai:  {SameBalai, OnDuty, SameUnit, InTeam, Assigned, Own},
+	OnDuty:     {OnDuty},
+	SameUnit:   {SameUnit, Assigned},
+	InTeam:     {InTeam, Assigned},
+	Assigned:   {Assigned},
+	Own:        {Own, Assigned},
 }

@@ -7,7 +7,54 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// TeamParts are what somebody may be in the team of a case.
+var TeamParts = []string{
+	"pekerja sosial", "manajer kasus", "psikolog", "perawat", "terapis", "konselor adiksi", "instruktur", "pengasuh", "pendamping",
+}
+
+// closest are the professions that work with what is kept closely. The others
+// see what they need for the day: an instructor does not need a diagnosis.
+var closest = []string{"pekerja sosial", "manajer kasus", "psikolog", "perawat", "terapis", "konselor adiksi"}
+
+// A TeamMember is one who helps with a case: sees it, and adds their own notes,
+// documents and sections.
+type TeamMember struct {
+	User  casework.UserID `json:"user"`
+	As    string          `json:"as"`
+	Since time.Time       `json:"since"`
+	Until time.Time       `json:"until,omitzero"` // zero: until taken out
+	By    casework.UserID `json:"by"`
+}
+
+// Holds reports whether m helps at that time.
+func (m TeamMember) Holds(at time.Time) bool {
+	return !at.Before(m.Since) && (m.Until.IsZero() || at.Before(m.Until))
+}
+
+// Close reports whether m works with what is of class Specific.
+func (m TeamMember) Close() bool { return slices.Contains(closest, m.As) }
+
+// NewTeamMember puts somebody into the team of a case.
+type NewTeamMember struct {
+	User  casework.UserID `json:"user"`
+	As    string          `json:"as" doc:"What they do: psikolog, perawat, pengasuh and so on"`
+	Until time.Time       `json:"until,omitzero" doc:"When it ends; left out: when they are taken out"`
+}
+
+// Check returns what is wrong with n at that time.
+func (n NewTeamMember) Check(at time.Time) []casework.Fault {
+	var f casework.Checker
+	f.Need("user", string(n.User), casework.MaxValue)
+	f.ID("user", string(n.User))
+	f.OneOf("as", n.As, TeamParts...)
+	if !n.Until.IsZero() && !n.Until.After(at) {
+		f.Addf("until", "lies in the past")
+	}
+	return f
+}
 
 // inTeam reports whether an account helps with a case now.
 func inTeam(tx casework.Tx, user casework.UserID, id casework.CaseID, at time.Time) (bool, error) {
@@ -15,11 +62,11 @@ func inTeam(tx casework.Tx, user casework.UserID, id casework.CaseID, at time.Ti
 	return found && m.Holds(at), err
 }
 
-func member(tx casework.Tx, user casework.UserID, id casework.CaseID) (m casework.TeamMember, found bool, err error) {
+func member(tx casework.Tx, user casework.UserID, id casework.CaseID) (m TeamMember, found bool, err error) {
 	if id == "" || user == "" {
 		return m, false, nil
 	}
-	found, err = tx.Get(casework.Teams, string(id), string(user), &m)
+	found, err = tx.Get(table.Teams, string(id), string(user), &m)
 	if err != nil {
 		return m, false, fmt.Errorf("team: %w", err)
 	}
@@ -51,11 +98,11 @@ func (a *Accounts) onCase(
 }
 
 // Team returns who helps with a case, in order of account.
-func (a *Accounts) Team(ctx context.Context, by casework.Actor, id casework.CaseID) ([]casework.TeamMember, error) {
-	var list []casework.TeamMember
+func (a *Accounts) Team(ctx context.Context, by casework.Actor, id casework.CaseID) ([]TeamMember, error) {
+	var list []TeamMember
 	err := a.onCase(ctx, by, casework.ReadCase, "team", id, func(tx casework.Tx, _ casework.Case) error {
-		return tx.Each(casework.Teams, string(id), "", func(_ string, decode func(any) error) (bool, error) {
-			var m casework.TeamMember
+		return tx.Each(table.Teams, string(id), "", func(_ string, decode func(any) error) (bool, error) {
+			var m TeamMember
 			err := decode(&m)
 			list = append(list, m)
 			return true, err
@@ -70,12 +117,12 @@ func (a *Accounts) Team(ctx context.Context, by casework.Actor, id casework.Case
 // AddMember puts somebody into the team of a case, or changes what they do
 // there. Those who assign the case may. The error is Invalid with the faulty
 // fields, NotFound or Forbidden.
-func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework.CaseID, in casework.NewTeamMember) (casework.TeamMember, error) {
+func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework.CaseID, in NewTeamMember) (TeamMember, error) {
 	now := a.clock().UTC()
 	if err := casework.Faulty(in.Check(now)...); err != nil {
-		return casework.TeamMember{}, err
+		return TeamMember{}, err
 	}
-	m := casework.TeamMember{User: in.User, As: in.As, Since: now, Until: in.Until.UTC(), By: by.User}
+	m := TeamMember{User: in.User, As: in.As, Since: now, Until: in.Until.UTC(), By: by.User}
 	err := a.onCase(ctx, by, casework.Assign, "team", id, func(tx casework.Tx, c casework.Case) error {
 		row, err := getAccount(tx, in.User)
 		if err != nil {
@@ -84,13 +131,13 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 		if row.Disabled || slices.Contains(row.Roles, casework.AdminIT) {
 			return casework.Faulty(casework.Fault{Field: "user", Words: "cannot help with a case"})
 		}
-		if err := tx.Put(casework.Teams, string(id), string(m.User), m); err != nil {
+		if err := tx.Put(table.Teams, string(id), string(m.User), m); err != nil {
 			return fmt.Errorf("team: %w", err)
 		}
-		return a.tell(tx, casework.Notice{Kind: casework.NoticeTeam, Case: id, Number: c.Number, By: by.Name}, m.User)
+		return a.tell(tx, Notice{Kind: NoticeTeam, Case: id, Number: c.Number, By: by.Name}, m.User)
 	})
 	if err != nil {
-		return casework.TeamMember{}, err
+		return TeamMember{}, err
 	}
 	return m, nil
 }
@@ -98,6 +145,6 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 // DropMember takes somebody out of the team of a case; twice is once.
 func (a *Accounts) DropMember(ctx context.Context, by casework.Actor, id casework.CaseID, user casework.UserID) error {
 	return a.onCase(ctx, by, casework.Assign, "team", id, func(tx casework.Tx, _ casework.Case) error {
-		return tx.Delete(casework.Teams, string(id), string(user))
+		return tx.Delete(table.Teams, string(id), string(user))
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // How long a token is good if nothing is said, and at most.
@@ -18,7 +19,7 @@ const (
 	maxTokens    = 50 // of one account
 )
 
-func newTokenFaults(n casework.NewToken) []casework.Fault {
+func newTokenFaults(n NewToken) []casework.Fault {
 	faults := textFaults("label", n.Label, maxLabel)
 	add := func(field, words string) { faults = append(faults, casework.Fault{Field: field, Words: words}) }
 	if strings.TrimSpace(n.Label) == "" {
@@ -53,12 +54,12 @@ const prefix = "srs_"
 // The scope stepup makes every use count as a fresh sign-in: it is for programs
 // that act for a kepala balai. It and all others need by to have proved just
 // now who they are. The error is Invalid with the faulty fields, or Forbidden.
-func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in casework.NewToken) (bearer string, t casework.Token, err error) {
+func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in NewToken) (bearer string, t Token, err error) {
 	if err := casework.Faulty(newTokenFaults(in)...); err != nil {
-		return "", casework.Token{}, err
+		return "", Token{}, err
 	}
 	if err := provenNow(by); err != nil {
-		return "", casework.Token{}, a.denied(ctx, by, "create token", err)
+		return "", Token{}, a.denied(ctx, by, "create token", err)
 	}
 	if in.Days == 0 {
 		in.Days = tokenDays
@@ -66,7 +67,7 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in casewo
 	now := a.clock().UTC()
 	bearer = prefix + base64.RawURLEncoding.EncodeToString(random(32))
 	hash := hashOf(bearer)
-	t = casework.Token{
+	t = Token{
 		ID: hash[:idLen], User: by.User, Label: in.Label, Scopes: in.Scopes,
 		Created: now, Expires: now.AddDate(0, 0, in.Days),
 	}
@@ -84,26 +85,26 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in casewo
 		if err := roomForToken(tx, by.User, now); err != nil {
 			return err
 		}
-		if err := tx.Put(casework.Tokens, casework.NodeOwner, hash, t); err != nil {
+		if err := tx.Put(table.Tokens, casework.NodeOwner, hash, t); err != nil {
 			return fmt.Errorf("token: %w", err)
 		}
 		return a.trail.Record(tx, lineOf(by, "create token", casework.Done, "token "+t.ID))
 	})
 	if err != nil {
-		return "", casework.Token{}, a.denied(ctx, by, "create token", err)
+		return "", Token{}, a.denied(ctx, by, "create token", err)
 	}
 	return bearer, t, nil
 }
 
 // Tokens returns the tokens of by, or, for an admin IT who names one, of another
 // account.
-func (a *Accounts) Tokens(by casework.Actor, of casework.UserID) ([]casework.Token, error) {
-	var list []casework.Token
+func (a *Accounts) Tokens(by casework.Actor, of casework.UserID) ([]Token, error) {
+	var list []Token
 	err := a.store.View(func(tx casework.Tx) error {
 		if err := a.overTokens(tx, by, of); err != nil {
 			return err
 		}
-		return eachToken(tx, func(_ string, t casework.Token) (bool, error) {
+		return eachToken(tx, func(_ string, t Token) (bool, error) {
 			if t.User == of {
 				list = append(list, t)
 			}
@@ -129,7 +130,7 @@ func (a *Accounts) RevokeToken(ctx context.Context, by casework.Actor, id string
 			return err
 		}
 		t.Revoked = true
-		if err := tx.Put(casework.Tokens, casework.NodeOwner, hash, t); err != nil {
+		if err := tx.Put(table.Tokens, casework.NodeOwner, hash, t); err != nil {
 			return fmt.Errorf("token: %w", err)
 		}
 		return a.trail.Record(tx, lineOf(by, "revoke token", casework.Done, "token "+t.ID))

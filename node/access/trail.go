@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Trail is the audit trail of a node: every view, search, change, export and
@@ -33,7 +34,7 @@ const trailHeadID = "audit head"
 // or not at all. Seq, Prev and Hash are set here, and At if it is zero.
 func (t Trail) Record(tx casework.Tx, line casework.Line) error {
 	var head trailHead
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, trailHeadID, &head); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, trailHeadID, &head); err != nil {
 		return fmt.Errorf("audit head: %w", err)
 	}
 	if line.At.IsZero() {
@@ -46,14 +47,14 @@ func (t Trail) Record(tx casework.Tx, line casework.Line) error {
 		return err
 	}
 	line.Hash = hash
-	if err := tx.Put(casework.Audit, casework.NodeOwner, lineID(line.Seq), line); err != nil {
+	if err := tx.Put(table.Audit, casework.NodeOwner, lineID(line.Seq), line); err != nil {
 		return fmt.Errorf("audit line: %w", err)
 	}
 	if err := t.index(tx, line); err != nil {
 		return fmt.Errorf("audit line of a case: %w", err)
 	}
 	head = trailHead{Count: line.Seq, Hash: line.Hash}
-	if err := tx.Put(casework.Settings, casework.NodeOwner, trailHeadID, head); err != nil {
+	if err := tx.Put(table.Settings, casework.NodeOwner, trailHeadID, head); err != nil {
 		return fmt.Errorf("audit head: %w", err)
 	}
 	return nil
@@ -67,19 +68,19 @@ func (t Trail) index(tx casework.Tx, line casework.Line) error {
 		return nil
 	}
 	if line.Outcome != casework.Done {
-		found, err := tx.Get(casework.Cases, string(line.Case), string(line.Case), new(struct{}))
+		found, err := tx.Get(table.Cases, string(line.Case), string(line.Case), new(struct{}))
 		if err != nil || !found {
 			return err
 		}
 	}
-	return tx.Put(casework.AuditByCase, string(line.Case), lineID(line.Seq), struct{}{})
+	return tx.Put(table.AuditByCase, string(line.Case), lineID(line.Seq), struct{}{})
 }
 
 // Head returns how many lines there are and the hash of the last one, "" if
 // there is none.
 func (t Trail) Head(tx casework.Tx) (count uint64, hash string, err error) {
 	var head trailHead
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, trailHeadID, &head); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, trailHeadID, &head); err != nil {
 		return 0, "", fmt.Errorf("audit head: %w", err)
 	}
 	return head.Count, head.Hash, nil

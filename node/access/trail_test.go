@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 var monday = time.Date(2026, 3, 2, 8, 0, 0, 0, time.FixedZone("WIB", 7*3600))
@@ -66,28 +67,28 @@ func TestTrailNoticesTampering(t *testing.T) {
 		broken uint64 // the first bad line; 0 for none
 	}{
 		"untouched":      {func(*memory) {}, 0},
-		"another reason": {func(m *memory) { m.change(casework.Audit, lineID(3), edit(func(l *casework.Line) { l.Why = "" })) }, 3},
-		"another user":   {func(m *memory) { m.change(casework.Audit, lineID(1), edit(func(l *casework.Line) { l.User = "u2" })) }, 1},
+		"another reason": {func(m *memory) { m.change(table.Audit, lineID(3), edit(func(l *casework.Line) { l.Why = "" })) }, 3},
+		"another user":   {func(m *memory) { m.change(table.Audit, lineID(1), edit(func(l *casework.Line) { l.User = "u2" })) }, 1},
 		"another hour": {func(m *memory) {
-			m.change(casework.Audit, lineID(7), edit(func(l *casework.Line) { l.At = l.At.Add(1) }))
+			m.change(table.Audit, lineID(7), edit(func(l *casework.Line) { l.At = l.At.Add(1) }))
 		}, 7},
-		"another hash":   {func(m *memory) { m.change(casework.Audit, lineID(4), edit(func(l *casework.Line) { l.Hash = l.Prev })) }, 4},
-		"another number": {func(m *memory) { m.change(casework.Audit, lineID(4), edit(func(l *casework.Line) { l.Seq = 5 })) }, 4},
-		"one taken out":  {func(m *memory) { m.change(casework.Audit, lineID(5), gone) }, 5},
-		"the first gone": {func(m *memory) { m.change(casework.Audit, lineID(1), gone) }, 1},
-		"the last gone":  {func(m *memory) { m.change(casework.Audit, lineID(8), gone) }, 8},
+		"another hash":   {func(m *memory) { m.change(table.Audit, lineID(4), edit(func(l *casework.Line) { l.Hash = l.Prev })) }, 4},
+		"another number": {func(m *memory) { m.change(table.Audit, lineID(4), edit(func(l *casework.Line) { l.Seq = 5 })) }, 4},
+		"one taken out":  {func(m *memory) { m.change(table.Audit, lineID(5), gone) }, 5},
+		"the first gone": {func(m *memory) { m.change(table.Audit, lineID(1), gone) }, 1},
+		"the last gone":  {func(m *memory) { m.change(table.Audit, lineID(8), gone) }, 8},
 		"one more": {func(m *memory) {
-			m.change(casework.Audit, lineID(9), func([]byte) []byte { return []byte(`{"seq":9}`) })
+			m.change(table.Audit, lineID(9), func([]byte) []byte { return []byte(`{"seq":9}`) })
 		}, 9},
-		"the head gone": {func(m *memory) { m.change(casework.Settings, "audit head", gone) }, 8},
+		"the head gone": {func(m *memory) { m.change(table.Settings, "audit head", gone) }, 8},
 		"the head behind": {func(m *memory) {
-			m.change(casework.Settings, "audit head", func([]byte) []byte { return []byte(`{"count":7}`) })
+			m.change(table.Settings, "audit head", func([]byte) []byte { return []byte(`{"count":7}`) })
 		}, 8},
 		"two swapped": {func(m *memory) {
 			var third []byte
-			m.change(casework.Audit, lineID(3), func(was []byte) []byte { third = was; return was })
-			m.change(casework.Audit, lineID(4), func(was []byte) []byte {
-				m.rows[rowKey{casework.Audit, casework.NodeOwner, lineID(3)}] = was
+			m.change(table.Audit, lineID(3), func(was []byte) []byte { third = was; return was })
+			m.change(table.Audit, lineID(4), func(was []byte) []byte {
+				m.rows[rowKey{table.Audit, casework.NodeOwner, lineID(3)}] = was
 				return third
 			})
 		}, 3},
@@ -133,7 +134,7 @@ func TestVerifyAcrossViewsAndFromTheMiddle(t *testing.T) {
 			t.Errorf("from %d: %d lines, head %q, %v", from, count, head, err)
 		}
 	}
-	m.change(casework.Audit, lineID(1500), func([]byte) []byte { return nil })
+	m.change(table.Audit, lineID(1500), func([]byte) []byte { return nil })
 	if _, _, err := (access.Trail{}).Verify(m, 1700); err != nil {
 		t.Errorf("from behind the fault: %v", err)
 	}
@@ -182,7 +183,7 @@ func TestDenyStandsAlone(t *testing.T) {
 	if err := (casework.Guard{Store: m, Trail: access.Trail{}}).Refused(ended, line); err != nil {
 		t.Errorf("a denial after the caller hung up: %v", err)
 	}
-	if _, ok := m.rows[rowKey{casework.AuditByCase, "guessed", lineID(1)}]; ok {
+	if _, ok := m.rows[rowKey{table.AuditByCase, "guessed", lineID(1)}]; ok {
 		t.Error("a guessed id owns a row")
 	}
 	m.broken = errors.New("disk full")
@@ -204,7 +205,7 @@ func TestGoldenTrail(t *testing.T) {
 	m, again := newMemory(), newMemory()
 	var last casework.Line
 	for i, row := range rows {
-		m.change(casework.Audit, lineID(i+1), func([]byte) []byte { return row })
+		m.change(table.Audit, lineID(i+1), func([]byte) []byte { return row })
 		last = casework.Line{}
 		if err := json.Unmarshal(row, &last); err != nil {
 			t.Fatal(err)
@@ -213,7 +214,7 @@ func TestGoldenTrail(t *testing.T) {
 		plain.Seq, plain.Prev, plain.Hash = 0, "", ""
 		record(t, again, plain)
 	}
-	m.change(casework.Settings, "audit head", func([]byte) []byte {
+	m.change(table.Settings, "audit head", func([]byte) []byte {
 		return fmt.Appendf(nil, `{"count":%d,"hash":%q}`, len(rows), last.Hash)
 	})
 	count, head, err := access.Trail{}.Verify(m, 1)

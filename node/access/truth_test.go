@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // cell is one question to the permission table.
@@ -57,7 +58,11 @@ func readTruth(text string) (map[cell]bool, error) {
 // house, read from their source, so that a new role or action is not forgotten.
 func words(t *testing.T, typ string) []string {
 	t.Helper()
-	file, err := parser.ParseFile(token.NewFileSet(), "../casework/who.go", nil, 0)
+	path := "../casework/who.go"
+	if typ == "Relation" {
+		path = "relation.go"
+	}
+	file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +109,7 @@ func disagreements(all []cell, truth map[cell]bool) []string {
 		want, ok := truth[c]
 		by := casework.Actor{User: "u1", Unit: "anak", Roles: []casework.Role{casework.Role(c.role)}, StepUp: c.stepUp}
 		act := casework.Action(c.act)
-		got := access.Gate{}.Rule(by, act, casework.Relation(c.rel)) == nil
+		got := access.Gate{}.Rule(by, act, access.Relation(c.rel)) == nil
 		switch {
 		case !ok:
 			faults = append(faults, fmt.Sprintf("%v is missing", c))
@@ -126,14 +131,14 @@ func disagreements(all []cell, truth map[cell]bool) []string {
 // standing returns a case to which user u1 of unit anak stands like that. Own is
 // not a way to stand to a case: a case does not say who opened it.
 func standing(rel string) (*casework.Case, bool) {
-	switch casework.Relation(rel) {
-	case casework.NoRelation:
+	switch access.Relation(rel) {
+	case access.NoRelation:
 		return nil, true
-	case casework.SameBalai:
+	case access.SameBalai:
 		return &casework.Case{Lead: "u2", Unit: "lansia"}, true
-	case casework.SameUnit:
+	case access.SameUnit:
 		return &casework.Case{Lead: "u2", Unit: "anak"}, true
-	case casework.Assigned:
+	case access.Assigned:
 		return &casework.Case{Lead: "u1", Unit: "lansia"}, true
 	}
 	return nil, false
@@ -213,20 +218,20 @@ func TestStateAndSecrecyNarrowEveryCell(t *testing.T) {
 		return slices.Contains(strings.Split(all, ", "), c.act) || strings.HasPrefix(some, c.act+" of ") && strings.Contains(some, c.role)
 	}
 	db := newMemory()
-	helps := casework.TeamMember{User: "u1", As: "psikolog"}
-	if err := db.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(casework.Teams, "c", "u1", helps) }); err != nil {
+	helps := access.TeamMember{User: "u1", As: "psikolog"}
+	if err := db.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Teams, "c", "u1", helps) }); err != nil {
 		t.Fatal(err)
 	}
 	tried := 0
 	for _, c := range every(t) {
 		one, ok := standing(c.rel)
-		if c.rel == string(casework.InTeam) {
+		if c.rel == string(access.InTeam) {
 			one, ok = &casework.Case{ID: "c", Lead: "u2", Unit: "lansia"}, true
 		}
 		if !ok || one == nil {
 			continue
 		}
-		yes := truth[c] || c.rel == string(casework.InTeam) && truth[cell{c.role, c.act, string(casework.SameBalai), c.stepUp}]
+		yes := truth[c] || c.rel == string(access.InTeam) && truth[cell{c.role, c.act, string(access.SameBalai), c.stepUp}]
 		for state := casework.Open; state <= casework.Arriving; state++ {
 			for _, secrecy := range []string{"", "granted", "not granted"} {
 				now := *one
@@ -239,7 +244,7 @@ func TestStateAndSecrecyNarrowEveryCell(t *testing.T) {
 					by.Grants = now.Secrecy
 				}
 				want := yes && !(state == casework.HandedOver && slices.Contains(over, c.act)) &&
-					(secrecy != "not granted" || c.rel == string(casework.Assigned) || blind(c))
+					(secrecy != "not granted" || c.rel == string(access.Assigned) || blind(c))
 				var err error
 				_ = db.View(func(tx casework.Tx) error {
 					err = access.Gate{}.Check(tx, by, casework.Action(c.act), &now)

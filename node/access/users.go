@@ -5,9 +5,10 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
-func newUserFaults(n casework.NewUser) []casework.Fault {
+func newUserFaults(n NewUser) []casework.Fault {
 	var faults []casework.Fault
 	if !loginForm.MatchString(n.Login) {
 		faults = append(faults, casework.Fault{Field: "login", Words: "is 3 to 32 of a-z, 0-9, dot, dash and underscore"})
@@ -24,10 +25,10 @@ func newUserFaults(n casework.NewUser) []casework.Fault {
 	return faults
 }
 
-// Create makes an account. Only admin IT may, and for the roles of casework.ByTwo only
+// Create makes an account. Only admin IT may, and for the roles of access.ByTwo only
 // with a second person, and without a password: see LinkFor. The error is Invalid with the faulty fields, Conflict if the
 // login is taken, or Forbidden.
-func (a *Accounts) Create(ctx context.Context, by casework.Actor, in casework.NewUser) (casework.User, error) {
+func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (casework.User, error) {
 	in.Login = foldLogin(in.Login)
 	if err := casework.Faulty(newUserFaults(in)...); err != nil {
 		return casework.User{}, err
@@ -39,7 +40,7 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in casework.Ne
 	if err != nil {
 		return casework.User{}, err
 	}
-	err = a.manage(ctx, by, casework.SecondAccount, func(tx casework.Tx) (casework.UserID, error) {
+	err = a.manage(ctx, by, SecondAccount, func(tx casework.Tx) (casework.UserID, error) {
 		if len(gained(nil, in.Roles)) > 0 {
 			headed, err := anyHead(tx)
 			if err == nil && headed && in.Password != "" {
@@ -48,7 +49,7 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in casework.Ne
 			if err != nil {
 				return row.ID, err
 			}
-			ask := casework.Second{Act: casework.SecondAccount, About: in.Login + ": " + casework.Joined(in.Roles), Name: in.Name, Roles: in.Roles}
+			ask := Second{Act: SecondAccount, About: in.Login + ": " + casework.Joined(in.Roles), Name: in.Name, Roles: in.Roles}
 			s, err := a.second(tx, by, ask)
 			if err != nil {
 				return row.ID, err
@@ -73,7 +74,7 @@ func (a *Accounts) may(by casework.Actor) error {
 }
 
 // draft makes the row of an account that is not stored yet.
-func (a *Accounts) draft(ctx context.Context, in casework.NewUser) (account, error) {
+func (a *Accounts) draft(ctx context.Context, in NewUser) (account, error) {
 	row := account{User: casework.User{
 		ID: casework.UserID(newID()), Login: in.Login, Name: in.Name, Roles: in.Roles, Unit: in.Unit,
 		Created: a.clock().UTC(), Version: 1, Unclaimed: in.Password == "",
@@ -98,7 +99,7 @@ func add(tx casework.Tx, row account) error {
 	return putAccount(tx, row)
 }
 
-func changed(u casework.User, c casework.UserPatch) casework.User {
+func changed(u casework.User, c UserPatch) casework.User {
 	if c.Name != nil {
 		u.Name = *c.Name
 	}
@@ -124,7 +125,7 @@ func changed(u casework.User, c casework.UserPatch) casework.User {
 // The error is Invalid with the faulty fields, Conflict with both versions if
 // somebody else was faster, Conflict if nobody would be left to manage accounts,
 // NotFound, or Forbidden.
-func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.UserID, version uint64, c casework.UserPatch) (casework.User, error) {
+func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.UserID, version uint64, c UserPatch) (casework.User, error) {
 	var out casework.User
 	err := a.manage(ctx, by, "change account", func(tx casework.Tx) (casework.UserID, error) {
 		row, err := getAccount(tx, id)
@@ -139,9 +140,9 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 			return id, err
 		}
 		if opens(row.User, next) {
-			ask := casework.Second{Act: casework.SecondRoles, About: string(id) + ": " + casework.Joined(next.Roles) + "; " + next.Unit, Name: row.Name, Roles: next.Roles}
+			ask := Second{Act: SecondRoles, About: string(id) + ": " + casework.Joined(next.Roles) + "; " + next.Unit, Name: row.Name, Roles: next.Roles}
 			if !row.Disabled && len(gained(row.Roles, next.Roles)) == 0 {
-				ask.Act = casework.SecondUnit
+				ask.Act = SecondUnit
 			}
 			s, err := a.second(tx, by, ask)
 			if err != nil {
@@ -160,7 +161,7 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 			}
 		}
 		if slices.Contains(row.Roles, casework.Head) {
-			if err := tx.Put(casework.Settings, casework.NodeOwner, headID, true); err != nil {
+			if err := tx.Put(table.Settings, casework.NodeOwner, headID, true); err != nil {
 				return id, err
 			}
 		}
@@ -183,7 +184,7 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 }
 
 // opens reports whether a change lets an account read the cases of others, or confirm,
-// where it did not: by a role of casework.ByTwo, by another unit to supervise, or because
+// where it did not: by a role of access.ByTwo, by another unit to supervise, or because
 // such an account is in use again.
 func opens(before, after casework.User) bool {
 	return !after.Disabled && (len(gained(before.Roles, after.Roles)) > 0 ||
@@ -191,8 +192,8 @@ func opens(before, after casework.User) bool {
 		before.Unit != after.Unit && slices.Contains(after.Roles, casework.Supervisor))
 }
 
-func asNew(u casework.User) casework.NewUser {
-	return casework.NewUser{Login: u.Login, Name: u.Name, Roles: u.Roles, Unit: u.Unit}
+func asNew(u casework.User) NewUser {
+	return NewUser{Login: u.Login, Name: u.Name, Roles: u.Roles, Unit: u.Unit}
 }
 
 // adminLeft refuses a change after which nobody could undo it.

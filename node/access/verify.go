@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Broken says where the trail stops adding up.
@@ -54,7 +55,7 @@ type walker struct {
 // begin takes the hash to start from out of the line before.
 func (w *walker) begin(tx casework.Tx) error {
 	var line casework.Line
-	found, err := tx.Get(casework.Audit, casework.NodeOwner, lineID(w.next-1), &line)
+	found, err := tx.Get(table.Audit, casework.NodeOwner, lineID(w.next-1), &line)
 	if err != nil {
 		return err
 	}
@@ -67,7 +68,7 @@ func (w *walker) begin(tx casework.Tx) error {
 
 // step checks at most verifyStep lines and returns how many it saw.
 func (w *walker) step(tx casework.Tx) (n int, err error) {
-	err = tx.Each(casework.Audit, casework.NodeOwner, lineID(w.next), func(id string, decode func(any) error) (bool, error) {
+	err = tx.Each(table.Audit, casework.NodeOwner, lineID(w.next), func(id string, decode func(any) error) (bool, error) {
 		var line casework.Line
 		if err := decode(&line); err != nil {
 			return false, fmt.Errorf("audit line %s: %w", id, err)

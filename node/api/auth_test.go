@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // TestNobodyGetsIn makes every call that needs a token, without one and with bad ones.
@@ -98,7 +98,7 @@ func TestWhoMay(t *testing.T) {
 			}
 		})
 	}
-	if !w.store.Holds(casework.Audit, `"denied"`) {
+	if !w.store.Holds(table.Audit, `"denied"`) {
 		t.Error("no refusal is in the trail")
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // entitled returns a login that may make the call, so that only the input can be at fault.
@@ -112,7 +113,7 @@ func TestEveryFieldRefusesAnotherType(t *testing.T) {
 
 // state is all that bad input must leave alone.
 func (w *world) state() string {
-	return fmt.Sprint(w.disk.changed(), w.handoffs.taken(), w.node.count(), w.store.Count(casework.Users), w.store.Count(casework.Tokens), w.store.Count(casework.Replays))
+	return fmt.Sprint(w.disk.changed(), w.handoffs.taken(), w.node.count(), w.store.Count(table.Users), w.store.Count(table.Tokens), w.store.Count(table.Replays))
 }
 
 func TestEveryParameterRefusesNonsense(t *testing.T) {

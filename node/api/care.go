@@ -4,13 +4,14 @@ import (
 	"cmp"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
-type planRecord = casework.Record[casework.Plan]
+type planRecord = care.Record[care.Plan]
 
 func (a *API) careRoutes() {
-	r, care := a.chapter("plan and services"), a.cfg.Care
-	sheets := care.Kept()
+	r, records := a.chapter("plan and services"), a.cfg.Care
+	sheets := records.Kept()
 	recordRoutes(r, sheets.Conferences, "conferences", "Conference", "a case conference (pembahasan kasus)")
 	recordRoutes(r, sheets.Services, "services", "Service",
 		"a service that was given; before a plan is approved only K1")
@@ -20,65 +21,65 @@ func (a *API) careRoutes() {
 	recordRoutes(r, sheets.Programmes, "programmes", "Programme", "what is known of the part in a social programme")
 	recordRoutes(r, sheets.Visits, "visits", "Visit", "a visit or call after the end of the service (form F11)")
 
-	planETag := recordETag[casework.Plan]()
+	planETag := recordETag[care.Plan]()
 	putGoal := withBody(func(c call, b planGoal) (planRecord, error) {
-		goal := into[casework.Goal](b)
+		goal := into[care.Goal](b)
 		goal.ID = c.row() // empty for a new goal
-		return care.PutGoal(c, c.by, c.caseID(), c.version, goal)
+		return records.PutGoal(c, c.by, c.caseID(), c.version, goal)
 	})
 	r.get("/cases/{id}/plan", "getPlan", etag(planVersion)).does(
 		"The plan in force, the draft, and older versions; the ETag is what an edit names",
-		a.carePart(casework.PartPlan))
+		a.carePart(care.PartPlan))
 	r.put("/cases/{id}/plan", "editPlan", ifMatch, planETag).does("What the draft says beside its goals",
-		passIDVersionBody(care.EditPlan))
+		passIDVersionBody(records.EditPlan))
 	r.post("/cases/{id}/plan/goals", "addGoal", created, ifMatch, planETag).does(
 		"Add a goal to the draft (form F5); after an approval this begins the next version", putGoal)
 	r.put("/cases/{id}/plan/goals/{row}", "editGoal", ifMatch, planETag).does("Change a goal of the draft", putGoal)
 	r.delete("/cases/{id}/plan/goals/{row}", "dropGoal", ifMatch, planETag).does("Take a goal out of the draft",
-		noInput(func(c call) (planRecord, error) { return care.DropGoal(c, c.by, c.caseID(), c.version, c.row()) }))
+		noInput(func(c call) (planRecord, error) { return records.DropGoal(c, c.by, c.caseID(), c.version, c.row()) }))
 	r.post("/cases/{id}/plan/goals/{row}/result", "endGoal", ifMatch, planETag).does(
 		"How far a goal of the plan in force was reached; the ETag is that of this plan",
-		withBody(func(c call, b casework.GoalResult) (planRecord, error) {
-			return care.EndGoal(c, c.by, c.caseID(), c.version, c.row(), b)
+		withBody(func(c call, b care.GoalResult) (planRecord, error) {
+			return records.EndGoal(c, c.by, c.caseID(), c.version, c.row(), b)
 		}))
 	r.post("/cases/{id}/plan/approve", "approvePlan", ifMatch, planETag).does(
-		"Put the draft into force (supervisor or head)", passIDVersion(care.ApprovePlan))
+		"Put the draft into force (supervisor or head)", passIDVersion(records.ApprovePlan))
 
 	r = a.chapter("cases")
 	r.post("/cases/{id}/discharge", "dischargeCase", ifMatch, caseETag).does(
-		"End a case with its record of termination (form F10)", passIDVersionBody(care.Discharge))
+		"End a case with its record of termination (form F10)", passIDVersionBody(records.Discharge))
 	r.post("/cases/{id}/settle", "settleCase", ifMatch, caseETag).does(
-		"End a case on the spot: with information, or with a service given at once", passIDVersionBody(care.Settle))
+		"End a case on the spot: with information, or with a service given at once", passIDVersionBody(records.Settle))
 	r.get("/cases/{id}/ending", "getEnding", etag(caseVersion)).does("How a case ended, and the visits since",
-		a.carePart(casework.PartEnding))
+		a.carePart(care.PartEnding))
 }
 
 // recordRoutes adds the three calls that each kind of record has.
-func recordRoutes[T casework.Checked](r chapter, sheet casework.Sheet[T], path, name, what string) {
+func recordRoutes[T care.Checked](r chapter, sheet care.Sheet[T], path, name, what string) {
 	path = "/cases/{id}/" + path
 	r.post(path, "add"+name, created, recordETag[T]()).does("Add "+what,
-		withBody(func(c call, b T) (casework.Record[T], error) { return sheet.Add(c, c.by, c.caseID(), b) }))
+		withBody(func(c call, b T) (care.Record[T], error) { return sheet.Add(c, c.by, c.caseID(), b) }))
 	r.get(path, "list"+name+"s").does("List: "+what+"; newest first",
-		noInput(func(c call) (casework.Page[casework.Record[T]], error) {
+		noInput(func(c call) (casework.Page[care.Record[T]], error) {
 			return onePage(sheet.List(c, c.by, c.caseID()))
 		}))
 	r.put(path+"/{row}", "edit"+name, ifMatch, recordETag[T]()).does("Correct "+what,
-		withBody(func(c call, b T) (casework.Record[T], error) {
+		withBody(func(c call, b T) (care.Record[T], error) {
 			return sheet.Edit(c, c.by, c.caseID(), c.row(), c.version, b)
 		}))
 }
 
-func recordETag[T any]() option { return etag(func(r casework.Record[T]) uint64 { return r.Version }) }
+func recordETag[T any]() option { return etag(func(r care.Record[T]) uint64 { return r.Version }) }
 
 // carePart answers with one part of the care of a case.
 func (a *API) carePart(part string) handler {
-	return noInput(func(c call) (casework.CareFile, error) { return a.cfg.Care.File(c, c.by, c.caseID(), part) })
+	return noInput(func(c call) (care.File, error) { return a.cfg.Care.File(c, c.by, c.caseID(), part) })
 }
 
-func caseVersion(f casework.CareFile) uint64 { return f.Case.Version }
+func caseVersion(f care.File) uint64 { return f.Case.Version }
 
 // planVersion is what an edit of the plan must name: the draft, else the plan in force, else 0.
-func planVersion(f casework.CareFile) uint64 {
+func planVersion(f care.File) uint64 {
 	return orZero(cmp.Or(f.Plan.Draft, f.Plan.Current)).Version
 }
 

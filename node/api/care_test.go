@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // served opens a case that budi leads, and returns its address.
@@ -39,7 +41,7 @@ func everyCareCall(w *world, do doer) {
 		t.Fatalf("the ETag of no plan is %s", tag)
 	}
 	added := do(w, "budi", "POST", at+"/plan/goals", goalText, 201, ifMatch(`"0"`))
-	var draft casework.Record[casework.Plan]
+	var draft care.Record[care.Plan]
 	added.into(&draft)
 	goal := string(draft.Data.Goals[0].ID)
 	added = do(w, "budi", "POST", at+"/plan/goals", goalText, 201, ifMatch(added.Header().Get("ETag")))
@@ -78,7 +80,7 @@ func everyCareCall(w *world, do doer) {
 	}
 
 	// A bed, a hospital, another day.
-	var house casework.House
+	var house care.House
 	do(w, "budi", "POST", base+"/houses", `{"name":"Anggrek","beds":[{"name":"1"}]}`, 403)
 	do(w, "sari", "POST", base+"/houses", `{"name":"Anggrek","beds":[{"name":"1"},{"name":"2"}]}`, 201).into(&house)
 	bed := func(i int) string { return `{"bed":"` + string(house.Beds[i].ID) + `","from":"2026-03-02"}` }
@@ -93,17 +95,17 @@ func everyCareCall(w *world, do doer) {
 	other := do(w, "budi", "POST", w.served()+"/stays", bed(0), 201)
 	do(w, "budi", "POST", base+"/cases/"+caseOf(other)+"/stays/leave", `{"day":"2026-03-02","left":"keluarga"}`, 200, ifMatch(other.Header().Get("ETag")))
 	do(w, "sari", "PUT", base+"/houses/"+string(house.ID), `{"name":"Anggrek 2","beds":[{"id":"`+string(house.Beds[1].ID)+`","name":"2"}]}`, 200, ifMatch(`"1"`))
-	var board struct{ Items []casework.HouseView }
+	var board struct{ Items []care.HouseView }
 	do(w, "desk", "GET", base+"/houses", "", 200).into(&board)
 	if len(board.Items) != 1 || board.Items[0].Taken != 1 {
 		t.Errorf("the board is %+v", board)
 	}
 
 	// Tasks, and the end.
-	var task casework.Record[casework.Task]
+	var task care.Record[care.Task]
 	do(w, "budi", "POST", at+"/tasks", `{"what":"telepon dinsos","due":"2026-03-09"}`, 201).into(&task)
 	do(w, "budi", "POST", at+"/tasks/"+string(task.ID)+"/done", `{"result":"tersambung"}`, 200)
-	var tasks struct{ Items []casework.Due }
+	var tasks struct{ Items []care.Due }
 	do(w, "budi", "GET", base+"/tasks?whose=mine&within=30", "", 200).into(&tasks)
 	for _, d := range tasks.Items {
 		if d.ID == task.ID {
@@ -118,7 +120,7 @@ func everyCareCall(w *world, do doer) {
 	do(w, "budi", "POST", at+"/discharge", `{"reason":"reunifikasi","outcome":"tercapai","destination":"rumah"}`, 422, ifMatch(end.Header().Get("ETag"))).fault("body.after")
 	do(w, "budi", "POST", at+"/discharge", `{"reason":"reunifikasi","outcome":"tercapai","destination":"rumah","after":"Puskesos"}`, 200, ifMatch(end.Header().Get("ETag")))
 	v := do(w, "budi", "POST", at+"/visits", `{"day":"2026-03-02","way":"telepon","condition":"baik"}`, 201)
-	var visit casework.Record[casework.Visit]
+	var visit care.Record[care.Visit]
 	v.into(&visit)
 	do(w, "budi", "PUT", at+"/visits/"+string(visit.ID), `{"day":"2026-03-02","way":"telepon","condition":"cukup"}`, 200, ifMatch(v.Header().Get("ETag")))
 	do(w, "budi", "GET", at+"/visits", "", 200)
@@ -144,7 +146,7 @@ func TestBadCare(t *testing.T) {
 	at := w.served()
 	var rows int
 	count := func() int {
-		return w.store.Count(casework.Plans) + w.store.Count(casework.Services) + w.store.Count(casework.Tasks) + w.store.Count(casework.Stays) + w.store.Count(casework.Houses)
+		return w.store.Count(table.Plans) + w.store.Count(table.Services) + w.store.Count(table.Tasks) + w.store.Count(table.Stays) + w.store.Count(table.Houses)
 	}
 	rows = count()
 	for name, tt := range map[string]struct{ login, method, path, body, location string }{

@@ -13,7 +13,7 @@ func (a *API) caseRoutes() {
 	r, cases := a.chapter("cases"), a.cfg.Cases
 	openedETag := etag(func(o openedCase) uint64 { return o.Case.Version })
 	openedURL := location(func(o openedCase) string { return "/cases/" + string(o.Case.ID) })
-	overviewETag := etag(func(o casework.Overview) uint64 { return o.Case.Version })
+	overviewETag := etag(func(o caseload.Overview) uint64 { return o.Case.Version })
 	r.post("/cases", "openCase", created, openedETag, openedURL).does(
 		"Open a case (form F1); only urgency and basis are required", withBody(a.openCase))
 	r.get("/cases", "listCases").does(
@@ -68,13 +68,13 @@ func (a *API) caseRoutes() {
 			return cases.Redate(c, c.by, c.caseID(), c.version, string(b.Step), b.Day)
 		}))
 	r.get("/cases/{id}/timeline", "timeline").does("All that happened in a case, newest first",
-		withParams(func(c call, q timelineQuery) (casework.Page[casework.Moment], error) {
+		withParams(func(c call, q timelineQuery) (casework.Page[caseload.Moment], error) {
 			return cases.History(c, c.by, c.caseID(), q.Kind, q.Cursor, q.Limit)
 		}))
 
 	r.post("/doubles", "findDoubles", readOnly).does(
 		"Who may be registered already as the person these claims describe; ask before you open a case",
-		withBody(func(c call, b suspectsInBody) ([]casework.Double, error) {
+		withBody(func(c call, b suspectsInBody) ([]caseload.Double, error) {
 			return cases.Suspects(c, c.by, into[[]casework.Claim](b.Claims))
 		}))
 	r.post("/cases/{id}/here", "announce").does(

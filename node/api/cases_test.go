@@ -15,6 +15,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/search"
 )
 
@@ -77,8 +78,8 @@ type countingTx struct {
 	count func()
 }
 
-func (tx countingTx) Put(t casework.Table, owner, id string, v any) error {
-	if t != casework.Audit && t != casework.AuditByCase && t != casework.Settings { // which has the head of the trail
+func (tx countingTx) Put(t table.Name, owner, id string, v any) error {
+	if t != table.Audit && t != table.AuditByCase && t != table.Settings { // which has the head of the trail
 		tx.After(tx.count)
 	}
 	return tx.Tx.Put(t, owner, id, v)
@@ -135,9 +136,9 @@ func (x index) List(q casework.Query) (ids []casework.CaseID, next string, err e
 	return ids, next, err
 }
 
-func (x index) Doubles(p casework.Person, limit int) (out []casework.Match) {
+func (x index) Doubles(p casework.Person, limit int) (out []caseload.Match) {
 	for _, d := range x.Index.Doubles(search.CandidateOf(p), nil, limit) {
-		out = append(out, casework.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons})
+		out = append(out, caseload.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons})
 	}
 	return out
 }

@@ -8,7 +8,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/desk"
+	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/letter"
@@ -23,7 +23,7 @@ type Config struct {
 	Cases     *caseload.Cases
 	Forms     *caseload.Forms
 	Care      *caseload.Care
-	Handoffs  desk.Handoffs
+	Handoffs  referral.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
 	Letters   *letter.Service

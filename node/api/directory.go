@@ -1,31 +1,34 @@
 package api
 
-import "serasi/node/casework"
+import (
+	"serasi/node/casework"
+	"serasi/node/directory"
+)
 
 func (a *API) directoryRoutes() {
 	r, dir := a.chapter("directory"), a.cfg.Directory
-	profileETag := etag(func(p casework.Profile) uint64 { return p.Version })
+	profileETag := etag(func(p directory.Profile) uint64 { return p.Version })
 	r.get("/directory", "directory").does("All balai, with what they say of themselves; places are as of placesAt",
 		withParams(a.listBalai))
 	r.get("/directory/own", "ownProfile", profileETag).does("What this balai says of itself", passActor(dir.Profile))
 	r.put("/directory/own", "setOwnProfile", ifMatch, profileETag).does(
 		"Say it anew; the others hear of it by themselves",
-		withBody(func(c call, b casework.Profile) (casework.Profile, error) {
+		withBody(func(c call, b directory.Profile) (directory.Profile, error) {
 			return dir.SetProfile(c, c.by, c.version, b)
 		}))
 	r.get("/cases/{id}/advice", "advice").does(
 		"Where a case could go, best first, with the reasons, and what the letter may begin with", passID(dir.Suggest))
 
 	r.post("/cases/{id}/inquiries", "askAround", created).does("Ask several balai for a place, without saying for whom",
-		withBody(func(c call, b askAroundInBody) (casework.Inquiry, error) {
+		withBody(func(c call, b askAroundInBody) (directory.Inquiry, error) {
 			return dir.AskAround(c, c.by, c.caseID(), b.To)
 		}))
 	r.get("/cases/{id}/inquiries", "listInquiries").does("What was asked about a case without a name, and the answers",
 		passID(dir.Inquiries))
 	r.get("/inquiries", "listHeard").does("What other balai ask, those without an answer first", passActor(dir.Heard))
 	r.put("/inquiries/{inquiry}/answer", "answerInquiry").does("Say whether there is a place; it promises nothing",
-		withBody(func(c call, b answerInquiryInBody) (casework.HeardInquiry, error) {
-			return dir.AnswerInquiry(c, c.by, c.id(), into[casework.PlaceAnswer](b))
+		withBody(func(c call, b answerInquiryInBody) (directory.HeardInquiry, error) {
+			return dir.AnswerInquiry(c, c.by, c.id(), into[directory.PlaceAnswer](b))
 		}))
 }
 
@@ -37,7 +40,7 @@ func (a *API) listBalai(c call, q directoryQuery) (list []listedBalai, err error
 		}
 		var former []formerName
 		for _, u := range b.Former {
-			former = append(former, formerName{u.Name, u.Short, u.Location, u.Region, casework.LastUnitDay, u.Merged()})
+			former = append(former, formerName{u.Name, u.Short, u.Location, u.Region, directory.LastUnitDay, u.Merged()})
 		}
 		list = append(list, listedBalai{b.Profile, b.Location, b.Connected, b.Described, former, b.Gone})
 	}
@@ -49,12 +52,12 @@ type directoryQuery struct {
 }
 
 type listedBalai struct {
-	Profile   casework.Profile `json:"profile"`
-	Location  string           `json:"location,omitempty"`
-	Connected bool             `json:"connected" doc:"It has a node"`
-	Described bool             `json:"described" doc:"It has said what it does"`
-	Former    []formerName     `json:"former,omitempty" doc:"What it was called before, and what was merged into it"`
-	Gone      bool             `json:"gone,omitempty" doc:"It was merged, and into which balai is not known"`
+	Profile   directory.Profile `json:"profile"`
+	Location  string            `json:"location,omitempty"`
+	Connected bool              `json:"connected" doc:"It has a node"`
+	Described bool              `json:"described" doc:"It has said what it does"`
+	Former    []formerName      `json:"former,omitempty" doc:"What it was called before, and what was merged into it"`
+	Gone      bool              `json:"gone,omitempty" doc:"It was merged, and into which balai is not known"`
 }
 
 type formerName struct {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
@@ -11,7 +12,7 @@ import (
 func doubleCalls(w *world, do doer, at string) {
 	t := w.t
 	t.Helper()
-	var found struct{ Items []casework.Double }
+	var found struct{ Items []caseload.Double }
 	do(w, "budi", "POST", base+"/doubles", `{"claims":[{"kind":"name","value":"Siti Rahayu","standing":"stated"}]}`, 200).into(&found)
 	if len(found.Items) == 0 || !slices.Contains(found.Items[0].Reasons, "name") {
 		t.Fatalf("before it is opened: %+v", found.Items)
@@ -26,7 +27,7 @@ func doubleCalls(w *world, do doer, at string) {
 		t.Errorf("the message from the counter is not among the notes: %s", notes)
 	}
 	do(w, "budi", "GET", at+"/doubles", "", 200).into(&found)
-	if !slices.ContainsFunc(found.Items, func(d casework.Double) bool { return string(d.Card.ID) == id }) {
+	if !slices.ContainsFunc(found.Items, func(d caseload.Double) bool { return string(d.Card.ID) == id }) {
 		t.Fatalf("doubles %+v", found.Items)
 	}
 	var d casework.PairDecision

@@ -15,6 +15,8 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/referral"
+	"serasi/node/health"
 )
 
 // fakeHandoffs keeps what it is told. The real room needs a ledger.
@@ -23,11 +25,11 @@ type fakeHandoffs struct {
 	cases *caseload.Cases
 
 	mu       sync.Mutex // guards all below
-	handoffs []casework.Handoff
-	said     map[string]casework.Said // by act
+	handoffs []referral.Handoff
+	said     map[string]referral.Said // by act
 	acts     int
 	quorum   bool
-	prepared map[string]casework.Prepared // by id
+	prepared map[string]referral.Prepared // by id
 }
 
 func (d *fakeHandoffs) taken() int {
@@ -61,7 +63,7 @@ func texts(fields map[string]string) error {
 	return casework.Faulty(f...)
 }
 
-func (d *fakeHandoffs) Offer(ctx context.Context, by casework.Actor, o casework.NewOffer) (out []casework.Handoff, err error) {
+func (d *fakeHandoffs) Offer(ctx context.Context, by casework.Actor, o referral.NewOffer) (out []referral.Handoff, err error) {
 	if err := texts(map[string]string{"reason": o.Reason, "wanted": o.Wanted, "contact": o.Contact}); err != nil {
 		return nil, err
 	}
@@ -69,12 +71,12 @@ func (d *fakeHandoffs) Offer(ctx context.Context, by casework.Actor, o casework.
 		return nil, casework.Faulty(casework.Fault{Field: "to", Words: "must be the code of another balai"})
 	}
 	for _, id := range o.Cases {
-		h := casework.Handoff{ID: casework.HandoffID(d.disk.newID()), Kind: o.Kind, Box: casework.Out, From: "SRK", To: o.To, Case: id, Stage: "queued"}
+		h := referral.Handoff{ID: casework.HandoffID(d.disk.newID()), Kind: o.Kind, Box: referral.Out, From: "SRK", To: o.To, Case: id, Stage: "queued"}
 		if len(o.Cases) > 1 {
 			h.Group = strings.Repeat("9", 32)
 		}
 		err := d.disk.Update(ctx, func(tx casework.Tx) error {
-			if err := mayOnCase(tx, by, casework.Offer, id); err != nil || o.Kind != casework.Transfer {
+			if err := mayOnCase(tx, by, casework.Offer, id); err != nil || o.Kind != referral.Transfer {
 				return err
 			}
 			b, err := d.cases.Export(tx, id)
@@ -96,7 +98,7 @@ func (d *fakeHandoffs) Offer(ctx context.Context, by casework.Actor, o casework.
 	return out, nil
 }
 
-func (d *fakeHandoffs) find(id casework.HandoffID) (casework.Handoff, error) {
+func (d *fakeHandoffs) find(id casework.HandoffID) (referral.Handoff, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, h := range d.handoffs {
@@ -104,10 +106,10 @@ func (d *fakeHandoffs) find(id casework.HandoffID) (casework.Handoff, error) {
 			return h, nil
 		}
 	}
-	return casework.Handoff{}, casework.NotFound.Because("there is no such handoff")
+	return referral.Handoff{}, casework.NotFound.Because("there is no such handoff")
 }
 
-func (d *fakeHandoffs) Act(_ context.Context, by casework.Actor, id casework.HandoffID, act string, in casework.Said) (h casework.Handoff, err error) {
+func (d *fakeHandoffs) Act(_ context.Context, by casework.Actor, id casework.HandoffID, act string, in referral.Said) (h referral.Handoff, err error) {
 	if h, err = d.find(id); err != nil {
 		return h, err
 	}
@@ -131,11 +133,11 @@ func (d *fakeHandoffs) Act(_ context.Context, by casework.Actor, id casework.Han
 	return h, nil
 }
 
-func (d *fakeHandoffs) Read(_ context.Context, _ casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (d *fakeHandoffs) Read(_ context.Context, _ casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	return d.find(id)
 }
 
-func (d *fakeHandoffs) Get(_ context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (d *fakeHandoffs) Get(_ context.Context, by casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	h, err := d.find(id)
 	if err != nil {
 		return h, err
@@ -144,7 +146,7 @@ func (d *fakeHandoffs) Get(_ context.Context, by casework.Actor, id casework.Han
 	return h, d.may(by, casework.ReadStatus)
 }
 
-func (d *fakeHandoffs) List(_ context.Context, by casework.Actor, q casework.HandoffQuery) (p casework.Page[casework.Handoff], err error) {
+func (d *fakeHandoffs) List(_ context.Context, by casework.Actor, q referral.HandoffQuery) (p casework.Page[referral.Handoff], err error) {
 	if q.Cursor != "" {
 		return p, casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one of ours"})
 	}
@@ -158,11 +160,11 @@ func (d *fakeHandoffs) List(_ context.Context, by casework.Actor, q casework.Han
 	return p, d.may(by, casework.ReadStatus)
 }
 
-func (d *fakeHandoffs) Outbox(_ context.Context, by casework.Actor, state, cursor string, _ int) (p casework.Page[casework.Queued], err error) {
+func (d *fakeHandoffs) Outbox(_ context.Context, by casework.Actor, state, cursor string, _ int) (p casework.Page[referral.Queued], err error) {
 	if cursor != "" {
 		return p, casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one of ours"})
 	}
-	p.Items = []casework.Queued{{ID: "0000000000000001", Act: "offer", State: "pending"}}
+	p.Items = []referral.Queued{{ID: "0000000000000001", Act: "offer", State: "pending"}}
 	return p, d.may(by, casework.ReadStatus)
 }
 
@@ -178,7 +180,7 @@ func (d *fakeHandoffs) Decide(_ context.Context, by casework.Actor, outID string
 	return d.may(by, casework.Offer)
 }
 
-func (d *fakeHandoffs) Custody(_ context.Context, by casework.Actor, id casework.CaseID, strong bool) (c casework.Custody, err error) {
+func (d *fakeHandoffs) Custody(_ context.Context, by casework.Actor, id casework.CaseID, strong bool) (c referral.Custody, err error) {
 	if err := d.disk.View(func(tx casework.Tx) error { return mayOnCase(tx, by, casework.ReadCase, id) }); err != nil {
 		return c, err
 	}
@@ -187,7 +189,7 @@ func (d *fakeHandoffs) Custody(_ context.Context, by casework.Actor, id casework
 	if strong && !d.quorum {
 		return c, casework.Unavailable.Because("no majority of the voters can be reached; ask for the local state instead")
 	}
-	return casework.Custody{Case: id, Owner: "SRK", AsOf: 7, Strong: strong}, nil
+	return referral.Custody{Case: id, Owner: "SRK", AsOf: 7, Strong: strong}, nil
 }
 
 // accountsPort is the real access room as an api.Access.
@@ -220,7 +222,7 @@ func (d accountsPort) ChangeUser(ctx context.Context, by casework.Actor, id case
 	return d.Accounts.Change(ctx, by, id, version, p)
 }
 
-func (d accountsPort) Issue(ctx context.Context, who casework.SignIn, in api.NewToken) (string, api.Token, error) {
+func (d accountsPort) Issue(ctx context.Context, who access.SignIn, in api.NewToken) (string, api.Token, error) {
 	by, err := d.SignIn(ctx, access.Credentials{Login: who.Login, Password: who.Password, Code: who.Code, Source: who.Source, Via: "api"})
 	if err != nil {
 		return "", api.Token{}, err
@@ -345,20 +347,20 @@ func (s *fakeNode) VerifyTrail(context.Context, casework.Actor) (uint64, string,
 	return 12, "0123", nil
 }
 
-func (s *fakeNode) Footprint(context.Context, casework.Actor) (casework.Footprint, error) {
-	return casework.Footprint{Since: start, Served: 7}, nil
+func (s *fakeNode) Footprint(context.Context, casework.Actor) (health.Footprint, error) {
+	return health.Footprint{Since: start, Served: 7}, nil
 }
 
-func (s *fakeNode) Backups(context.Context, casework.Actor) (casework.Backups, error) {
-	return casework.Backups{Keyed: true, Kept: []casework.BackupOnDisk{{Name: "SRK-20261122T020000Z.age", Bytes: 4096}}}, nil
+func (s *fakeNode) Backups(context.Context, casework.Actor) (health.Backups, error) {
+	return health.Backups{Keyed: true, Kept: []health.BackupOnDisk{{Name: "SRK-20261122T020000Z.age", Bytes: 4096}}}, nil
 }
 
 func (s *fakeNode) BackUp(context.Context, casework.Actor) error { return nil }
 
 func (s *fakeNode) Tail(context.Context) []string { return []string{`{"msg":"started"}`} }
 
-func (s *fakeNode) Checkup(context.Context) casework.Checkup {
-	return casework.Checkup{Balai: "SRK", Lamp: casework.Healthy, Title: "Everything works.", Ailments: []casework.Ailment{}, Balais: []casework.Contact{}, Checked: []string{"disk.full"}}
+func (s *fakeNode) Checkup(context.Context) health.Checkup {
+	return health.Checkup{Balai: "SRK", Lamp: health.Healthy, Title: "Everything works.", Ailments: []health.Ailment{}, Balais: []health.Contact{}, Checked: []string{"disk.full"}}
 }
 
 func (s *fakeNode) Backup(_ context.Context, _ casework.Actor, recipient string, w io.Writer) error {

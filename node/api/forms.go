@@ -3,66 +3,68 @@ package api
 import (
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 )
 
 func (a *API) formRoutes() {
-	r, forms := a.chapter("forms"), a.cfg.Forms
-	sheetID := func(c call) casework.SheetID { return casework.SheetID(c.param("sheet")) }
-	answerETag := etag(func(f casework.FormAnswer) uint64 { return f.Version })
+	r, library := a.chapter("forms"), a.cfg.Forms
+	sheetID := func(c call) forms.SheetID { return forms.SheetID(c.param("sheet")) }
+	answerETag := etag(func(f forms.Answer) uint64 { return f.Version })
 	r.get("/forms", "listForms").does("Every form this node knows, with all its versions and questions",
-		passActor(forms.Library))
+		passActor(library.Library))
 	r.post("/forms", "putForm", created).does(
 		"Put the next version of a form of this balai into use; what was answered keeps its version",
-		passBody(forms.PutForm))
+		passBody(library.PutForm))
 	r.post("/forms/preview", "previewForm", readOnly).does(
 		"What a version of a form would change, refused as putting it would be; nothing is kept",
-		withBody(func(c call, b casework.Form) (casework.FormPreview, error) {
-			p, err := forms.Preview(c, c.by, b)
+		withBody(func(c call, b forms.Form) (forms.Preview, error) {
+			p, err := library.Preview(c, c.by, b)
 			p.Changes = orEmpty(p.Changes)
 			return p, err
 		}))
 	r.get("/cases/{id}/forms", "listSheets").does("The forms of a case, newest first, and which may be begun",
-		noInput(func(c call) (casework.CaseForms, error) {
-			f, err := forms.Sheets(c, c.by, c.caseID())
+		noInput(func(c call) (forms.CaseForms, error) {
+			f, err := library.Sheets(c, c.by, c.caseID())
 			f.Sheets = orEmpty(f.Sheets)
 			return f, err
 		}))
 	r.post("/cases/{id}/forms", "beginSheet", created).does(
 		"Begin a form; one of that code that is open already is that one",
-		withBody(func(c call, b beginInBody) (casework.FormSheet, error) {
-			return forms.Begin(c, c.by, c.caseID(), b.Form)
+		withBody(func(c call, b beginInBody) (forms.Sheet, error) {
+			return library.Begin(c, c.by, c.caseID(), b.Form)
 		}))
 	r.get("/cases/{id}/forms/{sheet}", "getSheet").does("A form as it was filled in, with its questions and scores",
-		noInput(func(c call) (casework.SheetView, error) {
-			v, err := forms.Sheet(c, c.by, c.caseID(), sheetID(c))
+		noInput(func(c call) (forms.SheetView, error) {
+			v, err := library.Sheet(c, c.by, c.caseID(), sheetID(c))
 			v.Sections = orEmpty(v.Sections)
 			return v, err
 		}))
 	r.put("/cases/{id}/forms/{sheet}/sections/{section}", "saveSection", ifMatch, answerETag).does(
 		`Answer one section; If-Match is the version of its answer, "0" for none yet`,
-		withParams(func(c call, in sectionIn) (casework.FormAnswer, error) {
-			return forms.Save(c, c.by, c.caseID(), sheetID(c), in.Section, c.version, in.Body.Values)
+		withParams(func(c call, in sectionIn) (forms.Answer, error) {
+			return library.Save(c, c.by, c.caseID(), sheetID(c), in.Section, c.version, in.Body.Values)
 		}))
 	r.post("/cases/{id}/forms/{sheet}/signatures", "signSheet", created).does(
 		"Sign a form; the social worker's signature ends it",
-		withBody(func(c call, b sheetSignatureBody) (casework.FormSheet, error) {
-			return forms.Sign(c, c.by, c.caseID(), sheetID(c), into[casework.FormSignature](b))
+		withBody(func(c call, b sheetSignatureBody) (forms.Sheet, error) {
+			return library.Sign(c, c.by, c.caseID(), sheetID(c), into[forms.Signature](b))
 		}))
 
 	r = a.chapter("cases")
 	r.post("/registrations", "register", created).does(
 		"Open a case for each of those who came, with the answers to form F1; all or none",
-		withBody(func(c call, b registrationInput) ([]casework.Registered, error) {
-			list, err := forms.Register(c, c.by, into[casework.Registration](b))
+		withBody(func(c call, b registrationInput) ([]caseload.Registered, error) {
+			list, err := library.Register(c, c.by, into[caseload.Registration](b))
 			for i := range list {
 				list[i].Warnings = orEmpty(list[i].Warnings)
 			}
 			return list, sharedFaults(err)
 		}))
 	r.get("/cases/{id}/readiness", "readiness").does("What the case lacks before each stage that may follow",
-		noInput(func(c call) (casework.Readiness, error) {
-			ready, err := forms.Readiness(c, c.by, c.caseID())
+		noInput(func(c call) (forms.Readiness, error) {
+			ready, err := library.Readiness(c, c.by, c.caseID())
 			ready.Reached, ready.Ways = orEmpty(ready.Reached), orEmpty(ready.Ways)
 			for i := range ready.Ways {
 				ready.Ways[i].Missing = orEmpty(ready.Ways[i].Missing)
@@ -86,9 +88,9 @@ func sharedFaults(err error) error {
 }
 
 type registrationInput struct {
-	Intake  intakeInput                `json:"shared" doc:"What holds for all of them"`
-	People  []newcomerInput            `json:"people" minItems:"1" maxItems:"50"`
-	Answers map[string]casework.Values `json:"answers,omitempty" doc:"Form F1 beside the claims: sections by key, values by field, of rows by field, row from 0 and question: bawaan.0.barang"`
+	Intake  intakeInput             `json:"shared" doc:"What holds for all of them"`
+	People  []newcomerInput         `json:"people" minItems:"1" maxItems:"50"`
+	Answers map[string]forms.Values `json:"answers,omitempty" doc:"Form F1 beside the claims: sections by key, values by field, of rows by field, row from 0 and question: bawaan.0.barang"`
 }
 
 // newcomerInput is one person of a group that came together.
@@ -102,7 +104,7 @@ type newcomerInput struct {
 type sectionIn struct {
 	Section string `path:"section" pattern:"^[a-z][a-z0-9_]{0,39}$" patternDescription:"the key of a section"`
 	Body    struct {
-		Values casework.Values `json:"values" doc:"By the key of the field, a list even of one; of rows by field, row from 0 and question: bawaan.0.barang"`
+		Values forms.Values `json:"values" doc:"By the key of the field, a list even of one; of rows by field, row from 0 and question: bawaan.0.barang"`
 	}
 }
 

@@ -7,18 +7,20 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 )
 
 // everyFormCall walks through the calls on forms.
 func everyFormCall(w *world, do doer) {
 	t := w.t
-	var list struct{ Items []casework.Form }
+	var list struct{ Items []forms.Form }
 	do(w, "budi", "GET", base+"/forms", "", 200).into(&list)
 	if len(list.Items) < 5 {
 		t.Fatalf("%d forms", len(list.Items))
 	}
-	own := list.Items[slices.IndexFunc(list.Items, func(f casework.Form) bool { return f.Code == casework.FormRapid })]
+	own := list.Items[slices.IndexFunc(list.Items, func(f forms.Form) bool { return f.Code == forms.Rapid })]
 	was := own.Ref()
 	own.From = "2026-01-01"
 	raw, err := json.Marshal(own)
@@ -31,18 +33,18 @@ func everyFormCall(w *world, do doer) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var preview casework.FormPreview
+	var preview forms.Preview
 	do(w, "sari", "POST", base+"/forms/preview", string(proposal), 200).into(&preview)
-	if len(preview.Changes) != 1 || preview.Changes[0].What != casework.ChangeRemoved || preview.Was != was {
+	if len(preview.Changes) != 1 || preview.Changes[0].What != forms.ChangeRemoved || preview.Was != was {
 		t.Errorf("previewed as %+v", preview)
 	}
-	var put casework.Form
+	var put forms.Form
 	do(w, "sari", "POST", base+"/forms", string(raw), 201).into(&put)
 	if put.Balai != "SRK" || put.Code != own.Code {
 		t.Errorf("put as %s", put.Ref())
 	}
 
-	var opened struct{ Items []casework.Registered }
+	var opened struct{ Items []caseload.Registered }
 	do(w, "budi", "POST", base+"/registrations", `{"shared":{"urgency":"24h","basis":"public task","source":"kepolisian","unit":"anak"},"people":[
 		{"claims":[{"kind":"alias","value":"Mr. X 1","standing":"estimated"}]},{"need":"kursi roda","ragam":["fisik"]}],
 		"answers":{"ditemukan":{"tempat":["terminal"],"bawaan.0.barang":["cincin"],"bawaan.2.barang":["tas"],"bawaan.2.jumlah":["2"]}}}`, 201).into(&opened)
@@ -50,14 +52,14 @@ func everyFormCall(w *world, do doer) {
 		t.Fatalf("registered %+v", opened)
 	}
 	at := base + "/cases/" + string(opened.Items[0].Case.ID)
-	var ready casework.Readiness
+	var ready forms.Readiness
 	do(w, "budi", "GET", at+"/readiness", "", 200).into(&ready)
 	if ready.Stage != casework.Access || len(ready.Ways) != 2 || len(ready.Ways[0].Missing) != 1 {
 		t.Errorf("readiness %+v", ready)
 	}
-	var begun casework.CaseForms
+	var begun forms.CaseForms
 	w.do("budi", "GET", at+"/forms", "").want(200).into(&begun)
-	var intake casework.SheetView
+	var intake forms.SheetView
 	w.do("budi", "GET", at+"/forms/"+string(begun.Sheets[0].Sheet.ID), "").want(200).into(&intake)
 	if rows := intake.Sections[3].Answer.Values.Rows("bawaan"); len(rows) != 2 || rows[1].N != 1 || rows[1].Values.One("jumlah") != "2" {
 		t.Errorf("the belongings came back as %+v", rows)
@@ -67,18 +69,18 @@ func everyFormCall(w *world, do doer) {
 	for _, at := range []string{"body.bawaan[0].jumlah", "body.bawaan.x.barang", "body.bawaan"} {
 		bad.fault(at)
 	}
-	var s casework.FormSheet
+	var s forms.Sheet
 	do(w, "budi", "POST", at+"/forms", `{"form":"F4"}`, 201).into(&s)
 	sheet := at + "/forms/" + string(s.ID)
 	do(w, "budi", "PUT", sheet+"/sections/isi", `{"values":{"tujuan":["pulang"],"layanan":["makan"],"hak":["dijelaskan"],"kewajiban":["dijelaskan"]}}`, 200, ifMatch(`"0"`))
 	do(w, "budi", "PUT", sheet+"/sections/pihak", `{"values":{"oleh":["pm"],"bahasa":["Jawa"],"cara":["jempol"],"tanggal":["2026-03-02"]}}`, 200, ifMatch(`"0"`))
 	do(w, "budi", "POST", sheet+"/signatures", `{"profession":"pekerja sosial"}`, 201)
-	var view casework.SheetView
+	var view forms.SheetView
 	do(w, "budi", "GET", sheet, "", 200).into(&view)
 	if view.Open || len(view.Sections) != 2 || view.Sections[0].Answer == nil || view.Sections[0].Answer.Values.One("tujuan") != "pulang" {
 		t.Errorf("read back %+v", view)
 	}
-	var forms casework.CaseForms
+	var forms forms.CaseForms
 	do(w, "budi", "GET", at+"/forms", "", 200).into(&forms)
 	if len(forms.Sheets) != 2 {
 		t.Errorf("%d sheets", len(forms.Sheets))
@@ -96,7 +98,7 @@ func TestFormsOverREST(t *testing.T) {
 func TestAStaleSectionIsAConflict(t *testing.T) {
 	w := newWorld(t)
 	at := w.served()
-	var s casework.FormSheet
+	var s forms.Sheet
 	w.do("budi", "POST", at+"/forms", `{"form":"F3"}`).want(201).into(&s)
 	section := at + "/forms/" + string(s.ID) + "/sections/spiritual"
 	w.do("budi", "PUT", section, `{"values":{"ibadah":["rajin"]}}`).want(http.StatusPreconditionRequired)

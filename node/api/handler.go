@@ -10,6 +10,10 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/exchange"
+	"serasi/node/letter"
+	"serasi/node/report"
 )
 
 // A call is what a handler knows of its request. It is also the context for the use case.
@@ -31,12 +35,12 @@ func (c call) id() string {
 
 func (c call) caseID() casework.CaseID       { return casework.CaseID(c.id()) }
 func (c call) handoffID() casework.HandoffID { return casework.HandoffID(c.id()) }
-func (c call) importID() casework.ImportID   { return casework.ImportID(c.id()) }
-func (c call) letterID() casework.LetterID   { return casework.LetterID(c.id()) }
+func (c call) importID() exchange.ImportID   { return exchange.ImportID(c.id()) }
+func (c call) letterID() letter.ID           { return letter.ID(c.id()) }
 func (c call) userID() casework.UserID       { return casework.UserID(c.id()) }
 func (c call) code() casework.BalaiCode      { return casework.BalaiCode(c.id()) }
-func (c call) month() casework.Month         { return casework.Month(c.id()) }
-func (c call) row() casework.CareID          { return casework.CareID(c.param("row")) }
+func (c call) month() report.Month           { return report.Month(c.id()) }
+func (c call) row() care.ID                  { return care.ID(c.param("row")) }
 
 // A handler is the work of a route. It hides its types from the rest of the package, because the compiler
 // copies generic code for each type, and huma.Register is large: so there is one copy per input, not per call.

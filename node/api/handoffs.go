@@ -5,15 +5,16 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 func (a *API) handoffRoutes() {
 	r, handoffs := a.chapter("handoffs"), a.cfg.Handoffs
-	handoffURL := location(func(h casework.Handoff) string { return "/handoffs/" + string(h.ID) })
+	handoffURL := location(func(h referral.Handoff) string { return "/handoffs/" + string(h.ID) })
 	r.post("/cases/{id}/transfers", "offerTransfer", accepted, handoffURL).does(
-		"Offer a case to another balai; 202, it waits in the outbox", a.offerOne(casework.Transfer))
+		"Offer a case to another balai; 202, it waits in the outbox", a.offerOne(referral.Transfer))
 	r.post("/cases/{id}/referrals", "offerReferral", accepted, handoffURL).does(
-		"Ask another balai for a service; responsibility stays here", a.offerOne(casework.Referral))
+		"Ask another balai for a service; responsibility stays here", a.offerOne(referral.Referral))
 	r.post("/groups", "offerGroup", accepted).does("Offer several cases at once: one letter, one handoff each",
 		withBody(func(c call, b groupInBody) (group, error) {
 			made, err := handoffs.Offer(c, c.by, offerOf(b))
@@ -27,7 +28,7 @@ func (a *API) handoffRoutes() {
 		"One handoff: stage, ticks, what was said, and the acts you may take now", passID(handoffs.Get))
 	r.post("/handoffs/{id}/{act}", "actOnHandoff", accepted, handoffURL).does(
 		"Take a step; 202, it takes effect when the ledger has it",
-		withParams(func(c call, in actIn) (casework.Handoff, error) {
+		withParams(func(c call, in actIn) (referral.Handoff, error) {
 			h, err := handoffs.Act(c, c.by, c.handoffID(), in.Act, orZero(in.Body))
 			if errors.Is(err, casework.Invalid) && len(casework.Faults(err)) == 0 {
 				_, words := casework.Explain(err) // no field is at fault, so the act itself is
@@ -50,12 +51,12 @@ func (a *API) handoffRoutes() {
 		"Who here could look after the person, the best first; worker of accept and receive takes one",
 		passID(a.cfg.Waits.Carers))
 	r.get("/cases/{id}/custody", "custody").does("Which balai is responsible; strong asks a majority",
-		withParams(func(c call, q custodyQuery) (casework.Custody, error) {
+		withParams(func(c call, q custodyQuery) (referral.Custody, error) {
 			return handoffs.Custody(c, c.by, c.caseID(), q.Consistency == "strong")
 		}))
 
 	r.get("/outbox", "outbox").does("Commands on their way to the ledger, newest first",
-		withParams(func(c call, q outboxQuery) (casework.Page[casework.Queued], error) {
+		withParams(func(c call, q outboxQuery) (casework.Page[referral.Queued], error) {
 			return handoffs.Outbox(c, c.by, q.State, q.Cursor, q.Limit)
 		}))
 	r.post("/outbox/try", "tryOutbox").does(
@@ -68,28 +69,28 @@ func (a *API) handoffRoutes() {
 		}))
 }
 
-func (a *API) offerOne(kind casework.HandoffKind) handler {
-	return withBody(func(c call, b Terms) (casework.Handoff, error) {
+func (a *API) offerOne(kind referral.HandoffKind) handler {
+	return withBody(func(c call, b Terms) (referral.Handoff, error) {
 		offer := offerOf(b)
 		offer.Kind, offer.Cases = kind, []casework.CaseID{c.caseID()}
 		made, err := a.cfg.Handoffs.Offer(c, c.by, offer)
 		if err != nil {
-			return casework.Handoff{}, err
+			return referral.Handoff{}, err
 		}
 		return made[0], nil
 	})
 }
 
 // offerOf makes an offer of Terms, or of a body that embeds them. Callers give the deadlines in seconds.
-func offerOf(terms any) casework.NewOffer {
-	offer := into[casework.NewOffer](terms)
+func offerOf(terms any) referral.NewOffer {
+	offer := into[referral.NewOffer](terms)
 	offer.AnswerIn *= time.Second
 	offer.ArriveIn *= time.Second
 	return offer
 }
 
-func (a *API) listHandoffs(c call, q handoffsQuery) (page casework.Page[casework.Handoff], err error) {
-	query := into[casework.HandoffQuery](q.HandoffFilters)
+func (a *API) listHandoffs(c call, q handoffsQuery) (page casework.Page[referral.Handoff], err error) {
+	query := into[referral.HandoffQuery](q.HandoffFilters)
 	query.Late, query.Cursor, query.Limit = q.Late != "", q.Cursor, q.Limit
 	if query.Within, err = daysOf(q.Days); err != nil {
 		return page, err
@@ -108,7 +109,7 @@ type Terms struct {
 	Contact     string                              `json:"contact,omitempty" doc:"Office contact of the sender"`
 	Basis       string                              `json:"basis,omitempty" doc:"consent (if left out), legal duty, vital interest or public task"`
 	BasisWhy    string                              `json:"basisWhy,omitempty" doc:"For every basis but consent"`
-	Grounds     map[casework.CaseID]casework.Ground `json:"grounds,omitempty" doc:"By case, of a collective offer: cases that rest on another basis than the rest"`
+	Grounds     map[casework.CaseID]referral.Ground `json:"grounds,omitempty" doc:"By case, of a collective offer: cases that rest on another basis than the rest"`
 	Residential bool                                `json:"residential,omitempty" doc:"Transfers: the person travels and is handed over with a record"`
 	AnswerIn    int                                 `json:"answerIn,omitempty" minimum:"1" maximum:"7776000" doc:"Seconds to answer; without it: 1 or 3 days for an urgent case, else 7 days, or more over holidays, so that five working days are left"`
 	ArriveIn    int                                 `json:"arriveIn,omitempty" minimum:"1" maximum:"7776000" doc:"Transfers: seconds from acceptance to receipt; without it: 14 days"`
@@ -116,7 +117,7 @@ type Terms struct {
 
 type group struct {
 	Group    string             `json:"group,omitempty" doc:"The same for all handoffs of the group"`
-	Handoffs []casework.Handoff `json:"handoffs"`
+	Handoffs []referral.Handoff `json:"handoffs"`
 }
 
 // HandoffFilters narrow a list of handoffs.
@@ -138,7 +139,7 @@ type handoffsQuery struct {
 
 type actIn struct {
 	Act  string `path:"act" pattern:"^[a-z][a-z -]{0,29}$" patternDescription:"the name of an act" doc:"One of the handoff's actions"`
-	Body *casework.Said
+	Body *referral.Said
 }
 
 type groupInBody struct {

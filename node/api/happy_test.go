@@ -10,9 +10,13 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/waits"
 )
 
 // spec is the part of an OpenAPI document that tests read.
@@ -214,17 +218,17 @@ func everyCaseCall(w *world, do doer) {
 func everyHandoffCall(w *world, do doer) {
 	t := w.t
 	one, two := w.open(), w.open()
-	var h casework.Handoff
+	var h referral.Handoff
 	a := do(w, "head", "POST", one+"/transfers", offerBody, 202)
 	a.into(&h)
 	at := a.Header().Get("Location")
-	if at != base+"/handoffs/"+string(h.ID) || h.Stage != "queued" || h.Kind != casework.Transfer {
+	if at != base+"/handoffs/"+string(h.ID) || h.Stage != "queued" || h.Kind != referral.Transfer {
 		t.Fatalf("offered: %s", a.Body)
 	}
 	do(w, "head", "POST", two+"/referrals", `{"to":"BTR","reason":"a","wanted":"b"}`, 202)
 	var g struct {
 		Group    string
-		Handoffs []casework.Handoff
+		Handoffs []referral.Handoff
 	}
 	body := `{"kind":"transfer","cases":["` + tail(w.open()) + `","` + tail(w.open()) + `"],` + offerBody[1:]
 	do(w, "head", "POST", base+"/groups", body, 202).into(&g)
@@ -234,11 +238,11 @@ func everyHandoffCall(w *world, do doer) {
 	do(w, "head", "GET", base+"/handoffs?box=out&state=open", "", 200)
 	do(w, "head", "GET", at, "", 200)
 	if err := w.store.Update(t.Context(), func(tx casework.Tx) error {
-		return tx.Put(casework.Handoffs, casework.NodeOwner, string(h.ID), casework.Handoff{ID: h.ID})
+		return tx.Put(table.Handoffs, casework.NodeOwner, string(h.ID), referral.Handoff{ID: h.ID})
 	}); err != nil {
 		t.Fatal(err)
 	}
-	var who struct{ Items []casework.Carer }
+	var who struct{ Items []waits.Carer }
 	if do(w, "head", "GET", at+"/carers", "", 200).into(&who); len(who.Items) == 0 || who.Items[0].Name == "" {
 		t.Errorf("who could look after them: %+v", who)
 	}
@@ -252,7 +256,7 @@ func everyHandoffCall(w *world, do doer) {
 	do(w, "head", "GET", base+"/outbox?state=pending", "", 200)
 	do(w, "head", "POST", base+"/outbox/try", "", 204)
 	do(w, "head", "POST", base+"/outbox/0000000000000001/decide", `{"send":false}`, 204)
-	var c casework.Custody
+	var c referral.Custody
 	do(w, "budi", "GET", one+"/custody", "", 200).into(&c)
 	if c.Owner != "SRK" || c.Strong {
 		t.Errorf("custody %+v", c)
@@ -279,7 +283,7 @@ func everyPeopleCall(w *world, do doer) {
 		t.Errorf("signed in with %+v", in.Scopes)
 	}
 	do(w, "head", "PUT", base+"/duty", `{"users":["`+string(w.users["budi"].ID)+`"]}`, 200)
-	var duty casework.Duty
+	var duty access.Duty
 	if do(w, "desk", "GET", base+"/duty", "", 200).into(&duty); len(duty.Users) != 1 {
 		t.Errorf("on duty are %v", duty.Users)
 	}
@@ -309,10 +313,10 @@ func everyPeopleCall(w *world, do doer) {
 		t.Helper()
 		for _, yes := range []string{"refuse", "confirm"} {
 			w.do("sari", method, path, body).want(403)
-			var all struct{ Items []casework.Second }
+			var all struct{ Items []access.Second }
 			do(w, "head", "GET", base+"/seconds", "", 200).into(&all)
-			i := slices.IndexFunc(all.Items, func(s casework.Second) bool { return s.Open(w.clock.now()) })
-			var s casework.Second
+			i := slices.IndexFunc(all.Items, func(s access.Second) bool { return s.Open(w.clock.now()) })
+			var s access.Second
 			do(w, "head", "POST", base+"/seconds/"+all.Items[i].ID+"/"+yes, "", 200).into(&s)
 			code = s.Code
 		}
@@ -320,7 +324,7 @@ func everyPeopleCall(w *world, do doer) {
 	}
 	w.do("sari", "PUT", at+"/password", `{"password":"gajah mada naik becak"}`).want(403)
 	byTwo("DELETE", at+"/second-factor", "", 204)
-	var link casework.AccountLink
+	var link access.AccountLink
 	byTwo("POST", at+"/link", "", 201).into(&link)
 	do(w, "", "POST", base+"/account-link", `{"code":"`+link.Code+`"}`, 200)
 	var claimed struct{ SignedIn struct{ Token string } }

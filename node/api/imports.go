@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"serasi/node/casework"
+	"serasi/node/exchange"
 )
 
 // importWait is how long getImport waits for work under way to end.
@@ -17,26 +18,26 @@ const importWait = 2 * time.Second
 
 func (a *API) importRoutes() {
 	r, imports := a.chapter("imports"), a.cfg.Imports
-	importETag := etag(func(u casework.Upload) uint64 { return u.Version })
+	importETag := etag(func(u exchange.Upload) uint64 { return u.Version })
 	tableForm := form(map[string]*huma.Schema{"file": {Type: huma.TypeString, Format: "binary"}}, "file")
 	r.post("/imports", "uploadTable", created, streams, tableForm, importETag).does(
 		"Upload a table of people and cases, CSV or XLSX of at most 10 MiB; a form with file. Nothing is opened yet",
 		noInput(a.uploadTable))
 	r.get("/imports", "listImports").does("All imports, newest first", passActor(imports.Uploads))
 	r.get("/imports/{import}", "getImport", importETag).does("One import; waits a moment for work under way",
-		noInput(func(c call) (casework.Upload, error) { return imports.Get(c, c.by, c.importID(), importWait) }))
+		noInput(func(c call) (exchange.Upload, error) { return imports.Get(c, c.by, c.importID(), importWait) }))
 	r.get("/imports/{import}/rows", "listImportRows").does("Its rows, 25 a page, with what is wrong with each cell",
-		withParams(func(c call, q importRowsQuery) (casework.Page[casework.ImportRow], error) {
+		withParams(func(c call, q importRowsQuery) (casework.Page[exchange.ImportRow], error) {
 			return imports.Rows(c, c.by, c.importID(), q.State, q.Cursor)
 		}))
 	r.post("/imports/{import}/mapping", "mapImport", ifMatch, importETag).does(
 		"Say what the columns are; a dry run of every row begins and writes nothing",
-		withBody(func(c call, b mapImportInBody) (casework.Upload, error) {
+		withBody(func(c call, b mapImportInBody) (exchange.Upload, error) {
 			return imports.Map(c, c.by, c.importID(), c.version, b.mapping())
 		}))
 	r.post("/imports/{import}/run", "runImport", ifMatch, importETag).does(
 		"Open a case for each good row; goes on by itself, also after a restart",
-		withBody(func(c call, b runImportInBody) (casework.Upload, error) {
+		withBody(func(c call, b runImportInBody) (exchange.Upload, error) {
 			return imports.Start(c, c.by, c.importID(), c.version, b.Doubles)
 		}))
 	r.post("/imports/{import}/undo", "undoImport", ifMatch, importETag).does(
@@ -45,7 +46,7 @@ func (a *API) importRoutes() {
 		noInput(func(c call) (noContent, error) { return done(imports.Discard(c, c.by, c.importID(), c.version)) }))
 }
 
-func (a *API) uploadTable(c call) (u casework.Upload, err error) {
+func (a *API) uploadTable(c call) (u exchange.Upload, err error) {
 	boundary, ok := formBoundary(c.media)
 	if !ok {
 		return u, httpProblem(http.StatusUnsupportedMediaType, "send the table as "+multipartType)
@@ -65,8 +66,8 @@ func (a *API) uploadTable(c call) (u casework.Upload, err error) {
 	return u, err
 }
 
-func (b mapImportInBody) mapping() casework.Mapping {
-	return casework.Mapping{Targets: into[[]casework.Target](b.Targets), Defaults: casework.ImportDefaults{
+func (b mapImportInBody) mapping() exchange.Mapping {
+	return exchange.Mapping{Targets: into[[]exchange.Target](b.Targets), Defaults: exchange.ImportDefaults{
 		Urgency: casework.Urgency(b.Urgency),
 		Basis:   casework.Basis(b.Basis),
 		Cluster: b.Cluster,

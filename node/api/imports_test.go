@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/exchange"
 )
@@ -19,7 +20,7 @@ func newImports(t testing.TB, w *world) *exchange.Service {
 	months := newReports(t, w.store, w.clock)
 	desk, err := exchange.New(exchange.Config{
 		Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}}, Cases: w.cases, Files: w.disk,
-		Doubles: func(casework.Person, int) []casework.Match { return nil }, Forget: func(casework.CaseID) {},
+		Doubles: func(casework.Person, int) []caseload.Match { return nil }, Forget: func(casework.CaseID) {},
 		Shred: func(context.Context, ...string) error { return nil }, Copy: w.cases.Export, Report: months.Get, Served: months.Served, Clock: w.clock.now, NewID: w.disk.newID, Balai: "SRK", Zone: time.UTC,
 	})
 	if err != nil {
@@ -41,7 +42,7 @@ const tableFile = "--x\r\nContent-Disposition: form-data; name=\"file\"; filenam
 func everyImportCall(w *world, do doer) {
 	t := w.t
 	t.Helper()
-	var u casework.Upload
+	var u exchange.Upload
 	do(w, "head", "POST", base+"/imports", tableFile, 201, media("multipart/form-data; boundary=x")).into(&u)
 	at := base + "/imports/" + string(u.ID)
 	a := do(w, "head", "GET", at, "", 200)
@@ -51,10 +52,10 @@ func everyImportCall(w *world, do doer) {
 	w.do("head", "POST", at+"/mapping", `{"targets":["name","name"],"urgency":"normal","basis":"public task"}`, ifMatch(a.Header().Get("ETag"))).want(422)
 	do(w, "head", "POST", at+"/mapping", mapping, 200, ifMatch(a.Header().Get("ETag")))
 	a = do(w, "head", "GET", at, "", 200)
-	if a.into(&u); u.State != casework.ImportChecked || u.Good != 1 || u.Bad != 1 {
+	if a.into(&u); u.State != exchange.ImportChecked || u.Good != 1 || u.Bad != 1 {
 		t.Fatalf("checked %+v", u)
 	}
-	var rows casework.Page[casework.ImportRow]
+	var rows casework.Page[exchange.ImportRow]
 	do(w, "head", "GET", at+"/rows?state=bad", "", 200).into(&rows)
 	if len(rows.Items) != 1 || rows.Items[0].No != 3 {
 		t.Errorf("rows %+v", rows)
@@ -62,7 +63,7 @@ func everyImportCall(w *world, do doer) {
 	w.do("head", "POST", at+"/run", `{}`, ifMatch(`"1"`)).want(409)
 	do(w, "head", "POST", at+"/run", `{}`, 200, ifMatch(a.Header().Get("ETag")))
 	a = do(w, "head", "GET", at, "", 200)
-	if a.into(&u); u.State != casework.ImportDone || u.Opened != 1 {
+	if a.into(&u); u.State != exchange.ImportDone || u.Opened != 1 {
 		t.Fatalf("run %+v", u)
 	}
 	do(w, "head", "GET", at+"/rows?state=opened", "", 200).into(&rows)
@@ -78,11 +79,11 @@ func everyImportCall(w *world, do doer) {
 	w.do("budi", "POST", archive, `{"kind":"whole"}`).want(403)
 	do(w, "head", "POST", at+"/undo", "", 200, ifMatch(a.Header().Get("ETag")))
 	a = do(w, "head", "GET", at, "", 200)
-	if a.into(&u); u.State != casework.ImportUndone || u.Undone != 1 {
+	if a.into(&u); u.State != exchange.ImportUndone || u.Undone != 1 {
 		t.Fatalf("undone %+v", u)
 	}
 	do(w, "head", "DELETE", at, "", 204, ifMatch(a.Header().Get("ETag")))
-	var all struct{ Items []casework.Upload }
+	var all struct{ Items []exchange.Upload }
 	if do(w, "head", "GET", base+"/imports", "", http.StatusOK).into(&all); len(all.Items) != 0 {
 		t.Errorf("after it was thrown away: %+v", all.Items)
 	}

@@ -3,6 +3,7 @@ package api_test
 import (
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
@@ -12,7 +13,7 @@ func TestPastedText(t *testing.T) {
 	at := w.open()
 	w.do("budi", "POST", at+"/claims", `{"claims":[{"kind":"phone","value":"\u202a+62 812-3456-7890\u202c"},{"kind":"address","value":"Jl. Mawar 3\u000bRT 02/05"}]}`).want(201)
 	w.do("budi", "POST", at+"/claims", "{\"claims\":[{\"kind\":\"name\",\"value\":\"Tugi\u00adman\"}]}").want(201)
-	var o casework.Overview
+	var o caseload.Overview
 	w.do("budi", "GET", at, "").want(200).into(&o)
 	for kind, want := range map[casework.ClaimKind]string{
 		casework.ClaimPhone: "+62 812-3456-7890", casework.ClaimAddress: "Jl. Mawar 3 RT 02/05", casework.ClaimName: "Tugiman",

@@ -4,37 +4,38 @@ import (
 	"bytes"
 
 	"serasi/node/casework"
+	"serasi/node/letter"
 )
 
 func (a *API) letterRoutes() {
 	r, letters := a.chapter("letters"), a.cfg.Letters
-	letterETag := etag(func(v casework.LetterView) uint64 { return v.Letter.Version })
-	letterURL := location(func(v casework.LetterView) string { return "/letters/" + string(v.Letter.ID) })
+	letterETag := etag(func(v letter.View) uint64 { return v.Letter.Version })
+	letterURL := location(func(v letter.View) string { return "/letters/" + string(v.Letter.ID) })
 	r.post("/letters", "beginLetter", created, letterETag, letterURL).does(
 		"Draft a letter, filled with what is known; of a handoff there is one of each kind",
-		withBody(func(c call, b beginLetterInBody) (casework.LetterView, error) {
-			return letters.Begin(c, c.by, into[casework.NewLetter](b))
+		withBody(func(c call, b beginLetterInBody) (letter.View, error) {
+			return letters.Begin(c, c.by, into[letter.NewLetter](b))
 		}))
 	r.get("/letters", "listLetters").does("Letters, newest change first; nothing of a person stands there",
-		withParams(func(c call, q listLettersQuery) (casework.Page[casework.LetterCard], error) {
-			return letters.List(c, c.by, into[casework.LetterQuery](q))
+		withParams(func(c call, q listLettersQuery) (casework.Page[letter.Card], error) {
+			return letters.List(c, c.by, into[letter.Query](q))
 		}))
 	r.get("/letters/{letter}", "getLetter", letterETag).does("One letter", passID(letters.Get))
 	r.patch("/letters/{letter}", "editLetter", ifMatch, letterETag).does(
 		"Change a draft; parts are named by key, what is left out stays",
-		withBody(func(c call, b letterPatchInput) (casework.LetterView, error) {
-			return letters.Edit(c, c.by, c.letterID(), c.version, into[casework.LetterPatch](b))
+		withBody(func(c call, b letterPatchInput) (letter.View, error) {
+			return letters.Edit(c, c.by, c.letterID(), c.version, into[letter.Patch](b))
 		}))
 	r.post("/letters/{letter}/acts/{act}", "actOnLetter", ifMatch, letterETag).does(
 		"submit, check, initial, sign, archive, deliver, back, drop or revoke",
-		withParams(func(c call, in actOnLetterIn) (casework.LetterView, error) {
-			return letters.Act(c, c.by, c.letterID(), c.version, casework.LetterAct(in.Act), in.Body.Words)
+		withParams(func(c call, in actOnLetterIn) (letter.View, error) {
+			return letters.Act(c, c.by, c.letterID(), c.version, letter.Act(in.Act), in.Body.Words)
 		}))
 	r.post("/letters/{letter}/correction", "correctLetter", created, letterETag, letterURL).does(
 		"Begin a letter that replaces a signed one and names it", passID(letters.Correct))
 	r.post("/letters/{letter}/scan", "attachScan", ifMatch, letterETag).does(
 		"Say which document of the case is the scan of the signed paper",
-		withBody(func(c call, b attachScanInBody) (casework.LetterView, error) {
+		withBody(func(c call, b attachScanInBody) (letter.View, error) {
 			return letters.Attach(c, c.by, c.letterID(), c.version, casework.DocumentID(b.Document))
 		}))
 	r.get("/letters/{letter}/file", "letterFile", streams).does(
@@ -45,16 +46,16 @@ func (a *API) letterRoutes() {
 		"A letter as plain text of so many columns, for a Braille display", withParams(a.letterText))
 	r.post("/verify", "verifyLetter", public, readOnly).does(
 		"Is a letter genuine: by its QR code, its file, or its code; the answer names nobody",
-		withBody(func(c call, b verifyLetterInBody) (casework.LetterVerdict, error) {
-			proof := into[casework.LetterProof](b)
+		withBody(func(c call, b verifyLetterInBody) (letter.Verdict, error) {
+			proof := into[letter.Proof](b)
 			proof.Source = c.from
 			return letters.Verify(proof)
 		}))
 
-	settingsETag := etag(func(s casework.LetterSettings) uint64 { return s.Version })
+	settingsETag := etag(func(s letter.Settings) uint64 { return s.Version })
 	r.get("/letters/register", "letterRegister").does(
 		"The numbers of a year without gaps: letters, and what is void with its reason",
-		withParams(func(c call, q registerQuery) ([]casework.RegisterEntry, error) {
+		withParams(func(c call, q registerQuery) ([]letter.RegisterEntry, error) {
 			return letters.Register(c, c.by, q.Year)
 		}))
 	r.get("/letters/register.csv", "letterRegisterCSV", streams).does(
@@ -69,8 +70,8 @@ func (a *API) letterRoutes() {
 		passActor(letters.Settings))
 	r.put("/letters/settings", "setUpLetters", ifMatch, settingsETag).does(
 		"Replace the settings of letters; who may sign for the head only the head changes",
-		withBody(func(c call, b letterSettingsInput) (casework.LetterSettings, error) {
-			return letters.SetUp(c, c.by, c.version, into[casework.LetterSettings](b))
+		withBody(func(c call, b letterSettingsInput) (letter.Settings, error) {
+			return letters.SetUp(c, c.by, c.version, into[letter.Settings](b))
 		}))
 }
 
@@ -106,13 +107,13 @@ type letterTextQuery struct {
 }
 
 type letterPatchInput struct {
-	Nature     *casework.LetterNature `json:"nature,omitempty" doc:"ordinary, urgent or secret"`
-	Subject    *string                `json:"subject,omitempty"`
-	Enclosures *string                `json:"enclosures,omitempty"`
-	Class      *string                `json:"class,omitempty"`
-	To         *casework.Addressee    `json:"to,omitempty"`
-	Parts      []casework.LetterPart  `json:"parts,omitempty"`
-	Copies     *[]string              `json:"copies,omitempty"`
+	Nature     *letter.Nature    `json:"nature,omitempty" doc:"ordinary, urgent or secret"`
+	Subject    *string           `json:"subject,omitempty"`
+	Enclosures *string           `json:"enclosures,omitempty"`
+	Class      *string           `json:"class,omitempty"`
+	To         *letter.Addressee `json:"to,omitempty"`
+	Parts      []letter.Part     `json:"parts,omitempty"`
+	Copies     *[]string         `json:"copies,omitempty"`
 }
 
 type actOnLetterIn struct {
@@ -124,14 +125,14 @@ type actOnLetterIn struct {
 
 // letterSettingsInput is the settings without their version, which comes in If-Match.
 type letterSettingsInput struct {
-	Heads       []casework.Letterhead `json:"heads"`
-	Officials   []casework.Official   `json:"officials,omitempty"`
-	Delegations []casework.Delegation `json:"delegations,omitempty"`
-	Numberings  []casework.Numbering  `json:"numberings"`
-	Classes     []casework.ClassCode  `json:"classes,omitempty"`
-	Copies      []casework.CopyList   `json:"copies,omitempty"`
-	Checked     []casework.LetterKind `json:"checked,omitempty" doc:"Kinds that others check and initial before the head signs, also if they go with a handoff"`
-	Site        string                `json:"site,omitempty" doc:"Address at which strangers reach this node to verify a letter"`
+	Heads       []letter.Letterhead `json:"heads"`
+	Officials   []letter.Official   `json:"officials,omitempty"`
+	Delegations []letter.Delegation `json:"delegations,omitempty"`
+	Numberings  []letter.Numbering  `json:"numberings"`
+	Classes     []letter.ClassCode  `json:"classes,omitempty"`
+	Copies      []letter.CopyList   `json:"copies,omitempty"`
+	Checked     []letter.Kind       `json:"checked,omitempty" doc:"Kinds that others check and initial before the head signs, also if they go with a handoff"`
+	Site        string              `json:"site,omitempty" doc:"Address at which strangers reach this node to verify a letter"`
 }
 
 type beginLetterInBody struct {

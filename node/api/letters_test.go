@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
 
@@ -22,9 +23,9 @@ func (w *world) newLetters() *letter.Service {
 			return []ed25519.PublicKey{key.Public().(ed25519.PublicKey)}
 		},
 		Name: func(c casework.BalaiCode, _ string) string { return "Sentra " + string(c) },
-		Defaults: casework.LetterSettings{
-			Heads:      []casework.Letterhead{{Lines: []string{"SENTRA UJI"}, Place: "Surakarta"}},
-			Numberings: []casework.Numbering{{Register: "surat", Kinds: casework.LetterKinds(), Pattern: "{urut}/{balai}/{tahun}"}},
+		Defaults: letter.Settings{
+			Heads:      []letter.Letterhead{{Lines: []string{"SENTRA UJI"}, Place: "Surakarta"}},
+			Numberings: []letter.Numbering{{Register: "surat", Kinds: letter.Kinds(), Pattern: "{urut}/{balai}/{tahun}"}},
 		},
 	})
 	if err != nil {
@@ -43,8 +44,8 @@ func (w *world) filed() casework.Case {
 	}
 	err := w.store.Update(w.t.Context(), func(tx casework.Tx) error {
 		d := casework.Document{ID: "dddddddddddddddddddddddddddddddd", Case: c.ID, Kind: "letter", Digest: strings.Repeat("0", 64)}
-		return errors.Join(tx.Put(casework.Cases, string(c.ID), string(c.ID), c), tx.Put(casework.Persons, string(c.ID), string(p.ID), p),
-			tx.Put(casework.Documents, string(c.ID), string(d.ID), d))
+		return errors.Join(tx.Put(table.Cases, string(c.ID), string(c.ID), c), tx.Put(table.Persons, string(c.ID), string(p.ID), p),
+			tx.Put(table.Documents, string(c.ID), string(d.ID), d))
 	})
 	if err != nil {
 		w.t.Fatal(err)
@@ -57,11 +58,11 @@ func everyLetterCall(w *world, do doer) {
 	t := w.t
 	c := w.filed()
 	all := base + "/letters"
-	var v casework.LetterView
+	var v letter.View
 	a := do(w, "budi", "POST", all, `{"kind":"report","case":"`+string(c.ID)+`"}`, 201)
 	a.into(&v)
 	at := a.Header().Get("Location")
-	if at != all+"/"+string(v.Letter.ID) || a.Header().Get("ETag") != `"1"` || v.Letter.State != casework.LetterDraft {
+	if at != all+"/"+string(v.Letter.ID) || a.Header().Get("ETag") != `"1"` || v.Letter.State != letter.Draft {
 		t.Fatalf("begun: %s %v", a.Body, a.Header())
 	}
 	tag := do(w, "budi", "PATCH", at, `{"to":{"name":"Dinas Dukcapil Contoh"},"subject":"Laporan Sosial"}`, 200, ifMatch(`"1"`)).Header().Get("ETag")
@@ -82,10 +83,10 @@ func everyLetterCall(w *world, do doer) {
 		t.Errorf("text: %s", text)
 	}
 	for body, want := range map[string]string{
-		`{"qr":"` + v.QR + `"}`: casework.LetterGenuine, `{"code":"` + v.Letter.Code + `","number":"1/SRK/2026"}`: casework.LetterGenuine,
-		`{"code":"SRK-00000000"}`: casework.LetterUnknown,
+		`{"qr":"` + v.QR + `"}`: letter.Genuine, `{"code":"` + v.Letter.Code + `","number":"1/SRK/2026"}`: letter.Genuine,
+		`{"code":"SRK-00000000"}`: letter.Unknown,
 	} {
-		var verdict casework.LetterVerdict
+		var verdict letter.Verdict
 		got := do(w, "", "POST", base+"/verify", body, 200)
 		got.into(&verdict)
 		if verdict.Result != want || strings.Contains(got.Body.String(), "Rahayu") {

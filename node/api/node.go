@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/health"
 )
 
 func (a *API) nodeRoutes() {
@@ -19,7 +20,7 @@ func (a *API) nodeRoutes() {
 		}))
 	r.get("/health", "health", folderToken, needs(casework.ReadStatus)).does(
 		"What is not as it should be: causes, what caseworkers notice, evidence and the first step",
-		withParams(func(c call, _ AcceptLanguage) (casework.Checkup, error) { return node.Checkup(c).In(c.lang), nil }))
+		withParams(func(c call, _ AcceptLanguage) (health.Checkup, error) { return node.Checkup(c).In(c.lang), nil }))
 	r.get("/node/log", "log", folderToken, needs(casework.ManageNode)).does(
 		"The last lines of the log, JSON each, oldest first",
 		noInput(func(c call) (logOut, error) { return logOut{orEmpty(node.Tail(c))}, nil }))
@@ -42,9 +43,9 @@ func (a *API) nodeRoutes() {
 		passActor(node.Backups))
 	r.post("/node/backups", "backUp", created).does(
 		"Make one more backup in the folder of the node; a copy elsewhere is still needed",
-		noInput(func(c call) (casework.Backups, error) {
+		noInput(func(c call) (health.Backups, error) {
 			if err := node.BackUp(c, c.by); err != nil {
-				return casework.Backups{}, err
+				return health.Backups{}, err
 			}
 			return node.Backups(c, c.by)
 		}))

@@ -1,19 +1,23 @@
 package api
 
-import "serasi/node/casework"
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/partner"
+)
 
 func (a *API) partnerRoutes() {
 	r, partners := a.chapter("partners"), a.cfg.Partners
 	partnerETag := etag(func(p knownPartner) uint64 { return p.Version })
 	partnerURL := location(func(p knownPartner) string { return "/partners/" + string(p.Code) })
 	r.get("/partners", "listPartners").does("Organisations that run no node",
-		withParams(func(c call, q partnersQuery) ([]casework.Partner, error) {
+		withParams(func(c call, q partnersQuery) ([]partner.Partner, error) {
 			return partners.Partners(c, c.by, q.Q)
 		}))
 	r.post("/partners", "addPartner", created, partnerETag, partnerURL).does(
 		"Register one; it gets a code that consents can name",
 		withBody(func(c call, b partnerBody) (knownPartner, error) {
-			p, err := partners.Add(c, c.by, into[casework.Partner](b))
+			p, err := partners.Add(c, c.by, into[partner.Partner](b))
 			return knownPartner{Partner: p}, err
 		}))
 	r.get("/partners/{partner}", "getPartner", partnerETag, partnerURL).does(
@@ -24,58 +28,58 @@ func (a *API) partnerRoutes() {
 		}))
 	r.put("/partners/{partner}", "changePartner", ifMatch, partnerETag, partnerURL).does("Change what is known of it",
 		withBody(func(c call, b partnerBody) (knownPartner, error) {
-			p, err := partners.Change(c, c.by, c.code(), c.version, into[casework.Partner](b))
+			p, err := partners.Change(c, c.by, c.code(), c.version, into[partner.Partner](b))
 			return knownPartner{Partner: p}, err
 		}))
 
-	outsideURL := location(func(o casework.Outside) string { return "/outside/" + string(o.ID) })
+	outsideURL := location(func(o referral.Outside) string { return "/outside/" + string(o.ID) })
 	r.post("/cases/{id}/outside", "referOutside", created, outsideURL).does(
 		"Refer somebody to a partner by letter, with a reply code", passIDBody(partners.Refer))
 	r.get("/outside", "listOutside").does("Letters to partners, the overdue first",
-		withParams(func(c call, q outsidesQuery) (casework.Page[casework.Outside], error) {
-			return partners.Outsides(c, c.by, into[casework.OutsideQuery](q))
+		withParams(func(c call, q outsidesQuery) (casework.Page[referral.Outside], error) {
+			return partners.Outsides(c, c.by, into[referral.OutsideQuery](q))
 		}))
 	r.get("/outside/{id}", "getOutside", outsideURL).does("One of them, with its reply code", passID(partners.Outside))
 	r.post("/outside/{id}/answer", "answerOutside", outsideURL).does(
 		"Enter what the partner answered by letter or phone",
-		withBody(func(c call, b ReplyBody) (casework.Outside, error) {
-			return partners.Answer(c, c.by, c.handoffID(), into[casework.Reply](b))
+		withBody(func(c call, b ReplyBody) (referral.Outside, error) {
+			return partners.Answer(c, c.by, c.handoffID(), into[referral.Reply](b))
 		}))
 	r.post("/outside/{id}/close", "closeOutside", outsideURL).does("The answer was read: the loop is closed",
 		passID(partners.Close))
 	r.post("/outside/{id}/recall", "recallOutside", outsideURL).does("Take the letter back; its code is void",
-		withBody(func(c call, b recallInBody) (casework.Outside, error) {
+		withBody(func(c call, b recallInBody) (referral.Outside, error) {
 			return partners.Recall(c, c.by, c.handoffID(), b.Text)
 		}))
 	r.post("/replies/look", "lookUpReply", public, readOnly).does(
 		"For a partner: what letter a reply code belongs to; nothing of a person",
-		withBody(func(c call, b lookUpInBody) (casework.OutsideNote, error) {
+		withBody(func(c call, b lookUpInBody) (referral.OutsideNote, error) {
 			return partners.Note(c, c.from, b.Code)
 		}))
 	r.post("/replies", "reply", public).does("For a partner: answer a letter with its reply code",
 		withBody(func(c call, b replyInBody) (noContent, error) {
-			return done(partners.ReplyTo(c, c.from, b.Code, into[casework.Reply](b.ReplyBody)))
+			return done(partners.ReplyTo(c, c.from, b.Code, into[referral.Reply](b.ReplyBody)))
 		}))
 }
 
 // partnerBody is what a caller may write of a partner.
 type partnerBody struct {
-	Name       string          `json:"name"`
-	Kind       string          `json:"kind" doc:"dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ..."`
-	Region     string          `json:"region,omitempty" doc:"Code of the region"`
-	Address    string          `json:"address,omitempty"`
-	Contact    string          `json:"contact,omitempty"`
-	Phone      string          `json:"phone,omitempty"`
-	Services   string          `json:"services,omitempty"`
-	Grade      string          `json:"grade,omitempty" doc:"Of accreditation: A, B or C"`
-	GradeNo    string          `json:"gradeNo,omitempty"`
-	GradeUntil string          `json:"gradeUntil,omitempty" doc:"2006-01-02"`
-	Agreements []casework.Memo `json:"agreements,omitempty"`
-	Ended      bool            `json:"ended,omitempty" doc:"Nobody is referred there any more"`
+	Name       string         `json:"name"`
+	Kind       string         `json:"kind" doc:"dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ..."`
+	Region     string         `json:"region,omitempty" doc:"Code of the region"`
+	Address    string         `json:"address,omitempty"`
+	Contact    string         `json:"contact,omitempty"`
+	Phone      string         `json:"phone,omitempty"`
+	Services   string         `json:"services,omitempty"`
+	Grade      string         `json:"grade,omitempty" doc:"Of accreditation: A, B or C"`
+	GradeNo    string         `json:"gradeNo,omitempty"`
+	GradeUntil string         `json:"gradeUntil,omitempty" doc:"2006-01-02"`
+	Agreements []partner.Memo `json:"agreements,omitempty"`
+	Ended      bool           `json:"ended,omitempty" doc:"Nobody is referred there any more"`
 }
 
 type knownPartner struct {
-	casework.Partner
+	partner.Partner
 	Warnings []string `json:"warnings,omitempty" doc:"What speaks against it today; never a block"`
 }
 

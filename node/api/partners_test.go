@@ -8,7 +8,10 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/directory"
 	"serasi/node/partner"
 )
@@ -34,13 +37,13 @@ func (w *world) rooms() (*directory.Directory, *partner.Register) {
 	return dir, partners
 }
 
-func (exporter) HandoffsOf(casework.Tx, casework.CaseID) ([]casework.Handoff, error) { return nil, nil }
+func (exporter) HandoffsOf(casework.Tx, casework.CaseID) ([]referral.Handoff, error) { return nil, nil }
 
 // exporter takes a case out of the store as it lies there.
 type exporter struct{}
 
-func (exporter) Export(tx casework.Tx, id casework.CaseID) (b casework.Bundle, err error) {
-	_, err = tx.Get(casework.Cases, string(id), string(id), &b.Case)
+func (exporter) Export(tx casework.Tx, id casework.CaseID) (b caseload.Bundle, err error) {
+	_, err = tx.Get(table.Cases, string(id), string(id), &b.Case)
 	return b, err
 }
 
@@ -49,7 +52,7 @@ func (w *world) stored(lead casework.UserID) casework.CaseID {
 	w.t.Helper()
 	id := casework.CaseID(w.disk.newID())
 	c := casework.Case{ID: id, Number: "SRK-2026-00001", State: casework.Open, Lead: lead, Need: "kursi roda"}
-	if err := w.store.Update(context.Background(), func(tx casework.Tx) error { return tx.Put(casework.Cases, string(id), string(id), c) }); err != nil {
+	if err := w.store.Update(context.Background(), func(tx casework.Tx) error { return tx.Put(table.Cases, string(id), string(id), c) }); err != nil {
 		w.t.Fatal(err)
 	}
 	return id
@@ -65,7 +68,7 @@ func everyDirectoryCall(w *world, do doer) {
 	}
 	var old struct {
 		Items []struct {
-			Profile casework.Profile
+			Profile directory.Profile
 			Former  []struct{ Short, Until string }
 		}
 	}
@@ -74,14 +77,14 @@ func everyDirectoryCall(w *world, do doer) {
 		t.Errorf("found by its old name: %+v", old)
 	}
 	do(w, "budi", "GET", base+"/directory/own", "", 200)
-	var own casework.Profile
+	var own directory.Profile
 	body := `{"code":"SRK","name":"Sentra Terpadu","clusters":["disabilitas"],"places":[{"name":"Melati","total":10,"free":2}]}`
 	do(w, "head", "PUT", base+"/directory/own", body, 200, ifMatch(`"0"`)).into(&own)
 	if own.Version != 1 || own.PlacesAt.IsZero() {
 		t.Errorf("profile %+v", own)
 	}
 	id := w.stored(w.users["budi"].ID)
-	var advice casework.Advice
+	var advice directory.Advice
 	do(w, "budi", "GET", base+"/cases/"+string(id)+"/advice", "", 200).into(&advice)
 	if advice.Reason != "kursi roda" || len(advice.Choices) < 30 || advice.Choices[0].Code != "BTR" {
 		t.Errorf("advice %+v", advice)
@@ -92,7 +95,7 @@ func everyDirectoryCall(w *world, do doer) {
 	w.do("budi", "POST", around, `{"to":["SRK"]}`).want(422).fault("body.to[0]")
 	heard := strings.Repeat("ab", 16)
 	if err := w.store.Update(t.Context(), func(tx casework.Tx) error {
-		return tx.Put(casework.HeardInquiries, casework.NodeOwner, heard, casework.HeardInquiry{ID: heard, From: "BTR"})
+		return tx.Put(table.HeardInquiries, casework.NodeOwner, heard, directory.HeardInquiry{ID: heard, From: "BTR"})
 	}); err != nil {
 		t.Fatal(err)
 	}
@@ -109,7 +112,7 @@ func everyPartnerCall(w *world, do doer) {
 	do(w, "budi", "GET", base+"/partners?q=moewardi", "", 200)
 	id := w.stored(w.users["budi"].ID)
 	offerBody := `{"partner":"` + tail(at) + `","reason":"demam","wanted":"rawat","basis":"vital interest","basisWhy":"darurat"}`
-	var o casework.Outside
+	var o referral.Outside
 	a := do(w, "head", "POST", base+"/cases/"+string(id)+"/outside", offerBody, 201)
 	a.into(&o)
 	at = a.Header().Get("Location")
@@ -118,7 +121,7 @@ func everyPartnerCall(w *world, do doer) {
 	}
 	do(w, "budi", "GET", base+"/outside?state=open", "", 200)
 	do(w, "budi", "GET", at, "", 200)
-	var note casework.OutsideNote
+	var note referral.OutsideNote
 	do(w, "", "POST", base+"/replies/look", `{"code":"`+o.Code+`"}`, 200).into(&note)
 	if note.From != "SRK" || note.Answered {
 		t.Errorf("note %+v", note)
@@ -126,7 +129,7 @@ func everyPartnerCall(w *world, do doer) {
 	do(w, "", "POST", base+"/replies", `{"code":"`+o.Code+`","answer":"diterima","signed":"IGD"}`, 204)
 	do(w, "budi", "POST", at+"/answer", `{"answer":"sudah dilayani","signed":"poli"}`, 200)
 	do(w, "budi", "POST", at+"/close", "", 200)
-	var other casework.Outside
+	var other referral.Outside
 	do(w, "head", "POST", base+"/cases/"+string(id)+"/outside", offerBody, 201).into(&other)
 	do(w, "budi", "POST", base+"/outside/"+string(other.ID)+"/recall", `{"text":"sembuh"}`, 200)
 }
@@ -136,11 +139,11 @@ func everyPreparedCall(w *world, do doer) {
 	t := w.t
 	one := tail(w.open())
 	body := `{"offer":{"kind":"transfer","cases":["` + one + `"],` + offerBody[1:] + `,"ask":true}`
-	var p casework.Prepared
+	var p referral.Prepared
 	a := do(w, "budi", "POST", base+"/prepared", body, 201)
 	a.into(&p)
 	at := a.Header().Get("Location")
-	if p.State != casework.PreparedWaiting || a.Header().Get("ETag") != `"1"` {
+	if p.State != referral.PreparedWaiting || a.Header().Get("ETag") != `"1"` {
 		t.Errorf("prepared %s", a.Body)
 	}
 	do(w, "head", "GET", base+"/prepared", "", 200)
@@ -149,7 +152,7 @@ func everyPreparedCall(w *world, do doer) {
 	do(w, "budi", "PUT", at, body, 200, ifMatch(`"2"`))
 	do(w, "head", "POST", at+"/sign", "", 202, ifMatch(`"3"`))
 	do(w, "budi", "POST", at+"/drop", "", 200, ifMatch(`"4"`))
-	var h casework.Handoff
+	var h referral.Handoff
 	do(w, "head", "POST", base+"/cases/"+one+"/transfers", offerBody, 202).into(&h)
 	do(w, "head", "POST", base+"/handoffs/assign", `{"ids":["`+string(h.ID)+`"]}`, 204)
 	do(w, "head", "POST", base+"/handoffs/"+string(h.ID)+"/onward", `{"reason":"dikembalikan","text":"perlu rumah sakit"}`, 202)

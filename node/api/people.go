@@ -1,12 +1,15 @@
 package api
 
-import "serasi/node/casework"
+import (
+	"serasi/node/access"
+	"serasi/node/casework"
+)
 
 func (a *API) peopleRoutes() {
 	r, people := a.chapter("people"), a.cfg.People
 	r.get("/colleagues", "listColleagues").does("Who works here", passActor(people.Colleagues))
 	r.get("/duty", "getDuty").does("Who is on duty",
-		noInput(func(c call) (casework.Duty, error) {
+		noInput(func(c call) (access.Duty, error) {
 			d, err := people.Duty(c, c.by)
 			d.Users = orEmpty(d.Users)
 			return d, err
@@ -35,7 +38,7 @@ func (a *API) peopleRoutes() {
 	r.get("/emergencies", "listEmergencies").does("Cases opened in an emergency, those to be judged first",
 		passActor(people.Emergencies))
 	r.post("/cases/{id}/break-glass/{glass}/review", "reviewEmergency").does("Judge whether it was one; not your own",
-		withBody(func(c call, b casework.GlassReview) (casework.Glass, error) {
+		withBody(func(c call, b access.GlassReview) (access.Glass, error) {
 			return people.JudgeEmergency(c, c.by, c.caseID(), c.param("glass"), b)
 		}))
 }

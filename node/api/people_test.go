@@ -16,6 +16,7 @@ import (
 	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
 )
 
 // newPrivacy builds the real rooms for people and privacy on the store of the test.
@@ -34,15 +35,15 @@ func (w *world) newPrivacy() (*access.Privacy, *access.Sessions, *access.Privacy
 	return p, w.accounts.Accounts.Sessions(), p
 }
 
-func (d accountsPort) StartSecondFactor(ctx context.Context, who casework.SignIn) (casework.SecondFactor, error) {
+func (d accountsPort) StartSecondFactor(ctx context.Context, who access.SignIn) (access.SecondFactor, error) {
 	by, err := d.Accounts.SignIn(ctx, access.Credentials{Login: who.Login, Password: who.Password, Code: who.Code})
 	if err != nil {
-		return casework.SecondFactor{}, err
+		return access.SecondFactor{}, err
 	}
 	return d.Accounts.StartSecondFactor(ctx, by)
 }
 
-func (d accountsPort) ConfirmSecondFactor(ctx context.Context, who casework.SignIn, first string, want api.NewToken) (recovery []string, in api.SignedIn, err error) {
+func (d accountsPort) ConfirmSecondFactor(ctx context.Context, who access.SignIn, first string, want api.NewToken) (recovery []string, in api.SignedIn, err error) {
 	by, err := d.SignIn(ctx, access.Credentials{Login: who.Login, Password: who.Password, Code: who.Code, Via: "api"})
 	if err != nil {
 		return nil, in, err
@@ -54,14 +55,14 @@ func (d accountsPort) ConfirmSecondFactor(ctx context.Context, who casework.Sign
 	return recovery, in, err
 }
 
-func (d accountsPort) FirstLink(ctx context.Context, token string) (casework.AccountLink, error) {
+func (d accountsPort) FirstLink(ctx context.Context, token string) (access.AccountLink, error) {
 	if token != "folder" {
-		return casework.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")
+		return access.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")
 	}
 	return d.Accounts.FirstLink(ctx)
 }
 
-func (d accountsPort) ClaimLink(ctx context.Context, in casework.LinkClaim, want api.NewToken) (out casework.Admitted, signed api.SignedIn, err error) {
+func (d accountsPort) ClaimLink(ctx context.Context, in access.LinkClaim, want api.NewToken) (out access.Admitted, signed api.SignedIn, err error) {
 	by, out, err := d.Accounts.ClaimLink(ctx, in)
 	if err != nil {
 		return out, signed, err
@@ -76,10 +77,10 @@ func (w *world) row(id casework.CaseID, state casework.State, lead string) strin
 	c := casework.Case{ID: id, Number: "SRK-2026-00001", Person: "p", State: state, Lead: w.users[lead].ID, Unit: "anak"}
 	who := casework.Person{ID: "p", Cases: []casework.CaseID{id}, Claims: []casework.Claim{{Kind: casework.ClaimName, Value: "Sri Rahayu"}}}
 	err := w.store.Update(w.t.Context(), func(tx casework.Tx) error {
-		if err := tx.Put(casework.Persons, string(id), "p", who); err != nil {
+		if err := tx.Put(table.Persons, string(id), "p", who); err != nil {
 			return err
 		}
-		return tx.Put(casework.Cases, string(id), string(id), c)
+		return tx.Put(table.Cases, string(id), string(id), c)
 	})
 	if err != nil {
 		w.t.Fatal(err)
@@ -88,7 +89,7 @@ func (w *world) row(id casework.CaseID, state casework.State, lead string) strin
 }
 
 // staff makes an account with a token.
-func (w *world) staff(login string, role casework.Role, scopes ...casework.Scope) {
+func (w *world) staff(login string, role casework.Role, scopes ...access.Scope) {
 	w.t.Helper()
 	by, err := w.accounts.Authenticate(w.t.Context(), w.tokens["sari"])
 	if err != nil {
@@ -141,7 +142,7 @@ func everyPrivacyCall(w *world, do doer) {
 	glass := id(do(w, "budi", "POST", at+"/break-glass", `{"reason":"keadaan darurat","why":"anak demam tinggi, perlu riwayat obat"}`, 201))
 	do(w, "dpo", "GET", base+"/emergencies", "", 200)
 	do(w, "dpo", "POST", at+"/break-glass/"+glass+"/review", `{"verdict":"dapat dibenarkan","words":"sesuai keadaan malam itu"}`, 200)
-	var notices struct{ Items []casework.Notice }
+	var notices struct{ Items []access.Notice }
 	do(w, "dpo", "GET", base+"/notices", "", 200).into(&notices)
 	if len(notices.Items) != 1 {
 		t.Fatalf("notices %+v", notices)
@@ -151,7 +152,7 @@ func everyPrivacyCall(w *world, do doer) {
 	do(w, "budi", "GET", base+"/users/"+budi+"/logins", "", 200)
 	do(w, "sari", "DELETE", base+"/users/"+budi+"/logins", "", 204)
 	do(w, "sari", "DELETE", base+"/users/"+budi+"/logins/"+strings.Repeat("a", 32), "", 204)
-	var factor casework.SecondFactor
+	var factor access.SecondFactor
 	do(w, "", "POST", base+"/second-factor", `{"login":"desk","password":"`+password+`"}`, 201).into(&factor)
 	code, err := totp.GenerateCode(factor.Secret, w.clock.now())
 	if err != nil {
@@ -184,7 +185,7 @@ func everyPrivacyCall(w *world, do doer) {
 	incident := base + "/incidents/" + id(a)
 	do(w, "dpo", "PATCH", incident, `{"measures":"sesi diakhiri"}`, 200, ifMatch(a.Header().Get("ETag")))
 	do(w, "dpo", "GET", base+"/incidents", "", 200)
-	var who struct{ Items []casework.Affected }
+	var who struct{ Items []access.Affected }
 	do(w, "dpo", "GET", incident+"/affected", "", 200).into(&who)
 	if len(who.Items) != 1 || who.Items[0].Name != "S.R." && who.Items[0].Name != "S. R." {
 		t.Errorf("affected %+v", who)
@@ -196,9 +197,9 @@ func everyPrivacyCall(w *world, do doer) {
 	do(w, "dpo", "DELETE", e, "", 204)
 	e = base + "/erasures/" + id(do(w, "head", "POST", closed+"/erasure", ask, 201))
 	w.do("head", "POST", e+"/confirm", "").want(403)
-	var done casework.Erasure
+	var done access.Erasure
 	do(w, "dpo", "POST", e+"/confirm", "", 200).into(&done)
-	if done.Done.IsZero() || done.Gone.Sub(done.Done) != casework.BackupsKept || w.store.Count(casework.Persons) != 1 {
+	if done.Done.IsZero() || done.Gone.Sub(done.Done) != access.BackupsKept || w.store.Count(table.Persons) != 1 {
 		t.Errorf("erased: %+v", done)
 	}
 	do(w, "dpo", "GET", base+"/erasures", "", 200)
@@ -234,7 +235,7 @@ func TestBadWordsOfPrivacy(t *testing.T) {
 		})
 	}
 	w.do("", "POST", base+"/second-factor", `{"login":"desk","password":"salah sekali ini"}`).want(401)
-	if w.store.Count(casework.Requests)+w.store.Count(casework.GlassRows)+w.store.Count(casework.Grants)+w.store.Count(casework.Incidents) != 0 {
+	if w.store.Count(table.Requests)+w.store.Count(table.BreakGlass)+w.store.Count(table.Grants)+w.store.Count(table.Incidents) != 0 {
 		t.Error("bad words left something behind")
 	}
 }

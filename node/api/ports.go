@@ -4,7 +4,9 @@ import (
 	"context"
 	"io"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/health"
 	"serasi/node/membership"
 )
 
@@ -53,7 +55,7 @@ type Tokens interface {
 	// Issue makes a token for whoever proves to be somebody. The bearer is
 	// given out this once. The error is Unknown, TooMany, or Invalid with the
 	// fields of the token.
-	Issue(ctx context.Context, who casework.SignIn, in NewToken) (bearer string, t Token, err error)
+	Issue(ctx context.Context, who access.SignIn, in NewToken) (bearer string, t Token, err error)
 	// Tokens returns the tokens of an account: one's own, or any for admin IT.
 	Tokens(by casework.Actor, of casework.UserID) ([]Token, error)
 	// RevokeToken ends a token for good; twice is once.
@@ -108,7 +110,7 @@ type Node interface {
 	// Health is for a load balancer: quick, and without a secret in it.
 	Health(ctx context.Context) Health
 	// Checkup is the whole of what the node knows of its health.
-	Checkup(ctx context.Context) casework.Checkup
+	Checkup(ctx context.Context) health.Checkup
 	// Tail returns the last lines of the log, oldest first. They name nobody.
 	Tail(ctx context.Context) []string
 	// VerifyTrail recomputes the chain of the audit trail, and records that it
@@ -116,11 +118,11 @@ type Node interface {
 	VerifyTrail(ctx context.Context, by casework.Actor) (lines uint64, head string, err error)
 	// Footprint is what the node used since it started. It asks for permission
 	// itself.
-	Footprint(ctx context.Context, by casework.Actor) (casework.Footprint, error)
+	Footprint(ctx context.Context, by casework.Actor) (health.Footprint, error)
 	// Backups is what is kept on the node itself; BackUp adds one. Both ask for
 	// permission themselves; the error of BackUp is Conflict before a recovery
 	// key is known.
-	Backups(ctx context.Context, by casework.Actor) (casework.Backups, error)
+	Backups(ctx context.Context, by casework.Actor) (health.Backups, error)
 	BackUp(ctx context.Context, by casework.Actor) error
 	// Backup writes an age file for a recipient, or for the node's own if it is
 	// empty. An error before the first byte is one of the kinds. It writes the

@@ -4,13 +4,14 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 func (a *API) preparedRoutes() {
 	r, handoffs := a.chapter("handoffs"), a.cfg.Handoffs
 	preparedETag := etag(func(p preparedView) uint64 { return p.Version })
 	preparedURL := location(func(p preparedView) string { return "/prepared/" + p.ID })
-	view := func(p casework.Prepared, err error) (preparedView, error) { return viewPrepared(p), err }
+	view := func(p referral.Prepared, err error) (preparedView, error) { return viewPrepared(p), err }
 	r.post("/prepared", "prepare", created, preparedETag, preparedURL).does(
 		"Prepare an offer, a letter to a partner or an answer for the head to decide; nothing is sent",
 		withBody(func(c call, b preparedBody) (preparedView, error) {
@@ -52,17 +53,17 @@ type preparedBody struct {
 		Follows string   `json:"follows,omitempty" doc:"Handoff this one goes on from"`
 		Terms
 	} `json:"offer,omitempty"`
-	Outside *casework.NewOutside `json:"outside,omitempty" doc:"Of a letter to a partner that runs no node"`
+	Outside *referral.NewOutside `json:"outside,omitempty" doc:"Of a letter to a partner that runs no node"`
 	Case    casework.CaseID      `json:"case,omitempty" doc:"Of a letter to a partner: the case it is about"`
 	Handoff casework.HandoffID   `json:"handoff,omitempty" doc:"Of an answer: which handoff"`
 	Act     string               `json:"act,omitempty" doc:"Of an answer: accept, decline, ..."`
-	Said    *casework.Said       `json:"said,omitempty"`
+	Said    *referral.Said       `json:"said,omitempty"`
 	Note    string               `json:"note,omitempty" doc:"For the head"`
 	Ask     bool                 `json:"ask,omitempty" doc:"It is ready: ask the head"`
 }
 
-func (b preparedBody) prepared() casework.NewPrepared {
-	p := casework.NewPrepared{Outside: b.Outside, Case: b.Case, Handoff: b.Handoff, Act: b.Act}
+func (b preparedBody) prepared() referral.NewPrepared {
+	p := referral.NewPrepared{Outside: b.Outside, Case: b.Case, Handoff: b.Handoff, Act: b.Act}
 	p.Said, p.Note, p.Ask = orZero(b.Said), b.Note, b.Ask
 	if b.Offer != nil {
 		p.Offer = new(offerOf(*b.Offer))
@@ -75,18 +76,18 @@ type preparedView struct {
 	ID      string               `json:"id"`
 	Version uint64               `json:"version"`
 	State   string               `json:"state" doc:"draft, waiting, returned, sent or dropped"`
-	What    casework.NewPrepared `json:"what" doc:"answerIn and arriveIn in nanoseconds"`
+	What    referral.NewPrepared `json:"what" doc:"answerIn and arriveIn in nanoseconds"`
 	Case    casework.CaseID      `json:"case,omitempty"`
 	To      casework.BalaiCode   `json:"to,omitempty" doc:"The other balai, or the partner"`
 	Partner string               `json:"partner,omitempty" doc:"Name of the partner"`
 	By      casework.UserID      `json:"by"`
 	Created time.Time            `json:"created"`
 	Changed time.Time            `json:"changed"`
-	Talk    []casework.Aside     `json:"talk,omitempty"`
+	Talk    []referral.Aside     `json:"talk,omitempty"`
 	Sent    []casework.HandoffID `json:"sent,omitempty" doc:"Handoffs, or the letter to the partner"`
 }
 
-func viewPrepared(p casework.Prepared) preparedView {
+func viewPrepared(p referral.Prepared) preparedView {
 	return preparedView{
 		ID:      p.ID,
 		Version: p.Version,

@@ -4,13 +4,14 @@ import (
 	"context"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
-func (d *fakeHandoffs) Prepare(_ context.Context, by casework.Actor, in casework.NewPrepared) (casework.Prepared, error) {
-	return d.keep(casework.Prepared{ID: d.disk.newID(), By: by.User}, 0, in, casework.PreparedDraft)
+func (d *fakeHandoffs) Prepare(_ context.Context, by casework.Actor, in referral.NewPrepared) (referral.Prepared, error) {
+	return d.keep(referral.Prepared{ID: d.disk.newID(), By: by.User}, 0, in, referral.PreparedDraft)
 }
 
-func (d *fakeHandoffs) keep(p casework.Prepared, version uint64, in casework.NewPrepared, state string) (casework.Prepared, error) {
+func (d *fakeHandoffs) keep(p referral.Prepared, version uint64, in referral.NewPrepared, state string) (referral.Prepared, error) {
 	if err := casework.Faulty(in.Check("SRK")...); err != nil {
 		return p, err
 	}
@@ -21,17 +22,17 @@ func (d *fakeHandoffs) keep(p casework.Prepared, version uint64, in casework.New
 	}
 	d.acts++
 	p.What, p.State, p.Version = in, state, p.Version+1
-	if in.Ask && state == casework.PreparedDraft {
-		p.State = casework.PreparedWaiting
+	if in.Ask && state == referral.PreparedDraft {
+		p.State = referral.PreparedWaiting
 	}
 	if d.prepared == nil {
-		d.prepared = map[string]casework.Prepared{}
+		d.prepared = map[string]referral.Prepared{}
 	}
 	d.prepared[p.ID] = p
 	return p, nil
 }
 
-func (d *fakeHandoffs) Prepared(_ context.Context, _ casework.Actor, id string) (casework.Prepared, error) {
+func (d *fakeHandoffs) Prepared(_ context.Context, _ casework.Actor, id string) (referral.Prepared, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	p, ok := d.prepared[id]
@@ -41,7 +42,7 @@ func (d *fakeHandoffs) Prepared(_ context.Context, _ casework.Actor, id string) 
 	return p, nil
 }
 
-func (d *fakeHandoffs) turn(by casework.Actor, id string, version uint64, state string) (casework.Prepared, error) {
+func (d *fakeHandoffs) turn(by casework.Actor, id string, version uint64, state string) (referral.Prepared, error) {
 	p, err := d.Prepared(context.Background(), by, id)
 	if err != nil {
 		return p, err
@@ -49,15 +50,15 @@ func (d *fakeHandoffs) turn(by casework.Actor, id string, version uint64, state 
 	return d.keep(p, version, p.What, state)
 }
 
-func (d *fakeHandoffs) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in casework.NewPrepared) (casework.Prepared, error) {
+func (d *fakeHandoffs) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in referral.NewPrepared) (referral.Prepared, error) {
 	p, err := d.Prepared(ctx, by, id)
 	if err != nil {
 		return p, err
 	}
-	return d.keep(p, version, in, casework.PreparedDraft)
+	return d.keep(p, version, in, referral.PreparedDraft)
 }
 
-func (d *fakeHandoffs) Preparations(context.Context, casework.Actor) (list []casework.Prepared, err error) {
+func (d *fakeHandoffs) Preparations(context.Context, casework.Actor) (list []referral.Prepared, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, p := range d.prepared {
@@ -66,24 +67,24 @@ func (d *fakeHandoffs) Preparations(context.Context, casework.Actor) (list []cas
 	return list, nil
 }
 
-func (d *fakeHandoffs) SignPrepared(_ context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
-	return d.turn(by, id, version, casework.PreparedSent)
+func (d *fakeHandoffs) SignPrepared(_ context.Context, by casework.Actor, id string, version uint64) (referral.Prepared, error) {
+	return d.turn(by, id, version, referral.PreparedSent)
 }
 
-func (d *fakeHandoffs) ReturnPrepared(_ context.Context, by casework.Actor, id string, version uint64, text string) (casework.Prepared, error) {
-	if err := casework.Faulty(casework.Aside{Text: text}.Check()...); err != nil {
-		return casework.Prepared{}, err
+func (d *fakeHandoffs) ReturnPrepared(_ context.Context, by casework.Actor, id string, version uint64, text string) (referral.Prepared, error) {
+	if err := casework.Faulty(referral.Aside{Text: text}.Check()...); err != nil {
+		return referral.Prepared{}, err
 	}
-	return d.turn(by, id, version, casework.PreparedReturned)
+	return d.turn(by, id, version, referral.PreparedReturned)
 }
 
-func (d *fakeHandoffs) DropPrepared(_ context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
-	return d.turn(by, id, version, casework.PreparedDropped)
+func (d *fakeHandoffs) DropPrepared(_ context.Context, by casework.Actor, id string, version uint64) (referral.Prepared, error) {
+	return d.turn(by, id, version, referral.PreparedDropped)
 }
 
-func (d *fakeHandoffs) SendOn(_ context.Context, _ casework.Actor, id casework.HandoffID, in casework.NewOnward) (casework.Handoff, error) {
+func (d *fakeHandoffs) SendOn(_ context.Context, _ casework.Actor, id casework.HandoffID, in referral.NewOnward) (referral.Handoff, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
-		return casework.Handoff{}, err
+		return referral.Handoff{}, err
 	}
 	h, err := d.find(id)
 	h.Follows = id
@@ -98,6 +99,6 @@ func (d *fakeHandoffs) Assign(_ context.Context, _ casework.Actor, ids []casewor
 	return err
 }
 
-func (d *fakeHandoffs) LayAside(_ context.Context, _ casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (d *fakeHandoffs) LayAside(_ context.Context, _ casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	return d.find(id)
 }

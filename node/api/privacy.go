@@ -1,6 +1,9 @@
 package api
 
-import "serasi/node/casework"
+import (
+	"serasi/node/access"
+	"serasi/node/casework"
+)
 
 func (a *API) privacyRoutes() {
 	r, privacy := a.chapter("privacy"), a.cfg.Privacy
@@ -10,7 +13,7 @@ func (a *API) privacyRoutes() {
 	r.post("/cases/{id}/requests", "askRequest", created).does(
 		"Write down what a person asks of their data; 3x24 hours run from then", passIDBody(privacy.AskRequest))
 	r.post("/cases/{id}/requests/{request}/answer", "answerRequest").does("Say what was done about a request",
-		withBody(func(c call, b casework.SubjectAnswer) (casework.SubjectRequest, error) {
+		withBody(func(c call, b access.SubjectAnswer) (access.SubjectRequest, error) {
 			return privacy.AnswerRequest(c, c.by, c.caseID(), c.param("request"), b)
 		}))
 	r.get("/requests", "listRequests").does("What people asked of their data, the most urgent first",
@@ -18,7 +21,7 @@ func (a *API) privacyRoutes() {
 
 	r.get("/cases/{id}/restriction", "getRestriction").does(
 		"Why the use of a case is restricted; not found if it is not",
-		noInput(func(c call) (casework.Restriction, error) {
+		noInput(func(c call) (access.Restriction, error) {
 			restriction, found, err := privacy.Restriction(c, c.by, c.caseID())
 			if err == nil && !found {
 				err = casework.NotFound.Because("the use of this case is not restricted")
@@ -31,7 +34,7 @@ func (a *API) privacyRoutes() {
 		passIDNoContent(privacy.Lift))
 	r.get("/cases/{id}/hold", "getHold").does(
 		"Who still needs a case, so that it is not erased; not found if nobody does",
-		noInput(func(c call) (casework.Hold, error) {
+		noInput(func(c call) (access.Hold, error) {
 			hold, found, err := privacy.Held(c, c.by, c.caseID())
 			if err == nil && !found {
 				err = casework.NotFound.Because("nobody keeps this case from being erased")
@@ -51,7 +54,7 @@ func (a *API) privacyRoutes() {
 		passIDNoContent(privacy.DropErasure))
 	r.get("/erasures", "listErasures").does("All erasures, newest first", passActor(privacy.Erasures))
 
-	incidentETag := etag(func(b casework.Breach) uint64 { return b.Version })
+	incidentETag := etag(func(b access.Breach) uint64 { return b.Version })
 	r.post("/incidents", "noteIncident", created, incidentETag).does(
 		"Write down that data may have got out; 3x24 hours run from when you came to know",
 		passBody(privacy.NoteIncident))
@@ -77,8 +80,8 @@ func (a *API) privacyRoutes() {
 }
 
 type affectedOut struct {
-	Incident casework.Breach     `json:"incident"`
-	Items    []casework.Affected `json:"items"`
+	Incident access.Breach     `json:"incident"`
+	Items    []access.Affected `json:"items"`
 }
 
 type auditQuery struct {

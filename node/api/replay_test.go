@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // read does a call over a real connection and reads the answer to its end.
@@ -163,13 +164,13 @@ func TestAKeyLastsADay(t *testing.T) {
 	}
 	w.clock.pass(time.Hour)
 	n, err := w.conf.Replays.Sweep(t.Context())
-	if err != nil || n != 1 || w.store.Count(casework.Replays) != 0 {
-		t.Errorf("swept %d, %v; %d are left", n, err, w.store.Count(casework.Replays))
+	if err != nil || n != 1 || w.store.Count(table.Replays) != 0 {
+		t.Errorf("swept %d, %v; %d are left", n, err, w.store.Count(table.Replays))
 	}
 	w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(201)
 	w.clock.pass(25 * time.Hour)
 	w.do("budi", "POST", base+"/cases", intake, withKey(key+"2")).want(201) // sweeps by itself
-	if n := w.store.Count(casework.Replays); n != 1 {
+	if n := w.store.Count(table.Replays); n != 1 {
 		t.Errorf("%d answers are kept, want 1", n)
 	}
 }
@@ -212,7 +213,7 @@ func TestSecretsAreNotKept(t *testing.T) {
 		t.Errorf("again: %+v", p)
 	}
 	w.do("", "POST", base+"/sign-in", `{"login":"budi","password":"`+password+`"}`, withKey(key)).want(201)
-	if w.store.Holds(casework.Replays, "secret") || w.store.Holds(casework.Replays, "srs_") || w.node.count() != 1 {
+	if w.store.Holds(table.Replays, "secret") || w.store.Holds(table.Replays, "srs_") || w.node.count() != 1 {
 		t.Error("a secret is kept, or was made twice")
 	}
 }

@@ -1,23 +1,27 @@
 package api
 
-import "serasi/node/casework"
+import (
+	"serasi/node/casework"
+	"serasi/node/exchange"
+	"serasi/node/report"
+)
 
 func (a *API) reportRoutes() {
 	r, reports := a.chapter("reports"), a.cfg.Reports
-	entriesETag := etag(func(e casework.Entries) uint64 { return e.Version })
+	entriesETag := etag(func(e report.Entries) uint64 { return e.Version })
 	r.get("/reports", "listReports").does(
 		"Thirteen months up to one, newest first: how they add up, and which are signed",
-		withParams(func(c call, q monthsQuery) ([]casework.MonthLine, error) {
-			return reports.Months(c, c.by, casework.Month(q.Last))
+		withParams(func(c call, q monthsQuery) ([]report.MonthLine, error) {
+			return reports.Months(c, c.by, report.Month(q.Last))
 		}))
 	r.get("/reports/{month}", "getReport").does(
 		"The monthly report (form F12): as signed, with corrections since, or live",
-		withParams(func(c call, q Audience) (casework.Report, error) {
+		withParams(func(c call, q Audience) (report.Report, error) {
 			return reports.Get(c, c.by, c.month(), q.outsiders())
 		}))
 	r.get("/reports/{month}/list", "listBehindFigure").does(
 		"The cases behind a figure, 25 a page; figure is its code, or breakdown/group/column",
-		withParams(func(c call, q behindQuery) (casework.Behind, error) {
+		withParams(func(c call, q behindQuery) (report.Behind, error) {
 			return reports.Behind(c, c.by, c.month(), q.Figure, q.Cursor)
 		}))
 	r.post("/reports/{month}/list/file", "exportBehindFigure", readOnly, streams).does(
@@ -33,23 +37,23 @@ func (a *API) reportRoutes() {
 		passID(reports.Entries))
 	r.patch("/reports/{month}/entries", "editReportEntries", ifMatch, entriesETag).does(
 		"Enter figures by hand, as people here write them (12, 83,5); those left out stay, an empty one is taken back",
-		withBody(func(c call, b enterInBody) (casework.Entries, error) {
-			return reports.Enter(c, c.by, c.version, casework.Entries{Month: c.month(), Values: b.Values})
+		withBody(func(c call, b enterInBody) (report.Entries, error) {
+			return reports.Enter(c, c.by, c.version, report.Entries{Month: c.month(), Values: b.Values})
 		}))
 	r.post("/reports/{month}/sign", "signReport").does("Freeze the report; hash is that of the figures that were seen",
-		withBody(func(c call, b signReportInBody) (casework.Report, error) {
+		withBody(func(c call, b signReportInBody) (report.Report, error) {
 			return reports.Sign(c, c.by, c.month(), b.Hash)
 		}))
 	r.get("/reports/{month}/companions/{user}", "getCompanionReport").does(
 		"The monthly report of one pendamping: one's own, or any for who may read reports",
-		noInput(func(c call) (casework.Companion, error) {
+		noInput(func(c call) (report.Companion, error) {
 			return reports.Companion(c, c.by, c.month(), casework.UserID(c.param("user")))
 		}))
 	r.put("/reports/{month}/companion", "tellCompanionReport").does(
 		"What one says about obstacles in one's own monthly report",
-		withBody(func(c call, b tellInBody) (casework.Companion, error) {
+		withBody(func(c call, b tellInBody) (report.Companion, error) {
 			if err := reports.Tell(c, c.by, c.month(), b.Words); err != nil {
-				return casework.Companion{}, err
+				return report.Companion{}, err
 			}
 			return reports.Companion(c, c.by, c.month(), c.by.User)
 		}))
@@ -57,7 +61,7 @@ func (a *API) reportRoutes() {
 		"What a central register is fed with, as CSV or JSON of the layout serasi-register/1: "+
 			"the figures of a month, or with a legal basis its people, each recorded as exported",
 		withBody(func(c call, b feedInBody) (download, error) {
-			order := into[casework.FeedOrder](b)
+			order := into[exchange.FeedOrder](b)
 			order.Month = c.month()
 			return sendFile(a.cfg.Imports.Feed(c, c.by, order))
 		}))

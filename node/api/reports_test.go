@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/exchange"
 	"serasi/node/report"
@@ -16,7 +17,7 @@ func newReports(t testing.TB, store *caseworktest.Store, c *clock) *report.Servi
 	t.Helper()
 	desk, err := report.New(report.Config{
 		Guard: casework.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: c.now}}, Spread: exchange.Spread, Clock: c.now, Balai: "MGL", Zone: time.UTC,
-		Calendar: func(casework.Tx) (casework.Calendar, error) { return casework.DefaultCalendar(), nil },
+		Calendar: func(casework.Tx) (care.Calendar, error) { return care.DefaultCalendar(), nil },
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -28,7 +29,7 @@ func newReports(t testing.TB, store *caseworktest.Store, c *clock) *report.Servi
 func everyReportCall(w *world, do doer) {
 	t := w.t
 	t.Helper()
-	var months struct{ Items []casework.MonthLine }
+	var months struct{ Items []report.MonthLine }
 	do(w, "head", "GET", base+"/reports", "", 200).into(&months)
 	if len(months.Items) != 1 || months.Items[0].Over { // nothing happened before this one
 		t.Fatalf("months %+v", months.Items)
@@ -41,7 +42,7 @@ func everyReportCall(w *world, do doer) {
 	do(w, "head", "PATCH", last+"/entries", `{"values":{"budget":"83,5"}}`, 200, ifMatch(`"0"`))
 	w.do("head", "PATCH", last+"/entries", `{"values":{"budget":"12"}}`, ifMatch(`"0"`)).want(409)
 	w.do("head", "PATCH", last+"/entries", `{"values":{"in":"12"}}`, ifMatch(`"1"`)).want(422).fault("body.values.in")
-	var r casework.Report
+	var r report.Report
 	do(w, "head", "GET", last, "", 200).into(&r)
 	if f := r.Figure("budget"); !f.Known || f.Value != 83.5 || r.Signed != nil {
 		t.Errorf("budget %+v", f)
@@ -52,7 +53,7 @@ func everyReportCall(w *world, do doer) {
 	if r.Signed == nil || r.Signed.Hash != r.Hash {
 		t.Errorf("signed %+v", r.Signed)
 	}
-	var b casework.Behind
+	var b report.Behind
 	do(w, "head", "GET", last+"/list?figure=in", "", 200).into(&b)
 	w.do("head", "GET", last+"/list?figure=budget", "").want(404)
 	if f := do(w, "head", "GET", last+"/file?format=csv", "", 200); !strings.Contains(f.Body.String(), "Beneficiaries") || f.Header().Get("Content-Disposition") == "" {
@@ -75,7 +76,7 @@ func everyReportCall(w *world, do doer) {
 	do(w, "head", "PUT", one, `{"name":"Ibu Invensi","profession":"perawat","until":"2026-01-31"}`, 200, ifMatch(`"1"`))
 	w.do("head", "PUT", one, `{"name":"Ibu Invensi","profession":"perawat"}`, ifMatch(`"1"`)).want(409)
 	w.do("head", "POST", staff, `{"name":"Ibu Invensi","profession":"ratu"}`).want(422).fault("body.profession")
-	var c casework.Complaint
+	var c report.Complaint
 	do(w, "budi", "POST", complaints, `{"at":"`+w.clock.now().Format(time.RFC3339)+`","way":"langsung","topic":"layanan","words":"Menunggu lama."}`, 201).into(&c)
 	do(w, "head", "GET", complaints+"?open=yes", "", 200)
 	do(w, "head", "GET", complaints+"/"+c.ID, "", 200)

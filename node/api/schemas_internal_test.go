@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 func TestARenamedTypeKeepsItsSchemaNameEverywhere(t *testing.T) {
@@ -15,7 +16,7 @@ func TestARenamedTypeKeepsItsSchemaNameEverywhere(t *testing.T) {
 		{issuedToken{}, "Issued"},
 		{&issuedToken{}, "Issued"},
 		{[]issuedToken{}, "ListIssued"},
-		{casework.Page[casework.Record[issuedToken]]{}, "PageRecordIssued"},
+		{casework.Page[care.Record[issuedToken]]{}, "PageRecordIssued"},
 		{[]User{}, "UserList"},
 	} {
 		result := reflect.TypeOf(tt.result)

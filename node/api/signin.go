@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -47,12 +48,12 @@ func (a *API) signInRoutes() {
 
 	r.post("/first-link", "firstLink", created, public, shownOnce).does(
 		"A link for the first account, for whoever may read the data folder of the node",
-		withBody(func(c call, b firstLinkInBody) (casework.AccountLink, error) {
+		withBody(func(c call, b firstLinkInBody) (access.AccountLink, error) {
 			return accounts.FirstLink(c, b.Token)
 		}))
 	r.post("/account-link", "behindLink", public, readOnly, shownOnce).does(
 		"What a link is for, and a secret for the authenticator app. It uses nothing up",
-		withBody(func(c call, b behindLinkInBody) (casework.LinkedAccount, error) {
+		withBody(func(c call, b behindLinkInBody) (access.LinkedAccount, error) {
 			return accounts.BehindLink(c, b.Code, c.from)
 		}))
 	r.post("/account-link/claim", "claimLink", created, public, shownOnce).does(
@@ -64,7 +65,7 @@ func (a *API) signInRoutes() {
 		}))
 	r.post("/second-factor", "startSecondFactor", created, public).does(
 		"Make a secret for an authenticator app. It asks for login and password: a token cannot do this",
-		withBody(func(c call, b startFactorInBody) (casework.SecondFactor, error) {
+		withBody(func(c call, b startFactorInBody) (access.SecondFactor, error) {
 			return accounts.StartSecondFactor(c, b.from(c))
 		}))
 	r.post("/second-factor/confirm", "confirmSecondFactor", public, shownOnce).does(
@@ -79,32 +80,32 @@ func (a *API) signInRoutes() {
 type Links interface {
 	// FirstLink gives whoever shows the token in the data folder a link for the
 	// first account. The error is Forbidden, or Conflict if there is one.
-	FirstLink(ctx context.Context, token string) (casework.AccountLink, error)
+	FirstLink(ctx context.Context, token string) (access.AccountLink, error)
 	// LinkFor gives admin IT a link for somebody else's account.
-	LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (casework.AccountLink, error)
+	LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (access.AccountLink, error)
 	// BehindLink tells what a link is for, without using it up. The error is Forbidden or TooMany.
-	BehindLink(ctx context.Context, code, source string) (casework.LinkedAccount, error)
+	BehindLink(ctx context.Context, code, source string) (access.LinkedAccount, error)
 	// ClaimLink uses the link up, unless the error is Invalid.
-	ClaimLink(ctx context.Context, in casework.LinkClaim, want NewToken) (casework.Admitted, SignedIn, error)
+	ClaimLink(ctx context.Context, in access.LinkClaim, want NewToken) (access.Admitted, SignedIn, error)
 }
 
 // SecondFactor sets up a second factor for whoever gives the login and password of the account.
 type SecondFactor interface {
 	// StartSecondFactor makes a secret. Sign-in asks for no code until its owner
 	// confirms it. The error is Unknown or TooMany.
-	StartSecondFactor(ctx context.Context, who casework.SignIn) (casework.SecondFactor, error)
+	StartSecondFactor(ctx context.Context, who access.SignIn) (access.SecondFactor, error)
 	// ConfirmSecondFactor takes the first code of the app, and returns the
 	// recovery codes, this once. The error is Invalid with the field "first",
 	// Unknown or TooMany.
-	ConfirmSecondFactor(ctx context.Context, who casework.SignIn, first string, want NewToken) (recovery []string, in SignedIn, err error)
+	ConfirmSecondFactor(ctx context.Context, who access.SignIn, first string, want NewToken) (recovery []string, in SignedIn, err error)
 }
 
 // terminalToken is the token for somebody who signs in from a terminal. The permission table narrows its scopes
 // to what their roles allow.
 func terminalToken(stepUp bool) NewToken {
-	scopes := []casework.Scope{casework.ScopeRead, casework.ScopeWrite, casework.ScopeHandoff, casework.ScopeNode}
+	scopes := []access.Scope{access.ScopeRead, access.ScopeWrite, access.ScopeHandoff, access.ScopeNode}
 	if stepUp {
-		scopes = append(scopes, casework.ScopeStepUp)
+		scopes = append(scopes, access.ScopeStepUp)
 	}
 	return NewToken{Label: "sign-in", Scopes: scopes, Days: 1}
 }
@@ -124,12 +125,12 @@ func issued(bearer string, t Token, err error) (issuedToken, error) {
 }
 
 type issuedToken struct {
-	Token   string           `json:"token" doc:"Shown this once; send it as Authorization: Bearer"`
-	ID      string           `json:"id"`
-	User    casework.UserID  `json:"user"`
-	Label   string           `json:"label"`
-	Scopes  []casework.Scope `json:"scopes"`
-	Expires time.Time        `json:"expires"`
+	Token   string          `json:"token" doc:"Shown this once; send it as Authorization: Bearer"`
+	ID      string          `json:"id"`
+	User    casework.UserID `json:"user"`
+	Label   string          `json:"label"`
+	Scopes  []access.Scope  `json:"scopes"`
+	Expires time.Time       `json:"expires"`
 }
 
 // Login is what somebody types to sign in.
@@ -139,8 +140,8 @@ type Login struct {
 	Code     string `json:"code,omitempty" maxLength:"100" doc:"One-time or recovery code, if the account has a second factor"`
 }
 
-func (l Login) from(c call) casework.SignIn {
-	return casework.SignIn{Login: l.Login, Password: l.Password, Code: l.Code, Source: c.from}
+func (l Login) from(c call) access.SignIn {
+	return access.SignIn{Login: l.Login, Password: l.Password, Code: l.Code, Source: c.from}
 }
 
 type startFactorInBody struct{ Login }
@@ -156,7 +157,7 @@ type whoYouAre struct {
 }
 
 type admitted struct {
-	casework.Admitted
+	access.Admitted
 	SignedIn issuedToken `json:"signedIn"`
 }
 
@@ -178,9 +179,9 @@ type signInInBody struct {
 
 type createTokenInBody struct {
 	Login
-	Label  string           `json:"label" doc:"What it is for"`
-	Scopes []casework.Scope `json:"scopes" doc:"Any of read, write, handoff, node, stepup"`
-	Days   int              `json:"days,omitempty" minimum:"1" maximum:"365" doc:"How long it is good; without it: 90"`
+	Label  string         `json:"label" doc:"What it is for"`
+	Scopes []access.Scope `json:"scopes" doc:"Any of read, write, handoff, node, stepup"`
+	Days   int            `json:"days,omitempty" minimum:"1" maximum:"365" doc:"How long it is good; without it: 90"`
 }
 
 type tokensQuery struct {
@@ -196,7 +197,7 @@ type behindLinkInBody struct {
 }
 
 type claimLinkInBody struct {
-	casework.LinkClaim
+	access.LinkClaim
 	StepUp bool `json:"stepUp,omitempty" doc:"The token counts as having proved again who you are"`
 }
 

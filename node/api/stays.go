@@ -1,57 +1,60 @@
 package api
 
-import "serasi/node/casework"
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+)
 
-type stayRecord = casework.Record[casework.Stay]
+type stayRecord = care.Record[care.Stay]
 
 func (a *API) stayRoutes() {
-	r, care := a.chapter("places"), a.cfg.Care
-	stayETag := recordETag[casework.Stay]()
+	r, records := a.chapter("places"), a.cfg.Care
+	stayETag := recordETag[care.Stay]()
 	r.get("/cases/{id}/stays", "getStays", etag(currentStayVersion)).does(
-		"Where a person lived and lives; the ETag is that of the stay under way", a.carePart(casework.PartStay))
-	r.post("/cases/{id}/stays", "admit", created, stayETag).does("Give a person a bed", passIDBody(care.Admit))
+		"Where a person lived and lives; the ETag is that of the stay under way", a.carePart(care.PartStay))
+	r.post("/cases/{id}/stays", "admit", created, stayETag).does("Give a person a bed", passIDBody(records.Admit))
 	r.post("/cases/{id}/stays/move", "moveBed", ifMatch, stayETag).does("Another bed from a day on",
-		passIDVersionBody(care.MoveBed))
+		passIDVersionBody(records.MoveBed))
 	r.post("/cases/{id}/stays/away", "goAway", ifMatch, stayETag).does(
 		"Elsewhere for a while, as in a hospital; the bed is kept",
 		withBody(func(c call, b awayInBody) (stayRecord, error) {
-			return care.GoAway(c, c.by, c.caseID(), c.version, into[casework.Absence](b))
+			return records.GoAway(c, c.by, c.caseID(), c.version, into[care.Absence](b))
 		}))
 	r.post("/cases/{id}/stays/back", "comeBack", ifMatch, stayETag).does("Back again",
 		withBody(func(c call, b backInBody) (stayRecord, error) {
-			return care.ComeBack(c, c.by, c.caseID(), c.version, casework.Day(b.Day))
+			return records.ComeBack(c, c.by, c.caseID(), c.version, casework.Day(b.Day))
 		}))
 	r.post("/cases/{id}/stays/leave", "leave", ifMatch, stayETag).does("The stay ends",
 		withBody(func(c call, b leaveInBody) (stayRecord, error) {
-			return care.Leave(c, c.by, c.caseID(), c.version, casework.Day(b.Day), b.Left)
+			return records.Leave(c, c.by, c.caseID(), c.version, casework.Day(b.Day), b.Left)
 		}))
 
-	houseETag := etag(func(h casework.House) uint64 { return h.Version })
-	putHouse := withBody(func(c call, b housePlan) (casework.House, error) {
-		house := into[casework.House](b)
+	houseETag := etag(func(h care.House) uint64 { return h.Version })
+	putHouse := withBody(func(c call, b housePlan) (care.House, error) {
+		house := into[care.House](b)
 		house.ID = c.row() // a new house has neither id nor version
-		return care.PutHouse(c, c.by, c.version, house)
+		return records.PutHouse(c, c.by, c.version, house)
 	})
 	r.get("/houses", "listHouses").does("Houses, beds, and who has them",
-		noInput(func(c call) (casework.Page[casework.HouseView], error) { return onePage(care.Board(c, c.by)) }))
+		noInput(func(c call) (casework.Page[care.HouseView], error) { return onePage(records.Board(c, c.by)) }))
 	r.post("/houses", "addHouse", created, houseETag).does("Add a house with its beds", putHouse)
 	r.put("/houses/{row}", "editHouse", ifMatch, houseETag).does(
 		"Change a house; beds without an id are new, beds left out are gone", putHouse)
 }
 
-func currentStayVersion(f casework.CareFile) uint64 {
-	stay, _ := casework.CurrentStay(f.Care.Stays, f.Here)
+func currentStayVersion(f care.File) uint64 {
+	stay, _ := care.CurrentStay(f.Care.Stays, f.Here)
 	return stay.Version
 }
 
 // housePlan is what a caller may write of a house.
 type housePlan struct {
-	Site   string         `json:"site,omitempty"`
-	Name   string         `json:"name"`
-	Sex    string         `json:"sex,omitempty" doc:"L or P; without it: both"`
-	AgeMin int            `json:"ageMin,omitempty"`
-	AgeMax int            `json:"ageMax,omitempty"`
-	Beds   []casework.Bed `json:"beds"`
+	Site   string     `json:"site,omitempty"`
+	Name   string     `json:"name"`
+	Sex    string     `json:"sex,omitempty" doc:"L or P; without it: both"`
+	AgeMin int        `json:"ageMin,omitempty"`
+	AgeMax int        `json:"ageMax,omitempty"`
+	Beds   []care.Bed `json:"beds"`
 }
 
 type awayInBody struct {

@@ -1,40 +1,44 @@
 package api
 
-import "serasi/node/casework"
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/waits"
+)
 
 func (a *API) taskRoutes() {
-	r, care := a.chapter("tasks"), a.cfg.Care
-	taskETag := recordETag[casework.Task]()
+	r, records := a.chapter("tasks"), a.cfg.Care
+	taskETag := recordETag[care.Task]()
 	r.get("/tasks", "listTasks").does("What is due in the cases you may read, late first", withParams(a.listTasks))
 	r.get("/cases/{id}/tasks", "getTasks", etag(caseVersion)).does("What is due in a case, and its tasks",
-		a.carePart(casework.PartTasks))
+		a.carePart(care.PartTasks))
 	r.post("/cases/{id}/tasks", "addTask", created, taskETag).does("Write down something to be done",
-		withBody(func(c call, b taskInBody) (casework.Record[casework.Task], error) {
-			return care.AddTask(c, c.by, c.caseID(), into[casework.Task](b))
+		withBody(func(c call, b taskInBody) (care.Record[care.Task], error) {
+			return records.AddTask(c, c.by, c.caseID(), into[care.Task](b))
 		}))
 	r.post("/cases/{id}/tasks/{task}/done", "finishTask", taskETag).does(
 		"Say that something is done, also what came by itself",
-		withBody(func(c call, b taskDoneInBody) (casework.Record[casework.Task], error) {
-			return care.FinishTask(c, c.by, c.caseID(), casework.CareID(c.param("task")), b.Result)
+		withBody(func(c call, b taskDoneInBody) (care.Record[care.Task], error) {
+			return records.FinishTask(c, c.by, c.caseID(), care.ID(c.param("task")), b.Result)
 		}))
 	r.get("/errands", "listErrands").does(
 		"All that waits for you, what is urgent first and then by deadline: "+
 			"handoffs, cases without a worker, signatures, tasks, notices, drafts",
-		withParams(func(c call, q errandsQuery) (casework.Errands, error) {
-			return a.cfg.Waits.Errands(c, c.by, into[casework.ErrandQuery](q))
+		withParams(func(c call, q errandsQuery) (waits.Errands, error) {
+			return a.cfg.Waits.Errands(c, c.by, into[waits.ErrandQuery](q))
 		}))
 
-	calendarETag := etag(func(c casework.Calendar) uint64 { return c.Version })
+	calendarETag := etag(func(c care.Calendar) uint64 { return c.Version })
 	r.get("/calendar", "getCalendar", calendarETag).does("Holidays and deadlines of this balai",
-		passActor(care.Calendar))
+		passActor(records.Calendar))
 	r.put("/calendar", "setCalendar", ifMatch, calendarETag).does("Replace holidays and deadlines",
-		withBody(func(c call, b calendarInBody) (casework.Calendar, error) {
-			return care.SetCalendar(c, c.by, c.version, into[casework.Calendar](b))
+		withBody(func(c call, b calendarInBody) (care.Calendar, error) {
+			return records.SetCalendar(c, c.by, c.version, into[care.Calendar](b))
 		}))
 }
 
-func (a *API) listTasks(c call, q tasksQuery) (page casework.Page[casework.Due], err error) {
-	query := casework.TaskQuery{Whose: q.Whose, Late: q.Late != "", Kind: q.Kind, Cursor: q.Cursor, Limit: q.Limit}
+func (a *API) listTasks(c call, q tasksQuery) (page casework.Page[care.Due], err error) {
+	query := care.TaskQuery{Whose: q.Whose, Late: q.Late != "", Kind: q.Kind, Cursor: q.Cursor, Limit: q.Limit}
 	if query.Within, err = daysOf(q.Within); err != nil {
 		return page, err
 	}
@@ -67,6 +71,6 @@ type errandsQuery struct {
 }
 
 type calendarInBody struct {
-	Holidays  []casework.Holiday `json:"holidays"`
-	Deadlines casework.Deadlines `json:"deadlines"`
+	Holidays  []care.Holiday `json:"holidays"`
+	Deadlines care.Deadlines `json:"deadlines"`
 }

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -36,19 +37,19 @@ func (a *API) userRoutes() {
 	r.post("/seconds/{second}/confirm", "confirmSecond", shownOnce).does(
 		"Be the second person: who asked may then do it once. "+
 			"If that opens an account, the answer has a code for its owner",
-		noInput(func(c call) (casework.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), true) }))
+		noInput(func(c call) (access.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), true) }))
 	r.post("/seconds/{second}/refuse", "refuseSecond").does("Refuse it, or take back what you asked",
-		noInput(func(c call) (casework.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), false) }))
+		noInput(func(c call) (access.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), false) }))
 
 	r.get("/second-factor/policy", "getFactorPolicy").does(
 		"Which roles must have a second factor to use the pages and tokens; admin IT",
-		noInput(func(c call) (casework.FactorPolicy, error) {
+		noInput(func(c call) (access.FactorPolicy, error) {
 			p, err := people.FactorPolicy(c, c.by)
 			p.Roles = orEmpty(p.Roles)
 			return p, err
 		}))
 	r.put("/second-factor/policy", "setFactorPolicy").does("Say which roles must; admin IT, with step-up",
-		withBody(func(c call, b casework.FactorPolicy) (noContent, error) {
+		withBody(func(c call, b access.FactorPolicy) (noContent, error) {
 			return done(people.SetFactorPolicy(c, c.by, b))
 		}))
 	r.get("/grants", "listGrants").does("Who may see which secrecy group, now and in the past",
@@ -61,10 +62,10 @@ func (a *API) userRoutes() {
 // Seconds lets a second person confirm what an admin IT may not do alone.
 type Seconds interface {
 	// Seconds returns the acts that wait or waited for a second person, newest first.
-	Seconds(ctx context.Context, by casework.Actor) ([]casework.Second, error)
+	Seconds(ctx context.Context, by casework.Actor) ([]access.Second, error)
 	// AnswerSecond confirms or refuses it. The error is NotFound, Conflict if it
 	// does not wait any more, or Forbidden, also for whoever asked.
-	AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (casework.Second, error)
+	AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (access.Second, error)
 }
 
 type passwordInBody struct {

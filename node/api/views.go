@@ -1,14 +1,17 @@
 package api
 
-import "serasi/node/casework"
+import (
+	"serasi/node/access"
+	"serasi/node/casework"
+)
 
 // Short names for the types of accounts.
 type (
 	User      = casework.User
-	NewUser   = casework.NewUser
-	UserPatch = casework.UserPatch
-	NewToken  = casework.NewToken
-	Token     = casework.Token
+	NewUser   = access.NewUser
+	UserPatch = access.UserPatch
+	NewToken  = access.NewToken
+	Token     = access.Token
 )
 
 // A LineFilter picks lines of the audit trail; its zero value picks all.

@@ -20,6 +20,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/referral"
 	"serasi/node/once"
 	"serasi/node/waits"
 )
@@ -100,12 +101,12 @@ const password = "kuda laut makan pisang"
 
 var people = map[string]struct {
 	role   casework.Role
-	scopes []casework.Scope
+	scopes []access.Scope
 }{
-	"budi":  {casework.Worker, []casework.Scope{"read", "write", "handoff"}},
-	"head":  {casework.Head, []casework.Scope{"read", "write", "handoff", "stepup"}},
-	"desk":  {casework.FrontDesk, []casework.Scope{"read", "write"}},
-	"audit": {casework.Auditor, []casework.Scope{"read"}},
+	"budi":  {casework.Worker, []access.Scope{"read", "write", "handoff"}},
+	"head":  {casework.Head, []access.Scope{"read", "write", "handoff", "stepup"}},
+	"desk":  {casework.FrontDesk, []access.Scope{"read", "write"}},
+	"audit": {casework.Auditor, []access.Scope{"read"}},
 }
 
 func newWorld(t testing.TB) *world {
@@ -121,7 +122,7 @@ func newWorld(t testing.TB) *world {
 	w.accounts = accountsPort{Accounts: accounts, store: w.store, trail: access.Trail{Clock: w.clock.now}}
 	w.disk = &disk{Store: w.store}
 	w.cases = w.newCases()
-	w.handoffs = &fakeHandoffs{disk: w.disk, cases: w.cases, said: map[string]casework.Said{}}
+	w.handoffs = &fakeHandoffs{disk: w.disk, cases: w.cases, said: map[string]referral.Said{}}
 	w.conf = api.Config{
 		Cases: w.cases, Handoffs: w.handoffs, Access: w.accounts, Ledger: w.node, Members: w.node, Own: fakeOwn{w.node}, Node: w.node, Trail: w.node,
 		Metrics: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "serasi_up 1\n") }),
@@ -184,7 +185,7 @@ func (w *world) hire(by casework.Actor, login string, role casework.Role) {
 		_, err = w.accounts.CreateUser(w.t.Context(), by, in)
 		second := casework.Actor{User: "second", Roles: []casework.Role{casework.Head}, StepUp: true}
 		all, failed := w.accounts.Seconds(w.t.Context(), second)
-		i := slices.IndexFunc(all, func(s casework.Second) bool { return s.Open(w.clock.now()) })
+		i := slices.IndexFunc(all, func(s access.Second) bool { return s.Open(w.clock.now()) })
 		if failed != nil || i < 0 {
 			w.t.Fatalf("%v, %v", err, failed)
 		}
@@ -199,7 +200,7 @@ func (w *world) hire(by casework.Actor, login string, role casework.Role) {
 		if failed != nil {
 			w.t.Fatal(failed)
 		}
-		_, _, err = w.accounts.Accounts.ClaimLink(w.t.Context(), casework.LinkClaim{Code: l.Code, Second: s.Code, Password: password})
+		_, _, err = w.accounts.Accounts.ClaimLink(w.t.Context(), access.LinkClaim{Code: l.Code, Second: s.Code, Password: password})
 	}
 	if err != nil {
 		w.t.Fatal(err)
@@ -207,9 +208,9 @@ func (w *world) hire(by casework.Actor, login string, role casework.Role) {
 	w.users[login] = u
 }
 
-func (w *world) token(login string, scopes ...casework.Scope) string {
+func (w *world) token(login string, scopes ...access.Scope) string {
 	w.t.Helper()
-	bearer, _, err := w.accounts.Issue(w.t.Context(), casework.SignIn{Login: login, Password: password}, api.NewToken{Label: "test", Scopes: scopes})
+	bearer, _, err := w.accounts.Issue(w.t.Context(), access.SignIn{Login: login, Password: password}, api.NewToken{Label: "test", Scopes: scopes})
 	if err != nil {
 		w.t.Fatal(err)
 	}

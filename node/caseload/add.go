@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // entry is how something may be added to a case.
@@ -65,7 +66,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 		if err := mayCorrect(f.tx, &n); err != nil {
 			return err
 		}
-		if err := put(f.tx, casework.Notes, id, string(n.ID), n); err != nil {
+		if err := put(f.tx, table.Notes, id, string(n.ID), n); err != nil {
 			return err
 		}
 		return f.save(true)
@@ -82,7 +83,7 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 	if n.Corrects == "" {
 		return nil
 	}
-	list, err := casework.RowsOf[casework.Note](tx, casework.Notes, n.Case)
+	list, err := casework.RowsOf[casework.Note](tx, table.Notes, n.Case)
 	if err != nil {
 		return err
 	}
@@ -137,7 +138,7 @@ func (cs *Cases) addDocument(ctx context.Context, what deed, id casework.CaseID,
 			return err
 		}
 		d.Addendum, d.Handoff, d.Epoch = how.addendum, how.under, how.epoch
-		if err := put(f.tx, casework.Documents, id, string(d.ID), d); err != nil {
+		if err := put(f.tx, table.Documents, id, string(d.ID), d); err != nil {
 			return err
 		}
 		return f.save(true)
@@ -230,7 +231,7 @@ func (cs *Cases) AddConsent(ctx context.Context, by casework.Actor, id casework.
 			return err
 		}
 		c.Handoff = how.under
-		if err := put(f.tx, casework.Consents, id, string(c.ID), c); err != nil {
+		if err := put(f.tx, table.Consents, id, string(c.ID), c); err != nil {
 			return err
 		}
 		return f.save(true)
@@ -268,7 +269,7 @@ func (cs *Cases) consentAct(by casework.Actor, id casework.CaseID, c casework.Co
 func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id casework.CaseID, consent casework.ConsentID) (casework.Consent, error) {
 	var c casework.Consent
 	err := cs.write(ctx, deed{by, casework.WriteCase, ofConsents}, id, func(f *file) error {
-		found, err := f.tx.Get(casework.Consents, string(id), string(consent), &c)
+		found, err := f.tx.Get(table.Consents, string(id), string(consent), &c)
 		switch {
 		case err != nil:
 			return fmt.Errorf("read a consent of case %s: %w", id, err)
@@ -284,7 +285,7 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id case
 		if f.c.Handoff != "" {
 			c.Handoff = f.c.Handoff
 		}
-		if err := put(f.tx, casework.Consents, id, string(consent), c); err != nil {
+		if err := put(f.tx, table.Consents, id, string(consent), c); err != nil {
 			return err
 		}
 		if err := f.tellOfWithdrawal(c); err != nil {

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 func TestNotesPage(t *testing.T) {
@@ -220,9 +222,9 @@ func TestTimelineHoldsEverything(t *testing.T) {
 	c := furnished(t, d, false)
 	_, err := d.AddNote(ctx, worker, c.ID, casework.Note{Kind: "visit", Text: "x"})
 	ok(t, err)
-	h := casework.Handoff{ID: id[casework.HandoffID]("c"), Kind: casework.Referral, Created: d.now(), Summary: &casework.Summary{Reason: "rahasia"}}
+	h := referral.Handoff{ID: id[casework.HandoffID]("c"), Kind: referral.Referral, Created: d.now(), Summary: &referral.Summary{Reason: "rahasia"}}
 	ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
-		return errors.Join(tx.Put(casework.Handoffs, casework.NodeOwner, string(h.ID), h), d.Link(tx, c.ID, h.ID))
+		return errors.Join(tx.Put(table.Handoffs, casework.NodeOwner, string(h.ID), h), d.Link(tx, c.ID, h.ID))
 	}))
 	_, err = d.MoveStage(ctx, worker, c.ID, c.Version, casework.Agreement, "sudah dinilai Dinsos", "")
 	ok(t, err)

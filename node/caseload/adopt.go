@@ -11,7 +11,7 @@ import (
 // way. blobs holds the contents of the documents that are new here.
 //
 // The error is Invalid if a is not well formed, NotFound if there is no case.
-func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, a casework.Addenda, blobs map[casework.DocumentID]string) error {
+func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, a Addenda, blobs map[casework.DocumentID]string) error {
 	if err := casework.Faulty(a.Check()...); err != nil {
 		return err
 	}
@@ -46,7 +46,7 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 // The error is Invalid if the bundle is not well formed or a document has no
 // content, Conflict if this balai is responsible for the case already. A bundle that
 // is old news of a case that is here only adds its rows.
-func (cs *Cases) Adopt(tx casework.Tx, b casework.Bundle, a casework.Arrival) (casework.Case, error) {
+func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, error) {
 	if err := casework.Faulty(b.Check()...); err != nil {
 		return casework.Case{}, err
 	}
@@ -93,7 +93,7 @@ func (cs *Cases) Adopt(tx casework.Tx, b casework.Bundle, a casework.Arrival) (c
 
 // receiving returns the case here that b is about: the one that left, or a new
 // one.
-func (cs *Cases) receiving(tx casework.Tx, b casework.Bundle, a casework.Arrival) (*file, bool, error) {
+func (cs *Cases) receiving(tx casework.Tx, b Bundle, a Arrival) (*file, bool, error) {
 	id, known, err := cs.Place(tx, b.Case.Handle)
 	if err != nil {
 		return nil, false, err
@@ -119,7 +119,7 @@ func (cs *Cases) receiving(tx casework.Tx, b casework.Bundle, a casework.Arrival
 // arriving is c with what b says of it. What only this balai knows stays: id,
 // number, register, who has it. Secrecy groups add up and never fall away, and those of
 // the categories are among them unless somebody there took the case out, with a reason.
-func arriving(c casework.Case, b casework.Bundle, a casework.Arrival) casework.Case {
+func arriving(c casework.Case, b Bundle, a Arrival) casework.Case {
 	t := b.AssessedCase()
 	c.Handoff, c.From, c.To, c.Epoch = a.Handoff, a.From, "", max(c.Epoch, a.Epoch)
 	c.Stage, c.Mode, c.Cluster, c.PPKS, c.Ragam = t.Stage, t.Mode, t.Cluster, t.PPKS, t.Ragam

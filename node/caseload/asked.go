@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -19,7 +20,7 @@ func (cs *Cases) reads(tx casework.Tx, by casework.Actor) bool {
 }
 
 // unseen returns the cases of matches that by may not find.
-func (cs *Cases) unseen(tx casework.Tx, by casework.Actor, matches []casework.Match) (list []casework.Case, err error) {
+func (cs *Cases) unseen(tx casework.Tx, by casework.Actor, matches []Match) (list []casework.Case, err error) {
 	for _, m := range matches {
 		c, err := casework.CaseOf(tx, m.Case)
 		if errors.Is(err, casework.NotFound) {
@@ -50,7 +51,7 @@ func (cs *Cases) tellAsked(tx casework.Tx, by casework.Actor, unseen []casework.
 		return nil
 	}
 	for _, c := range unseen {
-		n := casework.Notice{Kind: casework.NoticeAsked, Case: c.ID, Number: c.Number, About: string(opened), By: by.Name}
+		n := access.Notice{Kind: access.NoticeAsked, Case: c.ID, Number: c.Number, About: string(opened), By: by.Name}
 		if err := cs.cfg.Tell(tx, c, n, by.User); err != nil {
 			return err
 		}
@@ -70,7 +71,7 @@ func (cs *Cases) sought(by casework.Actor, text string) (unseen []casework.Case,
 	if len(number) >= shortestNumber {
 		matches = nil
 		for _, id := range cs.cfg.Index.Find(casework.Query{Text: text, Limit: 4 * maxDoubles}) {
-			matches = append(matches, casework.Match{Case: id})
+			matches = append(matches, Match{Case: id})
 		}
 	}
 	err = cs.cfg.Store.View(func(tx casework.Tx) error {

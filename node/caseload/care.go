@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // Words of the audit trail for the records of care. They are stored: add, never
@@ -34,29 +36,29 @@ const (
 // one use case is one transaction with its line in the trail.
 type Care struct {
 	cs *Cases
-	casework.Sheets
+	care.Sheets
 }
 
 // Care returns the use cases of care on the cases of cs.
 func (cs *Cases) Care() *Care {
 	k := &Care{cs: cs}
-	k.Conferences = &sheet[casework.Conference]{cs: cs, table: casework.Conferences, what: ofConference, act: casework.WriteCase, open: cs.staying,
-		look: func(f *file, x *casework.Conference) ([]casework.Fault, error) { return f.past("day", x.Day), nil }}
-	k.Services = &sheet[casework.Service]{cs: cs, table: casework.Services, what: ofService, act: casework.AddToCase, open: cs.staying, look: lookService}
-	k.Provisions = &sheet[casework.Provision]{cs: cs, table: casework.Provisions, what: ofProvision, act: casework.AddToCase, open: cs.staying, look: lookProvision,
-		stays: func(was casework.Provision, x *casework.Provision) {
+	k.Conferences = &sheet[care.Conference]{cs: cs, table: table.Conferences, what: ofConference, act: casework.WriteCase, open: cs.staying,
+		look: func(f *file, x *care.Conference) ([]casework.Fault, error) { return f.past("day", x.Day), nil }}
+	k.Services = &sheet[care.Service]{cs: cs, table: table.Services, what: ofService, act: casework.AddToCase, open: cs.staying, look: lookService}
+	k.Provisions = &sheet[care.Provision]{cs: cs, table: table.Provisions, what: ofProvision, act: casework.AddToCase, open: cs.staying, look: lookProvision,
+		stays: func(was care.Provision, x *care.Provision) {
 			if x.Asked == "" { // the waiting list goes by it
 				x.Asked = was.Asked
 			}
 		}}
-	k.Incidents = &sheet[casework.Incident]{cs: cs, table: casework.CareIncidents, what: ofIncident, act: casework.AddToCase, open: cs.staying,
-		look: func(f *file, x *casework.Incident) ([]casework.Fault, error) { return f.past("day", x.Day), nil }}
-	k.Civil = &sheet[casework.CivilPaper]{cs: cs, table: casework.CivilPapers, what: ofCivil, act: casework.AddToCase, open: cs.staying,
-		look: func(f *file, x *casework.CivilPaper) ([]casework.Fault, error) { return f.past("since", x.Since), nil }}
-	k.Programmes = &sheet[casework.Programme]{cs: cs, table: casework.Programmes, what: ofProgramme, act: casework.AddToCase, open: cs.staying,
-		look: func(f *file, x *casework.Programme) ([]casework.Fault, error) { return f.past("seen", x.Seen), nil }}
-	k.Visits = &sheet[casework.Visit]{cs: cs, table: casework.Visits, what: ofVisit, act: casework.AddToCase, open: cs.afterwards,
-		look: func(f *file, x *casework.Visit) ([]casework.Fault, error) { return f.past("day", x.Day), nil }}
+	k.Incidents = &sheet[care.Incident]{cs: cs, table: table.CareIncidents, what: ofIncident, act: casework.AddToCase, open: cs.staying,
+		look: func(f *file, x *care.Incident) ([]casework.Fault, error) { return f.past("day", x.Day), nil }}
+	k.Civil = &sheet[care.CivilPaper]{cs: cs, table: table.CivilPapers, what: ofCivil, act: casework.AddToCase, open: cs.staying,
+		look: func(f *file, x *care.CivilPaper) ([]casework.Fault, error) { return f.past("since", x.Since), nil }}
+	k.Programmes = &sheet[care.Programme]{cs: cs, table: table.Programmes, what: ofProgramme, act: casework.AddToCase, open: cs.staying,
+		look: func(f *file, x *care.Programme) ([]casework.Fault, error) { return f.past("seen", x.Seen), nil }}
+	k.Visits = &sheet[care.Visit]{cs: cs, table: table.Visits, what: ofVisit, act: casework.AddToCase, open: cs.afterwards,
+		look: func(f *file, x *care.Visit) ([]casework.Fault, error) { return f.past("day", x.Day), nil }}
 	return k
 }
 
@@ -89,10 +91,10 @@ func (f *file) past(field string, d casework.Day) []casework.Fault {
 	return nil
 }
 
-// sheet keeps one kind of record: see casework.Sheet.
-type sheet[T casework.Checked] struct {
+// sheet keeps one kind of record: see care.Sheet.
+type sheet[T care.Checked] struct {
 	cs    *Cases
-	table casework.Table
+	table table.Name
 	what  string
 	act   casework.Action
 	open  func(casework.Case) error
@@ -101,8 +103,8 @@ type sheet[T casework.Checked] struct {
 }
 
 // Add writes a new record.
-func (s *sheet[T]) Add(ctx context.Context, by casework.Actor, id casework.CaseID, data T) (casework.Record[T], error) {
-	var r casework.Record[T]
+func (s *sheet[T]) Add(ctx context.Context, by casework.Actor, id casework.CaseID, data T) (care.Record[T], error) {
+	var r care.Record[T]
 	err := s.cs.write(ctx, deed{by, s.act, s.what}, id, func(f *file) error {
 		if err := s.open(f.c); err != nil {
 			return err
@@ -114,7 +116,7 @@ func (s *sheet[T]) Add(ctx context.Context, by casework.Actor, id casework.CaseI
 		return keep(f, s.table, r)
 	})
 	if err != nil {
-		return casework.Record[T]{}, err
+		return care.Record[T]{}, err
 	}
 	return r, nil
 }
@@ -128,8 +130,8 @@ func (s *sheet[T]) check(f *file, data *T) error {
 }
 
 // Edit changes a record of this balai.
-func (s *sheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, row casework.CareID, version uint64, data T) (casework.Record[T], error) {
-	var r casework.Record[T]
+func (s *sheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, row care.ID, version uint64, data T) (care.Record[T], error) {
+	var r care.Record[T]
 	err := s.cs.write(ctx, deed{by, s.act, s.what}, id, func(f *file) error {
 		if err := s.open(f.c); err != nil {
 			return err
@@ -153,14 +155,14 @@ func (s *sheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.Case
 		return change(f, s.table, &r, version, data)
 	})
 	if err != nil {
-		return casework.Record[T]{}, err
+		return care.Record[T]{}, err
 	}
 	return r, nil
 }
 
 // List returns the records of a case, newest first.
-func (s *sheet[T]) List(ctx context.Context, by casework.Actor, id casework.CaseID) ([]casework.Record[T], error) {
-	var list []casework.Record[T]
+func (s *sheet[T]) List(ctx context.Context, by casework.Actor, id casework.CaseID) ([]care.Record[T], error) {
+	var list []care.Record[T]
 	err := s.cs.read(ctx, deed{by, casework.ReadCase, string(s.table)}, id, func(tx casework.Tx, _ casework.Case) (err error) {
 		list, err = records[T](tx, s.table, id)
 		return err
@@ -173,9 +175,9 @@ func (s *sheet[T]) List(ctx context.Context, by casework.Actor, id casework.Case
 }
 
 // newRecord makes a record of data, written now by who runs f.
-func newRecord[T any](f *file, data T) casework.Record[T] {
-	return casework.Record[T]{
-		ID: casework.CareID(f.cfg.NewID()), Case: f.c.ID, By: f.by, Balai: f.cfg.Balai, Written: f.now, Handoff: f.under(), Version: 1,
+func newRecord[T any](f *file, data T) care.Record[T] {
+	return care.Record[T]{
+		ID: care.ID(f.cfg.NewID()), Case: f.c.ID, By: f.by, Balai: f.cfg.Balai, Written: f.now, Handoff: f.under(), Version: 1,
 		Data: data,
 	}
 }
@@ -190,7 +192,7 @@ func (f *file) under() casework.HandoffID {
 }
 
 // keep writes a record and what the case owes to it.
-func keep[T any](f *file, t casework.Table, r casework.Record[T]) error {
+func keep[T any](f *file, t table.Name, r care.Record[T]) error {
 	if err := put(f.tx, t, f.c.ID, string(r.ID), r); err != nil {
 		return err
 	}
@@ -198,7 +200,7 @@ func keep[T any](f *file, t casework.Table, r casework.Record[T]) error {
 }
 
 // change writes data over r, which the caller saw at version.
-func change[T any](f *file, t casework.Table, r *casework.Record[T], version uint64, data T) error {
+func change[T any](f *file, t table.Name, r *care.Record[T], version uint64, data T) error {
 	if r.Balai != f.cfg.Balai {
 		return casework.Conflict.Because("this was written at %s; only that balai changes it", r.Balai)
 	}
@@ -213,9 +215,9 @@ func change[T any](f *file, t casework.Table, r *casework.Record[T], version uin
 }
 
 // records reads the records of a case in one table, oldest first.
-func records[T any](tx casework.Tx, t casework.Table, id casework.CaseID) ([]casework.Record[T], error) {
-	list, err := casework.RowsOf[casework.Record[T]](tx, t, id)
-	slices.SortStableFunc(list, func(a, b casework.Record[T]) int {
+func records[T any](tx casework.Tx, t table.Name, id casework.CaseID) ([]care.Record[T], error) {
+	list, err := casework.RowsOf[care.Record[T]](tx, t, id)
+	slices.SortStableFunc(list, func(a, b care.Record[T]) int {
 		if c := a.Written.Compare(b.Written); c != 0 {
 			return c
 		}
@@ -226,20 +228,20 @@ func records[T any](tx casework.Tx, t casework.Table, id casework.CaseID) ([]cas
 
 // lookService checks what a service event rests on: a line of the approved
 // plan, or an emergency.
-func lookService(f *file, x *casework.Service) ([]casework.Fault, error) {
+func lookService(f *file, x *care.Service) ([]casework.Fault, error) {
 	list := f.past("day", x.Day)
 	if x.Goal != "" {
 		more, err := f.inPlan("goal", x.Goal)
 		return append(list, more...), err
 	}
-	all, err := records[casework.Plan](f.tx, casework.Plans, f.c.ID)
-	if err == nil && casework.PlanOf(all).Current == nil && x.Component != casework.Emergency {
+	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
+	if err == nil && care.PlanOf(all).Current == nil && x.Component != care.Emergency {
 		list = append(list, casework.Fault{Field: "component", Words: "must be K1 until a plan is approved: only emergency services come before"})
 	}
 	return list, err
 }
 
-func lookProvision(f *file, x *casework.Provision) ([]casework.Fault, error) {
+func lookProvision(f *file, x *care.Provision) ([]casework.Fault, error) {
 	list := f.past("since", x.Since)
 	if x.Asked == "" || x.Asked > x.Since {
 		x.Asked = x.Since
@@ -252,8 +254,8 @@ func lookProvision(f *file, x *casework.Provision) ([]casework.Fault, error) {
 }
 
 // inPlan says if no version of the plan has this goal.
-func (f *file) inPlan(field string, goal casework.CareID) ([]casework.Fault, error) {
-	all, err := records[casework.Plan](f.tx, casework.Plans, f.c.ID)
+func (f *file) inPlan(field string, goal care.ID) ([]casework.Fault, error) {
+	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	for _, r := range all {
 		if _, ok := r.Data.Goal(goal); ok && !r.Data.Approved.IsZero() {
 			return nil, err

@@ -7,23 +7,24 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
 )
 
 var supervisor = casework.Actor{User: "22222222222222222222222222222222", Roles: []casework.Role{casework.Supervisor}, Unit: "anak", Via: "api"}
 
-func aGoal() casework.Goal {
-	return casework.Goal{Problem: "belum bisa berjalan", Aim: "berjalan 10 meter", Component: "K4a", Activity: "fisioterapi", Base: "residensial", From: "2026-03-02", Until: "2026-06-02"}
+func aGoal() care.Goal {
+	return care.Goal{Problem: "belum bisa berjalan", Aim: "berjalan 10 meter", Component: "K4a", Activity: "fisioterapi", Base: "residensial", From: "2026-03-02", Until: "2026-06-02"}
 }
 
 // planned is a case with an approved plan of one goal.
-func planned(t failer, d *desk) (casework.Case, casework.Record[casework.Plan]) {
+func planned(t failer, d *desk) (casework.Case, care.Record[care.Plan]) {
 	t.Helper()
 	c := opened(t, d)
 	k := d.Care()
 	p, err := k.PutGoal(ctx, worker, c.ID, 0, aGoal())
 	ok(t, err)
-	p, err = k.EditPlan(ctx, worker, c.ID, p.Version, casework.PlanHead{WithPerson: true})
+	p, err = k.EditPlan(ctx, worker, c.ID, p.Version, care.PlanHead{WithPerson: true})
 	ok(t, err)
 	p, err = k.ApprovePlan(ctx, supervisor, c.ID, p.Version)
 	ok(t, err)
@@ -49,7 +50,7 @@ func TestAPlanIsApprovedAndChangedInVersions(t *testing.T) {
 	_, err := k.ApprovePlan(ctx, supervisor, c.ID, first.Version)
 	kind(t, err, casework.Conflict) // nothing waits
 
-	ended, err := k.EndGoal(ctx, worker, c.ID, first.Version, goal.ID, casework.GoalResult{Outcome: "sebagian", Result: "5 meter"})
+	ended, err := k.EndGoal(ctx, worker, c.ID, first.Version, goal.ID, care.GoalResult{Outcome: "sebagian", Result: "5 meter"})
 	ok(t, err)
 	if ended.ID != first.ID || ended.Data.Goals[0].Outcome != "sebagian" || ended.Data.Approved.IsZero() {
 		t.Fatalf("a result needs no new plan: %+v", ended)
@@ -61,7 +62,7 @@ func TestAPlanIsApprovedAndChangedInVersions(t *testing.T) {
 	if draft.ID == first.ID || draft.Data.Number != 2 || !draft.Data.Approved.IsZero() || draft.Data.Goals[0].Outcome != "sebagian" {
 		t.Fatalf("a change after approval is no new version: %+v", draft)
 	}
-	f, err := k.File(ctx, worker, c.ID, casework.PartPlan)
+	f, err := k.File(ctx, worker, c.ID, care.PartPlan)
 	ok(t, err)
 	if f.Plan.Current.ID != first.ID || f.Plan.Draft.ID != draft.ID {
 		t.Fatalf("the plan is shown as %+v", f.Plan)
@@ -73,7 +74,7 @@ func TestAPlanIsApprovedAndChangedInVersions(t *testing.T) {
 	}
 	second, err := k.ApprovePlan(ctx, supervisor, c.ID, draft.Version)
 	ok(t, err)
-	f, err = k.File(ctx, worker, c.ID, casework.PartPlan)
+	f, err = k.File(ctx, worker, c.ID, care.PartPlan)
 	ok(t, err)
 	if f.Plan.Current.ID != second.ID || f.Plan.Draft != nil || len(f.Plan.Old) != 1 {
 		t.Fatalf("after approval the plan is shown as %+v", f.Plan)
@@ -101,12 +102,12 @@ func TestBadPlansChangeNothing(t *testing.T) {
 		t.Errorf("the faults are at %v", fields)
 	}
 	strange := aGoal()
-	strange.ID = id[casework.CareID]("9")
+	strange.ID = id[care.ID]("9")
 	_, err = k.PutGoal(ctx, worker, c.ID, p.Version, strange)
 	kind(t, err, casework.NotFound)
-	_, err = k.EditPlan(ctx, worker, c.ID, p.Version, casework.PlanHead{Conference: id[casework.CareID]("9")})
+	_, err = k.EditPlan(ctx, worker, c.ID, p.Version, care.PlanHead{Conference: id[care.ID]("9")})
 	kind(t, err, casework.Invalid)
-	_, err = k.DropGoal(ctx, worker, c.ID, p.Version, id[casework.CareID]("9"))
+	_, err = k.DropGoal(ctx, worker, c.ID, p.Version, id[care.ID]("9"))
 	kind(t, err, casework.NotFound)
 	if !reflect.DeepEqual(before, contents(d)) {
 		t.Error("a refused change left something")
@@ -117,7 +118,7 @@ func TestServicesRestOnAPlanOrAnEmergency(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	k := d.Care()
 	c := opened(t, d)
-	s := casework.Service{Day: "2026-03-02", Component: "K1", Activity: "makan", Base: "residensial"}
+	s := care.Service{Day: "2026-03-02", Component: "K1", Activity: "makan", Base: "residensial"}
 	_, err := k.Services.Add(ctx, worker, c.ID, s)
 	ok(t, err) // an emergency comes before every paper
 	s.Component = "K4a"
@@ -128,7 +129,7 @@ func TestServicesRestOnAPlanOrAnEmergency(t *testing.T) {
 	s.Goal = p.Data.Goals[0].ID
 	r, err := k.Services.Add(ctx, worker, c.ID, s)
 	ok(t, err)
-	s.Goal = id[casework.CareID]("9")
+	s.Goal = id[care.ID]("9")
 	_, err = k.Services.Add(ctx, worker, c.ID, s)
 	kind(t, err, casework.Invalid)
 	s.Goal, s.Day = "", "2026-03-03"
@@ -154,16 +155,16 @@ func TestAnAidKeepsTheDayItWasAskedFor(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	k := d.Care()
 	c := opened(t, d)
-	r, err := k.Provisions.Add(ctx, worker, c.ID, casework.Provision{Kind: casework.ProvisionAid, Item: "kursi roda", State: "diminta", Since: "2026-02-01"})
+	r, err := k.Provisions.Add(ctx, worker, c.ID, care.Provision{Kind: care.ProvisionAid, Item: "kursi roda", State: "diminta", Since: "2026-02-01"})
 	ok(t, err)
-	r, err = k.Provisions.Edit(ctx, worker, c.ID, r.ID, r.Version, casework.Provision{Kind: casework.ProvisionAid, Item: "kursi roda", State: "diserahkan", Since: "2026-03-01"})
+	r, err = k.Provisions.Edit(ctx, worker, c.ID, r.ID, r.Version, care.Provision{Kind: care.ProvisionAid, Item: "kursi roda", State: "diserahkan", Since: "2026-03-01"})
 	ok(t, err)
 	if r.Data.Asked != "2026-02-01" || r.Data.Since != "2026-03-01" {
 		t.Errorf("delivered as %+v", r.Data)
 	}
 	page, err := d.History(ctx, worker, c.ID, "care", "", 0)
 	ok(t, err)
-	if len(page.Items) != 1 || page.Items[0].Care.What != casework.CareProvision || page.Items[0].Care.State != "diserahkan" || page.Items[0].Care.Words != "kursi roda" {
+	if len(page.Items) != 1 || page.Items[0].Care.What != care.MomentProvision || page.Items[0].Care.State != "diserahkan" || page.Items[0].Care.Words != "kursi roda" {
 		t.Errorf("the timeline says %+v", page.Items)
 	}
 }
@@ -174,28 +175,28 @@ func TestAServedCaseEndsWithItsRecord(t *testing.T) {
 	c, p := planned(t, d)
 	_, err := d.Close(ctx, worker, c.ID, c.Version, "tujuan tercapai", "")
 	kind(t, err, casework.Conflict)
-	f10 := casework.Discharge{Reason: "tujuan tercapai", Outcome: "tercapai", Functioning: 4, Destination: "rumah", With: "nenek", After: "Puskesos"}
+	f10 := care.Discharge{Reason: "tujuan tercapai", Outcome: "tercapai", Functioning: 4, Destination: "rumah", With: "nenek", After: "Puskesos"}
 	_, err = k.Discharge(ctx, worker, c.ID, c.Version, f10)
 	kind(t, err, casework.Invalid)
 	if f := casework.Faults(err); len(f) != 1 || f[0].Field != "goals" {
 		t.Fatalf("missing is %v", f)
 	}
-	_, err = k.EndGoal(ctx, worker, c.ID, p.Version, p.Data.Goals[0].ID, casework.GoalResult{Outcome: "tercapai"})
+	_, err = k.EndGoal(ctx, worker, c.ID, p.Version, p.Data.Goals[0].ID, care.GoalResult{Outcome: "tercapai"})
 	ok(t, err)
 	c, err = k.Discharge(ctx, worker, c.ID, c.Version, f10)
 	ok(t, err)
 	if c.State != casework.Closed || c.Stage != casework.Termination || c.Reason != "tujuan tercapai" {
 		t.Fatalf("ended as %+v", c)
 	}
-	f, err := k.File(ctx, worker, c.ID, casework.PartTasks)
+	f, err := k.File(ctx, worker, c.ID, care.PartTasks)
 	ok(t, err)
-	if len(f.Dues) != 2 || f.Dues[0].Kind != casework.DueAftercare || f.Dues[0].Due != "2026-06-02" {
+	if len(f.Dues) != 2 || f.Dues[0].Kind != care.DueAftercare || f.Dues[0].Due != "2026-06-02" {
 		t.Fatalf("due afterwards: %+v", f.Dues)
 	}
 	d.at(start.AddDate(0, 3, 0))
-	_, err = k.Visits.Add(ctx, worker, c.ID, casework.Visit{Day: "2026-06-02", Way: "telepon", Month: 3, Condition: "baik"})
+	_, err = k.Visits.Add(ctx, worker, c.ID, care.Visit{Day: "2026-06-02", Way: "telepon", Month: 3, Condition: "baik"})
 	ok(t, err)
-	f, err = k.File(ctx, worker, c.ID, casework.PartTasks)
+	f, err = k.File(ctx, worker, c.ID, care.PartTasks)
 	ok(t, err)
 	if len(f.Dues) != 1 || f.Dues[0].Step != 6 {
 		t.Errorf("after the first visit: %+v", f.Dues)
@@ -211,12 +212,12 @@ func TestTasksOfOnesOwnUnitAndBalai(t *testing.T) {
 	ok(t, err)
 	other, _, _, err := d.Open(ctx, worker, casework.Intake{Urgency: casework.NotUrgent, Basis: casework.ByVitalInterest, Lead: supervisor.User, Unit: "lansia"})
 	ok(t, err)
-	task, err := k.AddTask(ctx, worker, other.ID, casework.Task{What: "telepon keluarga", Due: "2026-02-27", For: worker.User, Done: start})
+	task, err := k.AddTask(ctx, worker, other.ID, care.Task{What: "telepon keluarga", Due: "2026-02-27", For: worker.User, Done: start})
 	ok(t, err)
 	if !task.Data.Done.IsZero() {
 		t.Fatal("a new task is done")
 	}
-	ask := func(q casework.TaskQuery) []string {
+	ask := func(q care.TaskQuery) []string {
 		t.Helper()
 		page, err := k.Tasks(ctx, worker, q)
 		ok(t, err)
@@ -228,14 +229,14 @@ func TestTasksOfOnesOwnUnitAndBalai(t *testing.T) {
 	}
 	for _, row := range []struct {
 		name string
-		q    casework.TaskQuery
+		q    care.TaskQuery
 		want []string
 	}{
-		{"mine, late first", casework.TaskQuery{}, []string{"task 2", "stage 1"}},
-		{"of the unit", casework.TaskQuery{Whose: casework.TasksUnit}, []string{"stage 1"}},
-		{"of the balai", casework.TaskQuery{Whose: casework.TasksAll}, []string{"task 2", "stage 1", "stage 2", "consent 2"}},
-		{"late", casework.TaskQuery{Whose: casework.TasksAll, Late: true}, []string{"task 2"}},
-		{"of one kind", casework.TaskQuery{Whose: casework.TasksAll, Kind: casework.DueConsent}, []string{"consent 2"}},
+		{"mine, late first", care.TaskQuery{}, []string{"task 2", "stage 1"}},
+		{"of the unit", care.TaskQuery{Whose: care.TasksUnit}, []string{"stage 1"}},
+		{"of the balai", care.TaskQuery{Whose: care.TasksAll}, []string{"task 2", "stage 1", "stage 2", "consent 2"}},
+		{"late", care.TaskQuery{Whose: care.TasksAll, Late: true}, []string{"task 2"}},
+		{"of one kind", care.TaskQuery{Whose: care.TasksAll, Kind: care.DueConsent}, []string{"consent 2"}},
 	} {
 		if got := ask(row.q); !slices.Equal(got, row.want) {
 			t.Errorf("%s: %q, want %q", row.name, got, row.want)
@@ -247,7 +248,7 @@ func TestTasksOfOnesOwnUnitAndBalai(t *testing.T) {
 
 	var all []string // page by page
 	for cursor := ""; ; {
-		page, err := k.Tasks(ctx, worker, casework.TaskQuery{Whose: casework.TasksAll, Limit: 1, Cursor: cursor})
+		page, err := k.Tasks(ctx, worker, care.TaskQuery{Whose: care.TasksAll, Limit: 1, Cursor: cursor})
 		ok(t, err)
 		for _, x := range page.Items {
 			all = append(all, x.Kind)
@@ -270,24 +271,24 @@ func TestTasksOfOnesOwnUnitAndBalai(t *testing.T) {
 	if !reflect.DeepEqual(done, again) {
 		t.Error("twice is not once")
 	}
-	page, err := k.Tasks(ctx, worker, casework.TaskQuery{Whose: casework.TasksAll, Kind: casework.DueConsent})
+	page, err := k.Tasks(ctx, worker, care.TaskQuery{Whose: care.TasksAll, Kind: care.DueConsent})
 	ok(t, err)
 	if _, err := k.FinishTask(ctx, worker, other.ID, page.Items[0].ID, "wali menandatangani"); err != nil {
 		t.Fatalf("what came by itself cannot be done: %v", err)
 	}
-	_, err = k.FinishTask(ctx, worker, other.ID, id[casework.CareID]("9"), "")
+	_, err = k.FinishTask(ctx, worker, other.ID, id[care.ID]("9"), "")
 	kind(t, err, casework.NotFound)
-	if got := ask(casework.TaskQuery{Whose: casework.TasksAll}); !slices.Equal(got, []string{"stage 1", "stage 2"}) {
+	if got := ask(care.TaskQuery{Whose: care.TasksAll}); !slices.Equal(got, []string{"stage 1", "stage 2"}) {
 		t.Errorf("left to do: %q", got)
 	}
 	d.allow(func(_ casework.Actor, act casework.Action, c *casework.Case) bool { return c == nil || c.ID == mine.ID })
-	if got := ask(casework.TaskQuery{Whose: casework.TasksAll}); !slices.Equal(got, []string{"stage 1"}) {
+	if got := ask(care.TaskQuery{Whose: care.TasksAll}); !slices.Equal(got, []string{"stage 1"}) {
 		t.Errorf("a list shows cases that its reader may not read: %q", got)
 	}
 	d.allow(func(casework.Actor, casework.Action, *casework.Case) bool { return true })
 	_, err = d.Edit(ctx, worker, mine.ID, mine.Version, casework.Patch{Lead: ptr(supervisor.User)})
 	ok(t, err)
-	if got := ask(casework.TaskQuery{}); len(got) != 0 {
+	if got := ask(care.TaskQuery{}); len(got) != 0 {
 		t.Errorf("still mine after somebody else got the case: %q", got)
 	}
 }
@@ -299,7 +300,7 @@ func TestTheCalendarMovesDeadlines(t *testing.T) {
 	k := d.Care()
 	c := opened(t, d)
 	due := func() casework.Day {
-		page, err := k.Tasks(ctx, worker, casework.TaskQuery{Whose: casework.TasksAll})
+		page, err := k.Tasks(ctx, worker, care.TaskQuery{Whose: care.TasksAll})
 		ok(t, err)
 		if len(page.Items) != 1 || page.Items[0].Case != c.ID {
 			t.Fatalf("due: %+v", page.Items)
@@ -312,7 +313,7 @@ func TestTheCalendarMovesDeadlines(t *testing.T) {
 	cal, err := k.Calendar(ctx, worker)
 	ok(t, err)
 	was := cal.Version
-	cal.Holidays = append(cal.Holidays, casework.Holiday{Day: "2026-03-03", Name: "Hari jadi", Kind: "libur balai"})
+	cal.Holidays = append(cal.Holidays, care.Holiday{Day: "2026-03-03", Name: "Hari jadi", Kind: "libur balai"})
 	cal, err = k.SetCalendar(ctx, supervisor, was, cal)
 	ok(t, err)
 	if got := due(); got != "2026-03-04" {
@@ -329,7 +330,7 @@ func TestTheCalendarMovesDeadlines(t *testing.T) {
 func TestCareTravelsAndOnlyItsBalaiChangesIt(t *testing.T) {
 	here, there := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
 	c, p := planned(t, here)
-	task, err := here.Care().AddTask(ctx, worker, c.ID, casework.Task{What: "rontgen", Due: "2026-03-09", For: worker.User})
+	task, err := here.Care().AddTask(ctx, worker, c.ID, care.Task{What: "rontgen", Due: "2026-03-09", For: worker.User})
 	ok(t, err)
 	b := here.export(t, c.ID)
 	if b.Care.Rows() != 2 {
@@ -342,21 +343,21 @@ func TestCareTravelsAndOnlyItsBalaiChangesIt(t *testing.T) {
 	here.apply(t, here.handOver(c.ID, h, "SRK", 2))
 
 	k := there.Care()
-	f, err := k.File(ctx, worker, arrived.ID, casework.PartPlan)
+	f, err := k.File(ctx, worker, arrived.ID, care.PartPlan)
 	ok(t, err)
 	if f.Plan.Current == nil || f.Plan.Current.ID != p.ID || f.Plan.Current.Balai != "MGL" {
 		t.Fatalf("the plan came as %+v", f.Plan)
 	}
-	_, err = k.EndGoal(ctx, worker, arrived.ID, p.Version, p.Data.Goals[0].ID, casework.GoalResult{Outcome: "tercapai"})
+	_, err = k.EndGoal(ctx, worker, arrived.ID, p.Version, p.Data.Goals[0].ID, care.GoalResult{Outcome: "tercapai"})
 	kind(t, err, casework.Conflict)
 	own, err := k.PutGoal(ctx, worker, arrived.ID, p.Version, aGoal())
 	ok(t, err)
 	if own.Balai != "SRK" || own.Data.Number != 2 || len(own.Data.Goals) != 2 {
 		t.Fatalf("a version of one's own is %+v", own)
 	}
-	tasks, err := k.File(ctx, worker, arrived.ID, casework.PartTasks)
+	tasks, err := k.File(ctx, worker, arrived.ID, care.PartTasks)
 	ok(t, err)
-	i := slices.IndexFunc(tasks.Dues, func(x casework.Due) bool { return x.ID == task.ID })
+	i := slices.IndexFunc(tasks.Dues, func(x care.Due) bool { return x.ID == task.ID })
 	if i < 0 || tasks.Dues[i].For == worker.User {
 		t.Fatalf("a task came as %+v: nobody there has an account here", tasks.Dues)
 	}
@@ -381,22 +382,22 @@ func TestFrozenCasesKeepTheirCare(t *testing.T) {
 	k := d.Care()
 	c, p := planned(t, d)
 	h := id[casework.HandoffID]("5")
-	before, err := k.Services.Add(ctx, worker, c.ID, casework.Service{Day: "2026-03-02", Component: "K1", Activity: "sandang", Base: "residensial"})
+	before, err := k.Services.Add(ctx, worker, c.ID, care.Service{Day: "2026-03-02", Component: "K1", Activity: "sandang", Base: "residensial"})
 	ok(t, err)
 	there := newDesk(t, "MGL", wib)
 	b := offered(t, d, c.ID, h, "MGL")
 	arrived := there.apply(t, there.adopt(b, there.arrival(t, d, b, h)))
 	_, err = k.PutGoal(ctx, worker, c.ID, p.Version, aGoal())
 	kind(t, err, casework.Frozen)
-	_, err = k.Services.Edit(ctx, worker, c.ID, before.ID, before.Version, casework.Service{Day: "2026-03-02", Component: "K1", Activity: "lain", Base: "residensial"})
+	_, err = k.Services.Edit(ctx, worker, c.ID, before.ID, before.Version, care.Service{Day: "2026-03-02", Component: "K1", Activity: "lain", Base: "residensial"})
 	kind(t, err, casework.Frozen) // it stays as it was offered
-	after, err := k.Services.Add(ctx, worker, c.ID, casework.Service{Day: "2026-03-02", Component: "K1", Activity: "makan", Base: "residensial"})
+	after, err := k.Services.Add(ctx, worker, c.ID, care.Service{Day: "2026-03-02", Component: "K1", Activity: "makan", Base: "residensial"})
 	ok(t, err) // life goes on
-	after, err = k.Services.Edit(ctx, worker, c.ID, after.ID, after.Version, casework.Service{Day: "2026-03-02", Component: "K1", Activity: "makan dan mandi", Base: "residensial"})
+	after, err = k.Services.Edit(ctx, worker, c.ID, after.ID, after.Version, care.Service{Day: "2026-03-02", Component: "K1", Activity: "makan dan mandi", Base: "residensial"})
 	ok(t, err)
-	_, err = k.Incidents.Add(ctx, worker, c.ID, casework.Incident{Day: "2026-03-02", Kind: "sakit", Account: "demam"})
+	_, err = k.Incidents.Add(ctx, worker, c.ID, care.Incident{Day: "2026-03-02", Kind: "sakit", Account: "demam"})
 	ok(t, err)
-	f, err := k.File(ctx, worker, c.ID, casework.PartPlan)
+	f, err := k.File(ctx, worker, c.ID, care.PartPlan)
 	ok(t, err)
 	kind(t, f.Write, casework.Frozen)
 
@@ -421,7 +422,7 @@ func TestCareAsksTheGate(t *testing.T) {
 	women, _ := asylum(t, k)
 	c, p := planned(t, d)
 	lived := opened(t, d)
-	s, err := k.Admit(ctx, worker, lived.ID, casework.Admission{Bed: women.Beds[0].ID, From: "2026-03-02"})
+	s, err := k.Admit(ctx, worker, lived.ID, care.Admission{Bed: women.Beds[0].ID, From: "2026-03-02"})
 	ok(t, err)
 	cal, err := k.Calendar(ctx, worker)
 	ok(t, err)
@@ -430,54 +431,54 @@ func TestCareAsksTheGate(t *testing.T) {
 		act casework.Action
 		do  func(context.Context) error
 	}{
-		"File":    {casework.ReadCase, func(x context.Context) error { _, err := k.File(x, worker, c.ID, casework.PartPlan); return err }},
+		"File":    {casework.ReadCase, func(x context.Context) error { _, err := k.File(x, worker, c.ID, care.PartPlan); return err }},
 		"List":    {casework.ReadCase, func(x context.Context) error { _, err := k.Services.List(x, worker, c.ID); return err }},
-		"Tasks":   {casework.Find, func(x context.Context) error { _, err := k.Tasks(x, worker, casework.TaskQuery{}); return err }},
+		"Tasks":   {casework.Find, func(x context.Context) error { _, err := k.Tasks(x, worker, care.TaskQuery{}); return err }},
 		"Board":   {casework.Find, func(x context.Context) error { _, err := k.Board(x, worker); return err }},
 		"PutGoal": {casework.WriteCase, func(x context.Context) error { _, err := k.PutGoal(x, worker, c.ID, 0, aGoal()); return err }},
 		"EditPlan": {casework.WriteCase, func(x context.Context) error {
-			_, err := k.EditPlan(x, worker, c.ID, 0, casework.PlanHead{})
+			_, err := k.EditPlan(x, worker, c.ID, 0, care.PlanHead{})
 			return err
 		}},
 		"DropGoal":    {casework.WriteCase, func(x context.Context) error { _, err := k.DropGoal(x, worker, c.ID, 0, goal); return err }},
 		"ApprovePlan": {casework.Assign, func(x context.Context) error { _, err := k.ApprovePlan(x, worker, c.ID, 0); return err }},
 		"EndGoal": {casework.WriteCase, func(x context.Context) error {
-			_, err := k.EndGoal(x, worker, c.ID, 0, goal, casework.GoalResult{Outcome: "tidak"})
+			_, err := k.EndGoal(x, worker, c.ID, 0, goal, care.GoalResult{Outcome: "tidak"})
 			return err
 		}},
 		"Conference": {casework.WriteCase, func(x context.Context) error {
-			_, err := k.Conferences.Add(x, worker, c.ID, casework.Conference{})
+			_, err := k.Conferences.Add(x, worker, c.ID, care.Conference{})
 			return err
 		}},
 		"Service": {casework.AddToCase, func(x context.Context) error {
-			_, err := k.Services.Add(x, worker, c.ID, casework.Service{})
+			_, err := k.Services.Add(x, worker, c.ID, care.Service{})
 			return err
 		}},
 		"Provision": {casework.AddToCase, func(x context.Context) error {
-			_, err := k.Provisions.Edit(x, worker, c.ID, goal, 1, casework.Provision{})
+			_, err := k.Provisions.Edit(x, worker, c.ID, goal, 1, care.Provision{})
 			return err
 		}},
 		"Incident": {casework.AddToCase, func(x context.Context) error {
-			_, err := k.Incidents.Add(x, worker, c.ID, casework.Incident{})
+			_, err := k.Incidents.Add(x, worker, c.ID, care.Incident{})
 			return err
 		}},
 		"Civil": {casework.AddToCase, func(x context.Context) error {
-			_, err := k.Civil.Add(x, worker, c.ID, casework.CivilPaper{})
+			_, err := k.Civil.Add(x, worker, c.ID, care.CivilPaper{})
 			return err
 		}},
 		"Programme": {casework.AddToCase, func(x context.Context) error {
-			_, err := k.Programmes.Add(x, worker, c.ID, casework.Programme{})
+			_, err := k.Programmes.Add(x, worker, c.ID, care.Programme{})
 			return err
 		}},
-		"Visit": {casework.AddToCase, func(x context.Context) error { _, err := k.Visits.Add(x, worker, c.ID, casework.Visit{}); return err }},
+		"Visit": {casework.AddToCase, func(x context.Context) error { _, err := k.Visits.Add(x, worker, c.ID, care.Visit{}); return err }},
 		"AddTask": {casework.AddToCase, func(x context.Context) error {
-			_, err := k.AddTask(x, worker, c.ID, casework.Task{What: "x", Due: "2026-03-09"})
+			_, err := k.AddTask(x, worker, c.ID, care.Task{What: "x", Due: "2026-03-09"})
 			return err
 		}},
 		"FinishTask": {casework.AddToCase, func(x context.Context) error { _, err := k.FinishTask(x, worker, c.ID, goal, ""); return err }},
-		"Admit":      {casework.AddToCase, func(x context.Context) error { _, err := k.Admit(x, worker, c.ID, casework.Admission{}); return err }},
+		"Admit":      {casework.AddToCase, func(x context.Context) error { _, err := k.Admit(x, worker, c.ID, care.Admission{}); return err }},
 		"MoveBed": {casework.AddToCase, func(x context.Context) error {
-			_, err := k.MoveBed(x, worker, lived.ID, s.Version, casework.Admission{})
+			_, err := k.MoveBed(x, worker, lived.ID, s.Version, care.Admission{})
 			return err
 		}},
 		"Leave": {casework.AddToCase, func(x context.Context) error {
@@ -485,7 +486,7 @@ func TestCareAsksTheGate(t *testing.T) {
 			return err
 		}},
 		"GoAway": {casework.AddToCase, func(x context.Context) error {
-			_, err := k.GoAway(x, worker, lived.ID, s.Version, casework.Absence{})
+			_, err := k.GoAway(x, worker, lived.ID, s.Version, care.Absence{})
 			return err
 		}},
 		"ComeBack": {casework.AddToCase, func(x context.Context) error {
@@ -493,13 +494,13 @@ func TestCareAsksTheGate(t *testing.T) {
 			return err
 		}},
 		"Discharge": {casework.WriteCase, func(x context.Context) error {
-			_, err := k.Discharge(x, worker, c.ID, c.Version, casework.Discharge{})
+			_, err := k.Discharge(x, worker, c.ID, c.Version, care.Discharge{})
 			return err
 		}},
 		"PutHouse":    {casework.SetUp, func(x context.Context) error { _, err := k.PutHouse(x, worker, women.Version, women); return err }},
 		"SetCalendar": {casework.SetUp, func(x context.Context) error { _, err := k.SetCalendar(x, worker, cal.Version, cal); return err }},
 		"DischargeGone": {casework.WriteCase, func(x context.Context) error {
-			_, err := k.Discharge(x, worker, lived.ID, 1, casework.Discharge{})
+			_, err := k.Discharge(x, worker, lived.ID, 1, care.Discharge{})
 			return err
 		}},
 	} {
@@ -527,16 +528,16 @@ func TestTheAgendaForgetsWhatWasErased(t *testing.T) {
 	k := d.Care()
 	c := opened(t, d)
 	_, all := asylum(t, k)
-	_, err := k.Admit(ctx, worker, c.ID, casework.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
+	_, err := k.Admit(ctx, worker, c.ID, care.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
 	ok(t, err)
-	if page, err := k.Tasks(ctx, worker, casework.TaskQuery{Whose: casework.TasksAll}); err != nil || len(page.Items) != 1 {
+	if page, err := k.Tasks(ctx, worker, care.TaskQuery{Whose: care.TasksAll}); err != nil || len(page.Items) != 1 {
 		t.Fatalf("before: %+v %v", page, err)
 	}
 	d.store.Drop(func(k caseworktest.Key) bool { return k.Owner == string(c.ID) })
-	if page, err := k.Tasks(ctx, worker, casework.TaskQuery{Whose: casework.TasksAll}); err != nil || len(page.Items) != 0 {
+	if page, err := k.Tasks(ctx, worker, care.TaskQuery{Whose: care.TasksAll}); err != nil || len(page.Items) != 0 {
 		t.Errorf("after: %+v %v", page, err)
 	}
 	next := opened(t, d)
-	_, err = k.Admit(ctx, worker, next.ID, casework.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
+	_, err = k.Admit(ctx, worker, next.ID, care.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
 	ok(t, err)
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // calendarRow is where the balai's calendar lies in Settings.
@@ -13,14 +15,14 @@ const calendarRow = "calendar"
 
 // CalendarOf returns the calendar of this balai, or the one each begins with.
 // It says nothing of any case, so rooms may ask freely.
-func CalendarOf(tx casework.Tx) (casework.Calendar, error) {
-	var c casework.Calendar
-	found, err := tx.Get(casework.Settings, casework.NodeOwner, calendarRow, &c)
+func CalendarOf(tx casework.Tx) (care.Calendar, error) {
+	var c care.Calendar
+	found, err := tx.Get(table.Settings, casework.NodeOwner, calendarRow, &c)
 	if err != nil {
 		return c, fmt.Errorf("read the calendar: %w", err)
 	}
 	if !found {
-		return casework.DefaultCalendar().Sorted(), nil
+		return care.DefaultCalendar().Sorted(), nil
 	}
 	return c, nil
 }
@@ -33,8 +35,8 @@ func (cs *Cases) AnswerIn(tx casework.Tx, u casework.Urgency) (time.Duration, er
 }
 
 // Calendar returns the calendar of this balai for whoever works here.
-func (k *Care) Calendar(_ context.Context, by casework.Actor) (casework.Calendar, error) {
-	var c casework.Calendar
+func (k *Care) Calendar(_ context.Context, by casework.Actor) (care.Calendar, error) {
+	var c care.Calendar
 	err := k.cs.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if err := k.cs.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
@@ -47,9 +49,9 @@ func (k *Care) Calendar(_ context.Context, by casework.Actor) (casework.Calendar
 
 // SetCalendar replaces the calendar that the caller saw at version. It needs
 // the right to set up the balai. The error is Invalid, Stale or Forbidden.
-func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint64, c casework.Calendar) (casework.Calendar, error) {
+func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint64, c care.Calendar) (care.Calendar, error) {
 	if err := casework.Faulty(c.Check()...); err != nil {
-		return casework.Calendar{}, err
+		return care.Calendar{}, err
 	}
 	c = c.Sorted()
 	err := k.cs.setUp(ctx, deed{by, casework.SetUp, ofCalendar}, func(tx casework.Tx) error {
@@ -61,14 +63,14 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 			return casework.Stale(was, c)
 		}
 		c.Version = version + 1
-		if err := put(tx, casework.Settings, casework.NodeOwner, calendarRow, c); err != nil {
+		if err := put(tx, table.Settings, casework.NodeOwner, calendarRow, c); err != nil {
 			return err
 		}
 		tx.After(k.cs.waits.Stale)
 		return nil
 	})
 	if err != nil {
-		return casework.Calendar{}, err
+		return care.Calendar{}, err
 	}
 	return c, nil
 }

@@ -5,28 +5,30 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // Discharge ends a case with its record (form F10). The bed is freed, and what
 // is due afterwards follows from the reason.
 //
 // The error is Invalid with all that is missing, else those of Cases.Close.
-func (k *Care) Discharge(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, d casework.Discharge) (casework.Case, error) {
+func (k *Care) Discharge(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, d care.Discharge) (casework.Case, error) {
 	return k.cs.change(ctx, deed{by, casework.WriteCase, ofClosing}, id, version, k.cs.editable, func(f *file) error {
-		all, err := records[casework.Plan](f.tx, casework.Plans, id)
+		all, err := records[care.Plan](f.tx, table.Plans, id)
 		faults, also := f.dated(d.Day)
 		if err := errors.Join(err, also); err != nil {
 			return err
 		}
-		var plan *casework.Plan
-		if cur := casework.PlanOf(all).Current; cur != nil {
+		var plan *care.Plan
+		if cur := care.PlanOf(all).Current; cur != nil {
 			plan = &cur.Data
 		}
 		if err := casework.Faulty(append(faults, d.ToClose(plan)...)...); err != nil {
 			return err
 		}
 		r := newRecord(f, d)
-		if err := put(f.tx, casework.Discharges, id, string(r.ID), r); err != nil {
+		if err := put(f.tx, table.Discharges, id, string(r.ID), r); err != nil {
 			return err
 		}
 		return f.end(d.Reason)
@@ -38,7 +40,7 @@ func (k *Care) Discharge(ctx context.Context, by casework.Actor, id casework.Cas
 //
 // The error is Invalid with the fields, Conflict if the case is served by a plan,
 // else those of Cases.Close.
-func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, in casework.Settlement) (casework.Case, error) {
+func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, in care.Settlement) (casework.Case, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return casework.Case{}, err
 	}
@@ -47,15 +49,15 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 			return err
 		}
 		if in.Component != "" {
-			given := newRecord(f, casework.Service{
+			given := newRecord(f, care.Service{
 				Day: casework.DayOf(f.when().In(k.cs.cfg.Zone)), Component: in.Component, Activity: in.Given, Base: "harian",
 			})
-			if err := put(f.tx, casework.Services, id, string(given.ID), given); err != nil {
+			if err := put(f.tx, table.Services, id, string(given.ID), given); err != nil {
 				return err
 			}
 		}
 		r := newRecord(f, in.Record())
-		if err := put(f.tx, casework.Discharges, id, string(r.ID), r); err != nil {
+		if err := put(f.tx, table.Discharges, id, string(r.ID), r); err != nil {
 			return err
 		}
 		return f.end(casework.EndedHere)
@@ -65,11 +67,11 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 // mustBeDischarged returns a Conflict if the case was served by a plan: then it
 // ends with a record of how.
 func (f *file) mustBeDischarged() error {
-	all, err := records[casework.Plan](f.tx, casework.Plans, f.c.ID)
+	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	if err != nil {
 		return err
 	}
-	if casework.PlanOf(all).Current != nil {
+	if care.PlanOf(all).Current != nil {
 		return casework.Conflict.Because("case %s was served by a plan; end it with the record of termination", f.c.Number)
 	}
 	return nil

@@ -8,46 +8,48 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // careParts says what is read with each part.
-var careParts = map[string][]func(tx casework.Tx, id casework.CaseID, into *casework.Care) error{
-	casework.PartPlan:       {readPlans, readConferences},
-	casework.PartServices:   {readPlans, readServices, readProvisions},
-	casework.PartConference: {readConferences},
-	casework.PartTasks:      {readTasks},
-	casework.PartStay:       {readStays},
-	casework.PartEnding:     {readPlans, readDischarges, readVisits},
-	casework.PartWelfare:    {readIncidents, readCivil, readProgrammes},
+var careParts = map[string][]func(tx casework.Tx, id casework.CaseID, into *care.Care) error{
+	care.PartPlan:       {readPlans, readConferences},
+	care.PartServices:   {readPlans, readServices, readProvisions},
+	care.PartConference: {readConferences},
+	care.PartTasks:      {readTasks},
+	care.PartStay:       {readStays},
+	care.PartEnding:     {readPlans, readDischarges, readVisits},
+	care.PartWelfare:    {readIncidents, readCivil, readProgrammes},
 }
 
 // part reads the records of one table into where they belong.
-func part[T any](t casework.Table, where func(*casework.Care) *[]casework.Record[T]) func(casework.Tx, casework.CaseID, *casework.Care) error {
-	return func(tx casework.Tx, id casework.CaseID, into *casework.Care) (err error) {
+func part[T any](t table.Name, where func(*care.Care) *[]care.Record[T]) func(casework.Tx, casework.CaseID, *care.Care) error {
+	return func(tx casework.Tx, id casework.CaseID, into *care.Care) (err error) {
 		*where(into), err = records[T](tx, t, id)
 		return err
 	}
 }
 
 var (
-	readConferences = part(casework.Conferences, func(c *casework.Care) *[]casework.Record[casework.Conference] { return &c.Conferences })
-	readPlans       = part(casework.Plans, func(c *casework.Care) *[]casework.Record[casework.Plan] { return &c.Plans })
-	readServices    = part(casework.Services, func(c *casework.Care) *[]casework.Record[casework.Service] { return &c.Services })
-	readProvisions  = part(casework.Provisions, func(c *casework.Care) *[]casework.Record[casework.Provision] { return &c.Provisions })
-	readTasks       = part(casework.Tasks, func(c *casework.Care) *[]casework.Record[casework.Task] { return &c.Tasks })
-	readStays       = part(casework.Stays, func(c *casework.Care) *[]casework.Record[casework.Stay] { return &c.Stays })
-	readDischarges  = part(casework.Discharges, func(c *casework.Care) *[]casework.Record[casework.Discharge] { return &c.Discharges })
-	readVisits      = part(casework.Visits, func(c *casework.Care) *[]casework.Record[casework.Visit] { return &c.Visits })
-	readIncidents   = part(casework.CareIncidents, func(c *casework.Care) *[]casework.Record[casework.Incident] { return &c.Incidents })
-	readCivil       = part(casework.CivilPapers, func(c *casework.Care) *[]casework.Record[casework.CivilPaper] { return &c.Civil })
-	readProgrammes  = part(casework.Programmes, func(c *casework.Care) *[]casework.Record[casework.Programme] { return &c.Programmes })
+	readConferences = part(table.Conferences, func(c *care.Care) *[]care.Record[care.Conference] { return &c.Conferences })
+	readPlans       = part(table.Plans, func(c *care.Care) *[]care.Record[care.Plan] { return &c.Plans })
+	readServices    = part(table.Services, func(c *care.Care) *[]care.Record[care.Service] { return &c.Services })
+	readProvisions  = part(table.Provisions, func(c *care.Care) *[]care.Record[care.Provision] { return &c.Provisions })
+	readTasks       = part(table.Tasks, func(c *care.Care) *[]care.Record[care.Task] { return &c.Tasks })
+	readStays       = part(table.Stays, func(c *care.Care) *[]care.Record[care.Stay] { return &c.Stays })
+	readDischarges  = part(table.Discharges, func(c *care.Care) *[]care.Record[care.Discharge] { return &c.Discharges })
+	readVisits      = part(table.Visits, func(c *care.Care) *[]care.Record[care.Visit] { return &c.Visits })
+	readIncidents   = part(table.CareIncidents, func(c *care.Care) *[]care.Record[care.Incident] { return &c.Incidents })
+	readCivil       = part(table.CivilPapers, func(c *care.Care) *[]care.Record[care.CivilPaper] { return &c.Civil })
+	readProgrammes  = part(table.Programmes, func(c *care.Care) *[]care.Record[care.Programme] { return &c.Programmes })
 )
 
 // CareOf returns all records of care of a case, oldest first. It is for rooms
 // that have asked the gate: packets, letters, the monthly report.
-func CareOf(tx casework.Tx, id casework.CaseID) (casework.Care, error) {
-	var c casework.Care
-	for _, read := range []func(casework.Tx, casework.CaseID, *casework.Care) error{
+func CareOf(tx casework.Tx, id casework.CaseID) (care.Care, error) {
+	var c care.Care
+	for _, read := range []func(casework.Tx, casework.CaseID, *care.Care) error{
 		readConferences, readPlans, readServices, readProvisions, readTasks, readStays, readDischarges, readVisits, readIncidents, readCivil, readProgrammes,
 	} {
 		if err := read(tx, id, &c); err != nil {
@@ -59,8 +61,8 @@ func CareOf(tx casework.Tx, id casework.CaseID) (casework.Care, error) {
 
 // File returns one part of the care of a case, as its page shows it. The error
 // is NotFound or Forbidden, or Invalid if there is no such part.
-func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, name string) (casework.CareFile, error) {
-	var out casework.CareFile
+func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, name string) (care.File, error) {
+	var out care.File
 	reads, ok := careParts[name]
 	if !ok {
 		return out, casework.Invalid.Because("there is no such part of a case; there are: %s", casework.Joined(slices.Sorted(maps.Keys(careParts))))
@@ -75,16 +77,16 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 				return err
 			}
 		}
-		out.Plan = casework.PlanOf(out.Care.Plans)
+		out.Plan = care.PlanOf(out.Care.Plans)
 		out.Write = k.writable(tx, by, c, name)
 		out.Decide = errors.Join(k.cs.cfg.Gate.Check(tx, by, casework.Assign, &c), k.cs.editable(c))
-		if name == casework.PartTasks {
+		if name == care.PartTasks {
 			out.Dues, err = k.duesOf(tx, by, c)
 		}
 		return err
 	})
 	if err != nil {
-		return casework.CareFile{}, err
+		return care.File{}, err
 	}
 	return out, nil
 }
@@ -93,13 +95,13 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 func (k *Care) writable(tx casework.Tx, by casework.Actor, c casework.Case, name string) error {
 	act, open := casework.AddToCase, k.cs.staying
 	switch name {
-	case casework.PartPlan:
+	case care.PartPlan:
 		act, open = casework.WriteCase, k.cs.editable
-	case casework.PartConference:
+	case care.PartConference:
 		act = casework.WriteCase
-	case casework.PartEnding:
+	case care.PartEnding:
 		open = k.cs.afterwards
-	case casework.PartTasks:
+	case care.PartTasks:
 		open = tasksOpen
 	}
 	if err := k.cs.cfg.Gate.Check(tx, by, act, &c); err != nil {

@@ -8,45 +8,47 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // Houses returns the houses of this balai in order of site and name. It is for
 // rooms that have asked the gate.
-func Houses(tx casework.Tx) ([]casework.House, error) {
-	list, err := casework.RowsOf[casework.House](tx, casework.Houses, casework.NodeOwner)
-	slices.SortFunc(list, func(a, b casework.House) int {
+func Houses(tx casework.Tx) ([]care.House, error) {
+	list, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
+	slices.SortFunc(list, func(a, b care.House) int {
 		return cmp.Or(cmp.Compare(a.Site, b.Site), cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
 	return list, err
 }
 
-func houseOfBed(tx casework.Tx, bed casework.CareID) (casework.House, casework.Bed, error) {
+func houseOfBed(tx casework.Tx, bed care.ID) (care.House, care.Bed, error) {
 	list, err := Houses(tx)
 	if err != nil {
-		return casework.House{}, casework.Bed{}, err
+		return care.House{}, care.Bed{}, err
 	}
 	for _, h := range list {
 		if b, ok := h.Bed(bed); ok {
 			return h, b, nil
 		}
 	}
-	return casework.House{}, casework.Bed{}, casework.Faulty(casework.Fault{Field: "bed", Words: "is not a bed of this balai"})
+	return care.House{}, care.Bed{}, casework.Faulty(casework.Fault{Field: "bed", Words: "is not a bed of this balai"})
 }
 
 // PutHouse adds a house, or changes the one with its id that the caller saw at
 // version. Beds without an id are new ones. It needs the right to set up the
 // balai. The error is Invalid, Stale, Forbidden, NotFound, or Conflict if a bed
 // that is left out is taken.
-func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, h casework.House) (casework.House, error) {
+func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, h care.House) (care.House, error) {
 	if err := casework.Faulty(h.Check()...); err != nil {
-		return casework.House{}, err
+		return care.House{}, err
 	}
 	d := deed{by, casework.SetUp, ofHouse}
 	err := k.cs.setUp(ctx, d, func(tx casework.Tx) error {
-		var was casework.House
+		var was care.House
 		if h.ID == "" {
-			h.ID, version = casework.CareID(k.cs.cfg.NewID()), 0
-		} else if found, err := tx.Get(casework.Houses, casework.NodeOwner, string(h.ID), &was); err != nil || !found {
+			h.ID, version = care.ID(k.cs.cfg.NewID()), 0
+		} else if found, err := tx.Get(table.Houses, casework.NodeOwner, string(h.ID), &was); err != nil || !found {
 			return errors.Join(err, casework.NotFound.Because("there is no such house"))
 		}
 		if was.Version != version {
@@ -57,30 +59,30 @@ func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, 
 			return err
 		}
 		h.Beds, h.Version = beds, was.Version+1
-		return put(tx, casework.Houses, casework.NodeOwner, string(h.ID), h)
+		return put(tx, table.Houses, casework.NodeOwner, string(h.ID), h)
 	})
 	if err != nil {
-		return casework.House{}, err
+		return care.House{}, err
 	}
 	return h, nil
 }
 
 // beds gives new beds their id, and refuses to lose one that is taken.
-func (k *Care) beds(tx casework.Tx, was casework.House, list []casework.Bed) ([]casework.Bed, error) {
+func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed, error) {
 	out := slices.Clone(list)
 	for i, b := range out {
 		if b.ID == "" {
-			out[i].ID = casework.CareID(k.cs.cfg.NewID())
+			out[i].ID = care.ID(k.cs.cfg.NewID())
 		} else if _, ok := was.Bed(b.ID); !ok {
 			return nil, casework.Faulty(casework.Fault{Field: fmt.Sprintf("beds.%d.id", i), Words: "is not a bed of this house"})
 		}
 	}
 	for _, b := range was.Beds {
-		if slices.ContainsFunc(out, func(x casework.Bed) bool { return x.ID == b.ID }) {
+		if slices.ContainsFunc(out, func(x care.Bed) bool { return x.ID == b.ID }) {
 			continue
 		}
 		var use bedUse
-		if found, err := tx.Get(casework.Beds, casework.NodeOwner, string(b.ID), &use); err != nil {
+		if found, err := tx.Get(table.Beds, casework.NodeOwner, string(b.ID), &use); err != nil {
 			return nil, err
 		} else if found {
 			return nil, casework.Conflict.Because("the bed %s is taken", b.Name)
@@ -106,8 +108,8 @@ func (cs *Cases) setUp(ctx context.Context, d deed, f func(casework.Tx) error) e
 // Board returns the houses with who has which bed. Whoever may find cases sees
 // it; of a case they may not find, only that the bed is taken. Who never reads a case
 // sees no more of any: one bed without a name among others would tell.
-func (k *Care) Board(ctx context.Context, by casework.Actor) ([]casework.HouseView, error) {
-	var out []casework.HouseView
+func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, error) {
+	var out []care.HouseView
 	d := deed{by, casework.Find, ofBoard}
 	err := k.cs.cfg.Store.View(func(tx casework.Tx) error {
 		if err := k.cs.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
@@ -118,13 +120,13 @@ func (k *Care) Board(ctx context.Context, by casework.Actor) ([]casework.HouseVi
 			return err
 		}
 		for _, h := range list {
-			beds := make([]casework.BedView, len(h.Beds))
+			beds := make([]care.BedView, len(h.Beds))
 			for i, b := range h.Beds {
 				if beds[i], err = k.bed(tx, by, b); err != nil {
 					return err
 				}
 			}
-			out = append(out, casework.CountHouse(h, beds))
+			out = append(out, care.CountHouse(h, beds))
 		}
 		return nil
 	})
@@ -134,10 +136,10 @@ func (k *Care) Board(ctx context.Context, by casework.Actor) ([]casework.HouseVi
 	return out, k.cs.recordAlone(ctx, d, "", "")
 }
 
-func (k *Care) bed(tx casework.Tx, by casework.Actor, b casework.Bed) (casework.BedView, error) {
-	v := casework.BedView{Bed: b}
+func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView, error) {
+	v := care.BedView{Bed: b}
 	var use bedUse
-	found, err := tx.Get(casework.Beds, casework.NodeOwner, string(b.ID), &use)
+	found, err := tx.Get(table.Beds, casework.NodeOwner, string(b.ID), &use)
 	if err != nil || !found {
 		return v, err
 	}
@@ -154,8 +156,8 @@ func (k *Care) bed(tx casework.Tx, by casework.Actor, b casework.Bed) (casework.
 	if err != nil {
 		return v, err
 	}
-	var r casework.Record[casework.Stay]
-	if _, err := tx.Get(casework.Stays, string(c.ID), string(use.Stay), &r); err != nil {
+	var r care.Record[care.Stay]
+	if _, err := tx.Get(table.Stays, string(c.ID), string(use.Stay), &r); err != nil {
 		return v, err
 	}
 	v.Case, v.Number, v.Initials, v.Since = c.ID, c.Number, p.Initials(), r.Data.From

@@ -1,6 +1,6 @@
 package caseload
 
-import "serasi/node/casework"
+import "serasi/node/casework/care"
 
 // Kept returns the kinds of record that are written one by one.
-func (k *Care) Kept() casework.Sheets { return k.Sheets }
+func (k *Care) Kept() care.Sheets { return k.Sheets }

@@ -3,12 +3,13 @@ package caseload
 import (
 	"slices"
 
-	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // care adds the records of care that came with a case. A stay elsewhere takes
 // no bed here.
-func (m *merge) care(c casework.Care) error {
+func (m *merge) care(c care.Care) error {
 	c.Tasks = slices.Clone(c.Tasks)
 	for i := range c.Tasks {
 		c.Tasks[i].Data.For = "" // nobody there has an account here
@@ -22,17 +23,17 @@ func (m *merge) care(c casework.Care) error {
 		c.Plans[i].Data.Goals = goals
 	}
 	for _, part := range []func() error{
-		func() error { return mergeRecords(m, casework.Conferences, c.Conferences) },
-		func() error { return mergeRecords(m, casework.Plans, c.Plans) },
-		func() error { return mergeRecords(m, casework.Services, c.Services) },
-		func() error { return mergeRecords(m, casework.Provisions, c.Provisions) },
-		func() error { return mergeRecords(m, casework.Tasks, c.Tasks) },
-		func() error { return mergeRecords(m, casework.Stays, c.Stays) },
-		func() error { return mergeRecords(m, casework.Discharges, c.Discharges) },
-		func() error { return mergeRecords(m, casework.Visits, c.Visits) },
-		func() error { return mergeRecords(m, casework.CareIncidents, c.Incidents) },
-		func() error { return mergeRecords(m, casework.CivilPapers, c.Civil) },
-		func() error { return mergeRecords(m, casework.Programmes, c.Programmes) },
+		func() error { return mergeRecords(m, table.Conferences, c.Conferences) },
+		func() error { return mergeRecords(m, table.Plans, c.Plans) },
+		func() error { return mergeRecords(m, table.Services, c.Services) },
+		func() error { return mergeRecords(m, table.Provisions, c.Provisions) },
+		func() error { return mergeRecords(m, table.Tasks, c.Tasks) },
+		func() error { return mergeRecords(m, table.Stays, c.Stays) },
+		func() error { return mergeRecords(m, table.Discharges, c.Discharges) },
+		func() error { return mergeRecords(m, table.Visits, c.Visits) },
+		func() error { return mergeRecords(m, table.CareIncidents, c.Incidents) },
+		func() error { return mergeRecords(m, table.CivilPapers, c.Civil) },
+		func() error { return mergeRecords(m, table.Programmes, c.Programmes) },
 	} {
 		if err := part(); err != nil {
 			return err
@@ -43,10 +44,10 @@ func (m *merge) care(c casework.Care) error {
 
 // mergeRecords adds the records that are new here. A record that the sender
 // wrote itself may have grown since it last came; any other stays as it is.
-func mergeRecords[T any](m *merge, t casework.Table, list []casework.Record[T]) error {
+func mergeRecords[T any](m *merge, t table.Name, list []care.Record[T]) error {
 	for _, r := range list {
 		r.Case, r.Balai = m.c.ID, m.origin(r.Balai)
-		var have casework.Record[T]
+		var have care.Record[T]
 		found, err := m.tx.Get(t, string(m.c.ID), string(r.ID), &have)
 		switch {
 		case err != nil:

@@ -8,21 +8,23 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // bedUse is a row of Beds: who has a bed that is taken. That it is one row a
 // bed is why no bed can be given out twice.
 type bedUse struct {
 	Case casework.CaseID `json:"case"`
-	Stay casework.CareID `json:"stay"`
+	Stay care.ID         `json:"stay"`
 }
 
 // Admit gives a person a bed from a day on. The error is Invalid if the house
 // is for others, Conflict if the bed is taken or closed or the person has one,
 // else those of Cases.Edit but for Frozen while the case is on offer.
-func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID, in casework.Admission) (casework.Record[casework.Stay], error) {
-	var r casework.Record[casework.Stay]
-	err := k.stay(ctx, by, id, func(f *file, now *casework.Record[casework.Stay]) (err error) {
+func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID, in care.Admission) (care.Record[care.Stay], error) {
+	var r care.Record[care.Stay]
+	err := k.stay(ctx, by, id, func(f *file, now *care.Record[care.Stay]) (err error) {
 		if now != nil {
 			return casework.Conflict.Because("case %s has a bed already: %s", f.c.Number, now.Data.Place)
 		}
@@ -30,7 +32,7 @@ func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID,
 		return err
 	})
 	if err != nil {
-		return casework.Record[casework.Stay]{}, err
+		return care.Record[care.Stay]{}, err
 	}
 	return r, nil
 }
@@ -38,9 +40,9 @@ func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID,
 // MoveBed ends the stay that the caller saw at version and begins another one
 // the same day. The errors are those of Admit; Conflict also if the person has
 // no bed.
-func (k *Care) MoveBed(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, in casework.Admission) (casework.Record[casework.Stay], error) {
-	var r casework.Record[casework.Stay]
-	err := k.changeStay(ctx, by, id, version, func(f *file, now *casework.Record[casework.Stay]) (err error) {
+func (k *Care) MoveBed(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, in care.Admission) (care.Record[care.Stay], error) {
+	var r care.Record[care.Stay]
+	err := k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) (err error) {
 		if now.Data.Bed == in.Bed {
 			return casework.Conflict.Because("case %s has this bed already", f.c.Number)
 		}
@@ -52,22 +54,22 @@ func (k *Care) MoveBed(ctx context.Context, by casework.Actor, id casework.CaseI
 		return err
 	})
 	if err != nil {
-		return casework.Record[casework.Stay]{}, err
+		return care.Record[care.Stay]{}, err
 	}
 	return r, nil
 }
 
 // Leave ends the stay that the caller saw at version. The errors are those of
 // MoveBed.
-func (k *Care) Leave(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day, why string) (casework.Record[casework.Stay], error) {
-	return k.restay(ctx, by, id, version, func(f *file, now *casework.Record[casework.Stay]) error { return f.leave(now, day, why) })
+func (k *Care) Leave(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day, why string) (care.Record[care.Stay], error) {
+	return k.restay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error { return f.leave(now, day, why) })
 }
 
 // GoAway notes that the person is elsewhere for a while, as in a hospital. The
 // bed is kept, and this balai stays responsible. The errors are those of
 // MoveBed; Conflict also if the person is away already.
-func (k *Care) GoAway(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, a casework.Absence) (casework.Record[casework.Stay], error) {
-	return k.restay(ctx, by, id, version, func(f *file, now *casework.Record[casework.Stay]) error {
+func (k *Care) GoAway(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, a care.Absence) (care.Record[care.Stay], error) {
+	return k.restay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
 		if now.Data.NowAway() != nil {
 			return casework.Conflict.Because("case %s is away already", f.c.Number)
 		}
@@ -81,14 +83,14 @@ func (k *Care) GoAway(ctx context.Context, by casework.Actor, id casework.CaseID
 		if err := casework.Faulty(faults...); err != nil {
 			return err
 		}
-		return change(f, casework.Stays, now, now.Version, s)
+		return change(f, table.Stays, now, now.Version, s)
 	})
 }
 
 // ComeBack ends the absence under way. The errors are those of MoveBed;
 // Conflict also if the person is not away.
-func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (casework.Record[casework.Stay], error) {
-	return k.restay(ctx, by, id, version, func(f *file, now *casework.Record[casework.Stay]) error {
+func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (care.Record[care.Stay], error) {
+	return k.restay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
 		if now.Data.NowAway() == nil {
 			return casework.Conflict.Because("case %s is not away", f.c.Number)
 		}
@@ -99,7 +101,7 @@ func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.Case
 		if err := casework.Faulty(append(dayFaults(f, "day", day), last.Check()...)...); err != nil {
 			return err
 		}
-		return change(f, casework.Stays, now, now.Version, s)
+		return change(f, table.Stays, now, now.Version, s)
 	})
 }
 
@@ -114,7 +116,7 @@ func dayFaults(f *file, field string, d casework.Day) []casework.Fault {
 }
 
 // stay runs do with the stay under way here, or nil.
-func (k *Care) stay(ctx context.Context, by casework.Actor, id casework.CaseID, do func(*file, *casework.Record[casework.Stay]) error) error {
+func (k *Care) stay(ctx context.Context, by casework.Actor, id casework.CaseID, do func(*file, *care.Record[care.Stay]) error) error {
 	return k.cs.write(ctx, deed{by, casework.AddToCase, ofStay}, id, func(f *file) error {
 		if err := k.cs.staying(f.c); err != nil {
 			return err
@@ -131,9 +133,9 @@ func (k *Care) stay(ctx context.Context, by casework.Actor, id casework.CaseID, 
 // and which do leaves as it becomes. Of a caller who saw another one, do only
 // shows what would have become of it: the error takes back what it wrote.
 func (k *Care) changeStay(
-	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, do func(*file, *casework.Record[casework.Stay]) error,
+	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, do func(*file, *care.Record[care.Stay]) error,
 ) error {
-	return k.stay(ctx, by, id, func(f *file, now *casework.Record[casework.Stay]) error {
+	return k.stay(ctx, by, id, func(f *file, now *care.Record[care.Stay]) error {
 		switch {
 		case now == nil:
 			return casework.Conflict.Because("case %s has no bed here", f.c.Number)
@@ -150,27 +152,27 @@ func (k *Care) changeStay(
 
 // restay is changeStay that answers with the stay.
 func (k *Care) restay(
-	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, do func(*file, *casework.Record[casework.Stay]) error,
-) (casework.Record[casework.Stay], error) {
-	var r casework.Record[casework.Stay]
-	err := k.changeStay(ctx, by, id, version, func(f *file, now *casework.Record[casework.Stay]) error {
+	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, do func(*file, *care.Record[care.Stay]) error,
+) (care.Record[care.Stay], error) {
+	var r care.Record[care.Stay]
+	err := k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
 		err := do(f, now)
 		r = *now
 		return err
 	})
 	if err != nil {
-		return casework.Record[casework.Stay]{}, err
+		return care.Record[care.Stay]{}, err
 	}
 	return r, nil
 }
 
 // stayNow returns the stay here that has not ended, or nil.
-func (f *file) stayNow() (*casework.Record[casework.Stay], error) {
-	all, err := records[casework.Stay](f.tx, casework.Stays, f.c.ID)
+func (f *file) stayNow() (*care.Record[care.Stay], error) {
+	all, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
 	if err != nil {
 		return nil, err
 	}
-	r, ok := casework.CurrentStay(all, f.cfg.Balai)
+	r, ok := care.CurrentStay(all, f.cfg.Balai)
 	if !ok {
 		return nil, nil
 	}
@@ -178,8 +180,8 @@ func (f *file) stayNow() (*casework.Record[casework.Stay], error) {
 }
 
 // admit begins a stay.
-func (f *file) admit(in casework.Admission) (casework.Record[casework.Stay], error) {
-	var r casework.Record[casework.Stay]
+func (f *file) admit(in care.Admission) (care.Record[care.Stay], error) {
+	var r care.Record[care.Stay]
 	h, bed, err := houseOfBed(f.tx, in.Bed)
 	if err != nil {
 		return r, err
@@ -193,7 +195,7 @@ func (f *file) admit(in casework.Admission) (casework.Record[casework.Stay], err
 		return r, err
 	}
 	var taken bedUse
-	found, err := f.tx.Get(casework.Beds, casework.NodeOwner, string(in.Bed), &taken)
+	found, err := f.tx.Get(table.Beds, casework.NodeOwner, string(in.Bed), &taken)
 	switch {
 	case err != nil:
 		return r, fmt.Errorf("read who has a bed: %w", err)
@@ -203,21 +205,21 @@ func (f *file) admit(in casework.Admission) (casework.Record[casework.Stay], err
 		return r, casework.Conflict.Because("the bed %s is out of use", bed.Name)
 	}
 	place := strings.Join(slices.DeleteFunc([]string{h.Site, h.Name, bed.Room, bed.Name}, func(s string) bool { return s == "" }), ", ")
-	before, err := records[casework.Stay](f.tx, casework.Stays, f.c.ID)
+	before, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
 	if err != nil {
 		return r, err
 	}
-	r = newRecord(f, casework.Stay{House: h.ID, Bed: in.Bed, Place: place, From: in.From, Companion: in.Companion})
+	r = newRecord(f, care.Stay{House: h.ID, Bed: in.Bed, Place: place, From: in.From, Companion: in.Companion})
 	for _, one := range before { // whoever saw the stay before has not seen this one
 		r.Version = max(r.Version, one.Version+1)
 		if one.Balai == f.cfg.Balai && in.From < one.Data.Until {
 			return r, casework.Faulty(casework.Fault{Field: "from", Words: "is before the person left the bed they had until then"})
 		}
 	}
-	if err := put(f.tx, casework.Beds, casework.NodeOwner, string(in.Bed), bedUse{f.c.ID, r.ID}); err != nil {
+	if err := put(f.tx, table.Beds, casework.NodeOwner, string(in.Bed), bedUse{f.c.ID, r.ID}); err != nil {
 		return r, err
 	}
-	return r, keep(f, casework.Stays, r)
+	return r, keep(f, table.Stays, r)
 }
 
 // gone reports whether a case was erased, and its stay with it.
@@ -227,7 +229,7 @@ func gone(tx casework.Tx, id casework.CaseID) bool {
 }
 
 // leave ends a stay and frees its bed.
-func (f *file) leave(r *casework.Record[casework.Stay], day casework.Day, why string) error {
+func (f *file) leave(r *care.Record[care.Stay], day casework.Day, why string) error {
 	s := r.Data
 	s.Until, s.Left = day, why
 	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
@@ -247,10 +249,10 @@ func (f *file) leave(r *casework.Record[casework.Stay], day casework.Day, why st
 	if err := casework.Faulty(faults...); err != nil {
 		return err
 	}
-	if err := f.tx.Delete(casework.Beds, casework.NodeOwner, string(s.Bed)); err != nil {
+	if err := f.tx.Delete(table.Beds, casework.NodeOwner, string(s.Bed)); err != nil {
 		return fmt.Errorf("free a bed: %w", err)
 	}
-	return change(f, casework.Stays, r, r.Version, s)
+	return change(f, table.Stays, r, r.Version, s)
 }
 
 // vacate frees the bed of a case that ended here or went elsewhere. Whoever
@@ -282,8 +284,8 @@ func (f *file) vacate() error {
 		s.Away[n-1].Until = s.Until
 	}
 	r.Data, r.By, r.Version = s, f.by, r.Version+1
-	if err := f.tx.Delete(casework.Beds, casework.NodeOwner, string(s.Bed)); err != nil {
+	if err := f.tx.Delete(table.Beds, casework.NodeOwner, string(s.Bed)); err != nil {
 		return fmt.Errorf("free a bed: %w", err)
 	}
-	return put(f.tx, casework.Stays, f.c.ID, string(r.ID), r)
+	return put(f.tx, table.Stays, f.c.ID, string(r.ID), r)
 }

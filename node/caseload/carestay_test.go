@@ -7,16 +7,17 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/nodetest/wait"
 )
 
 // asylum is a house for women with two beds, one of them out of use, and one
 // for all with two.
-func asylum(t failer, k *caseload.Care) (women, all casework.House) {
+func asylum(t failer, k *caseload.Care) (women, all care.House) {
 	t.Helper()
-	women, err := k.PutHouse(ctx, supervisor, 0, casework.House{Name: "Melati", Sex: "P", Beds: []casework.Bed{{Name: "1"}, {Name: "2", Closed: true}}})
+	women, err := k.PutHouse(ctx, supervisor, 0, care.House{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "1"}, {Name: "2", Closed: true}}})
 	ok(t, err)
-	all, err = k.PutHouse(ctx, supervisor, 0, casework.House{Site: "Manahan", Name: "Anggrek", Beds: []casework.Bed{{Room: "A", Name: "1"}, {Room: "A", Name: "2"}}})
+	all, err = k.PutHouse(ctx, supervisor, 0, care.House{Site: "Manahan", Name: "Anggrek", Beds: []care.Bed{{Room: "A", Name: "1"}, {Room: "A", Name: "2"}}})
 	ok(t, err)
 	return women, all
 }
@@ -27,7 +28,7 @@ func TestNoBedTwice(t *testing.T) {
 	women, all := asylum(t, k)
 	man := opened(t, d, casework.Claim{Kind: casework.ClaimSex, Value: "L"})
 	woman := opened(t, d, casework.Claim{Kind: casework.ClaimSex, Value: "P"})
-	at := func(b casework.Bed) casework.Admission { return casework.Admission{Bed: b.ID, From: "2026-03-02"} }
+	at := func(b care.Bed) care.Admission { return care.Admission{Bed: b.ID, From: "2026-03-02"} }
 
 	_, err := k.Admit(ctx, worker, man.ID, at(women.Beds[0]))
 	kind(t, err, casework.Invalid) // for women
@@ -43,7 +44,7 @@ func TestNoBedTwice(t *testing.T) {
 	_, err = k.Admit(ctx, worker, man.ID, at(all.Beds[1]))
 	kind(t, err, casework.Conflict) // one person, one bed
 
-	s, err = k.GoAway(ctx, worker, man.ID, s.Version, casework.Absence{Kind: "rumah sakit", Where: "RSUD", From: "2026-03-02"})
+	s, err = k.GoAway(ctx, worker, man.ID, s.Version, care.Absence{Kind: "rumah sakit", Where: "RSUD", From: "2026-03-02"})
 	ok(t, err)
 	if s.Data.NowAway() == nil {
 		t.Fatal("nobody is away")
@@ -58,7 +59,7 @@ func TestNoBedTwice(t *testing.T) {
 	stale := func(what string, err error, theirs, yours string) {
 		t.Helper()
 		both, isStale := casework.BothVersions(err)
-		if !isStale || both.Current.(casework.Stay).Place != theirs || both.Yours.(casework.Stay).Place+both.Yours.(casework.Stay).Left != yours {
+		if !isStale || both.Current.(care.Stay).Place != theirs || both.Yours.(care.Stay).Place+both.Yours.(care.Stay).Left != yours {
 			t.Errorf("%s by somebody who saw another bed: %v %+v", what, err, both)
 		}
 	}
@@ -90,7 +91,7 @@ func TestABoardNamesNobodyWhomTheReaderMayNotFind(t *testing.T) {
 	k := d.Care()
 	_, all := asylum(t, k)
 	c := opened(t, d, named("Rahasia Sekali"))
-	_, err := k.Admit(ctx, worker, c.ID, casework.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
+	_, err := k.Admit(ctx, worker, c.ID, care.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
 	ok(t, err)
 	d.allow(func(_ casework.Actor, act casework.Action, about *casework.Case) bool {
 		return act == casework.Find && about == nil
@@ -115,7 +116,7 @@ func TestACaseThatEndsFreesItsBed(t *testing.T) {
 		{"handed over", func(t *testing.T, d *desk, c casework.Case) error {
 			b := d.export(t, c.ID)
 			d.apply(t, d.freeze(c.ID, b.Mark(), id[casework.HandoffID]("5"), "MGL"))
-			if f, err := d.Care().File(ctx, worker, c.ID, casework.PartStay); err != nil || f.Care.Stays[0].Data.Until != "" {
+			if f, err := d.Care().File(ctx, worker, c.ID, care.PartStay); err != nil || f.Care.Stays[0].Data.Until != "" {
 				t.Errorf("a case on offer lost its bed: %+v %v", f.Care.Stays, err)
 			}
 			d.apply(t, d.handOver(c.ID, id[casework.HandoffID]("5"), "MGL", 2))
@@ -127,16 +128,16 @@ func TestACaseThatEndsFreesItsBed(t *testing.T) {
 			k := d.Care()
 			_, all := asylum(t, k)
 			c := opened(t, d)
-			_, err := k.Admit(ctx, worker, c.ID, casework.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
+			_, err := k.Admit(ctx, worker, c.ID, care.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
 			ok(t, err)
 			ok(t, row.end(t, d, c))
-			f, err := k.File(ctx, worker, c.ID, casework.PartStay)
+			f, err := k.File(ctx, worker, c.ID, care.PartStay)
 			ok(t, err)
 			if s := f.Care.Stays[0].Data; s.Until == "" || s.Left != row.left {
 				t.Errorf("the stay is %+v", s)
 			}
 			next := opened(t, d)
-			_, err = k.Admit(ctx, worker, next.ID, casework.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
+			_, err = k.Admit(ctx, worker, next.ID, care.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
 			ok(t, err)
 		})
 	}
@@ -152,7 +153,7 @@ func TestManyAskForOneBed(t *testing.T) {
 	for range many {
 		c := opened(t, d)
 		go func() {
-			_, err := k.Admit(ctx, worker, c.ID, casework.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
+			_, err := k.Admit(ctx, worker, c.ID, care.Admission{Bed: all.Beds[0].ID, From: "2026-03-02"})
 			got <- err
 		}()
 	}

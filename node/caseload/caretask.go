@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // tasksOpen returns nil if something may be left to do for c here.
@@ -20,9 +22,9 @@ func tasksOpen(c casework.Case) error {
 
 // AddTask writes down something to be done. The errors are those of
 // Cases.Edit, but tasks can be written in every state but handed over.
-func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseID, t casework.Task) (casework.Record[casework.Task], error) {
-	t = casework.Task{What: t.What, Due: t.Due, For: t.For}
-	var r casework.Record[casework.Task]
+func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseID, t care.Task) (care.Record[care.Task], error) {
+	t = care.Task{What: t.What, Due: t.Due, For: t.For}
+	var r care.Record[care.Task]
 	if err := casework.Faulty(t.Check()...); err != nil {
 		return r, err
 	}
@@ -35,10 +37,10 @@ func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseI
 			return err
 		}
 		r = newRecord(f, t)
-		return keep(f, casework.Tasks, r)
+		return keep(f, table.Tasks, r)
 	})
 	if err != nil {
-		return casework.Record[casework.Task]{}, err
+		return care.Record[care.Task]{}, err
 	}
 	return r, nil
 }
@@ -46,8 +48,8 @@ func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseI
 // FinishTask says that something is done, whether somebody wrote it down or it
 // came by itself. Twice is once. The error is NotFound if nothing of the kind
 // is due in the case, else those of AddTask.
-func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.CaseID, task casework.CareID, result string) (casework.Record[casework.Task], error) {
-	var r casework.Record[casework.Task]
+func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.CaseID, task care.ID, result string) (care.Record[care.Task], error) {
+	var r care.Record[care.Task]
 	if err := checkWords("result", result); err != nil {
 		return r, err
 	}
@@ -55,7 +57,7 @@ func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.Ca
 		if err := tasksOpen(f.c); err != nil {
 			return err
 		}
-		found, err := f.tx.Get(casework.Tasks, string(id), string(task), &r)
+		found, err := f.tx.Get(table.Tasks, string(id), string(task), &r)
 		switch {
 		case err != nil:
 			return fmt.Errorf("read a task of case %s: %w", id, err)
@@ -68,32 +70,32 @@ func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.Ca
 		}
 		r.Data.Done, r.Data.DoneBy, r.Data.Result = f.now, by.User, result
 		r.By, r.Version = by.User, r.Version+1
-		return keep(f, casework.Tasks, r)
+		return keep(f, table.Tasks, r)
 	})
 	if err != nil {
-		return casework.Record[casework.Task]{}, err
+		return care.Record[care.Task]{}, err
 	}
 	return r, nil
 }
 
 // autoTask makes the record of something that came by itself and is due now.
-func (k *Care) autoTask(f *file, by casework.Actor, id casework.CareID) (casework.Record[casework.Task], error) {
+func (k *Care) autoTask(f *file, by casework.Actor, id care.ID) (care.Record[care.Task], error) {
 	list, err := k.duesOf(f.tx, by, f.c)
 	if err != nil {
-		return casework.Record[casework.Task]{}, err
+		return care.Record[care.Task]{}, err
 	}
-	i := slices.IndexFunc(list, func(d casework.Due) bool { return d.ID == id })
+	i := slices.IndexFunc(list, func(d care.Due) bool { return d.ID == id })
 	if i < 0 {
-		return casework.Record[casework.Task]{}, casework.NotFound.Because("nothing of the kind is due in this case")
+		return care.Record[care.Task]{}, casework.NotFound.Because("nothing of the kind is due in this case")
 	}
 	d := list[i]
-	r := newRecord(f, casework.Task{Kind: d.Kind, What: d.What, Due: d.Due, For: d.For})
+	r := newRecord(f, care.Task{Kind: d.Kind, What: d.What, Due: d.Due, For: d.For})
 	r.ID, r.Version = id, 0
 	return r, nil
 }
 
 // duesOf returns what is due in one case as by may know it, the soonest first.
-func (k *Care) duesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]casework.Due, error) {
+func (k *Care) duesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]care.Due, error) {
 	cal, err := CalendarOf(tx)
 	if err != nil {
 		return nil, err
@@ -115,26 +117,26 @@ func (k *Care) duesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]cas
 	for i := range list {
 		list[i].Late = max(0, list[i].Due.Until(today))
 	}
-	casework.SortDues(list)
+	care.SortDues(list)
 	return list, nil
 }
 
 // asksForDouble reports whether d is only for who may find the other case.
-func asksForDouble(d casework.Due) bool { return d.Kind == casework.DueDouble }
+func asksForDouble(d care.Due) bool { return d.Kind == care.DueDouble }
 
-func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal casework.Calendar) ([]casework.Due, error) {
+func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]care.Due, error) {
 	if c.State == casework.HandedOver {
 		return nil, nil
 	}
-	d := casework.Dossier{Case: c, Balai: cs.cfg.Balai, Zone: cs.cfg.Zone}
+	d := care.Dossier{Case: c, Balai: cs.cfg.Balai, Zone: cs.cfg.Zone}
 	var err error
-	if d.Steps, err = casework.RowsOf[casework.Step](tx, casework.Steps, c.ID); err != nil {
+	if d.Steps, err = casework.RowsOf[casework.Step](tx, table.Steps, c.ID); err != nil {
 		return nil, err
 	}
-	if d.Consents, err = casework.RowsOf[casework.Consent](tx, casework.Consents, c.ID); err != nil {
+	if d.Consents, err = casework.RowsOf[casework.Consent](tx, table.Consents, c.ID); err != nil {
 		return nil, err
 	}
-	for _, read := range []func(casework.Tx, casework.CaseID, *casework.Care) error{readTasks, readPlans, readConferences, readDischarges, readVisits} {
+	for _, read := range []func(casework.Tx, casework.CaseID, *care.Care) error{readTasks, readPlans, readConferences, readDischarges, readVisits} {
 		if err := read(tx, c.ID, &d.Care); err != nil {
 			return nil, err
 		}
@@ -148,14 +150,14 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal casework.Calendar) ([
 }
 
 // duesIn returns what tells the tasks of a case in tx, as an index of them wants it.
-func (cs *Cases) duesIn(tx casework.Tx) (func(casework.Case) ([]casework.Due, error), error) {
+func (cs *Cases) duesIn(tx casework.Tx) (func(casework.Case) ([]care.Due, error), error) {
 	cal, err := CalendarOf(tx)
-	return func(c casework.Case) ([]casework.Due, error) { return cs.dues(tx, c, cal) }, err
+	return func(c casework.Case) ([]care.Due, error) { return cs.dues(tx, c, cal) }, err
 }
 
 // shows reports whether by, who may read the case of d, may know of d: that the person
 // is known here tells of another case.
-func (cs *Cases) shows(tx casework.Tx, by casework.Actor, d casework.Due) (bool, error) {
+func (cs *Cases) shows(tx casework.Tx, by casework.Actor, d care.Due) (bool, error) {
 	if !asksForDouble(d) {
 		return true, nil
 	}
@@ -169,8 +171,8 @@ func (cs *Cases) shows(tx casework.Tx, by casework.Actor, d casework.Due) (bool,
 
 // Tasks returns a page of what is due in the cases that by may read, what is
 // late and what is urgent first. It is one line in the trail.
-func (k *Care) Tasks(ctx context.Context, by casework.Actor, q casework.TaskQuery) (casework.Page[casework.Due], error) {
-	var page casework.Page[casework.Due]
+func (k *Care) Tasks(ctx context.Context, by casework.Actor, q care.TaskQuery) (casework.Page[care.Due], error) {
+	var page casework.Page[care.Due]
 	limit, err := limitOf(q.Limit)
 	if err := errors.Join(err, casework.Faulty(q.Check()...)); err != nil {
 		return page, err
@@ -186,7 +188,7 @@ func (k *Care) Tasks(ctx context.Context, by casework.Actor, q casework.TaskQuer
 // Late returns how much is overdue for by, for a figure on the first page. It
 // names no case.
 func (k *Care) Late(ctx context.Context, by casework.Actor) (int, error) {
-	list, err := k.due(ctx, by, casework.TaskQuery{Whose: casework.TasksMine, Late: true})
+	list, err := k.due(ctx, by, care.TaskQuery{Whose: care.TasksMine, Late: true})
 	if errors.Is(err, casework.Forbidden) {
 		return 0, nil
 	}
@@ -194,9 +196,9 @@ func (k *Care) Late(ctx context.Context, by casework.Actor) (int, error) {
 }
 
 // due returns what q asks for and by may read, in order.
-func (k *Care) due(ctx context.Context, by casework.Actor, q casework.TaskQuery) ([]casework.Due, error) {
+func (k *Care) due(ctx context.Context, by casework.Actor, q care.TaskQuery) ([]care.Due, error) {
 	of := by.User
-	if q.Whose == casework.TasksAll || q.Whose == casework.TasksUnit {
+	if q.Whose == care.TasksAll || q.Whose == care.TasksUnit {
 		of = ""
 	}
 	list, err := k.cs.waits.Dues(ctx, of)
@@ -204,8 +206,8 @@ func (k *Care) due(ctx context.Context, by casework.Actor, q casework.TaskQuery)
 		return nil, err
 	}
 	today := k.cs.today()
-	list = slices.DeleteFunc(list, func(d casework.Due) bool { return !k.wants(by, q, d, today) })
-	var out []casework.Due
+	list = slices.DeleteFunc(list, func(d care.Due) bool { return !k.wants(by, q, d, today) })
+	var out []care.Due
 	err = k.cs.cfg.Store.View(func(tx casework.Tx) error {
 		if err := k.cs.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
@@ -232,11 +234,11 @@ func (k *Care) due(ctx context.Context, by casework.Actor, q casework.TaskQuery)
 		}
 		return nil
 	})
-	casework.SortDues(out)
+	care.SortDues(out)
 	return out, err
 }
 
-func (k *Care) wants(by casework.Actor, q casework.TaskQuery, d casework.Due, today casework.Day) bool {
+func (k *Care) wants(by casework.Actor, q care.TaskQuery, d care.Due, today casework.Day) bool {
 	switch {
 	case q.Late && d.Due >= today,
 		q.Within > 0 && d.Due > today.Plus(q.Within),
@@ -244,9 +246,9 @@ func (k *Care) wants(by casework.Actor, q casework.TaskQuery, d casework.Due, to
 		return false
 	}
 	switch q.Whose {
-	case casework.TasksAll:
+	case care.TasksAll:
 		return true
-	case casework.TasksUnit:
+	case care.TasksUnit:
 		return d.Unit != "" && d.Unit == by.Unit
 	default:
 		return d.For == by.User
@@ -267,20 +269,20 @@ func (k *Care) nameFor(tx casework.Tx, by casework.Actor, id casework.CaseID) (s
 }
 
 // cut returns the page after cursor, which is the place of the last one given.
-func cut(list []casework.Due, cursor string, limit int) casework.Page[casework.Due] {
-	place := func(d casework.Due) string { return string(d.Due) + "_" + string(d.Case) + "_" + string(d.ID) }
+func cut(list []care.Due, cursor string, limit int) casework.Page[care.Due] {
+	place := func(d care.Due) string { return string(d.Due) + "_" + string(d.Case) + "_" + string(d.ID) }
 	if cursor != "" {
-		after := slices.IndexFunc(list, func(d casework.Due) bool { return place(d) == cursor })
+		after := slices.IndexFunc(list, func(d care.Due) bool { return place(d) == cursor })
 		if after < 0 { // it was done meanwhile: go on with the day it was due
 			day, _, _ := strings.Cut(cursor, "_")
-			after = slices.IndexFunc(list, func(d casework.Due) bool { return string(d.Due) >= day }) - 1
+			after = slices.IndexFunc(list, func(d care.Due) bool { return string(d.Due) >= day }) - 1
 			if after < -1 {
 				after = len(list) - 1
 			}
 		}
 		list = list[after+1:]
 	}
-	page := casework.Page[casework.Due]{Items: list[:min(limit, len(list))]}
+	page := casework.Page[care.Due]{Items: list[:min(limit, len(list))]}
 	if len(list) > limit {
 		page.Next = place(list[limit-1])
 	}

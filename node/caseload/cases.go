@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -43,7 +44,7 @@ type Index interface {
 	List(q casework.Query) (ids []casework.CaseID, next string, err error)
 	// Doubles returns the cases that may be of the same person as p, best first,
 	// at most limit. If p is in the index, so are p's own cases.
-	Doubles(p casework.Person, limit int) []casework.Match
+	Doubles(p casework.Person, limit int) []Match
 }
 
 // Blobs keeps the contents of documents, encrypted with the key of owner.
@@ -74,7 +75,7 @@ type Config struct {
 
 	// Tell gives a notice to who leads a case, but for the one who did it, and
 	// to those who watch over it if nobody does. nil: nobody is told.
-	Tell func(tx casework.Tx, c casework.Case, n casework.Notice, by casework.UserID) error
+	Tell func(tx casework.Tx, c casework.Case, n access.Notice, by casework.UserID) error
 
 	// Lets returns nil if this balai may edit c now as far as the ledger is
 	// concerned, which c itself cannot tell: another balai may have got a case

@@ -7,7 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // A Message is what the counter heard from somebody who has a case already. It may be empty.
@@ -70,7 +72,7 @@ func (cs *Cases) TellWorker(ctx context.Context, by casework.Actor, id casework.
 			return err
 		}
 		if cs.cfg.Tell != nil {
-			n := casework.Notice{Kind: casework.NoticeHere, Case: id, Number: c.Number, By: by.Name, Urgency: m.Urgency}
+			n := access.Notice{Kind: access.NoticeHere, Case: id, Number: c.Number, By: by.Name, Urgency: m.Urgency}
 			if err := cs.cfg.Tell(tx, c, n, by.User); err != nil {
 				return err
 			}
@@ -100,7 +102,7 @@ func (cs *Cases) keepMessage(tx casework.Tx, by casework.Actor, id casework.Case
 	n := m.note(f.now)
 	n.ID, n.Case, n.By, n.Balai = casework.NoteID(cs.cfg.NewID()), id, by.User, cs.cfg.Balai
 	n.Addendum, n.Handoff, n.Epoch = how.addendum, how.under, how.epoch
-	if err := put(tx, casework.Notes, id, string(n.ID), n); err != nil {
+	if err := put(tx, table.Notes, id, string(n.ID), n); err != nil {
 		return err
 	}
 	return errors.Join(f.save(true), cs.record(tx, deed{by, casework.Register, ofNotes}, id, f.c.Person))

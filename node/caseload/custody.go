@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // What a transfer has done to a case here. The words are stored. Each transfer
@@ -29,14 +30,14 @@ type link struct {
 
 func (f *file) linkOf(h casework.HandoffID) (link, error) {
 	l := link{Handoff: h, At: f.now}
-	if _, err := f.tx.Get(casework.CaseHandoffs, string(f.c.ID), string(h), &l); err != nil {
+	if _, err := f.tx.Get(table.CaseHandoffs, string(f.c.ID), string(h), &l); err != nil {
 		return l, fmt.Errorf("read handoffs of case %s: %w", f.c.ID, err)
 	}
 	return l, nil
 }
 
 func (f *file) setLink(h casework.HandoffID, stage string) error {
-	return put(f.tx, casework.CaseHandoffs, f.c.ID, string(h), link{Handoff: h, Stage: stage, At: f.now})
+	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), link{Handoff: h, Stage: stage, At: f.now})
 }
 
 // turn is one move of custody at this balai: it applies if the transfer stands
@@ -103,7 +104,7 @@ func (cs *Cases) recordCustody(tx casework.Tx, c casework.Case, t turn) error {
 // The error is Conflict if the case has changed since it was packed, is closed
 // or is elsewhere; Frozen if another transfer has it. The same handoff twice
 // has no effect.
-func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, mark casework.Mark, h casework.HandoffID, to casework.BalaiCode) (casework.Case, error) {
+func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, mark Mark, h casework.HandoffID, to casework.BalaiCode) (casework.Case, error) {
 	f, err := cs.file(tx, id, by)
 	if err != nil {
 		return casework.Case{}, err
@@ -118,7 +119,7 @@ func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, 
 	if err != nil {
 		return f.c, err
 	}
-	if mark != (casework.Mark{Case: f.c.Revision, Person: p.Version}) {
+	if mark != (Mark{Case: f.c.Revision, Person: p.Version}) {
 		return f.c, casework.Conflict.Because("case %s has changed since it was packed; offer it again", f.c.Number)
 	}
 	if err := cs.travels(tx, f.c); err != nil {
@@ -133,10 +134,10 @@ func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, 
 
 // travels notes under which names other balai will know the case and person.
 func (cs *Cases) travels(tx casework.Tx, c casework.Case) error {
-	if err := put(tx, casework.Handles, casework.NodeOwner, c.Handle, c.ID); err != nil {
+	if err := put(tx, table.Handles, casework.NodeOwner, c.Handle, c.ID); err != nil {
 		return err
 	}
-	return put(tx, casework.Travellers, casework.NodeOwner, string(c.Person), home(c))
+	return put(tx, table.Travellers, casework.NodeOwner, string(c.Person), home(c))
 }
 
 // Thaw makes a case editable again whose offer ended without a move: declined,
@@ -185,14 +186,14 @@ func (cs *Cases) SawEpoch(tx casework.Tx, id casework.CaseID, epoch uint64) erro
 		return err
 	}
 	c.Epoch = epoch
-	return put(tx, casework.Cases, id, string(id), c)
+	return put(tx, table.Cases, id, string(id), c)
 }
 
 // HandOver ends responsibility for a case that s.To has received: what stays
 // is a stub and the rows as they were, read-only. A case that is not on offer
 // with s.Handoff (this node was restored from an older state) is Conflict:
 // Freeze it with that handoff first.
-func (cs *Cases) HandOver(tx casework.Tx, s casework.Stub) (casework.Case, error) {
+func (cs *Cases) HandOver(tx casework.Tx, s Stub) (casework.Case, error) {
 	c, done, err := cs.byLedger(tx, s.Case, turn{
 		handoff: s.Handoff, from: linkOffered, to: linkGone, state: casework.HandedOver, step: casework.Step{What: casework.WentAway, Other: s.To}, at: s.At,
 		set: func(c *casework.Case) {
@@ -204,7 +205,7 @@ func (cs *Cases) HandOver(tx casework.Tx, s casework.Stub) (casework.Case, error
 	case err != nil:
 		return c, err
 	case done:
-		return c, put(tx, casework.Stubs, s.Case, string(s.Case), s)
+		return c, put(tx, table.Stubs, s.Case, string(s.Case), s)
 	}
 	return c, cs.mustHaveBeen(tx, c, s.Handoff, linkGone)
 }
@@ -249,7 +250,7 @@ func (cs *Cases) TakeOver(tx casework.Tx, id casework.CaseID, h casework.Handoff
 	if _, err := f.take(t); err != nil {
 		return f.c, err
 	}
-	if err := tx.Delete(casework.Stubs, string(id), string(id)); err != nil {
+	if err := tx.Delete(table.Stubs, string(id), string(id)); err != nil {
 		return f.c, fmt.Errorf("drop the stub of case %s: %w", id, err)
 	}
 	return f.c, cs.recordCustody(tx, f.c, t)
@@ -277,7 +278,7 @@ func (cs *Cases) TakeBack(tx casework.Tx, id casework.CaseID, h casework.Handoff
 	if err != nil || !done {
 		return f.c, err
 	}
-	if err := tx.Delete(casework.Stubs, string(id), string(id)); err != nil {
+	if err := tx.Delete(table.Stubs, string(id), string(id)); err != nil {
 		return f.c, fmt.Errorf("drop the stub of case %s: %w", id, err)
 	}
 	return f.c, cs.recordCustody(tx, f.c, t)
@@ -298,7 +299,7 @@ func (cs *Cases) Release(tx casework.Tx, id casework.CaseID, h casework.HandoffI
 	if err != nil || !done {
 		return c, err
 	}
-	return c, put(tx, casework.Stubs, id, string(id), casework.Stub{Case: id, Handoff: h, To: c.From, Epoch: c.Epoch, At: c.Changed})
+	return c, put(tx, table.Stubs, id, string(id), Stub{Case: id, Handoff: h, To: c.From, Epoch: c.Epoch, At: c.Changed})
 }
 
 // Link notes a referral of a case, which leaves custody where it is, so that
@@ -309,7 +310,7 @@ func (cs *Cases) Link(tx casework.Tx, id casework.CaseID, h casework.HandoffID) 
 		return err
 	}
 	var have link
-	if found, err := tx.Get(casework.CaseHandoffs, string(id), string(h), &have); err != nil || found {
+	if found, err := tx.Get(table.CaseHandoffs, string(id), string(h), &have); err != nil || found {
 		return err
 	}
 	return f.setLink(h, linkNone)
@@ -318,7 +319,7 @@ func (cs *Cases) Link(tx casework.Tx, id casework.CaseID, h casework.HandoffID) 
 // ConsentFor returns the consent that lets the file of a case be sent to a
 // balai at a time, and false if there is none that holds then.
 func (cs *Cases) ConsentFor(tx casework.Tx, id casework.CaseID, to casework.BalaiCode, at time.Time) (casework.Consent, bool, error) {
-	list, err := casework.RowsOf[casework.Consent](tx, casework.Consents, id)
+	list, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
 	for _, c := range list {
 		if c.Scope == casework.ForSharing && c.Recipient == to && c.Valid(at) {
 			return c, true, err

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
@@ -32,9 +33,9 @@ func (d *desk) try(e event) (c casework.Case, err error) {
 	return c, err
 }
 
-func (d *desk) export(t failer, id casework.CaseID) casework.Bundle {
+func (d *desk) export(t failer, id casework.CaseID) caseload.Bundle {
 	t.Helper()
-	var b casework.Bundle
+	var b caseload.Bundle
 	ok(t, d.store.View(func(tx casework.Tx) (err error) {
 		b, err = d.Export(tx, id)
 		return err
@@ -42,7 +43,7 @@ func (d *desk) export(t failer, id casework.CaseID) casework.Bundle {
 	return b
 }
 
-func (d *desk) freeze(id casework.CaseID, mark casework.Mark, h casework.HandoffID, to casework.BalaiCode) event {
+func (d *desk) freeze(id casework.CaseID, mark caseload.Mark, h casework.HandoffID, to casework.BalaiCode) event {
 	return func(tx casework.Tx) (casework.Case, error) { return d.Freeze(tx, worker.User, id, mark, h, to) }
 }
 
@@ -52,11 +53,11 @@ func (d *desk) thaw(id casework.CaseID, h casework.HandoffID) event {
 
 func (d *desk) handOver(id casework.CaseID, h casework.HandoffID, to casework.BalaiCode, epoch uint64) event {
 	return func(tx casework.Tx) (casework.Case, error) {
-		return d.HandOver(tx, casework.Stub{Case: id, Handoff: h, To: to, Epoch: epoch, At: start, Contact: "0271-000000"})
+		return d.HandOver(tx, caseload.Stub{Case: id, Handoff: h, To: to, Epoch: epoch, At: start, Contact: "0271-000000"})
 	}
 }
 
-func (d *desk) adopt(b casework.Bundle, a casework.Arrival) event {
+func (d *desk) adopt(b caseload.Bundle, a caseload.Arrival) event {
 	return func(tx casework.Tx) (casework.Case, error) { return d.Adopt(tx, b, a) }
 }
 
@@ -69,9 +70,9 @@ func (d *desk) release(id casework.CaseID, h casework.HandoffID) event {
 }
 
 // arrival carries the blobs of b from one desk to another, as a packet does.
-func (d *desk) arrival(t failer, from *desk, b casework.Bundle, h casework.HandoffID) casework.Arrival {
+func (d *desk) arrival(t failer, from *desk, b caseload.Bundle, h casework.HandoffID) caseload.Arrival {
 	t.Helper()
-	a := casework.Arrival{Case: casework.CaseID(d.conf.NewID()), Handoff: h, From: b.Balai, Epoch: b.Case.Epoch + 1, Blobs: map[casework.DocumentID]string{}}
+	a := caseload.Arrival{Case: casework.CaseID(d.conf.NewID()), Handoff: h, From: b.Balai, Epoch: b.Case.Epoch + 1, Blobs: map[casework.DocumentID]string{}}
 	ok(t, d.store.View(func(tx casework.Tx) error {
 		id, known, err := d.Place(tx, b.Case.Handle)
 		if known {
@@ -90,13 +91,13 @@ func (d *desk) arrival(t failer, from *desk, b casework.Bundle, h casework.Hando
 }
 
 // offered freezes a case and returns what was packed.
-func offered(t failer, d *desk, id casework.CaseID, h casework.HandoffID, to casework.BalaiCode) casework.Bundle {
+func offered(t failer, d *desk, id casework.CaseID, h casework.HandoffID, to casework.BalaiCode) caseload.Bundle {
 	t.Helper()
 	b := d.export(t, id)
 	d.apply(t, d.freeze(id, b.Mark(), h, to))
 	raw, err := json.Marshal(b) // as a packet travels
 	ok(t, err)
-	var there casework.Bundle
+	var there caseload.Bundle
 	ok(t, json.Unmarshal(raw, &there))
 	return there
 }
@@ -206,11 +207,11 @@ func onlyAddenda(t *testing.T, d *desk, id casework.CaseID) {
 	ok(t, err) // somebody must look after it
 }
 
-func (d *desk) addenda(t failer, id casework.CaseID, h casework.HandoffID) casework.Addenda {
+func (d *desk) addenda(t failer, id casework.CaseID, h casework.HandoffID) caseload.Addenda {
 	t.Helper()
-	var a casework.Addenda
+	var a caseload.Addenda
 	ok(t, d.store.View(func(tx casework.Tx) (err error) {
-		a, err = d.Addenda(tx, id, casework.Owed{Handoff: h})
+		a, err = d.Addenda(tx, id, caseload.Owed{Handoff: h})
 		return err
 	}))
 	return a
@@ -225,7 +226,7 @@ func sameFile(t *testing.T, a *desk, aID casework.CaseID, b *desk, bID casework.
 		b.follow(t, bID, h, a, aID)
 	}
 	x, y := a.export(t, aID), b.export(t, bID)
-	ids := func(f casework.Bundle) []string {
+	ids := func(f caseload.Bundle) []string {
 		var out []string
 		for _, n := range f.Notes {
 			out = append(out, "note "+string(n.ID)+n.Text+string(n.Balai))
@@ -338,12 +339,12 @@ func TestCustodyThatDoesNotFitIsNotTaken(t *testing.T) {
 	_, err = mgl.try(mgl.takeOver(c.ID, h1, 2))
 	kind(t, err, casework.Conflict) // never arrived
 	b := offered(t, mgl, c.ID, h1, "SRK")
-	_, err = mgl.try(mgl.adopt(b, casework.Arrival{Case: id[casework.CaseID]("7"), Handoff: h2, From: "SRK"}))
+	_, err = mgl.try(mgl.adopt(b, caseload.Arrival{Case: id[casework.CaseID]("7"), Handoff: h2, From: "SRK"}))
 	kind(t, err, casework.Conflict) // responsible already
 	taken := opened(t, srk)
-	_, err = srk.try(srk.adopt(b, casework.Arrival{Case: taken.ID, Handoff: h1, From: "MGL"}))
+	_, err = srk.try(srk.adopt(b, caseload.Arrival{Case: taken.ID, Handoff: h1, From: "MGL"}))
 	kind(t, err, casework.Conflict) // that id is somebody else's
-	_, err = srk.try(srk.adopt(b, casework.Arrival{Handoff: h1, From: "MGL"}))
+	_, err = srk.try(srk.adopt(b, caseload.Arrival{Handoff: h1, From: "MGL"}))
 	kind(t, err, casework.Invalid)
 }
 
@@ -397,25 +398,25 @@ func TestABundleThatIsNotWellFormedIsRefused(t *testing.T) {
 	c := furnished(t, mgl, false)
 	good := offered(t, mgl, c.ID, h1, "SRK")
 	before := srk.store.Rows()
-	for name, spoil := range map[string]func(*casework.Bundle, *casework.Arrival){
-		"format":   func(b *casework.Bundle, _ *casework.Arrival) { b.Format = 2 },
-		"handle":   func(b *casework.Bundle, _ *casework.Arrival) { b.Case.Handle = "../x" },
-		"person":   func(b *casework.Bundle, _ *casework.Arrival) { b.Person.ID = id[casework.PersonID]("e") },
-		"stage":    func(b *casework.Bundle, _ *casework.Arrival) { b.Case.Stage = 0 },
-		"note":     func(b *casework.Bundle, _ *casework.Arrival) { b.Notes = []casework.Note{{ID: "x"}} },
-		"digest":   func(b *casework.Bundle, _ *casework.Arrival) { b.Documents[0].Digest = "" },
-		"a script": func(b *casework.Bundle, _ *casework.Arrival) { b.Documents[0].Media = "text/html" },
-		"claims without end": func(b *casework.Bundle, _ *casework.Arrival) {
+	for name, spoil := range map[string]func(*caseload.Bundle, *caseload.Arrival){
+		"format":   func(b *caseload.Bundle, _ *caseload.Arrival) { b.Format = 2 },
+		"handle":   func(b *caseload.Bundle, _ *caseload.Arrival) { b.Case.Handle = "../x" },
+		"person":   func(b *caseload.Bundle, _ *caseload.Arrival) { b.Person.ID = id[casework.PersonID]("e") },
+		"stage":    func(b *caseload.Bundle, _ *caseload.Arrival) { b.Case.Stage = 0 },
+		"note":     func(b *caseload.Bundle, _ *caseload.Arrival) { b.Notes = []casework.Note{{ID: "x"}} },
+		"digest":   func(b *caseload.Bundle, _ *caseload.Arrival) { b.Documents[0].Digest = "" },
+		"a script": func(b *caseload.Bundle, _ *caseload.Arrival) { b.Documents[0].Media = "text/html" },
+		"claims without end": func(b *caseload.Bundle, _ *caseload.Arrival) {
 			b.Person.Claims = slices.Repeat([]casework.Claim{{Kind: casework.ClaimName, Value: "Ani", Standing: casework.Stated}}, 10*casework.MaxClaims+1)
 		},
-		"no content": func(_ *casework.Bundle, a *casework.Arrival) { a.Blobs = nil },
+		"no content": func(_ *caseload.Bundle, a *caseload.Arrival) { a.Blobs = nil },
 	} {
 		t.Run(name, func(t *testing.T) {
 			raw, err := json.Marshal(good)
 			ok(t, err)
-			var b casework.Bundle
+			var b caseload.Bundle
 			ok(t, json.Unmarshal(raw, &b))
-			a := casework.Arrival{Case: id[casework.CaseID]("7"), Handoff: h1, From: "MGL", Blobs: map[casework.DocumentID]string{b.Documents[0].ID: "blob"}}
+			a := caseload.Arrival{Case: id[casework.CaseID]("7"), Handoff: h1, From: "MGL", Blobs: map[casework.DocumentID]string{b.Documents[0].ID: "blob"}}
 			spoil(&b, &a)
 			_, err = srk.try(srk.adopt(b, a))
 			kind(t, err, casework.Invalid)
@@ -479,7 +480,7 @@ func TestWithdrawnConsentFollowsThePacket(t *testing.T) {
 		t.Fatalf("consents %+v", list)
 	}
 	// A copy that does not know of it cannot take it back.
-	stale := casework.Addenda{Handoff: h1, Consents: b.Consents}
+	stale := caseload.Addenda{Handoff: h1, Consents: b.Consents}
 	ok(t, srk.store.Update(ctx, func(tx casework.Tx) error { return srk.Attach(tx, there.ID, "MGL", stale, nil) }))
 	list, err = srk.Consents(ctx, worker, there.ID)
 	ok(t, err)
@@ -513,12 +514,12 @@ func FuzzAdopt(f *testing.F) {
 	f.Add([]byte(`{"format":1}`))
 	f.Add([]byte(`{"format":1,"balai":"SRK","case":{"state":"closed"}}`))
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		var b casework.Bundle
+		var b caseload.Bundle
 		if json.Unmarshal(raw, &b) != nil {
 			return
 		}
 		srk := newDesk(t, "SRK", wib)
-		c, err := srk.try(srk.adopt(b, casework.Arrival{Case: id[casework.CaseID]("7"), Handoff: h1, From: "MGL"}))
+		c, err := srk.try(srk.adopt(b, caseload.Arrival{Case: id[casework.CaseID]("7"), Handoff: h1, From: "MGL"}))
 		if err != nil {
 			kind(t, err, casework.Invalid)
 			if len(srk.store.Rows()) != 0 {

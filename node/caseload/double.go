@@ -8,21 +8,40 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// A Match is a case that may be of the same person as another, with the codes of
+// what speaks for it: nik, name, born, year, digit, mother, region. It never says what
+// was compared, and a shared address, KK or phone is not among them.
+type Match struct {
+	Case    casework.CaseID `json:"case"`
+	Strong  bool            `json:"strong"`
+	Reasons []string        `json:"reasons,omitempty"`
+}
+
+// A Double is a match as people see it, with what was decided about it.
+type Double struct {
+	Card     casework.Card         `json:"card"`
+	Strong   bool                  `json:"strong"`
+	Reasons  []string              `json:"reasons,omitempty"`
+	Verdict  casework.Verdict      `json:"verdict"`
+	Decision casework.PairDecision `json:"decision,omitzero"`
+}
 
 const ofDoubles = "doubles"
 
 // Suspects returns the cases that may be of the person whom claims describe, as
 // far as by may find them, the likest first. It is asked before a case is opened
 // and changes nothing; the look is recorded as a search.
-func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casework.Claim) ([]casework.Double, error) {
+func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casework.Claim) ([]Double, error) {
 	d := deed{by, casework.Find, ofDoubles}
 	claims, _ = casework.AsWritten(claims)
 	faults := append(casework.CheckClaims("claims", cs.stamp(claims, by.User, cs.now())), casework.CheckBirths("claims", claims, cs.today())...)
 	if err := casework.Faulty(faults...); err != nil {
 		return nil, err
 	}
-	var out []casework.Double
+	var out []Double
 	var unseen []casework.Case
 	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if err := cs.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
@@ -41,8 +60,8 @@ func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casew
 }
 
 // known makes doubles of the matches that by may find.
-func (cs *Cases) known(tx casework.Tx, by casework.Actor, matches []casework.Match) ([]casework.Double, error) {
-	var out []casework.Double
+func (cs *Cases) known(tx casework.Tx, by casework.Actor, matches []Match) ([]Double, error) {
+	var out []Double
 	for _, m := range matches {
 		c, err := casework.CaseOf(tx, m.Case)
 		if errors.Is(err, casework.NotFound) {
@@ -58,7 +77,7 @@ func (cs *Cases) known(tx casework.Tx, by casework.Actor, matches []casework.Mat
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, casework.Double{Card: card, Strong: m.Strong, Reasons: m.Reasons, Verdict: casework.Undecided})
+		out = append(out, Double{Card: card, Strong: m.Strong, Reasons: m.Reasons, Verdict: casework.Undecided})
 	}
 	return out, nil
 }
@@ -87,8 +106,8 @@ func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (ca
 // Doubles returns the cases that may be of the person of a case: those joined to
 // it first, then those nobody has decided about, the likest first, then those
 // decided to be of others. Cases of the very same person record are not doubles.
-func (cs *Cases) Doubles(ctx context.Context, by casework.Actor, id casework.CaseID) ([]casework.Double, error) {
-	var out []casework.Double
+func (cs *Cases) Doubles(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Double, error) {
+	var out []Double
 	err := cs.read(ctx, deed{by, casework.ReadCase, ofDoubles}, id, func(tx casework.Tx, c casework.Case) (err error) {
 		out, err = cs.doublesOf(tx, by, c)
 		return err
@@ -99,20 +118,20 @@ func (cs *Cases) Doubles(ctx context.Context, by casework.Actor, id casework.Cas
 	return out, nil
 }
 
-func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]casework.Double, error) {
+func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]Double, error) {
 	p, err := person(tx, c)
 	if err != nil {
 		return nil, err
 	}
-	decisions, err := casework.RowsOf[casework.PairDecision](tx, casework.Decisions, home(c))
+	decisions, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home(c))
 	if err != nil {
 		return nil, err
 	}
 	matches := cs.cfg.Index.Doubles(p, 4*maxDoubles)
 	for _, d := range decisions { // a name may have changed since
 		at, _ := besides(d, p.ID)
-		if !slices.ContainsFunc(matches, func(m casework.Match) bool { return m.Case == at }) {
-			matches = append(matches, casework.Match{Case: at})
+		if !slices.ContainsFunc(matches, func(m Match) bool { return m.Case == at }) {
+			matches = append(matches, Match{Case: at})
 		}
 	}
 	found, err := cs.known(tx, by, matches)
@@ -135,14 +154,14 @@ func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) (
 		}
 		out = append(out, f)
 	}
-	slices.SortStableFunc(out, func(a, b casework.Double) int { return cmp.Compare(verdictRank[a.Verdict], verdictRank[b.Verdict]) })
+	slices.SortStableFunc(out, func(a, b Double) int { return cmp.Compare(verdictRank[a.Verdict], verdictRank[b.Verdict]) })
 	return out, nil
 }
 
 // likely returns the cases that are likely of the person of c, and that nobody
 // has decided about. It asks only of a case that another balai sent: before any
 // other was opened, somebody was shown who is known.
-func (cs *Cases) likely(tx casework.Tx, c casework.Case) ([]casework.Match, error) {
+func (cs *Cases) likely(tx casework.Tx, c casework.Case) ([]Match, error) {
 	if c.From == "" || c.State != casework.Arriving && c.State != casework.Open {
 		return nil, nil
 	}
@@ -150,7 +169,7 @@ func (cs *Cases) likely(tx casework.Tx, c casework.Case) ([]casework.Match, erro
 	if err != nil {
 		return nil, err
 	}
-	var out []casework.Match
+	var out []Match
 	for _, m := range cs.cfg.Index.Doubles(p, 4*maxDoubles) {
 		if !m.Strong {
 			continue
@@ -163,7 +182,7 @@ func (cs *Cases) likely(tx casework.Tx, c casework.Case) ([]casework.Match, erro
 			return nil, fmt.Errorf("read a possible double: %w", err)
 		}
 		var d casework.PairDecision
-		if _, err := tx.Get(casework.Decisions, string(home(c)), string(other.Person), &d); err != nil {
+		if _, err := tx.Get(table.Decisions, string(home(c)), string(other.Person), &d); err != nil {
 			return nil, fmt.Errorf("read a decision: %w", err)
 		}
 		if other.Person != c.Person && (d.Verdict == "" || d.Verdict == casework.Undecided) {
@@ -224,16 +243,16 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 		if second.Person == f.c.Person {
 			return casework.Conflict.Because("both cases are of one person record already")
 		}
-		if _, err := f.tx.Get(casework.Decisions, string(home(f.c)), string(second.Person), &out); err != nil {
+		if _, err := f.tx.Get(table.Decisions, string(home(f.c)), string(second.Person), &out); err != nil {
 			return fmt.Errorf("read a decision: %w", err)
 		}
 		out.Cases, out.Persons = pairOf(f.c, second)
 		out = out.Judged(j)
-		if err := put(f.tx, casework.Decisions, home(f.c), string(second.Person), out); err != nil {
+		if err := put(f.tx, table.Decisions, home(f.c), string(second.Person), out); err != nil {
 			return err
 		}
 		f.tx.After(func() { cs.waits.Changed(id); cs.waits.Changed(other) }) // it may have been due
-		return put(f.tx, casework.Decisions, home(second), string(f.c.Person), out)
+		return put(f.tx, table.Decisions, home(second), string(f.c.Person), out)
 	})
 	if err != nil {
 		return casework.PairDecision{}, err
@@ -251,7 +270,7 @@ func pairOf(a, b casework.Case) ([2]casework.CaseID, [2]casework.PersonID) {
 // also returns the cards of all other cases of the person of c: those of the
 // same record, and those of persons joined to it, as far as by may find them.
 func (cs *Cases) also(tx casework.Tx, by casework.Actor, c casework.Case, p casework.Person) ([]casework.Card, error) {
-	decisions, err := casework.RowsOf[casework.PairDecision](tx, casework.Decisions, home(c))
+	decisions, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home(c))
 	if err != nil {
 		return nil, err
 	}
@@ -262,16 +281,16 @@ func (cs *Cases) also(tx casework.Tx, by casework.Actor, c casework.Case, p case
 		}
 		at, who := besides(d, p.ID)
 		var joined casework.Person
-		if found, err := tx.Get(casework.Persons, string(at), string(who), &joined); err != nil {
+		if found, err := tx.Get(table.Persons, string(at), string(who), &joined); err != nil {
 			return nil, fmt.Errorf("read a joined person: %w", err)
 		} else if found {
 			ids = append(ids, joined.Cases...)
 		}
 	}
-	var matches []casework.Match
+	var matches []Match
 	for _, id := range ids {
 		if id != c.ID {
-			matches = append(matches, casework.Match{Case: id})
+			matches = append(matches, Match{Case: id})
 		}
 	}
 	doubles, err := cs.known(tx, by, matches)

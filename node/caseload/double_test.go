@@ -5,10 +5,12 @@ import (
 	"slices"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
-func verdicts(list []casework.Double) (out []casework.Verdict) {
+func verdicts(list []caseload.Double) (out []casework.Verdict) {
 	for _, d := range list {
 		out = append(out, d.Verdict)
 	}
@@ -120,11 +122,11 @@ func TestWhoComesAndMayBeKnownIsAskedAbout(t *testing.T) {
 		t.Helper()
 		o, err := srk.Get(ctx, who, there.ID)
 		ok(t, err)
-		page, err := srk.Care().Tasks(ctx, who, casework.TaskQuery{Whose: casework.TasksAll, Kind: casework.DueDouble})
+		page, err := srk.Care().Tasks(ctx, who, care.TaskQuery{Whose: care.TasksAll, Kind: care.DueDouble})
 		ok(t, err)
-		part, err := srk.Care().File(ctx, who, there.ID, casework.PartTasks)
+		part, err := srk.Care().File(ctx, who, there.ID, care.PartTasks)
 		ok(t, err)
-		own := len(slices.DeleteFunc(part.Dues, func(d casework.Due) bool { return d.Kind != casework.DueDouble }))
+		own := len(slices.DeleteFunc(part.Dues, func(d care.Due) bool { return d.Kind != care.DueDouble }))
 		if o.Likely != likely || len(page.Items) != due || own != due {
 			t.Errorf("the case says %d, the tasks %+v, those of the case %d; want %d and %d", o.Likely, page.Items, own, likely, due)
 		}

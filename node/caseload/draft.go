@@ -10,7 +10,18 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// A Draft is what somebody was typing into a form. It is one's own: nobody else
+// sees it, and it is no part of a case.
+type Draft struct {
+	Form   string              `json:"form"`
+	Case   casework.CaseID     `json:"case,omitempty"`
+	By     casework.UserID     `json:"by"`
+	At     time.Time           `json:"at"`
+	Fields map[string][]string `json:"fields,omitempty"`
+}
 
 // Limits of drafts.
 const (
@@ -44,30 +55,30 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 	if err != nil {
 		return err
 	}
-	d := casework.Draft{Form: form, Case: id, By: by.User, At: cs.now(), Fields: fields}
+	d := Draft{Form: form, Case: id, By: by.User, At: cs.now(), Fields: fields}
 	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := cs.mayDraft(tx, by, id, form); err != nil {
 			return err
 		}
 		for _, old := range mine[min(len(mine), maxDrafts-1):] {
-			if err := tx.Delete(casework.Drafts, string(old.Case), draftRow(by.User, old.Form)); err != nil {
+			if err := tx.Delete(table.Drafts, string(old.Case), draftRow(by.User, old.Form)); err != nil {
 				return err
 			}
 		}
-		return put(tx, casework.Drafts, id, draftRow(by.User, form), d)
+		return put(tx, table.Drafts, id, draftRow(by.User, form), d)
 	})
 	return cs.draftDenied(ctx, by, id, err)
 }
 
 // Draft returns what by was typing into a form; it is empty if nothing is kept.
-func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) (d casework.Draft, err error) {
+func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) (d Draft, err error) {
 	err = cs.cfg.Store.View(func(tx casework.Tx) error {
 		if err := cs.mayDraft(tx, by, id, form); err != nil {
 			return err
 		}
-		found, err := tx.Get(casework.Drafts, string(id), draftRow(by.User, form), &d)
+		found, err := tx.Get(table.Drafts, string(id), draftRow(by.User, form), &d)
 		if err == nil && found && casework.Since(cs.now(), d.At) > draftAge {
-			d = casework.Draft{}
+			d = Draft{}
 		}
 		return err
 	})
@@ -79,25 +90,25 @@ func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id c
 func (cs *Cases) DropDraft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) error {
 	var there bool
 	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		there, err = tx.Get(casework.Drafts, string(id), draftRow(by.User, form), &casework.Draft{})
+		there, err = tx.Get(table.Drafts, string(id), draftRow(by.User, form), &Draft{})
 		return err
 	})
 	if err != nil || !there {
 		return err
 	}
 	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		return tx.Delete(casework.Drafts, string(id), draftRow(by.User, form))
+		return tx.Delete(table.Drafts, string(id), draftRow(by.User, form))
 	})
 }
 
 // Drafts returns all drafts of by, newest first, without what stands in them.
-func (cs *Cases) Drafts(ctx context.Context, by casework.Actor) (mine []casework.Draft, err error) {
+func (cs *Cases) Drafts(ctx context.Context, by casework.Actor) (mine []Draft, err error) {
 	now, prefix := cs.now(), draftRow(by.User, "")
 	rows, err := cs.waits.Drafts(ctx, by.User)
 	if err != nil {
 		return nil, err
 	}
-	keep := func(d casework.Draft) {
+	keep := func(d Draft) {
 		if d.By == by.User && casework.Since(now, d.At) <= draftAge {
 			d.Fields = nil
 			mine = append(mine, d)
@@ -105,17 +116,17 @@ func (cs *Cases) Drafts(ctx context.Context, by casework.Actor) (mine []casework
 	}
 	err = cs.cfg.Store.View(func(tx casework.Tx) error {
 		for _, r := range rows {
-			var d casework.Draft
-			if _, err := tx.Get(casework.Drafts, r[0], r[1], &d); err != nil {
+			var d Draft
+			if _, err := tx.Get(table.Drafts, r[0], r[1], &d); err != nil {
 				return fmt.Errorf("draft: %w", err)
 			}
 			keep(d)
 		}
-		return tx.Each(casework.Drafts, casework.NodeOwner, prefix, func(id string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Drafts, casework.NodeOwner, prefix, func(id string, decode func(any) error) (bool, error) {
 			if !strings.HasPrefix(id, prefix) {
 				return false, nil
 			}
-			var d casework.Draft
+			var d Draft
 			if err := decode(&d); err != nil {
 				return false, fmt.Errorf("draft: %w", err)
 			}
@@ -123,7 +134,7 @@ func (cs *Cases) Drafts(ctx context.Context, by casework.Actor) (mine []casework
 			return true, nil
 		})
 	})
-	slices.SortFunc(mine, func(a, b casework.Draft) int { return b.At.Compare(a.At) })
+	slices.SortFunc(mine, func(a, b Draft) int { return b.At.Compare(a.At) })
 	return mine, err
 }
 
@@ -133,7 +144,7 @@ func (cs *Cases) SweepDrafts(ctx context.Context) (n int, err error) {
 	type row struct{ owner, id string }
 	var due []row
 	now := cs.now()
-	err = cs.eachDraft(func(owner, id string, d casework.Draft) {
+	err = cs.eachDraft(func(owner, id string, d Draft) {
 		if casework.Elapsed(now, d.At) > draftAge {
 			due = append(due, row{owner, id})
 		}
@@ -143,18 +154,18 @@ func (cs *Cases) SweepDrafts(ctx context.Context) (n int, err error) {
 	}
 	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for _, r := range due {
-			var d casework.Draft
-			found, err := tx.Get(casework.Drafts, r.owner, r.id, &d)
+			var d Draft
+			found, err := tx.Get(table.Drafts, r.owner, r.id, &d)
 			switch {
 			case err != nil:
 				return err
 			case !found || casework.Elapsed(now, d.At) <= draftAge: // somebody was quicker
 			case d.At.After(now):
 				d.At = now
-				err = put(tx, casework.Drafts, casework.CaseID(r.owner), r.id, d)
+				err = put(tx, table.Drafts, casework.CaseID(r.owner), r.id, d)
 			default:
 				n++
-				err = tx.Delete(casework.Drafts, r.owner, r.id)
+				err = tx.Delete(table.Drafts, r.owner, r.id)
 			}
 			if err != nil {
 				return err
@@ -165,10 +176,10 @@ func (cs *Cases) SweepDrafts(ctx context.Context) (n int, err error) {
 	return n, err
 }
 
-func (cs *Cases) eachDraft(f func(owner, id string, d casework.Draft)) error {
+func (cs *Cases) eachDraft(f func(owner, id string, d Draft)) error {
 	return cs.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.All(casework.Drafts, func(owner, id string, decode func(any) error) (bool, error) {
-			var d casework.Draft
+		return tx.All(table.Drafts, func(owner, id string, decode func(any) error) (bool, error) {
+			var d Draft
 			if err := decode(&d); err != nil {
 				return false, fmt.Errorf("draft: %w", err)
 			}
@@ -186,7 +197,7 @@ func (cs *Cases) mayDraft(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	if id == "" {
 		return nil
 	}
-	if begun, err := tx.Get(casework.Drafts, string(id), draftRow(by.User, form), &casework.Draft{}); begun || err != nil {
+	if begun, err := tx.Get(table.Drafts, string(id), draftRow(by.User, form), &Draft{}); begun || err != nil {
 		return err
 	}
 	c, err := casework.CaseOf(tx, id)

@@ -9,6 +9,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // Edit changes the fields of a case that p names. version is the one the
@@ -41,7 +44,7 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 				return err
 			}
 		}
-		assessed, err := casework.AssessedGroups(f.tx, id)
+		assessed, err := forms.AssessedGroups(f.tx, id)
 		if err != nil {
 			return err
 		}
@@ -66,7 +69,7 @@ func (cs *Cases) classes(by casework.Actor, id casework.CaseID, p casework.Patch
 	err = cs.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
 		if err == nil {
-			c.Assessed, err = casework.AssessedGroups(tx, id)
+			c.Assessed, err = forms.AssessedGroups(tx, id)
 		}
 		if err != nil || p.Loosens(c) {
 			yes = err == nil
@@ -231,7 +234,7 @@ func (f *file) changePerson(p casework.Person) error {
 // who cannot be reached. It happened on day; "" is today, here and below.
 //
 // The errors are those of Edit; Conflict also if the stages do not follow one
-// another, or with what is missing (see casework.LacksOf).
+// another, or with what is missing (see forms.LacksOf).
 func (cs *Cases) MoveStage(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, to casework.Stage, why string, day casework.Day) (casework.Case, error) {
 	if err := checkWords("reason", why); err != nil {
 		return casework.Case{}, err
@@ -248,8 +251,8 @@ func (cs *Cases) MoveStage(ctx context.Context, by casework.Actor, id casework.C
 		if err != nil {
 			return err
 		}
-		missing := f.c.Missing(to, func(m casework.Milestone) bool { return reached[m] })
-		if err := f.c.Unready(missing, why); err != nil {
+		missing := forms.Missing(f.c, to, func(m forms.Milestone) bool { return reached[m] })
+		if err := forms.Unready(missing, why); err != nil {
 			return err
 		}
 		if next.Stage == f.c.Stage {
@@ -274,7 +277,7 @@ func checkWords(field, words string) error {
 
 // agreed reports whether a consent to processing holds.
 func agreed(tx casework.Tx, id casework.CaseID, at time.Time) (bool, error) {
-	list, err := casework.RowsOf[casework.Consent](tx, casework.Consents, id)
+	list, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
 	return slices.ContainsFunc(list, func(c casework.Consent) bool { return c.Scope == casework.ForProcessing && c.Valid(at) }), err
 }
 
@@ -349,25 +352,25 @@ func (cs *Cases) Reopen(ctx context.Context, by casework.Actor, id casework.Case
 // referred reports whether a referral of the case has ended.
 func referred(tx casework.Tx, id casework.CaseID) (bool, error) {
 	list, err := handoffsOf(tx, id)
-	return slices.ContainsFunc(list, func(h casework.Handoff) bool { return h.Kind == casework.Referral && !h.Ended.IsZero() }), err
+	return slices.ContainsFunc(list, func(h referral.Handoff) bool { return h.Kind == referral.Referral && !h.Ended.IsZero() }), err
 }
 
 // HandoffsOf returns the handoffs of a case, in no order. It is for rooms that
 // have asked the gate.
-func (cs *Cases) HandoffsOf(tx casework.Tx, id casework.CaseID) ([]casework.Handoff, error) {
+func (cs *Cases) HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error) {
 	return handoffsOf(tx, id)
 }
 
 // handoffsOf returns the handoffs of a case that the store has a row of.
-func handoffsOf(tx casework.Tx, id casework.CaseID) ([]casework.Handoff, error) {
-	links, err := casework.RowsOf[link](tx, casework.CaseHandoffs, id)
+func handoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error) {
+	links, err := casework.RowsOf[link](tx, table.CaseHandoffs, id)
 	if err != nil {
 		return nil, err
 	}
-	var out []casework.Handoff
+	var out []referral.Handoff
 	for _, l := range links {
-		var h casework.Handoff
-		found, err := tx.Get(casework.Handoffs, casework.NodeOwner, string(l.Handoff), &h)
+		var h referral.Handoff
+		found, err := tx.Get(table.Handoffs, casework.NodeOwner, string(l.Handoff), &h)
 		if err != nil {
 			return nil, fmt.Errorf("read a handoff of case %s: %w", id, err)
 		}

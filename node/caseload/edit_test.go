@@ -6,7 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 func TestStaleEditShowsBothTexts(t *testing.T) {
@@ -90,7 +94,7 @@ func TestStages(t *testing.T) {
 	kind(t, err, casework.Invalid)
 	_, err = d.MoveStage(ctx, worker, c.ID, c.Version, casework.Agreement, "", "")
 	kind(t, err, casework.Conflict) // no rapid assessment
-	if lacks := casework.LacksOf(err); len(lacks) != 1 || lacks[0].Of != casework.RapidAssessed {
+	if lacks := forms.LacksOf(err); len(lacks) != 1 || lacks[0].Of != forms.RapidAssessed {
 		t.Fatalf("lacks %v", lacks)
 	}
 	_, err = d.AddNote(ctx, worker, c.ID, casework.Note{Kind: "rapid assessment", Text: "aman"})
@@ -118,7 +122,7 @@ func TestStages(t *testing.T) {
 	}
 	page, err := d.Timeline(ctx, worker, c.ID, "", 0)
 	ok(t, err)
-	if !slices.ContainsFunc(page.Items, func(m casework.Moment) bool {
+	if !slices.ContainsFunc(page.Items, func(m caseload.Moment) bool {
 		return m.Step != nil && m.Step.Words == "wali tidak dapat dihubungi" && m.Step.Stage == casework.Assessment
 	}) {
 		t.Fatalf("the reason is not in the timeline: %+v", page.Items)
@@ -133,9 +137,9 @@ func TestCloseAndReopen(t *testing.T) {
 	_, err = d.Close(ctx, worker, c.ID, c.Version, casework.EndedReferred, "")
 	kind(t, err, casework.Conflict) // no referral
 
-	h := casework.Handoff{ID: id[casework.HandoffID]("c"), Kind: casework.Referral, Created: start, Ended: start.Add(time.Hour)}
+	h := referral.Handoff{ID: id[casework.HandoffID]("c"), Kind: referral.Referral, Created: start, Ended: start.Add(time.Hour)}
 	ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
-		return errors.Join(tx.Put(casework.Handoffs, casework.NodeOwner, string(h.ID), h), d.Link(tx, c.ID, h.ID))
+		return errors.Join(tx.Put(table.Handoffs, casework.NodeOwner, string(h.ID), h), d.Link(tx, c.ID, h.ID))
 	}))
 	c, err = d.Close(ctx, worker, c.ID, c.Version, casework.EndedReferred, "")
 	ok(t, err)

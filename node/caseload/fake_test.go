@@ -19,6 +19,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
 	"serasi/node/waits"
 )
 
@@ -54,7 +55,7 @@ func (t *trail) Record(tx casework.Tx, line casework.Line) error {
 	if t.fail != nil {
 		return t.fail
 	}
-	last, err := tx.Last(casework.Audit, casework.NodeOwner)
+	last, err := tx.Last(table.Audit, casework.NodeOwner)
 	if err != nil {
 		return err
 	}
@@ -64,13 +65,13 @@ func (t *trail) Record(tx casework.Tx, line casework.Line) error {
 		}
 	}
 	line.Seq++
-	return tx.Put(casework.Audit, casework.NodeOwner, fmt.Sprintf("%016x", line.Seq), line)
+	return tx.Put(table.Audit, casework.NodeOwner, fmt.Sprintf("%016x", line.Seq), line)
 }
 
 func (t *trail) lines() []casework.Line {
 	var out []casework.Line
 	err := t.store.View(func(tx casework.Tx) error {
-		return tx.Each(casework.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var l casework.Line
 			err := decode(&l)
 			out = append(out, l)
@@ -166,11 +167,11 @@ func (x *index) List(q casework.Query) ([]casework.CaseID, string, error) {
 	return out, "", nil
 }
 
-func (x *index) Doubles(p casework.Person, limit int) []casework.Match {
-	var out []casework.Match
+func (x *index) Doubles(p casework.Person, limit int) []caseload.Match {
+	var out []caseload.Match
 	for _, have := range x.sorted() {
 		if slices.Contains(have.Names, p.Name()) && len(out) < limit {
-			out = append(out, casework.Match{Case: have.ID, Strong: true, Reasons: []string{"name"}})
+			out = append(out, caseload.Match{Case: have.ID, Strong: true, Reasons: []string{"name"}})
 		}
 	}
 	return out

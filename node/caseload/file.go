@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Words of the audit trail for what is read or written of a case. They are
@@ -73,17 +74,17 @@ func person(tx casework.Tx, c casework.Case) (casework.Person, error) {
 // putPerson writes the person of the case, and keeps it for the index entry.
 func (f *file) putPerson(p casework.Person) error {
 	f.p = &p
-	return put(f.tx, casework.Persons, home(f.c), string(p.ID), p)
+	return put(f.tx, table.Persons, home(f.c), string(p.ID), p)
 }
 
-func put(tx casework.Tx, t casework.Table, owner casework.CaseID, id string, v any) error {
+func put(tx casework.Tx, t table.Name, owner casework.CaseID, id string, v any) error {
 	if err := tx.Put(t, string(owner), id, v); err != nil {
 		return fmt.Errorf("write %s: %w", t, err)
 	}
 	return nil
 }
 
-func count(tx casework.Tx, t casework.Table, owner casework.CaseID) (int, error) {
+func count(tx casework.Tx, t table.Name, owner casework.CaseID) (int, error) {
 	n := 0
 	err := tx.Each(t, string(owner), "", func(string, func(any) error) (bool, error) {
 		n++
@@ -113,7 +114,7 @@ func (f *file) save(touched bool) error {
 	if err := f.writeCounters(); err != nil {
 		return err
 	}
-	if err := put(f.tx, casework.Cases, f.c.ID, string(f.c.ID), f.c); err != nil {
+	if err := put(f.tx, table.Cases, f.c.ID, string(f.c.ID), f.c); err != nil {
 		return err
 	}
 	f.was = f.c
@@ -144,7 +145,7 @@ func (f *file) step(s casework.Step) error {
 	} else {
 		s.Written = f.now
 	}
-	return put(f.tx, casework.Steps, f.c.ID, s.ID, f.withChanges(s))
+	return put(f.tx, table.Steps, f.c.ID, s.ID, f.withChanges(s))
 }
 
 // write runs f on a case as one use case: gate, change, audit line.

@@ -4,7 +4,10 @@ import (
 	"encoding/json"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 )
 
 // An intake as it was stored before form F1 had rows: belongings and family were
@@ -16,18 +19,18 @@ const oldIntake = `{"section":"ditemukan","version":1,"values":{"tempat":["Termi
 func TestAnIntakeOfTheFormerVersion(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
-	forms := d.Forms()
-	sheet := casework.FormSheet{ID: id[casework.SheetID]("0"), Case: c.ID, Form: "F1/1", At: start.AddDate(0, 0, -1), Balai: "SRK"}
-	var a casework.FormAnswer
+	library := d.Forms()
+	sheet := forms.Sheet{ID: id[forms.SheetID]("0"), Case: c.ID, Form: "F1/1", At: start.AddDate(0, 0, -1), Balai: "SRK"}
+	var a forms.Answer
 	ok(t, json.Unmarshal([]byte(oldIntake), &a))
 	a.Sheet, a.Case = sheet.ID, c.ID
 	ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
-		if err := tx.Put(casework.FormSheets, string(c.ID), string(sheet.ID), sheet); err != nil {
+		if err := tx.Put(table.FormSheets, string(c.ID), string(sheet.ID), sheet); err != nil {
 			return err
 		}
-		return tx.Put(casework.FormAnswers, string(c.ID), a.RowID(), a)
+		return tx.Put(table.FormAnswers, string(c.ID), a.RowID(), a)
 	}))
-	old, err := forms.Sheet(ctx, worker, c.ID, sheet.ID)
+	old, err := library.Sheet(ctx, worker, c.ID, sheet.ID)
 	ok(t, err)
 	found := old.Form.Sections[3]
 	asked, there := found.Field("barang")
@@ -37,28 +40,28 @@ func TestAnIntakeOfTheFormerVersion(t *testing.T) {
 	if _, rows := found.Field("bawaan"); rows {
 		t.Error("the old version asks for rows")
 	}
-	_, err = forms.Save(ctx, worker, c.ID, sheet.ID, "ditemukan", 1, casework.Values{"bawaan.0.barang": {"tas"}})
+	_, err = library.Save(ctx, worker, c.ID, sheet.ID, "ditemukan", 1, forms.Values{"bawaan.0.barang": {"tas"}})
 	kind(t, err, casework.Invalid)
-	_, err = forms.Sign(ctx, worker, c.ID, sheet.ID, casework.FormSignature{Profession: casework.SocialWorker})
+	_, err = library.Sign(ctx, worker, c.ID, sheet.ID, forms.Signature{Profession: forms.SocialWorker})
 	ok(t, err)
 
-	s, err := forms.Begin(ctx, worker, c.ID, casework.FormIntake)
+	s, err := library.Begin(ctx, worker, c.ID, forms.Intake)
 	ok(t, err)
 	if s.Form != "F1/2" {
 		t.Fatalf("a new sheet is of %s", s.Form)
 	}
-	saved, err := forms.Save(ctx, worker, c.ID, s.ID, "ditemukan", 1, casework.Values{"barang": {"cincin"}, "bawaan.3.barang": {"cincin"}, "uang": {"47000"}})
+	saved, err := library.Save(ctx, worker, c.ID, s.ID, "ditemukan", 1, forms.Values{"barang": {"cincin"}, "bawaan.3.barang": {"cincin"}, "uang": {"47000"}})
 	ok(t, err)
 	if saved.Values.One("bawaan.0.barang") != "cincin" || saved.Version != 2 {
 		t.Errorf("saved as %+v", saved)
 	}
-	ended := complete(t, d, c.ID, casework.FormIntake)
+	ended := complete(t, d, c.ID, forms.Intake)
 	if ended.ID != s.ID {
 		t.Error("the sheet with rows cannot be signed")
 	}
-	next, err := forms.Begin(ctx, worker, c.ID, casework.FormIntake)
+	next, err := library.Begin(ctx, worker, c.ID, forms.Intake)
 	ok(t, err)
-	view, err := forms.Sheet(ctx, worker, c.ID, next.ID)
+	view, err := library.Sheet(ctx, worker, c.ID, next.ID)
 	ok(t, err)
 	if got := view.Sections[3].Answer; got == nil || got.Values.One("bawaan.0.barang") != "cincin" {
 		t.Errorf("the rows are not taken over: %+v", got)
@@ -70,11 +73,11 @@ func TestAnIntakeOfTheFormerVersion(t *testing.T) {
 func TestLaterVersionsTravel(t *testing.T) {
 	from, to := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
 	c := opened(t, from, named("Rahmat"))
-	s, err := from.Forms().Begin(ctx, worker, c.ID, casework.FormIntake)
+	s, err := from.Forms().Begin(ctx, worker, c.ID, forms.Intake)
 	ok(t, err)
-	_, err = from.Forms().Save(ctx, worker, c.ID, s.ID, "ditemukan", 0, casework.Values{"bawaan.0.barang": {"tas"}})
+	_, err = from.Forms().Save(ctx, worker, c.ID, s.ID, "ditemukan", 0, forms.Values{"bawaan.0.barang": {"tas"}})
 	ok(t, err)
-	var b casework.Bundle
+	var b caseload.Bundle
 	ok(t, from.store.View(func(tx casework.Tx) (err error) {
 		b, err = from.Export(tx, c.ID)
 		return err
@@ -89,7 +92,7 @@ func TestLaterVersionsTravel(t *testing.T) {
 	}
 	var got casework.Case
 	ok(t, to.store.Update(ctx, func(tx casework.Tx) (err error) {
-		got, err = to.Adopt(tx, b, casework.Arrival{Case: id[casework.CaseID]("e"), Handoff: id[casework.HandoffID]("f"), From: "MGL", Epoch: 1})
+		got, err = to.Adopt(tx, b, caseload.Arrival{Case: id[casework.CaseID]("e"), Handoff: id[casework.HandoffID]("f"), From: "MGL", Epoch: 1})
 		return err
 	}))
 	view, err := to.Forms().Sheet(ctx, worker, got.ID, s.ID)

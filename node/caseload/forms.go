@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 )
 
 // Words of the audit trail for forms. They are stored: add, never rename.
@@ -26,8 +28,8 @@ func (cs *Cases) Forms() *Forms { return &Forms{cs} }
 
 // Library returns every form this node knows: those of the program and those of
 // this balai, with their former versions. It holds no case.
-func (fs *Forms) Library(ctx context.Context, by casework.Actor) ([]casework.Form, error) {
-	var out []casework.Form
+func (fs *Forms) Library(ctx context.Context, by casework.Actor) ([]forms.Form, error) {
+	var out []forms.Form
 	err := fs.cs.cfg.Store.View(func(tx casework.Tx) error {
 		if err := fs.cs.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
@@ -40,7 +42,7 @@ func (fs *Forms) Library(ctx context.Context, by casework.Actor) ([]casework.For
 }
 
 // library is the forms of the program and those of this balai.
-func codesOf(forms []casework.Form) string {
+func codesOf(forms []forms.Form) string {
 	var all []string
 	for _, f := range forms {
 		all = append(all, f.Code)
@@ -49,9 +51,9 @@ func codesOf(forms []casework.Form) string {
 	return casework.Joined(slices.Compact(all))
 }
 
-func library(tx casework.Tx) ([]casework.Form, error) {
-	own, err := casework.RowsOf[casework.Form](tx, casework.FormRows, casework.NodeOwner)
-	return append(casework.Forms(), own...), err
+func library(tx casework.Tx) ([]forms.Form, error) {
+	own, err := casework.RowsOf[forms.Form](tx, table.Forms, casework.NodeOwner)
+	return append(forms.BuiltIn(), own...), err
 }
 
 // PutForm puts a version of a form of this balai into use, from its first day
@@ -59,31 +61,31 @@ func library(tx casework.Tx) ([]casework.Form, error) {
 //
 // The error is Invalid with the fields at fault, Forbidden, or Conflict if the
 // version is not the next one of that code.
-func (fs *Forms) PutForm(ctx context.Context, by casework.Actor, form casework.Form) (casework.Form, error) {
+func (fs *Forms) PutForm(ctx context.Context, by casework.Actor, form forms.Form) (forms.Form, error) {
 	form.Balai = fs.cs.cfg.Balai
 	if err := casework.Faulty(form.Check()...); err != nil {
-		return casework.Form{}, err
+		return forms.Form{}, err
 	}
 	err := fs.cs.setUp(ctx, deed{by, casework.SetUp, ofForms}, func(tx casework.Tx) error {
 		if err := isNext(tx, form); err != nil {
 			return err
 		}
-		return put(tx, casework.FormRows, casework.NodeOwner, string(form.Ref()), form)
+		return put(tx, table.Forms, casework.NodeOwner, string(form.Ref()), form)
 	})
 	if err != nil {
-		return casework.Form{}, err
+		return forms.Form{}, err
 	}
 	return form, nil
 }
 
 // Preview returns what PutForm would change today, and refuses what it would
 // refuse; nothing is kept.
-func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form casework.Form) (casework.FormPreview, error) {
+func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form) (forms.Preview, error) {
 	form.Balai = fs.cs.cfg.Balai
 	if err := casework.Faulty(form.Check()...); err != nil {
-		return casework.FormPreview{}, err
+		return forms.Preview{}, err
 	}
-	out := casework.FormPreview{Form: form.Ref(), From: form.From, Title: form.Title}
+	out := forms.Preview{Form: form.Ref(), From: form.From, Title: form.Title}
 	err := fs.cs.cfg.Store.View(func(tx casework.Tx) error {
 		if err := fs.cs.cfg.Gate.Check(tx, by, casework.SetUp, nil); err != nil {
 			return err
@@ -95,20 +97,20 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form casework.F
 		if err != nil {
 			return err
 		}
-		if was, ok := casework.Current(all, form.Code, fs.cs.now().In(fs.cs.cfg.Zone)); ok {
+		if was, ok := forms.Current(all, form.Code, fs.cs.now().In(fs.cs.cfg.Zone)); ok {
 			out.Was, out.Changes = was.Ref(), form.Changes(was)
 		}
 		return nil
 	})
 	if err = fs.cs.denied(ctx, deed{by, casework.SetUp, ofForms}, "", err); err != nil {
-		return casework.FormPreview{}, err
+		return forms.Preview{}, err
 	}
 	return out, nil
 }
 
 // isNext refuses a version of a form of this balai that does not follow its last.
-func isNext(tx casework.Tx, form casework.Form) error {
-	own, err := casework.RowsOf[casework.Form](tx, casework.FormRows, casework.NodeOwner)
+func isNext(tx casework.Tx, form forms.Form) error {
+	own, err := casework.RowsOf[forms.Form](tx, table.Forms, casework.NodeOwner)
 	if err != nil {
 		return err
 	}
@@ -125,8 +127,8 @@ func isNext(tx casework.Tx, form casework.Form) error {
 }
 
 // Sheets returns the forms of a case, newest first, and which may be begun.
-func (fs *Forms) Sheets(ctx context.Context, by casework.Actor, id casework.CaseID) (casework.CaseForms, error) {
-	var out casework.CaseForms
+func (fs *Forms) Sheets(ctx context.Context, by casework.Actor, id casework.CaseID) (forms.CaseForms, error) {
+	var out forms.CaseForms
 	err := fs.cs.read(ctx, deed{by, casework.ReadCase, ofSheets}, id, func(tx casework.Tx, c casework.Case) error {
 		all, err := library(tx)
 		if err != nil {
@@ -140,38 +142,38 @@ func (fs *Forms) Sheets(ctx context.Context, by casework.Actor, id casework.Case
 		return nil
 	})
 	if err != nil {
-		return casework.CaseForms{}, err
+		return forms.CaseForms{}, err
 	}
 	return out, nil
 }
 
 // offered are the forms in force today, without their questions.
-func (fs *Forms) offered(all []casework.Form) []casework.FormCard {
+func (fs *Forms) offered(all []forms.Form) []forms.Card {
 	today := fs.cs.now().In(fs.cs.cfg.Zone)
-	var out []casework.FormCard
+	var out []forms.Card
 	for _, f := range all {
-		now, ok := casework.Current(all, f.Code, today)
-		card := casework.FormCard{Form: now.Ref(), Code: now.Code, Title: now.Title, Hint: now.Hint, Stage: now.Stage}
-		if ok && !slices.ContainsFunc(out, func(c casework.FormCard) bool { return c.Code == card.Code }) {
+		now, ok := forms.Current(all, f.Code, today)
+		card := forms.Card{Form: now.Ref(), Code: now.Code, Title: now.Title, Hint: now.Hint, Stage: now.Stage}
+		if ok && !slices.ContainsFunc(out, func(c forms.Card) bool { return c.Code == card.Code }) {
 			out = append(out, card)
 		}
 	}
 	return out
 }
 
-func sheetCards(tx casework.Tx, id casework.CaseID) ([]casework.SheetCard, error) {
-	list, err := casework.RowsOf[casework.FormSheet](tx, casework.FormSheets, id)
+func sheetCards(tx casework.Tx, id casework.CaseID) ([]forms.SheetCard, error) {
+	list, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(list, casework.CompareSheets)
-	var out []casework.SheetCard
+	slices.SortFunc(list, forms.CompareSheets)
+	var out []forms.SheetCard
 	for _, s := range list {
-		f, err := casework.FormFor(tx, id, s.Form)
+		f, err := forms.OfCase(tx, id, s.Form)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, casework.SheetCard{Sheet: s, Title: f.Title, Ended: s.Ended()})
+		out = append(out, forms.SheetCard{Sheet: s, Title: f.Title, Ended: s.Ended()})
 	}
 	return out, nil
 }
@@ -183,8 +185,8 @@ func sheetCards(tx casework.Tx, id casework.CaseID) ([]casework.SheetCard, error
 //
 // The error is Invalid if no form has that code, Frozen, Conflict, Forbidden or
 // NotFound.
-func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseID, code string) (casework.FormSheet, error) {
-	var s casework.FormSheet
+func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseID, code string) (forms.Sheet, error) {
+	var s forms.Sheet
 	err := fs.cs.write(ctx, deed{by, casework.AddToCase, ofSheets}, id, func(f *file) error {
 		if err := fs.cs.staying(f.c); err != nil {
 			return err
@@ -193,7 +195,7 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 		if err != nil {
 			return err
 		}
-		form, ok := casework.Current(all, code, f.now.In(f.cfg.Zone))
+		form, ok := forms.Current(all, code, f.now.In(f.cfg.Zone))
 		if !ok {
 			return casework.Faulty(casework.Fault{Field: "form", Words: "is not a form of this balai; there are: " + codesOf(all)})
 		}
@@ -209,17 +211,17 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 		return err
 	})
 	if err != nil {
-		return casework.FormSheet{}, err
+		return forms.Sheet{}, err
 	}
 	return s, nil
 }
 
 // lastSheet is the newest sheet of the case under a code; none has no ID.
-func (f *file) lastSheet(code string) (casework.FormSheet, error) {
-	var last casework.FormSheet
-	list, err := casework.RowsOf[casework.FormSheet](f.tx, casework.FormSheets, f.c.ID)
+func (f *file) lastSheet(code string) (forms.Sheet, error) {
+	var last forms.Sheet
+	list, err := casework.RowsOf[forms.Sheet](f.tx, table.FormSheets, f.c.ID)
 	for _, s := range list {
-		if c, _, _, _ := s.Form.Split(); c == code && (last.ID == "" || casework.CompareSheets(s, last) < 0) {
+		if c, _, _, _ := s.Form.Split(); c == code && (last.ID == "" || forms.CompareSheets(s, last) < 0) {
 			last = s
 		}
 	}
@@ -227,11 +229,11 @@ func (f *file) lastSheet(code string) (casework.FormSheet, error) {
 }
 
 // beginSheet writes a new sheet, with the answers of the one before.
-func (f *file) beginSheet(form casework.Form, last casework.FormSheet) (casework.FormSheet, error) {
-	s := casework.FormSheet{
-		ID: casework.SheetID(f.cfg.NewID()), Case: f.c.ID, Form: form.Ref(), At: f.now, By: f.by, Balai: f.cfg.Balai, After: last.ID, Handoff: f.under(),
+func (f *file) beginSheet(form forms.Form, last forms.Sheet) (forms.Sheet, error) {
+	s := forms.Sheet{
+		ID: forms.SheetID(f.cfg.NewID()), Case: f.c.ID, Form: form.Ref(), At: f.now, By: f.by, Balai: f.cfg.Balai, After: last.ID, Handoff: f.under(),
 	}
-	if err := put(f.tx, casework.FormSheets, f.c.ID, string(s.ID), s); err != nil {
+	if err := put(f.tx, table.FormSheets, f.c.ID, string(s.ID), s); err != nil {
 		return s, err
 	}
 	if last.ID != "" {
@@ -243,26 +245,26 @@ func (f *file) beginSheet(form casework.Form, last casework.FormSheet) (casework
 }
 
 // carryOver copies what the form still asks, as it was answered.
-func (f *file) carryOver(form casework.Form, s, last casework.FormSheet) error {
-	all, err := casework.RowsOf[casework.FormAnswer](f.tx, casework.FormAnswers, f.c.ID)
+func (f *file) carryOver(form forms.Form, s, last forms.Sheet) error {
+	all, err := casework.RowsOf[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
 		return err
 	}
-	for key, a := range casework.Latest(all, last.ID) {
+	for key, a := range forms.Latest(all, last.ID) {
 		section, ok := form.Section(key)
 		if !ok {
 			continue
 		}
-		values := casework.Values{}
+		values := forms.Values{}
 		for field, v := range a.Values {
 			_, asked := section.At(field)
-			bad := form.CheckAnswer(section, casework.Values{field: v}, nil, f.now.In(f.cfg.Zone))
+			bad := form.CheckAnswer(section, forms.Values{field: v}, nil, f.now.In(f.cfg.Zone))
 			if asked && len(bad) == 0 {
 				values[field] = v
 			}
 		}
 		a.Sheet, a.Version, a.Values = s.ID, 1, values
-		if err := put(f.tx, casework.FormAnswers, f.c.ID, a.RowID(), a); err != nil {
+		if err := put(f.tx, table.FormAnswers, f.c.ID, a.RowID(), a); err != nil {
 			return err
 		}
 	}

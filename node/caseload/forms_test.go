@@ -7,12 +7,15 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 )
 
 // filledIn answers all that must be answered in a section.
-func filledIn(s casework.Section, f casework.Form) casework.Values {
-	v := casework.Values{}
+func filledIn(s forms.Section, f forms.Form) forms.Values {
+	v := forms.Values{}
 	for _, field := range s.Fields {
 		if !field.Required || !v.Shown(field) {
 			continue
@@ -26,74 +29,74 @@ func filledIn(s casework.Section, f casework.Form) casework.Values {
 }
 
 // complete fills in a sheet and has the social worker sign it.
-func complete(t *testing.T, d *desk, id casework.CaseID, code string) casework.FormSheet {
+func complete(t *testing.T, d *desk, id casework.CaseID, code string) forms.Sheet {
 	t.Helper()
-	forms := d.Forms()
-	s, err := forms.Begin(ctx, worker, id, code)
+	library := d.Forms()
+	s, err := library.Begin(ctx, worker, id, code)
 	ok(t, err)
-	view, err := forms.Sheet(ctx, worker, id, s.ID)
+	view, err := library.Sheet(ctx, worker, id, s.ID)
 	ok(t, err)
 	for _, part := range view.Form.Sections {
 		v := filledIn(part, view.Form)
 		if len(v) == 0 {
 			continue
 		}
-		_, err := forms.Save(ctx, worker, id, s.ID, part.Key, 0, v)
+		_, err := library.Save(ctx, worker, id, s.ID, part.Key, 0, v)
 		ok(t, err)
 	}
-	s, err = forms.Sign(ctx, worker, id, s.ID, casework.FormSignature{Profession: casework.SocialWorker})
+	s, err = library.Sign(ctx, worker, id, s.ID, forms.Signature{Profession: forms.SocialWorker})
 	ok(t, err)
 	return s
 }
 
 func assessed(t *testing.T, d *desk, id casework.CaseID) {
 	t.Helper()
-	complete(t, d, id, casework.FormAssessment)
+	complete(t, d, id, forms.Assessment)
 }
 
 func TestAFormFromBeginningToSignature(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
-	forms := d.Forms()
-	_, err := forms.Begin(ctx, worker, c.ID, "F77")
+	library := d.Forms()
+	_, err := library.Begin(ctx, worker, c.ID, "F77")
 	kind(t, err, casework.Invalid)
-	s, err := forms.Begin(ctx, worker, c.ID, casework.FormRapid)
+	s, err := library.Begin(ctx, worker, c.ID, forms.Rapid)
 	ok(t, err)
-	again, err := forms.Begin(ctx, worker, c.ID, casework.FormRapid)
+	again, err := library.Begin(ctx, worker, c.ID, forms.Rapid)
 	ok(t, err)
 	if again.ID != s.ID || s.Form != "F2/1" {
 		t.Fatalf("two sheets are open: %s and %s of %s", s.ID, again.ID, s.Form)
 	}
 
-	_, err = forms.Sign(ctx, worker, c.ID, s.ID, casework.FormSignature{Profession: casework.SocialWorker})
+	_, err = library.Sign(ctx, worker, c.ID, s.ID, forms.Signature{Profession: forms.SocialWorker})
 	kind(t, err, casework.Invalid)
 	if f := casework.Faults(err); len(f) == 0 || f[0].Field != "keselamatan.ancaman" {
 		t.Fatalf("what is missing: %v", f)
 	}
-	_, err = forms.Save(ctx, worker, c.ID, s.ID, "keselamatan", 0, casework.Values{"ancaman": {"perhaps"}})
+	_, err = library.Save(ctx, worker, c.ID, s.ID, "keselamatan", 0, forms.Values{"ancaman": {"perhaps"}})
 	kind(t, err, casework.Invalid)
-	_, err = forms.Save(ctx, worker, c.ID, s.ID, "nowhere", 0, nil)
+	_, err = library.Save(ctx, worker, c.ID, s.ID, "nowhere", 0, nil)
 	kind(t, err, casework.NotFound)
 
-	s = complete(t, d, c.ID, casework.FormRapid)
-	_, err = forms.Save(ctx, worker, c.ID, s.ID, "keselamatan", 1, casework.Values{"ancaman": {"yes"}})
+	s = complete(t, d, c.ID, forms.Rapid)
+	_, err = library.Save(ctx, worker, c.ID, s.ID, "keselamatan", 1, forms.Values{"ancaman": {"yes"}})
 	kind(t, err, casework.Conflict)
-	_, err = forms.Sign(ctx, worker, c.ID, s.ID, casework.FormSignature{Profession: "perawat", Name: "Ns. Wulan"})
+	_, err = library.Sign(ctx, worker, c.ID, s.ID, forms.Signature{Profession: "perawat", Name: "Ns. Wulan"})
 	ok(t, err)
-	signed, err := forms.Sign(ctx, worker, c.ID, s.ID, casework.FormSignature{Profession: "perawat", Name: "Ns. Wulan"})
+	signed, err := library.Sign(ctx, worker, c.ID, s.ID, forms.Signature{Profession: "perawat", Name: "Ns. Wulan"})
 	ok(t, err)
 	if len(signed.Signatures) != 2 || signed.Ended().IsZero() {
 		t.Fatalf("signatures %+v", signed.Signatures)
 	}
 
-	list, err := forms.Sheets(ctx, worker, c.ID)
+	list, err := library.Sheets(ctx, worker, c.ID)
 	ok(t, err)
 	if len(list.Sheets) != 1 || list.Sheets[0].Ended.IsZero() || len(list.Offered) < 5 {
 		t.Fatalf("listed %+v", list)
 	}
-	next, err := forms.Begin(ctx, worker, c.ID, casework.FormRapid)
+	next, err := library.Begin(ctx, worker, c.ID, forms.Rapid)
 	ok(t, err)
-	view, err := forms.Sheet(ctx, worker, c.ID, next.ID)
+	view, err := library.Sheet(ctx, worker, c.ID, next.ID)
 	ok(t, err)
 	if next.ID == s.ID || next.After != s.ID || !view.Ready || !view.Open {
 		t.Fatalf("the next one does not begin where the last one ended: %+v", view)
@@ -103,30 +106,30 @@ func TestAFormFromBeginningToSignature(t *testing.T) {
 func TestAStaleSectionShowsBothTexts(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
-	forms := d.Forms()
-	s, err := forms.Begin(ctx, worker, c.ID, casework.FormAssessment)
+	library := d.Forms()
+	s, err := library.Begin(ctx, worker, c.ID, forms.Assessment)
 	ok(t, err)
-	theirs, mine := casework.Values{"ibadah": {"rajin"}}, casework.Values{"ibadah": {"jarang"}}
-	a, err := forms.Save(ctx, worker, c.ID, s.ID, "spiritual", 0, theirs)
+	theirs, mine := forms.Values{"ibadah": {"rajin"}}, forms.Values{"ibadah": {"jarang"}}
+	a, err := library.Save(ctx, worker, c.ID, s.ID, "spiritual", 0, theirs)
 	ok(t, err)
-	_, err = forms.Save(ctx, worker, c.ID, s.ID, "spiritual", 0, mine)
+	_, err = library.Save(ctx, worker, c.ID, s.ID, "spiritual", 0, mine)
 	kind(t, err, casework.Conflict)
 	v, both := casework.BothVersions(err)
-	if !both || v.Current.(casework.FormAnswer).Values.One("ibadah") != "rajin" || v.Yours.(casework.FormAnswer).Values.One("ibadah") != "jarang" {
+	if !both || v.Current.(forms.Answer).Values.One("ibadah") != "rajin" || v.Yours.(forms.Answer).Values.One("ibadah") != "jarang" {
 		t.Fatalf("versions %+v", v)
 	}
-	same, err := forms.Save(ctx, worker, c.ID, s.ID, "spiritual", 0, theirs)
+	same, err := library.Save(ctx, worker, c.ID, s.ID, "spiritual", 0, theirs)
 	ok(t, err) // the same words are no conflict
 	if same.Version != a.Version {
 		t.Errorf("saving the same made version %d", same.Version)
 	}
-	_, err = forms.Save(ctx, worker, c.ID, s.ID, "sosial", 0, casework.Values{"genogram": {"ibu, dua anak"}})
+	_, err = library.Save(ctx, worker, c.ID, s.ID, "sosial", 0, forms.Values{"genogram": {"ibu, dua anak"}})
 	ok(t, err) // another section has nothing to do with it
-	_, err = forms.Save(ctx, worker, c.ID, s.ID, "spiritual", a.Version, mine)
+	_, err = library.Save(ctx, worker, c.ID, s.ID, "spiritual", a.Version, mine)
 	ok(t, err)
 	kept := 0
 	for k := range d.store.Rows() {
-		if k.Table == casework.FormAnswers && strings.Contains(k.ID, ".spiritual.") {
+		if k.Table == table.FormAnswers && strings.Contains(k.ID, ".spiritual.") {
 			kept++
 		}
 	}
@@ -139,16 +142,16 @@ func TestASecretSectionNeedsItsGrant(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c, _, _, err := d.Open(ctx, worker, casework.Intake{Urgency: casework.NotUrgent, Basis: casework.ByConsent, PPKS: []string{"16"}})
 	ok(t, err)
-	forms := d.Forms()
-	s, err := forms.Begin(ctx, worker, c.ID, casework.FormAssessment)
+	library := d.Forms()
+	s, err := library.Begin(ctx, worker, c.ID, forms.Assessment)
 	ok(t, err)
-	_, err = forms.Save(ctx, worker, c.ID, s.ID, "hiv", 0, casework.Values{"izin": {"yes"}, "layanan": {"RS A"}})
+	_, err = library.Save(ctx, worker, c.ID, s.ID, "hiv", 0, forms.Values{"izin": {"yes"}, "layanan": {"RS A"}})
 	ok(t, err)
-	look := func() casework.SectionView {
+	look := func() forms.SectionView {
 		t.Helper()
-		v, err := forms.Sheet(ctx, worker, c.ID, s.ID)
+		v, err := library.Sheet(ctx, worker, c.ID, s.ID)
 		ok(t, err)
-		i := slices.IndexFunc(v.Sections, func(s casework.SectionView) bool { return s.Key == "hiv" })
+		i := slices.IndexFunc(v.Sections, func(s forms.SectionView) bool { return s.Key == "hiv" })
 		return v.Sections[i]
 	}
 	if v := look(); v.Hidden || v.Answer == nil {
@@ -158,56 +161,56 @@ func TestASecretSectionNeedsItsGrant(t *testing.T) {
 	if v := look(); !v.Hidden || v.Answer != nil || v.Scores != nil || v.Missing != nil {
 		t.Errorf("who has no grant sees %+v", v)
 	}
-	_, err = forms.Save(ctx, worker, c.ID, s.ID, "hiv", 1, casework.Values{"izin": {"no"}})
+	_, err = library.Save(ctx, worker, c.ID, s.ID, "hiv", 1, forms.Values{"izin": {"no"}})
 	kind(t, err, casework.Forbidden)
 }
 
 func TestAFormOfTheBalai(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
-	forms := d.Forms()
-	before, err := forms.Begin(ctx, worker, c.ID, casework.FormRapid)
+	library := d.Forms()
+	before, err := library.Begin(ctx, worker, c.ID, forms.Rapid)
 	ok(t, err)
-	own, _ := casework.FormOf("F2/1")
+	own, _ := forms.BuiltInByRef("F2/1")
 	own.Title = casework.Label{ID: "Asesmen cepat Soeharso", EN: "Soeharso's rapid assessment"}
 	own.From = "2026-01-01"
-	_, err = forms.PutForm(ctx, worker, casework.Form{Code: "F2"})
+	_, err = library.PutForm(ctx, worker, forms.Form{Code: "F2"})
 	kind(t, err, casework.Invalid)
 	own.Version = 2
-	_, err = forms.PutForm(ctx, worker, own)
+	_, err = library.PutForm(ctx, worker, own)
 	kind(t, err, casework.Conflict)
 	own.Version = 1
-	got, err := forms.PutForm(ctx, worker, own)
+	got, err := library.PutForm(ctx, worker, own)
 	ok(t, err)
 	if got.Ref() != "F2/1@SRK" {
 		t.Fatalf("put as %s", got.Ref())
 	}
-	old, err := forms.Sheet(ctx, worker, c.ID, before.ID)
+	old, err := library.Sheet(ctx, worker, c.ID, before.ID)
 	ok(t, err)
 	if old.Form.Ref() != "F2/1" {
 		t.Errorf("an answer does not keep the version it was given under: %s", old.Form.Ref())
 	}
 	c2 := opened(t, d)
-	s, err := forms.Begin(ctx, worker, c2.ID, casework.FormRapid)
+	s, err := library.Begin(ctx, worker, c2.ID, forms.Rapid)
 	ok(t, err)
 	if s.Form != "F2/1@SRK" {
 		t.Errorf("a new sheet is of %s", s.Form)
 	}
 	d.allow(func(_ casework.Actor, act casework.Action, _ *casework.Case) bool { return act != casework.SetUp })
 	own.Version = 2
-	_, err = forms.PutForm(ctx, worker, own)
+	_, err = library.PutForm(ctx, worker, own)
 	kind(t, err, casework.Forbidden)
 }
 
 func TestFormsTravel(t *testing.T) {
 	from, to := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
 	c := opened(t, from, named("Rahmat"))
-	own, _ := casework.FormOf("F2/1")
+	own, _ := forms.BuiltInByRef("F2/1")
 	own.From = "2026-01-01"
 	_, err := from.Forms().PutForm(ctx, worker, own)
 	ok(t, err)
-	s := complete(t, from, c.ID, casework.FormRapid)
-	var b casework.Bundle
+	s := complete(t, from, c.ID, forms.Rapid)
+	var b caseload.Bundle
 	ok(t, from.store.View(func(tx casework.Tx) (err error) {
 		b, err = from.Export(tx, c.ID)
 		return err
@@ -215,9 +218,9 @@ func TestFormsTravel(t *testing.T) {
 	if faults := b.Check(); len(faults) > 0 {
 		t.Fatalf("what travels is not well formed: %v", faults)
 	}
-	arrive := func(b casework.Bundle) (got casework.Case, err error) {
+	arrive := func(b caseload.Bundle) (got casework.Case, err error) {
 		err = to.store.Update(ctx, func(tx casework.Tx) (err error) {
-			got, err = to.Adopt(tx, b, casework.Arrival{Case: id[casework.CaseID]("e"), Handoff: id[casework.HandoffID]("f"), From: "MGL", Epoch: 1})
+			got, err = to.Adopt(tx, b, caseload.Arrival{Case: id[casework.CaseID]("e"), Handoff: id[casework.HandoffID]("f"), From: "MGL", Epoch: 1})
 			return err
 		})
 		return got, err
@@ -240,7 +243,7 @@ func TestFormsTravel(t *testing.T) {
 func TestReadiness(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
-	ready := func() casework.Readiness {
+	ready := func() forms.Readiness {
 		t.Helper()
 		r, err := d.Forms().Readiness(ctx, worker, c.ID)
 		ok(t, err)
@@ -250,17 +253,17 @@ func TestReadiness(t *testing.T) {
 	if r.Agreed || len(r.Ways) != 2 || r.Ways[0].Stage != casework.Agreement || len(r.Ways[0].Missing) != 1 || len(r.Ways[1].Missing) != 0 {
 		t.Fatalf("a new case: %+v", r)
 	}
-	complete(t, d, c.ID, casework.FormRapid)
-	if r = ready(); len(r.Ways[0].Missing) != 0 || !slices.Contains(r.Reached, casework.RapidAssessed) {
+	complete(t, d, c.ID, forms.Rapid)
+	if r = ready(); len(r.Ways[0].Missing) != 0 || !slices.Contains(r.Reached, forms.RapidAssessed) {
 		t.Fatalf("after the rapid assessment: %+v", r)
 	}
 	// The decision is not to serve: a new rapid assessment says so.
-	forms := d.Forms()
-	s, err := forms.Begin(ctx, worker, c.ID, casework.FormRapid)
+	library := d.Forms()
+	s, err := library.Begin(ctx, worker, c.ID, forms.Rapid)
 	ok(t, err)
-	_, err = forms.Save(ctx, worker, c.ID, s.ID, "kesimpulan", 1, casework.Values{"simpulan": {"aman"}, "putusan": {"informasi"}})
+	_, err = library.Save(ctx, worker, c.ID, s.ID, "kesimpulan", 1, forms.Values{"simpulan": {"aman"}, "putusan": {"informasi"}})
 	ok(t, err)
-	if r = ready(); len(r.Ways[0].Missing) != 1 || r.Ways[0].Missing[0].Of != casework.ToBeServed {
+	if r = ready(); len(r.Ways[0].Missing) != 1 || r.Ways[0].Missing[0].Of != forms.ToBeServed {
 		t.Fatalf("after a decision not to serve: %+v", r)
 	}
 }
@@ -268,31 +271,31 @@ func TestReadiness(t *testing.T) {
 // formCalls are the use cases on forms, with the action each asks for.
 func formCalls() map[string]struct {
 	act  casework.Action
-	call func(*desk, casework.CaseID, casework.SheetID) (any, error)
+	call func(*desk, casework.CaseID, forms.SheetID) (any, error)
 } {
-	type call = func(*desk, casework.CaseID, casework.SheetID) (any, error)
+	type call = func(*desk, casework.CaseID, forms.SheetID) (any, error)
 	type row = struct {
 		act  casework.Action
 		call call
 	}
 	return map[string]row{
-		"Sheets": {casework.ReadCase, func(d *desk, c casework.CaseID, _ casework.SheetID) (any, error) {
+		"Sheets": {casework.ReadCase, func(d *desk, c casework.CaseID, _ forms.SheetID) (any, error) {
 			return d.Forms().Sheets(ctx, worker, c)
 		}},
-		"Sheet": {casework.ReadCase, func(d *desk, c casework.CaseID, s casework.SheetID) (any, error) {
+		"Sheet": {casework.ReadCase, func(d *desk, c casework.CaseID, s forms.SheetID) (any, error) {
 			return d.Forms().Sheet(ctx, worker, c, s)
 		}},
-		"Readiness": {casework.ReadCase, func(d *desk, c casework.CaseID, _ casework.SheetID) (any, error) {
+		"Readiness": {casework.ReadCase, func(d *desk, c casework.CaseID, _ forms.SheetID) (any, error) {
 			return d.Forms().Readiness(ctx, worker, c)
 		}},
-		"Begin": {casework.AddToCase, func(d *desk, c casework.CaseID, _ casework.SheetID) (any, error) {
-			return d.Forms().Begin(ctx, worker, c, casework.FormAssessment)
+		"Begin": {casework.AddToCase, func(d *desk, c casework.CaseID, _ forms.SheetID) (any, error) {
+			return d.Forms().Begin(ctx, worker, c, forms.Assessment)
 		}},
-		"Save": {casework.AddToCase, func(d *desk, c casework.CaseID, s casework.SheetID) (any, error) {
-			return d.Forms().Save(ctx, worker, c, s, "kebutuhan", 0, casework.Values{"kontak": {"nenek"}})
+		"Save": {casework.AddToCase, func(d *desk, c casework.CaseID, s forms.SheetID) (any, error) {
+			return d.Forms().Save(ctx, worker, c, s, "kebutuhan", 0, forms.Values{"kontak": {"nenek"}})
 		}},
-		"Sign, team": {casework.AddToCase, func(d *desk, c casework.CaseID, s casework.SheetID) (any, error) {
-			return d.Forms().Sign(ctx, worker, c, s, casework.FormSignature{Profession: "psikolog"})
+		"Sign, team": {casework.AddToCase, func(d *desk, c casework.CaseID, s forms.SheetID) (any, error) {
+			return d.Forms().Sign(ctx, worker, c, s, forms.Signature{Profession: "psikolog"})
 		}},
 	}
 }
@@ -302,7 +305,7 @@ func TestFormsAskTheGateAndLeaveALine(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := newDesk(t, "SRK", wib)
 			c := opened(t, d)
-			s, err := d.Forms().Begin(ctx, worker, c.ID, casework.FormRapid)
+			s, err := d.Forms().Begin(ctx, worker, c.ID, forms.Rapid)
 			ok(t, err)
 			before, lines := contents(d), len(d.trail.lines())
 			d.allow(func(_ casework.Actor, act casework.Action, _ *casework.Case) bool { return act != u.act })
@@ -334,21 +337,21 @@ func TestFormsAskTheGateAndLeaveALine(t *testing.T) {
 func TestFormsOfAFrozenCase(t *testing.T) {
 	d, there := newDesk(t, "SRK", wib), newDesk(t, "MGL", wib)
 	c := opened(t, d)
-	s, err := d.Forms().Begin(ctx, worker, c.ID, casework.FormRapid)
+	s, err := d.Forms().Begin(ctx, worker, c.ID, forms.Rapid)
 	ok(t, err)
 	h := id[casework.HandoffID]("d")
 	b := offered(t, d, c.ID, h, "MGL")
 	arrived := there.apply(t, there.adopt(b, there.arrival(t, d, b, h)))
-	_, err = d.Forms().Save(ctx, worker, c.ID, s.ID, "kebutuhan", 0, casework.Values{"kontak": {"nenek"}})
+	_, err = d.Forms().Save(ctx, worker, c.ID, s.ID, "kebutuhan", 0, forms.Values{"kontak": {"nenek"}})
 	kind(t, err, casework.Frozen)
-	_, err = d.Forms().Sign(ctx, worker, c.ID, s.ID, casework.FormSignature{Profession: "perawat", Name: "Perawat Contoh"})
+	_, err = d.Forms().Sign(ctx, worker, c.ID, s.ID, forms.Signature{Profession: "perawat", Name: "Perawat Contoh"})
 	kind(t, err, casework.Frozen)
-	later, err := d.Forms().Begin(ctx, worker, c.ID, casework.FormRapid)
+	later, err := d.Forms().Begin(ctx, worker, c.ID, forms.Rapid)
 	ok(t, err)
-	if again, err := d.Forms().Begin(ctx, worker, c.ID, casework.FormRapid); err != nil || later.ID == s.ID || again.ID != later.ID {
+	if again, err := d.Forms().Begin(ctx, worker, c.ID, forms.Rapid); err != nil || later.ID == s.ID || again.ID != later.ID {
 		t.Fatalf("began %s, then %s (%v) beside %s", later.ID, again.ID, err, s.ID)
 	}
-	_, err = d.Forms().Save(ctx, worker, c.ID, later.ID, "kebutuhan", 0, casework.Values{"kontak": {"nenek"}})
+	_, err = d.Forms().Save(ctx, worker, c.ID, later.ID, "kebutuhan", 0, forms.Values{"kontak": {"nenek"}})
 	ok(t, err)
 	d.follow(t, c.ID, h, there, arrived.ID)
 	got := there.export(t, arrived.ID).Filled

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 )
 
 // Sheet returns a form as it was filled in, with the sections that are asked of
@@ -16,20 +18,20 @@ import (
 // there.
 //
 // The error is NotFound or Forbidden.
-func (fs *Forms) Sheet(ctx context.Context, by casework.Actor, id casework.CaseID, sheet casework.SheetID) (casework.SheetView, error) {
-	var view casework.SheetView
+func (fs *Forms) Sheet(ctx context.Context, by casework.Actor, id casework.CaseID, sheet forms.SheetID) (forms.SheetView, error) {
+	var view forms.SheetView
 	err := fs.cs.read(ctx, deed{by, casework.ReadCase, ofAnswers}, id, func(tx casework.Tx, c casework.Case) (err error) {
 		view, err = fs.view(tx, by, c, sheet)
 		return err
 	})
 	if err != nil {
-		return casework.SheetView{}, err
+		return forms.SheetView{}, err
 	}
 	return view, nil
 }
 
-func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet casework.SheetID) (casework.SheetView, error) {
-	var v casework.SheetView
+func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet forms.SheetID) (forms.SheetView, error) {
+	var v forms.SheetView
 	s, form, err := sheetOf(tx, c.ID, sheet)
 	if err != nil {
 		return v, err
@@ -38,15 +40,15 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 	if err != nil {
 		return v, err
 	}
-	all, err := casework.RowsOf[casework.FormAnswer](tx, casework.FormAnswers, c.ID)
+	all, err := casework.RowsOf[forms.Answer](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return v, err
 	}
-	latest := casework.Latest(all, s.ID)
-	v = casework.SheetView{Sheet: s, Form: form, Open: s.Ended().IsZero() && fs.writable(c, s) == nil, Domains: form.DomainsOf(latest)}
+	latest := forms.Latest(all, s.ID)
+	v = forms.SheetView{Sheet: s, Form: form, Open: s.Ended().IsZero() && fs.writable(c, s) == nil, Domains: form.DomainsOf(latest)}
 	v.Form.Sections = askedOf(form, c, p, fs.cs.now().In(fs.cs.cfg.Zone), latest)
 	for _, g := range s.Signatures {
-		if g.Profession != casework.SocialWorker {
+		if g.Profession != forms.SocialWorker {
 			v.Team++
 		}
 	}
@@ -56,7 +58,7 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 		one := sectionView(form, section, a, answered)
 		v.Ready = v.Ready && len(one.Missing) == 0
 		if err := fs.maySee(tx, by, c, section, a); errors.Is(err, casework.Forbidden) {
-			one = casework.SectionView{Key: section.Key, State: one.State, Hidden: true}
+			one = forms.SectionView{Key: section.Key, State: one.State, Hidden: true}
 		} else if err != nil {
 			return v, err
 		}
@@ -65,8 +67,8 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 	return v, nil
 }
 
-func sectionView(form casework.Form, section casework.Section, a casework.FormAnswer, answered bool) casework.SectionView {
-	v := casework.SectionView{Key: section.Key, State: section.Completion(a.Values), Scores: form.ScoresOf(section.Key, a.Values)}
+func sectionView(form forms.Form, section forms.Section, a forms.Answer, answered bool) forms.SectionView {
+	v := forms.SectionView{Key: section.Key, State: section.Completion(a.Values), Scores: form.ScoresOf(section.Key, a.Values)}
 	if answered {
 		v.Answer = &a
 	}
@@ -78,17 +80,17 @@ func sectionView(form casework.Form, section casework.Section, a casework.FormAn
 
 // askedOf are the sections asked of a case, and those answered when the case
 // looked otherwise: what was written does not go away with a category.
-func askedOf(form casework.Form, c casework.Case, p casework.Person, at time.Time, latest map[string]casework.FormAnswer) []casework.Section {
-	asked := form.Asked(casework.TraitsOf(c, p, at))
-	return slices.DeleteFunc(slices.Clone(form.Sections), func(s casework.Section) bool {
+func askedOf(form forms.Form, c casework.Case, p casework.Person, at time.Time, latest map[string]forms.Answer) []forms.Section {
+	asked := form.Asked(forms.TraitsOf(c, p, at))
+	return slices.DeleteFunc(slices.Clone(form.Sections), func(s forms.Section) bool {
 		_, answered := latest[s.Key]
-		return !answered && !slices.ContainsFunc(asked, func(a casework.Section) bool { return a.Key == s.Key })
+		return !answered && !slices.ContainsFunc(asked, func(a forms.Section) bool { return a.Key == s.Key })
 	})
 }
 
 // maySee returns nil if by may see a section, by its definition or as its
 // answer was written.
-func (fs *Forms) maySee(tx casework.Tx, by casework.Actor, c casework.Case, s casework.Section, a casework.FormAnswer) error {
+func (fs *Forms) maySee(tx casework.Tx, by casework.Actor, c casework.Case, s forms.Section, a forms.Answer) error {
 	class, group := s.Class, s.Secrecy
 	if group == "" && a.Secrecy != "" {
 		class, group = casework.Secret, a.Secrecy
@@ -98,23 +100,23 @@ func (fs *Forms) maySee(tx casework.Tx, by casework.Actor, c casework.Case, s ca
 
 // writable returns nil if s may be written on: of a case on offer only what was
 // begun since.
-func (fs *Forms) writable(c casework.Case, s casework.FormSheet) error {
+func (fs *Forms) writable(c casework.Case, s forms.Sheet) error {
 	if c.State == casework.OnOffer && s.Handoff != c.Handoff {
 		return casework.Frozen.Because("this form stays as it was offered; begin a new one, which follows the case")
 	}
 	return fs.cs.staying(c)
 }
 
-func sheetOf(tx casework.Tx, id casework.CaseID, sheet casework.SheetID) (casework.FormSheet, casework.Form, error) {
-	var s casework.FormSheet
-	found, err := tx.Get(casework.FormSheets, string(id), string(sheet), &s)
+func sheetOf(tx casework.Tx, id casework.CaseID, sheet forms.SheetID) (forms.Sheet, forms.Form, error) {
+	var s forms.Sheet
+	found, err := tx.Get(table.FormSheets, string(id), string(sheet), &s)
 	switch {
 	case err != nil:
-		return s, casework.Form{}, fmt.Errorf("read a form of case %s: %w", id, err)
+		return s, forms.Form{}, fmt.Errorf("read a form of case %s: %w", id, err)
 	case !found:
-		return s, casework.Form{}, casework.NotFound.Because("there is no such form of this case")
+		return s, forms.Form{}, casework.NotFound.Because("there is no such form of this case")
 	}
-	form, err := casework.FormFor(tx, id, s.Form)
+	form, err := forms.OfCase(tx, id, s.Form)
 	return s, form, err
 }
 
@@ -123,12 +125,12 @@ func sheetOf(tx casework.Tx, id casework.CaseID, sheet casework.SheetID) (casewo
 // answered may be missing: that is asked when the sheet is signed.
 //
 // The error is Invalid with the fields at fault, Stale if a colleague was
-// quicker (see casework.BothVersions, two casework.FormAnswer), Conflict if the
+// quicker (see casework.BothVersions, two forms.Answer), Conflict if the
 // sheet is signed, Frozen, Forbidden or NotFound.
 func (fs *Forms) Save(
-	ctx context.Context, by casework.Actor, id casework.CaseID, sheet casework.SheetID, section string, version uint64, values casework.Values,
-) (casework.FormAnswer, error) {
-	var a casework.FormAnswer
+	ctx context.Context, by casework.Actor, id casework.CaseID, sheet forms.SheetID, section string, version uint64, values forms.Values,
+) (forms.Answer, error) {
+	var a forms.Answer
 	err := fs.cs.write(ctx, deed{by, casework.AddToCase, ofAnswers}, id, func(f *file) error {
 		s, form, err := sheetOf(f.tx, id, sheet)
 		if err == nil {
@@ -148,19 +150,19 @@ func (fs *Forms) Save(
 		return err
 	})
 	if err != nil {
-		return casework.FormAnswer{}, err
+		return forms.Answer{}, err
 	}
 	return a, nil
 }
 
 func (fs *Forms) answer(
-	f *file, by casework.Actor, s casework.FormSheet, form casework.Form, part casework.Section, version uint64, values casework.Values,
-) (casework.FormAnswer, error) {
-	all, err := casework.RowsOf[casework.FormAnswer](f.tx, casework.FormAnswers, f.c.ID)
+	f *file, by casework.Actor, s forms.Sheet, form forms.Form, part forms.Section, version uint64, values forms.Values,
+) (forms.Answer, error) {
+	all, err := casework.RowsOf[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
-		return casework.FormAnswer{}, err
+		return forms.Answer{}, err
 	}
-	was := casework.Latest(all, s.ID)[part.Key]
+	was := forms.Latest(all, s.ID)[part.Key]
 	if err := fs.maySee(f.tx, by, f.c, part, was); err != nil {
 		return was, err
 	}
@@ -168,7 +170,7 @@ func (fs *Forms) answer(
 	if err := casework.Faulty(faults...); err != nil {
 		return was, err
 	}
-	a := casework.FormAnswer{
+	a := forms.Answer{
 		Sheet: s.ID, Case: f.c.ID, Section: part.Key, Version: was.Version + 1, Values: part.Clean(values), Secrecy: part.Secrecy,
 		At: f.now, By: f.by, Balai: f.cfg.Balai,
 	}
@@ -178,16 +180,16 @@ func (fs *Forms) answer(
 	case version != was.Version:
 		return was, casework.Stale(was, a)
 	}
-	if err := errors.Join(put(f.tx, casework.FormAnswers, f.c.ID, a.RowID(), a), f.programmes(form, part.Key, a.Values)); err != nil {
+	if err := errors.Join(put(f.tx, table.FormAnswers, f.c.ID, a.RowID(), a), f.programmes(form, part.Key, a.Values)); err != nil {
 		return a, err
 	}
-	if form.Code == casework.FormAssessment {
-		f.c = f.c.Learnt(was.Values, a.Values)
+	if form.Code == forms.Assessment {
+		f.c = forms.Learnt(f.c, was.Values, a.Values)
 	}
 	return a, f.save(true)
 }
 
-func sameValues(a, b casework.Values) bool {
+func sameValues(a, b forms.Values) bool {
 	if len(a) != len(b) {
 		return false
 	}
@@ -205,18 +207,18 @@ func sameValues(a, b casework.Values) bool {
 //
 // The error is Invalid with the fields, Conflict with what is missing as
 // faults, Frozen, Forbidden or NotFound.
-func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID, sheet casework.SheetID, g casework.FormSignature) (casework.FormSheet, error) {
-	var s casework.FormSheet
+func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID, sheet forms.SheetID, g forms.Signature) (forms.Sheet, error) {
+	var s forms.Sheet
 	g.By, g.Balai, g.Name = by.User, fs.cs.cfg.Balai, strings.TrimSpace(g.Name)
 	act := casework.AddToCase
-	if g.Profession == casework.SocialWorker {
+	if g.Profession == forms.SocialWorker {
 		act, g.Name = casework.WriteCase, ""
 	}
 	if err := casework.Faulty(g.Check()...); err != nil {
 		return s, err
 	}
 	err := fs.cs.write(ctx, deed{by, act, ofSignature}, id, func(f *file) error {
-		var form casework.Form
+		var form forms.Form
 		var err error
 		if s, form, err = sheetOf(f.tx, id, sheet); err == nil {
 			err = fs.writable(f.c, s)
@@ -224,12 +226,12 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 		if err != nil {
 			return err
 		}
-		if slices.ContainsFunc(s.Signatures, func(have casework.FormSignature) bool {
-			return have.Profession == g.Profession && (g.Profession == casework.SocialWorker || have.By == g.By && have.Name == g.Name)
+		if slices.ContainsFunc(s.Signatures, func(have forms.Signature) bool {
+			return have.Profession == g.Profession && (g.Profession == forms.SocialWorker || have.By == g.By && have.Name == g.Name)
 		}) {
 			return nil
 		}
-		if g.Profession == casework.SocialWorker {
+		if g.Profession == forms.SocialWorker {
 			if err := f.complete(s, form); err != nil {
 				return err
 			}
@@ -239,29 +241,29 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 		}
 		g.At = f.now
 		s.Signatures = append(s.Signatures, g)
-		if err := put(f.tx, casework.FormSheets, id, string(s.ID), s); err != nil {
+		if err := put(f.tx, table.FormSheets, id, string(s.ID), s); err != nil {
 			return err
 		}
 		return f.save(true)
 	})
 	if err != nil {
-		return casework.FormSheet{}, err
+		return forms.Sheet{}, err
 	}
 	return s, nil
 }
 
 // complete returns what is missing before the social worker may sign. The field
 // of a fault is section.field, so that a page can lead there.
-func (f *file) complete(s casework.FormSheet, form casework.Form) error {
+func (f *file) complete(s forms.Sheet, form forms.Form) error {
 	p, err := person(f.tx, f.c)
 	if err != nil {
 		return err
 	}
-	all, err := casework.RowsOf[casework.FormAnswer](f.tx, casework.FormAnswers, f.c.ID)
+	all, err := casework.RowsOf[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
 		return err
 	}
-	latest := casework.Latest(all, s.ID)
+	latest := forms.Latest(all, s.ID)
 	var faults []casework.Fault
 	for _, section := range askedOf(form, f.c, p, f.now.In(f.cfg.Zone), latest) {
 		for _, field := range section.Missing(latest[section.Key].Values) {

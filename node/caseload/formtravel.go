@@ -4,25 +4,27 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 )
 
 // filledForms are the forms of a case as they travel: with the definitions that
 // another node may lack.
-func filledForms(tx casework.Tx, id casework.CaseID) (casework.FilledForms, error) {
-	var out casework.FilledForms
+func filledForms(tx casework.Tx, id casework.CaseID) (forms.FilledForms, error) {
+	var out forms.FilledForms
 	var err error
-	if out.Sheets, err = casework.RowsOf[casework.FormSheet](tx, casework.FormSheets, id); err != nil {
+	if out.Sheets, err = casework.RowsOf[forms.Sheet](tx, table.FormSheets, id); err != nil {
 		return out, err
 	}
-	if out.Answers, err = casework.RowsOf[casework.FormAnswer](tx, casework.FormAnswers, id); err != nil {
+	if out.Answers, err = casework.RowsOf[forms.Answer](tx, table.FormAnswers, id); err != nil {
 		return out, err
 	}
 	for _, s := range out.Sheets {
-		f, err := casework.FormFor(tx, id, s.Form)
+		f, err := forms.OfCase(tx, id, s.Form)
 		if err != nil {
 			return out, err
 		}
-		if (f.Balai != "" || f.Version > 1) && !slices.ContainsFunc(out.Forms, func(o casework.Form) bool { return o.Ref() == f.Ref() }) {
+		if (f.Balai != "" || f.Version > 1) && !slices.ContainsFunc(out.Forms, func(o forms.Form) bool { return o.Ref() == f.Ref() }) {
 			out.Forms = append(out.Forms, f)
 		}
 	}
@@ -31,12 +33,12 @@ func filledForms(tx casework.Tx, id casework.CaseID) (casework.FilledForms, erro
 
 // filled adds the forms that came with a case. A sheet that came back gets the
 // signatures it was given elsewhere; answers are only ever added.
-func (m *merge) filled(in casework.FilledForms) error {
+func (m *merge) filled(in forms.FilledForms) error {
 	for _, f := range in.Forms {
-		if _, known := casework.FormOf(f.Ref()); known || f.Balai == m.cfg.Balai {
+		if _, known := forms.BuiltInByRef(f.Ref()); known || f.Balai == m.cfg.Balai {
 			continue // this node has those of its program, and its own
 		}
-		if err := m.missing(casework.FormsThere, string(f.Ref()), f); err != nil {
+		if err := m.missing(table.FormsThere, string(f.Ref()), f); err != nil {
 			return err
 		}
 	}
@@ -47,15 +49,15 @@ func (m *merge) filled(in casework.FilledForms) error {
 	}
 	for _, a := range in.Answers {
 		a.Case, a.Balai = m.c.ID, m.origin(a.Balai)
-		if err := m.missing(casework.FormAnswers, a.RowID(), a); err != nil {
+		if err := m.missing(table.FormAnswers, a.RowID(), a); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (m *merge) sheet(s casework.FormSheet) error {
-	if _, err := casework.FormFor(m.tx, m.c.ID, s.Form); err != nil {
+func (m *merge) sheet(s forms.Sheet) error {
+	if _, err := forms.OfCase(m.tx, m.c.ID, s.Form); err != nil {
 		return casework.Invalid.Because("the packet lacks a form that was filled in")
 	}
 	s.Case, s.Balai = m.c.ID, m.origin(s.Balai)
@@ -63,18 +65,18 @@ func (m *merge) sheet(s casework.FormSheet) error {
 	for i := range s.Signatures {
 		s.Signatures[i].Balai = m.origin(s.Signatures[i].Balai)
 	}
-	var have casework.FormSheet
-	found, err := m.tx.Get(casework.FormSheets, string(m.c.ID), string(s.ID), &have)
+	var have forms.Sheet
+	found, err := m.tx.Get(table.FormSheets, string(m.c.ID), string(s.ID), &have)
 	if err != nil {
 		return err
 	}
 	if !found {
-		return m.missing(casework.FormSheets, string(s.ID), s)
+		return m.missing(table.FormSheets, string(s.ID), s)
 	}
 	if len(s.Signatures) <= len(have.Signatures) || !have.Ended().IsZero() {
 		return nil
 	}
 	have.Signatures = append(slices.Clone(have.Signatures), s.Signatures[len(have.Signatures):]...)
 	m.added = true
-	return put(m.tx, casework.FormSheets, m.c.ID, string(have.ID), have)
+	return put(m.tx, table.FormSheets, m.c.ID, string(have.ID), have)
 }

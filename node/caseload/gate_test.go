@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
 )
 
 // useCase is one call of the front door on a case.
@@ -77,7 +78,7 @@ func useCases() map[string]useCase {
 
 func firstDocument(d *desk, c casework.Case) casework.DocumentID {
 	for k := range d.store.Rows() {
-		if k.Table == casework.Documents && k.Owner == string(c.ID) {
+		if k.Table == table.Documents && k.Owner == string(c.ID) {
 			return casework.DocumentID(k.ID)
 		}
 	}
@@ -86,7 +87,7 @@ func firstDocument(d *desk, c casework.Case) casework.DocumentID {
 
 func firstConsent(d *desk, c casework.Case) casework.ConsentID {
 	for k := range d.store.Rows() {
-		if k.Table == casework.Consents && k.Owner == string(c.ID) {
+		if k.Table == table.Consents && k.Owner == string(c.ID) {
 			return casework.ConsentID(k.ID)
 		}
 	}
@@ -115,7 +116,7 @@ func furnished(t *testing.T, d *desk, closed bool) casework.Case {
 // contents are the rows that are not the audit trail.
 func contents(d *desk) map[caseworktest.Key][]byte {
 	out := d.store.Rows()
-	maps.DeleteFunc(out, func(k caseworktest.Key, _ []byte) bool { return k.Table == casework.Audit })
+	maps.DeleteFunc(out, func(k caseworktest.Key, _ []byte) bool { return k.Table == table.Audit })
 	return out
 }
 

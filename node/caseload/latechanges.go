@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // A node whose whole disk was set back cannot know it before it hears the ledger, and lets
@@ -66,7 +67,7 @@ func (f *file) withChanges(s casework.Step) stepRow {
 
 // changeNotes returns an addendum for each step by which somebody here changed fields of c.
 func changeNotes(tx casework.Tx, c casework.Case, h casework.HandoffID) (notes []casework.Note, err error) {
-	rows, err := casework.RowsOf[stepRow](tx, casework.Steps, c.ID)
+	rows, err := casework.RowsOf[stepRow](tx, table.Steps, c.ID)
 	for _, s := range rows {
 		if len(s.Changes) == 0 {
 			continue
@@ -108,7 +109,7 @@ func withoutSteps(notes []casework.Note, steps []casework.Step) []casework.Note 
 
 // lateNotes adds the notes that follow a case, except those about edits that came with its file.
 func (m *merge) lateNotes(list []casework.Note) error {
-	steps, err := casework.RowsOf[casework.Step](m.tx, casework.Steps, m.c.ID)
+	steps, err := casework.RowsOf[casework.Step](m.tx, table.Steps, m.c.ID)
 	if err != nil {
 		return err
 	}
@@ -117,13 +118,13 @@ func (m *merge) lateNotes(list []casework.Note) error {
 
 // keepChanges saves as addenda the edits made here that a returning file lacks, before its
 // fields overwrite them.
-func (m *merge) keepChanges(b casework.Bundle, h casework.HandoffID) error {
+func (m *merge) keepChanges(b Bundle, h casework.HandoffID) error {
 	notes, err := changeNotes(m.tx, m.c, h)
 	if err != nil {
 		return err
 	}
 	for _, n := range withoutSteps(notes, b.Steps) {
-		if err := m.missing(casework.Notes, string(n.ID), n); err != nil {
+		if err := m.missing(table.Notes, string(n.ID), n); err != nil {
 			return err
 		}
 	}

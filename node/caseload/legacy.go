@@ -5,7 +5,18 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
+
+// A Legacy is a case that was begun elsewhere: before this program, on paper or
+// in a spreadsheet.
+type Legacy struct {
+	Intake casework.Intake
+	Stage  casework.Stage // 0: Access
+	Ended  time.Time      // zero: open
+	Reason string         // one of Endings
+	Note   string         // what has no field of its own, with its headings
+}
 
 // ofImport is the word of the audit trail for a case that came from a table.
 const ofImport = "import"
@@ -19,7 +30,7 @@ const begunElsewhere = "imported from the records kept before"
 // opened, which Withdraw is given.
 //
 // The error is Invalid with the fields at fault, or Forbidden.
-func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l casework.Legacy) (casework.Case, casework.Mark, error) {
+func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Case, Mark, error) {
 	now := cs.now()
 	in := l.Intake
 	if in.At.IsZero() {
@@ -28,10 +39,10 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l casework.Legacy) (ca
 	in.Claims = cs.stamp(in.Claims, by.User, now)
 	faults := append(in.Check(casework.Listed(now.In(cs.cfg.Zone))), casework.CheckBirths("claims", in.Claims, cs.day(now))...)
 	if err := casework.Faulty(faults...); err != nil {
-		return casework.Case{}, casework.Mark{}, err
+		return casework.Case{}, Mark{}, err
 	}
 	if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
-		return casework.Case{}, casework.Mark{}, err
+		return casework.Case{}, Mark{}, err
 	}
 	f := &file{Cases: cs, tx: tx, by: by.User, c: cs.drafted(by, in), now: now}
 	if l.Stage.Valid() {
@@ -42,20 +53,20 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l casework.Legacy) (ca
 	}
 	p, err := f.enrol(by, in)
 	if err != nil {
-		return f.c, casework.Mark{}, err
+		return f.c, Mark{}, err
 	}
 	if err := f.before(l, in.At); err != nil {
-		return f.c, casework.Mark{}, err
+		return f.c, Mark{}, err
 	}
 	if err := f.begin(); err != nil {
-		return f.c, casework.Mark{}, err
+		return f.c, Mark{}, err
 	}
 	err = cs.record(tx, deed{by, casework.Import, ofImport}, f.c.ID, p.ID)
-	return f.c, casework.Mark{Case: f.c.Revision, Person: p.Version}, err
+	return f.c, Mark{Case: f.c.Revision, Person: p.Version}, err
 }
 
 // before writes what is known of a case from before it was entered.
-func (f *file) before(l casework.Legacy, at time.Time) error {
+func (f *file) before(l Legacy, at time.Time) error {
 	stage := l.Stage
 	if !stage.Valid() {
 		stage = casework.Access
@@ -69,7 +80,7 @@ func (f *file) before(l casework.Legacy, at time.Time) error {
 	}
 	for _, s := range steps {
 		s.ID, s.Case, s.By, s.Balai = f.cfg.NewID(), f.c.ID, f.by, f.cfg.Balai
-		if err := put(f.tx, casework.Steps, f.c.ID, s.ID, s); err != nil {
+		if err := put(f.tx, table.Steps, f.c.ID, s.ID, s); err != nil {
 			return err
 		}
 	}
@@ -79,7 +90,7 @@ func (f *file) before(l casework.Legacy, at time.Time) error {
 	n := casework.Note{
 		ID: casework.NoteID(f.cfg.NewID()), Case: f.c.ID, At: at, Written: f.now, By: f.by, Balai: f.cfg.Balai, Kind: "progress", Text: l.Note, Version: 1,
 	}
-	return put(f.tx, casework.Notes, f.c.ID, string(n.ID), n)
+	return put(f.tx, table.Notes, f.c.ID, string(n.ID), n)
 }
 
 // Reasons why an entered case stays when its import is undone.
@@ -93,9 +104,9 @@ const (
 // has touched it since; otherwise it changes nothing and says why. Its register
 // number stays, as cancelled. The caller shreds what is left of the case, and
 // takes it out of the index, once the transaction is durable.
-func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID, mark casework.Mark) (why string, err error) {
+func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID, mark Mark) (why string, err error) {
 	var c casework.Case
-	found, err := tx.Get(casework.Cases, string(id), string(id), &c)
+	found, err := tx.Get(table.Cases, string(id), string(id), &c)
 	if err != nil || !found {
 		return "", err // erased already: there is nothing to take back
 	}
@@ -108,12 +119,12 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 		return keptMoved, nil
 	case len(p.Cases) != 1:
 		return keptKnown, nil
-	case mark != casework.Mark{Case: c.Revision, Person: p.Version}:
+	case mark != Mark{Case: c.Revision, Person: p.Version}:
 		return keptChanged, nil
 	}
 	f := &file{Cases: cs, tx: tx, by: by.User, was: c, c: c, now: cs.now()}
 	row := registered{Number: c.Register, At: f.now, Cancelled: "impor dibatalkan"}
-	if err := put(tx, casework.Numbers, casework.NodeOwner, row.Number, row); err != nil {
+	if err := put(tx, table.Numbers, casework.NodeOwner, row.Number, row); err != nil {
 		return "", err
 	}
 	n, err := f.counters()
@@ -124,7 +135,7 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	if err := f.writeCounters(); err != nil {
 		return "", err
 	}
-	for t, row := range map[casework.Table]string{casework.Cases: string(id), casework.Persons: string(c.Person)} {
+	for t, row := range map[table.Name]string{table.Cases: string(id), table.Persons: string(c.Person)} {
 		if err := tx.Delete(t, string(id), row); err != nil {
 			return "", fmt.Errorf("take back case %s: %w", id, err)
 		}

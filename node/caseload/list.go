@@ -9,6 +9,7 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // List returns a page of cards: those q.Text finds, best first, or all, newest
@@ -109,7 +110,7 @@ const searchKeyID = "caseload search key"
 func (cs *Cases) searched(ctx context.Context, text string) (string, error) {
 	var key string
 	get := func(tx casework.Tx) (bool, error) {
-		return tx.Get(casework.Settings, casework.NodeOwner, searchKeyID, &key)
+		return tx.Get(table.Settings, casework.NodeOwner, searchKeyID, &key)
 	}
 	var found bool
 	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
@@ -122,7 +123,7 @@ func (cs *Cases) searched(ctx context.Context, text string) (string, error) {
 				return err
 			}
 			key = cs.cfg.NewID() + cs.cfg.NewID()
-			return put(tx, casework.Settings, casework.NodeOwner, searchKeyID, key)
+			return put(tx, table.Settings, casework.NodeOwner, searchKeyID, key)
 		})
 	}
 	if err != nil {

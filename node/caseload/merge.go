@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
 )
 
 // merge adds what came from another balai into the rows of a case. It only adds
@@ -26,7 +28,7 @@ func (m *merge) origin(said casework.BalaiCode) casework.BalaiCode {
 }
 
 // missing adds a row unless its id is taken.
-func (m *merge) missing(t casework.Table, id string, v any) error {
+func (m *merge) missing(t table.Name, id string, v any) error {
 	var have struct{}
 	if found, err := m.tx.Get(t, string(m.c.ID), id, &have); err != nil || found {
 		return err
@@ -38,7 +40,7 @@ func (m *merge) missing(t casework.Table, id string, v any) error {
 func (m *merge) notes(list []casework.Note) error {
 	for _, n := range list {
 		n.Case, n.Balai, n.Went, n.Corrected = m.c.ID, m.origin(n.Balai), "", ""
-		if err := m.missing(casework.Notes, string(n.ID), n); err != nil {
+		if err := m.missing(table.Notes, string(n.ID), n); err != nil {
 			return err
 		}
 	}
@@ -48,7 +50,7 @@ func (m *merge) notes(list []casework.Note) error {
 func (m *merge) documents(list []casework.Document) error {
 	for _, d := range list {
 		var have struct{}
-		found, err := m.tx.Get(casework.Documents, string(m.c.ID), string(d.ID), &have)
+		found, err := m.tx.Get(table.Documents, string(m.c.ID), string(d.ID), &have)
 		if err != nil {
 			return err
 		}
@@ -60,7 +62,7 @@ func (m *merge) documents(list []casework.Document) error {
 			return casework.Invalid.Because("the packet lacks the content of one of its documents")
 		}
 		d.Case, d.Balai, d.Blob = m.c.ID, m.origin(d.Balai), blob
-		if err := m.missing(casework.Documents, string(d.ID), d); err != nil {
+		if err := m.missing(table.Documents, string(d.ID), d); err != nil {
 			return err
 		}
 	}
@@ -70,7 +72,7 @@ func (m *merge) documents(list []casework.Document) error {
 func (m *merge) steps(list []casework.Step) error {
 	for _, s := range list {
 		s.Case, s.Balai = m.c.ID, m.origin(s.Balai)
-		if err := m.missing(casework.Steps, s.ID, s); err != nil {
+		if err := m.missing(table.Steps, s.ID, s); err != nil {
 			return err
 		}
 	}
@@ -82,7 +84,7 @@ func (m *merge) steps(list []casework.Step) error {
 func (m *merge) consents(list []casework.Consent) error {
 	for _, c := range list {
 		var have casework.Consent
-		found, err := m.tx.Get(casework.Consents, string(m.c.ID), string(c.ID), &have)
+		found, err := m.tx.Get(table.Consents, string(m.c.ID), string(c.ID), &have)
 		switch {
 		case err != nil:
 			return err
@@ -95,7 +97,7 @@ func (m *merge) consents(list []casework.Consent) error {
 			continue
 		}
 		m.added = true
-		if err := put(m.tx, casework.Consents, m.c.ID, string(c.ID), have); err != nil {
+		if err := put(m.tx, table.Consents, m.c.ID, string(c.ID), have); err != nil {
 			return err
 		}
 	}
@@ -105,10 +107,10 @@ func (m *merge) consents(list []casework.Consent) error {
 // letters adds the letters that came with a case, to be read here and changed by
 // nobody: their seal says whose they are. One that claims to be ours and that
 // our register does not have is not ours.
-func (m *merge) letters(list []casework.Letter) error {
+func (m *merge) letters(list []letter.Letter) error {
 	for _, l := range list {
 		var have struct{}
-		found, err := m.tx.Get(casework.LetterCards, casework.NodeOwner, string(l.ID), &have)
+		found, err := m.tx.Get(table.LetterCards, casework.NodeOwner, string(l.ID), &have)
 		if err != nil {
 			return err
 		}
@@ -116,11 +118,11 @@ func (m *merge) letters(list []casework.Letter) error {
 			continue
 		}
 		l.Case = m.c.ID
-		if err := m.missing(casework.Letters, string(l.ID), l); err != nil {
+		if err := m.missing(table.Letters, string(l.ID), l); err != nil {
 			return err
 		}
-		shelved := casework.ShelvedCard{LetterCard: l.Card(), Owner: string(m.c.ID)}
-		if err := m.tx.Put(casework.LetterCards, casework.NodeOwner, string(l.ID), shelved); err != nil {
+		shelved := letter.ShelvedCard{Card: l.Card(), Owner: string(m.c.ID)}
+		if err := m.tx.Put(table.LetterCards, casework.NodeOwner, string(l.ID), shelved); err != nil {
 			return fmt.Errorf("write the card of letter %s: %w", l.ID, err)
 		}
 	}
@@ -128,7 +130,7 @@ func (m *merge) letters(list []casework.Letter) error {
 }
 
 // everything merges the rows of a bundle and its person.
-func (m *merge) everything(b casework.Bundle, fresh bool) error {
+func (m *merge) everything(b Bundle, fresh bool) error {
 	if err := m.person(b.Person, fresh); err != nil {
 		return err
 	}
@@ -195,10 +197,10 @@ func (m *merge) traveller(id casework.PersonID) (casework.Person, bool, error) {
 		at casework.CaseID
 		p  casework.Person
 	)
-	if found, err := m.tx.Get(casework.Travellers, casework.NodeOwner, string(id), &at); err != nil || !found {
+	if found, err := m.tx.Get(table.Travellers, casework.NodeOwner, string(id), &at); err != nil || !found {
 		return p, false, err
 	}
-	found, err := m.tx.Get(casework.Persons, string(at), string(id), &p)
+	found, err := m.tx.Get(table.Persons, string(at), string(id), &p)
 	if found {
 		m.c.Home = at
 	}

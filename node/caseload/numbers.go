@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // countersID is the row of Settings that holds the counters of this room.
@@ -31,7 +32,7 @@ type registered struct {
 
 func readCounters(tx casework.Tx) (counters, error) {
 	var n counters
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, countersID, &n); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, countersID, &n); err != nil {
 		return n, fmt.Errorf("read the counters: %w", err)
 	}
 	if n.Numbers == nil {
@@ -41,7 +42,7 @@ func readCounters(tx casework.Tx) (counters, error) {
 }
 
 func (n counters) write(tx casework.Tx) error {
-	return put(tx, casework.Settings, casework.NodeOwner, countersID, n)
+	return put(tx, table.Settings, casework.NodeOwner, countersID, n)
 }
 
 // counters returns the counters for a change, which save writes.
@@ -91,7 +92,7 @@ func (f *file) register() error {
 	n.Registers[year]++
 	f.c.Register = registerNumber(year, n.Registers[year])
 	row := registered{Number: f.c.Register, Case: f.c.ID, At: f.now}
-	return put(f.tx, casework.Numbers, casework.NodeOwner, row.Number, row)
+	return put(f.tx, table.Numbers, casework.NodeOwner, row.Number, row)
 }
 
 func registerNumber(year string, n uint64) string { return fmt.Sprintf("%s/%05d", year, n) }
@@ -157,7 +158,7 @@ func (cs *Cases) SkipNumbers(ctx context.Context, n uint64, reason string) error
 		for range n {
 			all.Registers[year]++
 			row := registered{Number: registerNumber(year, all.Registers[year]), At: f.now, Cancelled: reason}
-			if err := put(tx, casework.Numbers, casework.NodeOwner, row.Number, row); err != nil {
+			if err := put(tx, table.Numbers, casework.NodeOwner, row.Number, row); err != nil {
 				return err
 			}
 		}

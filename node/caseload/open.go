@@ -6,7 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // maxDoubles is how many possible doubles one intake is told of.
@@ -163,8 +165,8 @@ func (f *file) enrolBeside(in casework.Intake, former casework.Case) (casework.P
 	d = d.Judged(casework.Judgement{Verdict: casework.SameOne, Why: "episode baru", By: f.by, At: f.now})
 	return p, errors.Join(
 		f.putPerson(p),
-		put(f.tx, casework.Decisions, home(f.c), string(former.Person), d),
-		put(f.tx, casework.Decisions, home(former), string(p.ID), d),
+		put(f.tx, table.Decisions, home(f.c), string(former.Person), d),
+		put(f.tx, table.Decisions, home(former), string(p.ID), d),
 	)
 }
 
@@ -173,7 +175,7 @@ func (f *file) tellAgain(by casework.Actor, former casework.Case) error {
 	if err := f.record(f.tx, deed{by, casework.Register, ofEpisode}, former.ID, former.Person); err != nil || f.cfg.Tell == nil {
 		return err
 	}
-	return f.cfg.Tell(f.tx, former, casework.Notice{Kind: casework.NoticeEpisode, Case: former.ID, Number: former.Number, About: string(f.c.ID), By: by.Name}, by.User)
+	return f.cfg.Tell(f.tx, former, access.Notice{Kind: access.NoticeEpisode, Case: former.ID, Number: former.Number, About: string(f.c.ID), By: by.Name}, by.User)
 }
 
 // found returns a case that by may find. Of any other there is said what is said of one

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 func TestOpenWithNothingKnown(t *testing.T) {
@@ -84,7 +85,7 @@ func TestRegisterHasNoGaps(t *testing.T) {
 	want := []string{"2026/00001", "2026/00002", "2026/00003", "2026/00004", "2026/00005", "2026/00006"}
 	var got []string
 	for k := range d.store.Rows() {
-		if k.Table == casework.Numbers {
+		if k.Table == table.Numbers {
 			got = append(got, k.ID)
 		}
 	}

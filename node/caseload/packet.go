@@ -5,13 +5,15 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
 )
 
 // Export returns the file of a case as it would travel now: everything but the
 // contents of the documents. The caller has asked the gate. The rows are in a
 // fixed order, so the same case gives the same bundle.
-func (cs *Cases) Export(tx casework.Tx, id casework.CaseID) (casework.Bundle, error) {
-	b := casework.Bundle{Format: casework.BundleFormat, Balai: cs.cfg.Balai}
+func (cs *Cases) Export(tx casework.Tx, id casework.CaseID) (Bundle, error) {
+	b := Bundle{Format: BundleFormat, Balai: cs.cfg.Balai}
 	var err error
 	if b.Case, err = casework.CaseOf(tx, id); err != nil {
 		return b, err
@@ -19,16 +21,16 @@ func (cs *Cases) Export(tx casework.Tx, id casework.CaseID) (casework.Bundle, er
 	if b.Person, err = person(tx, b.Case); err != nil {
 		return b, err
 	}
-	if b.Steps, err = casework.RowsOf[casework.Step](tx, casework.Steps, id); err != nil {
+	if b.Steps, err = casework.RowsOf[casework.Step](tx, table.Steps, id); err != nil {
 		return b, err
 	}
-	if b.Notes, err = casework.RowsOf[casework.Note](tx, casework.Notes, id); err != nil {
+	if b.Notes, err = casework.RowsOf[casework.Note](tx, table.Notes, id); err != nil {
 		return b, err
 	}
-	if b.Documents, err = casework.RowsOf[casework.Document](tx, casework.Documents, id); err != nil {
+	if b.Documents, err = casework.RowsOf[casework.Document](tx, table.Documents, id); err != nil {
 		return b, err
 	}
-	if b.Consents, err = casework.RowsOf[casework.Consent](tx, casework.Consents, id); err != nil {
+	if b.Consents, err = casework.RowsOf[casework.Consent](tx, table.Consents, id); err != nil {
 		return b, err
 	}
 	if b.Filled, err = filledForms(tx, id); err != nil {
@@ -43,16 +45,16 @@ func (cs *Cases) Export(tx casework.Tx, id casework.CaseID) (casework.Bundle, er
 
 // signedLetters are the letters of a case that somebody signed, here or at the
 // balai it came from. Drafts do not travel: nobody stands for them yet.
-func signedLetters(tx casework.Tx, id casework.CaseID) ([]casework.Letter, error) {
-	list, err := casework.RowsOf[casework.Letter](tx, casework.Letters, id)
-	return slices.DeleteFunc(list, func(l casework.Letter) bool { return !l.State.Final() }), err
+func signedLetters(tx casework.Tx, id casework.CaseID) ([]letter.Letter, error) {
+	list, err := casework.RowsOf[letter.Letter](tx, table.Letters, id)
+	return slices.DeleteFunc(list, func(l letter.Letter) bool { return !l.State.Final() }), err
 }
 
 // Addenda returns what another balai may lack of a case: what was written while a
 // transfer of it was under way, here or elsewhere, and the documents that did not go
 // with the file. Some of it may be there already; Attach adds nothing twice.
-func (cs *Cases) Addenda(tx casework.Tx, id casework.CaseID, of casework.Owed) (casework.Addenda, error) {
-	a := casework.Addenda{Handoff: of.Handoff}
+func (cs *Cases) Addenda(tx casework.Tx, id casework.CaseID, of Owed) (Addenda, error) {
+	a := Addenda{Handoff: of.Handoff}
 	b, err := cs.Export(tx, id)
 	if err != nil {
 		return a, err
@@ -88,7 +90,7 @@ func (cs *Cases) Addenda(tx casework.Tx, id casework.CaseID, of casework.Owed) (
 // receives a packet asks before writing its blobs, which belong to that case.
 func (cs *Cases) Place(tx casework.Tx, handle string) (casework.CaseID, bool, error) {
 	var id casework.CaseID
-	found, err := tx.Get(casework.Handles, casework.NodeOwner, handle, &id)
+	found, err := tx.Get(table.Handles, casework.NodeOwner, handle, &id)
 	if err != nil {
 		return "", false, fmt.Errorf("look for a case by its handle: %w", err)
 	}

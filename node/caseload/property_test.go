@@ -8,8 +8,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
 )
 
 // world is two balai and one case between them, with a ledger of one line: who
@@ -20,7 +22,7 @@ type world struct {
 	owner   int
 	handoff casework.HandoffID // under way; "" if none
 	arrived bool               // adopted at the other end
-	packed  casework.Bundle
+	packed  caseload.Bundle
 	next    int
 	epoch   uint64
 	notes   [2]int // written at each balai
@@ -149,7 +151,7 @@ func (w *world) check(t *rapid.T) {
 	for i, d := range w.desks {
 		states := map[casework.State]int{}
 		for k := range d.store.Rows() {
-			if k.Table != casework.Cases {
+			if k.Table != table.Cases {
 				continue
 			}
 			o, err := d.Get(ctx, worker, casework.CaseID(k.ID))

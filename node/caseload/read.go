@@ -9,6 +9,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // Limits of a page.
@@ -29,8 +32,8 @@ func limitOf(n int) (int, error) {
 
 // Get returns a case as its page shows it. Of a case that was handed over it says
 // where it went, when, and whom to call. The error is NotFound or Forbidden.
-func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID) (casework.Overview, error) {
-	var o casework.Overview
+func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID) (Overview, error) {
+	var o Overview
 	d, err := cs.seeing(by, id, ofCase)
 	if err != nil {
 		return o, err
@@ -41,7 +44,7 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 		}
 		o.Case, o.Initials = c, ""
 		if cs.cfg.Gate.MaySee(tx, by, c, casework.Specific, "") == nil { // the class of the section that tells it
-			if o.Case.Assessed, err = casework.AssessedGroups(tx, id); err != nil {
+			if o.Case.Assessed, err = forms.AssessedGroups(tx, id); err != nil {
 				return err
 			}
 		}
@@ -58,14 +61,14 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 			return err
 		}
 		for _, part := range []struct {
-			t casework.Table
+			t table.Name
 			n *int
-		}{{casework.Notes, &o.Notes}, {casework.Documents, &o.Documents}, {casework.Consents, &o.Consents}} {
+		}{{table.Notes, &o.Notes}, {table.Documents, &o.Documents}, {table.Consents, &o.Consents}} {
 			if *part.n, err = count(tx, part.t, id); err != nil {
 				return err
 			}
 		}
-		steps, err := casework.RowsOf[casework.Step](tx, casework.Steps, id)
+		steps, err := casework.RowsOf[casework.Step](tx, table.Steps, id)
 		if err != nil {
 			return err
 		}
@@ -74,7 +77,7 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 		return err
 	})
 	if err != nil {
-		return casework.Overview{}, err
+		return Overview{}, err
 	}
 	return o, nil
 }
@@ -98,13 +101,13 @@ func (cs *Cases) seeing(by casework.Actor, id casework.CaseID, what string) (dee
 
 // standing puts into o how a case stands and what by may do with it, and nothing
 // of what it holds.
-func (cs *Cases) standing(tx casework.Tx, by casework.Actor, c casework.Case, o *casework.Overview) error {
+func (cs *Cases) standing(tx casework.Tx, by casework.Actor, c casework.Case, o *Overview) error {
 	p, err := person(tx, c)
 	if err != nil {
 		return err
 	}
 	o.Case, o.Initials = c.Outline(), p.Initials()
-	for _, act := range casework.OnCase {
+	for _, act := range OnCase {
 		switch err := cs.cfg.Gate.Check(tx, proven(by), act, &c); {
 		case err == nil:
 			o.May = append(o.May, act)
@@ -112,8 +115,8 @@ func (cs *Cases) standing(tx casework.Tx, by casework.Actor, c casework.Case, o 
 			return err
 		}
 	}
-	var s casework.Stub
-	if found, err := tx.Get(casework.Stubs, string(c.ID), string(c.ID), &s); err != nil {
+	var s Stub
+	if found, err := tx.Get(table.Stubs, string(c.ID), string(c.ID), &s); err != nil {
 		return err
 	} else if found && c.State == casework.HandedOver {
 		o.Stub = &s
@@ -151,7 +154,7 @@ func (cs *Cases) Notes(ctx context.Context, by casework.Actor, id casework.CaseI
 // Documents returns a page of the documents of a case, newest first.
 func (cs *Cases) Documents(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Document], error) {
 	return pageOf(ctx, cs, deed{by, casework.ReadCase, ofDocuments}, id, cursor, limit, func(tx casework.Tx) ([]sorted[casework.Document], error) {
-		list, err := casework.RowsOf[casework.Document](tx, casework.Documents, id)
+		list, err := casework.RowsOf[casework.Document](tx, table.Documents, id)
 		return sortable(list, func(d casework.Document) (time.Time, string) { return d.At, string(d.ID) }), err
 	})
 }
@@ -166,7 +169,7 @@ func (cs *Cases) Consents(ctx context.Context, by casework.Actor, id casework.Ca
 		return nil, err
 	}
 	err = cs.read(ctx, d, id, func(tx casework.Tx, _ casework.Case) (err error) {
-		list, err = casework.RowsOf[casework.Consent](tx, casework.Consents, id)
+		list, err = casework.RowsOf[casework.Consent](tx, table.Consents, id)
 		if d.act == casework.FollowUp {
 			list = slices.DeleteFunc(list, func(c casework.Consent) bool { return c.Scope != casework.ForSharing })
 			for i, c := range list {
@@ -186,7 +189,7 @@ func (cs *Cases) Consents(ctx context.Context, by casework.Actor, id casework.Ca
 func (cs *Cases) OpenDocument(ctx context.Context, by casework.Actor, id casework.CaseID, doc casework.DocumentID) (casework.Document, io.ReadCloser, error) {
 	var d casework.Document
 	err := cs.readPart(ctx, deed{by, casework.ReadCase, ofContent}, id, doc, func(tx casework.Tx, _ casework.Case) error {
-		found, err := tx.Get(casework.Documents, string(id), string(doc), &d)
+		found, err := tx.Get(table.Documents, string(id), string(doc), &d)
 		if err == nil && !found {
 			err = casework.NotFound.Because("there is no such document")
 		}
@@ -204,47 +207,47 @@ func (cs *Cases) OpenDocument(ctx context.Context, by casework.Actor, id casewor
 
 // Timeline returns a page of all that happened in a case, newest first: steps,
 // notes, documents, consents, forms, care, letters and handoffs.
-func (cs *Cases) Timeline(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Moment], error) {
-	return pageOf(ctx, cs, deed{by, casework.ReadCase, ofTimeline}, id, cursor, limit, func(tx casework.Tx) ([]sorted[casework.Moment], error) {
+func (cs *Cases) Timeline(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[Moment], error) {
+	return pageOf(ctx, cs, deed{by, casework.ReadCase, ofTimeline}, id, cursor, limit, func(tx casework.Tx) ([]sorted[Moment], error) {
 		return cs.moments(tx, by, id)
 	})
 }
 
-// History is Timeline with one kind of moment only: one of casework.MomentKinds,
+// History is Timeline with one kind of moment only: one of caseload.MomentKinds,
 // or "" for all.
-func (cs *Cases) History(ctx context.Context, by casework.Actor, id casework.CaseID, kind, cursor string, limit int) (casework.Page[casework.Moment], error) {
-	if kind != "" && !slices.Contains(casework.MomentKinds, kind) {
-		return casework.Page[casework.Moment]{}, casework.Faulty(casework.Fault{Field: "kind", Words: "is not in the list"})
+func (cs *Cases) History(ctx context.Context, by casework.Actor, id casework.CaseID, kind, cursor string, limit int) (casework.Page[Moment], error) {
+	if kind != "" && !slices.Contains(MomentKinds, kind) {
+		return casework.Page[Moment]{}, casework.Faulty(casework.Fault{Field: "kind", Words: "is not in the list"})
 	}
-	return pageOf(ctx, cs, deed{by, casework.ReadCase, ofTimeline}, id, cursor, limit, func(tx casework.Tx) ([]sorted[casework.Moment], error) {
+	return pageOf(ctx, cs, deed{by, casework.ReadCase, ofTimeline}, id, cursor, limit, func(tx casework.Tx) ([]sorted[Moment], error) {
 		all, err := cs.moments(tx, by, id)
-		return slices.DeleteFunc(all, func(m sorted[casework.Moment]) bool { return kind != "" && m.row.Kind() != kind }), err
+		return slices.DeleteFunc(all, func(m sorted[Moment]) bool { return kind != "" && m.row.Kind() != kind }), err
 	})
 }
 
-func (cs *Cases) moments(tx casework.Tx, by casework.Actor, id casework.CaseID) ([]sorted[casework.Moment], error) {
-	var out []sorted[casework.Moment]
-	add := func(id string, m casework.Moment) { out = append(out, sorted[casework.Moment]{m, m.At, id}) }
-	steps, err1 := casework.RowsOf[casework.Step](tx, casework.Steps, id)
+func (cs *Cases) moments(tx casework.Tx, by casework.Actor, id casework.CaseID) ([]sorted[Moment], error) {
+	var out []sorted[Moment]
+	add := func(id string, m Moment) { out = append(out, sorted[Moment]{m, m.At, id}) }
+	steps, err1 := casework.RowsOf[casework.Step](tx, table.Steps, id)
 	for _, s := range steps {
-		add(s.ID, casework.Moment{At: s.At, Step: &s})
+		add(s.ID, Moment{At: s.At, Step: &s})
 	}
 	notes, err2 := cs.notesFor(tx, by, id)
 	for _, n := range notes {
-		add(string(n.ID), casework.Moment{At: n.At, Note: &n})
+		add(string(n.ID), Moment{At: n.At, Note: &n})
 	}
-	documents, err3 := casework.RowsOf[casework.Document](tx, casework.Documents, id)
+	documents, err3 := casework.RowsOf[casework.Document](tx, table.Documents, id)
 	for _, d := range documents {
-		add(string(d.ID), casework.Moment{At: d.At, Document: &d})
+		add(string(d.ID), Moment{At: d.At, Document: &d})
 	}
-	consents, err4 := casework.RowsOf[casework.Consent](tx, casework.Consents, id)
+	consents, err4 := casework.RowsOf[casework.Consent](tx, table.Consents, id)
 	for _, c := range consents {
-		add(string(c.ID), casework.Moment{At: c.At, Consent: &c})
+		add(string(c.ID), Moment{At: c.At, Consent: &c})
 	}
 	handoffs, err5 := handoffsOf(tx, id)
 	for _, h := range handoffs {
 		h.Summary, h.Talk, h.Actions = nil, nil, nil
-		add(string(h.ID), casework.Moment{At: h.Created, Handoff: &h})
+		add(string(h.ID), Moment{At: h.Created, Handoff: &h})
 	}
 	sheets, err6 := sheetCards(tx, id)
 	for _, s := range sheets {
@@ -252,20 +255,20 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, id casework.CaseID) 
 		if !s.Ended.IsZero() {
 			at = s.Ended
 		}
-		add(string(s.Sheet.ID), casework.Moment{At: at, Sheet: &s})
+		add(string(s.Sheet.ID), Moment{At: at, Sheet: &s})
 	}
 	care, err7 := CareOf(tx, id)
 	for _, m := range care.Moments(cs.cfg.Zone) {
-		add(m.What+string(m.ID), casework.Moment{At: m.At, Care: &m})
+		add(m.What+string(m.ID), Moment{At: m.At, Care: &m})
 	}
 	letters, err8 := signedLetters(tx, id)
 	for _, l := range letters {
 		card := l.Card()
-		add(string(l.ID), casework.Moment{At: l.Signed(), Letter: &card})
+		add(string(l.ID), Moment{At: l.Signed(), Letter: &card})
 	}
-	outsides, err9 := casework.RowsOf[casework.Outside](tx, casework.Outsides, id)
+	outsides, err9 := casework.RowsOf[referral.Outside](tx, table.Outsides, id)
 	for _, o := range outsides {
-		for _, m := range o.Moments() {
+		for _, m := range outsideMoments(o) {
 			add(string(o.ID)+m.Outside.Answer, m)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // beat is how many cases pass between two calls of progress.
@@ -135,7 +136,7 @@ func readShare(tx casework.Tx, mine func(owner string) bool, to chan<- []read, e
 			return false
 		}
 	}
-	err := tx.All(casework.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
+	err := tx.All(table.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
 		if !mine(owner) {
 			return true, nil
 		}

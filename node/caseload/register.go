@@ -7,14 +7,86 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
+
+// A Registration is what the front desk takes down at one go (form F1): one
+// person, or several who came together. What Intake says holds for all of them;
+// so do the answers.
+type Registration struct {
+	casework.Intake
+	People  []Newcomer              `json:"people"`
+	Answers map[string]forms.Values `json:"answers,omitempty"` // sections of form F1, by key
+}
+
+// A Newcomer is one of those who came.
+type Newcomer struct {
+	Claims []casework.Claim `json:"claims,omitempty"`
+	Unborn bool             `json:"unborn,omitempty"`
+	Ragam  []string         `json:"ragam,omitempty"` // beside those of all
+	Need   string           `json:"need,omitempty"`  // instead of that of all
+}
+
+// A Registered is one case that a registration opened.
+type Registered struct {
+	Case     casework.Case      `json:"case"`
+	Person   casework.Person    `json:"person"`
+	Warnings []casework.Warning `json:"warnings"`
+
+	Told []casework.Colleague `json:"told,omitempty" doc:"Whose page says that the person has come, whoever is on duty first"`
+}
+
+// Intakes returns the intake of each person of r.
+func (r Registration) Intakes() []casework.Intake {
+	out := make([]casework.Intake, len(r.People))
+	for i, p := range r.People {
+		in := r.Intake
+		in.Claims = append(slices.Clone(r.Claims), p.Claims...)
+		in.Unborn = r.Unborn || p.Unborn
+		in.Ragam = slices.Clone(r.Ragam)
+		for _, kind := range p.Ragam {
+			if !slices.Contains(in.Ragam, kind) {
+				in.Ragam = append(in.Ragam, kind)
+			}
+		}
+		if p.Need != "" {
+			in.Need = p.Need
+		}
+		out[i] = in
+	}
+	return out
+}
+
+// Check returns what is wrong with r, but for the answers, which need the form.
+func (r Registration) Check(known casework.Known) []casework.Fault {
+	f := casework.Checker(r.Intake.Check(known))
+	switch n := len(r.People); {
+	case n == 0:
+		f.Addf("people", "is missing")
+	case n > referral.MaxGroup:
+		f.Addf("people", "are %d; at most %d are possible at one go", n, referral.MaxGroup)
+		return f
+	case n > 1 && (r.Again != "" || r.Mother != ""):
+		f.Addf("people", "cannot be several with again or mother")
+	}
+	for i, p := range r.People {
+		at := casework.Indexed("people", i)
+		f.Within(at, casework.CheckClaims("claims", p.Claims))
+		f.Codes(at+".ragam", p.Ragam, func(s string) bool { return slices.Contains(casework.Ragams, s) })
+		f.Text(at+".need", p.Need, casework.MaxText)
+	}
+	return f
+}
 
 // Register opens a case for each person of r, all or none, and writes down what
 // form F1 holds beside the claims. It works as Open does: without a NIK, a name,
 // a network or another balai.
 //
 // The errors are those of Open; faults of one person are named people.N.
-func (fs *Forms) Register(ctx context.Context, by casework.Actor, r casework.Registration) ([]casework.Registered, error) {
+func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration) ([]Registered, error) {
 	cs := fs.cs
 	now := cs.now()
 	if r.At.IsZero() {
@@ -44,7 +116,7 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r casework.Reg
 	for i, in := range intakes {
 		doubles[i], unseen[i] = cs.doubles(by, in)
 	}
-	var out []casework.Registered
+	var out []Registered
 	d := deed{by, casework.Register, ofCase}
 	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
@@ -70,7 +142,7 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r casework.Reg
 			if err := errors.Join(cs.record(tx, d, f.c.ID, p.ID), cs.tellAsked(tx, by, unseen[i], f.c.ID)); err != nil {
 				return err
 			}
-			out = append(out, casework.Registered{Case: f.c, Person: p})
+			out = append(out, Registered{Case: f.c, Person: p})
 		}
 		return nil
 	})
@@ -92,16 +164,16 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r casework.Reg
 }
 
 // intakeForm is the form F1 of today, if there are answers to it.
-func (fs *Forms) intakeForm(tx casework.Tx, r casework.Registration) (casework.Form, error) {
+func (fs *Forms) intakeForm(tx casework.Tx, r Registration) (forms.Form, error) {
 	if len(r.Answers) == 0 {
-		return casework.Form{}, nil
+		return forms.Form{}, nil
 	}
 	all, err := library(tx)
 	if err != nil {
-		return casework.Form{}, err
+		return forms.Form{}, err
 	}
 	today := fs.cs.now().In(fs.cs.cfg.Zone)
-	form, ok := casework.Current(all, casework.FormIntake, today)
+	form, ok := forms.Current(all, forms.Intake, today)
 	if !ok {
 		return form, errors.New("no form F1 is in force")
 	}
@@ -109,20 +181,20 @@ func (fs *Forms) intakeForm(tx casework.Tx, r casework.Registration) (casework.F
 }
 
 // programmes keeps what form F1 says of social programmes, unless more is known of them.
-func (f *file) programmes(form casework.Form, section string, answers casework.Values) error {
-	if form.Code != casework.FormIntake || section != casework.SectionProgrammes {
+func (f *file) programmes(form forms.Form, section string, answers forms.Values) error {
+	if form.Code != forms.Intake || section != SectionProgrammes {
 		return nil
 	}
-	known, err := records[casework.Programme](f.tx, casework.Programmes, f.c.ID)
+	known, err := records[care.Programme](f.tx, table.Programmes, f.c.ID)
 	if err != nil {
 		return err
 	}
-	for _, p := range casework.ProgrammesTold(answers, f.day(f.now)) {
-		if slices.ContainsFunc(known, func(r casework.Record[casework.Programme]) bool { return r.Data.Code == p.Code }) {
+	for _, p := range ProgrammesTold(answers, f.day(f.now)) {
+		if slices.ContainsFunc(known, func(r care.Record[care.Programme]) bool { return r.Data.Code == p.Code }) {
 			continue
 		}
 		r := newRecord(f, p)
-		if err := put(f.tx, casework.Programmes, f.c.ID, string(r.ID), r); err != nil {
+		if err := put(f.tx, table.Programmes, f.c.ID, string(r.ID), r); err != nil {
 			return err
 		}
 	}
@@ -130,11 +202,11 @@ func (f *file) programmes(form casework.Form, section string, answers casework.V
 }
 
 // intake writes the answers of the registration as a sheet of the new case.
-func (f *file) intake(form casework.Form, answers map[string]casework.Values) error {
+func (f *file) intake(form forms.Form, answers map[string]forms.Values) error {
 	if form.Code == "" {
 		return nil
 	}
-	s, err := f.beginSheet(form, casework.FormSheet{})
+	s, err := f.beginSheet(form, forms.Sheet{})
 	if err != nil {
 		return err
 	}
@@ -143,10 +215,10 @@ func (f *file) intake(form casework.Form, answers map[string]casework.Values) er
 		if len(values) == 0 {
 			continue
 		}
-		a := casework.FormAnswer{
+		a := forms.Answer{
 			Sheet: s.ID, Case: f.c.ID, Section: section.Key, Version: 1, Values: values, Secrecy: section.Secrecy, At: f.now, By: f.by, Balai: f.cfg.Balai,
 		}
-		if err := errors.Join(put(f.tx, casework.FormAnswers, f.c.ID, a.RowID(), a), f.programmes(form, section.Key, values)); err != nil {
+		if err := errors.Join(put(f.tx, table.FormAnswers, f.c.ID, a.RowID(), a), f.programmes(form, section.Key, values)); err != nil {
 			return err
 		}
 	}

@@ -5,19 +5,24 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
-func group(n int) casework.Registration {
-	r := casework.Registration{
+func group(n int) caseload.Registration {
+	r := caseload.Registration{
 		Intake: casework.Intake{
 			Urgency: casework.Within24h, Basis: casework.ByPublicTask, Source: "kepolisian", Need: "tempat aman",
 			Claims: []casework.Claim{{Kind: casework.ClaimFound, Value: "terminal"}},
 		},
-		Answers: map[string]casework.Values{"ditemukan": {"tempat": {"Terminal Bekasi"}, "oleh": {"polisi"}}, "putusan": {"putusan": {"layani"}}, "program": {"pkh": {"penerima"}, "sembako": {"belum"}, "dtsen": {"terdaftar"}, "desil": {"2"}}},
+		Answers: map[string]forms.Values{"ditemukan": {"tempat": {"Terminal Bekasi"}, "oleh": {"polisi"}}, "putusan": {"putusan": {"layani"}}, "program": {"pkh": {"penerima"}, "sembako": {"belum"}, "dtsen": {"terdaftar"}, "desil": {"2"}}},
 	}
 	for range n {
-		r.People = append(r.People, casework.Newcomer{Claims: []casework.Claim{{Kind: casework.ClaimSex, Value: "L"}}})
+		r.People = append(r.People, caseload.Newcomer{Claims: []casework.Claim{{Kind: casework.ClaimSex, Value: "L"}}})
 	}
 	return r
 }
@@ -37,18 +42,18 @@ func TestSeveralComeTogether(t *testing.T) {
 		if one.Case.Source != "kepolisian" || one.Person.Value(casework.ClaimFound) != "terminal" || len(one.Person.Claims) != 2 {
 			t.Errorf("person %d: %+v", i, one)
 		}
-		forms, err := d.Forms().Sheets(ctx, worker, one.Case.ID)
+		library, err := d.Forms().Sheets(ctx, worker, one.Case.ID)
 		ok(t, err)
-		view, err := d.Forms().Sheet(ctx, worker, one.Case.ID, forms.Sheets[0].Sheet.ID)
+		view, err := d.Forms().Sheet(ctx, worker, one.Case.ID, library.Sheets[0].Sheet.ID)
 		ok(t, err)
-		if view.Form.Code != casework.FormIntake || view.Sections[3].Answer == nil || view.Sections[3].Answer.Values.One("oleh") != "polisi" {
+		if view.Form.Code != forms.Intake || view.Sections[3].Answer == nil || view.Sections[3].Answer.Values.One("oleh") != "polisi" {
 			t.Errorf("the intake of person %d: %+v", i, view.Sections)
 		}
 	}
-	care, err := d.Care().File(ctx, worker, list[0].Case.ID, casework.PartWelfare)
+	records, err := d.Care().File(ctx, worker, list[0].Case.ID, care.PartWelfare)
 	ok(t, err)
-	told := map[string]casework.Programme{}
-	for _, r := range care.Care.Programmes {
+	told := map[string]care.Programme{}
+	for _, r := range records.Care.Programmes {
 		told[r.Data.Code] = r.Data
 	}
 	if len(told) != 2 || told["PKH"].State != "diakui" || told["DTSEN"].Decile != 2 {
@@ -66,18 +71,18 @@ func TestSeveralComeTogether(t *testing.T) {
 func TestBadRegistrationsOpenNothing(t *testing.T) {
 	tests := map[string]struct {
 		field string
-		spoil func(*casework.Registration)
+		spoil func(*caseload.Registration)
 	}{
-		"nobody":                 {"people", func(r *casework.Registration) { r.People = nil }},
-		"too many":               {"people", func(r *casework.Registration) { r.People = make([]casework.Newcomer, casework.MaxGroup+1) }},
-		"several of one earlier": {"people", func(r *casework.Registration) { r.Again = id[casework.CaseID]("a") }},
-		"a NIK with letters": {"people.1.claims.0.value", func(r *casework.Registration) {
+		"nobody":                 {"people", func(r *caseload.Registration) { r.People = nil }},
+		"too many":               {"people", func(r *caseload.Registration) { r.People = make([]caseload.Newcomer, referral.MaxGroup+1) }},
+		"several of one earlier": {"people", func(r *caseload.Registration) { r.Again = id[casework.CaseID]("a") }},
+		"a NIK with letters": {"people.1.claims.0.value", func(r *caseload.Registration) {
 			r.People[1].Claims[0] = casework.Claim{Kind: casework.ClaimNIK, Value: "33x"}
 		}},
-		"a section nobody knows": {"answers.nope", func(r *casework.Registration) { r.Answers["nope"] = casework.Values{} }},
-		"a code nobody knows":    {"answers.putusan.putusan", func(r *casework.Registration) { r.Answers["putusan"]["putusan"] = []string{"buang"} }},
-		"no urgency":             {"urgency", func(r *casework.Registration) { r.Urgency = "" }},
-		"in the future":          {"at", func(r *casework.Registration) { r.At = start.Add(24 * time.Hour) }},
+		"a section nobody knows": {"answers.nope", func(r *caseload.Registration) { r.Answers["nope"] = forms.Values{} }},
+		"a code nobody knows":    {"answers.putusan.putusan", func(r *caseload.Registration) { r.Answers["putusan"]["putusan"] = []string{"buang"} }},
+		"no urgency":             {"urgency", func(r *caseload.Registration) { r.Urgency = "" }},
+		"in the future":          {"at", func(r *caseload.Registration) { r.At = start.Add(24 * time.Hour) }},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -143,9 +148,9 @@ func TestAWithdrawalIsTold(t *testing.T) {
 			d := newDesk(t, "SRK", wib)
 			c := opened(t, d)
 			if tt.stage != "" {
-				h := casework.Handoff{ID: id[casework.HandoffID]("c"), Kind: casework.Referral, From: "SRK", To: "MGL", Stage: tt.stage, Created: d.now()}
+				h := referral.Handoff{ID: id[casework.HandoffID]("c"), Kind: referral.Referral, From: "SRK", To: "MGL", Stage: tt.stage, Created: d.now()}
 				ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
-					if err := tx.Put(casework.Handoffs, casework.NodeOwner, string(h.ID), h); err != nil {
+					if err := tx.Put(table.Handoffs, casework.NodeOwner, string(h.ID), h); err != nil {
 						return err
 					}
 					return d.Link(tx, c.ID, h.ID)
@@ -159,7 +164,7 @@ func TestAWithdrawalIsTold(t *testing.T) {
 			}
 			tasks := 0
 			for k := range d.store.Rows() {
-				if k.Table == casework.Tasks {
+				if k.Table == table.Tasks {
 					tasks++
 				}
 			}
@@ -173,11 +178,11 @@ func TestAWithdrawalIsTold(t *testing.T) {
 func TestHistoryByKind(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := furnished(t, d, false)
-	complete(t, d, c.ID, casework.FormRapid)
+	complete(t, d, c.ID, forms.Rapid)
 	all, err := d.History(ctx, worker, c.ID, "", "", 0)
 	ok(t, err)
 	sum := 0
-	for _, k := range casework.MomentKinds {
+	for _, k := range caseload.MomentKinds {
 		page, err := d.History(ctx, worker, c.ID, k, "", 0)
 		ok(t, err)
 		for _, m := range page.Items {

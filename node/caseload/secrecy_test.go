@@ -5,7 +5,11 @@ import (
 	"slices"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+	"serasi/node/waits"
 )
 
 // desker is of the counter.
@@ -24,7 +28,7 @@ func TestASecretCategoryMakesTheCaseSecret(t *testing.T) {
 			return c, err
 		},
 		"registered": func(d *desk) (casework.Case, error) {
-			list, err := d.Forms().Register(ctx, worker, casework.Registration{Intake: secret(), People: []casework.Newcomer{{}, {}}})
+			list, err := d.Forms().Register(ctx, worker, caseload.Registration{Intake: secret(), People: []caseload.Newcomer{{}, {}}})
 			if err != nil {
 				return casework.Case{}, err
 			}
@@ -32,7 +36,7 @@ func TestASecretCategoryMakesTheCaseSecret(t *testing.T) {
 		},
 		"from a table": func(d *desk) (casework.Case, error) {
 			return d.try(func(tx casework.Tx) (casework.Case, error) {
-				c, _, err := d.Enter(tx, worker, casework.Legacy{Intake: secret()})
+				c, _, err := d.Enter(tx, worker, caseload.Legacy{Intake: secret()})
 				return c, err
 			})
 		},
@@ -43,10 +47,10 @@ func TestASecretCategoryMakesTheCaseSecret(t *testing.T) {
 		},
 		"assessed as a child": func(d *desk) (casework.Case, error) {
 			c := opened(t, d, casework.Claim{Kind: casework.ClaimBorn, Value: "2015"})
-			forms := d.Forms()
-			s, err := forms.Begin(ctx, worker, c.ID, casework.FormAssessment)
+			library := d.Forms()
+			s, err := library.Begin(ctx, worker, c.ID, forms.Assessment)
 			ok(t, err)
-			_, err = forms.Save(ctx, worker, c.ID, s.ID, "anak", 0, casework.Values{"ampk": {"01", "07"}})
+			_, err = library.Save(ctx, worker, c.ID, s.ID, "anak", 0, forms.Values{"ampk": {"01", "07"}})
 			ok(t, err)
 			o, err := d.Get(ctx, worker, c.ID)
 			return o.Case, err
@@ -91,7 +95,7 @@ func TestWhatWasTakenOutStaysOut(t *testing.T) {
 	}
 	page, err := d.Timeline(ctx, worker, c.ID, "", 0)
 	ok(t, err)
-	if !slices.ContainsFunc(page.Items, func(m casework.Moment) bool {
+	if !slices.ContainsFunc(page.Items, func(m caseload.Moment) bool {
 		return m.Step != nil && m.Step.Words == "hasil ulang: bukan kasus HIV"
 	}) {
 		t.Error("the reason is not in the history")
@@ -125,7 +129,7 @@ func TestTheHeadDecidesAboutOldCases(t *testing.T) {
 	for range 3 {
 		c := opened(t, d)
 		c.PPKS = []string{"17"}
-		ok(t, d.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(casework.Cases, string(c.ID), string(c.ID), c) }))
+		ok(t, d.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Cases, string(c.ID), string(c.ID), c) }))
 		old = append(old, c)
 	}
 	var err error
@@ -136,7 +140,7 @@ func TestTheHeadDecidesAboutOldCases(t *testing.T) {
 	ok(t, err)
 	waiting := func(by casework.Actor) (n int) {
 		t.Helper()
-		page, err := d.waits.Errands(ctx, by, casework.ErrandQuery{Kind: casework.ToClass})
+		page, err := d.waits.Errands(ctx, by, waits.ErrandQuery{Kind: waits.ToClass})
 		ok(t, err)
 		for _, e := range page.Items {
 			if !slices.Equal(e.Groups, []casework.Secrecy{casework.SecretNAPZA}) {
@@ -151,9 +155,9 @@ func TestTheHeadDecidesAboutOldCases(t *testing.T) {
 	if len(old[0].Secrecy) != 0 || waiting(head) != 3 || waiting(worker) != 0 {
 		t.Fatalf("an edit decided: %v; %d wait for the head, %d for the worker", old[0].Secrecy, waiting(head), waiting(worker))
 	}
-	page, err := d.waits.Errands(ctx, head, casework.ErrandQuery{})
+	page, err := d.waits.Errands(ctx, head, waits.ErrandQuery{})
 	ok(t, err)
-	if !slices.ContainsFunc(page.Items, func(e casework.Errand) bool { return e.Kind == casework.ToClass && e.Count == 3 }) {
+	if !slices.ContainsFunc(page.Items, func(e waits.Errand) bool { return e.Kind == waits.ToClass && e.Count == 3 }) {
 		t.Errorf("the page of the head has %+v", page.Items)
 	}
 	none, napza := []casework.Secrecy{}, []casework.Secrecy{casework.SecretNAPZA}
@@ -184,7 +188,7 @@ func TestGiveWorker(t *testing.T) {
 	ok(t, err)
 	ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
 		for _, u := range []casework.User{{ID: worker.User, Roles: worker.Roles}, {ID: colleague.User, Roles: worker.Roles}, {ID: desker.User, Roles: desker.Roles}} {
-			if err := tx.Put(casework.Users, casework.NodeOwner, string(u.ID), u); err != nil {
+			if err := tx.Put(table.Users, casework.NodeOwner, string(u.ID), u); err != nil {
 				return err
 			}
 		}
@@ -214,13 +218,13 @@ func TestTheHeadDecidesAboutOldAssessments(t *testing.T) {
 	head := casework.Actor{User: id[casework.UserID]("3"), Roles: []casework.Role{casework.Head}}
 	assessed := func(versions ...string) casework.Case {
 		c := opened(t, d)
-		sheet, err := d.Forms().Begin(ctx, worker, c.ID, casework.FormAssessment)
+		sheet, err := d.Forms().Begin(ctx, worker, c.ID, forms.Assessment)
 		ok(t, err)
 		for i, code := range versions {
-			a := casework.FormAnswer{Sheet: sheet.ID, Case: c.ID, Section: "anak", At: sheet.At, Balai: "SRK"}
-			a.Version, a.Values = uint64(i+1), casework.Values{"ampk": {code}}
+			a := forms.Answer{Sheet: sheet.ID, Case: c.ID, Section: "anak", At: sheet.At, Balai: "SRK"}
+			a.Version, a.Values = uint64(i+1), forms.Values{"ampk": {code}}
 			ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
-				return tx.Put(casework.FormAnswers, string(c.ID), a.RowID(), a)
+				return tx.Put(table.FormAnswers, string(c.ID), a.RowID(), a)
 			}))
 		}
 		return c
@@ -232,7 +236,7 @@ func TestTheHeadDecidesAboutOldAssessments(t *testing.T) {
 	none, hiv, need := []casework.Secrecy{}, []casework.Secrecy{casework.SecretHIV}, "kursi roda"
 	wantWaiting := func(n int) {
 		t.Helper()
-		page, err := d.waits.Errands(ctx, head, casework.ErrandQuery{Kind: casework.ToClass})
+		page, err := d.waits.Errands(ctx, head, waits.ErrandQuery{Kind: waits.ToClass})
 		if err != nil || len(page.Items) != n || !slices.Equal(page.Items[0].Groups, hiv) {
 			t.Fatalf("the head is asked about %+v, %v; want %d cases", page.Items, err, n)
 		}

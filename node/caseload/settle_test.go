@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 // Who can be helped at once leaves with a record of what was given, and the case
@@ -12,19 +13,19 @@ func TestSettledOnTheSpot(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	k := d.Care()
 	c := opened(t, d)
-	_, err := k.Settle(ctx, worker, c.ID, c.Version, casework.Settlement{Destination: "pulang"})
+	_, err := k.Settle(ctx, worker, c.ID, c.Version, care.Settlement{Destination: "pulang"})
 	kind(t, err, casework.Invalid)
-	c, err = k.Settle(ctx, worker, c.ID, c.Version, casework.Settlement{Given: "tongkat", Component: "K7", Destination: "pulang"})
+	c, err = k.Settle(ctx, worker, c.ID, c.Version, care.Settlement{Given: "tongkat", Component: "K7", Destination: "pulang"})
 	ok(t, err)
 	if c.State != casework.Closed || c.Reason != casework.EndedHere {
 		t.Errorf("the case is %s because of %q", c.State, c.Reason)
 	}
-	f, err := k.File(ctx, worker, c.ID, casework.PartEnding)
+	f, err := k.File(ctx, worker, c.ID, care.PartEnding)
 	ok(t, err)
 	if n := len(f.Care.Discharges); n != 1 || f.Care.Discharges[0].Data.Results != "tongkat" {
 		t.Errorf("recorded as %+v", f.Care.Discharges)
 	}
 	served, _ := planned(t, d)
-	_, err = k.Settle(ctx, worker, served.ID, served.Version, casework.Settlement{Given: "a", Destination: "b"})
+	_, err = k.Settle(ctx, worker, served.ID, served.Version, care.Settlement{Given: "a", Destination: "b"})
 	kind(t, err, casework.Conflict) // a plan ends with its own record
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 )
@@ -38,8 +39,8 @@ func claim(kind casework.ClaimKind, value string) casework.Claim {
 // A woman in hiding must not be found by a colleague who opens a new episode.
 func TestANewEpisodeOpensNothingOfTheFormer(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
-	var told []casework.Notice
-	d.conf.Tell = func(_ casework.Tx, c casework.Case, n casework.Notice, by casework.UserID) error {
+	var told []access.Notice
+	d.conf.Tell = func(_ casework.Tx, c casework.Case, n access.Notice, by casework.UserID) error {
 		if c.Lead != worker.User || by != colleague.User {
 			t.Errorf("of case %s the lead %s is told, of what %s did", c.Number, c.Lead, by)
 		}
@@ -72,7 +73,7 @@ func TestANewEpisodeOpensNothingOfTheFormer(t *testing.T) {
 	if got := said(t, d, colleague, second.ID, first.Number); len(got) != 1 {
 		t.Error("the two cases do not name each other")
 	}
-	if len(told) != 1 || told[0].Kind != casework.NoticeEpisode || told[0].Case != first.ID || told[0].By != "Wati" {
+	if len(told) != 1 || told[0].Kind != access.NoticeEpisode || told[0].Case != first.ID || told[0].By != "Wati" {
 		t.Errorf("who leads the former case is told %+v", told)
 	}
 	lines := slices.DeleteFunc(d.trail.lines(), func(l casework.Line) bool { return l.Case != first.ID || l.User != colleague.User })

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 // Waits is the index of what waits in the balai. It reads the rows of all rooms,
@@ -13,7 +14,7 @@ type Waits interface {
 	Changed(id casework.CaseID) // one case must be read again
 	Stale()                     // all cases must be read again
 	Refresh(ctx context.Context) error
-	Dues(ctx context.Context, of casework.UserID) ([]casework.Due, error)
+	Dues(ctx context.Context, of casework.UserID) ([]care.Due, error)
 	Drafts(ctx context.Context, of casework.UserID) ([][2]string, error)
 	Told(ctx context.Context, by casework.Actor, id casework.CaseID) ([]casework.Colleague, error)
 }
@@ -21,8 +22,8 @@ type Waits interface {
 // A WaitSource is what the index reads cases with.
 type WaitSource struct {
 	Config
-	Dues   func(casework.Tx) (func(casework.Case) ([]casework.Due, error), error)
-	Shows  func(casework.Tx, casework.Actor, casework.Due) (bool, error)
+	Dues   func(casework.Tx) (func(casework.Case) ([]care.Due, error), error)
+	Shows  func(casework.Tx, casework.Actor, care.Due) (bool, error)
 	Shares func(func(tx casework.Tx, mine func(owner string) bool) error) error
 }
 
@@ -42,8 +43,8 @@ func (noWaits) Changed(casework.CaseID)       {}
 func (noWaits) Stale()                        {}
 func (noWaits) Refresh(context.Context) error { return nil }
 
-func (noWaits) Dues(context.Context, casework.UserID) ([]casework.Due, error) { return nil, errNoWaits }
-func (noWaits) Drafts(context.Context, casework.UserID) ([][2]string, error)  { return nil, errNoWaits }
+func (noWaits) Dues(context.Context, casework.UserID) ([]care.Due, error)    { return nil, errNoWaits }
+func (noWaits) Drafts(context.Context, casework.UserID) ([][2]string, error) { return nil, errNoWaits }
 
 func (noWaits) Told(context.Context, casework.Actor, casework.CaseID) ([]casework.Colleague, error) {
 	return nil, errNoWaits

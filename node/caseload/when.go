@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 const ofDay = "day"
@@ -69,7 +71,7 @@ func (f *file) last(from time.Time) (time.Time, error) {
 	if last.After(f.now) {
 		last = time.Time{}
 	}
-	steps, err := casework.RowsOf[casework.Step](f.tx, casework.Steps, f.c.ID)
+	steps, err := casework.RowsOf[casework.Step](f.tx, table.Steps, f.c.ID)
 	for _, s := range steps {
 		if s.Dated() && s.Balai == f.cfg.Balai && s.At.After(last) && !s.At.After(f.now) {
 			last = s.At
@@ -118,7 +120,7 @@ func (cs *Cases) Redate(ctx context.Context, by casework.Actor, id casework.Case
 		if err := casework.Faulty(faults...); err != nil {
 			return err
 		}
-		all, err := casework.RowsOf[casework.Step](f.tx, casework.Steps, id)
+		all, err := casework.RowsOf[casework.Step](f.tx, table.Steps, id)
 		if err != nil {
 			return err
 		}
@@ -190,7 +192,7 @@ func (f *file) moveStep(s casework.Step, at time.Time) error {
 		s.Written = was
 	}
 	s.At, s.Clock = at, false
-	if err := put(f.tx, casework.Steps, f.c.ID, s.ID, s); err != nil {
+	if err := put(f.tx, table.Steps, f.c.ID, s.ID, s); err != nil {
 		return err
 	}
 	if s.What == casework.WasReceived && at.Before(f.c.Opened) {
@@ -205,23 +207,23 @@ func (f *file) moveStep(s casework.Step, at time.Time) error {
 
 // leftOn corrects the bed and the record of a case that ended on another day.
 func (f *file) leftOn(was, day casework.Day) error {
-	stays, err := records[casework.Stay](f.tx, casework.Stays, f.c.ID)
+	stays, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
 	if err != nil {
 		return err
 	}
 	for _, r := range stays {
 		if r.Balai == f.cfg.Balai && r.Data.Until == was && r.Data.Left != "pindah kamar" {
 			r.Data.Until, r.Version = max(day, r.Data.From), r.Version+1
-			if err := put(f.tx, casework.Stays, f.c.ID, string(r.ID), r); err != nil {
+			if err := put(f.tx, table.Stays, f.c.ID, string(r.ID), r); err != nil {
 				return err
 			}
 		}
 	}
-	ends, err := records[casework.Discharge](f.tx, casework.Discharges, f.c.ID)
+	ends, err := records[care.Discharge](f.tx, table.Discharges, f.c.ID)
 	if err != nil || len(ends) == 0 {
 		return err
 	}
 	last := ends[len(ends)-1]
 	last.Data.Day = day
-	return put(f.tx, casework.Discharges, f.c.ID, string(last.ID), last)
+	return put(f.tx, table.Discharges, f.c.ID, string(last.ID), last)
 }

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 // months later everything is typed in that happened while there was no power.
@@ -30,7 +31,7 @@ func TestWrittenDownLate(t *testing.T) {
 	ok(t, err)
 	_, err = d.Close(ctx, worker, c.ID, c.Version, "reunifikasi", "2026-02-23")
 	fault(t, err, "day") // before the step before it
-	c, err = d.Care().Discharge(ctx, worker, c.ID, c.Version, casework.Discharge{
+	c, err = d.Care().Discharge(ctx, worker, c.ID, c.Version, care.Discharge{
 		Reason: "reunifikasi", Outcome: "tercapai", Destination: "rumah", After: "Puskesos", Day: "2026-02-24",
 	})
 	ok(t, err)
@@ -47,7 +48,7 @@ func TestWrittenDownLate(t *testing.T) {
 	fault(t, err, "day") // she went on after that
 	c, err = d.Redate(ctx, worker, c.ID, c.Version, page.Items[0].Step.ID, "2026-02-28")
 	ok(t, err)
-	f, err := d.Care().File(ctx, worker, c.ID, casework.PartEnding)
+	f, err := d.Care().File(ctx, worker, c.ID, care.PartEnding)
 	ok(t, err)
 	if got := casework.DayOf(c.Ended.In(wib)); got != "2026-02-28" || f.Care.Discharges[0].Data.Day != got {
 		t.Errorf("corrected to %s, and the record says %s", got, f.Care.Discharges[0].Data.Day)

@@ -4,6 +4,9 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // withdrawalDays is how long the lead has to tell whoever holds data under a
@@ -25,8 +28,8 @@ func (f *file) tellOfWithdrawal(c casework.Consent) error {
 		return err
 	}
 	due := f.day(f.now).Plus(withdrawalDays)
-	task := newRecord(f, casework.Task{What: "Beri tahu " + to + ": persetujuan berbagi data ditarik", Kind: casework.DueTask, Due: due, For: f.c.Lead})
-	return put(f.tx, casework.Tasks, f.c.ID, string(task.ID), task)
+	task := newRecord(f, care.Task{What: "Beri tahu " + to + ": persetujuan berbagi data ditarik", Kind: care.DueTask, Due: due, For: f.c.Lead})
+	return put(f.tx, table.Tasks, f.c.ID, string(task.ID), task)
 }
 
 // holdsData reports whether a balai is told by a transfer that is under way, and
@@ -39,9 +42,9 @@ func (f *file) holdsData(balai casework.BalaiCode) (told, holds bool, err error)
 	if err != nil {
 		return false, false, err
 	}
-	theirs := slices.DeleteFunc(list, func(h casework.Handoff) bool { return h.To != balai && h.From != balai })
+	theirs := slices.DeleteFunc(list, func(h referral.Handoff) bool { return h.To != balai && h.From != balai })
 	under := f.c.State == casework.OnOffer || f.c.State == casework.Arriving
-	told = under && slices.ContainsFunc(theirs, func(h casework.Handoff) bool { return h.ID == f.c.Handoff })
-	holds = slices.ContainsFunc(theirs, func(h casework.Handoff) bool { return h.Stage != "queued" && h.Stage != "" })
+	told = under && slices.ContainsFunc(theirs, func(h referral.Handoff) bool { return h.ID == f.c.Handoff })
+	holds = slices.ContainsFunc(theirs, func(h referral.Handoff) bool { return h.Stage != "queued" && h.Stage != "" })
 	return told, holds, nil
 }

@@ -16,7 +16,7 @@ type Born struct {
 // Invalid and says which forms there are.
 func ParseBorn(s string) (Born, error) {
 	if from, to, ok := strings.Cut(s, ".."); ok {
-		a, b := year(from), year(to)
+		a, b := BirthYear(from), BirthYear(to)
 		if a == 0 || b == 0 || a > b {
 			return Born{}, badBorn
 		}
@@ -27,7 +27,7 @@ func ParseBorn(s string) (Born, error) {
 		"2006-01":     func(t time.Time) time.Time { return t.AddDate(0, 1, -1) },
 		"2006":        func(t time.Time) time.Time { return t.AddDate(1, 0, -1) },
 	} {
-		if t, err := time.Parse(form, s); err == nil && year(s[:4]) != 0 {
+		if t, err := time.Parse(form, s); err == nil && BirthYear(s[:4]) != 0 {
 			return Born{t, last(t)}, nil
 		}
 	}
@@ -36,8 +36,8 @@ func ParseBorn(s string) (Born, error) {
 
 var badBorn = Invalid.Because("write a birth date as 2015-08-17, 2015-08, 2015 or 2013..2017")
 
-// year returns a plausible year, else 0. People of 120 years exist.
-func year(s string) int {
+// BirthYear returns a plausible year, else 0. People of 120 years exist.
+func BirthYear(s string) int {
 	if y, err := strconv.Atoi(s); err == nil && len(s) == 4 && y >= 1880 && y <= 2200 {
 		return y
 	}
@@ -88,10 +88,10 @@ func (p Person) TooOld(at time.Time) bool {
 // CheckBirths returns which of claims say that somebody is born after today. The names
 // of the fields are those of CheckClaims.
 func CheckBirths(field string, claims []Claim, today Day) []Fault {
-	var f faults
+	var f Checker
 	for i, c := range claims {
 		if c.Kind == ClaimBorn && (Person{Claims: claims[i : i+1]}).BornAfter(today) {
-			f.add(nested(field, i)+".value", "is in the future")
+			f.Addf(Indexed(field, i)+".value", "is in the future")
 		}
 	}
 	return f

@@ -306,3 +306,20 @@ func (c Consent) Shares(to BalaiCode, name string, t time.Time) bool {
 func (c Consent) Valid(t time.Time) bool {
 	return !c.At.After(t) && (c.Withdrawn.IsZero() || c.Withdrawn.After(t)) && (c.Until.IsZero() || c.Until.After(t))
 }
+
+// Rank is 0 for the most urgent.
+func (u Urgency) Rank() int {
+	switch u {
+	case Within24h:
+		return 0
+	case Within3d:
+		return 1
+	}
+	return 2
+}
+
+// Withheld reports whether c never goes to a register: it is of a secrecy group,
+// or of a category that usually is, whether or not anybody has said so.
+func (c Case) Withheld() bool {
+	return len(c.Secrecy)+len(SecrecyOf(c.PPKS)) > 0
+}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 )
@@ -26,10 +27,7 @@ var shape = map[string]*regexp.Regexp{
 	"id":        regexp.MustCompile(`^[0-9a-f]{32}$`),
 	"balai":     regexp.MustCompile(`^[A-Z0-9]{2,8}$`),
 	"digest":    regexp.MustCompile(`^[0-9a-f]{64}$`),
-	"begins":    regexp.MustCompile(`^[0-9a-f]{16,64}$`), // a digest, or its beginning as pages show it
 	"region":    regexp.MustCompile(`^[0-9]{2}(\.[0-9]{2}(\.[0-9]{2}(\.[0-9]{4})?)?)?$`),
-	"form":      regexp.MustCompile(`^[A-Z][A-Z0-9-]{0,19}$`),
-	"key":       regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`),
 	"phone":     regexp.MustCompile(`^\+?[0-9][0-9 ()-]{2,30}$`),
 }
 
@@ -40,35 +38,46 @@ func IsID(s string) bool { return shape["id"].MatchString(s) }
 // capital letters or digits.
 func IsBalai(c BalaiCode) bool { return shape["balai"].MatchString(string(c)) }
 
-// faults gathers what is wrong with one input.
-type faults []Fault
+// IsRegion reports whether s has the shape of a region's code, such as 33.72.
+func IsRegion(s string) bool { return shape["region"].MatchString(s) }
 
-func (f *faults) add(field, format string, args ...any) {
+// IsCluster reports whether s has the shape of a cluster's code.
+func IsCluster(s string) bool { return shape[ListCluster].MatchString(s) }
+
+// IsPPKS reports whether s has the shape of a category's code, such as 07a.
+func IsPPKS(s string) bool { return shape[ListPPKS].MatchString(s) }
+
+// A Checker gathers what is wrong with one input, so that a person hears of all
+// faults at once. Every room checks its records with it.
+type Checker []Fault
+
+// Addf notes a fault in words for the person.
+func (f *Checker) Addf(field, format string, args ...any) {
 	*f = append(*f, Fault{Field: field, Words: fmt.Sprintf(format, args...)})
 }
 
-// within adds the faults of a nested field.
-func (f *faults) within(field string, inner []Fault) {
+// Within adds the faults of a nested field.
+func (f *Checker) Within(field string, inner []Fault) {
 	for _, in := range inner {
 		in.Field = field + "." + in.Field
 		*f = append(*f, in)
 	}
 }
 
-// text checks length and characters of s. Lines and tabs are for long text.
-func (f *faults) text(field, s string, limit int) {
+// Text checks length and characters of s. Lines and tabs are for long text.
+func (f *Checker) Text(field, s string, limit int) {
 	if !utf8.ValidString(s) {
-		f.add(field, "is not valid UTF-8")
+		f.Addf(field, "is not valid UTF-8")
 		return
 	}
 	if n := utf8.RuneCountInString(s); n > limit {
-		f.add(field, "has %d characters; at most %d are possible", n, limit)
+		f.Addf(field, "has %d characters; at most %d are possible", n, limit)
 	}
 	bad := func(r rune) bool {
 		return unicode.IsControl(r) && (limit != MaxText || r != '\n' && r != '\t' && r != '\r') || isTurn(r)
 	}
 	if strings.IndexFunc(s, bad) >= 0 {
-		f.add(field, "has a control character")
+		f.Addf(field, "has a control character")
 	}
 }
 
@@ -78,25 +87,27 @@ func isTurn(r rune) bool {
 	return r >= 0x202A && r <= 0x202E || r >= 0x2066 && r <= 0x2069
 }
 
-// seen is what a reader sees of s: blanks count once, at its ends not at all, and
+// Visible is what a reader sees of s: blanks count once, at its ends not at all, and
 // signs without a shape never.
-func seen(s string) string {
+func Visible(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool {
 		return unicode.IsSpace(r) || !unicode.IsGraphic(r) || r == '\u2800' || r == '\u3164'
 	}), " ")
 }
 
-func (f *faults) need(field, s string, limit int) {
-	if seen(s) == "" {
-		f.add(field, "is missing")
+// Need checks a text that must not be blank.
+func (f *Checker) Need(field, s string, limit int) {
+	if Visible(s) == "" {
+		f.Addf(field, "is missing")
 		return
 	}
-	f.text(field, s, limit)
+	f.Text(field, s, limit)
 }
 
-func (f *faults) oneOf(field, s string, list ...string) {
+// OneOf checks that s is in list.
+func (f *Checker) OneOf(field, s string, list ...string) {
 	if !slices.Contains(list, s) {
-		f.add(field, oneOf+"%s", strings.Join(list, ", "))
+		f.Addf(field, oneOf+"%s", strings.Join(list, ", "))
 	}
 }
 
@@ -105,32 +116,110 @@ const oneOf = "must be one of: "
 // OneOf reports whether f names the codes that may stand in its field.
 func (f Fault) OneOf() bool { return strings.HasPrefix(f.Words, oneOf) }
 
-func (f *faults) id(field, s string) {
+// ID checks an ID that may be left empty.
+func (f *Checker) ID(field, s string) {
 	if s != "" && !IsID(s) {
-		f.add(field, "is not an id")
+		f.Addf(field, "is not an id")
 	}
 }
 
-func (f *faults) codes(field string, codes []string, ok func(string) bool) {
+// Codes checks a list of codes: few enough, known, and none twice.
+func (f *Checker) Codes(field string, codes []string, ok func(string) bool) {
 	if len(codes) > MaxCodes {
-		f.add(field, "has %d codes; at most %d are possible", len(codes), MaxCodes)
+		f.Addf(field, "has %d codes; at most %d are possible", len(codes), MaxCodes)
 		return
 	}
 	for i, c := range codes {
 		at := field + "." + strconv.Itoa(i)
 		switch {
 		case !ok(c):
-			f.add(at, "is not in the list")
+			f.Addf(at, "is not in the list")
 		case slices.Contains(codes[:i], c):
-			f.add(at, "is there twice")
+			f.Addf(at, "is there twice")
 		}
 	}
 }
 
-func stringsOf[S ~string](list ...S) []string {
+// StringsOf returns typed codes as plain strings.
+func StringsOf[S ~string](list ...S) []string {
 	out := make([]string, len(list))
 	for i, s := range list {
 		out[i] = string(s)
 	}
 	return out
+}
+
+// MaxTerm is the longest time that an answer or an arrival may be given.
+const MaxTerm = 90 * 24 * time.Hour
+
+// MaxRows limits each list of a case file that another balai sends.
+const MaxRows = 50_000
+
+// Row checks the i-th row of a list that another balai sent.
+func (f *Checker) Row(field string, i int, id string, balai BalaiCode, inner []Fault) {
+	at := Indexed(field, i)
+	if !IsID(id) {
+		f.Addf(at+".id", "is not an id")
+	}
+	if !IsBalai(balai) {
+		f.Addf(at+".balai", "is not the code of a balai")
+	}
+	f.Within(at, inner)
+}
+
+// Day checks a day that may be left empty.
+func (f *Checker) Day(field string, d Day) {
+	if d != "" && !d.Valid() {
+		f.Addf(field, "is not a day such as 2026-03-19")
+	}
+}
+
+// NeedDay checks a day that must be given.
+func (f *Checker) NeedDay(field string, d Day) {
+	if d == "" {
+		f.Addf(field, "is missing")
+		return
+	}
+	f.Day(field, d)
+}
+
+// InOrder says if until is before from.
+func (f *Checker) InOrder(field string, from, until Day) {
+	if from.Valid() && until.Valid() && until < from {
+		f.Addf(field, "is before it begins")
+	}
+}
+
+// OneOfOrEmpty is oneOf for what may be left empty.
+func (f *Checker) OneOfOrEmpty(field, s string, list ...string) {
+	if s != "" {
+		f.OneOf(field, s, list...)
+	}
+}
+
+// Reason checks words that must say something.
+func (f *Checker) Reason(field, s string, least int) {
+	if n := len([]rune(Visible(s))); n < least {
+		f.Addf(field, "needs at least %d characters", least)
+		return
+	}
+	f.Text(field, s, MaxText)
+}
+
+// Prose checks a text of several lines that people wrote.
+func (f *Checker) Prose(field, text string, limit int, needed bool) {
+	if needed && Visible(text) == "" {
+		f.Addf(field, "is missing")
+	}
+	if !utf8.ValidString(text) {
+		f.Addf(field, "is not valid UTF-8")
+	}
+	if n := utf8.RuneCountInString(text); n > limit {
+		f.Addf(field, "has %d characters; at most %d are possible", n, limit)
+	}
+	if strings.IndexFunc(text, func(r rune) bool {
+		return unicode.IsControl(r) && r != '\n' && r != '\t' && r != '\r' || isTurn(r)
+	}) >= 0 {
+		f.Addf(field, "has a control character")
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -139,10 +140,10 @@ func TestNoteDocumentConsentCheck(t *testing.T) {
 		"note, 20,000":               {with(note, func(n *casework.Note) { n.Text = strings.Repeat("é", casework.MaxText) }).Check(), ""},
 		"note, 20,001":               {with(note, func(n *casework.Note) { n.Text = strings.Repeat("é", casework.MaxText+1) }).Check(), "text"},
 		"note of blanks":             {with(note, func(n *casework.Note) { n.Text = "\u00a0\u200b \u2800\n" }).Check(), "text"},
-		"a reason of blanks":         {casework.NewGlass{Reason: "lainnya", Why: strings.Repeat(" ", 25)}.Check(), "why"},
-		"a reason of signs unseen":   {casework.NewGlass{Reason: "lainnya", Why: strings.Repeat("\u200b", 25)}.Check(), "why"},
-		"a reason with many blanks":  {casework.NewGlass{Reason: "lainnya", Why: "demam" + strings.Repeat(" ", 25) + "x"}.Check(), "why"},
-		"a reason":                   {casework.NewGlass{Reason: "lainnya", Why: "anak demam tinggi malam ini"}.Check(), ""},
+		"a reason of blanks":         {access.NewGlass{Reason: "lainnya", Why: strings.Repeat(" ", 25)}.Check(), "why"},
+		"a reason of signs unseen":   {access.NewGlass{Reason: "lainnya", Why: strings.Repeat("\u200b", 25)}.Check(), "why"},
+		"a reason with many blanks":  {access.NewGlass{Reason: "lainnya", Why: "demam" + strings.Repeat(" ", 25) + "x"}.Check(), "why"},
+		"a reason":                   {access.NewGlass{Reason: "lainnya", Why: "anak demam tinggi malam ini"}.Check(), ""},
 		"note, all wrong":            {casework.Note{Kind: "poem"}.Check(), "kind text at"},
 		"document":                   {doc.Check(), ""},
 		"document, a page that runs": {casework.Document{Kind: "ktp", Title: "KTP", Media: "text/html"}.Check(), "media"},

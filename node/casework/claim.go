@@ -16,23 +16,23 @@ var standings = []Standing{Verified, Documented, Stated, Estimated, Recording, N
 // not fit the birth date, a number that is too short) is no fault: people come
 // with what they have.
 func (c Claim) Check() []Fault {
-	var f faults
-	f.oneOf("kind", string(c.Kind), stringsOf(claimKinds...)...)
-	f.oneOf("standing", string(c.Standing), stringsOf(standings...)...)
-	f.text("source", c.Source, MaxValue)
-	f.id("by", string(c.By))
+	var f Checker
+	f.OneOf("kind", string(c.Kind), StringsOf(claimKinds...)...)
+	f.OneOf("standing", string(c.Standing), StringsOf(standings...)...)
+	f.Text("source", c.Source, MaxValue)
+	f.ID("by", string(c.By))
 	if c.Balai != "" && !IsBalai(c.Balai) {
-		f.add("balai", "is not the code of a balai")
+		f.Addf("balai", "is not the code of a balai")
 	}
 	if c.Value == "" && c.Standing == NotKnown || c.Value == NotYet {
 		return f
 	}
-	f.need("value", c.Value, MaxValue)
+	f.Need("value", c.Value, MaxValue)
 	f.value(c)
 	return f
 }
 
-func (f *faults) value(c Claim) {
+func (f *Checker) value(c Claim) {
 	switch c.Kind {
 	case ClaimNIK, ClaimKK:
 		f.digits(c.Value, 16)
@@ -41,47 +41,47 @@ func (f *faults) value(c Claim) {
 	case ClaimBorn:
 		if _, err := ParseBorn(c.Value); err != nil {
 			_, words := Explain(err)
-			f.add("value", "%s", words)
+			f.Addf("value", "%s", words)
 		}
 	case ClaimSex:
-		f.oneOf("value", c.Value, "L", "P", NotYet)
+		f.OneOf("value", c.Value, "L", "P", NotYet)
 	case ClaimRegion:
-		f.region("value", c.Value)
+		f.Region("value", c.Value)
 	case ClaimPhone:
 		if !shape["phone"].MatchString(c.Value) {
-			f.add("value", "is not a phone number")
+			f.Addf("value", "is not a phone number")
 		}
 	}
 }
 
 // digits checks a number that people write with spaces, dots or dashes and may
 // know only in part.
-func (f *faults) digits(s string, limit int) {
+func (f *Checker) digits(s string, limit int) {
 	n := 0
 	for _, r := range s {
 		switch {
 		case unicode.IsDigit(r) && r <= '9':
 			n++
 		case !strings.ContainsRune(" .-", r):
-			f.add("value", "may hold digits only")
+			f.Addf("value", "may hold digits only")
 			return
 		}
 	}
 	if n == 0 || n > limit {
-		f.add("value", "must have 1 to %d digits", limit)
+		f.Addf("value", "must have 1 to %d digits", limit)
 	}
 }
 
 // CheckClaims returns what is wrong with a list of claims; the names of the
 // fields begin with field.
 func CheckClaims(field string, claims []Claim) []Fault {
-	var f faults
+	var f Checker
 	if len(claims) > MaxClaims {
-		f.add(field, "has %d claims; at most %d are possible", len(claims), MaxClaims)
+		f.Addf(field, "has %d claims; at most %d are possible", len(claims), MaxClaims)
 		return f
 	}
 	for i, c := range claims {
-		f.within(nested(field, i), c.Check())
+		f.Within(Indexed(field, i), c.Check())
 	}
 	return f
 }

@@ -7,6 +7,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/directory"
+	"serasi/node/partner"
 )
 
 // TestDemoPeople holds the invented people of the demo against the words they
@@ -29,9 +32,9 @@ func TestDemoPeople(t *testing.T) {
 		balai[p.Code] = casework.IsBalai(casework.BalaiCode(p.Code))
 	}
 	var offices map[string]struct {
-		Profile  casework.Profile
-		Houses   []casework.House
-		Partners []casework.Partner
+		Profile  directory.Profile
+		Houses   []care.House
+		Partners []partner.Partner
 	}
 	read("people/offices.json", &offices)
 	for code, o := range offices {

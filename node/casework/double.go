@@ -14,24 +14,6 @@ const (
 	Different Verdict = "different" // bukan orang yang sama: never asked again
 )
 
-// A Match is a case that may be of the same person as another, with the codes of
-// what speaks for it: nik, name, born, year, digit, mother, region. It never says what
-// was compared, and a shared address, KK or phone is not among them.
-type Match struct {
-	Case    CaseID   `json:"case"`
-	Strong  bool     `json:"strong"`
-	Reasons []string `json:"reasons,omitempty"`
-}
-
-// A Double is a match as people see it, with what was decided about it.
-type Double struct {
-	Card     Card         `json:"card"`
-	Strong   bool         `json:"strong"`
-	Reasons  []string     `json:"reasons,omitempty"`
-	Verdict  Verdict      `json:"verdict"`
-	Decision PairDecision `json:"decision,omitzero"`
-}
-
 // A PairDecision is one verdict about two persons, and those before it. It is
 // stored with each of the two.
 type PairDecision struct {
@@ -54,9 +36,9 @@ type Judgement struct {
 
 // Check returns what is wrong with j.
 func (j Judgement) Check() []Fault {
-	var f faults
-	f.oneOf("verdict", string(j.Verdict), string(Undecided), string(SameOne), string(Different))
-	f.text("why", j.Why, MaxText)
+	var f Checker
+	f.OneOf("verdict", string(j.Verdict), string(Undecided), string(SameOne), string(Different))
+	f.Text("why", j.Why, MaxText)
 	return f
 }
 

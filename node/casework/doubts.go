@@ -20,12 +20,13 @@ func Doubts(c Case, p Person, at time.Time) []Warning {
 		out = append(out, Warning{Field: "unborn", Code: "age", Words: "an unborn child has a birth date"})
 	}
 	if p.TooOld(at) {
-		out = append(out, Warning{Field: "born", Code: "age", Words: tooOld})
+		out = append(out, Warning{Field: "born", Code: "age", Words: TooOldWords})
 	}
 	return append(out, p.doubtsOfNIK(at)...)
 }
 
-const tooOld = "the person would be older than 110 years; see whether the year of birth is right"
+// TooOldWords is the doubt about a birth more than 110 years ago.
+const TooOldWords = "the person would be older than 110 years; see whether the year of birth is right"
 
 func (cat Category) doubts(c Case, p Person, at time.Time) []Warning {
 	var out []Warning

@@ -112,8 +112,14 @@ func Faults(err error) []Fault {
 	return nil
 }
 
-// detailOf returns what err carries beside its words.
-func detailOf(err error) any {
+// Detailed returns an error of kind k that names faulty fields and carries a
+// detail for the page that shows it; see DetailOf.
+func (k Kind) Detailed(words string, list []Fault, detail any) error {
+	return &reason{kind: k, words: words, faults: list, detail: detail}
+}
+
+// DetailOf returns what err carries beside its words.
+func DetailOf(err error) any {
 	var r *reason
 	if errors.As(err, &r) {
 		return r.detail

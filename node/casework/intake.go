@@ -37,12 +37,12 @@ func (in Intake) Case() Case {
 
 // Check returns what is wrong with in.
 func (in Intake) Check(known Known) []Fault {
-	f := faults(in.Case().Check(known))
+	f := Checker(in.Case().Check(known))
 	f = append(f, CheckClaims("claims", in.Claims)...)
-	f.id("mother", string(in.Mother))
-	f.id("again", string(in.Again))
+	f.ID("mother", string(in.Mother))
+	f.ID("again", string(in.Again))
 	if in.Again != "" && (in.Unborn || in.Mother != "") {
-		f.add("again", "cannot go with unborn or mother: the person is registered already")
+		f.Addf("again", "cannot go with unborn or mother: the person is registered already")
 	}
 	return f
 }
@@ -88,8 +88,8 @@ func (p Patch) Classes() bool {
 
 // CheckWhy returns what is wrong with the reason for that.
 func (p Patch) CheckWhy() []Fault {
-	var f faults
-	f.reason("why", p.Why, 20)
+	var f Checker
+	f.Reason("why", p.Why, 20)
 	return f
 }
 

@@ -6,16 +6,17 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/directory"
 )
 
 func TestLists(t *testing.T) {
 	if n := len(casework.Categories()); n != 26 {
 		t.Errorf("%d categories, want 26", n)
 	}
-	if n := len(casework.Sentras()); n != 31 {
+	if n := len(directory.Sentras()); n != 31 {
 		t.Errorf("%d Sentra, want 31", n)
 	}
-	if n := len(casework.Units()); n != 40 {
+	if n := len(directory.Units()); n != 40 {
 		t.Errorf("%d units of 2020 that can be named, want 40", n)
 	}
 	for _, term := range casework.Glossary() {
@@ -49,50 +50,6 @@ func TestListsStayAsTheyAre(t *testing.T) {
 	casework.Categories()[0].Code = "changed"
 	if casework.Categories()[0].Code != "01" {
 		t.Error("a caller changed the list for everybody")
-	}
-}
-
-func TestPilotsAreInTheDirectory(t *testing.T) {
-	zones := map[casework.BalaiCode]string{"SRK": "WIB", "MGL": "WIB", "GWA": "WITA", "BTR": "WIB", "BKS": "WIB"}
-	found := 0
-	for _, s := range casework.Sentras() {
-		if s.Code == "" {
-			continue
-		}
-		found++
-		if zones[s.Code] != s.Zone {
-			t.Errorf("%s is in %s, want %s", s.Code, s.Zone, zones[s.Code])
-		}
-	}
-	if found != len(zones) {
-		t.Errorf("%d pilots, want %d", found, len(zones))
-	}
-}
-
-// A letter names the rules of its own day, and each that ended says by what.
-func TestLawsOfADay(t *testing.T) {
-	tests := map[string]struct{ day, has, hasNot string }{
-		"the pilot":              {"2020-11-01", "Permensos 16/2020", "Permensos 7/2021"},
-		"after ATENSI was recut": {"2023-05-01", "Permensos 7/2021", "Permensos 16/2020"},
-		"before data protection": {"2022-10-16", "Permensos 7/2021", "UU 27/2022"},
-		"data protection":        {"2022-10-17", "UU 27/2022", "Permensos 16/2020"},
-	}
-	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
-			has := func(code string) bool {
-				return slices.ContainsFunc(casework.LawsFor("referral", tt.day), func(l casework.Law) bool { return l.Code == code })
-			}
-			if !has(tt.has) || has(tt.hasNot) {
-				t.Errorf("%s in force: %v; %s: %v", tt.has, has(tt.has), tt.hasNot, has(tt.hasNot))
-			}
-		})
-	}
-	all := casework.Laws()
-	for _, l := range all {
-		next := slices.ContainsFunc(all, func(o casework.Law) bool { return o.Code == l.ReplacedBy && o.From > l.From })
-		if (l.Until != "") != (l.ReplacedBy != "") || l.ReplacedBy != "" && !next {
-			t.Errorf("%s ended on %q and was replaced by %q", l.Code, l.Until, l.ReplacedBy)
-		}
 	}
 }
 

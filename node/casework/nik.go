@@ -27,9 +27,9 @@ func ParseNIK(text string) (NIK, error) {
 		return r
 	}, text)
 	switch {
-	case digits == "" || isDigits(digits) && strings.Trim(digits, digits[:1]) == "":
+	case digits == "" || IsDigits(digits) && strings.Trim(digits, digits[:1]) == "":
 		return "", nil
-	case !isDigits(digits):
+	case !IsDigits(digits):
 		return "", Invalid.Because("a NIK has digits only")
 	case len(digits) != 16:
 		return "", Invalid.Because("a NIK has 16 digits, this has %d", len(digits))
@@ -141,7 +141,7 @@ func ColumnRounded(column []NIK) bool {
 
 // births returns the possible dates, 19YY before 20YY.
 func (n NIK) births() []time.Time {
-	if len(n) != 16 || !isDigits(string(n)) {
+	if len(n) != 16 || !IsDigits(string(n)) {
 		return nil
 	}
 	d := n.day()
@@ -180,7 +180,8 @@ func (b Born) holds(t time.Time) bool {
 	return !t.Before(b.First) && !t.After(b.Last)
 }
 
-func isDigits(s string) bool {
+// IsDigits reports whether s is one or more ASCII digits.
+func IsDigits(s string) bool {
 	for i := range len(s) {
 		if s[i] < '0' || s[i] > '9' {
 			return false

@@ -85,7 +85,7 @@ func regionKey(name string) string {
 // by its name: "33.72", "Kota Surakarta", "Baturaden, Banyumas". What fits no
 // region, or several, stays as it is, and regionFault says why.
 func RegionCode(text string) string {
-	if text = dotted(text); shape["region"].MatchString(text) {
+	if text = dotted(text); IsRegion(text) {
 		return text
 	}
 	if found := regionsNamed(text); len(found) == 1 {
@@ -100,8 +100,8 @@ var shortNames = map[string]string{"solo": "surakarta", "jogja": "yogyakarta", "
 // nobodyKnows is what people write for a place that they do not know.
 var nobodyKnows = []string{"tidak tahu", "tidak diketahui", "belum tahu", "belum diketahui", "-", "?"}
 
-// unclearPlace is said of a place that no list has, or that is several.
-const unclearPlace = "the place of origin fits no region or several: it was kept under the domicile as it was written; add the kabupaten or kota once it is known"
+// UnclearPlaceWords is said of a place that no list has, or that is several.
+const UnclearPlaceWords = "the place of origin fits no region or several: it was kept under the domicile as it was written; add the kabupaten or kota once it is known"
 
 // AsWritten returns claims with the regions that their text means. A place that is none,
 // or several, stops nobody at the door: it is kept as it was written, in the domicile,
@@ -117,7 +117,7 @@ func AsWritten(claims []Claim) (out []Claim, unclear bool) {
 			c.Value = NotYet
 			continue
 		}
-		if c.Value = RegionCode(c.Value); shape["region"].MatchString(c.Value) {
+		if c.Value = RegionCode(c.Value); IsRegion(c.Value) {
 			continue
 		}
 		unclear = true
@@ -137,7 +137,7 @@ func UnclearPlace(unclear bool) []Warning {
 	if !unclear {
 		return nil
 	}
-	return []Warning{{Field: "region", Code: "region", Words: unclearPlace}}
+	return []Warning{{Field: "region", Code: "region", Words: UnclearPlaceWords}}
 }
 
 // regionsNamed finds what people may mean: kabupaten and kota first, then
@@ -183,19 +183,34 @@ func lies(r Region, key string) bool {
 	return false
 }
 
-// region notes why a text is the code of no region.
-func (f *faults) region(field, text string) {
-	if text == "" || shape["region"].MatchString(text) {
+// Region notes why a text is the code of no region.
+func (f *Checker) Region(field, text string) {
+	if text == "" || IsRegion(text) {
 		return
 	}
 	found := regionsNamed(text)
 	if len(found) == 0 {
-		f.add(field, "is no region that is known here; write the kabupaten or kota, such as Kota Surakarta, or its code")
+		f.Addf(field, "is no region that is known here; write the kabupaten or kota, such as Kota Surakarta, or its code")
 		return
 	}
 	names := make([]string, min(len(found), 6))
 	for i := range names {
 		names[i] = Place(found[i].Code)
 	}
-	f.add(field, "may be one of several; write which: %s", strings.Join(names, "; "))
+	f.Addf(field, "may be one of several; write which: %s", strings.Join(names, "; "))
+}
+
+// dotted writes 337204 as 33.72.04.
+func dotted(s string) string {
+	if !IsDigits(s) || len(s) < 4 {
+		return s
+	}
+	out := s[:2] + "." + s[2:4]
+	if len(s) >= 6 {
+		out += "." + s[4:6]
+	}
+	if len(s) == 10 {
+		out += "." + s[6:]
+	}
+	return out
 }

@@ -153,3 +153,17 @@ func CheckSayings() error {
 	}
 	return errors.Join(errs...)
 }
+
+// A Label is one text in both languages.
+type Label struct {
+	ID string `json:"id"`
+	EN string `json:"en"`
+}
+
+// In returns the text in l.
+func (l Label) In(lang Language) string {
+	if lang == English {
+		return l.EN
+	}
+	return l.ID
+}

@@ -18,7 +18,7 @@ type text struct {
 // Because with the words they are filled with, what is called Words, and what is
 // handed to functions that make these of a parameter.
 func texts(files []*ast.File) (all []text) {
-	r := reader{values: map[name][]ast.Expr{}, makers: map[name]int{{nil, "Because"}: 0}}
+	r := reader{values: map[name][]ast.Expr{}, makers: map[name]int{{nil, "Because"}: 0, {nil, "Detailed"}: 0, {nil, "Addf"}: 1}}
 	r.each(files, r.note)
 	for before := 0; before != len(r.makers); { // a helper may call a helper
 		before = len(r.makers)

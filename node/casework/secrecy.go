@@ -1,13 +1,9 @@
 package casework
 
-import (
-	"fmt"
-	"slices"
-	"strings"
-)
+import "slices"
 
-// groupsOf are the secrecy groups that categories belong to.
-func groupsOf(ppks []string) (groups []Secrecy) {
+// SecrecyOf are the secrecy groups that categories belong to.
+func SecrecyOf(ppks []string) (groups []Secrecy) {
 	for _, code := range ppks {
 		if cat, ok := CategoryOf(code); ok && cat.Secrecy != "" && !slices.Contains(groups, cat.Secrecy) {
 			groups = append(groups, cat.Secrecy)
@@ -18,7 +14,7 @@ func groupsOf(ppks []string) (groups []Secrecy) {
 
 // calledFor are the secrecy groups that the categories and the assessments of c call for.
 func (c Case) calledFor() []Secrecy {
-	groups := groupsOf(c.PPKS)
+	groups := SecrecyOf(c.PPKS)
 	for _, g := range c.Assessed {
 		if !slices.Contains(groups, g) {
 			groups = append(groups, g)
@@ -31,7 +27,7 @@ func (c Case) calledFor() []Secrecy {
 // out of. Nor is it put into one whose category it had already when it was as was: that
 // it is not there was decided, or is for the kepala balai to decide.
 func (c Case) Kept(was Case) Case {
-	brings, has, had := c.calledFor(), groupsOf(c.PPKS), groupsOf(was.PPKS)
+	brings, has, had := c.calledFor(), SecrecyOf(c.PPKS), SecrecyOf(was.PPKS)
 	var cleared []Secrecy
 	for _, g := range c.Cleared { // a category that comes back later counts anew
 		if slices.Contains(brings, g) && !slices.Contains(c.Secrecy, g) {
@@ -60,70 +56,16 @@ func (c Case) Undecided() (groups []Secrecy) {
 	return groups
 }
 
-// ofChildren are the secrecy groups of children in need of special protection, by the
-// codes of form F3 (UU 35/2014, article 59).
-var ofChildren = map[string]Secrecy{
-	"02": SecretABH, "05": SecretNAPZA, "06": SecretTPPO, "07": SecretHIV, "08": SecretTPPO, "10": SecretTPPO,
-}
+// Class says how a piece of data is protected (UU 27/2022 art. 4).
+type Class string
 
-// Where form F3 asks why a child needs special protection.
+// The classes. Specific data are about health, children, money and offences;
+// secret ones belong to a secrecy group and need its grant.
 const (
-	childSection    = "anak"
-	protectionField = "ampk"
+	Common   Class = "umum"
+	Specific Class = "spesifik"
+	Secret   Class = "rahasia"
 )
 
-// AssessedGroups reads what belongs into Case.Assessed. It decodes only the section about
-// the child, because it runs for every case when a node starts.
-func AssessedGroups(tx Tx, id CaseID) ([]Secrecy, error) {
-	var answers []FormAnswer
-	err := tx.Each(FormAnswers, string(id), "", func(row string, decode func(any) error) (bool, error) {
-		if !strings.Contains(row, "."+childSection+".") {
-			return true, nil
-		}
-		var a FormAnswer
-		err := decode(&a)
-		answers = append(answers, a)
-		return true, err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read the assessments of a case: %w", err)
-	}
-	return groupsOfAnswers(answers), nil
-}
-
-// AssessedCase is the case of b with Assessed filled in.
-func (b Bundle) AssessedCase() Case {
-	b.Case.Assessed = groupsOfAnswers(b.Filled.Answers)
-	return b.Case
-}
-
-// groupsOfAnswers are the secrecy groups that the latest answer on each sheet calls for.
-func groupsOfAnswers(answers []FormAnswer) (groups []Secrecy) {
-	latest := map[SheetID]FormAnswer{}
-	for _, a := range answers {
-		if a.Section == childSection && a.Version > latest[a.Sheet].Version {
-			latest[a.Sheet] = a
-		}
-	}
-	for _, a := range latest {
-		for _, code := range a.Values[protectionField] {
-			if g := ofChildren[code]; g != "" {
-				groups = append(groups, g)
-			}
-		}
-	}
-	slices.Sort(groups)
-	return slices.Compact(groups)
-}
-
-// Learnt is c in the secrecy groups of what an assessment says now and did not say
-// before. As with a category, who took c out of a group is not overruled.
-func (c Case) Learnt(before, now Values) Case {
-	for _, code := range now[protectionField] {
-		g := ofChildren[code]
-		if g != "" && !slices.Contains(before[protectionField], code) && !slices.Contains(c.Secrecy, g) && !slices.Contains(c.Cleared, g) {
-			c.Secrecy = append(slices.Clone(c.Secrecy), g)
-		}
-	}
-	return c
-}
+// Secrecies lists the secrecy groups.
+var Secrecies = []Secrecy{SecretABH, SecretNAPZA, SecretHIV, SecretTPPO}

@@ -2,7 +2,6 @@ package casework
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 )
 
@@ -15,21 +14,6 @@ func Sees(tx Tx, g Gate, by Actor, c Case) (whole bool, err error) {
 		return false, nil
 	}
 	return err == nil, err
-}
-
-// Unseen stands in for the case of a handoff that has none here yet, so that its
-// secrecy groups narrow who may do what with it.
-func Unseen(tx Tx, h HandoffID) (*Case, error) {
-	var p struct {
-		Summary *Summary `json:"summary"`
-	}
-	if _, err := tx.Get(Parcels, string(h), string(h), &p); err != nil {
-		return nil, fmt.Errorf("read what handoff %s is about: %w", h, err)
-	}
-	if p.Summary == nil {
-		return &Case{}, nil
-	}
-	return &Case{Secrecy: p.Summary.Groups()}, nil
 }
 
 // PersonFor reads the person of c as by, who may read c, may know them. What was

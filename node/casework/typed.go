@@ -52,3 +52,32 @@ func isJoiner(r rune) bool { return r == 0x200C || r == 0x200D }
 func joins(r rune) bool {
 	return unicode.In(r, unicode.So, unicode.Sk) || !unicode.In(r, unicode.Common, unicode.Latin, unicode.Greek, unicode.Cyrillic)
 }
+
+// Inert returns s so that a spreadsheet takes it for text, whichever of comma,
+// semicolon and tab its reader has for the separator: what would begin a formula
+// has an apostrophe before it, which people type for this by hand. A number that is
+// long or begins with 0 keeps its digits.
+func Inert(s string) string {
+	number := strings.Trim(s, "0123456789") == ""
+	if s == "-" || s == "" {
+		return s
+	}
+	if strings.ContainsRune("-\t\r\n", rune(s[0])) || number && (len(s) > 11 || s[0] == '0' && len(s) > 1) {
+		return "'" + s
+	}
+	var b strings.Builder
+	for begins := true; s != ""; s = s[1:] {
+		if begins && formula(s) {
+			b.WriteByte('\'')
+		}
+		begins = strings.ContainsRune(",;|\t\r\n", rune(s[0]))
+		b.WriteByte(s[0])
+	}
+	return b.String()
+}
+
+// formula reports whether a cell that holds s would be run.
+func formula(s string) bool {
+	s = strings.TrimLeft(s, ` "`)
+	return s != "" && (strings.ContainsRune("=+@", rune(s[0])) || s[0] == '-' && len(s) > 1 && s[1] != ' ')
+}

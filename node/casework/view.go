@@ -52,44 +52,6 @@ type Card struct {
 	Changed  time.Time `json:"changed"`
 }
 
-// An Overview is one case as its page shows it.
-type Overview struct {
-	Case      Case   `json:"case"`
-	Person    Person `json:"person"`
-	Notes     int    `json:"notes"` // how many
-	Documents int    `json:"documents"`
-	Consents  int    `json:"consents"`
-	Stub      *Stub  `json:"stub,omitempty"` // of a case handed over
-	Initials  string `json:"initials,omitempty" doc:"Of the person, instead of all else about them: the case was handed over"`
-	Also      []Card `json:"also,omitempty"` // other cases of the same person, and of persons joined to it
-	Likely    int    `json:"likely,omitempty" doc:"For a case from another balai: how many here are likely of the same person and not decided about"`
-
-	Held        string   `json:"held,omitempty" doc:"Why only addenda are possible now, though the case is open here"`
-	May         []Action `json:"may,omitempty"` // what the reader may do to it, of OnCase
-	Agreed      bool     `json:"agreed"`        // there is an agreement
-	Beneficiary bool     `json:"beneficiary,omitempty" doc:"The person is or was a beneficiary (PM), not only a prospective one"`
-}
-
-// OnCase are the actions that a page of a case offers.
-var OnCase = []Action{WriteCase, AddToCase, Assign, PrepareOffer, Offer, Export, ReadAudit}
-
-// Editable reports whether more than addenda is possible now.
-func (o Overview) Editable() bool { return o.Case.Editable() == nil && o.Held == "" }
-
-// Can reports whether the reader may do act.
-func (o Overview) Can(act Action) bool { return slices.Contains(o.May, act) }
-
-// A Stub is what a balai knows of a case it handed over: where it went, when,
-// and whom to call.
-type Stub struct {
-	Case    CaseID    `json:"case"`
-	Handoff HandoffID `json:"handoff"`
-	To      BalaiCode `json:"to"`
-	Epoch   uint64    `json:"epoch"` // custody epoch that began with it
-	At      time.Time `json:"at"`    // when it was received there, ledger time
-	Contact string    `json:"contact,omitempty"`
-}
-
 // What became of a case, as a Step says it.
 const (
 	WasOpened   = "opened"
@@ -124,39 +86,6 @@ type Step struct {
 
 	Written time.Time `json:"written,omitzero" doc:"When it was written down, if At is another day that somebody named"`
 	Clock   bool      `json:"clock,omitempty" doc:"At is of a clock that was off: see whether the day is right"`
-}
-
-// A Moment is one entry of a case's timeline; one of the pointers is set.
-type Moment struct {
-	At       time.Time `json:"at"`
-	Step     *Step     `json:"step,omitempty"`
-	Note     *Note     `json:"note,omitempty"`
-	Document *Document `json:"document,omitempty"`
-	Consent  *Consent  `json:"consent,omitempty"`
-	Handoff  *Handoff  `json:"handoff,omitempty"`
-
-	Sheet *SheetCard `json:"sheet,omitempty"`
-
-	Care *CareMoment `json:"care,omitempty"`
-
-	Letter  *LetterCard    `json:"letter,omitempty"`  // signed here, or come with the case
-	Outside *OutsideMoment `json:"outside,omitempty"` // a referral to a partner that runs no node
-}
-
-// MomentKinds are what a timeline may be narrowed to.
-var MomentKinds = []string{"step", "note", "document", "consent", "handoff", "form", "care", "letter", "partner"}
-
-// Kind returns which of MomentKinds m is.
-func (m Moment) Kind() string {
-	for i, there := range []bool{
-		m.Step != nil, m.Note != nil, m.Document != nil, m.Consent != nil, m.Handoff != nil, m.Sheet != nil, m.Care != nil, m.Letter != nil,
-		m.Outside != nil,
-	} {
-		if there {
-			return MomentKinds[i]
-		}
-	}
-	return ""
 }
 
 // An Entry is one case as the search index holds it, in memory only.
@@ -228,7 +157,7 @@ func (k Card) Known(p Person, at time.Time) Card {
 			k.Age += "-" + strconv.Itoa(old)
 		}
 	}
-	if k.From = p.Value(ClaimRegion); shape["region"].MatchString(k.From) {
+	if k.From = p.Value(ClaimRegion); IsRegion(k.From) {
 		k.From = Place(k.From[:min(len(k.From), len("33.72"))])
 	} else if strings.ContainsAny(k.From, "0123456789") { // an address
 		k.From = ""
@@ -288,4 +217,18 @@ func (p Person) Initials() string {
 // Wants reports whether c passes the filters of q. Text is not one of them.
 func (q Query) Wants(c Case) bool {
 	return (q.Stage == 0 || c.Stage == q.Stage) && (q.State == 0 || c.State == q.State) && (q.Lead == "" || c.Lead == q.Lead)
+}
+
+// Check returns what is wrong with s.
+func (s Step) Check() []Fault {
+	var f Checker
+	f.OneOf("what", s.What, WasOpened, WasEdited, WasMoved, WasClosed, WasReopened, WasOffered, WasThawed, WentAway, Came, WasReceived, WentBack, ConsentEnded, FormSigned)
+	f.Text("words", s.Words, MaxText)
+	if !IsID(s.ID) {
+		f.Addf("id", "is not an id")
+	}
+	if s.At.IsZero() {
+		f.Addf("at", "is missing")
+	}
+	return f
 }

@@ -1,10 +1,6 @@
 package casework_test
 
 import (
-	"encoding/json"
-	"flag"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,8 +8,6 @@ import (
 
 	"serasi/node/casework"
 )
-
-var update = flag.Bool("update", false, "write the golden files")
 
 var noon = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 
@@ -144,102 +138,4 @@ func TestEntryOf(t *testing.T) {
 	if e.Born.First.Year() != 1950 {
 		t.Errorf("born %v", e.Born)
 	}
-}
-
-// bundle holds every field that travels.
-func bundle() casework.Bundle {
-	id := func(d string) string { return strings.Repeat(d, 32) }
-	c := casework.Case{
-		ID: casework.CaseID(id("1")), Handle: id("2"), Number: "MGL-2026-00007", Register: "2026/00007", Person: casework.PersonID(id("b")),
-		State: casework.Open, Stage: casework.Planning, Mode: casework.OSS, Cluster: "anak", PPKS: []string{"05"}, Ragam: []string{"fisik"},
-		Secrecy: []casework.Secrecy{casework.SecretABH}, Urgency: casework.Within3d, Basis: casework.ByConsent, Source: "rujukan dinsos",
-		Need: "kursi roda", Lead: casework.UserID(id("3")), Unit: "anak", By: casework.UserID(id("3")), Opened: noon, Epoch: 1, Version: 4, Revision: 9, Changed: noon,
-	}
-	p := person(casework.Claim{Kind: casework.ClaimName, Value: "R. Contoh"}, casework.Claim{Kind: casework.ClaimBorn, Value: "2014..2016"},
-		casework.Claim{Kind: casework.ClaimSex, Value: "L"}, casework.Claim{Kind: casework.ClaimRegion, Value: "33.07.01.2001"},
-		casework.Claim{Kind: casework.ClaimNIK, Value: "3307011708150001"})
-	p.Cases = []casework.CaseID{c.ID}
-	return casework.Bundle{
-		Format: casework.BundleFormat, Balai: "MGL", Case: c, Person: p,
-		Steps:     []casework.Step{{ID: id("4"), Case: c.ID, At: noon, By: c.By, Balai: "MGL", What: casework.WasMoved, Stage: casework.Planning, Words: "wali hadir"}},
-		Notes:     []casework.Note{{ID: casework.NoteID(id("5")), Case: c.ID, At: noon, Written: noon, By: c.By, Balai: "MGL", Kind: "visit", Text: "di rumah", Version: 1}},
-		Documents: []casework.Document{{ID: casework.DocumentID(id("6")), Case: c.ID, Kind: "medical", Title: "Rontgen", Media: "image/png", Size: 1234, Digest: id("7") + id("7"), Blob: "x", At: noon, By: c.By, Balai: "MGL"}},
-		Consents: []casework.Consent{{ID: casework.ConsentID(id("8")), Case: c.ID, Scope: casework.ForSharing, Recipient: "SRK", Purpose: "terapi", How: "thumbprint",
-			GivenBy: "guardian", Witness: "TKSK", Text: "v1", At: noon, By: c.By, Balai: "MGL"}},
-	}
-}
-
-// The golden file is what lies in stores and packets already: a change of it
-// needs a new BundleFormat or a migration.
-func TestGoldenBundle(t *testing.T) {
-	got, err := json.MarshalIndent(bundle(), "", "\t")
-	if err != nil {
-		t.Fatal(err)
-	}
-	path := filepath.Join("testdata", "golden", "bundle-1.json")
-	if *update {
-		if err := os.WriteFile(path, append(got, '\n'), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if string(got)+"\n" != string(want) {
-		t.Fatalf("a bundle is now written as\n%s", got)
-	}
-	var back casework.Bundle
-	if err := json.Unmarshal(want, &back); err != nil {
-		t.Fatal(err)
-	}
-	if f := back.Check(); len(f) != 0 {
-		t.Fatalf("the golden bundle is at fault: %v", f)
-	}
-	if again, err := json.MarshalIndent(back, "", "\t"); err != nil || string(again) != string(got) {
-		t.Fatalf("read back as\n%s\n%v", again, err)
-	}
-}
-
-func TestSummaryTellsNoIdentity(t *testing.T) {
-	b := bundle()
-	raw, err := json.Marshal(b.Summary(noon))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range b.Person.Claims {
-		if c.Kind != casework.ClaimSex && strings.Contains(string(raw), c.Value) {
-			t.Errorf("the summary holds %q: %s", c.Value, raw)
-		}
-	}
-	s := b.Summary(noon)
-	if s.Initials != "R. C." || s.AgeBand != "6-17" || s.Region != "33.07" || s.Pages != 1 || s.Bytes != 1234 || s.Number != b.Case.Number {
-		t.Errorf("summary %+v", s)
-	}
-}
-
-func FuzzBundle(f *testing.F) {
-	raw, err := json.Marshal(bundle())
-	if err != nil {
-		f.Fatal(err)
-	}
-	f.Add(raw)
-	f.Add([]byte(`{"format":1,"notes":[{}]}`))
-	f.Fuzz(func(t *testing.T, raw []byte) {
-		var b casework.Bundle
-		if json.Unmarshal(raw, &b) != nil || len(b.Check()) > 0 {
-			return
-		}
-		if !casework.IsID(b.Case.Handle) || !casework.IsBalai(b.Balai) || !b.Case.Stage.Valid() || b.Person.ID != b.Case.Person {
-			t.Fatalf("passed the check: %+v", b)
-		}
-		for _, n := range b.Notes {
-			if !casework.IsID(string(n.ID)) || n.Text == "" {
-				t.Fatalf("passed the check: %+v", n)
-			}
-		}
-		b.Summary(noon)
-		casework.EntryOf(b.Case, b.Person)
-		casework.Doubts(b.Case, b.Person, noon)
-	})
 }

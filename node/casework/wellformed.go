@@ -5,103 +5,104 @@ import (
 	"strconv"
 )
 
-func nested(field string, i int) string { return field + "." + strconv.Itoa(i) }
+// Indexed names the i-th item of a field, as in "claims.2".
+func Indexed(field string, i int) string { return field + "." + strconv.Itoa(i) }
 
 // Check returns what is wrong with the content of c, which people write. What
 // the node sets (ids, number, state) is checked where it comes from elsewhere:
 // see Bundle.Check.
 func (c Case) Check(known Known) []Fault {
-	var f faults
+	var f Checker
 	if c.Mode != "" {
-		f.oneOf("mode", string(c.Mode), stringsOf(SRP, SEP, OSS)...)
+		f.OneOf("mode", string(c.Mode), StringsOf(SRP, SEP, OSS)...)
 	}
 	if c.Cluster != "" && !known.has(ListCluster, c.Cluster) {
-		f.add("cluster", "is not in the list")
+		f.Addf("cluster", "is not in the list")
 	}
-	f.codes("ppks", c.PPKS, func(s string) bool { return known.has(ListPPKS, s) })
-	f.codes("ragam", c.Ragam, func(s string) bool { return slices.Contains(Ragams, s) })
-	groups := stringsOf(SecretABH, SecretNAPZA, SecretHIV, SecretTPPO)
-	f.codes("secrecy", stringsOf(c.Secrecy...), func(s string) bool { return slices.Contains(groups, s) })
-	f.codes("cleared", stringsOf(c.Cleared...), func(s string) bool { return slices.Contains(groups, s) })
-	f.oneOf("urgency", string(c.Urgency), stringsOf(Within24h, Within3d, NotUrgent)...)
-	f.oneOf("basis", string(c.Basis), stringsOf(ByConsent, ByContract, ByLegalDuty, ByVitalInterest, ByPublicTask, ByLegitimate)...)
-	f.text("source", c.Source, MaxValue)
-	f.text("need", c.Need, MaxText)
-	f.id("lead", string(c.Lead))
-	f.text("unit", c.Unit, MaxValue)
+	f.Codes("ppks", c.PPKS, func(s string) bool { return known.has(ListPPKS, s) })
+	f.Codes("ragam", c.Ragam, func(s string) bool { return slices.Contains(Ragams, s) })
+	groups := StringsOf(SecretABH, SecretNAPZA, SecretHIV, SecretTPPO)
+	f.Codes("secrecy", StringsOf(c.Secrecy...), func(s string) bool { return slices.Contains(groups, s) })
+	f.Codes("cleared", StringsOf(c.Cleared...), func(s string) bool { return slices.Contains(groups, s) })
+	f.OneOf("urgency", string(c.Urgency), StringsOf(Within24h, Within3d, NotUrgent)...)
+	f.OneOf("basis", string(c.Basis), StringsOf(ByConsent, ByContract, ByLegalDuty, ByVitalInterest, ByPublicTask, ByLegitimate)...)
+	f.Text("source", c.Source, MaxValue)
+	f.Text("need", c.Need, MaxText)
+	f.ID("lead", string(c.Lead))
+	f.Text("unit", c.Unit, MaxValue)
 	return f
 }
 
 // Check returns what is wrong with n, but for what the node sets.
 func (n Note) Check() []Fault {
-	var f faults
-	f.oneOf("kind", n.Kind, NoteKinds...)
-	f.need("text", n.Text, MaxText)
+	var f Checker
+	f.OneOf("kind", n.Kind, NoteKinds...)
+	f.Need("text", n.Text, MaxText)
 	for _, one := range [][2]string{{"place", n.Place}, {"profession", n.Profession}, {"activity", n.Activity}} {
-		f.text(one[0], one[1], MaxValue)
+		f.Text(one[0], one[1], MaxValue)
 	}
-	f.text("response", n.Response, MaxText)
-	f.text("followUp", n.FollowUp, MaxText)
+	f.Text("response", n.Response, MaxText)
+	f.Text("followUp", n.FollowUp, MaxText)
 	if n.Event != "" {
-		f.oneOf("event", n.Event, NoteEvents...)
+		f.OneOf("event", n.Event, NoteEvents...)
 	}
 	if n.At.IsZero() {
-		f.add("at", "is missing")
+		f.Addf("at", "is missing")
 	}
-	f.id("corrects", string(n.Corrects))
+	f.ID("corrects", string(n.Corrects))
 	return f
 }
 
 // Check returns what is wrong with d, but for what the node sets.
 func (d Document) Check() []Fault {
-	var f faults
-	f.oneOf("kind", d.Kind, DocumentKinds...)
-	f.need("title", d.Title, MaxValue)
+	var f Checker
+	f.OneOf("kind", d.Kind, DocumentKinds...)
+	f.Need("title", d.Title, MaxValue)
 	if _, known := MediumOf(d.Media); !known {
-		f.add("media", "is of a kind that cannot be kept; use PDF, a picture, a recording or plain text")
+		f.Addf("media", "is of a kind that cannot be kept; use PDF, a picture, a recording or plain text")
 	}
 	if d.Size < 0 || d.Size > MaxDocument {
-		f.add("size", "must be 0 to %d bytes", int64(MaxDocument))
+		f.Addf("size", "must be 0 to %d bytes", int64(MaxDocument))
 	}
 	if d.Digest != "" && !shape["digest"].MatchString(d.Digest) {
-		f.add("digest", "is not a SHA-256 in hex")
+		f.Addf("digest", "is not a SHA-256 in hex")
 	}
 	return f
 }
 
 // Check returns what is wrong with c, but for what the node sets.
 func (c Consent) Check() []Fault {
-	var f faults
-	f.oneOf("scope", c.Scope, ConsentScopes...)
+	var f Checker
+	f.OneOf("scope", c.Scope, ConsentScopes...)
 	switch {
 	case c.Scope == ForSharing && c.Recipient == "" && c.Partner == "", c.Recipient != "" && !IsBalai(c.Recipient):
-		f.add("recipient", "must be the code of the balai that may read the file")
+		f.Addf("recipient", "must be the code of the balai that may read the file")
 	case c.Scope == ForSharing && c.Recipient != "" && c.Partner != "":
-		f.add("partner", "cannot go with recipient: one consent is for one of them")
+		f.Addf("partner", "cannot go with recipient: one consent is for one of them")
 	case c.Scope != ForSharing && c.Recipient != "":
-		f.add("recipient", "is for scope %s only", ForSharing)
+		f.Addf("recipient", "is for scope %s only", ForSharing)
 	case c.Scope != ForSharing && c.Partner != "":
-		f.add("partner", "is for scope %s only", ForSharing)
+		f.Addf("partner", "is for scope %s only", ForSharing)
 	}
-	f.need("purpose", c.Purpose, MaxValue)
-	f.oneOf("how", c.How, ConsentWays...)
-	f.oneOf("givenBy", c.GivenBy, ConsentGivers...)
+	f.Need("purpose", c.Purpose, MaxValue)
+	f.OneOf("how", c.How, ConsentWays...)
+	f.OneOf("givenBy", c.GivenBy, ConsentGivers...)
 	for _, one := range [][2]string{
 		{"partner", c.Partner}, {"name", c.Name}, {"witness", c.Witness}, {"text", c.Text}, {"language", c.Language}, {"why", c.Why},
 	} {
-		f.text(one[0], one[1], MaxValue)
+		f.Text(one[0], one[1], MaxValue)
 	}
 	if c.Means != "" {
-		f.oneOf("means", c.Means, ConsentMeans...)
+		f.OneOf("means", c.Means, ConsentMeans...)
 	}
 	if !c.Until.IsZero() && !c.Until.After(c.At) {
-		f.add("until", "is before it was given")
+		f.Addf("until", "is before it was given")
 	}
 	if c.At.IsZero() {
-		f.add("at", "is missing")
+		f.Addf("at", "is missing")
 	}
 	if !c.Withdrawn.IsZero() && c.Withdrawn.Before(c.At) {
-		f.add("withdrawn", "is before it was given")
+		f.Addf("withdrawn", "is before it was given")
 	}
 	return f
 }

@@ -7,13 +7,16 @@ import (
 	"fmt"
 	"slices"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // All returns every balai there is, connected or not, with what it says of
 // itself and was called before, in the order of their names. Units that were
 // merged nobody knows where are there too, for old papers name them.
-func (d *Directory) All(_ context.Context, by casework.Actor) ([]casework.Candidate, error) {
+func (d *Directory) All(_ context.Context, by casework.Actor) ([]Candidate, error) {
 	err := d.cfg.Store.View(func(tx casework.Tx) error { return d.cfg.Gate.Check(tx, by, casework.ReadStatus, nil) })
 	if err != nil {
 		return nil, err
@@ -22,15 +25,15 @@ func (d *Directory) All(_ context.Context, by casework.Actor) ([]casework.Candid
 	if err != nil {
 		return nil, err
 	}
-	for _, u := range casework.UnitsOf(0) {
-		all = append(all, casework.Candidate{Profile: casework.Profile{Name: u.Name + " (" + u.Short + ")"}, Location: u.Location, Region: u.Region, Gone: true})
+	for _, u := range UnitsOf(0) {
+		all = append(all, Candidate{Profile: Profile{Name: u.Name + " (" + u.Short + ")"}, Location: u.Location, Region: u.Region, Gone: true})
 	}
-	slices.SortStableFunc(all, func(a, b casework.Candidate) int { return cmp.Compare(a.Profile.Name, b.Profile.Name) })
+	slices.SortStableFunc(all, func(a, b Candidate) int { return cmp.Compare(a.Profile.Name, b.Profile.Name) })
 	return all, nil
 }
 
 // candidates gathers the units of the ministry and the members.
-func (d *Directory) candidates() ([]casework.Candidate, error) {
+func (d *Directory) candidates() ([]Candidate, error) {
 	kept, err := d.kept()
 	if err != nil {
 		return nil, err
@@ -39,18 +42,18 @@ func (d *Directory) candidates() ([]casework.Candidate, error) {
 	if err != nil {
 		return nil, err
 	}
-	var all []casework.Candidate
+	var all []Candidate
 	members := d.cfg.Members()
-	for _, s := range casework.Sentras() {
-		c := casework.Candidate{
-			Profile: casework.Profile{Code: s.Code, Name: s.Name, Region: s.Region}, Location: s.Location, Region: s.Region,
-			Connected: s.Code != "" && slices.Contains(members, s.Code), Former: casework.UnitsOf(s.No),
+	for _, s := range Sentras() {
+		c := Candidate{
+			Profile: Profile{Code: s.Code, Name: s.Name, Region: s.Region}, Location: s.Location, Region: s.Region,
+			Connected: s.Code != "" && slices.Contains(members, s.Code), Former: UnitsOf(s.No),
 		}
 		all = append(all, c)
 	}
 	for _, code := range members {
 		if _, ok := sentraOf(code); !ok {
-			all = append(all, casework.Candidate{Profile: casework.Profile{Code: code, Name: string(code)}, Connected: true})
+			all = append(all, Candidate{Profile: Profile{Code: code, Name: string(code)}, Connected: true})
 		}
 	}
 	for i, c := range all {
@@ -68,14 +71,14 @@ func (d *Directory) candidates() ([]casework.Candidate, error) {
 
 // said reads what another balai says of itself. What is not in order is as if
 // nothing was said: its owner may run another version, or mean harm.
-func (d *Directory) said(kept map[casework.BalaiCode]Entry, code casework.BalaiCode) (p casework.Profile, ok bool) {
+func (d *Directory) said(kept map[casework.BalaiCode]Entry, code casework.BalaiCode) (p Profile, ok bool) {
 	e, ok := kept[code]
 	if !ok {
 		return p, false
 	}
 	if err := json.Unmarshal(e.Body, &p); err != nil || p.Code != code || len(p.Check()) > 0 {
 		d.cfg.Log.Info("a profile cannot be read", "owner", code)
-		return casework.Profile{}, false
+		return Profile{}, false
 	}
 	if now := d.now(); p.PlacesAt.After(now) { // a clock that runs ahead makes nothing fresher
 		p.PlacesAt = now
@@ -85,18 +88,18 @@ func (d *Directory) said(kept map[casework.BalaiCode]Entry, code casework.BalaiC
 
 // Suggest returns where a case could go, best first, with the reasons, and what
 // the letter may begin with. The error is NotFound or Forbidden.
-func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.CaseID) (a casework.Advice, err error) {
+func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.CaseID) (a Advice, err error) {
 	all, err := d.candidates()
 	if err != nil {
 		return a, err
 	}
 	line := by.Did(casework.PrepareOffer, "where it could go")
 	line.Case = id
-	var b casework.Bundle
-	var before []casework.Handoff
+	var b caseload.Bundle
+	var before []referral.Handoff
 	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		var c casework.Case
-		found, err := tx.Get(casework.Cases, string(id), string(id), &c)
+		found, err := tx.Get(table.Cases, string(id), string(id), &c)
 		if err != nil {
 			return fmt.Errorf("read case %s: %w", id, err)
 		}
@@ -120,30 +123,30 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 		return a, d.cfg.Deny(ctx, line, err)
 	}
 	now := d.now()
-	a.Wish = b.Wish(now.In(d.cfg.Zone))
-	last, refused := casework.Refused(before)
+	a.Wish = wishOf(b, now.In(d.cfg.Zone))
+	last, refused := Refused(before)
 	if refused {
 		a.After, a.Wish.Advised = last.ID, last.Redirect
 	}
-	all = slices.DeleteFunc(all, func(c casework.Candidate) bool { return c.Profile.Code == d.cfg.Self })
-	a.Choices = casework.Rank(a.Wish, all, now)
-	if i := slices.IndexFunc(a.Choices, func(c casework.Choice) bool { return refused && c.Code == last.To }); i >= 0 { // who has just said no is asked last
+	all = slices.DeleteFunc(all, func(c Candidate) bool { return c.Profile.Code == d.cfg.Self })
+	a.Choices = Rank(a.Wish, all, now)
+	if i := slices.IndexFunc(a.Choices, func(c Choice) bool { return refused && c.Code == last.To }); i >= 0 { // who has just said no is asked last
 		said := a.Choices[i]
 		a.Choices = append(slices.Delete(a.Choices, i, i+1), said)
 	}
 	for i, c := range a.Choices {
 		a.Choices[i].Consent = b.SharedWith(c.Code, "", now)
 	}
-	a.Reason, a.Wanted, a.Given = b.Letter()
+	a.Reason, a.Wanted, a.Given = offerTextOf(b)
 	a.Warnings = a.Wish.Competence()
 	return a, nil
 }
 
-func sentraOf(code casework.BalaiCode) (casework.Sentra, bool) {
-	all := casework.Sentras()
-	i := slices.IndexFunc(all, func(s casework.Sentra) bool { return s.Code == code && code != "" })
+func sentraOf(code casework.BalaiCode) (Sentra, bool) {
+	all := Sentras()
+	i := slices.IndexFunc(all, func(s Sentra) bool { return s.Code == code && code != "" })
 	if i < 0 {
-		return casework.Sentra{}, false
+		return Sentra{}, false
 	}
 	return all[i], true
 }

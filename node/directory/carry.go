@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 const (
@@ -26,9 +27,9 @@ var zero time.Time
 
 // A message is what travels: a question, or the answer to one.
 type message struct {
-	ID       string                `json:"id"`
-	Question *casework.Question    `json:"question,omitempty"`
-	Answer   *casework.PlaceAnswer `json:"answer,omitempty"`
+	ID       string       `json:"id"`
+	Question *Question    `json:"question,omitempty"`
+	Answer   *PlaceAnswer `json:"answer,omitempty"`
 }
 
 // A letter is a message on its way.
@@ -97,7 +98,7 @@ func (d *Directory) Deliver(ctx context.Context) error {
 func (d *Directory) letters(ctx context.Context) (out []letter, err error) {
 	var old []string
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		err := tx.Each(casework.InquiryIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		err := tx.Each(table.InquiryIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 			var q openInquiry
 			err := decode(&q)
 			for _, to := range q.Waits {
@@ -124,7 +125,7 @@ func (d *Directory) letters(ctx context.Context) (out []letter, err error) {
 	}
 	return out, d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for _, id := range old {
-			if err := tx.Delete(casework.HeardInquiries, casework.NodeOwner, id); err != nil {
+			if err := tx.Delete(table.HeardInquiries, casework.NodeOwner, id); err != nil {
 				return fmt.Errorf("forget an old question: %w", err)
 			}
 		}
@@ -136,15 +137,15 @@ func (d *Directory) letters(ctx context.Context) (out []letter, err error) {
 func (d *Directory) told(ctx context.Context, l letter) error {
 	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if l.Answer != nil {
-			var q casework.HeardInquiry
-			found, err := tx.Get(casework.HeardInquiries, casework.NodeOwner, l.ID, &q)
+			var q HeardInquiry
+			found, err := tx.Get(table.HeardInquiries, casework.NodeOwner, l.ID, &q)
 			if err != nil || !found || q.Answer == nil || !q.Answer.At.Equal(l.Answer.At) { // another answer was given meanwhile
 				return err
 			}
 			q.Told = d.now()
-			return put(tx, casework.HeardInquiries, casework.NodeOwner, l.ID, q)
+			return put(tx, table.HeardInquiries, casework.NodeOwner, l.ID, q)
 		}
-		return d.mark(tx, l.ID, l.to, func(a *casework.Asked, row *openInquiry) {
+		return d.mark(tx, l.ID, l.to, func(a *Asked, row *openInquiry) {
 			a.Arrived = d.now()
 			row.Waits = slices.DeleteFunc(row.Waits, func(b casework.BalaiCode) bool { return b == l.to })
 		})
@@ -153,28 +154,28 @@ func (d *Directory) told(ctx context.Context, l letter) error {
 
 // mark changes what is known of one balai that was asked. A question whose case
 // is gone is forgotten.
-func (d *Directory) mark(tx casework.Tx, id string, balai casework.BalaiCode, f func(*casework.Asked, *openInquiry)) error {
+func (d *Directory) mark(tx casework.Tx, id string, balai casework.BalaiCode, f func(*Asked, *openInquiry)) error {
 	var row openInquiry
-	found, err := tx.Get(casework.InquiryIndex, casework.NodeOwner, id, &row)
+	found, err := tx.Get(table.InquiryIndex, casework.NodeOwner, id, &row)
 	if err != nil || !found {
 		return err
 	}
-	var q casework.Inquiry
-	if found, err = tx.Get(casework.Inquiries, string(row.Case), id, &q); err != nil {
+	var q Inquiry
+	if found, err = tx.Get(table.Inquiries, string(row.Case), id, &q); err != nil {
 		return fmt.Errorf("read a question: %w", err)
 	}
 	if !found {
-		return tx.Delete(casework.InquiryIndex, casework.NodeOwner, id)
+		return tx.Delete(table.InquiryIndex, casework.NodeOwner, id)
 	}
-	i := slices.IndexFunc(q.Asked, func(a casework.Asked) bool { return a.Balai == balai })
+	i := slices.IndexFunc(q.Asked, func(a Asked) bool { return a.Balai == balai })
 	if i < 0 { // it was not asked
 		return nil
 	}
 	f(&q.Asked[i], &row)
-	if err := put(tx, casework.Inquiries, string(row.Case), id, q); err != nil {
+	if err := put(tx, table.Inquiries, string(row.Case), id, q); err != nil {
 		return err
 	}
-	return put(tx, casework.InquiryIndex, casework.NodeOwner, id, row)
+	return put(tx, table.InquiryIndex, casework.NodeOwner, id, row)
 }
 
 // Hear keeps what another balai asks or answers. from is proven by its
@@ -191,7 +192,7 @@ func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []by
 			return err
 		}
 		return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-			return d.mark(tx, m.ID, from, func(a *casework.Asked, row *openInquiry) {
+			return d.mark(tx, m.ID, from, func(a *Asked, row *openInquiry) {
 				if a.Answer == nil || !a.Answer.At.Equal(m.Answer.At) { // it may come twice
 					row.Unread = append(row.Unread, from)
 				}
@@ -219,6 +220,6 @@ func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []by
 		if open >= maxHeard {
 			return casework.TooMany.Because("too many questions of this balai wait here")
 		}
-		return put(tx, casework.HeardInquiries, casework.NodeOwner, m.ID, casework.HeardInquiry{ID: m.ID, From: from, Question: *m.Question, At: d.now()})
+		return put(tx, table.HeardInquiries, casework.NodeOwner, m.ID, HeardInquiry{ID: m.ID, From: from, Question: *m.Question, At: d.now()})
 	})
 }

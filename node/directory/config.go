@@ -6,7 +6,9 @@ import (
 	"log/slog"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // An Entry is a profile as it travels: signed by its owner, the highest version
@@ -29,9 +31,9 @@ type Gossip interface {
 // Files give the file of a case.
 type Files interface {
 	// Export returns the file of a case as it would travel now.
-	Export(tx casework.Tx, id casework.CaseID) (casework.Bundle, error)
+	Export(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error)
 	// HandoffsOf returns the handoffs of a case, in no order.
-	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]casework.Handoff, error)
+	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }
 
 // Config is what a Directory needs. All but Zone, Log and Poll is required.

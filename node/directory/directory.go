@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // profileRow is the row of Settings with this balai's own profile. The name is
@@ -82,7 +83,7 @@ func (d *Directory) Exchange(ctx context.Context) error {
 	}
 	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for _, e := range newer {
-			if err := tx.Put(casework.Directory, casework.NodeOwner, string(e.Owner), e); err != nil {
+			if err := tx.Put(table.Directory, casework.NodeOwner, string(e.Owner), e); err != nil {
 				return fmt.Errorf("keep the profile of %s: %w", e.Owner, err)
 			}
 		}
@@ -91,7 +92,7 @@ func (d *Directory) Exchange(ctx context.Context) error {
 }
 
 // publish spreads the own profile if the others have another one.
-func (d *Directory) publish(gossip Gossip, heard []Entry, own casework.Profile) error {
+func (d *Directory) publish(gossip Gossip, heard []Entry, own Profile) error {
 	if own.Version == 0 { // nobody has filled it in
 		return nil
 	}
@@ -124,7 +125,7 @@ func (d *Directory) Known() ([]Entry, error) {
 func (d *Directory) kept() (kept map[casework.BalaiCode]Entry, err error) {
 	kept = map[casework.BalaiCode]Entry{}
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.Each(casework.Directory, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Directory, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var e Entry
 			if err := decode(&e); err != nil {
 				return false, err
@@ -141,7 +142,7 @@ func (d *Directory) kept() (kept map[casework.BalaiCode]Entry, err error) {
 
 // own returns the profile of this balai; its Version is 0 before somebody has
 // filled it in.
-func (d *Directory) own() (p casework.Profile, err error) {
+func (d *Directory) own() (p Profile, err error) {
 	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
 		p, err = d.ownIn(tx)
 		return err
@@ -149,13 +150,13 @@ func (d *Directory) own() (p casework.Profile, err error) {
 	return p, err
 }
 
-func (d *Directory) ownIn(tx casework.Tx) (p casework.Profile, err error) {
-	found, err := tx.Get(casework.Settings, casework.NodeOwner, profileRow, &p)
+func (d *Directory) ownIn(tx casework.Tx) (p Profile, err error) {
+	found, err := tx.Get(table.Settings, casework.NodeOwner, profileRow, &p)
 	if err != nil {
 		return p, fmt.Errorf("read the own profile: %w", err)
 	}
 	if !found {
-		p = casework.Profile{Code: d.cfg.Self, Name: nameOf(d.cfg.Self)}
+		p = Profile{Code: d.cfg.Self, Name: nameOf(d.cfg.Self)}
 		if s, ok := sentraOf(d.cfg.Self); ok {
 			p.Region = s.Region
 		}
@@ -166,7 +167,7 @@ func (d *Directory) ownIn(tx casework.Tx) (p casework.Profile, err error) {
 
 // Profile returns what this balai says of itself. Anybody may know it: it names
 // nobody, and all balai have it.
-func (d *Directory) Profile(_ context.Context, _ casework.Actor) (p casework.Profile, err error) {
+func (d *Directory) Profile(_ context.Context, _ casework.Actor) (p Profile, err error) {
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
 		p, err = d.ownIn(tx)
 		return err
@@ -177,13 +178,13 @@ func (d *Directory) Profile(_ context.Context, _ casework.Actor) (p casework.Pro
 // SetProfile replaces what this balai says of itself and was seen at version.
 // The others hear of it by themselves. If the places changed they count as
 // counted now, unless p says when. Where beds are registered, they give the places.
-func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version uint64, p casework.Profile) (casework.Profile, error) {
+func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version uint64, p Profile) (Profile, error) {
 	p.Code, p.Region, p.Areas = d.cfg.Self, casework.RegionCode(p.Region), slices.Clone(p.Areas)
 	for i, a := range p.Areas {
 		p.Areas[i] = casework.RegionCode(a)
 	}
 	if err := casework.Faulty(p.Check()...); err != nil {
-		return casework.Profile{}, err
+		return Profile{}, err
 	}
 	err := d.cfg.Change(ctx, by, casework.SetUp, "profile of the balai", func(tx casework.Tx) error {
 		now, err := d.ownIn(tx)
@@ -204,13 +205,13 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 		}
 		p = p.Renamed(now, d.now())
 		p.Version, p.Updated = now.Version+1, d.now()
-		if err := tx.Put(casework.Settings, casework.NodeOwner, profileRow, p); err != nil {
+		if err := tx.Put(table.Settings, casework.NodeOwner, profileRow, p); err != nil {
 			return fmt.Errorf("write the own profile: %w", err)
 		}
 		return nil
 	})
 	if err != nil {
-		return casework.Profile{}, err
+		return Profile{}, err
 	}
 	return p, nil
 }

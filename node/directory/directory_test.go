@@ -11,8 +11,12 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/directory"
 )
 
@@ -66,13 +70,13 @@ func (t trail) Record(_ casework.Tx, l casework.Line) error {
 
 type files struct{}
 
-func (files) Export(tx casework.Tx, id casework.CaseID) (b casework.Bundle, err error) {
-	_, err = tx.Get(casework.Persons, string(id), "bundle", &b)
+func (files) Export(tx casework.Tx, id casework.CaseID) (b caseload.Bundle, err error) {
+	_, err = tx.Get(table.Persons, string(id), "bundle", &b)
 	return b, err
 }
 
-func (files) HandoffsOf(tx casework.Tx, id casework.CaseID) (list []casework.Handoff, err error) {
-	_, err = tx.Get(casework.CaseHandoffs, string(id), "all", &list)
+func (files) HandoffsOf(tx casework.Tx, id casework.CaseID) (list []referral.Handoff, err error) {
+	_, err = tx.Get(table.CaseHandoffs, string(id), "all", &list)
 	return list, err
 }
 
@@ -115,10 +119,10 @@ func open(t *testing.T, s *street, self casework.BalaiCode) *balai {
 	return b
 }
 
-func profile(name string, free int) casework.Profile {
-	return casework.Profile{
+func profile(name string, free int) directory.Profile {
+	return directory.Profile{
 		Name: name, Region: "33.72", Areas: []string{"33"}, Clusters: []string{"disabilitas"}, Components: []string{"K4a", "K7"},
-		Capabilities: []string{"alat_bantu:kursi_roda"}, Places: []casework.Places{{Name: "Melati", Sex: "P", AgeMin: 6, AgeMax: 17, Total: 10, Free: free}},
+		Capabilities: []string{"alat_bantu:kursi_roda"}, Places: []directory.Places{{Name: "Melati", Sex: "P", AgeMin: 6, AgeMax: 17, Total: 10, Free: free}},
 	}
 }
 
@@ -133,7 +137,7 @@ func TestProfileKeepsOldNames(t *testing.T) {
 	if _, err := srk.SetProfile(t.Context(), head, 0, p); err != nil {
 		t.Fatal(err)
 	}
-	p.Name, p.Earlier = "Sentra Dua", []casework.OldName{{Name: "made up"}}
+	p.Name, p.Earlier = "Sentra Dua", []directory.OldName{{Name: "made up"}}
 	now, err := srk.SetProfile(t.Context(), head, 1, p)
 	if err != nil || now.Region != "33.72" || !slices.Equal(now.Areas, []string{"33", "73.06"}) {
 		t.Errorf("%+v %v", now, err)
@@ -141,7 +145,7 @@ func TestProfileKeepsOldNames(t *testing.T) {
 	if len(now.Earlier) != 1 || now.Earlier[0].Name != "Sentra Satu" || !now.Earlier[0].Until.Equal(start) {
 		t.Errorf("earlier names: %+v", now.Earlier)
 	}
-	if c := (casework.Candidate{Profile: now}); !c.Called("sentra satu") || c.Called("made up") {
+	if c := (directory.Candidate{Profile: now}); !c.Called("sentra satu") || c.Called("made up") {
 		t.Error("it is not found by its old name, or by one it never had")
 	}
 }
@@ -180,14 +184,14 @@ func TestProfilesSpread(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	i := slices.IndexFunc(all, func(c casework.Candidate) bool { return c.Profile.Code == "SRK" })
+	i := slices.IndexFunc(all, func(c directory.Candidate) bool { return c.Profile.Code == "SRK" })
 	if !all[i].Described || !all[i].Connected || all[i].Profile.Places[0].Free != 2 {
 		t.Errorf("%+v", all[i])
 	}
-	if i := slices.IndexFunc(all, func(c casework.Candidate) bool { return c.Profile.Code == "QQQ" }); i < 0 {
+	if i := slices.IndexFunc(all, func(c directory.Candidate) bool { return c.Profile.Code == "QQQ" }); i < 0 {
 		t.Error("a member that no list names is missing")
 	}
-	if connected := slices.IndexFunc(all, func(c casework.Candidate) bool { return c.Profile.Code == "" && c.Connected }); connected >= 0 || len(all) != 35 {
+	if connected := slices.IndexFunc(all, func(c directory.Candidate) bool { return c.Profile.Code == "" && c.Connected }); connected >= 0 || len(all) != 35 {
 		t.Errorf("%d balai, or one without a node counts as connected", len(all))
 	}
 	for text, want := range map[string]string{
@@ -211,9 +215,9 @@ func TestProfilesSpread(t *testing.T) {
 
 // What cannot be read, or was signed for another, is as if nothing was said.
 func TestBadProfilesAreLeftOut(t *testing.T) {
-	good, _ := json.Marshal(casework.Profile{Code: "SRK", Name: "Soeharso"})
-	long, _ := json.Marshal(casework.Profile{Code: "SRK", Name: strings.Repeat("x", 600)})
-	other, _ := json.Marshal(casework.Profile{Code: "GWA", Name: "Gau Mabaji"})
+	good, _ := json.Marshal(directory.Profile{Code: "SRK", Name: "Soeharso"})
+	long, _ := json.Marshal(directory.Profile{Code: "SRK", Name: strings.Repeat("x", 600)})
+	other, _ := json.Marshal(directory.Profile{Code: "GWA", Name: "Gau Mabaji"})
 	for name, tt := range map[string]struct {
 		body      []byte
 		described bool
@@ -246,7 +250,7 @@ func TestBadProfilesAreLeftOut(t *testing.T) {
 func TestSuggest(t *testing.T) {
 	s := &street{entries: map[casework.BalaiCode]directory.Entry{}}
 	srk, gwa, mgl := open(t, s, "SRK"), open(t, s, "GWA"), open(t, s, "MGL")
-	for b, p := range map[*balai]casework.Profile{srk: profile("Soeharso", 2), gwa: {Name: "Gau Mabaji", Region: "73.06", Clusters: []string{"lansia"}}} {
+	for b, p := range map[*balai]directory.Profile{srk: profile("Soeharso", 2), gwa: {Name: "Gau Mabaji", Region: "73.06", Clusters: []string{"lansia"}}} {
 		if _, err := b.SetProfile(t.Context(), head, 0, p); err != nil {
 			t.Fatal(err)
 		}
@@ -258,18 +262,18 @@ func TestSuggest(t *testing.T) {
 		t.Fatal(err)
 	}
 	id := casework.CaseID(strings.Repeat("a", 32))
-	b := casework.Bundle{
+	b := caseload.Bundle{
 		Case: casework.Case{ID: id, State: casework.Open, Cluster: "disabilitas", Need: "kursi roda"},
 		Person: casework.Person{Claims: []casework.Claim{
 			{Kind: casework.ClaimSex, Value: "P"}, {Kind: casework.ClaimBorn, Value: "2015"}, {Kind: casework.ClaimRegion, Value: "33.07.01"},
 		}},
-		Care: casework.Care{Plans: []casework.Record[casework.Plan]{{Data: casework.Plan{Number: 1, Goals: []casework.Goal{
+		Care: care.Care{Plans: []care.Record[care.Plan]{{Data: care.Plan{Number: 1, Goals: []care.Goal{
 			{Problem: "tidak dapat berjalan", Aim: "bergerak sendiri", Component: "K7", Activity: "kursi roda", Base: "residensial"},
 		}}}}},
 		Consents: []casework.Consent{{Scope: casework.ForSharing, Recipient: "SRK", At: start.Add(-time.Hour)}},
 	}
 	err := mgl.store.Update(context.Background(), func(tx casework.Tx) error {
-		return errors.Join(tx.Put(casework.Cases, string(id), string(id), b.Case), tx.Put(casework.Persons, string(id), "bundle", b))
+		return errors.Join(tx.Put(table.Cases, string(id), string(id), b.Case), tx.Put(table.Persons, string(id), "bundle", b))
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -302,15 +306,15 @@ func TestSuggest(t *testing.T) {
 	if a, err = mgl.Suggest(t.Context(), worker, id); err != nil || !a.Choices[0].Stale {
 		t.Errorf("a day later: %+v %v", a.Choices[0], err)
 	}
-	advised := casework.Handoff{ID: "h", Box: casework.Out, Stage: "redirected", Redirect: "GWA", Created: start}
+	advised := referral.Handoff{ID: "h", Box: referral.Out, Stage: "redirected", Redirect: "GWA", Created: start}
 	for name, tt := range map[string]struct {
-		before []casework.Handoff
+		before []referral.Handoff
 		first  casework.BalaiCode
 	}{
-		"the balai that was asked advises another": {[]casework.Handoff{advised}, "GWA"},
-		"and the case was offered since":           {[]casework.Handoff{{ID: "i", Box: casework.Out, Stage: "declined", Created: start.Add(time.Hour)}, advised}, "SRK"},
+		"the balai that was asked advises another": {[]referral.Handoff{advised}, "GWA"},
+		"and the case was offered since":           {[]referral.Handoff{{ID: "i", Box: referral.Out, Stage: "declined", Created: start.Add(time.Hour)}, advised}, "SRK"},
 	} {
-		err := mgl.store.Update(context.Background(), func(tx casework.Tx) error { return tx.Put(casework.CaseHandoffs, string(id), "all", tt.before) })
+		err := mgl.store.Update(context.Background(), func(tx casework.Tx) error { return tx.Put(table.CaseHandoffs, string(id), "all", tt.before) })
 		if err != nil {
 			t.Fatal(err)
 		}

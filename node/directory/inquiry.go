@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // openInquiry is the row of InquiryIndex by which the node finds an Inquiry: what
@@ -15,7 +16,7 @@ type openInquiry struct {
 	Case     casework.CaseID      `json:"case"`
 	By       casework.UserID      `json:"by"`
 	Waits    []casework.BalaiCode `json:"waits,omitempty"` // whose nodes do not have the question yet
-	Question casework.Question    `json:"question"`
+	Question Question             `json:"question"`
 	Unread   []casework.BalaiCode `json:"unread,omitempty"` // who answered since By last looked
 }
 
@@ -48,8 +49,8 @@ func (d *Directory) do(ctx context.Context, by casework.Actor, act casework.Acti
 // reached.
 //
 // The error is Invalid, NotFound or Forbidden.
-func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casework.CaseID, to []casework.BalaiCode) (q casework.Inquiry, err error) {
-	faults := casework.CheckAsked(d.cfg.Self, to)
+func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casework.CaseID, to []casework.BalaiCode) (q Inquiry, err error) {
+	faults := CheckAsked(d.cfg.Self, to)
 	members := d.cfg.Members()
 	for _, b := range to {
 		if !slices.Contains(members, b) {
@@ -67,26 +68,26 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 		if err := d.cfg.Gate.Check(tx, by, casework.ReadCase, &b.Case); err != nil {
 			return err
 		}
-		q = casework.Inquiry{ID: d.cfg.NewID(), Case: id, Question: b.Question(d.now().In(d.cfg.Zone)), At: d.now(), By: by.User}
+		q = Inquiry{ID: d.cfg.NewID(), Case: id, Question: questionOf(b, d.now().In(d.cfg.Zone)), At: d.now(), By: by.User}
 		for _, one := range to {
-			q.Asked = append(q.Asked, casework.Asked{Balai: one})
+			q.Asked = append(q.Asked, Asked{Balai: one})
 		}
 		return errors.Join(
-			put(tx, casework.Inquiries, string(id), q.ID, q),
-			put(tx, casework.InquiryIndex, casework.NodeOwner, q.ID, openInquiry{Case: id, By: by.User, Waits: to, Question: q.Question}),
+			put(tx, table.Inquiries, string(id), q.ID, q),
+			put(tx, table.InquiryIndex, casework.NodeOwner, q.ID, openInquiry{Case: id, By: by.User, Waits: to, Question: q.Question}),
 		)
 	})
 	if err != nil {
-		return casework.Inquiry{}, err
+		return Inquiry{}, err
 	}
 	d.ring()
 	return q, nil
 }
 
 // Inquiries returns what was asked about a case, newest first, with the answers.
-func (d *Directory) Inquiries(ctx context.Context, by casework.Actor, id casework.CaseID) (list []casework.Inquiry, err error) {
+func (d *Directory) Inquiries(ctx context.Context, by casework.Actor, id casework.CaseID) (list []Inquiry, err error) {
 	err = d.do(ctx, by, casework.ReadCase, "questions without a name", id, func(tx casework.Tx) (err error) {
-		if list, err = casework.RowsOf[casework.Inquiry](tx, casework.Inquiries, id); err != nil {
+		if list, err = casework.RowsOf[Inquiry](tx, table.Inquiries, id); err != nil {
 			return err
 		}
 		for _, q := range list {
@@ -96,23 +97,23 @@ func (d *Directory) Inquiries(ctx context.Context, by casework.Actor, id casewor
 		}
 		return err
 	})
-	slices.SortFunc(list, func(a, b casework.Inquiry) int { return b.At.Compare(a.At) })
+	slices.SortFunc(list, func(a, b Inquiry) int { return b.At.Compare(a.At) })
 	return list, err
 }
 
 // read notes that who asked has seen the answers to a question.
 func read(tx casework.Tx, id string) error {
 	var row openInquiry
-	found, err := tx.Get(casework.InquiryIndex, casework.NodeOwner, id, &row)
+	found, err := tx.Get(table.InquiryIndex, casework.NodeOwner, id, &row)
 	if err != nil || !found || len(row.Unread) == 0 {
 		return err
 	}
 	row.Unread = nil
-	return put(tx, casework.InquiryIndex, casework.NodeOwner, id, row)
+	return put(tx, table.InquiryIndex, casework.NodeOwner, id, row)
 }
 
 // Heard returns what other balai ask, those without an answer first.
-func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []casework.HeardInquiry, err error) {
+func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []HeardInquiry, err error) {
 	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if err := d.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil); err != nil {
 			return err
@@ -120,7 +121,7 @@ func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []casework
 		list, err = heard(tx)
 		return err
 	})
-	slices.SortStableFunc(list, func(a, b casework.HeardInquiry) int {
+	slices.SortStableFunc(list, func(a, b HeardInquiry) int {
 		if (a.Answer == nil) != (b.Answer == nil) {
 			return map[bool]int{true: -1, false: 1}[a.Answer == nil]
 		}
@@ -129,9 +130,9 @@ func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []casework
 	return list, err
 }
 
-func heard(tx casework.Tx) (list []casework.HeardInquiry, err error) {
-	err = tx.Each(casework.HeardInquiries, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var q casework.HeardInquiry
+func heard(tx casework.Tx) (list []HeardInquiry, err error) {
+	err = tx.Each(table.HeardInquiries, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		var q HeardInquiry
 		err := decode(&q)
 		list = append(list, q)
 		return true, err
@@ -144,12 +145,12 @@ func heard(tx casework.Tx) (list []casework.HeardInquiry, err error) {
 
 // AnswerInquiry answers a question of another balai. A later answer takes the
 // place of the one before.
-func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id string, a casework.PlaceAnswer) (q casework.HeardInquiry, err error) {
+func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id string, a PlaceAnswer) (q HeardInquiry, err error) {
 	if err := casework.Faulty(a.Check()...); err != nil {
 		return q, err
 	}
 	err = d.do(ctx, by, casework.PrepareAnswer, "question without a name", "", func(tx casework.Tx) error {
-		found, err := tx.Get(casework.HeardInquiries, casework.NodeOwner, id, &q)
+		found, err := tx.Get(table.HeardInquiries, casework.NodeOwner, id, &q)
 		switch {
 		case err != nil:
 			return fmt.Errorf("read a question: %w", err)
@@ -158,16 +159,16 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id str
 		}
 		a.At = d.now()
 		q.Answer, q.By, q.Told = &a, by.User, zero
-		return put(tx, casework.HeardInquiries, casework.NodeOwner, id, q)
+		return put(tx, table.HeardInquiries, casework.NodeOwner, id, q)
 	})
 	if err != nil {
-		return casework.HeardInquiry{}, err
+		return HeardInquiry{}, err
 	}
 	d.ring()
 	return q, nil
 }
 
-func put(tx casework.Tx, t casework.Table, owner, id string, v any) error {
+func put(tx casework.Tx, t table.Name, owner, id string, v any) error {
 	if err := tx.Put(t, owner, id, v); err != nil {
 		return fmt.Errorf("write %s: %w", t, err)
 	}

@@ -7,7 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/directory"
 )
 
@@ -36,7 +38,7 @@ func TestAskingAroundWithoutAName(t *testing.T) {
 	s := &street{entries: map[casework.BalaiCode]directory.Entry{}}
 	mgl, srk := open(t, s, "MGL"), open(t, s, "SRK")
 	id := casework.CaseID(strings.Repeat("c", 32))
-	b := casework.Bundle{Case: casework.Case{ID: id, Number: "MGL-2026-00007", State: casework.Open, Cluster: "anak", Urgency: casework.Within3d, Need: "kursi roda untuk Rekaan"}}
+	b := caseload.Bundle{Case: casework.Case{ID: id, Number: "MGL-2026-00007", State: casework.Open, Cluster: "anak", Urgency: casework.Within3d, Need: "kursi roda untuk Rekaan"}}
 	for kind, value := range map[casework.ClaimKind]string{
 		casework.ClaimName: "Rara Rekaan", casework.ClaimNIK: "3307014708150001", casework.ClaimBorn: "2015-08-07", casework.ClaimSex: "P",
 		casework.ClaimRegion: "33.07.01", casework.ClaimMother: "Ibu Rekaan", casework.ClaimPhone: "0811000111",
@@ -44,7 +46,7 @@ func TestAskingAroundWithoutAName(t *testing.T) {
 		b.Person.Claims = append(b.Person.Claims, casework.Claim{Kind: kind, Value: value, Standing: casework.Stated, At: start})
 	}
 	ok(t, mgl.store.Update(t.Context(), func(tx casework.Tx) error {
-		return errors.Join(tx.Put(casework.Cases, string(id), string(id), b.Case), tx.Put(casework.Persons, string(id), "bundle", b))
+		return errors.Join(tx.Put(table.Cases, string(id), string(id), b.Case), tx.Put(table.Persons, string(id), "bundle", b))
 	}))
 
 	if _, err := mgl.AskAround(t.Context(), nobody, id, []casework.BalaiCode{"SRK"}); !errors.Is(err, casework.Forbidden) {
@@ -79,10 +81,10 @@ func TestAskingAroundWithoutAName(t *testing.T) {
 		t.Errorf("at GWA, which was away: %+v, %v", heard, err)
 	}
 
-	if _, err := srk.AnswerInquiry(t.Context(), worker, heard[0].ID, casework.PlaceAnswer{Answer: casework.HasPlace}); !errors.Is(err, casework.Invalid) {
+	if _, err := srk.AnswerInquiry(t.Context(), worker, heard[0].ID, directory.PlaceAnswer{Answer: directory.HasPlace}); !errors.Is(err, casework.Invalid) {
 		t.Errorf("a place from no day on: %v", err)
 	}
-	_, err = srk.AnswerInquiry(t.Context(), worker, heard[0].ID, casework.PlaceAnswer{Answer: casework.HasPlace, From: "2026-03-11", Text: "wali ikut"})
+	_, err = srk.AnswerInquiry(t.Context(), worker, heard[0].ID, directory.PlaceAnswer{Answer: directory.HasPlace, From: "2026-03-11", Text: "wali ikut"})
 	ok(t, err)
 	for range 2 {
 		ok(t, srk.Deliver(t.Context()))
@@ -95,7 +97,7 @@ func TestAskingAroundWithoutAName(t *testing.T) {
 
 	// A balai that was not asked cannot answer, and nonsense is refused.
 	ok(t, mgl.Hear(t.Context(), "QQQ", []byte(`{"id":"`+asked[0].ID+`","answer":{"answer":"no"}}`)))
-	if after, err := mgl.Inquiries(t.Context(), worker, id); err != nil || after[0].Asked[0].Answer != nil || after[0].Asked[1].Answer.Answer != casework.HasPlace {
+	if after, err := mgl.Inquiries(t.Context(), worker, id); err != nil || after[0].Asked[0].Answer != nil || after[0].Asked[1].Answer.Answer != directory.HasPlace {
 		t.Errorf("a stranger answered: %+v, %v", after, err)
 	}
 	for name, text := range map[string]string{

@@ -7,13 +7,15 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // CountsBeds reports whether the free places of this balai come from its register of
 // beds. Then places that somebody typed are not used.
 func (d *Directory) CountsBeds() (counts bool, err error) {
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		_, counts, err = d.withBeds(tx, casework.Profile{Code: d.cfg.Self, Name: nameOf(d.cfg.Self)})
+		_, counts, err = d.withBeds(tx, Profile{Code: d.cfg.Self, Name: nameOf(d.cfg.Self)})
 		return err
 	})
 	return counts, err
@@ -21,14 +23,14 @@ func (d *Directory) CountsBeds() (counts bool, err error) {
 
 // withBeds returns p with the places of the register of beds, if the balai keeps one and a
 // profile has room for its houses.
-func (d *Directory) withBeds(tx casework.Tx, p casework.Profile) (_ casework.Profile, counted bool, err error) {
-	houses, err := casework.RowsOf[casework.House](tx, casework.Houses, casework.NodeOwner)
+func (d *Directory) withBeds(tx casework.Tx, p Profile) (_ Profile, counted bool, err error) {
+	houses, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
 	if err != nil || len(houses) == 0 {
 		return p, false, err
 	}
-	taken := map[casework.CareID]bool{}
-	err = tx.Each(casework.Beds, casework.NodeOwner, "", func(bed string, _ func(any) error) (bool, error) {
-		taken[casework.CareID(bed)] = true
+	taken := map[care.ID]bool{}
+	err = tx.Each(table.Beds, casework.NodeOwner, "", func(bed string, _ func(any) error) (bool, error) {
+		taken[care.ID(bed)] = true
 		return true, nil
 	})
 	if err != nil {
@@ -37,7 +39,7 @@ func (d *Directory) withBeds(tx casework.Tx, p casework.Profile) (_ casework.Pro
 	with := p
 	// A profile that changes goes to all balai again, so the time alone changes once an hour.
 	with.Places, with.PlacesAt = nil, d.now().Truncate(time.Hour)
-	slices.SortStableFunc(houses, func(a, b casework.House) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(houses, func(a, b care.House) int { return cmp.Compare(a.Name, b.Name) })
 	for _, h := range houses {
 		with.Places = append(with.Places, placesOf(h, taken))
 	}
@@ -47,8 +49,8 @@ func (d *Directory) withBeds(tx casework.Tx, p casework.Profile) (_ casework.Pro
 	return with, true, nil
 }
 
-func placesOf(h casework.House, taken map[casework.CareID]bool) casework.Places {
-	p := casework.Places{Name: h.Name, Sex: h.Sex, AgeMin: h.AgeMin, AgeMax: h.AgeMax}
+func placesOf(h care.House, taken map[care.ID]bool) Places {
+	p := Places{Name: h.Name, Sex: h.Sex, AgeMin: h.AgeMin, AgeMax: h.AgeMax}
 	for _, bed := range h.Beds {
 		switch {
 		case taken[bed.ID]:

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // declined is a handoff that comes back with a reason, and a case that goes on.
@@ -213,7 +214,7 @@ func (p *tab) takeIn(id casework.HandoffID) {
 	p.b.WaitStage(id, "accepted")
 	p.visit(at)
 	p.click("Catat serah terima")
-	for _, k := range casework.RecordFields[:casework.RecordNeeded] {
+	for _, k := range referral.RecordFields[:referral.RecordNeeded] {
 		var said string
 		p.must("document.getElementsByName('form."+k+"')[0].value", &said)
 		if said == "" {

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -15,7 +15,7 @@ func TestAnArrivalWithARecordTakesTwoClicks(t *testing.T) {
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
-	var h casework.Handoff
+	var h referral.Handoff
 	srk.Must("head", http.MethodPost, "/cases/"+string(srk.Open("Ani Contoh", nil).ID)+"/transfers", map[string]any{
 		"to": "MGL", "residential": true, "reason": "uji", "wanted": "tempat", "basis": "vital interest", "basisWhy": "darurat",
 	}, &h)

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/nodetest"
 )
 
@@ -15,7 +15,7 @@ func (w *world) serve(name string) {
 	b := w.srk
 	c := b.Open(name, map[string]any{"urgency": "3d"})
 	at := "/cases/" + string(c.ID)
-	var plan casework.Record[casework.Plan]
+	var plan care.Record[care.Plan]
 	b.Must("worker", http.MethodPost, at+"/plan/goals", nodetest.At{Body: map[string]any{
 		"problem": "belum bisa berjalan", "aim": "berjalan 10 meter tanpa dipegang", "component": "K4a", "activity": "fisioterapi", "base": "residensial",
 		"from": "2026-01-05", "until": "2026-12-31", "cost": 1_500_000, "funds": "APBN",
@@ -30,7 +30,7 @@ func (w *world) serve(name string) {
 	b.Must("worker", http.MethodPost, at+"/conferences", map[string]any{
 		"day": "2026-01-04", "topic": "Rencana tiga bulan", "people": []map[string]string{{"role": "psikolog", "name": "Contoh"}}, "decisions": "Tiga bulan di balai, lalu keluarga",
 	}, nil)
-	var house casework.House
+	var house care.House
 	b.Must("head", http.MethodPost, "/houses", map[string]any{"name": "Melati", "beds": []map[string]any{{"room": "A", "name": "1"}, {"room": "A", "name": "2"}}}, &house)
 	b.Must("worker", http.MethodPost, at+"/stays", map[string]any{"bed": house.Beds[0].ID, "from": "2026-01-05"}, nil)
 	w.ids["served"], w.ids["goal"], w.ids["house"] = string(c.ID), string(goal.ID), string(house.ID)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
 
@@ -96,7 +97,7 @@ func (d *day) window(b *nodetest.Balai) *tab {
 }
 
 // offer offers a case of here to there, and waits until it has arrived.
-func (d *day) offer(name string) casework.Handoff {
+func (d *day) offer(name string) referral.Handoff {
 	d.Helper()
 	h := d.here.Offer(d.here.Open(name, nil).ID, d.there.Code, map[string]any{"residential": true})
 	d.there.WaitStage(h.ID, "offered")

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/nodetest"
 )
 
@@ -60,7 +60,7 @@ func letterInTheOffice(t *testing.T, script bool) {
 	shoot(head, "surat")
 	code := head.textOf(".seal p")
 	stranger.visit("/v")
-	var v casework.LetterView
+	var v letter.View
 	srk.Must("head", http.MethodGet, "/letters/"+head.part(2), nil, &v)
 	stranger.fill("qr", v.QR)
 	stranger.submit()

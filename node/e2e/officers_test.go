@@ -5,7 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/exchange"
 )
 
 // emergency is a case that somebody else opens in an emergency: everybody who
@@ -43,7 +45,7 @@ func (d *day) emergency() {
 	dpo.see("Uji asing", "membuka darurat")
 	dpo.visit("/privasi")
 	dpo.click(c.Number)
-	dpo.pick("verdict", casework.Justified)
+	dpo.pick("verdict", access.Justified)
 	dpo.fill("words", "anak kejang, dokter bertanya")
 	dpo.submit()
 	dpo.see("Penilaian disimpan")
@@ -133,7 +135,7 @@ func (d *day) officer() {
 	dpo.click("Siapa melihat kasus ini")
 	dpo.see("Uji head", "membaca")
 	dpo.visit(at + "/privasi")
-	dpo.pick("kind", casework.AskLooks)
+	dpo.pick("kind", access.AskLooks)
 	dpo.pick("from", "wali")
 	dpo.fill("words", "ingin tahu siapa yang membaca")
 	dpo.click("Catat permintaan")
@@ -182,7 +184,7 @@ func (d *day) copied() {
 	head := d.at(d.here, "head")
 	head.visit("/kasus/" + string(c.ID) + "/arsip")
 	var got struct{ Status, Size int }
-	head.must(`fetch(location.pathname, {method: 'POST', body: new URLSearchParams({kind: '`+casework.SubjectCopy+`'})}).then(async r => ({Status: r.status, Size: (await r.arrayBuffer()).byteLength}))`, &got)
+	head.must(`fetch(location.pathname, {method: 'POST', body: new URLSearchParams({kind: '`+exchange.SubjectCopy+`'})}).then(async r => ({Status: r.status, Size: (await r.arrayBuffer()).byteLength}))`, &got)
 	if got.Status != http.StatusOK || got.Size < 500 {
 		d.Errorf("the copy answers %+v", got)
 	}

@@ -4,7 +4,8 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/letter"
 	"serasi/node/nodetest"
 )
 
@@ -14,17 +15,17 @@ func TestACheckedLetterToAPartnerIsAnnouncedOnceSigned(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
 	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
-	var settings casework.LetterSettings
+	var settings letter.Settings
 	srk.Must("head", http.MethodGet, "/letters/settings", nil, &settings)
 	checked := map[string]any{"heads": settings.Heads, "numberings": settings.Numberings, "checked": []string{"referral"}}
 	srk.Must("head", http.MethodPut, "/letters/settings", nodetest.At{Version: settings.Version, Body: checked}, nil)
 	srk.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
-	referral := map[string]string{
+	fields := map[string]string{
 		"partner": "M00001", "reason": "demam", "wanted": "rawat inap", "basis": "vital interest", "basisWhy": "darurat",
 	}
-	var prepared casework.Prepared
+	var prepared referral.Prepared
 	id := srk.Open("Wagiyem", nil).ID
-	srk.Must("worker", http.MethodPost, "/prepared", map[string]any{"outside": referral, "case": id, "ask": true}, &prepared)
+	srk.Must("worker", http.MethodPost, "/prepared", map[string]any{"outside": fields, "case": id, "ask": true}, &prepared)
 
 	head, worker := open(t, srk), open(t, srk)
 	head.signIn("head")
@@ -46,7 +47,7 @@ func TestACheckedLetterToAPartnerIsAnnouncedOnceSigned(t *testing.T) {
 		{"worker", "archive", true},
 		{"worker", "deliver", false},
 	} {
-		var v casework.LetterView
+		var v letter.View
 		srk.Must(step.by, http.MethodGet, at, nil, &v)
 		said := nodetest.At{Version: v.Letter.Version, Body: map[string]string{"words": "diantar"}}
 		srk.Must(step.by, http.MethodPost, at+"/acts/"+step.act, said, nil)

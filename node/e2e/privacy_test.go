@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -26,7 +27,7 @@ func (w *world) guarded(id string) {
 	w.srk.Close(closed)
 	w.srk.Must("head", "POST", "/cases/"+string(closed.ID)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &erasure)
 	w.srk.Must("head", "POST", "/grants", map[string]any{"user": head, "group": "HIV", "until": now.AddDate(0, 1, 0), "why": "mendampingi pengobatan"}, nil)
-	w.srk.Must("head", "PUT", "/duty", casework.Duty{Users: []casework.UserID{casework.UserID(head)}}, nil)
+	w.srk.Must("head", "PUT", "/duty", access.Duty{Users: []casework.UserID{casework.UserID(head)}}, nil)
 	var unled struct{ Case casework.Case }
 	w.srk.Must("desk", "POST", "/cases", map[string]any{"urgency": "24h", "basis": "vital interest", "ppks": []string{"18"}}, &unled)
 	w.ids["unled"] = string(unled.Case.ID)

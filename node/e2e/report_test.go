@@ -8,8 +8,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/report"
 )
 
 const peopleFile = "Nama;NIK;L/P;Tgl lahir;Tanggal masuk;Tahap;Keterangan\n" +
@@ -25,7 +25,7 @@ func (w *world) lists() {
 	done := w.srk.RunImport(w.srk.Upload("Nama;L/P;Tgl lahir;Tanggal masuk;Tahap\nJoko Rekaan;L;1960;02-01-2026;5\nKiki Rekaan;P;2012;02-01-2026;6\n"))
 	w.ids["import"], w.ids["imported"] = string(checked.ID), string(done.ID)
 	w.ids["complaint"] = time.Now().In(time.FixedZone("WIB", 7*3600)).Format("2006") + "-00001"
-	w.ids["last"] = string(casework.MonthOf(time.Now()).Add(-1))
+	w.ids["last"] = string(report.MonthOf(time.Now()).Add(-1))
 }
 
 // reportPages are the pages of reports, imports and archives.

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/exchange"
 	"serasi/node/nodetest"
 )
 
@@ -86,7 +87,7 @@ func TestEveryFormCountsOnce(t *testing.T) {
 				// An import that runs, or is undone, goes on writing to the audit trail.
 				rest, isImport := strings.CutPrefix(form.To, "/impor/")
 				if id, act, _ := strings.Cut(rest, "/"); isImport && first.Led && act != "buang" {
-					w.srk.Imported(casework.ImportID(id))
+					w.srk.Imported(exchange.ImportID(id))
 				}
 				before := done(w.srk, who)
 				p.must("ready["+quote(n)+"].send()", &second)

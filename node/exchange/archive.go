@@ -13,12 +13,22 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 )
+
+// An Archive is a case packed to be read without this program. It is made while
+// it is written, so that no whole copy lies anywhere.
+type Archive struct {
+	Name  string // of the file; says nothing of anybody
+	Media string
+	Write func(io.Writer) error
+}
 
 // Archive packs a case as a ZIP that is readable without this program: a page in
 // plain HTML, the same as JSON, the documents, and a manifest with the SHA-256
-// of each. kind is casework.WholeCase, or SubjectCopy for the person it is about.
+// of each. kind is exchange.WholeCase, or SubjectCopy for the person it is about.
 //
 // It is an export: the gate is asked for that and the line is in the trail
 // before a byte is given out. The contents of documents are read while the
@@ -28,11 +38,11 @@ import (
 // copy for the person while an open request of that case asks for it.
 //
 // The error is Invalid for an unknown kind, NotFound or Forbidden.
-func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.CaseID, kind string) (casework.Archive, error) {
-	if kind != casework.WholeCase && kind != casework.SubjectCopy {
-		return casework.Archive{}, casework.Faulty(casework.Fault{Field: "kind", Words: "must be whole or subject"})
+func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.CaseID, kind string) (Archive, error) {
+	if kind != WholeCase && kind != SubjectCopy {
+		return Archive{}, casework.Faulty(casework.Fault{Field: "kind", Words: "must be whole or subject"})
 	}
-	var b casework.Bundle
+	var b caseload.Bundle
 	line := by.Did(casework.Export, "archive "+kind)
 	line.Case = id
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
@@ -47,18 +57,18 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 		return err
 	})
 	if err != nil {
-		return casework.Archive{}, svc.cfg.Deny(ctx, line, err)
+		return Archive{}, svc.cfg.Deny(ctx, line, err)
 	}
 	b.Filled.Answers = granted(by, b)
 	line.Person = b.Person.ID
 	if err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, line) }); err != nil {
-		return casework.Archive{}, err
+		return Archive{}, err
 	}
-	if kind == casework.SubjectCopy {
+	if kind == SubjectCopy {
 		b = b.ForSubject()
 	}
 	at := svc.now().In(svc.cfg.Zone)
-	return casework.Archive{
+	return Archive{
 		Name: fmt.Sprintf("kasus-%s-%s.zip", b.Case.Number, at.Format("20060102")), Media: "application/zip",
 		Write: func(w io.Writer) error { return svc.pack(w, b, kind, at) },
 	}, nil
@@ -66,8 +76,8 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 
 // granted are the answers that by may take out: those of a secrecy group need its
 // grant, also where the case as a whole does not.
-func granted(by casework.Actor, b casework.Bundle) []casework.FormAnswer {
-	return slices.DeleteFunc(slices.Clone(b.Filled.Answers), func(a casework.FormAnswer) bool {
+func granted(by casework.Actor, b caseload.Bundle) []forms.Answer {
+	return slices.DeleteFunc(slices.Clone(b.Filled.Answers), func(a forms.Answer) bool {
 		return a.Secrecy != "" && !slices.Contains(by.Grants, a.Secrecy) && b.Case.Lead != by.User
 	})
 }
@@ -123,7 +133,7 @@ func (t *tally) Write(b []byte) (int, error) {
 	return n, err
 }
 
-func (svc *Service) pack(w io.Writer, b casework.Bundle, kind string, at time.Time) error {
+func (svc *Service) pack(w io.Writer, b caseload.Bundle, kind string, at time.Time) error {
 	p := &packer{z: zip.NewWriter(w), at: at}
 	names := documentNames(b.Documents)
 	if err := p.put("index.html", func(w io.Writer) error { return writePage(w, b, kind, at, names) }); err != nil {

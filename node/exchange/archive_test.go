@@ -11,7 +11,12 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+	"serasi/node/exchange"
 )
 
 func (w *world) archive(by casework.Actor, id casework.CaseID, kind string) map[string]string {
@@ -48,14 +53,14 @@ func TestArchive(t *testing.T) {
 	_, err = w.cases.AddDocument(t.Context(), worker, c.ID, casework.Document{Kind: "letter", Title: "Surat Siti"}, strings.NewReader("isi surat"))
 	w.must(err)
 
-	sheet, err := w.cases.Forms().Begin(t.Context(), worker, c.ID, casework.FormIntake)
+	sheet, err := w.cases.Forms().Begin(t.Context(), worker, c.ID, forms.Intake)
 	w.must(err)
-	_, err = w.cases.Forms().Save(t.Context(), worker, c.ID, sheet.ID, "ditemukan", 0, casework.Values{
+	_, err = w.cases.Forms().Save(t.Context(), worker, c.ID, sheet.ID, "ditemukan", 0, forms.Values{
 		"bawaan.0.barang": {"cincin"}, "bawaan.0.simpan": {"balai"}, "bawaan.1.barang": {"tas"},
 	})
 	w.must(err)
 
-	files := w.archive(head, c.ID, casework.WholeCase)
+	files := w.archive(head, c.ID, exchange.WholeCase)
 	page := files["index.html"]
 	for _, want := range []string{"1. Barang: cincin; Disimpan oleh: Balai\n2. Barang: tas", "Bertemu nenek.", "Rahasia paman.", "Siti &lt;script&gt;", c.Number, `href="dokumen/001-letter.txt"`} {
 		if !strings.Contains(page, want) {
@@ -84,13 +89,13 @@ func TestArchive(t *testing.T) {
 			t.Errorf("%s names the person", f.Name)
 		}
 	}
-	var b casework.Bundle
+	var b caseload.Bundle
 	w.must(json.Unmarshal([]byte(files["kasus.json"]), &b))
 	if b.Case.ID != c.ID || len(b.Check()) > 0 {
 		t.Errorf("the JSON does not read back: %v", b.Check())
 	}
 
-	own := w.archive(head, c.ID, casework.SubjectCopy)
+	own := w.archive(head, c.ID, exchange.SubjectCopy)
 	for _, name := range []string{"index.html", "kasus.json"} {
 		if strings.Contains(own[name], "Rahasia paman") || strings.Contains(own[name], string(worker.User)) || !strings.Contains(own[name], "Bertemu nenek") {
 			t.Errorf("the copy for the person: %s", own[name])
@@ -109,11 +114,11 @@ func TestTheOfficerTakesTheCopyForThePerson(t *testing.T) {
 	}
 	asked, other, secret, answered := open(), open(), open(casework.SecretHIV), open()
 	for _, c := range []casework.Case{asked, secret, answered} {
-		r := casework.SubjectRequest{ID: w.id(), Case: c.ID, Kind: casework.AskCopy, At: w.now}
+		r := access.SubjectRequest{ID: w.id(), Case: c.ID, Kind: access.AskCopy, At: w.now}
 		if c.ID == answered.ID {
 			r.Done = w.now
 		}
-		w.must(w.db.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(casework.Requests, string(c.ID), r.ID, r) }))
+		w.must(w.db.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Requests, string(c.ID), r.ID, r) }))
 	}
 	dpo := actor("f", casework.DPO)
 	tired := dpo
@@ -123,22 +128,22 @@ func TestTheOfficerTakesTheCopyForThePerson(t *testing.T) {
 		c    casework.Case
 		kind string
 	}{
-		"nobody asked":              {dpo, other, casework.SubjectCopy},
-		"asked and answered":        {dpo, answered, casework.SubjectCopy},
-		"the whole case":            {dpo, asked, casework.WholeCase},
-		"of a secrecy group":        {dpo, secret, casework.SubjectCopy},
-		"another role":              {chief, asked, casework.SubjectCopy},
-		"without proving once more": {tired, asked, casework.SubjectCopy},
+		"nobody asked":              {dpo, other, exchange.SubjectCopy},
+		"asked and answered":        {dpo, answered, exchange.SubjectCopy},
+		"the whole case":            {dpo, asked, exchange.WholeCase},
+		"of a secrecy group":        {dpo, secret, exchange.SubjectCopy},
+		"another role":              {chief, asked, exchange.SubjectCopy},
+		"without proving once more": {tired, asked, exchange.SubjectCopy},
 	} {
 		if _, err := w.desk.Archive(t.Context(), tt.by, tt.c.ID, tt.kind); !isKind(err, casework.Forbidden) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	var again interface{ StepUp() bool }
-	if _, err := w.desk.Archive(t.Context(), tired, asked.ID, casework.SubjectCopy); !errors.As(err, &again) {
+	if _, err := w.desk.Archive(t.Context(), tired, asked.ID, exchange.SubjectCopy); !errors.As(err, &again) {
 		t.Errorf("the refusal does not say that a proof would lift it: %v", err)
 	}
-	if files := w.archive(dpo, asked.ID, casework.SubjectCopy); files["kasus.json"] == "" {
+	if files := w.archive(dpo, asked.ID, exchange.SubjectCopy); files["kasus.json"] == "" {
 		t.Error("the copy is empty")
 	}
 }
@@ -153,22 +158,22 @@ func TestArchiveIsAnExport(t *testing.T) {
 	granted.Grants = []casework.Secrecy{casework.SecretHIV}
 	unproven.StepUp, unproven.Grants = false, granted.Grants
 	for name, by := range map[string]casework.Actor{"no grant": head, "no step-up": unproven, "worker": worker, "supervisor": chief, "admin it": admin} {
-		if _, err := w.desk.Archive(t.Context(), by, c.ID, casework.WholeCase); !isKind(err, casework.Forbidden) {
+		if _, err := w.desk.Archive(t.Context(), by, c.ID, exchange.WholeCase); !isKind(err, casework.Forbidden) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	if _, err := w.desk.Archive(t.Context(), granted, c.ID, "all"); !isKind(err, casework.Invalid) {
 		t.Errorf("an unknown kind: %v", err)
 	}
-	if _, err := w.desk.Archive(t.Context(), granted, casework.CaseID(w.id()), casework.WholeCase); !isKind(err, casework.NotFound) {
+	if _, err := w.desk.Archive(t.Context(), granted, casework.CaseID(w.id()), exchange.WholeCase); !isKind(err, casework.NotFound) {
 		t.Errorf("no such case: %v", err)
 	}
-	if _, err := w.desk.Archive(t.Context(), granted, c.ID, casework.WholeCase); err != nil {
+	if _, err := w.desk.Archive(t.Context(), granted, c.ID, exchange.WholeCase); err != nil {
 		t.Error(err)
 	}
 	done, denied := 0, 0
 	w.must(w.db.View(func(tx casework.Tx) error {
-		return tx.Each(casework.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var l casework.Line
 			err := decode(&l)
 			if l.What == "archive whole" && l.Outcome == "done" {

@@ -7,17 +7,19 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/report"
 )
 
 // Cases are the use cases on cases that an exchange needs. caseload.Cases is
 // one.
 type Cases interface {
 	// Enter opens a case that was begun elsewhere, inside a transaction.
-	Enter(tx casework.Tx, by casework.Actor, l casework.Legacy) (casework.Case, casework.Mark, error)
+	Enter(tx casework.Tx, by casework.Actor, l caseload.Legacy) (casework.Case, caseload.Mark, error)
 	// Withdraw takes an entered case back if nobody has touched it; why says
 	// why it stays.
-	Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID, mark casework.Mark) (why string, err error)
+	Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID, mark caseload.Mark) (why string, err error)
 }
 
 // Files holds the contents of documents.
@@ -30,14 +32,14 @@ type Config struct {
 	casework.Guard
 	Cases   Cases
 	Files   Files
-	Doubles func(p casework.Person, limit int) []casework.Match         // who may be registered as p already
+	Doubles func(p casework.Person, limit int) []caseload.Match         // who may be registered as p already
 	Forget  func(casework.CaseID)                                       // takes a case out of the index
 	Shred   func(ctx context.Context, owners ...string) error           // erases owners for good
-	Copy    func(casework.Tx, casework.CaseID) (casework.Bundle, error) // all that is kept of a case
+	Copy    func(casework.Tx, casework.CaseID) (caseload.Bundle, error) // all that is kept of a case
 	// Report returns the report of a month, as outsiders may see it if outside,
 	// and Served whom it counts. Both say Invalid or Forbidden as the desk does.
-	Report func(ctx context.Context, by casework.Actor, month casework.Month, outside bool) (casework.Report, error)
-	Served func(casework.Tx, casework.Month) ([]casework.CaseID, error)
+	Report func(ctx context.Context, by casework.Actor, month report.Month, outside bool) (report.Report, error)
+	Served func(casework.Tx, report.Month) ([]casework.CaseID, error)
 	Clock  func() time.Time
 	NewID  func() string
 	Balai  casework.BalaiCode

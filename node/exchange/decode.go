@@ -30,8 +30,8 @@ const (
 	maxCell     = 4000   // characters
 )
 
-// A table is a file as it was read: the row of headings and those below it.
-type table struct {
+// A parsedTable is a file as it was read: the row of headings and those below it.
+type parsedTable struct {
 	headings []string
 	first    int // number in the file of the first row below the headings, from 1
 	rows     [][]string
@@ -39,21 +39,21 @@ type table struct {
 
 // decode reads CSV or XLSX, whatever the file is called. The error is Invalid
 // with words for a person.
-func decode(content []byte) (table, error) {
+func decode(content []byte) (parsedTable, error) {
 	var rows [][]string
 	var err error
 	switch {
 	case len(bytes.TrimSpace(content)) == 0:
-		return table{}, unfit("is empty")
+		return parsedTable{}, unfit("is empty")
 	case bytes.HasPrefix(content, []byte("PK\x03\x04")):
 		rows, err = readXLSX(content)
 	case bytes.HasPrefix(content, []byte("\xd0\xcf\x11\xe0")):
-		return table{}, unfit("is an old Excel file (.xls); save it as .xlsx or CSV")
+		return parsedTable{}, unfit("is an old Excel file (.xls); save it as .xlsx or CSV")
 	default:
 		rows, err = readCSV(content)
 	}
 	if err != nil {
-		return table{}, err
+		return parsedTable{}, err
 	}
 	return cut(rows)
 }
@@ -246,12 +246,12 @@ func checkZip(content []byte) error {
 
 // cut finds the row of headings among titles and blank lines, drops empty rows
 // at the end and makes all rows equally long.
-func cut(rows [][]string) (table, error) {
+func cut(rows [][]string) (parsedTable, error) {
 	at := headingRow(rows)
 	if at < 0 {
-		return table{}, unfit("has no row of headings")
+		return parsedTable{}, unfit("has no row of headings")
 	}
-	t := table{headings: trimmed(rows[at]), first: at + 2, rows: rows[at+1:]}
+	t := parsedTable{headings: trimmed(rows[at]), first: at + 2, rows: rows[at+1:]}
 	for len(t.headings) > 0 && t.headings[len(t.headings)-1] == "" {
 		t.headings = t.headings[:len(t.headings)-1]
 	}
@@ -276,10 +276,10 @@ func cut(rows [][]string) (table, error) {
 }
 
 // numbered are the rows that hold anything, with their numbers in the file.
-func (t table) numbered() (rows []casework.ImportRow) {
+func (t parsedTable) numbered() (rows []ImportRow) {
 	for i, cells := range t.rows {
 		if !blank(cells) {
-			rows = append(rows, casework.ImportRow{No: t.first + i, Cells: cells})
+			rows = append(rows, ImportRow{No: t.first + i, Cells: cells})
 		}
 	}
 	return rows
@@ -294,8 +294,8 @@ func headingRow(rows [][]string) int {
 			fallback = i
 		}
 		n := 0
-		for _, t := range casework.GuessTargets(trimmed(row)) {
-			if t != casework.Ignored {
+		for _, t := range GuessTargets(trimmed(row)) {
+			if t != Ignored {
 				n++
 			}
 		}

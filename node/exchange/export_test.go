@@ -1,9 +1,7 @@
 package exchange
 
-import "serasi/node/casework"
-
 // Decode shows tests what a file holds.
-func Decode(content []byte) (headings []string, rows []casework.ImportRow, err error) {
+func Decode(content []byte) (headings []string, rows []ImportRow, err error) {
 	t, err := decode(content)
 	if err != nil {
 		return nil, nil, err

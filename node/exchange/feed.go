@@ -11,7 +11,75 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/report"
 )
+
+// FeedLayout names the layout of what a central register is fed with. Fields are
+// only ever added to it; whoever changes or drops one writes a new number.
+const FeedLayout = "serasi-register/1"
+
+// A FeedOrder says what of a month is written for a central register. There is
+// no such register that nodes talk to: people carry the file there.
+type FeedOrder struct {
+	Month  report.Month
+	People bool   // a row for each person, with name and NIK; else the figures, which name nobody
+	Format string // csv or json
+	Basis  string // the law, regulation or letter that asks for the rows
+	Reason string
+}
+
+// Check returns what is wrong with o. Figures need no basis: they name nobody.
+func (o FeedOrder) Check() []casework.Fault {
+	var f casework.Checker
+	f = append(f, o.Month.Check()...)
+	f.OneOf("format", o.Format, "csv", "json")
+	if o.People {
+		f.Reason("basis", o.Basis, 5)
+		f.Reason("reason", o.Reason, 10)
+	}
+	return f
+}
+
+// A Feed is what a central register is fed with, as JSON. As CSV it is one table:
+// Values, or People, with the names of the fields as headings and without what
+// stands above them but balai and month.
+type Feed struct {
+	Layout string             `json:"layout"` // FeedLayout
+	Balai  casework.BalaiCode `json:"balai"`
+	Month  report.Month       `json:"month"`
+	Made   time.Time          `json:"made"`
+	Basis  string             `json:"basis,omitempty"`
+	Reason string             `json:"reason,omitempty"`
+	Values []FeedValue        `json:"values,omitempty"`
+	People []FeedPerson       `json:"people,omitempty"`
+}
+
+// A FeedValue is one number of the monthly report. Value is nil where nobody
+// knows it, and where it would tell of fewer than five people.
+type FeedValue struct {
+	Table  string   `json:"table"`  // figure, or one of Breakdowns
+	Group  string   `json:"group"`  // code of the figure or the group; "": not known
+	Column string   `json:"column"` // value; of a breakdown opening, in, out, closing
+	Value  *float64 `json:"value"`
+}
+
+// A FeedPerson is one case that was served in the month. Codes are those of the
+// lists, days are as 2026-11-30, and a birth may be known as a year or a span.
+type FeedPerson struct {
+	Number  string         `json:"number"` // of the case
+	Name    string         `json:"name"`
+	NIK     string         `json:"nik"` // 16 digits as text, or ""
+	Sex     string         `json:"sex"`
+	Born    string         `json:"born"`
+	Region  string         `json:"region"`
+	Cluster string         `json:"cluster"`
+	PPKS    []string       `json:"ppks"`
+	Ragam   []string       `json:"ragam"`
+	Stage   casework.Stage `json:"stage"` // 1 to 7
+	Opened  casework.Day   `json:"opened"`
+	Ended   casework.Day   `json:"ended"`
+	Reason  string         `json:"reason"` // why it ended
+}
 
 // Feed writes what a central register is fed with: the figures of a month, with
 // those of fewer than five people hidden, or a row for each person served in it.
@@ -22,11 +90,11 @@ import (
 // those whose use is restricted.
 //
 // The error is Invalid or Forbidden.
-func (svc *Service) Feed(ctx context.Context, by casework.Actor, o casework.FeedOrder) (casework.File, error) {
+func (svc *Service) Feed(ctx context.Context, by casework.Actor, o FeedOrder) (report.File, error) {
 	if err := casework.Faulty(o.Check()...); err != nil {
-		return casework.File{}, err
+		return report.File{}, err
 	}
-	f := casework.Feed{Layout: casework.FeedLayout, Balai: svc.cfg.Balai, Month: o.Month, Made: svc.now()}
+	f := Feed{Layout: FeedLayout, Balai: svc.cfg.Balai, Month: o.Month, Made: svc.now()}
 	name := "angka"
 	var err error
 	if o.People {
@@ -36,12 +104,12 @@ func (svc *Service) Feed(ctx context.Context, by casework.Actor, o casework.Feed
 		f.Values, err = svc.feedValues(ctx, by, o.Month)
 	}
 	if err != nil {
-		return casework.File{}, err
+		return report.File{}, err
 	}
-	out := casework.File{Name: fmt.Sprintf("register-%s-%s-%s.%s", svc.cfg.Balai, o.Month, name, o.Format)}
+	out := report.File{Name: fmt.Sprintf("register-%s-%s-%s.%s", svc.cfg.Balai, o.Month, name, o.Format)}
 	var b bytes.Buffer
 	if o.Format == "csv" {
-		out.Media, err = "text/csv; charset=utf-8", writeCSV(&b, []casework.Worksheet{feedSheet(f, o.People)})
+		out.Media, err = "text/csv; charset=utf-8", writeCSV(&b, []report.Worksheet{feedSheet(f, o.People)})
 	} else {
 		out.Media = "application/json"
 		e := json.NewEncoder(&b)
@@ -49,20 +117,20 @@ func (svc *Service) Feed(ctx context.Context, by casework.Actor, o casework.Feed
 		err = e.Encode(f)
 	}
 	if err != nil {
-		return casework.File{}, fmt.Errorf("write for a register: %w", err)
+		return report.File{}, fmt.Errorf("write for a register: %w", err)
 	}
 	out.Content = b.Bytes()
 	return out, nil
 }
 
-func (svc *Service) feedValues(ctx context.Context, by casework.Actor, month casework.Month) ([]casework.FeedValue, error) {
+func (svc *Service) feedValues(ctx context.Context, by casework.Actor, month report.Month) ([]FeedValue, error) {
 	r, err := svc.cfg.Report(ctx, by, month, true)
 	if err != nil {
 		return nil, err
 	}
-	var out []casework.FeedValue
+	var out []FeedValue
 	for _, f := range r.Figures {
-		v := casework.FeedValue{Table: "figure", Group: f.Code, Column: "value"}
+		v := FeedValue{Table: "figure", Group: f.Code, Column: "value"}
 		if f.Known {
 			v.Value = &f.Value
 		}
@@ -74,7 +142,7 @@ func (svc *Service) feedValues(ctx context.Context, by casework.Actor, month cas
 				name string
 				n    int
 			}{{"opening", row.Opening}, {"in", row.In}, {"out", row.Out}, {"closing", row.Closing}} {
-				v := casework.FeedValue{Table: b.By, Group: row.Group, Column: c.name}
+				v := FeedValue{Table: b.By, Group: row.Group, Column: c.name}
 				if n := float64(c.n); !row.Hidden {
 					v.Value = &n
 				}
@@ -85,9 +153,9 @@ func (svc *Service) feedValues(ctx context.Context, by casework.Actor, month cas
 	return out, nil
 }
 
-func (svc *Service) feedPeople(ctx context.Context, by casework.Actor, o casework.FeedOrder) ([]casework.FeedPerson, error) {
+func (svc *Service) feedPeople(ctx context.Context, by casework.Actor, o FeedOrder) ([]FeedPerson, error) {
 	what := "register " + string(o.Month)
-	out := []casework.FeedPerson{}
+	out := []FeedPerson{}
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := svc.cfg.Gate.Check(tx, by, casework.FeedRegister, nil); err != nil {
 			return err
@@ -117,7 +185,7 @@ func (svc *Service) feedPeople(ctx context.Context, by casework.Actor, o casewor
 }
 
 // feedPerson reads one row and writes its line.
-func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.CaseID, what string) (out casework.FeedPerson, err error) {
+func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.CaseID, what string) (out FeedPerson, err error) {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return out, err
@@ -138,7 +206,7 @@ func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.Ca
 		return out, err
 	}
 	p := b.Person
-	return casework.FeedPerson{
+	return FeedPerson{
 		Number: c.Number, Name: p.Name(), NIK: p.Value(casework.ClaimNIK), Sex: p.Value(casework.ClaimSex), Born: p.Value(casework.ClaimBorn),
 		Region: p.Value(casework.ClaimRegion), Cluster: c.Cluster, PPKS: c.PPKS, Ragam: c.Ragam, Stage: c.Stage,
 		Opened: svc.dayOf(c.Opened), Ended: svc.dayOf(c.Ended), Reason: c.Reason,
@@ -154,28 +222,28 @@ func (svc *Service) dayOf(t time.Time) casework.Day {
 
 // feedSheet is f as one table. Its headings are those of the layout, in no
 // language.
-func feedSheet(f casework.Feed, people bool) casework.Worksheet {
-	row := func(cells ...string) []casework.Cell {
-		out := make([]casework.Cell, 0, len(cells)+2)
+func feedSheet(f Feed, people bool) report.Worksheet {
+	row := func(cells ...string) []report.Cell {
+		out := make([]report.Cell, 0, len(cells)+2)
 		for _, s := range append([]string{string(f.Balai), string(f.Month)}, cells...) {
-			out = append(out, casework.TextCell(s))
+			out = append(out, report.TextCell(s))
 		}
 		return out
 	}
 	if !people {
-		s := casework.Worksheet{Columns: []string{"balai", "month", "table", "group", "column", "value"}}
+		s := report.Worksheet{Columns: []string{"balai", "month", "table", "group", "column", "value"}}
 		for _, v := range f.Values {
 			cells := row(v.Table, v.Group, v.Column)
 			if v.Value == nil {
-				cells = append(cells, casework.TextCell(""))
+				cells = append(cells, report.TextCell(""))
 			} else {
-				cells = append(cells, casework.NumberCell(*v.Value))
+				cells = append(cells, report.NumberCell(*v.Value))
 			}
 			s.Rows = append(s.Rows, cells)
 		}
 		return s
 	}
-	s := casework.Worksheet{Columns: []string{
+	s := report.Worksheet{Columns: []string{
 		"balai", "month", "number", "name", "nik", "sex", "born", "region", "cluster", "ppks", "ragam", "stage", "opened", "ended", "reason",
 	}}
 	for _, p := range f.People {

@@ -6,15 +6,18 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/exchange"
+	"serasi/node/report"
 )
 
 func TestARegisterIsFedWithFigures(t *testing.T) {
 	w := newWorld(t)
-	w.report = casework.Report{
-		Figures:    []casework.Figure{{Code: "open", Known: true, Value: 12}, {Code: "in"}},
-		Breakdowns: []casework.Breakdown{{By: casework.BySex, Rows: []casework.Flow{{Group: "L", Opening: 7, In: 5, Closing: 12}, {Group: "P", Hidden: true}}}},
+	w.report = report.Report{
+		Figures:    []report.Figure{{Code: "open", Known: true, Value: 12}, {Code: "in"}},
+		Breakdowns: []report.Breakdown{{By: report.BySex, Rows: []report.Flow{{Group: "L", Opening: 7, In: 5, Closing: 12}, {Group: "P", Hidden: true}}}},
 	}
-	f, err := w.desk.Feed(t.Context(), chief, casework.FeedOrder{Month: "2026-11", Format: "csv"})
+	f, err := w.desk.Feed(t.Context(), chief, exchange.FeedOrder{Month: "2026-11", Format: "csv"})
 	w.must(err)
 	for _, want := range []string{
 		"\ufeffbalai;month;table;group;column;value\r\n", "SRK;2026-11;figure;open;value;12\r\n", "SRK;2026-11;figure;in;value;\r\n",
@@ -24,9 +27,9 @@ func TestARegisterIsFedWithFigures(t *testing.T) {
 			t.Errorf("no %q in\n%s", want, f.Content)
 		}
 	}
-	f, err = w.desk.Feed(t.Context(), chief, casework.FeedOrder{Month: "2026-11", Format: "json"})
+	f, err = w.desk.Feed(t.Context(), chief, exchange.FeedOrder{Month: "2026-11", Format: "json"})
 	w.must(err)
-	var got casework.Feed
+	var got exchange.Feed
 	w.must(json.Unmarshal(f.Content, &got))
 	if got.Layout != "serasi-register/1" || len(got.Values) != 10 || *got.Values[0].Value != 12 || got.Values[1].Value != nil || got.People != nil {
 		t.Errorf("fed with %s", f.Content)
@@ -48,7 +51,7 @@ func TestARegisterIsFedWithPeople(t *testing.T) {
 	plain := open("=Siti", casework.Intake{})
 	open("Rahasia", casework.Intake{Secrecy: []casework.Secrecy{casework.SecretHIV}})
 	open("Kategori", casework.Intake{PPKS: []string{"17"}}) // usually secret, and nobody said so
-	order := casework.FeedOrder{Month: "2026-11", People: true, Format: "csv", Basis: "Permensos 3/2021", Reason: "diminta Pusdatin"}
+	order := exchange.FeedOrder{Month: "2026-11", People: true, Format: "csv", Basis: "Permensos 3/2021", Reason: "diminta Pusdatin"}
 
 	granted, unproven := head, head
 	granted.Grants = []casework.Secrecy{casework.SecretHIV, casework.SecretNAPZA}
@@ -72,7 +75,7 @@ func TestARegisterIsFedWithPeople(t *testing.T) {
 	}
 	why, exported := "", []casework.CaseID(nil)
 	w.must(w.db.View(func(tx casework.Tx) error {
-		return tx.Each(casework.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var l casework.Line
 			err := decode(&l)
 			switch {

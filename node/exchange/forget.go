@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // struck stands for a row that is gone, so that nobody else is missed who was in it.
@@ -26,11 +27,11 @@ type erased struct {
 func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 	svc.writing.Lock()
 	defer svc.writing.Unlock()
-	due := map[casework.ImportID][]casework.ImportRow{}
+	due := map[ImportID][]ImportRow{}
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		var who []erased
 		for _, id := range cases {
-			people, err := casework.RowsOf[casework.Person](tx, casework.Persons, id)
+			people, err := casework.RowsOf[casework.Person](tx, table.Persons, id)
 			if err != nil {
 				return err
 			}
@@ -40,8 +41,8 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 		}
 		all, err := svc.all(tx)
 		for _, u := range all {
-			reader := casework.Reader{Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, Rounded: u.Rounded, Today: svc.now().In(svc.cfg.Zone)}
-			rows, _, failed := svc.rows(tx, u.ID, 0, MaxRows+1, func(r casework.ImportRow) bool {
+			reader := Reader{Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, Rounded: u.Rounded, Today: svc.now().In(svc.cfg.Zone)}
+			rows, _, failed := svc.rows(tx, u.ID, 0, MaxRows+1, func(r ImportRow) bool {
 				if len(r.Cells) == 0 {
 					return false
 				}
@@ -69,19 +70,19 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 	})
 }
 
-func (svc *Service) strike(tx casework.Tx, id casework.ImportID, rows []casework.ImportRow) error {
+func (svc *Service) strike(tx casework.Tx, id ImportID, rows []ImportRow) error {
 	u, err := svc.load(tx, id)
 	if errors.Is(err, casework.NotFound) { // thrown away meanwhile
 		return nil
 	}
 	for _, r := range rows {
 		switch r.State {
-		case casework.RowGood:
+		case RowGood:
 			u.Good, u.Bad = u.Good-1, u.Bad+1
-		case casework.RowDouble:
+		case RowDouble:
 			u.Doubles, u.Bad = u.Doubles-1, u.Bad+1
 		}
-		gone := casework.ImportRow{No: r.No, State: casework.RowBad, Faults: []casework.CellFault{{Column: -1, Words: struck}}}
+		gone := ImportRow{No: r.No, State: RowBad, Faults: []CellFault{{Column: -1, Words: struck}}}
 		err = errors.Join(err, putRow(tx, id, gone))
 	}
 	return errors.Join(err, svc.save(tx, &u))

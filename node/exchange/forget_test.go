@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/exchange"
 )
 
 // Who is erased stands in no table any more that was uploaded, run or not, by whatever
@@ -16,7 +17,7 @@ func TestWhoIsErasedIsInNoTable(t *testing.T) {
 	ran, err := w.desk.Start(t.Context(), chief, ran.ID, ran.Version, false)
 	w.must(err)
 	ran = w.wait(ran)
-	siti := w.rows(ran, casework.RowOpened)[0].Case
+	siti := w.rows(ran, exchange.RowOpened)[0].Case
 	waits := w.upload(`Nama;NIK;L/P;Tgl lahir;Tanggal masuk;Tahap;Keterangan
 orang lain;3372045708900001;P;;01-03-2026;;nomornya
 SITI  SATU;;P;17-08-1990;01-03-2026;;nama dan tanggalnya
@@ -27,7 +28,7 @@ Wati Empat;;P;1970;01-03-2026;;orang lain
 	for range 2 { // as after a crash half-way
 		w.must(w.desk.Forget(t.Context(), []casework.CaseID{siti}))
 	}
-	left := func(u casework.Upload) (text string) {
+	left := func(u exchange.Upload) (text string) {
 		for _, r := range w.rows(u, "") {
 			text += strings.Join(r.Cells, " ") + "\n"
 		}
@@ -54,12 +55,12 @@ Wati Empat;;P;1970;01-03-2026;;orang lain
 	if waits.Bad != 3 || waits.Good+waits.Doubles != 2 {
 		t.Errorf("it counts %+v", waits)
 	}
-	waits, err = w.desk.Map(t.Context(), chief, waits.ID, waits.Version, casework.Mapping{Targets: waits.Targets, Defaults: waits.Defaults})
+	waits, err = w.desk.Map(t.Context(), chief, waits.ID, waits.Version, exchange.Mapping{Targets: waits.Targets, Defaults: waits.Defaults})
 	w.must(err)
-	if waits = w.wait(waits); waits.Bad != 3 || waits.State != casework.ImportChecked {
+	if waits = w.wait(waits); waits.Bad != 3 || waits.State != exchange.ImportChecked {
 		t.Errorf("tried again: %+v", waits)
 	}
-	if bad := w.rows(waits, casework.RowBad); len(bad) != 3 || !strings.Contains(bad[0].Faults[0].Words, "erased") {
+	if bad := w.rows(waits, exchange.RowBad); len(bad) != 3 || !strings.Contains(bad[0].Faults[0].Words, "erased") {
 		t.Errorf("it says %+v", bad)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/exchange"
 )
 
@@ -24,26 +25,26 @@ func TestImport(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	u := w.upload(sheet)
-	if u.State != casework.ImportChecked || u.Rows != 5 || u.Good != 3 || u.Bad != 1 || u.Doubles != 1 || u.Done != 5 {
+	if u.State != exchange.ImportChecked || u.Rows != 5 || u.Good != 3 || u.Bad != 1 || u.Doubles != 1 || u.Done != 5 {
 		t.Fatalf("the dry run: %+v", u)
 	}
-	if w.count(casework.Cases) != 0 {
+	if w.count(table.Cases) != 0 {
 		t.Fatal("the dry run opened a case")
 	}
-	bad := w.rows(u, casework.RowBad)
-	if len(bad) != 1 || bad[0].No != 4 || casework.CellName(bad[0].Faults[0].Column, bad[0].No) != "C4" {
+	bad := w.rows(u, exchange.RowBad)
+	if len(bad) != 1 || bad[0].No != 4 || exchange.CellName(bad[0].Faults[0].Column, bad[0].No) != "C4" {
 		t.Errorf("bad rows %+v", bad)
 	}
-	if d := w.rows(u, casework.RowDouble); len(d) != 1 || d[0].No != 6 || d[0].Same != 2 {
+	if d := w.rows(u, exchange.RowDouble); len(d) != 1 || d[0].No != 6 || d[0].Same != 2 {
 		t.Errorf("doubles %+v", d)
 	}
 	u, err := w.desk.Start(t.Context(), chief, u.ID, u.Version, false)
 	w.must(err)
 	u = w.wait(u)
-	if u.State != casework.ImportDone || u.Opened != 3 || w.count(casework.Cases) != 3 {
+	if u.State != exchange.ImportDone || u.Opened != 3 || w.count(table.Cases) != 3 {
 		t.Fatalf("opened: %+v", u)
 	}
-	rows := w.rows(u, casework.RowOpened)
+	rows := w.rows(u, exchange.RowOpened)
 	over, err := w.cases.Get(t.Context(), head, rows[0].Case)
 	w.must(err)
 	if c := over.Case; c.Stage != casework.Implementation || c.Opened.Format(time.DateOnly) != "2026-02-28" && c.Opened.In(w.now.Location()).Format(time.DateOnly) != "2026-03-01" ||
@@ -65,16 +66,16 @@ func TestUndoLeavesWhatWasTouched(t *testing.T) {
 	if u.Opened != 4 {
 		t.Fatalf("with doubles: %+v", u)
 	}
-	rows := w.rows(u, casework.RowOpened)
+	rows := w.rows(u, exchange.RowOpened)
 	_, err = w.cases.AddNote(t.Context(), chief, rows[1].Case, casework.Note{Kind: "visit", Text: "Bertemu."})
 	w.must(err)
 	u, err = w.desk.Undo(t.Context(), chief, u.ID, u.Version)
 	w.must(err)
 	u = w.wait(u)
-	if u.State != casework.ImportUndone || u.Undone != 3 || u.Kept != 1 || w.count(casework.Cases) != 1 || w.count(casework.Persons) != 1 {
+	if u.State != exchange.ImportUndone || u.Undone != 3 || u.Kept != 1 || w.count(table.Cases) != 1 || w.count(table.Persons) != 1 {
 		t.Fatalf("undone: %+v", u)
 	}
-	kept := w.rows(u, casework.RowKept)
+	kept := w.rows(u, exchange.RowKept)
 	if len(kept) != 1 || kept[0].Case != rows[1].Case || kept[0].Why == "" {
 		t.Errorf("kept %+v", kept)
 	}
@@ -86,7 +87,7 @@ func TestUndoLeavesWhatWasTouched(t *testing.T) {
 	}
 	cancelled := 0
 	w.must(w.db.View(func(tx casework.Tx) error {
-		return tx.Each(casework.Numbers, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Numbers, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var row struct{ Cancelled string }
 			err := decode(&row)
 			if row.Cancelled != "" {
@@ -95,8 +96,8 @@ func TestUndoLeavesWhatWasTouched(t *testing.T) {
 			return true, err
 		})
 	}))
-	if cancelled != 3 || w.count(casework.Numbers) != 4 {
-		t.Errorf("%d of %d register numbers are cancelled", cancelled, w.count(casework.Numbers))
+	if cancelled != 3 || w.count(table.Numbers) != 4 {
+		t.Errorf("%d of %d register numbers are cancelled", cancelled, w.count(table.Numbers))
 	}
 	if states, err := w.cases.States(); err != nil || states[casework.Open] != 1 {
 		t.Errorf("states %v, %v", states, err)
@@ -115,7 +116,7 @@ func TestTheWorkGoesOn(t *testing.T) {
 	}
 	u, err := w.desk.Upload(t.Context(), chief, "besar.csv", strings.NewReader(file.String()))
 	w.must(err)
-	u, err = w.desk.Map(t.Context(), chief, u.ID, u.Version, casework.Mapping{Targets: u.Targets, Defaults: u.Defaults})
+	u, err = w.desk.Map(t.Context(), chief, u.ID, u.Version, exchange.Mapping{Targets: u.Targets, Defaults: u.Defaults})
 	w.must(err)
 	stops := 0
 	u = w.interrupted(u, &stops)
@@ -125,13 +126,13 @@ func TestTheWorkGoesOn(t *testing.T) {
 	u, err = w.desk.Start(t.Context(), chief, u.ID, u.Version, false)
 	w.must(err)
 	u = w.interrupted(u, &stops)
-	if u.Opened != n || w.count(casework.Cases) != n || len(w.rows(u, casework.RowOpened)) != n {
-		t.Errorf("%d stops: %d cases of %+v", stops, w.count(casework.Cases), u)
+	if u.Opened != n || w.count(table.Cases) != n || len(w.rows(u, exchange.RowOpened)) != n {
+		t.Errorf("%d stops: %d cases of %+v", stops, w.count(table.Cases), u)
 	}
 	u, err = w.desk.Undo(t.Context(), chief, u.ID, u.Version)
 	w.must(err)
-	if u = w.interrupted(u, &stops); u.Undone != n || w.count(casework.Cases) != 0 {
-		t.Errorf("%d stops: %d cases are left of %+v", stops, w.count(casework.Cases), u)
+	if u = w.interrupted(u, &stops); u.Undone != n || w.count(table.Cases) != 0 {
+		t.Errorf("%d stops: %d cases are left of %+v", stops, w.count(table.Cases), u)
 	}
 	if stops < 6 {
 		t.Errorf("control: the work was stopped %d times only", stops)
@@ -139,7 +140,7 @@ func TestTheWorkGoesOn(t *testing.T) {
 }
 
 // interrupted runs a new desk for each piece of the work, until it is done.
-func (w *world) interrupted(u casework.Upload, stops *int) casework.Upload {
+func (w *world) interrupted(u exchange.Upload, stops *int) exchange.Upload {
 	w.Helper()
 	for u.Working() {
 		var err error
@@ -174,7 +175,7 @@ func TestRoundedColumn(t *testing.T) {
 	if !u.Rounded {
 		t.Fatalf("not noticed: %+v", u)
 	}
-	if r := w.rows(u, casework.RowGood); len(r) != 6 || len(r[0].Doubts) == 0 {
+	if r := w.rows(u, exchange.RowGood); len(r) != 6 || len(r[0].Doubts) == 0 {
 		t.Errorf("rows %+v", r)
 	}
 }
@@ -199,12 +200,12 @@ func TestWhoMayImport(t *testing.T) {
 	if _, err := w.desk.Undo(t.Context(), chief, u.ID, u.Version); !isKind(err, casework.Conflict) {
 		t.Errorf("undo of what was not run: %v", err)
 	}
-	if _, err := w.desk.Map(t.Context(), chief, u.ID, u.Version, casework.Mapping{Targets: []casework.Target{"name"}}); !isKind(err, casework.Invalid) {
+	if _, err := w.desk.Map(t.Context(), chief, u.ID, u.Version, exchange.Mapping{Targets: []exchange.Target{"name"}}); !isKind(err, casework.Invalid) {
 		t.Errorf("a mapping that does not fit: %v", err)
 	}
 	w.must(w.desk.Discard(t.Context(), chief, u.ID, u.Version))
-	if _, err := w.desk.Get(t.Context(), chief, u.ID, 0); !isKind(err, casework.NotFound) || w.count(casework.ImportRows) != 0 {
-		t.Errorf("after it was thrown away: %v, %d rows", err, w.count(casework.ImportRows))
+	if _, err := w.desk.Get(t.Context(), chief, u.ID, 0); !isKind(err, casework.NotFound) || w.count(table.ImportRows) != 0 {
+		t.Errorf("after it was thrown away: %v, %d rows", err, w.count(table.ImportRows))
 	}
 }
 
@@ -216,7 +217,7 @@ func TestPossibleDoublesHere(t *testing.T) {
 	})
 	w.must(err)
 	u := w.upload(sheet)
-	if d := w.rows(u, casework.RowDouble); len(d) != 2 || d[0].No != 3 || len(d[0].Twins) != 1 {
+	if d := w.rows(u, exchange.RowDouble); len(d) != 2 || d[0].No != 3 || len(d[0].Twins) != 1 {
 		t.Errorf("doubles %+v", d)
 	}
 }
@@ -240,7 +241,7 @@ func TestDaysWithTheMonthFirst(t *testing.T) {
 		if u.Good != tt.good || u.Bad != tt.bad || len(u.American) == 1 != (name == "month first") || len(u.Mixed) == 1 != (name == "both") {
 			t.Errorf("%s: %+v", name, u)
 		}
-		reader := casework.Reader{Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, American: u.American, Mixed: u.Mixed, Today: w.now}
+		reader := exchange.Reader{Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, American: u.American, Mixed: u.Mixed, Today: w.now}
 		l, _, doubts := reader.Read([]string{"Siti Satu", "03/04/1990"})
 		if got := (casework.Person{Claims: l.Intake.Claims}).Value(casework.ClaimBorn); got != tt.first || len(doubts) != tt.doubts {
 			t.Errorf("%s: the first is born on %s, with doubts %v", name, got, doubts)
@@ -253,7 +254,7 @@ func TestSumsAreNobody(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	u := w.upload("No;Nama;Umur\n1;Siti Satu;40\n2;Jumlah Santoso;55\n;Jumlah;2\n;TOTAL;95\nJumlah PM;;95\n;Rata-rata umur;47,5\n")
-	if bad := w.rows(u, casework.RowBad); u.Good != 2 || len(bad) != 4 || len(bad[0].Faults) != 1 {
+	if bad := w.rows(u, exchange.RowBad); u.Good != 2 || len(bad) != 4 || len(bad[0].Faults) != 1 {
 		t.Errorf("%+v, bad rows %+v", u, bad)
 	}
 }

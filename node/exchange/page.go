@@ -9,7 +9,11 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/report"
 )
 
 // page is what index.html shows. It is Indonesian: it is for whoever is handed
@@ -70,9 +74,9 @@ dt{font-weight:bold}dd{margin:0 0 .5rem 1rem;white-space:pre-wrap;overflow-wrap:
 </html>
 `))
 
-func writePage(w io.Writer, b casework.Bundle, kind string, at time.Time, names []string) error {
+func writePage(w io.Writer, b caseload.Bundle, kind string, at time.Time, names []string) error {
 	p := page{Title: "Kasus " + b.Case.Number, Made: moment(at, at), Kind: "Salinan lengkap satu kasus."}
-	if kind == casework.SubjectCopy {
+	if kind == SubjectCopy {
 		p.Kind = "Salinan data untuk penerima manfaat (UU 27/2022). Catatan rahasia tentang orang lain tidak ikut."
 	}
 	p.Parts = append(p.Parts, caseParts(b, at)...)
@@ -96,7 +100,7 @@ func moment(t, zone time.Time) string {
 
 // claimNames are what the kinds of claims are called.
 func claimName(k casework.ClaimKind) string {
-	for _, c := range casework.Columns() {
+	for _, c := range Columns() {
 		if string(c.Target) == string(k) {
 			return c.ID
 		}
@@ -104,16 +108,16 @@ func claimName(k casework.ClaimKind) string {
 	return string(k)
 }
 
-func caseParts(b casework.Bundle, at time.Time) []part {
+func caseParts(b caseload.Bundle, at time.Time) []part {
 	c := b.Case
 	facts := [][2]string{
 		{"Nomor kasus", c.Number}, {"Nomor register", c.Register}, {"Balai", string(b.Balai)}, {"Tahap", fmt.Sprint(int(c.Stage))},
-		{"Klaster", casework.GroupName(casework.Indonesian, casework.ByCluster, c.Cluster)}, {"Ragam disabilitas", strings.Join(c.Ragam, ", ")},
+		{"Klaster", report.GroupName(casework.Indonesian, report.ByCluster, c.Cluster)}, {"Ragam disabilitas", strings.Join(c.Ragam, ", ")},
 		{"Kegentingan", string(c.Urgency)}, {"Cara masuk", c.Source}, {"Kebutuhan", c.Need}, {"Dibuka", moment(c.Opened, at)},
 		{"Ditutup", moment(c.Ended, at)}, {"Alasan", c.Reason},
 	}
 	for _, code := range c.PPKS {
-		facts = append(facts, [2]string{"Kategori PPKS", casework.GroupName(casework.Indonesian, casework.ByPPKS, code)})
+		facts = append(facts, [2]string{"Kategori PPKS", report.GroupName(casework.Indonesian, report.ByPPKS, code)})
 	}
 	facts = slices.DeleteFunc(facts, func(f [2]string) bool { return f[1] == "" })
 	identity := part{Title: "Identitas", Columns: []string{"Jenis", "Isi", "Keyakinan", "Sumber", "Dicatat"}}
@@ -135,7 +139,7 @@ func texts(list ...string) []cell {
 	return out
 }
 
-func paperParts(b casework.Bundle, at time.Time, names []string) []part {
+func paperParts(b caseload.Bundle, at time.Time, names []string) []part {
 	notes := part{Title: "Catatan", Columns: []string{"Waktu", "Balai", "Jenis", "Isi"}}
 	for _, n := range slices.SortedFunc(slices.Values(b.Notes), func(a, b casework.Note) int { return a.At.Compare(b.At) }) {
 		notes.Rows = append(notes.Rows, texts(moment(n.At, at), string(n.Balai), n.Kind, n.Text))
@@ -153,13 +157,13 @@ func paperParts(b casework.Bundle, at time.Time, names []string) []part {
 
 // formParts shows the newest answer of each section under the questions it was
 // given to.
-func formParts(b casework.Bundle, at time.Time) (out []part) {
+func formParts(b caseload.Bundle, at time.Time) (out []part) {
 	for _, sheet := range b.Filled.Sheets {
 		form, ok := formOf(b, sheet.Form)
 		if !ok {
 			form.Title.ID = string(sheet.Form)
 		}
-		newest := map[string]casework.FormAnswer{}
+		newest := map[string]forms.Answer{}
 		for _, a := range b.Filled.Answers {
 			if a.Sheet == sheet.ID && a.Version > newest[a.Section].Version {
 				newest[a.Section] = a
@@ -184,13 +188,13 @@ func formParts(b casework.Bundle, at time.Time) (out []part) {
 	return out
 }
 
-func formOf(b casework.Bundle, ref casework.FormRef) (casework.Form, bool) {
+func formOf(b caseload.Bundle, ref forms.Ref) (forms.Form, bool) {
 	for _, f := range b.Filled.Forms {
 		if f.Ref() == ref {
 			return f, true
 		}
 	}
-	return casework.FormOf(ref)
+	return forms.BuiltInByRef(ref)
 }
 
 var careNames = []struct{ key, title string }{
@@ -201,7 +205,7 @@ var careNames = []struct{ key, title string }{
 
 // careParts shows the records of care field by field, as they are kept: new
 // fields appear by themselves, under their own names.
-func careParts(care casework.Care) (out []part, err error) {
+func careParts(care care.Care) (out []part, err error) {
 	raw, err := json.Marshal(care)
 	if err != nil {
 		return nil, fmt.Errorf("records of care: %w", err)

@@ -5,13 +5,15 @@ import (
 	"fmt"
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // mayTake says whether by may take an archive of c out of the balai.
 func (svc *Service) mayTake(tx casework.Tx, by casework.Actor, c casework.Case, kind string) error {
 	err := svc.cfg.Gate.Check(tx, by, casework.Export, &c)
-	if !errors.Is(err, casework.Forbidden) || kind != casework.SubjectCopy || !slices.Contains(by.Roles, casework.DPO) {
+	if !errors.Is(err, casework.Forbidden) || kind != SubjectCopy || !slices.Contains(by.Roles, casework.DPO) {
 		return err
 	}
 	if svc.cfg.Gate.Check(tx, by, casework.KeepPrivacy, &c) != nil {
@@ -34,12 +36,12 @@ func (svc *Service) mayTake(tx casework.Tx, by casework.Actor, c casework.Case, 
 // copyAsked reports whether an open request of the case asks for a copy of the
 // data (UU 27/2022 art. 7).
 func copyAsked(tx casework.Tx, id casework.CaseID) (asked bool, err error) {
-	err = tx.Each(casework.Requests, string(id), "", func(_ string, decode func(any) error) (bool, error) {
-		var r casework.SubjectRequest
+	err = tx.Each(table.Requests, string(id), "", func(_ string, decode func(any) error) (bool, error) {
+		var r access.SubjectRequest
 		if err := decode(&r); err != nil {
 			return false, err
 		}
-		asked = r.Kind == casework.AskCopy && r.Done.IsZero()
+		asked = r.Kind == access.AskCopy && r.Done.IsZero()
 		return !asked, nil
 	})
 	if err != nil {

@@ -11,17 +11,18 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // kept is how long an upload that nobody runs is kept.
 const kept = 30 * 24 * time.Hour
 
-func (svc *Service) load(tx casework.Tx, id casework.ImportID) (casework.Upload, error) {
-	var u casework.Upload
+func (svc *Service) load(tx casework.Tx, id ImportID) (Upload, error) {
+	var u Upload
 	if !casework.IsID(string(id)) {
 		return u, casework.NotFound.Because("there is no such import")
 	}
-	found, err := tx.Get(casework.Imports, casework.NodeOwner, string(id), &u)
+	found, err := tx.Get(table.Imports, casework.NodeOwner, string(id), &u)
 	switch {
 	case err != nil:
 		return u, fmt.Errorf("read an import: %w", err)
@@ -31,10 +32,10 @@ func (svc *Service) load(tx casework.Tx, id casework.ImportID) (casework.Upload,
 	return u, nil
 }
 
-func (svc *Service) save(tx casework.Tx, u *casework.Upload) error {
+func (svc *Service) save(tx casework.Tx, u *Upload) error {
 	u.Version++
 	u.Changed = svc.now()
-	if err := tx.Put(casework.Imports, casework.NodeOwner, string(u.ID), u); err != nil {
+	if err := tx.Put(table.Imports, casework.NodeOwner, string(u.ID), u); err != nil {
 		return fmt.Errorf("keep an import: %w", err)
 	}
 	return nil
@@ -43,8 +44,8 @@ func (svc *Service) save(tx casework.Tx, u *casework.Upload) error {
 // rowID sorts as the rows stand in the file.
 func rowID(no int) string { return fmt.Sprintf("%08d", no) }
 
-func putRow(tx casework.Tx, id casework.ImportID, r casework.ImportRow) error {
-	if err := tx.Put(casework.ImportRows, string(id), rowID(r.No), r); err != nil {
+func putRow(tx casework.Tx, id ImportID, r ImportRow) error {
+	if err := tx.Put(table.ImportRows, string(id), rowID(r.No), r); err != nil {
 		return fmt.Errorf("keep a row: %w", err)
 	}
 	return nil
@@ -55,37 +56,37 @@ func putRow(tx casework.Tx, id casework.ImportID, r casework.ImportRow) error {
 // columns are guessed from the headings.
 //
 // The error is Invalid with what is wrong with the file, or Forbidden.
-func (svc *Service) Upload(ctx context.Context, by casework.Actor, name string, r io.Reader) (casework.Upload, error) {
-	u := casework.Upload{
-		ID: casework.ImportID(svc.cfg.NewID()), Name: fileName(name), By: by.User, ByName: by.Name, At: svc.now(), State: casework.ImportMapping,
-		Defaults: casework.ImportDefaults{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Unit: by.Unit},
+func (svc *Service) Upload(ctx context.Context, by casework.Actor, name string, r io.Reader) (Upload, error) {
+	u := Upload{
+		ID: ImportID(svc.cfg.NewID()), Name: fileName(name), By: by.User, ByName: by.Name, At: svc.now(), State: ImportMapping,
+		Defaults: ImportDefaults{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Unit: by.Unit},
 	}
 	// Who may not must not be received from either.
 	err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.cfg.Gate.Check(tx, by, casework.PrepareImport, nil) })
 	if err != nil {
-		return casework.Upload{}, svc.cfg.Deny(ctx, by.Did(casework.PrepareImport, "upload"), err)
+		return Upload{}, svc.cfg.Deny(ctx, by.Did(casework.PrepareImport, "upload"), err)
 	}
 	if err := svc.sweep(ctx); err != nil {
-		return casework.Upload{}, err
+		return Upload{}, err
 	}
 	content, err := io.ReadAll(io.LimitReader(r, MaxFile+1))
 	switch {
 	case err != nil:
-		return casework.Upload{}, fmt.Errorf("receive a table: %w", err)
+		return Upload{}, fmt.Errorf("receive a table: %w", err)
 	case len(content) > MaxFile:
-		return casework.Upload{}, unfit("is larger than 10 MiB; split it")
+		return Upload{}, unfit("is larger than 10 MiB; split it")
 	}
 	t, err := decode(content)
 	if err != nil {
-		return casework.Upload{}, err
+		return Upload{}, err
 	}
-	u.Headings, u.Targets = t.headings, casework.GuessTargets(t.headings)
+	u.Headings, u.Targets = t.headings, GuessTargets(t.headings)
 	if err := svc.putRows(ctx, &u, t); err != nil {
-		return casework.Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
+		return Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
 	}
 	err = svc.cfg.Change(ctx, by, casework.PrepareImport, "upload", func(tx casework.Tx) error { return svc.save(tx, &u) })
 	if err != nil {
-		return casework.Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
+		return Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
 	}
 	return u, nil
 }
@@ -107,7 +108,7 @@ func fileName(name string) string {
 // batch is how many rows go into one transaction.
 const batch = 200
 
-func (svc *Service) putRows(ctx context.Context, u *casework.Upload, t table) error {
+func (svc *Service) putRows(ctx context.Context, u *Upload, t parsedTable) error {
 	rows := t.numbered()
 	u.Rows = len(rows)
 	for some := range slices.Chunk(rows, batch) {
@@ -134,11 +135,11 @@ func (svc *Service) sweep(ctx context.Context) error {
 		for _, u := range all {
 			if now := svc.now(); casework.Elapsed(now, u.Changed) > kept && u.Changed.After(now) { // by a clock that was ahead: its time begins now
 				u.Changed = now
-				err = errors.Join(err, tx.Put(casework.Imports, casework.NodeOwner, string(u.ID), u))
+				err = errors.Join(err, tx.Put(table.Imports, casework.NodeOwner, string(u.ID), u))
 			}
-			if casework.Since(svc.now(), u.Changed) > kept && (u.State == casework.ImportMapping || u.State == casework.ImportChecked || u.State == casework.ImportUndone) {
+			if casework.Since(svc.now(), u.Changed) > kept && (u.State == ImportMapping || u.State == ImportChecked || u.State == ImportUndone) {
 				old = append(old, string(u.ID))
-				err = errors.Join(err, tx.Delete(casework.Imports, casework.NodeOwner, string(u.ID)))
+				err = errors.Join(err, tx.Delete(table.Imports, casework.NodeOwner, string(u.ID)))
 			}
 		}
 		return err
@@ -149,21 +150,21 @@ func (svc *Service) sweep(ctx context.Context) error {
 	return svc.cfg.Shred(ctx, old...)
 }
 
-func (svc *Service) all(tx casework.Tx) (out []casework.Upload, err error) {
-	err = tx.Each(casework.Imports, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var u casework.Upload
+func (svc *Service) all(tx casework.Tx) (out []Upload, err error) {
+	err = tx.Each(table.Imports, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		var u Upload
 		if err := decode(&u); err != nil {
 			return false, err
 		}
 		out = append(out, u)
 		return true, nil
 	})
-	slices.SortFunc(out, func(a, b casework.Upload) int { return b.At.Compare(a.At) })
+	slices.SortFunc(out, func(a, b Upload) int { return b.At.Compare(a.At) })
 	return out, err
 }
 
 // Uploads returns all imports, newest first.
-func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []casework.Upload, err error) {
+func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []Upload, err error) {
 	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "imports", func(tx casework.Tx) (err error) {
 		out, err = svc.all(tx)
 		return err
@@ -176,13 +177,13 @@ func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []casew
 
 // Get returns one import as it stands. If the node works on it, Get waits for a
 // moment for it to end, so that a short one needs no second look.
-func (svc *Service) Get(ctx context.Context, by casework.Actor, id casework.ImportID, patience time.Duration) (u casework.Upload, err error) {
+func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, patience time.Duration) (u Upload, err error) {
 	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "import", func(tx casework.Tx) (err error) {
 		u, err = svc.load(tx, id)
 		return err
 	})
 	if err != nil {
-		return casework.Upload{}, err
+		return Upload{}, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -207,8 +208,8 @@ const rowsPage = 25
 
 // Rows returns a page of the rows of an import in the order of the file: those
 // in a state, or all if it is "".
-func (svc *Service) Rows(ctx context.Context, by casework.Actor, id casework.ImportID, state, cursor string) (page casework.Page[casework.ImportRow], err error) {
-	states := []string{"", casework.RowGood, casework.RowBad, casework.RowDouble, casework.RowOpened, casework.RowUndone, casework.RowKept}
+func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, state, cursor string) (page casework.Page[ImportRow], err error) {
+	states := []string{"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept}
 	var faults []casework.Fault
 	if !slices.Contains(states, state) {
 		faults = append(faults, casework.Fault{Field: "state", Words: "must be one of: " + strings.Join(states[1:], ", ")})
@@ -223,8 +224,8 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id casework.Imp
 		if _, err := svc.load(tx, id); err != nil {
 			return err
 		}
-		return tx.Each(casework.ImportRows, string(id), cursor, func(at string, decode func(any) error) (bool, error) {
-			var r casework.ImportRow
+		return tx.Each(table.ImportRows, string(id), cursor, func(at string, decode func(any) error) (bool, error) {
+			var r ImportRow
 			if err := decode(&r); err != nil {
 				return false, err
 			}
@@ -240,14 +241,14 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id casework.Imp
 		})
 	})
 	if err != nil {
-		return casework.Page[casework.ImportRow]{}, err
+		return casework.Page[ImportRow]{}, err
 	}
 	return page, nil
 }
 
 // begin takes an import from one of some states to another, for somebody who
 // may do act, and wakes the work.
-func (svc *Service) begin(ctx context.Context, by casework.Actor, act casework.Action, what string, id casework.ImportID, version uint64, from []string, set func(*casework.Upload) error) (u casework.Upload, err error) {
+func (svc *Service) begin(ctx context.Context, by casework.Actor, act casework.Action, what string, id ImportID, version uint64, from []string, set func(*Upload) error) (u Upload, err error) {
 	err = svc.cfg.Change(ctx, by, act, what, func(tx casework.Tx) error {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
@@ -259,14 +260,14 @@ func (svc *Service) begin(ctx context.Context, by casework.Actor, act casework.A
 			return casework.Conflict.Because("this is not possible while the import is %s", u.State)
 		}
 		u.Done = 0
-		u.Worker = &casework.ImportWorker{User: by.User, Name: by.Name, Roles: by.Roles, Unit: by.Unit, Via: by.Via}
+		u.Worker = &ImportWorker{User: by.User, Name: by.Name, Roles: by.Roles, Unit: by.Unit, Via: by.Via}
 		if err := set(&u); err != nil {
 			return err
 		}
 		return svc.save(tx, &u)
 	})
 	if err != nil {
-		return casework.Upload{}, err
+		return Upload{}, err
 	}
 	svc.ring()
 	return u, nil
@@ -277,13 +278,13 @@ func (svc *Service) begin(ctx context.Context, by casework.Actor, act casework.A
 //
 // The error is Invalid with the fields, Conflict if somebody else was quicker or
 // the import has been run, NotFound or Forbidden.
-func (svc *Service) Map(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64, m casework.Mapping) (casework.Upload, error) {
-	from := []string{casework.ImportMapping, casework.ImportChecked}
-	return svc.begin(ctx, by, casework.PrepareImport, "map import", id, version, from, func(u *casework.Upload) error {
+func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, version uint64, m Mapping) (Upload, error) {
+	from := []string{ImportMapping, ImportChecked}
+	return svc.begin(ctx, by, casework.PrepareImport, "map import", id, version, from, func(u *Upload) error {
 		if err := casework.Faulty(m.Check(len(u.Headings), casework.Listed(svc.now().In(svc.cfg.Zone)))...); err != nil {
 			return err
 		}
-		u.Targets, u.Defaults, u.State = m.Targets, m.Defaults, casework.ImportChecking
+		u.Targets, u.Defaults, u.State = m.Targets, m.Defaults, ImportChecking
 		u.Good, u.Bad, u.Doubles = 0, 0, 0
 		return nil
 	})
@@ -292,25 +293,25 @@ func (svc *Service) Map(ctx context.Context, by casework.Actor, id casework.Impo
 // Start opens a case for each row that is good, and for those that may be
 // registered already too if doubles is true. It goes on by itself, also after a
 // restart. The errors are those of Map.
-func (svc *Service) Start(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64, doubles bool) (casework.Upload, error) {
-	return svc.begin(ctx, by, casework.Import, "run import", id, version, []string{casework.ImportChecked}, func(u *casework.Upload) error {
-		u.State, u.Also = casework.ImportRunning, doubles
+func (svc *Service) Start(ctx context.Context, by casework.Actor, id ImportID, version uint64, doubles bool) (Upload, error) {
+	return svc.begin(ctx, by, casework.Import, "run import", id, version, []string{ImportChecked}, func(u *Upload) error {
+		u.State, u.Also = ImportRunning, doubles
 		return nil
 	})
 }
 
 // Undo takes back the cases of an import that nobody has touched since; the
 // others stay, each with why. The errors are those of Map.
-func (svc *Service) Undo(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64) (casework.Upload, error) {
-	return svc.begin(ctx, by, casework.Import, "undo import", id, version, []string{casework.ImportDone, casework.ImportUndone}, func(u *casework.Upload) error {
-		u.State, u.Kept = casework.ImportUndoing, 0
+func (svc *Service) Undo(ctx context.Context, by casework.Actor, id ImportID, version uint64) (Upload, error) {
+	return svc.begin(ctx, by, casework.Import, "undo import", id, version, []string{ImportDone, ImportUndone}, func(u *Upload) error {
+		u.State, u.Kept = ImportUndoing, 0
 		return nil
 	})
 }
 
 // Discard throws an import away, with all that was uploaded. Cases that it
 // opened stay, and can no longer be taken back together.
-func (svc *Service) Discard(ctx context.Context, by casework.Actor, id casework.ImportID, version uint64) error {
+func (svc *Service) Discard(ctx context.Context, by casework.Actor, id ImportID, version uint64) error {
 	err := svc.cfg.Change(ctx, by, casework.PrepareImport, "discard import", func(tx casework.Tx) error {
 		u, err := svc.load(tx, id)
 		switch {
@@ -321,7 +322,7 @@ func (svc *Service) Discard(ctx context.Context, by casework.Actor, id casework.
 		case u.Working():
 			return casework.Conflict.Because("this is not possible while the import is %s", u.State)
 		}
-		return tx.Delete(casework.Imports, casework.NodeOwner, string(id))
+		return tx.Delete(table.Imports, casework.NodeOwner, string(id))
 	})
 	if err != nil {
 		return err

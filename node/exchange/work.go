@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // pause is how long Run waits after a fault before it tries again.
@@ -40,10 +41,10 @@ func (svc *Service) Run(ctx context.Context) {
 func (svc *Service) work(ctx context.Context) (busy bool, err error) {
 	svc.writing.Lock()
 	defer svc.writing.Unlock()
-	var next casework.Upload
+	var next Upload
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		all, err := svc.all(tx)
-		if i := slices.IndexFunc(all, casework.Upload.Working); i >= 0 {
+		if i := slices.IndexFunc(all, Upload.Working); i >= 0 {
 			next = all[i]
 		}
 		return err
@@ -52,11 +53,11 @@ func (svc *Service) work(ctx context.Context) (busy bool, err error) {
 		return false, err
 	}
 	switch next.State {
-	case casework.ImportChecking:
+	case ImportChecking:
 		err = svc.check(ctx, next)
-	case casework.ImportRunning:
+	case ImportRunning:
 		err = svc.open(ctx, next)
-	case casework.ImportUndoing:
+	case ImportUndoing:
 		err = svc.takeBack(ctx, next)
 	}
 	svc.mu.Lock()
@@ -68,9 +69,9 @@ func (svc *Service) work(ctx context.Context) (busy bool, err error) {
 
 // rows reads up to n rows of an import that f wants, from the row numbered from
 // on, and the number of the row after them, or 0.
-func (svc *Service) rows(tx casework.Tx, id casework.ImportID, from, n int, f func(casework.ImportRow) bool) (out []casework.ImportRow, next int, err error) {
-	err = tx.Each(casework.ImportRows, string(id), rowID(from), func(_ string, decode func(any) error) (bool, error) {
-		var r casework.ImportRow
+func (svc *Service) rows(tx casework.Tx, id ImportID, from, n int, f func(ImportRow) bool) (out []ImportRow, next int, err error) {
+	err = tx.Each(table.ImportRows, string(id), rowID(from), func(_ string, decode func(any) error) (bool, error) {
+		var r ImportRow
 		if err := decode(&r); err != nil {
 			return false, err
 		}
@@ -88,8 +89,8 @@ func (svc *Service) rows(tx casework.Tx, id casework.ImportID, from, n int, f fu
 
 // check is the dry run of the whole table. It is short enough to be done at
 // once: nothing is written but what it found.
-func (svc *Service) check(ctx context.Context, u casework.Upload) error {
-	var rows []casework.ImportRow
+func (svc *Service) check(ctx context.Context, u Upload) error {
+	var rows []ImportRow
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		rows, _, err = svc.rows(tx, u.ID, 0, MaxRows+1, nil)
 		return err
@@ -108,9 +109,9 @@ func (svc *Service) check(ctx context.Context, u casework.Upload) error {
 				svc.try(reader, twins, u, &some[i])
 			}
 			switch some[i].State {
-			case casework.RowGood:
+			case RowGood:
 				u.Good++
-			case casework.RowDouble:
+			case RowDouble:
 				u.Doubles++
 			default:
 				u.Bad++
@@ -118,7 +119,7 @@ func (svc *Service) check(ctx context.Context, u casework.Upload) error {
 		}
 		u.Done += len(some)
 		if u.Done == len(rows) {
-			u.State = casework.ImportChecked
+			u.State = ImportChecked
 		}
 		if err := svc.keep(ctx, &u, some); err != nil {
 			return err
@@ -127,15 +128,15 @@ func (svc *Service) check(ctx context.Context, u casework.Upload) error {
 	return nil
 }
 
-func (svc *Service) reader(u casework.Upload) casework.Reader {
-	return casework.Reader{
+func (svc *Service) reader(u Upload) Reader {
+	return Reader{
 		Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, Rounded: u.Rounded, American: u.American, Mixed: u.Mixed,
 		Today: svc.now().In(svc.cfg.Zone),
 	}
 }
 
 // keep writes rows and how far the work is, in one transaction.
-func (svc *Service) keep(ctx context.Context, u *casework.Upload, rows []casework.ImportRow) error {
+func (svc *Service) keep(ctx context.Context, u *Upload, rows []ImportRow) error {
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for _, r := range rows {
 			if err := putRow(tx, u.ID, r); err != nil {
@@ -147,8 +148,8 @@ func (svc *Service) keep(ctx context.Context, u *casework.Upload, rows []casewor
 }
 
 // rounded reports whether the column of NIK was rounded by a spreadsheet.
-func rounded(u casework.Upload, rows []casework.ImportRow) bool {
-	at := slices.Index(u.Targets, casework.Target(casework.ClaimNIK))
+func rounded(u Upload, rows []ImportRow) bool {
+	at := slices.Index(u.Targets, Target(casework.ClaimNIK))
 	if at < 0 {
 		return false
 	}
@@ -165,11 +166,11 @@ func rounded(u casework.Upload, rows []casework.ImportRow) bool {
 }
 
 // try reads one row, and looks for who it may be: in the file and here.
-func (svc *Service) try(reader casework.Reader, twins map[string]int, u casework.Upload, r *casework.ImportRow) {
+func (svc *Service) try(reader Reader, twins map[string]int, u Upload, r *ImportRow) {
 	l, bad, doubts := reader.Read(r.Cells)
-	r.State, r.Faults, r.Doubts, r.Twins, r.Same = casework.RowGood, bad, doubts, nil, 0
+	r.State, r.Faults, r.Doubts, r.Twins, r.Same = RowGood, bad, doubts, nil, 0
 	if len(bad) > 0 {
-		r.State = casework.RowBad
+		r.State = RowBad
 		return
 	}
 	p := casework.Person{Claims: l.Intake.Claims}
@@ -184,7 +185,7 @@ func (svc *Service) try(reader casework.Reader, twins map[string]int, u casework
 		r.Twins = append(r.Twins, m.Case)
 	}
 	if r.Twins = svc.visible(u.Worker.Actor(), r.Twins); len(r.Twins) > 0 || r.Same != 0 {
-		r.State = casework.RowDouble
+		r.State = RowDouble
 	}
 }
 
@@ -206,7 +207,7 @@ func (svc *Service) visible(by casework.Actor, ids []casework.CaseID) (out []cas
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		for _, id := range ids {
 			var c casework.Case
-			found, err := tx.Get(casework.Cases, string(id), string(id), &c)
+			found, err := tx.Get(table.Cases, string(id), string(id), &c)
 			if err != nil {
 				return err
 			}
@@ -223,11 +224,11 @@ func (svc *Service) visible(by casework.Actor, ids []casework.CaseID) (out []cas
 }
 
 // open opens the cases of one batch.
-func (svc *Service) open(ctx context.Context, u casework.Upload) error {
+func (svc *Service) open(ctx context.Context, u Upload) error {
 	reader := svc.reader(u)
 	by := u.Worker.Actor()
-	wanted := func(r casework.ImportRow) bool {
-		return r.State == casework.RowGood || u.Also && r.State == casework.RowDouble
+	wanted := func(r ImportRow) bool {
+		return r.State == RowGood || u.Also && r.State == RowDouble
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rows, next, err := svc.rows(tx, u.ID, u.Done, batch/4, wanted)
@@ -240,12 +241,12 @@ func (svc *Service) open(ctx context.Context, u casework.Upload) error {
 			switch {
 			case errors.Is(err, casework.Invalid), errors.Is(err, casework.Forbidden):
 				_, words := casework.Explain(err)
-				r.State, r.Faults = casework.RowBad, []casework.CellFault{{Column: -1, Words: words}}
+				r.State, r.Faults = RowBad, []CellFault{{Column: -1, Words: words}}
 				u.Bad++
 			case err != nil:
 				return fmt.Errorf("open row %d: %w", r.No, err)
 			default:
-				r.State, r.Case, r.Number, r.Mark, r.Cells = casework.RowOpened, c.ID, c.Number, mark, nil
+				r.State, r.Case, r.Number, r.Mark, r.Cells = RowOpened, c.ID, c.Number, mark, nil
 				u.Opened++
 			}
 			if err := putRow(tx, u.ID, r); err != nil {
@@ -253,7 +254,7 @@ func (svc *Service) open(ctx context.Context, u casework.Upload) error {
 			}
 		}
 		if u.Done = next; next == 0 {
-			u.State, u.Done = casework.ImportDone, u.Rows
+			u.State, u.Done = ImportDone, u.Rows
 		}
 		return svc.save(tx, &u)
 	})
@@ -261,10 +262,10 @@ func (svc *Service) open(ctx context.Context, u casework.Upload) error {
 
 // takeBack withdraws the cases of one batch, and shreds all that were withdrawn
 // after the last.
-func (svc *Service) takeBack(ctx context.Context, u casework.Upload) error {
+func (svc *Service) takeBack(ctx context.Context, u Upload) error {
 	by := u.Worker.Actor()
 	var gone []casework.CaseID
-	opened := func(r casework.ImportRow) bool { return r.State == casework.RowOpened || r.State == casework.RowKept }
+	opened := func(r ImportRow) bool { return r.State == RowOpened || r.State == RowKept }
 	last := false
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rows, next, err := svc.rows(tx, u.ID, u.Done, batch/4, opened)
@@ -276,8 +277,8 @@ func (svc *Service) takeBack(ctx context.Context, u casework.Upload) error {
 			if err != nil {
 				return fmt.Errorf("take back row %d: %w", r.No, err)
 			}
-			if r.State, r.Why = casework.RowUndone, why; why != "" {
-				r.State = casework.RowKept
+			if r.State, r.Why = RowUndone, why; why != "" {
+				r.State = RowKept
 			} else {
 				gone = append(gone, r.Case)
 			}
@@ -305,13 +306,13 @@ func (svc *Service) takeBack(ctx context.Context, u casework.Upload) error {
 // shred destroys what is left of the cases that were taken back: their keys, and
 // with them the lines that name them in the file of the case. It is done before
 // the import says that it is undone, so a crash repeats it.
-func (svc *Service) shred(ctx context.Context, u casework.Upload) error {
+func (svc *Service) shred(ctx context.Context, u Upload) error {
 	var owners []string
 	u.Opened, u.Undone, u.Kept = 0, 0, 0
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		rows, _, err := svc.rows(tx, u.ID, 0, MaxRows+1, func(r casework.ImportRow) bool { return r.Case != "" })
+		rows, _, err := svc.rows(tx, u.ID, 0, MaxRows+1, func(r ImportRow) bool { return r.Case != "" })
 		for _, r := range rows {
-			if r.State == casework.RowUndone {
+			if r.State == RowUndone {
 				owners = append(owners, string(r.Case))
 				u.Undone++
 			} else {
@@ -328,7 +329,7 @@ func (svc *Service) shred(ctx context.Context, u casework.Upload) error {
 		return fmt.Errorf("erase the cases that were taken back: %w", err)
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		u.State, u.Done = casework.ImportUndone, u.Rows
+		u.State, u.Done = ImportUndone, u.Rows
 		return svc.save(tx, &u)
 	})
 }

@@ -16,7 +16,9 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/exchange"
+	"serasi/node/report"
 	"serasi/node/store"
 	"serasi/node/vault"
 )
@@ -47,7 +49,7 @@ type world struct {
 	now   time.Time
 	conf  exchange.Config
 
-	report casework.Report   // of every month
+	report report.Report     // of every month
 	served []casework.CaseID // in every month
 
 	mu  sync.Mutex // guards ids
@@ -69,13 +71,13 @@ func newWorld(t *testing.T) *world {
 	w.must(w.cases.Rebuild(t.Context(), nil))
 	w.conf = exchange.Config{
 		Guard: casework.Guard{Store: w.db, Gate: access.Gate{}, Trail: trail}, Cases: w.cases, Files: w.db, Doubles: w.index.Doubles, Forget: w.index.forget, Shred: w.db.Shred,
-		Report: func(_ context.Context, _ casework.Actor, _ casework.Month, outside bool) (casework.Report, error) {
+		Report: func(_ context.Context, _ casework.Actor, _ report.Month, outside bool) (report.Report, error) {
 			if !outside {
-				return casework.Report{}, errors.New("what leaves the balai hides nothing")
+				return report.Report{}, errors.New("what leaves the balai hides nothing")
 			}
 			return w.report, nil
 		},
-		Served: func(casework.Tx, casework.Month) ([]casework.CaseID, error) { return w.served, nil },
+		Served: func(casework.Tx, report.Month) ([]casework.CaseID, error) { return w.served, nil },
 		Copy:   w.cases.Export, Clock: clock, NewID: w.id, Balai: "SRK", Zone: w.now.Location(),
 	}
 	w.desk, err = exchange.New(w.conf)
@@ -132,17 +134,17 @@ func (w *world) run() {
 }
 
 // upload uploads a table and says what its columns are, as guessed.
-func (w *world) upload(file string) casework.Upload {
+func (w *world) upload(file string) exchange.Upload {
 	w.Helper()
 	u, err := w.desk.Upload(w.Context(), chief, "daftar.csv", strings.NewReader(file))
 	w.must(err)
-	u, err = w.desk.Map(w.Context(), chief, u.ID, u.Version, casework.Mapping{Targets: u.Targets, Defaults: u.Defaults})
+	u, err = w.desk.Map(w.Context(), chief, u.ID, u.Version, exchange.Mapping{Targets: u.Targets, Defaults: u.Defaults})
 	w.must(err)
 	return w.wait(u)
 }
 
 // wait returns the import once the work on it has ended.
-func (w *world) wait(u casework.Upload) casework.Upload {
+func (w *world) wait(u exchange.Upload) exchange.Upload {
 	w.Helper()
 	u, err := w.desk.Get(w.Context(), chief, u.ID, 20*time.Second)
 	w.must(err)
@@ -152,9 +154,9 @@ func (w *world) wait(u casework.Upload) casework.Upload {
 	return u
 }
 
-func (w *world) rows(u casework.Upload, state string) []casework.ImportRow {
+func (w *world) rows(u exchange.Upload, state string) []exchange.ImportRow {
 	w.Helper()
-	var out []casework.ImportRow
+	var out []exchange.ImportRow
 	cursor := ""
 	for {
 		page, err := w.desk.Rows(w.Context(), chief, u.ID, state, cursor)
@@ -166,7 +168,7 @@ func (w *world) rows(u casework.Upload, state string) []casework.ImportRow {
 	}
 }
 
-func (w *world) count(t casework.Table) (n int) {
+func (w *world) count(t table.Name) (n int) {
 	w.Helper()
 	w.must(w.db.View(func(tx casework.Tx) error {
 		return tx.All(t, func(string, string, func(any) error) (bool, error) {
@@ -214,11 +216,11 @@ func (x *index) forget(id casework.CaseID) {
 func (x *index) Find(casework.Query) []casework.CaseID                          { return nil }
 func (x *index) List(casework.Query) (ids []casework.CaseID, _ string, _ error) { return nil, "", nil }
 
-func (x *index) Doubles(p casework.Person, _ int) []casework.Match {
+func (x *index) Doubles(p casework.Person, _ int) []caseload.Match {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if id, ok := x.names[p.Name()]; ok {
-		return []casework.Match{{Case: id, Strong: true, Reasons: []string{"name"}}}
+		return []caseload.Match{{Case: id, Strong: true, Reasons: []string{"name"}}}
 	}
 	return nil
 }

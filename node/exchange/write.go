@@ -11,6 +11,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"serasi/node/casework"
+	"serasi/node/report"
 )
 
 // Spread writes worksheets as csv (all of them, one below the other) or xlsx
@@ -19,7 +20,7 @@ import (
 // The CSV is what Indonesian office programs open with a double click: UTF-8
 // with its mark, semicolons, decimal commas. In both formats text stays text: no
 // cell is run as a formula, and sixteen digits are not rounded.
-func Spread(w io.Writer, format string, sheets []casework.Worksheet) error {
+func Spread(w io.Writer, format string, sheets []report.Worksheet) error {
 	switch format {
 	case "csv":
 		return writeCSV(w, sheets)
@@ -29,7 +30,7 @@ func Spread(w io.Writer, format string, sheets []casework.Worksheet) error {
 	return fmt.Errorf("exchange: no such format: %q", format)
 }
 
-func writeCSV(w io.Writer, sheets []casework.Worksheet) error {
+func writeCSV(w io.Writer, sheets []report.Worksheet) error {
 	b := bufio.NewWriter(w)
 	if _, err := b.WriteString("\ufeff"); err != nil {
 		return err
@@ -58,7 +59,7 @@ func writeCSV(w io.Writer, sheets []casework.Worksheet) error {
 	return b.Flush()
 }
 
-func plain(c casework.Cell) string {
+func plain(c report.Cell) string {
 	if c.IsNum {
 		return strings.Replace(strconv.FormatFloat(c.Number, 'f', -1, 64), ".", ",", 1)
 	}
@@ -69,7 +70,7 @@ func plain(c casework.Cell) string {
 // they would lie in plain text, and keeps them in memory if it finds no place there.
 const nowhere = "/dev/null/none"
 
-func writeXLSX(w io.Writer, sheets []casework.Worksheet) (err error) {
+func writeXLSX(w io.Writer, sheets []report.Worksheet) (err error) {
 	f := excelize.NewFile(excelize.Options{TmpDir: nowhere})
 	defer func() {
 		if closing := f.Close(); err == nil {
@@ -95,7 +96,7 @@ func writeXLSX(w io.Writer, sheets []casework.Worksheet) (err error) {
 	return nil
 }
 
-func writeSheet(f *excelize.File, i int, s casework.Worksheet, text, bold int) error {
+func writeSheet(f *excelize.File, i int, s report.Worksheet, text, bold int) error {
 	name := sheetName(s.Title, i)
 	if i == 0 {
 		if err := f.SetSheetName("Sheet1", name); err != nil {

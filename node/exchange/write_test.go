@@ -10,14 +10,15 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/exchange"
+	"serasi/node/report"
 )
 
-var sample = []casework.Worksheet{{
+var sample = []report.Worksheet{{
 	Title: "Daftar", Columns: []string{"NIK", "Nama", "Nilai"},
-	Rows: [][]casework.Cell{
-		{casework.TextCell("3372045708900001"), casework.TextCell("=HYPERLINK(\"http://x\")"), casework.NumberCell(83.5)},
-		{casework.TextCell("007"), casework.TextCell("Bu \"Sri\"; ibu"), casework.NumberCell(-2)},
-		{casework.TextCell("@SUM(A1)"), casework.TextCell("\tX"), casework.NumberCell(1136)},
+	Rows: [][]report.Cell{
+		{report.TextCell("3372045708900001"), report.TextCell("=HYPERLINK(\"http://x\")"), report.NumberCell(83.5)},
+		{report.TextCell("007"), report.TextCell("Bu \"Sri\"; ibu"), report.NumberCell(-2)},
+		{report.TextCell("@SUM(A1)"), report.TextCell("\tX"), report.NumberCell(1136)},
 	},
 }}
 
@@ -46,7 +47,7 @@ func TestCellsStayTextWithEverySeparator(t *testing.T) {
 
 func TestXLSXKeepsText(t *testing.T) {
 	var b bytes.Buffer
-	if err := exchange.Spread(&b, "xlsx", append(sample, casework.Worksheet{Title: "Daftar [2]", Columns: []string{"A"}})); err != nil {
+	if err := exchange.Spread(&b, "xlsx", append(sample, report.Worksheet{Title: "Daftar [2]", Columns: []string{"A"}})); err != nil {
 		t.Fatal(err)
 	}
 	f, err := excelize.OpenReader(&b)
@@ -75,9 +76,9 @@ func TestXLSXKeepsText(t *testing.T) {
 func TestNoSheetLiesOnTheDisk(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("TMPDIR", dir)
-	big := casework.Worksheet{Title: "Daftar", Columns: []string{"Nama"}}
+	big := report.Worksheet{Title: "Daftar", Columns: []string{"Nama"}}
 	for range 5000 { // 20 MB
-		big.Rows = append(big.Rows, []casework.Cell{casework.TextCell(strings.Repeat("Siti ", 800))})
+		big.Rows = append(big.Rows, []report.Cell{report.TextCell(strings.Repeat("Siti ", 800))})
 	}
 	seen := 0
 	look := writerFunc(func(b []byte) (int, error) {
@@ -85,7 +86,7 @@ func TestNoSheetLiesOnTheDisk(t *testing.T) {
 		seen += len(left)
 		return len(b), err
 	})
-	if err := exchange.Spread(look, "xlsx", []casework.Worksheet{big}); err != nil || seen > 0 {
+	if err := exchange.Spread(look, "xlsx", []report.Worksheet{big}); err != nil || seen > 0 {
 		t.Errorf("%d files seen, %v", seen, err)
 	}
 }

@@ -61,9 +61,9 @@ func (x caseIndex) List(q casework.Query) (ids []casework.CaseID, next string, e
 	return ids, next, err
 }
 
-func (x caseIndex) Doubles(p casework.Person, limit int) (out []casework.Match) {
+func (x caseIndex) Doubles(p casework.Person, limit int) (out []caseload.Match) {
 	for _, d := range x.index.Doubles(search.CandidateOf(p), nil, limit) {
-		out = append(out, casework.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons})
+		out = append(out, caseload.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons})
 	}
 	return out
 }

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/handoff"
 	"serasi/node/store"
 	"serasi/node/vault"
@@ -151,17 +152,17 @@ func (f *Folder) storeConfig(fatal func(error)) store.Config {
 
 // notInBackup keeps out of a backup what must not come back with it: sealing
 // keys, and the sessions of people who had signed in.
-func notInBackup(t casework.Table, owner, id string) bool {
-	return t == casework.Sessions || handoff.IsSealingKey(t, owner, id)
+func notInBackup(t table.Name, owner, id string) bool {
+	return t == table.Sessions || handoff.IsSealingKey(t, owner, id)
 }
 
 // onLowDisk reports the tables that the store writes until the disk is completely
 // full. The node must record a sign-in or a read before it allows one, and a nearly
 // full disk is no reason to keep people from their files.
-func onLowDisk(t casework.Table) bool {
+func onLowDisk(t table.Name) bool {
 	switch t {
-	case casework.Audit, casework.AuditByCase, casework.Settings,
-		casework.Users, casework.Sessions, casework.Tokens, casework.GlassRows, casework.Notices:
+	case table.Audit, table.AuditByCase, table.Settings,
+		table.Users, table.Sessions, table.Tokens, table.BreakGlass, table.Notices:
 		return true
 	}
 	return false
@@ -170,12 +171,12 @@ func onLowDisk(t casework.Table) bool {
 // Setting reads one of the node's own rows. It leaves value alone if there is none.
 func (f *Folder) Setting(id string, value any) error {
 	return f.DB.View(func(tx casework.Tx) error {
-		_, err := tx.Get(casework.Settings, casework.NodeOwner, id, value)
+		_, err := tx.Get(table.Settings, casework.NodeOwner, id, value)
 		return err
 	})
 }
 
 // SaveSetting writes one of the node's own rows.
 func (f *Folder) SaveSetting(ctx context.Context, id string, value any) error {
-	return f.DB.Update(ctx, func(tx casework.Tx) error { return tx.Put(casework.Settings, casework.NodeOwner, id, value) })
+	return f.DB.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Settings, casework.NodeOwner, id, value) })
 }

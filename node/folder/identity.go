@@ -10,6 +10,7 @@ import (
 
 	"serasi/federation/link"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -124,10 +125,10 @@ func (f *Folder) SaveIdentity(ctx context.Context, id Identity) error {
 func (f *Folder) ChangeIdentity(ctx context.Context, change func(*Identity)) error {
 	return f.DB.Update(ctx, func(tx casework.Tx) error {
 		var id Identity
-		if _, err := tx.Get(casework.Settings, casework.NodeOwner, identityID, &id); err != nil {
+		if _, err := tx.Get(table.Settings, casework.NodeOwner, identityID, &id); err != nil {
 			return err
 		}
 		change(&id)
-		return tx.Put(casework.Settings, casework.NodeOwner, identityID, id)
+		return tx.Put(table.Settings, casework.NodeOwner, identityID, id)
 	})
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/directory"
 	"serasi/node/letter"
 )
 
@@ -29,13 +31,13 @@ func (f *Folder) LetterConfig() letter.Config {
 // noHandoffs stands in for the handoffs of a stopped node.
 type noHandoffs struct{}
 
-func (noHandoffs) Get(context.Context, casework.Actor, casework.HandoffID) (casework.Handoff, error) {
-	return casework.Handoff{}, casework.NotFound.Because("there is no such handoff")
+func (noHandoffs) Get(context.Context, casework.Actor, casework.HandoffID) (referral.Handoff, error) {
+	return referral.Handoff{}, casework.NotFound.Because("there is no such handoff")
 }
 
 // BalaiName returns what a balai is called today.
 func BalaiName(code casework.BalaiCode) string {
-	for _, s := range casework.Sentras() {
+	for _, s := range directory.Sentras() {
 		if s.Code == code {
 			return s.Name
 		}
@@ -45,8 +47,8 @@ func BalaiName(code casework.BalaiCode) string {
 
 // balaiNameOn returns what a balai was called on a day, for old letters.
 func balaiNameOn(code casework.BalaiCode, day string) string {
-	if day <= casework.LastUnitDay {
-		for _, u := range casework.Units() {
+	if day <= directory.LastUnitDay {
+		for _, u := range directory.Units() {
 			if u.Code == code {
 				return u.Name
 			}
@@ -57,21 +59,21 @@ func balaiNameOn(code casework.BalaiCode, day string) string {
 
 // defaultLetters are the settings of letters until the office writes its own, so that
 // it can sign a letter on the first day.
-func defaultLetters(code casework.BalaiCode) casework.LetterSettings {
-	head := casework.Letterhead{
+func defaultLetters(code casework.BalaiCode) letter.Settings {
+	head := letter.Letterhead{
 		Lines: []string{"KEMENTERIAN SOSIAL REPUBLIK INDONESIA", strings.ToUpper(BalaiName(code))},
 		Place: string(code),
 	}
-	for _, s := range casework.Sentras() {
+	for _, s := range directory.Sentras() {
 		if s.Code == code {
 			head.Place = strings.TrimPrefix(strings.TrimPrefix(s.Location, "Kota "), "Kabupaten ")
 		}
 	}
-	return casework.LetterSettings{
-		Heads: []casework.Letterhead{head},
-		Numberings: []casework.Numbering{{
+	return letter.Settings{
+		Heads: []letter.Letterhead{head},
+		Numberings: []letter.Numbering{{
 			Register: "surat",
-			Kinds:    casework.LetterKinds(),
+			Kinds:    letter.Kinds(),
 			Pattern:  "{urut}/{unit}/{klasifikasi}/{bulan}/{tahun}",
 			Unit:     string(code),
 			Class:    "RH",

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/handoff"
 )
 
@@ -39,7 +40,7 @@ func (f *Folder) NoticeCopy() error {
 				return err
 			}
 		}
-		return tx.Put(casework.Settings, casework.NodeOwner, diskID, now)
+		return tx.Put(table.Settings, casework.NodeOwner, diskID, now)
 	})
 	if err != nil {
 		return fmt.Errorf("note which disk this is: %w", err)

@@ -11,12 +11,13 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
 // reasonWord is the code behind a number in the ledger.
 func reasonWord(act ledger.Act, n uint8) string {
-	if list := casework.ActReasons(act.String()); n > 0 && int(n) <= len(list) {
+	if list := referral.ActReasons(act.String()); n > 0 && int(n) <= len(list) {
 		return list[n-1]
 	}
 	if n > 0 {
@@ -52,27 +53,27 @@ var gates = map[ledger.Act]casework.Action{
 //   - the table of moves allows the step to this balai now (else Conflict)
 //   - for a receive, the file is not known to be lost (else Conflict)
 //   - in is well formed, with its day and its worker (else Invalid with the fields)
-func (svc *Service) Act(ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in casework.Said) (casework.Handoff, error) {
+func (svc *Service) Act(ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in referral.Said) (referral.Handoff, error) {
 	return svc.act(ctx, by, id, act, in, func(casework.Tx) error { return nil })
 }
 
 // act is Act with more to write in its transaction.
 func (svc *Service) act(
-	ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in casework.Said, also func(casework.Tx) error,
-) (casework.Handoff, error) {
+	ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in referral.Said, also func(casework.Tx) error,
+) (referral.Handoff, error) {
 	a, ok := ledger.ParseAct(act)
 	gate, mine := gates[a]
 	if !ok || !mine {
-		return casework.Handoff{}, casework.Invalid.Because("there is no such step of a handoff")
+		return referral.Handoff{}, casework.Invalid.Because("there is no such step of a handoff")
 	}
 	if err := svc.writable(); err != nil {
-		return casework.Handoff{}, err
+		return referral.Handoff{}, err
 	}
 	if err := svc.level(ctx, id); err != nil {
-		return casework.Handoff{}, err
+		return referral.Handoff{}, err
 	}
 	x := auditEntry{by: by, act: gate, what: act, handoff: id}
-	var out casework.Handoff
+	var out referral.Handoff
 	end := svc.cfg.Step(id, "decide "+act)
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
@@ -96,7 +97,7 @@ func (svc *Service) act(
 	})
 	end(err)
 	if err != nil {
-		return casework.Handoff{}, svc.denied(ctx, x, err)
+		return referral.Handoff{}, svc.denied(ctx, x, err)
 	}
 	svc.cfg.Point("act.queued")
 	return out, nil
@@ -136,17 +137,17 @@ const (
 	levelEvery  = 20 * time.Millisecond
 )
 
-func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in casework.Said) error {
+func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in referral.Said) error {
 	waiting, busy, err := pendingAct(tx, rec.ID)
 	if err != nil {
 		return err
 	}
 	row := outRow{
-		Queued: casework.Queued{Handoff: rec.ID, Act: a.String(), To: rec.other()}, Handle: rec.Handle,
+		Queued: referral.Queued{Handoff: rec.ID, Act: a.String(), To: rec.other()}, Handle: rec.Handle,
 		Prev: rec.Head, By: by.User, Staff: staff(rec.Salt, by.User), Held: rec.Held,
 	}
 	switch {
-	case a == ledger.Withdraw && rec.Stage == stageQueued && rec.Box == casework.Out:
+	case a == ledger.Withdraw && rec.Stage == stageQueued && rec.Box == referral.Out:
 		return svc.takeBack(tx, rec, row, in)
 	case busy && waiting.act() == a:
 		return casework.Conflict.Because("this is on its way to the ledger already")
@@ -200,7 +201,7 @@ func (svc *Service) onDay(w *message, day casework.Day, a ledger.Act, rec record
 
 // cameOn is when the person was received, as the balai that has them says, and as the
 // ledger has it if that cannot be.
-func (svc *Service) cameOn(rec record, talk []casework.Remark, at time.Time) time.Time {
+func (svc *Service) cameOn(rec record, talk []referral.Remark, at time.Time) time.Time {
 	day := casework.DayOf(at.In(svc.cfg.Zone))
 	for _, r := range talk {
 		if r.Act == ledger.Receive.String() && r.By == rec.To && r.Day != "" && r.Day < day && r.Day >= casework.DayOf(rec.Created.In(svc.cfg.Zone)) {
@@ -235,7 +236,7 @@ func (svc *Service) entrust(tx casework.Tx, by casework.Actor, rec record, worke
 // never sent ends here. Of one that was, nobody knows; the withdrawal names it
 // as its predecessor and makes it void should it come later. It carries no
 // words, because there may be nobody to read them.
-func (svc *Service) takeBack(tx casework.Tx, rec record, row outRow, in casework.Said) error {
+func (svc *Service) takeBack(tx casework.Tx, rec record, row outRow, in referral.Said) error {
 	rows, err := pendingOf(tx, ofHandoff(rec.ID))
 	if err != nil {
 		return err
@@ -261,10 +262,10 @@ func (svc *Service) takeBack(tx casework.Tx, rec record, row outRow, in casework
 
 // stepOf makes the terms of an act. The record of a handover is named by the
 // digest of the words that carry it.
-func stepOf(in casework.Said, a ledger.Act, rec record, w message) (*ledger.StepBody, error) {
+func stepOf(in referral.Said, a ledger.Act, rec record, w message) (*ledger.StepBody, error) {
 	b := &ledger.StepBody{Conditional: in.Conditional, Redirect: ledger.NodeID(in.Redirect)}
 	if in.Reason != "" {
-		b.Reason = uint8(1 + slices.Index(casework.ActReasons(a.String()), in.Reason))
+		b.Reason = uint8(1 + slices.Index(referral.ActReasons(a.String()), in.Reason))
 	}
 	if !in.Expected.IsZero() {
 		b.Expected = ledger.At(in.Expected)

@@ -6,7 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -115,8 +118,8 @@ func sameHandoff(s pulledEvent, r outRow) bool { return string(r.Handoff) == s.h
 // of our own that this node forgot because it was restored.
 func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err error) {
 	h := s.h
-	rec = record{Handoff: casework.Handoff{
-		ID: casework.HandoffID(h.ID.String()), Kind: kindWord(h.Kind), Box: casework.In, From: casework.BalaiCode(h.From),
+	rec = record{Handoff: referral.Handoff{
+		ID: casework.HandoffID(h.ID.String()), Kind: kindWord(h.Kind), Box: referral.In, From: casework.BalaiCode(h.From),
 		To: casework.BalaiCode(h.To), Residential: h.Residential, Packet: packetNone, Created: h.Offered.Time(),
 	}, Content: h.Content, SealKey: h.SealKey, Salt: newSalt()}
 	if !h.Group.IsZero() {
@@ -129,7 +132,7 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 	if h.Side(ledger.NodeID(svc.cfg.Self)) == ledger.Destination {
 		return rec, nil
 	}
-	rec.Box, rec.Forgot = casework.Out, true
+	rec.Box, rec.Forgot = referral.Out, true
 	if rec.Handle == "" {
 		return rec, nil
 	}
@@ -162,7 +165,7 @@ func (svc *Service) caseOf(tx casework.Tx, handle string) (casework.CaseID, erro
 	if err != nil || known {
 		return id, err
 	}
-	err = tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err = tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		if err := decode(&c); err != nil {
 			return false, err
@@ -217,16 +220,16 @@ func (svc *Service) say(tx casework.Tx, rec record, s pulledEvent, own message, 
 		sum := clipSummary(*s.summary)
 		p.Summary = &sum
 	case s.closed:
-		p.Talk = append(p.Talk, casework.Remark{Act: s.Act.String(), By: by, At: s.Time.Time(), Text: unread})
+		p.Talk = append(p.Talk, referral.Remark{Act: s.Act.String(), By: by, At: s.Time.Time(), Text: unread})
 	}
 	return putCorrespondence(tx, rec, p)
 }
 
 // clipSummary cuts what another balai wrote to what a person here could have
 // written.
-func clipSummary(s casework.Summary) casework.Summary {
+func clipSummary(s referral.Summary) referral.Summary {
 	for _, f := range []*string{&s.Reason, &s.Wanted, &s.Given, &s.Health, &s.Journey, &s.Contact} {
-		*f = clip(*f, casework.MaxLetter)
+		*f = clip(*f, referral.MaxLetter)
 	}
 	for _, f := range []*string{&s.Initials, &s.AgeBand, &s.Sex, &s.Cluster, &s.Region, &s.Number} {
 		*f = clip(*f, maxField)
@@ -241,10 +244,10 @@ func clipSummary(s casework.Summary) casework.Summary {
 
 // custody lets the case here follow the handoff.
 func (svc *Service) custody(tx casework.Tx, rec *record, s pulledEvent) error {
-	if rec.Box == casework.In {
+	if rec.Box == referral.In {
 		return svc.atDestination(tx, rec, s)
 	}
-	if rec.Kind != casework.Transfer {
+	if rec.Kind != referral.Transfer {
 		return nil
 	}
 	if rec.Case == "" { // if it is here after all, it stands as the ledger says
@@ -275,7 +278,7 @@ func (svc *Service) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
 		if err != nil {
 			return err
 		}
-		_, err = svc.cfg.Cases.HandOver(tx, casework.Stub{
+		_, err = svc.cfg.Cases.HandOver(tx, caseload.Stub{
 			Case: rec.Case, Handoff: rec.ID, To: rec.To, Epoch: s.Outcome.Epoch, At: svc.cameOn(*rec, p.Talk, s.Time.Time()), Contact: contactIn(p.Talk, rec.To),
 		})
 		if err != nil && !settled(err) || !rec.Forgot && before.Revision == rec.Frozen {
@@ -311,7 +314,7 @@ func (svc *Service) wrote(tx casework.Tx, rec record) error {
 }
 
 // contactIn is whom to call at a balai, as its handover record says.
-func contactIn(talk []casework.Remark, at casework.BalaiCode) (contact string) {
+func contactIn(talk []referral.Remark, at casework.BalaiCode) (contact string) {
 	for _, r := range talk {
 		if c := r.Form["receivedBy"]; r.By == at && c != "" {
 			contact = c
@@ -321,7 +324,7 @@ func contactIn(talk []casework.Remark, at casework.BalaiCode) (contact string) {
 }
 
 func (svc *Service) atDestination(tx casework.Tx, rec *record, s pulledEvent) error {
-	transfer := rec.Kind == casework.Transfer
+	transfer := rec.Kind == referral.Transfer
 	switch stage := s.Outcome.Stage; {
 	case s.Act == ledger.Offer:
 		if s.h.Delivered == 0 && !s.h.Stage.Ended() {
@@ -365,7 +368,7 @@ func (svc *Service) queueReceipt(tx casework.Tx, rec record, act ledger.Act) err
 	if err != nil || len(waiting) > 0 {
 		return err
 	}
-	row := outRow{Queued: casework.Queued{Handoff: rec.ID, Act: act.String(), To: rec.other()}, Receipt: true}
+	row := outRow{Queued: referral.Queued{Handoff: rec.ID, Act: act.String(), To: rec.other()}, Receipt: true}
 	return svc.enqueue(tx, &row)
 }
 
@@ -439,7 +442,7 @@ func (svc *Service) takenAway(tx casework.Tx, id casework.CaseID, by casework.Ha
 	if _, err := svc.cfg.Cases.Freeze(tx, "", id, b.Mark(), by, to); err != nil {
 		return fmt.Errorf("freeze: %w", err)
 	}
-	c, err := svc.cfg.Cases.HandOver(tx, casework.Stub{Case: id, Handoff: by, To: to, Epoch: s.Outcome.Epoch, At: s.Time.Time()})
+	c, err := svc.cfg.Cases.HandOver(tx, caseload.Stub{Case: id, Handoff: by, To: to, Epoch: s.Outcome.Epoch, At: s.Time.Time()})
 	if err != nil {
 		return err
 	}

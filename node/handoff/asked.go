@@ -9,7 +9,10 @@ import (
 	"io"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -33,7 +36,7 @@ const enoughNo = 5
 // ask notes what to fetch, and lets it be fetched.
 func (svc *Service) ask(tx casework.Tx, a asked) error {
 	svc.expect(tx, casework.HandoffID(askErrand+a.id()))
-	return tx.Put(casework.FilesAsked, casework.NodeOwner, a.id(), a)
+	return tx.Put(table.FilesAsked, casework.NodeOwner, a.id(), a)
 }
 
 // fetchAsked brings one part that was asked for.
@@ -41,7 +44,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 	var a asked
 	found := false
 	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		found, err = tx.Get(casework.FilesAsked, casework.NodeOwner, id, &a)
+		found, err = tx.Get(table.FilesAsked, casework.NodeOwner, id, &a)
 		return err
 	})
 	if err != nil || !found {
@@ -81,7 +84,7 @@ func (svc *Service) refusedPart(ctx context.Context, a asked, why error) error {
 		return svc.doneAsking(ctx, a)
 	}
 	return errors.Join(why, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		return tx.Put(casework.FilesAsked, casework.NodeOwner, a.id(), a)
+		return tx.Put(table.FilesAsked, casework.NodeOwner, a.id(), a)
 	}))
 }
 
@@ -89,11 +92,11 @@ func (svc *Service) refusedPart(ctx context.Context, a asked, why error) error {
 // nobody had a copy, people are told.
 func (svc *Service) doneAsking(ctx context.Context, a asked) error {
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := tx.Delete(casework.FilesAsked, casework.NodeOwner, a.id()); err != nil || a.For == "" {
+		if err := tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()); err != nil || a.For == "" {
 			return err
 		}
 		more := false
-		err := tx.Each(casework.FilesAsked, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		err := tx.Each(table.FilesAsked, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var other asked
 			err := decode(&other)
 			more = more || other.For == a.For
@@ -116,7 +119,7 @@ func (svc *Service) doneAsking(ctx context.Context, a asked) error {
 
 // mended ties the handoff whose file was lost to the case as it is here now.
 func (svc *Service) mended(tx casework.Tx, rec record, id casework.CaseID) error {
-	if rec.Case = id; rec.Box == casework.In {
+	if rec.Case = id; rec.Box == referral.In {
 		rec.Packet = packetHere
 	}
 	rec.Trouble = inWords(casework.Conflict.Because("the file was lost and is put together from the copies of other balai: ask those who wrote last whether something is missing"))
@@ -137,7 +140,7 @@ func (svc *Service) takeLate(ctx context.Context, a asked, plain io.Reader) erro
 	if err != nil || owner == "" {
 		return err
 	}
-	var in casework.Addenda
+	var in caseload.Addenda
 	blobs := map[casework.DocumentID]string{}
 	docs := func() ([]casework.Document, error) { return in.Documents, casework.Faulty(in.Check()...) }
 	if err = readPacket(plain, addendaLine, &in, docs, svc.keeper(ctx, owner, blobs)); err == nil {
@@ -150,7 +153,7 @@ func (svc *Service) takeLate(ctx context.Context, a asked, plain io.Reader) erro
 }
 
 // attach adds addenda to a case. If it has moved on since, they follow it.
-func (svc *Service) attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, in casework.Addenda, blobs map[casework.DocumentID]string) error {
+func (svc *Service) attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, in caseload.Addenda, blobs map[casework.DocumentID]string) error {
 	before, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return err
@@ -212,8 +215,8 @@ func (svc *Service) takeCopy(ctx context.Context, a asked, plain io.Reader) erro
 	if err != nil {
 		return err
 	}
-	var b casework.Bundle
-	in := casework.Arrival{Case: owner, Handoff: a.arrival(), From: a.From, Blobs: map[casework.DocumentID]string{}}
+	var b caseload.Bundle
+	in := caseload.Arrival{Case: owner, Handoff: a.arrival(), From: a.From, Blobs: map[casework.DocumentID]string{}}
 	docs := func() ([]casework.Document, error) {
 		if b.Balai != a.From || b.Case.Handle != a.Handle {
 			return nil, errContent
@@ -235,7 +238,7 @@ func (a asked) arrival() casework.HandoffID {
 	return casework.HandoffID(hex.EncodeToString(sum[:len(ledger.ID{})]))
 }
 
-func (svc *Service) adoptCopy(tx casework.Tx, a asked, b casework.Bundle, in casework.Arrival) error {
+func (svc *Service) adoptCopy(tx casework.Tx, a asked, b caseload.Bundle, in caseload.Arrival) error {
 	rec, err := needRecord(tx, a.For)
 	if err != nil {
 		return err

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
@@ -51,7 +52,7 @@ func (svc *Service) Assign(ctx context.Context, by casework.Actor, ids []casewor
 // because what the other side does not say cannot be said for it. Should it
 // come back and report after all, the handoff goes on. An offer that came to
 // nothing is laid aside when the person stays here.
-func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (h casework.Handoff, err error) {
+func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (h referral.Handoff, err error) {
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: "lay aside", handoff: id}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
@@ -73,7 +74,7 @@ func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework
 		return err
 	})
 	if err != nil {
-		return casework.Handoff{}, svc.denied(ctx, x, err)
+		return referral.Handoff{}, svc.denied(ctx, x, err)
 	}
 	return h, nil
 }
@@ -84,7 +85,7 @@ func (r record) open() bool { return r.CameToNothing() && r.Aside.IsZero() }
 
 // orphaned reports whether r waits for a balai that has left for good.
 func (svc *Service) orphaned(r record) bool {
-	if r.Kind != casework.Referral || r.Box != casework.Out || r.ended() || !r.Aside.IsZero() {
+	if r.Kind != referral.Referral || r.Box != referral.Out || r.ended() || !r.Aside.IsZero() {
 		return false
 	}
 	m, known, err := svc.member(r.To)

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 const fetchers = 4 // packets on their way at once
@@ -74,18 +76,18 @@ func (svc *Service) loadWanted() error {
 			return true, nil
 		})
 		return errors.Join(err,
-			tx.Each(casework.FilesAsked, casework.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
+			tx.Each(table.FilesAsked, casework.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
 				want(casework.HandoffID(askErrand + id))
 				return true, nil
 			}),
-			tx.Each(casework.LateWords, casework.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
+			tx.Each(table.LateAddenda, casework.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
 				want(casework.HandoffID(tellErrand + id)) // if it was told already, it ends at once
 				return true, nil
 			}))
 	})
 }
 
-func (r record) wantsPacket() bool { return r.Box == casework.In && r.Packet == packetFetching }
+func (r record) wantsPacket() bool { return r.Box == referral.In && r.Packet == packetFetching }
 
 // nowDue takes what is due and does not run.
 func (svc *Service) nowDue() (due []casework.HandoffID) {

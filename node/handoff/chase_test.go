@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest/wait"
 )
 
@@ -13,7 +14,7 @@ import (
 func accepted(from, to *balai) casework.HandoffID {
 	h := from.offer(letter(to.code, from.open(to.code)))
 	to.sees(h, "offered")
-	to.act(h, "accept", casework.Said{})
+	to.act(h, "accept", referral.Said{})
 	return h
 }
 
@@ -59,7 +60,7 @@ func TestWhoIsReachedIsAskedAtOnce(t *testing.T) {
 	h := mgl.offer(letter("SRK", mgl.open("SRK")))
 	srk.sees(h, "offered")
 	mgl.cable(false)
-	srk.act(h, "accept", casework.Said{})
+	srk.act(h, "accept", referral.Said{})
 	wait.For(t, "a try in vain", func() bool { return tried.Load() > 0 })
 	mgl.cable(true)
 	wait.For(t, "the packet", func() bool {

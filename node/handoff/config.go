@@ -7,7 +7,10 @@ import (
 	"log/slog"
 	"time"
 
+	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
@@ -31,22 +34,22 @@ type Ledger interface {
 // Packing takes cases apart and puts them together, inside our transactions.
 type Packing interface {
 	// Export returns the file of a case as it would travel now.
-	Export(tx casework.Tx, id casework.CaseID) (casework.Bundle, error)
+	Export(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error)
 	// Place returns the case here that has a handle, if it ever travelled.
 	Place(tx casework.Tx, handle string) (casework.CaseID, bool, error)
 	// Adopt stores a bundle as an arriving case; again, it adds nothing.
-	Adopt(tx casework.Tx, b casework.Bundle, a casework.Arrival) (casework.Case, error)
+	Adopt(tx casework.Tx, b caseload.Bundle, a caseload.Arrival) (casework.Case, error)
 	// Addenda returns what another balai may lack of a case.
-	Addenda(tx casework.Tx, id casework.CaseID, of casework.Owed) (casework.Addenda, error)
+	Addenda(tx casework.Tx, id casework.CaseID, of caseload.Owed) (caseload.Addenda, error)
 	// Attach adds what the other end wrote meanwhile; again, it adds nothing.
-	Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, a casework.Addenda, blobs map[casework.DocumentID]string) error
+	Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, a caseload.Addenda, blobs map[casework.DocumentID]string) error
 }
 
 // Moves does to a case what the ledger says, inside our transactions. All of
 // it is idempotent by handoff.
 type Moves interface {
 	// Freeze puts a case on offer. It is Conflict if the case changed since mark.
-	Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, mark casework.Mark, h casework.HandoffID, to casework.BalaiCode) (casework.Case, error)
+	Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, mark caseload.Mark, h casework.HandoffID, to casework.BalaiCode) (casework.Case, error)
 	// Thaw makes it editable again after an offer that moved nothing.
 	Thaw(tx casework.Tx, id casework.CaseID, h casework.HandoffID) (casework.Case, error)
 	// Revive lets a transfer that had ended here freeze the case again.
@@ -54,7 +57,7 @@ type Moves interface {
 	// Unclose opens a case that is closed here though another balai received it.
 	Unclose(tx casework.Tx, id casework.CaseID) error
 	// HandOver leaves a stub of a case that another balai has received.
-	HandOver(tx casework.Tx, s casework.Stub) (casework.Case, error)
+	HandOver(tx casework.Tx, s caseload.Stub) (casework.Case, error)
 	// TakeOver makes an arriving case editable here. at is when the person came; zero: now.
 	TakeOver(tx casework.Tx, id casework.CaseID, h casework.HandoffID, epoch uint64, at time.Time) (casework.Case, error)
 	// TakeBack makes a case that went elsewhere editable here again: officers
@@ -141,7 +144,7 @@ type Peers interface {
 type Letters interface {
 	// Along writes the letter that an act calls for, signed by that act. A refusal
 	// holds up no act.
-	Along(tx casework.Tx, by casework.Actor, h casework.Handoff, act string, said casework.Said) error
+	Along(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error
 	// Void revokes the letter of an act that does not count.
 	Void(tx casework.Tx, id casework.HandoffID, act, why string) error
 	// Redact takes an erased person out of the letters of a handoff.
@@ -151,7 +154,7 @@ type Letters interface {
 // Partners run no node. partner.Register is one.
 type Partners interface {
 	// Send refers a case to a partner by letter, inside our transactions.
-	Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in casework.NewOutside) (casework.Outside, error)
+	Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in referral.NewOutside) (referral.Outside, error)
 }
 
 // Config is what a Service needs. What has no usual value in its comment is
@@ -176,7 +179,7 @@ type Config struct {
 	Letters  func() Letters
 	Partners func() Partners
 	// Tell writes a notice to people here, inside our transactions; nil: nobody is told.
-	Tell func(tx casework.Tx, n casework.Notice, to ...casework.UserID) error
+	Tell func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
 	// Shred destroys all rows of the owners and their keys for good. It may take
 	// long; nil leaves that to the operator's nightly work.
 	Shred func(ctx context.Context, owners ...string) error

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -55,14 +56,14 @@ func (p *people) step() bool {
 			done++
 		}
 	}
-	page, err := srk.desk.List(p.t.Context(), head, casework.HandoffQuery{Box: casework.In, State: "open", Limit: 100})
+	page, err := srk.desk.List(p.t.Context(), head, referral.HandoffQuery{Box: referral.In, State: "open", Limit: 100})
 	if err != nil {
 		return false
 	}
 	for _, h := range page.Items {
 		for _, act := range []string{"accept", "receive"} {
 			if slices.Contains(h.Actions, act) {
-				_, err := srk.desk.Act(p.t.Context(), head, h.ID, act, casework.Said{})
+				_, err := srk.desk.Act(p.t.Context(), head, h.ID, act, referral.Said{})
 				if err != nil && !errors.Is(err, errDead) && !errors.Is(err, casework.Conflict) {
 					p.t.Fatalf("%s: %v", act, err)
 				}
@@ -193,7 +194,7 @@ func TestBothAsleepWhenCustodyMoves(t *testing.T) {
 	id := mgl.open("SRK")
 	h := mgl.offer(letter("SRK", id))
 	srk.sees(h, "offered")
-	srk.act(h, "accept", casework.Said{})
+	srk.act(h, "accept", referral.Said{})
 	mgl.sees(h, "accepted")
 	wait.For(t, "the packet", func() bool { return srk.get(h).Packet == "here" })
 	w.settled()
@@ -201,7 +202,7 @@ func TestBothAsleepWhenCustodyMoves(t *testing.T) {
 	srk.point = func(at string) bool { return at == "outbox.after-send" && w.received() == 1 }
 	srk.restart()
 	srk.arm()
-	srk.act(h, "receive", casework.Said{})
+	srk.act(h, "receive", referral.Said{})
 	wait.For(t, "the crash", srk.dead.Load)
 	srk.stop()
 	if n := w.received(); n != 1 {
@@ -223,9 +224,9 @@ func TestReceiveWaitsForTheFile(t *testing.T) {
 	h := mgl.offer(letter("SRK", mgl.open("SRK")))
 	srk.sees(h, "offered")
 	srk.short = func(int64) int64 { return 0 }
-	srk.act(h, "accept", casework.Said{})
+	srk.act(h, "accept", referral.Said{})
 	srk.sees(h, "accepted")
-	srk.act(h, "receive", casework.Said{})
+	srk.act(h, "receive", referral.Said{})
 	wait.For(t, "words that say why it waits", func() bool {
 		rows := srk.outbox(handoff.Pending)
 		return len(rows) == 1 && rows[0].Act == "receive" && rows[0].Waits == "the file is still on its way here"
@@ -251,7 +252,7 @@ func TestForeignFileIsNotTakenIn(t *testing.T) {
 		mgl.drawer.blobs[name] = changed
 	}
 	mgl.drawer.mu.Unlock()
-	srk.act(h, "accept", casework.Said{})
+	srk.act(h, "accept", referral.Said{})
 	srk.sees(h, "accepted")
 	var tries atomic.Int32
 	srk.stop()

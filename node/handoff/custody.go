@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -140,7 +141,7 @@ func (svc *Service) straightenNow(ctx context.Context) error {
 	var all []place
 	var handles []string
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 			var c casework.Case
 			err := decode(&c)
 			all, handles = append(all, place{c.ID, c.Handle, c.State}), append(handles, c.Handle)

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -19,7 +21,7 @@ func (b *balai) moves(id casework.CaseID, to *balai) (casework.HandoffID, casewo
 	h := b.offer(letter(to.code, id))
 	to.sees(h, "offered")
 	to.takes(h)
-	to.act(h, "receive", casework.Said{})
+	to.act(h, "receive", referral.Said{})
 	to.sees(h, "received")
 	b.sees(h, "received")
 	return h, to.get(h).Case
@@ -104,7 +106,7 @@ func TestTheDiskIsOfAnEarlierDay(t *testing.T) {
 				gwa.sees(last, "offered")
 				save()
 				gwa.takes(last)
-				gwa.act(last, "receive", casework.Said{})
+				gwa.act(last, "receive", referral.Said{})
 				srk.sees(last, "received")
 				w.settled()
 
@@ -192,7 +194,7 @@ func TestRestoredWithoutALine(t *testing.T) {
 			t.Errorf("a note that is no addendum: %v", err)
 		}
 		mgl.addendum(id, "she slept badly")
-		service := casework.Service{Day: casework.DayOf(mgl.now()), Component: casework.Emergency, Activity: "makan", Base: "residensial"}
+		service := care.Service{Day: casework.DayOf(mgl.now()), Component: care.Emergency, Activity: "makan", Base: "residensial"}
 		if _, err := mgl.cases.Care().Services.Add(t.Context(), head, id, service); err != nil {
 			t.Errorf("care that was given: %v", err)
 		}
@@ -229,7 +231,7 @@ func TestLateWordsFollow(t *testing.T) {
 	if _, err := mgl.cases.AddDocument(t.Context(), head, home, doc, strings.NewReader("insulin, twice a day")); err != nil {
 		t.Fatal(err)
 	}
-	srk.act(h, "receive", casework.Said{})
+	srk.act(h, "receive", referral.Said{})
 	srk.sees(h, "received")
 	_, second := srk.moves(srk.get(h).Case, gwa)
 	_, third := gwa.moves(second, bks)
@@ -262,9 +264,9 @@ func TestASealedFileIsLost(t *testing.T) {
 			h := mgl.offer(letter("SRK", id))
 			srk.sees(h, "offered")
 			mgl.cable(false)
-			srk.act(h, "accept", casework.Said{})
+			srk.act(h, "accept", referral.Said{})
 			srk.sees(h, "accepted")
-			srk.act(h, "receive", casework.Said{})
+			srk.act(h, "receive", referral.Said{})
 			if _, _, _, err := srk.desk.OpenPacket(t.Context(), "MGL", string(h)+"04"); !errors.Is(err, handoff.ErrLost) || srk.get(h).Packet != "fetching" {
 				t.Errorf("asked for a copy of what is still on its way to it, SRK says %v, and the packet is %s", err, srk.get(h).Packet)
 			}
@@ -286,12 +288,12 @@ func TestASealedFileIsLost(t *testing.T) {
 			mgl.restore(saved) // and the disk is lost once more, with what was known of that
 			mgl.reconciled()
 			wait.For(t, "the sender to know again", func() bool { return mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != "" })
-			if _, err := srk.desk.Act(t.Context(), head, h, "receive", casework.Said{}); !errors.Is(err, casework.Conflict) {
+			if _, err := srk.desk.Act(t.Context(), head, h, "receive", referral.Said{}); !errors.Is(err, casework.Conflict) {
 				t.Errorf("an arrival without a file: %v", err)
 			}
-			mgl.act(h, "cancel", casework.Said{Reason: "gagal berangkat"})
+			mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
 			srk.sees(h, "cancelling")
-			srk.act(h, "confirm-cancel", casework.Said{})
+			srk.act(h, "confirm-cancel", referral.Said{})
 			mgl.sees(h, "cancelled")
 			srk.sees(h, "cancelled")
 			if mgl.get(h).Trouble != "" && !younger || srk.get(h).Trouble != "" {

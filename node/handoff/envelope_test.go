@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/handoff"
 )
@@ -125,11 +126,11 @@ func FuzzUnpad(f *testing.F) {
 }
 
 // sample is a packet with two documents.
-func sample() (casework.Bundle, map[casework.DocumentID][]byte) {
+func sample() (caseload.Bundle, map[casework.DocumentID][]byte) {
 	id := func(c string) string { return strings.Repeat(c, 32) }
 	contents := map[casework.DocumentID][]byte{}
-	b := casework.Bundle{
-		Format: casework.BundleFormat, Balai: "MGL",
+	b := caseload.Bundle{
+		Format: caseload.BundleFormat, Balai: "MGL",
 		Case: casework.Case{
 			ID: casework.CaseID(id("1")), Handle: id("2"), Number: "MGL-2026-00001", Person: casework.PersonID(id("3")),
 			State: casework.Open, Stage: casework.Access, Urgency: casework.NotUrgent, Basis: casework.ByConsent,

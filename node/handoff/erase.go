@@ -10,6 +10,8 @@ import (
 	"unicode/utf8"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // Forget removes the sealed copies of cases that are to be erased, whoever they were
@@ -53,12 +55,12 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) (about 
 func (svc *Service) strike(ctx context.Context, cases []casework.CaseID) error {
 	gone := func(id casework.CaseID) bool { return slices.Contains(cases, id) }
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		due := map[string]casework.Prepared{}
-		err := tx.All(casework.PreparedRows, func(owner, _ string, decode func(any) error) (bool, error) {
+		due := map[string]referral.Prepared{}
+		err := tx.All(table.Prepared, func(owner, _ string, decode func(any) error) (bool, error) {
 			if gone(casework.CaseID(owner)) {
 				return true, nil // gone with its key
 			}
-			var p casework.Prepared
+			var p referral.Prepared
 			err := decode(&p)
 			if o := p.What.Offer; o != nil && slices.ContainsFunc(o.Cases, gone) {
 				due[owner+p.ID] = p
@@ -67,9 +69,9 @@ func (svc *Service) strike(ctx context.Context, cases []casework.CaseID) error {
 		})
 		for _, p := range due {
 			o := p.What.Offer
-			p.What = casework.NewPrepared{Offer: &casework.NewOffer{Kind: o.Kind, To: o.To, Cases: slices.DeleteFunc(o.Cases, gone)}}
+			p.What = referral.NewPrepared{Offer: &referral.NewOffer{Kind: o.Kind, To: o.To, Cases: slices.DeleteFunc(o.Cases, gone)}}
 			if p.Talk, p.Version, p.Changed = nil, p.Version+1, svc.now(); p.Open() {
-				p.State = casework.PreparedReturned
+				p.State = referral.PreparedReturned
 			}
 			err = errors.Join(err, putPrepared(tx, string(p.Case), p))
 		}
@@ -201,7 +203,7 @@ func (svc *Service) redactCompanions(tx casework.Tx, cases []casework.CaseID, er
 	return nil
 }
 
-func (names nameSet) redactOffer(o *casework.NewOffer) bool {
+func (names nameSet) redactOffer(o *referral.NewOffer) bool {
 	return o != nil && names.redact(&o.Reason, &o.Wanted, &o.Given, &o.Health, &o.Journey, &o.Contact, &o.BasisWhy)
 }
 
@@ -242,7 +244,7 @@ func (names nameSet) redactPrepared(tx casework.Tx, r record) error {
 		if owner == "" {
 			continue
 		}
-		list, err := casework.RowsOf[casework.Prepared](tx, casework.PreparedRows, casework.CaseID(owner))
+		list, err := casework.RowsOf[referral.Prepared](tx, table.Prepared, casework.CaseID(owner))
 		if err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"crypto/hpke"
 	"io"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/replication/ledger"
 )
@@ -67,7 +68,7 @@ var (
 )
 
 // WritePacket writes a packet with the contents given by document.
-func WritePacket(b casework.Bundle, contents map[casework.DocumentID][]byte) ([]byte, error) {
+func WritePacket(b caseload.Bundle, contents map[casework.DocumentID][]byte) ([]byte, error) {
 	var out bytes.Buffer
 	err := writePacket(&out, packetLine, b, b.Documents, func(d casework.Document) (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(contents[d.ID])), nil
@@ -76,7 +77,7 @@ func WritePacket(b casework.Bundle, contents map[casework.DocumentID][]byte) ([]
 }
 
 // ReadPacket reads a packet and the contents in it.
-func ReadPacket(packet []byte) (b casework.Bundle, contents map[casework.DocumentID][]byte, err error) {
+func ReadPacket(packet []byte) (b caseload.Bundle, contents map[casework.DocumentID][]byte, err error) {
 	contents = map[casework.DocumentID][]byte{}
 	docs := func() ([]casework.Document, error) { return b.Documents, casework.Faulty(b.Check()...) }
 	err = readPacket(bytes.NewReader(packet), packetLine, &b, docs, func(d casework.Document, r io.Reader) error {

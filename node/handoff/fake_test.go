@@ -17,7 +17,9 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/handoff"
 )
 
@@ -34,7 +36,7 @@ func (l *life) err() error {
 }
 
 type rowKey struct {
-	t         casework.Table
+	t         table.Name
 	owner, id string
 }
 
@@ -97,7 +99,7 @@ type memoryTx struct {
 	view  bool
 }
 
-func (x *memoryTx) Get(t casework.Table, owner, id string, into any) (bool, error) {
+func (x *memoryTx) Get(t table.Name, owner, id string, into any) (bool, error) {
 	b, ok := x.rows[rowKey{t, owner, id}]
 	if !ok {
 		return false, nil
@@ -105,7 +107,7 @@ func (x *memoryTx) Get(t casework.Table, owner, id string, into any) (bool, erro
 	return true, json.Unmarshal(b, into)
 }
 
-func (x *memoryTx) Put(t casework.Table, owner, id string, v any) error {
+func (x *memoryTx) Put(t table.Name, owner, id string, v any) error {
 	b, err := json.Marshal(v)
 	if x.view {
 		err = errors.New("a view writes")
@@ -116,17 +118,17 @@ func (x *memoryTx) Put(t casework.Table, owner, id string, v any) error {
 	return err
 }
 
-func (x *memoryTx) Delete(t casework.Table, owner, id string) error {
+func (x *memoryTx) Delete(t table.Name, owner, id string) error {
 	delete(x.rows, rowKey{t, owner, id})
 	return nil
 }
 
-func (x *memoryTx) Each(t casework.Table, owner, from string, f func(string, func(any) error) (bool, error)) error {
+func (x *memoryTx) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
 	return x.walk(func(k rowKey) bool { return k.t == t && k.owner == owner && k.id >= from },
 		func(_, id string, decode func(any) error) (bool, error) { return f(id, decode) })
 }
 
-func (x *memoryTx) All(t casework.Table, f func(string, string, func(any) error) (bool, error)) error {
+func (x *memoryTx) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
 	return x.walk(func(k rowKey) bool { return k.t == t }, f)
 }
 
@@ -148,7 +150,7 @@ func (x *memoryTx) walk(want func(rowKey) bool, f func(string, string, func(any)
 	return nil
 }
 
-func (x *memoryTx) Last(t casework.Table, owner string) (string, error) {
+func (x *memoryTx) Last(t table.Name, owner string) (string, error) {
 	last := ""
 	for k := range x.rows {
 		if k.t == t && k.owner == owner {
@@ -320,7 +322,7 @@ func (gate) Check(_ casework.Tx, by casework.Actor, _ casework.Action, _ *casewo
 type trail struct{}
 
 func (trail) Record(tx casework.Tx, line casework.Line) error {
-	last, err := tx.Last(casework.Audit, casework.NodeOwner)
+	last, err := tx.Last(table.Audit, casework.NodeOwner)
 	if err != nil {
 		return err
 	}
@@ -330,11 +332,11 @@ func (trail) Record(tx casework.Tx, line casework.Line) error {
 		}
 	}
 	line.Seq++
-	return tx.Put(casework.Audit, casework.NodeOwner, fmt.Sprintf("%016x", line.Seq), line)
+	return tx.Put(table.Audit, casework.NodeOwner, fmt.Sprintf("%016x", line.Seq), line)
 }
 
 func (trail) Head(tx casework.Tx) (n uint64, hash string, err error) {
-	last, err := tx.Last(casework.Audit, casework.NodeOwner)
+	last, err := tx.Last(table.Audit, casework.NodeOwner)
 	if err == nil && last != "" {
 		_, err = fmt.Sscanf(last, "%x", &n)
 	}
@@ -352,7 +354,7 @@ func (index) Put(casework.Entry) error                               { return ni
 func (index) Load(iter.Seq[casework.Entry]) error                    { return nil }
 func (index) Find(casework.Query) []casework.CaseID                  { return nil }
 func (index) List(casework.Query) ([]casework.CaseID, string, error) { return nil, "", nil }
-func (index) Doubles(casework.Person, int) []casework.Match          { return nil }
+func (index) Doubles(casework.Person, int) []caseload.Match          { return nil }
 
 // holds reports whether any row or file of a disk holds a text.
 func holds(m *memory, d *drawer, text string) bool {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/replication/ledger"
 )
@@ -197,12 +198,12 @@ func (svc *Service) arrivesAs(ctx context.Context, rec record) (id casework.Case
 
 // unpack opens a sealed packet, stores the contents of its documents, and
 // returns its bundle, once all of it was checked against the ledger.
-func (svc *Service) unpack(ctx context.Context, rec record, sealed io.Reader) (b casework.Bundle, a casework.Arrival, err error) {
+func (svc *Service) unpack(ctx context.Context, rec record, sealed io.Reader) (b caseload.Bundle, a caseload.Arrival, err error) {
 	owner, err := svc.arrivesAs(ctx, rec)
 	if err != nil {
 		return b, a, err
 	}
-	a = casework.Arrival{Case: owner, Handoff: rec.ID, From: rec.From, Epoch: rec.Epoch, Blobs: map[casework.DocumentID]string{}}
+	a = caseload.Arrival{Case: owner, Handoff: rec.ID, From: rec.From, Epoch: rec.Epoch, Blobs: map[casework.DocumentID]string{}}
 	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec, partPacket))
 	if err != nil {
 		return b, a, err
@@ -256,7 +257,7 @@ func (svc *Service) dropBlobs(blobs map[casework.DocumentID]string) {
 // adopt takes the case in. If the ledger says already that it was received, this
 // node lost the file and has fetched it again: where the case stands now is another
 // matter.
-func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b casework.Bundle, a casework.Arrival) error {
+func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b caseload.Bundle, a caseload.Arrival) error {
 	rec, err := needRecord(tx, id)
 	if err != nil {
 		return err
@@ -286,7 +287,7 @@ func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b casework.Bund
 // takeFile takes in a file of a case that was received long ago. The case opens if
 // it is here now, by the ledger, and was not here already; else it stands where the
 // ledger says, or gets what it lacks.
-func (svc *Service) takeFile(tx casework.Tx, b casework.Bundle, a casework.Arrival) (casework.Case, error) {
+func (svc *Service) takeFile(tx casework.Tx, b caseload.Bundle, a caseload.Arrival) (casework.Case, error) {
 	k, _, err := svc.custodyOf(tx, b.Case.Handle)
 	if err != nil {
 		return casework.Case{}, err
@@ -357,7 +358,7 @@ func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
 	if err != nil {
 		return err
 	}
-	var a casework.Addenda
+	var a caseload.Addenda
 	blobs := map[casework.DocumentID]string{}
 	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec, partAddenda))
 	if err == nil {
@@ -382,7 +383,7 @@ func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
 
 // followed attaches the addenda, if there can be any, and notes that they are
 // here.
-func (svc *Service) followed(ctx context.Context, id casework.HandoffID, a *casework.Addenda, blobs map[casework.DocumentID]string) error {
+func (svc *Service) followed(ctx context.Context, id casework.HandoffID, a *caseload.Addenda, blobs map[casework.DocumentID]string) error {
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil {

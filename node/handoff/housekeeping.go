@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -27,7 +29,7 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		var last anchored
-		if _, err := tx.Get(casework.Settings, casework.NodeOwner, anchorRow, &last); err != nil {
+		if _, err := tx.Get(table.Settings, casework.NodeOwner, anchorRow, &last); err != nil {
 			return fmt.Errorf("read the last anchor: %w", err)
 		}
 		if casework.Elapsed(svc.now(), last.At) < svc.cfg.AnchorEvery {
@@ -45,11 +47,11 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 		if n, err := hex.Decode(body.Head[:], []byte(hash)); err != nil || n != len(body.Head) {
 			return fmt.Errorf("the head of the audit trail is no SHA-256")
 		}
-		row := outRow{Queued: casework.Queued{Act: ledger.Anchor.String()}, Anchor: body}
+		row := outRow{Queued: referral.Queued{Act: ledger.Anchor.String()}, Anchor: body}
 		if err := svc.enqueue(tx, &row); err != nil {
 			return err
 		}
-		return tx.Put(casework.Settings, casework.NodeOwner, anchorRow, anchored{Count: count, At: svc.now()})
+		return tx.Put(table.Settings, casework.NodeOwner, anchorRow, anchored{Count: count, At: svc.now()})
 	})
 }
 
@@ -87,7 +89,7 @@ func (svc *Service) tidy(ctx context.Context) error {
 func (svc *Service) forgetLate(ctx context.Context) error {
 	var old []string
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.Each(casework.LateWords, casework.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
+		return tx.Each(table.LateAddenda, casework.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
 			var row lateAddenda
 			err := decode(&row)
 			if row.To != "" && casework.Since(svc.now(), row.At) > svc.cfg.KeepSealed {
@@ -101,7 +103,7 @@ func (svc *Service) forgetLate(ctx context.Context) error {
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
 		for _, handle := range old {
-			err = errors.Join(err, tx.Delete(casework.LateWords, casework.NodeOwner, handle))
+			err = errors.Join(err, tx.Delete(table.LateAddenda, casework.NodeOwner, handle))
 		}
 		return err
 	})
@@ -145,7 +147,7 @@ func (svc *Service) droppable(r record, now time.Time) bool {
 	if !r.ended() || r.Packed == nil && len(r.Ready) == 0 {
 		return false
 	}
-	return r.Box == casework.Out && r.Stage != ledger.Received.String() || casework.Since(now, r.Ended) > svc.cfg.KeepSealed
+	return r.Box == referral.Out && r.Stage != ledger.Received.String() || casework.Since(now, r.Ended) > svc.cfg.KeepSealed
 }
 
 func (svc *Service) dropPacket(ctx context.Context, r record) error {
@@ -164,7 +166,7 @@ func (svc *Service) dropPacket(ctx context.Context, r record) error {
 		if err != nil {
 			return err
 		}
-		if now.Packed, now.Ready = nil, nil; now.Box == casework.Out {
+		if now.Packed, now.Ready = nil, nil; now.Box == referral.Out {
 			now.Packet = packetGone
 		}
 		return putRecord(tx, now)
@@ -174,7 +176,7 @@ func (svc *Service) dropPacket(ctx context.Context, r record) error {
 // forgettable reports whether r is about somebody who never came here, and long
 // over.
 func (svc *Service) forgettable(r record, now time.Time) bool {
-	return r.Box == casework.In && r.Case == "" && r.Held != "" && r.ended() && casework.Since(now, r.Ended) > svc.cfg.KeepSealed
+	return r.Box == referral.In && r.Case == "" && r.Held != "" && r.ended() && casework.Since(now, r.Ended) > svc.cfg.KeepSealed
 }
 
 func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.HandoffID) error {
@@ -183,7 +185,7 @@ func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.Handof
 		if err != nil {
 			return err
 		}
-		if err := tx.Delete(casework.Parcels, now.Held, string(id)); err != nil {
+		if err := tx.Delete(table.Correspondence, now.Held, string(id)); err != nil {
 			return fmt.Errorf("drop the correspondence: %w", err)
 		}
 		now.Held = ""

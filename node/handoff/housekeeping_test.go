@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -57,10 +58,10 @@ func TestPacketsAreDropped(t *testing.T) {
 	refused := mgl.offer(letter("SRK", mgl.open("SRK")))
 	taken := mgl.offer(letter("SRK", mgl.open("SRK")))
 	srk.sees(refused, "offered")
-	srk.act(refused, "decline", casework.Said{Reason: "penuh"})
+	srk.act(refused, "decline", referral.Said{Reason: "penuh"})
 	srk.sees(taken, "offered")
 	srk.takes(taken)
-	srk.act(taken, "receive", casework.Said{})
+	srk.act(taken, "receive", referral.Said{})
 	mgl.sees(taken, "received")
 	mgl.sees(refused, "declined")
 	w.settled()
@@ -103,7 +104,7 @@ func TestSealedCopiesGoWithTheirCase(t *testing.T) {
 	h, stays := mgl.offer(letter("SRK", left)), mgl.offer(letter("SRK", other))
 	srk.sees(h, "offered")
 	srk.takes(h)
-	srk.act(h, "receive", casework.Said{})
+	srk.act(h, "receive", referral.Said{})
 	mgl.sees(h, "received")
 	srk.sees(stays, "offered")
 	w.settled()
@@ -174,7 +175,7 @@ func TestListsArePaged(t *testing.T) {
 	w.settled()
 	var got []casework.HandoffID
 	for cursor := ""; ; {
-		p, err := mgl.desk.List(t.Context(), head, casework.HandoffQuery{Limit: 2, Cursor: cursor})
+		p, err := mgl.desk.List(t.Context(), head, referral.HandoffQuery{Limit: 2, Cursor: cursor})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -205,7 +206,7 @@ func TestListsArePaged(t *testing.T) {
 	if rows < 5 {
 		t.Errorf("%d committed rows over all pages, want at least 5", rows)
 	}
-	for _, f := range []casework.HandoffQuery{{Box: "up"}, {State: "sideways"}, {Cursor: "x"}, {Limit: 101}, {Limit: -1}, {Within: 366}} {
+	for _, f := range []referral.HandoffQuery{{Box: "up"}, {State: "sideways"}, {Cursor: "x"}, {Limit: 101}, {Limit: -1}, {Within: 366}} {
 		if _, err := mgl.desk.List(t.Context(), head, f); !errors.Is(err, casework.Invalid) {
 			t.Errorf("%+v: %v, want Invalid", f, err)
 		}
@@ -215,7 +216,7 @@ func TestListsArePaged(t *testing.T) {
 			t.Errorf("outbox %q: %v, want Invalid", bad, err)
 		}
 	}
-	if _, err := mgl.desk.List(t.Context(), nobody, casework.HandoffQuery{}); !errors.Is(err, casework.Forbidden) {
+	if _, err := mgl.desk.List(t.Context(), nobody, referral.HandoffQuery{}); !errors.Is(err, casework.Forbidden) {
 		t.Errorf("a list for nobody in particular: %v", err)
 	}
 }
@@ -236,7 +237,7 @@ func TestCustodyByTheLedger(t *testing.T) {
 	}
 	srk.sees(h, "offered")
 	srk.takes(h)
-	srk.act(h, "receive", casework.Said{})
+	srk.act(h, "receive", referral.Said{})
 	mgl.sees(h, "received")
 	c, err = mgl.desk.Custody(t.Context(), head, id, false)
 	if err != nil || c.Owner != "SRK" || c.Epoch != 2 || c.Open != "" {
@@ -262,7 +263,7 @@ func TestCaseComesBack(t *testing.T) {
 		h := from.offer(o)
 		to.sees(h, "offered")
 		to.takes(h)
-		to.act(h, "receive", casework.Said{})
+		to.act(h, "receive", referral.Said{})
 		to.sees(h, "received")
 		from.sees(h, "received")
 		w.settled()
@@ -296,7 +297,7 @@ func TestReassignedCaseIsArchived(t *testing.T) {
 			h := mgl.offer(o)
 			srk.sees(h, "offered")
 			if !onOffer {
-				srk.act(h, "decline", casework.Said{Reason: "penuh"})
+				srk.act(h, "decline", referral.Said{Reason: "penuh"})
 				mgl.sees(h, "declined")
 			}
 			w.settled()
@@ -328,7 +329,7 @@ func TestReassignedBackToTheSender(t *testing.T) {
 	h := mgl.offer(letter("SRK", id))
 	srk.sees(h, "offered")
 	srk.takes(h)
-	srk.act(h, "receive", casework.Said{})
+	srk.act(h, "receive", referral.Said{})
 	mgl.sees(h, "received")
 	w.settled()
 	srk.cable(false)
@@ -386,7 +387,7 @@ func TestWithdrawnConsentStopsTheFile(t *testing.T) {
 	h := mgl.offer(letter("SRK", id))
 	srk.sees(h, "offered")
 	withdraw(id)
-	srk.act(h, "accept", casework.Said{})
+	srk.act(h, "accept", referral.Said{})
 	srk.sees(h, "accepted")
 	if _, _, _, err := mgl.desk.OpenPacket(t.Context(), "SRK", string(h)); !errors.Is(err, casework.Unavailable) {
 		t.Errorf("the file after the consent was withdrawn: %v, want Unavailable", err)

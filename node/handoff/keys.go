@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -18,8 +20,8 @@ const keyOwner = "sealing key "
 
 // IsSealingKey reports whether a row holds a private sealing key. No backup may
 // hold one: what was sealed to a key must die with it.
-func IsSealingKey(t casework.Table, owner, _ string) bool {
-	return t == casework.Settings && strings.HasPrefix(owner, keyOwner)
+func IsSealingKey(t table.Name, owner, _ string) bool {
+	return t == table.Settings && strings.HasPrefix(owner, keyOwner)
 }
 
 // sealingKey is the row of one key.
@@ -57,14 +59,14 @@ func keepKey(tx casework.Tx, key hpke.PrivateKey, now time.Time) error {
 	}
 	id := ledger.KeyIDOf(key.PublicKey().Bytes())
 	var list keyList
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, keysRow, &list); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, keysRow, &list); err != nil {
 		return fmt.Errorf("read the list of sealing keys: %w", err)
 	}
 	list.Keys = append(list.Keys, keyNote{ID: id, Created: now.UTC()})
-	if err := tx.Put(casework.Settings, casework.NodeOwner, keysRow, list); err != nil {
+	if err := tx.Put(table.Settings, casework.NodeOwner, keysRow, list); err != nil {
 		return fmt.Errorf("write the list of sealing keys: %w", err)
 	}
-	if err := tx.Put(casework.Settings, keyOwner+id.String(), "key", sealingKey{Private: private, Created: now.UTC()}); err != nil {
+	if err := tx.Put(table.Settings, keyOwner+id.String(), "key", sealingKey{Private: private, Created: now.UTC()}); err != nil {
 		return fmt.Errorf("write a sealing key: %w", err)
 	}
 	return nil
@@ -75,7 +77,7 @@ func (svc *Service) keys() keyring {
 	return func(id ledger.KeyID) (key hpke.PrivateKey) {
 		err := svc.cfg.Store.View(func(tx casework.Tx) error {
 			var row sealingKey
-			found, err := tx.Get(casework.Settings, keyOwner+id.String(), "key", &row)
+			found, err := tx.Get(table.Settings, keyOwner+id.String(), "key", &row)
 			if err != nil || !found {
 				return err
 			}
@@ -136,7 +138,7 @@ func (svc *Service) newSealKey(ctx context.Context, self ledger.Member, here boo
 			return err
 		}
 		queued = true
-		row := outRow{Queued: casework.Queued{Act: ledger.Rotate.String()}}
+		row := outRow{Queued: referral.Queued{Act: ledger.Rotate.String()}}
 		row.Rotate = &ledger.RotateBody{Use: ledger.ForSealing, Key: key.PublicKey().Bytes()}
 		return svc.enqueue(tx, &row)
 	})
@@ -177,11 +179,11 @@ func (svc *Service) destroyOldKeys(ctx context.Context) error {
 	svc.cfg.Log.Info("sealing keys are destroyed", "keys", len(old))
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		var list keyList
-		if _, err := tx.Get(casework.Settings, casework.NodeOwner, keysRow, &list); err != nil {
+		if _, err := tx.Get(table.Settings, casework.NodeOwner, keysRow, &list); err != nil {
 			return fmt.Errorf("read the list of sealing keys: %w", err)
 		}
 		list.Keys = slices.DeleteFunc(list.Keys, func(k keyNote) bool { return slices.Contains(old, k.ID) })
-		return tx.Put(casework.Settings, casework.NodeOwner, keysRow, list)
+		return tx.Put(table.Settings, casework.NodeOwner, keysRow, list)
 	})
 }
 
@@ -193,7 +195,7 @@ func oldKeys(tx casework.Tx, inForce ledger.KeyID) (old []ledger.KeyID, err erro
 		return nil, err
 	}
 	var list keyList
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, keysRow, &list); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, keysRow, &list); err != nil {
 		return nil, fmt.Errorf("read the list of sealing keys: %w", err)
 	}
 	newest := slices.IndexFunc(list.Keys, func(k keyNote) bool { return k.ID == inForce })
@@ -208,7 +210,7 @@ func oldKeys(tx casework.Tx, inForce ledger.KeyID) (old []ledger.KeyID, err erro
 // neededKeys adds the keys that open handoffs name.
 func neededKeys(tx casework.Tx, needed map[ledger.KeyID]bool) error {
 	return eachRecord(tx, "", func(r record) (bool, error) {
-		if r.Box == casework.In && (!r.ended() || r.Packet == packetFetching) {
+		if r.Box == referral.In && (!r.ended() || r.Packet == packetFetching) {
 			needed[r.SealKey] = true
 		}
 		return true, nil

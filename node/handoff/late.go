@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -17,11 +19,11 @@ import (
 // however often it moved on. So this balai tells the one that the ledger names, and
 // that one fetches it, and passes it on likewise if the case has left there too.
 
-// lateAddenda is a row of LateWords.
+// lateAddenda is a row of LateAddenda.
 type lateAddenda struct {
 	Case    casework.CaseID    `json:"case"`
 	Handoff casework.HandoffID `json:"handoff"`        // a transfer of the case that this balai took part in
-	Since   time.Time          `json:"since,omitzero"` // see casework.Owed
+	Since   time.Time          `json:"since,omitzero"` // see caseload.Owed
 	To      casework.BalaiCode `json:"to,omitempty"`   // who knows of it
 	At      time.Time          `json:"at"`
 }
@@ -50,7 +52,7 @@ func (svc *Service) passOn(tx casework.Tx, c casework.Case, at time.Time) error 
 		return err
 	}
 	var row lateAddenda
-	if _, err := tx.Get(casework.LateWords, casework.NodeOwner, c.Handle, &row); err != nil {
+	if _, err := tx.Get(table.LateAddenda, casework.NodeOwner, c.Handle, &row); err != nil {
 		return err
 	}
 	row.Case, row.Handoff, row.To, row.At = c.ID, known.ID, "", svc.now()
@@ -60,7 +62,7 @@ func (svc *Service) passOn(tx casework.Tx, c casework.Case, at time.Time) error 
 		return err
 	case !at.IsZero():
 		at = at.Add(-doubt)
-	case !there || took.Docs == nil && took.Box == casework.Out: // an older program packed it
+	case !there || took.Docs == nil && took.Box == referral.Out: // an older program packed it
 		at = took.Created
 	}
 	if !at.IsZero() && (row.Since.IsZero() || at.Before(row.Since)) {
@@ -68,7 +70,7 @@ func (svc *Service) passOn(tx casework.Tx, c casework.Case, at time.Time) error 
 	}
 	delete(known.Ready, partLate) // it was sealed without this
 	svc.expect(tx, casework.HandoffID(tellErrand+c.Handle))
-	return errors.Join(putRecord(tx, known), tx.Put(casework.LateWords, casework.NodeOwner, c.Handle, row))
+	return errors.Join(putRecord(tx, known), tx.Put(table.LateAddenda, casework.NodeOwner, c.Handle, row))
 }
 
 // Went returns who has got what was written here of a case since it was on offer, or
@@ -80,7 +82,7 @@ func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 		return ""
 	}
 	var row lateAddenda
-	waits, err := tx.Get(casework.LateWords, casework.NodeOwner, c.Handle, &row)
+	waits, err := tx.Get(table.LateAddenda, casework.NodeOwner, c.Handle, &row)
 	took, found, also := loadRecord(tx, c.Handoff)
 	_, fetched := took.Ready[partAddenda]
 	if err != nil || also != nil || waits && row.To == "" || !waits && found && !fetched && took.Packet != packetGone {
@@ -92,7 +94,7 @@ func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 // shared returns the last transfer of a case that this balai took part in.
 func (svc *Service) shared(tx casework.Tx, handle string) (last record, found bool, err error) {
 	err = eachRecord(tx, "", func(r record) (bool, error) {
-		if r.Handle == handle && r.Kind == casework.Transfer && r.Event > 0 && (r.Box == casework.Out || r.Accepted) && (!found || r.Event > last.Event) {
+		if r.Handle == handle && r.Kind == referral.Transfer && r.Event > 0 && (r.Box == referral.Out || r.Accepted) && (!found || r.Event > last.Event) {
 			last, found = r, true
 		}
 		return true, nil
@@ -110,7 +112,7 @@ func (svc *Service) tellLate(ctx context.Context, handle string) (to casework.Ba
 	var row lateAddenda
 	found := false
 	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		found, err = tx.Get(casework.LateWords, casework.NodeOwner, handle, &row)
+		found, err = tx.Get(table.LateAddenda, casework.NodeOwner, handle, &row)
 		return err
 	})
 	if err != nil || !found || row.To == to {
@@ -130,17 +132,17 @@ func (svc *Service) tellLate(ctx context.Context, handle string) (to casework.Ba
 	}
 	return to, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		var now lateAddenda
-		found, err := tx.Get(casework.LateWords, casework.NodeOwner, handle, &now)
+		found, err := tx.Get(table.LateAddenda, casework.NodeOwner, handle, &now)
 		switch {
 		case err != nil || !found:
 			return err
 		case to == svc.cfg.Self: // the case came back, and what was written is with it
-			return tx.Delete(casework.LateWords, casework.NodeOwner, handle)
+			return tx.Delete(table.LateAddenda, casework.NodeOwner, handle)
 		case now != row: // there is more since
 			return nil
 		}
 		now.To = to
-		return tx.Put(casework.LateWords, casework.NodeOwner, handle, now)
+		return tx.Put(table.LateAddenda, casework.NodeOwner, handle, now)
 	})
 }
 

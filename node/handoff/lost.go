@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
@@ -67,7 +68,7 @@ func (svc *Service) lostThere(ctx context.Context, id casework.HandoffID) error 
 
 // missesFile reports whether a person may still come here whose file was lost.
 func (r record) missesFile() bool {
-	return r.Box == casework.In && r.Packet == packetLost && !r.ended()
+	return r.Box == referral.In && r.Packet == packetLost && !r.ended()
 }
 
 // errStillLost keeps a question alive that was answered with no.

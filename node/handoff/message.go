@@ -11,6 +11,7 @@ import (
 	"io"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
@@ -115,8 +116,8 @@ func openText(payload []byte, keys keyring, at place, into any) ([]byte, error) 
 
 // remark makes a message as it stands in the talk of a handoff. What another balai
 // wrote is cut to what a person here could have written.
-func (m message) remark(by casework.BalaiCode, at ledger.Time) casework.Remark {
-	r := casework.Remark{Act: m.Act, By: by, At: at.Time(), Text: clip(m.Text, casework.MaxSaid)}
+func (m message) remark(by casework.BalaiCode, at ledger.Time) referral.Remark {
+	r := referral.Remark{Act: m.Act, By: by, At: at.Time(), Text: clip(m.Text, referral.MaxSaid)}
 	if m.Day.Valid() {
 		r.Day = m.Day
 	}

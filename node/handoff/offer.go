@@ -10,7 +10,9 @@ import (
 	"io"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
@@ -43,12 +45,12 @@ const (
 //   - by may offer each case, and none is restricted (else Forbidden)
 //   - each case has a consent for this destination, or another basis (else Invalid)
 //   - each case is open here, and did not change while it was packed (else Conflict or Frozen)
-func (svc *Service) Offer(ctx context.Context, by casework.Actor, o casework.NewOffer) ([]casework.Handoff, error) {
-	return svc.offer(ctx, by, o, func(casework.Tx, []casework.Handoff) error { return nil })
+func (svc *Service) Offer(ctx context.Context, by casework.Actor, o referral.NewOffer) ([]referral.Handoff, error) {
+	return svc.offer(ctx, by, o, func(casework.Tx, []referral.Handoff) error { return nil })
 }
 
 // offer is Offer with more to write in its transaction.
-func (svc *Service) offer(ctx context.Context, by casework.Actor, o casework.NewOffer, also func(casework.Tx, []casework.Handoff) error) ([]casework.Handoff, error) {
+func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.NewOffer, also func(casework.Tx, []referral.Handoff) error) ([]referral.Handoff, error) {
 	o = o.WithDefaults()
 	var err error
 	if o.To, err = svc.heir(o.To); err != nil {
@@ -91,7 +93,7 @@ func (svc *Service) offer(ctx context.Context, by casework.Actor, o casework.New
 		list := made(drafts)
 		for i, h := range list {
 			h.Deadline = drafts[i].due
-			if err := svc.onPaper(tx, by, h, ledger.Offer.String(), casework.Said{}); err != nil {
+			if err := svc.onPaper(tx, by, h, ledger.Offer.String(), referral.Said{}); err != nil {
 				return err
 			}
 		}
@@ -109,8 +111,8 @@ func (svc *Service) offer(ctx context.Context, by casework.Actor, o casework.New
 }
 
 // made returns the handoffs of drafts as they wait in the outbox.
-func made(drafts []draft) []casework.Handoff {
-	out := make([]casework.Handoff, 0, len(drafts))
+func made(drafts []draft) []referral.Handoff {
+	out := make([]referral.Handoff, 0, len(drafts))
 	for _, dr := range drafts {
 		h := dr.rec.Handoff
 		h.Summary, h.Pending = &dr.sum, ledger.Offer.String()
@@ -150,14 +152,14 @@ func (svc *Service) knows(to casework.BalaiCode) error {
 // draft is one handoff before it is in the outbox.
 type draft struct {
 	rec  record
-	sum  casework.Summary
-	mark casework.Mark
+	sum  referral.Summary
+	mark caseload.Mark
 	due  time.Time // when the other balai should have answered, as the letter says it
 }
 
 // draft packs one case. Nothing names the packet yet.
-func (svc *Service) draft(ctx context.Context, by casework.Actor, o casework.NewOffer, id casework.CaseID) (dr draft, err error) {
-	var b casework.Bundle
+func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.NewOffer, id casework.CaseID) (dr draft, err error) {
+	var b caseload.Bundle
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		if err := svc.check(tx, by, casework.Offer, id); err != nil {
 			return err
@@ -166,7 +168,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o casework.New
 		if b, err = svc.cfg.Cases.Export(tx, id); err != nil {
 			return err
 		}
-		if o.Kind == casework.Referral && b.Case.State != casework.Open || b.Case.State == casework.Closed {
+		if o.Kind == referral.Referral && b.Case.State != casework.Open || b.Case.State == casework.Closed {
 			return casework.Conflict.Because("case %s is %s", b.Case.Number, b.Case.State)
 		}
 		return svc.mayShare(tx, o.Ground(id).Basis, id, o.To)
@@ -182,12 +184,12 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o casework.New
 	if err := fits(dr.sum); err != nil {
 		return dr, err
 	}
-	dr.rec = record{Handoff: casework.Handoff{
-		ID: casework.HandoffID(svc.cfg.NewID()), Kind: o.Kind, Box: casework.Out, From: svc.cfg.Self, To: o.To, Case: id,
-		Stage: stageQueued, Ticks: casework.Ticks{Queued: now}, Residential: o.Residential, Packet: packetNone, Created: now,
+	dr.rec = record{Handoff: referral.Handoff{
+		ID: casework.HandoffID(svc.cfg.NewID()), Kind: o.Kind, Box: referral.Out, From: svc.cfg.Self, To: o.To, Case: id,
+		Stage: stageQueued, Ticks: referral.Ticks{Queued: now}, Residential: o.Residential, Packet: packetNone, Created: now,
 		Follows: o.Follows,
 	}, Held: string(id), Salt: newSalt(), Basis: o.Ground(id).Basis}
-	if o.Kind == casework.Referral {
+	if o.Kind == referral.Referral {
 		return dr, nil
 	}
 	dr.rec.Handle = b.Case.Handle
@@ -224,7 +226,7 @@ func (svc *Service) mayShare(tx casework.Tx, basis casework.Basis, id casework.C
 
 // groundless names every case of a collective offer that there is no basis to
 // share, so that all of them can be seen to at once.
-func (svc *Service) groundless(by casework.Actor, o casework.NewOffer) error {
+func (svc *Service) groundless(by casework.Actor, o referral.NewOffer) error {
 	var faults []casework.Fault
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		for _, id := range o.Cases {
@@ -259,7 +261,7 @@ func (svc *Service) dropDrafts(drafts []draft) {
 
 // queueOffer writes all of one offer: freeze, handoff, correspondence, outbox row, audit
 // line.
-func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o casework.NewOffer, dr *draft) error {
+func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.NewOffer, dr *draft) error {
 	rec := &dr.rec
 	if err := errors.Join(svc.check(tx, by, casework.Offer, rec.Case), svc.mayShare(tx, rec.Basis, rec.Case, o.To)); err != nil {
 		return err
@@ -281,7 +283,7 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o casework.New
 		}
 		terms.Group = group
 	}
-	if o.Kind == casework.Transfer {
+	if o.Kind == referral.Transfer {
 		if err := svc.freeze(tx, by, dr, terms); err != nil {
 			return err
 		}
@@ -292,7 +294,7 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o casework.New
 		return err
 	}
 	alone := o.Alone(rec.Case) // what is said of one person is not kept with another
-	row := outRow{Queued: casework.Queued{Handoff: rec.ID, Act: ledger.Offer.String(), To: o.To}, Handle: rec.Handle, Offer: terms, By: by.User}
+	row := outRow{Queued: referral.Queued{Handoff: rec.ID, Act: ledger.Offer.String(), To: o.To}, Handle: rec.Handle, Offer: terms, By: by.User}
 	row.Staff = staff(rec.Salt, by.User)
 	if err := errors.Join(putRecord(tx, *rec), putCorrespondence(tx, *rec, correspondence{Summary: &dr.sum, Terms: &alone}), svc.enqueue(tx, &row)); err != nil {
 		return err

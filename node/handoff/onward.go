@@ -4,13 +4,14 @@ import (
 	"context"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
 // Onward returns the offer that sends on somebody who was received here: back
 // to where they came from, or to a third balai. Nothing is sent by it: it is the
 // beginning of an Offer or of something prepared.
-func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in casework.NewOnward) (o casework.NewOffer, err error) {
+func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewOnward) (o referral.NewOffer, err error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return o, err
 	}
@@ -24,14 +25,14 @@ func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.H
 		if err := svc.may(tx, by, casework.PrepareOffer, rec); err != nil {
 			return err
 		}
-		if rec.Box != casework.In || rec.Stage != ledger.Received.String() || rec.Case == "" {
+		if rec.Box != referral.In || rec.Stage != ledger.Received.String() || rec.Case == "" {
 			return casework.Conflict.Because("only somebody who was received here can be sent back or on")
 		}
 		if err := notSentOn(tx, rec); err != nil {
 			return err
 		}
-		o = casework.NewOffer{
-			Kind: casework.Transfer, Cases: []casework.CaseID{rec.Case}, To: in.To, Residential: rec.Residential, Follows: id,
+		o = referral.NewOffer{
+			Kind: referral.Transfer, Cases: []casework.CaseID{rec.Case}, To: in.To, Residential: rec.Residential, Follows: id,
 			Reason: in.Reason + ": " + in.Text, Wanted: in.Wanted, Basis: in.Basis, BasisWhy: in.BasisWhy,
 		}
 		if o.To == "" {
@@ -43,20 +44,20 @@ func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.H
 		return nil
 	})
 	if err != nil {
-		return casework.NewOffer{}, svc.denied(ctx, x, err)
+		return referral.NewOffer{}, svc.denied(ctx, x, err)
 	}
 	return o.WithDefaults(), nil
 }
 
 // SendOn is Onward and Offer in one step.
-func (svc *Service) SendOn(ctx context.Context, by casework.Actor, id casework.HandoffID, in casework.NewOnward) (casework.Handoff, error) {
+func (svc *Service) SendOn(ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewOnward) (referral.Handoff, error) {
 	o, err := svc.Onward(ctx, by, id, in)
 	if err != nil {
-		return casework.Handoff{}, err
+		return referral.Handoff{}, err
 	}
 	made, err := svc.Offer(ctx, by, o)
 	if err != nil {
-		return casework.Handoff{}, err
+		return referral.Handoff{}, err
 	}
 	return made[0], nil
 }
@@ -82,7 +83,7 @@ func follows(tx casework.Tx, rec record) error {
 	if err != nil {
 		return err
 	}
-	if old.Case != rec.Case || old.Box != casework.In || old.Stage != ledger.Received.String() {
+	if old.Case != rec.Case || old.Box != referral.In || old.Stage != ledger.Received.String() {
 		return casework.Conflict.Because("only somebody who was received here can be sent back or on")
 	}
 	if err := notSentOn(tx, old); err != nil {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
@@ -15,18 +16,18 @@ import (
 func TestReturnInOneStep(t *testing.T) {
 	w := found(t, 61, "MGL", "SRK")
 	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	there := casework.NewOnward{Reason: "dikembalikan", Text: "needs a hospital first", Basis: casework.ByPublicTask, BasisWhy: "letter 7"}
+	there := referral.NewOnward{Reason: "dikembalikan", Text: "needs a hospital first", Basis: casework.ByPublicTask, BasisWhy: "letter 7"}
 	id := mgl.open("SRK")
 	h := mgl.offer(letter("SRK", id))
 	srk.sees(h, "offered")
 	if _, err := srk.desk.SendOn(t.Context(), head, h, there); !errors.Is(err, casework.Conflict) {
 		t.Errorf("sent back before it was received: %v", err)
 	}
-	srk.act(h, "accept", casework.Said{})
+	srk.act(h, "accept", referral.Said{})
 	srk.sees(h, "accepted")
-	srk.act(h, "receive", casework.Said{})
+	srk.act(h, "receive", referral.Said{})
 	got := srk.sees(h, "received")
-	if _, err := srk.desk.SendOn(t.Context(), head, h, casework.NewOnward{Reason: "because"}); len(casework.Faults(err)) != 2 {
+	if _, err := srk.desk.SendOn(t.Context(), head, h, referral.NewOnward{Reason: "because"}); len(casework.Faults(err)) != 2 {
 		t.Errorf("no reason, no words: %v", err)
 	}
 	back, err := srk.desk.SendOn(t.Context(), head, h, there)
@@ -40,9 +41,9 @@ func TestReturnInOneStep(t *testing.T) {
 		t.Errorf("sent back twice: %v", err)
 	}
 	mgl.sees(back.ID, "offered")
-	mgl.act(back.ID, "accept", casework.Said{})
+	mgl.act(back.ID, "accept", referral.Said{})
 	mgl.sees(back.ID, "accepted")
-	mgl.act(back.ID, "receive", casework.Said{})
+	mgl.act(back.ID, "receive", referral.Said{})
 	mgl.sees(back.ID, "received")
 	w.settled()
 	if c := mgl.theCase(id); c.State != casework.Open {
@@ -62,17 +63,17 @@ func TestAssignHandoffs(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, q := range map[string]struct {
-		query casework.HandoffQuery
+		query referral.HandoffQuery
 		want  int
 	}{
-		"mine":       {casework.HandoffQuery{Staff: user}, 1},
-		"our turn":   {casework.HandoffQuery{State: casework.Ours}, 2},
-		"their turn": {casework.HandoffQuery{State: casework.Theirs}, 0},
-		"from MGL":   {casework.HandoffQuery{Other: "MGL"}, 2},
-		"from GWA":   {casework.HandoffQuery{Other: "GWA"}, 0},
-		"late":       {casework.HandoffQuery{Late: true}, 0},
-		"tomorrow":   {casework.HandoffQuery{Within: 1}, 0},
-		"this month": {casework.HandoffQuery{Within: 30}, 2},
+		"mine":       {referral.HandoffQuery{Staff: user}, 1},
+		"our turn":   {referral.HandoffQuery{State: referral.Ours}, 2},
+		"their turn": {referral.HandoffQuery{State: referral.Theirs}, 0},
+		"from MGL":   {referral.HandoffQuery{Other: "MGL"}, 2},
+		"from GWA":   {referral.HandoffQuery{Other: "GWA"}, 0},
+		"late":       {referral.HandoffQuery{Late: true}, 0},
+		"tomorrow":   {referral.HandoffQuery{Within: 1}, 0},
+		"this month": {referral.HandoffQuery{Within: 30}, 2},
 	} {
 		if p, err := srk.desk.List(t.Context(), head, q.query); err != nil || len(p.Items) != q.want {
 			t.Errorf("%s: %d, %v", name, len(p.Items), err)
@@ -99,7 +100,7 @@ func TestOfferToMergedBalai(t *testing.T) {
 	if _, err := mgl.desk.Offer(t.Context(), head, letter("BTR", alone)); len(casework.Faults(err)) != 1 || !strings.Contains(err.Error(), "SRK") {
 		t.Errorf("the person never agreed to the successor: %v", err)
 	}
-	p, err := mgl.desk.Prepare(t.Context(), head, casework.NewPrepared{Offer: new(letter("BTR", shared))})
+	p, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: new(letter("BTR", shared))})
 	if err != nil || p.To != "SRK" {
 		t.Errorf("prepared for %s: %v", p.To, err)
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -18,7 +20,7 @@ const (
 // outRow is a row of Outbox: one command on its way to the ledger. A row that
 // ended moves to the owner sentOwner, so that those that wait are few.
 type outRow struct {
-	casework.Queued
+	referral.Queued
 	Handle  string             `json:"handle,omitempty"` // case, for the words of a rejection
 	Prev    ledger.Hash        `json:"prev"`             // head of the subject as the person saw it
 	Offer   *ledger.OfferBody  `json:"offer,omitempty"`
@@ -61,11 +63,11 @@ func (r *outRow) forget() {
 // once the transaction is durable.
 func (svc *Service) enqueue(tx casework.Tx, r *outRow) error {
 	var last uint64
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, counterRow, &last); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, counterRow, &last); err != nil {
 		return fmt.Errorf("read the outbox counter: %w", err)
 	}
 	last++
-	if err := tx.Put(casework.Settings, casework.NodeOwner, counterRow, last); err != nil {
+	if err := tx.Put(table.Settings, casework.NodeOwner, counterRow, last); err != nil {
 		return fmt.Errorf("write the outbox counter: %w", err)
 	}
 	r.ID, r.State, r.Created = fmt.Sprintf("%016x", last), Pending, svc.now()
@@ -74,7 +76,7 @@ func (svc *Service) enqueue(tx casework.Tx, r *outRow) error {
 }
 
 func putOut(tx casework.Tx, r outRow) error {
-	if err := tx.Put(casework.Outbox, casework.NodeOwner, r.ID, r); err != nil {
+	if err := tx.Put(table.Outbox, casework.NodeOwner, r.ID, r); err != nil {
 		return fmt.Errorf("write outbox row %s: %w", r.ID, err)
 	}
 	return nil
@@ -83,7 +85,7 @@ func putOut(tx casework.Tx, r outRow) error {
 // pendingOf returns the rows that have not ended and that want is true of, in
 // order.
 func pendingOf(tx casework.Tx, want func(outRow) bool) (rows []outRow, err error) {
-	err = tx.Each(casework.Outbox, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+	err = tx.Each(table.Outbox, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 		var r outRow
 		if err := decode(&r); err != nil {
 			return false, err
@@ -100,7 +102,7 @@ func pendingOf(tx casework.Tx, want func(outRow) bool) (rows []outRow, err error
 }
 
 func loadOut(tx casework.Tx, id string) (r outRow, waits bool, err error) {
-	waits, err = tx.Get(casework.Outbox, casework.NodeOwner, id, &r)
+	waits, err = tx.Get(table.Outbox, casework.NodeOwner, id, &r)
 	if err != nil {
 		return r, false, fmt.Errorf("read outbox row %s: %w", id, err)
 	}
@@ -112,7 +114,7 @@ func loadOut(tx casework.Tx, id string) (r outRow, waits bool, err error) {
 func messageRow(outID string) string { return "word " + outID }
 
 func (svc *Service) putMessage(tx casework.Tx, r outRow, w message) error {
-	if err := tx.Put(casework.Parcels, r.Held, messageRow(r.ID), w); err != nil {
+	if err := tx.Put(table.Correspondence, r.Held, messageRow(r.ID), w); err != nil {
 		return fmt.Errorf("write the words of outbox row %s: %w", r.ID, err)
 	}
 	return nil
@@ -122,7 +124,7 @@ func loadMessage(tx casework.Tx, r outRow) (w message, err error) {
 	if !r.HasWord {
 		return w, nil
 	}
-	if _, err := tx.Get(casework.Parcels, r.Held, messageRow(r.ID), &w); err != nil {
+	if _, err := tx.Get(table.Correspondence, r.Held, messageRow(r.ID), &w); err != nil {
 		return w, fmt.Errorf("read the words of outbox row %s: %w", r.ID, err)
 	}
 	return w, nil
@@ -133,16 +135,16 @@ func loadMessage(tx casework.Tx, r outRow) (w message, err error) {
 func (svc *Service) end(tx casework.Tx, r outRow, state, reason string, event uint64) error {
 	r.State, r.Reason, r.Event, r.Ended = state, reason, event, svc.now()
 	if r.HasWord {
-		if err := tx.Delete(casework.Parcels, r.Held, messageRow(r.ID)); err != nil {
+		if err := tx.Delete(table.Correspondence, r.Held, messageRow(r.ID)); err != nil {
 			return fmt.Errorf("drop the words of outbox row %s: %w", r.ID, err)
 		}
 	}
 	r.HasWord, r.Bytes, r.Payload, r.Sig = false, nil, nil, [64]byte{}
 	tx.After(func() { svc.outbox.forget(r.ID) })
-	if err := tx.Put(casework.Outbox, sentOwner, r.ID, r); err != nil {
+	if err := tx.Put(table.Outbox, sentOwner, r.ID, r); err != nil {
 		return fmt.Errorf("close outbox row %s: %w", r.ID, err)
 	}
-	if err := tx.Delete(casework.Outbox, casework.NodeOwner, r.ID); err != nil {
+	if err := tx.Delete(table.Outbox, casework.NodeOwner, r.ID); err != nil {
 		return fmt.Errorf("close outbox row %s: %w", r.ID, err)
 	}
 	return nil
@@ -167,7 +169,7 @@ func (svc *Service) reject(tx casework.Tx, r outRow, words string) error {
 		return err
 	}
 	rec.Stage, rec.Ended, rec.Reason = stageRejected, svc.now(), words
-	if rec.Kind == casework.Transfer {
+	if rec.Kind == referral.Transfer {
 		if _, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID); err != nil && !settled(err) {
 			return fmt.Errorf("thaw case %s: %w", rec.Case, err)
 		}

@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"io"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
@@ -180,7 +181,7 @@ func (svc *Service) pack(ctx context.Context, owner casework.CaseID, line string
 
 // travelling is b without what only this node can use. Documents are in the
 // order in which their contents follow.
-func travelling(b casework.Bundle) casework.Bundle {
+func travelling(b caseload.Bundle) caseload.Bundle {
 	b.Documents = withoutBlobs(b.Documents)
 	return b
 }

@@ -7,20 +7,23 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
 )
 
 // tell keeps notices where the test finds them.
-func tell(tx casework.Tx, n casework.Notice, to ...casework.UserID) error {
-	return tx.Put(casework.Notices, casework.NodeOwner, fmt.Sprintf("%s %s %s", to, n.Kind, n.About), n)
+func tell(tx casework.Tx, n access.Notice, to ...casework.UserID) error {
+	return tx.Put(table.Notices, casework.NodeOwner, fmt.Sprintf("%s %s %s", to, n.Kind, n.About), n)
 }
 
 // told reports whether somebody here was told that their step does not count.
 func (b *balai) told(act ledger.Act, id casework.HandoffID) bool {
 	for k := range b.disk.now() {
-		if k.t == casework.Notices && strings.HasSuffix(k.id, fmt.Sprintf("%s%s %s", casework.NoticeRefused, act, id)) {
+		if k.t == table.Notices && strings.HasSuffix(k.id, fmt.Sprintf("%s%s %s", access.NoticeRefused, act, id)) {
 			return true
 		}
 	}
@@ -28,7 +31,7 @@ func (b *balai) told(act ledger.Act, id casework.HandoffID) bool {
 }
 
 // said is what each act needs.
-var said = map[ledger.Act]casework.Said{
+var said = map[ledger.Act]referral.Said{
 	ledger.Ask: {Text: "since when?"}, ledger.Answer: {Text: "since May"}, ledger.Wait: {Expected: start.Add(20 * 24 * time.Hour)},
 	ledger.Decline: {Reason: "penuh"}, ledger.Redirect: {Reason: "penuh", Redirect: "GWA"}, ledger.Withdraw: {Reason: "salah kirim"},
 	ledger.Cancel: {Reason: "gagal berangkat"}, ledger.Report: {Reason: "selesai"},
@@ -98,7 +101,7 @@ func (w *world) bring(all []*pair) {
 	for _, p := range all {
 		o := letter("SRK", mgl.open("SRK"))
 		if p.kind == ledger.Referral {
-			o.Kind = casework.Referral
+			o.Kind = referral.Referral
 		}
 		p.id = mgl.offer(o)
 	}
@@ -194,7 +197,7 @@ func TestAcceptedTooLate(t *testing.T) {
 	h := mgl.offer(letter("SRK", mgl.open("SRK")))
 	srk.sees(h, "offered")
 	srk.cable(false)
-	srk.act(h, "accept", casework.Said{})
+	srk.act(h, "accept", referral.Said{})
 	w.pass(30 * 24 * time.Hour)
 	mgl.sees(h, "expired")
 	srk.cable(true)

@@ -4,11 +4,12 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // onPaper writes the letter of an act. What the letter lacks holds up no act: it is
 // finished later.
-func (svc *Service) onPaper(tx casework.Tx, by casework.Actor, h casework.Handoff, act string, said casework.Said) error {
+func (svc *Service) onPaper(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error {
 	if svc.cfg.Letters == nil {
 		return nil
 	}

@@ -8,14 +8,18 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
 	"serasi/replication/ledger"
 )
 
 // maxPrepared is how many things may wait for the head at once.
 const maxPrepared = 500
 
-// preparedPlace says where a row of PreparedRows lies. It holds nothing of the case.
+// preparedPlace says where a row of Prepared lies. It holds nothing of the case.
 type preparedPlace struct {
 	Owner string `json:"owner"`
 	Open  bool   `json:"open"`
@@ -27,8 +31,8 @@ type preparedPlace struct {
 //
 // The error is Invalid with the fields, Forbidden, NotFound, or Conflict if the
 // step is not possible now.
-func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in casework.NewPrepared) (casework.Prepared, error) {
-	p := casework.Prepared{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.now()}
+func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in referral.NewPrepared) (referral.Prepared, error) {
+	p := referral.Prepared{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.now()}
 	return svc.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
 		waiting, err := openMarks(tx)
 		if err == nil && len(waiting) >= maxPrepared {
@@ -40,14 +44,14 @@ func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in casework.
 
 // ChangePrepared replaces what was prepared and was seen at version. The error
 // is that of Prepare, or Conflict with both versions if the edit was stale.
-func (svc *Service) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in casework.NewPrepared) (casework.Prepared, error) {
-	var p casework.Prepared
+func (svc *Service) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in referral.NewPrepared) (referral.Prepared, error) {
+	var p referral.Prepared
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		p, err = loadPrepared(tx, id)
 		return err
 	})
 	if err != nil {
-		return casework.Prepared{}, err
+		return referral.Prepared{}, err
 	}
 	return svc.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
 		now, err := loadPrepared(tx, id)
@@ -72,22 +76,22 @@ func (svc *Service) ChangePrepared(ctx context.Context, by casework.Actor, id st
 
 // keepPrepared checks and writes one preparation.
 func (svc *Service) keepPrepared(
-	ctx context.Context, by casework.Actor, p casework.Prepared, in casework.NewPrepared, first func(casework.Tx) error,
-) (casework.Prepared, error) {
+	ctx context.Context, by casework.Actor, p referral.Prepared, in referral.NewPrepared, first func(casework.Tx) error,
+) (referral.Prepared, error) {
 	if in.Offer != nil {
 		whole := in.Offer.WithDefaults()
 		var err error
 		if whole.To, err = svc.heir(whole.To); err != nil {
-			return casework.Prepared{}, err
+			return referral.Prepared{}, err
 		}
 		in.Offer = &whole
 	}
 	if err := casework.Faulty(in.Check(svc.cfg.Self)...); err != nil {
-		return casework.Prepared{}, err
+		return referral.Prepared{}, err
 	}
 	if in.Offer != nil {
 		if err := svc.knows(in.Offer.To); err != nil {
-			return casework.Prepared{}, err
+			return referral.Prepared{}, err
 		}
 	}
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: "prepare", handoff: in.Handoff}
@@ -103,14 +107,14 @@ func (svc *Service) keepPrepared(
 			return err
 		}
 		x.on = p.Case
-		p.What, p.Version, p.Changed, p.State = in, p.Version+1, svc.now(), casework.PreparedDraft
+		p.What, p.Version, p.Changed, p.State = in, p.Version+1, svc.now(), referral.PreparedDraft
 		if in.Ask {
-			p.State = casework.PreparedWaiting
+			p.State = referral.PreparedWaiting
 		}
 		return errors.Join(putPrepared(tx, owner, p), svc.record(tx, x))
 	})
 	if err != nil {
-		return casework.Prepared{}, svc.denied(ctx, x, err)
+		return referral.Prepared{}, svc.denied(ctx, x, err)
 	}
 	return p, nil
 }
@@ -126,13 +130,13 @@ func steps() (all []string) {
 
 // place finds whom a preparation belongs to, and checks an answer against the
 // handoff it is for.
-func (svc *Service) place(tx casework.Tx, p *casework.Prepared, in casework.NewPrepared) (owner string, err error) {
+func (svc *Service) place(tx casework.Tx, p *referral.Prepared, in referral.NewPrepared) (owner string, err error) {
 	if in.Offer != nil {
 		p.Case, p.To = in.Offer.Cases[0], in.Offer.To
 		return string(p.Case), nil
 	}
 	if in.Outside != nil {
-		to, err := casework.PartnerFor(tx, in.Outside.Partner)
+		to, err := partner.ForReferral(tx, in.Outside.Partner)
 		p.Case, p.To, p.Partner = in.Case, to.Code, to.Name
 		return string(p.Case), err
 	}
@@ -153,7 +157,7 @@ func (svc *Service) place(tx casework.Tx, p *casework.Prepared, in casework.NewP
 
 // mayPrepare asks the gate about each case of an offer, or about the handoff
 // that is answered.
-func (svc *Service) mayPrepare(tx casework.Tx, by casework.Actor, in casework.NewPrepared) error {
+func (svc *Service) mayPrepare(tx casework.Tx, by casework.Actor, in referral.NewPrepared) error {
 	if in.Handoff != "" {
 		rec, err := needRecord(tx, in.Handoff)
 		if err != nil {
@@ -171,7 +175,7 @@ func (svc *Service) mayPrepare(tx casework.Tx, by casework.Actor, in casework.Ne
 
 // Prepared returns one preparation. That it was read is recorded before it is
 // returned.
-func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) (p casework.Prepared, err error) {
+func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) (p referral.Prepared, err error) {
 	x := auditEntry{by: by, act: casework.ReadCase, what: "prepared handoff"}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if p, err = loadPrepared(tx, id); err != nil {
@@ -187,13 +191,13 @@ func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) 
 		return svc.record(tx, x)
 	})
 	if err != nil {
-		return casework.Prepared{}, svc.denied(ctx, x, err)
+		return referral.Prepared{}, svc.denied(ctx, x, err)
 	}
 	return p, nil
 }
 
 // closed leaves out of p what was written about people whom another balai has now.
-func (svc *Service) closed(tx casework.Tx, by casework.Actor, p casework.Prepared) (casework.Prepared, error) {
+func (svc *Service) closed(tx casework.Tx, by casework.Actor, p referral.Prepared) (referral.Prepared, error) {
 	about := p.What.About()
 	if len(about) == 0 && p.Case != "" {
 		about = []casework.CaseID{p.Case}
@@ -213,12 +217,12 @@ func (svc *Service) closed(tx casework.Tx, by casework.Actor, p casework.Prepare
 		if whole {
 			continue
 		}
-		p.Talk, p.What.Note, p.What.Said = nil, "", casework.Said{}
+		p.Talk, p.What.Note, p.What.Said = nil, "", referral.Said{}
 		if o := p.What.Offer; o != nil {
-			p.What.Offer = &casework.NewOffer{Kind: o.Kind, Cases: o.Cases, To: o.To}
+			p.What.Offer = &referral.NewOffer{Kind: o.Kind, Cases: o.Cases, To: o.To}
 		}
 		if o := p.What.Outside; o != nil {
-			p.What.Outside = &casework.NewOutside{Partner: o.Partner}
+			p.What.Outside = &referral.NewOutside{Partner: o.Partner}
 		}
 	}
 	return p, nil
@@ -226,7 +230,7 @@ func (svc *Service) closed(tx casework.Tx, by casework.Actor, p casework.Prepare
 
 // Preparations returns what waits for somebody and by may see, oldest first,
 // without what was written in it.
-func (svc *Service) Preparations(_ context.Context, by casework.Actor) (list []casework.Prepared, err error) {
+func (svc *Service) Preparations(_ context.Context, by casework.Actor) (list []referral.Prepared, err error) {
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		if err := svc.mayList(tx, by); err != nil {
 			return err
@@ -244,13 +248,13 @@ func (svc *Service) Preparations(_ context.Context, by casework.Actor) (list []c
 				return err
 			}
 			if svc.mayPrepare(tx, by, p.What) == nil {
-				p.What, p.Talk = casework.NewPrepared{Handoff: p.What.Handoff, Act: p.What.Act}, nil
+				p.What, p.Talk = referral.NewPrepared{Handoff: p.What.Handoff, Act: p.What.Act}, nil
 				list = append(list, p)
 			}
 		}
 		return nil
 	})
-	slices.SortFunc(list, func(a, b casework.Prepared) int {
+	slices.SortFunc(list, func(a, b referral.Prepared) int {
 		return cmp.Or(a.Created.Compare(b.Created), strings.Compare(a.ID, b.ID))
 	})
 	return list, err
@@ -259,8 +263,8 @@ func (svc *Service) Preparations(_ context.Context, by casework.Actor) (list []c
 // SignPrepared does what was prepared, in the name of the balai: the offer or
 // the answer goes out as if by had made it. Only who may offer or answer may
 // sign; all else is as for Offer and Act.
-func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
-	var p casework.Prepared
+func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (referral.Prepared, error) {
+	var p referral.Prepared
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if p, err = loadPrepared(tx, id); err == nil {
 			err = svc.mayPrepare(tx, by, p.What)
@@ -268,14 +272,14 @@ func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id stri
 		return err
 	})
 	if err != nil {
-		return casework.Prepared{}, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
+		return referral.Prepared{}, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
 	}
 	done := func(tx casework.Tx, sent ...casework.HandoffID) error {
-		return svc.decidePrepared(tx, &p, version, casework.PreparedSent, sent)
+		return svc.decidePrepared(tx, &p, version, referral.PreparedSent, sent)
 	}
 	switch w := p.What; {
 	case w.Offer != nil:
-		_, err = svc.offer(ctx, by, *w.Offer, func(tx casework.Tx, made []casework.Handoff) error {
+		_, err = svc.offer(ctx, by, *w.Offer, func(tx casework.Tx, made []referral.Handoff) error {
 			ids := make([]casework.HandoffID, 0, len(made))
 			for _, h := range made {
 				ids = append(ids, h.ID)
@@ -288,21 +292,21 @@ func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id stri
 		_, err = svc.act(ctx, by, w.Handoff, w.Act, w.Said, func(tx casework.Tx) error { return done(tx, w.Handoff) })
 	}
 	if err != nil {
-		return casework.Prepared{}, err
+		return referral.Prepared{}, err
 	}
 	return p, nil
 }
 
 // sendOutside sends a letter to a partner, and tells who prepared it: the letter is on
 // paper, and somebody has to bring it there.
-func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p casework.Prepared, done func(casework.Tx, ...casework.HandoffID) error) error {
+func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p referral.Prepared, done func(casework.Tx, ...casework.HandoffID) error) error {
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		o, err := svc.cfg.Partners().Send(tx, by, p.Case, *p.What.Outside)
 		if err != nil {
 			return err
 		}
 		if svc.cfg.Tell != nil && p.By != by.User && !o.SignedLater {
-			n := casework.Notice{Kind: casework.NoticeLetter, Case: p.Case, Number: o.Number, About: string(o.ID), By: o.Name}
+			n := access.Notice{Kind: access.NoticeLetter, Case: p.Case, Number: o.Number, About: string(o.ID), By: o.Name}
 			if err := svc.cfg.Tell(tx, n, p.By); err != nil {
 				return err
 			}
@@ -313,7 +317,7 @@ func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p casewo
 }
 
 // decidePrepared notes what became of a preparation that was seen at version.
-func (svc *Service) decidePrepared(tx casework.Tx, p *casework.Prepared, version uint64, state string, sent []casework.HandoffID) error {
+func (svc *Service) decidePrepared(tx casework.Tx, p *referral.Prepared, version uint64, state string, sent []casework.HandoffID) error {
 	now, err := loadPrepared(tx, p.ID)
 	if err != nil {
 		return err
@@ -335,16 +339,16 @@ func (svc *Service) decidePrepared(tx casework.Tx, p *casework.Prepared, version
 
 // ReturnPrepared sends back what waits, with words for who prepared it. Who
 // prepared something does not send it back to themselves.
-func (svc *Service) ReturnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, text string) (casework.Prepared, error) {
-	return svc.turnPrepared(ctx, by, id, version, casework.PreparedReturned, text)
+func (svc *Service) ReturnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, text string) (referral.Prepared, error) {
+	return svc.turnPrepared(ctx, by, id, version, referral.PreparedReturned, text)
 }
 
 // DropPrepared ends what was prepared: it will not be sent.
-func (svc *Service) DropPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (casework.Prepared, error) {
-	return svc.turnPrepared(ctx, by, id, version, casework.PreparedDropped, "")
+func (svc *Service) DropPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (referral.Prepared, error) {
+	return svc.turnPrepared(ctx, by, id, version, referral.PreparedDropped, "")
 }
 
-func (svc *Service) turnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, state, text string) (p casework.Prepared, err error) {
+func (svc *Service) turnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, state, text string) (p referral.Prepared, err error) {
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: "prepared " + state}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if p, err = loadPrepared(tx, id); err != nil {
@@ -354,11 +358,11 @@ func (svc *Service) turnPrepared(ctx context.Context, by casework.Actor, id stri
 		if err := svc.mayPrepare(tx, by, p.What); err != nil {
 			return err
 		}
-		if state == casework.PreparedReturned {
+		if state == referral.PreparedReturned {
 			if p.By == by.User {
 				return casework.Conflict.Because("you prepared this yourself: change it, or drop it")
 			}
-			word := casework.Aside{By: by.User, Name: by.Name, At: svc.now(), Text: strings.TrimSpace(text)}
+			word := referral.Aside{By: by.User, Name: by.Name, At: svc.now(), Text: strings.TrimSpace(text)}
 			if err := casework.Faulty(word.Check()...); err != nil {
 				return err
 			}
@@ -367,13 +371,13 @@ func (svc *Service) turnPrepared(ctx context.Context, by casework.Actor, id stri
 		return errors.Join(svc.decidePrepared(tx, &p, version, state, nil), svc.record(tx, x))
 	})
 	if err != nil {
-		return casework.Prepared{}, svc.denied(ctx, x, err)
+		return referral.Prepared{}, svc.denied(ctx, x, err)
 	}
 	return p, nil
 }
 
 func markOf(tx casework.Tx, id string) (m preparedPlace, err error) {
-	found, err := tx.Get(casework.PreparedIndex, casework.NodeOwner, id, &m)
+	found, err := tx.Get(table.PreparedIndex, casework.NodeOwner, id, &m)
 	if err != nil {
 		return m, fmt.Errorf("read where prepared %s lies: %w", id, err)
 	}
@@ -383,12 +387,12 @@ func markOf(tx casework.Tx, id string) (m preparedPlace, err error) {
 	return m, nil
 }
 
-func loadPrepared(tx casework.Tx, id string) (p casework.Prepared, err error) {
+func loadPrepared(tx casework.Tx, id string) (p referral.Prepared, err error) {
 	mark, err := markOf(tx, id)
 	if err != nil {
 		return p, err
 	}
-	found, err := tx.Get(casework.PreparedRows, mark.Owner, id, &p)
+	found, err := tx.Get(table.Prepared, mark.Owner, id, &p)
 	if err != nil {
 		return p, fmt.Errorf("read prepared %s: %w", id, err)
 	}
@@ -398,17 +402,17 @@ func loadPrepared(tx casework.Tx, id string) (p casework.Prepared, err error) {
 	return p, nil
 }
 
-func putPrepared(tx casework.Tx, owner string, p casework.Prepared) error {
+func putPrepared(tx casework.Tx, owner string, p referral.Prepared) error {
 	old, err := markOf(tx, p.ID)
 	if err == nil && old.Owner != owner { // another case comes first now
-		if err := tx.Delete(casework.PreparedRows, old.Owner, p.ID); err != nil {
+		if err := tx.Delete(table.Prepared, old.Owner, p.ID); err != nil {
 			return fmt.Errorf("move prepared %s: %w", p.ID, err)
 		}
 	}
-	if err := tx.Put(casework.PreparedRows, owner, p.ID, p); err != nil {
+	if err := tx.Put(table.Prepared, owner, p.ID, p); err != nil {
 		return fmt.Errorf("write prepared %s: %w", p.ID, err)
 	}
-	if err := tx.Put(casework.PreparedIndex, casework.NodeOwner, p.ID, preparedPlace{Owner: owner, Open: p.Open()}); err != nil {
+	if err := tx.Put(table.PreparedIndex, casework.NodeOwner, p.ID, preparedPlace{Owner: owner, Open: p.Open()}); err != nil {
 		return fmt.Errorf("write where prepared %s lies: %w", p.ID, err)
 	}
 	return nil
@@ -416,7 +420,7 @@ func putPrepared(tx casework.Tx, owner string, p casework.Prepared) error {
 
 // openMarks returns the ids of what waits.
 func openMarks(tx casework.Tx) (ids []string, err error) {
-	err = tx.Each(casework.PreparedIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+	err = tx.Each(table.PreparedIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 		var m preparedPlace
 		if err := decode(&m); err != nil {
 			return false, err

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // What a worker prepares leaves the balai only once it is signed, and then once.
@@ -13,28 +14,28 @@ func TestPreparedOffer(t *testing.T) {
 	mgl, srk := w.balai["MGL"], w.balai["SRK"]
 	id := mgl.open("SRK")
 	o := letter("SRK", id)
-	p, err := mgl.desk.Prepare(t.Context(), worker, casework.NewPrepared{Offer: &o, Ask: true})
+	p, err := mgl.desk.Prepare(t.Context(), worker, referral.NewPrepared{Offer: &o, Ask: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if p.State != casework.PreparedWaiting || mgl.theCase(id).State != casework.Open {
+	if p.State != referral.PreparedWaiting || mgl.theCase(id).State != casework.Open {
 		t.Fatalf("%s, case %s", p.State, mgl.theCase(id).State)
 	}
-	if _, err := mgl.desk.Prepare(t.Context(), nobody, casework.NewPrepared{Offer: &o}); !errors.Is(err, casework.Forbidden) {
+	if _, err := mgl.desk.Prepare(t.Context(), nobody, referral.NewPrepared{Offer: &o}); !errors.Is(err, casework.Forbidden) {
 		t.Errorf("somebody without a role prepared an offer: %v", err)
 	}
 	if _, err := mgl.desk.ReturnPrepared(t.Context(), worker, p.ID, p.Version, "look again"); !errors.Is(err, casework.Conflict) {
 		t.Errorf("sent back to oneself: %v", err)
 	}
 	p, err = mgl.desk.ReturnPrepared(t.Context(), head, p.ID, p.Version, "say what was tried already")
-	if err != nil || p.State != casework.PreparedReturned || len(p.Talk) != 1 {
+	if err != nil || p.State != referral.PreparedReturned || len(p.Talk) != 1 {
 		t.Fatalf("%+v %v", p, err)
 	}
 	o.Given = "food and a bed"
-	if _, err := mgl.desk.ChangePrepared(t.Context(), worker, p.ID, p.Version-1, casework.NewPrepared{Offer: &o}); !errors.Is(err, casework.Conflict) {
+	if _, err := mgl.desk.ChangePrepared(t.Context(), worker, p.ID, p.Version-1, referral.NewPrepared{Offer: &o}); !errors.Is(err, casework.Conflict) {
 		t.Errorf("a stale edit was taken: %v", err)
 	}
-	p, err = mgl.desk.ChangePrepared(t.Context(), worker, p.ID, p.Version, casework.NewPrepared{Offer: &o, Ask: true})
+	p, err = mgl.desk.ChangePrepared(t.Context(), worker, p.ID, p.Version, referral.NewPrepared{Offer: &o, Ask: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +44,7 @@ func TestPreparedOffer(t *testing.T) {
 		t.Fatalf("waiting: %+v %v", list, err)
 	}
 	p, err = mgl.desk.SignPrepared(t.Context(), head, p.ID, p.Version)
-	if err != nil || p.State != casework.PreparedSent || len(p.Sent) != 1 {
+	if err != nil || p.State != referral.PreparedSent || len(p.Sent) != 1 {
 		t.Fatalf("%+v %v", p, err)
 	}
 	if _, err := mgl.desk.SignPrepared(t.Context(), head, p.ID, p.Version); err == nil {
@@ -63,14 +64,14 @@ func TestPreparedAnswer(t *testing.T) {
 	mgl, srk := w.balai["MGL"], w.balai["SRK"]
 	h := mgl.offer(letter("SRK", mgl.open("SRK")))
 	srk.sees(h, "offered")
-	in := casework.NewPrepared{Handoff: h, Act: "decline", Ask: true}
+	in := referral.NewPrepared{Handoff: h, Act: "decline", Ask: true}
 	if _, err := srk.desk.Prepare(t.Context(), worker, in); len(casework.Faults(err)) != 1 {
 		t.Errorf("a refusal without a reason: %v", err)
 	}
-	if _, err := srk.desk.Prepare(t.Context(), worker, casework.NewPrepared{Handoff: h, Act: "depart"}); !errors.Is(err, casework.Conflict) {
+	if _, err := srk.desk.Prepare(t.Context(), worker, referral.NewPrepared{Handoff: h, Act: "depart"}); !errors.Is(err, casework.Conflict) {
 		t.Errorf("the other side's step: %v", err)
 	}
-	in.Said = casework.Said{Reason: "penuh", Text: "try in May"}
+	in.Said = referral.Said{Reason: "penuh", Text: "try in May"}
 	p, err := srk.desk.Prepare(t.Context(), worker, in)
 	if err != nil {
 		t.Fatal(err)

@@ -7,6 +7,8 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -22,7 +24,7 @@ var ErrDiverged = errors.New("handoff: the ledger here is not the one that was f
 var ErrBehind = errors.New("handoff: the ledger here is behind what was followed")
 
 func loadCursor(tx casework.Tx) (c cursor, err error) {
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, cursorRow, &c); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, cursorRow, &c); err != nil {
 		return c, fmt.Errorf("read the cursor: %w", err)
 	}
 	return c, nil
@@ -99,7 +101,7 @@ type pulledEvent struct {
 	h       ledger.Handoff // as the ledger has it now, perhaps later than the event
 	step    ledger.StepBody
 	payload []byte
-	summary *casework.Summary
+	summary *referral.Summary
 	message *message
 	digest  ledger.Hash // of the text of word
 	closed  bool        // the payload did not open
@@ -134,7 +136,7 @@ func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Ev
 				return fmt.Errorf("event %d, %s: %w", s.N, s.Act, err)
 			}
 		}
-		return tx.Put(casework.Settings, casework.NodeOwner, cursorRow, cursor{N: last.N, Hash: last.Hash})
+		return tx.Put(table.Settings, casework.NodeOwner, cursorRow, cursor{N: last.N, Hash: last.Hash})
 	})
 	for _, end := range ends {
 		end(err)
@@ -197,7 +199,7 @@ func (svc *Service) openPayload(keys keyring, s *pulledEvent) {
 	at := place{Federation: svc.cfg.Federation, Handoff: s.h.ID, From: s.Actor, To: ledger.NodeID(svc.cfg.Self), Part: s.Act.String()}
 	var err error
 	if s.Act == ledger.Offer {
-		at.Part, s.summary = partSummary, new(casework.Summary)
+		at.Part, s.summary = partSummary, new(referral.Summary)
 		_, err = openText(s.payload, keys, at, s.summary)
 	} else {
 		var text []byte

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -28,11 +29,11 @@ type Reconciled struct {
 func Copied(tx casework.Tx) error {
 	var already restoration
 	at, err := loadCursor(tx)
-	found, also := tx.Get(casework.Settings, casework.NodeOwner, restoredRow, &already)
+	found, also := tx.Get(table.Settings, casework.NodeOwner, restoredRow, &already)
 	if err = errors.Join(err, also); err != nil || found || at.N == 0 {
 		return err
 	}
-	return tx.Put(casework.Settings, casework.NodeOwner, restoredRow, restoration{Copied: true})
+	return tx.Put(table.Settings, casework.NodeOwner, restoredRow, restoration{Copied: true})
 }
 
 // holdRestored looks whether this node comes from a backup or a copy. Of a backup,
@@ -41,7 +42,7 @@ func Copied(tx casework.Tx) error {
 func (svc *Service) holdRestored() error {
 	var since restoration
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		found, err := tx.Get(casework.Settings, casework.NodeOwner, restoredRow, &since)
+		found, err := tx.Get(table.Settings, casework.NodeOwner, restoredRow, &since)
 		svc.restored.Store(found)
 		return errors.Join(err, svc.loadPast(tx))
 	})
@@ -53,7 +54,7 @@ func (svc *Service) holdRestored() error {
 			if since.Old, err = lastOpened(tx); err != nil {
 				return err
 			}
-			if err := tx.Put(casework.Settings, casework.NodeOwner, restoredRow, since); err != nil {
+			if err := tx.Put(table.Settings, casework.NodeOwner, restoredRow, since); err != nil {
 				return err
 			}
 		}
@@ -77,7 +78,7 @@ func (svc *Service) holdRestored() error {
 // lastOpened is when the newest case here was opened.
 func lastOpened(tx casework.Tx) (last time.Time, err error) {
 	last = time.Unix(0, 1)
-	err = tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err = tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		err := decode(&c)
 		if c.Opened.After(last) {
@@ -114,7 +115,7 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 	var report Reconciled
 	var since restoration
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if _, err := tx.Get(casework.Settings, casework.NodeOwner, restoredRow, &since); err != nil {
+		if _, err := tx.Get(table.Settings, casework.NodeOwner, restoredRow, &since); err != nil {
 			return err
 		}
 		report = Reconciled{At: svc.now(), AsOf: at.N}
@@ -150,14 +151,14 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 			report.Undecided = append(report.Undecided, r.Handoff)
 		}
 		for _, over := range []string{restoredRow, pastRow} {
-			if err := tx.Delete(casework.Settings, casework.NodeOwner, over); err != nil {
+			if err := tx.Delete(table.Settings, casework.NodeOwner, over); err != nil {
 				return err
 			}
 		}
 		if since.Copied { // nobody restored anything
 			return nil
 		}
-		return tx.Put(casework.Settings, casework.NodeOwner, doneRow, report)
+		return tx.Put(table.Settings, casework.NodeOwner, doneRow, report)
 	})
 	if err != nil {
 		return fmt.Errorf("reconcile after a restore: %w", err)
@@ -193,7 +194,7 @@ func (svc *Service) ownCustodies() (map[string]ledger.Custody, error) {
 func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custody, report *Reconciled) error {
 	here := map[string]bool{}
 	self := ledger.NodeID(svc.cfg.Self)
-	err := tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		if err := decode(&c); err != nil {
 			return false, err
@@ -238,7 +239,7 @@ func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custod
 // LastReconciled returns what came of the last restore; false if there was none.
 func (svc *Service) LastReconciled() (r Reconciled, ok bool, err error) {
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		ok, err = tx.Get(casework.Settings, casework.NodeOwner, doneRow, &r)
+		ok, err = tx.Get(table.Settings, casework.NodeOwner, doneRow, &r)
 		return err
 	})
 	return r, ok, err

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -34,7 +36,7 @@ func (b *balai) restore(from backup) {
 	b.rows, b.applied = rows{}, 0 // the ledger was on the same disk
 	b.logMu.Unlock()
 	from = backup{maps.Clone(from.rows), maps.Clone(from.blobs)} // it may be used again
-	from.rows[rowKey{casework.Settings, casework.NodeOwner, "restored"}] = []byte(`{}`)
+	from.rows[rowKey{table.Settings, casework.NodeOwner, "restored"}] = []byte(`{}`)
 	b.disk.set(from.rows)
 	b.drawer.mu.Lock()
 	b.drawer.blobs = from.blobs
@@ -61,7 +63,7 @@ func (b *balai) renew(incarnation byte) {
 func (b *balai) lose(id casework.HandoffID) {
 	left := maps.Clone(b.disk.now())
 	maps.DeleteFunc(left, func(k rowKey, row []byte) bool {
-		return k.t == casework.Outbox && strings.Contains(string(row), string(id))
+		return k.t == table.Outbox && strings.Contains(string(row), string(id))
 	})
 	b.disk.set(left)
 }
@@ -102,7 +104,7 @@ func TestSourceComesBackFromABackup(t *testing.T) {
 	open := mgl.offer(letter("SRK", offered))
 	srk.sees(away, "offered")
 	srk.takes(away)
-	srk.act(away, "receive", casework.Said{})
+	srk.act(away, "receive", referral.Said{})
 	mgl.sees(away, "received")
 	srk.sees(open, "offered")
 	late := mgl.open("SRK")
@@ -139,7 +141,7 @@ func TestSourceComesBackFromABackup(t *testing.T) {
 	if err := mgl.desk.Decide(t.Context(), head, rows[0].ID, true); err == nil {
 		t.Error("a row was decided about twice")
 	}
-	srk.act(open, "decline", casework.Said{Reason: "penuh"})
+	srk.act(open, "decline", referral.Said{Reason: "penuh"})
 	mgl.sees(open, "declined")
 	if c := mgl.theCase(offered); c.State != casework.Open {
 		t.Errorf("after the decline the case is %s, want open", c.State)
@@ -155,7 +157,7 @@ func TestDestinationFetchesAgainAfterARestore(t *testing.T) {
 	h := mgl.offer(letter("SRK", mgl.open("SRK")))
 	srk.sees(h, "offered")
 	srk.takes(h)
-	srk.act(h, "receive", casework.Said{})
+	srk.act(h, "receive", referral.Said{})
 	mgl.sees(h, "received")
 	w.settled()
 
@@ -194,7 +196,7 @@ func TestACaseThatCameAgainLeaves(t *testing.T) {
 	if h := srk.get(on); h.Case != again {
 		t.Errorf("its handoff is about case %q, want %q", h.Case, again)
 	}
-	gwa.act(on, "receive", casework.Said{})
+	gwa.act(on, "receive", referral.Said{})
 	srk.sees(on, "received")
 	w.settled()
 	if c := srk.theCase(again); c.State != casework.HandedOver {

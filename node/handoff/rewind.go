@@ -8,6 +8,8 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -68,15 +70,15 @@ func Remember(tx casework.Tx, followed ledger.View, base uint64) error {
 		effect := effectPrint(e)
 		p.Heads, p.Deeds = append(p.Heads, e.Hash[:printSize]...), append(p.Deeds, effect[:]...)
 	}
-	return tx.Put(casework.Settings, casework.NodeOwner, pastRow, p)
+	return tx.Put(table.Settings, casework.NodeOwner, pastRow, p)
 }
 
 // Begin prepares the desk of a balai whose cases begin a new federation: what was
 // under way with others ends.
 func Begin(tx casework.Tx) error {
 	return errors.Join(
-		tx.Delete(casework.Settings, casework.NodeOwner, cursorRow),
-		tx.Put(casework.Settings, casework.NodeOwner, pastRow, past{First: 1, Parted: true, Gone: true}),
+		tx.Delete(table.Settings, casework.NodeOwner, cursorRow),
+		tx.Put(table.Settings, casework.NodeOwner, pastRow, past{First: 1, Parted: true, Gone: true}),
 	)
 }
 
@@ -85,23 +87,23 @@ func Begin(tx casework.Tx) error {
 // all was compared, nothing is edited that the ledger knows.
 func Rewind(tx casework.Tx, lost []ledger.Proposal) error {
 	var next uint64 // after what is left of an earlier return
-	last, err := tx.Last(casework.Outbox, saidOwner)
+	last, err := tx.Last(table.Outbox, saidOwner)
 	if err == nil && last != "" {
 		_, err = fmt.Sscanf(last, "%x", &next)
 	}
 	for i := 0; err == nil && i < len(lost); i++ {
 		next++
-		err = tx.Put(casework.Outbox, saidOwner, fmt.Sprintf("%016x", next), lost[i])
+		err = tx.Put(table.Outbox, saidOwner, fmt.Sprintf("%016x", next), lost[i])
 	}
 	if err != nil {
 		return err
 	}
 	var already restoration
-	found, err := tx.Get(casework.Settings, casework.NodeOwner, restoredRow, &already)
+	found, err := tx.Get(table.Settings, casework.NodeOwner, restoredRow, &already)
 	if err != nil || found {
 		return err
 	}
-	return tx.Put(casework.Settings, casework.NodeOwner, restoredRow, restoration{Returned: true})
+	return tx.Put(table.Settings, casework.NodeOwner, restoredRow, restoration{Returned: true})
 }
 
 // SayAgain hands what the federation lost to say, in its order, and forgets each
@@ -114,7 +116,7 @@ func SayAgain(ctx context.Context, store casework.Store, say func(ledger.Proposa
 			said ledger.Proposal
 		}
 		err := store.View(func(tx casework.Tx) error {
-			return tx.Each(casework.Outbox, saidOwner, "", func(id string, decode func(any) error) (bool, error) {
+			return tx.Each(table.Outbox, saidOwner, "", func(id string, decode func(any) error) (bool, error) {
 				next.id = id
 				return false, decode(&next.said)
 			})
@@ -133,7 +135,7 @@ func SayAgain(ctx context.Context, store casework.Store, say func(ledger.Proposa
 		default:
 			refused++
 		}
-		err = store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(casework.Outbox, saidOwner, next.id) })
+		err = store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(table.Outbox, saidOwner, next.id) })
 		if err != nil {
 			return taken, refused, err
 		}
@@ -143,7 +145,7 @@ func SayAgain(ctx context.Context, store casework.Store, say func(ledger.Proposa
 // loadPast reads what Rewind wrote, if a return is not over yet.
 func (svc *Service) loadPast(tx casework.Tx) error {
 	var p past
-	found, err := tx.Get(casework.Settings, casework.NodeOwner, pastRow, &p)
+	found, err := tx.Get(table.Settings, casework.NodeOwner, pastRow, &p)
 	if err != nil || !found {
 		return err
 	}
@@ -210,10 +212,10 @@ func (svc *Service) turnBack(ctx context.Context, at cursor) (turned bool, err e
 		}
 		parted := *p
 		parted.Parted = true
-		if err := tx.Put(casework.Settings, casework.NodeOwner, pastRow, parted); err != nil {
+		if err := tx.Put(table.Settings, casework.NodeOwner, pastRow, parted); err != nil {
 			return err
 		}
-		return tx.Put(casework.Settings, casework.NodeOwner, cursorRow, common)
+		return tx.Put(table.Settings, casework.NodeOwner, cursorRow, common)
 	})
 	if err != nil {
 		return false, fmt.Errorf("go back to event %d: %w", common.N, err)
@@ -232,7 +234,7 @@ func (svc *Service) forgetPast(ctx context.Context) error {
 	if svc.past == nil {
 		return nil
 	}
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(casework.Settings, casework.NodeOwner, pastRow) })
+	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(table.Settings, casework.NodeOwner, pastRow) })
 	if err == nil {
 		svc.past = nil
 	}
@@ -293,8 +295,8 @@ func (svc *Service) bringHome(tx casework.Tx, s stray) error {
 	default:
 		rec.Stage, rec.Ended = stageRejected, svc.now()
 		rec.Reason = inWords(casework.Conflict.Because("the federation does not know this offer, since it was recovered: offer again"))
-		if rec.Kind == casework.Transfer && rec.Case != "" {
-			if rec.Box == casework.Out {
+		if rec.Kind == referral.Transfer && rec.Case != "" {
+			if rec.Box == referral.Out {
 				_, err = svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
 			} else {
 				_, err = svc.cfg.Cases.Release(tx, rec.Case, rec.ID)
@@ -311,7 +313,7 @@ func (svc *Service) bringHome(tx casework.Tx, s stray) error {
 // followed here says otherwise. What is here is kept, if only to be read.
 func (svc *Service) align(tx casework.Tx, theirs map[string]ledger.Custody) error {
 	var wrong []casework.Case
-	err := tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		err := decode(&c)
 		if k, known := theirs[c.Handle]; known && svc.astray(c.State, k) {

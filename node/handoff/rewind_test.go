@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -110,9 +111,9 @@ func TestWhatAReturningBalaiKnowsIsNotLost(t *testing.T) {
 
 	receive := func(id casework.HandoffID) {
 		gwa.sees(id, "offered")
-		gwa.act(id, "accept", casework.Said{Text: "selamat datang"})
+		gwa.act(id, "accept", referral.Said{Text: "selamat datang"})
 		wait.For(t, "the packet", func() bool { return gwa.get(id).Packet == "here" })
-		gwa.act(id, "receive", casework.Said{})
+		gwa.act(id, "receive", referral.Said{})
 		mgl.sees(id, "received")
 	}
 	var whole, no, late casework.HandoffID
@@ -123,7 +124,7 @@ func TestWhatAReturningBalaiKnowsIsNotLost(t *testing.T) {
 		receive(whole)
 		no = mgl.offer(letter("GWA", declined))
 		gwa.sees(no, "offered")
-		gwa.act(no, "decline", casework.Said{Reason: "penuh"})
+		gwa.act(no, "decline", referral.Said{Reason: "penuh"})
 		mgl.sees(no, "declined")
 		late = mgl.offer(letter("SRK", unheard))
 		mgl.sees(late, "offered")
@@ -153,7 +154,7 @@ func TestWhatAReturningBalaiKnowsIsNotLost(t *testing.T) {
 		}
 	}
 	srk.takes(late)
-	srk.act(late, "receive", casework.Said{})
+	srk.act(late, "receive", referral.Said{})
 	mgl.sees(late, "received")
 	w.settled()
 }
@@ -169,16 +170,16 @@ func TestTheSurvivorsWordStands(t *testing.T) {
 	mgl.sees(received, "offered")
 	mgl.sees(accepted, "offered")
 	f := w.splits("SRK", func() {
-		mgl.act(withdrawn, "withdraw", casework.Said{Reason: "rencana berubah"})
+		mgl.act(withdrawn, "withdraw", referral.Said{Reason: "rencana berubah"})
 		mgl.sees(withdrawn, "withdrawn")
-		mgl.act(received, "accept", casework.Said{})
-		mgl.act(accepted, "accept", casework.Said{})
+		mgl.act(received, "accept", referral.Said{})
+		mgl.act(accepted, "accept", referral.Said{})
 		mgl.sees(received, "accepted")
 		mgl.sees(accepted, "accepted")
 	})
-	srk.act(withdrawn, "accept", casework.Said{})
-	srk.act(received, "withdraw", casework.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
-	srk.act(accepted, "withdraw", casework.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
+	srk.act(withdrawn, "accept", referral.Said{})
+	srk.act(received, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
+	srk.act(accepted, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
 	srk.sees(accepted, "withdrawn")
 	for _, code := range f.away {
 		f.back(code)
@@ -187,7 +188,7 @@ func TestTheSurvivorsWordStands(t *testing.T) {
 	mgl.sees(received, "withdrawn")
 	w.settled()
 	wait.For(t, "the packet", func() bool { return srk.get(withdrawn).Packet == "here" })
-	srk.act(withdrawn, "receive", casework.Said{})
+	srk.act(withdrawn, "receive", referral.Said{})
 	mgl.sees(withdrawn, "received")
 	w.settled()
 	if c := mgl.theCase(taken); c.State != casework.HandedOver {
@@ -205,7 +206,7 @@ func TestACaseThatTwoHistoriesGiveToTwo(t *testing.T) {
 	mgl.sees(h, "offered")
 	mgl.takes(h)
 	f := w.splits("SRK", func() {
-		mgl.act(h, "receive", casework.Said{})
+		mgl.act(h, "receive", referral.Said{})
 		mgl.sees(h, "received")
 	})
 	w.pass(60 * 24 * time.Hour)

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -51,10 +53,10 @@ const (
 	stageRejected = "rejected"
 )
 
-// record is a row of Handoffs: a casework.Handoff, as other rooms read it, and
+// record is a row of Handoffs: a referral.Handoff, as other rooms read it, and
 // what only this room needs. Talk and Summary lie in the correspondence.
 type record struct {
-	casework.Handoff
+	referral.Handoff
 	Held     string                `json:"held"` // owner of the correspondence
 	Head     ledger.Hash           `json:"head"` // of the handoff, as pulled
 	Last     string                `json:"lastBy,omitempty"`
@@ -89,9 +91,9 @@ type sealedFile struct {
 
 // correspondence is a row of Parcels: what people wrote and may read at this end.
 type correspondence struct {
-	Summary *casework.Summary  `json:"summary,omitempty"`
-	Terms   *casework.NewOffer `json:"terms,omitempty"` // source: the offer as it was made
-	Talk    []casework.Remark  `json:"talk,omitempty"`
+	Summary *referral.Summary  `json:"summary,omitempty"`
+	Terms   *referral.NewOffer `json:"terms,omitempty"` // source: the offer as it was made
+	Talk    []referral.Remark  `json:"talk,omitempty"`
 }
 
 func (r record) id() ledger.ID {
@@ -100,7 +102,7 @@ func (r record) id() ledger.ID {
 }
 
 func (r record) other() casework.BalaiCode {
-	if r.Box == casework.In {
+	if r.Box == referral.In {
 		return r.From
 	}
 	return r.To
@@ -118,24 +120,24 @@ func (r record) ended() bool {
 }
 
 // leaving reports whether r is on its way to another balai.
-func (r record) leaving() bool { return r.Box == casework.Out && !r.ended() }
+func (r record) leaving() bool { return r.Box == referral.Out && !r.ended() }
 
-func kindOf(k casework.HandoffKind) ledger.HandoffKind {
-	if k == casework.Referral {
+func kindOf(k referral.HandoffKind) ledger.HandoffKind {
+	if k == referral.Referral {
 		return ledger.Referral
 	}
 	return ledger.Transfer
 }
 
-func kindWord(k ledger.HandoffKind) casework.HandoffKind {
+func kindWord(k ledger.HandoffKind) referral.HandoffKind {
 	if k == ledger.Referral {
-		return casework.Referral
+		return referral.Referral
 	}
-	return casework.Transfer
+	return referral.Transfer
 }
 
 func loadRecord(tx casework.Tx, id casework.HandoffID) (r record, found bool, err error) {
-	found, err = tx.Get(casework.Handoffs, casework.NodeOwner, string(id), &r)
+	found, err = tx.Get(table.Handoffs, casework.NodeOwner, string(id), &r)
 	if err != nil {
 		return r, false, fmt.Errorf("read handoff %s: %w", id, err)
 	}
@@ -152,21 +154,21 @@ func needRecord(tx casework.Tx, id casework.HandoffID) (record, error) {
 
 func putRecord(tx casework.Tx, r record) error {
 	r.Talk, r.Summary, r.Actions, r.Prepares = nil, nil, nil, nil // these have their own place
-	if err := tx.Put(casework.Handoffs, casework.NodeOwner, string(r.ID), r); err != nil {
+	if err := tx.Put(table.Handoffs, casework.NodeOwner, string(r.ID), r); err != nil {
 		return fmt.Errorf("write handoff %s: %w", r.ID, err)
 	}
 	return nil
 }
 
 func loadCorrespondence(tx casework.Tx, r record) (p correspondence, err error) {
-	if _, err := tx.Get(casework.Parcels, r.Held, string(r.ID), &p); err != nil {
+	if _, err := tx.Get(table.Correspondence, r.Held, string(r.ID), &p); err != nil {
 		return p, fmt.Errorf("read correspondence of handoff %s: %w", r.ID, err)
 	}
 	return p, nil
 }
 
 func putCorrespondence(tx casework.Tx, r record, p correspondence) error {
-	if err := tx.Put(casework.Parcels, r.Held, string(r.ID), p); err != nil {
+	if err := tx.Put(table.Correspondence, r.Held, string(r.ID), p); err != nil {
 		return fmt.Errorf("write correspondence of handoff %s: %w", r.ID, err)
 	}
 	return nil
@@ -174,7 +176,7 @@ func putCorrespondence(tx casework.Tx, r record, p correspondence) error {
 
 // eachRecord calls f for all handoffs in order of id from one on.
 func eachRecord(tx casework.Tx, from string, f func(record) (bool, error)) error {
-	return tx.Each(casework.Handoffs, casework.NodeOwner, from, func(_ string, decode func(any) error) (bool, error) {
+	return tx.Each(table.Handoffs, casework.NodeOwner, from, func(_ string, decode func(any) error) (bool, error) {
 		var r record
 		if err := decode(&r); err != nil {
 			return false, err

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
@@ -400,7 +401,7 @@ func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
 }
 
 // summaryOf returns what goes sealed beside an offer.
-func (s *sender) summaryOf(r outRow) (sum casework.Summary, err error) {
+func (s *sender) summaryOf(r outRow) (sum referral.Summary, err error) {
 	err = s.cfg.Store.View(func(tx casework.Tx) error {
 		rec, err := needRecord(tx, r.Handoff)
 		if err != nil {

@@ -8,7 +8,9 @@ import (
 	"io"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -231,10 +233,10 @@ func (svc *Service) plainAddenda(rec record) (func(io.Writer) error, error) {
 	if !rec.ended() {
 		return nil, casework.Unavailable.Because("this node has not seen the transfer end yet; ask again")
 	}
-	a := casework.Addenda{Handoff: rec.ID}
+	a := caseload.Addenda{Handoff: rec.ID}
 	if rec.Case != "" {
 		err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-			a, err = svc.cfg.Cases.Addenda(tx, rec.Case, casework.Owed{Handoff: rec.ID, Has: rec.Docs})
+			a, err = svc.cfg.Cases.Addenda(tx, rec.Case, caseload.Owed{Handoff: rec.ID, Has: rec.Docs})
 			return err
 		})
 		if err != nil {
@@ -244,7 +246,7 @@ func (svc *Service) plainAddenda(rec record) (func(io.Writer) error, error) {
 	return svc.writeAddenda(rec.Case, a), nil
 }
 
-func (svc *Service) writeAddenda(owner casework.CaseID, a casework.Addenda) func(io.Writer) error {
+func (svc *Service) writeAddenda(owner casework.CaseID, a caseload.Addenda) func(io.Writer) error {
 	docs := a.Documents
 	a.Documents = withoutBlobs(docs)
 	return func(w io.Writer) error { return writePacket(w, addendaLine, a, docs, svc.openDoc(owner)) }
@@ -253,9 +255,9 @@ func (svc *Service) writeAddenda(owner casework.CaseID, a casework.Addenda) func
 // plainLate writes what came to a case after it had left.
 func (svc *Service) plainLate(rec record) (func(io.Writer) error, error) {
 	var row lateAddenda
-	var a casework.Addenda
+	var a caseload.Addenda
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		found, err := tx.Get(casework.LateWords, casework.NodeOwner, rec.Handle, &row)
+		found, err := tx.Get(table.LateAddenda, casework.NodeOwner, rec.Handle, &row)
 		if err == nil && !found {
 			err = errNoPacket
 		}
@@ -270,7 +272,7 @@ func (svc *Service) plainLate(rec record) (func(io.Writer) error, error) {
 		if err != nil {
 			return err
 		}
-		a, err = svc.cfg.Cases.Addenda(tx, row.Case, casework.Owed{Handoff: rec.ID, Has: took.Docs, Since: row.Since})
+		a, err = svc.cfg.Cases.Addenda(tx, row.Case, caseload.Owed{Handoff: rec.ID, Has: took.Docs, Since: row.Since})
 		return err
 	})
 	return svc.writeAddenda(row.Case, a), err
@@ -278,7 +280,7 @@ func (svc *Service) plainLate(rec record) (func(io.Writer) error, error) {
 
 // plainCopy writes the file of a case as it lies here.
 func (svc *Service) plainCopy(rec record) (func(io.Writer) error, error) {
-	var b casework.Bundle
+	var b caseload.Bundle
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		id, err := svc.caseOf(tx, rec.Handle)
 		if err == nil && id == "" {
@@ -302,7 +304,7 @@ func (svc *Service) plainCopy(rec record) (func(io.Writer) error, error) {
 func (svc *Service) wasTold(handle ledger.ID, code casework.BalaiCode) bool {
 	var row lateAddenda
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		_, err := tx.Get(casework.LateWords, casework.NodeOwner, handle.String(), &row)
+		_, err := tx.Get(table.LateAddenda, casework.NodeOwner, handle.String(), &row)
 		return err
 	})
 	return err == nil && row.To == code

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
@@ -227,7 +228,7 @@ func (svc *Service) may(tx casework.Tx, by casework.Actor, act casework.Action, 
 	if r.Case != "" {
 		return svc.check(tx, by, act, r.Case)
 	}
-	c, err := casework.Unseen(tx, r.ID)
+	c, err := referral.Unseen(tx, r.ID)
 	if err != nil {
 		return err
 	}

@@ -6,13 +6,14 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
 
 // Custody reads from the ledger of this node who is responsible for a case here.
 // Strong first waits until this node has applied all that was committed when it
 // was asked; the error is then Unavailable if no leader can be reached.
-func (svc *Service) Custody(ctx context.Context, by casework.Actor, id casework.CaseID, strong bool) (c casework.Custody, err error) {
+func (svc *Service) Custody(ctx context.Context, by casework.Actor, id casework.CaseID, strong bool) (c referral.Custody, err error) {
 	x := auditEntry{by: by, act: casework.ReadCase, what: "custody", on: id}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		local, err := casework.CaseOf(tx, id)
@@ -22,22 +23,22 @@ func (svc *Service) Custody(ctx context.Context, by casework.Actor, id casework.
 		if _, err := casework.Sees(tx, svc.cfg.Gate, by, local); err != nil {
 			return err
 		}
-		c = casework.Custody{Case: id, Handle: local.Handle, Owner: svc.cfg.Self, Strong: strong}
+		c = referral.Custody{Case: id, Handle: local.Handle, Owner: svc.cfg.Self, Strong: strong}
 		c.Missing = local.State == casework.HandedOver
 		return svc.record(tx, x)
 	})
 	if err != nil {
-		return casework.Custody{}, svc.denied(ctx, x, err)
+		return referral.Custody{}, svc.denied(ctx, x, err)
 	}
 	if strong {
 		if _, err := svc.cfg.Ledger.Fresh(ctx); err != nil {
 			svc.cfg.Log.Info("a strong read found no leader", "err", err)
-			return casework.Custody{}, casework.Unavailable.Because("no leader answers now; ask for the local state instead")
+			return referral.Custody{}, casework.Unavailable.Because("no leader answers now; ask for the local state instead")
 		}
 	}
 	handle, err := ledger.ParseID(c.Handle)
 	if err != nil {
-		return casework.Custody{}, fmt.Errorf("handle of case %s: %w", id, err)
+		return referral.Custody{}, fmt.Errorf("handle of case %s: %w", id, err)
 	}
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		c.AsOf, _, _ = v.Head()

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -19,7 +21,7 @@ import (
 // bast is a handover record with all that is needed.
 func bast() map[string]string {
 	form := map[string]string{}
-	for _, k := range casework.RecordFields[:casework.RecordNeeded] {
+	for _, k := range referral.RecordFields[:referral.RecordNeeded] {
 		form[k] = "filled in"
 	}
 	form["receivedBy"] = "office of SRK, 0271-000"
@@ -46,7 +48,7 @@ func TestTransferFromClickToReceipt(t *testing.T) {
 	}
 	wait.For(t, "the tick of a reader", func() bool { return !mgl.get(h).Ticks.Read.IsZero() })
 
-	srk.act(h, "accept", casework.Said{Conditional: true, Text: "the X-ray must follow"})
+	srk.act(h, "accept", referral.Said{Conditional: true, Text: "the X-ray must follow"})
 	out := mgl.sees(h, "accepted")
 	if !out.Conditional || len(out.Talk) != 1 || out.Talk[0].Text != "the X-ray must follow" {
 		t.Errorf("acceptance as the source sees it: conditional %v, talk %+v", out.Conditional, out.Talk)
@@ -56,13 +58,13 @@ func TestTransferFromClickToReceipt(t *testing.T) {
 	if c := srk.theCase(there); c.State != casework.Arriving {
 		t.Fatalf("the case is %s before receipt, want arriving", c.State)
 	}
-	mgl.act(h, "depart", casework.Said{})
+	mgl.act(h, "depart", referral.Said{})
 	srk.sees(h, "departed")
 	mgl.addendum(id, "told on the way")
-	if _, err := srk.desk.Act(t.Context(), head, h, "receive", casework.Said{}); len(casework.Faults(err)) != casework.RecordNeeded {
+	if _, err := srk.desk.Act(t.Context(), head, h, "receive", referral.Said{}); len(casework.Faults(err)) != referral.RecordNeeded {
 		t.Errorf("receipt without a record: %v", err)
 	}
-	srk.act(h, "receive", casework.Said{Form: bast()})
+	srk.act(h, "receive", referral.Said{Form: bast()})
 	srk.sees(h, "received")
 	mgl.sees(h, "received")
 	w.settled()
@@ -109,17 +111,17 @@ func TestAnArrivalIsWrittenDownLate(t *testing.T) {
 	id := mgl.open("SRK")
 	h := mgl.offer(letter("SRK", id))
 	srk.sees(h, "offered")
-	srk.act(h, "accept", casework.Said{})
+	srk.act(h, "accept", referral.Said{})
 	wait.For(t, "the packet", func() bool { return srk.get(h).Packet == "here" })
 	there := srk.get(h).Case
 	came := casework.DayOf(w.now())
 	w.pass(48 * time.Hour)
 	for _, day := range []casework.Day{came.Plus(-1), came.Plus(3), "soon"} {
-		if _, err := srk.desk.Act(t.Context(), head, h, "receive", casework.Said{Day: day}); len(casework.Faults(err)) != 1 || casework.Faults(err)[0].Field != "day" {
+		if _, err := srk.desk.Act(t.Context(), head, h, "receive", referral.Said{Day: day}); len(casework.Faults(err)) != 1 || casework.Faults(err)[0].Field != "day" {
 			t.Errorf("received on %s: %v", day, err)
 		}
 	}
-	srk.act(h, "receive", casework.Said{Day: came})
+	srk.act(h, "receive", referral.Said{Day: came})
 	srk.sees(h, "received")
 	mgl.sees(h, "received")
 	w.settled()
@@ -150,40 +152,40 @@ func TestEndsThatMoveNothing(t *testing.T) {
 		do    func(w *world, h casework.HandoffID)
 	}{
 		"declined": {"declined", func(w *world, h casework.HandoffID) {
-			w.balai["SRK"].act(h, "decline", casework.Said{Reason: "penuh", Text: "try in May"})
+			w.balai["SRK"].act(h, "decline", referral.Said{Reason: "penuh", Text: "try in May"})
 		}},
 		"redirected": {"redirected", func(w *world, h casework.HandoffID) {
-			w.balai["SRK"].act(h, "redirect", casework.Said{Reason: "penuh", Redirect: "GWA"})
+			w.balai["SRK"].act(h, "redirect", referral.Said{Reason: "penuh", Redirect: "GWA"})
 		}},
 		"withdrawn": {"withdrawn", func(w *world, h casework.HandoffID) {
-			w.balai["MGL"].act(h, "withdraw", casework.Said{Reason: "salah kirim"})
+			w.balai["MGL"].act(h, "withdraw", referral.Said{Reason: "salah kirim"})
 		}},
 		"expired": {"expired", func(w *world, h casework.HandoffID) { w.pass(8 * 24 * time.Hour) }},
 		"asked, answered, waiting, expired": {"expired", func(w *world, h casework.HandoffID) {
 			mgl, srk := w.balai["MGL"], w.balai["SRK"]
-			srk.act(h, "ask", casework.Said{Text: "which wheelchair?"})
+			srk.act(h, "ask", referral.Said{Text: "which wheelchair?"})
 			mgl.sees(h, "asked")
-			mgl.act(h, "answer", casework.Said{Text: "a narrow one"})
+			mgl.act(h, "answer", referral.Said{Text: "a narrow one"})
 			srk.sees(h, "offered")
-			srk.act(h, "wait", casework.Said{Expected: w.now().Add(10 * 24 * time.Hour)})
+			srk.act(h, "wait", referral.Said{Expected: w.now().Add(10 * 24 * time.Hour)})
 			mgl.sees(h, "waitlisted")
 			w.pass(30 * 24 * time.Hour)
 		}},
 		"lapsed": {"lapsed", func(w *world, h casework.HandoffID) {
-			w.balai["SRK"].act(h, "accept", casework.Said{})
+			w.balai["SRK"].act(h, "accept", referral.Said{})
 			wait.For(w.t, "the packet", func() bool { return w.balai["SRK"].get(h).Packet == "here" })
 			w.balai["SRK"].addendum(w.balai["SRK"].get(h).Case, "she is at the door")
 			w.pass(15 * 24 * time.Hour)
 		}},
 		"cancelled": {"cancelled", func(w *world, h casework.HandoffID) {
 			mgl, srk := w.balai["MGL"], w.balai["SRK"]
-			srk.act(h, "accept", casework.Said{})
+			srk.act(h, "accept", referral.Said{})
 			mgl.sees(h, "accepted")
 			wait.For(w.t, "the packet", func() bool { return srk.get(h).Packet == "here" })
 			srk.addendum(srk.get(h).Case, "she is at the door")
-			mgl.act(h, "cancel", casework.Said{Reason: "gagal berangkat"})
+			mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
 			srk.sees(h, "cancelling")
-			srk.act(h, "confirm-cancel", casework.Said{})
+			srk.act(h, "confirm-cancel", referral.Said{})
 		}},
 	}
 	for name, tt := range tests {
@@ -221,19 +223,19 @@ func TestReferralMovesNoCustody(t *testing.T) {
 	mgl, srk := w.balai["MGL"], w.balai["SRK"]
 	id := mgl.open("SRK")
 	o := letter("SRK", id)
-	o.Kind = casework.Referral
+	o.Kind = referral.Referral
 	h := mgl.offer(o)
 	mgl.note(id, "a referral freezes nothing")
 	srk.sees(h, "offered")
 	for _, step := range []struct{ act, stage string }{{"accept", "accepted"}, {"start", "in-service"}, {"hold", "on-hold"}, {"start", "in-service"}} {
-		srk.act(h, step.act, casework.Said{})
+		srk.act(h, step.act, referral.Said{})
 		srk.sees(h, step.stage)
 	}
-	srk.act(h, "report", casework.Said{Reason: "selesai", Text: "walks alone"})
+	srk.act(h, "report", referral.Said{Reason: "selesai", Text: "walks alone"})
 	if got := mgl.sees(h, "reported"); got.Reason != "selesai" || got.Talk[len(got.Talk)-1].Text != "walks alone" {
 		t.Errorf("the outcome as the source sees it: %+v", got)
 	}
-	mgl.act(h, "close", casework.Said{})
+	mgl.act(h, "close", referral.Said{})
 	srk.sees(h, "closed")
 	w.settled()
 }
@@ -262,7 +264,7 @@ func TestOffersMadeAlone(t *testing.T) {
 	w.with(faults{lost: 20, unanswered: 30, twice: 20})
 	mgl.cable(true)
 	wait.For(t, "20 offers at the destination", func() bool {
-		p, err := srk.desk.List(t.Context(), head, casework.HandoffQuery{Box: casework.In, State: "offered", Limit: 100})
+		p, err := srk.desk.List(t.Context(), head, referral.HandoffQuery{Box: referral.In, State: "offered", Limit: 100})
 		return err == nil && len(p.Items) == 20
 	})
 	w.settled()
@@ -293,13 +295,13 @@ func TestAGroupRestsOnAGroundEach(t *testing.T) {
 	if got := casework.Faults(err); len(got) != 2 || got[0].Field != "grounds."+string(urgent)+".basis" || got[1].Field != "grounds."+string(without)+".basis" {
 		t.Fatalf("faults %+v", got)
 	}
-	o.Grounds = map[casework.CaseID]casework.Ground{urgent: {Basis: casework.ByVitalInterest}, "x": {Basis: casework.ByPublicTask, Why: "x"}}
+	o.Grounds = map[casework.CaseID]referral.Ground{urgent: {Basis: casework.ByVitalInterest}, "x": {Basis: casework.ByPublicTask, Why: "x"}}
 	_, err = mgl.desk.Offer(t.Context(), head, o)
 	if got := casework.Faults(err); len(got) != 2 {
 		t.Fatalf("a basis without words, and one of nobody: %+v", got)
 	}
 	o.Cases = o.Cases[:2]
-	o.Grounds = map[casework.CaseID]casework.Ground{urgent: {Basis: casework.ByVitalInterest, Why: "perlu medis segera"}}
+	o.Grounds = map[casework.CaseID]referral.Ground{urgent: {Basis: casework.ByVitalInterest, Why: "perlu medis segera"}}
 	made, err := mgl.desk.Offer(t.Context(), head, o)
 	if err != nil {
 		t.Fatal(err)
@@ -333,7 +335,7 @@ func TestWithdrawBeforeTheLedgerHasIt(t *testing.T) {
 			t.Fatalf("after the crash the offer is %s", got)
 		}
 		mgl.stop() // nobody sends
-		mgl.act(h, "withdraw", casework.Said{Reason: "salah kirim"})
+		mgl.act(h, "withdraw", referral.Said{Reason: "salah kirim"})
 		mgl.restart()
 		mgl.cable(true)
 		wait.For(t, "the case to thaw", func() bool { return mgl.theCase(id).State == casework.Open })
@@ -349,14 +351,14 @@ func TestWithdrawBeforeTheLedgerHasIt(t *testing.T) {
 			rows := mgl.outbox(handoff.Pending)
 			return len(rows) == 1 && rows[0].Tries > 1 && strings.Contains(rows[0].Waits, "no answer")
 		})
-		mgl.act(h, "withdraw", casework.Said{Reason: "salah kirim"})
+		mgl.act(h, "withdraw", referral.Said{Reason: "salah kirim"})
 		w.with(faults{})
 		mgl.sees(h, "withdrawn")
 		w.settled()
 		if c := mgl.theCase(id); c.State != casework.Open {
 			t.Errorf("the case is %s, want open", c.State)
 		}
-		if p, err := srk.desk.List(t.Context(), head, casework.HandoffQuery{State: "open"}); err != nil || len(p.Items) != 0 {
+		if p, err := srk.desk.List(t.Context(), head, referral.HandoffQuery{State: "open"}); err != nil || len(p.Items) != 0 {
 			t.Errorf("the destination sees %d open handoffs, %v", len(p.Items), err)
 		}
 	})
@@ -366,9 +368,9 @@ func TestWithdrawBeforeTheLedgerHasIt(t *testing.T) {
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		mgl.sees(h, "offered")
 		mgl.cable(false)
-		mgl.act(h, "withdraw", casework.Said{Reason: "salah kirim"})
+		mgl.act(h, "withdraw", referral.Said{Reason: "salah kirim"})
 		srk.sees(h, "offered")
-		srk.act(h, "accept", casework.Said{})
+		srk.act(h, "accept", referral.Said{})
 		srk.sees(h, "accepted")
 		mgl.cable(true)
 		mgl.sees(h, "accepted")
@@ -507,24 +509,24 @@ func TestBadInputChangesNothing(t *testing.T) {
 	id := mgl.open("SRK")
 	stranger := mgl.open()
 	offers := map[string]struct {
-		change func(*casework.NewOffer)
+		change func(*referral.NewOffer)
 		by     casework.Actor
 		want   error
 		field  string
 	}{
-		"no reason":               {func(o *casework.NewOffer) { o.Reason = " " }, head, casework.Invalid, "reason"},
-		"to itself":               {func(o *casework.NewOffer) { o.To = "MGL" }, head, casework.Invalid, "to"},
-		"to a stranger":           {func(o *casework.NewOffer) { o.To = "ZZZ" }, head, casework.Invalid, "to"},
-		"no consent":              {func(o *casework.NewOffer) { o.Cases = []casework.CaseID{stranger} }, head, casework.Invalid, "basis"},
-		"another basis, no why":   {func(o *casework.NewOffer) { o.Basis = casework.ByVitalInterest }, head, casework.Invalid, "basisWhy"},
-		"twice the same case":     {func(o *casework.NewOffer) { o.Cases = []casework.CaseID{id, id} }, head, casework.Invalid, "cases.1"},
-		"no cases":                {func(o *casework.NewOffer) { o.Cases = nil }, head, casework.Invalid, "cases"},
-		"a year to answer":        {func(o *casework.NewOffer) { o.AnswerIn = 365 * 24 * time.Hour }, head, casework.Invalid, "answerIn"},
-		"a referral that travels": {func(o *casework.NewOffer) { o.Kind, o.Residential = casework.Referral, true }, head, casework.Invalid, "kind"},
-		"no such case":            {func(o *casework.NewOffer) { o.Cases = []casework.CaseID{casework.CaseID(newID())} }, head, casework.NotFound, ""},
-		"nobody in particular":    {func(*casework.NewOffer) {}, nobody, casework.Forbidden, ""},
-		"a control character":     {func(o *casework.NewOffer) { o.Wanted = "x\x00y" }, head, casework.Invalid, "wanted"},
-		"too much in all": {func(o *casework.NewOffer) {
+		"no reason":               {func(o *referral.NewOffer) { o.Reason = " " }, head, casework.Invalid, "reason"},
+		"to itself":               {func(o *referral.NewOffer) { o.To = "MGL" }, head, casework.Invalid, "to"},
+		"to a stranger":           {func(o *referral.NewOffer) { o.To = "ZZZ" }, head, casework.Invalid, "to"},
+		"no consent":              {func(o *referral.NewOffer) { o.Cases = []casework.CaseID{stranger} }, head, casework.Invalid, "basis"},
+		"another basis, no why":   {func(o *referral.NewOffer) { o.Basis = casework.ByVitalInterest }, head, casework.Invalid, "basisWhy"},
+		"twice the same case":     {func(o *referral.NewOffer) { o.Cases = []casework.CaseID{id, id} }, head, casework.Invalid, "cases.1"},
+		"no cases":                {func(o *referral.NewOffer) { o.Cases = nil }, head, casework.Invalid, "cases"},
+		"a year to answer":        {func(o *referral.NewOffer) { o.AnswerIn = 365 * 24 * time.Hour }, head, casework.Invalid, "answerIn"},
+		"a referral that travels": {func(o *referral.NewOffer) { o.Kind, o.Residential = referral.Referral, true }, head, casework.Invalid, "kind"},
+		"no such case":            {func(o *referral.NewOffer) { o.Cases = []casework.CaseID{casework.CaseID(newID())} }, head, casework.NotFound, ""},
+		"nobody in particular":    {func(*referral.NewOffer) {}, nobody, casework.Forbidden, ""},
+		"a control character":     {func(o *referral.NewOffer) { o.Wanted = "x\x00y" }, head, casework.Invalid, "wanted"},
+		"too much in all": {func(o *referral.NewOffer) {
 			s := strings.Repeat("界<", 2000)
 			o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact = s, s, s, s, s, s
 		}, head, casework.Invalid, ""},
@@ -558,20 +560,20 @@ func TestBadInputChangesNothing(t *testing.T) {
 	acts := map[string]struct {
 		at   *balai
 		act  string
-		in   casework.Said
+		in   referral.Said
 		want error
 	}{
-		"no such act":             {srk, "dance", casework.Said{}, casework.Invalid},
-		"a receipt by hand":       {srk, "deliver", casework.Said{}, casework.Invalid},
-		"the other side's":        {mgl, "accept", casework.Said{}, casework.Conflict},
-		"too early":               {srk, "receive", casework.Said{}, casework.Conflict},
-		"a decline without why":   {srk, "decline", casework.Said{}, casework.Invalid},
-		"a made-up reason":        {srk, "decline", casework.Said{Reason: "because"}, casework.Invalid},
-		"conditions without text": {srk, "accept", casework.Said{Conditional: true}, casework.Invalid},
-		"a wait without a date":   {srk, "wait", casework.Said{}, casework.Invalid},
-		"redirect to the source":  {srk, "redirect", casework.Said{Reason: "penuh", Redirect: "MGL"}, casework.Invalid},
-		"a form with an ask":      {srk, "ask", casework.Said{Text: "?", Form: bast()}, casework.Invalid},
-		"a text too long":         {srk, "ask", casework.Said{Text: strings.Repeat("x", 9000)}, casework.Invalid},
+		"no such act":             {srk, "dance", referral.Said{}, casework.Invalid},
+		"a receipt by hand":       {srk, "deliver", referral.Said{}, casework.Invalid},
+		"the other side's":        {mgl, "accept", referral.Said{}, casework.Conflict},
+		"too early":               {srk, "receive", referral.Said{}, casework.Conflict},
+		"a decline without why":   {srk, "decline", referral.Said{}, casework.Invalid},
+		"a made-up reason":        {srk, "decline", referral.Said{Reason: "because"}, casework.Invalid},
+		"conditions without text": {srk, "accept", referral.Said{Conditional: true}, casework.Invalid},
+		"a wait without a date":   {srk, "wait", referral.Said{}, casework.Invalid},
+		"redirect to the source":  {srk, "redirect", referral.Said{Reason: "penuh", Redirect: "MGL"}, casework.Invalid},
+		"a form with an ask":      {srk, "ask", referral.Said{Text: "?", Form: bast()}, casework.Invalid},
+		"a text too long":         {srk, "ask", referral.Said{Text: strings.Repeat("x", 9000)}, casework.Invalid},
 	}
 	for name, tt := range acts {
 		t.Run("act: "+name, func(t *testing.T) {
@@ -580,10 +582,10 @@ func TestBadInputChangesNothing(t *testing.T) {
 			}
 		})
 	}
-	if _, err := srk.desk.Act(t.Context(), nobody, h, "accept", casework.Said{}); !errors.Is(err, casework.Forbidden) {
+	if _, err := srk.desk.Act(t.Context(), nobody, h, "accept", referral.Said{}); !errors.Is(err, casework.Forbidden) {
 		t.Errorf("accepted by nobody in particular: %v", err)
 	}
-	if _, err := srk.desk.Act(t.Context(), head, casework.HandoffID(newID()), "accept", casework.Said{}); !errors.Is(err, casework.NotFound) {
+	if _, err := srk.desk.Act(t.Context(), head, casework.HandoffID(newID()), "accept", referral.Said{}); !errors.Is(err, casework.NotFound) {
 		t.Error("a handoff that does not exist was accepted")
 	}
 	if rows := srk.outbox(handoff.Pending); len(rows) != 0 {
@@ -591,7 +593,7 @@ func TestBadInputChangesNothing(t *testing.T) {
 	}
 	denied := 0
 	err := store{srk.disk, srk.life}.View(func(tx casework.Tx) error {
-		return tx.Each(casework.Audit, "", "", func(_ string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Audit, "", "", func(_ string, decode func(any) error) (bool, error) {
 			var l casework.Line
 			err := decode(&l)
 			if l.Outcome == "denied" {
@@ -629,7 +631,7 @@ func TestDivergedLedgerStopsEverything(t *testing.T) {
 	if err := mgl.desk.Editable(casework.Case{Epoch: 1}); !errors.Is(err, casework.Unavailable) {
 		t.Errorf("editing goes on: %v", err)
 	}
-	if _, err := mgl.desk.Act(t.Context(), head, h, "withdraw", casework.Said{Reason: "salah kirim"}); !errors.Is(err, casework.Unavailable) {
+	if _, err := mgl.desk.Act(t.Context(), head, h, "withdraw", referral.Said{Reason: "salah kirim"}); !errors.Is(err, casework.Unavailable) {
 		t.Errorf("acting goes on: %v", err)
 	}
 }

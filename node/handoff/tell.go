@@ -1,6 +1,7 @@
 package handoff
 
 import (
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -14,7 +15,7 @@ func (svc *Service) tellRefused(tx casework.Tx, r outRow) error {
 	if err != nil {
 		return err
 	}
-	n := casework.Notice{Kind: casework.NoticeRefused + r.Act, Case: rec.Case, About: string(rec.ID), By: string(rec.other())}
+	n := access.Notice{Kind: access.NoticeRefused + r.Act, Case: rec.Case, About: string(rec.ID), By: string(rec.other())}
 	if rec.Case != "" {
 		c, err := casework.CaseOf(tx, rec.Case)
 		if err != nil {

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -39,7 +41,7 @@ func pageSize(asked int) (int, error) {
 
 // states are what a list of handoffs may be asked for.
 func states() []string {
-	all := []string{"open", "ended", casework.Ours, casework.Theirs, stageQueued, stageRejected}
+	all := []string{"open", "ended", referral.Ours, referral.Theirs, stageQueued, stageRejected}
 	for i := range math.MaxUint8 {
 		if s := ledger.Stage(i).String(); s != "" && !slices.Contains(all, s) {
 			all = append(all, s)
@@ -48,9 +50,9 @@ func states() []string {
 	return all
 }
 
-func checkQuery(f casework.HandoffQuery) error {
+func checkQuery(f referral.HandoffQuery) error {
 	var faults []casework.Fault
-	if f.Box != "" && f.Box != casework.In && f.Box != casework.Out {
+	if f.Box != "" && f.Box != referral.In && f.Box != referral.Out {
 		faults = append(faults, casework.Fault{Field: "box", Words: "must be in or out"})
 	}
 	if f.State != "" && !slices.Contains(states(), f.State) {
@@ -72,7 +74,7 @@ func badCursor() error {
 	return casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
 }
 
-func (r record) fits(f casework.HandoffQuery, now time.Time) bool {
+func (r record) fits(f referral.HandoffQuery, now time.Time) bool {
 	for _, no := range []bool{
 		f.Box != "" && r.Box != f.Box,
 		f.Other != "" && r.other() != f.Other,
@@ -94,7 +96,7 @@ func (r record) fits(f casework.HandoffQuery, now time.Time) bool {
 		return !r.ended()
 	case "ended":
 		return r.ended()
-	case casework.Ours, casework.Theirs:
+	case referral.Ours, referral.Theirs:
 		return !r.ended() && r.Turn() == f.State
 	}
 	return r.Stage == f.State
@@ -102,7 +104,7 @@ func (r record) fits(f casework.HandoffQuery, now time.Time) bool {
 
 // List returns the handoffs that by may read, newest first, with a glance of whom
 // they are about and without what was said in them.
-func (svc *Service) List(ctx context.Context, by casework.Actor, f casework.HandoffQuery) (page casework.Page[casework.Handoff], err error) {
+func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.HandoffQuery) (page casework.Page[referral.Handoff], err error) {
 	limit, err := pageSize(f.Limit)
 	if err = errors.Join(checkQuery(f), err); err != nil {
 		return page, err
@@ -130,7 +132,7 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, f casework.Hand
 		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.record(tx, x) })
 	}
 	if err != nil {
-		return casework.Page[casework.Handoff]{}, svc.denied(ctx, x, err)
+		return casework.Page[referral.Handoff]{}, svc.denied(ctx, x, err)
 	}
 	return page, nil
 }
@@ -141,7 +143,7 @@ func (r record) place() string {
 }
 
 // page takes the first handoffs that by may see.
-func (svc *Service) page(tx casework.Tx, by casework.Actor, from []record, limit int) (page casework.Page[casework.Handoff], err error) {
+func (svc *Service) page(tx casework.Tx, by casework.Actor, from []record, limit int) (page casework.Page[referral.Handoff], err error) {
 	last := ""
 	for _, r := range from {
 		s, err := svc.listed(tx, by, r)
@@ -165,7 +167,7 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, from []record, limit
 }
 
 // glance is one handoff in a list, with whom it is about.
-func (svc *Service) glance(tx casework.Tx, by casework.Actor, r record, s sight) (casework.Handoff, error) {
+func (svc *Service) glance(tx casework.Tx, by casework.Actor, r record, s sight) (referral.Handoff, error) {
 	if s == veiled {
 		h := r.Handoff
 		h.Handle, h.Secret = "", true
@@ -248,17 +250,17 @@ func (svc *Service) listed(tx casework.Tx, by casework.Actor, r record) (sight, 
 
 // Get returns one handoff with what was said in it and the acts that by may take
 // now. That it was read is recorded before it is returned.
-func (svc *Service) Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (svc *Service) Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	return svc.get(ctx, by, id, false)
 }
 
 // Read is Get by a person who opened the handoff: the first time, the other side
 // is told that its last word was read.
-func (svc *Service) Read(ctx context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (svc *Service) Read(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	return svc.get(ctx, by, id, true)
 }
 
-func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.HandoffID, opened bool) (h casework.Handoff, err error) {
+func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.HandoffID, opened bool) (h referral.Handoff, err error) {
 	x := auditEntry{by: by, act: casework.ReadCase, what: "handoff", handoff: id}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
@@ -281,7 +283,7 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.Hand
 		return err
 	})
 	if err != nil {
-		return casework.Handoff{}, svc.denied(ctx, x, err)
+		return referral.Handoff{}, svc.denied(ctx, x, err)
 	}
 	return h, nil
 }
@@ -299,7 +301,7 @@ func (svc *Service) tellRead(tx casework.Tx, rec record) error {
 		return err
 	}
 	unreadThere := h.Read == 0
-	if rec.Box == casework.Out {
+	if rec.Box == referral.Out {
 		unreadThere = h.SourceRead == 0 && h.Answered != 0
 	}
 	if !unreadThere {
@@ -309,10 +311,10 @@ func (svc *Service) tellRead(tx casework.Tx, rec record) error {
 }
 
 // view is one handoff as its page shows it to by.
-func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	rec, err := needRecord(tx, id)
 	if err != nil {
-		return casework.Handoff{}, err
+		return referral.Handoff{}, err
 	}
 	h, err := svc.shown(tx, by, rec)
 	if err != nil {
@@ -329,7 +331,7 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 	case s == whole:
 		return h, nil
 	}
-	h.Talk = slices.DeleteFunc(slices.Clone(p.Talk), func(r casework.Remark) bool { return r.Act != ledger.Receive.String() })
+	h.Talk = slices.DeleteFunc(slices.Clone(p.Talk), func(r referral.Remark) bool { return r.Act != ledger.Receive.String() })
 	if p.Summary != nil {
 		h.Summary = p.Summary.Left()
 	}
@@ -337,7 +339,7 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 }
 
 // shown is a handoff in a list: no words of it.
-func (svc *Service) shown(tx casework.Tx, by casework.Actor, rec record) (casework.Handoff, error) {
+func (svc *Service) shown(tx casework.Tx, by casework.Actor, rec record) (referral.Handoff, error) {
 	h := rec.Handoff
 	waiting, busy, err := pendingAct(tx, rec.ID)
 	if err != nil {
@@ -383,7 +385,7 @@ const layAside = "lay-aside"
 // Outbox returns the commands of this node on their way to the ledger, newest
 // first: those in one state (Pending, Committed, Rejected, Undecided), or all.
 // The cursor is Next of the page before.
-func (svc *Service) Outbox(_ context.Context, by casework.Actor, state, cursor string, limit int) (page casework.Page[casework.Queued], err error) {
+func (svc *Service) Outbox(_ context.Context, by casework.Actor, state, cursor string, limit int) (page casework.Page[referral.Queued], err error) {
 	limit, err = pageSize(limit)
 	if err == nil && !slices.Contains([]string{"", Pending, Committed, Rejected, Undecided}, state) {
 		err = casework.Faulty(casework.Fault{Field: "state", Words: "must be pending, committed, rejected or undecided"})
@@ -408,16 +410,16 @@ func (svc *Service) Outbox(_ context.Context, by casework.Actor, state, cursor s
 }
 
 // outRows walks the rows down by number, those that wait and those that ended.
-func (svc *Service) outRows(tx casework.Tx, state string, before uint64, limit int) (page casework.Page[casework.Queued], err error) {
+func (svc *Service) outRows(tx casework.Tx, state string, before uint64, limit int) (page casework.Page[referral.Queued], err error) {
 	var last uint64
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, counterRow, &last); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, counterRow, &last); err != nil {
 		return page, fmt.Errorf("read the outbox counter: %w", err)
 	}
 	for n := min(last, before-1); n > 0; n-- {
 		id := fmt.Sprintf("%016x", n)
 		r, found, err := loadOut(tx, id)
 		if err == nil && !found {
-			found, err = tx.Get(casework.Outbox, sentOwner, id, &r)
+			found, err = tx.Get(table.Outbox, sentOwner, id, &r)
 		}
 		switch {
 		case err != nil:
@@ -434,7 +436,7 @@ func (svc *Service) outRows(tx casework.Tx, state string, before uint64, limit i
 }
 
 // queued is a row as people see it, with what the sender knows of it by now.
-func (svc *Service) queued(r outRow) casework.Queued {
+func (svc *Service) queued(r outRow) referral.Queued {
 	q := r.Queued
 	if r.State == Pending {
 		a := svc.outbox.attempt(r.ID)

@@ -22,6 +22,8 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -537,12 +539,12 @@ func (b *balai) addendum(id casework.CaseID, text string) {
 	}
 }
 
-func letter(to casework.BalaiCode, cases ...casework.CaseID) casework.NewOffer {
-	return casework.NewOffer{Kind: casework.Transfer, Cases: cases, To: to, Reason: "wheelchair workshop, " + canary, Wanted: "three months"}
+func letter(to casework.BalaiCode, cases ...casework.CaseID) referral.NewOffer {
+	return referral.NewOffer{Kind: referral.Transfer, Cases: cases, To: to, Reason: "wheelchair workshop, " + canary, Wanted: "three months"}
 }
 
 // offer puts one case on offer.
-func (b *balai) offer(o casework.NewOffer) casework.HandoffID {
+func (b *balai) offer(o referral.NewOffer) casework.HandoffID {
 	b.t.Helper()
 	hs, err := b.desk.Offer(b.t.Context(), head, o)
 	if err != nil {
@@ -551,14 +553,14 @@ func (b *balai) offer(o casework.NewOffer) casework.HandoffID {
 	return hs[0].ID
 }
 
-func (b *balai) act(id casework.HandoffID, act string, in casework.Said) {
+func (b *balai) act(id casework.HandoffID, act string, in referral.Said) {
 	b.t.Helper()
 	if _, err := b.desk.Act(b.t.Context(), head, id, act, in); err != nil {
 		b.t.Fatalf("%s at %s: %v", act, b.code, err)
 	}
 }
 
-func (b *balai) get(id casework.HandoffID) casework.Handoff {
+func (b *balai) get(id casework.HandoffID) referral.Handoff {
 	h, err := b.desk.Get(context.Background(), head, id)
 	if err != nil && !errors.Is(err, casework.NotFound) && !errors.Is(err, errDead) {
 		b.t.Errorf("get at %s: %v", b.code, err)
@@ -569,14 +571,14 @@ func (b *balai) get(id casework.HandoffID) casework.Handoff {
 // takes accepts a transfer and waits until its file is here.
 func (b *balai) takes(id casework.HandoffID) {
 	b.t.Helper()
-	b.act(id, "accept", casework.Said{})
+	b.act(id, "accept", referral.Said{})
 	wait.For(b.t, "the packet", func() bool { return b.get(id).Packet == "here" })
 }
 
 // sees waits until the handoff is at a stage here and nothing waits.
-func (b *balai) sees(id casework.HandoffID, stage string) casework.Handoff {
+func (b *balai) sees(id casework.HandoffID, stage string) referral.Handoff {
 	b.t.Helper()
-	var h casework.Handoff
+	var h referral.Handoff
 	wait.For(b.t, fmt.Sprintf("%s to see %s", b.code, stage), func() bool {
 		h = b.get(id)
 		return h.Stage == stage && h.Pending == ""
@@ -598,7 +600,7 @@ func (b *balai) theCase(id casework.CaseID) casework.Case {
 func (b *balai) own() map[string]casework.Case {
 	all := map[string]casework.Case{}
 	err := store{b.disk, &life{}}.View(func(tx casework.Tx) error {
-		return tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 			var c casework.Case
 			err := decode(&c)
 			all[c.Handle] = c
@@ -612,13 +614,13 @@ func (b *balai) own() map[string]casework.Case {
 }
 
 // outbox returns the rows about handoffs.
-func (b *balai) outbox(state string) []casework.Queued {
+func (b *balai) outbox(state string) []referral.Queued {
 	b.t.Helper()
 	p, err := b.desk.Outbox(context.Background(), head, state, "", 100)
 	if err != nil && !errors.Is(err, errDead) {
 		b.t.Errorf("outbox of %s: %v", b.code, err)
 	}
-	return slices.DeleteFunc(p.Items, func(q casework.Queued) bool { return q.Handoff == "" })
+	return slices.DeleteFunc(p.Items, func(q referral.Queued) bool { return q.Handoff == "" })
 }
 
 // settled waits until every row of every outbox has ended and all has been

@@ -13,7 +13,7 @@ import (
 // only ever added.
 type check struct {
 	code     string
-	severity casework.Severity
+	severity Severity
 	after    time.Duration // how long a fault lasts before it is told; no alarm for a blink
 	causes   []string      // codes of what, if it is so, explains this one and is told in its place
 	impact   string        // what caseworkers notice
@@ -30,8 +30,8 @@ type finding struct {
 	about    casework.BalaiCode // whom it is about, if not this node
 	title    string
 	evidence string
-	severity casework.Severity // instead of the check's
-	step     string            // instead of the check's
+	severity Severity // instead of the check's
+	step     string   // instead of the check's
 }
 
 // one is a finding if bad is so.
@@ -76,11 +76,11 @@ type fault struct {
 }
 
 // Examine judges the facts of one moment.
-func (h *History) Examine(f Facts) casework.Checkup {
+func (h *History) Examine(f Facts) Checkup {
 	h.follow(f)
-	c := casework.Checkup{Balai: f.Balai, Version: f.Version, At: f.Now, Ailments: []casework.Ailment{}, Balais: contacts(f), Alone: alone(f, h)}
+	c := Checkup{Balai: f.Balai, Version: f.Version, At: f.Now, Ailments: []Ailment{}, Balais: contacts(f), Alone: alone(f, h)}
 	if g := f.Group; g != nil {
-		c.Group = &casework.Following{
+		c.Group = &Following{
 			Leader: g.Leader, Term: g.Term, Voters: g.Voters, Reachable: g.Reachable, Votes: g.Votes, Event: g.Event, Newest: max(g.Event, g.Newest), Elections: h.Elections(),
 		}
 	}
@@ -115,7 +115,7 @@ func (h *History) Examine(f Facts) casework.Checkup {
 			c.Ailments = append(c.Ailments, x.ailment(f, explains[x]))
 		}
 	}
-	slices.SortStableFunc(c.Ailments, func(a, b casework.Ailment) int {
+	slices.SortStableFunc(c.Ailments, func(a, b Ailment) int {
 		return cmp.Compare(a.Severity, b.Severity) // "critical" sorts before "warning"
 	})
 	c.Lamp, c.Title = verdict(c)
@@ -175,19 +175,19 @@ func rootsOf(causes []string, about casework.BalaiCode, all []*fault) (roots []*
 	return roots
 }
 
-func (x *fault) worst() casework.Severity { return cmp.Or(x.severity, x.check.severity) }
+func (x *fault) worst() Severity { return cmp.Or(x.severity, x.check.severity) }
 
-func worse(a, b casework.Severity) casework.Severity {
-	if a == casework.Grave || b == casework.Grave {
-		return casework.Grave
+func worse(a, b Severity) Severity {
+	if a == Grave || b == Grave {
+		return Grave
 	}
-	return casework.Mild
+	return Mild
 }
 
-func (x *fault) ailment(f Facts, explains []string) casework.Ailment {
+func (x *fault) ailment(f Facts, explains []string) Ailment {
 	k := x.check
 	slices.Sort(explains)
-	a := casework.Ailment{
+	a := Ailment{
 		Code: k.code, Severity: x.worst(), Balai: x.about, Title: x.title, Impact: k.impact, Evidence: x.evidence, By: f.Balai, At: f.Now,
 		Since: x.since, Step: cmp.Or(x.finding.step, k.step), Page: k.page, Explains: slices.Compact(explains),
 	}
@@ -203,9 +203,9 @@ func (x *fault) ailment(f Facts, explains []string) casework.Ailment {
 // apart are the faults with which a node is cut off, however well it is.
 var apart = []string{"network.down", "wan.cut", "quorum.lost", "group.leaderless"}
 
-func verdict(c casework.Checkup) (casework.Lamp, string) {
+func verdict(c Checkup) (Lamp, string) {
 	if len(c.Ailments) == 0 {
-		return casework.Healthy, "Everything works."
+		return Healthy, "Everything works."
 	}
 	title := c.Ailments[0].Title
 	if more := len(c.Ailments) - 1; more > 0 {
@@ -213,11 +213,11 @@ func verdict(c casework.Checkup) (casework.Lamp, string) {
 	}
 	switch {
 	case slices.ContainsFunc(apart, c.Has):
-		return casework.CutOff, title
-	case c.Worst() == casework.Grave:
-		return casework.Unsure, title
+		return CutOff, title
+	case c.Worst() == Grave:
+		return Unsure, title
 	}
-	return casework.Healthy, title
+	return Healthy, title
 }
 
 // Codes are the codes of all checks, in the order in which causes are looked

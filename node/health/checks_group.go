@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"time"
-
-	"serasi/node/casework"
 )
 
 func grouped(f Facts) bool { return f.Group != nil }
@@ -72,14 +70,14 @@ var noWay = []string{"network.down", "address.lost", "wan.cut", "member.out"}
 
 var groupChecks = []check{
 	{
-		code: "node.waiting", severity: casework.Mild, known: func(f Facts) bool { return f.Group == nil && f.Stranded == nil },
+		code: "node.waiting", severity: Mild, known: func(f Facts) bool { return f.Group == nil && f.Stranded == nil },
 		impact: onlyLocal, step: "Ask the officers to approve this balai, and read them the fingerprint.", command: "status",
 		find: func(Facts, *History) []finding {
 			return one(true, "This node waits for the officers to admit it", "it is not a member of the federation yet")
 		},
 	},
 	{
-		code: "member.out", severity: casework.Grave, after: 10 * time.Second, known: peered,
+		code: "member.out", severity: Grave, after: 10 * time.Second, known: peered,
 		impact: onlyLocal, command: "rejoin",
 		step: "Ask the officers why. If they revoked this balai, or its signing key was replaced after the backup that this node comes from, return with a new invitation.",
 		find: func(f Facts, _ *History) []finding {
@@ -97,7 +95,7 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "address.lost", severity: casework.Grave, causes: []string{"network.down", "member.out"}, known: addressed,
+		code: "address.lost", severity: Grave, causes: []string{"network.down", "member.out"}, known: addressed,
 		impact: "Other balai cannot begin to speak with this node: handoffs to it wait, and it may not follow the ledger.",
 		step:   "Give the address at which other balai find this machine; another balai tries it before it counts.", command: "address HOST:PORT",
 		find: func(f Facts, _ *History) []finding {
@@ -105,14 +103,14 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "address.refused", severity: casework.Mild, causes: []string{"network.down", "address.lost"}, known: addressed,
+		code: "address.refused", severity: Mild, causes: []string{"network.down", "address.lost"}, known: addressed,
 		impact: nothingYet, step: "Mend advertise in the settings; another balai tries it before it counts.",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Address.Refused != "", "The address in the settings does not lead here", fmt.Sprintf("nobody found this node at %s; %s stays in force", f.Address.Refused, f.Address.At))
 		},
 	},
 	{
-		code: "wan.cut", severity: casework.Grave, causes: []string{"network.down", "member.out", "address.lost"}, known: peered, call: true,
+		code: "wan.cut", severity: Grave, causes: []string{"network.down", "member.out", "address.lost"}, known: peered, call: true,
 		impact: onlyLocal, step: "Look at the line to the internet: router, credit, provider. If it works, the others are off: telephone them.", page: "/simpul",
 		find: func(f Facts, _ *History) []finding {
 			title := "No other balai can be reached from here"
@@ -123,17 +121,17 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "voter.silent", severity: casework.Mild, causes: append([]string{"quorum.lost"}, noWay...), known: peered, call: true,
+		code: "voter.silent", severity: Mild, causes: append([]string{"quorum.lost"}, noWay...), known: peered, call: true,
 		impact: "Handoffs to that balai wait; all else goes on.", step: "Telephone that balai: is its node on, is its line up?", page: "/simpul",
 		find: quiet(true),
 	},
 	{
-		code: "peer.silent", severity: casework.Mild, causes: noWay, known: peered, call: true,
+		code: "peer.silent", severity: Mild, causes: noWay, known: peered, call: true,
 		impact: "Handoffs to that balai wait; all else goes on.", step: "Telephone that balai: is its node on, is its line up?", page: "/simpul",
 		find: quiet(false),
 	},
 	{
-		code: "peer.torn", severity: casework.Mild, after: 5 * time.Minute, causes: append([]string{"peer.unwell"}, noWay...), known: peered,
+		code: "peer.torn", severity: Mild, after: 5 * time.Minute, causes: append([]string{"peer.unwell"}, noWay...), known: peered,
 		impact: "Handoffs may take longer.", step: "Look whether a firewall lets long connections of the port between balai through.", page: "/simpul",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers { // only the leader hears all voters by the ledger
@@ -145,7 +143,7 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "peer.unwell", severity: casework.Mild, after: time.Minute, causes: noWay, known: peered, call: true,
+		code: "peer.unwell", severity: Mild, after: time.Minute, causes: noWay, known: peered, call: true,
 		impact: "Handoffs to that balai may wait; if it votes, one voter fewer can be counted on.", step: "Telephone that balai: its own node says what is wrong.", page: "/simpul",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers {
@@ -157,33 +155,33 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "quorum.lost", severity: casework.Grave, causes: noWay, known: grouped, call: true,
+		code: "quorum.lost", severity: Grave, causes: noWay, known: grouped, call: true,
 		impact: onlyLocal, step: "Telephone the silent balai and have their nodes started; that is all it takes. Only if they are gone for good do the officers begin anew with what is left: serasi recover.", page: "/simpul",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.majorityLost(), "The majority of the voters is lost", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
 	},
 	{
-		code: "group.leaderless", severity: casework.Grave, after: 2 * time.Minute, causes: append([]string{"quorum.lost", "ledger.halted"}, noWay...), known: grouped,
+		code: "group.leaderless", severity: Grave, after: 2 * time.Minute, causes: append([]string{"quorum.lost", "ledger.halted"}, noWay...), known: grouped,
 		impact: onlyLocal, step: "Wait for an election; if there is none, look at the voters.", page: "/konsensus",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Leader == "", "Nobody leads the ledger", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
 	},
 	{
-		code: "quorum.thin", severity: casework.Mild, after: time.Minute, causes: append([]string{"voter.silent", "peer.unwell", "quorum.lost"}, noWay...), known: peered,
+		code: "quorum.thin", severity: Mild, after: time.Minute, causes: append([]string{"voter.silent", "peer.unwell", "quorum.lost"}, noWay...), known: peered,
 		impact: nothingYet, step: "Get those voters back before another one fails.", page: "/konsensus",
 		find: func(f Facts, _ *History) []finding {
 			failed, left := spare(f)
 			x := one(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unwell", failed, f.Group.Voters))
 			if x != nil && left <= 0 {
-				x[0].severity = casework.Grave
+				x[0].severity = Grave
 			}
 			return x
 		},
 	},
 	{
-		code: "group.elections", severity: casework.Mild, causes: append([]string{"disk.stalled", "disk.slow", "voter.silent", "clock.off"}, noWay...), known: grouped,
+		code: "group.elections", severity: Mild, causes: append([]string{"disk.stalled", "disk.slow", "voter.silent", "clock.off"}, noWay...), known: grouped,
 		impact: "Handoffs may take some seconds longer.", step: "Look at the lines and disks of the voters; a shaky line needs the profile wan.", page: "/konsensus",
 		find: func(_ Facts, h *History) []finding {
 			n := h.Elections()
@@ -191,35 +189,35 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "ledger.superseded", severity: casework.Grave, known: grouped,
+		code: "ledger.superseded", severity: Grave, known: grouped,
 		impact: onlyLocal, step: "Stop this node and let it return as a new incarnation; its cases stay.", command: "rejoin",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Superseded, "The federation was recovered without this node", fmt.Sprintf("officers began a new group of voters; this node stopped at event %d", f.Group.Event))
 		},
 	},
 	{
-		code: "ledger.replaced", severity: casework.Grave, known: grouped,
+		code: "ledger.replaced", severity: Grave, known: grouped,
 		impact: onlyLocal, step: "Stop this node and let it return as a new incarnation; its cases stay.", command: "rejoin",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Replaced, "This node comes from an earlier day", "its balai has begun anew since")
 		},
 	},
 	{
-		code: "ledger.halted", severity: casework.Grave, causes: []string{"ledger.superseded", "ledger.replaced", "disk.full", "store.stopped", "disk.stalled", "disk.slow"}, known: grouped,
+		code: "ledger.halted", severity: Grave, causes: []string{"ledger.superseded", "ledger.replaced", "disk.full", "store.stopped", "disk.stalled", "disk.slow"}, known: grouped,
 		impact: onlyLocal, step: "Restart the node; if it halts again, keep a support bundle and ask for help.", command: "support",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Halted != "", "The ledger is not followed here any more", "the log stopped: its last words are in the log of the node")
 		},
 	},
 	{
-		code: "ledger.diverged", severity: casework.Grave, known: grouped,
+		code: "ledger.diverged", severity: Grave, known: grouped,
 		impact: "Shared cases cannot be edited here.", step: "Do not restart. Keep a support bundle and tell the officers.", command: "support",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Diverged || f.Group.Foreign, "This node's ledger differs from that of the others", fmt.Sprintf("at event %d", f.Group.Event))
 		},
 	},
 	{
-		code: "peer.odd", severity: casework.Grave, causes: []string{"ledger.diverged"}, known: peered,
+		code: "peer.odd", severity: Grave, causes: []string{"ledger.diverged"}, known: peered,
 		impact: nothingYet, step: "Tell the officers and that balai at once: its disk or its administrator is not to be trusted.", page: "/simpul",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers {
@@ -231,14 +229,14 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "version.old", severity: casework.Grave, known: grouped,
+		code: "version.old", severity: Grave, known: grouped,
 		impact: onlyLocal, step: "Upgrade this node to the version of the others.", command: "version",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Newer, "This node is too old for the federation", fmt.Sprintf("it runs version %s", f.Version))
 		},
 	},
 	{
-		code: "version.apart", severity: casework.Mild, after: 24 * time.Hour, known: peered,
+		code: "version.apart", severity: Mild, after: 24 * time.Hour, known: peered,
 		impact: nothingYet, step: "Upgrade the older of the two; what is new can be put in force only when all have it.", command: "version",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers {
@@ -250,7 +248,7 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "ledger.behind", severity: casework.Mild, after: time.Minute, known: grouped,
+		code: "ledger.behind", severity: Mild, after: time.Minute, known: grouped,
 		causes: append([]string{"ledger.halted", "version.old", "quorum.lost", "group.leaderless", "disk.stalled", "disk.slow"}, noWay...),
 		impact: "What others did lately is not shown here yet.", step: "Wait; the node catches up by itself. Look at its line if the number grows.", page: "/konsensus",
 		find: func(f Facts, _ *History) []finding {
@@ -262,19 +260,19 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "ledger.lease", severity: casework.Mild, causes: append([]string{"clock.off", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, noWay...), known: grouped,
+		code: "ledger.lease", severity: Mild, causes: append([]string{"clock.off", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, noWay...), known: grouped,
 		impact: "After 14 days without news only addenda are possible on cases that the ledger knows.", step: "Get the line to the other balai back.", page: "/simpul",
 		find: func(f Facts, _ *History) []finding {
 			old := f.Group.Applied
 			x := one(old > lease-4*24*time.Hour, "This node has long had no news of the ledger", fmt.Sprintf("the last event here is %s old", span(old)))
 			if old > lease {
-				x[0].severity = casework.Grave
+				x[0].severity = Grave
 			}
 			return x
 		},
 	},
 	{
-		code: "node.restoring", severity: casework.Mild, causes: append([]string{"quorum.lost", "group.leaderless"}, noWay...), known: grouped,
+		code: "node.restoring", severity: Mild, causes: append([]string{"quorum.lost", "group.leaderless"}, noWay...), known: grouped,
 		impact: "Cases that the ledger knows can be read and not yet edited.", step: "Wait until the node is level with the ledger.", page: "/konsensus",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Restoring, "Back from a backup and not yet level with the ledger", fmt.Sprintf("at event %d of %d", f.Group.Event, max(f.Group.Event, f.Group.Newest)))

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"serasi/node/casework"
 )
 
 func working(f Facts) bool  { return f.Work != nil }
@@ -25,7 +23,7 @@ const (
 
 var workChecks = []check{
 	{
-		code: "outbox.old", severity: casework.Mild, causes: noPeer(), known: working,
+		code: "outbox.old", severity: Mild, causes: noPeer(), known: working,
 		impact: "A handoff that somebody sent has not left yet.", step: "Try again now, and telephone that balai if it does not leave.", page: "/antrean",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, to := range slices.Sorted(maps.Keys(f.Work.Oldest)) {
@@ -38,7 +36,7 @@ var workChecks = []check{
 					x.title = fmt.Sprintf("Something for %s does not leave the outbox", to)
 				}
 				if age > waitsTooLong {
-					x.severity = casework.Grave
+					x.severity = Grave
 				}
 				out = append(out, x)
 			}
@@ -46,28 +44,28 @@ var workChecks = []check{
 		},
 	},
 	{
-		code: "outbox.undecided", severity: casework.Mild, known: working,
+		code: "outbox.undecided", severity: Mild, known: working,
 		impact: "Something that was sent before the restore waits for a decision.", step: "Decide for each whether it still holds.", page: "/antrean",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.Undecided > 0, "Commands wait for a decision", fmt.Sprintf("%d commands from before the restore", f.Work.Undecided))
 		},
 	},
 	{
-		code: "inbox.behind", severity: casework.Mild, after: time.Minute, causes: []string{"clock.off", "disk.full", "disk.stalled", "store.stopped", "ledger.diverged"}, known: working,
+		code: "inbox.behind", severity: Mild, after: time.Minute, causes: []string{"clock.off", "disk.full", "disk.stalled", "store.stopped", "ledger.diverged"}, known: working,
 		impact: "Handoffs that came are not shown yet.", step: "Restart the node; if it stays so, keep a support bundle.", command: "support",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.Unread > 10*time.Minute, "The inbox does not follow the ledger", fmt.Sprintf("an event of %s ago is not in it", span(f.Work.Unread)))
 		},
 	},
 	{
-		code: "packet.waiting", severity: casework.Mild, causes: noPeer(), known: working,
+		code: "packet.waiting", severity: Mild, causes: noPeer(), known: working,
 		impact: "A file that belongs to an accepted handoff is not here yet.", step: "Telephone the balai that sends it: its node must be on.", page: "/rujukan",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.Fetching > waitsLong, "A packet does not arrive", fmt.Sprintf("the oldest was accepted %s ago", span(f.Work.Fetching)))
 		},
 	},
 	{
-		code: "handoff.stuck", severity: casework.Mild, causes: noLedger(), known: working,
+		code: "handoff.stuck", severity: Mild, causes: noLedger(), known: working,
 		impact: "A handoff is past the date of its next step.", step: "Open the handoffs and telephone the other balai.", page: "/rujukan",
 		find: func(f Facts, _ *History) []finding {
 			var parts []string
@@ -80,28 +78,28 @@ var workChecks = []check{
 		},
 	},
 	{
-		code: "answers.overdue", severity: casework.Mild, causes: []string{"clock.off"}, known: working,
+		code: "answers.overdue", severity: Mild, causes: []string{"clock.off"}, known: working,
 		impact: "Another balai waits for our answer.", step: "Ask the head to answer what waits.", page: "/rujukan",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.Overdue > 0, "Offers wait for our answer", fmt.Sprintf("%d for two working days or longer", f.Work.Overdue))
 		},
 	},
 	{
-		code: "key.old", severity: casework.Mild, causes: noLedger(), known: working,
+		code: "key.old", severity: Mild, causes: noLedger(), known: working,
 		impact: nothingYet, step: "Wait for the next turn of the key; look at the outbox if it does not come.", page: "/antrean",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.SealKey > 8*24*time.Hour, "The sealing key is old", fmt.Sprintf("it was made %s ago; it should turn every week", span(f.Work.SealKey)))
 		},
 	},
 	{
-		code: "approvals.pending", severity: casework.Mild, after: 24 * time.Hour, known: working,
+		code: "approvals.pending", severity: Mild, after: 24 * time.Hour, known: working,
 		impact: "A balai that wants to join waits.", step: "Officers compare the fingerprint by telephone and approve or refuse.", command: "approve CODE --officer FILE", page: "/anggota",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.Approvals > 0, "A balai waits to be admitted", fmt.Sprintf("%d have asked and are not answered", f.Work.Approvals))
 		},
 	},
 	{
-		code: "backup.old", severity: casework.Mild, known: backedUp, causes: []string{"clock.off", "disk.full", "store.stopped"},
+		code: "backup.old", severity: Mild, known: backedUp, causes: []string{"clock.off", "disk.full", "store.stopped"},
 		impact: "If the disk fails now, the work since the last backup is lost.", step: "Make a backup now.", command: "backup FILE", page: "/cadangan",
 		find: func(f Facts, _ *History) []finding {
 			b := f.Backup
@@ -114,13 +112,13 @@ var workChecks = []check{
 			case age <= 26*time.Hour:
 				return nil
 			case age > 7*24*time.Hour:
-				x.severity = casework.Grave
+				x.severity = Grave
 			}
 			return []finding{x}
 		},
 	},
 	{
-		code: "backup.unproven", severity: casework.Mild, known: backedUp, causes: []string{"clock.off", "backup.old"},
+		code: "backup.unproven", severity: Mild, known: backedUp, causes: []string{"clock.off", "backup.old"},
 		impact: "Nobody knows whether the backup can be restored.", step: "Restore the last backup into an empty folder to see that it opens.", page: "/cadangan",
 		find: func(f Facts, _ *History) []finding {
 			b := f.Backup

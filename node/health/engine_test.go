@@ -118,7 +118,7 @@ func TestEveryCheckFiresAndClears(t *testing.T) {
 		}
 		t.Run(code, func(t *testing.T) {
 			var h health.History
-			if c := h.Examine(well()); len(c.Ailments) > 0 || c.Lamp != casework.Healthy {
+			if c := h.Examine(well()); len(c.Ailments) > 0 || c.Lamp != health.Healthy {
 				t.Fatalf("a well node: %v", c.Codes())
 			}
 			f := well()
@@ -140,7 +140,7 @@ func TestEveryCheckFiresAndClears(t *testing.T) {
 }
 
 // told looks whether an ailment has all its words, in both languages.
-func told(t *testing.T, a casework.Ailment) {
+func told(t *testing.T, a health.Ailment) {
 	t.Helper()
 	said := a.In(casework.Indonesian)
 	for what, pair := range map[string][2]string{
@@ -159,7 +159,7 @@ func told(t *testing.T, a casework.Ailment) {
 // unwell, which serasi status tells by its exit code.
 func TestACertificateIsGraveOnlyAtItsEnd(t *testing.T) {
 	const day = 24 * time.Hour
-	for left, want := range map[time.Duration]casework.Lamp{31 * day: casework.Healthy, 29 * day: casework.Healthy, 3 * day: casework.Healthy, day: casework.Unsure, -day: casework.Unsure} {
+	for left, want := range map[time.Duration]health.Lamp{31 * day: health.Healthy, 29 * day: health.Healthy, 3 * day: health.Healthy, day: health.Unsure, -day: health.Unsure} {
 		f := well()
 		f.Machine.CertificateLeft = left
 		c := (&health.History{}).Examine(f)
@@ -175,17 +175,17 @@ func TestCausesHideWhatFollows(t *testing.T) {
 		spoil    []func(*health.Facts)
 		roots    []string
 		explains []string // of the first
-		lamp     casework.Lamp
+		lamp     health.Lamp
 	}{
 		"the line is cut": {[]func(*health.Facts){all, faulty["outbox.old"], faulty["ledger.lease"]}, []string{"wan.cut"},
-			[]string{"group.leaderless", "ledger.lease", "outbox.old", "peer.silent", "quorum.lost", "quorum.thin", "voter.silent"}, casework.CutOff},
-		"the cable is out": {[]func(*health.Facts){all, faulty["network.down"]}, []string{"network.down"}, []string{"group.leaderless", "peer.silent", "quorum.lost", "quorum.thin", "voter.silent", "wan.cut"}, casework.CutOff},
+			[]string{"group.leaderless", "ledger.lease", "outbox.old", "peer.silent", "quorum.lost", "quorum.thin", "voter.silent"}, health.CutOff},
+		"the cable is out": {[]func(*health.Facts){all, faulty["network.down"]}, []string{"network.down"}, []string{"group.leaderless", "peer.silent", "quorum.lost", "quorum.thin", "voter.silent", "wan.cut"}, health.CutOff},
 		"a disk is full": {[]func(*health.Facts){faulty["disk.full"], faulty["store.stopped"], faulty["ledger.halted"], faulty["backup.old"]}, []string{"disk.full"},
-			[]string{"backup.old", "ledger.halted", "store.stopped"}, casework.Unsure},
-		"a voter is dead":  {[]func(*health.Facts){func(f *health.Facts) { hush(f, "BKS", "GWA") }, faulty["outbox.old"]}, []string{"voter.silent", "voter.silent"}, []string{"quorum.thin"}, casework.Unsure},
-		"another's outbox": {[]func(*health.Facts){faulty["voter.silent"], faulty["outbox.old"]}, []string{"voter.silent", "outbox.old"}, []string{"quorum.thin"}, casework.Healthy},
-		"two causes":       {[]func(*health.Facts){faulty["memory.low"], faulty["answers.overdue"]}, []string{"memory.low", "answers.overdue"}, nil, casework.Unsure},
-		"a wrong clock":    {[]func(*health.Facts){faulty["clock.off"], faulty["answers.overdue"], faulty["backup.old"], faulty["key.old"]}, []string{"clock.off"}, []string{"answers.overdue", "backup.old", "key.old"}, casework.Healthy},
+			[]string{"backup.old", "ledger.halted", "store.stopped"}, health.Unsure},
+		"a voter is dead":  {[]func(*health.Facts){func(f *health.Facts) { hush(f, "BKS", "GWA") }, faulty["outbox.old"]}, []string{"voter.silent", "voter.silent"}, []string{"quorum.thin"}, health.Unsure},
+		"another's outbox": {[]func(*health.Facts){faulty["voter.silent"], faulty["outbox.old"]}, []string{"voter.silent", "outbox.old"}, []string{"quorum.thin"}, health.Healthy},
+		"two causes":       {[]func(*health.Facts){faulty["memory.low"], faulty["answers.overdue"]}, []string{"memory.low", "answers.overdue"}, nil, health.Unsure},
+		"a wrong clock":    {[]func(*health.Facts){faulty["clock.off"], faulty["answers.overdue"], faulty["backup.old"], faulty["key.old"]}, []string{"clock.off"}, []string{"answers.overdue", "backup.old", "key.old"}, health.Healthy},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var h health.History
@@ -216,7 +216,7 @@ func TestRemindersAreNoFaults(t *testing.T) {
 	}
 	f.Work.Holidays = 2027
 	c := new(health.History).Examine(f)
-	if len(c.Reminders) != 1 || len(c.Ailments) > 0 || c.Lamp != casework.Healthy || c.Title != "Everything works." {
+	if len(c.Reminders) != 1 || len(c.Ailments) > 0 || c.Lamp != health.Healthy || c.Title != "Everything works." {
 		t.Fatalf("%+v", c)
 	}
 	told(t, c.Reminders[0])
@@ -229,7 +229,7 @@ func TestNoAlarmForABlink(t *testing.T) {
 	var h health.History
 	f := well()
 	f.Peers[1].Degraded = true // BKS
-	at := func(after time.Duration) casework.Checkup {
+	at := func(after time.Duration) health.Checkup {
 		f.Now = noon.Add(after)
 		return h.Examine(f)
 	}
@@ -274,17 +274,17 @@ func TestPeersAndTheBudget(t *testing.T) {
 	hush(&f, "GWA")
 	f.Peers[1].Ledger, f.Peers[1].Gossip = 20*time.Second, 30*time.Second
 	c := new(health.History).Examine(f)
-	for code, want := range map[casework.BalaiCode]casework.Lamp{"MGL": casework.Healthy, "BKS": casework.Unsure, "GWA": casework.CutOff} {
-		i := slices.IndexFunc(c.Balais, func(b casework.Contact) bool { return b.Balai == code })
+	for code, want := range map[casework.BalaiCode]health.Lamp{"MGL": health.Healthy, "BKS": health.Unsure, "GWA": health.CutOff} {
+		i := slices.IndexFunc(c.Balais, func(b health.Contact) bool { return b.Balai == code })
 		if b := c.Balais[i]; b.Lamp != want || b.By != "SRK" || b.Way == "" || b.Heard.IsZero() {
 			t.Errorf("%+v, want %s", b, want)
 		}
 	}
-	if c.Alone != (casework.Alone{Days: 13, Limit: "ledger lease"}) {
+	if c.Alone != (health.Alone{Days: 13, Limit: "ledger lease"}) {
 		t.Errorf("alone %+v", c.Alone)
 	}
 	f.Disk.Free, f.Disk.PerDay = 3.2e9, 1e9
-	if c := new(health.History).Examine(f); c.Alone != (casework.Alone{Days: 3, Limit: "disk"}) {
+	if c := new(health.History).Examine(f); c.Alone != (health.Alone{Days: 3, Limit: "disk"}) {
 		t.Errorf("with little room alone %+v", c.Alone)
 	}
 }

@@ -59,7 +59,7 @@ const lease = 14 * 24 * time.Hour
 
 // alone is the isolation budget: what ends first, the room on the disk or the
 // lease within which this node knows that its cases are still its own.
-func alone(f Facts, h *History) casework.Alone {
+func alone(f Facts, h *History) Alone {
 	days, limit := 3650.0, "disk"
 	if f.Disk != nil && f.Disk.Total > 0 {
 		room := float64(f.Disk.Free) - float64(f.Disk.Reserve)
@@ -70,7 +70,7 @@ func alone(f Facts, h *History) casework.Alone {
 			days, limit = max(0, left), "ledger lease"
 		}
 	}
-	return casework.Alone{Days: int(math.Floor(days)), Limit: limit}
+	return Alone{Days: int(math.Floor(days)), Limit: limit}
 }
 
 // span writes a duration with its largest unit, for people.

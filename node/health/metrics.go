@@ -15,7 +15,7 @@ import (
 
 // A Reading is what a node tells Prometheus at one moment.
 type Reading struct {
-	Checkup  casework.Checkup
+	Checkup  Checkup
 	Values   map[Metric]float64
 	Cases    map[string]int      // state of a case -> how many
 	Handoffs map[HandoffPart]int // open ones of this balai
@@ -257,10 +257,10 @@ func (r reader) Collect(out chan<- prometheus.Metric) {
 	}
 }
 
-func collectHealth(c casework.Checkup, gauge func(*prometheus.Desc, float64, ...string)) {
+func collectHealth(c Checkup, gauge func(*prometheus.Desc, float64, ...string)) {
 	for _, code := range Codes() {
-		for _, s := range []casework.Severity{casework.Mild, casework.Grave} {
-			told := slices.ContainsFunc(c.Ailments, func(a casework.Ailment) bool { return a.Code == code && a.Severity == s })
+		for _, s := range []Severity{Mild, Grave} {
+			told := slices.ContainsFunc(c.Ailments, func(a Ailment) bool { return a.Code == code && a.Severity == s })
 			gauge(faulty, flag(told), code, string(s))
 		}
 	}
@@ -282,7 +282,7 @@ func collectHealth(c casework.Checkup, gauge func(*prometheus.Desc, float64, ...
 	}
 }
 
-var lamps = []casework.Lamp{casework.Healthy, casework.Unsure, casework.CutOff}
+var lamps = []Lamp{Healthy, Unsure, CutOff}
 
 func flag(b bool) float64 {
 	if b {

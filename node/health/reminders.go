@@ -1,16 +1,12 @@
 package health
 
-import (
-	"fmt"
-
-	"serasi/node/casework"
-)
+import "fmt"
 
 // reminders look for what somebody should do within weeks. Nothing is wrong yet, so
 // no lamp, exit code or alarm speaks of them.
 var reminders = []check{
 	{
-		code: "calendar.missing", severity: casework.Mild, known: working,
+		code: "calendar.missing", severity: Mild, known: working,
 		impact: "Until then only the holidays whose date never changes are counted, so some deadlines of that year fall on holidays.",
 		step:   "Enter the whole list of that year from the joint decree of the three ministers, on the page of the working calendar.", page: "/kalender",
 		find: func(f Facts, _ *History) []finding {
@@ -21,7 +17,7 @@ var reminders = []check{
 }
 
 // remind returns what is due.
-func (h *History) remind(f Facts) (due []casework.Ailment) {
+func (h *History) remind(f Facts) (due []Ailment) {
 	for i := range reminders {
 		k := &reminders[i]
 		if !k.known(f) {

@@ -92,19 +92,19 @@ func (p Peer) evidence() string {
 }
 
 // contacts says how each other balai is, as far as this node knows.
-func contacts(f Facts) []casework.Contact {
-	out := []casework.Contact{}
+func contacts(f Facts) []Contact {
+	out := []Contact{}
 	for _, p := range f.Peers {
 		age, way := p.heard()
-		c := casework.Contact{
+		c := Contact{
 			Balai: p.Code, Voter: p.Voter, Leads: p.Leads, By: f.Balai, Way: way, RoundTrip: p.RoundTrip.Seconds(), Clock: p.Clock.Seconds(),
-			Event: p.Event, Match: p.Match, Degraded: p.Degraded, Address: p.Address, Version: p.Version, Lamp: casework.Unsure, Heard: p.lastHeard(f),
+			Event: p.Event, Match: p.Match, Degraded: p.Degraded, Address: p.Address, Version: p.Version, Lamp: Unsure, Heard: p.lastHeard(f),
 		}
 		switch {
 		case p.off(f):
-			c.Lamp = casework.CutOff
+			c.Lamp = CutOff
 		case age >= 0 && !p.Silent(f) && !p.Degraded:
-			c.Lamp = casework.Healthy
+			c.Lamp = Healthy
 		}
 		out = append(out, c)
 	}
@@ -126,12 +126,12 @@ func (p Peer) lastHeard(f Facts) (t time.Time) {
 
 // silentOnes are the peers that people should telephone about: those who vote, or
 // one of any kind.
-func silentOnes(f Facts, about casework.BalaiCode) (out []casework.Silent) {
+func silentOnes(f Facts, about casework.BalaiCode) (out []Silent) {
 	for _, p := range f.Peers {
 		if p.Code == about || about == "" && p.Voter && p.Silent(f) {
-			out = append(out, casework.Silent{Balai: p.Code, Heard: p.lastHeard(f), Phone: p.Phone})
+			out = append(out, Silent{Balai: p.Code, Heard: p.lastHeard(f), Phone: p.Phone})
 		}
 	}
-	slices.SortFunc(out, func(a, b casework.Silent) int { return cmp.Compare(a.Balai, b.Balai) })
+	slices.SortFunc(out, func(a, b Silent) int { return cmp.Compare(a.Balai, b.Balai) })
 	return out
 }

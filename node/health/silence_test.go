@@ -47,8 +47,8 @@ func TestWhoIsOffIsToldInTime(t *testing.T) {
 				i := slices.IndexFunc(f.Peers, func(p health.Peer) bool { return p.Code == code })
 				tt.change(&f.Peers[i], s)
 				c := h.Examine(f)
-				told := slices.ContainsFunc(c.Ailments, func(a casework.Ailment) bool { return a.Balai == code })
-				off := c.Balais[slices.IndexFunc(c.Balais, func(b casework.Contact) bool { return b.Balai == code })].Lamp == casework.CutOff
+				told := slices.ContainsFunc(c.Ailments, func(a health.Ailment) bool { return a.Balai == code })
+				off := c.Balais[slices.IndexFunc(c.Balais, func(b health.Contact) bool { return b.Balai == code })].Lamp == health.CutOff
 				if told != off || told != f.Peers[i].Silent(f) {
 					t.Fatalf("after %v: told %v, lamp off %v, counted as silent %v", s, told, off, f.Peers[i].Silent(f))
 				}
@@ -70,7 +70,7 @@ func TestLostMajority(t *testing.T) {
 	f.Group.Leader, f.Group.Reachable = "", 2
 	f.Peers[1].Phone = "0271 111"
 	c := new(health.History).Examine(f)
-	if !slices.Equal(c.Codes(), []string{"quorum.lost"}) || c.Lamp != casework.CutOff {
+	if !slices.Equal(c.Codes(), []string{"quorum.lost"}) || c.Lamp != health.CutOff {
 		t.Fatalf("tells %v, lamp %s", c.Codes(), c.Lamp)
 	}
 	a := c.Ailments[0]

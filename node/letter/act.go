@@ -7,22 +7,23 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Get returns a letter as its page shows it. That it was read is recorded
 // before it is returned. The error is NotFound or Forbidden.
-func (svc *Service) Get(ctx context.Context, by casework.Actor, id casework.LetterID) (casework.LetterView, error) {
+func (svc *Service) Get(ctx context.Context, by casework.Actor, id ID) (View, error) {
 	return svc.get(ctx, by, id, "")
 }
 
 // Print is Get by somebody who takes the letter out of the house, on paper or as
 // a file; the trail says so.
-func (svc *Service) Print(ctx context.Context, by casework.Actor, id casework.LetterID) (casework.LetterView, error) {
+func (svc *Service) Print(ctx context.Context, by casework.Actor, id ID) (View, error) {
 	return svc.get(ctx, by, id, "print")
 }
 
-func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.LetterID, why string) (casework.LetterView, error) {
-	var view casework.LetterView
+func (svc *Service) get(ctx context.Context, by casework.Actor, id ID, why string) (View, error) {
+	var view View
 	x := auditEntry{by: by, act: casework.ReadCase, what: ofLetter, why: why}
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		f, err := svc.open(tx, id)
@@ -47,21 +48,21 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.Lett
 		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, x.line()) })
 	}
 	if err != nil {
-		return casework.LetterView{}, svc.cfg.Deny(ctx, x.line(), err)
+		return View{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return view, nil
 }
 
 // dress gives l the letterhead of today.
-func (svc *Service) dress(l *casework.Letter, s casework.LetterSettings) {
+func (svc *Service) dress(l *Letter, s Settings) {
 	if h, ok := s.HeadOn(svc.today()); ok {
 		l.Head = &h
 	}
 }
 
 // write changes a letter as one use case and returns it as it is then.
-func (svc *Service) write(ctx context.Context, by casework.Actor, id casework.LetterID, why string, change func(*file) error) (casework.LetterView, error) {
-	var view casework.LetterView
+func (svc *Service) write(ctx context.Context, by casework.Actor, id ID, why string, change func(*file) error) (View, error) {
+	var view View
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: why}
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		f, err := svc.open(tx, id)
@@ -83,13 +84,13 @@ func (svc *Service) write(ctx context.Context, by casework.Actor, id casework.Le
 		return svc.cfg.Record(tx, x.line())
 	})
 	if err != nil {
-		return casework.LetterView{}, svc.cfg.Deny(ctx, x.line(), err)
+		return View{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return view, nil
 }
 
-func (svc *Service) step(f *file, by casework.Actor, act casework.LetterAct, words string) {
-	f.l.Steps = append(slices.Clone(f.l.Steps), casework.LetterStep{Act: act, At: svc.cfg.Clock(), By: by.User, Name: by.Name, Words: words})
+func (svc *Service) step(f *file, by casework.Actor, act Act, words string) {
+	f.l.Steps = append(slices.Clone(f.l.Steps), Step{Act: act, At: svc.cfg.Clock(), By: by.User, Name: by.Name, Words: words})
 }
 
 // maxWords bounds what is said with an act, in characters.
@@ -99,10 +100,10 @@ const maxWords = 1000
 //
 // The error is Invalid, NotFound, Forbidden, or Conflict if the letter has moved
 // on. Signing and revoking want somebody who has just proved again who they are.
-func (svc *Service) Act(ctx context.Context, by casework.Actor, id casework.LetterID, version uint64, act casework.LetterAct, words string) (casework.LetterView, error) {
+func (svc *Service) Act(ctx context.Context, by casework.Actor, id ID, version uint64, act Act, words string) (View, error) {
 	words = strings.TrimSpace(words)
 	if len([]rune(words)) > maxWords {
-		return casework.LetterView{}, casework.Faulty(casework.Fault{Field: "words", Words: "is too long"})
+		return View{}, casework.Faulty(casework.Fault{Field: "words", Words: "is too long"})
 	}
 	return svc.write(ctx, by, id, string(act), func(f *file) error {
 		next, err := f.l.Take(act)
@@ -124,11 +125,11 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id casework.Lett
 		f.l = next
 		svc.step(f, by, act, words)
 		switch act {
-		case casework.LetterSign:
+		case Sign:
 			return svc.sign(f, by)
-		case casework.LetterRevoke:
+		case Revoke:
 			return svc.revoke(f, words)
-		case casework.LetterDeliver:
+		case Deliver:
 			f.l.Delivered = words
 		}
 		return nil
@@ -138,11 +139,11 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id casework.Lett
 // may says whether by may do act to the letter of f, in the chain of the house:
 // whoever writes does not check, the coordinator initials, the head or who acts
 // for the head signs.
-func (svc *Service) may(tx casework.Tx, by casework.Actor, f *file, act casework.LetterAct) error {
+func (svc *Service) may(tx casework.Tx, by casework.Actor, f *file, act Act) error {
 	switch act {
-	case casework.LetterSign, casework.LetterRevoke:
+	case Sign, Revoke:
 		return svc.signs(tx, by, f)
-	case casework.LetterInitial:
+	case Initial:
 		if f.c == nil {
 			return svc.cfg.Gate.Check(tx, by, casework.SetUp, nil)
 		}
@@ -150,7 +151,7 @@ func (svc *Service) may(tx casework.Tx, by casework.Actor, f *file, act casework
 			return err
 		}
 		return svc.cfg.Gate.Check(tx, by, casework.Assign, f.c)
-	case casework.LetterCheck:
+	case Check:
 		if by.User == f.l.By {
 			return casework.Forbidden.Because("someone else checks what you wrote")
 		}
@@ -167,7 +168,7 @@ func (svc *Service) signs(tx casework.Tx, by casework.Actor, f *file) error {
 	if err != nil {
 		return err
 	}
-	acts := slices.ContainsFunc(s.Delegations, func(g casework.Delegation) bool { return g.Lets(by.User, f.l.Kind, svc.today()) })
+	acts := slices.ContainsFunc(s.Delegations, func(g Delegation) bool { return g.Lets(by.User, f.l.Kind, svc.today()) })
 	switch {
 	case acts && !by.StepUp:
 		return confirm{casework.Forbidden.Because("sign in again to confirm this")}
@@ -187,8 +188,8 @@ func (c confirm) StepUp() bool  { return true }
 
 // ready asks, before a letter leaves its writer and before it is signed, for
 // what it still lacks.
-func (svc *Service) ready(f *file, act casework.LetterAct) error {
-	if act != casework.LetterSubmit && act != casework.LetterSign {
+func (svc *Service) ready(f *file, act Act) error {
+	if act != Submit && act != Sign {
 		return nil
 	}
 	var names []string
@@ -207,22 +208,22 @@ func (svc *Service) ready(f *file, act casework.LetterAct) error {
 }
 
 // view is f as its page shows it to by.
-func (svc *Service) view(f *file, by casework.Actor) casework.LetterView {
-	v := casework.LetterView{Letter: f.l, Actions: []casework.LetterAct{}, Intact: f.l.Sound()}
+func (svc *Service) view(f *file, by casework.Actor) View {
+	v := View{Letter: f.l, Actions: []Act{}, Intact: f.l.Sound()}
 	if svc.ours(f.l) != nil {
 		if f.l.Seal != nil {
-			said := elsewhere(casework.VerifyLetter(casework.LetterProof{File: string(f.l.File())}, svc.cfg.Keys), casework.LetterProof{Code: f.l.Code})
+			said := elsewhere(Verify(Proof{File: string(f.l.File())}, svc.cfg.Keys), Proof{Code: f.l.Code})
 			v.Verdict, v.QR = &said, qrOf(f.l) // our own address could not answer for it
 		}
 		return v
 	}
-	for _, act := range casework.LetterActs() {
+	for _, act := range Acts() {
 		if act.Fits(f.l) && allowed(svc.may(f.tx, by, f, act)) {
 			v.Actions = append(v.Actions, act)
 		}
 	}
 	prepares := allowed(svc.prepares(by, f))
-	v.Edit = prepares && f.l.State == casework.LetterDraft
+	v.Edit = prepares && f.l.State == Draft
 	v.Attach = prepares && f.l.State.Final()
 	v.Correct = prepares && f.l.State.Final() && f.l.ReplacedBy == ""
 	if f.l.Seal != nil {
@@ -233,7 +234,7 @@ func (svc *Service) view(f *file, by casework.Actor) casework.LetterView {
 
 // ours returns nil if this balai wrote l. What came with a case from another one
 // is only read.
-func (svc *Service) ours(l casework.Letter) error {
+func (svc *Service) ours(l Letter) error {
 	if l.Balai != svc.cfg.Balai {
 		return casework.Conflict.Because("this letter is of %s; only that balai changes it", l.Balai)
 	}
@@ -248,7 +249,7 @@ func allowed(err error) bool {
 }
 
 // qr is the text of the QR code: an address if strangers can reach this node.
-func (svc *Service) qr(tx casework.Tx, l casework.Letter) string {
+func (svc *Service) qr(tx casework.Tx, l Letter) string {
 	s, err := svc.settings(tx)
 	if err != nil || s.Site == "" {
 		return qrOf(l)
@@ -256,13 +257,13 @@ func (svc *Service) qr(tx casework.Tx, l casework.Letter) string {
 	return strings.TrimRight(s.Site, "/") + "/v/" + l.Code + "?t=" + l.Seal.Token
 }
 
-func qrOf(l casework.Letter) string { return "serasi:v/" + l.Code + "?t=" + l.Seal.Token }
+func qrOf(l Letter) string { return "serasi:v/" + l.Code + "?t=" + l.Seal.Token }
 
 // Attach notes which document of the case is the scan of the signed paper.
 //
 // The error is NotFound, Forbidden, or Conflict if the letter is not signed.
-func (svc *Service) Attach(ctx context.Context, by casework.Actor, id casework.LetterID, version uint64, doc casework.DocumentID) (casework.LetterView, error) {
-	return svc.write(ctx, by, id, string(casework.LetterScan), func(f *file) error {
+func (svc *Service) Attach(ctx context.Context, by casework.Actor, id ID, version uint64, doc casework.DocumentID) (View, error) {
+	return svc.write(ctx, by, id, string(Scan), func(f *file) error {
 		if err := svc.prepares(by, f); err != nil {
 			return err
 		}
@@ -275,7 +276,7 @@ func (svc *Service) Attach(ctx context.Context, by casework.Actor, id casework.L
 			return casework.Conflict.Because("there is no case here yet to keep the scan with")
 		}
 		var v casework.Document
-		found, err := f.tx.Get(casework.Documents, string(f.c.ID), string(doc), &v)
+		found, err := f.tx.Get(table.Documents, string(f.c.ID), string(doc), &v)
 		if err != nil {
 			return err
 		}
@@ -283,7 +284,7 @@ func (svc *Service) Attach(ctx context.Context, by casework.Actor, id casework.L
 			return casework.NotFound.Because("there is no such document")
 		}
 		f.l.Scan, f.l.ScanDigest = doc, v.Digest
-		svc.step(f, by, casework.LetterScan, "")
+		svc.step(f, by, Scan, "")
 		return nil
 	})
 }

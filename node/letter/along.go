@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // Along writes the letter that an act on a handoff calls for, with what was said with
@@ -16,26 +17,26 @@ import (
 // The error may be a refusal, such as that of a letter that lacks something, or of a day
 // on which no numbering holds. Then the letter is a draft, or there is none, and the act
 // need not wait for it.
-func (svc *Service) Along(tx casework.Tx, by casework.Actor, h casework.Handoff, act string, said casework.Said) error {
-	kind, wanted := casework.LetterOfAct(act)
+func (svc *Service) Along(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error {
+	kind, wanted := OfAct(act)
 	if !wanted {
 		return nil
 	}
-	return svc.along(tx, by, begun{in: casework.NewLetter{Kind: kind, Handoff: h.ID, Case: h.Case}, h: &h, act: act, said: said})
+	return svc.along(tx, by, begun{in: NewLetter{Kind: kind, Handoff: h.ID, Case: h.Case}, h: &h, act: act, said: said})
 }
 
 // ToPartner is Along for a referral to a partner. The letter tells the reply code.
-func (svc *Service) ToPartner(tx casework.Tx, by casework.Actor, o casework.Outside, address string) error {
+func (svc *Service) ToPartner(tx casework.Tx, by casework.Actor, o referral.Outside, address string) error {
 	l := o.Letter
-	h := casework.Handoff{
-		ID: o.ID, Box: casework.Out, From: svc.cfg.Balai, To: o.Partner, Case: o.Case, Deadline: o.Due.In(svc.cfg.Zone),
-		Summary: &casework.Summary{
+	h := referral.Handoff{
+		ID: o.ID, Box: referral.Out, From: svc.cfg.Balai, To: o.Partner, Case: o.Case, Deadline: o.Due.In(svc.cfg.Zone),
+		Summary: &referral.Summary{
 			Initials: o.Initials, Reason: l.Reason, Wanted: l.Wanted, Given: l.Given, Health: l.Health, Journey: l.Journey, Contact: l.Contact, Basis: l.Basis,
 		},
 	}
 	return svc.along(tx, by, begun{
-		in: casework.NewLetter{Kind: casework.ReferralLetter, Handoff: o.ID, Case: o.Case}, h: &h, reply: o.Code,
-		to: casework.Addressee{Name: o.Name, Place: address},
+		in: NewLetter{Kind: ReferralLetter, Handoff: o.ID, Case: o.Case}, h: &h, reply: o.Code,
+		to: Addressee{Name: o.Name, Place: address},
 	})
 }
 
@@ -50,12 +51,12 @@ func (svc *Service) along(tx casework.Tx, by casework.Actor, b begun) error {
 	if err != nil {
 		return err
 	}
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(casework.LetterWrite)}
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(Write)}
 	x.about(f)
 	s, err := svc.settings(tx)
 	if err == nil && !slices.Contains(s.Checked, b.in.Kind) {
 		if err = svc.signNow(f, by); err == nil {
-			x.why = string(casework.LetterSign)
+			x.why = string(Sign)
 		}
 	}
 	if lost := svc.cfg.Record(tx, x.line()); lost != nil {
@@ -66,12 +67,12 @@ func (svc *Service) along(tx casework.Tx, by casework.Actor, b begun) error {
 
 // signNow takes a draft past the office: by has read what stands in it.
 func (svc *Service) signNow(f *file, by casework.Actor) error {
-	if err := svc.ready(f, casework.LetterSign); err != nil {
+	if err := svc.ready(f, Sign); err != nil {
 		return err
 	}
 	signed := *f // a refusal leaves the draft as it is
-	signed.l.State = casework.LetterSigned
-	svc.step(&signed, by, casework.LetterSign, "")
+	signed.l.State = Signed
+	svc.step(&signed, by, Sign, "")
 	if err := svc.sign(&signed, by); err != nil {
 		return err
 	}
@@ -80,19 +81,19 @@ func (svc *Service) signNow(f *file, by casework.Actor) error {
 
 // Void revokes the letter that was signed with an act, because the act does not count.
 func (svc *Service) Void(tx casework.Tx, id casework.HandoffID, act, why string) error {
-	kind, wanted := casework.LetterOfAct(act)
+	kind, wanted := OfAct(act)
 	if !wanted {
 		return nil
 	}
-	f, err := svc.standing(tx, begun{in: casework.NewLetter{Kind: kind, Handoff: id}, h: &casework.Handoff{}, act: act})
+	f, err := svc.standing(tx, begun{in: NewLetter{Kind: kind, Handoff: id}, h: &referral.Handoff{}, act: act})
 	if errors.Is(err, casework.NotFound) { // erased with its case
 		return nil
 	}
-	if err != nil || f == nil || !casework.LetterRevoke.Fits(f.l) {
+	if err != nil || f == nil || !Revoke.Fits(f.l) {
 		return err
 	}
 	why = casework.Indonesian.Words(why) // as all that stands in letters
-	svc.step(f, casework.Actor{Name: "SERASI"}, casework.LetterRevoke, why)
+	svc.step(f, casework.Actor{Name: "SERASI"}, Revoke, why)
 	f.l.Changed = svc.cfg.Clock()
 	return errors.Join(svc.revoke(f, why), f.save())
 }

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/letter"
 )
 
 // Whoever does an act on a handoff signs its letter with it, once, and the letter is
@@ -12,12 +14,12 @@ import (
 func TestOneSignatureForActAndLetter(t *testing.T) {
 	w := newWorld(t)
 	c := w.newCase("Rahmawati Contoh")
-	h := w.offered(c, casework.Out, "queued")
-	v := w.along(head, h, "offer", casework.Said{})
-	if v.Letter.State != casework.LetterSigned || v.Letter.Number != "1/4.13/RH.01/11/2026" || !v.Intact || v.Letter.Signer.Name != "Kepala Uji" {
+	h := w.offered(c, referral.Out, "queued")
+	v := w.along(head, h, "offer", referral.Said{})
+	if v.Letter.State != letter.Signed || v.Letter.Number != "1/4.13/RH.01/11/2026" || !v.Intact || v.Letter.Signer.Name != "Kepala Uji" {
 		t.Fatalf("the letter of an offer: %+v", v.Letter)
 	}
-	if again := w.along(head, h, "offer", casework.Said{}); again.Letter.ID != v.Letter.ID || again.Letter.Version != v.Letter.Version {
+	if again := w.along(head, h, "offer", referral.Said{}); again.Letter.ID != v.Letter.ID || again.Letter.Version != v.Letter.Version {
 		t.Error("the same act signed twice")
 	}
 	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error { return w.Void(tx, h.ID, "offer", "withdrawn before it was sent") }))
@@ -26,18 +28,18 @@ func TestOneSignatureForActAndLetter(t *testing.T) {
 	if v.Letter.Revoked.IsZero() || v.Letter.RevokedWhy == "" {
 		t.Errorf("the offer never left, and its letter holds: %+v", v.Letter)
 	}
-	if again := w.along(head, h, "offer", casework.Said{}); again.Letter.ID == v.Letter.ID || !strings.HasPrefix(again.Letter.Number, "2/") {
+	if again := w.along(head, h, "offer", referral.Said{}); again.Letter.ID == v.Letter.ID || !strings.HasPrefix(again.Letter.Number, "2/") {
 		t.Errorf("the offer was made again, and its letter is %+v", again.Letter)
 	}
 
-	came := w.offered(w.newCase("Sari Contoh"), casework.In, "departed")
-	record := casework.Said{Form: map[string]string{"time": "10.00", "place": "Magelang", "handedBy": "Budi", "receivedBy": "Pekerja Uji"}}
-	if v := w.along(worker, came, "receive", record); v.Letter.State != casework.LetterSigned || v.Letter.Signer.Name != "Pekerja Uji" {
+	came := w.offered(w.newCase("Sari Contoh"), referral.In, "departed")
+	record := referral.Said{Form: map[string]string{"time": "10.00", "place": "Magelang", "handedBy": "Budi", "receivedBy": "Pekerja Uji"}}
+	if v := w.along(worker, came, "receive", record); v.Letter.State != letter.Signed || v.Letter.Signer.Name != "Pekerja Uji" {
 		t.Errorf("who may record an arrival signs the record: %+v", v.Letter)
 	}
-	asked := w.offered(w.newCase("Tuti Contoh"), casework.In, "offered")
-	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error { return w.Along(tx, head, asked, "ask", casework.Said{}) }))
-	if page, err := w.List(t.Context(), head, casework.LetterQuery{Handoff: asked.ID}); err != nil || len(page.Items) != 0 {
+	asked := w.offered(w.newCase("Tuti Contoh"), referral.In, "offered")
+	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error { return w.Along(tx, head, asked, "ask", referral.Said{}) }))
+	if page, err := w.List(t.Context(), head, letter.Query{Handoff: asked.ID}); err != nil || len(page.Items) != 0 {
 		t.Errorf("a question has letters: %+v, %v", page, err)
 	}
 }
@@ -47,23 +49,23 @@ func TestLettersThatOthersCheck(t *testing.T) {
 	w := newWorld(t)
 	s, err := w.Settings(t.Context(), head)
 	w.ok(err)
-	s.Checked = []casework.LetterKind{casework.ReferralLetter}
+	s.Checked = []letter.Kind{letter.ReferralLetter}
 	_, err = w.SetUp(t.Context(), head, s.Version, s)
 	w.ok(err)
-	if v := w.along(head, w.offered(w.newCase("Rahmawati Contoh"), casework.Out, "queued"), "offer", casework.Said{}); v.Letter.State != casework.LetterDraft || !v.Edit {
+	if v := w.along(head, w.offered(w.newCase("Rahmawati Contoh"), referral.Out, "queued"), "offer", referral.Said{}); v.Letter.State != letter.Draft || !v.Edit {
 		t.Errorf("a letter that others check: %+v", v.Letter)
 	}
 	s, err = w.Settings(t.Context(), head)
 	w.ok(err)
-	s.Numberings[0].Kinds = []casework.LetterKind{casework.ReferralLetter}
+	s.Numberings[0].Kinds = []letter.Kind{letter.ReferralLetter}
 	_, err = w.SetUp(t.Context(), head, s.Version, s)
 	w.ok(err)
-	h := w.offered(w.newCase("Sari Contoh"), casework.In, "offered")
+	h := w.offered(w.newCase("Sari Contoh"), referral.In, "offered")
 	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error {
-		w.kind(w.Along(tx, head, h, "accept", casework.Said{}), casework.Conflict)
+		w.kind(w.Along(tx, head, h, "accept", referral.Said{}), casework.Conflict)
 		return nil // as the act, which need not wait
 	}))
-	if page, err := w.List(t.Context(), head, casework.LetterQuery{Handoff: h.ID}); err != nil || len(page.Items) != 1 || page.Items[0].State != casework.LetterDraft {
+	if page, err := w.List(t.Context(), head, letter.Query{Handoff: h.ID}); err != nil || len(page.Items) != 1 || page.Items[0].State != letter.Draft {
 		t.Errorf("an answer without a numbering: %+v, %v", page, err)
 	}
 }

@@ -7,13 +7,14 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // Handoffs tells what is known of a handoff. handoff.Service is one.
 type Handoffs interface {
 	// Get returns a handoff with what was said in it. It decides about
 	// permissions itself; the error is NotFound or Forbidden.
-	Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (casework.Handoff, error)
+	Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Handoff, error)
 }
 
 // Config is what a Service needs; all of it is required but Defaults.
@@ -34,7 +35,7 @@ type Config struct {
 	// knows.
 	Name func(code casework.BalaiCode, day string) string
 	// Defaults are the settings before anybody changed them.
-	Defaults casework.LetterSettings
+	Defaults Settings
 }
 
 // Check returns all that is wrong with c.

@@ -7,24 +7,25 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // begun is a letter about to be written and what it is about.
 type begun struct {
-	in   casework.NewLetter
-	h    *casework.Handoff
+	in   NewLetter
+	h    *referral.Handoff
 	act  string        // the act that calls for it, if one does
-	said casework.Said // along with that act, which may wait for the ledger still
+	said referral.Said // along with that act, which may wait for the ledger still
 
-	to    casework.Addressee // a partner that runs no node,
-	reply string             // and the code it answers with
+	to    Addressee // a partner that runs no node,
+	reply string    // and the code it answers with
 }
 
 // key names the one letter that there is of a handoff: one of each kind, and of
 // answers one of each answer.
 func (b begun) key() string {
 	key := "handoff " + string(b.in.Handoff) + " " + string(b.in.Kind)
-	if b.in.Kind == casework.AnswerLetter {
+	if b.in.Kind == AnswerLetter {
 		key += " " + answerWords[b.answer()]
 	}
 	return key
@@ -43,21 +44,21 @@ func (b begun) answer() string {
 //
 // The error is Invalid, NotFound, Forbidden, or Conflict if the handoff is not
 // so far.
-func (svc *Service) Begin(ctx context.Context, by casework.Actor, in casework.NewLetter) (casework.LetterView, error) {
+func (svc *Service) Begin(ctx context.Context, by casework.Actor, in NewLetter) (View, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
-		return casework.LetterView{}, err
+		return View{}, err
 	}
 	b := begun{in: in}
 	if in.Handoff != "" {
 		h, err := svc.cfg.Handoffs.Get(ctx, by, in.Handoff)
 		if err != nil {
-			return casework.LetterView{}, err
+			return View{}, err
 		}
 		if b.in.Case == "" {
 			b.in.Case = h.Case
 		}
 		if err := fits(b.in, h); err != nil {
-			return casework.LetterView{}, err
+			return View{}, err
 		}
 		b.h = &h
 	}
@@ -65,7 +66,7 @@ func (svc *Service) Begin(ctx context.Context, by casework.Actor, in casework.Ne
 	if x.id == "" {
 		x.act = casework.PrepareAnswer
 	}
-	var view casework.LetterView
+	var view View
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
 		var f *file
 		if f, err = svc.begin(tx, by, b); err != nil {
@@ -75,24 +76,24 @@ func (svc *Service) Begin(ctx context.Context, by casework.Actor, in casework.Ne
 		return svc.cfg.Record(tx, x.line())
 	})
 	if err != nil {
-		return casework.LetterView{}, svc.cfg.Deny(ctx, x.line(), err)
+		return View{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return view, nil
 }
 
 // fits says whether this balai writes such a letter of a handoff.
-func fits(in casework.NewLetter, h casework.Handoff) error {
+func fits(in NewLetter, h referral.Handoff) error {
 	switch in.Kind {
-	case casework.ReferralLetter:
-		if h.Box != casework.Out {
+	case ReferralLetter:
+		if h.Box != referral.Out {
 			return casework.Conflict.Because("the balai that refers writes this letter")
 		}
-	case casework.AnswerLetter:
-		if h.Box != casework.In {
+	case AnswerLetter:
+		if h.Box != referral.In {
 			return casework.Conflict.Because("the balai that was asked writes this letter")
 		}
-	case casework.HandoverLetter:
-		if h.Kind != casework.Transfer || h.Box != casework.In {
+	case HandoverLetter:
+		if h.Kind != referral.Transfer || h.Box != referral.In {
 			return casework.Conflict.Because("the balai that receives the person writes this record")
 		}
 	}
@@ -112,8 +113,8 @@ func (svc *Service) standing(tx casework.Tx, b begun) (*file, error) {
 	if err != nil || have == "" {
 		return nil, err
 	}
-	f, err := svc.open(tx, casework.LetterID(have))
-	if err != nil || f.l.State == casework.LetterDropped || !f.l.Revoked.IsZero() {
+	f, err := svc.open(tx, ID(have))
+	if err != nil || f.l.State == Dropped || !f.l.Revoked.IsZero() {
 		return nil, err
 	}
 	return f, nil
@@ -134,7 +135,7 @@ func (svc *Service) begin(tx casework.Tx, by casework.Actor, b begun) (*file, er
 		}
 		c = &here
 	}
-	if err := svc.prepares(by, &file{tx: tx, c: c, l: casework.Letter{Handoff: b.in.Handoff}}); err != nil {
+	if err := svc.prepares(by, &file{tx: tx, c: c, l: Letter{Handoff: b.in.Handoff}}); err != nil {
 		return nil, err
 	}
 	known, err := svc.gather(tx, by, c, b)
@@ -163,33 +164,33 @@ func (svc *Service) begin(tx casework.Tx, by casework.Actor, b begun) (*file, er
 }
 
 // draft is the letter as it begins.
-func (svc *Service) draft(by casework.Actor, b begun, c *casework.Case, known facts) casework.Letter {
+func (svc *Service) draft(by casework.Actor, b begun, c *casework.Case, known facts) Letter {
 	now := svc.cfg.Clock()
 	t := svc.kinds.Kinds[b.in.Kind]
-	l := casework.Letter{
-		ID: casework.LetterID(svc.cfg.NewID()), Kind: b.in.Kind, State: casework.LetterDraft, Case: b.in.Case, Handoff: b.in.Handoff,
-		Balai: svc.cfg.Balai, Nature: casework.OrdinaryLetter, Subject: t.Subject, Boxes: t.Boxes, Parts: t.fill(known), By: by.User,
-		Created: now, Changed: now, Steps: []casework.LetterStep{{Act: casework.LetterWrite, At: now, By: by.User, Name: by.Name}},
+	l := Letter{
+		ID: ID(svc.cfg.NewID()), Kind: b.in.Kind, State: Draft, Case: b.in.Case, Handoff: b.in.Handoff,
+		Balai: svc.cfg.Balai, Nature: OrdinaryLetter, Subject: t.Subject, Boxes: t.Boxes, Parts: t.fill(known), By: by.User,
+		Created: now, Changed: now, Steps: []Step{{Act: Write, At: now, By: by.User, Name: by.Name}},
 	}
 	if c != nil {
 		l.CaseNumber = c.Number
 		if c.Urgency == casework.Within24h {
-			l.Nature = casework.UrgentLetter
+			l.Nature = UrgentLetter
 		}
 		if len(c.Secrecy) > 0 {
-			l.Nature = casework.SecretLetter
+			l.Nature = SecretLetter
 		}
 	}
 	if b.h != nil {
 		other := b.h.To
-		if b.h.Box == casework.In {
+		if b.h.Box == referral.In {
 			other = b.h.From
 		}
-		l.To = casework.Addressee{Name: "Kepala " + svc.cfg.Name(other, svc.today()), Balai: other}
+		l.To = Addressee{Name: "Kepala " + svc.cfg.Name(other, svc.today()), Balai: other}
 		if b.reply != "" {
 			l.To = b.to
-			at := slices.IndexFunc(l.Parts, func(p casework.LetterPart) bool { return p.Key == "answer" })
-			l.Parts[at].Rows = append(l.Parts[at].Rows, casework.LetterRow{Name: "Kode balasan", Value: b.reply}, casework.LetterRow{Name: "Halaman balasan", Value: known.one["site"]})
+			at := slices.IndexFunc(l.Parts, func(p Part) bool { return p.Key == "answer" })
+			l.Parts[at].Rows = append(l.Parts[at].Rows, Row{Name: "Kode balasan", Value: b.reply}, Row{Name: "Halaman balasan", Value: known.one["site"]})
 		}
 		if c == nil && b.h.Summary != nil {
 			l.CaseNumber = b.h.Summary.Number
@@ -203,15 +204,15 @@ func (svc *Service) draft(by casework.Actor, b begun, c *casework.Case, known fa
 //
 // The error is Invalid with the fields, NotFound, Forbidden, or Conflict: with
 // both texts if somebody else changed it meanwhile.
-func (svc *Service) Edit(ctx context.Context, by casework.Actor, id casework.LetterID, version uint64, p casework.LetterPatch) (casework.LetterView, error) {
+func (svc *Service) Edit(ctx context.Context, by casework.Actor, id ID, version uint64, p Patch) (View, error) {
 	if err := casework.Faulty(p.Check()...); err != nil {
-		return casework.LetterView{}, err
+		return View{}, err
 	}
-	return svc.write(ctx, by, id, string(casework.LetterWrite), func(f *file) error {
+	return svc.write(ctx, by, id, string(Write), func(f *file) error {
 		if err := svc.prepares(by, f); err != nil {
 			return err
 		}
-		if f.l.State != casework.LetterDraft {
+		if f.l.State != Draft {
 			return casework.Conflict.Because("only a draft can be changed; a signed letter is corrected by a new one")
 		}
 		yours := f.l
@@ -222,13 +223,13 @@ func (svc *Service) Edit(ctx context.Context, by casework.Actor, id casework.Let
 			return casework.Stale(f.l, yours)
 		}
 		f.l = yours
-		svc.step(f, by, casework.LetterWrite, "")
+		svc.step(f, by, Write, "")
 		f.l.By = by.User
 		return nil
 	})
 }
 
-func (svc *Service) patch(f *file, l *casework.Letter, p casework.LetterPatch) error {
+func (svc *Service) patch(f *file, l *Letter, p Patch) error {
 	for _, s := range []struct {
 		to   *string
 		from *string
@@ -245,7 +246,7 @@ func (svc *Service) patch(f *file, l *casework.Letter, p casework.LetterPatch) e
 	}
 	l.Parts = slices.Clone(l.Parts)
 	for i, in := range p.Parts {
-		at := slices.IndexFunc(l.Parts, func(have casework.LetterPart) bool { return have.Key == in.Key })
+		at := slices.IndexFunc(l.Parts, func(have Part) bool { return have.Key == in.Key })
 		if at < 0 {
 			return casework.Faulty(casework.Fault{Field: fmt.Sprintf("parts.%d.key", i), Words: "is no part of this letter"})
 		}
@@ -254,7 +255,7 @@ func (svc *Service) patch(f *file, l *casework.Letter, p casework.LetterPatch) e
 	if p.Nature == nil || *p.Nature == l.Nature {
 		return nil
 	}
-	if f.c != nil && len(f.c.Secrecy) > 0 && *p.Nature != casework.SecretLetter {
+	if f.c != nil && len(f.c.Secrecy) > 0 && *p.Nature != SecretLetter {
 		return casework.Faulty(casework.Fault{Field: "nature", Words: "must be secret: the case is"})
 	}
 	l.Nature = *p.Nature
@@ -283,9 +284,9 @@ func (svc *Service) initials(f *file) (string, error) {
 //
 // The error is NotFound, Forbidden, or Conflict if it is not signed or was
 // replaced before.
-func (svc *Service) Correct(ctx context.Context, by casework.Actor, id casework.LetterID) (casework.LetterView, error) {
-	var view casework.LetterView
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(casework.LetterCorrect)}
+func (svc *Service) Correct(ctx context.Context, by casework.Actor, id ID) (View, error) {
+	var view View
+	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(Correct)}
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		f, err := svc.open(tx, id)
 		if err != nil {
@@ -303,7 +304,7 @@ func (svc *Service) Correct(ctx context.Context, by casework.Actor, id casework.
 		return svc.cfg.Record(tx, x.line())
 	})
 	if err != nil {
-		return casework.LetterView{}, svc.cfg.Deny(ctx, x.line(), err)
+		return View{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return view, nil
 }
@@ -323,17 +324,17 @@ func (svc *Service) correct(f *file, by casework.Actor) (*file, error) {
 		return nil, err
 	}
 	if have != "" {
-		old, err := svc.open(f.tx, casework.LetterID(have))
-		if err != nil || old.l.State != casework.LetterDropped {
+		old, err := svc.open(f.tx, ID(have))
+		if err != nil || old.l.State != Dropped {
 			return old, err
 		}
 	}
 	now, was := svc.cfg.Clock(), f.l
-	l := casework.Letter{
-		ID: casework.LetterID(svc.cfg.NewID()), Kind: was.Kind, State: casework.LetterDraft, Case: was.Case, CaseNumber: was.CaseNumber,
+	l := Letter{
+		ID: ID(svc.cfg.NewID()), Kind: was.Kind, State: Draft, Case: was.Case, CaseNumber: was.CaseNumber,
 		Handoff: was.Handoff, Balai: svc.cfg.Balai, Nature: was.Nature, Subject: was.Subject, Enclosures: was.Enclosures, Class: was.Class,
 		To: was.To, Parts: was.Parts, Boxes: was.Boxes, Copies: was.Copies, Replaces: was.ID, ReplacesNumber: was.Number,
-		By: by.User, Created: now, Changed: now, Steps: []casework.LetterStep{{Act: casework.LetterWrite, At: now, By: by.User, Name: by.Name}},
+		By: by.User, Created: now, Changed: now, Steps: []Step{{Act: Write, At: now, By: by.User, Name: by.Name}},
 	}
 	if err := svc.look(f.tx, key, string(l.ID)); err != nil {
 		return nil, err

@@ -9,12 +9,16 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // gather collects what is known and may be said in a letter, so that nobody
 // types again what the case already holds.
 func (svc *Service) gather(tx casework.Tx, by casework.Actor, c *casework.Case, b begun) (facts, error) {
-	f := facts{one: map[string]string{}, list: map[string][]casework.LetterRow{}}
+	f := facts{one: map[string]string{}, list: map[string][]Row{}}
 	f.set("laws", svc.laws())
 	if b.reply != "" {
 		s, err := svc.settings(tx)
@@ -49,7 +53,7 @@ func (svc *Service) gather(tx casework.Tx, by casework.Actor, c *casework.Case, 
 // everybody: one that holds only for some would tell what the letter must not.
 func (svc *Service) laws() string {
 	var codes []string
-	for _, l := range casework.LawsFor("referral", svc.today()) {
+	for _, l := range LawsFor("referral", svc.today()) {
 		codes = append(codes, l.Code)
 	}
 	return strings.Join(codes, "; ")
@@ -82,7 +86,7 @@ func (svc *Service) ofCase(f facts, c casework.Case, p casework.Person) {
 	f.set("to", svc.cfg.Name(svc.cfg.Balai, svc.today()))
 	for _, cl := range p.Claims {
 		if name := claimWords[cl.Kind]; name != "" && cl.Value != casework.NotYet {
-			f.list["claims"] = append(f.list["claims"], casework.LetterRow{Name: name, Value: svc.claim(cl)})
+			f.list["claims"] = append(f.list["claims"], Row{Name: name, Value: svc.claim(cl)})
 		}
 	}
 }
@@ -122,8 +126,8 @@ func born(v string) string {
 	switch from, to, spans := strings.Cut(v, ".."); {
 	case spans:
 		return "antara tahun " + from + " dan " + to
-	case casework.IsDay(v):
-		return casework.IndonesianDay(v)
+	case IsDay(v):
+		return IndonesianDay(v)
 	}
 	return v
 }
@@ -132,7 +136,7 @@ func (svc *Service) day(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return casework.IndonesianDay(t.In(svc.cfg.Zone).Format(time.DateOnly))
+	return IndonesianDay(t.In(svc.cfg.Zone).Format(time.DateOnly))
 }
 
 // answerWords say what was decided, by the stage of a handoff or the act that
@@ -143,7 +147,7 @@ var answerWords = map[string]string{
 	"departed": "Diterima", "received": "Diterima", "in-service": "Diterima", "on-hold": "Diterima", "reported": "Diterima",
 }
 
-func (svc *Service) ofHandoff(f facts, h casework.Handoff) {
+func (svc *Service) ofHandoff(f facts, h referral.Handoff) {
 	on := svc.today()
 	f.set("from", svc.cfg.Name(h.From, on))
 	f.set("to", svc.cfg.Name(h.To, on))
@@ -163,7 +167,7 @@ func (svc *Service) ofHandoff(f facts, h casework.Handoff) {
 		} {
 			f.set(name, v)
 		}
-		if h.Box == casework.In {
+		if h.Box == referral.In {
 			f.set("numberThere", s.Number)
 		}
 		f.set("dataKind", "Berkas kasus digital tersegel untuk balai tujuan, beserta lampirannya")
@@ -211,7 +215,7 @@ func answering(act string) string {
 }
 
 func (svc *Service) ofConsents(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
-	list, err := casework.RowsOf[casework.Consent](tx, casework.Consents, c.ID)
+	list, err := casework.RowsOf[casework.Consent](tx, table.Consents, c.ID)
 	if err != nil {
 		return err
 	}
@@ -237,7 +241,7 @@ var paperWords = map[string]string{
 // ofPapers lists the kinds of the documents, not their titles, which may say
 // anything.
 func (svc *Service) ofPapers(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
-	list, err := casework.RowsOf[casework.Document](tx, casework.Documents, c.ID)
+	list, err := casework.RowsOf[casework.Document](tx, table.Documents, c.ID)
 	if err != nil {
 		return err
 	}
@@ -257,14 +261,14 @@ func (svc *Service) ofPapers(tx casework.Tx, _ casework.Actor, c *casework.Case,
 
 // ofCare takes the conference, the services and the end of the case.
 func (svc *Service) ofCare(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
-	meetings, err := newest[casework.Conference](tx, casework.Conferences, c.ID)
+	meetings, err := newest[care.Conference](tx, table.Conferences, c.ID)
 	if err != nil {
 		return err
 	}
 	if len(meetings) > 0 {
-		f.set("conference", casework.IndonesianDay(string(meetings[0].Data.Day)))
+		f.set("conference", IndonesianDay(string(meetings[0].Data.Day)))
 	}
-	services, err := newest[casework.Service](tx, casework.Services, c.ID)
+	services, err := newest[care.Service](tx, table.Services, c.ID)
 	if err != nil {
 		return err
 	}
@@ -275,7 +279,7 @@ func (svc *Service) ofCare(tx casework.Tx, _ casework.Actor, c *casework.Case, f
 		}
 	}
 	f.set("given", strings.Join(given, "\n"))
-	ends, err := newest[casework.Discharge](tx, casework.Discharges, c.ID)
+	ends, err := newest[care.Discharge](tx, table.Discharges, c.ID)
 	if err != nil || len(ends) == 0 {
 		return err
 	}
@@ -298,11 +302,11 @@ const reportForm = "F9"
 // ofReport takes the newest social report form. A section of a secrecy group
 // goes only to who may see it.
 func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case, f facts) error {
-	sheets, err := casework.RowsOf[casework.FormSheet](tx, casework.FormSheets, c.ID)
+	sheets, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, c.ID)
 	if err != nil {
 		return err
 	}
-	var last *casework.FormSheet
+	var last *forms.Sheet
 	for _, s := range sheets {
 		if strings.HasPrefix(string(s.Form), reportForm) && (last == nil || s.At.After(last.At)) {
 			last = &s
@@ -311,15 +315,15 @@ func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case
 	if last == nil {
 		return nil
 	}
-	answers, err := casework.RowsOf[casework.FormAnswer](tx, casework.FormAnswers, c.ID)
+	answers, err := casework.RowsOf[forms.Answer](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return err
 	}
-	form, err := casework.FormFor(tx, c.ID, last.Form)
+	form, err := forms.OfCase(tx, c.ID, last.Form)
 	if err != nil {
 		return err
 	}
-	for key, a := range casework.Latest(answers, last.ID) {
+	for key, a := range forms.Latest(answers, last.ID) {
 		section, asked := form.Section(key)
 		if !asked || a.Secrecy != "" && !slices.Contains(by.Grants, a.Secrecy) {
 			continue
@@ -332,8 +336,8 @@ func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case
 }
 
 // newest reads records of care, the newest first.
-func newest[T any](tx casework.Tx, t casework.Table, owner casework.CaseID) ([]casework.Record[T], error) {
-	list, err := casework.RowsOf[casework.Record[T]](tx, t, owner)
-	slices.SortStableFunc(list, func(a, b casework.Record[T]) int { return b.Written.Compare(a.Written) })
+func newest[T any](tx casework.Tx, t table.Name, owner casework.CaseID) ([]care.Record[T], error) {
+	list, err := casework.RowsOf[care.Record[T]](tx, t, owner)
+	slices.SortStableFunc(list, func(a, b care.Record[T]) int { return b.Written.Compare(a.Written) })
 	return list, err
 }

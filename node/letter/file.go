@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // Words of the audit trail for what is read or written here. They are stored:
@@ -30,19 +32,19 @@ type auditEntry struct {
 type file struct {
 	tx    casework.Tx
 	owner string
-	l     casework.Letter
+	l     Letter
 	c     *casework.Case
 }
 
-func (svc *Service) open(tx casework.Tx, id casework.LetterID) (*file, error) {
-	var k casework.ShelvedCard
-	found, err := tx.Get(casework.LetterCards, casework.NodeOwner, string(id), &k)
+func (svc *Service) open(tx casework.Tx, id ID) (*file, error) {
+	var k ShelvedCard
+	found, err := tx.Get(table.LetterCards, casework.NodeOwner, string(id), &k)
 	if err != nil {
 		return nil, fmt.Errorf("read the card of letter %s: %w", id, err)
 	}
 	f := &file{tx: tx, owner: k.Owner}
 	if found {
-		found, err = tx.Get(casework.Letters, k.Owner, string(id), &f.l)
+		found, err = tx.Get(table.Letters, k.Owner, string(id), &f.l)
 	}
 	switch {
 	case err != nil:
@@ -56,11 +58,11 @@ func (svc *Service) open(tx casework.Tx, id casework.LetterID) (*file, error) {
 
 // caseOf is the case a letter is about: its own, or the one that its handoff has
 // brought since.
-func caseOf(tx casework.Tx, l casework.Letter) (*casework.Case, error) {
+func caseOf(tx casework.Tx, l Letter) (*casework.Case, error) {
 	id := l.Case
 	if id == "" && l.Handoff != "" {
-		var h casework.Handoff
-		if _, err := tx.Get(casework.Handoffs, casework.NodeOwner, string(l.Handoff), &h); err != nil {
+		var h referral.Handoff
+		if _, err := tx.Get(table.Handoffs, casework.NodeOwner, string(l.Handoff), &h); err != nil {
 			return nil, fmt.Errorf("read handoff %s: %w", l.Handoff, err)
 		}
 		id = h.Case
@@ -75,10 +77,10 @@ func caseOf(tx casework.Tx, l casework.Letter) (*casework.Case, error) {
 // save writes the letter and its card.
 func (f *file) save() error {
 	f.l.Version++
-	if err := f.tx.Put(casework.Letters, f.owner, string(f.l.ID), f.l); err != nil {
+	if err := f.tx.Put(table.Letters, f.owner, string(f.l.ID), f.l); err != nil {
 		return fmt.Errorf("write letter %s: %w", f.l.ID, err)
 	}
-	if err := f.tx.Put(casework.LetterCards, casework.NodeOwner, string(f.l.ID), casework.ShelvedCard{LetterCard: f.l.Card(), Owner: f.owner}); err != nil {
+	if err := f.tx.Put(table.LetterCards, casework.NodeOwner, string(f.l.ID), ShelvedCard{Card: f.l.Card(), Owner: f.owner}); err != nil {
 		return fmt.Errorf("write the card of letter %s: %w", f.l.ID, err)
 	}
 	return nil
@@ -112,11 +114,11 @@ func (svc *Service) reads(by casework.Actor, f *file) error {
 }
 
 // unseen stands in for the case of a letter that has none.
-func unseen(tx casework.Tx, l casework.Letter) (*casework.Case, error) {
+func unseen(tx casework.Tx, l Letter) (*casework.Case, error) {
 	if l.Handoff == "" {
 		return nil, nil
 	}
-	return casework.Unseen(tx, l.Handoff)
+	return referral.Unseen(tx, l.Handoff)
 }
 
 func (x auditEntry) line() casework.Line {

@@ -5,8 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
-
-	"serasi/node/casework"
 )
 
 // kindsJSON is the wording of the letters: which parts a kind has, and which
@@ -17,9 +15,9 @@ import (
 var kindsJSON []byte
 
 type kinds struct {
-	Telling []string                             `json:"telling"` // words that would betray why a letter is secret
-	Cover   partOf                               `json:"cover"`   // what the cover of a secret letter tells of the person
-	Kinds   map[casework.LetterKind]kindTemplate `json:"kinds"`
+	Telling []string              `json:"telling"` // words that would betray why a letter is secret
+	Cover   partOf                `json:"cover"`   // what the cover of a secret letter tells of the person
+	Kinds   map[Kind]kindTemplate `json:"kinds"`
 }
 
 type kindTemplate struct {
@@ -47,7 +45,7 @@ func readKinds() (k kinds, err error) {
 	if err := json.Unmarshal(kindsJSON, &k); err != nil {
 		return k, fmt.Errorf("letter: the wording: %w", err)
 	}
-	for _, kind := range casework.LetterKinds() {
+	for _, kind := range Kinds() {
 		if len(k.Kinds[kind].Parts) == 0 {
 			return k, fmt.Errorf("letter: there is no wording for %s", kind)
 		}
@@ -58,25 +56,25 @@ func readKinds() (k kinds, err error) {
 // facts are what is known and may stand in a letter, by name.
 type facts struct {
 	one  map[string]string
-	list map[string][]casework.LetterRow
+	list map[string][]Row
 }
 
 // fill writes the parts of a kind with what is known. Places of which nothing is
 // known stay empty: whoever writes the letter sees that they are there.
-func (t kindTemplate) fill(f facts) (parts []casework.LetterPart) {
+func (t kindTemplate) fill(f facts) (parts []Part) {
 	for _, p := range t.Parts {
 		parts = append(parts, p.fill(f))
 	}
 	return parts
 }
 
-func (p partOf) fill(f facts) casework.LetterPart {
-	out := casework.LetterPart{Key: p.Key, Title: p.Title, Text: p.Text}
+func (p partOf) fill(f facts) Part {
+	out := Part{Key: p.Key, Title: p.Title, Text: p.Text}
 	if p.Fact != "" {
 		out.Text = f.one[p.Fact]
 	}
 	for _, r := range p.Rows {
-		out.Rows = append(out.Rows, casework.LetterRow{Name: r.Name, Value: f.one[r.Fact]})
+		out.Rows = append(out.Rows, Row{Name: r.Name, Value: f.one[r.Fact]})
 	}
 	if p.List != "" {
 		out.Rows = append(out.Rows, f.list[p.List]...)
@@ -89,12 +87,12 @@ const coverKey = "cover"
 
 // arrange puts what is personal on the annex of a secret letter, with initials
 // on its cover, and back onto the letter of one that is not.
-func (k kinds) arrange(l *casework.Letter, initials, number string) {
+func (k kinds) arrange(l *Letter, initials, number string) {
 	personal := map[string]bool{}
 	for _, p := range k.Kinds[l.Kind].Parts {
 		personal[p.Key] = p.Personal
 	}
-	var parts []casework.LetterPart
+	var parts []Part
 	for i, p := range l.Parts {
 		if p.Key == coverKey {
 			continue
@@ -111,9 +109,9 @@ func (k kinds) arrange(l *casework.Letter, initials, number string) {
 }
 
 // tidy leaves out what stayed empty when a letter is signed.
-func tidy(parts []casework.LetterPart) (out []casework.LetterPart) {
+func tidy(parts []Part) (out []Part) {
 	for _, p := range parts {
-		var rows []casework.LetterRow
+		var rows []Row
 		for _, r := range p.Rows {
 			if strings.TrimSpace(r.Value) != "" {
 				rows = append(rows, r)

@@ -12,19 +12,21 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
 
-func text(l casework.Letter) string { return string(l.Canonical()) }
+func text(l letter.Letter) string { return string(l.Canonical()) }
 
 // A letter goes through the office, each step by who may, and carries what the
 // case already knows.
 func TestTheWayOfALetter(t *testing.T) {
 	w := newWorld(t)
 	c := w.newCase("Rahmawati Contoh")
-	h := w.offered(c, casework.Out, "offered")
-	v := w.begin(casework.NewLetter{Kind: casework.ReferralLetter, Handoff: h.ID})
-	if !v.Edit || v.Letter.State != casework.LetterDraft {
+	h := w.offered(c, referral.Out, "offered")
+	v := w.begin(letter.NewLetter{Kind: letter.ReferralLetter, Handoff: h.ID})
+	if !v.Edit || v.Letter.State != letter.Draft {
 		t.Fatalf("no draft: %+v", v)
 	}
 	for _, known := range []string{"Rahmawati Contoh", "perlu kursi roda", "fisioterapi", "11 tahun", "Kepala Sentra SRK", "29 November 2026"} {
@@ -32,19 +34,19 @@ func TestTheWayOfALetter(t *testing.T) {
 			t.Errorf("the draft lacks %q:\n%s", known, text(v.Letter))
 		}
 	}
-	if again := w.begin(casework.NewLetter{Kind: casework.ReferralLetter, Handoff: h.ID}); again.Letter.ID != v.Letter.ID {
+	if again := w.begin(letter.NewLetter{Kind: letter.ReferralLetter, Handoff: h.ID}); again.Letter.ID != v.Letter.ID {
 		t.Error("one handoff began two letters")
 	}
 	subject := "Rujukan untuk kursi roda"
-	v, err := w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, casework.LetterPatch{Subject: &subject})
+	v, err := w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, letter.Patch{Subject: &subject})
 	w.ok(err)
-	v = w.act(worker, v, casework.LetterSubmit, "")
-	if slices.Contains(v.Actions, casework.LetterCheck) {
+	v = w.act(worker, v, letter.Submit, "")
+	if slices.Contains(v.Actions, letter.Check) {
 		t.Error("whoever wrote it may check it")
 	}
-	_, err = w.Act(t.Context(), coworker, v.Letter.ID, v.Letter.Version, casework.LetterCheck, "")
+	_, err = w.Act(t.Context(), coworker, v.Letter.ID, v.Letter.Version, letter.Check, "")
 	w.kind(err, casework.Forbidden) // not assigned
-	v = w.act(supervisor, v, casework.LetterBack, "batas waktu keliru")
+	v = w.act(supervisor, v, letter.Back, "batas waktu keliru")
 	v = w.signed(v)
 	if v.Letter.Number != "1/4.13/RH.01/11/2026" || v.Letter.Date != "2026-11-22" || !v.Intact || v.QR == "" {
 		t.Errorf("signed: number %q, date %q, intact %v, QR %q", v.Letter.Number, v.Letter.Date, v.Intact, v.QR)
@@ -53,10 +55,10 @@ func TestTheWayOfALetter(t *testing.T) {
 		t.Errorf("signer: %+v", v.Letter.Signer)
 	}
 	before := text(v.Letter)
-	_, err = w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, casework.LetterPatch{Subject: &subject})
+	_, err = w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, letter.Patch{Subject: &subject})
 	w.kind(err, casework.Conflict)
-	v = w.act(worker, v, casework.LetterArchive, "")
-	v = w.act(worker, v, casework.LetterDeliver, "kurir, diterima loket SRK")
+	v = w.act(worker, v, letter.Archive, "")
+	v = w.act(worker, v, letter.Deliver, "kurir, diterima loket SRK")
 	if text(v.Letter) != before || !v.Intact {
 		t.Error("filing a letter changed its words")
 	}
@@ -67,23 +69,23 @@ func TestTheWayOfALetter(t *testing.T) {
 
 func TestWhoMayWhatToALetter(t *testing.T) {
 	w := newWorld(t)
-	v := w.toSign(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
+	v := w.toSign(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
 	tired := head
 	tired.StepUp = false
 	tests := map[string]struct {
 		by   casework.Actor
-		act  casework.LetterAct
+		act  letter.Act
 		want casework.Kind
 	}{
-		"worker signs":               {worker, casework.LetterSign, casework.Forbidden},
-		"supervisor signs":           {supervisor, casework.LetterSign, casework.Forbidden},
-		"admin signs":                {admin, casework.LetterSign, casework.Forbidden},
-		"head without a second look": {tired, casework.LetterSign, casework.Forbidden},
-		"desk sends it back":         {desk, casework.LetterBack, casework.Forbidden},
-		"admin sends it back":        {admin, casework.LetterBack, casework.Forbidden},
-		"archive before signing":     {worker, casework.LetterArchive, casework.Conflict},
+		"worker signs":               {worker, letter.Sign, casework.Forbidden},
+		"supervisor signs":           {supervisor, letter.Sign, casework.Forbidden},
+		"admin signs":                {admin, letter.Sign, casework.Forbidden},
+		"head without a second look": {tired, letter.Sign, casework.Forbidden},
+		"desk sends it back":         {desk, letter.Back, casework.Forbidden},
+		"admin sends it back":        {admin, letter.Back, casework.Forbidden},
+		"archive before signing":     {worker, letter.Archive, casework.Conflict},
 		"no such act":                {worker, "burn", casework.Invalid},
-		"back without words":         {supervisor, casework.LetterBack, casework.Invalid},
+		"back without words":         {supervisor, letter.Back, casework.Invalid},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -101,7 +103,7 @@ func TestWhoMayWhatToALetter(t *testing.T) {
 		_, err := w.Get(t.Context(), by, v.Letter.ID)
 		w.kind(err, casework.Forbidden)
 	}
-	_, err := w.Act(t.Context(), head, v.Letter.ID, v.Letter.Version-1, casework.LetterSign, "")
+	_, err := w.Act(t.Context(), head, v.Letter.ID, v.Letter.Version-1, letter.Sign, "")
 	w.kind(err, casework.Conflict)
 	_, err = w.Get(t.Context(), head, "00000000000000000000000000000000")
 	w.kind(err, casework.NotFound)
@@ -112,9 +114,9 @@ func TestWhoMayWhatToALetter(t *testing.T) {
 func TestDelegation(t *testing.T) {
 	w := newWorld(t)
 	s := defaults()
-	s.Officials = []casework.Official{{User: head.User, Name: "Kepala Contoh, M.Si.", NIP: "197001011990011001", Office: "Kepala Sentra Uji"}}
-	s.Delegations = []casework.Delegation{{
-		Span: casework.Span{From: "2026-11-20", Until: "2026-11-22"}, User: supervisor.User, Form: casework.DailyHead, Office: "Kepala Sentra Uji",
+	s.Officials = []letter.Official{{User: head.User, Name: "Kepala Contoh, M.Si.", NIP: "197001011990011001", Office: "Kepala Sentra Uji"}}
+	s.Delegations = []letter.Delegation{{
+		Span: letter.Span{From: "2026-11-20", Until: "2026-11-22"}, User: supervisor.User, Form: letter.DailyHead, Office: "Kepala Sentra Uji",
 		Name: "Koordinator Contoh", Ground: "SP-12/2026",
 	}}
 	_, err := w.SetUp(t.Context(), supervisor, 0, s)
@@ -123,18 +125,18 @@ func TestDelegation(t *testing.T) {
 	w.ok(err)
 	sure := supervisor
 	sure.StepUp = true
-	v := w.toSign(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
-	_, err = w.Act(t.Context(), supervisor, v.Letter.ID, v.Letter.Version, casework.LetterSign, "")
+	v := w.toSign(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
+	_, err = w.Act(t.Context(), supervisor, v.Letter.ID, v.Letter.Version, letter.Sign, "")
 	w.kind(err, casework.Forbidden) // has to confirm
-	v = w.act(sure, v, casework.LetterSign, "")
+	v = w.act(sure, v, letter.Sign, "")
 	if got := v.Letter.Signer; got.Title() != "Plh. Kepala Sentra Uji" || got.Name != "Koordinator Contoh" {
 		t.Errorf("signer: %+v", got)
 	}
 	w.now = w.now.AddDate(0, 0, 1)
-	late := w.toSign(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Sulastri Contoh").ID}))
-	_, err = w.Act(t.Context(), sure, late.Letter.ID, late.Letter.Version, casework.LetterSign, "")
+	late := w.toSign(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase("Sulastri Contoh").ID}))
+	_, err = w.Act(t.Context(), sure, late.Letter.ID, late.Letter.Version, letter.Sign, "")
 	w.kind(err, casework.Forbidden)
-	late = w.act(head, late, casework.LetterSign, "")
+	late = w.act(head, late, letter.Sign, "")
 	if got := late.Letter.Signer; got.Name != "Kepala Contoh, M.Si." || got.NIP == "" {
 		t.Errorf("signer: %+v", got)
 	}
@@ -145,8 +147,8 @@ func TestDelegation(t *testing.T) {
 func TestSecretLetter(t *testing.T) {
 	w := newWorld(t)
 	c := w.newCase("Rahmawati Contoh", casework.SecretHIV)
-	h := w.offered(c, casework.Out, "offered")
-	v := w.begin(casework.NewLetter{Kind: casework.ReferralLetter, Handoff: h.ID})
+	h := w.offered(c, referral.Out, "offered")
+	v := w.begin(letter.NewLetter{Kind: letter.ReferralLetter, Handoff: h.ID})
 	if !v.Letter.Secret() {
 		t.Fatal("the letter of a secret case is not secret")
 	}
@@ -158,24 +160,24 @@ func TestSecretLetter(t *testing.T) {
 	if s := text(v.Letter); !strings.Contains(s, "Rahmawati") {
 		t.Errorf("the annex lacks the person:\n%s", s)
 	}
-	ordinary := casework.OrdinaryLetter
-	_, err := w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, casework.LetterPatch{Nature: &ordinary})
+	ordinary := letter.OrdinaryLetter
+	_, err := w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, letter.Patch{Nature: &ordinary})
 	w.kind(err, casework.Invalid)
 	for field, subject := range map[string]string{"a name": "Rujukan Sdri. Rahmawati", "a reason": "Rujukan layanan HIV"} {
-		got, err := w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, casework.LetterPatch{Subject: &subject})
+		got, err := w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, letter.Patch{Subject: &subject})
 		w.ok(err)
 		v = got
-		_, err = w.Act(t.Context(), worker, v.Letter.ID, v.Letter.Version, casework.LetterSubmit, "")
+		_, err = w.Act(t.Context(), worker, v.Letter.ID, v.Letter.Version, letter.Submit, "")
 		if !errors.Is(err, casework.Invalid) || casework.Faults(err)[0].Field != "subject" {
 			t.Errorf("%s on the cover: %v", field, err)
 		}
 	}
-	page, err := w.List(t.Context(), coworker, casework.LetterQuery{})
+	page, err := w.List(t.Context(), coworker, letter.Query{})
 	w.ok(err)
 	if len(page.Items) != 0 {
 		t.Error("the list tells of a case that the reader may not find")
 	}
-	page, err = w.List(t.Context(), worker, casework.LetterQuery{})
+	page, err = w.List(t.Context(), worker, letter.Query{})
 	w.ok(err)
 	if len(page.Items) != 1 || strings.Contains(fmt.Sprintf("%+v", page.Items), "Rahmawati") {
 		t.Errorf("the list: %+v", page.Items)
@@ -185,33 +187,33 @@ func TestSecretLetter(t *testing.T) {
 // An answer is written before there is a case here.
 func TestAnswerWithoutACase(t *testing.T) {
 	w := newWorld(t)
-	h := w.offered(casework.Case{}, casework.In, "declined")
+	h := w.offered(casework.Case{}, referral.In, "declined")
 	h.Stage = "offered" // the ledger has not heard of the answer yet
 	w.handoffs[h.ID] = h
-	said := casework.Said{Reason: "penuh", Text: "coba lagi bulan depan"}
+	said := referral.Said{Reason: "penuh", Text: "coba lagi bulan depan"}
 	s, err := w.Settings(t.Context(), head)
 	w.ok(err)
-	s.Checked = []casework.LetterKind{casework.AnswerLetter}
+	s.Checked = []letter.Kind{letter.AnswerLetter}
 	_, err = w.SetUp(t.Context(), head, s.Version, s)
 	w.ok(err)
 	v := w.along(supervisor, h, "decline", said)
 	if s := text(v.Letter); !strings.Contains(s, "coba lagi bulan depan") || !strings.Contains(s, "Ditolak") || !strings.Contains(s, "penuh") || !strings.Contains(s, "Kepala Sentra SRK") {
 		t.Errorf("the answer says:\n%s", s)
 	}
-	v = w.act(supervisor, v, casework.LetterSubmit, "")
-	v = w.act(worker, v, casework.LetterCheck, "")
-	v = w.act(supervisor, v, casework.LetterInitial, "")
-	v = w.act(head, v, casework.LetterSign, "")
+	v = w.act(supervisor, v, letter.Submit, "")
+	v = w.act(worker, v, letter.Check, "")
+	v = w.act(supervisor, v, letter.Initial, "")
+	v = w.act(head, v, letter.Sign, "")
 	if v.Letter.Number == "" {
 		t.Error("no number")
 	}
-	_, err = w.Begin(t.Context(), worker, casework.NewLetter{Kind: casework.ReferralLetter, Handoff: h.ID})
+	_, err = w.Begin(t.Context(), worker, letter.NewLetter{Kind: letter.ReferralLetter, Handoff: h.ID})
 	w.kind(err, casework.Conflict)
 }
 
 func TestCorrectAndRevoke(t *testing.T) {
 	w := newWorld(t)
-	v := w.signed(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
+	v := w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
 	fresh, err := w.Correct(t.Context(), worker, v.Letter.ID)
 	w.ok(err)
 	twice, err := w.Correct(t.Context(), worker, v.Letter.ID)
@@ -228,9 +230,9 @@ func TestCorrectAndRevoke(t *testing.T) {
 	if old.Letter.ReplacedBy != fresh.Letter.ID || !old.Intact || text(old.Letter) != text(v.Letter) {
 		t.Errorf("the old letter: replaced by %q, intact %v", old.Letter.ReplacedBy, old.Intact)
 	}
-	_, err = w.Act(t.Context(), worker, fresh.Letter.ID, fresh.Letter.Version, casework.LetterRevoke, "salah orang")
+	_, err = w.Act(t.Context(), worker, fresh.Letter.ID, fresh.Letter.Version, letter.Revoke, "salah orang")
 	w.kind(err, casework.Forbidden)
-	gone := w.act(head, fresh, casework.LetterRevoke, "salah orang")
+	gone := w.act(head, fresh, letter.Revoke, "salah orang")
 	if gone.Letter.Revoked.IsZero() || gone.Letter.Number == "" || !gone.Intact {
 		t.Errorf("revoked: %+v", gone)
 	}
@@ -246,9 +248,9 @@ func TestCorrectAndRevoke(t *testing.T) {
 func TestNumbersWithoutGaps(t *testing.T) {
 	w := newWorld(t)
 	const letters, signers = 40, 8
-	var waiting []casework.LetterView
+	var waiting []letter.View
 	for i := range letters {
-		waiting = append(waiting, w.toSign(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase(fmt.Sprintf("Orang %d Contoh", i)).ID})))
+		waiting = append(waiting, w.toSign(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase(fmt.Sprintf("Orang %d Contoh", i)).ID})))
 	}
 	broken := errors.New("the disk is gone")
 	var commits atomic.Int64
@@ -264,7 +266,7 @@ func TestNumbersWithoutGaps(t *testing.T) {
 			for i := s; i < letters; i += signers {
 				v := waiting[i]
 				for {
-					_, err := w.Act(context.Background(), head, v.Letter.ID, v.Letter.Version, casework.LetterSign, "")
+					_, err := w.Act(context.Background(), head, v.Letter.ID, v.Letter.Version, letter.Sign, "")
 					if err == nil {
 						break
 					}
@@ -280,7 +282,7 @@ func TestNumbersWithoutGaps(t *testing.T) {
 	w.store.Fail = nil
 	w.now = w.now.AddDate(0, 2, 0) // January: the register begins anew
 	w.Service = w.open()           // as after a restart
-	first := w.signed(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Orang Januari").ID}))
+	first := w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase("Orang Januari").ID}))
 	if first.Letter.Number != "1/4.13/RH.01/1/2027" {
 		t.Errorf("the first letter of the year has the number %s", first.Letter.Number)
 	}
@@ -299,9 +301,9 @@ func TestNumbersWithoutGaps(t *testing.T) {
 // A restored node leaves numbers out, and the register says why.
 func TestSkipNumbers(t *testing.T) {
 	w := newWorld(t)
-	w.signed(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
+	w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
 	w.ok(w.SkipNumbers(t.Context(), 3, "restored"))
-	v := w.signed(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Sulastri Contoh").ID}))
+	v := w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase("Sulastri Contoh").ID}))
 	if !strings.HasPrefix(v.Letter.Number, "5/") {
 		t.Errorf("number %s", v.Letter.Number)
 	}
@@ -321,26 +323,26 @@ func TestSkipNumbers(t *testing.T) {
 
 func TestStaleEditShowsBothTexts(t *testing.T) {
 	w := newWorld(t)
-	v := w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID})
+	v := w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID})
 	mine, yours := "Punya saya", "Punya Anda"
-	_, err := w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, casework.LetterPatch{Subject: &yours})
+	_, err := w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, letter.Patch{Subject: &yours})
 	w.ok(err)
-	_, err = w.Edit(t.Context(), supervisor, v.Letter.ID, v.Letter.Version, casework.LetterPatch{Subject: &mine})
+	_, err = w.Edit(t.Context(), supervisor, v.Letter.ID, v.Letter.Version, letter.Patch{Subject: &mine})
 	both, ok := casework.BothVersions(err)
-	if !ok || both.Current.(casework.Letter).Subject != yours || both.Yours.(casework.Letter).Subject != mine {
+	if !ok || both.Current.(letter.Letter).Subject != yours || both.Yours.(letter.Letter).Subject != mine {
 		t.Errorf("got %v", err)
 	}
 }
 
 func TestSettingsAreChecked(t *testing.T) {
 	w := newWorld(t)
-	bad := map[string]func(*casework.LetterSettings){
-		"numberings.0.pattern":  func(s *casework.LetterSettings) { s.Numberings[0].Pattern = "{urut}/{tahun}/{siapa}" },
-		"numberings.0.register": func(s *casework.LetterSettings) { s.Numberings[0].Register = "A/B" },
-		"heads":                 func(s *casework.LetterSettings) { s.Heads = nil },
-		"site":                  func(s *casework.LetterSettings) { s.Site = "javascript:alert(1)" },
-		"officials.0.until": func(s *casework.LetterSettings) {
-			s.Officials = []casework.Official{{Span: casework.Span{From: "2026-02-01", Until: "2026-01-01"}, Name: "A", Office: "B"}}
+	bad := map[string]func(*letter.Settings){
+		"numberings.0.pattern":  func(s *letter.Settings) { s.Numberings[0].Pattern = "{urut}/{tahun}/{siapa}" },
+		"numberings.0.register": func(s *letter.Settings) { s.Numberings[0].Register = "A/B" },
+		"heads":                 func(s *letter.Settings) { s.Heads = nil },
+		"site":                  func(s *letter.Settings) { s.Site = "javascript:alert(1)" },
+		"officials.0.until": func(s *letter.Settings) {
+			s.Officials = []letter.Official{{Span: letter.Span{From: "2026-02-01", Until: "2026-01-01"}, Name: "A", Office: "B"}}
 		},
 	}
 	for field, spoil := range bad {
@@ -359,7 +361,7 @@ func TestSettingsAreChecked(t *testing.T) {
 	w.ok(err)
 	_, err = w.SetUp(t.Context(), supervisor, 0, s)
 	w.kind(err, casework.Conflict)
-	v := w.signed(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
+	v := w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: w.newCase("Rahmawati Contoh").ID}))
 	if v.Letter.Number != "001/MGL/XI/2026" {
 		t.Errorf("number %s", v.Letter.Number)
 	}
@@ -369,40 +371,40 @@ func TestSettingsAreChecked(t *testing.T) {
 func TestNoNumberTwice(t *testing.T) {
 	w := newWorld(t)
 	s := defaults()
-	s.Numberings = []casework.Numbering{
-		{Register: "a", Kinds: []casework.LetterKind{casework.ReportLetter}, Pattern: "{urut}/{tahun}"},
-		{Register: "b", Kinds: []casework.LetterKind{casework.TerminationLetter}, Pattern: "{urut}/{tahun}"},
+	s.Numberings = []letter.Numbering{
+		{Register: "a", Kinds: []letter.Kind{letter.ReportLetter}, Pattern: "{urut}/{tahun}"},
+		{Register: "b", Kinds: []letter.Kind{letter.TerminationLetter}, Pattern: "{urut}/{tahun}"},
 	}
 	_, err := w.SetUp(t.Context(), head, 0, s)
 	w.ok(err)
 	c := w.newCase("Rahmawati Contoh")
-	w.signed(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: c.ID}))
-	v := w.toSign(w.begin(casework.NewLetter{Kind: casework.TerminationLetter, Case: c.ID}))
-	_, err = w.Act(t.Context(), head, v.Letter.ID, v.Letter.Version, casework.LetterSign, "")
+	w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID}))
+	v := w.toSign(w.begin(letter.NewLetter{Kind: letter.TerminationLetter, Case: c.ID}))
+	_, err = w.Act(t.Context(), head, v.Letter.ID, v.Letter.Version, letter.Sign, "")
 	w.kind(err, casework.Conflict)
 }
 
 func TestVerify(t *testing.T) {
 	w := newWorld(t)
-	v := w.signed(w.begin(casework.NewLetter{Kind: casework.ReferralLetter, Handoff: w.offered(w.newCase("Rahmawati Contoh"), casework.Out, "offered").ID}))
+	v := w.signed(w.begin(letter.NewLetter{Kind: letter.ReferralLetter, Handoff: w.offered(w.newCase("Rahmawati Contoh"), referral.Out, "offered").ID}))
 	l := v.Letter
 	file := string(l.File())
 	tests := map[string]struct {
-		proof casework.LetterProof
+		proof letter.Proof
 		want  string
 	}{
-		"QR":                        {casework.LetterProof{QR: v.QR}, casework.LetterGenuine},
-		"QR behind an address":      {casework.LetterProof{QR: "https://serasi.example.go.id/v/" + l.Code + "?t=" + l.Seal.Token}, casework.LetterGenuine},
-		"file":                      {casework.LetterProof{File: file}, casework.LetterGenuine},
-		"file from a mail program":  {casework.LetterProof{File: strings.ReplaceAll(file, "\n", "\r\n")}, casework.LetterGenuine},
-		"number and code":           {casework.LetterProof{Number: l.Number, Code: strings.ToLower(l.Code)}, casework.LetterGenuine},
-		"a changed word":            {casework.LetterProof{File: strings.Replace(file, "fisioterapi", "operasi", 1)}, casework.LetterForged},
-		"a word more":               {casework.LetterProof{File: strings.Replace(file, "fisioterapi", "fisioterapi segera", 1)}, casework.LetterForged},
-		"another number":            {casework.LetterProof{Number: "2/4.13/RH.01/11/2026", Code: l.Code}, casework.LetterForged},
-		"a code that was not given": {casework.LetterProof{Code: "MGL-00000000"}, casework.LetterUnknown},
-		"a code of elsewhere":       {casework.LetterProof{Code: "SRK-00000000"}, casework.LetterUnknown},
-		"no code":                   {casework.LetterProof{Code: "?"}, casework.LetterUnknown},
-		"no letter":                 {casework.LetterProof{QR: "https://example.org/"}, casework.LetterUnknown},
+		"QR":                        {letter.Proof{QR: v.QR}, letter.Genuine},
+		"QR behind an address":      {letter.Proof{QR: "https://serasi.example.go.id/v/" + l.Code + "?t=" + l.Seal.Token}, letter.Genuine},
+		"file":                      {letter.Proof{File: file}, letter.Genuine},
+		"file from a mail program":  {letter.Proof{File: strings.ReplaceAll(file, "\n", "\r\n")}, letter.Genuine},
+		"number and code":           {letter.Proof{Number: l.Number, Code: strings.ToLower(l.Code)}, letter.Genuine},
+		"a changed word":            {letter.Proof{File: strings.Replace(file, "fisioterapi", "operasi", 1)}, letter.Forged},
+		"a word more":               {letter.Proof{File: strings.Replace(file, "fisioterapi", "fisioterapi segera", 1)}, letter.Forged},
+		"another number":            {letter.Proof{Number: "2/4.13/RH.01/11/2026", Code: l.Code}, letter.Forged},
+		"a code that was not given": {letter.Proof{Code: "MGL-00000000"}, letter.Unknown},
+		"a code of elsewhere":       {letter.Proof{Code: "SRK-00000000"}, letter.Unknown},
+		"no code":                   {letter.Proof{Code: "?"}, letter.Unknown},
+		"no letter":                 {letter.Proof{QR: "https://example.org/"}, letter.Unknown},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -415,21 +417,21 @@ func TestVerify(t *testing.T) {
 			}
 		})
 	}
-	gone := w.act(head, v, casework.LetterRevoke, "salah")
-	if got, err := w.Verify(casework.LetterProof{QR: gone.QR}); err != nil || got.Result != casework.LetterRevoked {
+	gone := w.act(head, v, letter.Revoke, "salah")
+	if got, err := w.Verify(letter.Proof{QR: gone.QR}); err != nil || got.Result != letter.Revoked {
 		t.Errorf("revoked: %+v, %v", got, err)
 	}
-	_, err := w.Verify(casework.LetterProof{})
+	_, err := w.Verify(letter.Proof{})
 	w.kind(err, casework.Invalid)
 	for range 40 {
-		_, err = w.Verify(casework.LetterProof{Code: "MGL-00000000", Source: "198.51.100.7"})
+		_, err = w.Verify(letter.Proof{Code: "MGL-00000000", Source: "198.51.100.7"})
 	}
 	w.kind(err, casework.TooMany)
-	if _, err := w.Verify(casework.LetterProof{Code: "MGL-00000000", Source: "198.51.100.8"}); err != nil {
+	if _, err := w.Verify(letter.Proof{Code: "MGL-00000000", Source: "198.51.100.8"}); err != nil {
 		t.Errorf("another place is refused too: %v", err)
 	}
 	w.now = w.now.Add(2 * time.Minute)
-	if _, err := w.Verify(casework.LetterProof{Code: "MGL-00000000", Source: "198.51.100.7"}); err != nil {
+	if _, err := w.Verify(letter.Proof{Code: "MGL-00000000", Source: "198.51.100.7"}); err != nil {
 		t.Errorf("a minute later: %v", err)
 	}
 }
@@ -438,10 +440,10 @@ func TestVerify(t *testing.T) {
 func TestAChangedRowIsNoticed(t *testing.T) {
 	w := newWorld(t)
 	c := w.newCase("Rahmawati Contoh")
-	v := w.signed(w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: c.ID}))
+	v := w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID}))
 	l := v.Letter
 	l.To.Name = "Orang lain"
-	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(casework.Letters, string(c.ID), string(l.ID), l) }))
+	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Letters, string(c.ID), string(l.ID), l) }))
 	got, err := w.Get(t.Context(), worker, l.ID)
 	w.ok(err)
 	if got.Intact {
@@ -451,7 +453,7 @@ func TestAChangedRowIsNoticed(t *testing.T) {
 
 func TestCSVIsInert(t *testing.T) {
 	var b strings.Builder
-	err := letter.WriteCSV(&b, []casework.RegisterEntry{{Row: "surat/2026/000001", Number: "1/x/2026", Date: "2026-11-22", To: `=HYPERLINK("http://x";"y")`}})
+	err := letter.WriteCSV(&b, []letter.RegisterEntry{{Row: "surat/2026/000001", Number: "1/x/2026", Date: "2026-11-22", To: `=HYPERLINK("http://x";"y")`}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -464,7 +466,7 @@ func TestCSVIsInert(t *testing.T) {
 func TestTrail(t *testing.T) {
 	w := newWorld(t)
 	c := w.newCase("Rahmawati Contoh")
-	v := w.begin(casework.NewLetter{Kind: casework.ReportLetter, Case: c.ID})
+	v := w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID})
 	_, err := w.Get(t.Context(), worker, v.Letter.ID)
 	w.ok(err)
 	_, err = w.Print(t.Context(), worker, v.Letter.ID)
@@ -473,7 +475,7 @@ func TestTrail(t *testing.T) {
 	w.kind(err, casework.Forbidden)
 	var got []string
 	w.ok(w.store.View(func(tx casework.Tx) error {
-		return tx.Each(casework.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var l casework.Line
 			err := decode(&l)
 			got = append(got, strings.TrimSpace(l.What+" "+l.Why+" "+l.Outcome))

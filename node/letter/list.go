@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 const usualPage = 50
@@ -16,7 +17,7 @@ const usualPage = 50
 // List returns a page of letters, newest change first. Cards hold nothing of a
 // person, so whoever may look for cases may see them; the letters of a secret
 // case are listed for those who may read it only.
-func (svc *Service) List(ctx context.Context, by casework.Actor, q casework.LetterQuery) (page casework.Page[casework.LetterCard], err error) {
+func (svc *Service) List(ctx context.Context, by casework.Actor, q Query) (page casework.Page[Card], err error) {
 	if err := casework.Faulty(q.Check()...); err != nil {
 		return page, err
 	}
@@ -35,28 +36,28 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, q casework.Lett
 		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, x.line()) })
 	}
 	if err != nil {
-		return casework.Page[casework.LetterCard]{}, svc.cfg.Deny(ctx, x.line(), err)
+		return casework.Page[Card]{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return page, nil
 }
 
-func (svc *Service) page(tx casework.Tx, by casework.Actor, q casework.LetterQuery) (page casework.Page[casework.LetterCard], err error) {
-	var list []casework.LetterCard
-	err = tx.Each(casework.LetterCards, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var k casework.ShelvedCard
+func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query) (page casework.Page[Card], err error) {
+	var list []Card
+	err = tx.Each(table.LetterCards, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		var k ShelvedCard
 		if err := decode(&k); err != nil {
 			return false, err
 		}
-		if svc.lists(q, k.LetterCard) && wants(q, k.LetterCard) && (q.Cursor == "" || place(k.LetterCard) < q.Cursor) {
-			list = append(list, k.LetterCard)
+		if svc.lists(q, k.Card) && wants(q, k.Card) && (q.Cursor == "" || place(k.Card) < q.Cursor) {
+			list = append(list, k.Card)
 		}
 		return true, nil
 	})
 	if err != nil {
 		return page, fmt.Errorf("read the letters: %w", err)
 	}
-	slices.SortFunc(list, func(a, b casework.LetterCard) int { return strings.Compare(place(b), place(a)) })
-	page.Items = []casework.LetterCard{}
+	slices.SortFunc(list, func(a, b Card) int { return strings.Compare(place(b), place(a)) })
+	page.Items = []Card{}
 	for _, k := range list {
 		if len(page.Items) == q.Limit {
 			page.Next = place(page.Items[len(page.Items)-1])
@@ -74,19 +75,19 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q casework.LetterQue
 }
 
 // lists keeps what came from other balai to the lists of its case and handoff.
-func (svc *Service) lists(q casework.LetterQuery, k casework.LetterCard) bool {
+func (svc *Service) lists(q Query, k Card) bool {
 	return k.Balai == "" || k.Balai == svc.cfg.Balai || q.Case != "" || q.Handoff != ""
 }
 
 // listed hides the letters of a case that by may not even find, and those about an
 // offer whose secrecy groups are closed to them.
-func (svc *Service) listed(tx casework.Tx, by casework.Actor, k casework.LetterCard) (bool, error) {
+func (svc *Service) listed(tx casework.Tx, by casework.Actor, k Card) (bool, error) {
 	if k.Case == "" {
-		c, err := unseen(tx, casework.Letter{Handoff: k.Handoff})
+		c, err := unseen(tx, Letter{Handoff: k.Handoff})
 		return c == nil || svc.cfg.Gate.Check(tx, by, casework.Find, c) == nil, err
 	}
 	var c casework.Case
-	found, err := tx.Get(casework.Cases, string(k.Case), string(k.Case), &c)
+	found, err := tx.Get(table.Cases, string(k.Case), string(k.Case), &c)
 	if err != nil {
 		return false, fmt.Errorf("read case %s: %w", k.Case, err)
 	}
@@ -94,16 +95,16 @@ func (svc *Service) listed(tx casework.Tx, by casework.Actor, k casework.LetterC
 }
 
 // place is where a card stands in the list; newer ones are greater.
-func place(k casework.LetterCard) string {
+func place(k Card) string {
 	return k.Changed.UTC().Format("2006-01-02T15:04:05.000000000") + "_" + string(k.ID)
 }
 
-func wants(q casework.LetterQuery, k casework.LetterCard) bool {
+func wants(q Query, k Card) bool {
 	switch {
 	case q.Kind != "" && q.Kind != k.Kind, q.State != "" && q.State != k.State, q.Case != "" && q.Case != k.Case,
 		q.Handoff != "" && q.Handoff != k.Handoff, q.Year != "" && !strings.HasPrefix(k.Date, q.Year):
 		return false
-	case q.State == "" && k.State == casework.LetterDropped:
+	case q.State == "" && k.State == Dropped:
 		return false
 	}
 	return q.Number == "" || strings.Contains(strings.ToLower(k.Number+" "+k.CaseNumber), strings.ToLower(strings.TrimSpace(q.Number)))
@@ -111,18 +112,18 @@ func wants(q casework.LetterQuery, k casework.LetterCard) bool {
 
 // Register returns the numbers of a year, in order of register and serial: each
 // one that was given, with its letter, and each that is void, with the reason.
-func (svc *Service) Register(ctx context.Context, by casework.Actor, year string) ([]casework.RegisterEntry, error) {
-	if err := casework.Faulty(casework.LetterQuery{Year: year}.Check()...); err != nil {
+func (svc *Service) Register(ctx context.Context, by casework.Actor, year string) ([]RegisterEntry, error) {
+	if err := casework.Faulty(Query{Year: year}.Check()...); err != nil {
 		return nil, err
 	}
-	var list []casework.RegisterEntry
+	var list []RegisterEntry
 	x := auditEntry{by: by, act: casework.Find, what: ofRegister, why: year}
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
 		}
-		return tx.Each(casework.LetterNumbers, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var e casework.RegisterEntry
+		return tx.Each(table.LetterNumbers, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+			var e RegisterEntry
 			err := decode(&e)
 			if err == nil && (year == "" || strings.HasPrefix(e.Date, year)) {
 				list = append(list, e)
@@ -150,7 +151,7 @@ func (svc *Service) RegisterCSV(ctx context.Context, by casework.Actor, year str
 
 // WriteCSV writes a register for a spreadsheet: UTF-8 with a mark, semicolons,
 // and nothing that a spreadsheet would run as a formula.
-func WriteCSV(w io.Writer, list []casework.RegisterEntry) error {
+func WriteCSV(w io.Writer, list []RegisterEntry) error {
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err
 	}
@@ -173,10 +174,10 @@ func WriteCSV(w io.Writer, list []casework.RegisterEntry) error {
 	return out.Error()
 }
 
-var kindWords = map[casework.LetterKind]string{
-	casework.ReferralLetter: "Surat rujukan", casework.AnswerLetter: "Jawaban rujukan", casework.HandoverLetter: "Berita acara serah terima",
-	casework.ReportLetter: "Laporan sosial", casework.TerminationLetter: "Surat terminasi",
+var kindWords = map[Kind]string{
+	ReferralLetter: "Surat rujukan", AnswerLetter: "Jawaban rujukan", HandoverLetter: "Berita acara serah terima",
+	ReportLetter: "Laporan sosial", TerminationLetter: "Surat terminasi",
 }
 
 // KindWords is what the office calls a kind of letter.
-func KindWords(k casework.LetterKind) string { return kindWords[k] }
+func KindWords(k Kind) string { return kindWords[k] }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // countersID is the row of Settings that says how far each register is. It is
@@ -20,7 +21,7 @@ type counters struct {
 }
 
 func readCounters(tx casework.Tx) (n counters, err error) {
-	if _, err := tx.Get(casework.Settings, casework.NodeOwner, countersID, &n); err != nil {
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, countersID, &n); err != nil {
 		return n, fmt.Errorf("read the counters of letters: %w", err)
 	}
 	if n.Last == nil {
@@ -30,7 +31,7 @@ func readCounters(tx casework.Tx) (n counters, err error) {
 }
 
 func (n counters) write(tx casework.Tx) error {
-	if err := tx.Put(casework.Settings, casework.NodeOwner, countersID, n); err != nil {
+	if err := tx.Put(table.Settings, casework.NodeOwner, countersID, n); err != nil {
 		return fmt.Errorf("write the counters of letters: %w", err)
 	}
 	return nil
@@ -41,20 +42,20 @@ func rowOfSerial(register, year string, serial uint64) string {
 }
 
 // Keys of LetterLookups.
-func codeKey(code string) string             { return "code " + code }
-func numberKey(number string) string         { return "number " + number }
-func correctKey(id casework.LetterID) string { return "correct " + string(id) }
-func putErr(what string, err error) error    { return fmt.Errorf("write %s: %w", what, err) }
+func codeKey(code string) string          { return "code " + code }
+func numberKey(number string) string      { return "number " + number }
+func correctKey(id ID) string             { return "correct " + string(id) }
+func putErr(what string, err error) error { return fmt.Errorf("write %s: %w", what, err) }
 
 func (svc *Service) lookup(tx casework.Tx, key string) (to string, err error) {
-	if _, err := tx.Get(casework.LetterLookups, casework.NodeOwner, key, &to); err != nil {
+	if _, err := tx.Get(table.LetterLookups, casework.NodeOwner, key, &to); err != nil {
 		return "", fmt.Errorf("look up a letter: %w", err)
 	}
 	return to, nil
 }
 
 func (svc *Service) look(tx casework.Tx, key, to string) error {
-	if err := tx.Put(casework.LetterLookups, casework.NodeOwner, key, to); err != nil {
+	if err := tx.Put(table.LetterLookups, casework.NodeOwner, key, to); err != nil {
 		return putErr("a pointer to a letter", err)
 	}
 	return nil
@@ -73,22 +74,22 @@ func (svc *Service) sign(f *file, by casework.Actor) error {
 		return casework.Conflict.Because("no letterhead holds today; enter one in the settings of letters")
 	}
 	signer, ok := s.SignerFor(by.User, by.Name, slices.Contains(by.Roles, casework.Head), f.l.Kind, day)
-	if !ok && f.l.Kind == casework.HandoverLetter { // whoever may record the arrival signs the record
-		signer, ok = casework.LetterSigner{User: by.User, Office: "Yang menerima", Name: by.Name}, true
+	if !ok && f.l.Kind == HandoverLetter { // whoever may record the arrival signs the record
+		signer, ok = Signer{User: by.User, Office: "Yang menerima", Name: by.Name}, true
 	}
 	if !ok {
 		return casework.Forbidden.Because("the kepala balai signs, or who is named to act for the head")
 	}
 	f.l.Head, f.l.Signer, f.l.Date, f.l.Parts = &head, &signer, day, tidy(f.l.Parts)
 	f.l.Salt = svc.cfg.NewID()
-	if f.l.Code, ok = casework.NewLetterCode(svc.cfg.Balai, svc.cfg.NewID()); !ok {
+	if f.l.Code, ok = NewCode(svc.cfg.Balai, svc.cfg.NewID()); !ok {
 		return casework.Internal.Because("no code could be made for the letter")
 	}
 	if err := svc.number(f, s); err != nil {
 		return err
 	}
 	a := f.l.Attest()
-	f.l.Seal = &casework.LetterSeal{Hash: fmt.Sprintf("%x", a.Hash), Token: a.Token(svc.cfg.Sign(a.SignBytes()))}
+	f.l.Seal = &Seal{Hash: fmt.Sprintf("%x", a.Hash), Token: a.Token(svc.cfg.Sign(a.SignBytes()))}
 	if err := svc.enter(f, signer); err != nil {
 		return err
 	}
@@ -96,7 +97,7 @@ func (svc *Service) sign(f *file, by casework.Actor) error {
 }
 
 // number gives the letter the next number of its register and year.
-func (svc *Service) number(f *file, s casework.LetterSettings) error {
+func (svc *Service) number(f *file, s Settings) error {
 	numbering, ok := s.NumberingOn(f.l.Kind, f.l.Date)
 	if !ok {
 		return casework.Conflict.Because("no numbering holds today for this kind of letter; enter one in the settings of letters")
@@ -124,8 +125,8 @@ func (svc *Service) number(f *file, s casework.LetterSettings) error {
 }
 
 // enter writes the letter into the register.
-func (svc *Service) enter(f *file, signer casework.LetterSigner) error {
-	e := casework.RegisterEntry{
+func (svc *Service) enter(f *file, signer Signer) error {
+	e := RegisterEntry{
 		Row: f.l.Register, Number: f.l.Number, Kind: f.l.Kind, Letter: f.l.ID, Code: f.l.Code, Date: f.l.Date, To: f.l.PublicTo(),
 		Hash: f.l.Seal.Hash, Signer: signer.Title(), At: svc.cfg.Clock(),
 	}
@@ -138,15 +139,15 @@ func (svc *Service) enter(f *file, signer casework.LetterSigner) error {
 	return svc.look(f.tx, numberKey(e.Number), e.Row)
 }
 
-func (svc *Service) putEntry(tx casework.Tx, e casework.RegisterEntry) error {
-	if err := tx.Put(casework.LetterNumbers, casework.NodeOwner, e.Row, e); err != nil {
+func (svc *Service) putEntry(tx casework.Tx, e RegisterEntry) error {
+	if err := tx.Put(table.LetterNumbers, casework.NodeOwner, e.Row, e); err != nil {
 		return putErr("the register of letters", err)
 	}
 	return nil
 }
 
-func (svc *Service) entry(tx casework.Tx, row string) (e casework.RegisterEntry, found bool, err error) {
-	if found, err = tx.Get(casework.LetterNumbers, casework.NodeOwner, row, &e); err != nil {
+func (svc *Service) entry(tx casework.Tx, row string) (e RegisterEntry, found bool, err error) {
+	if found, err = tx.Get(table.LetterNumbers, casework.NodeOwner, row, &e); err != nil {
 		return e, false, fmt.Errorf("read the register of letters: %w", err)
 	}
 	return e, found, nil
@@ -209,7 +210,7 @@ func (svc *Service) SkipNumbers(ctx context.Context, n uint64, reason string) er
 		}
 		day := svc.today()
 		skipped := map[string]bool{}
-		for _, kind := range casework.LetterKinds() {
+		for _, kind := range Kinds() {
 			numbering, ok := s.NumberingOn(kind, day)
 			if !ok || skipped[numbering.Register] {
 				continue
@@ -226,12 +227,12 @@ func (svc *Service) SkipNumbers(ctx context.Context, n uint64, reason string) er
 	})
 }
 
-func (svc *Service) skip(tx casework.Tx, all counters, numbering casework.Numbering, n uint64, reason string) error {
+func (svc *Service) skip(tx casework.Tx, all counters, numbering Numbering, n uint64, reason string) error {
 	day := svc.today()
 	at := numbering.Register + "/" + day[:4]
 	for range n {
 		all.Last[at]++
-		e := casework.RegisterEntry{
+		e := RegisterEntry{
 			Row: rowOfSerial(numbering.Register, day[:4], all.Last[at]), Date: day, At: svc.cfg.Clock(), Cancelled: reason,
 			Number: numbering.Write(all.Last[at], numbering.Class, svc.cfg.Balai, day),
 		}

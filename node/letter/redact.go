@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // redactedWords explains in the history of a letter why its text has gaps.
@@ -16,7 +17,7 @@ const redactedWords = "Nama orang lain yang datanya sudah dihapus dihilangkan da
 // This is the one change that a signed letter allows: the right to erasure weighs more than
 // a copy that matches its seal. The register stays as it is, so the paper is still genuine.
 func (svc *Service) Redact(tx casework.Tx, id casework.HandoffID, redact func(texts ...*string) bool) error {
-	cards, err := casework.RowsOf[casework.ShelvedCard](tx, casework.LetterCards, casework.NodeOwner)
+	cards, err := casework.RowsOf[ShelvedCard](tx, table.LetterCards, casework.NodeOwner)
 	if err != nil {
 		return err
 	}
@@ -34,7 +35,7 @@ func (svc *Service) Redact(tx casework.Tx, id casework.HandoffID, redact func(te
 		if !redact(typedTexts(&f.l)...) {
 			continue
 		}
-		svc.step(f, casework.Actor{Name: "SERASI"}, casework.LetterWrite, redactedWords)
+		svc.step(f, casework.Actor{Name: "SERASI"}, Write, redactedWords)
 		if err := f.save(); err != nil {
 			return err
 		}
@@ -43,7 +44,7 @@ func (svc *Service) Redact(tx casework.Tx, id casework.HandoffID, redact func(te
 }
 
 // typedTexts are the places of l where people write about people.
-func typedTexts(l *casework.Letter) []*string {
+func typedTexts(l *Letter) []*string {
 	texts := []*string{&l.Subject, &l.Enclosures, &l.RevokedWhy, &l.Delivered}
 	for i := range l.Parts {
 		part := &l.Parts[i]

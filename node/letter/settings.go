@@ -6,14 +6,15 @@ import (
 	"reflect"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
-// casework.LetterSettingsRow is the row of Settings that holds the office's letterheads, people
+// letter.SettingsRow is the row of Settings that holds the office's letterheads, people
 // and numbering.
 
-func (svc *Service) settings(tx casework.Tx) (casework.LetterSettings, error) {
-	var s casework.LetterSettings
-	found, err := tx.Get(casework.Settings, casework.NodeOwner, casework.LetterSettingsRow, &s)
+func (svc *Service) settings(tx casework.Tx) (Settings, error) {
+	var s Settings
+	found, err := tx.Get(table.Settings, casework.NodeOwner, SettingsRow, &s)
 	if err != nil {
 		return s, fmt.Errorf("read the settings of letters: %w", err)
 	}
@@ -24,7 +25,7 @@ func (svc *Service) settings(tx casework.Tx) (casework.LetterSettings, error) {
 }
 
 // Settings returns letterheads, officials, delegations, numbering and the rest.
-func (svc *Service) Settings(ctx context.Context, by casework.Actor) (s casework.LetterSettings, err error) {
+func (svc *Service) Settings(ctx context.Context, by casework.Actor) (s Settings, err error) {
 	x := auditEntry{by: by, act: casework.Find, what: ofSettings}
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
@@ -34,7 +35,7 @@ func (svc *Service) Settings(ctx context.Context, by casework.Actor) (s casework
 		return err
 	})
 	if err != nil {
-		return casework.LetterSettings{}, svc.cfg.Deny(ctx, x.line(), err)
+		return Settings{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return s, nil
 }
@@ -44,7 +45,7 @@ func (svc *Service) Settings(ctx context.Context, by casework.Actor) (s casework
 //
 // The error is Invalid with the fields, Forbidden, or Conflict with both texts
 // if somebody else changed them meanwhile.
-func (svc *Service) SetUp(ctx context.Context, by casework.Actor, version uint64, s casework.LetterSettings) (casework.LetterSettings, error) {
+func (svc *Service) SetUp(ctx context.Context, by casework.Actor, version uint64, s Settings) (Settings, error) {
 	if err := casework.Faulty(s.Check()...); err != nil {
 		return s, err
 	}
@@ -67,13 +68,13 @@ func (svc *Service) SetUp(ctx context.Context, by casework.Actor, version uint64
 			}
 		}
 		s.Version = was.Version + 1
-		if err := tx.Put(casework.Settings, casework.NodeOwner, casework.LetterSettingsRow, s); err != nil {
+		if err := tx.Put(table.Settings, casework.NodeOwner, SettingsRow, s); err != nil {
 			return putErr("the settings of letters", err)
 		}
 		return svc.cfg.Record(tx, x.line())
 	})
 	if err != nil {
-		return casework.LetterSettings{}, svc.cfg.Deny(ctx, x.line(), err)
+		return Settings{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return s, nil
 }

@@ -11,26 +11,26 @@ import (
 // Verify says whether a letter is genuine, to anybody who asks. The answer holds
 // nothing of a person. The error is Invalid if nothing was shown, and TooMany if
 // the same place asks too often.
-func (svc *Service) Verify(p casework.LetterProof) (casework.LetterVerdict, error) {
+func (svc *Service) Verify(p Proof) (Verdict, error) {
 	if p.QR == "" && p.File == "" && p.Code == "" {
-		return casework.LetterVerdict{}, casework.Faulty(casework.Fault{Field: "code", Words: "is missing"})
+		return Verdict{}, casework.Faulty(casework.Fault{Field: "code", Words: "is missing"})
 	}
 	if !svc.guesses.let(p.Source, svc.cfg.Clock()) {
-		return casework.LetterVerdict{}, casework.TooMany.Because("too many letters were checked from here; try again in a minute")
+		return Verdict{}, casework.TooMany.Because("too many letters were checked from here; try again in a minute")
 	}
-	var v casework.LetterVerdict
+	var v Verdict
 	if p.QR != "" || p.File != "" {
-		v = casework.VerifyLetter(p, svc.cfg.Keys)
-		if v.Result != casework.LetterGenuine {
+		v = Verify(p, svc.cfg.Keys)
+		if v.Result != Genuine {
 			return v, nil
 		}
 		p.Code, p.Number = v.Code, v.Number
 	}
 	p.Code = strings.ToUpper(strings.TrimSpace(p.Code))
-	if !casework.IsLetterCode(p.Code) {
-		return casework.LetterVerdict{Result: casework.LetterUnknown, Why: "the code has another form, such as SRK-7K3M9Q2X"}, nil
+	if !IsCode(p.Code) {
+		return Verdict{Result: Unknown, Why: "the code has another form, such as SRK-7K3M9Q2X"}, nil
 	}
-	if casework.IssuerOf(p.Code) != svc.cfg.Balai {
+	if IssuerOf(p.Code) != svc.cfg.Balai {
 		return elsewhere(v, p), nil
 	}
 	return svc.compare(v, p)
@@ -38,10 +38,10 @@ func (svc *Service) Verify(p casework.LetterProof) (casework.LetterVerdict, erro
 
 // elsewhere is the answer about a letter of another balai: the seal proves it,
 // but only its own register knows whether it was revoked.
-func elsewhere(v casework.LetterVerdict, p casework.LetterProof) casework.LetterVerdict {
-	v.From = casework.IssuerOf(p.Code)
+func elsewhere(v Verdict, p Proof) Verdict {
+	v.From = IssuerOf(p.Code)
 	if v.Result == "" {
-		v.Result, v.Code = casework.LetterUnknown, p.Code
+		v.Result, v.Code = Unknown, p.Code
 		v.Why = "another balai wrote this letter: show its QR code or file, or ask that balai"
 		return v
 	}
@@ -50,8 +50,8 @@ func elsewhere(v casework.LetterVerdict, p casework.LetterProof) casework.Letter
 }
 
 // compare looks the letter up in the register of this balai.
-func (svc *Service) compare(v casework.LetterVerdict, p casework.LetterProof) (casework.LetterVerdict, error) {
-	var e casework.RegisterEntry
+func (svc *Service) compare(v Verdict, p Proof) (Verdict, error) {
+	var e RegisterEntry
 	found := false
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		row, err := svc.lookup(tx, codeKey(p.Code))
@@ -64,18 +64,18 @@ func (svc *Service) compare(v casework.LetterVerdict, p casework.LetterProof) (c
 	switch {
 	case err != nil:
 		return v, err
-	case !found && v.Result == casework.LetterGenuine:
-		v.Result, v.Why = casework.LetterUnknown, "the seal is ours, but the letter is not in the register; ask the balai"
+	case !found && v.Result == Genuine:
+		v.Result, v.Why = Unknown, "the seal is ours, but the letter is not in the register; ask the balai"
 		return v, nil
 	case !found:
-		return casework.LetterVerdict{Result: casework.LetterUnknown, From: svc.cfg.Balai, Why: "no letter of this balai has this code"}, nil
+		return Verdict{Result: Unknown, From: svc.cfg.Balai, Why: "no letter of this balai has this code"}, nil
 	case p.Number != "" && !sameNumber(p.Number, e.Number):
-		return casework.LetterVerdict{Result: casework.LetterForged, From: svc.cfg.Balai, Why: "the number does not belong to this code"}, nil
+		return Verdict{Result: Forged, From: svc.cfg.Balai, Why: "the number does not belong to this code"}, nil
 	}
-	v.Result, v.Why, v.Here = casework.LetterGenuine, "", true
+	v.Result, v.Why, v.Here = Genuine, "", true
 	v.Kind, v.Number, v.Date, v.From, v.To, v.Code, v.Replaced = e.Kind, e.Number, e.Date, svc.cfg.Balai, e.To, e.Code, e.Replaced
 	if !e.Revoked.IsZero() {
-		v.Result, v.Why = casework.LetterRevoked, "the balai has revoked this letter"
+		v.Result, v.Why = Revoked, "the balai has revoked this letter"
 	}
 	return v, nil
 }

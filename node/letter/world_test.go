@@ -12,13 +12,15 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
 
 // handoffs are those that this balai knows.
-type handoffs map[casework.HandoffID]casework.Handoff
+type handoffs map[casework.HandoffID]referral.Handoff
 
-func (h handoffs) Get(_ context.Context, _ casework.Actor, id casework.HandoffID) (casework.Handoff, error) {
+func (h handoffs) Get(_ context.Context, _ casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	got, ok := h[id]
 	if !ok {
 		return got, casework.NotFound.Because("there is no such handoff")
@@ -76,11 +78,11 @@ func (w *world) open() *letter.Service {
 	return d
 }
 
-func defaults() casework.LetterSettings {
-	return casework.LetterSettings{
-		Heads: []casework.Letterhead{{Lines: []string{"KEMENTERIAN SOSIAL", "SENTRA UJI"}, Place: "Magelang"}},
-		Numberings: []casework.Numbering{
-			{Register: "surat", Kinds: casework.LetterKinds(), Pattern: "{urut}/{unit}/{klasifikasi}/{bulan}/{tahun}", Unit: "4.13", Class: "RH.01"},
+func defaults() letter.Settings {
+	return letter.Settings{
+		Heads: []letter.Letterhead{{Lines: []string{"KEMENTERIAN SOSIAL", "SENTRA UJI"}, Place: "Magelang"}},
+		Numberings: []letter.Numbering{
+			{Register: "surat", Kinds: letter.Kinds(), Pattern: "{urut}/{unit}/{klasifikasi}/{bulan}/{tahun}", Unit: "4.13", Class: "RH.01"},
 		},
 	}
 }
@@ -107,26 +109,26 @@ func (w *world) newCase(name string, secrecy ...casework.Secrecy) casework.Case 
 		Urgency: casework.NotUrgent, Basis: casework.ByConsent, Lead: worker.User, Unit: "anak", Secrecy: secrecy, Opened: w.now, Version: 1,
 	}
 	w.ok(w.store.Update(w.t.Context(), func(tx casework.Tx) error {
-		return errors.Join(tx.Put(casework.Cases, string(c.ID), string(c.ID), c), tx.Put(casework.Persons, string(c.ID), string(p.ID), p))
+		return errors.Join(tx.Put(table.Cases, string(c.ID), string(c.ID), c), tx.Put(table.Persons, string(c.ID), string(p.ID), p))
 	}))
 	return c
 }
 
 // offered puts a handoff of a case into the desk's sight.
-func (w *world) offered(c casework.Case, box casework.Box, stage string) casework.Handoff {
+func (w *world) offered(c casework.Case, box referral.Box, stage string) referral.Handoff {
 	w.t.Helper()
-	h := casework.Handoff{
-		ID: casework.HandoffID(w.newID()), Kind: casework.Transfer, Box: box, From: "MGL", To: "SRK", Case: c.ID, Stage: stage, Created: w.now,
-		Deadline: w.now.AddDate(0, 0, 7), Summary: &casework.Summary{
+	h := referral.Handoff{
+		ID: casework.HandoffID(w.newID()), Kind: referral.Transfer, Box: box, From: "MGL", To: "SRK", Case: c.ID, Stage: stage, Created: w.now,
+		Deadline: w.now.AddDate(0, 0, 7), Summary: &referral.Summary{
 			Initials: "R.", Reason: "perlu kursi roda", Wanted: "fisioterapi", Given: "nutrisi", Number: "MGL-2026-00001", Basis: casework.ByConsent,
 		},
 	}
-	if box == casework.In {
+	if box == referral.In {
 		h.From, h.To = "SRK", "MGL"
 	}
 	w.handoffs[h.ID] = h
 	w.ok(w.store.Update(w.t.Context(), func(tx casework.Tx) error {
-		return tx.Put(casework.Handoffs, casework.NodeOwner, string(h.ID), h)
+		return tx.Put(table.Handoffs, casework.NodeOwner, string(h.ID), h)
 	}))
 	return h
 }
@@ -146,7 +148,7 @@ func (w *world) kind(err error, want casework.Kind) {
 }
 
 // begin writes a draft as the worker.
-func (w *world) begin(in casework.NewLetter) casework.LetterView {
+func (w *world) begin(in letter.NewLetter) letter.View {
 	w.t.Helper()
 	v, err := w.Begin(w.t.Context(), worker, in)
 	w.ok(err)
@@ -154,10 +156,10 @@ func (w *world) begin(in casework.NewLetter) casework.LetterView {
 }
 
 // along does an act on a handoff, and returns the letter of it.
-func (w *world) along(by casework.Actor, h casework.Handoff, act string, said casework.Said) casework.LetterView {
+func (w *world) along(by casework.Actor, h referral.Handoff, act string, said referral.Said) letter.View {
 	w.t.Helper()
 	w.ok(w.store.Update(w.t.Context(), func(tx casework.Tx) error { return w.Along(tx, by, h, act, said) }))
-	page, err := w.List(w.t.Context(), head, casework.LetterQuery{Handoff: h.ID, Limit: 1})
+	page, err := w.List(w.t.Context(), head, letter.Query{Handoff: h.ID, Limit: 1})
 	w.ok(err)
 	if len(page.Items) == 0 {
 		w.t.Fatalf("%s has no letter", act)
@@ -167,7 +169,7 @@ func (w *world) along(by casework.Actor, h casework.Handoff, act string, said ca
 	return v
 }
 
-func (w *world) act(by casework.Actor, v casework.LetterView, act casework.LetterAct, words string) casework.LetterView {
+func (w *world) act(by casework.Actor, v letter.View, act letter.Act, words string) letter.View {
 	w.t.Helper()
 	got, err := w.Act(w.t.Context(), by, v.Letter.ID, v.Letter.Version, act, words)
 	if err != nil {
@@ -177,19 +179,19 @@ func (w *world) act(by casework.Actor, v casework.LetterView, act casework.Lette
 }
 
 // toSign takes a draft to the table of the head.
-func (w *world) toSign(v casework.LetterView) casework.LetterView {
+func (w *world) toSign(v letter.View) letter.View {
 	w.t.Helper()
 	if v.Letter.To.Name == "" {
 		var err error
-		v, err = w.Edit(w.t.Context(), worker, v.Letter.ID, v.Letter.Version, casework.LetterPatch{To: &casework.Addressee{Name: "Dinas Dukcapil Contoh"}})
+		v, err = w.Edit(w.t.Context(), worker, v.Letter.ID, v.Letter.Version, letter.Patch{To: &letter.Addressee{Name: "Dinas Dukcapil Contoh"}})
 		w.ok(err)
 	}
-	v = w.act(worker, v, casework.LetterSubmit, "")
-	v = w.act(supervisor, v, casework.LetterCheck, "")
-	return w.act(supervisor, v, casework.LetterInitial, "")
+	v = w.act(worker, v, letter.Submit, "")
+	v = w.act(supervisor, v, letter.Check, "")
+	return w.act(supervisor, v, letter.Initial, "")
 }
 
-func (w *world) signed(v casework.LetterView) casework.LetterView {
+func (w *world) signed(v letter.View) letter.View {
 	w.t.Helper()
-	return w.act(head, w.toSign(v), casework.LetterSign, "")
+	return w.act(head, w.toSign(v), letter.Sign, "")
 }

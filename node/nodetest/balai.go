@@ -11,8 +11,11 @@ import (
 
 	"serasi/node"
 	"serasi/node/api"
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/client"
+	"serasi/node/health"
 )
 
 // Balai is one node under test, as one test sees it.
@@ -84,7 +87,7 @@ func (b *Balai) Status() (s api.Status, err error) {
 }
 
 // Checkup is how the node finds itself, without asking its REST door.
-func (b *Balai) Checkup() casework.Checkup { return b.node.Checkup(context.Background()) }
+func (b *Balai) Checkup() health.Checkup { return b.node.Checkup(context.Background()) }
 
 // Adjust changes the settings of a balai that has stopped.
 func (b *Balai) Adjust(f func(*node.Config)) { f(&b.config) }
@@ -138,12 +141,12 @@ func (b *Balai) Open(name string, more any) casework.Case {
 }
 
 // Case reads a case as the head.
-func (b *Balai) Case(id casework.CaseID) (casework.Overview, error) {
-	return convert[casework.Overview](b.As("head").GetCase(background, string(id)))
+func (b *Balai) Case(id casework.CaseID) (caseload.Overview, error) {
+	return convert[caseload.Overview](b.As("head").GetCase(background, string(id)))
 }
 
 // Offer offers a case to another balai. more is nil, a client.Terms or a map, as for Open.
-func (b *Balai) Offer(id casework.CaseID, to string, more any) casework.Handoff {
+func (b *Balai) Offer(id casework.CaseID, to string, more any) referral.Handoff {
 	b.c.T.Helper()
 	h, err := b.TryOffer(id, to, more)
 	if err != nil {
@@ -153,7 +156,7 @@ func (b *Balai) Offer(id casework.CaseID, to string, more any) casework.Handoff 
 }
 
 // TryOffer is Offer that may fail.
-func (b *Balai) TryOffer(id casework.CaseID, to string, more any) (h casework.Handoff, err error) {
+func (b *Balai) TryOffer(id casework.CaseID, to string, more any) (h referral.Handoff, err error) {
 	if err = b.Do("head", http.MethodPost, "/cases/"+string(id)+"/transfers", b.merge(usualTerms(to), more), &h); err == nil {
 		b.c.keep(paper{at: b.Code, offer: h.ID})
 	}
@@ -162,11 +165,11 @@ func (b *Balai) TryOffer(id casework.CaseID, to string, more any) (h casework.Ha
 
 // OfferGroup offers several cases under one letter; the handoffs come back in
 // the order of the cases.
-func (b *Balai) OfferGroup(ids []casework.CaseID, to string, more any) []casework.Handoff {
+func (b *Balai) OfferGroup(ids []casework.CaseID, to string, more any) []referral.Handoff {
 	b.c.T.Helper()
 	in := b.merge(usualTerms(to), more)
-	in["kind"], in["cases"] = casework.Transfer, ids
-	var out struct{ Handoffs []casework.Handoff }
+	in["kind"], in["cases"] = referral.Transfer, ids
+	var out struct{ Handoffs []referral.Handoff }
 	b.Must("head", http.MethodPost, "/groups", in, &out)
 	for _, h := range out.Handoffs {
 		b.c.keep(paper{at: b.Code, offer: h.ID})
@@ -192,8 +195,8 @@ func (b *Balai) TryAct(id casework.HandoffID, act string, in any) error {
 }
 
 // Handoff reads a handoff as the head; a zero one if it is not known here.
-func (b *Balai) Handoff(id casework.HandoffID) (h casework.Handoff) {
-	h, _ = convert[casework.Handoff](b.As("head").GetHandoff(background, string(id)))
+func (b *Balai) Handoff(id casework.HandoffID) (h referral.Handoff) {
+	h, _ = convert[referral.Handoff](b.As("head").GetHandoff(background, string(id)))
 	return h
 }
 

@@ -3,24 +3,24 @@ package nodetest
 import (
 	"strings"
 
-	"serasi/node/casework"
 	"serasi/node/client"
+	"serasi/node/exchange"
 )
 
 // Upload uploads a table of people as the head, and takes its columns for what
 // their headings say. It returns the import once every row was tried.
-func (b *Balai) Upload(file string) casework.Upload {
+func (b *Balai) Upload(file string) exchange.Upload {
 	b.c.T.Helper()
 	u, err := b.As("head").UploadTable(background, client.File{Name: "daftar.csv", Content: strings.NewReader(file)})
 	b.require("upload a table", err)
 	mapping := client.MapImportInput{Targets: u.Targets, Urgency: u.Defaults.Urgency, Basis: u.Defaults.Basis}
 	_, err = b.As("head").MapImport(background, u.ID, u.Version, mapping)
 	b.require("map the columns of a table", err)
-	return b.Imported(casework.ImportID(u.ID))
+	return b.Imported(exchange.ImportID(u.ID))
 }
 
 // RunImport opens a case for each good row of an import.
-func (b *Balai) RunImport(u casework.Upload) casework.Upload {
+func (b *Balai) RunImport(u exchange.Upload) exchange.Upload {
 	b.c.T.Helper()
 	_, err := b.As("head").RunImport(background, string(u.ID), u.Version, client.RunImportInput{})
 	b.require("run an import", err)
@@ -28,11 +28,11 @@ func (b *Balai) RunImport(u casework.Upload) casework.Upload {
 }
 
 // Imported waits until the node has done what it was told about an import.
-func (b *Balai) Imported(id casework.ImportID) (u casework.Upload) {
+func (b *Balai) Imported(id exchange.ImportID) (u exchange.Upload) {
 	b.c.T.Helper()
 	b.c.WaitFor("the import to be done", func() bool {
 		var err error
-		u, err = convert[casework.Upload](b.As("head").GetImport(background, string(id)))
+		u, err = convert[exchange.Upload](b.As("head").GetImport(background, string(id)))
 		return err == nil && !u.Working()
 	})
 	return u

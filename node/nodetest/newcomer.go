@@ -3,6 +3,7 @@ package nodetest
 import (
 	"net/http"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -11,11 +12,11 @@ import (
 func (b *Balai) HireConfirmed(login string, scopes ...string) {
 	b.c.T.Helper()
 	var u casework.User
-	in := casework.NewUser{Login: login, Name: "Uji " + login, Roles: []casework.Role{casework.Worker}, Unit: "satu"}
+	in := access.NewUser{Login: login, Name: "Uji " + login, Roles: []casework.Role{casework.Worker}, Unit: "satu"}
 	b.Must("admin", http.MethodPost, "/users", in, &u)
-	var l casework.AccountLink
+	var l access.AccountLink
 	b.Must("admin", http.MethodPost, "/users/"+string(u.ID)+"/link", nil, &l)
-	b.Must("", http.MethodPost, "/account-link/claim", casework.LinkClaim{Code: l.Code, Password: Password}, nil)
+	b.Must("", http.MethodPost, "/account-link/claim", access.LinkClaim{Code: l.Code, Password: Password}, nil)
 	b.Confirm()
 	if len(scopes) > 0 {
 		b.tokens.Store(login, b.token(login, scopes))

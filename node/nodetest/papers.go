@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/client"
 )
 
@@ -109,20 +110,20 @@ func (b *Balai) Documents(id casework.CaseID) []casework.Document {
 }
 
 // Outbox returns all commands of a balai in a state; "" is all.
-func (b *Balai) Outbox(state string) []casework.Queued {
+func (b *Balai) Outbox(state string) []referral.Queued {
 	b.c.T.Helper()
-	return wholeList[casework.Queued](b, func(cursor string) (client.Page[client.Queued], error) {
+	return wholeList[referral.Queued](b, func(cursor string) (client.Page[client.Queued], error) {
 		return b.As("head").Outbox(background, client.OutboxQuery{State: state, Cursor: cursor, Limit: new(100)})
 	})
 }
 
 // Handoffs returns all handoffs of a balai in a box and a state; "" is all.
-func (b *Balai) Handoffs(box casework.Box, state string) []casework.Handoff {
+func (b *Balai) Handoffs(box referral.Box, state string) []referral.Handoff {
 	b.c.T.Helper()
-	return wholeList[casework.Handoff](b, b.handoffPages(box, state))
+	return wholeList[referral.Handoff](b, b.handoffPages(box, state))
 }
 
-func (b *Balai) handoffPages(box casework.Box, state string) func(string) (client.Page[client.Handoff], error) {
+func (b *Balai) handoffPages(box referral.Box, state string) func(string) (client.Page[client.Handoff], error) {
 	return func(cursor string) (client.Page[client.Handoff], error) {
 		q := client.ListHandoffsQuery{Box: string(box), State: state, Cursor: cursor, Limit: new(100)}
 		return b.As("head").ListHandoffs(background, q)
@@ -131,10 +132,10 @@ func (b *Balai) handoffPages(box casework.Box, state string) func(string) (clien
 
 // Inbox returns what a balai knows of the handoffs to it; nothing if it cannot be
 // asked now.
-func (b *Balai) Inbox() map[casework.HandoffID]casework.Handoff {
-	all := map[casework.HandoffID]casework.Handoff{}
-	for item, err := range client.All(b.handoffPages(casework.In, "")) {
-		if h, err := convert[casework.Handoff](item, err); err == nil {
+func (b *Balai) Inbox() map[casework.HandoffID]referral.Handoff {
+	all := map[casework.HandoffID]referral.Handoff{}
+	for item, err := range client.All(b.handoffPages(referral.In, "")) {
+		if h, err := convert[referral.Handoff](item, err); err == nil {
 			all[h.ID] = h
 		}
 	}

@@ -3,6 +3,7 @@ package nodetest
 import (
 	"errors"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/client"
 )
@@ -17,7 +18,7 @@ func Unanswered(err error) bool {
 // TryOpen opens a case as the social worker. Calls with the same key open only one, so a
 // test may repeat a call that got no answer.
 func (b *Balai) TryOpen(key, name string) (casework.Case, error) {
-	out, err := convert[casework.Overview](b.As("worker").WithKey(key).OpenCase(background, usualIntake(name)))
+	out, err := convert[caseload.Overview](b.As("worker").WithKey(key).OpenCase(background, usualIntake(name)))
 	if err == nil {
 		b.c.keep(paper{of: out.Case.Handle, at: b.Code, opened: out.Case.ID})
 	}

@@ -22,6 +22,7 @@ import (
 	"serasi/federation/link"
 	"serasi/federation/rpc"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/nodetest/wait"
 	"serasi/node/store"
 	"serasi/node/vault"
@@ -126,7 +127,7 @@ func (b *Balai) steal(into any) {
 	b.c.T.Helper()
 	found := false
 	b.Inside(func(tx casework.Tx) (err error) {
-		found, err = tx.Get(casework.Settings, casework.NodeOwner, "identity", into)
+		found, err = tx.Get(table.Settings, casework.NodeOwner, "identity", into)
 		return err
 	})
 	if !found {

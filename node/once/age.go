@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // The age of a kept answer is counted in running time of the node, over all its
@@ -22,10 +23,10 @@ func (b *Book) lived(tx casework.Tx) (int64, error) {
 	defer b.mu.Unlock()
 	if !b.known {
 		var last int64
-		if _, err := tx.Get(casework.Settings, casework.NodeOwner, livedRow, &last); err != nil {
+		if _, err := tx.Get(table.Settings, casework.NodeOwner, livedRow, &last); err != nil {
 			return 0, fmt.Errorf("read how long this node has run: %w", err)
 		}
-		err := tx.Each(casework.Replays, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		err := tx.Each(table.Replays, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var o Outcome
 			err := decode(&o)
 			last = max(last, o.Lived)

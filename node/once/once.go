@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // keptFor is how long a number is remembered.
@@ -81,7 +82,7 @@ func (b *Book) Reserve(ctx context.Context, user casework.UserID, number, route 
 		if old, lived, found, err = b.look(tx, user, number); err != nil || found {
 			return err
 		}
-		return tx.Put(casework.Replays, casework.NodeOwner, rowID(user, number), Outcome{State: Running, Boot: b.boot, At: b.clock(), Lived: lived, Route: route})
+		return tx.Put(table.Replays, casework.NodeOwner, rowID(user, number), Outcome{State: Running, Boot: b.boot, At: b.clock(), Lived: lived, Route: route})
 	})
 	return old, found, err
 }
@@ -96,7 +97,7 @@ func (b *Book) Known(user casework.UserID, number string) (old Outcome, found bo
 }
 
 func (b *Book) look(tx casework.Tx, user casework.UserID, number string) (old Outcome, lived int64, found bool, err error) {
-	if found, err = tx.Get(casework.Replays, casework.NodeOwner, rowID(user, number), &old); err != nil {
+	if found, err = tx.Get(table.Replays, casework.NodeOwner, rowID(user, number), &old); err != nil {
 		return old, 0, false, err
 	}
 	lived, err = b.lived(tx)
@@ -108,14 +109,14 @@ func (b *Book) look(tx casework.Tx, user casework.UserID, number string) (old Ou
 func (b *Book) Settle(ctx context.Context, user casework.UserID, number string, o Outcome) error {
 	return b.store.Update(ctx, func(tx casework.Tx) error {
 		if o.State == "" {
-			return tx.Delete(casework.Replays, casework.NodeOwner, rowID(user, number))
+			return tx.Delete(table.Replays, casework.NodeOwner, rowID(user, number))
 		}
 		lived, err := b.lived(tx)
 		if err != nil {
 			return err
 		}
 		o.Boot, o.At, o.Lived = b.boot, b.clock(), lived
-		return tx.Put(casework.Replays, casework.NodeOwner, rowID(user, number), o)
+		return tx.Put(table.Replays, casework.NodeOwner, rowID(user, number), o)
 	})
 }
 

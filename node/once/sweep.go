@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 const sweepEvery = time.Hour
@@ -37,10 +38,10 @@ func (b *Book) Sweep(ctx context.Context) (int, error) {
 		if err != nil {
 			return err
 		}
-		if err := tx.Put(casework.Settings, casework.NodeOwner, livedRow, lived); err != nil {
+		if err := tx.Put(table.Settings, casework.NodeOwner, livedRow, lived); err != nil {
 			return err
 		}
-		err = tx.Each(casework.Replays, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		err = tx.Each(table.Replays, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 			var o Outcome
 			if err := decode(&o); err != nil {
 				return false, err
@@ -54,7 +55,7 @@ func (b *Book) Sweep(ctx context.Context) (int, error) {
 			return err
 		}
 		for _, id := range old {
-			if err := tx.Delete(casework.Replays, casework.NodeOwner, id); err != nil {
+			if err := tx.Delete(table.Replays, casework.NodeOwner, id); err != nil {
 				return err
 			}
 		}

@@ -3,20 +3,22 @@ package partner
 import (
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // Cases give the file of a case and the consents in it.
 type Cases interface {
 	// Export returns the file of a case as it would travel now.
-	Export(tx casework.Tx, id casework.CaseID) (casework.Bundle, error)
+	Export(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error)
 }
 
 // Letters go on paper, inside our transactions. letter.Service is one.
 type Letters interface {
 	// ToPartner writes the letter of a referral, signed by whoever sends it. A refusal
 	// holds up no referral.
-	ToPartner(tx casework.Tx, by casework.Actor, o casework.Outside, address string) error
+	ToPartner(tx casework.Tx, by casework.Actor, o referral.Outside, address string) error
 	// Void revokes the letter of an act that does not count.
 	Void(tx casework.Tx, id casework.HandoffID, act, why string) error
 }

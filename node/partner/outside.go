@@ -10,6 +10,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
 )
 
 // answerDays is how long a partner has if the letter does not say.
@@ -31,7 +34,7 @@ type mark struct {
 //
 // The error is Invalid with the fields, NotFound, Forbidden, or Conflict if the
 // case is not open here.
-func (r *Register) Refer(ctx context.Context, by casework.Actor, id casework.CaseID, in casework.NewOutside) (o casework.Outside, err error) {
+func (r *Register) Refer(ctx context.Context, by casework.Actor, id casework.CaseID, in referral.NewOutside) (o referral.Outside, err error) {
 	line := by.Did(casework.Offer, toPartner)
 	line.Case = id
 	err = r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
@@ -39,7 +42,7 @@ func (r *Register) Refer(ctx context.Context, by casework.Actor, id casework.Cas
 		return err
 	})
 	if err != nil {
-		return casework.Outside{}, r.cfg.Deny(ctx, line, err)
+		return referral.Outside{}, r.cfg.Deny(ctx, line, err)
 	}
 	return o, nil
 }
@@ -48,7 +51,7 @@ func (r *Register) Refer(ctx context.Context, by casework.Actor, id casework.Cas
 const toPartner = "letter to a partner"
 
 // Send is Refer in the transaction of somebody else, who records a refusal.
-func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in casework.NewOutside) (o casework.Outside, err error) {
+func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in referral.NewOutside) (o referral.Outside, err error) {
 	if in.Basis == "" {
 		in.Basis = casework.ByConsent
 	}
@@ -68,7 +71,7 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	if c.State != casework.Open {
 		return o, casework.Conflict.Because("case %s is %s", c.Number, c.State)
 	}
-	p, err := casework.PartnerFor(tx, in.Partner)
+	p, err := ForReferral(tx, in.Partner)
 	if err != nil {
 		return o, err
 	}
@@ -80,14 +83,14 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 		return o, casework.Faulty(casework.Fault{Field: "basis", Words: "there is no consent to share this case with this partner; record one, or name another basis and why"})
 	}
 	code := newCode(r.random)
-	o = casework.Outside{
-		ID: casework.HandoffID(r.cfg.NewID()), Case: id, Number: c.Number, Partner: p.Code, Name: p.Name, State: casework.OutsideSent,
+	o = referral.Outside{
+		ID: casework.HandoffID(r.cfg.NewID()), Case: id, Number: c.Number, Partner: p.Code, Name: p.Name, State: referral.OutsideSent,
 		Letter: in, Code: spell(code), Initials: b.Person.Initials(), By: by.User, At: r.now(), Due: in.AnswerBy,
 		Warnings: p.Warnings(r.today()), Version: 1,
 	}
 	line := by.Did(casework.Offer, toPartner)
 	line.Case, line.Handoff = id, o.ID
-	if err := tx.Put(casework.ReplyCodes, casework.NodeOwner, hashOf(code), string(o.ID)); err != nil {
+	if err := tx.Put(table.ReplyCodes, casework.NodeOwner, hashOf(code), string(o.ID)); err != nil {
 		return o, fmt.Errorf("keep a reply code: %w", err)
 	}
 	if err := errors.Join(put(tx, o), r.cfg.Record(tx, line)); err != nil || r.cfg.Letters == nil {
@@ -97,8 +100,8 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	if kind, _ := casework.Explain(err); err != nil && kind == casework.Internal {
 		return o, fmt.Errorf("write the letter to a partner: %w", err)
 	}
-	letters, err := casework.RowsOf[casework.Letter](tx, casework.Letters, id)
-	signed := func(l casework.Letter) bool { return l.Handoff == o.ID && l.State.Final() }
+	letters, err := casework.RowsOf[letter.Letter](tx, table.Letters, id)
+	signed := func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() }
 	if err != nil || slices.ContainsFunc(letters, signed) {
 		return o, err
 	}
@@ -108,7 +111,7 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 
 // Outside returns one referral. That it was read is recorded before it is
 // returned.
-func (r *Register) Outside(ctx context.Context, by casework.Actor, id casework.HandoffID) (o casework.Outside, err error) {
+func (r *Register) Outside(ctx context.Context, by casework.Actor, id casework.HandoffID) (o referral.Outside, err error) {
 	line := by.Did(casework.ReadCase, toPartner)
 	line.Handoff = id
 	err = r.do(ctx, &line, func(tx casework.Tx) error {
@@ -118,22 +121,22 @@ func (r *Register) Outside(ctx context.Context, by casework.Actor, id casework.H
 		return err
 	})
 	if err != nil {
-		return casework.Outside{}, err
+		return referral.Outside{}, err
 	}
 	return r.shown(o), nil
 }
 
 // told leaves out what the letter said once the case was handed over: only the
 // answer is still to be read and closed.
-func told(o casework.Outside, whole bool) casework.Outside {
+func told(o referral.Outside, whole bool) referral.Outside {
 	if !whole {
-		o.Letter = casework.NewOutside{}
+		o.Letter = referral.NewOutside{}
 	}
 	return o
 }
 
 // load finds a referral that by may see, and tells whether as a whole.
-func (r *Register) load(tx casework.Tx, by casework.Actor, line *casework.Line, id casework.HandoffID) (o casework.Outside, whole bool, err error) {
+func (r *Register) load(tx casework.Tx, by casework.Actor, line *casework.Line, id casework.HandoffID) (o referral.Outside, whole bool, err error) {
 	m, err := markOf(tx, id)
 	if err != nil {
 		return o, false, err
@@ -156,27 +159,27 @@ func (r *Register) load(tx casework.Tx, by casework.Actor, line *casework.Line, 
 }
 
 // shown is o as people see it today.
-func (r *Register) shown(o casework.Outside) casework.Outside {
-	o.Overdue = o.State == casework.OutsideSent && o.Due != "" && o.Due < r.today()
+func (r *Register) shown(o referral.Outside) referral.Outside {
+	o.Overdue = o.State == referral.OutsideSent && o.Due != "" && o.Due < r.today()
 	return o
 }
 
 // Outsides returns a page of the referrals that by may read: those that are
 // overdue first, then the newest. Reply codes and words are left out.
-func (r *Register) Outsides(_ context.Context, by casework.Actor, q casework.OutsideQuery) (page casework.Page[casework.Outside], err error) {
-	if !slices.Contains([]string{"", "open", "overdue", casework.OutsideSent, casework.OutsideAnswered, casework.OutsideClosed, casework.OutsideRecalled}, q.State) {
+func (r *Register) Outsides(_ context.Context, by casework.Actor, q referral.OutsideQuery) (page casework.Page[referral.Outside], err error) {
+	if !slices.Contains([]string{"", "open", "overdue", referral.OutsideSent, referral.OutsideAnswered, referral.OutsideClosed, referral.OutsideRecalled}, q.State) {
 		return page, casework.Faulty(casework.Fault{Field: "state", Words: "must be open, overdue, sent, answered, closed or recalled"})
 	}
 	if q.Limit < 0 || q.Limit > 100 {
 		return page, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 100"})
 	}
 	limit := cmp.Or(q.Limit, 50)
-	var all []casework.Outside
+	var all []referral.Outside
 	err = r.cfg.Store.View(func(tx casework.Tx) error {
 		if err := r.mayLook(tx, by); err != nil {
 			return err
 		}
-		return tx.Each(casework.OutsideIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		return tx.Each(table.OutsideIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 			var m mark
 			if err := decode(&m); err != nil {
 				return false, err
@@ -194,11 +197,11 @@ func (r *Register) Outsides(_ context.Context, by casework.Actor, q casework.Out
 	if err != nil {
 		return page, err
 	}
-	slices.SortFunc(all, func(a, b casework.Outside) int {
+	slices.SortFunc(all, func(a, b referral.Outside) int {
 		return cmp.Or(-boolOrder(a.Overdue, b.Overdue), b.At.Compare(a.At), strings.Compare(string(a.ID), string(b.ID)))
 	})
 	if q.Cursor != "" {
-		i := slices.IndexFunc(all, func(o casework.Outside) bool { return string(o.ID) == q.Cursor })
+		i := slices.IndexFunc(all, func(o referral.Outside) bool { return string(o.ID) == q.Cursor })
 		if i < 0 {
 			return page, casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
 		}
@@ -223,29 +226,29 @@ func boolOrder(a, b bool) int {
 
 // visible returns a referral as a list shows it, or none if by may not read its
 // case.
-func (r *Register) visible(tx casework.Tx, by casework.Actor, m mark, id casework.HandoffID) (casework.Outside, error) {
+func (r *Register) visible(tx casework.Tx, by casework.Actor, m mark, id casework.HandoffID) (referral.Outside, error) {
 	var c casework.Case
-	found, err := tx.Get(casework.Cases, string(m.Case), string(m.Case), &c)
+	found, err := tx.Get(table.Cases, string(m.Case), string(m.Case), &c)
 	if err != nil || !found {
-		return casework.Outside{}, err
+		return referral.Outside{}, err
 	}
 	if _, err := casework.Sees(tx, r.cfg.Gate, by, c); err != nil {
-		return casework.Outside{}, nil
+		return referral.Outside{}, nil
 	}
 	o, err := loadOutside(tx, m.Case, id)
 	if err != nil {
 		return o, err
 	}
-	o.Code, o.Letter = "", casework.NewOutside{}
+	o.Code, o.Letter = "", referral.NewOutside{}
 	return r.shown(o), nil
 }
 
-func wanted(state string, o casework.Outside) bool {
+func wanted(state string, o referral.Outside) bool {
 	switch state {
 	case "":
 		return true
 	case "open":
-		return o.State == casework.OutsideSent || o.State == casework.OutsideAnswered
+		return o.State == referral.OutsideSent || o.State == referral.OutsideAnswered
 	case "overdue":
 		return o.Overdue
 	}
@@ -253,11 +256,11 @@ func wanted(state string, o casework.Outside) bool {
 }
 
 // Answer enters what a partner answered by letter or by phone.
-func (r *Register) Answer(ctx context.Context, by casework.Actor, id casework.HandoffID, in casework.Reply) (casework.Outside, error) {
+func (r *Register) Answer(ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.Reply) (referral.Outside, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
-		return casework.Outside{}, err
+		return referral.Outside{}, err
 	}
-	return r.turn(ctx, by, id, "answer of a partner", func(_ casework.Tx, o *casework.Outside) error {
+	return r.turn(ctx, by, id, "answer of a partner", func(_ casework.Tx, o *referral.Outside) error {
 		in.By, in.At = by.User, r.now()
 		return r.take(o, in)
 	})
@@ -265,35 +268,35 @@ func (r *Register) Answer(ctx context.Context, by casework.Actor, id casework.Ha
 
 // take files a reply. A second one takes the place of the first as long as
 // nobody has read it: a partner may correct itself.
-func (r *Register) take(o *casework.Outside, in casework.Reply) error {
-	if o.State != casework.OutsideSent && o.State != casework.OutsideAnswered {
+func (r *Register) take(o *referral.Outside, in referral.Reply) error {
+	if o.State != referral.OutsideSent && o.State != referral.OutsideAnswered {
 		return casework.Conflict.Because("this letter was closed or recalled")
 	}
-	o.Reply, o.State = &in, casework.OutsideAnswered
+	o.Reply, o.State = &in, referral.OutsideAnswered
 	return nil
 }
 
 // Close says that the answer was read and that nothing is left to do.
-func (r *Register) Close(ctx context.Context, by casework.Actor, id casework.HandoffID) (casework.Outside, error) {
-	return r.turn(ctx, by, id, "close a letter to a partner", func(_ casework.Tx, o *casework.Outside) error {
-		if o.State != casework.OutsideAnswered {
+func (r *Register) Close(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Outside, error) {
+	return r.turn(ctx, by, id, "close a letter to a partner", func(_ casework.Tx, o *referral.Outside) error {
+		if o.State != referral.OutsideAnswered {
 			return casework.Conflict.Because("there is no answer to close")
 		}
-		o.State = casework.OutsideClosed
+		o.State = referral.OutsideClosed
 		return nil
 	})
 }
 
 // Recall takes a letter back: its code is void from then on.
-func (r *Register) Recall(ctx context.Context, by casework.Actor, id casework.HandoffID, why string) (casework.Outside, error) {
-	if err := casework.Faulty(casework.Aside{Text: why}.Check()...); err != nil {
-		return casework.Outside{}, err
+func (r *Register) Recall(ctx context.Context, by casework.Actor, id casework.HandoffID, why string) (referral.Outside, error) {
+	if err := casework.Faulty(referral.Aside{Text: why}.Check()...); err != nil {
+		return referral.Outside{}, err
 	}
-	return r.turn(ctx, by, id, "recall a letter to a partner", func(tx casework.Tx, o *casework.Outside) error {
-		if o.State != casework.OutsideSent {
+	return r.turn(ctx, by, id, "recall a letter to a partner", func(tx casework.Tx, o *referral.Outside) error {
+		if o.State != referral.OutsideSent {
 			return casework.Conflict.Because("it was answered already")
 		}
-		o.State, o.Why = casework.OutsideRecalled, why
+		o.State, o.Why = referral.OutsideRecalled, why
 		if r.cfg.Letters == nil {
 			return nil
 		}
@@ -301,7 +304,7 @@ func (r *Register) Recall(ctx context.Context, by casework.Actor, id casework.Ha
 	})
 }
 
-func (r *Register) turn(ctx context.Context, by casework.Actor, id casework.HandoffID, what string, f func(casework.Tx, *casework.Outside) error) (o casework.Outside, err error) {
+func (r *Register) turn(ctx context.Context, by casework.Actor, id casework.HandoffID, what string, f func(casework.Tx, *referral.Outside) error) (o referral.Outside, err error) {
 	line := by.Did(casework.PrepareOffer, what)
 	line.Handoff = id
 	err = r.do(ctx, &line, func(tx casework.Tx) error {
@@ -318,13 +321,13 @@ func (r *Register) turn(ctx context.Context, by casework.Actor, id casework.Hand
 		return err
 	})
 	if err != nil {
-		return casework.Outside{}, err
+		return referral.Outside{}, err
 	}
 	return r.shown(o), nil
 }
 
 func markOf(tx casework.Tx, id casework.HandoffID) (m mark, err error) {
-	found, err := tx.Get(casework.OutsideIndex, casework.NodeOwner, string(id), &m)
+	found, err := tx.Get(table.OutsideIndex, casework.NodeOwner, string(id), &m)
 	if err != nil {
 		return m, fmt.Errorf("read where letter %s lies: %w", id, err)
 	}
@@ -334,8 +337,8 @@ func markOf(tx casework.Tx, id casework.HandoffID) (m mark, err error) {
 	return m, nil
 }
 
-func loadOutside(tx casework.Tx, of casework.CaseID, id casework.HandoffID) (o casework.Outside, err error) {
-	found, err := tx.Get(casework.Outsides, string(of), string(id), &o)
+func loadOutside(tx casework.Tx, of casework.CaseID, id casework.HandoffID) (o referral.Outside, err error) {
+	found, err := tx.Get(table.Outsides, string(of), string(id), &o)
 	if err != nil {
 		return o, fmt.Errorf("read letter %s: %w", id, err)
 	}
@@ -345,12 +348,12 @@ func loadOutside(tx casework.Tx, of casework.CaseID, id casework.HandoffID) (o c
 	return o, nil
 }
 
-func put(tx casework.Tx, o casework.Outside) error {
-	if err := tx.Put(casework.Outsides, string(o.Case), string(o.ID), o); err != nil {
+func put(tx casework.Tx, o referral.Outside) error {
+	if err := tx.Put(table.Outsides, string(o.Case), string(o.ID), o); err != nil {
 		return fmt.Errorf("write letter %s: %w", o.ID, err)
 	}
 	m := mark{Case: o.Case, State: o.State, To: o.Partner, Due: o.Due, At: o.At}
-	if err := tx.Put(casework.OutsideIndex, casework.NodeOwner, string(o.ID), m); err != nil {
+	if err := tx.Put(table.OutsideIndex, casework.NodeOwner, string(o.ID), m); err != nil {
 		return fmt.Errorf("write where letter %s lies: %w", o.ID, err)
 	}
 	return nil

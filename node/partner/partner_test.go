@@ -7,8 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
 
@@ -35,11 +38,11 @@ func (t trail) Record(_ casework.Tx, l casework.Line) error {
 
 type cases struct{}
 
-func (cases) Export(tx casework.Tx, id casework.CaseID) (b casework.Bundle, err error) {
-	if _, err = tx.Get(casework.Cases, string(id), string(id), &b.Case); err != nil {
+func (cases) Export(tx casework.Tx, id casework.CaseID) (b caseload.Bundle, err error) {
+	if _, err = tx.Get(table.Cases, string(id), string(id), &b.Case); err != nil {
 		return b, err
 	}
-	_, err = tx.Get(casework.Consents, string(id), "all", &b.Consents)
+	_, err = tx.Get(table.Consents, string(id), "all", &b.Consents)
 	return b, err
 }
 
@@ -84,8 +87,8 @@ func (w *world) theCase(state casework.State, shared ...casework.BalaiCode) case
 	}
 	err := w.store.Update(context.Background(), func(tx casework.Tx) error {
 		return errors.Join(
-			tx.Put(casework.Cases, string(id), string(id), casework.Case{ID: id, Number: "SRK-2026-00001", State: state, Lead: worker.User}),
-			tx.Put(casework.Consents, string(id), "all", consents),
+			tx.Put(table.Cases, string(id), string(id), casework.Case{ID: id, Number: "SRK-2026-00001", State: state, Lead: worker.User}),
+			tx.Put(table.Consents, string(id), "all", consents),
 		)
 	})
 	if err != nil {
@@ -94,10 +97,10 @@ func (w *world) theCase(state casework.State, shared ...casework.BalaiCode) case
 	return id
 }
 
-func (w *world) hospital() casework.Partner {
+func (w *world) hospital() partner.Partner {
 	w.t.Helper()
-	p, err := w.Add(w.t.Context(), head, casework.Partner{
-		Name: "RSUD Moewardi", Kind: "rumah sakit", Agreements: []casework.Memo{{Number: "12/2025", From: "2025-01-01", Until: "2027-01-01"}},
+	p, err := w.Add(w.t.Context(), head, partner.Partner{
+		Name: "RSUD Moewardi", Kind: "rumah sakit", Agreements: []partner.Memo{{Number: "12/2025", From: "2025-01-01", Until: "2027-01-01"}},
 	})
 	if err != nil {
 		w.t.Fatal(err)
@@ -105,8 +108,8 @@ func (w *world) hospital() casework.Partner {
 	return p
 }
 
-func letter(to casework.BalaiCode) casework.NewOutside {
-	return casework.NewOutside{Partner: to, Reason: "demam tinggi", Wanted: "rawat inap"}
+func letter(to casework.BalaiCode) referral.NewOutside {
+	return referral.NewOutside{Partner: to, Reason: "demam tinggi", Wanted: "rawat inap"}
 }
 
 // A letter to a hospital is answered by the hospital with its code, and read.
@@ -125,20 +128,20 @@ func TestLetterAndReply(t *testing.T) {
 		t.Errorf("%+v", o)
 	}
 	note, err := w.Note(t.Context(), "10.0.0.1", strings.ToLower(o.Code))
-	if err != nil || note != (casework.OutsideNote{From: "SRK", To: "RSUD Moewardi", At: start, Due: "2026-03-16"}) {
+	if err != nil || note != (referral.OutsideNote{From: "SRK", To: "RSUD Moewardi", At: start, Due: "2026-03-16"}) {
 		t.Fatalf("%+v %v", note, err)
 	}
-	if err := w.ReplyTo(t.Context(), "10.0.0.1", o.Code, casework.Reply{Answer: "maybe"}); len(casework.Faults(err)) != 2 {
+	if err := w.ReplyTo(t.Context(), "10.0.0.1", o.Code, referral.Reply{Answer: "maybe"}); len(casework.Faults(err)) != 2 {
 		t.Errorf("an answer that is none: %v", err)
 	}
-	if err := w.ReplyTo(t.Context(), "10.0.0.1", o.Code, casework.Reply{Answer: "diterima", Signed: "IGD", By: "h"}); err != nil {
+	if err := w.ReplyTo(t.Context(), "10.0.0.1", o.Code, referral.Reply{Answer: "diterima", Signed: "IGD", By: "h"}); err != nil {
 		t.Fatal(err)
 	}
 	got, err := w.Outside(t.Context(), worker, o.ID)
-	if err != nil || got.State != casework.OutsideAnswered || got.Reply.By != "" || got.Reply.Answer != "diterima" {
+	if err != nil || got.State != referral.OutsideAnswered || got.Reply.By != "" || got.Reply.Answer != "diterima" {
 		t.Fatalf("%+v %v", got, err)
 	}
-	if got, err = w.Close(t.Context(), worker, o.ID); err != nil || got.State != casework.OutsideClosed {
+	if got, err = w.Close(t.Context(), worker, o.ID); err != nil || got.State != referral.OutsideClosed {
 		t.Fatalf("%+v %v", got, err)
 	}
 	if _, err := w.Note(t.Context(), "10.0.0.1", o.Code); !errors.Is(err, casework.Invalid) {
@@ -159,7 +162,7 @@ func TestLetterNeeds(t *testing.T) {
 		by     casework.Actor
 		state  casework.State
 		shared []casework.BalaiCode
-		in     casework.NewOutside
+		in     referral.NewOutside
 		want   error
 	}{
 		"a consent":                  {head, casework.Open, nil, without, casework.Invalid},
@@ -167,9 +170,9 @@ func TestLetterNeeds(t *testing.T) {
 		"an open case":               {head, casework.Closed, []casework.BalaiCode{p.Code}, without, casework.Conflict},
 		"the head":                   {worker, casework.Open, []casework.BalaiCode{p.Code}, without, casework.Forbidden},
 		"a partner":                  {head, casework.Open, nil, letter("M00099"), casework.NotFound},
-		"words":                      {head, casework.Open, nil, casework.NewOutside{Partner: p.Code}, casework.Invalid},
-		"a reason for the basis":     {head, casework.Open, nil, casework.NewOutside{Partner: p.Code, Reason: "a", Wanted: "b", Basis: casework.ByPublicTask}, casework.Invalid},
-		"an answer date that is one": {head, casework.Open, nil, casework.NewOutside{Partner: p.Code, Reason: "a", Wanted: "b", AnswerBy: "soon"}, casework.Invalid},
+		"words":                      {head, casework.Open, nil, referral.NewOutside{Partner: p.Code}, casework.Invalid},
+		"a reason for the basis":     {head, casework.Open, nil, referral.NewOutside{Partner: p.Code, Reason: "a", Wanted: "b", Basis: casework.ByPublicTask}, casework.Invalid},
+		"an answer date that is one": {head, casework.Open, nil, referral.NewOutside{Partner: p.Code, Reason: "a", Wanted: "b", AnswerBy: "soon"}, casework.Invalid},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -238,42 +241,42 @@ func TestOutsidesOverdueFirst(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	page, err := w.Outsides(t.Context(), worker, casework.OutsideQuery{State: "open", Limit: 2})
+	page, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{State: "open", Limit: 2})
 	if err != nil || len(page.Items) != 2 || page.Items[0].ID != first.ID || !page.Items[0].Overdue || page.Items[0].Code != "" || page.Next == "" {
 		t.Fatalf("%+v %v", page, err)
 	}
-	rest, err := w.Outsides(t.Context(), worker, casework.OutsideQuery{State: "open", Limit: 2, Cursor: page.Next})
+	rest, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{State: "open", Limit: 2, Cursor: page.Next})
 	if err != nil || len(rest.Items) != 2 || rest.Next != "" {
 		t.Fatalf("%+v %v", rest, err)
 	}
-	late, err := w.Outsides(t.Context(), worker, casework.OutsideQuery{State: "overdue"})
+	late, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{State: "overdue"})
 	if err != nil || len(late.Items) != 1 {
 		t.Fatalf("%+v %v", late, err)
 	}
 	stranger := casework.Actor{User: "x", Roles: []casework.Role{casework.Worker}}
-	if none, err := w.Outsides(t.Context(), stranger, casework.OutsideQuery{}); err != nil || len(none.Items) != 0 {
+	if none, err := w.Outsides(t.Context(), stranger, referral.OutsideQuery{}); err != nil || len(none.Items) != 0 {
 		t.Errorf("of another's case: %+v %v", none, err)
 	}
-	if _, err := w.Outsides(t.Context(), nobody, casework.OutsideQuery{}); !errors.Is(err, casework.Forbidden) {
+	if _, err := w.Outsides(t.Context(), nobody, referral.OutsideQuery{}); !errors.Is(err, casework.Forbidden) {
 		t.Errorf("without a role: %v", err)
 	}
 }
 
 func TestPartnerWarnings(t *testing.T) {
-	memo := func(until casework.Day) []casework.Memo {
-		return []casework.Memo{{Number: "1", From: "2025-01-01", Until: until}}
+	memo := func(until casework.Day) []partner.Memo {
+		return []partner.Memo{{Number: "1", From: "2025-01-01", Until: until}}
 	}
 	tests := map[string]struct {
-		p    casework.Partner
+		p    partner.Partner
 		want []string
 	}{
-		"all in order":     {casework.Partner{Kind: "lks", Grade: "A", GradeUntil: "2028-01-01", Agreements: memo("2028-01-01")}, nil},
-		"no grade":         {casework.Partner{Kind: "lks", Agreements: memo("2028-01-01")}, []string{"its accreditation is not recorded"}},
-		"grade over":       {casework.Partner{Grade: "C", GradeUntil: "2026-03-01", Agreements: memo("2028-01-01")}, []string{"its accreditation is over"}},
-		"grade ends":       {casework.Partner{Grade: "C", GradeUntil: "2026-03-20", Agreements: memo("2028-01-01")}, []string{"its accreditation ends soon"}},
-		"no agreement":     {casework.Partner{Kind: "polisi"}, []string{"there is no agreement with it in force"}},
-		"agreement over":   {casework.Partner{Kind: "polisi", Agreements: memo("2026-03-01")}, []string{"there is no agreement with it in force"}},
-		"agreement ending": {casework.Partner{Kind: "polisi", Agreements: memo("2026-03-20")}, []string{"the agreement with it ends soon"}},
+		"all in order":     {partner.Partner{Kind: "lks", Grade: "A", GradeUntil: "2028-01-01", Agreements: memo("2028-01-01")}, nil},
+		"no grade":         {partner.Partner{Kind: "lks", Agreements: memo("2028-01-01")}, []string{"its accreditation is not recorded"}},
+		"grade over":       {partner.Partner{Grade: "C", GradeUntil: "2026-03-01", Agreements: memo("2028-01-01")}, []string{"its accreditation is over"}},
+		"grade ends":       {partner.Partner{Grade: "C", GradeUntil: "2026-03-20", Agreements: memo("2028-01-01")}, []string{"its accreditation ends soon"}},
+		"no agreement":     {partner.Partner{Kind: "polisi"}, []string{"there is no agreement with it in force"}},
+		"agreement over":   {partner.Partner{Kind: "polisi", Agreements: memo("2026-03-01")}, []string{"there is no agreement with it in force"}},
+		"agreement ending": {partner.Partner{Kind: "polisi", Agreements: memo("2026-03-20")}, []string{"the agreement with it ends soon"}},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {

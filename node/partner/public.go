@@ -6,6 +6,8 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // wrongCode is the answer to every code that opens nothing, whatever the cause,
@@ -19,11 +21,11 @@ func wrongCode() error {
 // from, which is counted and never stored.
 //
 // The error is Invalid for a code that opens nothing, and TooMany.
-func (r *Register) Note(_ context.Context, source, code string) (n casework.OutsideNote, err error) {
+func (r *Register) Note(_ context.Context, source, code string) (n referral.OutsideNote, err error) {
 	err = r.cfg.Store.View(func(tx casework.Tx) error {
 		o, err := r.byCode(tx, source, code)
 		if err == nil {
-			n = casework.OutsideNote{From: r.cfg.Self, To: o.Name, At: o.At, Due: o.Due, Answered: o.State == casework.OutsideAnswered}
+			n = referral.OutsideNote{From: r.cfg.Self, To: o.Name, At: o.At, Due: o.Due, Answered: o.State == referral.OutsideAnswered}
 		}
 		return err
 	})
@@ -31,7 +33,7 @@ func (r *Register) Note(_ context.Context, source, code string) (n casework.Outs
 }
 
 // ReplyTo files what the partner answers with its code.
-func (r *Register) ReplyTo(ctx context.Context, source, code string, in casework.Reply) error {
+func (r *Register) ReplyTo(ctx context.Context, source, code string, in referral.Reply) error {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return err
 	}
@@ -53,25 +55,25 @@ func (r *Register) ReplyTo(ctx context.Context, source, code string, in casework
 
 // byCode finds the letter that waits under a code, and counts those that are
 // wrong.
-func (r *Register) byCode(tx casework.Tx, source, code string) (o casework.Outside, err error) {
+func (r *Register) byCode(tx casework.Tx, source, code string) (o referral.Outside, err error) {
 	if !r.tries.allowed(source, r.now()) {
 		return o, casework.TooMany.Because("too many wrong codes; try again in an hour")
 	}
 	o, err = find(tx, code)
-	if errors.Is(err, casework.NotFound) || err == nil && o.State != casework.OutsideSent && o.State != casework.OutsideAnswered {
+	if errors.Is(err, casework.NotFound) || err == nil && o.State != referral.OutsideSent && o.State != referral.OutsideAnswered {
 		r.tries.wrong(source, r.now())
-		return casework.Outside{}, wrongCode()
+		return referral.Outside{}, wrongCode()
 	}
 	return o, err
 }
 
-func find(tx casework.Tx, code string) (o casework.Outside, err error) {
+func find(tx casework.Tx, code string) (o referral.Outside, err error) {
 	tidied, ok := tidy(code)
 	if !ok {
 		return o, casework.NotFound.Because("there is no such letter")
 	}
 	var id string
-	found, err := tx.Get(casework.ReplyCodes, casework.NodeOwner, hashOf(tidied), &id)
+	found, err := tx.Get(table.ReplyCodes, casework.NodeOwner, hashOf(tidied), &id)
 	if err != nil {
 		return o, fmt.Errorf("look up a reply code: %w", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // A Register keeps partners and the referrals to them. All methods may be called
@@ -43,13 +44,13 @@ func (r *Register) do(ctx context.Context, line *casework.Line, f func(casework.
 }
 
 // Add registers a partner and gives it a code.
-func (r *Register) Add(ctx context.Context, by casework.Actor, p casework.Partner) (casework.Partner, error) {
+func (r *Register) Add(ctx context.Context, by casework.Actor, p Partner) (Partner, error) {
 	p.Region = casework.RegionCode(p.Region)
 	if err := casework.Faulty(p.Check()...); err != nil {
-		return casework.Partner{}, err
+		return Partner{}, err
 	}
 	err := r.cfg.Change(ctx, by, casework.SetUp, "partner", func(tx casework.Tx) error {
-		last, err := tx.Last(casework.Partners, casework.NodeOwner)
+		last, err := tx.Last(table.Partners, casework.NodeOwner)
 		if err != nil {
 			return fmt.Errorf("read the last partner: %w", err)
 		}
@@ -63,17 +64,17 @@ func (r *Register) Add(ctx context.Context, by casework.Actor, p casework.Partne
 		return putPartner(tx, p)
 	})
 	if err != nil {
-		return casework.Partner{}, err
+		return Partner{}, err
 	}
 	return p, nil
 }
 
 // Change replaces what is known of a partner and was seen at version. The error
 // is Conflict with both versions if the edit was stale.
-func (r *Register) Change(ctx context.Context, by casework.Actor, code casework.BalaiCode, version uint64, p casework.Partner) (casework.Partner, error) {
+func (r *Register) Change(ctx context.Context, by casework.Actor, code casework.BalaiCode, version uint64, p Partner) (Partner, error) {
 	p.Region = casework.RegionCode(p.Region)
 	if err := casework.Faulty(p.Check()...); err != nil {
-		return casework.Partner{}, err
+		return Partner{}, err
 	}
 	err := r.cfg.Change(ctx, by, casework.SetUp, "partner", func(tx casework.Tx) error {
 		now, err := loadPartner(tx, code)
@@ -88,13 +89,13 @@ func (r *Register) Change(ctx context.Context, by casework.Actor, code casework.
 		return putPartner(tx, p)
 	})
 	if err != nil {
-		return casework.Partner{}, err
+		return Partner{}, err
 	}
 	return p, nil
 }
 
 // Partner returns one partner with what speaks against it today.
-func (r *Register) Partner(_ context.Context, by casework.Actor, code casework.BalaiCode) (p casework.Partner, warnings []string, err error) {
+func (r *Register) Partner(_ context.Context, by casework.Actor, code casework.BalaiCode) (p Partner, warnings []string, err error) {
 	err = r.cfg.Store.View(func(tx casework.Tx) error {
 		if err := r.mayLook(tx, by); err != nil {
 			return err
@@ -107,8 +108,8 @@ func (r *Register) Partner(_ context.Context, by casework.Actor, code casework.B
 
 // Partners returns the partners whose name, kind, services or region contain a
 // text, in the order of their names.
-func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (list []casework.Partner, err error) {
-	if faults := (casework.Partner{Name: text + "x", Kind: "lainnya"}).Check(); len(faults) > 0 {
+func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (list []Partner, err error) {
+	if faults := (Partner{Name: text + "x", Kind: "lainnya"}).Check(); len(faults) > 0 {
 		return nil, casework.Faulty(casework.Fault{Field: "q", Words: faults[0].Words})
 	}
 	text = strings.ToLower(strings.TrimSpace(text))
@@ -116,8 +117,8 @@ func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (
 		if err := r.mayLook(tx, by); err != nil {
 			return err
 		}
-		return tx.Each(casework.Partners, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var p casework.Partner
+		return tx.Each(table.Partners, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+			var p Partner
 			if err := decode(&p); err != nil {
 				return false, err
 			}
@@ -127,7 +128,7 @@ func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (
 			return true, nil
 		})
 	})
-	slices.SortFunc(list, func(a, b casework.Partner) int {
+	slices.SortFunc(list, func(a, b Partner) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Code, b.Code))
 	})
 	return list, err
@@ -142,8 +143,8 @@ func (r *Register) mayLook(tx casework.Tx, by casework.Actor) error {
 	return r.cfg.Gate.Check(tx, by, casework.Find, nil)
 }
 
-func loadPartner(tx casework.Tx, code casework.BalaiCode) (p casework.Partner, err error) {
-	found, err := tx.Get(casework.Partners, casework.NodeOwner, string(code), &p)
+func loadPartner(tx casework.Tx, code casework.BalaiCode) (p Partner, err error) {
+	found, err := tx.Get(table.Partners, casework.NodeOwner, string(code), &p)
 	if err != nil {
 		return p, fmt.Errorf("read partner %s: %w", code, err)
 	}
@@ -153,8 +154,8 @@ func loadPartner(tx casework.Tx, code casework.BalaiCode) (p casework.Partner, e
 	return p, nil
 }
 
-func putPartner(tx casework.Tx, p casework.Partner) error {
-	if err := tx.Put(casework.Partners, casework.NodeOwner, string(p.Code), p); err != nil {
+func putPartner(tx casework.Tx, p Partner) error {
+	if err := tx.Put(table.Partners, casework.NodeOwner, string(p.Code), p); err != nil {
 		return fmt.Errorf("write partner %s: %w", p.Code, err)
 	}
 	return nil

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // pageSize is how many cases one page of a list behind a figure holds.
@@ -19,8 +20,8 @@ const pageSize = 25
 // by may not find. code is that of an indicator, or breakdown/group/column.
 //
 // The error is NotFound if there is no list behind it, Invalid or Forbidden.
-func (svc *Service) Behind(ctx context.Context, by casework.Actor, month casework.Month, code, cursor string) (casework.Behind, error) {
-	out := casework.Behind{Code: code}
+func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, code, cursor string) (Behind, error) {
+	out := Behind{Code: code}
 	from, err := startOf(cursor)
 	if err := casework.Faulty(append(month.Check(), casework.Faults(err)...)...); err != nil {
 		return out, err
@@ -44,13 +45,13 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month casewor
 		return svc.cards(tx, by, l, from, until, &out)
 	})
 	if err != nil {
-		return casework.Behind{}, err
+		return Behind{}, err
 	}
 	return out, nil
 }
 
 // cards puts a page of the cases of l into out.
-func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, from, until int, out *casework.Behind) error {
+func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, from, until int, out *Behind) error {
 	for i := from; i < until; i++ {
 		card, err := svc.card(tx, by, l.cases[i])
 		if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
@@ -60,7 +61,7 @@ func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, from, until
 		if err != nil {
 			return err
 		}
-		one := casework.Counted{Card: card}
+		one := Counted{Card: card}
 		if i < len(l.values) {
 			one.Value = &l.values[i]
 		}
@@ -84,19 +85,19 @@ func startOf(cursor string) (int, error) {
 type list struct {
 	cases  []casework.CaseID
 	values []float64
-	things []casework.Thing
+	things []Thing
 }
 
 // listed returns what lies behind a figure: of a signed month what was counted
 // then.
-func (svc *Service) listed(tx casework.Tx, month casework.Month, code string) (list, error) {
+func (svc *Service) listed(tx casework.Tx, month Month, code string) (list, error) {
 	was, err := snapshotOf(tx, month)
 	if err != nil {
 		return list{}, err
 	}
 	var s sum
 	if was != nil {
-		s = sum{lists: was.lists, movers: was.Movers}
+		s = sum{peopleLists: was.peopleLists, movers: was.Movers}
 	} else if s, _, err = svc.both(tx, month); err != nil {
 		return list{}, err
 	}
@@ -104,7 +105,7 @@ func (svc *Service) listed(tx casework.Tx, month casework.Month, code string) (l
 		return list{ids, s.Values[code], s.Things[code]}, nil
 	}
 	if by, rest, ok := strings.Cut(code, "/"); ok {
-		if i := slices.Index(casework.Breakdowns, by); i >= 0 {
+		if i := slices.Index(Breakdowns, by); i >= 0 {
 			at := strings.LastIndex(rest, "/")
 			if at >= 0 && slices.Contains([]string{colOpening, colIn, colOut, colClosing}, rest[at+1:]) {
 				return list{cases: listOf(s.movers, i, rest[:at], rest[at+1:])}, nil
@@ -116,7 +117,7 @@ func (svc *Service) listed(tx casework.Tx, month casework.Month, code string) (l
 
 // Served returns the cases that the report of a month counts: those of its
 // beginning, and those that came in. It asks no permission.
-func (svc *Service) Served(tx casework.Tx, month casework.Month) ([]casework.CaseID, error) {
+func (svc *Service) Served(tx casework.Tx, month Month) ([]casework.CaseID, error) {
 	first, err := svc.listed(tx, month, "open")
 	if err != nil {
 		return nil, err
@@ -139,7 +140,7 @@ func caseOf(tx casework.Tx, id casework.CaseID) (c casework.Case, p casework.Per
 	if home == "" {
 		home = c.ID
 	}
-	if _, err := tx.Get(casework.Persons, string(home), string(c.Person), &p); err != nil {
+	if _, err := tx.Get(table.Persons, string(home), string(c.Person), &p); err != nil {
 		return c, p, fmt.Errorf("read the person of case %s: %w", id, err)
 	}
 	return c, p, nil

@@ -6,7 +6,13 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
+	"serasi/node/report"
 )
 
 // full is a balai with something behind every figure that a program can count.
@@ -21,38 +27,38 @@ func full(t *testing.T) *world {
 	w.at("2026-01-12 09:00")
 	w.put(func(tx casework.Tx) error { // the assessment is complete
 		id := w.id()
-		return tx.Put(casework.Steps, string(c.ID), id, casework.Step{
+		return tx.Put(table.Steps, string(c.ID), id, casework.Step{
 			ID: id, Case: c.ID, Balai: "SRK", What: casework.WasMoved, Stage: casework.Planning, At: w.now,
 		})
 	})
 	w.close(gone, "meninggal dunia")
 	assess(w, c, "2026-01-13 09:00", "1")
 	assess(w, c, "2026-01-20 09:00", "3")
-	house, bed, other := casework.CareID(w.id()), casework.CareID(w.id()), casework.CareID(w.id())
+	house, bed, other := care.ID(w.id()), care.ID(w.id()), care.ID(w.id())
 	w.put(func(tx casework.Tx) error {
 		took := w.now.Add(30 * time.Hour)
-		row := func(table casework.Table, id string, v any) error { return tx.Put(table, casework.NodeOwner, id, v) }
+		row := func(table table.Name, id string, v any) error { return tx.Put(table, casework.NodeOwner, id, v) }
 		return errors.Join(
-			row(casework.Houses, string(house), casework.House{ID: house, Name: "Melati", Beds: []casework.Bed{{ID: bed, Name: "1"}, {ID: other, Name: "2"}}}),
-			tx.Put(casework.Stays, string(c.ID), w.id(), casework.Record[casework.Stay]{Case: c.ID, Balai: "SRK", Data: casework.Stay{House: house, Bed: bed, From: "2026-01-06"}}),
-			row(casework.Partners, "M00001", casework.Partner{
+			row(table.Houses, string(house), care.House{ID: house, Name: "Melati", Beds: []care.Bed{{ID: bed, Name: "1"}, {ID: other, Name: "2"}}}),
+			tx.Put(table.Stays, string(c.ID), w.id(), care.Record[care.Stay]{Case: c.ID, Balai: "SRK", Data: care.Stay{House: house, Bed: bed, From: "2026-01-06"}}),
+			row(table.Partners, "M00001", partner.Partner{
 				Code: "M00001", Name: "LKS Invensi", Kind: "lks", Grade: "A",
-				Agreements: []casework.Memo{{Number: "1/2025", From: "2025-01-01", Until: "2026-01-31"}},
+				Agreements: []partner.Memo{{Number: "1/2025", From: "2025-01-01", Until: "2026-01-31"}},
 			}),
-			row(casework.Incidents, "1", casework.Breach{ID: "1", NewBreach: casework.NewBreach{Known: w.now, Kinds: []string{"identitas"}}}),
-			row(casework.Handoffs, "a1", casework.Handoff{
-				ID: "a1", Box: casework.Out, From: "SRK", To: "MGL", Case: c.ID, Stage: "accepted", Created: w.now, Ticks: casework.Ticks{Answered: took},
+			row(table.Incidents, "1", access.Breach{ID: "1", NewBreach: access.NewBreach{Known: w.now, Kinds: []string{"identitas"}}}),
+			row(table.Handoffs, "a1", referral.Handoff{
+				ID: "a1", Box: referral.Out, From: "SRK", To: "MGL", Case: c.ID, Stage: "accepted", Created: w.now, Ticks: referral.Ticks{Answered: took},
 			}),
-			row(casework.Handoffs, "a2", casework.Handoff{
-				ID: "a2", Box: casework.In, From: "BKS", To: "SRK", Stage: "declined", Created: w.now, Ended: took,
+			row(table.Handoffs, "a2", referral.Handoff{
+				ID: "a2", Box: referral.In, From: "BKS", To: "SRK", Stage: "declined", Created: w.now, Ended: took,
 			}),
 		)
 	})
-	_, err = w.desk.AddStaff(t.Context(), chief, casework.NewStaff{
-		Name: "Ibu Invensi", Profession: "perawat", Certificates: []casework.Certificate{{Kind: "profesi", Name: "STR", Until: "2026-06-30"}},
+	_, err = w.desk.AddStaff(t.Context(), chief, report.NewStaff{
+		Name: "Ibu Invensi", Profession: "perawat", Certificates: []report.Certificate{{Kind: "profesi", Name: "STR", Until: "2026-06-30"}},
 	})
 	w.must(err)
-	complaint, err := w.desk.Complain(t.Context(), worker, casework.NewComplaint{At: w.now.Add(-5 * time.Hour), Way: "langsung", Topic: "layanan", Words: "Menunggu lama."})
+	complaint, err := w.desk.Complain(t.Context(), worker, report.NewComplaint{At: w.now.Add(-5 * time.Hour), Way: "langsung", Topic: "layanan", Words: "Menunggu lama."})
 	w.must(err)
 	_, err = w.desk.AnswerComplaint(t.Context(), chief, complaint.ID, 1, "Loket kedua dibuka.")
 	w.must(err)
@@ -106,7 +112,7 @@ func everyFigureOpensItsList(w *world, least int) {
 		if f.ByHand || !f.Known {
 			continue
 		}
-		i, _ := casework.IndicatorOf(f.Code)
+		i, _ := report.IndicatorOf(f.Code)
 		b, err := w.desk.Behind(w.Context(), head, "2026-01", f.Code, "")
 		switch {
 		case err != nil || !f.List:
@@ -128,7 +134,7 @@ func everyFigureOpensItsList(w *world, least int) {
 func TestRegistersOfTheHouse(t *testing.T) {
 	w := newWorld(t)
 	desk := actor("f", casework.FrontDesk)
-	complaint := casework.NewComplaint{At: w.now, Way: "telepon", Topic: "petugas", Words: "Tidak ramah."}
+	complaint := report.NewComplaint{At: w.now, Way: "telepon", Topic: "petugas", Words: "Tidak ramah."}
 	c, err := w.desk.Complain(t.Context(), desk, complaint)
 	w.must(err)
 	if _, err := w.desk.Complaints(t.Context(), desk, false, ""); !isKind(err, casework.Forbidden) {
@@ -155,7 +161,7 @@ func TestRegistersOfTheHouse(t *testing.T) {
 		t.Errorf("the first of a new year is %s, %v", c.ID, err)
 	}
 
-	person := casework.NewStaff{Name: "Bapak Invensi", Profession: "pekerja sosial", From: "2026-01-01", Certificates: []casework.Certificate{
+	person := report.NewStaff{Name: "Bapak Invensi", Profession: "pekerja sosial", From: "2026-01-01", Certificates: []report.Certificate{
 		{Kind: "kompetensi", Name: "Peksos ahli", Until: "2026-03-15"}, {Kind: "bimtek", Name: "ATENSI"},
 	}}
 	s, err := w.desk.AddStaff(t.Context(), chief, person)
@@ -181,7 +187,7 @@ func TestRegistersOfTheHouse(t *testing.T) {
 	if _, err := w.desk.Staff(t.Context(), worker, false); !isKind(err, casework.Forbidden) {
 		t.Errorf("a worker reads the register of staff: %v", err)
 	}
-	for name, bad := range map[string]casework.NewStaff{
+	for name, bad := range map[string]report.NewStaff{
 		"no name": {Profession: "perawat"}, "no such profession": {Name: "X", Profession: "raja"},
 		"left before she came": {Name: "X", Profession: "perawat", From: "2026-02-01", Until: "2026-01-01"},
 	} {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // BenchmarkMonth counts one month, and the list of thirteen, of a node with
@@ -58,22 +59,22 @@ func (w *world) row(tx casework.Tx, i int, at time.Time) error {
 	p := casework.Person{ID: c.Person, Cases: []casework.CaseID{c.ID}, Created: at, Claims: []casework.Claim{
 		claim(casework.ClaimName, "Orang Rekaan"), claim(casework.ClaimSex, "P"), claim(casework.ClaimBorn, "1950-03"), claim(casework.ClaimRegion, "33.72.04"),
 	}}
-	if err := tx.Put(casework.Cases, id, id, c); err != nil {
+	if err := tx.Put(table.Cases, id, id, c); err != nil {
 		return err
 	}
-	if err := tx.Put(casework.Persons, id, person, p); err != nil {
+	if err := tx.Put(table.Persons, id, person, p); err != nil {
 		return err
 	}
 	for j, s := range []casework.Step{{What: casework.WasMoved, Stage: casework.Agreement}, {What: casework.WasMoved, Stage: casework.Assessment},
 		{What: casework.WasMoved, Stage: casework.Planning}, {What: casework.WasMoved, Stage: casework.Implementation}, {What: casework.WasClosed, Stage: casework.Termination}} {
 		s.ID, s.Case, s.Balai, s.At = w.id(), c.ID, "SRK", at.AddDate(0, 0, j*25)
-		if err := tx.Put(casework.Steps, id, s.ID, s); err != nil {
+		if err := tx.Put(table.Steps, id, s.ID, s); err != nil {
 			return err
 		}
 	}
 	for j := range 4 {
 		n := casework.Note{ID: casework.NoteID(w.id()), Case: c.ID, Kind: "progress", Text: "Makan sendiri.", At: at.AddDate(0, 0, j*20), Balai: "SRK"}
-		if err := tx.Put(casework.Notes, id, string(n.ID), n); err != nil {
+		if err := tx.Put(table.Notes, id, string(n.ID), n); err != nil {
 			return err
 		}
 	}

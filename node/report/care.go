@@ -6,42 +6,44 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
-// care is what is kept of a case beside its notes, as far as a report counts it.
-type care struct {
-	plans       []casework.Record[casework.Plan]
-	conferences []casework.Record[casework.Conference]
-	services    []casework.Record[casework.Service]
-	provisions  []casework.Record[casework.Provision]
-	stays       []casework.Record[casework.Stay]
-	visits      []casework.Record[casework.Visit]
-	incidents   []casework.Record[casework.Incident]
-	civil       []casework.Record[casework.CivilPaper]
-	programmes  []casework.Record[casework.Programme]
+// careRecords is what is kept of a case beside its notes, as far as a report counts it.
+type careRecords struct {
+	plans       []care.Record[care.Plan]
+	conferences []care.Record[care.Conference]
+	services    []care.Record[care.Service]
+	provisions  []care.Record[care.Provision]
+	stays       []care.Record[care.Stay]
+	visits      []care.Record[care.Visit]
+	incidents   []care.Record[care.Incident]
+	civil       []care.Record[care.CivilPaper]
+	programmes  []care.Record[care.Programme]
 }
 
 // read fills one kind of record, if this balai keeps it at all.
-func read[T any](tx casework.Tx, keeps map[casework.Table]bool, t casework.Table, id casework.CaseID, into *[]casework.Record[T]) error {
+func read[T any](tx casework.Tx, keeps map[table.Name]bool, t table.Name, id casework.CaseID, into *[]care.Record[T]) error {
 	if !keeps[t] {
 		return nil
 	}
-	list, err := casework.RowsOf[casework.Record[T]](tx, t, id)
+	list, err := casework.RowsOf[care.Record[T]](tx, t, id)
 	*into = list
 	return err
 }
 
-func careOf(tx casework.Tx, keeps map[casework.Table]bool, id casework.CaseID) (c care, err error) {
+func careOf(tx casework.Tx, keeps map[table.Name]bool, id casework.CaseID) (c careRecords, err error) {
 	for _, f := range []func() error{
-		func() error { return read(tx, keeps, casework.Plans, id, &c.plans) },
-		func() error { return read(tx, keeps, casework.Conferences, id, &c.conferences) },
-		func() error { return read(tx, keeps, casework.Services, id, &c.services) },
-		func() error { return read(tx, keeps, casework.Provisions, id, &c.provisions) },
-		func() error { return read(tx, keeps, casework.Stays, id, &c.stays) },
-		func() error { return read(tx, keeps, casework.Visits, id, &c.visits) },
-		func() error { return read(tx, keeps, casework.CareIncidents, id, &c.incidents) },
-		func() error { return read(tx, keeps, casework.CivilPapers, id, &c.civil) },
-		func() error { return read(tx, keeps, casework.Programmes, id, &c.programmes) },
+		func() error { return read(tx, keeps, table.Plans, id, &c.plans) },
+		func() error { return read(tx, keeps, table.Conferences, id, &c.conferences) },
+		func() error { return read(tx, keeps, table.Services, id, &c.services) },
+		func() error { return read(tx, keeps, table.Provisions, id, &c.provisions) },
+		func() error { return read(tx, keeps, table.Stays, id, &c.stays) },
+		func() error { return read(tx, keeps, table.Visits, id, &c.visits) },
+		func() error { return read(tx, keeps, table.CareIncidents, id, &c.incidents) },
+		func() error { return read(tx, keeps, table.CivilPapers, id, &c.civil) },
+		func() error { return read(tx, keeps, table.Programmes, id, &c.programmes) },
 	} {
 		if err := f(); err != nil {
 			return c, err
@@ -50,15 +52,15 @@ func careOf(tx casework.Tx, keeps map[casework.Table]bool, id casework.CaseID) (
 	return c, nil
 }
 
-var careTables = []casework.Table{
-	casework.Plans, casework.Conferences, casework.Services, casework.Provisions, casework.Stays, casework.Visits, casework.CareIncidents,
-	casework.CivilPapers, casework.Programmes, casework.FormSheets, casework.Decisions,
+var careTables = []table.Name{
+	table.Plans, table.Conferences, table.Services, table.Provisions, table.Stays, table.Visits, table.CareIncidents,
+	table.CivilPapers, table.Programmes, table.FormSheets, table.Decisions,
 }
 
 // kept tells which kinds of record this balai keeps. Where it keeps none, a
 // figure is not zero: nobody has counted.
-func kept(tx casework.Tx) (map[casework.Table]bool, error) {
-	out := map[casework.Table]bool{}
+func kept(tx casework.Tx) (map[table.Name]bool, error) {
+	out := map[table.Name]bool{}
 	for _, t := range careTables {
 		err := tx.All(t, func(string, string, func(any) error) (bool, error) {
 			out[t] = true
@@ -72,12 +74,12 @@ func kept(tx casework.Tx) (map[casework.Table]bool, error) {
 }
 
 // bedsOf returns the beds in use at this balai.
-func bedsOf(tx casework.Tx) (beds []casework.Thing, err error) {
-	houses, err := own[casework.House](tx, casework.Houses)
+func bedsOf(tx casework.Tx) (beds []Thing, err error) {
+	houses, err := own[care.House](tx, table.Houses)
 	for _, h := range houses {
 		for _, b := range h.Beds {
 			if !b.Closed {
-				beds = append(beds, casework.Thing{Kind: "bed", ID: string(h.ID) + "/" + string(b.ID)})
+				beds = append(beds, Thing{Kind: "bed", ID: string(h.ID) + "/" + string(b.ID)})
 			}
 		}
 	}
@@ -86,17 +88,17 @@ func bedsOf(tx casework.Tx) (beds []casework.Thing, err error) {
 
 // care counts what the records of care say.
 func (p period) care(t tallies, s dataset) {
-	for table, codes := range map[casework.Table][]string{
-		casework.Services: {"base.family", "base.community", "base.residential", "base.day", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "served", "traced"},
-		casework.Provisions: {
+	for name, codes := range map[table.Name][]string{
+		table.Services: {"base.family", "base.community", "base.residential", "base.day", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "served", "traced"},
+		table.Provisions: {
 			"devices.asked", "devices.made", "devices.given", "devices.queued", "vocational", "vocational.done", "vocational.work", "vocational.business",
 		},
-		casework.Programmes:    {"programme.proposed", "programme.received"},
-		casework.Visits:        {"aftercare.due", "aftercare.done"},
-		casework.CareIncidents: {"violence"},
+		table.Programmes:    {"programme.proposed", "programme.received"},
+		table.Visits:        {"aftercare.due", "aftercare.done"},
+		table.CareIncidents: {"violence"},
 	} {
 		for _, code := range codes {
-			if s.keeps[table] {
+			if s.keeps[name] {
 				t.of(code)
 			}
 		}
@@ -109,7 +111,7 @@ func (p period) care(t tallies, s dataset) {
 		p.incidents(t, f)
 		p.civil(t, f)
 		p.functioning(t, f)
-		if s.keeps[casework.Visits] {
+		if s.keeps[table.Visits] {
 			p.aftercare(t, f)
 		}
 	}
@@ -150,7 +152,7 @@ func (p period) plans(t tallies, f fact) {
 			t.add("conferences", f.c.ID)
 		}
 	}
-	if slices.ContainsFunc(f.care.plans, func(r casework.Record[casework.Plan]) bool { return p.has(r.Data.Approved) }) {
+	if slices.ContainsFunc(f.care.plans, func(r care.Record[care.Plan]) bool { return p.has(r.Data.Approved) }) {
 		t.add("planned", f.c.ID)
 	}
 }
@@ -166,7 +168,7 @@ func (p period) provisions(t tallies, f fact) {
 				codes = append(codes, code)
 			}
 		}
-		if v.Kind == casework.ProvisionAid {
+		if v.Kind == care.ProvisionAid {
 			add("devices.asked", p.hasDay(v.Asked))
 			add("devices.made", since && v.State == "dibuat")
 			add("devices.given", since && v.State == "diserahkan")
@@ -178,7 +180,7 @@ func (p period) provisions(t tallies, f fact) {
 			add("vocational.business", since && v.State == "usaha")
 		}
 		for _, code := range codes {
-			if v.Kind == casework.ProvisionAid {
+			if v.Kind == care.ProvisionAid {
 				t.add(code, f.c.ID)
 			} else {
 				t.person(code, f)
@@ -189,7 +191,7 @@ func (p period) provisions(t tallies, f fact) {
 
 func (p period) programmes(t tallies, f fact) {
 	for state, code := range map[string]string{"diusulkan": "programme.proposed", "diterima": "programme.received"} {
-		if slices.ContainsFunc(f.care.programmes, func(r casework.Record[casework.Programme]) bool {
+		if slices.ContainsFunc(f.care.programmes, func(r care.Record[care.Programme]) bool {
 			return r.Data.State == state && p.hasDay(r.Data.Seen)
 		}) {
 			t.person(code, f)
@@ -222,9 +224,9 @@ func (p period) civil(t tallies, f fact) {
 
 // aftercare counts the visits that fell due and those that were made.
 func (p period) aftercare(t tallies, f fact) {
-	if f.c.State == casework.Closed && casework.NeedsAftercare(f.c.Reason) {
+	if f.c.State == casework.Closed && care.NeedsAftercare(f.c.Reason) {
 		ended := casework.DayOf(f.c.Ended.In(p.zone))
-		for _, n := range casework.AftercareMonths {
+		for _, n := range care.AftercareMonths {
 			if p.hasDay(ended.Months(n)) {
 				t.add("aftercare.due", f.c.ID)
 			}

@@ -5,13 +5,14 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Companion returns the monthly report of one pendamping: what that account did
 // in a month. One's own needs no more than the right to find cases; that of
 // another needs the right to read reports.
-func (svc *Service) Companion(ctx context.Context, by casework.Actor, month casework.Month, user casework.UserID) (casework.Companion, error) {
-	out := casework.Companion{Month: month, User: user}
+func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Month, user casework.UserID) (Companion, error) {
+	out := Companion{Month: month, User: user}
 	if err := checkCompanion(month, user); err != nil {
 		return out, err
 	}
@@ -31,10 +32,10 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month case
 		}
 		p := period{month: month, from: from, until: until, zone: svc.cfg.Zone, calendar: s.calendar}
 		t := p.companion(s, user)
-		for _, code := range casework.CompanionCodes {
-			f := casework.Figure{Code: code, ByHand: code == "obstacles", Text: words, Known: words != ""}
+		for _, code := range CompanionCodes {
+			f := Figure{Code: code, ByHand: code == "obstacles", Text: words, Known: words != ""}
 			if code != "obstacles" {
-				f = casework.Figure{Code: code, Known: true, Value: t.of(code).value}
+				f = Figure{Code: code, Known: true, Value: t.of(code).value}
 			}
 			out.Figures = append(out.Figures, f)
 		}
@@ -42,12 +43,12 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month case
 		return nil
 	})
 	if err != nil {
-		return casework.Companion{}, err
+		return Companion{}, err
 	}
 	return out, nil
 }
 
-func checkCompanion(month casework.Month, user casework.UserID) error {
+func checkCompanion(month Month, user casework.UserID) error {
 	faults := month.Check()
 	if !casework.IsID(string(user)) {
 		faults = append(faults, casework.Fault{Field: "user", Words: "is not an id"})
@@ -101,13 +102,13 @@ var noteCodes = map[string]string{
 }
 
 // words of a companion are a row of ReportEntries of their own.
-func companionRow(month casework.Month, user casework.UserID) string {
+func companionRow(month Month, user casework.UserID) string {
 	return string(month) + " " + string(user)
 }
 
-func obstacles(tx casework.Tx, month casework.Month, user casework.UserID) (string, error) {
-	var e casework.Entries
-	if _, err := tx.Get(casework.ReportEntries, casework.NodeOwner, companionRow(month, user), &e); err != nil {
+func obstacles(tx casework.Tx, month Month, user casework.UserID) (string, error) {
+	var e Entries
+	if _, err := tx.Get(table.ReportEntries, casework.NodeOwner, companionRow(month, user), &e); err != nil {
 		return "", fmt.Errorf("read the words of a companion: %w", err)
 	}
 	return e.Values["obstacles"], nil
@@ -115,13 +116,13 @@ func obstacles(tx casework.Tx, month casework.Month, user casework.UserID) (stri
 
 // Tell keeps what by says about obstacles in the own report of a month. The
 // last word counts: nobody else writes there.
-func (svc *Service) Tell(ctx context.Context, by casework.Actor, month casework.Month, words string) error {
-	e := casework.Entries{Month: month, Values: map[string]string{"obstacles": words}, By: by.User, At: svc.now()}
+func (svc *Service) Tell(ctx context.Context, by casework.Actor, month Month, words string) error {
+	e := Entries{Month: month, Values: map[string]string{"obstacles": words}, By: by.User, At: svc.now()}
 	if err := casework.Faulty(e.Check()...); err != nil {
 		return err
 	}
 	return svc.cfg.Change(ctx, by, casework.Find, "companion "+string(month), func(tx casework.Tx) error {
-		if err := tx.Put(casework.ReportEntries, casework.NodeOwner, companionRow(month, by.User), e); err != nil {
+		if err := tx.Put(table.ReportEntries, casework.NodeOwner, companionRow(month, by.User), e); err != nil {
 			return fmt.Errorf("keep the words of a companion: %w", err)
 		}
 		return nil

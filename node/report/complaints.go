@@ -6,21 +6,22 @@ import (
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Complain enters a complaint. Whoever may take in people may take in what they
 // have to say; reading the register is for others.
-func (svc *Service) Complain(ctx context.Context, by casework.Actor, in casework.NewComplaint) (c casework.Complaint, err error) {
+func (svc *Service) Complain(ctx context.Context, by casework.Actor, in NewComplaint) (c Complaint, err error) {
 	if err := casework.Faulty(in.Check(svc.now())...); err != nil {
 		return c, err
 	}
 	err = svc.cfg.Change(ctx, by, casework.Register, "complaint", func(tx casework.Tx) error {
-		id, err := nextID(tx, casework.Complaints, strconv.Itoa(svc.now().In(svc.cfg.Zone).Year())+"-")
+		id, err := nextID(tx, table.Complaints, strconv.Itoa(svc.now().In(svc.cfg.Zone).Year())+"-")
 		if err != nil {
 			return err
 		}
-		c = casework.Complaint{ID: id, NewComplaint: in, By: by.User, Version: 1}
-		return keep(tx, casework.Complaints, id, c)
+		c = Complaint{ID: id, NewComplaint: in, By: by.User, Version: 1}
+		return keep(tx, table.Complaints, id, c)
 	})
 	return c, err
 }
@@ -29,19 +30,19 @@ func (svc *Service) Complain(ctx context.Context, by casework.Actor, in casework
 // without an answer.
 //
 // The error is Invalid or Forbidden.
-func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool, cursor string) (out casework.Page[casework.Complaint], err error) {
+func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool, cursor string) (out casework.Page[Complaint], err error) {
 	from, err := startOf(cursor)
 	if err != nil {
 		return out, err
 	}
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, "complaints", func(tx casework.Tx) (err error) {
-		out.Items, err = own[casework.Complaint](tx, casework.Complaints)
+		out.Items, err = own[Complaint](tx, table.Complaints)
 		return err
 	})
 	if err != nil {
-		return casework.Page[casework.Complaint]{}, err
+		return casework.Page[Complaint]{}, err
 	}
-	out.Items = slices.DeleteFunc(out.Items, func(c casework.Complaint) bool { return open && !c.Answered.IsZero() })
+	out.Items = slices.DeleteFunc(out.Items, func(c Complaint) bool { return open && !c.Answered.IsZero() })
 	slices.Reverse(out.Items)
 	from = min(from, len(out.Items))
 	until := min(from+pageSize, len(out.Items))
@@ -53,9 +54,9 @@ func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool
 }
 
 // Complaint returns one of them.
-func (svc *Service) Complaint(ctx context.Context, by casework.Actor, id string) (c casework.Complaint, err error) {
+func (svc *Service) Complaint(ctx context.Context, by casework.Actor, id string) (c Complaint, err error) {
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, "complaint "+id, func(tx casework.Tx) (err error) {
-		c, err = rowOf[casework.Complaint](tx, casework.Complaints, id)
+		c, err = rowOf[Complaint](tx, table.Complaints, id)
 		return err
 	})
 	return c, err
@@ -65,12 +66,12 @@ func (svc *Service) Complaint(ctx context.Context, by casework.Actor, id string)
 // time of the first one stays, because that is what is measured.
 //
 // The error is Conflict with both versions if the edit was stale.
-func (svc *Service) AnswerComplaint(ctx context.Context, by casework.Actor, id string, version uint64, words string) (c casework.Complaint, err error) {
-	if err := casework.Faulty(casework.CheckAnswer(words)...); err != nil {
+func (svc *Service) AnswerComplaint(ctx context.Context, by casework.Actor, id string, version uint64, words string) (c Complaint, err error) {
+	if err := casework.Faulty(CheckAnswer(words)...); err != nil {
 		return c, err
 	}
 	err = svc.cfg.Change(ctx, by, casework.WriteReport, "complaint "+id, func(tx casework.Tx) error {
-		was, err := rowOf[casework.Complaint](tx, casework.Complaints, id)
+		was, err := rowOf[Complaint](tx, table.Complaints, id)
 		if err != nil {
 			return err
 		}
@@ -82,7 +83,7 @@ func (svc *Service) AnswerComplaint(ctx context.Context, by casework.Actor, id s
 		if was.Version != version {
 			return casework.Stale(was, c)
 		}
-		return keep(tx, casework.Complaints, id, c)
+		return keep(tx, table.Complaints, id, c)
 	})
 	return c, err
 }

@@ -4,11 +4,13 @@ import (
 	"io"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 // Spread writes worksheets as a file: format is csv or xlsx.
-type Spread func(w io.Writer, format string, sheets []casework.Worksheet) error
+type Spread func(w io.Writer, format string, sheets []Worksheet) error
 
 // Config is what a Service needs. All of it is required.
 type Config struct {
@@ -19,9 +21,9 @@ type Config struct {
 	Zone   *time.Location // of the balai: where its months begin
 
 	// Calendar returns the working days and deadlines of the balai.
-	Calendar func(casework.Tx) (casework.Calendar, error)
+	Calendar func(casework.Tx) (care.Calendar, error)
 	// Tell gives a notice to these accounts. nil: nobody is told.
-	Tell func(tx casework.Tx, n casework.Notice, to ...casework.UserID) error
+	Tell func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
 }
 
 // Check returns all that is wrong with c.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 // A tally is a figure being counted.
@@ -15,8 +16,8 @@ type tally struct {
 	cases []casework.CaseID // behind it, each once for each time it counts
 	list  bool              // there is a list behind it, be it empty
 
-	values []float64        // of a median or a percentage: what each of cases adds
-	things []casework.Thing // what it counts that is no case
+	values []float64 // of a median or a percentage: what each of cases adds
+	things []Thing   // what it counts that is no case
 
 	people map[casework.PersonID]bool // who is in it, of figures that count people
 }
@@ -53,7 +54,7 @@ func (t tallies) person(code string, f fact) {
 }
 
 // thing counts something that is no case.
-func (t tallies) thing(code string, x casework.Thing) {
+func (t tallies) thing(code string, x Thing) {
 	f := t.of(code)
 	f.value++
 	f.things = append(f.things, x)
@@ -74,10 +75,10 @@ func (t tallies) conclude(code string, of func([]float64) float64) {
 
 // A period is one month at one balai.
 type period struct {
-	month       casework.Month
+	month       Month
 	from, until time.Time
 	zone        *time.Location
-	calendar    casework.Calendar
+	calendar    care.Calendar
 }
 
 func (p period) has(t time.Time) bool { return !t.Before(p.from) && t.Before(p.until) }

@@ -6,18 +6,19 @@ import (
 	"maps"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
-func entriesOf(tx casework.Tx, month casework.Month) (casework.Entries, error) {
-	e := casework.Entries{Month: month, Values: map[string]string{}}
-	if _, err := tx.Get(casework.ReportEntries, casework.NodeOwner, string(month), &e); err != nil {
+func entriesOf(tx casework.Tx, month Month) (Entries, error) {
+	e := Entries{Month: month, Values: map[string]string{}}
+	if _, err := tx.Get(table.ReportEntries, casework.NodeOwner, string(month), &e); err != nil {
 		return e, fmt.Errorf("read what was entered for a report: %w", err)
 	}
 	return e, nil
 }
 
 // Entries returns what was entered by hand for a month.
-func (svc *Service) Entries(ctx context.Context, by casework.Actor, month casework.Month) (e casework.Entries, err error) {
+func (svc *Service) Entries(ctx context.Context, by casework.Actor, month Month) (e Entries, err error) {
 	if err := casework.Faulty(month.Check()...); err != nil {
 		return e, err
 	}
@@ -26,7 +27,7 @@ func (svc *Service) Entries(ctx context.Context, by casework.Actor, month casewo
 		return err
 	})
 	if err != nil {
-		return casework.Entries{}, err
+		return Entries{}, err
 	}
 	return e, nil
 }
@@ -37,17 +38,17 @@ func (svc *Service) Entries(ctx context.Context, by casework.Actor, month casewo
 //
 // The error is Invalid with the fields, Conflict with both versions if somebody
 // else was quicker, or Forbidden.
-func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64, in casework.Entries) (casework.Entries, error) {
+func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64, in Entries) (Entries, error) {
 	faults := in.Check()
 	for code := range in.Values {
-		if i, ok := casework.IndicatorOf(code); ok && counted(i) {
+		if i, ok := IndicatorOf(code); ok && counted(i) {
 			faults = append(faults, casework.Fault{Field: "values." + code, Words: "is counted from the files and cannot be entered"})
 		}
 	}
 	if err := casework.Faulty(faults...); err != nil {
-		return casework.Entries{}, err
+		return Entries{}, err
 	}
-	var e casework.Entries
+	var e Entries
 	err := svc.cfg.Change(ctx, by, casework.WriteReport, "entries "+string(in.Month), func(tx casework.Tx) error {
 		was, err := entriesOf(tx, in.Month)
 		if err != nil {
@@ -69,13 +70,13 @@ func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64
 			return nil
 		}
 		e.Version, e.By, e.At = was.Version+1, by.User, svc.now()
-		if err := tx.Put(casework.ReportEntries, casework.NodeOwner, string(in.Month), e); err != nil {
+		if err := tx.Put(table.ReportEntries, casework.NodeOwner, string(in.Month), e); err != nil {
 			return fmt.Errorf("keep what was entered for a report: %w", err)
 		}
 		return nil
 	})
 	if err != nil {
-		return casework.Entries{}, err
+		return Entries{}, err
 	}
 	return e, nil
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // A fact is what the report needs to know of one case.
@@ -17,7 +18,7 @@ type fact struct {
 	steps []casework.Step
 	notes []casework.Note
 	spans []span
-	care  care
+	care  careRecords
 
 	functioning []measure // social functioning as assessed, oldest first
 }
@@ -33,9 +34,9 @@ type span struct {
 const aftercare = 7 // months
 
 // facts reads the cases that matter to the time from from until until.
-func (svc *Service) facts(tx casework.Tx, keeps map[casework.Table]bool, from, until time.Time) ([]fact, error) {
+func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until time.Time) ([]fact, error) {
 	var out []fact
-	err := tx.All(casework.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		if err := decode(&c); err != nil {
 			return false, err
@@ -62,32 +63,32 @@ func (svc *Service) facts(tx casework.Tx, keeps map[casework.Table]bool, from, u
 	return out, nil
 }
 
-func (svc *Service) fill(tx casework.Tx, keeps map[casework.Table]bool, f *fact) error {
+func (svc *Service) fill(tx casework.Tx, keeps map[table.Name]bool, f *fact) error {
 	home := f.c.Home
 	if home == "" {
 		home = f.c.ID
 	}
-	if _, err := tx.Get(casework.Persons, string(home), string(f.c.Person), &f.p); err != nil {
+	if _, err := tx.Get(table.Persons, string(home), string(f.c.Person), &f.p); err != nil {
 		return fmt.Errorf("read the person of case %s: %w", f.c.ID, err)
 	}
 	var err error
-	if f.steps, err = casework.RowsOf[casework.Step](tx, casework.Steps, f.c.ID); err != nil {
+	if f.steps, err = casework.RowsOf[casework.Step](tx, table.Steps, f.c.ID); err != nil {
 		return err
 	}
-	if f.notes, err = casework.RowsOf[casework.Note](tx, casework.Notes, f.c.ID); err != nil {
+	if f.notes, err = casework.RowsOf[casework.Note](tx, table.Notes, f.c.ID); err != nil {
 		return err
 	}
 	corrected := casework.Corrections(f.notes)
 	f.notes = slices.DeleteFunc(f.notes, func(n casework.Note) bool { return corrected[n.ID] != "" })
 	slices.SortStableFunc(f.steps, func(a, b casework.Step) int { return a.At.Compare(b.At) })
 	again := len(f.p.Cases) > 0 && f.p.Cases[0] != f.c.ID
-	if !again && keeps[casework.Decisions] {
+	if !again && keeps[table.Decisions] {
 		if again, err = bornJoined(tx, home, f.p); err != nil {
 			return err
 		}
 	}
 	f.spans = spansOf(f.c, again, f.steps, svc.cfg.Balai)
-	if f.care, err = careOf(tx, keeps, f.c.ID); err != nil || !keeps[casework.FormSheets] {
+	if f.care, err = careOf(tx, keeps, f.c.ID); err != nil || !keeps[table.FormSheets] {
 		return err
 	}
 	f.functioning, err = measures(tx, f.c.ID)
@@ -108,7 +109,7 @@ var endings = map[string]string{
 // bornJoined reports whether the record of a person was joined to an earlier one as
 // it was made: a new episode, opened by somebody to whom the former is closed.
 func bornJoined(tx casework.Tx, home casework.CaseID, p casework.Person) (bool, error) {
-	list, err := casework.RowsOf[casework.PairDecision](tx, casework.Decisions, home)
+	list, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home)
 	return slices.ContainsFunc(list, func(d casework.PairDecision) bool {
 		return d.Verdict == casework.SameOne && d.At.Equal(p.Created) && slices.Contains(d.Persons[:], p.ID)
 	}), err

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 )
 
 // A measure is one assessment of social functioning.
@@ -23,25 +25,25 @@ const (
 // measures reads how the social functioning of a person was assessed, oldest
 // first. One assessment alone says nothing of a change and is not looked at.
 func measures(tx casework.Tx, id casework.CaseID) ([]measure, error) {
-	sheets, err := casework.RowsOf[casework.FormSheet](tx, casework.FormSheets, id)
+	sheets, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
 	}
-	sheets = slices.DeleteFunc(sheets, func(s casework.FormSheet) bool {
+	sheets = slices.DeleteFunc(sheets, func(s forms.Sheet) bool {
 		code, _, balai, _ := s.Form.Split()
-		return code != casework.FormAssessment || balai != ""
+		return code != forms.Assessment || balai != ""
 	})
 	if len(sheets) < 2 {
 		return nil, nil
 	}
-	answers, err := casework.RowsOf[casework.FormAnswer](tx, casework.FormAnswers, id)
+	answers, err := casework.RowsOf[forms.Answer](tx, table.FormAnswers, id)
 	if err != nil {
 		return nil, err
 	}
 	var out []measure
 	for _, s := range sheets {
-		form, known := casework.FormOf(s.Form)
-		a, answered := casework.Latest(answers, s.ID)[functioningSection]
+		form, known := forms.BuiltInByRef(s.Form)
+		a, answered := forms.Latest(answers, s.ID)[functioningSection]
 		if !known || !answered {
 			continue
 		}

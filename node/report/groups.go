@@ -8,7 +8,7 @@ import (
 	"serasi/node/casework"
 )
 
-// groups returns the group of a case in each of casework.Breakdowns at a time.
+// groups returns the group of a case in each of report.Breakdowns at a time.
 // Only the age changes with it.
 func (f fact) groups(at time.Time, zone *time.Location) []string {
 	return []string{
@@ -49,11 +49,11 @@ func ageGroup(p casework.Person, at time.Time) string {
 func ageClass(years int) string {
 	switch {
 	case years < 18:
-		return casework.AgeChild
+		return AgeChild
 	case years < 60:
-		return casework.AgeAdult
+		return AgeAdult
 	default:
-		return casework.AgeOld
+		return AgeOld
 	}
 }
 
@@ -92,13 +92,13 @@ const (
 )
 
 // tables adds the movers up.
-func tables(movers []mover, clusters []string) []casework.Breakdown {
-	out := make([]casework.Breakdown, len(casework.Breakdowns))
-	for i, by := range casework.Breakdowns {
-		at := map[string]*casework.Flow{}
-		row := func(group string) *casework.Flow {
+func tables(movers []mover, clusters []string) []Breakdown {
+	out := make([]Breakdown, len(Breakdowns))
+	for i, by := range Breakdowns {
+		at := map[string]*Flow{}
+		row := func(group string) *Flow {
 			if at[group] == nil {
-				at[group] = &casework.Flow{Group: group}
+				at[group] = &Flow{Group: group}
 			}
 			return at[group]
 		}
@@ -108,11 +108,11 @@ func tables(movers []mover, clusters []string) []casework.Breakdown {
 		for _, m := range movers {
 			add(row, m, i)
 		}
-		out[i] = casework.Breakdown{By: by}
+		out[i] = Breakdown{By: by}
 		for _, f := range at {
 			out[i].Rows = append(out[i].Rows, *f)
 		}
-		slices.SortFunc(out[i].Rows, func(a, b casework.Flow) int {
+		slices.SortFunc(out[i].Rows, func(a, b Flow) int {
 			if (a.Group == "") != (b.Group == "") { // not known comes last
 				return strings.Compare(b.Group, a.Group)
 			}
@@ -125,17 +125,17 @@ func tables(movers []mover, clusters []string) []casework.Breakdown {
 // always are the groups that are shown though nobody is in them.
 func always(by string, clusters []string) []string {
 	switch by {
-	case casework.BySex:
+	case BySex:
 		return []string{"L", "P"}
-	case casework.ByAge:
-		return []string{casework.AgeChild, casework.AgeAdult, casework.AgeOld}
-	case casework.ByCluster:
+	case ByAge:
+		return []string{AgeChild, AgeAdult, AgeOld}
+	case ByCluster:
 		return clusters
 	}
 	return nil
 }
 
-func add(row func(string) *casework.Flow, m mover, i int) {
+func add(row func(string) *Flow, m mover, i int) {
 	start, end := m.Start[i], m.at(i)
 	if m.Opening {
 		row(start).Opening++

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // What became of a handoff, by the word of its stage.
@@ -17,10 +19,10 @@ var (
 )
 
 // handoffs reads the transfers and referrals that matter to months from from on.
-func handoffs(tx casework.Tx, from, until time.Time) ([]casework.Handoff, error) {
-	var out []casework.Handoff
-	err := tx.Each(casework.Handoffs, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var h casework.Handoff
+func handoffs(tx casework.Tx, from, until time.Time) ([]referral.Handoff, error) {
+	var out []referral.Handoff
+	err := tx.Each(table.Handoffs, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		var h referral.Handoff
 		if err := decode(&h); err != nil {
 			return false, err
 		}
@@ -37,8 +39,8 @@ func handoffs(tx casework.Tx, from, until time.Time) ([]casework.Handoff, error)
 
 // handoffs counts those sent and got in the month, what was answered in it, and
 // what waits at its end.
-func (p period) handoffs(t tallies, list []casework.Handoff) {
-	names := map[casework.Box]string{casework.Out: "sent", casework.In: "got"}
+func (p period) handoffs(t tallies, list []referral.Handoff) {
+	names := map[referral.Box]string{referral.Out: "sent", referral.In: "got"}
 	for _, name := range names {
 		for _, what := range []string{"", ".accepted", ".declined", ".waiting"} {
 			t.of(name + what)
@@ -76,13 +78,13 @@ func (p period) handoffs(t tallies, list []casework.Handoff) {
 	}
 }
 
-func (p period) thingOf(h casework.Handoff) casework.Thing {
-	return casework.Thing{Kind: "handoff", ID: string(h.ID), Day: casework.DayOf(h.Created.In(p.zone))}
+func (p period) thingOf(h referral.Handoff) Thing {
+	return Thing{Kind: "handoff", ID: string(h.ID), Day: casework.DayOf(h.Created.In(p.zone))}
 }
 
 // tell counts a handoff. The list behind it holds the handoff, and its case for
 // a list of people, if it is here.
-func (p period) tell(t tallies, code string, h casework.Handoff) {
+func (p period) tell(t tallies, code string, h referral.Handoff) {
 	t.thing(code, p.thingOf(h))
 	if h.Case != "" {
 		f := t.of(code)

@@ -4,10 +4,12 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
 )
 
 // own reads the rows of a table that belong to the balai and to no case.
-func own[T any](tx casework.Tx, t casework.Table) (out []T, err error) {
+func own[T any](tx casework.Tx, t table.Name) (out []T, err error) {
 	err = tx.Each(t, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 		var v T
 		if err := decode(&v); err != nil {
@@ -37,7 +39,7 @@ func (p period) house(t tallies, s dataset) {
 	}
 	for _, one := range s.breaches {
 		if p.has(one.Known) {
-			t.thing("breaches", casework.Thing{Kind: "breach", ID: one.ID, Day: casework.DayOf(one.Known.In(p.zone))})
+			t.thing("breaches", Thing{Kind: "breach", ID: one.ID, Day: casework.DayOf(one.Known.In(p.zone))})
 		}
 	}
 }
@@ -52,11 +54,11 @@ func (t tallies) begin(any bool, codes ...string) {
 	}
 }
 
-func (p period) partners(t tallies, list []casework.Partner) {
+func (p period) partners(t tallies, list []partner.Partner) {
 	t.begin(len(list) > 0, "partners", "accredited", "agreements", "agreements.ended")
 	last := p.lastDay()
 	for _, one := range list {
-		thing := casework.Thing{Kind: "partner", ID: string(one.Code)}
+		thing := Thing{Kind: "partner", ID: string(one.Code)}
 		if one.Kind == institution && !one.Ended {
 			t.thing("partners", thing)
 			if one.Grade != "" && (one.GradeUntil == "" || one.GradeUntil >= last) {
@@ -65,7 +67,7 @@ func (p period) partners(t tallies, list []casework.Partner) {
 			}
 		}
 		for _, memo := range one.Agreements {
-			thing := casework.Thing{Kind: "agreement", ID: string(one.Code) + "/" + memo.Number, Day: memo.Until}
+			thing := Thing{Kind: "agreement", ID: string(one.Code) + "/" + memo.Number, Day: memo.Until}
 			if memo.From <= last && memo.Until >= last {
 				t.thing("agreements", thing)
 			}
@@ -76,14 +78,14 @@ func (p period) partners(t tallies, list []casework.Partner) {
 	}
 }
 
-func (p period) staff(t tallies, list []casework.Staff) {
+func (p period) staff(t tallies, list []Staff) {
 	t.begin(len(list) > 0, "staff", "staff.certified")
 	last := p.lastDay()
 	for _, one := range list {
 		if !one.Here(last) {
 			continue
 		}
-		thing := casework.Thing{Kind: "staff", ID: one.ID}
+		thing := Thing{Kind: "staff", ID: one.ID}
 		t.thing("staff", thing)
 		if one.Certified(last) {
 			t.thing("staff.certified", thing)
@@ -91,10 +93,10 @@ func (p period) staff(t tallies, list []casework.Staff) {
 	}
 }
 
-func (p period) complaints(t tallies, list []casework.Complaint) {
+func (p period) complaints(t tallies, list []Complaint) {
 	t.begin(len(list) > 0, "complaints", "complaints.answered")
 	for _, one := range list {
-		thing := casework.Thing{Kind: "complaint", ID: one.ID, Day: casework.DayOf(one.At.In(p.zone))}
+		thing := Thing{Kind: "complaint", ID: one.ID, Day: casework.DayOf(one.At.In(p.zone))}
 		if p.has(one.At) {
 			t.thing("complaints", thing)
 		}

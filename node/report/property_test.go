@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/report"
 )
 
 // TestEveryMonthAddsUp lets a dozen people come, go and come back at random for
@@ -25,10 +26,10 @@ func history(t *testing.T, seed uint64) {
 	w := newWorld(t)
 	dice := rand.New(rand.NewPCG(seed, 7))
 	start := w.now
-	first := casework.MonthOf(start)
+	first := report.MonthOf(start)
 	var cases []casework.Case
 	served := map[casework.CaseID]bool{} // was a beneficiary once
-	closing := map[casework.Month]int{}  // counted while it happened
+	closing := map[report.Month]int{}    // counted while it happened
 	for step := range 140 {
 		w.now = start.Add(time.Duration(step)*76*time.Hour + time.Duration(dice.IntN(40))*time.Hour)
 		if dice.IntN(4) == 0 && len(cases) < 12 || len(cases) == 0 {
@@ -47,10 +48,10 @@ func history(t *testing.T, seed uint64) {
 				here++
 			}
 		}
-		closing[casework.MonthOf(w.now)] = here
+		closing[report.MonthOf(w.now)] = here
 	}
-	last := casework.MonthOf(w.now)
-	before := casework.Report{}
+	last := report.MonthOf(w.now)
+	before := report.Report{}
 	for m := first; m <= last; m = m.Add(1) {
 		r := w.get(m)
 		if want := closing[m]; r.Figure("close").Value != float64(want) {
@@ -84,7 +85,7 @@ func (w *world) live(dice *rand.Rand, c casework.Case) casework.Case {
 	return w.stage(c, to)
 }
 
-func (w *world) addsUp(r casework.Report) {
+func (w *world) addsUp(r report.Report) {
 	w.Helper()
 	v := func(code string) int { return int(r.Figure(code).Value) }
 	if v("open")+v("in")-v("out") != v("close") {
@@ -94,7 +95,7 @@ func (w *world) addsUp(r casework.Report) {
 		w.Errorf("%s: the kinds of coming in do not add up", r.Month)
 	}
 	for _, b := range r.Breakdowns {
-		var sum casework.Flow
+		var sum report.Flow
 		for _, f := range b.Rows {
 			if !f.Balanced() {
 				w.Errorf("%s, %s %q: %+v", r.Month, b.By, f.Group, f)
@@ -116,7 +117,7 @@ func (w *world) addsUp(r casework.Report) {
 
 // behind compares a list with its figure, now and then: each counts a whole
 // month again.
-func (w *world) behind(m casework.Month, code string, want int) {
+func (w *world) behind(m report.Month, code string, want int) {
 	w.Helper()
 	if w.ids++; w.ids%37 != 0 {
 		return
@@ -127,12 +128,12 @@ func (w *world) behind(m casework.Month, code string, want int) {
 }
 
 // goesOn compares the end of a month with the start of the next.
-func (w *world) goesOn(was, is casework.Report) {
+func (w *world) goesOn(was, is report.Report) {
 	w.Helper()
 	if was.Figure("close").Value != is.Figure("open").Value {
 		w.Errorf("%s closes with %v and %s opens with %v", was.Month, was.Figure("close").Value, is.Month, is.Figure("open").Value)
 	}
-	for _, by := range casework.Breakdowns {
+	for _, by := range report.Breakdowns {
 		closed := map[string]int{}
 		for _, f := range was.Breakdown(by) {
 			closed[f.Group] = f.Closing

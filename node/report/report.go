@@ -9,28 +9,33 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
 )
 
 // A sum is a month counted: the report and what lies behind it.
 type sum struct {
-	report casework.Report
-	lists
+	report Report
+	peopleLists
 	movers []mover
 }
 
-// lists are what lies behind the figures, by code. The ids in them name nobody.
-type lists struct {
+// peopleLists are what lies behind the figures, by code. The ids in them name nobody.
+type peopleLists struct {
 	Cases  map[string][]casework.CaseID `json:"lists"`
 	Values map[string][]float64         `json:"values,omitempty"` // of medians and percentages: what each case adds
-	Things map[string][]casework.Thing  `json:"things,omitempty"` // what is no case
+	Things map[string][]Thing           `json:"things,omitempty"` // what is no case
 }
 
-func newLists() lists {
-	return lists{map[string][]casework.CaseID{}, map[string][]float64{}, map[string][]casework.Thing{}}
+func newLists() peopleLists {
+	return peopleLists{map[string][]casework.CaseID{}, map[string][]float64{}, map[string][]Thing{}}
 }
 
-func (l lists) keep(code string, f *tally) {
+func (l peopleLists) keep(code string, f *tally) {
 	l.Cases[code] = f.cases
 	if f.values != nil {
 		l.Values[code] = f.values
@@ -43,15 +48,15 @@ func (l lists) keep(code string, f *tally) {
 // A dataset is what one or more months are counted from, read in one view.
 type dataset struct {
 	facts    []fact
-	handoffs []casework.Handoff
-	keeps    map[casework.Table]bool // kinds of record of care
-	beds     []casework.Thing
-	partners []casework.Partner
-	breaches []casework.Breach
-	staff    []casework.Staff
-	calendar casework.Calendar
+	handoffs []referral.Handoff
+	keeps    map[table.Name]bool // kinds of record of care
+	beds     []Thing
+	partners []partner.Partner
+	breaches []access.Breach
+	staff    []Staff
+	calendar care.Calendar
 
-	complaints []casework.Complaint
+	complaints []Complaint
 }
 
 func (svc *Service) read(tx casework.Tx, from, until time.Time) (s dataset, err error) {
@@ -70,21 +75,21 @@ func (svc *Service) read(tx casework.Tx, from, until time.Time) (s dataset, err 
 	if s.beds, err = bedsOf(tx); err != nil {
 		return s, err
 	}
-	if s.partners, err = own[casework.Partner](tx, casework.Partners); err != nil {
+	if s.partners, err = own[partner.Partner](tx, table.Partners); err != nil {
 		return s, err
 	}
-	if s.breaches, err = own[casework.Breach](tx, casework.Incidents); err != nil {
+	if s.breaches, err = own[access.Breach](tx, table.Incidents); err != nil {
 		return s, err
 	}
-	if s.staff, err = own[casework.Staff](tx, casework.StaffRows); err != nil {
+	if s.staff, err = own[Staff](tx, table.Staff); err != nil {
 		return s, err
 	}
-	s.complaints, err = own[casework.Complaint](tx, casework.Complaints)
+	s.complaints, err = own[Complaint](tx, table.Complaints)
 	return s, err
 }
 
 // sum counts a month. What is not counted takes what was entered by hand.
-func (svc *Service) sum(month casework.Month, s dataset, e casework.Entries) (sum, error) {
+func (svc *Service) sum(month Month, s dataset, e Entries) (sum, error) {
 	from, until := month.Bounds(svc.cfg.Zone)
 	p := period{month: month, from: from, until: until, zone: svc.cfg.Zone, calendar: s.calendar}
 	t, movers := p.count(s.facts)
@@ -92,11 +97,11 @@ func (svc *Service) sum(month casework.Month, s dataset, e casework.Entries) (su
 	p.care(t, s)
 	p.house(t, s)
 	now := svc.now()
-	out := sum{movers: movers, lists: newLists()}
-	out.report = casework.Report{
+	out := sum{movers: movers, peopleLists: newLists()}
+	out.report = Report{
 		Month: month, Balai: svc.cfg.Balai, Entries: e.Version, Over: !now.Before(until), Computed: now, Clusters: clustersOf(from, until),
 	}
-	for _, i := range casework.Indicators() {
+	for _, i := range Indicators() {
 		out.report.Figures = append(out.report.Figures, figure(i, t[i.Code], e.Values[i.Code]))
 		if f := t[i.Code]; f != nil && f.list {
 			out.keep(i.Code, f)
@@ -108,8 +113,8 @@ func (svc *Service) sum(month casework.Month, s dataset, e casework.Entries) (su
 	return out, err
 }
 
-func figure(i casework.Indicator, t *tally, entered string) casework.Figure {
-	f := casework.Figure{Code: i.Code}
+func figure(i Indicator, t *tally, entered string) Figure {
+	f := Figure{Code: i.Code}
 	switch {
 	case t != nil && t.known:
 		f.Known, f.Value, f.List = true, t.value, t.list
@@ -119,7 +124,7 @@ func figure(i casework.Indicator, t *tally, entered string) casework.Figure {
 		f.ByHand, f.Known, f.Text = true, entered != "", entered
 	default:
 		f.ByHand = true
-		f.Value, f.Known = casework.ParseFigure(entered)
+		f.Value, f.Known = ParseFigure(entered)
 	}
 	return f
 }
@@ -127,7 +132,7 @@ func figure(i casework.Indicator, t *tally, entered string) casework.Figure {
 // counted reports whether i is always counted here, so that it is never
 // entered by hand. What comes from care is entered as long as a balai keeps no
 // such records.
-func counted(i casework.Indicator) bool {
+func counted(i Indicator) bool {
 	return i.Source == "cases" || i.Source == "handoffs" || i.Source == "plan"
 }
 
@@ -145,13 +150,13 @@ func clustersOf(from, until time.Time) []string {
 }
 
 // hashOf is the SHA-256 over what a report says, without when it was counted.
-func hashOf(r casework.Report) (string, error) {
+func hashOf(r Report) (string, error) {
 	b, err := json.Marshal(struct {
-		Month      casework.Month       `json:"month"`
-		Balai      casework.BalaiCode   `json:"balai"`
-		Figures    []casework.Figure    `json:"figures"`
-		Breakdowns []casework.Breakdown `json:"breakdowns"`
-		Clusters   []string             `json:"clusters"`
+		Month      Month              `json:"month"`
+		Balai      casework.BalaiCode `json:"balai"`
+		Figures    []Figure           `json:"figures"`
+		Breakdowns []Breakdown        `json:"breakdowns"`
+		Clusters   []string           `json:"clusters"`
 	}{r.Month, r.Balai, r.Figures, r.Breakdowns, r.Clusters})
 	if err != nil {
 		return "", fmt.Errorf("digest a report: %w", err)
@@ -164,7 +169,7 @@ func hashOf(r casework.Report) (string, error) {
 // live. Outside hides what is fewer than five: it is for what leaves the balai.
 //
 // The error is Invalid or Forbidden.
-func (svc *Service) Get(ctx context.Context, by casework.Actor, month casework.Month, outside bool) (casework.Report, error) {
+func (svc *Service) Get(ctx context.Context, by casework.Actor, month Month, outside bool) (Report, error) {
 	r, err := svc.get(ctx, by, month, string(month))
 	if err == nil && outside {
 		r = veil(r)
@@ -172,7 +177,7 @@ func (svc *Service) Get(ctx context.Context, by casework.Actor, month casework.M
 	return r, err
 }
 
-func (svc *Service) get(ctx context.Context, by casework.Actor, month casework.Month, what string) (r casework.Report, err error) {
+func (svc *Service) get(ctx context.Context, by casework.Actor, month Month, what string) (r Report, err error) {
 	if err := casework.Faulty(month.Check()...); err != nil {
 		return r, err
 	}
@@ -185,13 +190,13 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, month casework.M
 		return nil
 	})
 	if err != nil {
-		return casework.Report{}, err
+		return Report{}, err
 	}
 	return r, nil
 }
 
 // both counts a month and returns what was signed of it; nil if nothing was.
-func (svc *Service) both(tx casework.Tx, month casework.Month) (now sum, was *snapshot, err error) {
+func (svc *Service) both(tx casework.Tx, month Month) (now sum, was *snapshot, err error) {
 	from, until := month.Bounds(svc.cfg.Zone)
 	s, err := svc.read(tx, from, until)
 	if err != nil {
@@ -200,7 +205,7 @@ func (svc *Service) both(tx casework.Tx, month casework.Month) (now sum, was *sn
 	return svc.sumOf(tx, month, s)
 }
 
-func (svc *Service) sumOf(tx casework.Tx, month casework.Month, s dataset) (now sum, was *snapshot, err error) {
+func (svc *Service) sumOf(tx casework.Tx, month Month, s dataset) (now sum, was *snapshot, err error) {
 	e, err := entriesOf(tx, month)
 	if err != nil {
 		return now, nil, err
@@ -213,7 +218,7 @@ func (svc *Service) sumOf(tx casework.Tx, month casework.Month, s dataset) (now 
 }
 
 // shown is what people see of a month: the signed figures if there are any.
-func shown(now sum, was *snapshot) casework.Report {
+func shown(now sum, was *snapshot) Report {
 	if was == nil {
 		return now.report
 	}
@@ -225,22 +230,22 @@ func shown(now sum, was *snapshot) casework.Report {
 
 // Months returns the months up to and with last, newest first, and none before
 // anything happened here. Zero stands for the month that is running.
-func (svc *Service) Months(ctx context.Context, by casework.Actor, last casework.Month) ([]casework.MonthLine, error) {
+func (svc *Service) Months(ctx context.Context, by casework.Actor, last Month) ([]MonthLine, error) {
 	if last == "" {
-		last = casework.MonthOf(svc.now().In(svc.cfg.Zone))
+		last = MonthOf(svc.now().In(svc.cfg.Zone))
 	}
 	if err := casework.Faulty(last.Check()...); err != nil {
 		return nil, err
 	}
-	var out []casework.MonthLine
+	var out []MonthLine
 	err := svc.cfg.Look(ctx, by, casework.ReadReport, "months", func(tx casework.Tx) error {
-		from, _ := last.Add(1 - casework.MaxMonths).Bounds(svc.cfg.Zone)
+		from, _ := last.Add(1 - MaxMonths).Bounds(svc.cfg.Zone)
 		_, until := last.Bounds(svc.cfg.Zone)
 		s, err := svc.read(tx, from, until)
 		if err != nil {
 			return err
 		}
-		for i := range casework.MaxMonths {
+		for i := range MaxMonths {
 			now, was, err := svc.sumOf(tx, last.Add(-i), s)
 			if err != nil {
 				return err
@@ -258,9 +263,9 @@ func (svc *Service) Months(ctx context.Context, by casework.Actor, last casework
 	return out, nil
 }
 
-func line(r casework.Report) casework.MonthLine {
+func line(r Report) MonthLine {
 	n := func(code string) int { return int(r.Figure(code).Value) }
-	return casework.MonthLine{
+	return MonthLine{
 		Month: r.Month, Opening: n("open"), In: n("in"), Out: n("out"), Closing: n("close"), Signed: r.Signed,
 		Corrections: len(r.Corrections), Over: r.Over,
 	}

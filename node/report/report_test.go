@@ -5,7 +5,12 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
+	"serasi/node/report"
 )
 
 func TestMonthOfOnePerson(t *testing.T) {
@@ -45,7 +50,7 @@ func TestMonthOfOnePerson(t *testing.T) {
 	if len(behind.Items) != 1 || behind.Items[0].Number != c.Number || behind.Total != 1 {
 		t.Errorf("behind the one who left: %+v", behind)
 	}
-	source := w.get("2026-01").Breakdown(casework.BySource)
+	source := w.get("2026-01").Breakdown(report.BySource)
 	if len(source) != 1 || source[0].Group != "diantar keluarga" {
 		t.Errorf("the source is free text: %+v", source)
 	}
@@ -59,7 +64,7 @@ func TestTwoCasesOfOnePersonAreOnePerson(t *testing.T) {
 	w.at("2026-02-05 09:00")
 	other := w.serve(w.open("P", "2010", casework.Intake{Again: first.ID}))
 	w.serve(w.open("L", "1990", casework.Intake{}))
-	for month, want := range map[casework.Month]map[string]float64{
+	for month, want := range map[report.Month]map[string]float64{
 		"2026-01": {"in": 1, "close": 1, "nik.none": 1},
 		"2026-02": {"open": 1, "in": 1, "in.new": 1, "in.again": 0, "close": 2, "nik.none": 1},
 	} {
@@ -79,7 +84,7 @@ func TestTwoCasesOfOnePersonAreOnePerson(t *testing.T) {
 	if b, err := w.desk.Behind(w.Context(), head, "2026-04", "out", ""); err != nil || b.Total != 1 || b.Items[0].ID != other.ID {
 		t.Errorf("behind the one who left: %+v, %v", b, err)
 	}
-	for m := casework.Month("2026-01"); m <= "2026-04"; m = m.Add(1) {
+	for m := report.Month("2026-01"); m <= "2026-04"; m = m.Add(1) {
 		w.addsUp(w.get(m))
 	}
 	w.at("2026-04-20 09:00")
@@ -101,11 +106,11 @@ func TestWhoTurnsEighteenChangesTheGroup(t *testing.T) {
 	w := newWorld(t)
 	w.at("2026-01-15 09:00")
 	w.serve(w.open("P", "2008-02-10", casework.Intake{}))
-	rows := map[string]casework.Flow{}
-	for _, f := range w.get("2026-02").Breakdown(casework.ByAge) {
+	rows := map[string]report.Flow{}
+	for _, f := range w.get("2026-02").Breakdown(report.ByAge) {
 		rows[f.Group] = f
 	}
-	child, adult := rows[casework.AgeChild], rows[casework.AgeAdult]
+	child, adult := rows[report.AgeChild], rows[report.AgeAdult]
 	if child.Opening != 1 || child.Out != 1 || child.MovedOut != 1 || child.Closing != 0 || adult.In != 1 || adult.MovedIn != 1 || adult.Closing != 1 {
 		t.Errorf("children %+v, adults %+v", child, adult)
 	}
@@ -123,7 +128,7 @@ func TestStepsOfAnotherBalaiDoNotCount(t *testing.T) {
 	at := time.Date(2026, 2, 3, 1, 0, 0, 0, time.UTC)
 	w.put(func(tx casework.Tx) error {
 		c := casework.Case{ID: id, Person: casework.PersonID(w.id()), State: casework.Open, Stage: casework.Implementation, Opened: at, Changed: at}
-		if err := tx.Put(casework.Cases, string(id), string(id), c); err != nil {
+		if err := tx.Put(table.Cases, string(id), string(id), c); err != nil {
 			return err
 		}
 		for _, s := range []casework.Step{
@@ -133,11 +138,11 @@ func TestStepsOfAnotherBalaiDoNotCount(t *testing.T) {
 			{Balai: "SRK", What: casework.WasReceived, Stage: casework.Implementation, At: at.Add(time.Hour)},
 		} {
 			s.ID, s.Case = w.id(), id
-			if err := tx.Put(casework.Steps, string(id), s.ID, s); err != nil {
+			if err := tx.Put(table.Steps, string(id), s.ID, s); err != nil {
 				return err
 			}
 		}
-		return tx.Put(casework.Persons, string(id), string(c.Person), casework.Person{ID: c.Person, Cases: []casework.CaseID{id}})
+		return tx.Put(table.Persons, string(id), string(c.Person), casework.Person{ID: c.Person, Cases: []casework.CaseID{id}})
 	})
 	w.figure("2026-01", "in", 0)
 	w.figure("2026-02", "in.handoff", 1)
@@ -155,7 +160,7 @@ func TestNoInventedZero(t *testing.T) {
 	if f := r.Figure("response.hours"); f.Known || f.ByHand {
 		t.Errorf("the median of nothing: %+v", f)
 	}
-	_, err := w.desk.Enter(w.Context(), chief, 0, casework.Entries{Month: "2026-01", Values: map[string]string{"budget": "75,5", "staff": "1.136", "obstacles": "Jalan putus."}})
+	_, err := w.desk.Enter(w.Context(), chief, 0, report.Entries{Month: "2026-01", Values: map[string]string{"budget": "75,5", "staff": "1.136", "obstacles": "Jalan putus."}})
 	w.must(err)
 	r = w.get("2026-01")
 	if f := r.Figure("budget"); !f.Known || f.Value != 75.5 {
@@ -179,7 +184,7 @@ func TestFiguresFromRecords(t *testing.T) {
 	service := func(c casework.Case, at casework.Day, what string) {
 		w.put(func(tx casework.Tx) error {
 			id := w.id()
-			return tx.Put(casework.Services, string(c.ID), id, casework.Record[casework.Service]{ID: casework.CareID(id), Case: c.ID, Balai: "SRK", Data: casework.Service{
+			return tx.Put(table.Services, string(c.ID), id, care.Record[care.Service]{ID: care.ID(id), Case: c.ID, Balai: "SRK", Data: care.Service{
 				Day: at, Component: "K3", Activity: what, Base: "keluarga",
 			}})
 		})
@@ -189,7 +194,7 @@ func TestFiguresFromRecords(t *testing.T) {
 	service(second, "2026-01-12", "mediasi")
 	w.put(func(tx casework.Tx) error { // both cases are of one person
 		second.Person, second.Home = first.Person, first.ID
-		return tx.Put(casework.Cases, string(second.ID), string(second.ID), second)
+		return tx.Put(table.Cases, string(second.ID), string(second.ID), second)
 	})
 	assess(w, first, "2026-01-13 09:00", "1")
 	assess(w, second, "2026-01-13 10:00", "3")
@@ -198,17 +203,17 @@ func TestFiguresFromRecords(t *testing.T) {
 	}
 	assess(w, first, "2026-01-20 09:00", "3")
 	assess(w, second, "2026-01-20 10:00", "2")
-	for id, p := range map[string]casework.Partner{
-		"M1": {Kind: "lks", Grade: "B", GradeUntil: "2026-06-30", Agreements: []casework.Memo{{From: "2025-01-01", Until: "2026-01-15"}}},
-		"M2": {Kind: "lks", Grade: "A", GradeUntil: "2025-12-31", Agreements: []casework.Memo{{From: "2026-01-01", Until: "2027-01-01"}}},
+	for id, p := range map[string]partner.Partner{
+		"M1": {Kind: "lks", Grade: "B", GradeUntil: "2026-06-30", Agreements: []partner.Memo{{From: "2025-01-01", Until: "2026-01-15"}}},
+		"M2": {Kind: "lks", Grade: "A", GradeUntil: "2025-12-31", Agreements: []partner.Memo{{From: "2026-01-01", Until: "2027-01-01"}}},
 		"M3": {Kind: "lks", Ended: true},
 		"M4": {Kind: "polisi"},
 	} {
-		w.put(func(tx casework.Tx) error { return tx.Put(casework.Partners, casework.NodeOwner, id, p) })
+		w.put(func(tx casework.Tx) error { return tx.Put(table.Partners, casework.NodeOwner, id, p) })
 	}
 	for id, known := range map[string]time.Time{"1": w.now, "2": w.now.AddDate(0, -2, 0)} {
 		w.put(func(tx casework.Tx) error {
-			return tx.Put(casework.Incidents, casework.NodeOwner, id, casework.Breach{ID: id, NewBreach: casework.NewBreach{Known: known}})
+			return tx.Put(table.Incidents, casework.NodeOwner, id, access.Breach{ID: id, NewBreach: access.NewBreach{Known: known}})
 		})
 	}
 	for code, want := range map[string]float64{
@@ -237,7 +242,7 @@ func TestEntriesAreRefused(t *testing.T) {
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			_, err := w.desk.Enter(t.Context(), tt.by, tt.version, casework.Entries{Month: "2026-01", Values: tt.values})
+			_, err := w.desk.Enter(t.Context(), tt.by, tt.version, report.Entries{Month: "2026-01", Values: tt.values})
 			if !isKind(err, tt.want) {
 				t.Errorf("got %v, want %s", err, tt.want)
 			}
@@ -277,13 +282,13 @@ func TestSignedReportIsFrozen(t *testing.T) {
 	if c, err = w.cases.Edit(t.Context(), worker, c.ID, c.Version, casework.Patch{Cluster: &cluster, Need: &sex}); err != nil {
 		t.Fatal(err)
 	}
-	_, err = w.desk.Enter(t.Context(), chief, 0, casework.Entries{Month: "2026-01", Values: map[string]string{"budget": "12"}})
+	_, err = w.desk.Enter(t.Context(), chief, 0, report.Entries{Month: "2026-01", Values: map[string]string{"budget": "12"}})
 	w.must(err)
 	now := w.get("2026-01")
 	if now.Hash != signed.Hash || now.Figure("budget").Known {
 		t.Error("a signed report has changed")
 	}
-	said := map[string]casework.Correction{}
+	said := map[string]report.Correction{}
 	for _, c := range now.Corrections {
 		said[c.Code] = c
 	}
@@ -331,7 +336,7 @@ func TestReadersAndTheTrail(t *testing.T) {
 	}
 	acts := map[string]int{}
 	err = w.db.View(func(tx casework.Tx) error {
-		return tx.Each(casework.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Audit, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var l casework.Line
 			err := decode(&l)
 			acts[l.Outcome+" "+l.Act+" "+l.What]++
@@ -373,12 +378,12 @@ func TestOutsidersSeeNoFew(t *testing.T) {
 	if in.Figure("in").Known && in.Figure("open").Known && in.Figure("close").Known {
 		t.Error("one who left can be told from the other three columns")
 	}
-	for _, f := range in.Breakdown(casework.BySex) {
+	for _, f := range in.Breakdown(report.BySex) {
 		if f.Group != "" && !f.Hidden {
 			t.Errorf("group %s is told, and with it the other one: %+v", f.Group, f)
 		}
 	}
-	if len(own.Breakdown(casework.BySex)) == 0 || own.Breakdown(casework.BySex)[0].Hidden {
+	if len(own.Breakdown(report.BySex)) == 0 || own.Breakdown(report.BySex)[0].Hidden {
 		t.Error("control: the own report hides a group")
 	}
 }

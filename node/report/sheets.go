@@ -18,14 +18,14 @@ var formats = map[string]string{
 // Download returns the report of a month as a file, in the words of l. It says
 // nothing of any person; to read it is enough to read the report, and the trail
 // says that it was taken out.
-func (svc *Service) Download(ctx context.Context, by casework.Actor, month casework.Month, format string, outside bool, l casework.Language) (casework.File, error) {
+func (svc *Service) Download(ctx context.Context, by casework.Actor, month Month, format string, outside bool, l casework.Language) (File, error) {
 	media, ok := formats[format]
 	if !ok {
-		return casework.File{}, casework.Faulty(casework.Fault{Field: "format", Words: "must be csv or xlsx"})
+		return File{}, casework.Faulty(casework.Fault{Field: "format", Words: "must be csv or xlsx"})
 	}
 	r, err := svc.get(ctx, by, month, "export "+string(month)+" "+format)
 	if err != nil {
-		return casework.File{}, err
+		return File{}, err
 	}
 	if outside {
 		r = veil(r)
@@ -33,12 +33,12 @@ func (svc *Service) Download(ctx context.Context, by casework.Actor, month casew
 	return svc.file(fmt.Sprintf("laporan-%s-%s.%s", svc.cfg.Balai, month, format), media, format, sheets(r, l))
 }
 
-func (svc *Service) file(name, media, format string, sheets []casework.Worksheet) (casework.File, error) {
+func (svc *Service) file(name, media, format string, sheets []Worksheet) (File, error) {
 	var b bytes.Buffer
 	if err := svc.cfg.Spread(&b, format, sheets); err != nil {
-		return casework.File{}, fmt.Errorf("write a worksheet: %w", err)
+		return File{}, fmt.Errorf("write a worksheet: %w", err)
 	}
-	return casework.File{Name: name, Media: media, Content: b.Bytes()}, nil
+	return File{Name: name, Media: media, Content: b.Bytes()}, nil
 }
 
 var headings = map[casework.Language]map[string][]string{
@@ -60,36 +60,36 @@ var headings = map[casework.Language]map[string][]string{
 	},
 }
 
-func sheets(r casework.Report, l casework.Language) []casework.Worksheet {
+func sheets(r Report, l casework.Language) []Worksheet {
 	h := headings[l]
 	if h == nil {
 		l, h = casework.Indonesian, headings[casework.Indonesian]
 	}
 	w := h["words"]
-	figures := casework.Worksheet{Title: w[0], Columns: h["figures"]}
+	figures := Worksheet{Title: w[0], Columns: h["figures"]}
 	for _, f := range r.Figures {
-		i, _ := casework.IndicatorOf(f.Code)
-		value, remark := casework.NumberCell(f.Value), ""
+		i, _ := IndicatorOf(f.Code)
+		value, remark := NumberCell(f.Value), ""
 		switch {
 		case !f.Known && r.Outside:
-			value, remark = casework.TextCell(""), w[5]
+			value, remark = TextCell(""), w[5]
 		case !f.Known:
-			value, remark = casework.TextCell(""), w[4]
+			value, remark = TextCell(""), w[4]
 		case f.Text != "":
-			value, remark = casework.TextCell(f.Text), w[3]
+			value, remark = TextCell(f.Text), w[3]
 		case f.ByHand:
 			remark = w[3]
 		}
-		figures.Rows = append(figures.Rows, []casework.Cell{
-			casework.NumberCell(float64(i.No)), casework.TextCell(f.Code), casework.TextCell(i.Name(l)), value, casework.TextCell(i.Unit), casework.TextCell(remark),
+		figures.Rows = append(figures.Rows, []Cell{
+			NumberCell(float64(i.No)), TextCell(f.Code), TextCell(i.Name(l)), value, TextCell(i.Unit), TextCell(remark),
 		})
 	}
-	out := []casework.Worksheet{figures, flowSheet(r, l, w, h["flows"])}
+	out := []Worksheet{figures, flowSheet(r, l, w, h["flows"])}
 	if len(r.Corrections) > 0 {
-		changes := casework.Worksheet{Title: w[2], Columns: h["changes"]}
+		changes := Worksheet{Title: w[2], Columns: h["changes"]}
 		for _, c := range r.Corrections {
-			changes.Rows = append(changes.Rows, []casework.Cell{
-				casework.TextCell(c.Code), casework.TextCell(c.Was), casework.TextCell(c.Now), casework.NumberCell(float64(c.Added)), casework.NumberCell(float64(c.Gone)),
+			changes.Rows = append(changes.Rows, []Cell{
+				TextCell(c.Code), TextCell(c.Was), TextCell(c.Now), NumberCell(float64(c.Added)), NumberCell(float64(c.Gone)),
 			})
 		}
 		out = append(out, changes)
@@ -97,19 +97,19 @@ func sheets(r casework.Report, l casework.Language) []casework.Worksheet {
 	return out
 }
 
-func flowSheet(r casework.Report, l casework.Language, w, columns []string) casework.Worksheet {
-	flows := casework.Worksheet{Title: w[1], Columns: columns}
+func flowSheet(r Report, l casework.Language, w, columns []string) Worksheet {
+	flows := Worksheet{Title: w[1], Columns: columns}
 	for _, b := range r.Breakdowns {
 		for _, f := range b.Rows {
-			group := casework.GroupName(l, b.By, f.Group)
+			group := GroupName(l, b.By, f.Group)
 			if group == "" {
 				group = w[6]
 			}
-			row := []casework.Cell{casework.TextCell(b.By), casework.TextCell(group)}
+			row := []Cell{TextCell(b.By), TextCell(group)}
 			for _, n := range []int{f.Opening, f.In, f.Out, f.Closing, f.MovedIn, f.MovedOut} {
-				cell := casework.NumberCell(float64(n))
+				cell := NumberCell(float64(n))
 				if f.Hidden {
-					cell = casework.TextCell("<5")
+					cell = TextCell("<5")
 				}
 				row = append(row, cell)
 			}
@@ -127,20 +127,20 @@ const maxPeople = 2000
 // has its line in the trail. Cases that by may not export are left out.
 //
 // The error is that of Behind; Forbidden if by may export none of them.
-func (svc *Service) People(ctx context.Context, by casework.Actor, month casework.Month, code, format string, l casework.Language) (casework.File, error) {
+func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, code, format string, l casework.Language) (File, error) {
 	media, ok := formats[format]
 	faults := month.Check()
 	if !ok {
 		faults = append(faults, casework.Fault{Field: "format", Words: "must be csv or xlsx"})
 	}
 	if err := casework.Faulty(faults...); err != nil {
-		return casework.File{}, err
+		return File{}, err
 	}
 	h := headings[l]
 	if h == nil {
 		h = headings[casework.Indonesian]
 	}
-	sheet := casework.Worksheet{Title: h["words"][7], Columns: h["people"]}
+	sheet := Worksheet{Title: h["words"][7], Columns: h["people"]}
 	what := "export list " + string(month) + " " + code
 	err := svc.cfg.Change(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
 		behind, err := svc.listed(tx, month, code)
@@ -171,25 +171,25 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month casewor
 		return nil
 	})
 	if err != nil {
-		return casework.File{}, err
+		return File{}, err
 	}
-	return svc.file(fmt.Sprintf("daftar-%s-%s.%s", svc.cfg.Balai, month, format), media, format, []casework.Worksheet{sheet})
+	return svc.file(fmt.Sprintf("daftar-%s-%s.%s", svc.cfg.Balai, month, format), media, format, []Worksheet{sheet})
 }
 
-func thingRows(tx casework.Tx, things []casework.Thing) (rows [][]casework.Cell, err error) {
+func thingRows(tx casework.Tx, things []Thing) (rows [][]Cell, err error) {
 	things, err = named(tx, things)
 	for _, one := range things {
-		value := casework.TextCell("")
+		value := TextCell("")
 		if one.Value != nil {
-			value = casework.NumberCell(*one.Value)
+			value = NumberCell(*one.Value)
 		}
-		rows = append(rows, []casework.Cell{casework.TextCell(one.ID), casework.TextCell(one.Name), casework.TextCell(string(one.Day)), value})
+		rows = append(rows, []Cell{TextCell(one.ID), TextCell(one.Name), TextCell(string(one.Day)), value})
 	}
 	return rows, err
 }
 
 // exported reads one row of People and writes its line.
-func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.CaseID, l casework.Language) ([]casework.Cell, error) {
+func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.CaseID, l casework.Language) ([]Cell, error) {
 	c, p, err := caseOf(tx, id)
 	if err != nil {
 		return nil, err
@@ -202,10 +202,10 @@ func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.Case
 	if err := svc.cfg.Record(tx, line); err != nil {
 		return nil, err
 	}
-	text := casework.TextCell
-	return []casework.Cell{
+	text := TextCell
+	return []Cell{
 		text(c.Number), text(p.Name()), text(p.Value(casework.ClaimNIK)), text(p.Value(casework.ClaimSex)), text(p.Value(casework.ClaimBorn)),
-		text(casework.GroupName(l, casework.ByCluster, c.Cluster)), text(casework.GroupName(l, casework.ByPPKS, first(c.PPKS))), text(strconv.Itoa(int(c.Stage))),
+		text(GroupName(l, ByCluster, c.Cluster)), text(GroupName(l, ByPPKS, first(c.PPKS))), text(strconv.Itoa(int(c.Stage))),
 		text(c.Opened.In(svc.cfg.Zone).Format("02-01-2006")),
 	}, nil
 }

@@ -6,21 +6,23 @@ import (
 	"maps"
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // A snapshot is a row of Reports: what was signed, with the lists behind it.
 // The ids in it name nobody and stay when a case is erased.
 type snapshot struct {
-	Report casework.Report `json:"report"`
-	lists
-	Movers    []mover                  `json:"movers"`
-	Signature casework.ReportSignature `json:"signature"`
+	Report Report `json:"report"`
+	peopleLists
+	Movers    []mover   `json:"movers"`
+	Signature Signature `json:"signature"`
 }
 
-func snapshotOf(tx casework.Tx, month casework.Month) (*snapshot, error) {
+func snapshotOf(tx casework.Tx, month Month) (*snapshot, error) {
 	var s snapshot
-	found, err := tx.Get(casework.Reports, casework.NodeOwner, string(month), &s)
+	found, err := tx.Get(table.Reports, casework.NodeOwner, string(month), &s)
 	if err != nil {
 		return nil, fmt.Errorf("read a signed report: %w", err)
 	}
@@ -33,9 +35,9 @@ func snapshotOf(tx casework.Tx, month casework.Month) (*snapshot, error) {
 // Sign freezes the report of a month. hash is that of the figures the kepala
 // balai has seen: if they have changed since, the error is Conflict, as it is
 // for a month that is signed already or has not ended.
-func (svc *Service) Sign(ctx context.Context, by casework.Actor, month casework.Month, hash string) (casework.Report, error) {
+func (svc *Service) Sign(ctx context.Context, by casework.Actor, month Month, hash string) (Report, error) {
 	if err := casework.Faulty(month.Check()...); err != nil {
-		return casework.Report{}, err
+		return Report{}, err
 	}
 	var now sum
 	what := "sign " + string(month)
@@ -47,13 +49,13 @@ func (svc *Service) Sign(ctx context.Context, by casework.Actor, month casework.
 		return err
 	})
 	if err != nil {
-		return casework.Report{}, svc.cfg.Deny(ctx, by.Did(casework.SignReport, what), err)
+		return Report{}, svc.cfg.Deny(ctx, by.Did(casework.SignReport, what), err)
 	}
 	if !now.report.Over {
-		return casework.Report{}, casework.Conflict.Because("the month %s has not ended yet; it can be signed from its last midnight on", month)
+		return Report{}, casework.Conflict.Because("the month %s has not ended yet; it can be signed from its last midnight on", month)
 	}
-	s := snapshot{Report: now.report, lists: now.lists, Movers: now.movers}
-	s.Signature = casework.ReportSignature{By: by.User, Name: by.Name, At: svc.now(), Hash: now.report.Hash}
+	s := snapshot{Report: now.report, peopleLists: now.peopleLists, Movers: now.movers}
+	s.Signature = Signature{By: by.User, Name: by.Name, At: svc.now(), Hash: now.report.Hash}
 	err = svc.cfg.Change(ctx, by, casework.SignReport, what, func(tx casework.Tx) error {
 		if was, err := snapshotOf(tx, month); err != nil {
 			return err
@@ -65,23 +67,23 @@ func (svc *Service) Sign(ctx context.Context, by casework.Actor, month casework.
 		} else if e.Version != now.report.Entries || hash != now.report.Hash {
 			return casework.Conflict.Because("the figures of %s have changed since you saw them; look at them again, then sign", month)
 		}
-		if err := tx.Put(casework.Reports, casework.NodeOwner, string(month), s); err != nil {
+		if err := tx.Put(table.Reports, casework.NodeOwner, string(month), s); err != nil {
 			return fmt.Errorf("keep a signed report: %w", err)
 		}
 		return svc.tellAuditors(tx, by, month)
 	})
 	if err != nil {
-		return casework.Report{}, err
+		return Report{}, err
 	}
 	return shown(now, &s), nil
 }
 
 // tellAuditors says that the figures of a month are final and can be examined.
-func (svc *Service) tellAuditors(tx casework.Tx, by casework.Actor, month casework.Month) error {
+func (svc *Service) tellAuditors(tx casework.Tx, by casework.Actor, month Month) error {
 	if svc.cfg.Tell == nil {
 		return nil
 	}
-	users, err := casework.RowsOf[casework.User](tx, casework.Users, casework.NodeOwner)
+	users, err := casework.RowsOf[casework.User](tx, table.Users, casework.NodeOwner)
 	if err != nil {
 		return err
 	}
@@ -91,23 +93,23 @@ func (svc *Service) tellAuditors(tx casework.Tx, by casework.Actor, month casewo
 			auditors = append(auditors, u.ID)
 		}
 	}
-	return svc.cfg.Tell(tx, casework.Notice{Kind: casework.NoticeReport, About: string(month), By: by.Name}, auditors...)
+	return svc.cfg.Tell(tx, access.Notice{Kind: access.NoticeReport, About: string(month), By: by.Name}, auditors...)
 }
 
 // corrections compares what is counted now with what was signed.
-func corrections(now sum, was snapshot) []casework.Correction {
-	var out []casework.Correction
+func corrections(now sum, was snapshot) []Correction {
+	var out []Correction
 	for _, f := range now.report.Figures {
 		old := was.Report.Figure(f.Code)
 		added, gone := 0, 0
 		if old.List {
-			added, gone = now.since(was.lists, f.Code)
+			added, gone = now.since(was.peopleLists, f.Code)
 		}
 		if !f.Same(old) || added+gone > 0 {
-			out = append(out, casework.Correction{Code: f.Code, Was: old.String(), Now: f.String(), Added: added, Gone: gone})
+			out = append(out, Correction{Code: f.Code, Was: old.String(), Now: f.String(), Added: added, Gone: gone})
 		}
 	}
-	for i, by := range casework.Breakdowns {
+	for i, by := range Breakdowns {
 		out = append(out, cells(i, by, now, was)...)
 	}
 	return out
@@ -115,31 +117,31 @@ func corrections(now sum, was snapshot) []casework.Correction {
 
 // since returns what of a figure is in l and was not, and the other way round. A
 // month that was signed before things were kept tells of its cases only.
-func (l lists) since(was lists, code string) (added, gone int) {
+func (l peopleLists) since(was peopleLists, code string) (added, gone int) {
 	if was.Things == nil || l.Things[code] == nil && was.Things[code] == nil {
 		return differ(l.Cases[code], was.Cases[code])
 	}
 	return differ(ids(l.Things[code]), ids(was.Things[code]))
 }
 
-func ids(list []casework.Thing) (out []string) {
+func ids(list []Thing) (out []string) {
 	for _, one := range list {
 		out = append(out, one.ID)
 	}
 	return out
 }
 
-func cells(i int, by string, now sum, was snapshot) []casework.Correction {
+func cells(i int, by string, now sum, was snapshot) []Correction {
 	groups := map[string]bool{}
 	for _, f := range append(slices.Clone(now.report.Breakdown(by)), was.Report.Breakdown(by)...) {
 		groups[f.Group] = true
 	}
-	var out []casework.Correction
+	var out []Correction
 	for _, g := range slices.Sorted(maps.Keys(groups)) {
 		for _, column := range []string{colOpening, colIn, colOut, colClosing} {
 			is, were := listOf(now.movers, i, g, column), listOf(was.Movers, i, g, column)
 			if added, gone := differ(is, were); added+gone > 0 {
-				out = append(out, casework.Correction{
+				out = append(out, Correction{
 					Code: by + "/" + g + "/" + column, Was: fmt.Sprint(len(were)), Now: fmt.Sprint(len(is)), Added: added, Gone: gone,
 				})
 			}

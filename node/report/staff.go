@@ -8,12 +8,13 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 func (svc *Service) today() casework.Day { return casework.DayOf(svc.now().In(svc.cfg.Zone)) }
 
 // rowOf reads a row of one of the registers. The error is NotFound if there is none.
-func rowOf[T any](tx casework.Tx, t casework.Table, id string) (v T, err error) {
+func rowOf[T any](tx casework.Tx, t table.Name, id string) (v T, err error) {
 	found, err := tx.Get(t, casework.NodeOwner, id, &v)
 	switch {
 	case err != nil:
@@ -24,7 +25,7 @@ func rowOf[T any](tx casework.Tx, t casework.Table, id string) (v T, err error) 
 	return v, nil
 }
 
-func keep(tx casework.Tx, t casework.Table, id string, v any) error {
+func keep(tx casework.Tx, t table.Name, id string, v any) error {
 	if err := tx.Put(t, casework.NodeOwner, id, v); err != nil {
 		return fmt.Errorf("write %s: %w", t, err)
 	}
@@ -32,7 +33,7 @@ func keep(tx casework.Tx, t casework.Table, id string, v any) error {
 }
 
 // nextID counts up from the last row of a register; prefix sorts before it.
-func nextID(tx casework.Tx, t casework.Table, prefix string) (string, error) {
+func nextID(tx casework.Tx, t table.Name, prefix string) (string, error) {
 	last, err := tx.Last(t, casework.NodeOwner)
 	if err != nil {
 		return "", fmt.Errorf("read the last of %s: %w", t, err)
@@ -50,43 +51,43 @@ func nextID(tx casework.Tx, t casework.Table, prefix string) (string, error) {
 // have left come only if they are asked for.
 //
 // The error is Forbidden.
-func (svc *Service) Staff(ctx context.Context, by casework.Actor, gone bool) (out []casework.Staff, err error) {
+func (svc *Service) Staff(ctx context.Context, by casework.Actor, gone bool) (out []Staff, err error) {
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, "staff", func(tx casework.Tx) (err error) {
-		out, err = own[casework.Staff](tx, casework.StaffRows)
+		out, err = own[Staff](tx, table.Staff)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
 	today := svc.today()
-	out = slices.DeleteFunc(out, func(s casework.Staff) bool { return !gone && s.Until != "" && s.Until < today })
-	slices.SortFunc(out, func(a, b casework.Staff) int {
+	out = slices.DeleteFunc(out, func(s Staff) bool { return !gone && s.Until != "" && s.Until < today })
+	slices.SortFunc(out, func(a, b Staff) int {
 		return cmp.Or(cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)), cmp.Compare(a.ID, b.ID))
 	})
 	return out, nil
 }
 
 // OneOfStaff returns one row of the register of staff.
-func (svc *Service) OneOfStaff(ctx context.Context, by casework.Actor, id string) (s casework.Staff, err error) {
+func (svc *Service) OneOfStaff(ctx context.Context, by casework.Actor, id string) (s Staff, err error) {
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, "staff", func(tx casework.Tx) (err error) {
-		s, err = rowOf[casework.Staff](tx, casework.StaffRows, id)
+		s, err = rowOf[Staff](tx, table.Staff, id)
 		return err
 	})
 	return s, err
 }
 
 // AddStaff enters somebody who works at the balai.
-func (svc *Service) AddStaff(ctx context.Context, by casework.Actor, in casework.NewStaff) (s casework.Staff, err error) {
+func (svc *Service) AddStaff(ctx context.Context, by casework.Actor, in NewStaff) (s Staff, err error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return s, err
 	}
 	err = svc.cfg.Change(ctx, by, casework.WriteReport, "staff", func(tx casework.Tx) error {
-		id, err := nextID(tx, casework.StaffRows, "P")
+		id, err := nextID(tx, table.Staff, "P")
 		if err != nil {
 			return err
 		}
-		s = casework.Staff{ID: id, NewStaff: in, Version: 1, Changed: svc.now()}
-		return keep(tx, casework.StaffRows, id, s)
+		s = Staff{ID: id, NewStaff: in, Version: 1, Changed: svc.now()}
+		return keep(tx, table.Staff, id, s)
 	})
 	return s, err
 }
@@ -95,20 +96,20 @@ func (svc *Service) AddStaff(ctx context.Context, by casework.Actor, in casework
 // day; the row stays, because months before count it.
 //
 // The error is Conflict with both versions if the edit was stale.
-func (svc *Service) ChangeStaff(ctx context.Context, by casework.Actor, id string, version uint64, in casework.NewStaff) (s casework.Staff, err error) {
+func (svc *Service) ChangeStaff(ctx context.Context, by casework.Actor, id string, version uint64, in NewStaff) (s Staff, err error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return s, err
 	}
 	err = svc.cfg.Change(ctx, by, casework.WriteReport, "staff", func(tx casework.Tx) error {
-		was, err := rowOf[casework.Staff](tx, casework.StaffRows, id)
+		was, err := rowOf[Staff](tx, table.Staff, id)
 		if err != nil {
 			return err
 		}
-		s = casework.Staff{ID: id, NewStaff: in, Version: was.Version + 1, Changed: svc.now()}
+		s = Staff{ID: id, NewStaff: in, Version: was.Version + 1, Changed: svc.now()}
 		if was.Version != version {
 			return casework.Stale(was, s)
 		}
-		return keep(tx, casework.StaffRows, id, s)
+		return keep(tx, table.Staff, id, s)
 	})
 	return s, err
 }

@@ -4,13 +4,18 @@ import (
 	"fmt"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
 )
 
 // named returns things with what they are called now: a list that was signed
 // keeps no name, and people and houses change theirs.
-func named(tx casework.Tx, things []casework.Thing) ([]casework.Thing, error) {
-	out := make([]casework.Thing, len(things))
+func named(tx casework.Tx, things []Thing) ([]Thing, error) {
+	out := make([]Thing, len(things))
 	for i, one := range things {
 		name, err := nameOf(tx, one)
 		if err != nil {
@@ -23,37 +28,37 @@ func named(tx casework.Tx, things []casework.Thing) ([]casework.Thing, error) {
 }
 
 // nameOf is "" for what is no longer there.
-func nameOf(tx casework.Tx, one casework.Thing) (name string, err error) {
+func nameOf(tx casework.Tx, one Thing) (name string, err error) {
 	id, part, _ := strings.Cut(one.ID, "/")
-	get := func(t casework.Table, into any) (err error) {
+	get := func(t table.Name, into any) (err error) {
 		_, err = tx.Get(t, casework.NodeOwner, id, into)
 		return err
 	}
 	switch one.Kind {
 	case "bed":
-		var h casework.House
-		err = get(casework.Houses, &h)
-		b, _ := h.Bed(casework.CareID(part))
+		var h care.House
+		err = get(table.Houses, &h)
+		b, _ := h.Bed(care.ID(part))
 		name = strings.Join(strings.Fields(h.Name+" "+b.Room+" "+b.Name), " ")
 	case "partner", "agreement":
-		var p casework.Partner
-		err = get(casework.Partners, &p)
+		var p partner.Partner
+		err = get(table.Partners, &p)
 		name = strings.TrimSpace(p.Name + " " + part)
 	case "staff":
-		var s casework.Staff
-		err = get(casework.StaffRows, &s)
+		var s Staff
+		err = get(table.Staff, &s)
 		name = s.Name
 	case "complaint":
-		var c casework.Complaint
-		err = get(casework.Complaints, &c)
+		var c Complaint
+		err = get(table.Complaints, &c)
 		name = strings.TrimSpace(c.ID + " " + c.Topic)
 	case "breach":
-		var b casework.Breach
-		err = get(casework.Incidents, &b)
+		var b access.Breach
+		err = get(table.Incidents, &b)
 		name = strings.Join(b.Kinds, ", ")
 	case "handoff":
-		var h casework.Handoff
-		err = get(casework.Handoffs, &h)
+		var h referral.Handoff
+		err = get(table.Handoffs, &h)
 		name = string(h.From + " → " + h.To)
 	}
 	return name, err

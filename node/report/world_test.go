@@ -16,6 +16,9 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 	"serasi/node/report"
 	"serasi/node/store"
 	"serasi/node/vault"
@@ -74,7 +77,7 @@ func newWorld(t testing.TB) *world {
 	}
 	w.desk, err = report.New(report.Config{
 		Guard: casework.Guard{Store: w.db, Gate: access.Gate{}, Trail: trail}, Spread: spread, Clock: clock, Balai: "SRK", Zone: w.zone,
-		Calendar: func(casework.Tx) (casework.Calendar, error) { return casework.DefaultCalendar(), nil },
+		Calendar: func(casework.Tx) (care.Calendar, error) { return care.DefaultCalendar(), nil },
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -110,7 +113,7 @@ func (w *world) id() string {
 }
 
 // spread writes worksheets as plain CSV, one after the other.
-func spread(out io.Writer, _ string, sheets []casework.Worksheet) error {
+func spread(out io.Writer, _ string, sheets []report.Worksheet) error {
 	c := csv.NewWriter(out)
 	for _, s := range sheets {
 		if err := c.Write(s.Columns); err != nil {
@@ -141,7 +144,7 @@ func (noIndex) Put(casework.Entry) error                                       {
 func (noIndex) Load(iter.Seq[casework.Entry]) error                            { return nil }
 func (noIndex) Find(casework.Query) []casework.CaseID                          { return nil }
 func (noIndex) List(casework.Query) (ids []casework.CaseID, _ string, _ error) { return nil, "", nil }
-func (noIndex) Doubles(casework.Person, int) []casework.Match                  { return nil }
+func (noIndex) Doubles(casework.Person, int) []caseload.Match                  { return nil }
 
 func (w *world) must(err error) {
 	w.Helper()
@@ -191,14 +194,14 @@ func (w *world) at(text string) {
 	w.now = t
 }
 
-func (w *world) get(month casework.Month) casework.Report {
+func (w *world) get(month report.Month) report.Report {
 	w.Helper()
 	r, err := w.desk.Get(w.Context(), head, month, false)
 	w.must(err)
 	return r
 }
 
-func (w *world) figure(month casework.Month, code string, want float64) {
+func (w *world) figure(month report.Month, code string, want float64) {
 	w.Helper()
 	if f := w.get(month).Figure(code); !f.Known || f.Value != want {
 		w.Errorf("%s of %s is %v (known: %v), want %v", code, month, f.Value, f.Known, want)
@@ -215,14 +218,14 @@ func isKind(err error, kind casework.Kind) bool { return errors.Is(err, kind) }
 // assess keeps an assessment of social functioning.
 func assess(w *world, c casework.Case, at string, points string) {
 	w.at(at)
-	sheet := casework.SheetID(w.id())
-	values := casework.Values{}
+	sheet := forms.SheetID(w.id())
+	values := forms.Values{}
 	for _, key := range []string{"peran", "kebutuhan", "masalah", "relasi", "kegiatan", "kembang"} {
 		values[key] = []string{points}
 	}
-	a := casework.FormAnswer{Sheet: sheet, Case: c.ID, Section: "keberfungsian", Version: 1, Values: values, At: w.now, Balai: "SRK"}
+	a := forms.Answer{Sheet: sheet, Case: c.ID, Section: "keberfungsian", Version: 1, Values: values, At: w.now, Balai: "SRK"}
 	w.put(func(tx casework.Tx) error {
-		s := casework.FormSheet{ID: sheet, Case: c.ID, Form: "F3/1", At: w.now, Balai: "SRK"}
-		return errors.Join(tx.Put(casework.FormSheets, string(c.ID), string(sheet), s), tx.Put(casework.FormAnswers, string(c.ID), a.RowID(), a))
+		s := forms.Sheet{ID: sheet, Case: c.ID, Form: "F3/1", At: w.now, Balai: "SRK"}
+		return errors.Join(tx.Put(table.FormSheets, string(c.ID), string(sheet), s), tx.Put(table.FormAnswers, string(c.ID), a.RowID(), a))
 	})
 }

@@ -4,10 +4,11 @@ import (
 	"bytes"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // All meets the rows of the file first, and then those that only memory has.
-func (v *view) All(t casework.Table, f func(string, string, func(any) error) (bool, error)) error {
+func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
 	if err := v.check(t, "", "-"); err != nil {
 		return err
 	}
@@ -29,7 +30,7 @@ func (v *view) All(t casework.Table, f func(string, string, func(any) error) (bo
 }
 
 // onlyInMemory lists the rows of t that the file does not have at all.
-func (v *view) onlyInMemory(t casework.Table) (fresh []*item) {
+func (v *view) onlyInMemory(t table.Name) (fresh []*item) {
 	v.mem.AscendGreaterOrEqual(&item{key: string(rune(inRows))}, func(it *item) bool {
 		key := []byte(it.key[1:])
 		if rt, _, _, err := splitKey(key); err == nil && rt == t && !it.deletes() && v.rows.Get(key) == nil {
@@ -43,7 +44,7 @@ func (v *view) onlyInMemory(t casework.Table) (fresh []*item) {
 // walk calls f for the rows of t that the file has, as they stand now. Rows of
 // an owner lie together, so it steps through an owner with few other rows and
 // jumps over one with many.
-func (v *view) walk(t casework.Table, f func(c cell, owner, id string) (bool, error)) (more bool, err error) {
+func (v *view) walk(t table.Name, f func(c cell, owner, id string) (bool, error)) (more bool, err error) {
 	const patience = 16 // steps that cost about as much as a jump
 	cur := v.rows.Cursor()
 	key, value := cur.Seek(shelfKey(t, casework.NodeOwner))

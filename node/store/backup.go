@@ -16,6 +16,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // BackupInfo says what a backup holds.
@@ -32,9 +33,9 @@ type BackupInfo struct {
 
 // header is the first frame of a backup.
 type header struct {
-	Node   string                  `json:"node"`
-	Made   time.Time               `json:"made"`
-	Schema map[casework.Table]byte `json:"schema"` // tables beyond schema version 1
+	Node   string              `json:"node"`
+	Made   time.Time           `json:"made"`
+	Schema map[table.Name]byte `json:"schema"` // tables beyond schema version 1
 }
 
 // fileFrame announces a file; frames of its data follow.
@@ -207,7 +208,7 @@ func (b *backup) rows(ctx context.Context) (files []fileFrame, err error) {
 	if files, err = b.list(); err != nil {
 		return nil, err
 	}
-	head := header{Node: b.info.Node, Made: b.info.Made, Schema: map[casework.Table]byte{}}
+	head := header{Node: b.info.Node, Made: b.info.Made, Schema: map[table.Name]byte{}}
 	for t := range b.db.cfg.Migrate {
 		head.Schema[t] = b.db.cfg.schema(t)
 	}

@@ -15,6 +15,7 @@ import (
 	"filippo.io/age"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/store"
 )
 
@@ -30,21 +31,21 @@ type saved struct {
 func backUp(t testing.TB) saved {
 	t.Helper()
 	c := config(t, t.TempDir(), rootFile(t))
-	c.NoBackup = func(table casework.Table, owner, id string) bool {
-		return table == casework.Settings && (strings.HasPrefix(id, "seal/") || owner == "sealing")
+	c.NoBackup = func(name table.Name, owner, id string) bool {
+		return name == table.Settings && (strings.HasPrefix(id, "seal/") || owner == "sealing")
 	}
 	db := open(t, c)
 	update(t, db, func(tx casework.Tx) error {
 		var err error
 		for i := range 50 {
 			owner := fmt.Sprintf("case%02d", i)
-			err = errors.Join(err, tx.Put(casework.Cases, owner, owner, canary+owner))
+			err = errors.Join(err, tx.Put(table.Cases, owner, owner, canary+owner))
 		}
 		return errors.Join(err,
-			tx.Put(casework.Outbox, "", "o1", "offer"),
-			tx.Put(casework.Settings, "", "seal/1", "secret-of-the-node"),
-			tx.Put(casework.Settings, "sealing", "k", "secret-of-the-key"),
-			tx.Put(casework.Settings, "", "cursor", 7))
+			tx.Put(table.Outbox, "", "o1", "offer"),
+			tx.Put(table.Settings, "", "seal/1", "secret-of-the-node"),
+			tx.Put(table.Settings, "sealing", "k", "secret-of-the-key"),
+			tx.Put(table.Settings, "", "cursor", 7))
 	})
 	s := saved{}
 	var err error
@@ -66,7 +67,7 @@ func backUp(t testing.TB) saved {
 	// what is dropped meanwhile is still saved.
 	slow := writerFunc(func(p []byte) (int, error) {
 		if out.Len() == 0 {
-			put(t, db, casework.Cases, "later", "later", "x")
+			put(t, db, table.Cases, "later", "later", "x")
 			if err := db.DropBlob(s.blob); err != nil {
 				t.Error(err)
 			}
@@ -115,23 +116,23 @@ func TestBackupAndRestore(t *testing.T) {
 	db := open(t, c)
 	for i := range 50 {
 		owner := fmt.Sprintf("case%02d", i)
-		if v, found := get[string](t, db, casework.Cases, owner, owner); !found || v != canary+owner {
+		if v, found := get[string](t, db, table.Cases, owner, owner); !found || v != canary+owner {
 			t.Fatalf("%s is %q, %v", owner, v, found)
 		}
 	}
 	n := 0
 	err = db.View(func(tx casework.Tx) error {
-		return tx.All(casework.Cases, func(string, string, func(any) error) (bool, error) { n++; return true, nil })
+		return tx.All(table.Cases, func(string, string, func(any) error) (bool, error) { n++; return true, nil })
 	})
 	if err != nil || n != 50 {
 		t.Errorf("%d cases, %v: those written after the backup began do not belong to it", n, err)
 	}
 	for _, at := range [][2]string{{"", "seal/1"}, {"sealing", "k"}} {
-		if _, found := get[string](t, db, casework.Settings, at[0], at[1]); found {
+		if _, found := get[string](t, db, table.Settings, at[0], at[1]); found {
 			t.Errorf("%v was in the backup", at)
 		}
 	}
-	mark, found := get[store.Restored](t, db, casework.Settings, "", store.RestoredID)
+	mark, found := get[store.Restored](t, db, table.Settings, "", store.RestoredID)
 	if !found || !mark.Backup.Equal(s.info.Made) || mark.At.Before(mark.Backup) || mark.Digest != s.info.Digest {
 		t.Errorf("mark %+v, %v", mark, found)
 	}
@@ -143,7 +144,7 @@ func TestBackupAndRestore(t *testing.T) {
 	if err := errors.Join(err, r.Close()); err != nil || len(content) != len(canary)*9000 {
 		t.Errorf("blob: %d bytes, %v", len(content), err)
 	}
-	put(t, db, casework.Cases, "new", "new", 1) // a new key takes no number in use
+	put(t, db, table.Cases, "new", "new", 1) // a new key takes no number in use
 	mustNotHold(t, c.Dir, canary)
 	if _, err := restore(t, c, s.data, s.identity); !errors.Is(err, casework.Conflict) {
 		t.Errorf("restored over a store: %v", err)
@@ -253,7 +254,7 @@ func withoutARow(t *testing.T, plain []byte) []byte {
 
 func TestBackupThatFailsSaysSo(t *testing.T) {
 	db, c := fresh(t)
-	put(t, db, casework.Notes, "c1", "n1", 1)
+	put(t, db, table.Notes, "c1", "n1", 1)
 	recipient, _, err := store.RecoveryKey()
 	if err != nil {
 		t.Fatal(err)
@@ -281,7 +282,7 @@ func FuzzRestore(f *testing.F) {
 		f.Fatal(err)
 	}
 	db, _ := fresh(f)
-	put(f, db, casework.Cases, "c1", "c1", "x")
+	put(f, db, table.Cases, "c1", "c1", "x")
 	if _, _, err := db.PutPacket(context.Background(), "h1", strings.NewReader("p")); err != nil {
 		f.Fatal(err)
 	}
@@ -330,7 +331,7 @@ func FuzzRestore(f *testing.F) {
 // tested.
 func TestRecipientsAreTriedAtTheDoor(t *testing.T) {
 	db, _ := fresh(t)
-	put(t, db, casework.Notes, "c1", "n1", "x")
+	put(t, db, table.Notes, "c1", "n1", "x")
 	classic, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)

@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/store"
 )
 
@@ -121,7 +122,7 @@ func (c *chain) intake(db *store.DB) error {
 		person.Claims = append(person.Claims, casework.Claim{Kind: kind, Value: value, Standing: casework.Stated, Source: "keluarga", At: now, Balai: "SRK"})
 	}
 	return db.Update(context.Background(), func(tx casework.Tx) error {
-		last, err := tx.Last(casework.Audit, casework.NodeOwner)
+		last, err := tx.Last(table.Audit, casework.NodeOwner)
 		if err != nil || last != "" && last != fmt.Sprintf("%016x", c.seq) {
 			return fmt.Errorf("chain is at %q: %w", last, err)
 		}
@@ -134,9 +135,9 @@ func (c *chain) intake(db *store.DB) error {
 		line.Hash = hex.EncodeToString(sum[:])
 		c.seq, c.prev = line.Seq, line.Hash
 		return errors.Join(
-			tx.Put(casework.Cases, string(k), string(k), file),
-			tx.Put(casework.Persons, string(k), string(p), person),
-			tx.Put(casework.Audit, casework.NodeOwner, fmt.Sprintf("%016x", line.Seq), line))
+			tx.Put(table.Cases, string(k), string(k), file),
+			tx.Put(table.Persons, string(k), string(p), person),
+			tx.Put(table.Audit, casework.NodeOwner, fmt.Sprintf("%016x", line.Seq), line))
 	})
 }
 

@@ -10,13 +10,13 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // A Report is what Check found. Faults name tables, keys by number and files,
 // never a person.
 type Report struct {
-	Rows    map[casework.Table]int64
+	Rows    map[table.Name]int64
 	Keys    int64 // data keys
 	Blobs   int64
 	Packets int64
@@ -37,7 +37,7 @@ func (r *Report) fault(format string, args ...any) {
 // go on meanwhile. It reads at disk speed and belongs into a quiet hour. The
 // error says that the check could not be ended; what is wrong is in the report.
 func (db *DB) Check(ctx context.Context) (Report, error) {
-	r := Report{Rows: map[casework.Table]int64{}}
+	r := Report{Rows: map[table.Name]int64{}}
 	release := db.hold()
 	defer release()
 	if err := db.checkPages(ctx, &r); err != nil {

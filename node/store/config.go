@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Vault is what the store needs of the keys at rest. node/vault implements it.
@@ -57,13 +57,13 @@ type Config struct {
 
 	// Migrate lists the steps of each table that ever changed: a table with n
 	// steps is at schema version n+1. Steps are only ever added.
-	Migrate map[casework.Table][]Migration
+	Migrate map[table.Name][]Migration
 	// NoBackup reports rows that no backup may hold, such as sealing keys. Give
 	// such a row an owner of its own, so that its data key stays out as well.
-	NoBackup func(t casework.Table, owner, id string) bool
+	NoBackup func(t table.Name, owner, id string) bool
 	// Reserve reports tables that are written even when the disk has less room
 	// than MinFree: what must be recorded before people may read. nil = none
-	Reserve func(t casework.Table) bool
+	Reserve func(t table.Name) bool
 
 	MaxBlob   int64  // bytes of one blob; 0 = 100 MiB
 	MaxPacket int64  // bytes of one packet; 0 = 1 GiB
@@ -119,10 +119,10 @@ func (c Config) withDefaults() Config {
 		c.Now = time.Now
 	}
 	if c.NoBackup == nil {
-		c.NoBackup = func(casework.Table, string, string) bool { return false }
+		c.NoBackup = func(table.Name, string, string) bool { return false }
 	}
 	if c.Reserve == nil {
-		c.Reserve = func(casework.Table) bool { return false }
+		c.Reserve = func(table.Name) bool { return false }
 	}
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/store"
 	"serasi/node/vault"
 )
@@ -33,19 +34,19 @@ func TestWhatWasAcknowledgedSurvivesACrash(t *testing.T) {
 		owner := fmt.Sprintf("case%02d", i)
 		update(t, db, func(tx casework.Tx) error {
 			return errors.Join(
-				tx.Put(casework.Cases, owner, owner, i),
-				tx.Put(casework.Settings, casework.NodeOwner, "count", i+1),
-				tx.Put(casework.Notes, owner, "n", strings.Repeat(fmt.Sprint(i), 300)))
+				tx.Put(table.Cases, owner, owner, i),
+				tx.Put(table.Settings, casework.NodeOwner, "count", i+1),
+				tx.Put(table.Notes, owner, "n", strings.Repeat(fmt.Sprint(i), 300)))
 		})
 		if i%7 != 0 {
 			continue
 		}
 		again := open(t, config(t, copyDir(t, dir), root))
-		if count, _ := get[int](t, again, casework.Settings, "", "count"); count != i+1 {
+		if count, _ := get[int](t, again, table.Settings, "", "count"); count != i+1 {
 			t.Fatalf("after crash at %d the count is %d", i, count)
 		}
 		for k := range i + 1 {
-			if v, found := get[int](t, again, casework.Cases, fmt.Sprintf("case%02d", k), fmt.Sprintf("case%02d", k)); !found || v != k {
+			if v, found := get[int](t, again, table.Cases, fmt.Sprintf("case%02d", k), fmt.Sprintf("case%02d", k)); !found || v != k {
 				t.Fatalf("after crash at %d case %d is %d, %v", i, k, v, found)
 			}
 		}
@@ -59,7 +60,7 @@ func TestTornAndDamagedJournals(t *testing.T) {
 	dir, root := t.TempDir(), rootFile(t)
 	db := open(t, config(t, dir, root))
 	for i := range 4 {
-		put(t, db, casework.Notes, "c1", fmt.Sprint(i), "x")
+		put(t, db, table.Notes, "c1", fmt.Sprint(i), "x")
 	}
 	tests := map[string]struct {
 		page, offset int64
@@ -90,12 +91,12 @@ func TestTornAndDamagedJournals(t *testing.T) {
 			}
 			n := 0
 			err = again.View(func(tx casework.Tx) error {
-				return tx.Each(casework.Notes, "c1", "", func(string, func(any) error) (bool, error) { n++; return true, nil })
+				return tx.Each(table.Notes, "c1", "", func(string, func(any) error) (bool, error) { n++; return true, nil })
 			})
 			if err != nil || n != tt.left {
 				t.Errorf("%d rows, %v; want %d", n, err, tt.left)
 			}
-			put(t, again, casework.Notes, "c1", "later", "x")
+			put(t, again, table.Notes, "c1", "later", "x")
 			if err := again.Close(); err != nil {
 				t.Fatal(err)
 			}
@@ -109,7 +110,7 @@ func TestJournalWithoutItsFile(t *testing.T) {
 	s := backUp(t)
 	dir, root := t.TempDir(), rootFile(t)
 	db := open(t, config(t, dir, root))
-	put(t, db, casework.Notes, "c1", "n1", "x")
+	put(t, db, table.Notes, "c1", "n1", "x")
 	c := config(t, copyDir(t, dir), root)
 	if err := os.Remove(filepath.Join(c.Dir, "node.db")); err != nil {
 		t.Fatal(err)
@@ -144,13 +145,13 @@ func TestAFailedDiskStopsTheStore(t *testing.T) {
 	var told []error
 	c.Fatal = func(err error) { told = append(told, err) }
 	db := open(t, c)
-	put(t, db, casework.Notes, "c1", "n1", 1)
+	put(t, db, table.Notes, "c1", "n1", 1)
 	breakFile(t, filepath.Join(c.Dir, "journal-a"))
 	after := false
 	for range 2 {
 		err := db.Update(t.Context(), func(tx casework.Tx) error {
 			tx.After(func() { after = true })
-			return tx.Put(casework.Notes, "c1", "n2", 2)
+			return tx.Put(table.Notes, "c1", "n2", 2)
 		})
 		if !errors.Is(err, casework.Unavailable) {
 			t.Errorf("update: %v", err)
@@ -159,10 +160,10 @@ func TestAFailedDiskStopsTheStore(t *testing.T) {
 	if len(told) != 1 || after || !db.Stats().Stopped {
 		t.Errorf("told %v, hook ran %v, stats %+v", told, after, db.Stats())
 	}
-	if v, found := get[int](t, db, casework.Notes, "c1", "n1"); !found || v != 1 {
+	if v, found := get[int](t, db, table.Notes, "c1", "n1"); !found || v != 1 {
 		t.Error("reading stopped as well")
 	}
-	if _, found := get[int](t, db, casework.Notes, "c1", "n2"); found {
+	if _, found := get[int](t, db, table.Notes, "c1", "n2"); found {
 		t.Error("a write that failed is seen")
 	}
 	if err := db.Shred(t.Context(), "c1"); !errors.Is(err, casework.Unavailable) {
@@ -205,32 +206,32 @@ func TestALowDiskRefusesWritesAndComesBack(t *testing.T) {
 	free <- 1 << 30
 	c.MinFree = 1 << 20
 	c.Free = func(string) (uint64, error) { n := <-free; free <- n; return n, nil }
-	c.Reserve = func(t casework.Table) bool { return t == casework.Audit }
+	c.Reserve = func(t table.Name) bool { return t == table.Audit }
 	db := open(t, c)
-	put(t, db, casework.Notes, "c1", "n1", 1)
+	put(t, db, table.Notes, "c1", "n1", 1)
 	<-free
 	free <- 1<<20 - 1
-	err := db.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(casework.Notes, "c1", "n2", 1) })
+	err := db.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Notes, "c1", "n2", 1) })
 	if _, words := casework.Explain(err); !errors.Is(err, casework.Unavailable) || !strings.Contains(words, "disk") {
 		t.Errorf("on a full disk: %v", err)
 	}
 	if _, _, _, err := db.PutBlob(t.Context(), "c1", strings.NewReader("x")); !errors.Is(err, casework.Unavailable) {
 		t.Errorf("blob on a full disk: %v", err)
 	}
-	if _, found := get[int](t, db, casework.Notes, "c1", "n1"); !found || !db.Stats().DiskLow {
+	if _, found := get[int](t, db, table.Notes, "c1", "n1"); !found || !db.Stats().DiskLow {
 		t.Error("reads stopped, or the figures do not say it")
 	}
-	put(t, db, casework.Audit, casework.NodeOwner, "1", "read") // there is room kept for those who read
+	put(t, db, table.Audit, casework.NodeOwner, "1", "read") // there is room kept for those who read
 	err = db.Update(t.Context(), func(tx casework.Tx) error {
-		_ = tx.Put(casework.Notes, "c1", "n3", 1) // a function that does not ask whether it worked
-		return tx.Put(casework.Audit, casework.NodeOwner, "2", "written")
+		_ = tx.Put(table.Notes, "c1", "n3", 1) // a function that does not ask whether it worked
+		return tx.Put(table.Audit, casework.NodeOwner, "2", "written")
 	})
-	if _, found := get[string](t, db, casework.Audit, casework.NodeOwner, "2"); !errors.Is(err, casework.Unavailable) || found {
+	if _, found := get[string](t, db, table.Audit, casework.NodeOwner, "2"); !errors.Is(err, casework.Unavailable) || found {
 		t.Errorf("half of an update was written: %v", err)
 	}
 	<-free
 	free <- 1 << 30
-	put(t, db, casework.Notes, "c1", "n2", 1)
+	put(t, db, table.Notes, "c1", "n2", 1)
 	if db.Stats().DiskLow {
 		t.Error("still low")
 	}
@@ -265,8 +266,8 @@ func TestACrashInsideATurn(t *testing.T) {
 	crashes := map[string]string{}
 	c.Vault = crashVault{openVault(t, dir, root), func(step string) { crashes[step] = copyDir(t, dir) }}
 	db := open(t, c)
-	put(t, db, casework.Cases, "stays", "stays", "s")
-	put(t, db, casework.Cases, "goes", "goes", "g")
+	put(t, db, table.Cases, "stays", "stays", "s")
+	put(t, db, table.Cases, "goes", "goes", "g")
 	if err := db.Shred(t.Context(), "goes"); err != nil {
 		t.Fatal(err)
 	}
@@ -275,16 +276,16 @@ func TestACrashInsideATurn(t *testing.T) {
 		t.Run(step, func(t *testing.T) {
 			c := config(t, crashes[step], root)
 			again := open(t, c)
-			if _, found := get[string](t, again, casework.Cases, "goes", "goes"); found != there {
+			if _, found := get[string](t, again, table.Cases, "goes", "goes"); found != there {
 				t.Errorf("the shredded case is there: %v", found)
 			}
-			if _, found := get[string](t, again, casework.Cases, "stays", "stays"); !found {
+			if _, found := get[string](t, again, table.Cases, "stays", "stays"); !found {
 				t.Error("the other case is gone")
 			}
 			if files, err := filepath.Glob(filepath.Join(c.Dir, "kek", "epoch-*")); err != nil || len(files) != 1 {
 				t.Errorf("epoch files: %v, %v", files, err)
 			}
-			put(t, again, casework.Cases, "new", "new", 1)
+			put(t, again, table.Cases, "new", "new", 1)
 		})
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"hash/crc32"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Queued returns how many jobs wait for the writer, so that a test can wait for
@@ -72,9 +72,9 @@ func (r *RowTest) Pack(text []byte) []byte              { return r.pack.pack(nil
 func (r *RowTest) Unpack(packed []byte) ([]byte, error) { return r.pack.unpack(packed) }
 
 // SplitKey and JoinKey are splitKey and what undoes it.
-func SplitKey(key []byte) (casework.Table, string, string, error) { return splitKey(key) }
+func SplitKey(key []byte) (table.Name, string, string, error) { return splitKey(key) }
 
-func JoinKey(t casework.Table, owner, id string) []byte {
+func JoinKey(t table.Name, owner, id string) []byte {
 	if t == "" {
 		return ownerKey(owner)
 	}

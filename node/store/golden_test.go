@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/store"
 )
 
@@ -41,11 +42,11 @@ func TestGolden(t *testing.T) {
 
 func goldenOpens(t *testing.T, dir string) {
 	db := openGolden(t, dir, nil)
-	if got, found := get[casework.Case](t, db, casework.Cases, "c1", "c1"); !found || got.Need != goldenCase.Need {
+	if got, found := get[casework.Case](t, db, table.Cases, "c1", "c1"); !found || got.Need != goldenCase.Need {
 		t.Errorf("case: %v %+v", found, got)
 	}
 	for _, id := range []string{"old", "journal"} {
-		if note, found := get[map[string]string](t, db, casework.Notes, "c1", id); !found || note["text"] != "hadir" {
+		if note, found := get[map[string]string](t, db, table.Notes, "c1", id); !found || note["text"] != "hadir" {
 			t.Errorf("note %s: %v %v", id, found, note)
 		}
 	}
@@ -81,16 +82,16 @@ func TestMigration(t *testing.T) {
 	steps := []store.Migration{rename("text", "words"), rename("words", "isi")}
 	dir := copyDir(t, "testdata/golden/store-1")
 	c := goldenConfig(t, dir)
-	c.Migrate = map[casework.Table][]store.Migration{casework.Notes: steps}
+	c.Migrate = map[table.Name][]store.Migration{table.Notes: steps}
 	db, err := store.Open(c)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if note, _ := get[map[string]string](t, db, casework.Notes, "c1", "old"); note["isi"] != "hadir" || len(note) != 1 {
+	if note, _ := get[map[string]string](t, db, table.Notes, "c1", "old"); note["isi"] != "hadir" || len(note) != 1 {
 		t.Errorf("migrated to %v", note)
 	}
-	put(t, db, casework.Notes, "c1", "new", map[string]string{"isi": "baru"})
-	if note, _ := get[map[string]string](t, db, casework.Notes, "c1", "new"); note["isi"] != "baru" {
+	put(t, db, table.Notes, "c1", "new", map[string]string{"isi": "baru"})
+	if note, _ := get[map[string]string](t, db, table.Notes, "c1", "new"); note["isi"] != "baru" {
 		t.Errorf("a new row was migrated to %v", note)
 	}
 	mustBeSound(t, db)
@@ -99,16 +100,16 @@ func TestMigration(t *testing.T) {
 	}
 	for behind := range steps {
 		c := goldenConfig(t, dir)
-		c.Migrate = map[casework.Table][]store.Migration{casework.Notes: steps[:behind]}
+		c.Migrate = map[table.Name][]store.Migration{table.Notes: steps[:behind]}
 		if _, err := store.Open(c); err == nil || !errors.Is(err, casework.Conflict) || !strings.Contains(err.Error(), "newer program") {
 			t.Errorf("a program with %d of %d steps: %v", behind, len(steps), err)
 		}
 	}
 	bad := goldenConfig(t, copyDir(t, "testdata/golden/store-1"))
-	bad.Migrate = map[casework.Table][]store.Migration{casework.Notes: {func([]byte) ([]byte, error) { return nil, errors.New("no") }}}
+	bad.Migrate = map[table.Name][]store.Migration{table.Notes: {func([]byte) ([]byte, error) { return nil, errors.New("no") }}}
 	db = open(t, bad)
 	err = db.View(func(tx casework.Tx) error {
-		_, err := tx.Get(casework.Notes, "c1", "old", new(any))
+		_, err := tx.Get(table.Notes, "c1", "old", new(any))
 		return err
 	})
 	if err == nil {
@@ -127,7 +128,7 @@ func goldenConfig(t *testing.T, dir string) store.Config {
 	return c
 }
 
-func openGolden(t *testing.T, dir string, migrate map[casework.Table][]store.Migration) *store.DB {
+func openGolden(t *testing.T, dir string, migrate map[table.Name][]store.Migration) *store.DB {
 	t.Helper()
 	c := goldenConfig(t, copyDir(t, dir))
 	c.Migrate = migrate
@@ -142,14 +143,14 @@ func makeGolden(t *testing.T, dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	put(t, db, casework.Cases, "c1", "c1", goldenCase)
-	put(t, db, casework.Notes, "c1", "old", map[string]string{"text": "hadir"})
+	put(t, db, table.Cases, "c1", "c1", goldenCase)
+	put(t, db, table.Notes, "c1", "old", map[string]string{"text": "hadir"})
 	name, _, _, err := db.PutBlob(t.Context(), "c1", strings.NewReader("isi berkas"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	mustBeSound(t, db) // brings all so far into the file
-	put(t, db, casework.Notes, "c1", "journal", map[string]string{"text": "hadir"})
+	put(t, db, table.Notes, "c1", "journal", map[string]string{"text": "hadir"})
 	crashed := copyDir(t, made)
 	if err := db.Close(); err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/store"
 )
 
@@ -21,8 +22,8 @@ func TestAnOlderPartIsNoticed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		put(t, db, casework.Consents, "c1", "k1", text)
-		put(t, db, casework.Settings, casework.NodeOwner, "s1", text)
+		put(t, db, table.Consents, "c1", "k1", text)
+		put(t, db, table.Settings, casework.NodeOwner, "s1", text)
 		if err := db.Close(); err != nil {
 			t.Fatal(err)
 		}
@@ -30,7 +31,7 @@ func TestAnOlderPartIsNoticed(t *testing.T) {
 	write("given")
 	before := copyDir(t, dir)
 	write("withdrawn")
-	row := store.JoinKey(casework.Consents, "c1", "k1")
+	row := store.JoinKey(table.Consents, "c1", "k1")
 	// old reads what the copy has under a key.
 	old := func(bucket string, key []byte) (value []byte) {
 		withFile(t, before, func(tx *bbolt.Tx) error {
@@ -58,7 +59,7 @@ func TestAnOlderPartIsNoticed(t *testing.T) {
 			return tx.Bucket([]byte("meta")).Put([]byte("format"), []byte{1})
 		}}},
 		"a table left out": {change: []func(*bbolt.Tx) error{func(tx *bbolt.Tx) error {
-			return tx.Bucket([]byte("meta")).Delete([]byte("of-case/" + string(casework.Consents)))
+			return tx.Bucket([]byte("meta")).Delete([]byte("of-case/" + string(table.Consents)))
 		}}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -86,7 +87,7 @@ func TestAnOlderPartIsNoticed(t *testing.T) {
 			if err != nil || r.Sound() != tt.sound {
 				t.Errorf("check: %v, %v", r.Faults, err)
 			}
-			put(t, db, casework.Consents, "c1", "k1", "written again")
+			put(t, db, table.Consents, "c1", "k1", "written again")
 			if err := db.Close(); err != nil {
 				t.Fatal(err)
 			}
@@ -108,7 +109,7 @@ func TestAnOlderPartIsNoticed(t *testing.T) {
 func TestAnOlderJournalIsNoticed(t *testing.T) {
 	dir, root := t.TempDir(), rootFile(t)
 	db := open(t, config(t, dir, root))
-	put(t, db, casework.Consents, "c1", "k1", "withdrawn")
+	put(t, db, table.Consents, "c1", "k1", "withdrawn")
 	crashed := copyDir(t, dir)
 	path := filepath.Join(crashed, "journal-a")
 	journal, err := os.ReadFile(path)

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // errNewer is why an older program does not open a folder: it would lose what it
@@ -66,10 +67,10 @@ func checkMeta(c *Config, meta *bbolt.Bucket) (stale bool, err error) {
 	if f := meta.Get(formatKey); len(f) != 1 || f[0] == 0 || f[0] > Format {
 		return false, fmt.Errorf("store: the file has format %v, this program knows %d: %w", f, Format, errNewer)
 	}
-	known := map[casework.Table]byte{}
+	known := map[table.Name]byte{}
 	cur := meta.Cursor()
 	for k, v := cur.Seek(schemaStart); bytes.HasPrefix(k, schemaStart); k, v = cur.Next() {
-		t := casework.Table(k[len(schemaStart):])
+		t := table.Name(k[len(schemaStart):])
 		if len(v) != 1 || v[0] > c.schema(t) {
 			return false, fmt.Errorf("store: table %s has schema version %v, this program knows %d: %w", t, v, c.schema(t), errNewer)
 		}
@@ -87,14 +88,14 @@ func (db *DB) learn() error {
 		db.nextKey = tx.Bucket(keysBucket).Sequence() + 1
 		cur := tx.Bucket(metaBucket).Cursor()
 		for k, _ := cur.Seek(ownedStart); bytes.HasPrefix(k, ownedStart); k, _ = cur.Next() {
-			db.owned.Store(casework.Table(k[len(ownedStart):]), true)
+			db.owned.Store(table.Name(k[len(ownedStart):]), true)
 		}
 		return nil
 	})
 }
 
 // hasOwned reports whether a table ever had a row of a case.
-func (db *DB) hasOwned(t casework.Table) bool {
+func (db *DB) hasOwned(t table.Name) bool {
 	_, ok := db.owned.Load(t)
 	return ok
 }

@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // The files of a store. What begins with a dot is half made and removed at
@@ -53,7 +54,7 @@ type DB struct {
 	minFree atomic.Uint64         // Config.MinFree, or what SetMinFree said since
 	spent   atomic.Bool           // the ballast was given back, and is not there again
 	owned   sync.Map              // tables that have rows of cases
-	watcher atomic.Pointer[func(t casework.Table, owner, id string)]
+	watcher atomic.Pointer[func(t table.Name, owner, id string)]
 
 	fileMu sync.RWMutex // guards file and memory for readers; only the writer changes them
 	file   *bbolt.DB    // compaction replaces it
@@ -353,7 +354,7 @@ var (
 // Format is the version of the whole file. Format 1 had no marks.
 const Format = 2
 
-func ownedKey(t casework.Table) []byte { return append(append([]byte{}, ownedStart...), t...) }
+func ownedKey(t table.Name) []byte { return append(append([]byte{}, ownedStart...), t...) }
 
 func writeMeta(c *Config, tx *bbolt.Tx, epoch uint64) error {
 	for _, name := range [][]byte{metaBucket, keysBucket, rowsBucket} {

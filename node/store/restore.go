@@ -19,6 +19,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // RestoredID is the id of the row that Restore leaves in Settings of NodeOwner.
@@ -321,7 +322,7 @@ func (s *restoring) takeRow(payload []byte) error {
 }
 
 // tryRow opens a row, so that what is restored can be read later.
-func (s *restoring) tryRow(t casework.Table, key, value []byte) error {
+func (s *restoring) tryRow(t table.Name, key, value []byte) error {
 	h, sealed, err := cutHead(value)
 	if err != nil {
 		return fmt.Errorf("%w: a row of table %s is cut", errBackup, t)

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 func (s *restoring) takeFile(payload []byte) error {
@@ -135,8 +136,8 @@ func (s *restoring) leaveRow(digest string) error {
 	if err != nil {
 		return err
 	}
-	key := rowKey(casework.Settings, casework.NodeOwner, RestoredID)
-	value, _ := sealRow(s.pack, box, rowHead{s.c.schema(casework.Settings), no}, key, text, nil)
+	key := rowKey(table.Settings, casework.NodeOwner, RestoredID)
+	value, _ := sealRow(s.pack, box, rowHead{s.c.schema(table.Settings), no}, key, text, nil)
 	return s.put(s.tx.Bucket(rowsBucket), key, value)
 }
 

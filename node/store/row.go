@@ -10,6 +10,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Keys of the bucket rows are length-prefixed, so that no owner, table and id
@@ -26,7 +27,7 @@ const (
 	maxRow   = 16 << 20 // bytes of JSON; larger things are blobs
 )
 
-func checkName(t casework.Table, owner, id string) error {
+func checkName(t table.Name, owner, id string) error {
 	switch {
 	case len(owner) > maxOwner:
 		return errors.New("store: owner is too long")
@@ -45,22 +46,22 @@ func ownerKey(owner string) []byte {
 }
 
 // shelfKey is what the keys of all rows of t of an owner begin with.
-func shelfKey(t casework.Table, owner string) []byte { return rowKey(t, owner, "") }
+func shelfKey(t table.Name, owner string) []byte { return rowKey(t, owner, "") }
 
-func rowKey(t casework.Table, owner, id string) []byte {
+func rowKey(t table.Name, owner, id string) []byte {
 	b := append(make([]byte, 0, 3+len(owner)+len(t)+len(id)), byte(len(owner)))
 	b = append(append(b, owner...), byte(len(t)))
 	return append(append(b, t...), id...)
 }
 
 // splitKey reads what rowKey or ownerKey wrote; t and id are empty for the latter.
-func splitKey(key []byte) (t casework.Table, owner, id string, err error) {
+func splitKey(key []byte) (t table.Name, owner, id string, err error) {
 	owner, rest, ok := cutString(key)
-	table, tail, ok2 := cutString(rest)
-	if !ok || !ok2 || len(owner) > maxOwner || len(table) > maxTable || len(tail) > maxID || (table == "") != (len(tail) == 0) {
+	name, tail, ok2 := cutString(rest)
+	if !ok || !ok2 || len(owner) > maxOwner || len(name) > maxTable || len(tail) > maxID || (name == "") != (len(tail) == 0) {
 		return "", "", "", errors.New("store: key of a row is damaged")
 	}
-	return casework.Table(table), owner, string(tail), nil
+	return table.Name(name), owner, string(tail), nil
 }
 
 func cutString(b []byte) (s string, rest []byte, ok bool) {
@@ -180,10 +181,10 @@ func rowPlace(key []byte, version byte) []byte {
 }
 
 // schema is the schema version of t.
-func (c *Config) schema(t casework.Table) byte { return byte(1 + len(c.Migrate[t])) }
+func (c *Config) schema(t table.Name) byte { return byte(1 + len(c.Migrate[t])) }
 
 // decode reads text, written at a schema version, into a value.
-func (c *Config) decode(t casework.Table, version byte, text []byte, into any) error {
+func (c *Config) decode(t table.Name, version byte, text []byte, into any) error {
 	steps := c.Migrate[t]
 	if int(version) > 1+len(steps) {
 		return fmt.Errorf("store: a row of table %s has schema version %d, this program knows %d: upgrade it", t, version, 1+len(steps))

@@ -16,6 +16,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/nodetest/wait"
 	"serasi/node/store"
 )
@@ -28,8 +29,8 @@ const canary = "KENARI-bu-sri-3372"
 func TestShredDestroysTheKey(t *testing.T) {
 	dir, root := t.TempDir(), rootFile(t)
 	db := open(t, config(t, dir, root))
-	put(t, db, casework.Cases, "sri", "sri", canary)
-	put(t, db, casework.Cases, "other", "other", canary)
+	put(t, db, table.Cases, "sri", "sri", canary)
+	put(t, db, table.Cases, "other", "other", canary)
 	blob, _, _, err := db.PutBlob(t.Context(), "sri", strings.NewReader(canary+strings.Repeat("x", 1<<17)))
 	if err != nil {
 		t.Fatal(err)
@@ -44,17 +45,17 @@ func TestShredDestroysTheKey(t *testing.T) {
 		_, err := os.Stat(filepath.Join(dir, "blobs", blob))
 		return errors.Is(err, os.ErrNotExist)
 	})
-	if _, found := get[string](t, db, casework.Cases, "sri", "sri"); found {
+	if _, found := get[string](t, db, table.Cases, "sri", "sri"); found {
 		t.Error("the row is still there")
 	}
-	if v, _ := get[string](t, db, casework.Cases, "other", "other"); v != canary {
+	if v, _ := get[string](t, db, table.Cases, "other", "other"); v != canary {
 		t.Error("someone else's row is gone")
 	}
 	mustNotHold(t, dir, canary)
 
 	// The thief has the whole old folder: with its own keys the row opens.
 	thief := open(t, config(t, copyDir(t, before), root))
-	if v, _ := get[string](t, thief, casework.Cases, "sri", "sri"); v != canary {
+	if v, _ := get[string](t, thief, table.Cases, "sri", "sri"); v != canary {
 		t.Error("control: the stolen folder does not open with its own keys")
 	}
 	// With the keys that are left on the disk now, it does not.
@@ -143,7 +144,7 @@ func TestCompactWhileWriting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	put(t, db, casework.Notes, "old", "n", "first")
+	put(t, db, table.Notes, "old", "n", "first")
 	stop := make(chan struct{})
 	counts := make([]int, 4)
 	var wg sync.WaitGroup
@@ -157,7 +158,7 @@ func TestCompactWhileWriting(t *testing.T) {
 				}
 				owner := fmt.Sprintf("w%d-%06d", w, counts[w])
 				err := db.Update(context.Background(), func(tx casework.Tx) error {
-					return errors.Join(tx.Put(casework.Notes, owner, "n", counts[w]), tx.Put(casework.Settings, "", fmt.Sprint("w", w), counts[w]+1))
+					return errors.Join(tx.Put(table.Notes, owner, "n", counts[w]), tx.Put(table.Settings, "", fmt.Sprint("w", w), counts[w]+1))
 				})
 				if err != nil {
 					t.Error(err)
@@ -168,11 +169,11 @@ func TestCompactWhileWriting(t *testing.T) {
 		})
 	}
 	err = db.View(func(tx casework.Tx) error {
-		put(t, db, casework.Notes, "old", "n", "second")
+		put(t, db, table.Notes, "old", "n", "second")
 		done := make(chan error)
 		go func() { done <- db.Compact(context.Background()) }()
 		var v string
-		_, err := tx.Get(casework.Notes, "old", "n", &v)
+		_, err := tx.Get(table.Notes, "old", "n", &v)
 		if v != "first" {
 			t.Errorf("a view changed to %q", v)
 		}
@@ -203,11 +204,11 @@ func TestCompactWhileWriting(t *testing.T) {
 	c.Vault = openVault(t, c.Dir, root(c))
 	db = open(t, c)
 	for w, n := range counts {
-		if stored, _ := get[int](t, db, casework.Settings, "", fmt.Sprint("w", w)); stored != n || n == 0 {
+		if stored, _ := get[int](t, db, table.Settings, "", fmt.Sprint("w", w)); stored != n || n == 0 {
 			t.Errorf("writer %d was told %d, stored are %d", w, n, stored)
 		}
 		for i := range n {
-			if v, found := get[int](t, db, casework.Notes, fmt.Sprintf("w%d-%06d", w, i), "n"); !found || v != i {
+			if v, found := get[int](t, db, table.Notes, fmt.Sprintf("w%d-%06d", w, i), "n"); !found || v != i {
 				t.Fatalf("writer %d lost %d", w, i)
 			}
 		}
@@ -224,17 +225,17 @@ func TestCompactionShrinksTheFile(t *testing.T) {
 			var err error
 			for n := range 50 {
 				_, _ = rand.Read(noise)
-				err = errors.Join(err, tx.Put(casework.Notes, "c1", fmt.Sprint(i, "-", n), noise))
+				err = errors.Join(err, tx.Put(table.Notes, "c1", fmt.Sprint(i, "-", n), noise))
 			}
 			return err
 		})
 	}
 	update(t, db, func(tx casework.Tx) error {
-		return tx.Each(casework.Notes, "c1", "", func(id string, _ func(any) error) (bool, error) {
-			return true, tx.Delete(casework.Notes, "c1", id)
+		return tx.Each(table.Notes, "c1", "", func(id string, _ func(any) error) (bool, error) {
+			return true, tx.Delete(table.Notes, "c1", id)
 		})
 	})
-	put(t, db, casework.Notes, "c1", "left", 1)
+	put(t, db, table.Notes, "c1", "left", 1)
 	before := db.Stats().FileBytes
 	if err := db.Compact(t.Context()); err != nil {
 		t.Fatal(err)
@@ -242,7 +243,7 @@ func TestCompactionShrinksTheFile(t *testing.T) {
 	if after := db.Stats().FileBytes; after*4 > before*3 {
 		t.Errorf("the file shrank from %d to %d bytes only", before, after)
 	}
-	if _, found := get[int](t, db, casework.Notes, "c1", "left"); !found {
+	if _, found := get[int](t, db, table.Notes, "c1", "left"); !found {
 		t.Error("the row is gone")
 	}
 }
@@ -254,8 +255,8 @@ func TestChangedBytesAreNoticed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	put(t, db, casework.Notes, "c1", "aaaaaaaaaaaaaaaa", "x")
-	put(t, db, casework.Notes, "c2", "bbbbbbbbbbbbbbbb", "y")
+	put(t, db, table.Notes, "c1", "aaaaaaaaaaaaaaaa", "x")
+	put(t, db, table.Notes, "c2", "bbbbbbbbbbbbbbbb", "y")
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/nodetest/wait"
 	"serasi/node/store"
 	"serasi/node/vault"
@@ -95,12 +96,12 @@ func update(t testing.TB, db *store.DB, f func(casework.Tx) error) {
 	}
 }
 
-func put(t testing.TB, db *store.DB, table casework.Table, owner, id string, v any) {
+func put(t testing.TB, db *store.DB, table table.Name, owner, id string, v any) {
 	t.Helper()
 	update(t, db, func(tx casework.Tx) error { return tx.Put(table, owner, id, v) })
 }
 
-func get[T any](t testing.TB, db *store.DB, table casework.Table, owner, id string) (v T, found bool) {
+func get[T any](t testing.TB, db *store.DB, table table.Name, owner, id string) (v T, found bool) {
 	t.Helper()
 	err := db.View(func(tx casework.Tx) (err error) {
 		found, err = tx.Get(table, owner, id, &v)
@@ -120,8 +121,8 @@ func TestRowsSurviveARestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := casework.Case{ID: "c1", Number: "SRK-2026-00001", State: casework.Open, Need: strings.Repeat("kursi roda ", 300)}
-	put(t, db, casework.Cases, "c1", "c1", want)
-	put(t, db, casework.Users, casework.NodeOwner, "u1", "x")
+	put(t, db, table.Cases, "c1", "c1", want)
+	put(t, db, table.Users, casework.NodeOwner, "u1", "x")
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -130,7 +131,7 @@ func TestRowsSurviveARestart(t *testing.T) {
 	}
 	c.Vault = openVault(t, dir, root)
 	db = open(t, c)
-	got, found := get[casework.Case](t, db, casework.Cases, "c1", "c1")
+	got, found := get[casework.Case](t, db, table.Cases, "c1", "c1")
 	if !found || got.Need != want.Need {
 		t.Errorf("case came back as %v %+v", found, got)
 	}
@@ -141,26 +142,26 @@ func TestRowsSurviveARestart(t *testing.T) {
 
 func TestAFailedUpdateLeavesNothing(t *testing.T) {
 	db, _ := fresh(t)
-	put(t, db, casework.Notes, "c1", "n1", 1)
+	put(t, db, table.Notes, "c1", "n1", 1)
 	boom := errors.New("boom")
 	var after int
 	err := db.Update(t.Context(), func(tx casework.Tx) error {
 		tx.After(func() { after++ })
 		return errors.Join(
-			tx.Put(casework.Notes, "c1", "n1", 2),
-			tx.Put(casework.Notes, "c1", "n2", 2),
-			tx.Put(casework.Notes, "c2", "n3", 2),
-			tx.Delete(casework.Notes, "c1", "n1"),
+			tx.Put(table.Notes, "c1", "n1", 2),
+			tx.Put(table.Notes, "c1", "n2", 2),
+			tx.Put(table.Notes, "c2", "n3", 2),
+			tx.Delete(table.Notes, "c1", "n1"),
 			boom)
 	})
 	if !errors.Is(err, boom) || after != 0 {
 		t.Errorf("err %v, hooks %d", err, after)
 	}
-	if v, found := get[int](t, db, casework.Notes, "c1", "n1"); !found || v != 1 {
+	if v, found := get[int](t, db, table.Notes, "c1", "n1"); !found || v != 1 {
 		t.Errorf("n1 is %d %v", v, found)
 	}
 	for _, at := range [][2]string{{"c1", "n2"}, {"c2", "n3"}} {
-		if _, found := get[int](t, db, casework.Notes, at[0], at[1]); found {
+		if _, found := get[int](t, db, table.Notes, at[0], at[1]); found {
 			t.Errorf("%v was kept", at)
 		}
 	}
@@ -170,7 +171,7 @@ func TestAFailedUpdateLeavesNothing(t *testing.T) {
 // so that they share a commit, and looks at what each saw and left.
 func TestOneCommitManyUpdates(t *testing.T) {
 	db, _ := fresh(t)
-	put(t, db, casework.Notes, "c1", "a", 0)
+	put(t, db, table.Notes, "c1", "a", 0)
 	gate, held := make(chan struct{}), make(chan struct{})
 	var wg sync.WaitGroup
 	wg.Go(func() {
@@ -189,10 +190,10 @@ func TestOneCommitManyUpdates(t *testing.T) {
 			}
 			errs[i] = db.Update(ctx, func(tx casework.Tx) error {
 				var n int
-				if _, err := tx.Get(casework.Notes, "c1", "a", &n); err != nil {
+				if _, err := tx.Get(table.Notes, "c1", "a", &n); err != nil {
 					return err
 				}
-				if err := tx.Put(casework.Notes, "c1", "a", n+1); err != nil {
+				if err := tx.Put(table.Notes, "c1", "a", n+1); err != nil {
 					return err
 				}
 				switch i % 4 {
@@ -201,7 +202,7 @@ func TestOneCommitManyUpdates(t *testing.T) {
 				case 2:
 					panic("no")
 				}
-				return tx.Put(casework.Notes, "c1", fmt.Sprintf("b%02d", i), n)
+				return tx.Put(table.Notes, "c1", fmt.Sprintf("b%02d", i), n)
 			})
 		})
 	}
@@ -232,7 +233,7 @@ func TestOneCommitManyUpdates(t *testing.T) {
 			}
 		}
 	}
-	if n, _ := get[int](t, db, casework.Notes, "c1", "a"); n != kept {
+	if n, _ := get[int](t, db, table.Notes, "c1", "a"); n != kept {
 		t.Errorf("%d updates counted, want %d", n, kept)
 	}
 	if got := db.Stats().Commits - before; got != 2 {
@@ -244,17 +245,17 @@ func TestReadsSeeTheGroupAndTheFile(t *testing.T) {
 	db, _ := fresh(t)
 	update(t, db, func(tx casework.Tx) error {
 		for _, id := range []string{"b", "d", "f", "h"} {
-			if err := tx.Put(casework.Notes, "c1", id, "file"); err != nil {
+			if err := tx.Put(table.Notes, "c1", id, "file"); err != nil {
 				return err
 			}
 		}
-		return errors.Join(tx.Put(casework.Notes, "c", "1x", "other"), tx.Put(casework.Notes, "c11", "x", "other"))
+		return errors.Join(tx.Put(table.Notes, "c", "1x", "other"), tx.Put(table.Notes, "c11", "x", "other"))
 	})
 	err := db.Update(t.Context(), func(tx casework.Tx) error {
 		err := errors.Join(
-			tx.Put(casework.Notes, "c1", "e", "new"), tx.Put(casework.Notes, "c1", "a", "new"),
-			tx.Put(casework.Notes, "c1", "d", "new"), tx.Delete(casework.Notes, "c1", "h"),
-			tx.Delete(casework.Notes, "c1", "nothing"), tx.Put(casework.Notes, "c1", "z", "gone"), tx.Delete(casework.Notes, "c1", "z"))
+			tx.Put(table.Notes, "c1", "e", "new"), tx.Put(table.Notes, "c1", "a", "new"),
+			tx.Put(table.Notes, "c1", "d", "new"), tx.Delete(table.Notes, "c1", "h"),
+			tx.Delete(table.Notes, "c1", "nothing"), tx.Put(table.Notes, "c1", "z", "gone"), tx.Delete(table.Notes, "c1", "z"))
 		if err != nil {
 			return err
 		}
@@ -263,7 +264,7 @@ func TestReadsSeeTheGroupAndTheFile(t *testing.T) {
 				t.Errorf("from %q: %s, want %s", from, got, want)
 			}
 		}
-		if last, err := tx.Last(casework.Notes, "c1"); last != "f" || err != nil {
+		if last, err := tx.Last(table.Notes, "c1"); last != "f" || err != nil {
 			t.Errorf("last is %q, %v", last, err)
 		}
 		return errors.New("take it back")
@@ -275,13 +276,13 @@ func TestReadsSeeTheGroupAndTheFile(t *testing.T) {
 		if got, want := shelf(t, tx, "c1", ""), "b=file d=file f=file h=file"; got != want {
 			t.Errorf("afterwards %s, want %s", got, want)
 		}
-		if last, _ := tx.Last(casework.Notes, "c1"); last != "h" {
+		if last, _ := tx.Last(table.Notes, "c1"); last != "h" {
 			t.Errorf("last is %q", last)
 		}
-		if last, _ := tx.Last(casework.Notes, "nobody"); last != "" {
+		if last, _ := tx.Last(table.Notes, "nobody"); last != "" {
 			t.Errorf("last of nobody is %q", last)
 		}
-		return tx.Put(casework.Notes, "c1", "x", 1)
+		return tx.Put(table.Notes, "c1", "x", 1)
 	})
 	if err == nil {
 		t.Error("a view wrote")
@@ -291,7 +292,7 @@ func TestReadsSeeTheGroupAndTheFile(t *testing.T) {
 func shelf(t *testing.T, tx casework.Tx, owner, from string) string {
 	t.Helper()
 	var got []string
-	err := tx.Each(casework.Notes, owner, from, func(id string, decode func(any) error) (bool, error) {
+	err := tx.Each(table.Notes, owner, from, func(id string, decode func(any) error) (bool, error) {
 		var v string
 		err := decode(&v)
 		got = append(got, id+"="+v)
@@ -310,9 +311,9 @@ func TestAllMeetsEachRowOnce(t *testing.T) {
 		for i := range 60 {
 			owner := fmt.Sprintf("case%02d", i)
 			want = append(want, owner)
-			err := errors.Join(tx.Put(casework.Cases, owner, owner, i), tx.Put(casework.Audit, casework.NodeOwner, owner, i))
+			err := errors.Join(tx.Put(table.Cases, owner, owner, i), tx.Put(table.Audit, casework.NodeOwner, owner, i))
 			for n := range i % 30 { // some owners have many other rows
-				err = errors.Join(err, tx.Put(casework.Notes, owner, fmt.Sprint(n), n), tx.Put(casework.Documents, owner, fmt.Sprint(n), n))
+				err = errors.Join(err, tx.Put(table.Notes, owner, fmt.Sprint(n), n), tx.Put(table.Documents, owner, fmt.Sprint(n), n))
 			}
 			if err != nil {
 				return err
@@ -320,7 +321,7 @@ func TestAllMeetsEachRowOnce(t *testing.T) {
 		}
 		return nil
 	})
-	all := func(tx casework.Tx, table casework.Table) (owners []string) {
+	all := func(tx casework.Tx, table table.Name) (owners []string) {
 		err := tx.All(table, func(owner, id string, decode func(any) error) (bool, error) {
 			var n int
 			owners = append(owners, owner)
@@ -333,13 +334,13 @@ func TestAllMeetsEachRowOnce(t *testing.T) {
 		return owners
 	}
 	err := db.View(func(tx casework.Tx) error {
-		if got := all(tx, casework.Cases); !slices.Equal(got, want) {
+		if got := all(tx, table.Cases); !slices.Equal(got, want) {
 			t.Errorf("cases: %v", got)
 		}
-		if got := all(tx, casework.Audit); len(got) != 60 || got[59] != "" {
+		if got := all(tx, table.Audit); len(got) != 60 || got[59] != "" {
 			t.Errorf("audit: %v", got)
 		}
-		if got := all(tx, casework.Parcels); got != nil {
+		if got := all(tx, table.Correspondence); got != nil {
 			t.Errorf("parcels: %v", got)
 		}
 		return nil
@@ -348,13 +349,13 @@ func TestAllMeetsEachRowOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = db.Update(t.Context(), func(tx casework.Tx) error {
-		err := errors.Join(tx.Delete(casework.Cases, "case00", "case00"), tx.Put(casework.Cases, "case99", "case99", 1), tx.Put(casework.Cases, "case01", "case01", 2))
-		got, want := all(tx, casework.Cases), append(slices.Clone(want[1:]), "case99")
+		err := errors.Join(tx.Delete(table.Cases, "case00", "case00"), tx.Put(table.Cases, "case99", "case99", 1), tx.Put(table.Cases, "case01", "case01", 2))
+		got, want := all(tx, table.Cases), append(slices.Clone(want[1:]), "case99")
 		if !slices.Equal(got, want) {
 			t.Errorf("inside an update: %v", got)
 		}
 		n := 0
-		err = errors.Join(err, tx.All(casework.Cases, func(string, string, func(any) error) (bool, error) { n++; return n < 5, nil }))
+		err = errors.Join(err, tx.All(table.Cases, func(string, string, func(any) error) (bool, error) { n++; return n < 5, nil }))
 		if n != 5 {
 			t.Errorf("went on to %d", n)
 		}
@@ -382,7 +383,7 @@ func TestATransactionEndsWithItsFunction(t *testing.T) {
 	db, _ := fresh(t)
 	var kept casework.Tx
 	update(t, db, func(tx casework.Tx) error { kept = tx; return nil })
-	if err := kept.Put(casework.Notes, "c1", "n1", 1); err == nil {
+	if err := kept.Put(table.Notes, "c1", "n1", 1); err == nil {
 		t.Error("a transaction outlived its function")
 	}
 }

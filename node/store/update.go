@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // group is what the updates of one commit wrote so far. Later updates of the
@@ -109,7 +110,7 @@ func (v *view) storedKey(owner string) (dataKey, error) {
 	return dataKey{no, box}, err
 }
 
-func (u *update) Put(t casework.Table, owner, id string, value any) error {
+func (u *update) Put(t table.Name, owner, id string, value any) error {
 	if err := u.check(t, owner, id); err != nil {
 		return err
 	}
@@ -136,7 +137,7 @@ func (u *update) Put(t casework.Table, owner, id string, value any) error {
 	return nil
 }
 
-func (u *update) Delete(t casework.Table, owner, id string) error {
+func (u *update) Delete(t table.Name, owner, id string) error {
 	if err := u.check(t, owner, id); err != nil {
 		return err
 	}
@@ -146,7 +147,7 @@ func (u *update) Delete(t casework.Table, owner, id string) error {
 }
 
 // tell lets whoever watches know of a row, once it is durable.
-func (u *update) tell(t casework.Table, owner, id string) {
+func (u *update) tell(t table.Name, owner, id string) {
 	if f := u.db.watcher.Load(); f != nil {
 		u.After(func() { (*f)(t, owner, id) })
 	}
@@ -155,7 +156,7 @@ func (u *update) tell(t casework.Table, owner, id string) {
 // Watch has f told of each row that is written or removed from now on, once that is
 // durable and before whoever did it goes on. f must be quick and not ask the store. A
 // second call takes the place of the first.
-func (db *DB) Watch(f func(t casework.Table, owner, id string)) { db.watcher.Store(&f) }
+func (db *DB) Watch(f func(t table.Name, owner, id string)) { db.watcher.Store(&f) }
 
 // still returns a view of what u sees now, for a walk during which more may be
 // written: rows written by then may or may not be met.
@@ -166,10 +167,10 @@ func (u *update) still() *view {
 	return &v
 }
 
-func (u *update) Each(t casework.Table, owner, from string, f func(string, func(any) error) (bool, error)) error {
+func (u *update) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
 	return u.still().Each(t, owner, from, f)
 }
 
-func (u *update) All(t casework.Table, f func(string, string, func(any) error) (bool, error)) error {
+func (u *update) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
 	return u.still().All(t, f)
 }

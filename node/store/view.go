@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 var errEnded = errors.New("store: transaction is used after its function returned")
@@ -153,7 +154,7 @@ func (v *view) open(c cell) (version byte, text []byte, err error) {
 	return h.version, text, err
 }
 
-func (v *view) decode(t casework.Table, c cell, into any) error {
+func (v *view) decode(t table.Name, c cell, into any) error {
 	version, text, err := v.open(c)
 	if err != nil {
 		return fmt.Errorf("table %s: %w", t, err)
@@ -161,14 +162,14 @@ func (v *view) decode(t casework.Table, c cell, into any) error {
 	return v.db.cfg.decode(t, version, text, into)
 }
 
-func (v *view) check(t casework.Table, owner, id string) error {
+func (v *view) check(t table.Name, owner, id string) error {
 	if v.ended {
 		return errEnded
 	}
 	return checkName(t, owner, id)
 }
 
-func (v *view) Get(t casework.Table, owner, id string, into any) (bool, error) {
+func (v *view) Get(t table.Name, owner, id string, into any) (bool, error) {
 	if err := v.check(t, owner, id); err != nil {
 		return false, err
 	}
@@ -188,17 +189,17 @@ func (v *view) Get(t casework.Table, owner, id string, into any) (bool, error) {
 	}
 }
 
-func (v *view) Put(casework.Table, string, string, any) error {
+func (v *view) Put(table.Name, string, string, any) error {
 	return errors.New("store: a view cannot write")
 }
 
-func (v *view) Delete(casework.Table, string, string) error {
+func (v *view) Delete(table.Name, string, string) error {
 	return errors.New("store: a view cannot write")
 }
 
 func (v *view) After(func()) {}
 
-func (v *view) Each(t casework.Table, owner, from string, f func(string, func(any) error) (bool, error)) error {
+func (v *view) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
 	if err := v.check(t, owner, "-"); err != nil {
 		return err
 	}
@@ -249,7 +250,7 @@ func (v *view) scan(prefix, from []byte, f func(cell) (bool, error)) (err error)
 	return err
 }
 
-func (v *view) Last(t casework.Table, owner string) (string, error) {
+func (v *view) Last(t table.Name, owner string) (string, error) {
 	if err := v.check(t, owner, "-"); err != nil {
 		return "", err
 	}

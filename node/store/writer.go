@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // write is the one goroutine that commits. It ends when the queue is closed and
@@ -177,7 +177,7 @@ func (db *DB) flush(g *group) error {
 	for _, it := range items {
 		it.seq, it.text, it.box = seq, nil, dataKey{}
 		if it.key[0] == inMeta {
-			db.owned.Store(casework.Table(it.key[1+len(ownedStart):]), true)
+			db.owned.Store(table.Name(it.key[1+len(ownedStart):]), true)
 		}
 	}
 	if err := db.journals.pair[db.journals.active].add(seq, items); err != nil {

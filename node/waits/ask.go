@@ -12,7 +12,12 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
 )
 
 const (
@@ -27,7 +32,7 @@ const (
 type found struct {
 	Wait
 	on  subject
-	due *casework.Due // of a task
+	due *care.Due // of a task
 
 	veiled bool   // by may know the initials and no more
 	at     string // where it stands in the list; see place
@@ -38,7 +43,7 @@ type found struct {
 // That somebody looked is recorded before the answer is given.
 //
 // The error is Invalid if the cursor was not given out here.
-func (x *Index) Errands(ctx context.Context, by casework.Actor, q casework.ErrandQuery) (page casework.Errands, err error) {
+func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (page Errands, err error) {
 	limit := cmp.Or(q.Limit, usualPage)
 	if limit < 1 || limit > usualPage {
 		return page, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 200"})
@@ -87,7 +92,7 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q casework.Erran
 		err = x.cfg.Store.Update(ctx, func(tx casework.Tx) error { return x.cfg.Trail.Record(tx, by.Did(casework.Find, "errands")) })
 	}
 	if err != nil {
-		return casework.Errands{}, fmt.Errorf("what waits: %w", err)
+		return Errands{}, fmt.Errorf("what waits: %w", err)
 	}
 	x.mu.Lock()
 	page.Partial = page.Partial || x.lost > 0
@@ -96,14 +101,14 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q casework.Erran
 }
 
 // asked returns what q asks for, as far as names and roles tell.
-func (x *Index) asked(tx casework.Tx, by casework.Actor, q casework.ErrandQuery) (list []found, err error) {
+func (x *Index) asked(tx casework.Tx, by casework.Actor, q ErrandQuery) (list []found, err error) {
 	switch {
 	case q.Case != "":
 		c, err := casework.CaseOf(tx, q.Case)
 		if err != nil {
 			return nil, err
 		}
-		duty, err := casework.DutyOf(tx)
+		duty, err := access.DutyOf(tx)
 		if err != nil {
 			return nil, err
 		}
@@ -114,7 +119,7 @@ func (x *Index) asked(tx casework.Tx, by casework.Actor, q casework.ErrandQuery)
 			}
 			list = slices.DeleteFunc(list, func(f found) bool { return !unled(f.Kind) })
 		}
-	case q.Kind == casework.ToClass:
+	case q.Kind == ToClass:
 		list = x.eachUnclassed()
 	default:
 		list = x.forWhom(by)
@@ -143,7 +148,7 @@ func ofClass(on subject) Wait {
 }
 
 // unled reports whether an errand is that nobody looks after a case.
-func unled(kind string) bool { return kind == casework.NoWorker || kind == casework.WorkerLeft }
+func unled(kind string) bool { return kind == NoWorker || kind == WorkerLeft }
 
 // Inbox returns how many handoffs from other balai wait for by.
 func (x *Index) Inbox(ctx context.Context, by casework.Actor) (n int, err error) {
@@ -151,7 +156,7 @@ func (x *Index) Inbox(ctx context.Context, by casework.Actor) (n int, err error)
 		return 0, err
 	}
 	list := slices.DeleteFunc(x.forWhom(by), func(f found) bool {
-		return f.Handoff == "" || !slices.Contains([]string{casework.ToAnswer, casework.Travels, casework.Serves}, f.Kind)
+		return f.Handoff == "" || !slices.Contains([]string{ToAnswer, Travels, Serves}, f.Kind)
 	})
 	if len(list) == 0 {
 		return 0, nil
@@ -164,7 +169,7 @@ func (x *Index) Inbox(ctx context.Context, by casework.Actor) (n int, err error)
 }
 
 // Dues returns the tasks of a user in all cases, or of everybody if it is nobody's.
-func (x *Index) Dues(ctx context.Context, of casework.UserID) (list []casework.Due, err error) {
+func (x *Index) Dues(ctx context.Context, of casework.UserID) (list []care.Due, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return nil, err
 	}
@@ -195,7 +200,7 @@ func (x *Index) Drafts(ctx context.Context, of casework.UserID) (rows [][2]strin
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for t := range x.whom[whom{user: of}] {
-		if t.at.table == casework.Drafts {
+		if t.at.table == table.Drafts {
 			rows = append(rows, [2]string{t.at.owner, t.at.id})
 		}
 	}
@@ -242,7 +247,7 @@ func (x *Index) forWhom(by casework.Actor) (list []found) {
 				}
 			}
 			if t.own && t.on.lead == by.User && t.on.state == casework.Open && casework.Since(now, t.on.changed) > restsAfter {
-				list = append(list, found{Wait: Wait{Errand: casework.Errand{Kind: casework.Resting, Case: t.on.id, Since: t.on.changed}, For: For{May: casework.Find}}, on: t.on})
+				list = append(list, found{Wait: Wait{Errand: Errand{Kind: Resting, Case: t.on.id, Since: t.on.changed}, For: For{May: casework.Find}}, on: t.on})
 			}
 		}
 	}
@@ -251,7 +256,7 @@ func (x *Index) forWhom(by casework.Actor) (list []found) {
 
 // inCase returns what waits in a case now, with who is waited for. What somebody is typing
 // is nobody else's business.
-func (x *Index) inCase(id casework.CaseID, duty casework.Duty) (list []found) {
+func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []found) {
 	now := x.cfg.Clock()
 	soon := casework.DayOf(now.In(x.cfg.Zone)).Plus(dueSoon)
 	x.mu.Lock()
@@ -259,7 +264,7 @@ func (x *Index) inCase(id casework.CaseID, duty casework.Duty) (list []found) {
 	rows := slices.AppendSeq([]row{rowOf(id)}, maps.Keys(x.about[id]))
 	for _, r := range rows {
 		t := x.things[r]
-		if t == nil || r.table == casework.Drafts {
+		if t == nil || r.table == table.Drafts {
 			continue
 		}
 		waits := t.waits
@@ -298,11 +303,11 @@ func (x *Index) today(by casework.Actor, now time.Time) (roles []casework.Role) 
 	if !letters && !cases {
 		return nil
 	}
-	var s casework.LetterSettings
-	var d casework.Duty
+	var s letter.Settings
+	var d access.Duty
 	err := x.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if _, err = tx.Get(casework.Settings, casework.NodeOwner, casework.LetterSettingsRow, &s); err == nil {
-			d, err = casework.DutyOf(tx)
+		if _, err = tx.Get(table.Settings, casework.NodeOwner, letter.SettingsRow, &s); err == nil {
+			d, err = access.DutyOf(tx)
 		}
 		return err
 	})
@@ -310,7 +315,7 @@ func (x *Index) today(by casework.Actor, now time.Time) (roles []casework.Role) 
 		x.cfg.Log("who signs letters and who is on duty is not known", "err", err)
 	}
 	day := string(casework.DayOf(now.In(x.cfg.Zone)))
-	if slices.ContainsFunc(s.Delegations, func(d casework.Delegation) bool { return d.User == by.User && d.Holds(day) }) {
+	if slices.ContainsFunc(s.Delegations, func(d letter.Delegation) bool { return d.User == by.User && d.Holds(day) }) {
 		roles = append(roles, Deputy)
 	}
 	if slices.Contains(d.Users, by.User) {
@@ -321,15 +326,15 @@ func (x *Index) today(by casework.Actor, now time.Time) (roles []casework.Role) 
 
 // task is a task as an errand. What came by itself has no words of its own: its kind
 // says it.
-func (x *Index) task(d casework.Due) Wait {
-	e := casework.Errand{
-		Kind: casework.IsDue, Words: d.What, Case: d.Case, Number: d.Number, Path: "/kasus/" + string(d.Case) + "/tugas",
+func (x *Index) task(d care.Due) Wait {
+	e := Errand{
+		Kind: IsDue, Words: d.What, Case: d.Case, Number: d.Number, Path: "/kasus/" + string(d.Case) + "/tugas",
 		Due: d.Due.Plus(1).In(x.cfg.Zone).Add(-time.Minute), // it may be done until the day is over
 	}
-	if d.Kind != casework.DueTask {
+	if d.Kind != care.DueTask {
 		e.Kind += " " + d.Kind
 	}
-	if d.Kind == casework.DueStage && d.Step == int(casework.Access) {
+	if d.Kind == care.DueStage && d.Step == int(casework.Access) {
 		e.Urgency = urgent(d.Urgency)
 	}
 	return Wait{Errand: e, For: For{May: casework.ReadCase}}
@@ -369,10 +374,10 @@ func (x *Index) shown(tx casework.Tx, by casework.Actor, list []found) (out []fo
 			f.veiled, f.Secret, f.Path = true, len(f.on.secrecy) > 0, "/kasus/"+string(f.on.id)+"/piket"
 			out = append(out, f)
 		case f.For.Still:
-			f.Errand, f.on = casework.Errand{Kind: f.Kind, Path: f.Path, Since: f.Since}, subject{}
+			f.Errand, f.on = Errand{Kind: f.Kind, Path: f.Path, Since: f.Since}, subject{}
 			out = append(out, f)
 		case len(f.on.secrecy) > 0 && x.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil:
-			f.Errand = casework.Errand{
+			f.Errand = Errand{
 				Kind: f.Kind, Handoff: f.Handoff, Balai: f.Balai, Due: f.Due, Since: f.Since, Urgency: f.Urgency, Secret: true, Path: "/izin",
 			}
 			f.on = subject{}
@@ -393,7 +398,7 @@ func (x *Index) may(tx casework.Tx, by casework.Actor, f found) error {
 }
 
 // dressed puts in whom it is about, as far as by may know.
-func (x *Index) dressed(tx casework.Tx, by casework.Actor, f found) (casework.Errand, error) {
+func (x *Index) dressed(tx casework.Tx, by casework.Actor, f found) (Errand, error) {
 	if f.on.id == "" || f.Name != "" {
 		return f.Errand, nil
 	}
@@ -414,9 +419,9 @@ func (x *Index) dressed(tx casework.Tx, by casework.Actor, f found) (casework.Er
 		if f.Name = p.Initials(); reads {
 			f.Name = p.Name()
 		}
-		if f.Kind == casework.ToClass {
+		if f.Kind == ToClass {
 			if slices.Contains(by.Roles, casework.Head) { // not every member of the team may read the assessment
-				if c.Assessed, err = casework.AssessedGroups(tx, c.ID); err != nil {
+				if c.Assessed, err = forms.AssessedGroups(tx, c.ID); err != nil {
 					return f.Errand, err
 				}
 			}

@@ -12,6 +12,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/store"
 	"serasi/node/vault"
 	"serasi/node/waits"
@@ -26,7 +27,7 @@ func BenchmarkErrands(b *testing.B) {
 			index := crowd(b, cases)
 			by := casework.Actor{User: user(casework.Worker), Roles: []casework.Role{casework.Worker}, Unit: "anak"}
 			ask := func() {
-				page, err := index.Errands(b.Context(), by, casework.ErrandQuery{Limit: 25})
+				page, err := index.Errands(b.Context(), by, waits.ErrandQuery{Limit: 25})
 				if err != nil || len(page.Items) != 25 || page.More != 16 {
 					b.Fatalf("%d and %d more, %v", len(page.Items), page.More, err)
 				}
@@ -41,7 +42,7 @@ func BenchmarkErrands(b *testing.B) {
 
 // crowd is a balai with n open cases, forty of which the worker leads.
 func crowd(b *testing.B, n int) interface {
-	Errands(context.Context, casework.Actor, casework.ErrandQuery) (casework.Errands, error)
+	Errands(context.Context, casework.Actor, waits.ErrandQuery) (waits.Errands, error)
 } {
 	b.Helper()
 	must := func(err error) {
@@ -68,21 +69,21 @@ func crowd(b *testing.B, n int) interface {
 	staff := []casework.UserID{user(casework.Worker), "other"}
 	must(db.Update(b.Context(), func(tx casework.Tx) error {
 		for _, id := range staff {
-			if err := tx.Put(casework.Users, casework.NodeOwner, string(id), casework.User{ID: id, Roles: []casework.Role{casework.Worker}}); err != nil {
+			if err := tx.Put(table.Users, casework.NodeOwner, string(id), casework.User{ID: id, Roles: []casework.Role{casework.Worker}}); err != nil {
 				return err
 			}
 		}
-		return tx.Put(casework.Drafts, fmt.Sprintf("%032x", 1), string(staff[0])+" catatan", casework.Draft{Form: "catatan", Case: casework.CaseID(fmt.Sprintf("%032x", 1)), By: staff[0], At: now})
+		return tx.Put(table.Drafts, fmt.Sprintf("%032x", 1), string(staff[0])+" catatan", caseload.Draft{Form: "catatan", Case: casework.CaseID(fmt.Sprintf("%032x", 1)), By: staff[0], At: now})
 	}))
 	for from := range slices.Chunk(slices.Collect(upTo(n)), 2_000) {
 		must(db.Update(b.Context(), func(tx casework.Tx) error {
 			for _, i := range from {
 				id := fmt.Sprintf("%032x", i)
 				c := casework.Case{ID: casework.CaseID(id), Person: casework.PersonID(id), Number: "SRK-2026-" + id[27:], State: casework.Open, Stage: casework.Access, Lead: staff[min(i/40, 1)], Unit: "anak", Opened: now, Changed: now}
-				if err := tx.Put(casework.Persons, id, id, casework.Person{ID: c.Person, Cases: []casework.CaseID{c.ID}}); err != nil {
+				if err := tx.Put(table.Persons, id, id, casework.Person{ID: c.Person, Cases: []casework.CaseID{c.ID}}); err != nil {
 					return err
 				}
-				if err := tx.Put(casework.Cases, id, id, c); err != nil {
+				if err := tx.Put(table.Cases, id, id, c); err != nil {
 					return err
 				}
 			}
@@ -109,4 +110,4 @@ func (nobody) Put(casework.Entry) error                               { return n
 func (nobody) Load(iter.Seq[casework.Entry]) error                    { return nil }
 func (nobody) Find(casework.Query) []casework.CaseID                  { return nil }
 func (nobody) List(casework.Query) ([]casework.CaseID, string, error) { return nil, "", nil }
-func (nobody) Doubles(casework.Person, int) []casework.Match          { return nil }
+func (nobody) Doubles(casework.Person, int) []caseload.Match          { return nil }

@@ -8,14 +8,26 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
+
+// A Carer is somebody here who could look after a person that comes, and how much they
+// have to do.
+type Carer struct {
+	ID    casework.UserID `json:"id"`
+	Name  string          `json:"name"`
+	Unit  string          `json:"unit,omitempty"`
+	Cases int             `json:"cases" doc:"Open cases they lead"`
+	Knows bool            `json:"knows,omitempty" doc:"Had this person before, or was chosen when the offer was accepted"`
+}
 
 // Carers returns who here could look after the person of a handoff, the best first: who
 // knows them already, then the social workers of the unit that has most cases of this
 // kind, and of these whoever leads the fewest. Who has left is not among them.
 //
 // The error is NotFound, or Forbidden for who may not see the handoff.
-func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.HandoffID) (list []casework.Carer, err error) {
+func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.HandoffID) (list []Carer, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return nil, err
 	}
@@ -26,7 +38,7 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 		if knows, kind, err = x.comes(tx, by, id); err != nil {
 			return err
 		}
-		return tx.Each(casework.Users, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return tx.Each(table.Users, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var u struct {
 				casework.User
 				Password string `json:"password"`
@@ -42,7 +54,7 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 					order[u.ID] += 1 << after
 				}
 			}
-			list = append(list, casework.Carer{ID: u.ID, Name: u.Name, Unit: u.Unit, Knows: u.ID == knows})
+			list = append(list, Carer{ID: u.ID, Name: u.Name, Unit: u.Unit, Knows: u.ID == knows})
 			return true, nil
 		})
 	})
@@ -63,7 +75,7 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 		}
 	}
 	x.mu.Unlock()
-	slices.SortFunc(list, func(a, b casework.Carer) int {
+	slices.SortFunc(list, func(a, b Carer) int {
 		return cmp.Or(order[a.ID]-order[b.ID], fits[b.Unit]-fits[a.Unit], a.Cases-b.Cases, strings.Compare(a.Name, b.Name), strings.Compare(string(a.ID), string(b.ID)))
 	})
 	return list, nil
@@ -72,11 +84,11 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 // comes returns who knows the person of a handoff, and of what kind their case is.
 func (x *Index) comes(tx casework.Tx, by casework.Actor, id casework.HandoffID) (knows casework.UserID, kind string, err error) {
 	var rec struct {
-		casework.Handoff
+		referral.Handoff
 		Held   string          `json:"held"`
 		Worker casework.UserID `json:"worker"`
 	}
-	found, err := tx.Get(casework.Handoffs, casework.NodeOwner, string(id), &rec)
+	found, err := tx.Get(table.Handoffs, casework.NodeOwner, string(id), &rec)
 	if err != nil {
 		return "", "", err
 	}
@@ -90,7 +102,7 @@ func (x *Index) comes(tx casework.Tx, by casework.Actor, id casework.HandoffID) 
 		}
 		return cmp.Or(rec.Worker, c.Lead), c.Cluster, err
 	}
-	c, err := casework.Unseen(tx, id)
+	c, err := referral.Unseen(tx, id)
 	if err == nil {
 		err = x.cfg.Gate.Check(tx, by, casework.PrepareAnswer, c)
 	}
@@ -98,9 +110,9 @@ func (x *Index) comes(tx casework.Tx, by casework.Actor, id casework.HandoffID) 
 		return "", "", err
 	}
 	var p struct {
-		Summary *casework.Summary `json:"summary"`
+		Summary *referral.Summary `json:"summary"`
 	}
-	if _, err = tx.Get(casework.Parcels, rec.Held, string(id), &p); err == nil && p.Summary != nil {
+	if _, err = tx.Get(table.Correspondence, rec.Held, string(id), &p); err == nil && p.Summary != nil {
 		kind = p.Summary.Cluster
 	}
 	return rec.Worker, kind, err

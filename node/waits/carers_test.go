@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 )
 
 // TestWhoIsProposed asks who could look after somebody who comes: whoever knows them, then
@@ -19,7 +21,7 @@ func TestWhoIsProposed(t *testing.T) {
 		for k, v := range u {
 			row[k] = v
 		}
-		b.put(casework.Users, "", id, row)
+		b.put(table.Users, "", id, row)
 	}
 	led := func(lead casework.UserID, cluster string) func(*casework.Case) {
 		return func(c *casework.Case) { c.Lead, c.Cluster = lead, cluster }
@@ -42,21 +44,21 @@ func TestWhoIsProposed(t *testing.T) {
 		}
 		return ids
 	}
-	b.put(casework.Parcels, "h1", "h1", map[string]any{"summary": casework.Summary{Cluster: "anak", Secrecy: &[]casework.Secrecy{}}})
-	h := map[string]any{"id": "h1", "box": casework.In, "stage": "offered", "held": "h1"}
-	b.put(casework.Handoffs, "", "h1", h)
+	b.put(table.Correspondence, "h1", "h1", map[string]any{"summary": referral.Summary{Cluster: "anak", Secrecy: &[]casework.Secrecy{}}})
+	h := map[string]any{"id": "h1", "box": referral.In, "stage": "offered", "held": "h1"}
+	b.put(table.Handoffs, "", "h1", h)
 	want := []casework.UserID{"budi", user(casework.Worker), "ratna", "sari", user(casework.Supervisor), "new"}
 	if got := proposed(); !slices.Equal(got, want) {
 		t.Errorf("proposed are %v, want %v", got, want)
 	}
 	h["worker"] = "sari" // chosen when the offer was accepted
-	b.put(casework.Handoffs, "", "h1", h)
+	b.put(table.Handoffs, "", "h1", h)
 	if got := proposed(); got[0] != "sari" {
 		t.Errorf("chosen was sari, proposed are %v", got)
 	}
 	b.open("c8", func(c *casework.Case) { c.Lead, c.State = "ratna", casework.HandedOver })
 	h["worker"], h["case"] = "", "c8" // the person comes back
-	b.put(casework.Handoffs, "", "h1", h)
+	b.put(table.Handoffs, "", "h1", h)
 	if got := proposed(); got[0] != "ratna" {
 		t.Errorf("ratna had the person before, proposed are %v", got)
 	}

@@ -6,7 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/waits"
 )
 
 // The team of a case from before categories made it secret reads that the head has yet to
@@ -14,8 +18,8 @@ import (
 func TestTheTeamReadsWhoDecides(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1", func(c *casework.Case) { c.PPKS = []string{"16"} })
-	page, err := b.Errands(t.Context(), casework.Actor{User: user(casework.Worker), Roles: []casework.Role{casework.Worker}}, casework.ErrandQuery{Case: "c1"})
-	if err != nil || len(page.Items) != 1 || page.Items[0].Kind != casework.ToClass || !slices.Equal(page.Items[0].Roles, []casework.Role{casework.Head}) {
+	page, err := b.Errands(t.Context(), casework.Actor{User: user(casework.Worker), Roles: []casework.Role{casework.Worker}}, waits.ErrandQuery{Case: "c1"})
+	if err != nil || len(page.Items) != 1 || page.Items[0].Kind != waits.ToClass || !slices.Equal(page.Items[0].Roles, []casework.Role{casework.Head}) {
 		t.Errorf("%+v, %v", page.Items, err)
 	}
 }
@@ -27,7 +31,7 @@ func TestWhoIsOnDuty(t *testing.T) {
 	b.open("c1", func(c *casework.Case) {
 		c.Lead, c.By, c.Secrecy, c.PPKS, c.Urgency = "", user(casework.FrontDesk), []casework.Secrecy{casework.SecretHIV}, []string{"16"}, casework.Within24h
 	})
-	b.put(casework.Persons, "c1", "p", casework.Person{ID: "p", Claims: []casework.Claim{{Kind: casework.ClaimName, Value: "Siti Aminah"}}})
+	b.put(table.Persons, "c1", "p", casework.Person{ID: "p", Claims: []casework.Claim{{Kind: casework.ClaimName, Value: "Siti Aminah"}}})
 	b.open("c2", func(c *casework.Case) { c.Lead, c.Unit, c.Opened = "", "lansia", now.AddDate(0, 0, -9) })
 	told := func(by casework.Role) []casework.Role {
 		t.Helper()
@@ -47,13 +51,13 @@ func TestWhoIsOnDuty(t *testing.T) {
 	if got := told(casework.FrontDesk); !slices.Equal(got, []casework.Role{casework.Head}) {
 		t.Errorf("without anybody on duty %v are told", got)
 	}
-	b.put(casework.Settings, "", "duty", casework.Duty{Users: []casework.UserID{user(casework.Worker), "gone"}})
+	b.put(table.Settings, "", "duty", access.Duty{Users: []casework.UserID{user(casework.Worker), "gone"}})
 	if got := told(casework.FrontDesk); !slices.Equal(got, []casework.Role{casework.Worker, casework.Head}) {
 		t.Errorf("told are %v", got)
 	}
 	b.open("c4", func(c *casework.Case) { c.Urgency = casework.Within24h })
-	b.put(casework.PreparedRows, "c4", "x", casework.Prepared{ // urgent as well, and waits for longer
-		ID: "x", State: casework.PreparedWaiting, Case: "c4", By: user(casework.Worker), Changed: now.Add(-10 * time.Hour), What: casework.NewPrepared{Offer: &casework.NewOffer{}},
+	b.put(table.Prepared, "c4", "x", referral.Prepared{ // urgent as well, and waits for longer
+		ID: "x", State: referral.PreparedWaiting, Case: "c4", By: user(casework.Worker), Changed: now.Add(-10 * time.Hour), What: referral.NewPrepared{Offer: &referral.NewOffer{}},
 	})
 	for r, n := range map[casework.Role]int{casework.Worker: 2, casework.Head: 3} {
 		list := b.asks(r)
@@ -65,7 +69,7 @@ func TestWhoIsOnDuty(t *testing.T) {
 			t.Errorf("on top the %s reads %+v", r, e)
 		}
 		by := casework.Actor{User: user(r), Roles: []casework.Role{r}}
-		if page, err := b.Errands(t.Context(), by, casework.ErrandQuery{Case: "c1"}); err != nil || len(page.Items) != 1 || page.Items[0].Name != "S. A." {
+		if page, err := b.Errands(t.Context(), by, waits.ErrandQuery{Case: "c1"}); err != nil || len(page.Items) != 1 || page.Items[0].Name != "S. A." {
 			t.Errorf("of the case alone the %s reads %+v, %v", r, page.Items, err)
 		}
 	}

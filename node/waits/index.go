@@ -7,6 +7,8 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 // Config is what an Index needs. Log and Shares may be left out.
@@ -20,9 +22,9 @@ type Config struct {
 	Log   func(words string, args ...any) // nil: nobody hears of a row that does not open
 
 	// Dues returns what tells the tasks of a case in a transaction.
-	Dues func(casework.Tx) (func(casework.Case) ([]casework.Due, error), error)
+	Dues func(casework.Tx) (func(casework.Case) ([]care.Due, error), error)
 	// Shows reports whether by may know of a task in a case they may read.
-	Shows func(tx casework.Tx, by casework.Actor, d casework.Due) (bool, error)
+	Shows func(tx casework.Tx, by casework.Actor, d care.Due) (bool, error)
 	// Shares runs f on several cores, each with a view and a share of the owners
 	// of its own. nil: one view has all.
 	Shares func(f func(tx casework.Tx, mine func(owner string) bool) error) error
@@ -49,7 +51,7 @@ type Index struct {
 
 // row is where something that can wait is stored.
 type row struct {
-	table     casework.Table
+	table     table.Name
 	owner, id string
 }
 
@@ -68,7 +70,7 @@ type thing struct {
 	unclassed bool    // see Unclassed
 	on        subject // the case it is about
 	waits     []Wait
-	dues      []casework.Due
+	dues      []care.Due
 }
 
 // subject is what the gate asks of a case, and nothing else of it.
@@ -122,29 +124,29 @@ func Over(cases *caseload.Cases) *Index {
 }
 
 // ofCase are the tables whose rows say what waits in the case that owns them.
-var ofCase = map[casework.Table]bool{
-	casework.Cases: true, casework.Steps: true, casework.Tasks: true, casework.Plans: true, casework.Consents: true, casework.Conferences: true,
-	casework.Discharges: true, casework.Visits: true, casework.Stays: true, casework.CaseHandoffs: true, casework.PreparedRows: true, casework.Outsides: true,
+var ofCase = map[table.Name]bool{
+	table.Cases: true, table.Steps: true, table.Tasks: true, table.Plans: true, table.Consents: true, table.Conferences: true,
+	table.Discharges: true, table.Visits: true, table.Stays: true, table.CaseHandoffs: true, table.Prepared: true, table.Outsides: true,
 }
 
 // alone are the tables whose rows wait each for itself, and those that belong to the
 // balai and not to a case.
-var alone = map[casework.Table]bool{
-	casework.Handoffs: true, casework.LetterCards: true, casework.HeardInquiries: true, casework.InquiryIndex: true, casework.Complaints: true,
-	casework.Imports: true, casework.Erasures: true, casework.Incidents: true, casework.Seconds: true, casework.Notices: true,
-	casework.Users:        true,
-	casework.PreparedRows: false, casework.Outsides: false, casework.Requests: false, casework.GlassRows: false, casework.Drafts: false,
+var alone = map[table.Name]bool{
+	table.Handoffs: true, table.LetterCards: true, table.HeardInquiries: true, table.InquiryIndex: true, table.Complaints: true,
+	table.Imports: true, table.Erasures: true, table.Incidents: true, table.Seconds: true, table.Notices: true,
+	table.Users:    true,
+	table.Prepared: false, table.Outsides: false, table.Requests: false, table.BreakGlass: false, table.Drafts: false,
 }
 
 // Wrote says that a row was written or removed.
-func (x *Index) Wrote(t casework.Table, owner, id string) {
+func (x *Index) Wrote(t table.Name, owner, id string) {
 	_, byItself := alone[t]
-	if !byItself && !ofCase[t] && t != casework.Houses {
+	if !byItself && !ofCase[t] && t != table.Houses {
 		return
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if t == casework.Houses { // who came to live here may wait for a bed now
+	if t == table.Houses { // who came to live here may wait for a bed now
 		x.known = false
 		return
 	}
@@ -176,7 +178,7 @@ func (x *Index) mark(r row) {
 	}
 }
 
-func rowOf(id casework.CaseID) row { return row{casework.Cases, string(id), string(id)} }
+func rowOf(id casework.CaseID) row { return row{table.Cases, string(id), string(id)} }
 
 // Refresh brings the index up to what is stored now.
 func (x *Index) Refresh(ctx context.Context) error {

@@ -5,15 +5,17 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
 )
 
 // A CaseFile is what tells what waits in a case beside its tasks.
 type CaseFile struct {
 	Case     casework.Case
 	Since    time.Time // it has been at this balai since then
-	Plans    []casework.Record[casework.Plan]
-	Handoffs []casework.Handoff // of the case, with the summary of each
-	Stays    []casework.Record[casework.Stay]
+	Plans    []care.Record[care.Plan]
+	Handoffs []referral.Handoff // of the case, with the summary of each
+	Stays    []care.Record[care.Stay]
 	Houses   bool               // this balai keeps a register of its beds
 	Underway time.Time          // somebody began last then to refer the person elsewhere, and that is not over
 	Balai    casework.BalaiCode // this one
@@ -25,13 +27,13 @@ func OfCase(f CaseFile, staff Staff) (list []Wait) {
 	if c.State != casework.Open && c.State != casework.OnOffer && c.State != casework.Arriving {
 		return nil
 	}
-	about := casework.Errand{Case: c.ID, Number: c.Number}
+	about := Errand{Case: c.ID, Number: c.Number}
 	at := "/kasus/" + string(c.ID)
 	if !staff.Works(c.Lead) {
 		e := about
-		e.Kind, e.Path, e.Urgency, e.Since = casework.NoWorker, at+"/tugaskan", urgent(c.Urgency), f.Since
+		e.Kind, e.Path, e.Urgency, e.Since = NoWorker, at+"/tugaskan", urgent(c.Urgency), f.Since
 		if c.Lead != "" {
-			e.Kind = casework.WorkerLeft
+			e.Kind = WorkerLeft
 			if left := staff[c.Lead].Left; left.After(e.Since) {
 				e.Since = left
 			}
@@ -44,19 +46,19 @@ func OfCase(f CaseFile, staff Staff) (list []Wait) {
 	if c.State != casework.Open {
 		return list
 	}
-	if d := casework.PlanOf(f.Plans).Draft; d != nil && d.Balai == f.Balai && len(d.Data.ToApprove()) == 0 {
+	if d := care.PlanOf(f.Plans).Draft; d != nil && d.Balai == f.Balai && len(d.Data.ToApprove()) == 0 {
 		e := about
-		e.Kind, e.Path, e.Since = casework.ToApprove, at+"/rencana", d.Written
+		e.Kind, e.Path, e.Since = ToApprove, at+"/rencana", d.Written
 		list = append(list, Wait{Errand: e, For: For{Roles: chiefs, May: casework.Assign}})
 	}
 	if f.needsBed() {
 		e := about
-		e.Kind, e.Path, e.Urgency, e.Since, e.Due = casework.NoBed, at+"/hunian", pressing(c), f.Since, f.Since.Add(within)
+		e.Kind, e.Path, e.Urgency, e.Since, e.Due = NoBed, at+"/hunian", pressing(c), f.Since, f.Since.Add(within)
 		list = append(list, Wait{Errand: e, For: staff.or(casework.AddToCase, c.Lead)})
 	}
 	if h, still := f.refused(); still {
 		e := about
-		e.Kind, e.Path, e.Balai, e.Reason, e.Since = casework.Ended+h.Stage, at+"/rujuk", h.To, h.Reason, h.Ended
+		e.Kind, e.Path, e.Balai, e.Reason, e.Since = Ended+h.Stage, at+"/rujuk", h.To, h.Reason, h.Ended
 		if h.Summary != nil {
 			e.Urgency = urgent(h.Summary.Urgency)
 		}
@@ -73,9 +75,9 @@ func OfCase(f CaseFile, staff Staff) (list []Wait) {
 // needsBed reports whether the person was handed over to live here, and has not been
 // given a bed since.
 func (f CaseFile) needsBed() bool {
-	return f.Houses && slices.ContainsFunc(f.Handoffs, func(h casework.Handoff) bool {
-		return h.Box == casework.In && h.Kind == casework.Transfer && h.Residential && h.Stage == "received"
-	}) && !slices.ContainsFunc(f.Stays, func(s casework.Record[casework.Stay]) bool { return s.Balai == f.Balai && !s.Written.Before(f.Since) })
+	return f.Houses && slices.ContainsFunc(f.Handoffs, func(h referral.Handoff) bool {
+		return h.Box == referral.In && h.Kind == referral.Transfer && h.Residential && h.Stage == "received"
+	}) && !slices.ContainsFunc(f.Stays, func(s care.Record[care.Stay]) bool { return s.Balai == f.Balai && !s.Written.Before(f.Since) })
 }
 
 // Unclassed reports whether the kepala balai has yet to say if a case is secret: its
@@ -88,14 +90,14 @@ func Unclassed(c casework.Case) bool {
 // ofClasses returns who decides about n such cases, which wait as one.
 func ofClasses(n int) Wait {
 	return Wait{
-		Errand: casework.Errand{Kind: casework.ToClass, Count: n, Path: "/rahasia"},
+		Errand: Errand{Kind: ToClass, Count: n, Path: "/rahasia"},
 		For:    For{Roles: []casework.Role{casework.Head}, May: casework.GrantSecrecy},
 	}
 }
 
 // refused returns the offer of this balai that came to nothing, if nobody has done
 // anything about it since: offered the person elsewhere, or laid it aside.
-func (f CaseFile) refused() (last casework.Handoff, still bool) {
+func (f CaseFile) refused() (last referral.Handoff, still bool) {
 	for _, h := range f.Handoffs {
 		if h.CameToNothing() && h.Aside.IsZero() && h.Ended.After(last.Ended) {
 			last = h

@@ -2,16 +2,17 @@ package waits
 
 import (
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // OfHandoff returns what waits for this balai in a handoff that is under way. Here
 // is the case, if there is one here.
-func OfHandoff(h casework.Handoff, here *casework.Case, staff Staff) (list []Wait) {
+func OfHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wait) {
 	if !h.Ended.IsZero() || !h.Aside.IsZero() {
 		return nil
 	}
-	e := casework.Errand{Handoff: h.ID, Balai: h.From, Due: h.Deadline, Since: h.Created}
-	if h.Box == casework.Out {
+	e := Errand{Handoff: h.ID, Balai: h.From, Due: h.Deadline, Since: h.Created}
+	if h.Box == referral.Out {
 		e.Balai = h.To
 	}
 	if s := h.Summary; s != nil {
@@ -27,11 +28,11 @@ func OfHandoff(h casework.Handoff, here *casework.Case, staff Staff) (list []Wai
 	who.Users = append(who.Users, staff.those(h.Staff)...)
 	if h.Trouble != "" {
 		trouble := e
-		trouble.Kind, trouble.Due = casework.Troubled, e.Since
+		trouble.Kind, trouble.Due = Troubled, e.Since
 		list = append(list, Wait{Errand: trouble, For: For{Roles: []casework.Role{casework.Head}, May: who.May}})
 	}
 	if e.Kind = next(h); e.Kind != "" {
-		if e.Kind == casework.Travels {
+		if e.Kind == Travels {
 			e.Path = "/rujukan/" + string(h.ID) + "/serah-terima"
 		}
 		list = append(list, Wait{Errand: e, For: who})
@@ -41,36 +42,36 @@ func OfHandoff(h casework.Handoff, here *casework.Case, staff Staff) (list []Wai
 
 // next is what this balai has to do next in h, or "" while it is the turn of the
 // other one.
-func next(h casework.Handoff) string {
-	residential := h.Kind == casework.Transfer && h.Residential
-	if h.Box == casework.Out {
+func next(h referral.Handoff) string {
+	residential := h.Kind == referral.Transfer && h.Residential
+	if h.Box == referral.Out {
 		if h.Stage == "asked" || h.Stage == "reported" || h.Stage == "accepted" && residential { // the person has to set out
-			return casework.Answered
+			return Answered
 		}
 		return ""
 	}
 	switch h.Stage {
 	case "offered", "waitlisted", "cancelling":
-		return casework.ToAnswer
+		return ToAnswer
 	case "departed":
-		return casework.Travels
+		return Travels
 	case "accepted":
 		switch {
-		case h.Kind == casework.Referral:
-			return casework.Serves
+		case h.Kind == referral.Referral:
+			return Serves
 		case !residential:
-			return casework.Travels
+			return Travels
 		}
 	case "in-service", "on-hold":
-		return casework.Serves
+		return Serves
 	}
 	return ""
 }
 
 // OfPrepared returns for whom an offer, a letter to a partner or an answer waits before
 // it leaves the balai.
-func OfPrepared(p casework.Prepared, c *casework.Case, staff Staff) []Wait {
-	e := casework.Errand{Balai: p.To, Since: p.Changed, Path: "/rujukan/disiapkan/" + p.ID}
+func OfPrepared(p referral.Prepared, c *casework.Case, staff Staff) []Wait {
+	e := Errand{Balai: p.To, Since: p.Changed, Path: "/rujukan/disiapkan/" + p.ID}
 	if p.Partner != "" {
 		e.Balai, e.Words = "", p.Partner
 	}
@@ -82,13 +83,13 @@ func OfPrepared(p casework.Prepared, c *casework.Case, staff Staff) []Wait {
 		who.May = casework.PrepareAnswer
 	}
 	switch p.State {
-	case casework.PreparedWaiting:
-		e.Kind, e.Due = casework.ToSign, p.Changed.Add(within)
+	case referral.PreparedWaiting:
+		e.Kind, e.Due = ToSign, p.Changed.Add(within)
 		who = For{Roles: []casework.Role{casework.Head}, May: who.May}
-	case casework.PreparedReturned:
-		e.Kind = casework.SentBack
-	case casework.PreparedDraft:
-		e.Kind = casework.Unfinished
+	case referral.PreparedReturned:
+		e.Kind = SentBack
+	case referral.PreparedDraft:
+		e.Kind = Unfinished
 	default:
 		return nil
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -15,49 +16,49 @@ var (
 
 // OfGlass returns who judges a case that was opened in an emergency. What those who
 // watch are told names nobody.
-func OfGlass(g casework.Glass) []Wait {
+func OfGlass(g access.Glass) []Wait {
 	if g.Verdict != "" {
 		return nil
 	}
-	e := casework.Errand{Kind: casework.ToJudge, Number: g.Number, Path: "/privasi", Due: g.Due, Since: g.At}
+	e := Errand{Kind: ToJudge, Number: g.Number, Path: "/privasi", Due: g.Due, Since: g.At}
 	return append(overdue(e), Wait{Errand: e, For: For{Roles: reviewers, Not: g.User, May: casework.Review}})
 }
 
 // overdue tells the auditor of a duty of data protection from its deadline on. The auditor
 // cannot do it, but asks why nobody did.
-func overdue(e casework.Errand) []Wait {
+func overdue(e Errand) []Wait {
 	if e.Due.IsZero() {
 		return nil
 	}
-	e.Kind, e.Path = casework.Overdue+e.Kind, "/privasi"
+	e.Kind, e.Path = Overdue+e.Kind, "/privasi"
 	return []Wait{{Errand: e, For: For{Roles: []casework.Role{casework.Auditor}, May: casework.Oversee}, From: e.Due}}
 }
 
 // OfRequest returns who answers what a person asked of their data.
-func OfRequest(r casework.SubjectRequest, staff Staff) []Wait {
+func OfRequest(r access.SubjectRequest, staff Staff) []Wait {
 	if !r.Done.IsZero() {
 		return nil
 	}
-	return staff.guarded(casework.Errand{Kind: casework.ToAnswerAsked, Number: r.Number, Path: "/privasi", Due: r.Due, Since: r.At})
+	return staff.guarded(Errand{Kind: ToAnswerAsked, Number: r.Number, Path: "/privasi", Due: r.Due, Since: r.At})
 }
 
 // OfErasure returns who is the second person of an erasure.
-func OfErasure(e casework.Erasure) []Wait {
+func OfErasure(e access.Erasure) []Wait {
 	if !e.Open() {
 		return nil
 	}
 	return []Wait{{
-		Errand: casework.Errand{Kind: casework.ToConfirm, Path: "/privasi/hapus/" + e.ID, Since: e.Asked},
+		Errand: Errand{Kind: ToConfirm, Path: "/privasi/hapus/" + e.ID, Since: e.Asked},
 		For:    For{Roles: erasers, Not: e.AskedBy, May: casework.KeepPrivacy},
 	}}
 }
 
 // OfBreach returns who tells of data that got out.
-func OfBreach(b casework.Breach, staff Staff) []Wait {
+func OfBreach(b access.Breach, staff Staff) []Wait {
 	if !b.Closed.IsZero() {
 		return nil
 	}
-	e := casework.Errand{Kind: casework.ToTell, Path: "/privasi/insiden/" + b.ID, Since: b.Known}
+	e := Errand{Kind: ToTell, Path: "/privasi/insiden/" + b.ID, Since: b.Known}
 	if !b.Told() {
 		e.Due = b.Due
 	}
@@ -65,7 +66,7 @@ func OfBreach(b casework.Breach, staff Staff) []Wait {
 }
 
 // guarded is for the data protection officer, and on the last day for all who may.
-func (s Staff) guarded(e casework.Errand) []Wait {
+func (s Staff) guarded(e Errand) []Wait {
 	last := e.Due.Add(-within)
 	if e.Due.IsZero() {
 		last = e.Since.Add(week)
@@ -79,7 +80,7 @@ func ofAccount(u casework.User) []Wait {
 		return nil
 	}
 	return []Wait{{
-		Errand: casework.Errand{Kind: casework.ToSetUp, Words: u.Name, Path: "/pengguna/" + string(u.ID)},
+		Errand: Errand{Kind: ToSetUp, Words: u.Name, Path: "/pengguna/" + string(u.ID)},
 		For:    For{Roles: []casework.Role{casework.AdminIT}, May: casework.ManageUsers},
 	}}
 }
@@ -89,25 +90,25 @@ var seconds = []casework.Role{casework.Head, casework.AdminIT, casework.DPO}
 
 // OfSecond returns who confirms what an admin IT asked for, and then whoever asked. If
 // nobody is there who could confirm it, all who work here see it.
-func OfSecond(s casework.Second, staff Staff) []Wait {
+func OfSecond(s access.Second, staff Staff) []Wait {
 	if !s.Confirmed.IsZero() {
-		if !s.Used.IsZero() || s.Act == casework.SecondKeyInUse {
+		if !s.Used.IsZero() || s.Act == access.SecondKeyInUse {
 			return nil
 		}
 		return []Wait{{
-			Errand: casework.Errand{Kind: casework.Seconded, Words: s.Name, Path: "/penegasan", Since: s.Confirmed},
-			For:    For{Users: []casework.UserID{s.AskedBy}}, Until: s.Confirmed.Add(casework.SecondFor),
+			Errand: Errand{Kind: Seconded, Words: s.Name, Path: "/penegasan", Since: s.Confirmed},
+			For:    For{Users: []casework.UserID{s.AskedBy}}, Until: s.Confirmed.Add(access.SecondFor),
 		}}
 	}
 	if !s.Refused.IsZero() {
 		return nil
 	}
 	w := Wait{
-		Errand: casework.Errand{Kind: casework.ToSecond, Words: s.Asker, Path: "/penegasan", Since: s.Asked},
+		Errand: Errand{Kind: ToSecond, Words: s.Asker, Path: "/penegasan", Since: s.Asked},
 		For:    For{Roles: seconds, Not: s.AskedBy},
 	}
-	if s.Act != casework.SecondKeyInUse {
-		w.Until = s.Asked.Add(casework.SecondFor)
+	if s.Act != access.SecondKeyInUse {
+		w.Until = s.Asked.Add(access.SecondFor)
 	}
 	list := []Wait{w}
 	if s.AskedBy != "" && !staff.confirms(s) {
@@ -118,7 +119,7 @@ func OfSecond(s casework.Second, staff Staff) []Wait {
 }
 
 // confirms reports whether somebody could be the second person of s.
-func (s Staff) confirms(ask casework.Second) bool {
+func (s Staff) confirms(ask access.Second) bool {
 	for id, a := range s {
 		able := !a.Disabled && a.SignsIn && id != ask.AskedBy && !strings.HasPrefix(ask.About, string(id))
 		if able && slices.ContainsFunc(a.Roles, func(r casework.Role) bool { return slices.Contains(seconds, r) }) {
@@ -133,15 +134,15 @@ const atCounter = time.Hour
 
 // OfNotice returns whom a notice is for. Who has to do something about it reads that
 // already.
-func OfNotice(n casework.Notice, staff Staff) []Wait {
+func OfNotice(n access.Notice, staff Staff) []Wait {
 	asked := map[string][]casework.Role{
-		casework.NoticeGlass: reviewers, casework.NoticeErasure: erasers, casework.NoticeRequest: guards, casework.NoticeIncident: {casework.DPO},
+		access.NoticeGlass: reviewers, access.NoticeErasure: erasers, access.NoticeRequest: guards, access.NoticeIncident: {casework.DPO},
 	}
 	if slices.ContainsFunc(staff[n.To].Roles, func(r casework.Role) bool { return slices.Contains(asked[n.Kind], r) }) {
 		return nil
 	}
-	e := casework.Errand{Kind: casework.ToKnow + n.Kind, Number: n.Number, Words: n.By, Path: "/pemberitahuan", Since: n.At}
-	if n.Kind == casework.NoticeHere {
+	e := Errand{Kind: ToKnow + n.Kind, Number: n.Number, Words: n.By, Path: "/pemberitahuan", Since: n.At}
+	if n.Kind == access.NoticeHere {
 		e.Due, e.Urgency = n.At.Add(atCounter), urgent(n.Urgency)
 	}
 	return []Wait{{Errand: e, For: For{Users: []casework.UserID{n.To}}}}

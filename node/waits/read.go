@@ -10,7 +10,16 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/exchange"
+	"serasi/node/letter"
+	"serasi/node/report"
 )
 
 // reader reads the rows of one view.
@@ -18,7 +27,7 @@ type reader struct {
 	*Index
 	tx    casework.Tx
 	staff Staff
-	dues  func(casework.Case) ([]casework.Due, error)
+	dues  func(casework.Case) ([]care.Due, error)
 }
 
 func (x *Index) reader(tx casework.Tx, staff Staff) (*reader, error) {
@@ -78,7 +87,7 @@ func (x *Index) readAll(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return tx.All(casework.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
+		return tx.All(table.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
 			if !mine(owner) {
 				return true, ctx.Err()
 			}
@@ -131,7 +140,7 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 				return err
 			}
 			fresh[r] = t
-			if r.table == casework.Cases {
+			if r.table == table.Cases {
 				todo = slices.AppendSeq(todo, maps.Keys(x.about[casework.CaseID(r.id)]))
 			} else if on != "" {
 				todo = append(todo, rowOf(on))
@@ -154,7 +163,7 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 // readMoved takes in what changed about those who work here, and returns the rows that
 // may wait for somebody else because of it.
 func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err error) {
-	if !slices.ContainsFunc(slices.Collect(maps.Keys(rows)), func(r row) bool { return r.table == casework.Users }) {
+	if !slices.ContainsFunc(slices.Collect(maps.Keys(rows)), func(r row) bool { return r.table == table.Users }) {
 		return nil, nil
 	}
 	was := maps.Clone(staff)
@@ -177,7 +186,7 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 }
 
 func readStaff(tx casework.Tx, into Staff) error {
-	err := tx.Each(casework.Users, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+	err := tx.Each(table.Users, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 		var u struct {
 			casework.User
 			Password string    `json:"password"`
@@ -195,7 +204,7 @@ func readStaff(tx casework.Tx, into Staff) error {
 
 // again reads a row that may be gone, and says which case depends on it.
 func (r *reader) again(at row) (t *thing, on casework.CaseID, err error) {
-	if at.table == casework.Cases {
+	if at.table == table.Cases {
 		c, err := casework.CaseOf(r.tx, casework.CaseID(at.id))
 		if errors.Is(err, casework.NotFound) {
 			return nil, "", nil
@@ -209,8 +218,8 @@ func (r *reader) again(at row) (t *thing, on casework.CaseID, err error) {
 		if id != at.id {
 			return false, nil
 		}
-		if at.table == casework.Handoffs { // an offer that ended is a matter of its case
-			var h casework.Handoff
+		if at.table == table.Handoffs { // an offer that ended is a matter of its case
+			var h referral.Handoff
 			if err := decode(&h); err != nil {
 				return false, err
 			}
@@ -225,7 +234,7 @@ func (r *reader) again(at row) (t *thing, on casework.CaseID, err error) {
 // ofCase reads all that waits in a case.
 func (r *reader) ofCase(c casework.Case) (*thing, error) {
 	var err error
-	if c.Assessed, err = casework.AssessedGroups(r.tx, c.ID); err != nil {
+	if c.Assessed, err = forms.AssessedGroups(r.tx, c.ID); err != nil {
 		return nil, err
 	}
 	t := &thing{own: true, on: subjectOf(c), unclassed: Unclassed(c)}
@@ -239,13 +248,13 @@ func (r *reader) ofCase(c casework.Case) (*thing, error) {
 		return t, nil
 	}
 	f := CaseFile{Case: c, Since: c.Opened, Balai: r.cfg.Balai}
-	if f.Plans, err = casework.RowsOf[casework.Record[casework.Plan]](r.tx, casework.Plans, c.ID); err != nil {
+	if f.Plans, err = casework.RowsOf[care.Record[care.Plan]](r.tx, table.Plans, c.ID); err != nil {
 		return nil, err
 	}
 	links, err := casework.RowsOf[struct {
 		Handoff casework.HandoffID `json:"handoff"`
 		At      time.Time          `json:"at"`
-	}](r.tx, casework.CaseHandoffs, c.ID)
+	}](r.tx, table.CaseHandoffs, c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -266,10 +275,10 @@ func (r *reader) ofCase(c casework.Case) (*thing, error) {
 			return nil, err
 		}
 	}
-	if f.Stays, err = casework.RowsOf[casework.Record[casework.Stay]](r.tx, casework.Stays, c.ID); err != nil {
+	if f.Stays, err = casework.RowsOf[care.Record[care.Stay]](r.tx, table.Stays, c.ID); err != nil {
 		return nil, err
 	}
-	house, err := r.tx.Last(casework.Houses, casework.NodeOwner)
+	house, err := r.tx.Last(table.Houses, casework.NodeOwner)
 	if err != nil {
 		return nil, err
 	}
@@ -281,18 +290,18 @@ func (r *reader) ofCase(c casework.Case) (*thing, error) {
 // underway is when somebody last prepared to refer the person of a case elsewhere, or
 // wrote to a partner about them.
 func (r *reader) underway(id casework.CaseID) (at time.Time, err error) {
-	prepared, err := casework.RowsOf[casework.Prepared](r.tx, casework.PreparedRows, id)
+	prepared, err := casework.RowsOf[referral.Prepared](r.tx, table.Prepared, id)
 	if err != nil {
 		return at, err
 	}
-	outsides, err := casework.RowsOf[casework.Outside](r.tx, casework.Outsides, id)
+	outsides, err := casework.RowsOf[referral.Outside](r.tx, table.Outsides, id)
 	for _, p := range prepared {
 		if p.Open() && p.What.Handoff == "" && p.Changed.After(at) {
 			at = p.Changed
 		}
 	}
 	for _, o := range outsides {
-		if o.State != casework.OutsideRecalled && o.At.After(at) {
+		if o.State != referral.OutsideRecalled && o.At.After(at) {
 			at = o.At
 		}
 	}
@@ -300,18 +309,18 @@ func (r *reader) underway(id casework.CaseID) (at time.Time, err error) {
 }
 
 // handoff reads a handoff with whom it is about.
-func (r *reader) handoff(id casework.HandoffID) (h casework.Handoff, found bool, err error) {
+func (r *reader) handoff(id casework.HandoffID) (h referral.Handoff, found bool, err error) {
 	var rec struct {
-		casework.Handoff
+		referral.Handoff
 		Held string `json:"held"`
 	}
-	if found, err = r.tx.Get(casework.Handoffs, casework.NodeOwner, string(id), &rec); err != nil || !found {
+	if found, err = r.tx.Get(table.Handoffs, casework.NodeOwner, string(id), &rec); err != nil || !found {
 		return h, found, err
 	}
 	var p struct {
-		Summary *casework.Summary `json:"summary"`
+		Summary *referral.Summary `json:"summary"`
 	}
-	_, err = r.tx.Get(casework.Parcels, rec.Held, string(id), &p)
+	_, err = r.tx.Get(table.Correspondence, rec.Held, string(id), &p)
 	rec.Summary = p.Summary
 	return rec.Handoff, true, err
 }
@@ -347,67 +356,67 @@ func plain[T any](of func(T) []Wait) func(T) ([]Wait, error) {
 func (r *reader) alone(at row, decode func(any) error) (*thing, error) {
 	t, err := &thing{}, error(nil)
 	switch at.table {
-	case casework.Handoffs:
-		t.waits, err = one(decode, func(h casework.Handoff) ([]Wait, error) { return r.ofHandoff(t, h) })
-	case casework.PreparedRows:
-		t.waits, err = one(decode, func(p casework.Prepared) ([]Wait, error) {
+	case table.Handoffs:
+		t.waits, err = one(decode, func(h referral.Handoff) ([]Wait, error) { return r.ofHandoff(t, h) })
+	case table.Prepared:
+		t.waits, err = one(decode, func(p referral.Prepared) ([]Wait, error) {
 			c, err := r.about(t, p.Case)
 			if c == nil && err == nil && p.What.Handoff != "" {
 				err = r.unseen(t, p.What.Handoff)
 			}
 			return OfPrepared(p, c, r.staff), err
 		})
-	case casework.LetterCards:
-		t.waits, err = one(decode, func(l casework.LetterCard) ([]Wait, error) {
+	case table.LetterCards:
+		t.waits, err = one(decode, func(l letter.Card) ([]Wait, error) {
 			c, err := r.about(t, l.Case)
 			if c == nil && err == nil && l.Handoff != "" {
 				err = r.unseen(t, l.Handoff)
 			}
 			if c != nil && err == nil && l.Handoff != "" && l.State.Final() {
-				var o casework.Outside
-				_, err := r.tx.Get(casework.Outsides, string(c.ID), string(l.Handoff), &o)
+				var o referral.Outside
+				_, err := r.tx.Get(table.Outsides, string(c.ID), string(l.Handoff), &o)
 				return ofLateLetter(l, o, *c, r.staff), err
 			}
 			return OfLetter(l, r.cfg.Balai, c, r.staff), err
 		})
-	case casework.Outsides:
-		t.waits, err = one(decode, func(o casework.Outside) ([]Wait, error) {
+	case table.Outsides:
+		t.waits, err = one(decode, func(o referral.Outside) ([]Wait, error) {
 			c, err := r.about(t, o.Case)
 			return OfOutside(o, c, r.cfg.Zone, r.staff), err
 		})
-	case casework.InquiryIndex:
+	case table.InquiryIndex:
 		t.waits, err = one(decode, func(q Echo) ([]Wait, error) {
 			c, err := r.about(t, q.Case)
 			return OfEcho(q, c, r.staff), err
 		})
-	case casework.Drafts:
+	case table.Drafts:
 		if by, form, _ := strings.Cut(at.id, " "); at.owner == casework.NodeOwner || by == "" || strings.HasPrefix(form, "_") {
 			return nil, nil
 		}
-		t.waits, err = one(decode, func(d casework.Draft) ([]Wait, error) {
+		t.waits, err = one(decode, func(d caseload.Draft) ([]Wait, error) {
 			c, err := r.about(t, casework.CaseID(at.owner))
 			return OfDraft(d, c), err
 		})
-	case casework.HeardInquiries:
+	case table.HeardInquiries:
 		t.waits, err = one(decode, plain(OfHeard))
-	case casework.Complaints:
-		t.waits, err = one(decode, func(c casework.Complaint) ([]Wait, error) { return OfComplaint(c, r.staff), nil })
-	case casework.Imports:
-		t.waits, err = one(decode, func(u casework.Upload) ([]Wait, error) { return OfUpload(u, r.staff), nil })
-	case casework.GlassRows:
+	case table.Complaints:
+		t.waits, err = one(decode, func(c report.Complaint) ([]Wait, error) { return OfComplaint(c, r.staff), nil })
+	case table.Imports:
+		t.waits, err = one(decode, func(u exchange.Upload) ([]Wait, error) { return OfUpload(u, r.staff), nil })
+	case table.BreakGlass:
 		t.waits, err = one(decode, plain(OfGlass))
-	case casework.Requests:
-		t.waits, err = one(decode, func(q casework.SubjectRequest) ([]Wait, error) { return OfRequest(q, r.staff), nil })
-	case casework.Erasures:
+	case table.Requests:
+		t.waits, err = one(decode, func(q access.SubjectRequest) ([]Wait, error) { return OfRequest(q, r.staff), nil })
+	case table.Erasures:
 		t.waits, err = one(decode, plain(OfErasure))
-	case casework.Incidents:
-		t.waits, err = one(decode, func(b casework.Breach) ([]Wait, error) { return OfBreach(b, r.staff), nil })
-	case casework.Seconds:
-		t.waits, err = one(decode, func(s casework.Second) ([]Wait, error) { return OfSecond(s, r.staff), nil })
-	case casework.Users:
+	case table.Incidents:
+		t.waits, err = one(decode, func(b access.Breach) ([]Wait, error) { return OfBreach(b, r.staff), nil })
+	case table.Seconds:
+		t.waits, err = one(decode, func(s access.Second) ([]Wait, error) { return OfSecond(s, r.staff), nil })
+	case table.Users:
 		t.waits, err = one(decode, plain(ofAccount))
-	case casework.Notices:
-		t.waits, err = one(decode, func(n casework.Notice) ([]Wait, error) { return OfNotice(n, r.staff), nil })
+	case table.Notices:
+		t.waits, err = one(decode, func(n access.Notice) ([]Wait, error) { return OfNotice(n, r.staff), nil })
 	}
 	if err != nil || len(t.waits) == 0 {
 		return nil, err
@@ -415,7 +424,7 @@ func (r *reader) alone(at row, decode func(any) error) (*thing, error) {
 	return t, nil
 }
 
-func (r *reader) ofHandoff(t *thing, h casework.Handoff) ([]Wait, error) {
+func (r *reader) ofHandoff(t *thing, h referral.Handoff) ([]Wait, error) {
 	if !h.Ended.IsZero() {
 		return nil, nil
 	}
@@ -433,7 +442,7 @@ func (r *reader) ofHandoff(t *thing, h casework.Handoff) ([]Wait, error) {
 // unseen lets the secrecy groups of a handoff narrow who is told, as long as there is
 // no case.
 func (r *reader) unseen(t *thing, id casework.HandoffID) error {
-	c, err := casework.Unseen(r.tx, id)
+	c, err := referral.Unseen(r.tx, id)
 	if c != nil {
 		t.on.secrecy = c.Secrecy
 	}

@@ -8,7 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Told returns who knows that a case has come: its worker, or, if it has none, all whose
@@ -33,7 +35,7 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 		if err != nil {
 			return err
 		}
-		duty, err := casework.DutyOf(tx)
+		duty, err := access.DutyOf(tx)
 		if err != nil {
 			return err
 		}
@@ -56,7 +58,7 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 				}
 			}
 			var u casework.User
-			if _, err := tx.Get(casework.Users, casework.NodeOwner, string(user), &u); err != nil {
+			if _, err := tx.Get(table.Users, casework.NodeOwner, string(user), &u); err != nil {
 				return fmt.Errorf("read an account: %w", err)
 			}
 			list = append(list, casework.Colleague{ID: user, Name: u.Name, Roles: u.Roles, Unit: u.Unit})
@@ -78,8 +80,8 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 // grantsAt are the secrecy groups that each account may see at a time.
 func grantsAt(tx casework.Tx, at time.Time) (map[casework.UserID][]casework.Secrecy, error) {
 	all := map[casework.UserID][]casework.Secrecy{}
-	err := tx.Each(casework.Grants, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var g casework.Grant
+	err := tx.Each(table.Grants, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		var g access.Grant
 		err := decode(&g)
 		if g.Holds(at) {
 			all[g.User] = append(all[g.User], g.Group)

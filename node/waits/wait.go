@@ -9,7 +9,7 @@ import (
 
 // A Wait is one thing that waits for somebody.
 type Wait struct {
-	casework.Errand
+	Errand
 	For   For
 	From  time.Time // it waits from then on; zero: already
 	Until time.Time // and no longer than that; zero: until it is done
@@ -77,7 +77,7 @@ func (s Staff) or(may casework.Action, ids ...casework.UserID) For {
 
 // rises lets e wait for one role first and from a day on for all who may: whoever is
 // first may be away. Where nobody has that role it waits for all at once.
-func (s Staff) rises(e casework.Errand, may casework.Action, first casework.Role, all []casework.Role, from time.Time) []Wait {
+func (s Staff) rises(e Errand, may casework.Action, first casework.Role, all []casework.Role, from time.Time) []Wait {
 	for _, a := range s {
 		if !a.Disabled && a.SignsIn && slices.Contains(a.Roles, first) {
 			return []Wait{

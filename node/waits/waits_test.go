@@ -12,8 +12,16 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/directory"
+	"serasi/node/exchange"
+	"serasi/node/letter"
+	"serasi/node/report"
 	"serasi/node/waits"
 	"serasi/replication/ledger"
 )
@@ -35,13 +43,13 @@ func newBalai(t *testing.T) *balai {
 	b := &balai{t: t, store: &caseworktest.Store{}, now: now}
 	b.Index = waits.New(waits.Config{
 		Store: b.store, Gate: access.Gate{Clock: func() time.Time { return b.now }}, Trail: b, Clock: func() time.Time { return b.now }, Zone: time.UTC, Balai: "SRK",
-		Dues: func(casework.Tx) (func(casework.Case) ([]casework.Due, error), error) {
-			return func(casework.Case) ([]casework.Due, error) { return nil, nil }, nil
+		Dues: func(casework.Tx) (func(casework.Case) ([]care.Due, error), error) {
+			return func(casework.Case) ([]care.Due, error) { return nil, nil }, nil
 		},
 	})
 	b.store.Wrote = b.Wrote
 	for _, r := range casework.Roles {
-		b.put(casework.Users, "", string(user(r)), map[string]any{"id": user(r), "roles": []casework.Role{r}, "unit": "anak", "password": "x"})
+		b.put(table.Users, "", string(user(r)), map[string]any{"id": user(r), "roles": []casework.Role{r}, "unit": "anak", "password": "x"})
 	}
 	return b
 }
@@ -51,7 +59,7 @@ func user(r casework.Role) casework.UserID {
 	return casework.UserID(strings.ReplaceAll(string(r), " ", "-"))
 }
 
-func (b *balai) put(t casework.Table, owner, id string, v any) {
+func (b *balai) put(t table.Name, owner, id string, v any) {
 	b.t.Helper()
 	if err := b.store.Update(b.t.Context(), func(tx casework.Tx) error { return tx.Put(t, owner, id, v) }); err != nil {
 		b.t.Fatal(err)
@@ -64,14 +72,14 @@ func (b *balai) open(id string, change ...func(*casework.Case)) {
 	for _, f := range change {
 		f(&c)
 	}
-	b.put(casework.Persons, id, "p", casework.Person{ID: "p", Cases: []casework.CaseID{c.ID}})
-	b.put(casework.Cases, id, id, c)
+	b.put(table.Persons, id, "p", casework.Person{ID: "p", Cases: []casework.CaseID{c.ID}})
+	b.put(table.Cases, id, id, c)
 }
 
 // asks returns what waits for somebody of a role.
-func (b *balai) asks(r casework.Role, grants ...casework.Secrecy) []casework.Errand {
+func (b *balai) asks(r casework.Role, grants ...casework.Secrecy) []waits.Errand {
 	b.t.Helper()
-	page, err := b.Errands(b.t.Context(), casework.Actor{User: user(r), Roles: []casework.Role{r}, Unit: "anak", Grants: grants}, casework.ErrandQuery{})
+	page, err := b.Errands(b.t.Context(), casework.Actor{User: user(r), Roles: []casework.Role{r}, Unit: "anak", Grants: grants}, waits.ErrandQuery{})
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -90,21 +98,21 @@ func (b *balai) told() map[casework.Role][]string {
 }
 
 // handoff writes a handoff of the case c1, or of nobody here if it comes in.
-func (b *balai) handoff(box casework.Box, kind casework.HandoffKind, stage string, residential bool) {
-	h := casework.Handoff{ID: "h1", Kind: kind, Box: box, From: "SRK", To: "GWA", Case: "c1", Stage: stage, Residential: residential, Created: now, Deadline: now.Add(time.Hour)}
-	if box == casework.In {
+func (b *balai) handoff(box referral.Box, kind referral.HandoffKind, stage string, residential bool) {
+	h := referral.Handoff{ID: "h1", Kind: kind, Box: box, From: "SRK", To: "GWA", Case: "c1", Stage: stage, Residential: residential, Created: now, Deadline: now.Add(time.Hour)}
+	if box == referral.In {
 		h.From, h.To, h.Case = "GWA", "SRK", ""
 	}
 	if s, _ := ledger.ParseStage(stage); s.Ended() {
 		h.Ended = now.Add(time.Minute)
 	}
-	b.put(casework.Parcels, "h1", "h1", map[string]any{"summary": casework.Summary{Initials: "S. A.", Urgency: casework.Within24h, Secrecy: &[]casework.Secrecy{}}})
-	b.put(casework.Handoffs, "", "h1", struct {
-		casework.Handoff
+	b.put(table.Correspondence, "h1", "h1", map[string]any{"summary": referral.Summary{Initials: "S. A.", Urgency: casework.Within24h, Secrecy: &[]casework.Secrecy{}}})
+	b.put(table.Handoffs, "", "h1", struct {
+		referral.Handoff
 		Held string `json:"held"`
 	}{h, "h1"})
-	if box == casework.Out {
-		b.put(casework.CaseHandoffs, "c1", "h1", map[string]any{"handoff": "h1", "at": now})
+	if box == referral.Out {
+		b.put(table.CaseHandoffs, "c1", "h1", map[string]any{"handoff": "h1", "at": now})
 	}
 }
 
@@ -117,29 +125,29 @@ var over = []ledger.Stage{ledger.Received, ledger.Closed, ledger.Withdrawn}
 func TestNobodyWaitsUnseen(t *testing.T) {
 	states := map[string]func(*balai){}
 	for _, m := range ledger.Moves() {
-		kind := casework.Transfer
+		kind := referral.Transfer
 		if m.Kind == ledger.Referral {
-			kind = casework.Referral
+			kind = referral.Referral
 		}
-		for _, residential := range []bool{false, kind == casework.Transfer} {
+		for _, residential := range []bool{false, kind == referral.Transfer} {
 			if slices.Contains(over, m.To) {
 				continue
 			}
 			states[fmt.Sprintf("%s %s, residential %t", kind, m.To, residential)] = func(b *balai) {
-				b.handoff(casework.Out, kind, m.To.String(), residential)
+				b.handoff(referral.Out, kind, m.To.String(), residential)
 				if !m.To.Ended() && len(b.told()) == 0 { // then it is the turn of the other balai
 					*b = *newBalai(b.t)
-					b.handoff(casework.In, kind, m.To.String(), residential)
+					b.handoff(referral.In, kind, m.To.String(), residential)
 				}
 			}
 		}
 	}
-	for _, s := range casework.LetterStates() {
-		if s == casework.LetterDelivered || s == casework.LetterDropped {
+	for _, s := range letter.States() {
+		if s == letter.Delivered || s == letter.Dropped {
 			continue
 		}
 		states["letter "+string(s)] = func(b *balai) {
-			b.put(casework.LetterCards, "", "l1", casework.LetterCard{ID: "l1", State: s, Case: "c1", Balai: "SRK", By: user(casework.Worker), Changed: now})
+			b.put(table.LetterCards, "", "l1", letter.Card{ID: "l1", State: s, Case: "c1", Balai: "SRK", By: user(casework.Worker), Changed: now})
 		}
 	}
 	for _, s := range []casework.State{casework.Open, casework.OnOffer, casework.Arriving} {
@@ -160,54 +168,54 @@ func TestNobodyWaitsUnseen(t *testing.T) {
 		}
 	}
 	states["plan"] = func(b *balai) {
-		b.put(casework.Plans, "c1", "x", casework.Record[casework.Plan]{ID: "x", Balai: "SRK", Written: now, Data: casework.Plan{Number: 1, WithPerson: true, Goals: []casework.Goal{{}}}})
+		b.put(table.Plans, "c1", "x", care.Record[care.Plan]{ID: "x", Balai: "SRK", Written: now, Data: care.Plan{Number: 1, WithPerson: true, Goals: []care.Goal{{}}}})
 	}
-	for _, s := range []string{casework.PreparedDraft, casework.PreparedWaiting, casework.PreparedReturned} {
+	for _, s := range []string{referral.PreparedDraft, referral.PreparedWaiting, referral.PreparedReturned} {
 		states["prepared "+s] = func(b *balai) {
-			b.put(casework.PreparedRows, "c1", "x", casework.Prepared{ID: "x", State: s, Case: "c1", By: user(casework.Worker), What: casework.NewPrepared{Offer: &casework.NewOffer{}}})
+			b.put(table.Prepared, "c1", "x", referral.Prepared{ID: "x", State: s, Case: "c1", By: user(casework.Worker), What: referral.NewPrepared{Offer: &referral.NewOffer{}}})
 		}
 	}
 	states["letter to a partner that the head signs"] = func(b *balai) {
-		b.put(casework.PreparedRows, "c1", "x", casework.Prepared{
-			ID: "x", State: casework.PreparedWaiting, Case: "c1", To: "M00001", Partner: "RSUD", By: user(casework.Worker), What: casework.NewPrepared{Outside: &casework.NewOutside{}, Case: "c1"},
+		b.put(table.Prepared, "c1", "x", referral.Prepared{
+			ID: "x", State: referral.PreparedWaiting, Case: "c1", To: "M00001", Partner: "RSUD", By: user(casework.Worker), What: referral.NewPrepared{Outside: &referral.NewOutside{}, Case: "c1"},
 		})
 		if list := b.asks(casework.Head); len(list) != 1 || list[0].Words != "RSUD" || list[0].Balai != "" {
 			b.t.Errorf("the head reads %+v", list)
 		}
 	}
-	for _, s := range []string{casework.OutsideSent, casework.OutsideAnswered} {
+	for _, s := range []string{referral.OutsideSent, referral.OutsideAnswered} {
 		states["partner "+s] = func(b *balai) {
-			b.put(casework.Outsides, "c1", "x", casework.Outside{ID: "x", State: s, Case: "c1", By: user(casework.Worker), Due: "2026-03-03"})
+			b.put(table.Outsides, "c1", "x", referral.Outside{ID: "x", State: s, Case: "c1", By: user(casework.Worker), Due: "2026-03-03"})
 		}
 	}
-	for _, s := range []string{casework.ImportMapping, casework.ImportChecked} {
+	for _, s := range []string{exchange.ImportMapping, exchange.ImportChecked} {
 		states["import "+s] = func(b *balai) {
-			b.put(casework.Imports, "", "x", casework.Upload{ID: "x", State: s, By: user(casework.Supervisor)})
+			b.put(table.Imports, "", "x", exchange.Upload{ID: "x", State: s, By: user(casework.Supervisor)})
 		}
 	}
 	maps.Copy(states, map[string]func(*balai){
-		"question of another balai": func(b *balai) { b.put(casework.HeardInquiries, "", "x", casework.HeardInquiry{ID: "x", From: "GWA"}) },
+		"question of another balai": func(b *balai) { b.put(table.HeardInquiries, "", "x", directory.HeardInquiry{ID: "x", From: "GWA"}) },
 		"answer to a question": func(b *balai) {
-			b.put(casework.InquiryIndex, "", "x", waits.Echo{Case: "c1", By: user(casework.Worker), Unread: []casework.BalaiCode{"GWA"}})
+			b.put(table.InquiryIndex, "", "x", waits.Echo{Case: "c1", By: user(casework.Worker), Unread: []casework.BalaiCode{"GWA"}})
 		},
-		"complaint":       func(b *balai) { b.put(casework.Complaints, "", "x", casework.Complaint{ID: "x"}) },
-		"privacy request": func(b *balai) { b.put(casework.Requests, "c1", "x", casework.SubjectRequest{ID: "x"}) },
+		"complaint":       func(b *balai) { b.put(table.Complaints, "", "x", report.Complaint{ID: "x"}) },
+		"privacy request": func(b *balai) { b.put(table.Requests, "c1", "x", access.SubjectRequest{ID: "x"}) },
 		"emergency": func(b *balai) {
-			b.put(casework.GlassRows, "c1", "x", casework.Glass{ID: "x", User: user(casework.Worker)})
+			b.put(table.BreakGlass, "c1", "x", access.Glass{ID: "x", User: user(casework.Worker)})
 		},
 		"erasure": func(b *balai) {
-			b.put(casework.Erasures, "", "x", casework.Erasure{ID: "x", AskedBy: user(casework.DPO)})
+			b.put(table.Erasures, "", "x", access.Erasure{ID: "x", AskedBy: user(casework.DPO)})
 		},
-		"breach": func(b *balai) { b.put(casework.Incidents, "", "x", casework.Breach{ID: "x"}) },
+		"breach": func(b *balai) { b.put(table.Incidents, "", "x", access.Breach{ID: "x"}) },
 		"second person": func(b *balai) {
-			b.put(casework.Seconds, "", "x", casework.Second{ID: "x", AskedBy: user(casework.AdminIT), Asked: now})
+			b.put(table.Seconds, "", "x", access.Second{ID: "x", AskedBy: user(casework.AdminIT), Asked: now})
 		},
 		"confirmed": func(b *balai) {
-			b.put(casework.Seconds, "", "x", casework.Second{ID: "x", AskedBy: user(casework.AdminIT), Asked: now, Confirmed: now})
+			b.put(table.Seconds, "", "x", access.Second{ID: "x", AskedBy: user(casework.AdminIT), Asked: now, Confirmed: now})
 		},
-		"notice": func(b *balai) { b.put(casework.Notices, "", "x", casework.Notice{ID: "x", To: user(casework.Auditor)}) },
+		"notice": func(b *balai) { b.put(table.Notices, "", "x", access.Notice{ID: "x", To: user(casework.Auditor)}) },
 		"draft": func(b *balai) {
-			b.put(casework.Drafts, "c1", string(user(casework.Worker))+" catatan", casework.Draft{Form: "catatan", Case: "c1", By: user(casework.Worker), At: now})
+			b.put(table.Drafts, "c1", string(user(casework.Worker))+" catatan", caseload.Draft{Form: "catatan", Case: "c1", By: user(casework.Worker), At: now})
 		},
 	})
 	for name, arrange := range states {
@@ -234,24 +242,24 @@ func TestWhoLooksAfterIt(t *testing.T) {
 			t.Errorf("%s: %v, want %v", when, got, want)
 		}
 	}
-	b.handoff(casework.Out, casework.Transfer, "declined", false)
+	b.handoff(referral.Out, referral.Transfer, "declined", false)
 	declined := []string{"ended declined"}
 	want("declined", map[casework.Role][]string{casework.Worker: declined, casework.Supervisor: declined, casework.Head: declined})
 
-	b.put(casework.PreparedRows, "c1", "x", casework.Prepared{
-		ID: "x", State: casework.PreparedWaiting, Case: "c1", By: user(casework.Worker), Changed: now.Add(time.Hour), What: casework.NewPrepared{Offer: &casework.NewOffer{}},
+	b.put(table.Prepared, "c1", "x", referral.Prepared{
+		ID: "x", State: referral.PreparedWaiting, Case: "c1", By: user(casework.Worker), Changed: now.Add(time.Hour), What: referral.NewPrepared{Offer: &referral.NewOffer{}},
 	})
 	want("the next offer is prepared", map[casework.Role][]string{casework.Head: {"sign"}})
 	worker := casework.Actor{User: user(casework.Worker), Roles: []casework.Role{casework.Worker}, Unit: "anak"}
-	if page, err := b.Errands(t.Context(), worker, casework.ErrandQuery{Case: "c1"}); err != nil || len(page.Items) != 1 || !slices.Equal(page.Items[0].Roles, []casework.Role{casework.Head}) {
+	if page, err := b.Errands(t.Context(), worker, waits.ErrandQuery{Case: "c1"}); err != nil || len(page.Items) != 1 || !slices.Equal(page.Items[0].Roles, []casework.Role{casework.Head}) {
 		t.Errorf("the case says that %+v wait, %v", page.Items, err)
 	}
-	if _, err := b.Errands(t.Context(), casework.Actor{User: "u", Roles: worker.Roles}, casework.ErrandQuery{Case: "c1"}); !errors.Is(err, casework.Forbidden) {
+	if _, err := b.Errands(t.Context(), casework.Actor{User: "u", Roles: worker.Roles}, waits.ErrandQuery{Case: "c1"}); !errors.Is(err, casework.Forbidden) {
 		t.Errorf("somebody else asks what waits in the case: %v", err)
 	}
-	b.put(casework.PreparedRows, "c1", "x", casework.Prepared{ID: "x", State: casework.PreparedDropped, Case: "c1"})
+	b.put(table.Prepared, "c1", "x", referral.Prepared{ID: "x", State: referral.PreparedDropped, Case: "c1"})
 
-	b.put(casework.Users, "", string(user(casework.Worker)), map[string]any{"id": user(casework.Worker), "roles": []casework.Role{casework.Worker}, "disabled": true, "left": now})
+	b.put(table.Users, "", string(user(casework.Worker)), map[string]any{"id": user(casework.Worker), "roles": []casework.Role{casework.Worker}, "disabled": true, "left": now})
 	left := []string{"ended declined", "worker left"}
 	want("the worker has left", map[casework.Role][]string{casework.Supervisor: left, casework.Head: left})
 
@@ -277,17 +285,17 @@ func TestWhoLooksAfterIt(t *testing.T) {
 func TestOneLineForOneThing(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1")
-	b.put(casework.Requests, "c1", "x", casework.SubjectRequest{ID: "x", At: now, Due: now.Add(casework.SubjectTime)})
+	b.put(table.Requests, "c1", "x", access.SubjectRequest{ID: "x", At: now, Due: now.Add(access.SubjectTime)})
 	for _, r := range []casework.Role{casework.Worker, casework.Supervisor, casework.Head, casework.DPO} {
-		b.put(casework.Notices, "", "n "+string(r), casework.Notice{ID: "n " + string(r), Kind: casework.NoticeRequest, Case: "c1", About: "x", To: user(r)})
+		b.put(table.Notices, "", "n "+string(r), access.Notice{ID: "n " + string(r), Kind: access.NoticeRequest, Case: "c1", About: "x", To: user(r)})
 	}
-	want := map[casework.Role][]string{casework.Worker: {casework.ToKnow + casework.NoticeRequest}, casework.DPO: {casework.ToAnswerAsked}}
+	want := map[casework.Role][]string{casework.Worker: {waits.ToKnow + access.NoticeRequest}, casework.DPO: {waits.ToAnswerAsked}}
 	if got := b.told(); !maps.EqualFunc(got, want, slices.Equal[[]string]) {
 		t.Errorf("they read %v, want %v", got, want)
 	}
-	b.now = now.Add(casework.SubjectTime - time.Hour)
+	b.now = now.Add(access.SubjectTime - time.Hour)
 	for _, r := range []casework.Role{casework.Supervisor, casework.Head, casework.DPO} {
-		if list := b.asks(r); len(list) != 1 || list[0].Kind != casework.ToAnswerAsked {
+		if list := b.asks(r); len(list) != 1 || list[0].Kind != waits.ToAnswerAsked {
 			t.Errorf("on the last day %s reads %v", r, list)
 		}
 	}
@@ -299,9 +307,9 @@ func TestADraftWaitsForItsWriter(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1", func(c *casework.Case) { c.Lead, c.Secrecy = "somebody", []casework.Secrecy{casework.SecretHIV} })
 	row := string(user(casework.Worker)) + " catatan"
-	b.put(casework.Drafts, "c1", row, casework.Draft{Form: "catatan", Case: "c1", By: user(casework.Worker), At: now})
+	b.put(table.Drafts, "c1", row, caseload.Draft{Form: "catatan", Case: "c1", By: user(casework.Worker), At: now})
 	list := b.asks(casework.Worker)
-	if want := []casework.Errand{{Kind: casework.HalfTyped, Path: "/draf?kasus=c1&nama=catatan", Since: now}}; !reflect.DeepEqual(list, want) {
+	if want := []waits.Errand{{Kind: waits.HalfTyped, Path: "/draf?kasus=c1&nama=catatan", Since: now}}; !reflect.DeepEqual(list, want) {
 		t.Errorf("the writer reads %+v", list)
 	}
 	if rows, err := b.Drafts(t.Context(), user(casework.Worker)); err != nil || len(rows) != 1 || rows[0] != [2]string{"c1", row} {
@@ -316,18 +324,18 @@ func TestADraftWaitsForItsWriter(t *testing.T) {
 func TestWhoComesToLiveHereNeedsABed(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1")
-	b.put(casework.Handoffs, "", "h1", casework.Handoff{
-		ID: "h1", Kind: casework.Transfer, Box: casework.In, From: "GWA", To: "SRK", Case: "c1", Stage: "received", Residential: true, Created: now, Ended: now,
+	b.put(table.Handoffs, "", "h1", referral.Handoff{
+		ID: "h1", Kind: referral.Transfer, Box: referral.In, From: "GWA", To: "SRK", Case: "c1", Stage: "received", Residential: true, Created: now, Ended: now,
 	})
-	b.put(casework.CaseHandoffs, "c1", "h1", map[string]any{"handoff": "h1", "at": now})
+	b.put(table.CaseHandoffs, "c1", "h1", map[string]any{"handoff": "h1", "at": now})
 	if got := b.told(); len(got) != 0 {
 		t.Errorf("without a house here: %v", got)
 	}
-	b.put(casework.Houses, "", "1", struct{}{})
-	if got := b.told(); len(got) != 1 || !slices.Equal(got[casework.Worker], []string{casework.NoBed}) {
+	b.put(table.Houses, "", "1", struct{}{})
+	if got := b.told(); len(got) != 1 || !slices.Equal(got[casework.Worker], []string{waits.NoBed}) {
 		t.Errorf("with one: %v", got)
 	}
-	b.put(casework.Stays, "c1", "s1", casework.Record[casework.Stay]{ID: "s1", Case: "c1", Balai: "SRK", Written: now.Add(time.Hour)})
+	b.put(table.Stays, "c1", "s1", care.Record[care.Stay]{ID: "s1", Case: "c1", Balai: "SRK", Written: now.Add(time.Hour)})
 	if got := b.told(); len(got) != 0 {
 		t.Errorf("with a bed: %v", got)
 	}
@@ -346,7 +354,7 @@ func TestUrgentFirst(t *testing.T) {
 		})
 	}
 	head := casework.Actor{User: user(casework.Head), Roles: []casework.Role{casework.Head}}
-	seen, q := map[casework.CaseID]bool{}, casework.ErrandQuery{Limit: 25}
+	seen, q := map[casework.CaseID]bool{}, waits.ErrandQuery{Limit: 25}
 	for page := 0; page == 0 || q.Cursor != ""; page++ {
 		got, err := b.Errands(t.Context(), head, q)
 		if err != nil || got.More != max(0, 60-len(seen)-25) {
@@ -366,7 +374,7 @@ func TestUrgentFirst(t *testing.T) {
 	if b.lines != 3 {
 		t.Errorf("%d lines in the trail for 3 pages", b.lines)
 	}
-	if _, err := b.Errands(context.Background(), head, casework.ErrandQuery{Cursor: "x"}); err == nil {
+	if _, err := b.Errands(context.Background(), head, waits.ErrandQuery{Cursor: "x"}); err == nil {
 		t.Error("any cursor is taken")
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 )
@@ -27,8 +28,8 @@ func (s *Site) accountRoutes() {
 }
 
 // liveTokens are the tokens that still work.
-func liveTokens(all []casework.Token, at time.Time) []casework.Token {
-	return slices.DeleteFunc(slices.Clone(all), func(t casework.Token) bool { return t.Revoked || !at.Before(t.Expires) })
+func liveTokens(all []access.Token, at time.Time) []access.Token {
+	return slices.DeleteFunc(slices.Clone(all), func(t access.Token) bool { return t.Revoked || !at.Before(t.Expires) })
 }
 
 func (v *visit) accountPage() error {
@@ -125,7 +126,7 @@ func (v *visit) showToken(f *ui.Form) error {
 }
 
 func (v *visit) scopeOptions() (out []ui.Option) {
-	for _, s := range []casework.Scope{casework.ScopeRead, casework.ScopeWrite, casework.ScopeHandoff, casework.ScopeNode, casework.ScopeStepUp} {
+	for _, s := range []access.Scope{access.ScopeRead, access.ScopeWrite, access.ScopeHandoff, access.ScopeNode, access.ScopeStepUp} {
 		out = append(out, ui.Option{Value: string(s), Label: v.code("scope", string(s))})
 	}
 	return out
@@ -134,7 +135,7 @@ func (v *visit) scopeOptions() (out []ui.Option) {
 // createToken shows the token, this once.
 func (v *visit) createToken() error {
 	f := v.plain()
-	in := casework.NewToken{Label: f.Trim("label"), Scopes: chosen[casework.Scope](f, "scopes")}
+	in := access.NewToken{Label: f.Trim("label"), Scopes: chosen[access.Scope](f, "scopes")}
 	if days := f.Trim("days"); days != "" {
 		n, err := strconv.Atoi(days)
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -37,7 +38,7 @@ func casePath(id casework.CaseID, rest string) string {
 }
 
 // part reads the part of the care that a page shows.
-func (v *visit) carePart(name string) (casework.CareFile, error) {
+func (v *visit) carePart(name string) (care.File, error) {
 	file, err := v.cfg.Care.File(v.ctx, v.by, v.caseID(), name)
 	if err == nil {
 		v.isAbout(file.Case, file.Person, "")
@@ -96,7 +97,7 @@ func (v *visit) clash(err error) ([]pair, bool) {
 }
 
 // readOnly says why a part cannot be changed now, or "".
-func (v *visit) readOnly(f casework.CareFile) string {
+func (v *visit) readOnly(f care.File) string {
 	if f.Write == nil {
 		return ""
 	}
@@ -107,11 +108,11 @@ func (v *visit) readOnly(f casework.CareFile) string {
 }
 
 // careTitle says what a record of care in the timeline is.
-func (v *visit) careTitle(m casework.CareMoment) string {
+func (v *visit) careTitle(m care.Moment) string {
 	title := words.Code(v.ctx, "care.moment", m.What)
 	list := map[string]string{
-		casework.CareService: "component", casework.CareProvision: "provision.state", casework.CareLeft: "left", casework.CareIncident: "incident",
-		casework.CareCivil: "civil.state", casework.CareVisit: "way", casework.CareEnded: "reason",
+		care.MomentService: "component", care.MomentProvision: "provision.state", care.MomentLeft: "left", care.MomentIncident: "incident",
+		care.MomentCivil: "civil.state", care.MomentVisit: "way", care.MomentEnded: "reason",
 	}[m.What]
 	if m.State == "" || list == "" {
 		return title

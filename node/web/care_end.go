@@ -7,13 +7,14 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
 var endInputs = []careInput{
 	{name: "reason", kind: inPick, list: "reason", codes: casework.Endings},
-	{name: "outcome", kind: inPick, list: "outcome", label: "outcome.all", codes: casework.Outcomes},
+	{name: "outcome", kind: inPick, list: "outcome", label: "outcome.all", codes: care.Outcomes},
 	{name: "results", kind: inText, optional: true},
 	{name: "functioning", kind: inNumber, optional: true},
 	{name: "destination", kind: inLine},
@@ -34,7 +35,7 @@ func (s *Site) endRoutes() {
 // endPage is the record of termination: the form while the case is open, and
 // what it says afterwards.
 func (v *visit) endPage(f *ui.Form, both []pair) error {
-	file, err := v.carePart(casework.PartEnding)
+	file, err := v.carePart(care.PartEnding)
 	if err != nil {
 		return err
 	}
@@ -53,7 +54,7 @@ func (v *visit) endPage(f *ui.Form, both []pair) error {
 
 func (v *visit) endCase() error {
 	f := v.form("care ending", v.caseID())
-	d, err := readCare[casework.Discharge](f, endInputs)
+	d, err := readCare[care.Discharge](f, endInputs)
 	if err == nil {
 		_, err = v.cfg.Care.Discharge(v.ctx, v.by, v.caseID(), v.version(), d)
 	}
@@ -90,7 +91,7 @@ func (v *visit) showSettle(f *ui.Form) error {
 
 func (v *visit) settle() error {
 	f := v.form("selesai", v.caseID())
-	_, err := v.cfg.Care.Settle(v.ctx, v.by, v.caseID(), v.version(), casework.Settlement{
+	_, err := v.cfg.Care.Settle(v.ctx, v.by, v.caseID(), v.version(), care.Settlement{
 		Given: f.Trim("given"), Component: f.Value("component"), Destination: f.Trim("destination"),
 		Day: casework.Day(f.Date("day")),
 	})
@@ -106,14 +107,14 @@ func (v *visit) settle() error {
 // componentOptions are the components of a service, or none for information.
 func (v *visit) componentOptions() []ui.Option {
 	out := []ui.Option{{Label: v.t("care.settle.told")}}
-	for _, c := range casework.Components {
+	for _, c := range care.Components {
 		out = append(out, ui.Option{Value: c, Label: words.Code(v.ctx, "care.component", c)})
 	}
 	return out
 }
 
 // openGoals are the goals of the plan in force without a result.
-func openGoals(file casework.CareFile) (out []casework.Goal) {
+func openGoals(file care.File) (out []care.Goal) {
 	if file.Plan.Current == nil {
 		return nil
 	}
@@ -126,14 +127,14 @@ func openGoals(file casework.CareFile) (out []casework.Goal) {
 }
 
 // dischargeOf is the record of how the case ended, the last one, or nil.
-func dischargeOf(file casework.CareFile) *casework.Record[casework.Discharge] {
+func dischargeOf(file care.File) *care.Record[care.Discharge] {
 	if n := len(file.Care.Discharges); n > 0 && file.Case.State != casework.Open {
 		return &file.Care.Discharges[n-1]
 	}
 	return nil
 }
 
-func (v *visit) endFacts(r *casework.Record[casework.Discharge]) []ui.Fact {
+func (v *visit) endFacts(r *care.Record[care.Discharge]) []ui.Fact {
 	d := r.Data
 	facts := []ui.Fact{
 		{Label: v.t("care.f.reason"), Value: words.Code(v.ctx, "care.reason", d.Reason)},
@@ -168,7 +169,7 @@ var calendarInputs = []careInput{
 }
 
 // holidayLines writes the holidays, one a line: day, kind, name.
-func holidayLines(list []casework.Holiday) string {
+func holidayLines(list []care.Holiday) string {
 	var b strings.Builder
 	for _, h := range list {
 		b.WriteString(string(h.Day) + "; " + h.Kind + "; " + h.Name + "\n")
@@ -177,11 +178,11 @@ func holidayLines(list []casework.Holiday) string {
 }
 
 // readHolidays reads what holidayLines wrote, and what is pasted from a sheet.
-func readHolidays(text string) []casework.Holiday {
-	out := []casework.Holiday{}
+func readHolidays(text string) []care.Holiday {
+	out := []care.Holiday{}
 	for _, line := range entries(text) {
 		parts := append(strings.SplitN(strings.ReplaceAll(line, "\t", ";"), ";", 3), "", "")
-		out = append(out, casework.Holiday{Day: casework.Day(strings.TrimSpace(parts[0])), Kind: strings.TrimSpace(parts[1]), Name: strings.TrimSpace(parts[2])})
+		out = append(out, care.Holiday{Day: casework.Day(strings.TrimSpace(parts[0])), Kind: strings.TrimSpace(parts[1]), Name: strings.TrimSpace(parts[2])})
 	}
 	return out
 }
@@ -215,7 +216,7 @@ func (v *visit) calendarAgain(f *ui.Form, both []pair) error {
 
 func (v *visit) saveCalendar() error {
 	f := v.form("care calendar", "")
-	c := casework.Calendar{Holidays: readHolidays(f.Trim("holidays"))}
+	c := care.Calendar{Holidays: readHolidays(f.Trim("holidays"))}
 	var faults []casework.Fault
 	for name, into := range map[string]*int{
 		"access": &c.Deadlines.Access, "agreement": &c.Deadlines.Agreement, "assessment": &c.Deadlines.Assessment,
@@ -264,7 +265,7 @@ func (v *visit) lineFaults(list []casework.Fault) []casework.Fault {
 }
 
 // deadlineFacts say how fast this balai means to work.
-func (v *visit) deadlineFacts(c casework.Calendar) (facts []ui.Fact) {
+func (v *visit) deadlineFacts(c care.Calendar) (facts []ui.Fact) {
 	d := c.Deadlines
 	for i, n := range []int{d.Access, d.Agreement, d.Assessment, d.Planning, d.Review, d.Consent} {
 		facts = append(facts, ui.Fact{Label: v.inputLabel(calendarInputs[i+1]), Value: v.n("care.days", n)})

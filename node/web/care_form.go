@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -60,7 +61,7 @@ func (v *visit) inputProps(in careInput) ui.FieldProps {
 }
 
 // options are the choices of a pick.
-func (v *visit) inputOptions(in careInput, f casework.CareFile) []ui.Option {
+func (v *visit) inputOptions(in careInput, f care.File) []ui.Option {
 	var out []ui.Option
 	switch in.kind {
 	case inUser:
@@ -92,18 +93,18 @@ const mostPeople = 4
 // peopleLines is how many lines for people a form shows.
 func peopleLines(f *ui.Form) int {
 	n := 0
-	for i := range casework.MaxPeople {
+	for i := range care.MaxPeople {
 		if f.Trim(fmt.Sprintf("people.%d.name", i)) != "" {
 			n = i + 1
 		}
 	}
-	return min(max(mostPeople, n+2), casework.MaxPeople)
+	return min(max(mostPeople, n+2), care.MaxPeople)
 }
 
 // fillCare puts a record into the fields of a form that are still empty.
 func fillCare(f *ui.Form, inputs []careInput, data any) {
-	fields, people := flat(data), []casework.Participant(nil)
-	if c, ok := data.(casework.Conference); ok {
+	fields, people := flat(data), []care.Participant(nil)
+	if c, ok := data.(care.Conference); ok {
 		people = c.People
 	}
 	for _, in := range inputs {
@@ -180,11 +181,11 @@ func entries(s string) []string {
 	return out
 }
 
-func readPeople(f *ui.Form) []casework.Participant {
-	out := []casework.Participant{}
-	for i := range casework.MaxPeople {
+func readPeople(f *ui.Form) []care.Participant {
+	out := []care.Participant{}
+	for i := range care.MaxPeople {
 		at := fmt.Sprintf("people.%d.", i)
-		p := casework.Participant{Role: f.Trim(at + "role"), Name: f.Trim(at + "name"), Agency: f.Trim(at + "agency")}
+		p := care.Participant{Role: f.Trim(at + "role"), Name: f.Trim(at + "name"), Agency: f.Trim(at + "agency")}
 		if p.Name != "" || p.Agency != "" {
 			out = append(out, p)
 		}
@@ -215,7 +216,7 @@ func (v *visit) cell(in careInput, fields map[string]string) string {
 
 // withNone are the choices of a field, with an empty one where something must
 // be chosen and nothing has been.
-func (v *visit) withNone(in careInput, f casework.CareFile) []ui.Option {
+func (v *visit) withNone(in careInput, f care.File) []ui.Option {
 	out := v.inputOptions(in, f)
 	if in.kind == inPick && !in.optional {
 		out = append([]ui.Option{{Label: v.t("care.choose")}}, out...)
@@ -226,7 +227,7 @@ func (v *visit) withNone(in careInput, f casework.CareFile) []ui.Option {
 // conferenceRoles are what somebody may be at a conference.
 func (v *visit) conferenceRoles() []ui.Option {
 	out := []ui.Option{{Label: v.t("care.choose")}}
-	for _, r := range casework.ConferenceRoles {
+	for _, r := range care.ConferenceRoles {
 		out = append(out, ui.Option{Value: r, Label: words.Code(v.ctx, "care.role", r)})
 	}
 	return out
@@ -262,7 +263,7 @@ func (v *visit) columns(k careSheet) (out []string) {
 
 // servicesUnder are the services proposed under a component.
 func servicesUnder(component string) (out []string) {
-	for _, l := range casework.Catalogue() {
+	for _, l := range care.Catalogue() {
 		if l.Component == component {
 			out = append(out, l.Name)
 		}

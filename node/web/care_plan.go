@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -13,9 +14,9 @@ var goalInputs = []careInput{
 	{name: "problem", kind: inText},
 	{name: "aim", kind: inText},
 	{name: "indicator", kind: inText, optional: true},
-	{name: "component", kind: inPick, list: "component", codes: casework.Components},
+	{name: "component", kind: inPick, list: "component", codes: care.Components},
 	{name: "activity", kind: inLine},
-	{name: "base", kind: inPick, list: "base", codes: casework.Bases},
+	{name: "base", kind: inPick, list: "base", codes: care.Bases},
 	{name: "lead", kind: inUser, optional: true},
 	{name: "partner", kind: inLine, optional: true},
 	{name: "from", kind: inDay},
@@ -25,7 +26,7 @@ var goalInputs = []careInput{
 }
 
 var resultInputs = []careInput{
-	{name: "outcome", kind: inPick, list: "outcome", codes: casework.Outcomes},
+	{name: "outcome", kind: inPick, list: "outcome", codes: care.Outcomes},
 	{name: "result", kind: inText, optional: true},
 }
 
@@ -44,14 +45,14 @@ func (s *Site) planRoutes() {
 }
 
 // planBase is the version of the plan that the next change starts from.
-func planBase(p casework.PlanView) *casework.Record[casework.Plan] {
+func planBase(p care.PlanView) *care.Record[care.Plan] {
 	if p.Draft != nil {
 		return p.Draft
 	}
 	return p.Current
 }
 
-func baseVersion(p casework.PlanView) uint64 {
+func baseVersion(p care.PlanView) uint64 {
 	if r := planBase(p); r != nil {
 		return r.Version
 	}
@@ -61,7 +62,7 @@ func baseVersion(p casework.PlanView) uint64 {
 func (v *visit) planPage() error { return v.planAgain(v.plain()) }
 
 func (v *visit) planAgain(f *ui.Form) error {
-	file, err := v.carePart(casework.PartPlan)
+	file, err := v.carePart(care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -72,7 +73,7 @@ func (v *visit) planAgain(f *ui.Form) error {
 }
 
 // conferenceOptions are the conferences a plan may rest on.
-func (v *visit) conferenceOptions(file casework.CareFile) []ui.Option {
+func (v *visit) conferenceOptions(file care.File) []ui.Option {
 	out := []ui.Option{{Label: v.t("care.none")}}
 	for _, r := range file.Care.Conferences {
 		out = append(out, ui.Option{Value: string(r.ID), Label: v.day(r.Data.Day) + " · " + r.Data.Topic})
@@ -82,8 +83,8 @@ func (v *visit) conferenceOptions(file casework.CareFile) []ui.Option {
 
 func (v *visit) savePlan() error {
 	f := v.plain()
-	_, err := v.cfg.Care.EditPlan(v.ctx, v.by, v.caseID(), v.version(), casework.PlanHead{
-		WithPerson: f.Trim("withPerson") != "", WithFamily: f.Trim("withFamily") != "", Conference: casework.CareID(f.Trim("conference")),
+	_, err := v.cfg.Care.EditPlan(v.ctx, v.by, v.caseID(), v.version(), care.PlanHead{
+		WithPerson: f.Trim("withPerson") != "", WithFamily: f.Trim("withFamily") != "", Conference: care.ID(f.Trim("conference")),
 	})
 	if v.mend(f, err) {
 		return v.planAgain(f)
@@ -107,11 +108,11 @@ func (v *visit) approvePlan() error {
 }
 
 func (v *visit) goalPage(f *ui.Form, both []pair) error {
-	file, err := v.carePart(casework.PartPlan)
+	file, err := v.carePart(care.PartPlan)
 	if err != nil {
 		return err
 	}
-	row := casework.CareID(v.part("row"))
+	row := care.ID(v.part("row"))
 	fresh := f == nil
 	if fresh {
 		f = v.form("care goal "+string(row), v.caseID())
@@ -123,7 +124,7 @@ func (v *visit) goalPage(f *ui.Form, both []pair) error {
 	}
 	if row != "" {
 		p.title = v.t("care.goal.edit")
-		var g casework.Goal
+		var g care.Goal
 		ok := false
 		if r := planBase(file.Plan); r != nil {
 			g, ok = r.Data.Goal(row)
@@ -144,9 +145,9 @@ func (v *visit) goalPage(f *ui.Form, both []pair) error {
 }
 
 func (v *visit) saveGoal() error {
-	row := casework.CareID(v.part("row"))
+	row := care.ID(v.part("row"))
 	f := v.form("care goal "+string(row), v.caseID())
-	g, err := readCare[casework.Goal](f, goalInputs)
+	g, err := readCare[care.Goal](f, goalInputs)
 	if err == nil {
 		g.ID = row
 		_, err = v.cfg.Care.PutGoal(v.ctx, v.by, v.caseID(), v.version(), g)
@@ -165,9 +166,9 @@ func (v *visit) saveGoal() error {
 
 // goalPairs is what differs between a goal as it was typed and as it stands in
 // the plan of whoever was quicker. Another goal of theirs is no difference.
-func (v *visit) goalPairs(err error, typed casework.Goal) []pair {
+func (v *visit) goalPairs(err error, typed care.Goal) []pair {
 	both, _ := casework.BothVersions(err)
-	theirs, ok := both.Current.(casework.Plan)
+	theirs, ok := both.Current.(care.Plan)
 	if !ok {
 		return bothTexts(err)
 	}
@@ -180,7 +181,7 @@ func (v *visit) goalPairs(err error, typed casework.Goal) []pair {
 }
 
 func (v *visit) dropGoal() error {
-	_, err := v.cfg.Care.DropGoal(v.ctx, v.by, v.caseID(), v.version(), casework.CareID(v.part("row")))
+	_, err := v.cfg.Care.DropGoal(v.ctx, v.by, v.caseID(), v.version(), care.ID(v.part("row")))
 	if err != nil {
 		return err
 	}
@@ -188,11 +189,11 @@ func (v *visit) dropGoal() error {
 }
 
 func (v *visit) resultPage(f *ui.Form, both []pair) error {
-	file, err := v.carePart(casework.PartPlan)
+	file, err := v.carePart(care.PartPlan)
 	if err != nil {
 		return err
 	}
-	row := casework.CareID(v.part("row"))
+	row := care.ID(v.part("row"))
 	if file.Plan.Current == nil {
 		return casework.Conflict.Because("there is no approved plan yet")
 	}
@@ -211,9 +212,9 @@ func (v *visit) resultPage(f *ui.Form, both []pair) error {
 }
 
 func (v *visit) saveResult() error {
-	row := casework.CareID(v.part("row"))
+	row := care.ID(v.part("row"))
 	f := v.form("care result "+string(row), v.caseID())
-	said, err := readCare[casework.GoalResult](f, resultInputs)
+	said, err := readCare[care.GoalResult](f, resultInputs)
 	if err == nil {
 		_, err = v.cfg.Care.EndGoal(v.ctx, v.by, v.caseID(), v.version(), row, said)
 	}
@@ -243,7 +244,7 @@ func (v *visit) money(n int64) string {
 }
 
 // planFacts say what a plan is beside its goals.
-func (v *visit) planFacts(r *casework.Record[casework.Plan], file casework.CareFile) []ui.Fact {
+func (v *visit) planFacts(r *care.Record[care.Plan], file care.File) []ui.Fact {
 	p := r.Data
 	agreed := v.t("care.plan.with.nobody")
 	switch {

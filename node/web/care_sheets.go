@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/web/ui"
 )
 
@@ -15,13 +16,13 @@ import (
 type careSheet struct {
 	path, name, part string
 	inputs           []careInput
-	rows             func(casework.Care) []careRow
-	save             func(v *visit, row casework.CareID, version uint64, f *ui.Form) error
+	rows             func(care.Care) []careRow
+	save             func(v *visit, row care.ID, version uint64, f *ui.Form) error
 }
 
 // A careRow is one record of any kind.
 type careRow struct {
-	id      casework.CareID
+	id      care.ID
 	version uint64
 	balai   casework.BalaiCode
 	by      casework.UserID
@@ -29,18 +30,18 @@ type careRow struct {
 	data    any
 }
 
-func sheetOf[T casework.Checked](
-	path, name, part string, inputs []careInput, pick func(casework.Sheets) casework.Sheet[T], of func(casework.Care) []casework.Record[T],
+func sheetOf[T care.Checked](
+	path, name, part string, inputs []careInput, pick func(care.Sheets) care.Sheet[T], of func(care.Care) []care.Record[T],
 ) careSheet {
 	return careSheet{
 		path: path, name: name, part: part, inputs: inputs,
-		rows: func(c casework.Care) (out []careRow) {
+		rows: func(c care.Care) (out []careRow) {
 			for _, r := range slices.Backward(of(c)) {
 				out = append(out, careRow{r.ID, r.Version, r.Balai, r.By, r.Written, r.Data})
 			}
 			return out
 		},
-		save: func(v *visit, row casework.CareID, version uint64, f *ui.Form) error {
+		save: func(v *visit, row care.ID, version uint64, f *ui.Form) error {
 			data, err := readCare[T](f, inputs)
 			if err != nil {
 				return err
@@ -58,74 +59,74 @@ func sheetOf[T casework.Checked](
 
 // sheets are all kinds of record that are written one by one.
 var sheets = []careSheet{
-	sheetOf("layanan", "services", casework.PartServices, []careInput{
+	sheetOf("layanan", "services", care.PartServices, []careInput{
 		{name: "day", kind: inDay, shown: true},
-		{name: "component", kind: inPick, list: "component", codes: casework.Components, shown: true},
+		{name: "component", kind: inPick, list: "component", codes: care.Components, shown: true},
 		{name: "activity", kind: inLine, shown: true},
 		{name: "goal", kind: inGoal, optional: true},
-		{name: "base", kind: inPick, list: "base", codes: casework.Bases, shown: true},
+		{name: "base", kind: inPick, list: "base", codes: care.Bases, shown: true},
 		{name: "amount", kind: inNumber, optional: true},
 		{name: "unit", kind: inLine, optional: true},
 		{name: "provider", kind: inLine, optional: true, shown: true},
 		{name: "partner", kind: inLine, optional: true},
 		{name: "remark", kind: inText, optional: true},
-	}, func(s casework.Sheets) casework.Sheet[casework.Service] { return s.Services }, func(c casework.Care) []casework.Record[casework.Service] { return c.Services }),
+	}, func(s care.Sheets) care.Sheet[care.Service] { return s.Services }, func(c care.Care) []care.Record[care.Service] { return c.Services }),
 
-	sheetOf("alat", "provisions", casework.PartServices, []careInput{
-		{name: "kind", kind: inPick, label: "provision.kind", list: "provision", codes: casework.ProvisionKinds, shown: true},
+	sheetOf("alat", "provisions", care.PartServices, []careInput{
+		{name: "kind", kind: inPick, label: "provision.kind", list: "provision", codes: care.ProvisionKinds, shown: true},
 		{name: "item", kind: inLine, shown: true},
-		{name: "state", kind: inPick, list: "provision.state", codes: slices.Concat(casework.ProvisionStates(casework.ProvisionAid), casework.ProvisionStates(casework.ProvisionTraining)), shown: true},
+		{name: "state", kind: inPick, list: "provision.state", codes: slices.Concat(care.ProvisionStates(care.ProvisionAid), care.ProvisionStates(care.ProvisionTraining)), shown: true},
 		{name: "since", kind: inDay, shown: true},
 		{name: "asked", kind: inDay, optional: true},
 		{name: "goal", kind: inGoal, optional: true},
 		{name: "partner", kind: inLine, optional: true},
 		{name: "remark", kind: inText, optional: true},
-	}, func(s casework.Sheets) casework.Sheet[casework.Provision] { return s.Provisions }, func(c casework.Care) []casework.Record[casework.Provision] { return c.Provisions }),
+	}, func(s care.Sheets) care.Sheet[care.Provision] { return s.Provisions }, func(c care.Care) []care.Record[care.Provision] { return c.Provisions }),
 
-	sheetOf("konferensi", "conferences", casework.PartConference, []careInput{
+	sheetOf("konferensi", "conferences", care.PartConference, []careInput{
 		{name: "day", kind: inDay, shown: true},
 		{name: "place", kind: inLine, optional: true, shown: true},
 		{name: "topic", kind: inLine, optional: true, shown: true},
 		{name: "people", kind: inPeople},
 		{name: "decisions", kind: inText, shown: true},
-	}, func(s casework.Sheets) casework.Sheet[casework.Conference] { return s.Conferences }, func(c casework.Care) []casework.Record[casework.Conference] { return c.Conferences }),
+	}, func(s care.Sheets) care.Sheet[care.Conference] { return s.Conferences }, func(c care.Care) []care.Record[care.Conference] { return c.Conferences }),
 
-	sheetOf("kejadian", "incidents", casework.PartWelfare, []careInput{
+	sheetOf("kejadian", "incidents", care.PartWelfare, []careInput{
 		{name: "day", kind: inDay, shown: true},
-		{name: "kind", kind: inPick, label: "incident.kind", list: "incident", codes: casework.IncidentKinds, shown: true},
+		{name: "kind", kind: inPick, label: "incident.kind", list: "incident", codes: care.IncidentKinds, shown: true},
 		{name: "place", kind: inLine, optional: true},
 		{name: "account", kind: inText, shown: true},
 		{name: "done", kind: inText, optional: true, shown: true},
 		{name: "told", kind: inLine, optional: true},
-	}, func(s casework.Sheets) casework.Sheet[casework.Incident] { return s.Incidents }, func(c casework.Care) []casework.Record[casework.Incident] { return c.Incidents }),
+	}, func(s care.Sheets) care.Sheet[care.Incident] { return s.Incidents }, func(c care.Care) []care.Record[care.Incident] { return c.Incidents }),
 
-	sheetOf("adminduk", "civil", casework.PartWelfare, []careInput{
-		{name: "kind", kind: inPick, label: "civil.kind", list: "civil", codes: casework.CivilKinds, shown: true},
-		{name: "state", kind: inPick, label: "civil.state", list: "civil.state", codes: casework.CivilStates, shown: true},
+	sheetOf("adminduk", "civil", care.PartWelfare, []careInput{
+		{name: "kind", kind: inPick, label: "civil.kind", list: "civil", codes: care.CivilKinds, shown: true},
+		{name: "state", kind: inPick, label: "civil.state", list: "civil.state", codes: care.CivilStates, shown: true},
 		{name: "since", kind: inDay, shown: true},
 		{name: "office", kind: inLine, optional: true, shown: true},
 		{name: "remark", kind: inText, optional: true},
-	}, func(s casework.Sheets) casework.Sheet[casework.CivilPaper] { return s.Civil }, func(c casework.Care) []casework.Record[casework.CivilPaper] { return c.Civil }),
+	}, func(s care.Sheets) care.Sheet[care.CivilPaper] { return s.Civil }, func(c care.Care) []care.Record[care.CivilPaper] { return c.Civil }),
 
-	sheetOf("program", "programmes", casework.PartWelfare, []careInput{
-		{name: "code", kind: inPick, list: "programme", codes: casework.ProgrammeCodes, shown: true},
-		{name: "state", kind: inPick, label: "programme.state", list: "programme.state", codes: casework.ProgrammeStates, shown: true},
+	sheetOf("program", "programmes", care.PartWelfare, []careInput{
+		{name: "code", kind: inPick, list: "programme", codes: care.ProgrammeCodes, shown: true},
+		{name: "state", kind: inPick, label: "programme.state", list: "programme.state", codes: care.ProgrammeStates, shown: true},
 		{name: "seen", kind: inDay, shown: true},
 		{name: "source", kind: inLine, optional: true, shown: true},
 		{name: "number", kind: inLine, optional: true},
 		{name: "decile", kind: inNumber, optional: true},
-	}, func(s casework.Sheets) casework.Sheet[casework.Programme] { return s.Programmes }, func(c casework.Care) []casework.Record[casework.Programme] { return c.Programmes }),
+	}, func(s care.Sheets) care.Sheet[care.Programme] { return s.Programmes }, func(c care.Care) []care.Record[care.Programme] { return c.Programmes }),
 
-	sheetOf("pascalayanan", "visits", casework.PartEnding, []careInput{
+	sheetOf("pascalayanan", "visits", care.PartEnding, []careInput{
 		{name: "day", kind: inDay, shown: true},
-		{name: "way", kind: inPick, list: "way", codes: casework.VisitWays, shown: true},
+		{name: "way", kind: inPick, list: "way", codes: care.VisitWays, shown: true},
 		{name: "month", kind: inNumber, optional: true, shown: true},
 		{name: "condition", kind: inText, shown: true},
 		{name: "livesWith", kind: inLine, optional: true},
 		{name: "work", kind: inLine, optional: true},
 		{name: "problems", kind: inText, optional: true},
 		{name: "next", kind: inText, optional: true},
-	}, func(s casework.Sheets) casework.Sheet[casework.Visit] { return s.Visits }, func(c casework.Care) []casework.Record[casework.Visit] { return c.Visits }),
+	}, func(s care.Sheets) care.Sheet[care.Visit] { return s.Visits }, func(c care.Care) []care.Record[care.Visit] { return c.Visits }),
 }
 
 func (s *Site) sheetRoutes(k careSheet) {
@@ -166,7 +167,7 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []pair) error {
 	if err != nil {
 		return err
 	}
-	row := casework.CareID(v.part("row"))
+	row := care.ID(v.part("row"))
 	if row == "" && v.r.Method == http.MethodGet && errors.Is(file.Write, casework.Forbidden) {
 		return v.to(v.casePath(k.path)) // a task leads here, and who only reads the case follows it, too
 	}
@@ -207,7 +208,7 @@ func (v *visit) today(f *ui.Form, inputs []careInput) {
 }
 
 func (v *visit) saveRecord(k careSheet) error {
-	row := casework.CareID(v.part("row"))
+	row := care.ID(v.part("row"))
 	f := v.form("care "+k.name+" "+string(row), v.caseID())
 	err := k.save(v, row, v.version(), f)
 	if v.mend(f, err) {
@@ -226,7 +227,7 @@ func (v *visit) saveRecord(k careSheet) error {
 type careFormProps struct {
 	title     string
 	head      string // id of a text above the form, or ""
-	file      casework.CareFile
+	file      care.File
 	f         *ui.Form
 	inputs    []careInput
 	version   uint64

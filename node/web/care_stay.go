@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -22,9 +23,9 @@ type stayStep struct {
 
 var (
 	bedInputs   = []careInput{{name: "bed", kind: inBed}, {name: "from", kind: inDay, label: "sincewhen"}, {name: "companion", kind: inCheck}}
-	awayInputs  = []careInput{{name: "kind", kind: inPick, label: "absence.kind", list: "absence", codes: casework.AbsenceKinds}, {name: "where", kind: inLine, optional: true}, {name: "from", kind: inDay, label: "sincewhen"}}
+	awayInputs  = []careInput{{name: "kind", kind: inPick, label: "absence.kind", list: "absence", codes: care.AbsenceKinds}, {name: "where", kind: inLine, optional: true}, {name: "from", kind: inDay, label: "sincewhen"}}
 	backInputs  = []careInput{{name: "day", kind: inDay}}
-	leaveInputs = []careInput{{name: "left", kind: inPick, list: "left", codes: casework.LeavingKinds}, {name: "day", kind: inDay}}
+	leaveInputs = []careInput{{name: "left", kind: inPick, list: "left", codes: care.LeavingKinds}, {name: "day", kind: inDay}}
 )
 
 type onDay struct {
@@ -35,21 +36,21 @@ type onDay struct {
 // staySteps are all of them; which are offered follows from where the person is.
 var staySteps = []stayStep{
 	{path: "masuk", words: "admit", inputs: bedInputs, do: func(v *visit, f *ui.Form, in []careInput) error {
-		a, err := readCare[casework.Admission](f, in)
+		a, err := readCare[care.Admission](f, in)
 		if err == nil {
 			_, err = v.cfg.Care.Admit(v.ctx, v.by, v.caseID(), a)
 		}
 		return err
 	}},
 	{path: "pindah", words: "move", inputs: bedInputs, living: true, do: func(v *visit, f *ui.Form, in []careInput) error {
-		a, err := readCare[casework.Admission](f, in)
+		a, err := readCare[care.Admission](f, in)
 		if err == nil {
 			_, err = v.cfg.Care.MoveBed(v.ctx, v.by, v.caseID(), v.version(), a)
 		}
 		return err
 	}},
 	{path: "pergi", words: "away", inputs: awayInputs, living: true, do: func(v *visit, f *ui.Form, in []careInput) error {
-		a, err := readCare[casework.Absence](f, in)
+		a, err := readCare[care.Absence](f, in)
 		if err == nil {
 			_, err = v.cfg.Care.GoAway(v.ctx, v.by, v.caseID(), v.version(), a)
 		}
@@ -87,8 +88,8 @@ func (s *Site) stayRoutes() {
 }
 
 // stepsFor are the steps that somebody may take from where they are.
-func stepsFor(file casework.CareFile) (out []stayStep) {
-	now, living := casework.CurrentStay(file.Care.Stays, file.Here)
+func stepsFor(file care.File) (out []stayStep) {
+	now, living := care.CurrentStay(file.Care.Stays, file.Here)
 	away := living && now.Data.NowAway() != nil
 	for _, s := range staySteps {
 		switch {
@@ -101,7 +102,7 @@ func stepsFor(file casework.CareFile) (out []stayStep) {
 }
 
 func (v *visit) stayPage() error {
-	file, err := v.carePart(casework.PartStay)
+	file, err := v.carePart(care.PartStay)
 	if err != nil {
 		return err
 	}
@@ -109,11 +110,11 @@ func (v *visit) stayPage() error {
 }
 
 func (v *visit) stayForm(step stayStep, f *ui.Form, both []pair) error {
-	file, err := v.carePart(casework.PartStay)
+	file, err := v.carePart(care.PartStay)
 	if err != nil {
 		return err
 	}
-	now, _ := casework.CurrentStay(file.Care.Stays, file.Here)
+	now, _ := care.CurrentStay(file.Care.Stays, file.Here)
 	version := now.Version
 	if f == nil {
 		f = v.form("care stay "+step.path, v.caseID())
@@ -144,8 +145,8 @@ func (v *visit) saveStay(step stayStep) error {
 // bothStays is where somebody lives by what a colleague wrote meanwhile, beside
 // what the step would have made of it.
 func (v *visit) bothStays(both casework.Versions) []pair {
-	theirs, known := both.Current.(casework.Stay)
-	yours, same := both.Yours.(casework.Stay)
+	theirs, known := both.Current.(care.Stay)
+	yours, same := both.Yours.(care.Stay)
 	out := []pair{}
 	if !known || !same {
 		return out
@@ -160,7 +161,7 @@ func (v *visit) bothStays(both casework.Versions) []pair {
 }
 
 // stayWords are the parts of a stay that steps change, as they are read.
-func (v *visit) stayWords(s casework.Stay) [5]string {
+func (v *visit) stayWords(s care.Stay) [5]string {
 	var away []string
 	for _, a := range s.Away {
 		away = append(away, v.absence(a))
@@ -186,7 +187,7 @@ func (v *visit) bedOptions() []ui.Option {
 }
 
 // bedName is house, room and bed.
-func bedName(h casework.House, b casework.Bed) string {
+func bedName(h care.House, b care.Bed) string {
 	var parts []string
 	for _, s := range []string{h.Site, h.Name, b.Room, b.Name} {
 		if s != "" {
@@ -205,7 +206,7 @@ func (v *visit) boardPage() error {
 }
 
 // limits say for whom a house is.
-func (v *visit) limits(h casework.House) string {
+func (v *visit) limits(h care.House) string {
 	var parts []string
 	if h.Sex != "" {
 		parts = append(parts, v.t("sex."+h.Sex))
@@ -237,7 +238,7 @@ var houseInputs = []careInput{
 const closedMark = "*"
 
 // bedLines writes the beds of a house, one a line: room / bed.
-func bedLines(list []casework.Bed) string {
+func bedLines(list []care.Bed) string {
 	var b strings.Builder
 	for _, x := range list {
 		if x.Room != "" {
@@ -254,15 +255,15 @@ func bedLines(list []casework.Bed) string {
 
 // readBeds reads what bedLines wrote. A bed of the same room and name is the
 // same bed.
-func readBeds(text string, was []casework.Bed) []casework.Bed {
-	out := []casework.Bed{}
+func readBeds(text string, was []care.Bed) []care.Bed {
+	out := []care.Bed{}
 	for _, line := range entries(text) {
 		line, closed := strings.CutSuffix(line, closedMark)
 		room, name, two := strings.Cut(line, "/")
 		if !two {
 			room, name = "", line
 		}
-		b := casework.Bed{Room: strings.TrimSpace(room), Name: strings.TrimSpace(name), Closed: closed}
+		b := care.Bed{Room: strings.TrimSpace(room), Name: strings.TrimSpace(name), Closed: closed}
 		for _, old := range was {
 			if old.Room == b.Room && old.Name == b.Name {
 				b.ID = old.ID
@@ -274,21 +275,21 @@ func readBeds(text string, was []casework.Bed) []casework.Bed {
 }
 
 // house returns the house of the address, or an empty one.
-func (v *visit) house() (casework.House, error) {
-	row := casework.CareID(v.part("row"))
+func (v *visit) house() (care.House, error) {
+	row := care.ID(v.part("row"))
 	if row == "" {
-		return casework.House{}, nil
+		return care.House{}, nil
 	}
 	board, err := v.cfg.Care.Board(v.ctx, v.by)
 	if err != nil {
-		return casework.House{}, err
+		return care.House{}, err
 	}
 	for _, h := range board {
 		if h.House.ID == row {
 			return h.House, nil
 		}
 	}
-	return casework.House{}, casework.NotFound.Because("there is no such house")
+	return care.House{}, casework.NotFound.Because("there is no such house")
 }
 
 func (v *visit) housePage(f *ui.Form, both []pair) error {
@@ -317,7 +318,7 @@ func (v *visit) saveHouse() error {
 		return err
 	}
 	f := v.form("care house "+string(was.ID), "")
-	h, err := readCare[casework.House](f, houseInputs[:5])
+	h, err := readCare[care.House](f, houseInputs[:5])
 	if err == nil {
 		h.ID, h.Beds = was.ID, readBeds(f.Trim("beds"), was.Beds)
 		_, err = v.cfg.Care.PutHouse(v.ctx, v.by, v.version(), h)
@@ -350,7 +351,7 @@ func gathered(list []casework.Fault, field string) []casework.Fault {
 }
 
 // stayFacts say where somebody lives now.
-func (v *visit) stayFacts(s casework.Stay) []ui.Fact {
+func (v *visit) stayFacts(s care.Stay) []ui.Fact {
 	facts := []ui.Fact{{Label: v.t("care.f.place"), Value: s.Place}, {Label: v.t("care.f.sincewhen"), Value: v.day(s.From)}}
 	if s.Companion {
 		facts = append(facts, ui.Fact{Label: v.t("care.f.companion"), Value: v.t("care.yes")})
@@ -362,7 +363,7 @@ func (v *visit) stayFacts(s casework.Stay) []ui.Fact {
 }
 
 // absence says where somebody was, and when.
-func (v *visit) absence(a casework.Absence) string {
+func (v *visit) absence(a care.Absence) string {
 	said := words.Code(v.ctx, "care.absence", a.Kind)
 	if a.Where != "" {
 		said += " (" + a.Where + ")"
@@ -374,7 +375,7 @@ func (v *visit) absence(a casework.Absence) string {
 }
 
 // bedState says whether a bed is free.
-func (v *visit) bedState(b casework.BedView) (kind, said string) {
+func (v *visit) bedState(b care.BedView) (kind, said string) {
 	switch {
 	case b.Away != "":
 		return ui.Wait, words.Code(v.ctx, "care.absence", b.Away)
@@ -386,7 +387,7 @@ func (v *visit) bedState(b casework.BedView) (kind, said string) {
 	return ui.Good, v.t("care.bed.free")
 }
 
-func houseName(h casework.House) string {
+func houseName(h care.House) string {
 	if h.Site == "" {
 		return h.Name
 	}

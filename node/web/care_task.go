@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -26,7 +27,7 @@ func (v *visit) tasksPage() error {
 	for _, name := range []string{"milik", "terlambat", "jenis"} {
 		f.Set(name, v.query(name))
 	}
-	q := casework.TaskQuery{Whose: f.Value("milik"), Late: f.Value("terlambat") != "", Kind: f.Value("jenis"), Cursor: v.query("dari"), Limit: perPage}
+	q := care.TaskQuery{Whose: f.Value("milik"), Late: f.Value("terlambat") != "", Kind: f.Value("jenis"), Cursor: v.query("dari"), Limit: perPage}
 	page, err := v.cfg.Care.Tasks(v.ctx, v.by, q)
 	if err != nil {
 		return err
@@ -36,19 +37,19 @@ func (v *visit) tasksPage() error {
 
 func (v *visit) whoseOptions() []ui.Option {
 	return []ui.Option{
-		{Label: v.t("care.tasks.mine")}, {Value: casework.TasksUnit, Label: v.t("care.tasks.unit")}, {Value: casework.TasksAll, Label: v.t("care.tasks.balai")},
+		{Label: v.t("care.tasks.mine")}, {Value: care.TasksUnit, Label: v.t("care.tasks.unit")}, {Value: care.TasksAll, Label: v.t("care.tasks.balai")},
 	}
 }
 
 func (v *visit) dueOptions() []ui.Option {
 	out := []ui.Option{{Label: v.t("care.tasks.all")}}
-	for _, k := range casework.DueKinds {
+	for _, k := range care.DueKinds {
 		out = append(out, ui.Option{Value: k, Label: words.Code(v.ctx, "care.due", k)})
 	}
 	return out
 }
 
-func (v *visit) taskChips(q casework.TaskQuery) (chips []ui.Chip) {
+func (v *visit) taskChips(q care.TaskQuery) (chips []ui.Chip) {
 	for _, o := range v.whoseOptions() {
 		if q.Whose != "" && o.Value == q.Whose {
 			chips = append(chips, ui.Chip{Label: o.Label, Without: v.without("milik")})
@@ -64,33 +65,33 @@ func (v *visit) taskChips(q casework.TaskQuery) (chips []ui.Chip) {
 }
 
 // dueWords say what is due.
-func (v *visit) dueWords(d casework.Due) string {
+func (v *visit) dueWords(d care.Due) string {
 	switch d.Kind {
-	case casework.DueTask:
+	case care.DueTask:
 		return d.What
-	case casework.DueStage:
+	case care.DueStage:
 		return v.t("care.due.stage.of", "stage", v.t("stage."+numeral(d.Step)))
-	case casework.DueGoal:
+	case care.DueGoal:
 		return v.t("care.due.goal.of", "activity", d.What)
-	case casework.DueFeedback:
+	case care.DueFeedback:
 		return v.t("care.due.feedback.of", "n", numeral(d.Step), "balai", d.What)
-	case casework.DueAftercare:
+	case care.DueAftercare:
 		return v.t("care.due.aftercare.of", "n", numeral(d.Step))
 	}
 	return words.Code(v.ctx, "care.due", d.Kind)
 }
 
 // duePage is the page where something is done that came by itself.
-func duePage(d casework.Due) string {
+func duePage(d care.Due) string {
 	page := map[string]string{
-		casework.DueTask: "tugas", casework.DueStage: "", casework.DueConsent: "persetujuan", casework.DueReview: "konferensi/baru",
-		casework.DueGoal: "rencana", casework.DueFeedback: "tugas", casework.DueDouble: "ganda", casework.DueAftercare: "pascalayanan/baru",
+		care.DueTask: "tugas", care.DueStage: "", care.DueConsent: "persetujuan", care.DueReview: "konferensi/baru",
+		care.DueGoal: "rencana", care.DueFeedback: "tugas", care.DueDouble: "ganda", care.DueAftercare: "pascalayanan/baru",
 	}[d.Kind]
 	return casePath(d.Case, page)
 }
 
 // lateness says how a deadline stands, and how that is shown.
-func (v *visit) lateness(d casework.Due) (kind, said string) {
+func (v *visit) lateness(d care.Due) (kind, said string) {
 	left := v.dayOf(v.now()).Until(d.Due)
 	switch {
 	case d.Late > 0:
@@ -104,7 +105,7 @@ func (v *visit) lateness(d casework.Due) (kind, said string) {
 }
 
 func (v *visit) caseTasks(f *ui.Form) error {
-	file, err := v.carePart(casework.PartTasks)
+	file, err := v.carePart(care.PartTasks)
 	if err != nil {
 		return err
 	}
@@ -116,7 +117,7 @@ func (v *visit) caseTasks(f *ui.Form) error {
 
 func (v *visit) addTask() error {
 	f := v.form("care task", v.caseID())
-	t, err := readCare[casework.Task](f, taskInputs)
+	t, err := readCare[care.Task](f, taskInputs)
 	if err == nil {
 		_, err = v.cfg.Care.AddTask(v.ctx, v.by, v.caseID(), t)
 	}
@@ -130,14 +131,14 @@ func (v *visit) addTask() error {
 }
 
 func (v *visit) finishTask() error {
-	if _, err := v.cfg.Care.FinishTask(v.ctx, v.by, v.caseID(), casework.CareID(v.part("row")), v.plain().Trim("result")); err != nil {
+	if _, err := v.cfg.Care.FinishTask(v.ctx, v.by, v.caseID(), care.ID(v.part("row")), v.plain().Trim("result")); err != nil {
 		return err
 	}
 	return v.done(nil, casePath(v.caseID(), "tugas"), v.t("care.task.done"))
 }
 
 // doneTasks are those that were done, the last one first.
-func doneTasks(file casework.CareFile) (out []casework.Record[casework.Task]) {
+func doneTasks(file care.File) (out []care.Record[care.Task]) {
 	for _, r := range slices.Backward(file.Care.Tasks) {
 		if !r.Data.Done.IsZero() {
 			out = append(out, r)
@@ -147,8 +148,8 @@ func doneTasks(file casework.CareFile) (out []casework.Record[casework.Task]) {
 }
 
 // doneWords say what was done.
-func (v *visit) doneWords(t casework.Task) string {
-	if t.Kind == "" || t.Kind == casework.DueTask {
+func (v *visit) doneWords(t care.Task) string {
+	if t.Kind == "" || t.Kind == care.DueTask {
 		return t.What
 	}
 	return words.Code(v.ctx, "care.due", t.Kind)

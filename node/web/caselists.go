@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -56,7 +58,7 @@ func (v *visit) clusters() (out []ui.Option) {
 func (v *visit) clusterOptions(now string) []ui.Option {
 	out := append([]ui.Option{{Label: v.t("casefile.notsaid")}}, v.clusters()...)
 	if now != "" && !slices.ContainsFunc(out, func(o ui.Option) bool { return o.Value == now }) {
-		out = append(out, ui.Option{Value: now, Label: v.groups(casework.ByCluster, now)})
+		out = append(out, ui.Option{Value: now, Label: v.groups(report.ByCluster, now)})
 	}
 	return out
 }
@@ -69,7 +71,7 @@ func (v *visit) ppksOptions() (out []ui.Option) {
 }
 
 func (v *visit) professionOptions() []ui.Option {
-	return append([]ui.Option{{Label: v.t("casefile.notsaid")}}, v.professions(casework.Signers)...)
+	return append([]ui.Option{{Label: v.t("casefile.notsaid")}}, v.professions(forms.Signers)...)
 }
 
 func (v *visit) professions(codes []string) (out []ui.Option) {

@@ -8,7 +8,10 @@ import (
 	"strconv"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/report"
+	"serasi/node/waits"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -43,11 +46,11 @@ func (v *visit) casePath(parts ...string) string {
 
 // file is a case as its pages show it: with the names of who wrote what.
 type caseFile struct {
-	casework.Overview
+	caseload.Overview
 	who map[casework.UserID]string
 	all []casework.Colleague
 
-	waits casework.Errands // on the first page of the case only
+	waits waits.Errands // on the first page of the case only
 }
 
 // file reads the case of this visit.
@@ -175,7 +178,7 @@ func (v *visit) casePage() error {
 	kind := v.query("jenis")
 	page, err := v.cfg.Cases.History(v.ctx, v.by, v.caseID(), kind, v.query("dari"), perPage)
 	for err == nil && page.Next != "" && v.query("semua") != "" {
-		var more casework.Page[casework.Moment]
+		var more casework.Page[caseload.Moment]
 		more, err = v.cfg.Cases.History(v.ctx, v.by, v.caseID(), kind, page.Next, 100)
 		page.Items, page.Next = append(page.Items, more.Items...), more.Next
 	}
@@ -183,7 +186,7 @@ func (v *visit) casePage() error {
 		return err
 	}
 	if v.cfg.Waits != nil {
-		if f.waits, err = v.cfg.Waits.Errands(v.ctx, v.by, casework.ErrandQuery{Case: v.caseID(), Limit: mostErrands}); err != nil {
+		if f.waits, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Case: v.caseID(), Limit: mostErrands}); err != nil {
 			return err
 		}
 	}
@@ -195,7 +198,7 @@ func (v *visit) casePage() error {
 // kindOptions are what the timeline may be narrowed to.
 func (v *visit) kindOptions() []ui.Option {
 	out := []ui.Option{{Label: v.t("find.all")}}
-	for _, k := range casework.MomentKinds {
+	for _, k := range caseload.MomentKinds {
 		out = append(out, ui.Option{Value: k, Label: v.t("casefile.kind." + k)})
 	}
 	return out
@@ -225,8 +228,8 @@ func (v *visit) facts(f caseFile) []ui.Fact {
 		{Label: v.t("dates.came"), Body: dayOfLife(v, c.Opened, c.Clock), Change: v.datePath(f, "")},
 		{Label: v.t("field.urgency"), Value: v.code("urgency", string(c.Urgency)), Change: change},
 		{Label: v.t("field.need"), Value: c.Need, Change: change},
-		{Label: v.t("field.cluster"), Value: v.groups(casework.ByCluster, c.Cluster), Change: change},
-		{Label: v.t("field.ppks"), Value: v.groups(casework.ByPPKS, c.PPKS...), Change: change},
+		{Label: v.t("field.cluster"), Value: v.groups(report.ByCluster, c.Cluster), Change: change},
+		{Label: v.t("field.ppks"), Value: v.groups(report.ByPPKS, c.PPKS...), Change: change},
 		{Label: v.t("field.ragam"), Value: strings.Join(v.codes("ragam", c.Ragam), ", "), Change: change},
 		{Label: v.t("field.source"), Value: words.Code(v.ctx, "source", c.Source), Change: change},
 		{Label: v.t("field.basis"), Value: v.code("basis", string(c.Basis)), Change: change},
@@ -287,7 +290,7 @@ func (v *visit) claimValue(c casework.Claim) string {
 func (v *visit) groups(by string, codes ...string) string {
 	names := make([]string, len(codes))
 	for i, code := range codes {
-		names[i] = cmp.Or(casework.GroupName(v.look.Lang, by, code), code)
+		names[i] = cmp.Or(report.GroupName(v.look.Lang, by, code), code)
 	}
 	return strings.Join(names, ", ")
 }
@@ -403,7 +406,7 @@ func (v *visit) assign() error {
 }
 
 // certified names the valid certificates of somebody.
-func (v *visit) certified(s casework.Staff) string {
+func (v *visit) certified(s report.Staff) string {
 	var names []string
 	for _, c := range s.Valid(v.thisDay()) {
 		names = append(names, c.Name)
@@ -417,7 +420,7 @@ func (v *visit) certified(s casework.Staff) string {
 // leads are those whom a case may be given to. Whoever may read the register of
 // staff sees their certificates.
 func (v *visit) leads(f caseFile) ([]ui.Option, error) {
-	var staff []casework.Staff
+	var staff []report.Staff
 	if v.may(casework.ReadReport) {
 		var err error
 		if staff, err = v.cfg.Reports.Staff(v.ctx, v.by, false); err != nil {
@@ -431,7 +434,7 @@ func (v *visit) leads(f caseFile) ([]ui.Option, error) {
 			if c.Unit != "" {
 				label += " (" + c.Unit + ")"
 			}
-			if i := slices.IndexFunc(staff, func(s casework.Staff) bool { return s.Account == c.ID }); i >= 0 {
+			if i := slices.IndexFunc(staff, func(s report.Staff) bool { return s.Account == c.ID }); i >= 0 {
 				label += ": " + v.certified(staff[i])
 			}
 			out = append(out, ui.Option{Value: string(c.ID), Label: label})

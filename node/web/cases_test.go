@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/report"
 	"serasi/node/web"
 )
 
@@ -56,11 +57,11 @@ func TestACaseOnItsPage(t *testing.T) {
 			w.ask(link[1])
 		}
 	}
-	_, err := w.reports.AddStaff(t.Context(), head, casework.NewStaff{
+	_, err := w.reports.AddStaff(t.Context(), head, report.NewStaff{
 		Name:         "Ani",
 		Profession:   "pekerja sosial",
 		Account:      ani.User,
-		Certificates: []casework.Certificate{{Kind: "kompetensi", Name: "Pendamping Rehabilitasi Sosial"}},
+		Certificates: []report.Certificate{{Kind: "kompetensi", Name: "Pendamping Rehabilitasi Sosial"}},
 	})
 	w.ok(err)
 	if a := w.ask(w.at + "/tugaskan"); !a.has("Ani Pekerja: Pendamping Rehabilitasi Sosial") {

@@ -11,6 +11,7 @@ import (
 	"github.com/a-h/templ"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -30,7 +31,7 @@ func (v *visit) stagePage() error {
 	return v.showStage(form, ready)
 }
 
-func (v *visit) showStage(form *ui.Form, ready casework.Readiness) error {
+func (v *visit) showStage(form *ui.Form, ready forms.Readiness) error {
 	return v.show(ui.PageProps{Title: v.t("casefile.stage"), Form: form}, stageBody(v, form, ready))
 }
 
@@ -49,7 +50,7 @@ func (v *visit) moveStage() error {
 		to = 0 // the use case says which there are
 	}
 	_, err = v.cfg.Cases.MoveStage(v.ctx, v.by, v.caseID(), v.version(), casework.Stage(to), strings.ReplaceAll(form.Trim("reason"), "\r\n", "\n"), casework.Day(form.Date("day")))
-	unready := casework.LacksOf(err) != nil
+	unready := forms.LacksOf(err) != nil
 	if unready {
 		form.Words = v.say(err)
 	}
@@ -67,7 +68,7 @@ func (v *visit) moveStage() error {
 }
 
 // stageWays are the stages that may follow, to choose from.
-func (v *visit) stageWays(ready casework.Readiness) (out []ui.Option) {
+func (v *visit) stageWays(ready forms.Readiness) (out []ui.Option) {
 	for _, way := range ready.Ways {
 		hint := v.t("casefile.ready")
 		switch n := len(way.Missing); {
@@ -86,7 +87,7 @@ func (v *visit) stageWays(ready casework.Readiness) (out []ui.Option) {
 func (v *visit) stageName(s casework.Stage) string { return v.t("stage." + strconv.Itoa(int(s))) }
 
 // needHref is where a need of a case is met, if that page is there.
-func (v *visit) needHref(n casework.Need) string {
+func (v *visit) needHref(n forms.Need) string {
 	if path := v.casePath(n.Page); v.has(path) {
 		return path
 	}

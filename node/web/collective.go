@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -13,12 +14,12 @@ import (
 // collectivePage offers several people at once: one letter, an answer for each.
 func (v *visit) collectivePage() error {
 	f := v.form("kolektif", "")
-	f.Set("kind", string(casework.Transfer))
+	f.Set("kind", string(referral.Transfer))
 	return v.showCollective(f)
 }
 
 func (v *visit) showCollective(f *ui.Form) error {
-	page, err := v.cfg.Cases.List(v.ctx, v.by, casework.Query{State: casework.Open, Limit: casework.MaxGroup})
+	page, err := v.cfg.Cases.List(v.ctx, v.by, casework.Query{State: casework.Open, Limit: referral.MaxGroup})
 	if err != nil {
 		return err
 	}
@@ -56,16 +57,16 @@ func groundOptions(ctx context.Context) []ui.Option {
 }
 
 // setGrounds reads what was said of one person or another.
-func setGrounds(f *ui.Form, o *casework.NewOffer) {
+func setGrounds(f *ui.Form, o *referral.NewOffer) {
 	for _, id := range o.Cases {
 		basis := casework.Basis(f.Value(groundField + string(id)))
 		if basis == "" {
 			continue
 		}
 		if o.Grounds == nil {
-			o.Grounds = map[casework.CaseID]casework.Ground{}
+			o.Grounds = map[casework.CaseID]referral.Ground{}
 		}
-		o.Grounds[id] = casework.Ground{Basis: basis, Why: f.Trim(whyField + string(id))}
+		o.Grounds[id] = referral.Ground{Basis: basis, Why: f.Trim(whyField + string(id))}
 	}
 }
 
@@ -120,7 +121,7 @@ func (v *visit) collective() error {
 	if f.Bad() {
 		return v.showCollective(f)
 	}
-	p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, casework.NewPrepared{Offer: &o, Ask: true})
+	p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Offer: &o, Ask: true})
 	if v.groundless(f, err) {
 		return v.showCollective(f)
 	}

@@ -10,6 +10,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -47,7 +48,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option) templ.Compo
 		var templ_7745c5c3_Var2 string
 		templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "collective.about"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 11, Col: 38}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 12, Col: 38}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var2))
 		if templ_7745c5c3_Err != nil {
@@ -77,7 +78,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option) templ.Compo
 				var templ_7745c5c3_Var4 string
 				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "handoff.empty.find"))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 14, Col: 59}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 15, Col: 59}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 				if templ_7745c5c3_Err != nil {
@@ -123,8 +124,8 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option) templ.Compo
 					return templ_7745c5c3_Err
 				}
 				templ_7745c5c3_Err = ui.Radios(f, "kind", words.T(ctx, "refer.kind"), []ui.Option{
-					{Value: string(casework.Transfer), Label: words.T(ctx, "handoff.kind.transfer")},
-					{Value: string(casework.Referral), Label: words.T(ctx, "handoff.kind.referral")},
+					{Value: string(referral.Transfer), Label: words.T(ctx, "handoff.kind.transfer")},
+					{Value: string(referral.Referral), Label: words.T(ctx, "handoff.kind.referral")},
 				}, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -141,7 +142,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option) templ.Compo
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.TextArea(f, "reason", words.T(ctx, "f7.reason"), ui.FieldProps{Rows: 4, Max: casework.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.TextArea(f, "reason", words.T(ctx, "f7.reason"), ui.FieldProps{Rows: 4, Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -149,7 +150,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option) templ.Compo
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.TextArea(f, "wanted", words.T(ctx, "f7.wanted"), ui.FieldProps{Rows: 4, Max: casework.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.TextArea(f, "wanted", words.T(ctx, "f7.wanted"), ui.FieldProps{Rows: 4, Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -157,7 +158,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option) templ.Compo
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.TextArea(f, "journey", words.T(ctx, "f7.journey"), ui.FieldProps{Rows: 2, Optional: true, Max: casework.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.TextArea(f, "journey", words.T(ctx, "f7.journey"), ui.FieldProps{Rows: 2, Optional: true, Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -185,7 +186,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option) templ.Compo
 					var templ_7745c5c3_Var6 string
 					templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "collective.ground", "name", p.Label, "number", p.Hint))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 32, Col: 83}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 33, Col: 83}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var6))
 					if templ_7745c5c3_Err != nil {
@@ -199,7 +200,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option) templ.Compo
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.TextArea(f, whyField+p.Value, words.T(ctx, "refer.basis.why"), ui.FieldProps{Rows: 2, Optional: true, Max: casework.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.TextArea(f, whyField+p.Value, words.T(ctx, "refer.basis.why"), ui.FieldProps{Rows: 2, Optional: true, Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

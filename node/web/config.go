@@ -75,12 +75,12 @@ func (c Config) Check() error {
 type Door interface {
 	// SignIn returns the value of the cookie. The error is Unknown in the same
 	// words whatever was wrong, or TooMany with the time to wait.
-	SignIn(ctx context.Context, in casework.SignIn) (cookie string, s casework.Session, err error)
+	SignIn(ctx context.Context, in access.SignIn) (cookie string, s access.Session, err error)
 	// Session returns who a cookie belongs to, with roles as stored now, and
 	// renews the idle time. The error is Unknown if the session is over.
-	Session(ctx context.Context, cookie string) (casework.Actor, casework.Session, error)
+	Session(ctx context.Context, cookie string) (casework.Actor, access.Session, error)
 	// StepUp proves again who holds the session; it also unlocks it.
-	StepUp(ctx context.Context, cookie string, in casework.SignIn) error
+	StepUp(ctx context.Context, cookie string, in access.SignIn) error
 	SignOut(ctx context.Context, cookie string) error
 	// Lock makes the session ask for the password before it shows anything.
 	Lock(ctx context.Context, cookie string) error
@@ -89,10 +89,10 @@ type Door interface {
 	ClaimFirst(ctx context.Context, code, login, password string) error
 	// BehindLink returns what an account link is for. The error is Forbidden if it
 	// does not hold, or TooMany.
-	BehindLink(ctx context.Context, code, source string) (casework.LinkedAccount, error)
+	BehindLink(ctx context.Context, code, source string) (access.LinkedAccount, error)
 	// ClaimLink sets up the account of a link and signs its owner in. The link goes
 	// on if the error is Invalid.
-	ClaimLink(ctx context.Context, in casework.LinkClaim) (cookie string, out casework.Admitted, err error)
+	ClaimLink(ctx context.Context, in access.LinkClaim) (cookie string, out access.Admitted, err error)
 	// KeepDisplay keeps how somebody wants the pages, with the account.
 	KeepDisplay(ctx context.Context, by casework.Actor, d casework.Display) error
 	// Put and Pop keep small things with the session.
@@ -106,17 +106,17 @@ type Drafts interface {
 	// error is Invalid if they are too large.
 	SaveDraft(ctx context.Context, by casework.Actor, form string, id casework.CaseID, fields map[string][]string) error
 	// Draft returns what is kept; it is empty if nothing is.
-	Draft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) (casework.Draft, error)
+	Draft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) (caseload.Draft, error)
 	DropDraft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) error
 	// Drafts returns all of one's own, newest first, without their fields.
-	Drafts(ctx context.Context, by casework.Actor) ([]casework.Draft, error)
+	Drafts(ctx context.Context, by casework.Actor) ([]caseload.Draft, error)
 }
 
 // News tells what changed for somebody while a page is open.
 type News interface {
 	// Now returns how many handoffs wait for an answer, without waiting.
-	Now(ctx context.Context, by casework.Actor) (casework.News, error)
+	Now(ctx context.Context, by casework.Actor) (waits.News, error)
 	// Watch returns how many handoffs wait for an answer, as soon as there is
 	// something newer than after, or ctx ends.
-	Watch(ctx context.Context, by casework.Actor, after uint64) (casework.News, error)
+	Watch(ctx context.Context, by casework.Actor, after uint64) (waits.News, error)
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/directory"
 	"serasi/node/web/ui"
 )
 
@@ -111,7 +112,7 @@ func (v *visit) withdraw() error {
 // balaiOptions are the units that a file may be shared with.
 func (v *visit) balaiOptions() []ui.Option {
 	out := []ui.Option{{Label: v.t("casefile.notsaid")}}
-	for _, s := range casework.Sentras() {
+	for _, s := range directory.Sentras() {
 		if s.Code != "" && s.Code != v.cfg.Balai {
 			out = append(out, ui.Option{Value: string(s.Code), Label: s.Name + " (" + string(s.Code) + ")"})
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/health"
 	"serasi/node/membership"
 	"serasi/node/web/ui"
 )
@@ -13,7 +14,7 @@ import (
 // Console is the node and the network, for whoever runs it. Every method decides
 // about permissions itself.
 type Console interface {
-	Checkup(ctx context.Context, by casework.Actor) (casework.Checkup, error)
+	Checkup(ctx context.Context, by casework.Actor) (health.Checkup, error)
 	Members(ctx context.Context, by casework.Actor) ([]membership.Member, error)
 	// Invite lets a balai ask to join; the text is shown once. The error is
 	// Invalid for a malformed code.
@@ -28,8 +29,8 @@ type Console interface {
 	// VerifyTrail recomputes the chain of the audit trail and records that it
 	// was done.
 	VerifyTrail(ctx context.Context, by casework.Actor) (lines uint64, head string, err error)
-	Footprint(ctx context.Context, by casework.Actor) (casework.Footprint, error)
-	Backups(ctx context.Context, by casework.Actor) (casework.Backups, error)
+	Footprint(ctx context.Context, by casework.Actor) (health.Footprint, error)
+	Backups(ctx context.Context, by casework.Actor) (health.Backups, error)
 	// BackUp makes one more. The error is Conflict before a recovery key is known.
 	BackUp(ctx context.Context, by casework.Actor) error
 }
@@ -60,13 +61,13 @@ func (v *visit) reloads() int {
 }
 
 // checkup is the state of the node, in the visitor's language.
-func (v *visit) checkup() (casework.Checkup, error) {
+func (v *visit) checkup() (health.Checkup, error) {
 	c, err := v.cfg.Console.Checkup(v.ctx, v.by)
 	return c.In(v.look.Lang), err
 }
 
 // graveAilments are those of the node that stop work, for whoever runs it.
-func (v *visit) graveAilments() (out []casework.Ailment) {
+func (v *visit) graveAilments() (out []health.Ailment) {
 	if v.cfg.Console == nil || !v.may(casework.ManageNode) {
 		return nil
 	}
@@ -76,7 +77,7 @@ func (v *visit) graveAilments() (out []casework.Ailment) {
 		return nil
 	}
 	for _, a := range c.Ailments {
-		if a.Severity == casework.Grave {
+		if a.Severity == health.Grave {
 			out = append(out, a)
 		}
 	}
@@ -109,7 +110,7 @@ func (v *visit) contactPage() error {
 		return err
 	}
 	code := casework.BalaiCode(v.part("balai"))
-	i := slices.IndexFunc(c.Balais, func(x casework.Contact) bool { return x.Balai == code })
+	i := slices.IndexFunc(c.Balais, func(x health.Contact) bool { return x.Balai == code })
 	if i < 0 {
 		return casework.NotFound.Because("there is no such balai")
 	}
@@ -199,13 +200,13 @@ func (v *visit) greenPage() error {
 }
 
 // lampKind is the kind of tag of a lamp.
-func lampKind(l casework.Lamp) string {
-	return map[casework.Lamp]string{casework.Healthy: ui.Good, casework.Unsure: ui.Wait, casework.CutOff: ui.Bad}[l]
+func lampKind(l health.Lamp) string {
+	return map[health.Lamp]string{health.Healthy: ui.Good, health.Unsure: ui.Wait, health.CutOff: ui.Bad}[l]
 }
 
 // severityKind is the kind of notice of a severity.
-func severityKind(s casework.Severity) string {
-	if s == casework.Grave {
+func severityKind(s health.Severity) string {
+	if s == health.Grave {
 		return ui.Bad
 	}
 	return ui.Wait
@@ -222,7 +223,7 @@ type dot struct {
 }
 
 // dots puts this node and the voters on a line, by the last event they have.
-func dots(c casework.Checkup) []dot {
+func dots(c health.Checkup) []dot {
 	var out []dot
 	if c.Group.Votes {
 		out = append(out, dot{code: c.Balai, event: c.Group.Event})

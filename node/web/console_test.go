@@ -10,38 +10,39 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/health"
 	"serasi/node/membership"
 	"serasi/node/web"
 )
 
 // console is a network of three, one of which is silent.
 type console struct {
-	found   casework.Checkup
-	backups casework.Backups
+	found   health.Checkup
+	backups health.Backups
 	err     error
 	signed  int // on a verdict
 }
 
 func newConsole() *console {
-	return &console{found: casework.Checkup{
-		Balai: "SRK", Version: "1.0", At: noon, Lamp: casework.Unsure, Title: "BKS does not answer",
-		Ailments: []casework.Ailment{{
-			Code: "outbox.old", Severity: casework.Mild, Balai: "MGL", Title: "Something for MGL does not leave the outbox", Impact: "A handoff that somebody sent has not left yet.",
+	return &console{found: health.Checkup{
+		Balai: "SRK", Version: "1.0", At: noon, Lamp: health.Unsure, Title: "BKS does not answer",
+		Ailments: []health.Ailment{{
+			Code: "outbox.old", Severity: health.Mild, Balai: "MGL", Title: "Something for MGL does not leave the outbox", Impact: "A handoff that somebody sent has not left yet.",
 			Evidence: "the oldest command has waited for 5 hours", By: "SRK", At: noon, Since: noon, Step: "Try again now, and telephone that balai if it does not leave.", Page: "/antrean",
 		}, {
-			Code: "voter.silent", Severity: casework.Mild, Balai: "BKS", Title: "BKS does not answer", Impact: "Handoffs to that balai wait; all else goes on.",
+			Code: "voter.silent", Severity: health.Mild, Balai: "BKS", Title: "BKS does not answer", Impact: "Handoffs to that balai wait; all else goes on.",
 			Evidence: "last heard 12 seconds ago, by gossip", By: "SRK", At: noon, Since: noon.Add(-time.Hour), Step: "Telephone that balai: is its node on, is its line up?", Page: "/konsensus",
 		}},
-		Balais: []casework.Contact{
-			{Balai: "BKS", Lamp: casework.CutOff, Voter: true, Heard: noon.Add(-time.Hour), By: "SRK", Way: "gossip", Event: 40},
-			{Balai: "MGL", Lamp: casework.Healthy, Voter: true, Leads: true, Heard: noon, By: "SRK", Way: "ledger", RoundTrip: .012, Event: 50},
+		Balais: []health.Contact{
+			{Balai: "BKS", Lamp: health.CutOff, Voter: true, Heard: noon.Add(-time.Hour), By: "SRK", Way: "gossip", Event: 40},
+			{Balai: "MGL", Lamp: health.Healthy, Voter: true, Leads: true, Heard: noon, By: "SRK", Way: "ledger", RoundTrip: .012, Event: 50},
 		},
-		Alone: casework.Alone{Days: 13, Limit: "ledger lease"},
-		Group: &casework.Following{Leader: "MGL", Term: 2, Voters: 3, Reachable: 2, Votes: true, Event: 50, Newest: 50},
+		Alone: health.Alone{Days: 13, Limit: "ledger lease"},
+		Group: &health.Following{Leader: "MGL", Term: 2, Voters: 3, Reachable: 2, Votes: true, Event: 50, Newest: 50},
 	}}
 }
 
-func (c *console) Checkup(context.Context, casework.Actor) (casework.Checkup, error) {
+func (c *console) Checkup(context.Context, casework.Actor) (health.Checkup, error) {
 	return c.found, c.err
 }
 
@@ -79,11 +80,11 @@ func (c *console) VerifyTrail(context.Context, casework.Actor) (uint64, string, 
 	return 1234, "0123456789abcdef0123", c.err
 }
 
-func (c *console) Footprint(context.Context, casework.Actor) (casework.Footprint, error) {
-	return casework.Footprint{Since: noon, CPU: 12, Written: 3 << 20}, c.err
+func (c *console) Footprint(context.Context, casework.Actor) (health.Footprint, error) {
+	return health.Footprint{Since: noon, CPU: 12, Written: 3 << 20}, c.err
 }
 
-func (c *console) Backups(context.Context, casework.Actor) (casework.Backups, error) {
+func (c *console) Backups(context.Context, casework.Actor) (health.Backups, error) {
 	return c.backups, c.err
 }
 
@@ -91,15 +92,15 @@ func (c *console) BackUp(context.Context, casework.Actor) error {
 	if !c.backups.Keyed {
 		return casework.Conflict.Because("there is no recovery key yet: make one with serasi recovery new, and give its public half to serasi backup")
 	}
-	c.backups.Kept = append(c.backups.Kept, casework.BackupOnDisk{Name: "SRK-20261122T020000Z.age", Made: noon, Bytes: 4096})
+	c.backups.Kept = append(c.backups.Kept, health.BackupOnDisk{Name: "SRK-20261122T020000Z.age", Made: noon, Bytes: 4096})
 	return nil
 }
 
 // What is due is told to whoever runs the node, with the way there.
 func TestRemindersOfANode(t *testing.T) {
 	c := newConsole()
-	c.found.Reminders = []casework.Ailment{{
-		Code: "calendar.missing", Severity: casework.Mild, By: "SRK", At: noon, Since: noon, Page: "/kalender", Title: "The holidays of 2027 are not entered yet",
+	c.found.Reminders = []health.Ailment{{
+		Code: "calendar.missing", Severity: health.Mild, By: "SRK", At: noon, Since: noon, Page: "/kalender", Title: "The holidays of 2027 are not entered yet",
 		Step: "Enter the whole list of that year from the joint decree of the three ministers, on the page of the working calendar.",
 	}}
 	w := newWorld(t, func(cfg *web.Config) { cfg.Console = c })
@@ -118,11 +119,11 @@ func TestBackupsPage(t *testing.T) {
 	if a := w.get("/cadangan"); !a.has("Belum ada kunci pemulihan") || !a.has("belum pernah") || a.has("Cadangkan sekarang") {
 		t.Error("a node without a recovery key does not say so")
 	}
-	c.backups = casework.Backups{Keyed: true, Made: noon, Proven: noon}
+	c.backups = health.Backups{Keyed: true, Made: noon, Proven: noon}
 	if a := w.post("/cadangan"); !a.has("Cadangan dibuat") || !a.has("SRK-20261122T020000Z.age") {
 		t.Errorf("backing up: %d, and the new one is not listed", a.StatusCode)
 	}
-	c.backups.Return = &casework.Return{At: noon, Cases: 12, Missing: 2, Astray: 1}
+	c.backups.Return = &health.Return{At: noon, Cases: 12, Missing: 2, Astray: 1}
 	if a := w.get("/cadangan"); !a.has("12 kasus dibandingkan") || !a.has("2 kasus milik balai ini tidak ada di sini") || !a.has("1 rujukan tidak dikenal") {
 		t.Error("what a return has lost is not told")
 	}

@@ -6,6 +6,8 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -17,7 +19,7 @@ const (
 	fieldOthers = "_bukan"
 )
 
-func idsOf(list []casework.Double) string {
+func idsOf(list []caseload.Double) string {
 	ids := make([]string, len(list))
 	for i, d := range list {
 		ids[i] = string(d.Card.ID)
@@ -66,7 +68,7 @@ func (v *visit) announce(form *ui.Form, id casework.CaseID) error {
 
 // intakeText is what stands in an intake, a line for each answer and unchecked; "" if
 // nothing does.
-func (v *visit) intakeText(form *ui.Form, def casework.Form) string {
+func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 	var f facts
 	f.add(v.t("field.need"), lines(form, "need"))
 	f.add(v.t("field.urgency"), v.code("urgency", form.Value("urgency")))
@@ -80,8 +82,8 @@ func (v *visit) intakeText(form *ui.Form, def casework.Form) string {
 	f.add(v.t("intake.age.to"), form.Trim("age_to"))
 	f.add(v.t("claim.source"), form.Trim("standing_source"))
 	f.add(v.t("intake.at"), words.Dotted(v.asWritten(form.Date("at")), form.Trim("at.t")))
-	f.add(v.t("field.cluster"), v.groups(casework.ByCluster, chosen[string](form, "cluster")...))
-	f.add(v.t("field.ppks"), v.groups(casework.ByPPKS, chosen[string](form, "ppks")...))
+	f.add(v.t("field.cluster"), v.groups(report.ByCluster, chosen[string](form, "cluster")...))
+	f.add(v.t("field.ppks"), v.groups(report.ByPPKS, chosen[string](form, "ppks")...))
 	for _, list := range []string{"ragam", "source", "mode", "secrecy"} {
 		f.add(v.t("field."+list), strings.Join(v.codes(list, chosen[string](form, list)), ", "))
 	}

@@ -6,7 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/exchange"
 	"serasi/node/web/ui"
 )
 
@@ -75,7 +77,7 @@ func (v *visit) dated(id string) (*casework.Step, error) {
 		if err != nil {
 			return nil, err
 		}
-		if i := slices.IndexFunc(page.Items, func(m casework.Moment) bool { return m.Step.ID == id }); i >= 0 {
+		if i := slices.IndexFunc(page.Items, func(m caseload.Moment) bool { return m.Step.ID == id }); i >= 0 {
 			return page.Items[i].Step, nil
 		}
 		if next = page.Next; next == "" {
@@ -98,7 +100,7 @@ func (v *visit) redate() error {
 }
 
 // columnNames are the headings of some columns of an import.
-func columnNames(u casework.Upload, columns []int) string {
+func columnNames(u exchange.Upload, columns []int) string {
 	names := make([]string, len(columns))
 	for i, n := range columns {
 		names[i] = columnLabel(u, n)

@@ -6,6 +6,9 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/directory"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 )
 
@@ -27,7 +30,7 @@ func (v *visit) servicesPage() error {
 	f.prose(v.t("directory.sites"), strings.Join(p.Sites, "\n"))
 	f.add(v.t("directory.opening"), p.Opening)
 	f.add(v.t("directory.phone"), p.Phone)
-	f.add(v.t("directory.clusters"), v.groups(casework.ByCluster, p.Clusters...))
+	f.add(v.t("directory.clusters"), v.groups(report.ByCluster, p.Clusters...))
 	f.prose(v.t("services.given"), strings.Join(v.serviceNames(p), "\n"))
 	f.add(v.t("directory.capabilities"), capabilityWords(p.Capabilities))
 	f.prose(v.t("services.asks"), p.Asks)
@@ -45,7 +48,7 @@ func (v *visit) directoryPage() error {
 	f.Set("cari", v.query("cari"))
 	f.Set("layanan", v.query("layanan"))
 	f.Set("tersambung", v.query("tersambung"))
-	all = slices.DeleteFunc(all, func(c casework.Candidate) bool {
+	all = slices.DeleteFunc(all, func(c directory.Candidate) bool {
 		want := f.Value("layanan")
 		return !c.Called(f.Value("cari")) || f.Value("tersambung") != "" && !c.Connected ||
 			want != "" && !slices.Contains(c.Profile.Components, want) && !slices.Contains(c.Profile.Clusters, want)
@@ -64,7 +67,7 @@ func (v *visit) directoryPage() error {
 func (v *visit) serviceOptions() []ui.Option {
 	out := []ui.Option{{Label: v.t("handoff.all")}}
 	out = append(out, v.clusters()...)
-	for _, k := range casework.Components {
+	for _, k := range care.Components {
 		out = append(out, ui.Option{Value: k, Label: v.t("directory.component." + strings.ToLower(k))})
 	}
 	return out
@@ -83,7 +86,7 @@ func (v *visit) profilePage() error {
 	return v.showProfile(f, max(len(p.Places), rowsOf(f, "places"))+emptyRows)
 }
 
-func fillProfile(f *ui.Form, p casework.Profile) {
+func fillProfile(f *ui.Form, p directory.Profile) {
 	if f.Values.Has("name") { // a draft is there
 		return
 	}
@@ -130,7 +133,7 @@ func (v *visit) showProfile(f *ui.Form, rows int) error {
 
 func (v *visit) saveProfile() error {
 	f := v.form("direktori", "")
-	p := casework.Profile{
+	p := directory.Profile{
 		Name: f.Trim("name"), Region: f.Trim("region"), Areas: splitList(f.Value("areas"), ",;\n"), Clusters: chosen[string](f, "clusters"),
 		Components: chosen[string](f, "components"), Capabilities: splitList(f.Value("capabilities"), ",;\n "), Opening: f.Trim("opening"),
 		Phone: f.Trim("phone"), Asks: f.Trim("asks"), Sites: splitList(f.Value("sites"), "\n"),
@@ -147,7 +150,7 @@ func (v *visit) saveProfile() error {
 		if f.Trim(at+"name") == "" {
 			continue
 		}
-		b := casework.Places{Name: f.Trim(at + "name"), Sex: f.Value(at + "sex")}
+		b := directory.Places{Name: f.Trim(at + "name"), Sex: f.Value(at + "sex")}
 		for name, into := range map[string]*int{"total": &b.Total, "free": &b.Free, "ageMin": &b.AgeMin, "ageMax": &b.AgeMax} {
 			text := f.Trim(at + name)
 			if text == "" {
@@ -197,7 +200,7 @@ func areaNames(codes []string) (names []string) {
 }
 
 // profileFacts are what a balai says of itself.
-func (v *visit) profileFacts(c casework.Candidate) []ui.Fact {
+func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	var f facts
 	p := c.Profile
 	f.add(v.t("directory.location"), c.Location)
@@ -215,7 +218,7 @@ func (v *visit) profileFacts(c casework.Candidate) []ui.Fact {
 	}
 	f.add(v.t("directory.merged"), strings.Join(merged, "; "))
 	f.prose(v.t("directory.sites"), strings.Join(p.Sites, "\n"))
-	f.add(v.t("directory.clusters"), v.groups(casework.ByCluster, p.Clusters...))
+	f.add(v.t("directory.clusters"), v.groups(report.ByCluster, p.Clusters...))
 	f.add(v.t("directory.components"), strings.Join(v.serviceNames(p), "; "))
 	f.add(v.t("directory.capabilities"), capabilityWords(p.Capabilities))
 	f.add(v.t("directory.areas"), strings.Join(areaNames(p.Areas), ", "))
@@ -235,7 +238,7 @@ func (v *visit) profileFacts(c casework.Candidate) []ui.Fact {
 }
 
 func (v *visit) offeredOptions() (out []ui.Option) {
-	for _, k := range casework.Components {
+	for _, k := range care.Components {
 		out = append(out, ui.Option{Value: k, Label: v.t("directory.component." + strings.ToLower(k))})
 	}
 	return out
@@ -246,7 +249,7 @@ func capabilityWords(codes []string) string {
 	return strings.NewReplacer("_", " ", ":", ": ").Replace(strings.Join(codes, ", "))
 }
 
-func (v *visit) serviceNames(p casework.Profile) (names []string) {
+func (v *visit) serviceNames(p directory.Profile) (names []string) {
 	for _, k := range p.Components {
 		names = append(names, v.t("directory.component."+strings.ToLower(k)))
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 // Places that somebody typed are as old as their count. Once beds are registered, nobody
@@ -24,12 +25,12 @@ func TestFreePlacesAreAsFreshAsTheyLook(t *testing.T) {
 	if save("2", "counted", "1").has(stale) {
 		t.Error("places that were counted again look old")
 	}
-	beds := []casework.Bed{{Name: "1"}, {Name: "2"}, {Name: "3", Closed: true}}
-	house, err := w.load.Care().PutHouse(t.Context(), head, 0, casework.House{Name: "Melati", Beds: beds})
+	beds := []care.Bed{{Name: "1"}, {Name: "2"}, {Name: "3", Closed: true}}
+	house, err := w.load.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Melati", Beds: beds})
 	w.ok(err)
 	w.see(save("3"), "2 dari 2 tempat kosong")
 	w.now = noon.AddDate(0, 0, 5)
-	_, err = w.load.Care().Admit(t.Context(), ani, w.serve("Wati", "1990").ID, casework.Admission{Bed: house.Beds[0].ID, From: "2026-11-27"})
+	_, err = w.load.Care().Admit(t.Context(), ani, w.serve("Wati", "1990").ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-11-27"})
 	w.ok(err)
 	a := w.get("/direktori?cari=sentra+uji")
 	if w.see(a, "1 dari 2 tempat kosong"); a.has(stale) || w.get("/direktori/balai").has("places.0.free") {

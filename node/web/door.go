@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 )
@@ -68,7 +69,7 @@ func (v *visit) browser() string {
 }
 
 // findSession reads who the visitor is. A session that is over leaves nobody.
-func (v *visit) findSession() (by casework.Actor, s casework.Session, err error) {
+func (v *visit) findSession() (by casework.Actor, s access.Session, err error) {
 	for _, name := range []string{v.cookieName(), v.sharedCookie()} {
 		c, missing := v.r.Cookie(name)
 		if missing != nil || c.Value == "" {
@@ -81,7 +82,7 @@ func (v *visit) findSession() (by casework.Actor, s casework.Session, err error)
 		v.cookie, v.shared = c.Value, name == v.sharedCookie()
 		return by, s, err
 	}
-	return casework.Actor{}, casework.Session{}, nil
+	return casework.Actor{}, access.Session{}, nil
 }
 
 // Hidden fields of the sign-in page: where to go on, and what was being sent
@@ -131,7 +132,7 @@ func (v *visit) askWho() error {
 
 func (v *visit) signIn() error {
 	f := v.plain()
-	in := casework.SignIn{Login: f.Value("login"), Password: f.Value("password"), Code: f.Trim("code"), Source: v.source(), Browser: v.browser()}
+	in := access.SignIn{Login: f.Value("login"), Password: f.Value("password"), Code: f.Trim("code"), Source: v.source(), Browser: v.browser()}
 	var err error
 	if v.session.Locked {
 		err = v.cfg.Door.StepUp(v.ctx, v.cookie, in)

@@ -3,6 +3,7 @@ package web
 import (
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 )
@@ -36,7 +37,7 @@ func (v *visit) judgeDouble() error {
 }
 
 // reasons says what speaks for two being one person.
-func (v *visit) reasons(d casework.Double) string {
+func (v *visit) reasons(d caseload.Double) string {
 	var all []string
 	for _, r := range d.Reasons {
 		all = append(all, v.t("double.by."+r))
@@ -45,7 +46,7 @@ func (v *visit) reasons(d casework.Double) string {
 }
 
 // verdictKind is how a verdict is shown.
-func verdictKind(d casework.Double) string {
+func verdictKind(d caseload.Double) string {
 	switch {
 	case d.Verdict == casework.SameOne:
 		return ui.Good
@@ -58,7 +59,7 @@ func verdictKind(d casework.Double) string {
 }
 
 // verdictWords names a verdict, or how likely it is while nobody has decided.
-func (v *visit) verdictWords(d casework.Double) string {
+func (v *visit) verdictWords(d caseload.Double) string {
 	switch {
 	case d.Verdict != casework.Undecided:
 		return v.t("double.is." + string(d.Verdict))

@@ -4,7 +4,9 @@ import (
 	"errors"
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/waits"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -49,7 +51,7 @@ func (v *visit) showDuty(f *ui.Form) error {
 
 func (v *visit) setDuty() error {
 	f := v.plain()
-	_, err := v.cfg.People.SetDuty(v.ctx, v.by, casework.Duty{Users: chosen[casework.UserID](f, "users")})
+	_, err := v.cfg.People.SetDuty(v.ctx, v.by, access.Duty{Users: chosen[casework.UserID](f, "users")})
 	if v.mend(f, err) {
 		return v.showDuty(f)
 	}
@@ -67,11 +69,11 @@ func (v *visit) workerPage() error {
 }
 
 func (v *visit) showWorker(f *ui.Form) error {
-	page, err := v.cfg.Waits.Errands(v.ctx, v.by, casework.ErrandQuery{Case: v.caseID()})
+	page, err := v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Case: v.caseID()})
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(page.Items, func(e casework.Errand) bool { return e.Kind == casework.NoWorker || e.Kind == casework.WorkerLeft })
+	i := slices.IndexFunc(page.Items, func(e waits.Errand) bool { return e.Kind == waits.NoWorker || e.Kind == waits.WorkerLeft })
 	if i < 0 {
 		return v.done(nil, "/", v.t("duty.has"))
 	}
@@ -109,7 +111,7 @@ func (v *visit) classesPage() error {
 	if !v.may(casework.GrantSecrecy) {
 		return casework.Forbidden.Because("only the kepala balai may do this, and says why")
 	}
-	page, err := v.cfg.Waits.Errands(v.ctx, v.by, casework.ErrandQuery{Kind: casework.ToClass, Cursor: v.query("dari"), Limit: mostErrands})
+	page, err := v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Kind: waits.ToClass, Cursor: v.query("dari"), Limit: mostErrands})
 	if errors.Is(err, casework.Invalid) { // an address that was cut
 		return v.to("/rahasia")
 	}

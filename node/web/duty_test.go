@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // A case from before categories made it secret is decided about with one click, or left
@@ -19,7 +20,7 @@ func TestTheHeadDecidesOnThePages(t *testing.T) {
 	}
 	for _, c := range []casework.Case{w.c, other} {
 		c.PPKS = []string{"17"}
-		if err := w.shelf.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(casework.Cases, string(c.ID), string(c.ID), c) }); err != nil {
+		if err := w.shelf.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Cases, string(c.ID), string(c.ID), c) }); err != nil {
 			t.Fatal(err)
 		}
 	}

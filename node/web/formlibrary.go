@@ -3,7 +3,7 @@ package web
 import (
 	"net/url"
 
-	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
 )
 
@@ -19,7 +19,7 @@ func (v *visit) showLibrary(form *ui.Form) error {
 }
 
 // previewForm shows what a version would change. Nothing is kept by it.
-func (v *visit) previewForm(form *ui.Form, def casework.Form) error {
+func (v *visit) previewForm(form *ui.Form, def forms.Form) error {
 	p, err := v.cfg.Forms.Preview(v.ctx, v.by, def)
 	if v.mend(form, err) {
 		return v.showLibrary(form)
@@ -36,7 +36,7 @@ func (v *visit) previewForm(form *ui.Form, def casework.Form) error {
 
 func (v *visit) putForm() error {
 	form := v.plain()
-	def, err := casework.ReadForm([]byte(form.Value("json")))
+	def, err := forms.Read([]byte(form.Value("json")))
 	if err == nil && form.Value("lihat") != "" {
 		return v.previewForm(form, def)
 	}

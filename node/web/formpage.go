@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -28,7 +29,7 @@ func (s *Site) formRoutes() {
 func (v *visit) sheetsPage() error { return v.showSheets(v.plain(), "") }
 
 // assessmentPage leads to the assessment of the case, or offers to begin it.
-func (v *visit) assessmentPage() error { return v.formOf(casework.FormAssessment) }
+func (v *visit) assessmentPage() error { return v.formOf(forms.Assessment) }
 
 // formOf leads to the newest sheet of a form, if it is still open, else shows
 // what there is of that form.
@@ -66,14 +67,14 @@ func (v *visit) showSheets(form *ui.Form, code string) error {
 	return v.show(ui.PageProps{Title: title, Form: form}, sheetsBody(v, form, f, list))
 }
 
-func onlyCode(list casework.CaseForms, code string) casework.CaseForms {
-	var sheets []casework.SheetCard
+func onlyCode(list forms.CaseForms, code string) forms.CaseForms {
+	var sheets []forms.SheetCard
 	for _, s := range list.Sheets {
 		if c, _, _, _ := s.Sheet.Form.Split(); c == code {
 			sheets = append(sheets, s)
 		}
 	}
-	var offered []casework.FormCard
+	var offered []forms.Card
 	for _, o := range list.Offered {
 		if o.Code == code {
 			offered = append(offered, o)
@@ -96,7 +97,7 @@ func (v *visit) beginSheet() error {
 }
 
 // sheetID is the sheet that the address names.
-func (v *visit) sheetID() casework.SheetID { return casework.SheetID(v.part("sheet")) }
+func (v *visit) sheetID() forms.SheetID { return forms.SheetID(v.part("sheet")) }
 
 func (v *visit) sheetPage() error {
 	if !casework.IsID(v.part("sheet")) { // "F2": the form of that code
@@ -109,23 +110,23 @@ func (v *visit) sheetPage() error {
 	return v.showSheet(v.plain(), view)
 }
 
-func (v *visit) showSheet(form *ui.Form, view casework.SheetView) error {
+func (v *visit) showSheet(form *ui.Form, view forms.SheetView) error {
 	form.Action = v.casePath("formulir", string(view.Sheet.ID), "tanda-tangan")
 	who, _ := v.people()
 	return v.show(ui.PageProps{Title: view.Form.Title.In(v.look.Lang), Form: form}, sheetBody(v, form, view, who))
 }
 
 // sectionTasks are the sections of a sheet as a list of tasks.
-func (v *visit) sectionTasks(view casework.SheetView) (out []ui.Task) {
+func (v *visit) sectionTasks(view forms.SheetView) (out []ui.Task) {
 	for i, s := range view.Form.Sections {
 		state := view.Sections[i]
 		t := ui.Task{Title: s.Title.In(v.look.Lang), State: v.t("form.state." + string(state.State)), Kind: ui.Plain}
 		switch {
 		case state.Hidden:
 			t.State, t.Kind = v.t("form.hidden"), ui.Wait
-		case state.State == casework.Filled:
+		case state.State == forms.Filled:
 			t.Kind = ui.Good
-		case state.State == casework.Partly:
+		case state.State == forms.Partly:
 			t.Kind = ui.Wait
 		}
 		if !state.Hidden {
@@ -144,7 +145,7 @@ func (v *visit) sectionTasks(view casework.SheetView) (out []ui.Task) {
 
 func (v *visit) signSheet() error {
 	form := v.plain()
-	g := casework.FormSignature{Profession: form.Value("profession"), Name: form.Trim("name")}
+	g := forms.Signature{Profession: form.Value("profession"), Name: form.Trim("name")}
 	s, err := v.cfg.Forms.Sign(v.ctx, v.by, v.caseID(), v.sheetID(), g)
 	if errors.Is(err, casework.Invalid) {
 		view, failed := v.cfg.Forms.Sheet(v.ctx, v.by, v.caseID(), v.sheetID())
@@ -161,13 +162,13 @@ func (v *visit) signSheet() error {
 		return err
 	}
 	told := v.t("form.signed.team")
-	if !s.Ended().IsZero() && g.Profession == casework.SocialWorker {
+	if !s.Ended().IsZero() && g.Profession == forms.SocialWorker {
 		told = v.t("form.signed")
 	}
 	return v.done(nil, v.casePath("formulir", string(s.ID)), told)
 }
 
-func (v *visit) fieldName(form casework.Form, field string) string {
+func (v *visit) fieldName(form forms.Form, field string) string {
 	section, key, _ := strings.Cut(field, ".")
 	s, ok := form.Section(section)
 	if !ok {
@@ -178,7 +179,7 @@ func (v *visit) fieldName(form casework.Form, field string) string {
 }
 
 // sectionOf finds the section that the address names.
-func (v *visit) sectionOf() (casework.SheetView, int, error) {
+func (v *visit) sectionOf() (forms.SheetView, int, error) {
 	view, err := v.cfg.Forms.Sheet(v.ctx, v.by, v.caseID(), v.sheetID())
 	if err != nil {
 		return view, 0, err
@@ -214,7 +215,7 @@ func (v *visit) sectionPage() error {
 	return v.showSection(http.StatusOK, form, view, i, nil)
 }
 
-func (v *visit) showSection(status int, form *ui.Form, view casework.SheetView, i int, pairs []pair) error {
+func (v *visit) showSection(status int, form *ui.Form, view forms.SheetView, i int, pairs []pair) error {
 	s := view.Form.Sections[i]
 	if form.Bad() && status == http.StatusOK {
 		status = http.StatusUnprocessableEntity
@@ -236,8 +237,8 @@ func (v *visit) saveSection() error {
 	s := view.Form.Sections[i]
 	_, err = v.cfg.Forms.Save(v.ctx, v.by, v.caseID(), v.sheetID(), s.Key, v.version(), answersOf(form, "", s))
 	if both, ok := casework.BothVersions(err); ok {
-		current, known := both.Current.(casework.FormAnswer)
-		yours, same := both.Yours.(casework.FormAnswer)
+		current, known := both.Current.(forms.Answer)
+		yours, same := both.Yours.(forms.Answer)
 		if !known || !same {
 			return err
 		}
@@ -266,9 +267,9 @@ func (v *visit) saveSection() error {
 }
 
 // differing are the answers that two people gave differently.
-func (v *visit) differing(form casework.Form, s casework.Section, theirs, yours casework.Values) (out []pair) {
+func (v *visit) differing(form forms.Form, s forms.Section, theirs, yours forms.Values) (out []pair) {
 	for _, f := range s.Fields {
-		if f.Kind == casework.FieldRows {
+		if f.Kind == forms.FieldRows {
 			out = append(out, v.differingRows(form, s, f, theirs, yours)...)
 			continue
 		}
@@ -281,15 +282,15 @@ func (v *visit) differing(form casework.Form, s casework.Section, theirs, yours 
 }
 
 // answerWords is an answer as it is read.
-func (v *visit) answerWords(form casework.Form, f casework.Field, values []string) string {
+func (v *visit) answerWords(form forms.Form, f forms.Field, values []string) string {
 	var out []string
 	for _, value := range values {
 		switch {
 		case value == casework.NotYet:
 			value = v.t("claim.unknown")
-		case f.Kind == casework.FieldYesNo:
+		case f.Kind == forms.FieldYesNo:
 			value = v.code("form.answer", value)
-		case f.Kind == casework.FieldDate:
+		case f.Kind == forms.FieldDate:
 			if b, err := casework.ParseBorn(value); err == nil {
 				value = words.Date(v.ctx, b.First)
 			}
@@ -308,7 +309,7 @@ func (v *visit) answerWords(form casework.Form, f casework.Field, values []strin
 	return strings.Join(out, ", ")
 }
 
-func allOptions(form casework.Form, f casework.Field) []casework.Option {
+func allOptions(form forms.Form, f forms.Field) []forms.Option {
 	if f.List != "" {
 		return form.Lists[f.List]
 	}
@@ -316,17 +317,17 @@ func allOptions(form casework.Form, f casework.Field) []casework.Option {
 }
 
 // fill puts answers into the fields of a section; their names begin with prefix.
-func fill(form *ui.Form, prefix string, s casework.Section, values casework.Values) {
+func fill(form *ui.Form, prefix string, s forms.Section, values forms.Values) {
 	for _, f := range s.Fields {
 		name := prefix + f.Key
-		if f.Kind == casework.FieldRows {
+		if f.Kind == forms.FieldRows {
 			fillRows(form, name, f, values)
 		}
 		for _, value := range values[f.Key] {
 			switch {
 			case value == casework.NotYet && !listed(f):
 				form.Values.Set(name+"._belum", "1")
-			case f.Kind == casework.FieldDate:
+			case f.Kind == forms.FieldDate:
 				form.SetDate(name, value)
 			default:
 				form.Values.Add(name, value)
@@ -336,20 +337,20 @@ func fill(form *ui.Form, prefix string, s casework.Section, values casework.Valu
 }
 
 // answersOf reads the answers of a section from its form.
-func answersOf(form *ui.Form, prefix string, s casework.Section) casework.Values {
-	out := casework.Values{}
+func answersOf(form *ui.Form, prefix string, s forms.Section) forms.Values {
+	out := forms.Values{}
 	for _, f := range s.Fields {
 		name := prefix + f.Key
 		switch {
-		case f.Kind == casework.FieldRows:
+		case f.Kind == forms.FieldRows:
 			readRows(form, name, f, out)
 		case form.Value(name+"._belum") != "":
 			out[f.Key] = []string{casework.NotYet}
-		case f.Kind == casework.FieldDate:
+		case f.Kind == forms.FieldDate:
 			if day := form.Date(name); day != "" {
 				out[f.Key] = []string{day}
 			}
-		case f.Kind == casework.FieldNumber || f.Kind == casework.FieldScale:
+		case f.Kind == forms.FieldNumber || f.Kind == forms.FieldScale:
 			if n := form.Trim(name); n != "" {
 				out[f.Key] = []string{strings.ReplaceAll(n, ",", ".")}
 			}
@@ -364,9 +365,9 @@ func answersOf(form *ui.Form, prefix string, s casework.Section) casework.Values
 
 // listed reports whether a field is answered from a list, in which "not known
 // yet" stands too.
-func listed(f casework.Field) bool {
+func listed(f forms.Field) bool {
 	switch f.Kind {
-	case casework.FieldChoice, casework.FieldScore, casework.FieldYesNo, casework.FieldMulti:
+	case forms.FieldChoice, forms.FieldScore, forms.FieldYesNo, forms.FieldMulti:
 		return true
 	}
 	return false
@@ -374,11 +375,11 @@ func listed(f casework.Field) bool {
 
 // choicesOf are the options of a field on the day of the visit. What was
 // answered stays among them.
-func (v *visit) choicesOf(form casework.Form, f casework.Field, now []string) (out []ui.Option) {
-	if f.Kind == casework.FieldYesNo {
-		out = []ui.Option{{Value: casework.Yes, Label: v.t("form.answer.yes")}, {Value: casework.No, Label: v.t("form.answer.no")}}
+func (v *visit) choicesOf(form forms.Form, f forms.Field, now []string) (out []ui.Option) {
+	if f.Kind == forms.FieldYesNo {
+		out = []ui.Option{{Value: forms.Yes, Label: v.t("form.answer.yes")}, {Value: forms.No, Label: v.t("form.answer.no")}}
 	}
-	if f.Kind == casework.FieldScale {
+	if f.Kind == forms.FieldScale {
 		for n := int(*f.Min); n <= int(*f.Max); n++ {
 			out = append(out, ui.Option{Value: strconv.Itoa(n), Label: strconv.Itoa(n)})
 		}
@@ -402,13 +403,13 @@ func (v *visit) choicesOf(form casework.Form, f casework.Field, now []string) (o
 
 // hintOf is what stands under a label: the hint of the form, and when the
 // question is asked. Without script all are shown.
-func (v *visit) hintOf(form casework.Form, s casework.Section, f casework.Field) string {
+func (v *visit) hintOf(form forms.Form, s forms.Section, f forms.Field) string {
 	parts := []string{}
 	if f.When != nil {
 		on, _ := s.Field(f.When.Field)
 		var values []string
 		for _, is := range f.When.Is {
-			values = append(values, v.answerWords(form, casework.Field{Kind: on.Kind, Options: on.Options, List: on.List}, []string{is}))
+			values = append(values, v.answerWords(form, forms.Field{Kind: on.Kind, Options: on.Options, List: on.List}, []string{is}))
 		}
 		parts = append(parts, v.t("form.when", "question", on.Label.In(v.look.Lang), "answer", strings.Join(values, " / ")))
 	}
@@ -422,7 +423,7 @@ func (v *visit) hintOf(form casework.Form, s casework.Section, f casework.Field)
 }
 
 // resultWords is a score in words.
-func (v *visit) resultWords(r casework.Result) string {
+func (v *visit) resultWords(r forms.Result) string {
 	if !r.Known {
 		return v.t("form.score.open", "answered", r.Answered, "of", r.Of)
 	}

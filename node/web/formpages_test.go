@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 )
 
 var sheetLink = regexp.MustCompile(`/kasus/[0-9a-f]{32}/formulir/[0-9a-f]{32}`)
@@ -98,7 +100,7 @@ func TestASecretSectionOnItsPage(t *testing.T) {
 func TestARapidAssessmentIsSigned(t *testing.T) {
 	w := newCaseWorld(t)
 	sheet := w.begun("F2")
-	refused := w.post(sheet+"/tanda-tangan", "profession", casework.SocialWorker)
+	refused := w.post(sheet+"/tanda-tangan", "profession", forms.SocialWorker)
 	if refused.StatusCode != http.StatusUnprocessableEntity || !refused.has("Keselamatan: Ada ancaman keselamatan segera?") {
 		t.Fatalf("an empty form signed: %d\n%s", refused.StatusCode, refused.body)
 	}
@@ -112,7 +114,7 @@ func TestARapidAssessmentIsSigned(t *testing.T) {
 	if a := w.ask(sheet); !a.has("Tanda tangani sebagai pekerja sosial") {
 		t.Error("a whole form cannot be signed")
 	}
-	w.send(sheet+"/tanda-tangan", sheet, "profession", casework.SocialWorker)
+	w.send(sheet+"/tanda-tangan", sheet, "profession", forms.SocialWorker)
 	w.send(sheet+"/tanda-tangan", sheet, "profession", "perawat", "name", "Ns. Wulan <b>")
 	a := w.ask(sheet)
 	for _, s := range []string{"Sudah ditandatangani", "Ani Pekerja", "Ns. Wulan &lt;b&gt;"} {
@@ -137,7 +139,7 @@ func TestTheLibraryOfForms(t *testing.T) {
 		t.Error("the forms are not listed")
 	}
 	raw := w.ask("/formulir/F2/1").body
-	var form casework.Form
+	var form forms.Form
 	if err := json.Unmarshal([]byte(raw), &form); err != nil || form.Code != "F2" {
 		t.Fatalf("downloaded %q: %v", raw[:40], err)
 	}
@@ -219,7 +221,7 @@ func TestAnIntakeOnItsPage(t *testing.T) {
 func (w *careWorld) caseOf(name string) string {
 	w.t.Helper()
 	for k, raw := range w.shelf.Rows() {
-		if k.Table == casework.Persons && strings.Contains(string(raw), name) {
+		if k.Table == table.Persons && strings.Contains(string(raw), name) {
 			return "/kasus/" + k.Owner
 		}
 	}

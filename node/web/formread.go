@@ -8,11 +8,12 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
 )
 
 // signer names who stands for a sheet.
-func signer(g casework.FormSignature, who map[casework.UserID]string) string {
+func signer(g forms.Signature, who map[casework.UserID]string) string {
 	switch {
 	case g.Name != "":
 		return g.Name
@@ -24,15 +25,15 @@ func signer(g casework.FormSignature, who map[casework.UserID]string) string {
 
 // sheetTakesTeam reports whether members of the team may sign a sheet: while it
 // is open, and after the social worker has ended it.
-func (v *visit) sheetTakesTeam(view casework.SheetView) bool {
+func (v *visit) sheetTakesTeam(view forms.SheetView) bool {
 	return view.Form.Signed && (view.Open || !view.Sheet.Ended().IsZero())
 }
 
 func (v *visit) teamOptions() []ui.Option {
-	return v.professions(slices.DeleteFunc(slices.Clone(casework.Signers), func(p string) bool { return p == casework.SocialWorker }))
+	return v.professions(slices.DeleteFunc(slices.Clone(forms.Signers), func(p string) bool { return p == forms.SocialWorker }))
 }
 
-func (v *visit) scoreFacts(view casework.SheetView) (facts []ui.Fact) {
+func (v *visit) scoreFacts(view forms.SheetView) (facts []ui.Fact) {
 	for _, s := range view.Sections {
 		for _, r := range s.Scores {
 			facts = append(facts, ui.Fact{Label: r.Title.In(v.look.Lang), Value: v.resultWords(r)})
@@ -42,10 +43,10 @@ func (v *visit) scoreFacts(view casework.SheetView) (facts []ui.Fact) {
 }
 
 // answerFacts are the answers of a section that cannot be written to.
-func (v *visit) answerFacts(view casework.SheetView, i int) (facts []ui.Fact) {
+func (v *visit) answerFacts(view forms.SheetView, i int) (facts []ui.Fact) {
 	a := view.Sections[i].Answer
 	for _, f := range view.Form.Sections[i].Fields {
-		if f.Kind == casework.FieldRows && a != nil {
+		if f.Kind == forms.FieldRows && a != nil {
 			if rows := v.rowFacts(view.Form, f, a.Values); len(rows) > 0 {
 				facts = append(facts, rows...)
 				continue

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
 )
 
@@ -23,7 +24,7 @@ func rowsIn(form *ui.Form, name string) int {
 	if err != nil {
 		return 0
 	}
-	return min(max(n, 0), casework.MaxFormRows)
+	return min(max(n, 0), forms.MaxRows)
 }
 
 func setRows(form *ui.Form, name string, n int) {
@@ -31,15 +32,15 @@ func setRows(form *ui.Form, name string, n int) {
 }
 
 // columnsOf are the questions of each row, as a section of their own.
-func columnsOf(f casework.Field) casework.Section {
-	return casework.Section{Key: f.Key, Title: f.Label, Fields: f.Fields}
+func columnsOf(f forms.Field) forms.Section {
+	return forms.Section{Key: f.Key, Title: f.Label, Fields: f.Fields}
 }
 
 // rowPrefix begins the names of one row. They are the keys of its cells.
 func rowPrefix(name string, n int) string { return name + "." + strconv.Itoa(n) + "." }
 
 // fillRows puts the rows of an answer into their fields.
-func fillRows(form *ui.Form, name string, f casework.Field, values casework.Values) {
+func fillRows(form *ui.Form, name string, f forms.Field, values forms.Values) {
 	rows := values.Rows(f.Key)
 	for i, r := range rows {
 		fill(form, rowPrefix(name, i), columnsOf(f), r.Values)
@@ -49,10 +50,10 @@ func fillRows(form *ui.Form, name string, f casework.Field, values casework.Valu
 
 // readRows adds the rows of a form to the answers. Those that say nothing are
 // left to the use case.
-func readRows(form *ui.Form, name string, f casework.Field, out casework.Values) {
+func readRows(form *ui.Form, name string, f forms.Field, out forms.Values) {
 	for i := range rowsIn(form, name) {
 		for column, values := range answersOf(form, rowPrefix(name, i), columnsOf(f)) {
-			out[casework.CellKey(f.Key, i, column)] = values
+			out[forms.CellKey(f.Key, i, column)] = values
 		}
 	}
 }
@@ -67,7 +68,7 @@ func (v *visit) reshape(form *ui.Form) (reshaped bool, err error) {
 		at = form.Value(addRow)
 		n := rowsIn(form, at)
 		setRows(form, at, n+1)
-		at = strings.TrimSuffix(rowPrefix(at, min(n, casework.MaxFormRows-1)), ".")
+		at = strings.TrimSuffix(rowPrefix(at, min(n, forms.MaxRows-1)), ".")
 	case form.Value(dropRow) != "":
 		name, number, _ := cutLast(form.Value(dropRow))
 		if n, err := strconv.Atoi(number); err == nil && n >= 0 && n < rowsIn(form, name) {
@@ -117,7 +118,7 @@ func cutLast(s string) (before, after string, found bool) {
 }
 
 // rowFacts are the rows of an answer, to be read.
-func (v *visit) rowFacts(form casework.Form, f casework.Field, values casework.Values) (out []ui.Fact) {
+func (v *visit) rowFacts(form forms.Form, f forms.Field, values forms.Values) (out []ui.Fact) {
 	for i, r := range values.Rows(f.Key) {
 		var parts []string
 		for _, column := range f.Fields {
@@ -131,9 +132,9 @@ func (v *visit) rowFacts(form casework.Form, f casework.Field, values casework.V
 }
 
 // differingRows are the cells of a field that two people filled in differently.
-func (v *visit) differingRows(form casework.Form, s casework.Section, f casework.Field, theirs, yours casework.Values) (out []pair) {
+func (v *visit) differingRows(form forms.Form, s forms.Section, f forms.Field, theirs, yours forms.Values) (out []pair) {
 	keys := map[string]bool{}
-	for _, values := range []casework.Values{theirs, yours} {
+	for _, values := range []forms.Values{theirs, yours} {
 		for key := range values {
 			if strings.HasPrefix(key, f.Key+".") {
 				keys[key] = true

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 )
 
 var (
@@ -77,7 +78,7 @@ func TestRowsOnTheirPage(t *testing.T) {
 	press("_hapus", "orang.9")
 	press("_hapus", "orang")
 
-	w.send(sheet+"/tanda-tangan", sheet, "profession", casework.SocialWorker)
+	w.send(sheet+"/tanda-tangan", sheet, "profession", forms.SocialWorker)
 	if a = w.ask(at); !a.has("Anggota keluarga 1") || !a.has("Nama: Budi · Penghasilan: 1500000 Rp · Penghasilan per: Bulan · Peran: Wali") {
 		t.Errorf("the signed rows cannot be read\n%s", a.body)
 	}

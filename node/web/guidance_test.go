@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 func TestAChoiceThatIsMissingIsAskedForInWords(t *testing.T) {
@@ -29,7 +30,7 @@ func TestUrgentIsNeverDueLater(t *testing.T) {
 		r.now = noon.AddDate(0, 0, day)
 		var before casework.Day
 		for _, urgency := range []casework.Urgency{casework.Within24h, casework.Within3d, casework.NotUrgent} {
-			file, err := r.load.Care().File(t.Context(), ani, r.open(urgency).ID, casework.PartTasks)
+			file, err := r.load.Care().File(t.Context(), ani, r.open(urgency).ID, care.PartTasks)
 			r.ok(err)
 			if due := file.Dues[0].Due; due < before {
 				t.Errorf("on %s, %s is due on %s and what is more urgent on %s", r.now.Weekday(), urgency, due, before)

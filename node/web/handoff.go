@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
 )
 
@@ -48,7 +49,7 @@ func (s stepLink) givesUp() bool {
 }
 
 // stepsOf are what the reader may do, or prepare, with h.
-func stepsOf(h casework.Handoff) (list []stepLink) {
+func stepsOf(h referral.Handoff) (list []stepLink) {
 	for _, s := range steps {
 		may := slices.Contains(h.Actions, s.act)
 		if !may && !slices.Contains(h.Prepares, s.act) {
@@ -68,7 +69,7 @@ func (v *visit) handoffPage() error {
 }
 
 // handoffHead names a handoff for its reader: by initials, never by a name.
-func (v *visit) handoffHead(h casework.Handoff) string {
+func (v *visit) handoffHead(h referral.Handoff) string {
 	who := v.t("handoff.one")
 	if h.Summary != nil && h.Summary.Initials != "" {
 		who += " " + h.Summary.Initials
@@ -77,7 +78,7 @@ func (v *visit) handoffHead(h casework.Handoff) string {
 }
 
 // whom tells the people of a list of handoffs apart, without a name.
-func (v *visit) whom(h casework.Handoff) string {
+func (v *visit) whom(h referral.Handoff) string {
 	if h.Secret {
 		return v.t("handoff.secret")
 	}
@@ -110,7 +111,7 @@ func (v *visit) handoffAct() error {
 	if act == "lay-aside" {
 		_, err = v.cfg.Handoffs.LayAside(v.ctx, v.by, id)
 	} else {
-		var in casework.Said
+		var in referral.Said
 		if act == "accept" {
 			in.Worker = casework.UserID(v.r.PostForm.Get("worker"))
 		}
@@ -147,14 +148,14 @@ func (v *visit) carers(f *ui.Form, id casework.HandoffID) []ui.Option {
 }
 
 // findStep reads which step the address means.
-func (v *visit) findStep(h casework.Handoff) (stepLink, error) {
+func (v *visit) findStep(h referral.Handoff) (stepLink, error) {
 	for _, s := range stepsOf(h) {
 		if s.Slug == v.part("langkah") {
 			return s, nil
 		}
 	}
 	if slug := v.part("langkah"); slug == "kembalikan" || slug == "teruskan" {
-		if h.Box == casework.In && h.Stage == "received" {
+		if h.Box == referral.In && h.Stage == "received" {
 			return stepLink{Slug: slug, Act: "onward"}, nil
 		}
 	}
@@ -183,7 +184,7 @@ func (v *visit) stepPage() error {
 	return v.showStep(f, h, s)
 }
 
-func (v *visit) showStep(f *ui.Form, h casework.Handoff, s stepLink) error {
+func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	p := ui.PageProps{Title: v.t("handoff.step." + s.Slug), Form: f}
 	v.whose = v.whom(h)
 	var balai []ui.Option
@@ -194,8 +195,8 @@ func (v *visit) showStep(f *ui.Form, h casework.Handoff, s stepLink) error {
 }
 
 // said reads the words of a step.
-func (v *visit) said(f *ui.Form, s stepLink) casework.Said {
-	in := casework.Said{
+func (v *visit) said(f *ui.Form, s stepLink) referral.Said {
+	in := referral.Said{
 		Text: f.Trim("text"), Reason: f.Value("reason"), Redirect: casework.BalaiCode(f.Value("redirect")), Conditional: s.Slug == "terima-bersyarat",
 		Worker: casework.UserID(f.Value("worker")),
 	}
@@ -227,7 +228,7 @@ func (v *visit) step() error {
 	case s.Act == "onward":
 		return v.onward(f, h, s)
 	case s.Prepare:
-		p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, casework.NewPrepared{Handoff: h.ID, Act: s.Act, Said: v.said(f, s), Note: f.Trim("catatan"), Ask: true})
+		p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Handoff: h.ID, Act: s.Act, Said: v.said(f, s), Note: f.Trim("catatan"), Ask: true})
 		if v.mend(f, err) {
 			return v.showStep(f, h, s)
 		}
@@ -252,8 +253,8 @@ func (v *visit) step() error {
 
 // onward sends on somebody who was received here, in one step: the letter is
 // made of what the handoff before it said.
-func (v *visit) onward(f *ui.Form, h casework.Handoff, s stepLink) error {
-	in := casework.NewOnward{Reason: "dikembalikan", Text: f.Trim("text"), Basis: casework.Basis(f.Value("basis")), BasisWhy: f.Trim("basisWhy")}
+func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
+	in := referral.NewOnward{Reason: "dikembalikan", Text: f.Trim("text"), Basis: casework.Basis(f.Value("basis")), BasisWhy: f.Trim("basisWhy")}
 	if s.Slug == "teruskan" {
 		in.Reason, in.To, in.Wanted = "diteruskan", casework.BalaiCode(f.Value("to")), f.Trim("wanted")
 	}
@@ -262,12 +263,12 @@ func (v *visit) onward(f *ui.Form, h casework.Handoff, s stepLink) error {
 	}
 	o, err := v.cfg.Handoffs.Onward(v.ctx, v.by, h.ID, in)
 	if err == nil && !v.may(casework.Offer) {
-		var p casework.Prepared
-		if p, err = v.cfg.Handoffs.Prepare(v.ctx, v.by, casework.NewPrepared{Offer: &o, Ask: true}); err == nil {
+		var p referral.Prepared
+		if p, err = v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Offer: &o, Ask: true}); err == nil {
 			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
 		}
 	} else if err == nil {
-		var made []casework.Handoff
+		var made []referral.Handoff
 		if made, err = v.cfg.Handoffs.Offer(v.ctx, v.by, o); err == nil {
 			return v.done(f, "/rujukan/"+string(made[0].ID), v.t("refer.sent"))
 		}
@@ -280,9 +281,9 @@ func (v *visit) onward(f *ui.Form, h casework.Handoff, s stepLink) error {
 
 // reasonOptions are the coded reasons of an act.
 func (v *visit) reasonOptions(act string) []ui.Option {
-	list := casework.ActReasons(act)
+	list := referral.ActReasons(act)
 	if act == "onward" {
-		list = casework.Onwards
+		list = referral.Onwards
 	}
 	out := make([]ui.Option, 0, len(list))
 	for _, r := range list {
@@ -307,7 +308,7 @@ func (v *visit) connectedOptions(but ...casework.BalaiCode) []ui.Option {
 }
 
 // packetWords says how far the file has come.
-func (v *visit) packetWords(h casework.Handoff) string {
+func (v *visit) packetWords(h referral.Handoff) string {
 	switch h.Packet {
 	case "", "none":
 		return ""

@@ -6,15 +6,15 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/desk"
+	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
 )
 
 // Handoffs can also say what would be sent before it is sent.
 type Handoffs interface {
-	desk.Handoffs
+	referral.Service
 	// Onward is the offer that sends on somebody who was received here.
-	Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in casework.NewOnward) (casework.NewOffer, error)
+	Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewOnward) (referral.NewOffer, error)
 }
 
 func (s *Site) handoffRoutes() {
@@ -42,12 +42,12 @@ func (s *Site) handoffRoutes() {
 
 // parts of the list, by the word in the address.
 var handoffParts = []struct{ word, state string }{
-	{"jawab", casework.Ours}, {"tunggu", casework.Theirs}, {"selesai", "ended"},
+	{"jawab", referral.Ours}, {"tunggu", referral.Theirs}, {"selesai", "ended"},
 }
 
 // handoffQuery reads the filter of the list.
-func (v *visit) handoffQuery() (q casework.HandoffQuery, part string) {
-	q = casework.HandoffQuery{Limit: perPage, Cursor: v.query("dari"), Other: casework.BalaiCode(v.query("balai"))}
+func (v *visit) handoffQuery() (q referral.HandoffQuery, part string) {
+	q = referral.HandoffQuery{Limit: perPage, Cursor: v.query("dari"), Other: casework.BalaiCode(v.query("balai"))}
 	part = handoffParts[0].word
 	for _, p := range handoffParts {
 		if v.query("bagian") == p.word {
@@ -137,7 +137,7 @@ func (v *visit) handoffsBulk() error {
 // handoffsPrint shows what was ticked, to be printed. Each is read with its
 // line in the trail.
 func (v *visit) handoffsPrint() error {
-	var list []casework.Handoff
+	var list []referral.Handoff
 	for _, id := range v.r.URL.Query()["h"] {
 		if len(list) == perPage {
 			break
@@ -153,7 +153,7 @@ func (v *visit) handoffsPrint() error {
 
 // groupPage shows a collective handoff: one letter, an answer for each.
 func (v *visit) groupPage() error {
-	q := casework.HandoffQuery{Group: v.part("group"), Limit: 100}
+	q := referral.HandoffQuery{Group: v.part("group"), Limit: 100}
 	page, err := v.cfg.Handoffs.List(v.ctx, v.by, q)
 	if err != nil {
 		return err
@@ -170,15 +170,15 @@ func (v *visit) groupPage() error {
 }
 
 // other is the balai at the other end.
-func other(h casework.Handoff) casework.BalaiCode {
-	if h.Box == casework.In {
+func other(h referral.Handoff) casework.BalaiCode {
+	if h.Box == referral.In {
 		return h.From
 	}
 	return h.To
 }
 
 // stageKind is how a stage is shown.
-func stageKind(h casework.Handoff) string {
+func stageKind(h referral.Handoff) string {
 	switch h.Stage {
 	case "accepted", "received", "closed", "in-service", "reported":
 		return ui.Good

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/directory"
 	"serasi/node/web"
 )
@@ -22,26 +24,26 @@ const (
 // tray is the handoffs of a test: one, which somebody may act on.
 type tray struct {
 	web.Handoffs
-	h         casework.Handoff
+	h         referral.Handoff
 	acts      []string
-	said      casework.Said
-	prepared  casework.NewPrepared
-	offered   casework.NewOffer
+	said      referral.Said
+	prepared  referral.NewPrepared
+	offered   referral.NewOffer
 	refused   error
 	consented casework.CaseID // the one case that may be offered on a consent
 }
 
-func (d *tray) Read(context.Context, casework.Actor, casework.HandoffID) (casework.Handoff, error) {
+func (d *tray) Read(context.Context, casework.Actor, casework.HandoffID) (referral.Handoff, error) {
 	return d.h, nil
 }
 
-func (d *tray) Get(context.Context, casework.Actor, casework.HandoffID) (casework.Handoff, error) {
+func (d *tray) Get(context.Context, casework.Actor, casework.HandoffID) (referral.Handoff, error) {
 	return d.h, nil
 }
 
-func (d *tray) List(_ context.Context, _ casework.Actor, q casework.HandoffQuery) (p casework.Page[casework.Handoff], err error) {
+func (d *tray) List(_ context.Context, _ casework.Actor, q referral.HandoffQuery) (p casework.Page[referral.Handoff], err error) {
 	if q.Group == "" || q.Group == d.h.Group {
-		p.Items = []casework.Handoff{d.h}
+		p.Items = []referral.Handoff{d.h}
 	}
 	if q.State == "ended" || q.Late || q.Staff != d.h.Staff && q.Staff != "" {
 		p.Items = nil
@@ -52,23 +54,23 @@ func (d *tray) List(_ context.Context, _ casework.Actor, q casework.HandoffQuery
 	return p, nil
 }
 
-func (d *tray) Preparations(context.Context, casework.Actor) ([]casework.Prepared, error) {
-	return []casework.Prepared{{ID: hid, State: casework.PreparedWaiting, To: "MGL", Name: "Budi", Changed: noon}}, nil
+func (d *tray) Preparations(context.Context, casework.Actor) ([]referral.Prepared, error) {
+	return []referral.Prepared{{ID: hid, State: referral.PreparedWaiting, To: "MGL", Name: "Budi", Changed: noon}}, nil
 }
 
-func (d *tray) Prepared(context.Context, casework.Actor, string) (casework.Prepared, error) {
-	return casework.Prepared{
-		ID: hid, Version: 3, State: casework.PreparedWaiting, To: "MGL", Name: "Budi", Changed: noon, What: d.prepared,
-		Talk: []casework.Aside{{Name: "Kepala", At: noon, Text: "lengkapi <b>surat</b>"}},
+func (d *tray) Prepared(context.Context, casework.Actor, string) (referral.Prepared, error) {
+	return referral.Prepared{
+		ID: hid, Version: 3, State: referral.PreparedWaiting, To: "MGL", Name: "Budi", Changed: noon, What: d.prepared,
+		Talk: []referral.Aside{{Name: "Kepala", At: noon, Text: "lengkapi <b>surat</b>"}},
 	}, nil
 }
 
-func (d *tray) Prepare(_ context.Context, _ casework.Actor, in casework.NewPrepared) (casework.Prepared, error) {
+func (d *tray) Prepare(_ context.Context, _ casework.Actor, in referral.NewPrepared) (referral.Prepared, error) {
 	d.prepared = in
-	return casework.Prepared{ID: hid}, nil
+	return referral.Prepared{ID: hid}, nil
 }
 
-func (d *tray) Act(_ context.Context, _ casework.Actor, _ casework.HandoffID, act string, in casework.Said) (casework.Handoff, error) {
+func (d *tray) Act(_ context.Context, _ casework.Actor, _ casework.HandoffID, act string, in referral.Said) (referral.Handoff, error) {
 	if d.refused != nil {
 		return d.h, d.refused
 	}
@@ -84,8 +86,8 @@ func (d *tray) Assign(_ context.Context, _ casework.Actor, ids []casework.Handof
 	return nil
 }
 
-func (d *tray) Outbox(context.Context, casework.Actor, string, string, int) (p casework.Page[casework.Queued], err error) {
-	p.Items = []casework.Queued{{ID: "0000000000000001", Handoff: hid, Act: "offer", To: "MGL", State: "pending", Waits: "there is no answer from the ledger yet", Created: noon}}
+func (d *tray) Outbox(context.Context, casework.Actor, string, string, int) (p casework.Page[referral.Queued], err error) {
+	p.Items = []referral.Queued{{ID: "0000000000000001", Handoff: hid, Act: "offer", To: "MGL", State: "pending", Waits: "there is no answer from the ledger yet", Created: noon}}
 	return p, nil
 }
 
@@ -95,29 +97,29 @@ func (d *tray) TryNow(context.Context, casework.Actor) error {
 }
 
 // putHandoff writes the rows by which the other rooms know of a handoff.
-func (r *rooms) putHandoff(h casework.Handoff) {
+func (r *rooms) putHandoff(h referral.Handoff) {
 	id := string(h.ID)
-	r.put(casework.Parcels, id, id, map[string]any{"summary": h.Summary})
-	r.put(casework.Handoffs, casework.NodeOwner, id, struct {
-		casework.Handoff
+	r.put(table.Correspondence, id, id, map[string]any{"summary": h.Summary})
+	r.put(table.Handoffs, casework.NodeOwner, id, struct {
+		referral.Handoff
 		Held string `json:"held"`
 	}{h, id})
 	if h.Case != "" {
-		r.put(casework.CaseHandoffs, string(h.Case), id, map[string]any{"handoff": id, "at": h.Created})
+		r.put(table.CaseHandoffs, string(h.Case), id, map[string]any{"handoff": id, "at": h.Created})
 	}
 }
 
 // hearOf keeps what gossip told of a balai: two of five places were free two days ago.
 func (r *rooms) hearOf(code casework.BalaiCode, name string) {
-	body, err := json.Marshal(casework.Profile{
+	body, err := json.Marshal(directory.Profile{
 		Code:       code,
 		Name:       name,
 		Components: []string{"K7"},
-		Places:     []casework.Places{{Name: "A", Total: 5, Free: 2}},
+		Places:     []directory.Places{{Name: "A", Total: 5, Free: 2}},
 		PlacesAt:   noon.Add(-48 * time.Hour),
 	})
 	r.ok(err)
-	r.put(casework.Directory, casework.NodeOwner, string(code), directory.Entry{Owner: code, Version: 1, Body: body})
+	r.put(table.Directory, casework.NodeOwner, string(code), directory.Entry{Owner: code, Version: 1, Body: body})
 }
 
 func desks(d *tray) func(*web.Config) {
@@ -127,11 +129,11 @@ func desks(d *tray) func(*web.Config) {
 	}
 }
 
-func offered() casework.Handoff {
-	return casework.Handoff{
-		ID: hid, Kind: casework.Transfer, Box: casework.In, From: "MGL", To: "SRK", Stage: "offered", Deadline: noon.Add(30 * time.Hour), Created: noon,
+func offered() referral.Handoff {
+	return referral.Handoff{
+		ID: hid, Kind: referral.Transfer, Box: referral.In, From: "MGL", To: "SRK", Stage: "offered", Deadline: noon.Add(30 * time.Hour), Created: noon,
 		Group: group, Actions: []string{"accept", "decline"}, Prepares: []string{"redirect"},
-		Summary: &casework.Summary{Initials: "S. R.", Sex: "P", Reason: "kursi <roda>", Wanted: "fisioterapi"},
+		Summary: &referral.Summary{Initials: "S. R.", Sex: "P", Reason: "kursi <roda>", Wanted: "fisioterapi"},
 	}
 }
 
@@ -256,7 +258,7 @@ func TestNoPageProposesToGiveUp(t *testing.T) {
 	w := newWorld(t, desks(d))
 	w.signIn()
 	c := w.open(casework.NotUrgent)
-	d.h.Box, d.h.Case, d.h.Actions, d.h.Prepares = casework.Out, c.ID, []string{"withdraw"}, nil
+	d.h.Box, d.h.Case, d.h.Actions, d.h.Prepares = referral.Out, c.ID, []string{"withdraw"}, nil
 	at := "/kasus/" + string(c.ID)
 	w.see(w.get("/rujukan/"+hid), `class="button" href="`+at+`"`, `class="button danger" href="/rujukan/`+hid+`/tarik"`)
 	d.h.Stage, d.h.Reason, d.h.Ended, d.h.Actions = "declined", "penuh", noon, []string{"lay-aside"}

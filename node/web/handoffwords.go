@@ -7,7 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/directory"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -33,7 +37,7 @@ func (v *visit) textLabel(s stepLink) string {
 	return v.t("handoff.text")
 }
 
-func preparedName(v *visit, p casework.Prepared) string {
+func preparedName(v *visit, p referral.Prepared) string {
 	if p.What.Act != "" {
 		return v.t("prepared.answer", "step", v.actName(p.What.Act), "balai", string(p.To))
 	}
@@ -77,7 +81,7 @@ func (f *facts) letter(v *visit, reason, wanted, given, health, journey, contact
 
 // balaiWords is a balai by its name, if it is one of the Sentra, and its code.
 func balaiWords(code casework.BalaiCode) string {
-	for _, s := range casework.Sentras() {
+	for _, s := range directory.Sentras() {
 		if s.Code == code && code != "" {
 			return s.Name + " (" + string(code) + ")"
 		}
@@ -86,7 +90,7 @@ func balaiWords(code casework.BalaiCode) string {
 }
 
 // handoffFacts are the state of a handoff.
-func (v *visit) handoffFacts(h casework.Handoff, staff []casework.Colleague) []ui.Fact {
+func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []ui.Fact {
 	var f facts
 	f.add(v.t("handoff.fact.from"), balaiWords(h.From))
 	f.add(v.t("handoff.fact.to"), balaiWords(h.To))
@@ -123,14 +127,14 @@ func (v *visit) handoffFacts(h casework.Handoff, staff []casework.Colleague) []u
 }
 
 // summaryFacts are what the destination decides on: initials, and no name.
-func (v *visit) summaryFacts(s casework.Summary) []ui.Fact {
+func (v *visit) summaryFacts(s referral.Summary) []ui.Fact {
 	var f facts
 	f.add(v.t("f7.initials"), s.Initials)
 	f.add(v.t("f7.number"), s.Number)
 	f.add(v.t("f7.age"), s.AgeBand)
 	f.add(v.t("f7.sex"), words.Code(v.ctx, "sex", s.Sex))
-	f.add(v.t("field.cluster"), v.groups(casework.ByCluster, s.Cluster))
-	f.add(v.t("field.ppks"), v.groups(casework.ByPPKS, s.PPKS...))
+	f.add(v.t("field.cluster"), v.groups(report.ByCluster, s.Cluster))
+	f.add(v.t("field.ppks"), v.groups(report.ByPPKS, s.PPKS...))
 	f.add(v.t("field.ragam"), strings.Join(v.codes("ragam", s.Ragam), ", "))
 	f.add(v.t("f7.region"), casework.Place(s.Region))
 	f.add(v.t("field.urgency"), words.Code(v.ctx, "urgency", string(s.Urgency)))
@@ -155,7 +159,7 @@ func (v *visit) basisName(b casework.Basis) string {
 // recordFacts is a handover record in the order of its form.
 func (v *visit) recordFacts(form map[string]string) []ui.Fact {
 	var f facts
-	for _, k := range casework.RecordFields {
+	for _, k := range referral.RecordFields {
 		text := form[k]
 		if k == "time" {
 			text = v.asWritten(text)
@@ -166,7 +170,7 @@ func (v *visit) recordFacts(form map[string]string) []ui.Fact {
 }
 
 // reviewFacts are what will be sent, each with the way to change it.
-func (v *visit) reviewFacts(o casework.NewOffer, seen casework.Overview, to casework.Choice) []ui.Fact {
+func (v *visit) reviewFacts(o referral.NewOffer, seen caseload.Overview, to directory.Choice) []ui.Fact {
 	var f facts
 	f.add(v.t("refer.to"), to.Name)
 	f.add(v.t("f7.initials"), seen.Person.Initials())
@@ -181,7 +185,7 @@ func (v *visit) reviewFacts(o casework.NewOffer, seen casework.Overview, to case
 	f.prose(v.t("f7.health"), o.Health)
 	f.prose(v.t("f7.journey"), o.Journey)
 	f.add(v.t("f7.contact"), o.Contact)
-	if o.Kind == casework.Transfer {
+	if o.Kind == referral.Transfer {
 		f.add(v.t("f7.pages"), v.n("f7.pages.n", seen.Documents))
 	}
 	if o.AnswerIn > 0 {
@@ -196,7 +200,7 @@ func (v *visit) reviewFacts(o casework.NewOffer, seen casework.Overview, to case
 }
 
 // preparedFacts are what waits for the head.
-func (v *visit) preparedFacts(p casework.Prepared, lacks bool) []ui.Fact {
+func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 	var f facts
 	basis := func(b casework.Basis, why string) {
 		if lacks {
@@ -294,7 +298,7 @@ func (v *visit) queueOptions() []ui.Option {
 	return out
 }
 
-func queueKind(q casework.Queued) string {
+func queueKind(q referral.Queued) string {
 	switch q.State {
 	case "committed":
 		return ui.Good

@@ -1,7 +1,7 @@
 package web
 
 import (
-	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -12,18 +12,18 @@ const arrivedWell = "Baik, tanpa keluhan"
 
 // fillRecord begins the handover record with what is known: time, place and receiver, and
 // what the sender wrote at the departure. Only the receiver can tell the condition.
-func (v *visit) fillRecord(f *ui.Form, h casework.Handoff) {
+func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
 	f.Set("form.time", words.Time(v.ctx, v.now()))
 	f.Set("form.place", v.cfg.Name)
 	f.Set("form.receivedBy", v.by.Name)
 	sent := departureRecord(h)
-	for _, k := range casework.DepartureFields {
+	for _, k := range referral.DepartureFields {
 		f.Set("form."+k, sent[k])
 	}
 }
 
 // departureRecord is the sender's part of the handover record; nil if they wrote none.
-func departureRecord(h casework.Handoff) map[string]string {
+func departureRecord(h referral.Handoff) map[string]string {
 	for _, r := range h.Talk {
 		if r.Act == "depart" {
 			return r.Form
@@ -38,7 +38,7 @@ func recordOf(f *ui.Form) map[string]string {
 		f.Values.Set("form.condition", arrivedWell)
 	}
 	record := map[string]string{}
-	for _, k := range casework.RecordFields {
+	for _, k := range referral.RecordFields {
 		if text := f.Trim("form." + k); text != "" {
 			record[k] = text
 		}

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/web/ui"
 )
 
@@ -33,12 +34,12 @@ func (v *visit) wordsPage() error {
 
 // lawsPage is every rule the work rests on, those that were replaced too.
 func (v *visit) lawsPage() error {
-	return v.show(ui.PageProps{Title: v.t("help.laws")}, lawsBody(v, casework.Laws()))
+	return v.show(ui.PageProps{Title: v.t("help.laws")}, lawsBody(v, letter.Laws()))
 }
 
 // lawDay is a day in words, or the year where no more is sure.
 func (v *visit) lawDay(day string) string {
-	if casework.IsDay(day) {
+	if letter.IsDay(day) {
 		return v.day(casework.Day(day))
 	}
 	return day

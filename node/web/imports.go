@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/exchange"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -31,9 +32,9 @@ func (s *Site) importRoutes() {
 	s.menu(65, "/impor", "import.nav", s.who(casework.PrepareImport))
 }
 
-func (v *visit) importID() casework.ImportID { return casework.ImportID(v.part("impor")) }
+func (v *visit) importID() exchange.ImportID { return exchange.ImportID(v.part("impor")) }
 
-func importPath(id casework.ImportID, parts ...string) string {
+func importPath(id exchange.ImportID, parts ...string) string {
 	path := "/impor/" + string(id)
 	for _, p := range parts {
 		path += "/" + p
@@ -75,7 +76,7 @@ func (v *visit) importPage() error {
 	if err != nil {
 		return err
 	}
-	if u.State == casework.ImportMapping {
+	if u.State == exchange.ImportMapping {
 		return v.to(importPath(u.ID, "kolom"))
 	}
 	return v.show(ui.PageProps{Title: v.t("import.one")}, importBody(v, u))
@@ -99,8 +100,8 @@ func (v *visit) mappingPage() error {
 	return v.mappingForm(f, u)
 }
 
-func (v *visit) mappingForm(f *ui.Form, u casework.Upload) error {
-	if u.State != casework.ImportMapping && u.State != casework.ImportChecked {
+func (v *visit) mappingForm(f *ui.Form, u exchange.Upload) error {
+	if u.State != exchange.ImportMapping && u.State != exchange.ImportChecked {
 		return v.to(importPath(u.ID))
 	}
 	page, err := v.cfg.Imports.Rows(v.ctx, v.by, u.ID, "", "")
@@ -116,12 +117,12 @@ func (v *visit) mapImport() error {
 	if err != nil {
 		return err
 	}
-	m := casework.Mapping{Defaults: casework.ImportDefaults{
+	m := exchange.Mapping{Defaults: exchange.ImportDefaults{
 		Urgency: casework.Urgency(f.Value("defaults.urgency")), Basis: casework.Basis(f.Value("defaults.basis")), Cluster: f.Value("defaults.cluster"),
 		Source: f.Trim("defaults.source"), Unit: f.Trim("defaults.unit"), Lead: u.Defaults.Lead,
 	}}
 	for i := range u.Headings {
-		m.Targets = append(m.Targets, casework.Target(f.Value("targets."+strconv.Itoa(i))))
+		m.Targets = append(m.Targets, exchange.Target(f.Value("targets."+strconv.Itoa(i))))
 	}
 	_, err = v.cfg.Imports.Map(v.ctx, v.by, u.ID, v.version(), m)
 	if v.mend(f, err) {
@@ -170,18 +171,18 @@ func (v *visit) importRowsPage() error {
 }
 
 // rowsPath is the address of the rows in a state.
-func rowsPath(u casework.Upload, state string) string {
+func rowsPath(u exchange.Upload, state string) string {
 	return importPath(u.ID, "baris") + "?" + url.Values{"keadaan": {state}}.Encode()
 }
 
 // importCounts are the numbers of an import with the rows behind them.
-func importCounts(ctx context.Context, u casework.Upload) (out []ui.Fact) {
+func importCounts(ctx context.Context, u exchange.Upload) (out []ui.Fact) {
 	for _, c := range []struct {
 		state string
 		n     int
 	}{
-		{casework.RowGood, u.Good}, {casework.RowDouble, u.Doubles}, {casework.RowBad, u.Bad}, {casework.RowOpened, u.Opened}, {casework.RowUndone, u.Undone},
-		{casework.RowKept, u.Kept},
+		{exchange.RowGood, u.Good}, {exchange.RowDouble, u.Doubles}, {exchange.RowBad, u.Bad}, {exchange.RowOpened, u.Opened}, {exchange.RowUndone, u.Undone},
+		{exchange.RowKept, u.Kept},
 	} {
 		if c.n > 0 {
 			out = append(out, ui.Fact{Label: words.T(ctx, "import.row."+c.state), Value: words.Of(ctx).Int(c.n), Href: rowsPath(u, c.state)})
@@ -191,12 +192,12 @@ func importCounts(ctx context.Context, u casework.Upload) (out []ui.Fact) {
 }
 
 // importState is how far an import is, and how it is shown.
-func importState(ctx context.Context, u casework.Upload) (kind, text string) {
+func importState(ctx context.Context, u exchange.Upload) (kind, text string) {
 	kind = ui.Plain
 	switch {
 	case u.Working():
 		kind = ui.Wait
-	case u.State == casework.ImportDone:
+	case u.State == exchange.ImportDone:
 		kind = ui.Good
 	}
 	return kind, words.T(ctx, "import.state."+u.State)
@@ -204,15 +205,15 @@ func importState(ctx context.Context, u casework.Upload) (kind, text string) {
 
 func targetOptions(ctx context.Context) []ui.Option {
 	out := []ui.Option{{Label: words.T(ctx, "import.ignore")}}
-	for _, c := range casework.Columns() {
+	for _, c := range exchange.Columns() {
 		out = append(out, ui.Option{Value: string(c.Target), Label: c.Name(words.Lang(ctx))})
 	}
 	return out
 }
 
 // columnLabel names a column of the table: "C: Tgl lahir".
-func columnLabel(u casework.Upload, i int) string {
-	letter := casework.CellName(i, 0)
+func columnLabel(u exchange.Upload, i int) string {
+	letter := exchange.CellName(i, 0)
 	letter = letter[:len(letter)-1]
 	if u.Headings[i] == "" {
 		return letter
@@ -221,7 +222,7 @@ func columnLabel(u casework.Upload, i int) string {
 }
 
 // samples are the first values of a column, so that it can be told.
-func samples(rows []casework.ImportRow, i int) string {
+func samples(rows []exchange.ImportRow, i int) string {
 	out := ""
 	for _, r := range rows {
 		if i < len(r.Cells) && r.Cells[i] != "" {
@@ -250,12 +251,12 @@ func basisOptions(ctx context.Context) (out []ui.Option) {
 
 // rowFaults are the words about the cells of a row, each with the name of its
 // cell.
-func rowFaults(ctx context.Context, r casework.ImportRow) (out []string) {
+func rowFaults(ctx context.Context, r exchange.ImportRow) (out []string) {
 	say := words.Lang(ctx)
 	for _, f := range slices.Concat(r.Faults, r.Doubts) {
 		text := say.Words(f.Words)
 		if f.Column >= 0 {
-			text = casework.CellName(f.Column, r.No) + ": " + text
+			text = exchange.CellName(f.Column, r.No) + ": " + text
 		}
 		out = append(out, text)
 	}
@@ -307,7 +308,7 @@ func (v *visit) registerForm(f *ui.Form) error {
 
 func (v *visit) feedRegister() error {
 	f := v.plain()
-	file, err := v.cfg.Imports.Feed(v.ctx, v.by, casework.FeedOrder{
+	file, err := v.cfg.Imports.Feed(v.ctx, v.by, exchange.FeedOrder{
 		Month: v.month(), People: f.Value("people") == "yes", Format: f.Value("format"), Basis: f.Trim("basis"), Reason: f.Trim("reason"),
 	})
 	if v.mend(f, err) {
@@ -321,12 +322,12 @@ func (v *visit) feedRegister() error {
 
 func archiveForm() *ui.Form {
 	f := ui.NewForm(nil)
-	f.Set("kind", casework.WholeCase)
+	f.Set("kind", exchange.WholeCase)
 	return f
 }
 
 // rowText is a row as it stands in the file.
-func rowText(r casework.ImportRow) string {
+func rowText(r exchange.ImportRow) string {
 	var out string
 	for _, c := range r.Cells {
 		if c == "" {

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -58,14 +60,14 @@ func (v *visit) heardPage() error {
 }
 
 // heardOne is one question of another balai.
-func (v *visit) heardOne() (casework.HeardInquiry, error) {
+func (v *visit) heardOne() (directory.HeardInquiry, error) {
 	list, err := v.cfg.Directory.Heard(v.ctx, v.by)
 	if err != nil {
-		return casework.HeardInquiry{}, err
+		return directory.HeardInquiry{}, err
 	}
-	i := slices.IndexFunc(list, func(q casework.HeardInquiry) bool { return q.ID == v.part("tanya") })
+	i := slices.IndexFunc(list, func(q directory.HeardInquiry) bool { return q.ID == v.part("tanya") })
 	if i < 0 {
-		return casework.HeardInquiry{}, errNoPage
+		return directory.HeardInquiry{}, errNoPage
 	}
 	return list[i], nil
 }
@@ -84,13 +86,13 @@ func (v *visit) heardOnePage() error {
 	return v.showHeard(f, q)
 }
 
-func (v *visit) showHeard(f *ui.Form, q casework.HeardInquiry) error {
+func (v *visit) showHeard(f *ui.Form, q directory.HeardInquiry) error {
 	return v.show(ui.PageProps{Title: v.t("around.one", "balai", string(q.From)), Form: f}, heardOneBody(v, f, q))
 }
 
 func (v *visit) answerHeard() error {
 	f := v.plain()
-	_, err := v.cfg.Directory.AnswerInquiry(v.ctx, v.by, v.part("tanya"), casework.PlaceAnswer{
+	_, err := v.cfg.Directory.AnswerInquiry(v.ctx, v.by, v.part("tanya"), directory.PlaceAnswer{
 		Answer: f.Value("answer"), From: casework.Day(f.Date("from")), Text: f.Trim("text"),
 	})
 	if v.mend(f, err) {
@@ -107,7 +109,7 @@ func (v *visit) answerHeard() error {
 }
 
 // questionFacts are all that a question says.
-func (v *visit) questionFacts(q casework.Question) []ui.Fact {
+func (v *visit) questionFacts(q directory.Question) []ui.Fact {
 	var f facts
 	f.add(v.t("f7.age"), q.AgeBand)
 	f.add(v.t("f7.sex"), words.Code(v.ctx, "sex", q.Sex))
@@ -115,7 +117,7 @@ func (v *visit) questionFacts(q casework.Question) []ui.Fact {
 	for _, c := range q.Components {
 		needs = append(needs, words.Code(v.ctx, "care.component", c))
 	}
-	f.add(v.t("field.cluster"), v.groups(casework.ByCluster, q.Clusters...))
+	f.add(v.t("field.cluster"), v.groups(report.ByCluster, q.Clusters...))
 	f.add(v.t("around.needs"), strings.Join(append(needs, q.Capabilities...), ", "))
 	if q.Residential {
 		f.add(v.t("around.residential"), v.t("around.yes"))
@@ -126,7 +128,7 @@ func (v *visit) questionFacts(q casework.Question) []ui.Fact {
 }
 
 // placeWords say what a balai answered.
-func (v *visit) placeWords(a casework.PlaceAnswer) string {
+func (v *visit) placeWords(a directory.PlaceAnswer) string {
 	said := v.t("around.answer." + a.Answer)
 	if a.From != "" {
 		said += ", " + v.t("around.from", "day", v.day(a.From))
@@ -135,17 +137,17 @@ func (v *visit) placeWords(a casework.PlaceAnswer) string {
 }
 
 func (v *visit) placeOptions() (out []ui.Option) {
-	for _, a := range casework.InquiryAnswers {
+	for _, a := range directory.InquiryAnswers {
 		out = append(out, ui.Option{Value: a, Label: v.t("around.answer." + a)})
 	}
 	return out
 }
 
-func placeKind(a *casework.PlaceAnswer) string {
+func placeKind(a *directory.PlaceAnswer) string {
 	switch {
-	case a == nil || a.Answer == casework.Waitlist:
+	case a == nil || a.Answer == directory.Waitlist:
 		return ui.Wait
-	case a.Answer == casework.HasPlace:
+	case a.Answer == directory.HasPlace:
 		return ui.Good
 	}
 	return ui.Bad

@@ -9,7 +9,9 @@ import (
 	"strconv"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
 )
 
@@ -34,7 +36,7 @@ func (v *visit) intakePage() error {
 	return v.showIntake(http.StatusOK, form, nil)
 }
 
-func (v *visit) showIntake(status int, form *ui.Form, suspects []casework.Double) error {
+func (v *visit) showIntake(status int, form *ui.Form, suspects []caseload.Double) error {
 	def, err := v.intakeForm()
 	if err != nil {
 		return err
@@ -46,12 +48,12 @@ func (v *visit) showIntake(status int, form *ui.Form, suspects []casework.Double
 }
 
 // intakeForm is the form F1 of today.
-func (v *visit) intakeForm() (casework.Form, error) {
+func (v *visit) intakeForm() (forms.Form, error) {
 	all, err := v.cfg.Forms.Library(v.ctx, v.by)
 	if err != nil {
-		return casework.Form{}, err
+		return forms.Form{}, err
 	}
-	def, _ := casework.Current(all, casework.FormIntake, v.now().In(v.cfg.Zone))
+	def, _ := forms.Current(all, forms.Intake, v.now().In(v.cfg.Zone))
 	return def, nil
 }
 
@@ -87,7 +89,7 @@ func (v *visit) intake() error {
 		return v.showIntake(http.StatusOK, form, nil)
 	}
 	today := v.now().In(v.cfg.Zone)
-	if form.Value("tua") == "" && slices.ContainsFunc(r.People, func(p casework.Newcomer) bool { return casework.Person{Claims: p.Claims}.TooOld(today) }) {
+	if form.Value("tua") == "" && slices.ContainsFunc(r.People, func(p caseload.Newcomer) bool { return casework.Person{Claims: p.Claims}.TooOld(today) }) {
 		form.Faults = append(form.Faults, casework.Fault{Field: "tua", Words: v.t("dates.old.ask")})
 		return v.showIntake(http.StatusOK, form, nil)
 	}
@@ -97,7 +99,7 @@ func (v *visit) intake() error {
 			return err
 		}
 		others := strings.Fields(form.Value(fieldOthers))
-		suspects = slices.DeleteFunc(suspects, func(d casework.Double) bool { return slices.Contains(others, string(d.Card.ID)) })
+		suspects = slices.DeleteFunc(suspects, func(d caseload.Double) bool { return slices.Contains(others, string(d.Card.ID)) })
 		if len(suspects) > 0 {
 			return v.showIntake(http.StatusOK, form, suspects)
 		}
@@ -114,12 +116,12 @@ func (v *visit) intake() error {
 }
 
 // nobody reports whether nothing at all is said of who comes.
-func nobody(r casework.Registration) bool {
+func nobody(r caseload.Registration) bool {
 	return r.Again == "" && r.Mother == "" && len(r.People) == 1 && len(r.People[0].Claims) == 0 && !r.People[0].Unborn
 }
 
 // suspects are the cases that may be of those who come.
-func (v *visit) suspects(r casework.Registration) (out []casework.Double, err error) {
+func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err error) {
 	for _, p := range r.People {
 		list, err := v.cfg.Cases.Suspects(v.ctx, v.by, p.Claims)
 		if err != nil {
@@ -135,8 +137,8 @@ func (v *visit) suspects(r casework.Registration) (out []casework.Double, err er
 }
 
 // registration reads the form.
-func (v *visit) registration(form *ui.Form, def casework.Form) (casework.Registration, error) {
-	r := casework.Registration{Intake: casework.Intake{
+func (v *visit) registration(form *ui.Form, def forms.Form) (caseload.Registration, error) {
+	r := caseload.Registration{Intake: casework.Intake{
 		Mode: casework.Mode(form.Value("mode")), Cluster: form.Value("cluster"), PPKS: chosen[string](form, "ppks"), Ragam: chosen[string](form, "ragam"),
 		Secrecy: chosen[casework.Secrecy](form, "secrecy"), Urgency: casework.Urgency(form.Value("urgency")), Basis: casework.Basis(form.Value("basis")),
 		Source: form.Trim("source"), Need: lines(form, "need"),
@@ -156,7 +158,7 @@ func (v *visit) registration(form *ui.Form, def casework.Form) (casework.Registr
 	r.People = append(r.People, first)
 	others, err := v.otherPeople(form)
 	r.People = append(r.People, others...)
-	r.Answers = map[string]casework.Values{}
+	r.Answers = map[string]forms.Values{}
 	for _, s := range def.Sections {
 		if answers := s.Clean(answersOf(form, "f1."+s.Key+".", s)); len(answers) > 0 {
 			r.Answers[s.Key] = answers
@@ -166,8 +168,8 @@ func (v *visit) registration(form *ui.Form, def casework.Form) (casework.Registr
 }
 
 // firstPerson is who the form is mainly about.
-func (v *visit) firstPerson(form *ui.Form) (casework.Newcomer, error) {
-	p := casework.Newcomer{Unborn: form.Value("unborn") != ""}
+func (v *visit) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
+	p := caseload.Newcomer{Unborn: form.Value("unborn") != ""}
 	standing, source := casework.Standing(form.Value("standing")), form.Trim("standing_source")
 	add := func(kind casework.ClaimKind, value string) {
 		if value == "" {
@@ -230,7 +232,7 @@ func (v *visit) bornOfAge(from, to string) (string, error) {
 
 // otherPeople reads those who came along: a line each, "name; L or P; age". A
 // line may be a name only.
-func (v *visit) otherPeople(form *ui.Form) (out []casework.Newcomer, err error) {
+func (v *visit) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) {
 	for n, line := range strings.Split(lines(form, "others"), "\n") {
 		if strings.TrimSpace(line) == "" {
 			continue
@@ -260,7 +262,7 @@ func (v *visit) otherPeople(form *ui.Form) (out []casework.Newcomer, err error) 
 			}
 			claims = append(claims, c)
 		}
-		out = append(out, casework.Newcomer{Claims: claims})
+		out = append(out, caseload.Newcomer{Claims: claims})
 	}
 	return out, nil
 }
@@ -308,7 +310,7 @@ type enrolled struct {
 
 // registered leads to the page that tells what was opened. What it shows is
 // kept with the session: a reload shows it again, an address would give it away.
-func (v *visit) registered(form *ui.Form, list []casework.Registered) error {
+func (v *visit) registered(form *ui.Form, list []caseload.Registered) error {
 	var told []enrolled
 	for _, one := range list {
 		e := enrolled{Case: one.Case.ID, Number: one.Case.Number, Register: one.Case.Register, Mine: one.Case.Lead == v.by.User}

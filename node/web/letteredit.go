@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/web/ui"
 )
 
@@ -30,7 +31,7 @@ func (v *visit) editLetterPage() error {
 	return v.showLetterForm(f, got)
 }
 
-func (v *visit) showLetterForm(f *ui.Form, got casework.LetterView) error {
+func (v *visit) showLetterForm(f *ui.Form, got letter.View) error {
 	l := got.Letter
 	fresh := !f.Values.Has("subject")
 	f.Action = letterPath(l.ID) + "/ubah"
@@ -58,12 +59,12 @@ func (v *visit) showLetterForm(f *ui.Form, got casework.LetterView) error {
 }
 
 // letterPatch is what stands in the form, part by part as the letter has them.
-func letterPatch(f *ui.Form, l casework.Letter) casework.LetterPatch {
+func letterPatch(f *ui.Form, l letter.Letter) letter.Patch {
 	text := func(name string) *string {
 		s := f.Trim(name)
 		return &s
 	}
-	nature := casework.LetterNature(f.Value("nature"))
+	nature := letter.Nature(f.Value("nature"))
 	copies := []string{}
 	for line := range strings.Lines(f.Value("copies")) {
 		if line = strings.TrimSpace(line); line != "" {
@@ -72,13 +73,13 @@ func letterPatch(f *ui.Form, l casework.Letter) casework.LetterPatch {
 	}
 	to := l.To
 	to.Name, to.Place, to.Private = f.Trim("to.name"), f.Trim("to.place"), f.Value("to.private") != ""
-	p := casework.LetterPatch{
+	p := letter.Patch{
 		Nature: &nature, Subject: text("subject"), Enclosures: text("enclosures"), Class: text("class"), To: &to, Copies: &copies,
 	}
 	for i, part := range l.Parts {
-		changed := casework.LetterPart{Key: part.Key, Text: trimLines(f.Value(partField(i)))}
+		changed := letter.Part{Key: part.Key, Text: trimLines(f.Value(partField(i)))}
 		for j, r := range part.Rows {
-			changed.Rows = append(changed.Rows, casework.LetterRow{Name: r.Name, Value: trimLines(f.Value(rowField(i, j)))})
+			changed.Rows = append(changed.Rows, letter.Row{Name: r.Name, Value: trimLines(f.Value(rowField(i, j)))})
 		}
 		p.Parts = append(p.Parts, changed)
 	}
@@ -114,7 +115,7 @@ func (v *visit) editLetter() error {
 	}
 	f.Values.Set("_versi", strconv.FormatUint(saved.Letter.Version, 10)) // it is saved, whatever comes of the next step
 	got = saved
-	_, err = v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), saved.Letter.Version, casework.LetterSubmit, "")
+	_, err = v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), saved.Letter.Version, letter.Submit, "")
 	if shown, err := again(err); shown || err != nil {
 		return err
 	}
@@ -122,7 +123,7 @@ func (v *visit) editLetter() error {
 }
 
 // classOptions are the classification codes that hold, and the one chosen.
-func (v *visit) classOptions(s casework.LetterSettings, chosen string) []ui.Option {
+func (v *visit) classOptions(s letter.Settings, chosen string) []ui.Option {
 	out := []ui.Option{{Label: v.t("letter.class.usual")}}
 	found := chosen == ""
 	for _, c := range s.Classes {
@@ -136,9 +137,9 @@ func (v *visit) classOptions(s casework.LetterSettings, chosen string) []ui.Opti
 }
 
 func (v *visit) natureOptions() (out []ui.Option) {
-	for _, n := range []casework.LetterNature{casework.OrdinaryLetter, casework.UrgentLetter, casework.SecretLetter} {
+	for _, n := range []letter.Nature{letter.OrdinaryLetter, letter.UrgentLetter, letter.SecretLetter} {
 		o := ui.Option{Value: string(n), Label: v.t("letter.nature." + string(n))}
-		if n == casework.SecretLetter {
+		if n == letter.SecretLetter {
 			o.Hint = v.t("letter.nature.secret.hint")
 		}
 		out = append(out, o)
@@ -147,7 +148,7 @@ func (v *visit) natureOptions() (out []ui.Option) {
 }
 
 // partLabel names the text of a part: by its title, or as a paragraph.
-func partLabel(p casework.LetterPart, paragraph string) string {
+func partLabel(p letter.Part, paragraph string) string {
 	if p.Title != "" {
 		return p.Title
 	}

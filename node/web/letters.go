@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -39,17 +40,17 @@ func (s *Site) letterRoutes() {
 }
 
 // letterID is the {surat} of the address.
-func (v *visit) letterID() casework.LetterID { return casework.LetterID(v.part("surat")) }
+func (v *visit) letterID() letter.ID { return letter.ID(v.part("surat")) }
 
-func letterPath(id casework.LetterID) string { return "/surat/" + string(id) }
+func letterPath(id letter.ID) string { return "/surat/" + string(id) }
 
 func (v *visit) lettersPage() error {
 	f := v.plain()
 	for _, name := range []string{"jenis", "keadaan", "tahun", "nomor", "kasus", "rujukan"} {
 		f.Set(name, v.query(name))
 	}
-	q := casework.LetterQuery{
-		Kind: casework.LetterKind(f.Value("jenis")), State: casework.LetterState(f.Value("keadaan")), Year: f.Value("tahun"), Number: f.Value("nomor"),
+	q := letter.Query{
+		Kind: letter.Kind(f.Value("jenis")), State: letter.State(f.Value("keadaan")), Year: f.Value("tahun"), Number: f.Value("nomor"),
 		Case: casework.CaseID(f.Value("kasus")), Handoff: casework.HandoffID(f.Value("rujukan")), Cursor: v.query("dari"), Limit: perPage,
 	}
 	page, err := v.cfg.Letters.List(v.ctx, v.by, q)
@@ -71,7 +72,7 @@ func (v *visit) lettersPage() error {
 // caseLettersPage leads from a case to its letters.
 func (v *visit) caseLettersPage() error { return v.to("/surat?kasus=" + string(v.caseID())) }
 
-func (v *visit) letterChips(q casework.LetterQuery) (chips []ui.Chip) {
+func (v *visit) letterChips(q letter.Query) (chips []ui.Chip) {
 	add := func(set bool, label, name string) {
 		if set {
 			chips = append(chips, ui.Chip{Label: label, Without: v.without(name)})
@@ -86,7 +87,7 @@ func (v *visit) letterChips(q casework.LetterQuery) (chips []ui.Chip) {
 	return chips
 }
 
-func (v *visit) letterKinds(kinds ...casework.LetterKind) (out []ui.Option) {
+func (v *visit) letterKinds(kinds ...letter.Kind) (out []ui.Option) {
 	for _, k := range kinds {
 		out = append(out, ui.Option{Value: string(k), Label: v.t("letter.kind." + string(k))})
 	}
@@ -95,18 +96,18 @@ func (v *visit) letterKinds(kinds ...casework.LetterKind) (out []ui.Option) {
 
 func (v *visit) letterStates() []ui.Option {
 	out := []ui.Option{{Label: v.t("letter.all")}}
-	for _, s := range casework.LetterStates() {
+	for _, s := range letter.States() {
 		out = append(out, ui.Option{Value: string(s), Label: v.t("letter.state." + string(s))})
 	}
 	return out
 }
 
 // letterTag is how the state of a letter is shown.
-func letterTag(s casework.LetterState) string {
+func letterTag(s letter.State) string {
 	switch s {
-	case casework.LetterSigned, casework.LetterArchived, casework.LetterDelivered:
+	case letter.Signed, letter.Archived, letter.Delivered:
 		return ui.Good
-	case casework.LetterChecking, casework.LetterInitials, casework.LetterSigning:
+	case letter.Checking, letter.Initials, letter.Signing:
 		return ui.Wait
 	}
 	return ui.Plain
@@ -123,8 +124,8 @@ func (v *visit) newLetterPage() error {
 
 func (v *visit) beginLetter() error {
 	f := v.plain()
-	got, err := v.cfg.Letters.Begin(v.ctx, v.by, casework.NewLetter{
-		Kind: casework.LetterKind(f.Value("kind")), Case: casework.CaseID(f.Value("kasus")), Handoff: casework.HandoffID(f.Value("rujukan")),
+	got, err := v.cfg.Letters.Begin(v.ctx, v.by, letter.NewLetter{
+		Kind: letter.Kind(f.Value("kind")), Case: casework.CaseID(f.Value("kasus")), Handoff: casework.HandoffID(f.Value("rujukan")),
 	})
 	if v.mend(f, err) {
 		return v.show(ui.PageProps{Title: v.t("letter.new"), Form: f}, newLetterBody(v, f))
@@ -146,20 +147,20 @@ func (v *visit) letterPage() error {
 	return v.showLetter(v.plain(), got)
 }
 
-func (v *visit) showLetter(f *ui.Form, got casework.LetterView) error {
+func (v *visit) showLetter(f *ui.Form, got letter.View) error {
 	f.Action = letterPath(got.Letter.ID)
 	return v.show(ui.PageProps{Title: v.letterName(got.Letter), Form: f, Print: true}, letterBody(v, f, got, got.QR))
 }
 
 // letterName is what a letter is called: its kind, and its number if it has one.
-func (v *visit) letterName(l casework.Letter) string {
+func (v *visit) letterName(l letter.Letter) string {
 	return strings.TrimSpace(v.t("letter.kind."+string(l.Kind)) + " " + l.Number)
 }
 
 // actOnLetter takes a letter a step on. Faults come back on its page.
 func (v *visit) actOnLetter() error {
 	f := v.plain()
-	act := casework.LetterAct(f.Value("act"))
+	act := letter.Act(f.Value("act"))
 	_, err := v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), v.version(), act, f.Trim("words-"+string(act)))
 	if errors.Is(err, casework.Invalid) {
 		got, getErr := v.cfg.Letters.Get(v.ctx, v.by, v.letterID())
@@ -286,7 +287,7 @@ func (v *visit) letterRegisterPage() error {
 	}
 	slices.Reverse(list)
 	from := v.query("dari")
-	if at := slices.IndexFunc(list, func(e casework.RegisterEntry) bool { return e.Row == from }); at > 0 {
+	if at := slices.IndexFunc(list, func(e letter.RegisterEntry) bool { return e.Row == from }); at > 0 {
 		list = list[at:]
 	}
 	next := ""
@@ -330,8 +331,8 @@ const (
 
 // letterHandoff is the page of the handoff, or of the referral to a partner, that a letter
 // goes with.
-func letterHandoff(l casework.Letter) string {
-	if l.Kind == casework.ReferralLetter && l.To.Balai == "" {
+func letterHandoff(l letter.Letter) string {
+	if l.Kind == letter.ReferralLetter && l.To.Balai == "" {
 		return "/rujukan/luar/" + string(l.Handoff)
 	}
 	return "/rujukan/" + string(l.Handoff)

@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
 )
 
 // office is a world with a case to write letters about. The supervisor is acting head.
@@ -26,10 +28,10 @@ func newOffice(t *testing.T, who casework.Actor) *office {
 	o := &office{world: newStrictWorld(t, who)}
 	o.c = o.open(casework.NotUrgent, named("Rahmawati <script>x</script>"))
 	s := o.settings()
-	s.Delegations = []casework.Delegation{{
-		Span:   casework.Span{From: "2026-11-01", Until: "2026-11-30"},
+	s.Delegations = []letter.Delegation{{
+		Span:   letter.Span{From: "2026-11-01", Until: "2026-11-30"},
 		User:   supervisor.User,
-		Form:   casework.ActingHead,
+		Form:   letter.ActingHead,
 		Office: "Kepala Sentra Uji",
 		Name:   "Budi Contoh",
 		Ground: "SP-12/2026",
@@ -39,33 +41,33 @@ func newOffice(t *testing.T, who casework.Actor) *office {
 	return o
 }
 
-func (o *office) settings() casework.LetterSettings {
+func (o *office) settings() letter.Settings {
 	s, err := o.letters.Settings(o.t.Context(), head)
 	o.ok(err)
 	return s
 }
 
 // stored is the letter of a page as it is kept.
-func (o *office) stored(page string) casework.Letter {
+func (o *office) stored(page string) letter.Letter {
 	o.t.Helper()
-	v, err := o.letters.Get(o.t.Context(), ani, casework.LetterID(path.Base(page)))
+	v, err := o.letters.Get(o.t.Context(), ani, letter.ID(path.Base(page)))
 	o.ok(err)
 	return v.Letter
 }
 
 // draft is a social report in which what people may type is hostile.
-func (o *office) draft() casework.LetterView {
+func (o *office) draft() letter.View {
 	o.t.Helper()
-	v, err := o.letters.Begin(o.t.Context(), ani, casework.NewLetter{Kind: casework.ReportLetter, Case: o.c.ID})
+	v, err := o.letters.Begin(o.t.Context(), ani, letter.NewLetter{Kind: letter.ReportLetter, Case: o.c.ID})
 	o.ok(err)
 	subject := "<b>Laporan</b>"
-	p := casework.LetterPatch{Subject: &subject, To: &casework.Addressee{Name: "Dinas Contoh"}, Copies: &[]string{"Dinas Sosial"}}
+	p := letter.Patch{Subject: &subject, To: &letter.Addressee{Name: "Dinas Contoh"}, Copies: &[]string{"Dinas Sosial"}}
 	v, err = o.letters.Edit(o.t.Context(), ani, v.Letter.ID, v.Letter.Version, p)
 	o.ok(err)
 	return v
 }
 
-func (o *office) act(by casework.Actor, v casework.LetterView, acts ...casework.LetterAct) casework.LetterView {
+func (o *office) act(by casework.Actor, v letter.View, acts ...letter.Act) letter.View {
 	o.t.Helper()
 	for _, act := range acts {
 		var err error
@@ -76,13 +78,13 @@ func (o *office) act(by casework.Actor, v casework.LetterView, acts ...casework.
 }
 
 // signed is such a report with its number and seal.
-func (o *office) signed() casework.LetterView {
+func (o *office) signed() letter.View {
 	o.t.Helper()
-	v := o.act(ani, o.draft(), casework.LetterSubmit)
-	return o.act(supervisor, v, casework.LetterCheck, casework.LetterInitial, casework.LetterSign)
+	v := o.act(ani, o.draft(), letter.Submit)
+	return o.act(supervisor, v, letter.Check, letter.Initial, letter.Sign)
 }
 
-func pageOf(v casework.LetterView) string { return "/surat/" + string(v.Letter.ID) }
+func pageOf(v letter.View) string { return "/surat/" + string(v.Letter.ID) }
 
 func TestLettersAreListed(t *testing.T) {
 	w := newOffice(t, head)
@@ -128,10 +130,10 @@ func TestALetterIsWritten(t *testing.T) {
 	a := w.post("/surat", "kasus", id, "kind", "report")
 	paper, editing := strings.CutSuffix(a.Request.URL.Path, "/ubah")
 	begun := w.stored(paper)
-	if !editing || begun.Kind != casework.ReportLetter || !a.has("&lt;script&gt;x") || a.has("<script>x") {
+	if !editing || begun.Kind != letter.ReportLetter || !a.has("&lt;script&gt;x") || a.has("<script>x") {
 		t.Errorf("begun: %s %s", a.Request.URL, a.body)
 	}
-	table := slices.IndexFunc(begun.Parts, func(p casework.LetterPart) bool { return len(p.Rows) > 0 })
+	table := slices.IndexFunc(begun.Parts, func(p letter.Part) bool { return len(p.Rows) > 0 })
 	save := func(first ...string) answer { // of a field that is sent twice the first value counts
 		return w.post(paper+"/ubah", append(first,
 			"_versi", fmt.Sprint(w.stored(paper).Version), "nature", "urgent", "subject", "Punya rekan", "to.name", "Dinas Dukcapil",
@@ -139,8 +141,8 @@ func TestALetterIsWritten(t *testing.T) {
 		)...)
 	}
 	a = save()
-	l, row := w.stored(paper), casework.LetterRow{Name: begun.Parts[table].Rows[0].Name, Value: "R. C."}
-	if a.Request.URL.Path != paper || l.Nature != casework.UrgentLetter || l.Parts[table].Rows[0] != row ||
+	l, row := w.stored(paper), letter.Row{Name: begun.Parts[table].Rows[0].Name, Value: "R. C."}
+	if a.Request.URL.Path != paper || l.Nature != letter.UrgentLetter || l.Parts[table].Rows[0] != row ||
 		l.Parts[1].Text != "satu\ndua" || len(l.Copies) != 2 || !a.has("Draf surat tersimpan.") {
 		t.Errorf("saved: %s %+v", a.Request.URL, l)
 	}
@@ -152,7 +154,7 @@ func TestALetterIsWritten(t *testing.T) {
 	if w.see(a, "surat rahasia hanya memuat inisial", `href="#f-copies"`, "R. C."); a.StatusCode != http.StatusUnprocessableEntity {
 		t.Errorf("a fault: %d", a.StatusCode)
 	}
-	if a = save("lanjut", "1"); a.Request.URL.Path != paper || w.stored(paper).State != casework.LetterChecking {
+	if a = save("lanjut", "1"); a.Request.URL.Path != paper || w.stored(paper).State != letter.Checking {
 		t.Errorf("submitted: %s, %s", a.Request.URL, w.stored(paper).State)
 	}
 }
@@ -176,9 +178,9 @@ func TestALetterOnPaper(t *testing.T) {
 	if a.has("<script>x") || a.has(" style=") {
 		t.Error("stored text runs, or style stands in the page")
 	}
-	lines := w.shelf.Count(casework.Audit)
+	lines := w.shelf.Count(table.Audit)
 	if a := w.get(paper + "/teks"); !strings.HasPrefix(a.Header.Get("Content-Type"), "text/plain") || !a.has("Nomor: 1/SRK/2026") ||
-		w.shelf.Count(casework.Audit) != lines+1 || !w.shelf.Holds(casework.Audit, "print") {
+		w.shelf.Count(table.Audit) != lines+1 || !w.shelf.Holds(table.Audit, "print") {
 		t.Errorf("text: %v %s", a.Header, a.body)
 	}
 	if a := w.get(paper + "/berkas"); !a.has("SURAT SERASI 1") || !strings.Contains(a.Header.Get("Content-Disposition"), "surat-"+v.Letter.Code+".txt") {
@@ -200,7 +202,7 @@ func TestALetterOnPaper(t *testing.T) {
 		t.Errorf("revoked: %d %q", a.StatusCode, l.RevokedWhy)
 	}
 	l.To.Name = "Orang lain"
-	w.put(casework.Letters, string(w.c.ID), string(l.ID), l)
+	w.put(table.Letters, string(w.c.ID), string(l.ID), l)
 	w.see(w.get(paper), "DICABUT", "tidak cocok dengan segelnya")
 	if a := w.get(pageOf(w.draft()) + "/berkas"); a.StatusCode != http.StatusConflict {
 		t.Errorf("file of a draft: %d", a.StatusCode)
@@ -210,7 +212,7 @@ func TestALetterOnPaper(t *testing.T) {
 // Anybody may check a letter, and reads nothing of a person.
 func TestCheckingALetter(t *testing.T) {
 	w := newOffice(t, head)
-	genuine, revoked := w.signed(), w.act(head, w.signed(), casework.LetterRevoke)
+	genuine, revoked := w.signed(), w.act(head, w.signed(), letter.Revoke)
 	code, file := genuine.Letter.Code, w.get(pageOf(genuine)+"/berkas").body
 	w.newBrowser()
 	if a := w.get("/v"); a.StatusCode != http.StatusOK || !a.has("Periksa keaslian surat") {
@@ -251,7 +253,7 @@ func TestCheckingALetter(t *testing.T) {
 	if a.StatusCode != http.StatusTooManyRequests {
 		t.Errorf("too often: %d", a.StatusCode)
 	}
-	if _, err := w.letters.Verify(casework.LetterProof{Code: code}); err != nil {
+	if _, err := w.letters.Verify(letter.Proof{Code: code}); err != nil {
 		t.Errorf("one place that asks too often shuts out the others: %v", err)
 	}
 }

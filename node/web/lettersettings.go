@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/web/ui"
 )
 
@@ -86,7 +87,7 @@ func lastField(path string) (list, field string, ok bool) {
 	return p[0], p[2], true
 }
 
-func dropSetting(s *casework.LetterSettings, part string, at int) {
+func dropSetting(s *letter.Settings, part string, at int) {
 	switch part {
 	case partHead:
 		s.Heads = without(s.Heads, at)
@@ -110,30 +111,30 @@ func without[T any](list []T, at int) []T {
 	return slices.Delete(slices.Clone(list), at, at+1)
 }
 
-func addSetting(f *ui.Form, s *casework.LetterSettings, part string) {
+func addSetting(f *ui.Form, s *letter.Settings, part string) {
 	in := func(name string) string { return f.Trim(part + "." + name) }
-	span := casework.Span{From: f.Date(part + ".from"), Until: f.Date(part + ".until")}
-	kinds := chosen[casework.LetterKind](f, part+".kinds")
+	span := letter.Span{From: f.Date(part + ".from"), Until: f.Date(part + ".until")}
+	kinds := chosen[letter.Kind](f, part+".kinds")
 	switch part {
 	case partHead:
-		s.Heads = append(s.Heads, casework.Letterhead{Span: span, Lines: linesOf(in("lines")), Address: in("address"), Contact: in("contact"), Place: in("place")})
+		s.Heads = append(s.Heads, letter.Letterhead{Span: span, Lines: linesOf(in("lines")), Address: in("address"), Contact: in("contact"), Place: in("place")})
 	case partOfficial:
-		s.Officials = append(s.Officials, casework.Official{Span: span, User: casework.UserID(in("user")), Name: in("name"), NIP: in("nip"), Office: in("office")})
+		s.Officials = append(s.Officials, letter.Official{Span: span, User: casework.UserID(in("user")), Name: in("name"), NIP: in("nip"), Office: in("office")})
 	case partDelegation:
-		s.Delegations = append(s.Delegations, casework.Delegation{
+		s.Delegations = append(s.Delegations, letter.Delegation{
 			Span: span, User: casework.UserID(in("user")), Form: in("form"), Office: in("office"), Under: in("under"), Name: in("name"), NIP: in("nip"),
 			Ground: in("ground"), Kinds: kinds,
 		})
 	case partNumbering:
-		s.Numberings = append(s.Numberings, casework.Numbering{
+		s.Numberings = append(s.Numberings, letter.Numbering{
 			Span: span, Register: in("register"), Kinds: kinds, Pattern: in("pattern"), Unit: in("unit"), Class: in("class"),
 		})
 	case partClass:
-		s.Classes = append(s.Classes, casework.ClassCode{Span: span, Code: in("code"), Title: in("title")})
+		s.Classes = append(s.Classes, letter.ClassCode{Span: span, Code: in("code"), Title: in("title")})
 	case partCopies:
-		s.Copies = append(s.Copies, casework.CopyList{Span: span, Kind: casework.LetterKind(in("kind")), Lines: linesOf(in("lines"))})
+		s.Copies = append(s.Copies, letter.CopyList{Span: span, Kind: letter.Kind(in("kind")), Lines: linesOf(in("lines"))})
 	case partChecked:
-		s.Checked = chosen[casework.LetterKind](f, "checked")
+		s.Checked = chosen[letter.Kind](f, "checked")
 	case partSite:
 		s.Site = f.Trim("site")
 	}
@@ -157,14 +158,14 @@ func peopleOptions(people []casework.Colleague, none string) []ui.Option {
 }
 
 func delegationForms() (out []ui.Option) {
-	for _, s := range []string{casework.ActingHead, casework.DailyHead, casework.OnBehalf, casework.ByOrder} {
+	for _, s := range []string{letter.ActingHead, letter.DailyHead, letter.OnBehalf, letter.ByOrder} {
 		out = append(out, ui.Option{Value: s, Label: s})
 	}
 	return out
 }
 
 // spanWords says from when to when a row holds.
-func (v *visit) spanWords(s casework.Span) string {
+func (v *visit) spanWords(s letter.Span) string {
 	switch {
 	case s.From == "" && s.Until == "":
 		return v.t("letter.span.always")
@@ -176,8 +177,8 @@ func (v *visit) spanWords(s casework.Span) string {
 	return v.t("letter.span.both", "from", v.letterDay(s.From), "until", v.letterDay(s.Until))
 }
 
-func (v *visit) kindList(kinds []casework.LetterKind) string {
-	if len(kinds) == 0 || len(kinds) == len(casework.LetterKinds()) {
+func (v *visit) kindList(kinds []letter.Kind) string {
+	if len(kinds) == 0 || len(kinds) == len(letter.Kinds()) {
 		return v.t("letter.kinds.all")
 	}
 	var names []string
@@ -189,21 +190,21 @@ func (v *visit) kindList(kinds []casework.LetterKind) string {
 
 // The rows of each list: what it is, and what more there is to say.
 
-func (v *visit) headRows(s casework.LetterSettings) (rows [][2]string) {
+func (v *visit) headRows(s letter.Settings) (rows [][2]string) {
 	for _, h := range s.Heads {
 		rows = append(rows, [2]string{strings.Join(h.Lines, " / "), v.spanWords(h.Span) + " · " + joined(h.Place, h.Address, h.Contact)})
 	}
 	return rows
 }
 
-func (v *visit) officialRows(s casework.LetterSettings) (rows [][2]string) {
+func (v *visit) officialRows(s letter.Settings) (rows [][2]string) {
 	for _, o := range s.Officials {
 		rows = append(rows, [2]string{o.Name, v.spanWords(o.Span) + " · " + joined(o.Office, o.NIP)})
 	}
 	return rows
 }
 
-func (v *visit) delegationRows(s casework.LetterSettings, people []casework.Colleague) (rows [][2]string) {
+func (v *visit) delegationRows(s letter.Settings, people []casework.Colleague) (rows [][2]string) {
 	for _, d := range s.Delegations {
 		account := ""
 		if at := slices.IndexFunc(people, func(p casework.Colleague) bool { return p.ID == d.User }); at >= 0 {
@@ -214,21 +215,21 @@ func (v *visit) delegationRows(s casework.LetterSettings, people []casework.Coll
 	return rows
 }
 
-func (v *visit) numberingRows(s casework.LetterSettings) (rows [][2]string) {
+func (v *visit) numberingRows(s letter.Settings) (rows [][2]string) {
 	for _, n := range s.Numberings {
 		rows = append(rows, [2]string{n.Pattern, v.spanWords(n.Span) + " · " + joined(n.Register, n.Unit, n.Class, v.kindList(n.Kinds))})
 	}
 	return rows
 }
 
-func (v *visit) classRows(s casework.LetterSettings) (rows [][2]string) {
+func (v *visit) classRows(s letter.Settings) (rows [][2]string) {
 	for _, c := range s.Classes {
 		rows = append(rows, [2]string{joined(c.Code, c.Title), v.spanWords(c.Span)})
 	}
 	return rows
 }
 
-func (v *visit) copyRows(s casework.LetterSettings) (rows [][2]string) {
+func (v *visit) copyRows(s letter.Settings) (rows [][2]string) {
 	for _, c := range s.Copies {
 		rows = append(rows, [2]string{v.t("letter.kind." + string(c.Kind)), v.spanWords(c.Span) + " · " + strings.Join(c.Lines, "; ")})
 	}

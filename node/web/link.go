@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 )
@@ -49,7 +50,7 @@ func (v *visit) openLink() error {
 		return v.noLink(f, err)
 	}
 	v.setLink(code)
-	return v.to(casework.LinkPage)
+	return v.to(access.LinkPage)
 }
 
 func (v *visit) linkPage() error {
@@ -76,11 +77,11 @@ func (v *visit) noLink(f *ui.Form, err error) error {
 	case err != nil:
 		return err
 	}
-	f.Action = casework.LinkPage + "/buka"
+	f.Action = access.LinkPage + "/buka"
 	return v.show(ui.PageProps{Title: v.t("link.title"), Form: f}, linkCodeBody(f))
 }
 
-func (v *visit) showLink(f *ui.Form, l casework.LinkedAccount) error {
+func (v *visit) showLink(f *ui.Form, l access.LinkedAccount) error {
 	title := v.t("link.founds")
 	if !l.Founds {
 		title = v.t("link.welcome", "name", l.Name)
@@ -98,7 +99,7 @@ func (v *visit) claimLink() error {
 		f.Faults = []casework.Fault{{Field: "again", Words: v.t("link.apart")}}
 		return v.showLink(f, l)
 	}
-	cookie, done, err := v.cfg.Door.ClaimLink(v.ctx, casework.LinkClaim{
+	cookie, done, err := v.cfg.Door.ClaimLink(v.ctx, access.LinkClaim{
 		Code: code, Name: f.Trim("name"), Login: f.Trim("login"), Password: f.Value("password"), First: f.Trim("first"), Second: f.Trim("second"), Source: v.source(),
 	})
 	if v.mend(f, err) {
@@ -138,7 +139,7 @@ func (v *visit) showGiven(u casework.User) error {
 		return err
 	}
 	v.fresh = true
-	return v.show(ui.PageProps{Title: v.t("link.given"), Head: v.t("link.given.for", "name", u.Name)}, givenLinkBody(u, v.origin()+casework.LinkPage+"#"+l.Code, l))
+	return v.show(ui.PageProps{Title: v.t("link.given"), Head: v.t("link.given.for", "name", u.Name)}, givenLinkBody(u, v.origin()+access.LinkPage+"#"+l.Code, l))
 }
 
 // origin is how the visitor's browser reaches this node, which may stand behind
@@ -158,7 +159,7 @@ func (v *visit) origin() string {
 // page of this one.
 func openForm() *ui.Form {
 	f := ui.NewForm(nil)
-	f.Action = casework.LinkPage + "/buka"
+	f.Action = access.LinkPage + "/buka"
 	return f
 }
 

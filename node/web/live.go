@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/health"
 	"serasi/node/web/words"
 )
 
@@ -27,7 +27,7 @@ type figure struct {
 }
 
 // figures are all figures of the pages about the network, by where they stand.
-func (v *visit) figures(c casework.Checkup) map[string]figure {
+func (v *visit) figures(c health.Checkup) map[string]figure {
 	all := map[string]figure{
 		"lamp": {v.inWords(string(c.Lamp)), lampKind(c.Lamp)}, "title": {Text: c.Title}, "at": {Text: words.Time(v.ctx, c.At)},
 		"alone": {Text: v.n("console.days", c.Alone.Days, "limit", c.Alone.Limit)},
@@ -50,7 +50,7 @@ func (v *visit) figures(c casework.Checkup) map[string]figure {
 }
 
 // heard says when a balai was last heard, by whom and how.
-func (v *visit) heard(b casework.Contact) string {
+func (v *visit) heard(b health.Contact) string {
 	if b.Heard.IsZero() {
 		return v.t("console.never")
 	}
@@ -59,7 +59,7 @@ func (v *visit) heard(b casework.Contact) string {
 
 // stateOf names what a page of the network is about: its causes and its balai.
 // If that changes, the page is another.
-func stateOf(c casework.Checkup) string {
+func stateOf(c health.Checkup) string {
 	var parts []string
 	for _, a := range c.Ailments {
 		parts = append(parts, a.Code+" "+string(a.Balai)+" "+string(a.Severity))

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/health"
 )
 
 // The map of the network: where each balai stands, how it is, and how long the
@@ -16,7 +18,7 @@ const mapWide, mapHigh = 960, 370
 
 // pin is a balai on the map.
 type pin struct {
-	casework.Contact
+	health.Contact
 	here    bool
 	x, y    int
 	label   string // what stands beside it; empty if there is no room
@@ -27,10 +29,10 @@ type pin struct {
 }
 
 // pins returns the balai whose place is known, and the codes of the others.
-func (v *visit) pins(c casework.Checkup) (all []pin, lost []string) {
+func (v *visit) pins(c health.Checkup) (all []pin, lost []string) {
 	regions := v.regions()
-	self := casework.Contact{Balai: c.Balai, Lamp: casework.Healthy}
-	for i, b := range append([]casework.Contact{self}, c.Balais...) {
+	self := health.Contact{Balai: c.Balai, Lamp: health.Healthy}
+	for i, b := range append([]health.Contact{self}, c.Balais...) {
 		at, known := townOf(regions[b.Balai])
 		if !known {
 			lost = append(lost, string(b.Balai))
@@ -53,7 +55,7 @@ func (v *visit) pins(c casework.Checkup) (all []pin, lost []string) {
 // or as the balai itself tells.
 func (v *visit) regions() map[casework.BalaiCode]string {
 	regions := map[casework.BalaiCode]string{}
-	for _, s := range casework.Sentras() {
+	for _, s := range directory.Sentras() {
 		regions[s.Code] = s.Region
 	}
 	if v.cfg.Directory != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -140,7 +141,7 @@ func (v *visit) dayIn(f *ui.Form, name string) time.Time {
 
 func (v *visit) addMember() error {
 	f := v.plain()
-	_, err := v.cfg.People.AddMember(v.ctx, v.by, v.caseID(), casework.NewTeamMember{
+	_, err := v.cfg.People.AddMember(v.ctx, v.by, v.caseID(), access.NewTeamMember{
 		User: casework.UserID(f.Value("user")), As: f.Value("as"), Until: v.dayIn(f, "until"),
 	})
 	if v.mend(f, err) {
@@ -171,7 +172,7 @@ func (v *visit) showGlass(f *ui.Form) error {
 
 func (v *visit) breakGlass() error {
 	f := v.plain()
-	_, err := v.cfg.People.BreakGlass(v.ctx, v.by, v.caseID(), casework.NewGlass{Reason: f.Value("reason"), Why: f.Trim("why")})
+	_, err := v.cfg.People.BreakGlass(v.ctx, v.by, v.caseID(), access.NewGlass{Reason: f.Value("reason"), Why: f.Trim("why")})
 	if v.mend(f, err) {
 		return v.showGlass(f)
 	}
@@ -249,7 +250,7 @@ func (v *visit) showGrants(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	page, next := cutList(grants, v.query("dari"), func(g casework.Grant) string { return g.ID })
+	page, next := cutList(grants, v.query("dari"), func(g access.Grant) string { return g.ID })
 	return v.show(ui.PageProps{Title: v.t("grant.title"), Form: f, Wide: true}, grantsBody(v, f, page, next, names, v.colleagueOptions(list)))
 }
 
@@ -259,7 +260,7 @@ func (v *visit) grant() error {
 	if !until.IsZero() {
 		until = until.Add(24*time.Hour - time.Second) // to the end of that day
 	}
-	_, err := v.cfg.People.Grant(v.ctx, v.by, casework.NewGrant{
+	_, err := v.cfg.People.Grant(v.ctx, v.by, access.NewGrant{
 		User: casework.UserID(f.Value("user")), Group: casework.Secrecy(f.Value("group")), Until: until, Why: f.Trim("why"),
 	})
 	if v.mend(f, err) {
@@ -283,7 +284,7 @@ func (v *visit) noticesPage() error {
 	if err != nil {
 		return err
 	}
-	page, next := cutList(all, v.query("dari"), func(n casework.Notice) string { return n.ID })
+	page, next := cutList(all, v.query("dari"), func(n access.Notice) string { return n.ID })
 	return v.show(ui.PageProps{Title: v.t("notice.title")}, noticesBody(v, page, next))
 }
 
@@ -296,24 +297,24 @@ func (v *visit) dropNotice() error {
 
 // noticePath is where a notice leads: to what it is about, for those who watch
 // over it, and else to the record of who looked at the case.
-func (v *visit) noticePath(n casework.Notice) string {
+func (v *visit) noticePath(n access.Notice) string {
 	watches := v.may(casework.Oversee)
 	switch {
-	case strings.HasPrefix(n.Kind, casework.NoticeRefused):
+	case strings.HasPrefix(n.Kind, access.NoticeRefused):
 		return "/rujukan/" + n.About
-	case n.Kind == casework.NoticeAsked && n.About != "": // what was opened stands there, to be joined
+	case n.Kind == access.NoticeAsked && n.About != "": // what was opened stands there, to be joined
 		return "/kasus/" + string(n.Case) + "/ganda"
-	case n.Kind == casework.NoticeIncident:
+	case n.Kind == access.NoticeIncident:
 		return "/privasi/insiden/" + n.About
-	case n.Kind == casework.NoticeReport:
+	case n.Kind == access.NoticeReport:
 		return "/laporan/" + n.About
-	case n.Kind == casework.NoticeLetter:
+	case n.Kind == access.NoticeLetter:
 		return "/rujukan/luar/" + n.About
-	case n.Kind == casework.NoticeErasure:
+	case n.Kind == access.NoticeErasure:
 		return "/privasi/hapus/" + n.About
-	case n.Kind == casework.NoticeRequest && watches:
+	case n.Kind == access.NoticeRequest && watches:
 		return "/privasi/permintaan/" + string(n.Case) + "/" + n.About
-	case n.Kind != casework.NoticeGlass && n.Kind != casework.NoticeMisused && n.Case != "":
+	case n.Kind != access.NoticeGlass && n.Kind != access.NoticeMisused && n.Case != "":
 		return "/kasus/" + string(n.Case)
 	case watches:
 		return "/privasi/darurat/" + string(n.Case) + "/" + n.About
@@ -342,5 +343,5 @@ func (v *visit) glassPath(kind casework.Kind) string {
 }
 
 func (v *visit) partOptions() []ui.Option {
-	return append([]ui.Option{{Label: v.t("team.choose")}}, v.options("teampart", casework.TeamParts...)...)
+	return append([]ui.Option{{Label: v.t("team.choose")}}, v.options("teampart", access.TeamParts...)...)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -44,15 +45,15 @@ func (v *visit) staffPage() error {
 	return v.show(ui.PageProps{Title: v.t("staff.title")}, staffBody(v, all[from:min(from+perPage, len(all))], gone, next))
 }
 
-func staffOf(f *ui.Form) casework.NewStaff {
-	s := casework.NewStaff{
+func staffOf(f *ui.Form) report.NewStaff {
+	s := report.NewStaff{
 		Name: f.Trim("name"), Profession: f.Value("profession"), Post: f.Trim("post"), Account: casework.UserID(f.Value("account")),
 		From: casework.Day(f.Date("from")), Until: casework.Day(f.Date("until")),
 	}
 	for i := range rowsOf(f, "certificates") {
 		at := "certificates." + strconv.Itoa(i) + "."
-		c := casework.Certificate{Name: f.Trim(at + "name"), Number: f.Trim(at + "number"), Issuer: f.Trim(at + "issuer"), Until: casework.Day(f.Date(at + "until"))}
-		if c != (casework.Certificate{}) {
+		c := report.Certificate{Name: f.Trim(at + "name"), Number: f.Trim(at + "number"), Issuer: f.Trim(at + "issuer"), Until: casework.Day(f.Date(at + "until"))}
+		if c != (report.Certificate{}) {
 			c.Kind = f.Value(at + "kind")
 			s.Certificates = append(s.Certificates, c)
 		}
@@ -149,7 +150,7 @@ func (v *visit) momentOf(day casework.Day) time.Time {
 
 func (v *visit) complain() error {
 	f := v.form("pengaduan", "")
-	c, err := v.cfg.Reports.Complain(v.ctx, v.by, casework.NewComplaint{
+	c, err := v.cfg.Reports.Complain(v.ctx, v.by, report.NewComplaint{
 		At: v.momentOf(casework.Day(f.Date("day"))), Way: f.Value("way"), Topic: f.Value("topic"), Words: f.Trim("words"), From: f.Trim("from"), Reach: f.Trim("reach"),
 	})
 	f.Called("at", v.t("complaint.day"))
@@ -177,7 +178,7 @@ func (v *visit) complaintPage() error {
 	return v.showComplaint(f, c)
 }
 
-func (v *visit) showComplaint(f *ui.Form, c casework.Complaint) error {
+func (v *visit) showComplaint(f *ui.Form, c report.Complaint) error {
 	return v.show(ui.PageProps{Title: v.t("complaint.one", "number", c.ID), Form: f, Print: true}, complaintBody(v, f, c))
 }
 
@@ -197,7 +198,7 @@ func (v *visit) answerComplaint() error {
 	return v.done(nil, "/pengaduan/"+v.part("aduan"), v.t("complaint.answered"))
 }
 
-func (v *visit) complaintFacts(c casework.Complaint) []ui.Fact {
+func (v *visit) complaintFacts(c report.Complaint) []ui.Fact {
 	var f facts
 	f.at(v.t("complaint.at"), c.At)
 	f.add(v.t("complaint.way"), words.Code(v.ctx, "complaint.way", c.Way))
@@ -231,7 +232,7 @@ func (v *visit) accountOptions(all []casework.Colleague) []ui.Option {
 }
 
 // thingPath is the page of something that a figure counts.
-func thingPath(t casework.Thing) string {
+func thingPath(t report.Thing) string {
 	id, _, _ := strings.Cut(t.ID, "/")
 	pages := map[string]string{
 		"bed": "/hunian", "partner": "/mitra/" + id, "agreement": "/mitra/" + id, "staff": "/pegawai/" + id, "complaint": "/pengaduan/" + id,
@@ -241,7 +242,7 @@ func thingPath(t casework.Thing) string {
 }
 
 // thingWords say what a thing adds to its figure.
-func thingWords(ctx context.Context, t casework.Thing, code string) string {
+func thingWords(ctx context.Context, t report.Thing, code string) string {
 	var parts []string
 	if t.Day != "" {
 		parts = append(parts, words.Day(ctx, t.Day.In(time.UTC)))
@@ -268,7 +269,7 @@ func addedWords(ctx context.Context, code string, value float64) string {
 }
 
 // thingName is what a thing is called, or that it is no longer there.
-func thingName(ctx context.Context, t casework.Thing) string {
+func thingName(ctx context.Context, t report.Thing) string {
 	if t.Name == "" {
 		return words.T(ctx, "report.thing.gone")
 	}

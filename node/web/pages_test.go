@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 )
 
 func TestHeaders(t *testing.T) {
@@ -128,10 +130,10 @@ func TestToday(t *testing.T) {
 	untouched := func() casework.Case {
 		c := w.open(casework.NotUrgent)
 		c.Stage, c.Changed = casework.Implementation, noon.AddDate(0, -1, 0) // a stage without a deadline
-		w.put(casework.Cases, string(c.ID), string(c.ID), c)
+		w.put(table.Cases, string(c.ID), string(c.ID), c)
 		return c
 	}
-	_, err := w.load.Care().AddTask(t.Context(), ani, untouched().ID, casework.Task{What: "<script>alert(1)</script>", Due: "2026-11-24"})
+	_, err := w.load.Care().AddTask(t.Context(), ani, untouched().ID, care.Task{What: "<script>alert(1)</script>", Due: "2026-11-24"})
 	w.ok(err)
 	untouched()
 	h := offered()
@@ -167,7 +169,7 @@ func TestFind(t *testing.T) {
 	add := func(name string, stage casework.Stage, state casework.State, lead casework.UserID) {
 		c := w.open(casework.Within24h, named(name), stated(casework.ClaimSex, "P"))
 		c.Stage, c.State, c.Lead = stage, state, lead
-		w.put(casework.Cases, string(c.ID), string(c.ID), c)
+		w.put(table.Cases, string(c.ID), string(c.ID), c)
 	}
 	for range 26 {
 		add("Wati <b>", casework.Planning, casework.OnOffer, ani.User)

@@ -5,6 +5,9 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/letter"
+	"serasi/node/partner"
 	"serasi/node/web/ui"
 )
 
@@ -25,7 +28,7 @@ func (s *Site) partnerRoutes() {
 
 // outsideTitle is what the timeline of a case calls a letter to a partner, or its
 // answer.
-func (v *visit) outsideTitle(m casework.OutsideMoment) string {
+func (v *visit) outsideTitle(m referral.OutsideMoment) string {
 	if m.Answer != "" {
 		return v.t("casefile.partner.answered", "name", m.Name)
 	}
@@ -57,16 +60,16 @@ func (v *visit) newPartnerPage() error { return v.partnerForm(v.form("mitra", ""
 // memos are how many agreements the form has room for.
 const memos = 3
 
-func partnerOf(f *ui.Form) casework.Partner {
-	p := casework.Partner{
+func partnerOf(f *ui.Form) partner.Partner {
+	p := partner.Partner{
 		Name: f.Trim("name"), Kind: f.Value("kind"), Region: f.Trim("region"), Address: f.Trim("address"), Contact: f.Trim("contact"),
 		Phone: f.Trim("phone"), Services: f.Trim("services"), Grade: f.Value("grade"), GradeNo: f.Trim("gradeNo"),
 		GradeUntil: casework.Day(f.Date("gradeUntil")), Ended: f.Value("ended") != "",
 	}
 	for i := range memos {
 		at := "agreements." + strconv.Itoa(i) + "."
-		m := casework.Memo{Number: f.Trim(at + "number"), Scope: f.Trim(at + "scope"), From: casework.Day(f.Date(at + "from")), Until: casework.Day(f.Date(at + "until"))}
-		if m != (casework.Memo{}) {
+		m := partner.Memo{Number: f.Trim(at + "number"), Scope: f.Trim(at + "scope"), From: casework.Day(f.Date(at + "from")), Until: casework.Day(f.Date(at + "until"))}
+		if m != (partner.Memo{}) {
 			p.Agreements = append(p.Agreements, m)
 		}
 	}
@@ -130,7 +133,7 @@ func (v *visit) outsidesPage() error {
 		state = "open"
 	}
 	f.Set("keadaan", state)
-	q := casework.OutsideQuery{State: state, Cursor: v.query("dari"), Limit: perPage}
+	q := referral.OutsideQuery{State: state, Cursor: v.query("dari"), Limit: perPage}
 	if state == "all" {
 		q.State = ""
 	}
@@ -156,7 +159,7 @@ func (v *visit) outsidePage() error {
 	return v.showOutside(v.plain(), o)
 }
 
-func (v *visit) showOutside(f *ui.Form, o casework.Outside) error {
+func (v *visit) showOutside(f *ui.Form, o referral.Outside) error {
 	return v.show(ui.PageProps{Title: v.t("outside.one"), Form: f, Print: true}, outsideBody(v, f, o, v.paperOf(o.ID)))
 }
 
@@ -169,22 +172,22 @@ func (v *visit) referred(id casework.HandoffID) string {
 }
 
 // paperOf is the letter that goes to a partner; it is zero if there is none.
-func (v *visit) paperOf(id casework.HandoffID) casework.LetterCard {
+func (v *visit) paperOf(id casework.HandoffID) letter.Card {
 	if v.cfg.Letters == nil {
-		return casework.LetterCard{}
+		return letter.Card{}
 	}
-	page, err := v.cfg.Letters.List(v.ctx, v.by, casework.LetterQuery{Handoff: id, Limit: 1})
+	page, err := v.cfg.Letters.List(v.ctx, v.by, letter.Query{Handoff: id, Limit: 1})
 	if err != nil {
 		v.cfg.Log.Warn("the letter to a partner cannot be found", "request", v.id, "err", err)
 	}
 	if len(page.Items) == 0 {
-		return casework.LetterCard{}
+		return letter.Card{}
 	}
 	return page.Items[0]
 }
 
-func (v *visit) replyOf(f *ui.Form) casework.Reply {
-	return casework.Reply{Answer: f.Value("answer"), Text: f.Trim("text"), Signed: f.Trim("signed")}
+func (v *visit) replyOf(f *ui.Form) referral.Reply {
+	return referral.Reply{Answer: f.Value("answer"), Text: f.Trim("text"), Signed: f.Trim("signed")}
 }
 
 func (v *visit) outsideAct() error {
@@ -244,7 +247,7 @@ func (v *visit) reply() error {
 }
 
 func (v *visit) answerOptions() (out []ui.Option) {
-	for _, a := range casework.Replies {
+	for _, a := range referral.Replies {
 		out = append(out, ui.Option{Value: a, Label: v.t("reply.answer." + strings.ReplaceAll(a, " ", "-"))})
 	}
 	return out
@@ -252,14 +255,14 @@ func (v *visit) answerOptions() (out []ui.Option) {
 
 func (v *visit) partnerKindOptions() []ui.Option {
 	out := []ui.Option{{Label: v.t("outside.choose")}}
-	for _, k := range casework.PartnerKinds {
+	for _, k := range partner.Kinds {
 		out = append(out, ui.Option{Value: k, Label: v.t("partner.kind." + strings.ReplaceAll(k, " ", "-"))})
 	}
 	return out
 }
 
 // outsideFacts are a letter to a partner as its page shows it.
-func (v *visit) outsideFacts(o casework.Outside) []ui.Fact {
+func (v *visit) outsideFacts(o referral.Outside) []ui.Fact {
 	var f facts
 	f.link(v.t("outside.to"), o.Name, "/mitra/"+string(o.Partner))
 	f.link(v.t("f7.number"), o.Number, "/kasus/"+string(o.Case))
@@ -284,17 +287,17 @@ func (v *visit) outsideFacts(o casework.Outside) []ui.Fact {
 	return f
 }
 
-func outsideKind(o casework.Outside) string {
+func outsideKind(o referral.Outside) string {
 	switch {
-	case o.Overdue, o.State == casework.OutsideRecalled:
+	case o.Overdue, o.State == referral.OutsideRecalled:
 		return ui.Bad
-	case o.State == casework.OutsideSent:
+	case o.State == referral.OutsideSent:
 		return ui.Wait
 	}
 	return ui.Good
 }
 
-func outsideState(o casework.Outside) string {
+func outsideState(o referral.Outside) string {
 	if o.Overdue {
 		return "overdue"
 	}

@@ -2,6 +2,7 @@ package web
 
 import (
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
 )
 
@@ -14,7 +15,7 @@ func (v *visit) preparedPage() error {
 	return v.showPrepared(v.form("siapan-"+p.ID, p.Case), p)
 }
 
-func (v *visit) showPrepared(f *ui.Form, p casework.Prepared) error {
+func (v *visit) showPrepared(f *ui.Form, p referral.Prepared) error {
 	lacks, err := v.lacksConsent(p)
 	if err != nil {
 		return err
@@ -28,7 +29,7 @@ func (v *visit) showPrepared(f *ui.Form, p casework.Prepared) error {
 }
 
 // lacksConsent reports whether whoever signs p has first to say what it rests on.
-func (v *visit) lacksConsent(p casework.Prepared) (bool, error) {
+func (v *visit) lacksConsent(p referral.Prepared) (bool, error) {
 	about := p.What.About()
 	if len(about) != 1 || !p.Open() || !v.may(casework.Offer) {
 		return false, nil
@@ -49,7 +50,7 @@ func (v *visit) lacksConsent(p casework.Prepared) (bool, error) {
 
 // signPrepared sends what was prepared, once what it rests on is recorded: the
 // consent that was given just now, or another basis.
-func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (casework.Prepared, error) {
+func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (referral.Prepared, error) {
 	if !consents(f) && f.Value("basis") == "" {
 		return v.cfg.Handoffs.SignPrepared(v.ctx, v.by, id, version)
 	}
@@ -83,7 +84,7 @@ func (v *visit) preparedAct() error {
 	id := v.part("siapan")
 	f := v.form("siapan-"+id, "")
 	version := v.version()
-	var p casework.Prepared
+	var p referral.Prepared
 	var err error
 	switch do := f.Value("buat"); do {
 	case "kirim":
@@ -115,7 +116,7 @@ func (v *visit) preparedAct() error {
 }
 
 // sentPath is the page of what became of a preparation.
-func sentPath(p casework.Prepared, id casework.HandoffID) string {
+func sentPath(p referral.Prepared, id casework.HandoffID) string {
 	if p.What.Outside != nil {
 		return "/rujukan/luar/" + string(id)
 	}
@@ -123,11 +124,11 @@ func sentPath(p casework.Prepared, id casework.HandoffID) string {
 }
 
 // preparedKind is how the state of a preparation is shown.
-func preparedKind(p casework.Prepared) string {
+func preparedKind(p referral.Prepared) string {
 	switch p.State {
-	case casework.PreparedSent:
+	case referral.PreparedSent:
 		return ui.Good
-	case casework.PreparedReturned, casework.PreparedDropped:
+	case referral.PreparedReturned, referral.PreparedDropped:
 		return ui.Bad
 	}
 	return ui.Wait

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 )
@@ -38,10 +39,10 @@ func (s *Site) privacyRoutes() {
 
 // officerDesk is what the page of the officer shows.
 type officerDesk struct {
-	glass     []casework.Glass
-	requests  []casework.SubjectRequest
-	erasures  []casework.Erasure
-	incidents []casework.Breach
+	glass     []access.Glass
+	requests  []access.SubjectRequest
+	erasures  []access.Erasure
+	incidents []access.Breach
 }
 
 // deskRows is how much of each list the desk shows: what is open stands first.
@@ -79,17 +80,17 @@ func (v *visit) dueTag(done bool, due time.Time) (kind, text string) {
 	return ui.Wait, v.n("privacy.hours", int(left.Hours()))
 }
 
-func (v *visit) emergency() (casework.Glass, error) {
+func (v *visit) emergency() (access.Glass, error) {
 	all, err := v.cfg.People.Emergencies(v.ctx, v.by)
 	if err != nil {
-		return casework.Glass{}, err
+		return access.Glass{}, err
 	}
 	for _, g := range all {
 		if string(g.Case) == v.part("case") && g.ID == v.part("glass") {
 			return g, nil
 		}
 	}
-	return casework.Glass{}, casework.NotFound.Because("there is no such emergency")
+	return access.Glass{}, casework.NotFound.Because("there is no such emergency")
 }
 
 func (v *visit) glassReviewPage() error { return v.showGlassReview(v.plain()) }
@@ -105,7 +106,7 @@ func (v *visit) showGlassReview(f *ui.Form) error {
 func (v *visit) glassReview() error {
 	f := v.plain()
 	_, err := v.cfg.People.JudgeEmergency(v.ctx, v.by, casework.CaseID(v.part("case")), v.part("glass"),
-		casework.GlassReview{Verdict: f.Value("verdict"), Words: f.Trim("words")})
+		access.GlassReview{Verdict: f.Value("verdict"), Words: f.Trim("words")})
 	if v.mend(f, err) {
 		return v.showGlassReview(f)
 	}
@@ -115,17 +116,17 @@ func (v *visit) glassReview() error {
 	return v.done(nil, "/privasi", v.t("review.done"))
 }
 
-func (v *visit) subjectRequest() (casework.SubjectRequest, error) {
+func (v *visit) subjectRequest() (access.SubjectRequest, error) {
 	all, err := v.cfg.Privacy.Requests(v.ctx, v.by)
 	if err != nil {
-		return casework.SubjectRequest{}, err
+		return access.SubjectRequest{}, err
 	}
 	for _, r := range all {
 		if string(r.Case) == v.part("case") && r.ID == v.part("request") {
 			return r, nil
 		}
 	}
-	return casework.SubjectRequest{}, casework.NotFound.Because("there is no such request")
+	return access.SubjectRequest{}, casework.NotFound.Because("there is no such request")
 }
 
 func (v *visit) requestPage() error { return v.showRequest(v.plain()) }
@@ -141,7 +142,7 @@ func (v *visit) showRequest(f *ui.Form) error {
 func (v *visit) answerRequest() error {
 	f := v.plain()
 	_, err := v.cfg.Privacy.AnswerRequest(v.ctx, v.by, casework.CaseID(v.part("case")), v.part("request"),
-		casework.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: f.Trim("answer")})
+		access.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: f.Trim("answer")})
 	if v.mend(f, err) {
 		return v.showRequest(f)
 	}
@@ -158,7 +159,7 @@ func (v *visit) showCasePrivacy(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	var h casework.Hold
+	var h access.Hold
 	if v.may(casework.KeepPrivacy) {
 		if h, _, err = v.cfg.Privacy.Held(v.ctx, v.by, v.caseID()); err != nil {
 			return err
@@ -181,7 +182,7 @@ func (v *visit) toPrivacy(f *ui.Form, err error, told string) error {
 
 func (v *visit) askRequest() error {
 	f := v.plain()
-	_, err := v.cfg.Privacy.AskRequest(v.ctx, v.by, v.caseID(), casework.NewSubjectRequest{
+	_, err := v.cfg.Privacy.AskRequest(v.ctx, v.by, v.caseID(), access.NewSubjectRequest{
 		Kind: f.Value("kind"), From: f.Value("from"), Words: f.Trim("words"), At: v.dayIn(f, "at"),
 	})
 	return v.toPrivacy(f, err, v.t("request.made"))
@@ -189,7 +190,7 @@ func (v *visit) askRequest() error {
 
 func (v *visit) restrict() error {
 	f := v.plain()
-	_, err := v.cfg.Privacy.Restrict(v.ctx, v.by, v.caseID(), casework.NewRestriction{Why: f.Trim("why")})
+	_, err := v.cfg.Privacy.Restrict(v.ctx, v.by, v.caseID(), access.NewRestriction{Why: f.Trim("why")})
 	return v.toPrivacy(f, err, v.t("restrict.made"))
 }
 
@@ -203,27 +204,27 @@ func (v *visit) hold() error {
 	if f.Value("simpan") == "lepas" {
 		return v.toPrivacy(f, v.cfg.Privacy.EndHold(v.ctx, v.by, v.caseID()), v.t("hold.ended"))
 	}
-	_, err := v.cfg.Privacy.Hold(v.ctx, v.by, v.caseID(), casework.NewHold{Needed: f.Trim("needed"), Paper: f.Trim("paper")})
+	_, err := v.cfg.Privacy.Hold(v.ctx, v.by, v.caseID(), access.NewHold{Needed: f.Trim("needed"), Paper: f.Trim("paper")})
 	return v.toPrivacy(f, err, v.t("hold.made"))
 }
 
 func (v *visit) askErasure() error {
 	f := v.plain()
-	_, err := v.cfg.Privacy.AskErasure(v.ctx, v.by, v.caseID(), casework.NewErasure{Reason: f.Value("reason"), Letter: f.Trim("letter")})
+	_, err := v.cfg.Privacy.AskErasure(v.ctx, v.by, v.caseID(), access.NewErasure{Reason: f.Value("reason"), Letter: f.Trim("letter")})
 	return v.toPrivacy(f, err, v.t("erase.asked"))
 }
 
-func (v *visit) erasure() (casework.Erasure, error) {
+func (v *visit) erasure() (access.Erasure, error) {
 	all, err := v.cfg.Privacy.Erasures(v.ctx, v.by)
 	if err != nil {
-		return casework.Erasure{}, err
+		return access.Erasure{}, err
 	}
 	for _, e := range all {
 		if e.ID == v.part("erasure") {
 			return e, nil
 		}
 	}
-	return casework.Erasure{}, casework.NotFound.Because("nobody asked for this erasure")
+	return access.Erasure{}, casework.NotFound.Because("nobody asked for this erasure")
 }
 
 func (v *visit) erasurePage() error {
@@ -296,7 +297,7 @@ func (v *visit) endIn(f *ui.Form, name string) time.Time {
 
 func (v *visit) newIncident() error {
 	f := v.form("insiden", "")
-	i, err := v.cfg.Privacy.NoteIncident(v.ctx, v.by, casework.NewBreach{
+	i, err := v.cfg.Privacy.NoteIncident(v.ctx, v.by, access.NewBreach{
 		Kinds: chosen[string](f, "kinds"), How: f.Trim("how"), Measures: f.Trim("measures"), Known: v.momentIn(f, "known"),
 		From: v.momentIn(f, "from"), To: v.endIn(f, "to"), User: casework.UserID(f.Value("user")), Token: f.Trim("token"), Case: casework.CaseID(f.Trim("case")), Digest: f.Trim("digest"),
 	})
@@ -316,7 +317,7 @@ func (v *visit) showIncident(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	page, next := cutList(affected, v.query("dari"), func(a casework.Affected) string { return string(a.Case) })
+	page, next := cutList(affected, v.query("dari"), func(a access.Affected) string { return string(a.Case) })
 	f.Set("measures", i.Measures)
 	return v.show(ui.PageProps{Title: v.t("incident.title"), Form: f, Wide: true}, incidentBody(v, f, i, page, len(affected), next))
 }
@@ -324,7 +325,7 @@ func (v *visit) showIncident(f *ui.Form) error {
 func (v *visit) changeIncident() error {
 	f := v.plain()
 	measures, now, yes := f.Trim("measures"), v.now(), true
-	p := casework.BreachPatch{Measures: &measures}
+	p := access.BreachPatch{Measures: &measures}
 	switch f.Value("kabar") {
 	case "lembaga":
 		p.ToldAgency = &now
@@ -379,13 +380,13 @@ func (v *visit) below(f *ui.Form, name string) *ui.Form {
 // hintKey is the word for what to do about a request.
 func hintKey(kind string) string {
 	switch kind {
-	case casework.AskCopy:
+	case access.AskCopy:
 		return "copy"
-	case casework.AskLooks:
+	case access.AskLooks:
 		return "looks"
-	case casework.AskMend:
+	case access.AskMend:
 		return "mend"
-	case casework.AskErase:
+	case access.AskErase:
 		return "erase"
 	}
 	return "restrict"

@@ -9,6 +9,10 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/directory"
+	"serasi/node/partner"
 	"serasi/node/web/ui"
 )
 
@@ -67,7 +71,7 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 		if h.Redirect != "" {
 			reason += "\n" + strings.TrimSpace(fmt.Sprintf(adviceLine, h.To, h.Redirect, h.Advised()))
 		}
-		if len([]rune(reason)) > casework.MaxLetter {
+		if len([]rune(reason)) > referral.MaxLetter {
 			reason = s.Reason
 		}
 		for name, text := range map[string]string{
@@ -82,11 +86,11 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 }
 
 // fillLetter puts what the file says into the fields that are still empty.
-func (v *visit) fillLetter(f *ui.Form, a casework.Advice) error {
+func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
 	f.Set("reason", a.Reason)
 	f.Set("wanted", a.Wanted)
 	f.Set("given", a.Given)
-	f.Set("kind", string(casework.Transfer))
+	f.Set("kind", string(referral.Transfer))
 	if a.Wish.Residential {
 		f.Set("residential", "1")
 	}
@@ -95,7 +99,7 @@ func (v *visit) fillLetter(f *ui.Form, a casework.Advice) error {
 			f.Set("to", string(c.Code))
 		}
 	}
-	c, err := casework.DefaultCalendar(), error(nil)
+	c, err := care.DefaultCalendar(), error(nil)
 	if v.cfg.Care != nil {
 		c, err = v.cfg.Care.Calendar(v.ctx, v.by)
 	}
@@ -125,7 +129,7 @@ func (v *visit) fillPrepared(f *ui.Form, id string) error {
 	return nil
 }
 
-func (v *visit) showRefer(f *ui.Form, a casework.Advice) error {
+func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
 	return v.show(ui.PageProps{Title: v.t("refer.title"), Form: f}, referBody(v, f, a))
 }
 
@@ -160,14 +164,14 @@ func (v *visit) refer() error {
 var letterFields = []string{"reason", "wanted", "given", "health", "journey", "contact"}
 
 // offerOf reads the offer that stands in a form.
-func (v *visit) offerOf(f *ui.Form) casework.NewOffer {
+func (v *visit) offerOf(f *ui.Form) referral.NewOffer {
 	days, _ := strconv.Atoi(f.Value("answerIn"))
-	o := casework.NewOffer{
-		Kind: casework.HandoffKind(f.Value("kind")), Cases: []casework.CaseID{v.caseID()}, To: casework.BalaiCode(f.Value("to")),
+	o := referral.NewOffer{
+		Kind: referral.HandoffKind(f.Value("kind")), Cases: []casework.CaseID{v.caseID()}, To: casework.BalaiCode(f.Value("to")),
 		Reason: f.Trim("reason"), Wanted: f.Trim("wanted"), Given: f.Trim("given"), Health: f.Trim("health"), Journey: f.Trim("journey"),
 		Contact: f.Trim("contact"), Basis: casework.Basis(f.Value("basis")), BasisWhy: f.Trim("basisWhy"), AnswerIn: time.Duration(days) * 24 * time.Hour,
 	}
-	o.Residential = o.Kind == casework.Transfer && f.Value("residential") != ""
+	o.Residential = o.Kind == referral.Transfer && f.Value("residential") != ""
 	return o
 }
 
@@ -190,7 +194,7 @@ func (v *visit) showReferReview(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	to := casework.Choice{Code: o.To, Name: string(o.To)}
+	to := directory.Choice{Code: o.To, Name: string(o.To)}
 	for _, c := range advice.Choices {
 		if c.Code == o.To {
 			to = c
@@ -239,7 +243,7 @@ func (v *visit) referReview() error {
 		}
 		return v.done(kept, "/rujukan/"+string(made[0].ID), v.t("refer.sent"))
 	}
-	p, err := v.prepare(kept, casework.NewPrepared{Offer: &o})
+	p, err := v.prepare(kept, referral.NewPrepared{Offer: &o})
 	if v.mend(kept, err) {
 		return v.showReferReview(kept)
 	}
@@ -250,12 +254,12 @@ func (v *visit) referReview() error {
 }
 
 // prepare asks the head for what stands in a form: once more, if it came back from there.
-func (v *visit) prepare(f *ui.Form, in casework.NewPrepared) (casework.Prepared, error) {
+func (v *visit) prepare(f *ui.Form, in referral.NewPrepared) (referral.Prepared, error) {
 	in.Note, in.Ask = f.Trim("catatan"), true
 	if id := f.Value("siapan"); id != "" {
 		version, err := strconv.ParseUint(f.Value("siapanVersi"), 10, 64)
 		if err != nil {
-			return casework.Prepared{}, casework.Invalid.Because("what was sent is no form")
+			return referral.Prepared{}, casework.Invalid.Because("what was sent is no form")
 		}
 		return v.cfg.Handoffs.ChangePrepared(v.ctx, v.by, id, version, in)
 	}
@@ -296,7 +300,7 @@ func (v *visit) recordConsent(f *ui.Form, id casework.CaseID, to casework.BalaiC
 
 // unasked are the cases of o that rest on a consent that nobody has recorded. Whoever
 // met the person is asked, and not the head, who never did.
-func (v *visit) unasked(o casework.NewOffer) (out []casework.CaseID, err error) {
+func (v *visit) unasked(o referral.NewOffer) (out []casework.CaseID, err error) {
 	o = o.WithDefaults()
 	for _, id := range o.Cases {
 		if o.Ground(id).Basis != casework.ByConsent {
@@ -322,7 +326,7 @@ func (v *visit) consented(id casework.CaseID, to casework.BalaiCode) (bool, erro
 
 // partnerName is what a partner is called, or "" for a balai.
 func (v *visit) partnerName(code casework.BalaiCode) string {
-	if !casework.IsPartner(code) {
+	if !partner.IsPartner(code) {
 		return ""
 	}
 	p, _, err := v.cfg.Partners.Partner(v.ctx, v.by, code)
@@ -341,7 +345,7 @@ func (v *visit) wordOptions(prefix string, codes []string) []ui.Option {
 }
 
 // choiceHint is why a balai stands where it stands, in one line.
-func (v *visit) choiceHint(c casework.Choice) string {
+func (v *visit) choiceHint(c directory.Choice) string {
 	hint := ""
 	add := func(s string) {
 		if s == "" {
@@ -368,7 +372,7 @@ func (v *visit) choiceHint(c casework.Choice) string {
 }
 
 // choiceOptions are the balai to choose from: those at the top, and the rest.
-func (v *visit) choiceOptions(a casework.Advice) (top, rest []ui.Option, away []casework.Choice) {
+func (v *visit) choiceOptions(a directory.Advice) (top, rest []ui.Option, away []directory.Choice) {
 	for _, c := range a.Choices {
 		switch o := (ui.Option{Value: string(c.Code), Label: c.Name, Hint: v.choiceHint(c)}); {
 		case !c.Connected:

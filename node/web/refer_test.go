@@ -6,10 +6,13 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/web"
 )
 
-func (d *tray) Offer(_ context.Context, _ casework.Actor, o casework.NewOffer) ([]casework.Handoff, error) {
+func (d *tray) Offer(_ context.Context, _ casework.Actor, o referral.NewOffer) ([]referral.Handoff, error) {
 	o = o.WithDefaults()
 	d.offered = o
 	var faults []casework.Fault
@@ -21,25 +24,25 @@ func (d *tray) Offer(_ context.Context, _ casework.Actor, o casework.NewOffer) (
 	if err := casework.Faulty(faults...); err != nil {
 		return nil, err
 	}
-	return []casework.Handoff{{ID: hid, Group: group}}, nil
+	return []referral.Handoff{{ID: hid, Group: group}}, nil
 }
 
 // A letter that another balai redirected is begun again for the one it advised,
 // with its words; what was typed since stays.
 func TestALetterGoesOnFromARedirectedOne(t *testing.T) {
-	was := casework.Handoff{
-		ID: hid, Kind: casework.Referral, Box: casework.Out, From: "SRK", To: "GWA", Redirect: "MGL", Stage: "redirected", Ended: noon,
-		Summary: &casework.Summary{Reason: "kontraktur <kedua> tungkai", Wanted: "fisioterapi", Journey: "kursi roda", Contact: "Ani"},
-		Talk:    []casework.Remark{{Act: "redirect", Text: "bengkel kursi roda ada di sana"}},
+	was := referral.Handoff{
+		ID: hid, Kind: referral.Referral, Box: referral.Out, From: "SRK", To: "GWA", Redirect: "MGL", Stage: "redirected", Ended: noon,
+		Summary: &referral.Summary{Reason: "kontraktur <kedua> tungkai", Wanted: "fisioterapi", Journey: "kursi roda", Contact: "Ani"},
+		Talk:    []referral.Remark{{Act: "redirect", Text: "bengkel kursi roda ada di sana"}},
 	}
 	d := &tray{}
 	w := newWorld(t, desks(d))
 	w.signIn()
 	w.hearOf("BKS", "Sentra Pangudi Luhur")
 	c := w.open(casework.NotUrgent, named("Paimin"), stated(casework.ClaimBorn, "1944"))
-	w.put(casework.Plans, string(c.ID), hid, casework.Record[casework.Plan]{ID: hid, Case: c.ID, Data: casework.Plan{
+	w.put(table.Plans, string(c.ID), hid, care.Record[care.Plan]{ID: hid, Case: c.ID, Data: care.Plan{
 		Number: 1,
-		Goals: []casework.Goal{
+		Goals: []care.Goal{
 			{Problem: "dari berkas", Component: "K7", Activity: "dari rencana"},
 			{Component: "K1", Activity: "asesmen cepat", Outcome: "tercapai"},
 		},
@@ -53,7 +56,7 @@ func TestALetterGoesOnFromARedirectedOne(t *testing.T) {
 	w.putHandoff(was)
 	a := w.get(at)
 	for _, s := range []string{
-		`value="MGL" checked`, `value="` + string(casework.Referral) + `" checked`, "kontraktur &lt;kedua&gt; tungkai", "GWA sudah ditanya dan menyarankan MGL. bengkel kursi roda ada di sana",
+		`value="MGL" checked`, `value="` + string(referral.Referral) + `" checked`, "kontraktur &lt;kedua&gt; tungkai", "GWA sudah ditanya dan menyarankan MGL. bengkel kursi roda ada di sana",
 		`<p class="whose">Paimin · SRK-2026-00001 · 81 sampai 82 tahun</p>`, ">fisioterapi<", ">kursi roda<", ">K1: asesmen cepat<",
 	} {
 		if !a.has(s) {
@@ -63,7 +66,7 @@ func TestALetterGoesOnFromARedirectedOne(t *testing.T) {
 	if a.has("dari rencana") || a.has(`value="BKS" checked`) {
 		t.Error("what the file says takes the place of the letter")
 	}
-	w.post("/draf", "_draf", "rujuk", "_kasus", string(c.ID), "to", "BKS", "kind", string(casework.Transfer), "reason", "diketik sendiri", "wanted", "x")
+	w.post("/draf", "_draf", "rujuk", "_kasus", string(c.ID), "to", "BKS", "kind", string(referral.Transfer), "reason", "diketik sendiri", "wanted", "x")
 	if a = w.get(at); !a.has("diketik sendiri") || a.has("sudah ditanya") || !a.has(`value="BKS" checked`) {
 		t.Errorf("the draft is overwritten\n%s", a.body)
 	}
@@ -84,7 +87,7 @@ func TestACollectiveLetterWithBases(t *testing.T) {
 	if a := w.get(at); a.has("dasar.") || !a.has("SRK-2026-00002") {
 		t.Fatal("before anybody is chosen, the page asks for a basis")
 	}
-	letter := []string{"to", "MGL", "kind", string(casework.Transfer), "reason", "penuh", "wanted", "tempat", "answerIn", "7", "cases", consented}
+	letter := []string{"to", "MGL", "kind", string(referral.Transfer), "reason", "penuh", "wanted", "tempat", "answerIn", "7", "cases", consented}
 	with := func(more ...string) answer {
 		return w.post(at, append(append([]string{}, letter...), more...)...)
 	}

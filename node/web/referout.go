@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/partner"
 	"serasi/node/web/ui"
 )
 
@@ -67,7 +69,7 @@ func (v *visit) newOutsidePage() error {
 }
 
 // fillOutside puts a letter that waits for the head back into the form.
-func fillOutside(f *ui.Form, p casework.Prepared) {
+func fillOutside(f *ui.Form, p referral.Prepared) {
 	o := p.What.Outside
 	for name, value := range map[string]string{
 		"partner": string(o.Partner), "reason": o.Reason, "wanted": o.Wanted, "given": o.Given, "health": o.Health, "journey": o.Journey,
@@ -83,7 +85,7 @@ func (v *visit) showOutsideForm(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	all = slices.DeleteFunc(all, func(p casework.Partner) bool { return p.Ended })
+	all = slices.DeleteFunc(all, func(p partner.Partner) bool { return p.Ended })
 	return v.show(ui.PageProps{Title: v.t("outside.new"), Form: f}, outsideFormBody(v, f, all))
 }
 
@@ -91,7 +93,7 @@ func (v *visit) showOutsideForm(f *ui.Form) error {
 const mostPartners = 12
 
 // partnerOptions are the partners to choose from, with what speaks against each.
-func (v *visit) partnerOptions(all []casework.Partner) (out []ui.Option) {
+func (v *visit) partnerOptions(all []partner.Partner) (out []ui.Option) {
 	if len(all) > mostPartners {
 		out = append(out, ui.Option{Label: v.t("outside.choose")})
 	}
@@ -111,8 +113,8 @@ func (v *visit) partnerOptions(all []casework.Partner) (out []ui.Option) {
 }
 
 // outsideLetter reads the letter that stands in a form.
-func outsideLetter(f *ui.Form) casework.NewOutside {
-	return casework.NewOutside{
+func outsideLetter(f *ui.Form) referral.NewOutside {
+	return referral.NewOutside{
 		Partner: casework.BalaiCode(f.Value("partner")), Reason: f.Trim("reason"), Wanted: f.Trim("wanted"), Given: f.Trim("given"),
 		Health: f.Trim("health"), Journey: f.Trim("journey"), Contact: f.Trim("contact"), Basis: casework.Basis(f.Value("basis")),
 		BasisWhy: f.Trim("basisWhy"), AnswerBy: casework.Day(f.Date("answerBy")),
@@ -136,13 +138,13 @@ func (v *visit) referOutside() error {
 		}
 	}
 	if err == nil && v.may(casework.Offer) && f.Value("siapan") == "" {
-		var sent casework.Outside
+		var sent referral.Outside
 		if sent, err = v.cfg.Partners.Refer(v.ctx, v.by, v.caseID(), o); err == nil {
 			return v.done(f, "/rujukan/luar/"+string(sent.ID), v.referred(sent.ID))
 		}
 	} else if err == nil {
-		var p casework.Prepared
-		if p, err = v.prepare(f, casework.NewPrepared{Outside: &o, Case: v.caseID()}); err == nil {
+		var p referral.Prepared
+		if p, err = v.prepare(f, referral.NewPrepared{Outside: &o, Case: v.caseID()}); err == nil {
 			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -35,16 +36,16 @@ func (s *Site) reportRoutes() {
 	s.menu(61, "/laporan/saya", "report.mine.nav", func(v *visit) bool { return !v.may(casework.ReadReport) && v.may(casework.WriteCase) })
 }
 
-func (v *visit) month() casework.Month { return casework.Month(v.part("bulan")) }
+func (v *visit) month() report.Month { return report.Month(v.part("bulan")) }
 
 // monthName writes a month as people do: November 2026.
-func monthName(ctx context.Context, m casework.Month) string {
+func monthName(ctx context.Context, m report.Month) string {
 	from, _ := m.Bounds(time.UTC)
 	return words.Of(ctx).Month(from.Month()) + " " + strconv.Itoa(from.Year())
 }
 
 func (v *visit) reportsPage() error {
-	last := casework.Month(v.query("sampai"))
+	last := report.Month(v.query("sampai"))
 	months, err := v.cfg.Reports.Months(v.ctx, v.by, last)
 	if err != nil {
 		return err
@@ -53,8 +54,8 @@ func (v *visit) reportsPage() error {
 }
 
 // older is the address of the months before those of a page, if there are any.
-func older(months []casework.MonthLine) string {
-	if len(months) < casework.MaxMonths {
+func older(months []report.MonthLine) string {
+	if len(months) < report.MaxMonths {
 		return ""
 	}
 	return "/laporan?sampai=" + string(months[len(months)-1].Month.Add(-1))
@@ -69,7 +70,7 @@ func (v *visit) reportPage() error {
 }
 
 // reportState is how far the report of a month is, and how it is shown.
-func reportState(ctx context.Context, signed *casework.ReportSignature, corrections int, over bool) (kind, text string) {
+func reportState(ctx context.Context, signed *report.Signature, corrections int, over bool) (kind, text string) {
 	switch {
 	case signed != nil && corrections > 0:
 		return ui.Wait, words.N(ctx, "report.state.corrected", corrections)
@@ -82,16 +83,16 @@ func reportState(ctx context.Context, signed *casework.ReportSignature, correcti
 }
 
 // indicator is what a figure is called.
-func indicator(ctx context.Context, code string) casework.Indicator {
-	i, ok := casework.IndicatorOf(code)
+func indicator(ctx context.Context, code string) report.Indicator {
+	i, ok := report.IndicatorOf(code)
 	if !ok {
-		return casework.Indicator{Code: code, ID: code, EN: code}
+		return report.Indicator{Code: code, ID: code, EN: code}
 	}
 	return i
 }
 
 // figureText writes a figure as people read it.
-func figureText(ctx context.Context, f casework.Figure) string {
+func figureText(ctx context.Context, f report.Figure) string {
 	b := words.Of(ctx)
 	switch i := indicator(ctx, f.Code); {
 	case f.Text != "":
@@ -113,7 +114,7 @@ func unit(ctx context.Context, code string) string {
 	return words.Code(ctx, "report.unit", u)
 }
 
-func behindPath(m casework.Month, code string) string {
+func behindPath(m report.Month, code string) string {
 	return "/laporan/" + string(m) + "/daftar?" + url.Values{"angka": {code}}.Encode()
 }
 
@@ -132,18 +133,18 @@ func groupName(ctx context.Context, by, group string) string {
 	switch {
 	case group == "":
 		return words.T(ctx, "report.unknown")
-	case by == casework.BySex:
+	case by == report.BySex:
 		return words.Code(ctx, "sex", group)
-	case by == casework.ByAge, by == casework.ByRagam, by == casework.BySource:
+	case by == report.ByAge, by == report.ByRagam, by == report.BySource:
 		return words.Code(ctx, "report.group", group)
 	}
-	return casework.GroupName(words.Lang(ctx), by, group)
+	return report.GroupName(words.Lang(ctx), by, group)
 }
 
 func (v *visit) breakdownPage() error {
 	by := v.query("menurut")
 	if by == "" {
-		by = casework.BySex
+		by = report.BySex
 	}
 	r, err := v.cfg.Reports.Get(v.ctx, v.by, v.month(), v.query("untuk") == "luar")
 	if err != nil {
@@ -156,7 +157,7 @@ func (v *visit) breakdownPage() error {
 }
 
 func isBreakdown(by string) bool {
-	for _, b := range casework.Breakdowns {
+	for _, b := range report.Breakdowns {
 		if b == by {
 			return true
 		}
@@ -191,7 +192,7 @@ func (v *visit) downloadReport() error {
 }
 
 // send gives a file to the browser to keep.
-func (v *visit) send(f casework.File) error {
+func (v *visit) send(f report.File) error {
 	h := v.w.Header()
 	h.Set("Content-Type", f.Media)
 	h.Set("Content-Length", strconv.Itoa(len(f.Content)))
@@ -202,9 +203,9 @@ func (v *visit) send(f casework.File) error {
 }
 
 // byHand are the figures that people enter.
-func byHand(r casework.Report) (out []casework.Indicator) {
+func byHand(r report.Report) (out []report.Indicator) {
 	for _, f := range r.Figures {
-		if i, ok := casework.IndicatorOf(f.Code); ok && f.ByHand {
+		if i, ok := report.IndicatorOf(f.Code); ok && f.ByHand {
 			out = append(out, i)
 		}
 	}
@@ -234,7 +235,7 @@ func (v *visit) entriesForm(f *ui.Form) error {
 
 func (v *visit) saveEntries() error {
 	f := v.form("laporan-"+string(v.month()), "")
-	in := casework.Entries{Month: v.month(), Values: map[string]string{}}
+	in := report.Entries{Month: v.month(), Values: map[string]string{}}
 	for name := range f.Values {
 		if code, ok := strings.CutPrefix(name, "values."); ok {
 			in.Values[code] = f.Trim(name)
@@ -268,7 +269,7 @@ func (v *visit) sign() error {
 }
 
 // missing counts the figures that nobody has entered yet.
-func missing(r casework.Report) (n int) {
+func missing(r report.Report) (n int) {
 	for _, f := range r.Figures {
 		if f.ByHand && !f.Known {
 			n++
@@ -279,9 +280,9 @@ func missing(r casework.Report) (n int) {
 
 // companionPage is one's own monthly report as a pendamping, or that of another.
 func (v *visit) companionPage() error {
-	m, user := casework.Month(v.query("bulan")), casework.UserID(v.query("petugas"))
+	m, user := report.Month(v.query("bulan")), casework.UserID(v.query("petugas"))
 	if m == "" {
-		m = casework.MonthOf(v.now().In(v.cfg.Zone))
+		m = report.MonthOf(v.now().In(v.cfg.Zone))
 	}
 	if user == "" {
 		user = v.by.User
@@ -300,7 +301,7 @@ func (v *visit) companionPage() error {
 }
 
 func (v *visit) tellObstacles() error {
-	m := casework.Month(v.plain().Value("bulan"))
+	m := report.Month(v.plain().Value("bulan"))
 	f := v.form("laporan-saya-"+string(m), "")
 	if err := v.cfg.Reports.Tell(v.ctx, v.by, m, f.Trim("words")); err != nil {
 		return err

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/report"
 )
 
 // reportWorld is the head in November. Three women were served in October: one of them
@@ -22,7 +24,7 @@ func reportWorld(t *testing.T) *world {
 	w.now = noon
 	_, err := w.load.Edit(t.Context(), ani, secret.ID, secret.Version, casework.Patch{PPKS: &[]string{"16"}})
 	w.ok(err)
-	_, err = w.reports.Enter(t.Context(), head, 0, casework.Entries{Month: "2026-10", Values: map[string]string{
+	_, err = w.reports.Enter(t.Context(), head, 0, report.Entries{Month: "2026-10", Values: map[string]string{
 		"satisfaction": "83,5", "obstacles": "<script>alert(1)</script>",
 	}})
 	w.ok(err)
@@ -35,7 +37,7 @@ func (r *rooms) serve(name, born string) casework.Case {
 	return r.advance(c, casework.Assessment)
 }
 
-func (r *rooms) october() casework.Report {
+func (r *rooms) october() report.Report {
 	r.t.Helper()
 	got, err := r.reports.Get(r.t.Context(), head, "2026-10", false)
 	r.ok(err)
@@ -68,7 +70,7 @@ func TestReportPages(t *testing.T) {
 	w.see(w.get("/laporan"), "November 2026", corrected, `role="img"`, "Bulan berjalan")
 	large := w.october()
 	large.Month, large.Figures[0].Value = "2026-08", 1234
-	w.put(casework.Reports, casework.NodeOwner, "2026-08", map[string]any{"report": large, "signature": large.Signed})
+	w.put(table.Reports, casework.NodeOwner, "2026-08", map[string]any{"report": large, "signature": large.Signed})
 	w.see(w.get("/laporan/2026-08"), "1.234")
 	w.english()
 	w.see(w.get(at), "Corrections since it was signed", "83.5 %")
@@ -88,7 +90,7 @@ func TestReportForms(t *testing.T) {
 	if a.Request.URL.Path != at || month.Figure("budget").Value != 90 {
 		t.Errorf("saved: %s %+v", a.Request.URL, month.Figure("budget"))
 	}
-	empty := slices.DeleteFunc(month.Figures, func(f casework.Figure) bool { return f.Known || !f.ByHand })
+	empty := slices.DeleteFunc(month.Figures, func(f report.Figure) bool { return f.Known || !f.ByHand })
 	w.see(w.get(at+"/tandatangan"), fmt.Sprintf("%d angka belum diisi", len(empty)), `value="`+month.Hash+`"`)
 	if w.post(at+"/tandatangan", "hash", month.Hash); w.october().Signed == nil {
 		t.Error("the month is not signed")

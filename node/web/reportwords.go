@@ -6,13 +6,13 @@ import (
 	"strconv"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
 // unknownFigure says why a figure is not there.
-func unknownFigure(ctx context.Context, r casework.Report, f casework.Figure) string {
+func unknownFigure(ctx context.Context, r report.Report, f report.Figure) string {
 	switch {
 	case f.ByHand:
 		return words.T(ctx, "report.notentered")
@@ -35,21 +35,21 @@ func orNone(ctx context.Context, s string) string {
 	return s
 }
 
-func outsideOf(r casework.Report) string {
+func outsideOf(r report.Report) string {
 	if r.Outside {
 		return "&untuk=luar"
 	}
 	return ""
 }
 
-func outsideQuery(r casework.Report) string {
+func outsideQuery(r report.Report) string {
 	if r.Outside {
 		return "?untuk=luar"
 	}
 	return ""
 }
 
-func entryLabel(ctx context.Context, i casework.Indicator) string {
+func entryLabel(ctx context.Context, i report.Indicator) string {
 	u := unit(ctx, i.Code)
 	if i.Unit == "%" {
 		u = "%"
@@ -60,7 +60,7 @@ func entryLabel(ctx context.Context, i casework.Indicator) string {
 	return i.Name(words.Lang(ctx)) + " (" + u + ")"
 }
 
-func signFacts(ctx context.Context, r casework.Report) []ui.Fact {
+func signFacts(ctx context.Context, r report.Report) []ui.Fact {
 	var out []ui.Fact
 	for _, code := range []string{"open", "in", "out", "close"} {
 		out = append(out, ui.Fact{Label: indicator(ctx, code).Name(words.Lang(ctx)), Value: figureText(ctx, r.Figure(code))})
@@ -68,7 +68,7 @@ func signFacts(ctx context.Context, r casework.Report) []ui.Fact {
 	return append(out, ui.Fact{Label: words.T(ctx, "report.signed.hash"), Value: r.Hash})
 }
 
-func (v *visit) monthForm(m casework.Month) *ui.Form {
+func (v *visit) monthForm(m report.Month) *ui.Form {
 	f := ui.NewForm(nil)
 	f.Set("bulan", string(m))
 	return f
@@ -76,7 +76,7 @@ func (v *visit) monthForm(m casework.Month) *ui.Form {
 
 // monthOptions are this month and the twelve before it.
 func monthOptions(ctx context.Context, now time.Time) (out []ui.Option) {
-	this := casework.MonthOf(now)
+	this := report.MonthOf(now)
 	for i := range 13 {
 		m := this.Add(-i)
 		out = append(out, ui.Option{Value: string(m), Label: monthName(ctx, m)})
@@ -84,7 +84,7 @@ func monthOptions(ctx context.Context, now time.Time) (out []ui.Option) {
 	return out
 }
 
-func monthBars(ctx context.Context, months []casework.MonthLine) (out []bar) {
+func monthBars(ctx context.Context, months []report.MonthLine) (out []bar) {
 	for _, m := range slices.Backward(months) {
 		out = append(out, bar{monthName(ctx, m.Month), m.Closing})
 	}
@@ -93,7 +93,7 @@ func monthBars(ctx context.Context, months []casework.MonthLine) (out []bar) {
 
 // groupBars are the groups at the end of the month, but for those that an
 // outsider may not see.
-func groupBars(ctx context.Context, r casework.Report, by string) (out []bar) {
+func groupBars(ctx context.Context, r report.Report, by string) (out []bar) {
 	for _, f := range r.Breakdown(by) {
 		if !f.Hidden {
 			out = append(out, bar{groupName(ctx, by, f.Group), f.Closing})
@@ -136,6 +136,6 @@ func clip(s string) string {
 
 // addsUp reports whether all four columns of a month are there to be added up: from what
 // leaves the balai small ones are left out.
-func addsUp(r casework.Report) bool {
+func addsUp(r report.Report) bool {
 	return !slices.ContainsFunc([]string{"open", "in", "out", "close"}, func(code string) bool { return !r.Figure(code).Known })
 }

@@ -17,6 +17,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/letter"
@@ -84,7 +85,7 @@ func newRooms(t *testing.T) *rooms {
 	})
 	r.ok(err)
 	account := casework.User{ID: ani.User, Name: "Ani Pekerja", Roles: ani.Roles}
-	r.put(casework.Users, casework.NodeOwner, string(ani.User), account)
+	r.put(table.Users, casework.NodeOwner, string(ani.User), account)
 	return r
 }
 
@@ -132,9 +133,9 @@ func (r *rooms) openLetters(guard casework.Guard) {
 			return []ed25519.PublicKey{key.Public().(ed25519.PublicKey)}
 		},
 		Name: func(code casework.BalaiCode, _ string) string { return "Sentra " + string(code) },
-		Defaults: casework.LetterSettings{
-			Heads:      []casework.Letterhead{{Lines: []string{"SENTRA UJI"}, Place: "Surakarta"}},
-			Numberings: []casework.Numbering{{Register: "surat", Kinds: casework.LetterKinds(), Pattern: "{urut}/SRK/{tahun}"}},
+		Defaults: letter.Settings{
+			Heads:      []letter.Letterhead{{Lines: []string{"SENTRA UJI"}, Place: "Surakarta"}},
+			Numberings: []letter.Numbering{{Register: "surat", Kinds: letter.Kinds(), Pattern: "{urut}/SRK/{tahun}"}},
 		},
 	})
 	r.ok(err)
@@ -156,7 +157,7 @@ func (r *rooms) ok(err error) {
 }
 
 // put writes a row that no use case of these rooms writes.
-func (r *rooms) put(table casework.Table, owner, id string, row any) {
+func (r *rooms) put(table table.Name, owner, id string, row any) {
 	r.t.Helper()
 	r.ok(r.shelf.Update(r.t.Context(), func(tx casework.Tx) error { return tx.Put(table, owner, id, row) }))
 }
@@ -255,9 +256,9 @@ func (f finder) List(q casework.Query) (ids []casework.CaseID, next string, err 
 	return ids, next, err
 }
 
-func (f finder) Doubles(p casework.Person, limit int) (out []casework.Match) {
+func (f finder) Doubles(p casework.Person, limit int) (out []caseload.Match) {
 	for _, d := range f.index.Doubles(search.CandidateOf(p), nil, limit) {
-		out = append(out, casework.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons})
+		out = append(out, caseload.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons})
 	}
 	return out
 }

@@ -3,7 +3,7 @@ package web
 import (
 	"errors"
 
-	"serasi/node/casework"
+	"serasi/node/access"
 	"serasi/node/web/ui"
 )
 
@@ -13,7 +13,7 @@ func (v *visit) secondsPage() error {
 	if err != nil {
 		return err
 	}
-	page, next := cutList(all, v.query("dari"), func(s casework.Second) string { return s.ID })
+	page, next := cutList(all, v.query("dari"), func(s access.Second) string { return s.ID })
 	return v.show(ui.PageProps{Title: v.t("second.title"), Wide: true}, secondsBody(v, page, next))
 }
 

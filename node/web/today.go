@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/waits"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -23,10 +24,10 @@ const mostErrands = 25
 // todayPage shows what waits, the most urgent first. If it cannot be read now, the page
 // says so: that nothing waits must be true.
 func (v *visit) todayPage() error {
-	var page casework.Errands
+	var page waits.Errands
 	var err error
 	if v.cfg.Waits != nil {
-		page, err = v.cfg.Waits.Errands(v.ctx, v.by, casework.ErrandQuery{Cursor: v.query("dari"), Limit: mostErrands})
+		page, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Cursor: v.query("dari"), Limit: mostErrands})
 	}
 	switch {
 	case errors.Is(err, casework.Invalid): // an address that was cut
@@ -39,7 +40,7 @@ func (v *visit) todayPage() error {
 }
 
 // errandPath is where an errand leads.
-func errandPath(e casework.Errand) string {
+func errandPath(e waits.Errand) string {
 	switch {
 	case e.Path != "":
 		return e.Path
@@ -68,7 +69,7 @@ func (v *visit) urgency(due time.Time) (kind, words string) {
 }
 
 // waitedFor names who is waited for, in the list of a case.
-func (v *visit) waitedFor(e casework.Errand, who map[casework.UserID]string) string {
+func (v *visit) waitedFor(e waits.Errand, who map[casework.UserID]string) string {
 	var names []string
 	for _, u := range e.Users {
 		names = append(names, who[u])

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 )
@@ -13,19 +14,19 @@ import (
 // permissions itself and writes its audit line.
 type Accounts interface {
 	List(by casework.Actor) ([]casework.User, error)
-	Create(ctx context.Context, by casework.Actor, in casework.NewUser) (casework.User, error)
-	Change(ctx context.Context, by casework.Actor, id casework.UserID, version uint64, p casework.UserPatch) (casework.User, error)
+	Create(ctx context.Context, by casework.Actor, in access.NewUser) (casework.User, error)
+	Change(ctx context.Context, by casework.Actor, id casework.UserID, version uint64, p access.UserPatch) (casework.User, error)
 	SetPassword(ctx context.Context, by casework.Actor, id casework.UserID, old, password string) error
-	StartSecondFactor(ctx context.Context, by casework.Actor) (casework.SecondFactor, error)
+	StartSecondFactor(ctx context.Context, by casework.Actor) (access.SecondFactor, error)
 	ConfirmSecondFactor(ctx context.Context, by casework.Actor, code string) ([]string, error)
 	DropSecondFactor(ctx context.Context, by casework.Actor, id casework.UserID) error
-	LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (casework.AccountLink, error)
-	Tokens(by casework.Actor, of casework.UserID) ([]casework.Token, error)
-	CreateToken(ctx context.Context, by casework.Actor, in casework.NewToken) (string, casework.Token, error)
+	LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (access.AccountLink, error)
+	Tokens(by casework.Actor, of casework.UserID) ([]access.Token, error)
+	CreateToken(ctx context.Context, by casework.Actor, in access.NewToken) (string, access.Token, error)
 	RevokeToken(ctx context.Context, by casework.Actor, id string) error
 	Self(ctx context.Context, by casework.Actor) (casework.User, error)
-	Seconds(ctx context.Context, by casework.Actor) ([]casework.Second, error)
-	AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (casework.Second, error)
+	Seconds(ctx context.Context, by casework.Actor) ([]access.Second, error)
+	AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (access.Second, error)
 }
 
 func (s *Site) userRoutes() {
@@ -114,7 +115,7 @@ func (v *visit) policyPage() error {
 
 func (v *visit) policy() error {
 	f := v.plain()
-	err := v.cfg.People.SetFactorPolicy(v.ctx, v.by, casework.FactorPolicy{Roles: chosen[casework.Role](f, "roles")})
+	err := v.cfg.People.SetFactorPolicy(v.ctx, v.by, access.FactorPolicy{Roles: chosen[casework.Role](f, "roles")})
 	if v.mend(f, err) {
 		return v.show(ui.PageProps{Title: v.t("user.policy"), Form: f}, policyBody(v, f))
 	}
@@ -139,7 +140,7 @@ func (v *visit) showNewUser(f *ui.Form) error {
 
 func (v *visit) newUser() error {
 	f := v.plain()
-	in := casework.NewUser{
+	in := access.NewUser{
 		Login: f.Trim("login"), Name: f.Trim("name"), Roles: chosen[casework.Role](f, "roles"), Unit: f.Trim("unit"), Password: f.Value("password"),
 	}
 	u, err := v.cfg.Accounts.Create(v.ctx, v.by, in)
@@ -202,7 +203,7 @@ func (v *visit) changeUser() error {
 	name, unit, disabled := f.Trim("name"), f.Trim("unit"), f.Has("disabled", "1")
 	list := chosen[casework.Role](f, "roles")
 	_, err := v.cfg.Accounts.Change(v.ctx, v.by, casework.UserID(v.part("id")), v.version(),
-		casework.UserPatch{Name: &name, Unit: &unit, Disabled: &disabled, Roles: &list})
+		access.UserPatch{Name: &name, Unit: &unit, Disabled: &disabled, Roles: &list})
 	if v.mend(f, err) {
 		return v.showUser(f)
 	}

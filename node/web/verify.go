@@ -3,7 +3,7 @@ package web
 import (
 	"io"
 
-	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/web/ui"
 )
 
@@ -16,7 +16,7 @@ func (v *visit) verifyPage() error {
 
 // verifyCode is where a QR code leads: the code in the path, the seal behind it.
 func (v *visit) verifyCode() error {
-	p := casework.LetterProof{Code: v.part("kode"), Source: v.source()}
+	p := letter.Proof{Code: v.part("kode"), Source: v.source()}
 	if token := v.query("t"); token != "" {
 		p.QR, p.Code = token, ""
 	}
@@ -26,7 +26,7 @@ func (v *visit) verifyCode() error {
 // verify takes a code, the text of a QR code, or a file.
 func (v *visit) verify() error {
 	f := v.plain()
-	p := casework.LetterProof{Number: f.Trim("number"), Code: f.Trim("code"), QR: f.Trim("qr"), Source: v.source()}
+	p := letter.Proof{Number: f.Trim("number"), Code: f.Trim("code"), QR: f.Trim("qr"), Source: v.source()}
 	if v.sent != nil {
 		b, err := io.ReadAll(io.LimitReader(v.sent, maxProof))
 		if err != nil {
@@ -40,7 +40,7 @@ func (v *visit) verify() error {
 	return v.answerProof(f, p)
 }
 
-func (v *visit) answerProof(f *ui.Form, p casework.LetterProof) error {
+func (v *visit) answerProof(f *ui.Form, p letter.Proof) error {
 	f.Action = "/v"
 	verdict, err := v.cfg.Letters.Verify(p)
 	if v.mend(f, err) {
@@ -55,16 +55,16 @@ func (v *visit) answerProof(f *ui.Form, p casework.LetterProof) error {
 // proofKind is how a verdict is shown; its words say it too.
 func proofKind(result string) string {
 	switch result {
-	case casework.LetterGenuine:
+	case letter.Genuine:
 		return ui.Good
-	case casework.LetterUnknown:
+	case letter.Unknown:
 		return ui.Wait
 	}
 	return ui.Bad
 }
 
 // verdictFacts are what is told of a letter: nothing of a person.
-func (v *visit) verdictFacts(x casework.LetterVerdict) (facts []ui.Fact) {
+func (v *visit) verdictFacts(x letter.Verdict) (facts []ui.Fact) {
 	add := func(label, value string) {
 		if value != "" {
 			facts = append(facts, ui.Fact{Label: label, Value: value})
@@ -80,7 +80,7 @@ func (v *visit) verdictFacts(x casework.LetterVerdict) (facts []ui.Fact) {
 	add(v.t("letter.from"), string(x.From))
 	switch x.To {
 	case "":
-	case casework.NotTold:
+	case letter.NotTold:
 		add(v.t("letter.to"), v.t("letter.to.nottold"))
 	default:
 		add(v.t("letter.to"), x.To)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -27,7 +28,7 @@ type visit struct {
 	r       *http.Request
 	ctx     context.Context // with the words of the visitor's language
 	by      casework.Actor
-	session casework.Session
+	session access.Session
 	cookie  string // of a session that holds
 	shared  bool   // it came under the name that all balai had once
 	look    casework.Display

@@ -17,9 +17,11 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/once"
+	"serasi/node/waits"
 	"serasi/node/web"
 )
 
@@ -39,7 +41,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 	w := &world{
 		rooms:  newRooms(t),
 		door:   &door{who: ani, sessions: map[string]*session{}},
-		drafts: &drafts{rows: map[string]casework.Draft{}},
+		drafts: &drafts{rows: map[string]caseload.Draft{}},
 	}
 	cfg := web.Config{
 		Door:        w.door,
@@ -220,30 +222,30 @@ type session struct {
 	proven bool
 }
 
-func (d *door) SignIn(_ context.Context, in casework.SignIn) (string, casework.Session, error) {
+func (d *door) SignIn(_ context.Context, in access.SignIn) (string, access.Session, error) {
 	if in.Login != "ani" || in.Password != "benar" {
-		return "", casework.Session{}, casework.Unknown.Because("the login, the password or the code is wrong")
+		return "", access.Session{}, casework.Unknown.Because("the login, the password or the code is wrong")
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	cookie := rand.Text()
 	d.sessions[cookie] = &session{kept: map[string]string{}}
-	return cookie, casework.Session{User: d.who.User, Name: d.who.Name}, nil
+	return cookie, access.Session{User: d.who.User, Name: d.who.Name}, nil
 }
 
-func (d *door) Session(_ context.Context, cookie string) (casework.Actor, casework.Session, error) {
+func (d *door) Session(_ context.Context, cookie string) (casework.Actor, access.Session, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	s := d.sessions[cookie]
 	switch {
 	case s == nil:
-		return casework.Actor{}, casework.Session{}, casework.Unknown.Because("your session has ended; sign in again")
+		return casework.Actor{}, access.Session{}, casework.Unknown.Because("your session has ended; sign in again")
 	case s.locked:
-		return casework.Actor{}, casework.Session{User: d.who.User, Name: d.who.Name, Locked: true}, nil
+		return casework.Actor{}, access.Session{User: d.who.User, Name: d.who.Name, Locked: true}, nil
 	}
 	by := d.who
 	by.StepUp = s.proven
-	return by, casework.Session{User: d.who.User, Name: d.who.Name, Display: d.look}, nil
+	return by, access.Session{User: d.who.User, Name: d.who.Name, Display: d.look}, nil
 }
 
 func (d *door) KeepDisplay(_ context.Context, _ casework.Actor, look casework.Display) error {
@@ -264,7 +266,7 @@ func (d *door) with(cookie string, f func(*session)) error {
 	return nil
 }
 
-func (d *door) StepUp(_ context.Context, cookie string, in casework.SignIn) error {
+func (d *door) StepUp(_ context.Context, cookie string, in access.SignIn) error {
 	if in.Password != "benar" {
 		return casework.Unknown.Because("the login, the password or the code is wrong")
 	}
@@ -284,12 +286,12 @@ func (d *door) Lock(_ context.Context, cookie string) error {
 
 func (d *door) ClaimFirst(context.Context, string, string, string) error { return d.first }
 
-func (d *door) BehindLink(context.Context, string, string) (casework.LinkedAccount, error) {
-	return casework.LinkedAccount{}, casework.Forbidden.Because("this link is wrong, too old, or was used; ask for a new one")
+func (d *door) BehindLink(context.Context, string, string) (access.LinkedAccount, error) {
+	return access.LinkedAccount{}, casework.Forbidden.Because("this link is wrong, too old, or was used; ask for a new one")
 }
 
-func (d *door) ClaimLink(context.Context, casework.LinkClaim) (string, casework.Admitted, error) {
-	return "", casework.Admitted{}, casework.Forbidden.Because("this link is wrong, too old, or was used; ask for a new one")
+func (d *door) ClaimLink(context.Context, access.LinkClaim) (string, access.Admitted, error) {
+	return "", access.Admitted{}, casework.Forbidden.Because("this link is wrong, too old, or was used; ask for a new one")
 }
 
 func (d *door) Put(_ context.Context, cookie, key, value string) error {
@@ -307,17 +309,17 @@ func (d *door) Pop(_ context.Context, cookie, key string) (value string, err err
 // drafts keeps drafts in a map.
 type drafts struct {
 	mu   sync.Mutex // guards rows
-	rows map[string]casework.Draft
+	rows map[string]caseload.Draft
 }
 
 func (d *drafts) SaveDraft(_ context.Context, by casework.Actor, form string, id casework.CaseID, fields map[string][]string) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.rows[form+string(id)] = casework.Draft{Form: form, Case: id, By: by.User, Fields: fields}
+	d.rows[form+string(id)] = caseload.Draft{Form: form, Case: id, By: by.User, Fields: fields}
 	return nil
 }
 
-func (d *drafts) Draft(_ context.Context, _ casework.Actor, form string, id casework.CaseID) (casework.Draft, error) {
+func (d *drafts) Draft(_ context.Context, _ casework.Actor, form string, id casework.CaseID) (caseload.Draft, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.rows[form+string(id)], nil
@@ -330,19 +332,19 @@ func (d *drafts) DropDraft(_ context.Context, _ casework.Actor, form string, id 
 	return nil
 }
 
-func (d *drafts) Drafts(context.Context, casework.Actor) ([]casework.Draft, error) { return nil, nil }
+func (d *drafts) Drafts(context.Context, casework.Actor) ([]caseload.Draft, error) { return nil, nil }
 
 // news has one handoff waiting, and then nothing more.
 type news struct{}
 
-func (news) Now(context.Context, casework.Actor) (casework.News, error) {
-	return casework.News{Mark: 2, Inbox: 1}, nil
+func (news) Now(context.Context, casework.Actor) (waits.News, error) {
+	return waits.News{Mark: 2, Inbox: 1}, nil
 }
 
-func (news) Watch(ctx context.Context, _ casework.Actor, after uint64) (casework.News, error) {
+func (news) Watch(ctx context.Context, _ casework.Actor, after uint64) (waits.News, error) {
 	if after == 2 {
 		<-ctx.Done()
-		return casework.News{}, ctx.Err()
+		return waits.News{}, ctx.Err()
 	}
-	return casework.News{Mark: 2, Inbox: 1}, nil
+	return waits.News{Mark: 2, Inbox: 1}, nil
 }

@@ -16,11 +16,12 @@ import (
 	"sync"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Key is where a row stands.
 type Key struct {
-	Table     casework.Table
+	Table     table.Name
 	Owner, ID string
 }
 
@@ -29,7 +30,7 @@ type Store struct {
 	Fail func() error // asked at each commit; nil: never fails. Not changed while in use
 	// Wrote is told of each row that was written or removed; nil: nobody. Not changed
 	// while in use.
-	Wrote func(t casework.Table, owner, id string)
+	Wrote func(t table.Name, owner, id string)
 
 	writing sync.Mutex // held by the one Update that runs
 	mu      sync.Mutex // guards rows
@@ -47,7 +48,7 @@ func (s *Store) Rows() map[Key][]byte {
 }
 
 // Count returns how many rows a table has.
-func (s *Store) Count(t casework.Table) (n int) {
+func (s *Store) Count(t table.Name) (n int) {
 	for k := range s.Rows() {
 		if k.Table == t {
 			n++
@@ -57,7 +58,7 @@ func (s *Store) Count(t casework.Table) (n int) {
 }
 
 // Holds reports whether a row of a table contains text.
-func (s *Store) Holds(t casework.Table, text string) bool {
+func (s *Store) Holds(t table.Name, text string) bool {
 	for k, v := range s.Rows() {
 		if k.Table == t && strings.Contains(string(v), text) {
 			return true
@@ -106,11 +107,11 @@ func (s *Store) View(f func(casework.Tx) error) error {
 type tx struct {
 	rows  map[Key][]byte
 	after []func()
-	wrote func(casework.Table, string, string)
+	wrote func(table.Name, string, string)
 	view  bool
 }
 
-func (x *tx) Get(t casework.Table, owner, id string, into any) (bool, error) {
+func (x *tx) Get(t table.Name, owner, id string, into any) (bool, error) {
 	b, ok := x.rows[Key{t, owner, id}]
 	if !ok {
 		return false, nil
@@ -120,7 +121,7 @@ func (x *tx) Get(t casework.Table, owner, id string, into any) (bool, error) {
 
 var errView = errors.New("a view writes")
 
-func (x *tx) Put(t casework.Table, owner, id string, v any) error {
+func (x *tx) Put(t table.Name, owner, id string, v any) error {
 	if x.view {
 		return errView
 	}
@@ -130,7 +131,7 @@ func (x *tx) Put(t casework.Table, owner, id string, v any) error {
 	return err
 }
 
-func (x *tx) Delete(t casework.Table, owner, id string) error {
+func (x *tx) Delete(t table.Name, owner, id string) error {
 	if x.view {
 		return errView
 	}
@@ -139,19 +140,19 @@ func (x *tx) Delete(t casework.Table, owner, id string) error {
 	return nil
 }
 
-func (x *tx) tell(t casework.Table, owner, id string) {
+func (x *tx) tell(t table.Name, owner, id string) {
 	if x.wrote != nil {
 		x.After(func() { x.wrote(t, owner, id) })
 	}
 }
 
-func (x *tx) Each(t casework.Table, owner, from string, f func(string, func(any) error) (bool, error)) error {
+func (x *tx) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
 	return x.walk(func(k Key) bool { return k.Table == t && k.Owner == owner && k.ID >= from }, func(_, id string, decode func(any) error) (bool, error) {
 		return f(id, decode)
 	})
 }
 
-func (x *tx) All(t casework.Table, f func(string, string, func(any) error) (bool, error)) error {
+func (x *tx) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
 	return x.walk(func(k Key) bool { return k.Table == t }, f)
 }
 
@@ -172,7 +173,7 @@ func (x *tx) walk(want func(Key) bool, f func(string, string, func(any) error) (
 	return nil
 }
 
-func (x *tx) Last(t casework.Table, owner string) (string, error) {
+func (x *tx) Last(t table.Name, owner string) (string, error) {
 	last := ""
 	for k := range x.rows {
 		if k.Table == t && k.Owner == owner {

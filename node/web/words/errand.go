@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/casework"
+	"serasi/node/waits"
 )
 
 // Errand says who waits and for what, and then what it is about. Pages and the
 // command line tell it in the same words.
-func Errand(ctx context.Context, e casework.Errand) (what, about string) {
+func Errand(ctx context.Context, e waits.Errand) (what, about string) {
 	what = Code(ctx, "errand", e.Kind)
 	balai, more := string(e.Balai), e.Words
 	switch {
@@ -27,7 +27,7 @@ func Errand(ctx context.Context, e casework.Errand) (what, about string) {
 	switch {
 	case e.Name == "":
 		return Dotted(what, balai, e.Number), more
-	case e.Kind == casework.IsDue && e.Words != "": // a task that somebody wrote
+	case e.Kind == waits.IsDue && e.Words != "": // a task that somebody wrote
 		return Dotted(e.Name, e.Words), Dotted(balai, e.Number)
 	}
 	return Dotted(e.Name, what), Dotted(balai, more, e.Number)

@@ -1,0 +1,68 @@
+package access
+
+import (
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// Acts of an admin IT that open the way to cases. One person alone may not do them:
+// a second one confirms first. They are stored: add, never rename.
+const (
+	SecondAccount  = "create account"     // of a role that reads the cases of others, or that confirms
+	SecondRoles    = "change account"     // such a role for an account that lacked it, or one that was closed
+	SecondUnit     = "change unit"        // of somebody who reads the cases of their unit
+	SecondDrop     = "drop second factor" // of somebody else
+	SecondLink     = "give account link"  // for an account that is in use
+	SecondKey      = "backup key"         // whom backups open to
+	SecondKeyInUse = "backup key in use"  // one that an admin IT chose alone before
+	SecondOwner    = "account owner"      // of a caseworker whom one admin IT let in, before it has emergency access
+)
+
+// ByTwo are the roles whose accounts it takes two people to make: who reads the cases
+// of others, and who confirms.
+var ByTwo = []casework.Role{casework.Supervisor, casework.Head, casework.AdminIT, casework.DPO}
+
+// A Second is an act that waits for its second person, or was confirmed by one. Whoever
+// asked then does the same again, once.
+type Second struct {
+	ID        string          `json:"id"`
+	Act       string          `json:"act" doc:"create account, change account, change unit, drop second factor, give account link, backup key, backup key in use, or account owner"`
+	About     string          `json:"about" doc:"What exactly: an account, a login and its roles, or a key"`
+	Name      string          `json:"name,omitempty" doc:"Of the person whose account it is"`
+	Roles     []casework.Role `json:"roles,omitempty" doc:"That the account gets"`
+	Asked     time.Time       `json:"asked"`
+	AskedBy   casework.UserID `json:"askedBy,omitempty"`
+	Asker     string          `json:"asker,omitempty" doc:"Name of who asked; empty: the node itself"`
+	Confirmed time.Time       `json:"confirmed,omitzero"`
+	Second    casework.UserID `json:"second,omitempty" doc:"Who confirmed or refused it"`
+	Refused   time.Time       `json:"refused,omitzero"`
+	Used      time.Time       `json:"used,omitzero" doc:"When it was done"`
+	// Code is the half of an account that the admin IT does not have: see LinkClaim.
+	Code string `json:"code,omitempty" doc:"Shown to who confirmed it, until the account is set up: they give it to its owner in person"`
+}
+
+// Opens reports whether s ends in a link that opens an account. Who takes a role on
+// keeps the password they have.
+func (s Second) Opens() bool {
+	return s.Act == SecondAccount || s.Act == SecondLink || s.Act == SecondRoles && !strings.HasPrefix(s.About, string(s.AskedBy))
+}
+
+// How long a second person has time, and how long what they confirmed may be done. If
+// nobody is there who could confirm, it may be done after SecondAlone: by then all who
+// work here have seen it.
+const (
+	SecondFor   = 7 * 24 * time.Hour
+	SecondAlone = 3 * 24 * time.Hour
+)
+
+// Open reports whether s waits for a second person at a time.
+func (s Second) Open(at time.Time) bool {
+	return s.Confirmed.IsZero() && s.Refused.IsZero() && (s.Act == SecondKeyInUse || at.Before(s.Asked.Add(SecondFor)))
+}
+
+// Holds reports whether s was confirmed and may still be done.
+func (s Second) Holds(at time.Time) bool {
+	return !s.Confirmed.IsZero() && s.Used.IsZero() && at.Before(s.Confirmed.Add(SecondFor))
+}

@@ -1,0 +1,198 @@
+package caseload
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
+	"serasi/node/letter"
+)
+
+// A Bundle is a case file as it travels: all that the balai that receives it
+// needs. The contents of the documents travel beside it, by digest.
+type Bundle struct {
+	Format    int                 `json:"format"` // 1
+	Balai     casework.BalaiCode  `json:"balai"`  // who packed it
+	Case      casework.Case       `json:"case"`
+	Person    casework.Person     `json:"person"`
+	Steps     []casework.Step     `json:"steps,omitempty"`
+	Notes     []casework.Note     `json:"notes,omitempty"`
+	Documents []casework.Document `json:"documents,omitempty"`
+	Consents  []casework.Consent  `json:"consents,omitempty"`
+	Filled    forms.FilledForms   `json:"filled,omitzero"`
+	Care      care.Care           `json:"care,omitzero"`
+	Letters   []letter.Letter     `json:"letters,omitempty"` // signed ones, of whichever balai
+}
+
+// BundleFormat is the format of a Bundle that this program writes and reads.
+const BundleFormat = 1
+
+// A Mark says how a case and its person stood when they were packed. A case
+// whose marks differ has changed and must be packed again.
+type Mark struct {
+	Case   uint64 `json:"case"`   // Case.Revision
+	Person uint64 `json:"person"` // Person.Version
+}
+
+// Mark returns the mark of what b holds.
+func (b Bundle) Mark() Mark { return Mark{Case: b.Case.Revision, Person: b.Person.Version} }
+
+// An Arrival says how a bundle came, and under which names its parts already
+// lie in the store here.
+type Arrival struct {
+	Case    casework.CaseID                // id the case gets here, if its handle is new; the blobs belong to it
+	Handoff casework.HandoffID             // the transfer
+	From    casework.BalaiCode             // the balai that sealed the packet, as the ledger has it
+	Epoch   uint64                         // custody epoch as last pulled
+	Blobs   map[casework.DocumentID]string // blob of each document
+	Old     bool                           // the case stands as it should: what is new in the bundle is added, and nothing moves
+}
+
+// Owed says what of a case another balai does not have, as far as is known here.
+type Owed struct {
+	Handoff casework.HandoffID    // the transfer that took the file there, or should have
+	Has     []casework.DocumentID // documents that went with the file; nil: not known
+	Since   time.Time             // if the transfer was forgotten here: all text counts, and the documents from then on
+}
+
+// Addenda are what came to a case after it was packed for a transfer. They follow
+// the packet, and never change what was offered.
+type Addenda struct {
+	Handoff   casework.HandoffID  `json:"handoff"`
+	Notes     []casework.Note     `json:"notes,omitempty"`
+	Documents []casework.Document `json:"documents,omitempty"`
+	Consents  []casework.Consent  `json:"consents,omitempty"` // given or withdrawn meanwhile
+
+	Filled  forms.FilledForms `json:"filled,omitzero"` // forms that were begun meanwhile
+	Care    care.Care         `json:"care,omitzero"`
+	Letters []letter.Letter   `json:"letters,omitempty"` // signed until then
+	Claims  []casework.Claim  `json:"claims,omitempty"`  // what the person said meanwhile, if the transfer was forgotten
+}
+
+// Empty reports whether there is nothing to send.
+func (a Addenda) Empty() bool {
+	return len(a.Notes)+len(a.Documents)+len(a.Consents)+len(a.Letters)+len(a.Filled.Sheets)+len(a.Claims) == 0 && a.Care.IsZero()
+}
+
+// Check returns what is wrong with b, which another balai made: ids, sizes and
+// every row of it. Codes are checked for shape only, because the sender may
+// have a newer list.
+func (b Bundle) Check() []casework.Fault {
+	var f casework.Checker
+	if b.Format != BundleFormat {
+		f.Addf("format", "is %d; this node reads %d", b.Format, BundleFormat)
+		return f
+	}
+	if !casework.IsBalai(b.Balai) {
+		f.Addf("balai", "is not the code of a balai")
+	}
+	f.Within("case", b.Case.Check(nil))
+	if !casework.IsID(b.Case.Handle) {
+		f.Addf("case.handle", "is not an id")
+	}
+	if !casework.IsID(string(b.Person.ID)) || b.Case.Person != b.Person.ID {
+		f.Addf("person.id", "is not the id of the person of the case")
+	}
+	if !b.Case.Stage.Valid() {
+		f.Addf("case.stage", "must be 1 to 7")
+	}
+	f.Text("case.number", b.Case.Number, casework.MaxValue)
+	// Each claim is held against all others.
+	if n := len(b.Person.Claims); n > 10*casework.MaxClaims {
+		f.Addf("person.claims", "are %d; at most %d are possible", n, 10*casework.MaxClaims)
+		return f
+	}
+	if n := len(b.Steps); n > casework.MaxRows {
+		f.Addf("steps", "are %d; at most %d are possible", n, casework.MaxRows)
+		return f
+	}
+	for i, c := range b.Person.Claims {
+		f.Within(casework.Indexed("person.claims", i), c.Check())
+	}
+	for i, s := range b.Steps {
+		f.Within(casework.Indexed("steps", i), s.Check())
+	}
+	return append(f, Addenda{
+		Notes: b.Notes, Documents: b.Documents, Consents: b.Consents, Filled: b.Filled, Care: b.Care, Letters: b.Letters,
+	}.rows()...)
+}
+
+// Check returns what is wrong with a, which another balai made.
+func (a Addenda) Check() []casework.Fault {
+	var f casework.Checker
+	if !casework.IsID(string(a.Handoff)) {
+		f.Addf("handoff", "is not an id")
+	}
+	if len(a.Claims) > casework.MaxRows {
+		f.Addf("claims", "are %d; at most %d are possible", len(a.Claims), casework.MaxRows)
+		return f
+	}
+	for i, c := range a.Claims {
+		f.Within(casework.Indexed("claims", i), c.Check())
+	}
+	return append(f, a.rows()...)
+}
+
+func (a Addenda) rows() []casework.Fault {
+	var f casework.Checker
+	if n := len(a.Notes) + len(a.Documents) + len(a.Consents); n > casework.MaxRows {
+		f.Addf("notes", "and documents and consents are %d; at most %d are possible", n, casework.MaxRows)
+		return f
+	}
+	for i, n := range a.Notes {
+		f.Row("notes", i, string(n.ID), n.Balai, n.Check())
+	}
+	for i, d := range a.Documents {
+		f.Row("documents", i, string(d.ID), d.Balai, d.Check())
+		if d.Digest == "" {
+			f.Addf(casework.Indexed("documents", i)+".digest", "is missing")
+		}
+	}
+	for i, c := range a.Consents {
+		f.Row("consents", i, string(c.ID), c.Balai, c.Check())
+	}
+	f = append(f, a.Filled.Check()...)
+	f = append(f, a.Care.Check()...)
+	if len(a.Letters) > casework.MaxRows {
+		f.Addf("letters", "are %d; at most %d are possible", len(a.Letters), casework.MaxRows)
+		return f
+	}
+	for i, l := range a.Letters {
+		f.Row("letters", i, string(l.ID), l.Balai, l.CheckReceived())
+	}
+	return f
+}
+
+// Summary returns what of b may be told to the balai that is asked to take the
+// person (data level "Tingkat 1"): no name, no number, no address, no day of
+// birth. Why, what is wanted and what was given are for the caller to add.
+func (b Bundle) Summary(at time.Time) referral.Summary {
+	groups := append([]casework.Secrecy{}, b.AssessedCase().Kept(casework.Case{}).Secrecy...) // none is said, too
+	s := referral.Summary{
+		Initials: b.Person.Initials(), AgeBand: b.Person.AgeBand(at), Sex: b.Person.Value(casework.ClaimSex), Cluster: b.Case.Cluster,
+		PPKS: b.Case.PPKS, Ragam: b.Case.Ragam, Urgency: b.Case.Urgency, Basis: b.Case.Basis, Number: b.Case.Number,
+		Pages: len(b.Documents), Secrecy: &groups,
+	}
+	if r := b.Person.Value(casework.ClaimRegion); len(r) >= 5 {
+		s.Region = r[:5] // the regency: a village would name too few people
+	}
+	for _, d := range b.Documents {
+		s.Bytes += d.Size
+	}
+	return s
+}
+
+// AssessedCase is the case of b with Assessed filled in.
+func (b Bundle) AssessedCase() casework.Case {
+	b.Case.Assessed = forms.GroupsOfAnswers(b.Filled.Answers)
+	return b.Case
+}
+
+// SharedWith reports whether the person has consented to share the file with a
+// balai, or a partner of this code or name, at the time.
+func (b Bundle) SharedWith(code casework.BalaiCode, name string, at time.Time) bool {
+	return slices.ContainsFunc(b.Consents, func(c casework.Consent) bool { return c.Shares(code, name, at) })
+}

@@ -1,0 +1,46 @@
+package caseload
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// An Overview is one case as its page shows it.
+type Overview struct {
+	Case      casework.Case   `json:"case"`
+	Person    casework.Person `json:"person"`
+	Notes     int             `json:"notes"` // how many
+	Documents int             `json:"documents"`
+	Consents  int             `json:"consents"`
+	Stub      *Stub           `json:"stub,omitempty"` // of a case handed over
+	Initials  string          `json:"initials,omitempty" doc:"Of the person, instead of all else about them: the case was handed over"`
+	Also      []casework.Card `json:"also,omitempty"` // other cases of the same person, and of persons joined to it
+	Likely    int             `json:"likely,omitempty" doc:"For a case from another balai: how many here are likely of the same person and not decided about"`
+
+	Held        string            `json:"held,omitempty" doc:"Why only addenda are possible now, though the case is open here"`
+	May         []casework.Action `json:"may,omitempty"` // what the reader may do to it, of OnCase
+	Agreed      bool              `json:"agreed"`        // there is an agreement
+	Beneficiary bool              `json:"beneficiary,omitempty" doc:"The person is or was a beneficiary (PM), not only a prospective one"`
+}
+
+// OnCase are the actions that a page of a case offers.
+var OnCase = []casework.Action{casework.WriteCase, casework.AddToCase, casework.Assign, casework.PrepareOffer, casework.Offer, casework.Export, casework.ReadAudit}
+
+// Editable reports whether more than addenda is possible now.
+func (o Overview) Editable() bool { return o.Case.Editable() == nil && o.Held == "" }
+
+// Can reports whether the reader may do act.
+func (o Overview) Can(act casework.Action) bool { return slices.Contains(o.May, act) }
+
+// A Stub is what a balai knows of a case it handed over: where it went, when,
+// and whom to call.
+type Stub struct {
+	Case    casework.CaseID    `json:"case"`
+	Handoff casework.HandoffID `json:"handoff"`
+	To      casework.BalaiCode `json:"to"`
+	Epoch   uint64             `json:"epoch"` // custody epoch that began with it
+	At      time.Time          `json:"at"`    // when it was received there, ledger time
+	Contact string             `json:"contact,omitempty"`
+}

@@ -1,0 +1,44 @@
+package caseload
+
+import (
+	"strconv"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+)
+
+// SectionProgrammes is the section of form F1 that asks for social programmes.
+const SectionProgrammes = "program"
+
+// programmeFields are its fields by the programme they ask for.
+var programmeFields = []struct{ field, code string }{
+	{"pkh", "PKH"}, {"sembako", "Sembako"}, {"jkn", "PBI-JK"}, {"pip", "PIP"}, {"dtsen", "DTSEN"},
+}
+
+// toldStates are the states of a programme that an answer of form F1 means. Nobody has
+// verified what a person says; what was only once, or not looked up, is no state.
+var toldStates = map[string]string{"penerima": "diakui", "diusulkan": "diusulkan", "tidak": "tidak", "terdaftar": "diakui"}
+
+// ProgrammesTold returns what the answers of form F1 say of social programmes, so that
+// nobody has to be asked again. day is when they were given.
+func ProgrammesTold(answers forms.Values, day casework.Day) (out []care.Programme) {
+	for _, p := range programmeFields {
+		state, said := toldStates[answers.One(p.field)]
+		if !said {
+			continue
+		}
+		told := care.Programme{Code: p.code, State: state, Seen: day, Source: "formulir F1"}
+		if p.code == "DTSEN" {
+			told.Decile, _ = strconv.Atoi(answers.One("desil")) // 0: not known
+			if at := casework.Day(answers.One("dtsen_tanggal")); at.Valid() && at <= day {
+				told.Seen = at
+			}
+		}
+		out = append(out, told)
+	}
+	if card := answers.One("kpd"); card != "" {
+		out = append(out, care.Programme{Code: "KPD", State: "diakui", Seen: day, Source: "formulir F1", Number: card})
+	}
+	return out
+}

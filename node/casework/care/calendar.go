@@ -1,0 +1,226 @@
+package care
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/lists"
+)
+
+// HolidayKinds are the days on which nobody works beside the weekend.
+var HolidayKinds = []string{national, "cuti bersama", "libur balai"}
+
+const national = "libur nasional"
+
+// MaxHolidays is how many a calendar may hold: more than fifty years of them.
+const MaxHolidays = 2000
+
+// A Holiday is a day on which a balai does not work.
+type Holiday struct {
+	Day  casework.Day `json:"day"`
+	Name string       `json:"name"`
+	Kind string       `json:"kind"`
+}
+
+// Deadlines are the times the work should keep to. Stages and answers are in
+// working days of the balai's calendar. They are assumptions of practice, so
+// each balai sets its own.
+type Deadlines struct {
+	Access     int `json:"access"`     // working days in stage 1, not urgent
+	Agreement  int `json:"agreement"`  // stage 2
+	Assessment int `json:"assessment"` // stage 3
+	Planning   int `json:"planning"`   // stage 4
+	Review     int `json:"review"`     // days from one review of a plan to the next
+	Consent    int `json:"consent"`    // working days until a consent that follows must be there
+}
+
+// A Calendar is when a balai works and how fast. It belongs to the balai and
+// is kept by it; the list of holidays is decided anew each year. In a year whose
+// list is not entered yet the days that never move are holidays all the same.
+type Calendar struct {
+	Holidays  []Holiday `json:"holidays"`
+	Deadlines Deadlines `json:"deadlines"`
+	Version   uint64    `json:"version"`
+}
+
+// DefaultCalendar is what a balai starts with: the national holidays and joint
+// leave of 2026, and the typical times of the stages.
+func DefaultCalendar() Calendar {
+	return Calendar{
+		Holidays:  slices.Clone(holidays()),
+		Deadlines: Deadlines{Access: 1, Agreement: 3, Assessment: 14, Planning: 7, Review: 30, Consent: 3},
+	}
+}
+
+// yearly are the holidays that fall on the same date every year, by month and
+// day. All others move and are known from the yearly decree only.
+var yearly = map[string]string{
+	"01-01": "Tahun Baru Masehi", "05-01": "Hari Buruh Internasional", "06-01": "Hari Lahir Pancasila",
+	"08-17": "Proklamasi Kemerdekaan", "12-25": "Kelahiran Yesus Kristus",
+}
+
+// yearlyOn returns the holiday that falls on d in every year, if there is one.
+func yearlyOn(d casework.Day) (Holiday, bool) {
+	if !d.Valid() {
+		return Holiday{}, false
+	}
+	name, there := yearly[string(d[len("2006-"):])]
+	return Holiday{Day: d, Name: name, Kind: national}, there
+}
+
+var holidays = lists.Of("holidays", func(r lists.Row) Holiday {
+	return Holiday{Day: casework.Day(r["day"]), Name: r["name"], Kind: r["kind"]}
+})
+
+// Check returns what is wrong with c, but for what the node sets.
+func (c Calendar) Check() []casework.Fault {
+	var f casework.Checker
+	if n := len(c.Holidays); n > MaxHolidays {
+		f.Addf("holidays", "has %d entries; at most %d are possible", n, MaxHolidays)
+		return f
+	}
+	seen := map[casework.Day]bool{}
+	for i, h := range c.Holidays {
+		at := casework.Indexed("holidays", i)
+		f.NeedDay(at+".day", h.Day)
+		f.Need(at+".name", h.Name, casework.MaxValue)
+		f.OneOf(at+".kind", h.Kind, HolidayKinds...)
+		if seen[h.Day] {
+			f.Addf(at+".day", "is there twice")
+		}
+		seen[h.Day] = true
+	}
+	d := c.Deadlines
+	for _, part := range []struct {
+		field string
+		days  int
+	}{
+		{"access", d.Access}, {"agreement", d.Agreement}, {"assessment", d.Assessment}, {"planning", d.Planning}, {"review", d.Review}, {"consent", d.Consent},
+	} {
+		if part.days < 1 || part.days > 365 {
+			f.Addf("deadlines."+part.field, "must be 1 to 365 days")
+		}
+	}
+	return f
+}
+
+// Sorted returns c with its holidays in order.
+func (c Calendar) Sorted() Calendar {
+	c.Holidays = slices.Clone(c.Holidays)
+	slices.SortFunc(c.Holidays, func(a, b Holiday) int { return strings.Compare(string(a.Day), string(b.Day)) })
+	return c
+}
+
+// Holiday returns the holiday on d, if it is one. A year whose list is entered
+// has the holidays of its list and no others.
+func (c Calendar) Holiday(d casework.Day) (Holiday, bool) {
+	if h, there := casework.First(c.Holidays, func(h Holiday) bool { return h.Day == d }); there {
+		return h, true
+	}
+	h, there := yearlyOn(d)
+	if !there || c.Knows(d.In(time.UTC).Year()) {
+		return Holiday{}, false
+	}
+	return h, true
+}
+
+// Works reports whether d is a working day.
+func (c Calendar) Works(d casework.Day) bool {
+	switch d.In(time.UTC).Weekday() {
+	case time.Saturday, time.Sunday:
+		return false
+	}
+	_, free := c.Holiday(d)
+	return !free
+}
+
+// After returns the nth working day after d. With n = 0 it is d itself, or the
+// next working day if d is none.
+func (c Calendar) After(d casework.Day, n int) casework.Day {
+	if !d.Valid() {
+		return ""
+	}
+	for !c.Works(d) {
+		d = d.Plus(1)
+	}
+	for ; n > 0; n-- {
+		for d = d.Plus(1); !c.Works(d); d = d.Plus(1) {
+		}
+	}
+	return d
+}
+
+// Between returns how many working days lie after from up to and with until.
+func (c Calendar) Between(from, until casework.Day) int {
+	n := 0
+	for d := from.Plus(1); d.Valid() && d <= until; d = d.Plus(1) {
+		if c.Works(d) {
+			n++
+		}
+	}
+	return n
+}
+
+// Knows reports whether the list of a year is entered: whether c holds a
+// national holiday of it that moves. A balai may have noted its own anniversary,
+// or New Year, long before the decree is out.
+func (c Calendar) Knows(year int) bool {
+	return slices.ContainsFunc(c.Holidays, func(h Holiday) bool {
+		_, fixed := yearlyOn(h.Day)
+		return h.Kind == national && !fixed && h.Day.In(time.UTC).Year() == year
+	})
+}
+
+// answerDays are the working days that an answer has which is due in days: as many
+// as an ordinary week leaves.
+const answerDays = 5
+
+// AnswerIn returns how long another balai has to answer an offer made on the day
+// today, unless the letter says otherwise. Urgent cases do not wait for anybody's
+// holidays. Any other offer stays open over a feast until people have been back at
+// work, or it would end before somebody could read it. What the other balai has for
+// a calendar is not known here; the sender's stands for it.
+func (c Calendar) AnswerIn(u casework.Urgency, today casework.Day) time.Duration {
+	term := u.Term()
+	if term < casework.NotUrgent.Term() {
+		return term
+	}
+	for term < casework.MaxTerm && c.Between(today, today.Plus(int(term/oneDay))) < answerDays {
+		term += oneDay
+	}
+	return term
+}
+
+const oneDay = 24 * time.Hour
+
+// listFrom is the month from which on the list of the next year is asked for. The
+// decree is out by then, and there are two months left to enter it.
+const listFrom = time.November
+
+// Missing returns the year whose list of holidays somebody should enter on the
+// day today: this one, or from November on the next; 0 if none is missing.
+func (c Calendar) Missing(today casework.Day) int {
+	t := today.In(time.UTC)
+	switch {
+	case t.IsZero():
+		return 0
+	case !c.Knows(t.Year()):
+		return t.Year()
+	case t.Month() >= listFrom && !c.Knows(t.Year()+1):
+		return t.Year() + 1
+	}
+	return 0
+}
+
+// A CatalogueLine is one service that a balai may give under a component.
+type CatalogueLine struct {
+	Component string
+	Name      string
+}
+
+// Catalogue returns the services that are proposed to who writes a plan.
+func Catalogue() []CatalogueLine { return slices.Clone(catalogue()) }
+
+var catalogue = lists.Of("services", func(r lists.Row) CatalogueLine { return CatalogueLine{Component: r["component"], Name: r["name"]} })

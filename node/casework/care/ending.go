@@ -1,0 +1,138 @@
+package care
+
+import "serasi/node/casework"
+
+// VisitWays are how somebody was met after the end of the service.
+var VisitWays = []string{"kunjungan", "telepon", "pesan", "lewat mitra"}
+
+// A Discharge is the record of how a case ended (form F10).
+type Discharge struct {
+	Reason      string       `json:"reason"` // one of Endings
+	Outcome     string       `json:"outcome"`
+	Results     string       `json:"results,omitempty"`
+	Functioning int          `json:"functioning,omitempty"` // social functioning at the end, 1 to 5; 0: not assessed
+	Destination string       `json:"destination"`           // where the person goes
+	With        string       `json:"with,omitempty"`        // who is responsible from now on, and how related
+	Papers      []string     `json:"papers,omitempty"`      // originals and copies handed over
+	After       string       `json:"after,omitempty"`       // plan for the time after
+	NoAfter     string       `json:"noAfter,omitempty"`     // why there is none
+	Day         casework.Day `json:"day,omitempty" doc:"When the person left; without it: today"`
+}
+
+// NeedsAftercare reports whether somebody must look after a person whose case
+// ended for a reason.
+func NeedsAftercare(reason string) bool {
+	switch reason {
+	case "tujuan tercapai", "reunifikasi", "mengundurkan diri", "pindah alamat", "lainnya":
+		return true
+	}
+	return false
+}
+
+// Check returns what is wrong with d: all that form F10 asks for is there.
+func (d Discharge) Check() []casework.Fault {
+	var f casework.Checker
+	f.OneOf("reason", d.Reason, casework.Endings...)
+	f.OneOf("outcome", d.Outcome, Outcomes...)
+	f.Text("results", d.Results, casework.MaxText)
+	if d.Functioning < 0 || d.Functioning > 5 {
+		f.Addf("functioning", "must be 1 to 5")
+	}
+	if !Expected(d.Reason) {
+		f.Text("destination", d.Destination, casework.MaxValue)
+	} else {
+		f.Need("destination", d.Destination, casework.MaxValue)
+	}
+	f.Text("with", d.With, casework.MaxValue)
+	if n := len(d.Papers); n > casework.MaxCodes {
+		f.Addf("papers", "has %d entries; at most %d are possible", n, casework.MaxCodes)
+		return f
+	}
+	for i, p := range d.Papers {
+		f.Need(casework.Indexed("papers", i), p, casework.MaxValue)
+	}
+	f.Text("after", d.After, casework.MaxText)
+	f.Text("noAfter", d.NoAfter, casework.MaxText)
+	f.Day("day", d.Day)
+	if NeedsAftercare(d.Reason) && casework.Visible(d.After) == "" && casework.Visible(d.NoAfter) == "" {
+		f.Addf("after", "is missing; if there can be no care afterwards, say why")
+	}
+	return f
+}
+
+// Expected reports whether somebody knew that the case would end. Who dies or
+// runs away leaves goals open and takes no papers along.
+func Expected(reason string) bool {
+	return reason != "meninggal dunia" && reason != "meninggalkan balai tanpa izin"
+}
+
+// ToClose returns what is missing before a case with plan, which may be nil,
+// can end as d says.
+func (d Discharge) ToClose(plan *Plan) []casework.Fault {
+	f := casework.Checker(d.Check())
+	if plan == nil || !Expected(d.Reason) {
+		return f
+	}
+	open := 0
+	for _, g := range plan.Goals {
+		if g.Outcome == "" {
+			open++
+		}
+	}
+	if open > 0 {
+		f.Addf("goals", "%d goals of the plan have no result yet", open)
+	}
+	return f
+}
+
+// A Settlement is what was done for somebody on the spot, so that nothing more
+// is needed here and nobody else has to be asked.
+type Settlement struct {
+	Given       string       `json:"given" doc:"What was given, or what the person was told"`
+	Component   string       `json:"component,omitempty" doc:"Component of the service; left out: information only"`
+	Destination string       `json:"destination" doc:"Where the person goes now"`
+	Day         casework.Day `json:"day,omitempty" doc:"When it was given; without it: today"`
+}
+
+// Check returns what is wrong with s.
+func (s Settlement) Check() []casework.Fault {
+	var f casework.Checker
+	f.Need("given", s.Given, casework.MaxValue)
+	f.OneOfOrEmpty("component", s.Component, Components...)
+	f.Need("destination", s.Destination, casework.MaxValue)
+	f.Day("day", s.Day)
+	return f
+}
+
+// Record is s as the record of termination that every ended case has.
+func (s Settlement) Record() Discharge {
+	return Discharge{Reason: casework.EndedHere, Outcome: "tercapai", Results: s.Given, Destination: s.Destination, Day: s.Day}
+}
+
+// A Visit is one contact after the end of the service (form F11).
+type Visit struct {
+	Day       casework.Day `json:"day"`
+	Way       string       `json:"way"`
+	Month     int          `json:"month,omitempty"` // which visit of the plan it is: 3 or 6; 0: another one
+	Condition string       `json:"condition"`
+	LivesWith string       `json:"livesWith,omitempty"`
+	Work      string       `json:"work,omitempty"` // school or work
+	Problems  string       `json:"problems,omitempty"`
+	Next      string       `json:"next,omitempty"` // what follows
+}
+
+// Check returns what is wrong with v.
+func (v Visit) Check() []casework.Fault {
+	var f casework.Checker
+	f.NeedDay("day", v.Day)
+	f.OneOf("way", v.Way, VisitWays...)
+	if v.Month != 0 && v.Month != 3 && v.Month != 6 {
+		f.Addf("month", "must be 3 or 6")
+	}
+	f.Need("condition", v.Condition, casework.MaxText)
+	f.Text("livesWith", v.LivesWith, casework.MaxValue)
+	f.Text("work", v.Work, casework.MaxValue)
+	f.Text("problems", v.Problems, casework.MaxText)
+	f.Text("next", v.Next, casework.MaxText)
+	return f
+}

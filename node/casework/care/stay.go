@@ -1,0 +1,227 @@
+package care
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// The short lists of a stay. They are stored and travel: add, never rename.
+var (
+	// AbsenceKinds are why somebody who lives here is elsewhere for a while.
+	// The balai stays responsible.
+	AbsenceKinds = []string{"rumah sakit", "izin", "tanpa izin", "lainnya"}
+	// LeavingKinds are why a stay ended.
+	LeavingKinds = []string{"selesai", "pindah balai", "keluarga", "tanpa izin", "meninggal", "pindah kamar", "lainnya"}
+)
+
+// MaxBeds is how many beds one house may have.
+const MaxBeds = 500
+
+// A Bed is one place to sleep.
+type Bed struct {
+	ID     ID     `json:"id,omitempty"`
+	Room   string `json:"room,omitempty"`
+	Name   string `json:"name"`
+	Closed bool   `json:"closed,omitempty"` // out of use; who is in it stays
+}
+
+// A House is one asrama or barak of this balai with its beds.
+type House struct {
+	ID      ID     `json:"id"`
+	Site    string `json:"site,omitempty"`
+	Name    string `json:"name"`
+	Sex     string `json:"sex,omitempty"`    // L or P; "": both
+	AgeMin  int    `json:"ageMin,omitempty"` // whole years
+	AgeMax  int    `json:"ageMax,omitempty"` // 0: no limit
+	Beds    []Bed  `json:"beds"`
+	Version uint64 `json:"version"`
+}
+
+// Check returns what is wrong with h, but for what the node sets.
+func (h House) Check() []casework.Fault {
+	var f casework.Checker
+	f.Need("name", h.Name, casework.MaxValue)
+	f.Text("site", h.Site, casework.MaxValue)
+	f.OneOfOrEmpty("sex", h.Sex, "L", "P")
+	if h.AgeMin < 0 || h.AgeMin > 130 {
+		f.Addf("ageMin", "must be 0 to 130")
+	}
+	if h.AgeMax < 0 || h.AgeMax > 130 || h.AgeMax != 0 && h.AgeMax < h.AgeMin {
+		f.Addf("ageMax", "must be 0 to 130 and not below the lower limit")
+	}
+	if n := len(h.Beds); n > MaxBeds {
+		f.Addf("beds", "has %d entries; at most %d are possible", n, MaxBeds)
+		return f
+	}
+	seen := map[string]bool{}
+	for i, b := range h.Beds {
+		at := casework.Indexed("beds", i)
+		f.ID(at+".id", string(b.ID))
+		f.Need(at+".name", b.Name, casework.MaxValue)
+		f.Text(at+".room", b.Room, casework.MaxValue)
+		if place := b.Room + "\x00" + b.Name; seen[place] {
+			f.Addf(at+".name", "is there twice")
+		} else {
+			seen[place] = true
+		}
+	}
+	return f
+}
+
+// Bed returns the bed of h with an id.
+func (h House) Bed(id ID) (Bed, bool) {
+	return casework.First(h.Beds, func(b Bed) bool { return b.ID == id })
+}
+
+// Suits returns why somebody may not live in h, or nothing. What is not known
+// of the person is no reason.
+func (h House) Suits(p casework.Person, at time.Time) []casework.Fault {
+	var f casework.Checker
+	if sex := p.Value(casework.ClaimSex); h.Sex != "" && (sex == "L" || sex == "P") && sex != h.Sex {
+		f.Addf("bed", "is in a house for the other sex")
+	}
+	born, ok := p.Born()
+	if !ok {
+		return f
+	}
+	youngest, oldest := born.Age(at)
+	if oldest < h.AgeMin {
+		f.Addf("bed", "is in a house for people of %d years and more", h.AgeMin)
+	}
+	if h.AgeMax != 0 && youngest > h.AgeMax {
+		f.Addf("bed", "is in a house for people of up to %d years", h.AgeMax)
+	}
+	return f
+}
+
+// An Absence is a while that somebody who lives here spent elsewhere.
+type Absence struct {
+	Kind  string       `json:"kind"`
+	Where string       `json:"where,omitempty"`
+	From  casework.Day `json:"from"`
+	Until casework.Day `json:"until,omitempty"` // "": not back yet
+}
+
+// A Stay is one bed that somebody had for a while. The names of house and bed
+// are kept with it, because they travel and houses change.
+type Stay struct {
+	House     ID           `json:"house"`
+	Bed       ID           `json:"bed"`
+	Place     string       `json:"place"` // house, room and bed in words
+	From      casework.Day `json:"from"`
+	Until     casework.Day `json:"until,omitempty"` // "": still here
+	Companion bool         `json:"companion,omitempty"`
+	Away      []Absence    `json:"away,omitempty"` // oldest first
+	Left      string       `json:"left,omitempty"` // one of LeavingKinds
+}
+
+// Check returns what is wrong with s.
+func (s Stay) Check() []casework.Fault {
+	var f casework.Checker
+	if !casework.IsID(string(s.House)) {
+		f.Addf("house", "is not an id")
+	}
+	if !casework.IsID(string(s.Bed)) {
+		f.Addf("bed", "is not an id")
+	}
+	f.Text("place", s.Place, casework.MaxText)
+	f.NeedDay("from", s.From)
+	f.Day("until", s.Until)
+	f.InOrder("until", s.From, s.Until)
+	f.OneOfOrEmpty("left", s.Left, LeavingKinds...)
+	if n := len(s.Away); n > casework.MaxRows {
+		f.Addf("away", "has %d entries; at most %d are possible", n, casework.MaxRows)
+		return f
+	}
+	for i, a := range s.Away {
+		f.Within(casework.Indexed("away", i), a.Check())
+	}
+	return f
+}
+
+// Check returns what is wrong with a.
+func (a Absence) Check() []casework.Fault {
+	var f casework.Checker
+	f.OneOf("kind", a.Kind, AbsenceKinds...)
+	f.Text("where", a.Where, casework.MaxValue)
+	f.NeedDay("from", a.From)
+	f.Day("until", a.Until)
+	f.InOrder("until", a.From, a.Until)
+	return f
+}
+
+// NowAway returns the absence that has not ended, or nil.
+func (s Stay) NowAway() *Absence {
+	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
+		a := s.Away[n-1]
+		return &a
+	}
+	return nil
+}
+
+// Here reports whether s counts among those who live at the balai on day.
+func (s Stay) Here(day casework.Day) bool { return s.From <= day && (s.Until == "" || s.Until > day) }
+
+// A BedView is one bed as the board shows it. Who lies in it is told to those
+// who may find the case.
+type BedView struct {
+	Bed      Bed             `json:"bed"`
+	Taken    bool            `json:"taken,omitempty"`
+	Case     casework.CaseID `json:"case,omitempty"`
+	Number   string          `json:"number,omitempty"`
+	Initials string          `json:"initials,omitempty"`
+	Since    casework.Day    `json:"since,omitempty"`
+	Away     string          `json:"away,omitempty"` // kind of the absence under way
+}
+
+// A HouseView is one house with who lives in it.
+type HouseView struct {
+	House House     `json:"house"`
+	Beds  []BedView `json:"beds"`
+	Taken int       `json:"taken"`
+	Free  int       `json:"free"` // in use and not taken
+}
+
+// CountHouse adds up the beds of a house.
+func CountHouse(h House, beds []BedView) HouseView {
+	v := HouseView{House: h, Beds: beds}
+	for _, b := range beds {
+		switch {
+		case b.Taken:
+			v.Taken++
+		case !b.Bed.Closed:
+			v.Free++
+		}
+	}
+	return v
+}
+
+// Occupied returns how many of the stays are here on day, by house: what the
+// monthly report counts.
+func Occupied(stays []Stay, day casework.Day) map[ID]int {
+	out := map[ID]int{}
+	for _, s := range stays {
+		if s.Here(day) {
+			out[s.House]++
+		}
+	}
+	return out
+}
+
+// CurrentStay returns the stay at balai that has not ended.
+func CurrentStay(all []Record[Stay], balai casework.BalaiCode) (Record[Stay], bool) {
+	i := slices.IndexFunc(all, func(r Record[Stay]) bool { return r.Balai == balai && r.Data.Until == "" })
+	if i < 0 {
+		return Record[Stay]{}, false
+	}
+	return all[i], true
+}
+
+// An Admission is which bed somebody gets, and from when on.
+type Admission struct {
+	Bed       ID           `json:"bed"`
+	From      casework.Day `json:"from"`
+	Companion bool         `json:"companion,omitempty"` // who cares for the person stays too
+}

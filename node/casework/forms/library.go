@@ -1,0 +1,128 @@
+package forms
+
+import (
+	"embed"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+//go:embed builtin/*.json
+var formFiles embed.FS
+
+// Codes of forms that rules ask for.
+const (
+	Intake     = "F1"
+	Rapid      = "F2"
+	Assessment = "F3"
+	Agreement  = "F4"
+)
+
+// Keys of the intake and of the rapid assessment that rules ask for.
+const (
+	fieldDecision = "putusan" // layani, rujuk, informasi, tolak
+	toServe       = "layani"
+)
+
+// BuiltIn returns the forms that come with the program, by code. They are copies
+// of one another's lists: do not change them.
+func BuiltIn() []Form { return slices.Clone(ownForms()) }
+
+// BuiltInByRef returns a form that comes with the program.
+func BuiltInByRef(ref Ref) (Form, bool) {
+	return casework.First(ownForms(), func(f Form) bool { return f.Ref() == ref })
+}
+
+// ownForms reads the embedded forms once. They are part of the program, so a
+// broken one is a broken build: it panics, and the first test that asks says so.
+var ownForms = sync.OnceValue(func() []Form {
+	names, err := fs.Glob(formFiles, "builtin/*.json")
+	if err != nil {
+		panic(err)
+	}
+	var out []Form
+	for _, name := range names {
+		raw, err := formFiles.ReadFile(name)
+		if err != nil {
+			panic(err)
+		}
+		f, err := Read(raw)
+		if err != nil {
+			panic(fmt.Errorf("%s: %w", name, err))
+		}
+		out = append(out, f)
+	}
+	slices.SortFunc(out, compareForms)
+	return out
+})
+
+// compareForms orders by code, F2 before F10, then by version.
+func compareForms(a, b Form) int {
+	if d := len(a.Code) - len(b.Code); d != 0 && a.Code[:1] == b.Code[:1] {
+		return d
+	}
+	if c := strings.Compare(a.Code, b.Code); c != 0 {
+		return c
+	}
+	return a.Version - b.Version
+}
+
+// Read reads the JSON of a form and checks it. A field it does not know is
+// refused: somebody meant something by it.
+func Read(raw []byte) (Form, error) {
+	var f Form
+	d := json.NewDecoder(strings.NewReader(string(raw)))
+	d.DisallowUnknownFields()
+	if err := d.Decode(&f); err != nil {
+		return f, casework.Invalid.Because("this is not the JSON of a form: %s", err.Error())
+	}
+	if d.More() {
+		return f, casework.Invalid.Because("there is more than one form in this JSON")
+	}
+	return f, casework.Faulty(f.Check()...)
+}
+
+// OfCase returns the form that a sheet of a case was begun with: the program's,
+// this balai's own, or one that came with the case. The error is NotFound.
+func OfCase(tx casework.Tx, id casework.CaseID, ref Ref) (Form, error) {
+	if f, ok := BuiltInByRef(ref); ok {
+		return f, nil
+	}
+	var f Form
+	for _, at := range []struct {
+		table table.Name
+		owner casework.CaseID
+	}{{table.Forms, casework.NodeOwner}, {table.FormsThere, id}} {
+		found, err := tx.Get(at.table, string(at.owner), string(ref), &f)
+		if err != nil {
+			return f, fmt.Errorf("read a form: %w", err)
+		}
+		if found {
+			return f, nil
+		}
+	}
+	return f, casework.NotFound.Because("form %s is not known here", string(ref))
+}
+
+// Current returns the form of all that is filled in on the day of at under a
+// code: the newest of a balai's own, else the newest that came with the program.
+func Current(all []Form, code string, at time.Time) (Form, bool) {
+	var best Form
+	for _, f := range all {
+		if f.Code != code || !f.InForce(at) {
+			continue
+		}
+		own, bestOwn := f.Balai != "", best.Balai != ""
+		if best.Code == "" || own && !bestOwn || own == bestOwn && f.Version > best.Version {
+			best = f
+		}
+	}
+	return best, best.Code != ""
+}

@@ -1,0 +1,72 @@
+package forms
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// ofChildren are the secrecy groups of children in need of special protection, by the
+// codes of form F3 (UU 35/2014, article 59).
+var ofChildren = map[string]casework.Secrecy{
+	"02": casework.SecretABH, "05": casework.SecretNAPZA, "06": casework.SecretTPPO, "07": casework.SecretHIV, "08": casework.SecretTPPO, "10": casework.SecretTPPO,
+}
+
+// Where form F3 asks why a child needs special protection.
+const (
+	childSection    = "anak"
+	protectionField = "ampk"
+)
+
+// AssessedGroups reads what belongs into Case.Assessed. It decodes only the section about
+// the child, because it runs for every case when a node starts.
+func AssessedGroups(tx casework.Tx, id casework.CaseID) ([]casework.Secrecy, error) {
+	var answers []Answer
+	err := tx.Each(table.FormAnswers, string(id), "", func(row string, decode func(any) error) (bool, error) {
+		if !strings.Contains(row, "."+childSection+".") {
+			return true, nil
+		}
+		var a Answer
+		err := decode(&a)
+		answers = append(answers, a)
+		return true, err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the assessments of a case: %w", err)
+	}
+	return GroupsOfAnswers(answers), nil
+}
+
+// GroupsOfAnswers are the secrecy groups that the latest answer on each sheet calls for.
+func GroupsOfAnswers(answers []Answer) (groups []casework.Secrecy) {
+	latest := map[SheetID]Answer{}
+	for _, a := range answers {
+		if a.Section == childSection && a.Version > latest[a.Sheet].Version {
+			latest[a.Sheet] = a
+		}
+	}
+	for _, a := range latest {
+		for _, code := range a.Values[protectionField] {
+			if g := ofChildren[code]; g != "" {
+				groups = append(groups, g)
+			}
+		}
+	}
+	slices.Sort(groups)
+	return slices.Compact(groups)
+}
+
+// Learnt is c in the secrecy groups of what an assessment says now and did not say
+// before. As with a category, who took c out of a group is not overruled.
+func Learnt(c casework.Case, before, now Values) casework.Case {
+	for _, code := range now[protectionField] {
+		g := ofChildren[code]
+		if g != "" && !slices.Contains(before[protectionField], code) && !slices.Contains(c.Secrecy, g) && !slices.Contains(c.Cleared, g) {
+			c.Secrecy = append(slices.Clone(c.Secrecy), g)
+		}
+	}
+	return c
+}

@@ -1,0 +1,210 @@
+package referral
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// HandoffKind tells a transfer, which moves custody, from a referral, which
+// does not.
+type HandoffKind string
+
+// The two kinds.
+const (
+	Transfer HandoffKind = "transfer"
+	Referral HandoffKind = "referral"
+)
+
+// Box is the side of a handoff this balai is on.
+type Box string
+
+// The sides.
+const (
+	In  Box = "in"
+	Out Box = "out"
+)
+
+// Ticks are the four delivery ticks the sender sees. A zero time is a tick
+// still to come.
+type Ticks struct {
+	Queued    time.Time `json:"queued,omitzero"`    // in the outbox of this node
+	Committed time.Time `json:"committed,omitzero"` // in the ledger
+	Delivered time.Time `json:"delivered,omitzero"` // at the destination's node
+	Read      time.Time `json:"read,omitzero"`      // opened by a person there
+	Answered  time.Time `json:"answered,omitzero"`  // accepted, declined, ...
+}
+
+// A Handoff is what this balai knows of one transfer or referral: what the
+// ledger says and what its own people wrote.
+type Handoff struct {
+	ID          casework.HandoffID `json:"id"`
+	Kind        HandoffKind        `json:"kind"`
+	Box         Box                `json:"box"`
+	From        casework.BalaiCode `json:"from"`
+	To          casework.BalaiCode `json:"to"`
+	Case        casework.CaseID    `json:"case,omitempty"` // the local case, if there is one
+	Handle      string             `json:"handle,omitempty"`
+	Group       string             `json:"group,omitempty"` // 32 hex digits, the same for all of a collective handoff
+	Stage       string             `json:"stage"`           // word of the ledger's table, or "queued" before the ledger has it
+	Ticks       Ticks              `json:"ticks"`
+	Deadline    time.Time          `json:"deadline,omitzero"` // for the next answer, ledger time
+	Expected    time.Time          `json:"expected,omitzero"` // waiting list: likely date
+	Residential bool               `json:"residential,omitempty"`
+	Conditional bool               `json:"conditional,omitempty"`
+	Reason      string             `json:"reason,omitempty"`   // coded reason of the last refusal-like answer
+	Redirect    casework.BalaiCode `json:"redirect,omitempty"` // where the destination points to
+	Epoch       uint64             `json:"epoch,omitempty"`
+	Packet      string             `json:"packet,omitempty"`   // none, sealed, fetching, here, gone
+	Got         int64              `json:"got,omitempty"`      // bytes of the sealed packet that are here, while fetching
+	Of          int64              `json:"of,omitempty"`       // its size, once known
+	Pending     string             `json:"pending,omitempty"`  // act of this balai that waits in the outbox for the ledger
+	Trouble     string             `json:"trouble,omitempty"`  // why this node could not carry out what the ledger says; for people to resolve
+	Actions     []string           `json:"actions,omitempty"`  // acts the caller may take now, some after proving again who they are
+	Prepares    []string           `json:"prepares,omitempty"` // acts the caller may prepare for the head
+	Created     time.Time          `json:"created"`
+	Ended       time.Time          `json:"ended,omitzero"`
+	Talk        []Remark           `json:"talk,omitempty"` // what was said along with the acts, readable by both ends only
+	Summary     *Summary           `json:"summary,omitempty"`
+	Event       uint64             `json:"event,omitempty"`   // number of the last ledger event seen
+	Staff       casework.UserID    `json:"staff,omitempty"`   // who sees to it at this balai
+	Follows     casework.HandoffID `json:"follows,omitempty"` // the handoff this one goes on from: a return, or onward
+	Next        casework.HandoffID `json:"next,omitempty"`    // the handoff that goes on from this one
+	Aside       time.Time          `json:"aside,omitzero"`    // laid aside here: the other balai is gone and will not end it, or the person stays here
+	Secret      bool               `json:"secret,omitempty" doc:"It needs a grant that you do not have, and that you may give: only that it is there is told"`
+}
+
+// Turns are the words for whose turn it is.
+const (
+	Ours   = "ours"
+	Theirs = "theirs"
+	Nobody = "" // it has ended
+)
+
+// Turn says which side has to do the next thing, by the stage alone. The table
+// of legal moves is the ledger's; this is what a list is sorted by.
+func (h Handoff) Turn() string {
+	if !h.Ended.IsZero() || !h.Aside.IsZero() {
+		return Nobody
+	}
+	source, destination := Theirs, Ours
+	if h.Box == Out {
+		source, destination = Ours, Theirs
+	}
+	switch h.Stage {
+	case "asked", "reported":
+		return source
+	case "accepted":
+		if h.Kind == Transfer && h.Residential {
+			return source // the person has to set out
+		}
+		return destination
+	case "queued":
+		return Theirs
+	}
+	return destination
+}
+
+// CameToNothing reports whether h is an offer of this balai after which it has to look
+// for another way for the person. Who withdraws an offer has one in mind.
+func (h Handoff) CameToNothing() bool {
+	return h.Box == Out && slices.Contains([]string{"declined", "redirected", "expired", "cancelled", "lapsed", "rejected"}, h.Stage)
+}
+
+// A Remark is text that went sealed along with an act: a question, conditions,
+// advice with a refusal, the handover record.
+type Remark struct {
+	Act  string             `json:"act"`
+	By   casework.BalaiCode `json:"by"`
+	At   time.Time          `json:"at"`
+	Text string             `json:"text,omitempty"`
+	Form map[string]string  `json:"form,omitempty"` // e.g. the fields of the handover record (F8)
+	Day  casework.Day       `json:"day,omitempty" doc:"When the person set out or came, if it was not the day of At"`
+}
+
+// A Summary is what the destination decides on: sealed to it, readable by the
+// two ends only (data level "Tingkat 1" plus what the letter says).
+type Summary struct {
+	Initials string           `json:"initials"`
+	AgeBand  string           `json:"ageBand"`
+	Sex      string           `json:"sex"`
+	Cluster  string           `json:"cluster,omitempty"`
+	PPKS     []string         `json:"ppks,omitempty"`
+	Ragam    []string         `json:"ragam,omitempty"`
+	Region   string           `json:"region,omitempty"`
+	Urgency  casework.Urgency `json:"urgency,omitempty"`
+	Basis    casework.Basis   `json:"basis"`
+	Reason   string           `json:"reason,omitempty"` // why it is handed on
+	Wanted   string           `json:"wanted,omitempty"` // what is asked of the destination
+	Given    string           `json:"given,omitempty"`  // basic services already given
+	Health   string           `json:"health,omitempty"`
+	Journey  string           `json:"journey,omitempty"` // special needs on the way
+	Contact  string           `json:"contact,omitempty"` // office contact of the sender
+	Number   string           `json:"number,omitempty"`  // case number at the sender
+	Pages    int              `json:"pages,omitempty"`   // documents in the packet
+	Bytes    int64            `json:"bytes,omitempty"`   // size of the packet
+
+	Secrecy *[]casework.Secrecy `json:"secrecy,omitempty" doc:"Secrecy groups of the case; left out by older programs"`
+}
+
+// Groups are the secrecy groups whose grant it takes to read s: those of the case.
+// An older program does not name them; then they are those of its categories.
+func (s Summary) Groups() []casework.Secrecy {
+	if s.Secrecy != nil {
+		return *s.Secrecy
+	}
+	return casework.SecrecyOf(s.PPKS)
+}
+
+// Glance is what a list shows of s: enough to tell two people apart.
+func (s Summary) Glance() *Summary {
+	return &Summary{Initials: s.Initials, AgeBand: s.AgeBand, Sex: s.Sex, Cluster: s.Cluster, Urgency: s.Urgency, Basis: s.Basis, Number: s.Number}
+}
+
+// Left is what a list and a page show of s once another balai has the case.
+func (s Summary) Left() *Summary {
+	return &Summary{Initials: s.Initials, Basis: s.Basis, Number: s.Number}
+}
+
+// A Queued row is one command of this node on its way to the ledger.
+type Queued struct {
+	ID      string             `json:"id"`
+	Handoff casework.HandoffID `json:"handoff,omitempty"`
+	Act     string             `json:"act"`
+	To      casework.BalaiCode `json:"to,omitempty"`
+	State   string             `json:"state"`            // pending, committed, rejected, undecided
+	Reason  string             `json:"reason,omitempty"` // of a rejection, in words
+	Waits   string             `json:"waits,omitempty"`  // of a pending row: what for, in words
+	Tries   int                `json:"tries"`
+	Created time.Time          `json:"created"`
+	Ended   time.Time          `json:"ended,omitzero"`
+	Event   uint64             `json:"event,omitempty"`
+}
+
+// Unseen stands in for the case of a handoff that has none here yet, so that its
+// secrecy groups narrow who may do what with it.
+func Unseen(tx casework.Tx, h casework.HandoffID) (*casework.Case, error) {
+	var p struct {
+		Summary *Summary `json:"summary"`
+	}
+	if _, err := tx.Get(table.Correspondence, string(h), string(h), &p); err != nil {
+		return nil, fmt.Errorf("read what handoff %s is about: %w", h, err)
+	}
+	if p.Summary == nil {
+		return &casework.Case{}, nil
+	}
+	return &casework.Case{Secrecy: p.Summary.Groups()}, nil
+}
+
+// Advised is what the other balai said when it redirected h.
+func (h Handoff) Advised() string {
+	for _, r := range slices.Backward(h.Talk) {
+		if r.Act == "redirect" {
+			return r.Text
+		}
+	}
+	return ""
+}

@@ -1,0 +1,106 @@
+package referral
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// A Draft state of what somebody prepared for the head of the balai. The words
+// are stored.
+const (
+	PreparedDraft    = "draft"    // DRAF: still being written
+	PreparedWaiting  = "waiting"  // MENUNGGU_PERSETUJUAN_KEPALA
+	PreparedReturned = "returned" // sent back with words
+	PreparedSent     = "sent"     // signed by the head, and in the outbox
+	PreparedDropped  = "dropped"
+)
+
+// A NewPrepared is an offer, a letter to a partner, or an answer to a handoff, as
+// somebody prepares it for the head to decide.
+type NewPrepared struct {
+	Offer *NewOffer `json:"offer,omitempty"`
+
+	Outside *NewOutside     `json:"outside,omitempty"` // a letter to a partner that runs no node
+	Case    casework.CaseID `json:"case,omitempty"`    // that it is about
+
+	Handoff casework.HandoffID `json:"handoff,omitempty"` // of an answer
+	Act     string             `json:"act,omitempty"`     // of an answer: accept, decline, ...
+	Said    Said               `json:"said,omitzero"`
+
+	Note string `json:"note,omitempty"` // for the head
+	Ask  bool   `json:"ask,omitempty"`  // it is ready: ask the head
+}
+
+// About returns the cases that p would send somewhere; none for an answer.
+func (p NewPrepared) About() []casework.CaseID {
+	switch {
+	case p.Offer != nil:
+		return p.Offer.Cases
+	case p.Outside != nil:
+		return []casework.CaseID{p.Case}
+	}
+	return nil
+}
+
+// A Prepared is an offer or an answer that waits for the head, or what became
+// of it. Nothing of it has left the balai before it was signed.
+type Prepared struct {
+	ID      string               `json:"id"`
+	Version uint64               `json:"version"`
+	State   string               `json:"state"`
+	What    NewPrepared          `json:"what"`
+	Case    casework.CaseID      `json:"case,omitempty"`    // the first case of an offer, or that of the handoff
+	To      casework.BalaiCode   `json:"to,omitempty"`      // the other balai, or the partner
+	Partner string               `json:"partner,omitempty"` // name of the partner, as it was called then
+	By      casework.UserID      `json:"by"`
+	Name    string               `json:"name,omitempty"` // of who prepared it, for the screen
+	Created time.Time            `json:"created"`
+	Changed time.Time            `json:"changed"`
+	Talk    []Aside              `json:"talk,omitempty"`
+	Sent    []casework.HandoffID `json:"sent,omitempty"` // handoffs, or the letter to the partner
+}
+
+// An Aside is what two people of one balai said about what was prepared. The
+// other balai never sees it.
+type Aside struct {
+	By   casework.UserID `json:"by"`
+	Name string          `json:"name,omitempty"`
+	At   time.Time       `json:"at"`
+	Text string          `json:"text"`
+}
+
+// Check returns what is wrong with a.
+func (a Aside) Check() []casework.Fault {
+	var f casework.Checker
+	f.Prose("text", a.Text, MaxLetter, true)
+	return f
+}
+
+// Open reports whether p still waits for somebody.
+func (p Prepared) Open() bool {
+	return slices.Contains([]string{PreparedDraft, PreparedWaiting, PreparedReturned}, p.State)
+}
+
+// Check returns what is wrong with p as prepared at the balai self; what it says
+// of a handoff is judged with that handoff at hand.
+func (p NewPrepared) Check(self casework.BalaiCode) []casework.Fault {
+	var f casework.Checker
+	f.Prose("note", p.Note, MaxLetter, false)
+	switch {
+	case p.Offer != nil && p.Outside != nil, (p.Offer != nil || p.Outside != nil) && (p.Handoff != "" || p.Act != ""):
+		f.Addf("offer", "cannot go together with anything else: prepare one of them")
+	case p.Offer != nil:
+		f = append(f, p.Offer.WithDefaults().Check(self)...)
+	case p.Outside != nil:
+		if f = append(f, p.Outside.Check()...); !casework.IsID(string(p.Case)) {
+			f.Addf("case", "is missing")
+		}
+	case !casework.IsID(string(p.Handoff)):
+		f.Addf("handoff", "is missing: an offer, or the handoff that is answered")
+	case p.Act == "":
+		f.Addf("act", "is missing")
+	}
+	return f
+}

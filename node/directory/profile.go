@@ -1,0 +1,165 @@
+package directory
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+)
+
+// Limits of what a balai says about itself, so that it fits into one entry of
+// the directory.
+const (
+	maxPlaces       = 60
+	maxAreas        = 120
+	maxSites        = 20
+	maxNames        = 20
+	maxCapabilities = 60
+)
+
+// StaleAfter is the age from which what a balai said of its free places is
+// shown as old.
+const StaleAfter = 24 * time.Hour
+
+// Places are the beds of one house or kind: how many there are and how many are
+// free.
+type Places struct {
+	Name   string `json:"name"`          // asrama or kind, in words
+	Sex    string `json:"sex,omitempty"` // L, P or empty for both
+	AgeMin int    `json:"ageMin,omitempty"`
+	AgeMax int    `json:"ageMax,omitempty"` // 0: no limit
+	Total  int    `json:"total"`
+	Free   int    `json:"free"`
+}
+
+// An OldName is what a balai was called before; letters and people go on using it.
+type OldName struct {
+	Name  string    `json:"name"`
+	Until time.Time `json:"until"`
+}
+
+// A Profile is what a balai tells the others about itself: nothing of any
+// person. It is signed by its owner and spreads by gossip.
+type Profile struct {
+	Code         casework.BalaiCode `json:"code"`
+	Name         string             `json:"name"`
+	Earlier      []OldName          `json:"earlier,omitempty"`      // names it gave up, the latest first
+	Sites        []string           `json:"sites,omitempty"`        // further places it works at, in words, and what state they are in
+	Region       string             `json:"region,omitempty"`       // code of the regency it stands in
+	Areas        []string           `json:"areas,omitempty"`        // working area: codes of provinces and regencies
+	Clusters     []string           `json:"clusters,omitempty"`     // whom it serves
+	Components   []string           `json:"components,omitempty"`   // of ATENSI
+	Capabilities []string           `json:"capabilities,omitempty"` // e.g. alat_bantu:kursi_roda
+	Places       []Places           `json:"places,omitempty"`
+	PlacesAt     time.Time          `json:"placesAt,omitzero"` // the day and hour the places were counted
+	Opening      string             `json:"opening,omitempty"`
+	Phone        string             `json:"phone,omitempty"` // of the officer on duty
+	Asks         string             `json:"asks,omitempty"`  // papers and conditions, shown before anything is sent
+	Updated      time.Time          `json:"updated,omitzero"`
+	Version      uint64             `json:"version,omitempty"` // at its owner, for a stale edit
+}
+
+// Renamed returns p as the successor of what was said before: a name that it
+// gives up is kept.
+func (p Profile) Renamed(before Profile, now time.Time) Profile {
+	p.Earlier = before.Earlier
+	if before.Name != p.Name && before.Version > 0 {
+		p.Earlier = append([]OldName{{before.Name, now}}, p.Earlier...)
+		p.Earlier = p.Earlier[:min(len(p.Earlier), maxNames)]
+	}
+	return p
+}
+
+// Check returns what is wrong with p.
+func (p Profile) Check() []casework.Fault {
+	var f casework.Checker
+	if !casework.IsBalai(p.Code) {
+		f.Addf("code", "is not the code of a balai")
+	}
+	f.Need("name", p.Name, casework.MaxValue)
+	f.Text("opening", p.Opening, casework.MaxValue)
+	f.Text("phone", p.Phone, casework.MaxValue)
+	f.Prose("asks", p.Asks, referral.MaxLetter, false)
+	f.Region("region", p.Region)
+	checkFewCodes(&f, "areas", p.Areas, maxAreas, func(string) bool { return true })
+	for _, a := range p.Areas {
+		f.Region("areas", a)
+	}
+	if len(p.Sites) > maxSites || len(p.Earlier) > maxNames {
+		f.Addf("sites", "has %d rows; at most %d are possible", max(len(p.Sites), len(p.Earlier)), maxSites)
+	}
+	for i, s := range p.Sites {
+		f.Need(casework.Indexed("sites", i), s, casework.MaxValue)
+	}
+	checkFewCodes(&f, "clusters", p.Clusters, casework.MaxCodes, casework.IsCluster)
+	checkFewCodes(&f, "components", p.Components, casework.MaxCodes, func(s string) bool { return slices.Contains(care.Components, s) })
+	checkFewCodes(&f, "capabilities", p.Capabilities, maxCapabilities, isCapability)
+	if len(p.Places) > maxPlaces {
+		f.Addf("places", "has %d rows; at most %d are possible", len(p.Places), maxPlaces)
+		return f
+	}
+	for i, b := range p.Places {
+		f.Within(casework.Indexed("places", i), b.check())
+	}
+	return f
+}
+
+func (b Places) check() []casework.Fault {
+	var f casework.Checker
+	f.Need("name", b.Name, casework.MaxValue)
+	if b.Sex != "" {
+		f.OneOf("sex", b.Sex, "L", "P")
+	}
+	if b.AgeMin < 0 || b.AgeMax < 0 || b.AgeMax > 150 || b.AgeMax != 0 && b.AgeMax < b.AgeMin {
+		f.Addf("ageMin", "and the upper age do not fit together")
+	}
+	if b.Total < 0 || b.Total > 10_000 || b.Free < 0 || b.Free > b.Total {
+		f.Addf("free", "must be between 0 and the number of places")
+	}
+	return f
+}
+
+// checkFewCodes checks a list of codes.
+func checkFewCodes(f *casework.Checker, field string, list []string, limit int, ok func(string) bool) {
+	if len(list) > limit {
+		f.Addf(field, "has %d codes; at most %d are possible", len(list), limit)
+		return
+	}
+	for i, s := range list {
+		if !ok(s) || slices.Contains(list[:i], s) {
+			f.Addf(casework.Indexed(field, i), "is not a code, or stands there twice")
+		}
+	}
+}
+
+func isCapability(s string) bool {
+	return len(s) > 1 && len(s) <= 60 && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz0123456789_:-") == ""
+}
+
+// Fits reports whether b takes somebody of that sex and age; what is not known
+// does not count against it.
+func (b Places) Fits(sex string, age int) bool {
+	switch {
+	case b.Sex != "" && sex != "" && b.Sex != sex:
+		return false
+	case age >= 0 && (age < b.AgeMin || b.AgeMax != 0 && age > b.AgeMax):
+		return false
+	}
+	return true
+}
+
+// Stale reports whether what p says of its places is old at now.
+func (p Profile) Stale(now time.Time) bool { return casework.Elapsed(now, p.PlacesAt) > StaleAfter }
+
+// FreeFor returns how many places p has free for somebody, and how many in all.
+func (p Profile) FreeFor(sex string, age int) (free, total int) {
+	for _, b := range p.Places {
+		if b.Fits(sex, age) {
+			free, total = free+b.Free, total+b.Total
+		}
+	}
+	return free, total
+}

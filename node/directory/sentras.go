@@ -1,0 +1,77 @@
+package directory
+
+import (
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/lists"
+)
+
+// A Sentra is a unit as it is called since 2022.
+type Sentra struct {
+	No        int
+	Name      string
+	Form      string // sentra or sentra terpadu
+	Location  string
+	Region    string // Kemendagri code; of the province only where no more is sure
+	Zone      string // WIB, WITA or WIT
+	Certainty string // official, practice or assumed
+	Code      casework.BalaiCode
+}
+
+// A Unit is a technical unit of the ministry as it was called in 2020, with
+// what became of it.
+type Unit struct {
+	No         int
+	Name       string
+	Short      string
+	Location   string
+	Region     string
+	Zone       string
+	Group      string // whom it was made for; a hint for referrals, never a rule
+	Change     string // continues, renamed or merged
+	Sentra     int    // No of the Sentra it became, 0 if that is not known
+	SentraName string
+	Code       casework.BalaiCode
+}
+
+// Sentras returns the 31 units of 2022.
+func Sentras() []Sentra { return slices.Clone(sentras()) }
+
+// Units returns the forty units of 2020 that can be named.
+func Units() []Unit { return slices.Clone(units()) }
+
+// LastUnitDay is the last day on which the units had their names of 2020, before
+// they became Sentra (Permensos 3/2022).
+const LastUnitDay = "2022-02-28"
+
+// UnitsOf returns the units of 2020 that the Sentra with a number comes from:
+// the one it continues and those that were merged into it. UnitsOf(0) are those
+// whose successor is not known.
+func UnitsOf(sentra int) (out []Unit) {
+	for _, u := range units() {
+		if u.Sentra == sentra {
+			out = append(out, u)
+		}
+	}
+	return out
+}
+
+// Merged reports whether u was a unit of its own, and not only an earlier name.
+func (u Unit) Merged() bool { return u.Change == "merged" }
+
+var (
+	sentras = lists.Of("sentra_2022", func(r lists.Row) Sentra {
+		return Sentra{
+			No: r.Number("no", 0), Name: r["name"], Form: r["form"], Location: r["location"], Region: r["region_code"],
+			Zone: r["zone"], Certainty: r["certainty"], Code: casework.BalaiCode(r["node_code"]),
+		}
+	})
+	units = lists.Of("units_2020", func(r lists.Row) Unit {
+		return Unit{
+			No: r.Number("no", 0), Name: r["name_2020"], Short: r["abbreviation"], Location: r["location"],
+			Region: r["region_code"], Zone: r["zone"], Group: r["target_group_2020"], Change: r["change_2022"],
+			Sentra: r.Number("sentra_no", 0), SentraName: r["sentra_2022"], Code: casework.BalaiCode(r["node_code"]),
+		}
+	})
+)

@@ -1,0 +1,25 @@
+package directory_test
+
+import (
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/directory"
+)
+
+func TestPilotsAreInTheDirectory(t *testing.T) {
+	zones := map[casework.BalaiCode]string{"SRK": "WIB", "MGL": "WIB", "GWA": "WITA", "BTR": "WIB", "BKS": "WIB"}
+	found := 0
+	for _, s := range directory.Sentras() {
+		if s.Code == "" {
+			continue
+		}
+		found++
+		if zones[s.Code] != s.Zone {
+			t.Errorf("%s is in %s, want %s", s.Code, s.Zone, zones[s.Code])
+		}
+	}
+	if found != len(zones) {
+		t.Errorf("%d pilots, want %d", found, len(zones))
+	}
+}

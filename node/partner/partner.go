@@ -1,0 +1,124 @@
+package partner
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// Kinds are what a partner that runs no node may be. They are stored:
+// add, never rename.
+var Kinds = []string{
+	"dinsos", "puskesos", "slrt", "lks", "rumah sakit", "puskesmas", "polisi", "kejaksaan", "pengadilan", "sekolah", "panti provinsi",
+	"ipwl", "dukcapil", "uptd ppa", "disnaker", "perusahaan", "olahraga", "lainnya",
+}
+
+// Grades are the grades of an accredited welfare institution.
+var Grades = []string{"A", "B", "C"}
+
+// A Partner is an organisation that people are referred to and that runs no
+// node. Its contact person is known to this balai only.
+type Partner struct {
+	Code       casework.BalaiCode `json:"code"` // M0001: given by this balai; consents to share name it
+	Name       string             `json:"name"`
+	Kind       string             `json:"kind"`
+	Region     string             `json:"region,omitempty"`
+	Address    string             `json:"address,omitempty"`
+	Contact    string             `json:"contact,omitempty"` // office and person
+	Phone      string             `json:"phone,omitempty"`
+	Services   string             `json:"services,omitempty"`
+	Grade      string             `json:"grade,omitempty"` // of accreditation
+	GradeNo    string             `json:"gradeNo,omitempty"`
+	GradeUntil casework.Day       `json:"gradeUntil,omitempty"`
+	Agreements []Memo             `json:"agreements,omitempty"`
+	Ended      bool               `json:"ended,omitempty"` // nobody is referred there any more
+	Version    uint64             `json:"version"`
+	Changed    time.Time          `json:"changed"`
+}
+
+// A Memo is a memorandum of understanding with a partner.
+type Memo struct {
+	Number string       `json:"number"`
+	Scope  string       `json:"scope,omitempty"`
+	From   casework.Day `json:"from"`
+	Until  casework.Day `json:"until"`
+}
+
+// Check returns what is wrong with p.
+func (p Partner) Check() []casework.Fault {
+	var f casework.Checker
+	f.Need("name", p.Name, casework.MaxValue)
+	f.OneOf("kind", p.Kind, Kinds...)
+	f.Region("region", p.Region)
+	f.Text("address", p.Address, casework.MaxValue)
+	f.Text("contact", p.Contact, casework.MaxValue)
+	f.Text("phone", p.Phone, casework.MaxValue)
+	f.Text("services", p.Services, casework.MaxValue)
+	f.Text("gradeNo", p.GradeNo, casework.MaxValue)
+	if p.Grade != "" {
+		f.OneOf("grade", p.Grade, Grades...)
+	}
+	f.Day("gradeUntil", p.GradeUntil)
+	if len(p.Agreements) > casework.MaxCodes {
+		f.Addf("agreements", "has %d entries; at most %d are possible", len(p.Agreements), casework.MaxCodes)
+		return f
+	}
+	for i, a := range p.Agreements {
+		at := casework.Indexed("agreements", i)
+		f.Need(at+".number", a.Number, casework.MaxValue)
+		f.Text(at+".scope", a.Scope, casework.MaxValue)
+		f.NeedDay(at+".from", a.From)
+		f.NeedDay(at+".until", a.Until)
+		f.InOrder(at+".until", a.From, a.Until)
+	}
+	return f
+}
+
+// IsPartner reports whether code is one that a balai gives to its partners.
+func IsPartner(code casework.BalaiCode) bool {
+	return len(code) == 6 && code[0] == 'M' && strings.Trim(string(code[1:]), "0123456789") == ""
+}
+
+// ForReferral returns the partner that somebody is to be referred to. The error is
+// NotFound, or Invalid if it takes nobody any more.
+func ForReferral(tx casework.Tx, code casework.BalaiCode) (p Partner, err error) {
+	found, err := tx.Get(table.Partners, casework.NodeOwner, string(code), &p)
+	switch {
+	case err != nil:
+		return p, fmt.Errorf("read partner %s: %w", code, err)
+	case !found:
+		return p, casework.NotFound.Because("there is no such partner")
+	case p.Ended:
+		return p, casework.Faulty(casework.Fault{Field: "partner", Words: "takes nobody any more"})
+	}
+	return p, nil
+}
+
+// WarningDays is how many days before its end an accreditation or an agreement is
+// warned of.
+const WarningDays = 60
+
+// Warnings returns what speaks against sending somebody to p on a day. None of
+// it is a block.
+func (p Partner) Warnings(day casework.Day) (words []string) {
+	switch {
+	case p.Kind == "lks" && p.Grade == "":
+		words = append(words, "its accreditation is not recorded")
+	case p.GradeUntil != "" && p.GradeUntil < day:
+		words = append(words, "its accreditation is over")
+	case p.GradeUntil != "" && day.Until(p.GradeUntil) <= WarningDays:
+		words = append(words, "its accreditation ends soon")
+	}
+	live := slices.DeleteFunc(slices.Clone(p.Agreements), func(a Memo) bool { return a.From > day || a.Until < day })
+	if len(live) == 0 {
+		return append(words, "there is no agreement with it in force")
+	}
+	if !slices.ContainsFunc(live, func(a Memo) bool { return day.Until(a.Until) > WarningDays }) {
+		words = append(words, "the agreement with it ends soon")
+	}
+	return words
+}

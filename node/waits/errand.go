@@ -1,0 +1,107 @@
+package waits
+
+import (
+	"fmt"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// The kinds of an Errand. The words stand in the catalogue of the pages as
+// "errand.<kind>": add, never rename.
+const (
+	ToAnswer  = "answer"     // a handoff waits for our answer
+	Answered  = "answered"   // the other balai has answered, and the next step is ours
+	Travels   = "travels"    // somebody is on the way
+	Resting   = "resting"    // a case of one's own that nobody touched for long
+	IsDue     = "due"        // a task, overdue or soon
+	ToReview  = "review"     // something waits for a second pair of eyes
+	HalfTyped = "half typed" // a draft
+
+	NoWorker   = "no worker"   // a case that nobody looks after
+	NoBed      = "bed"         // somebody who came to live here has no bed yet
+	WorkerLeft = "worker left" // a case whose worker cannot work with it any more
+	Ended      = "ended "      // an offer came to nothing and the person still waits; followed by its stage
+	Serves     = "serves"      // a referral to us whose service is to begin, or to be reported
+	Troubled   = "trouble"     // a handoff that this node could not carry out
+
+	ToClass = "secrecy" // cases of a secret category that are in no secrecy group
+
+	ToSign      = "sign"       // a referral or an answer waits for the signature of the head
+	SentBack    = "sent back"  // what one prepared came back from the head
+	Unfinished  = "unfinished" // a referral or an answer that one began to prepare
+	ToApprove   = "plan"       // a service plan waits for its approval
+	LetterWaits = "letter "    // a letter waits for its next step; followed by its state
+
+	ToBring         = "partner letter"   // a letter to a partner is signed now, and has to be brought there
+	PartnerSilent   = "partner silent"   // a partner has not answered in time
+	PartnerAnswered = "partner answered" // the answer of a partner was not read yet
+	ToHear          = "complaint"        // a complaint waits for an answer
+	ToImport        = "import"           // a table waits for whoever brought it
+
+	ToAnswerAround = "around"          // another balai asks for a place, without a name
+	AnsweredAround = "around answered" // another balai answered such a question of one's own
+
+	ToJudge       = "judge"    // an emergency waits for its review
+	ToAnswerAsked = "asked"    // a person asked something of their data
+	ToConfirm     = "confirm"  // an erasure waits for its second person
+	ToTell        = "tell"     // a breach of data must be told
+	ToSecond      = "second"   // an act of an admin IT waits for its second person
+	Seconded      = "seconded" // what one asked for is confirmed and may be done
+	ToSetUp       = "account"  // a colleague cannot sign in before the account is set up
+	Overdue       = "overdue " // a duty of data protection has passed its deadline; followed by its kind
+	ToKnow        = "notice "  // followed by the kind of a Notice
+)
+
+// An Errand is one thing that waits for somebody, for the page of the day.
+type Errand struct {
+	Kind    string             `json:"kind" doc:"answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind"`
+	Words   string             `json:"words,omitempty" doc:"More about it, as somebody wrote it"`
+	Reason  string             `json:"reason,omitempty" doc:"Coded reason of an offer that came to nothing"`
+	Case    casework.CaseID    `json:"case,omitempty" doc:"Where it leads, if it is about a case"`
+	Number  string             `json:"number,omitempty" doc:"Of the case"`
+	Name    string             `json:"name,omitempty" doc:"Of the person, as you may see it"`
+	Handoff casework.HandoffID `json:"handoff,omitempty" doc:"Where it leads, if it is about a handoff"`
+	Balai   casework.BalaiCode `json:"balai,omitempty" doc:"The other end"`
+	Path    string             `json:"path,omitempty" doc:"The page it leads to, if elsewhere"`
+	Due     time.Time          `json:"due,omitzero" doc:"Deadline"`
+	Since   time.Time          `json:"since,omitzero" doc:"Since when it waits"`
+	Urgency casework.Urgency   `json:"urgency,omitempty" doc:"24h or 3d, if it is urgent"`
+	Groups  []casework.Secrecy `json:"groups,omitempty" doc:"Secrecy groups that somebody has to decide about"`
+	Users   []casework.UserID  `json:"users,omitempty" doc:"Who is waited for, in the list of one case"`
+	Roles   []casework.Role    `json:"roles,omitempty" doc:"Or whoever has one of these roles"`
+	Count   int                `json:"count,omitempty" doc:"How many cases it is about, if it is about several: ask for this kind to have each"`
+	Secret  bool               `json:"secret,omitempty" doc:"It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker"`
+}
+
+// An ErrandQuery asks for a page of what waits for somebody.
+type ErrandQuery struct {
+	Case   casework.CaseID // what waits in this case, whoever is waited for
+	Kind   string          // only errands of this kind; those that are told as one stand each for itself
+	Cursor string          // Next of the page before
+	Limit  int             // 1 to 200; 0: 200
+}
+
+// Errands are a page of what waits for somebody, the most urgent first.
+type Errands struct {
+	Items   []Errand `json:"items"`
+	Next    string   `json:"next,omitempty" doc:"Cursor of the next page"`
+	More    int      `json:"more,omitempty" doc:"How many wait after this page"`
+	Partial bool     `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
+}
+
+// Place is where e stands among others, as text that sorts: what is urgent first, then
+// by deadline, those without one last, and what waits longest first.
+func (e Errand) Place() string {
+	due := e.Due.Unix()
+	if e.Due.IsZero() {
+		due = 1 << 40
+	}
+	return fmt.Sprintf("%d%016x%016x", e.Urgency.Rank(), max(due, 0), max(e.Since.Unix(), 0))
+}
+
+// News is what an open page is told.
+type News struct {
+	Mark  uint64 // grows with every change
+	Inbox int    // handoffs that wait for an answer here
+}
