@@ -8,8 +8,8 @@ import (
 )
 
 // redactedWords explains in the history of a letter why its text has gaps.
-const redactedWords = "Nama orang lain yang datanya sudah dihapus dihilangkan dari salinan ini. " +
-	"Jika surat sudah ditandatangani, salinan ini tidak cocok lagi dengan segelnya; surat aslinya tetap sah."
+const redactedWords = "The name of another person, who was erased, is left out of this copy. " +
+	"If the letter was signed, this copy no longer matches its seal; the original stays valid."
 
 // Redact takes an erased person out of the letters of somebody else's handoff. redact
 // changes the texts it is given and reports whether it did.
