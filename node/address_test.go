@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"serasi/node"
-	"serasi/node/api"
+	"serasi/node/membership"
 	"serasi/node/nodetest"
 )
 
@@ -28,7 +28,7 @@ func TestAddressIsTriedBeforeItCounts(t *testing.T) {
 		return mgl.Do("admin", http.MethodPut, "/membership/address", map[string]any{"address": to}, nil)
 	}
 	address := func(from string) string {
-		var list struct{ Items []api.Member }
+		var list struct{ Items []membership.Member }
 		if err := c.Of(from).Do("admin", http.MethodGet, "/members", nil, &list); err != nil {
 			t.Log(err)
 		}

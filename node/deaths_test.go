@@ -11,6 +11,7 @@ import (
 	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/membership"
 	"serasi/node/nodetest"
 )
 
@@ -236,7 +237,7 @@ func TestCrashWhileAKeyIsReplaced(t *testing.T) {
 		c.Revive()
 		return b.Do("admin", http.MethodPost, "/invitations", map[string]any{"code": "AAA"}, nil) == nil
 	})
-	if last := b.Events(); !slices.ContainsFunc(last, func(e api.Event) bool { return e.Act == "rotate" }) {
+	if last := b.Events(); !slices.ContainsFunc(last, func(e membership.Event) bool { return e.Act == "rotate" }) {
 		t.Errorf("no key was replaced: %v", last)
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"serasi/node"
 	"serasi/node/api"
 	"serasi/node/casework"
+	"serasi/node/membership"
 	"serasi/node/nodetest"
 	"serasi/replication/ledger"
 )
@@ -41,7 +42,7 @@ func newSiege(t *testing.T) *siege {
 	}, "SRK", "MGL", "GWA", "BTR")
 	s := &siege{Cluster: c, t: t, leader: c.Leader()}
 	var fallen *nodetest.Balai
-	var members struct{ Items []api.Member }
+	var members struct{ Items []membership.Member }
 	s.leader.Must("admin", http.MethodGet, "/members", nil, &members)
 	for _, m := range members.Items {
 		switch b := c.Of(string(m.Code)); {
@@ -52,7 +53,7 @@ func newSiege(t *testing.T) *siege {
 			fallen = b
 		}
 	}
-	i := slices.IndexFunc(members.Items, func(m api.Member) bool { return !m.Voter })
+	i := slices.IndexFunc(members.Items, func(m membership.Member) bool { return !m.Voter })
 	guest := c.Of(string(members.Items[i].Code))
 	s.open = s.leader.Offer(s.leader.Open("Paimin", nil).ID, s.victim.Code, nil).ID
 	s.victim.WaitStage(s.open, "offered")

@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
 	"serasi/node/health"
+	"serasi/node/membership"
 )
 
 // fakeHandoffs keeps what it is told. The real room needs a ledger.
@@ -249,62 +250,64 @@ func (s *fakeNode) count() int {
 	return s.signed
 }
 
-func (s *fakeNode) Events(_ context.Context, from uint64, limit int) (out []api.Event, err error) {
+func (s *fakeNode) Events(_ context.Context, from uint64, limit int) (out []membership.Event, err error) {
 	for n := from; n <= 5 && len(out) < limit; n++ {
-		out = append(out, api.Event{Index: n, Time: start, Act: "offer", Actor: "SRK", Kind: "handoff", Hash: strings.Repeat("a", 64)})
+		out = append(out, membership.Event{Index: n, Time: start, Act: "offer", Actor: "SRK", Kind: "handoff", Hash: strings.Repeat("a", 64)})
 	}
 	return out, nil
 }
 
-func (s *fakeNode) Head(context.Context) (api.Head, error) {
-	return api.Head{Index: 5, Hash: strings.Repeat("a", 64), Time: start}, nil
+func (s *fakeNode) Head(context.Context) (membership.Head, error) {
+	return membership.Head{Index: 5, Hash: strings.Repeat("a", 64), Time: start}, nil
 }
 
-func (s *fakeNode) List(context.Context) ([]api.Member, error) {
-	return []api.Member{{Code: "SRK", Standing: "active"}}, nil
+func (s *fakeNode) List(context.Context) ([]membership.Member, error) {
+	return []membership.Member{{Code: "SRK", Standing: "active"}}, nil
 }
 
-func (s *fakeNode) Invite(_ context.Context, _ casework.Actor, code casework.BalaiCode, hours int) (api.Invitation, error) {
+func (s *fakeNode) Invite(_ context.Context, _ casework.Actor, code casework.BalaiCode, hours int) (membership.Invitation, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.signed++
-	return api.Invitation{Code: code, Text: "serasi-invitation-1:secret", Expires: start.Add(time.Duration(hours) * time.Hour)}, nil
+	return membership.Invitation{Code: code, Text: "serasi-invitation-1:secret", Expires: start.Add(time.Duration(hours) * time.Hour)}, nil
 }
 
-func (s *fakeNode) Motion(_ context.Context, m api.Matter) (api.Motion, error) {
+func (s *fakeNode) Motion(_ context.Context, m membership.Matter) (membership.Motion, error) {
 	if m.Code != "BKS" && m.Terms == nil {
-		return api.Motion{}, casework.NotFound.Because("no such balai asks to join")
+		return membership.Motion{}, casework.NotFound.Because("no such balai asks to join")
 	}
-	return api.Motion{Act: m.Act, Code: m.Code, Terms: m.Terms, Bytes: []byte("sign me"), Need: 2}, nil
+	return membership.Motion{Act: m.Act, Code: m.Code, Terms: m.Terms, Bytes: []byte("sign me"), Need: 2}, nil
 }
 
-func (s *fakeNode) Sign(_ context.Context, _ casework.Actor, m api.Matter, g api.Signature) (api.Decision, error) {
+func (s *fakeNode) Sign(_ context.Context, _ casework.Actor, m membership.Matter, g membership.Signature) (membership.Decision, error) {
 	if strings.HasPrefix(g.Signature, "ffff") {
-		return api.Decision{}, casework.Faulty(casework.Fault{Field: "signature", Words: "does not fit the motion"})
+		return membership.Decision{}, casework.Faulty(casework.Fault{Field: "signature", Words: "does not fit the motion"})
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.signed++
-	return api.Decision{Act: m.Act, Code: m.Code, Have: s.signed, Need: 2}, nil
+	return membership.Decision{Act: m.Act, Code: m.Code, Have: s.signed, Need: 2}, nil
 }
 
-func (s *fakeNode) Realm(context.Context) (api.Realm, error) { return api.Realm{Version: 1, K: 2}, nil }
+func (s *fakeNode) Realm(context.Context) (membership.Realm, error) {
+	return membership.Realm{Version: 1, K: 2}, nil
+}
 
-func (s *fakeNode) Estate(_ context.Context, code casework.BalaiCode) (api.Estate, error) {
-	return api.Estate{Code: code}, nil
+func (s *fakeNode) Estate(_ context.Context, code casework.BalaiCode) (membership.Estate, error) {
+	return membership.Estate{Code: code}, nil
 }
 
 // fakeOwn is the membership of a balai that may do everything and does nothing.
 type fakeOwn struct{ s *fakeNode }
 
-func (o fakeOwn) Membership(_ context.Context, by casework.Actor) (api.Membership, error) {
+func (o fakeOwn) Membership(_ context.Context, by casework.Actor) (membership.Membership, error) {
 	if !slices.Contains(by.Roles, casework.AdminIT) {
-		return api.Membership{}, casework.Forbidden.Because("the admin IT does this")
+		return membership.Membership{}, casework.Forbidden.Because("the admin IT does this")
 	}
-	return api.Membership{Code: "SRK", Standing: "active"}, nil
+	return membership.Membership{Code: "SRK", Standing: "active"}, nil
 }
 
-func (o fakeOwn) did(ctx context.Context, by casework.Actor, wrong bool, field string) (api.Membership, error) {
+func (o fakeOwn) did(ctx context.Context, by casework.Actor, wrong bool, field string) (membership.Membership, error) {
 	m, err := o.Membership(ctx, by)
 	switch {
 	case err != nil:
@@ -318,15 +321,15 @@ func (o fakeOwn) did(ctx context.Context, by casework.Actor, wrong bool, field s
 	return m, nil
 }
 
-func (o fakeOwn) Relocate(ctx context.Context, by casework.Actor, address string) (api.Membership, error) {
+func (o fakeOwn) Relocate(ctx context.Context, by casework.Actor, address string) (membership.Membership, error) {
 	return o.did(ctx, by, !strings.Contains(address, ":"), "address")
 }
 
-func (o fakeOwn) Rotate(ctx context.Context, by casework.Actor, _ string) (api.Membership, error) {
+func (o fakeOwn) Rotate(ctx context.Context, by casework.Actor, _ string) (membership.Membership, error) {
 	return o.did(ctx, by, false, "")
 }
 
-func (o fakeOwn) Leave(ctx context.Context, by casework.Actor, code casework.BalaiCode) (api.Membership, error) {
+func (o fakeOwn) Leave(ctx context.Context, by casework.Actor, code casework.BalaiCode) (membership.Membership, error) {
 	return o.did(ctx, by, code != "SRK", "code")
 }
 

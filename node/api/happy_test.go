@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/membership"
 	"serasi/node/waits"
 )
 
@@ -347,7 +348,7 @@ func everyMachineCall(w *world, do doer) {
 	t := w.t
 	do(w, "budi", "GET", base+"/ledger/head", "", 200)
 	var e struct {
-		Items []api.Event
+		Items []membership.Event
 		Next  uint64
 	}
 	do(w, "budi", "GET", base+"/ledger/events?from=2&limit=3", "", 200).into(&e)

@@ -4,65 +4,68 @@ import (
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/membership"
 )
 
 func (a *API) memberRoutes() {
 	r, members, own := a.chapter("members"), a.cfg.Members, a.cfg.Own
 	r.get("/members", "listMembers", folderToken, needs(casework.ReadStatus)).does("The balai of the federation",
-		noInput(func(c call) ([]Member, error) { return members.List(c) }))
+		noInput(func(c call) ([]membership.Member, error) { return members.List(c) }))
 	r.post("/invitations", "invite", created, shownOnce, needs(casework.ManageNode)).does(
 		"Let one balai ask to join; the text is shown once",
-		withBody(func(c call, b inviteInBody) (Invitation, error) {
+		withBody(func(c call, b inviteInBody) (membership.Invitation, error) {
 			return members.Invite(c, c.by, casework.BalaiCode(b.Code), b.Hours)
 		}))
 	r.get("/members/{code}/motion", "motion", needs(casework.ManageNode)).does(
 		"What an officer signs to activate, suspend or revoke a balai",
-		withParams(func(c call, q motionQuery) (Motion, error) {
-			return members.Motion(c, Matter{Act: q.Act, Code: c.code()})
+		withParams(func(c call, q motionQuery) (membership.Motion, error) {
+			return members.Motion(c, membership.Matter{Act: q.Act, Code: c.code()})
 		}))
 	r.get("/members/{code}/estate", "estate", needs(casework.ManageNode)).does(
 		"What the ledger says a balai answers for",
-		noInput(func(c call) (Estate, error) {
+		noInput(func(c call) (membership.Estate, error) {
 			e, err := members.Estate(c, c.code())
 			e.Cases, e.Referrals = orEmpty(e.Cases), orEmpty(e.Referrals)
 			return e, err
 		}))
 	r.get("/federation", "federation", folderToken, needs(casework.ReadStatus)).does(
 		"Who decides, who votes, what is in force, and which motions wait",
-		noInput(func(c call) (Realm, error) {
+		noInput(func(c call) (membership.Realm, error) {
 			f, err := members.Realm(c)
 			f.Officers, f.Voters, f.Open = orEmpty(f.Officers), orEmpty(f.Voters), orEmpty(f.Open)
 			return f, err
 		}))
 	r.post("/motions", "prepareMotion", needs(casework.ManageNode)).does(
 		"What an officer signs to decide any matter, and what would follow from it; nothing is kept",
-		withBody(func(c call, b Matter) (Motion, error) { return members.Motion(c, b) }))
+		withBody(func(c call, b membership.Matter) (membership.Motion, error) { return members.Motion(c, b) }))
 	r.post("/motions/signatures", "signMotion", accepted, needs(casework.ManageNode)).does(
 		"Hand in one officer's signature on any matter",
-		withBody(func(c call, b signMotionInBody) (Decision, error) {
+		withBody(func(c call, b signMotionInBody) (membership.Decision, error) {
 			return members.Sign(c, c.by, b.Matter, b.Signature)
 		}))
 	for verb, act := range map[string]string{"approve": "activate", "suspend": "suspend", "revoke": "revoke"} {
 		r.post("/members/{code}/"+verb, verb+"Member", accepted, needs(casework.ManageNode)).does(
 			"Hand in one officer's signature to "+verb+" a balai",
-			withBody(func(c call, b Signature) (Decision, error) {
-				return members.Sign(c, c.by, Matter{Act: act, Code: c.code()}, b)
+			withBody(func(c call, b membership.Signature) (membership.Decision, error) {
+				return members.Sign(c, c.by, membership.Matter{Act: act, Code: c.code()}, b)
 			}))
 	}
 
-	view := func(m Membership, err error) (Membership, error) {
+	view := func(m membership.Membership, err error) (membership.Membership, error) {
 		m.Keys, m.Stays = orEmpty(m.Keys), orEmpty(m.Stays)
 		return m, err
 	}
 	r.get("/membership", "membership", folderToken).does(
 		"This balai in the federation: address, keys, and what keeps it from leaving",
-		noInput(func(c call) (Membership, error) { return view(own.Membership(c, c.by)) }))
+		noInput(func(c call) (membership.Membership, error) { return view(own.Membership(c, c.by)) }))
 	r.put("/membership/address", "relocate").does("Tell the federation where others dial this node",
-		withBody(func(c call, b relocateInBody) (Membership, error) { return view(own.Relocate(c, c.by, b.Address)) }))
+		withBody(func(c call, b relocateInBody) (membership.Membership, error) {
+			return view(own.Relocate(c, c.by, b.Address))
+		}))
 	r.post("/membership/keys", "rotateKey", accepted).does("Replace a key of this node",
-		withBody(func(c call, b rotateInBody) (Membership, error) { return view(own.Rotate(c, c.by, b.Use)) }))
+		withBody(func(c call, b rotateInBody) (membership.Membership, error) { return view(own.Rotate(c, c.by, b.Use)) }))
 	r.post("/membership/leave", "leaveFederation", accepted).does("Leave the federation for good",
-		withBody(func(c call, b leaveFederationInBody) (Membership, error) {
+		withBody(func(c call, b leaveFederationInBody) (membership.Membership, error) {
 			return view(own.Leave(c, c.by, casework.BalaiCode(b.Code)))
 		}))
 
@@ -77,7 +80,7 @@ func (a *API) memberRoutes() {
 			return events{Items: list, Next: list[len(list)-1].Index + 1}, err
 		}))
 	r.get("/ledger/head", "ledgerHead", needs(casework.ReadStatus)).does("How far this node has followed the ledger",
-		noInput(func(c call) (Head, error) { return a.cfg.Ledger.Head(c) }))
+		noInput(func(c call) (membership.Head, error) { return a.cfg.Ledger.Head(c) }))
 }
 
 func nextEventsLink(c call, e events) string {
@@ -88,8 +91,8 @@ func nextEventsLink(c call, e events) string {
 }
 
 type events struct {
-	Items []Event `json:"items"`
-	Next  uint64  `json:"next,omitempty" doc:"from of the next page, if there was a full one"`
+	Items []membership.Event `json:"items"`
+	Next  uint64             `json:"next,omitempty" doc:"from of the next page, if there was a full one"`
 }
 
 type inviteInBody struct {
@@ -102,8 +105,8 @@ type motionQuery struct {
 }
 
 type signMotionInBody struct {
-	Matter
-	Signature Signature `json:"signature"`
+	membership.Matter
+	Signature membership.Signature `json:"signature"`
 }
 
 type relocateInBody struct {

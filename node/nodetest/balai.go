@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/health"
+	"serasi/node/membership"
 )
 
 // Balai is one node under test, as one test sees it.
@@ -92,8 +93,8 @@ func (b *Balai) Checkup() health.Checkup { return b.node.Checkup(context.Backgro
 // Adjust changes the settings of a balai that has stopped.
 func (b *Balai) Adjust(f func(*node.Config)) { f(&b.config) }
 
-func (b *Balai) members() (all []api.Member) {
-	if out, err := convert[client.Page[api.Member]](b.As("admin").ListMembers(background)); err == nil {
+func (b *Balai) members() (all []membership.Member) {
+	if out, err := convert[client.Page[membership.Member]](b.As("admin").ListMembers(background)); err == nil {
 		return out.Items
 	}
 	list, err := b.node.Members(context.Background())

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"net/http"
 
-	"serasi/node/api"
 	"serasi/node/casework"
+	"serasi/node/membership"
 )
 
 // Record is a handover record (form F8) that says enough.
@@ -32,9 +32,9 @@ func (c *Cluster) Check() {
 		return true
 	})
 	c.WaitFor("the same history everywhere", func() bool {
-		var first api.Head
+		var first membership.Head
 		for i, b := range c.running() {
-			var h api.Head
+			var h membership.Head
 			if b.Do("admin", http.MethodGet, "/ledger/head", nil, &h) != nil {
 				return false
 			}
@@ -64,7 +64,7 @@ func (c *Cluster) running() (all []*Balai) {
 // sameChain compares the running hash at every event.
 func (c *Cluster) sameChain() {
 	c.T.Helper()
-	var first []api.Event
+	var first []membership.Event
 	for i, b := range c.running() {
 		events := b.Events()
 		if i == 0 {
@@ -80,10 +80,10 @@ func (c *Cluster) sameChain() {
 }
 
 // Events returns the whole ledger as a balai shows it.
-func (b *Balai) Events() (all []api.Event) {
+func (b *Balai) Events() (all []membership.Event) {
 	b.c.T.Helper()
 	for {
-		var page struct{ Items []api.Event }
+		var page struct{ Items []membership.Event }
 		b.Must("admin", http.MethodGet, fmt.Sprintf("/ledger/events?from=%d&limit=100", len(all)+1), nil, &page)
 		all = append(all, page.Items...)
 		if len(page.Items) < 100 {
