@@ -58,10 +58,20 @@ type sighting struct {
 
 func newView(c Config, name string) *view {
 	v := &view{
-		registry: c.Port.Registry(), verify: c.Verify, now: c.Now, name: name, timing: c.timing(),
-		wake: make(chan struct{}, 1), doubts: make(chan struct{}, 1), known: map[string]*sighting{}, reports: map[string]report{},
+		registry: c.Port.Registry(),
+		verify:   c.Verify,
+		now:      c.Now,
+		name:     name,
+		timing:   c.timing(),
+		wake:     make(chan struct{}, 1),
+		doubts:   make(chan struct{}, 1),
+		known:    map[string]*sighting{},
+		reports:  map[string]report{},
 	}
-	v.news = &memberlist.TransmitLimitedQueue{NumNodes: func() int { return int(v.members.Load()) }, RetransmitMult: spreadMissing}
+	v.news = &memberlist.TransmitLimitedQueue{
+		NumNodes:       func() int { return int(v.members.Load()) },
+		RetransmitMult: spreadMissing,
+	}
 	return v
 }
 

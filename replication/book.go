@@ -177,7 +177,10 @@ func (b *book) load(db *bbolt.DB) error {
 		hot = readHot(reader{tx.Bucket(rowsBucket)})
 		return tx.Bucket(seenBucket).ForEach(func(k, v []byte) error {
 			if len(k) == 8 && len(v) == 16 {
-				seen[ledger.RaftID(k)] = position{term: binary.BigEndian.Uint64(v), floor: binary.BigEndian.Uint64(v[8:])}
+				seen[ledger.RaftID(k)] = position{
+					term:  binary.BigEndian.Uint64(v),
+					floor: binary.BigEndian.Uint64(v[8:]),
+				}
 			}
 			return nil
 		})

@@ -44,9 +44,17 @@ var profiles = map[Profile]Timing{
 		TickEvery: 24 * time.Hour, StallAfter: 10 * time.Second, Snapshot: 2 * time.Minute,
 	},
 	WAN: {
-		Heartbeat: 10 * time.Second, Election: 10 * time.Second, Lease: 5 * time.Second, Commit: time.Second,
-		RPC: 10 * time.Second, Housekeeping: 5 * time.Second, PromoteAfter: 10 * time.Minute, AwayAfter: 15 * time.Minute,
-		TickEvery: 24 * time.Hour, StallAfter: 10 * time.Second, Snapshot: 2 * time.Minute,
+		Heartbeat:    10 * time.Second,
+		Election:     10 * time.Second,
+		Lease:        5 * time.Second,
+		Commit:       time.Second,
+		RPC:          10 * time.Second,
+		Housekeeping: 5 * time.Second,
+		PromoteAfter: 10 * time.Minute,
+		AwayAfter:    15 * time.Minute,
+		TickEvery:    24 * time.Hour,
+		StallAfter:   10 * time.Second,
+		Snapshot:     2 * time.Minute,
 	},
 }
 

@@ -139,7 +139,12 @@ func (l *Log) tick(ctx context.Context) error {
 	if err != nil || (due == 0 || due > now) && now < last.Add(l.conf.Timing.TickEvery) || !l.book.roster.Load().members[l.conf.Self].Voter {
 		return err
 	}
-	return l.propose(ctx, ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Prev: prev, Body: &ledger.TickBody{}})
+	return l.propose(ctx, ledger.Command{
+		Act:     ledger.Tick,
+		Subject: ledger.Federation(),
+		Prev:    prev,
+		Body:    &ledger.TickBody{},
+	})
 }
 
 // propose signs a command of the leader's own and proposes it.

@@ -150,7 +150,10 @@ func told(from *bbolt.DB, w io.Writer) (err error) {
 // the disk and without replaying it; what comes of it must not decide anything.
 // The error says so if the file is damaged or in use.
 func Peek(dir string, look func(ledger.View) error) (err error) {
-	db, err := bbolt.Open(filepath.Join(dir, "ledger.db"), 0o600, &bbolt.Options{ReadOnly: true, Timeout: 2 * time.Second})
+	db, err := bbolt.Open(filepath.Join(dir, "ledger.db"), 0o600, &bbolt.Options{
+		ReadOnly: true,
+		Timeout:  2 * time.Second,
+	})
 	if err != nil {
 		return fmt.Errorf("open ledger.db: %w", err)
 	}

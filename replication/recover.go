@@ -103,7 +103,12 @@ func (l *Log) begin(last raft.Log, look func(Remains, ledger.View) (*ledger.Sign
 	term := max(last.Term, voted) + 1
 	entries := []*raft.Log{
 		// The time of the event before it: the clock must close nothing in between.
-		{Index: last.Index + 1, Term: term, Type: raft.LogCommand, Data: ledger.Entry{Stamp: at.Time, Proposal: ledger.Proposal{Signed: *signed}}.Encode()},
+		{
+			Index: last.Index + 1,
+			Term:  term,
+			Type:  raft.LogCommand,
+			Data:  ledger.Entry{Stamp: at.Time, Proposal: ledger.Proposal{Signed: *signed}}.Encode(),
+		},
 		{Index: last.Index + 2, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(raft.Configuration{Servers: []raft.Server{
 			{ID: serverID(l.conf.Raft), Address: raft.ServerAddress(l.conf.Self), Suffrage: raft.Voter},
 		}})},

@@ -50,7 +50,13 @@ func (b *book) replay(db *bbolt.DB, in io.Reader, witness mark, accept func(ledg
 	if err := db.Update(func(tx *bbolt.Tx) error { return layOut(tx, b.owner) }); err != nil {
 		return ledger.SnapshotHeader{}, err
 	}
-	r := ledger.Replay{Federation: ledger.Hash(b.owner[:32]), Verify: b.check, Each: onAllCores, Witness: witness.event, WitnessHash: witness.head}
+	r := ledger.Replay{
+		Federation:  ledger.Hash(b.owner[:32]),
+		Verify:      b.check,
+		Each:        onAllCores,
+		Witness:     witness.event,
+		WitnessHash: witness.head,
+	}
 	synced := int64(0)
 	r.Update = func(f func(ledger.KV) error) error {
 		err := db.Update(func(tx *bbolt.Tx) error {

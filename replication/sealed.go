@@ -34,7 +34,12 @@ func (m rotated) Load(dir string) (types.PersistentState, error) {
 	}
 	next := last.MaxIndex + 1
 	list.Segments = append(list.Segments, types.SegmentInfo{
-		ID: list.NextSegmentID, BaseIndex: next, MinIndex: next, SizeLimit: last.SizeLimit, Codec: last.Codec, CreateTime: last.SealTime,
+		ID:         list.NextSegmentID,
+		BaseIndex:  next,
+		MinIndex:   next,
+		SizeLimit:  last.SizeLimit,
+		Codec:      last.Codec,
+		CreateTime: last.SealTime,
 	})
 	list.NextSegmentID++
 	return list, m.CommitState(list)

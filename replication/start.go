@@ -88,8 +88,15 @@ func owner(c Config) []byte { return append(c.Federation[:], c.Raft[:]...) }
 
 func newBook(c Config, check ledger.Verify, dog *watchdog, fail func(error), rang func()) *book {
 	return &book{
-		path: filepath.Join(c.Dir, "ledger.db"), owner: owner(c), check: check, point: c.Point, dog: dog, fail: fail, rang: rang,
-		kick: make(chan struct{}, 1), turn: make(chan struct{}, 1),
+		path:  filepath.Join(c.Dir, "ledger.db"),
+		owner: owner(c),
+		check: check,
+		point: c.Point,
+		dog:   dog,
+		fail:  fail,
+		rang:  rang,
+		kick:  make(chan struct{}, 1),
+		turn:  make(chan struct{}, 1),
 	}
 }
 

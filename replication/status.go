@@ -82,13 +82,30 @@ func (l *Log) Status() Status {
 	at, r := l.book.flushed.Load(), l.book.roster.Load()
 	self := r.members[l.conf.Self]
 	s := Status{
-		Role: l.role(), Leader: ledger.NodeID(l.leader()), Raft: l.conf.Raft, Voter: self.Voter && self.Raft == l.conf.Raft,
-		Term: l.raft.CurrentTerm(), Last: l.raft.LastIndex(), Commit: l.raft.CommitIndex(),
-		Applied: l.book.applied.Load(), Flushed: at.index, Event: at.event, Head: at.head, Time: at.time,
-		LastContact: -1, Halted: l.haltedBy(), Skewed: l.skewed(), Diverge: l.Diverged(), Odd: l.odd(),
-		Regress: l.trans.peers.regressing(), Newer: r.realm.Version > ledger.Version,
-		Fsync: l.stores.disk.fsync.spread(), CommitLatency: l.latency.spread(), Pending: l.book.pendingRows(),
-		SnapshotIndex: l.book.snapshot.Load(), Hanging: l.dog.longest(),
+		Role:          l.role(),
+		Leader:        ledger.NodeID(l.leader()),
+		Raft:          l.conf.Raft,
+		Voter:         self.Voter && self.Raft == l.conf.Raft,
+		Term:          l.raft.CurrentTerm(),
+		Last:          l.raft.LastIndex(),
+		Commit:        l.raft.CommitIndex(),
+		Applied:       l.book.applied.Load(),
+		Flushed:       at.index,
+		Event:         at.event,
+		Head:          at.head,
+		Time:          at.time,
+		LastContact:   -1,
+		Halted:        l.haltedBy(),
+		Skewed:        l.skewed(),
+		Diverge:       l.Diverged(),
+		Odd:           l.odd(),
+		Regress:       l.trans.peers.regressing(),
+		Newer:         r.realm.Version > ledger.Version,
+		Fsync:         l.stores.disk.fsync.spread(),
+		CommitLatency: l.latency.spread(),
+		Pending:       l.book.pendingRows(),
+		SnapshotIndex: l.book.snapshot.Load(),
+		Hanging:       l.dog.longest(),
 	}
 	s.First, _ = l.stores.disk.FirstIndex() // known without the disk; a closed log has none
 	s.Applied = l.past(s.Applied, s.Commit)

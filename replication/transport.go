@@ -59,8 +59,16 @@ type inbound struct {
 
 func newTransport(self string, c Config, logger hclog.Logger) *transport {
 	t := &transport{
-		self: self, net: c.Network, ln: c.Network.Listener(), timeout: c.Timing.RPC, logger: logger, calls: make(chan raft.RPC), gate: make(chan struct{}, 1),
-		beat: c.Timing.Heartbeat / 2, inbound: map[string]*inbound{}, open: map[net.Conn]struct{}{},
+		self:    self,
+		net:     c.Network,
+		ln:      c.Network.Listener(),
+		timeout: c.Timing.RPC,
+		logger:  logger,
+		calls:   make(chan raft.RPC),
+		gate:    make(chan struct{}, 1),
+		beat:    c.Timing.Heartbeat / 2,
+		inbound: map[string]*inbound{},
+		open:    map[net.Conn]struct{}{},
 	}
 	t.ctx, t.stop = context.WithCancel(context.Background())
 	t.NetworkTransport = t.network(&outbound{newHanded(self), t})

@@ -160,7 +160,11 @@ func (a *app) sayArgs(verbs *cobra.Command) {
 
 // misused is the answer to a command line that a verb does not understand.
 func (a *app) misused(cmd *cobra.Command, words string) error {
-	return &failure{code: exitUsage, words: a.translateParser(words), hint: a.t("Lihat: ", "See: ") + cmd.CommandPath() + " --help"}
+	return &failure{
+		code:  exitUsage,
+		words: a.translateParser(words),
+		hint:  a.t("Lihat: ", "See: ") + cmd.CommandPath() + " --help",
+	}
 }
 
 // begin checks what is common to all verbs.

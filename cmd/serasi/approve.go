@@ -42,8 +42,9 @@ func (a *app) compareFingerprint(m node.Motion, v vote) error {
 	if v.fingerprint != "" {
 		if plainHex(v.fingerprint) != plainHex(m.Content) {
 			return &failure{
-				code: exitFailed, words: a.t("sidik tidak cocok: jangan setujui; ini bukan simpul yang menelepon", "the fingerprints differ: do not approve; this is not the node that called"),
-				list: []string{m.Content},
+				code:  exitFailed,
+				words: a.t("sidik tidak cocok: jangan setujui; ini bukan simpul yang menelepon", "the fingerprints differ: do not approve; this is not the node that called"),
+				list:  []string{m.Content},
 			}
 		}
 		return nil

@@ -26,7 +26,10 @@ func (a *app) backupVerb() *cobra.Command {
 				recipient = string(firstLine(b))
 			}
 			if _, err := os.Lstat(args[0]); err == nil {
-				return &failure{code: exitFailed, words: args[0] + ": " + a.t("sudah ada; tidak ditimpa", "exists already; it is not overwritten")}
+				return &failure{
+					code:  exitFailed,
+					words: args[0] + ": " + a.t("sudah ada; tidak ditimpa", "exists already; it is not overwritten"),
+				}
 			}
 			c, err := a.signedIn()
 			if err != nil {

@@ -104,7 +104,9 @@ func (a *app) benchCatchUp() *cobra.Command {
 	var events, day int
 	var worst cable.Poor
 	cmd := &cobra.Command{
-		Use: "catchup", Short: a.t("simpul yang absen menyusul buku besar: lewat log, dan lewat snapshot", "a node that was away catches up with the ledger: by log, and by snapshot"), Args: cobra.NoArgs,
+		Use:   "catchup",
+		Short: a.t("simpul yang absen menyusul buku besar: lewat log, dan lewat snapshot", "a node that was away catches up with the ledger: by log, and by snapshot"),
+		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			line, err := a.checkLine(worst)
 			if err := cmp.Or(inRange("--events", events, 100, 1_000_000), inRange("--day", day, 0, 100_000), err); err != nil {

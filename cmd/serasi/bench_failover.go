@@ -16,7 +16,10 @@ import (
 func (a *app) benchFailover() *cobra.Command {
 	var in, profile string
 	var rounds int
-	cmd := &cobra.Command{Use: "failover", Short: a.t("pemimpin dibunuh (kill -9) sampai komit berikutnya, 5 proses", "kill -9 of the leader to the next commit, 5 processes")}
+	cmd := &cobra.Command{
+		Use:   "failover",
+		Short: a.t("pemimpin dibunuh (kill -9) sampai komit berikutnya, 5 proses", "kill -9 of the leader to the next commit, 5 processes"),
+	}
 	cmd.Flags().StringVar(&profile, "profile", "lan", a.t("lan atau wan", "lan or wan"))
 	cmd.Flags().IntVar(&rounds, "rounds", 10, a.t("berapa kali", "how many times"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {

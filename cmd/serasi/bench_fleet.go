@@ -95,7 +95,12 @@ func (f *fleet) federate(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	made, err := node.Init(ctx, cfg, node.Founding{Code: first.Code, Zone: first.Zone, K: 1, Officers: [][]byte{officers[0].Public()}})
+	made, err := node.Init(ctx, cfg, node.Founding{
+		Code:     first.Code,
+		Zone:     first.Zone,
+		K:        1,
+		Officers: [][]byte{officers[0].Public()},
+	})
 	if err != nil {
 		return err
 	}
@@ -118,7 +123,12 @@ func (f *fleet) federate(ctx context.Context) error {
 func (f *fleet) waiveSecondFactor(ctx context.Context, n *demoNode) error {
 	c := f.as(n.Code, "")
 	scopes := []string{"read", "node", "stepup"}
-	t, err := c.CreateToken(ctx, client.CreateTokenInput{Login: "admin", Password: f.state.Password, Label: "bench", Scopes: scopes})
+	t, err := c.CreateToken(ctx, client.CreateTokenInput{
+		Login:    "admin",
+		Password: f.state.Password,
+		Label:    "bench",
+		Scopes:   scopes,
+	})
 	if err != nil {
 		return err
 	}

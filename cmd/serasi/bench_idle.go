@@ -16,7 +16,10 @@ func (a *app) benchIdle() *cobra.Command {
 	var in, profile string
 	var nodes int
 	var seconds float64
-	cmd := &cobra.Command{Use: "idle", Short: a.t("byte yang dikirim simpul yang menganggur", "bytes that idle nodes send")}
+	cmd := &cobra.Command{
+		Use:   "idle",
+		Short: a.t("byte yang dikirim simpul yang menganggur", "bytes that idle nodes send"),
+	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.t("lan atau wan", "lan or wan"))
 	cmd.Flags().IntVar(&nodes, "nodes", 5, a.t("banyaknya simpul, tiap simpul satu proses", "how many nodes, each a process"))
 	cmd.Flags().Float64Var(&seconds, "seconds", 1200, a.t("lama pengukuran; pertukaran penuh terjadi tiap 15 menit", "how long to measure; full exchanges come every 15 minutes"))

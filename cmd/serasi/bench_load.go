@@ -113,7 +113,13 @@ func sendAll[T any](ctx context.Context, l *load, n, atOnce int, send func(conte
 }
 
 func (l *load) sendOne(ctx context.Context, s sending) (client.Handoff, error) {
-	terms := client.Terms{To: s.to, Reason: "pengukuran", Wanted: "rehabilitasi", Basis: "vital interest", BasisWhy: "darurat"}
+	terms := client.Terms{
+		To:       s.to,
+		Reason:   "pengukuran",
+		Wanted:   "rehabilitasi",
+		Basis:    "vital interest",
+		BasisWhy: "darurat",
+	}
 	h, err := l.as(s.from, head).OfferTransfer(ctx, s.id, terms)
 	if err != nil {
 		return h, fmt.Errorf("%s offers to %s: %w", s.from, s.to, err)

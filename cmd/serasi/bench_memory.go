@@ -13,7 +13,10 @@ import (
 func (a *app) benchMemory() *cobra.Command {
 	var in string
 	var cases int
-	cmd := &cobra.Command{Use: "memory", Short: a.t("memori simpul menganggur yang memegang banyak kasus", "memory of an idle node that holds many cases")}
+	cmd := &cobra.Command{
+		Use:   "memory",
+		Short: a.t("memori simpul menganggur yang memegang banyak kasus", "memory of an idle node that holds many cases"),
+	}
 	cmd.Flags().IntVar(&cases, "cases", 20_000, a.t("banyaknya kasus karangan", "invented cases"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
 		if cases < 1 || cases > 2_000_000 {

@@ -39,8 +39,9 @@ func (a *app) caseID(ctx context.Context, c *client.Client, ref string) (string,
 		return named[0].ID, nil
 	}
 	return "", &failure{
-		code: exitFailed, words: fmt.Sprintf(a.t("tidak ada kasus %s di sini", "there is no case %s here"), plainText(ref)),
-		hint: a.t("Cari: ", "Look for it: ") + a.command("case", "find", "NAMA"),
+		code:  exitFailed,
+		words: fmt.Sprintf(a.t("tidak ada kasus %s di sini", "there is no case %s here"), plainText(ref)),
+		hint:  a.t("Cari: ", "Look for it: ") + a.command("case", "find", "NAMA"),
 	}
 }
 
@@ -49,7 +50,9 @@ func (a *app) onCase(do action[string]) runFunc { return onRecord(a, a.caseID, d
 
 func (a *app) caseHere() *cobra.Command {
 	return &cobra.Command{
-		Use: "here CASE", Short: a.t("Beri tahu PJ bahwa orangnya menunggu di loket", "Tell who looks after a case that its person is at the counter"), Args: cobra.ExactArgs(1),
+		Use:   "here CASE",
+		Short: a.t("Beri tahu PJ bahwa orangnya menunggu di loket", "Tell who looks after a case that its person is at the counter"),
+		Args:  cobra.ExactArgs(1),
 		RunE: a.onCase(func(ctx context.Context, c *client.Client, id string) error {
 			card, err := c.Announce(ctx, id, client.Message{})
 			return a.showCards(client.Page[client.Card]{Items: []client.Card{card}}, err)
@@ -116,7 +119,9 @@ func (a *app) showCards(p client.Page[client.Card], err error) error {
 func (a *app) caseFind() *cobra.Command {
 	var limit int
 	cmd := &cobra.Command{
-		Use: "find TEXT", Short: a.t("Cari nama atau nomor, tahan salah ketik", "Find a name or number, typing errors allowed"), Args: cobra.MinimumNArgs(1),
+		Use:   "find TEXT",
+		Short: a.t("Cari nama atau nomor, tahan salah ketik", "Find a name or number, typing errors allowed"),
+		Args:  cobra.MinimumNArgs(1),
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error {
 			a.nameField("body.q", "TEXT")
 			return a.showCards(c.SearchCases(ctx, client.SearchInput{Q: strings.Join(args, " "), Limit: &limit}))
@@ -129,7 +134,9 @@ func (a *app) caseFind() *cobra.Command {
 func (a *app) caseList() *cobra.Command {
 	var q client.ListCasesQuery
 	cmd := &cobra.Command{
-		Use: "list", Short: a.t("Daftar kasus, perubahan terbaru dulu", "List cases, newest change first"), Args: cobra.NoArgs,
+		Use:   "list",
+		Short: a.t("Daftar kasus, perubahan terbaru dulu", "List cases, newest change first"),
+		Args:  cobra.NoArgs,
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			return a.showCards(c.ListCases(ctx, q))
 		}),
@@ -145,7 +152,9 @@ func (a *app) caseList() *cobra.Command {
 func (a *app) caseCustody() *cobra.Command {
 	var strong bool
 	cmd := &cobra.Command{
-		Use: "custody CASE", Short: a.t("Balai mana yang bertanggung jawab", "Which balai is responsible"), Args: cobra.ExactArgs(1),
+		Use:   "custody CASE",
+		Short: a.t("Balai mana yang bertanggung jawab", "Which balai is responsible"),
+		Args:  cobra.ExactArgs(1),
 		RunE: a.onCase(func(ctx context.Context, c *client.Client, id string) error {
 			x, err := c.Custody(ctx, id, client.CustodyQuery{Consistency: yesNo(strong, "strong", "local")})
 			if err != nil {

@@ -125,7 +125,9 @@ func (a *app) caseConsent() *cobra.Command {
 	var in client.ConsentInput
 	var withdraw string
 	cmd := &cobra.Command{
-		Use: "consent CASE", Short: a.t("Catat persetujuan (F4), atau tarik dengan --withdraw", "Record a consent (F4), or end one with --withdraw"), Args: cobra.ExactArgs(1),
+		Use:   "consent CASE",
+		Short: a.t("Catat persetujuan (F4), atau tarik dengan --withdraw", "Record a consent (F4), or end one with --withdraw"),
+		Args:  cobra.ExactArgs(1),
 		PreRunE: func(*cobra.Command, []string) error {
 			if withdraw != "" && !isID(withdraw) {
 				return usage("--withdraw", "%s", a.t("bukan id persetujuan", "is not the id of a consent"))

@@ -108,7 +108,9 @@ func (a *app) caseClaim() *cobra.Command {
 	var claims []string
 	var in client.AddClaimsInput
 	cmd := &cobra.Command{
-		Use: "claim CASE", Short: a.t("Tambah keterangan identitas; yang lama tetap ada", "Add a claim about the person; nothing is overwritten"), Args: cobra.ExactArgs(1),
+		Use:   "claim CASE",
+		Short: a.t("Tambah keterangan identitas; yang lama tetap ada", "Add a claim about the person; nothing is overwritten"),
+		Args:  cobra.ExactArgs(1),
 		PreRunE: func(*cobra.Command, []string) (err error) {
 			if len(claims) == 0 {
 				return usage("--claim", "%s", a.t("wajib diisi", "is needed"))

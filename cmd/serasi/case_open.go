@@ -79,7 +79,12 @@ func (a *app) claimsOf(in intake) (list []client.ClaimInput, err error) {
 			return nil, usage("--claim", "%q: %s", text, a.t("tulis JENIS=NILAI[;STATUS[;SUMBER]]", "write KIND=VALUE[;STANDING[;SOURCE]]"))
 		}
 		part := append(strings.SplitN(rest, ";", 3), "", "")
-		list = append(list, client.ClaimInput{Kind: kind, Value: part[0], Standing: cmp.Or(part[1], in.standing), Source: part[2]})
+		list = append(list, client.ClaimInput{
+			Kind:     kind,
+			Value:    part[0],
+			Standing: cmp.Or(part[1], in.standing),
+			Source:   part[2],
+		})
 		flags = append(flags, "--claim "+kind)
 	}
 	a.fieldName = func(field string) string { return a.intakeFlag(field, flags) }

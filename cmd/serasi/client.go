@@ -65,13 +65,19 @@ func (a *app) node() (*client.Client, error) {
 	if base == "" {
 		b, err := os.ReadFile(a.file("people.url"))
 		if errors.Is(err, fs.ErrPermission) {
-			return nil, &failure{code: exitNotAllowed, words: reason(err), hint: a.t("Jalankan sebagai root: ", "Run it as root: ") + a.asRoot(), cause: err}
+			return nil, &failure{
+				code:  exitNotAllowed,
+				words: reason(err),
+				hint:  a.t("Jalankan sebagai root: ", "Run it as root: ") + a.asRoot(),
+				cause: err,
+			}
 		}
 		if err != nil {
 			return nil, &failure{
 				code:  exitUnreachable,
 				words: fmt.Sprintf(a.t("tidak ada simpul yang berjalan di folder %s", "no node runs in the folder %s"), a.dir),
-				hint:  a.t("Hidupkan: ", "Start it: ") + a.command("run") + a.t(", atau beri --url", ", or give --url"), cause: err,
+				hint:  a.t("Hidupkan: ", "Start it: ") + a.command("run") + a.t(", atau beri --url", ", or give --url"),
+				cause: err,
 			}
 		}
 		lines := strings.Fields(string(b))

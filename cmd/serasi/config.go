@@ -63,7 +63,12 @@ func (a *app) configShow() *cobra.Command {
 			var all []setting
 			var rows [][]string
 			for _, k := range settings.Keys() {
-				s := setting{Key: k.Name, Value: c.Value(k.Name), From: cmp.Or(c.From(k.Name), "default"), Reloaded: k.Live}
+				s := setting{
+					Key:      k.Name,
+					Value:    c.Value(k.Name),
+					From:     cmp.Or(c.From(k.Name), "default"),
+					Reloaded: k.Live,
+				}
 				all = append(all, s)
 				from := cmp.Or(c.From(k.Name), a.t("bawaan", "default"))
 				rows = append(rows, []string{s.Key, s.Value, from, yesNo(s.Reloaded, "SIGHUP", a.t("jalankan ulang", "restart"))})

@@ -75,7 +75,17 @@ func (a *app) demo(ctx context.Context, w demoWish) error {
 	if err != nil {
 		return usage("--dir", "%v", err)
 	}
-	d := &demo{app: a, dir: dir, typed: w.dir, began: time.Now(), port: w.port, program: w.program, day: w.day, env: roomy(), children: map[string]*child{}}
+	d := &demo{
+		app:      a,
+		dir:      dir,
+		typed:    w.dir,
+		began:    time.Now(),
+		port:     w.port,
+		program:  w.program,
+		day:      w.day,
+		env:      roomy(),
+		children: map[string]*child{},
+	}
 	err = d.open()
 	if d.held != nil {
 		defer func() { _ = d.held.Close() }() // only its lock was wanted

@@ -49,7 +49,12 @@ func (d *demo) check(ctx context.Context) error {
 	}
 	faults = append(faults, d.drained(ctx))
 	if err := errors.Join(faults...); err != nil {
-		return &failure{code: exitFailed, words: d.t("pemeriksaan gagal", "the check failed"), list: []string{err.Error()}, cause: err}
+		return &failure{
+			code:  exitFailed,
+			words: d.t("pemeriksaan gagal", "the check failed"),
+			list:  []string{err.Error()},
+			cause: err,
+		}
 	}
 	d.tell("")
 	d.tell("%s", d.paint(green, fmt.Sprintf(d.t("Diperiksa di kelima simpul: %d kasus di tempat yang benar, epoch sama, hash buku besar sama (peristiwa %d, %.12s).",

@@ -192,7 +192,13 @@ func (d *demo) startWithAdmin(ctx context.Context, n *demoNode, made node.Made) 
 // enrol makes a token for the new account of a role, and remembers both.
 func (d *demo) enrol(ctx context.Context, n *demoNode, role, user string) error {
 	p := cast[slices.IndexFunc(cast, func(p demoAccount) bool { return p.role == role })]
-	in := client.CreateTokenInput{Login: p.login, Password: d.state.Password, Label: "demo", Scopes: p.scopes, Days: 365}
+	in := client.CreateTokenInput{
+		Login:    p.login,
+		Password: d.state.Password,
+		Label:    "demo",
+		Scopes:   p.scopes,
+		Days:     365,
+	}
 	t, err := d.as(n.Code, "").CreateToken(ctx, in)
 	if err != nil {
 		return fmt.Errorf("token of %s: %w", role, err)

@@ -280,10 +280,19 @@ func (s *stage) showTicks(h client.Handoff) {
 
 // record is a handover record (BAST) of this round.
 func (s *stage) record(zone, place, handedBy, receivedBy, condition, belongings, notes string) client.Said {
-	at := s.r.Began.In(map[string]*time.Location{"WIB": time.FixedZone("WIB", 7*3600), "WITA": time.FixedZone("WITA", 8*3600)}[zone])
+	at := s.r.Began.In(map[string]*time.Location{
+		"WIB":  time.FixedZone("WIB", 7*3600),
+		"WITA": time.FixedZone("WITA", 8*3600),
+	}[zone])
 	return client.Said{Form: map[string]string{
-		"time": at.Format("02/01/2006 15.04 MST"), "place": place, "handedBy": handedBy, "receivedBy": receivedBy, "condition": condition,
-		"belongings": belongings, "documents": "berkas kasus lengkap", "notes": notes,
+		"time":       at.Format("02/01/2006 15.04 MST"),
+		"place":      place,
+		"handedBy":   handedBy,
+		"receivedBy": receivedBy,
+		"condition":  condition,
+		"belongings": belongings,
+		"documents":  "berkas kasus lengkap",
+		"notes":      notes,
 	}}
 }
 

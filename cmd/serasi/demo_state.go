@@ -169,8 +169,15 @@ func (d *demo) publish() error {
 	for _, n := range d.state.Nodes {
 		c := d.children[n.Code]
 		out.Nodes = append(out.Nodes, published{
-			Name: n.Name, Balai: n.Code, URL: c.url, PID: c.cmd.Process.Pid, Dir: d.folder(n.Code), Listen: n.Listen, Zone: n.Zone,
-			Tokens: n.Tokens, Logins: logins,
+			Name:   n.Name,
+			Balai:  n.Code,
+			URL:    c.url,
+			PID:    c.cmd.Process.Pid,
+			Dir:    d.folder(n.Code),
+			Listen: n.Listen,
+			Zone:   n.Zone,
+			Tokens: n.Tokens,
+			Logins: logins,
 		})
 	}
 	b, err := json.MarshalIndent(out, "", "  ")

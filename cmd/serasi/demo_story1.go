@@ -105,7 +105,12 @@ func afterChild(s *stage) {
 	h := s.handoff("SRK", "child")
 	s.noteArrives("SRK", h.Case, "rontgen")
 	s.say("SRK", worker, "membaca catatan susulan dari MGL", "reads the addendum from MGL")
-	claim := client.ClaimInput{Kind: "birthplace", Value: "Wonosobo", Standing: "documented", Source: "akta, Dukcapil Wonosobo"}
+	claim := client.ClaimInput{
+		Kind:     "birthplace",
+		Value:    "Wonosobo",
+		Standing: "documented",
+		Source:   "akta, Dukcapil Wonosobo",
+	}
 	s.claim("SRK", h.Case, claim)
 	s.say("SRK", worker, "akta terbit: keterangan identitas ditambah, yang lama tetap tersimpan", "the birth certificate is issued: a claim is added, the old ones stay")
 }
@@ -127,7 +132,10 @@ func feedback(s *stage) {
 	s.reaches("MGL", "back", "accepted")
 	s.act("MGL", head, "back", "start", client.Said{})
 	s.reaches("MGL", "back", "in-service")
-	s.act("MGL", head, "back", "report", client.Said{Reason: "selesai", Text: "Sekolah siap menerima; Puskesos mendampingi."})
+	s.act("MGL", head, "back", "report", client.Said{
+		Reason: "selesai",
+		Text:   "Sekolah siap menerima; Puskesos mendampingi.",
+	})
 	s.reaches("SRK", "back", "reported")
 	s.act("SRK", head, "back", "close", client.Said{})
 	s.reaches("SRK", "back", "closed")

@@ -46,7 +46,10 @@ var story2 = []func(*stage){
 		s.say("BKS", head, "menjawab", "answers")
 	},
 	func(s *stage) {
-		s.act("GWA", head, "elder", "accept", client.Said{Conditional: true, Text: "Dua pendamping, satu perempuan; BPJS aktif di Gowa."})
+		s.act("GWA", head, "elder", "accept", client.Said{
+			Conditional: true,
+			Text:        "Dua pendamping, satu perempuan; BPJS aktif di Gowa.",
+		})
 		h := s.await("GWA", "elder", "packet", packetIsHere)
 		s.assign("GWA", h.Case)
 		s.say("GWA", head, "menerima bersyarat: dua pendamping, satu perempuan", "accepts on conditions: two escorts, one of them a woman")

@@ -82,7 +82,12 @@ var story3 = []func(*stage){
 			})
 		}
 		for i, name := range []string{"Slamet Raharjo Widodo", "Karto"} {
-			claim := client.ClaimInput{Kind: "name", Value: name, Standing: "verified", Source: "biometrik Dukcapil Banyumas"}
+			claim := client.ClaimInput{
+				Kind:     "name",
+				Value:    name,
+				Standing: "verified",
+				Source:   "biometrik Dukcapil Banyumas",
+			}
 			s.claim("BTR", s.handoff("BTR", man(i+1)).Case, claim)
 		}
 		s.say("BTR", worker, "kesepuluhnya ke RSUD dahulu; dua dikenali lewat biometrik", "all ten to the hospital first; two are identified by biometrics")

@@ -50,7 +50,9 @@ func (a *app) erasureAsk() *cobra.Command {
 
 func (a *app) erasureList() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: a.t("Semua penghapusan, yang terbaru dahulu", "All erasures, newest first"), Args: cobra.NoArgs,
+		Use:   "list",
+		Short: a.t("Semua penghapusan, yang terbaru dahulu", "All erasures, newest first"),
+		Args:  cobra.NoArgs,
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			all, err := c.ListErasures(ctx)
 			if err != nil {
@@ -78,7 +80,10 @@ func (a *app) erasureConfirm() *cobra.Command {
 					return err
 				}
 				if !dry {
-					return &failure{code: exitFailed, words: a.t("penghapusan ini tidak menunggu lagi", "this erasure does not wait any more")}
+					return &failure{
+						code:  exitFailed,
+						words: a.t("penghapusan ini tidak menunggu lagi", "this erasure does not wait any more"),
+					}
 				}
 				a.tellUnchanged()
 				return nil
@@ -104,7 +109,9 @@ func (a *app) erasureConfirm() *cobra.Command {
 
 func (a *app) erasureDrop() *cobra.Command {
 	return &cobra.Command{
-		Use: "drop ERASURE", Short: a.t("Tarik kembali permintaan yang belum ditegaskan", "Take back a request that nobody confirmed"), Args: cobra.ExactArgs(1),
+		Use:     "drop ERASURE",
+		Short:   a.t("Tarik kembali permintaan yang belum ditegaskan", "Take back a request that nobody confirmed"),
+		Args:    cobra.ExactArgs(1),
 		PreRunE: a.checkErasureRef,
 		RunE: onRecord(a, a.findErasure, func(ctx context.Context, c *client.Client, e client.Erasure) error {
 			if err := c.DropErasure(ctx, e.ID); err != nil {
@@ -129,8 +136,9 @@ func (a *app) findErasure(ctx context.Context, c *client.Client, ref string) (no
 	found := slices.DeleteFunc(all.Items, func(e client.Erasure) bool { return !strings.HasPrefix(e.ID, ref) })
 	if len(found) != 1 {
 		return none, &failure{
-			code: exitFailed, words: fmt.Sprintf(a.t("%d penghapusan berawalan %s", "%d erasures begin with %s"), len(found), ref),
-			hint: a.t("Lihat: ", "See: ") + a.command("erasure", "list"),
+			code:  exitFailed,
+			words: fmt.Sprintf(a.t("%d penghapusan berawalan %s", "%d erasures begin with %s"), len(found), ref),
+			hint:  a.t("Lihat: ", "See: ") + a.command("erasure", "list"),
 		}
 	}
 	return found[0], nil

@@ -26,7 +26,11 @@ func (a *app) factorVerb() *cobra.Command {
 				return err
 			}
 			if first == "" {
-				factor, err := c.StartSecondFactor(ctx, client.StartSecondFactorInput{Login: l.name, Password: password, Code: l.code})
+				factor, err := c.StartSecondFactor(ctx, client.StartSecondFactorInput{
+					Login:    l.name,
+					Password: password,
+					Code:     l.code,
+				})
 				if err != nil {
 					return err
 				}
@@ -40,7 +44,13 @@ func (a *app) factorVerb() *cobra.Command {
 					return err
 				}
 			}
-			in := client.ConfirmSecondFactorInput{Login: l.name, Password: password, Code: l.code, First: first, StepUp: stepUp}
+			in := client.ConfirmSecondFactorInput{
+				Login:    l.name,
+				Password: password,
+				Code:     l.code,
+				First:    first,
+				StepUp:   stepUp,
+			}
 			kept, err := c.ConfirmSecondFactor(ctx, in)
 			if err != nil {
 				return err

@@ -75,7 +75,11 @@ func (a *app) finish(err error) int {
 // explain finds words for an error that has no exit code of its own.
 func (a *app) explain(err error) *failure {
 	if !a.began { // cobra refused the command line
-		return &failure{code: exitUsage, words: a.translateParser(err.Error()), hint: a.t("Lihat: serasi --help", "See: serasi --help")}
+		return &failure{
+			code:  exitUsage,
+			words: a.translateParser(err.Error()),
+			hint:  a.t("Lihat: serasi --help", "See: serasi --help"),
+		}
 	}
 	if errors.Is(err, context.Canceled) {
 		return &failure{code: exitFailed, words: a.t("dihentikan", "interrupted")}
@@ -126,7 +130,11 @@ func (a *app) callFailure(base string, err error) error {
 		return a.refusal(p)
 	}
 	if errors.Is(err, client.ErrUnreadable) {
-		return &failure{code: exitFailed, words: a.t("jawaban simpul tidak terbaca", "the answer of the node cannot be read"), cause: err}
+		return &failure{
+			code:  exitFailed,
+			words: a.t("jawaban simpul tidak terbaca", "the answer of the node cannot be read"),
+			cause: err,
+		}
 	}
 	if u, ok := errors.AsType[*url.Error](err); ok && !errors.Is(err, context.Canceled) {
 		words := fmt.Sprintf(a.t("simpul di %s tidak menjawab", "the node at %s does not answer"), base)

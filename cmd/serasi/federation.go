@@ -234,7 +234,10 @@ func (a *app) estate(e client.Estate, h reassignFlags) (matters []client.Matter,
 			continue
 		}
 		rows = append(rows, []string{a.t("rujukan layanan", "referral"), x.Handoff, x.From})
-		matters = append(matters, client.Matter{Act: "reassign", Terms: &client.MotionTerms{Handoff: x.Handoff, To: x.From}})
+		matters = append(matters, client.Matter{
+			Act:   "reassign",
+			Terms: &client.MotionTerms{Handoff: x.Handoff, To: x.From},
+		})
 	}
 	if len(rows) == 0 {
 		return nil, nil

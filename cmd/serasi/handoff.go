@@ -42,7 +42,10 @@ func (a *app) handoffID(ctx context.Context, c *client.Client, ref string) (stri
 		}
 	}
 	if len(found) != 1 {
-		return "", &failure{code: exitFailed, words: fmt.Sprintf(a.t("%d serah terima berawalan %s", "%d handoffs begin with %s"), len(found), ref)}
+		return "", &failure{
+			code:  exitFailed,
+			words: fmt.Sprintf(a.t("%d serah terima berawalan %s", "%d handoffs begin with %s"), len(found), ref),
+		}
 	}
 	return found[0], nil
 }
@@ -110,7 +113,9 @@ func ticks(h client.Handoff) string {
 
 func (a *app) handoffShow() *cobra.Command {
 	return &cobra.Command{
-		Use: "show HANDOFF", Short: a.t("Satu serah terima dan langkah yang mungkin", "One handoff and the steps you may take"), Args: cobra.ExactArgs(1),
+		Use:   "show HANDOFF",
+		Short: a.t("Satu serah terima dan langkah yang mungkin", "One handoff and the steps you may take"),
+		Args:  cobra.ExactArgs(1),
 		RunE: onRecord(a, a.handoffID, func(ctx context.Context, c *client.Client, id string) error {
 			return a.showHandoff(c.GetHandoff(ctx, id))
 		}),

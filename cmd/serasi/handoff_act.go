@@ -97,7 +97,11 @@ const onItsWay = 20 * time.Second
 // handoffWaitingFor finds the only handoff that can take a step now.
 func (a *app) handoffWaitingFor(ctx context.Context, c *client.Client, step string) (string, error) {
 	hint := a.command("handoff", "list")
-	late := &failure{code: exitFailed, words: a.t("tidak ada serah terima yang menunggu langkah ini", "no handoff waits for this step"), hint: hint}
+	late := &failure{
+		code:  exitFailed,
+		words: a.t("tidak ada serah terima yang menunggu langkah ini", "no handoff waits for this step"),
+		hint:  hint,
+	}
 	var found []string
 	told := false
 	err := poll(ctx, 500*time.Millisecond, onItsWay, late, func() (bool, error) {

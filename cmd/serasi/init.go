@@ -119,7 +119,10 @@ func (a *app) checkEmptyFolder() error {
 		return nil
 	}
 	if holdsNode(entries) {
-		return &failure{code: exitFailed, words: fmt.Sprintf(a.t("folder %s sudah berisi sebuah simpul", "the folder %s holds a node already"), a.dir)}
+		return &failure{
+			code:  exitFailed,
+			words: fmt.Sprintf(a.t("folder %s sudah berisi sebuah simpul", "the folder %s holds a node already"), a.dir),
+		}
 	}
 	return usage("--dir", a.t("folder %s tidak kosong", "the folder %s is not empty"), a.dir)
 }

@@ -119,7 +119,12 @@ func (a *app) waitForNode(ctx context.Context) error {
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			return &failure{code: exitUnreachable, words: a.t("simpul belum menjawab", "the node does not answer yet"), hint: "systemctl status serasi", cause: err}
+			return &failure{
+				code:  exitUnreachable,
+				words: a.t("simpul belum menjawab", "the node does not answer yet"),
+				hint:  "systemctl status serasi",
+				cause: err,
+			}
 		}
 	}
 }
@@ -141,14 +146,20 @@ func (a *app) credential(name string, fresh bool) error {
 	encrypt := []string{"encrypt", "--name=" + name, "-", path}
 	if !fresh {
 		return &failure{
-			code: exitFailed, words: path + ": " + a.t("kunci akar simpul ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
-			hint: a.t("Ketik kunci dari brankas, Enter, lalu Ctrl-D: ", "Type the one from the safe, Enter, then Ctrl-D: ") + "systemd-creds " + strings.Join(encrypt, " "),
+			code:  exitFailed,
+			words: path + ": " + a.t("kunci akar simpul ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
+			hint:  a.t("Ketik kunci dari brankas, Enter, lalu Ctrl-D: ", "Type the one from the safe, Enter, then Ctrl-D: ") + "systemd-creds " + strings.Join(encrypt, " "),
 		}
 	}
 	cmd := exec.Command("systemd-creds", encrypt...)
 	cmd.Stdin = strings.NewReader(rand.Text() + rand.Text() + "\n") // as somebody would type it from paper
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return &failure{code: exitFailed, words: a.t("systemd tidak dapat menyimpan kunci akar: ", "systemd cannot keep the root key: ") + strings.TrimSpace(string(out)), hint: a.asRoot(), cause: err}
+		return &failure{
+			code:  exitFailed,
+			words: a.t("systemd tidak dapat menyimpan kunci akar: ", "systemd cannot keep the root key: ") + strings.TrimSpace(string(out)),
+			hint:  a.asRoot(),
+			cause: err,
+		}
 	}
 	a.tell(a.t("Kunci akar dibuat. Salinan untuk brankas: systemd-creds decrypt %s -", "A root key was made. The copy for the safe: systemd-creds decrypt %s -"), path)
 	return nil
@@ -160,7 +171,11 @@ func (a *app) credential(name string, fresh bool) error {
 func (a *app) asUnit(name string) error {
 	run, err := exec.LookPath("systemd-run")
 	if err != nil {
-		return &failure{code: exitFailed, words: a.t("kunci akar disimpan systemd, yang tidak ada di sini", "systemd keeps the root key, and is not here"), cause: err}
+		return &failure{
+			code:  exitFailed,
+			words: a.t("kunci akar disimpan systemd, yang tidak ada di sini", "systemd keeps the root key, and is not here"),
+			cause: err,
+		}
 	}
 	program, err := os.Executable()
 	if err != nil {

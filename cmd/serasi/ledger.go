@@ -49,7 +49,9 @@ func (a *app) ledgerLog() *cobra.Command {
 
 func (a *app) ledgerHead() *cobra.Command {
 	return &cobra.Command{
-		Use: "head", Short: a.t("Sampai mana simpul ini mengikuti", "How far this node has followed"), Args: cobra.NoArgs,
+		Use:   "head",
+		Short: a.t("Sampai mana simpul ini mengikuti", "How far this node has followed"),
+		Args:  cobra.NoArgs,
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			return a.showHead(c.LedgerHead(ctx))
 		}),
@@ -81,11 +83,15 @@ func (a *app) ledgerVerify() *cobra.Command {
 			}
 			switch {
 			case told != "" && here == "":
-				return &failure{code: exitFailed, words: fmt.Sprintf(a.t("buku besar di sini baru sampai peristiwa %d; bandingkan lagi setelah menyusul", "the ledger here goes up to event %d only; compare again when it has caught up"), h.Index)}
+				return &failure{
+					code:  exitFailed,
+					words: fmt.Sprintf(a.t("buku besar di sini baru sampai peristiwa %d; bandingkan lagi setelah menyusul", "the ledger here goes up to event %d only; compare again when it has caught up"), h.Index),
+				}
 			case !strings.HasPrefix(here, hash):
 				return &failure{
-					code: exitFailed, words: fmt.Sprintf(a.t("di peristiwa %d hash di sini %.12s, di balai lain %.12s: sejarahnya berbeda", "at event %d the hash is %.12s here and %.12s at the other balai: their histories differ"), event, here, hash),
-					hint: a.t("Tanyakan balai ketiga, dan beri tahu petugas federasi.", "Ask a third balai, and tell the officers of the federation."),
+					code:  exitFailed,
+					words: fmt.Sprintf(a.t("di peristiwa %d hash di sini %.12s, di balai lain %.12s: sejarahnya berbeda", "at event %d the hash is %.12s here and %.12s at the other balai: their histories differ"), event, here, hash),
+					hint:  a.t("Tanyakan balai ketiga, dan beri tahu petugas federasi.", "Ask a third balai, and tell the officers of the federation."),
 				}
 			case h.Index == 0:
 				a.tell("%s", a.t("Buku besar masih kosong.", "The ledger is still empty."))

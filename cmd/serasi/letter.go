@@ -62,7 +62,11 @@ func (a *app) letterFile(path string) (string, error) {
 	if path != "-" {
 		f, err := os.Open(path)
 		if err != nil {
-			return "", &failure{code: exitUsage, words: fmt.Sprintf(a.t("berkas %s tidak dapat dibuka", "the file %s cannot be opened"), path), cause: err}
+			return "", &failure{
+				code:  exitUsage,
+				words: fmt.Sprintf(a.t("berkas %s tidak dapat dibuka", "the file %s cannot be opened"), path),
+				cause: err,
+			}
 		}
 		defer func() { _ = f.Close() }()
 		from = f
@@ -87,7 +91,11 @@ func (a *app) verifyLetter(cmd *cobra.Command, p node.LetterProof, roster string
 	case roster != "":
 		b, err := os.ReadFile(roster)
 		if err != nil {
-			return v, &failure{code: exitUsage, words: fmt.Sprintf(a.t("berkas %s tidak dapat dibuka", "the file %s cannot be opened"), roster), cause: err}
+			return v, &failure{
+				code:  exitUsage,
+				words: fmt.Sprintf(a.t("berkas %s tidak dapat dibuka", "the file %s cannot be opened"), roster),
+				cause: err,
+			}
 		}
 		r, err := node.ParseRoster(string(b))
 		if err != nil {
@@ -116,8 +124,10 @@ func (a *app) verifyLetter(cmd *cobra.Command, p node.LetterProof, roster string
 // that scripts notice.
 func (a *app) tellVerdict(v node.LetterVerdict) error {
 	words := map[string]string{
-		"genuine": a.t("ASLI", "GENUINE"), "not genuine": a.t("TIDAK ASLI", "NOT GENUINE"), "revoked": a.t("DICABUT", "REVOKED"),
-		"unknown": a.t("TIDAK DIKENAL", "UNKNOWN"),
+		"genuine":     a.t("ASLI", "GENUINE"),
+		"not genuine": a.t("TIDAK ASLI", "NOT GENUINE"),
+		"revoked":     a.t("DICABUT", "REVOKED"),
+		"unknown":     a.t("TIDAK DIKENAL", "UNKNOWN"),
 	}[v.Result]
 	err := a.facts(v, a.t("Hasil", "Result"), words, a.t("Sebab", "Why"), a.translate(v.Why), a.t("Nomor", "Number"), v.Number, a.t("Tanggal", "Date"), v.Date,
 		a.t("Dari", "From"), string(v.From), a.t("Kepada", "To"), v.To, a.t("Kode", "Code"), v.Code, a.t("Digantikan oleh", "Replaced by"), v.Replaced,

@@ -75,7 +75,11 @@ func (a *app) reopening(ctx context.Context, c *client.Client, do func() error) 
 		return err
 	}
 	a.tell("%s", a.t("Simpul membuka diri lagi…", "The node opens again…"))
-	late := &failure{code: exitUnreachable, words: a.t("sudah diterima federasi, tetapi simpul belum terbuka lagi", "the federation has it, but the node has not opened again"), hint: a.command("doctor")}
+	late := &failure{
+		code:  exitUnreachable,
+		words: a.t("sudah diterima federasi, tetapi simpul belum terbuka lagi", "the federation has it, but the node has not opened again"),
+		hint:  a.command("doctor"),
+	}
 	return poll(ctx, 200*time.Millisecond, time.Minute, late, func() (bool, error) {
 		var now client.Status
 		c, err := a.signedIn()
@@ -88,7 +92,9 @@ func (a *app) reopening(ctx context.Context, c *client.Client, do func() error) 
 
 func (a *app) keysVerb() *cobra.Command {
 	list := &cobra.Command{
-		Use: "list", Args: cobra.NoArgs, Short: a.t("Kunci simpul ini yang berlaku", "The keys of this node that are in force"),
+		Use:   "list",
+		Args:  cobra.NoArgs,
+		Short: a.t("Kunci simpul ini yang berlaku", "The keys of this node that are in force"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			_, m, err := a.ownMembership(cmd.Context(), a.reader)
 			if err != nil {
@@ -173,7 +179,10 @@ func (a *app) leaveVerb() *cobra.Command {
 				return err
 			}
 			if len(m.Stays) > 0 {
-				return &failure{code: exitFailed, words: a.t("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m.Stays)}
+				return &failure{
+					code:  exitFailed,
+					words: a.t("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m.Stays),
+				}
 			}
 			if dry {
 				a.tell("%s", a.t("Dapat keluar. Tidak ada yang diubah.", "It can leave. Nothing was changed."))

@@ -12,7 +12,9 @@ import (
 func (a *app) outboxVerb() *cobra.Command {
 	var q client.OutboxQuery
 	cmd := &cobra.Command{
-		Use: "outbox", Short: a.t("Kotak keluar: yang masih menuju buku besar", "The outbox: what is on its way to the ledger"), Args: cobra.NoArgs,
+		Use:   "outbox",
+		Short: a.t("Kotak keluar: yang masih menuju buku besar", "The outbox: what is on its way to the ledger"),
+		Args:  cobra.NoArgs,
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			p, err := c.Outbox(ctx, q)
 			if err != nil {

@@ -114,7 +114,10 @@ func (a *app) confirm(word, question string) error {
 		return err
 	}
 	if strings.TrimSpace(line) != word {
-		return &failure{code: exitFailed, words: a.t("tidak jadi; tidak ada yang berubah", "stopped; nothing has changed")}
+		return &failure{
+			code:  exitFailed,
+			words: a.t("tidak jadi; tidak ada yang berubah", "stopped; nothing has changed"),
+		}
 	}
 	return nil
 }

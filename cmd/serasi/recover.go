@@ -104,8 +104,9 @@ func (a *app) gatherSignatures(m node.Motion, in recoverFlags) (all []node.Signa
 	}
 	if len(all) < m.Need {
 		return nil, &failure{
-			code: exitUsage, words: fmt.Sprintf(a.t("--officer: perlu tanda tangan %d petugas, baru %d", "--officer: %d officers must sign, and %d have"), m.Need, len(all)),
-			hint: a.t("Petugas di tempat lain: ", "Officers elsewhere: ") + a.command("recover", "--motion-out", "FILE"),
+			code:  exitUsage,
+			words: fmt.Sprintf(a.t("--officer: perlu tanda tangan %d petugas, baru %d", "--officer: %d officers must sign, and %d have"), m.Need, len(all)),
+			hint:  a.t("Petugas di tempat lain: ", "Officers elsewhere: ") + a.command("recover", "--motion-out", "FILE"),
 		}
 	}
 	return all, nil

@@ -18,7 +18,9 @@ func (a *app) secondVerb() *cobra.Command {
 
 func (a *app) secondList() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Args: cobra.NoArgs, Short: a.t("Yang menunggu orang kedua, yang terbaru dahulu", "What waits for a second person, newest first"),
+		Use:   "list",
+		Args:  cobra.NoArgs,
+		Short: a.t("Yang menunggu orang kedua, yang terbaru dahulu", "What waits for a second person, newest first"),
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			all, err := c.ListSeconds(ctx)
 			if err != nil {
@@ -50,7 +52,11 @@ func (a *app) secondAnswer(answer, short string) *cobra.Command {
 				}
 			}
 			if len(found) != 1 {
-				return &failure{code: exitFailed, words: a.t("sebutkan yang mana", "say which one"), hint: a.t("Lihat: ", "See: ") + a.command("second", "list")}
+				return &failure{
+					code:  exitFailed,
+					words: a.t("sebutkan yang mana", "say which one"),
+					hint:  a.t("Lihat: ", "See: ") + a.command("second", "list"),
+				}
 			}
 			send := c.ConfirmSecond
 			if answer == "refuse" {

@@ -161,9 +161,20 @@ func (a *app) rootPassphrase(file string) (words []byte, err error) {
 // node turns c into what package node wants, and says which setting is wrong.
 func (c chosen) node(a *app) (node.Config, error) {
 	cfg := node.Config{
-		Dir: a.dir, Key: c.Key, Listen: c.Listen, Advertise: c.Advertise, Peers: c.Peers, Clock: c.Clock, People: c.People,
-		Certificate: c.Certificate, CertKey: c.CertificateKey, InsecureHTTP: c.InsecureHTTP, HSTS: c.HSTS, Version: version, Traces: c.Traces,
-		Ask: func() ([]byte, error) { return a.rootPassphrase(c.PassphraseFile) },
+		Dir:          a.dir,
+		Key:          c.Key,
+		Listen:       c.Listen,
+		Advertise:    c.Advertise,
+		Peers:        c.Peers,
+		Clock:        c.Clock,
+		People:       c.People,
+		Certificate:  c.Certificate,
+		CertKey:      c.CertificateKey,
+		InsecureHTTP: c.InsecureHTTP,
+		HSTS:         c.HSTS,
+		Version:      version,
+		Traces:       c.Traces,
+		Ask:          func() ([]byte, error) { return a.rootPassphrase(c.PassphraseFile) },
 	}
 	if c.Rehearsal {
 		cfg.Tuning = node.Rehearsal()

@@ -48,7 +48,11 @@ func (a *app) ready(ctx context.Context, c *client.Client, _ []string) error {
 		return err
 	}
 	if !h.Ready {
-		return &failure{code: exitUnhealthy, words: a.t("simpul belum dapat melayani orang", "the node cannot serve people yet"), list: h.Flags}
+		return &failure{
+			code:  exitUnhealthy,
+			words: a.t("simpul belum dapat melayani orang", "the node cannot serve people yet"),
+			list:  h.Flags,
+		}
 	}
 	return nil
 }
@@ -110,9 +114,18 @@ func (a *app) showStatus(s client.Status) error {
 func (a *app) verdict(ready bool, lamp string, alone bool, faults []string) error {
 	switch {
 	case alone:
-		return &failure{code: exitNoQuorum, words: a.t("mayoritas pemilih tidak terjangkau; kerja lokal tetap jalan", "no majority of the voters can be reached; local work goes on"), list: faults}
+		return &failure{
+			code:  exitNoQuorum,
+			words: a.t("mayoritas pemilih tidak terjangkau; kerja lokal tetap jalan", "no majority of the voters can be reached; local work goes on"),
+			list:  faults,
+		}
 	case !ready || node.Lamp(lamp) != node.Healthy:
-		return &failure{code: exitUnhealthy, words: a.t("ada yang tidak beres", "something is not as it should be"), list: faults, hint: a.t("Sebab dan langkahnya: ", "The cause and what to do: ") + a.command("doctor")}
+		return &failure{
+			code:  exitUnhealthy,
+			words: a.t("ada yang tidak beres", "something is not as it should be"),
+			list:  faults,
+			hint:  a.t("Sebab dan langkahnya: ", "The cause and what to do: ") + a.command("doctor"),
+		}
 	case len(faults) > 0:
 		a.tell("%s", a.paint(green, a.t("Simpul bekerja. Yang perlu dilihat:", "The node works. To look at:")))
 		for _, f := range faults {

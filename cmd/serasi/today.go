@@ -12,7 +12,9 @@ import (
 func (a *app) todayVerb() *cobra.Command {
 	var q client.ListErrandsQuery
 	cmd := &cobra.Command{
-		Use: "today", Short: a.t("Yang menunggu Anda, yang mendesak dulu", "What waits for you, the urgent first"), Args: cobra.NoArgs,
+		Use:   "today",
+		Short: a.t("Yang menunggu Anda, yang mendesak dulu", "What waits for you, the urgent first"),
+		Args:  cobra.NoArgs,
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			return a.showErrands(convert[node.Errands](c.ListErrands(ctx, q)))
 		}),

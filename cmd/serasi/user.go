@@ -154,7 +154,9 @@ func (a *app) account(ctx context.Context, c *client.Client, ref string) (client
 func (a *app) userPassword() *cobra.Command {
 	var oldFile, newFile string
 	cmd := &cobra.Command{
-		Use: "set-password [LOGIN]", Short: a.t("Ganti sandi sendiri, atau (admin IT) pasang sandi pertama akun lain", "Change your password, or (admin IT) set the first one of another's"), Args: cobra.MaximumNArgs(1),
+		Use:   "set-password [LOGIN]",
+		Short: a.t("Ganti sandi sendiri, atau (admin IT) pasang sandi pertama akun lain", "Change your password, or (admin IT) set the first one of another's"),
+		Args:  cobra.MaximumNArgs(1),
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error {
 			a.fieldName = func(field string) string {
 				return yesNo(field == "body.old", "--old-password-file", a.passwordFlag(field))

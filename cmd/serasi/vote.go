@@ -70,7 +70,10 @@ func (a *app) motion(ctx context.Context, c *client.Client, m client.Matter) (mo
 		return motion, err
 	}
 	if motion.Act != m.Act || string(motion.Code) != m.Code || !sameTerms(m, motion) {
-		return motion, &failure{code: exitFailed, words: a.t("simpul memberi keputusan lain dari yang diminta", "the node gave out another motion than was asked for")}
+		return motion, &failure{
+			code:  exitFailed,
+			words: a.t("simpul memberi keputusan lain dari yang diminta", "the node gave out another motion than was asked for"),
+		}
 	}
 	return motion, node.CheckMotion(motion)
 }

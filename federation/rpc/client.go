@@ -136,7 +136,12 @@ func (c *Client) open(node string, lost *atomic.Bool) (*grpc.ClientConn, error) 
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(MaxMessage), grpc.MaxCallSendMsgSize(MaxMessage)),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 30 * time.Second, Timeout: 20 * time.Second}),
 		grpc.WithConnectParams(grpc.ConnectParams{
-			Backoff:           backoff.Config{BaseDelay: 200 * time.Millisecond, Multiplier: 1.6, Jitter: 0.2, MaxDelay: 10 * time.Second},
+			Backoff: backoff.Config{
+				BaseDelay:  200 * time.Millisecond,
+				Multiplier: 1.6,
+				Jitter:     0.2,
+				MaxDelay:   10 * time.Second,
+			},
 			MinConnectTimeout: 10 * time.Second,
 		}),
 	)
@@ -215,6 +220,11 @@ func (c *Client) Ping(ctx context.Context, node string) (Position, error) {
 		return Position{}, fromWire(node, err)
 	}
 	return Position{
-		Event: r.GetEvent(), Hash: r.GetHash(), Wall: time.UnixMilli(r.GetWallUnixMilli()), Term: r.GetTerm(), Entry: r.GetEntry(), Version: r.GetVersion(),
+		Event:   r.GetEvent(),
+		Hash:    r.GetHash(),
+		Wall:    time.UnixMilli(r.GetWallUnixMilli()),
+		Term:    r.GetTerm(),
+		Entry:   r.GetEntry(),
+		Version: r.GetVersion(),
 	}, nil
 }

@@ -178,7 +178,13 @@ func (s *JoinServer) answer(ctx context.Context, from string, c *link.Conn, b []
 	if m.want == wantAsk {
 		s.tries.count(from)
 	}
-	r := JoinRequest{Federation: m.federation, Invitation: m.invitation, Code: m.code, Entry: m.entry, Certificate: c.PeerCertificate()}
+	r := JoinRequest{
+		Federation:  m.federation,
+		Invitation:  m.invitation,
+		Code:        m.code,
+		Entry:       m.entry,
+		Certificate: c.PeerCertificate(),
+	}
 	reply, err := s.judge(ctx, m, r, exporter)
 	kind := Unavailable
 	if why := (*reason)(nil); errors.As(err, &why) {

@@ -97,7 +97,10 @@ func (c *Client) FetchPacket(ctx context.Context, node, handoff string, offset i
 	if err != nil {
 		return 0, err
 	}
-	in, err := federationpb.NewPacketsClient(cc).Fetch(ctx, &federationpb.PacketRequest{Handoff: handoff, Offset: uint64(offset)})
+	in, err := federationpb.NewPacketsClient(cc).Fetch(ctx, &federationpb.PacketRequest{
+		Handoff: handoff,
+		Offset:  uint64(offset),
+	})
 	if err != nil {
 		return 0, fromWire(node, err)
 	}

@@ -225,7 +225,12 @@ type statusServer struct {
 func (s *statusServer) Ping(ctx context.Context, _ *federationpb.PingRequest) (*federationpb.PingResponse, error) {
 	at := s.status.Position(ctx)
 	return &federationpb.PingResponse{
-		Event: at.Event, Hash: at.Hash, WallUnixMilli: at.Wall.UnixMilli(), Term: at.Term, Entry: at.Entry, Version: at.Version,
+		Event:         at.Event,
+		Hash:          at.Hash,
+		WallUnixMilli: at.Wall.UnixMilli(),
+		Term:          at.Term,
+		Entry:         at.Entry,
+		Version:       at.Version,
 	}, nil
 }
 

@@ -33,7 +33,12 @@ const theSession = "session"
 // is not made with New, which also starts a goroutine for a store in memory, and
 // nobody can stop that one safely.
 func newCookieManager() *scs.SessionManager {
-	return &scs.SessionManager{HashTokenInStore: true, Store: sessionStore{}, Codec: plainCodec{}, Lifetime: sessionAtMost}
+	return &scs.SessionManager{
+		HashTokenInStore: true,
+		Store:            sessionStore{},
+		Codec:            plainCodec{},
+		Lifetime:         sessionAtMost,
+	}
 }
 
 // plainCodec writes a session as JSON.

@@ -218,7 +218,13 @@ func (p *Privacy) finish(ctx context.Context, e Erasure) (Erasure, error) {
 	err := p.store.Update(ctx, func(tx casework.Tx) error {
 		e.Done = p.clock().UTC()
 		e.Gone = e.Done.Add(BackupsKept)
-		line := casework.Line{Via: "node", Act: string(casework.Erase), What: "done", Outcome: casework.Done, Why: "erasure " + e.ID}
+		line := casework.Line{
+			Via:     "node",
+			Act:     string(casework.Erase),
+			What:    "done",
+			Outcome: casework.Done,
+			Why:     "erasure " + e.ID,
+		}
 		return errors.Join(putErasure(tx, e), p.trail.Record(tx, line))
 	})
 	return e, err

@@ -201,7 +201,10 @@ func (a *Accounts) addLink(tx casework.Tx, l link, login string) (AccountLink, e
 func (a *Accounts) newFactor(login string) SecondFactor {
 	secret := base32.StdEncoding.EncodeToString(random(20))
 	label := url.PathEscape(a.issuer) + ":" + url.PathEscape(login)
-	return SecondFactor{Address: "otpauth://totp/" + label + "?secret=" + secret + "&issuer=" + url.PathEscape(a.issuer), Secret: secret}
+	return SecondFactor{
+		Address: "otpauth://totp/" + label + "?secret=" + secret + "&issuer=" + url.PathEscape(a.issuer),
+		Secret:  secret,
+	}
 }
 
 // findLink returns the link with a code and the account it is for, with what was kept
@@ -253,7 +256,14 @@ func (a *Accounts) BehindLink(_ context.Context, code, source string) (LinkedAcc
 	if err != nil {
 		return LinkedAccount{}, err
 	}
-	out := LinkedAccount{Founds: l.User == "", Login: row.Login, Name: row.Name, Kept: l.Password != "", Factor: l.Factor, Expires: l.Until}
+	out := LinkedAccount{
+		Founds:  l.User == "",
+		Login:   row.Login,
+		Name:    row.Name,
+		Kept:    l.Password != "",
+		Factor:  l.Factor,
+		Expires: l.Until,
+	}
 	err = a.store.View(func(tx casework.Tx) (err error) {
 		if _, out.Second, err = secondOf(tx, row); err != nil {
 			return err
@@ -322,14 +332,23 @@ func (a *Accounts) finishLink(tx casework.Tx, l link, in LinkClaim) (by casework
 		return by, out, err
 	}
 	if l.User == "" {
-		row.User = casework.User{ID: casework.UserID(newID()), Login: l.Login, Name: l.Name, Roles: row.Roles, Created: a.clock().UTC()}
+		row.User = casework.User{
+			ID:      casework.UserID(newID()),
+			Login:   l.Login,
+			Name:    l.Name,
+			Roles:   row.Roles,
+			Created: a.clock().UTC(),
+		}
 	}
 	s, who, err := secondOf(tx, row)
 	if err != nil {
 		return by, out, err
 	}
 	if who != "" && subtle.ConstantTimeCompare([]byte(foldCode(s.Code)), []byte(foldCode(in.Second))) != 1 {
-		return by, out, casework.Faulty(casework.Fault{Field: "second", Words: "is not the code that whoever confirmed this account has for you"})
+		return by, out, casework.Faulty(casework.Fault{
+			Field: "second",
+			Words: "is not the code that whoever confirmed this account has for you",
+		})
 	}
 	if out.Recovery, err = a.enrolBy(tx, &row, l.Factor.Secret, in.First); err != nil {
 		return by, out, err

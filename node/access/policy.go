@@ -65,7 +65,10 @@ func (a *Accounts) SetFactorPolicy(ctx context.Context, by casework.Actor, p Fac
 	const act = "set second factor policy"
 	for i, r := range p.Roles {
 		if !knownRole(r) || slices.Contains(p.Roles[:i], r) {
-			return casework.Faulty(casework.Fault{Field: "roles", Words: "holds a role that does not exist, or one twice; there are: " + casework.Joined(casework.Roles)})
+			return casework.Faulty(casework.Fault{
+				Field: "roles",
+				Words: "holds a role that does not exist, or one twice; there are: " + casework.Joined(casework.Roles),
+			})
 		}
 	}
 	err := a.store.Update(ctx, func(tx casework.Tx) error {

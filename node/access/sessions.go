@@ -113,7 +113,14 @@ func (s *Sessions) begin(ctx context.Context, user casework.UserID, row account)
 }
 
 func credentialsOf(in SignIn) Credentials {
-	return Credentials{Login: in.Login, Password: in.Password, Code: in.Code, Source: in.Source, Via: "web", Browser: in.Browser}
+	return Credentials{
+		Login:    in.Login,
+		Password: in.Password,
+		Code:     in.Code,
+		Source:   in.Source,
+		Via:      "web",
+		Browser:  in.Browser,
+	}
 }
 
 // Session returns who a cookie belongs to, with the roles of now, and counts as
@@ -156,7 +163,14 @@ func (one session) shown(row account, now time.Time) Session {
 	if last := one.Began.Add(sessionAtMost); last.Before(ends) {
 		ends = last
 	}
-	out := Session{User: row.ID, Name: row.Name, Roles: row.Roles, Expires: ends, Locked: one.Locked, Display: shownTo(row)}
+	out := Session{
+		User:    row.ID,
+		Name:    row.Name,
+		Roles:   row.Roles,
+		Expires: ends,
+		Locked:  one.Locked,
+		Display: shownTo(row),
+	}
 	if now.Before(one.StepUp) {
 		out.StepUp = one.StepUp
 	}

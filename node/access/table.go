@@ -120,7 +120,11 @@ var permissions = map[casework.Action]cells{
 	casework.ManageNode:  {casework.Head: approve, casework.AdminIT: always},
 	casework.LeaveGroup:  {casework.Head: approve, casework.AdminIT: confirmed(always)},
 	// Who confirms is not who asked; the use case sees to it.
-	casework.Confirm: {casework.Head: confirmed(always), casework.AdminIT: confirmed(always), casework.DPO: confirmed(always)},
+	casework.Confirm: {
+		casework.Head:    confirmed(always),
+		casework.AdminIT: confirmed(always),
+		casework.DPO:     confirmed(always),
+	},
 	casework.ReadStatus: {
 		casework.Worker: always, casework.Supervisor: always, casework.Head: always, casework.FrontDesk: always,
 		casework.AdminIT: always, casework.Auditor: always, casework.DPO: always,
@@ -133,8 +137,12 @@ var permissions = map[casework.Action]cells{
 	casework.SignReport:    {casework.Head: confirmed(always), casework.AdminIT: never},
 	casework.FeedRegister:  {casework.Head: confirmed(always), casework.AdminIT: never},
 	casework.PrepareImport: {casework.Supervisor: always, casework.Head: always, casework.AdminIT: never},
-	casework.Import:        {casework.Supervisor: confirmed(always), casework.Head: confirmed(always), casework.AdminIT: never},
-	casework.SetUp:         {casework.Supervisor: always, casework.Head: always, casework.AdminIT: always},
+	casework.Import: {
+		casework.Supervisor: confirmed(always),
+		casework.Head:       confirmed(always),
+		casework.AdminIT:    never,
+	},
+	casework.SetUp: {casework.Supervisor: always, casework.Head: always, casework.AdminIT: always},
 	casework.GrantSecrecy: {
 		casework.Worker: headOnly, casework.Supervisor: headOnly, casework.Head: confirmed(always),
 		casework.AdminIT: never,

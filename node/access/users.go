@@ -44,12 +44,20 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 		if len(gained(nil, in.Roles)) > 0 {
 			headed, err := anyHead(tx)
 			if err == nil && headed && in.Password != "" {
-				err = casework.Faulty(casework.Fault{Field: "password", Words: "is for its owner to choose; leave it out, and give them a link"})
+				err = casework.Faulty(casework.Fault{
+					Field: "password",
+					Words: "is for its owner to choose; leave it out, and give them a link",
+				})
 			}
 			if err != nil {
 				return row.ID, err
 			}
-			ask := Second{Act: SecondAccount, About: in.Login + ": " + casework.Joined(in.Roles), Name: in.Name, Roles: in.Roles}
+			ask := Second{
+				Act:   SecondAccount,
+				About: in.Login + ": " + casework.Joined(in.Roles),
+				Name:  in.Name,
+				Roles: in.Roles,
+			}
 			s, err := a.second(tx, by, ask)
 			if err != nil {
 				return row.ID, err
@@ -140,7 +148,12 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 			return id, err
 		}
 		if opens(row.User, next) {
-			ask := Second{Act: SecondRoles, About: string(id) + ": " + casework.Joined(next.Roles) + "; " + next.Unit, Name: row.Name, Roles: next.Roles}
+			ask := Second{
+				Act:   SecondRoles,
+				About: string(id) + ": " + casework.Joined(next.Roles) + "; " + next.Unit,
+				Name:  row.Name,
+				Roles: next.Roles,
+			}
 			if !row.Disabled && len(gained(row.Roles, next.Roles)) == 0 {
 				ask.Act = SecondUnit
 			}

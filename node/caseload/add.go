@@ -177,13 +177,19 @@ func sniff(r *bufio.Reader, stated string) (string, error) {
 	}
 	found, known := casework.Sniff(head)
 	if !known {
-		return "", casework.Faulty(casework.Fault{Field: "content", Words: "is of a kind that cannot be kept; use PDF, a picture, a recording or plain text"})
+		return "", casework.Faulty(casework.Fault{
+			Field: "content",
+			Words: "is of a kind that cannot be kept; use PDF, a picture, a recording or plain text",
+		})
 	}
 	if stated == "" {
 		return found.Type, nil
 	}
 	if base, _, err := mime.ParseMediaType(stated); err != nil || base != found.Type && !slices.Contains(found.Also, base) {
-		return "", casework.Faulty(casework.Fault{Field: "media", Words: "does not fit the content, which looks like " + found.Type})
+		return "", casework.Faulty(casework.Fault{
+			Field: "media",
+			Words: "does not fit the content, which looks like " + found.Type,
+		})
 	}
 	return found.Type, nil
 }

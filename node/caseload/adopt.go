@@ -75,8 +75,12 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 		return f.c, err
 	}
 	t := turn{
-		handoff: a.Handoff, from: linkNone, to: linkArriving, state: casework.Arriving, step: casework.Step{What: casework.Came, Other: a.From},
-		set: func(c *casework.Case) { *c = arriving(*c, b, a) },
+		handoff: a.Handoff,
+		from:    linkNone,
+		to:      linkArriving,
+		state:   casework.Arriving,
+		step:    casework.Step{What: casework.Came, Other: a.From},
+		set:     func(c *casework.Case) { *c = arriving(*c, b, a) },
 	}
 	done, err := f.take(t)
 	if err != nil {
@@ -109,7 +113,13 @@ func (cs *Cases) receiving(tx casework.Tx, b Bundle, a Arrival) (*file, bool, er
 		return nil, false, casework.Conflict.Because("the id of a new case is taken")
 	}
 	f := &file{Cases: cs, tx: tx, now: cs.now()}
-	f.c = casework.Case{ID: a.Case, Handle: b.Case.Handle, State: casework.Arriving, Opened: f.now, Source: casework.FromBalai}
+	f.c = casework.Case{
+		ID:     a.Case,
+		Handle: b.Case.Handle,
+		State:  casework.Arriving,
+		Opened: f.now,
+		Source: casework.FromBalai,
+	}
 	if err := f.number(); err != nil {
 		return nil, false, err
 	}

@@ -172,9 +172,17 @@ func (a Addenda) rows() []casework.Fault {
 func (b Bundle) Summary(at time.Time) referral.Summary {
 	groups := append([]casework.Secrecy{}, b.AssessedCase().Kept(casework.Case{}).Secrecy...) // none is said, too
 	s := referral.Summary{
-		Initials: b.Person.Initials(), AgeBand: b.Person.AgeBand(at), Sex: b.Person.Value(casework.ClaimSex), Cluster: b.Case.Cluster,
-		PPKS: b.Case.PPKS, Ragam: b.Case.Ragam, Urgency: b.Case.Urgency, Basis: b.Case.Basis, Number: b.Case.Number,
-		Pages: len(b.Documents), Secrecy: &groups,
+		Initials: b.Person.Initials(),
+		AgeBand:  b.Person.AgeBand(at),
+		Sex:      b.Person.Value(casework.ClaimSex),
+		Cluster:  b.Case.Cluster,
+		PPKS:     b.Case.PPKS,
+		Ragam:    b.Case.Ragam,
+		Urgency:  b.Case.Urgency,
+		Basis:    b.Case.Basis,
+		Number:   b.Case.Number,
+		Pages:    len(b.Documents),
+		Secrecy:  &groups,
 	}
 	if r := b.Person.Value(casework.ClaimRegion); len(r) >= 5 {
 		s.Region = r[:5] // the regency: a village would name too few people

@@ -42,23 +42,67 @@ type Care struct {
 // Care returns the use cases of care on the cases of cs.
 func (cs *Cases) Care() *Care {
 	k := &Care{cs: cs}
-	k.Conferences = &sheet[care.Conference]{cs: cs, table: table.Conferences, what: ofConference, act: casework.WriteCase, open: cs.staying,
-		look: func(f *file, x *care.Conference) ([]casework.Fault, error) { return f.past("day", x.Day), nil }}
-	k.Services = &sheet[care.Service]{cs: cs, table: table.Services, what: ofService, act: casework.AddToCase, open: cs.staying, look: lookService}
-	k.Provisions = &sheet[care.Provision]{cs: cs, table: table.Provisions, what: ofProvision, act: casework.AddToCase, open: cs.staying, look: lookProvision,
+	k.Conferences = &sheet[care.Conference]{
+		cs:    cs,
+		table: table.Conferences,
+		what:  ofConference,
+		act:   casework.WriteCase,
+		open:  cs.staying,
+		look:  func(f *file, x *care.Conference) ([]casework.Fault, error) { return f.past("day", x.Day), nil },
+	}
+	k.Services = &sheet[care.Service]{
+		cs:    cs,
+		table: table.Services,
+		what:  ofService,
+		act:   casework.AddToCase,
+		open:  cs.staying,
+		look:  lookService,
+	}
+	k.Provisions = &sheet[care.Provision]{
+		cs:    cs,
+		table: table.Provisions,
+		what:  ofProvision,
+		act:   casework.AddToCase,
+		open:  cs.staying,
+		look:  lookProvision,
 		stays: func(was care.Provision, x *care.Provision) {
 			if x.Asked == "" { // the waiting list goes by it
 				x.Asked = was.Asked
 			}
-		}}
-	k.Incidents = &sheet[care.Incident]{cs: cs, table: table.CareIncidents, what: ofIncident, act: casework.AddToCase, open: cs.staying,
-		look: func(f *file, x *care.Incident) ([]casework.Fault, error) { return f.past("day", x.Day), nil }}
-	k.Civil = &sheet[care.CivilPaper]{cs: cs, table: table.CivilPapers, what: ofCivil, act: casework.AddToCase, open: cs.staying,
-		look: func(f *file, x *care.CivilPaper) ([]casework.Fault, error) { return f.past("since", x.Since), nil }}
-	k.Programmes = &sheet[care.Programme]{cs: cs, table: table.Programmes, what: ofProgramme, act: casework.AddToCase, open: cs.staying,
-		look: func(f *file, x *care.Programme) ([]casework.Fault, error) { return f.past("seen", x.Seen), nil }}
-	k.Visits = &sheet[care.Visit]{cs: cs, table: table.Visits, what: ofVisit, act: casework.AddToCase, open: cs.afterwards,
-		look: func(f *file, x *care.Visit) ([]casework.Fault, error) { return f.past("day", x.Day), nil }}
+		},
+	}
+	k.Incidents = &sheet[care.Incident]{
+		cs:    cs,
+		table: table.CareIncidents,
+		what:  ofIncident,
+		act:   casework.AddToCase,
+		open:  cs.staying,
+		look:  func(f *file, x *care.Incident) ([]casework.Fault, error) { return f.past("day", x.Day), nil },
+	}
+	k.Civil = &sheet[care.CivilPaper]{
+		cs:    cs,
+		table: table.CivilPapers,
+		what:  ofCivil,
+		act:   casework.AddToCase,
+		open:  cs.staying,
+		look:  func(f *file, x *care.CivilPaper) ([]casework.Fault, error) { return f.past("since", x.Since), nil },
+	}
+	k.Programmes = &sheet[care.Programme]{
+		cs:    cs,
+		table: table.Programmes,
+		what:  ofProgramme,
+		act:   casework.AddToCase,
+		open:  cs.staying,
+		look:  func(f *file, x *care.Programme) ([]casework.Fault, error) { return f.past("seen", x.Seen), nil },
+	}
+	k.Visits = &sheet[care.Visit]{
+		cs:    cs,
+		table: table.Visits,
+		what:  ofVisit,
+		act:   casework.AddToCase,
+		open:  cs.afterwards,
+		look:  func(f *file, x *care.Visit) ([]casework.Fault, error) { return f.past("day", x.Day), nil },
+	}
 	return k
 }
 
@@ -177,8 +221,14 @@ func (s *sheet[T]) List(ctx context.Context, by casework.Actor, id casework.Case
 // newRecord makes a record of data, written now by who runs f.
 func newRecord[T any](f *file, data T) care.Record[T] {
 	return care.Record[T]{
-		ID: care.ID(f.cfg.NewID()), Case: f.c.ID, By: f.by, Balai: f.cfg.Balai, Written: f.now, Handoff: f.under(), Version: 1,
-		Data: data,
+		ID:      care.ID(f.cfg.NewID()),
+		Case:    f.c.ID,
+		By:      f.by,
+		Balai:   f.cfg.Balai,
+		Written: f.now,
+		Handoff: f.under(),
+		Version: 1,
+		Data:    data,
 	}
 }
 
@@ -236,7 +286,10 @@ func lookService(f *file, x *care.Service) ([]casework.Fault, error) {
 	}
 	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	if err == nil && care.PlanOf(all).Current == nil && x.Component != care.Emergency {
-		list = append(list, casework.Fault{Field: "component", Words: "must be K1 until a plan is approved: only emergency services come before"})
+		list = append(list, casework.Fault{
+			Field: "component",
+			Words: "must be K1 until a plan is approved: only emergency services come before",
+		})
 	}
 	return list, err
 }

@@ -50,7 +50,10 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 		}
 		if in.Component != "" {
 			given := newRecord(f, care.Service{
-				Day: casework.DayOf(f.when().In(k.cs.cfg.Zone)), Component: in.Component, Activity: in.Given, Base: "harian",
+				Day:       casework.DayOf(f.when().In(k.cs.cfg.Zone)),
+				Component: in.Component,
+				Activity:  in.Given,
+				Base:      "harian",
 			})
 			if err := put(f.tx, table.Services, id, string(given.ID), given); err != nil {
 				return err

@@ -74,7 +74,10 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 		if b.ID == "" {
 			out[i].ID = care.ID(k.cs.cfg.NewID())
 		} else if _, ok := was.Bed(b.ID); !ok {
-			return nil, casework.Faulty(casework.Fault{Field: fmt.Sprintf("beds.%d.id", i), Words: "is not a bed of this house"})
+			return nil, casework.Faulty(casework.Fault{
+				Field: fmt.Sprintf("beds.%d.id", i),
+				Words: "is not a bed of this house",
+			})
 		}
 	}
 	for _, b := range was.Beds {

@@ -213,7 +213,10 @@ func (f *file) admit(in care.Admission) (care.Record[care.Stay], error) {
 	for _, one := range before { // whoever saw the stay before has not seen this one
 		r.Version = max(r.Version, one.Version+1)
 		if one.Balai == f.cfg.Balai && in.From < one.Data.Until {
-			return r, casework.Faulty(casework.Fault{Field: "from", Words: "is before the person left the bed they had until then"})
+			return r, casework.Faulty(casework.Fault{
+				Field: "from",
+				Words: "is before the person left the bed they had until then",
+			})
 		}
 	}
 	if err := put(f.tx, table.Beds, casework.NodeOwner, string(in.Bed), bedUse{f.c.ID, r.ID}); err != nil {

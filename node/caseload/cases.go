@@ -96,8 +96,15 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("caseload", map[string]bool{
-		"Store": c.Store == nil, "Gate": c.Gate == nil, "Trail": c.Trail == nil, "Index": c.Index == nil, "Blobs": c.Blobs == nil,
-		"Clock": c.Clock == nil, "NewID": c.NewID == nil, "Zone": c.Zone == nil, "Balai": !casework.IsBalai(c.Balai),
+		"Store": c.Store == nil,
+		"Gate":  c.Gate == nil,
+		"Trail": c.Trail == nil,
+		"Index": c.Index == nil,
+		"Blobs": c.Blobs == nil,
+		"Clock": c.Clock == nil,
+		"NewID": c.NewID == nil,
+		"Zone":  c.Zone == nil,
+		"Balai": !casework.IsBalai(c.Balai),
 	})
 }
 

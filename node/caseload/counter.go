@@ -38,7 +38,10 @@ func (m Message) check() (faults []casework.Fault) {
 	}
 	urgencies := []string{string(casework.Within24h), string(casework.Within3d), string(casework.NotUrgent)}
 	if m.Urgency != "" && !slices.Contains(urgencies, string(m.Urgency)) {
-		faults = append(faults, casework.Fault{Field: "urgency", Words: "must be one of: " + strings.Join(urgencies, ", ")})
+		faults = append(faults, casework.Fault{
+			Field: "urgency",
+			Words: "must be one of: " + strings.Join(urgencies, ", "),
+		})
 	}
 	return faults
 }

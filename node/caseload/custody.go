@@ -126,8 +126,12 @@ func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, 
 		return f.c, err
 	}
 	_, err = f.take(turn{
-		handoff: h, from: linkNone, to: linkOffered, state: casework.OnOffer, step: casework.Step{What: casework.WasOffered, Other: to},
-		set: func(c *casework.Case) { c.Handoff, c.To = h, to },
+		handoff: h,
+		from:    linkNone,
+		to:      linkOffered,
+		state:   casework.OnOffer,
+		step:    casework.Step{What: casework.WasOffered, Other: to},
+		set:     func(c *casework.Case) { c.Handoff, c.To = h, to },
 	})
 	return f.c, err
 }
@@ -144,8 +148,12 @@ func (cs *Cases) travels(tx casework.Tx, c casework.Case) error {
 // withdrawn, expired, lapsed or cancelled. Addenda stay, as part of the file.
 func (cs *Cases) Thaw(tx casework.Tx, id casework.CaseID, h casework.HandoffID) (casework.Case, error) {
 	c, _, err := cs.byLedger(tx, id, turn{
-		handoff: h, from: linkOffered, to: linkThawed, state: casework.Open, step: casework.Step{What: casework.WasThawed},
-		set: func(c *casework.Case) { c.Handoff, c.To = "", "" },
+		handoff: h,
+		from:    linkOffered,
+		to:      linkThawed,
+		state:   casework.Open,
+		step:    casework.Step{What: casework.WasThawed},
+		set:     func(c *casework.Case) { c.Handoff, c.To = "", "" },
 	})
 	return c, err
 }
@@ -195,7 +203,12 @@ func (cs *Cases) SawEpoch(tx casework.Tx, id casework.CaseID, epoch uint64) erro
 // Freeze it with that handoff first.
 func (cs *Cases) HandOver(tx casework.Tx, s Stub) (casework.Case, error) {
 	c, done, err := cs.byLedger(tx, s.Case, turn{
-		handoff: s.Handoff, from: linkOffered, to: linkGone, state: casework.HandedOver, step: casework.Step{What: casework.WentAway, Other: s.To}, at: s.At,
+		handoff: s.Handoff,
+		from:    linkOffered,
+		to:      linkGone,
+		state:   casework.HandedOver,
+		step:    casework.Step{What: casework.WentAway, Other: s.To},
+		at:      s.At,
 		set: func(c *casework.Case) {
 			c.To, c.Epoch, c.Stage = s.To, max(c.Epoch, s.Epoch), casework.Termination
 			c.Ended, c.Reason = s.At, casework.EndedReferred
@@ -239,7 +252,12 @@ func (cs *Cases) TakeOver(tx casework.Tx, id casework.CaseID, h casework.Handoff
 		return f.c, err
 	}
 	t := turn{
-		handoff: h, from: linkArriving, to: linkReceived, state: casework.Open, step: casework.Step{What: casework.WasReceived, Other: f.c.From}, at: at,
+		handoff: h,
+		from:    linkArriving,
+		to:      linkReceived,
+		state:   casework.Open,
+		step:    casework.Step{What: casework.WasReceived, Other: f.c.From},
+		at:      at,
 		set: func(c *casework.Case) {
 			c.Epoch, c.Ended, c.Reason = max(c.Epoch, epoch), time.Time{}, ""
 			if f.when().Before(c.Opened) { // the person was here before the file
@@ -269,7 +287,11 @@ func (cs *Cases) TakeBack(tx casework.Tx, id casework.CaseID, h casework.Handoff
 		return f.c, err
 	}
 	t := turn{
-		handoff: h, from: linkNone, to: linkReceived, state: casework.Open, step: casework.Step{What: casework.WasReceived, Other: f.c.To},
+		handoff: h,
+		from:    linkNone,
+		to:      linkReceived,
+		state:   casework.Open,
+		step:    casework.Step{What: casework.WasReceived, Other: f.c.To},
 		set: func(c *casework.Case) {
 			c.Handoff, c.To, c.Epoch, c.Ended, c.Reason = h, "", max(c.Epoch, epoch), time.Time{}, ""
 		},
@@ -293,8 +315,12 @@ func (cs *Cases) Release(tx casework.Tx, id casework.CaseID, h casework.HandoffI
 		return c, err
 	}
 	c, done, err := cs.byLedger(tx, id, turn{
-		handoff: h, from: linkArriving, to: linkBack, state: casework.HandedOver, step: casework.Step{What: casework.WentBack, Other: c.From},
-		set: func(c *casework.Case) { c.To = c.From },
+		handoff: h,
+		from:    linkArriving,
+		to:      linkBack,
+		state:   casework.HandedOver,
+		step:    casework.Step{What: casework.WentBack, Other: c.From},
+		set:     func(c *casework.Case) { c.To = c.From },
 	})
 	if err != nil || !done {
 		return c, err

@@ -197,7 +197,10 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 		}
 		form, ok := forms.Current(all, code, f.now.In(f.cfg.Zone))
 		if !ok {
-			return casework.Faulty(casework.Fault{Field: "form", Words: "is not a form of this balai; there are: " + codesOf(all)})
+			return casework.Faulty(casework.Fault{
+				Field: "form",
+				Words: "is not a form of this balai; there are: " + codesOf(all),
+			})
 		}
 		last, err := f.lastSheet(code)
 		if err != nil {
@@ -231,7 +234,14 @@ func (f *file) lastSheet(code string) (forms.Sheet, error) {
 // beginSheet writes a new sheet, with the answers of the one before.
 func (f *file) beginSheet(form forms.Form, last forms.Sheet) (forms.Sheet, error) {
 	s := forms.Sheet{
-		ID: forms.SheetID(f.cfg.NewID()), Case: f.c.ID, Form: form.Ref(), At: f.now, By: f.by, Balai: f.cfg.Balai, After: last.ID, Handoff: f.under(),
+		ID:      forms.SheetID(f.cfg.NewID()),
+		Case:    f.c.ID,
+		Form:    form.Ref(),
+		At:      f.now,
+		By:      f.by,
+		Balai:   f.cfg.Balai,
+		After:   last.ID,
+		Handoff: f.under(),
 	}
 	if err := put(f.tx, table.FormSheets, f.c.ID, string(s.ID), s); err != nil {
 		return s, err

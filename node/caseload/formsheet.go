@@ -45,7 +45,12 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 		return v, err
 	}
 	latest := forms.Latest(all, s.ID)
-	v = forms.SheetView{Sheet: s, Form: form, Open: s.Ended().IsZero() && fs.writable(c, s) == nil, Domains: form.DomainsOf(latest)}
+	v = forms.SheetView{
+		Sheet:   s,
+		Form:    form,
+		Open:    s.Ended().IsZero() && fs.writable(c, s) == nil,
+		Domains: form.DomainsOf(latest),
+	}
 	v.Form.Sections = askedOf(form, c, p, fs.cs.now().In(fs.cs.cfg.Zone), latest)
 	for _, g := range s.Signatures {
 		if g.Profession != forms.SocialWorker {
@@ -68,7 +73,11 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 }
 
 func sectionView(form forms.Form, section forms.Section, a forms.Answer, answered bool) forms.SectionView {
-	v := forms.SectionView{Key: section.Key, State: section.Completion(a.Values), Scores: form.ScoresOf(section.Key, a.Values)}
+	v := forms.SectionView{
+		Key:    section.Key,
+		State:  section.Completion(a.Values),
+		Scores: form.ScoresOf(section.Key, a.Values),
+	}
 	if answered {
 		v.Answer = &a
 	}
@@ -171,8 +180,15 @@ func (fs *Forms) answer(
 		return was, err
 	}
 	a := forms.Answer{
-		Sheet: s.ID, Case: f.c.ID, Section: part.Key, Version: was.Version + 1, Values: part.Clean(values), Secrecy: part.Secrecy,
-		At: f.now, By: f.by, Balai: f.cfg.Balai,
+		Sheet:   s.ID,
+		Case:    f.c.ID,
+		Section: part.Key,
+		Version: was.Version + 1,
+		Values:  part.Clean(values),
+		Secrecy: part.Secrecy,
+		At:      f.now,
+		By:      f.by,
+		Balai:   f.cfg.Balai,
 	}
 	switch {
 	case was.Version > 0 && sameValues(a.Values, was.Values):

@@ -76,7 +76,12 @@ func (f *file) before(l Legacy, at time.Time) error {
 		if steps[0].Stage == casework.Termination || l.Stage == 0 {
 			steps[0].Stage = casework.Implementation // it ended, so it was served
 		}
-		steps = append(steps, casework.Step{What: casework.WasClosed, At: l.Ended, Stage: casework.Termination, Words: l.Reason})
+		steps = append(steps, casework.Step{
+			What:  casework.WasClosed,
+			At:    l.Ended,
+			Stage: casework.Termination,
+			Words: l.Reason,
+		})
 	}
 	for _, s := range steps {
 		s.ID, s.Case, s.By, s.Balai = f.cfg.NewID(), f.c.ID, f.by, f.cfg.Balai
@@ -88,7 +93,15 @@ func (f *file) before(l Legacy, at time.Time) error {
 		return nil
 	}
 	n := casework.Note{
-		ID: casework.NoteID(f.cfg.NewID()), Case: f.c.ID, At: at, Written: f.now, By: f.by, Balai: f.cfg.Balai, Kind: "progress", Text: l.Note, Version: 1,
+		ID:      casework.NoteID(f.cfg.NewID()),
+		Case:    f.c.ID,
+		At:      at,
+		Written: f.now,
+		By:      f.by,
+		Balai:   f.cfg.Balai,
+		Kind:    "progress",
+		Text:    l.Note,
+		Version: 1,
 	}
 	return put(f.tx, table.Notes, f.c.ID, string(n.ID), n)
 }

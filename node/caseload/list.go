@@ -65,7 +65,10 @@ func (cs *Cases) ids(q *casework.Query) ([]casework.CaseID, string, error) {
 		return nil, "", casework.Faulty(casework.Fault{Field: "q", Words: "is longer than 500 characters"})
 	}
 	if q.Cursor != "" {
-		return nil, "", casework.Faulty(casework.Fault{Field: "cursor", Words: "does not go with a search: use more words"})
+		return nil, "", casework.Faulty(casework.Fault{
+			Field: "cursor",
+			Words: "does not go with a search: use more words",
+		})
 	}
 	return cs.cfg.Index.Find(*q), "", nil
 }

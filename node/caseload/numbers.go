@@ -165,6 +165,12 @@ func (cs *Cases) SkipNumbers(ctx context.Context, n uint64, reason string) error
 		if err := all.write(tx); err != nil {
 			return err
 		}
-		return cs.cfg.Trail.Record(tx, casework.Line{At: f.now, Via: "node", Act: "skip numbers", Outcome: "done", Why: reason})
+		return cs.cfg.Trail.Record(tx, casework.Line{
+			At:      f.now,
+			Via:     "node",
+			Act:     "skip numbers",
+			Outcome: "done",
+			Why:     reason,
+		})
 	})
 }

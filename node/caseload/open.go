@@ -103,7 +103,12 @@ func (f *file) enrol(by casework.Actor, in casework.Intake) (casework.Person, er
 		return f.enrolAgain(by, in)
 	}
 	p := casework.Person{
-		ID: casework.PersonID(f.cfg.NewID()), Claims: in.Claims, Unborn: in.Unborn, Cases: []casework.CaseID{f.c.ID}, Version: 1, Created: f.now,
+		ID:      casework.PersonID(f.cfg.NewID()),
+		Claims:  in.Claims,
+		Unborn:  in.Unborn,
+		Cases:   []casework.CaseID{f.c.ID},
+		Version: 1,
+		Created: f.now,
 	}
 	if in.Mother != "" {
 		mother, err := f.found(f.tx, by, in.Mother)
@@ -158,7 +163,13 @@ func (f *file) enrolAgain(by casework.Actor, in casework.Intake) (casework.Perso
 
 // enrolBeside makes a record of its own for a person who is registered here.
 func (f *file) enrolBeside(in casework.Intake, former casework.Case) (casework.Person, error) {
-	p := casework.Person{ID: casework.PersonID(f.cfg.NewID()), Claims: in.Claims, Cases: []casework.CaseID{f.c.ID}, Version: 1, Created: f.now}
+	p := casework.Person{
+		ID:      casework.PersonID(f.cfg.NewID()),
+		Claims:  in.Claims,
+		Cases:   []casework.CaseID{f.c.ID},
+		Version: 1,
+		Created: f.now,
+	}
 	f.c.Person = p.ID
 	var d casework.PairDecision
 	d.Cases, d.Persons = pairOf(f.c, former)
@@ -175,7 +186,13 @@ func (f *file) tellAgain(by casework.Actor, former casework.Case) error {
 	if err := f.record(f.tx, deed{by, casework.Register, ofEpisode}, former.ID, former.Person); err != nil || f.cfg.Tell == nil {
 		return err
 	}
-	return f.cfg.Tell(f.tx, former, access.Notice{Kind: access.NoticeEpisode, Case: former.ID, Number: former.Number, About: string(f.c.ID), By: by.Name}, by.User)
+	return f.cfg.Tell(f.tx, former, access.Notice{
+		Kind:   access.NoticeEpisode,
+		Case:   former.ID,
+		Number: former.Number,
+		About:  string(f.c.ID),
+		By:     by.Name,
+	}, by.User)
 }
 
 // found returns a case that by may find. Of any other there is said what is said of one
@@ -268,7 +285,10 @@ func (cs *Cases) doubles(by casework.Actor, in casework.Intake) (told []casework
 		if in.Again != "" {
 			return nil, nil
 		}
-		return []casework.Warning{{Code: "double", Words: "the search index is still being built; look for an earlier registration later"}}, nil
+		return []casework.Warning{{
+			Code:  "double",
+			Words: "the search index is still being built; look for an earlier registration later",
+		}}, nil
 	}
 	// More than are told of, because by may not find some of them.
 	matches := cs.cfg.Index.Doubles(casework.Person{Claims: in.Claims}, 4*maxDoubles)

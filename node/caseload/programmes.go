@@ -18,7 +18,12 @@ var programmeFields = []struct{ field, code string }{
 
 // toldStates are the states of a programme that an answer of form F1 means. Nobody has
 // verified what a person says; what was only once, or not looked up, is no state.
-var toldStates = map[string]string{"penerima": "diakui", "diusulkan": "diusulkan", "tidak": "tidak", "terdaftar": "diakui"}
+var toldStates = map[string]string{
+	"penerima":  "diakui",
+	"diusulkan": "diusulkan",
+	"tidak":     "tidak",
+	"terdaftar": "diakui",
+}
 
 // ProgrammesTold returns what the answers of form F1 say of social programmes, so that
 // nobody has to be asked again. day is when they were given.

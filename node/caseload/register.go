@@ -216,7 +216,15 @@ func (f *file) intake(form forms.Form, answers map[string]forms.Values) error {
 			continue
 		}
 		a := forms.Answer{
-			Sheet: s.ID, Case: f.c.ID, Section: section.Key, Version: 1, Values: values, Secrecy: section.Secrecy, At: f.now, By: f.by, Balai: f.cfg.Balai,
+			Sheet:   s.ID,
+			Case:    f.c.ID,
+			Section: section.Key,
+			Version: 1,
+			Values:  values,
+			Secrecy: section.Secrecy,
+			At:      f.now,
+			By:      f.by,
+			Balai:   f.cfg.Balai,
 		}
 		if err := errors.Join(put(f.tx, table.FormAnswers, f.c.ID, a.RowID(), a), f.programmes(form, section.Key, values)); err != nil {
 			return err

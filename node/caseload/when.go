@@ -30,7 +30,10 @@ func (f *file) dated(day casework.Day) ([]casework.Fault, error) {
 	}
 	last, err := f.last(f.c.Opened)
 	if err == nil && day < f.day(last) {
-		return []casework.Fault{{Field: "day", Words: "is before what was written down of the case until then; correct the day of that first"}}, nil
+		return []casework.Fault{{
+			Field: "day",
+			Words: "is before what was written down of the case until then; correct the day of that first",
+		}}, nil
 	}
 	f.at = f.onDay(day, last)
 	return nil, err
@@ -156,7 +159,10 @@ func (f *file) cameOn(day casework.Day, steps []casework.Step) error {
 	return nil
 }
 
-var outOfOrder = casework.Faulty(casework.Fault{Field: "day", Words: "does not fit between what happened before it and after it"})
+var outOfOrder = casework.Faulty(casework.Fault{
+	Field: "day",
+	Words: "does not fit between what happened before it and after it",
+})
 
 // redate moves one of steps to a day: to noon, else to where it fits among the others
 // of that day.

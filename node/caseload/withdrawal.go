@@ -28,7 +28,12 @@ func (f *file) tellOfWithdrawal(c casework.Consent) error {
 		return err
 	}
 	due := f.day(f.now).Plus(withdrawalDays)
-	task := newRecord(f, care.Task{What: "Beri tahu " + to + ": persetujuan berbagi data ditarik", Kind: care.DueTask, Due: due, For: f.c.Lead})
+	task := newRecord(f, care.Task{
+		What: "Beri tahu " + to + ": persetujuan berbagi data ditarik",
+		Kind: care.DueTask,
+		Due:  due,
+		For:  f.c.Lead,
+	})
 	return put(f.tx, table.Tasks, f.c.ID, string(task.ID), task)
 }
 

@@ -28,7 +28,13 @@ var moves = map[State][]State{
 	HandedOver: {Arriving, Open},   // comes back by a new transfer
 }
 
-var stateNames = map[State]string{Open: "open", OnOffer: "on offer", HandedOver: "handed over", Closed: "closed", Arriving: "arriving"}
+var stateNames = map[State]string{
+	Open:       "open",
+	OnOffer:    "on offer",
+	HandedOver: "handed over",
+	Closed:     "closed",
+	Arriving:   "arriving",
+}
 
 func (s State) String() string { return stateNames[s] }
 
@@ -176,9 +182,28 @@ func (c Case) Move(next State) (Case, error) {
 // case that was handed over.
 func (c Case) Outline() Case {
 	return Case{
-		ID: c.ID, Handle: c.Handle, Number: c.Number, Register: c.Register, NumberThere: c.NumberThere, Person: c.Person, State: c.State,
-		Stage: c.Stage, Lead: c.Lead, Unit: c.Unit, By: c.By, Opened: c.Opened, Clock: c.Clock, Ended: c.Ended, Reason: c.Reason, Epoch: c.Epoch,
-		Handoff: c.Handoff, From: c.From, To: c.To, Version: c.Version, Revision: c.Revision, Changed: c.Changed,
+		ID:          c.ID,
+		Handle:      c.Handle,
+		Number:      c.Number,
+		Register:    c.Register,
+		NumberThere: c.NumberThere,
+		Person:      c.Person,
+		State:       c.State,
+		Stage:       c.Stage,
+		Lead:        c.Lead,
+		Unit:        c.Unit,
+		By:          c.By,
+		Opened:      c.Opened,
+		Clock:       c.Clock,
+		Ended:       c.Ended,
+		Reason:      c.Reason,
+		Epoch:       c.Epoch,
+		Handoff:     c.Handoff,
+		From:        c.From,
+		To:          c.To,
+		Version:     c.Version,
+		Revision:    c.Revision,
+		Changed:     c.Changed,
 	}
 }
 
@@ -230,8 +255,20 @@ type Note struct {
 // Veiled is n for those who may know only that it is there.
 func (n Note) Veiled() Note {
 	return Note{
-		ID: n.ID, Case: n.Case, At: n.At, Written: n.Written, By: n.By, Balai: n.Balai, Kind: n.Kind, Confidential: true, Hidden: true,
-		Addendum: n.Addendum, Corrects: n.Corrects, Corrected: n.Corrected, Went: n.Went, Version: n.Version,
+		ID:           n.ID,
+		Case:         n.Case,
+		At:           n.At,
+		Written:      n.Written,
+		By:           n.By,
+		Balai:        n.Balai,
+		Kind:         n.Kind,
+		Confidential: true,
+		Hidden:       true,
+		Addendum:     n.Addendum,
+		Corrects:     n.Corrects,
+		Corrected:    n.Corrected,
+		Went:         n.Went,
+		Version:      n.Version,
 	}
 }
 
@@ -291,8 +328,19 @@ type Consent struct {
 // Outline is what somebody needs of c to withdraw it, and nothing that was written.
 func (c Consent) Outline() Consent {
 	return Consent{
-		ID: c.ID, Case: c.Case, Scope: c.Scope, Recipient: c.Recipient, Partner: c.Partner, How: c.How, GivenBy: c.GivenBy, At: c.At, Until: c.Until,
-		By: c.By, Balai: c.Balai, Handoff: c.Handoff, Withdrawn: c.Withdrawn,
+		ID:        c.ID,
+		Case:      c.Case,
+		Scope:     c.Scope,
+		Recipient: c.Recipient,
+		Partner:   c.Partner,
+		How:       c.How,
+		GivenBy:   c.GivenBy,
+		At:        c.At,
+		Until:     c.Until,
+		By:        c.By,
+		Balai:     c.Balai,
+		Handoff:   c.Handoff,
+		Withdrawn: c.Withdrawn,
 	}
 }
 

@@ -30,8 +30,20 @@ type Intake struct {
 // categories.
 func (in Intake) Case() Case {
 	return Case{
-		State: Open, Stage: Access, Mode: in.Mode, Cluster: in.Cluster, PPKS: in.PPKS, Ragam: in.Ragam, Secrecy: in.Secrecy,
-		Urgency: in.Urgency, Basis: in.Basis, Source: in.Source, Need: in.Need, Lead: in.Lead, Unit: in.Unit, Opened: in.At,
+		State:   Open,
+		Stage:   Access,
+		Mode:    in.Mode,
+		Cluster: in.Cluster,
+		PPKS:    in.PPKS,
+		Ragam:   in.Ragam,
+		Secrecy: in.Secrecy,
+		Urgency: in.Urgency,
+		Basis:   in.Basis,
+		Source:  in.Source,
+		Need:    in.Need,
+		Lead:    in.Lead,
+		Unit:    in.Unit,
+		Opened:  in.At,
 	}.Kept(Case{})
 }
 

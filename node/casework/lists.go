@@ -98,9 +98,16 @@ func First[T any](all []T, fits func(T) bool) (T, bool) {
 var (
 	categories = lists.Of("ppks_26", func(r lists.Row) Category {
 		return Category{
-			Code: r["code"], Name: labelOf(r, "name", "en"), AgeMin: r.Number("age_min", -1), AgeMax: r.Number("age_max", -1),
-			Sex: r["sex"], Unit: r["unit"], Disability: r["disability_kind_required"] == "yes",
-			Secrecy: Secrecy(r["secrecy_group"]), Rule: labelOf(r, "rule_text", "rule_en"), Cluster: r["atensi_cluster"],
+			Code:       r["code"],
+			Name:       labelOf(r, "name", "en"),
+			AgeMin:     r.Number("age_min", -1),
+			AgeMax:     r.Number("age_max", -1),
+			Sex:        r["sex"],
+			Unit:       r["unit"],
+			Disability: r["disability_kind_required"] == "yes",
+			Secrecy:    Secrecy(r["secrecy_group"]),
+			Rule:       labelOf(r, "rule_text", "rule_en"),
+			Cluster:    r["atensi_cluster"],
 		}
 	})
 	clusters = lists.Of("clusters", func(r lists.Row) Cluster {

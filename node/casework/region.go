@@ -95,7 +95,12 @@ func RegionCode(text string) string {
 }
 
 // shortNames are what people call some places, by their keys.
-var shortNames = map[string]string{"solo": "surakarta", "jogja": "yogyakarta", "yogya": "yogyakarta", "jogjakarta": "yogyakarta"}
+var shortNames = map[string]string{
+	"solo":       "surakarta",
+	"jogja":      "yogyakarta",
+	"yogya":      "yogyakarta",
+	"jogjakarta": "yogyakarta",
+}
 
 // nobodyKnows is what people write for a place that they do not know.
 var nobodyKnows = []string{"tidak tahu", "tidak diketahui", "belum tahu", "belum diketahui", "-", "?"}

@@ -109,8 +109,18 @@ type Entry struct {
 // EntryOf makes the index entry of c and its person.
 func EntryOf(c Case, p Person) Entry {
 	e := Entry{
-		ID: c.ID, Person: c.Person, Numbers: []string{c.Number}, Mother: p.Value(ClaimMother), Sex: p.Value(ClaimSex),
-		Region: p.Value(ClaimRegion), Stage: c.Stage, State: c.State, Lead: c.Lead, Unit: c.Unit, Secrecy: c.Secrecy, Changed: c.Changed,
+		ID:      c.ID,
+		Person:  c.Person,
+		Numbers: []string{c.Number},
+		Mother:  p.Value(ClaimMother),
+		Sex:     p.Value(ClaimSex),
+		Region:  p.Value(ClaimRegion),
+		Stage:   c.Stage,
+		State:   c.State,
+		Lead:    c.Lead,
+		Unit:    c.Unit,
+		Secrecy: c.Secrecy,
+		Changed: c.Changed,
 	}
 	e.Born, _ = p.Born()
 	for _, n := range []string{c.NumberThere, c.Register} {
@@ -183,8 +193,20 @@ func (p Person) letters() string {
 // CardOf makes the card of c and its person. Without full it holds initials.
 func CardOf(c Case, p Person, full bool, at time.Time) Card {
 	card := Card{
-		ID: c.ID, Number: c.Number, Name: p.Name(), Initials: !full, Sex: p.Value(ClaimSex), AgeBand: p.AgeBand(at), Stage: c.Stage,
-		State: c.State, Urgency: c.Urgency, Lead: c.Lead, Unit: c.Unit, To: c.To, Opened: c.Opened, Changed: c.Changed,
+		ID:       c.ID,
+		Number:   c.Number,
+		Name:     p.Name(),
+		Initials: !full,
+		Sex:      p.Value(ClaimSex),
+		AgeBand:  p.AgeBand(at),
+		Stage:    c.Stage,
+		State:    c.State,
+		Urgency:  c.Urgency,
+		Lead:     c.Lead,
+		Unit:     c.Unit,
+		To:       c.To,
+		Opened:   c.Opened,
+		Changed:  c.Changed,
 	}
 	if !full {
 		card.Name = p.Initials()

@@ -26,7 +26,12 @@ func (d *Directory) All(_ context.Context, by casework.Actor) ([]Candidate, erro
 		return nil, err
 	}
 	for _, u := range UnitsOf(0) {
-		all = append(all, Candidate{Profile: Profile{Name: u.Name + " (" + u.Short + ")"}, Location: u.Location, Region: u.Region, Gone: true})
+		all = append(all, Candidate{
+			Profile:  Profile{Name: u.Name + " (" + u.Short + ")"},
+			Location: u.Location,
+			Region:   u.Region,
+			Gone:     true,
+		})
 	}
 	slices.SortStableFunc(all, func(a, b Candidate) int { return cmp.Compare(a.Profile.Name, b.Profile.Name) })
 	return all, nil

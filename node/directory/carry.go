@@ -220,6 +220,11 @@ func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []by
 		if open >= maxHeard {
 			return casework.TooMany.Because("too many questions of this balai wait here")
 		}
-		return put(tx, table.HeardInquiries, casework.NodeOwner, m.ID, HeardInquiry{ID: m.ID, From: from, Question: *m.Question, At: d.now()})
+		return put(tx, table.HeardInquiries, casework.NodeOwner, m.ID, HeardInquiry{
+			ID:       m.ID,
+			From:     from,
+			Question: *m.Question,
+			At:       d.now(),
+		})
 	})
 }

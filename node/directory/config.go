@@ -58,9 +58,16 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	errs := []error{casework.Lacking("directory", map[string]bool{
-		"Store": c.Store == nil, "Files": c.Files == nil, "Gate": c.Gate == nil, "Trail": c.Trail == nil, "Gossip": c.Gossip == nil,
-		"Members": c.Members == nil, "Tell": c.Tell == nil, "NewID": c.NewID == nil, "Clock": c.Clock == nil,
-		"Self": !casework.IsBalai(c.Self),
+		"Store":   c.Store == nil,
+		"Files":   c.Files == nil,
+		"Gate":    c.Gate == nil,
+		"Trail":   c.Trail == nil,
+		"Gossip":  c.Gossip == nil,
+		"Members": c.Members == nil,
+		"Tell":    c.Tell == nil,
+		"NewID":   c.NewID == nil,
+		"Clock":   c.Clock == nil,
+		"Self":    !casework.IsBalai(c.Self),
 	})}
 	if c.Poll < 0 {
 		errs = append(errs, errors.New("directory: Poll is negative"))

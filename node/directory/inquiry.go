@@ -68,13 +68,24 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 		if err := d.cfg.Gate.Check(tx, by, casework.ReadCase, &b.Case); err != nil {
 			return err
 		}
-		q = Inquiry{ID: d.cfg.NewID(), Case: id, Question: questionOf(b, d.now().In(d.cfg.Zone)), At: d.now(), By: by.User}
+		q = Inquiry{
+			ID:       d.cfg.NewID(),
+			Case:     id,
+			Question: questionOf(b, d.now().In(d.cfg.Zone)),
+			At:       d.now(),
+			By:       by.User,
+		}
 		for _, one := range to {
 			q.Asked = append(q.Asked, Asked{Balai: one})
 		}
 		return errors.Join(
 			put(tx, table.Inquiries, string(id), q.ID, q),
-			put(tx, table.InquiryIndex, casework.NodeOwner, q.ID, openInquiry{Case: id, By: by.User, Waits: to, Question: q.Question}),
+			put(tx, table.InquiryIndex, casework.NodeOwner, q.ID, openInquiry{
+				Case:     id,
+				By:       by.User,
+				Waits:    to,
+				Question: q.Question,
+			}),
 		)
 	})
 	if err != nil {

@@ -29,8 +29,14 @@ type Question struct {
 func questionOf(b caseload.Bundle, at time.Time) Question {
 	w := wishOf(b, at)
 	return Question{
-		AgeBand: b.Person.AgeBand(at), Sex: w.Sex, Clusters: w.Clusters, Components: w.Components, Capabilities: w.Capabilities,
-		Residential: w.Residential, Urgency: b.Case.Urgency, Region: w.Region[:min(len(w.Region), 5)],
+		AgeBand:      b.Person.AgeBand(at),
+		Sex:          w.Sex,
+		Clusters:     w.Clusters,
+		Components:   w.Components,
+		Capabilities: w.Capabilities,
+		Residential:  w.Residential,
+		Urgency:      b.Case.Urgency,
+		Region:       w.Region[:min(len(w.Region), 5)],
 	}
 }
 

@@ -257,7 +257,12 @@ func (w Wish) Competence() (warnings []string) {
 
 // wishOf returns what the file asks of the balai it may go to.
 func wishOf(b caseload.Bundle, at time.Time) Wish {
-	w := Wish{Sex: b.Person.Value(casework.ClaimSex), Age: -1, Region: b.Person.Value(casework.ClaimRegion), Urgency: b.Case.Urgency}
+	w := Wish{
+		Sex:     b.Person.Value(casework.ClaimSex),
+		Age:     -1,
+		Region:  b.Person.Value(casework.ClaimRegion),
+		Urgency: b.Case.Urgency,
+	}
 	if born, known := b.Person.Born(); known {
 		youngest, oldest := born.Age(at)
 		w.Age = (youngest + oldest) / 2

@@ -85,8 +85,15 @@ func (r *rowReader) claim(kind casework.ClaimKind, value string, standing casewo
 
 // simple are the targets that are a claim as they stand.
 var simple = map[Target]casework.ClaimKind{
-	"name": casework.ClaimName, "alias": casework.ClaimAlias, "birthplace": casework.ClaimBirthplace, "mother": casework.ClaimMother, "address": casework.ClaimAddress, "domicile": casework.ClaimDomicile,
-	"language": casework.ClaimLanguage, "marks": casework.ClaimMarks, "found": casework.ClaimFound,
+	"name":       casework.ClaimName,
+	"alias":      casework.ClaimAlias,
+	"birthplace": casework.ClaimBirthplace,
+	"mother":     casework.ClaimMother,
+	"address":    casework.ClaimAddress,
+	"domicile":   casework.ClaimDomicile,
+	"language":   casework.ClaimLanguage,
+	"marks":      casework.ClaimMarks,
+	"found":      casework.ClaimFound,
 }
 
 func (r *rowReader) cell(t Target, s string) {
@@ -104,7 +111,12 @@ func (r *rowReader) cell(t Target, s string) {
 			return
 		}
 		var unclear bool
-		place := casework.Claim{Kind: casework.ClaimRegion, Value: strings.TrimSuffix(s, ".0"), Standing: casework.Stated, Source: "impor"}
+		place := casework.Claim{
+			Kind:     casework.ClaimRegion,
+			Value:    strings.TrimSuffix(s, ".0"),
+			Standing: casework.Stated,
+			Source:   "impor",
+		}
 		if r.in.Claims, unclear = casework.AsWritten(append(r.in.Claims, place)); unclear {
 			r.doubt("%s", casework.UnclearPlaceWords)
 		}

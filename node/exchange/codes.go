@@ -108,10 +108,26 @@ func categoryNamed(s string) (string, bool) {
 
 // formerRagam are words that offices still write.
 var formerRagam = map[string]string{
-	"tuna daksa": "fisik", "tunadaksa": "fisik", "daksa": "fisik", "tuna netra": "sensorik", "tunanetra": "sensorik", "netra": "sensorik",
-	"tuna rungu": "sensorik", "tunarungu": "sensorik", "rungu": "sensorik", "wicara": "sensorik", "rungu wicara": "sensorik", "tuna rungu wicara": "sensorik",
-	"tuna grahita": "intelektual", "tunagrahita": "intelektual", "grahita": "intelektual", "down syndrome": "intelektual", "eks psikotik": "mental",
-	"psikososial": "mental", "odgj": "mental", "gangguan jiwa": "mental",
+	"tuna daksa":        "fisik",
+	"tunadaksa":         "fisik",
+	"daksa":             "fisik",
+	"tuna netra":        "sensorik",
+	"tunanetra":         "sensorik",
+	"netra":             "sensorik",
+	"tuna rungu":        "sensorik",
+	"tunarungu":         "sensorik",
+	"rungu":             "sensorik",
+	"wicara":            "sensorik",
+	"rungu wicara":      "sensorik",
+	"tuna rungu wicara": "sensorik",
+	"tuna grahita":      "intelektual",
+	"tunagrahita":       "intelektual",
+	"grahita":           "intelektual",
+	"down syndrome":     "intelektual",
+	"eks psikotik":      "mental",
+	"psikososial":       "mental",
+	"odgj":              "mental",
+	"gangguan jiwa":     "mental",
 }
 
 func (r *rowReader) ragams(s string) {
@@ -168,9 +184,18 @@ func (r *rowReader) stage(s string) {
 }
 
 var formerReasons = map[string]string{
-	"meninggal": "meninggal dunia", "wafat": "meninggal dunia", "melarikan diri": "meninggalkan balai tanpa izin", "kabur": "meninggalkan balai tanpa izin",
-	"tanpa izin": "meninggalkan balai tanpa izin", "kembali ke keluarga": "reunifikasi", "pulang ke keluarga": "reunifikasi", "dipulangkan": "reunifikasi",
-	"selesai": "tujuan tercapai", "lulus": "tujuan tercapai", "mandiri": "tujuan tercapai", "mengundurkan diri": "mengundurkan diri",
+	"meninggal":           "meninggal dunia",
+	"wafat":               "meninggal dunia",
+	"melarikan diri":      "meninggalkan balai tanpa izin",
+	"kabur":               "meninggalkan balai tanpa izin",
+	"tanpa izin":          "meninggalkan balai tanpa izin",
+	"kembali ke keluarga": "reunifikasi",
+	"pulang ke keluarga":  "reunifikasi",
+	"dipulangkan":         "reunifikasi",
+	"selesai":             "tujuan tercapai",
+	"lulus":               "tujuan tercapai",
+	"mandiri":             "tujuan tercapai",
+	"mengundurkan diri":   "mengundurkan diri",
 }
 
 // reason reads an ending. "dirujuk" needs a handoff that says so, so it is kept
@@ -189,8 +214,26 @@ func (r *rowReader) reason(s string) {
 }
 
 var monthNames = map[string]int{
-	"jan": 1, "feb": 2, "peb": 2, "mar": 3, "apr": 4, "mei": 5, "may": 5, "jun": 6, "jul": 7, "agu": 8, "agt": 8, "ags": 8, "aug": 8, "sep": 9,
-	"okt": 10, "oct": 10, "nov": 11, "nop": 11, "des": 12, "dec": 12,
+	"jan": 1,
+	"feb": 2,
+	"peb": 2,
+	"mar": 3,
+	"apr": 4,
+	"mei": 5,
+	"may": 5,
+	"jun": 6,
+	"jul": 7,
+	"agu": 8,
+	"agt": 8,
+	"ags": 8,
+	"aug": 8,
+	"sep": 9,
+	"okt": 10,
+	"oct": 10,
+	"nov": 11,
+	"nop": 11,
+	"des": 12,
+	"dec": 12,
 }
 
 // ParseDay reads a day as offices write it: 17-08-1990, 17/8/90, 17 Agustus

@@ -50,10 +50,21 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("exchange", map[string]bool{
-		"Store": c.Store == nil, "Gate": c.Gate == nil, "Trail": c.Trail == nil, "Cases": c.Cases == nil, "Files": c.Files == nil,
-		"Doubles": c.Doubles == nil, "Forget": c.Forget == nil, "Shred": c.Shred == nil, "Copy": c.Copy == nil,
-		"Report": c.Report == nil, "Served": c.Served == nil, "Clock": c.Clock == nil, "NewID": c.NewID == nil, "Zone": c.Zone == nil,
-		"Balai": !casework.IsBalai(c.Balai),
+		"Store":   c.Store == nil,
+		"Gate":    c.Gate == nil,
+		"Trail":   c.Trail == nil,
+		"Cases":   c.Cases == nil,
+		"Files":   c.Files == nil,
+		"Doubles": c.Doubles == nil,
+		"Forget":  c.Forget == nil,
+		"Shred":   c.Shred == nil,
+		"Copy":    c.Copy == nil,
+		"Report":  c.Report == nil,
+		"Served":  c.Served == nil,
+		"Clock":   c.Clock == nil,
+		"NewID":   c.NewID == nil,
+		"Zone":    c.Zone == nil,
+		"Balai":   !casework.IsBalai(c.Balai),
 	})
 }
 

@@ -207,9 +207,19 @@ func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.Ca
 	}
 	p := b.Person
 	return FeedPerson{
-		Number: c.Number, Name: p.Name(), NIK: p.Value(casework.ClaimNIK), Sex: p.Value(casework.ClaimSex), Born: p.Value(casework.ClaimBorn),
-		Region: p.Value(casework.ClaimRegion), Cluster: c.Cluster, PPKS: c.PPKS, Ragam: c.Ragam, Stage: c.Stage,
-		Opened: svc.dayOf(c.Opened), Ended: svc.dayOf(c.Ended), Reason: c.Reason,
+		Number:  c.Number,
+		Name:    p.Name(),
+		NIK:     p.Value(casework.ClaimNIK),
+		Sex:     p.Value(casework.ClaimSex),
+		Born:    p.Value(casework.ClaimBorn),
+		Region:  p.Value(casework.ClaimRegion),
+		Cluster: c.Cluster,
+		PPKS:    c.PPKS,
+		Ragam:   c.Ragam,
+		Stage:   c.Stage,
+		Opened:  svc.dayOf(c.Opened),
+		Ended:   svc.dayOf(c.Ended),
+		Reason:  c.Reason,
 	}, nil
 }
 

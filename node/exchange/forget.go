@@ -41,7 +41,13 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 		}
 		all, err := svc.all(tx)
 		for _, u := range all {
-			reader := Reader{Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, Rounded: u.Rounded, Today: svc.now().In(svc.cfg.Zone)}
+			reader := Reader{
+				Targets:  u.Targets,
+				Headings: u.Headings,
+				Defaults: u.Defaults,
+				Rounded:  u.Rounded,
+				Today:    svc.now().In(svc.cfg.Zone),
+			}
 			rows, _, failed := svc.rows(tx, u.ID, 0, MaxRows+1, func(r ImportRow) bool {
 				if len(r.Cells) == 0 {
 					return false

@@ -197,7 +197,14 @@ func (m Mapping) Check(columns int, known casework.Known) []casework.Fault {
 		f.Addf("targets", "name no column with a name, a NIK or a place where somebody was found")
 	}
 	d := m.Defaults
-	c := casework.Case{Urgency: d.Urgency, Basis: d.Basis, Cluster: d.Cluster, Source: d.Source, Unit: d.Unit, Lead: d.Lead}
+	c := casework.Case{
+		Urgency: d.Urgency,
+		Basis:   d.Basis,
+		Cluster: d.Cluster,
+		Source:  d.Source,
+		Unit:    d.Unit,
+		Lead:    d.Lead,
+	}
 	f.Within("defaults", c.Check(known))
 	return f
 }

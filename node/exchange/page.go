@@ -148,7 +148,10 @@ func paperParts(b caseload.Bundle, at time.Time, names []string) []part {
 	for i, x := range b.Documents {
 		docs.Rows = append(docs.Rows, append(texts(moment(x.At, at), x.Kind, x.Title), cell{names[i], names[i]}))
 	}
-	consents := part{Title: "Persetujuan", Columns: []string{"Waktu", "Lingkup", "Kepada", "Untuk", "Cara", "Oleh", "Ditarik"}}
+	consents := part{
+		Title:   "Persetujuan",
+		Columns: []string{"Waktu", "Lingkup", "Kepada", "Untuk", "Cara", "Oleh", "Ditarik"},
+	}
 	for _, c := range b.Consents {
 		consents.Rows = append(consents.Rows, texts(moment(c.At, at), c.Scope, string(c.Recipient), c.Purpose, c.How, c.GivenBy, moment(c.Withdrawn, at)))
 	}

@@ -58,7 +58,12 @@ func putRow(tx casework.Tx, id ImportID, r ImportRow) error {
 // The error is Invalid with what is wrong with the file, or Forbidden.
 func (svc *Service) Upload(ctx context.Context, by casework.Actor, name string, r io.Reader) (Upload, error) {
 	u := Upload{
-		ID: ImportID(svc.cfg.NewID()), Name: fileName(name), By: by.User, ByName: by.Name, At: svc.now(), State: ImportMapping,
+		ID:       ImportID(svc.cfg.NewID()),
+		Name:     fileName(name),
+		By:       by.User,
+		ByName:   by.Name,
+		At:       svc.now(),
+		State:    ImportMapping,
 		Defaults: ImportDefaults{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Unit: by.Unit},
 	}
 	// Who may not must not be received from either.
@@ -212,7 +217,10 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 	states := []string{"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept}
 	var faults []casework.Fault
 	if !slices.Contains(states, state) {
-		faults = append(faults, casework.Fault{Field: "state", Words: "must be one of: " + strings.Join(states[1:], ", ")})
+		faults = append(faults, casework.Fault{
+			Field: "state",
+			Words: "must be one of: " + strings.Join(states[1:], ", "),
+		})
 	}
 	if cursor != "" && (len(cursor) != 8 || strings.Trim(cursor, "0123456789") != "") {
 		faults = append(faults, casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})

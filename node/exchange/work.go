@@ -130,8 +130,13 @@ func (svc *Service) check(ctx context.Context, u Upload) error {
 
 func (svc *Service) reader(u Upload) Reader {
 	return Reader{
-		Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, Rounded: u.Rounded, American: u.American, Mixed: u.Mixed,
-		Today: svc.now().In(svc.cfg.Zone),
+		Targets:  u.Targets,
+		Headings: u.Headings,
+		Defaults: u.Defaults,
+		Rounded:  u.Rounded,
+		American: u.American,
+		Mixed:    u.Mixed,
+		Today:    svc.now().In(svc.cfg.Zone),
 	}
 }
 

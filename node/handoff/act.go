@@ -28,12 +28,21 @@ func reasonWord(act ledger.Act, n uint8) string {
 
 // gates says which action of the permission table each act is.
 var gates = map[ledger.Act]casework.Action{
-	ledger.Answer: casework.Offer, ledger.Withdraw: casework.Offer, ledger.Depart: casework.Offer,
-	ledger.Cancel: casework.Offer, ledger.Close: casework.Offer,
-	ledger.Accept: casework.Answer, ledger.Wait: casework.Answer, ledger.Ask: casework.Answer, ledger.Decline: casework.Answer,
-	ledger.Redirect: casework.Answer, ledger.ConfirmCancel: casework.Answer, ledger.Start: casework.Answer,
-	ledger.Hold: casework.Answer, ledger.Report: casework.Answer,
-	ledger.Receive: casework.Arrive,
+	ledger.Answer:        casework.Offer,
+	ledger.Withdraw:      casework.Offer,
+	ledger.Depart:        casework.Offer,
+	ledger.Cancel:        casework.Offer,
+	ledger.Close:         casework.Offer,
+	ledger.Accept:        casework.Answer,
+	ledger.Wait:          casework.Answer,
+	ledger.Ask:           casework.Answer,
+	ledger.Decline:       casework.Answer,
+	ledger.Redirect:      casework.Answer,
+	ledger.ConfirmCancel: casework.Answer,
+	ledger.Start:         casework.Answer,
+	ledger.Hold:          casework.Answer,
+	ledger.Report:        casework.Answer,
+	ledger.Receive:       casework.Arrive,
 }
 
 // Act takes a step of a handoff in the name of this balai. It is checked against

@@ -119,8 +119,14 @@ func sameHandoff(s pulledEvent, r outRow) bool { return string(r.Handoff) == s.h
 func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err error) {
 	h := s.h
 	rec = record{Handoff: referral.Handoff{
-		ID: casework.HandoffID(h.ID.String()), Kind: kindWord(h.Kind), Box: referral.In, From: casework.BalaiCode(h.From),
-		To: casework.BalaiCode(h.To), Residential: h.Residential, Packet: packetNone, Created: h.Offered.Time(),
+		ID:          casework.HandoffID(h.ID.String()),
+		Kind:        kindWord(h.Kind),
+		Box:         referral.In,
+		From:        casework.BalaiCode(h.From),
+		To:          casework.BalaiCode(h.To),
+		Residential: h.Residential,
+		Packet:      packetNone,
+		Created:     h.Offered.Time(),
 	}, Content: h.Content, SealKey: h.SealKey, Salt: newSalt()}
 	if !h.Group.IsZero() {
 		rec.Group = h.Group.String()
@@ -279,7 +285,12 @@ func (svc *Service) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
 			return err
 		}
 		_, err = svc.cfg.Cases.HandOver(tx, caseload.Stub{
-			Case: rec.Case, Handoff: rec.ID, To: rec.To, Epoch: s.Outcome.Epoch, At: svc.cameOn(*rec, p.Talk, s.Time.Time()), Contact: contactIn(p.Talk, rec.To),
+			Case:    rec.Case,
+			Handoff: rec.ID,
+			To:      rec.To,
+			Epoch:   s.Outcome.Epoch,
+			At:      svc.cameOn(*rec, p.Talk, s.Time.Time()),
+			Contact: contactIn(p.Talk, rec.To),
 		})
 		if err != nil && !settled(err) || !rec.Forgot && before.Revision == rec.Frozen {
 			return err
@@ -442,7 +453,13 @@ func (svc *Service) takenAway(tx casework.Tx, id casework.CaseID, by casework.Ha
 	if _, err := svc.cfg.Cases.Freeze(tx, "", id, b.Mark(), by, to); err != nil {
 		return fmt.Errorf("freeze: %w", err)
 	}
-	c, err := svc.cfg.Cases.HandOver(tx, caseload.Stub{Case: id, Handoff: by, To: to, Epoch: s.Outcome.Epoch, At: s.Time.Time()})
+	c, err := svc.cfg.Cases.HandOver(tx, caseload.Stub{
+		Case:    id,
+		Handoff: by,
+		To:      to,
+		Epoch:   s.Outcome.Epoch,
+		At:      s.Time.Time(),
+	})
 	if err != nil {
 		return err
 	}

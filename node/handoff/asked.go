@@ -51,7 +51,12 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 		return a.From, err
 	}
 	file := "in-" + string(a.Handoff) + "-" + a.Part + "-" + strings.ToLower(string(a.From))
-	p := incomingPart{id: casework.HandoffID(askErrand + id), from: a.From, file: file, name: string(a.Handoff) + suffixes[a.Part]}
+	p := incomingPart{
+		id:   casework.HandoffID(askErrand + id),
+		from: a.From,
+		file: file,
+		name: string(a.Handoff) + suffixes[a.Part],
+	}
 	sealed, err := svc.bring(ctx, p)
 	if errors.Is(err, casework.NotFound) || errors.Is(err, ErrLost) {
 		return a.From, svc.refusedPart(ctx, a, err)
@@ -60,7 +65,13 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 		return a.From, fmt.Errorf("%s of a case: %w", a.Part, err)
 	}
 	hid, _ := ledger.ParseID(string(a.Handoff)) // checked when it was asked for
-	at := place{Federation: svc.cfg.Federation, Handoff: hid, From: ledger.NodeID(a.From), To: ledger.NodeID(svc.cfg.Self), Part: a.Part}
+	at := place{
+		Federation: svc.cfg.Federation,
+		Handoff:    hid,
+		From:       ledger.NodeID(a.From),
+		To:         ledger.NodeID(svc.cfg.Self),
+		Part:       a.Part,
+	}
 	plain, err := openSealed(sealed, svc.keys(), at)
 	if err == nil {
 		if a.Part == partLate {
@@ -192,7 +203,13 @@ func (svc *Service) seek(tx casework.Tx, lost ...record) (n int, err error) {
 	for _, rec := range lost {
 		for code, id := range had[rec.Handle] {
 			n++
-			err = errors.Join(err, svc.ask(tx, asked{From: casework.BalaiCode(code), Handoff: casework.HandoffID(id.String()), Handle: rec.Handle, Part: partCopy, For: rec.ID}))
+			err = errors.Join(err, svc.ask(tx, asked{
+				From:    casework.BalaiCode(code),
+				Handoff: casework.HandoffID(id.String()),
+				Handle:  rec.Handle,
+				Part:    partCopy,
+				For:     rec.ID,
+			}))
 		}
 	}
 	return n, err

@@ -203,9 +203,18 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	errs := []error{casework.Lacking("handoff", map[string]bool{
-		"Federation": c.Federation.IsZero(), "Store": c.Store == nil, "Ledger": c.Ledger == nil, "Cases": c.Cases == nil,
-		"Gate": c.Gate == nil, "Trail": c.Trail == nil, "Files": c.Files == nil, "Peers": c.Peers == nil, "Sign": c.Sign == nil,
-		"Clock": c.Clock == nil, "NewID": c.NewID == nil, "Self": !ledger.NodeID(c.Self).Valid(),
+		"Federation": c.Federation.IsZero(),
+		"Store":      c.Store == nil,
+		"Ledger":     c.Ledger == nil,
+		"Cases":      c.Cases == nil,
+		"Gate":       c.Gate == nil,
+		"Trail":      c.Trail == nil,
+		"Files":      c.Files == nil,
+		"Peers":      c.Peers == nil,
+		"Sign":       c.Sign == nil,
+		"Clock":      c.Clock == nil,
+		"NewID":      c.NewID == nil,
+		"Self":       !ledger.NodeID(c.Self).Valid(),
 	})}
 	for name, d := range map[string]time.Duration{
 		"Poll": c.Poll, "Backoff": c.Backoff, "MaxBackoff": c.MaxBackoff, "AnswerWithin": c.AnswerWithin,

@@ -69,7 +69,11 @@ func (svc *Service) strike(ctx context.Context, cases []casework.CaseID) error {
 		})
 		for _, p := range due {
 			o := p.What.Offer
-			p.What = referral.NewPrepared{Offer: &referral.NewOffer{Kind: o.Kind, To: o.To, Cases: slices.DeleteFunc(o.Cases, gone)}}
+			p.What = referral.NewPrepared{Offer: &referral.NewOffer{
+				Kind:  o.Kind,
+				To:    o.To,
+				Cases: slices.DeleteFunc(o.Cases, gone),
+			}}
 			if p.Talk, p.Version, p.Changed = nil, p.Version+1, svc.now(); p.Open() {
 				p.State = referral.PreparedReturned
 			}

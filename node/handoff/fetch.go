@@ -203,7 +203,13 @@ func (svc *Service) unpack(ctx context.Context, rec record, sealed io.Reader) (b
 	if err != nil {
 		return b, a, err
 	}
-	a = caseload.Arrival{Case: owner, Handoff: rec.ID, From: rec.From, Epoch: rec.Epoch, Blobs: map[casework.DocumentID]string{}}
+	a = caseload.Arrival{
+		Case:    owner,
+		Handoff: rec.ID,
+		From:    rec.From,
+		Epoch:   rec.Epoch,
+		Blobs:   map[casework.DocumentID]string{},
+	}
 	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec, partPacket))
 	if err != nil {
 		return b, a, err
@@ -227,7 +233,13 @@ func (svc *Service) unpack(ctx context.Context, rec record, sealed io.Reader) (b
 
 // placeOf is where a part that the other side sealed for us belongs.
 func (svc *Service) placeOf(rec record, part string) place {
-	return place{Federation: svc.cfg.Federation, Handoff: rec.id(), From: ledger.NodeID(rec.other()), To: ledger.NodeID(svc.cfg.Self), Part: part}
+	return place{
+		Federation: svc.cfg.Federation,
+		Handoff:    rec.id(),
+		From:       ledger.NodeID(rec.other()),
+		To:         ledger.NodeID(svc.cfg.Self),
+		Part:       part,
+	}
 }
 
 // keeper stores the contents of documents as blobs of a case.

@@ -141,7 +141,10 @@ func (svc *Service) knows(to casework.BalaiCode) error {
 		return err
 	}
 	if !ok || m.Standing == ledger.Invited || m.Standing == ledger.Requested {
-		return casework.Faulty(casework.Fault{Field: "to", Words: "is not a balai of this federation; the members stand on the page /simpul and in serasi member list"})
+		return casework.Faulty(casework.Fault{
+			Field: "to",
+			Words: "is not a balai of this federation; the members stand on the page /simpul and in serasi member list",
+		})
 	}
 	if m.Standing.Out() || m.Standing == ledger.Merged {
 		return casework.Faulty(casework.Fault{Field: "to", Words: "takes part no more; it was " + m.Standing.String()})
@@ -185,9 +188,18 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 		return dr, err
 	}
 	dr.rec = record{Handoff: referral.Handoff{
-		ID: casework.HandoffID(svc.cfg.NewID()), Kind: o.Kind, Box: referral.Out, From: svc.cfg.Self, To: o.To, Case: id,
-		Stage: stageQueued, Ticks: referral.Ticks{Queued: now}, Residential: o.Residential, Packet: packetNone, Created: now,
-		Follows: o.Follows,
+		ID:          casework.HandoffID(svc.cfg.NewID()),
+		Kind:        o.Kind,
+		Box:         referral.Out,
+		From:        svc.cfg.Self,
+		To:          o.To,
+		Case:        id,
+		Stage:       stageQueued,
+		Ticks:       referral.Ticks{Queued: now},
+		Residential: o.Residential,
+		Packet:      packetNone,
+		Created:     now,
+		Follows:     o.Follows,
 	}, Held: string(id), Salt: newSalt(), Basis: o.Ground(id).Basis}
 	if o.Kind == referral.Referral {
 		return dr, nil
@@ -219,7 +231,10 @@ func (svc *Service) mayShare(tx casework.Tx, basis casework.Basis, id casework.C
 	}
 	_, ok, err := svc.cfg.Cases.ConsentFor(tx, id, to, svc.now())
 	if err == nil && !ok {
-		err = casework.Faulty(casework.Fault{Field: "basis", Words: "there is no consent to share this case with " + string(to) + "; record one, or name another basis and why"})
+		err = casework.Faulty(casework.Fault{
+			Field: "basis",
+			Words: "there is no consent to share this case with " + string(to) + "; record one, or name another basis and why",
+		})
 	}
 	return err
 }
@@ -273,8 +288,12 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.New
 	within := cmp.Or(o.AnswerIn, usual)
 	dr.due = rec.Created.Add(within)
 	terms := &ledger.OfferBody{
-		Kind: kindOf(o.Kind), To: ledger.NodeID(o.To), AnswerIn: uint32(within.Seconds()), ArriveIn: uint32(o.ArriveIn.Seconds()),
-		Residential: o.Residential, Content: rec.Content,
+		Kind:        kindOf(o.Kind),
+		To:          ledger.NodeID(o.To),
+		AnswerIn:    uint32(within.Seconds()),
+		ArriveIn:    uint32(o.ArriveIn.Seconds()),
+		Residential: o.Residential,
+		Content:     rec.Content,
 	}
 	if rec.Group != "" {
 		group, err := ledger.ParseID(rec.Group)
@@ -294,9 +313,17 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.New
 		return err
 	}
 	alone := o.Alone(rec.Case) // what is said of one person is not kept with another
-	row := outRow{Queued: referral.Queued{Handoff: rec.ID, Act: ledger.Offer.String(), To: o.To}, Handle: rec.Handle, Offer: terms, By: by.User}
+	row := outRow{
+		Queued: referral.Queued{Handoff: rec.ID, Act: ledger.Offer.String(), To: o.To},
+		Handle: rec.Handle,
+		Offer:  terms,
+		By:     by.User,
+	}
 	row.Staff = staff(rec.Salt, by.User)
-	if err := errors.Join(putRecord(tx, *rec), putCorrespondence(tx, *rec, correspondence{Summary: &dr.sum, Terms: &alone}), svc.enqueue(tx, &row)); err != nil {
+	if err := errors.Join(putRecord(tx, *rec), putCorrespondence(tx, *rec, correspondence{
+		Summary: &dr.sum,
+		Terms:   &alone,
+	}), svc.enqueue(tx, &row)); err != nil {
 		return err
 	}
 	x := auditEntry{by: by, act: casework.Offer, what: string(o.Kind), handoff: rec.ID, on: rec.Case}

@@ -32,8 +32,15 @@ func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.H
 			return err
 		}
 		o = referral.NewOffer{
-			Kind: referral.Transfer, Cases: []casework.CaseID{rec.Case}, To: in.To, Residential: rec.Residential, Follows: id,
-			Reason: in.Reason + ": " + in.Text, Wanted: in.Wanted, Basis: in.Basis, BasisWhy: in.BasisWhy,
+			Kind:        referral.Transfer,
+			Cases:       []casework.CaseID{rec.Case},
+			To:          in.To,
+			Residential: rec.Residential,
+			Follows:     id,
+			Reason:      in.Reason + ": " + in.Text,
+			Wanted:      in.Wanted,
+			Basis:       in.Basis,
+			BasisWhy:    in.BasisWhy,
 		}
 		if o.To == "" {
 			o.To = rec.From

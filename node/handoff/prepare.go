@@ -306,7 +306,13 @@ func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p referr
 			return err
 		}
 		if svc.cfg.Tell != nil && p.By != by.User && !o.SignedLater {
-			n := access.Notice{Kind: access.NoticeLetter, Case: p.Case, Number: o.Number, About: string(o.ID), By: o.Name}
+			n := access.Notice{
+				Kind:   access.NoticeLetter,
+				Case:   p.Case,
+				Number: o.Number,
+				About:  string(o.ID),
+				By:     o.Name,
+			}
 			if err := svc.cfg.Tell(tx, n, p.By); err != nil {
 				return err
 			}

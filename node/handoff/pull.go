@@ -196,7 +196,13 @@ func (svc *Service) openPayload(keys keyring, s *pulledEvent) {
 		s.closed = true
 		return
 	}
-	at := place{Federation: svc.cfg.Federation, Handoff: s.h.ID, From: s.Actor, To: ledger.NodeID(svc.cfg.Self), Part: s.Act.String()}
+	at := place{
+		Federation: svc.cfg.Federation,
+		Handoff:    s.h.ID,
+		From:       s.Actor,
+		To:         ledger.NodeID(svc.cfg.Self),
+		Part:       s.Act.String(),
+	}
 	var err error
 	if s.Act == ledger.Offer {
 		at.Part, s.summary = partSummary, new(referral.Summary)

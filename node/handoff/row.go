@@ -111,7 +111,13 @@ func (r record) other() casework.BalaiCode {
 // asLedger is r as the table of moves sees it.
 func (r record) asLedger() ledger.Handoff {
 	stage, _ := ledger.ParseStage(r.Stage)
-	return ledger.Handoff{ID: r.id(), Kind: kindOf(r.Kind), From: ledger.NodeID(r.From), To: ledger.NodeID(r.To), Stage: stage}
+	return ledger.Handoff{
+		ID:    r.id(),
+		Kind:  kindOf(r.Kind),
+		From:  ledger.NodeID(r.From),
+		To:    ledger.NodeID(r.To),
+		Stage: stage,
+	}
 }
 
 func (r record) ended() bool {

@@ -138,7 +138,13 @@ func (svc *Service) sealPart(ctx context.Context, rec record, part string, to re
 	if err != nil {
 		return sealedFile{}, err
 	}
-	at := place{Federation: svc.cfg.Federation, Handoff: rec.id(), From: ledger.NodeID(svc.cfg.Self), To: ledger.NodeID(to.code), Part: part}
+	at := place{
+		Federation: svc.cfg.Federation,
+		Handoff:    rec.id(),
+		From:       ledger.NodeID(svc.cfg.Self),
+		To:         ledger.NodeID(to.code),
+		Part:       part,
+	}
 	plain, plainW := io.Pipe()
 	sealed, sealedW := io.Pipe()
 	done := make(chan struct{}, 2)

@@ -15,7 +15,12 @@ func (svc *Service) tellRefused(tx casework.Tx, r outRow) error {
 	if err != nil {
 		return err
 	}
-	n := access.Notice{Kind: access.NoticeRefused + r.Act, Case: rec.Case, About: string(rec.ID), By: string(rec.other())}
+	n := access.Notice{
+		Kind:  access.NoticeRefused + r.Act,
+		Case:  rec.Case,
+		About: string(rec.ID),
+		By:    string(rec.other()),
+	}
 	if rec.Case != "" {
 		c, err := casework.CaseOf(tx, rec.Case)
 		if err != nil {

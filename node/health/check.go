@@ -78,10 +78,24 @@ type fault struct {
 // Examine judges the facts of one moment.
 func (h *History) Examine(f Facts) Checkup {
 	h.follow(f)
-	c := Checkup{Balai: f.Balai, Version: f.Version, At: f.Now, Ailments: []Ailment{}, Balais: contacts(f), Alone: alone(f, h)}
+	c := Checkup{
+		Balai:    f.Balai,
+		Version:  f.Version,
+		At:       f.Now,
+		Ailments: []Ailment{},
+		Balais:   contacts(f),
+		Alone:    alone(f, h),
+	}
 	if g := f.Group; g != nil {
 		c.Group = &Following{
-			Leader: g.Leader, Term: g.Term, Voters: g.Voters, Reachable: g.Reachable, Votes: g.Votes, Event: g.Event, Newest: max(g.Event, g.Newest), Elections: h.Elections(),
+			Leader:    g.Leader,
+			Term:      g.Term,
+			Voters:    g.Voters,
+			Reachable: g.Reachable,
+			Votes:     g.Votes,
+			Event:     g.Event,
+			Newest:    max(g.Event, g.Newest),
+			Elections: h.Elections(),
 		}
 	}
 	var all []*fault
@@ -188,8 +202,18 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 	k := x.check
 	slices.Sort(explains)
 	a := Ailment{
-		Code: k.code, Severity: x.worst(), Balai: x.about, Title: x.title, Impact: k.impact, Evidence: x.evidence, By: f.Balai, At: f.Now,
-		Since: x.since, Step: cmp.Or(x.finding.step, k.step), Page: k.page, Explains: slices.Compact(explains),
+		Code:     k.code,
+		Severity: x.worst(),
+		Balai:    x.about,
+		Title:    x.title,
+		Impact:   k.impact,
+		Evidence: x.evidence,
+		By:       f.Balai,
+		At:       f.Now,
+		Since:    x.since,
+		Step:     cmp.Or(x.finding.step, k.step),
+		Page:     k.page,
+		Explains: slices.Compact(explains),
 	}
 	if k.call {
 		a.Silent = silentOnes(f, x.about)

@@ -20,36 +20,57 @@ var checks = append(append(append(append(append([]check{}, strandedChecks...), d
 // strandedChecks are for a node that does not run.
 var strandedChecks = []check{
 	{
-		code: "node.folder", severity: Grave, known: stranded,
-		impact: "The node cannot start, so nobody can work here.", step: "Mend what is named, or name another folder with --dir.",
+		code:     "node.folder",
+		severity: Grave,
+		known:    stranded,
+		impact:   "The node cannot start, so nobody can work here.",
+		step:     "Mend what is named, or name another folder with --dir.",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Stranded.Folder != "", "The data folder cannot be used", f.Stranded.Folder)
 		},
 	},
 	{
-		code: "node.settings", severity: Grave, known: stranded, causes: []string{"node.folder", "node.key"},
-		impact: "The node cannot start, so nobody can work here.", step: "Mend the settings that are named.", command: "run",
+		code:     "node.settings",
+		severity: Grave,
+		known:    stranded,
+		causes:   []string{"node.folder", "node.key"},
+		impact:   "The node cannot start, so nobody can work here.",
+		step:     "Mend the settings that are named.",
+		command:  "run",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Stranded.Settings != "", "The settings are wrong", f.Stranded.Settings)
 		},
 	},
 	{
-		code: "node.key", severity: Grave, known: stranded, causes: []string{"node.folder"},
-		impact: "The node cannot start, so nobody can work here.", step: "Bring back the file or the credential of the root key. Without it only a backup and its recovery key help.",
+		code:     "node.key",
+		severity: Grave,
+		known:    stranded,
+		causes:   []string{"node.folder"},
+		impact:   "The node cannot start, so nobody can work here.",
+		step:     "Bring back the file or the credential of the root key. Without it only a backup and its recovery key help.",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Stranded.Key != "", "The root key cannot be read", f.Stranded.Key)
 		},
 	},
 	{
-		code: "node.locked", severity: Grave, known: stranded, causes: []string{"disk.stalled"},
-		impact: "A node runs on this folder, or hangs, and does not answer here.", step: "Find the other serasi process and end it; then start the node once.", command: "run",
+		code:     "node.locked",
+		severity: Grave,
+		known:    stranded,
+		causes:   []string{"disk.stalled"},
+		impact:   "A node runs on this folder, or hangs, and does not answer here.",
+		step:     "Find the other serasi process and end it; then start the node once.",
+		command:  "run",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Stranded.Locked, "Another process holds the database", "the lock of node.db is taken")
 		},
 	},
 	{
-		code: "node.port", severity: Grave, known: stranded, causes: []string{"node.locked"},
-		impact: "The node cannot start, so nobody can work here.", step: "End the other program, or give the node another address.",
+		code:     "node.port",
+		severity: Grave,
+		known:    stranded,
+		causes:   []string{"node.locked"},
+		impact:   "The node cannot start, so nobody can work here.",
+		step:     "End the other program, or give the node another address.",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Stranded.Ports != "", "Another program holds an address of the node", f.Stranded.Ports)
 		},
@@ -76,8 +97,13 @@ var diskChecks = []check{
 		},
 	},
 	{
-		code: "disk.low", severity: Mild, known: disk, after: time.Minute, impact: nothingYet, causes: []string{"disk.full"},
-		step: "Make room on the disk of the data folder.",
+		code:     "disk.low",
+		severity: Mild,
+		known:    disk,
+		after:    time.Minute,
+		impact:   nothingYet,
+		causes:   []string{"disk.full"},
+		step:     "Make room on the disk of the data folder.",
 		find: func(f Facts, _ *History) []finding {
 			d := f.Disk
 			x := one(d.Free*5 < d.Total && d.Free < roomWarning, "The disk is getting full", roomWords(f))
@@ -104,8 +130,13 @@ var diskChecks = []check{
 		},
 	},
 	{
-		code: "disk.slow", severity: Mild, known: disk, after: time.Minute, impact: slowPages, causes: []string{"disk.full", "disk.stalled"},
-		step: "Look what else writes to this disk, and whether it reports errors.",
+		code:     "disk.slow",
+		severity: Mild,
+		known:    disk,
+		after:    time.Minute,
+		impact:   slowPages,
+		causes:   []string{"disk.full", "disk.stalled"},
+		step:     "Look what else writes to this disk, and whether it reports errors.",
 		find: func(f Facts, _ *History) []finding {
 			worst := max(f.Disk.WriteP99, f.Disk.AppendP99)
 			x := one(worst > 500*time.Millisecond, "The disk is slow", fmt.Sprintf("one write in a hundred takes longer than %s", span(worst)))
@@ -116,8 +147,12 @@ var diskChecks = []check{
 		},
 	},
 	{
-		code: "store.stopped", severity: Grave, known: stored, impact: nothingAtAll, causes: []string{"disk.full", "disk.stalled"},
-		step: "Restart the node; if it stops again, look at the disk.",
+		code:     "store.stopped",
+		severity: Grave,
+		known:    stored,
+		impact:   nothingAtAll,
+		causes:   []string{"disk.full", "disk.stalled"},
+		step:     "Restart the node; if it stops again, look at the disk.",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Store.Stopped, "The database stopped after a failed write", "a write to node.db failed")
 		},
@@ -137,8 +172,12 @@ func roomWords(f Facts) string {
 
 var machineChecks = []check{
 	{
-		code: "clock.off", severity: Mild, after: time.Minute, known: func(f Facts) bool { return f.Clock != nil && f.Clock.Known },
-		impact: "Times on this node's pages and papers are wrong.", step: "Set the clock of this machine, and keep it by NTP.",
+		code:     "clock.off",
+		severity: Mild,
+		after:    time.Minute,
+		known:    func(f Facts) bool { return f.Clock != nil && f.Clock.Known },
+		impact:   "Times on this node's pages and papers are wrong.",
+		step:     "Set the clock of this machine, and keep it by NTP.",
 		find: func(f Facts, _ *History) []finding {
 			ahead := f.Clock.Ahead
 			side := "ahead"
@@ -153,15 +192,22 @@ var machineChecks = []check{
 		},
 	},
 	{
-		code: "clock.moved", severity: Mild, known: func(f Facts) bool { return f.Clock != nil },
-		impact: "Times on this node's pages and papers are wrong.", step: "Take the clock setting out of the settings: it is for rehearsals.",
+		code:     "clock.moved",
+		severity: Mild,
+		known:    func(f Facts) bool { return f.Clock != nil },
+		impact:   "Times on this node's pages and papers are wrong.",
+		step:     "Take the clock setting out of the settings: it is for rehearsals.",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Clock.Moved != 0, "The clock is moved for a test", fmt.Sprintf("by %s", span(f.Clock.Moved)))
 		},
 	},
 	{
-		code: "memory.low", severity: Mild, after: 2 * time.Minute, known: func(f Facts) bool { return f.Machine != nil && f.Machine.Memory > 0 },
-		impact: "Pages take long; the system may end the node.", step: "Look what else runs on this machine.",
+		code:     "memory.low",
+		severity: Mild,
+		after:    2 * time.Minute,
+		known:    func(f Facts) bool { return f.Machine != nil && f.Machine.Memory > 0 },
+		impact:   "Pages take long; the system may end the node.",
+		step:     "Look what else runs on this machine.",
 		find: func(f Facts, _ *History) []finding {
 			m := f.Machine
 			x := one(m.Available*10 < m.Memory, "Memory is short", fmt.Sprintf("%s of %s available", size(m.Available), size(m.Memory)))
@@ -172,15 +218,24 @@ var machineChecks = []check{
 		},
 	},
 	{
-		code: "process.restarts", severity: Mild, known: func(f Facts) bool { return f.Machine != nil }, causes: []string{"disk.full", "disk.stalled", "disk.slow", "memory.low"},
-		impact: "People are interrupted; what they typed is kept.", step: "Read why it ended in the log of the last hour.",
+		code:     "process.restarts",
+		severity: Mild,
+		known:    func(f Facts) bool { return f.Machine != nil },
+		causes:   []string{"disk.full", "disk.stalled", "disk.slow", "memory.low"},
+		impact:   "People are interrupted; what they typed is kept.",
+		step:     "Read why it ended in the log of the last hour.",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Machine.Starts > 3, "The node starts again and again", fmt.Sprintf("%d starts in the last hour", f.Machine.Starts))
 		},
 	},
 	{
-		code: "process.swollen", severity: Mild, after: 2 * time.Minute, known: func(f Facts) bool { return f.Machine != nil },
-		impact: slowPages, step: "Keep a support bundle, then restart the node.", command: "support",
+		code:     "process.swollen",
+		severity: Mild,
+		after:    2 * time.Minute,
+		known:    func(f Facts) bool { return f.Machine != nil },
+		impact:   slowPages,
+		step:     "Keep a support bundle, then restart the node.",
+		command:  "support",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Machine.Goroutines > 20_000, "The node does more at once than it ever should", fmt.Sprintf("%d goroutines", f.Machine.Goroutines))
 		},
@@ -193,8 +248,11 @@ var machineChecks = []check{
 		},
 	},
 	{
-		code: "certificate.ends", severity: Mild, known: func(f Facts) bool { return f.Machine != nil && f.Machine.CertificateLeft != 0 },
-		impact: "From that day on browsers do not open the pages.", step: "Put a new certificate in the place of the old one, then reload the node.",
+		code:     "certificate.ends",
+		severity: Mild,
+		known:    func(f Facts) bool { return f.Machine != nil && f.Machine.CertificateLeft != 0 },
+		impact:   "From that day on browsers do not open the pages.",
+		step:     "Put a new certificate in the place of the old one, then reload the node.",
 		find: func(f Facts, _ *History) []finding {
 			left := f.Machine.CertificateLeft
 			x := one(left < 30*24*time.Hour, "The certificate of the pages ends soon", fmt.Sprintf("in %s", span(max(left, 0))))
@@ -205,8 +263,12 @@ var machineChecks = []check{
 		},
 	},
 	{
-		code: "network.down", severity: Grave, after: 15 * time.Second, known: func(f Facts) bool { return f.Machine != nil },
-		impact: onlyLocal, step: "Look at the cable and the switch of this machine.",
+		code:     "network.down",
+		severity: Grave,
+		after:    15 * time.Second,
+		known:    func(f Facts) bool { return f.Machine != nil },
+		impact:   onlyLocal,
+		step:     "Look at the cable and the switch of this machine.",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Machine.NoNetwork, "This machine has no network", "no interface but the loopback has an address")
 		},

@@ -44,7 +44,11 @@ func quiet(voters bool) func(Facts, *History) []finding {
 			if p.Voter != voters || !p.Silent(f) {
 				continue
 			}
-			out = append(out, finding{about: p.Code, title: fmt.Sprintf("%s does not answer", p.Code), evidence: p.evidence()})
+			out = append(out, finding{
+				about:    p.Code,
+				title:    fmt.Sprintf("%s does not answer", p.Code),
+				evidence: p.evidence(),
+			})
 		}
 		return out
 	}
@@ -70,8 +74,12 @@ var noWay = []string{"network.down", "address.lost", "wan.cut", "member.out"}
 
 var groupChecks = []check{
 	{
-		code: "node.waiting", severity: Mild, known: func(f Facts) bool { return f.Group == nil && f.Stranded == nil },
-		impact: onlyLocal, step: "Ask the officers to approve this balai, and read them the fingerprint.", command: "status",
+		code:     "node.waiting",
+		severity: Mild,
+		known:    func(f Facts) bool { return f.Group == nil && f.Stranded == nil },
+		impact:   onlyLocal,
+		step:     "Ask the officers to approve this balai, and read them the fingerprint.",
+		command:  "status",
 		find: func(Facts, *History) []finding {
 			return one(true, "This node waits for the officers to admit it", "it is not a member of the federation yet")
 		},
@@ -95,9 +103,13 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "address.lost", severity: Grave, causes: []string{"network.down", "member.out"}, known: addressed,
-		impact: "Other balai cannot begin to speak with this node: handoffs to it wait, and it may not follow the ledger.",
-		step:   "Give the address at which other balai find this machine; another balai tries it before it counts.", command: "address HOST:PORT",
+		code:     "address.lost",
+		severity: Grave,
+		causes:   []string{"network.down", "member.out"},
+		known:    addressed,
+		impact:   "Other balai cannot begin to speak with this node: handoffs to it wait, and it may not follow the ledger.",
+		step:     "Give the address at which other balai find this machine; another balai tries it before it counts.",
+		command:  "address HOST:PORT",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Address.Lost > 0, fmt.Sprintf("Nobody reaches this node at %s", f.Address.At), fmt.Sprintf("%d balai dialled it and did not find this node", f.Address.Lost))
 		},
@@ -110,8 +122,14 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "wan.cut", severity: Grave, causes: []string{"network.down", "member.out", "address.lost"}, known: peered, call: true,
-		impact: onlyLocal, step: "Look at the line to the internet: router, credit, provider. If it works, the others are off: telephone them.", page: "/simpul",
+		code:     "wan.cut",
+		severity: Grave,
+		causes:   []string{"network.down", "member.out", "address.lost"},
+		known:    peered,
+		call:     true,
+		impact:   onlyLocal,
+		step:     "Look at the line to the internet: router, credit, provider. If it works, the others are off: telephone them.",
+		page:     "/simpul",
 		find: func(f Facts, _ *History) []finding {
 			title := "No other balai can be reached from here"
 			if f.majorityLost() { // whether the line or the others are down, only people can find out
@@ -121,56 +139,107 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "voter.silent", severity: Mild, causes: append([]string{"quorum.lost"}, noWay...), known: peered, call: true,
-		impact: "Handoffs to that balai wait; all else goes on.", step: "Telephone that balai: is its node on, is its line up?", page: "/simpul",
-		find: quiet(true),
+		code:     "voter.silent",
+		severity: Mild,
+		causes:   append([]string{"quorum.lost"}, noWay...),
+		known:    peered,
+		call:     true,
+		impact:   "Handoffs to that balai wait; all else goes on.",
+		step:     "Telephone that balai: is its node on, is its line up?",
+		page:     "/simpul",
+		find:     quiet(true),
 	},
 	{
-		code: "peer.silent", severity: Mild, causes: noWay, known: peered, call: true,
-		impact: "Handoffs to that balai wait; all else goes on.", step: "Telephone that balai: is its node on, is its line up?", page: "/simpul",
-		find: quiet(false),
+		code:     "peer.silent",
+		severity: Mild,
+		causes:   noWay,
+		known:    peered,
+		call:     true,
+		impact:   "Handoffs to that balai wait; all else goes on.",
+		step:     "Telephone that balai: is its node on, is its line up?",
+		page:     "/simpul",
+		find:     quiet(false),
 	},
 	{
-		code: "peer.torn", severity: Mild, after: 5 * time.Minute, causes: append([]string{"peer.unwell"}, noWay...), known: peered,
-		impact: "Handoffs may take longer.", step: "Look whether a firewall lets long connections of the port between balai through.", page: "/simpul",
+		code:     "peer.torn",
+		severity: Mild,
+		after:    5 * time.Minute,
+		causes:   append([]string{"peer.unwell"}, noWay...),
+		known:    peered,
+		impact:   "Handoffs may take longer.",
+		step:     "Look whether a firewall lets long connections of the port between balai through.",
+		page:     "/simpul",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers { // only the leader hears all voters by the ledger
 				if p.Voter && f.Group.Leader == f.Balai && p.Ledger > f.silence() && p.Gossip >= 0 && p.Gossip < f.silence() {
-					out = append(out, finding{about: p.Code, title: fmt.Sprintf("%s is heard by gossip and not by the ledger", p.Code), evidence: fmt.Sprintf("last heard by the ledger %s ago", span(p.Ledger))})
+					out = append(out, finding{
+						about:    p.Code,
+						title:    fmt.Sprintf("%s is heard by gossip and not by the ledger", p.Code),
+						evidence: fmt.Sprintf("last heard by the ledger %s ago", span(p.Ledger)),
+					})
 				}
 			}
 			return out
 		},
 	},
 	{
-		code: "peer.unwell", severity: Mild, after: time.Minute, causes: noWay, known: peered, call: true,
-		impact: "Handoffs to that balai may wait; if it votes, one voter fewer can be counted on.", step: "Telephone that balai: its own node says what is wrong.", page: "/simpul",
+		code:     "peer.unwell",
+		severity: Mild,
+		after:    time.Minute,
+		causes:   noWay,
+		known:    peered,
+		call:     true,
+		impact:   "Handoffs to that balai may wait; if it votes, one voter fewer can be counted on.",
+		step:     "Telephone that balai: its own node says what is wrong.",
+		page:     "/simpul",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers {
 				if p.Degraded && !p.Silent(f) {
-					out = append(out, finding{about: p.Code, title: fmt.Sprintf("%s says that it cannot do its work", p.Code), evidence: "its disk, its ledger or its clock"})
+					out = append(out, finding{
+						about:    p.Code,
+						title:    fmt.Sprintf("%s says that it cannot do its work", p.Code),
+						evidence: "its disk, its ledger or its clock",
+					})
 				}
 			}
 			return out
 		},
 	},
 	{
-		code: "quorum.lost", severity: Grave, causes: noWay, known: grouped, call: true,
-		impact: onlyLocal, step: "Telephone the silent balai and have their nodes started; that is all it takes. Only if they are gone for good do the officers begin anew with what is left: serasi recover.", page: "/simpul",
+		code:     "quorum.lost",
+		severity: Grave,
+		causes:   noWay,
+		known:    grouped,
+		call:     true,
+		impact:   onlyLocal,
+		step:     "Telephone the silent balai and have their nodes started; that is all it takes. Only if they are gone for good do the officers begin anew with what is left: serasi recover.",
+		page:     "/simpul",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.majorityLost(), "The majority of the voters is lost", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
 	},
 	{
-		code: "group.leaderless", severity: Grave, after: 2 * time.Minute, causes: append([]string{"quorum.lost", "ledger.halted"}, noWay...), known: grouped,
-		impact: onlyLocal, step: "Wait for an election; if there is none, look at the voters.", page: "/konsensus",
+		code:     "group.leaderless",
+		severity: Grave,
+		after:    2 * time.Minute,
+		causes:   append([]string{"quorum.lost", "ledger.halted"}, noWay...),
+		known:    grouped,
+		impact:   onlyLocal,
+		step:     "Wait for an election; if there is none, look at the voters.",
+		page:     "/konsensus",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Leader == "", "Nobody leads the ledger", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
 	},
 	{
-		code: "quorum.thin", severity: Mild, after: time.Minute, causes: append([]string{"voter.silent", "peer.unwell", "quorum.lost"}, noWay...), known: peered,
-		impact: nothingYet, step: "Get those voters back before another one fails.", page: "/konsensus",
+		code:     "quorum.thin",
+		severity: Mild,
+		after:    time.Minute,
+		causes:   append([]string{"voter.silent", "peer.unwell", "quorum.lost"}, noWay...),
+		known:    peered,
+		impact:   nothingYet,
+		step:     "Get those voters back before another one fails.",
+		page:     "/konsensus",
 		find: func(f Facts, _ *History) []finding {
 			failed, left := spare(f)
 			x := one(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unwell", failed, f.Group.Voters))
@@ -181,48 +250,79 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "group.elections", severity: Mild, causes: append([]string{"disk.stalled", "disk.slow", "voter.silent", "clock.off"}, noWay...), known: grouped,
-		impact: "Handoffs may take some seconds longer.", step: "Look at the lines and disks of the voters; a shaky line needs the profile wan.", page: "/konsensus",
+		code:     "group.elections",
+		severity: Mild,
+		causes:   append([]string{"disk.stalled", "disk.slow", "voter.silent", "clock.off"}, noWay...),
+		known:    grouped,
+		impact:   "Handoffs may take some seconds longer.",
+		step:     "Look at the lines and disks of the voters; a shaky line needs the profile wan.",
+		page:     "/konsensus",
 		find: func(_ Facts, h *History) []finding {
 			n := h.Elections()
 			return one(n >= 3, "The leader of the ledger changes often", fmt.Sprintf("%d elections in the last hour", n))
 		},
 	},
 	{
-		code: "ledger.superseded", severity: Grave, known: grouped,
-		impact: onlyLocal, step: "Stop this node and let it return as a new incarnation; its cases stay.", command: "rejoin",
+		code:     "ledger.superseded",
+		severity: Grave,
+		known:    grouped,
+		impact:   onlyLocal,
+		step:     "Stop this node and let it return as a new incarnation; its cases stay.",
+		command:  "rejoin",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Superseded, "The federation was recovered without this node", fmt.Sprintf("officers began a new group of voters; this node stopped at event %d", f.Group.Event))
 		},
 	},
 	{
-		code: "ledger.replaced", severity: Grave, known: grouped,
-		impact: onlyLocal, step: "Stop this node and let it return as a new incarnation; its cases stay.", command: "rejoin",
+		code:     "ledger.replaced",
+		severity: Grave,
+		known:    grouped,
+		impact:   onlyLocal,
+		step:     "Stop this node and let it return as a new incarnation; its cases stay.",
+		command:  "rejoin",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Replaced, "This node comes from an earlier day", "its balai has begun anew since")
 		},
 	},
 	{
-		code: "ledger.halted", severity: Grave, causes: []string{"ledger.superseded", "ledger.replaced", "disk.full", "store.stopped", "disk.stalled", "disk.slow"}, known: grouped,
-		impact: onlyLocal, step: "Restart the node; if it halts again, keep a support bundle and ask for help.", command: "support",
+		code:     "ledger.halted",
+		severity: Grave,
+		causes:   []string{"ledger.superseded", "ledger.replaced", "disk.full", "store.stopped", "disk.stalled", "disk.slow"},
+		known:    grouped,
+		impact:   onlyLocal,
+		step:     "Restart the node; if it halts again, keep a support bundle and ask for help.",
+		command:  "support",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Halted != "", "The ledger is not followed here any more", "the log stopped: its last words are in the log of the node")
 		},
 	},
 	{
-		code: "ledger.diverged", severity: Grave, known: grouped,
-		impact: "Shared cases cannot be edited here.", step: "Do not restart. Keep a support bundle and tell the officers.", command: "support",
+		code:     "ledger.diverged",
+		severity: Grave,
+		known:    grouped,
+		impact:   "Shared cases cannot be edited here.",
+		step:     "Do not restart. Keep a support bundle and tell the officers.",
+		command:  "support",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Diverged || f.Group.Foreign, "This node's ledger differs from that of the others", fmt.Sprintf("at event %d", f.Group.Event))
 		},
 	},
 	{
-		code: "peer.odd", severity: Grave, causes: []string{"ledger.diverged"}, known: peered,
-		impact: nothingYet, step: "Tell the officers and that balai at once: its disk or its administrator is not to be trusted.", page: "/simpul",
+		code:     "peer.odd",
+		severity: Grave,
+		causes:   []string{"ledger.diverged"},
+		known:    peered,
+		impact:   nothingYet,
+		step:     "Tell the officers and that balai at once: its disk or its administrator is not to be trusted.",
+		page:     "/simpul",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers {
 				if p.Odd || p.Forgot {
-					out = append(out, finding{about: p.Code, title: fmt.Sprintf("The history of %s differs from ours", p.Code), evidence: fmt.Sprintf("it says that it has event %d", p.Event)})
+					out = append(out, finding{
+						about:    p.Code,
+						title:    fmt.Sprintf("The history of %s differs from ours", p.Code),
+						evidence: fmt.Sprintf("it says that it has event %d", p.Event),
+					})
 				}
 			}
 			return out
@@ -236,21 +336,35 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "version.apart", severity: Mild, after: 24 * time.Hour, known: peered,
-		impact: nothingYet, step: "Upgrade the older of the two; what is new can be put in force only when all have it.", command: "version",
+		code:     "version.apart",
+		severity: Mild,
+		after:    24 * time.Hour,
+		known:    peered,
+		impact:   nothingYet,
+		step:     "Upgrade the older of the two; what is new can be put in force only when all have it.",
+		command:  "version",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers {
 				if p.Version != "" && p.Version != f.Version {
-					out = append(out, finding{about: p.Code, title: fmt.Sprintf("%s runs another version of the program", p.Code), evidence: fmt.Sprintf("version %s there, and %s here", p.Version, f.Version)})
+					out = append(out, finding{
+						about:    p.Code,
+						title:    fmt.Sprintf("%s runs another version of the program", p.Code),
+						evidence: fmt.Sprintf("version %s there, and %s here", p.Version, f.Version),
+					})
 				}
 			}
 			return out
 		},
 	},
 	{
-		code: "ledger.behind", severity: Mild, after: time.Minute, known: grouped,
-		causes: append([]string{"ledger.halted", "version.old", "quorum.lost", "group.leaderless", "disk.stalled", "disk.slow"}, noWay...),
-		impact: "What others did lately is not shown here yet.", step: "Wait; the node catches up by itself. Look at its line if the number grows.", page: "/konsensus",
+		code:     "ledger.behind",
+		severity: Mild,
+		after:    time.Minute,
+		known:    grouped,
+		causes:   append([]string{"ledger.halted", "version.old", "quorum.lost", "group.leaderless", "disk.stalled", "disk.slow"}, noWay...),
+		impact:   "What others did lately is not shown here yet.",
+		step:     "Wait; the node catches up by itself. Look at its line if the number grows.",
+		page:     "/konsensus",
 		find: func(f Facts, _ *History) []finding {
 			behind := f.Group.Lag
 			if f.Group.Newest > f.Group.Event {
@@ -260,8 +374,13 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "ledger.lease", severity: Mild, causes: append([]string{"clock.off", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, noWay...), known: grouped,
-		impact: "After 14 days without news only addenda are possible on cases that the ledger knows.", step: "Get the line to the other balai back.", page: "/simpul",
+		code:     "ledger.lease",
+		severity: Mild,
+		causes:   append([]string{"clock.off", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, noWay...),
+		known:    grouped,
+		impact:   "After 14 days without news only addenda are possible on cases that the ledger knows.",
+		step:     "Get the line to the other balai back.",
+		page:     "/simpul",
 		find: func(f Facts, _ *History) []finding {
 			old := f.Group.Applied
 			x := one(old > lease-4*24*time.Hour, "This node has long had no news of the ledger", fmt.Sprintf("the last event here is %s old", span(old)))
@@ -272,8 +391,13 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "node.restoring", severity: Mild, causes: append([]string{"quorum.lost", "group.leaderless"}, noWay...), known: grouped,
-		impact: "Cases that the ledger knows can be read and not yet edited.", step: "Wait until the node is level with the ledger.", page: "/konsensus",
+		code:     "node.restoring",
+		severity: Mild,
+		causes:   append([]string{"quorum.lost", "group.leaderless"}, noWay...),
+		known:    grouped,
+		impact:   "Cases that the ledger knows can be read and not yet edited.",
+		step:     "Wait until the node is level with the ledger.",
+		page:     "/konsensus",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Group.Restoring, "Back from a backup and not yet level with the ledger", fmt.Sprintf("at event %d of %d", f.Group.Event, max(f.Group.Event, f.Group.Newest)))
 		},

@@ -23,15 +23,24 @@ const (
 
 var workChecks = []check{
 	{
-		code: "outbox.old", severity: Mild, causes: noPeer(), known: working,
-		impact: "A handoff that somebody sent has not left yet.", step: "Try again now, and telephone that balai if it does not leave.", page: "/antrean",
+		code:     "outbox.old",
+		severity: Mild,
+		causes:   noPeer(),
+		known:    working,
+		impact:   "A handoff that somebody sent has not left yet.",
+		step:     "Try again now, and telephone that balai if it does not leave.",
+		page:     "/antrean",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, to := range slices.Sorted(maps.Keys(f.Work.Oldest)) {
 				age := f.Work.Oldest[to]
 				if age < waitsLong {
 					continue
 				}
-				x := finding{about: to, title: "The outbox does not empty", evidence: fmt.Sprintf("the oldest command has waited for %s", span(age))}
+				x := finding{
+					about:    to,
+					title:    "The outbox does not empty",
+					evidence: fmt.Sprintf("the oldest command has waited for %s", span(age)),
+				}
 				if to != "" {
 					x.title = fmt.Sprintf("Something for %s does not leave the outbox", to)
 				}
@@ -44,29 +53,49 @@ var workChecks = []check{
 		},
 	},
 	{
-		code: "outbox.undecided", severity: Mild, known: working,
-		impact: "Something that was sent before the restore waits for a decision.", step: "Decide for each whether it still holds.", page: "/antrean",
+		code:     "outbox.undecided",
+		severity: Mild,
+		known:    working,
+		impact:   "Something that was sent before the restore waits for a decision.",
+		step:     "Decide for each whether it still holds.",
+		page:     "/antrean",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.Undecided > 0, "Commands wait for a decision", fmt.Sprintf("%d commands from before the restore", f.Work.Undecided))
 		},
 	},
 	{
-		code: "inbox.behind", severity: Mild, after: time.Minute, causes: []string{"clock.off", "disk.full", "disk.stalled", "store.stopped", "ledger.diverged"}, known: working,
-		impact: "Handoffs that came are not shown yet.", step: "Restart the node; if it stays so, keep a support bundle.", command: "support",
+		code:     "inbox.behind",
+		severity: Mild,
+		after:    time.Minute,
+		causes:   []string{"clock.off", "disk.full", "disk.stalled", "store.stopped", "ledger.diverged"},
+		known:    working,
+		impact:   "Handoffs that came are not shown yet.",
+		step:     "Restart the node; if it stays so, keep a support bundle.",
+		command:  "support",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.Unread > 10*time.Minute, "The inbox does not follow the ledger", fmt.Sprintf("an event of %s ago is not in it", span(f.Work.Unread)))
 		},
 	},
 	{
-		code: "packet.waiting", severity: Mild, causes: noPeer(), known: working,
-		impact: "A file that belongs to an accepted handoff is not here yet.", step: "Telephone the balai that sends it: its node must be on.", page: "/rujukan",
+		code:     "packet.waiting",
+		severity: Mild,
+		causes:   noPeer(),
+		known:    working,
+		impact:   "A file that belongs to an accepted handoff is not here yet.",
+		step:     "Telephone the balai that sends it: its node must be on.",
+		page:     "/rujukan",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.Fetching > waitsLong, "A packet does not arrive", fmt.Sprintf("the oldest was accepted %s ago", span(f.Work.Fetching)))
 		},
 	},
 	{
-		code: "handoff.stuck", severity: Mild, causes: noLedger(), known: working,
-		impact: "A handoff is past the date of its next step.", step: "Open the handoffs and telephone the other balai.", page: "/rujukan",
+		code:     "handoff.stuck",
+		severity: Mild,
+		causes:   noLedger(),
+		known:    working,
+		impact:   "A handoff is past the date of its next step.",
+		step:     "Open the handoffs and telephone the other balai.",
+		page:     "/rujukan",
 		find: func(f Facts, _ *History) []finding {
 			var parts []string
 			total := 0
@@ -85,22 +114,39 @@ var workChecks = []check{
 		},
 	},
 	{
-		code: "key.old", severity: Mild, causes: noLedger(), known: working,
-		impact: nothingYet, step: "Wait for the next turn of the key; look at the outbox if it does not come.", page: "/antrean",
+		code:     "key.old",
+		severity: Mild,
+		causes:   noLedger(),
+		known:    working,
+		impact:   nothingYet,
+		step:     "Wait for the next turn of the key; look at the outbox if it does not come.",
+		page:     "/antrean",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.SealKey > 8*24*time.Hour, "The sealing key is old", fmt.Sprintf("it was made %s ago; it should turn every week", span(f.Work.SealKey)))
 		},
 	},
 	{
-		code: "approvals.pending", severity: Mild, after: 24 * time.Hour, known: working,
-		impact: "A balai that wants to join waits.", step: "Officers compare the fingerprint by telephone and approve or refuse.", command: "approve CODE --officer FILE", page: "/anggota",
+		code:     "approvals.pending",
+		severity: Mild,
+		after:    24 * time.Hour,
+		known:    working,
+		impact:   "A balai that wants to join waits.",
+		step:     "Officers compare the fingerprint by telephone and approve or refuse.",
+		command:  "approve CODE --officer FILE",
+		page:     "/anggota",
 		find: func(f Facts, _ *History) []finding {
 			return one(f.Work.Approvals > 0, "A balai waits to be admitted", fmt.Sprintf("%d have asked and are not answered", f.Work.Approvals))
 		},
 	},
 	{
-		code: "backup.old", severity: Mild, known: backedUp, causes: []string{"clock.off", "disk.full", "store.stopped"},
-		impact: "If the disk fails now, the work since the last backup is lost.", step: "Make a backup now.", command: "backup FILE", page: "/cadangan",
+		code:     "backup.old",
+		severity: Mild,
+		known:    backedUp,
+		causes:   []string{"clock.off", "disk.full", "store.stopped"},
+		impact:   "If the disk fails now, the work since the last backup is lost.",
+		step:     "Make a backup now.",
+		command:  "backup FILE",
+		page:     "/cadangan",
 		find: func(f Facts, _ *History) []finding {
 			b := f.Backup
 			x := finding{title: "The last backup is old", evidence: fmt.Sprintf("it was made %s ago", span(b.Age))}
@@ -118,8 +164,13 @@ var workChecks = []check{
 		},
 	},
 	{
-		code: "backup.unproven", severity: Mild, known: backedUp, causes: []string{"clock.off", "backup.old"},
-		impact: "Nobody knows whether the backup can be restored.", step: "Restore the last backup into an empty folder to see that it opens.", page: "/cadangan",
+		code:     "backup.unproven",
+		severity: Mild,
+		known:    backedUp,
+		causes:   []string{"clock.off", "backup.old"},
+		impact:   "Nobody knows whether the backup can be restored.",
+		step:     "Restore the last backup into an empty folder to see that it opens.",
+		page:     "/cadangan",
 		find: func(f Facts, _ *History) []finding {
 			b := f.Backup
 			return one(b.Age >= 0 && (b.Proven > 8*24*time.Hour || b.Proven < 0 && b.Lived > 8*24*time.Hour), "No backup was restored for a test lately", provenWords(b))

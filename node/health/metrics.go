@@ -160,10 +160,13 @@ func NewMeter() *Meter {
 	m := &Meter{
 		registry: prometheus.NewRegistry(),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "serasi_requests_total", Help: "Answers of the people's port, by door (pages or api) and class of status.",
+			Name: "serasi_requests_total",
+			Help: "Answers of the people's port, by door (pages or api) and class of status.",
 		}, []string{"door", "status"}),
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "serasi_request_seconds", Help: "Time to answer, without streams.", Buckets: []float64{.005, .02, .05, .1, .25, .5, 1, 2.5, 10},
+			Name:    "serasi_request_seconds",
+			Help:    "Time to answer, without streams.",
+			Buckets: []float64{.005, .02, .05, .1, .25, .5, 1, 2.5, 10},
 		}, []string{"door"}),
 		bytes: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "serasi_served_bytes_total", Help: "Bytes of answers before they are packed.",

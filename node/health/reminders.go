@@ -6,9 +6,12 @@ import "fmt"
 // no lamp, exit code or alarm speaks of them.
 var reminders = []check{
 	{
-		code: "calendar.missing", severity: Mild, known: working,
-		impact: "Until then only the holidays whose date never changes are counted, so some deadlines of that year fall on holidays.",
-		step:   "Enter the whole list of that year from the joint decree of the three ministers, on the page of the working calendar.", page: "/kalender",
+		code:     "calendar.missing",
+		severity: Mild,
+		known:    working,
+		impact:   "Until then only the holidays whose date never changes are counted, so some deadlines of that year fall on holidays.",
+		step:     "Enter the whole list of that year from the joint decree of the three ministers, on the page of the working calendar.",
+		page:     "/kalender",
 		find: func(f Facts, _ *History) []finding {
 			year := f.Work.Holidays
 			return one(year != 0, fmt.Sprintf("The holidays of %d are not entered yet", year), fmt.Sprintf("the calendar of this balai has no list for %d", year))

@@ -97,8 +97,20 @@ func contacts(f Facts) []Contact {
 	for _, p := range f.Peers {
 		age, way := p.heard()
 		c := Contact{
-			Balai: p.Code, Voter: p.Voter, Leads: p.Leads, By: f.Balai, Way: way, RoundTrip: p.RoundTrip.Seconds(), Clock: p.Clock.Seconds(),
-			Event: p.Event, Match: p.Match, Degraded: p.Degraded, Address: p.Address, Version: p.Version, Lamp: Unsure, Heard: p.lastHeard(f),
+			Balai:     p.Code,
+			Voter:     p.Voter,
+			Leads:     p.Leads,
+			By:        f.Balai,
+			Way:       way,
+			RoundTrip: p.RoundTrip.Seconds(),
+			Clock:     p.Clock.Seconds(),
+			Event:     p.Event,
+			Match:     p.Match,
+			Degraded:  p.Degraded,
+			Address:   p.Address,
+			Version:   p.Version,
+			Lamp:      Unsure,
+			Heard:     p.lastHeard(f),
 		}
 		switch {
 		case p.off(f):

@@ -90,7 +90,13 @@ func (svc *Service) write(ctx context.Context, by casework.Actor, id ID, why str
 }
 
 func (svc *Service) step(f *file, by casework.Actor, act Act, words string) {
-	f.l.Steps = append(slices.Clone(f.l.Steps), Step{Act: act, At: svc.cfg.Clock(), By: by.User, Name: by.Name, Words: words})
+	f.l.Steps = append(slices.Clone(f.l.Steps), Step{
+		Act:   act,
+		At:    svc.cfg.Clock(),
+		By:    by.User,
+		Name:  by.Name,
+		Words: words,
+	})
 }
 
 // maxWords bounds what is said with an act, in characters.

@@ -31,7 +31,14 @@ func (svc *Service) ToPartner(tx casework.Tx, by casework.Actor, o referral.Outs
 	h := referral.Handoff{
 		ID: o.ID, Box: referral.Out, From: svc.cfg.Balai, To: o.Partner, Case: o.Case, Deadline: o.Due.In(svc.cfg.Zone),
 		Summary: &referral.Summary{
-			Initials: o.Initials, Reason: l.Reason, Wanted: l.Wanted, Given: l.Given, Health: l.Health, Journey: l.Journey, Contact: l.Contact, Basis: l.Basis,
+			Initials: o.Initials,
+			Reason:   l.Reason,
+			Wanted:   l.Wanted,
+			Given:    l.Given,
+			Health:   l.Health,
+			Journey:  l.Journey,
+			Contact:  l.Contact,
+			Basis:    l.Basis,
 		},
 	}
 	return svc.along(tx, by, begun{

@@ -14,7 +14,27 @@ const (
 // brailleSigns are the signs beside letters and digits in ASCII Braille (the
 // code of BRF files), uncontracted. What has no sign here becomes a blank.
 var brailleSigns = map[rune]string{
-	'.': "4", ',': "1", ';': "2", ':': "3", '?': "8", '!': "6", '-': "-", '–': "-", '(': `"<`, ')': `">`, '/': "_/", '\'': "'", '"': "8", '&': "@&", '%': ".0", '@': "@A", '+': `"6`, '=': `"7`, '*': `"9`, '_': ".-", '#': "_?",
+	'.':  "4",
+	',':  "1",
+	';':  "2",
+	':':  "3",
+	'?':  "8",
+	'!':  "6",
+	'-':  "-",
+	'–':  "-",
+	'(':  `"<`,
+	')':  `">`,
+	'/':  "_/",
+	'\'': "'",
+	'"':  "8",
+	'&':  "@&",
+	'%':  ".0",
+	'@':  "@A",
+	'+':  `"6`,
+	'=':  `"7`,
+	'*':  `"9`,
+	'_':  ".-",
+	'#':  "_?",
 }
 
 // Braille writes the letter as a BRF file: uncontracted ASCII Braille in lines of

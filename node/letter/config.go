@@ -41,9 +41,17 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	errs := []error{casework.Lacking("letter", map[string]bool{
-		"Zone": c.Zone == nil, "Store": c.Store == nil, "Gate": c.Gate == nil, "Trail": c.Trail == nil, "Handoffs": c.Handoffs == nil,
-		"Clock": c.Clock == nil, "NewID": c.NewID == nil, "Sign": c.Sign == nil, "Keys": c.Keys == nil, "Name": c.Name == nil,
-		"Balai": !casework.IsBalai(c.Balai),
+		"Zone":     c.Zone == nil,
+		"Store":    c.Store == nil,
+		"Gate":     c.Gate == nil,
+		"Trail":    c.Trail == nil,
+		"Handoffs": c.Handoffs == nil,
+		"Clock":    c.Clock == nil,
+		"NewID":    c.NewID == nil,
+		"Sign":     c.Sign == nil,
+		"Keys":     c.Keys == nil,
+		"Name":     c.Name == nil,
+		"Balai":    !casework.IsBalai(c.Balai),
 	})}
 	if err := casework.Faulty(c.Defaults.Check()...); err != nil {
 		errs = append(errs, errors.Join(errors.New("letter: the usual settings"), err))

@@ -168,9 +168,20 @@ func (svc *Service) draft(by casework.Actor, b begun, c *casework.Case, known fa
 	now := svc.cfg.Clock()
 	t := svc.kinds.Kinds[b.in.Kind]
 	l := Letter{
-		ID: ID(svc.cfg.NewID()), Kind: b.in.Kind, State: Draft, Case: b.in.Case, Handoff: b.in.Handoff,
-		Balai: svc.cfg.Balai, Nature: OrdinaryLetter, Subject: t.Subject, Boxes: t.Boxes, Parts: t.fill(known), By: by.User,
-		Created: now, Changed: now, Steps: []Step{{Act: Write, At: now, By: by.User, Name: by.Name}},
+		ID:      ID(svc.cfg.NewID()),
+		Kind:    b.in.Kind,
+		State:   Draft,
+		Case:    b.in.Case,
+		Handoff: b.in.Handoff,
+		Balai:   svc.cfg.Balai,
+		Nature:  OrdinaryLetter,
+		Subject: t.Subject,
+		Boxes:   t.Boxes,
+		Parts:   t.fill(known),
+		By:      by.User,
+		Created: now,
+		Changed: now,
+		Steps:   []Step{{Act: Write, At: now, By: by.User, Name: by.Name}},
 	}
 	if c != nil {
 		l.CaseNumber = c.Number
@@ -190,7 +201,10 @@ func (svc *Service) draft(by casework.Actor, b begun, c *casework.Case, known fa
 		if b.reply != "" {
 			l.To = b.to
 			at := slices.IndexFunc(l.Parts, func(p Part) bool { return p.Key == "answer" })
-			l.Parts[at].Rows = append(l.Parts[at].Rows, Row{Name: "Kode balasan", Value: b.reply}, Row{Name: "Halaman balasan", Value: known.one["site"]})
+			l.Parts[at].Rows = append(l.Parts[at].Rows, Row{Name: "Kode balasan", Value: b.reply}, Row{
+				Name:  "Halaman balasan",
+				Value: known.one["site"],
+			})
 		}
 		if c == nil && b.h.Summary != nil {
 			l.CaseNumber = b.h.Summary.Number
@@ -248,7 +262,10 @@ func (svc *Service) patch(f *file, l *Letter, p Patch) error {
 	for i, in := range p.Parts {
 		at := slices.IndexFunc(l.Parts, func(have Part) bool { return have.Key == in.Key })
 		if at < 0 {
-			return casework.Faulty(casework.Fault{Field: fmt.Sprintf("parts.%d.key", i), Words: "is no part of this letter"})
+			return casework.Faulty(casework.Fault{
+				Field: fmt.Sprintf("parts.%d.key", i),
+				Words: "is no part of this letter",
+			})
 		}
 		l.Parts[at].Rows, l.Parts[at].Text = in.Rows, in.Text
 	}
@@ -331,10 +348,27 @@ func (svc *Service) correct(f *file, by casework.Actor) (*file, error) {
 	}
 	now, was := svc.cfg.Clock(), f.l
 	l := Letter{
-		ID: ID(svc.cfg.NewID()), Kind: was.Kind, State: Draft, Case: was.Case, CaseNumber: was.CaseNumber,
-		Handoff: was.Handoff, Balai: svc.cfg.Balai, Nature: was.Nature, Subject: was.Subject, Enclosures: was.Enclosures, Class: was.Class,
-		To: was.To, Parts: was.Parts, Boxes: was.Boxes, Copies: was.Copies, Replaces: was.ID, ReplacesNumber: was.Number,
-		By: by.User, Created: now, Changed: now, Steps: []Step{{Act: Write, At: now, By: by.User, Name: by.Name}},
+		ID:             ID(svc.cfg.NewID()),
+		Kind:           was.Kind,
+		State:          Draft,
+		Case:           was.Case,
+		CaseNumber:     was.CaseNumber,
+		Handoff:        was.Handoff,
+		Balai:          svc.cfg.Balai,
+		Nature:         was.Nature,
+		Subject:        was.Subject,
+		Enclosures:     was.Enclosures,
+		Class:          was.Class,
+		To:             was.To,
+		Parts:          was.Parts,
+		Boxes:          was.Boxes,
+		Copies:         was.Copies,
+		Replaces:       was.ID,
+		ReplacesNumber: was.Number,
+		By:             by.User,
+		Created:        now,
+		Changed:        now,
+		Steps:          []Step{{Act: Write, At: now, By: by.User, Name: by.Name}},
 	}
 	if err := svc.look(f.tx, key, string(l.ID)); err != nil {
 		return nil, err

@@ -62,18 +62,36 @@ func (svc *Service) laws() string {
 var sexWords = map[string]string{"L": "Laki-laki", "P": "Perempuan"}
 
 var basisWords = map[casework.Basis]string{
-	casework.ByConsent: "Persetujuan", casework.ByContract: "Perjanjian", casework.ByLegalDuty: "Kewajiban hukum",
-	casework.ByVitalInterest: "Kepentingan vital", casework.ByPublicTask: "Tugas pelayanan publik", casework.ByLegitimate: "Kepentingan yang sah",
+	casework.ByConsent:       "Persetujuan",
+	casework.ByContract:      "Perjanjian",
+	casework.ByLegalDuty:     "Kewajiban hukum",
+	casework.ByVitalInterest: "Kepentingan vital",
+	casework.ByPublicTask:    "Tugas pelayanan publik",
+	casework.ByLegitimate:    "Kepentingan yang sah",
 }
 
 func (svc *Service) ofCase(f facts, c casework.Case, p casework.Person) {
 	now := svc.cfg.Clock().In(svc.cfg.Zone) // people grow older at midnight here
 	for name, v := range map[string]string{
-		"name": p.Name(), "initials": p.Initials(), "number": c.Number, "numberThere": c.NumberThere, "alias": p.Value(casework.ClaimAlias),
-		"nik": p.Value(casework.ClaimNIK), "sex": sexWords[p.Value(casework.ClaimSex)], "age": p.AgeBand(now), "birthplace": p.Value(casework.ClaimBirthplace),
-		"born": born(p.Value(casework.ClaimBorn)), "mother": p.Value(casework.ClaimMother), "address": p.Value(casework.ClaimAddress),
-		"domicile": p.Value(casework.ClaimDomicile), "region": casework.Place(p.Value(casework.ClaimRegion)), "found": p.Value(casework.ClaimFound),
-		"marks": p.Value(casework.ClaimMarks), "basis": basisWords[c.Basis], "source": c.Source, "opened": svc.day(c.Opened),
+		"name":        p.Name(),
+		"initials":    p.Initials(),
+		"number":      c.Number,
+		"numberThere": c.NumberThere,
+		"alias":       p.Value(casework.ClaimAlias),
+		"nik":         p.Value(casework.ClaimNIK),
+		"sex":         sexWords[p.Value(casework.ClaimSex)],
+		"age":         p.AgeBand(now),
+		"birthplace":  p.Value(casework.ClaimBirthplace),
+		"born":        born(p.Value(casework.ClaimBorn)),
+		"mother":      p.Value(casework.ClaimMother),
+		"address":     p.Value(casework.ClaimAddress),
+		"domicile":    p.Value(casework.ClaimDomicile),
+		"region":      casework.Place(p.Value(casework.ClaimRegion)),
+		"found":       p.Value(casework.ClaimFound),
+		"marks":       p.Value(casework.ClaimMarks),
+		"basis":       basisWords[c.Basis],
+		"source":      c.Source,
+		"opened":      svc.day(c.Opened),
 	} {
 		f.set(name, v)
 	}
@@ -100,13 +118,24 @@ func (f facts) set(name, v string) {
 }
 
 var claimWords = map[casework.ClaimKind]string{
-	casework.ClaimName: "Nama", casework.ClaimAlias: "Nama panggilan", casework.ClaimNIK: "NIK", casework.ClaimKK: "No. KK", casework.ClaimBorn: "Lahir",
-	casework.ClaimBirthplace: "Tempat lahir", casework.ClaimMother: "Nama ibu kandung", casework.ClaimAddress: "Alamat", casework.ClaimFound: "Ditemukan",
+	casework.ClaimName:       "Nama",
+	casework.ClaimAlias:      "Nama panggilan",
+	casework.ClaimNIK:        "NIK",
+	casework.ClaimKK:         "No. KK",
+	casework.ClaimBorn:       "Lahir",
+	casework.ClaimBirthplace: "Tempat lahir",
+	casework.ClaimMother:     "Nama ibu kandung",
+	casework.ClaimAddress:    "Alamat",
+	casework.ClaimFound:      "Ditemukan",
 }
 
 var standingWords = map[casework.Standing]string{
-	casework.Verified: "terverifikasi Dukcapil", casework.Documented: "sesuai dokumen", casework.Stated: "pengakuan", casework.Estimated: "perkiraan",
-	casework.Recording: "dalam proses rekam", casework.NotKnown: "tidak dikenal",
+	casework.Verified:   "terverifikasi Dukcapil",
+	casework.Documented: "sesuai dokumen",
+	casework.Stated:     "pengakuan",
+	casework.Estimated:  "perkiraan",
+	casework.Recording:  "dalam proses rekam",
+	casework.NotKnown:   "tidak dikenal",
 }
 
 func (svc *Service) claim(cl casework.Claim) string {
@@ -142,9 +171,21 @@ func (svc *Service) day(t time.Time) string {
 // answerWords say what was decided, by the stage of a handoff or the act that
 // still waits for the ledger.
 var answerWords = map[string]string{
-	"accepted": "Diterima", "accept": "Diterima", "waitlisted": "Masuk daftar tunggu", "wait": "Masuk daftar tunggu", "declined": "Ditolak",
-	"decline": "Ditolak", "redirected": "Dialihkan", "redirect": "Dialihkan", "asked": "Diminta keterangan", "ask": "Diminta keterangan",
-	"departed": "Diterima", "received": "Diterima", "in-service": "Diterima", "on-hold": "Diterima", "reported": "Diterima",
+	"accepted":   "Diterima",
+	"accept":     "Diterima",
+	"waitlisted": "Masuk daftar tunggu",
+	"wait":       "Masuk daftar tunggu",
+	"declined":   "Ditolak",
+	"decline":    "Ditolak",
+	"redirected": "Dialihkan",
+	"redirect":   "Dialihkan",
+	"asked":      "Diminta keterangan",
+	"ask":        "Diminta keterangan",
+	"departed":   "Diterima",
+	"received":   "Diterima",
+	"in-service": "Diterima",
+	"on-hold":    "Diterima",
+	"reported":   "Diterima",
 }
 
 func (svc *Service) ofHandoff(f facts, h referral.Handoff) {
@@ -162,8 +203,14 @@ func (svc *Service) ofHandoff(f facts, h referral.Handoff) {
 	}
 	if s := h.Summary; s != nil {
 		for name, v := range map[string]string{
-			"initials": s.Initials, "reason": s.Reason, "wanted": s.Wanted, "given": s.Given, "health": s.Health, "journey": s.Journey,
-			"contact": s.Contact, "basis": basisWords[s.Basis],
+			"initials": s.Initials,
+			"reason":   s.Reason,
+			"wanted":   s.Wanted,
+			"given":    s.Given,
+			"health":   s.Health,
+			"journey":  s.Journey,
+			"contact":  s.Contact,
+			"basis":    basisWords[s.Basis],
 		} {
 			f.set(name, v)
 		}
@@ -229,13 +276,31 @@ func (svc *Service) ofConsents(tx casework.Tx, _ casework.Actor, c *casework.Cas
 	return nil
 }
 
-var giverWords = map[string]string{"person": "Penerima manfaat", "guardian": "Wali", "family": "Keluarga", "officer": "Petugas (keadaan darurat)"}
+var giverWords = map[string]string{
+	"person":   "Penerima manfaat",
+	"guardian": "Wali",
+	"family":   "Keluarga",
+	"officer":  "Petugas (keadaan darurat)",
+}
 
-var wayWords = map[string]string{"written": "tertulis", "spoken": "lisan", "thumbprint": "cap jempol", "guardian": "lewat wali", "video": "video"}
+var wayWords = map[string]string{
+	"written":    "tertulis",
+	"spoken":     "lisan",
+	"thumbprint": "cap jempol",
+	"guardian":   "lewat wali",
+	"video":      "video",
+}
 
 var paperWords = map[string]string{
-	"ktp": "KTP", "kk": "KK", "akta": "Akta kelahiran", "consent": "Persetujuan", "medical": "Hasil medis", "police": "Surat kepolisian",
-	"letter": "Surat", "photo": "Foto", "other": "Lainnya",
+	"ktp":     "KTP",
+	"kk":      "KK",
+	"akta":    "Akta kelahiran",
+	"consent": "Persetujuan",
+	"medical": "Hasil medis",
+	"police":  "Surat kepolisian",
+	"letter":  "Surat",
+	"photo":   "Foto",
+	"other":   "Lainnya",
 }
 
 // ofPapers lists the kinds of the documents, not their titles, which may say
@@ -285,8 +350,13 @@ func (svc *Service) ofCare(tx casework.Tx, _ casework.Actor, c *casework.Case, f
 	}
 	e := ends[0].Data
 	for name, v := range map[string]string{
-		"end.reason": e.Reason, "end.outcome": e.Outcome, "end.results": e.Results, "end.destination": e.Destination, "end.with": e.With,
-		"end.papers": strings.Join(e.Papers, ", "), "end.after": cmp.Or(e.After, e.NoAfter),
+		"end.reason":      e.Reason,
+		"end.outcome":     e.Outcome,
+		"end.results":     e.Results,
+		"end.destination": e.Destination,
+		"end.with":        e.With,
+		"end.papers":      strings.Join(e.Papers, ", "),
+		"end.after":       cmp.Or(e.After, e.NoAfter),
 	} {
 		f.set(name, v)
 	}

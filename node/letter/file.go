@@ -80,7 +80,10 @@ func (f *file) save() error {
 	if err := f.tx.Put(table.Letters, f.owner, string(f.l.ID), f.l); err != nil {
 		return fmt.Errorf("write letter %s: %w", f.l.ID, err)
 	}
-	if err := f.tx.Put(table.LetterCards, casework.NodeOwner, string(f.l.ID), ShelvedCard{Card: f.l.Card(), Owner: f.owner}); err != nil {
+	if err := f.tx.Put(table.LetterCards, casework.NodeOwner, string(f.l.ID), ShelvedCard{
+		Card:  f.l.Card(),
+		Owner: f.owner,
+	}); err != nil {
 		return fmt.Errorf("write the card of letter %s: %w", f.l.ID, err)
 	}
 	return nil

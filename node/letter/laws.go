@@ -38,8 +38,13 @@ func LawsFor(use, day string) (out []Law) {
 var (
 	laws = lists.Of("laws", func(r lists.Row) Law {
 		return Law{
-			Code: r["code"], Title: r["title"], Use: strings.Fields(r["use"]), From: r["valid_from"], Until: r["valid_until"],
-			ReplacedBy: r["replaced_by"], Certainty: r["certainty"],
+			Code:       r["code"],
+			Title:      r["title"],
+			Use:        strings.Fields(r["use"]),
+			From:       r["valid_from"],
+			Until:      r["valid_until"],
+			ReplacedBy: r["replaced_by"],
+			Certainty:  r["certainty"],
 		}
 	})
 )

@@ -243,9 +243,22 @@ func (l Letter) parts(annex bool) (out []Part) {
 // Card is what the list shows of l: nothing of the person.
 func (l Letter) Card() Card {
 	return Card{
-		ID: l.ID, Kind: l.Kind, State: l.State, Nature: l.Nature, Case: l.Case, CaseNumber: l.CaseNumber, Handoff: l.Handoff,
-		Balai: l.Balai, Number: l.Number, Date: l.Date, To: l.PublicTo(), Revoked: !l.Revoked.IsZero(), Replaced: l.ReplacedBy != "",
-		Scanned: l.Scan != "", By: l.By, Changed: l.Changed,
+		ID:         l.ID,
+		Kind:       l.Kind,
+		State:      l.State,
+		Nature:     l.Nature,
+		Case:       l.Case,
+		CaseNumber: l.CaseNumber,
+		Handoff:    l.Handoff,
+		Balai:      l.Balai,
+		Number:     l.Number,
+		Date:       l.Date,
+		To:         l.PublicTo(),
+		Revoked:    !l.Revoked.IsZero(),
+		Replaced:   l.ReplacedBy != "",
+		Scanned:    l.Scan != "",
+		By:         l.By,
+		Changed:    l.Changed,
 	}
 }
 

@@ -127,8 +127,16 @@ func (svc *Service) number(f *file, s Settings) error {
 // enter writes the letter into the register.
 func (svc *Service) enter(f *file, signer Signer) error {
 	e := RegisterEntry{
-		Row: f.l.Register, Number: f.l.Number, Kind: f.l.Kind, Letter: f.l.ID, Code: f.l.Code, Date: f.l.Date, To: f.l.PublicTo(),
-		Hash: f.l.Seal.Hash, Signer: signer.Title(), At: svc.cfg.Clock(),
+		Row:    f.l.Register,
+		Number: f.l.Number,
+		Kind:   f.l.Kind,
+		Letter: f.l.ID,
+		Code:   f.l.Code,
+		Date:   f.l.Date,
+		To:     f.l.PublicTo(),
+		Hash:   f.l.Seal.Hash,
+		Signer: signer.Title(),
+		At:     svc.cfg.Clock(),
 	}
 	if err := svc.putEntry(f.tx, e); err != nil {
 		return err
@@ -223,7 +231,13 @@ func (svc *Service) SkipNumbers(ctx context.Context, n uint64, reason string) er
 		if err := all.write(tx); err != nil {
 			return err
 		}
-		return svc.cfg.Trail.Record(tx, casework.Line{At: svc.cfg.Clock(), Via: "node", Act: "skip letter numbers", Outcome: "done", Why: reason})
+		return svc.cfg.Trail.Record(tx, casework.Line{
+			At:      svc.cfg.Clock(),
+			Via:     "node",
+			Act:     "skip letter numbers",
+			Outcome: "done",
+			Why:     reason,
+		})
 	})
 }
 
@@ -233,8 +247,11 @@ func (svc *Service) skip(tx casework.Tx, all counters, numbering Numbering, n ui
 	for range n {
 		all.Last[at]++
 		e := RegisterEntry{
-			Row: rowOfSerial(numbering.Register, day[:4], all.Last[at]), Date: day, At: svc.cfg.Clock(), Cancelled: reason,
-			Number: numbering.Write(all.Last[at], numbering.Class, svc.cfg.Balai, day),
+			Row:       rowOfSerial(numbering.Register, day[:4], all.Last[at]),
+			Date:      day,
+			At:        svc.cfg.Clock(),
+			Cancelled: reason,
+			Number:    numbering.Write(all.Last[at], numbering.Class, svc.cfg.Balai, day),
 		}
 		if err := svc.putEntry(tx, e); err != nil {
 			return err

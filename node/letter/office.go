@@ -250,8 +250,14 @@ func (n Numbering) Write(serial uint64, class string, balai casework.BalaiCode, 
 	year, month := day[:4], strings.TrimPrefix(day[5:7], "0")
 	m, _ := strconv.Atoi(month) // days are checked where they are made
 	values := map[string]string{
-		"urut": strconv.FormatUint(serial, 10), "unit": n.Unit, "klasifikasi": class, "bulan": month, "romawi": roman[min(m, 12)],
-		"tahun": year, "balai": string(balai), "register": n.Register,
+		"urut":        strconv.FormatUint(serial, 10),
+		"unit":        n.Unit,
+		"klasifikasi": class,
+		"bulan":       month,
+		"romawi":      roman[min(m, 12)],
+		"tahun":       year,
+		"balai":       string(balai),
+		"register":    n.Register,
 	}
 	return slot.ReplaceAllStringFunc(n.Pattern, func(s string) string {
 		part := slot.FindStringSubmatch(s)

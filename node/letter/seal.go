@@ -46,7 +46,15 @@ func (l Letter) Attest() Attestation {
 	if runes := []rune(to); len(runes) > maxTo {
 		to = string(runes[:maxTo-1]) + "…"
 	}
-	return Attestation{Balai: l.Balai, Code: l.Code, Kind: l.Kind, Number: l.Number, Date: l.Date, To: to, Hash: sha256.Sum256(l.Canonical())}
+	return Attestation{
+		Balai:  l.Balai,
+		Code:   l.Code,
+		Kind:   l.Kind,
+		Number: l.Number,
+		Date:   l.Date,
+		To:     to,
+		Hash:   sha256.Sum256(l.Canonical()),
+	}
 }
 
 // encode writes a in one way only: fields on lines, then the hash.

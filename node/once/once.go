@@ -82,7 +82,13 @@ func (b *Book) Reserve(ctx context.Context, user casework.UserID, number, route 
 		if old, lived, found, err = b.look(tx, user, number); err != nil || found {
 			return err
 		}
-		return tx.Put(table.Replays, casework.NodeOwner, rowID(user, number), Outcome{State: Running, Boot: b.boot, At: b.clock(), Lived: lived, Route: route})
+		return tx.Put(table.Replays, casework.NodeOwner, rowID(user, number), Outcome{
+			State: Running,
+			Boot:  b.boot,
+			At:    b.clock(),
+			Lived: lived,
+			Route: route,
+		})
 	})
 	return old, found, err
 }

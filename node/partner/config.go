@@ -37,7 +37,13 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("partner", map[string]bool{
-		"Store": c.Store == nil, "Cases": c.Cases == nil, "Gate": c.Gate == nil, "Trail": c.Trail == nil, "Clock": c.Clock == nil,
-		"Zone": c.Zone == nil, "NewID": c.NewID == nil, "Self": !casework.IsBalai(c.Self),
+		"Store": c.Store == nil,
+		"Cases": c.Cases == nil,
+		"Gate":  c.Gate == nil,
+		"Trail": c.Trail == nil,
+		"Clock": c.Clock == nil,
+		"Zone":  c.Zone == nil,
+		"NewID": c.NewID == nil,
+		"Self":  !casework.IsBalai(c.Self),
 	})
 }

@@ -80,13 +80,27 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 		return o, err
 	}
 	if in.Basis == casework.ByConsent && !b.SharedWith(p.Code, p.Name, r.now()) {
-		return o, casework.Faulty(casework.Fault{Field: "basis", Words: "there is no consent to share this case with this partner; record one, or name another basis and why"})
+		return o, casework.Faulty(casework.Fault{
+			Field: "basis",
+			Words: "there is no consent to share this case with this partner; record one, or name another basis and why",
+		})
 	}
 	code := newCode(r.random)
 	o = referral.Outside{
-		ID: casework.HandoffID(r.cfg.NewID()), Case: id, Number: c.Number, Partner: p.Code, Name: p.Name, State: referral.OutsideSent,
-		Letter: in, Code: spell(code), Initials: b.Person.Initials(), By: by.User, At: r.now(), Due: in.AnswerBy,
-		Warnings: p.Warnings(r.today()), Version: 1,
+		ID:       casework.HandoffID(r.cfg.NewID()),
+		Case:     id,
+		Number:   c.Number,
+		Partner:  p.Code,
+		Name:     p.Name,
+		State:    referral.OutsideSent,
+		Letter:   in,
+		Code:     spell(code),
+		Initials: b.Person.Initials(),
+		By:       by.User,
+		At:       r.now(),
+		Due:      in.AnswerBy,
+		Warnings: p.Warnings(r.today()),
+		Version:  1,
 	}
 	line := by.Did(casework.Offer, toPartner)
 	line.Case, line.Handoff = id, o.ID
@@ -168,7 +182,10 @@ func (r *Register) shown(o referral.Outside) referral.Outside {
 // overdue first, then the newest. Reply codes and words are left out.
 func (r *Register) Outsides(_ context.Context, by casework.Actor, q referral.OutsideQuery) (page casework.Page[referral.Outside], err error) {
 	if !slices.Contains([]string{"", "open", "overdue", referral.OutsideSent, referral.OutsideAnswered, referral.OutsideClosed, referral.OutsideRecalled}, q.State) {
-		return page, casework.Faulty(casework.Fault{Field: "state", Words: "must be open, overdue, sent, answered, closed or recalled"})
+		return page, casework.Faulty(casework.Fault{
+			Field: "state",
+			Words: "must be open, overdue, sent, answered, closed or recalled",
+		})
 	}
 	if q.Limit < 0 || q.Limit > 100 {
 		return page, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 100"})

@@ -13,7 +13,10 @@ import (
 // wrongCode is the answer to every code that opens nothing, whatever the cause,
 // so that guesses learn nothing.
 func wrongCode() error {
-	return casework.Faulty(casework.Fault{Field: "code", Words: "opens no letter that waits for an answer; check it against the letter, or call the balai"})
+	return casework.Faulty(casework.Fault{
+		Field: "code",
+		Words: "opens no letter that waits for an answer; check it against the letter, or call the balai",
+	})
 }
 
 // Note returns what the public page shows of the letter with a reply code:
@@ -25,7 +28,13 @@ func (r *Register) Note(_ context.Context, source, code string) (n referral.Outs
 	err = r.cfg.Store.View(func(tx casework.Tx) error {
 		o, err := r.byCode(tx, source, code)
 		if err == nil {
-			n = referral.OutsideNote{From: r.cfg.Self, To: o.Name, At: o.At, Due: o.Due, Answered: o.State == referral.OutsideAnswered}
+			n = referral.OutsideNote{
+				From:     r.cfg.Self,
+				To:       o.Name,
+				At:       o.At,
+				Due:      o.Due,
+				Answered: o.State == referral.OutsideAnswered,
+			}
 		}
 		return err
 	})

@@ -125,7 +125,12 @@ func (p period) care(t tallies, s dataset) {
 // (K3), in whatever words around it.
 const tracing = "penelusuran"
 
-var bases = map[string]string{"keluarga": "base.family", "komunitas": "base.community", "residensial": "base.residential", "harian": "base.day"}
+var bases = map[string]string{
+	"keluarga":    "base.family",
+	"komunitas":   "base.community",
+	"residensial": "base.residential",
+	"harian":      "base.day",
+}
 
 func (p period) services(t tallies, f fact) {
 	seen := map[string]bool{}

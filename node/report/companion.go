@@ -98,7 +98,11 @@ func (p period) companion(s dataset, user casework.UserID) tallies {
 }
 
 var noteCodes = map[string]string{
-	"progress": "notes", "visit": "visits", "incident": "incidents", "conference": "conferences", "rapid assessment": "responses",
+	"progress":         "notes",
+	"visit":            "visits",
+	"incident":         "incidents",
+	"conference":       "conferences",
+	"rapid assessment": "responses",
 }
 
 // words of a companion are a row of ReportEntries of their own.

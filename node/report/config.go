@@ -29,8 +29,14 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("report", map[string]bool{
-		"Store": c.Store == nil, "Gate": c.Gate == nil, "Trail": c.Trail == nil, "Spread": c.Spread == nil, "Clock": c.Clock == nil,
-		"Zone": c.Zone == nil, "Calendar": c.Calendar == nil, "Balai": !casework.IsBalai(c.Balai),
+		"Store":    c.Store == nil,
+		"Gate":     c.Gate == nil,
+		"Trail":    c.Trail == nil,
+		"Spread":   c.Spread == nil,
+		"Clock":    c.Clock == nil,
+		"Zone":     c.Zone == nil,
+		"Calendar": c.Calendar == nil,
+		"Balai":    !casework.IsBalai(c.Balai),
 	})
 }
 

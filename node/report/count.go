@@ -166,7 +166,11 @@ func (t tallies) flow(m mover, s span) {
 		}
 	}
 	if m.Out {
-		for why, also := range map[string]string{"out.reunified": "reunified", "out.died": "died", "out.left": "absconded"} {
+		for why, also := range map[string]string{
+			"out.reunified": "reunified",
+			"out.died":      "died",
+			"out.left":      "absconded",
+		} {
 			if s.why == why {
 				t.add(also, m.Case)
 			}

@@ -42,7 +42,10 @@ func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64
 	faults := in.Check()
 	for code := range in.Values {
 		if i, ok := IndicatorOf(code); ok && counted(i) {
-			faults = append(faults, casework.Fault{Field: "values." + code, Words: "is counted from the files and cannot be entered"})
+			faults = append(faults, casework.Fault{
+				Field: "values." + code,
+				Words: "is counted from the files and cannot be entered",
+			})
 		}
 	}
 	if err := casework.Faulty(faults...); err != nil {

@@ -82,7 +82,14 @@ func IndicatorOf(code string) (Indicator, bool) {
 }
 
 var indicators = lists.Of("report_f12", func(r lists.Row) Indicator {
-	return Indicator{No: r.Number("no", 0), Code: r["code"], Unit: r["unit"], Source: r["source"], ID: r["id"], EN: r["en"]}
+	return Indicator{
+		No:     r.Number("no", 0),
+		Code:   r["code"],
+		Unit:   r["unit"],
+		Source: r["source"],
+		ID:     r["id"],
+		EN:     r["en"],
+	}
 })
 
 // A Figure is an indicator in one month. One that is not Known could not be

@@ -99,7 +99,12 @@ func (svc *Service) sum(month Month, s dataset, e Entries) (sum, error) {
 	now := svc.now()
 	out := sum{movers: movers, peopleLists: newLists()}
 	out.report = Report{
-		Month: month, Balai: svc.cfg.Balai, Entries: e.Version, Over: !now.Before(until), Computed: now, Clusters: clustersOf(from, until),
+		Month:    month,
+		Balai:    svc.cfg.Balai,
+		Entries:  e.Version,
+		Over:     !now.Before(until),
+		Computed: now,
+		Clusters: clustersOf(from, until),
 	}
 	for _, i := range Indicators() {
 		out.report.Figures = append(out.report.Figures, figure(i, t[i.Code], e.Values[i.Code]))

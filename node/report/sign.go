@@ -142,7 +142,11 @@ func cells(i int, by string, now sum, was snapshot) []Correction {
 			is, were := listOf(now.movers, i, g, column), listOf(was.Movers, i, g, column)
 			if added, gone := differ(is, were); added+gone > 0 {
 				out = append(out, Correction{
-					Code: by + "/" + g + "/" + column, Was: fmt.Sprint(len(were)), Now: fmt.Sprint(len(is)), Added: added, Gone: gone,
+					Code:  by + "/" + g + "/" + column,
+					Was:   fmt.Sprint(len(were)),
+					Now:   fmt.Sprint(len(is)),
+					Added: added,
+					Gone:  gone,
 				})
 			}
 		}

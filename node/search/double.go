@@ -131,7 +131,13 @@ type subject struct {
 }
 
 func subjectOf(c Candidate) subject {
-	s := subject{mother: bearings(c.Mother), first: days(c.Born.First), last: days(c.Born.Last), sex: sexOf(c.Sex), region: c.Region}
+	s := subject{
+		mother: bearings(c.Mother),
+		first:  days(c.Born.First),
+		last:   days(c.Born.Last),
+		sex:    sexOf(c.Sex),
+		region: c.Region,
+	}
 	for _, n := range c.Names {
 		s.names = append(s.names, bearings(n)...)
 	}

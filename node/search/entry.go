@@ -10,5 +10,12 @@ type Entry = casework.Entry
 // index. A NIK that cannot be read is left out.
 func CandidateOf(p casework.Person) Candidate {
 	e := casework.EntryOf(casework.Case{}, p)
-	return Candidate{Names: e.Names, Born: e.Born, Sex: e.Sex, Mother: e.Mother, Region: e.Region, NIK: p.Value(casework.ClaimNIK)}
+	return Candidate{
+		Names:  e.Names,
+		Born:   e.Born,
+		Sex:    e.Sex,
+		Mother: e.Mother,
+		Region: e.Region,
+		NIK:    p.Value(casework.ClaimNIK),
+	}
 }

@@ -31,8 +31,21 @@ func at[T string | []byte](w T, i int) byte {
 
 // pairs are two letters that sound as one, wherever they stand.
 var pairs = map[string]string{
-	"oe": "u", "tj": "c", "sh": "s", "kh": "h", "th": "t", "dh": "d", "gh": "g", "bh": "b", "ph": "p", "ck": "k", "ts": "s",
-	"ie": "i", "ae": "ai", "oi": "ai", "ei": "ai",
+	"oe": "u",
+	"tj": "c",
+	"sh": "s",
+	"kh": "h",
+	"th": "t",
+	"dh": "d",
+	"gh": "g",
+	"bh": "b",
+	"ph": "p",
+	"ck": "k",
+	"ts": "s",
+	"ie": "i",
+	"ae": "ai",
+	"oi": "ai",
+	"ei": "ai",
 }
 
 // single are letters that sound as another.

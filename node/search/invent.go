@@ -90,11 +90,19 @@ func (in *inventor) entry(i int) Entry {
 	born := in.today.AddDate(0, 0, -in.IntN(365*85)).Truncate(24 * time.Hour)
 	region := regions[in.IntN(len(regions))]
 	e := Entry{
-		ID: casework.CaseID(in.id()), Person: casework.PersonID(in.id()), Names: []string{in.name(sex)}, Mother: in.name("P"),
-		Born: casework.Born{First: born, Last: born}, Sex: sex, Region: region[:5],
+		ID:      casework.CaseID(in.id()),
+		Person:  casework.PersonID(in.id()),
+		Names:   []string{in.name(sex)},
+		Mother:  in.name("P"),
+		Born:    casework.Born{First: born, Last: born},
+		Sex:     sex,
+		Region:  region[:5],
 		Numbers: []string{fmt.Sprintf("SRK-%d-%05d", 2020+i%7, 1+i/7%99999)},
-		Stage:   casework.Stage(1 + in.IntN(7)), State: casework.Open, Lead: casework.UserID(fmt.Sprintf("%032x", 1+in.IntN(40))),
-		Unit: "unit " + string(rune('A'+in.IntN(6))), Changed: in.today.Add(-time.Duration(in.IntN(5*365*24*3600)) * time.Second),
+		Stage:   casework.Stage(1 + in.IntN(7)),
+		State:   casework.Open,
+		Lead:    casework.UserID(fmt.Sprintf("%032x", 1+in.IntN(40))),
+		Unit:    "unit " + string(rune('A'+in.IntN(6))),
+		Changed: in.today.Add(-time.Duration(in.IntN(5*365*24*3600)) * time.Second),
 	}
 	if in.IntN(10) < 8 {
 		e.Numbers = append(e.Numbers, in.number(region, born, sex), in.number(region, born.AddDate(20, 0, 0), "L"))

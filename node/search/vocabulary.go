@@ -31,8 +31,22 @@ var (
 		tanpaidentitas`)
 	// twins are the numbers that tell babies of one mother apart.
 	twins = map[string]string{
-		"1": "satu", "i": "satu", "a": "satu", "pertama": "satu", "2": "dua", "ii": "dua", "b": "dua", "kedua": "dua",
-		"3": "tiga", "iii": "tiga", "c": "tiga", "ketiga": "tiga", "4": "empat", "iv": "empat", "d": "empat", "keempat": "empat",
+		"1":       "satu",
+		"i":       "satu",
+		"a":       "satu",
+		"pertama": "satu",
+		"2":       "dua",
+		"ii":      "dua",
+		"b":       "dua",
+		"kedua":   "dua",
+		"3":       "tiga",
+		"iii":     "tiga",
+		"c":       "tiga",
+		"ketiga":  "tiga",
+		"4":       "empat",
+		"iv":      "empat",
+		"d":       "empat",
+		"keempat": "empat",
 	}
 	// shorts are what papers write for a word, with a dot or without.
 	shorts = map[string]string{
@@ -43,8 +57,23 @@ var (
 	}
 	// dotted are those that need the dot, because they may be a word too.
 	dotted = map[string]string{
-		"st": "siti", "wy": "wayan", "kd": "kadek", "kt": "ketut", "gd": "gede", "km": "komang", "pt": "putu", "th": "theresia", "ag": "agustinus",
-		"cok": "cokorda", "ant": "antonius", "yos": "yosef", "krist": "kristina", "elis": "elisabet", "fr": "fransiskus", "ig": "ignatius", "bern": "bernadus",
+		"st":    "siti",
+		"wy":    "wayan",
+		"kd":    "kadek",
+		"kt":    "ketut",
+		"gd":    "gede",
+		"km":    "komang",
+		"pt":    "putu",
+		"th":    "theresia",
+		"ag":    "agustinus",
+		"cok":   "cokorda",
+		"ant":   "antonius",
+		"yos":   "yosef",
+		"krist": "kristina",
+		"elis":  "elisabet",
+		"fr":    "fransiskus",
+		"ig":    "ignatius",
+		"bern":  "bernadus",
 	}
 	// initials are those that stand for certain words.
 	initials  = map[string]string{"aa": "anak agung", "ib": "ida bagus", "ia": "ida ayu", "ign": "gusti ngurah"}

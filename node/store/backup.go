@@ -95,7 +95,11 @@ func (db *DB) Backup(ctx context.Context, w io.Writer, recipients string) (Backu
 	if err != nil {
 		return BackupInfo{}, err
 	}
-	b := &backup{db: db, info: BackupInfo{Node: db.cfg.Node, Made: db.cfg.Now().UTC().Truncate(time.Second)}, seen: map[uint64]bool{}}
+	b := &backup{
+		db:   db,
+		info: BackupInfo{Node: db.cfg.Node, Made: db.cfg.Now().UTC().Truncate(time.Second)},
+		seen: map[uint64]bool{},
+	}
 	release := db.hold()
 	defer release()
 	if err := b.run(ctx, w, to); err != nil {

@@ -88,7 +88,12 @@ func (c Config) Check() error {
 	if c.Vault == nil {
 		errs = append(errs, errors.New("store: Vault is missing"))
 	}
-	for name, n := range map[string]int64{"MaxBlob": c.MaxBlob, "MaxPacket": c.MaxPacket, "MaxGroup": int64(c.MaxGroup), "Journal": c.Journal} {
+	for name, n := range map[string]int64{
+		"MaxBlob":   c.MaxBlob,
+		"MaxPacket": c.MaxPacket,
+		"MaxGroup":  int64(c.MaxGroup),
+		"Journal":   c.Journal,
+	} {
 		if n < 0 {
 			errs = append(errs, fmt.Errorf("store: %s is negative", name))
 		}

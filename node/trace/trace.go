@@ -114,7 +114,12 @@ func (t *Tracer) Step(handoff, name string) (end func(error)) {
 	if t == nil || err != nil || len(id) != len(trace.TraceID{}) {
 		return func(error) {}
 	}
-	root := trace.NewSpanContext(trace.SpanContextConfig{TraceID: trace.TraceID(id), SpanID: rootOf(id), TraceFlags: trace.FlagsSampled, Remote: true})
+	root := trace.NewSpanContext(trace.SpanContextConfig{
+		TraceID:    trace.TraceID(id),
+		SpanID:     rootOf(id),
+		TraceFlags: trace.FlagsSampled,
+		Remote:     true,
+	})
 	ctx := trace.ContextWithRemoteSpanContext(context.Background(), root)
 	if name == First {
 		ctx = context.WithValue(context.Background(), rootKey{}, root)

@@ -247,7 +247,13 @@ func (x *Index) forWhom(by casework.Actor) (list []found) {
 				}
 			}
 			if t.own && t.on.lead == by.User && t.on.state == casework.Open && casework.Since(now, t.on.changed) > restsAfter {
-				list = append(list, found{Wait: Wait{Errand: Errand{Kind: Resting, Case: t.on.id, Since: t.on.changed}, For: For{May: casework.Find}}, on: t.on})
+				list = append(list, found{
+					Wait: Wait{
+						Errand: Errand{Kind: Resting, Case: t.on.id, Since: t.on.changed},
+						For:    For{May: casework.Find},
+					},
+					on: t.on,
+				})
 			}
 		}
 	}
@@ -378,7 +384,14 @@ func (x *Index) shown(tx casework.Tx, by casework.Actor, list []found) (out []fo
 			out = append(out, f)
 		case len(f.on.secrecy) > 0 && x.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil:
 			f.Errand = Errand{
-				Kind: f.Kind, Handoff: f.Handoff, Balai: f.Balai, Due: f.Due, Since: f.Since, Urgency: f.Urgency, Secret: true, Path: "/izin",
+				Kind:    f.Kind,
+				Handoff: f.Handoff,
+				Balai:   f.Balai,
+				Due:     f.Due,
+				Since:   f.Since,
+				Urgency: f.Urgency,
+				Secret:  true,
+				Path:    "/izin",
 			}
 			f.on = subject{}
 			out = append(out, f)

@@ -87,7 +87,17 @@ type subject struct {
 }
 
 func subjectOf(c casework.Case) subject {
-	return subject{id: c.ID, lead: c.Lead, by: c.By, unit: c.Unit, cluster: c.Cluster, to: c.To, secrecy: c.Secrecy, state: c.State, changed: c.Changed}
+	return subject{
+		id:      c.ID,
+		lead:    c.Lead,
+		by:      c.By,
+		unit:    c.Unit,
+		cluster: c.Cluster,
+		to:      c.To,
+		secrecy: c.Secrecy,
+		state:   c.State,
+		changed: c.Changed,
+	}
 }
 
 // asked is s for the gate; nil if it is about no case and no secret.
@@ -125,17 +135,39 @@ func Over(cases *caseload.Cases) *Index {
 
 // ofCase are the tables whose rows say what waits in the case that owns them.
 var ofCase = map[table.Name]bool{
-	table.Cases: true, table.Steps: true, table.Tasks: true, table.Plans: true, table.Consents: true, table.Conferences: true,
-	table.Discharges: true, table.Visits: true, table.Stays: true, table.CaseHandoffs: true, table.Prepared: true, table.Outsides: true,
+	table.Cases:        true,
+	table.Steps:        true,
+	table.Tasks:        true,
+	table.Plans:        true,
+	table.Consents:     true,
+	table.Conferences:  true,
+	table.Discharges:   true,
+	table.Visits:       true,
+	table.Stays:        true,
+	table.CaseHandoffs: true,
+	table.Prepared:     true,
+	table.Outsides:     true,
 }
 
 // alone are the tables whose rows wait each for itself, and those that belong to the
 // balai and not to a case.
 var alone = map[table.Name]bool{
-	table.Handoffs: true, table.LetterCards: true, table.HeardInquiries: true, table.InquiryIndex: true, table.Complaints: true,
-	table.Imports: true, table.Erasures: true, table.Incidents: true, table.Seconds: true, table.Notices: true,
-	table.Users:    true,
-	table.Prepared: false, table.Outsides: false, table.Requests: false, table.BreakGlass: false, table.Drafts: false,
+	table.Handoffs:       true,
+	table.LetterCards:    true,
+	table.HeardInquiries: true,
+	table.InquiryIndex:   true,
+	table.Complaints:     true,
+	table.Imports:        true,
+	table.Erasures:       true,
+	table.Incidents:      true,
+	table.Seconds:        true,
+	table.Notices:        true,
+	table.Users:          true,
+	table.Prepared:       false,
+	table.Outsides:       false,
+	table.Requests:       false,
+	table.BreakGlass:     false,
+	table.Drafts:         false,
 }
 
 // Wrote says that a row was written or removed.

@@ -19,7 +19,13 @@ func OfLetter(l letter.Card, self casework.BalaiCode, c *casework.Case, staff St
 	if l.Balai != self || l.Revoked || l.Replaced || l.Handoff != "" && l.State.Final() {
 		return nil
 	}
-	e := Errand{Kind: LetterWaits + string(l.State), Number: l.CaseNumber, Case: l.Case, Since: l.Changed, Path: "/surat/" + string(l.ID)}
+	e := Errand{
+		Kind:   LetterWaits + string(l.State),
+		Number: l.CaseNumber,
+		Case:   l.Case,
+		Since:  l.Changed,
+		Path:   "/surat/" + string(l.ID),
+	}
 	if c != nil {
 		e.Urgency = pressing(*c)
 	}
@@ -82,8 +88,14 @@ func OfHeard(q directory.HeardInquiry) []Wait {
 		return nil
 	}
 	return []Wait{{
-		Errand: Errand{Kind: ToAnswerAround, Balai: q.From, Urgency: urgent(q.Question.Urgency), Path: "/pertanyaan/" + q.ID, Since: q.At},
-		For:    For{Roles: workers, May: casework.PrepareAnswer},
+		Errand: Errand{
+			Kind:    ToAnswerAround,
+			Balai:   q.From,
+			Urgency: urgent(q.Question.Urgency),
+			Path:    "/pertanyaan/" + q.ID,
+			Since:   q.At,
+		},
+		For: For{Roles: workers, May: casework.PrepareAnswer},
 	}}
 }
 
@@ -101,8 +113,14 @@ func OfEcho(q Echo, c *casework.Case, staff Staff) []Wait {
 		return nil
 	}
 	return []Wait{{
-		Errand: Errand{Kind: AnsweredAround, Case: q.Case, Number: c.Number, Balai: q.Unread[0], Path: "/kasus/" + string(q.Case) + "/tanya"},
-		For:    staff.or(casework.ReadCase, q.By),
+		Errand: Errand{
+			Kind:   AnsweredAround,
+			Case:   q.Case,
+			Number: c.Number,
+			Balai:  q.Unread[0],
+			Path:   "/kasus/" + string(q.Case) + "/tanya",
+		},
+		For: staff.or(casework.ReadCase, q.By),
 	}}
 }
 
@@ -134,7 +152,11 @@ func OfDraft(d caseload.Draft, c *casework.Case) []Wait {
 	}
 	return []Wait{{
 		Errand: Errand{
-			Kind: HalfTyped, Case: c.ID, Number: c.Number, Path: "/draf?" + url.Values{"nama": {d.Form}, "kasus": {string(c.ID)}}.Encode(), Since: d.At,
+			Kind:   HalfTyped,
+			Case:   c.ID,
+			Number: c.Number,
+			Path:   "/draf?" + url.Values{"nama": {d.Form}, "kasus": {string(c.ID)}}.Encode(),
+			Since:  d.At,
 		},
 		For: For{Users: []casework.UserID{d.By}, May: casework.ReadCase, Still: true},
 	}}

@@ -136,7 +136,10 @@ const atCounter = time.Hour
 // already.
 func OfNotice(n access.Notice, staff Staff) []Wait {
 	asked := map[string][]casework.Role{
-		access.NoticeGlass: reviewers, access.NoticeErasure: erasers, access.NoticeRequest: guards, access.NoticeIncident: {casework.DPO},
+		access.NoticeGlass:    reviewers,
+		access.NoticeErasure:  erasers,
+		access.NoticeRequest:  guards,
+		access.NoticeIncident: {casework.DPO},
 	}
 	if slices.ContainsFunc(staff[n.To].Roles, func(r casework.Role) bool { return slices.Contains(asked[n.Kind], r) }) {
 		return nil

@@ -121,7 +121,11 @@ func (v *visit) again() error {
 	if way == nil {
 		return v.to("/")
 	}
-	err = v.cfg.Door.StepUp(v.ctx, v.cookie, access.SignIn{Password: f.Value("password"), Code: f.Trim("code"), Source: v.source()})
+	err = v.cfg.Door.StepUp(v.ctx, v.cookie, access.SignIn{
+		Password: f.Value("password"),
+		Code:     f.Trim("code"),
+		Source:   v.source(),
+	})
 	switch {
 	case errors.Is(err, casework.Unknown), errors.Is(err, casework.TooMany), errors.Is(err, casework.Invalid):
 		f.Words = v.say(err)

@@ -111,8 +111,13 @@ func (v *visit) readOnly(f care.File) string {
 func (v *visit) careTitle(m care.Moment) string {
 	title := words.Code(v.ctx, "care.moment", m.What)
 	list := map[string]string{
-		care.MomentService: "component", care.MomentProvision: "provision.state", care.MomentLeft: "left", care.MomentIncident: "incident",
-		care.MomentCivil: "civil.state", care.MomentVisit: "way", care.MomentEnded: "reason",
+		care.MomentService:   "component",
+		care.MomentProvision: "provision.state",
+		care.MomentLeft:      "left",
+		care.MomentIncident:  "incident",
+		care.MomentCivil:     "civil.state",
+		care.MomentVisit:     "way",
+		care.MomentEnded:     "reason",
 	}[m.What]
 	if m.State == "" || list == "" {
 		return title

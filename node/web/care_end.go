@@ -148,7 +148,10 @@ func (v *visit) endFacts(r *care.Record[care.Discharge]) []ui.Fact {
 			facts = append(facts, ui.Fact{Label: v.t("care.f." + x.label), Value: x.value})
 		}
 	}
-	return append(facts, ui.Fact{Label: v.t("care.by"), Value: v.nameOf(r.By) + " · " + words.Date(v.ctx, r.Written.In(v.cfg.Zone))})
+	return append(facts, ui.Fact{
+		Label: v.t("care.by"),
+		Value: v.nameOf(r.By) + " · " + words.Date(v.ctx, r.Written.In(v.cfg.Zone)),
+	})
 }
 
 func positive(n int) string {
@@ -182,7 +185,11 @@ func readHolidays(text string) []care.Holiday {
 	out := []care.Holiday{}
 	for _, line := range entries(text) {
 		parts := append(strings.SplitN(strings.ReplaceAll(line, "\t", ";"), ";", 3), "", "")
-		out = append(out, care.Holiday{Day: casework.Day(strings.TrimSpace(parts[0])), Kind: strings.TrimSpace(parts[1]), Name: strings.TrimSpace(parts[2])})
+		out = append(out, care.Holiday{
+			Day:  casework.Day(strings.TrimSpace(parts[0])),
+			Kind: strings.TrimSpace(parts[1]),
+			Name: strings.TrimSpace(parts[2]),
+		})
 	}
 	return out
 }

@@ -67,7 +67,10 @@ func (v *visit) planAgain(f *ui.Form) error {
 		return err
 	}
 	if r := planBase(file.Plan); r != nil && !f.Bad() {
-		fillCare(f, []careInput{{name: "withPerson", kind: inCheck}, {name: "withFamily", kind: inCheck}, {name: "conference", kind: inLine}}, r.Data)
+		fillCare(f, []careInput{{name: "withPerson", kind: inCheck}, {name: "withFamily", kind: inCheck}, {
+			name: "conference",
+			kind: inLine,
+		}}, r.Data)
 	}
 	return v.show(ui.PageProps{Title: v.t("care.plan"), Form: f}, planBody(v, file, f))
 }
@@ -84,7 +87,9 @@ func (v *visit) conferenceOptions(file care.File) []ui.Option {
 func (v *visit) savePlan() error {
 	f := v.plain()
 	_, err := v.cfg.Care.EditPlan(v.ctx, v.by, v.caseID(), v.version(), care.PlanHead{
-		WithPerson: f.Trim("withPerson") != "", WithFamily: f.Trim("withFamily") != "", Conference: care.ID(f.Trim("conference")),
+		WithPerson: f.Trim("withPerson") != "",
+		WithFamily: f.Trim("withFamily") != "",
+		Conference: care.ID(f.Trim("conference")),
 	})
 	if v.mend(f, err) {
 		return v.planAgain(f)
@@ -117,8 +122,17 @@ func (v *visit) goalPage(f *ui.Form, both []pair) error {
 	if fresh {
 		f = v.form("care goal "+string(row), v.caseID())
 	}
-	p := careFormProps{title: v.t("care.goal.new"), file: file, f: f, inputs: goalInputs, version: baseVersion(file.Plan), both: both,
-		back: "rencana", backTo: "care.plan", catalogue: true}
+	p := careFormProps{
+		title:     v.t("care.goal.new"),
+		file:      file,
+		f:         f,
+		inputs:    goalInputs,
+		version:   baseVersion(file.Plan),
+		both:      both,
+		back:      "rencana",
+		backTo:    "care.plan",
+		catalogue: true,
+	}
 	if file.Plan.Draft == nil && file.Plan.Current != nil {
 		p.head = "care.goal.next"
 	}
@@ -207,8 +221,16 @@ func (v *visit) resultPage(f *ui.Form, both []pair) error {
 	if v.r.Method == http.MethodGet {
 		fillCare(f, resultInputs, g)
 	}
-	return v.careForm(careFormProps{title: v.t("care.goal.result"), file: file, f: f, inputs: resultInputs, version: file.Plan.Current.Version,
-		both: both, back: "rencana", backTo: "care.plan"})
+	return v.careForm(careFormProps{
+		title:   v.t("care.goal.result"),
+		file:    file,
+		f:       f,
+		inputs:  resultInputs,
+		version: file.Plan.Current.Version,
+		both:    both,
+		back:    "rencana",
+		backTo:  "care.plan",
+	})
 }
 
 func (v *visit) saveResult() error {
@@ -258,7 +280,10 @@ func (v *visit) planFacts(r *care.Record[care.Plan], file care.File) []ui.Fact {
 	facts := []ui.Fact{{Label: v.t("care.plan.with"), Value: agreed}}
 	for _, c := range file.Care.Conferences {
 		if c.ID == p.Conference {
-			facts = append(facts, ui.Fact{Label: v.t("care.plan.conference"), Value: v.day(c.Data.Day) + " · " + c.Data.Topic})
+			facts = append(facts, ui.Fact{
+				Label: v.t("care.plan.conference"),
+				Value: v.day(c.Data.Day) + " · " + c.Data.Topic,
+			})
 		}
 	}
 	if !p.Approved.IsZero() {
@@ -266,7 +291,10 @@ func (v *visit) planFacts(r *care.Record[care.Plan], file care.File) []ui.Fact {
 		if r.Balai != file.Here {
 			by = string(r.Balai)
 		}
-		facts = append(facts, ui.Fact{Label: v.t("care.plan.approved"), Value: words.Date(v.ctx, p.Approved.In(v.cfg.Zone)) + " · " + by})
+		facts = append(facts, ui.Fact{
+			Label: v.t("care.plan.approved"),
+			Value: words.Date(v.ctx, p.Approved.In(v.cfg.Zone)) + " · " + by,
+		})
 	}
 	return facts
 }

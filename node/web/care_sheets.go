@@ -75,7 +75,13 @@ var sheets = []careSheet{
 	sheetOf("alat", "provisions", care.PartServices, []careInput{
 		{name: "kind", kind: inPick, label: "provision.kind", list: "provision", codes: care.ProvisionKinds, shown: true},
 		{name: "item", kind: inLine, shown: true},
-		{name: "state", kind: inPick, list: "provision.state", codes: slices.Concat(care.ProvisionStates(care.ProvisionAid), care.ProvisionStates(care.ProvisionTraining)), shown: true},
+		{
+			name:  "state",
+			kind:  inPick,
+			list:  "provision.state",
+			codes: slices.Concat(care.ProvisionStates(care.ProvisionAid), care.ProvisionStates(care.ProvisionTraining)),
+			shown: true,
+		},
 		{name: "since", kind: inDay, shown: true},
 		{name: "asked", kind: inDay, optional: true},
 		{name: "goal", kind: inGoal, optional: true},
@@ -110,7 +116,14 @@ var sheets = []careSheet{
 
 	sheetOf("program", "programmes", care.PartWelfare, []careInput{
 		{name: "code", kind: inPick, list: "programme", codes: care.ProgrammeCodes, shown: true},
-		{name: "state", kind: inPick, label: "programme.state", list: "programme.state", codes: care.ProgrammeStates, shown: true},
+		{
+			name:  "state",
+			kind:  inPick,
+			label: "programme.state",
+			list:  "programme.state",
+			codes: care.ProgrammeStates,
+			shown: true,
+		},
 		{name: "seen", kind: inDay, shown: true},
 		{name: "source", kind: inLine, optional: true, shown: true},
 		{name: "number", kind: inLine, optional: true},
@@ -193,7 +206,17 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []pair) error {
 	} else if v.r.Method == http.MethodGet {
 		v.today(f, k.inputs)
 	}
-	return v.careForm(careFormProps{title: title, file: file, f: f, inputs: k.inputs, version: version, both: both, back: k.path, backTo: "care." + k.name, catalogue: k.name == "services"})
+	return v.careForm(careFormProps{
+		title:     title,
+		file:      file,
+		f:         f,
+		inputs:    k.inputs,
+		version:   version,
+		both:      both,
+		back:      k.path,
+		backTo:    "care." + k.name,
+		catalogue: k.name == "services",
+	})
 }
 
 // today puts this day into the first field for a day: most is written the day

@@ -22,10 +22,22 @@ type stayStep struct {
 }
 
 var (
-	bedInputs   = []careInput{{name: "bed", kind: inBed}, {name: "from", kind: inDay, label: "sincewhen"}, {name: "companion", kind: inCheck}}
-	awayInputs  = []careInput{{name: "kind", kind: inPick, label: "absence.kind", list: "absence", codes: care.AbsenceKinds}, {name: "where", kind: inLine, optional: true}, {name: "from", kind: inDay, label: "sincewhen"}}
+	bedInputs = []careInput{{name: "bed", kind: inBed}, {name: "from", kind: inDay, label: "sincewhen"}, {
+		name: "companion",
+		kind: inCheck,
+	}}
+	awayInputs = []careInput{{
+		name:  "kind",
+		kind:  inPick,
+		label: "absence.kind",
+		list:  "absence",
+		codes: care.AbsenceKinds,
+	}, {name: "where", kind: inLine, optional: true}, {name: "from", kind: inDay, label: "sincewhen"}}
 	backInputs  = []careInput{{name: "day", kind: inDay}}
-	leaveInputs = []careInput{{name: "left", kind: inPick, list: "left", codes: care.LeavingKinds}, {name: "day", kind: inDay}}
+	leaveInputs = []careInput{{name: "left", kind: inPick, list: "left", codes: care.LeavingKinds}, {
+		name: "day",
+		kind: inDay,
+	}}
 )
 
 type onDay struct {
@@ -123,7 +135,14 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []pair) error {
 		version = v.version()
 	}
 	return v.careForm(careFormProps{
-		title: v.t("care.stay." + step.words), file: file, f: f, inputs: step.inputs, version: version, both: both, back: "hunian", backTo: "care.stay",
+		title:   v.t("care.stay." + step.words),
+		file:    file,
+		f:       f,
+		inputs:  step.inputs,
+		version: version,
+		both:    both,
+		back:    "hunian",
+		backTo:  "care.stay",
 	})
 }
 
@@ -309,7 +328,16 @@ func (v *visit) housePage(f *ui.Form, both []pair) error {
 	} else if both == nil {
 		version = v.version()
 	}
-	return v.careForm(careFormProps{title: title, f: f, inputs: houseInputs, version: version, both: both, back: "hunian", backTo: "care.board", bare: true})
+	return v.careForm(careFormProps{
+		title:   title,
+		f:       f,
+		inputs:  houseInputs,
+		version: version,
+		both:    both,
+		back:    "hunian",
+		backTo:  "care.board",
+		bare:    true,
+	})
 }
 
 func (v *visit) saveHouse() error {
@@ -352,7 +380,10 @@ func gathered(list []casework.Fault, field string) []casework.Fault {
 
 // stayFacts say where somebody lives now.
 func (v *visit) stayFacts(s care.Stay) []ui.Fact {
-	facts := []ui.Fact{{Label: v.t("care.f.place"), Value: s.Place}, {Label: v.t("care.f.sincewhen"), Value: v.day(s.From)}}
+	facts := []ui.Fact{{Label: v.t("care.f.place"), Value: s.Place}, {
+		Label: v.t("care.f.sincewhen"),
+		Value: v.day(s.From),
+	}}
 	if s.Companion {
 		facts = append(facts, ui.Fact{Label: v.t("care.f.companion"), Value: v.t("care.yes")})
 	}

@@ -27,7 +27,13 @@ func (v *visit) tasksPage() error {
 	for _, name := range []string{"milik", "terlambat", "jenis"} {
 		f.Set(name, v.query(name))
 	}
-	q := care.TaskQuery{Whose: f.Value("milik"), Late: f.Value("terlambat") != "", Kind: f.Value("jenis"), Cursor: v.query("dari"), Limit: perPage}
+	q := care.TaskQuery{
+		Whose:  f.Value("milik"),
+		Late:   f.Value("terlambat") != "",
+		Kind:   f.Value("jenis"),
+		Cursor: v.query("dari"),
+		Limit:  perPage,
+	}
 	page, err := v.cfg.Care.Tasks(v.ctx, v.by, q)
 	if err != nil {
 		return err
@@ -37,7 +43,10 @@ func (v *visit) tasksPage() error {
 
 func (v *visit) whoseOptions() []ui.Option {
 	return []ui.Option{
-		{Label: v.t("care.tasks.mine")}, {Value: care.TasksUnit, Label: v.t("care.tasks.unit")}, {Value: care.TasksAll, Label: v.t("care.tasks.balai")},
+		{Label: v.t("care.tasks.mine")}, {Value: care.TasksUnit, Label: v.t("care.tasks.unit")}, {
+			Value: care.TasksAll,
+			Label: v.t("care.tasks.balai"),
+		},
 	}
 }
 
@@ -84,8 +93,14 @@ func (v *visit) dueWords(d care.Due) string {
 // duePage is the page where something is done that came by itself.
 func duePage(d care.Due) string {
 	page := map[string]string{
-		care.DueTask: "tugas", care.DueStage: "", care.DueConsent: "persetujuan", care.DueReview: "konferensi/baru",
-		care.DueGoal: "rencana", care.DueFeedback: "tugas", care.DueDouble: "ganda", care.DueAftercare: "pascalayanan/baru",
+		care.DueTask:      "tugas",
+		care.DueStage:     "",
+		care.DueConsent:   "persetujuan",
+		care.DueReview:    "konferensi/baru",
+		care.DueGoal:      "rencana",
+		care.DueFeedback:  "tugas",
+		care.DueDouble:    "ganda",
+		care.DueAftercare: "pascalayanan/baru",
 	}[d.Kind]
 	return casePath(d.Case, page)
 }

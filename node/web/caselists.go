@@ -65,7 +65,11 @@ func (v *visit) clusterOptions(now string) []ui.Option {
 
 func (v *visit) ppksOptions() (out []ui.Option) {
 	for _, c := range casework.Categories() {
-		out = append(out, ui.Option{Value: c.Code, Label: c.Code + " " + c.Name.In(v.look.Lang), Hint: c.Rule.In(v.look.Lang)})
+		out = append(out, ui.Option{
+			Value: c.Code,
+			Label: c.Code + " " + c.Name.In(v.look.Lang),
+			Hint:  c.Rule.In(v.look.Lang),
+		})
 	}
 	return out
 }

@@ -257,7 +257,11 @@ func (v *visit) identity(f caseFile) (facts []ui.Fact) {
 		if !ok {
 			continue
 		}
-		facts = append(facts, ui.Fact{Label: v.t("claim." + string(kind)), Value: v.claimValue(c) + " (" + v.t("standing."+string(c.Standing)) + ")", Change: change})
+		facts = append(facts, ui.Fact{
+			Label:  v.t("claim." + string(kind)),
+			Value:  v.claimValue(c) + " (" + v.t("standing."+string(c.Standing)) + ")",
+			Change: change,
+		})
 	}
 	return facts
 }
@@ -311,8 +315,13 @@ func (v *visit) editCasePage() error {
 	c := f.Case
 	form := v.form("kasus", c.ID)
 	for name, value := range map[string]string{
-		"mode": string(c.Mode), "cluster": c.Cluster, "urgency": string(c.Urgency), "basis": string(c.Basis), "source": c.Source, "need": c.Need,
-		"_versi": strconv.FormatUint(c.Version, 10),
+		"mode":    string(c.Mode),
+		"cluster": c.Cluster,
+		"urgency": string(c.Urgency),
+		"basis":   string(c.Basis),
+		"source":  c.Source,
+		"need":    c.Need,
+		"_versi":  strconv.FormatUint(c.Version, 10),
 	} {
 		form.Set(name, value)
 	}
@@ -335,7 +344,15 @@ func (v *visit) editCase() error {
 	source, need := form.Trim("source"), strings.ReplaceAll(form.Trim("need"), "\r\n", "\n")
 	ppks, ragam, secrecy := chosen[string](form, "ppks"), chosen[string](form, "ragam"), chosen[casework.Secrecy](form, "secrecy")
 	c, err := v.cfg.Cases.Edit(v.ctx, v.by, v.caseID(), v.version(), casework.Patch{
-		Mode: &mode, Cluster: &cluster, PPKS: &ppks, Ragam: &ragam, Secrecy: &secrecy, Urgency: &urgency, Basis: &basis, Source: &source, Need: &need,
+		Mode:    &mode,
+		Cluster: &cluster,
+		PPKS:    &ppks,
+		Ragam:   &ragam,
+		Secrecy: &secrecy,
+		Urgency: &urgency,
+		Basis:   &basis,
+		Source:  &source,
+		Need:    &need,
 	})
 	if both, ok := casework.BothVersions(err); ok {
 		current, known := both.Current.(casework.Case)

@@ -108,7 +108,10 @@ func (v *visit) showClaims(form *ui.Form) error {
 func (v *visit) addClaim() error {
 	form := v.form("klaim", v.caseID())
 	c := casework.Claim{
-		Kind: casework.ClaimKind(form.Value("kind")), Value: form.Trim("value"), Standing: casework.Standing(form.Value("standing")), Source: form.Trim("source"),
+		Kind:     casework.ClaimKind(form.Value("kind")),
+		Value:    form.Trim("value"),
+		Standing: casework.Standing(form.Value("standing")),
+		Source:   form.Trim("source"),
 	}
 	_, warnings, err := v.cfg.Cases.AddClaims(v.ctx, v.by, v.caseID(), []casework.Claim{c})
 	if v.mend(form, err) {
@@ -156,8 +159,15 @@ func (v *visit) notePage() error {
 		at := old.At.In(v.cfg.Zone)
 		form.SetDate("at", at.Format(time.DateOnly))
 		for name, value := range map[string]string{
-			"kind": old.Kind, "text": old.Text, "at.t": at.Format("15.04"), "place": old.Place, "profession": old.Profession, "activity": old.Activity,
-			"response": old.Response, "followUp": old.FollowUp, "event": old.Event,
+			"kind":       old.Kind,
+			"text":       old.Text,
+			"at.t":       at.Format("15.04"),
+			"place":      old.Place,
+			"profession": old.Profession,
+			"activity":   old.Activity,
+			"response":   old.Response,
+			"followUp":   old.FollowUp,
+			"event":      old.Event,
 		} {
 			form.Set(name, value)
 		}
@@ -208,10 +218,17 @@ func (v *visit) addNote() error {
 	form := v.form(noteDraft(corrects), v.caseID())
 	form.Action = v.r.URL.RequestURI()
 	n := casework.Note{
-		Corrects: corrects,
-		Kind:     form.Value("kind"), Text: lines(form, "text"), Place: form.Trim("place"), Profession: form.Trim("profession"),
-		Activity: form.Trim("activity"), Response: lines(form, "response"), FollowUp: lines(form, "followUp"), Event: form.Value("event"),
-		Confidential: form.Value("confidential") != "", Addendum: form.Value("addendum") != "",
+		Corrects:     corrects,
+		Kind:         form.Value("kind"),
+		Text:         lines(form, "text"),
+		Place:        form.Trim("place"),
+		Profession:   form.Trim("profession"),
+		Activity:     form.Trim("activity"),
+		Response:     lines(form, "response"),
+		FollowUp:     lines(form, "followUp"),
+		Event:        form.Value("event"),
+		Confidential: form.Value("confidential") != "",
+		Addendum:     form.Value("addendum") != "",
 	}
 	var err error
 	if n.At, err = v.moment(form, "at"); err == nil {

@@ -66,8 +66,15 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("web", map[string]bool{
-		"Door": c.Door == nil, "Drafts": c.Drafts == nil, "Cases": c.Cases == nil, "News": c.News == nil,
-		"Once": c.Once == nil, "Allowed": c.Allowed == nil, "NeedsStepUp": c.NeedsStepUp == nil, "Balai": c.Balai == "", "Zone": c.Zone == nil,
+		"Door":        c.Door == nil,
+		"Drafts":      c.Drafts == nil,
+		"Cases":       c.Cases == nil,
+		"News":        c.News == nil,
+		"Once":        c.Once == nil,
+		"Allowed":     c.Allowed == nil,
+		"NeedsStepUp": c.NeedsStepUp == nil,
+		"Balai":       c.Balai == "",
+		"Zone":        c.Zone == nil,
 	})
 }
 

@@ -44,9 +44,18 @@ func (v *visit) showConsent(form *ui.Form) error {
 func (v *visit) addConsent() error {
 	form := v.form("persetujuan", v.caseID())
 	c := casework.Consent{
-		Scope: form.Value("scope"), Recipient: casework.BalaiCode(form.Trim("recipient")), Partner: form.Trim("partner"), Purpose: form.Trim("purpose"),
-		How: form.Value("how"), GivenBy: form.Value("givenBy"), Name: form.Trim("name"), Witness: form.Trim("witness"), Text: form.Trim("text"),
-		Language: form.Trim("language"), Means: form.Value("means"), Why: form.Trim("why"),
+		Scope:     form.Value("scope"),
+		Recipient: casework.BalaiCode(form.Trim("recipient")),
+		Partner:   form.Trim("partner"),
+		Purpose:   form.Trim("purpose"),
+		How:       form.Value("how"),
+		GivenBy:   form.Value("givenBy"),
+		Name:      form.Trim("name"),
+		Witness:   form.Trim("witness"),
+		Text:      form.Trim("text"),
+		Language:  form.Trim("language"),
+		Means:     form.Value("means"),
+		Why:       form.Trim("why"),
 	}
 	if c.Scope != casework.ForSharing {
 		c.Recipient, c.Partner = "", "" // the fields are there for sharing only

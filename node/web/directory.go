@@ -134,9 +134,16 @@ func (v *visit) showProfile(f *ui.Form, rows int) error {
 func (v *visit) saveProfile() error {
 	f := v.form("direktori", "")
 	p := directory.Profile{
-		Name: f.Trim("name"), Region: f.Trim("region"), Areas: splitList(f.Value("areas"), ",;\n"), Clusters: chosen[string](f, "clusters"),
-		Components: chosen[string](f, "components"), Capabilities: splitList(f.Value("capabilities"), ",;\n "), Opening: f.Trim("opening"),
-		Phone: f.Trim("phone"), Asks: f.Trim("asks"), Sites: splitList(f.Value("sites"), "\n"),
+		Name:         f.Trim("name"),
+		Region:       f.Trim("region"),
+		Areas:        splitList(f.Value("areas"), ",;\n"),
+		Clusters:     chosen[string](f, "clusters"),
+		Components:   chosen[string](f, "components"),
+		Capabilities: splitList(f.Value("capabilities"), ",;\n "),
+		Opening:      f.Trim("opening"),
+		Phone:        f.Trim("phone"),
+		Asks:         f.Trim("asks"),
+		Sites:        splitList(f.Value("sites"), "\n"),
 	}
 	if f.Value("counted") != "" {
 		p.PlacesAt = v.now()
@@ -151,7 +158,12 @@ func (v *visit) saveProfile() error {
 			continue
 		}
 		b := directory.Places{Name: f.Trim(at + "name"), Sex: f.Value(at + "sex")}
-		for name, into := range map[string]*int{"total": &b.Total, "free": &b.Free, "ageMin": &b.AgeMin, "ageMax": &b.AgeMax} {
+		for name, into := range map[string]*int{
+			"total":  &b.Total,
+			"free":   &b.Free,
+			"ageMin": &b.AgeMin,
+			"ageMax": &b.AgeMax,
+		} {
 			text := f.Trim(at + name)
 			if text == "" {
 				continue

@@ -49,7 +49,15 @@ func (v *visit) sendCookie(name, value string) { v.keepCookie(name, value, 0) }
 
 // keepCookie sends a cookie that a browser keeps for so long; zero: until it closes.
 func (v *visit) keepCookie(name, value string, span time.Duration) {
-	c := &http.Cookie{Name: name, Value: value, Path: "/", Secure: v.cfg.Secure, HttpOnly: true, SameSite: http.SameSiteLaxMode, MaxAge: int(span.Seconds())}
+	c := &http.Cookie{
+		Name:     name,
+		Value:    value,
+		Path:     "/",
+		Secure:   v.cfg.Secure,
+		HttpOnly: true,
+		SameSite: http.SameSiteLaxMode,
+		MaxAge:   int(span.Seconds()),
+	}
 	if value == "" {
 		c.MaxAge = -1
 	}
@@ -132,7 +140,13 @@ func (v *visit) askWho() error {
 
 func (v *visit) signIn() error {
 	f := v.plain()
-	in := access.SignIn{Login: f.Value("login"), Password: f.Value("password"), Code: f.Trim("code"), Source: v.source(), Browser: v.browser()}
+	in := access.SignIn{
+		Login:    f.Value("login"),
+		Password: f.Value("password"),
+		Code:     f.Trim("code"),
+		Source:   v.source(),
+		Browser:  v.browser(),
+	}
 	var err error
 	if v.session.Locked {
 		err = v.cfg.Door.StepUp(v.ctx, v.cookie, in)

@@ -111,7 +111,11 @@ func (v *visit) classesPage() error {
 	if !v.may(casework.GrantSecrecy) {
 		return casework.Forbidden.Because("only the kepala balai may do this, and says why")
 	}
-	page, err := v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Kind: waits.ToClass, Cursor: v.query("dari"), Limit: mostErrands})
+	page, err := v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{
+		Kind:   waits.ToClass,
+		Cursor: v.query("dari"),
+		Limit:  mostErrands,
+	})
 	if errors.Is(err, casework.Invalid) { // an address that was cut
 		return v.to("/rahasia")
 	}

@@ -377,7 +377,10 @@ func listed(f forms.Field) bool {
 // answered stays among them.
 func (v *visit) choicesOf(form forms.Form, f forms.Field, now []string) (out []ui.Option) {
 	if f.Kind == forms.FieldYesNo {
-		out = []ui.Option{{Value: forms.Yes, Label: v.t("form.answer.yes")}, {Value: forms.No, Label: v.t("form.answer.no")}}
+		out = []ui.Option{{Value: forms.Yes, Label: v.t("form.answer.yes")}, {
+			Value: forms.No,
+			Label: v.t("form.answer.no"),
+		}}
 	}
 	if f.Kind == forms.FieldScale {
 		for n := int(*f.Min); n <= int(*f.Max); n++ {

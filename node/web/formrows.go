@@ -126,7 +126,10 @@ func (v *visit) rowFacts(form forms.Form, f forms.Field, values forms.Values) (o
 				parts = append(parts, column.Label.In(v.look.Lang)+": "+said)
 			}
 		}
-		out = append(out, ui.Fact{Label: f.Label.In(v.look.Lang) + " " + strconv.Itoa(i+1), Value: strings.Join(parts, " · ")})
+		out = append(out, ui.Fact{
+			Label: f.Label.In(v.look.Lang) + " " + strconv.Itoa(i+1),
+			Value: strings.Join(parts, " · "),
+		})
 	}
 	return out
 }

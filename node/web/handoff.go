@@ -197,8 +197,11 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 // said reads the words of a step.
 func (v *visit) said(f *ui.Form, s stepLink) referral.Said {
 	in := referral.Said{
-		Text: f.Trim("text"), Reason: f.Value("reason"), Redirect: casework.BalaiCode(f.Value("redirect")), Conditional: s.Slug == "terima-bersyarat",
-		Worker: casework.UserID(f.Value("worker")),
+		Text:        f.Trim("text"),
+		Reason:      f.Value("reason"),
+		Redirect:    casework.BalaiCode(f.Value("redirect")),
+		Conditional: s.Slug == "terima-bersyarat",
+		Worker:      casework.UserID(f.Value("worker")),
 	}
 	if s.Act == "wait" {
 		if day, err := time.ParseInLocation(time.DateOnly, f.Date("expected"), v.cfg.Zone); err == nil {
@@ -228,7 +231,13 @@ func (v *visit) step() error {
 	case s.Act == "onward":
 		return v.onward(f, h, s)
 	case s.Prepare:
-		p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Handoff: h.ID, Act: s.Act, Said: v.said(f, s), Note: f.Trim("catatan"), Ask: true})
+		p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{
+			Handoff: h.ID,
+			Act:     s.Act,
+			Said:    v.said(f, s),
+			Note:    f.Trim("catatan"),
+			Ask:     true,
+		})
 		if v.mend(f, err) {
 			return v.showStep(f, h, s)
 		}
@@ -254,7 +263,12 @@ func (v *visit) step() error {
 // onward sends on somebody who was received here, in one step: the letter is
 // made of what the handoff before it said.
 func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
-	in := referral.NewOnward{Reason: "dikembalikan", Text: f.Trim("text"), Basis: casework.Basis(f.Value("basis")), BasisWhy: f.Trim("basisWhy")}
+	in := referral.NewOnward{
+		Reason:   "dikembalikan",
+		Text:     f.Trim("text"),
+		Basis:    casework.Basis(f.Value("basis")),
+		BasisWhy: f.Trim("basisWhy"),
+	}
 	if s.Slug == "teruskan" {
 		in.Reason, in.To, in.Wanted = "diteruskan", casework.BalaiCode(f.Value("to")), f.Trim("wanted")
 	}

@@ -118,8 +118,12 @@ func (v *visit) mapImport() error {
 		return err
 	}
 	m := exchange.Mapping{Defaults: exchange.ImportDefaults{
-		Urgency: casework.Urgency(f.Value("defaults.urgency")), Basis: casework.Basis(f.Value("defaults.basis")), Cluster: f.Value("defaults.cluster"),
-		Source: f.Trim("defaults.source"), Unit: f.Trim("defaults.unit"), Lead: u.Defaults.Lead,
+		Urgency: casework.Urgency(f.Value("defaults.urgency")),
+		Basis:   casework.Basis(f.Value("defaults.basis")),
+		Cluster: f.Value("defaults.cluster"),
+		Source:  f.Trim("defaults.source"),
+		Unit:    f.Trim("defaults.unit"),
+		Lead:    u.Defaults.Lead,
 	}}
 	for i := range u.Headings {
 		m.Targets = append(m.Targets, exchange.Target(f.Value("targets."+strconv.Itoa(i))))
@@ -185,7 +189,11 @@ func importCounts(ctx context.Context, u exchange.Upload) (out []ui.Fact) {
 		{exchange.RowKept, u.Kept},
 	} {
 		if c.n > 0 {
-			out = append(out, ui.Fact{Label: words.T(ctx, "import.row."+c.state), Value: words.Of(ctx).Int(c.n), Href: rowsPath(u, c.state)})
+			out = append(out, ui.Fact{
+				Label: words.T(ctx, "import.row."+c.state),
+				Value: words.Of(ctx).Int(c.n),
+				Href:  rowsPath(u, c.state),
+			})
 		}
 	}
 	return out
@@ -309,7 +317,11 @@ func (v *visit) registerForm(f *ui.Form) error {
 func (v *visit) feedRegister() error {
 	f := v.plain()
 	file, err := v.cfg.Imports.Feed(v.ctx, v.by, exchange.FeedOrder{
-		Month: v.month(), People: f.Value("people") == "yes", Format: f.Value("format"), Basis: f.Trim("basis"), Reason: f.Trim("reason"),
+		Month:  v.month(),
+		People: f.Value("people") == "yes",
+		Format: f.Value("format"),
+		Basis:  f.Trim("basis"),
+		Reason: f.Trim("reason"),
 	})
 	if v.mend(f, err) {
 		return v.registerForm(f)

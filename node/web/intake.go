@@ -85,7 +85,10 @@ func (v *visit) intake() error {
 		return err
 	}
 	if nobody(r) && form.Value("nobody") == "" {
-		form.Faults = []casework.Fault{{Field: "name", Words: v.t("typed.nobody")}, {Field: "nobody", Words: v.t("typed.nobody.tick")}}
+		form.Faults = []casework.Fault{{Field: "name", Words: v.t("typed.nobody")}, {
+			Field: "nobody",
+			Words: v.t("typed.nobody.tick"),
+		}}
 		return v.showIntake(http.StatusOK, form, nil)
 	}
 	today := v.now().In(v.cfg.Zone)
@@ -139,10 +142,17 @@ func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err er
 // registration reads the form.
 func (v *visit) registration(form *ui.Form, def forms.Form) (caseload.Registration, error) {
 	r := caseload.Registration{Intake: casework.Intake{
-		Mode: casework.Mode(form.Value("mode")), Cluster: form.Value("cluster"), PPKS: chosen[string](form, "ppks"), Ragam: chosen[string](form, "ragam"),
-		Secrecy: chosen[casework.Secrecy](form, "secrecy"), Urgency: casework.Urgency(form.Value("urgency")), Basis: casework.Basis(form.Value("basis")),
-		Source: form.Trim("source"), Need: lines(form, "need"),
-		Again: casework.CaseID(form.Value("_lagi")), Mother: casework.CaseID(form.Value("_ibu")),
+		Mode:    casework.Mode(form.Value("mode")),
+		Cluster: form.Value("cluster"),
+		PPKS:    chosen[string](form, "ppks"),
+		Ragam:   chosen[string](form, "ragam"),
+		Secrecy: chosen[casework.Secrecy](form, "secrecy"),
+		Urgency: casework.Urgency(form.Value("urgency")),
+		Basis:   casework.Basis(form.Value("basis")),
+		Source:  form.Trim("source"),
+		Need:    lines(form, "need"),
+		Again:   casework.CaseID(form.Value("_lagi")),
+		Mother:  casework.CaseID(form.Value("_ibu")),
 	}}
 	if r.Again != "" {
 		r.Mother = ""
@@ -205,7 +215,10 @@ func (v *visit) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
 func (v *visit) born(form *ui.Form) (value string, estimated bool, err error) {
 	if value = form.Date("born"); value != "" {
 		if _, err := casework.ParseBorn(value); err != nil {
-			return "", false, casework.Faulty(casework.Fault{Field: "born", Words: "write a birth date as 2015-08-17, 2015-08, 2015 or 2013..2017"})
+			return "", false, casework.Faulty(casework.Fault{
+				Field: "born",
+				Words: "write a birth date as 2015-08-17, 2015-08, 2015 or 2013..2017",
+			})
 		}
 		return value, false, nil
 	}
@@ -241,7 +254,11 @@ func (v *visit) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) 
 		claims := []casework.Claim{}
 		for i, part := range parts {
 			part = strings.TrimSpace(part)
-			c := casework.Claim{Value: part, Standing: casework.Standing(form.Value("standing")), Source: form.Trim("standing_source")}
+			c := casework.Claim{
+				Value:    part,
+				Standing: casework.Standing(form.Value("standing")),
+				Source:   form.Trim("standing_source"),
+			}
 			switch {
 			case part == "":
 				continue
@@ -268,7 +285,10 @@ func (v *visit) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) 
 }
 
 func badLine(n int) error {
-	return casework.Faulty(casework.Fault{Field: "others", Words: fmt.Sprintf("line %d must be a name; L or P; an age", n+1)})
+	return casework.Faulty(casework.Fault{
+		Field: "others",
+		Words: fmt.Sprintf("line %d must be a name; L or P; an age", n+1),
+	})
 }
 
 // renameFaults gives the faults of a registration the names of the form.
@@ -313,7 +333,12 @@ type enrolled struct {
 func (v *visit) registered(form *ui.Form, list []caseload.Registered) error {
 	var told []enrolled
 	for _, one := range list {
-		e := enrolled{Case: one.Case.ID, Number: one.Case.Number, Register: one.Case.Register, Mine: one.Case.Lead == v.by.User}
+		e := enrolled{
+			Case:     one.Case.ID,
+			Number:   one.Case.Number,
+			Register: one.Case.Register,
+			Mine:     one.Case.Lead == v.by.User,
+		}
 		for _, w := range one.Warnings {
 			e.Doubts = append(e.Doubts, w.Words)
 		}
@@ -356,7 +381,10 @@ func (v *visit) registeredPage() error {
 // sexOptions are the answers of form F1.
 func (v *visit) sexOptions() []ui.Option {
 	return []ui.Option{
-		{Value: "L", Label: v.t("sex.L")}, {Value: "P", Label: v.t("sex.P")}, {Value: casework.NotYet, Label: v.t("claim.unknown")},
+		{Value: "L", Label: v.t("sex.L")}, {Value: "P", Label: v.t("sex.P")}, {
+			Value: casework.NotYet,
+			Label: v.t("claim.unknown"),
+		},
 	}
 }
 

@@ -55,7 +55,11 @@ func (v *visit) showLetterForm(f *ui.Form, got letter.View) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("letter.edit"), Head: v.t("letter.edit") + ": " + v.t("letter.kind."+string(l.Kind)), Form: f}, letterFormBody(v, f, got, s))
+	return v.show(ui.PageProps{
+		Title: v.t("letter.edit"),
+		Head:  v.t("letter.edit") + ": " + v.t("letter.kind."+string(l.Kind)),
+		Form:  f,
+	}, letterFormBody(v, f, got, s))
 }
 
 // letterPatch is what stands in the form, part by part as the letter has them.
@@ -74,7 +78,12 @@ func letterPatch(f *ui.Form, l letter.Letter) letter.Patch {
 	to := l.To
 	to.Name, to.Place, to.Private = f.Trim("to.name"), f.Trim("to.place"), f.Value("to.private") != ""
 	p := letter.Patch{
-		Nature: &nature, Subject: text("subject"), Enclosures: text("enclosures"), Class: text("class"), To: &to, Copies: &copies,
+		Nature:     &nature,
+		Subject:    text("subject"),
+		Enclosures: text("enclosures"),
+		Class:      text("class"),
+		To:         &to,
+		Copies:     &copies,
 	}
 	for i, part := range l.Parts {
 		changed := letter.Part{Key: part.Key, Text: trimLines(f.Value(partField(i)))}

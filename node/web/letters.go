@@ -50,13 +50,24 @@ func (v *visit) lettersPage() error {
 		f.Set(name, v.query(name))
 	}
 	q := letter.Query{
-		Kind: letter.Kind(f.Value("jenis")), State: letter.State(f.Value("keadaan")), Year: f.Value("tahun"), Number: f.Value("nomor"),
-		Case: casework.CaseID(f.Value("kasus")), Handoff: casework.HandoffID(f.Value("rujukan")), Cursor: v.query("dari"), Limit: perPage,
+		Kind:    letter.Kind(f.Value("jenis")),
+		State:   letter.State(f.Value("keadaan")),
+		Year:    f.Value("tahun"),
+		Number:  f.Value("nomor"),
+		Case:    casework.CaseID(f.Value("kasus")),
+		Handoff: casework.HandoffID(f.Value("rujukan")),
+		Cursor:  v.query("dari"),
+		Limit:   perPage,
 	}
 	page, err := v.cfg.Letters.List(v.ctx, v.by, q)
 	if f.Faults = v.faults(err); errors.Is(err, casework.Invalid) {
 		for i := range f.Faults { // the address names the fields in Indonesian
-			f.Faults[i].Field = cmp.Or(map[string]string{"kind": "jenis", "state": "keadaan", "year": "tahun", "number": "nomor"}[f.Faults[i].Field], f.Faults[i].Field)
+			f.Faults[i].Field = cmp.Or(map[string]string{
+				"kind":   "jenis",
+				"state":  "keadaan",
+				"year":   "tahun",
+				"number": "nomor",
+			}[f.Faults[i].Field], f.Faults[i].Field)
 		}
 		err = nil
 	}
@@ -125,7 +136,9 @@ func (v *visit) newLetterPage() error {
 func (v *visit) beginLetter() error {
 	f := v.plain()
 	got, err := v.cfg.Letters.Begin(v.ctx, v.by, letter.NewLetter{
-		Kind: letter.Kind(f.Value("kind")), Case: casework.CaseID(f.Value("kasus")), Handoff: casework.HandoffID(f.Value("rujukan")),
+		Kind:    letter.Kind(f.Value("kind")),
+		Case:    casework.CaseID(f.Value("kasus")),
+		Handoff: casework.HandoffID(f.Value("rujukan")),
 	})
 	if v.mend(f, err) {
 		return v.show(ui.PageProps{Title: v.t("letter.new"), Form: f}, newLetterBody(v, f))
@@ -207,7 +220,11 @@ func (v *visit) scanLetter() error {
 	if got.Letter.Case == "" {
 		return casework.Conflict.Because("there is no case here yet to keep the scan with")
 	}
-	doc, err := v.cfg.Cases.AddDocument(v.ctx, v.by, got.Letter.Case, casework.Document{Kind: "letter", Title: v.letterName(got.Letter), Addendum: true}, v.sent)
+	doc, err := v.cfg.Cases.AddDocument(v.ctx, v.by, got.Letter.Case, casework.Document{
+		Kind:     "letter",
+		Title:    v.letterName(got.Letter),
+		Addendum: true,
+	}, v.sent)
 	if v.mend(f, err) {
 		return v.showLetter(f, got)
 	}

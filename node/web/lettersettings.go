@@ -117,22 +117,50 @@ func addSetting(f *ui.Form, s *letter.Settings, part string) {
 	kinds := chosen[letter.Kind](f, part+".kinds")
 	switch part {
 	case partHead:
-		s.Heads = append(s.Heads, letter.Letterhead{Span: span, Lines: linesOf(in("lines")), Address: in("address"), Contact: in("contact"), Place: in("place")})
+		s.Heads = append(s.Heads, letter.Letterhead{
+			Span:    span,
+			Lines:   linesOf(in("lines")),
+			Address: in("address"),
+			Contact: in("contact"),
+			Place:   in("place"),
+		})
 	case partOfficial:
-		s.Officials = append(s.Officials, letter.Official{Span: span, User: casework.UserID(in("user")), Name: in("name"), NIP: in("nip"), Office: in("office")})
+		s.Officials = append(s.Officials, letter.Official{
+			Span:   span,
+			User:   casework.UserID(in("user")),
+			Name:   in("name"),
+			NIP:    in("nip"),
+			Office: in("office"),
+		})
 	case partDelegation:
 		s.Delegations = append(s.Delegations, letter.Delegation{
-			Span: span, User: casework.UserID(in("user")), Form: in("form"), Office: in("office"), Under: in("under"), Name: in("name"), NIP: in("nip"),
-			Ground: in("ground"), Kinds: kinds,
+			Span:   span,
+			User:   casework.UserID(in("user")),
+			Form:   in("form"),
+			Office: in("office"),
+			Under:  in("under"),
+			Name:   in("name"),
+			NIP:    in("nip"),
+			Ground: in("ground"),
+			Kinds:  kinds,
 		})
 	case partNumbering:
 		s.Numberings = append(s.Numberings, letter.Numbering{
-			Span: span, Register: in("register"), Kinds: kinds, Pattern: in("pattern"), Unit: in("unit"), Class: in("class"),
+			Span:     span,
+			Register: in("register"),
+			Kinds:    kinds,
+			Pattern:  in("pattern"),
+			Unit:     in("unit"),
+			Class:    in("class"),
 		})
 	case partClass:
 		s.Classes = append(s.Classes, letter.ClassCode{Span: span, Code: in("code"), Title: in("title")})
 	case partCopies:
-		s.Copies = append(s.Copies, letter.CopyList{Span: span, Kind: letter.Kind(in("kind")), Lines: linesOf(in("lines"))})
+		s.Copies = append(s.Copies, letter.CopyList{
+			Span:  span,
+			Kind:  letter.Kind(in("kind")),
+			Lines: linesOf(in("lines")),
+		})
 	case partChecked:
 		s.Checked = chosen[letter.Kind](f, "checked")
 	case partSite:

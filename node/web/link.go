@@ -24,7 +24,14 @@ func (s *Site) linkRoutes() {
 func (v *visit) linkCookie() string { return v.cookieName() + "-awal" }
 
 func (v *visit) setLink(code string) {
-	c := &http.Cookie{Name: v.linkCookie(), Value: code, Path: "/", Secure: v.cfg.Secure, HttpOnly: true, SameSite: http.SameSiteLaxMode}
+	c := &http.Cookie{
+		Name:     v.linkCookie(),
+		Value:    code,
+		Path:     "/",
+		Secure:   v.cfg.Secure,
+		HttpOnly: true,
+		SameSite: http.SameSiteLaxMode,
+	}
 	if code == "" {
 		c.MaxAge = -1
 	}
@@ -100,7 +107,13 @@ func (v *visit) claimLink() error {
 		return v.showLink(f, l)
 	}
 	cookie, done, err := v.cfg.Door.ClaimLink(v.ctx, access.LinkClaim{
-		Code: code, Name: f.Trim("name"), Login: f.Trim("login"), Password: f.Value("password"), First: f.Trim("first"), Second: f.Trim("second"), Source: v.source(),
+		Code:     code,
+		Name:     f.Trim("name"),
+		Login:    f.Trim("login"),
+		Password: f.Value("password"),
+		First:    f.Trim("first"),
+		Second:   f.Trim("second"),
+		Source:   v.source(),
 	})
 	if v.mend(f, err) {
 		if l, err = v.cfg.Door.BehindLink(v.ctx, code, v.source()); err != nil { // a good password is kept now

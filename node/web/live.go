@@ -29,7 +29,9 @@ type figure struct {
 // figures are all figures of the pages about the network, by where they stand.
 func (v *visit) figures(c health.Checkup) map[string]figure {
 	all := map[string]figure{
-		"lamp": {v.inWords(string(c.Lamp)), lampKind(c.Lamp)}, "title": {Text: c.Title}, "at": {Text: words.Time(v.ctx, c.At)},
+		"lamp":  {v.inWords(string(c.Lamp)), lampKind(c.Lamp)},
+		"title": {Text: c.Title},
+		"at":    {Text: words.Time(v.ctx, c.At)},
 		"alone": {Text: v.n("console.days", c.Alone.Days, "limit", c.Alone.Limit)},
 	}
 	if g := c.Group; g != nil {

@@ -68,7 +68,12 @@ func (v *visit) saveLook() error {
 		}
 	} else {
 		http.SetCookie(v.w, &http.Cookie{
-			Name: v.lookCookie(), Value: look.String(), Path: "/", MaxAge: int(year.Seconds()), Secure: v.cfg.Secure, HttpOnly: true,
+			Name:     v.lookCookie(),
+			Value:    look.String(),
+			Path:     "/",
+			MaxAge:   int(year.Seconds()),
+			Secure:   v.cfg.Secure,
+			HttpOnly: true,
 			SameSite: http.SameSiteLaxMode,
 		})
 	}

@@ -38,7 +38,13 @@ func (v *visit) pins(c health.Checkup) (all []pin, lost []string) {
 			lost = append(lost, string(b.Balai))
 			continue
 		}
-		p := pin{Contact: b, here: i == 0, label: string(b.Balai), x: int((at[0] - mapWest) * mapScale), y: int((mapNorth - at[1]) * mapScale)}
+		p := pin{
+			Contact: b,
+			here:    i == 0,
+			label:   string(b.Balai),
+			x:       int((at[0] - mapWest) * mapScale),
+			y:       int((mapNorth - at[1]) * mapScale),
+		}
 		if p.summary = v.t("console.here", "balai", string(b.Balai)); !p.here {
 			p.summary = fmt.Sprintf("%s: %s, %s", b.Balai, v.inWords(string(b.Lamp)), trip(v, b))
 		}

@@ -172,7 +172,10 @@ func (v *visit) showGlass(f *ui.Form) error {
 
 func (v *visit) breakGlass() error {
 	f := v.plain()
-	_, err := v.cfg.People.BreakGlass(v.ctx, v.by, v.caseID(), access.NewGlass{Reason: f.Value("reason"), Why: f.Trim("why")})
+	_, err := v.cfg.People.BreakGlass(v.ctx, v.by, v.caseID(), access.NewGlass{
+		Reason: f.Value("reason"),
+		Why:    f.Trim("why"),
+	})
 	if v.mend(f, err) {
 		return v.showGlass(f)
 	}
@@ -209,7 +212,10 @@ func (v *visit) showLoosen(form *ui.Form, c casework.Case) error {
 func (v *visit) loosen() error {
 	form := v.plain()
 	stays := chosen[casework.Secrecy](form, "secrecy")
-	c, err := v.cfg.Cases.Edit(v.ctx, v.by, v.caseID(), v.version(), casework.Patch{Secrecy: &stays, Why: form.Trim("why")})
+	c, err := v.cfg.Cases.Edit(v.ctx, v.by, v.caseID(), v.version(), casework.Patch{
+		Secrecy: &stays,
+		Why:     form.Trim("why"),
+	})
 	if v.mend(form, err) {
 		f, err := v.file()
 		if err != nil {
@@ -261,7 +267,10 @@ func (v *visit) grant() error {
 		until = until.Add(24*time.Hour - time.Second) // to the end of that day
 	}
 	_, err := v.cfg.People.Grant(v.ctx, v.by, access.NewGrant{
-		User: casework.UserID(f.Value("user")), Group: casework.Secrecy(f.Value("group")), Until: until, Why: f.Trim("why"),
+		User:  casework.UserID(f.Value("user")),
+		Group: casework.Secrecy(f.Value("group")),
+		Until: until,
+		Why:   f.Trim("why"),
 	})
 	if v.mend(f, err) {
 		return v.showGrants(f)

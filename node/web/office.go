@@ -47,12 +47,21 @@ func (v *visit) staffPage() error {
 
 func staffOf(f *ui.Form) report.NewStaff {
 	s := report.NewStaff{
-		Name: f.Trim("name"), Profession: f.Value("profession"), Post: f.Trim("post"), Account: casework.UserID(f.Value("account")),
-		From: casework.Day(f.Date("from")), Until: casework.Day(f.Date("until")),
+		Name:       f.Trim("name"),
+		Profession: f.Value("profession"),
+		Post:       f.Trim("post"),
+		Account:    casework.UserID(f.Value("account")),
+		From:       casework.Day(f.Date("from")),
+		Until:      casework.Day(f.Date("until")),
 	}
 	for i := range rowsOf(f, "certificates") {
 		at := "certificates." + strconv.Itoa(i) + "."
-		c := report.Certificate{Name: f.Trim(at + "name"), Number: f.Trim(at + "number"), Issuer: f.Trim(at + "issuer"), Until: casework.Day(f.Date(at + "until"))}
+		c := report.Certificate{
+			Name:   f.Trim(at + "name"),
+			Number: f.Trim(at + "number"),
+			Issuer: f.Trim(at + "issuer"),
+			Until:  casework.Day(f.Date(at + "until")),
+		}
 		if c != (report.Certificate{}) {
 			c.Kind = f.Value(at + "kind")
 			s.Certificates = append(s.Certificates, c)
@@ -90,7 +99,11 @@ func (v *visit) oneOfStaffPage() error {
 	}
 	f := v.plain()
 	for name, value := range map[string]string{
-		"_versi": strconv.FormatUint(s.Version, 10), "name": s.Name, "profession": s.Profession, "post": s.Post, "account": string(s.Account),
+		"_versi":     strconv.FormatUint(s.Version, 10),
+		"name":       s.Name,
+		"profession": s.Profession,
+		"post":       s.Post,
+		"account":    string(s.Account),
 	} {
 		f.Set(name, value)
 	}
@@ -151,7 +164,12 @@ func (v *visit) momentOf(day casework.Day) time.Time {
 func (v *visit) complain() error {
 	f := v.form("pengaduan", "")
 	c, err := v.cfg.Reports.Complain(v.ctx, v.by, report.NewComplaint{
-		At: v.momentOf(casework.Day(f.Date("day"))), Way: f.Value("way"), Topic: f.Value("topic"), Words: f.Trim("words"), From: f.Trim("from"), Reach: f.Trim("reach"),
+		At:    v.momentOf(casework.Day(f.Date("day"))),
+		Way:   f.Value("way"),
+		Topic: f.Value("topic"),
+		Words: f.Trim("words"),
+		From:  f.Trim("from"),
+		Reach: f.Trim("reach"),
 	})
 	f.Called("at", v.t("complaint.day"))
 	if v.mend(f, err) {
@@ -235,8 +253,13 @@ func (v *visit) accountOptions(all []casework.Colleague) []ui.Option {
 func thingPath(t report.Thing) string {
 	id, _, _ := strings.Cut(t.ID, "/")
 	pages := map[string]string{
-		"bed": "/hunian", "partner": "/mitra/" + id, "agreement": "/mitra/" + id, "staff": "/pegawai/" + id, "complaint": "/pengaduan/" + id,
-		"breach": "/privasi/insiden/" + id, "handoff": "/rujukan/" + id,
+		"bed":       "/hunian",
+		"partner":   "/mitra/" + id,
+		"agreement": "/mitra/" + id,
+		"staff":     "/pegawai/" + id,
+		"complaint": "/pengaduan/" + id,
+		"breach":    "/privasi/insiden/" + id,
+		"handoff":   "/rujukan/" + id,
 	}
 	return pages[t.Kind]
 }

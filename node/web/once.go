@@ -30,7 +30,13 @@ const fieldNumber = "_nomor"
 // asks are the routes that may be sent as often as one likes: they change nothing
 // of the work, or set what is there already.
 var asks = map[string]bool{
-	"POST /draf": true, "POST /kasus": true, "POST /v": true, "POST /masuk": true, "POST /keluar": true, "POST /awal/buka": true, "POST /tampilan": true,
+	"POST /draf":      true,
+	"POST /kasus":     true,
+	"POST /v":         true,
+	"POST /masuk":     true,
+	"POST /keluar":    true,
+	"POST /awal/buka": true,
+	"POST /tampilan":  true,
 }
 
 var postForm = []byte(`<form method="post"`)

@@ -32,7 +32,11 @@ func (v *visit) opens(href string) bool {
 }
 
 // asksOf says what pages of one case ask, by the end of their address.
-var asksOf = map[string]casework.Action{"rujuk": casework.PrepareOffer, "akses": casework.ReadAudit, "tugaskan": casework.Assign}
+var asksOf = map[string]casework.Action{
+	"rujuk":    casework.PrepareOffer,
+	"akses":    casework.ReadAudit,
+	"tugaskan": casework.Assign,
+}
 
 // opens reports whether the reader of f may open a page under it.
 func (f caseFile) opens(href string) bool {

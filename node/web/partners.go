@@ -62,13 +62,26 @@ const memos = 3
 
 func partnerOf(f *ui.Form) partner.Partner {
 	p := partner.Partner{
-		Name: f.Trim("name"), Kind: f.Value("kind"), Region: f.Trim("region"), Address: f.Trim("address"), Contact: f.Trim("contact"),
-		Phone: f.Trim("phone"), Services: f.Trim("services"), Grade: f.Value("grade"), GradeNo: f.Trim("gradeNo"),
-		GradeUntil: casework.Day(f.Date("gradeUntil")), Ended: f.Value("ended") != "",
+		Name:       f.Trim("name"),
+		Kind:       f.Value("kind"),
+		Region:     f.Trim("region"),
+		Address:    f.Trim("address"),
+		Contact:    f.Trim("contact"),
+		Phone:      f.Trim("phone"),
+		Services:   f.Trim("services"),
+		Grade:      f.Value("grade"),
+		GradeNo:    f.Trim("gradeNo"),
+		GradeUntil: casework.Day(f.Date("gradeUntil")),
+		Ended:      f.Value("ended") != "",
 	}
 	for i := range memos {
 		at := "agreements." + strconv.Itoa(i) + "."
-		m := partner.Memo{Number: f.Trim(at + "number"), Scope: f.Trim(at + "scope"), From: casework.Day(f.Date(at + "from")), Until: casework.Day(f.Date(at + "until"))}
+		m := partner.Memo{
+			Number: f.Trim(at + "number"),
+			Scope:  f.Trim(at + "scope"),
+			From:   casework.Day(f.Date(at + "from")),
+			Until:  casework.Day(f.Date(at + "until")),
+		}
 		if m != (partner.Memo{}) {
 			p.Agreements = append(p.Agreements, m)
 		}
@@ -95,8 +108,16 @@ func (v *visit) partnerPage() error {
 	}
 	f := v.plain()
 	for name, value := range map[string]string{
-		"_versi": strconv.FormatUint(p.Version, 10), "name": p.Name, "kind": p.Kind, "region": casework.Place(p.Region), "address": p.Address, "contact": p.Contact,
-		"phone": p.Phone, "services": p.Services, "grade": p.Grade, "gradeNo": p.GradeNo,
+		"_versi":   strconv.FormatUint(p.Version, 10),
+		"name":     p.Name,
+		"kind":     p.Kind,
+		"region":   casework.Place(p.Region),
+		"address":  p.Address,
+		"contact":  p.Contact,
+		"phone":    p.Phone,
+		"services": p.Services,
+		"grade":    p.Grade,
+		"gradeNo":  p.GradeNo,
 	} {
 		f.Set(name, value)
 	}

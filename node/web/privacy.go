@@ -204,13 +204,19 @@ func (v *visit) hold() error {
 	if f.Value("simpan") == "lepas" {
 		return v.toPrivacy(f, v.cfg.Privacy.EndHold(v.ctx, v.by, v.caseID()), v.t("hold.ended"))
 	}
-	_, err := v.cfg.Privacy.Hold(v.ctx, v.by, v.caseID(), access.NewHold{Needed: f.Trim("needed"), Paper: f.Trim("paper")})
+	_, err := v.cfg.Privacy.Hold(v.ctx, v.by, v.caseID(), access.NewHold{
+		Needed: f.Trim("needed"),
+		Paper:  f.Trim("paper"),
+	})
 	return v.toPrivacy(f, err, v.t("hold.made"))
 }
 
 func (v *visit) askErasure() error {
 	f := v.plain()
-	_, err := v.cfg.Privacy.AskErasure(v.ctx, v.by, v.caseID(), access.NewErasure{Reason: f.Value("reason"), Letter: f.Trim("letter")})
+	_, err := v.cfg.Privacy.AskErasure(v.ctx, v.by, v.caseID(), access.NewErasure{
+		Reason: f.Value("reason"),
+		Letter: f.Trim("letter"),
+	})
 	return v.toPrivacy(f, err, v.t("erase.asked"))
 }
 
@@ -298,8 +304,16 @@ func (v *visit) endIn(f *ui.Form, name string) time.Time {
 func (v *visit) newIncident() error {
 	f := v.form("insiden", "")
 	i, err := v.cfg.Privacy.NoteIncident(v.ctx, v.by, access.NewBreach{
-		Kinds: chosen[string](f, "kinds"), How: f.Trim("how"), Measures: f.Trim("measures"), Known: v.momentIn(f, "known"),
-		From: v.momentIn(f, "from"), To: v.endIn(f, "to"), User: casework.UserID(f.Value("user")), Token: f.Trim("token"), Case: casework.CaseID(f.Trim("case")), Digest: f.Trim("digest"),
+		Kinds:    chosen[string](f, "kinds"),
+		How:      f.Trim("how"),
+		Measures: f.Trim("measures"),
+		Known:    v.momentIn(f, "known"),
+		From:     v.momentIn(f, "from"),
+		To:       v.endIn(f, "to"),
+		User:     casework.UserID(f.Value("user")),
+		Token:    f.Trim("token"),
+		Case:     casework.CaseID(f.Trim("case")),
+		Digest:   f.Trim("digest"),
 	})
 	if v.mend(f, err) {
 		return v.showNewIncident(f)

@@ -75,7 +75,12 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 			reason = s.Reason
 		}
 		for name, text := range map[string]string{
-			"reason": reason, "wanted": s.Wanted, "given": s.Given, "health": s.Health, "journey": s.Journey, "contact": s.Contact,
+			"reason":  reason,
+			"wanted":  s.Wanted,
+			"given":   s.Given,
+			"health":  s.Health,
+			"journey": s.Journey,
+			"contact": s.Contact,
 		} {
 			if text != "" { // else what the file says may stand there
 				f.Set(name, text)
@@ -116,9 +121,19 @@ func (v *visit) fillPrepared(f *ui.Form, id string) error {
 	if o := p.What.Offer; o != nil {
 		f.Values.Del("to")
 		for name, value := range map[string]string{
-			"to": string(o.To), "kind": string(o.Kind), "reason": o.Reason, "wanted": o.Wanted, "given": o.Given, "health": o.Health,
-			"journey": o.Journey, "contact": o.Contact, "basis": string(o.Basis), "basisWhy": o.BasisWhy,
-			"answerIn": strconv.Itoa(int(o.AnswerIn.Hours() / 24)), "siapan": p.ID, "siapanVersi": strconv.FormatUint(p.Version, 10),
+			"to":          string(o.To),
+			"kind":        string(o.Kind),
+			"reason":      o.Reason,
+			"wanted":      o.Wanted,
+			"given":       o.Given,
+			"health":      o.Health,
+			"journey":     o.Journey,
+			"contact":     o.Contact,
+			"basis":       string(o.Basis),
+			"basisWhy":    o.BasisWhy,
+			"answerIn":    strconv.Itoa(int(o.AnswerIn.Hours() / 24)),
+			"siapan":      p.ID,
+			"siapanVersi": strconv.FormatUint(p.Version, 10),
 		} {
 			f.Values.Set(name, value)
 		}
@@ -167,9 +182,18 @@ var letterFields = []string{"reason", "wanted", "given", "health", "journey", "c
 func (v *visit) offerOf(f *ui.Form) referral.NewOffer {
 	days, _ := strconv.Atoi(f.Value("answerIn"))
 	o := referral.NewOffer{
-		Kind: referral.HandoffKind(f.Value("kind")), Cases: []casework.CaseID{v.caseID()}, To: casework.BalaiCode(f.Value("to")),
-		Reason: f.Trim("reason"), Wanted: f.Trim("wanted"), Given: f.Trim("given"), Health: f.Trim("health"), Journey: f.Trim("journey"),
-		Contact: f.Trim("contact"), Basis: casework.Basis(f.Value("basis")), BasisWhy: f.Trim("basisWhy"), AnswerIn: time.Duration(days) * 24 * time.Hour,
+		Kind:     referral.HandoffKind(f.Value("kind")),
+		Cases:    []casework.CaseID{v.caseID()},
+		To:       casework.BalaiCode(f.Value("to")),
+		Reason:   f.Trim("reason"),
+		Wanted:   f.Trim("wanted"),
+		Given:    f.Trim("given"),
+		Health:   f.Trim("health"),
+		Journey:  f.Trim("journey"),
+		Contact:  f.Trim("contact"),
+		Basis:    casework.Basis(f.Value("basis")),
+		BasisWhy: f.Trim("basisWhy"),
+		AnswerIn: time.Duration(days) * 24 * time.Hour,
 	}
 	o.Residential = o.Kind == referral.Transfer && f.Value("residential") != ""
 	return o
@@ -280,7 +304,10 @@ func (v *visit) consentHere(f *ui.Form, id casework.CaseID, to casework.BalaiCod
 	f.Values.Set("basis", "")
 	err := v.recordConsent(f, id, to)
 	if errors.Is(err, casework.Forbidden) && !v.may(casework.Offer) {
-		err = casework.Faulty(casework.Fault{Field: "givenBy", Words: "you cannot record a consent; ask the lead of the case to, or name another basis"})
+		err = casework.Faulty(casework.Fault{
+			Field: "givenBy",
+			Words: "you cannot record a consent; ask the lead of the case to, or name another basis",
+		})
 	}
 	return err
 }

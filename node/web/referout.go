@@ -26,7 +26,11 @@ func (v *visit) toOutside(f *ui.Form) error {
 	if err != nil && !errors.Is(err, casework.NotFound) {
 		return err
 	}
-	fields, known := map[string][]string{}, map[string]string{"reason": advice.Reason, "wanted": advice.Wanted, "given": advice.Given}
+	fields, known := map[string][]string{}, map[string]string{
+		"reason": advice.Reason,
+		"wanted": advice.Wanted,
+		"given":  advice.Given,
+	}
 	for name, values := range d.Fields {
 		fields[name] = values
 	}
@@ -72,8 +76,17 @@ func (v *visit) newOutsidePage() error {
 func fillOutside(f *ui.Form, p referral.Prepared) {
 	o := p.What.Outside
 	for name, value := range map[string]string{
-		"partner": string(o.Partner), "reason": o.Reason, "wanted": o.Wanted, "given": o.Given, "health": o.Health, "journey": o.Journey,
-		"contact": o.Contact, "basis": string(o.Basis), "basisWhy": o.BasisWhy, "siapan": p.ID, "siapanVersi": strconv.FormatUint(p.Version, 10),
+		"partner":     string(o.Partner),
+		"reason":      o.Reason,
+		"wanted":      o.Wanted,
+		"given":       o.Given,
+		"health":      o.Health,
+		"journey":     o.Journey,
+		"contact":     o.Contact,
+		"basis":       string(o.Basis),
+		"basisWhy":    o.BasisWhy,
+		"siapan":      p.ID,
+		"siapanVersi": strconv.FormatUint(p.Version, 10),
 	} {
 		f.Values.Set(name, value)
 	}
@@ -115,9 +128,16 @@ func (v *visit) partnerOptions(all []partner.Partner) (out []ui.Option) {
 // outsideLetter reads the letter that stands in a form.
 func outsideLetter(f *ui.Form) referral.NewOutside {
 	return referral.NewOutside{
-		Partner: casework.BalaiCode(f.Value("partner")), Reason: f.Trim("reason"), Wanted: f.Trim("wanted"), Given: f.Trim("given"),
-		Health: f.Trim("health"), Journey: f.Trim("journey"), Contact: f.Trim("contact"), Basis: casework.Basis(f.Value("basis")),
-		BasisWhy: f.Trim("basisWhy"), AnswerBy: casework.Day(f.Date("answerBy")),
+		Partner:  casework.BalaiCode(f.Value("partner")),
+		Reason:   f.Trim("reason"),
+		Wanted:   f.Trim("wanted"),
+		Given:    f.Trim("given"),
+		Health:   f.Trim("health"),
+		Journey:  f.Trim("journey"),
+		Contact:  f.Trim("contact"),
+		Basis:    casework.Basis(f.Value("basis")),
+		BasisWhy: f.Trim("basisWhy"),
+		AnswerBy: casework.Day(f.Date("answerBy")),
 	}
 }
 

@@ -63,7 +63,10 @@ func entryLabel(ctx context.Context, i report.Indicator) string {
 func signFacts(ctx context.Context, r report.Report) []ui.Fact {
 	var out []ui.Fact
 	for _, code := range []string{"open", "in", "out", "close"} {
-		out = append(out, ui.Fact{Label: indicator(ctx, code).Name(words.Lang(ctx)), Value: figureText(ctx, r.Figure(code))})
+		out = append(out, ui.Fact{
+			Label: indicator(ctx, code).Name(words.Lang(ctx)),
+			Value: figureText(ctx, r.Figure(code)),
+		})
 	}
 	return append(out, ui.Fact{Label: words.T(ctx, "report.signed.hash"), Value: r.Hash})
 }

@@ -57,7 +57,11 @@ var allRoles = []casework.Role{
 
 func (v *visit) roleOptions() (out []ui.Option) {
 	for _, r := range allRoles {
-		out = append(out, ui.Option{Value: string(r), Label: v.code("role", string(r)), Hint: v.code("rolehint", string(r))})
+		out = append(out, ui.Option{
+			Value: string(r),
+			Label: v.code("role", string(r)),
+			Hint:  v.code("rolehint", string(r)),
+		})
 	}
 	return out
 }
@@ -141,7 +145,11 @@ func (v *visit) showNewUser(f *ui.Form) error {
 func (v *visit) newUser() error {
 	f := v.plain()
 	in := access.NewUser{
-		Login: f.Trim("login"), Name: f.Trim("name"), Roles: chosen[casework.Role](f, "roles"), Unit: f.Trim("unit"), Password: f.Value("password"),
+		Login:    f.Trim("login"),
+		Name:     f.Trim("name"),
+		Roles:    chosen[casework.Role](f, "roles"),
+		Unit:     f.Trim("unit"),
+		Password: f.Value("password"),
 	}
 	u, err := v.cfg.Accounts.Create(v.ctx, v.by, in)
 	if v.mend(f, err) {

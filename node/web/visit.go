@@ -270,7 +270,11 @@ func (v *visit) nav() (items []ui.NavItem) {
 		if m.show != nil && !m.show(v) {
 			continue
 		}
-		it := ui.NavItem{Href: m.href, Label: v.t(m.words), Current: m.href == here || m.href != "/" && strings.HasPrefix(here, m.href+"/")}
+		it := ui.NavItem{
+			Href:    m.href,
+			Label:   v.t(m.words),
+			Current: m.href == here || m.href != "/" && strings.HasPrefix(here, m.href+"/"),
+		}
 		if m.href == inboxPath {
 			it.Count = news.Inbox
 		}

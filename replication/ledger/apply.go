@@ -154,7 +154,16 @@ func (s *State) command(now Time, p Proposal) Result {
 // judge judges a command that was decoded from the proposal.
 func (s *State) judge(now Time, cmd Command, p Proposal, replay bool) Result {
 	last, _, _ := s.Head()
-	x := &turn{State: s, now: now, n: last + 1, cmd: cmd, signed: p.Signed, hash: p.Hash(), payload: p.Payload, replay: replay}
+	x := &turn{
+		State:   s,
+		now:     now,
+		n:       last + 1,
+		cmd:     cmd,
+		signed:  p.Signed,
+		hash:    p.Hash(),
+		payload: p.Payload,
+		replay:  replay,
+	}
 	var founded bool
 	if x.realm, founded = s.Realm(); !founded {
 		if cmd.Act != Genesis || cmd.Version > Version {
@@ -242,7 +251,15 @@ func (x *turn) finish(judge rule) Result {
 		return Result{Refused: why}
 	}
 	out.Subject = x.cmd.Subject
-	e := Event{N: x.n, Time: x.now, Act: x.cmd.Act, Actor: x.cmd.Actor, Subject: x.cmd.Subject, Signed: x.signed, Outcome: out}
+	e := Event{
+		N:       x.n,
+		Time:    x.now,
+		Act:     x.cmd.Act,
+		Actor:   x.cmd.Actor,
+		Subject: x.cmd.Subject,
+		Signed:  x.signed,
+		Outcome: out,
+	}
 	x.write(e)
 	x.kv.Put(x.doneRow(), be(e.N))
 	x.heard()

@@ -167,7 +167,15 @@ func (x *turn) forestall() (Outcome, Reason) {
 	if !x.cmd.Payload.IsZero() {
 		return Outcome{}, WrongPayload
 	}
-	h := Handoff{ID: x.cmd.Subject.ID(), From: x.cmd.Actor, Stage: Withdrawn, Head: x.hash, Offered: x.now, Ended: x.now, Last: x.n}
+	h := Handoff{
+		ID:      x.cmd.Subject.ID(),
+		From:    x.cmd.Actor,
+		Stage:   Withdrawn,
+		Head:    x.hash,
+		Offered: x.now,
+		Ended:   x.now,
+		Last:    x.n,
+	}
 	x.putHandoff(h)
 	return Outcome{Stage: h.Stage, Head: h.Head}, NotRefused
 }

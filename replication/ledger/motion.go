@@ -143,7 +143,15 @@ func (b *ApproveBody) decode(d *decoder) {
 
 // byCouncil are the acts that officers decide.
 var byCouncil = map[Act]bool{
-	Activate: true, Suspend: true, Revoke: true, Succeed: true, Seat: true, Council: true, Switch: true, Reassign: true, Recover: true,
+	Activate: true,
+	Suspend:  true,
+	Revoke:   true,
+	Succeed:  true,
+	Seat:     true,
+	Council:  true,
+	Switch:   true,
+	Reassign: true,
+	Recover:  true,
 }
 
 // motionsAnOfficer is how many live motions one officer may have signed.

@@ -214,7 +214,14 @@ func (v View) Approvals(m Motion) (all []Approval) {
 // stands. Content is ContentOf the body of the act.
 func (v View) MotionFor(act Act, s Subject, content Hash) Motion {
 	realm, _ := v.Realm()
-	m := Motion{Federation: realm.ID, Council: realm.Head, Act: act, Subject: s, Prev: v.HeadFor(act, s), Content: content}
+	m := Motion{
+		Federation: realm.ID,
+		Council:    realm.Head,
+		Act:        act,
+		Subject:    s,
+		Prev:       v.HeadFor(act, s),
+		Content:    content,
+	}
 	if act == Seat {
 		m.Prev = realm.SeatDocket // else voters could outrun the officers
 	}

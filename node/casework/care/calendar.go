@@ -223,4 +223,9 @@ type CatalogueLine struct {
 // Catalogue returns the services that are proposed to who writes a plan.
 func Catalogue() []CatalogueLine { return slices.Clone(catalogue()) }
 
-var catalogue = lists.Of("services", func(r lists.Row) CatalogueLine { return CatalogueLine{Component: r["component"], Name: r["name"]} })
+var catalogue = lists.Of("services", func(r lists.Row) CatalogueLine {
+	return CatalogueLine{
+		Component: r["component"],
+		Name:      r["name"],
+	}
+})

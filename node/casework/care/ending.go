@@ -106,7 +106,13 @@ func (s Settlement) Check() []casework.Fault {
 
 // Record is s as the record of termination that every ended case has.
 func (s Settlement) Record() Discharge {
-	return Discharge{Reason: casework.EndedHere, Outcome: "tercapai", Results: s.Given, Destination: s.Destination, Day: s.Day}
+	return Discharge{
+		Reason:      casework.EndedHere,
+		Outcome:     "tercapai",
+		Results:     s.Given,
+		Destination: s.Destination,
+		Day:         s.Day,
+	}
 }
 
 // A Visit is one contact after the end of the service (form F11).

@@ -49,13 +49,27 @@ func (c Care) Moments(zone *time.Location) []Moment {
 	}
 	for _, r := range c.Plans {
 		if !r.Data.Approved.IsZero() {
-			m.list = append(m.list, Moment{ID: r.ID, What: MomentPlanned, By: r.Data.ApprovedBy, Balai: r.Balai, At: r.Data.Approved})
+			m.list = append(m.list, Moment{
+				ID:    r.ID,
+				What:  MomentPlanned,
+				By:    r.Data.ApprovedBy,
+				Balai: r.Balai,
+				At:    r.Data.Approved,
+			})
 		}
 	}
 	for _, r := range c.Stays {
 		addMoment(&m, r, r.Data.From, MomentStay, "", r.Data.Place)
 		if r.Data.Until != "" {
-			m.list = append(m.list, Moment{ID: r.ID, What: MomentLeft, State: r.Data.Left, Words: r.Data.Place, By: r.By, Balai: r.Balai, At: r.Data.Until.In(zone)})
+			m.list = append(m.list, Moment{
+				ID:    r.ID,
+				What:  MomentLeft,
+				State: r.Data.Left,
+				Words: r.Data.Place,
+				By:    r.By,
+				Balai: r.Balai,
+				At:    r.Data.Until.In(zone),
+			})
 		}
 	}
 	for _, r := range c.Incidents {
@@ -83,7 +97,15 @@ func addMoment[T any](m *careMoments, r Record[T], day casework.Day, what, state
 	if day.Valid() && casework.DayOf(at.In(m.zone)) != day {
 		at = day.In(m.zone)
 	}
-	m.list = append(m.list, Moment{ID: r.ID, What: what, State: state, Words: words, By: r.By, Balai: r.Balai, At: at})
+	m.list = append(m.list, Moment{
+		ID:    r.ID,
+		What:  what,
+		State: state,
+		Words: words,
+		By:    r.By,
+		Balai: r.Balai,
+		At:    at,
+	})
 }
 
 // joined puts texts behind each other that are not empty.

@@ -100,9 +100,17 @@ func (c Care) Rows() int {
 // Addenda returns the records that were written while a transfer was under way.
 func (c Care) Addenda() Care {
 	return Care{
-		Conferences: addenda(c.Conferences), Plans: addenda(c.Plans), Services: addenda(c.Services), Provisions: addenda(c.Provisions),
-		Tasks: addenda(c.Tasks), Stays: addenda(c.Stays), Discharges: addenda(c.Discharges), Visits: addenda(c.Visits),
-		Incidents: addenda(c.Incidents), Civil: addenda(c.Civil), Programmes: addenda(c.Programmes),
+		Conferences: addenda(c.Conferences),
+		Plans:       addenda(c.Plans),
+		Services:    addenda(c.Services),
+		Provisions:  addenda(c.Provisions),
+		Tasks:       addenda(c.Tasks),
+		Stays:       addenda(c.Stays),
+		Discharges:  addenda(c.Discharges),
+		Visits:      addenda(c.Visits),
+		Incidents:   addenda(c.Incidents),
+		Civil:       addenda(c.Civil),
+		Programmes:  addenda(c.Programmes),
 	}
 }
 
@@ -162,8 +170,16 @@ func withoutAuthors[T any](list []Record[T]) []Record[T] {
 // WithoutAuthors returns a copy of c that does not say who wrote each record.
 func (c Care) WithoutAuthors() Care {
 	return Care{
-		Conferences: withoutAuthors(c.Conferences), Plans: withoutAuthors(c.Plans), Services: withoutAuthors(c.Services), Provisions: withoutAuthors(c.Provisions),
-		Tasks: withoutAuthors(c.Tasks), Stays: withoutAuthors(c.Stays), Discharges: withoutAuthors(c.Discharges), Visits: withoutAuthors(c.Visits),
-		Incidents: withoutAuthors(c.Incidents), Civil: withoutAuthors(c.Civil), Programmes: withoutAuthors(c.Programmes),
+		Conferences: withoutAuthors(c.Conferences),
+		Plans:       withoutAuthors(c.Plans),
+		Services:    withoutAuthors(c.Services),
+		Provisions:  withoutAuthors(c.Provisions),
+		Tasks:       withoutAuthors(c.Tasks),
+		Stays:       withoutAuthors(c.Stays),
+		Discharges:  withoutAuthors(c.Discharges),
+		Visits:      withoutAuthors(c.Visits),
+		Incidents:   withoutAuthors(c.Incidents),
+		Civil:       withoutAuthors(c.Civil),
+		Programmes:  withoutAuthors(c.Programmes),
 	}
 }

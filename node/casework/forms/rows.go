@@ -87,7 +87,10 @@ func (s Section) At(key string) (Field, bool) {
 func (f Field) cell(column Field, n int) Field {
 	at := strconv.Itoa(n + 1)
 	column.Key = CellKey(f.Key, n, column.Key)
-	column.Label = casework.Label{ID: f.Label.ID + ", baris " + at + ": " + column.Label.ID, EN: f.Label.EN + ", row " + at + ": " + column.Label.EN}
+	column.Label = casework.Label{
+		ID: f.Label.ID + ", baris " + at + ": " + column.Label.ID,
+		EN: f.Label.EN + ", row " + at + ": " + column.Label.EN,
+	}
 	return column
 }
 

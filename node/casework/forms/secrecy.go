@@ -12,7 +12,12 @@ import (
 // ofChildren are the secrecy groups of children in need of special protection, by the
 // codes of form F3 (UU 35/2014, article 59).
 var ofChildren = map[string]casework.Secrecy{
-	"02": casework.SecretABH, "05": casework.SecretNAPZA, "06": casework.SecretTPPO, "07": casework.SecretHIV, "08": casework.SecretTPPO, "10": casework.SecretTPPO,
+	"02": casework.SecretABH,
+	"05": casework.SecretNAPZA,
+	"06": casework.SecretTPPO,
+	"07": casework.SecretHIV,
+	"08": casework.SecretTPPO,
+	"10": casework.SecretTPPO,
 }
 
 // Where form F3 asks why a child needs special protection.

@@ -161,7 +161,15 @@ func (s Summary) Groups() []casework.Secrecy {
 
 // Glance is what a list shows of s: enough to tell two people apart.
 func (s Summary) Glance() *Summary {
-	return &Summary{Initials: s.Initials, AgeBand: s.AgeBand, Sex: s.Sex, Cluster: s.Cluster, Urgency: s.Urgency, Basis: s.Basis, Number: s.Number}
+	return &Summary{
+		Initials: s.Initials,
+		AgeBand:  s.AgeBand,
+		Sex:      s.Sex,
+		Cluster:  s.Cluster,
+		Urgency:  s.Urgency,
+		Basis:    s.Basis,
+		Number:   s.Number,
+	}
 }
 
 // Left is what a list and a page show of s once another balai has the case.

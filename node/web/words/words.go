@@ -70,7 +70,10 @@ func Open(zone *time.Location) (Books, error) {
 	return books, nil
 }
 
-var tags = map[casework.Language]language.Tag{casework.Indonesian: language.Indonesian, casework.English: language.English}
+var tags = map[casework.Language]language.Tag{
+	casework.Indonesian: language.Indonesian,
+	casework.English:    language.English,
+}
 
 // Pick returns the language for a visitor: what the account or the cookie
 // says, else what the browser asks for, else Indonesian.
