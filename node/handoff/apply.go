@@ -31,7 +31,9 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 	case ledger.OfCase:
 		return svc.reassigned(tx, s)
 	default:
-		if s.Act == ledger.Rotate && s.Actor == ledger.NodeID(svc.cfg.Self) { // a node that was put back to an earlier day may not have that key
+		// Both acts may put a sealing key in force that is not here: the node was put back to
+		// an earlier day, or it replaced the key of its restore before the renewal arrived.
+		if (s.Act == ledger.Rotate || s.Act == ledger.Renew) && s.Actor == ledger.NodeID(svc.cfg.Self) {
 			tx.After(func() { ring(svc.house) })
 		}
 		return nil
