@@ -213,13 +213,8 @@ func (d *directory) hear(b []byte) {
 	}
 }
 
-// asker brings entries from another node.
-type asker interface {
-	ask(ctx context.Context, id string, owners []string) ([][]byte, error)
-}
-
 // fetch asks for what heard digests show to be newer, until ctx ends.
-func (d *directory) fetch(ctx context.Context, from asker) {
+func (d *directory) fetch(ctx context.Context, from *transport) {
 	for {
 		var b []byte
 		select {

@@ -21,14 +21,11 @@ func (g *Gossip) rejoin() {
 		g.dir.prune()
 		g.wire.prune()
 		g.joinDue(tries)
-		timer := time.NewTimer(jitter(g.timing.Rejoin))
 		select {
 		case <-g.ctx.Done():
-			timer.Stop()
 			return
 		case <-changed:
-			timer.Stop()
-		case <-timer.C:
+		case <-time.After(jitter(g.timing.Rejoin)):
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -96,13 +97,7 @@ type Budget struct {
 }
 
 func (b Budget) filled() Budget {
-	if b.PerSecond == 0 {
-		b.PerSecond = 500
-	}
-	if b.Burst == 0 {
-		b.Burst = 5000
-	}
-	return b
+	return Budget{PerSecond: cmp.Or(b.PerSecond, 500), Burst: cmp.Or(b.Burst, 5000)}
 }
 
 // Config says how a node takes part. Zero values are defaults where a default
@@ -197,15 +192,9 @@ func (c Config) filled() Config {
 		c.Skew = func() (time.Duration, bool) { return 0, false }
 	}
 	c.Budget = c.Budget.filled()
-	if c.SnapshotThreshold == 0 {
-		c.SnapshotThreshold = 20_000
-	}
-	if c.TrailingLogs == 0 {
-		c.TrailingLogs = 50_000
-	}
-	if c.WALSegment == 0 {
-		c.WALSegment = 64 << 20
-	}
+	c.SnapshotThreshold = cmp.Or(c.SnapshotThreshold, 20_000)
+	c.TrailingLogs = cmp.Or(c.TrailingLogs, 50_000)
+	c.WALSegment = cmp.Or(c.WALSegment, 64<<20)
 	if c.Fatal == nil {
 		c.Fatal = func(error) {}
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"slices"
 	"time"
 
 	"go.etcd.io/bbolt"
@@ -136,12 +135,7 @@ func (y *layer) writeTo(kv ledger.KV) {
 		if t == nil {
 			continue
 		}
-		keys := make([]string, 0, len(t.rows)) // t.keys may be put in order meanwhile, by a scan
-		for k := range t.rows {
-			keys = append(keys, k)
-		}
-		slices.Sort(keys)
-		for _, k := range keys {
+		for _, k := range t.sortedKeys() { // not t.keys, which a scan may sort meanwhile
 			if v := t.rows[k]; v != nil {
 				kv.Put([]byte(k), v)
 			} else {

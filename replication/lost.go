@@ -18,31 +18,21 @@ import (
 // old group are over, and officers sign for one state only. So is what was said of
 // a handoff that the clock has ended: nobody waits for it any more.
 func Lost(c Config, base uint64) (all []ledger.Proposal, err error) {
-	if err := c.Check(); err != nil {
-		return nil, err
-	}
-	l := newLog(c.filled())
-	defer l.stop()
-	if err := l.book.open(); err != nil { // also keeps others out
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, l.book.shut()) }()
-	if l.stores, err = openStores(l.conf, l.book, l.dog, l.fail); err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, l.stores.close()) }()
-	place := map[ledger.Hash]int{}
-	err = l.View(func(v ledger.View) error {
-		head, _, _ := v.Head()
-		for n := base + 1; n <= head; n++ {
-			if e, ok := v.Event(n); ok && sayable(v, e) {
-				place[e.Signed.Hash()] = len(all)
-				all = append(all, ledger.Proposal{Signed: e.Signed, Payload: v.Payload(e.Subject.ID(), n)})
+	err = withStoppedLog(c, func(l *Log) error {
+		place := map[ledger.Hash]int{}
+		err := l.View(func(v ledger.View) error {
+			head, _, _ := v.Head()
+			for n := base + 1; n <= head; n++ {
+				if e, ok := v.Event(n); ok && sayable(v, e) {
+					place[e.Signed.Hash()] = len(all)
+					all = append(all, ledger.Proposal{Signed: e.Signed, Payload: v.Payload(e.Subject.ID(), n)})
+				}
 			}
-		}
-		return nil
+			return nil
+		})
+		return errors.Join(err, l.fillIn(all, place))
 	})
-	return all, errors.Join(err, l.fillIn(all, place))
+	return all, err
 }
 
 func sayable(v ledger.View, e ledger.Event) bool {

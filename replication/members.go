@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -126,10 +127,7 @@ func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
 		}
 	}
 	slices.SortFunc(all, func(a, b steady) int {
-		if c := a.since.Compare(b.since); c != 0 {
-			return c
-		}
-		return int(slices.Compare([]byte(a.code), []byte(b.code)))
+		return cmp.Or(a.since.Compare(b.since), cmp.Compare(a.code, b.code))
 	})
 	for _, s := range all {
 		codes = append(codes, s.code)

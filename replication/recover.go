@@ -31,7 +31,18 @@ type Remains struct {
 //
 // The error wraps ErrRejoin if the raft files here are not whole: this node is
 // no survivor.
-func Recover(c Config, look func(Remains, ledger.View) (*ledger.Signed, error)) (err error) {
+func Recover(c Config, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
+	return withStoppedLog(c, func(l *Log) error {
+		last, err := l.lastEntry()
+		if err != nil {
+			return err
+		}
+		return l.begin(last, look)
+	})
+}
+
+// withStoppedLog opens the files of a node that does not run, calls f and closes them.
+func withStoppedLog(c Config, f func(*Log) error) (err error) {
 	if err := c.Check(); err != nil {
 		return err
 	}
@@ -45,11 +56,7 @@ func Recover(c Config, look func(Remains, ledger.View) (*ledger.Signed, error)) 
 		return err
 	}
 	defer func() { err = errors.Join(err, l.stores.close()) }()
-	last, err := l.lastEntry()
-	if err != nil {
-		return err
-	}
-	return l.begin(last, look)
+	return f(l)
 }
 
 // lastEntry finds where the log ends. Files that do not fit each other are not

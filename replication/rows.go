@@ -2,6 +2,7 @@ package replication
 
 import (
 	"bytes"
+	"maps"
 	"slices"
 	"strings"
 
@@ -53,18 +54,19 @@ func (y *layer) set(key string, value []byte) {
 	}
 }
 
+func (t *table) sortedKeys() []string {
+	keys := slices.AppendSeq(make([]string, 0, len(t.rows)), maps.Keys(t.rows))
+	slices.Sort(keys)
+	return keys
+}
+
 // order returns the keys of t in order, and keeps them so from now on.
 func (t *table) order() []string {
 	if t == nil {
 		return nil
 	}
 	if !t.ordered {
-		t.keys = make([]string, 0, len(t.rows))
-		for k := range t.rows {
-			t.keys = append(t.keys, k)
-		}
-		slices.Sort(t.keys)
-		t.ordered = true
+		t.keys, t.ordered = t.sortedKeys(), true
 	}
 	return t.keys
 }

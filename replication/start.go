@@ -63,25 +63,14 @@ func charterOf(genesis ledger.Signed) (ledger.Charter, error) {
 
 // bootstrap writes the first configuration, unless there is one.
 func bootstrap(c Config, ch ledger.Charter) error {
-	l := newLog(c)
-	defer l.stop()
-	if err := l.book.open(); err != nil { // also keeps others out
-		return err
-	}
-	s, err := openStores(c, l.book, l.dog, l.fail)
-	if err != nil {
-		return errors.Join(err, l.book.shut())
-	}
-	l.stores = s
 	var first raft.Configuration
 	for _, f := range ch.Founders {
 		first.Servers = append(first.Servers, raft.Server{ID: serverID(f.Raft), Address: raft.ServerAddress(f.Code)})
 	}
-	err = raft.BootstrapCluster(l.raftConfig(), s.logs, s.disk, s.snaps, nil, first)
-	if errors.Is(err, raft.ErrCantBootstrap) {
-		err = nil
-	}
-	return errors.Join(err, s.close(), l.book.shut())
+	return withStoppedLog(c, func(l *Log) error {
+		s := l.stores
+		return ignore(raft.BootstrapCluster(l.raftConfig(), s.logs, s.disk, s.snaps, nil, first), raft.ErrCantBootstrap)
+	})
 }
 
 func owner(c Config) []byte { return append(c.Federation[:], c.Raft[:]...) }

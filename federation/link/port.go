@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -99,9 +100,7 @@ func Listen(c Config) (*Port, error) {
 	if p.log == nil {
 		p.log = slog.New(slog.DiscardHandler)
 	}
-	if c.Advertise == "" {
-		c.Advertise = ln.Addr().String()
-	}
+	c.Advertise = cmp.Or(c.Advertise, ln.Addr().String())
 	p.advertise.Store(&c.Advertise)
 	p.self.Store(&c.Identity)
 	for _, proto := range protocols {

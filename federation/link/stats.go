@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
+	"maps"
 	"net"
 	"sync"
 )
@@ -64,9 +65,7 @@ func (p *Port) Stats() Stats {
 		s.In[name], s.Out[name] = t.in.Load(), t.out.Load()
 	}
 	p.counters.mu.Lock()
-	for reason, n := range p.counters.refused {
-		s.Refused[reason] = n
-	}
+	maps.Copy(s.Refused, p.counters.refused)
 	p.counters.mu.Unlock()
 	for _, c := range p.registry.of(p) {
 		s.Open[c.proto]++

@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -88,9 +89,7 @@ func ServeJoin(c JoinConfig) (*JoinServer, error) {
 	if err := c.Check(); err != nil {
 		return nil, fmt.Errorf("take requests to join: %w", err)
 	}
-	if c.Tries == 0 {
-		c.Tries = joinTries
-	}
+	c.Tries = cmp.Or(c.Tries, joinTries)
 	if c.Now == nil {
 		c.Now = time.Now
 	}

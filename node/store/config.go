@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"crypto/cipher"
 	"errors"
 	"fmt"
@@ -107,12 +108,12 @@ func (c Config) Check() error {
 }
 
 func (c Config) withDefaults() Config {
-	c.MaxBlob = or(c.MaxBlob, 100<<20)
-	c.MaxPacket = or(c.MaxPacket, 1<<30)
-	c.MinFree = or(c.MinFree, 200e6)
-	c.Ballast = or(c.Ballast, 64e6)
-	c.MaxGroup = or(c.MaxGroup, 256)
-	c.Journal = or(c.Journal, 8<<20)
+	c.MaxBlob = cmp.Or(c.MaxBlob, 100<<20)
+	c.MaxPacket = cmp.Or(c.MaxPacket, 1<<30)
+	c.MinFree = cmp.Or(c.MinFree, 200e6)
+	c.Ballast = cmp.Or(c.Ballast, 64e6)
+	c.MaxGroup = cmp.Or(c.MaxGroup, 256)
+	c.Journal = cmp.Or(c.Journal, 8<<20)
 	if c.Mmap == 0 && strconv.IntSize == 64 {
 		c.Mmap = 1 << 30
 	}
@@ -133,13 +134,6 @@ func (c Config) withDefaults() Config {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
 	return c
-}
-
-func or[T int | int64 | uint64](given, usual T) T {
-	if given == 0 {
-		return usual
-	}
-	return given
 }
 
 // diskFree returns what an unprivileged process may still write to the disk of

@@ -58,7 +58,7 @@ func Restore(ctx context.Context, c Config, r io.Reader, identity string) (Backu
 	case err != nil:
 		return BackupInfo{}, casework.Invalid.Because("this is no backup, or its beginning is damaged")
 	}
-	s := &restoring{c: c.withDefaults(), boxes: map[uint64]cipher.AEAD{}}
+	s := &restoring{c: c.withDefaults()}
 	info, err := s.run(ctx, opened)
 	if errors.Is(err, errBackup) {
 		err = errors.Join(casework.Invalid.Because("this backup is damaged; take another one"), err)
@@ -73,7 +73,6 @@ type restoring struct {
 	tx    *bbolt.Tx
 	size  int // bytes in tx
 	pack  *packer
-	boxes map[uint64]cipher.AEAD
 	lastK uint64
 	lastB cipher.AEAD
 	made  []string // files to remove if this fails

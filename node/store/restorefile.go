@@ -1,7 +1,6 @@
 package store
 
 import (
-	"crypto/cipher"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -68,8 +67,7 @@ func (s *restoring) endFile() error {
 		return nil
 	}
 	s.got.Blobs++
-	box := func(no uint64) (cipher.AEAD, error) { return s.box(no) }
-	if err := scrubBlob(s.c.Vault, box, path); err != nil {
+	if err := scrubBlob(s.c.Vault, s.box, path); err != nil {
 		return fmt.Errorf("%w: a file in it does not open", errBackup)
 	}
 	return nil

@@ -27,7 +27,6 @@ type Stats struct {
 	Hanging    time.Duration // since the commit began that has not ended
 	Journaled  int           // rows that only the journal has
 	KeyEpoch   uint64        // of the data keys
-	MappedKeys int           // ciphers kept ready
 }
 
 const remembered = 512 // commits
@@ -119,9 +118,6 @@ func (f *figures) snapshot() Stats {
 func (db *DB) Stats() Stats {
 	s := db.figures.snapshot()
 	s.Stopped, s.MinFree = db.broken() != nil, db.minFree.Load()
-	db.ring.mu.RLock()
-	s.MappedKeys = len(db.ring.boxes)
-	db.ring.mu.RUnlock()
 	tx, mem, err := db.begin()
 	if err != nil {
 		return s

@@ -28,7 +28,7 @@ type State struct {
 // New returns the state that lies in kv. It is valid as long as kv.
 func New(kv KV, verify Verify) *State {
 	if verify == nil {
-		verify = func(pub ed25519.PublicKey, msg, sig []byte) bool { return ed25519.Verify(pub, msg, sig) }
+		verify = ed25519.Verify
 	}
 	return &State{View: On(kv), kv: kv, verify: verify}
 }

@@ -173,11 +173,8 @@ func (v View) Heard(code NodeID) Time {
 }
 
 // Due returns when the clock will next make an event by itself, or zero.
-func (v View) Due() (t Time) {
-	v.r.Scan(row(rowDue), nil, func(k, _ []byte) bool {
-		t = Time(binary.BigEndian.Uint64(k[1:]))
-		return false
-	})
+func (v View) Due() Time {
+	t, _, _ := v.nextDue()
 	return t
 }
 
