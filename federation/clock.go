@@ -17,29 +17,29 @@ const (
 	clockDoubt = 10 * time.Second
 )
 
-// bounds are what is proven of how far another clock is ahead of ours. A message
+// clockBounds are what is proven of how far another clock is ahead of ours. A message
 // proves the lower one only, for nobody knows how long it was on its way: it may
 // be old, or we may have been asleep. A question and its answer prove both.
-type bounds struct{ least, most time.Duration }
+type clockBounds struct{ least, most time.Duration }
 
-// near is the difference closest to none that fits: a clock is right until it is
+// closestToZero is the difference closest to none that fits: a clock is right until it is
 // proven wrong.
-func (b bounds) near() time.Duration { return min(max(0, b.least), b.most) }
+func (b clockBounds) closestToZero() time.Duration { return min(max(0, b.least), b.most) }
 
 // clock is what is known of the wall clock of one peer. The view's lock guards it.
 type clock struct {
-	bounds
+	clockBounds
 	known bool
 	doubt bool      // a newer message does not fit well: ask
 	asked time.Time // for durations
 }
 
-// tell takes what a message says, which was made at wall and is read now.
-func (c *clock) tell(wall, now time.Time) {
+// noteBeat takes what a message says, which was made at wall and is read now.
+func (c *clock) noteBeat(wall, now time.Time) {
 	ahead := wall.Sub(now)
 	switch {
 	case !c.known || ahead > c.most: // the first word, or that clock was set forward
-		c.bounds, c.known, c.doubt = bounds{ahead, unbounded}, true, true
+		c.clockBounds, c.known, c.doubt = clockBounds{ahead, unbounded}, true, true
 	case ahead < c.least-clockDoubt: // it is late, or that clock was set back
 		c.doubt = true
 	default:
@@ -47,15 +47,15 @@ func (c *clock) tell(wall, now time.Time) {
 	}
 }
 
-// answer takes what a peer answered to a question, between two looks at our clock.
-func (c *clock) answer(wall, before, after time.Time) {
-	c.bounds, c.known = bounds{wall.Sub(after), wall.Sub(before)}, true
+// noteAnswer takes what a peer answered to a question, between two looks at our clock.
+func (c *clock) noteAnswer(wall, before, after time.Time) {
+	c.clockBounds, c.known = clockBounds{wall.Sub(after), wall.Sub(before)}, true
 	c.doubt = c.most-c.least > clockDoubt
 }
 
-// settle forgets what is known of all clocks if ours was set since the last look,
+// resetClocksIfStepped forgets what is known of all clocks if ours was set since the last look,
 // or if the machine slept. It returns how often that has happened. Callers hold mu.
-func (v *view) settle() int {
+func (v *view) resetClocksIfStepped() int {
 	wall, steady := v.now().Round(0), time.Now()
 	if !v.lookedAt.IsZero() && (wall.Sub(v.lookedWall)-steady.Sub(v.lookedAt)).Abs() > clockStep {
 		v.steps++
@@ -67,11 +67,11 @@ func (v *view) settle() int {
 	return v.steps
 }
 
-// doubtful lists the voters whose clock must be asked for now.
-func (v *view) doubtful(self string) (ids []string) {
+// clocksToAsk lists the voters whose clock must be asked for now.
+func (v *view) clocksToAsk(self string) (ids []string) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	v.settle()
+	v.resetClocksIfStepped()
 	for _, m := range v.registry.Peers() {
 		s := v.known[m.ID]
 		if !m.Voter || m.ID == self || s == nil || len(s.alive) == 0 || s.clock.known && !s.clock.doubt {
@@ -85,10 +85,10 @@ func (v *view) doubtful(self string) (ids []string) {
 	return ids
 }
 
-// clocks asks voters for their wall clock where messages alone leave a doubt:
+// runClockChecks asks voters for their wall clock where messages alone leave a doubt:
 // once after a start, and whenever a clock was set. The rest of the time beats
 // show that nothing has changed, and cost no connection.
-func (g *Gossip) clocks() {
+func (g *Gossip) runClockChecks() {
 	if g.conf.Clock == nil {
 		return
 	}
@@ -102,7 +102,7 @@ func (g *Gossip) clocks() {
 		case <-g.view.doubts:
 		}
 		var asking sync.WaitGroup
-		for _, id := range g.view.doubtful(g.self) {
+		for _, id := range g.view.clocksToAsk(g.self) {
 			asking.Go(func() { g.askClock(id) })
 		}
 		asking.Wait()
@@ -114,7 +114,7 @@ func (g *Gossip) askClock(id string) {
 	defer cancel()
 	v := g.view
 	v.mu.Lock()
-	steps := v.settle()
+	steps := v.resetClocksIfStepped()
 	before := v.lookedWall
 	v.mu.Unlock()
 	wall, err := g.conf.Clock(ctx, id)
@@ -124,7 +124,7 @@ func (g *Gossip) askClock(id string) {
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	if s := v.known[id]; v.settle() == steps && s != nil {
-		s.clock.answer(wall, before, v.lookedWall)
+	if s := v.known[id]; v.resetClocksIfStepped() == steps && s != nil {
+		s.clock.noteAnswer(wall, before, v.lookedWall)
 	}
 }

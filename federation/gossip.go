@@ -98,7 +98,7 @@ func Open(c Config) (*Gossip, error) {
 	c.Port.SetHint(g.view.addrOf)
 	g.wg.Go(g.spread)
 	g.wg.Go(g.rejoin)
-	g.wg.Go(g.clocks)
+	g.wg.Go(g.runClockChecks)
 	g.wg.Go(g.tellMissing)
 	g.wg.Go(func() { g.dir.fetch(g.ctx, g.wire) })
 	return g, nil

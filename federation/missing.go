@@ -21,17 +21,17 @@ const (
 	spreadMissing  = 4  // how often a node passes such a message on, times the logarithm of the members
 )
 
-// missing is what a voter says of others that it hears all the time, as who leads
+// missingVoters is what a voter says of others that it hears all the time, as who leads
 // does, and does not hear now. Everybody else would find out by gossip's own
 // suspicion only, minutes later where there are many members. It is a hint for
 // people: nothing is decided by it.
-type missing struct {
+type missingVoters struct {
 	by     string
 	stamp  uint64                   // Unix milliseconds of the sender: the highest counts
 	silent map[string]time.Duration // by code, to the second
 }
 
-func (m missing) sign(sign func([]byte) []byte) ([]byte, error) {
+func (m missingVoters) sign(sign func([]byte) []byte) ([]byte, error) {
 	b := append([]byte{missingVersion, byte(len(m.by))}, m.by...)
 	b = binary.BigEndian.AppendUint64(b, m.stamp)
 	b = append(b, byte(len(m.silent)))
@@ -47,7 +47,7 @@ func (m missing) sign(sign func([]byte) []byte) ([]byte, error) {
 }
 
 // parseMissing reads what sign wrote, and nothing else.
-func parseMissing(b []byte) (m missing, signed, sig []byte, err error) {
+func parseMissing(b []byte) (m missingVoters, signed, sig []byte, err error) {
 	bad := errors.New("the message about missing voters is malformed")
 	if len(b) < sigSize {
 		return m, nil, nil, bad
@@ -55,7 +55,7 @@ func parseMissing(b []byte) (m missing, signed, sig []byte, err error) {
 	body, sig := b[:len(b)-sigSize], b[len(b)-sigSize:]
 	r := link.Message{Rest: body}
 	version := r.Byte()
-	m = missing{by: r.Short(), stamp: r.Uint64(), silent: map[string]time.Duration{}}
+	m = missingVoters{by: r.Short(), stamp: r.Uint64(), silent: map[string]time.Duration{}}
 	n, last := int(r.Byte()), ""
 	for range min(n, maxMissing) {
 		id := r.Short()
@@ -65,13 +65,13 @@ func parseMissing(b []byte) (m missing, signed, sig []byte, err error) {
 		last, m.silent[id] = id, time.Duration(r.Uint32())*time.Second
 	}
 	if !r.Done() || version != missingVersion || n > maxMissing || link.CheckID(m.by) != nil {
-		return missing{}, nil, nil, bad
+		return missingVoters{}, nil, nil, bad
 	}
 	return m, append([]byte(missingDomain), body...), sig, nil
 }
 
-// report is the last message of one voter.
-type report struct {
+// missingReport is the last message of one voter.
+type missingReport struct {
 	stamp uint64
 	came  time.Time            // for durations
 	since map[string]time.Time // when each of them fell silent, for durations
@@ -89,7 +89,7 @@ func (v *view) hearMissing(b []byte) error {
 	}
 	v.mu.Lock()
 	last := v.reports[m.by] // once it is void, a lower stamp is that of a clock that was set back
-	stale := m.stamp == last.stamp || m.stamp < last.stamp && !v.void(last)
+	stale := m.stamp == last.stamp || m.stamp < last.stamp && !v.reportExpired(last)
 	v.mu.Unlock()
 	if stale {
 		return nil
@@ -101,8 +101,8 @@ func (v *view) hearMissing(b []byte) error {
 	return nil
 }
 
-func (v *view) keepMissing(m missing, raw []byte) {
-	r := report{stamp: m.stamp, came: time.Now(), since: map[string]time.Time{}}
+func (v *view) keepMissing(m missingVoters, raw []byte) {
+	r := missingReport{stamp: m.stamp, came: time.Now(), since: map[string]time.Time{}}
 	for id, age := range m.silent {
 		r.since[id] = r.came.Add(-age)
 	}
@@ -118,7 +118,7 @@ func (v *view) keepMissing(m missing, raw []byte) {
 func (v *view) missed(id string) map[string]time.Duration {
 	var by map[string]time.Duration
 	for who, r := range v.reports {
-		if at, silent := r.since[id]; silent && !v.void(r) {
+		if at, silent := r.since[id]; silent && !v.reportExpired(r) {
 			if by == nil {
 				by = map[string]time.Duration{}
 			}
@@ -128,8 +128,10 @@ func (v *view) missed(id string) map[string]time.Duration {
 	return by
 }
 
-// void says whether a report counts no more, because it was not renewed.
-func (v *view) void(r report) bool { return time.Since(r.came) > 3*renewMissing*v.timing.Probe }
+// reportExpired says whether a report counts no more, because it was not renewed.
+func (v *view) reportExpired(r missingReport) bool {
+	return time.Since(r.came) > 3*renewMissing*v.timing.Probe
+}
 
 // tellMissing says whom this node misses: at once when that changes, and now and
 // then while it stays so.
@@ -151,7 +153,7 @@ func (g *Gossip) tellMissing() {
 		if slices.Equal(codes, told) && (len(codes) == 0 || rounds < renewMissing) || len(codes) > maxMissing {
 			continue
 		}
-		m := missing{by: g.self, stamp: uint64(g.conf.Now().UnixMilli()), silent: now}
+		m := missingVoters{by: g.self, stamp: uint64(g.conf.Now().UnixMilli()), silent: now}
 		raw, err := m.sign(g.conf.Sign)
 		if err != nil {
 			g.log.Error("nobody is told who is missing", "err", err)

@@ -7,14 +7,14 @@ import (
 )
 
 const (
-	outbox     = 64 // packets that wait for one peer
+	outboxSize = 64 // packets that wait for one peer
 	afterFault = time.Second
 )
 
-// box holds the packets for one peer. They go through one connection that stays
+// peerOutbox holds the packets for one peer. They go through one connection that stays
 // open. What does not fit is dropped, as UDP would: a dead peer never blocks
 // memberlist.
-type box struct {
+type peerOutbox struct {
 	id   string
 	q    chan []byte
 	quit chan struct{} // closed by prune
@@ -31,7 +31,7 @@ func (t *transport) post(id string, b []byte) {
 	}
 	x := t.boxes[id]
 	if x == nil {
-		x = &box{id: id, q: make(chan []byte, outbox), quit: make(chan struct{})}
+		x = &peerOutbox{id: id, q: make(chan []byte, outboxSize), quit: make(chan struct{})}
 		t.boxes[id] = x
 		t.wg.Go(func() { t.pump(x) })
 	}
@@ -54,7 +54,7 @@ func (t *transport) prune() {
 }
 
 // forget takes away a box that has been idle, unless a packet came just now.
-func (t *transport) forget(x *box) bool {
+func (t *transport) forget(x *peerOutbox) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if len(x.q) > 0 {
@@ -67,8 +67,8 @@ func (t *transport) forget(x *box) bool {
 }
 
 // pump empties one outbox until it is forgotten or all ends.
-func (t *transport) pump(x *box) {
-	var w wire
+func (t *transport) pump(x *peerOutbox) {
+	var w outboxConn
 	defer func() { w.drop() }()
 	beat := time.NewTicker(t.timing.Beat)
 	defer beat.Stop()
@@ -109,14 +109,14 @@ func (t *transport) pump(x *box) {
 	}
 }
 
-// wire is the connection of one pump, or none.
-type wire struct {
+// outboxConn is the connection of one pump, or none.
+type outboxConn struct {
 	conn      *link.Conn
 	gone      chan struct{} // closed when the other side has closed
 	notBefore time.Time     // of the next dial
 }
 
-func (w *wire) drop() {
+func (w *outboxConn) drop() {
 	if w.conn != nil {
 		_ = w.conn.Close()
 	}
@@ -125,7 +125,7 @@ func (w *wire) drop() {
 
 // open dials the peer of w, unless that failed a moment ago, and begins with a
 // beat: a peer that sees us again knows at once where we are.
-func (t *transport) open(w *wire, id string) {
+func (t *transport) open(w *outboxConn, id string) {
 	if time.Now().Before(w.notBefore) {
 		return
 	}
@@ -146,7 +146,7 @@ func (t *transport) open(w *wire, id string) {
 	t.send(w, frameBeat, t.fresh())
 }
 
-func (t *transport) send(w *wire, kind byte, b []byte) {
+func (t *transport) send(w *outboxConn, kind byte, b []byte) {
 	_ = w.conn.SetWriteDeadline(time.Now().Add(t.timing.Patience))
 	if err := writeFrame(w.conn, kind, b); err != nil {
 		w.drop()

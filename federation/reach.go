@@ -57,7 +57,7 @@ func (t *transport) reach(ctx context.Context, id, addr string) (found bool, see
 	if err != nil {
 		return false, "", err
 	}
-	h := hold(ctx, c)
+	h := closeWithContext(ctx, c)
 	defer func() { _ = h.Close() }()
 	_ = c.SetDeadline(time.Now().Add(3 * t.timing.Patience)) // the other one dials meanwhile
 	var b []byte
@@ -77,11 +77,11 @@ func (t *transport) reach(ctx context.Context, id, addr string) (found bool, see
 	return said == reachFound, seen, nil
 }
 
-// tryFor dials an address for the member at the other end of c, which says that it is
+// answerReach dials an address for the member at the other end of c, which says that it is
 // there. Nothing is sent but a handshake, and only that member's key counts. Any
 // member can have all others dial an address by a word in the ledger, so this opens
 // nothing that was closed.
-func (t *transport) tryFor(c *link.Conn) error {
+func (t *transport) answerReach(c *link.Conn) error {
 	_ = c.SetDeadline(time.Now().Add(t.timing.Patience))
 	_, b, err := readFrame(c, reachLimit)
 	if err != nil {

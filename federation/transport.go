@@ -42,7 +42,7 @@ type transport struct {
 	wg      sync.WaitGroup
 
 	mu     sync.Mutex // guards boxes and closed, and starting pumps against Shutdown
-	boxes  map[string]*box
+	boxes  map[string]*peerOutbox
 	closed bool
 }
 
@@ -50,7 +50,7 @@ func newTransport(outward context.Context, c Config, v *view, d *directory) *tra
 	t := &transport{
 		port: c.Port, ln: c.Port.Listener(link.Gossip), view: v, dir: d, timing: c.timing(), log: c.Log,
 		packets: make(chan *memberlist.Packet, packetsWaiting), streams: make(chan net.Conn, streamsWaiting),
-		outward: outward, boxes: map[string]*box{}, tries: make(chan struct{}, triesAtOnce),
+		outward: outward, boxes: map[string]*peerOutbox{}, tries: make(chan struct{}, triesAtOnce),
 	}
 	t.ctx, t.stop = context.WithCancel(context.Background())
 	t.wg.Go(t.accept)
@@ -92,7 +92,7 @@ func (t *transport) accept() {
 
 // serve reads the kind of an inbound connection and acts on it.
 func (t *transport) serve(c *link.Conn) {
-	held := hold(t.ctx, c)
+	held := closeWithContext(t.ctx, c)
 	var kind [1]byte
 	_ = c.SetReadDeadline(time.Now().Add(t.timing.Patience))
 	_, err := io.ReadFull(c, kind[:])
@@ -115,9 +115,9 @@ func (t *transport) serve(c *link.Conn) {
 	case kindPackets:
 		err = t.readPackets(c)
 	case kindDirectory:
-		err = t.answer(c)
+		err = t.answerDirectory(c)
 	case kindReach:
-		err = t.tryFor(c)
+		err = t.answerReach(c)
 	default:
 		err = fmt.Errorf("unknown kind of connection %#x", kind[0])
 	}
@@ -151,17 +151,17 @@ func (t *transport) readPackets(c *link.Conn) error {
 	}
 }
 
-// held is a connection that ends with a context, unless it was closed before.
-type held struct {
+// contextConn is a connection that ends with a context, unless it was closed before.
+type contextConn struct {
 	net.Conn
 	release func() bool
 }
 
-func hold(ctx context.Context, c net.Conn) *held {
-	return &held{c, context.AfterFunc(ctx, func() { _ = c.Close() })}
+func closeWithContext(ctx context.Context, c net.Conn) *contextConn {
+	return &contextConn{c, context.AfterFunc(ctx, func() { _ = c.Close() })}
 }
 
-func (h *held) Close() error {
+func (h *contextConn) Close() error {
 	h.release()
 	return h.Conn.Close()
 }
@@ -210,7 +210,7 @@ func (t *transport) DialAddressTimeout(to memberlist.Address, timeout time.Durat
 	if err != nil {
 		return nil, err
 	}
-	return hold(t.outward, c), nil
+	return closeWithContext(t.outward, c), nil
 }
 
 // ask fetches entries of the directory from a member. It returns what came
@@ -220,7 +220,7 @@ func (t *transport) ask(ctx context.Context, id string, owners []string) (found 
 	if err != nil {
 		return nil, err
 	}
-	h := hold(ctx, c)
+	h := closeWithContext(ctx, c)
 	defer func() { _ = h.Close() }()
 	var question []byte
 	for _, owner := range owners {
@@ -247,8 +247,8 @@ func (t *transport) ask(ctx context.Context, id string, owners []string) (found 
 	return found, nil
 }
 
-// answer sends the entries that a member asks for.
-func (t *transport) answer(c *link.Conn) error {
+// answerDirectory sends the entries that a member asks for.
+func (t *transport) answerDirectory(c *link.Conn) error {
 	_ = c.SetDeadline(time.Now().Add(t.timing.Patience))
 	_, question, err := readFrame(c, maxFrame)
 	if err != nil {

@@ -38,10 +38,10 @@ type view struct {
 	mu         sync.Mutex // guards all below, never held while verifying
 	own        []byte     // signed meta of this node
 	known      map[string]*sighting
-	reports    map[string]report // who is missing, by who says so
-	lookedWall time.Time         // the last look at our wall clock,
-	lookedAt   time.Time         // and the same moment, for durations
-	steps      int               // how often our wall clock was set
+	reports    map[string]missingReport // who is missing, by who says so
+	lookedWall time.Time                // the last look at our wall clock,
+	lookedAt   time.Time                // and the same moment, for durations
+	steps      int                      // how often our wall clock was set
 }
 
 // sighting is what is known of one member.
@@ -66,7 +66,7 @@ func newView(c Config, name string) *view {
 		wake:     make(chan struct{}, 1),
 		doubts:   make(chan struct{}, 1),
 		known:    map[string]*sighting{},
-		reports:  map[string]report{},
+		reports:  map[string]missingReport{},
 	}
 	v.news = &memberlist.TransmitLimitedQueue{
 		NumNodes:       func() int { return int(v.members.Load()) },
@@ -95,9 +95,9 @@ func (v *view) ownMeta() []byte {
 	return v.own
 }
 
-// at returns the sighting of id, new if need be. Callers hold mu, and have made
+// sightingOf returns the sighting of id, new if need be. Callers hold mu, and have made
 // sure that id is a member.
-func (v *view) at(id string) *sighting {
+func (v *view) sightingOf(id string) *sighting {
 	s := v.known[id]
 	if s == nil {
 		s = &sighting{alive: map[string]bool{}}
@@ -142,7 +142,7 @@ func (v *view) knows(id string, raw []byte) bool {
 // the node does not speak to us itself.
 func (v *view) learn(m meta, raw []byte, direct bool) {
 	v.mu.Lock()
-	s := v.at(m.id)
+	s := v.sightingOf(m.id)
 	newer := s.raw == nil || direct || m.incarnation > s.meta.incarnation ||
 		m.incarnation == s.meta.incarnation && m.wall.After(s.meta.wall) && v.silent(s.beaten)
 	moved := newer && m.at != s.meta.at
@@ -164,14 +164,14 @@ func (v *view) silent(last time.Time) bool {
 	return last.IsZero() || time.Since(last) > 2*v.pace(v.timing.Beat)+v.timing.Patience
 }
 
-// mostNews is how many fresh metas a node takes in a second, each of which has a
+// maxMetasPerSecond is how many fresh metas a node takes in a second, each of which has a
 // signature to check. Everybody sends theirs to everybody.
-const mostNews = 20
+const maxMetasPerSecond = 20
 
 // pace stretches an interval at which every member says something to all, so
 // that a large federation does not wear out its nodes.
 func (v *view) pace(every time.Duration) time.Duration {
-	return max(every, time.Duration(v.members.Load())*time.Second/mostNews)
+	return max(every, time.Duration(v.members.Load())*time.Second/maxMetasPerSecond)
 }
 
 // beat takes a fresh meta that came from the node itself.
@@ -189,9 +189,9 @@ func (v *view) beat(from string, raw []byte) error {
 	v.learn(m, raw, true)
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	v.settle()
-	c := &v.at(from).clock
-	if c.tell(m.wall, v.lookedWall); c.doubt {
+	v.resetClocksIfStepped()
+	c := &v.sightingOf(from).clock
+	if c.noteBeat(m.wall, v.lookedWall); c.doubt {
 		select {
 		case v.doubts <- struct{}{}:
 		default: // a token is waiting; one is enough
@@ -204,7 +204,7 @@ func (v *view) beat(from string, raw []byte) error {
 func (v *view) heard(id string) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	s := v.at(id)
+	s := v.sightingOf(id)
 	s.heard, s.since = v.now(), time.Now()
 }
 
@@ -261,9 +261,9 @@ func (v *view) peer(id string) Peer {
 	if s.raw != nil {
 		p.Signed = s.meta.wall
 	}
-	v.settle()
+	v.resetClocksIfStepped()
 	if p.ClockKnown = s.clock.known; p.ClockKnown {
-		p.Clock = s.clock.near()
+		p.Clock = s.clock.closestToZero()
 	}
 	p.Missed = v.missed(id)
 	if len(s.alive) > 0 {
@@ -288,16 +288,16 @@ func (v *view) NotifyAlive(n *memberlist.Node) error {
 	if err != nil {
 		return err
 	}
-	if v.livesAs(m.id, n.Name) {
+	if v.aliveUnderOtherName(m.id, n.Name) {
 		return fmt.Errorf("another incarnation of %s is alive", m.id)
 	}
 	v.learn(m, n.Meta, false)
 	return nil
 }
 
-// livesAs says whether id is alive under another name. A node has one life at a
+// aliveUnderOtherName says whether id is alive under another name. A node has one life at a
 // time, or a hostile one could fill everybody's memory with its own.
-func (v *view) livesAs(id, name string) bool {
+func (v *view) aliveUnderOtherName(id, name string) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	s := v.known[id]
@@ -320,7 +320,7 @@ func (v *view) mark(name string, alive bool) {
 		return
 	}
 	v.mu.Lock()
-	if s := v.at(id); alive {
+	if s := v.sightingOf(id); alive {
 		s.alive[name] = true
 	} else {
 		delete(s.alive, name)
@@ -341,7 +341,7 @@ func (v *view) NotifyPingComplete(n *memberlist.Node, rtt time.Duration, _ []byt
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	v.at(id).rtt = rtt
+	v.sightingOf(id).rtt = rtt
 }
 
 // delegate gives memberlist our meta and the digest of the directory.

@@ -45,7 +45,7 @@ func (b *book) apply(logs []*raft.Log) (answers []any, err error) {
 		b.note(e.Index, e.Term)
 		b.applied.Store(e.Index)
 	}
-	b.stir()
+	b.wakeFlusher()
 	return answers, err
 }
 
@@ -110,6 +110,6 @@ func (b *book) raise(index, term uint64) {
 	if index > b.applied.Load() {
 		b.note(index, term)
 		b.applied.Store(index)
-		b.stir()
+		b.wakeFlusher()
 	}
 }

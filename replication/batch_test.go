@@ -25,7 +25,7 @@ func backlog(n, size int) (entries []*raft.Log) {
 func TestABacklogTravelsInBatches(t *testing.T) {
 	for name, older := range map[string]bool{"this program": false, "an older program": true} {
 		t.Run(name, func(t *testing.T) {
-			peer := &oldPeer{deadLine{ln: quietListener{}}, newHanded("BBB")}
+			peer := &oldPeer{deadLine{ln: quietListener{}}, newPeerListener("BBB")}
 			far := raft.NewNetworkTransportWithLogger(&outbound{peer.conns, nil}, 1, time.Minute, hclog.NewNullLogger())
 			defer func() { far.CloseStreams(); _ = far.Close() }()
 			const calls = 2

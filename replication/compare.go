@@ -51,8 +51,8 @@ func (l *Log) Compare(code string, n uint64, hash [8]byte) {
 	}
 }
 
-// outrun reports whether most voters say that they have events this node lacks.
-func (l *Log) outrun() bool {
+// behindMostVoters reports whether most voters say that they have events this node lacks.
+func (l *Log) behindMostVoters() bool {
 	here, voters := l.book.flushed.Load().event, l.book.roster.Load().voters()
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -65,8 +65,8 @@ func (l *Log) outrun() bool {
 	return beyond > len(voters)/2
 }
 
-// odd returns the codes of those whose history differs from ours.
-func (l *Log) odd() (codes []string) {
+// divergentPeers returns the codes of those whose history differs from ours.
+func (l *Log) divergentPeers() (codes []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for code, c := range l.claims {
@@ -81,7 +81,7 @@ func (l *Log) odd() (codes []string) {
 // Diverged reports whether most voters tell another history than this node.
 // Edits must stop then.
 func (l *Log) Diverged() bool {
-	odd := l.odd()
+	odd := l.divergentPeers()
 	if len(odd) == 0 {
 		return false
 	}

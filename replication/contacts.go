@@ -55,12 +55,12 @@ func (c *contacts) follows(code string, term uint64, made time.Time) {
 	})
 }
 
-// tell notes up to where a peer knows what is committed.
-func (c *contacts) tell(code string, commit uint64) {
+// noteCommit notes up to where a peer knows what is committed.
+func (c *contacts) noteCommit(code string, commit uint64) {
 	c.update(code, func(k *contact) { k.commit = commit })
 }
 
-func (c *contacts) told(code string, v verdict) {
+func (c *contacts) noteVerdict(code string, v verdict) {
 	c.update(code, func(k *contact) { k.verdict, k.greeted = v, true })
 }
 
@@ -78,8 +78,8 @@ func (c *contacts) steady(code string, well bool) (since time.Time) {
 	return since
 }
 
-// reign forgets what only a leader knows, at the start of a new term.
-func (c *contacts) reign() {
+// resetForTerm forgets what only a leader knows, at the start of a new term.
+func (c *contacts) resetForTerm() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for code, k := range c.all {

@@ -37,8 +37,8 @@ func (b *book) runFlusher(ctx context.Context) {
 	}
 }
 
-// stir lets the flusher know; it never waits.
-func (b *book) stir() {
+// wakeFlusher lets the flusher know; it never waits.
+func (b *book) wakeFlusher() {
 	select {
 	case b.kick <- struct{}{}:
 	default:

@@ -91,7 +91,7 @@ func (g *guard) check(peer string, cmd any) (after func(raft.RPCResponse), err e
 		if err := g.entries(req); err != nil {
 			return nil, err
 		}
-		g.bridge(req)
+		g.skipAppliedEntries(req)
 		return nothing, nil
 	case *raft.InstallSnapshotRequest:
 		return g.install(req)
@@ -99,7 +99,7 @@ func (g *guard) check(peer string, cmd any) (after func(raft.RPCResponse), err e
 		if req.LeadershipTransfer {
 			return nil, errors.New("leadership is not transferred")
 		}
-		if g.quiet() {
+		if g.mustNotVote() {
 			return nil, errors.New("not voting before a majority was heard")
 		}
 		return nothing, nil
@@ -173,7 +173,7 @@ func (g *guard) entries(req *raft.AppendEntriesRequest) error {
 			return fmt.Errorf("entry %d is out of order", e.Index)
 		}
 		before = e.Term
-		if err := errors.Join(g.committed(e), g.early(e, req.LeaderCommitIndex)); err != nil {
+		if err := errors.Join(g.committed(e), g.refuseFutureStamp(e, req.LeaderCommitIndex)); err != nil {
 			return fmt.Errorf("entry %d: %w", e.Index, err)
 		}
 		if e.Type != raft.LogConfiguration {
@@ -191,13 +191,13 @@ func (g *guard) entries(req *raft.AppendEntriesRequest) error {
 	return nil
 }
 
-// bridge lets an append begin behind what is applied here, if raft could not
+// skipAppliedEntries lets an append begin behind what is applied here, if raft could not
 // find where it begins. Raft looks for the entry before an append in the log
 // only, where what a snapshot covers is no more: a follower that stored the first
 // entries after a snapshot, and whose answer was lost, would refuse the rest until
 // its leader changes. What was applied with the same term is what the leader
 // means. It must not commit more than this append reaches.
-func (g *guard) bridge(req *raft.AppendEntriesRequest) {
+func (g *guard) skipAppliedEntries(req *raft.AppendEntriesRequest) {
 	applied, before := g.book.applied.Load(), req.PrevLogEntry
 	if before == 0 || before > applied || before >= g.raft.LastIndex() || !g.book.fits(before, req.PrevLogTerm) {
 		return
@@ -225,12 +225,12 @@ func (g *guard) committed(e *raft.Log) error {
 	return nil // compacted: raft looks no further than that either
 }
 
-// early refuses a stamp from the future, by which a lying leader could let all
+// refuseFutureStamp refuses a stamp from the future, by which a lying leader could let all
 // that waits for an answer expire at once: it needs our vote for the entry. That
 // others gave theirs counts only if they say so themselves. A node that does not
 // know how far its own clock is off has nothing to judge by.
-func (g *guard) early(e *raft.Log, committed uint64) error {
-	if g.premature(e) && !(e.Index <= committed && g.outrun()) {
+func (g *guard) refuseFutureStamp(e *raft.Log, committed uint64) error {
+	if g.premature(e) && !(e.Index <= committed && g.behindMostVoters()) {
 		return errors.New("its time has not come")
 	}
 	return nil

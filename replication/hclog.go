@@ -16,11 +16,11 @@ import (
 // newHclog passes what raft logs on to ours.
 func newHclog(to *slog.Logger) hclog.Logger {
 	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Output: io.Discard, Level: hclog.Off})
-	l.RegisterSink(bridge{to, &logLimiter{said: map[string]lastLogged{}}})
+	l.RegisterSink(hclogSink{to, &logLimiter{said: map[string]lastLogged{}}})
 	return l
 }
 
-type bridge struct {
+type hclogSink struct {
 	*slog.Logger
 	limiter *logLimiter
 }
@@ -31,7 +31,7 @@ var levels = map[hclog.Level]slog.Level{
 }
 
 // Accept implements hclog.SinkAdapter.
-func (b bridge) Accept(name string, level hclog.Level, msg string, args ...any) {
+func (b hclogSink) Accept(name string, level hclog.Level, msg string, args ...any) {
 	to := levels[level]
 	if !b.Enabled(context.Background(), to) {
 		return

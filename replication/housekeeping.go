@@ -33,8 +33,8 @@ type housekeeping struct {
 	asked     time.Time // whether there is another group
 }
 
-// keepHouse looks after all that nobody asks for, until the log ends.
-func (l *Log) keepHouse() {
+// runHousekeeping looks after all that nobody asks for, until the log ends.
+func (l *Log) runHousekeeping() {
 	tick := time.NewTicker(l.conf.Timing.Housekeeping)
 	defer tick.Stop()
 	for {
@@ -44,10 +44,10 @@ func (l *Log) keepHouse() {
 		case <-tick.C:
 		case <-l.raft.LeaderCh(): // a new leader has most to do
 		}
-		l.minor()
+		l.housekeepAsMember()
 		if l.haltedBy() == "" && l.leads() {
 			ctx, cancel := context.WithTimeout(l.ctx, max(10*l.conf.Timing.Housekeeping, 5*time.Second))
-			if err := l.lead(ctx); err != nil && l.ctx.Err() == nil {
+			if err := l.housekeepAsLeader(ctx); err != nil && l.ctx.Err() == nil {
 				l.log.Warn("housekeeping of the leader", "err", err)
 			}
 			cancel()
@@ -55,14 +55,14 @@ func (l *Log) keepHouse() {
 	}
 }
 
-// minor is what every node does.
-func (l *Log) minor() {
+// housekeepAsMember is what every node does.
+func (l *Log) housekeepAsMember() {
 	if err := l.checkWitness(); err != nil {
 		l.fail(err)
 		return
 	}
-	if now := time.Now(); now.Sub(l.house.witnessed) > witnessEvery {
-		l.house.witnessed = now
+	if now := time.Now(); now.Sub(l.housekeeping.witnessed) > witnessEvery {
+		l.housekeeping.witnessed = now
 		if err := l.writeWitness(); err != nil {
 			l.log.Warn("writing the witness", "err", err)
 		}
@@ -70,22 +70,22 @@ func (l *Log) minor() {
 			l.log.Warn("dropping what came of a snapshot", "err", err)
 		}
 	}
-	if now := time.Now(); l.haltedBy() == "" && l.leader() == "" && now.Sub(l.house.asked) > 10*l.conf.Timing.Heartbeat {
-		l.house.asked = now
-		l.parted()
+	if now := time.Now(); l.haltedBy() == "" && l.leader() == "" && now.Sub(l.housekeeping.asked) > 10*l.conf.Timing.Heartbeat {
+		l.housekeeping.asked = now
+		l.suspectRecovery()
 	}
-	if l.haltedBy() == "" && l.lost() {
+	if l.haltedBy() == "" && l.notInRoster() {
 		l.Learn()
 	}
-	l.lookAhead()
+	l.checkFutureEntries()
 	self, known := l.book.roster.Load().members[l.conf.Self]
 	if !known { // yet
 		return
 	}
-	if why := dismissed(self, l.conf.Raft, l.house.member); why != "" {
-		l.outcast(why)
+	if why := dismissed(self, l.conf.Raft, l.housekeeping.member); why != "" {
+		l.haltAndLeave(why)
 	}
-	l.house.member = l.house.member || self.Raft == l.conf.Raft
+	l.housekeeping.member = l.housekeeping.member || self.Raft == l.conf.Raft
 }
 
 // dismissed says why an incarnation is no part of the group any more, from what
@@ -105,11 +105,11 @@ func dismissed(self ledger.Member, incarnation ledger.RaftID, was bool) string {
 	return ""
 }
 
-// lead is what the leader does.
-func (l *Log) lead(ctx context.Context) error {
-	if term := l.raft.CurrentTerm(); term != l.house.term {
-		l.house.term, l.house.since = term, time.Now()
-		l.trans.peers.reign()
+// housekeepAsLeader is what the leader does.
+func (l *Log) housekeepAsLeader(ctx context.Context) error {
+	if term := l.raft.CurrentTerm(); term != l.housekeeping.term {
+		l.housekeeping.term, l.housekeeping.since = term, time.Now()
+		l.trans.peers.resetForTerm()
 	}
 	if err := l.settle(ctx); err != nil {
 		return err
@@ -178,11 +178,11 @@ func (l *Log) skewed() bool {
 	return known && off.Abs() > maxSkew
 }
 
-// lookAhead notes whether the log holds what the others give no vote to before its
+// checkFutureEntries notes whether the log holds what the others give no vote to before its
 // time: a clock ran ahead when this node led, and was set right. Whoever leads with such
 // an entry decides nothing more until then, and only another leader can replace it. Raft
 // sends entries together, and one that is refused takes the others along.
-func (l *Log) lookAhead() {
+func (l *Log) checkFutureEntries() {
 	next := l.raft.CommitIndex() + 1
 	found := false
 	for i := next; i <= l.raft.LastIndex() && i < next+maxAppend && !found; i++ {
@@ -197,18 +197,18 @@ func (l *Log) lookAhead() {
 	}
 }
 
-// quiet reports whether this node must not vote yet.
-func (l *Log) quiet() bool { return l.hearing.Load() }
+// mustNotVote reports whether this node must not vote yet.
+func (l *Log) mustNotVote() bool { return l.hearing.Load() }
 
-// hear lets a node with a past greet the voters, and ends when a majority, this
+// confirmPosition lets a node with a past greet the voters, and ends when a majority, this
 // node included if it is one, has said that it remembers no more of us than we
 // do. Until then the node neither votes nor stands: its disk may have been
 // turned back. Alone it could not win anyway.
-func (l *Log) hear() {
-	wait := l.patience()
+func (l *Log) confirmPosition() {
+	wait := l.pollInterval()
 	for l.hearing.Load() {
 		var wg sync.WaitGroup
-		others, need := l.jury()
+		others, need := l.otherVoters()
 		for _, code := range others {
 			if l.trans.peers.get(code).greeted {
 				continue
@@ -239,8 +239,8 @@ func (l *Log) hear() {
 	}
 }
 
-// jury is the other voters, and how many of them make a majority with us.
-func (l *Log) jury() (others []string, need int) {
+// otherVoters is the other voters, and how many of them make a majority with us.
+func (l *Log) otherVoters() (others []string, need int) {
 	if c := l.configuration().Servers; len(c) == 1 && c[0].ID == serverID(l.conf.Raft) {
 		return nil, 0 // the only voter; the ledger may not say so yet, after a recovery
 	}

@@ -27,9 +27,9 @@ const hintsLast = 10 * time.Minute
 
 var errFalseLesson = errors.New("replication: a member told a history of members that is not true")
 
-// course is what was learnt so far, on top of the events that ledger.db has.
+// learningState is what was learnt so far, on top of the events that ledger.db has.
 // Only the goroutine that learns uses it.
-type course struct {
+type learningState struct {
 	base  uint64 // events in ledger.db when it began
 	upto  uint64 // event up to which members told
 	rows  *layer // nil: to begin anew
@@ -49,9 +49,9 @@ func (l *Log) Learn() {
 	}
 }
 
-// learnOn learns whenever somebody asked for it. The more often there is nothing
+// runLearner learns whenever somebody asked for it. The more often there is nothing
 // new, the longer it rests, for strangers can knock for ever.
-func (l *Log) learnOn() {
+func (l *Log) runLearner() {
 	least := l.conf.Timing.Housekeeping
 	for rest := least; ; {
 		select {
@@ -59,7 +59,7 @@ func (l *Log) learnOn() {
 			return
 		case <-l.lacking:
 		}
-		if l.study() {
+		if l.learnFromPeers() {
 			rest = least
 		} else {
 			rest = min(2*rest, 10*least)
@@ -72,8 +72,8 @@ func (l *Log) learnOn() {
 	}
 }
 
-// lost reports whether this node does not find itself among the members.
-func (l *Log) lost() bool { return l.present().members[l.conf.Self].Raft != l.conf.Raft }
+// notInRoster reports whether this node does not find itself among the members.
+func (l *Log) notInRoster() bool { return l.present().members[l.conf.Self].Raft != l.conf.Raft }
 
 // present is who is a member, as far as can be proven here: by the ledger, or by
 // what others told of later.
@@ -97,16 +97,16 @@ func (l *Log) Present(f func(ledger.View)) bool {
 	return true
 }
 
-// study asks members, in no order that one of them could use, until one has news.
+// learnFromPeers asks members, in no order that one of them could use, until one has news.
 // A node that is lost, or that may be of another group than the others, asks all:
 // who answers first may know as little as itself.
-func (l *Log) study() (news bool) {
+func (l *Log) learnFromPeers() (news bool) {
 	if l.conf.Forward == nil {
 		return false
 	}
-	all := l.doubt.Swap(false) || l.lost()
-	for _, code := range l.acquainted() {
-		some, err := l.hearOut(string(code))
+	all := l.doubt.Swap(false) || l.notInRoster()
+	for _, code := range l.knownPeers() {
+		some, err := l.learnFrom(string(code))
 		if err != nil && l.ctx.Err() == nil {
 			l.log.Warn("asking for later members failed", "peer", code, "err", err)
 		}
@@ -117,8 +117,8 @@ func (l *Log) study() (news bool) {
 	return news
 }
 
-// acquainted are the members known here, others than this node.
-func (l *Log) acquainted() (codes []ledger.NodeID) {
+// knownPeers are the members known here, others than this node.
+func (l *Log) knownPeers() (codes []ledger.NodeID) {
 	r := l.present()
 	for code, m := range r.members {
 		if code != l.conf.Self && m.Standing == ledger.Active {
@@ -126,7 +126,7 @@ func (l *Log) acquainted() (codes []ledger.NodeID) {
 		}
 	}
 	for _, i := range l.introduced { // who is lost may have been told of old times only
-		if m, known := r.members[i.Code]; i.Code != l.conf.Self && (!known || l.lost() && m.Standing != ledger.Active && m.Raft != i.Raft) {
+		if m, known := r.members[i.Code]; i.Code != l.conf.Self && (!known || l.notInRoster() && m.Standing != ledger.Active && m.Raft != i.Raft) {
 			codes = append(codes, i.Code)
 		}
 	}
@@ -134,10 +134,10 @@ func (l *Log) acquainted() (codes []ledger.NodeID) {
 	return codes
 }
 
-// hearOut takes lessons from one member until it has no more.
-func (l *Log) hearOut(code string) (news bool, err error) {
+// learnFrom takes lessons from one member until it has no more.
+func (l *Log) learnFrom(code string) (news bool, err error) {
 	for l.ctx.Err() == nil {
-		from := l.from()
+		from := l.learnedUpTo()
 		b, err := l.lesson(code, from)
 		if err != nil {
 			return news, err
@@ -161,12 +161,12 @@ func (l *Log) lesson(code string, from uint64) ([]byte, error) {
 	return l.conf.Forward.Events(ctx, code, from)
 }
 
-// from is the event up to which this node knows the members. It begins anew when
+// learnedUpTo is the event up to which this node knows the members. It begins anew when
 // the ledger has moved on by itself, and when nothing came of it for long.
-func (l *Log) from() uint64 {
+func (l *Log) learnedUpTo() uint64 {
 	here, c := l.book.flushed.Load().event, &l.course
 	if c.rows == nil || c.base != here || time.Since(c.began) > hintsLast {
-		*c = course{base: here, upto: here, rows: &layer{}, group: c.group, began: time.Now(), retraced: c.retraced}
+		*c = learningState{base: here, upto: here, rows: &layer{}, group: c.group, began: time.Now(), retraced: c.retraced}
 	}
 	return c.upto
 }
@@ -180,7 +180,7 @@ func (l *Log) absorb(lesson []byte) (news, again bool, err error) {
 	}
 	c := &l.course
 	var later *roster
-	err = l.rehearse(c.rows, func(at mark, s *stack) error {
+	err = l.withStateCopy(c.rows, func(at mark, s *stack) error {
 		if at.event != c.base { // the ledger moved on, which is better than any lesson
 			c.rows = nil
 			return nil
@@ -200,7 +200,7 @@ func (l *Log) absorb(lesson []byte) (news, again bool, err error) {
 				c.heads[e.Outcome.Head] = true
 			}
 			news = news || some
-			c.odd = c.odd || !some && unheard(v, b)
+			c.odd = c.odd || !some && isUnknownRecovery(v, b)
 			if now, _ := v.Cluster(); i == 0 && now.ID != was.ID && now.ID != c.group && c.upto > c.base {
 				// Told to whoever is beyond it: what was learnt so far may be of the
 				// group before, and what came after is not in this lesson.
@@ -218,18 +218,18 @@ func (l *Log) absorb(lesson []byte) (news, again bool, err error) {
 		c.rows = nil
 	}
 	if later != nil && err == nil {
-		l.believe(later)
+		l.adoptHints(later)
 	}
 	return news, again, err
 }
 
-// believe makes what was learnt the hints, unless those say more.
-func (l *Log) believe(later *roster) {
+// adoptHints makes what was learnt the hints, unless those say more.
+func (l *Log) adoptHints(later *roster) {
 	if had := l.hints.Load(); had == nil || l.present() != had || later.event >= had.event || later.cluster.ID != had.cluster.ID {
 		l.hints.Store(later)
 		l.ring()
 	}
-	l.passedOver(later)
+	l.stopIfSuperseded(later)
 }
 
 // tryOut applies one entry of a lesson to s, and reports whether it was news. A
@@ -265,8 +265,8 @@ func headsOf(v ledger.View) map[ledger.Hash]bool {
 	return heads
 }
 
-// rehearse calls f with a copy of the state on disk, with rows on top.
-func (l *Log) rehearse(rows *layer, f func(mark, *stack) error) error {
+// withStateCopy calls f with a copy of the state on disk, with rows on top.
+func (l *Log) withStateCopy(rows *layer, f func(mark, *stack) error) error {
 	return l.book.view(func(tx *bbolt.Tx) error {
 		base := tx.Bucket(rowsBucket)
 		return f(readMark(tx), &stack{layers: []*layer{rows}, base: func() *bbolt.Bucket { return base }})
@@ -283,7 +283,7 @@ func (l *Log) pending(index uint64, batch []*raft.Log) (r *roster, err error) {
 		_, err := ledger.New(s, l.verified.check).Apply(e.Data)
 		return err
 	}
-	err = l.rehearse(&layer{}, func(at mark, s *stack) error {
+	err = l.withStateCopy(&layer{}, func(at mark, s *stack) error {
 		next := index
 		if len(batch) > 0 {
 			next = batch[0].Index

@@ -18,24 +18,24 @@ import (
 // Log is the replicated ledger of this node. All methods may be called from any
 // goroutine.
 type Log struct {
-	conf       Config
-	log        *slog.Logger
-	book       *book
-	stores     *stores
-	verified   *verified
-	dog        *watchdog
-	trans      *transport
-	raft       *raft.Raft
-	introduced []Introduced
-	genesis    *ledger.Signed         // of a founder; proposed until it has happened
-	hints      atomic.Pointer[roster] // what others told of later events
-	course     course
-	reign      atomic.Pointer[reign]
-	budgets    budgets
-	latency    durations
-	house      housekeeping
-	remembered *mark // the witness, until the ledger has passed it
-	unsure     bool  // there was a witness, and it is damaged
+	conf         Config
+	log          *slog.Logger
+	book         *book
+	stores       *stores
+	verified     *signatureCache
+	dog          *watchdog
+	trans        *transport
+	raft         *raft.Raft
+	introduced   []Introduced
+	genesis      *ledger.Signed         // of a founder; proposed until it has happened
+	hints        atomic.Pointer[roster] // what others told of later events
+	course       learningState
+	leadership   atomic.Pointer[leadership]
+	budgets      budgets
+	latency      durations
+	housekeeping housekeeping
+	remembered   *mark // the witness, until the ledger has passed it
+	unsure       bool  // there was a witness, and it is damaged
 
 	started  atomic.Bool   // raft is set
 	hearing  atomic.Bool   // a node with a past has not heard a majority yet
@@ -89,20 +89,20 @@ func Open(c Config) (*Log, error) {
 	l.trans.start()
 	l.refuseOld()
 	l.wg.Go(func() { l.book.runFlusher(l.ctx) })
-	l.wg.Go(l.keepHouse)
-	l.wg.Go(func() { l.hear(); l.rise() })
-	l.wg.Go(l.learnOn)
-	l.wg.Go(l.chronicle)
+	l.wg.Go(l.runHousekeeping)
+	l.wg.Go(func() { l.confirmPosition(); l.leadIfOnlyVoter() })
+	l.wg.Go(l.runLearner)
+	l.wg.Go(l.watchLeader)
 	return l, nil
 }
 
 func newLog(c Config) *Log {
 	l := &Log{
-		conf: c, log: c.Log, verified: &verified{}, introduced: c.Introduced, lacking: make(chan struct{}, 1),
+		conf: c, log: c.Log, verified: &signatureCache{}, introduced: c.Introduced, lacking: make(chan struct{}, 1),
 		bells: map[chan struct{}]struct{}{}, claims: map[string]*claim{},
 	}
 	l.budgets.limit = c.Budget
-	l.reign.Store(newReign())
+	l.leadership.Store(newLeadership())
 	l.ctx, l.stop = context.WithCancel(context.Background())
 	l.dog = newWatchdog(c.Timing.StallAfter, l.fail)
 	l.book = newBook(c, l.verified.check, l.dog, l.fail, l.ring)
@@ -142,8 +142,8 @@ func (l *Log) halt(why string) {
 	}
 }
 
-// outcast is halt for a node that is no part of the group any more.
-func (l *Log) outcast(why string) {
+// haltAndLeave is halt for a node that is no part of the group any more.
+func (l *Log) haltAndLeave(why string) {
 	l.halt(why)
 	l.shutdown()
 }
@@ -166,7 +166,7 @@ func (l *Log) Close() error {
 		return nil
 	}
 	l.stop()
-	l.collect()
+	l.awaitFutures()
 	done := l.shutdown()
 	err := errors.Join(l.trans.Close(), done.Error())
 	l.wg.Wait()
@@ -253,7 +253,7 @@ func (l *Log) Subscribe() (wake <-chan struct{}, cancel func()) {
 }
 
 // leads reports whether this node leads as far as it knows.
-func (l *Log) leads() bool { return l.raft.State() == raft.Leader && !l.mute() }
+func (l *Log) leads() bool { return l.raft.State() == raft.Leader && !l.mustNotLead() }
 
 // leader returns the code of the leader, or nothing.
 func (l *Log) leader() string {
@@ -261,8 +261,8 @@ func (l *Log) leader() string {
 	return string(addr)
 }
 
-// mute reports whether this node must neither lead nor stand for election.
-func (l *Log) mute() bool {
+// mustNotLead reports whether this node must neither lead nor stand for election.
+func (l *Log) mustNotLead() bool {
 	return !l.started.Load() || l.hearing.Load() || l.skewed() || l.untimely.Load()
 }
 
@@ -292,10 +292,10 @@ func (l *Log) await(ctx context.Context, f raft.Future) error {
 	}
 }
 
-// collect waits for what raft owes us: in its shutdown it forgets the futures in
+// awaitFutures waits for what raft owes us: in its shutdown it forgets the futures in
 // its queues, and who waits for one would wait for ever. A leader answers them,
 // or loses its lease and says so; only a disk that hangs makes it owe for longer.
-func (l *Log) collect() {
+func (l *Log) awaitFutures() {
 	if l.down.Load() {
 		return
 	}
@@ -303,8 +303,8 @@ func (l *Log) collect() {
 	go func() { l.owed.Wait(); close(all) }()
 	select {
 	case <-all:
-	case <-time.After(enqueue):
+	case <-time.After(enqueueTimeout):
 	}
 }
 
-const enqueue = 5 * time.Second // raft's time-outs cover queueing only
+const enqueueTimeout = 5 * time.Second // raft's time-outs cover queueing only

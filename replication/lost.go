@@ -23,7 +23,7 @@ func Lost(c Config, base uint64) (all []ledger.Proposal, err error) {
 		err := l.View(func(v ledger.View) error {
 			head, _, _ := v.Head()
 			for n := base + 1; n <= head; n++ {
-				if e, ok := v.Event(n); ok && sayable(v, e) {
+				if e, ok := v.Event(n); ok && canProposeAgain(v, e) {
 					place[e.Signed.Hash()] = len(all)
 					all = append(all, ledger.Proposal{Signed: e.Signed, Payload: v.Payload(e.Subject.ID(), n)})
 				}
@@ -35,7 +35,7 @@ func Lost(c Config, base uint64) (all []ledger.Proposal, err error) {
 	return all, err
 }
 
-func sayable(v ledger.View, e ledger.Event) bool {
+func canProposeAgain(v ledger.View, e ledger.Event) bool {
 	if e.Derived() || e.Subject.Kind != ledger.OfHandoff {
 		return e.Act == ledger.Rotate || e.Act == ledger.Relocate
 	}

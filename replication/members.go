@@ -29,7 +29,7 @@ func nextChange(conf raft.Configuration, r *roster, ready func(raft.Server) bool
 	for _, s := range conf.Servers {
 		m, known := r.members[ledger.NodeID(s.Address)]
 		if !known || !belongs(m) || serverID(m.Raft) != s.ID {
-			return &change{fmt.Sprintf("remove %s", s.Address), func(rf *raft.Raft) raft.IndexFuture { return rf.RemoveServer(s.ID, 0, enqueue) }}
+			return &change{fmt.Sprintf("remove %s", s.Address), func(rf *raft.Raft) raft.IndexFuture { return rf.RemoveServer(s.ID, 0, enqueueTimeout) }}
 		}
 		have[s.ID] = s
 		if s.Suffrage == raft.Voter && m.Voter {
@@ -47,7 +47,7 @@ func nextChange(conf raft.Configuration, r *roster, ready func(raft.Server) bool
 		case !belongs(m):
 		case !in:
 			s = server(m, raft.Nonvoter)
-			return &change{fmt.Sprintf("add %s", code), func(rf *raft.Raft) raft.IndexFuture { return rf.AddNonvoter(s.ID, s.Address, 0, enqueue) }}
+			return &change{fmt.Sprintf("add %s", code), func(rf *raft.Raft) raft.IndexFuture { return rf.AddNonvoter(s.ID, s.Address, 0, enqueueTimeout) }}
 		case m.Voter && s.Suffrage != raft.Voter && ready(s):
 			promoted = append(promoted, s)
 		case m.Voter && s.Suffrage != raft.Voter:
@@ -56,11 +56,11 @@ func nextChange(conf raft.Configuration, r *roster, ready func(raft.Server) bool
 	}
 	if n := votes + len(promoted); len(promoted) > 0 && (n%2 == 1 || !waiting) {
 		s := promoted[0]
-		return &change{fmt.Sprintf("give %s its vote", s.Address), func(rf *raft.Raft) raft.IndexFuture { return rf.AddVoter(s.ID, s.Address, 0, enqueue) }}
+		return &change{fmt.Sprintf("give %s its vote", s.Address), func(rf *raft.Raft) raft.IndexFuture { return rf.AddVoter(s.ID, s.Address, 0, enqueueTimeout) }}
 	}
 	if len(relieved) > 0 && !waiting {
 		s := relieved[0]
-		return &change{fmt.Sprintf("take the vote of %s", s.Address), func(rf *raft.Raft) raft.IndexFuture { return rf.DemoteVoter(s.ID, 0, enqueue) }}
+		return &change{fmt.Sprintf("take the vote of %s", s.Address), func(rf *raft.Raft) raft.IndexFuture { return rf.DemoteVoter(s.ID, 0, enqueueTimeout) }}
 	}
 	return nil
 }
@@ -77,7 +77,7 @@ func (l *Log) reconcile(ctx context.Context) error {
 }
 
 func (l *Log) nextChange() *change {
-	return nextChange(l.configuration(), l.book.roster.Load(), func(s raft.Server) bool { return l.well(string(s.Address)) })
+	return nextChange(l.configuration(), l.book.roster.Load(), func(s raft.Server) bool { return l.caughtUp(string(s.Address)) })
 }
 
 // changeOnce makes one change on exactly the state that the entries before it
@@ -86,7 +86,7 @@ func (l *Log) nextChange() *change {
 func (l *Log) changeOnce(ctx context.Context) error {
 	l.intake.Lock()
 	defer l.intake.Unlock()
-	if err := l.await(ctx, l.raft.Barrier(enqueue)); err != nil {
+	if err := l.await(ctx, l.raft.Barrier(enqueueTimeout)); err != nil {
 		return err
 	}
 	c := l.nextChange()
@@ -103,8 +103,8 @@ func (l *Log) changeOnce(ctx context.Context) error {
 	return nil
 }
 
-// well reports whether a peer was just reached and has nearly all of the log.
-func (l *Log) well(code string) bool {
+// caughtUp reports whether a peer was just reached and has nearly all of the log.
+func (l *Log) caughtUp(code string) bool {
 	const lag = 256
 	k := l.trans.peers.get(code)
 	return time.Since(k.at) < 3*l.conf.Timing.Heartbeat && k.match > 0 && k.match+lag >= l.raft.CommitIndex()
@@ -122,7 +122,7 @@ func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
 		if m.Standing != ledger.Active || m.Voter || code == l.conf.Self {
 			continue
 		}
-		if since := l.trans.peers.steady(string(code), l.well(string(code))); !since.IsZero() && time.Since(since) >= l.conf.Timing.PromoteAfter {
+		if since := l.trans.peers.steady(string(code), l.caughtUp(string(code))); !since.IsZero() && time.Since(since) >= l.conf.Timing.PromoteAfter {
 			all = append(all, steady{code, since})
 		}
 	}
@@ -140,7 +140,7 @@ func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
 func (l *Log) seat(ctx context.Context) error {
 	r := l.book.roster.Load()
 	free := l.candidates(r)
-	if !r.members[l.conf.Self].Voter || time.Now().Before(l.house.seatRest) || len(free) == 0 || l.nextChange() != nil {
+	if !r.members[l.conf.Self].Voter || time.Now().Before(l.housekeeping.seatRest) || len(free) == 0 || l.nextChange() != nil {
 		return nil
 	}
 	next := grown(r.voters(), free, int(r.realm.Seats))
@@ -155,7 +155,7 @@ func (l *Log) seat(ctx context.Context) error {
 		Act: ledger.Seat, Subject: ledger.Federation(), Prev: r.realm.SeatHead, Body: &ledger.SeatBody{Voters: next},
 	})
 	if err != nil {
-		l.house.seatRest = time.Now().Add(60 * l.conf.Timing.Housekeeping)
+		l.housekeeping.seatRest = time.Now().Add(60 * l.conf.Timing.Housekeeping)
 	}
 	return err
 }
@@ -178,8 +178,8 @@ func (l *Log) exchanged(voters []ledger.NodeID, by ledger.NodeID) []ledger.NodeI
 	for i, code := range voters {
 		k := l.trans.peers.get(string(code))
 		last := k.at
-		if last.Before(l.house.since) {
-			last = l.house.since
+		if last.Before(l.housekeeping.since) {
+			last = l.housekeeping.since
 		}
 		if code != l.conf.Self && time.Since(last) > l.conf.Timing.AwayAfter {
 			next := slices.Clone(voters)

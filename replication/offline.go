@@ -114,7 +114,7 @@ func replayed(from, into *bbolt.DB) (h ledger.SnapshotHeader, err error) {
 	done := make(chan struct{})
 	go func() { // ends when out is closed, at the latest
 		defer close(done)
-		in.CloseWithError(told(from, in))
+		in.CloseWithError(writeHistory(from, in))
 	}()
 	defer func() { // the book must not be closed under its reader
 		_ = out.Close()
@@ -129,8 +129,8 @@ func replayed(from, into *bbolt.DB) (h ledger.SnapshotHeader, err error) {
 	return r.Read(out)
 }
 
-// told writes the history in a book. A file with torn pages makes bbolt panic.
-func told(from *bbolt.DB, w io.Writer) (err error) {
+// writeHistory writes the history in a book. A file with torn pages makes bbolt panic.
+func writeHistory(from *bbolt.DB, w io.Writer) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("ledger.db: damaged: %v", p)

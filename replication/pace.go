@@ -109,7 +109,7 @@ func (o *outgoing) Write(b []byte) (n int, err error) {
 		}
 	}
 	o.sent += len(b)
-	return n, o.late(err)
+	return n, o.noteTimeout(err)
 }
 
 func (o *outgoing) Read(b []byte) (int, error) {
@@ -127,11 +127,11 @@ func (o *outgoing) Read(b []byte) (int, error) {
 		o.loads.learn(o.peer, o.sent, float64(time.Since(o.began))/float64(o.limit))
 		o.sent = 0
 	}
-	return n, o.late(err)
+	return n, o.noteTimeout(err)
 }
 
-// late takes note of a call that was given up because nothing moved.
-func (o *outgoing) late(err error) error {
+// noteTimeout takes note of a call that was given up because nothing moved.
+func (o *outgoing) noteTimeout(err error) error {
 	if errors.Is(err, os.ErrDeadlineExceeded) {
 		o.loads.learn(o.peer, o.sent, 2)
 	}

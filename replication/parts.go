@@ -75,8 +75,8 @@ func partIn(cmd any) *raft.Log {
 	return req.Entries[0]
 }
 
-// shipment brings one snapshot to a peer.
-type shipment struct {
+// snapshotSender brings one snapshot to a peer.
+type snapshotSender struct {
 	t   *transport
 	id  raft.ServerID
 	to  raft.ServerAddress
@@ -85,7 +85,7 @@ type shipment struct {
 
 // bring returns when all of data is at the other end. Data is untouched if the
 // error is errInOne.
-func (s shipment) bring(data io.Reader) error {
+func (s snapshotSender) bring(data io.Reader) error {
 	there, err := s.call(&raft.Log{Type: askPart})
 	if err != nil {
 		return err
@@ -136,7 +136,7 @@ func beyond(data io.Reader, events, all extent) (from uint64, rest io.Reader, er
 // carry sends what is left, each part as large as the line bears. It goes on by
 // itself after a cut: raft would begin with a pause, and read the whole snapshot
 // again.
-func (s shipment) carry(at uint64, rest io.Reader) error {
+func (s snapshotSender) carry(at uint64, rest io.Reader) error {
 	to, in := string(s.to), bufio.NewReaderSize(rest, mostLoad)
 	for failed := 0; ; {
 		part, err := in.Peek(s.t.loads.get(to))
@@ -200,7 +200,7 @@ func ignore(err, harmless error) error {
 	return err
 }
 
-func (s shipment) call(part *raft.Log) (*raft.AppendEntriesResponse, error) {
+func (s snapshotSender) call(part *raft.Log) (*raft.AppendEntriesResponse, error) {
 	if !s.t.leads() {
 		return nil, errMute
 	}

@@ -18,7 +18,7 @@ import (
 // oldPeer takes connections as a program does that knows nothing of parts.
 type oldPeer struct {
 	deadLine
-	conns *handed
+	conns *peerListener
 }
 
 func (o *oldPeer) Dial(context.Context, string) (net.Conn, error) {
@@ -33,7 +33,7 @@ func (o *oldPeer) Dial(context.Context, string) (net.Conn, error) {
 }
 
 func TestAnOlderProgramGetsASnapshotInOnePiece(t *testing.T) {
-	peer := &oldPeer{deadLine{ln: quietListener{}}, newHanded("BBB")}
+	peer := &oldPeer{deadLine{ln: quietListener{}}, newPeerListener("BBB")}
 	old := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{Stream: &outbound{peer.conns, nil}, Timeout: time.Minute, Logger: hclog.NewNullLogger()})
 	defer func() { old.CloseStreams(); _ = old.Close() }()
 	got := make(chan []byte, 1)

@@ -32,13 +32,13 @@ func (l *Log) Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, er
 			return ledger.Result{}, fmt.Errorf("%w: %w: %w", ErrUnknown, err, ctx.Err())
 		case <-l.ctx.Done():
 			return ledger.Result{}, ErrStopped
-		case <-time.After(l.patience()):
+		case <-time.After(l.pollInterval()):
 		}
 	}
 }
 
-// patience is how long to wait before asking again who leads.
-func (l *Log) patience() time.Duration {
+// pollInterval is how long to wait before asking again who leads.
+func (l *Log) pollInterval() time.Duration {
 	return min(max(l.conf.Timing.Heartbeat/20, 5*time.Millisecond), 500*time.Millisecond)
 }
 
@@ -53,7 +53,7 @@ func (l *Log) attempt(ctx context.Context, p ledger.Proposal) (ledger.Result, er
 	if leader == "" || leader == string(l.conf.Self) || l.conf.Forward == nil {
 		return ledger.Result{}, NotLeader{}
 	}
-	ctx, end := l.under(ctx, leader)
+	ctx, end := l.whileLeads(ctx, leader)
 	b, err := l.conf.Forward.Propose(ctx, leader, p.Encode())
 	deposed := end()
 	if none := (NotLeader{}); errors.As(err, &none) || err != nil && deposed {
@@ -103,7 +103,7 @@ func (l *Log) decide(ctx context.Context, from string, p ledger.Proposal) (ledge
 		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
 	l.intake.RLock()
-	f := l.raft.Apply(entry, enqueue)
+	f := l.raft.Apply(entry, enqueueTimeout)
 	l.intake.RUnlock()
 	if err := l.await(ctx, f); err != nil {
 		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err) // raft's errors do not say whether it was taken

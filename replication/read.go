@@ -41,7 +41,7 @@ func (l *Log) ReadIndex(ctx context.Context) (ReadPoint, error) {
 		return ReadPoint{}, err
 	}
 	at := ReadPoint{Index: l.book.applied.Load(), Event: l.book.flushed.Load().event}
-	for term, now := l.settled.Load(), time.Now(); !l.obeyed(term, now); {
+	for term, now := l.settled.Load(), time.Now(); !l.majorityFollowed(term, now); {
 		if err := l.await(ctx, l.raft.VerifyLeader()); err != nil {
 			return ReadPoint{}, notLeading(err)
 		}
@@ -49,11 +49,11 @@ func (l *Log) ReadIndex(ctx context.Context) (ReadPoint, error) {
 	return at, nil
 }
 
-// obeyed reports whether most voters have followed this node, as the leader of a
+// majorityFollowed reports whether most voters have followed this node, as the leader of a
 // term, in a call that it made after a moment. VerifyLeader sends such calls at
 // once, but is content with answers of members without a vote, and with answers
 // to calls made before it: so a leader that is cut off would pass.
-func (l *Log) obeyed(term uint64, since time.Time) bool {
+func (l *Log) majorityFollowed(term uint64, since time.Time) bool {
 	voters, yes := 0, 0
 	for _, s := range l.configuration().Servers {
 		if s.Suffrage != raft.Voter {
@@ -81,7 +81,7 @@ func (l *Log) settle(ctx context.Context) error {
 	if l.settled.Load() == term {
 		return nil
 	}
-	if err := l.await(ctx, l.raft.Barrier(enqueue)); err != nil {
+	if err := l.await(ctx, l.raft.Barrier(enqueueTimeout)); err != nil {
 		return notLeading(err)
 	}
 	if l.raft.CurrentTerm() != term || l.raft.State() != raft.Leader {
@@ -130,7 +130,7 @@ func (l *Log) readPoint(ctx context.Context) (ReadPoint, error) {
 	if leader == "" || l.conf.Forward == nil {
 		return ReadPoint{}, NotLeader{}
 	}
-	ctx, end := l.under(ctx, leader)
+	ctx, end := l.whileLeads(ctx, leader)
 	defer end()
 	return l.conf.Forward.ReadIndex(ctx, leader)
 }

@@ -37,7 +37,7 @@ func Recover(c Config, look func(Remains, ledger.View) (*ledger.Signed, error)) 
 		if err != nil {
 			return err
 		}
-		return l.begin(last, look)
+		return l.beginGroup(last, look)
 	})
 }
 
@@ -88,7 +88,7 @@ func (l *Log) lastEntry() (last raft.Log, err error) {
 	return last, nil
 }
 
-func (l *Log) begin(last raft.Log, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
+func (l *Log) beginGroup(last raft.Log, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
 	flushed := *l.book.flushed.Load()
 	for i := flushed.index + 1; i <= last.Index; i++ {
 		var e raft.Log
@@ -99,7 +99,7 @@ func (l *Log) begin(last raft.Log, look func(Remains, ledger.View) (*ledger.Sign
 			return fmt.Errorf("entry %d: %w", i, err)
 		}
 	}
-	signed, at, err := l.shown(last, flushed, look)
+	signed, at, err := l.showRemains(last, flushed, look)
 	if err != nil || signed == nil {
 		return err
 	}
@@ -133,8 +133,8 @@ func (l *Log) begin(last raft.Log, look func(Remains, ledger.View) (*ledger.Sign
 	return l.stores.disk.StoreLogs(entries)
 }
 
-// shown lets look see the state in memory.
-func (l *Log) shown(last raft.Log, flushed mark, look func(Remains, ledger.View) (*ledger.Signed, error)) (signed *ledger.Signed, at Remains, err error) {
+// showRemains lets look see the state in memory.
+func (l *Log) showRemains(last raft.Log, flushed mark, look func(Remains, ledger.View) (*ledger.Signed, error)) (signed *ledger.Signed, at Remains, err error) {
 	l.book.mu.Lock()
 	defer l.book.mu.Unlock()
 	s, end := l.book.stack()

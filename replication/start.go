@@ -171,9 +171,9 @@ func (l *Log) startRaft() error {
 	l.stores.snaps.judge = g.inSnapshot
 	l.stores.snaps.newer = func() { l.halt(ledger.ErrNewer.Error()) }
 	l.trans = newTransport(string(l.conf.Self), l.conf, rc.Logger.Named("net"))
-	l.trans.judge, l.trans.mute, l.trans.leads, l.trans.admit, l.trans.hello, l.trans.parted = g, l.mute, l.leads, l.fits, l.hello, l.parted
-	l.trans.rest = g.rest
-	l.trans.arriving = &arriving{path: filepath.Join(l.conf.Dir, "raft", "arriving"), book: l.book}
+	l.trans.judge, l.trans.mute, l.trans.leads, l.trans.admit, l.trans.hello, l.trans.parted = g, l.mustNotLead, l.leads, l.judgePreamble, l.hello, l.suspectRecovery
+	l.trans.rest = g.delayIdleCall
+	l.trans.arriving = &partialSnapshot{path: filepath.Join(l.conf.Dir, "raft", "arriving"), book: l.book}
 	past, err := l.startRule(rc)
 	if err != nil {
 		return err
@@ -190,9 +190,9 @@ func (l *Log) startRaft() error {
 	return nil
 }
 
-// rise lets a voter that has no other beside it lead at once. Raft would wait for
+// leadIfOnlyVoter lets a voter that has no other beside it lead at once. Raft would wait for
 // a leader first, in profile wan for more than ten seconds.
-func (l *Log) rise() {
+func (l *Log) leadIfOnlyVoter() {
 	c := l.raft.GetConfiguration()
 	if c.Error() != nil {
 		return

@@ -98,7 +98,7 @@ func (l *Log) Status() Status {
 		Halted:        l.haltedBy(),
 		Skewed:        l.skewed(),
 		Diverge:       l.Diverged(),
-		Odd:           l.odd(),
+		Odd:           l.divergentPeers(),
 		Regress:       l.trans.peers.regressing(),
 		Newer:         r.realm.Version > ledger.Version,
 		Fsync:         l.stores.disk.fsync.spread(),
@@ -108,7 +108,7 @@ func (l *Log) Status() Status {
 		Hanging:       l.dog.longest(),
 	}
 	s.First, _ = l.stores.disk.FirstIndex() // known without the disk; a closed log has none
-	s.Applied = l.past(s.Applied, s.Commit)
+	s.Applied = l.skipNonCommands(s.Applied, s.Commit)
 	if heard := l.raft.LastContact(); s.Role == Leader {
 		s.LastContact = 0
 	} else if !heard.IsZero() {
@@ -136,10 +136,10 @@ func (l *Log) End() (term, index uint64) {
 	return at.term, max(index, at.index)
 }
 
-// past skips the committed entries that the state machine never sees: those by
+// skipNonCommands skips the committed entries that the state machine never sees: those by
 // which raft begins a term and changes its configuration. It reads around the
 // guard of the log, whose faults are for who must have the entry.
-func (l *Log) past(applied, commit uint64) uint64 {
+func (l *Log) skipNonCommands(applied, commit uint64) uint64 {
 	var e raft.Log
 	for applied < commit && l.stores.disk.wal.GetLog(applied+1, &e) == nil && e.Type != raft.LogCommand {
 		applied++

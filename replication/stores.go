@@ -42,7 +42,7 @@ func openStores(c Config, b *book, dog *watchdog, fail func(error)) (*stores, er
 	}
 	s := &stores{meta: &metadb.BoltMetaDB{}, snaps: &snapshots{FileSnapshotStore: files, book: b}}
 	// A meta store of our own, since raft-wal leaves its own open and locked.
-	log, err := wal.Open(filepath.Join(dir, "wal"), wal.WithMetaStore(rotated{s.meta}), wal.WithSegmentSize(c.WALSegment), wal.WithLogger(logger.Named("wal")))
+	log, err := wal.Open(filepath.Join(dir, "wal"), wal.WithMetaStore(repairingMetaStore{s.meta}), wal.WithSegmentSize(c.WALSegment), wal.WithLogger(logger.Named("wal")))
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open raft log: %w", err), s.meta.Close())
 	}
@@ -108,7 +108,7 @@ func (g *guardedWAL) Set(key, val []byte) error {
 func (g *guardedWAL) SetUint64(key []byte, val uint64) error {
 	err := g.write("storing a term", "wal.stable", func() error { return g.wal.SetUint64(key, val) })
 	if err != nil {
-		g.leave()
+		g.exitRaftGoroutine()
 	}
 	return err
 }
@@ -120,15 +120,15 @@ func (g *guardedWAL) GetLog(index uint64, e *raft.Log) error {
 		g.broken.Store(true)
 		err = fmt.Errorf("%w: reading entry %d of the log: %w", ErrDisk, index, err)
 		g.fail(err)
-		g.leave()
+		g.exitRaftGoroutine()
 	}
 	return err
 }
 
-// leave ends the goroutine of raft that called, with its deferred work. Raft
+// exitRaftGoroutine ends the goroutine of raft that called, with its deferred work. Raft
 // answers a term that it cannot store, or a committed entry that it cannot read,
 // with a panic, and the balai's own cases must stay open when the ledger stops.
-func (g *guardedWAL) leave() {
+func (g *guardedWAL) exitRaftGoroutine() {
 	if g.driven.Load() {
 		runtime.Goexit()
 	}

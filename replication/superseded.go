@@ -38,19 +38,19 @@ func (l *Log) group() (tag ledger.Hash, known bool) {
 	return sha256.Sum256(append(l.conf.Federation[:], cluster[:]...)), true
 }
 
-// fits judges what a peer says of itself. A peer of another group makes this
+// judgePreamble judges what a peer says of itself. A peer of another group makes this
 // node ask what happened.
-func (l *Log) fits(peer string, p preamble) verdict {
+func (l *Log) judgePreamble(peer string, p preamble) verdict {
 	if tag, known := l.group(); known && p.federation != tag {
-		l.parted()
+		l.suspectRecovery()
 		return foreign
 	}
 	return l.book.admit(peer, p)
 }
 
-// parted asks every member, and not just the first that answers, whether there
+// suspectRecovery asks every member, and not just the first that answers, whether there
 // is another group now.
-func (l *Log) parted() {
+func (l *Log) suspectRecovery() {
 	l.doubt.Store(true)
 	l.Learn()
 }
@@ -69,8 +69,8 @@ func recoveryIn(entry []byte) (s ledger.Signed, body *ledger.RecoverBody) {
 	return n.Signed, body
 }
 
-// unheard reports whether an entry is a recovery that v does not hold.
-func unheard(v ledger.View, entry []byte) bool {
+// isUnknownRecovery reports whether an entry is a recovery that v does not hold.
+func isUnknownRecovery(v ledger.View, entry []byte) bool {
 	s, body := recoveryIn(entry)
 	if body == nil {
 		return false
@@ -102,13 +102,13 @@ func (l *Log) retrace(code string) error {
 			return err
 		}
 		for _, e := range entries {
-			binds := l.binds(e, ledger.On(told), now)
+			binds := l.isBindingRecovery(e, ledger.On(told), now)
 			some, err := l.tryOut(told, e)
 			if err != nil {
 				return err
 			}
 			if some && binds {
-				l.passedOver(newRoster(readHot(told), next))
+				l.stopIfSuperseded(newRoster(readHot(told), next))
 				return nil
 			}
 		}
@@ -125,25 +125,25 @@ func (l *Log) retrace(code string) error {
 // concern it.
 const retraceEvery = time.Hour
 
-// binds reports whether an entry, on the state told before it, is a recovery
+// isBindingRecovery reports whether an entry, on the state told before it, is a recovery
 // that is not in the ledger here and that enough of the officers of now signed.
-func (l *Log) binds(entry []byte, told ledger.View, now *roster) bool {
+func (l *Log) isBindingRecovery(entry []byte, told ledger.View, now *roster) bool {
 	_, body := recoveryIn(entry)
 	if body == nil {
 		return false
 	}
 	fresh := false
 	err := l.View(func(v ledger.View) error {
-		fresh = unheard(v, entry)
+		fresh = isUnknownRecovery(v, entry)
 		return nil
 	})
 	m := told.MotionFor(ledger.Recover, ledger.Federation(), ledger.ContentOf(body))
 	return err == nil && fresh && m.SignedBy(now.realm.Officers, body.Approvals, l.verified.check) >= int(now.realm.K)
 }
 
-// passedOver ends this incarnation if the members, as a lesson has them, were
+// stopIfSuperseded ends this incarnation if the members, as a lesson has them, were
 // recovered without it.
-func (l *Log) passedOver(later *roster) {
+func (l *Log) stopIfSuperseded(later *roster) {
 	now := l.book.roster.Load()
 	if later.cluster.ID.IsZero() || later.cluster.ID == now.cluster.ID ||
 		now.members[l.conf.Self].Raft != l.conf.Raft || later.members[l.conf.Self].Raft == l.conf.Raft {
@@ -152,7 +152,7 @@ func (l *Log) passedOver(later *roster) {
 	if err := writeMark(l.supersededPath(), later.cluster.Base, later.cluster.ID); err != nil {
 		l.log.Warn("noting that the federation was recovered", "err", err)
 	}
-	l.outcast(ErrSuperseded.Error())
+	l.haltAndLeave(ErrSuperseded.Error())
 }
 
 func (l *Log) supersededPath() string { return filepath.Join(l.conf.Dir, "superseded") }
@@ -165,7 +165,7 @@ func (l *Log) refuseOld() {
 		l.log.Error("the note of a recovery is damaged", "err", err)
 	}
 	if yes && l.book.roster.Load().members[l.conf.Self].Raft == l.conf.Raft {
-		l.outcast(ErrSuperseded.Error())
+		l.haltAndLeave(ErrSuperseded.Error())
 	}
 }
 

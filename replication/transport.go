@@ -32,10 +32,10 @@ type transport struct {
 	mute                   func() bool // neither lead nor stand for election now
 	leads                  func() bool
 	peers                  contacts
-	away                   away
+	away                   unreachablePeers
 	loads                  loads
 	noBatches              sync.Map // addresses of peers whose program is older
-	arriving               *arriving
+	arriving               *partialSnapshot
 	beat                   time.Duration // the longest pause of raft between two heartbeats to a peer that is away
 
 	calls chan raft.RPC
@@ -54,7 +54,7 @@ type transport struct {
 // inbound is what one peer sends.
 type inbound struct {
 	net   *raft.NetworkTransport
-	conns *handed
+	conns *peerListener
 }
 
 func newTransport(self string, c Config, logger hclog.Logger) *transport {
@@ -71,7 +71,7 @@ func newTransport(self string, c Config, logger hclog.Logger) *transport {
 		open:    map[net.Conn]struct{}{},
 	}
 	t.ctx, t.stop = context.WithCancel(context.Background())
-	t.NetworkTransport = t.network(&outbound{newHanded(self), t})
+	t.NetworkTransport = t.network(&outbound{newPeerListener(self), t})
 	return t
 }
 
@@ -126,11 +126,11 @@ func (t *transport) append(id raft.ServerID, to raft.ServerAddress, req *raft.Ap
 	t.away.note(string(to), err == nil)
 	switch {
 	case err != nil:
-		t.peers.tell(string(to), 0) // it may have started anew, and then knows of no commit
+		t.peers.noteCommit(string(to), 0) // it may have started anew, and then knows of no commit
 	case resp.Success && !heartbeat:
 		match := req.PrevLogEntry + uint64(len(req.Entries))
 		t.peers.heard(string(to), match)
-		t.peers.tell(string(to), min(match, req.LeaderCommitIndex))
+		t.peers.noteCommit(string(to), min(match, req.LeaderCommitIndex))
 	default:
 		t.peers.heard(string(to), 0)
 	}
@@ -142,7 +142,7 @@ func (t *transport) InstallSnapshot(
 	id raft.ServerID, to raft.ServerAddress, req *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader,
 ) error {
 	t.away.wait(t.ctx, string(to), t.leads, t.beat)
-	s := shipment{t, id, to, req}
+	s := snapshotSender{t, id, to, req}
 	err := s.bring(data)
 	switch {
 	case errors.Is(err, errInOne):
@@ -207,7 +207,7 @@ func (t *transport) receive(c net.Conn) {
 		t.drop(c)
 		return
 	}
-	t.of(known.Peer()).conns.hand(&kept{c, t})
+	t.of(known.Peer()).conns.hand(&trackedConn{c, t})
 }
 
 func (t *transport) greet(c net.Conn, peer string) error {
@@ -234,7 +234,7 @@ func (t *transport) of(peer string) *inbound {
 	defer t.mu.Unlock()
 	in := t.inbound[peer]
 	if in == nil {
-		conns := newHanded(peer)
+		conns := newPeerListener(peer)
 		in = &inbound{t.network(&outbound{conns, nil}), conns}
 		t.inbound[peer] = in
 		t.wg.Go(func() { t.forward(peer, in.net.Consumer()) })
@@ -354,27 +354,27 @@ func (t *transport) drop(c net.Conn) {
 	_ = c.Close() // nothing more is sent on it
 }
 
-// kept is a connection that forgets itself when closed.
-type kept struct {
+// trackedConn is a connection that forgets itself when closed.
+type trackedConn struct {
 	net.Conn
 	t *transport
 }
 
-func (k *kept) Close() error { k.t.drop(k.Conn); return nil }
+func (k *trackedConn) Close() error { k.t.drop(k.Conn); return nil }
 
-// handed is a listener for connections that were accepted elsewhere.
-type handed struct {
+// peerListener is a listener for connections that were accepted elsewhere.
+type peerListener struct {
 	peer string
 	in   chan net.Conn
 	done chan struct{}
 	once sync.Once
 }
 
-func newHanded(peer string) *handed {
-	return &handed{peer: peer, in: make(chan net.Conn), done: make(chan struct{})}
+func newPeerListener(peer string) *peerListener {
+	return &peerListener{peer: peer, in: make(chan net.Conn), done: make(chan struct{})}
 }
 
-func (h *handed) hand(c net.Conn) {
+func (h *peerListener) hand(c net.Conn) {
 	select {
 	case h.in <- c:
 	case <-h.done:
@@ -382,7 +382,7 @@ func (h *handed) hand(c net.Conn) {
 	}
 }
 
-func (h *handed) Accept() (net.Conn, error) {
+func (h *peerListener) Accept() (net.Conn, error) {
 	select {
 	case c := <-h.in:
 		return c, nil
@@ -391,8 +391,8 @@ func (h *handed) Accept() (net.Conn, error) {
 	}
 }
 
-func (h *handed) Close() error   { h.once.Do(func() { close(h.done) }); return nil }
-func (h *handed) Addr() net.Addr { return codeAddr(h.peer) }
+func (h *peerListener) Close() error   { h.once.Do(func() { close(h.done) }); return nil }
+func (h *peerListener) Addr() net.Addr { return codeAddr(h.peer) }
 
 type codeAddr string
 
@@ -402,7 +402,7 @@ func (a codeAddr) String() string { return string(a) }
 // outbound is the stream layer of a network transport; without t it only takes
 // what comes in.
 type outbound struct {
-	*handed
+	*peerListener
 	t *transport
 }
 
@@ -428,7 +428,7 @@ func (t *transport) dial(code string, timeout time.Duration) (net.Conn, error) {
 		t.drop(c)
 		return nil, err
 	}
-	return &outgoing{Conn: &kept{c, t}, peer: code, limit: timeout, loads: &t.loads}, nil
+	return &outgoing{Conn: &trackedConn{c, t}, peer: code, limit: timeout, loads: &t.loads}, nil
 }
 
 func (t *transport) introduce(c net.Conn, code string, timeout time.Duration) error {
@@ -442,7 +442,7 @@ func (t *transport) introduce(c net.Conn, code string, timeout time.Duration) er
 	if _, err := io.ReadFull(c, v[:]); err != nil {
 		return fmt.Errorf("await the verdict of %s: %w", code, err)
 	}
-	t.peers.told(code, verdict(v[0]))
+	t.peers.noteVerdict(code, verdict(v[0]))
 	if verdict(v[0]) == foreign {
 		t.parted()
 	}

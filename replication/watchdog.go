@@ -11,8 +11,8 @@ import (
 // watchdog notices that a call to a store does not come back. A leader whose
 // disk hangs goes on sending heartbeats, so nobody else would notice.
 type watchdog struct {
-	limit time.Duration
-	bite  func(error) // called at most once
+	limit   time.Duration
+	onStall func(error) // called at most once
 
 	mu    sync.Mutex // guards calls and next
 	calls map[uint64]call
@@ -25,7 +25,7 @@ type call struct {
 }
 
 func newWatchdog(limit time.Duration, bite func(error)) *watchdog {
-	return &watchdog{limit: limit, bite: bite, calls: map[uint64]call{}}
+	return &watchdog{limit: limit, onStall: bite, calls: map[uint64]call{}}
 }
 
 // watch notes the start of a call; the caller runs what it returns at the end.
@@ -52,7 +52,7 @@ func (w *watchdog) run(ctx context.Context) {
 			return
 		case now := <-tick.C:
 			if name := w.stalled(now); name != "" {
-				w.bite(fmt.Errorf("%w: %s took longer than %v", ErrStalled, name, w.limit))
+				w.onStall(fmt.Errorf("%w: %s took longer than %v", ErrStalled, name, w.limit))
 				return
 			}
 		}
@@ -85,21 +85,21 @@ func (w *watchdog) longest() (age time.Duration) {
 // write must not be told for days.
 type durations struct {
 	mu   sync.Mutex // guards ring and n
-	ring [512]lasted
+	ring [512]durationSample
 	n    int
 }
 
-type lasted struct {
+type durationSample struct {
 	at   time.Time
 	took time.Duration
 }
 
-const late = 15 * time.Minute
+const statsWindow = 15 * time.Minute
 
 func (d *durations) add(took time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.ring[d.n%len(d.ring)] = lasted{time.Now(), took}
+	d.ring[d.n%len(d.ring)] = durationSample{time.Now(), took}
 	d.n++
 }
 
@@ -107,7 +107,7 @@ func (d *durations) spread() Spread {
 	var all []time.Duration
 	d.mu.Lock()
 	for _, x := range d.ring[:min(d.n, len(d.ring))] {
-		if time.Since(x.at) < late {
+		if time.Since(x.at) < statsWindow {
 			all = append(all, x.took)
 		}
 	}

@@ -17,7 +17,7 @@ func (l *Log) witnessPath() string { return filepath.Join(l.conf.Dir, "witness")
 // writeWitness writes the present head, if there is one.
 func (l *Log) writeWitness() error {
 	at := l.book.flushed.Load()
-	if at.event == 0 || l.unpassed() != nil {
+	if at.event == 0 || l.pendingWitness() != nil {
 		return nil
 	}
 	return writeMark(l.witnessPath(), at.event, at.head)
@@ -70,7 +70,7 @@ func parseWitness(s string) (w mark, err error) {
 	return w, nil
 }
 
-func (l *Log) unpassed() *mark {
+func (l *Log) pendingWitness() *mark {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.remembered
@@ -78,7 +78,7 @@ func (l *Log) unpassed() *mark {
 
 // checkWitness compares the history with the witness, once it is long enough.
 func (l *Log) checkWitness() error {
-	w := l.unpassed()
+	w := l.pendingWitness()
 	if w == nil || l.book.flushed.Load().event < w.event {
 		return nil
 	}

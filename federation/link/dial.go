@@ -59,7 +59,7 @@ func (p *Port) Dial(ctx context.Context, id, proto string) (*Conn, error) {
 	if len(all) == 0 {
 		return nil, fmt.Errorf("dial %s: no address is known", id)
 	}
-	c, err := p.first(ctx, id, proto, all)
+	c, err := p.dialFirst(ctx, id, proto, all)
 	if err == nil {
 		p.deserted.Delete(id)
 		return c, nil
@@ -72,10 +72,10 @@ func (p *Port) Dial(ctx context.Context, id, proto string) (*Conn, error) {
 	return nil, fmt.Errorf("dial %s: %w", id, err)
 }
 
-// first tries addresses of one peer, the next one as soon as the last has failed or
+// dialFirst tries addresses of one peer, the next one as soon as the last has failed or
 // lets us wait: at the old address of a node that moved, nobody may ever answer. The
 // first connection on which the peer proves itself is kept.
-func (p *Port) first(ctx context.Context, id, proto string, addrs []string) (*Conn, error) {
+func (p *Port) dialFirst(ctx context.Context, id, proto string, addrs []string) (*Conn, error) {
 	type try struct {
 		c   *Conn
 		err error
@@ -206,7 +206,7 @@ func (p *Port) dial(ctx context.Context, id, addr, proto string) (*Conn, error) 
 	}
 	wire := meter(raw, p.counters.bytes[Handshakes])
 	c := &Conn{Conn: tls.Client(wire, clientConfig(p.registry, *p.self.Load(), id, proto)), wire: wire, port: p}
-	if err := p.finish(ctx, c, dialTimeout); err != nil {
+	if err := p.finishHandshake(ctx, c, dialTimeout); err != nil {
 		return nil, err
 	}
 	if p.ctx.Err() != nil { // Close may have passed before c was known to it

@@ -15,10 +15,10 @@ import (
 )
 
 const (
-	handshakesAtOnce = 64 // over all sources
-	handshakesASide  = 32 // from one address, so that no single one takes all
-	handshakeTimeout = 5 * time.Second
-	acceptPause      = 10 * time.Millisecond // after an accept that failed
+	handshakesAtOnce    = 64 // over all sources
+	handshakesPerSource = 32 // from one address, so that no single one takes all
+	handshakeTimeout    = 5 * time.Second
+	acceptPause         = 10 * time.Millisecond // after an accept that failed
 )
 
 // Config says how a port is opened.
@@ -68,18 +68,18 @@ type Port struct {
 	self      atomic.Pointer[Identity]
 	hint      atomic.Pointer[func(id string) string]
 	counters  *counters
-	protos    map[string]*handedOn // never written after Listen
-	knock     chan struct{}        // holds at most one token
-	refusing  sync.Map             // ids of peers that did not take our key when last dialled
-	deserted  sync.Map             // ids of peers on whose machine nobody listened when last dialled
+	protos    map[string]*protocolListener // never written after Listen
+	knock     chan struct{}                // holds at most one token
+	refusing  sync.Map                     // ids of peers that did not take our key when last dialled
+	deserted  sync.Map                     // ids of peers on whose machine nobody listened when last dialled
 
 	ctx  context.Context // ends with Close
 	stop context.CancelFunc
 	wg   sync.WaitGroup
 
-	mu    sync.Mutex         // guards greet
-	greet map[netip.Addr]int // handshakes in flight by source
-	room  int                // all of them
+	mu                 sync.Mutex         // guards greet
+	handshakesBySource map[netip.Addr]int // handshakes in flight by source
+	handshakes         int                // all of them
 }
 
 // Listen opens the port. Close ends it and every connection that came through
@@ -94,8 +94,8 @@ func Listen(c Config) (*Port, error) {
 	}
 	p := &Port{
 		ln: ln, registry: c.Registry, overrides: c.Overrides, log: c.Log,
-		counters: newCounters(), protos: map[string]*handedOn{}, knock: make(chan struct{}, 1),
-		greet: map[netip.Addr]int{},
+		counters: newCounters(), protos: map[string]*protocolListener{}, knock: make(chan struct{}, 1),
+		handshakesBySource: map[netip.Addr]int{},
 	}
 	if p.log == nil {
 		p.log = slog.New(slog.DiscardHandler)
@@ -104,7 +104,7 @@ func Listen(c Config) (*Port, error) {
 	p.advertise.Store(&c.Advertise)
 	p.self.Store(&c.Identity)
 	for _, proto := range protocols {
-		p.protos[proto] = newHandedOn(ln.Addr())
+		p.protos[proto] = newProtocolListener(ln.Addr())
 	}
 	p.ctx, p.stop = context.WithCancel(context.Background())
 	p.wg.Go(p.accept)
@@ -181,7 +181,7 @@ func (p *Port) Close() error {
 	for _, h := range p.protos {
 		_ = h.Close()
 	}
-	for _, c := range p.registry.of(p) {
+	for _, c := range p.registry.connsOf(p) {
 		c.cut()
 		p.registry.forget(c)
 	}
@@ -221,20 +221,20 @@ func (p *Port) accept() {
 func (p *Port) enter(from netip.Addr) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.room >= handshakesAtOnce || p.greet[from] >= handshakesASide {
+	if p.handshakes >= handshakesAtOnce || p.handshakesBySource[from] >= handshakesPerSource {
 		return false
 	}
-	p.room++
-	p.greet[from]++
+	p.handshakes++
+	p.handshakesBySource[from]++
 	return true
 }
 
 func (p *Port) leave(from netip.Addr) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.room--
-	if p.greet[from]--; p.greet[from] == 0 {
-		delete(p.greet, from)
+	p.handshakes--
+	if p.handshakesBySource[from]--; p.handshakesBySource[from] == 0 {
+		delete(p.handshakesBySource, from)
 	}
 }
 
@@ -253,7 +253,7 @@ func (p *Port) shakeHands(raw net.Conn) {
 		Conn: tls.Server(wire, serverConfig(p.registry, func() Identity { return *p.self.Load() })),
 		wire: wire, port: p, inbound: true,
 	}
-	if err := p.finish(p.ctx, c, handshakeTimeout); err != nil {
+	if err := p.finishHandshake(p.ctx, c, handshakeTimeout); err != nil {
 		reason := reasonOf(err)
 		p.counters.refuse(reason)
 		p.log.Debug("handshake refused", "from", raw.RemoteAddr(), "reason", reason, "err", err)
@@ -268,9 +268,9 @@ func (p *Port) shakeHands(raw net.Conn) {
 	p.protos[c.proto].hand(c)
 }
 
-// finish does the handshake of c and enters it in the registry. On an error c
+// finishHandshake does the handshake of c and enters it in the registry. On an error c
 // is closed.
-func (p *Port) finish(ctx context.Context, c *Conn, limit time.Duration) error {
+func (p *Port) finishHandshake(ctx context.Context, c *Conn, limit time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	err := c.HandshakeContext(ctx)

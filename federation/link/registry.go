@@ -15,9 +15,9 @@ import (
 // name.
 var ErrStranger = errors.New("not an active member")
 
-// connsAPeer is how many connections one peer may hold open to us. A healthy
+// connsPerPeer is how many connections one peer may hold open to us. A healthy
 // one holds about five; a hostile one is not given our file descriptors.
-const connsAPeer = 64
+const connsPerPeer = 64
 
 // A Peer is one line of the registry.
 type Peer struct {
@@ -192,7 +192,7 @@ func (r *Registry) admit(c *Conn) error {
 		}
 		c.peer, c.key = p.ID, keyOf(cs.PeerCertificates[0])
 	}
-	if c.inbound && r.inbound(c.peer) >= connsAPeer {
+	if c.inbound && r.inbound(c.peer) >= connsPerPeer {
 		return errTooMany
 	}
 	r.conns[c] = struct{}{}
@@ -216,8 +216,8 @@ func (r *Registry) forget(c *Conn) {
 	delete(r.conns, c)
 }
 
-// of returns the open connections of one port.
-func (r *Registry) of(p *Port) (all []*Conn) {
+// connsOf returns the open connections of one port.
+func (r *Registry) connsOf(p *Port) (all []*Conn) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for c := range r.conns {

@@ -67,7 +67,7 @@ func (p *Port) Stats() Stats {
 	p.counters.mu.Lock()
 	maps.Copy(s.Refused, p.counters.refused)
 	p.counters.mu.Unlock()
-	for _, c := range p.registry.of(p) {
+	for _, c := range p.registry.connsOf(p) {
 		s.Open[c.proto]++
 	}
 	return s

@@ -27,7 +27,7 @@ type Client struct {
 	wg   sync.WaitGroup
 
 	mu     sync.Mutex // guards conns and closed
-	conns  map[string]kept
+	conns  map[string]peerConn
 	closed bool
 }
 
@@ -35,7 +35,7 @@ type Client struct {
 // stays open.
 func NewClient(port *link.Port) *Client {
 	ctx, stop := context.WithCancel(context.Background())
-	c := &Client{port: port, stop: stop, conns: map[string]kept{}}
+	c := &Client{port: port, stop: stop, conns: map[string]peerConn{}}
 	c.wg.Go(func() { c.follow(ctx) })
 	return c
 }
@@ -84,9 +84,9 @@ func (c *Client) dropStrangers(registry *link.Registry) (dropped []*grpc.ClientC
 	return dropped
 }
 
-// kept is the connection to one peer, and whether it found nobody when it last dialled.
+// peerConn is the connection to one peer, and whether it found nobody when it last dialled.
 // gRPC's own state says so a moment after the call that failed by it.
-type kept struct {
+type peerConn struct {
 	cc   *grpc.ClientConn
 	lost *atomic.Bool
 }
@@ -125,7 +125,7 @@ func (c *Client) keep(node string) (cc, dead *grpc.ClientConn, err error) {
 
 func (c *Client) open(node string, lost *atomic.Bool) (*grpc.ClientConn, error) {
 	return grpc.NewClient("passthrough:///"+node,
-		grpc.WithTransportCredentials(handshaken{}),
+		grpc.WithTransportCredentials(portCredentials{}),
 		grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) {
 			lost.Store(false)
 			conn, err := c.port.Dial(ctx, node, link.GRPC)

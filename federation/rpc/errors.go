@@ -26,8 +26,8 @@ const (
 	Lost        Kind = "lost"        // it was there and will never be again; a node of before takes it for one more reason to try again
 )
 
-// maxWords bounds what another node may write into our log, in characters.
-const maxWords = 200
+// maxErrorText bounds what another node may write into our log, in characters.
+const maxErrorText = 200
 
 func (k Kind) Error() string { return string(k) }
 
@@ -107,7 +107,7 @@ func fromWire(node string, err error) error {
 	}
 	for kind, code := range onTheWire {
 		if s.Code() == code {
-			return fmt.Errorf("%s: %w", node, kind.Because("%.*s", maxWords, s.Message()))
+			return fmt.Errorf("%s: %w", node, kind.Because("%.*s", maxErrorText, s.Message()))
 		}
 	}
 	switch s.Code() {

@@ -53,7 +53,7 @@ func ask(ctx context.Context, self link.Identity, inv Invitation, addr string, w
 		return JoinReply{}, err
 	}
 	defer func() { _ = c.Close() }()
-	ctx, cancel := context.WithTimeout(ctx, joinPatient)
+	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
 

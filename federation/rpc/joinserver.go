@@ -18,7 +18,7 @@ const (
 	joinTries   = 5 // per source and hour, if JoinConfig.Tries is 0
 	joinWindow  = time.Hour
 	joinsAtOnce = 16
-	joinPatient = 30 * time.Second
+	joinTimeout = 30 * time.Second
 )
 
 // notInvited is the only answer to an invitation that does not hold, so that
@@ -139,7 +139,7 @@ func (s *JoinServer) accept() {
 // serve answers the one request of a connection.
 func (s *JoinServer) serve(c *link.Conn) {
 	defer func() { _ = c.Close() }()
-	ctx, cancel := context.WithTimeout(s.ctx, joinPatient)
+	ctx, cancel := context.WithTimeout(s.ctx, joinTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
 

@@ -124,9 +124,9 @@ func Serve(c ServerConfig) (*Server, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	door := doorkeeper{c.Port.Registry()}
+	door := authenticator{c.Port.Registry()}
 	s := &Server{grpc: grpc.NewServer(
-		grpc.Creds(handshaken{}),
+		grpc.Creds(portCredentials{}),
 		grpc.UnaryInterceptor(door.unary), grpc.StreamInterceptor(door.stream),
 		grpc.MaxRecvMsgSize(MaxMessage), grpc.MaxSendMsgSize(MaxMessage),
 		grpc.MaxConcurrentStreams(streamsAPeer),

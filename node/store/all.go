@@ -47,7 +47,7 @@ func (v *view) onlyInMemory(t table.Name) (fresh []*item) {
 func (v *view) walk(t table.Name, f func(c cell, owner, id string) (bool, error)) (more bool, err error) {
 	const patience = 16 // steps that cost about as much as a jump
 	cur := v.rows.Cursor()
-	key, value := cur.Seek(shelfKey(t, casework.NodeOwner))
+	key, value := cur.Seek(tablePrefix(t, casework.NodeOwner))
 	for missed := 0; key != nil; {
 		rt, owner, id, err := splitKey(key)
 		if err != nil {
@@ -62,7 +62,7 @@ func (v *view) walk(t table.Name, f func(c cell, owner, id string) (bool, error)
 				continue
 			}
 			missed = 0
-			if shelf := shelfKey(t, owner); bytes.Compare(key, shelf) < 0 {
+			if shelf := tablePrefix(t, owner); bytes.Compare(key, shelf) < 0 {
 				key, value = cur.Seek(shelf)
 			} else {
 				key, value = cur.Seek(ownerEnd(owner))

@@ -165,7 +165,7 @@ func (b *backup) run(ctx context.Context, w io.Writer, to []age.Recipient) error
 		return fileErr(err)
 	}
 	defer func() { _, _ = spool.Close(), os.Remove(spool.Name()) }() // what it holds is of no use alone
-	turn := &turnout{w: spool}
+	turn := &switchWriter{w: spool}
 	sealed, err := age.Encrypt(turn, to...)
 	if err != nil {
 		return fmt.Errorf("store: encrypt backup: %w", err)
@@ -196,10 +196,10 @@ func (b *backup) run(ctx context.Context, w io.Writer, to []age.Recipient) error
 	return nil
 }
 
-// turnout sends what is written first here, then there.
-type turnout struct{ w io.Writer }
+// switchWriter sends what is written first here, then there.
+type switchWriter struct{ w io.Writer }
 
-func (t *turnout) Write(p []byte) (int, error) { return t.w.Write(p) }
+func (t *switchWriter) Write(p []byte) (int, error) { return t.w.Write(p) }
 
 // rows writes header, rows and data keys as of one moment, and lists the files
 // of that moment. No file goes while the backup holds them.

@@ -60,8 +60,8 @@ func (db *DB) Check(ctx context.Context) (Report, error) {
 // could write: while it lasts, commits stay in the journals.
 func (db *DB) checkPages(ctx context.Context, r *Report) error {
 	var tx *bbolt.Tx
-	err := db.alone(ctx, func() (err error) {
-		if err = db.settle(); err == nil {
+	err := db.runExclusive(ctx, func() (err error) {
+		if err = db.checkpointAll(); err == nil {
 			tx, err = db.file.Begin(true)
 		}
 		return err

@@ -163,48 +163,48 @@ func readSeq(tx *bbolt.Tx) (uint64, error) {
 	}
 }
 
-// room makes sure that there is a journal to write to. When the active one is
+// ensureJournalRoom makes sure that there is a journal to write to. When the active one is
 // full it changes to the other and has the full one moved into node.db
 // meanwhile. It waits only if the other is still being moved.
-func (db *DB) room() error {
+func (db *DB) ensureJournalRoom() error {
 	js := &db.journals
 	if active := js.pair[js.active]; active.offset < active.size {
-		return db.pollMove()
+		return db.pollCheckpoint()
 	}
-	if err := db.awaitMove(); err != nil {
+	if err := db.awaitCheckpoint(); err != nil {
 		return err
 	}
 	if js.goal > js.movedTo { // the last one found the disk full: try again
-		db.startMove()
-		if err := db.awaitMove(); err != nil {
+		db.startCheckpoint()
+		if err := db.awaitCheckpoint(); err != nil {
 			return err
 		}
 	}
 	js.active = 1 - js.active
 	js.pair[js.active].offset = 0
-	db.startMove()
+	db.startCheckpoint()
 	return nil
 }
 
-// settle brings all commits into node.db. It runs on the writer.
-func (db *DB) settle() error {
-	if err := db.awaitMove(); err != nil {
+// checkpointAll brings all commits into node.db. It runs on the writer.
+func (db *DB) checkpointAll() error {
+	if err := db.awaitCheckpoint(); err != nil {
 		return err
 	}
 	if db.journals.movedTo == db.journals.seq {
 		return nil
 	}
-	db.startMove()
-	if err := db.awaitMove(); err != nil {
+	db.startCheckpoint()
+	if err := db.awaitCheckpoint(); err != nil {
 		return err
 	}
 	db.journals.pair[db.journals.active].offset = 0
 	return nil
 }
 
-// startMove writes all commits so far into node.db. The writer goes on
+// startCheckpoint writes all commits so far into node.db. The writer goes on
 // meanwhile, and collects the result with awaitMove or pollMove.
-func (db *DB) startMove() {
+func (db *DB) startCheckpoint() {
 	goal := db.journals.seq
 	var items []*item
 	db.memory.Ascend(func(it *item) bool {
@@ -222,26 +222,26 @@ func (db *DB) startMove() {
 	}()
 }
 
-// awaitMove waits for the checkpoint under way, if there is one.
-func (db *DB) awaitMove() error {
+// awaitCheckpoint waits for the checkpoint under way, if there is one.
+func (db *DB) awaitCheckpoint() error {
 	if db.journals.moving == nil {
 		return nil
 	}
-	return db.endMove(<-db.journals.moving)
+	return db.endCheckpoint(<-db.journals.moving)
 }
 
-// pollMove does the same without waiting.
-func (db *DB) pollMove() error {
+// pollCheckpoint does the same without waiting.
+func (db *DB) pollCheckpoint() error {
 	select {
 	case err := <-db.journals.moving: // never, if there is none
-		return db.endMove(err)
+		return db.endCheckpoint(err)
 	default:
 		return nil
 	}
 }
 
-// endMove lets memory forget what is in node.db now.
-func (db *DB) endMove(err error) error {
+// endCheckpoint lets memory forget what is in node.db now.
+func (db *DB) endCheckpoint(err error) error {
 	db.journals.moving = nil
 	if err != nil {
 		return err

@@ -38,9 +38,9 @@ func (c *capture) add(items []*item) {
 	}
 }
 
-// tidyIfLoose wakes the janitor if the file is mostly air or holds what was
+// compactIfDue wakes the janitor if the file is mostly air or holds what was
 // shredded.
-func (db *DB) tidyIfLoose() {
+func (db *DB) compactIfDue() {
 	loose := false
 	_ = db.file.View(func(tx *bbolt.Tx) error {
 		loose = tx.Bucket(metaBucket).Get(looseKey) != nil
@@ -62,8 +62,8 @@ func (db *DB) wakeJanitor() {
 	}
 }
 
-// clean is the janitor: it compacts when asked, and ends with Close.
-func (db *DB) clean() {
+// runJanitor is the janitor: it compacts when asked, and ends with Close.
+func (db *DB) runJanitor() {
 	defer close(db.cleaned)
 	for {
 		select {
@@ -108,7 +108,7 @@ func (db *DB) Compact(ctx context.Context) error {
 // file, still open, if it was replaced.
 func (db *DB) rewrite(ctx context.Context) (old *bbolt.DB, err error) {
 	var src *bbolt.Tx
-	err = db.alone(ctx, func() (err error) {
+	err = db.runExclusive(ctx, func() (err error) {
 		if src, err = db.beginSettled(); err == nil {
 			db.capture = &capture{}
 		}
@@ -120,9 +120,9 @@ func (db *DB) rewrite(ctx context.Context) (old *bbolt.DB, err error) {
 	dst, err := db.copyOf(ctx, src)
 	err = errors.Join(err, src.Rollback())
 	// From here on ctx is not asked: the capture must end.
-	swapErr := db.alone(context.WithoutCancel(ctx), func() error {
+	swapErr := db.runExclusive(context.WithoutCancel(ctx), func() error {
 		if err == nil {
-			err = db.settle()
+			err = db.checkpointAll()
 		}
 		c := db.capture
 		db.capture = nil

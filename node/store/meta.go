@@ -82,8 +82,8 @@ func checkMeta(c *Config, meta *bbolt.Bucket) (stale bool, err error) {
 	return stale, nil
 }
 
-// learn reads what is kept at hand, once the file holds all commits.
-func (db *DB) learn() error {
+// loadCachedMeta reads what is kept at hand, once the file holds all commits.
+func (db *DB) loadCachedMeta() error {
 	return db.file.View(func(tx *bbolt.Tx) error {
 		db.nextKey = tx.Bucket(keysBucket).Sequence() + 1
 		cur := tx.Bucket(metaBucket).Cursor()

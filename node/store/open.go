@@ -100,8 +100,8 @@ func Open(c Config) (*DB, error) {
 		return nil, errors.Join(err, db.release(false))
 	}
 	db.ctx, db.cancel = context.WithCancel(context.Background())
-	go db.write()
-	go db.clean()
+	go db.runWriter()
+	go db.runJanitor()
 	return db, nil
 }
 
@@ -219,13 +219,13 @@ func (db *DB) load() error {
 	for _, j := range db.journals.pair {
 		j.seal = db.seal
 	}
-	if err := db.learn(); err != nil {
+	if err := db.loadCachedMeta(); err != nil {
 		return err
 	}
 	if err := db.loadBallast(); err != nil {
 		return err
 	}
-	db.tidyIfLoose()
+	db.compactIfDue()
 	return nil
 }
 

@@ -146,8 +146,8 @@ func (db *DB) Update(ctx context.Context, f func(casework.Tx) error) error {
 	return db.wait(ctx, &job{f: f, done: make(chan struct{})})
 }
 
-// alone runs f on the writer when no commit is under way, and waits for it.
-func (db *DB) alone(ctx context.Context, f func() error) error {
+// runExclusive runs f on the writer when no commit is under way, and waits for it.
+func (db *DB) runExclusive(ctx context.Context, f func() error) error {
 	return db.wait(ctx, &job{alone: f, done: make(chan struct{})})
 }
 

@@ -45,8 +45,8 @@ func ownerKey(owner string) []byte {
 	return append(append(b, owner...), 0)
 }
 
-// shelfKey is what the keys of all rows of t of an owner begin with.
-func shelfKey(t table.Name, owner string) []byte { return rowKey(t, owner, "") }
+// tablePrefix is what the keys of all rows of t of an owner begin with.
+func tablePrefix(t table.Name, owner string) []byte { return rowKey(t, owner, "") }
 
 func rowKey(t table.Name, owner, id string) []byte {
 	b := append(make([]byte, 0, 3+len(owner)+len(t)+len(id)), byte(len(owner)))

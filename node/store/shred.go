@@ -36,7 +36,7 @@ func (db *DB) Shred(ctx context.Context, owners ...string) error {
 		return ctx.Err()
 	}
 	defer func() { db.chore <- struct{}{} }()
-	err := db.alone(ctx, func() error { return db.shred(owners) })
+	err := db.runExclusive(ctx, func() error { return db.shred(owners) })
 	if err == nil {
 		db.wakeJanitor()
 	}
@@ -45,7 +45,7 @@ func (db *DB) Shred(ctx context.Context, owners ...string) error {
 
 // shred runs on the writer.
 func (db *DB) shred(owners []string) error {
-	if err := db.settle(); err != nil {
+	if err := db.checkpointAll(); err != nil {
 		return err
 	}
 	next, err := db.cfg.Vault.Prepare()
@@ -58,7 +58,7 @@ func (db *DB) shred(owners []string) error {
 		if err != nil {
 			return err
 		}
-		if gone, err = forget(tx, m, owners); err != nil {
+		if gone, err = deleteOwners(tx, m, owners); err != nil {
 			return err
 		}
 		meta := tx.Bucket(metaBucket)
@@ -84,9 +84,9 @@ func (db *DB) shred(owners []string) error {
 	return nil
 }
 
-// forget removes rows and data keys of owners and returns the numbers of the
+// deleteOwners removes rows and data keys of owners and returns the numbers of the
 // keys.
-func forget(tx *bbolt.Tx, m *marking, owners []string) (gone []uint64, err error) {
+func deleteOwners(tx *bbolt.Tx, m *marking, owners []string) (gone []uint64, err error) {
 	rows, keys := tx.Bucket(rowsBucket), tx.Bucket(keysBucket)
 	for _, owner := range owners {
 		entry := rows.Get(ownerKey(owner))

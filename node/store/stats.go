@@ -41,9 +41,9 @@ type figures struct {
 	begun   time.Time // of the commit under way; zero between two
 }
 
-// late is how old a commit may be to tell something of now: a quiet node commits
+// statsWindow is how old a commit may be to tell something of now: a quiet node commits
 // rarely, and one slow commit must not be told for days.
-const late = 15 * time.Minute
+const statsWindow = 15 * time.Minute
 
 func (f *figures) begin() {
 	f.mu.Lock()
@@ -99,7 +99,7 @@ func (f *figures) snapshot() Stats {
 	var groups []int
 	var commits []time.Duration
 	for i := range min(s.Commits, remembered) {
-		if time.Since(f.ends[i]) < late {
+		if time.Since(f.ends[i]) < statsWindow {
 			groups, commits = append(groups, f.groups[i]), append(commits, f.commits[i])
 		}
 	}

@@ -133,7 +133,7 @@ func (u *update) Put(t table.Name, owner, id string, value any) error {
 		u.set(&item{key: inBucket(inMeta, ownedKey(t)), value: []byte{1}})
 	}
 	u.set(&item{key: inBucket(inRows, rowKey(t, owner, id)), text: text, box: key, ver: u.db.cfg.schema(t)})
-	u.tell(t, owner, id)
+	u.notifyWatcher(t, owner, id)
 	return nil
 }
 
@@ -142,12 +142,12 @@ func (u *update) Delete(t table.Name, owner, id string) error {
 		return err
 	}
 	u.set(&item{key: inBucket(inRows, rowKey(t, owner, id))})
-	u.tell(t, owner, id)
+	u.notifyWatcher(t, owner, id)
 	return nil
 }
 
-// tell lets whoever watches know of a row, once it is durable.
-func (u *update) tell(t table.Name, owner, id string) {
+// notifyWatcher lets whoever watches know of a row, once it is durable.
+func (u *update) notifyWatcher(t table.Name, owner, id string) {
 	if f := u.db.watcher.Load(); f != nil {
 		u.After(func() { (*f)(t, owner, id) })
 	}
@@ -158,9 +158,9 @@ func (u *update) tell(t table.Name, owner, id string) {
 // second call takes the place of the first.
 func (db *DB) Watch(f func(t table.Name, owner, id string)) { db.watcher.Store(&f) }
 
-// still returns a view of what u sees now, for a walk during which more may be
+// frozenView returns a view of what u sees now, for a walk during which more may be
 // written: rows written by then may or may not be met.
-func (u *update) still() *view {
+func (u *update) frozenView() *view {
 	v := u.view
 	v.mem = u.mem.Clone()
 	v.scratch = nil // the walk and what happens in it open rows side by side
@@ -168,9 +168,9 @@ func (u *update) still() *view {
 }
 
 func (u *update) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
-	return u.still().Each(t, owner, from, f)
+	return u.frozenView().Each(t, owner, from, f)
 }
 
 func (u *update) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
-	return u.still().All(t, f)
+	return u.frozenView().All(t, f)
 }

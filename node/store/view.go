@@ -70,7 +70,7 @@ func (db *DB) begin() (*bbolt.Tx, *memory, error) {
 // beginSettled starts a read transaction on the file when it holds all commits.
 // It runs on the writer.
 func (db *DB) beginSettled() (*bbolt.Tx, error) {
-	if err := db.settle(); err != nil {
+	if err := db.checkpointAll(); err != nil {
 		return nil, err
 	}
 	tx, _, err := db.begin()
@@ -79,7 +79,7 @@ func (db *DB) beginSettled() (*bbolt.Tx, error) {
 
 // settled does the same for other goroutines.
 func (db *DB) settled(ctx context.Context) (tx *bbolt.Tx, err error) {
-	err = db.alone(ctx, func() (err error) {
+	err = db.runExclusive(ctx, func() (err error) {
 		tx, err = db.beginSettled()
 		return err
 	})
@@ -203,7 +203,7 @@ func (v *view) Each(t table.Name, owner, from string, f func(string, func(any) e
 	if err := v.check(t, owner, "-"); err != nil {
 		return err
 	}
-	prefix := shelfKey(t, owner)
+	prefix := tablePrefix(t, owner)
 	return v.scan(prefix, rowKey(t, owner, from), func(c cell) (bool, error) {
 		return f(string(c.key[len(prefix):]), func(into any) error { return v.decode(t, c, into) })
 	})
@@ -254,8 +254,8 @@ func (v *view) Last(t table.Name, owner string) (string, error) {
 	if err := v.check(t, owner, "-"); err != nil {
 		return "", err
 	}
-	prefix := shelfKey(t, owner)
-	end := after(prefix)
+	prefix := tablePrefix(t, owner)
+	end := prefixEnd(prefix)
 	last := ""
 	inMemory := inBucket(inRows, prefix)
 	v.mem.DescendLessOrEqual(&item{key: inBucket(inRows, end)}, func(it *item) bool {
@@ -282,9 +282,9 @@ func (v *view) Last(t table.Name, owner string) (string, error) {
 	return last, nil
 }
 
-// after returns the least key that is beyond all with this prefix. The last
+// prefixEnd returns the least key that is beyond all with this prefix. The last
 // byte of a prefix here is never 0xff: names are text.
-func after(prefix []byte) []byte {
+func prefixEnd(prefix []byte) []byte {
 	b := bytes.Clone(prefix)
 	b[len(b)-1]++
 	return b

@@ -12,14 +12,14 @@ import (
 	"serasi/node/casework/table"
 )
 
-// write is the one goroutine that commits. It ends when the queue is closed and
+// runWriter is the one goroutine that commits. It ends when the queue is closed and
 // empty, and leaves all commits in node.db.
-func (db *DB) write() {
+func (db *DB) runWriter() {
 	var jobs []*job
 	inOrder := false
 	defer close(db.written)
 	defer func() {
-		_ = db.awaitMove() // a checkpoint ends before its writer
+		_ = db.awaitCheckpoint() // a checkpoint ends before its writer
 		if inOrder {
 			return
 		}
@@ -53,7 +53,7 @@ func (db *DB) write() {
 		linger = min(took/4, time.Millisecond)
 	}
 	if db.broken() == nil {
-		_ = db.settle() // what fails here is taken from the journal at the next start
+		_ = db.checkpointAll() // what fails here is taken from the journal at the next start
 	}
 	inOrder = true
 }
@@ -78,7 +78,7 @@ func (db *DB) commit(jobs []*job) (rest []*job) {
 		return nil
 	}
 	db.refill()
-	if err := db.room(); err != nil {
+	if err := db.ensureJournalRoom(); err != nil {
 		refuse(jobs, err)
 		return nil
 	}

@@ -22,7 +22,7 @@ const (
 func Lock(passphrase, secret []byte) ([]byte, error) {
 	salt := make([]byte, lockedSalt)
 	_, _ = rand.Read(salt) // never fails since Go 1.24
-	box, err := Box(argon2.IDKey(forms(passphrase)[0], salt, 3, 64<<10, 2, KeySize))
+	box, err := Box(argon2.IDKey(passphraseForms(passphrase)[0], salt, 3, 64<<10, 2, KeySize))
 	if err != nil {
 		return nil, err
 	}
@@ -36,7 +36,7 @@ func Unlock(passphrase, locked []byte) ([]byte, error) {
 		return nil, ErrPassphrase
 	}
 	head := locked[:1+lockedSalt]
-	for _, form := range forms(passphrase) {
+	for _, form := range passphraseForms(passphrase) {
 		box, err := Box(argon2.IDKey(form, head[1:], 3, 64<<10, 2, KeySize))
 		if err != nil {
 			return nil, err

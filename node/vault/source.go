@@ -101,16 +101,16 @@ func (p passphrase) roots() (all [][]byte, err error) {
 	if len(words) < 12 {
 		return nil, errors.New("passphrase: at least 12 characters are needed")
 	}
-	for _, form := range forms(words) {
+	for _, form := range passphraseForms(words) {
 		all = append(all, argon2.IDKey(form, salt, 3, 64<<10, 2, 32))
 		clear(form)
 	}
 	return all, nil
 }
 
-// forms are the ways to read a secret that was typed: the one form of its signs first,
+// passphraseForms are the ways to read a secret that was typed: the one form of its signs first,
 // and then as it is, if that is another.
-func forms(typed []byte) [][]byte {
+func passphraseForms(typed []byte) [][]byte {
 	one := norm.NFKC.Bytes(typed)
 	if bytes.Equal(one, typed) {
 		return [][]byte{one}

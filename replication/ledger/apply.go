@@ -262,7 +262,7 @@ func (x *turn) finish(judge rule) Result {
 	}
 	x.write(e)
 	x.kv.Put(x.doneRow(), be(e.N))
-	x.heard()
+	x.chargeActor()
 	return Result{Event: e.N, Time: e.Time, Outcome: out}
 }
 

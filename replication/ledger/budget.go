@@ -55,8 +55,8 @@ func (x *turn) affords() bool {
 	return x.debt()+x.cmd.price() <= x.realm.daily()*dayMillis
 }
 
-// heard notes that the actor has spoken, and what it cost.
-func (x *turn) heard() {
+// chargeActor notes that the actor has spoken, and what it cost.
+func (x *turn) chargeActor() {
 	debt := x.debt() + x.cmd.price()
 	x.kv.Put(row(rowHeard, []byte(x.cmd.Actor)), append(be(uint64(x.now)), be(debt)...))
 }

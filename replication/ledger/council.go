@@ -22,7 +22,7 @@ func (x *turn) seat() (Outcome, Reason) {
 		if !x.decided(int(x.realm.K), b.Approvals) {
 			return Outcome{}, TooFewOfficers
 		}
-		x.forget(x.motion())
+		x.dropMotion(x.motion())
 		x.realm.SeatDocket = x.hash
 	} else if why := x.seatByRule(old, b.Voters); why != NotRefused {
 		return Outcome{}, why
@@ -82,7 +82,7 @@ func (x *turn) council() (Outcome, Reason) {
 	if !x.decided(int(x.realm.K), b.Approvals) {
 		return Outcome{}, TooFewOfficers
 	}
-	x.forget(x.motion())
+	x.dropMotion(x.motion())
 	x.takeOfficers(b.Officers)
 	x.realm.K, x.realm.Seats, x.realm.Daily, x.realm.Officers = b.K, b.Seats, b.Daily, b.Officers
 	x.realm.Head, x.realm.SeatHead = x.hash, x.hash
@@ -98,7 +98,7 @@ func (x *turn) switchVersion() (Outcome, Reason) {
 	if !x.decided(int(x.realm.K), b.Approvals) {
 		return Outcome{}, TooFewOfficers
 	}
-	x.forget(x.motion())
+	x.dropMotion(x.motion())
 	x.realm.Version, x.realm.Head = b.Version, x.hash
 	x.putRealm(x.realm)
 	return Outcome{Head: x.hash}, NotRefused

@@ -101,7 +101,7 @@ func (x *turn) step() (Outcome, Reason) {
 		if x.cmd.Act != Withdraw {
 			return Outcome{}, NoSuch
 		}
-		return x.forestall()
+		return x.withdrawBeforeOffer()
 	}
 	by, legal := side(h.Kind, x.cmd.Act)
 	if !legal {
@@ -155,15 +155,15 @@ func (x *turn) termsFit(h Handoff, b *StepBody) Reason {
 	if m, ok := x.Member(other); !ok || m.SealKey() != b.SealKey {
 		return OldSealKey
 	}
-	if x.words(h.ID) >= MaxWords {
+	if x.countPayloads(h.ID) >= MaxWords {
 		return BadTerms
 	}
 	return NotRefused
 }
 
-// forestall lets a withdrawal take the id of an offer that has not come. When
+// withdrawBeforeOffer lets a withdrawal take the id of an offer that has not come. When
 // the offer comes late it finds the id taken.
-func (x *turn) forestall() (Outcome, Reason) {
+func (x *turn) withdrawBeforeOffer() (Outcome, Reason) {
 	if !x.cmd.Payload.IsZero() {
 		return Outcome{}, WrongPayload
 	}
@@ -293,7 +293,7 @@ func (x *turn) receipt() (Outcome, Reason) {
 	default:
 		return Outcome{}, NotYours
 	}
-	last := h.Stage.Ended() && h.Deadline != 0 && x.cmd.Act == Read && x.lastWordWasOther(h)
+	last := h.Stage.Ended() && h.Deadline != 0 && x.cmd.Act == Read && x.endedByOtherSide(h)
 	if *flag != 0 && !last {
 		return Outcome{}, NotNow
 	}
@@ -306,8 +306,8 @@ func (x *turn) receipt() (Outcome, Reason) {
 	return Outcome{Stage: h.Stage, Head: h.Head}, NotRefused
 }
 
-// lastWordWasOther reports whether the act that ended h was not the reader's.
-func (x *turn) lastWordWasOther(h Handoff) bool {
+// endedByOtherSide reports whether the act that ended h was not the reader's.
+func (x *turn) endedByOtherSide(h Handoff) bool {
 	e, ok := x.Event(h.Last)
 	return ok && e.Actor != x.cmd.Actor
 }
@@ -324,8 +324,8 @@ func (x *turn) keepPayload(id ID) {
 	}
 }
 
-// words returns how many sealed words of a handoff are kept.
-func (s *State) words(id ID) (n int) {
+// countPayloads returns how many sealed words of a handoff are kept.
+func (s *State) countPayloads(id ID) (n int) {
 	s.kv.Scan(row(rowPayload, id[:]), nil, func(_, _ []byte) bool { n++; return true })
 	return n
 }
@@ -367,7 +367,7 @@ func (x *turn) reassign() (Outcome, Reason) {
 	if !x.decided(int(x.realm.K), b.Approvals) {
 		return Outcome{}, TooFewOfficers
 	}
-	x.forget(x.motion())
+	x.dropMotion(x.motion())
 	if h, open := x.Handoff(c.Open); open {
 		h.Stage, h.Head, h.Last = Lapsed, x.hash, x.n
 		x.putHandoff(x.end(h, x.now, false))

@@ -51,7 +51,7 @@ func (x *turn) release(b *ReassignBody) (Outcome, Reason) {
 	case !x.decided(int(x.realm.K), b.Approvals):
 		return Outcome{}, TooFewOfficers
 	}
-	x.forget(x.motion())
+	x.dropMotion(x.motion())
 	h.Stage, h.Head, h.Last = Lapsed, x.hash, x.n
 	h = x.end(h, x.now, false)
 	x.putHandoff(h)

@@ -222,7 +222,7 @@ func (x *turn) activate() (Outcome, Reason) {
 	case !x.decided(int(x.realm.K), b.Approvals):
 		return Outcome{}, TooFewOfficers
 	}
-	x.forget(x.motion())
+	x.dropMotion(x.motion())
 	x.unseat(&m)
 	x.admit(&m, b.Entry)
 	return x.changed(m)
@@ -281,7 +281,7 @@ func (x *turn) verdict() (Outcome, Reason) {
 	if !x.decided(need, b.Approvals) {
 		return Outcome{}, TooFewOfficers
 	}
-	x.forget(x.motion())
+	x.dropMotion(x.motion())
 	x.undue(m.Until, OfMember, []byte(m.Code))
 	m.Until = 0
 	if x.cmd.Act == Suspend {
@@ -323,7 +323,7 @@ func (x *turn) succeed() (Outcome, Reason) {
 	case !x.decided(int(x.realm.K), b.Approvals):
 		return Outcome{}, TooFewOfficers
 	}
-	x.forget(x.motion())
+	x.dropMotion(x.motion())
 	x.unseat(&m)
 	m.Standing, m.Successor, m.Docket = Merged, heir.Code, x.hash
 	return x.changed(m)

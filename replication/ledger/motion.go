@@ -182,7 +182,7 @@ func (x *turn) approve() (Outcome, Reason) {
 		return Outcome{}, TooManyOpen
 	}
 	for _, m := range dead {
-		x.forget(m)
+		x.dropMotion(m)
 	}
 	var e encoder
 	m.encode(&e)
@@ -238,8 +238,8 @@ func (x *turn) decided(need int, list []Approval) bool {
 	return x.countApprovals(x.motion(), list) >= need
 }
 
-// forget drops a motion and the signatures gathered for it.
-func (x *turn) forget(m Motion) {
+// dropMotion drops a motion and the signatures gathered for it.
+func (x *turn) dropMotion(m Motion) {
 	hash := m.Hash()
 	for _, a := range x.Approvals(m) {
 		x.kv.Delete(row(rowApproval, hash[:], a.Officer[:]))

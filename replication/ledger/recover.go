@@ -35,7 +35,7 @@ func (x *turn) recover() (Outcome, Reason) {
 	case !x.decided(int(x.realm.K), b.Approvals):
 		return Outcome{}, TooFewOfficers
 	}
-	x.forget(x.motion())
+	x.dropMotion(x.motion())
 	for _, m := range x.Members() {
 		if m.Voter = m.Code == b.Survivor; !m.Voter {
 			m.Raft = RaftID{}

@@ -178,7 +178,7 @@ func readFrame(r io.Reader, limit uint32) ([]byte, error) {
 
 // history replays the events, some hundreds at a time.
 func (p Replay) history(in io.Reader, events uint64) error {
-	verify := newAhead(New(nil, p.Verify).verify, p.Each)
+	verify := newPreverifier(New(nil, p.Verify).verify, p.Each)
 	for done := uint64(0); done < events; {
 		batch := make([]decoded, min(replayBatch, events-done))
 		for i := range batch {

@@ -6,22 +6,22 @@ import (
 	"time"
 )
 
-// away knows which peers did not answer the last call. Raft doubles its pause
+// unreachablePeers knows which peers did not answer the last call. Raft doubles its pause
 // before it sends entries to a peer at each failure, up to ten seconds, and
 // does not end the pause when the peer is back. So no entries are sent to a
 // peer that heartbeats do not reach: they wait here, and go with the first
 // heartbeat that does.
-type away struct {
+type unreachablePeers struct {
 	mu   sync.Mutex               // guards back
 	back map[string]chan struct{} // closed when the peer answers again
 }
 
-// patience is how long entries wait for a peer at most. Raft needs its
+// maxPeerWait is how long entries wait for a peer at most. Raft needs its
 // goroutine back some time, for the peer may be one that was removed.
-const patience = time.Minute
+const maxPeerWait = time.Minute
 
 // note keeps whether a peer answered.
-func (a *away) note(peer string, answered bool) {
+func (a *unreachablePeers) note(peer string, answered bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	back, gone := a.back[peer]
@@ -38,7 +38,7 @@ func (a *away) note(peer string, answered bool) {
 }
 
 // gone reports whether a peer did not answer the last call.
-func (a *away) gone(peer string) bool {
+func (a *unreachablePeers) gone(peer string) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.back[peer] != nil
@@ -46,14 +46,14 @@ func (a *away) gone(peer string) bool {
 
 // wait returns when the peer answers, when this node leads no more, when ctx
 // ends or when patience does. It asks whether the node leads every so often.
-func (a *away) wait(ctx context.Context, peer string, leads func() bool, every time.Duration) {
+func (a *unreachablePeers) wait(ctx context.Context, peer string, leads func() bool, every time.Duration) {
 	a.mu.Lock()
 	back, gone := a.back[peer]
 	a.mu.Unlock()
 	if !gone {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, maxPeerWait)
 	defer cancel()
 	look := time.NewTicker(every)
 	defer look.Stop()

@@ -6,13 +6,13 @@ import (
 	"sync"
 )
 
-// verified remembers good signatures, so that one is checked once: at intake or
+// signatureCache remembers good signatures, so that one is checked once: at intake or
 // before the log stores it, and not again when it is applied. Bad ones are not
 // remembered; nobody needs to be quick with them.
 //
 // It holds two generations of at most half its size each and drops the older
 // when the younger is full.
-type verified struct {
+type signatureCache struct {
 	mu         sync.Mutex // guards young and old
 	young, old map[[32]byte]struct{}
 }
@@ -20,7 +20,7 @@ type verified struct {
 const generation = 16 << 10 // signatures; about a megabyte
 
 // check is a ledger.Verify.
-func (v *verified) check(pub ed25519.PublicKey, msg, sig []byte) bool {
+func (v *signatureCache) check(pub ed25519.PublicKey, msg, sig []byte) bool {
 	if len(pub) != ed25519.PublicKeySize || len(sig) != ed25519.SignatureSize {
 		return false // and so the parts of the key below cannot run into another
 	}
@@ -40,7 +40,7 @@ func (v *verified) check(pub ed25519.PublicKey, msg, sig []byte) bool {
 	return true
 }
 
-func (v *verified) knows(key [32]byte) bool {
+func (v *signatureCache) knows(key [32]byte) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if _, ok := v.young[key]; ok {
@@ -50,7 +50,7 @@ func (v *verified) knows(key [32]byte) bool {
 	return ok
 }
 
-func (v *verified) keep(key [32]byte) {
+func (v *signatureCache) keep(key [32]byte) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if v.young == nil || len(v.young) >= generation {

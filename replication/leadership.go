@@ -7,22 +7,22 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// reign is the time in which one node leads, or nobody. It ends with it.
-type reign struct {
+// leadership is the time in which one node leads, or nobody. It ends with it.
+type leadership struct {
 	over context.Context
 	end  context.CancelFunc
 }
 
-func newReign() *reign {
-	r := &reign{}
+func newLeadership() *leadership {
+	r := &leadership{}
 	r.over, r.end = context.WithCancel(context.Background())
 	return r
 }
 
 var errDeposed = errors.New("replication: who was asked leads no more")
 
-// chronicle ends each reign when raft has another leader, or none.
-func (l *Log) chronicle() {
+// watchLeader ends each reign when raft has another leader, or none.
+func (l *Log) watchLeader() {
 	seen := make(chan raft.Observation, 1) // a second one says no more than the first
 	o := raft.NewObserver(seen, false, func(o *raft.Observation) bool { _, is := o.Data.(raft.LeaderObservation); return is })
 	l.raft.RegisterObserver(o)
@@ -30,19 +30,19 @@ func (l *Log) chronicle() {
 	for {
 		select {
 		case <-l.ctx.Done():
-			l.reign.Load().end()
+			l.leadership.Load().end()
 			return
 		case <-seen:
-			l.reign.Swap(newReign()).end()
+			l.leadership.Swap(newLeadership()).end()
 		}
 	}
 }
 
-// under returns a context for a call to the leader, which ends as soon as it
+// whileLeads returns a context for a call to the leader, which ends as soon as it
 // leads no more: it may stand still and never answer. end must be called, and
 // tells whether that happened.
-func (l *Log) under(ctx context.Context, leader string) (_ context.Context, end func() (deposed bool)) {
-	now := l.reign.Load()
+func (l *Log) whileLeads(ctx context.Context, leader string) (_ context.Context, end func() (deposed bool)) {
+	now := l.leadership.Load()
 	ctx, cancel := context.WithCancelCause(ctx)
 	stop := context.AfterFunc(now.over, func() { cancel(errDeposed) })
 	if l.leader() != leader { // since before we looked

@@ -5,11 +5,11 @@ import (
 	"sync"
 )
 
-// waiting is how many connections of a protocol may wait for an Accept.
-const waiting = 64
+// acceptBacklog is how many connections of a protocol may wait for an Accept.
+const acceptBacklog = 64
 
-// handedOn is a listener whose connections come from elsewhere.
-type handedOn struct {
+// protocolListener is a listener whose connections come from elsewhere.
+type protocolListener struct {
 	addr  net.Addr
 	conns chan *Conn
 	done  chan struct{}
@@ -18,13 +18,13 @@ type handedOn struct {
 	closed bool
 }
 
-func newHandedOn(addr net.Addr) *handedOn {
-	return &handedOn{addr: addr, conns: make(chan *Conn, waiting), done: make(chan struct{})}
+func newProtocolListener(addr net.Addr) *protocolListener {
+	return &protocolListener{addr: addr, conns: make(chan *Conn, acceptBacklog), done: make(chan struct{})}
 }
 
 // hand gives c to the next Accept. It closes c if too many wait already, or if
 // nobody will accept again.
-func (h *handedOn) hand(c *Conn) {
+func (h *protocolListener) hand(c *Conn) {
 	h.mu.Lock()
 	taken := false
 	if !h.closed {
@@ -41,7 +41,7 @@ func (h *handedOn) hand(c *Conn) {
 }
 
 // Accept implements net.Listener.
-func (h *handedOn) Accept() (net.Conn, error) {
+func (h *protocolListener) Accept() (net.Conn, error) {
 	select {
 	case c := <-h.conns:
 		return c, nil
@@ -51,7 +51,7 @@ func (h *handedOn) Accept() (net.Conn, error) {
 }
 
 // Close implements net.Listener. Connections that still wait are closed.
-func (h *handedOn) Close() error {
+func (h *protocolListener) Close() error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.closed {
@@ -71,4 +71,4 @@ func (h *handedOn) Close() error {
 }
 
 // Addr implements net.Listener.
-func (h *handedOn) Addr() net.Addr { return h.addr }
+func (h *protocolListener) Addr() net.Addr { return h.addr }

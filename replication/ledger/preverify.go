@@ -2,11 +2,11 @@ package ledger
 
 import "crypto/ed25519"
 
-// ahead checks signatures of a replay, many at once if its caller can, before
+// preverifier checks signatures of a replay, many at once if its caller can, before
 // the events are applied one after the other. It only saves time: what it did
 // not find good is checked again where it counts, so it need not know which key
 // was in force.
-type ahead struct {
+type preverifier struct {
 	verify Verify
 	each   func(n int, f func(i int))
 	keys   map[KeyID]ed25519.PublicKey // all that the history brought so far
@@ -18,7 +18,7 @@ type checked struct {
 	command []byte
 }
 
-func newAhead(verify Verify, each func(n int, f func(i int))) *ahead {
+func newPreverifier(verify Verify, each func(n int, f func(i int))) *preverifier {
 	if each == nil {
 		each = func(n int, f func(i int)) {
 			for i := range n {
@@ -26,11 +26,11 @@ func newAhead(verify Verify, each func(n int, f func(i int))) *ahead {
 			}
 		}
 	}
-	return &ahead{verify: verify, each: each, keys: map[KeyID]ed25519.PublicKey{}}
+	return &preverifier{verify: verify, each: each, keys: map[KeyID]ed25519.PublicKey{}}
 }
 
 // check takes the next events.
-func (a *ahead) check(events []decoded) {
+func (a *preverifier) check(events []decoded) {
 	for _, e := range events {
 		a.learn(e.cmd)
 	}
@@ -50,7 +50,7 @@ func (a *ahead) check(events []decoded) {
 }
 
 // learn notes the signing keys that a command brings, true or not.
-func (a *ahead) learn(c Command) {
+func (a *preverifier) learn(c Command) {
 	switch b := c.Body.(type) {
 	case *GenesisBody:
 		ch, err := DecodeCharter(b.Core)
@@ -68,10 +68,10 @@ func (a *ahead) learn(c Command) {
 	}
 }
 
-func (a *ahead) add(pub ed25519.PublicKey) { a.keys[KeyIDOf(pub)] = pub }
+func (a *preverifier) add(pub ed25519.PublicKey) { a.keys[KeyIDOf(pub)] = pub }
 
 // recall is the Verify of the rules: it remembers what check found good.
-func (a *ahead) recall(pub ed25519.PublicKey, msg, sig []byte) bool {
+func (a *preverifier) recall(pub ed25519.PublicKey, msg, sig []byte) bool {
 	if len(sig) == ed25519.SignatureSize {
 		c, ok := a.good[[ed25519.SignatureSize]byte(sig)]
 		if ok && c.pub.Equal(pub) && string(msg) == commandDomain+string(c.command) {

@@ -24,10 +24,10 @@ const mostArriving = 4 << 30
 // mostEvent is more than one event has, in bytes.
 const mostEvent = ledger.MaxCommand + 1<<10
 
-// arriving is a snapshot that is coming in parts, in a file that outlives cuts and
+// partialSnapshot is a snapshot that is coming in parts, in a file that outlives cuts and
 // restarts. It begins as a snapshot of our own ledger, because that history need not
 // come again. What the file holds counts for nothing before raft installs it.
-type arriving struct {
+type partialSnapshot struct {
 	path string
 	book *book
 
@@ -60,7 +60,7 @@ func (t *transport) takePart(peer string, call raft.RPC, part *raft.Log) {
 
 // have says how much is there. What came is used if it reaches further than the
 // ledger here does.
-func (a *arriving) have() ([]byte, error) {
+func (a *partialSnapshot) have() ([]byte, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	n, events, all, err := a.survey()
@@ -73,17 +73,17 @@ func (a *arriving) have() ([]byte, error) {
 }
 
 // copyOwn begins with the history that is here.
-func (a *arriving) copyOwn() error {
+func (a *partialSnapshot) copyOwn() error {
 	f, err := os.OpenFile(a.path, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
-	return errors.Join(told(a.book.db.Load(), f), f.Close())
+	return errors.Join(writeHistory(a.book.db.Load(), f), f.Close())
 }
 
 // survey counts the whole events in the file, and tells how far they and all that
 // is there reach behind the header.
-func (a *arriving) survey() (n uint64, events, all extent, err error) {
+func (a *partialSnapshot) survey() (n uint64, events, all extent, err error) {
 	f, err := os.Open(a.path)
 	if err != nil {
 		return 0, events, all, err
@@ -116,7 +116,7 @@ func (a *arriving) survey() (n uint64, events, all extent, err error) {
 
 // begin takes the header of the snapshot that comes, and keeps so many bytes
 // behind it.
-func (a *arriving) begin(keep uint64, head []byte) error {
+func (a *partialSnapshot) begin(keep uint64, head []byte) error {
 	rest := bytes.NewReader(head)
 	if _, err := ledger.ReadSnapshotHeader(rest); err != nil || rest.Len() > 0 {
 		return errors.Join(ledger.ErrSnapshot, err)
@@ -139,7 +139,7 @@ func (a *arriving) begin(keep uint64, head []byte) error {
 
 // next adds a part if it is the next one, and returns how far the snapshot is
 // there.
-func (a *arriving) next(at uint64, packed []byte) (there uint64, err error) {
+func (a *partialSnapshot) next(at uint64, packed []byte) (there uint64, err error) {
 	part, err := unpack(packed)
 	if err != nil {
 		return 0, err
@@ -168,7 +168,7 @@ func (a *arriving) next(at uint64, packed []byte) (there uint64, err error) {
 	return there, err
 }
 
-func (a *arriving) write(do func(*os.File) error) error {
+func (a *partialSnapshot) write(do func(*os.File) error) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	f, err := os.OpenFile(a.path, os.O_RDWR, 0o600)
@@ -179,7 +179,7 @@ func (a *arriving) write(do func(*os.File) error) error {
 }
 
 // take opens the snapshot, of which the leader says how long it is.
-func (a *arriving) take(size int64) (io.ReadCloser, error) {
+func (a *partialSnapshot) take(size int64) (io.ReadCloser, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	f, err := os.Open(a.path)
@@ -193,7 +193,7 @@ func (a *arriving) take(size int64) (io.ReadCloser, error) {
 }
 
 // drop forgets what came: raft has it, or refused it.
-func (a *arriving) drop() {
+func (a *partialSnapshot) drop() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	_ = os.Remove(a.path) // else tidy does it
@@ -201,7 +201,7 @@ func (a *arriving) drop() {
 
 // tidy drops a snapshot that nobody goes on with, because the entries came
 // instead.
-func (a *arriving) tidy() error {
+func (a *partialSnapshot) tidy() error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	s, err := os.Stat(a.path)

@@ -11,7 +11,7 @@ import (
 // a fifth, one may be lost on the way before it believes that nobody leads.
 const restShare = 4
 
-// rest holds back what would tell a member without a vote nothing new. Raft
+// delayIdleCall holds back what would tell a member without a vote nothing new. Raft
 // sends heartbeats and appends without entries to all followers alike, which
 // with many members is nearly all that the leader of a quiet group sends. But who
 // has no vote never stands for election: it need only know who leads, and what
@@ -20,18 +20,18 @@ const restShare = 4
 // The call is made later and not left out, because raft counts its answer as a
 // sign of life. A voter is never held back: the leader's lease and reads rest on
 // its answers.
-func (g *guard) rest(id raft.ServerID, peer string, req *raft.AppendEntriesRequest) {
+func (g *guard) delayIdleCall(id raft.ServerID, peer string, req *raft.AppendEntriesRequest) {
 	if len(req.Entries) > 0 || g.votesHere(string(id), peer) {
 		return
 	}
 	limit, news := g.conf.Timing.Heartbeat/restShare, func() bool { return false }
 	if req.PrevLogEntry > 0 { // an append: raft has sent all entries, and heartbeats go beside it
-		limit = patience
+		limit = maxPeerWait
 		news = func() bool {
 			return g.raft.LastIndex() > req.PrevLogEntry || g.raft.CommitIndex() > g.trans.peers.get(peer).commit
 		}
 	}
-	look := time.NewTicker(g.patience())
+	look := time.NewTicker(g.pollInterval())
 	defer look.Stop()
 	for end := time.Now().Add(limit); g.leads() && !g.trans.away.gone(peer) && !news() && time.Now().Before(end); {
 		select {

@@ -13,14 +13,14 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 )
 
-// rotated is raft-wal's list of segments, which ends a change of segments that a
+// repairingMetaStore is raft-wal's list of segments, which ends a change of segments that a
 // crash cut short. raft-wal seals the full file first and then lists the next;
 // of a file that is sealed and listed as the last it refuses every append, for
 // ever.
-type rotated struct{ *metadb.BoltMetaDB }
+type repairingMetaStore struct{ *metadb.BoltMetaDB }
 
 // Load reads the list when the log is opened.
-func (m rotated) Load(dir string) (types.PersistentState, error) {
+func (m repairingMetaStore) Load(dir string) (types.PersistentState, error) {
 	list, err := m.BoltMetaDB.Load(dir)
 	if err != nil || len(list.Segments) == 0 {
 		return list, err

@@ -69,7 +69,7 @@ func TestALogGoesOnAfterASealedFile(t *testing.T) {
 	}
 
 	for range 2 { // twice is once
-		mended := rotated{&metadb.BoltMetaDB{}}
+		mended := repairingMetaStore{&metadb.BoltMetaDB{}}
 		log = openedWAL(t, dir, mended)
 		for range 20 {
 			last++
