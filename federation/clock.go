@@ -9,11 +9,11 @@ import (
 
 const (
 	unbounded = time.Duration(math.MaxInt64)
-	// clockStep is by how much the wall clock may part from the steady one at a
-	// look, before it counts as set. NTP slews far more slowly than that.
+	// clockStep is how far the wall clock may drift from the monotonic clock between two
+	// readings before it counts as set. NTP slews far more slowly than that.
 	clockStep = time.Second
-	// clockDoubt is how much later than ever a beat may be, or how much the trip
-	// of a question may leave open, before the clock is asked for again.
+	// clockDoubt is how late a beat may be, or how much uncertainty a round trip may leave,
+	// before this node asks for the peer's clock again.
 	clockDoubt = 10 * time.Second
 )
 
@@ -22,7 +22,7 @@ const (
 // be old, or we may have been asleep. A question and its answer prove both.
 type clockBounds struct{ least, most time.Duration }
 
-// closestToZero is the difference closest to none that fits: a clock is right until it is
+// closestToZero is the smallest offset within the bounds: a clock is right until it is
 // proven wrong.
 func (b clockBounds) closestToZero() time.Duration { return min(max(0, b.least), b.most) }
 
@@ -34,11 +34,12 @@ type clock struct {
 	asked time.Time // for durations
 }
 
-// noteBeat takes what a message says, which was made at wall and is read now.
+// noteBeat updates the bounds from a message that the peer made at wall and that arrives
+// now.
 func (c *clock) noteBeat(wall, now time.Time) {
 	ahead := wall.Sub(now)
 	switch {
-	case !c.known || ahead > c.most: // the first word, or that clock was set forward
+	case !c.known || ahead > c.most: // the first message, or that clock was set forward
 		c.clockBounds, c.known, c.doubt = clockBounds{ahead, unbounded}, true, true
 	case ahead < c.least-clockDoubt: // it is late, or that clock was set back
 		c.doubt = true
@@ -47,7 +48,8 @@ func (c *clock) noteBeat(wall, now time.Time) {
 	}
 }
 
-// noteAnswer takes what a peer answered to a question, between two looks at our clock.
+// noteAnswer sets the bounds from a peer's answer, which came between two readings of our
+// clock.
 func (c *clock) noteAnswer(wall, before, after time.Time) {
 	c.clockBounds, c.known = clockBounds{wall.Sub(after), wall.Sub(before)}, true
 	c.doubt = c.most-c.least > clockDoubt

@@ -94,7 +94,7 @@ func TestOldMessagesAreNoWrongClock(t *testing.T) {
 	}
 }
 
-// Who hears all voters tells the others whom it misses, and takes it back.
+// A node that hears all voters tells the others whom it misses, and takes it back.
 func TestMissingVotersAreTold(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	var gone atomic.Bool

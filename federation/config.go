@@ -99,8 +99,8 @@ type Config struct {
 	// Clock asks a member for its wall clock. Without it only a clock that is ahead
 	// of ours can be told from one whose messages are late. It may be nil.
 	Clock func(ctx context.Context, id string) (time.Time, error)
-	// Missing are the voters that this node hears all the time otherwise and does
-	// not hear now, and for how long; the others are told. It may be nil.
+	// Missing returns the voters that this node normally hears all the time but does not hear
+	// now, and for how long. Gossip tells the other members. It may be nil.
 	Missing func() map[string]time.Duration
 
 	Known []Entry          // directory from before a restart; may be empty

@@ -137,10 +137,10 @@ func (d *directory) publish(body []byte) error {
 	return d.put(func(Entry) ([]byte, uint64) { return body, now })
 }
 
-// put signs what say makes of this node's entry, in a version that is at least
-// the one say returns, and above the entry it stands in for. If that one changed
-// while this was signed, say is asked again: the last word of this node must not
-// be lost to one from before a restore. A version of 0 leaves all as it is.
+// put signs what say makes of this node's entry, in a version that is at least the one say
+// returns, and above the entry it stands in for. If that one changed while this was
+// signed, say is asked again: this node's latest entry must not lose to one from before a
+// restore. A version of 0 leaves all as it is.
 func (d *directory) put(say func(last Entry) (body []byte, version uint64)) error {
 	for {
 		d.mu.Lock()
@@ -271,9 +271,9 @@ func (d *directory) mergeAll(from string, found [][]byte) {
 	}
 }
 
-// merge keeps e if its owner signed it and it is newer. An own entry that is
-// newer than ours was published before a restore: if there is one of this life,
-// it is published again above the old one.
+// merge keeps e if its owner signed it and it is newer. An entry of this node that is
+// newer than ours dates from before a restore: if the node has published since, merge
+// publishes that again with a higher version.
 func (d *directory) merge(e Entry) error {
 	if _, ok := d.registry.Find(e.Owner); !ok {
 		return fmt.Errorf("%s: %w", e.Owner, link.ErrStranger)

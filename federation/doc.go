@@ -7,6 +7,6 @@
 // ledger do. It runs over memberlist, which is told about members only, and
 // over connections of federation/link, so every byte comes from a proven node.
 //
-// memberlist calls its delegates under its own lock. What is called back here
-// only copies and rings a bell; it never asks memberlist anything.
+// memberlist calls its delegates under its own lock. The delegates here only copy and
+// signal a channel; they never call memberlist.
 package federation

@@ -39,8 +39,8 @@ type Peer struct {
 	Signed      time.Time     // by its own clock; zero if nothing is known
 	Clock       time.Duration // how far its wall clock is proven to be ahead of ours
 	ClockKnown  bool
-	// Missed says how long voters that hear it all the time otherwise have not heard
-	// it, by their codes.
+	// Missed says how long voters that normally hear it all the time have not heard it, by
+	// their codes.
 	Missed map[string]time.Duration
 }
 
@@ -197,7 +197,7 @@ func (g *Gossip) freshMeta() []byte {
 	return g.view.ownMeta()
 }
 
-// spread keeps the own meta fresh, and lets memberlist spread it now and then, for
+// spread keeps this node's meta fresh, and lets memberlist spread it now and then, for
 // members that are not reached directly.
 func (g *Gossip) spread() {
 	beat := time.NewTicker(g.timing.Beat / 2)

@@ -21,9 +21,9 @@ const (
 	spreadMissing  = 4  // how often a node passes such a message on, times the logarithm of the members
 )
 
-// missingVoters is what a voter says of others that it hears all the time, as who leads
-// does, and does not hear now. Everybody else would find out by gossip's own
-// suspicion only, minutes later where there are many members. It is a hint for
+// missingVoters is a voter's report of other voters that it normally hears all the time,
+// as the leader does, but does not hear now. Without it the members would have to wait for
+// gossip's own suspicion, which takes minutes in a large federation. It is a hint for
 // people: nothing is decided by it.
 type missingVoters struct {
 	by     string

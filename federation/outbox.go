@@ -41,7 +41,7 @@ func (t *transport) post(id string, b []byte) {
 	}
 }
 
-// prune forgets the outboxes of those who are no members any more.
+// prune forgets the outboxes of former members.
 func (t *transport) prune() {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -16,8 +16,7 @@ const (
 	triesAtOnce  = 4       // addresses that are dialled for others
 )
 
-// What a member answers who was asked to dial an address. The numbers are on the
-// wire.
+// The answers of a member that was asked to dial an address. The numbers are on the wire.
 const (
 	reachFound   byte = 1 // the asker is there
 	reachNot     byte = 2 // it is not
@@ -78,8 +77,8 @@ func (t *transport) reach(ctx context.Context, id, addr string) (found bool, see
 }
 
 // answerReach dials an address for the member at the other end of c, which says that it is
-// there. Nothing is sent but a handshake, and only that member's key counts. Any
-// member can have all others dial an address by a word in the ledger, so this opens
+// there. Nothing is sent but a handshake, and only that member's key counts. Any member
+// can have all others dial an address through a command in the ledger, so this opens
 // nothing that was closed.
 func (t *transport) answerReach(c *link.Conn) error {
 	_ = c.SetDeadline(time.Now().Add(t.timing.Patience))

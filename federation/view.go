@@ -14,9 +14,9 @@ import (
 	"serasi/federation/link"
 )
 
-// nowhere is the address that memberlist is told for every node. It is never
-// dialled: the transport finds a node by its name, so a node that moves does
-// not argue with its own past.
+// nowhere is the address that memberlist is told for every node. It is never dialled: the
+// transport finds a node by its name, so a node that moves does not conflict with its old
+// address.
 var nowhere = net.IPv4(192, 0, 2, 1).To4() // TEST-NET-1
 
 const nowherePort = 1
@@ -38,7 +38,7 @@ type view struct {
 	mu         sync.Mutex // guards all below, never held while verifying
 	own        []byte     // signed meta of this node
 	known      map[string]*sighting
-	reports    map[string]missingReport // who is missing, by who says so
+	reports    map[string]missingReport // missing voters, by the voter that reports them
 	lookedWall time.Time                // the last look at our wall clock,
 	lookedAt   time.Time                // and the same moment, for durations
 	steps      int                      // how often our wall clock was set
@@ -218,7 +218,7 @@ func (v *view) addrOf(id string) string {
 	return ""
 }
 
-// alive says whether memberlist holds some incarnation of id for alive.
+// isAlive says whether memberlist considers some incarnation of id alive.
 func (v *view) isAlive(id string) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -226,7 +226,7 @@ func (v *view) isAlive(id string) bool {
 	return s != nil && len(s.alive) > 0
 }
 
-// prune forgets who is no member any more.
+// prune forgets former members.
 func (v *view) prune() {
 	v.members.Store(int32(len(v.registry.Peers())))
 	v.mu.Lock()
@@ -295,8 +295,8 @@ func (v *view) NotifyAlive(n *memberlist.Node) error {
 	return nil
 }
 
-// aliveUnderOtherName says whether id is alive under another name. A node has one life at a
-// time, or a hostile one could fill everybody's memory with its own.
+// aliveUnderOtherName says whether id is alive under another name. A node has one
+// incarnation at a time, or a hostile one could fill everybody's memory with its own.
 func (v *view) aliveUnderOtherName(id, name string) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -329,8 +329,8 @@ func (v *view) mark(name string, alive bool) {
 	v.ring()
 }
 
-// AckPayload implements memberlist.PingDelegate. Acks are not bound to who
-// sends them, so they carry nothing.
+// AckPayload implements memberlist.PingDelegate. Acks are not bound to their sender, so
+// they carry nothing.
 func (v *view) AckPayload() []byte { return nil }
 
 // NotifyPingComplete implements memberlist.PingDelegate.

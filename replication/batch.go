@@ -12,9 +12,9 @@ import (
 // Raft repeats the name of every field in every entry, and commands have much in common:
 // together a fifth of what a member fetches after a day away. So on a slow line a backlog
 // travels compressed, as one entry of a type that raft does not have. The receiver expands
-// it before the guard judges the call. An older program refuses it in known words and gets
+// it before the guard judges the call. An older program refuses it with notUsed and gets
 // plain entries.
-const batchEntry raft.LogType = 227 // the number travels
+const batchEntry raft.LogType = 227 // the number is on the wire
 
 // slowLoad is the load up to which compression saves more time than it takes.
 const slowLoad = 128 << 10

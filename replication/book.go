@@ -135,8 +135,8 @@ func moveInto(tmp, path string) error {
 }
 
 // open opens ledger.db and loads what is kept in memory. The error wraps
-// bolterrors.ErrInvalid if the file is damaged, of which bbolt and the ledger tell
-// some by a panic.
+// bolterrors.ErrInvalid if the file is damaged, also where bbolt or the ledger report the
+// damage by a panic.
 func (b *book) open() (err error) {
 	db, err := bbolt.Open(b.path, 0o600, bookOptions())
 	if errors.Is(err, bolterrors.ErrChecksum) {

@@ -14,10 +14,10 @@ type claim struct {
 	same   bool
 }
 
-// Compare takes what another node says its history is: the first bytes of H(n).
-// It may be called as often as gossip arrives; only the newest word of a node
-// counts. When most voters differ from this node it proposes nothing any more;
-// when one peer differs, Status names it, and that is all a single liar can do.
+// Compare takes what another node says its history is: the first bytes of H(n). It may be
+// called as often as gossip arrives; only the newest claim of a node counts. When most
+// voters differ from this node it proposes nothing any more; when one peer differs, Status
+// names it, and that is all a single liar can do.
 func (l *Log) Compare(code string, n uint64, hash [8]byte) {
 	l.mu.Lock()
 	c := l.claims[code]
@@ -38,7 +38,7 @@ func (l *Log) Compare(code string, n uint64, hash [8]byte) {
 	var ours ledger.Hash
 	known := false
 	if err := l.View(func(v ledger.View) error { ours, known = v.HashAt(n); return nil }); err != nil || !known {
-		return // asked again with the next word
+		return // the next claim repeats the comparison
 	}
 	same := [8]byte(ours[:8]) == hash
 	if !same {

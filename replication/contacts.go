@@ -88,7 +88,7 @@ func (c *contacts) resetForTerm() {
 	}
 }
 
-// regressing returns who remembers more of us than we do.
+// regressing returns the peers that remember more of us than we do.
 func (c *contacts) regressing() (codes []string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -234,7 +234,7 @@ func TestNewerVersionStopsFollowingNotTheNode(t *testing.T) {
 	p := g.motion(n, ledger.Switch, ledger.Federation(), func(a []ledger.Approval) ledger.Body {
 		return &ledger.SwitchBody{Version: ledger.Version + 1, Approvals: a}
 	})
-	wait.For(t, "the switch", func() bool { // which stops who has to ask for its outcome a second time
+	wait.For(t, "the switch", func() bool { // which stops whoever has to ask for its outcome a second time
 		_, err := n.Propose(t.Context(), p)
 		return !errors.Is(err, replication.ErrUnknown)
 	})

@@ -8,8 +8,8 @@ import (
 // Errors of the log. None of them is an answer of the ledger: an answer is a
 // ledger.Result, also when it refuses.
 var (
-	// ErrUnknown means that the outcome of a proposal is unknown: it may yet
-	// take effect, or never. Send the same bytes again; twice is once.
+	// ErrUnknown means that the outcome of a proposal is unknown: it may yet take effect, or
+	// never. Send the same bytes again; they take effect only once.
 	ErrUnknown = errors.New("replication: outcome unknown, send the same again")
 	// ErrDiverged means that most voters tell another history than this node.
 	// It proposes nothing until an operator has looked.

@@ -11,9 +11,9 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Between two flushes lies at least a multiple of what the last one took, so
-// that a busy group spends its disk on the log and an idle one writes at once.
-// Who cannot wait, as Fresh, flushes by itself.
+// Between two flushes lies at least a multiple of what the last one took, so that a busy
+// group spends its disk on the log and an idle one writes at once. A caller that cannot
+// wait, such as Fresh, flushes by itself.
 const (
 	flushShare = 16
 	flushLimit = 250 * time.Millisecond

@@ -19,8 +19,8 @@ type guard struct {
 
 func nothing(raft.RPCResponse) {}
 
-// notUsed is what every program says of kinds of entries that it does not know.
-// The words travel.
+// notUsed is what every program says of kinds of entries that it does not know. Peers
+// match this text: never change it.
 const notUsed = "is not used here"
 
 // signatures checks what does not depend on the state of raft: that entries are
@@ -268,8 +268,8 @@ func (g *guard) configures(old, next raft.Configuration, index uint64, batch []*
 	return allowed(old, next, pending)
 }
 
-// allowed reports why next gives someone more than it has. Who is in old may
-// stay as it is.
+// allowed reports why next gives someone more than it has. A server in old may stay as it
+// is.
 func allowed(old, next raft.Configuration, r *roster) error {
 	had := map[raft.Server]bool{}
 	for _, s := range old.Servers {

@@ -33,7 +33,7 @@ type housekeeping struct {
 	asked     time.Time // whether there is another group
 }
 
-// runHousekeeping looks after all that nobody asks for, until the log ends.
+// runHousekeeping does the periodic work until the log ends.
 func (l *Log) runHousekeeping() {
 	tick := time.NewTicker(l.conf.Timing.Housekeeping)
 	defer tick.Stop()
@@ -88,9 +88,9 @@ func (l *Log) housekeepAsMember() {
 	l.housekeeping.member = l.housekeeping.member || self.Raft == l.conf.Raft
 }
 
-// dismissed says why an incarnation is no part of the group any more, from what
-// the ledger knows of its balai; was tells whether it has been a member. Who
-// returns reads first how the incarnation before it ended.
+// dismissed says why an incarnation is no part of the group any more, from what the ledger
+// knows of its balai; was tells whether it has been a member. A returning node first
+// replays the end of its previous incarnation.
 func dismissed(self ledger.Member, incarnation ledger.RaftID, was bool) string {
 	switch {
 	case self.Raft != incarnation && was:
@@ -170,7 +170,7 @@ func (r refusal) Unwrap() error { return ErrRefused }
 func (r refusal) Error() string { return fmt.Sprintf("replication: %v refused: %v", r.act, r.why) }
 
 // stamp is the time the leader gives an entry. A wrong one gets no votes: see
-// guard.early.
+// guard.refuseFutureStamp.
 func (l *Log) stamp() ledger.Time { return ledger.At(l.conf.Clock()) }
 
 func (l *Log) skewed() bool {
@@ -178,10 +178,11 @@ func (l *Log) skewed() bool {
 	return known && off.Abs() > maxSkew
 }
 
-// checkFutureEntries notes whether the log holds what the others give no vote to before its
-// time: a clock ran ahead when this node led, and was set right. Whoever leads with such
-// an entry decides nothing more until then, and only another leader can replace it. Raft
-// sends entries together, and one that is refused takes the others along.
+// checkFutureEntries notes whether the log holds an entry stamped in the future, which the
+// others refuse until that time: a clock ran ahead when this node led, and was set right.
+// Whoever leads with such an entry decides nothing more until then, and only another
+// leader can replace it. Raft sends entries together, and one that is refused takes the
+// others along.
 func (l *Log) checkFutureEntries() {
 	next := l.raft.CommitIndex() + 1
 	found := false
@@ -200,10 +201,10 @@ func (l *Log) checkFutureEntries() {
 // mustNotVote reports whether this node must not vote yet.
 func (l *Log) mustNotVote() bool { return l.hearing.Load() }
 
-// confirmPosition lets a node with a past greet the voters, and ends when a majority, this
-// node included if it is one, has said that it remembers no more of us than we
-// do. Until then the node neither votes nor stands: its disk may have been
-// turned back. Alone it could not win anyway.
+// confirmPosition makes a node that has run before greet the voters, and ends when a
+// majority, this node included if it is one, has said that it remembers no more of us than
+// we do. Until then the node neither votes nor stands: its disk may have been turned back.
+// Alone it could not win anyway.
 func (l *Log) confirmPosition() {
 	wait := l.pollInterval()
 	for l.hearing.Load() {
@@ -239,7 +240,7 @@ func (l *Log) confirmPosition() {
 	}
 }
 
-// otherVoters is the other voters, and how many of them make a majority with us.
+// otherVoters returns the other voters, and how many of them make a majority with us.
 func (l *Log) otherVoters() (others []string, need int) {
 	if c := l.configuration().Servers; len(c) == 1 && c[0].ID == serverID(l.conf.Raft) {
 		return nil, 0 // the only voter; the ledger may not say so yet, after a recovery

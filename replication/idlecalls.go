@@ -11,11 +11,10 @@ import (
 // a fifth, one may be lost on the way before it believes that nobody leads.
 const restShare = 4
 
-// delayIdleCall holds back what would tell a member without a vote nothing new. Raft
-// sends heartbeats and appends without entries to all followers alike, which
-// with many members is nearly all that the leader of a quiet group sends. But who
-// has no vote never stands for election: it need only know who leads, and what
-// is new.
+// delayIdleCall holds back what would tell a member without a vote nothing new. Raft sends
+// heartbeats and appends without entries to all followers alike, which with many members
+// is nearly all that the leader of a quiet group sends. But a member without a vote never
+// stands for election: it need only know who leads, and what is new.
 //
 // The call is made later and not left out, because raft counts its answer as a
 // sign of life. A voter is never held back: the leader's lease and reads rest on

@@ -36,7 +36,7 @@ func TestWhoHasNoVoteIsSpared(t *testing.T) {
 	g.must(leader, g.anchor(leader, 1))
 	wait.For(t, "the news", current)
 
-	// Who starts anew knows of no commit until it is told again.
+	// A node that restarts knows of no commit until it is told again.
 	g.close("DDD")
 	late = g.open("DDD")
 	wait.For(t, "the newcomer after its return", current)

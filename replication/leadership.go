@@ -7,7 +7,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// leadership is the time in which one node leads, or nobody. It ends with it.
+// leadership is the period in which one node leads, or none does. Its context ends with
+// that period.
 type leadership struct {
 	over context.Context
 	end  context.CancelFunc
@@ -21,7 +22,7 @@ func newLeadership() *leadership {
 
 var errDeposed = errors.New("replication: who was asked leads no more")
 
-// watchLeader ends each reign when raft has another leader, or none.
+// watchLeader ends the current leadership when raft has another leader, or none.
 func (l *Log) watchLeader() {
 	seen := make(chan raft.Observation, 1) // a second one says no more than the first
 	o := raft.NewObserver(seen, false, func(o *raft.Observation) bool { _, is := o.Data.(raft.LeaderObservation); return is })

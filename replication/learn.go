@@ -21,8 +21,8 @@ import (
 // the genesis on if it has none. Only the transport and the registry of the port
 // use the outcome.
 
-// hintsLast is how long something that was learnt is believed without the ledger
-// itself, and how long a course that leads nowhere is followed.
+// hintsLast is how long something that was learnt is believed without the ledger itself,
+// and how long a node keeps a learningState that leads nowhere.
 const hintsLast = 10 * time.Minute
 
 var errFalseLesson = errors.New("replication: a member told a history of members that is not true")
@@ -98,8 +98,8 @@ func (l *Log) Present(f func(ledger.View)) bool {
 }
 
 // learnFromPeers asks members, in no order that one of them could use, until one has news.
-// A node that is lost, or that may be of another group than the others, asks all:
-// who answers first may know as little as itself.
+// A node that is not in its own roster, or that may be of another group than the others,
+// asks all: the first to answer may know as little as itself.
 func (l *Log) learnFromPeers() (news bool) {
 	if l.conf.Forward == nil {
 		return false
@@ -125,7 +125,7 @@ func (l *Log) knownPeers() (codes []ledger.NodeID) {
 			codes = append(codes, code)
 		}
 	}
-	for _, i := range l.introduced { // who is lost may have been told of old times only
+	for _, i := range l.introduced { // a node that is not in its roster may know only old history
 		if m, known := r.members[i.Code]; i.Code != l.conf.Self && (!known || l.notInRoster() && m.Standing != ledger.Active && m.Raft != i.Raft) {
 			codes = append(codes, i.Code)
 		}
@@ -255,7 +255,7 @@ func (l *Log) tryOut(s *stack, entry []byte) (news bool, err error) {
 	return r.Event > before, nil
 }
 
-// headsOf are the last changes of all members and of who decides.
+// headsOf are the last changes of all members and of the council and the voters.
 func headsOf(v ledger.View) map[ledger.Hash]bool {
 	realm, _ := v.Realm()
 	heads := map[ledger.Hash]bool{{}: true, realm.Head: true, realm.SeatHead: true}

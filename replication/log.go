@@ -225,7 +225,7 @@ func (l *Log) restore(rc io.ReadCloser) error {
 	return err
 }
 
-// ring wakes all subscribers; it never waits for who hears it.
+// ring wakes all subscribers; it never waits for them.
 func (l *Log) ring() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -237,9 +237,9 @@ func (l *Log) ring() {
 	}
 }
 
-// Subscribe returns a bell of its own that rings after the ledger moved on here.
-// It carries no data: ask Since. A lost ring costs only time, so a reader also
-// asks now and then by itself. cancel ends it.
+// Subscribe returns a new channel that receives after the ledger moved on here. It carries
+// no data: ask Since. A lost signal costs only time, so a reader also asks now and then by
+// itself. cancel ends it.
 func (l *Log) Subscribe() (wake <-chan struct{}, cancel func()) {
 	bell := make(chan struct{}, 1)
 	l.mu.Lock()
@@ -292,9 +292,9 @@ func (l *Log) await(ctx context.Context, f raft.Future) error {
 	}
 }
 
-// awaitFutures waits for what raft owes us: in its shutdown it forgets the futures in
-// its queues, and who waits for one would wait for ever. A leader answers them,
-// or loses its lease and says so; only a disk that hangs makes it owe for longer.
+// awaitFutures waits for what raft owes us: in its shutdown it forgets the futures in its
+// queues, and whoever waits for one would wait for ever. A leader answers them, or loses
+// its lease and says so; only a disk that hangs makes it owe for longer.
 func (l *Log) awaitFutures() {
 	if l.down.Load() {
 		return

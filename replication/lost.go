@@ -9,14 +9,14 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Lost returns what members said after event base, in its order, from the
-// folder of a node that does not run. A federation that was recovered without
-// this node does not know it; said again in the same words it counts as if it had
-// been said in time, as far as nobody has acted otherwise since.
+// Lost returns the members' commands after event base, in order, from the folder of a
+// stopped node. A federation that was recovered without this node lacks them. If the node
+// proposes the same bytes again, they count as if they had come in time, unless somebody
+// has acted otherwise since.
 //
-// What made nodes and officers what they are is left out: incarnations of the
-// old group are over, and officers sign for one state only. So is what was said of
-// a handoff that the clock has ended: nobody waits for it any more.
+// Lost leaves out acts on membership and officers: incarnations of the old group are over,
+// and officers sign for one state only. It also leaves out acts on a handoff that the
+// clock has ended: nobody waits for it any more.
 func Lost(c Config, base uint64) (all []ledger.Proposal, err error) {
 	err = withStoppedLog(c, func(l *Log) error {
 		place := map[ledger.Hash]int{}
@@ -43,8 +43,8 @@ func canProposeAgain(v ledger.View, e ledger.Event) bool {
 	return h.Stage != ledger.Expired && h.Stage != ledger.Lapsed
 }
 
-// fillIn finds sealed words that the ledger has dropped, since their handoff has
-// ended, in the raft log.
+// fillIn finds sealed payloads that the ledger has dropped, since their handoff has ended,
+// in the raft log.
 func (l *Log) fillIn(all []ledger.Proposal, place map[ledger.Hash]int) error {
 	first, err1 := l.stores.disk.FirstIndex()
 	last, err2 := l.stores.disk.LastIndex()

@@ -173,7 +173,7 @@ func grown(voters, free []ledger.NodeID, seats int) []ledger.NodeID {
 	return append(slices.Clone(voters), free[:n-len(voters)]...)
 }
 
-// exchanged is the voters with one for one that has been away for long, or nil.
+// exchanged returns the voters with by in place of one that has long been away, or nil.
 func (l *Log) exchanged(voters []ledger.NodeID, by ledger.NodeID) []ledger.NodeID {
 	for i, code := range voters {
 		k := l.trans.peers.get(string(code))

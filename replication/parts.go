@@ -22,9 +22,9 @@ import (
 // cut, and sends the rest in parts that are answered one by one. When all is there,
 // raft installs it as if it had come in one piece.
 //
-// The parts travel as appends with a kind of entry that raft does not have, so that
-// an older program refuses the question in words that are known, and gets its
-// snapshot in one piece. The numbers travel.
+// The parts travel as appends with a kind of entry that raft does not have, so that an
+// older program refuses the question with notUsed, and gets its snapshot in one piece. The
+// numbers are on the wire.
 const (
 	askPart   raft.LogType = 224 // how much is there?
 	beginPart raft.LogType = 225 // the header, in Data; what lies beyond Index bytes behind it is dropped
@@ -207,7 +207,7 @@ func (s snapshotSender) call(part *raft.Log) (*raft.AppendEntriesResponse, error
 	var there raft.AppendEntriesResponse
 	req := &raft.AppendEntriesRequest{RPCHeader: s.req.RPCHeader, Term: s.req.Term, Entries: []*raft.Log{part}}
 	err := s.t.NetworkTransport.AppendEntries(s.id, s.to, req, &there)
-	if err != nil && strings.Contains(err.Error(), notUsed) { // raft passes on words and nothing else
+	if err != nil && strings.Contains(err.Error(), notUsed) { // raft passes on only the text of an error
 		err = errInOne
 	}
 	return &there, err

@@ -33,7 +33,7 @@ const (
 	preambleSize  = len(preambleMagic) + 32 + 8 + 24
 )
 
-// verdict is the answer. The numbers travel.
+// verdict is the answer. The numbers are on the wire.
 type verdict byte
 
 const (

@@ -9,9 +9,9 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Remains is how far the ledger reaches in one data folder, when the voters
-// that could decide are lost. Of all survivors, who has the highest term and
-// then the highest entry has everything that was ever decided and is not lost.
+// Remains is how far the ledger reaches in one data folder, when the voters that could
+// decide are lost. Of all survivors, the one with the highest term and then the highest
+// entry has everything that was ever decided and is not lost.
 type Remains struct {
 	Term  uint64 // of the last entry
 	Last  uint64 // the last entry in the raft log
@@ -59,8 +59,7 @@ func withStoppedLog(c Config, f func(*Log) error) (err error) {
 	return f(l)
 }
 
-// lastEntry finds where the log ends. Files that do not fit each other are not
-// gone on from.
+// lastEntry finds where the log ends. It refuses files that do not fit each other.
 func (l *Log) lastEntry() (last raft.Log, err error) {
 	list, err := l.stores.snaps.List()
 	if err != nil {

@@ -115,7 +115,7 @@ func TestMajorityIsLostAndRecovered(t *testing.T) {
 		return nil
 	})
 
-	// Who was there before stops as soon as it hears, and stays stopped.
+	// A node of the old group stops as soon as it hears, and stays stopped.
 	for _, code := range []ledger.NodeID{second, back} {
 		n := g.open(code)
 		wait.For(t, "a node of the old group to stop", func() bool { return strings.Contains(n.Status().Halted, "serasi rejoin") })
@@ -185,7 +185,7 @@ func TestRecoveryThatTheOthersOutran(t *testing.T) {
 		if at, yes, err := replication.Superseded(n.conf.Dir); !yes || at != base || err != nil {
 			t.Errorf("%s notes base %d, %v, %v; the first recovery began from %d", code, at, yes, err, base)
 		}
-		// What was said meanwhile can be said again, also the sealed words of what has ended.
+		// What was said meanwhile can be said again, also the sealed payloads of what has ended.
 		g.close(code)
 		lost, err := replication.Lost(n.conf, base)
 		if err != nil || len(lost) != 2 || !reflect.DeepEqual(lost[0], offer) || !reflect.DeepEqual(lost[1].Signed, withdrawn.Signed) {
@@ -194,8 +194,8 @@ func TestRecoveryThatTheOthersOutran(t *testing.T) {
 	}
 }
 
-// Who signs a recovery with the keys of a council that is no more stops nobody
-// who knows the present one.
+// Whoever signs a recovery with the keys of a council that is no more stops nobody who
+// knows the present one.
 func TestNoRecoveryByFormerOfficers(t *testing.T) {
 	t.Parallel()
 	g := start(t, nil, five...)

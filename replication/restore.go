@@ -37,8 +37,8 @@ func (b *book) rebuild(path string, in io.Reader, witness mark, accept func(ledg
 	return h, err
 }
 
-// syncEvery is how many bytes of a rebuilt ledger.db wait for the disk at most. A
-// slow one has them long before the watchdog bites, however long the history is.
+// syncEvery is how many bytes of a rebuilt ledger.db wait for the disk at most. Even a
+// slow disk syncs them well within the watchdog's limit, however long the history is.
 const syncEvery = 4 << 20
 
 func (b *book) syncRebuilt(db *bbolt.DB) error {

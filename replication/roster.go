@@ -36,8 +36,8 @@ func newRoster(hot map[string][]byte, event uint64) *roster {
 	return r
 }
 
-// covers reports whether nothing changed among the members of now that hints do
-// not know of. What else a teacher says, it cannot hide a revocation that way.
+// covers reports whether nothing changed among the members of now that hints do not know
+// of. Whatever else the source of the hints says, it cannot hide a revocation that way.
 func (r *roster) covers(now *roster) bool {
 	if now.founded && !(r.heads[now.realm.Head] && r.heads[now.realm.SeatHead]) {
 		return false
@@ -74,8 +74,8 @@ func (r *roster) barred(code ledger.NodeID) bool {
 	return known && (m.Standing.Out() || m.Standing == ledger.Suspended)
 }
 
-// belongs reports whether m should be in the raft group, voting or not. Who was
-// there before a recovery has no raft id until it comes back.
+// belongs reports whether m should be in the raft group, voting or not. A member from
+// before a recovery has no raft id until it comes back.
 func belongs(m ledger.Member) bool {
 	if m.Raft == (ledger.RaftID{}) {
 		return false

@@ -16,11 +16,11 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Found prepares the files of a founder; Open then takes part. genesis is the
-// first command of the federation, signed by the first founder of its charter
-// and the same bytes at every founder. All founders bootstrap raft with the same
-// configuration, made from the charter; whoever leads first proposes the
-// genesis, and twice is once. Found may be repeated after a crash.
+// Found prepares the files of a founder; Open then takes part. genesis is the first
+// command of the federation, signed by the first founder of its charter and the same bytes
+// at every founder. All founders bootstrap raft with the same configuration, made from the
+// charter; whoever leads first proposes the genesis, which takes effect only once. Found
+// may be repeated after a crash.
 func Found(c Config, genesis ledger.Signed) error {
 	if err := c.Check(); err != nil {
 		return err

@@ -137,8 +137,8 @@ func (l *Log) End() (term, index uint64) {
 }
 
 // skipNonCommands skips the committed entries that the state machine never sees: those by
-// which raft begins a term and changes its configuration. It reads around the
-// guard of the log, whose faults are for who must have the entry.
+// which raft begins a term and changes its configuration. It reads past guardedWAL,
+// because a failed read should stop the log only when raft needs the entry.
 func (l *Log) skipNonCommands(applied, commit uint64) uint64 {
 	var e raft.Log
 	for applied < commit && l.stores.disk.wal.GetLog(applied+1, &e) == nil && e.Type != raft.LogCommand {

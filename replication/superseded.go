@@ -80,12 +80,11 @@ func isUnknownRecovery(v ledger.View, entry []byte) bool {
 	return last.ID != s.Hash() && (!ok || e.Signed.Hash() != s.Hash())
 }
 
-// retrace follows what a member tells from the genesis on, because it tells of a
-// recovery that this node cannot judge by what it knows: the survivor had not
-// heard of the last council here, or it is not the first recovery since. This
-// incarnation is over if enough of the officers that it knows signed one. Were it
-// enough that others signed, keys that were taken from their officers long ago
-// could stop every node.
+// retrace follows what a member tells from the genesis on, because it tells of a recovery
+// that this node cannot judge by what it knows: the survivor had not heard of the last
+// council here, or it is not the first recovery since. This incarnation is over if enough
+// of the officers that it knows signed one. If other signatures were enough, keys that
+// were taken from their officers long ago could stop every node.
 func (l *Log) retrace(code string) error {
 	l.course.odd = false
 	if time.Since(l.course.retraced) < retraceEvery {
@@ -121,12 +120,12 @@ func (l *Log) retrace(code string) error {
 	return nil
 }
 
-// retraceEvery bounds how often a node has a history told whole that does not
+// retraceEvery bounds how often a node fetches a whole history that turns out not to
 // concern it.
 const retraceEvery = time.Hour
 
 // isBindingRecovery reports whether an entry, on the state told before it, is a recovery
-// that is not in the ledger here and that enough of the officers of now signed.
+// that is not in the ledger here and that enough of the current officers signed.
 func (l *Log) isBindingRecovery(entry []byte, told ledger.View, now *roster) bool {
 	_, body := recoveryIn(entry)
 	if body == nil {

@@ -307,7 +307,8 @@ func (t *transport) pass(peer string, call raft.RPC) {
 	}
 }
 
-// refused is how the answer to a call begins that was not let in. The word travels.
+// refused begins the answer to a call that the guard refused. Peers match this text: never
+// change it.
 const refused = "refused: "
 
 func (t *transport) refuse(peer string, call raft.RPC, err error) {

@@ -44,8 +44,8 @@ func (a *unreachablePeers) gone(peer string) bool {
 	return a.back[peer] != nil
 }
 
-// wait returns when the peer answers, when this node leads no more, when ctx
-// ends or when patience does. It asks whether the node leads every so often.
+// wait returns when the peer answers, when this node leads no more, when ctx ends or after
+// maxPeerWait. It asks whether the node leads every so often.
 func (a *unreachablePeers) wait(ctx context.Context, peer string, leads func() bool, every time.Duration) {
 	a.mu.Lock()
 	back, gone := a.back[peer]

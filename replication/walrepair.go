@@ -13,10 +13,9 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 )
 
-// repairingMetaStore is raft-wal's list of segments, which ends a change of segments that a
-// crash cut short. raft-wal seals the full file first and then lists the next;
-// of a file that is sealed and listed as the last it refuses every append, for
-// ever.
+// repairingMetaStore is raft-wal's list of segments, which completes a change of segments
+// that a crash cut short. raft-wal seals the full file first and then lists the next; of a
+// file that is sealed and listed as the last it refuses every append, for ever.
 type repairingMetaStore struct{ *metadb.BoltMetaDB }
 
 // Load reads the list when the log is opened.

@@ -70,7 +70,7 @@ func (w *watchdog) stalled(now time.Time) string {
 	return ""
 }
 
-// longest is how long the call has taken that has not come back for longest.
+// longest returns the age of the oldest call that has not returned.
 func (w *watchdog) longest() (age time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -80,9 +80,8 @@ func (w *watchdog) longest() (age time.Duration) {
 	return age
 }
 
-// durations keeps the last few hundred durations of one kind. Those that are
-// older than late tell nothing of now: a quiet group writes little, and one slow
-// write must not be told for days.
+// durations keeps the last few hundred durations of one kind. Those older than statsWindow
+// do not count: a quiet group writes little, and one slow write must not show for days.
 type durations struct {
 	mu   sync.Mutex // guards ring and n
 	ring [512]durationSample

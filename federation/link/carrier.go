@@ -20,9 +20,10 @@ const (
 	domain     = ".node.serasi.internal"
 )
 
-// A carrier is valid from the first to the last moment that X.509 can say, and
-// TLS is told that it is always the same day: only the registry ends a key. A
-// node whose clock battery is dead still reaches its peers.
+// A carrier is the self-signed certificate that carries a node's key. It is valid from the
+// first to the last moment that X.509 can say, and TLS is told that it is always the same
+// day: only the registry ends a key. A node whose clock battery is dead still reaches its
+// peers.
 var (
 	firstDay = time.Date(1970, 1, 1, 0, 0, 0, 0, time.UTC)
 	lastDay  = time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
@@ -79,8 +80,8 @@ func CheckCertificate(id string, der []byte) (Key, error) {
 	return keyOf(leaf), nil
 }
 
-// parseCarrier is strict: a certificate that newCarrier would not have made is
-// refused, so that a key has one certificate a name.
+// parseCarrier is strict: a certificate that newCarrier would not have made is refused, so
+// that a key has one certificate per name.
 func parseCarrier(id string, der []byte) (*x509.Certificate, error) {
 	if err := CheckID(id); err != nil {
 		return nil, err

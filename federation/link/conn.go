@@ -69,7 +69,7 @@ func (c *Conn) Close() error {
 	return c.Conn.Close()
 }
 
-// cut ends the connection without a word: a goodbye may wait five seconds for a
+// cut ends the connection without a TLS close alert, which may wait five seconds for a
 // peer that does not read.
 func (c *Conn) cut() { _ = c.wire.Close() }
 

@@ -72,9 +72,9 @@ func (p *Port) Dial(ctx context.Context, id, proto string) (*Conn, error) {
 	return nil, fmt.Errorf("dial %s: %w", id, err)
 }
 
-// dialFirst tries addresses of one peer, the next one as soon as the last has failed or
-// lets us wait: at the old address of a node that moved, nobody may ever answer. The
-// first connection on which the peer proves itself is kept.
+// dialFirst tries addresses of one peer, the next one as soon as the last has failed or is
+// slow: at the old address of a node that moved, nobody may ever answer. The first
+// connection on which the peer proves itself is kept.
 func (p *Port) dialFirst(ctx context.Context, id, proto string, addrs []string) (*Conn, error) {
 	type try struct {
 		c   *Conn
@@ -132,7 +132,7 @@ func (p *Port) dialFirst(ctx context.Context, id, proto string, addrs []string) 
 // addresses lists where peer may be, best first.
 func (p *Port) addresses(peer Peer) []string {
 	if addr := p.override(peer.ID); addr != "" {
-		return []string{addr} // told by a person: nothing else is tried
+		return []string{addr} // the operator set it: try nothing else
 	}
 	var all []string
 	if peer.Addr != "" {
@@ -146,8 +146,8 @@ func (p *Port) addresses(peer Peer) []string {
 	return all
 }
 
-// override looks id up in the file. What is wrong in the file is told to the
-// log and skipped: a slip of the pen must not cut off the other peers.
+// override looks id up in the file. It logs and skips bad lines: a typo must not cut off
+// the other peers.
 func (p *Port) override(id string) string {
 	if p.overrides == "" {
 		return ""

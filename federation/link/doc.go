@@ -2,11 +2,11 @@
 // raft, gossip and join requests told apart by ALPN. Most callers want Listen,
 // Port.Listener and Port.Dial.
 //
-// There is no certificate authority. A node is its Ed25519 key; a self-signed
-// certificate without an end date only carries that key through TLS. Which keys
-// belong to members is said by the Registry, and by nothing else: not by a
-// name, an address or a date. The registry is fed from the ledger, and what it
-// takes away ends at once: handshakes fail and open connections are cut.
+// There is no certificate authority. A node is its Ed25519 key; a self-signed certificate
+// without an end date only carries that key through TLS. Only the Registry says which keys
+// belong to members, and never a name, an address or a date. The registry is fed from the
+// ledger, and what it takes away ends at once: handshakes fail and open connections are
+// cut.
 //
 // The room knows nothing of gRPC, raft, gossip or the ledger. It does not
 // decide who may do what, only who is calling.

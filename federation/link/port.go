@@ -127,8 +127,7 @@ func (p *Port) Addr() net.Addr { return p.ln.Addr() }
 // Advertised is the host:port that others should dial.
 func (p *Port) Advertised() string { return *p.advertise.Load() }
 
-// Advertise changes where others should dial. Whoever speaks for this node tells
-// them.
+// Advertise changes where others should dial. The caller must tell them.
 func (p *Port) Advertise(addr string) error {
 	if err := CheckAddr(addr); err != nil {
 		return fmt.Errorf("advertised address: %w", err)
@@ -144,8 +143,8 @@ func (p *Port) Deserted(id string) bool {
 	return yes
 }
 
-// Refuses reports whether the member called id ended our last connection to it
-// because of our key: its registry says that we are none.
+// Refuses reports whether the member called id ended our last connection to it because of
+// our key: its registry does not list us as a member.
 func (p *Port) Refuses(id string) bool {
 	_, yes := p.refusing.Load(id)
 	return yes

@@ -139,8 +139,8 @@ func certificate(t *testing.T, i link.Identity) tls.Certificate {
 	return c
 }
 
-// Who answers a dial must hold a key of the member that was dialled, wherever
-// the bytes went.
+// Whoever answers a dial must hold a key of the member that was dialled, wherever the
+// bytes went.
 func TestDialMeetsWhomItMeant(t *testing.T) {
 	nodes := start(t, "SOE", "ANT", "GAU")
 	impostor := &node{id: "ANT", self: identity(t, "ANT"), reg: link.NewRegistry()}

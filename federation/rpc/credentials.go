@@ -52,8 +52,8 @@ func prove(c net.Conn) (net.Conn, credentials.AuthInfo, error) {
 
 type callerKey struct{}
 
-// callerOf returns the balai code of who made the call. Only contexts that
-// passed a doorkeeper have one.
+// callerOf returns the balai code of the caller. Only contexts that passed the
+// authenticator have one.
 func callerOf(ctx context.Context) string {
 	id, _ := ctx.Value(callerKey{}).(string)
 	return id

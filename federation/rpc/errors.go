@@ -11,9 +11,9 @@ import (
 	"serasi/federation/federationpb"
 )
 
-// Kind says what can be done about an error of a call. It is an error itself,
-// for errors.Is. Kinds cross the wire; what is none of them arrives as an error
-// without a kind and without words, and leaves the outcome of a proposal open.
+// Kind says what can be done about an error of a call. It is an error itself, for
+// errors.Is. Kinds cross the wire; any other error arrives without kind or text, and
+// leaves the outcome of a proposal open.
 type Kind string
 
 // The kinds.
@@ -23,7 +23,7 @@ const (
 	NotFound    Kind = "not found"   //
 	TooMany     Kind = "too many"    // slow down and try again
 	Unavailable Kind = "unavailable" // not now, or not reachable; after a proposal the outcome is open
-	Lost        Kind = "lost"        // it was there and will never be again; a node of before takes it for one more reason to try again
+	Lost        Kind = "lost"        // it was there and will never be again; an older node treats it as a reason to retry
 )
 
 // maxErrorText bounds what another node may write into our log, in characters.
@@ -48,7 +48,7 @@ func (r *reason) Unwrap() error { return r.kind }
 // A NotLeader is the error of a node that does not lead. The call had no effect
 // there.
 type NotLeader struct {
-	Leader string // balai code of who leads as far as is known, or empty
+	Leader string // balai code of the leader as far as is known, or empty
 }
 
 func (e *NotLeader) Error() string {
@@ -68,8 +68,8 @@ var onTheWire = map[Kind]codes.Code{
 	Lost:        codes.DataLoss,
 }
 
-// toWire turns the error of a handler into a status. Words without a kind stay
-// here.
+// toWire turns the error of a handler into a status. The text of an error without a kind
+// does not leave this node.
 func toWire(err error) error {
 	var not *NotLeader
 	var why *reason

@@ -19,7 +19,7 @@ import (
 const (
 	invitationPrefix  = "serasi-inv-"
 	invitationVersion = 1
-	invitationCheck   = 4 // bytes of SHA-256 that notice a slip of the pen
+	invitationCheck   = 4 // bytes of SHA-256 that detect a typo
 	maxEndpoints      = 8
 	maxInvitation     = 1200 // characters
 )
@@ -29,11 +29,11 @@ const (
 // balai code, until it expires. It never prints its secret.
 type Invitation struct {
 	Federation [32]byte  // id of the federation, which is the hash of its genesis
-	Inviter    string    // balai code of who invites
+	Inviter    string    // balai code of the inviter
 	Endpoints  []string  // host:port of the inviter, 1 to 8
 	Pin        link.Key  // key that the inviter must prove
 	Seed       [16]byte  // secret that the one-time key grows from
-	Code       string    // balai code of who is invited
+	Code       string    // balai code of the newcomer
 	Expires    time.Time // to the minute
 }
 

@@ -9,9 +9,9 @@ import (
 	"serasi/federation/link"
 )
 
-// AskToJoin sends the registry entry of a newcomer to who invited it. self is
-// the identity that the entry names; the inviter must prove the key in the
-// invitation. Asking twice is harmless.
+// AskToJoin sends the registry entry of a newcomer to its inviter. self is the identity
+// that the entry names; the inviter must prove the key in the invitation. Asking twice is
+// harmless.
 //
 // The kinds are Forbidden (the invitation does not hold, and nobody says why),
 // TooMany (wait an hour) and Unavailable (try again later, or no endpoint

@@ -30,9 +30,9 @@ const (
 	streamsAPeer = 32
 )
 
-// Ledger answers for the replicated ledger of this node. All methods may be
-// called from many goroutines; caller is the proven balai code. Errors are a
-// *NotLeader, or have a Kind, or stay here and arrive without words.
+// Ledger answers for the replicated ledger of this node. All methods may be called from
+// many goroutines; caller is the proven balai code. Errors are a *NotLeader, or have a
+// Kind, or reach the caller without their text.
 type Ledger interface {
 	// Propose takes an entry to the log, if this node leads. A refusal by the
 	// ledger is a result and not an error.

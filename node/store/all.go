@@ -7,7 +7,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// All meets the rows of the file first, and then those that only memory has.
+// All visits the rows of the file first, and then those that only memory has.
 func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
 	if err := v.check(t, "", "-"); err != nil {
 		return err

@@ -196,7 +196,7 @@ func (b *backup) run(ctx context.Context, w io.Writer, to []age.Recipient) error
 	return nil
 }
 
-// switchWriter sends what is written first here, then there.
+// switchWriter is a writer whose target can change: first the spool, then the client.
 type switchWriter struct{ w io.Writer }
 
 func (t *switchWriter) Write(p []byte) (int, error) { return t.w.Write(p) }
@@ -237,7 +237,7 @@ func (b *backup) rows(ctx context.Context) (files []fileFrame, err error) {
 		if b.db.cfg.NoBackup(t, name, id) {
 			continue
 		}
-		if owner != nil { // of an owner with nothing to save not even the key is
+		if owner != nil { // an owner's key is saved only if one of its rows is
 			if err := b.owner(keys, name, owner); err != nil {
 				return nil, err
 			}

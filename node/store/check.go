@@ -32,10 +32,10 @@ func (r *Report) fault(format string, args ...any) {
 	}
 }
 
-// Check reads everything: the pages of the file, each row and each blob, and
-// opens what is sealed, because bbolt itself notices no changed byte. Updates
-// go on meanwhile. It reads at disk speed and belongs into a quiet hour. The
-// error says that the check could not be ended; what is wrong is in the report.
+// Check reads everything: the pages of the file, each row and each blob, and opens what is
+// sealed, because bbolt itself notices no changed byte. Updates go on meanwhile. It reads
+// at disk speed and should run in a quiet hour. The error says that the check could not be
+// ended; what is wrong is in the report.
 func (db *DB) Check(ctx context.Context) (Report, error) {
 	r := Report{Rows: map[table.Name]int64{}}
 	release := db.hold()
@@ -55,9 +55,9 @@ func (db *DB) Check(ctx context.Context) (Report, error) {
 	return r, db.checkFiles(ctx, tx, &r)
 }
 
-// checkPages has bbolt look whether each page is in use once, or free. The list
-// of free pages belongs to who writes, so this is done in a transaction that
-// could write: while it lasts, commits stay in the journals.
+// checkPages has bbolt look whether each page is in use once, or free. The list of free
+// pages belongs to the writer, so this is done in a transaction that could write: while it
+// lasts, commits stay in the journals.
 func (db *DB) checkPages(ctx context.Context, r *Report) error {
 	var tx *bbolt.Tx
 	err := db.runExclusive(ctx, func() (err error) {

@@ -203,7 +203,7 @@ func (db *DB) checkpointAll() error {
 }
 
 // startCheckpoint writes all commits so far into node.db. The writer goes on
-// meanwhile, and collects the result with awaitMove or pollMove.
+// meanwhile, and collects the result with awaitCheckpoint or pollCheckpoint.
 func (db *DB) startCheckpoint() {
 	goal := db.journals.seq
 	var items []*item

@@ -38,7 +38,7 @@ func (c *capture) add(items []*item) {
 	}
 }
 
-// compactIfDue wakes the janitor if the file is mostly air or holds what was
+// compactIfDue wakes the janitor if the file is mostly free pages or holds what was
 // shredded.
 func (db *DB) compactIfDue() {
 	loose := false

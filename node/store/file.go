@@ -32,7 +32,7 @@ func (db *DB) writeFile(dir, name string, write func(io.Writer) error) error {
 	return syncDir(dir)
 }
 
-// fileErr gives a full disk its words.
+// fileErr turns a full disk into an error that people can read.
 func fileErr(err error) error {
 	if Full(err) {
 		return errFull()

@@ -73,7 +73,7 @@ type marking struct {
 
 func (s *seal) marking() *marking { return &marking{mac: hmac.New(sha256.New, s.key)} }
 
-// row takes one row in, or out again: it is the same.
+// row adds a row to the marks or removes it: with XOR both are the same.
 func (m *marking) row(key, value []byte) {
 	if value == nil {
 		return
@@ -98,7 +98,7 @@ func groupOf(key []byte) uint32 {
 }
 
 // marksPlace binds the marks to the last commit, and to the list of tables that have rows
-// of cases: who leaves one out hides its rows from every walk.
+// of cases: whoever leaves one out hides its rows from every walk.
 func marksPlace(tx *bbolt.Tx) ([]byte, error) {
 	seq, err := readSeq(tx)
 	place := binary.BigEndian.AppendUint64([]byte("serasi marks\x00"), seq)
@@ -217,7 +217,7 @@ func (db *DB) upgrade(tx *bbolt.Tx) error {
 // inSign is the letter of the last entry of a record: its signature.
 const (
 	inSign   = 's'
-	signSize = 28 // of a sealed nothing
+	signSize = 28 // of an empty text, sealed
 	signed   = entryHead + 1 + signSize
 )
 

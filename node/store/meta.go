@@ -82,7 +82,8 @@ func checkMeta(c *Config, meta *bbolt.Bucket) (stale bool, err error) {
 	return stale, nil
 }
 
-// loadCachedMeta reads what is kept at hand, once the file holds all commits.
+// loadCachedMeta reads the next key number and the tables with rows of cases, once the
+// file holds all commits.
 func (db *DB) loadCachedMeta() error {
 	return db.file.View(func(tx *bbolt.Tx) error {
 		db.nextKey = tx.Bucket(keysBucket).Sequence() + 1

@@ -81,8 +81,8 @@ const (
 	packFrom = 1 << 10 // bytes; below, packing saves less than it costs
 )
 
-// The zstd coders are stateless in EncodeAll and DecodeAll and safe for many
-// goroutines; making one is dear.
+// The zstd coders are stateless in EncodeAll and DecodeAll and safe for many goroutines;
+// making one is expensive.
 type packer struct {
 	enc *zstd.Encoder
 	dec *zstd.Decoder

@@ -41,8 +41,8 @@ type figures struct {
 	begun   time.Time // of the commit under way; zero between two
 }
 
-// statsWindow is how old a commit may be to tell something of now: a quiet node commits
-// rarely, and one slow commit must not be told for days.
+// statsWindow is how long a commit counts in the percentiles: a quiet node commits rarely,
+// and one slow commit must not show for days.
 const statsWindow = 15 * time.Minute
 
 func (f *figures) begin() {
@@ -114,7 +114,7 @@ func (f *figures) snapshot() Stats {
 	return s
 }
 
-// Stats returns the figures of now.
+// Stats returns the current figures.
 func (db *DB) Stats() Stats {
 	s := db.figures.snapshot()
 	s.Stopped, s.MinFree = db.broken() != nil, db.minFree.Load()

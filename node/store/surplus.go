@@ -6,15 +6,14 @@ import (
 	"serasi/node/casework"
 )
 
-// keptFor is how long a backup is kept at most: who was erased is gone from all
-// of them after that.
+// keptFor is how long a backup is kept at most: an erased person is gone from all of them
+// after that.
 const keptFor = 35 * 24 * time.Hour
 
-// Surplus returns the places in made, the newest first, of the backups that
-// need not be kept beside the newest: of those of the week before it none, of
-// older ones all but the last of each week, and all that are older than 35
-// days. One that is dated after now was made while the clock was ahead, or the
-// clock is behind; how old it is nobody knows, so it stays and makes no other old.
+// Surplus returns the indexes of the backups to delete; made lists their times, newest
+// first. It keeps all from the week before the newest, one per week before that, and none
+// older than 35 days. A backup dated after now means that a clock was or is wrong. Its age
+// is unknown, so it stays and does not count as the newest.
 func Surplus(now time.Time, made []time.Time) (gone []int) {
 	var newest, kept time.Time
 	for i, t := range made {

@@ -17,7 +17,7 @@ type group struct {
 	keys    map[string]dataKey // by owner, those used
 	nextKey uint64             // number of the data key made next
 	size    int                // bytes written
-	low     bool               // the disk is: only Config.Reserve is written
+	low     bool               // the disk is nearly full: only Config.Reserve is written
 }
 
 const (
@@ -153,9 +153,9 @@ func (u *update) notifyWatcher(t table.Name, owner, id string) {
 	}
 }
 
-// Watch has f told of each row that is written or removed from now on, once that is
-// durable and before whoever did it goes on. f must be quick and not ask the store. A
-// second call takes the place of the first.
+// Watch makes the store call f for each row that is written or removed from now on, once
+// that is durable and before whoever did it goes on. f must be quick and not ask the
+// store. A second call takes the place of the first.
 func (db *DB) Watch(f func(t table.Name, owner, id string)) { db.watcher.Store(&f) }
 
 // frozenView returns a view of what u sees now, for a walk during which more may be

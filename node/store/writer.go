@@ -140,7 +140,7 @@ func (db *DB) run(j *job, u *update) (err error) {
 	defer func() {
 		u.ended = true
 		if p := recover(); p != nil {
-			// Words of a panic may hold what a person typed: only its type is kept.
+			// The text of a panic may hold what a person typed: only its type is kept.
 			db.cfg.Log.Error("a transaction panicked", "type", fmt.Sprintf("%T", p), "stack", string(debug.Stack()))
 			err = fmt.Errorf("store: a transaction panicked (%T)", p)
 		}

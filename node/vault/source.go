@@ -18,9 +18,8 @@ import (
 type Source interface {
 	// Root returns the root secret, at least 16 bytes, the same each time.
 	Root() ([]byte, error)
-	// String names the kind of source for status and log: file, passphrase or
-	// systemd. Nodes for real use are not made with file; those of before go on with
-	// it, under a warning.
+	// String names the kind of source for status and log: file, passphrase or systemd. Nodes
+	// for real use are not made with file; older nodes keep using it, under a warning.
 	String() string
 }
 
@@ -85,9 +84,9 @@ func (p passphrase) Root() ([]byte, error) {
 	return roots[0], nil
 }
 
-// roots are what a passphrase may stand for. The same signs come in other bytes from
-// other computers, so all are brought into one form; a node of before may have its root
-// from the bytes as they were typed.
+// roots returns the root secrets that a passphrase may stand for. Computers encode the
+// same characters differently, so roots normalises them; an older node may have derived
+// its root from the bytes as typed.
 func (p passphrase) roots() (all [][]byte, err error) {
 	salt, err := p.salt()
 	if err != nil {
@@ -108,8 +107,7 @@ func (p passphrase) roots() (all [][]byte, err error) {
 	return all, nil
 }
 
-// passphraseForms are the ways to read a secret that was typed: the one form of its signs first,
-// and then as it is, if that is another.
+// passphraseForms returns a typed secret in NFKC and then, if that differs, as typed.
 func passphraseForms(typed []byte) [][]byte {
 	one := norm.NFKC.Bytes(typed)
 	if bytes.Equal(one, typed) {

@@ -48,15 +48,15 @@ const (
 	Report        Act = 48 // referral: the outcome
 	Close         Act = 49 // referral: the source has read the outcome
 	Deliver       Act = 50 // the destination's node has it; changes no stage
-	Read          Act = 51 // the other side has read the last word; changes no stage
+	Read          Act = 51 // the other side has read the last message; changes no stage
 	Fade          Act = 52 // the clock: the last payload of an ended handoff is dropped
 )
 
 // since is the version that brought an act; the others were always there.
 var since = map[Act]uint16{Leave: 2}
 
-// Least is the lowest version of commands that has an act on a kind of subject.
-// Who signs with it is understood by members that were not upgraded yet.
+// Least is the lowest version of commands that has an act on a kind of subject. Members
+// that were not upgraded yet understand a command signed with it.
 func Least(a Act, on SubjectKind) uint16 {
 	if a == Reassign && on == OfHandoff {
 		return 2
@@ -91,8 +91,8 @@ func ParseAct(name string) (Act, bool) {
 	return 0, false
 }
 
-// Reason says why a command was refused, or must be tried again. The numbers
-// travel: only ever add.
+// Reason says why a command was refused, or must be tried again. The numbers are on the
+// wire: only ever add.
 type Reason uint8
 
 // The reasons. Those of Retry come first: what they rest on may change.
@@ -105,9 +105,9 @@ const (
 	PeerNotActive  Reason = 5  // the other balai is not an active member now
 	LeaseNotOver   Reason = 6  // the custodian was heard too recently
 	TooSoon        Reason = 7  // seats moved too recently, or a date too far ahead
-	OverBudget     Reason = 8  // the actor has said too much today
+	OverBudget     Reason = 8  // the actor has spent its daily budget
 	NotYet         Reason = 9  // it rests on what is not in the ledger yet
-	TooManyOpen    Reason = 10 // of invitations or motions of one hand
+	TooManyOpen    Reason = 10 // of invitations or motions of one member or officer
 	StillNeeded    Reason = 11 // a balai that wants to leave answers for a case or a handoff, or is the only voter
 
 	Malformed       Reason = 32

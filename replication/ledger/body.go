@@ -352,7 +352,7 @@ type TickBody struct{}
 func (b *TickBody) encode(*encoder) {}
 func (b *TickBody) decode(*decoder) {}
 
-// LeaveBody is empty: who goes is who signs.
+// LeaveBody is empty: the member that signs is the one that leaves.
 type LeaveBody struct{}
 
 func (b *LeaveBody) encode(*encoder) {}

@@ -50,12 +50,12 @@ func (r Realm) daily() uint64 {
 	return uint64(r.Daily)
 }
 
-// affords reports whether the actor may say one more thing now.
+// affords reports whether the actor has budget left for this command.
 func (x *turn) affords() bool {
 	return x.debt()+x.cmd.price() <= x.realm.daily()*dayMillis
 }
 
-// chargeActor notes that the actor has spoken, and what it cost.
+// chargeActor records the time and the cost of the actor's command.
 func (x *turn) chargeActor() {
 	debt := x.debt() + x.cmd.price()
 	x.kv.Put(row(rowHeard, []byte(x.cmd.Actor)), append(be(uint64(x.now)), be(debt)...))

@@ -74,9 +74,9 @@ func (s *State) resume(e *Event, t Time) {
 	e.Outcome = Outcome{Status: m.Standing, Head: m.Head}
 }
 
-// timeout ends a handoff whose deadline has passed, or drops the last word of
-// one that ended long ago. Expiry only returns to the state before: nothing is
-// ever accepted by a clock.
+// timeout ends a handoff whose deadline has passed, or drops the last sealed message of
+// one that ended long ago. Expiry only returns to the state before: nothing is ever
+// accepted by a clock.
 func (s *State) timeout(e *Event, t Time) {
 	h, _ := s.Handoff(e.Subject.ID())
 	h.Deadline = 0

@@ -92,9 +92,9 @@ func (c Command) encode() []byte {
 // Version is returned with its header only.
 func DecodeCommand(b []byte) (Command, error) { return decodeCommand(b, Version) }
 
-// decodeCommand is DecodeCommand for who knows versions up to upto. What is
-// judged is read up to the version in force, so that every binary says the
-// same of what lies above it.
+// decodeCommand is DecodeCommand for a reader that knows versions up to upto. What is
+// judged is read up to the version in force, so that every binary says the same of what
+// lies above it.
 func decodeCommand(b []byte, upto uint16) (Command, error) {
 	if len(b) > MaxCommand {
 		return Command{}, ErrMalformed

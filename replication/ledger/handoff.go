@@ -7,7 +7,7 @@ import "time"
 // only, and one day more covers clocks.
 const Lease = 15 * 24 * time.Hour
 
-// FadeAfter is how long the last word of an ended handoff waits for its reader.
+// FadeAfter is how long the last sealed message of an ended handoff waits for its reader.
 const FadeAfter = 90 * 24 * time.Hour
 
 // MaxWords is how many sealed payloads one open handoff may hold, so that two
@@ -190,7 +190,7 @@ func (x *turn) move(h Handoff, m Move, b *StepBody) Outcome {
 		h.Answered = x.now
 	}
 	if m.By == Destination {
-		h.SourceRead = 0 // a new word to read
+		h.SourceRead = 0 // a new message to read
 	}
 	switch x.cmd.Act {
 	case Accept:
@@ -242,8 +242,8 @@ func (s *State) reschedule(h Handoff, to Time) Handoff {
 	return h
 }
 
-// end closes h: the sealed words so far are dropped. If the last act brought
-// one, it waits for its reader, and the deadline of h is when it fades.
+// end closes h: the sealed payloads so far are dropped. If the last act brought one, it
+// waits for its reader, and the deadline of h is when it fades.
 func (s *State) end(h Handoff, now Time, word bool) Handoff {
 	s.dropPayloads(h.ID)
 	h.Ended = now
@@ -272,8 +272,8 @@ func (s *State) moveCustody(h Handoff, head Hash, now Time) Custody {
 	return c
 }
 
-// receipt records that the other side has, or has read, the last word. It moves
-// neither stage nor head, so that a receipt never outruns a withdrawal.
+// receipt records that the other side has, or has read, the last message. It moves neither
+// stage nor head, so that a receipt never outruns a withdrawal.
 func (x *turn) receipt() (Outcome, Reason) {
 	h, known := x.Handoff(x.cmd.Subject.ID())
 	if x.cmd.Subject.Kind != OfHandoff || *x.cmd.Body.(*StepBody) != (StepBody{}) {
@@ -324,7 +324,7 @@ func (x *turn) keepPayload(id ID) {
 	}
 }
 
-// countPayloads returns how many sealed words of a handoff are kept.
+// countPayloads returns how many sealed payloads of a handoff are kept.
 func (s *State) countPayloads(id ID) (n int) {
 	s.kv.Scan(row(rowPayload, id[:]), nil, func(_, _ []byte) bool { n++; return true })
 	return n

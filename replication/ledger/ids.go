@@ -71,7 +71,7 @@ func (r RaftID) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
 // UnmarshalText reads what MarshalText wrote.
 func (r *RaftID) UnmarshalText(b []byte) error { return unhex(r[:], b) }
 
-// Staff is a pseudonym of who acted, made anew for each handoff; the balai's
+// Staff is a pseudonym of the person who acted, made anew for each handoff; the balai's
 // own audit log holds the name.
 type Staff [8]byte
 

@@ -1,8 +1,8 @@
 package ledger
 
-// leave ends a membership by the member's own word. Whoever answers for a case
-// or a handoff stays until it has handed it on; the last voter stays, because
-// the ledger would end with it.
+// leave ends a membership at the member's own request. Whoever answers for a case or a
+// handoff stays until it has handed it on; the last voter stays, because the ledger would
+// end with it.
 func (x *turn) leave() (Outcome, Reason) {
 	m, ok := x.self()
 	switch {

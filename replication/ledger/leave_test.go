@@ -30,8 +30,8 @@ func (w *world) release(actor ledger.NodeID, id byte, by ...ed25519.PrivateKey) 
 	return w.sign(actor, ledger.Command{Act: ledger.Reassign, Subject: h, Body: b})
 }
 
-// Nobody leaves who answers for something, nor the last voter; who has left says
-// nothing any more, and can be invited again.
+// Neither a balai that answers for something nor the last voter may leave; one that has
+// left says nothing any more, and can be invited again.
 func TestLeave(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	w.refused(w.leave("GWA"), nil, ledger.NotInForce)

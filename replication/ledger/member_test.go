@@ -262,7 +262,7 @@ func TestRenewRelocateAnchor(t *testing.T) {
 	if m.Voter || m.Raft != next.Raft || m.SealKey() != ledger.KeyIDOf(next.Seal) || m.Audit.Count != 0 {
 		t.Errorf("renewed to %+v", m)
 	}
-	w.refused(seats, nil, ledger.MovedOn) // who chooses voters must have seen it
+	w.refused(seats, nil, ledger.MovedOn) // whoever chooses voters must have seen it
 	w.refused(oldAnchor, nil, ledger.MovedOn)
 	w.must(anchor(5, 9), nil) // what the backup holds
 	relocate := func(who ledger.NodeID, addr string) ledger.Signed {

@@ -10,7 +10,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-// payloads returns the sealed words of handoff 1 that the ledger still holds.
+// payloads returns the sealed payloads of handoff 1 that the ledger still holds.
 func (w *world) payloads() (texts []string) {
 	head, _, _ := w.state.Head()
 	for n := range head + 1 {
@@ -156,8 +156,8 @@ func TestWordsAreSealedToTheCurrentKey(t *testing.T) {
 	w.consistent()
 }
 
-// Two balai that talk for ever do not fill the disks of all; without sealed
-// words they may go on.
+// Two balai that talk for ever do not fill the disks of all; without sealed payloads they
+// may go on.
 func TestWordsAreBounded(t *testing.T) {
 	w := reach(t, ledger.Referral, ledger.InService)
 	acts := [2]ledger.Act{ledger.Hold, ledger.Start}

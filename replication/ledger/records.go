@@ -101,7 +101,7 @@ const (
 	Suspended Standing = 4
 	Revoked   Standing = 5
 	Merged    Standing = 6 // became part of its successor
-	Left      Standing = 7 // went by its own word
+	Left      Standing = 7 // left at its own request
 )
 
 func (s Standing) String() string {
@@ -238,8 +238,8 @@ type Handoff struct {
 	Deadline    Time // of the next act; zero for none
 	Delivered   Time
 	Read        Time // by the destination
-	Answered    Time // first word of the destination
-	SourceRead  Time // the source has read the last word of the destination
+	Answered    Time // first answer of the destination
+	SourceRead  Time // the source has read the last message of the destination
 	Ended       Time
 	Last        uint64 // event that last changed the stage
 }

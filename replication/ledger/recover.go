@@ -25,8 +25,8 @@ func (v View) Cluster() (Cluster, bool) {
 // lost, and a group that was only cut off, can neither vote nor be led again
 // before it returns under a new raft id.
 //
-// Base is what the officers saw when they signed. It is no condition, so that
-// who was only told about members can follow the members through a recovery.
+// Base is what the officers saw when they signed. It is no condition, so that a node that
+// has learnt only the acts on members can follow them through a recovery.
 func (x *turn) recover() (Outcome, Reason) {
 	b := x.cmd.Body.(*RecoverBody)
 	switch {

@@ -99,8 +99,8 @@ func (v View) Members() (all []Member) {
 // Handoff returns one handoff.
 func (v View) Handoff(id ID) (Handoff, bool) { return load(v.r, row(rowHandoff, id[:]), decodeHandoff) }
 
-// Handoffs calls f for the handoffs from an id on, in order of id, until f
-// returns false. They are as many as there ever were: page.
+// Handoffs calls f for the handoffs from an id on, in order of id, until f returns false.
+// The ledger keeps every handoff for ever, so read them in pages.
 func (v View) Handoffs(from ID, f func(Handoff) bool) {
 	v.r.Scan(row(rowHandoff), row(rowHandoff, from[:]), func(_, b []byte) bool {
 		h, err := decodeHandoff(b)
