@@ -10,9 +10,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Looks returns what the person of a case is told about who saw their file, day
-// by day, newest first: roles and purposes, no names. Those who may see the
-// trail of the case may, and that is a line of it.
+// Looks tells the person of a case who saw their file, day by day, newest first: roles and
+// purposes, no names. It needs the right to read the trail of the case, and is recorded there.
 func (p *Privacy) Looks(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Look, error) {
 	times := map[Look]int{}
 	err := p.onCase(ctx, by, casework.ReadAudit, "printout", id, func(tx casework.Tx, _ casework.Case) error {
@@ -49,8 +48,8 @@ func (p *Privacy) Looks(ctx context.Context, by casework.Actor, id casework.Case
 	return list, nil
 }
 
-// purposes says what an act was for, as a person is told. What is missing here
-// is a change.
+// purposes says what an act was for, as a person is told. An act that is not listed counts as a
+// change.
 var purposes = map[casework.Action]string{
 	casework.ReadCase:      LookRead,
 	casework.Find:          LookRead,

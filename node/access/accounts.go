@@ -41,9 +41,9 @@ func (c Config) Check() error {
 	return errors.Join(errs...)
 }
 
-// Accounts knows the people of a balai: it makes and changes their accounts,
-// signs them in, and keeps their API tokens. It starts nothing that runs on, so
-// there is nothing to close. It may be used by many at once.
+// Accounts knows the people of a balai: it makes and changes their accounts, signs them in, and
+// keeps their API tokens. It starts no background work, so there is nothing to close. It is safe
+// for concurrent use.
 type Accounts struct {
 	store     casework.Store
 	clock     func() time.Time
@@ -91,7 +91,7 @@ type account struct {
 	Era      uint64    `json:"era,omitempty"`      // grows when all login sessions shall end
 	Look     string    `json:"look,omitempty"`     // casework.Display in one word; empty: they never said
 	Password string    `json:"password,omitempty"` // as hashed.String; "": cannot sign in
-	Seconded string    `json:"seconded,omitempty"` // id of the access.Second whose code it takes to set the account up
+	Seconded string    `json:"seconded,omitempty"` // id of the Second whose code it takes to set the account up
 	Secret   string    `json:"secret,omitempty"`   // of the one-time codes
 	Pending  string    `json:"pending,omitempty"`  // the same, not confirmed by a first code yet
 	Step     int64     `json:"step,omitempty"`     // time step of the last code taken
@@ -101,7 +101,7 @@ type account struct {
 	Browsers []string  `json:"browsers,omitempty"` // hashes of the secrets of browsers that the owner signed in with
 	Left     time.Time `json:"left,omitzero"`      // when it was closed or got other roles: its cases wait for a worker since
 
-	SoleAdmin     casework.UserID `json:"soleAdmin,omitempty"`     // who alone let its owner in, until a second person confirms
+	SoleAdmin     casework.UserID `json:"soleAdmin,omitempty"`     // the admin who alone let its owner in, until a second person confirms
 	GivenPassword bool            `json:"givenPassword,omitempty"` // an admin IT typed its password
 }
 
@@ -110,9 +110,9 @@ func (a account) actor(via string) casework.Actor {
 	return casework.Actor{User: a.ID, Name: a.Name, Roles: a.Roles, Unit: a.Unit, Via: via}
 }
 
-// Actor returns the actor of an account as stored now, without step-up, for the
-// doors that know by other means who is there (a login session). The error is
-// Unknown if there is no such account or it is disabled.
+// Actor returns the actor of an account as stored now, without step-up, for callers that have
+// identified the user by other means (a login session). The error is Unknown if there is no such
+// account or it is disabled.
 func (a *Accounts) Actor(id casework.UserID, via string) (casework.Actor, error) {
 	var row account
 	var by casework.Actor
@@ -164,8 +164,8 @@ func (a *Accounts) manage(ctx context.Context, by casework.Actor, act string, f 
 	return a.denied(ctx, by, act, err)
 }
 
-// denied records err if it is a denial, and returns it; if it cannot be recorded
-// that is the answer. If only a second person is missing, they are asked.
+// denied records err if it is a denial, and returns it; if recording fails, it returns that
+// failure. If only a second person is missing, it asks for one.
 func (a *Accounts) denied(ctx context.Context, by casework.Actor, act string, err error) error {
 	var waits secondError
 	if errors.As(err, &waits) {
@@ -220,8 +220,7 @@ func byLogin(tx casework.Tx, login string) (row account, found bool, err error) 
 	return row, found, err
 }
 
-// sortableID returns an id that sorts by its time, to the millisecond, and then
-// by chance.
+// sortableID returns an id that sorts by its time, to the millisecond, and then at random.
 func sortableID(at time.Time) string {
 	return fmt.Sprintf("%012x%s", at.UnixMilli(), hex.EncodeToString(random(10)))
 }

@@ -146,9 +146,8 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 	return g, nil
 }
 
-// Emergencies returns the cases that were opened in an emergency: those not
-// judged yet first, by when they are due, then the others, newest first. Those
-// who oversee the balai may.
+// Emergencies returns the cases that were opened in an emergency: those not judged yet first, by
+// when they are due, then the others, newest first. It needs the right to oversee the balai.
 func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass, error) {
 	var list []Glass
 	err := a.oversee(ctx, by, casework.Oversee, "emergencies", func(tx casework.Tx) error {
@@ -180,9 +179,9 @@ func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass,
 	return list, nil
 }
 
-// shut reports whether the secrecy groups of a case keep by from what people wrote
-// about it. That it is there, those who watch may know; the data protection officer
-// answers for all cases and reads the words.
+// shut reports whether the secrecy groups of a case keep by from what people wrote about it.
+// Overseers may know that the case exists; the data protection officer answers for all cases and
+// reads the words.
 func (a *Accounts) shut(tx casework.Tx, by casework.Actor, id casework.CaseID) (bool, error) {
 	if slices.Contains(by.Roles, casework.DPO) {
 		return false, nil
@@ -200,8 +199,8 @@ func (a *Accounts) oversee(ctx context.Context, by casework.Actor, act casework.
 	return a.guard().Change(ctx, by, act, what, f)
 }
 
-// JudgeEmergency says whether an emergency was one. Nobody judges their own. A second
-// verdict is a Conflict; the other errors are Invalid, NotFound and Forbidden.
+// JudgeEmergency records whether an emergency access was justified. Nobody judges their own. A
+// second verdict is a Conflict; the other errors are Invalid, NotFound and Forbidden.
 func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id casework.CaseID, glass string, v GlassReview) (g Glass, err error) {
 	if err := casework.Faulty(v.Check()...); err != nil {
 		return g, err

@@ -3,8 +3,9 @@
 // the one permission table that pages, REST and the command line all obey, and
 // the trail of who did what.
 //
-// Gate decides, Trail records, Accounts knows people. Most callers need
-// Accounts.Authenticate at the door and Gate.Check in each use case.
+// Gate decides, Trail records, Accounts knows people, Sessions their browsers, and Privacy serves
+// the data protection officer. Most callers need Accounts.Authenticate for each request and
+// Gate.Check in each use case.
 //
 // The package knows cases only as far as a decision needs: who leads one, which
 // unit has it, which secrecy groups it is in. It does not know pages, routes,

@@ -9,8 +9,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Duty is who looks after whoever comes while nobody else is there. They see that a case
-// waits for a worker, whatever it is about, and give it one.
+// Duty lists the staff who look after anybody who arrives while nobody else is there. They see that
+// a case waits for a worker, whatever it is about, and give it one.
 type Duty struct {
 	Users []casework.UserID `json:"users" doc:"Ids of accounts"`
 }

@@ -197,7 +197,7 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 
 // finish erases what two people decided. It may be done again.
 func (p *Privacy) finish(ctx context.Context, e Erasure) (Erasure, error) {
-	ctx = context.WithoutCancel(ctx) // half an erasure is none
+	ctx = context.WithoutCancel(ctx) // an erasure must not stop half-way
 	var owners []string
 	if p.cfg.Leftovers != nil {
 		var err error
@@ -247,8 +247,7 @@ func (p *Privacy) FinishErasures(ctx context.Context) error {
 	return err
 }
 
-// DropErasure takes back what was asked and not confirmed. Either of those who
-// may erase may.
+// DropErasure takes back what was asked and not confirmed. It needs the right to erase.
 func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string) error {
 	line := lineOf(by, string(casework.Erase), casework.Done, "erasure "+id)
 	line.What = "dropped"
@@ -274,7 +273,7 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 	return p.guard().Deny(ctx, line, err)
 }
 
-// Erasures returns all erasures, newest first. Those who oversee the balai may.
+// Erasures returns all erasures, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Erasures(ctx context.Context, by casework.Actor) (list []Erasure, err error) {
 	err = p.oversee(ctx, by, casework.Oversee, "erasures", func(tx casework.Tx) (err error) {
 		list, err = erasures(tx)

@@ -21,10 +21,9 @@ type firstCode struct {
 	Made time.Time `json:"made"`
 }
 
-// FirstCode returns the code that makes the first account, to be shown on the
-// console of the machine and nowhere else; "" if there is an account already.
-// Each call makes a new code and spoils the one before; a code is good for 24
-// hours and for one account.
+// FirstCode returns the code that makes the first account, to be shown on the console of the
+// machine and nowhere else; "" if there is an account already. Each call makes a new code and voids
+// the one before; a code is good for 24 hours and for one account.
 func (a *Accounts) FirstCode(ctx context.Context) (string, error) {
 	code := newCode()
 	err := a.store.Update(ctx, func(tx casework.Tx) error {

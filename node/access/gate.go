@@ -21,10 +21,9 @@ type Gate struct {
 // secrecy groups of c, and the scopes of the token if one was used (read in tx,
 // so that a token revoked a moment ago decides nothing any more).
 //
-// The error is Unknown if nobody is asking, else Forbidden with words for the
-// person. NeedsStepUp tells the refusals that a fresh sign-in would lift.
-// Whoever calls records a refusal with Trail.Deny, because its own transaction
-// ends with the error.
+// The error is Unknown if nobody is asking, else Forbidden with words for the person. NeedsStepUp
+// tells the refusals that a fresh sign-in would lift. Whoever calls records a refusal with
+// Guard.Deny, because its own transaction ends with the error.
 func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
 	if err := g.judge(tx, by, act, c); err != nil {
 		return err
@@ -73,8 +72,8 @@ func departed(act casework.Action, c *casework.Case) error {
 	return casework.Forbidden.Because("this case was handed over to %s; ask there", c.To)
 }
 
-// yet looks again at what was refused: whoever is in the team of the case, is on duty,
-// or opened it in an emergency, may do it all the same. A team is over with its case.
+// yet looks again at what was refused: whoever is in the team of the case, is on duty, or opened it
+// in an emergency, may do it all the same. The rights of a team end when the case is handed over.
 func (g Gate) yet(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) (bool, error) {
 	if departed(act, c) == nil && g.Rule(by, act, OnDuty) == nil {
 		if d, err := DutyOf(tx); err != nil || slices.Contains(d.Users, by.User) {
@@ -131,9 +130,8 @@ func (Gate) Rule(by casework.Actor, act casework.Action, rel Relation) error {
 	return casework.Forbidden.Because("%s", words)
 }
 
-// Ever reports whether by could do act to some case or other, after one more
-// proof of who it is: what a page need not offer to anybody else. It is no
-// permission.
+// Ever reports whether by could do act to some case or other, after one more proof of identity.
+// Pages use it to hide what by can never do. It is no permission.
 func (g Gate) Ever(by casework.Actor, act casework.Action) bool {
 	by.StepUp = true
 	for _, rel := range []Relation{NoRelation, SameBalai, Assigned, Own} {
@@ -158,9 +156,9 @@ func relation(by casework.Actor, c *casework.Case) Relation {
 	}
 }
 
-// secrecy narrows every cell: whoever lacks a group of the case is refused,
-// whatever the role. The lead works with the case and needs no further grant; nor
-// does who opened it, as long as it has no lead. The words do not name the group.
+// secrecy narrows every cell: whoever lacks a group of the case is refused, whatever the role. The
+// lead works with the case and needs no further grant; nor does whoever opened it, as long as it
+// has no lead. The words do not name the group.
 func secrecy(by casework.Actor, act casework.Action, c *casework.Case) error {
 	if c == nil || c.Lead != "" && c.Lead == by.User || c.Lead == "" && typed(by, c) || blind(by, act) {
 		return nil
@@ -173,8 +171,8 @@ func secrecy(by casework.Actor, act casework.Action, c *casework.Case) error {
 	return nil
 }
 
-// typed reports whether by opened c, and is not of the counter, where others look at the
-// same screen.
+// typed reports whether by opened c, and does not work only at the front desk, where others look at
+// the same screen.
 func typed(by casework.Actor, c *casework.Case) bool {
 	return c.By != "" && c.By == by.User && slices.ContainsFunc(by.Roles, func(r casework.Role) bool { return allow(r, casework.ReadCase).may })
 }

@@ -55,8 +55,7 @@ func (n NewGrant) Check(at time.Time, days int) []casework.Fault {
 	return f
 }
 
-// maxGrantDays is how long one grant may last; who needs a group for longer is
-// asked about again.
+// maxGrantDays is how long one grant may last; whoever needs a group for longer needs a new grant.
 const maxGrantDays = 366
 
 // actorAt is row as an actor, with the secrecy groups granted to it now.
@@ -121,8 +120,8 @@ func (a *Accounts) Grant(ctx context.Context, by casework.Actor, in NewGrant) (G
 	return g, nil
 }
 
-// EndGrant takes a grant back; twice is once. Only the kepala balai may, and
-// needs no fresh proof to let somebody see less.
+// EndGrant takes a grant back; a second call changes nothing. Only the kepala balai may, and needs
+// no fresh proof to let somebody see less.
 func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) error {
 	const act = "end grant"
 	err := a.store.Update(ctx, func(tx casework.Tx) error {
@@ -154,8 +153,8 @@ func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) e
 	return a.denied(ctx, by, act, err)
 }
 
-// Grants returns who may see which secrecy group, now and in the past, newest
-// first. Those who oversee the balai may.
+// Grants returns who may see which secrecy group, now and in the past, newest first. It needs the
+// right to oversee the balai.
 func (a *Accounts) Grants(ctx context.Context, by casework.Actor) ([]Grant, error) {
 	const act = "read grants"
 	var list []Grant

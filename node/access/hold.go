@@ -34,7 +34,7 @@ func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseI
 	return h, nil
 }
 
-// EndHold lets a case be erased again; twice is once.
+// EndHold lets a case be erased again; a second call changes nothing.
 func (p *Privacy) EndHold(ctx context.Context, by casework.Actor, id casework.CaseID) error {
 	return p.onCase(ctx, by, casework.KeepPrivacy, "hold ended", id, func(tx casework.Tx, _ casework.Case) error {
 		return tx.Delete(table.Holds, string(id), string(id))

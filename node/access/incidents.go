@@ -125,8 +125,7 @@ func patchFaults(i Breach, now time.Time) []casework.Fault {
 	return faults
 }
 
-// Incidents returns all incidents, newest first. Those who oversee the balai
-// may.
+// Incidents returns all incidents, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Incidents(ctx context.Context, by casework.Actor) (list []Breach, err error) {
 	err = p.oversee(ctx, by, casework.Oversee, "incidents", func(tx casework.Tx) error {
 		return tx.Each(table.Incidents, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
@@ -288,9 +287,9 @@ func (s sifter) take(line casework.Line) {
 	}
 }
 
-// opened reports whether a line may have given out the document of the incident:
-// it opened it, or the case was copied whole. Of a line that does not say which
-// document it was about, nobody can say that it was another one.
+// opened reports whether a line may have given out the document of the incident: it opened it, or
+// the case was copied whole. A line that names no document counts, because it may have been this
+// one.
 func (s sifter) opened(line casework.Line) bool {
 	copies, has := s.copies[line.Case]
 	return has && (slices.Contains(copies, line.Document) ||

@@ -47,8 +47,8 @@ type LinkClaim struct {
 	Name     string `json:"name,omitempty" maxLength:"1000" doc:"For the first account"`
 	Password string `json:"password,omitempty" maxLength:"1000" doc:"May be left out if one is kept"`
 	First    string `json:"first,omitempty" maxLength:"100" doc:"The present code of the app"`
-	// Who gives the link and who confirmed it each have one half, so that neither opens
-	// the account of somebody else.
+	// The admin who gives the link and the person who confirmed it each have one half, so that neither
+	// opens the account of somebody else.
 	Second string `json:"second,omitempty" maxLength:"100" doc:"Of who confirmed it, if somebody did"`
 	Source string `json:"-"` // address the try comes from; never stored
 	Via    string `json:"-"`
@@ -76,7 +76,7 @@ type link struct {
 	Era    uint64          `json:"era,omitempty"`  // of that account then: a new password or role ends the link
 	Until  time.Time       `json:"until"`
 	Factor SecondFactor    `json:"factor"`
-	// What was typed well before a wrong first code: nobody types it again.
+	// What the owner typed correctly before a wrong first code: nobody types it again.
 	Login    string `json:"login,omitempty"`
 	Name     string `json:"name,omitempty"`
 	Password string `json:"password,omitempty"` // as hashed.String
@@ -84,7 +84,7 @@ type link struct {
 
 const linksID = "account links"
 
-// deadLink does not say which of the three it is.
+// deadLink does not reveal which of its three reasons applies.
 const deadLink = "this link is wrong, too old, or was used; ask for a new one"
 
 func readLinks(tx casework.Tx, now time.Time) (all []link, err error) {
@@ -139,12 +139,11 @@ func (a *Accounts) FirstLink(ctx context.Context) (out AccountLink, err error) {
 	return out, err
 }
 
-// LinkFor returns a link by which the owner of an account chooses a new password and
-// sets up a new second factor. It is good for a day; an older one of the same account
-// is void. Only admin IT may, for another's account only, and with a second person if
-// that account is in use. If a second person confirmed the account or the link, its owner
-// needs their code as well; who has that code gets no link. The error is NotFound or
-// Forbidden.
+// LinkFor returns a link by which the owner of an account chooses a new password and sets up a new
+// second factor. It is good for a day; an older one of the same account is void. Only admin IT may,
+// for another's account only, and with a second person if that account is in use. If a second
+// person confirmed the account or the link, its owner needs their code as well; whoever has that
+// code gets no link. The error is NotFound or Forbidden.
 func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (out AccountLink, err error) {
 	err = a.manage(ctx, by, "give account link", func(tx casework.Tx) (casework.UserID, error) {
 		if id == by.User {
@@ -233,7 +232,7 @@ func (a *Accounts) findLink(tx casework.Tx, code string) (l link, row account, e
 	return l, row, err
 }
 
-// lookUpLink is findLink for somebody at the door, whose wrong tries are counted.
+// lookUpLink is findLink for somebody who is not signed in, whose wrong tries are counted.
 func (a *Accounts) lookUpLink(code, source string) (l link, row account, err error) {
 	key, from := "link "+sourceKey(source), sourceKey(source)
 	if wait := a.throttle.begin(a.clock(), key, from, tries{}); wait > 0 {
@@ -275,9 +274,9 @@ func (a *Accounts) BehindLink(_ context.Context, code, source string) (LinkedAcc
 	return out, err
 }
 
-// ClaimLink sets up the account of a link with the password and the second factor of
-// its owner, and uses the link up. By is then who has just proved to be one. The error
-// is Invalid with the faulty fields, and the link goes on; or Forbidden, or TooMany.
+// ClaimLink sets up the account of a link with the password and the second factor of its owner, and
+// uses the link up. by is then the owner, with a fresh proof of identity. The error is Invalid with
+// the faulty fields, and the link goes on; or Forbidden, or TooMany.
 func (a *Accounts) ClaimLink(ctx context.Context, in LinkClaim) (by casework.Actor, out Admitted, err error) {
 	l, row, err := a.lookUpLink(in.Code, in.Source)
 	if err == nil {
@@ -306,8 +305,8 @@ func (a *Accounts) ClaimLink(ctx context.Context, in LinkClaim) (by casework.Act
 // claimAccount is what the trail calls the use of a link.
 const claimAccount = "claim account"
 
-// fillIn puts what was typed into l, if it will do. The password is hashed outside of
-// any transaction.
+// fillIn puts what was typed into l, if it is valid. The password is hashed outside of any
+// transaction.
 func (a *Accounts) fillIn(ctx context.Context, l *link, row account, in LinkClaim) (err error) {
 	l.Login, l.Name = row.Login, row.Name
 	if l.User == "" {
@@ -380,8 +379,8 @@ func (a *Accounts) finishLink(tx casework.Tx, l link, in LinkClaim) (by casework
 	return by, out, a.trail.Record(tx, lineOf(by, claimAccount, casework.Done, ""))
 }
 
-// enrolBy gives an account the second factor with that secret, if first is its present
-// code. No code is no second factor, for roles that need none. The error is Invalid
+// enrolBy gives an account the second factor with that secret, if first is its present code.
+// Without a code the account gets no second factor, if its roles allow that. The error is Invalid
 // with the field "first".
 func (a *Accounts) enrolBy(tx casework.Tx, row *account, secret, first string) (recovery []string, err error) {
 	row.Secret, row.Pending, row.Recovery, row.SecondFactor = "", "", nil, false

@@ -185,7 +185,7 @@ func TestLinkForAColleague(t *testing.T) {
 	wants(t, "a link from before", err, casework.Forbidden)
 }
 
-// Who finished is signed in with the browser.
+// Whoever finished is signed in with the browser.
 func TestLinkEndsSignedIn(t *testing.T) {
 	h := emptyHouse(t)
 	given, err := h.FirstLink(t.Context())

@@ -76,7 +76,7 @@ func (s *Sessions) end(ctx context.Context, by casework.Actor, of casework.UserI
 	return s.a.denied(ctx, by, act, err)
 }
 
-// spare lets the session that asks live on when its account begins a new era.
+// spare lets the session that asks live on when a new Era of its account ends all others.
 func (a *Accounts) spare(tx casework.Tx, by casework.Actor, row account) error {
 	if by.Session == "" {
 		return nil

@@ -66,8 +66,8 @@ func (a *Accounts) tell(tx casework.Tx, n Notice, to ...casework.UserID) error {
 	return nil
 }
 
-// onceADay gives n the place of the notice of its day about the same case: who types a
-// name five times asks once. What was opened for the person stays named.
+// onceADay lets n replace that day's notice about the same case, so that five searches for a name
+// make one notice. It keeps the About of the earlier notice if n has none.
 func onceADay(tx casework.Tx, n *Notice) error {
 	n.ID = fmt.Sprintf("%012x%.20s", n.At.Truncate(24*time.Hour).UnixMilli(), string(n.Case))
 	var before Notice
@@ -116,10 +116,10 @@ func around(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
 	})
 }
 
-// TellLead gives a notice to who leads c; if nobody does, to those who watch over it. Of
-// a secret case these are the kepala balai and who has the grant. That its person waits at
-// the counter is for those who can come: whoever is on duty, too, and not the data
-// protection officers. Whoever did it is not told.
+// TellLead gives a notice to whoever leads c; if nobody does, to those who watch over it. Of a
+// secret case these are the kepala balai and whoever has the grant. A notice that the person waits
+// at the counter goes to those who can come: whoever is on duty, too, and not the data protection
+// officers. Whoever did it is not told.
 func (a *Accounts) TellLead(tx casework.Tx, c casework.Case, n Notice, by casework.UserID) error {
 	to, err := those(tx, func(row account) bool { return row.ID == c.Lead })
 	switch {
@@ -184,7 +184,7 @@ func (a *Accounts) Notices(_ context.Context, by casework.Actor) (list []Notice,
 	return list[:min(len(list), maxNotices)], err
 }
 
-// DropNotice puts a notice of one's own aside; twice is once.
+// DropNotice puts a notice of one's own aside; a second call changes nothing.
 func (a *Accounts) DropNotice(ctx context.Context, by casework.Actor, id string) error {
 	if by.User == "" {
 		return casework.Unknown.Because("sign in first")

@@ -74,8 +74,8 @@ func parseHash(s string) (hashed, error) {
 	return h, h.cost.check()
 }
 
-// passwords hashes passwords, few at once: each hash takes as much memory as it
-// says, and a crowd at the door must not take all of it.
+// passwords hashes passwords, few at once: each hash takes as much memory as it says, and many
+// sign-ins at once must not take all of it.
 type passwords struct {
 	cost  Cost
 	room  chan struct{}
@@ -88,8 +88,8 @@ func newPasswords(cost Cost, atOnce int) *passwords {
 	return p
 }
 
-// hash returns what to store of a password. The same signs come in other bytes from
-// other computers: all are brought into one form first (NIST SP 800-63B, 5.1.1.2).
+// hash returns what to store of a password. Computers encode the same characters differently, so it
+// normalizes them first (NIST SP 800-63B, 5.1.1.2).
 func (p *passwords) hash(ctx context.Context, password string) (string, error) {
 	h := hashed{cost: p.cost, salt: random(saltLen)}
 	sum, err := p.sum(ctx, norm.NFKC.String(password), h)

@@ -31,15 +31,15 @@ func (c PrivacyConfig) Check() error {
 	})
 }
 
-// Privacy is the desk of the data protection officer: what people ask of their
-// data, restrictions, erasures and incidents. It starts nothing that runs on,
-// and may be used by many at once.
+// Privacy holds the use cases of the data protection officer: what people ask of their data,
+// restrictions, erasures and incidents. It starts no background work, and is safe for concurrent
+// use.
 type Privacy struct {
 	*Accounts
 	cfg PrivacyConfig
 }
 
-// NewPrivacy returns the desk, or what Check says.
+// NewPrivacy returns the use cases, or what Check says.
 func NewPrivacy(c PrivacyConfig) (*Privacy, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
@@ -105,8 +105,8 @@ func (p *Privacy) AnswerRequest(
 	return r, nil
 }
 
-// Requests returns what people asked: those not answered yet first, by when
-// they are due, then the others, newest first. Those who oversee the balai may.
+// Requests returns what people asked: those not answered yet first, by when they are due, then the
+// others, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []SubjectRequest, err error) {
 	err = p.oversee(ctx, by, casework.Oversee, "requests", func(tx casework.Tx) error {
 		return tx.All(table.Requests, func(_, _ string, decode func(any) error) (bool, error) {
@@ -151,8 +151,8 @@ func restricted(tx casework.Tx, id casework.CaseID) (bool, error) {
 	return found, nil
 }
 
-// Restrict stops new offers and exports of a case; twice is once. What was
-// offered before goes on.
+// Restrict stops new offers and exports of a case; a second call changes nothing. What was offered
+// before goes on.
 func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRestriction) (Restriction, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return Restriction{}, err
@@ -173,7 +173,7 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 	return r, nil
 }
 
-// Lift ends the restriction of a case; twice is once.
+// Lift ends the restriction of a case; a second call changes nothing.
 func (p *Privacy) Lift(ctx context.Context, by casework.Actor, id casework.CaseID) error {
 	return p.onCase(ctx, by, casework.KeepPrivacy, "restriction lifted", id, func(tx casework.Tx, _ casework.Case) error {
 		return tx.Delete(table.Limits, string(id), string(id))

@@ -52,7 +52,7 @@ func (n NewSubjectRequest) Check(now time.Time) []casework.Fault {
 	return f
 }
 
-// A SubjectRequest is one of those, and what was done about it.
+// A SubjectRequest is what a person asked of their data, and what was done about it.
 type SubjectRequest struct {
 	ID      string          `json:"id"`
 	Case    casework.CaseID `json:"case"`
@@ -128,8 +128,7 @@ func (n NewHold) Check() []casework.Fault {
 	return f
 }
 
-// A Look is what of one day a person is told about who saw their file: in which
-// role and for what, not who by name.
+// A Look tells a person who saw their file on one day: in which role and for what, not who by name.
 type Look struct {
 	Day   string        `json:"day"` // 2026-11-22, by the clocks of the balai
 	Role  casework.Role `json:"role,omitempty"`

@@ -65,9 +65,8 @@ func fewKinds(s string) bool {
 	return len(kinds) < 5
 }
 
-// roleFaults says what is wrong with a set of roles. An admin IT holds no other
-// role: who runs the node must not read cases, and must not be the one who
-// watches over it either.
+// roleFaults says what is wrong with a set of roles. An admin IT holds no other role: whoever runs
+// the node must not read cases, and must not be the one who watches over it either.
 func roleFaults(roles []casework.Role) []casework.Fault {
 	var faults []casework.Fault
 	add := func(field, words string) { faults = append(faults, casework.Fault{Field: field, Words: words}) }

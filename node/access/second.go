@@ -84,8 +84,8 @@ func mayConfirm(roles []casework.Role) bool {
 	return slices.ContainsFunc(roles, func(r casework.Role) bool { return allow(r, casework.Confirm).may })
 }
 
-// headID is the row of Settings that says that the balai had a head once: whoever takes
-// the role away from the last one does not begin anew.
+// headID is the row of Settings that says that the balai had a head once: removing the last head
+// must not let an admin IT act alone again.
 const headID = "had a head"
 
 func anyHead(tx casework.Tx) (had bool, err error) {
@@ -117,8 +117,8 @@ func eachSecond(tx casework.Tx, f func(Second)) error {
 	})
 }
 
-// secondOf returns the confirmation with whose code an account is set up, and the name of
-// who has that code; "" if it takes none.
+// secondOf returns the confirmation with whose code an account is set up, and the name of whoever
+// has that code; "" if it takes none.
 func secondOf(tx casework.Tx, row account) (s Second, who string, err error) {
 	if row.Seconded == "" {
 		return s, "", nil
@@ -146,7 +146,7 @@ func putSecond(tx casework.Tx, s Second) error {
 	return nil
 }
 
-// AskSecond asks for a second person, once for the same.
+// AskSecond asks for a second person, unless the same request is open already.
 func (a *Accounts) AskSecond(ctx context.Context, ask Second) error {
 	return a.store.Update(ctx, func(tx casework.Tx) error { return a.askSecond(tx, ask) })
 }

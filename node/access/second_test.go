@@ -113,7 +113,7 @@ func TestNobodyOpensEverythingAlone(t *testing.T) {
 	}
 }
 
-// Who reads no case of others is hired by one admin IT, and their first password is theirs.
+// Whoever reads no case of others is hired by one admin IT, and their first password is theirs.
 func TestWhatOneAdminDoesAlone(t *testing.T) {
 	w := newTwo(t)
 	ctx := t.Context()
@@ -232,7 +232,7 @@ func TestTwoHalvesForAForgottenPassword(t *testing.T) {
 	w.halves(l.Code, s.Code, w.wati.ID)
 }
 
-// Who takes another role on keeps their password: whoever confirms it knows whom.
+// Whoever takes another role on keeps their password: whoever confirms it knows whom.
 func TestWhoTakesARoleOnKeepsThePassword(t *testing.T) {
 	w := newTwo(t)
 	w.add("agus", casework.AdminIT)

@@ -20,8 +20,8 @@ const (
 	SecondOwner    = "account owner"      // of a caseworker whom one admin IT let in, before it has emergency access
 )
 
-// ByTwo are the roles whose accounts it takes two people to make: who reads the cases
-// of others, and who confirms.
+// ByTwo are the roles whose accounts it takes two people to make: those that read the cases of
+// others, and those that confirm.
 var ByTwo = []casework.Role{casework.Supervisor, casework.Head, casework.AdminIT, casework.DPO}
 
 // A Second is an act that waits for its second person, or was confirmed by one. Whoever
@@ -43,8 +43,8 @@ type Second struct {
 	Code string `json:"code,omitempty" doc:"Shown to who confirmed it, until the account is set up: they give it to its owner in person"`
 }
 
-// Opens reports whether s ends in a link that opens an account. Who takes a role on
-// keeps the password they have.
+// Opens reports whether s ends in a link that opens an account. Whoever takes a role on keeps the
+// password they have.
 func (s Second) Opens() bool {
 	return s.Act == SecondAccount || s.Act == SecondLink || s.Act == SecondRoles && !strings.HasPrefix(s.About, string(s.AskedBy))
 }

@@ -13,7 +13,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// A SignIn is what somebody types at the door of the pages.
+// A SignIn is what somebody types into the sign-in page.
 type SignIn struct {
 	Login    string
 	Password string
@@ -44,9 +44,8 @@ const (
 	maxKeptSize   = 4 << 10         // bytes of one
 )
 
-// Sessions are the people signed in with a browser. A cookie is 256 random bits
-// and is stored hashed; roles are read from the store at each request. It may
-// be used by many at once.
+// Sessions are the people signed in with a browser. A cookie is 256 random bits and is stored
+// hashed; roles are read from the store at each request. It is safe for concurrent use.
 type Sessions struct {
 	a       *Accounts
 	cookies *scs.SessionManager
@@ -90,7 +89,7 @@ func (s *Sessions) BehindLink(ctx context.Context, code, source string) (LinkedA
 	return s.a.BehindLink(ctx, code, source)
 }
 
-// begin starts a session for somebody who has just proved to be one.
+// begin starts a session for somebody who has just proved their identity.
 func (s *Sessions) begin(ctx context.Context, user casework.UserID, row account) (cookie string, out Session, err error) {
 	now := s.a.clock().UTC()
 	one := session{User: user, Era: row.Era, Began: now, Seen: now, StepUp: now.Add(stepUpFor)}

@@ -254,7 +254,7 @@ func TestTheLookFollowsTheAccount(t *testing.T) {
 	}
 }
 
-// Whose role must have a second factor sets it up, and does nothing else before.
+// A user whose role must have a second factor sets it up, and does nothing else before.
 func TestRolesThatMustHaveASecondFactor(t *testing.T) {
 	d := newDesk(t)
 	ctx := t.Context()

@@ -12,7 +12,7 @@ import (
 	"serasi/node/casework"
 )
 
-// Credentials are what somebody types at the door.
+// Credentials are what somebody types to sign in.
 type Credentials struct {
 	Login    string
 	Password string
@@ -28,14 +28,13 @@ type Credentials struct {
 // was wrong, nor whether there is such an account.
 const wrong = "the login, the password or the code is wrong"
 
-// spent is the answer to a one-time code that was taken a moment ago. Only who typed
-// the right password hears it.
+// spent is the answer to a one-time code that was taken a moment ago. Only somebody who typed the
+// right password gets it.
 const spent = "this code was used a moment ago; wait for the next one in your app, half a minute at most"
 
-// SignIn returns the actor of whoever proves to be one, with StepUp set, and
-// records the try. The error is Unknown, in the same words and after the same
-// work whatever was wrong, unless all was right and the code only used before; or
-// TooMany, which says how long to wait.
+// SignIn returns the actor of whoever proves their identity, with StepUp set, and records the try.
+// The error is Unknown, in the same words and after the same work whatever was wrong, unless all
+// was right and the code only used before; or TooMany, which says how long to wait.
 func (a *Accounts) SignIn(ctx context.Context, in Credentials) (casework.Actor, error) {
 	by, _, err := a.prove(ctx, in, "sign in")
 	return by, err
@@ -100,9 +99,8 @@ type counter struct {
 	apart       bool // it is the owner's own place: what others try elsewhere does not count there, nor the other way round
 }
 
-// counter is where a try counts. Who guesses a password slows himself, and not the
-// owner: a browser that they signed in with before, and a session of theirs, count
-// by themselves.
+// counter is where a try counts. Whoever guesses a password slows themselves, and not the owner: a
+// browser that they signed in with before, and a session of theirs, count by themselves.
 func (row account) counter(login string, in Credentials) counter {
 	switch {
 	case in.session != "":
@@ -116,8 +114,7 @@ func (row account) counter(login string, in Credentials) counter {
 // maxBrowsers is how many browsers of one account are known; the one longest known goes.
 const maxBrowsers = 10
 
-// browserHash is how a browser is kept with an account, "" if it has no secret worth
-// the name.
+// browserHash is how a browser is kept with an account, "" if its secret is too short or too long.
 func browserHash(secret string) string {
 	if len(secret) < 26 || len(secret) > 200 {
 		return ""

@@ -171,7 +171,7 @@ func TestBackOffOfASource(t *testing.T) {
 	}
 }
 
-// Who guesses a password slows himself, and neither the owner's own browser nor their
+// Whoever guesses a password slows themselves, and neither the owner's own browser nor their
 // session.
 func TestAGuesserKeepsNobodyOut(t *testing.T) {
 	h := newHouse(t)

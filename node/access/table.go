@@ -41,8 +41,8 @@ func confirmed(g grant) grant {
 // cells are the grants of one action by role; a role left out is denied.
 type cells map[casework.Role]grant
 
-// permissions is the whole law of the house. It is read by allow and changed by
-// nobody; testdata/truth.txt spells out what follows from it.
+// permissions is the whole permission table. Only allow reads it and nothing changes it;
+// testdata/truth.txt spells out what follows from it.
 var permissions = map[casework.Action]cells{
 	casework.Register: {
 		casework.Worker: always, casework.Supervisor: always, casework.Head: always, casework.FrontDesk: always,
@@ -119,7 +119,7 @@ var permissions = map[casework.Action]cells{
 	casework.ManageUsers: {casework.Head: approve, casework.AdminIT: always},
 	casework.ManageNode:  {casework.Head: approve, casework.AdminIT: always},
 	casework.LeaveGroup:  {casework.Head: approve, casework.AdminIT: confirmed(always)},
-	// Who confirms is not who asked; the use case sees to it.
+	// The use case checks that nobody confirms their own request.
 	casework.Confirm: {
 		casework.Head:    confirmed(always),
 		casework.AdminIT: confirmed(always),
@@ -147,8 +147,8 @@ var permissions = map[casework.Action]cells{
 		casework.Worker: headOnly, casework.Supervisor: headOnly, casework.Head: confirmed(always),
 		casework.AdminIT: never,
 	},
-	// What stands there tells of cases without showing them, so that secrecy
-	// groups do not hide it from those who watch.
+	// These lists mention cases without showing them, so secrecy groups do not hide them from
+	// overseers.
 	casework.Oversee: {
 		casework.Supervisor: watch, casework.Head: watch, casework.Auditor: watch, casework.DPO: watch,
 		casework.AdminIT: never,
@@ -161,19 +161,17 @@ var permissions = map[casework.Action]cells{
 		casework.Supervisor: watch, casework.Head: watch, casework.DPO: watch,
 		casework.AdminIT: never,
 	},
-	// Each of the two is one of the two people it takes; the use case sees to
-	// it that they are two.
+	// An erasure takes two people of these roles; the use case checks that they differ.
 	casework.Erase: {
 		casework.Head: confirmed(balai), casework.DPO: confirmed(balai),
 		casework.AdminIT: never,
 	},
 }
 
-// ends are the acts that are over here once a case was handed over: its content
-// is for the balai that has the person now. What stays is FollowUp, and the
-// sealed copy for whom the law gives more: the head takes it out (Export), the
-// data protection officer for the person who asked, and in an emergency it opens
-// for half an hour (BreakGlass).
+// ends are the acts that are over here once a case was handed over: its content is for the balai
+// that has the person now. What stays is FollowUp, and the sealed copy for those to whom the law
+// gives more: the head takes it out (Export), the data protection officer for the person who asked,
+// and in an emergency it opens for half an hour (BreakGlass).
 var ends = map[casework.Action]bool{casework.ReadCase: true}
 
 // allow is the table as a function. What it does not know it denies.

@@ -15,8 +15,8 @@ var TeamParts = []string{
 	"pekerja sosial", "manajer kasus", "psikolog", "perawat", "terapis", "konselor adiksi", "instruktur", "pengasuh", "pendamping",
 }
 
-// closest are the professions that work with what is kept closely. The others
-// see what they need for the day: an instructor does not need a diagnosis.
+// closest are the professions that work with sensitive data. The others see what they need for the
+// day: an instructor does not need a diagnosis.
 var closest = []string{"pekerja sosial", "manajer kasus", "psikolog", "perawat", "terapis", "konselor adiksi"}
 
 // A TeamMember is one who helps with a case: sees it, and adds their own notes,
@@ -142,7 +142,7 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 	return m, nil
 }
 
-// DropMember takes somebody out of the team of a case; twice is once.
+// DropMember takes somebody out of the team of a case; a second call changes nothing.
 func (a *Accounts) DropMember(ctx context.Context, by casework.Actor, id casework.CaseID, user casework.UserID) error {
 	return a.onCase(ctx, by, casework.Assign, "team", id, func(tx casework.Tx, _ casework.Case) error {
 		return tx.Delete(table.Teams, string(id), string(user))

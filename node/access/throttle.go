@@ -7,9 +7,9 @@ import (
 	"serasi/node/casework"
 )
 
-// The back-off at the door. After a few free tries each further one waits,
-// twice as long each time, and nobody is ever shut out for good: a lock that
-// others can close would be a weapon against the people who work here.
+// The back-off for sign-ins. After a few free tries each further one waits, twice as long each
+// time, and nobody is ever shut out for good: a lock that others can close would be a weapon
+// against the people who work here.
 const (
 	freeAccount = 5  // tries of one account
 	freeSource  = 20 // tries from one address, behind which a whole balai may sit

@@ -39,7 +39,7 @@ func newTokenFaults(n NewToken) []casework.Fault {
 	return faults
 }
 
-// badToken does not say which of the three it is.
+// badToken does not reveal which of its three reasons applies.
 const badToken = "this token is not known, has expired or was revoked"
 
 const prefix = "srs_"
@@ -48,8 +48,7 @@ const prefix = "srs_"
 // it can be seen. Nobody makes a token for somebody else, not even an admin IT,
 // who could read cases by it; and no token makes another one.
 //
-// Whose role must have a second factor sets it up first: a token would be a way
-// around it.
+// A user whose role must have a second factor sets it up first: a token would be a way around it.
 //
 // The scope stepup makes every use count as a fresh sign-in: it is for programs
 // that act for a kepala balai. It and all others need by to have proved just

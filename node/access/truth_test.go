@@ -205,8 +205,8 @@ func rest(t *testing.T, begins string) string {
 	return ""
 }
 
-// Every cell again, for each state a case can be in, and for a case that is secret
-// to who asks, that is not, and that they have the grant for.
+// Every cell again, for each state a case can be in, and for a case that is secret to whoever asks,
+// that is not, and that they have the grant for.
 func TestStateAndSecrecyNarrowEveryCell(t *testing.T) {
 	truth, err := readTruth(truthText(t))
 	if err != nil {

@@ -25,8 +25,8 @@ func newUserFaults(n NewUser) []casework.Fault {
 	return faults
 }
 
-// Create makes an account. Only admin IT may, and for the roles of access.ByTwo only
-// with a second person, and without a password: see LinkFor. The error is Invalid with the faulty fields, Conflict if the
+// Create makes an account. Only admin IT may, and for the roles of ByTwo only with a second person,
+// and without a password: see LinkFor. The error is Invalid with the faulty fields, Conflict if the
 // login is taken, or Forbidden.
 func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (casework.User, error) {
 	in.Login = foldLogin(in.Login)
@@ -196,9 +196,9 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 	return out, nil
 }
 
-// opens reports whether a change lets an account read the cases of others, or confirm,
-// where it did not: by a role of access.ByTwo, by another unit to supervise, or because
-// such an account is in use again.
+// opens reports whether a change lets an account read the cases of others, or confirm, where it did
+// not: by a role of ByTwo, by another unit to supervise, or because such an account is in use
+// again.
 func opens(before, after casework.User) bool {
 	return !after.Disabled && (len(gained(before.Roles, after.Roles)) > 0 ||
 		before.Disabled && len(gained(nil, after.Roles)) > 0 ||

@@ -19,10 +19,10 @@ func (b *Broken) Error() string { return fmt.Sprintf("audit line %d: %s", b.Seq,
 // the store alive.
 const verifyStep = 1000
 
-// Verify recomputes the chain from line from on (1, or 0, for all of it) and
-// returns how many lines there are and the hash of the last one. Compare these
-// with an anchor kept elsewhere: who can rewrite every line can also rewrite
-// the head. The error is *Broken, with the first bad line, or the store's.
+// Verify recomputes the chain from line from on (1, or 0, for all of it) and returns how many lines
+// there are and the hash of the last one. Compare these with an anchor kept elsewhere: whoever can
+// rewrite every line can also rewrite the head. The error is *Broken, with the first bad line, or
+// the store's.
 func (t Trail) Verify(store casework.Store, from uint64) (count uint64, head string, err error) {
 	w := walker{next: max(from, 1)}
 	for done := false; !done; {

@@ -26,9 +26,9 @@ type Archive struct {
 	Write func(io.Writer) error
 }
 
-// Archive packs a case as a ZIP that is readable without this program: a page in
-// plain HTML, the same as JSON, the documents, and a manifest with the SHA-256
-// of each. kind is exchange.WholeCase, or SubjectCopy for the person it is about.
+// Archive packs a case as a ZIP that is readable without this program: a page in plain HTML, the
+// same as JSON, the documents, and a manifest with the SHA-256 of each. kind is WholeCase, or
+// SubjectCopy for the person it is about.
 //
 // It is an export: the gate is asked for that and the line is in the trail
 // before a byte is given out. The contents of documents are read while the

@@ -294,7 +294,8 @@ func monthOf(s string) int {
 	return monthNames[strings.ToLower(s[:3])]
 }
 
-// fullYear reads a year. Of two digits it takes the century that is not to come.
+// fullYear reads a year. Of two digits it takes the latest century that does not put it in the
+// future.
 func fullYear(s string, today time.Time) (y int, two bool) {
 	if y := casework.BirthYear(s); y != 0 {
 		return y, false

@@ -36,8 +36,8 @@ type Config struct {
 	Forget  func(casework.CaseID)                                       // takes a case out of the index
 	Shred   func(ctx context.Context, owners ...string) error           // erases owners for good
 	Copy    func(casework.Tx, casework.CaseID) (caseload.Bundle, error) // all that is kept of a case
-	// Report returns the report of a month, as outsiders may see it if outside,
-	// and Served whom it counts. Both say Invalid or Forbidden as the desk does.
+	// Report returns the report of a month, as outsiders may see it if outside, and Served whom it
+	// counts. Both return the errors of report.Service.
 	Report func(ctx context.Context, by casework.Actor, month report.Month, outside bool) (report.Report, error)
 	Served func(casework.Tx, report.Month) ([]casework.CaseID, error)
 	Clock  func() time.Time
@@ -68,8 +68,8 @@ func (c Config) Check() error {
 	})
 }
 
-// Service holds the use cases on imports and archives. Long work is done by Run;
-// all methods may be called at once.
+// Service holds the use cases on imports and archives. Long work is done by Run; all methods may be
+// called concurrently.
 type Service struct {
 	cfg  Config
 	bell chan struct{} // there is work
@@ -80,7 +80,7 @@ type Service struct {
 	step chan struct{} // closed and made new at each step of the work
 }
 
-// New returns the use cases. Nothing long moves before Run.
+// New returns the use cases. Imports make no progress until Run is called.
 func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err

@@ -229,7 +229,7 @@ func sheetRows(f *excelize.File, sheet string) (rows [][]string, err error) {
 	return rows, it.Error()
 }
 
-// checkZip refuses a file that would grow beyond measure, before it is unpacked.
+// checkZip refuses a file that would unpack to more than the limits, before it is unpacked.
 func checkZip(content []byte) error {
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
@@ -285,8 +285,8 @@ func (t parsedTable) numbered() (rows []ImportRow) {
 	return rows
 }
 
-// headingRow is the row, of the first ten that are not blank, that names most
-// columns; at least one must be known, else it is the first with two cells.
+// headingRow is the row, of the first fifteen, that names most columns; at least one must be known,
+// else it is the first with two cells.
 func headingRow(rows [][]string) int {
 	best, most, fallback := -1, 0, -1
 	for i, row := range rows[:min(len(rows), 15)] {

@@ -11,7 +11,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// struck stands for a row that is gone, so that nobody else is missed who was in it.
+// struck replaces a removed row, so that the uploader notices if it was about somebody else.
 const struck = "this row was about somebody who is erased; if it was somebody else, upload them again"
 
 // erased is somebody who is to be forgotten, as tables may name them.

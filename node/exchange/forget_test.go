@@ -8,8 +8,8 @@ import (
 	"serasi/node/exchange"
 )
 
-// Who is erased stands in no table any more that was uploaded, run or not, by whatever
-// it names them. A namesake stays, and so does everybody else.
+// Whoever is erased stands in no table any more that was uploaded, run or not, by whatever it names
+// them. A namesake stays, and so does everybody else.
 func TestWhoIsErasedIsInNoTable(t *testing.T) {
 	w := newWorld(t)
 	w.run()

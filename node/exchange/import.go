@@ -135,8 +135,8 @@ type Upload struct {
 	Changed  time.Time       `json:"changed"`
 }
 
-// An ImportWorker is who started the work, as it was decided then: the work goes
-// on in that name after a restart.
+// An ImportWorker is the user who started the work, as it was decided then: the work goes on in
+// that name after a restart.
 type ImportWorker struct {
 	User  casework.UserID `json:"user"`
 	Name  string          `json:"name,omitempty"`
@@ -145,8 +145,8 @@ type ImportWorker struct {
 	Via   string          `json:"via,omitempty"`
 }
 
-// Actor is who the work is done as. What it needed to be started was proved
-// then.
+// Actor returns the actor in whose name the work runs. They proved their identity when they started
+// it.
 func (w *ImportWorker) Actor() casework.Actor {
 	if w == nil {
 		return casework.Actor{}

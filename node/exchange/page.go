@@ -16,8 +16,8 @@ import (
 	"serasi/node/report"
 )
 
-// page is what index.html shows. It is Indonesian: it is for whoever is handed
-// the archive, with no program that could speak otherwise.
+// page is what index.html shows. It is Indonesian: it is for whoever is handed the archive, with no
+// program that could translate it.
 type page struct {
 	Title, Made, Kind string
 	Subject           bool
@@ -98,7 +98,7 @@ func moment(t, zone time.Time) string {
 	return t.In(zone.Location()).Format("02-01-2006 15.04 MST")
 }
 
-// claimNames are what the kinds of claims are called.
+// claimName returns the Indonesian name of a kind of claim.
 func claimName(k casework.ClaimKind) string {
 	for _, c := range Columns() {
 		if string(c.Target) == string(k) {

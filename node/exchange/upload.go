@@ -66,7 +66,7 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, name string, 
 		State:    ImportMapping,
 		Defaults: ImportDefaults{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Unit: by.Unit},
 	}
-	// Who may not must not be received from either.
+	// Check the permission before reading any of the file.
 	err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.cfg.Gate.Check(tx, by, casework.PrepareImport, nil) })
 	if err != nil {
 		return Upload{}, svc.cfg.Deny(ctx, by.Did(casework.PrepareImport, "upload"), err)

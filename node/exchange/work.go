@@ -206,8 +206,7 @@ func keysOf(p casework.Person) (keys []string) {
 	return keys
 }
 
-// visible drops the cases that by may not find: not even that they are there is
-// told.
+// visible drops the cases that by may not find: by must not learn that they exist.
 func (svc *Service) visible(by casework.Actor, ids []casework.CaseID) (out []casework.CaseID) {
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		for _, id := range ids {

@@ -66,8 +66,8 @@ func plain(c report.Cell) string {
 	return casework.Inert(c.Text)
 }
 
-// nowhere is a folder that cannot be. The library puts large sheets on the disk, where
-// they would lie in plain text, and keeps them in memory if it finds no place there.
+// nowhere is a folder that cannot exist. The library puts large sheets on the disk, where they
+// would lie in plain text, and keeps them in memory if it finds no place there.
 const nowhere = "/dev/null/none"
 
 func writeXLSX(w io.Writer, sheets []report.Worksheet) (err error) {

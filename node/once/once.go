@@ -1,7 +1,6 @@
-// Package once sees to it that a write which has a number of its own is done once,
-// however often it is sent: by a program that names an Idempotency-Key, or by a
-// browser that sends a form again. It keeps what came of it for a day, and knows
-// neither programs nor pages.
+// Package once ensures that a write with a unique number is done once, however often it is sent: by
+// a program that names an Idempotency-Key, or by a browser that sends a form again. It keeps what
+// came of it for a day, and knows neither programs nor pages.
 package once
 
 import (
@@ -27,7 +26,7 @@ const (
 	Unknown = "unknown"
 )
 
-// An Outcome is what came of a write. The zero State is that nothing was changed.
+// An Outcome is what came of a write. The zero State means that nothing was changed.
 type Outcome struct {
 	State  string      `json:"state"`
 	Boot   string      `json:"boot"` // the process that runs it
@@ -65,7 +64,7 @@ func New(store casework.Store, clock func() time.Time, up func() time.Duration) 
 	return &Book{store: store, clock: clock, up: up, boot: rand.Text()}
 }
 
-// rowID keeps the numbers of people apart.
+// rowID includes the user, so that the numbers of two users never collide.
 func rowID(user casework.UserID, number string) string {
 	sum := sha256.Sum256([]byte(string(user) + "\x00" + number))
 	return hex.EncodeToString(sum[:16])

@@ -27,9 +27,8 @@ func (b *Book) sweepIfDue(ctx context.Context) error {
 	return err
 }
 
-// Sweep deletes the outcomes that have lain here for a day and returns how many
-// there were. Reserve does it once an hour; a node calls it in its housekeeping, so
-// that it is done on a quiet day too.
+// Sweep deletes the outcomes that are a day old and returns how many there were. Reserve does it
+// once an hour; a node calls it in its housekeeping, so that it is done on a quiet day too.
 func (b *Book) Sweep(ctx context.Context) (int, error) {
 	n := 0
 	err := b.store.Update(ctx, func(tx casework.Tx) error {

@@ -81,7 +81,7 @@ func startOf(cursor string) (int, error) {
 	return n, nil
 }
 
-// A list is what lies behind one figure: cases, or things that are none.
+// A list is what lies behind one figure: cases, or other things.
 type list struct {
 	cases  []casework.CaseID
 	values []float64

@@ -105,7 +105,7 @@ var noteCodes = map[string]string{
 	"rapid assessment": "responses",
 }
 
-// words of a companion are a row of ReportEntries of their own.
+// companionRow is the id of the row in ReportEntries that holds a companion's text.
 func companionRow(month Month, user casework.UserID) string {
 	return string(month) + " " + string(user)
 }
@@ -118,8 +118,8 @@ func obstacles(tx casework.Tx, month Month, user casework.UserID) (string, error
 	return e.Values["obstacles"], nil
 }
 
-// Tell keeps what by says about obstacles in the own report of a month. The
-// last word counts: nobody else writes there.
+// Tell keeps what by says about obstacles in their own report of a month. The last write wins:
+// nobody else writes there.
 func (svc *Service) Tell(ctx context.Context, by casework.Actor, month Month, words string) error {
 	e := Entries{Month: month, Values: map[string]string{"obstacles": words}, By: by.User, At: svc.now()}
 	if err := casework.Faulty(e.Check()...); err != nil {

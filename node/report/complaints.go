@@ -9,8 +9,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Complain enters a complaint. Whoever may take in people may take in what they
-// have to say; reading the register is for others.
+// Complain enters a complaint. Whoever may register people may enter one; reading the register
+// needs the right to read reports.
 func (svc *Service) Complain(ctx context.Context, by casework.Actor, in NewComplaint) (c Complaint, err error) {
 	if err := casework.Faulty(in.Check(svc.now())...); err != nil {
 		return c, err
@@ -53,7 +53,7 @@ func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool
 	return out, nil
 }
 
-// Complaint returns one of them.
+// Complaint returns one complaint.
 func (svc *Service) Complaint(ctx context.Context, by casework.Actor, id string) (c Complaint, err error) {
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, "complaint "+id, func(tx casework.Tx) (err error) {
 		c, err = rowOf[Complaint](tx, table.Complaints, id)

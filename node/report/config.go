@@ -12,7 +12,7 @@ import (
 // Spread writes worksheets as a file: format is csv or xlsx.
 type Spread func(w io.Writer, format string, sheets []Worksheet) error
 
-// Config is what a Service needs. All of it is required.
+// Config is what a Service needs. All but Tell is required.
 type Config struct {
 	casework.Guard
 	Spread Spread
@@ -40,7 +40,7 @@ func (c Config) Check() error {
 	})
 }
 
-// Service holds the use cases on reports. All methods may be called at once.
+// Service holds the use cases on reports. All methods may be called concurrently.
 type Service struct{ cfg Config }
 
 // New returns the use cases.

@@ -89,8 +89,8 @@ func (p period) hasDay(d casework.Day) bool { return d.Valid() && string(d)[:7] 
 // lastDay is the last day of the month.
 func (p period) lastDay() casework.Day { return casework.DayOf(p.until.AddDate(0, 0, -1)) }
 
-// A mover is a beneficiary of the month: where he stands in the four columns,
-// and in which group of each breakdown he was at the start and at the end.
+// A mover is a beneficiary of the month: where they stand in the four columns, and in which group
+// of each breakdown they were at the start and at the end.
 type mover struct {
 	Case    casework.CaseID `json:"case"`
 	Opening bool            `json:"o,omitempty"`
@@ -178,7 +178,7 @@ func (t tallies) flow(m mover, s span) {
 	}
 }
 
-// share returns how many percent of what is weighed are as ok says.
+// share returns a function that gives the percentage of values that satisfy ok.
 func share(ok func(float64) bool) func([]float64) float64 {
 	return func(list []float64) float64 {
 		n := 0

@@ -33,7 +33,7 @@ type span struct {
 // aftercare is how long after the end of a case something may still fall due.
 const aftercare = 7 // months
 
-// facts reads the cases that matter to the time from from until until.
+// facts reads the cases that matter to the period [from, until).
 func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until time.Time) ([]fact, error) {
 	var out []fact
 	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
@@ -106,8 +106,8 @@ var endings = map[string]string{
 	"mengundurkan diri": "out.resigned", "meninggalkan balai tanpa izin": "out.left", "meninggal dunia": "out.died",
 }
 
-// bornJoined reports whether the record of a person was joined to an earlier one as
-// it was made: a new episode, opened by somebody to whom the former is closed.
+// bornJoined reports whether the record of a person was joined to an earlier one as it was made: a
+// new episode, opened by somebody who may not read the earlier one.
 func bornJoined(tx casework.Tx, home casework.CaseID, p casework.Person) (bool, error) {
 	list, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home)
 	return slices.ContainsFunc(list, func(d casework.PairDecision) bool {

@@ -33,8 +33,8 @@ func (m Month) first(zone *time.Location) (time.Time, error) {
 	return t, err
 }
 
-// Bounds returns the first instant of m and the first one after it. Of a month
-// that is none both are zero.
+// Bounds returns the first instant of m and the first one after it. For an invalid month both are
+// zero.
 func (m Month) Bounds(zone *time.Location) (from, until time.Time) {
 	from, err := m.first(zone)
 	if err != nil {
@@ -119,9 +119,9 @@ func (f Figure) String() string {
 	return strconv.FormatFloat(f.Value, 'f', -1, 64)
 }
 
-// A Flow is one row of a breakdown. Opening + In - Out is Closing, in every
-// row. Who changes the group within the month (a child comes of age) is Out of
-// one and In of the other, and Moved counts him in both.
+// A Flow is one row of a breakdown. Opening + In - Out is Closing, in every row. Whoever changes
+// group within the month (a child comes of age) is Out of one and In of the other, and counts in
+// MovedOut and MovedIn.
 type Flow struct {
 	Group    string `json:"group"` // "": not known
 	Opening  int    `json:"opening"`
@@ -299,7 +299,7 @@ func ParseFigure(s string) (float64, bool) {
 	return v, err == nil
 }
 
-// Behind is one page of what a figure counts: cases, or things that are none.
+// Behind is one page of what a figure counts: cases, or other things.
 type Behind struct {
 	Code   string    `json:"code"`
 	Items  []Counted `json:"items"`

@@ -8,8 +8,7 @@ import (
 	"serasi/node/casework"
 )
 
-// groups returns the group of a case in each of report.Breakdowns at a time.
-// Only the age changes with it.
+// groups returns the group of a case in each of Breakdowns at a time. Only the age changes with it.
 func (f fact) groups(at time.Time, zone *time.Location) []string {
 	return []string{
 		f.p.Value(casework.ClaimSex), ageGroup(f.p, at.In(zone)), f.c.Cluster, first(f.c.PPKS), ragam(f.c.Ragam),
@@ -57,9 +56,8 @@ func ageClass(years int) string {
 	}
 }
 
-// Sources are the ways in of form F1, with the words that betray them: people
-// write "Diantar keluarga (paman)". What fits none is "lainnya", because free
-// text may hold a name.
+// sources are the ways of arrival on form F1, with the words that indicate each: people write
+// "Diantar keluarga (paman)". What fits none is "lainnya", because free text may hold a name.
 var sources = []struct{ group, words string }{
 	{casework.FromBalai, "rujukan balai|serah terima"},
 	{"rujukan Dinsos", "dinsos|dinas sosial"},

@@ -18,7 +18,7 @@ var (
 	waiting = []string{"queued", "offered", "asked", "waitlisted"}
 )
 
-// handoffs reads the transfers and referrals that matter to months from from on.
+// handoffs reads the transfers and referrals that matter to the period [from, until).
 func handoffs(tx casework.Tx, from, until time.Time) ([]referral.Handoff, error) {
 	var out []referral.Handoff
 	err := tx.Each(table.Handoffs, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
@@ -37,8 +37,8 @@ func handoffs(tx casework.Tx, from, until time.Time) ([]referral.Handoff, error)
 	return out, nil
 }
 
-// handoffs counts those sent and got in the month, what was answered in it, and
-// what waits at its end.
+// handoffs counts those sent and received in the month, what was answered in it, and what waits at
+// its end.
 func (p period) handoffs(t tallies, list []referral.Handoff) {
 	names := map[referral.Box]string{referral.Out: "sent", referral.In: "got"}
 	for _, name := range names {

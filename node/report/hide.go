@@ -14,9 +14,9 @@ var families = [][]string{
 	{"got", "got.accepted", "got.declined", "got.waiting"},
 }
 
-// veil hides what would let an outsider recognise somebody: figures and groups
-// of one to four people, and, where one hidden part could be told from the sum,
-// the next smallest too. Text written by hand stays inside.
+// veil hides what would let an outsider recognise somebody: figures and groups of one to four
+// people, and, where one hidden part could be derived from the sum, the next smallest too. Text
+// written by hand stays inside.
 func veil(r Report) Report {
 	r.Outside, r.Corrections = true, nil
 	r.Figures = slices.Clone(r.Figures)
@@ -30,7 +30,7 @@ func veil(r Report) Report {
 	for _, family := range families {
 		closeFamily(r.Figures, family[1:])
 	}
-	// opening + in - out = closing: of four, one alone can be told.
+	// opening + in - out = closing: a single hidden figure follows from the other three.
 	closeFamily(r.Figures, []string{"open", "in", "out", "close"})
 	r.Breakdowns = slices.Clone(r.Breakdowns)
 	for i, b := range r.Breakdowns {
@@ -66,8 +66,8 @@ func closeFamily(figures []Figure, parts []string) {
 	}
 }
 
-// veilRows hides a group whole if any of its columns is small: from three
-// columns the fourth can be told.
+// veilRows hides a group whole if any of its columns is small: the fourth column follows from the
+// other three.
 func veilRows(rows []Flow) []Flow {
 	rows = slices.Clone(rows)
 	hidden, next := 0, -1

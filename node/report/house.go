@@ -44,8 +44,7 @@ func (p period) house(t tallies, s dataset) {
 	}
 }
 
-// begin makes figures that are zero unless something counts, since there are
-// records of their kind.
+// begin sets figures to zero, instead of unknown, if the balai keeps records of their kind.
 func (t tallies) begin(any bool, codes ...string) {
 	for _, code := range codes {
 		if any {

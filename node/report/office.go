@@ -106,8 +106,8 @@ func (s Staff) Expiring(day casework.Day) (out []Certificate) {
 	return out
 }
 
-// NewComplaint is what somebody says against the balai. It belongs to no case:
-// who complains need not be known here, and need not say who they are.
+// NewComplaint is what somebody says against the balai. It belongs to no case: whoever complains
+// need not be known here, and need not say who they are.
 type NewComplaint struct {
 	At    time.Time `json:"at" doc:"When it came"`
 	Way   string    `json:"way" doc:"langsung, telepon, surat, media sosial, SP4N-LAPOR!, kementerian or lainnya"`
@@ -148,8 +148,8 @@ type Complaint struct {
 // Hours is how long the answer to c took.
 func (c Complaint) Hours() float64 { return casework.Since(c.Answered, c.At).Hours() }
 
-// A Thing is what a figure of a report counts and is no case. It names nobody;
-// what it is called is looked up when the list is read.
+// A Thing is anything other than a case that a figure counts. It names nobody; what it is called is
+// looked up when the list is read.
 type Thing struct {
 	Kind  string       `json:"kind" doc:"bed, partner, agreement, staff, complaint, breach or handoff"`
 	ID    string       `json:"id"`

@@ -164,8 +164,8 @@ func listOf(movers []mover, i int, group, column string) []casework.CaseID {
 	return out
 }
 
-// differ returns how many of is were not in were, and the other way round. A
-// case that counts twice is there twice.
+// differ returns how many items of the first list are missing from the second, and the other way
+// round. A case that counts twice is there twice.
 func differ[T comparable](is, were []T) (added, gone int) {
 	n := map[T]int{}
 	for _, id := range is {

@@ -92,8 +92,8 @@ func (svc *Service) AddStaff(ctx context.Context, by casework.Actor, in NewStaff
 	return s, err
 }
 
-// ChangeStaff replaces a row that was seen at version. Who leaves gets a last
-// day; the row stays, because months before count it.
+// ChangeStaff replaces a row that was seen at version. Whoever leaves gets a last day; the row
+// stays, because months before count it.
 //
 // The error is Conflict with both versions if the edit was stale.
 func (svc *Service) ChangeStaff(ctx context.Context, by casework.Actor, id string, version uint64, in NewStaff) (s Staff, err error) {

@@ -10,7 +10,7 @@ import (
 // as brought along.
 const settling = 24 * time.Hour
 
-// arrived counts who came in without a NIK.
+// arrived counts those who came in without a NIK.
 func (p period) arrived(t tallies, f fact, s span) {
 	if !p.has(s.in) {
 		return

@@ -38,9 +38,9 @@ type found struct {
 	at     string // where it stands in the list; see place
 }
 
-// Errands returns a page of what waits for by, the most urgent first. Of what is
-// secret, whoever may give the grant is told that it waits, and nobody else anything.
-// That somebody looked is recorded before the answer is given.
+// Errands returns a page of what waits for by, the most urgent first. Without its grant, a secret
+// errand shows only to whoever may give the grant, and only as waiting. Errands records the read
+// before it answers.
 //
 // The error is Invalid if the cursor was not given out here.
 func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (page Errands, err error) {
@@ -168,7 +168,7 @@ func (x *Index) Inbox(ctx context.Context, by casework.Actor) (n int, err error)
 	return len(list), err
 }
 
-// Dues returns the tasks of a user in all cases, or of everybody if it is nobody's.
+// Dues returns the tasks of a user in all cases, or of everybody if of is empty.
 func (x *Index) Dues(ctx context.Context, of casework.UserID) (list []care.Due, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return nil, err
@@ -330,8 +330,7 @@ func (x *Index) today(by casework.Actor, now time.Time) (roles []casework.Role) 
 	return roles
 }
 
-// task is a task as an errand. What came by itself has no words of its own: its kind
-// says it.
+// task is a task as an errand. A task that the node made has no text: its kind describes it.
 func (x *Index) task(d care.Due) Wait {
 	e := Errand{
 		Kind: IsDue, Words: d.What, Case: d.Case, Number: d.Number, Path: "/kasus/" + string(d.Case) + "/tugas",
@@ -357,7 +356,8 @@ func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []found) (o
 	return out, len(all) > len(out), err
 }
 
-// shown leaves out what by may not know of, and veils what they may only know to wait.
+// shown leaves out what by may not know of, and strips the details where they may only know that
+// something waits.
 func (x *Index) shown(tx casework.Tx, by casework.Actor, list []found) (out []found, err error) {
 	by.StepUp = true // one more proof is asked for when it is done
 	for _, f := range list {
@@ -410,7 +410,7 @@ func (x *Index) may(tx casework.Tx, by casework.Actor, f found) error {
 	return x.cfg.Gate.Check(tx, by, f.For.May, c)
 }
 
-// dressed puts in whom it is about, as far as by may know.
+// dressed adds the case number and the name of the person, as far as by may know.
 func (x *Index) dressed(tx casework.Tx, by casework.Actor, f found) (Errand, error) {
 	if f.on.id == "" || f.Name != "" {
 		return f.Errand, nil

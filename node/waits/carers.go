@@ -22,18 +22,18 @@ type Carer struct {
 	Knows bool            `json:"knows,omitempty" doc:"Had this person before, or was chosen when the offer was accepted"`
 }
 
-// Carers returns who here could look after the person of a handoff, the best first: who
-// knows them already, then the social workers of the unit that has most cases of this
-// kind, and of these whoever leads the fewest. Who has left is not among them.
+// Carers returns who here could look after the person of a handoff, the best first: whoever knows
+// them already, then the social workers of the unit that has most cases of this kind, and of these
+// whoever leads the fewest. Whoever has left is not among them.
 //
-// The error is NotFound, or Forbidden for who may not see the handoff.
+// The error is NotFound, or Forbidden for whoever may not see the handoff.
 func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.HandoffID) (list []Carer, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return nil, err
 	}
 	var knows casework.UserID
 	kind := ""
-	order := map[casework.UserID]int{} // who knows the person comes first, then who can sign in, then social workers
+	order := map[casework.UserID]int{} // first whoever knows the person, then whoever can sign in, then social workers
 	err = x.cfg.Store.View(func(tx casework.Tx) error {
 		if knows, kind, err = x.comes(tx, by, id); err != nil {
 			return err

@@ -21,7 +21,7 @@ type Config struct {
 	Balai casework.BalaiCode
 	Log   func(words string, args ...any) // nil: nobody hears of a row that does not open
 
-	// Dues returns what tells the tasks of a case in a transaction.
+	// Dues returns a function that lists the tasks of a case in a transaction.
 	Dues func(casework.Tx) (func(casework.Case) ([]care.Due, error), error)
 	// Shows reports whether by may know of a task in a case they may read.
 	Shows func(tx casework.Tx, by casework.Actor, d care.Due) (bool, error)
@@ -30,7 +30,7 @@ type Config struct {
 	Shares func(f func(tx casework.Tx, mine func(owner string) bool) error) error
 }
 
-// An Index holds what waits in the balai. All methods may be called at once.
+// An Index holds what waits in the balai. All methods may be called concurrently.
 type Index struct {
 	cfg Config
 
@@ -149,8 +149,8 @@ var ofCase = map[table.Name]bool{
 	table.Outsides:     true,
 }
 
-// alone are the tables whose rows wait each for itself, and those that belong to the
-// balai and not to a case.
+// alone are the tables in which each row can wait by itself. The value is true if the rows belong
+// to the balai, false if they belong to a case.
 var alone = map[table.Name]bool{
 	table.Handoffs:       true,
 	table.LetterCards:    true,
@@ -178,7 +178,7 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if t == table.Houses { // who came to live here may wait for a bed now
+	if t == table.Houses { // whoever came to live here may wait for a bed now
 		x.known = false
 		return
 	}

@@ -9,7 +9,7 @@ import (
 	"serasi/node/casework/referral"
 )
 
-// A CaseFile is what tells what waits in a case beside its tasks.
+// A CaseFile holds the records that decide what waits in a case, apart from its tasks.
 type CaseFile struct {
 	Case     casework.Case
 	Since    time.Time // it has been at this balai since then
@@ -80,9 +80,9 @@ func (f CaseFile) needsBed() bool {
 	}) && !slices.ContainsFunc(f.Stays, func(s care.Record[care.Stay]) bool { return s.Balai == f.Balai && !s.Written.Before(f.Since) })
 }
 
-// Unclassed reports whether the kepala balai has yet to say if a case is secret: its
-// category or assessment is, and dates from before that made it so. Until then all see it who
-// saw it before.
+// Unclassed reports whether the kepala balai has yet to say if a case is secret: its category or
+// assessment is secret, but was recorded before that made a case secret. Until then whoever saw the
+// case still sees it.
 func Unclassed(c casework.Case) bool {
 	return (c.State == casework.Open || c.State == casework.Closed) && len(c.Undecided()) > 0
 }

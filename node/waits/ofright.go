@@ -14,8 +14,7 @@ var (
 	erasers   = []casework.Role{casework.Head, casework.DPO}
 )
 
-// OfGlass returns who judges a case that was opened in an emergency. What those who
-// watch are told names nobody.
+// OfGlass returns who judges a case that was opened in an emergency. The errand names nobody.
 func OfGlass(g access.Glass) []Wait {
 	if g.Verdict != "" {
 		return nil
@@ -132,8 +131,7 @@ func (s Staff) confirms(ask access.Second) bool {
 // atCounter is how long somebody sits at the counter before it is too long.
 const atCounter = time.Hour
 
-// OfNotice returns whom a notice is for. Who has to do something about it reads that
-// already.
+// OfNotice returns whom a notice is for. It skips whoever has an errand about the same matter.
 func OfNotice(n access.Notice, staff Staff) []Wait {
 	asked := map[string][]casework.Role{
 		access.NoticeGlass:    reviewers,

@@ -347,7 +347,7 @@ func one[T any](decode func(any) error, of func(T) ([]Wait, error)) ([]Wait, err
 	return of(v)
 }
 
-// plain is for what rests on nothing else.
+// plain adapts a function that needs nothing but its row.
 func plain[T any](of func(T) []Wait) func(T) ([]Wait, error) {
 	return func(v T) ([]Wait, error) { return of(v), nil }
 }

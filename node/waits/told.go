@@ -13,9 +13,9 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Told returns who knows that a case has come: its worker, or, if it has none, all whose
-// page says so, whoever is on duty first. By, who is left out, has opened the case or may
-// read it.
+// Told returns who knows that a case has come: its worker, or, if it has none, all whose page says
+// so, whoever is on duty first. The list leaves out by, who must have opened the case or be allowed
+// to read it.
 func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID) (list []casework.Colleague, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return nil, err

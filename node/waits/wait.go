@@ -20,8 +20,8 @@ type For struct {
 	Users []casework.UserID // each of them,
 	Roles []casework.Role   // and whoever has one of these roles; a supervisor only if the case is of their unit
 	Not   casework.UserID   // but never this one: it takes somebody else
-	May   casework.Action   // who may not do this is not asked; "": no permission is needed
-	Still bool              // but who may not is still told that it waits, and not whom it is about
+	May   casework.Action   // whoever may not do this is not asked; "": no permission is needed
+	Still bool              // but whoever may not is still told that it waits, and not whom it is about
 }
 
 // Deputy stands among the roles of a Wait for whoever signs letters of a kind in
@@ -66,8 +66,8 @@ func (s Staff) those(ids ...casework.UserID) (here []casework.UserID) {
 	return here
 }
 
-// or returns f for the first of these users who are still there, else for the chiefs:
-// what somebody left undone does not leave with them.
+// or picks the first of these users who is still there, else the supervisors and the head: what
+// somebody left undone does not leave with them.
 func (s Staff) or(may casework.Action, ids ...casework.UserID) For {
 	if here := s.those(ids...); len(here) > 0 {
 		return For{Users: here[:1], May: may}
@@ -93,7 +93,7 @@ const (
 	week = 7 * 24 * time.Hour
 	// within is how long something may wait that needs somebody soon.
 	within = 24 * time.Hour
-	// atOnce is how long somebody may wait for a worker who needs help within a day.
+	// atOnce is how long somebody who needs help within a day may wait for a worker.
 	atOnce = time.Hour
 )
 
@@ -105,7 +105,7 @@ func pressing(c casework.Case) casework.Urgency {
 	return urgent(c.Urgency)
 }
 
-// urgent leaves out what is not.
+// urgent returns u, or "" if u is not urgent.
 func urgent(u casework.Urgency) casework.Urgency {
 	if u == casework.NotUrgent {
 		return ""

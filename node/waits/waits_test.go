@@ -280,8 +280,8 @@ func TestWhoLooksAfterIt(t *testing.T) {
 	}
 }
 
-// Who has to do something reads that once: a notice about it is for the others. On the
-// last day nobody relies on one officer.
+// Whoever has to do something reads that once: a notice about it is for the others. On the last day
+// nobody relies on one officer.
 func TestOneLineForOneThing(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1")
@@ -320,7 +320,7 @@ func TestADraftWaitsForItsWriter(t *testing.T) {
 	}
 }
 
-// Who was handed over to live here waits for a bed, where beds are kept at all.
+// Whoever was handed over to live here waits for a bed, where beds are kept at all.
 func TestWhoComesToLiveHereNeedsABed(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1")
