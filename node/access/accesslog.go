@@ -20,13 +20,9 @@ func (p *Privacy) Looks(ctx context.Context, by casework.Actor, id casework.Case
 			if err != nil {
 				return false, err
 			}
-			var line casework.Line
-			found, err := tx.Get(table.Audit, casework.NodeOwner, row, &line)
-			switch {
-			case err != nil:
+			line, err := getLine(tx, seq)
+			if err != nil {
 				return false, err
-			case !found:
-				return false, &Broken{seq, "it is missing"}
 			}
 			if line.User != "" {
 				times[Look{Day: line.At.In(p.cfg.Zone).Format("2006-01-02"), Role: line.Role, What: purpose(line)}]++

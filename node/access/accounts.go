@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -65,22 +66,13 @@ func New(c Config) (*Accounts, error) {
 	if c.Clock == nil {
 		c.Clock = time.Now
 	}
-	if c.Cost == (Cost{}) {
-		c.Cost = DefaultCost
-	}
-	if c.AtOnce == 0 {
-		c.AtOnce = 2
-	}
-	if c.Issuer == "" {
-		c.Issuer = "SERASI"
-	}
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
 	return &Accounts{
-		store: c.Store, clock: c.Clock, issuer: c.Issuer, demand: c.SecondFactor, log: c.Log,
+		store: c.Store, clock: c.Clock, issuer: cmp.Or(c.Issuer, "SERASI"), demand: c.SecondFactor, log: c.Log,
 		trail: Trail{Clock: c.Clock}, gate: Gate{Clock: c.Clock},
-		passwords: newPasswords(c.Cost, c.AtOnce),
+		passwords: newPasswords(cmp.Or(c.Cost, DefaultCost), cmp.Or(c.AtOnce, 2)),
 		throttle:  throttle{tries: map[string]tries{}},
 	}, nil
 }
@@ -191,10 +183,7 @@ func getAccount(tx casework.Tx, id casework.UserID) (account, error) {
 }
 
 func putAccount(tx casework.Tx, row account) error {
-	if err := tx.Put(table.Users, casework.NodeOwner, string(row.ID), row); err != nil {
-		return fmt.Errorf("account: %w", err)
-	}
-	return nil
+	return wrapError("account", tx.Put(table.Users, casework.NodeOwner, string(row.ID), row))
 }
 
 // eachAccount calls f for each account until it returns false.

@@ -54,7 +54,7 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (casework.Ac
 	if err != nil {
 		return casework.Actor{}, err
 	}
-	by.Token, by.StepUp = t.ID, hasScope(t, ScopeStepUp)
+	by.Token, by.StepUp = t.ID, slices.Contains(t.Scopes, ScopeStepUp)
 	a.touch(ctx, hash, t.Used, now)
 	return by, nil
 }
@@ -86,52 +86,27 @@ func wellFormed(s string) bool {
 	return err == nil && len(raw) == 32 // the decoder skips line breaks
 }
 
-func hasScope(t Token, s Scope) bool {
-	return slices.Contains(t.Scopes, s)
-}
-
-// eachToken calls f with the row id and token of each token, until f says no.
-func eachToken(tx casework.Tx, f func(hash string, t Token) (bool, error)) error {
-	return tx.Each(table.Tokens, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-		var t Token
-		if err := decode(&t); err != nil {
-			return false, fmt.Errorf("token: %w", err)
-		}
-		return f(id, t)
-	})
-}
-
 // tokenByID finds a token by the first half of its hash. The error is Unknown if
 // there is none.
 func tokenByID(tx casework.Tx, id string) (t Token, hash string, err error) {
 	if len(id) != idLen {
 		return t, "", casework.Unknown.Because("%s", badToken)
 	}
-	err = tx.Each(table.Tokens, casework.NodeOwner, id, func(row string, decode func(any) error) (bool, error) {
-		if !strings.HasPrefix(row, id) {
-			return false, nil
-		}
-		hash = row
-		return false, decode(&t)
-	})
-	switch {
-	case err != nil:
-		return t, "", fmt.Errorf("token: %w", err)
-	case hash == "":
-		return t, "", casework.Unknown.Because("%s", badToken)
+	err = eachRow(tx, table.Tokens, id, func(row string, found Token) { hash, t = row, found })
+	if err == nil && hash == "" {
+		err = casework.Unknown.Because("%s", badToken)
 	}
-	return t, hash, nil
+	return t, hash, err
 }
 
 // revokeAll ends all tokens of an account. The rows are read before any is
 // written: a walk must not meet its own changes.
 func revokeAll(tx casework.Tx, of casework.UserID) error {
 	live := map[string]Token{}
-	err := eachToken(tx, func(hash string, t Token) (bool, error) {
+	err := eachRow(tx, table.Tokens, "", func(hash string, t Token) {
 		if t.User == of && !t.Revoked {
 			live[hash] = t
 		}
-		return true, nil
 	})
 	if err != nil {
 		return err
@@ -148,11 +123,10 @@ func revokeAll(tx casework.Tx, of casework.UserID) error {
 // roomForToken bounds how many live tokens one account has.
 func roomForToken(tx casework.Tx, of casework.UserID, now time.Time) error {
 	n := 0
-	err := eachToken(tx, func(_ string, t Token) (bool, error) {
+	err := eachRow(tx, table.Tokens, "", func(_ string, t Token) {
 		if t.User == of && !t.Revoked && now.Before(t.Expires) {
 			n++
 		}
-		return true, nil
 	})
 	if err == nil && n >= maxTokens {
 		return casework.Conflict.Because("this account has %d tokens; revoke one first", maxTokens)

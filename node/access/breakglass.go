@@ -88,21 +88,10 @@ func glassOpen(tx casework.Tx, user casework.UserID, id casework.CaseID, at time
 	if id == "" || user == "" {
 		return false, nil
 	}
-	err = eachGlass(tx, id, func(g Glass) bool {
-		open = g.User == user && at.Before(g.Until) && !at.Before(g.At)
-		return !open
-	})
-	return open, err
-}
-
-func eachGlass(tx casework.Tx, id casework.CaseID, f func(Glass) bool) error {
-	return tx.Each(table.BreakGlass, string(id), "", func(_ string, decode func(any) error) (bool, error) {
-		var g Glass
-		if err := decode(&g); err != nil {
-			return false, fmt.Errorf("break glass: %w", err)
-		}
-		return f(g), nil
-	})
+	all, err := casework.RowsOf[Glass](tx, table.BreakGlass, id)
+	return slices.ContainsFunc(all, func(g Glass) bool {
+		return g.User == user && at.Before(g.Until) && !at.Before(g.At)
+	}), err
 }
 
 // BreakGlass lets by see one case for half an hour, and tells those who watch
@@ -131,11 +120,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 		if err := tx.Put(table.BreakGlass, string(id), g.ID, g); err != nil {
 			return fmt.Errorf("break glass: %w", err)
 		}
-		to, err := watchers(tx, c)
-		if err != nil {
-			return err
-		}
-		return a.tell(tx, Notice{Kind: NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name}, to...)
+		return a.tellWatchers(tx, c, Notice{Kind: NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name})
 	})
 	if waits := (secondError{}); errors.As(err, &waits) {
 		err = errors.Join(err, a.AskSecond(ctx, waits.ask))
@@ -150,7 +135,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 // when they are due, then the others, newest first. It needs the right to oversee the balai.
 func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass, error) {
 	var list []Glass
-	err := a.oversee(ctx, by, casework.Oversee, "emergencies", func(tx casework.Tx) error {
+	err := a.guard().Change(ctx, by, casework.Oversee, "emergencies", func(tx casework.Tx) error {
 		return tx.All(table.BreakGlass, func(_, _ string, decode func(any) error) (bool, error) {
 			var g Glass
 			if err := decode(&g); err != nil {
@@ -193,12 +178,6 @@ func (a *Accounts) shut(tx casework.Tx, by casework.Actor, id casework.CaseID) (
 	return err == nil && secrecy(by, casework.ReadCase, &c) != nil, err
 }
 
-// oversee runs f in a transaction if by may do act to no case in particular, and
-// records it; a refusal is recorded too.
-func (a *Accounts) oversee(ctx context.Context, by casework.Actor, act casework.Action, what string, f func(casework.Tx) error) error {
-	return a.guard().Change(ctx, by, act, what, f)
-}
-
 // JudgeEmergency records whether an emergency access was justified. Nobody judges their own. A
 // second verdict is a Conflict; the other errors are Invalid, NotFound and Forbidden.
 func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id casework.CaseID, glass string, v GlassReview) (g Glass, err error) {
@@ -229,14 +208,7 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id cas
 		if v.Verdict != Misused {
 			return nil
 		}
-		to, err := watchers(tx, c)
-		if err != nil {
-			return err
-		}
-		return a.tell(tx, Notice{Kind: NoticeMisused, Case: id, Number: c.Number, About: g.ID, By: g.Name}, to...)
+		return a.tellWatchers(tx, c, Notice{Kind: NoticeMisused, Case: id, Number: c.Number, About: g.ID, By: g.Name})
 	})
-	if err != nil {
-		return Glass{}, err
-	}
-	return g, nil
+	return unlessFailed(g, err)
 }

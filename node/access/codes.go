@@ -61,10 +61,7 @@ func (a *Accounts) ConfirmSecondFactor(ctx context.Context, by casework.Actor, c
 		}
 		return a.trail.Record(tx, lineOf(by, "set second factor", casework.Done, ""))
 	})
-	if err != nil {
-		return nil, err
-	}
-	return recovery, nil
+	return unlessFailed(recovery, err)
 }
 
 // newRecovery replaces the recovery codes of an account, and returns the new ones.

@@ -28,10 +28,7 @@ func DutyOf(tx casework.Tx) (d Duty, err error) {
 
 // Put writes who is on duty.
 func (d Duty) Put(tx casework.Tx) error {
-	if err := tx.Put(table.Settings, casework.NodeOwner, dutyRow, d); err != nil {
-		return fmt.Errorf("write who is on duty: %w", err)
-	}
-	return nil
+	return wrapError("write who is on duty", tx.Put(table.Settings, casework.NodeOwner, dutyRow, d))
 }
 
 // maxDuty is how many may be on duty at once.

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -46,12 +47,9 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 		if err != nil {
 			return err
 		}
-		return p.tell(tx, Notice{Kind: NoticeErasure, Number: c.Number, About: e.ID, By: by.Name}, to...)
+		return p.Tell(tx, Notice{Kind: NoticeErasure, Number: c.Number, About: e.ID, By: by.Name}, to...)
 	})
-	if err != nil {
-		return Erasure{}, err
-	}
-	return e, nil
+	return unlessFailed(e, err)
 }
 
 // casesWith returns all cases of the person of c, if by may erase them all, nobody
@@ -93,10 +91,7 @@ func casesOf(tx casework.Tx, c casework.Case) (ids []casework.CaseID, err error)
 		home casework.CaseID
 		id   casework.PersonID
 	}
-	first := record{c.Home, c.Person}
-	if first.home == "" {
-		first.home = c.ID
-	}
+	first := record{cmp.Or(c.Home, c.ID), c.Person}
 	all, ids := []record{first}, []casework.CaseID{c.ID}
 	for i := 0; i < len(all); i++ {
 		var person casework.Person
@@ -124,33 +119,15 @@ func casesOf(tx casework.Tx, c casework.Case) (ids []casework.CaseID, err error)
 }
 
 func erasures(tx casework.Tx) (list []Erasure, err error) {
-	err = tx.Each(table.Erasures, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var e Erasure
-		if err := decode(&e); err != nil {
-			return false, fmt.Errorf("erasure: %w", err)
-		}
-		list = append(list, e)
-		return true, nil
-	})
-	return list, err
+	return casework.RowsOf[Erasure](tx, table.Erasures, casework.NodeOwner)
 }
 
 func getErasure(tx casework.Tx, id string) (e Erasure, err error) {
-	found, err := tx.Get(table.Erasures, casework.NodeOwner, id, &e)
-	switch {
-	case err != nil:
-		return e, fmt.Errorf("erasure: %w", err)
-	case !found:
-		return e, casework.NotFound.Because("nobody asked for this erasure")
-	}
-	return e, nil
+	return needRow[Erasure](tx, table.Erasures, id, casework.NotFound.Because("nobody asked for this erasure"))
 }
 
 func putErasure(tx casework.Tx, e Erasure) error {
-	if err := tx.Put(table.Erasures, casework.NodeOwner, e.ID, e); err != nil {
-		return fmt.Errorf("erasure: %w", err)
-	}
-	return nil
+	return wrapError("erasure", tx.Put(table.Erasures, casework.NodeOwner, e.ID, e))
 }
 
 // ConfirmErasure is the second of the two people. The cases are erased with
@@ -275,7 +252,7 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 
 // Erasures returns all erasures, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Erasures(ctx context.Context, by casework.Actor) (list []Erasure, err error) {
-	err = p.oversee(ctx, by, casework.Oversee, "erasures", func(tx casework.Tx) (err error) {
+	err = p.guard().Change(ctx, by, casework.Oversee, "erasures", func(tx casework.Tx) (err error) {
 		list, err = erasures(tx)
 		return err
 	})

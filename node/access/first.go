@@ -54,8 +54,8 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.User{}, err
 	}
-	if wait := a.throttle.begin(a.clock(), firstCodeID, "", tries{}); wait > 0 {
-		return casework.User{}, casework.TooMany.Because("too many wrong tries; try again in %s", wait.Round(time.Second))
+	if err := a.begin(counter{key: firstCodeID}); err != nil {
+		return casework.User{}, err
 	}
 	if err := a.store.View(func(tx casework.Tx) error { return a.firstFits(tx, code) }); err != nil {
 		return casework.User{}, a.denied(ctx, casework.Actor{}, "claim first account", err)

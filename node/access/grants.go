@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -62,7 +61,7 @@ const maxGrantDays = 366
 func (a *Accounts) actorAt(tx casework.Tx, row account, via string) (casework.Actor, error) {
 	by := row.actor(via)
 	now := a.clock()
-	err := eachGrant(tx, row.ID, func(g Grant) {
+	err := eachRow(tx, table.Grants, string(row.ID), func(_ string, g Grant) {
 		if g.Holds(now) && !slices.Contains(by.Grants, g.Group) {
 			by.Grants = append(by.Grants, g.Group)
 		}
@@ -72,21 +71,6 @@ func (a *Accounts) actorAt(tx casework.Tx, row account, via string) (casework.Ac
 
 // grantRow is the id of a grant's row: those of one account lie together.
 func grantRow(g Grant) string { return string(g.User) + " " + g.ID }
-
-// eachGrant calls f for the grants of an account, or of all if of is empty.
-func eachGrant(tx casework.Tx, of casework.UserID, f func(Grant)) error {
-	return tx.Each(table.Grants, casework.NodeOwner, string(of), func(id string, decode func(any) error) (bool, error) {
-		if !strings.HasPrefix(id, string(of)) {
-			return false, nil
-		}
-		var g Grant
-		if err := decode(&g); err != nil {
-			return false, fmt.Errorf("grant: %w", err)
-		}
-		f(g)
-		return true, nil
-	})
-}
 
 // Grant lets an account see the cases of a secrecy group. Only the kepala balai
 // may, after a fresh proof, and not for somebody who may never see a case. The
@@ -131,7 +115,7 @@ func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) e
 			return err
 		}
 		var g Grant
-		err := eachGrant(tx, "", func(one Grant) {
+		err := eachRow(tx, table.Grants, "", func(_ string, one Grant) {
 			if one.ID == id {
 				g = one
 			}
@@ -162,7 +146,7 @@ func (a *Accounts) Grants(ctx context.Context, by casework.Actor) ([]Grant, erro
 		if err := a.gate.Check(tx, by, casework.Oversee, nil); err != nil {
 			return err
 		}
-		if err := eachGrant(tx, "", func(g Grant) { list = append(list, g) }); err != nil {
+		if err := eachRow(tx, table.Grants, "", func(_ string, g Grant) { list = append(list, g) }); err != nil {
 			return err
 		}
 		return a.trail.Record(tx, lineOf(by, act, casework.Done, ""))

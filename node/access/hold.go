@@ -2,7 +2,6 @@ package access
 
 import (
 	"context"
-	"fmt"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -11,10 +10,7 @@ import (
 // holdOf returns why a case must not be erased.
 func holdOf(tx casework.Tx, id casework.CaseID) (h Hold, found bool, err error) {
 	found, err = tx.Get(table.Holds, string(id), string(id), &h)
-	if err != nil {
-		return h, false, fmt.Errorf("hold: %w", err)
-	}
-	return h, found, nil
+	return h, found && err == nil, wrapError("hold", err)
 }
 
 // Hold keeps a case from being erased, because a court or another authority needs
@@ -28,10 +24,7 @@ func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseI
 	err := p.onCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx casework.Tx, _ casework.Case) error {
 		return tx.Put(table.Holds, string(id), string(id), h)
 	})
-	if err != nil {
-		return Hold{}, err
-	}
-	return h, nil
+	return unlessFailed(h, err)
 }
 
 // EndHold lets a case be erased again; a second call changes nothing.

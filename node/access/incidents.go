@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,7 +24,7 @@ func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in NewBre
 	}
 	in.Known, in.From, in.To = in.Known.UTC(), in.From.UTC(), in.To.UTC()
 	i := Breach{ID: sortableID(now), NewBreach: in, By: by.User, Due: in.Known.Add(SubjectTime), Version: 1}
-	err := p.oversee(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
+	err := p.guard().Change(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
 		copies, err := copiesOf(tx, in.Digest)
 		if err == nil && in.Digest != "" && len(copies) == 0 {
 			err = casework.Faulty(casework.Fault{Field: "digest", Words: "is of no document here"})
@@ -40,30 +41,17 @@ func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in NewBre
 		if err != nil {
 			return err
 		}
-		return p.tell(tx, Notice{Kind: NoticeIncident, About: i.ID, By: by.Name}, to...)
+		return p.Tell(tx, Notice{Kind: NoticeIncident, About: i.ID, By: by.Name}, to...)
 	})
-	if err != nil {
-		return Breach{}, err
-	}
-	return i, nil
+	return unlessFailed(i, err)
 }
 
 func putIncident(tx casework.Tx, i Breach) error {
-	if err := tx.Put(table.Incidents, casework.NodeOwner, i.ID, i); err != nil {
-		return fmt.Errorf("incident: %w", err)
-	}
-	return nil
+	return wrapError("incident", tx.Put(table.Incidents, casework.NodeOwner, i.ID, i))
 }
 
 func getIncident(tx casework.Tx, id string) (i Breach, err error) {
-	found, err := tx.Get(table.Incidents, casework.NodeOwner, id, &i)
-	switch {
-	case err != nil:
-		return i, fmt.Errorf("incident: %w", err)
-	case !found:
-		return i, casework.NotFound.Because("there is no such incident")
-	}
-	return i, nil
+	return needRow[Breach](tx, table.Incidents, id, casework.NotFound.Because("there is no such incident"))
 }
 
 // ChangeIncident says how far an incident is. A stale edit is a Conflict with
@@ -72,7 +60,7 @@ func (p *Privacy) ChangeIncident(
 	ctx context.Context, by casework.Actor, id string, version uint64, in BreachPatch,
 ) (out Breach, err error) {
 	now := p.clock().UTC()
-	err = p.oversee(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
+	err = p.guard().Change(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
 		was, err := getIncident(tx, id)
 		if err != nil {
 			return err
@@ -86,10 +74,7 @@ func (p *Privacy) ChangeIncident(
 		}
 		return putIncident(tx, out)
 	})
-	if err != nil {
-		return Breach{}, err
-	}
-	return out, nil
+	return unlessFailed(out, err)
 }
 
 func patched(i Breach, in BreachPatch, now time.Time) Breach {
@@ -127,13 +112,9 @@ func patchFaults(i Breach, now time.Time) []casework.Fault {
 
 // Incidents returns all incidents, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Incidents(ctx context.Context, by casework.Actor) (list []Breach, err error) {
-	err = p.oversee(ctx, by, casework.Oversee, "incidents", func(tx casework.Tx) error {
-		return tx.Each(table.Incidents, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var i Breach
-			err := decode(&i)
-			list = append(list, i)
-			return true, err
-		})
+	err = p.guard().Change(ctx, by, casework.Oversee, "incidents", func(tx casework.Tx) error {
+		list, err = casework.RowsOf[Breach](tx, table.Incidents, casework.NodeOwner)
+		return err
 	})
 	if err != nil {
 		return nil, err
@@ -146,7 +127,7 @@ func (p *Privacy) Incidents(ctx context.Context, by casework.Actor) (list []Brea
 // trail says were read or changed in its time, by its account and token if it
 // names them. The newest comes first.
 func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i Breach, list []Affected, err error) {
-	err = p.oversee(ctx, by, casework.KeepPrivacy, "people affected", func(tx casework.Tx) (err error) {
+	err = p.guard().Change(ctx, by, casework.KeepPrivacy, "people affected", func(tx casework.Tx) (err error) {
 		i, err = getIncident(tx, id)
 		return err
 	})
@@ -186,10 +167,7 @@ func (p *Privacy) name(tx casework.Tx, by casework.Actor, a *Affected) error {
 	if err != nil {
 		return err
 	}
-	home := c.Home
-	if home == "" {
-		home = c.ID
-	}
+	home := cmp.Or(c.Home, c.ID)
 	var who casework.Person
 	if _, err := tx.Get(table.Persons, string(home), string(c.Person), &who); err != nil {
 		return fmt.Errorf("person of the case: %w", err)

@@ -115,10 +115,7 @@ func replaceLink(tx casework.Tx, now time.Time, l link) error {
 }
 
 func writeLinks(tx casework.Tx, all []link) error {
-	if err := tx.Put(table.Settings, casework.NodeOwner, linksID, all[max(0, len(all)-maxLinks):]); err != nil {
-		return fmt.Errorf("account links: %w", err)
-	}
-	return nil
+	return wrapError("account links", tx.Put(table.Settings, casework.NodeOwner, linksID, all[max(0, len(all)-maxLinks):]))
 }
 
 // FirstLink returns a link that makes the first account, for whoever sits at the
@@ -235,8 +232,8 @@ func (a *Accounts) findLink(tx casework.Tx, code string) (l link, row account, e
 // lookUpLink is findLink for somebody who is not signed in, whose wrong tries are counted.
 func (a *Accounts) lookUpLink(code, source string) (l link, row account, err error) {
 	key, from := "link "+sourceKey(source), sourceKey(source)
-	if wait := a.throttle.begin(a.clock(), key, from, tries{}); wait > 0 {
-		return l, row, casework.TooMany.Because("too many wrong tries; try again in %s", wait.Round(time.Second))
+	if err := a.begin(counter{key: key, source: from}); err != nil {
+		return l, row, err
 	}
 	err = a.store.View(func(tx casework.Tx) error {
 		l, row, err = a.findLink(tx, code)

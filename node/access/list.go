@@ -158,13 +158,9 @@ func (r *reader) take(tx casework.Tx, seq uint64) (more bool, err error) {
 		return false, nil
 	}
 	r.looked++
-	var line casework.Line
-	found, err := tx.Get(table.Audit, casework.NodeOwner, lineID(seq), &line)
+	line, err := getLine(tx, seq)
 	if err != nil {
 		return false, err
-	}
-	if !found {
-		return false, &Broken{seq, "it is missing"}
 	}
 	ok, err := r.matches(tx, line)
 	if err != nil {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -48,8 +47,8 @@ const maxNotices = 200
 
 func noticeRow(n Notice) string { return string(n.To) + " " + n.ID }
 
-// tell writes a notice to each of these accounts.
-func (a *Accounts) tell(tx casework.Tx, n Notice, to ...casework.UserID) error {
+// Tell writes a notice to each of these accounts.
+func (a *Accounts) Tell(tx casework.Tx, n Notice, to ...casework.UserID) error {
 	n.At = a.clock().UTC()
 	slices.Sort(to)
 	for _, user := range slices.Compact(to) {
@@ -78,11 +77,6 @@ func onceADay(tx casework.Tx, n *Notice) error {
 	return nil
 }
 
-// Tell writes a notice of another room to each of these accounts.
-func (a *Accounts) Tell(tx casework.Tx, n Notice, to ...casework.UserID) error {
-	return a.tell(tx, n, to...)
-}
-
 // those returns the accounts in use that wanted picks.
 func those(tx casework.Tx, wanted func(account) bool) (ids []casework.UserID, err error) {
 	err = eachAccount(tx, func(row account) bool {
@@ -102,6 +96,14 @@ func watchers(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
 		return row.ID == c.Lead || slices.Contains(row.Roles, casework.Head) || slices.Contains(row.Roles, casework.DPO) ||
 			slices.Contains(row.Roles, casework.Supervisor) && row.Unit != "" && row.Unit == c.Unit
 	})
+}
+
+func (a *Accounts) tellWatchers(tx casework.Tx, c casework.Case, n Notice) error {
+	to, err := watchers(tx, c)
+	if err != nil {
+		return err
+	}
+	return a.Tell(tx, n, to...)
 }
 
 // around are those who can come for somebody whom nobody looks after yet.
@@ -135,7 +137,7 @@ func (a *Accounts) TellLead(tx casework.Tx, c casework.Case, n Notice, by casewo
 	if err != nil {
 		return err
 	}
-	return a.tell(tx, n, slices.DeleteFunc(to, func(id casework.UserID) bool { return id == by })...)
+	return a.Tell(tx, n, slices.DeleteFunc(to, func(id casework.UserID) bool { return id == by })...)
 }
 
 // initiated returns those of the accounts who may know that c is there.
@@ -156,29 +158,13 @@ func (a *Accounts) initiated(tx casework.Tx, c casework.Case, among []casework.U
 	return to, nil
 }
 
-func noticesOf(tx casework.Tx, of casework.UserID) (list []Notice, err error) {
-	err = tx.Each(table.Notices, casework.NodeOwner, string(of), func(id string, decode func(any) error) (bool, error) {
-		if !strings.HasPrefix(id, string(of)) {
-			return false, nil
-		}
-		var n Notice
-		if err := decode(&n); err != nil {
-			return false, fmt.Errorf("notice: %w", err)
-		}
-		list = append(list, n)
-		return true, nil
-	})
-	return list, err
-}
-
 // Notices returns what by must know of and has not put aside, newest first.
 func (a *Accounts) Notices(_ context.Context, by casework.Actor) (list []Notice, err error) {
 	if by.User == "" {
 		return nil, casework.Unknown.Because("sign in first")
 	}
 	err = a.store.View(func(tx casework.Tx) error {
-		list, err = noticesOf(tx, by.User)
-		return err
+		return eachRow(tx, table.Notices, string(by.User), func(_ string, n Notice) { list = append(list, n) })
 	})
 	slices.Reverse(list)
 	return list[:min(len(list), maxNotices)], err

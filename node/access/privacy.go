@@ -67,16 +67,9 @@ func (p *Privacy) AskRequest(ctx context.Context, by casework.Actor, id casework
 		if err := tx.Put(table.Requests, string(id), r.ID, r); err != nil {
 			return fmt.Errorf("request: %w", err)
 		}
-		to, err := watchers(tx, c)
-		if err != nil {
-			return err
-		}
-		return p.tell(tx, Notice{Kind: NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name}, to...)
+		return p.tellWatchers(tx, c, Notice{Kind: NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name})
 	})
-	if err != nil {
-		return SubjectRequest{}, err
-	}
-	return r, nil
+	return unlessFailed(r, err)
 }
 
 // AnswerRequest says what was done about a request. A second answer is a Conflict.
@@ -99,16 +92,13 @@ func (p *Privacy) AnswerRequest(
 		r.Done, r.DoneBy, r.Refused, r.Answer = p.clock().UTC(), by.User, in.Refused, in.Answer
 		return tx.Put(table.Requests, string(id), r.ID, r)
 	})
-	if err != nil {
-		return SubjectRequest{}, err
-	}
-	return r, nil
+	return unlessFailed(r, err)
 }
 
 // Requests returns what people asked: those not answered yet first, by when they are due, then the
 // others, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []SubjectRequest, err error) {
-	err = p.oversee(ctx, by, casework.Oversee, "requests", func(tx casework.Tx) error {
+	err = p.guard().Change(ctx, by, casework.Oversee, "requests", func(tx casework.Tx) error {
 		return tx.All(table.Requests, func(_, _ string, decode func(any) error) (bool, error) {
 			var r SubjectRequest
 			if err := decode(&r); err != nil {
@@ -145,10 +135,7 @@ func restricted(tx casework.Tx, id casework.CaseID) (bool, error) {
 		return false, nil
 	}
 	found, err := tx.Get(table.Limits, string(id), string(id), new(Restriction))
-	if err != nil {
-		return false, fmt.Errorf("restriction: %w", err)
-	}
-	return found, nil
+	return found && err == nil, wrapError("restriction", err)
 }
 
 // Restrict stops new offers and exports of a case; a second call changes nothing. What was offered
@@ -167,10 +154,7 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 		}
 		return tx.Put(table.Limits, string(id), string(id), r)
 	})
-	if err != nil {
-		return Restriction{}, err
-	}
-	return r, nil
+	return unlessFailed(r, err)
 }
 
 // Lift ends the restriction of a case; a second call changes nothing.

@@ -48,7 +48,7 @@ func (a *Accounts) second(tx casework.Tx, by casework.Actor, ask Second) (found 
 		return found, stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
 	}
 	now := a.clock().UTC()
-	err = eachSecond(tx, func(s Second) {
+	err = eachRow(tx, table.Seconds, "", func(_ string, s Second) {
 		if s.Act == ask.Act && s.About == ask.About && s.AskedBy == by.User && (s.Holds(now) || s.Open(now)) && found.Confirmed.IsZero() {
 			found = s
 		}
@@ -106,17 +106,6 @@ func gained(before, after []casework.Role) []casework.Role {
 	})
 }
 
-func eachSecond(tx casework.Tx, f func(Second)) error {
-	return tx.Each(table.Seconds, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var s Second
-		if err := decode(&s); err != nil {
-			return false, fmt.Errorf("what waits for a second person: %w", err)
-		}
-		f(s)
-		return true, nil
-	})
-}
-
 // secondOf returns the confirmation with whose code an account is set up, and the name of whoever
 // has that code; "" if it takes none.
 func secondOf(tx casework.Tx, row account) (s Second, who string, err error) {
@@ -140,10 +129,7 @@ func secondOf(tx casework.Tx, row account) (s Second, who string, err error) {
 }
 
 func putSecond(tx casework.Tx, s Second) error {
-	if err := tx.Put(table.Seconds, casework.NodeOwner, s.ID, s); err != nil {
-		return fmt.Errorf("what waits for a second person: %w", err)
-	}
-	return nil
+	return wrapError("what waits for a second person", tx.Put(table.Seconds, casework.NodeOwner, s.ID, s))
 }
 
 // AskSecond asks for a second person, unless the same request is open already.
@@ -154,7 +140,7 @@ func (a *Accounts) AskSecond(ctx context.Context, ask Second) error {
 func (a *Accounts) askSecond(tx casework.Tx, ask Second) error {
 	now := a.clock().UTC()
 	var there bool
-	err := eachSecond(tx, func(s Second) {
+	err := eachRow(tx, table.Seconds, "", func(_ string, s Second) {
 		there = there || s.Act == ask.Act && s.About == ask.About && s.AskedBy == ask.AskedBy && s.Open(now)
 	})
 	if err != nil || there {
@@ -172,7 +158,7 @@ func (a *Accounts) AskedSecond(about string) (asked bool, err error) {
 			asked = true // there is nobody to be asked yet
 			return err
 		}
-		return eachSecond(tx, func(s Second) { asked = asked || s.About == about })
+		return eachRow(tx, table.Seconds, "", func(_ string, s Second) { asked = asked || s.About == about })
 	})
 	return asked, err
 }
@@ -185,7 +171,7 @@ func (a *Accounts) Seconds(_ context.Context, by casework.Actor) (list []Second,
 		if err := a.gate.Check(tx, by, casework.Confirm, nil); err != nil {
 			return err
 		}
-		return eachSecond(tx, func(s Second) {
+		return eachRow(tx, table.Seconds, "", func(_ string, s Second) {
 			if s.Second != by.User {
 				s.Code = ""
 			}

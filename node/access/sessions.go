@@ -297,12 +297,8 @@ func shownTo(row account) casework.Display {
 // Display returns how by wants the pages; zero if they never said. The error is
 // NotFound if there is no such account.
 func (s *Sessions) Display(_ context.Context, by casework.Actor) (d casework.Display, err error) {
-	err = s.a.store.View(func(tx casework.Tx) error {
-		row, err := getAccount(tx, by.User)
-		d = shownTo(row)
-		return err
-	})
-	return d, err
+	row, err := s.a.account(by.User)
+	return shownTo(row), err
 }
 
 // KeepDisplay keeps how by wants the pages, with the account: it follows the
@@ -368,18 +364,14 @@ type kept struct {
 // anybody that have ended. A walk must not meet its own changes, so nothing is
 // written here.
 func sessionsOf(tx casework.Tx, of casework.UserID, now time.Time) (live, ended []kept, err error) {
-	err = tx.Each(table.Sessions, casework.NodeOwner, "", func(hash string, decode func(any) error) (bool, error) {
-		one := kept{hash: hash}
-		if err := decode(&one.session); err != nil {
-			return false, fmt.Errorf("session: %w", err)
-		}
+	err = eachRow(tx, table.Sessions, "", func(hash string, s session) {
+		one := kept{hash, s}
 		switch {
 		case one.ended(now):
 			ended = append(ended, one)
 		case one.User == of:
 			live = append(live, one)
 		}
-		return true, nil
 	})
 	slices.SortFunc(live, func(a, b kept) int { return a.Began.Compare(b.Began) })
 	return live, ended, err

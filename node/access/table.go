@@ -189,3 +189,56 @@ var suffices = map[Relation][]Relation{
 	Assigned:   {Assigned},
 	Own:        {Own, Assigned},
 }
+
+// Relation is how an actor stands to a case.
+type Relation string
+
+// The relations. They are read from the store for each request.
+const (
+	NoRelation Relation = "none"
+	Own        Relation = "own"      // wrote or opened it
+	Assigned   Relation = "assigned" // lead of the case
+	InTeam     Relation = "team"     // helps with the case: a psychologist, a nurse
+	OnDuty     Relation = "duty"     // is on duty, whatever the case
+	SameUnit   Relation = "unit"     // leads the unit that has the case
+	SameBalai  Relation = "balai"
+)
+
+// needs says which scope lets a token do an action. An action that is missing
+// here can be done by no token.
+var needs = map[casework.Action]Scope{
+	casework.Find:          ScopeRead,
+	casework.ReadCase:      ScopeRead,
+	casework.FollowUp:      ScopeRead,
+	casework.Export:        ScopeRead,
+	casework.BreakGlass:    ScopeRead,
+	casework.ReadAudit:     ScopeRead,
+	casework.ReadStatus:    ScopeRead,
+	casework.Oversee:       ScopeRead,
+	casework.Register:      ScopeWrite,
+	casework.WriteCase:     ScopeWrite,
+	casework.Assign:        ScopeWrite,
+	casework.Entrust:       ScopeWrite,
+	casework.SetDuty:       ScopeWrite,
+	casework.Erase:         ScopeWrite,
+	casework.AddToCase:     ScopeWrite,
+	casework.Confirm:       ScopeWrite,
+	casework.GrantSecrecy:  ScopeWrite,
+	casework.Review:        ScopeWrite,
+	casework.KeepPrivacy:   ScopeWrite,
+	casework.ReadReport:    ScopeRead,
+	casework.FeedRegister:  ScopeRead,
+	casework.WriteReport:   ScopeWrite,
+	casework.SignReport:    ScopeWrite,
+	casework.PrepareImport: ScopeWrite,
+	casework.Import:        ScopeWrite,
+	casework.PrepareOffer:  ScopeHandoff,
+	casework.Offer:         ScopeHandoff,
+	casework.PrepareAnswer: ScopeHandoff,
+	casework.Answer:        ScopeHandoff,
+	casework.Arrive:        ScopeHandoff,
+	casework.ManageUsers:   ScopeNode,
+	casework.ManageNode:    ScopeNode,
+	casework.LeaveGroup:    ScopeNode,
+	casework.SetUp:         ScopeWrite,
+}

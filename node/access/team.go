@@ -67,10 +67,7 @@ func member(tx casework.Tx, user casework.UserID, id casework.CaseID) (m TeamMem
 		return m, false, nil
 	}
 	found, err = tx.Get(table.Teams, string(id), string(user), &m)
-	if err != nil {
-		return m, false, fmt.Errorf("team: %w", err)
-	}
-	return m, found, nil
+	return m, found && err == nil, wrapError("team", err)
 }
 
 // onCase runs f in a transaction on a case that by may do act to, and records
@@ -100,18 +97,11 @@ func (a *Accounts) onCase(
 // Team returns who helps with a case, in order of account.
 func (a *Accounts) Team(ctx context.Context, by casework.Actor, id casework.CaseID) ([]TeamMember, error) {
 	var list []TeamMember
-	err := a.onCase(ctx, by, casework.ReadCase, "team", id, func(tx casework.Tx, _ casework.Case) error {
-		return tx.Each(table.Teams, string(id), "", func(_ string, decode func(any) error) (bool, error) {
-			var m TeamMember
-			err := decode(&m)
-			list = append(list, m)
-			return true, err
-		})
+	err := a.onCase(ctx, by, casework.ReadCase, "team", id, func(tx casework.Tx, _ casework.Case) (err error) {
+		list, err = casework.RowsOf[TeamMember](tx, table.Teams, id)
+		return err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return list, nil
+	return unlessFailed(list, err)
 }
 
 // AddMember puts somebody into the team of a case, or changes what they do
@@ -134,12 +124,9 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 		if err := tx.Put(table.Teams, string(id), string(m.User), m); err != nil {
 			return fmt.Errorf("team: %w", err)
 		}
-		return a.tell(tx, Notice{Kind: NoticeTeam, Case: id, Number: c.Number, By: by.Name}, m.User)
+		return a.Tell(tx, Notice{Kind: NoticeTeam, Case: id, Number: c.Number, By: by.Name}, m.User)
 	})
-	if err != nil {
-		return TeamMember{}, err
-	}
-	return m, nil
+	return unlessFailed(m, err)
 }
 
 // DropMember takes somebody out of the team of a case; a second call changes nothing.

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"errors"
@@ -60,15 +61,12 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in NewTok
 	if err := provenNow(by); err != nil {
 		return "", Token{}, a.denied(ctx, by, "create token", err)
 	}
-	if in.Days == 0 {
-		in.Days = tokenDays
-	}
 	now := a.clock().UTC()
 	bearer = prefix + base64.RawURLEncoding.EncodeToString(random(32))
 	hash := hashOf(bearer)
 	t = Token{
 		ID: hash[:idLen], User: by.User, Label: in.Label, Scopes: in.Scopes,
-		Created: now, Expires: now.AddDate(0, 0, in.Days),
+		Created: now, Expires: now.AddDate(0, 0, cmp.Or(in.Days, tokenDays)),
 	}
 	err = a.store.Update(ctx, func(tx casework.Tx) error {
 		row, err := getAccount(tx, by.User)
@@ -103,11 +101,10 @@ func (a *Accounts) Tokens(by casework.Actor, of casework.UserID) ([]Token, error
 		if err := a.overTokens(tx, by, of); err != nil {
 			return err
 		}
-		return eachToken(tx, func(_ string, t Token) (bool, error) {
+		return eachRow(tx, table.Tokens, "", func(_ string, t Token) {
 			if t.User == of {
 				list = append(list, t)
 			}
-			return true, nil
 		})
 	})
 	return list, err

@@ -54,10 +54,7 @@ func (t Trail) Record(tx casework.Tx, line casework.Line) error {
 		return fmt.Errorf("audit line of a case: %w", err)
 	}
 	head = trailHead{Count: line.Seq, Hash: line.Hash}
-	if err := tx.Put(table.Settings, casework.NodeOwner, trailHeadID, head); err != nil {
-		return fmt.Errorf("audit head: %w", err)
-	}
-	return nil
+	return wrapError("audit head", tx.Put(table.Settings, casework.NodeOwner, trailHeadID, head))
 }
 
 // index files a line under its case. A denied line may name a case that never
@@ -130,4 +127,9 @@ func tidy(line casework.Line) casework.Line {
 		}
 	}
 	return line
+}
+
+// getLine reads line seq of the trail. The error is *Broken if it is missing.
+func getLine(tx casework.Tx, seq uint64) (casework.Line, error) {
+	return needRow[casework.Line](tx, table.Audit, lineID(seq), &Broken{seq, "it is missing"})
 }

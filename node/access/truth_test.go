@@ -60,7 +60,7 @@ func words(t *testing.T, typ string) []string {
 	t.Helper()
 	path := "../casework/who.go"
 	if typ == "Relation" {
-		path = "relation.go"
+		path = "table.go"
 	}
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 	if err != nil {

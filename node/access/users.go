@@ -70,10 +70,7 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 		}
 		return row.ID, add(tx, row)
 	})
-	if err != nil {
-		return casework.User{}, err
-	}
-	return row.User, nil
+	return unlessFailed(row.User, err)
 }
 
 // may asks the gate without doing anything.
@@ -190,10 +187,7 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 		}
 		return id, adminLeft(tx)
 	})
-	if err != nil {
-		return casework.User{}, err
-	}
-	return out, nil
+	return unlessFailed(out, err)
 }
 
 // opens reports whether a change lets an account read the cases of others, or confirm, where it did

@@ -54,16 +54,9 @@ type walker struct {
 
 // begin takes the hash to start from out of the line before.
 func (w *walker) begin(tx casework.Tx) error {
-	var line casework.Line
-	found, err := tx.Get(table.Audit, casework.NodeOwner, lineID(w.next-1), &line)
-	if err != nil {
-		return err
-	}
-	if !found {
-		return &Broken{w.next - 1, "it is missing"}
-	}
+	line, err := getLine(tx, w.next-1)
 	w.prev = line.Hash
-	return nil
+	return err
 }
 
 // step checks at most verifyStep lines and returns how many it saw.

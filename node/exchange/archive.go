@@ -18,6 +18,12 @@ import (
 	"serasi/node/casework/forms"
 )
 
+// The kinds of an Archive.
+const (
+	WholeCase   = "whole"   // for another office: all there is
+	SubjectCopy = "subject" // "Salinan data PM": without what is confidential about others
+)
+
 // An Archive is a case packed to be read without this program. It is made while
 // it is written, so that no whole copy lies anywhere.
 type Archive struct {
@@ -139,12 +145,7 @@ func (svc *Service) pack(w io.Writer, b caseload.Bundle, kind string, at time.Ti
 	if err := p.put("index.html", func(w io.Writer) error { return writePage(w, b, kind, at, names) }); err != nil {
 		return err
 	}
-	err := p.put("kasus.json", func(w io.Writer) error {
-		e := json.NewEncoder(w)
-		e.SetIndent("", "  ")
-		return e.Encode(b)
-	})
-	if err != nil {
+	if err := p.put("kasus.json", func(w io.Writer) error { return writeJSON(w, b) }); err != nil {
 		return err
 	}
 	for i, doc := range b.Documents {
@@ -153,12 +154,7 @@ func (svc *Service) pack(w io.Writer, b caseload.Bundle, kind string, at time.Ti
 		}
 	}
 	m := manifest{Format: 1, Balai: svc.cfg.Balai, Case: b.Case.Number, Kind: kind, Made: at, Files: p.files}
-	err = p.put("manifest.json", func(w io.Writer) error {
-		e := json.NewEncoder(w)
-		e.SetIndent("", "  ")
-		return e.Encode(m)
-	})
-	if err != nil {
+	if err := p.put("manifest.json", func(w io.Writer) error { return writeJSON(w, m) }); err != nil {
 		return err
 	}
 	return p.z.Close()
@@ -190,4 +186,10 @@ func documentNames(docs []casework.Document) []string {
 		out[i] = fmt.Sprintf("dokumen/%03d-%s%s", i+1, doc.Kind, cmp.Or(m.End, ".bin"))
 	}
 	return out
+}
+
+func writeJSON(w io.Writer, v any) error {
+	e := json.NewEncoder(w)
+	e.SetIndent("", "  ")
+	return e.Encode(v)
 }

@@ -11,8 +11,6 @@ import (
 	"serasi/node/casework"
 )
 
-func itoa(n int) string { return strconv.Itoa(n) }
-
 // A Reader reads the rows of a table as offices write them.
 type Reader struct {
 	Targets  []Target

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -133,9 +134,7 @@ var formerRagam = map[string]string{
 func (r *rowReader) ragams(s string) {
 	for _, p := range parts(s, ",;/+&\n") {
 		p = strings.TrimPrefix(strings.ToLower(p), "disabilitas ")
-		if f, ok := formerRagam[p]; ok {
-			p = f
-		}
+		p = cmp.Or(formerRagam[p], p)
 		switch {
 		case slices.Contains(casework.Ragams, p):
 			if !slices.Contains(r.in.Ragam, p) {
@@ -202,110 +201,11 @@ var formerReasons = map[string]string{
 // as a note here.
 func (r *rowReader) reason(s string) {
 	low := strings.ToLower(s)
-	if f, ok := formerReasons[low]; ok {
-		low = f
-	}
+	low = cmp.Or(formerReasons[low], low)
 	if slices.Contains(casework.Endings, low) && low != casework.EndedReferred {
 		r.legacy.Reason = low
 		return
 	}
 	r.legacy.Reason = "lainnya"
 	r.notes = append(r.notes, r.heading()+": "+s)
-}
-
-var monthNames = map[string]int{
-	"jan": 1,
-	"feb": 2,
-	"peb": 2,
-	"mar": 3,
-	"apr": 4,
-	"mei": 5,
-	"may": 5,
-	"jun": 6,
-	"jul": 7,
-	"agu": 8,
-	"agt": 8,
-	"ags": 8,
-	"aug": 8,
-	"sep": 9,
-	"okt": 10,
-	"oct": 10,
-	"nov": 11,
-	"nop": 11,
-	"des": 12,
-	"dec": 12,
-}
-
-// ParseDay reads a day as offices write it: 17-08-1990, 17/8/90, 17 Agustus
-// 1990, 1990-08-17, the number of a spreadsheet's day, or only 08-1990 or 1990.
-// It returns 1990-08-17, 1990-08 or 1990, and whether the year had two digits.
-// The month never comes before the day.
-func ParseDay(s string, today time.Time) (value string, two, ok bool) {
-	s = strings.TrimSuffix(strings.TrimSpace(s), ".0")
-	if day, _, timed := strings.Cut(s, " 00:00"); timed {
-		s = day
-	}
-	if casework.IsDigits(s) && len(s) >= 4 && len(s) <= 5 {
-		n, _ := strconv.Atoi(s) // digits were checked
-		if y := casework.BirthYear(s); y != 0 {
-			return s, false, true
-		}
-		if n > 59 && n < 80_000 { // days since 30 December 1899
-			return time.Date(1899, 12, 30+n, 0, 0, 0, 0, time.UTC).Format(time.DateOnly), false, true
-		}
-		return "", false, false
-	}
-	f := strings.FieldsFunc(s, func(r rune) bool { return strings.ContainsRune("-/. ,", r) })
-	if len(f) == 3 && len(f[0]) == 4 {
-		f[0], f[2] = f[2], f[0]
-	}
-	if len(f) == 2 {
-		f = append([]string{""}, f...)
-	}
-	if len(f) != 3 {
-		return "", false, false
-	}
-	y, two := fullYear(f[2], today)
-	m := monthOf(f[1])
-	if y == 0 || m == 0 {
-		return "", false, false
-	}
-	if f[0] == "" {
-		return time.Date(y, time.Month(m), 1, 0, 0, 0, 0, time.UTC).Format("2006-01"), two, true
-	}
-	d, err := strconv.Atoi(f[0])
-	t := time.Date(y, time.Month(m), d, 0, 0, 0, 0, time.UTC)
-	if err != nil || t.Day() != d || int(t.Month()) != m {
-		return "", false, false
-	}
-	return t.Format(time.DateOnly), two, true
-}
-
-func monthOf(s string) int {
-	if n, err := strconv.Atoi(s); err == nil {
-		if n < 1 || n > 12 {
-			return 0
-		}
-		return n
-	}
-	if len(s) < 3 {
-		return 0
-	}
-	return monthNames[strings.ToLower(s[:3])]
-}
-
-// fullYear reads a year. Of two digits it takes the latest century that does not put it in the
-// future.
-func fullYear(s string, today time.Time) (y int, two bool) {
-	if y := casework.BirthYear(s); y != 0 {
-		return y, false
-	}
-	n, err := strconv.Atoi(s)
-	if err != nil || len(s) != 2 || n < 0 {
-		return 0, false
-	}
-	if 2000+n <= today.Year() {
-		return 2000 + n, true
-	}
-	return 1900 + n, true
 }

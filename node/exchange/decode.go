@@ -3,6 +3,7 @@ package exchange
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -209,11 +210,7 @@ func sheetRows(f *excelize.File, sheet string) (rows [][]string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() {
-		if closing := it.Close(); err == nil {
-			err = closing
-		}
-	}()
+	defer func() { err = cmp.Or(err, it.Close()) }()
 	for it.Next() {
 		row, err := it.Columns(excelize.Options{RawCellValue: true})
 		if err == nil {
@@ -268,7 +265,7 @@ func cut(rows [][]string) (parsedTable, error) {
 		return t, tooMany()
 	}
 	for i, row := range t.rows {
-		if t.rows[i], at = fit(row, len(t.headings)), at+1; t.rows[i] == nil {
+		if t.rows[i] = fit(row, len(t.headings)); t.rows[i] == nil {
 			return t, unfit(fmt.Sprintf("has a cell of more than %d characters in row %d", maxCell, t.first+i))
 		}
 	}

@@ -3,7 +3,6 @@ package exchange
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"strconv"
@@ -111,10 +110,7 @@ func (svc *Service) Feed(ctx context.Context, by casework.Actor, o FeedOrder) (r
 	if o.Format == "csv" {
 		out.Media, err = "text/csv; charset=utf-8", writeCSV(&b, []report.Worksheet{feedSheet(f, o.People)})
 	} else {
-		out.Media = "application/json"
-		e := json.NewEncoder(&b)
-		e.SetIndent("", "  ")
-		err = e.Encode(f)
+		out.Media, err = "application/json", writeJSON(&b, f)
 	}
 	if err != nil {
 		return report.File{}, fmt.Errorf("write for a register: %w", err)

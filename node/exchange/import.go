@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -247,11 +248,5 @@ func CellName(column, row int) string {
 	for n := column; n >= 0; n = n/26 - 1 {
 		name = string(rune('A'+n%26)) + name
 	}
-	return name + itoa(row)
+	return name + strconv.Itoa(row)
 }
-
-// The kinds of an Archive.
-const (
-	WholeCase   = "whole"   // for another office: all there is
-	SubjectCopy = "subject" // "Salinan data PM": without what is confidential about others
-)

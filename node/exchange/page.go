@@ -1,10 +1,12 @@
 package exchange
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"html/template"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -20,7 +22,6 @@ import (
 // program that could translate it.
 type page struct {
 	Title, Made, Kind string
-	Subject           bool
 	Parts             []part
 }
 
@@ -238,8 +239,8 @@ func careParts(care care.Care) (out []part, err error) {
 func flatten(out *[][2]string, at string, v any) {
 	switch v := v.(type) {
 	case map[string]any:
-		for _, k := range sortedKeys(v) {
-			flatten(out, strings.TrimPrefix(at+" "+fieldName(k), " "), v[k])
+		for _, k := range slices.Sorted(maps.Keys(v)) {
+			flatten(out, strings.TrimPrefix(at+" "+cmp.Or(fieldNames[k], k), " "), v[k])
 		}
 	case []any:
 		for i, x := range v {
@@ -252,15 +253,6 @@ func flatten(out *[][2]string, at string, v any) {
 	}
 }
 
-func sortedKeys(m map[string]any) []string {
-	keys := make([]string, 0, len(m))
-	for k := range m {
-		keys = append(keys, k)
-	}
-	slices.Sort(keys)
-	return keys
-}
-
 var fieldNames = map[string]string{
 	"day": "tanggal", "activity": "kegiatan", "component": "komponen", "base": "basis", "provider": "pelaksana", "partner": "mitra", "amount": "jumlah",
 	"unit": "satuan", "remark": "keterangan", "goals": "tujuan", "problem": "masalah", "goal": "tujuan", "indicator": "indikator", "from": "mulai",
@@ -271,11 +263,4 @@ var fieldNames = map[string]string{
 	"problems": "masalah", "next": "tindak lanjut", "way": "cara", "account": "uraian", "done": "tindakan", "told": "diberitahukan kepada", "what": "apa",
 	"due": "tenggat", "code": "program", "seen": "dilihat", "source": "sumber", "functioning": "keberfungsian sosial", "left": "sebab keluar",
 	"withPerson": "bersama PM", "withFamily": "bersama keluarga", "office": "kantor",
-}
-
-func fieldName(key string) string {
-	if n, ok := fieldNames[key]; ok {
-		return n
-	}
-	return key
 }

@@ -2,7 +2,6 @@ package exchange
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
 	"serasi/node/access"
@@ -36,18 +35,10 @@ func (svc *Service) mayTake(tx casework.Tx, by casework.Actor, c casework.Case, 
 // copyAsked reports whether an open request of the case asks for a copy of the
 // data (UU 27/2022 art. 7).
 func copyAsked(tx casework.Tx, id casework.CaseID) (asked bool, err error) {
-	err = tx.Each(table.Requests, string(id), "", func(_ string, decode func(any) error) (bool, error) {
-		var r access.SubjectRequest
-		if err := decode(&r); err != nil {
-			return false, err
-		}
-		asked = r.Kind == access.AskCopy && r.Done.IsZero()
-		return !asked, nil
-	})
-	if err != nil {
-		return false, fmt.Errorf("read the requests of case %s: %w", id, err)
-	}
-	return asked, nil
+	all, err := casework.RowsOf[access.SubjectRequest](tx, table.Requests, id)
+	return slices.ContainsFunc(all, func(r access.SubjectRequest) bool {
+		return r.Kind == access.AskCopy && r.Done.IsZero()
+	}), err
 }
 
 // confirm is a refusal that signing in again would lift.

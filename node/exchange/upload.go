@@ -156,14 +156,7 @@ func (svc *Service) sweep(ctx context.Context) error {
 }
 
 func (svc *Service) all(tx casework.Tx) (out []Upload, err error) {
-	err = tx.Each(table.Imports, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var u Upload
-		if err := decode(&u); err != nil {
-			return false, err
-		}
-		out = append(out, u)
-		return true, nil
-	})
+	out, err = casework.RowsOf[Upload](tx, table.Imports, casework.NodeOwner)
 	slices.SortFunc(out, func(a, b Upload) int { return b.At.Compare(a.At) })
 	return out, err
 }

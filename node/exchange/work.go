@@ -27,13 +27,11 @@ func (svc *Service) Run(ctx context.Context) {
 		if busy && err == nil {
 			continue
 		}
-		wait := time.NewTimer(pause)
 		select {
 		case <-ctx.Done():
 		case <-svc.bell:
-		case <-wait.C:
+		case <-time.After(pause):
 		}
-		wait.Stop()
 	}
 }
 

@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/csv"
 	"fmt"
 	"io"
@@ -72,11 +73,7 @@ const nowhere = "/dev/null/none"
 
 func writeXLSX(w io.Writer, sheets []report.Worksheet) (err error) {
 	f := excelize.NewFile(excelize.Options{TmpDir: nowhere})
-	defer func() {
-		if closing := f.Close(); err == nil {
-			err = closing
-		}
-	}()
+	defer func() { err = cmp.Or(err, f.Close()) }()
 	text, err := f.NewStyle(&excelize.Style{NumFmt: 49}) // 49: "@", text
 	if err != nil {
 		return fmt.Errorf("style of text: %w", err)

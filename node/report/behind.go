@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -136,10 +137,7 @@ func caseOf(tx casework.Tx, id casework.CaseID) (c casework.Case, p casework.Per
 	if c, err = casework.CaseOf(tx, id); err != nil {
 		return c, p, err
 	}
-	home := c.Home
-	if home == "" {
-		home = c.ID
-	}
+	home := cmp.Or(c.Home, c.ID)
 	if _, err := tx.Get(table.Persons, string(home), string(c.Person), &p); err != nil {
 		return c, p, fmt.Errorf("read the person of case %s: %w", id, err)
 	}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,22 +35,18 @@ func read[T any](tx casework.Tx, keeps map[table.Name]bool, t table.Name, id cas
 }
 
 func careOf(tx casework.Tx, keeps map[table.Name]bool, id casework.CaseID) (c careRecords, err error) {
-	for _, f := range []func() error{
-		func() error { return read(tx, keeps, table.Plans, id, &c.plans) },
-		func() error { return read(tx, keeps, table.Conferences, id, &c.conferences) },
-		func() error { return read(tx, keeps, table.Services, id, &c.services) },
-		func() error { return read(tx, keeps, table.Provisions, id, &c.provisions) },
-		func() error { return read(tx, keeps, table.Stays, id, &c.stays) },
-		func() error { return read(tx, keeps, table.Visits, id, &c.visits) },
-		func() error { return read(tx, keeps, table.CareIncidents, id, &c.incidents) },
-		func() error { return read(tx, keeps, table.CivilPapers, id, &c.civil) },
-		func() error { return read(tx, keeps, table.Programmes, id, &c.programmes) },
-	} {
-		if err := f(); err != nil {
-			return c, err
-		}
-	}
-	return c, nil
+	err = cmp.Or(
+		read(tx, keeps, table.Plans, id, &c.plans),
+		read(tx, keeps, table.Conferences, id, &c.conferences),
+		read(tx, keeps, table.Services, id, &c.services),
+		read(tx, keeps, table.Provisions, id, &c.provisions),
+		read(tx, keeps, table.Stays, id, &c.stays),
+		read(tx, keeps, table.Visits, id, &c.visits),
+		read(tx, keeps, table.CareIncidents, id, &c.incidents),
+		read(tx, keeps, table.CivilPapers, id, &c.civil),
+		read(tx, keeps, table.Programmes, id, &c.programmes),
+	)
+	return c, err
 }
 
 var careTables = []table.Name{
@@ -75,7 +72,7 @@ func kept(tx casework.Tx) (map[table.Name]bool, error) {
 
 // bedsOf returns the beds in use at this balai.
 func bedsOf(tx casework.Tx) (beds []Thing, err error) {
-	houses, err := own[care.House](tx, table.Houses)
+	houses, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
 	for _, h := range houses {
 		for _, b := range h.Beds {
 			if !b.Closed {
@@ -97,11 +94,7 @@ func (p period) care(t tallies, s dataset) {
 		table.Visits:        {"aftercare.due", "aftercare.done"},
 		table.CareIncidents: {"violence"},
 	} {
-		for _, code := range codes {
-			if s.keeps[name] {
-				t.of(code)
-			}
-		}
+		t.begin(s.keeps[name], codes...)
 	}
 	for _, f := range s.facts {
 		p.services(t, f)
@@ -167,10 +160,11 @@ func (p period) provisions(t tallies, f fact) {
 		v := r.Data
 		since, open := p.hasDay(v.Since), v.Since > p.lastDay()
 		begun := v.Asked != "" && v.Asked <= p.lastDay()
-		var codes []string
 		add := func(code string, yes bool) {
-			if yes {
-				codes = append(codes, code)
+			if yes && v.Kind == care.ProvisionAid {
+				t.add(code, f.c.ID)
+			} else if yes {
+				t.person(code, f)
 			}
 		}
 		if v.Kind == care.ProvisionAid {
@@ -183,13 +177,6 @@ func (p period) provisions(t tallies, f fact) {
 			add("vocational.done", since && v.State == "lulus")
 			add("vocational.work", since && v.State == "bekerja")
 			add("vocational.business", since && v.State == "usaha")
-		}
-		for _, code := range codes {
-			if v.Kind == care.ProvisionAid {
-				t.add(code, f.c.ID)
-			} else {
-				t.person(code, f)
-			}
 		}
 	}
 }

@@ -126,9 +126,6 @@ func (svc *Service) Tell(ctx context.Context, by casework.Actor, month Month, wo
 		return err
 	}
 	return svc.cfg.Change(ctx, by, casework.Find, "companion "+string(month), func(tx casework.Tx) error {
-		if err := tx.Put(table.ReportEntries, casework.NodeOwner, companionRow(month, by.User), e); err != nil {
-			return fmt.Errorf("keep the words of a companion: %w", err)
-		}
-		return nil
+		return keep(tx, table.ReportEntries, companionRow(month, by.User), e)
 	})
 }

@@ -36,7 +36,7 @@ func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool
 		return out, err
 	}
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, "complaints", func(tx casework.Tx) (err error) {
-		out.Items, err = own[Complaint](tx, table.Complaints)
+		out.Items, err = casework.RowsOf[Complaint](tx, table.Complaints, casework.NodeOwner)
 		return err
 	})
 	if err != nil {

@@ -11,10 +11,8 @@ import (
 
 // A tally is a figure being counted.
 type tally struct {
-	known bool
 	value float64
 	cases []casework.CaseID // behind it, each once for each time it counts
-	list  bool              // there is a list behind it, be it empty
 
 	values []float64 // of a median or a percentage: what each of cases adds
 	things []Thing   // what it counts that is no case
@@ -27,7 +25,7 @@ type tallies map[string]*tally
 
 func (t tallies) of(code string) *tally {
 	if t[code] == nil {
-		t[code] = &tally{known: true, list: true}
+		t[code] = &tally{}
 	}
 	return t[code]
 }
@@ -165,16 +163,9 @@ func (t tallies) flow(m mover, s span) {
 			t.add(column.code, m.Case)
 		}
 	}
-	if m.Out {
-		for why, also := range map[string]string{
-			"out.reunified": "reunified",
-			"out.died":      "died",
-			"out.left":      "absconded",
-		} {
-			if s.why == why {
-				t.add(also, m.Case)
-			}
-		}
+	also := map[string]string{"out.reunified": "reunified", "out.died": "died", "out.left": "absconded"}[s.why]
+	if m.Out && also != "" {
+		t.add(also, m.Case)
 	}
 }
 

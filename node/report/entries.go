@@ -73,10 +73,7 @@ func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64
 			return nil
 		}
 		e.Version, e.By, e.At = was.Version+1, by.User, svc.now()
-		if err := tx.Put(table.ReportEntries, casework.NodeOwner, string(in.Month), e); err != nil {
-			return fmt.Errorf("keep what was entered for a report: %w", err)
-		}
-		return nil
+		return keep(tx, table.ReportEntries, string(in.Month), e)
 	})
 	if err != nil {
 		return Entries{}, err

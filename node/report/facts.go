@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -64,10 +65,7 @@ func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until
 }
 
 func (svc *Service) fill(tx casework.Tx, keeps map[table.Name]bool, f *fact) error {
-	home := f.c.Home
-	if home == "" {
-		home = f.c.ID
-	}
+	home := cmp.Or(f.c.Home, f.c.ID)
 	if _, err := tx.Get(table.Persons, string(home), string(f.c.Person), &f.p); err != nil {
 		return fmt.Errorf("read the person of case %s: %w", f.c.ID, err)
 	}
@@ -138,10 +136,7 @@ func spansOf(c casework.Case, again bool, steps []casework.Step, self casework.B
 }
 
 func whyOf(reason string) string {
-	if why, ok := endings[reason]; ok {
-		return why
-	}
-	return outOther
+	return cmp.Or(endings[reason], outOther)
 }
 
 // A life follows one case through its steps.

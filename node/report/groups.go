@@ -85,9 +85,7 @@ func source(text string) string {
 }
 
 // columns of a breakdown, as they stand in the code of a list.
-const (
-	colOpening, colIn, colOut, colClosing = "opening", "in", "out", "closing"
-)
+const colOpening, colIn, colOut, colClosing = "opening", "in", "out", "closing"
 
 // tables adds the movers up.
 func tables(movers []mover, clusters []string) []Breakdown {

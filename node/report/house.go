@@ -1,28 +1,9 @@
 package report
 
 import (
-	"fmt"
-
 	"serasi/node/casework"
-	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
-
-// own reads the rows of a table that belong to the balai and to no case.
-func own[T any](tx casework.Tx, t table.Name) (out []T, err error) {
-	err = tx.Each(t, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var v T
-		if err := decode(&v); err != nil {
-			return false, err
-		}
-		out = append(out, v)
-		return true, nil
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", t, err)
-	}
-	return out, nil
-}
 
 // institution is the kind of partner that figure 25 counts.
 const institution = "lks"
@@ -34,9 +15,7 @@ func (p period) house(t tallies, s dataset) {
 	p.partners(t, s.partners)
 	p.staff(t, s.staff)
 	p.complaints(t, s.complaints)
-	if len(s.breaches) > 0 {
-		t.of("breaches")
-	}
+	t.begin(len(s.breaches) > 0, "breaches")
 	for _, one := range s.breaches {
 		if p.has(one.Known) {
 			t.thing("breaches", Thing{Kind: "breach", ID: one.ID, Day: casework.DayOf(one.Known.In(p.zone))})

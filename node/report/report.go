@@ -75,16 +75,16 @@ func (svc *Service) read(tx casework.Tx, from, until time.Time) (s dataset, err 
 	if s.beds, err = bedsOf(tx); err != nil {
 		return s, err
 	}
-	if s.partners, err = own[partner.Partner](tx, table.Partners); err != nil {
+	if s.partners, err = casework.RowsOf[partner.Partner](tx, table.Partners, casework.NodeOwner); err != nil {
 		return s, err
 	}
-	if s.breaches, err = own[access.Breach](tx, table.Incidents); err != nil {
+	if s.breaches, err = casework.RowsOf[access.Breach](tx, table.Incidents, casework.NodeOwner); err != nil {
 		return s, err
 	}
-	if s.staff, err = own[Staff](tx, table.Staff); err != nil {
+	if s.staff, err = casework.RowsOf[Staff](tx, table.Staff, casework.NodeOwner); err != nil {
 		return s, err
 	}
-	s.complaints, err = own[Complaint](tx, table.Complaints)
+	s.complaints, err = casework.RowsOf[Complaint](tx, table.Complaints, casework.NodeOwner)
 	return s, err
 }
 
@@ -108,7 +108,7 @@ func (svc *Service) sum(month Month, s dataset, e Entries) (sum, error) {
 	}
 	for _, i := range Indicators() {
 		out.report.Figures = append(out.report.Figures, figure(i, t[i.Code], e.Values[i.Code]))
-		if f := t[i.Code]; f != nil && f.list {
+		if f := t[i.Code]; f != nil {
 			out.keep(i.Code, f)
 		}
 	}
@@ -121,8 +121,8 @@ func (svc *Service) sum(month Month, s dataset, e Entries) (sum, error) {
 func figure(i Indicator, t *tally, entered string) Figure {
 	f := Figure{Code: i.Code}
 	switch {
-	case t != nil && t.known:
-		f.Known, f.Value, f.List = true, t.value, t.list
+	case t != nil:
+		f.Known, f.Value, f.List = true, t.value, true
 	case counted(i):
 		// A median of nothing is no figure, and nobody can enter one either.
 	case i.Text():

@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -101,10 +102,7 @@ func flowSheet(r Report, l casework.Language, w, columns []string) Worksheet {
 	flows := Worksheet{Title: w[1], Columns: columns}
 	for _, b := range r.Breakdowns {
 		for _, f := range b.Rows {
-			group := GroupName(l, b.By, f.Group)
-			if group == "" {
-				group = w[6]
-			}
+			group := cmp.Or(GroupName(l, b.By, f.Group), w[6])
 			row := []Cell{TextCell(b.By), TextCell(group)}
 			for _, n := range []int{f.Opening, f.In, f.Out, f.Closing, f.MovedIn, f.MovedOut} {
 				cell := NumberCell(float64(n))

@@ -53,7 +53,7 @@ func nextID(tx casework.Tx, t table.Name, prefix string) (string, error) {
 // The error is Forbidden.
 func (svc *Service) Staff(ctx context.Context, by casework.Actor, gone bool) (out []Staff, err error) {
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, "staff", func(tx casework.Tx) (err error) {
-		out, err = own[Staff](tx, table.Staff)
+		out, err = casework.RowsOf[Staff](tx, table.Staff, casework.NodeOwner)
 		return err
 	})
 	if err != nil {

@@ -38,16 +38,10 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 		if knows, kind, err = x.comes(tx, by, id); err != nil {
 			return err
 		}
-		return tx.Each(table.Users, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var u struct {
-				casework.User
-				Password string `json:"password"`
-			}
-			if err := decode(&u); err != nil {
-				return false, err
-			}
+		users, err := casework.RowsOf[userRow](tx, table.Users, casework.NodeOwner)
+		for _, u := range users {
 			if !(Staff{u.ID: {Roles: u.Roles, Disabled: u.Disabled}}).Works(u.ID) {
-				return true, nil
+				continue
 			}
 			for after, yes := range []bool{!slices.Contains(u.Roles, casework.Worker), u.Password == "", u.ID != knows} {
 				if yes {
@@ -55,8 +49,8 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 				}
 			}
 			list = append(list, Carer{ID: u.ID, Name: u.Name, Unit: u.Unit, Knows: u.ID == knows})
-			return true, nil
-		})
+		}
+		return err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("who could look after somebody: %w", err)

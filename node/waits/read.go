@@ -185,21 +185,19 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 	return moved, nil
 }
 
+// userRow is the part of a stored account that the index needs.
+type userRow struct {
+	casework.User
+	Password string    `json:"password"`
+	Left     time.Time `json:"left"`
+}
+
 func readStaff(tx casework.Tx, into Staff) error {
-	err := tx.Each(table.Users, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var u struct {
-			casework.User
-			Password string    `json:"password"`
-			Left     time.Time `json:"left"`
-		}
-		err := decode(&u)
+	users, err := casework.RowsOf[userRow](tx, table.Users, casework.NodeOwner)
+	for _, u := range users {
 		into[u.ID] = Account{Roles: u.Roles, Unit: u.Unit, Disabled: u.Disabled, SignsIn: u.Password != "", Left: u.Left}
-		return true, err
-	})
-	if err != nil {
-		return fmt.Errorf("read the accounts: %w", err)
 	}
-	return nil
+	return err
 }
 
 // again reads a row that may be gone, and says which case depends on it.

@@ -80,16 +80,11 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 // grantsAt are the secrecy groups that each account may see at a time.
 func grantsAt(tx casework.Tx, at time.Time) (map[casework.UserID][]casework.Secrecy, error) {
 	all := map[casework.UserID][]casework.Secrecy{}
-	err := tx.Each(table.Grants, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var g access.Grant
-		err := decode(&g)
+	grants, err := casework.RowsOf[access.Grant](tx, table.Grants, casework.NodeOwner)
+	for _, g := range grants {
 		if g.Holds(at) {
 			all[g.User] = append(all[g.User], g.Group)
 		}
-		return true, err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read the grants: %w", err)
 	}
-	return all, nil
+	return all, err
 }
