@@ -220,10 +220,10 @@ func newID() string { return hex.EncodeToString(random(16)) }
 // noteWait is how long a request waits for a note that only informs.
 const noteWait = time.Second
 
-// note writes down something that only informs: the request goes on if it cannot
+// writeBestEffort writes down something that only informs: the request goes on if it cannot
 // be written, and does not wait for a disk that does not answer. While one note
 // hangs no other is begun.
-func (a *Accounts) note(ctx context.Context, f func(casework.Tx) error) {
+func (a *Accounts) writeBestEffort(ctx context.Context, f func(casework.Tx) error) {
 	if hung := a.hung.Load(); hung != nil {
 		select {
 		case <-*hung:

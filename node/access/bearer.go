@@ -45,7 +45,7 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (casework.Ac
 		if err != nil || row.Disabled {
 			return refused
 		}
-		if err := a.bound(tx, row); err != nil {
+		if err := a.needSecondFactor(tx, row); err != nil {
 			return err
 		}
 		by, err = a.actorAt(tx, row, "api")
@@ -55,17 +55,17 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (casework.Ac
 		return casework.Actor{}, err
 	}
 	by.Token, by.StepUp = t.ID, slices.Contains(t.Scopes, ScopeStepUp)
-	a.touch(ctx, hash, t.Used, now)
+	a.noteTokenUse(ctx, hash, t.Used, now)
 	return by, nil
 }
 
-// touch notes the minute a token was used, once a minute.
-func (a *Accounts) touch(ctx context.Context, hash string, used, now time.Time) {
+// noteTokenUse notes the minute a token was used, once a minute.
+func (a *Accounts) noteTokenUse(ctx context.Context, hash string, used, now time.Time) {
 	minute := now.UTC().Truncate(time.Minute)
 	if !minute.After(used) {
 		return
 	}
-	a.note(ctx, func(tx casework.Tx) error {
+	a.writeBestEffort(ctx, func(tx casework.Tx) error {
 		var t Token
 		found, err := tx.Get(table.Tokens, casework.NodeOwner, hash, &t)
 		if err != nil || !found || !minute.After(t.Used) {

@@ -141,7 +141,7 @@ func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass,
 			if err := decode(&g); err != nil {
 				return false, err
 			}
-			shut, err := a.shut(tx, by, g.Case)
+			shut, err := a.secrecyHides(tx, by, g.Case)
 			if shut {
 				g.Why, g.Words = "", ""
 			}
@@ -164,10 +164,10 @@ func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass,
 	return list, nil
 }
 
-// shut reports whether the secrecy groups of a case keep by from what people wrote about it.
+// secrecyHides reports whether the secrecy groups of a case keep by from what people wrote about it.
 // Overseers may know that the case exists; the data protection officer answers for all cases and
 // reads the words.
-func (a *Accounts) shut(tx casework.Tx, by casework.Actor, id casework.CaseID) (bool, error) {
+func (a *Accounts) secrecyHides(tx casework.Tx, by casework.Actor, id casework.CaseID) (bool, error) {
 	if slices.Contains(by.Roles, casework.DPO) {
 		return false, nil
 	}
@@ -196,7 +196,7 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id cas
 		case g.Verdict != "":
 			return casework.Conflict.Because("this has been judged already")
 		}
-		if shut, err := a.shut(tx, by, id); err != nil {
+		if shut, err := a.secrecyHides(tx, by, id); err != nil {
 			return err
 		} else if shut {
 			return casework.Forbidden.Because("this case needs a grant that you do not have")

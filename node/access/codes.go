@@ -87,7 +87,7 @@ func (a *Accounts) DropSecondFactor(ctx context.Context, by casework.Actor, id c
 		if err != nil {
 			return id, err
 		}
-		if _, err := a.second(tx, by, Second{Act: SecondDrop, About: string(id), Name: row.Name, Roles: row.Roles}); err != nil {
+		if _, err := a.useConfirmation(tx, by, Second{Act: SecondDrop, About: string(id), Name: row.Name, Roles: row.Roles}); err != nil {
 			return id, err
 		}
 		row.Secret, row.Pending, row.Recovery, row.SecondFactor = "", "", nil, false

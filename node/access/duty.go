@@ -44,7 +44,7 @@ func (a *Accounts) Duty(_ context.Context, by casework.Actor) (d Duty, err error
 		if d, err = DutyOf(tx); err != nil {
 			return err
 		}
-		here, err := those(tx, func(row account) bool { return slices.Contains(d.Users, row.ID) })
+		here, err := activeAccounts(tx, func(row account) bool { return slices.Contains(d.Users, row.ID) })
 		d.Users = slices.DeleteFunc(d.Users, func(id casework.UserID) bool { return !slices.Contains(here, id) })
 		return err
 	})
@@ -59,7 +59,7 @@ func (a *Accounts) SetDuty(ctx context.Context, by casework.Actor, d Duty) (Duty
 		return d, fault("are more than 50")
 	}
 	err := a.guard().Change(ctx, by, casework.SetDuty, "duty", func(tx casework.Tx) error {
-		able, err := those(tx, func(row account) bool {
+		able, err := activeAccounts(tx, func(row account) bool {
 			return a.gate.Rule(casework.Actor{User: row.ID, Roles: row.Roles}, casework.Entrust, OnDuty) == nil
 		})
 		if err != nil {

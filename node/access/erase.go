@@ -41,7 +41,7 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 		if err := putErasure(tx, e); err != nil {
 			return err
 		}
-		to, err := those(tx, func(row account) bool {
+		to, err := activeAccounts(tx, func(row account) bool {
 			return row.ID != by.User && (slices.Contains(row.Roles, casework.Head) || slices.Contains(row.Roles, casework.DPO))
 		})
 		if err != nil {
@@ -169,11 +169,11 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 	if err != nil {
 		return Erasure{}, p.guard().Deny(ctx, line, err)
 	}
-	return p.finish(ctx, e)
+	return p.finishErasure(ctx, e)
 }
 
-// finish erases what two people decided. It may be done again.
-func (p *Privacy) finish(ctx context.Context, e Erasure) (Erasure, error) {
+// finishErasure erases what two people decided. It may be done again.
+func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (Erasure, error) {
 	ctx = context.WithoutCancel(ctx) // an erasure must not stop half-way
 	var owners []string
 	if p.cfg.Leftovers != nil {
@@ -217,7 +217,7 @@ func (p *Privacy) FinishErasures(ctx context.Context) error {
 	})
 	for _, e := range all {
 		if !e.Confirmed.IsZero() && e.Done.IsZero() {
-			_, failed := p.finish(ctx, e)
+			_, failed := p.finishErasure(ctx, e)
 			err = errors.Join(err, failed)
 		}
 	}
@@ -238,7 +238,7 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 		if err := p.gate.Rule(proven, casework.Erase, SameBalai); err != nil {
 			return err
 		}
-		if err := scoped(tx, by, casework.Erase); err != nil {
+		if err := checkScope(tx, by, casework.Erase); err != nil {
 			return err
 		}
 		if !e.Open() {

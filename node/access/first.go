@@ -54,13 +54,13 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.User{}, err
 	}
-	if err := a.begin(counter{key: firstCodeID}); err != nil {
+	if err := a.countTry(counter{key: firstCodeID}); err != nil {
 		return casework.User{}, err
 	}
 	if err := a.store.View(func(tx casework.Tx) error { return a.firstFits(tx, code) }); err != nil {
 		return casework.User{}, a.denied(ctx, casework.Actor{}, "claim first account", err)
 	}
-	row, err := a.draft(ctx, in)
+	row, err := a.newAccount(ctx, in)
 	if err != nil {
 		return casework.User{}, err
 	}

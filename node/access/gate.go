@@ -28,7 +28,7 @@ func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 	if err := g.judge(tx, by, act, c); err != nil {
 		return err
 	}
-	return scoped(tx, by, act)
+	return checkScope(tx, by, act)
 }
 
 // judge is Check without the token. What a case alone does not tell is read only
@@ -36,10 +36,10 @@ func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 func (g Gate) judge(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
 	refused := g.Rule(by, act, relation(by, c))
 	if refused == nil {
-		refused = departed(act, c)
+		refused = checkHandedOver(act, c)
 	}
 	if refused != nil && tx != nil && c != nil {
-		yet, err := g.yet(tx, by, act, c)
+		yet, err := g.allowedByException(tx, by, act, c)
 		if err != nil {
 			return err
 		}
@@ -64,23 +64,23 @@ func (g Gate) judge(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 // of a case is restricted (UU 27/2022 art. 11).
 var goesOut = map[casework.Action]bool{casework.PrepareOffer: true, casework.Offer: true, casework.Export: true}
 
-// departed refuses what ended here when c was handed over.
-func departed(act casework.Action, c *casework.Case) error {
-	if c == nil || c.State != casework.HandedOver || !ends[act] {
+// checkHandedOver refuses what ended here when c was handed over.
+func checkHandedOver(act casework.Action, c *casework.Case) error {
+	if c == nil || c.State != casework.HandedOver || !endsWithHandover[act] {
 		return nil
 	}
 	return casework.Forbidden.Because("this case was handed over to %s; ask there", c.To)
 }
 
-// yet looks again at what was refused: whoever is in the team of the case, is on duty, or opened it
+// allowedByException looks again at what was refused: whoever is in the team of the case, is on duty, or opened it
 // in an emergency, may do it all the same. The rights of a team end when the case is handed over.
-func (g Gate) yet(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) (bool, error) {
-	if departed(act, c) == nil && g.Rule(by, act, OnDuty) == nil {
+func (g Gate) allowedByException(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) (bool, error) {
+	if checkHandedOver(act, c) == nil && g.Rule(by, act, OnDuty) == nil {
 		if d, err := DutyOf(tx); err != nil || slices.Contains(d.Users, by.User) {
 			return err == nil, err
 		}
 	}
-	if departed(act, c) == nil && g.Rule(by, act, InTeam) == nil {
+	if checkHandedOver(act, c) == nil && g.Rule(by, act, InTeam) == nil {
 		if in, err := inTeam(tx, by.User, c.ID, g.now()); in || err != nil {
 			return in, err
 		}
@@ -160,7 +160,7 @@ func relation(by casework.Actor, c *casework.Case) Relation {
 // lead works with the case and needs no further grant; nor does whoever opened it, as long as it
 // has no lead. The words do not name the group.
 func secrecy(by casework.Actor, act casework.Action, c *casework.Case) error {
-	if c == nil || c.Lead != "" && c.Lead == by.User || c.Lead == "" && typed(by, c) || blind(by, act) {
+	if c == nil || c.Lead != "" && c.Lead == by.User || c.Lead == "" && openedBy(by, c) || ignoresSecrecy(by, act) {
 		return nil
 	}
 	for _, group := range c.Secrecy {
@@ -171,22 +171,22 @@ func secrecy(by casework.Actor, act casework.Action, c *casework.Case) error {
 	return nil
 }
 
-// typed reports whether by opened c, and does not work only at the front desk, where others look at
+// openedBy reports whether by opened c, and does not work only at the front desk, where others look at
 // the same screen.
-func typed(by casework.Actor, c *casework.Case) bool {
+func openedBy(by casework.Actor, c *casework.Case) bool {
 	return c.By != "" && c.By == by.User && slices.ContainsFunc(by.Roles, func(r casework.Role) bool { return allow(r, casework.ReadCase).may })
 }
 
-// blind reports whether a role of by may do act without seeing a case.
-func blind(by casework.Actor, act casework.Action) bool {
+// ignoresSecrecy reports whether a role of by may do act without seeing a case.
+func ignoresSecrecy(by casework.Actor, act casework.Action) bool {
 	return slices.ContainsFunc(by.Roles, func(r casework.Role) bool {
 		g := allow(r, act)
 		return g.may && g.blind
 	})
 }
 
-// scoped refuses what the token of by was not made for.
-func scoped(tx casework.Tx, by casework.Actor, act casework.Action) error {
+// checkScope refuses what the token of by was not made for.
+func checkScope(tx casework.Tx, by casework.Actor, act casework.Action) error {
 	if by.Token == "" {
 		return nil
 	}
@@ -197,7 +197,7 @@ func scoped(tx casework.Tx, by casework.Actor, act casework.Action) error {
 	if t.Revoked || t.User != by.User {
 		return casework.Unknown.Because("%s", badToken)
 	}
-	scope, ok := needs[act]
+	scope, ok := scopeFor[act]
 	if !ok || !slices.Contains(t.Scopes, scope) {
 		return casework.Forbidden.Because("this token lacks the scope %q", scope)
 	}
@@ -236,7 +236,7 @@ func (g Gate) MaySee(tx casework.Tx, by casework.Actor, c casework.Case, class c
 	if g.Rule(by, casework.ReadCase, relation(by, &c)) == nil || tx == nil {
 		return nil
 	}
-	m, found, err := member(tx, by.User, c.ID)
+	m, found, err := teamMemberOf(tx, by.User, c.ID)
 	if err != nil {
 		return err
 	}

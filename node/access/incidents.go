@@ -35,7 +35,7 @@ func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in NewBre
 		if err := putIncident(tx, i); err != nil {
 			return err
 		}
-		to, err := those(tx, func(row account) bool {
+		to, err := activeAccounts(tx, func(row account) bool {
 			return slices.Contains(row.Roles, casework.Head) || slices.Contains(row.Roles, casework.DPO)
 		})
 		if err != nil {
@@ -134,7 +134,7 @@ func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i
 	if err != nil {
 		return i, nil, err
 	}
-	s := sifter{i: i, found: map[casework.CaseID]*Affected{}}
+	s := incidentSearch{i: i, found: map[casework.CaseID]*Affected{}}
 	err = p.store.View(func(tx casework.Tx) (err error) {
 		s.copies, err = copiesOf(tx, i.Digest)
 		return err
@@ -147,7 +147,7 @@ func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i
 	}
 	err = p.store.View(func(tx casework.Tx) error {
 		for _, a := range s.found {
-			if err := p.name(tx, by, a); err != nil {
+			if err := p.describeAffected(tx, by, a); err != nil {
 				return err
 			}
 			list = append(list, *a)
@@ -158,8 +158,8 @@ func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i
 	return i, list, err
 }
 
-// name fills in what by may know of the case of a.
-func (p *Privacy) name(tx casework.Tx, by casework.Actor, a *Affected) error {
+// describeAffected fills in what by may know of the case of a.
+func (p *Privacy) describeAffected(tx casework.Tx, by casework.Actor, a *Affected) error {
 	c, err := casework.CaseOf(tx, a.Case)
 	if errors.Is(err, casework.NotFound) {
 		return nil
@@ -202,8 +202,8 @@ func copiesOf(tx casework.Tx, digest string) (map[casework.CaseID][]casework.Doc
 	return copies, nil
 }
 
-// sifter looks through the trail for what an incident may concern.
-type sifter struct {
+// incidentSearch looks through the trail for what an incident may concern.
+type incidentSearch struct {
 	i      Breach
 	copies map[casework.CaseID][]casework.DocumentID // of its document, if it names one
 	found  map[casework.CaseID]*Affected
@@ -211,7 +211,7 @@ type sifter struct {
 
 // walk goes down the trail in views of bounded length until it is older than
 // the incident.
-func (s sifter) walk(store casework.Store, t Trail) error {
+func (s incidentSearch) walk(store casework.Store, t Trail) error {
 	next, begun := uint64(0), false
 	for !begun || next > 0 {
 		err := store.View(func(tx casework.Tx) error {
@@ -244,7 +244,7 @@ func (s sifter) walk(store casework.Store, t Trail) error {
 	return nil
 }
 
-func (s sifter) take(line casework.Line) {
+func (s incidentSearch) take(line casework.Line) {
 	i := s.i
 	if line.Case == "" || line.Outcome != casework.Done || line.At.Before(i.From) || line.At.After(i.To) ||
 		i.Digest != "" && !s.opened(line) ||
@@ -268,7 +268,7 @@ func (s sifter) take(line casework.Line) {
 // opened reports whether a line may have given out the document of the incident: it opened it, or
 // the case was copied whole. A line that names no document counts, because it may have been this
 // one.
-func (s sifter) opened(line casework.Line) bool {
+func (s incidentSearch) opened(line casework.Line) bool {
 	copies, has := s.copies[line.Case]
 	return has && (slices.Contains(copies, line.Document) ||
 		line.Document == "" && (line.Act == string(casework.Export) || line.What == contentOpened))

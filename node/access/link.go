@@ -154,7 +154,7 @@ func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.U
 			return id, casework.Conflict.Because("this account is disabled")
 		}
 		if row.Password != "" || row.SecondFactor {
-			s, err := a.second(tx, by, Second{Act: SecondLink, About: string(id), Name: row.Name, Roles: row.Roles})
+			s, err := a.useConfirmation(tx, by, Second{Act: SecondLink, About: string(id), Name: row.Name, Roles: row.Roles})
 			if err != nil {
 				return id, err
 			}
@@ -232,7 +232,7 @@ func (a *Accounts) findLink(tx casework.Tx, code string) (l link, row account, e
 // lookUpLink is findLink for somebody who is not signed in, whose wrong tries are counted.
 func (a *Accounts) lookUpLink(code, source string) (l link, row account, err error) {
 	key, from := "link "+sourceKey(source), sourceKey(source)
-	if err := a.begin(counter{key: key, source: from}); err != nil {
+	if err := a.countTry(counter{key: key, source: from}); err != nil {
 		return l, row, err
 	}
 	err = a.store.View(func(tx casework.Tx) error {

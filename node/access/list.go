@@ -32,11 +32,11 @@ const (
 // oneself. The error is Forbidden, or Unknown if nobody is asking. Whoever shows
 // lines to a person calls Narrow first, and records the look as one more line.
 func (g Gate) Narrow(tx casework.Tx, by casework.Actor, f Filter) (Filter, error) {
-	if err := scoped(tx, by, casework.ReadAudit); err != nil {
+	if err := checkScope(tx, by, casework.ReadAudit); err != nil {
 		return f, err
 	}
 	whole := g.Rule(by, casework.ReadAudit, NoRelation)
-	if whole == nil && blind(by, casework.ReadAudit) {
+	if whole == nil && ignoresSecrecy(by, casework.ReadAudit) {
 		return f, nil
 	}
 	if whole != nil && g.Rule(by, casework.ReadAudit, Assigned) != nil {
@@ -56,7 +56,7 @@ func (t Trail) List(store casework.Store, f Filter, cursor string, limit int) (l
 	if limit <= 0 {
 		limit = defaultAsk
 	}
-	r := reader{f: f, limit: min(limit, maxLines), seen: map[casework.CaseID]bool{}}
+	r := trailPage{f: f, limit: min(limit, maxLines), seen: map[casework.CaseID]bool{}}
 	before, err := parseCursor(cursor)
 	if err != nil {
 		return nil, "", err
@@ -105,8 +105,8 @@ func parseCursor(cursor string) (uint64, error) {
 	return n, nil
 }
 
-// reader collects one page.
-type reader struct {
+// trailPage collects one page.
+type trailPage struct {
 	f      Filter
 	limit  int
 	lines  []casework.Line
@@ -116,7 +116,7 @@ type reader struct {
 }
 
 // down reads the trail from line seq down to the first.
-func (r *reader) down(tx casework.Tx, seq uint64) error {
+func (r *trailPage) down(tx casework.Tx, seq uint64) error {
 	for ; seq > 0; seq-- {
 		if more, err := r.take(tx, seq); err != nil || !more {
 			return err
@@ -126,7 +126,7 @@ func (r *reader) down(tx casework.Tx, seq uint64) error {
 }
 
 // ofCase reads the lines filed under a case, and no others.
-func (r *reader) ofCase(tx casework.Tx, before uint64) error {
+func (r *trailPage) ofCase(tx casework.Tx, before uint64) error {
 	var ids []string
 	err := tx.Each(table.AuditByCase, string(r.f.Case), "", func(id string, _ func(any) error) (bool, error) {
 		if id >= lineID(before) {
@@ -152,7 +152,7 @@ func (r *reader) ofCase(tx casework.Tx, before uint64) error {
 
 // take adds line seq if it matches, and reports whether there is room for more.
 // A page that is full names the line above which the next one ends.
-func (r *reader) take(tx casework.Tx, seq uint64) (more bool, err error) {
+func (r *trailPage) take(tx casework.Tx, seq uint64) (more bool, err error) {
 	if len(r.lines) == r.limit || r.looked == maxLooked {
 		r.next = lineID(seq + 1)
 		return false, nil
@@ -172,7 +172,7 @@ func (r *reader) take(tx casework.Tx, seq uint64) (more bool, err error) {
 	return true, nil
 }
 
-func (r *reader) matches(tx casework.Tx, line casework.Line) (bool, error) {
+func (r *trailPage) matches(tx casework.Tx, line casework.Line) (bool, error) {
 	f := r.f
 	switch {
 	case f.Case != "" && line.Case != f.Case,
@@ -189,7 +189,7 @@ func (r *reader) matches(tx casework.Tx, line casework.Line) (bool, error) {
 // visible reports whether f.by may see what others did to a case. A case that is
 // not here, or none at all, is nobody's: such lines are for those who see the
 // whole trail.
-func (r *reader) visible(tx casework.Tx, id casework.CaseID) (bool, error) {
+func (r *trailPage) visible(tx casework.Tx, id casework.CaseID) (bool, error) {
 	if yes, asked := r.seen[id]; asked {
 		return yes, nil
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // loginID names a session in lists: the first half of the cookie's hash in hex.
-func (k kept) loginID() string {
+func (k storedSession) loginID() string {
 	sum, err := base64.RawURLEncoding.DecodeString(k.hash)
 	if err != nil {
 		return ""
@@ -23,7 +23,7 @@ func (k kept) loginID() string {
 func (s *Sessions) Logins(_ context.Context, by casework.Actor, of casework.UserID) (list []LoginSession, err error) {
 	now := s.a.clock().UTC()
 	err = s.a.store.View(func(tx casework.Tx) error {
-		if err := s.a.overTokens(tx, by, of); err != nil {
+		if err := s.a.needOwnerOrAdmin(tx, by, of); err != nil {
 			return err
 		}
 		row, err := getAccount(tx, of)
@@ -45,18 +45,18 @@ func (s *Sessions) Logins(_ context.Context, by casework.Actor, of casework.User
 // EndLogin ends one login session of an account; that there is none is no
 // error. The owner and an admin IT may.
 func (s *Sessions) EndLogin(ctx context.Context, by casework.Actor, of casework.UserID, id string) error {
-	return s.end(ctx, by, of, func(k kept) bool { return k.loginID() == id })
+	return s.end(ctx, by, of, func(k storedSession) bool { return k.loginID() == id })
 }
 
 // EndLogins ends all login sessions of an account but the one that asks.
 func (s *Sessions) EndLogins(ctx context.Context, by casework.Actor, of casework.UserID) error {
-	return s.end(ctx, by, of, func(k kept) bool { return by.Session == "" || k.loginID() != by.Session })
+	return s.end(ctx, by, of, func(k storedSession) bool { return by.Session == "" || k.loginID() != by.Session })
 }
 
-func (s *Sessions) end(ctx context.Context, by casework.Actor, of casework.UserID, which func(kept) bool) error {
+func (s *Sessions) end(ctx context.Context, by casework.Actor, of casework.UserID, which func(storedSession) bool) error {
 	const act = "end session"
 	err := s.a.store.Update(ctx, func(tx casework.Tx) error {
-		if err := s.a.overTokens(tx, by, of); err != nil {
+		if err := s.a.needOwnerOrAdmin(tx, by, of); err != nil {
 			return err
 		}
 		live, _, err := sessionsOf(tx, of, s.a.clock().UTC())
@@ -76,8 +76,8 @@ func (s *Sessions) end(ctx context.Context, by casework.Actor, of casework.UserI
 	return s.a.denied(ctx, by, act, err)
 }
 
-// spare lets the session that asks live on when a new Era of its account ends all others.
-func (a *Accounts) spare(tx casework.Tx, by casework.Actor, row account) error {
+// keepOwnSession lets the session that asks live on when a new Era of its account ends all others.
+func (a *Accounts) keepOwnSession(tx casework.Tx, by casework.Actor, row account) error {
 	if by.Session == "" {
 		return nil
 	}

@@ -77,8 +77,8 @@ func onceADay(tx casework.Tx, n *Notice) error {
 	return nil
 }
 
-// those returns the accounts in use that wanted picks.
-func those(tx casework.Tx, wanted func(account) bool) (ids []casework.UserID, err error) {
+// activeAccounts returns the accounts in use that wanted picks.
+func activeAccounts(tx casework.Tx, wanted func(account) bool) (ids []casework.UserID, err error) {
 	err = eachAccount(tx, func(row account) bool {
 		if !row.Disabled && wanted(row) {
 			ids = append(ids, row.ID)
@@ -92,7 +92,7 @@ func those(tx casework.Tx, wanted func(account) bool) (ids []casework.UserID, er
 // case: its lead, the supervisors of its unit, the kepala balai and the data
 // protection officers.
 func watchers(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
-	return those(tx, func(row account) bool {
+	return activeAccounts(tx, func(row account) bool {
 		return row.ID == c.Lead || slices.Contains(row.Roles, casework.Head) || slices.Contains(row.Roles, casework.DPO) ||
 			slices.Contains(row.Roles, casework.Supervisor) && row.Unit != "" && row.Unit == c.Unit
 	})
@@ -106,13 +106,13 @@ func (a *Accounts) tellWatchers(tx casework.Tx, c casework.Case, n Notice) error
 	return a.Tell(tx, n, to...)
 }
 
-// around are those who can come for somebody whom nobody looks after yet.
-func around(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
+// counterResponders are those who can come for somebody whom nobody looks after yet.
+func counterResponders(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
 	duty, err := DutyOf(tx)
 	if err != nil {
 		return nil, err
 	}
-	return those(tx, func(row account) bool {
+	return activeAccounts(tx, func(row account) bool {
 		return slices.Contains(duty.Users, row.ID) || slices.Contains(row.Roles, casework.Head) ||
 			slices.Contains(row.Roles, casework.Supervisor) && row.Unit != "" && row.Unit == c.Unit
 	})
@@ -123,16 +123,16 @@ func around(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
 // at the counter goes to those who can come: whoever is on duty, too, and not the data protection
 // officers. Whoever did it is not told.
 func (a *Accounts) TellLead(tx casework.Tx, c casework.Case, n Notice, by casework.UserID) error {
-	to, err := those(tx, func(row account) bool { return row.ID == c.Lead })
+	to, err := activeAccounts(tx, func(row account) bool { return row.ID == c.Lead })
 	switch {
 	case err != nil || len(to) > 0:
 	case n.Kind == NoticeHere:
-		to, err = around(tx, c)
+		to, err = counterResponders(tx, c)
 	default:
 		to, err = watchers(tx, c)
 	}
 	if len(c.Secrecy) > 0 && err == nil {
-		to, err = a.initiated(tx, c, to)
+		to, err = a.clearedFor(tx, c, to)
 	}
 	if err != nil {
 		return err
@@ -140,8 +140,8 @@ func (a *Accounts) TellLead(tx casework.Tx, c casework.Case, n Notice, by casewo
 	return a.Tell(tx, n, slices.DeleteFunc(to, func(id casework.UserID) bool { return id == by })...)
 }
 
-// initiated returns those of the accounts who may know that c is there.
-func (a *Accounts) initiated(tx casework.Tx, c casework.Case, among []casework.UserID) (to []casework.UserID, err error) {
+// clearedFor returns those of the accounts who may know that c is there.
+func (a *Accounts) clearedFor(tx casework.Tx, c casework.Case, among []casework.UserID) (to []casework.UserID, err error) {
 	for _, id := range among {
 		row, err := getAccount(tx, id)
 		if err != nil {

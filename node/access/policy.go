@@ -35,8 +35,8 @@ func (a *Accounts) mustEnrol(tx casework.Tx, row account) (bool, error) {
 	return slices.ContainsFunc(row.Roles, func(r casework.Role) bool { return slices.Contains(roles, r) }), err
 }
 
-// bound refuses an account that lacks the second factor that its role must have.
-func (a *Accounts) bound(tx casework.Tx, row account) error {
+// needSecondFactor refuses an account that lacks the second factor that its role must have.
+func (a *Accounts) needSecondFactor(tx casework.Tx, row account) error {
 	must, err := a.mustEnrol(tx, row)
 	if err == nil && must {
 		err = casework.Forbidden.Because("your role must have a second factor; set it up first")

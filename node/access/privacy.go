@@ -104,7 +104,7 @@ func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []Subje
 			if err := decode(&r); err != nil {
 				return false, err
 			}
-			shut, err := p.shut(tx, by, r.Case)
+			shut, err := p.secrecyHides(tx, by, r.Case)
 			if shut {
 				r.Words, r.Answer = "", ""
 			}

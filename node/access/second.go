@@ -29,7 +29,7 @@ const askSecond = "a second person has to confirm this first, the kepala balai, 
 // the error is Forbidden, and the second person is asked.
 func (a *Accounts) ByTwo(ctx context.Context, by casework.Actor, ask Second, f func(casework.Tx) error) error {
 	err := a.store.Update(ctx, func(tx casework.Tx) error {
-		if _, err := a.second(tx, by, ask); err != nil {
+		if _, err := a.useConfirmation(tx, by, ask); err != nil {
 			return err
 		}
 		return f(tx)
@@ -37,9 +37,9 @@ func (a *Accounts) ByTwo(ctx context.Context, by casework.Actor, ask Second, f f
 	return a.denied(ctx, by, ask.Act, err)
 }
 
-// second returns the confirmation by which by may do now what ask says, and uses it up.
+// useConfirmation returns the confirmation by which by may do now what ask says, and uses it up.
 // It is zero in a balai that never had a head.
-func (a *Accounts) second(tx casework.Tx, by casework.Actor, ask Second) (found Second, err error) {
+func (a *Accounts) useConfirmation(tx casework.Tx, by casework.Actor, ask Second) (found Second, err error) {
 	headed, err := anyHead(tx)
 	if err != nil || !headed {
 		return found, err
@@ -57,7 +57,7 @@ func (a *Accounts) second(tx casework.Tx, by casework.Actor, ask Second) (found 
 		return found, err
 	}
 	if found.ID != "" && !found.Holds(now) && casework.Elapsed(now, found.Asked) >= SecondAlone {
-		others, err := seconds(tx, by, ask)
+		others, err := possibleConfirmers(tx, by, ask)
 		if err != nil {
 			return found, err
 		}
@@ -73,9 +73,9 @@ func (a *Accounts) second(tx casework.Tx, by casework.Actor, ask Second) (found 
 	return found, putSecond(tx, found)
 }
 
-// seconds are those who could confirm what by asks, but for the person it is about.
-func seconds(tx casework.Tx, by casework.Actor, ask Second) ([]casework.UserID, error) {
-	return those(tx, func(row account) bool {
+// possibleConfirmers are those who could confirm what by asks, but for the person it is about.
+func possibleConfirmers(tx casework.Tx, by casework.Actor, ask Second) ([]casework.UserID, error) {
+	return activeAccounts(tx, func(row account) bool {
 		return row.ID != by.User && !strings.HasPrefix(ask.About, string(row.ID)) && row.Password != "" && mayConfirm(row.Roles)
 	})
 }
@@ -99,8 +99,8 @@ func anyHead(tx casework.Tx) (had bool, err error) {
 	return had, err
 }
 
-// gained are the roles of after that take two people and that before lacks.
-func gained(before, after []casework.Role) []casework.Role {
+// gainedRoles are the roles of after that take two people and that before lacks.
+func gainedRoles(before, after []casework.Role) []casework.Role {
 	return slices.DeleteFunc(slices.Clone(after), func(r casework.Role) bool {
 		return slices.Contains(before, r) || !slices.Contains(ByTwo, r)
 	})

@@ -54,9 +54,9 @@ type Sessions struct {
 // Sessions returns the login sessions of these accounts.
 func (a *Accounts) Sessions() *Sessions { return &Sessions{a: a, cookies: newCookieManager()} }
 
-// over is the one answer to a cookie that never was, has ended, or whose
+// sessionEnded is the one answer to a cookie that never was, has ended, or whose
 // account has changed since.
-func over() error { return casework.Unknown.Because("your session has ended; sign in again") }
+func sessionEnded() error { return casework.Unknown.Because("your session has ended; sign in again") }
 
 // SignIn proves who somebody is and begins a session. The cookie is given out
 // this once. The errors are those of Accounts.SignIn.
@@ -149,7 +149,7 @@ func (s *Sessions) Session(ctx context.Context, cookie string) (by casework.Acto
 		return casework.Actor{}, Session{}, err
 	}
 	if casework.Elapsed(now, one.Seen) >= time.Minute {
-		s.a.note(ctx, func(tx casework.Tx) error {
+		s.a.writeBestEffort(ctx, func(tx casework.Tx) error {
 			return s.changeIn(ctx, tx, cookie, func(casework.Tx, *session) error { return nil })
 		})
 	}
@@ -168,7 +168,7 @@ func (one session) shown(row account, now time.Time) Session {
 		Roles:   row.Roles,
 		Expires: ends,
 		Locked:  one.Locked,
-		Display: shownTo(row),
+		Display: displayOf(row),
 	}
 	if now.Before(one.StepUp) {
 		out.StepUp = one.StepUp
@@ -180,18 +180,18 @@ func (one session) shown(row account, now time.Time) Session {
 // carries tx.
 func (s *Sessions) find(ctx context.Context, tx casework.Tx, cookie string, now time.Time) (one session, row account, err error) {
 	if len(cookie) < 20 || len(cookie) > 100 {
-		return one, row, over()
+		return one, row, sessionEnded()
 	}
 	if ctx, err = s.cookies.Load(ctx, cookie); err != nil {
 		return one, row, err
 	}
 	one, ok := s.cookies.Get(ctx, theSession).(session)
 	if !ok || one.ended(now) {
-		return one, row, over()
+		return one, row, sessionEnded()
 	}
 	row, err = getAccount(tx, one.User)
 	if errors.Is(err, casework.NotFound) || err == nil && (row.Disabled || row.Era != one.Era) {
-		return one, row, over()
+		return one, row, sessionEnded()
 	}
 	return one, row, err
 }
@@ -286,8 +286,8 @@ func (s *Sessions) ClaimFirst(ctx context.Context, code, login, password string)
 	return err
 }
 
-// shownTo is how the owner of an account wants the pages; zero: they never said.
-func shownTo(row account) casework.Display {
+// displayOf is how the owner of an account wants the pages; zero: they never said.
+func displayOf(row account) casework.Display {
 	if row.Look == "" {
 		return casework.Display{}
 	}
@@ -298,7 +298,7 @@ func shownTo(row account) casework.Display {
 // NotFound if there is no such account.
 func (s *Sessions) Display(_ context.Context, by casework.Actor) (d casework.Display, err error) {
 	row, err := s.a.account(by.User)
-	return shownTo(row), err
+	return displayOf(row), err
 }
 
 // KeepDisplay keeps how by wants the pages, with the account: it follows the
@@ -354,8 +354,8 @@ func (s *Sessions) Pop(ctx context.Context, cookie, key string) (value string, e
 	return value, err
 }
 
-// kept is one stored session and where it lies.
-type kept struct {
+// storedSession is one stored session and where it lies.
+type storedSession struct {
 	hash string
 	session
 }
@@ -363,9 +363,9 @@ type kept struct {
 // sessionsOf returns the sessions of an account, oldest first, and those of
 // anybody that have ended. A walk must not meet its own changes, so nothing is
 // written here.
-func sessionsOf(tx casework.Tx, of casework.UserID, now time.Time) (live, ended []kept, err error) {
+func sessionsOf(tx casework.Tx, of casework.UserID, now time.Time) (live, ended []storedSession, err error) {
 	err = eachRow(tx, table.Sessions, "", func(hash string, s session) {
-		one := kept{hash, s}
+		one := storedSession{hash, s}
 		switch {
 		case one.ended(now):
 			ended = append(ended, one)
@@ -373,7 +373,7 @@ func sessionsOf(tx casework.Tx, of casework.UserID, now time.Time) (live, ended 
 			live = append(live, one)
 		}
 	})
-	slices.SortFunc(live, func(a, b kept) int { return a.Began.Compare(b.Began) })
+	slices.SortFunc(live, func(a, b storedSession) int { return a.Began.Compare(b.Began) })
 	return live, ended, err
 }
 

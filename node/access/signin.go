@@ -53,14 +53,14 @@ func (a *Accounts) prove(ctx context.Context, in Credentials, act string) (casew
 		return casework.Actor{}, account{}, fmt.Errorf("sign in: %w", err)
 	}
 	at := row.counter(login, in)
-	if err := a.begin(at); err != nil {
+	if err := a.countTry(at); err != nil {
 		return casework.Actor{}, account{}, err
 	}
 	ok, err := a.passwords.matches(ctx, in.Password, row.Password)
 	if err != nil {
 		return casework.Actor{}, account{}, fmt.Errorf("sign in: %w", err)
 	}
-	by, err := a.settle(ctx, in, act, row, at, ok && !row.Disabled)
+	by, err := a.recordTry(ctx, in, act, row, at, ok && !row.Disabled)
 	if err != nil {
 		return casework.Actor{}, account{}, err
 	}
@@ -122,8 +122,8 @@ func browserHash(secret string) string {
 	return hashOf("browser " + secret)
 }
 
-// know notes that the owner signed in with a browser.
-func (row *account) know(browser string) {
+// rememberBrowser notes that the owner signed in with a browser.
+func (row *account) rememberBrowser(browser string) {
 	hash := browserHash(browser)
 	if hash == "" || slices.Contains(row.Browsers, hash) {
 		return
@@ -132,18 +132,18 @@ func (row *account) know(browser string) {
 	row.Browsers = row.Browsers[max(0, len(row.Browsers)-maxBrowsers):]
 }
 
-// begin counts a try, or says how long to wait.
-func (a *Accounts) begin(at counter) error {
+// countTry counts a try, or says how long to wait.
+func (a *Accounts) countTry(at counter) error {
 	if wait := a.throttle.begin(a.clock(), at.key, at.source, at.seed); wait > 0 {
 		return casework.TooMany.Because("too many wrong tries; try again in %s", wait.Round(time.Second))
 	}
 	return nil
 }
 
-// settle writes down how a try ended, and only then answers. seen is the account
+// recordTry writes down how a try ended, and only then answers. seen is the account
 // the password was compared with: if its password changed since, the try fails.
 // A caller who hangs up does not undo the record.
-func (a *Accounts) settle(ctx context.Context, in Credentials, act string, seen account, at counter, good bool) (casework.Actor, error) {
+func (a *Accounts) recordTry(ctx context.Context, in Credentials, act string, seen account, at counter, good bool) (casework.Actor, error) {
 	by, refusal := casework.Actor{Via: in.Via}, casework.Unknown.Because(wrong)
 	err := a.store.Update(context.WithoutCancel(ctx), func(tx casework.Tx) error {
 		if seen.ID == "" {
@@ -168,7 +168,7 @@ func (a *Accounts) settle(ctx context.Context, in Credentials, act string, seen 
 		}
 		switch {
 		case good:
-			row.know(in.Browser)
+			row.rememberBrowser(in.Browser)
 			if !at.apart {
 				row.Failed, row.FailedAt = 0, time.Time{}
 			}
@@ -192,7 +192,7 @@ func (a *Accounts) settle(ctx context.Context, in Credentials, act string, seen 
 // reprove asks the owner of row for the present password once more.
 func (a *Accounts) reprove(ctx context.Context, by casework.Actor, row account, password string) error {
 	at := row.counter(row.Login, Credentials{session: cmp.Or(by.Session, by.Token)})
-	if err := a.begin(at); err != nil {
+	if err := a.countTry(at); err != nil {
 		return err
 	}
 	ok, err := a.passwords.matches(ctx, password, row.Password)

@@ -2,8 +2,8 @@ package access
 
 import "serasi/node/casework"
 
-// A grant is one cell of the permission table. The zero grant denies.
-type grant struct {
+// A permission is one cell of the permission table. The zero value denies.
+type permission struct {
 	may    bool
 	never  bool     // beats every other role of the same person
 	near   Relation // how the actor must stand to the case
@@ -15,31 +15,31 @@ type grant struct {
 // What a cell may say. The words for a refusal are the cell's own, because what
 // somebody should do next depends on what they may do instead.
 var (
-	always   = grant{may: true, near: NoRelation}
-	assigned = grant{may: true, near: Assigned, words: "this case is not assigned to you"}
-	team     = grant{may: true, near: InTeam, words: "this case is not assigned to you"}
-	unit     = grant{may: true, near: SameUnit, words: "this case is not in your unit"}
-	balai    = grant{may: true, near: SameBalai, words: "name the case this is about"}
-	prepare  = grant{words: "you may prepare this; the kepala balai decides"}
-	approve  = grant{words: "the admin IT does this"}
-	headOnly = grant{words: "only the kepala balai may do this, and says why"}
-	never    = grant{never: true, words: "an admin IT runs the node and never sees a case"}
-	ownLines = grant{may: true, near: Own, words: "you may see the record of your own cases and your own work"}
-	unitLine = grant{may: true, near: SameUnit, words: "you may see the record of the cases of your unit"}
-	watch    = grant{may: true, near: NoRelation, blind: true}
-	allLines = grant{may: true, near: NoRelation, blind: true}
-	onDuty   = grant{may: true, near: OnDuty, blind: true, words: "who is on duty gives this case a worker"}
-	anyCase  = grant{may: true, near: SameBalai, blind: true, words: "name the case this is about"}
+	always   = permission{may: true, near: NoRelation}
+	assigned = permission{may: true, near: Assigned, words: "this case is not assigned to you"}
+	team     = permission{may: true, near: InTeam, words: "this case is not assigned to you"}
+	unit     = permission{may: true, near: SameUnit, words: "this case is not in your unit"}
+	balai    = permission{may: true, near: SameBalai, words: "name the case this is about"}
+	prepare  = permission{words: "you may prepare this; the kepala balai decides"}
+	approve  = permission{words: "the admin IT does this"}
+	headOnly = permission{words: "only the kepala balai may do this, and says why"}
+	never    = permission{never: true, words: "an admin IT runs the node and never sees a case"}
+	ownLines = permission{may: true, near: Own, words: "you may see the record of your own cases and your own work"}
+	unitLine = permission{may: true, near: SameUnit, words: "you may see the record of the cases of your unit"}
+	watch    = permission{may: true, near: NoRelation, blind: true}
+	allLines = permission{may: true, near: NoRelation, blind: true}
+	onDuty   = permission{may: true, near: OnDuty, blind: true, words: "who is on duty gives this case a worker"}
+	anyCase  = permission{may: true, near: SameBalai, blind: true, words: "name the case this is about"}
 )
 
 // confirmed is g for those who have just proved again who they are.
-func confirmed(g grant) grant {
+func confirmed(g permission) permission {
 	g.stepUp = true
 	return g
 }
 
-// cells are the grants of one action by role; a role left out is denied.
-type cells map[casework.Role]grant
+// cells are the permissions for one action by role; a role left out is denied.
+type cells map[casework.Role]permission
 
 // permissions is the whole permission table. Only allow reads it and nothing changes it;
 // testdata/truth.txt spells out what follows from it.
@@ -56,7 +56,7 @@ var permissions = map[casework.Action]cells{
 		casework.Worker: team, casework.Supervisor: unit, casework.Head: balai,
 		casework.AdminIT: never,
 	},
-	// What is left of ReadCase once another balai has the case: see ends.
+	// What is left of ReadCase once another balai has the case: see endsWithHandover.
 	casework.FollowUp: {
 		casework.Worker: assigned, casework.Supervisor: unit, casework.Head: balai,
 		casework.AdminIT: never,
@@ -168,16 +168,16 @@ var permissions = map[casework.Action]cells{
 	},
 }
 
-// ends are the acts that are over here once a case was handed over: its content is for the balai
+// endsWithHandover are the acts that are over here once a case was handed over: its content is for the balai
 // that has the person now. What stays is FollowUp, and the sealed copy for those to whom the law
 // gives more: the head takes it out (Export), the data protection officer for the person who asked,
 // and in an emergency it opens for half an hour (BreakGlass).
-var ends = map[casework.Action]bool{casework.ReadCase: true}
+var endsWithHandover = map[casework.Action]bool{casework.ReadCase: true}
 
 // allow is the table as a function. What it does not know it denies.
-func allow(role casework.Role, act casework.Action) grant { return permissions[act][role] }
+func allow(role casework.Role, act casework.Action) permission { return permissions[act][role] }
 
-// suffices lists, for each relation a grant asks for, the relations that are
+// suffices lists, for each relation a permission asks for, the relations that are
 // near enough. Own does not stand in for Assigned: to have opened a case is not
 // to be responsible for it.
 var suffices = map[Relation][]Relation{
@@ -204,9 +204,9 @@ const (
 	SameBalai  Relation = "balai"
 )
 
-// needs says which scope lets a token do an action. An action that is missing
+// scopeFor says which scope lets a token do an action. An action that is missing
 // here can be done by no token.
-var needs = map[casework.Action]Scope{
+var scopeFor = map[casework.Action]Scope{
 	casework.Find:          ScopeRead,
 	casework.ReadCase:      ScopeRead,
 	casework.FollowUp:      ScopeRead,

@@ -58,11 +58,11 @@ func (n NewTeamMember) Check(at time.Time) []casework.Fault {
 
 // inTeam reports whether an account helps with a case now.
 func inTeam(tx casework.Tx, user casework.UserID, id casework.CaseID, at time.Time) (bool, error) {
-	m, found, err := member(tx, user, id)
+	m, found, err := teamMemberOf(tx, user, id)
 	return found && m.Holds(at), err
 }
 
-func member(tx casework.Tx, user casework.UserID, id casework.CaseID) (m TeamMember, found bool, err error) {
+func teamMemberOf(tx casework.Tx, user casework.UserID, id casework.CaseID) (m TeamMember, found bool, err error) {
 	if id == "" || user == "" {
 		return m, false, nil
 	}

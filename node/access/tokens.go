@@ -76,7 +76,7 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in NewTok
 		if row.Disabled {
 			return casework.Unknown.Because("this account is disabled")
 		}
-		if err := a.bound(tx, row); err != nil {
+		if err := a.needSecondFactor(tx, row); err != nil {
 			return err
 		}
 		if err := roomForToken(tx, by.User, now); err != nil {
@@ -98,7 +98,7 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in NewTok
 func (a *Accounts) Tokens(by casework.Actor, of casework.UserID) ([]Token, error) {
 	var list []Token
 	err := a.store.View(func(tx casework.Tx) error {
-		if err := a.overTokens(tx, by, of); err != nil {
+		if err := a.needOwnerOrAdmin(tx, by, of); err != nil {
 			return err
 		}
 		return eachRow(tx, table.Tokens, "", func(_ string, t Token) {
@@ -122,7 +122,7 @@ func (a *Accounts) RevokeToken(ctx context.Context, by casework.Actor, id string
 		case err != nil:
 			return err
 		}
-		if err := a.overTokens(tx, by, t.User); err != nil {
+		if err := a.needOwnerOrAdmin(tx, by, t.User); err != nil {
 			return err
 		}
 		t.Revoked = true
@@ -134,8 +134,8 @@ func (a *Accounts) RevokeToken(ctx context.Context, by casework.Actor, id string
 	return a.denied(ctx, by, "revoke token", err)
 }
 
-// overTokens refuses whoever is neither the owner nor an admin IT.
-func (a *Accounts) overTokens(tx casework.Tx, by casework.Actor, owner casework.UserID) error {
+// needOwnerOrAdmin refuses whoever is neither the owner nor an admin IT.
+func (a *Accounts) needOwnerOrAdmin(tx casework.Tx, by casework.Actor, owner casework.UserID) error {
 	if by.User != "" && by.User == owner {
 		return nil
 	}

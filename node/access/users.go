@@ -33,15 +33,15 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 	if err := casework.Faulty(newUserFaults(in)...); err != nil {
 		return casework.User{}, err
 	}
-	if err := a.may(by); err != nil { // before the hash, which costs much
+	if err := a.mayManage(by); err != nil { // before the hash, which costs much
 		return casework.User{}, a.denied(ctx, by, "create account", err)
 	}
-	row, err := a.draft(ctx, in)
+	row, err := a.newAccount(ctx, in)
 	if err != nil {
 		return casework.User{}, err
 	}
 	err = a.manage(ctx, by, SecondAccount, func(tx casework.Tx) (casework.UserID, error) {
-		if len(gained(nil, in.Roles)) > 0 {
+		if len(gainedRoles(nil, in.Roles)) > 0 {
 			headed, err := anyHead(tx)
 			if err == nil && headed && in.Password != "" {
 				err = casework.Faulty(casework.Fault{
@@ -58,7 +58,7 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 				Name:  in.Name,
 				Roles: in.Roles,
 			}
-			s, err := a.second(tx, by, ask)
+			s, err := a.useConfirmation(tx, by, ask)
 			if err != nil {
 				return row.ID, err
 			}
@@ -68,18 +68,18 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 		if err := markUnconfirmed(tx, by, &row); err != nil {
 			return row.ID, err
 		}
-		return row.ID, add(tx, row)
+		return row.ID, addAccount(tx, row)
 	})
 	return unlessFailed(row.User, err)
 }
 
-// may asks the gate without doing anything.
-func (a *Accounts) may(by casework.Actor) error {
+// mayManage asks the gate without doing anything.
+func (a *Accounts) mayManage(by casework.Actor) error {
 	return a.store.View(func(tx casework.Tx) error { return a.gate.Check(tx, by, casework.ManageUsers, nil) })
 }
 
-// draft makes the row of an account that is not stored yet.
-func (a *Accounts) draft(ctx context.Context, in NewUser) (account, error) {
+// newAccount makes the row of an account that is not stored yet.
+func (a *Accounts) newAccount(ctx context.Context, in NewUser) (account, error) {
 	row := account{User: casework.User{
 		ID: casework.UserID(newID()), Login: in.Login, Name: in.Name, Roles: in.Roles, Unit: in.Unit,
 		Created: a.clock().UTC(), Version: 1, Unclaimed: in.Password == "",
@@ -92,8 +92,8 @@ func (a *Accounts) draft(ctx context.Context, in NewUser) (account, error) {
 	return row, err
 }
 
-// add stores a new account unless its login is taken.
-func add(tx casework.Tx, row account) error {
+// addAccount stores a new account unless its login is taken.
+func addAccount(tx casework.Tx, row account) error {
 	_, taken, err := byLogin(tx, row.Login)
 	if err != nil {
 		return err
@@ -104,7 +104,7 @@ func add(tx casework.Tx, row account) error {
 	return putAccount(tx, row)
 }
 
-func changed(u casework.User, c UserPatch) casework.User {
+func patchedUser(u casework.User, c UserPatch) casework.User {
 	if c.Name != nil {
 		u.Name = *c.Name
 	}
@@ -124,7 +124,7 @@ func changed(u casework.User, c UserPatch) casework.User {
 // Change edits an account that the caller read at version. Only admin IT may. A
 // change of roles, and disabling, revoke the tokens of the account: they were
 // given to somebody who was something else. Its login sessions end as well. What
-// opens more cases to the account takes a second person: see opens. If the admin IT may
+// opens more cases to the account takes a second person: see widensAccess. If the admin IT may
 // know its password, the owner then sets the account up anew, behind a link.
 //
 // The error is Invalid with the faulty fields, Conflict with both versions if
@@ -137,24 +137,24 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 		if err != nil {
 			return id, err
 		}
-		next := changed(row.User, c)
+		next := patchedUser(row.User, c)
 		if row.Version != version {
 			return id, casework.Stale(row.User, next)
 		}
 		if err := casework.Faulty(newUserFaults(asNew(next))...); err != nil {
 			return id, err
 		}
-		if opens(row.User, next) {
+		if widensAccess(row.User, next) {
 			ask := Second{
 				Act:   SecondRoles,
 				About: string(id) + ": " + casework.Joined(next.Roles) + "; " + next.Unit,
 				Name:  row.Name,
 				Roles: next.Roles,
 			}
-			if !row.Disabled && len(gained(row.Roles, next.Roles)) == 0 {
+			if !row.Disabled && len(gainedRoles(row.Roles, next.Roles)) == 0 {
 				ask.Act = SecondUnit
 			}
-			s, err := a.second(tx, by, ask)
+			s, err := a.useConfirmation(tx, by, ask)
 			if err != nil {
 				return id, err
 			}
@@ -190,12 +190,12 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 	return unlessFailed(out, err)
 }
 
-// opens reports whether a change lets an account read the cases of others, or confirm, where it did
+// widensAccess reports whether a change lets an account read the cases of others, or confirm, where it did
 // not: by a role of ByTwo, by another unit to supervise, or because such an account is in use
 // again.
-func opens(before, after casework.User) bool {
-	return !after.Disabled && (len(gained(before.Roles, after.Roles)) > 0 ||
-		before.Disabled && len(gained(nil, after.Roles)) > 0 ||
+func widensAccess(before, after casework.User) bool {
+	return !after.Disabled && (len(gainedRoles(before.Roles, after.Roles)) > 0 ||
+		before.Disabled && len(gainedRoles(nil, after.Roles)) > 0 ||
 		before.Unit != after.Unit && slices.Contains(after.Roles, casework.Supervisor))
 }
 
@@ -226,7 +226,7 @@ func adminLeft(tx casework.Tx) error {
 func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casework.UserID, old, password string) error {
 	own := by.User == id
 	if !own {
-		if err := a.may(by); err != nil {
+		if err := a.mayManage(by); err != nil {
 			return a.denied(ctx, by, "set password", err)
 		}
 	}
@@ -254,7 +254,7 @@ func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casewo
 		if own && now.Password != row.Password {
 			return id, casework.Conflict.Because("the password was changed meanwhile")
 		}
-		if !own && (now.Password != "" || len(gained(nil, now.Roles)) > 0) {
+		if !own && (now.Password != "" || len(gainedRoles(nil, now.Roles)) > 0) {
 			headed, err := anyHead(tx)
 			if err == nil && headed {
 				err = casework.Forbidden.Because("only its owner chooses this password; give them a link")
@@ -279,7 +279,7 @@ func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casewo
 		if err := revokeAll(tx, id); err != nil || !own {
 			return id, err
 		}
-		return id, a.spare(tx, by, now)
+		return id, a.keepOwnSession(tx, by, now)
 	}
 	if !own {
 		return a.manage(ctx, by, "set password", set)

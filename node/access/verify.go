@@ -24,7 +24,7 @@ const verifyStep = 1000
 // rewrite every line can also rewrite the head. The error is *Broken, with the first bad line, or
 // the store's.
 func (t Trail) Verify(store casework.Store, from uint64) (count uint64, head string, err error) {
-	w := walker{next: max(from, 1)}
+	w := chainVerifier{next: max(from, 1)}
 	for done := false; !done; {
 		err := store.View(func(tx casework.Tx) error {
 			if w.next > 1 && w.prev == "" {
@@ -46,21 +46,21 @@ func (t Trail) Verify(store casework.Store, from uint64) (count uint64, head str
 	return w.next - 1, w.prev, nil
 }
 
-// walker goes along the chain.
-type walker struct {
+// chainVerifier goes along the chain.
+type chainVerifier struct {
 	next uint64 // the line expected
 	prev string // the hash of the line before it
 }
 
 // begin takes the hash to start from out of the line before.
-func (w *walker) begin(tx casework.Tx) error {
+func (w *chainVerifier) begin(tx casework.Tx) error {
 	line, err := getLine(tx, w.next-1)
 	w.prev = line.Hash
 	return err
 }
 
 // step checks at most verifyStep lines and returns how many it saw.
-func (w *walker) step(tx casework.Tx) (n int, err error) {
+func (w *chainVerifier) step(tx casework.Tx) (n int, err error) {
 	err = tx.Each(table.Audit, casework.NodeOwner, lineID(w.next), func(id string, decode func(any) error) (bool, error) {
 		var line casework.Line
 		if err := decode(&line); err != nil {
@@ -75,7 +75,7 @@ func (w *walker) step(tx casework.Tx) (n int, err error) {
 	return n, err
 }
 
-func (w *walker) check(id string, line casework.Line) error {
+func (w *chainVerifier) check(id string, line casework.Line) error {
 	hash, err := digest(line)
 	switch {
 	case err != nil:
@@ -94,7 +94,7 @@ func (w *walker) check(id string, line casework.Line) error {
 }
 
 // end compares the last line with the head row.
-func (w *walker) end(t Trail, tx casework.Tx) error {
+func (w *chainVerifier) end(t Trail, tx casework.Tx) error {
 	count, hash, err := t.Head(tx)
 	switch {
 	case err != nil:

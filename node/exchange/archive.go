@@ -118,7 +118,7 @@ func (p *packer) put(name string, write func(io.Writer) error) error {
 	if err != nil {
 		return err
 	}
-	t := &tally{w: w, sum: sha256.New()}
+	t := &hashingWriter{w: w, sum: sha256.New()}
 	if err := write(t); err != nil {
 		return fmt.Errorf("%s of an archive: %w", name, err)
 	}
@@ -126,13 +126,13 @@ func (p *packer) put(name string, write func(io.Writer) error) error {
 	return nil
 }
 
-type tally struct {
+type hashingWriter struct {
 	w   io.Writer
 	sum hash.Hash
 	n   int64
 }
 
-func (t *tally) Write(b []byte) (int, error) {
+func (t *hashingWriter) Write(b []byte) (int, error) {
 	n, err := t.w.Write(b)
 	t.sum.Write(b[:n])
 	t.n += int64(n)

@@ -104,7 +104,7 @@ func (r *rowReader) cell(t Target, s string) {
 	}
 	switch t {
 	case "region":
-		if destroyed(s) {
+		if isScientific(s) {
 			r.number(t, s)
 			return
 		}
@@ -154,7 +154,7 @@ func (r *rowReader) heading() string {
 
 // number reads numbers that a spreadsheet may have taken for quantities.
 func (r *rowReader) number(t Target, s string) {
-	if destroyed(s) {
+	if isScientific(s) {
 		r.doubt("was turned into a rounded number by a spreadsheet and is lost; take it from the card again")
 		r.notes = append(r.notes, r.heading()+" rusak oleh lembar kerja: "+s)
 		return
@@ -179,8 +179,8 @@ func (r *rowReader) number(t Target, s string) {
 	}
 }
 
-// destroyed reports whether a number was written as 3.372E+15.
-func destroyed(s string) bool {
+// isScientific reports whether a number was written as 3.372E+15.
+func isScientific(s string) bool {
 	mantissa, exponent, ok := strings.Cut(strings.ToUpper(s), "E+")
 	_, err := strconv.Atoi(exponent)
 	return ok && err == nil && strings.Trim(mantissa, "0123456789.,") == ""

@@ -93,8 +93,8 @@ func New(c Config) (*Service, error) {
 
 func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }
 
-// ring wakes Run.
-func (svc *Service) ring() {
+// wake tells Run that there is work.
+func (svc *Service) wake() {
 	select {
 	case svc.bell <- struct{}{}:
 	default: // a token is waiting; one is enough

@@ -10,10 +10,10 @@ import (
 	"serasi/node/casework"
 )
 
-// DayOrder says in which order the days of a column are written, which no cell can tell
+// dayOrder says in which order the days of a column are written, which no cell can tell
 // alone: american if the month comes first, mixed if some cells can be read only so and
 // others only the other way round.
-func DayOrder(cells []string) (american, mixed bool) {
+func dayOrder(cells []string) (american, mixed bool) {
 	dayFirst := false
 	for _, c := range cells {
 		if a, b, ok := twoNumbers(c); ok {
@@ -37,7 +37,7 @@ func (u Upload) DayColumns(rows []ImportRow) (american, mixed []int) {
 				column = append(column, r.Cells[i])
 			}
 		}
-		switch first, both := DayOrder(column); {
+		switch first, both := dayOrder(column); {
 		case first:
 			american = append(american, i)
 		case both:

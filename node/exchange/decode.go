@@ -45,31 +45,33 @@ func decode(content []byte) (parsedTable, error) {
 	var err error
 	switch {
 	case len(bytes.TrimSpace(content)) == 0:
-		return parsedTable{}, unfit("is empty")
+		return parsedTable{}, fileFault("is empty")
 	case bytes.HasPrefix(content, []byte("PK\x03\x04")):
 		rows, err = readXLSX(content)
 	case bytes.HasPrefix(content, []byte("\xd0\xcf\x11\xe0")):
-		return parsedTable{}, unfit("is an old Excel file (.xls); save it as .xlsx or CSV")
+		return parsedTable{}, fileFault("is an old Excel file (.xls); save it as .xlsx or CSV")
 	default:
 		rows, err = readCSV(content)
 	}
 	if err != nil {
 		return parsedTable{}, err
 	}
-	return cut(rows)
+	return splitHeadings(rows)
 }
 
-func unfit(words string) error { return casework.Faulty(casework.Fault{Field: "file", Words: words}) }
+func fileFault(words string) error {
+	return casework.Faulty(casework.Fault{Field: "file", Words: words})
+}
 
 // readCSV reads text in UTF-8, UTF-16 or Windows-1252, with semicolons, commas
 // or tabs.
 func readCSV(content []byte) ([][]string, error) {
 	text, err := toText(content)
 	if err != nil {
-		return nil, unfit("is no text that can be read")
+		return nil, fileFault("is no text that can be read")
 	}
 	if strings.ContainsRune(text, 0) {
-		return nil, unfit("is neither CSV nor XLSX")
+		return nil, fileFault("is neither CSV nor XLSX")
 	}
 	comma := delimiter(text)
 	if line, rest, ok := strings.Cut(text, "\n"); ok {
@@ -92,14 +94,14 @@ func readCSV(content []byte) ([][]string, error) {
 			return rows, nil
 		}
 		if err != nil {
-			return nil, unfit("cannot be read as CSV")
+			return nil, fileFault("cannot be read as CSV")
 		}
 		// The library leaves blank lines out; the numbers of rows must not shift.
 		line, _ := r.FieldPos(0)
 		for ; last+1 < line && last < MaxRows; last++ {
 			rows = append(rows, nil)
 		}
-		if row, err = narrow(row); err != nil {
+		if row, err = trimEmptyCells(row); err != nil {
 			return nil, err
 		}
 		rows = append(rows, row)
@@ -109,9 +111,9 @@ func readCSV(content []byte) ([][]string, error) {
 	}
 }
 
-// narrow returns a row without the empty cells at its end, of which spreadsheets
+// trimEmptyCells returns a row without the empty cells at its end, of which spreadsheets
 // write thousands.
-func narrow(row []string) ([]string, error) {
+func trimEmptyCells(row []string) ([]string, error) {
 	n := len(row)
 	for n > 0 && strings.TrimSpace(row[n-1]) == "" {
 		n--
@@ -123,11 +125,11 @@ func narrow(row []string) ([]string, error) {
 }
 
 func tooWide() error {
-	return unfit(fmt.Sprintf("has more than %d columns", maxColumns))
+	return fileFault(fmt.Sprintf("has more than %d columns", maxColumns))
 }
 
 func tooMany() error {
-	return unfit(fmt.Sprintf("has more than %d rows; split it", MaxRows))
+	return fileFault(fmt.Sprintf("has more than %d rows; split it", MaxRows))
 }
 
 func toText(content []byte) (string, error) {
@@ -174,7 +176,7 @@ func delimiter(text string) rune {
 // readXLSX reads the sheet that holds most. Nothing of it is unpacked to the
 // disk, where it would lie unencrypted.
 func readXLSX(content []byte) (rows [][]string, err error) {
-	broken := unfit("cannot be read as XLSX")
+	broken := fileFault("cannot be read as XLSX")
 	if err := checkZip(content); err != nil {
 		return nil, err
 	}
@@ -214,7 +216,7 @@ func sheetRows(f *excelize.File, sheet string) (rows [][]string, err error) {
 	for it.Next() {
 		row, err := it.Columns(excelize.Options{RawCellValue: true})
 		if err == nil {
-			row, err = narrow(row)
+			row, err = trimEmptyCells(row)
 		}
 		if err != nil {
 			return nil, err
@@ -230,23 +232,23 @@ func sheetRows(f *excelize.File, sheet string) (rows [][]string, err error) {
 func checkZip(content []byte) error {
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
-		return unfit("cannot be read as XLSX")
+		return fileFault("cannot be read as XLSX")
 	}
 	var size uint64
 	for _, f := range z.File {
 		if size += f.UncompressedSize64; size > maxUnpacked || len(z.File) > maxEntries {
-			return unfit("is too large once unpacked")
+			return fileFault("is too large once unpacked")
 		}
 	}
 	return nil
 }
 
-// cut finds the row of headings among titles and blank lines, drops empty rows
+// splitHeadings finds the row of headings among titles and blank lines, drops empty rows
 // at the end and makes all rows equally long.
-func cut(rows [][]string) (parsedTable, error) {
+func splitHeadings(rows [][]string) (parsedTable, error) {
 	at := headingRow(rows)
 	if at < 0 {
-		return parsedTable{}, unfit("has no row of headings")
+		return parsedTable{}, fileFault("has no row of headings")
 	}
 	t := parsedTable{headings: trimmed(rows[at]), first: at + 2, rows: rows[at+1:]}
 	for len(t.headings) > 0 && t.headings[len(t.headings)-1] == "" {
@@ -260,13 +262,13 @@ func cut(rows [][]string) (parsedTable, error) {
 	}
 	switch {
 	case len(t.rows) == 0:
-		return t, unfit("has no rows below its headings")
+		return t, fileFault("has no rows below its headings")
 	case len(t.rows) > MaxRows:
 		return t, tooMany()
 	}
 	for i, row := range t.rows {
-		if t.rows[i] = fit(row, len(t.headings)); t.rows[i] == nil {
-			return t, unfit(fmt.Sprintf("has a cell of more than %d characters in row %d", maxCell, t.first+i))
+		if t.rows[i] = padRow(row, len(t.headings)); t.rows[i] == nil {
+			return t, fileFault(fmt.Sprintf("has a cell of more than %d characters in row %d", maxCell, t.first+i))
 		}
 	}
 	return t, nil
@@ -328,8 +330,8 @@ func trimmed(row []string) []string {
 	return out
 }
 
-// fit makes a row of n cells, or nil if one is too long.
-func fit(row []string, n int) []string {
+// padRow makes a row of n cells, or nil if one is too long.
+func padRow(row []string, n int) []string {
 	out := make([]string, n)
 	for i := range min(n, len(row)) {
 		out[i] = casework.Typed(strings.ToValidUTF8(row[i], "\ufffd"))

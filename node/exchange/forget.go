@@ -14,8 +14,8 @@ import (
 // struck replaces a removed row, so that the uploader notices if it was about somebody else.
 const struck = "this row was about somebody who is erased; if it was somebody else, upload them again"
 
-// erased is somebody who is to be forgotten, as tables may name them.
-type erased struct {
+// identifiers are what a table may name a person by.
+type identifiers struct {
 	niks  []casework.NIK
 	names []string
 	born  string
@@ -29,17 +29,17 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 	defer svc.writing.Unlock()
 	due := map[ImportID][]ImportRow{}
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		var who []erased
+		var who []identifiers
 		for _, id := range cases {
 			people, err := casework.RowsOf[casework.Person](tx, table.Persons, id)
 			if err != nil {
 				return err
 			}
 			for _, p := range people {
-				who = append(who, known(p))
+				who = append(who, identifiersOf(p))
 			}
 		}
-		all, err := svc.all(tx)
+		all, err := svc.allUploads(tx)
 		for _, u := range all {
 			reader := Reader{
 				Targets:  u.Targets,
@@ -53,9 +53,9 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 					return false
 				}
 				l, _, _ := reader.Read(r.Cells)
-				row := known(casework.Person{Claims: l.Intake.Claims})
+				row := identifiersOf(casework.Person{Claims: l.Intake.Claims})
 				twin := slices.ContainsFunc(r.Twins, func(id casework.CaseID) bool { return slices.Contains(cases, id) })
-				return slices.ContainsFunc(who, func(one erased) bool { return one.is(row, twin) })
+				return slices.ContainsFunc(who, func(one identifiers) bool { return one.is(row, twin) })
 			})
 			if err = errors.Join(err, failed); len(rows) > 0 {
 				due[u.ID] = rows
@@ -68,7 +68,7 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for id, rows := range due {
-			if err := svc.strike(tx, id, rows); err != nil {
+			if err := svc.eraseRows(tx, id, rows); err != nil {
 				return fmt.Errorf("forget rows of an import: %w", err)
 			}
 		}
@@ -76,7 +76,7 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 	})
 }
 
-func (svc *Service) strike(tx casework.Tx, id ImportID, rows []ImportRow) error {
+func (svc *Service) eraseRows(tx casework.Tx, id ImportID, rows []ImportRow) error {
 	u, err := svc.load(tx, id)
 	if errors.Is(err, casework.NotFound) { // thrown away meanwhile
 		return nil
@@ -94,8 +94,8 @@ func (svc *Service) strike(tx casework.Tx, id ImportID, rows []ImportRow) error 
 	return errors.Join(err, svc.save(tx, &u))
 }
 
-// known is what tells p from others.
-func known(p casework.Person) (e erased) {
+// identifiersOf is what tells p from others.
+func identifiersOf(p casework.Person) (e identifiers) {
 	for _, c := range p.Claims {
 		switch c.Kind {
 		case casework.ClaimNIK:
@@ -112,7 +112,7 @@ func known(p casework.Person) (e erased) {
 
 // is reports whether a row is about e, or may be: the index took them for twins, or they
 // have a name in common, and nothing tells them apart.
-func (e erased) is(row erased, twin bool) bool {
+func (e identifiers) is(row identifiers, twin bool) bool {
 	shared := func(a, b []string) bool {
 		return slices.ContainsFunc(a, func(s string) bool { return slices.Contains(b, s) })
 	}

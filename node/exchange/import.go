@@ -44,8 +44,8 @@ var columns = lists.Of("import_columns", func(r lists.Row) Column {
 	return Column{Target: Target(r["target"]), ID: r["id"], EN: r["en"], headings: strings.Split(r["headings"], "|")}
 })
 
-// IsTarget reports whether a column can be taken for t.
-func IsTarget(t Target) bool {
+// isTarget reports whether a column can be taken for t.
+func isTarget(t Target) bool {
 	return t == Ignored || slices.ContainsFunc(columns(), func(c Column) bool { return c.Target == t })
 }
 
@@ -187,7 +187,7 @@ func (m Mapping) Check(columns int, known casework.Known) []casework.Fault {
 	for i, t := range m.Targets {
 		at := casework.Indexed("targets", i)
 		switch {
-		case !IsTarget(t):
+		case !isTarget(t):
 			f.Addf(at, "is not in the list")
 		case seen[t] && !slices.Contains(repeats, t):
 			f.Addf(at, "is there twice")

@@ -27,7 +27,7 @@ func (svc *Service) mayTake(tx casework.Tx, by casework.Actor, c casework.Case, 
 	case slices.ContainsFunc(c.Secrecy, func(s casework.Secrecy) bool { return !slices.Contains(by.Grants, s) }):
 		return casework.Forbidden.Because("this case is of a secrecy group; the head makes its copy")
 	case !by.StepUp:
-		return confirm{casework.Forbidden.Because("sign in again to confirm this")}
+		return stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
 	}
 	return nil
 }
@@ -41,8 +41,8 @@ func copyAsked(tx casework.Tx, id casework.CaseID) (asked bool, err error) {
 	}), err
 }
 
-// confirm is a refusal that signing in again would lift.
-type confirm struct{ error }
+// stepUpError is a refusal that signing in again would lift.
+type stepUpError struct{ error }
 
-func (c confirm) Unwrap() error { return c.error }
-func (c confirm) StepUp() bool  { return true }
+func (c stepUpError) Unwrap() error { return c.error }
+func (c stepUpError) StepUp() bool  { return true }

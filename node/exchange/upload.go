@@ -14,8 +14,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// kept is how long an upload that nobody runs is kept.
-const kept = 30 * 24 * time.Hour
+// uploadKeptFor is how long an upload that nobody runs is kept.
+const uploadKeptFor = 30 * 24 * time.Hour
 
 func (svc *Service) load(tx casework.Tx, id ImportID) (Upload, error) {
 	var u Upload
@@ -79,7 +79,7 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, name string, 
 	case err != nil:
 		return Upload{}, fmt.Errorf("receive a table: %w", err)
 	case len(content) > MaxFile:
-		return Upload{}, unfit("is larger than 10 MiB; split it")
+		return Upload{}, fileFault("is larger than 10 MiB; split it")
 	}
 	t, err := decode(content)
 	if err != nil {
@@ -136,13 +136,13 @@ func (svc *Service) putRows(ctx context.Context, u *Upload, t parsedTable) error
 func (svc *Service) sweep(ctx context.Context) error {
 	var old []string
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		all, err := svc.all(tx)
+		all, err := svc.allUploads(tx)
 		for _, u := range all {
-			if now := svc.now(); casework.Elapsed(now, u.Changed) > kept && u.Changed.After(now) { // by a clock that was ahead: its time begins now
+			if now := svc.now(); casework.Elapsed(now, u.Changed) > uploadKeptFor && u.Changed.After(now) { // by a clock that was ahead: its time begins now
 				u.Changed = now
 				err = errors.Join(err, tx.Put(table.Imports, casework.NodeOwner, string(u.ID), u))
 			}
-			if casework.Since(svc.now(), u.Changed) > kept && (u.State == ImportMapping || u.State == ImportChecked || u.State == ImportUndone) {
+			if casework.Since(svc.now(), u.Changed) > uploadKeptFor && (u.State == ImportMapping || u.State == ImportChecked || u.State == ImportUndone) {
 				old = append(old, string(u.ID))
 				err = errors.Join(err, tx.Delete(table.Imports, casework.NodeOwner, string(u.ID)))
 			}
@@ -155,7 +155,7 @@ func (svc *Service) sweep(ctx context.Context) error {
 	return svc.cfg.Shred(ctx, old...)
 }
 
-func (svc *Service) all(tx casework.Tx) (out []Upload, err error) {
+func (svc *Service) allUploads(tx casework.Tx) (out []Upload, err error) {
 	out, err = casework.RowsOf[Upload](tx, table.Imports, casework.NodeOwner)
 	slices.SortFunc(out, func(a, b Upload) int { return b.At.Compare(a.At) })
 	return out, err
@@ -164,7 +164,7 @@ func (svc *Service) all(tx casework.Tx) (out []Upload, err error) {
 // Uploads returns all imports, newest first.
 func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []Upload, err error) {
 	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "imports", func(tx casework.Tx) (err error) {
-		out, err = svc.all(tx)
+		out, err = svc.allUploads(tx)
 		return err
 	})
 	if err != nil {
@@ -247,9 +247,9 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 	return page, nil
 }
 
-// begin takes an import from one of some states to another, for somebody who
+// startWork takes an import from one of some states to another, for somebody who
 // may do act, and wakes the work.
-func (svc *Service) begin(ctx context.Context, by casework.Actor, act casework.Action, what string, id ImportID, version uint64, from []string, set func(*Upload) error) (u Upload, err error) {
+func (svc *Service) startWork(ctx context.Context, by casework.Actor, act casework.Action, what string, id ImportID, version uint64, from []string, set func(*Upload) error) (u Upload, err error) {
 	err = svc.cfg.Change(ctx, by, act, what, func(tx casework.Tx) error {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
@@ -270,7 +270,7 @@ func (svc *Service) begin(ctx context.Context, by casework.Actor, act casework.A
 	if err != nil {
 		return Upload{}, err
 	}
-	svc.ring()
+	svc.wake()
 	return u, nil
 }
 
@@ -281,7 +281,7 @@ func (svc *Service) begin(ctx context.Context, by casework.Actor, act casework.A
 // the import has been run, NotFound or Forbidden.
 func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, version uint64, m Mapping) (Upload, error) {
 	from := []string{ImportMapping, ImportChecked}
-	return svc.begin(ctx, by, casework.PrepareImport, "map import", id, version, from, func(u *Upload) error {
+	return svc.startWork(ctx, by, casework.PrepareImport, "map import", id, version, from, func(u *Upload) error {
 		if err := casework.Faulty(m.Check(len(u.Headings), casework.Listed(svc.now().In(svc.cfg.Zone)))...); err != nil {
 			return err
 		}
@@ -295,7 +295,7 @@ func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, ver
 // registered already too if doubles is true. It goes on by itself, also after a
 // restart. The errors are those of Map.
 func (svc *Service) Start(ctx context.Context, by casework.Actor, id ImportID, version uint64, doubles bool) (Upload, error) {
-	return svc.begin(ctx, by, casework.Import, "run import", id, version, []string{ImportChecked}, func(u *Upload) error {
+	return svc.startWork(ctx, by, casework.Import, "run import", id, version, []string{ImportChecked}, func(u *Upload) error {
 		u.State, u.Also = ImportRunning, doubles
 		return nil
 	})
@@ -304,7 +304,7 @@ func (svc *Service) Start(ctx context.Context, by casework.Actor, id ImportID, v
 // Undo takes back the cases of an import that nobody has touched since; the
 // others stay, each with why. The errors are those of Map.
 func (svc *Service) Undo(ctx context.Context, by casework.Actor, id ImportID, version uint64) (Upload, error) {
-	return svc.begin(ctx, by, casework.Import, "undo import", id, version, []string{ImportDone, ImportUndone}, func(u *Upload) error {
+	return svc.startWork(ctx, by, casework.Import, "undo import", id, version, []string{ImportDone, ImportUndone}, func(u *Upload) error {
 		u.State, u.Kept = ImportUndoing, 0
 		return nil
 	})

@@ -41,7 +41,7 @@ func (svc *Service) work(ctx context.Context) (busy bool, err error) {
 	defer svc.writing.Unlock()
 	var next Upload
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		all, err := svc.all(tx)
+		all, err := svc.allUploads(tx)
 		if i := slices.IndexFunc(all, Upload.Working); i >= 0 {
 			next = all[i]
 		}
@@ -104,7 +104,7 @@ func (svc *Service) check(ctx context.Context, u Upload) error {
 	for some := range slices.Chunk(rows, batch) {
 		for i := range some {
 			if len(some[i].Cells) > 0 { // else see Forget
-				svc.try(reader, twins, u, &some[i])
+				svc.checkRow(reader, twins, u, &some[i])
 			}
 			switch some[i].State {
 			case RowGood:
@@ -119,7 +119,7 @@ func (svc *Service) check(ctx context.Context, u Upload) error {
 		if u.Done == len(rows) {
 			u.State = ImportChecked
 		}
-		if err := svc.keep(ctx, &u, some); err != nil {
+		if err := svc.saveProgress(ctx, &u, some); err != nil {
 			return err
 		}
 	}
@@ -138,8 +138,8 @@ func (svc *Service) reader(u Upload) Reader {
 	}
 }
 
-// keep writes rows and how far the work is, in one transaction.
-func (svc *Service) keep(ctx context.Context, u *Upload, rows []ImportRow) error {
+// saveProgress writes rows and how far the work is, in one transaction.
+func (svc *Service) saveProgress(ctx context.Context, u *Upload, rows []ImportRow) error {
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for _, r := range rows {
 			if err := putRow(tx, u.ID, r); err != nil {
@@ -168,8 +168,8 @@ func rounded(u Upload, rows []ImportRow) bool {
 	return casework.ColumnRounded(column)
 }
 
-// try reads one row, and looks for who it may be: in the file and here.
-func (svc *Service) try(reader Reader, twins map[string]int, u Upload, r *ImportRow) {
+// checkRow reads one row, and looks for who it may be: in the file and here.
+func (svc *Service) checkRow(reader Reader, twins map[string]int, u Upload, r *ImportRow) {
 	l, bad, doubts := reader.Read(r.Cells)
 	r.State, r.Faults, r.Doubts, r.Twins, r.Same = RowGood, bad, doubts, nil, 0
 	if len(bad) > 0 {

@@ -49,7 +49,7 @@ func writeCSV(w io.Writer, sheets []report.Worksheet) error {
 		for _, row := range s.Rows {
 			line := make([]string, len(row))
 			for j, cell := range row {
-				line[j] = plain(cell)
+				line[j] = csvText(cell)
 			}
 			rows = append(rows, line)
 		}
@@ -60,7 +60,7 @@ func writeCSV(w io.Writer, sheets []report.Worksheet) error {
 	return b.Flush()
 }
 
-func plain(c report.Cell) string {
+func csvText(c report.Cell) string {
 	if c.IsNum {
 		return strings.Replace(strconv.FormatFloat(c.Number, 'f', -1, 64), ".", ",", 1)
 	}

@@ -16,9 +16,9 @@ import (
 // livedRow is the row of Settings with the running time as of the last sweep.
 const livedRow = "running time"
 
-// lived returns how many seconds the processes of this node have run so far, as
+// runningSeconds returns how many seconds the processes of this node have run so far, as
 // far as what is stored tells.
-func (b *Book) lived(tx casework.Tx) (int64, error) {
+func (b *Book) runningSeconds(tx casework.Tx) (int64, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !b.known {

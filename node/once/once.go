@@ -78,7 +78,7 @@ func (b *Book) Reserve(ctx context.Context, user casework.UserID, number, route 
 	}
 	err = b.store.Update(ctx, func(tx casework.Tx) error {
 		var lived int64
-		if old, lived, found, err = b.look(tx, user, number); err != nil || found {
+		if old, lived, found, err = b.lookUp(tx, user, number); err != nil || found {
 			return err
 		}
 		return tx.Put(table.Replays, casework.NodeOwner, rowID(user, number), Outcome{
@@ -95,17 +95,17 @@ func (b *Book) Reserve(ctx context.Context, user casework.UserID, number, route 
 // Known returns what is known of a number, and takes nothing.
 func (b *Book) Known(user casework.UserID, number string) (old Outcome, found bool, err error) {
 	err = b.store.View(func(tx casework.Tx) error {
-		old, _, found, err = b.look(tx, user, number)
+		old, _, found, err = b.lookUp(tx, user, number)
 		return err
 	})
 	return old, found, err
 }
 
-func (b *Book) look(tx casework.Tx, user casework.UserID, number string) (old Outcome, lived int64, found bool, err error) {
+func (b *Book) lookUp(tx casework.Tx, user casework.UserID, number string) (old Outcome, lived int64, found bool, err error) {
 	if found, err = tx.Get(table.Replays, casework.NodeOwner, rowID(user, number), &old); err != nil {
 		return old, 0, false, err
 	}
-	lived, err = b.lived(tx)
+	lived, err = b.runningSeconds(tx)
 	return old, lived, found && !old.expired(lived), err
 }
 
@@ -116,7 +116,7 @@ func (b *Book) Settle(ctx context.Context, user casework.UserID, number string, 
 		if o.State == "" {
 			return tx.Delete(table.Replays, casework.NodeOwner, rowID(user, number))
 		}
-		lived, err := b.lived(tx)
+		lived, err := b.runningSeconds(tx)
 		if err != nil {
 			return err
 		}

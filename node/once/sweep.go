@@ -33,7 +33,7 @@ func (b *Book) Sweep(ctx context.Context) (int, error) {
 	n := 0
 	err := b.store.Update(ctx, func(tx casework.Tx) error {
 		var old []string
-		lived, err := b.lived(tx)
+		lived, err := b.runningSeconds(tx)
 		if err != nil {
 			return err
 		}

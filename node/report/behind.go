@@ -40,7 +40,7 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 			out.Next = strconv.Itoa(until)
 		}
 		if len(l.things) > 0 {
-			out.Things, err = named(tx, l.things[from:until])
+			out.Things, err = withNames(tx, l.things[from:until])
 			return err
 		}
 		return svc.cards(tx, by, l, from, until, &out)
@@ -99,7 +99,7 @@ func (svc *Service) listed(tx casework.Tx, month Month, code string) (list, erro
 	var s sum
 	if was != nil {
 		s = sum{peopleLists: was.peopleLists, movers: was.Movers}
-	} else if s, _, err = svc.both(tx, month); err != nil {
+	} else if s, _, err = svc.liveAndSigned(tx, month); err != nil {
 		return list{}, err
 	}
 	if ids, ok := s.Cases[code]; ok {

@@ -24,8 +24,8 @@ type careRecords struct {
 	programmes  []care.Record[care.Programme]
 }
 
-// read fills one kind of record, if this balai keeps it at all.
-func read[T any](tx casework.Tx, keeps map[table.Name]bool, t table.Name, id casework.CaseID, into *[]care.Record[T]) error {
+// readCareRecords fills one kind of record, if this balai keeps it at all.
+func readCareRecords[T any](tx casework.Tx, keeps map[table.Name]bool, t table.Name, id casework.CaseID, into *[]care.Record[T]) error {
 	if !keeps[t] {
 		return nil
 	}
@@ -36,15 +36,15 @@ func read[T any](tx casework.Tx, keeps map[table.Name]bool, t table.Name, id cas
 
 func careOf(tx casework.Tx, keeps map[table.Name]bool, id casework.CaseID) (c careRecords, err error) {
 	err = cmp.Or(
-		read(tx, keeps, table.Plans, id, &c.plans),
-		read(tx, keeps, table.Conferences, id, &c.conferences),
-		read(tx, keeps, table.Services, id, &c.services),
-		read(tx, keeps, table.Provisions, id, &c.provisions),
-		read(tx, keeps, table.Stays, id, &c.stays),
-		read(tx, keeps, table.Visits, id, &c.visits),
-		read(tx, keeps, table.CareIncidents, id, &c.incidents),
-		read(tx, keeps, table.CivilPapers, id, &c.civil),
-		read(tx, keeps, table.Programmes, id, &c.programmes),
+		readCareRecords(tx, keeps, table.Plans, id, &c.plans),
+		readCareRecords(tx, keeps, table.Conferences, id, &c.conferences),
+		readCareRecords(tx, keeps, table.Services, id, &c.services),
+		readCareRecords(tx, keeps, table.Provisions, id, &c.provisions),
+		readCareRecords(tx, keeps, table.Stays, id, &c.stays),
+		readCareRecords(tx, keeps, table.Visits, id, &c.visits),
+		readCareRecords(tx, keeps, table.CareIncidents, id, &c.incidents),
+		readCareRecords(tx, keeps, table.CivilPapers, id, &c.civil),
+		readCareRecords(tx, keeps, table.Programmes, id, &c.programmes),
 	)
 	return c, err
 }
@@ -54,9 +54,9 @@ var careTables = []table.Name{
 	table.CivilPapers, table.Programmes, table.FormSheets, table.Decisions,
 }
 
-// kept tells which kinds of record this balai keeps. Where it keeps none, a
+// tablesInUse tells which kinds of record this balai keeps. Where it keeps none, a
 // figure is not zero: nobody has counted.
-func kept(tx casework.Tx) (map[table.Name]bool, error) {
+func tablesInUse(tx casework.Tx) (map[table.Name]bool, error) {
 	out := map[table.Name]bool{}
 	for _, t := range careTables {
 		err := tx.All(t, func(string, string, func(any) error) (bool, error) {
@@ -125,7 +125,7 @@ var bases = map[string]string{
 	"harian":      "base.day",
 }
 
-func (p period) services(t tallies, f fact) {
+func (p period) services(t tallies, f caseFacts) {
 	seen := map[string]bool{}
 	for _, r := range f.care.services {
 		if !p.hasDay(r.Data.Day) || len(r.Data.Component) < 2 {
@@ -144,7 +144,7 @@ func (p period) services(t tallies, f fact) {
 	}
 }
 
-func (p period) plans(t tallies, f fact) {
+func (p period) plans(t tallies, f caseFacts) {
 	for _, r := range f.care.conferences {
 		if p.hasDay(r.Data.Day) {
 			t.add("conferences", f.c.ID)
@@ -155,7 +155,7 @@ func (p period) plans(t tallies, f fact) {
 	}
 }
 
-func (p period) provisions(t tallies, f fact) {
+func (p period) provisions(t tallies, f caseFacts) {
 	for _, r := range f.care.provisions {
 		v := r.Data
 		since, open := p.hasDay(v.Since), v.Since > p.lastDay()
@@ -181,7 +181,7 @@ func (p period) provisions(t tallies, f fact) {
 	}
 }
 
-func (p period) programmes(t tallies, f fact) {
+func (p period) programmes(t tallies, f caseFacts) {
 	for state, code := range map[string]string{"diusulkan": "programme.proposed", "diterima": "programme.received"} {
 		if slices.ContainsFunc(f.care.programmes, func(r care.Record[care.Programme]) bool {
 			return r.Data.State == state && p.hasDay(r.Data.Seen)
@@ -191,7 +191,7 @@ func (p period) programmes(t tallies, f fact) {
 	}
 }
 
-func (p period) incidents(t tallies, f fact) {
+func (p period) incidents(t tallies, f caseFacts) {
 	for _, r := range f.care.incidents {
 		if !p.hasDay(r.Data.Day) {
 			continue
@@ -205,7 +205,7 @@ func (p period) incidents(t tallies, f fact) {
 
 // civil counts what the papers of the civil registry say, where the claims did
 // not say it already.
-func (p period) civil(t tallies, f fact) {
+func (p period) civil(t tallies, f caseFacts) {
 	for _, r := range f.care.civil {
 		code := map[string]string{"direkam": "nik.recording", "terbit": "nik.issued"}[r.Data.State]
 		if code != "" && r.Data.Kind == "nik" && p.hasDay(r.Data.Since) {
@@ -215,7 +215,7 @@ func (p period) civil(t tallies, f fact) {
 }
 
 // aftercare counts the visits that fell due and those that were made.
-func (p period) aftercare(t tallies, f fact) {
+func (p period) aftercare(t tallies, f caseFacts) {
 	if f.c.State == casework.Closed && care.NeedsAftercare(f.c.Reason) {
 		ended := casework.DayOf(f.c.Ended.In(p.zone))
 		for _, n := range care.AftercareMonths {

@@ -32,7 +32,7 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Mont
 		}
 		p := period{month: month, from: from, until: until, zone: svc.cfg.Zone, calendar: s.calendar}
 		t := p.companion(s, user)
-		for _, code := range CompanionCodes {
+		for _, code := range companionCodes {
 			f := Figure{Code: code, ByHand: code == "obstacles", Text: words, Known: words != ""}
 			if code != "obstacles" {
 				f = Figure{Code: code, Known: true, Value: t.of(code).value}
@@ -126,6 +126,6 @@ func (svc *Service) Tell(ctx context.Context, by casework.Actor, month Month, wo
 		return err
 	}
 	return svc.cfg.Change(ctx, by, casework.Find, "companion "+string(month), func(tx casework.Tx) error {
-		return keep(tx, table.ReportEntries, companionRow(month, by.User), e)
+		return putRow(tx, table.ReportEntries, companionRow(month, by.User), e)
 	})
 }

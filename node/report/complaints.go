@@ -21,7 +21,7 @@ func (svc *Service) Complain(ctx context.Context, by casework.Actor, in NewCompl
 			return err
 		}
 		c = Complaint{ID: id, NewComplaint: in, By: by.User, Version: 1}
-		return keep(tx, table.Complaints, id, c)
+		return putRow(tx, table.Complaints, id, c)
 	})
 	return c, err
 }
@@ -67,7 +67,7 @@ func (svc *Service) Complaint(ctx context.Context, by casework.Actor, id string)
 //
 // The error is Conflict with both versions if the edit was stale.
 func (svc *Service) AnswerComplaint(ctx context.Context, by casework.Actor, id string, version uint64, words string) (c Complaint, err error) {
-	if err := casework.Faulty(CheckAnswer(words)...); err != nil {
+	if err := casework.Faulty(checkAnswer(words)...); err != nil {
 		return c, err
 	}
 	err = svc.cfg.Change(ctx, by, casework.WriteReport, "complaint "+id, func(tx casework.Tx) error {
@@ -83,7 +83,7 @@ func (svc *Service) AnswerComplaint(ctx context.Context, by casework.Actor, id s
 		if was.Version != version {
 			return casework.Stale(was, c)
 		}
-		return keep(tx, table.Complaints, id, c)
+		return putRow(tx, table.Complaints, id, c)
 	})
 	return c, err
 }

@@ -39,7 +39,7 @@ func (t tallies) add(code string, id casework.CaseID) {
 
 // person counts the person of a case in a figure, once, however many cases of
 // theirs say so.
-func (t tallies) person(code string, f fact) {
+func (t tallies) person(code string, f caseFacts) {
 	one := t.of(code)
 	if f.p.ID != "" && one.people[f.p.ID] {
 		return
@@ -87,9 +87,9 @@ func (p period) hasDay(d casework.Day) bool { return d.Valid() && string(d)[:7] 
 // lastDay is the last day of the month.
 func (p period) lastDay() casework.Day { return casework.DayOf(p.until.AddDate(0, 0, -1)) }
 
-// A mover is a beneficiary of the month: where they stand in the four columns, and in which group
+// A beneficiary is a person served in the month: where they stand in the four columns, and in which group
 // of each breakdown they were at the start and at the end.
-type mover struct {
+type beneficiary struct {
 	Case    casework.CaseID `json:"case"`
 	Opening bool            `json:"o,omitempty"`
 	In      bool            `json:"i,omitempty"`
@@ -99,10 +99,10 @@ type mover struct {
 	End     []string        `json:"z,omitempty"` // nil: as at the start
 }
 
-// stand counts a span of a case in the month. ok is false if it lies outside.
-func (p period) stand(f fact, s span) (m mover, ok bool) {
+// beneficiaryOf counts a span of a case in the month. ok is false if it lies outside.
+func (p period) beneficiaryOf(f caseFacts, s span) (m beneficiary, ok bool) {
 	open := s.out.IsZero()
-	m = mover{
+	m = beneficiary{
 		Case:    f.c.ID,
 		Opening: s.in.Before(p.from) && (open || !s.out.Before(p.from)),
 		In:      p.has(s.in),
@@ -128,19 +128,19 @@ func (p period) stand(f fact, s span) (m mover, ok bool) {
 }
 
 // count counts a month.
-func (p period) count(facts []fact) (tallies, []mover) {
+func (p period) count(facts []caseFacts) (tallies, []beneficiary) {
 	t := tallies{}
 	for _, code := range []string{"open", "in", inNew, inAgain, inHandoff, "out", "out.reunified", "out.referred", "out.goal", "out.resigned",
 		"out.left", "out.died", outOther, "close", "reunified", "died", "absconded", "nik.none", "nik.recording", "nik.issued", "response",
 		"assessed", "planned", "conferences", "incidents"} {
 		t.of(code)
 	}
-	var movers []mover
+	var movers []beneficiary
 	for _, one := range presences(facts) {
-		if m, ok := p.stand(one.fact, one.span); ok {
+		if m, ok := p.beneficiaryOf(one.caseFacts, one.span); ok {
 			movers = append(movers, m)
 			t.flow(m, one.span)
-			p.arrived(t, one.fact, one.span)
+			p.arrived(t, one.caseFacts, one.span)
 		}
 	}
 	for _, f := range facts {
@@ -154,7 +154,7 @@ func (p period) count(facts []fact) (tallies, []mover) {
 	return t, movers
 }
 
-func (t tallies) flow(m mover, s span) {
+func (t tallies) flow(m beneficiary, s span) {
 	for _, column := range []struct {
 		in   bool
 		code string

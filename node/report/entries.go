@@ -73,7 +73,7 @@ func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64
 			return nil
 		}
 		e.Version, e.By, e.At = was.Version+1, by.User, svc.now()
-		return keep(tx, table.ReportEntries, string(in.Month), e)
+		return putRow(tx, table.ReportEntries, string(in.Month), e)
 	})
 	if err != nil {
 		return Entries{}, err

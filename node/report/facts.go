@@ -11,8 +11,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// A fact is what the report needs to know of one case.
-type fact struct {
+// caseFacts are what the report needs to know of one case.
+type caseFacts struct {
 	c     casework.Case
 	over  bool // ended before, and nothing came since: only care afterwards may fall due, and the rest is not read
 	p     casework.Person
@@ -35,8 +35,8 @@ type span struct {
 const aftercare = 7 // months
 
 // facts reads the cases that matter to the period [from, until).
-func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until time.Time) ([]fact, error) {
-	var out []fact
+func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until time.Time) ([]caseFacts, error) {
+	var out []caseFacts
 	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		if err := decode(&c); err != nil {
@@ -45,7 +45,7 @@ func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until
 		gone := c.State == casework.Closed || c.State == casework.HandedOver
 		over := gone && !c.Ended.IsZero() && c.Ended.Before(from) && c.Changed.Before(from)
 		if c.Opened.Before(until) && !(over && c.Ended.AddDate(0, aftercare, 0).Before(from)) {
-			out = append(out, fact{c: c, over: over})
+			out = append(out, caseFacts{c: c, over: over})
 		}
 		return true, nil
 	})
@@ -60,11 +60,11 @@ func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until
 			return nil, err
 		}
 	}
-	slices.SortFunc(out, func(a, b fact) int { return strings.Compare(string(a.c.ID), string(b.c.ID)) })
+	slices.SortFunc(out, func(a, b caseFacts) int { return strings.Compare(string(a.c.ID), string(b.c.ID)) })
 	return out, nil
 }
 
-func (svc *Service) fill(tx casework.Tx, keeps map[table.Name]bool, f *fact) error {
+func (svc *Service) fill(tx casework.Tx, keeps map[table.Name]bool, f *caseFacts) error {
 	home := cmp.Or(f.c.Home, f.c.ID)
 	if _, err := tx.Get(table.Persons, string(home), string(f.c.Person), &f.p); err != nil {
 		return fmt.Errorf("read the person of case %s: %w", f.c.ID, err)
@@ -118,7 +118,7 @@ func bornJoined(tx casework.Tx, home casework.CaseID, p casework.Person) (bool, 
 // received by handover, until the case is closed or handed over. Steps that
 // came with the case tell of another balai.
 func spansOf(c casework.Case, again bool, steps []casework.Step, self casework.BalaiCode) []span {
-	l := life{first: inNew}
+	l := spanBuilder{first: inNew}
 	if again {
 		l.first = inAgain
 	}
@@ -139,15 +139,15 @@ func whyOf(reason string) string {
 	return cmp.Or(endings[reason], outOther)
 }
 
-// A life follows one case through its steps.
-type life struct {
+// A spanBuilder follows one case through its steps.
+type spanBuilder struct {
 	spans  []span
 	first  string // how a first span begins
 	agreed bool   // there was an agreement once
 	here   bool
 }
 
-func (l *life) step(s casework.Step) {
+func (l *spanBuilder) step(s casework.Step) {
 	switch s.What {
 	case casework.WasOpened, casework.WasMoved:
 		if s.Stage.NeedsAgreement() {
@@ -172,21 +172,21 @@ func (l *life) step(s casework.Step) {
 	}
 }
 
-func (l *life) how() string {
+func (l *spanBuilder) how() string {
 	if len(l.spans) > 0 {
 		return inAgain
 	}
 	return l.first
 }
 
-func (l *life) enter(at time.Time, how string) {
+func (l *spanBuilder) enter(at time.Time, how string) {
 	if !l.here {
 		l.here = true
 		l.spans = append(l.spans, span{in: at, how: how})
 	}
 }
 
-func (l *life) leave(at time.Time, why string) {
+func (l *spanBuilder) leave(at time.Time, why string) {
 	if l.here {
 		l.here = false
 		s := &l.spans[len(l.spans)-1]

@@ -271,7 +271,7 @@ func (e Entries) Check() []casework.Fault {
 		case ind.Text():
 			f.Text("values."+code, v, casework.MaxText)
 		default:
-			if _, ok := ParseFigure(v); !ok {
+			if _, ok := parseFigure(v); !ok {
 				f.Addf("values."+code, "is not a number")
 			}
 		}
@@ -279,8 +279,8 @@ func (e Entries) Check() []casework.Fault {
 	return f
 }
 
-// ParseFigure reads a number as people here write it: 1.234,5 or 83,5 or 12.
-func ParseFigure(s string) (float64, bool) {
+// parseFigure reads a number as people here write it: 1.234,5 or 83,5 or 12.
+func parseFigure(s string) (float64, bool) {
 	s = strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(s), "%"))
 	whole, part, comma := strings.Cut(s, ",")
 	for i, group := range strings.Split(whole, ".") {
@@ -320,4 +320,4 @@ type Companion struct {
 }
 
 // The figures of a Companion, in the order of the form.
-var CompanionCodes = []string{"led", "visits", "responses", "verified", "access", "notes", "conferences", "incidents", "obstacles"}
+var companionCodes = []string{"led", "visits", "responses", "verified", "access", "notes", "conferences", "incidents", "obstacles"}

@@ -59,7 +59,7 @@ func measures(tx casework.Tx, id casework.CaseID) ([]measure, error) {
 
 // functioning weighs how far the social functioning of somebody has risen since
 // it was first assessed, if it was assessed again in the month.
-func (p period) functioning(t tallies, f fact) {
+func (p period) functioning(t tallies, f caseFacts) {
 	if len(f.functioning) < 2 {
 		return
 	}

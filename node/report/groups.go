@@ -9,7 +9,7 @@ import (
 )
 
 // groups returns the group of a case in each of Breakdowns at a time. Only the age changes with it.
-func (f fact) groups(at time.Time, zone *time.Location) []string {
+func (f caseFacts) groups(at time.Time, zone *time.Location) []string {
 	return []string{
 		f.p.Value(casework.ClaimSex), ageGroup(f.p, at.In(zone)), f.c.Cluster, first(f.c.PPKS), ragam(f.c.Ragam),
 		regency(f.p.Value(casework.ClaimRegion)), source(f.c.Source),
@@ -88,7 +88,7 @@ func source(text string) string {
 const colOpening, colIn, colOut, colClosing = "opening", "in", "out", "closing"
 
 // tables adds the movers up.
-func tables(movers []mover, clusters []string) []Breakdown {
+func tables(movers []beneficiary, clusters []string) []Breakdown {
 	out := make([]Breakdown, len(Breakdowns))
 	for i, by := range Breakdowns {
 		at := map[string]*Flow{}
@@ -98,11 +98,11 @@ func tables(movers []mover, clusters []string) []Breakdown {
 			}
 			return at[group]
 		}
-		for _, g := range always(by, clusters) {
+		for _, g := range fixedGroups(by, clusters) {
 			row(g)
 		}
 		for _, m := range movers {
-			add(row, m, i)
+			addToFlows(row, m, i)
 		}
 		out[i] = Breakdown{By: by}
 		for _, f := range at {
@@ -118,8 +118,8 @@ func tables(movers []mover, clusters []string) []Breakdown {
 	return out
 }
 
-// always are the groups that are shown though nobody is in them.
-func always(by string, clusters []string) []string {
+// fixedGroups are the groups that are shown though nobody is in them.
+func fixedGroups(by string, clusters []string) []string {
 	switch by {
 	case BySex:
 		return []string{"L", "P"}
@@ -131,7 +131,7 @@ func always(by string, clusters []string) []string {
 	return nil
 }
 
-func add(row func(string) *Flow, m mover, i int) {
+func addToFlows(row func(string) *Flow, m beneficiary, i int) {
 	start, end := m.Start[i], m.at(i)
 	if m.Opening {
 		row(start).Opening++
@@ -155,7 +155,7 @@ func add(row func(string) *Flow, m mover, i int) {
 }
 
 // at is the group of m in breakdown i at the end.
-func (m mover) at(i int) string {
+func (m beneficiary) at(i int) string {
 	if m.End == nil {
 		return m.Start[i]
 	}
@@ -163,7 +163,7 @@ func (m mover) at(i int) string {
 }
 
 // in reports whether m counts in a column of a group in breakdown i.
-func (m mover) in(i int, group, column string) bool {
+func (m beneficiary) in(i int, group, column string) bool {
 	start, end := m.Start[i] == group, m.at(i) == group
 	moved := m.Start[i] != m.at(i)
 	switch column {

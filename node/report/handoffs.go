@@ -52,7 +52,7 @@ func (p period) handoffs(t tallies, list []referral.Handoff) {
 			continue
 		}
 		if p.has(h.Created) {
-			p.tell(t, name, h)
+			p.countHandoff(t, name, h)
 		}
 		answered := h.Ticks.Answered
 		if answered.IsZero() && slices.Contains(refusals, h.Stage) {
@@ -62,15 +62,15 @@ func (p period) handoffs(t tallies, list []referral.Handoff) {
 		switch {
 		case heard && p.has(answered):
 			if slices.Contains(refusals, h.Stage) {
-				p.tell(t, name+".declined", h)
+				p.countHandoff(t, name+".declined", h)
 			} else {
-				p.tell(t, name+".accepted", h)
+				p.countHandoff(t, name+".accepted", h)
 			}
 			one, took := p.thingOf(h), oneDecimal(casework.Since(answered, h.Created).Hours())
 			one.Value = &took
 			t.thing(name+".hours", one)
 		case h.Created.Before(p.until) && (!heard || !answered.Before(p.until)) && (h.Ended.IsZero() || !h.Ended.Before(p.until)):
-			p.tell(t, name+".waiting", h)
+			p.countHandoff(t, name+".waiting", h)
 		}
 	}
 	for _, name := range names {
@@ -82,9 +82,9 @@ func (p period) thingOf(h referral.Handoff) Thing {
 	return Thing{Kind: "handoff", ID: string(h.ID), Day: casework.DayOf(h.Created.In(p.zone))}
 }
 
-// tell counts a handoff. The list behind it holds the handoff, and its case for
+// countHandoff counts a handoff. The list behind it holds the handoff, and its case for
 // a list of people, if it is here.
-func (p period) tell(t tallies, code string, h referral.Handoff) {
+func (p period) countHandoff(t tallies, code string, h referral.Handoff) {
 	t.thing(code, p.thingOf(h))
 	if h.Case != "" {
 		f := t.of(code)

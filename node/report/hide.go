@@ -14,16 +14,16 @@ var families = [][]string{
 	{"got", "got.accepted", "got.declined", "got.waiting"},
 }
 
-// veil hides what would let an outsider recognise somebody: figures and groups of one to four
+// hideSmallCounts hides what would let an outsider recognise somebody: figures and groups of one to four
 // people, and, where one hidden part could be derived from the sum, the next smallest too. Text
 // written by hand stays inside.
-func veil(r Report) Report {
+func hideSmallCounts(r Report) Report {
 	r.Outside, r.Corrections = true, nil
 	r.Figures = slices.Clone(r.Figures)
 	for i := range r.Figures {
 		f := &r.Figures[i]
 		f.List = false
-		if f.Text != "" || small(f.Value) && people(f.Code) {
+		if f.Text != "" || small(f.Value) && countsPeople(f.Code) {
 			*f = Figure{Code: f.Code, ByHand: f.ByHand}
 		}
 	}
@@ -34,16 +34,16 @@ func veil(r Report) Report {
 	closeFamily(r.Figures, []string{"open", "in", "out", "close"})
 	r.Breakdowns = slices.Clone(r.Breakdowns)
 	for i, b := range r.Breakdowns {
-		r.Breakdowns[i].Rows = veilRows(b.Rows)
+		r.Breakdowns[i].Rows = hideSmallRows(b.Rows)
 	}
 	return r
 }
 
 func small(v float64) bool { return v > 0 && v < few }
 
-// people reports whether a figure counts people or cases, and no percentage,
+// countsPeople reports whether a figure counts people or cases, and no percentage,
 // hours or things.
-func people(code string) bool {
+func countsPeople(code string) bool {
 	i, _ := IndicatorOf(code)
 	return i.Unit == "orang" || i.Unit == "kasus" || i.Unit == "rujukan"
 }
@@ -66,9 +66,9 @@ func closeFamily(figures []Figure, parts []string) {
 	}
 }
 
-// veilRows hides a group whole if any of its columns is small: the fourth column follows from the
+// hideSmallRows hides a group whole if any of its columns is small: the fourth column follows from the
 // other three.
-func veilRows(rows []Flow) []Flow {
+func hideSmallRows(rows []Flow) []Flow {
 	rows = slices.Clone(rows)
 	hidden, next := 0, -1
 	for i, f := range rows {

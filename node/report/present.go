@@ -10,14 +10,14 @@ import (
 // cases at once: the form counts people. Its fact is of the case that lasts
 // longest, which is where the person is found.
 type presence struct {
-	fact
+	caseFacts
 	span
 }
 
 // presences are those of all people, in the order of facts. Of somebody with two
 // cases that overlap it is one: they came in with the first, in its way, and left
 // with the last, for its reason.
-func presences(facts []fact) (out []presence) {
+func presences(facts []caseFacts) (out []presence) {
 	of := map[casework.PersonID][]presence{}
 	var people []casework.PersonID
 	for _, f := range facts {

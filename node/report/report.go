@@ -21,7 +21,7 @@ import (
 type sum struct {
 	report Report
 	peopleLists
-	movers []mover
+	movers []beneficiary
 }
 
 // peopleLists are what lies behind the figures, by code. The ids in them name nobody.
@@ -47,7 +47,7 @@ func (l peopleLists) keep(code string, f *tally) {
 
 // A dataset is what one or more months are counted from, read in one view.
 type dataset struct {
-	facts    []fact
+	facts    []caseFacts
 	handoffs []referral.Handoff
 	keeps    map[table.Name]bool // kinds of record of care
 	beds     []Thing
@@ -60,7 +60,7 @@ type dataset struct {
 }
 
 func (svc *Service) read(tx casework.Tx, from, until time.Time) (s dataset, err error) {
-	if s.keeps, err = kept(tx); err != nil {
+	if s.keeps, err = tablesInUse(tx); err != nil {
 		return s, err
 	}
 	if s.facts, err = svc.facts(tx, s.keeps, from, until); err != nil {
@@ -95,7 +95,7 @@ func (svc *Service) sum(month Month, s dataset, e Entries) (sum, error) {
 	t, movers := p.count(s.facts)
 	p.handoffs(t, s.handoffs)
 	p.care(t, s)
-	p.house(t, s)
+	p.countRegisters(t, s)
 	now := svc.now()
 	out := sum{movers: movers, peopleLists: newLists()}
 	out.report = Report{
@@ -129,7 +129,7 @@ func figure(i Indicator, t *tally, entered string) Figure {
 		f.ByHand, f.Known, f.Text = true, entered != "", entered
 	default:
 		f.ByHand = true
-		f.Value, f.Known = ParseFigure(entered)
+		f.Value, f.Known = parseFigure(entered)
 	}
 	return f
 }
@@ -177,7 +177,7 @@ func hashOf(r Report) (string, error) {
 func (svc *Service) Get(ctx context.Context, by casework.Actor, month Month, outside bool) (Report, error) {
 	r, err := svc.get(ctx, by, month, string(month))
 	if err == nil && outside {
-		r = veil(r)
+		r = hideSmallCounts(r)
 	}
 	return r, err
 }
@@ -187,11 +187,11 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, month Month, wha
 		return r, err
 	}
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
-		now, was, err := svc.both(tx, month)
+		now, was, err := svc.liveAndSigned(tx, month)
 		if err != nil {
 			return err
 		}
-		r = shown(now, was)
+		r = signedOrLive(now, was)
 		return nil
 	})
 	if err != nil {
@@ -200,8 +200,8 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, month Month, wha
 	return r, nil
 }
 
-// both counts a month and returns what was signed of it; nil if nothing was.
-func (svc *Service) both(tx casework.Tx, month Month) (now sum, was *snapshot, err error) {
+// liveAndSigned counts a month and returns what was signed of it; nil if nothing was.
+func (svc *Service) liveAndSigned(tx casework.Tx, month Month) (now sum, was *snapshot, err error) {
 	from, until := month.Bounds(svc.cfg.Zone)
 	s, err := svc.read(tx, from, until)
 	if err != nil {
@@ -222,8 +222,8 @@ func (svc *Service) sumOf(tx casework.Tx, month Month, s dataset) (now sum, was 
 	return now, was, err
 }
 
-// shown is what people see of a month: the signed figures if there are any.
-func shown(now sum, was *snapshot) Report {
+// signedOrLive is what people see of a month: the signed figures if there are any.
+func signedOrLive(now sum, was *snapshot) Report {
 	if was == nil {
 		return now.report
 	}
@@ -255,7 +255,7 @@ func (svc *Service) Months(ctx context.Context, by casework.Actor, last Month) (
 			if err != nil {
 				return err
 			}
-			out = append(out, line(shown(now, was)))
+			out = append(out, monthLine(signedOrLive(now, was)))
 		}
 		return nil
 	})
@@ -268,7 +268,7 @@ func (svc *Service) Months(ctx context.Context, by casework.Actor, last Month) (
 	return out, nil
 }
 
-func line(r Report) MonthLine {
+func monthLine(r Report) MonthLine {
 	n := func(code string) int { return int(r.Figure(code).Value) }
 	return MonthLine{
 		Month: r.Month, Opening: n("open"), In: n("in"), Out: n("out"), Closing: n("close"), Signed: r.Signed,

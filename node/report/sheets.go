@@ -29,7 +29,7 @@ func (svc *Service) Download(ctx context.Context, by casework.Actor, month Month
 		return File{}, err
 	}
 	if outside {
-		r = veil(r)
+		r = hideSmallCounts(r)
 	}
 	return svc.file(fmt.Sprintf("laporan-%s-%s.%s", svc.cfg.Balai, month, format), media, format, sheets(r, l))
 }
@@ -175,7 +175,7 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 }
 
 func thingRows(tx casework.Tx, things []Thing) (rows [][]Cell, err error) {
-	things, err = named(tx, things)
+	things, err = withNames(tx, things)
 	for _, one := range things {
 		value := TextCell("")
 		if one.Value != nil {

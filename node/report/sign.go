@@ -16,8 +16,8 @@ import (
 type snapshot struct {
 	Report Report `json:"report"`
 	peopleLists
-	Movers    []mover   `json:"movers"`
-	Signature Signature `json:"signature"`
+	Movers    []beneficiary `json:"movers"`
+	Signature Signature     `json:"signature"`
 }
 
 func snapshotOf(tx casework.Tx, month Month) (*snapshot, error) {
@@ -45,7 +45,7 @@ func (svc *Service) Sign(ctx context.Context, by casework.Actor, month Month, ha
 		if err := svc.cfg.Gate.Check(tx, by, casework.SignReport, nil); err != nil {
 			return err
 		}
-		now, _, err = svc.both(tx, month)
+		now, _, err = svc.liveAndSigned(tx, month)
 		return err
 	})
 	if err != nil {
@@ -75,7 +75,7 @@ func (svc *Service) Sign(ctx context.Context, by casework.Actor, month Month, ha
 	if err != nil {
 		return Report{}, err
 	}
-	return shown(now, &s), nil
+	return signedOrLive(now, &s), nil
 }
 
 // tellAuditors says that the figures of a month are final and can be examined.
@@ -110,7 +110,7 @@ func corrections(now sum, was snapshot) []Correction {
 		}
 	}
 	for i, by := range Breakdowns {
-		out = append(out, cells(i, by, now, was)...)
+		out = append(out, breakdownCorrections(i, by, now, was)...)
 	}
 	return out
 }
@@ -131,7 +131,7 @@ func ids(list []Thing) (out []string) {
 	return out
 }
 
-func cells(i int, by string, now sum, was snapshot) []Correction {
+func breakdownCorrections(i int, by string, now sum, was snapshot) []Correction {
 	groups := map[string]bool{}
 	for _, f := range append(slices.Clone(now.report.Breakdown(by)), was.Report.Breakdown(by)...) {
 		groups[f.Group] = true
@@ -154,7 +154,7 @@ func cells(i int, by string, now sum, was snapshot) []Correction {
 	return out
 }
 
-func listOf(movers []mover, i int, group, column string) []casework.CaseID {
+func listOf(movers []beneficiary, i int, group, column string) []casework.CaseID {
 	var out []casework.CaseID
 	for _, m := range movers {
 		if m.in(i, group, column) {

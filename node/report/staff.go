@@ -25,7 +25,7 @@ func rowOf[T any](tx casework.Tx, t table.Name, id string) (v T, err error) {
 	return v, nil
 }
 
-func keep(tx casework.Tx, t table.Name, id string, v any) error {
+func putRow(tx casework.Tx, t table.Name, id string, v any) error {
 	if err := tx.Put(t, casework.NodeOwner, id, v); err != nil {
 		return fmt.Errorf("write %s: %w", t, err)
 	}
@@ -87,7 +87,7 @@ func (svc *Service) AddStaff(ctx context.Context, by casework.Actor, in NewStaff
 			return err
 		}
 		s = Staff{ID: id, NewStaff: in, Version: 1, Changed: svc.now()}
-		return keep(tx, table.Staff, id, s)
+		return putRow(tx, table.Staff, id, s)
 	})
 	return s, err
 }
@@ -109,7 +109,7 @@ func (svc *Service) ChangeStaff(ctx context.Context, by casework.Actor, id strin
 		if was.Version != version {
 			return casework.Stale(was, s)
 		}
-		return keep(tx, table.Staff, id, s)
+		return putRow(tx, table.Staff, id, s)
 	})
 	return s, err
 }

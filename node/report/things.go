@@ -12,9 +12,9 @@ import (
 	"serasi/node/partner"
 )
 
-// named returns things with what they are called now: a list that was signed
+// withNames returns things with what they are called now: a list that was signed
 // keeps no name, and people and houses change theirs.
-func named(tx casework.Tx, things []Thing) ([]Thing, error) {
+func withNames(tx casework.Tx, things []Thing) ([]Thing, error) {
 	out := make([]Thing, len(things))
 	for i, one := range things {
 		name, err := nameOf(tx, one)

@@ -28,8 +28,8 @@ const (
 	restsAfter = 14 * 24 * time.Hour
 )
 
-// found is a thing that waits for somebody who asks.
-type found struct {
+// candidate is a thing that waits for somebody who asks.
+type candidate struct {
 	Wait
 	on  subject
 	due *care.Due // of a task
@@ -56,7 +56,7 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 	}
 	private := false
 	err = x.cfg.Store.View(func(tx casework.Tx) error {
-		list, err := x.asked(tx, by, q)
+		list, err := x.candidates(tx, by, q)
 		if err != nil {
 			return err
 		}
@@ -66,8 +66,8 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 		for i, f := range list {
 			list[i].at = f.place()
 		}
-		slices.SortFunc(list, func(a, b found) int { return strings.Compare(a.at, b.at) })
-		from, _ := slices.BinarySearchFunc(list, q.Cursor, func(f found, at string) int {
+		slices.SortFunc(list, func(a, b candidate) int { return strings.Compare(a.at, b.at) })
+		from, _ := slices.BinarySearchFunc(list, q.Cursor, func(f candidate, at string) int {
 			if f.at <= at {
 				return -1
 			}
@@ -79,7 +79,7 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 			list = list[:limit]
 		}
 		for _, f := range list {
-			e, err := x.dressed(tx, by, f)
+			e, err := x.withPerson(tx, by, f)
 			if err != nil {
 				return err
 			}
@@ -100,8 +100,8 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 	return page, nil
 }
 
-// asked returns what q asks for, as far as names and roles tell.
-func (x *Index) asked(tx casework.Tx, by casework.Actor, q ErrandQuery) (list []found, err error) {
+// candidates returns what q asks for, as far as names and roles tell.
+func (x *Index) candidates(tx casework.Tx, by casework.Actor, q ErrandQuery) (list []candidate, err error) {
 	switch {
 	case q.Case != "":
 		c, err := casework.CaseOf(tx, q.Case)
@@ -117,7 +117,7 @@ func (x *Index) asked(tx casework.Tx, by casework.Actor, q ErrandQuery) (list []
 			if !errors.Is(refused, casework.Forbidden) || x.cfg.Gate.Check(tx, by, casework.Entrust, &c) != nil {
 				return nil, refused
 			}
-			list = slices.DeleteFunc(list, func(f found) bool { return !unled(f.Kind) })
+			list = slices.DeleteFunc(list, func(f candidate) bool { return !lacksWorker(f.Kind) })
 		}
 	case q.Kind == ToClass:
 		list = x.eachUnclassed()
@@ -125,17 +125,17 @@ func (x *Index) asked(tx casework.Tx, by casework.Actor, q ErrandQuery) (list []
 		list = x.forWhom(by)
 	}
 	if q.Kind != "" {
-		list = slices.DeleteFunc(list, func(f found) bool { return f.Kind != q.Kind })
+		list = slices.DeleteFunc(list, func(f candidate) bool { return f.Kind != q.Kind })
 	}
 	return list, nil
 }
 
 // eachUnclassed are the cases whose secrecy the head has yet to decide about.
-func (x *Index) eachUnclassed() (list []found) {
+func (x *Index) eachUnclassed() (list []candidate) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for t := range x.unclassed {
-		list = append(list, found{Wait: ofClass(t.on), on: t.on})
+		list = append(list, candidate{Wait: ofClass(t.on), on: t.on})
 	}
 	return list
 }
@@ -147,15 +147,15 @@ func ofClass(on subject) Wait {
 	return w
 }
 
-// unled reports whether an errand is that nobody looks after a case.
-func unled(kind string) bool { return kind == NoWorker || kind == WorkerLeft }
+// lacksWorker reports whether an errand is that nobody looks after a case.
+func lacksWorker(kind string) bool { return kind == NoWorker || kind == WorkerLeft }
 
 // Inbox returns how many handoffs from other balai wait for by.
 func (x *Index) Inbox(ctx context.Context, by casework.Actor) (n int, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return 0, err
 	}
-	list := slices.DeleteFunc(x.forWhom(by), func(f found) bool {
+	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool {
 		return f.Handoff == "" || !slices.Contains([]string{ToAnswer, Travels, Serves}, f.Kind)
 	})
 	if len(list) == 0 {
@@ -181,7 +181,7 @@ func (x *Index) Dues(ctx context.Context, of casework.UserID) (list []care.Due, 
 		}
 		return list, nil
 	}
-	for t := range x.whom[whom{user: of}] {
+	for t := range x.whom[addressee{user: of}] {
 		for _, d := range t.dues {
 			if d.For == of {
 				list = append(list, d)
@@ -199,7 +199,7 @@ func (x *Index) Drafts(ctx context.Context, of casework.UserID) (rows [][2]strin
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for t := range x.whom[whom{user: of}] {
+	for t := range x.whom[addressee{user: of}] {
 		if t.at.table == table.Drafts {
 			rows = append(rows, [2]string{t.at.owner, t.at.id})
 		}
@@ -208,25 +208,25 @@ func (x *Index) Drafts(ctx context.Context, of casework.UserID) (rows [][2]strin
 }
 
 // forWhom returns what waits for by now, as far as their name and their roles tell.
-func (x *Index) forWhom(by casework.Actor) (list []found) {
+func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 	now := x.cfg.Clock()
 	soon := casework.DayOf(now.In(x.cfg.Zone)).Plus(dueSoon)
-	asked := []whom{{user: by.User}}
+	asked := []addressee{{user: by.User}}
 	for _, r := range by.Roles {
-		asked = append(asked, whom{role: r})
+		asked = append(asked, addressee{role: r})
 		if r == casework.Supervisor {
-			asked = append(asked, whom{role: r, unit: "unit " + by.Unit})
+			asked = append(asked, addressee{role: r, unit: "unit " + by.Unit})
 		}
 	}
-	for _, r := range x.today(by, now) {
-		asked = append(asked, whom{role: r})
+	for _, r := range x.temporaryRoles(by, now) {
+		asked = append(asked, addressee{role: r})
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if w := ofClasses(len(x.unclassed)); w.Count > 0 && slices.ContainsFunc(w.For.Roles, func(r casework.Role) bool { return slices.Contains(by.Roles, r) }) {
-		list = append(list, found{Wait: w})
+		list = append(list, candidate{Wait: w})
 	}
-	seen := map[*thing]bool{}
+	seen := map[*entry]bool{}
 	for _, a := range asked {
 		for t := range x.whom[a] {
 			if seen[t] {
@@ -237,17 +237,17 @@ func (x *Index) forWhom(by casework.Actor) (list []found) {
 				if w.From.After(now) || !w.Until.IsZero() && !w.Until.After(now) || w.For.Not == by.User && by.User != "" {
 					continue
 				}
-				if slices.Contains(w.For.Users, by.User) || slices.ContainsFunc(w.For.Roles, func(r casework.Role) bool { return slices.Contains(asked, whom{role: r, unit: t.unitFor(r)}) }) {
-					list = append(list, found{Wait: w, on: t.on})
+				if slices.Contains(w.For.Users, by.User) || slices.ContainsFunc(w.For.Roles, func(r casework.Role) bool { return slices.Contains(asked, addressee{role: r, unit: t.unitFor(r)}) }) {
+					list = append(list, candidate{Wait: w, on: t.on})
 				}
 			}
 			for i, d := range t.dues {
 				if d.For == by.User && d.Due <= soon {
-					list = append(list, found{Wait: x.task(d), on: t.on, due: &t.dues[i]})
+					list = append(list, candidate{Wait: x.task(d), on: t.on, due: &t.dues[i]})
 				}
 			}
-			if t.own && t.on.lead == by.User && t.on.state == casework.Open && casework.Since(now, t.on.changed) > restsAfter {
-				list = append(list, found{
+			if t.isCase && t.on.lead == by.User && t.on.state == casework.Open && casework.Since(now, t.on.changed) > restsAfter {
+				list = append(list, candidate{
 					Wait: Wait{
 						Errand: Errand{Kind: Resting, Case: t.on.id, Since: t.on.changed},
 						For:    For{May: casework.Find},
@@ -262,7 +262,7 @@ func (x *Index) forWhom(by casework.Actor) (list []found) {
 
 // inCase returns what waits in a case now, with who is waited for. What somebody is typing
 // is nobody else's business.
-func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []found) {
+func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []candidate) {
 	now := x.cfg.Clock()
 	soon := casework.DayOf(now.In(x.cfg.Zone)).Plus(dueSoon)
 	x.mu.Lock()
@@ -281,10 +281,10 @@ func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []found) {
 			if !w.From.After(now) {
 				w.Users, w.Roles = w.For.Users, slices.DeleteFunc(slices.Clone(w.For.Roles), func(r casework.Role) bool { return r == Deputy || r == OnDuty })
 				if slices.Contains(w.For.Roles, OnDuty) {
-					w.Users = x.staff.those(append(slices.Clone(w.Users), duty.Users...)...)
+					w.Users = x.staff.active(append(slices.Clone(w.Users), duty.Users...)...)
 				}
 				w.For.May = casework.ReadCase
-				list = append(list, found{Wait: w, on: t.on})
+				list = append(list, candidate{Wait: w, on: t.on})
 			}
 		}
 		for i, d := range t.dues {
@@ -293,18 +293,18 @@ func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []found) {
 				if d.For != "" {
 					w.Users = []casework.UserID{d.For}
 				}
-				list = append(list, found{Wait: w, on: t.on, due: &t.dues[i]})
+				list = append(list, candidate{Wait: w, on: t.on, due: &t.dues[i]})
 			}
 		}
 	}
 	return list
 }
 
-// today returns what by is now beside the roles of the account: whoever signs letters in
+// temporaryRoles returns what by is now beside the roles of the account: whoever signs letters in
 // place of the head, and whoever is on duty.
-func (x *Index) today(by casework.Actor, now time.Time) (roles []casework.Role) {
+func (x *Index) temporaryRoles(by casework.Actor, now time.Time) (roles []casework.Role) {
 	x.mu.Lock()
-	letters, cases := len(x.whom[whom{role: Deputy}]) > 0, len(x.whom[whom{role: OnDuty}]) > 0
+	letters, cases := len(x.whom[addressee{role: Deputy}]) > 0, len(x.whom[addressee{role: OnDuty}]) > 0
 	x.mu.Unlock()
 	if !letters && !cases {
 		return nil
@@ -347,7 +347,7 @@ func (x *Index) task(d care.Due) Wait {
 
 // shownToToken is shown, and reports whether the scopes of a token hide some of what waits
 // for its owner. Such a list must not pass for complete.
-func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []found) (out []found, hides bool, err error) {
+func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, hides bool, err error) {
 	if out, err = x.shown(tx, by, list); err != nil || by.Token == "" || len(out) == len(list) {
 		return out, false, err
 	}
@@ -358,7 +358,7 @@ func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []found) (o
 
 // shown leaves out what by may not know of, and strips the details where they may only know that
 // something waits.
-func (x *Index) shown(tx casework.Tx, by casework.Actor, list []found) (out []found, err error) {
+func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, err error) {
 	by.StepUp = true // one more proof is asked for when it is done
 	for _, f := range list {
 		if f.due != nil && x.cfg.Shows != nil {
@@ -376,7 +376,7 @@ func (x *Index) shown(tx casework.Tx, by casework.Actor, list []found) (out []fo
 			out = append(out, f)
 		case !errors.Is(err, casework.Forbidden):
 			return nil, err
-		case unled(f.Kind) && x.cfg.Gate.Check(tx, by, casework.Entrust, f.on.asked()) == nil:
+		case lacksWorker(f.Kind) && x.cfg.Gate.Check(tx, by, casework.Entrust, f.on.asCase()) == nil:
 			f.veiled, f.Secret, f.Path = true, len(f.on.secrecy) > 0, "/kasus/"+string(f.on.id)+"/piket"
 			out = append(out, f)
 		case f.For.Still:
@@ -401,8 +401,8 @@ func (x *Index) shown(tx casework.Tx, by casework.Actor, list []found) (out []fo
 	return out, nil
 }
 
-func (x *Index) may(tx casework.Tx, by casework.Actor, f found) error {
-	c := f.on.asked()
+func (x *Index) may(tx casework.Tx, by casework.Actor, f candidate) error {
+	c := f.on.asCase()
 	if c != nil && c.ID != "" && f.For.May == casework.ReadCase {
 		_, err := casework.Sees(tx, x.cfg.Gate, by, *c)
 		return err
@@ -410,8 +410,8 @@ func (x *Index) may(tx casework.Tx, by casework.Actor, f found) error {
 	return x.cfg.Gate.Check(tx, by, f.For.May, c)
 }
 
-// dressed adds the case number and the name of the person, as far as by may know.
-func (x *Index) dressed(tx casework.Tx, by casework.Actor, f found) (Errand, error) {
+// withPerson adds the case number and the name of the person, as far as by may know.
+func (x *Index) withPerson(tx casework.Tx, by casework.Actor, f candidate) (Errand, error) {
 	if f.on.id == "" || f.Name != "" {
 		return f.Errand, nil
 	}
@@ -449,7 +449,7 @@ const cursorSize = 1 + 16 + 16 + 16
 
 // place is where f stands in the list, and the cursor of what comes after. It names
 // nobody.
-func (f found) place() string {
+func (f candidate) place() string {
 	h := fnv.New64a()
 	_, _ = fmt.Fprint(h, f.Kind, "\x00", f.on.id, "\x00", f.Handoff, "\x00", f.Path, "\x00", f.Words)
 	if f.due != nil {

@@ -35,7 +35,7 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 	kind := ""
 	order := map[casework.UserID]int{} // first whoever knows the person, then whoever can sign in, then social workers
 	err = x.cfg.Store.View(func(tx casework.Tx) error {
-		if knows, kind, err = x.comes(tx, by, id); err != nil {
+		if knows, kind, err = x.workerAndCluster(tx, by, id); err != nil {
 			return err
 		}
 		users, err := casework.RowsOf[userRow](tx, table.Users, casework.NodeOwner)
@@ -58,8 +58,8 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 	fits := map[string]int{} // cases of this kind, by unit
 	x.mu.Lock()
 	for i, c := range list {
-		for t := range x.whom[whom{user: c.ID}] {
-			if !t.own || t.on.lead != c.ID || t.on.state == casework.HandedOver || t.on.state == casework.Closed {
+		for t := range x.whom[addressee{user: c.ID}] {
+			if !t.isCase || t.on.lead != c.ID || t.on.state == casework.HandedOver || t.on.state == casework.Closed {
 				continue
 			}
 			list[i].Cases++
@@ -75,8 +75,8 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 	return list, nil
 }
 
-// comes returns who knows the person of a handoff, and of what kind their case is.
-func (x *Index) comes(tx casework.Tx, by casework.Actor, id casework.HandoffID) (knows casework.UserID, kind string, err error) {
+// workerAndCluster returns who knows the person of a handoff, and of what kind their case is.
+func (x *Index) workerAndCluster(tx casework.Tx, by casework.Actor, id casework.HandoffID) (knows casework.UserID, kind string, err error) {
 	var rec struct {
 		referral.Handoff
 		Held   string          `json:"held"`

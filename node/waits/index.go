@@ -39,12 +39,12 @@ type Index struct {
 	mu     sync.Mutex // guards those below
 	known  bool       // everything was read once
 	dirty  map[row]struct{}
-	things map[row]*thing
-	whom   map[whom]map[*thing]struct{}
+	things map[row]*entry
+	whom   map[addressee]map[*entry]struct{}
 	about  map[casework.CaseID]map[row]struct{} // what else waits about a case
 	staff  Staff
 
-	unclassed map[*thing]struct{} // cases whose secrecy the head has yet to decide about
+	unclassed map[*entry]struct{} // cases whose secrecy the head has yet to decide about
 
 	lost int // rows that could not be read
 }
@@ -55,19 +55,19 @@ type row struct {
 	owner, id string
 }
 
-// whom is one who can be waited for: a person, or a role, perhaps in a unit.
-type whom struct {
+// addressee is one who can be waited for: a person, or a role, perhaps in a unit.
+type addressee struct {
 	user casework.UserID
 	role casework.Role
 	unit string
 }
 
-// A thing is a row and what waits because of it.
-type thing struct {
-	at  row
-	own bool // it is the row of a case itself
+// An entry is a row and what waits because of it.
+type entry struct {
+	at     row
+	isCase bool // it is the row of a case itself
 
-	unclassed bool    // see Unclassed
+	unclassed bool    // see isUnclassed
 	on        subject // the case it is about
 	waits     []Wait
 	dues      []care.Due
@@ -100,8 +100,8 @@ func subjectOf(c casework.Case) subject {
 	}
 }
 
-// asked is s for the gate; nil if it is about no case and no secret.
-func (s subject) asked() *casework.Case {
+// asCase is s for the gate; nil if it is about no case and no secret.
+func (s subject) asCase() *casework.Case {
 	if s.id == "" && len(s.secrecy) == 0 {
 		return nil
 	}
@@ -133,8 +133,8 @@ func Over(cases *caseload.Cases) *Index {
 	return x
 }
 
-// ofCase are the tables whose rows say what waits in the case that owns them.
-var ofCase = map[table.Name]bool{
+// caseTables are the tables whose rows say what waits in the case that owns them.
+var caseTables = map[table.Name]bool{
 	table.Cases:        true,
 	table.Steps:        true,
 	table.Tasks:        true,
@@ -149,9 +149,9 @@ var ofCase = map[table.Name]bool{
 	table.Outsides:     true,
 }
 
-// alone are the tables in which each row can wait by itself. The value is true if the rows belong
+// standaloneTables are the tables in which each row can wait by itself. The value is true if the rows belong
 // to the balai, false if they belong to a case.
-var alone = map[table.Name]bool{
+var standaloneTables = map[table.Name]bool{
 	table.Handoffs:       true,
 	table.LetterCards:    true,
 	table.HeardInquiries: true,
@@ -172,8 +172,8 @@ var alone = map[table.Name]bool{
 
 // Wrote says that a row was written or removed.
 func (x *Index) Wrote(t table.Name, owner, id string) {
-	_, byItself := alone[t]
-	if !byItself && !ofCase[t] && t != table.Houses {
+	_, byItself := standaloneTables[t]
+	if !byItself && !caseTables[t] && t != table.Houses {
 		return
 	}
 	x.mu.Lock()
@@ -185,7 +185,7 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 	if byItself {
 		x.mark(row{t, owner, id})
 	}
-	if ofCase[t] && owner != casework.NodeOwner {
+	if caseTables[t] && owner != casework.NodeOwner {
 		x.mark(rowOf(casework.CaseID(owner)))
 	}
 }
@@ -234,11 +234,11 @@ func (x *Index) Refresh(ctx context.Context) error {
 }
 
 // put replaces what waits because of a row; nil is nothing.
-func (x *Index) put(r row, t *thing) {
+func (x *Index) put(r row, t *entry) {
 	if old := x.things[r]; old != nil {
 		delete(x.things, r)
 		delete(x.unclassed, old)
-		old.each(func(w whom) {
+		old.each(func(w addressee) {
 			if delete(x.whom[w], old); len(x.whom[w]) == 0 {
 				delete(x.whom, w)
 			}
@@ -256,13 +256,13 @@ func (x *Index) put(r row, t *thing) {
 	if t.unclassed {
 		x.unclassed[t] = struct{}{}
 	}
-	t.each(func(w whom) {
+	t.each(func(w addressee) {
 		if x.whom[w] == nil {
-			x.whom[w] = map[*thing]struct{}{}
+			x.whom[w] = map[*entry]struct{}{}
 		}
 		x.whom[w][t] = struct{}{}
 	})
-	if !t.own && t.on.id != "" {
+	if !t.isCase && t.on.id != "" {
 		if x.about[t.on.id] == nil {
 			x.about[t.on.id] = map[row]struct{}{}
 		}
@@ -271,27 +271,27 @@ func (x *Index) put(r row, t *thing) {
 }
 
 // each calls f for all for whom t waits, or may come to wait.
-func (t *thing) each(f func(whom)) {
-	if t.own && t.on.lead != "" {
-		f(whom{user: t.on.lead})
+func (t *entry) each(f func(addressee)) {
+	if t.isCase && t.on.lead != "" {
+		f(addressee{user: t.on.lead})
 	}
 	for _, d := range t.dues {
 		if d.For != "" && d.For != t.on.lead {
-			f(whom{user: d.For})
+			f(addressee{user: d.For})
 		}
 	}
 	for _, w := range t.waits {
 		for _, u := range w.For.Users {
-			f(whom{user: u})
+			f(addressee{user: u})
 		}
 		for _, r := range w.For.Roles {
-			f(whom{role: r, unit: t.unitFor(r)})
+			f(addressee{role: r, unit: t.unitFor(r)})
 		}
 	}
 }
 
 // unitFor narrows a role to the unit of the case: only a supervisor has one.
-func (t *thing) unitFor(r casework.Role) string {
+func (t *entry) unitFor(r casework.Role) string {
 	if r != casework.Supervisor || t.on.id == "" {
 		return ""
 	}

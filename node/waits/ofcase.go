@@ -21,8 +21,8 @@ type CaseFile struct {
 	Balai    casework.BalaiCode // this one
 }
 
-// OfCase returns what waits in a case that this balai answers for or is about to.
-func OfCase(f CaseFile, staff Staff) (list []Wait) {
+// ofCase returns what waits in a case that this balai answers for or is about to.
+func ofCase(f CaseFile, staff Staff) (list []Wait) {
 	c := f.Case
 	if c.State != casework.Open && c.State != casework.OnOffer && c.State != casework.Arriving {
 		return nil
@@ -54,7 +54,7 @@ func OfCase(f CaseFile, staff Staff) (list []Wait) {
 	if f.needsBed() {
 		e := about
 		e.Kind, e.Path, e.Urgency, e.Since, e.Due = NoBed, at+"/hunian", pressing(c), f.Since, f.Since.Add(within)
-		list = append(list, Wait{Errand: e, For: staff.or(casework.AddToCase, c.Lead)})
+		list = append(list, Wait{Errand: e, For: staff.firstActiveOrChiefs(casework.AddToCase, c.Lead)})
 	}
 	if h, still := f.refused(); still {
 		e := about
@@ -80,10 +80,10 @@ func (f CaseFile) needsBed() bool {
 	}) && !slices.ContainsFunc(f.Stays, func(s care.Record[care.Stay]) bool { return s.Balai == f.Balai && !s.Written.Before(f.Since) })
 }
 
-// Unclassed reports whether the kepala balai has yet to say if a case is secret: its category or
+// isUnclassed reports whether the kepala balai has yet to say if a case is secret: its category or
 // assessment is secret, but was recorded before that made a case secret. Until then whoever saw the
 // case still sees it.
-func Unclassed(c casework.Case) bool {
+func isUnclassed(c casework.Case) bool {
 	return (c.State == casework.Open || c.State == casework.Closed) && len(c.Undecided()) > 0
 }
 

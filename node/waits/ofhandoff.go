@@ -5,9 +5,9 @@ import (
 	"serasi/node/casework/referral"
 )
 
-// OfHandoff returns what waits for this balai in a handoff that is under way. Here
+// ofHandoff returns what waits for this balai in a handoff that is under way. Here
 // is the case, if there is one here.
-func OfHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wait) {
+func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wait) {
 	if !h.Ended.IsZero() || !h.Aside.IsZero() {
 		return nil
 	}
@@ -25,13 +25,13 @@ func OfHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 			who.Users = append(who.Users, here.Lead)
 		}
 	}
-	who.Users = append(who.Users, staff.those(h.Staff)...)
+	who.Users = append(who.Users, staff.active(h.Staff)...)
 	if h.Trouble != "" {
 		trouble := e
 		trouble.Kind, trouble.Due = Troubled, e.Since
 		list = append(list, Wait{Errand: trouble, For: For{Roles: []casework.Role{casework.Head}, May: who.May}})
 	}
-	if e.Kind = next(h); e.Kind != "" {
+	if e.Kind = nextErrandKind(h); e.Kind != "" {
 		if e.Kind == Travels {
 			e.Path = "/rujukan/" + string(h.ID) + "/serah-terima"
 		}
@@ -40,9 +40,9 @@ func OfHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 	return list
 }
 
-// next is what this balai has to do next in h, or "" while it is the turn of the
+// nextErrandKind is what this balai has to do next in h, or "" while it is the turn of the
 // other one.
-func next(h referral.Handoff) string {
+func nextErrandKind(h referral.Handoff) string {
 	residential := h.Kind == referral.Transfer && h.Residential
 	if h.Box == referral.Out {
 		if h.Stage == "asked" || h.Stage == "reported" || h.Stage == "accepted" && residential { // the person has to set out
@@ -68,9 +68,9 @@ func next(h referral.Handoff) string {
 	return ""
 }
 
-// OfPrepared returns for whom an offer, a letter to a partner or an answer waits before
+// ofPrepared returns for whom an offer, a letter to a partner or an answer waits before
 // it leaves the balai.
-func OfPrepared(p referral.Prepared, c *casework.Case, staff Staff) []Wait {
+func ofPrepared(p referral.Prepared, c *casework.Case, staff Staff) []Wait {
 	e := Errand{Balai: p.To, Since: p.Changed, Path: "/rujukan/disiapkan/" + p.ID}
 	if p.Partner != "" {
 		e.Balai, e.Words = "", p.Partner
@@ -78,7 +78,7 @@ func OfPrepared(p referral.Prepared, c *casework.Case, staff Staff) []Wait {
 	if c != nil {
 		e.Case, e.Number, e.Urgency = c.ID, c.Number, urgent(c.Urgency)
 	}
-	who := staff.or(casework.PrepareOffer, p.By)
+	who := staff.firstActiveOrChiefs(casework.PrepareOffer, p.By)
 	if p.What.Handoff != "" {
 		who.May = casework.PrepareAnswer
 	}

@@ -13,9 +13,9 @@ import (
 	"serasi/node/report"
 )
 
-// OfLetter returns for whom a letter waits on its way through the office. What is signed
+// ofLetter returns for whom a letter waits on its way through the office. What is signed
 // of a handoff has gone with it: nobody files it or brings it there.
-func OfLetter(l letter.Card, self casework.BalaiCode, c *casework.Case, staff Staff) []Wait {
+func ofLetter(l letter.Card, self casework.BalaiCode, c *casework.Case, staff Staff) []Wait {
 	if l.Balai != self || l.Revoked || l.Replaced || l.Handoff != "" && l.State.Final() {
 		return nil
 	}
@@ -36,7 +36,7 @@ func OfLetter(l letter.Card, self casework.BalaiCode, c *casework.Case, staff St
 	var who For
 	switch l.State {
 	case letter.Draft, letter.Signed, letter.Archived: // to be finished, filed, handed over
-		who = staff.or(reads, l.By)
+		who = staff.firstActiveOrChiefs(reads, l.By)
 	case letter.Checking:
 		who = For{Roles: chiefs, Not: l.By, May: reads}
 	case letter.Initials:
@@ -57,16 +57,16 @@ func ofLateLetter(l letter.Card, o referral.Outside, c casework.Case, staff Staf
 	}
 	e := Errand{Kind: ToBring, Case: c.ID, Number: c.Number, Words: o.Name, Since: l.Changed}
 	e.Path, e.Urgency = "/surat/"+string(l.ID), pressing(c)
-	return []Wait{{Errand: e, For: staff.or(casework.ReadCase, c.Lead, l.By)}}
+	return []Wait{{Errand: e, For: staff.firstActiveOrChiefs(casework.ReadCase, c.Lead, l.By)}}
 }
 
-// OfOutside returns for whom a referral to a partner waits. Until the day on which
+// ofOutside returns for whom a referral to a partner waits. Until the day on which
 // the partner should have answered it waits for the partner.
-func OfOutside(o referral.Outside, c *casework.Case, zone *time.Location, staff Staff) []Wait {
+func ofOutside(o referral.Outside, c *casework.Case, zone *time.Location, staff Staff) []Wait {
 	e := Errand{Case: o.Case, Number: o.Number, Words: o.Name, Path: "/rujukan/luar/" + string(o.ID), Since: o.At}
-	who := staff.or(casework.ReadCase, o.By)
+	who := staff.firstActiveOrChiefs(casework.ReadCase, o.By)
 	if c != nil {
-		who = staff.or(casework.ReadCase, c.Lead, o.By)
+		who = staff.firstActiveOrChiefs(casework.ReadCase, c.Lead, o.By)
 	}
 	switch o.State {
 	case referral.OutsideSent:
@@ -82,8 +82,8 @@ func OfOutside(o referral.Outside, c *casework.Case, zone *time.Location, staff 
 	return nil
 }
 
-// OfHeard returns for whom the question of another balai waits.
-func OfHeard(q directory.HeardInquiry) []Wait {
+// ofHeard returns for whom the question of another balai waits.
+func ofHeard(q directory.HeardInquiry) []Wait {
 	if q.Answer != nil {
 		return nil
 	}
@@ -107,8 +107,8 @@ type Echo struct {
 	Unread []casework.BalaiCode `json:"unread"`
 }
 
-// OfEcho returns for whom the answers to a question wait.
-func OfEcho(q Echo, c *casework.Case, staff Staff) []Wait {
+// ofEcho returns for whom the answers to a question wait.
+func ofEcho(q Echo, c *casework.Case, staff Staff) []Wait {
 	if len(q.Unread) == 0 || c == nil {
 		return nil
 	}
@@ -120,33 +120,33 @@ func OfEcho(q Echo, c *casework.Case, staff Staff) []Wait {
 			Balai:  q.Unread[0],
 			Path:   "/kasus/" + string(q.Case) + "/tanya",
 		},
-		For: staff.or(casework.ReadCase, q.By),
+		For: staff.firstActiveOrChiefs(casework.ReadCase, q.By),
 	}}
 }
 
-// OfComplaint returns for whom a complaint waits.
-func OfComplaint(c report.Complaint, staff Staff) []Wait {
+// ofComplaint returns for whom a complaint waits.
+func ofComplaint(c report.Complaint, staff Staff) []Wait {
 	if !c.Answered.IsZero() {
 		return nil
 	}
 	e := Errand{Kind: ToHear, Path: "/pengaduan/" + c.ID, Since: c.At}
-	return staff.rises(e, casework.WriteReport, casework.Supervisor, chiefs, c.At.Add(week))
+	return staff.escalate(e, casework.WriteReport, casework.Supervisor, chiefs, c.At.Add(week))
 }
 
-// OfUpload returns for whom a table waits that is to become cases.
-func OfUpload(u exchange.Upload, staff Staff) []Wait {
+// ofUpload returns for whom a table waits that is to become cases.
+func ofUpload(u exchange.Upload, staff Staff) []Wait {
 	if u.State != exchange.ImportMapping && u.State != exchange.ImportChecked {
 		return nil
 	}
 	return []Wait{{
 		Errand: Errand{Kind: ToImport, Path: "/impor/" + string(u.ID), Since: u.Changed},
-		For:    staff.or(casework.PrepareImport, u.By),
+		For:    staff.firstActiveOrChiefs(casework.PrepareImport, u.By),
 	}}
 }
 
-// OfDraft returns for whom a form waits that was begun and not sent. The words stay
+// ofDraft returns for whom a form waits that was begun and not sent. The words stay
 // their writer's, whoever has the case now.
-func OfDraft(d caseload.Draft, c *casework.Case) []Wait {
+func ofDraft(d caseload.Draft, c *casework.Case) []Wait {
 	if c == nil || d.Form == "" || d.Form[0] == '_' {
 		return nil
 	}

@@ -37,9 +37,9 @@ func (x *Index) reader(tx casework.Tx, staff Staff) (*reader, error) {
 
 // readAll reads everything that can wait. What does not open is left out, and counted.
 func (x *Index) readAll(ctx context.Context) error {
-	found, lost := map[row]*thing{}, 0
+	found, lost := map[row]*entry{}, 0
 	var mu sync.Mutex // guards both
-	keep := func(r row, t *thing, err error) error {
+	keep := func(r row, t *entry, err error) error {
 		mu.Lock()
 		defer mu.Unlock()
 		switch {
@@ -62,10 +62,10 @@ func (x *Index) readAll(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		for table, ofNode := range alone {
+		for table, ofNode := range standaloneTables {
 			each := func(owner, id string, decode func(any) error) (bool, error) {
 				r := row{table, owner, id}
-				t, err := read.alone(r, decode)
+				t, err := read.ofRow(r, decode)
 				return true, keep(r, t, err)
 			}
 			if ofNode {
@@ -93,7 +93,7 @@ func (x *Index) readAll(ctx context.Context) error {
 			}
 			var c casework.Case
 			err := decode(&c)
-			var t *thing
+			var t *entry
 			if err == nil {
 				t, err = read.ofCase(c)
 			}
@@ -105,8 +105,8 @@ func (x *Index) readAll(ctx context.Context) error {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.things, x.whom, x.about = make(map[row]*thing, len(found)), map[whom]map[*thing]struct{}{}, map[casework.CaseID]map[row]struct{}{}
-	x.unclassed = map[*thing]struct{}{}
+	x.things, x.whom, x.about = make(map[row]*entry, len(found)), map[addressee]map[*entry]struct{}{}, map[casework.CaseID]map[row]struct{}{}
+	x.unclassed = map[*entry]struct{}{}
 	for r, t := range found {
 		x.put(r, t)
 	}
@@ -121,7 +121,7 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 	if err != nil {
 		return err
 	}
-	fresh := map[row]*thing{}
+	fresh := map[row]*entry{}
 	err = x.cfg.Store.View(func(tx casework.Tx) error {
 		read, err := x.reader(tx, staff)
 		if err != nil {
@@ -135,7 +135,7 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 			if err := ctx.Err(); err != nil {
 				return err
 			}
-			t, on, err := read.again(r)
+			t, on, err := read.reread(r)
 			if err != nil {
 				return err
 			}
@@ -178,7 +178,7 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 		return nil, nil
 	}
 	for r, t := range x.things {
-		if !t.own || t.on.lead != "" && !same(was[t.on.lead], staff[t.on.lead]) {
+		if !t.isCase || t.on.lead != "" && !same(was[t.on.lead], staff[t.on.lead]) {
 			moved = append(moved, r)
 		}
 	}
@@ -200,8 +200,8 @@ func readStaff(tx casework.Tx, into Staff) error {
 	return err
 }
 
-// again reads a row that may be gone, and says which case depends on it.
-func (r *reader) again(at row) (t *thing, on casework.CaseID, err error) {
+// reread reads a row that may be gone, and says which case depends on it.
+func (r *reader) reread(at row) (t *entry, on casework.CaseID, err error) {
 	if at.table == table.Cases {
 		c, err := casework.CaseOf(r.tx, casework.CaseID(at.id))
 		if errors.Is(err, casework.NotFound) {
@@ -223,19 +223,19 @@ func (r *reader) again(at row) (t *thing, on casework.CaseID, err error) {
 			}
 			on = h.Case
 		}
-		t, err = r.alone(at, decode)
+		t, err = r.ofRow(at, decode)
 		return false, err
 	})
 	return t, on, err
 }
 
 // ofCase reads all that waits in a case.
-func (r *reader) ofCase(c casework.Case) (*thing, error) {
+func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	var err error
 	if c.Assessed, err = forms.AssessedGroups(r.tx, c.ID); err != nil {
 		return nil, err
 	}
-	t := &thing{own: true, on: subjectOf(c), unclassed: Unclassed(c)}
+	t := &entry{isCase: true, on: subjectOf(c), unclassed: isUnclassed(c)}
 	if t.dues, err = r.dues(c); err != nil {
 		return nil, err
 	}
@@ -281,7 +281,7 @@ func (r *reader) ofCase(c casework.Case) (*thing, error) {
 		return nil, err
 	}
 	f.Houses = house != ""
-	t.waits = OfCase(f, r.staff)
+	t.waits = ofCase(f, r.staff)
 	return t, nil
 }
 
@@ -324,7 +324,7 @@ func (r *reader) handoff(id casework.HandoffID) (h referral.Handoff, found bool,
 }
 
 // about returns the case that something is about, or nil if it is not here.
-func (r *reader) about(t *thing, id casework.CaseID) (*casework.Case, error) {
+func (r *reader) about(t *entry, id casework.CaseID) (*casework.Case, error) {
 	if id == "" {
 		return nil, nil
 	}
@@ -336,8 +336,8 @@ func (r *reader) about(t *thing, id casework.CaseID) (*casework.Case, error) {
 	return &c, err
 }
 
-// one decodes a row and says what waits because of it.
-func one[T any](decode func(any) error, of func(T) ([]Wait, error)) ([]Wait, error) {
+// decodeWaits decodes a row and says what waits because of it.
+func decodeWaits[T any](decode func(any) error, of func(T) ([]Wait, error)) ([]Wait, error) {
 	var v T
 	if err := decode(&v); err != nil {
 		return nil, err
@@ -345,76 +345,76 @@ func one[T any](decode func(any) error, of func(T) ([]Wait, error)) ([]Wait, err
 	return of(v)
 }
 
-// plain adapts a function that needs nothing but its row.
-func plain[T any](of func(T) []Wait) func(T) ([]Wait, error) {
+// withoutError adapts a function that needs nothing but its row.
+func withoutError[T any](of func(T) []Wait) func(T) ([]Wait, error) {
 	return func(v T) ([]Wait, error) { return of(v), nil }
 }
 
-// alone reads a row of a table that waits for itself; nil if nothing does.
-func (r *reader) alone(at row, decode func(any) error) (*thing, error) {
-	t, err := &thing{}, error(nil)
+// ofRow reads a row of a table that waits for itself; nil if nothing does.
+func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
+	t, err := &entry{}, error(nil)
 	switch at.table {
 	case table.Handoffs:
-		t.waits, err = one(decode, func(h referral.Handoff) ([]Wait, error) { return r.ofHandoff(t, h) })
+		t.waits, err = decodeWaits(decode, func(h referral.Handoff) ([]Wait, error) { return r.ofHandoff(t, h) })
 	case table.Prepared:
-		t.waits, err = one(decode, func(p referral.Prepared) ([]Wait, error) {
+		t.waits, err = decodeWaits(decode, func(p referral.Prepared) ([]Wait, error) {
 			c, err := r.about(t, p.Case)
 			if c == nil && err == nil && p.What.Handoff != "" {
-				err = r.unseen(t, p.What.Handoff)
+				err = r.applyHandoffSecrecy(t, p.What.Handoff)
 			}
-			return OfPrepared(p, c, r.staff), err
+			return ofPrepared(p, c, r.staff), err
 		})
 	case table.LetterCards:
-		t.waits, err = one(decode, func(l letter.Card) ([]Wait, error) {
+		t.waits, err = decodeWaits(decode, func(l letter.Card) ([]Wait, error) {
 			c, err := r.about(t, l.Case)
 			if c == nil && err == nil && l.Handoff != "" {
-				err = r.unseen(t, l.Handoff)
+				err = r.applyHandoffSecrecy(t, l.Handoff)
 			}
 			if c != nil && err == nil && l.Handoff != "" && l.State.Final() {
 				var o referral.Outside
 				_, err := r.tx.Get(table.Outsides, string(c.ID), string(l.Handoff), &o)
 				return ofLateLetter(l, o, *c, r.staff), err
 			}
-			return OfLetter(l, r.cfg.Balai, c, r.staff), err
+			return ofLetter(l, r.cfg.Balai, c, r.staff), err
 		})
 	case table.Outsides:
-		t.waits, err = one(decode, func(o referral.Outside) ([]Wait, error) {
+		t.waits, err = decodeWaits(decode, func(o referral.Outside) ([]Wait, error) {
 			c, err := r.about(t, o.Case)
-			return OfOutside(o, c, r.cfg.Zone, r.staff), err
+			return ofOutside(o, c, r.cfg.Zone, r.staff), err
 		})
 	case table.InquiryIndex:
-		t.waits, err = one(decode, func(q Echo) ([]Wait, error) {
+		t.waits, err = decodeWaits(decode, func(q Echo) ([]Wait, error) {
 			c, err := r.about(t, q.Case)
-			return OfEcho(q, c, r.staff), err
+			return ofEcho(q, c, r.staff), err
 		})
 	case table.Drafts:
 		if by, form, _ := strings.Cut(at.id, " "); at.owner == casework.NodeOwner || by == "" || strings.HasPrefix(form, "_") {
 			return nil, nil
 		}
-		t.waits, err = one(decode, func(d caseload.Draft) ([]Wait, error) {
+		t.waits, err = decodeWaits(decode, func(d caseload.Draft) ([]Wait, error) {
 			c, err := r.about(t, casework.CaseID(at.owner))
-			return OfDraft(d, c), err
+			return ofDraft(d, c), err
 		})
 	case table.HeardInquiries:
-		t.waits, err = one(decode, plain(OfHeard))
+		t.waits, err = decodeWaits(decode, withoutError(ofHeard))
 	case table.Complaints:
-		t.waits, err = one(decode, func(c report.Complaint) ([]Wait, error) { return OfComplaint(c, r.staff), nil })
+		t.waits, err = decodeWaits(decode, func(c report.Complaint) ([]Wait, error) { return ofComplaint(c, r.staff), nil })
 	case table.Imports:
-		t.waits, err = one(decode, func(u exchange.Upload) ([]Wait, error) { return OfUpload(u, r.staff), nil })
+		t.waits, err = decodeWaits(decode, func(u exchange.Upload) ([]Wait, error) { return ofUpload(u, r.staff), nil })
 	case table.BreakGlass:
-		t.waits, err = one(decode, plain(OfGlass))
+		t.waits, err = decodeWaits(decode, withoutError(ofGlass))
 	case table.Requests:
-		t.waits, err = one(decode, func(q access.SubjectRequest) ([]Wait, error) { return OfRequest(q, r.staff), nil })
+		t.waits, err = decodeWaits(decode, func(q access.SubjectRequest) ([]Wait, error) { return ofRequest(q, r.staff), nil })
 	case table.Erasures:
-		t.waits, err = one(decode, plain(OfErasure))
+		t.waits, err = decodeWaits(decode, withoutError(ofErasure))
 	case table.Incidents:
-		t.waits, err = one(decode, func(b access.Breach) ([]Wait, error) { return OfBreach(b, r.staff), nil })
+		t.waits, err = decodeWaits(decode, func(b access.Breach) ([]Wait, error) { return ofBreach(b, r.staff), nil })
 	case table.Seconds:
-		t.waits, err = one(decode, func(s access.Second) ([]Wait, error) { return OfSecond(s, r.staff), nil })
+		t.waits, err = decodeWaits(decode, func(s access.Second) ([]Wait, error) { return ofSecond(s, r.staff), nil })
 	case table.Users:
-		t.waits, err = one(decode, plain(ofAccount))
+		t.waits, err = decodeWaits(decode, withoutError(ofAccount))
 	case table.Notices:
-		t.waits, err = one(decode, func(n access.Notice) ([]Wait, error) { return OfNotice(n, r.staff), nil })
+		t.waits, err = decodeWaits(decode, func(n access.Notice) ([]Wait, error) { return ofNotice(n, r.staff), nil })
 	}
 	if err != nil || len(t.waits) == 0 {
 		return nil, err
@@ -422,7 +422,7 @@ func (r *reader) alone(at row, decode func(any) error) (*thing, error) {
 	return t, nil
 }
 
-func (r *reader) ofHandoff(t *thing, h referral.Handoff) ([]Wait, error) {
+func (r *reader) ofHandoff(t *entry, h referral.Handoff) ([]Wait, error) {
 	if !h.Ended.IsZero() {
 		return nil, nil
 	}
@@ -434,12 +434,12 @@ func (r *reader) ofHandoff(t *thing, h referral.Handoff) ([]Wait, error) {
 	if c == nil && h.Summary != nil {
 		t.on.secrecy = h.Summary.Groups()
 	}
-	return OfHandoff(h, c, r.staff), err
+	return ofHandoff(h, c, r.staff), err
 }
 
-// unseen lets the secrecy groups of a handoff narrow who is told, as long as there is
+// applyHandoffSecrecy lets the secrecy groups of a handoff narrow who is told, as long as there is
 // no case.
-func (r *reader) unseen(t *thing, id casework.HandoffID) error {
+func (r *reader) applyHandoffSecrecy(t *entry, id casework.HandoffID) error {
 	c, err := referral.Unseen(r.tx, id)
 	if c != nil {
 		t.on.secrecy = c.Secrecy

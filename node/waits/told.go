@@ -26,7 +26,7 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 	if t == nil {
 		return nil, nil
 	}
-	i := slices.IndexFunc(t.waits, func(w Wait) bool { return unled(w.Kind) })
+	i := slices.IndexFunc(t.waits, func(w Wait) bool { return lacksWorker(w.Kind) })
 	err = x.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
 		if err == nil && (c.By == "" || c.By != by.User) {
@@ -49,7 +49,7 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 			}
 			if i >= 0 {
 				who := casework.Actor{User: user, Roles: a.Roles, Unit: a.Unit, Grants: grants[user]}
-				seen, err := x.shown(tx, who, []found{{Wait: t.waits[i], on: t.on}})
+				seen, err := x.shown(tx, who, []candidate{{Wait: t.waits[i], on: t.on}})
 				if err != nil {
 					return err
 				}

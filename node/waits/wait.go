@@ -55,9 +55,9 @@ func (s Staff) Works(id casework.UserID) bool {
 	return known && !a.Disabled && slices.ContainsFunc(a.Roles, func(r casework.Role) bool { return r == casework.Worker || r == casework.Supervisor })
 }
 
-// those returns the users among ids who are still there. If there is none, nobody but
+// active returns the users among ids who are still there. If there is none, nobody but
 // the chiefs can be waited for.
-func (s Staff) those(ids ...casework.UserID) (here []casework.UserID) {
+func (s Staff) active(ids ...casework.UserID) (here []casework.UserID) {
 	for _, id := range ids {
 		if a, known := s[id]; known && !a.Disabled && !slices.Contains(here, id) {
 			here = append(here, id)
@@ -66,18 +66,18 @@ func (s Staff) those(ids ...casework.UserID) (here []casework.UserID) {
 	return here
 }
 
-// or picks the first of these users who is still there, else the supervisors and the head: what
+// firstActiveOrChiefs picks the first of these users who is still there, else the supervisors and the head: what
 // somebody left undone does not leave with them.
-func (s Staff) or(may casework.Action, ids ...casework.UserID) For {
-	if here := s.those(ids...); len(here) > 0 {
+func (s Staff) firstActiveOrChiefs(may casework.Action, ids ...casework.UserID) For {
+	if here := s.active(ids...); len(here) > 0 {
 		return For{Users: here[:1], May: may}
 	}
 	return For{Roles: chiefs, May: may}
 }
 
-// rises lets e wait for one role first and from a day on for all who may: whoever is
+// escalate lets e wait for one role first and from a day on for all who may: whoever is
 // first may be away. Where nobody has that role it waits for all at once.
-func (s Staff) rises(e Errand, may casework.Action, first casework.Role, all []casework.Role, from time.Time) []Wait {
+func (s Staff) escalate(e Errand, may casework.Action, first casework.Role, all []casework.Role, from time.Time) []Wait {
 	for _, a := range s {
 		if !a.Disabled && a.SignsIn && slices.Contains(a.Roles, first) {
 			return []Wait{

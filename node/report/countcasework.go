@@ -11,7 +11,7 @@ import (
 const settling = 24 * time.Hour
 
 // arrived counts those who came in without a NIK.
-func (p period) arrived(t tallies, f fact, s span) {
+func (p period) arrived(t tallies, f caseFacts, s span) {
 	if !p.has(s.in) {
 		return
 	}
@@ -21,7 +21,7 @@ func (p period) arrived(t tallies, f fact, s span) {
 }
 
 // papers counts what became of the identity of somebody.
-func (p period) papers(t tallies, f fact) {
+func (p period) papers(t tallies, f caseFacts) {
 	for _, c := range f.p.Claims {
 		if c.Kind == casework.ClaimNIK && c.Standing == casework.Recording && p.has(c.At) {
 			t.person("nik.recording", f)
@@ -50,7 +50,7 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-func (p period) notes(t tallies, f fact) {
+func (p period) notes(t tallies, f caseFacts) {
 	for _, n := range f.notes {
 		if !p.has(n.At) {
 			continue
@@ -66,7 +66,7 @@ func (p period) notes(t tallies, f fact) {
 
 // response counts a case that came in the month and was answered with a rapid
 // assessment, and the hours until then.
-func (p period) response(t tallies, f fact) {
+func (p period) response(t tallies, f caseFacts) {
 	if !p.has(f.c.Opened) {
 		return
 	}
@@ -86,7 +86,7 @@ func (p period) response(t tallies, f fact) {
 // stages counts an assessment completed in the month, which is the first step
 // from stage 3 to stage 4, and a plan approved, the first to stage 5, if no
 // plan is kept that says so itself.
-func (p period) stages(t tallies, f fact) {
+func (p period) stages(t tallies, f caseFacts) {
 	var began, assessed, planned time.Time
 	for _, s := range f.steps {
 		if s.What != casework.WasMoved && s.What != casework.WasOpened {

@@ -14,8 +14,8 @@ var (
 	erasers   = []casework.Role{casework.Head, casework.DPO}
 )
 
-// OfGlass returns who judges a case that was opened in an emergency. The errand names nobody.
-func OfGlass(g access.Glass) []Wait {
+// ofGlass returns who judges a case that was opened in an emergency. The errand names nobody.
+func ofGlass(g access.Glass) []Wait {
 	if g.Verdict != "" {
 		return nil
 	}
@@ -33,16 +33,16 @@ func overdue(e Errand) []Wait {
 	return []Wait{{Errand: e, For: For{Roles: []casework.Role{casework.Auditor}, May: casework.Oversee}, From: e.Due}}
 }
 
-// OfRequest returns who answers what a person asked of their data.
-func OfRequest(r access.SubjectRequest, staff Staff) []Wait {
+// ofRequest returns who answers what a person asked of their data.
+func ofRequest(r access.SubjectRequest, staff Staff) []Wait {
 	if !r.Done.IsZero() {
 		return nil
 	}
-	return staff.guarded(Errand{Kind: ToAnswerAsked, Number: r.Number, Path: "/privasi", Due: r.Due, Since: r.At})
+	return staff.privacyWaits(Errand{Kind: ToAnswerAsked, Number: r.Number, Path: "/privasi", Due: r.Due, Since: r.At})
 }
 
-// OfErasure returns who is the second person of an erasure.
-func OfErasure(e access.Erasure) []Wait {
+// ofErasure returns who is the second person of an erasure.
+func ofErasure(e access.Erasure) []Wait {
 	if !e.Open() {
 		return nil
 	}
@@ -52,8 +52,8 @@ func OfErasure(e access.Erasure) []Wait {
 	}}
 }
 
-// OfBreach returns who tells of data that got out.
-func OfBreach(b access.Breach, staff Staff) []Wait {
+// ofBreach returns who tells of data that got out.
+func ofBreach(b access.Breach, staff Staff) []Wait {
 	if !b.Closed.IsZero() {
 		return nil
 	}
@@ -61,16 +61,16 @@ func OfBreach(b access.Breach, staff Staff) []Wait {
 	if !b.Told() {
 		e.Due = b.Due
 	}
-	return staff.guarded(e)
+	return staff.privacyWaits(e)
 }
 
-// guarded is for the data protection officer, and on the last day for all who may.
-func (s Staff) guarded(e Errand) []Wait {
+// privacyWaits is for the data protection officer, and on the last day for all who may.
+func (s Staff) privacyWaits(e Errand) []Wait {
 	last := e.Due.Add(-within)
 	if e.Due.IsZero() {
 		last = e.Since.Add(week)
 	}
-	return append(overdue(e), s.rises(e, casework.KeepPrivacy, casework.DPO, guards, last)...)
+	return append(overdue(e), s.escalate(e, casework.KeepPrivacy, casework.DPO, guards, last)...)
 }
 
 // ofAccount returns who helps a colleague who has yet to set up their account.
@@ -87,9 +87,9 @@ func ofAccount(u casework.User) []Wait {
 // seconds are who may be the second person of an admin IT.
 var seconds = []casework.Role{casework.Head, casework.AdminIT, casework.DPO}
 
-// OfSecond returns who confirms what an admin IT asked for, and then whoever asked. If
+// ofSecond returns who confirms what an admin IT asked for, and then whoever asked. If
 // nobody is there who could confirm it, all who work here see it.
-func OfSecond(s access.Second, staff Staff) []Wait {
+func ofSecond(s access.Second, staff Staff) []Wait {
 	if !s.Confirmed.IsZero() {
 		if !s.Used.IsZero() || s.Act == access.SecondKeyInUse {
 			return nil
@@ -131,8 +131,8 @@ func (s Staff) confirms(ask access.Second) bool {
 // atCounter is how long somebody sits at the counter before it is too long.
 const atCounter = time.Hour
 
-// OfNotice returns whom a notice is for. It skips whoever has an errand about the same matter.
-func OfNotice(n access.Notice, staff Staff) []Wait {
+// ofNotice returns whom a notice is for. It skips whoever has an errand about the same matter.
+func ofNotice(n access.Notice, staff Staff) []Wait {
 	asked := map[string][]casework.Role{
 		access.NoticeGlass:    reviewers,
 		access.NoticeErasure:  erasers,

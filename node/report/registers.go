@@ -166,8 +166,8 @@ type Counted struct {
 	Value *float64 `json:"value,omitempty" doc:"Hours to respond, working days of an assessment, or points of social functioning gained"`
 }
 
-// CheckAnswer returns what is wrong with the answer to a complaint.
-func CheckAnswer(words string) []casework.Fault {
+// checkAnswer returns what is wrong with the answer to a complaint.
+func checkAnswer(words string) []casework.Fault {
 	var f casework.Checker
 	f.Need("answer", words, casework.MaxText)
 	return f

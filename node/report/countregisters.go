@@ -8,10 +8,10 @@ import (
 // institution is the kind of partner that figure 25 counts.
 const institution = "lks"
 
-// house counts what belongs to no case: partners and their papers, staff,
+// countRegisters counts what belongs to no case: partners and their papers, staff,
 // complaints, and incidents by the day they were known. A balai that keeps none
 // of a kind enters its figures by hand.
-func (p period) house(t tallies, s dataset) {
+func (p period) countRegisters(t tallies, s dataset) {
 	p.partners(t, s.partners)
 	p.staff(t, s.staff)
 	p.complaints(t, s.complaints)
