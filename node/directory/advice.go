@@ -4,13 +4,11 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"slices"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/casework/table"
 )
 
 // All returns every balai there is, connected or not, with what it says of
@@ -98,34 +96,24 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	if err != nil {
 		return a, err
 	}
-	line := by.Did(casework.PrepareOffer, "where it could go")
-	line.Case = id
 	var b caseload.Bundle
 	var before []referral.Handoff
-	err = d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		var c casework.Case
-		found, err := tx.Get(table.Cases, string(id), string(id), &c)
+	err = d.do(ctx, by, casework.PrepareOffer, "where it could go", id, func(tx casework.Tx) error {
+		c, err := casework.CaseOf(tx, id)
 		if err != nil {
-			return fmt.Errorf("read case %s: %w", id, err)
+			return err
 		}
-		if !found {
-			return casework.NotFound.Because("there is no such case")
-		}
-		for _, act := range []casework.Action{casework.PrepareOffer, casework.ReadCase} { // the letter begins with what the file says
-			if err := d.cfg.Gate.Check(tx, by, act, &c); err != nil {
-				return err
-			}
+		if err := d.cfg.Gate.Check(tx, by, casework.ReadCase, &c); err != nil { // the letter quotes the file
+			return err
 		}
 		if b, err = d.cfg.Files.Export(tx, id); err != nil {
 			return err
 		}
-		if before, err = d.cfg.Files.HandoffsOf(tx, id); err != nil {
-			return err
-		}
-		return d.cfg.Record(tx, line)
+		before, err = d.cfg.Files.HandoffsOf(tx, id)
+		return err
 	})
 	if err != nil {
-		return a, d.cfg.Deny(ctx, line, err)
+		return a, err
 	}
 	now := d.now()
 	a.Wish = wishOf(b, now.In(d.cfg.Zone))
@@ -148,12 +136,7 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 }
 
 func sentraOf(code casework.BalaiCode) (Sentra, bool) {
-	all := Sentras()
-	i := slices.IndexFunc(all, func(s Sentra) bool { return s.Code == code && code != "" })
-	if i < 0 {
-		return Sentra{}, false
-	}
-	return all[i], true
+	return casework.First(sentras(), func(s Sentra) bool { return s.Code == code && code != "" })
 }
 
 func nameOf(code casework.BalaiCode) string {
@@ -161,4 +144,15 @@ func nameOf(code casework.BalaiCode) string {
 		return s.Name
 	}
 	return string(code)
+}
+
+// Phone is the number under which people of another balai can be reached, as that
+// balai says; empty if it says none.
+func (d *Directory) Phone(of casework.BalaiCode) string {
+	kept, err := d.kept()
+	if err != nil {
+		return ""
+	}
+	p, _ := d.said(kept, of)
+	return p.Phone
 }

@@ -23,8 +23,6 @@ const (
 	maxHeard = 200
 )
 
-var zero time.Time
-
 // A message is what travels: a question, or the answer to one.
 type message struct {
 	ID       string       `json:"id"`

@@ -1,6 +1,7 @@
 package directory
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -76,14 +77,8 @@ func (c Config) Check() error {
 }
 
 func (c Config) withDefaults() Config {
-	if c.Log == nil {
-		c.Log = slog.New(slog.DiscardHandler)
-	}
-	if c.Zone == nil {
-		c.Zone = time.UTC
-	}
-	if c.Poll == 0 {
-		c.Poll = 15 * time.Second
-	}
+	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
+	c.Zone = cmp.Or(c.Zone, time.UTC)
+	c.Poll = cmp.Or(c.Poll, 15*time.Second)
 	return c
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -115,24 +116,17 @@ func (d *Directory) publish(gossip Gossip, heard []Entry, own Profile) error {
 // restart.
 func (d *Directory) Known() ([]Entry, error) {
 	kept, err := d.kept()
-	list := make([]Entry, 0, len(kept))
-	for _, e := range kept {
-		list = append(list, e)
-	}
-	return list, err
+	return slices.Collect(maps.Values(kept)), err
 }
 
 func (d *Directory) kept() (kept map[casework.BalaiCode]Entry, err error) {
 	kept = map[casework.BalaiCode]Entry{}
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.Each(table.Directory, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var e Entry
-			if err := decode(&e); err != nil {
-				return false, err
-			}
+		entries, err := casework.RowsOf[Entry](tx, table.Directory, casework.NodeOwner)
+		for _, e := range entries {
 			kept[e.Owner] = e
-			return true, nil
-		})
+		}
+		return err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("read the directory: %w", err)
@@ -167,12 +161,8 @@ func (d *Directory) ownIn(tx casework.Tx) (p Profile, err error) {
 
 // Profile returns what this balai says of itself. Anybody may know it: it names
 // nobody, and all balai have it.
-func (d *Directory) Profile(_ context.Context, _ casework.Actor) (p Profile, err error) {
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		p, err = d.ownIn(tx)
-		return err
-	})
-	return p, err
+func (d *Directory) Profile(_ context.Context, _ casework.Actor) (Profile, error) {
+	return d.own()
 }
 
 // SetProfile replaces what this balai says of itself and was seen at version.
@@ -205,10 +195,7 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 		}
 		p = p.Renamed(now, d.now())
 		p.Version, p.Updated = now.Version+1, d.now()
-		if err := tx.Put(table.Settings, casework.NodeOwner, profileRow, p); err != nil {
-			return fmt.Errorf("write the own profile: %w", err)
-		}
-		return nil
+		return put(tx, table.Settings, casework.NodeOwner, profileRow, p)
 	})
 	if err != nil {
 		return Profile{}, err

@@ -1,10 +1,12 @@
 package directory
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -133,25 +135,13 @@ func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []HeardInq
 		return err
 	})
 	slices.SortStableFunc(list, func(a, b HeardInquiry) int {
-		if (a.Answer == nil) != (b.Answer == nil) {
-			return map[bool]int{true: -1, false: 1}[a.Answer == nil]
-		}
-		return b.At.Compare(a.At)
+		return cmp.Or(compareBool(a.Answer != nil, b.Answer != nil), b.At.Compare(a.At))
 	})
 	return list, err
 }
 
-func heard(tx casework.Tx) (list []HeardInquiry, err error) {
-	err = tx.Each(table.HeardInquiries, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var q HeardInquiry
-		err := decode(&q)
-		list = append(list, q)
-		return true, err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read the questions of other balai: %w", err)
-	}
-	return list, nil
+func heard(tx casework.Tx) ([]HeardInquiry, error) {
+	return casework.RowsOf[HeardInquiry](tx, table.HeardInquiries, casework.NodeOwner)
 }
 
 // AnswerInquiry answers a question of another balai. A later answer takes the
@@ -169,7 +159,7 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id str
 			return casework.NotFound.Because("there is no such question")
 		}
 		a.At = d.now()
-		q.Answer, q.By, q.Told = &a, by.User, zero
+		q.Answer, q.By, q.Told = &a, by.User, time.Time{}
 		return put(tx, table.HeardInquiries, casework.NodeOwner, id, q)
 	})
 	if err != nil {

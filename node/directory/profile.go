@@ -110,9 +110,7 @@ func (p Profile) Check() []casework.Fault {
 func (b Places) check() []casework.Fault {
 	var f casework.Checker
 	f.Need("name", b.Name, casework.MaxValue)
-	if b.Sex != "" {
-		f.OneOf("sex", b.Sex, "L", "P")
-	}
+	f.OneOfOrEmpty("sex", b.Sex, "L", "P")
 	if b.AgeMin < 0 || b.AgeMax < 0 || b.AgeMax > 150 || b.AgeMax != 0 && b.AgeMax < b.AgeMin {
 		f.Addf("ageMin", "and the upper age do not fit together")
 	}

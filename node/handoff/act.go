@@ -84,11 +84,7 @@ func (svc *Service) act(
 	x := auditEntry{by: by, act: gate, what: act, handoff: id}
 	var out referral.Handoff
 	end := svc.cfg.Step(id, "decide "+act)
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rec, err := needRecord(tx, id)
-		if err != nil {
-			return err
-		}
+	err := svc.withRecord(ctx, id, func(tx casework.Tx, rec record) (err error) {
 		x.on = rec.Case
 		if err := svc.may(tx, by, gate, rec); err != nil {
 			return err
@@ -120,21 +116,12 @@ func (svc *Service) level(ctx context.Context, id casework.HandoffID) error {
 	give, cancel := context.WithTimeout(ctx, levelWithin)
 	defer cancel()
 	for {
-		var rec record
-		err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-			rec, err = needRecord(tx, id)
-			return err
-		})
+		rec, err := svc.recordNow(id)
 		if err != nil {
 			return err
 		}
-		var head ledger.Hash
-		err = svc.cfg.Ledger.View(func(v ledger.View) error {
-			h, _ := v.Handoff(rec.id())
-			head = h.Head
-			return nil
-		})
-		if err != nil || head == rec.Head || !pause(give, nil, levelEvery) {
+		h, _, err := svc.ledgerHandoff(rec.id())
+		if err != nil || h.Head == rec.Head || !pause(give, nil, levelEvery) {
 			return ctx.Err()
 		}
 	}
@@ -290,4 +277,21 @@ func stepOf(in referral.Said, a ledger.Act, rec record, w message) (*ledger.Step
 		}
 	}
 	return b, nil
+}
+
+// onPaper writes the letter of an act. What the letter lacks holds up no act: it is
+// finished later.
+func (svc *Service) onPaper(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error {
+	if svc.cfg.Letters == nil {
+		return nil
+	}
+	err := svc.cfg.Letters().Along(tx, by, h, act, said)
+	if kind, _ := casework.Explain(err); err != nil && kind != casework.Internal {
+		svc.cfg.Log.Info("the letter of a step is not signed yet", "handoff", h.ID, "act", act, "why", kind)
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("write the letter of %s: %w", act, err)
+	}
+	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"serasi/node/caseload"
@@ -42,11 +43,7 @@ func (svc *Service) ask(tx casework.Tx, a asked) error {
 // fetchAsked brings one part that was asked for.
 func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.BalaiCode, err error) {
 	var a asked
-	found := false
-	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		found, err = tx.Get(table.FilesAsked, casework.NodeOwner, id, &a)
-		return err
-	})
+	found, err := svc.readRow(table.FilesAsked, id, &a)
 	if err != nil || !found {
 		return a.From, err
 	}
@@ -65,14 +62,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 		return a.From, fmt.Errorf("%s of a case: %w", a.Part, err)
 	}
 	hid, _ := ledger.ParseID(string(a.Handoff)) // checked when it was asked for
-	at := place{
-		Federation: svc.cfg.Federation,
-		Handoff:    hid,
-		From:       ledger.NodeID(a.From),
-		To:         ledger.NodeID(svc.cfg.Self),
-		Part:       a.Part,
-	}
-	plain, err := openSealed(sealed, svc.keys(), at)
+	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(hid, a.From, svc.cfg.Self, a.Part))
 	if err == nil {
 		if a.Part == partLate {
 			err = svc.takeLate(ctx, a, plain)
@@ -106,13 +96,8 @@ func (svc *Service) doneAsking(ctx context.Context, a asked) error {
 		if err := tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()); err != nil || a.For == "" {
 			return err
 		}
-		more := false
-		err := tx.Each(table.FilesAsked, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var other asked
-			err := decode(&other)
-			more = more || other.For == a.For
-			return !more, err
-		})
+		others, err := casework.RowsOf[asked](tx, table.FilesAsked, casework.NodeOwner)
+		more := slices.ContainsFunc(others, func(other asked) bool { return other.For == a.For })
 		rec, also := needRecord(tx, a.For)
 		if err = errors.Join(err, also); err != nil || more || rec.Case != "" {
 			return err
@@ -234,12 +219,7 @@ func (svc *Service) takeCopy(ctx context.Context, a asked, plain io.Reader) erro
 	}
 	var b caseload.Bundle
 	in := caseload.Arrival{Case: owner, Handoff: a.arrival(), From: a.From, Blobs: map[casework.DocumentID]string{}}
-	docs := func() ([]casework.Document, error) {
-		if b.Balai != a.From || b.Case.Handle != a.Handle {
-			return nil, errContent
-		}
-		return b.Documents, casework.Faulty(b.Check()...)
-	}
+	docs := checkedDocuments(&b, a.From, a.Handle)
 	if err = readPacket(plain, packetLine, &b, docs, svc.keeper(ctx, owner, in.Blobs)); err == nil {
 		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.adoptCopy(tx, a, b, in) })
 	}

@@ -54,11 +54,7 @@ func (svc *Service) Assign(ctx context.Context, by casework.Actor, ids []casewor
 // nothing is laid aside when the person stays here.
 func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (h referral.Handoff, err error) {
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: "lay aside", handoff: id}
-	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rec, err := needRecord(tx, id)
-		if err != nil {
-			return err
-		}
+	err = svc.withRecord(ctx, id, func(tx casework.Tx, rec record) (err error) {
 		x.on = rec.Case
 		if err := svc.may(tx, by, casework.PrepareOffer, rec); err != nil {
 			return err

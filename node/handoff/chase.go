@@ -3,7 +3,6 @@ package handoff
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"sync"
 	"time"
 
@@ -66,7 +65,7 @@ func (svc *Service) loadWanted() error {
 		svc.wanted[id] = chase{}
 	}
 	return svc.cfg.Store.View(func(tx casework.Tx) error {
-		err := eachRecord(tx, "", func(r record) (bool, error) {
+		err := eachRecord(tx, func(r record) (bool, error) {
 			if r.wantsPacket() || r.Follow == followWanted {
 				want(r.ID)
 			}
@@ -134,11 +133,7 @@ func (svc *Service) fetch(ctx context.Context, id casework.HandoffID) {
 		if next.tries = c.tries + 1; c.again || svc.fetched[id].got > had.got {
 			next.tries = 1 // the line may be poor, and it is there
 		}
-		wait := svc.cfg.MaxBackoff
-		if next.tries < 20 {
-			wait = min(wait, svc.cfg.Backoff<<(next.tries-1))
-		}
-		next.next = time.Now().Add(wait/2 + rand.N(wait/2+1))
+		next.next = svc.nextTry(next.tries)
 		svc.cfg.Log.Debug("a packet is not here yet", "handoff", id, "tries", next.tries, "err", err)
 	}
 	svc.wanted[id] = next
@@ -167,15 +162,9 @@ func (svc *Service) chaseNow(which func(chase) bool) {
 // way to the ledger, and packets on their way here. It does nothing that the node
 // would not do by itself, so whoever may see the outbox may ask for it.
 func (svc *Service) TryNow(ctx context.Context, by casework.Actor) error {
-	x := auditEntry{by: by, act: casework.ReadStatus, what: "try now"}
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := svc.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
-			return err
-		}
-		return svc.record(tx, x)
-	})
+	err := svc.guard().Change(ctx, by, casework.ReadStatus, "try now", func(casework.Tx) error { return nil })
 	if err != nil {
-		return svc.denied(ctx, x, err)
+		return err
 	}
 	svc.outbox.hurry(true)
 	svc.outbox.kick()

@@ -1,6 +1,7 @@
 package handoff
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -228,29 +229,16 @@ func (c Config) Check() error {
 }
 
 func (c Config) withDefaults() Config {
-	for _, d := range []struct {
-		field *time.Duration
-		usual time.Duration
-	}{
-		{&c.Poll, time.Second},
-		{&c.Backoff, 500 * time.Millisecond},
-		{&c.MaxBackoff, 15 * time.Minute},
-		{&c.AnswerWithin, 20 * time.Second},
-		{&c.RotateEvery, 7 * 24 * time.Hour},
-		{&c.AnchorEvery, 24 * time.Hour},
-		{&c.KeepSealed, 90 * 24 * time.Hour},
-		{&c.KeepHouse, 10 * time.Minute},
-	} {
-		if *d.field == 0 {
-			*d.field = d.usual
-		}
-	}
-	if c.Zone == nil {
-		c.Zone = time.UTC
-	}
-	if c.Log == nil {
-		c.Log = slog.New(slog.DiscardHandler)
-	}
+	c.Poll = cmp.Or(c.Poll, time.Second)
+	c.Backoff = cmp.Or(c.Backoff, 500*time.Millisecond)
+	c.MaxBackoff = cmp.Or(c.MaxBackoff, 15*time.Minute)
+	c.AnswerWithin = cmp.Or(c.AnswerWithin, 20*time.Second)
+	c.RotateEvery = cmp.Or(c.RotateEvery, 7*24*time.Hour)
+	c.AnchorEvery = cmp.Or(c.AnchorEvery, 24*time.Hour)
+	c.KeepSealed = cmp.Or(c.KeepSealed, 90*24*time.Hour)
+	c.KeepHouse = cmp.Or(c.KeepHouse, 10*time.Minute)
+	c.Zone = cmp.Or(c.Zone, time.UTC)
+	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
 	if c.Point == nil {
 		c.Point = func(string) {}
 	}

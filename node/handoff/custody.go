@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -141,11 +140,8 @@ func (svc *Service) straightenNow(ctx context.Context) error {
 	var all []place
 	var handles []string
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
-			var c casework.Case
-			err := decode(&c)
+		return eachCase(tx, func(c casework.Case) {
 			all, handles = append(all, place{c.ID, c.Handle, c.State}), append(handles, c.Handle)
-			return true, err
 		})
 	})
 	if err != nil {
@@ -193,9 +189,72 @@ func (svc *Service) stand(tx casework.Tx, id casework.CaseID) error {
 // comes reports whether a file of a case is still to be fetched that is newer than
 // an epoch.
 func (svc *Service) comes(tx casework.Tx, handle string, than uint64) (found bool, err error) {
-	err = eachRecord(tx, "", func(r record) (bool, error) {
+	err = eachRecord(tx, func(r record) (bool, error) {
 		found = r.Handle == handle && r.wantsPacket() && r.Epoch > than
 		return !found, nil
 	})
 	return found, err
+}
+
+// align gives each case here the custodian that the ledger names, where what was
+// followed here says otherwise. What is here is kept, if only to be read.
+func (svc *Service) align(tx casework.Tx, theirs map[string]ledger.Custody) error {
+	var wrong []casework.Case
+	err := eachCase(tx, func(c casework.Case) {
+		if k, known := theirs[c.Handle]; known && svc.astray(c.State, k) {
+			wrong = append(wrong, c)
+		}
+	})
+	for i := 0; err == nil && i < len(wrong); i++ {
+		err = svc.put(tx, wrong[i], theirs[wrong[i].Handle])
+	}
+	return err
+}
+
+// put does to one case what custody says, unless a newer file of it is on its way.
+func (svc *Service) put(tx casework.Tx, c casework.Case, k ledger.Custody) error {
+	if c.State == casework.HandedOver {
+		if comes, err := svc.comes(tx, c.Handle, c.Epoch); err != nil || comes {
+			return err
+		}
+	}
+	err := svc.follows(tx, c, k)
+	if settled(err) {
+		svc.cfg.Log.Error("a case does not stand as the ledger says", "case", c.ID, "err", err)
+		return nil
+	}
+	svc.cfg.Log.Warn("a case stands again as the ledger says", "case", c.ID, "owner", k.Owner, "epoch", k.Epoch, "was", c.State)
+	return err
+}
+
+// follows does to one case what custody says.
+func (svc *Service) follows(tx casework.Tx, c casework.Case, k ledger.Custody) error {
+	by := casework.HandoffID(ledger.ID(k.Head[:len(ledger.ID{})]).String()) // this state of the ledger moved it
+	if k.Owner != ledger.NodeID(svc.cfg.Self) {
+		s := pulledEvent{Event: ledger.Event{Time: k.Since, Outcome: ledger.Outcome{Epoch: k.Epoch}}}
+		if c.State == casework.OnOffer {
+			if _, err := svc.cfg.Cases.Thaw(tx, c.ID, c.Handoff); err != nil {
+				return err
+			}
+		}
+		return svc.takenAway(tx, c.ID, by, casework.BalaiCode(k.Owner), s)
+	}
+	if c.State == casework.HandedOver {
+		if _, err := svc.cfg.Cases.TakeBack(tx, c.ID, by, k.Epoch); err != nil {
+			return err
+		}
+	}
+	rec, found, err := loadRecord(tx, casework.HandoffID(k.Open.String()))
+	if err != nil || !found {
+		return err
+	}
+	if err := svc.cfg.Cases.Revive(tx, c.ID, rec.ID); err != nil {
+		return err
+	}
+	b, err := svc.cfg.Cases.Export(tx, c.ID)
+	if err != nil {
+		return err
+	}
+	_, err = svc.cfg.Cases.Freeze(tx, "", c.ID, b.Mark(), rec.ID, rec.To)
+	return err
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 
+	"serasi/node/casework"
 	"serasi/replication/ledger"
 )
 
@@ -39,6 +40,10 @@ type place struct {
 	Handoff    ledger.ID
 	From, To   ledger.NodeID // who sealed it, and who may open it
 	Part       string        // summary, packet, addenda, or the name of an act
+}
+
+func (svc *Service) placeOf(id ledger.ID, from, to casework.BalaiCode, part string) place {
+	return place{Federation: svc.cfg.Federation, Handoff: id, From: ledger.NodeID(from), To: ledger.NodeID(to), Part: part}
 }
 
 func (p place) info(key ledger.KeyID) []byte {

@@ -28,17 +28,14 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) (about 
 			}
 			handles[c.Handle] = c.Handle != ""
 		}
-		return eachRecord(tx, "", func(r record) (bool, error) {
-			if slices.Contains(cases, r.Case) || handles[r.Handle] {
-				due, about = append(due, r), append(about, r.ID)
-			}
-			return true, nil
-		})
+		due, err = recordsWhere(tx, func(r record) bool { return slices.Contains(cases, r.Case) || handles[r.Handle] })
+		return err
 	})
 	if err != nil {
 		return nil, err
 	}
 	for _, r := range due {
+		about = append(about, r.ID)
 		if err := errors.Join(svc.cfg.Files.DropPacket("in-"+string(r.ID)), svc.dropPacket(ctx, r)); err != nil {
 			return nil, err
 		}
@@ -158,7 +155,7 @@ func companions(tx casework.Tx, erased []record) (list []record, err error) {
 		return r.Group != "" && slices.ContainsFunc(erased, func(e record) bool { return e.Group == r.Group && e.From == r.From })
 	}
 	cases := map[casework.CaseID]bool{}
-	err = eachRecord(tx, "", func(r record) (bool, error) {
+	err = eachRecord(tx, func(r record) (bool, error) {
 		if together(r) && r.Case != "" {
 			cases[r.Case] = true
 		}
@@ -167,13 +164,9 @@ func companions(tx casework.Tx, erased []record) (list []record, err error) {
 	if err != nil {
 		return nil, err
 	}
-	err = eachRecord(tx, "", func(r record) (bool, error) {
-		if (together(r) || cases[r.Case]) && !slices.ContainsFunc(erased, func(e record) bool { return e.ID == r.ID }) {
-			list = append(list, r)
-		}
-		return true, nil
+	return recordsWhere(tx, func(r record) bool {
+		return (together(r) || cases[r.Case]) && !slices.ContainsFunc(erased, func(e record) bool { return e.ID == r.ID })
 	})
-	return list, err
 }
 
 // redactCompanions takes the people of cases out of the handoffs and letters of those who

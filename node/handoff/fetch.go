@@ -48,14 +48,6 @@ func (svc *Service) fetchAll(ctx context.Context, id casework.HandoffID) (from c
 	return from, nil
 }
 
-func (svc *Service) recordNow(id casework.HandoffID) (rec record, err error) {
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		rec, err = needRecord(tx, id)
-		return err
-	})
-	return rec, err
-}
-
 // incomingPart is a sealed part that comes into a file here.
 type incomingPart struct {
 	id         casework.HandoffID // of the errand, for its progress
@@ -69,7 +61,7 @@ type incomingPart struct {
 func (svc *Service) bring(ctx context.Context, p incomingPart) (io.ReadCloser, error) {
 	file := p.file
 	whole, err := svc.cfg.Files.Packet(file)
-	if err == nil || !errors.Is(err, casework.NotFound) {
+	if !errors.Is(err, casework.NotFound) {
 		return whole, err
 	}
 	part, err := svc.cfg.Files.Partial(file)
@@ -160,11 +152,7 @@ var errContent = errors.New("handoff: the packet is not the one that was offered
 
 // trouble shows people why the file of a handoff cannot be taken in.
 func (svc *Service) trouble(ctx context.Context, id casework.HandoffID, why error) error {
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rec, err := needRecord(tx, id)
-		if err != nil {
-			return err
-		}
+	return svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
 		rec.Trouble = inWords(why)
 		return putRecord(tx, rec)
 	})
@@ -210,17 +198,12 @@ func (svc *Service) unpack(ctx context.Context, rec record, sealed io.Reader) (b
 		Epoch:   rec.Epoch,
 		Blobs:   map[casework.DocumentID]string{},
 	}
-	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec, partPacket))
+	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec.id(), rec.other(), svc.cfg.Self, partPacket))
 	if err != nil {
 		return b, a, err
 	}
 	sum := sha256.New()
-	docs := func() ([]casework.Document, error) {
-		if b.Balai != rec.From || b.Case.Handle != rec.Handle {
-			return nil, errContent
-		}
-		return b.Documents, casework.Faulty(b.Check()...)
-	}
+	docs := checkedDocuments(&b, rec.From, rec.Handle)
 	err = readPacket(io.TeeReader(plain, sum), packetLine, &b, docs, svc.keeper(ctx, owner, a.Blobs))
 	if err == nil && ledger.Hash(sum.Sum(nil)) != rec.Content {
 		err = errContent
@@ -231,14 +214,13 @@ func (svc *Service) unpack(ctx context.Context, rec record, sealed io.Reader) (b
 	return b, a, err
 }
 
-// placeOf is where a part that the other side sealed for us belongs.
-func (svc *Service) placeOf(rec record, part string) place {
-	return place{
-		Federation: svc.cfg.Federation,
-		Handoff:    rec.id(),
-		From:       ledger.NodeID(rec.other()),
-		To:         ledger.NodeID(svc.cfg.Self),
-		Part:       part,
+// checkedDocuments is the check that readPacket runs on b before it reads any document.
+func checkedDocuments(b *caseload.Bundle, from casework.BalaiCode, handle string) func() ([]casework.Document, error) {
+	return func() ([]casework.Document, error) {
+		if b.Balai != from || b.Case.Handle != handle {
+			return nil, errContent
+		}
+		return b.Documents, casework.Faulty(b.Check()...)
 	}
 }
 
@@ -330,13 +312,7 @@ func (svc *Service) takeFile(tx casework.Tx, b caseload.Bundle, a caseload.Arriv
 // claim ties handoffs that were followed while the case was not here to it: also the one
 // that takes it away again.
 func (svc *Service) claim(tx casework.Tx, c casework.Case) error {
-	var without []record
-	err := eachRecord(tx, "", func(r record) (bool, error) {
-		if r.Handle == c.Handle && r.Case == "" {
-			without = append(without, r)
-		}
-		return true, nil
-	})
+	without, err := recordsWhere(tx, func(r record) bool { return r.Handle == c.Handle && r.Case == "" })
 	for _, r := range without {
 		r.Case = c.ID
 		err = errors.Join(err, putRecord(tx, r), svc.cfg.Cases.Link(tx, c.ID, r.ID))
@@ -372,7 +348,7 @@ func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
 	}
 	var a caseload.Addenda
 	blobs := map[casework.DocumentID]string{}
-	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec, partAddenda))
+	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec.id(), rec.other(), svc.cfg.Self, partAddenda))
 	if err == nil {
 		docs := func() ([]casework.Document, error) {
 			if a.Handoff != rec.ID {
@@ -396,11 +372,7 @@ func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
 // followed attaches the addenda, if there can be any, and notes that they are
 // here.
 func (svc *Service) followed(ctx context.Context, id casework.HandoffID, a *caseload.Addenda, blobs map[casework.DocumentID]string) error {
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rec, err := needRecord(tx, id)
-		if err != nil {
-			return err
-		}
+	return svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
 		if a != nil && !a.Empty() {
 			if err := svc.attach(tx, rec.Case, rec.other(), *a, blobs); err != nil {
 				return err

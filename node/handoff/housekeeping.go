@@ -59,19 +59,11 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 // one that moved nothing at once, that of one that was received after
 // KeepSealed, and what was told about people that never came here likewise.
 func (svc *Service) tidy(ctx context.Context) error {
-	var due []record
 	now, err := svc.ledgerNow()
 	if err != nil {
 		return err
 	}
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		return eachRecord(tx, "", func(r record) (bool, error) {
-			if svc.droppable(r, now) || svc.forgettable(r, now) {
-				due = append(due, r)
-			}
-			return true, nil
-		})
-	})
+	due, err := svc.recordsNow(func(r record) bool { return svc.droppable(r, now) || svc.forgettable(r, now) })
 	if err != nil {
 		return err
 	}
@@ -161,11 +153,7 @@ func (svc *Service) dropPacket(ctx context.Context, r record) error {
 			return fmt.Errorf("drop a packet: %w", err)
 		}
 	}
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		now, err := needRecord(tx, r.ID)
-		if err != nil {
-			return err
-		}
+	return svc.withRecord(ctx, r.ID, func(tx casework.Tx, now record) error {
 		if now.Packed, now.Ready = nil, nil; now.Box == referral.Out {
 			now.Packet = packetGone
 		}
@@ -180,11 +168,7 @@ func (svc *Service) forgettable(r record, now time.Time) bool {
 }
 
 func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.HandoffID) error {
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		now, err := needRecord(tx, id)
-		if err != nil {
-			return err
-		}
+	return svc.withRecord(ctx, id, func(tx casework.Tx, now record) error {
 		if err := tx.Delete(table.Correspondence, now.Held, string(id)); err != nil {
 			return fmt.Errorf("drop the correspondence: %w", err)
 		}
@@ -196,12 +180,9 @@ func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.Handof
 // Blobs calls f for the name of each blob that handoffs still need. Whoever
 // sweeps blobs that no row names must keep these.
 func (svc *Service) Blobs(f func(name string)) error {
-	return svc.cfg.Store.View(func(tx casework.Tx) error {
-		return eachRecord(tx, "", func(r record) (bool, error) {
-			if r.Packed != nil {
-				f(r.Packed.Blob)
-			}
-			return true, nil
-		})
-	})
+	packed, err := svc.recordsNow(func(r record) bool { return r.Packed != nil })
+	for _, r := range packed {
+		f(r.Packed.Blob)
+	}
+	return err
 }

@@ -190,8 +190,8 @@ func (svc *Service) destroyOldKeys(ctx context.Context) error {
 // oldKeys returns the keys that are older than the one in force and that no open
 // handoff names. A newer one is on its way to the ledger.
 func oldKeys(tx casework.Tx, inForce ledger.KeyID) (old []ledger.KeyID, err error) {
-	needed := map[ledger.KeyID]bool{}
-	if err := neededKeys(tx, needed); err != nil {
+	open, err := recordsWhere(tx, func(r record) bool { return r.Box == referral.In && !r.ended() || r.wantsPacket() })
+	if err != nil {
 		return nil, err
 	}
 	var list keyList
@@ -200,19 +200,9 @@ func oldKeys(tx casework.Tx, inForce ledger.KeyID) (old []ledger.KeyID, err erro
 	}
 	newest := slices.IndexFunc(list.Keys, func(k keyNote) bool { return k.ID == inForce })
 	for _, k := range list.Keys[:max(newest, 0)] {
-		if !needed[k.ID] {
+		if !slices.ContainsFunc(open, func(r record) bool { return r.SealKey == k.ID }) {
 			old = append(old, k.ID)
 		}
 	}
 	return old, nil
-}
-
-// neededKeys adds the keys that open handoffs name.
-func neededKeys(tx casework.Tx, needed map[ledger.KeyID]bool) error {
-	return eachRecord(tx, "", func(r record) (bool, error) {
-		if r.Box == referral.In && (!r.ended() || r.Packet == packetFetching) {
-			needed[r.SealKey] = true
-		}
-		return true, nil
-	})
 }

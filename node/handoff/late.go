@@ -93,7 +93,7 @@ func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 
 // shared returns the last transfer of a case that this balai took part in.
 func (svc *Service) shared(tx casework.Tx, handle string) (last record, found bool, err error) {
-	err = eachRecord(tx, "", func(r record) (bool, error) {
+	err = eachRecord(tx, func(r record) (bool, error) {
 		if r.Handle == handle && r.Kind == referral.Transfer && r.Event > 0 && (r.Box == referral.Out || r.Accepted) && (!found || r.Event > last.Event) {
 			last, found = r, true
 		}
@@ -110,11 +110,7 @@ func (svc *Service) tellLate(ctx context.Context, handle string) (to casework.Ba
 	}
 	to = casework.BalaiCode(known[handle].Owner)
 	var row lateAddenda
-	found := false
-	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		found, err = tx.Get(table.LateAddenda, casework.NodeOwner, handle, &row)
-		return err
-	})
+	found, err := svc.readRow(table.LateAddenda, handle, &row)
 	if err != nil || !found || row.To == to {
 		return to, err
 	}
@@ -174,11 +170,7 @@ func (svc *Service) Hear(ctx context.Context, from casework.BalaiCode, text []by
 	if err != nil {
 		return true, casework.Invalid.Because("this is not the id of a handoff")
 	}
-	var h ledger.Handoff
-	err = svc.cfg.Ledger.View(func(v ledger.View) error {
-		h, _ = v.Handoff(id)
-		return nil
-	})
+	h, _, err := svc.ledgerHandoff(id)
 	if err != nil {
 		return true, fmt.Errorf("read the ledger: %w", err)
 	}

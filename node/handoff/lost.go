@@ -15,11 +15,7 @@ import (
 // lostHere notes at the source that the other end has asked for a sealed file in
 // vain.
 func (svc *Service) lostHere(ctx context.Context, id casework.HandoffID) error {
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rec, err := needRecord(tx, id)
-		if err != nil {
-			return err
-		}
+	return svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
 		if rec.ended() {
 			return nil
 		}

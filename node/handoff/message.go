@@ -2,9 +2,7 @@ package handoff
 
 import (
 	"bytes"
-	"crypto/rand"
 	"encoding/binary"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -71,9 +69,7 @@ type message struct {
 func (m message) said() bool { return m.Text != "" || len(m.Form) > 0 || m.Day != "" }
 
 func newMessage(act, text string, form map[string]string) message {
-	var salt [16]byte
-	_, _ = rand.Read(salt[:]) // never fails
-	return message{Salt: hex.EncodeToString(salt[:]), Act: act, Text: text, Form: form}
+	return message{Salt: newSalt(), Act: act, Text: text, Form: form}
 }
 
 // sealText seals a value as the payload of a command.

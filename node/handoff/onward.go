@@ -1,6 +1,7 @@
 package handoff
 
 import (
+	"cmp"
 	"context"
 
 	"serasi/node/casework"
@@ -34,19 +35,13 @@ func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.H
 		o = referral.NewOffer{
 			Kind:        referral.Transfer,
 			Cases:       []casework.CaseID{rec.Case},
-			To:          in.To,
+			To:          cmp.Or(in.To, rec.From),
 			Residential: rec.Residential,
 			Follows:     id,
 			Reason:      in.Reason + ": " + in.Text,
-			Wanted:      in.Wanted,
+			Wanted:      cmp.Or(in.Wanted, "menerima kembali PM yang dirujuk"),
 			Basis:       in.Basis,
 			BasisWhy:    in.BasisWhy,
-		}
-		if o.To == "" {
-			o.To = rec.From
-		}
-		if o.Wanted == "" {
-			o.Wanted = "menerima kembali PM yang dirujuk"
 		}
 		return nil
 	})

@@ -30,17 +30,18 @@ func loadCursor(tx casework.Tx) (c cursor, err error) {
 	return c, nil
 }
 
+func (svc *Service) cursorNow() (at cursor, err error) {
+	_, err = svc.readRow(table.Settings, cursorRow, &at)
+	return at, err
+}
+
 // Pull writes the effects of all events since the cursor. Effects and cursor go
 // into one transaction, so a crash loses nothing and doubles nothing. Run calls
 // it; only one call may run at a time. The error is ErrDiverged, ErrBehind, or
 // one of the store or the ledger.
 func (svc *Service) Pull(ctx context.Context) error {
 	for {
-		var at cursor
-		err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-			at, err = loadCursor(tx)
-			return err
-		})
+		at, err := svc.cursorNow()
 		if err != nil {
 			return err
 		}
@@ -196,13 +197,7 @@ func (svc *Service) openPayload(keys keyring, s *pulledEvent) {
 		s.closed = true
 		return
 	}
-	at := place{
-		Federation: svc.cfg.Federation,
-		Handoff:    s.h.ID,
-		From:       s.Actor,
-		To:         ledger.NodeID(svc.cfg.Self),
-		Part:       s.Act.String(),
-	}
+	at := svc.placeOf(s.h.ID, casework.BalaiCode(s.Actor), svc.cfg.Self, s.Act.String())
 	var err error
 	if s.Act == ledger.Offer {
 		at.Part, s.summary = partSummary, new(referral.Summary)

@@ -78,13 +78,10 @@ func (svc *Service) holdRestored() error {
 // lastOpened is when the newest case here was opened.
 func lastOpened(tx casework.Tx) (last time.Time, err error) {
 	last = time.Unix(0, 1)
-	err = tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
-		var c casework.Case
-		err := decode(&c)
+	err = eachCase(tx, func(c casework.Case) {
 		if c.Opened.After(last) {
 			last = c.Opened
 		}
-		return true, err
 	})
 	return last, err
 }
@@ -194,24 +191,19 @@ func (svc *Service) ownCustodies() (map[string]ledger.Custody, error) {
 func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custody, report *Reconciled) error {
 	here := map[string]bool{}
 	self := ledger.NodeID(svc.cfg.Self)
-	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
-		var c casework.Case
-		if err := decode(&c); err != nil {
-			return false, err
-		}
+	err := eachCase(tx, func(c casework.Case) {
 		report.Cases++
 		custody, known := theirs[c.Handle]
 		here[c.Handle] = c.State != casework.HandedOver
 		if known && custody.Owner != self && c.State == casework.HandedOver {
 			report.Archived = append(report.Archived, c.ID)
 		}
-		return true, nil
 	})
 	if err != nil {
 		return err
 	}
 	carriers := map[string]record{} // the last handoff of each case that is missing
-	err = eachRecord(tx, "", func(r record) (bool, error) {
+	err = eachRecord(tx, func(r record) (bool, error) {
 		if r.wantsPacket() {
 			here[r.Handle] = true
 		}
@@ -238,10 +230,7 @@ func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custod
 
 // LastReconciled returns what came of the last restore; false if there was none.
 func (svc *Service) LastReconciled() (r Reconciled, ok bool, err error) {
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		ok, err = tx.Get(table.Settings, casework.NodeOwner, doneRow, &r)
-		return err
-	})
+	ok, err = svc.readRow(table.Settings, doneRow, &r)
 	return r, ok, err
 }
 

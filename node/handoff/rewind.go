@@ -196,15 +196,9 @@ func (svc *Service) turnBack(ctx context.Context, at cursor) (turned bool, err e
 		return false, err
 	}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		var ahead []record
-		err := eachRecord(tx, "", func(r record) (bool, error) {
-			if r.Event > common.N {
-				r.Event = common.N
-				ahead = append(ahead, r)
-			}
-			return true, nil
-		})
+		ahead, err := recordsWhere(tx, func(r record) bool { return r.Event > common.N })
 		for i := 0; err == nil && i < len(ahead); i++ {
+			ahead[i].Event = common.N
 			err = putRecord(tx, ahead[i])
 		}
 		if err != nil {
@@ -254,15 +248,7 @@ func (svc *Service) strays() (all []stray, err error) {
 	if !svc.parted() {
 		return nil, nil
 	}
-	var ours []record
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		return eachRecord(tx, "", func(r record) (bool, error) {
-			if r.Event > 0 && !(svc.past.Gone && r.ended()) {
-				ours = append(ours, r)
-			}
-			return true, nil
-		})
-	})
+	ours, err := svc.recordsNow(func(r record) bool { return r.Event > 0 && !(svc.past.Gone && r.ended()) })
 	if err != nil {
 		return nil, err
 	}
@@ -307,70 +293,4 @@ func (svc *Service) bringHome(tx casework.Tx, s stray) error {
 		}
 	}
 	return putRecord(tx, rec)
-}
-
-// align gives each case here the custodian that the ledger names, where what was
-// followed here says otherwise. What is here is kept, if only to be read.
-func (svc *Service) align(tx casework.Tx, theirs map[string]ledger.Custody) error {
-	var wrong []casework.Case
-	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
-		var c casework.Case
-		err := decode(&c)
-		if k, known := theirs[c.Handle]; known && svc.astray(c.State, k) {
-			wrong = append(wrong, c)
-		}
-		return true, err
-	})
-	for i := 0; err == nil && i < len(wrong); i++ {
-		err = svc.put(tx, wrong[i], theirs[wrong[i].Handle])
-	}
-	return err
-}
-
-// put does to one case what custody says, unless a newer file of it is on its way.
-func (svc *Service) put(tx casework.Tx, c casework.Case, k ledger.Custody) error {
-	if c.State == casework.HandedOver {
-		if comes, err := svc.comes(tx, c.Handle, c.Epoch); err != nil || comes {
-			return err
-		}
-	}
-	err := svc.follows(tx, c, k)
-	if settled(err) {
-		svc.cfg.Log.Error("a case does not stand as the ledger says", "case", c.ID, "err", err)
-		return nil
-	}
-	svc.cfg.Log.Warn("a case stands again as the ledger says", "case", c.ID, "owner", k.Owner, "epoch", k.Epoch, "was", c.State)
-	return err
-}
-
-// follows does to one case what custody says.
-func (svc *Service) follows(tx casework.Tx, c casework.Case, k ledger.Custody) error {
-	by := casework.HandoffID(ledger.ID(k.Head[:len(ledger.ID{})]).String()) // this state of the ledger moved it
-	if k.Owner != ledger.NodeID(svc.cfg.Self) {
-		s := pulledEvent{Event: ledger.Event{Time: k.Since, Outcome: ledger.Outcome{Epoch: k.Epoch}}}
-		if c.State == casework.OnOffer {
-			if _, err := svc.cfg.Cases.Thaw(tx, c.ID, c.Handoff); err != nil {
-				return err
-			}
-		}
-		return svc.takenAway(tx, c.ID, by, casework.BalaiCode(k.Owner), s)
-	}
-	if c.State == casework.HandedOver {
-		if _, err := svc.cfg.Cases.TakeBack(tx, c.ID, by, k.Epoch); err != nil {
-			return err
-		}
-	}
-	rec, found, err := loadRecord(tx, casework.HandoffID(k.Open.String()))
-	if err != nil || !found {
-		return err
-	}
-	if err := svc.cfg.Cases.Revive(tx, c.ID, rec.ID); err != nil {
-		return err
-	}
-	b, err := svc.cfg.Cases.Export(tx, c.ID)
-	if err != nil {
-		return err
-	}
-	_, err = svc.cfg.Cases.Freeze(tx, "", c.ID, b.Mark(), rec.ID, rec.To)
-	return err
 }

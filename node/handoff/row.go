@@ -1,6 +1,7 @@
 package handoff
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"time"
@@ -180,14 +181,74 @@ func putCorrespondence(tx casework.Tx, r record, p correspondence) error {
 	return nil
 }
 
-// eachRecord calls f for all handoffs in order of id from one on.
-func eachRecord(tx casework.Tx, from string, f func(record) (bool, error)) error {
-	return tx.Each(table.Handoffs, casework.NodeOwner, from, func(_ string, decode func(any) error) (bool, error) {
+// eachRecord calls f for all handoffs in order of id, until f returns false.
+func eachRecord(tx casework.Tx, f func(record) (bool, error)) error {
+	return tx.Each(table.Handoffs, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 		var r record
 		if err := decode(&r); err != nil {
 			return false, err
 		}
 		return f(r)
+	})
+}
+
+func recordsWhere(tx casework.Tx, want func(record) bool) (list []record, err error) {
+	err = eachRecord(tx, func(r record) (bool, error) {
+		if want(r) {
+			list = append(list, r)
+		}
+		return true, nil
+	})
+	return list, err
+}
+
+func (svc *Service) recordsNow(want func(record) bool) (list []record, err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		list, err = recordsWhere(tx, want)
+		return err
+	})
+	return list, err
+}
+
+func (svc *Service) recordNow(id casework.HandoffID) (rec record, err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		rec, err = needRecord(tx, id)
+		return err
+	})
+	return rec, err
+}
+
+// withRecord runs f in a write transaction with the row of a handoff. To change the row, f calls putRecord.
+func (svc *Service) withRecord(ctx context.Context, id casework.HandoffID, f func(casework.Tx, record) error) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		rec, err := needRecord(tx, id)
+		if err != nil {
+			return err
+		}
+		return f(tx, rec)
+	})
+}
+
+// readRow reads one row that the node owns, in a transaction of its own.
+func (svc *Service) readRow(t table.Name, id string, into any) (found bool, err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		found, err = tx.Get(t, casework.NodeOwner, id, into)
+		return err
+	})
+	if err != nil {
+		return false, fmt.Errorf("read row %q of %s: %w", id, t, err)
+	}
+	return found, nil
+}
+
+func eachCase(tx casework.Tx, f func(casework.Case)) error {
+	return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		var c casework.Case
+		if err := decode(&c); err != nil {
+			return false, err
+		}
+		f(c)
+		return true, nil
 	})
 }
 

@@ -6,7 +6,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"sync"
 	"time"
 
@@ -204,11 +203,7 @@ func (s *sender) later(r outRow, waits string, err error) {
 		a.waits = "there is no answer from the ledger yet"
 		s.cfg.Log.Debug("a command waits", "row", r.ID, "act", r.Act, "tries", a.n, "err", err)
 	}
-	wait := s.cfg.MaxBackoff
-	if a.n < 20 {
-		wait = min(wait, s.cfg.Backoff<<(a.n-1))
-	}
-	a.next = time.Now().Add(wait/2 + rand.N(wait/2+1))
+	a.next = s.nextTry(a.n)
 	s.note(r.ID, a)
 }
 
@@ -358,17 +353,23 @@ func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
 		return ledger.Command{}, "", fmt.Errorf("make a command id: %w", err)
 	}
 	cmd := ledger.Command{ID: id, Act: r.act(), Prev: r.Prev, Staff: r.Staff, Minute: s.now().Unix() / 60}
-	switch {
-	case r.Rotate != nil, r.Anchor != nil:
-		return s.ownCommand(cmd, r)
-	case r.Receipt:
-		return s.receipt(cmd, r)
+	switch self := ledger.MemberOf(ledger.NodeID(s.cfg.Self)); {
+	case r.Anchor != nil:
+		cmd.Subject, cmd.Body = self, r.Anchor
+		return s.atCurrentHead(cmd)
+	case r.Rotate != nil:
+		cmd.Subject, cmd.Body = self, r.Rotate
+		return s.atCurrentHead(cmd)
 	}
 	hid, err := ledger.ParseID(string(r.Handoff))
 	if err != nil {
 		return cmd, "", fmt.Errorf("handoff id: %w", err)
 	}
 	cmd.Subject = ledger.HandoffOf(hid)
+	if r.Receipt {
+		cmd.Body = &ledger.StepBody{}
+		return s.atCurrentHead(cmd)
+	}
 	var text any = w
 	part := r.Act
 	if r.Offer != nil {
@@ -386,8 +387,7 @@ func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
 	if !ok || len(to.Seal) == 0 {
 		return cmd, "the other balai has published no key yet", nil
 	}
-	at := place{Federation: s.cfg.Federation, Handoff: hid, From: ledger.NodeID(s.cfg.Self), To: to.Code, Part: part}
-	if r.Payload, err = sealText(text, to.Seal, at); err != nil {
+	if r.Payload, err = sealText(text, to.Seal, s.placeOf(hid, s.cfg.Self, r.To, part)); err != nil {
 		return cmd, "", err
 	}
 	cmd.Payload = sha256.Sum256(r.Payload)
@@ -420,28 +420,10 @@ func (s *sender) summaryOf(r outRow) (sum referral.Summary, err error) {
 	return sum, err
 }
 
-// ownCommand is about this balai itself. It follows the head, because nobody
-// decided anything by it.
-func (s *sender) ownCommand(cmd ledger.Command, r *outRow) (ledger.Command, string, error) {
-	cmd.Subject = ledger.MemberOf(ledger.NodeID(s.cfg.Self))
-	if cmd.Body = r.Anchor; r.Anchor == nil {
-		cmd.Body = r.Rotate
-	}
+// atCurrentHead bases cmd on the newest state of its subject. That is safe only for
+// commands that no person decided: keys, anchors, and receipts of delivery and reading.
+func (s *sender) atCurrentHead(cmd ledger.Command) (ledger.Command, string, error) {
 	err := s.cfg.Ledger.View(func(v ledger.View) error {
-		cmd.Prev = v.HeadFor(cmd.Act, cmd.Subject)
-		return nil
-	})
-	return cmd, "", err
-}
-
-// receipt follows the head likewise.
-func (s *sender) receipt(cmd ledger.Command, r *outRow) (ledger.Command, string, error) {
-	hid, err := ledger.ParseID(string(r.Handoff))
-	if err != nil {
-		return cmd, "", fmt.Errorf("handoff id: %w", err)
-	}
-	cmd.Subject, cmd.Body = ledger.HandoffOf(hid), &ledger.StepBody{}
-	err = s.cfg.Ledger.View(func(v ledger.View) error {
 		cmd.Prev = v.HeadFor(cmd.Act, cmd.Subject)
 		return nil
 	})

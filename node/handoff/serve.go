@@ -127,10 +127,10 @@ func (svc *Service) mayFetch(caller casework.BalaiCode, id ledger.ID, part strin
 // cut off goes on with the same bytes.
 func (svc *Service) sealPart(ctx context.Context, rec record, part string, to recipient) (sealedFile, error) {
 	file := "out-" + string(rec.ID) + "-" + part
-	if !svc.startSealing(file) {
+	if _, busy := svc.sealing.LoadOrStore(file, true); busy {
 		return sealedFile{}, casework.Unavailable.Because("the packet is being sealed; ask again")
 	}
-	defer svc.stopSealing(file)
+	defer svc.sealing.Delete(file)
 	write, err := svc.plainPart(rec, part)
 	if part == partPacket && errors.Is(err, ErrLost) { // who has no copy to give has lost nothing
 		err = errors.Join(err, svc.lostHere(ctx, rec.ID))
@@ -138,13 +138,7 @@ func (svc *Service) sealPart(ctx context.Context, rec record, part string, to re
 	if err != nil {
 		return sealedFile{}, err
 	}
-	at := place{
-		Federation: svc.cfg.Federation,
-		Handoff:    rec.id(),
-		From:       ledger.NodeID(svc.cfg.Self),
-		To:         ledger.NodeID(to.code),
-		Part:       part,
-	}
+	at := svc.placeOf(rec.id(), svc.cfg.Self, to.code, part)
 	plain, plainW := io.Pipe()
 	sealed, sealedW := io.Pipe()
 	done := make(chan struct{}, 2)
@@ -169,28 +163,8 @@ func (svc *Service) sealPart(ctx context.Context, rec record, part string, to re
 	return svc.keepReady(ctx, rec.ID, part, ready)
 }
 
-func (svc *Service) startSealing(file string) bool {
-	svc.sealMu.Lock()
-	defer svc.sealMu.Unlock()
-	if svc.sealing[file] {
-		return false
-	}
-	svc.sealing[file] = true
-	return true
-}
-
-func (svc *Service) stopSealing(file string) {
-	svc.sealMu.Lock()
-	defer svc.sealMu.Unlock()
-	delete(svc.sealing, file)
-}
-
 func (svc *Service) keepReady(ctx context.Context, id casework.HandoffID, part string, ready sealedFile) (sealedFile, error) {
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rec, err := needRecord(tx, id)
-		if err != nil {
-			return err
-		}
+	err := svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
 		if rec.Ready == nil {
 			rec.Ready = map[string]sealedFile{}
 		}
@@ -309,9 +283,6 @@ func (svc *Service) plainCopy(rec record) (func(io.Writer) error, error) {
 // wasTold reports whether a balai was told that there is more of a case.
 func (svc *Service) wasTold(handle ledger.ID, code casework.BalaiCode) bool {
 	var row lateAddenda
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		_, err := tx.Get(table.LateAddenda, casework.NodeOwner, handle.String(), &row)
-		return err
-	})
+	_, err := svc.readRow(table.LateAddenda, handle.String(), &row)
 	return err == nil && row.To == code
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -35,8 +36,7 @@ type Service struct {
 	old        time.Time     // of a node that comes from a backup: when the last case in it was opened
 	past       *past         // what was followed before this node returned; nil else. Only Pull uses it once Run began
 
-	sealMu  sync.Mutex      // guards sealing
-	sealing map[string]bool // parts being sealed for a peer, by packet name
+	sealing sync.Map // parts being sealed for a peer, by packet name
 
 	fetchMu sync.Mutex                      // guards the two below
 	wanted  map[casework.HandoffID]chase    // packets to fetch
@@ -55,7 +55,7 @@ func Open(cfg Config) (*Service, error) {
 	}
 	d := &Service{
 		cfg: cfg.withDefaults(), opened: time.Now(), arrivals: make(chan struct{}, 1), house: make(chan struct{}, 1),
-		sealing: map[string]bool{}, wanted: map[casework.HandoffID]chase{}, fetched: map[casework.HandoffID]progress{},
+		wanted: map[casework.HandoffID]chase{}, fetched: map[casework.HandoffID]progress{},
 	}
 	d.misaligned.Store(true)
 	d.outbox = newSender(d)
@@ -102,6 +102,15 @@ func pause(ctx context.Context, bell <-chan struct{}, atMost time.Duration) bool
 	case <-timer.C:
 	}
 	return ctx.Err() == nil
+}
+
+// nextTry is when to try again after so many failures: exponential backoff with jitter.
+func (svc *Service) nextTry(failures int) time.Time {
+	wait := svc.cfg.MaxBackoff
+	if failures < 20 {
+		wait = min(wait, svc.cfg.Backoff<<(failures-1))
+	}
+	return time.Now().Add(wait/2 + rand.N(wait/2+1))
 }
 
 // pullLoop follows the ledger. It looks once before it waits.
@@ -157,13 +166,17 @@ func (svc *Service) member(code casework.BalaiCode) (m ledger.Member, ok bool, e
 	return m, ok, nil
 }
 
+func (svc *Service) ledgerHandoff(id ledger.ID) (h ledger.Handoff, known bool, err error) {
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
+		h, known = v.Handoff(id)
+		return nil
+	})
+	return h, known, err
+}
+
 // behind reports whether the ledger has events that were not pulled.
 func (svc *Service) behind() (bool, error) {
-	var at cursor
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		at, err = loadCursor(tx)
-		return err
-	})
+	at, err := svc.cursorNow()
 	if err != nil {
 		return false, err
 	}

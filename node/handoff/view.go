@@ -1,6 +1,7 @@
 package handoff
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -33,10 +34,7 @@ func pageSize(asked int) (int, error) {
 	if asked < 0 || asked > longPage {
 		return 0, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 100"})
 	}
-	if asked == 0 {
-		return usualPage, nil
-	}
-	return asked, nil
+	return cmp.Or(asked, usualPage), nil
 }
 
 // states are what a list of handoffs may be asked for.
@@ -114,12 +112,8 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.Hand
 		if err := svc.mayList(tx, by); err != nil {
 			return err
 		}
-		var wanted []record
-		err := eachRecord(tx, "", func(r record) (bool, error) {
-			if r.fits(f, now) && (f.Cursor == "" || r.place() > f.Cursor) {
-				wanted = append(wanted, r)
-			}
-			return true, nil
+		wanted, err := recordsWhere(tx, func(r record) bool {
+			return r.fits(f, now) && (f.Cursor == "" || r.place() > f.Cursor)
 		})
 		if err != nil {
 			return err
@@ -262,11 +256,7 @@ func (svc *Service) Read(ctx context.Context, by casework.Actor, id casework.Han
 
 func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.HandoffID, opened bool) (h referral.Handoff, err error) {
 	x := auditEntry{by: by, act: casework.ReadCase, what: "handoff", handoff: id}
-	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rec, err := needRecord(tx, id)
-		if err != nil {
-			return err
-		}
+	err = svc.withRecord(ctx, id, func(tx casework.Tx, rec record) (err error) {
 		x.on = rec.Case
 		if err := svc.mayRead(tx, by, rec); err != nil {
 			return err
@@ -291,12 +281,7 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.Hand
 // tellRead queues the receipt that the last word of the other side was read, if
 // the ledger does not have it yet.
 func (svc *Service) tellRead(tx casework.Tx, rec record) error {
-	var h ledger.Handoff
-	var known bool
-	err := svc.cfg.Ledger.View(func(v ledger.View) error {
-		h, known = v.Handoff(rec.id())
-		return nil
-	})
+	h, known, err := svc.ledgerHandoff(rec.id())
 	if err != nil || !known {
 		return err
 	}

@@ -39,7 +39,9 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id ID, why strin
 			if err != nil {
 				return err
 			}
-			svc.dress(&f.l, s)
+			if h, ok := s.HeadOn(svc.today()); ok {
+				f.l.Head = &h
+			}
 		}
 		view = svc.view(f, by)
 		return nil
@@ -51,13 +53,6 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id ID, why strin
 		return View{}, svc.cfg.Deny(ctx, x.line(), err)
 	}
 	return view, nil
-}
-
-// dress gives l the letterhead of today.
-func (svc *Service) dress(l *Letter, s Settings) {
-	if h, ok := s.HeadOn(svc.today()); ok {
-		l.Head = &h
-	}
 }
 
 // write changes a letter as one use case and returns it as it is then.

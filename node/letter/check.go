@@ -33,12 +33,8 @@ func (n NewLetter) Check() []casework.Fault {
 // Check returns what is wrong with q.
 func (q Query) Check() []casework.Fault {
 	var f casework.Checker
-	if q.Kind != "" {
-		f.OneOf("kind", string(q.Kind), casework.StringsOf(Kinds()...)...)
-	}
-	if q.State != "" {
-		f.OneOf("state", string(q.State), casework.StringsOf(States()...)...)
-	}
+	f.OneOfOrEmpty("kind", string(q.Kind), casework.StringsOf(Kinds()...)...)
+	f.OneOfOrEmpty("state", string(q.State), casework.StringsOf(States()...)...)
 	f.ID("case", string(q.Case))
 	f.ID("handoff", string(q.Handoff))
 	if _, err := strconv.Atoi(q.Year); q.Year != "" && (err != nil || len(q.Year) != 4) {

@@ -54,9 +54,7 @@ func (svc *Service) Begin(ctx context.Context, by casework.Actor, in NewLetter) 
 		if err != nil {
 			return View{}, err
 		}
-		if b.in.Case == "" {
-			b.in.Case = h.Case
-		}
+		b.in.Case = cmp.Or(b.in.Case, h.Case)
 		if err := fits(b.in, h); err != nil {
 			return View{}, err
 		}

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -111,14 +112,8 @@ func (k kinds) arrange(l *Letter, initials, number string) {
 // tidy leaves out what stayed empty when a letter is signed.
 func tidy(parts []Part) (out []Part) {
 	for _, p := range parts {
-		var rows []Row
-		for _, r := range p.Rows {
-			if strings.TrimSpace(r.Value) != "" {
-				rows = append(rows, r)
-			}
-		}
-		p.Rows = rows
-		if len(rows) > 0 || strings.TrimSpace(p.Text) != "" {
+		p.Rows = slices.DeleteFunc(slices.Clone(p.Rows), func(r Row) bool { return strings.TrimSpace(r.Value) == "" })
+		if len(p.Rows) > 0 || strings.TrimSpace(p.Text) != "" {
 			out = append(out, p)
 		}
 	}

@@ -35,16 +35,14 @@ func LawsFor(use, day string) (out []Law) {
 	return out
 }
 
-var (
-	laws = lists.Of("laws", func(r lists.Row) Law {
-		return Law{
-			Code:       r["code"],
-			Title:      r["title"],
-			Use:        strings.Fields(r["use"]),
-			From:       r["valid_from"],
-			Until:      r["valid_until"],
-			ReplacedBy: r["replaced_by"],
-			Certainty:  r["certainty"],
-		}
-	})
-)
+var laws = lists.Of("laws", func(r lists.Row) Law {
+	return Law{
+		Code:       r["code"],
+		Title:      r["title"],
+		Use:        strings.Fields(r["use"]),
+		From:       r["valid_from"],
+		Until:      r["valid_until"],
+		ReplacedBy: r["replaced_by"],
+		Certainty:  r["certainty"],
+	}
+})

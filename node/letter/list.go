@@ -1,6 +1,7 @@
 package letter
 
 import (
+	"cmp"
 	"context"
 	"encoding/csv"
 	"fmt"
@@ -21,9 +22,7 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, q Query) (page 
 	if err := casework.Faulty(q.Check()...); err != nil {
 		return page, err
 	}
-	if q.Limit == 0 {
-		q.Limit = usualPage
-	}
+	q.Limit = cmp.Or(q.Limit, usualPage)
 	x := auditEntry{by: by, act: casework.Find, what: ofLetters, id: q.Case, handoff: q.Handoff}
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
@@ -160,24 +159,17 @@ func WriteCSV(w io.Writer, list []RegisterEntry) error {
 	out.UseCRLF = true
 	rows := [][]string{{"Register", "Nomor", "Tanggal", "Jenis", "Kepada", "Penanda tangan", "Kode", "Dicabut atau dibatalkan", "Digantikan oleh"}}
 	for _, e := range list {
-		rows = append(rows, []string{e.Row, e.Number, e.Date, KindWords(e.Kind), e.To, e.Signer, e.Code, e.Cancelled, e.Replaced})
+		rows = append(rows, []string{e.Row, e.Number, e.Date, kindWords[e.Kind], e.To, e.Signer, e.Code, e.Cancelled, e.Replaced})
 	}
 	for _, row := range rows {
 		for i, cell := range row {
 			row[i] = casework.Inert(cell)
 		}
-		if err := out.Write(row); err != nil {
-			return err
-		}
 	}
-	out.Flush()
-	return out.Error()
+	return out.WriteAll(rows)
 }
 
 var kindWords = map[Kind]string{
 	ReferralLetter: "Surat rujukan", AnswerLetter: "Jawaban rujukan", HandoverLetter: "Berita acara serah terima",
 	ReportLetter: "Laporan sosial", TerminationLetter: "Surat terminasi",
 }
-
-// KindWords is what the office calls a kind of letter.
-func KindWords(k Kind) string { return kindWords[k] }

@@ -1,6 +1,7 @@
 package letter
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -109,10 +110,7 @@ func (svc *Service) number(f *file, s Settings) error {
 	year := f.l.Date[:4]
 	at := numbering.Register + "/" + year
 	n.Last[at]++
-	class := f.l.Class
-	if class == "" {
-		class = numbering.Class
-	}
+	class := cmp.Or(f.l.Class, numbering.Class)
 	f.l.Number, f.l.Register = numbering.Write(n.Last[at], class, svc.cfg.Balai, f.l.Date), rowOfSerial(numbering.Register, year, n.Last[at])
 	taken, err := svc.lookup(f.tx, numberKey(f.l.Number))
 	if err != nil {

@@ -67,11 +67,11 @@ const SettingsRow = "letter settings"
 type Delegation struct {
 	Span
 	User   casework.UserID `json:"user"`
-	Form   string          `json:"form"`             // Plt., Plh., a.n. or u.b.
-	Office string          `json:"office"`           // the office that is acted for: "Kepala Sentra Antasena"
-	Under  string          `json:"under,omitempty"`  // with a.n. and u.b.: the own office
-	Name   string          `json:"name"`             //
-	NIP    string          `json:"nip,omitempty"`    //
+	Form   string          `json:"form"`            // Plt., Plh., a.n. or u.b.
+	Office string          `json:"office"`          // the office that is acted for: "Kepala Sentra Antasena"
+	Under  string          `json:"under,omitempty"` // with a.n. and u.b.: the own office
+	Name   string          `json:"name"`
+	NIP    string          `json:"nip,omitempty"`
 	Ground string          `json:"ground,omitempty"` // number of the order it rests on
 	Kinds  []Kind          `json:"kinds,omitempty"`  // empty: all
 }
@@ -274,11 +274,6 @@ func (s Settings) HeadOn(day string) (Letterhead, bool) {
 	return latest(s.Heads, day, func(h Letterhead) Span { return h.Span }, nil)
 }
 
-// OfficialOn returns the official of a day.
-func (s Settings) OfficialOn(day string) (Official, bool) {
-	return latest(s.Officials, day, func(o Official) Span { return o.Span }, nil)
-}
-
 // NumberingOn returns how a kind is numbered on a day.
 func (s Settings) NumberingOn(kind Kind, day string) (Numbering, bool) {
 	return latest(s.Numberings, day, func(n Numbering) Span { return n.Span }, func(n Numbering) bool { return slices.Contains(n.Kinds, kind) })
@@ -288,16 +283,6 @@ func (s Settings) NumberingOn(kind Kind, day string) (Numbering, bool) {
 func (s Settings) CopiesOn(kind Kind, day string) []string {
 	c, _ := latest(s.Copies, day, func(c CopyList) Span { return c.Span }, func(c CopyList) bool { return c.Kind == kind })
 	return c.Lines
-}
-
-// ClassesOn returns the classification codes of a day.
-func (s Settings) ClassesOn(day string) (out []ClassCode) {
-	for _, c := range s.Classes {
-		if c.Holds(day) {
-			out = append(out, c)
-		}
-	}
-	return out
 }
 
 // SignerFor returns the signature block of user, who is the head or not, on a

@@ -4,8 +4,9 @@ import (
 	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/hex"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -92,13 +93,9 @@ func NewCode(balai casework.BalaiCode, id string) (string, bool) {
 	if len(id) < 10 {
 		return "", false
 	}
-	raw, err := hex.DecodeString(id[:10])
+	n, err := strconv.ParseUint(id[:10], 16, 64)
 	if err != nil {
 		return "", false
-	}
-	var n uint64
-	for _, b := range raw {
-		n = n<<8 | uint64(b)
 	}
 	out := make([]byte, 8)
 	for i := range out {
@@ -210,12 +207,8 @@ func Verify(p Proof, keys func(casework.BalaiCode) []ed25519.PublicKey) Verdict 
 		v.Result, v.Why = Unknown, "the key of the balai that it names is not known here"
 		return v
 	}
-	signed := false
-	for _, k := range known {
-		signed = signed || a.SignedBy(k, sig)
-	}
 	switch {
-	case !signed:
+	case !slices.ContainsFunc(known, func(k ed25519.PublicKey) bool { return a.SignedBy(k, sig) }):
 		return Verdict{Result: Forged, Why: "the seal was not made by the balai that it names", From: a.Balai}
 	case text != nil && !a.Holds(text):
 		v.Result, v.Why = Forged, "the words were changed after the letter was signed"

@@ -1,18 +1,16 @@
 package letter
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
 )
 
-// dayForm is how a day is stored.
-const dayForm = "2006-01-02"
-
 // IsDay reports whether s is a day of the calendar, written 2006-01-02.
 func IsDay(s string) bool {
-	_, err := time.Parse(dayForm, s)
+	_, err := time.Parse(time.DateOnly, s)
 	return err == nil
 }
 
@@ -20,7 +18,7 @@ var months = [...]string{"", "Januari", "Februari", "Maret", "April", "Mei", "Ju
 
 // IndonesianDay writes a stored day as letters do: 22 November 2026.
 func IndonesianDay(day string) string {
-	t, err := time.Parse(dayForm, day)
+	t, err := time.Parse(time.DateOnly, day)
 	if err != nil {
 		return day
 	}
@@ -169,7 +167,8 @@ func (s Signer) Title() string {
 // HeadRows are the lines between the letterhead and the addressee, as the
 // office writes them.
 func (l Letter) HeadRows() []Row {
-	rows := []Row{{"Nomor", orDots(l.Number)}, {"Sifat", natureWords[l.Nature]}}
+	const blank = "........"
+	rows := []Row{{"Nomor", cmp.Or(l.Number, blank)}, {"Sifat", natureWords[l.Nature]}}
 	if l.Enclosures != "" {
 		rows = append(rows, Row{"Lampiran", l.Enclosures})
 	}
@@ -177,10 +176,7 @@ func (l Letter) HeadRows() []Row {
 	if l.ReplacesNumber != "" {
 		rows = append(rows, Row{"Menggantikan surat", l.ReplacesNumber})
 	}
-	date := "........"
-	if l.Date != "" {
-		date = IndonesianDay(l.Date)
-	}
+	date := cmp.Or(IndonesianDay(l.Date), blank)
 	if l.Head != nil && l.Head.Place != "" {
 		date = l.Head.Place + ", " + date
 	}
@@ -188,13 +184,6 @@ func (l Letter) HeadRows() []Row {
 }
 
 var natureWords = map[Nature]string{OrdinaryLetter: "Biasa", UrgentLetter: "Segera", SecretLetter: "Rahasia"}
-
-func orDots(s string) string {
-	if s == "" {
-		return "........"
-	}
-	return s
-}
 
 // wrapped writes paragraphs of a width.
 type wrapped struct {

@@ -18,13 +18,11 @@ const letters = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 // guesses at the pace that is allowed.
 const secretLetters = 12
 
-func random(b []byte) { _, _ = rand.Read(b) } // never fails
-
 // newCode makes a reply code: twelve random letters and one that checks them,
 // so that a slip of the pen is found before it counts as a guess.
-func newCode(random func([]byte)) string {
+func newCode() string {
 	raw := make([]byte, secretLetters)
-	random(raw)
+	_, _ = rand.Read(raw) // never fails
 	var b strings.Builder
 	for _, c := range raw {
 		b.WriteByte(letters[int(c)%len(letters)])
@@ -42,12 +40,7 @@ func checkLetter(s string) string {
 
 // tidy returns a code as it is stored; ok is false if it cannot be one.
 func tidy(code string) (_ string, ok bool) {
-	code = strings.Map(func(r rune) rune {
-		if r == ' ' || r == '-' || r == '.' {
-			return -1
-		}
-		return r
-	}, strings.ToUpper(code))
+	code = strings.NewReplacer(" ", "", "-", "", ".", "").Replace(strings.ToUpper(code))
 	if len(code) != secretLetters+1 || strings.Trim(code, letters) != "" {
 		return "", false
 	}

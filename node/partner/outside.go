@@ -52,12 +52,8 @@ const toPartner = "letter to a partner"
 
 // Send is Refer in the transaction of somebody else, who records a refusal.
 func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in referral.NewOutside) (o referral.Outside, err error) {
-	if in.Basis == "" {
-		in.Basis = casework.ByConsent
-	}
-	if in.AnswerBy == "" {
-		in.AnswerBy = r.today().Plus(answerDays)
-	}
+	in.Basis = cmp.Or(in.Basis, casework.ByConsent)
+	in.AnswerBy = cmp.Or(in.AnswerBy, r.today().Plus(answerDays))
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return o, err
 	}
@@ -85,7 +81,7 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 			Words: "there is no consent to share this case with this partner; record one, or name another basis and why",
 		})
 	}
-	code := newCode(r.random)
+	code := newCode()
 	o = referral.Outside{
 		ID:       casework.HandoffID(r.cfg.NewID()),
 		Case:     id,

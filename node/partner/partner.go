@@ -1,13 +1,11 @@
 package partner
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/casework/table"
 )
 
 // Kinds are what a partner that runs no node may be. They are stored:
@@ -59,9 +57,7 @@ func (p Partner) Check() []casework.Fault {
 	f.Text("phone", p.Phone, casework.MaxValue)
 	f.Text("services", p.Services, casework.MaxValue)
 	f.Text("gradeNo", p.GradeNo, casework.MaxValue)
-	if p.Grade != "" {
-		f.OneOf("grade", p.Grade, Grades...)
-	}
+	f.OneOfOrEmpty("grade", p.Grade, Grades...)
 	f.Day("gradeUntil", p.GradeUntil)
 	if len(p.Agreements) > casework.MaxCodes {
 		f.Addf("agreements", "has %d entries; at most %d are possible", len(p.Agreements), casework.MaxCodes)
@@ -86,16 +82,10 @@ func IsPartner(code casework.BalaiCode) bool {
 // ForReferral returns the partner that somebody is to be referred to. The error is
 // NotFound, or Invalid if it takes nobody any more.
 func ForReferral(tx casework.Tx, code casework.BalaiCode) (p Partner, err error) {
-	found, err := tx.Get(table.Partners, casework.NodeOwner, string(code), &p)
-	switch {
-	case err != nil:
-		return p, fmt.Errorf("read partner %s: %w", code, err)
-	case !found:
-		return p, casework.NotFound.Because("there is no such partner")
-	case p.Ended:
+	if p, err = loadPartner(tx, code); err == nil && p.Ended {
 		return p, casework.Faulty(casework.Fault{Field: "partner", Words: "takes nobody any more"})
 	}
-	return p, nil
+	return p, err
 }
 
 // WarningDays is how many days before its end an accreditation or an agreement is

@@ -15,9 +15,8 @@ import (
 // A Register keeps partners and the referrals to them. All methods may be called
 // at once.
 type Register struct {
-	cfg    Config
-	tries  *tries
-	random func([]byte)
+	cfg   Config
+	tries *tries
 }
 
 // Open returns the register of this balai.
@@ -25,7 +24,7 @@ func Open(cfg Config) (*Register, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err
 	}
-	return &Register{cfg: cfg, tries: newTries(), random: random}, nil
+	return &Register{cfg: cfg, tries: newTries()}, nil
 }
 
 func (r *Register) now() time.Time { return r.cfg.Clock().UTC().Round(0) }
@@ -117,16 +116,12 @@ func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (
 		if err := r.mayLook(tx, by); err != nil {
 			return err
 		}
-		return tx.Each(table.Partners, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var p Partner
-			if err := decode(&p); err != nil {
-				return false, err
-			}
-			if strings.Contains(strings.ToLower(strings.Join([]string{p.Name, p.Kind, p.Services, p.Region, string(p.Code)}, "\n")), text) {
-				list = append(list, p)
-			}
-			return true, nil
-		})
+		list, err = casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
+		return err
+	})
+	list = slices.DeleteFunc(list, func(p Partner) bool {
+		fields := strings.Join([]string{p.Name, p.Kind, p.Services, p.Region, string(p.Code)}, "\n")
+		return !strings.Contains(strings.ToLower(fields), text)
 	})
 	slices.SortFunc(list, func(a, b Partner) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Code, b.Code))
