@@ -23,7 +23,7 @@ func (d *Directory) All(_ context.Context, by casework.Actor) ([]Candidate, erro
 	if err != nil {
 		return nil, err
 	}
-	for _, u := range UnitsOf(0) {
+	for _, u := range unitsOf(0) {
 		all = append(all, Candidate{
 			Profile:  Profile{Name: u.Name + " (" + u.Short + ")"},
 			Location: u.Location,
@@ -37,11 +37,11 @@ func (d *Directory) All(_ context.Context, by casework.Actor) ([]Candidate, erro
 
 // candidates gathers the units of the ministry and the members.
 func (d *Directory) candidates() ([]Candidate, error) {
-	kept, err := d.kept()
+	kept, err := d.storedEntries()
 	if err != nil {
 		return nil, err
 	}
-	own, err := d.own()
+	own, err := d.ownProfile()
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func (d *Directory) candidates() ([]Candidate, error) {
 	for _, s := range Sentras() {
 		c := Candidate{
 			Profile: Profile{Code: s.Code, Name: s.Name, Region: s.Region}, Location: s.Location, Region: s.Region,
-			Connected: s.Code != "" && slices.Contains(members, s.Code), Former: UnitsOf(s.No),
+			Connected: s.Code != "" && slices.Contains(members, s.Code), Former: unitsOf(s.No),
 		}
 		all = append(all, c)
 	}
@@ -61,7 +61,7 @@ func (d *Directory) candidates() ([]Candidate, error) {
 	}
 	for i, c := range all {
 		code := c.Profile.Code
-		switch p, said := d.said(kept, code); {
+		switch p, said := d.profileOf(kept, code); {
 		case code == "":
 		case code == d.cfg.Self && own.Version > 0:
 			all[i].Profile, all[i].Described = own, true
@@ -72,9 +72,9 @@ func (d *Directory) candidates() ([]Candidate, error) {
 	return all, nil
 }
 
-// said reads what another balai says of itself. What is not in order is as if
+// profileOf reads what another balai says of itself. What is not in order is as if
 // nothing was said: its owner may run another version, or mean harm.
-func (d *Directory) said(kept map[casework.BalaiCode]Entry, code casework.BalaiCode) (p Profile, ok bool) {
+func (d *Directory) profileOf(kept map[casework.BalaiCode]Entry, code casework.BalaiCode) (p Profile, ok bool) {
 	e, ok := kept[code]
 	if !ok {
 		return p, false
@@ -98,7 +98,7 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	}
 	var b caseload.Bundle
 	var before []referral.Handoff
-	err = d.do(ctx, by, casework.PrepareOffer, "where it could go", id, func(tx casework.Tx) error {
+	err = d.audited(ctx, by, casework.PrepareOffer, "where it could go", id, func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
 		if err != nil {
 			return err
@@ -117,12 +117,12 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	}
 	now := d.now()
 	a.Wish = wishOf(b, now.In(d.cfg.Zone))
-	last, refused := Refused(before)
+	last, refused := lastRefused(before)
 	if refused {
 		a.After, a.Wish.Advised = last.ID, last.Redirect
 	}
 	all = slices.DeleteFunc(all, func(c Candidate) bool { return c.Profile.Code == d.cfg.Self })
-	a.Choices = Rank(a.Wish, all, now)
+	a.Choices = rank(a.Wish, all, now)
 	if i := slices.IndexFunc(a.Choices, func(c Choice) bool { return refused && c.Code == last.To }); i >= 0 { // who has just said no is asked last
 		said := a.Choices[i]
 		a.Choices = append(slices.Delete(a.Choices, i, i+1), said)
@@ -149,10 +149,10 @@ func nameOf(code casework.BalaiCode) string {
 // Phone is the number under which people of another balai can be reached, as that
 // balai says; empty if it says none.
 func (d *Directory) Phone(of casework.BalaiCode) string {
-	kept, err := d.kept()
+	kept, err := d.storedEntries()
 	if err != nil {
 		return ""
 	}
-	p, _ := d.said(kept, of)
+	p, _ := d.profileOf(kept, of)
 	return p.Phone
 }

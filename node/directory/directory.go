@@ -40,7 +40,7 @@ func (d *Directory) now() time.Time { return d.cfg.Clock().UTC().Round(0) }
 func (d *Directory) Run(ctx context.Context) {
 	var carrier sync.WaitGroup
 	defer carrier.Wait()
-	carrier.Go(func() { d.carry(ctx) })
+	carrier.Go(func() { d.deliverLoop(ctx) })
 	tick := time.NewTicker(d.cfg.Poll)
 	defer tick.Stop()
 	for {
@@ -62,14 +62,14 @@ func (d *Directory) Exchange(ctx context.Context) error {
 		return nil
 	}
 	heard := gossip.Entries()
-	own, err := d.own()
+	own, err := d.ownProfile()
 	if err != nil {
 		return err
 	}
 	if err := d.publish(gossip, heard, own); err != nil {
 		return err
 	}
-	kept, err := d.kept()
+	kept, err := d.storedEntries()
 	if err != nil {
 		return err
 	}
@@ -115,11 +115,11 @@ func (d *Directory) publish(gossip Gossip, heard []Entry, own Profile) error {
 // Known returns the entries that were kept, for gossip to start with after a
 // restart.
 func (d *Directory) Known() ([]Entry, error) {
-	kept, err := d.kept()
+	kept, err := d.storedEntries()
 	return slices.Collect(maps.Values(kept)), err
 }
 
-func (d *Directory) kept() (kept map[casework.BalaiCode]Entry, err error) {
+func (d *Directory) storedEntries() (kept map[casework.BalaiCode]Entry, err error) {
 	kept = map[casework.BalaiCode]Entry{}
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
 		entries, err := casework.RowsOf[Entry](tx, table.Directory, casework.NodeOwner)
@@ -134,17 +134,17 @@ func (d *Directory) kept() (kept map[casework.BalaiCode]Entry, err error) {
 	return kept, nil
 }
 
-// own returns the profile of this balai; its Version is 0 before somebody has
+// ownProfile returns the profile of this balai; its Version is 0 before somebody has
 // filled it in.
-func (d *Directory) own() (p Profile, err error) {
+func (d *Directory) ownProfile() (p Profile, err error) {
 	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
-		p, err = d.ownIn(tx)
+		p, err = d.loadOwnProfile(tx)
 		return err
 	})
 	return p, err
 }
 
-func (d *Directory) ownIn(tx casework.Tx) (p Profile, err error) {
+func (d *Directory) loadOwnProfile(tx casework.Tx) (p Profile, err error) {
 	found, err := tx.Get(table.Settings, casework.NodeOwner, profileRow, &p)
 	if err != nil {
 		return p, fmt.Errorf("read the own profile: %w", err)
@@ -162,7 +162,7 @@ func (d *Directory) ownIn(tx casework.Tx) (p Profile, err error) {
 // Profile returns what this balai says of itself. Anybody may know it: it names
 // nobody, and all balai have it.
 func (d *Directory) Profile(_ context.Context, _ casework.Actor) (Profile, error) {
-	return d.own()
+	return d.ownProfile()
 }
 
 // SetProfile replaces what this balai says of itself and was seen at version.
@@ -177,7 +177,7 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 		return Profile{}, err
 	}
 	err := d.cfg.Change(ctx, by, casework.SetUp, "profile of the balai", func(tx casework.Tx) error {
-		now, err := d.ownIn(tx)
+		now, err := d.loadOwnProfile(tx)
 		if err != nil {
 			return err
 		}

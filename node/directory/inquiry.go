@@ -22,9 +22,9 @@ type openInquiry struct {
 	Unread   []casework.BalaiCode `json:"unread,omitempty"` // who answered since By last looked
 }
 
-// do runs f in a transaction if by may do act on the case, or in general if id is
+// audited runs f in a transaction if by may do act on the case, or in general if id is
 // empty, with its line; a refusal is recorded too.
-func (d *Directory) do(ctx context.Context, by casework.Actor, act casework.Action, what string, id casework.CaseID, f func(casework.Tx) error) error {
+func (d *Directory) audited(ctx context.Context, by casework.Actor, act casework.Action, what string, id casework.CaseID, f func(casework.Tx) error) error {
 	line := by.Did(act, what)
 	line.Case = id
 	return d.cfg.Deny(ctx, line, d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
@@ -52,7 +52,7 @@ func (d *Directory) do(ctx context.Context, by casework.Actor, act casework.Acti
 //
 // The error is Invalid, NotFound or Forbidden.
 func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casework.CaseID, to []casework.BalaiCode) (q Inquiry, err error) {
-	faults := CheckAsked(d.cfg.Self, to)
+	faults := checkAsked(d.cfg.Self, to)
 	members := d.cfg.Members()
 	for _, b := range to {
 		if !slices.Contains(members, b) {
@@ -62,7 +62,7 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 	if err := casework.Faulty(faults...); err != nil {
 		return q, err
 	}
-	err = d.do(ctx, by, casework.PrepareOffer, "question without a name", id, func(tx casework.Tx) error {
+	err = d.audited(ctx, by, casework.PrepareOffer, "question without a name", id, func(tx casework.Tx) error {
 		b, err := d.cfg.Files.Export(tx, id)
 		if err != nil {
 			return err
@@ -99,13 +99,13 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 
 // Inquiries returns what was asked about a case, newest first, with the answers.
 func (d *Directory) Inquiries(ctx context.Context, by casework.Actor, id casework.CaseID) (list []Inquiry, err error) {
-	err = d.do(ctx, by, casework.ReadCase, "questions without a name", id, func(tx casework.Tx) (err error) {
+	err = d.audited(ctx, by, casework.ReadCase, "questions without a name", id, func(tx casework.Tx) (err error) {
 		if list, err = casework.RowsOf[Inquiry](tx, table.Inquiries, id); err != nil {
 			return err
 		}
 		for _, q := range list {
 			if q.By == by.User {
-				err = errors.Join(err, read(tx, q.ID))
+				err = errors.Join(err, markRead(tx, q.ID))
 			}
 		}
 		return err
@@ -114,8 +114,8 @@ func (d *Directory) Inquiries(ctx context.Context, by casework.Actor, id casewor
 	return list, err
 }
 
-// read notes that who asked has seen the answers to a question.
-func read(tx casework.Tx, id string) error {
+// markRead notes that who asked has seen the answers to a question.
+func markRead(tx casework.Tx, id string) error {
 	var row openInquiry
 	found, err := tx.Get(table.InquiryIndex, casework.NodeOwner, id, &row)
 	if err != nil || !found || len(row.Unread) == 0 {
@@ -131,7 +131,7 @@ func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []HeardInq
 		if err := d.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil); err != nil {
 			return err
 		}
-		list, err = heard(tx)
+		list, err = heardInquiries(tx)
 		return err
 	})
 	slices.SortStableFunc(list, func(a, b HeardInquiry) int {
@@ -140,7 +140,7 @@ func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []HeardInq
 	return list, err
 }
 
-func heard(tx casework.Tx) ([]HeardInquiry, error) {
+func heardInquiries(tx casework.Tx) ([]HeardInquiry, error) {
 	return casework.RowsOf[HeardInquiry](tx, table.HeardInquiries, casework.NodeOwner)
 }
 
@@ -150,7 +150,7 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id str
 	if err := casework.Faulty(a.Check()...); err != nil {
 		return q, err
 	}
-	err = d.do(ctx, by, casework.PrepareAnswer, "question without a name", "", func(tx casework.Tx) error {
+	err = d.audited(ctx, by, casework.PrepareAnswer, "question without a name", "", func(tx casework.Tx) error {
 		found, err := tx.Get(table.HeardInquiries, casework.NodeOwner, id, &q)
 		switch {
 		case err != nil:

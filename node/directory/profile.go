@@ -20,9 +20,9 @@ const (
 	maxCapabilities = 60
 )
 
-// StaleAfter is the age from which what a balai said of its free places is
+// staleAfter is the age from which what a balai said of its free places is
 // shown as old.
-const StaleAfter = 24 * time.Hour
+const staleAfter = 24 * time.Hour
 
 // Places are the beds of one house or kind: how many there are and how many are
 // free.
@@ -150,7 +150,7 @@ func (b Places) Fits(sex string, age int) bool {
 }
 
 // Stale reports whether what p says of its places is old at now.
-func (p Profile) Stale(now time.Time) bool { return casework.Elapsed(now, p.PlacesAt) > StaleAfter }
+func (p Profile) Stale(now time.Time) bool { return casework.Elapsed(now, p.PlacesAt) > staleAfter }
 
 // FreeFor returns how many places p has free for somebody, and how many in all.
 func (p Profile) FreeFor(sex string, age int) (free, total int) {

@@ -119,8 +119,8 @@ type HeardInquiry struct {
 	Told     time.Time          `json:"told,omitzero" doc:"When the other balai's node had the answer"`
 }
 
-// CheckAsked returns what is wrong with a list of balai to ask.
-func CheckAsked(self casework.BalaiCode, to []casework.BalaiCode) []casework.Fault {
+// checkAsked returns what is wrong with a list of balai to ask.
+func checkAsked(self casework.BalaiCode, to []casework.BalaiCode) []casework.Fault {
 	var f casework.Checker
 	if len(to) == 0 {
 		f.Addf("to", "is missing")

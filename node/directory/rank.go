@@ -92,9 +92,9 @@ func (c Candidate) Called(text string) bool {
 	return true
 }
 
-// Rank orders candidates by how well they fit a wish: by service, by place, by
+// rank orders candidates by how well they fit a wish: by service, by place, by
 // where they are. Who is not connected comes last.
-func Rank(w Wish, all []Candidate, now time.Time) []Choice {
+func rank(w Wish, all []Candidate, now time.Time) []Choice {
 	out := make([]Choice, 0, len(all))
 	for _, c := range all {
 		out = append(out, c.judge(w, now))
@@ -227,9 +227,9 @@ func common(a, b []string) (both []string) {
 // centralOnly are the clusters whose residential care is the centre's own.
 var centralOnly = []string{"napza", "hiv", "odhiv"}
 
-// Refused returns the handoff of a case after which it is to be offered to another
+// lastRefused returns the handoff of a case after which it is to be offered to another
 // balai. It is false if the newest of them did not end so.
-func Refused(list []referral.Handoff) (h referral.Handoff, ok bool) {
+func lastRefused(list []referral.Handoff) (h referral.Handoff, ok bool) {
 	for _, one := range list {
 		if one.Box == referral.Out && (h.ID == "" || one.Created.After(h.Created)) {
 			h = one

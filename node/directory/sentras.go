@@ -45,10 +45,10 @@ func Units() []Unit { return slices.Clone(units()) }
 // they became Sentra (Permensos 3/2022).
 const LastUnitDay = "2022-02-28"
 
-// UnitsOf returns the units of 2020 that the Sentra with a number comes from:
+// unitsOf returns the units of 2020 that the Sentra with a number comes from:
 // the one it continues and those that were merged into it. UnitsOf(0) are those
 // whose successor is not known.
-func UnitsOf(sentra int) (out []Unit) {
+func unitsOf(sentra int) (out []Unit) {
 	for _, u := range units() {
 		if u.Sentra == sentra {
 			out = append(out, u)

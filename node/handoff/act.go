@@ -78,7 +78,7 @@ func (svc *Service) act(
 	if err := svc.writable(); err != nil {
 		return referral.Handoff{}, err
 	}
-	if err := svc.level(ctx, id); err != nil {
+	if err := svc.waitUntilPulled(ctx, id); err != nil {
 		return referral.Handoff{}, err
 	}
 	x := auditEntry{by: by, act: gate, what: act, handoff: id}
@@ -92,13 +92,13 @@ func (svc *Service) act(
 		if err := svc.queueAct(tx, by, rec, a, in); err != nil {
 			return err
 		}
-		if err := errors.Join(svc.record(tx, x), also(tx)); err != nil {
+		if err := errors.Join(svc.audit(tx, x), also(tx)); err != nil {
 			return err
 		}
 		if out, err = svc.view(tx, by, id); err != nil {
 			return err
 		}
-		return svc.onPaper(tx, by, out, act, in)
+		return svc.writeLetter(tx, by, out, act, in)
 	})
 	end(err)
 	if err != nil {
@@ -108,12 +108,12 @@ func (svc *Service) act(
 	return out, nil
 }
 
-// level waits until what the ledger of this node knows of a handoff is pulled,
+// waitUntilPulled waits until what the ledger of this node knows of a handoff is pulled,
 // so that nobody decides on a view that is old already: an answer of the ledger
 // is here a moment before its effects. It waits for a short while only; what
 // comes later is found by the ledger itself.
-func (svc *Service) level(ctx context.Context, id casework.HandoffID) error {
-	give, cancel := context.WithTimeout(ctx, levelWithin)
+func (svc *Service) waitUntilPulled(ctx context.Context, id casework.HandoffID) error {
+	give, cancel := context.WithTimeout(ctx, pullWait)
 	defer cancel()
 	for {
 		rec, err := svc.recordNow(id)
@@ -121,7 +121,7 @@ func (svc *Service) level(ctx context.Context, id casework.HandoffID) error {
 			return err
 		}
 		h, _, err := svc.ledgerHandoff(rec.id())
-		if err != nil || h.Head == rec.Head || !pause(give, nil, levelEvery) {
+		if err != nil || h.Head == rec.Head || !pause(give, nil, pullPoll) {
 			return ctx.Err()
 		}
 	}
@@ -129,8 +129,8 @@ func (svc *Service) level(ctx context.Context, id casework.HandoffID) error {
 
 // How long an act waits for the pull, and how often it looks.
 const (
-	levelWithin = 3 * time.Second
-	levelEvery  = 20 * time.Millisecond
+	pullWait = 3 * time.Second
+	pullPoll = 20 * time.Millisecond
 )
 
 func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in referral.Said) error {
@@ -140,11 +140,11 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 	}
 	row := outRow{
 		Queued: referral.Queued{Handoff: rec.ID, Act: a.String(), To: rec.other()}, Handle: rec.Handle,
-		Prev: rec.Head, By: by.User, Staff: staff(rec.Salt, by.User), Held: rec.Held,
+		Prev: rec.Head, By: by.User, Staff: staffPseudonym(rec.Salt, by.User), Held: rec.Held,
 	}
 	switch {
 	case a == ledger.Withdraw && rec.Stage == stageQueued && rec.Box == referral.Out:
-		return svc.takeBack(tx, rec, row, in)
+		return svc.withdrawQueued(tx, rec, row, in)
 	case busy && waiting.act() == a:
 		return casework.Conflict.Because("this is on its way to the ledger already")
 	case busy:
@@ -163,11 +163,11 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 		}
 	}
 	w := newMessage(a.String(), strings.TrimSpace(in.Text), in.Form)
-	if err := svc.onDay(&w, in.Day, a, rec); err != nil {
+	if err := svc.setMessageDay(&w, in.Day, a, rec); err != nil {
 		return err
 	}
 	row.HasWord = w.said()
-	if err := fits(w); err != nil {
+	if err := checkPayloadSize(w); err != nil {
 		return err
 	}
 	if row.Step, err = stepOf(in, a, rec, w); err != nil {
@@ -179,9 +179,9 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 	return svc.putMessage(tx, row, w)
 }
 
-// onDay puts into w when the person set out or came: both balai count by it. What waits
+// setMessageDay puts into w when the person set out or came: both balai count by it. What waits
 // for a line has the day on which it was written.
-func (svc *Service) onDay(w *message, day casework.Day, a ledger.Act, rec record) error {
+func (svc *Service) setMessageDay(w *message, day casework.Day, a ledger.Act, rec record) error {
 	today := casework.DayOf(svc.now().In(svc.cfg.Zone))
 	switch {
 	case day == "" && a == ledger.Receive && w.said():
@@ -195,9 +195,9 @@ func (svc *Service) onDay(w *message, day casework.Day, a ledger.Act, rec record
 	return nil
 }
 
-// cameOn is when the person was received, as the balai that has them says, and as the
+// arrivalTime is when the person was received, as the balai that has them says, and as the
 // ledger has it if that cannot be.
-func (svc *Service) cameOn(rec record, talk []referral.Remark, at time.Time) time.Time {
+func (svc *Service) arrivalTime(rec record, talk []referral.Remark, at time.Time) time.Time {
 	day := casework.DayOf(at.In(svc.cfg.Zone))
 	for _, r := range talk {
 		if r.Act == ledger.Receive.String() && r.By == rec.To && r.Day != "" && r.Day < day && r.Day >= casework.DayOf(rec.Created.In(svc.cfg.Zone)) {
@@ -228,11 +228,11 @@ func (svc *Service) entrust(tx casework.Tx, by casework.Actor, rec record, worke
 	return svc.cfg.Cases.Entrust(tx, by.User, rec.Case, worker)
 }
 
-// takeBack withdraws an offer that the ledger has not answered. One that was
+// withdrawQueued withdraws an offer that the ledger has not answered. One that was
 // never sent ends here. Of one that was, nobody knows; the withdrawal names it
 // as its predecessor and makes it void should it come later. It carries no
 // words, because there may be nobody to read them.
-func (svc *Service) takeBack(tx casework.Tx, rec record, row outRow, in referral.Said) error {
+func (svc *Service) withdrawQueued(tx casework.Tx, rec record, row outRow, in referral.Said) error {
 	rows, err := pendingOf(tx, ofHandoff(rec.ID))
 	if err != nil {
 		return err
@@ -279,9 +279,9 @@ func stepOf(in referral.Said, a ledger.Act, rec record, w message) (*ledger.Step
 	return b, nil
 }
 
-// onPaper writes the letter of an act. What the letter lacks holds up no act: it is
+// writeLetter writes the letter of an act. What the letter lacks holds up no act: it is
 // finished later.
-func (svc *Service) onPaper(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error {
+func (svc *Service) writeLetter(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error {
 	if svc.cfg.Letters == nil {
 		return nil
 	}

@@ -19,7 +19,7 @@ const unread = "[cannot be opened: it was sealed to a key that is not here any m
 // applyEvent writes what one event means here. It depends on the event and on what
 // is stored, and the same event again changes nothing.
 func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
-	own, mine, err := svc.closeOwn(tx, s)
+	own, mine, err := svc.closeAnsweredRows(tx, s)
 	if err != nil {
 		return err
 	}
@@ -29,12 +29,12 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 	switch s.Subject.Kind {
 	case ledger.OfHandoff:
 	case ledger.OfCase:
-		return svc.reassigned(tx, s)
+		return svc.applyReassignment(tx, s)
 	default:
 		// Both acts may put a sealing key in force that is not here: the node was put back to
 		// an earlier day, or it replaced the key of its restore before the renewal arrived.
 		if (s.Act == ledger.Rotate || s.Act == ledger.Renew) && s.Actor == ledger.NodeID(svc.cfg.Self) {
-			tx.After(func() { ring(svc.house) })
+			tx.After(func() { ring(svc.housekeeping) })
 		}
 		return nil
 	}
@@ -50,15 +50,15 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 			return err
 		}
 	}
-	svc.follow(&rec, s)
+	svc.copyLedgerState(&rec, s)
 	if found && svc.parted() && svc.past.again[effectPrint(s.Event)] {
 		return putRecord(tx, rec) // it was carried out before this node returned
 	}
-	if err := svc.say(tx, rec, s, own, mine); err != nil {
+	if err := svc.storeMessage(tx, rec, s, own, mine); err != nil {
 		return err
 	}
-	if err := svc.custody(tx, &rec, s); err != nil {
-		if !settled(err) {
+	if err := svc.applyToCase(tx, &rec, s); err != nil {
+		if !isRefusal(err) {
 			return err
 		}
 		svc.misaligned.Store(true)
@@ -70,9 +70,9 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 	return putRecord(tx, rec)
 }
 
-// closeOwn closes the outbox rows that an event of this balai answers, and
+// closeAnsweredRows closes the outbox rows that an event of this balai answers, and
 // returns what was written on them.
-func (svc *Service) closeOwn(tx casework.Tx, s pulledEvent) (w message, mine bool, err error) {
+func (svc *Service) closeAnsweredRows(tx casework.Tx, s pulledEvent) (w message, mine bool, err error) {
 	if s.Actor != ledger.NodeID(svc.cfg.Self) {
 		return w, false, nil
 	}
@@ -82,7 +82,7 @@ func (svc *Service) closeOwn(tx casework.Tx, s pulledEvent) (w message, mine boo
 	}
 	for _, r := range rows {
 		if overtakes(s, r) {
-			if err := svc.end(tx, r, Rejected, "withdrawn before the ledger had it", 0); err != nil {
+			if err := svc.closeOutRow(tx, r, Rejected, "withdrawn before the ledger had it", 0); err != nil {
 				return w, false, err
 			}
 			continue
@@ -91,7 +91,7 @@ func (svc *Service) closeOwn(tx casework.Tx, s pulledEvent) (w message, mine boo
 		if w, err = loadMessage(tx, r); err != nil {
 			return w, false, err
 		}
-		if err := svc.end(tx, r, Committed, "", s.N); err != nil {
+		if err := svc.closeOutRow(tx, r, Committed, "", s.N); err != nil {
 			return w, false, err
 		}
 	}
@@ -158,7 +158,7 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 		return rec, err
 	}
 	if _, err = svc.cfg.Cases.Freeze(tx, "", rec.Case, b.Mark(), rec.ID, rec.To); err != nil {
-		if !settled(err) {
+		if !isRefusal(err) {
 			return rec, err
 		}
 		svc.misaligned.Store(true) // it may have left more than once since
@@ -186,27 +186,27 @@ func (svc *Service) caseOf(tx casework.Tx, handle string) (casework.CaseID, erro
 	return id, err
 }
 
-// follow copies into rec what the event and the ledger say.
-func (svc *Service) follow(rec *record, s pulledEvent) {
+// copyLedgerState copies into rec what the event and the ledger say.
+func (svc *Service) copyLedgerState(rec *record, s pulledEvent) {
 	rec.Event = s.N
 	if s.Act != ledger.Deliver && s.Act != ledger.Read && s.Act != ledger.Fade {
-		rec.Aside = wall(0) // the other side is there after all
+		rec.Aside = wallTime(0) // the other side is there after all
 		rec.Stage, rec.Head, rec.Last = s.Outcome.Stage.String(), s.Outcome.Head, s.Act.String()
 		if s.step.Reason != 0 {
 			rec.Reason = reasonWord(s.Act, s.step.Reason)
 		}
 	}
 	h := s.h
-	rec.Ticks.Committed, rec.Ticks.Delivered, rec.Ticks.Read, rec.Ticks.Answered = wall(h.Offered), wall(h.Delivered), wall(h.Read), wall(h.Answered)
-	rec.Deadline, rec.Expected, rec.Ended = wall(h.Deadline), wall(h.Expected), wall(h.Ended)
+	rec.Ticks.Committed, rec.Ticks.Delivered, rec.Ticks.Read, rec.Ticks.Answered = wallTime(h.Offered), wallTime(h.Delivered), wallTime(h.Read), wallTime(h.Answered)
+	rec.Deadline, rec.Expected, rec.Ended = wallTime(h.Deadline), wallTime(h.Expected), wallTime(h.Ended)
 	if h.Stage.Ended() {
-		rec.Deadline = wall(0) // what is left is the time until the last word fades
+		rec.Deadline = wallTime(0) // what is left is the time until the last word fades
 	}
 	rec.Conditional, rec.Redirect, rec.Epoch = h.Conditional, casework.BalaiCode(h.Redirect), max(rec.Epoch, s.Outcome.Epoch)
 }
 
-// say files what was said along with the event.
-func (svc *Service) say(tx casework.Tx, rec record, s pulledEvent, own message, mine bool) error {
+// storeMessage files what was said along with the event.
+func (svc *Service) storeMessage(tx casework.Tx, rec record, s pulledEvent, own message, mine bool) error {
 	if s.summary == nil && s.message == nil && !mine && !s.closed {
 		return nil
 	}
@@ -250,10 +250,10 @@ func clipSummary(s referral.Summary) referral.Summary {
 	return s
 }
 
-// custody lets the case here follow the handoff.
-func (svc *Service) custody(tx casework.Tx, rec *record, s pulledEvent) error {
+// applyToCase lets the case here follow the handoff.
+func (svc *Service) applyToCase(tx casework.Tx, rec *record, s pulledEvent) error {
 	if rec.Box == referral.In {
-		return svc.atDestination(tx, rec, s)
+		return svc.applyAtDestination(tx, rec, s)
 	}
 	if rec.Kind != referral.Transfer {
 		return nil
@@ -262,10 +262,10 @@ func (svc *Service) custody(tx casework.Tx, rec *record, s pulledEvent) error {
 		svc.misaligned.Store(true)
 		return nil
 	}
-	return svc.atSource(tx, rec, s)
+	return svc.applyAtSource(tx, rec, s)
 }
 
-func (svc *Service) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
+func (svc *Service) applyAtSource(tx casework.Tx, rec *record, s pulledEvent) error {
 	if err := svc.cfg.Cases.SawEpoch(tx, rec.Case, s.Outcome.Epoch); err != nil {
 		return err
 	}
@@ -291,20 +291,20 @@ func (svc *Service) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
 			Handoff: rec.ID,
 			To:      rec.To,
 			Epoch:   s.Outcome.Epoch,
-			At:      svc.cameOn(*rec, p.Talk, s.Time.Time()),
+			At:      svc.arrivalTime(*rec, p.Talk, s.Time.Time()),
 			Contact: contactIn(p.Talk, rec.To),
 		})
-		if err != nil && !settled(err) || !rec.Forgot && before.Revision == rec.Frozen {
+		if err != nil && !isRefusal(err) || !rec.Forgot && before.Revision == rec.Frozen {
 			return err
 		}
-		return errors.Join(err, svc.wrote(tx, *rec))
+		return errors.Join(err, svc.forwardChanges(tx, *rec))
 	default:
 		if rec.Packet == packetLost {
 			rec.Trouble = ""
 		}
 		if rec.Accepted { // the other side may have written addenda
 			rec.Follow = followWanted
-			svc.expect(tx, rec.ID)
+			svc.scheduleFetch(tx, rec.ID)
 		}
 		_, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
 		return err
@@ -312,9 +312,9 @@ func (svc *Service) atSource(tx casework.Tx, rec *record, s pulledEvent) error {
 	return nil
 }
 
-// wrote lets what was written since a case was on offer follow it. The other end may
+// forwardChanges lets what was written since a case was on offer follow it. The other end may
 // have fetched the addenda before this node was set back to an earlier day.
-func (svc *Service) wrote(tx casework.Tx, rec record) error {
+func (svc *Service) forwardChanges(tx casework.Tx, rec record) error {
 	c, err := casework.CaseOf(tx, rec.Case)
 	if err != nil || c.State != casework.HandedOver {
 		return err
@@ -323,7 +323,7 @@ func (svc *Service) wrote(tx casework.Tx, rec record) error {
 	if rec.Forgot {
 		forgotten = rec.Created
 	}
-	return errors.Join(putRecord(tx, rec), svc.passOn(tx, c, forgotten))
+	return errors.Join(putRecord(tx, rec), svc.forwardAddenda(tx, c, forgotten))
 }
 
 // contactIn is whom to call at a balai, as its handover record says.
@@ -336,7 +336,7 @@ func contactIn(talk []referral.Remark, at casework.BalaiCode) (contact string) {
 	return contact
 }
 
-func (svc *Service) atDestination(tx casework.Tx, rec *record, s pulledEvent) error {
+func (svc *Service) applyAtDestination(tx casework.Tx, rec *record, s pulledEvent) error {
 	transfer := rec.Kind == referral.Transfer
 	switch stage := s.Outcome.Stage; {
 	case s.Act == ledger.Offer:
@@ -346,16 +346,16 @@ func (svc *Service) atDestination(tx casework.Tx, rec *record, s pulledEvent) er
 	case s.Act == ledger.Deliver, s.Act == ledger.Read, s.Act == ledger.Fade, !transfer:
 	case s.Act == ledger.Accept:
 		rec.Accepted, rec.Packet = true, packetFetching
-		svc.expect(tx, rec.ID)
+		svc.scheduleFetch(tx, rec.ID)
 	case stage == ledger.Received:
 		rec.Follow = followWanted
-		svc.expect(tx, rec.ID)
+		svc.scheduleFetch(tx, rec.ID)
 		if rec.Case == "" { // restored: the file comes again, and the case is ours with it
 			return nil
 		}
 		p, err := loadCorrespondence(tx, *rec)
 		if err == nil {
-			_, err = svc.cfg.Cases.TakeOver(tx, rec.Case, rec.ID, s.Outcome.Epoch, svc.cameOn(*rec, p.Talk, s.Time.Time()))
+			_, err = svc.cfg.Cases.TakeOver(tx, rec.Case, rec.ID, s.Outcome.Epoch, svc.arrivalTime(*rec, p.Talk, s.Time.Time()))
 		}
 		return err
 	case stage.Ended():
@@ -385,10 +385,10 @@ func (svc *Service) queueReceipt(tx casework.Tx, rec record, act ledger.Act) err
 	return svc.enqueue(tx, &row)
 }
 
-// reassigned carries out what officers decided about a case whose balai was
+// applyReassignment carries out what officers decided about a case whose balai was
 // silent beyond its lease. If it was ours it is not any more: what is here is
 // kept, read-only.
-func (svc *Service) reassigned(tx casework.Tx, s pulledEvent) error {
+func (svc *Service) applyReassignment(tx casework.Tx, s pulledEvent) error {
 	id, err := svc.caseOf(tx, s.Subject.ID().String())
 	if err != nil || id == "" {
 		return err
@@ -409,10 +409,10 @@ func (svc *Service) reassigned(tx casework.Tx, s pulledEvent) error {
 		return svc.cfg.Cases.SawEpoch(tx, id, s.Outcome.Epoch)
 	default:
 		if err = svc.endOpen(tx, &c, s); err == nil {
-			err = svc.takenAway(tx, id, by, to, s)
+			err = svc.surrenderCase(tx, id, by, to, s)
 		}
 	}
-	if settled(err) {
+	if isRefusal(err) {
 		svc.cfg.Log.Error("what officers decided about a case could not be carried out here", "case", id, "event", s.N, "err", err)
 		return nil
 	}
@@ -429,19 +429,19 @@ func (svc *Service) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) err
 		return err
 	}
 	rec.Stage, rec.Head, rec.Event, rec.Ended = ledger.Lapsed.String(), s.Outcome.Head, s.N, s.Time.Time()
-	rec.Deadline = wall(0)
+	rec.Deadline = wallTime(0)
 	if c.State == casework.OnOffer {
 		_, err = svc.cfg.Cases.Thaw(tx, c.ID, rec.ID)
 	} else {
 		_, err = svc.cfg.Cases.Release(tx, c.ID, rec.ID)
 	}
-	if err != nil && !settled(err) {
+	if err != nil && !isRefusal(err) {
 		return err
 	}
 	return putRecord(tx, rec)
 }
 
-func (svc *Service) takenAway(tx casework.Tx, id casework.CaseID, by casework.HandoffID, to casework.BalaiCode, s pulledEvent) error {
+func (svc *Service) surrenderCase(tx casework.Tx, id casework.CaseID, by casework.HandoffID, to casework.BalaiCode, s pulledEvent) error {
 	if err := svc.cfg.Cases.Unclose(tx, id); err != nil {
 		return err
 	}
@@ -465,5 +465,5 @@ func (svc *Service) takenAway(tx casework.Tx, id casework.CaseID, by casework.Ha
 	if err != nil {
 		return err
 	}
-	return svc.passOn(tx, c, s.Time.Time())
+	return svc.forwardAddenda(tx, c, s.Time.Time())
 }

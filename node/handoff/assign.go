@@ -38,7 +38,7 @@ func (svc *Service) Assign(ctx context.Context, by casework.Actor, ids []casewor
 				return err
 			}
 			rec.Staff = to
-			if err := errors.Join(putRecord(tx, rec), svc.record(tx, x)); err != nil {
+			if err := errors.Join(putRecord(tx, rec), svc.audit(tx, x)); err != nil {
 				return err
 			}
 		}
@@ -59,11 +59,11 @@ func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework
 		if err := svc.may(tx, by, casework.PrepareOffer, rec); err != nil {
 			return err
 		}
-		if !svc.orphaned(rec) && !rec.open() {
+		if !svc.orphaned(rec) && !rec.needsFollowUp() {
 			return casework.Conflict.Because("only an offer that came to nothing, or a service referral to a balai that has left, can be laid aside")
 		}
 		rec.Aside = svc.now()
-		if err := errors.Join(putRecord(tx, rec), svc.record(tx, x)); err != nil {
+		if err := errors.Join(putRecord(tx, rec), svc.audit(tx, x)); err != nil {
 			return err
 		}
 		h, err = svc.view(tx, by, id)
@@ -75,9 +75,9 @@ func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework
 	return h, nil
 }
 
-// open reports whether r is an offer that came to nothing, after which nobody has said
+// needsFollowUp reports whether r is an offer that came to nothing, after which nobody has said
 // what becomes of the person.
-func (r record) open() bool { return r.CameToNothing() && r.Aside.IsZero() }
+func (r record) needsFollowUp() bool { return r.CameToNothing() && r.Aside.IsZero() }
 
 // orphaned reports whether r waits for a balai that has left for good.
 func (svc *Service) orphaned(r record) bool {

@@ -81,8 +81,8 @@ func (svc *Service) silence() time.Duration {
 	return max(casework.Since(svc.now(), heard.Time()), time.Duration(time.Since(svc.opened).Nanoseconds()-svc.heardAt.Load()))
 }
 
-// hear notes the time of the last event.
-func (svc *Service) hear(last ledger.Time) {
+// noteLedgerTime notes the time of the last event.
+func (svc *Service) noteLedgerTime(last ledger.Time) {
 	if svc.heard.Swap(int64(last)) != int64(last) {
 		svc.heardAt.Store(time.Since(svc.opened).Nanoseconds())
 	}
@@ -112,26 +112,26 @@ func (svc *Service) custodyOf(tx casework.Tx, handle string) (k ledger.Custody, 
 	return k, level, err
 }
 
-// astray reports whether a case that stands so here does not stand as the ledger says.
-func (svc *Service) astray(here casework.State, k ledger.Custody) bool {
+// contradictsLedger reports whether a case that stands so here does not stand as the ledger says.
+func (svc *Service) contradictsLedger(here casework.State, k ledger.Custody) bool {
 	held := here == casework.Open || here == casework.OnOffer || here == casework.Closed
 	return held != (k.Owner == ledger.NodeID(svc.cfg.Self)) && here != casework.Arriving || here == casework.Open && !k.Open.IsZero()
 }
 
-// straighten lets the cases here stand as the ledger says, once all of it is
+// alignIfNeeded lets the cases here stand as the ledger says, once all of it is
 // written here: after a start, and when something could not be carried out.
-func (svc *Service) straighten(ctx context.Context) error {
+func (svc *Service) alignIfNeeded(ctx context.Context) error {
 	if !svc.misaligned.Swap(false) {
 		return nil
 	}
-	err := svc.straightenNow(ctx)
+	err := svc.alignAllCases(ctx)
 	if err != nil {
 		svc.misaligned.Store(true)
 	}
 	return err
 }
 
-func (svc *Service) straightenNow(ctx context.Context) error {
+func (svc *Service) alignAllCases(ctx context.Context) error {
 	type place struct {
 		id     casework.CaseID
 		handle string
@@ -153,14 +153,14 @@ func (svc *Service) straightenNow(ctx context.Context) error {
 	}
 	all = slices.DeleteFunc(all, func(c place) bool {
 		k, known := theirs[c.handle]
-		return !known || !svc.astray(c.state, k)
+		return !known || !svc.contradictsLedger(c.state, k)
 	})
 	if len(all) == 0 {
 		return nil
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for _, c := range all {
-			if err := svc.stand(tx, c.id); err != nil {
+			if err := svc.alignCase(tx, c.id); err != nil {
 				return err
 			}
 		}
@@ -168,27 +168,27 @@ func (svc *Service) straightenNow(ctx context.Context) error {
 	})
 }
 
-// stand lets one case stand as the ledger says. What is on its way here by events or
+// alignCase lets one case stand as the ledger says. What is on its way here by events or
 // as a file is left to them.
-func (svc *Service) stand(tx casework.Tx, id casework.CaseID) error {
+func (svc *Service) alignCase(tx casework.Tx, id casework.CaseID) error {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return err
 	}
 	k, level, err := svc.custodyOf(tx, c.Handle)
-	if err != nil || k.Owner == "" || !svc.astray(c.State, k) {
+	if err != nil || k.Owner == "" || !svc.contradictsLedger(c.State, k) {
 		return err
 	}
 	if !level {
 		svc.misaligned.Store(true)
 		return nil
 	}
-	return svc.put(tx, c, k)
+	return svc.correctCustody(tx, c, k)
 }
 
-// comes reports whether a file of a case is still to be fetched that is newer than
+// awaitsNewerFile reports whether a file of a case is still to be fetched that is newer than
 // an epoch.
-func (svc *Service) comes(tx casework.Tx, handle string, than uint64) (found bool, err error) {
+func (svc *Service) awaitsNewerFile(tx casework.Tx, handle string, than uint64) (found bool, err error) {
 	err = eachRecord(tx, func(r record) (bool, error) {
 		found = r.Handle == handle && r.wantsPacket() && r.Epoch > than
 		return !found, nil
@@ -196,30 +196,30 @@ func (svc *Service) comes(tx casework.Tx, handle string, than uint64) (found boo
 	return found, err
 }
 
-// align gives each case here the custodian that the ledger names, where what was
+// alignAfterRestore gives each case here the custodian that the ledger names, where what was
 // followed here says otherwise. What is here is kept, if only to be read.
-func (svc *Service) align(tx casework.Tx, theirs map[string]ledger.Custody) error {
+func (svc *Service) alignAfterRestore(tx casework.Tx, theirs map[string]ledger.Custody) error {
 	var wrong []casework.Case
 	err := eachCase(tx, func(c casework.Case) {
-		if k, known := theirs[c.Handle]; known && svc.astray(c.State, k) {
+		if k, known := theirs[c.Handle]; known && svc.contradictsLedger(c.State, k) {
 			wrong = append(wrong, c)
 		}
 	})
 	for i := 0; err == nil && i < len(wrong); i++ {
-		err = svc.put(tx, wrong[i], theirs[wrong[i].Handle])
+		err = svc.correctCustody(tx, wrong[i], theirs[wrong[i].Handle])
 	}
 	return err
 }
 
-// put does to one case what custody says, unless a newer file of it is on its way.
-func (svc *Service) put(tx casework.Tx, c casework.Case, k ledger.Custody) error {
+// correctCustody does to one case what custody says, unless a newer file of it is on its way.
+func (svc *Service) correctCustody(tx casework.Tx, c casework.Case, k ledger.Custody) error {
 	if c.State == casework.HandedOver {
-		if comes, err := svc.comes(tx, c.Handle, c.Epoch); err != nil || comes {
+		if comes, err := svc.awaitsNewerFile(tx, c.Handle, c.Epoch); err != nil || comes {
 			return err
 		}
 	}
-	err := svc.follows(tx, c, k)
-	if settled(err) {
+	err := svc.applyCustody(tx, c, k)
+	if isRefusal(err) {
 		svc.cfg.Log.Error("a case does not stand as the ledger says", "case", c.ID, "err", err)
 		return nil
 	}
@@ -227,8 +227,8 @@ func (svc *Service) put(tx casework.Tx, c casework.Case, k ledger.Custody) error
 	return err
 }
 
-// follows does to one case what custody says.
-func (svc *Service) follows(tx casework.Tx, c casework.Case, k ledger.Custody) error {
+// applyCustody does to one case what custody says.
+func (svc *Service) applyCustody(tx casework.Tx, c casework.Case, k ledger.Custody) error {
 	by := casework.HandoffID(ledger.ID(k.Head[:len(ledger.ID{})]).String()) // this state of the ledger moved it
 	if k.Owner != ledger.NodeID(svc.cfg.Self) {
 		s := pulledEvent{Event: ledger.Event{Time: k.Since, Outcome: ledger.Outcome{Epoch: k.Epoch}}}
@@ -237,7 +237,7 @@ func (svc *Service) follows(tx casework.Tx, c casework.Case, k ledger.Custody) e
 				return err
 			}
 		}
-		return svc.takenAway(tx, c.ID, by, casework.BalaiCode(k.Owner), s)
+		return svc.surrenderCase(tx, c.ID, by, casework.BalaiCode(k.Owner), s)
 	}
 	if c.State == casework.HandedOver {
 		if _, err := svc.cfg.Cases.TakeBack(tx, c.ID, by, k.Epoch); err != nil {

@@ -33,20 +33,20 @@ var (
 // errSealed says all that may be said about an envelope that does not open.
 var errSealed = errors.New("handoff: the envelope is not for us, altered, in another order, or cut")
 
-// place says what an envelope is for. It is bound to the text: an envelope does
+// envelopeAddress says what an envelope is for. It is bound to the text: an envelope does
 // not open as part of another handoff.
-type place struct {
+type envelopeAddress struct {
 	Federation ledger.Hash
 	Handoff    ledger.ID
 	From, To   ledger.NodeID // who sealed it, and who may open it
 	Part       string        // summary, packet, addenda, or the name of an act
 }
 
-func (svc *Service) placeOf(id ledger.ID, from, to casework.BalaiCode, part string) place {
-	return place{Federation: svc.cfg.Federation, Handoff: id, From: ledger.NodeID(from), To: ledger.NodeID(to), Part: part}
+func (svc *Service) addressOf(id ledger.ID, from, to casework.BalaiCode, part string) envelopeAddress {
+	return envelopeAddress{Federation: svc.cfg.Federation, Handoff: id, From: ledger.NodeID(from), To: ledger.NodeID(to), Part: part}
 }
 
-func (p place) info(key ledger.KeyID) []byte {
+func (p envelopeAddress) info(key ledger.KeyID) []byte {
 	b := append([]byte("SERASI sealed v1\x00"), p.Federation[:]...)
 	b = append(b, p.Handoff[:]...)
 	for _, s := range []string{string(p.From), string(p.To), string(key[:]), p.Part} {
@@ -57,7 +57,7 @@ func (p place) info(key ledger.KeyID) []byte {
 }
 
 // sealTo writes what src holds to dst, for the owner of the public key only.
-func sealTo(dst io.Writer, src io.Reader, public []byte, at place) error {
+func sealTo(dst io.Writer, src io.Reader, public []byte, at envelopeAddress) error {
 	to, err := hpke.MLKEM768X25519().NewPublicKey(public)
 	if err != nil {
 		return fmt.Errorf("read a sealing key: %w", err)
@@ -115,7 +115,7 @@ type keyring func(ledger.KeyID) hpke.PrivateKey
 
 // openSealed returns the text of an envelope as a stream. Until it has given
 // io.EOF the text may be only a part: use nothing of it before.
-func openSealed(src io.Reader, keys keyring, at place) (io.Reader, error) {
+func openSealed(src io.Reader, keys keyring, at envelopeAddress) (io.Reader, error) {
 	head := make([]byte, headerSize)
 	if _, err := io.ReadFull(src, head); err != nil {
 		return nil, sealedOr(err)
@@ -132,7 +132,7 @@ func openSealed(src io.Reader, keys keyring, at place) (io.Reader, error) {
 	if err != nil {
 		return nil, errSealed
 	}
-	return &opened{src: bufio.NewReaderSize(src, chunkSize+tagSize+1), from: from, buf: make([]byte, chunkSize+tagSize)}, nil
+	return &envelopeReader{src: bufio.NewReaderSize(src, chunkSize+tagSize+1), from: from, buf: make([]byte, chunkSize+tagSize)}, nil
 }
 
 // sealedOr keeps the errors of a disk apart from those of an envelope.
@@ -143,8 +143,8 @@ func sealedOr(err error) error {
 	return err
 }
 
-// opened reads the chunks of an envelope.
-type opened struct {
+// envelopeReader reads the chunks of an envelope.
+type envelopeReader struct {
 	src  *bufio.Reader
 	from *hpke.Recipient
 	buf  []byte
@@ -152,7 +152,7 @@ type opened struct {
 	end  error  // after text
 }
 
-func (o *opened) Read(p []byte) (int, error) {
+func (o *envelopeReader) Read(p []byte) (int, error) {
 	for len(o.text) == 0 {
 		if o.end != nil {
 			return 0, o.end
@@ -164,7 +164,7 @@ func (o *opened) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-func (o *opened) next() ([]byte, error) {
+func (o *envelopeReader) next() ([]byte, error) {
 	sealed, last, err := nextChunk(o.src, o.buf)
 	if err != nil {
 		return nil, err

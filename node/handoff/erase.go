@@ -40,16 +40,16 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) (about 
 			return nil, err
 		}
 	}
-	if err := svc.strike(ctx, cases); err != nil {
+	if err := svc.removeFromPrepared(ctx, cases); err != nil {
 		return nil, err
 	}
 	return about, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.redactCompanions(tx, cases, due) })
 }
 
-// strike takes cases out of offers that were prepared for several people and lie with
+// removeFromPrepared takes cases out of offers that were prepared for several people and lie with
 // the case of another. One that still waits goes back to who prepared it: its letter
 // spoke of all of them.
-func (svc *Service) strike(ctx context.Context, cases []casework.CaseID) error {
+func (svc *Service) removeFromPrepared(ctx context.Context, cases []casework.CaseID) error {
 	gone := func(id casework.CaseID) bool { return slices.Contains(cases, id) }
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		due := map[string]referral.Prepared{}

@@ -16,7 +16,7 @@ import (
 // A TestKey is one sealing key and an envelope's place.
 type TestKey struct {
 	key hpke.PrivateKey
-	at  place
+	at  envelopeAddress
 }
 
 // NewTestKey makes a key for envelopes of one handoff and part.
@@ -25,7 +25,7 @@ func NewTestKey(handoff byte, part string) TestKey {
 	if err != nil {
 		panic(err)
 	}
-	return TestKey{key, place{Federation: ledger.Hash{1}, Handoff: ledger.ID{handoff}, From: "MGL", To: "SRK", Part: part}}
+	return TestKey{key, envelopeAddress{Federation: ledger.Hash{1}, Handoff: ledger.ID{handoff}, From: "MGL", To: "SRK", Part: part}}
 }
 
 // For is the same key with another place.

@@ -55,10 +55,10 @@ type incomingPart struct {
 	file, name string // here and there
 }
 
-// bring fetches a sealed part into a file and returns it open. It goes on where
+// download fetches a sealed part into a file and returns it open. It goes on where
 // it stopped. A part that its source has sealed anew meanwhile does not fit what
 // is here; Commit notices, and it comes again from the start.
-func (svc *Service) bring(ctx context.Context, p incomingPart) (io.ReadCloser, error) {
+func (svc *Service) download(ctx context.Context, p incomingPart) (io.ReadCloser, error) {
 	file := p.file
 	whole, err := svc.cfg.Files.Packet(file)
 	if !errors.Is(err, casework.NotFound) {
@@ -110,13 +110,13 @@ func (a *appender) Write(p []byte) (int, error) {
 // fetchPacket brings the file of a case, checks it against what was offered, and
 // adopts it.
 func (svc *Service) fetchPacket(ctx context.Context, rec record) error {
-	if newer, err := svc.newerComes(rec); err != nil || newer {
+	if newer, err := svc.yieldsToNewerFile(rec); err != nil || newer {
 		return errors.Join(err, errNewer)
 	}
 	file := "in-" + string(rec.ID)
-	sealed, err := svc.bring(ctx, incomingPart{rec.ID, rec.From, file, string(rec.ID)})
+	sealed, err := svc.download(ctx, incomingPart{rec.ID, rec.From, file, string(rec.ID)})
 	if errors.Is(err, ErrLost) {
-		return svc.lostThere(ctx, rec.ID)
+		return svc.noteLostAtDestination(ctx, rec.ID)
 	}
 	if err != nil {
 		return err
@@ -133,8 +133,8 @@ func (svc *Service) fetchPacket(ctx context.Context, rec record) error {
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.adopt(tx, rec.ID, b, a) })
 	if err != nil {
 		svc.dropBlobs(a.Blobs)
-		if settled(err) {
-			return errors.Join(err, svc.trouble(ctx, rec.ID, err))
+		if isRefusal(err) {
+			return errors.Join(err, svc.noteTrouble(ctx, rec.ID, err))
 		}
 		return err
 	}
@@ -150,8 +150,8 @@ func isBad(err error) bool {
 
 var errContent = errors.New("handoff: the packet is not the one that was offered")
 
-// trouble shows people why the file of a handoff cannot be taken in.
-func (svc *Service) trouble(ctx context.Context, id casework.HandoffID, why error) error {
+// noteTrouble shows people why the file of a handoff cannot be taken in.
+func (svc *Service) noteTrouble(ctx context.Context, id casework.HandoffID, why error) error {
 	return svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
 		rec.Trouble = inWords(why)
 		return putRecord(tx, rec)
@@ -198,13 +198,13 @@ func (svc *Service) unpack(ctx context.Context, rec record, sealed io.Reader) (b
 		Epoch:   rec.Epoch,
 		Blobs:   map[casework.DocumentID]string{},
 	}
-	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec.id(), rec.other(), svc.cfg.Self, partPacket))
+	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(rec.id(), rec.other(), svc.cfg.Self, partPacket))
 	if err != nil {
 		return b, a, err
 	}
 	sum := sha256.New()
 	docs := checkedDocuments(&b, rec.From, rec.Handle)
-	err = readPacket(io.TeeReader(plain, sum), packetLine, &b, docs, svc.keeper(ctx, owner, a.Blobs))
+	err = readPacket(io.TeeReader(plain, sum), packetLine, &b, docs, svc.blobStorer(ctx, owner, a.Blobs))
 	if err == nil && ledger.Hash(sum.Sum(nil)) != rec.Content {
 		err = errContent
 	}
@@ -224,8 +224,8 @@ func checkedDocuments(b *caseload.Bundle, from casework.BalaiCode, handle string
 	}
 }
 
-// keeper stores the contents of documents as blobs of a case.
-func (svc *Service) keeper(ctx context.Context, owner casework.CaseID, blobs map[casework.DocumentID]string) func(casework.Document, io.Reader) error {
+// blobStorer stores the contents of documents as blobs of a case.
+func (svc *Service) blobStorer(ctx context.Context, owner casework.CaseID, blobs map[casework.DocumentID]string) func(casework.Document, io.Reader) error {
 	return func(doc casework.Document, content io.Reader) error {
 		if _, twice := blobs[doc.ID]; twice {
 			return errPacket
@@ -270,7 +270,7 @@ func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b caseload.Bund
 		return err
 	}
 	if rec.Worker != "" {
-		if err := svc.cfg.Cases.Entrust(tx, "", c.ID, rec.Worker); err != nil && !settled(err) { // who has left since gets no case
+		if err := svc.cfg.Cases.Entrust(tx, "", c.ID, rec.Worker); err != nil && !isRefusal(err) { // who has left since gets no case
 			return err
 		}
 	}
@@ -306,12 +306,12 @@ func (svc *Service) takeFile(tx casework.Tx, b caseload.Bundle, a caseload.Arriv
 	if c, err = svc.cfg.Cases.TakeOver(tx, c.ID, a.Handoff, a.Epoch, svc.now()); err != nil {
 		return c, err
 	}
-	return c, errors.Join(svc.claim(tx, c), svc.stand(tx, c.ID))
+	return c, errors.Join(svc.linkHandoffs(tx, c), svc.alignCase(tx, c.ID))
 }
 
-// claim ties handoffs that were followed while the case was not here to it: also the one
+// linkHandoffs ties handoffs that were followed while the case was not here to it: also the one
 // that takes it away again.
-func (svc *Service) claim(tx casework.Tx, c casework.Case) error {
+func (svc *Service) linkHandoffs(tx casework.Tx, c casework.Case) error {
 	without, err := recordsWhere(tx, func(r record) bool { return r.Handle == c.Handle && r.Case == "" })
 	for _, r := range without {
 		r.Case = c.ID
@@ -324,12 +324,12 @@ func (svc *Service) claim(tx casework.Tx, c casework.Case) error {
 // added to.
 var errNewer = errors.New("handoff: a newer file of this case comes first")
 
-func (svc *Service) newerComes(rec record) (newer bool, err error) {
+func (svc *Service) yieldsToNewerFile(rec record) (newer bool, err error) {
 	if rec.Stage != ledger.Received.String() {
 		return false, nil
 	}
 	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		newer, err = svc.comes(tx, rec.Handle, rec.Epoch)
+		newer, err = svc.awaitsNewerFile(tx, rec.Handle, rec.Epoch)
 		return err
 	})
 	return newer, err
@@ -339,16 +339,16 @@ func (svc *Service) newerComes(rec record) (newer bool, err error) {
 // and attaches it.
 func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
 	if rec.Case == "" { // there are none
-		return svc.followed(ctx, rec.ID, nil, nil)
+		return svc.finishAddenda(ctx, rec.ID, nil, nil)
 	}
 	file := "in-" + string(rec.ID) + "-" + suffixes[partAddenda]
-	sealed, err := svc.bring(ctx, incomingPart{rec.ID, rec.other(), file, string(rec.ID) + suffixes[partAddenda]})
+	sealed, err := svc.download(ctx, incomingPart{rec.ID, rec.other(), file, string(rec.ID) + suffixes[partAddenda]})
 	if err != nil {
 		return err
 	}
 	var a caseload.Addenda
 	blobs := map[casework.DocumentID]string{}
-	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(rec.id(), rec.other(), svc.cfg.Self, partAddenda))
+	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(rec.id(), rec.other(), svc.cfg.Self, partAddenda))
 	if err == nil {
 		docs := func() ([]casework.Document, error) {
 			if a.Handoff != rec.ID {
@@ -356,22 +356,22 @@ func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
 			}
 			return a.Documents, casework.Faulty(a.Check()...)
 		}
-		err = readPacket(plain, addendaLine, &a, docs, svc.keeper(ctx, rec.Case, blobs))
+		err = readPacket(plain, addendaLine, &a, docs, svc.blobStorer(ctx, rec.Case, blobs))
 	}
 	if err = errors.Join(err, sealed.Close()); err != nil {
 		svc.dropBlobs(blobs)
 		return errors.Join(err, svc.cfg.Files.DropPacket(file))
 	}
-	if err := svc.followed(ctx, rec.ID, &a, blobs); err != nil {
+	if err := svc.finishAddenda(ctx, rec.ID, &a, blobs); err != nil {
 		svc.dropBlobs(blobs)
 		return err
 	}
 	return svc.cfg.Files.DropPacket(file)
 }
 
-// followed attaches the addenda, if there can be any, and notes that they are
+// finishAddenda attaches the addenda, if there can be any, and notes that they are
 // here.
-func (svc *Service) followed(ctx context.Context, id casework.HandoffID, a *caseload.Addenda, blobs map[casework.DocumentID]string) error {
+func (svc *Service) finishAddenda(ctx context.Context, id casework.HandoffID, a *caseload.Addenda, blobs map[casework.DocumentID]string) error {
 	return svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
 		if a != nil && !a.Empty() {
 			if err := svc.attach(tx, rec.Case, rec.other(), *a, blobs); err != nil {

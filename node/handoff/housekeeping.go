@@ -55,10 +55,10 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 	})
 }
 
-// tidy drops what handoffs that ended have kept for their time: the packet of
+// dropExpired drops what handoffs that ended have kept for their time: the packet of
 // one that moved nothing at once, that of one that was received after
 // KeepSealed, and what was told about people that never came here likewise.
-func (svc *Service) tidy(ctx context.Context) error {
+func (svc *Service) dropExpired(ctx context.Context) error {
 	now, err := svc.ledgerNow()
 	if err != nil {
 		return err

@@ -31,9 +31,9 @@ func pad(text []byte) ([]byte, error) {
 	return nil, errTooLong
 }
 
-// fits refuses what would not fit beside a command, while the person who wrote
+// checkPayloadSize refuses what would not fit beside a command, while the person who wrote
 // it is still there to shorten it.
-func fits(v any) error {
+func checkPayloadSize(v any) error {
 	text, err := json.Marshal(v)
 	if err != nil {
 		return fmt.Errorf("encode what goes with a command: %w", err)
@@ -73,7 +73,7 @@ func newMessage(act, text string, form map[string]string) message {
 }
 
 // sealText seals a value as the payload of a command.
-func sealText(v any, public []byte, at place) ([]byte, error) {
+func sealText(v any, public []byte, at envelopeAddress) ([]byte, error) {
 	text, err := json.Marshal(v)
 	if err != nil {
 		return nil, fmt.Errorf("encode what goes with a command: %w", err)
@@ -91,7 +91,7 @@ func sealText(v any, public []byte, at place) ([]byte, error) {
 
 // openText opens the payload of a command into a value and returns the text it
 // was decoded from.
-func openText(payload []byte, keys keyring, at place, into any) ([]byte, error) {
+func openText(payload []byte, keys keyring, at envelopeAddress, into any) ([]byte, error) {
 	r, err := openSealed(bytes.NewReader(payload), keys, at)
 	if err != nil {
 		return nil, err

@@ -53,19 +53,19 @@ func (svc *Service) Offer(ctx context.Context, by casework.Actor, o referral.New
 func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.NewOffer, also func(casework.Tx, []referral.Handoff) error) ([]referral.Handoff, error) {
 	o = o.WithDefaults()
 	var err error
-	if o.To, err = svc.heir(o.To); err != nil {
+	if o.To, err = svc.successorOf(o.To); err != nil {
 		return nil, err
 	}
 	if err := errors.Join(casework.Faulty(o.Check(svc.cfg.Self)...), svc.writable()); err != nil {
 		return nil, err
 	}
-	if err := svc.knows(o.To); err != nil {
+	if err := svc.checkDestination(o.To); err != nil {
 		return nil, err
 	}
 	group := ""
 	if len(o.Cases) > 1 {
 		group = svc.cfg.NewID()
-		if err := svc.groundless(by, o); err != nil {
+		if err := svc.checkLegalBases(by, o); err != nil {
 			return nil, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
 		}
 	}
@@ -90,10 +90,10 @@ func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.New
 				return err
 			}
 		}
-		list := made(drafts)
+		list := queuedHandoffs(drafts)
 		for i, h := range list {
 			h.Deadline = drafts[i].due
-			if err := svc.onPaper(tx, by, h, ledger.Offer.String(), referral.Said{}); err != nil {
+			if err := svc.writeLetter(tx, by, h, ledger.Offer.String(), referral.Said{}); err != nil {
 				return err
 			}
 		}
@@ -107,11 +107,11 @@ func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.New
 		return nil, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
 	}
 	svc.cfg.Point("offer.queued")
-	return made(drafts), nil
+	return queuedHandoffs(drafts), nil
 }
 
-// made returns the handoffs of drafts as they wait in the outbox.
-func made(drafts []draft) []referral.Handoff {
+// queuedHandoffs returns the handoffs of drafts as they wait in the outbox.
+func queuedHandoffs(drafts []draft) []referral.Handoff {
 	out := make([]referral.Handoff, 0, len(drafts))
 	for _, dr := range drafts {
 		h := dr.rec.Handoff
@@ -121,9 +121,9 @@ func made(drafts []draft) []referral.Handoff {
 	return out
 }
 
-// heir is the balai that goes on for the one with a code: its successor if it
+// successorOf is the balai that goes on for the one with a code: its successor if it
 // was merged, and otherwise itself. A letter may still name the old one.
-func (svc *Service) heir(code casework.BalaiCode) (casework.BalaiCode, error) {
+func (svc *Service) successorOf(code casework.BalaiCode) (casework.BalaiCode, error) {
 	for {
 		m, _, err := svc.member(code)
 		if err != nil || m.Successor == "" {
@@ -133,9 +133,9 @@ func (svc *Service) heir(code casework.BalaiCode) (casework.BalaiCode, error) {
 	}
 }
 
-// knows refuses a destination that the ledger has never heard of. One that is
+// checkDestination refuses a destination that the ledger has never heard of. One that is
 // away or suspended is only waited for.
-func (svc *Service) knows(to casework.BalaiCode) error {
+func (svc *Service) checkDestination(to casework.BalaiCode) error {
 	m, ok, err := svc.member(to)
 	if err != nil {
 		return err
@@ -184,7 +184,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 	dr.sum = b.Summary(now.In(svc.cfg.Zone))
 	dr.sum.Reason, dr.sum.Wanted, dr.sum.Given, dr.sum.Health = o.Reason, o.Wanted, o.Given, o.Health
 	dr.sum.Journey, dr.sum.Contact, dr.sum.Basis = o.Journey, o.Contact, o.Ground(id).Basis
-	if err := fits(dr.sum); err != nil {
+	if err := checkPayloadSize(dr.sum); err != nil {
 		return dr, err
 	}
 	dr.rec = record{Handoff: referral.Handoff{
@@ -239,9 +239,9 @@ func (svc *Service) mayShare(tx casework.Tx, basis casework.Basis, id casework.C
 	return err
 }
 
-// groundless names every case of a collective offer that there is no basis to
+// checkLegalBases names every case of a collective offer that there is no basis to
 // share, so that all of them can be seen to at once.
-func (svc *Service) groundless(by casework.Actor, o referral.NewOffer) error {
+func (svc *Service) checkLegalBases(by casework.Actor, o referral.NewOffer) error {
 	var faults []casework.Fault
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		for _, id := range o.Cases {
@@ -309,7 +309,7 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.New
 	} else if err := svc.cfg.Cases.Link(tx, rec.Case, rec.ID); err != nil {
 		return err
 	}
-	if err := follows(tx, *rec); err != nil {
+	if err := linkToPrevious(tx, *rec); err != nil {
 		return err
 	}
 	alone := o.Alone(rec.Case) // what is said of one person is not kept with another
@@ -319,7 +319,7 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.New
 		Offer:  terms,
 		By:     by.User,
 	}
-	row.Staff = staff(rec.Salt, by.User)
+	row.Staff = staffPseudonym(rec.Salt, by.User)
 	if err := errors.Join(putRecord(tx, *rec), putCorrespondence(tx, *rec, correspondence{
 		Summary: &dr.sum,
 		Terms:   &alone,
@@ -330,7 +330,7 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.New
 	if rec.Basis != casework.ByConsent {
 		x.what += ", basis " + string(rec.Basis)
 	}
-	return svc.record(tx, x)
+	return svc.audit(tx, x)
 }
 
 // freeze freezes the case as packed and notes the custody the offer rests on:

@@ -76,8 +76,8 @@ func notSentOn(tx casework.Tx, rec record) error {
 	return err
 }
 
-// follows ties a new handoff to the one it goes on from.
-func follows(tx casework.Tx, rec record) error {
+// linkToPrevious ties a new handoff to the one it goes on from.
+func linkToPrevious(tx casework.Tx, rec record) error {
 	if rec.Follows == "" {
 		return nil
 	}

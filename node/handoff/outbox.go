@@ -130,9 +130,9 @@ func loadMessage(tx casework.Tx, r outRow) (w message, err error) {
 	return w, nil
 }
 
-// end closes r. What was written on it has gone to the talk of the handoff, or
+// closeOutRow closes r. What was written on it has gone to the talk of the handoff, or
 // is of no use any more, and what was sealed is in the ledger or void.
-func (svc *Service) end(tx casework.Tx, r outRow, state, reason string, event uint64) error {
+func (svc *Service) closeOutRow(tx casework.Tx, r outRow, state, reason string, event uint64) error {
 	r.State, r.Reason, r.Event, r.Ended = state, reason, event, svc.now()
 	if r.HasWord {
 		if err := tx.Delete(table.Correspondence, r.Held, messageRow(r.ID)); err != nil {
@@ -153,7 +153,7 @@ func (svc *Service) end(tx casework.Tx, r outRow, state, reason string, event ui
 // reject closes a row that can never take effect, and undoes what was done here
 // because of it.
 func (svc *Service) reject(tx casework.Tx, r outRow, words string) error {
-	if err := svc.end(tx, r, Rejected, words, 0); err != nil {
+	if err := svc.closeOutRow(tx, r, Rejected, words, 0); err != nil {
 		return err
 	}
 	if svc.cfg.Letters != nil && r.Handoff != "" {
@@ -170,10 +170,10 @@ func (svc *Service) reject(tx casework.Tx, r outRow, words string) error {
 	}
 	rec.Stage, rec.Ended, rec.Reason = stageRejected, svc.now(), words
 	if rec.Kind == referral.Transfer {
-		if _, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID); err != nil && !settled(err) {
+		if _, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID); err != nil && !isRefusal(err) {
 			return fmt.Errorf("thaw case %s: %w", rec.Case, err)
 		}
-		if err := svc.stand(tx, rec.Case); err != nil { // perhaps it was refused because the case is elsewhere
+		if err := svc.alignCase(tx, rec.Case); err != nil { // perhaps it was refused because the case is elsewhere
 			return err
 		}
 	}

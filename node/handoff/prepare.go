@@ -34,7 +34,7 @@ type preparedPlace struct {
 func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in referral.NewPrepared) (referral.Prepared, error) {
 	p := referral.Prepared{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.now()}
 	return svc.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
-		waiting, err := openMarks(tx)
+		waiting, err := openPreparedIDs(tx)
 		if err == nil && len(waiting) >= maxPrepared {
 			err = casework.TooMany.Because("too much waits for the head already; have some of it decided first")
 		}
@@ -81,7 +81,7 @@ func (svc *Service) keepPrepared(
 	if in.Offer != nil {
 		whole := in.Offer.WithDefaults()
 		var err error
-		if whole.To, err = svc.heir(whole.To); err != nil {
+		if whole.To, err = svc.successorOf(whole.To); err != nil {
 			return referral.Prepared{}, err
 		}
 		in.Offer = &whole
@@ -90,7 +90,7 @@ func (svc *Service) keepPrepared(
 		return referral.Prepared{}, err
 	}
 	if in.Offer != nil {
-		if err := svc.knows(in.Offer.To); err != nil {
+		if err := svc.checkDestination(in.Offer.To); err != nil {
 			return referral.Prepared{}, err
 		}
 	}
@@ -102,7 +102,7 @@ func (svc *Service) keepPrepared(
 		if err := errors.Join(first(tx), svc.mayPrepare(tx, by, in)); err != nil {
 			return err
 		}
-		owner, err := svc.place(tx, &p, in)
+		owner, err := svc.locatePrepared(tx, &p, in)
 		if err != nil {
 			return err
 		}
@@ -111,7 +111,7 @@ func (svc *Service) keepPrepared(
 		if in.Ask {
 			p.State = referral.PreparedWaiting
 		}
-		return errors.Join(putPrepared(tx, owner, p), svc.record(tx, x))
+		return errors.Join(putPrepared(tx, owner, p), svc.audit(tx, x))
 	})
 	if err != nil {
 		return referral.Prepared{}, svc.denied(ctx, x, err)
@@ -128,9 +128,9 @@ func steps() (all []string) {
 	return all
 }
 
-// place finds whom a preparation belongs to, and checks an answer against the
+// locatePrepared finds whom a preparation belongs to, and checks an answer against the
 // handoff it is for.
-func (svc *Service) place(tx casework.Tx, p *referral.Prepared, in referral.NewPrepared) (owner string, err error) {
+func (svc *Service) locatePrepared(tx casework.Tx, p *referral.Prepared, in referral.NewPrepared) (owner string, err error) {
 	if in.Offer != nil {
 		p.Case, p.To = in.Offer.Cases[0], in.Offer.To
 		return string(p.Case), nil
@@ -185,10 +185,10 @@ func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) 
 		if err := svc.mayPrepare(tx, by, p.What); err != nil {
 			return err
 		}
-		if p, err = svc.closed(tx, by, p); err != nil {
+		if p, err = svc.hideHandedOver(tx, by, p); err != nil {
 			return err
 		}
-		return svc.record(tx, x)
+		return svc.audit(tx, x)
 	})
 	if err != nil {
 		return referral.Prepared{}, svc.denied(ctx, x, err)
@@ -196,8 +196,8 @@ func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) 
 	return p, nil
 }
 
-// closed leaves out of p what was written about people whom another balai has now.
-func (svc *Service) closed(tx casework.Tx, by casework.Actor, p referral.Prepared) (referral.Prepared, error) {
+// hideHandedOver leaves out of p what was written about people whom another balai has now.
+func (svc *Service) hideHandedOver(tx casework.Tx, by casework.Actor, p referral.Prepared) (referral.Prepared, error) {
 	about := p.What.About()
 	if len(about) == 0 && p.Case != "" {
 		about = []casework.CaseID{p.Case}
@@ -235,7 +235,7 @@ func (svc *Service) Preparations(_ context.Context, by casework.Actor) (list []r
 		if err := svc.mayList(tx, by); err != nil {
 			return err
 		}
-		ids, err := openMarks(tx)
+		ids, err := openPreparedIDs(tx)
 		if err != nil {
 			return err
 		}
@@ -336,7 +336,7 @@ func (svc *Service) decidePrepared(tx casework.Tx, p *referral.Prepared, version
 	}
 	now.State, now.Version, now.Changed, now.Sent, now.Talk = state, now.Version+1, svc.now(), sent, append(now.Talk, p.Talk[min(len(now.Talk), len(p.Talk)):]...)
 	*p = now
-	owner, err := markOf(tx, p.ID)
+	owner, err := preparedPlaceOf(tx, p.ID)
 	if err != nil {
 		return err
 	}
@@ -346,15 +346,15 @@ func (svc *Service) decidePrepared(tx casework.Tx, p *referral.Prepared, version
 // ReturnPrepared sends back what waits, with words for who prepared it. Who
 // prepared something does not send it back to themselves.
 func (svc *Service) ReturnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, text string) (referral.Prepared, error) {
-	return svc.turnPrepared(ctx, by, id, version, referral.PreparedReturned, text)
+	return svc.returnOrDropPrepared(ctx, by, id, version, referral.PreparedReturned, text)
 }
 
 // DropPrepared ends what was prepared: it will not be sent.
 func (svc *Service) DropPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (referral.Prepared, error) {
-	return svc.turnPrepared(ctx, by, id, version, referral.PreparedDropped, "")
+	return svc.returnOrDropPrepared(ctx, by, id, version, referral.PreparedDropped, "")
 }
 
-func (svc *Service) turnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, state, text string) (p referral.Prepared, err error) {
+func (svc *Service) returnOrDropPrepared(ctx context.Context, by casework.Actor, id string, version uint64, state, text string) (p referral.Prepared, err error) {
 	x := auditEntry{by: by, act: casework.PrepareOffer, what: "prepared " + state}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if p, err = loadPrepared(tx, id); err != nil {
@@ -374,7 +374,7 @@ func (svc *Service) turnPrepared(ctx context.Context, by casework.Actor, id stri
 			}
 			p.Talk = append(p.Talk, word)
 		}
-		return errors.Join(svc.decidePrepared(tx, &p, version, state, nil), svc.record(tx, x))
+		return errors.Join(svc.decidePrepared(tx, &p, version, state, nil), svc.audit(tx, x))
 	})
 	if err != nil {
 		return referral.Prepared{}, svc.denied(ctx, x, err)
@@ -382,7 +382,7 @@ func (svc *Service) turnPrepared(ctx context.Context, by casework.Actor, id stri
 	return p, nil
 }
 
-func markOf(tx casework.Tx, id string) (m preparedPlace, err error) {
+func preparedPlaceOf(tx casework.Tx, id string) (m preparedPlace, err error) {
 	found, err := tx.Get(table.PreparedIndex, casework.NodeOwner, id, &m)
 	if err != nil {
 		return m, fmt.Errorf("read where prepared %s lies: %w", id, err)
@@ -394,7 +394,7 @@ func markOf(tx casework.Tx, id string) (m preparedPlace, err error) {
 }
 
 func loadPrepared(tx casework.Tx, id string) (p referral.Prepared, err error) {
-	mark, err := markOf(tx, id)
+	mark, err := preparedPlaceOf(tx, id)
 	if err != nil {
 		return p, err
 	}
@@ -409,7 +409,7 @@ func loadPrepared(tx casework.Tx, id string) (p referral.Prepared, err error) {
 }
 
 func putPrepared(tx casework.Tx, owner string, p referral.Prepared) error {
-	old, err := markOf(tx, p.ID)
+	old, err := preparedPlaceOf(tx, p.ID)
 	if err == nil && old.Owner != owner { // another case comes first now
 		if err := tx.Delete(table.Prepared, old.Owner, p.ID); err != nil {
 			return fmt.Errorf("move prepared %s: %w", p.ID, err)
@@ -424,8 +424,8 @@ func putPrepared(tx casework.Tx, owner string, p referral.Prepared) error {
 	return nil
 }
 
-// openMarks returns the ids of what waits.
-func openMarks(tx casework.Tx) (ids []string, err error) {
+// openPreparedIDs returns the ids of what waits.
+func openPreparedIDs(tx casework.Tx) (ids []string, err error) {
 	err = tx.Each(table.PreparedIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 		var m preparedPlace
 		if err := decode(&m); err != nil {

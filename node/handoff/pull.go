@@ -46,7 +46,7 @@ func (svc *Service) Pull(ctx context.Context) error {
 			return err
 		}
 		if err := svc.sameHistory(at); err != nil {
-			turned, also := svc.turnBack(ctx, at)
+			turned, also := svc.rewindCursor(ctx, at)
 			if !turned {
 				return errors.Join(err, also)
 			}
@@ -75,7 +75,7 @@ func (svc *Service) sameHistory(at cursor) error {
 	err := svc.cfg.Ledger.View(func(v ledger.View) error {
 		var last ledger.Time
 		head, _, last = v.Head()
-		svc.hear(last)
+		svc.noteLedgerTime(last)
 		hash, known = v.HashAt(at.N)
 		return nil
 	})
@@ -109,7 +109,7 @@ type pulledEvent struct {
 }
 
 func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Event) error {
-	ours, err := svc.gather(events)
+	ours, err := svc.relevantEvents(events)
 	if err != nil {
 		return err
 	}
@@ -145,9 +145,9 @@ func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Ev
 	return err
 }
 
-// gather picks the events that concern this balai and copies what they need out
+// relevantEvents picks the events that concern this balai and copies what they need out
 // of the ledger in one short view.
-func (svc *Service) gather(events []ledger.Event) (ours []pulledEvent, err error) {
+func (svc *Service) relevantEvents(events []ledger.Event) (ours []pulledEvent, err error) {
 	self := ledger.NodeID(svc.cfg.Self)
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		for _, e := range events {
@@ -197,7 +197,7 @@ func (svc *Service) openPayload(keys keyring, s *pulledEvent) {
 		s.closed = true
 		return
 	}
-	at := svc.placeOf(s.h.ID, casework.BalaiCode(s.Actor), svc.cfg.Self, s.Act.String())
+	at := svc.addressOf(s.h.ID, casework.BalaiCode(s.Actor), svc.cfg.Self, s.Act.String())
 	var err error
 	if s.Act == ledger.Offer {
 		at.Part, s.summary = partSummary, new(referral.Summary)

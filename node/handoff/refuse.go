@@ -38,12 +38,12 @@ func remedyFor(r outRow, why ledger.Reason) remedy {
 	return giveUp
 }
 
-// after is what becomes of a step that somebody here decided before they knew of
+// remedyAfterMove is what becomes of a step that somebody here decided before they knew of
 // the last one: who records an arrival without a line must not lose it because the
 // departure was written a minute later. What is still possible follows the head, as
 // it would if it were done now. What the other step has brought about as well needs
 // no word. The rest is a conflict, in which the first one counts.
-func (r *outRow) after(tx casework.Tx, self casework.BalaiCode) (remedy, error) {
+func (r *outRow) remedyAfterMove(tx casework.Tx, self casework.BalaiCode) (remedy, error) {
 	rec, err := needRecord(tx, r.Handoff)
 	if err != nil {
 		return 0, err
@@ -53,7 +53,7 @@ func (r *outRow) after(tx casework.Tx, self casework.BalaiCode) (remedy, error) 
 	case slices.Contains(h.Actions(ledger.NodeID(self)), r.act()):
 		r.Prev = rec.Head
 		return anew, nil
-	case r.act() == ledger.Depart && h.Stage == ledger.Received, slices.Contains(leaves, r.act()) && slices.Contains(stayed, h.Stage):
+	case r.act() == ledger.Depart && h.Stage == ledger.Received, slices.Contains(actsThatKeepCase, r.act()) && slices.Contains(endsThatKeepCase, h.Stage):
 		return needless, nil
 	}
 	return giveUp, nil
@@ -62,13 +62,13 @@ func (r *outRow) after(tx casework.Tx, self casework.BalaiCode) (remedy, error) 
 // leaves are the acts that want a case to stay where it is, and stayed the ends
 // that leave it there.
 var (
-	leaves = []ledger.Act{ledger.Withdraw, ledger.Cancel, ledger.ConfirmCancel, ledger.Decline, ledger.Redirect}
-	stayed = []ledger.Stage{ledger.Declined, ledger.Redirected, ledger.Withdrawn, ledger.Expired, ledger.Cancelled, ledger.Lapsed}
+	actsThatKeepCase = []ledger.Act{ledger.Withdraw, ledger.Cancel, ledger.ConfirmCancel, ledger.Decline, ledger.Redirect}
+	endsThatKeepCase = []ledger.Stage{ledger.Declined, ledger.Redirected, ledger.Withdrawn, ledger.Expired, ledger.Cancelled, ledger.Lapsed}
 )
 
-// words says for a person at the screen why a command was refused, or what it
+// refusalWords says for a person at the screen why a command was refused, or what it
 // waits for. Some can only come of a fault of ours, and say so.
-var words = map[ledger.Reason]string{
+var refusalWords = map[ledger.Reason]string{
 	ledger.NoFederation:    "the federation has not been founded yet",
 	ledger.NotInForce:      "the other nodes do not have this version yet",
 	ledger.UnknownKey:      "this node is not a member yet",
@@ -104,7 +104,7 @@ var words = map[ledger.Reason]string{
 const notPulled = "there is news of this handoff that is not here yet"
 
 func wordsFor(why ledger.Reason) string {
-	if w, ok := words[why]; ok {
+	if w, ok := refusalWords[why]; ok {
 		return w
 	}
 	return "the ledger of a newer version refused it"

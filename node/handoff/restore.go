@@ -65,7 +65,7 @@ func (svc *Service) holdRestored() error {
 		for i := 0; err == nil && i < len(rows); i++ {
 			r := rows[i]
 			if !r.stored() && r.Handoff == "" { // about this node itself: it is made anew
-				err = svc.end(tx, r, Rejected, "this node was restored from a backup", 0)
+				err = svc.closeOutRow(tx, r, Rejected, "this node was restored from a backup", 0)
 				continue
 			}
 			r.State = Undecided
@@ -92,7 +92,7 @@ func lastOpened(tx casework.Tx) (last time.Time, err error) {
 // ids of their commands.
 func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 	if !svc.restored.Load() {
-		return errors.Join(svc.forgetPast(ctx), svc.straighten(ctx))
+		return errors.Join(svc.forgetPast(ctx), svc.alignIfNeeded(ctx))
 	}
 	asOf, err := svc.cfg.Ledger.Fresh(ctx)
 	if err != nil {
@@ -101,7 +101,7 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 	if asOf > at.N {
 		return nil // pull on
 	}
-	theirs, err := svc.ownCustodies()
+	theirs, err := svc.allCustodies()
 	if err != nil {
 		return err
 	}
@@ -117,12 +117,12 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 		}
 		report = Reconciled{At: svc.now(), AsOf: at.N}
 		for _, s := range astray {
-			if err := svc.bringHome(tx, s); err != nil {
+			if err := svc.resolveStray(tx, s); err != nil {
 				return err
 			}
 			report.Astray = append(report.Astray, s.id)
 		}
-		if err := svc.align(tx, theirs); err != nil {
+		if err := svc.alignAfterRestore(tx, theirs); err != nil {
 			return err
 		}
 		if err := svc.compareCases(tx, theirs, &report); err != nil {
@@ -140,7 +140,7 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 				continue
 			}
 			if r.Handoff == "" || r.Receipt { // nobody needs to decide these
-				if err := svc.end(tx, r, Rejected, "this node was restored from a backup", 0); err != nil {
+				if err := svc.closeOutRow(tx, r, Rejected, "this node was restored from a backup", 0); err != nil {
 					return err
 				}
 				continue
@@ -165,12 +165,12 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 	svc.cfg.Log.Warn("this node was restored and is level with the ledger", "copy", since.Copied, "cases", report.Cases, "archived", len(report.Archived),
 		"missing", len(report.Missing), "undecided", len(report.Undecided), "astray", len(report.Astray))
 	svc.outbox.kick()
-	ring(svc.house) // which rested: the sealing key in force may be younger than the backup
+	ring(svc.housekeeping) // which rested: the sealing key in force may be younger than the backup
 	return nil
 }
 
-// ownCustodies copies the custody of all cases that the ledger knows.
-func (svc *Service) ownCustodies() (map[string]ledger.Custody, error) {
+// allCustodies copies the custody of all cases that the ledger knows.
+func (svc *Service) allCustodies() (map[string]ledger.Custody, error) {
 	all := map[string]ledger.Custody{}
 	err := svc.cfg.Ledger.View(func(v ledger.View) error {
 		v.Custodies(func(c ledger.Custody) bool {
@@ -223,7 +223,7 @@ func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custod
 		}
 	}
 	if err == nil {
-		_, err = svc.seek(tx, lost...)
+		_, err = svc.requestCopies(tx, lost...)
 	}
 	return err
 }
@@ -258,7 +258,7 @@ func (svc *Service) Decide(ctx context.Context, by casework.Actor, outID string,
 		if err := svc.may(tx, by, x.act, rec); err != nil {
 			return err
 		}
-		if err := svc.record(tx, x); err != nil {
+		if err := svc.audit(tx, x); err != nil {
 			return err
 		}
 		if !send {

@@ -20,28 +20,28 @@ import (
 // last event that both histories have in common; and an event that comes again is
 // noted and not carried out a second time.
 
-// past is the end of the history that this desk has followed.
-type past struct {
+// pastHistory is the end of the history that this desk has followed.
+type pastHistory struct {
 	First  uint64 `json:"first"`            // number of the first event below
 	Heads  []byte `json:"heads"`            // of each event, the first bytes of H(n)
 	Deeds  []byte `json:"deeds"`            // and of what was done, see effectPrint
 	Parted bool   `json:"parted,omitempty"` // the ledger turned out to be another from some event on
 	Gone   bool   `json:"gone,omitempty"`   // all of it: the federation is a new one
-	again  map[print]bool
+	again  map[fingerprint]bool
 }
 
 const printSize = 16
 
-type print [printSize]byte
+type fingerprint [printSize]byte
 
 // effectPrint names what an event did, whatever its number.
-func effectPrint(e ledger.Event) print {
+func effectPrint(e ledger.Event) fingerprint {
 	if !e.Derived() {
 		h := e.Signed.Hash()
-		return print(h[:])
+		return fingerprint(h[:])
 	}
 	h := sha256.Sum256([]byte(e.Act.String() + " " + e.Subject.String()))
-	return print(h[:])
+	return fingerprint(h[:])
 }
 
 // pastEvents is how far before the present, or before a recovery, the two
@@ -61,7 +61,7 @@ func Remember(tx casework.Tx, followed ledger.View, base uint64) error {
 		return err
 	}
 	base = min(at.N, base)
-	p := past{First: 1 + base - min(base, pastEvents)}
+	p := pastHistory{First: 1 + base - min(base, pastEvents)}
 	for n := p.First; n <= at.N; n++ {
 		e, ok := followed.Event(n)
 		if !ok {
@@ -78,7 +78,7 @@ func Remember(tx casework.Tx, followed ledger.View, base uint64) error {
 func Begin(tx casework.Tx) error {
 	return errors.Join(
 		tx.Delete(table.Settings, casework.NodeOwner, cursorRow),
-		tx.Put(table.Settings, casework.NodeOwner, pastRow, past{First: 1, Parted: true, Gone: true}),
+		tx.Put(table.Settings, casework.NodeOwner, pastRow, pastHistory{First: 1, Parted: true, Gone: true}),
 	)
 }
 
@@ -144,14 +144,14 @@ func SayAgain(ctx context.Context, store casework.Store, say func(ledger.Proposa
 
 // loadPast reads what Rewind wrote, if a return is not over yet.
 func (svc *Service) loadPast(tx casework.Tx) error {
-	var p past
+	var p pastHistory
 	found, err := tx.Get(table.Settings, casework.NodeOwner, pastRow, &p)
 	if err != nil || !found {
 		return err
 	}
-	p.again = map[print]bool{}
+	p.again = map[fingerprint]bool{}
 	for i := 0; i < len(p.Deeds); i += printSize {
-		p.again[print(p.Deeds[i:])] = true
+		p.again[fingerprint(p.Deeds[i:])] = true
 	}
 	svc.past = &p
 	return nil
@@ -159,19 +159,19 @@ func (svc *Service) loadPast(tx casework.Tx) error {
 
 // last is the number of the last event that was noted. The desk may have gone on
 // while a backup was made.
-func (p *past) last() uint64 { return p.First + uint64(len(p.Heads)/printSize) - 1 }
+func (p *pastHistory) last() uint64 { return p.First + uint64(len(p.Heads)/printSize) - 1 }
 
 // holds reports whether the ledger has the same event n as was followed.
-func (p *past) holds(v ledger.View, n uint64) (h ledger.Hash, same bool) {
+func (p *pastHistory) holds(v ledger.View, n uint64) (h ledger.Hash, same bool) {
 	h, known := v.HashAt(n)
 	at := int(n-p.First) * printSize
 	return h, known && bytes.Equal(h[:printSize], p.Heads[at:at+printSize])
 }
 
-// turnBack moves the cursor to the last event that the ledger here has in common
+// rewindCursor moves the cursor to the last event that the ledger here has in common
 // with what was followed, if it is past the point where they part. Only who has
 // returned or was restored may do so: to all others another history is a fault.
-func (svc *Service) turnBack(ctx context.Context, at cursor) (turned bool, err error) {
+func (svc *Service) rewindCursor(ctx context.Context, at cursor) (turned bool, err error) {
 	p := svc.past
 	if p == nil || !svc.restored.Load() {
 		return false, nil
@@ -263,16 +263,16 @@ func (svc *Service) strays() (all []stray, err error) {
 	return all, err
 }
 
-// bringHome lets people go on with a handoff whose last words are lost: an offer
+// resolveStray lets people go on with a handoff whose last words are lost: an offer
 // that nobody knows frees its case, and of all others they are told.
-func (svc *Service) bringHome(tx casework.Tx, s stray) error {
+func (svc *Service) resolveStray(tx casework.Tx, s stray) error {
 	rec, err := needRecord(tx, s.id)
 	if err != nil {
 		return err
 	}
 	switch {
 	case s.known:
-		rec.Stage, rec.Head, rec.Deadline = s.h.Stage.String(), s.h.Head, wall(s.h.Deadline)
+		rec.Stage, rec.Head, rec.Deadline = s.h.Stage.String(), s.h.Head, wallTime(s.h.Deadline)
 		rec.Trouble = inWords(casework.Conflict.Because("the last step of this handoff was lost when the federation was recovered: settle it with the other balai by telephone"))
 	case rec.Stage == ledger.Received.String():
 		rec.Trouble = inWords(casework.Conflict.Because("the federation does not know that this case has moved, since it was recovered: settle it with the other balai by telephone"))
@@ -288,7 +288,7 @@ func (svc *Service) bringHome(tx casework.Tx, s stray) error {
 				_, err = svc.cfg.Cases.Release(tx, rec.Case, rec.ID)
 			}
 		}
-		if err != nil && !settled(err) {
+		if err != nil && !isRefusal(err) {
 			return err
 		}
 	}

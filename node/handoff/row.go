@@ -260,9 +260,9 @@ func inWords(err error) string {
 	return "a fault of this node; see its log"
 }
 
-// settled reports whether err is a refusal of a use case and not a fault of the
+// isRefusal reports whether err is a refusal of a use case and not a fault of the
 // store: to try again would change nothing.
-func settled(err error) bool {
+func isRefusal(err error) bool {
 	for _, kind := range []casework.Kind{casework.Conflict, casework.Frozen, casework.NotFound, casework.Invalid, casework.Unsupported} {
 		if errors.Is(err, kind) {
 			return true

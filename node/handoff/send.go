@@ -77,7 +77,7 @@ func (s *sender) hurry(all bool) {
 // loop sends what is due until ctx ends.
 func (s *sender) loop(ctx context.Context, rung <-chan struct{}) {
 	for {
-		next, err := s.pass(ctx)
+		next, err := s.sendDue(ctx)
 		if err != nil && ctx.Err() == nil {
 			s.cfg.Log.Error("the outbox cannot be read", "err", err)
 		}
@@ -95,9 +95,9 @@ func (s *sender) loop(ctx context.Context, rung <-chan struct{}) {
 	}
 }
 
-// pass tries each row that is due once and returns after how long the next one
+// sendDue tries each row that is due once and returns after how long the next one
 // is.
-func (s *sender) pass(ctx context.Context) (time.Duration, error) {
+func (s *sender) sendDue(ctx context.Context) (time.Duration, error) {
 	if s.diverged.Load() || s.restored.Load() {
 		return s.cfg.Poll, nil
 	}
@@ -168,9 +168,9 @@ func (s *sender) untilNext(rows []outRow) time.Duration {
 // try sends one row: sealed and signed if it is not yet, and from then on the
 // same bytes.
 func (s *sender) try(ctx context.Context, r outRow) {
-	r, waits, err := s.ready(ctx, r)
+	r, waits, err := s.sealAndSign(ctx, r)
 	if err != nil || waits != "" {
-		s.later(r, waits, err)
+		s.postpone(r, waits, err)
 		return
 	}
 	s.cfg.Point("outbox.before-send")
@@ -183,19 +183,19 @@ func (s *sender) try(ctx context.Context, r outRow) {
 	s.cfg.Point("outbox.after-send")
 	switch {
 	case err != nil:
-		s.later(r, "", err)
+		s.postpone(r, "", err)
 	case res.Refused == ledger.NotRefused:
 		a := s.attempt(r.ID)
 		a.n, a.answered, a.hears, a.waits = a.n+1, true, false, ""
 		s.note(r.ID, a)
 	default:
-		s.refused(ctx, r, res.Refused)
+		s.handleRefusal(ctx, r, res.Refused)
 	}
 }
 
-// later puts a row off: an error means that nobody knows, words that something
+// postpone puts a row off: an error means that nobody knows, words that something
 // is to come first.
-func (s *sender) later(r outRow, waits string, err error) {
+func (s *sender) postpone(r outRow, waits string, err error) {
 	a := s.attempt(r.ID)
 	a.n++
 	a.waits, a.hears = waits, err != nil || waits == notPulled
@@ -207,15 +207,15 @@ func (s *sender) later(r outRow, waits string, err error) {
 	s.note(r.ID, a)
 }
 
-// refused does what a refusal asks for.
-func (s *sender) refused(ctx context.Context, r outRow, why ledger.Reason) {
+// handleRefusal does what a refusal asks for.
+func (s *sender) handleRefusal(ctx context.Context, r outRow, why ledger.Reason) {
 	what := remedyFor(r, why)
 	if what == again {
-		s.later(r, wordsFor(why), nil)
+		s.postpone(r, wordsFor(why), nil)
 		return
 	}
 	if why == ledger.MovedOn && r.Step != nil && !s.sawMove(r) {
-		s.later(r, notPulled, nil)
+		s.postpone(r, notPulled, nil)
 		return
 	}
 	err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
@@ -224,7 +224,7 @@ func (s *sender) refused(ctx context.Context, r outRow, why ledger.Reason) {
 			return err // the pull was quicker
 		}
 		if what == onward {
-			if what, err = now.after(tx, s.cfg.Self); err != nil {
+			if what, err = now.remedyAfterMove(tx, s.cfg.Self); err != nil {
 				return err
 			}
 		}
@@ -234,13 +234,13 @@ func (s *sender) refused(ctx context.Context, r outRow, why ledger.Reason) {
 			now.Tries++
 			return putOut(tx, now)
 		case needless:
-			return s.end(tx, now, Rejected, "it was recorded already", 0)
+			return s.closeOutRow(tx, now, Rejected, "it was recorded already", 0)
 		default:
 			return errors.Join(s.reject(tx, now, wordsFor(why)), s.tellRefused(tx, now))
 		}
 	})
 	if err != nil {
-		s.later(r, "", err)
+		s.postpone(r, "", err)
 		return
 	}
 	s.cfg.Log.Info("the ledger refused a command", "row", r.ID, "act", r.Act, "handoff", r.Handoff, "why", why, "made anew", what == anew)
@@ -255,7 +255,7 @@ func (s *sender) refused(ctx context.Context, r outRow, why ledger.Reason) {
 // here yet: then it waits like any other.
 func (s *sender) renewed(r outRow) {
 	if s.attempt(r.ID).anew {
-		s.later(r, "it is sealed and signed again", nil)
+		s.postpone(r, "it is sealed and signed again", nil)
 		return
 	}
 	s.note(r.ID, attempt{anew: true, waits: "it is sealed and signed again"})
@@ -272,8 +272,8 @@ func (s *sender) sawMove(r outRow) (saw bool) {
 	return err == nil && saw
 }
 
-// ready returns r with bytes to send, or words for what it waits for.
-func (s *sender) ready(ctx context.Context, r outRow) (outRow, string, error) {
+// sealAndSign returns r with bytes to send, or words for what it waits for.
+func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, error) {
 	if r.stored() {
 		return r, "", nil
 	}
@@ -387,7 +387,7 @@ func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
 	if !ok || len(to.Seal) == 0 {
 		return cmd, "the other balai has published no key yet", nil
 	}
-	if r.Payload, err = sealText(text, to.Seal, s.placeOf(hid, s.cfg.Self, r.To, part)); err != nil {
+	if r.Payload, err = sealText(text, to.Seal, s.addressOf(hid, s.cfg.Self, r.To, part)); err != nil {
 		return cmd, "", err
 	}
 	cmd.Payload = sha256.Sum256(r.Payload)
@@ -430,8 +430,8 @@ func (s *sender) atCurrentHead(cmd ledger.Command) (ledger.Command, string, erro
 	return cmd, "", err
 }
 
-// staff is the pseudonym of a person within one handoff.
-func staff(salt string, by casework.UserID) (s ledger.Staff) {
+// staffPseudonym is the pseudonym of a person within one handoff.
+func staffPseudonym(salt string, by casework.UserID) (s ledger.Staff) {
 	raw, _ := hex.DecodeString(salt)
 	sum := sha256.Sum256(append(raw, by...))
 	copy(s[:], sum[:])

@@ -115,7 +115,7 @@ func (svc *Service) mayFetch(caller casework.BalaiCode, id ledger.ID, part strin
 		ok = part == partAddenda && h.To == self && h.From == other
 	}
 	if part == partLate || part == partCopy { // for who has the case now
-		ok = had(h, self) && (has == other || part == partLate && svc.wasTold(h.Case, caller))
+		ok = heldFile(h, self) && (has == other || part == partLate && svc.wasTold(h.Case, caller))
 	}
 	if !known || !ok || h.Kind != ledger.Transfer {
 		return r, errNoPacket
@@ -133,12 +133,12 @@ func (svc *Service) sealPart(ctx context.Context, rec record, part string, to re
 	defer svc.sealing.Delete(file)
 	write, err := svc.plainPart(rec, part)
 	if part == partPacket && errors.Is(err, ErrLost) { // who has no copy to give has lost nothing
-		err = errors.Join(err, svc.lostHere(ctx, rec.ID))
+		err = errors.Join(err, svc.noteLostAtSource(ctx, rec.ID))
 	}
 	if err != nil {
 		return sealedFile{}, err
 	}
-	at := svc.placeOf(rec.id(), svc.cfg.Self, to.code, part)
+	at := svc.addressOf(rec.id(), svc.cfg.Self, to.code, part)
 	plain, plainW := io.Pipe()
 	sealed, sealedW := io.Pipe()
 	done := make(chan struct{}, 2)
@@ -170,7 +170,7 @@ func (svc *Service) keepReady(ctx context.Context, id casework.HandoffID, part s
 		}
 		rec.Ready[part] = ready
 		x := auditEntry{by: casework.Actor{Via: "node"}, act: "send file", what: part, handoff: id, on: rec.Case}
-		return errors.Join(svc.record(tx, x), putRecord(tx, rec))
+		return errors.Join(svc.audit(tx, x), putRecord(tx, rec))
 	})
 	return ready, err
 }

@@ -25,22 +25,22 @@ type Service struct {
 	cfg    Config
 	outbox *sender
 
-	arrivals   chan struct{} // rings when there may be a packet to fetch
-	house      chan struct{} // rings when housekeeping cannot wait
-	diverged   atomic.Bool   // the ledger here is not the one the cursor comes from
-	restored   atomic.Bool   // back from a backup and not yet level with the ledger
-	misaligned atomic.Bool   // a case here may not stand as the ledger says: see straighten
-	heard      atomic.Int64  // ledger time of the last event pulled, ms
-	heardAt    atomic.Int64  // when that was, in ns since opened
-	opened     time.Time     // with a monotonic reading
-	old        time.Time     // of a node that comes from a backup: when the last case in it was opened
-	past       *past         // what was followed before this node returned; nil else. Only Pull uses it once Run began
+	arrivals     chan struct{} // rings when there may be a packet to fetch
+	housekeeping chan struct{} // rings when housekeeping cannot wait
+	diverged     atomic.Bool   // the ledger here is not the one the cursor comes from
+	restored     atomic.Bool   // back from a backup and not yet level with the ledger
+	misaligned   atomic.Bool   // a case here may not stand as the ledger says: see straighten
+	heard        atomic.Int64  // ledger time of the last event pulled, ms
+	heardAt      atomic.Int64  // when that was, in ns since opened
+	opened       time.Time     // with a monotonic reading
+	old          time.Time     // of a node that comes from a backup: when the last case in it was opened
+	past         *pastHistory  // what was followed before this node returned; nil else. Only Pull uses it once Run began
 
 	sealing sync.Map // parts being sealed for a peer, by packet name
 
-	fetchMu sync.Mutex                      // guards the two below
-	wanted  map[casework.HandoffID]chase    // packets to fetch
-	fetched map[casework.HandoffID]progress // how far their packets have come
+	fetchMu sync.Mutex                        // guards the two below
+	wanted  map[casework.HandoffID]fetchState // packets to fetch
+	fetched map[casework.HandoffID]progress   // how far their packets have come
 }
 
 // progress is how far a packet has come.
@@ -54,8 +54,8 @@ func Open(cfg Config) (*Service, error) {
 		return nil, err
 	}
 	d := &Service{
-		cfg: cfg.withDefaults(), opened: time.Now(), arrivals: make(chan struct{}, 1), house: make(chan struct{}, 1),
-		wanted: map[casework.HandoffID]chase{}, fetched: map[casework.HandoffID]progress{},
+		cfg: cfg.withDefaults(), opened: time.Now(), arrivals: make(chan struct{}, 1), housekeeping: make(chan struct{}, 1),
+		wanted: map[casework.HandoffID]fetchState{}, fetched: map[casework.HandoffID]progress{},
 	}
 	d.misaligned.Store(true)
 	d.outbox = newSender(d)
@@ -78,7 +78,7 @@ func (svc *Service) Run(ctx context.Context) {
 	all.Go(func() { svc.pullLoop(ctx, bell, rung) })
 	all.Go(func() { svc.outbox.loop(ctx, rung) })
 	all.Go(func() { svc.fetchLoop(ctx) })
-	all.Go(func() { svc.houseLoop(ctx) })
+	all.Go(func() { svc.housekeepingLoop(ctx) })
 	all.Wait()
 }
 
@@ -132,13 +132,13 @@ func (svc *Service) pullLoop(ctx context.Context, bell <-chan struct{}, rung cha
 	}
 }
 
-// houseLoop does what needs no hurry.
-func (svc *Service) houseLoop(ctx context.Context) {
+// housekeepingLoop does what needs no hurry.
+func (svc *Service) housekeepingLoop(ctx context.Context) {
 	for {
 		if err := svc.KeepHouse(ctx); err != nil && ctx.Err() == nil {
 			svc.cfg.Log.Warn("housekeeping of handoffs", "err", err)
 		}
-		if !pause(ctx, svc.house, svc.cfg.KeepHouse) {
+		if !pause(ctx, svc.housekeeping, svc.cfg.KeepHouse) {
 			return
 		}
 	}
@@ -151,7 +151,7 @@ func (svc *Service) KeepHouse(ctx context.Context) error {
 	if svc.diverged.Load() || svc.restored.Load() {
 		return nil
 	}
-	return errors.Join(svc.rotateIfOld(ctx), svc.anchorIfDue(ctx), svc.tidy(ctx), svc.destroyOldKeys(ctx))
+	return errors.Join(svc.rotateIfOld(ctx), svc.anchorIfDue(ctx), svc.dropExpired(ctx), svc.destroyOldKeys(ctx))
 }
 
 // member returns what the ledger knows of a balai.
@@ -218,7 +218,7 @@ func (svc *Service) guard() casework.Guard {
 	return casework.Guard{Store: svc.cfg.Store, Gate: svc.cfg.Gate, Trail: svc.cfg.Trail}
 }
 
-func (svc *Service) record(tx casework.Tx, x auditEntry) error {
+func (svc *Service) audit(tx casework.Tx, x auditEntry) error {
 	return svc.guard().Record(tx, x.line())
 }
 

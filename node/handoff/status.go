@@ -25,7 +25,7 @@ func (svc *Service) Custody(ctx context.Context, by casework.Actor, id casework.
 		}
 		c = referral.Custody{Case: id, Handle: local.Handle, Owner: svc.cfg.Self, Strong: strong}
 		c.Missing = local.State == casework.HandedOver
-		return svc.record(tx, x)
+		return svc.audit(tx, x)
 	})
 	if err != nil {
 		return referral.Custody{}, svc.denied(ctx, x, err)

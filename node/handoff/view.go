@@ -17,8 +17,8 @@ import (
 	"serasi/replication/ledger"
 )
 
-// wall is ledger time for people; zero stays zero.
-func wall(t ledger.Time) time.Time {
+// wallTime is ledger time for people; zero stays zero.
+func wallTime(t ledger.Time) time.Time {
 	if t == 0 {
 		return time.Time{}
 	}
@@ -113,17 +113,17 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.Hand
 			return err
 		}
 		wanted, err := recordsWhere(tx, func(r record) bool {
-			return r.fits(f, now) && (f.Cursor == "" || r.place() > f.Cursor)
+			return r.fits(f, now) && (f.Cursor == "" || r.sortKey() > f.Cursor)
 		})
 		if err != nil {
 			return err
 		}
-		slices.SortFunc(wanted, func(a, b record) int { return strings.Compare(a.place(), b.place()) })
+		slices.SortFunc(wanted, func(a, b record) int { return strings.Compare(a.sortKey(), b.sortKey()) })
 		page, err = svc.page(tx, by, wanted, limit)
 		return err
 	})
 	if err == nil {
-		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.record(tx, x) })
+		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.audit(tx, x) })
 	}
 	if err != nil {
 		return casework.Page[referral.Handoff]{}, svc.denied(ctx, x, err)
@@ -131,8 +131,8 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.Hand
 	return page, nil
 }
 
-// place is where r stands in a list, and its cursor: the newest first.
-func (r record) place() string {
+// sortKey is where r stands in a list, and its cursor: the newest first.
+func (r record) sortKey() string {
 	return fmt.Sprintf("%016x%s", math.MaxInt64-r.Created.UnixMilli(), r.ID)
 }
 
@@ -140,7 +140,7 @@ func (r record) place() string {
 func (svc *Service) page(tx casework.Tx, by casework.Actor, from []record, limit int) (page casework.Page[referral.Handoff], err error) {
 	last := ""
 	for _, r := range from {
-		s, err := svc.listed(tx, by, r)
+		s, err := svc.visibilityInList(tx, by, r)
 		if err != nil {
 			return page, err
 		}
@@ -151,23 +151,23 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, from []record, limit
 			page.Next = last
 			break
 		}
-		h, err := svc.glance(tx, by, r, s)
+		h, err := svc.listItem(tx, by, r, s)
 		if err != nil {
 			return page, err
 		}
-		page.Items, last = append(page.Items, h), r.place()
+		page.Items, last = append(page.Items, h), r.sortKey()
 	}
 	return page, nil
 }
 
-// glance is one handoff in a list, with whom it is about.
-func (svc *Service) glance(tx casework.Tx, by casework.Actor, r record, s sight) (referral.Handoff, error) {
+// listItem is one handoff in a list, with whom it is about.
+func (svc *Service) listItem(tx casework.Tx, by casework.Actor, r record, s visibility) (referral.Handoff, error) {
 	if s == veiled {
 		h := r.Handoff
 		h.Handle, h.Secret = "", true
 		return h, nil
 	}
-	h, err := svc.shown(tx, by, r)
+	h, err := svc.withActions(tx, by, r)
 	if err != nil {
 		return h, err
 	}
@@ -187,20 +187,20 @@ func (svc *Service) mayList(tx casework.Tx, by casework.Actor) error {
 	return svc.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil)
 }
 
-// sight is how much somebody sees of a handoff.
-type sight uint8
+// visibility is how much somebody sees of a handoff.
+type visibility uint8
 
 const (
-	hidden  sight = iota
-	veiled        // that it is there and needs a grant
-	outline       // how far it is, and the receipt: another balai has the case
+	hidden  visibility = iota
+	veiled             // that it is there and needs a grant
+	outline            // how far it is, and the receipt: another balai has the case
 	whole
 )
 
-// look returns how much by may see of r, and the refusal if that is nothing. Of an
+// visibilityOf returns how much by may see of r, and the refusal if that is nothing. Of an
 // offer that has only come in there is no case yet: whoever may prepare an answer
 // may read it, if they have the grants of its secrecy groups.
-func (svc *Service) look(tx casework.Tx, by casework.Actor, r record) (sight, error) {
+func (svc *Service) visibilityOf(tx casework.Tx, by casework.Actor, r record) (visibility, error) {
 	if r.Case == "" {
 		if err := svc.may(tx, by, casework.PrepareAnswer, r); err != nil {
 			return hidden, err
@@ -221,14 +221,14 @@ func (svc *Service) look(tx casework.Tx, by casework.Actor, r record) (sight, er
 }
 
 func (svc *Service) mayRead(tx casework.Tx, by casework.Actor, r record) error {
-	_, err := svc.look(tx, by, r)
+	_, err := svc.visibilityOf(tx, by, r)
 	return err
 }
 
-// listed is look for a list, where a refusal is no error. Of an offer that needs a
+// visibilityInList is look for a list, where a refusal is no error. Of an offer that needs a
 // grant whoever gives grants is told that it is there: else nobody might answer it.
-func (svc *Service) listed(tx casework.Tx, by casework.Actor, r record) (sight, error) {
-	s, err := svc.look(tx, by, r)
+func (svc *Service) visibilityInList(tx casework.Tx, by casework.Actor, r record) (visibility, error) {
+	s, err := svc.visibilityOf(tx, by, r)
 	switch {
 	case err == nil, errors.Is(err, casework.NotFound): // erased
 		return s, nil
@@ -266,7 +266,7 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.Hand
 				return err
 			}
 		}
-		if err := svc.record(tx, x); err != nil {
+		if err := svc.audit(tx, x); err != nil {
 			return err
 		}
 		h, err = svc.view(tx, by, id)
@@ -301,7 +301,7 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 	if err != nil {
 		return referral.Handoff{}, err
 	}
-	h, err := svc.shown(tx, by, rec)
+	h, err := svc.withActions(tx, by, rec)
 	if err != nil {
 		return h, err
 	}
@@ -310,7 +310,7 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 		return h, err
 	}
 	h.Talk, h.Summary = p.Talk, p.Summary
-	switch s, err := svc.look(tx, by, rec); {
+	switch s, err := svc.visibilityOf(tx, by, rec); {
 	case err != nil && !errors.Is(err, casework.Forbidden):
 		return h, err
 	case s == whole:
@@ -323,8 +323,8 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 	return h, nil
 }
 
-// shown is a handoff in a list: no words of it.
-func (svc *Service) shown(tx casework.Tx, by casework.Actor, rec record) (referral.Handoff, error) {
+// withActions is a handoff in a list: no words of it.
+func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record) (referral.Handoff, error) {
 	h := rec.Handoff
 	waiting, busy, err := pendingAct(tx, rec.ID)
 	if err != nil {
@@ -345,7 +345,7 @@ func (svc *Service) shown(tx casework.Tx, by casework.Actor, rec record) (referr
 	case !busy:
 		acts = rec.asLedger().Actions(ledger.NodeID(svc.cfg.Self))
 	}
-	if (svc.orphaned(rec) || rec.open()) && svc.may(tx, by, casework.PrepareOffer, rec) == nil {
+	if (svc.orphaned(rec) || rec.needsFollowUp()) && svc.may(tx, by, casework.PrepareOffer, rec) == nil {
 		h.Actions = append(h.Actions, layAside)
 	}
 	by.StepUp = true // one more proof is asked for when the act is done

@@ -31,7 +31,7 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id ID, why strin
 			return err
 		}
 		x.about(f)
-		if err := svc.reads(by, f); err != nil {
+		if err := svc.mayRead(by, f); err != nil {
 			return err
 		}
 		if f.l.Head == nil { // a draft shows how it would look today
@@ -65,7 +65,7 @@ func (svc *Service) write(ctx context.Context, by casework.Actor, id ID, why str
 			return err
 		}
 		x.about(f)
-		if err := errors.Join(svc.reads(by, f), svc.ours(f.l)); err != nil {
+		if err := errors.Join(svc.mayRead(by, f), svc.checkIssuer(f.l)); err != nil {
 			return err
 		}
 		if err := change(f); err != nil {
@@ -84,7 +84,7 @@ func (svc *Service) write(ctx context.Context, by casework.Actor, id ID, why str
 	return view, nil
 }
 
-func (svc *Service) step(f *file, by casework.Actor, act Act, words string) {
+func (svc *Service) addStep(f *file, by casework.Actor, act Act, words string) {
 	f.l.Steps = append(slices.Clone(f.l.Steps), Step{
 		Act:   act,
 		At:    svc.cfg.Clock(),
@@ -120,11 +120,11 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id ID, version u
 		if act.NeedsWords() && words == "" {
 			return casework.Faulty(casework.Fault{Field: "words", Words: "is missing"})
 		}
-		if err := svc.ready(f, act); err != nil {
+		if err := svc.checkComplete(f, act); err != nil {
 			return err
 		}
 		f.l = next
-		svc.step(f, by, act, words)
+		svc.addStep(f, by, act, words)
 		switch act {
 		case Sign:
 			return svc.sign(f, by)
@@ -143,12 +143,12 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id ID, version u
 func (svc *Service) may(tx casework.Tx, by casework.Actor, f *file, act Act) error {
 	switch act {
 	case Sign, Revoke:
-		return svc.signs(tx, by, f)
+		return svc.maySign(tx, by, f)
 	case Initial:
 		if f.c == nil {
 			return svc.cfg.Gate.Check(tx, by, casework.SetUp, nil)
 		}
-		if err := svc.reads(by, f); err != nil {
+		if err := svc.mayRead(by, f); err != nil {
 			return err
 		}
 		return svc.cfg.Gate.Check(tx, by, casework.Assign, f.c)
@@ -157,12 +157,12 @@ func (svc *Service) may(tx casework.Tx, by casework.Actor, f *file, act Act) err
 			return casework.Forbidden.Because("someone else checks what you wrote")
 		}
 	}
-	return svc.prepares(by, f)
+	return svc.mayPrepare(by, f)
 }
 
-// signs lets the head sign, and whoever a delegation names today.
-func (svc *Service) signs(tx casework.Tx, by casework.Actor, f *file) error {
-	if err := svc.reads(by, f); err != nil {
+// maySign lets the head sign, and whoever a delegation names today.
+func (svc *Service) maySign(tx casework.Tx, by casework.Actor, f *file) error {
+	if err := svc.mayRead(by, f); err != nil {
 		return err
 	}
 	s, err := svc.settings(tx)
@@ -172,7 +172,7 @@ func (svc *Service) signs(tx casework.Tx, by casework.Actor, f *file) error {
 	acts := slices.ContainsFunc(s.Delegations, func(g Delegation) bool { return g.Lets(by.User, f.l.Kind, svc.today()) })
 	switch {
 	case acts && !by.StepUp:
-		return confirm{casework.Forbidden.Because("sign in again to confirm this")}
+		return stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
 	case acts:
 		return nil
 	case f.c == nil:
@@ -181,15 +181,15 @@ func (svc *Service) signs(tx casework.Tx, by casework.Actor, f *file) error {
 	return svc.cfg.Gate.Check(tx, by, casework.Offer, f.c)
 }
 
-// confirm is a refusal that signing in again would lift.
-type confirm struct{ error }
+// stepUpError is a refusal that signing in again would lift.
+type stepUpError struct{ error }
 
-func (c confirm) Unwrap() error { return c.error }
-func (c confirm) StepUp() bool  { return true }
+func (c stepUpError) Unwrap() error { return c.error }
+func (c stepUpError) StepUp() bool  { return true }
 
-// ready asks, before a letter leaves its writer and before it is signed, for
+// checkComplete asks, before a letter leaves its writer and before it is signed, for
 // what it still lacks.
-func (svc *Service) ready(f *file, act Act) error {
+func (svc *Service) checkComplete(f *file, act Act) error {
 	if act != Submit && act != Sign {
 		return nil
 	}
@@ -211,9 +211,9 @@ func (svc *Service) ready(f *file, act Act) error {
 // view is f as its page shows it to by.
 func (svc *Service) view(f *file, by casework.Actor) View {
 	v := View{Letter: f.l, Actions: []Act{}, Intact: f.l.Sound()}
-	if svc.ours(f.l) != nil {
+	if svc.checkIssuer(f.l) != nil {
 		if f.l.Seal != nil {
-			said := elsewhere(Verify(Proof{File: string(f.l.File())}, svc.cfg.Keys), Proof{Code: f.l.Code})
+			said := foreignVerdict(Verify(Proof{File: string(f.l.File())}, svc.cfg.Keys), Proof{Code: f.l.Code})
 			v.Verdict, v.QR = &said, qrOf(f.l) // our own address could not answer for it
 		}
 		return v
@@ -223,7 +223,7 @@ func (svc *Service) view(f *file, by casework.Actor) View {
 			v.Actions = append(v.Actions, act)
 		}
 	}
-	prepares := allowed(svc.prepares(by, f))
+	prepares := allowed(svc.mayPrepare(by, f))
 	v.Edit = prepares && f.l.State == Draft
 	v.Attach = prepares && f.l.State.Final()
 	v.Correct = prepares && f.l.State.Final() && f.l.ReplacedBy == ""
@@ -233,9 +233,9 @@ func (svc *Service) view(f *file, by casework.Actor) View {
 	return v
 }
 
-// ours returns nil if this balai wrote l. What came with a case from another one
+// checkIssuer returns nil if this balai wrote l. What came with a case from another one
 // is only read.
-func (svc *Service) ours(l Letter) error {
+func (svc *Service) checkIssuer(l Letter) error {
 	if l.Balai != svc.cfg.Balai {
 		return casework.Conflict.Because("this letter is of %s; only that balai changes it", l.Balai)
 	}
@@ -265,7 +265,7 @@ func qrOf(l Letter) string { return "serasi:v/" + l.Code + "?t=" + l.Seal.Token 
 // The error is NotFound, Forbidden, or Conflict if the letter is not signed.
 func (svc *Service) Attach(ctx context.Context, by casework.Actor, id ID, version uint64, doc casework.DocumentID) (View, error) {
 	return svc.write(ctx, by, id, string(Scan), func(f *file) error {
-		if err := svc.prepares(by, f); err != nil {
+		if err := svc.mayPrepare(by, f); err != nil {
 			return err
 		}
 		switch {
@@ -285,7 +285,7 @@ func (svc *Service) Attach(ctx context.Context, by casework.Actor, id ID, versio
 			return casework.NotFound.Because("there is no such document")
 		}
 		f.l.Scan, f.l.ScanDigest = doc, v.Digest
-		svc.step(f, by, Scan, "")
+		svc.addStep(f, by, Scan, "")
 		return nil
 	})
 }

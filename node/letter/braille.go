@@ -40,7 +40,7 @@ var brailleSigns = map[rune]string{
 // Braille writes the letter as a BRF file: uncontracted ASCII Braille in lines of
 // 40 cells and pages of 25 lines.
 func (l Letter) Braille() string {
-	w := &wrapped{width: brailleCells}
+	w := &lineWrapper{width: brailleCells}
 	for line := range strings.SplitSeq(l.Plain(maxPlain), "\n") {
 		if line == "" {
 			w.gap()

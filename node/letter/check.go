@@ -83,7 +83,7 @@ func (l Letter) CheckReceived() []casework.Fault {
 	f.Text("subject", l.Subject, casework.MaxValue)
 	f.Within("to", l.To.check())
 	checkParts(&f, l.Parts)
-	if !l.State.Final() || l.Seal == nil || l.Head == nil || l.Signer == nil || l.Signed().IsZero() || !IsCode(l.Code) {
+	if !l.State.Final() || l.Seal == nil || l.Head == nil || l.Signer == nil || l.Signed().IsZero() || !isCode(l.Code) {
 		f.Addf("state", "is not that of a signed letter")
 	}
 	return f

@@ -64,7 +64,7 @@ func (c Config) Check() error {
 type Service struct {
 	cfg     Config
 	kinds   kinds
-	guesses guesses
+	guesses guessLimiter
 }
 
 // New returns the desk, or what Check says.

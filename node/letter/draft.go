@@ -10,8 +10,8 @@ import (
 	"serasi/node/casework/referral"
 )
 
-// begun is a letter about to be written and what it is about.
-type begun struct {
+// draftRequest is a letter about to be written and what it is about.
+type draftRequest struct {
 	in   NewLetter
 	h    *referral.Handoff
 	act  string        // the act that calls for it, if one does
@@ -23,7 +23,7 @@ type begun struct {
 
 // key names the one letter that there is of a handoff: one of each kind, and of
 // answers one of each answer.
-func (b begun) key() string {
+func (b draftRequest) key() string {
 	key := "handoff " + string(b.in.Handoff) + " " + string(b.in.Kind)
 	if b.in.Kind == AnswerLetter {
 		key += " " + answerWords[b.answer()]
@@ -32,7 +32,7 @@ func (b begun) key() string {
 }
 
 // answer is the act or stage that says what was answered.
-func (b begun) answer() string {
+func (b draftRequest) answer() string {
 	if b.h == nil {
 		return ""
 	}
@@ -48,14 +48,14 @@ func (svc *Service) Begin(ctx context.Context, by casework.Actor, in NewLetter) 
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return View{}, err
 	}
-	b := begun{in: in}
+	b := draftRequest{in: in}
 	if in.Handoff != "" {
 		h, err := svc.cfg.Handoffs.Get(ctx, by, in.Handoff)
 		if err != nil {
 			return View{}, err
 		}
 		b.in.Case = cmp.Or(b.in.Case, h.Case)
-		if err := fits(b.in, h); err != nil {
+		if err := checkHandoff(b.in, h); err != nil {
 			return View{}, err
 		}
 		b.h = &h
@@ -79,8 +79,8 @@ func (svc *Service) Begin(ctx context.Context, by casework.Actor, in NewLetter) 
 	return view, nil
 }
 
-// fits says whether this balai writes such a letter of a handoff.
-func fits(in NewLetter, h referral.Handoff) error {
+// checkHandoff says whether this balai writes such a letter of a handoff.
+func checkHandoff(in NewLetter, h referral.Handoff) error {
 	switch in.Kind {
 	case ReferralLetter:
 		if h.Box != referral.Out {
@@ -101,9 +101,9 @@ func fits(in NewLetter, h referral.Handoff) error {
 	return nil
 }
 
-// standing returns the letter of a handoff that was begun before and still holds, or
+// existingLetter returns the letter of a handoff that was begun before and still holds, or
 // nil.
-func (svc *Service) standing(tx casework.Tx, b begun) (*file, error) {
+func (svc *Service) existingLetter(tx casework.Tx, b draftRequest) (*file, error) {
 	if b.h == nil {
 		return nil, nil
 	}
@@ -118,10 +118,10 @@ func (svc *Service) standing(tx casework.Tx, b begun) (*file, error) {
 	return f, nil
 }
 
-func (svc *Service) begin(tx casework.Tx, by casework.Actor, b begun) (*file, error) {
-	if f, err := svc.standing(tx, b); err != nil || f != nil {
+func (svc *Service) begin(tx casework.Tx, by casework.Actor, b draftRequest) (*file, error) {
+	if f, err := svc.existingLetter(tx, b); err != nil || f != nil {
 		if err == nil {
-			err = svc.reads(by, f)
+			err = svc.mayRead(by, f)
 		}
 		return f, err
 	}
@@ -133,10 +133,10 @@ func (svc *Service) begin(tx casework.Tx, by casework.Actor, b begun) (*file, er
 		}
 		c = &here
 	}
-	if err := svc.prepares(by, &file{tx: tx, c: c, l: Letter{Handoff: b.in.Handoff}}); err != nil {
+	if err := svc.mayPrepare(by, &file{tx: tx, c: c, l: Letter{Handoff: b.in.Handoff}}); err != nil {
 		return nil, err
 	}
-	known, err := svc.gather(tx, by, c, b)
+	known, err := svc.gatherFacts(tx, by, c, b)
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +154,7 @@ func (svc *Service) begin(tx casework.Tx, by casework.Actor, b begun) (*file, er
 		f.owner = string(c.ID)
 	}
 	if b.h != nil {
-		if err := svc.look(tx, b.key(), string(f.l.ID)); err != nil {
+		if err := svc.putLookup(tx, b.key(), string(f.l.ID)); err != nil {
 			return nil, err
 		}
 	}
@@ -162,7 +162,7 @@ func (svc *Service) begin(tx casework.Tx, by casework.Actor, b begun) (*file, er
 }
 
 // draft is the letter as it begins.
-func (svc *Service) draft(by casework.Actor, b begun, c *casework.Case, known facts) Letter {
+func (svc *Service) draft(by casework.Actor, b draftRequest, c *casework.Case, known facts) Letter {
 	now := svc.cfg.Clock()
 	t := svc.kinds.Kinds[b.in.Kind]
 	l := Letter{
@@ -221,7 +221,7 @@ func (svc *Service) Edit(ctx context.Context, by casework.Actor, id ID, version 
 		return View{}, err
 	}
 	return svc.write(ctx, by, id, string(Write), func(f *file) error {
-		if err := svc.prepares(by, f); err != nil {
+		if err := svc.mayPrepare(by, f); err != nil {
 			return err
 		}
 		if f.l.State != Draft {
@@ -235,7 +235,7 @@ func (svc *Service) Edit(ctx context.Context, by casework.Actor, id ID, version 
 			return casework.Stale(f.l, yours)
 		}
 		f.l = yours
-		svc.step(f, by, Write, "")
+		svc.addStep(f, by, Write, "")
 		f.l.By = by.User
 		return nil
 	})
@@ -308,7 +308,7 @@ func (svc *Service) Correct(ctx context.Context, by casework.Actor, id ID) (View
 			return err
 		}
 		x.about(f)
-		if err := svc.prepares(by, f); err != nil {
+		if err := svc.mayPrepare(by, f); err != nil {
 			return err
 		}
 		fresh, err := svc.correct(f, by)
@@ -326,8 +326,8 @@ func (svc *Service) Correct(ctx context.Context, by casework.Actor, id ID) (View
 
 func (svc *Service) correct(f *file, by casework.Actor) (*file, error) {
 	switch {
-	case svc.ours(f.l) != nil:
-		return nil, svc.ours(f.l)
+	case svc.checkIssuer(f.l) != nil:
+		return nil, svc.checkIssuer(f.l)
 	case !f.l.State.Final():
 		return nil, casework.Conflict.Because("this letter is not signed yet; change the draft")
 	case f.l.ReplacedBy != "":
@@ -368,7 +368,7 @@ func (svc *Service) correct(f *file, by casework.Actor) (*file, error) {
 		Changed:        now,
 		Steps:          []Step{{Act: Write, At: now, By: by.User, Name: by.Name}},
 	}
-	if err := svc.look(f.tx, key, string(l.ID)); err != nil {
+	if err := svc.putLookup(f.tx, key, string(l.ID)); err != nil {
 		return nil, err
 	}
 	fresh := &file{tx: f.tx, owner: f.owner, l: l, c: f.c}

@@ -15,9 +15,9 @@ import (
 	"serasi/node/casework/table"
 )
 
-// gather collects what is known and may be said in a letter, so that nobody
+// gatherFacts collects what is known and may be said in a letter, so that nobody
 // types again what the case already holds.
-func (svc *Service) gather(tx casework.Tx, by casework.Actor, c *casework.Case, b begun) (facts, error) {
+func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.Case, b draftRequest) (facts, error) {
 	f := facts{one: map[string]string{}, list: map[string][]Row{}}
 	f.set("laws", svc.laws())
 	if b.reply != "" {
@@ -156,7 +156,7 @@ func born(v string) string {
 	case spans:
 		return "antara tahun " + from + " dan " + to
 	case IsDay(v):
-		return IndonesianDay(v)
+		return indonesianDay(v)
 	}
 	return v
 }
@@ -165,7 +165,7 @@ func (svc *Service) day(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return IndonesianDay(t.In(svc.cfg.Zone).Format(time.DateOnly))
+	return indonesianDay(t.In(svc.cfg.Zone).Format(time.DateOnly))
 }
 
 // answerWords say what was decided, by the stage of a handoff or the act that
@@ -237,7 +237,7 @@ func (svc *Service) ofHandoff(f facts, h referral.Handoff) {
 }
 
 // ofSaid takes what was said just now, which the handoff may not show yet.
-func (svc *Service) ofSaid(f facts, b begun) {
+func (svc *Service) ofSaid(f facts, b draftRequest) {
 	f.set("answer", answerWords[b.answer()])
 	if b.said.Conditional {
 		f.one["answer"] = "Diterima bersyarat"
@@ -331,7 +331,7 @@ func (svc *Service) ofCare(tx casework.Tx, _ casework.Actor, c *casework.Case, f
 		return err
 	}
 	if len(meetings) > 0 {
-		f.set("conference", IndonesianDay(string(meetings[0].Data.Day)))
+		f.set("conference", indonesianDay(string(meetings[0].Data.Day)))
 	}
 	services, err := newest[care.Service](tx, table.Services, c.ID)
 	if err != nil {

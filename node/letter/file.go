@@ -89,19 +89,19 @@ func (f *file) save() error {
 	return nil
 }
 
-// prepares is the permission to write letters: that of preparing an offer, or
+// mayPrepare is the permission to write letters: that of preparing an offer, or
 // an answer where there is no case yet.
-func (svc *Service) prepares(by casework.Actor, f *file) error {
-	if err := svc.reads(by, f); err != nil || f.c == nil {
+func (svc *Service) mayPrepare(by casework.Actor, f *file) error {
+	if err := svc.mayRead(by, f); err != nil || f.c == nil {
 		return err
 	}
 	return svc.cfg.Gate.Check(f.tx, by, casework.PrepareOffer, f.c)
 }
 
-// reads is the permission to read a letter: that of reading its case. Without one
+// mayRead is the permission to read a letter: that of reading its case. Without one
 // the secrecy groups of the handoff narrow who may. Of a case that was handed over
 // what nobody has signed yet can still be finished.
-func (svc *Service) reads(by casework.Actor, f *file) error {
+func (svc *Service) mayRead(by casework.Actor, f *file) error {
 	if f.c == nil {
 		c, err := unseen(f.tx, f.l)
 		if err != nil {

@@ -17,27 +17,27 @@ var kindsJSON []byte
 
 type kinds struct {
 	Telling []string              `json:"telling"` // words that would betray why a letter is secret
-	Cover   partOf                `json:"cover"`   // what the cover of a secret letter tells of the person
+	Cover   partTemplate          `json:"cover"`   // what the cover of a secret letter tells of the person
 	Kinds   map[Kind]kindTemplate `json:"kinds"`
 }
 
 type kindTemplate struct {
-	Subject string   `json:"subject"`
-	Boxes   []string `json:"boxes"`
-	Parts   []partOf `json:"parts"`
+	Subject string         `json:"subject"`
+	Boxes   []string       `json:"boxes"`
+	Parts   []partTemplate `json:"parts"`
 }
 
-type partOf struct {
-	Key      string  `json:"key"`
-	Title    string  `json:"title"`
-	Text     string  `json:"text"`
-	Fact     string  `json:"fact"`     // fills the text
-	List     string  `json:"list"`     // fills the rows, as many as there are
-	Personal bool    `json:"personal"` // goes on the annex of a secret letter
-	Rows     []rowOf `json:"rows"`
+type partTemplate struct {
+	Key      string        `json:"key"`
+	Title    string        `json:"title"`
+	Text     string        `json:"text"`
+	Fact     string        `json:"fact"`     // fills the text
+	List     string        `json:"list"`     // fills the rows, as many as there are
+	Personal bool          `json:"personal"` // goes on the annex of a secret letter
+	Rows     []rowTemplate `json:"rows"`
 }
 
-type rowOf struct {
+type rowTemplate struct {
 	Name string `json:"name"`
 	Fact string `json:"fact"`
 }
@@ -69,7 +69,7 @@ func (t kindTemplate) fill(f facts) (parts []Part) {
 	return parts
 }
 
-func (p partOf) fill(f facts) Part {
+func (p partTemplate) fill(f facts) Part {
 	out := Part{Key: p.Key, Title: p.Title, Text: p.Text}
 	if p.Fact != "" {
 		out.Text = f.one[p.Fact]
@@ -109,8 +109,8 @@ func (k kinds) arrange(l *Letter, initials, number string) {
 	l.Parts = parts
 }
 
-// tidy leaves out what stayed empty when a letter is signed.
-func tidy(parts []Part) (out []Part) {
+// withoutEmptyParts leaves out what stayed empty when a letter is signed.
+func withoutEmptyParts(parts []Part) (out []Part) {
 	for _, p := range parts {
 		p.Rows = slices.DeleteFunc(slices.Clone(p.Rows), func(r Row) bool { return strings.TrimSpace(r.Value) == "" })
 		if len(p.Rows) > 0 || strings.TrimSpace(p.Text) != "" {

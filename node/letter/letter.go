@@ -362,8 +362,8 @@ type NewLetter struct {
 	Handoff casework.HandoffID `json:"handoff,omitempty"`
 }
 
-// OfAct returns the letter that an act on a handoff calls for, if any.
-func OfAct(act string) (kind Kind, wanted bool) {
+// kindForAct returns the letter that an act on a handoff calls for, if any.
+func kindForAct(act string) (kind Kind, wanted bool) {
 	switch act {
 	case "offer":
 		return ReferralLetter, true

@@ -47,7 +47,7 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query) (page casew
 		if err := decode(&k); err != nil {
 			return false, err
 		}
-		if svc.lists(q, k.Card) && wants(q, k.Card) && (q.Cursor == "" || place(k.Card) < q.Cursor) {
+		if svc.lists(q, k.Card) && matchesQuery(q, k.Card) && (q.Cursor == "" || sortKey(k.Card) < q.Cursor) {
 			list = append(list, k.Card)
 		}
 		return true, nil
@@ -55,11 +55,11 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query) (page casew
 	if err != nil {
 		return page, fmt.Errorf("read the letters: %w", err)
 	}
-	slices.SortFunc(list, func(a, b Card) int { return strings.Compare(place(b), place(a)) })
+	slices.SortFunc(list, func(a, b Card) int { return strings.Compare(sortKey(b), sortKey(a)) })
 	page.Items = []Card{}
 	for _, k := range list {
 		if len(page.Items) == q.Limit {
-			page.Next = place(page.Items[len(page.Items)-1])
+			page.Next = sortKey(page.Items[len(page.Items)-1])
 			break
 		}
 		shown, err := svc.listed(tx, by, k)
@@ -93,12 +93,12 @@ func (svc *Service) listed(tx casework.Tx, by casework.Actor, k Card) (bool, err
 	return !found || svc.cfg.Gate.Check(tx, by, casework.Find, &c) == nil, nil
 }
 
-// place is where a card stands in the list; newer ones are greater.
-func place(k Card) string {
+// sortKey is where a card stands in the list; newer ones are greater.
+func sortKey(k Card) string {
 	return k.Changed.UTC().Format("2006-01-02T15:04:05.000000000") + "_" + string(k.ID)
 }
 
-func wants(q Query, k Card) bool {
+func matchesQuery(q Query, k Card) bool {
 	switch {
 	case q.Kind != "" && q.Kind != k.Kind, q.State != "" && q.State != k.State, q.Case != "" && q.Case != k.Case,
 		q.Handoff != "" && q.Handoff != k.Handoff, q.Year != "" && !strings.HasPrefix(k.Date, q.Year):

@@ -55,7 +55,7 @@ func (svc *Service) lookup(tx casework.Tx, key string) (to string, err error) {
 	return to, nil
 }
 
-func (svc *Service) look(tx casework.Tx, key, to string) error {
+func (svc *Service) putLookup(tx casework.Tx, key, to string) error {
 	if err := tx.Put(table.LetterLookups, casework.NodeOwner, key, to); err != nil {
 		return putErr("a pointer to a letter", err)
 	}
@@ -81,9 +81,9 @@ func (svc *Service) sign(f *file, by casework.Actor) error {
 	if !ok {
 		return casework.Forbidden.Because("the kepala balai signs, or who is named to act for the head")
 	}
-	f.l.Head, f.l.Signer, f.l.Date, f.l.Parts = &head, &signer, day, tidy(f.l.Parts)
+	f.l.Head, f.l.Signer, f.l.Date, f.l.Parts = &head, &signer, day, withoutEmptyParts(f.l.Parts)
 	f.l.Salt = svc.cfg.NewID()
-	if f.l.Code, ok = NewCode(svc.cfg.Balai, svc.cfg.NewID()); !ok {
+	if f.l.Code, ok = newCode(svc.cfg.Balai, svc.cfg.NewID()); !ok {
 		return casework.Internal.Because("no code could be made for the letter")
 	}
 	if err := svc.number(f, s); err != nil {
@@ -91,7 +91,7 @@ func (svc *Service) sign(f *file, by casework.Actor) error {
 	}
 	a := f.l.Attest()
 	f.l.Seal = &Seal{Hash: fmt.Sprintf("%x", a.Hash), Token: a.Token(svc.cfg.Sign(a.SignBytes()))}
-	if err := svc.enter(f, signer); err != nil {
+	if err := svc.addToRegister(f, signer); err != nil {
 		return err
 	}
 	return svc.supersede(f)
@@ -122,8 +122,8 @@ func (svc *Service) number(f *file, s Settings) error {
 	return n.write(f.tx)
 }
 
-// enter writes the letter into the register.
-func (svc *Service) enter(f *file, signer Signer) error {
+// addToRegister writes the letter into the register.
+func (svc *Service) addToRegister(f *file, signer Signer) error {
 	e := RegisterEntry{
 		Row:    f.l.Register,
 		Number: f.l.Number,
@@ -139,10 +139,10 @@ func (svc *Service) enter(f *file, signer Signer) error {
 	if err := svc.putEntry(f.tx, e); err != nil {
 		return err
 	}
-	if err := svc.look(f.tx, codeKey(e.Code), e.Row); err != nil {
+	if err := svc.putLookup(f.tx, codeKey(e.Code), e.Row); err != nil {
 		return err
 	}
-	return svc.look(f.tx, numberKey(e.Number), e.Row)
+	return svc.putLookup(f.tx, numberKey(e.Number), e.Row)
 }
 
 func (svc *Service) putEntry(tx casework.Tx, e RegisterEntry) error {

@@ -35,7 +35,7 @@ func (svc *Service) Redact(tx casework.Tx, id casework.HandoffID, redact func(te
 		if !redact(typedTexts(&f.l)...) {
 			continue
 		}
-		svc.step(f, casework.Actor{Name: "SERASI"}, Write, redactedWords)
+		svc.addStep(f, casework.Actor{Name: "SERASI"}, Write, redactedWords)
 		if err := f.save(); err != nil {
 			return err
 		}

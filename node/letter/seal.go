@@ -74,12 +74,12 @@ func (a Attestation) Token(sig []byte) string {
 
 var letterCode = regexp.MustCompile(`^[A-Z0-9]{2,8}-[0-9A-HJKMNP-TV-Z]{8}$`)
 
-// IsCode reports whether s is the code of a letter, such as
+// isCode reports whether s is the code of a letter, such as
 // SRK-7K3M9Q2X.
-func IsCode(s string) bool { return letterCode.MatchString(s) }
+func isCode(s string) bool { return letterCode.MatchString(s) }
 
-// IssuerOf returns the balai that a letter's code names.
-func IssuerOf(code string) casework.BalaiCode {
+// issuerOf returns the balai that a letter's code names.
+func issuerOf(code string) casework.BalaiCode {
 	balai, _, _ := strings.Cut(code, "-")
 	return casework.BalaiCode(balai)
 }
@@ -87,9 +87,9 @@ func IssuerOf(code string) casework.BalaiCode {
 // crockford is the alphabet of codes: no I, L, O and U, which are misread.
 const crockford = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 
-// NewCode makes the code of a letter of balai from 40 random bits, the
+// newCode makes the code of a letter of balai from 40 random bits, the
 // first ten hex digits of id. It is false if id has none.
-func NewCode(balai casework.BalaiCode, id string) (string, bool) {
+func newCode(balai casework.BalaiCode, id string) (string, bool) {
 	if len(id) < 10 {
 		return "", false
 	}
@@ -122,7 +122,7 @@ func ParseSeal(s string) (a Attestation, sig []byte, ok bool) {
 	}
 	head, rest := raw[:len(raw)-tail], raw[len(raw)-tail:]
 	f := strings.Split(string(head), "\n")
-	if len(f) != 8 || f[0] != sealFormat || f[7] != "" || !utf8.Valid(head) || !IsCode(f[2]) || IssuerOf(f[2]) != casework.BalaiCode(f[1]) || !IsDay(f[5]) {
+	if len(f) != 8 || f[0] != sealFormat || f[7] != "" || !utf8.Valid(head) || !isCode(f[2]) || issuerOf(f[2]) != casework.BalaiCode(f[1]) || !IsDay(f[5]) {
 		return a, nil, false
 	}
 	a = Attestation{Balai: casework.BalaiCode(f[1]), Code: f[2], Kind: Kind(f[3]), Number: f[4], Date: f[5], To: f[6]}

@@ -16,8 +16,8 @@ func IsDay(s string) bool {
 
 var months = [...]string{"", "Januari", "Februari", "Maret", "April", "Mei", "Juni", "Juli", "Agustus", "September", "Oktober", "November", "Desember"}
 
-// IndonesianDay writes a stored day as letters do: 22 November 2026.
-func IndonesianDay(day string) string {
+// indonesianDay writes a stored day as letters do: 22 November 2026.
+func indonesianDay(day string) string {
 	t, err := time.Parse(time.DateOnly, day)
 	if err != nil {
 		return day
@@ -110,7 +110,7 @@ func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
 // Braille display, a terminal or a reader that speaks. It has everything the
 // page shows; words are cut only where they are longer than a line.
 func (l Letter) Plain(columns int) string {
-	w := &wrapped{width: max(columns, 20)}
+	w := &lineWrapper{width: max(columns, 20)}
 	if h := l.Head; h != nil {
 		for _, s := range h.Lines {
 			w.para(s)
@@ -176,7 +176,7 @@ func (l Letter) HeadRows() []Row {
 	if l.ReplacesNumber != "" {
 		rows = append(rows, Row{"Menggantikan surat", l.ReplacesNumber})
 	}
-	date := cmp.Or(IndonesianDay(l.Date), blank)
+	date := cmp.Or(indonesianDay(l.Date), blank)
 	if l.Head != nil && l.Head.Place != "" {
 		date = l.Head.Place + ", " + date
 	}
@@ -185,15 +185,15 @@ func (l Letter) HeadRows() []Row {
 
 var natureWords = map[Nature]string{OrdinaryLetter: "Biasa", UrgentLetter: "Segera", SecretLetter: "Rahasia"}
 
-// wrapped writes paragraphs of a width.
-type wrapped struct {
+// lineWrapper writes paragraphs of a width.
+type lineWrapper struct {
 	b     strings.Builder
 	width int
 }
 
-func (w *wrapped) gap() { w.b.WriteByte('\n') }
+func (w *lineWrapper) gap() { w.b.WriteByte('\n') }
 
-func (w *wrapped) parts(parts []Part) {
+func (w *lineWrapper) parts(parts []Part) {
 	for _, p := range parts {
 		w.gap()
 		w.para(strings.ToUpper(p.Title))
@@ -204,13 +204,13 @@ func (w *wrapped) parts(parts []Part) {
 	}
 }
 
-func (w *wrapped) para(s string) {
+func (w *lineWrapper) para(s string) {
 	for part := range strings.SplitSeq(plainLines(s), "\n") {
 		w.fill(part)
 	}
 }
 
-func (w *wrapped) fill(s string) {
+func (w *lineWrapper) fill(s string) {
 	at := 0
 	for _, word := range strings.Fields(s) {
 		if n := utf8.RuneCountInString(word); at > 0 && at+1+n <= w.width {
@@ -229,7 +229,7 @@ func (w *wrapped) fill(s string) {
 }
 
 // long writes a word at the start of a line and returns how far it reaches.
-func (w *wrapped) long(word string) int {
+func (w *lineWrapper) long(word string) int {
 	runes := []rune(word)
 	for len(runes) > w.width {
 		w.b.WriteString(string(runes[:w.width]) + "\n")

@@ -27,19 +27,19 @@ func (svc *Service) Verify(p Proof) (Verdict, error) {
 		p.Code, p.Number = v.Code, v.Number
 	}
 	p.Code = strings.ToUpper(strings.TrimSpace(p.Code))
-	if !IsCode(p.Code) {
+	if !isCode(p.Code) {
 		return Verdict{Result: Unknown, Why: "the code has another form, such as SRK-7K3M9Q2X"}, nil
 	}
-	if IssuerOf(p.Code) != svc.cfg.Balai {
-		return elsewhere(v, p), nil
+	if issuerOf(p.Code) != svc.cfg.Balai {
+		return foreignVerdict(v, p), nil
 	}
 	return svc.compare(v, p)
 }
 
-// elsewhere is the answer about a letter of another balai: the seal proves it,
+// foreignVerdict is the answer about a letter of another balai: the seal proves it,
 // but only its own register knows whether it was revoked.
-func elsewhere(v Verdict, p Proof) Verdict {
-	v.From = IssuerOf(p.Code)
+func foreignVerdict(v Verdict, p Proof) Verdict {
+	v.From = issuerOf(p.Code)
 	if v.Result == "" {
 		v.Result, v.Code = Unknown, p.Code
 		v.Why = "another balai wrote this letter: show its QR code or file, or ask that balai"
@@ -93,15 +93,15 @@ const (
 	places  = 10_000 // remembered at most
 )
 
-// guesses slows down who tries codes.
-type guesses struct {
+// guessLimiter slows down who tries codes.
+type guessLimiter struct {
 	mu    sync.Mutex // guards the rest
 	since time.Time
 	all   int
 	by    map[string]int
 }
 
-func (g *guesses) let(source string, now time.Time) bool {
+func (g *guessLimiter) let(source string, now time.Time) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.by == nil || casework.Elapsed(now, g.since) >= time.Minute {

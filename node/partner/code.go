@@ -11,8 +11,8 @@ import (
 	"serasi/node/casework"
 )
 
-// letters are those of a reply code: none looks or sounds like another.
-const letters = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
+// codeAlphabet are those of a reply code: none looks or sounds like another.
+const codeAlphabet = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 
 // secretLetters is how many letters of a code are random: 60 bits, which nobody
 // guesses at the pace that is allowed.
@@ -25,7 +25,7 @@ func newCode() string {
 	_, _ = rand.Read(raw) // never fails
 	var b strings.Builder
 	for _, c := range raw {
-		b.WriteByte(letters[int(c)%len(letters)])
+		b.WriteByte(codeAlphabet[int(c)%len(codeAlphabet)])
 	}
 	return b.String() + checkLetter(b.String())
 }
@@ -33,15 +33,15 @@ func newCode() string {
 func checkLetter(s string) string {
 	sum := 0
 	for i := range len(s) {
-		sum += (2*i + 1) * (strings.IndexByte(letters, s[i]) + 1) // odd weights: neighbours that change places are found
+		sum += (2*i + 1) * (strings.IndexByte(codeAlphabet, s[i]) + 1) // odd weights: neighbours that change places are found
 	}
-	return string(letters[sum%len(letters)])
+	return string(codeAlphabet[sum%len(codeAlphabet)])
 }
 
-// tidy returns a code as it is stored; ok is false if it cannot be one.
-func tidy(code string) (_ string, ok bool) {
+// normalizeCode returns a code as it is stored; ok is false if it cannot be one.
+func normalizeCode(code string) (_ string, ok bool) {
 	code = strings.NewReplacer(" ", "", "-", "", ".", "").Replace(strings.ToUpper(code))
-	if len(code) != secretLetters+1 || strings.Trim(code, letters) != "" {
+	if len(code) != secretLetters+1 || strings.Trim(code, codeAlphabet) != "" {
 		return "", false
 	}
 	return code, checkLetter(code[:secretLetters]) == code[secretLetters:]
@@ -65,25 +65,25 @@ const (
 	maxSources = 10_000
 )
 
-// tries counts wrong codes.
-type tries struct {
+// guessLimiter counts wrong codes.
+type guessLimiter struct {
 	mu    sync.Mutex // guards the three below
 	since time.Time
 	all   int
 	from  map[string]int
 }
 
-func newTries() *tries { return &tries{from: map[string]int{}} }
+func newGuessLimiter() *guessLimiter { return &guessLimiter{from: map[string]int{}} }
 
 // allowed reports whether a source may try once more.
-func (t *tries) allowed(source string, now time.Time) bool {
+func (t *guessLimiter) allowed(source string, now time.Time) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.renew(now)
 	return t.from[source] < triesEach && t.all < triesAll
 }
 
-func (t *tries) wrong(source string, now time.Time) {
+func (t *guessLimiter) wrong(source string, now time.Time) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.renew(now)
@@ -93,7 +93,7 @@ func (t *tries) wrong(source string, now time.Time) {
 	}
 }
 
-func (t *tries) renew(now time.Time) {
+func (t *guessLimiter) renew(now time.Time) {
 	if casework.Elapsed(now, t.since) >= triesOver {
 		t.since, t.all = now, 0
 		clear(t.from)

@@ -18,9 +18,9 @@ import (
 // answerDays is how long a partner has if the letter does not say.
 const answerDays = 14
 
-// mark says where a referral lies and what is to be listed of it without its
+// indexRow says where a referral lies and what is to be listed of it without its
 // case. It holds nothing of a person.
-type mark struct {
+type indexRow struct {
 	Case  casework.CaseID    `json:"case"`
 	State string             `json:"state"`
 	To    casework.BalaiCode `json:"to"`
@@ -103,7 +103,7 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	if err := tx.Put(table.ReplyCodes, casework.NodeOwner, hashOf(code), string(o.ID)); err != nil {
 		return o, fmt.Errorf("keep a reply code: %w", err)
 	}
-	if err := errors.Join(put(tx, o), r.cfg.Record(tx, line)); err != nil || r.cfg.Letters == nil {
+	if err := errors.Join(putOutside(tx, o), r.cfg.Record(tx, line)); err != nil || r.cfg.Letters == nil {
 		return o, err
 	}
 	err = r.cfg.Letters.ToPartner(tx, by, o, p.Address)
@@ -116,7 +116,7 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 		return o, err
 	}
 	o.SignedLater = true // others check it first, or it lacks something
-	return o, put(tx, o)
+	return o, putOutside(tx, o)
 }
 
 // Outside returns one referral. That it was read is recorded before it is
@@ -124,21 +124,21 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 func (r *Register) Outside(ctx context.Context, by casework.Actor, id casework.HandoffID) (o referral.Outside, err error) {
 	line := by.Did(casework.ReadCase, toPartner)
 	line.Handoff = id
-	err = r.do(ctx, &line, func(tx casework.Tx) error {
+	err = r.audited(ctx, &line, func(tx casework.Tx) error {
 		var whole bool
 		o, whole, err = r.load(tx, by, &line, id)
-		o = told(o, whole)
+		o = withVisibleText(o, whole)
 		return err
 	})
 	if err != nil {
 		return referral.Outside{}, err
 	}
-	return r.shown(o), nil
+	return r.withOverdue(o), nil
 }
 
-// told leaves out what the letter said once the case was handed over: only the
+// withVisibleText leaves out what the letter said once the case was handed over: only the
 // answer is still to be read and closed.
-func told(o referral.Outside, whole bool) referral.Outside {
+func withVisibleText(o referral.Outside, whole bool) referral.Outside {
 	if !whole {
 		o.Letter = referral.NewOutside{}
 	}
@@ -147,7 +147,7 @@ func told(o referral.Outside, whole bool) referral.Outside {
 
 // load finds a referral that by may see, and tells whether as a whole.
 func (r *Register) load(tx casework.Tx, by casework.Actor, line *casework.Line, id casework.HandoffID) (o referral.Outside, whole bool, err error) {
-	m, err := markOf(tx, id)
+	m, err := indexRowOf(tx, id)
 	if err != nil {
 		return o, false, err
 	}
@@ -168,8 +168,8 @@ func (r *Register) load(tx casework.Tx, by casework.Actor, line *casework.Line, 
 	return o, whole, err
 }
 
-// shown is o as people see it today.
-func (r *Register) shown(o referral.Outside) referral.Outside {
+// withOverdue is o as people see it today.
+func (r *Register) withOverdue(o referral.Outside) referral.Outside {
 	o.Overdue = o.State == referral.OutsideSent && o.Due != "" && o.Due < r.today()
 	return o
 }
@@ -193,7 +193,7 @@ func (r *Register) Outsides(_ context.Context, by casework.Actor, q referral.Out
 			return err
 		}
 		return tx.Each(table.OutsideIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-			var m mark
+			var m indexRow
 			if err := decode(&m); err != nil {
 				return false, err
 			}
@@ -201,7 +201,7 @@ func (r *Register) Outsides(_ context.Context, by casework.Actor, q referral.Out
 				return true, nil
 			}
 			o, err := r.visible(tx, by, m, casework.HandoffID(id))
-			if err == nil && o.ID != "" && wanted(q.State, o) {
+			if err == nil && o.ID != "" && matchesState(q.State, o) {
 				all = append(all, o)
 			}
 			return true, err
@@ -239,7 +239,7 @@ func boolOrder(a, b bool) int {
 
 // visible returns a referral as a list shows it, or none if by may not read its
 // case.
-func (r *Register) visible(tx casework.Tx, by casework.Actor, m mark, id casework.HandoffID) (referral.Outside, error) {
+func (r *Register) visible(tx casework.Tx, by casework.Actor, m indexRow, id casework.HandoffID) (referral.Outside, error) {
 	var c casework.Case
 	found, err := tx.Get(table.Cases, string(m.Case), string(m.Case), &c)
 	if err != nil || !found {
@@ -253,10 +253,10 @@ func (r *Register) visible(tx casework.Tx, by casework.Actor, m mark, id casewor
 		return o, err
 	}
 	o.Code, o.Letter = "", referral.NewOutside{}
-	return r.shown(o), nil
+	return r.withOverdue(o), nil
 }
 
-func wanted(state string, o referral.Outside) bool {
+func matchesState(state string, o referral.Outside) bool {
 	switch state {
 	case "":
 		return true
@@ -273,15 +273,15 @@ func (r *Register) Answer(ctx context.Context, by casework.Actor, id casework.Ha
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return referral.Outside{}, err
 	}
-	return r.turn(ctx, by, id, "answer of a partner", func(_ casework.Tx, o *referral.Outside) error {
+	return r.changeOutside(ctx, by, id, "answer of a partner", func(_ casework.Tx, o *referral.Outside) error {
 		in.By, in.At = by.User, r.now()
-		return r.take(o, in)
+		return r.setReply(o, in)
 	})
 }
 
-// take files a reply. A second one takes the place of the first as long as
+// setReply files a reply. A second one takes the place of the first as long as
 // nobody has read it: a partner may correct itself.
-func (r *Register) take(o *referral.Outside, in referral.Reply) error {
+func (r *Register) setReply(o *referral.Outside, in referral.Reply) error {
 	if o.State != referral.OutsideSent && o.State != referral.OutsideAnswered {
 		return casework.Conflict.Because("this letter was closed or recalled")
 	}
@@ -291,7 +291,7 @@ func (r *Register) take(o *referral.Outside, in referral.Reply) error {
 
 // Close says that the answer was read and that nothing is left to do.
 func (r *Register) Close(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Outside, error) {
-	return r.turn(ctx, by, id, "close a letter to a partner", func(_ casework.Tx, o *referral.Outside) error {
+	return r.changeOutside(ctx, by, id, "close a letter to a partner", func(_ casework.Tx, o *referral.Outside) error {
 		if o.State != referral.OutsideAnswered {
 			return casework.Conflict.Because("there is no answer to close")
 		}
@@ -305,7 +305,7 @@ func (r *Register) Recall(ctx context.Context, by casework.Actor, id casework.Ha
 	if err := casework.Faulty(referral.Aside{Text: why}.Check()...); err != nil {
 		return referral.Outside{}, err
 	}
-	return r.turn(ctx, by, id, "recall a letter to a partner", func(tx casework.Tx, o *referral.Outside) error {
+	return r.changeOutside(ctx, by, id, "recall a letter to a partner", func(tx casework.Tx, o *referral.Outside) error {
 		if o.State != referral.OutsideSent {
 			return casework.Conflict.Because("it was answered already")
 		}
@@ -317,10 +317,10 @@ func (r *Register) Recall(ctx context.Context, by casework.Actor, id casework.Ha
 	})
 }
 
-func (r *Register) turn(ctx context.Context, by casework.Actor, id casework.HandoffID, what string, f func(casework.Tx, *referral.Outside) error) (o referral.Outside, err error) {
+func (r *Register) changeOutside(ctx context.Context, by casework.Actor, id casework.HandoffID, what string, f func(casework.Tx, *referral.Outside) error) (o referral.Outside, err error) {
 	line := by.Did(casework.PrepareOffer, what)
 	line.Handoff = id
-	err = r.do(ctx, &line, func(tx casework.Tx) error {
+	err = r.audited(ctx, &line, func(tx casework.Tx) error {
 		var whole bool
 		if o, whole, err = r.load(tx, by, &line, id); err != nil {
 			return err
@@ -329,17 +329,17 @@ func (r *Register) turn(ctx context.Context, by casework.Actor, id casework.Hand
 			return err
 		}
 		o.Version++
-		err = put(tx, o)
-		o = told(o, whole)
+		err = putOutside(tx, o)
+		o = withVisibleText(o, whole)
 		return err
 	})
 	if err != nil {
 		return referral.Outside{}, err
 	}
-	return r.shown(o), nil
+	return r.withOverdue(o), nil
 }
 
-func markOf(tx casework.Tx, id casework.HandoffID) (m mark, err error) {
+func indexRowOf(tx casework.Tx, id casework.HandoffID) (m indexRow, err error) {
 	found, err := tx.Get(table.OutsideIndex, casework.NodeOwner, string(id), &m)
 	if err != nil {
 		return m, fmt.Errorf("read where letter %s lies: %w", id, err)
@@ -361,11 +361,11 @@ func loadOutside(tx casework.Tx, of casework.CaseID, id casework.HandoffID) (o r
 	return o, nil
 }
 
-func put(tx casework.Tx, o referral.Outside) error {
+func putOutside(tx casework.Tx, o referral.Outside) error {
 	if err := tx.Put(table.Outsides, string(o.Case), string(o.ID), o); err != nil {
 		return fmt.Errorf("write letter %s: %w", o.ID, err)
 	}
-	m := mark{Case: o.Case, State: o.State, To: o.Partner, Due: o.Due, At: o.At}
+	m := indexRow{Case: o.Case, State: o.State, To: o.Partner, Due: o.Due, At: o.At}
 	if err := tx.Put(table.OutsideIndex, casework.NodeOwner, string(o.ID), m); err != nil {
 		return fmt.Errorf("write where letter %s lies: %w", o.ID, err)
 	}

@@ -47,18 +47,18 @@ func (r *Register) ReplyTo(ctx context.Context, source, code string, in referral
 		return err
 	}
 	line := casework.Actor{Via: "partner"}.Did("partner answers", "answer of a partner")
-	return r.do(ctx, &line, func(tx casework.Tx) error {
+	return r.audited(ctx, &line, func(tx casework.Tx) error {
 		o, err := r.byCode(tx, source, code)
 		if err != nil {
 			return err
 		}
 		line.Case, line.Handoff = o.Case, o.ID
 		in.By, in.At = "", r.now()
-		if err := r.take(&o, in); err != nil {
+		if err := r.setReply(&o, in); err != nil {
 			return err
 		}
 		o.Version++
-		return put(tx, o)
+		return putOutside(tx, o)
 	})
 }
 
@@ -68,7 +68,7 @@ func (r *Register) byCode(tx casework.Tx, source, code string) (o referral.Outsi
 	if !r.tries.allowed(source, r.now()) {
 		return o, casework.TooMany.Because("too many wrong codes; try again in an hour")
 	}
-	o, err = find(tx, code)
+	o, err = findByCode(tx, code)
 	if errors.Is(err, casework.NotFound) || err == nil && o.State != referral.OutsideSent && o.State != referral.OutsideAnswered {
 		r.tries.wrong(source, r.now())
 		return referral.Outside{}, wrongCode()
@@ -76,8 +76,8 @@ func (r *Register) byCode(tx casework.Tx, source, code string) (o referral.Outsi
 	return o, err
 }
 
-func find(tx casework.Tx, code string) (o referral.Outside, err error) {
-	tidied, ok := tidy(code)
+func findByCode(tx casework.Tx, code string) (o referral.Outside, err error) {
+	tidied, ok := normalizeCode(code)
 	if !ok {
 		return o, casework.NotFound.Because("there is no such letter")
 	}
@@ -89,7 +89,7 @@ func find(tx casework.Tx, code string) (o referral.Outside, err error) {
 	if !found {
 		return o, casework.NotFound.Because("there is no such letter")
 	}
-	m, err := markOf(tx, casework.HandoffID(id))
+	m, err := indexRowOf(tx, casework.HandoffID(id))
 	if err != nil {
 		return o, err
 	}

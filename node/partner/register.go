@@ -16,7 +16,7 @@ import (
 // at once.
 type Register struct {
 	cfg   Config
-	tries *tries
+	tries *guessLimiter
 }
 
 // Open returns the register of this balai.
@@ -24,15 +24,15 @@ func Open(cfg Config) (*Register, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err
 	}
-	return &Register{cfg: cfg, tries: newTries()}, nil
+	return &Register{cfg: cfg, tries: newGuessLimiter()}, nil
 }
 
 func (r *Register) now() time.Time { return r.cfg.Clock().UTC().Round(0) }
 
 func (r *Register) today() casework.Day { return casework.DayOf(r.now().In(r.cfg.Zone)) }
 
-// do runs f in a transaction with its audit line; a refusal is recorded too.
-func (r *Register) do(ctx context.Context, line *casework.Line, f func(casework.Tx) error) error {
+// audited runs f in a transaction with its audit line; a refusal is recorded too.
+func (r *Register) audited(ctx context.Context, line *casework.Line, f func(casework.Tx) error) error {
 	err := r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := f(tx); err != nil {
 			return err

@@ -12,9 +12,9 @@ import (
 // A sealed file dies with the disk of the balai that packed it. Both ends then know
 // it and know what to do next, and nothing waits for it.
 
-// lostHere notes at the source that the other end has asked for a sealed file in
+// noteLostAtSource notes at the source that the other end has asked for a sealed file in
 // vain.
-func (svc *Service) lostHere(ctx context.Context, id casework.HandoffID) error {
+func (svc *Service) noteLostAtSource(ctx context.Context, id casework.HandoffID) error {
 	return svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
 		if rec.ended() {
 			return nil
@@ -36,10 +36,10 @@ var errLostHere = casework.Conflict.Because("the sealed file was lost with the d
 // errLostThere is what people read who wait for a file that will not come.
 var errLostThere = casework.Conflict.Because("the sealed file was lost with the disk of the balai that sends it: ask it to cancel and to offer again")
 
-// lostThere notes at the destination that the file will not come. An arrival that
+// noteLostAtDestination notes at the destination that the file will not come. An arrival that
 // waited for it is refused, and who recorded it is told. If the ledger says that the
 // case is here already, the balai that had it before are asked for their copies.
-func (svc *Service) lostThere(ctx context.Context, id casework.HandoffID) error {
+func (svc *Service) noteLostAtDestination(ctx context.Context, id casework.HandoffID) error {
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
 		if err != nil || !rec.wantsPacket() {
@@ -47,7 +47,7 @@ func (svc *Service) lostThere(ctx context.Context, id casework.HandoffID) error 
 		}
 		rec.Packet, rec.Trouble = packetLost, inWords(errLostThere)
 		if rec.Stage == ledger.Received.String() {
-			if rec.Trouble, err = svc.seekOrSay(tx, rec); err != nil {
+			if rec.Trouble, err = svc.recoverLostFile(tx, rec); err != nil {
 				return err
 			}
 		}
@@ -56,7 +56,7 @@ func (svc *Service) lostThere(ctx context.Context, id casework.HandoffID) error 
 			err = errors.Join(err, svc.reject(tx, r, inWords(errLostThere)), svc.tellRefused(tx, r))
 		}
 		if rec.missesFile() {
-			svc.expect(tx, casework.HandoffID(lostErrand+id))
+			svc.scheduleFetch(tx, casework.HandoffID(lostErrand+id))
 		}
 		return errors.Join(err, putRecord(tx, rec))
 	})
@@ -78,7 +78,7 @@ func (svc *Service) askAgain(ctx context.Context, id casework.HandoffID) (from c
 	if err != nil || !rec.missesFile() {
 		return rec.From, err
 	}
-	sealed, err := svc.bring(ctx, incomingPart{id, rec.From, "in-" + string(id), string(id)})
+	sealed, err := svc.download(ctx, incomingPart{id, rec.From, "in-" + string(id), string(id)})
 	if errors.Is(err, ErrLost) {
 		return rec.From, errStillLost
 	}
@@ -91,19 +91,19 @@ func (svc *Service) askAgain(ctx context.Context, id casework.HandoffID) (from c
 			return err
 		}
 		rec.Packet, rec.Trouble = packetFetching, ""
-		svc.expect(tx, id)
+		svc.scheduleFetch(tx, id)
 		return putRecord(tx, rec)
 	}))
 }
 
-// seekOrSay looks for copies of the file of a case that is here by the ledger, and
+// recoverLostFile looks for copies of the file of a case that is here by the ledger, and
 // returns what people read meanwhile.
-func (svc *Service) seekOrSay(tx casework.Tx, rec record) (string, error) {
+func (svc *Service) recoverLostFile(tx casework.Tx, rec record) (string, error) {
 	known, err := svc.custodies(rec.Handle)
 	if err != nil || known[rec.Handle].Owner != ledger.NodeID(svc.cfg.Self) {
 		return "", err // it has moved on, and what is lost is old
 	}
-	n, err := svc.seek(tx, rec)
+	n, err := svc.requestCopies(tx, rec)
 	if n == 0 {
 		return inWords(casework.Conflict.Because("the file was lost, and no other balai had it: register the person anew")), err
 	}

@@ -18,11 +18,11 @@ import (
 // on which no numbering holds. Then the letter is a draft, or there is none, and the act
 // need not wait for it.
 func (svc *Service) Along(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error {
-	kind, wanted := OfAct(act)
+	kind, wanted := kindForAct(act)
 	if !wanted {
 		return nil
 	}
-	return svc.along(tx, by, begun{in: NewLetter{Kind: kind, Handoff: h.ID, Case: h.Case}, h: &h, act: act, said: said})
+	return svc.along(tx, by, draftRequest{in: NewLetter{Kind: kind, Handoff: h.ID, Case: h.Case}, h: &h, act: act, said: said})
 }
 
 // ToPartner is Along for a referral to a partner. The letter tells the reply code.
@@ -41,17 +41,17 @@ func (svc *Service) ToPartner(tx casework.Tx, by casework.Actor, o referral.Outs
 			Basis:    l.Basis,
 		},
 	}
-	return svc.along(tx, by, begun{
+	return svc.along(tx, by, draftRequest{
 		in: NewLetter{Kind: ReferralLetter, Handoff: o.ID, Case: o.Case}, h: &h, reply: o.Code,
 		to: Addressee{Name: o.Name, Place: address},
 	})
 }
 
-func (svc *Service) along(tx casework.Tx, by casework.Actor, b begun) error {
-	if there, err := svc.standing(tx, b); err != nil || there != nil {
+func (svc *Service) along(tx casework.Tx, by casework.Actor, b draftRequest) error {
+	if there, err := svc.existingLetter(tx, b); err != nil || there != nil {
 		return err
 	}
-	if err := fits(b.in, *b.h); err != nil {
+	if err := checkHandoff(b.in, *b.h); err != nil {
 		return err
 	}
 	f, err := svc.begin(tx, by, b)
@@ -74,12 +74,12 @@ func (svc *Service) along(tx casework.Tx, by casework.Actor, b begun) error {
 
 // signNow takes a draft past the office: by has read what stands in it.
 func (svc *Service) signNow(f *file, by casework.Actor) error {
-	if err := svc.ready(f, Sign); err != nil {
+	if err := svc.checkComplete(f, Sign); err != nil {
 		return err
 	}
 	signed := *f // a refusal leaves the draft as it is
 	signed.l.State = Signed
-	svc.step(&signed, by, Sign, "")
+	svc.addStep(&signed, by, Sign, "")
 	if err := svc.sign(&signed, by); err != nil {
 		return err
 	}
@@ -88,11 +88,11 @@ func (svc *Service) signNow(f *file, by casework.Actor) error {
 
 // Void revokes the letter that was signed with an act, because the act does not count.
 func (svc *Service) Void(tx casework.Tx, id casework.HandoffID, act, why string) error {
-	kind, wanted := OfAct(act)
+	kind, wanted := kindForAct(act)
 	if !wanted {
 		return nil
 	}
-	f, err := svc.standing(tx, begun{in: NewLetter{Kind: kind, Handoff: id}, h: &referral.Handoff{}, act: act})
+	f, err := svc.existingLetter(tx, draftRequest{in: NewLetter{Kind: kind, Handoff: id}, h: &referral.Handoff{}, act: act})
 	if errors.Is(err, casework.NotFound) { // erased with its case
 		return nil
 	}
@@ -100,7 +100,7 @@ func (svc *Service) Void(tx casework.Tx, id casework.HandoffID, act, why string)
 		return err
 	}
 	why = casework.Indonesian.Words(why) // as all that stands in letters
-	svc.step(f, casework.Actor{Name: "SERASI"}, Revoke, why)
+	svc.addStep(f, casework.Actor{Name: "SERASI"}, Revoke, why)
 	f.l.Changed = svc.cfg.Clock()
 	return errors.Join(svc.revoke(f, why), f.save())
 }

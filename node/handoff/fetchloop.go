@@ -13,18 +13,18 @@ import (
 
 const fetchers = 4 // packets on their way at once
 
-// expect notes that something is to be fetched for a handoff.
-func (svc *Service) expect(tx casework.Tx, id casework.HandoffID) {
+// scheduleFetch notes that something is to be fetched for a handoff.
+func (svc *Service) scheduleFetch(tx casework.Tx, id casework.HandoffID) {
 	tx.After(func() {
 		svc.fetchMu.Lock()
-		svc.wanted[id] = chase{running: svc.wanted[id].running, again: svc.wanted[id].running}
+		svc.wanted[id] = fetchState{running: svc.wanted[id].running, again: svc.wanted[id].running}
 		svc.fetchMu.Unlock()
 		ring(svc.arrivals)
 	})
 }
 
-// chase is one handoff that something is fetched for.
-type chase struct {
+// fetchState is one handoff that something is fetched for.
+type fetchState struct {
 	from    casework.BalaiCode // whom it was asked of last
 	tries   int                // in a row that brought nothing
 	next    time.Time
@@ -62,7 +62,7 @@ func (svc *Service) loadWanted() error {
 	want := func(id casework.HandoffID) {
 		svc.fetchMu.Lock()
 		defer svc.fetchMu.Unlock()
-		svc.wanted[id] = chase{}
+		svc.wanted[id] = fetchState{}
 	}
 	return svc.cfg.Store.View(func(tx casework.Tx) error {
 		err := eachRecord(tx, func(r record) (bool, error) {
@@ -128,7 +128,7 @@ func (svc *Service) fetch(ctx context.Context, id casework.HandoffID) {
 		delete(svc.fetched, id)
 		return
 	}
-	next := chase{from: from}
+	next := fetchState{from: from}
 	if err != nil {
 		if next.tries = c.tries + 1; c.again || svc.fetched[id].got > had.got {
 			next.tries = 1 // the line may be poor, and it is there
@@ -142,11 +142,11 @@ func (svc *Service) fetch(ctx context.Context, id casework.HandoffID) {
 // Reached tells the desk that the node of a balai answers again: what was to be
 // fetched from there is tried at once.
 func (svc *Service) Reached(balai casework.BalaiCode) {
-	svc.chaseNow(func(c chase) bool { return c.from == balai })
+	svc.retryFetches(func(c fetchState) bool { return c.from == balai })
 }
 
-// chaseNow tries at once what is to be fetched and which lets pass.
-func (svc *Service) chaseNow(which func(chase) bool) {
+// retryFetches tries at once what is to be fetched and which lets pass.
+func (svc *Service) retryFetches(which func(fetchState) bool) {
 	svc.fetchMu.Lock()
 	defer svc.fetchMu.Unlock()
 	for id, c := range svc.wanted {
@@ -168,7 +168,7 @@ func (svc *Service) TryNow(ctx context.Context, by casework.Actor) error {
 	}
 	svc.outbox.hurry(true)
 	svc.outbox.kick()
-	svc.chaseNow(func(chase) bool { return true })
+	svc.retryFetches(func(fetchState) bool { return true })
 	return nil
 }
 

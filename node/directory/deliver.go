@@ -30,8 +30,8 @@ type message struct {
 	Answer   *PlaceAnswer `json:"answer,omitempty"`
 }
 
-// A letter is a message on its way.
-type letter struct {
+// An outgoing is a message on its way.
+type outgoing struct {
 	to casework.BalaiCode
 	message
 }
@@ -44,9 +44,9 @@ func (d *Directory) ring() {
 	}
 }
 
-// carry brings questions and answers to the others until ctx ends. Who cannot be
+// deliverLoop brings questions and answers to the others until ctx ends. Who cannot be
 // reached is tried again at the next turn.
-func (d *Directory) carry(ctx context.Context) {
+func (d *Directory) deliverLoop(ctx context.Context) {
 	tick := time.NewTicker(d.cfg.Poll)
 	defer tick.Stop()
 	for {
@@ -64,7 +64,7 @@ func (d *Directory) carry(ctx context.Context) {
 
 // Deliver tries once to bring everybody what waits for them.
 func (d *Directory) Deliver(ctx context.Context) error {
-	letters, err := d.letters(ctx)
+	letters, err := d.undelivered(ctx)
 	if err != nil {
 		return err
 	}
@@ -85,35 +85,35 @@ func (d *Directory) Deliver(ctx context.Context) error {
 			d.cfg.Log.Debug("a balai does not hear a question now", "balai", l.to, "err", err)
 			continue
 		}
-		if err := d.told(ctx, l); err != nil {
+		if err := d.markDelivered(ctx, l); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// letters returns what still has to reach others, and forgets what is old.
-func (d *Directory) letters(ctx context.Context) (out []letter, err error) {
+// undelivered returns what still has to reach others, and forgets what is old.
+func (d *Directory) undelivered(ctx context.Context) (out []outgoing, err error) {
 	var old []string
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
 		err := tx.Each(table.InquiryIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 			var q openInquiry
 			err := decode(&q)
 			for _, to := range q.Waits {
-				out = append(out, letter{to, message{ID: id, Question: &q.Question}})
+				out = append(out, outgoing{to, message{ID: id, Question: &q.Question}})
 			}
 			return true, err
 		})
 		if err != nil {
 			return fmt.Errorf("read the questions to other balai: %w", err)
 		}
-		theirs, err := heard(tx)
+		theirs, err := heardInquiries(tx)
 		for _, q := range theirs {
 			switch {
 			case q.At.Add(keepHeard).Before(d.now()):
 				old = append(old, q.ID)
 			case q.Answer != nil && q.Told.IsZero():
-				out = append(out, letter{q.From, message{ID: q.ID, Answer: q.Answer}})
+				out = append(out, outgoing{q.From, message{ID: q.ID, Answer: q.Answer}})
 			}
 		}
 		return err
@@ -131,8 +131,8 @@ func (d *Directory) letters(ctx context.Context) (out []letter, err error) {
 	})
 }
 
-// told notes that a letter has arrived.
-func (d *Directory) told(ctx context.Context, l letter) error {
+// markDelivered notes that a letter has arrived.
+func (d *Directory) markDelivered(ctx context.Context, l outgoing) error {
 	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if l.Answer != nil {
 			var q HeardInquiry
@@ -143,16 +143,16 @@ func (d *Directory) told(ctx context.Context, l letter) error {
 			q.Told = d.now()
 			return put(tx, table.HeardInquiries, casework.NodeOwner, l.ID, q)
 		}
-		return d.mark(tx, l.ID, l.to, func(a *Asked, row *openInquiry) {
+		return d.updateAsked(tx, l.ID, l.to, func(a *Asked, row *openInquiry) {
 			a.Arrived = d.now()
 			row.Waits = slices.DeleteFunc(row.Waits, func(b casework.BalaiCode) bool { return b == l.to })
 		})
 	})
 }
 
-// mark changes what is known of one balai that was asked. A question whose case
+// updateAsked changes what is known of one balai that was asked. A question whose case
 // is gone is forgotten.
-func (d *Directory) mark(tx casework.Tx, id string, balai casework.BalaiCode, f func(*Asked, *openInquiry)) error {
+func (d *Directory) updateAsked(tx casework.Tx, id string, balai casework.BalaiCode, f func(*Asked, *openInquiry)) error {
 	var row openInquiry
 	found, err := tx.Get(table.InquiryIndex, casework.NodeOwner, id, &row)
 	if err != nil || !found {
@@ -190,7 +190,7 @@ func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []by
 			return err
 		}
 		return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-			return d.mark(tx, m.ID, from, func(a *Asked, row *openInquiry) {
+			return d.updateAsked(tx, m.ID, from, func(a *Asked, row *openInquiry) {
 				if a.Answer == nil || !a.Answer.At.Equal(m.Answer.At) { // it may come twice
 					row.Unread = append(row.Unread, from)
 				}
@@ -202,7 +202,7 @@ func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []by
 		return err
 	}
 	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		theirs, err := heard(tx)
+		theirs, err := heardInquiries(tx)
 		if err != nil {
 			return err
 		}

@@ -28,9 +28,9 @@ type lateAddenda struct {
 	At      time.Time          `json:"at"`
 }
 
-// doubt is how long before a forgotten transfer a document may have been written
+// forgottenMargin is how long before a forgotten transfer a document may have been written
 // that did not go with it.
-const doubt = 30 * 24 * time.Hour
+const forgottenMargin = 30 * 24 * time.Hour
 
 // Errands of the fetch loop beside handoffs, by how their ids begin.
 const (
@@ -44,10 +44,10 @@ type lateNotice struct {
 	Late casework.HandoffID `json:"late"`
 }
 
-// passOn lets what came to a case that is elsewhere follow it. If it left by a
+// forwardAddenda lets what came to a case that is elsewhere follow it. If it left by a
 // transfer that was forgotten here, at is when.
-func (svc *Service) passOn(tx casework.Tx, c casework.Case, at time.Time) error {
-	known, found, err := svc.shared(tx, c.Handle)
+func (svc *Service) forwardAddenda(tx casework.Tx, c casework.Case, at time.Time) error {
+	known, found, err := svc.lastTransfer(tx, c.Handle)
 	if err != nil || !found {
 		return err
 	}
@@ -61,7 +61,7 @@ func (svc *Service) passOn(tx casework.Tx, c casework.Case, at time.Time) error 
 	case err != nil:
 		return err
 	case !at.IsZero():
-		at = at.Add(-doubt)
+		at = at.Add(-forgottenMargin)
 	case !there || took.Docs == nil && took.Box == referral.Out: // an older program packed it
 		at = took.Created
 	}
@@ -69,7 +69,7 @@ func (svc *Service) passOn(tx casework.Tx, c casework.Case, at time.Time) error 
 		row.Since = at
 	}
 	delete(known.Ready, partLate) // it was sealed without this
-	svc.expect(tx, casework.HandoffID(tellErrand+c.Handle))
+	svc.scheduleFetch(tx, casework.HandoffID(tellErrand+c.Handle))
 	return errors.Join(putRecord(tx, known), tx.Put(table.LateAddenda, casework.NodeOwner, c.Handle, row))
 }
 
@@ -91,8 +91,8 @@ func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 	return owner
 }
 
-// shared returns the last transfer of a case that this balai took part in.
-func (svc *Service) shared(tx casework.Tx, handle string) (last record, found bool, err error) {
+// lastTransfer returns the last transfer of a case that this balai took part in.
+func (svc *Service) lastTransfer(tx casework.Tx, handle string) (last record, found bool, err error) {
 	err = eachRecord(tx, func(r record) (bool, error) {
 		if r.Handle == handle && r.Kind == referral.Transfer && r.Event > 0 && (r.Box == referral.Out || r.Accepted) && (!found || r.Event > last.Event) {
 			last, found = r, true
@@ -174,7 +174,7 @@ func (svc *Service) Hear(ctx context.Context, from casework.BalaiCode, text []by
 	if err != nil {
 		return true, fmt.Errorf("read the ledger: %w", err)
 	}
-	if !had(h, ledger.NodeID(from)) {
+	if !heldFile(h, ledger.NodeID(from)) {
 		return true, casework.NotFound.Because("there is no such handoff of this balai")
 	}
 	return true, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
@@ -185,12 +185,12 @@ func (svc *Service) Hear(ctx context.Context, from casework.BalaiCode, text []by
 		if err != nil {
 			return err
 		}
-		return svc.ask(tx, asked{From: from, Handoff: b.Late, Handle: h.Case.String(), Part: partLate})
+		return svc.requestPart(tx, partRequest{From: from, Handoff: b.Late, Handle: h.Case.String(), Part: partLate})
 	})
 }
 
-// had reports whether a balai had the file of the case that h moves.
-func had(h ledger.Handoff, code ledger.NodeID) bool {
+// heldFile reports whether a balai had the file of the case that h moves.
+func heldFile(h ledger.Handoff, code ledger.NodeID) bool {
 	if h.Kind != ledger.Transfer || h.Case.IsZero() {
 		return false
 	}

@@ -17,9 +17,9 @@ import (
 	"serasi/replication/ledger"
 )
 
-// asked is a row of FilesAsked: what another balai is asked for because this one
+// partRequest is a row of FilesAsked: what another balai is asked for because this one
 // has the case. It outlives a restart.
-type asked struct {
+type partRequest struct {
 	From    casework.BalaiCode `json:"from"`
 	Handoff casework.HandoffID `json:"handoff"` // a transfer of the case that it took part in
 	Handle  string             `json:"handle"`
@@ -28,21 +28,21 @@ type asked struct {
 	No      int                `json:"no,omitempty"`  // how often it said that there is none
 }
 
-func (a asked) id() string { return a.Part + " " + string(a.Handoff) + " " + string(a.From) }
+func (a partRequest) id() string { return a.Part + " " + string(a.Handoff) + " " + string(a.From) }
 
-// enoughNo is after how many refusals there really is nothing: the other node may
+// maxRefusals is after how many refusals there really is nothing: the other node may
 // not have heard yet who has the case.
-const enoughNo = 5
+const maxRefusals = 5
 
-// ask notes what to fetch, and lets it be fetched.
-func (svc *Service) ask(tx casework.Tx, a asked) error {
-	svc.expect(tx, casework.HandoffID(askErrand+a.id()))
+// requestPart notes what to fetch, and lets it be fetched.
+func (svc *Service) requestPart(tx casework.Tx, a partRequest) error {
+	svc.scheduleFetch(tx, casework.HandoffID(askErrand+a.id()))
 	return tx.Put(table.FilesAsked, casework.NodeOwner, a.id(), a)
 }
 
 // fetchAsked brings one part that was asked for.
 func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.BalaiCode, err error) {
-	var a asked
+	var a partRequest
 	found, err := svc.readRow(table.FilesAsked, id, &a)
 	if err != nil || !found {
 		return a.From, err
@@ -54,7 +54,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 		file: file,
 		name: string(a.Handoff) + suffixes[a.Part],
 	}
-	sealed, err := svc.bring(ctx, p)
+	sealed, err := svc.download(ctx, p)
 	if errors.Is(err, casework.NotFound) || errors.Is(err, ErrLost) {
 		return a.From, svc.refusedPart(ctx, a, err)
 	}
@@ -62,7 +62,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 		return a.From, fmt.Errorf("%s of a case: %w", a.Part, err)
 	}
 	hid, _ := ledger.ParseID(string(a.Handoff)) // checked when it was asked for
-	plain, err := openSealed(sealed, svc.keys(), svc.placeOf(hid, a.From, svc.cfg.Self, a.Part))
+	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(hid, a.From, svc.cfg.Self, a.Part))
 	if err == nil {
 		if a.Part == partLate {
 			err = svc.takeLate(ctx, a, plain)
@@ -70,7 +70,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 			err = svc.takeCopy(ctx, a, plain)
 		}
 	}
-	if err = errors.Join(err, sealed.Close()); err != nil && !settled(err) {
+	if err = errors.Join(err, sealed.Close()); err != nil && !isRefusal(err) {
 		return a.From, errors.Join(err, svc.cfg.Files.DropPacket(file))
 	}
 	if err != nil { // to fetch it again would change nothing
@@ -80,8 +80,8 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 }
 
 // refusedPart notes that a balai has nothing, and believes it in the end.
-func (svc *Service) refusedPart(ctx context.Context, a asked, why error) error {
-	if a.No++; a.No >= enoughNo || errors.Is(why, ErrLost) {
+func (svc *Service) refusedPart(ctx context.Context, a partRequest, why error) error {
+	if a.No++; a.No >= maxRefusals || errors.Is(why, ErrLost) {
 		return svc.doneAsking(ctx, a)
 	}
 	return errors.Join(why, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
@@ -91,19 +91,19 @@ func (svc *Service) refusedPart(ctx context.Context, a asked, why error) error {
 
 // doneAsking forgets a question. If it was the last one about a lost file, and
 // nobody had a copy, people are told.
-func (svc *Service) doneAsking(ctx context.Context, a asked) error {
+func (svc *Service) doneAsking(ctx context.Context, a partRequest) error {
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()); err != nil || a.For == "" {
 			return err
 		}
-		others, err := casework.RowsOf[asked](tx, table.FilesAsked, casework.NodeOwner)
-		more := slices.ContainsFunc(others, func(other asked) bool { return other.For == a.For })
+		others, err := casework.RowsOf[partRequest](tx, table.FilesAsked, casework.NodeOwner)
+		more := slices.ContainsFunc(others, func(other partRequest) bool { return other.For == a.For })
 		rec, also := needRecord(tx, a.For)
 		if err = errors.Join(err, also); err != nil || more || rec.Case != "" {
 			return err
 		}
 		if here, err := svc.caseOf(tx, rec.Handle); err != nil || here != "" { // as a backup had it
-			return errors.Join(err, svc.mended(tx, rec, here))
+			return errors.Join(err, svc.linkRebuiltCase(tx, rec, here))
 		}
 		rec.Trouble = inWords(casework.Conflict.Because("the file was lost, and no balai that had it has a copy: register the person anew, and ask those balai for papers"))
 		if rec.leaving() {
@@ -113,8 +113,8 @@ func (svc *Service) doneAsking(ctx context.Context, a asked) error {
 	})
 }
 
-// mended ties the handoff whose file was lost to the case as it is here now.
-func (svc *Service) mended(tx casework.Tx, rec record, id casework.CaseID) error {
+// linkRebuiltCase ties the handoff whose file was lost to the case as it is here now.
+func (svc *Service) linkRebuiltCase(tx casework.Tx, rec record, id casework.CaseID) error {
 	if rec.Case = id; rec.Box == referral.In {
 		rec.Packet = packetHere
 	}
@@ -127,7 +127,7 @@ func (svc *Service) mended(tx casework.Tx, rec record, id casework.CaseID) error
 }
 
 // takeLate adds what was written elsewhere of a case that is here, or was.
-func (svc *Service) takeLate(ctx context.Context, a asked, plain io.Reader) error {
+func (svc *Service) takeLate(ctx context.Context, a partRequest, plain io.Reader) error {
 	var owner casework.CaseID
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		owner, err = svc.caseOf(tx, a.Handle)
@@ -139,7 +139,7 @@ func (svc *Service) takeLate(ctx context.Context, a asked, plain io.Reader) erro
 	var in caseload.Addenda
 	blobs := map[casework.DocumentID]string{}
 	docs := func() ([]casework.Document, error) { return in.Documents, casework.Faulty(in.Check()...) }
-	if err = readPacket(plain, addendaLine, &in, docs, svc.keeper(ctx, owner, blobs)); err == nil {
+	if err = readPacket(plain, addendaLine, &in, docs, svc.blobStorer(ctx, owner, blobs)); err == nil {
 		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.attach(tx, owner, a.From, in, blobs) })
 	}
 	if err != nil {
@@ -161,12 +161,12 @@ func (svc *Service) attach(tx casework.Tx, id casework.CaseID, from casework.Bal
 	if err != nil || after.State != casework.HandedOver || after.Revision == before.Revision {
 		return err
 	}
-	return svc.passOn(tx, after, svc.now())
+	return svc.forwardAddenda(tx, after, svc.now())
 }
 
-// seek asks every balai that had the files of cases for its copies: this balai has
+// requestCopies asks every balai that had the files of cases for its copies: this balai has
 // the cases, and no files. It returns how many are asked.
-func (svc *Service) seek(tx casework.Tx, lost ...record) (n int, err error) {
+func (svc *Service) requestCopies(tx casework.Tx, lost ...record) (n int, err error) {
 	had := map[string]map[ledger.NodeID]ledger.ID{} // by handle; the ledger is gone through once
 	for _, rec := range lost {
 		had[rec.Handle] = map[ledger.NodeID]ledger.ID{}
@@ -188,7 +188,7 @@ func (svc *Service) seek(tx casework.Tx, lost ...record) (n int, err error) {
 	for _, rec := range lost {
 		for code, id := range had[rec.Handle] {
 			n++
-			err = errors.Join(err, svc.ask(tx, asked{
+			err = errors.Join(err, svc.requestPart(tx, partRequest{
 				From:    casework.BalaiCode(code),
 				Handoff: casework.HandoffID(id.String()),
 				Handle:  rec.Handle,
@@ -203,12 +203,12 @@ func (svc *Service) seek(tx casework.Tx, lost ...record) (n int, err error) {
 // hadFile reports whether a member that is still there had the file that h moves.
 func hadFile(v ledger.View, h ledger.Handoff, code ledger.NodeID) bool {
 	m, _ := v.Member(code)
-	return m.Standing == ledger.Active && had(h, code)
+	return m.Standing == ledger.Active && heldFile(h, code)
 }
 
 // takeCopy puts the copy of another balai in the place of a file that was lost, or
 // adds to it what that one has more.
-func (svc *Service) takeCopy(ctx context.Context, a asked, plain io.Reader) error {
+func (svc *Service) takeCopy(ctx context.Context, a partRequest, plain io.Reader) error {
 	rec, err := svc.recordNow(a.For)
 	if err != nil {
 		return err
@@ -220,7 +220,7 @@ func (svc *Service) takeCopy(ctx context.Context, a asked, plain io.Reader) erro
 	var b caseload.Bundle
 	in := caseload.Arrival{Case: owner, Handoff: a.arrival(), From: a.From, Blobs: map[casework.DocumentID]string{}}
 	docs := checkedDocuments(&b, a.From, a.Handle)
-	if err = readPacket(plain, packetLine, &b, docs, svc.keeper(ctx, owner, in.Blobs)); err == nil {
+	if err = readPacket(plain, packetLine, &b, docs, svc.blobStorer(ctx, owner, in.Blobs)); err == nil {
 		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.adoptCopy(tx, a, b, in) })
 	}
 	if err != nil {
@@ -230,12 +230,12 @@ func (svc *Service) takeCopy(ctx context.Context, a asked, plain io.Reader) erro
 }
 
 // arrival is the id under which a copy comes: no handoff brought it.
-func (a asked) arrival() casework.HandoffID {
+func (a partRequest) arrival() casework.HandoffID {
 	sum := sha256.Sum256([]byte(a.id()))
 	return casework.HandoffID(hex.EncodeToString(sum[:len(ledger.ID{})]))
 }
 
-func (svc *Service) adoptCopy(tx casework.Tx, a asked, b caseload.Bundle, in caseload.Arrival) error {
+func (svc *Service) adoptCopy(tx casework.Tx, a partRequest, b caseload.Bundle, in caseload.Arrival) error {
 	rec, err := needRecord(tx, a.For)
 	if err != nil {
 		return err
@@ -244,5 +244,5 @@ func (svc *Service) adoptCopy(tx casework.Tx, a asked, b caseload.Bundle, in cas
 	if err != nil {
 		return err
 	}
-	return svc.mended(tx, rec, c.ID)
+	return svc.linkRebuiltCase(tx, rec, c.ID)
 }
