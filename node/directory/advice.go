@@ -11,9 +11,9 @@ import (
 	"serasi/node/casework/referral"
 )
 
-// All returns every balai there is, connected or not, with what it says of
-// itself and was called before, in the order of their names. Units that were
-// merged nobody knows where are there too, for old papers name them.
+// All returns every balai there is, connected or not, with what it says of itself and was
+// called before, in the order of their names. It includes merged units whose successor is
+// unknown, because old papers name them.
 func (d *Directory) All(_ context.Context, by casework.Actor) ([]Candidate, error) {
 	err := d.cfg.Store.View(func(tx casework.Tx) error { return d.cfg.Gate.Check(tx, by, casework.ReadStatus, nil) })
 	if err != nil {
@@ -72,8 +72,8 @@ func (d *Directory) candidates() ([]Candidate, error) {
 	return all, nil
 }
 
-// profileOf reads what another balai says of itself. What is not in order is as if
-// nothing was said: its owner may run another version, or mean harm.
+// profileOf decodes the profile of another balai. It ignores an invalid one: its owner may run
+// another version, or mean harm.
 func (d *Directory) profileOf(kept map[casework.BalaiCode]Entry, code casework.BalaiCode) (p Profile, ok bool) {
 	e, ok := kept[code]
 	if !ok {
@@ -123,7 +123,7 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	}
 	all = slices.DeleteFunc(all, func(c Candidate) bool { return c.Profile.Code == d.cfg.Self })
 	a.Choices = rank(a.Wish, all, now)
-	if i := slices.IndexFunc(a.Choices, func(c Choice) bool { return refused && c.Code == last.To }); i >= 0 { // who has just said no is asked last
+	if i := slices.IndexFunc(a.Choices, func(c Choice) bool { return refused && c.Code == last.To }); i >= 0 { // the balai that has just declined is asked last
 		said := a.Choices[i]
 		a.Choices = append(slices.Delete(a.Choices, i, i+1), said)
 	}

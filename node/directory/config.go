@@ -21,7 +21,7 @@ type Entry struct {
 	Sig     []byte             `json:"sig"`
 }
 
-// Gossip spreads entries. federation.Gossip is one, but for the types.
+// Gossip spreads entries. federation.Gossip is one, apart from the types.
 type Gossip interface {
 	// Publish signs body as the entry of this balai.
 	Publish(body []byte) error

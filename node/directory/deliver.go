@@ -36,7 +36,7 @@ type outgoing struct {
 	message
 }
 
-// ring wakes who carries questions and answers.
+// ring wakes deliverLoop.
 func (d *Directory) ring() {
 	select {
 	case d.bell <- struct{}{}:
@@ -44,8 +44,8 @@ func (d *Directory) ring() {
 	}
 }
 
-// deliverLoop brings questions and answers to the others until ctx ends. Who cannot be
-// reached is tried again at the next turn.
+// deliverLoop brings questions and answers to the others until ctx ends. A balai that cannot
+// be reached is tried again at the next turn.
 func (d *Directory) deliverLoop(ctx context.Context) {
 	tick := time.NewTicker(d.cfg.Poll)
 	defer tick.Stop()
@@ -131,7 +131,7 @@ func (d *Directory) undelivered(ctx context.Context) (out []outgoing, err error)
 	})
 }
 
-// markDelivered notes that a letter has arrived.
+// markDelivered notes that a message has arrived.
 func (d *Directory) markDelivered(ctx context.Context, l outgoing) error {
 	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if l.Answer != nil {

@@ -18,8 +18,8 @@ import (
 // stored.
 const profileRow = "profile"
 
-// A Directory is what this node knows of all balai. All methods may be called at
-// once; Run is called once.
+// A Directory is what this node knows of all balai. All methods may be called concurrently;
+// Run is called once.
 type Directory struct {
 	cfg  Config
 	bell chan struct{} // rings when a question or an answer wants to leave
@@ -92,7 +92,7 @@ func (d *Directory) Exchange(ctx context.Context) error {
 	})
 }
 
-// publish spreads the own profile if the others have another one.
+// publish spreads this balai's profile if the others have another one.
 func (d *Directory) publish(gossip Gossip, heard []Entry, own Profile) error {
 	if own.Version == 0 { // nobody has filled it in
 		return nil

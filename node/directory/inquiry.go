@@ -22,8 +22,8 @@ type openInquiry struct {
 	Unread   []casework.BalaiCode `json:"unread,omitempty"` // who answered since By last looked
 }
 
-// audited runs f in a transaction if by may do act on the case, or in general if id is
-// empty, with its line; a refusal is recorded too.
+// audited runs f in a transaction if by may do act on the case, or in general if id is empty,
+// with its audit line; a refusal is recorded too.
 func (d *Directory) audited(ctx context.Context, by casework.Actor, act casework.Action, what string, id casework.CaseID, f func(casework.Tx) error) error {
 	line := by.Did(act, what)
 	line.Case = id
@@ -114,7 +114,7 @@ func (d *Directory) Inquiries(ctx context.Context, by casework.Actor, id casewor
 	return list, err
 }
 
-// markRead notes that who asked has seen the answers to a question.
+// markRead notes that whoever asked has seen the answers to a question.
 func markRead(tx casework.Tx, id string) error {
 	var row openInquiry
 	found, err := tx.Get(table.InquiryIndex, casework.NodeOwner, id, &row)

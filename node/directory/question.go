@@ -25,7 +25,7 @@ type Question struct {
 	Region       string           `json:"region,omitempty" doc:"Kab/kota of origin"`
 }
 
-// questionOf is what b lets others be asked, as it stands at that time.
+// questionOf returns the anonymous question about the person of b at a given time.
 func questionOf(b caseload.Bundle, at time.Time) Question {
 	w := wishOf(b, at)
 	return Question{

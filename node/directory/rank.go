@@ -92,8 +92,8 @@ func (c Candidate) Called(text string) bool {
 	return true
 }
 
-// rank orders candidates by how well they fit a wish: by service, by place, by
-// where they are. Who is not connected comes last.
+// rank orders candidates by how well they fit a wish: by service, by place, by where they are.
+// A balai without a node comes last.
 func rank(w Wish, all []Candidate, now time.Time) []Choice {
 	out := make([]Choice, 0, len(all))
 	for _, c := range all {
@@ -224,11 +224,11 @@ func common(a, b []string) (both []string) {
 	return both
 }
 
-// centralOnly are the clusters whose residential care is the centre's own.
+// centralOnly are the clusters whose residential care is the central government's task.
 var centralOnly = []string{"napza", "hiv", "odhiv"}
 
-// lastRefused returns the handoff of a case after which it is to be offered to another
-// balai. It is false if the newest of them did not end so.
+// lastRefused returns the newest outgoing handoff of a case, and whether it came to nothing,
+// so that the case needs another destination.
 func lastRefused(list []referral.Handoff) (h referral.Handoff, ok bool) {
 	for _, one := range list {
 		if one.Box == referral.Out && (h.ID == "" || one.Created.After(h.Created)) {

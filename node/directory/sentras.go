@@ -45,9 +45,9 @@ func Units() []Unit { return slices.Clone(units()) }
 // they became Sentra (Permensos 3/2022).
 const LastUnitDay = "2022-02-28"
 
-// unitsOf returns the units of 2020 that the Sentra with a number comes from:
-// the one it continues and those that were merged into it. UnitsOf(0) are those
-// whose successor is not known.
+// unitsOf returns the units of 2020 that the Sentra with a number comes from: the one it
+// continues and those that were merged into it. unitsOf(0) are those whose successor is not
+// known.
 func unitsOf(sentra int) (out []Unit) {
 	for _, u := range units() {
 		if u.Sentra == sentra {

@@ -108,10 +108,9 @@ func (svc *Service) act(
 	return out, nil
 }
 
-// waitUntilPulled waits until what the ledger of this node knows of a handoff is pulled,
-// so that nobody decides on a view that is old already: an answer of the ledger
-// is here a moment before its effects. It waits for a short while only; what
-// comes later is found by the ledger itself.
+// waitUntilPulled waits until Pull has applied what the local ledger knows of a handoff, so
+// that nobody decides on an outdated view: the ledger answers a moment before Pull writes the
+// effects. It waits only briefly; the ledger itself catches later conflicts.
 func (svc *Service) waitUntilPulled(ctx context.Context, id casework.HandoffID) error {
 	give, cancel := context.WithTimeout(ctx, pullWait)
 	defer cancel()
@@ -179,8 +178,8 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 	return svc.putMessage(tx, row, w)
 }
 
-// setMessageDay puts into w when the person set out or came: both balai count by it. What waits
-// for a line has the day on which it was written.
+// setMessageDay puts into w the day on which the person left or arrived: both balai count by
+// it. A handover that waits for the network keeps the day on which it was written.
 func (svc *Service) setMessageDay(w *message, day casework.Day, a ledger.Act, rec record) error {
 	today := casework.DayOf(svc.now().In(svc.cfg.Zone))
 	switch {
@@ -195,8 +194,8 @@ func (svc *Service) setMessageDay(w *message, day casework.Day, a ledger.Act, re
 	return nil
 }
 
-// arrivalTime is when the person was received, as the balai that has them says, and as the
-// ledger has it if that cannot be.
+// arrivalTime is when the receiving balai says that the person arrived, or the ledger's time
+// if that day is impossible.
 func (svc *Service) arrivalTime(rec record, talk []referral.Remark, at time.Time) time.Time {
 	day := casework.DayOf(at.In(svc.cfg.Zone))
 	for _, r := range talk {
@@ -228,10 +227,9 @@ func (svc *Service) entrust(tx casework.Tx, by casework.Actor, rec record, worke
 	return svc.cfg.Cases.Entrust(tx, by.User, rec.Case, worker)
 }
 
-// withdrawQueued withdraws an offer that the ledger has not answered. One that was
-// never sent ends here. Of one that was, nobody knows; the withdrawal names it
-// as its predecessor and makes it void should it come later. It carries no
-// words, because there may be nobody to read them.
+// withdrawQueued withdraws an offer that the ledger has not answered. An unsent offer ends
+// here. A sent one may still reach the ledger, so the withdrawal names it as its predecessor,
+// which voids it. The withdrawal carries no message, because there may be nobody to read it.
 func (svc *Service) withdrawQueued(tx casework.Tx, rec record, row outRow, in referral.Said) error {
 	rows, err := pendingOf(tx, ofHandoff(rec.ID))
 	if err != nil {
@@ -279,8 +277,8 @@ func stepOf(in referral.Said, a ledger.Act, rec record, w message) (*ledger.Step
 	return b, nil
 }
 
-// writeLetter writes the letter of an act. What the letter lacks holds up no act: it is
-// finished later.
+// writeLetter writes the letter of an act. An incomplete letter does not block the act: people
+// finish it later.
 func (svc *Service) writeLetter(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error {
 	if svc.cfg.Letters == nil {
 		return nil

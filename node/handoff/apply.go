@@ -13,7 +13,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-// unread stands in the talk for words that did not open.
+// unread replaces a message that could not be decrypted.
 const unread = "[cannot be opened: it was sealed to a key that is not here any more]"
 
 // applyEvent writes what one event means here. It depends on the event and on what
@@ -200,12 +200,12 @@ func (svc *Service) copyLedgerState(rec *record, s pulledEvent) {
 	rec.Ticks.Committed, rec.Ticks.Delivered, rec.Ticks.Read, rec.Ticks.Answered = wallTime(h.Offered), wallTime(h.Delivered), wallTime(h.Read), wallTime(h.Answered)
 	rec.Deadline, rec.Expected, rec.Ended = wallTime(h.Deadline), wallTime(h.Expected), wallTime(h.Ended)
 	if h.Stage.Ended() {
-		rec.Deadline = wallTime(0) // what is left is the time until the last word fades
+		rec.Deadline = wallTime(0) // what is left is the time until the ledger drops the last message
 	}
 	rec.Conditional, rec.Redirect, rec.Epoch = h.Conditional, casework.BalaiCode(h.Redirect), max(rec.Epoch, s.Outcome.Epoch)
 }
 
-// storeMessage files what was said along with the event.
+// storeMessage stores the summary or message that came with the event.
 func (svc *Service) storeMessage(tx casework.Tx, rec record, s pulledEvent, own message, mine bool) error {
 	if s.summary == nil && s.message == nil && !mine && !s.closed {
 		return nil
@@ -243,14 +243,14 @@ func clipSummary(s referral.Summary) referral.Summary {
 		*f = clip(*f, maxField)
 	}
 	s.PPKS, s.Ragam = s.PPKS[:min(len(s.PPKS), casework.MaxCodes)], s.Ragam[:min(len(s.Ragam), casework.MaxCodes)]
-	if s.Secrecy != nil { // of a group that this program does not know nobody here could have a grant
+	if s.Secrecy != nil { // nobody here could have a grant for a group that this program does not know
 		known := slices.DeleteFunc(slices.Clone(*s.Secrecy), func(g casework.Secrecy) bool { return !slices.Contains(casework.Secrecies, g) })
 		s.Secrecy = &known
 	}
 	return s
 }
 
-// applyToCase lets the case here follow the handoff.
+// applyToCase updates the local case to match the handoff.
 func (svc *Service) applyToCase(tx casework.Tx, rec *record, s pulledEvent) error {
 	if rec.Box == referral.In {
 		return svc.applyAtDestination(tx, rec, s)
@@ -258,7 +258,7 @@ func (svc *Service) applyToCase(tx casework.Tx, rec *record, s pulledEvent) erro
 	if rec.Kind != referral.Transfer {
 		return nil
 	}
-	if rec.Case == "" { // if it is here after all, it stands as the ledger says
+	if rec.Case == "" { // if it is here after all, alignIfNeeded corrects it
 		svc.misaligned.Store(true)
 		return nil
 	}
@@ -312,7 +312,7 @@ func (svc *Service) applyAtSource(tx casework.Tx, rec *record, s pulledEvent) er
 	return nil
 }
 
-// forwardChanges lets what was written since a case was on offer follow it. The other end may
+// forwardChanges forwards what people wrote since a case went on offer. The destination may
 // have fetched the addenda before this node was set back to an earlier day.
 func (svc *Service) forwardChanges(tx casework.Tx, rec record) error {
 	c, err := casework.CaseOf(tx, rec.Case)
@@ -375,7 +375,7 @@ func (svc *Service) applyAtDestination(tx casework.Tx, rec *record, s pulledEven
 	return nil
 }
 
-// queueReceipt tells the sender that the last word is here, or was read.
+// queueReceipt tells the other balai that its last message arrived, or that somebody read it.
 func (svc *Service) queueReceipt(tx casework.Tx, rec record, act ledger.Act) error {
 	waiting, err := pendingOf(tx, func(r outRow) bool { return r.Handoff == rec.ID && r.Receipt && r.act() == act })
 	if err != nil || len(waiting) > 0 {

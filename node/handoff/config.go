@@ -99,7 +99,7 @@ type Files interface {
 	PutBlob(ctx context.Context, owner string, r io.Reader) (name string, size int64, sha256hex string, err error)
 	// OpenBlob returns the content of a blob; NotFound if there is none.
 	OpenBlob(owner, name string) (io.ReadCloser, error)
-	// DropBlob removes a blob that no row names; that there is none is no error.
+	// DropBlob removes a blob that no row refers to; that there is none is no error.
 	DropBlob(name string) error
 	// PutPacket keeps what r holds under a name, in place of what was there,
 	// and returns its size and SHA-256 in hex once it is durable. Packets are
@@ -128,23 +128,22 @@ type Partial interface {
 	Close() error
 }
 
-// Peers are the other nodes. rpc.Client is one, but for the types.
+// Peers are the other nodes. rpc.Client is one, apart from the types.
 type Peers interface {
 	// Tell gives a node a short text. Invalid is the answer of one whose program
 	// knows no such text.
 	Tell(ctx context.Context, to casework.BalaiCode, text []byte) error
-	// FetchPacket asks a node for a sealed packet from offset on and writes it
-	// to w. Before the first byte accept is told the size and SHA-256 of the
-	// whole packet; its error ends the call. The name is that of the handoff,
-	// or PartOf it. NotFound, Forbidden and ErrLost are answers of that node; all
-	// else means: try again.
+	// FetchPacket asks a node for a sealed packet from offset on and writes it to w. Before the
+	// first byte accept is told the size and SHA-256 of the whole packet; its error ends the call.
+	// The name is that of the handoff, with a suffix for other parts (see OpenPacket). NotFound,
+	// Forbidden and ErrLost are answers of that node; all else means: try again.
 	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(size int64, digest [32]byte) error) (written int64, err error)
 }
 
-// Letters go on paper, inside our transactions. letter.Service is one.
+// Letters writes the official letters, inside our transactions. letter.Service is one.
 type Letters interface {
-	// Along writes the letter that an act calls for, signed by that act. A refusal
-	// holds up no act.
+	// Along writes the letter that an act calls for, signed by that act. A refusal does not block
+	// the act.
 	Along(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error
 	// Void revokes the letter of an act that does not count.
 	Void(tx casework.Tx, id casework.HandoffID, act, why string) error
@@ -152,14 +151,13 @@ type Letters interface {
 	Redact(tx casework.Tx, id casework.HandoffID, redact func(texts ...*string) bool) error
 }
 
-// Partners run no node. partner.Register is one.
+// Partners refers cases to organisations that run no node. partner.Register is one.
 type Partners interface {
 	// Send refers a case to a partner by letter, inside our transactions.
 	Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in referral.NewOutside) (referral.Outside, error)
 }
 
-// Config is what a Service needs. What has no usual value in its comment is
-// required.
+// Config is what a Service needs. What has no default in its comment is required.
 type Config struct {
 	Self       casework.BalaiCode
 	Federation ledger.Hash
@@ -175,8 +173,8 @@ type Config struct {
 	Clock func() time.Time // the node's wall clock
 	Zone  *time.Location   // of the balai: people grow older at its midnight; nil: UTC
 	NewID func() string    // a new random id: 32 hex digits of 128 bits
-	// Letters and Partners are asked for when they are needed, because they come after
-	// the desk. Letters nil: none are written. Partners nil: nobody signs one to them.
+	// Letters and Partners are asked for when they are needed, because they come after the
+	// service. Letters nil: none are written. Partners nil: nobody signs one to them.
 	Letters  func() Letters
 	Partners func() Partners
 	// Tell writes a notice to people here, inside our transactions; nil: nobody is told.

@@ -15,8 +15,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-// points are all named fail points of a desk, and the side that passes them in a
-// transfer.
+// points are all named fail points of a service, and the side that passes them in a transfer.
 var points = map[string]casework.BalaiCode{
 	"offer.packed": "MGL", "offer.queued": "MGL",
 	"outbox.before-store": "MGL", "outbox.stored": "MGL", "outbox.before-send": "MGL", "outbox.after-send": "MGL",

@@ -10,8 +10,8 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Who has a case is what the ledger says now, and never what one handoff once did:
-// a case may have left, come back and left again while the disk here was another.
+// Only the ledger's current state says who has a case, never a past handoff: a case may have
+// left, come back and left again while this node ran on another disk.
 
 // custodies returns what the ledger says of the cases with these handles.
 func (svc *Service) custodies(handles ...string) (map[string]ledger.Custody, error) {
@@ -64,9 +64,9 @@ func (svc *Service) Editable(c casework.Case) error {
 	return nil
 }
 
-// mayHaveLeft reports whether c may be elsewhere though a node that is not level
-// with the ledger does not know it. After a backup only what was opened since is
-// surely here; a node that returned with its own disk knows which never left.
+// mayHaveLeft reports whether c may have left without this node knowing it, because the node
+// has not caught up with the ledger. After a restore only cases opened since are surely here;
+// a node that returned with its own disk knows which never left.
 func (svc *Service) mayHaveLeft(c casework.Case) bool {
 	return c.Epoch != 0 || !svc.old.IsZero() && !c.Opened.After(svc.old)
 }
@@ -88,8 +88,7 @@ func (svc *Service) noteLedgerTime(last ledger.Time) {
 	}
 }
 
-// custodyOf returns what the ledger says of a case, and whether all that it says of
-// it was carried out here.
+// custodyOf returns the custody of a case, and whether Pull has applied all events about it.
 func (svc *Service) custodyOf(tx casework.Tx, handle string) (k ledger.Custody, level bool, err error) {
 	id, err := ledger.ParseID(handle)
 	if err != nil {
@@ -112,14 +111,15 @@ func (svc *Service) custodyOf(tx casework.Tx, handle string) (k ledger.Custody, 
 	return k, level, err
 }
 
-// contradictsLedger reports whether a case that stands so here does not stand as the ledger says.
+// contradictsLedger reports whether the local state of a case disagrees with its custody in
+// the ledger.
 func (svc *Service) contradictsLedger(here casework.State, k ledger.Custody) bool {
 	held := here == casework.Open || here == casework.OnOffer || here == casework.Closed
 	return held != (k.Owner == ledger.NodeID(svc.cfg.Self)) && here != casework.Arriving || here == casework.Open && !k.Open.IsZero()
 }
 
-// alignIfNeeded lets the cases here stand as the ledger says, once all of it is
-// written here: after a start, and when something could not be carried out.
+// alignIfNeeded corrects the cases that contradict the ledger, once Pull has caught up: after
+// a start, and after an event that could not be applied.
 func (svc *Service) alignIfNeeded(ctx context.Context) error {
 	if !svc.misaligned.Swap(false) {
 		return nil
@@ -168,8 +168,8 @@ func (svc *Service) alignAllCases(ctx context.Context) error {
 	})
 }
 
-// alignCase lets one case stand as the ledger says. What is on its way here by events or
-// as a file is left to them.
+// alignCase corrects one case that contradicts the ledger, unless an event or a file that is
+// still on its way will do so.
 func (svc *Service) alignCase(tx casework.Tx, id casework.CaseID) error {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
@@ -196,8 +196,8 @@ func (svc *Service) awaitsNewerFile(tx casework.Tx, handle string, than uint64) 
 	return found, err
 }
 
-// alignAfterRestore gives each case here the custodian that the ledger names, where what was
-// followed here says otherwise. What is here is kept, if only to be read.
+// alignAfterRestore gives each case the custodian that the ledger names. No case is deleted:
+// one that has left stays readable.
 func (svc *Service) alignAfterRestore(tx casework.Tx, theirs map[string]ledger.Custody) error {
 	var wrong []casework.Case
 	err := eachCase(tx, func(c casework.Case) {
@@ -211,7 +211,8 @@ func (svc *Service) alignAfterRestore(tx casework.Tx, theirs map[string]ledger.C
 	return err
 }
 
-// correctCustody does to one case what custody says, unless a newer file of it is on its way.
+// correctCustody calls applyCustody and logs the result, unless a newer file of the case is on
+// its way.
 func (svc *Service) correctCustody(tx casework.Tx, c casework.Case, k ledger.Custody) error {
 	if c.State == casework.HandedOver {
 		if comes, err := svc.awaitsNewerFile(tx, c.Handle, c.Epoch); err != nil || comes {
@@ -227,7 +228,7 @@ func (svc *Service) correctCustody(tx casework.Tx, c casework.Case, k ledger.Cus
 	return err
 }
 
-// applyCustody does to one case what custody says.
+// applyCustody hands a case over, takes it back or freezes it, as k requires.
 func (svc *Service) applyCustody(tx casework.Tx, c casework.Case, k ledger.Custody) error {
 	by := casework.HandoffID(ledger.ID(k.Head[:len(ledger.ID{})]).String()) // this state of the ledger moved it
 	if k.Owner != ledger.NodeID(svc.cfg.Self) {

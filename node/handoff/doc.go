@@ -1,20 +1,52 @@
-// Package handoff is everything between the cases of this balai and the ledger
-// of handoffs: offers and answers go out through an outbox, what the ledger says
-// is pulled into an inbox, and files travel as sealed packets. Here the ledger's
-// words become the node's words, and its refusals the node's errors.
+// Package handoff moves cases between this balai and others. Offers and answers go
+// to the ledger through an outbox, the node pulls the ledger's events and applies
+// them, and case files travel from node to node as sealed packets.
 //
-// A [Service] does all of it. People use Offer, Act, Read, List, Get and Outbox;
-// other nodes ask OpenPacket; Run keeps it moving.
+// People call Offer, Act, Read, List, Get and Outbox of a [Service]; other nodes call
+// OpenPacket; Run drives the loops that send, pull and fetch.
 //
-// Three rules carry the room. What must be true together is written together:
-// the freeze of a case, its audit line and the outbox row are one transaction,
-// and so are the effects of events and the cursor. The node pulls and the ledger
-// never pushes, because entries inside a snapshot pass through nobody. And the
-// bytes of a command are stored before they are first sent, so that the same
-// bytes go again until the ledger answers: "nobody knows" is a state of the
-// outbox and never an answer to a person.
+// Two things are called a receipt. To people it is the proof of the handover: the act
+// "receive" with its record. In queueReceipt and outRow.Receipt it is a tick that the
+// node sends by itself, "deliver" or "read", and that moves no case.
 //
-// The room does not know how rows are stored, what a case says, how the ledger
-// is replicated, or who may do what: it meets those through the interfaces of
-// [Config].
+// # From a click on Kirim rujukan (send referral) to the handover
+//
+//  1. Source, offer.go. The page (referReview in node/web) calls [Service.Offer]. If
+//     the user may not sign, it calls Prepare, and the head's SignPrepared offers.
+//     draft packs the file. queueOffer freezes the case and writes the handoff and an
+//     outbox row. The request ends here, without having used the network.
+//  2. Source, send.go. sender.loop wakes and calls try: sealAndSign seals a summary to
+//     the destination's key and signs the command, and Ledger.Propose sends it. An
+//     error leads to postpone, a refusal to handleRefusal.
+//  3. Both ends, pull.go and apply.go. Pull reads the new event and calls applyEvent.
+//     At the source closeAnsweredRows closes the outbox row. At the destination
+//     newRecord puts the offer into the inbox, and queueReceipt reports it delivered.
+//  4. Destination, act.go. The head accepts: [Service.Act] calls queueAct. Like every
+//     act, this one then goes through steps 2 and 3; replication/ledger/moves.go says
+//     which acts are legal. applyAtDestination calls scheduleFetch.
+//  5. Destination, fetch.go. fetchPacket calls download. The source answers in
+//     [Service.OpenPacket] (serve.go): mayFetch asks the ledger, and sealPart encrypts.
+//     unpack checks the digest against the offer, and adopt stores the case as arriving.
+//  6. Destination, act.go. The person arrives and somebody calls Act with "receive";
+//     writeLetter writes the handover record (BAST). The outbox holds the command until
+//     step 5 is done. Responsibility moves at the moment when the ledger commits it.
+//  7. Both ends, apply.go. applyAtDestination makes the case editable (Cases.TakeOver).
+//     applyAtSource leaves a stub (Cases.HandOver), and its page shows the handover.
+//     fetchAddenda then brings what the source wrote in the meantime.
+//
+// If a transfer ends in any other way, applyAtSource thaws the case. A service referral
+// uses the same outbox and pull, but freezes no case and sends no file.
+//
+// # Three rules
+//
+//   - What must be true together is one transaction: the freeze of a case with its audit
+//     line and outbox row; the effects of events with the cursor.
+//   - The node pulls and the ledger never pushes, because a push would miss the entries
+//     that arrive inside a snapshot.
+//   - The sender stores a command's bytes before it first sends them, and repeats those
+//     bytes until the ledger answers. "Outcome unknown" is a state of the outbox, never
+//     an answer to a person.
+//
+// The package does not know how rows are stored, what a case says, how the ledger is
+// replicated, or who may do what: it uses the interfaces of [Config] for those.
 package handoff

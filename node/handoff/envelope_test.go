@@ -89,7 +89,7 @@ func FuzzOpenEnvelope(f *testing.F) {
 	})
 }
 
-// What rides beside a command says nothing of its length but for a bucket.
+// What travels with a command says nothing of its length but for a bucket.
 func TestPaddingHidesLength(t *testing.T) {
 	for size, want := range map[int]int{0: 1 << 10, 1000: 1 << 10, 1021: 4 << 10, 5000: 16 << 10, 20_000: 64 << 10, 64<<10 - 4: 64 << 10} {
 		padded, err := handoff.Pad(bytes.Repeat([]byte{'x'}, size))

@@ -46,9 +46,9 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) (about 
 	return about, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.redactCompanions(tx, cases, due) })
 }
 
-// removeFromPrepared takes cases out of offers that were prepared for several people and lie with
-// the case of another. One that still waits goes back to who prepared it: its letter
-// spoke of all of them.
+// removeFromPrepared takes cases out of prepared collective offers that are stored under
+// another person's case. An offer that is still open goes back to its author, because its
+// letter described all of them.
 func (svc *Service) removeFromPrepared(ctx context.Context, cases []casework.CaseID) error {
 	gone := func(id casework.CaseID) bool { return slices.Contains(cases, id) }
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {

@@ -61,7 +61,7 @@ func (k TestKey) Open(sealed []byte) ([]byte, error) {
 // ErrSealed is what an envelope that does not open answers.
 var ErrSealed = errSealed
 
-// Pad and Unpad are what rides beside a command before it is sealed.
+// Pad and Unpad are what travels with a command before it is sealed.
 var (
 	Pad   = pad
 	Unpad = unpad

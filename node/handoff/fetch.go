@@ -238,8 +238,8 @@ func (svc *Service) blobStorer(ctx context.Context, owner casework.CaseID, blobs
 	}
 }
 
-// dropBlobs removes contents that no row names. What stays because this fails is
-// swept later.
+// dropBlobs removes contents that no row refers to. What stays because this fails is swept
+// later.
 func (svc *Service) dropBlobs(blobs map[casework.DocumentID]string) {
 	for _, name := range blobs {
 		if err := svc.cfg.Files.DropBlob(name); err != nil {
@@ -270,7 +270,7 @@ func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b caseload.Bund
 		return err
 	}
 	if rec.Worker != "" {
-		if err := svc.cfg.Cases.Entrust(tx, "", c.ID, rec.Worker); err != nil && !isRefusal(err) { // who has left since gets no case
+		if err := svc.cfg.Cases.Entrust(tx, "", c.ID, rec.Worker); err != nil && !isRefusal(err) { // a worker who has left since gets no case
 			return err
 		}
 	}
@@ -309,8 +309,8 @@ func (svc *Service) takeFile(tx casework.Tx, b caseload.Bundle, a caseload.Arriv
 	return c, errors.Join(svc.linkHandoffs(tx, c), svc.alignCase(tx, c.ID))
 }
 
-// linkHandoffs ties handoffs that were followed while the case was not here to it: also the one
-// that takes it away again.
+// linkHandoffs links c to the handoffs that were pulled while its file was missing, including
+// one that takes it away again.
 func (svc *Service) linkHandoffs(tx casework.Tx, c casework.Case) error {
 	without, err := recordsWhere(tx, func(r record) bool { return r.Handle == c.Handle && r.Case == "" })
 	for _, r := range without {
@@ -320,8 +320,8 @@ func (svc *Service) linkHandoffs(tx casework.Tx, c casework.Case) error {
 	return err
 }
 
-// errNewer puts off an old file of a case until the newest is here, which it is
-// added to.
+// errNewer postpones an old file of a case until the newest has arrived, into which it is
+// merged.
 var errNewer = errors.New("handoff: a newer file of this case comes first")
 
 func (svc *Service) yieldsToNewerFile(rec record) (newer bool, err error) {

@@ -23,7 +23,7 @@ func (svc *Service) scheduleFetch(tx casework.Tx, id casework.HandoffID) {
 	})
 }
 
-// fetchState is one handoff that something is fetched for.
+// fetchState is how the fetch loop has fared with one handoff or errand.
 type fetchState struct {
 	from    casework.BalaiCode // whom it was asked of last
 	tries   int                // in a row that brought nothing
@@ -32,8 +32,8 @@ type fetchState struct {
 	again   bool // since the one that runs began, there is more to fetch or the other answers again
 }
 
-// fetchLoop fetches what is expected until ctx ends. A slow line holds up
-// nothing but what comes over it.
+// fetchLoop fetches what is expected until ctx ends. A slow connection delays only its own
+// packets.
 func (svc *Service) fetchLoop(ctx context.Context) {
 	if err := svc.loadWanted(); err != nil {
 		svc.cfg.Log.Error("what is to be fetched cannot be read", "err", err)
@@ -131,7 +131,7 @@ func (svc *Service) fetch(ctx context.Context, id casework.HandoffID) {
 	next := fetchState{from: from}
 	if err != nil {
 		if next.tries = c.tries + 1; c.again || svc.fetched[id].got > had.got {
-			next.tries = 1 // the line may be poor, and it is there
+			next.tries = 1 // the connection may be poor, but it works
 		}
 		next.next = svc.nextTry(next.tries)
 		svc.cfg.Log.Debug("a packet is not here yet", "handoff", id, "tries", next.tries, "err", err)
@@ -139,13 +139,13 @@ func (svc *Service) fetch(ctx context.Context, id casework.HandoffID) {
 	svc.wanted[id] = next
 }
 
-// Reached tells the desk that the node of a balai answers again: what was to be
-// fetched from there is tried at once.
+// Reached tells the service that the node of a balai answers again: what was to be fetched
+// from there is tried at once.
 func (svc *Service) Reached(balai casework.BalaiCode) {
 	svc.retryFetches(func(c fetchState) bool { return c.from == balai })
 }
 
-// retryFetches tries at once what is to be fetched and which lets pass.
+// retryFetches ends the backoff of the selected fetches.
 func (svc *Service) retryFetches(which func(fetchState) bool) {
 	svc.fetchMu.Lock()
 	defer svc.fetchMu.Unlock()

@@ -55,9 +55,9 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 	})
 }
 
-// dropExpired drops what handoffs that ended have kept for their time: the packet of
-// one that moved nothing at once, that of one that was received after
-// KeepSealed, and what was told about people that never came here likewise.
+// dropExpired cleans up after ended handoffs. It drops the packet of a failed transfer at
+// once. After KeepSealed it drops the packet of a received one, and the correspondence about
+// people who never came here.
 func (svc *Service) dropExpired(ctx context.Context) error {
 	now, err := svc.ledgerNow()
 	if err != nil {
@@ -77,7 +77,7 @@ func (svc *Service) dropExpired(ctx context.Context) error {
 	return errors.Join(append(errs, svc.forgetStrangers(ctx, slices.DeleteFunc(due, func(r record) bool { return !svc.forgettable(r, now) })))...)
 }
 
-// forgetLate drops the notes of what followed a case long ago.
+// forgetLate drops the rows of late addenda that were forwarded long ago.
 func (svc *Service) forgetLate(ctx context.Context) error {
 	var old []string
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
@@ -123,8 +123,8 @@ func (svc *Service) forgetStrangers(ctx context.Context, due []record) error {
 	return errors.Join(errs...)
 }
 
-// ledgerNow is the time of the last event. What ended by the ledger grows old by it:
-// no clock of this node can set it ahead.
+// ledgerNow is the time of the last event. Retention is measured by it, so that a wrong local
+// clock cannot shorten it.
 func (svc *Service) ledgerNow() (now time.Time, err error) {
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		_, _, last := v.Head()
@@ -134,7 +134,7 @@ func (svc *Service) ledgerNow() (now time.Time, err error) {
 	return now, err
 }
 
-// droppable reports whether what was sealed for others of r has had its time.
+// droppable reports whether the sealed parts of r have expired.
 func (svc *Service) droppable(r record, now time.Time) bool {
 	if !r.ended() || r.Packed == nil && len(r.Ready) == 0 {
 		return false
@@ -177,8 +177,8 @@ func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.Handof
 	})
 }
 
-// Blobs calls f for the name of each blob that handoffs still need. Whoever
-// sweeps blobs that no row names must keep these.
+// Blobs calls f for the name of each blob that handoffs still need. Whoever sweeps blobs that
+// no row refers to must keep these.
 func (svc *Service) Blobs(f func(name string)) error {
 	packed, err := svc.recordsNow(func(r record) bool { return r.Packed != nil })
 	for _, r := range packed {

@@ -44,8 +44,8 @@ type lateNotice struct {
 	Late casework.HandoffID `json:"late"`
 }
 
-// forwardAddenda lets what came to a case that is elsewhere follow it. If it left by a
-// transfer that was forgotten here, at is when.
+// forwardAddenda sends new addenda of a case that has left to its current owner. If this node
+// had forgotten the transfer, at is the time of that transfer.
 func (svc *Service) forwardAddenda(tx casework.Tx, c casework.Case, at time.Time) error {
 	known, found, err := svc.lastTransfer(tx, c.Handle)
 	if err != nil || !found {
@@ -73,8 +73,8 @@ func (svc *Service) forwardAddenda(tx casework.Tx, c casework.Case, at time.Time
 	return errors.Join(putRecord(tx, known), tx.Put(table.LateAddenda, casework.NodeOwner, c.Handle, row))
 }
 
-// Went returns who has got what was written here of a case since it was on offer, or
-// "" while it is on its way.
+// Went returns the balai that has got the addenda written here since a case went on offer, or
+// "" while they are on their way.
 func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 	known, err := svc.custodies(c.Handle)
 	owner := casework.BalaiCode(known[c.Handle].Owner)

@@ -30,15 +30,15 @@ func (svc *Service) noteLostAtSource(ctx context.Context, id casework.HandoffID)
 	})
 }
 
-// errLostHere is what people read who can offer the case again.
+// errLostHere is shown at the source, which can offer the case again.
 var errLostHere = casework.Conflict.Because("the sealed file was lost with the disk of this balai: cancel, and offer again")
 
-// errLostThere is what people read who wait for a file that will not come.
+// errLostThere is shown at the destination, which waits for a file that will not come.
 var errLostThere = casework.Conflict.Because("the sealed file was lost with the disk of the balai that sends it: ask it to cancel and to offer again")
 
 // noteLostAtDestination notes at the destination that the file will not come. An arrival that
-// waited for it is refused, and who recorded it is told. If the ledger says that the
-// case is here already, the balai that had it before are asked for their copies.
+// waited for it is refused, and whoever recorded it is told. If the ledger says that the case
+// is here already, the balai that had it before are asked for their copies.
 func (svc *Service) noteLostAtDestination(ctx context.Context, id casework.HandoffID) error {
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rec, err := needRecord(tx, id)
@@ -67,12 +67,12 @@ func (r record) missesFile() bool {
 	return r.Box == referral.In && r.Packet == packetLost && !r.ended()
 }
 
-// errStillLost keeps a question alive that was answered with no.
+// errStillLost makes the fetch loop ask again later.
 var errStillLost = errors.New("handoff: the file is lost still")
 
-// askAgain asks the source of a lost file now and then. It may have forgotten that it
-// was lost, if its disk was lost once more, and then its people learn of it; or the old
-// disk is found.
+// askAgain asks the source for a lost file from time to time. Its old disk may have been
+// found. Or it has lost another disk and forgotten the loss, and the request tells its people
+// again.
 func (svc *Service) askAgain(ctx context.Context, id casework.HandoffID) (from casework.BalaiCode, err error) {
 	rec, err := svc.recordNow(id)
 	if err != nil || !rec.missesFile() {

@@ -13,8 +13,8 @@ import (
 	"serasi/replication/ledger"
 )
 
-// buckets are the sizes that what rides beside a command is padded to, so that
-// its length says nothing of what is in it.
+// buckets are the sizes that what travels with a command is padded to, so that its length says
+// nothing of what is in it.
 var buckets = []int{1 << 10, 4 << 10, 16 << 10, 64 << 10}
 
 // errTooLong means that a text does not fit beside a command.
@@ -55,8 +55,8 @@ func unpad(b []byte) ([]byte, error) {
 	return b[4 : 4+n], nil
 }
 
-// A message is what rides sealed beside a step. The salt keeps anyone from testing
-// guesses against its digest, which the ledger holds as the handover record.
+// A message is what travels sealed with a step. The salt keeps anyone from testing guesses
+// against its digest, which the ledger holds as the handover record.
 type message struct {
 	Salt string            `json:"salt"`
 	Act  string            `json:"act"`

@@ -33,8 +33,8 @@ const (
 	maxForm    = 30
 )
 
-// Offer puts the cases on offer, each under a handoff of its own, and returns
-// the handoffs as they wait in the outbox. It works with every cable cut.
+// Offer puts the cases on offer, each under a handoff of its own, and returns the handoffs as
+// they wait in the outbox. It works offline.
 //
 // The cases of a transfer are frozen until the ledger says how it ended. Nothing
 // happens unless all of this holds:
@@ -133,8 +133,8 @@ func (svc *Service) successorOf(code casework.BalaiCode) (casework.BalaiCode, er
 	}
 }
 
-// checkDestination refuses a destination that the ledger has never heard of. One that is
-// away or suspended is only waited for.
+// checkDestination refuses a balai that is not a member. For one that is offline or suspended
+// the offer just waits.
 func (svc *Service) checkDestination(to casework.BalaiCode) error {
 	m, ok, err := svc.member(to)
 	if err != nil {
@@ -160,7 +160,7 @@ type draft struct {
 	due  time.Time // when the other balai should have answered, as the letter says it
 }
 
-// draft packs one case. Nothing names the packet yet.
+// draft packs one case. No row refers to the packet yet.
 func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.NewOffer, id casework.CaseID) (dr draft, err error) {
 	var b caseload.Bundle
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
@@ -239,8 +239,8 @@ func (svc *Service) mayShare(tx casework.Tx, basis casework.Basis, id casework.C
 	return err
 }
 
-// checkLegalBases names every case of a collective offer that there is no basis to
-// share, so that all of them can be seen to at once.
+// checkLegalBases reports every case of a collective offer that lacks a legal basis for
+// sharing, so that the user can fix all of them at once.
 func (svc *Service) checkLegalBases(by casework.Actor, o referral.NewOffer) error {
 	var faults []casework.Fault
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
@@ -261,8 +261,8 @@ func (svc *Service) checkLegalBases(by casework.Actor, o referral.NewOffer) erro
 	return errors.Join(err, casework.Faulty(faults...))
 }
 
-// dropDrafts removes packets that no row names. One that stays behind because
-// this fails too is swept later.
+// dropDrafts removes packets that no row refers to. One that stays behind because this fails
+// too is swept later.
 func (svc *Service) dropDrafts(drafts []draft) {
 	for _, dr := range drafts {
 		if dr.rec.Packed == nil {

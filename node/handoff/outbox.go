@@ -109,8 +109,8 @@ func loadOut(tx casework.Tx, id string) (r outRow, waits bool, err error) {
 	return r, waits, nil
 }
 
-// messageRow is the row of Parcels for what a person wrote with an act that waits.
-// It lies with the case, so that it is erased with it.
+// messageRow is the row of Correspondence for what a person wrote with an act that waits. It
+// lies with the case, so that it is erased with it.
 func messageRow(outID string) string { return "word " + outID }
 
 func (svc *Service) putMessage(tx casework.Tx, r outRow, w message) error {

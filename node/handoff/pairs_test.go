@@ -125,9 +125,9 @@ func (w *world) bring(all []*pair) {
 	}
 }
 
-// Of every two acts that the two sides may take at one stage, the later one counts
-// if it is still possible, though who took it had no line and did not know of the
-// first. If it is not, they are told.
+// Of every two acts that the two sides may take at one stage, the later one counts if it is
+// still possible, though whoever took it was offline and did not know of the first. If it is
+// not, they are told.
 func TestEveryPairOfActs(t *testing.T) {
 	for _, first := range []ledger.Side{ledger.Source, ledger.Destination} {
 		t.Run(first.String()+" first", func(t *testing.T) {
@@ -160,8 +160,8 @@ func TestEveryPairOfActs(t *testing.T) {
 	}
 }
 
-// The same with both sides acting at one moment: whoever is first, both see the
-// same, and who did not get their way knows it.
+// The same with both sides acting at one moment: whoever is first, both see the same, and
+// whoever did not get their way knows it.
 func TestEveryPairAtOneMoment(t *testing.T) {
 	w := found(t, 52, "MGL", "SRK", "GWA")
 	all := pairs(ledger.Source)

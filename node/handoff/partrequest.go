@@ -17,8 +17,8 @@ import (
 	"serasi/replication/ledger"
 )
 
-// partRequest is a row of FilesAsked: what another balai is asked for because this one
-// has the case. It outlives a restart.
+// partRequest is a row of FilesAsked: a part of a case that this balai, as its owner, requests
+// from another. It outlives a restart.
 type partRequest struct {
 	From    casework.BalaiCode `json:"from"`
 	Handoff casework.HandoffID `json:"handoff"` // a transfer of the case that it took part in
@@ -30,11 +30,11 @@ type partRequest struct {
 
 func (a partRequest) id() string { return a.Part + " " + string(a.Handoff) + " " + string(a.From) }
 
-// maxRefusals is after how many refusals there really is nothing: the other node may
-// not have heard yet who has the case.
+// maxRefusals is how often a node must answer "not found" before we believe it: it may not
+// have heard yet who has the case.
 const maxRefusals = 5
 
-// requestPart notes what to fetch, and lets it be fetched.
+// requestPart stores a request and wakes the fetch loop.
 func (svc *Service) requestPart(tx casework.Tx, a partRequest) error {
 	svc.scheduleFetch(tx, casework.HandoffID(askErrand+a.id()))
 	return tx.Put(table.FilesAsked, casework.NodeOwner, a.id(), a)
@@ -79,7 +79,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 	return a.From, errors.Join(svc.doneAsking(ctx, a), svc.cfg.Files.DropPacket(file))
 }
 
-// refusedPart notes that a balai has nothing, and believes it in the end.
+// refusedPart counts a refusal, and gives up after maxRefusals or if the part is lost.
 func (svc *Service) refusedPart(ctx context.Context, a partRequest, why error) error {
 	if a.No++; a.No >= maxRefusals || errors.Is(why, ErrLost) {
 		return svc.doneAsking(ctx, a)
@@ -89,8 +89,8 @@ func (svc *Service) refusedPart(ctx context.Context, a partRequest, why error) e
 	}))
 }
 
-// doneAsking forgets a question. If it was the last one about a lost file, and
-// nobody had a copy, people are told.
+// doneAsking deletes a request. If it was the last one for a lost file and nobody had a copy,
+// the handoff shows people what to do.
 func (svc *Service) doneAsking(ctx context.Context, a partRequest) error {
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()); err != nil || a.For == "" {

@@ -128,8 +128,8 @@ func steps() (all []string) {
 	return all
 }
 
-// locatePrepared finds whom a preparation belongs to, and checks an answer against the
-// handoff it is for.
+// locatePrepared returns the owner to store a preparation under, and checks an answer against
+// its handoff.
 func (svc *Service) locatePrepared(tx casework.Tx, p *referral.Prepared, in referral.NewPrepared) (owner string, err error) {
 	if in.Offer != nil {
 		p.Case, p.To = in.Offer.Cases[0], in.Offer.To
@@ -173,8 +173,7 @@ func (svc *Service) mayPrepare(tx casework.Tx, by casework.Actor, in referral.Ne
 	return nil
 }
 
-// Prepared returns one preparation. That it was read is recorded before it is
-// returned.
+// Prepared returns one preparation. It audits the read before it returns.
 func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) (p referral.Prepared, err error) {
 	x := auditEntry{by: by, act: casework.ReadCase, what: "prepared handoff"}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
@@ -260,9 +259,9 @@ func (svc *Service) Preparations(_ context.Context, by casework.Actor) (list []r
 	return list, err
 }
 
-// SignPrepared does what was prepared, in the name of the balai: the offer or
-// the answer goes out as if by had made it. Only who may offer or answer may
-// sign; all else is as for Offer and Act.
+// SignPrepared does what was prepared, in the name of the balai: the offer or the answer goes
+// out as if by had made it. Only somebody who may offer or answer may sign; all else is as for
+// Offer and Act.
 func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (referral.Prepared, error) {
 	var p referral.Prepared
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
@@ -297,8 +296,8 @@ func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id stri
 	return p, nil
 }
 
-// sendOutside sends a letter to a partner, and tells who prepared it: the letter is on
-// paper, and somebody has to bring it there.
+// sendOutside sends a letter to a partner, and tells its author: the letter is on paper, and
+// somebody has to bring it there.
 func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p referral.Prepared, done func(casework.Tx, ...casework.HandoffID) error) error {
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		o, err := svc.cfg.Partners().Send(tx, by, p.Case, *p.What.Outside)
@@ -343,8 +342,8 @@ func (svc *Service) decidePrepared(tx casework.Tx, p *referral.Prepared, version
 	return putPrepared(tx, owner.Owner, now)
 }
 
-// ReturnPrepared sends back what waits, with words for who prepared it. Who
-// prepared something does not send it back to themselves.
+// ReturnPrepared sends back what waits, with a note for its author. Authors cannot send back
+// their own work.
 func (svc *Service) ReturnPrepared(ctx context.Context, by casework.Actor, id string, version uint64, text string) (referral.Prepared, error) {
 	return svc.returnOrDropPrepared(ctx, by, id, version, referral.PreparedReturned, text)
 }

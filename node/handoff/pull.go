@@ -104,7 +104,7 @@ type pulledEvent struct {
 	payload []byte
 	summary *referral.Summary
 	message *message
-	digest  ledger.Hash // of the text of word
+	digest  ledger.Hash // of the text of message
 	closed  bool        // the payload did not open
 }
 

@@ -14,7 +14,7 @@ type remedy uint8
 const (
 	again    remedy = iota + 1 // the same bytes later: what it rests on may change
 	anew                       // seal and sign again, as a new command: this one is void for ever
-	onward                     // somebody acted before: see after
+	onward                     // somebody acted before: see remedyAfterMove
 	giveUp                     // tell the person
 	needless                   // it is so already
 )
@@ -38,11 +38,11 @@ func remedyFor(r outRow, why ledger.Reason) remedy {
 	return giveUp
 }
 
-// remedyAfterMove is what becomes of a step that somebody here decided before they knew of
-// the last one: who records an arrival without a line must not lose it because the
-// departure was written a minute later. What is still possible follows the head, as
-// it would if it were done now. What the other step has brought about as well needs
-// no word. The rest is a conflict, in which the first one counts.
+// remedyAfterMove decides about a step that somebody took before they knew of the other
+// balai's last one: whoever records an arrival offline must not lose it because the departure
+// was recorded a minute later. A step that is still legal is based on the new head. One whose
+// goal the other step has reached too is dropped silently. Any other is a conflict, which the
+// first step wins.
 func (r *outRow) remedyAfterMove(tx casework.Tx, self casework.BalaiCode) (remedy, error) {
 	rec, err := needRecord(tx, r.Handoff)
 	if err != nil {
@@ -59,8 +59,7 @@ func (r *outRow) remedyAfterMove(tx casework.Tx, self casework.BalaiCode) (remed
 	return giveUp, nil
 }
 
-// leaves are the acts that want a case to stay where it is, and stayed the ends
-// that leave it there.
+// The acts that want a case to stay where it is, and the final stages that leave it there.
 var (
 	actsThatKeepCase = []ledger.Act{ledger.Withdraw, ledger.Cancel, ledger.ConfirmCancel, ledger.Decline, ledger.Redirect}
 	endsThatKeepCase = []ledger.Stage{ledger.Declined, ledger.Redirected, ledger.Withdrawn, ledger.Expired, ledger.Cancelled, ledger.Lapsed}
@@ -110,8 +109,8 @@ func wordsFor(why ledger.Reason) string {
 	return "the ledger of a newer version refused it"
 }
 
-// tellRefused tells who took a step that it does not count: they prepare a bed, or
-// believe that somebody is on the way.
+// tellRefused tells whoever took a step that it does not count: they may be preparing a bed,
+// or believe that somebody is on the way.
 func (svc *Service) tellRefused(tx casework.Tx, r outRow) error {
 	if r.By == "" || r.Handoff == "" || svc.cfg.Tell == nil {
 		return nil

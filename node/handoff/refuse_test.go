@@ -32,8 +32,8 @@ func TestEveryRefusalHasWords(t *testing.T) {
 	}
 }
 
-// An answer of the ledger is here a moment before its effects. Who acts in
-// between waits for them, and is not told that somebody else was quicker.
+// An answer of the ledger is here a moment before its effects. Whoever acts in between waits
+// for them, and is not told that somebody else was quicker.
 func TestActWaitsForThePull(t *testing.T) {
 	w := found(t, 41, "MGL", "SRK")
 	mgl, srk := w.balai["MGL"], w.balai["SRK"]

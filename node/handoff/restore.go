@@ -23,9 +23,8 @@ type Reconciled struct {
 	Astray    []casework.HandoffID `json:"astray,omitempty"`    // went on in a group that the federation was recovered without, and not in the ledger
 }
 
-// Copied prepares the desk of a node whose data folder is a copy. Whether it is of
-// an earlier day is known once the ledger was heard; a node that never heard one has
-// nothing that could have left.
+// Copied marks a node whose data folder is a copy. Only the ledger can tell whether the copy
+// is outdated. A node that never pulled an event has no case that could have left.
 func Copied(tx casework.Tx) error {
 	var already restoration
 	at, err := loadCursor(tx)
@@ -36,9 +35,9 @@ func Copied(tx casework.Tx) error {
 	return tx.Put(table.Settings, casework.NodeOwner, restoredRow, restoration{Copied: true})
 }
 
-// holdRestored looks whether this node comes from a backup or a copy. Of a backup,
-// what waited in its outbox does not go out again by itself: perhaps it was committed,
-// perhaps people have decided otherwise since.
+// holdRestored detects whether this node starts from a backup or a copy. After a backup it
+// holds the outbox rows back: the ledger may have them already, or people may have changed
+// their minds.
 func (svc *Service) holdRestored() error {
 	var since restoration
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
@@ -165,7 +164,7 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 	svc.cfg.Log.Warn("this node was restored and is level with the ledger", "copy", since.Copied, "cases", report.Cases, "archived", len(report.Archived),
 		"missing", len(report.Missing), "undecided", len(report.Undecided), "astray", len(report.Astray))
 	svc.outbox.kick()
-	ring(svc.housekeeping) // which rested: the sealing key in force may be younger than the backup
+	ring(svc.housekeeping) // it paused during the restore, and the sealing key in force may be younger than the backup
 	return nil
 }
 

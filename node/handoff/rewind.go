@@ -13,14 +13,13 @@ import (
 	"serasi/replication/ledger"
 )
 
-// A federation that was recovered without this node goes on from an event that
-// this node has long followed, and has other events after it. When the node
-// returns, three things keep cases from being lost or from having two owners:
-// what was said after that event is said again, by SayAgain; the desk finds the
-// last event that both histories have in common; and an event that comes again is
-// noted and not carried out a second time.
+// A federation that was recovered without this node goes on from an event that this node has
+// long followed, and has other events after it. When the node returns, three things keep cases
+// from being lost or from having two owners: what was said after that event is said again, by
+// SayAgain; the service finds the last event that both histories have in common; and an event
+// that comes again is noted and not carried out a second time.
 
-// pastHistory is the end of the history that this desk has followed.
+// pastHistory is the end of the history that this service has followed.
 type pastHistory struct {
 	First  uint64 `json:"first"`            // number of the first event below
 	Heads  []byte `json:"heads"`            // of each event, the first bytes of H(n)
@@ -51,10 +50,9 @@ const pastEvents = 10_000
 // saidOwner owns the outbox rows of what is to be said again.
 const saidOwner = "said before"
 
-// Remember notes which history this desk followed, for its node's next
-// incarnation or for who is restored from a backup. The two histories part after
-// event base at the earliest, as far as that is known. A ledger that has not come
-// as far as the desk tells nothing new: what was noted before still holds.
+// Remember records which history this node followed, for its next incarnation or for a node
+// restored from its backup. As far as is known, the two histories part after event base at the
+// earliest. If the ledger is behind the cursor, the earlier record stays.
 func Remember(tx casework.Tx, followed ledger.View, base uint64) error {
 	at, err := loadCursor(tx)
 	if err != nil {
@@ -73,8 +71,8 @@ func Remember(tx casework.Tx, followed ledger.View, base uint64) error {
 	return tx.Put(table.Settings, casework.NodeOwner, pastRow, p)
 }
 
-// Begin prepares the desk of a balai whose cases begin a new federation: what was
-// under way with others ends.
+// Begin prepares the rows of a balai whose cases begin a new federation: what was under way
+// with others ends.
 func Begin(tx casework.Tx) error {
 	return errors.Join(
 		tx.Delete(table.Settings, casework.NodeOwner, cursorRow),
@@ -82,9 +80,9 @@ func Begin(tx casework.Tx) error {
 	)
 }
 
-// Rewind prepares the desk of a node that the federation was recovered without,
-// and that knows events which were lost by it. The desk must not be open. Until
-// all was compared, nothing is edited that the ledger knows.
+// Rewind prepares the rows of a node that the federation was recovered without, and that knows
+// events which were lost by it. The service must not be open. Until all was compared, nothing
+// is edited that the ledger knows.
 func Rewind(tx casework.Tx, lost []ledger.Proposal) error {
 	var next uint64 // after what is left of an earlier return
 	last, err := tx.Last(table.Outbox, saidOwner)
@@ -106,9 +104,9 @@ func Rewind(tx casework.Tx, lost []ledger.Proposal) error {
 	return tx.Put(table.Settings, casework.NodeOwner, restoredRow, restoration{Returned: true})
 }
 
-// SayAgain hands what the federation lost to say, in its order, and forgets each
-// as soon as there is an answer. A refusal is one: somebody has acted otherwise
-// since. It ends with the first error, and goes on from there when called again.
+// SayAgain passes the commands that the federation lost to say, in order, and deletes each
+// once it is answered. A refusal is an answer: somebody has acted otherwise since. It stops at
+// the first error, and resumes there when called again.
 func SayAgain(ctx context.Context, store casework.Store, say func(ledger.Proposal) (ledger.Result, error)) (taken, refused int, err error) {
 	for {
 		var next struct {
@@ -157,8 +155,8 @@ func (svc *Service) loadPast(tx casework.Tx) error {
 	return nil
 }
 
-// last is the number of the last event that was noted. The desk may have gone on
-// while a backup was made.
+// last is the number of the last event that was noted. The service may have gone on while a
+// backup was made.
 func (p *pastHistory) last() uint64 { return p.First + uint64(len(p.Heads)/printSize) - 1 }
 
 // holds reports whether the ledger has the same event n as was followed.
@@ -168,9 +166,9 @@ func (p *pastHistory) holds(v ledger.View, n uint64) (h ledger.Hash, same bool) 
 	return h, known && bytes.Equal(h[:printSize], p.Heads[at:at+printSize])
 }
 
-// rewindCursor moves the cursor to the last event that the ledger here has in common
-// with what was followed, if it is past the point where they part. Only who has
-// returned or was restored may do so: to all others another history is a fault.
+// rewindCursor moves the cursor to the last event that the ledger here has in common with what
+// was followed, if it is past the point where they part. Only a node that has returned or was
+// restored may do so: for any other, another history is a fault.
 func (svc *Service) rewindCursor(ctx context.Context, at cursor) (turned bool, err error) {
 	p := svc.past
 	if p == nil || !svc.restored.Load() {
@@ -223,7 +221,7 @@ func (svc *Service) rewindCursor(ctx context.Context, at cursor) (turned bool, e
 // parted reports whether this node followed events that the ledger does not have.
 func (svc *Service) parted() bool { return svc.past != nil && svc.past.Parted }
 
-// forgetPast ends the return of a node that was level with the ledger all along.
+// forgetPast ends the return of a node that was caught up with the ledger all along.
 func (svc *Service) forgetPast(ctx context.Context) error {
 	if svc.past == nil {
 		return nil
@@ -243,7 +241,7 @@ type stray struct {
 	known bool
 }
 
-// strays are those whose last words the ledger did not take again.
+// strays returns the handoffs whose last steps the recovered ledger did not accept again.
 func (svc *Service) strays() (all []stray, err error) {
 	if !svc.parted() {
 		return nil, nil
@@ -263,8 +261,8 @@ func (svc *Service) strays() (all []stray, err error) {
 	return all, err
 }
 
-// resolveStray lets people go on with a handoff whose last words are lost: an offer
-// that nobody knows frees its case, and of all others they are told.
+// resolveStray unblocks a handoff whose last steps the ledger has lost. An offer that the
+// ledger does not know frees its case; any other handoff shows people what happened.
 func (svc *Service) resolveStray(tx casework.Tx, s stray) error {
 	rec, err := needRecord(tx, s.id)
 	if err != nil {

@@ -23,7 +23,7 @@ const (
 	pastRow     = "past"       // written when a node returns without a part of what it followed
 )
 
-// restoration is the row that says that this node is not level with the ledger.
+// restoration is the row that says that this node is not caught up with the ledger.
 type restoration struct {
 	Returned bool      `json:"returned,omitempty"` // with its own disk: what waits was asked for and still holds
 	Copied   bool      `json:"copied,omitempty"`   // with a copy of its disk, perhaps of an earlier day; what waits still holds
@@ -90,7 +90,7 @@ type sealedFile struct {
 	Key    string   `json:"key"`    // id of the key it is sealed to
 }
 
-// correspondence is a row of Parcels: what people wrote and may read at this end.
+// correspondence is a row of Correspondence: what people wrote and may read at this end.
 type correspondence struct {
 	Summary *referral.Summary  `json:"summary,omitempty"`
 	Terms   *referral.NewOffer `json:"terms,omitempty"` // source: the offer as it was made

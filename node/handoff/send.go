@@ -61,8 +61,8 @@ func (s *sender) forget(id string) {
 	delete(s.tries, id)
 }
 
-// hurry lets rows go now that wait for the ledger to be heard. With all, those too
-// that wait for something else.
+// hurry ends the backoff of rows that wait for news of the ledger; with all, that of every
+// row.
 func (s *sender) hurry(all bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -193,8 +193,8 @@ func (s *sender) try(ctx context.Context, r outRow) {
 	}
 }
 
-// postpone puts a row off: an error means that nobody knows, words that something
-// is to come first.
+// postpone schedules the next try of a row. err means that the outcome is unknown; waits says
+// what must happen first.
 func (s *sender) postpone(r outRow, waits string, err error) {
 	a := s.attempt(r.ID)
 	a.n++
@@ -250,9 +250,9 @@ func (s *sender) handleRefusal(ctx context.Context, r outRow, why ledger.Reason)
 	s.kick() // the next in line may go, too
 }
 
-// renewed lets a row go at once whose command is made anew, however long it has
-// waited for a line. If the new one is refused likewise, what it rests on is not
-// here yet: then it waits like any other.
+// renewed sends a row again at once after its command was remade, however long its backoff
+// was. If the ledger refuses the new command too, this node lacks an event, and the row backs
+// off as usual.
 func (s *sender) renewed(r outRow) {
 	if s.attempt(r.ID).anew {
 		s.postpone(r, "it is sealed and signed again", nil)
@@ -261,8 +261,8 @@ func (s *sender) renewed(r outRow) {
 	s.note(r.ID, attempt{anew: true, waits: "it is sealed and signed again"})
 }
 
-// sawMove reports whether this node has pulled what was quicker than r. Before
-// that a person who is told to look again would see nothing new.
+// sawMove reports whether this node has pulled the step that overtook r. Before that, a person
+// who is told to look again would see nothing new.
 func (s *sender) sawMove(r outRow) (saw bool) {
 	err := s.cfg.Store.View(func(tx casework.Tx) error {
 		rec, found, err := loadRecord(tx, r.Handoff)
@@ -272,7 +272,8 @@ func (s *sender) sawMove(r outRow) (saw bool) {
 	return err == nil && saw
 }
 
-// sealAndSign returns r with bytes to send, or words for what it waits for.
+// sealAndSign returns r with the bytes to send, stored durably, or a sentence on what it waits
+// for.
 func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, error) {
 	if r.stored() {
 		return r, "", nil

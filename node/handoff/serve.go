@@ -114,7 +114,7 @@ func (svc *Service) mayFetch(caller casework.BalaiCode, id ledger.ID, part strin
 	case ledger.Cancelled, ledger.Lapsed:
 		ok = part == partAddenda && h.To == self && h.From == other
 	}
-	if part == partLate || part == partCopy { // for who has the case now
+	if part == partLate || part == partCopy { // for the current owner of the case
 		ok = heldFile(h, self) && (has == other || part == partLate && svc.wasTold(h.Case, caller))
 	}
 	if !known || !ok || h.Kind != ledger.Transfer {
@@ -132,7 +132,7 @@ func (svc *Service) sealPart(ctx context.Context, rec record, part string, to re
 	}
 	defer svc.sealing.Delete(file)
 	write, err := svc.plainPart(rec, part)
-	if part == partPacket && errors.Is(err, ErrLost) { // who has no copy to give has lost nothing
+	if part == partPacket && errors.Is(err, ErrLost) { // a balai without a copy to give has lost nothing
 		err = errors.Join(err, svc.noteLostAtSource(ctx, rec.ID))
 	}
 	if err != nil {

@@ -19,8 +19,8 @@ import (
 // another balai only after ledger.Lease, which is a day more.
 const Lease = ledger.Lease - 24*time.Hour
 
-// A Service moves cases between this balai and others. All methods may be called
-// at once; Run is called once.
+// A Service moves cases between this balai and others. All methods may be called concurrently;
+// Run is called once.
 type Service struct {
 	cfg    Config
 	outbox *sender
@@ -28,8 +28,8 @@ type Service struct {
 	arrivals     chan struct{} // rings when there may be a packet to fetch
 	housekeeping chan struct{} // rings when housekeeping cannot wait
 	diverged     atomic.Bool   // the ledger here is not the one the cursor comes from
-	restored     atomic.Bool   // back from a backup and not yet level with the ledger
-	misaligned   atomic.Bool   // a case here may not stand as the ledger says: see straighten
+	restored     atomic.Bool   // back from a backup and not yet caught up with the ledger
+	misaligned   atomic.Bool   // a case here may contradict the ledger: see alignIfNeeded
 	heard        atomic.Int64  // ledger time of the last event pulled, ms
 	heardAt      atomic.Int64  // when that was, in ns since opened
 	opened       time.Time     // with a monotonic reading
@@ -46,9 +46,9 @@ type Service struct {
 // progress is how far a packet has come.
 type progress struct{ got, of int64 }
 
-// Open returns the desk of this node. It starts nothing: see Run. Rows that
-// waited when the backup was made from which this node was restored do not go
-// out again by themselves: they are Undecided from here on.
+// Open returns the service of this node. It starts nothing: see Run. Rows that waited when the
+// backup was made from which this node was restored do not go out again by themselves: they
+// are Undecided from here on.
 func Open(cfg Config) (*Service, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err
@@ -144,9 +144,8 @@ func (svc *Service) housekeepingLoop(ctx context.Context) {
 	}
 }
 
-// KeepHouse rotates the sealing key, anchors the audit trail, drops what has had
-// its time and destroys old keys, each if it is due. Run calls it; a test or an
-// operator may.
+// KeepHouse rotates the sealing key, anchors the audit trail, drops what has expired and
+// destroys old keys, each if it is due. Run calls it; a test or an operator may.
 func (svc *Service) KeepHouse(ctx context.Context) error {
 	if svc.diverged.Load() || svc.restored.Load() {
 		return nil

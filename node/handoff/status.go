@@ -54,12 +54,12 @@ func (svc *Service) Custody(ctx context.Context, by casework.Actor, id casework.
 	return c, err
 }
 
-// Status is how the desk stands, for the health page.
+// Status is the state of the service, for the health page.
 type Status struct {
 	Cursor    uint64                           `json:"cursor"`          // last event whose effects are written
 	Head      uint64                           `json:"head"`            // last event of the ledger here
 	Diverged  bool                             `json:"diverged"`        // see ErrDiverged
-	Restoring bool                             `json:"restoring"`       // back from a backup, not yet level
+	Restoring bool                             `json:"restoring"`       // back from a backup, not yet caught up
 	Pending   int                              `json:"pending"`         // commands that wait
 	Undecided int                              `json:"undecided"`       // commands that a person must decide about
 	Oldest    time.Time                        `json:"oldest,omitzero"` // when the oldest that waits was made
@@ -70,7 +70,7 @@ type Status struct {
 	KeyAge    time.Duration                    `json:"keyAge"`          // of the sealing key in force
 }
 
-// Status returns how the desk stands now.
+// Status returns the current state of the service.
 func (svc *Service) Status() (s Status, err error) {
 	s.Diverged, s.Restoring = svc.diverged.Load(), svc.restored.Load()
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {

@@ -104,7 +104,7 @@ func TestTransferFromClickToReceipt(t *testing.T) {
 	}
 }
 
-// Who came two days ago counts from then on, at both balai.
+// A person who came two days ago counts from then on, at both balai.
 func TestAnArrivalIsWrittenDownLate(t *testing.T) {
 	w := found(t, 1, "MGL", "SRK", "GWA")
 	mgl, srk := w.balai["MGL"], w.balai["SRK"]

@@ -193,7 +193,7 @@ type visibility uint8
 const (
 	hidden  visibility = iota
 	veiled             // that it is there and needs a grant
-	outline            // how far it is, and the receipt: another balai has the case
+	outline            // how far it is, and the handover: another balai has the case
 	whole
 )
 
@@ -225,8 +225,8 @@ func (svc *Service) mayRead(tx casework.Tx, by casework.Actor, r record) error {
 	return err
 }
 
-// visibilityInList is look for a list, where a refusal is no error. Of an offer that needs a
-// grant whoever gives grants is told that it is there: else nobody might answer it.
+// visibilityInList is visibilityOf for a list, where a refusal is no error. Whoever gives
+// grants sees that an offer needs one: otherwise nobody might answer it.
 func (svc *Service) visibilityInList(tx casework.Tx, by casework.Actor, r record) (visibility, error) {
 	s, err := svc.visibilityOf(tx, by, r)
 	switch {
@@ -242,14 +242,14 @@ func (svc *Service) visibilityInList(tx casework.Tx, by casework.Actor, r record
 	return s, nil
 }
 
-// Get returns one handoff with what was said in it and the acts that by may take
-// now. That it was read is recorded before it is returned.
+// Get returns one handoff with what was said in it and the acts that by may take now. It
+// audits the read before it returns.
 func (svc *Service) Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	return svc.get(ctx, by, id, false)
 }
 
-// Read is Get by a person who opened the handoff: the first time, the other side
-// is told that its last word was read.
+// Read is Get by a person who opened the handoff: the first time, the other side is told that
+// its last message was read.
 func (svc *Service) Read(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	return svc.get(ctx, by, id, true)
 }
@@ -278,8 +278,8 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.Hand
 	return h, nil
 }
 
-// tellRead queues the receipt that the last word of the other side was read, if
-// the ledger does not have it yet.
+// tellRead queues the receipt that the last message of the other side was read, if the ledger
+// does not have it yet.
 func (svc *Service) tellRead(tx casework.Tx, rec record) error {
 	h, known, err := svc.ledgerHandoff(rec.id())
 	if err != nil || !known {
@@ -323,7 +323,8 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 	return h, nil
 }
 
-// withActions is a handoff in a list: no words of it.
+// withActions returns a handoff with its progress and the actions open to by, without its
+// correspondence.
 func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record) (referral.Handoff, error) {
 	h := rec.Handoff
 	waiting, busy, err := pendingAct(tx, rec.ID)

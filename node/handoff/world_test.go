@@ -347,7 +347,7 @@ func (p port) Fresh(context.Context) (uint64, error) {
 	})
 }
 
-// peers are the other nodes, straight from desk to desk.
+// peers are the other nodes, straight from service to service.
 type peers struct {
 	*balai
 	*life

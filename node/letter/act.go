@@ -10,14 +10,14 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Get returns a letter as its page shows it. That it was read is recorded
-// before it is returned. The error is NotFound or Forbidden.
+// Get returns a letter as its page shows it. It audits the read before it returns. The error
+// is NotFound or Forbidden.
 func (svc *Service) Get(ctx context.Context, by casework.Actor, id ID) (View, error) {
 	return svc.get(ctx, by, id, "")
 }
 
-// Print is Get by somebody who takes the letter out of the house, on paper or as
-// a file; the trail says so.
+// Print is Get by somebody who takes the letter out of the system, on paper or as a file; the
+// trail says so.
 func (svc *Service) Print(ctx context.Context, by casework.Actor, id ID) (View, error) {
 	return svc.get(ctx, by, id, "print")
 }
@@ -137,9 +137,8 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id ID, version u
 	})
 }
 
-// may says whether by may do act to the letter of f, in the chain of the house:
-// whoever writes does not check, the coordinator initials, the head or who acts
-// for the head signs.
+// may says whether by may do act to the letter of f. The author does not check, the
+// coordinator initials, and the head or a delegate signs.
 func (svc *Service) may(tx casework.Tx, by casework.Actor, f *file, act Act) error {
 	switch act {
 	case Sign, Revoke:
@@ -187,8 +186,7 @@ type stepUpError struct{ error }
 func (c stepUpError) Unwrap() error { return c.error }
 func (c stepUpError) StepUp() bool  { return true }
 
-// checkComplete asks, before a letter leaves its writer and before it is signed, for
-// what it still lacks.
+// checkComplete reports what a letter still lacks, before it is submitted or signed.
 func (svc *Service) checkComplete(f *file, act Act) error {
 	if act != Submit && act != Sign {
 		return nil
@@ -242,8 +240,8 @@ func (svc *Service) checkIssuer(l Letter) error {
 	return nil
 }
 
-// allowed takes a refusal that signing in again would lift for a yes: the page
-// shows the button, and asks.
+// allowed counts a refusal that signing in again would lift as a yes: the page shows the
+// button, and then asks for the sign-in.
 func allowed(err error) bool {
 	var s interface{ StepUp() bool }
 	return err == nil || errors.As(err, &s) && s.StepUp()

@@ -76,7 +76,7 @@ func braille(s string) string {
 			continue
 		case unicode.IsLetter(r) && r < unicode.MaxASCII:
 			if digits && unicode.ToLower(r) <= 'j' && unicode.IsLower(r) {
-				b.WriteByte(';') // else a to j would go on the number
+				b.WriteByte(';') // else a to j would read as more digits
 			}
 			if unicode.IsUpper(r) {
 				b.WriteByte(',')

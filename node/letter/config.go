@@ -67,7 +67,7 @@ type Service struct {
 	guesses guessLimiter
 }
 
-// New returns the desk, or what Check says.
+// New returns the service, or what Check says.
 func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err

@@ -21,8 +21,8 @@ type draftRequest struct {
 	reply string    // and the code it answers with
 }
 
-// key names the one letter that there is of a handoff: one of each kind, and of
-// answers one of each answer.
+// key identifies the letter of a handoff: there is one of each kind, and one for each
+// different answer.
 func (b draftRequest) key() string {
 	key := "handoff " + string(b.in.Handoff) + " " + string(b.in.Kind)
 	if b.in.Kind == AnswerLetter {
@@ -39,11 +39,11 @@ func (b draftRequest) answer() string {
 	return cmp.Or(answering(b.act), answering(b.h.Pending), b.h.Stage)
 }
 
-// Begin writes the draft of a letter, filled with what is known. Of a handoff
-// there is one letter of each kind that holds: asked again, the first is returned.
+// Begin writes the draft of a letter, filled with what is known. A handoff has one valid
+// letter of each kind: a second call returns the first letter.
 //
-// The error is Invalid, NotFound, Forbidden, or Conflict if the handoff is not
-// so far.
+// The error is Invalid, NotFound, Forbidden, or Conflict if the handoff has not reached that
+// step.
 func (svc *Service) Begin(ctx context.Context, by casework.Actor, in NewLetter) (View, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return View{}, err

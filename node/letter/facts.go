@@ -109,8 +109,8 @@ func (svc *Service) ofCase(f facts, c casework.Case, p casework.Person) {
 	}
 }
 
-// set keeps what is known first: what goes with a handoff says more than what
-// the case holds.
+// set keeps the first value of a fact: what came with a handoff takes precedence over what the
+// case holds.
 func (f facts) set(name, v string) {
 	if f.one[name] == "" && strings.TrimSpace(v) != "" {
 		f.one[name] = v
@@ -369,8 +369,8 @@ func (svc *Service) ofCare(tx casework.Tx, _ casework.Actor, c *casework.Case, f
 // reportForm is the form a social report is written from.
 const reportForm = "F9"
 
-// ofReport takes the newest social report form. A section of a secrecy group
-// goes only to who may see it.
+// ofReport takes the newest social report form. A section of a secrecy group goes only to
+// somebody who may see it.
 func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case, f facts) error {
 	sheets, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, c.ID)
 	if err != nil {

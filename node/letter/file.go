@@ -98,9 +98,9 @@ func (svc *Service) mayPrepare(by casework.Actor, f *file) error {
 	return svc.cfg.Gate.Check(f.tx, by, casework.PrepareOffer, f.c)
 }
 
-// mayRead is the permission to read a letter: that of reading its case. Without one
-// the secrecy groups of the handoff narrow who may. Of a case that was handed over
-// what nobody has signed yet can still be finished.
+// mayRead checks that by may read the case of a letter or, without a case, has the secrecy
+// groups of its handoff. Unsigned letters of a case that was handed over can still be
+// finished.
 func (svc *Service) mayRead(by casework.Actor, f *file) error {
 	if f.c == nil {
 		c, err := unseen(f.tx, f.l)

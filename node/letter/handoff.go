@@ -10,7 +10,7 @@ import (
 
 // Along writes the letter that an act on a handoff calls for, with what was said with
 // it, in the transaction of that act: the referral letter of an offer, the answer of an
-// answer, the record of a receipt. Whoever may do the act signs the letter by it, unless
+// answer, the record of a handover. Whoever may do the act signs the letter by it, unless
 // the settings say that others check letters of this kind first. A letter that somebody
 // began before stays as they left it.
 //
@@ -72,7 +72,7 @@ func (svc *Service) along(tx casework.Tx, by casework.Actor, b draftRequest) err
 	return err
 }
 
-// signNow takes a draft past the office: by has read what stands in it.
+// signNow signs a draft without check and initials: by has read what it says.
 func (svc *Service) signNow(f *file, by casework.Actor) error {
 	if err := svc.checkComplete(f, Sign); err != nil {
 		return err
@@ -99,7 +99,7 @@ func (svc *Service) Void(tx casework.Tx, id casework.HandoffID, act, why string)
 	if err != nil || f == nil || !Revoke.Fits(f.l) {
 		return err
 	}
-	why = casework.Indonesian.Words(why) // as all that stands in letters
+	why = casework.Indonesian.Words(why) // letters are in Indonesian
 	svc.addStep(f, casework.Actor{Name: "SERASI"}, Revoke, why)
 	f.l.Changed = svc.cfg.Clock()
 	return errors.Join(svc.revoke(f, why), f.save())

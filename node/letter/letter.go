@@ -43,7 +43,7 @@ const (
 // periksa, paraf, tanda tangan, arsip, serahkan.
 type State string
 
-// The states. What has a number never changes its words again.
+// The states. The text of a letter with a number is final.
 const (
 	Draft     State = "draft"     // being written
 	Checking  State = "checking"  // waits for a second pair of eyes
@@ -93,7 +93,7 @@ type letterMove struct {
 	why  bool  // needs words
 }
 
-// letterMoves is the whole way of a letter.
+// letterMoves is the table of legal moves of a letter.
 var letterMoves = map[Act]letterMove{
 	Submit:  {from: []State{Draft}, to: Checking},
 	Check:   {from: []State{Checking}, to: Initials},
@@ -156,7 +156,7 @@ type Addressee struct {
 	Name    string             `json:"name"` // "Kepala Sentra Gau Mabaji"
 	Place   string             `json:"place,omitempty"`
 	Balai   casework.BalaiCode `json:"balai,omitempty"`   // if it is one
-	Private bool               `json:"private,omitempty"` // a private person, who is named to nobody that only verifies
+	Private bool               `json:"private,omitempty"` // a private person, whose name a verification does not show
 }
 
 // A Signer is the signature block as it was on the day of the letter.
@@ -202,7 +202,7 @@ type Letter struct {
 	Number   string      `json:"number,omitempty"`
 	Register string      `json:"register,omitempty"` // row of the register: register/year/serial
 	Date     string      `json:"date,omitempty"`     // 2006-01-02, in the zone of the balai
-	Code     string      `json:"code,omitempty"`     // SRK-7K3M9Q2X, for who verifies
+	Code     string      `json:"code,omitempty"`     // SRK-7K3M9Q2X, for whoever verifies
 	Salt     string      `json:"salt,omitempty"`     // makes the hash say nothing about the words
 	Seal     *Seal       `json:"seal,omitempty"`
 
@@ -262,8 +262,8 @@ func (l Letter) Card() Card {
 	}
 }
 
-// PublicTo is whom l is for, as far as somebody may know who only verifies it.
-// A private person is never named, and of a secret letter only another balai.
+// PublicTo is whom l is for, as far as a verification may show it. A private person is never
+// named, and of a secret letter only another balai.
 func (l Letter) PublicTo() string {
 	if l.To.Private || l.Secret() && l.To.Balai == "" {
 		return NotTold

@@ -19,8 +19,8 @@ import (
 
 func text(l letter.Letter) string { return string(l.Canonical()) }
 
-// A letter goes through the office, each step by who may, and carries what the
-// case already knows.
+// A letter goes through the office, each step by somebody who may, and carries what the case
+// already knows.
 func TestTheWayOfALetter(t *testing.T) {
 	w := newWorld(t)
 	c := w.newCase("Rahmawati Contoh")
@@ -109,8 +109,8 @@ func TestWhoMayWhatToALetter(t *testing.T) {
 	w.kind(err, casework.NotFound)
 }
 
-// Who acts for the head signs on the days of the delegation, and the letter says
-// in which form; only the head names them.
+// Whoever acts for the head signs on the days of the delegation, and the letter says in which
+// form; only the head names them.
 func TestDelegation(t *testing.T) {
 	w := newWorld(t)
 	s := defaults()

@@ -73,7 +73,7 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query) (page casew
 	return page, nil
 }
 
-// lists keeps what came from other balai to the lists of its case and handoff.
+// lists shows letters of other balai only in the list of their case or handoff.
 func (svc *Service) lists(q Query, k Card) bool {
 	return k.Balai == "" || k.Balai == svc.cfg.Balai || q.Case != "" || q.Handoff != ""
 }
@@ -148,8 +148,8 @@ func (svc *Service) RegisterCSV(ctx context.Context, by casework.Actor, year str
 	return WriteCSV(w, list)
 }
 
-// WriteCSV writes a register for a spreadsheet: UTF-8 with a mark, semicolons,
-// and nothing that a spreadsheet would run as a formula.
+// WriteCSV writes a register for a spreadsheet: UTF-8 with a byte order mark, semicolons, and
+// nothing that a spreadsheet would run as a formula.
 func WriteCSV(w io.Writer, list []RegisterEntry) error {
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err

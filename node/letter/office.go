@@ -43,7 +43,7 @@ type Letterhead struct {
 	Place   string   `json:"place"`             // stands before the date: "Magelang"
 }
 
-// An Official is who heads the balai, with the days of office.
+// An Official is the person who heads the balai, with the days of office.
 type Official struct {
 	Span
 	User   casework.UserID `json:"user,omitempty"` // their account
@@ -60,7 +60,8 @@ const (
 	ByOrder    = "u.b." // untuk beliau
 )
 
-// SettingsRow is the row of Settings with the Settings. The name is stored.
+// SettingsRow is the row of table.Settings that holds the settings of letters. The name is
+// stored.
 const SettingsRow = "letter settings"
 
 // A Delegation lets an account sign letters on the days of its span.

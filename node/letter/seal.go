@@ -169,8 +169,8 @@ const (
 	Unknown = "unknown" // this node cannot tell
 )
 
-// A Proof is what somebody shows who wants to know whether a letter is
-// genuine: the text of its QR code, its file, or number and code.
+// A Proof is what somebody shows to learn whether a letter is genuine: the text of its QR
+// code, its file, or number and code.
 type Proof struct {
 	QR     string `json:"qr,omitempty"`
 	File   string `json:"file,omitempty"`

@@ -9,8 +9,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// letter.SettingsRow is the row of Settings that holds the office's letterheads, people
-// and numbering.
+// settings returns the stored settings, or the defaults.
 
 func (svc *Service) settings(tx casework.Tx) (Settings, error) {
 	var s Settings
@@ -61,7 +60,7 @@ func (svc *Service) SetUp(ctx context.Context, by casework.Actor, version uint64
 		if was.Version != version {
 			return casework.Stale(was, s)
 		}
-		// Who may sign for the head only the head can say.
+		// Only the head decides who may sign for the head.
 		if !reflect.DeepEqual(was.Delegations, s.Delegations) {
 			if err := svc.cfg.Gate.Check(tx, by, casework.Offer, nil); err != nil {
 				return err

@@ -29,10 +29,10 @@ func indonesianDay(day string) string {
 // letters that were signed under an old one must still be found genuine.
 const letterFormat = "SURAT SERASI 1"
 
-// Canonical returns the bytes of a letter that are hashed and signed: all that
-// its reader sees, and the salt. They are text, so that the file somebody keeps
-// can be read without a program. Each field stands on its own line and the
-// lines of a longer text are moved in, so that no text can pose as a field.
+// Canonical returns the bytes of a letter that are hashed and signed: all that its reader
+// sees, and the salt. They are text, so that the file somebody keeps can be read without a
+// program. Each field stands on its own line and the lines of a longer text are indented, so
+// that no text can pose as a field.
 func (l Letter) Canonical() []byte {
 	var b strings.Builder
 	line := func(name, value string) {

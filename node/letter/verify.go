@@ -8,9 +8,9 @@ import (
 	"serasi/node/casework"
 )
 
-// Verify says whether a letter is genuine, to anybody who asks. The answer holds
-// nothing of a person. The error is Invalid if nothing was shown, and TooMany if
-// the same place asks too often.
+// Verify says whether a letter is genuine, to anybody who asks. The answer holds nothing of a
+// person. The error is Invalid if nothing was shown, and TooMany if the same source asks too
+// often.
 func (svc *Service) Verify(p Proof) (Verdict, error) {
 	if p.QR == "" && p.File == "" && p.Code == "" {
 		return Verdict{}, casework.Faulty(casework.Fault{Field: "code", Words: "is missing"})
@@ -85,15 +85,15 @@ func sameNumber(a, b string) bool {
 	return fold(a) == fold(b)
 }
 
-// How often one place, and all together, may ask within a minute. A code has 40
-// random bits: at this pace nobody finds one in a lifetime.
+// How often one source, and all together, may ask within a minute. A code has 40 random bits:
+// at this pace nobody finds one in a lifetime.
 const (
 	fromOne = 30
 	fromAll = 600
 	places  = 10_000 // remembered at most
 )
 
-// guessLimiter slows down who tries codes.
+// guessLimiter slows down whoever tries codes.
 type guessLimiter struct {
 	mu    sync.Mutex // guards the rest
 	since time.Time

@@ -114,7 +114,7 @@ func (w *world) newCase(name string, secrecy ...casework.Secrecy) casework.Case 
 	return c
 }
 
-// offered puts a handoff of a case into the desk's sight.
+// offered puts a handoff of a case into the fake that the service reads.
 func (w *world) offered(c casework.Case, box referral.Box, stage string) referral.Handoff {
 	w.t.Helper()
 	h := referral.Handoff{

@@ -11,7 +11,7 @@ import (
 	"serasi/node/casework"
 )
 
-// codeAlphabet are those of a reply code: none looks or sounds like another.
+// codeAlphabet holds the characters of a reply code: none looks or sounds like another.
 const codeAlphabet = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 
 // secretLetters is how many letters of a code are random: 60 bits, which nobody
@@ -47,7 +47,7 @@ func normalizeCode(code string) (_ string, ok bool) {
 	return code, checkLetter(code[:secretLetters]) == code[secretLetters:]
 }
 
-// Spell returns a code in groups, as it is printed.
+// spell returns a code in groups, as it is printed.
 func spell(code string) string {
 	return code[:4] + "-" + code[4:8] + "-" + code[8:]
 }

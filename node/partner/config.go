@@ -14,10 +14,10 @@ type Cases interface {
 	Export(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error)
 }
 
-// Letters go on paper, inside our transactions. letter.Service is one.
+// Letters writes the official letters, inside our transactions. letter.Service is one.
 type Letters interface {
-	// ToPartner writes the letter of a referral, signed by whoever sends it. A refusal
-	// holds up no referral.
+	// ToPartner writes the letter of a referral, signed by whoever sends it. A refusal does not
+	// block the referral.
 	ToPartner(tx casework.Tx, by casework.Actor, o referral.Outside, address string) error
 	// Void revokes the letter of an act that does not count.
 	Void(tx casework.Tx, id casework.HandoffID, act, why string) error

@@ -18,8 +18,8 @@ import (
 // answerDays is how long a partner has if the letter does not say.
 const answerDays = 14
 
-// indexRow says where a referral lies and what is to be listed of it without its
-// case. It holds nothing of a person.
+// indexRow is a row of OutsideIndex: the case that owns a referral, and what lists need
+// without opening that case. It holds no personal data.
 type indexRow struct {
 	Case  casework.CaseID    `json:"case"`
 	State string             `json:"state"`
@@ -28,9 +28,9 @@ type indexRow struct {
 	At    time.Time          `json:"at"`
 }
 
-// Refer sends somebody to a partner: it makes the referral with its reply code,
-// which the letter carries. Missing agreements and the like are warned of and
-// block nothing; a missing consent does.
+// Refer sends somebody to a partner: it makes the referral with its reply code, which the
+// letter carries. Missing agreements and the like only cause warnings; a missing consent
+// blocks it.
 //
 // The error is Invalid with the fields, NotFound, Forbidden, or Conflict if the
 // case is not open here.
@@ -50,7 +50,7 @@ func (r *Register) Refer(ctx context.Context, by casework.Actor, id casework.Cas
 // toPartner is what the audit trail calls a letter to a partner.
 const toPartner = "letter to a partner"
 
-// Send is Refer in the transaction of somebody else, who records a refusal.
+// Send is Refer inside the caller's transaction. The caller audits a refusal.
 func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in referral.NewOutside) (o referral.Outside, err error) {
 	in.Basis = cmp.Or(in.Basis, casework.ByConsent)
 	in.AnswerBy = cmp.Or(in.AnswerBy, r.today().Plus(answerDays))
@@ -119,8 +119,7 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	return o, putOutside(tx, o)
 }
 
-// Outside returns one referral. That it was read is recorded before it is
-// returned.
+// Outside returns one referral. It audits the read before it returns.
 func (r *Register) Outside(ctx context.Context, by casework.Actor, id casework.HandoffID) (o referral.Outside, err error) {
 	line := by.Did(casework.ReadCase, toPartner)
 	line.Handoff = id
@@ -145,7 +144,7 @@ func withVisibleText(o referral.Outside, whole bool) referral.Outside {
 	return o
 }
 
-// load finds a referral that by may see, and tells whether as a whole.
+// load returns a referral that by may see, and whether by may see all of it.
 func (r *Register) load(tx casework.Tx, by casework.Actor, line *casework.Line, id casework.HandoffID) (o referral.Outside, whole bool, err error) {
 	m, err := indexRowOf(tx, id)
 	if err != nil {
@@ -168,7 +167,7 @@ func (r *Register) load(tx casework.Tx, by casework.Actor, line *casework.Line, 
 	return o, whole, err
 }
 
-// withOverdue is o as people see it today.
+// withOverdue sets whether o is overdue today.
 func (r *Register) withOverdue(o referral.Outside) referral.Outside {
 	o.Overdue = o.State == referral.OutsideSent && o.Due != "" && o.Due < r.today()
 	return o

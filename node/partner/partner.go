@@ -21,7 +21,7 @@ var Grades = []string{"A", "B", "C"}
 // A Partner is an organisation that people are referred to and that runs no
 // node. Its contact person is known to this balai only.
 type Partner struct {
-	Code       casework.BalaiCode `json:"code"` // M0001: given by this balai; consents to share name it
+	Code       casework.BalaiCode `json:"code"` // M00001: given by this balai; a consent refers to the partner by it
 	Name       string             `json:"name"`
 	Kind       string             `json:"kind"`
 	Region     string             `json:"region,omitempty"`

@@ -12,8 +12,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// A Register keeps partners and the referrals to them. All methods may be called
-// at once.
+// A Register keeps partners and the referrals to them. All methods may be called concurrently.
 type Register struct {
 	cfg   Config
 	tries *guessLimiter
@@ -129,8 +128,8 @@ func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (
 	return list, err
 }
 
-// mayLook lets in whoever may see a case at all, for the register holds the names of
-// contact persons, and whoever keeps it.
+// mayLook admits whoever keeps the register or may find cases. It is not open to all, because
+// it names contact persons.
 func (r *Register) mayLook(tx casework.Tx, by casework.Actor) error {
 	if r.cfg.Gate.Check(tx, by, casework.SetUp, nil) == nil {
 		return nil
