@@ -3,7 +3,6 @@ package main
 import (
 	"bufio"
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -235,5 +234,3 @@ func (a *app) command(words ...string) string {
 
 // file is a path in the data folder.
 func (a *app) file(name string) string { return filepath.Join(a.dir, name) }
-
-var errMissing = errors.New("missing")

@@ -26,10 +26,7 @@ func (a *app) backupVerb() *cobra.Command {
 				recipient = string(firstLine(b))
 			}
 			if _, err := os.Lstat(args[0]); err == nil {
-				return &failure{
-					code:  exitFailed,
-					words: args[0] + ": " + a.t("sudah ada; tidak ditimpa", "exists already; it is not overwritten"),
-				}
+				return failed(args[0] + ": " + a.t("sudah ada; tidak ditimpa", "exists already; it is not overwritten"))
 			}
 			c, err := a.signedIn()
 			if err != nil {
@@ -108,11 +105,10 @@ func (a *app) restoreVerb() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if a.dry {
-				return a.showMade(made)
+			if !a.dry {
+				a.tell("%s", a.t("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
+					"The node first asks the ledger what became of its cases before it edits them."))
 			}
-			a.tell("%s", a.t("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
-				"The node first asks the ledger what became of its cases before it edits them."))
 			return a.showMade(made)
 		},
 	}

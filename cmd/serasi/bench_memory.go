@@ -19,8 +19,8 @@ func (a *app) benchMemory() *cobra.Command {
 	}
 	cmd.Flags().IntVar(&cases, "cases", 20_000, a.t("banyaknya kasus karangan", "invented cases"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
-		if cases < 1 || cases > 2_000_000 {
-			return nil, usage("--cases", "1-2000000")
+		if err := inRange("--cases", cases, 1, 2_000_000); err != nil {
+			return nil, err
 		}
 		return a.withFleet(ctx, in, 1, "wan", func(f *fleet) ([]finding, error) {
 			return f.memory(ctx, cases)

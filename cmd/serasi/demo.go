@@ -228,15 +228,8 @@ func quoted(path string) string {
 // stay keeps the nodes up until ctx ends, and says so if one dies.
 func (d *demo) stay(ctx context.Context) error {
 	d.tell("%s", d.t("Ctrl-C menghentikan demo; perintah yang sama meneruskannya.", "Ctrl-C stops the demo; the same command goes on with it."))
-	tick := time.NewTicker(200 * time.Millisecond)
-	defer tick.Stop()
 	told := map[string]bool{}
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
+	for rest(ctx, 200*time.Millisecond) == nil {
 		for code, c := range d.children {
 			if c.ended() && !told[code] {
 				told[code] = true
@@ -244,6 +237,7 @@ func (d *demo) stay(ctx context.Context) error {
 			}
 		}
 	}
+	return nil
 }
 
 // exitReports returns the end of the log of those nodes that ended by themselves.

@@ -47,11 +47,9 @@ func (c *child) ended() bool {
 
 // exitReport says how a child ended, with the end of its log.
 func (c *child) exitReport() error {
-	how := c.err
-	if how == nil {
-		how = errors.New("ended")
-	}
-	return fmt.Errorf("%s: %w\n%s", c.code, how, tail(c.log.Name()))
+	how := cmp.Or(c.err, errors.New("ended"))
+	log, _ := os.ReadFile(c.log.Name()) // the report is useful without it
+	return fmt.Errorf("%s: %w\n%s", c.code, how, log[max(0, len(log)-1500):])
 }
 
 // start runs the node of a balai, and returns when it answers.
@@ -108,15 +106,6 @@ func (d *demo) answers(ctx context.Context, c *child) error {
 	})
 }
 
-// tail returns the end of a log.
-func tail(path string) string {
-	b, err := os.ReadFile(path)
-	if err != nil {
-		return ""
-	}
-	return string(b[max(0, len(b)-1500):])
-}
-
 // stop asks a child to end, waits for it, and kills it if it does not.
 func (c *child) stop() error {
 	if !c.ended() {
@@ -124,11 +113,9 @@ func (c *child) stop() error {
 		// A paused process cannot hear until it goes on.
 		_ = c.cmd.Process.Signal(syscall.SIGCONT)
 	}
-	patience := time.NewTimer(20 * time.Second)
-	defer patience.Stop()
 	select {
 	case <-c.done:
-	case <-patience.C:
+	case <-time.After(20 * time.Second):
 		_ = c.cmd.Process.Kill()
 		<-c.done
 	}

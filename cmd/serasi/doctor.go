@@ -66,18 +66,14 @@ func (a *app) checkStoppedNode(cmd *cobra.Command) error {
 		f.code = exitUnhealthy
 		return f
 	}
-	cfg := node.Config{Dir: a.dir, Version: version}
-	if wrong == nil { // what cannot be read says nothing of key and addresses
-		cfg, wrong = a.allFaults(cmd)
-	} else {
-		_, wrong = a.allFaults(cmd)
+	readable := wrong == nil
+	cfg, wrong := a.allFaults(cmd)
+	if !readable { // unreadable settings say nothing about key and addresses
+		cfg = node.Config{Dir: a.dir, Version: version}
 	}
 	words := ""
 	if wrong != nil {
 		words = strings.Join(strings.Fields(a.explain(wrong).Error()), " ")
-		if errors.As(wrong, &f) {
-			words = strings.Join(strings.Fields(f.Error()), " ")
-		}
 	}
 	found := node.Diagnose(cfg, words)
 	if len(found.Ailments) == 0 {

@@ -80,10 +80,7 @@ func (a *app) erasureConfirm() *cobra.Command {
 					return err
 				}
 				if !dry {
-					return &failure{
-						code:  exitFailed,
-						words: a.t("penghapusan ini tidak menunggu lagi", "this erasure does not wait any more"),
-					}
+					return failed(a.t("penghapusan ini tidak menunggu lagi", "this erasure does not wait any more"))
 				}
 				a.tellUnchanged()
 				return nil

@@ -41,6 +41,11 @@ func (f *failure) Error() string {
 
 func (f *failure) Unwrap() error { return f.cause }
 
+// failed is a refusal that needs no hint and has no exit code of its own.
+func failed(words string) *failure { return &failure{code: exitFailed, words: words} }
+
+func failedf(format string, args ...any) *failure { return failed(fmt.Sprintf(format, args...)) }
+
 // usage says what is wrong with a flag or argument.
 func usage(name, format string, args ...any) error {
 	return &failure{code: exitUsage, words: name + ": " + fmt.Sprintf(format, args...)}
@@ -59,10 +64,7 @@ func (a *app) finish(err error) int {
 	if err == nil {
 		return exitGood
 	}
-	var f *failure
-	if !errors.As(err, &f) {
-		f = a.explain(err)
-	}
+	f := a.explain(err)
 	if f.words != "" {
 		a.tell("serasi: %s", f.Error())
 	}
@@ -72,8 +74,11 @@ func (a *app) finish(err error) int {
 	return f.code
 }
 
-// explain finds words for an error that has no exit code of its own.
+// explain returns the failure in err, or makes one for an error without an exit code.
 func (a *app) explain(err error) *failure {
+	if f, ok := errors.AsType[*failure](err); ok {
+		return f
+	}
 	if !a.began { // cobra refused the command line
 		return &failure{
 			code:  exitUsage,
@@ -82,7 +87,7 @@ func (a *app) explain(err error) *failure {
 		}
 	}
 	if errors.Is(err, context.Canceled) {
-		return &failure{code: exitFailed, words: a.t("dihentikan", "interrupted")}
+		return failed(a.t("dihentikan", "interrupted"))
 	}
 	words, fields := node.Explain(a.lang, err)
 	if words == "" {
@@ -164,7 +169,7 @@ var exits = map[int]int{
 func (a *app) refusal(p *client.Problem) *failure {
 	if p.Title == "" {
 		words := fmt.Sprintf(a.t("simpul menjawab %d %s", "the node answered %d %s"), p.Status, http.StatusText(p.Status))
-		return &failure{code: exitFailed, words: words}
+		return failed(words)
 	}
 	f := &failure{code: cmp.Or(exits[p.Status], exitFailed), words: plainText(cmp.Or(p.Detail, p.Title)), cause: p}
 	name := a.flagOf

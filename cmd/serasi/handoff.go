@@ -42,10 +42,7 @@ func (a *app) handoffID(ctx context.Context, c *client.Client, ref string) (stri
 		}
 	}
 	if len(found) != 1 {
-		return "", &failure{
-			code:  exitFailed,
-			words: fmt.Sprintf(a.t("%d serah terima berawalan %s", "%d handoffs begin with %s"), len(found), ref),
-		}
+		return "", failedf(a.t("%d serah terima berawalan %s", "%d handoffs begin with %s"), len(found), ref)
 	}
 	return found[0], nil
 }

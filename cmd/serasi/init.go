@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"net"
 	"os"
 	"path/filepath"
@@ -81,6 +80,7 @@ func (a *app) init(cmd *cobra.Command, in initFlags) error {
 		if err := a.foundingOfficers(&founding, in); err != nil {
 			return node.Made{}, err
 		}
+		founding.K = cmp.Or(founding.K, len(founding.Officers)/2+1)
 		return node.Init(cmd.Context(), cfg, founding)
 	})
 	if err != nil {
@@ -118,19 +118,14 @@ func (a *app) checkEmptyFolder() error {
 	if len(entries) == 0 {
 		return nil
 	}
-	if holdsNode(entries) {
-		return &failure{
-			code:  exitFailed,
-			words: fmt.Sprintf(a.t("folder %s sudah berisi sebuah simpul", "the folder %s holds a node already"), a.dir),
-		}
+	if slices.ContainsFunc(entries, belongsToNode) {
+		return failedf(a.t("folder %s sudah berisi sebuah simpul", "the folder %s holds a node already"), a.dir)
 	}
 	return usage("--dir", a.t("folder %s tidak kosong", "the folder %s is not empty"), a.dir)
 }
 
-func holdsNode(entries []os.DirEntry) bool {
-	return slices.ContainsFunc(entries, func(e os.DirEntry) bool {
-		return e.Name() == settingsFile || e.Name() == oldSettingsFile || e.Name() == "node.db"
-	})
+func belongsToNode(e os.DirEntry) bool {
+	return e.Name() == settingsFile || e.Name() == oldSettingsFile || e.Name() == "node.db"
 }
 
 // makeNew is make for a node that was nowhere before: default ports on which something
@@ -300,16 +295,6 @@ func (o origin) check(a *app, cmd *cobra.Command) error {
 
 // foundingOfficers reads the officers' public keys, or makes the first key.
 func (a *app) foundingOfficers(f *node.Founding, in initFlags) error {
-	if err := a.readOfficers(f, in); err != nil {
-		return err
-	}
-	if f.K == 0 {
-		f.K = len(f.Officers)/2 + 1
-	}
-	return nil
-}
-
-func (a *app) readOfficers(f *node.Founding, in initFlags) error {
 	if a.dry {
 		in.officerOut = "" // in the scratch folder
 	}

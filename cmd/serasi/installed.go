@@ -106,8 +106,6 @@ func (a *app) standingStill(ctx context.Context, fresh, looks bool, do func() er
 func (a *app) waitForNode(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
-	tick := time.NewTicker(200 * time.Millisecond)
-	defer tick.Stop()
 	for {
 		c, err := a.node()
 		if err == nil {
@@ -116,9 +114,7 @@ func (a *app) waitForNode(ctx context.Context) error {
 		if unreachable(err) == nil {
 			return nil // also if it is not well: doctor says that
 		}
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
+		if rest(ctx, 200*time.Millisecond) != nil {
 			return &failure{
 				code:  exitUnreachable,
 				words: a.t("simpul belum menjawab", "the node does not answer yet"),
@@ -203,13 +199,11 @@ func (a *app) asUnit(name string) error {
 	}
 	cmd := exec.Command(run, line[1:]...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
-	var ended *exec.ExitError
-	if err := cmd.Run(); errors.As(err, &ended) {
-		return &failure{code: ended.ExitCode(), cause: err} // it has said why
-	} else if err != nil {
-		return err
+	err = cmd.Run()
+	if ended, ok := errors.AsType[*exec.ExitError](err); ok {
+		return &failure{code: ended.ExitCode(), cause: err} // the unit has printed the reason
 	}
-	return nil
+	return err
 }
 
 // asRoot is the command that runs, for somebody who may do it.

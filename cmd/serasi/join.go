@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"os"
 	"strings"
 
@@ -86,10 +87,7 @@ func (a *app) invited(cmd *cobra.Command) (text func() (string, error)) {
 
 // invitation finds the text of an invitation: typed, in a file, or on stdin.
 func (a *app) invitation(args []string) (string, error) {
-	text := ""
-	if len(args) > 0 {
-		text = args[0]
-	}
+	text := cmp.Or(args...)
 	switch {
 	case text == "":
 		err := a.need(&text, "invitation", a.t("Tempel undangan", "Paste the invitation"))

@@ -83,10 +83,7 @@ func (a *app) ledgerVerify() *cobra.Command {
 			}
 			switch {
 			case told != "" && here == "":
-				return &failure{
-					code:  exitFailed,
-					words: fmt.Sprintf(a.t("buku besar di sini baru sampai peristiwa %d; bandingkan lagi setelah menyusul", "the ledger here goes up to event %d only; compare again when it has caught up"), h.Index),
-				}
+				return failedf(a.t("buku besar di sini baru sampai peristiwa %d; bandingkan lagi setelah menyusul", "the ledger here goes up to event %d only; compare again when it has caught up"), h.Index)
 			case !strings.HasPrefix(here, hash):
 				return &failure{
 					code:  exitFailed,

@@ -62,11 +62,7 @@ func (a *app) letterFile(path string) (string, error) {
 	if path != "-" {
 		f, err := os.Open(path)
 		if err != nil {
-			return "", &failure{
-				code:  exitUsage,
-				words: fmt.Sprintf(a.t("berkas %s tidak dapat dibuka", "the file %s cannot be opened"), path),
-				cause: err,
-			}
+			return "", a.cannotOpen(path, err)
 		}
 		defer func() { _ = f.Close() }()
 		from = f
@@ -81,6 +77,11 @@ func (a *app) letterFile(path string) (string, error) {
 	return string(b), nil
 }
 
+func (a *app) cannotOpen(path string, cause error) error {
+	words := fmt.Sprintf(a.t("berkas %s tidak dapat dibuka", "the file %s cannot be opened"), path)
+	return &failure{code: exitUsage, words: words, cause: cause}
+}
+
 // verifyLetter asks the running node, or works from keys alone.
 func (a *app) verifyLetter(cmd *cobra.Command, p node.LetterProof, roster string, offline bool) (v node.LetterVerdict, err error) {
 	sealed := p.File != "" || p.QR != ""
@@ -91,11 +92,7 @@ func (a *app) verifyLetter(cmd *cobra.Command, p node.LetterProof, roster string
 	case roster != "":
 		b, err := os.ReadFile(roster)
 		if err != nil {
-			return v, &failure{
-				code:  exitUsage,
-				words: fmt.Sprintf(a.t("berkas %s tidak dapat dibuka", "the file %s cannot be opened"), roster),
-				cause: err,
-			}
+			return v, a.cannotOpen(roster, err)
 		}
 		r, err := node.ParseRoster(string(b))
 		if err != nil {
@@ -129,7 +126,7 @@ func (a *app) tellVerdict(v node.LetterVerdict) error {
 		"revoked":     a.t("DICABUT", "REVOKED"),
 		"unknown":     a.t("TIDAK DIKENAL", "UNKNOWN"),
 	}[v.Result]
-	err := a.facts(v, a.t("Hasil", "Result"), words, a.t("Sebab", "Why"), a.translate(v.Why), a.t("Nomor", "Number"), v.Number, a.t("Tanggal", "Date"), v.Date,
+	err := a.facts(v, a.t("Hasil", "Result"), words, a.t("Sebab", "Why"), node.Words(a.lang, v.Why), a.t("Nomor", "Number"), v.Number, a.t("Tanggal", "Date"), v.Date,
 		a.t("Dari", "From"), string(v.From), a.t("Kepada", "To"), v.To, a.t("Kode", "Code"), v.Code, a.t("Digantikan oleh", "Replaced by"), v.Replaced,
 		a.t("Isi berkas", "Words of the file"), yesNo(v.File, a.t("ikut diperiksa", "compared too"), ""))
 	if err != nil || v.Result == "genuine" {
@@ -137,9 +134,6 @@ func (a *app) tellVerdict(v node.LetterVerdict) error {
 	}
 	return &failure{code: exitFailed}
 }
-
-// translate is what the node wrote in English, in the language of the terminal.
-func (a *app) translate(english string) string { return node.Words(a.lang, english) }
 
 func (a *app) letterRoster() *cobra.Command {
 	return &cobra.Command{
@@ -151,7 +145,7 @@ func (a *app) letterRoster() *cobra.Command {
 				return err
 			}
 			rows := r.Lines()
-			slices.SortFunc(rows, func(x, y []string) int { return strings.Compare(strings.Join(x, " "), strings.Join(y, " ")) })
+			slices.SortFunc(rows, slices.Compare)
 			if a.output == "json" {
 				return writeJSON(a.stdout, r)
 			}

@@ -83,10 +83,7 @@ func (a *app) memberShow() *cobra.Command {
 						a.t("Terakhir terdengar", "Last heard"), when(m.Heard), a.t("Kunci", "Key"), m.Key)
 				}
 			}
-			return &failure{
-				code:  exitFailed,
-				words: fmt.Sprintf(a.t("tidak ada anggota %s; yang ada: %s", "there is no member %s; there are: %s"), args[0], codesOf(all)),
-			}
+			return failedf(a.t("tidak ada anggota %s; yang ada: %s", "there is no member %s; there are: %s"), args[0], codesOf(all))
 		}),
 	}
 }

@@ -179,10 +179,7 @@ func (a *app) leaveVerb() *cobra.Command {
 				return err
 			}
 			if len(m.Stays) > 0 {
-				return &failure{
-					code:  exitFailed,
-					words: a.t("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m.Stays),
-				}
+				return failed(a.t("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m.Stays))
 			}
 			if dry {
 				a.tell("%s", a.t("Dapat keluar. Tidak ada yang diubah.", "It can leave. Nothing was changed."))

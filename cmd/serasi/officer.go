@@ -100,7 +100,7 @@ func (a *app) newOfficer(path, pathFlag, passFile, flag string) (key node.Office
 func (a *app) noKeyAt(path string) error {
 	for _, p := range []string{path, path + ".pub"} {
 		if _, err := os.Lstat(p); err == nil {
-			return &failure{code: exitFailed, words: p + ": " + a.t("sudah ada", "exists already")}
+			return failed(p + ": " + a.t("sudah ada", "exists already"))
 		}
 	}
 	return nil

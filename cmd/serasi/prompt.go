@@ -33,10 +33,6 @@ func (a *app) ask(flag, question string) (string, error) {
 		return "", usage("--"+flag, "%s", a.t("wajib diisi (--no-input)", "is needed (--no-input)"))
 	}
 	a.say("%s: ", question)
-	return a.line(flag)
-}
-
-func (a *app) line(flag string) (string, error) {
 	line, err := a.stdin.ReadString('\n')
 	if errors.Is(err, io.EOF) && line != "" {
 		err = nil
@@ -55,10 +51,7 @@ func (a *app) secret(path, flag, question string) ([]byte, error) {
 		return a.askSecret(flag, question)
 	case "-":
 		b, err := io.ReadAll(io.LimitReader(a.stdin, 64<<10))
-		if err == nil && len(b) == 0 {
-			err = errMissing
-		}
-		if err != nil {
+		if err != nil || len(b) == 0 {
 			return nil, usage("--"+flag, "%s", a.t("stdin kosong", "stdin is empty"))
 		}
 		return firstLine(b), nil
@@ -75,14 +68,11 @@ func (a *app) secret(path, flag, question string) ([]byte, error) {
 }
 
 func (a *app) askSecret(flag, question string) ([]byte, error) {
-	if a.noInput {
-		return nil, usage("--"+flag, "%s", a.t("wajib diisi (--no-input)", "is needed (--no-input)"))
-	}
-	a.say("%s: ", question)
-	if a.typed == nil {
-		line, err := a.line(flag)
+	if a.noInput || a.typed == nil {
+		line, err := a.ask(flag, question)
 		return []byte(line), err
 	}
+	a.say("%s: ", question)
 	b, err := term.ReadPassword(int(a.typed.Fd()))
 	a.tell("")
 	if err != nil {
@@ -114,10 +104,7 @@ func (a *app) confirm(word, question string) error {
 		return err
 	}
 	if strings.TrimSpace(line) != word {
-		return &failure{
-			code:  exitFailed,
-			words: a.t("tidak jadi; tidak ada yang berubah", "stopped; nothing has changed"),
-		}
+		return failed(a.t("tidak jadi; tidak ada yang berubah", "stopped; nothing has changed"))
 	}
 	return nil
 }
@@ -130,8 +117,7 @@ func firstLine(b []byte) []byte {
 
 // reason is what a failed file operation says, without its verb.
 func reason(err error) string {
-	var path *os.PathError
-	if errors.As(err, &path) {
+	if path, ok := errors.AsType[*os.PathError](err); ok {
 		return path.Path + ": " + path.Err.Error()
 	}
 	return err.Error()

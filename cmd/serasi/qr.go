@@ -25,12 +25,8 @@ func (a *app) showQR(text string) {
 			b.WriteString("\x1b[38;5;231;48;5;16m")
 		}
 		for x := -margin; x < c.Size+margin; x++ {
-			b.WriteString(map[[2]bool]string{
-				{true, true}:   "█",
-				{true, false}:  "▀",
-				{false, true}:  "▄",
-				{false, false}: " ",
-			}[[2]bool{light(x, y), light(x, y+1)}])
+			upper, lower := light(x, y), light(x, y+1)
+			b.WriteString(yesNo(upper, yesNo(lower, "█", "▀"), yesNo(lower, "▄", " ")))
 		}
 		if a.colour {
 			b.WriteString("\x1b[0m")

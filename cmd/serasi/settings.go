@@ -40,10 +40,7 @@ func (t *typedSetting) Type() string       { return t.kind }
 func (a *app) settingsFlags(f *pflag.FlagSet) {
 	f.String("config", os.Getenv("SERASI_CONFIG"), a.t("berkas setelan (bawaan: serasi.yaml di folder data)", "file of settings (default: serasi.yaml in the data folder)"))
 	for _, k := range settings.Keys() {
-		v := &typedSetting{k.Default(), "string"}
-		if k.Switch() {
-			v.kind = "bool"
-		}
+		v := &typedSetting{k.Default(), yesNo(k.Switch(), "bool", "string")}
 		flag := f.VarPF(v, k.Name, "", a.t(k.ID, k.EN))
 		if k.Switch() {
 			flag.NoOptDefVal = "true"

@@ -2,6 +2,7 @@ package main
 
 import (
 	"archive/zip"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -25,9 +26,7 @@ func (a *app) supportVerb() *cobra.Command {
 		Short: a.t("Kumpulkan keadaan simpul ke satu berkas zip yang aman dikirim: tanpa data orang, tanpa rahasia",
 			"Collect the state of the node in one zip that is safe to send: no personal data, no secrets"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if out == "" {
-				out = "serasi-support-" + time.Now().UTC().Format("20060102-150405") + ".zip"
-			}
+			out = cmp.Or(out, "serasi-support-"+time.Now().UTC().Format("20060102-150405")+".zip")
 			if _, err := os.Lstat(out); err == nil {
 				return usage("--out", "%s: %s", out, a.t("sudah ada; tidak ditimpa", "exists already; it is not overwritten"))
 			}

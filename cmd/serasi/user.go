@@ -146,7 +146,7 @@ func (a *app) account(ctx context.Context, c *client.Client, ref string) (client
 		}
 	}
 	if err == nil {
-		err = &failure{code: exitFailed, words: a.t("tidak ada akun ", "there is no account ") + ref}
+		err = failed(a.t("tidak ada akun ", "there is no account ") + ref)
 	}
 	return client.User{}, err
 }

@@ -70,10 +70,7 @@ func (a *app) motion(ctx context.Context, c *client.Client, m client.Matter) (mo
 		return motion, err
 	}
 	if motion.Act != m.Act || string(motion.Code) != m.Code || !sameTerms(m, motion) {
-		return motion, &failure{
-			code:  exitFailed,
-			words: a.t("simpul memberi keputusan lain dari yang diminta", "the node gave out another motion than was asked for"),
-		}
+		return motion, failed(a.t("simpul memberi keputusan lain dari yang diminta", "the node gave out another motion than was asked for"))
 	}
 	return motion, node.CheckMotion(motion)
 }
@@ -193,14 +190,15 @@ func (a *app) preview(m node.Motion) {
 		}
 	}
 	facts := append([]string{a.t("Keputusan", "Motion"), m.Act, "Balai", string(m.Code)}, what...)
-	if e := m.Effect; e != nil {
+	e := m.Effect
+	if e != nil {
 		facts = append(facts, a.effect(*e)...)
 	}
 	a.tellFacts(facts)
-	if e := m.Effect; e != nil && m.Act == "seat" && e.After.Voters < e.Seats {
+	if e != nil && m.Act == "seat" && e.After.Voters < e.Seats {
 		a.tell("%s", a.paint(amber, fmt.Sprintf(a.t("Kelompok pemilih tumbuh lagi sendiri sampai %d kursi; kurangi dahulu: serasi council --seats N", "The voters grow again by themselves to %d seats; take some away first: serasi council --seats N"), e.Seats)))
 	}
-	if e := m.Effect; e != nil && e.After.Heard < e.After.Needed {
+	if e != nil && e.After.Heard < e.After.Needed {
 		a.tell("%s", a.paint(red, a.t("Sesudah itu tidak ada mayoritas yang terdengar: buku besar berhenti.", "After it no majority is heard: the ledger stands still.")))
 	} else if e != nil && e.After.Bears == 0 && e.Before.Bears > 0 {
 		a.tell("%s", a.paint(amber, a.t("Sesudah itu satu pemilih yang hilang menghentikan buku besar.", "After it the loss of one voter stops the ledger.")))

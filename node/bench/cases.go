@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"slices"
 	"strconv"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -28,11 +29,7 @@ func (b Bench) Cases(ctx context.Context, writers []int) error {
 		if err != nil {
 			return err
 		}
-		by := casework.Actor{
-			User:  casework.UserID(folder.NewID()),
-			Roles: []casework.Role{casework.Worker},
-			Via:   "bench",
-		}
+		by := newWorker()
 		people := inventPeople(100_000)
 		var next atomic.Int64
 		open := func(ctx context.Context, _, _ int) error {
@@ -109,21 +106,21 @@ func FillInvented(ctx context.Context, cfg folder.Config, n int) error {
 	if err != nil {
 		return errors.Join(err, f.Close())
 	}
-	by := casework.Actor{User: casework.UserID(folder.NewID()), Roles: []casework.Role{casework.Worker}, Via: "bench"}
-	people, errs := inventPeople(n), make(chan error, 32)
-	for w := range cap(errs) {
-		go func() {
-			var err error
-			for i := w; i < n && err == nil; i += cap(errs) {
-				_, _, _, err = cases.Open(ctx, by, intakeOf(people[i]))
+	by, people, errs := newWorker(), inventPeople(n), make([]error, 32)
+	var all sync.WaitGroup
+	for w := range errs {
+		all.Go(func() {
+			for i := w; i < n && errs[w] == nil; i += len(errs) {
+				_, _, _, errs[w] = cases.Open(ctx, by, intakeOf(people[i]))
 			}
-			errs <- err
-		}()
+		})
 	}
-	for range cap(errs) {
-		err = errors.Join(err, <-errs)
-	}
-	return errors.Join(err, f.Close())
+	all.Wait()
+	return errors.Join(append(errs, f.Close())...)
+}
+
+func newWorker() casework.Actor {
+	return casework.Actor{User: casework.UserID(folder.NewID()), Roles: []casework.Role{casework.Worker}, Via: "bench"}
 }
 
 // inventPeople runs before a measurement, so that its time does not count.

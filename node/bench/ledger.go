@@ -163,9 +163,7 @@ func (g *group) open(dir string, charter ledger.Charter, tune func(*replication.
 func (g *group) awaitLeader(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for {
+	return until(ctx, "a leader of the benchmark's group", func() bool {
 		for i, log := range g.logs {
 			if log.Status().Role != replication.Leader {
 				continue
@@ -177,15 +175,11 @@ func (g *group) awaitLeader(ctx context.Context) error {
 			})
 			if err == nil && ready {
 				g.leader, g.signer = log, g.ids[i]
-				return nil
+				return true
 			}
 		}
-		select {
-		case <-ctx.Done():
-			return fmt.Errorf("no leader of the benchmark's group: %w", ctx.Err())
-		case <-tick.C:
-		}
-	}
+		return false
+	})
 }
 
 // commit signs one offer and has it committed.

@@ -31,7 +31,6 @@ type finding struct {
 	title    string
 	evidence string
 	severity Severity // instead of the check's
-	step     string   // instead of the check's
 }
 
 // one is a finding if bad is so.
@@ -40,6 +39,14 @@ func one(bad bool, title, evidence string) []finding {
 		return nil
 	}
 	return []finding{{title: title, evidence: evidence}}
+}
+
+// graveIf raises the finding, if there is one, to Grave.
+func graveIf(grave bool, found []finding) []finding {
+	if grave && found != nil {
+		found[0].severity = Grave
+	}
+	return found
 }
 
 // History is what must be remembered between two looks: since when something has
@@ -120,7 +127,9 @@ func (h *History) Examine(f Facts) Checkup {
 		}
 		x.roots = rootsOf(x.check.causes, x.about, all)
 		for _, r := range x.roots {
-			r.severity = worse(r.worst(), x.worst())
+			if x.worst() == Grave {
+				r.severity = Grave
+			}
 			explains[r] = append(explains[r], x.check.code)
 		}
 	}
@@ -191,13 +200,6 @@ func rootsOf(causes []string, about casework.BalaiCode, all []*fault) (roots []*
 
 func (x *fault) worst() Severity { return cmp.Or(x.severity, x.check.severity) }
 
-func worse(a, b Severity) Severity {
-	if a == Grave || b == Grave {
-		return Grave
-	}
-	return Mild
-}
-
 func (x *fault) ailment(f Facts, explains []string) Ailment {
 	k := x.check
 	slices.Sort(explains)
@@ -211,7 +213,7 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 		By:       f.Balai,
 		At:       f.Now,
 		Since:    x.since,
-		Step:     cmp.Or(x.finding.step, k.step),
+		Step:     k.step,
 		Page:     k.page,
 		Explains: slices.Compact(explains),
 	}

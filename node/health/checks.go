@@ -2,6 +2,7 @@ package health
 
 import (
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -15,7 +16,7 @@ const (
 )
 
 // checks are all checks, in the order in which causes are looked for.
-var checks = append(append(append(append(append([]check{}, strandedChecks...), diskChecks...), machineChecks...), groupChecks...), workChecks...)
+var checks = slices.Concat(strandedChecks, diskChecks, machineChecks, groupChecks, workChecks)
 
 // strandedChecks are for a node that does not run.
 var strandedChecks = []check{
@@ -106,11 +107,8 @@ var diskChecks = []check{
 		step:     "Make room on the disk of the data folder.",
 		find: func(f Facts, _ *History) []finding {
 			d := f.Disk
-			x := one(d.Free*5 < d.Total && d.Free < roomWarning, "The disk is getting full", roomWords(f))
-			if x != nil && d.Free*10 < d.Total && d.Free < roomCritical {
-				x[0].severity = Grave
-			}
-			return x
+			found := one(d.Free*5 < d.Total && d.Free < roomWarning, "The disk is getting full", roomWords(f))
+			return graveIf(d.Free*10 < d.Total && d.Free < roomCritical, found)
 		},
 	},
 	{
@@ -139,11 +137,8 @@ var diskChecks = []check{
 		step:     "Look what else writes to this disk, and whether it reports errors.",
 		find: func(f Facts, _ *History) []finding {
 			worst := max(f.Disk.WriteP99, f.Disk.AppendP99)
-			x := one(worst > 500*time.Millisecond, "The disk is slow", fmt.Sprintf("one write in a hundred takes longer than %s", span(worst)))
-			if worst > 5*time.Second {
-				x[0].severity = Grave
-			}
-			return x
+			found := one(worst > 500*time.Millisecond, "The disk is slow", fmt.Sprintf("one write in a hundred takes longer than %s", span(worst)))
+			return graveIf(worst > 5*time.Second, found)
 		},
 	},
 	{
@@ -184,11 +179,8 @@ var machineChecks = []check{
 			if ahead < 0 {
 				side = "behind"
 			}
-			x := one(ahead.Abs() > 30*time.Second || f.Clock.Refuses, "The clock of this machine is wrong", fmt.Sprintf("%s %s of the other balai", span(ahead), side))
-			if x != nil && (ahead.Abs() > 2*time.Minute || f.Clock.Refuses) {
-				x[0].severity = Grave
-			}
-			return x
+			found := one(ahead.Abs() > 30*time.Second || f.Clock.Refuses, "The clock of this machine is wrong", fmt.Sprintf("%s %s of the other balai", span(ahead), side))
+			return graveIf(ahead.Abs() > 2*time.Minute || f.Clock.Refuses, found)
 		},
 	},
 	{
@@ -210,11 +202,8 @@ var machineChecks = []check{
 		step:     "Look what else runs on this machine.",
 		find: func(f Facts, _ *History) []finding {
 			m := f.Machine
-			x := one(m.Available*10 < m.Memory, "Memory is short", fmt.Sprintf("%s of %s available", size(m.Available), size(m.Memory)))
-			if x != nil && m.Available*20 < m.Memory {
-				x[0].severity = Grave
-			}
-			return x
+			found := one(m.Available*10 < m.Memory, "Memory is short", fmt.Sprintf("%s of %s available", size(m.Available), size(m.Memory)))
+			return graveIf(m.Available*20 < m.Memory, found)
 		},
 	},
 	{
@@ -255,11 +244,8 @@ var machineChecks = []check{
 		step:     "Put a new certificate in the place of the old one, then reload the node.",
 		find: func(f Facts, _ *History) []finding {
 			left := f.Machine.CertificateLeft
-			x := one(left < 30*24*time.Hour, "The certificate of the pages ends soon", fmt.Sprintf("in %s", span(max(left, 0))))
-			if x != nil && left < 48*time.Hour { // it needs somebody today, and a week of alarms would be overlooked by then
-				x[0].severity = Grave
-			}
-			return x
+			found := one(left < 30*24*time.Hour, "The certificate of the pages ends soon", fmt.Sprintf("in %s", span(max(left, 0))))
+			return graveIf(left < 48*time.Hour, found) // it needs somebody today, and a week of alarms would be overlooked by then
 		},
 	},
 	{

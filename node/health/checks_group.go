@@ -14,12 +14,7 @@ func addressed(f Facts) bool { return peered(f) && f.Address != nil }
 
 // cutOff reports whether nobody was heard at first hand lately.
 func cutOff(f Facts) bool {
-	for _, p := range f.Peers {
-		if !p.Silent(f) {
-			return false
-		}
-	}
-	return len(f.Peers) > 0
+	return len(f.Peers) > 0 && !slices.ContainsFunc(f.Peers, func(p Peer) bool { return !p.Silent(f) })
 }
 
 // latest is how long ago the last word of any balai came.
@@ -37,21 +32,24 @@ func deserted(f Facts) bool {
 	return slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Deserted })
 }
 
-// quiet finds those of the peers that vote, or do not, and are silent.
-func quiet(voters bool) func(Facts, *History) []finding {
+// eachPeer makes a check of all peers from a check of one.
+func eachPeer(find func(Facts, Peer) []finding) func(Facts, *History) []finding {
 	return func(f Facts, _ *History) (out []finding) {
 		for _, p := range f.Peers {
-			if p.Voter != voters || !p.Silent(f) {
-				continue
+			for _, x := range find(f, p) {
+				x.about = p.Code
+				out = append(out, x)
 			}
-			out = append(out, finding{
-				about:    p.Code,
-				title:    fmt.Sprintf("%s does not answer", p.Code),
-				evidence: p.evidence(),
-			})
 		}
 		return out
 	}
+}
+
+// quiet finds the silent peers among the voters, or among the others.
+func quiet(voters bool) func(Facts, *History) []finding {
+	return eachPeer(func(f Facts, p Peer) []finding {
+		return one(p.Voter == voters && p.Silent(f), fmt.Sprintf("%s does not answer", p.Code), p.evidence())
+	})
 }
 
 // majorityLost reports whether so few voters are left that nothing can be decided.
@@ -169,18 +167,11 @@ var groupChecks = []check{
 		impact:   "Handoffs may take longer.",
 		step:     "Look whether a firewall lets long connections of the port between balai through.",
 		page:     "/simpul",
-		find: func(f Facts, _ *History) (out []finding) {
-			for _, p := range f.Peers { // only the leader hears all voters by the ledger
-				if p.Voter && f.Group.Leader == f.Balai && p.Ledger > f.silence() && p.Gossip >= 0 && p.Gossip < f.silence() {
-					out = append(out, finding{
-						about:    p.Code,
-						title:    fmt.Sprintf("%s is heard by gossip and not by the ledger", p.Code),
-						evidence: fmt.Sprintf("last heard by the ledger %s ago", span(p.Ledger)),
-					})
-				}
-			}
-			return out
-		},
+		find: eachPeer(func(f Facts, p Peer) []finding { // only the leader hears all voters by the ledger
+			return one(p.Voter && f.Group.Leader == f.Balai && p.Ledger > f.silence() && p.Gossip >= 0 && p.Gossip < f.silence(),
+				fmt.Sprintf("%s is heard by gossip and not by the ledger", p.Code),
+				fmt.Sprintf("last heard by the ledger %s ago", span(p.Ledger)))
+		}),
 	},
 	{
 		code:     "peer.unwell",
@@ -192,18 +183,11 @@ var groupChecks = []check{
 		impact:   "Handoffs to that balai may wait; if it votes, one voter fewer can be counted on.",
 		step:     "Telephone that balai: its own node says what is wrong.",
 		page:     "/simpul",
-		find: func(f Facts, _ *History) (out []finding) {
-			for _, p := range f.Peers {
-				if p.Degraded && !p.Silent(f) {
-					out = append(out, finding{
-						about:    p.Code,
-						title:    fmt.Sprintf("%s says that it cannot do its work", p.Code),
-						evidence: "its disk, its ledger or its clock",
-					})
-				}
-			}
-			return out
-		},
+		find: eachPeer(func(f Facts, p Peer) []finding {
+			return one(p.Degraded && !p.Silent(f),
+				fmt.Sprintf("%s says that it cannot do its work", p.Code),
+				"its disk, its ledger or its clock")
+		}),
 	},
 	{
 		code:     "quorum.lost",
@@ -242,11 +226,8 @@ var groupChecks = []check{
 		page:     "/konsensus",
 		find: func(f Facts, _ *History) []finding {
 			failed, left := spare(f)
-			x := one(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unwell", failed, f.Group.Voters))
-			if x != nil && left <= 0 {
-				x[0].severity = Grave
-			}
-			return x
+			found := one(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unwell", failed, f.Group.Voters))
+			return graveIf(left <= 0, found)
 		},
 	},
 	{
@@ -315,18 +296,11 @@ var groupChecks = []check{
 		impact:   nothingYet,
 		step:     "Tell the officers and that balai at once: its disk or its administrator is not to be trusted.",
 		page:     "/simpul",
-		find: func(f Facts, _ *History) (out []finding) {
-			for _, p := range f.Peers {
-				if p.Odd || p.Forgot {
-					out = append(out, finding{
-						about:    p.Code,
-						title:    fmt.Sprintf("The history of %s differs from ours", p.Code),
-						evidence: fmt.Sprintf("it says that it has event %d", p.Event),
-					})
-				}
-			}
-			return out
-		},
+		find: eachPeer(func(f Facts, p Peer) []finding {
+			return one(p.Odd || p.Forgot,
+				fmt.Sprintf("The history of %s differs from ours", p.Code),
+				fmt.Sprintf("it says that it has event %d", p.Event))
+		}),
 	},
 	{
 		code: "version.old", severity: Grave, known: grouped,
@@ -343,18 +317,11 @@ var groupChecks = []check{
 		impact:   nothingYet,
 		step:     "Upgrade the older of the two; what is new can be put in force only when all have it.",
 		command:  "version",
-		find: func(f Facts, _ *History) (out []finding) {
-			for _, p := range f.Peers {
-				if p.Version != "" && p.Version != f.Version {
-					out = append(out, finding{
-						about:    p.Code,
-						title:    fmt.Sprintf("%s runs another version of the program", p.Code),
-						evidence: fmt.Sprintf("version %s there, and %s here", p.Version, f.Version),
-					})
-				}
-			}
-			return out
-		},
+		find: eachPeer(func(f Facts, p Peer) []finding {
+			return one(p.Version != "" && p.Version != f.Version,
+				fmt.Sprintf("%s runs another version of the program", p.Code),
+				fmt.Sprintf("version %s there, and %s here", p.Version, f.Version))
+		}),
 	},
 	{
 		code:     "ledger.behind",
@@ -383,11 +350,8 @@ var groupChecks = []check{
 		page:     "/simpul",
 		find: func(f Facts, _ *History) []finding {
 			old := f.Group.Applied
-			x := one(old > lease-4*24*time.Hour, "This node has long had no news of the ledger", fmt.Sprintf("the last event here is %s old", span(old)))
-			if old > lease {
-				x[0].severity = Grave
-			}
-			return x
+			found := one(old > lease-4*24*time.Hour, "This node has long had no news of the ledger", fmt.Sprintf("the last event here is %s old", span(old)))
+			return graveIf(old > lease, found)
 		},
 	},
 	{

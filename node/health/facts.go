@@ -1,6 +1,7 @@
 package health
 
 import (
+	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -157,10 +158,8 @@ func (d Disk) hangs() bool { return d.Hanging > 2*time.Second }
 // its part in the federation. Unlike a checkup it does not wait whether a fault
 // lasts.
 func (f Facts) Ready() bool {
-	for _, p := range f.Peers {
-		if p.Odd {
-			return false
-		}
+	if slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Odd }) {
+		return false
 	}
 	g := f.Group
 	return !f.Disk.Full && !f.Store.Stopped && f.Store.Damaged == 0 && !f.Clock.Refuses && g != nil && g.Leader != "" && g.Halted == "" &&

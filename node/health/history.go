@@ -92,10 +92,8 @@ func span(d time.Duration) string {
 
 // size writes a number of bytes for people.
 func size(n uint64) string {
-	switch {
-	case n >= 1e9:
+	if n >= 1e9 {
 		return fmt.Sprintf("%.1f GB", float64(n)/1e9)
-	default:
-		return fmt.Sprintf("%d MB", n/1e6)
 	}
+	return fmt.Sprintf("%d MB", n/1e6)
 }

@@ -198,9 +198,6 @@ func oneSpelt(a, b []word) bool {
 }
 
 func together(words []word) string {
-	if len(words) == 1 {
-		return words[0].text
-	}
 	text := ""
 	for _, w := range words {
 		text += w.text

@@ -165,9 +165,7 @@ func (x *Index) subject(at uint32, nik bool) subject {
 		case w == markMother:
 			into = &s.mother
 			next()
-		case w == markName:
-			next()
-		case i == 0:
+		case w == markName, i == 0:
 			next()
 		}
 		switch {

@@ -1,6 +1,9 @@
 package search
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // keyOf spells a word as it sounds, so that the spellings one person may have
 // in different papers give one key. The word has only the letters a to z.
@@ -171,10 +174,7 @@ func Fold(text string) []string {
 		if n.baby {
 			out = append(out, babyWord)
 		}
-		for _, w := range n.own {
-			out = append(out, keyOf(w))
-		}
-		for _, w := range n.father {
+		for _, w := range slices.Concat(n.own, n.father) {
 			out = append(out, keyOf(w))
 		}
 	}

@@ -127,7 +127,7 @@ func (x *Index) Remove(id casework.CaseID) {
 		return
 	}
 	r := x.rows.at(at)
-	x.unpost(at, r)
+	x.post(at, x.records.of(r), (*posting).remove)
 	x.facets(at, r, false)
 	x.records.wipe(r)
 	x.places.drop(&x.rows, raw)
@@ -200,12 +200,12 @@ func (x *Index) write(at uint32, r *row, d draft, known bool) {
 	record, words := x.record(d)
 	if !known || !slices.Equal(record, x.records.of(r)) {
 		if known {
-			x.unpost(at, r)
+			x.post(at, x.records.of(r), (*posting).remove)
 			x.records.wipe(r)
 		}
 		r.record = x.records.keep(record)
 		r.size = uint8(len(record))
-		x.post(at, record)
+		x.post(at, record, (*posting).add)
 		x.lengths[at] = uint8(min(words, 255))
 	}
 	if !known || r.digest != d.digest {
@@ -258,26 +258,15 @@ func (x *Index) recordName(record []wordID, n name) []wordID {
 	return record
 }
 
-// post enters a row under each sound of its names. The mother's name finds
-// nobody: it only weighs in Doubles.
-func (x *Index) post(at uint32, record []wordID) {
+// post adds a row to the set of each sound of its names, or removes it. The mother's
+// name finds nobody: it only counts in Doubles.
+func (x *Index) post(at uint32, record []wordID, change func(*posting, uint32)) {
 	for _, w := range record {
 		if w == markMother {
 			return
 		}
 		if w >= firstWord {
-			x.dict.keys[x.dict.word(w).key].people.add(at)
-		}
-	}
-}
-
-func (x *Index) unpost(at uint32, r *row) {
-	for _, w := range x.records.of(r) {
-		if w == markMother {
-			return
-		}
-		if w >= firstWord {
-			x.dict.keys[x.dict.word(w).key].people.remove(at)
+			change(&x.dict.keys[x.dict.word(w).key].people, at)
 		}
 	}
 }

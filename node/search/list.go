@@ -119,12 +119,12 @@ func (x *Index) want(f Filter) want {
 		narrow(x.states[f.State])
 	}
 	if f.Lead != "" {
-		id, ok := x.names.find(string(f.Lead))
+		id, ok := x.names.ids[string(f.Lead)]
 		w.lead, w.none = id, w.none || !ok
 		narrow(x.leads[id])
 	}
 	if f.Unit != "" {
-		id, ok := x.names.find(f.Unit)
+		id, ok := x.names.ids[f.Unit]
 		w.unit, w.none = id, w.none || !ok
 		narrow(x.units[id])
 	}

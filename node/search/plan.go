@@ -67,15 +67,7 @@ func (x *Index) plan(a asked) plan {
 	}
 	// The likest way first, so that a person is counted once and by the best.
 	slices.SortFunc(p.ways, func(a, b way) int {
-		switch {
-		case a.first != b.first:
-			return a.first - b.first
-		case a.likeness > b.likeness:
-			return -1
-		case a.likeness < b.likeness:
-			return 1
-		}
-		return int(a.keys[0]) - int(b.keys[0])
+		return cmp.Or(a.first-b.first, cmp.Compare(b.likeness, a.likeness), cmp.Compare(a.keys[0], b.keys[0]))
 	})
 	return p
 }

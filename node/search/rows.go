@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"encoding/binary"
 	"math"
 	"math/bits"
@@ -57,11 +58,7 @@ const otherSecret = 128
 func secrets(groups []casework.Secrecy) uint8 {
 	var set uint8
 	for _, g := range groups {
-		if b, ok := secrecyBits[g]; ok {
-			set |= b
-		} else {
-			set |= otherSecret
-		}
+		set |= cmp.Or(secrecyBits[g], otherSecret)
 	}
 	return set
 }
@@ -190,12 +187,6 @@ func (n *interner) id(word string) uint32 {
 	n.ids[word] = id
 	n.words = append(n.words, word)
 	return id
-}
-
-// find returns the number of a word that is in use.
-func (n *interner) find(word string) (uint32, bool) {
-	id, ok := n.ids[word]
-	return id, ok
 }
 
 // bornIn reports whether r may be born in a year.

@@ -1,5 +1,7 @@
 package search
 
+import "slices"
+
 // rerank is how many people get an exact score.
 const rerank = 800
 
@@ -206,14 +208,7 @@ func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
 // holds reports whether a name has all sounds.
 func (x *Index) holds(one []wordID, keys []keyID) bool {
 	for _, k := range keys {
-		found := false
-		for _, id := range one {
-			if id >= firstWord && x.dict.word(id).key == k {
-				found = true
-				break
-			}
-		}
-		if !found {
+		if !slices.ContainsFunc(one, func(id wordID) bool { return id >= firstWord && x.dict.word(id).key == k }) {
 			return false
 		}
 	}

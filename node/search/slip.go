@@ -150,8 +150,6 @@ func slip(a, b word, beside bool) bool {
 		return true
 	case given()[a.text] != 0 && given()[b.text] != 0:
 		return false // Dian and Dina, Suryanto and Suyanto
-	}
-	switch {
 	case sayable(a.text) != sayable(b.text):
 		return true
 	case len(d.more) == 2:

@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -249,10 +250,5 @@ func (r *reading) close(out []name) []name {
 
 // nobody reports whether all words are placeholders.
 func (r *reading) nobody(words []string) bool {
-	for _, w := range words {
-		if !placeholders[w] {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(words, func(w string) bool { return !placeholders[w] })
 }
