@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"net/http"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -28,6 +27,9 @@ func (a *app) userAdd() *cobra.Command {
 		Long: a.t("Tanpa sandi, perintah ini memberi tautan: orangnya memilih sendiri sandi dan faktor keduanya. Dengan --here ia melakukannya sekarang, di terminal ini.",
 			"Without a password this gives a link by which they choose password and second factor by themselves. With --here they do that now, at this terminal."),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(grants) > 0 {
+				return a.refuseGrant()
+			}
 			if err := a.need(&in.Name, "name", a.t("Nama lengkap", "Full name")); err != nil {
 				return err
 			}
@@ -44,8 +46,6 @@ func (a *app) userAdd() *cobra.Command {
 					return "LOGIN"
 				case strings.HasPrefix(field, "body.roles"):
 					return "--role"
-				case strings.HasPrefix(field, "body.grants"):
-					return "--grant"
 				}
 				return a.passwordFlag(field)
 			}
@@ -56,7 +56,7 @@ func (a *app) userAdd() *cobra.Command {
 				}
 			}
 			in.Login, in.Password = args[0], string(secret)
-			u, err := createUser(cmd.Context(), c, in, grants)
+			u, err := c.CreateUser(cmd.Context(), in)
 			if err != nil {
 				return err
 			}
@@ -70,7 +70,9 @@ func (a *app) userAdd() *cobra.Command {
 	f.StringVar(&in.Name, "name", "", a.t("nama lengkap", "full name"))
 	f.StringArrayVar(&in.Roles, "role", nil, a.t("peran; boleh diulang: ", "role; may be repeated: ")+node.Roles())
 	f.StringVar(&in.Unit, "unit", "", a.t("unit kerja", "work unit"))
-	f.StringArrayVar(&grants, "grant", nil, a.t("kelompok rahasia yang boleh dilihat: ABH, NAPZA, HIV, TPPO", "secrecy group: ABH, NAPZA, HIV, TPPO"))
+	f.StringArrayVar(&grants, "grant", nil, a.t(
+		"selalu ditolak: kepala balai memberi izin kelompok rahasia di halaman /izin",
+		"always refused: the kepala balai grants secrecy groups on the page /izin"))
 	f.StringVar(&pass, "password-file", "", a.t("berkas sandi; - untuk stdin", "file of the password; - for stdin"))
 	a.hereFlags(cmd, &here, &stepUp)
 	return cmd
@@ -108,15 +110,18 @@ func (a *app) invitePerson(ctx context.Context, c *client.Client, u client.User,
 	return a.showLink(l)
 }
 
-// createUser makes an account. The REST call has no field for grants. They are sent all
-// the same, so that the node refuses --grant and nobody believes that it took effect.
-func createUser(ctx context.Context, c *client.Client, in client.NewUser, grants []string) (u client.User, err error) {
-	body := struct {
-		client.NewUser
-		Grants []string `json:"grants,omitempty"`
-	}{in, grants}
-	err = c.Do(ctx, client.Request{Method: http.MethodPost, Path: client.Prefix + "/users", Body: body}, &u)
-	return u, err
+// refuseGrant is the answer to --grant. Only an admin IT may make an account, and an admin IT
+// may never grant a secrecy group, even with a second role. So nobody can do both at once.
+func (a *app) refuseGrant() error {
+	return &failure{
+		code: exitUsage,
+		words: "--grant: " + a.t(
+			"hanya kepala balai yang memberi izin kelompok rahasia, bukan admin IT; akun belum dibuat",
+			"only the kepala balai grants a secrecy group, never the admin IT; no account was made"),
+		hint: a.t(
+			"Ulangi tanpa --grant. Lalu kepala balai memberi izinnya di halaman Izin rahasia (/izin).",
+			"Repeat without --grant. Then the kepala balai grants the group on the page Secrecy grants (/izin)."),
+	}
 }
 
 func (a *app) userList() *cobra.Command {

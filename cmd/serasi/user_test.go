@@ -21,3 +21,21 @@ func TestUserEnableShowsTheNewState(t *testing.T) {
 		}
 	}
 }
+
+func TestUserAddRefusesAGrantAndNamesWhoGivesIt(t *testing.T) {
+	inEmptyFolder(t)
+	b := nodetest.Start(t, nil, "SRK").Of("SRK")
+	args := []string{"--lang", "en", "--no-input", "--url", b.URL(), "--token-file", tokenOf(t, b, "admin")}
+	args = append(args, "user", "add", "tono", "--name", "Tono", "--role", "pekerja sosial")
+	var out bytes.Buffer
+	code := run(t.Context(), append(args, "--grant", "HIV"), strings.NewReader(""), &out, &out)
+	for _, want := range []string{"without --grant", "kepala balai", "/izin"} {
+		if code != exitUsage || !strings.Contains(out.String(), want) {
+			t.Errorf("ended with %d, want %d and %q:\n%s", code, exitUsage, want, &out)
+		}
+	}
+	// The login is still free, so the refusal made no account.
+	if code := run(t.Context(), args, strings.NewReader(""), &out, &out); code != exitGood {
+		t.Errorf("without --grant it ended with %d:\n%s", code, &out)
+	}
+}
