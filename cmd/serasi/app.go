@@ -132,14 +132,14 @@ func (a *app) root() *cobra.Command {
 	)
 	root.InitDefaultHelpFlag() // before a verb is looked for: --help takes no value
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return a.misused(cmd, err.Error()) })
-	a.sayArgs(root)
+	a.explainArgErrors(root)
 	return root
 }
 
-// sayArgs has each verb name the words that it takes when it gets others.
-func (a *app) sayArgs(verbs *cobra.Command) {
+// explainArgErrors has each verb name the words that it takes when it gets others.
+func (a *app) explainArgErrors(verbs *cobra.Command) {
 	for _, verb := range verbs.Commands() {
-		a.sayArgs(verb)
+		a.explainArgErrors(verb)
 		fits := verb.Args
 		if fits == nil {
 			continue

@@ -99,7 +99,7 @@ func (a *app) restoreVerb() *cobra.Command {
 			if a.dry {
 				invitation = "" // to use it would ask for admission
 			}
-			made, err := a.make(cmd, func(cfg node.Config) (node.Made, error) {
+			made, err := a.makeNode(cmd, func(cfg node.Config) (node.Made, error) {
 				return node.Restore(cmd.Context(), cfg, f, identity, invitation)
 			})
 			if err != nil {
@@ -114,7 +114,7 @@ func (a *app) restoreVerb() *cobra.Command {
 	}
 	a.settingsFlags(cmd.Flags())
 	cmd.Flags().StringVar(&recovery, "recovery", "", a.t("berkas kunci pemulih", "file of the recovery key"))
-	invited = a.invited(cmd)
+	invited = a.invitationFlag(cmd)
 	a.dryFlag(cmd)
 	return cmd
 }

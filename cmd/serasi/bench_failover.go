@@ -36,7 +36,7 @@ func (a *app) benchFailover() *cobra.Command {
 func (f *fleet) failovers(ctx context.Context, rounds int) ([]finding, error) {
 	var took []time.Duration
 	for range rounds {
-		if err := f.voting(ctx); err != nil {
+		if err := f.waitForVoters(ctx); err != nil {
 			return nil, err
 		}
 		leader, err := f.leader(ctx)

@@ -75,7 +75,7 @@ func (a *app) withFleet(
 		return nil, err
 	}
 	f.founding = time.Since(began)
-	if err = f.voting(ctx); err != nil {
+	if err = f.waitForVoters(ctx); err != nil {
 		return nil, err
 	}
 	return measure(f)
@@ -136,8 +136,8 @@ func (f *fleet) waiveSecondFactor(ctx context.Context, n *demoNode) error {
 	return c.SetFactorPolicy(ctx, client.FactorPolicy{Roles: []string{}})
 }
 
-// voting waits until all seats are taken, and every node follows a leader.
-func (f *fleet) voting(ctx context.Context) error {
+// waitForVoters waits until all seats are taken, and every node follows a leader.
+func (f *fleet) waitForVoters(ctx context.Context) error {
 	voters := min(len(f.state.Nodes)-(1-len(f.state.Nodes)%2), 5)
 	return waitUpTo(ctx, patience, fmt.Sprintf("%d voters", voters), func() (bool, error) {
 		for _, n := range f.state.Nodes {

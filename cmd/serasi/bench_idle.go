@@ -43,17 +43,17 @@ func (f *fleet) idle(ctx context.Context, profile string, window time.Duration) 
 		return nil, err
 	}
 	// All know each other, and what is only said at the start has been said.
-	if err := f.voting(ctx); err != nil {
+	if err := f.waitForVoters(ctx); err != nil {
 		return nil, err
 	}
-	if err := rest(ctx, 30*time.Second); err != nil {
+	if err := pause(ctx, 30*time.Second); err != nil {
 		return nil, err
 	}
 	before, err := f.sent(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if err := rest(ctx, window); err != nil {
+	if err := pause(ctx, window); err != nil {
 		return nil, err
 	}
 	after, err := f.sent(ctx)

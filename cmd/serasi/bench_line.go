@@ -186,14 +186,14 @@ func (w *network) cutting(ctx context.Context, p cable.Poor) {
 	}
 }
 
-// calm ends the cutting.
-func (w *network) calm() {
+// stopCutting ends the cutting.
+func (w *network) stopCutting() {
 	w.stop()
 	w.all.Wait()
 }
 
 func (w *network) close() {
-	w.calm()
+	w.stopCutting()
 	for _, pair := range w.pairs {
 		pair[0].Close()
 		pair[1].Close()
@@ -228,7 +228,7 @@ func (l *load) journeys(ctx context.Context, w *network, p cable.Poor, n, atOnce
 	carried := w.carried()
 	w.cutting(ctx, p)
 	done, err := sendAll(ctx, l, n, atOnce, l.journey)
-	w.calm()
+	w.stopCutting()
 	if err != nil {
 		return nil, err
 	}
@@ -256,7 +256,7 @@ func (l *load) journeys(ctx context.Context, w *network, p cable.Poor, n, atOnce
 		for _, j := range done {
 			figures = append(figures, tick.of(j))
 		}
-		out = append(out, spread(tick.name, "s", note, figures)...)
+		out = append(out, percentiles(tick.name, "s", note, figures)...)
 	}
 	packets := 0.0
 	for _, j := range done {

@@ -87,8 +87,8 @@ func (l *load) send(ctx context.Context, n, atOnce int) ([]finding, error) {
 	}
 	note := fmt.Sprintf("%d handoffs from %d nodes, %d at once, %d nodes follow", n, len(l.senders), atOnce, len(l.state.Nodes)-1)
 	out := []finding{{fmt.Sprintf("ledger commits a second, %d at once", atOnce), (after[metricEvent] - before[metricEvent]) / took, "/s", note}}
-	out = append(out, spread(fmt.Sprintf("from sent to committed, %d at once", atOnce), "ms", note, committed)...)
-	return append(out, spread(fmt.Sprintf("from sent to the destination's node, %d at once", atOnce), "ms", note, delivered)...), nil
+	out = append(out, percentiles(fmt.Sprintf("from sent to committed, %d at once", atOnce), "ms", note, committed)...)
+	return append(out, percentiles(fmt.Sprintf("from sent to the destination's node, %d at once", atOnce), "ms", note, delivered)...), nil
 }
 
 // sendAll calls send for n of the cases, atOnce at a time. The first error stops all.
@@ -127,9 +127,9 @@ func (l *load) sendOne(ctx context.Context, s sending) (client.Handoff, error) {
 	return l.until(ctx, s.from, h.ID, "the tick of the destination's node", func(h client.Handoff) bool { return !h.Ticks.Delivered.IsZero() })
 }
 
-// spread is the median and the bad end of figures, of which there is one at
+// percentiles is the median and the bad end of figures, of which there is one at
 // least.
-func spread(name, unit, note string, all []float64) []finding {
+func percentiles(name, unit, note string, all []float64) []finding {
 	slices.Sort(all)
 	return []finding{
 		{name + ", p50", all[len(all)/2], unit, note},

@@ -58,7 +58,7 @@ func (f *fleet) memory(ctx context.Context, cases int) ([]finding, error) {
 	searched := time.Since(began)
 	var most, now residentMemory
 	for range 12 {
-		if err := rest(ctx, 10*time.Second); err != nil {
+		if err := pause(ctx, 10*time.Second); err != nil {
 			return nil, err
 		}
 		if now, err = f.children[only.Code].resident(); err != nil {

@@ -200,14 +200,14 @@ func (f *fleet) readCounters(ctx context.Context) (s fleetCounters, err error) {
 
 // steady leaves the nodes alone, and tells what they did meanwhile.
 func (f *fleet) steady(ctx context.Context, idle time.Duration) ([]finding, error) {
-	if err := rest(ctx, min(30*time.Second, idle)); err != nil { // what is only said at the start has been said
+	if err := pause(ctx, min(30*time.Second, idle)); err != nil { // what is only said at the start has been said
 		return nil, err
 	}
 	before, err := f.readCounters(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if err := rest(ctx, idle); err != nil {
+	if err := pause(ctx, idle); err != nil {
 		return nil, err
 	}
 	after, err := f.readCounters(ctx)

@@ -35,7 +35,7 @@ func (a *app) configCheck() *cobra.Command {
 // names and units, then addresses, then the files they name. A setting with a fault of
 // its own is looked at no further.
 func (a *app) allFaults(cmd *cobra.Command) (node.Config, error) {
-	c, form := a.loaded(cmd)
+	c, form := a.loadSettings(cmd)
 	if f := (*failure)(nil); errors.As(form, &f) { // there is no file to read
 		return node.Config{}, form
 	}
@@ -56,7 +56,7 @@ func (a *app) configShow() *cobra.Command {
 		Use: "show", Args: cobra.NoArgs,
 		Short: a.t("Tampilkan setelan yang berlaku dan asalnya", "Show the settings in force and where each comes from"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := a.loaded(cmd)
+			c, err := a.loadSettings(cmd)
 			if err != nil {
 				return err
 			}

@@ -40,8 +40,8 @@ type demo struct {
 	stateMu  sync.Mutex // guards the rounds and cases of state, and its file
 }
 
-// demoWish is what the flags say.
-type demoWish struct {
+// demoFlags is what the flags say.
+type demoFlags struct {
 	dir               string
 	port              int
 	once, keep, again bool
@@ -50,7 +50,7 @@ type demoWish struct {
 }
 
 func (a *app) demoVerb() *cobra.Command {
-	var w demoWish
+	var w demoFlags
 	cmd := &cobra.Command{
 		Use: "demo", Args: cobra.NoArgs,
 		Short: a.t("Lima balai di komputer ini, dengan orang karangan", "Five balai on this machine, with invented people"),
@@ -67,7 +67,7 @@ func (a *app) demoVerb() *cobra.Command {
 	return cmd
 }
 
-func (a *app) demo(ctx context.Context, w demoWish) error {
+func (a *app) demo(ctx context.Context, w demoFlags) error {
 	if w.port != 0 && (w.port < 1024 || w.port > 65000) {
 		return usage("--port", "0, 1024-65000")
 	}
@@ -83,7 +83,7 @@ func (a *app) demo(ctx context.Context, w demoWish) error {
 		port:     w.port,
 		program:  w.program,
 		day:      w.day,
-		env:      roomy(),
+		env:      relaxedGC(),
 		children: map[string]*child{},
 	}
 	err = d.open()
@@ -104,9 +104,9 @@ func (a *app) demo(ctx context.Context, w demoWish) error {
 	return &failure{code: exitFailed, words: err.Error(), cause: err}
 }
 
-// roomy lets nodes that do eleven weeks of work in seconds use more memory for
+// relaxedGC lets nodes that do eleven weeks of work in seconds use more memory for
 // it and less time, unless somebody has chosen.
-func roomy() []string {
+func relaxedGC() []string {
 	if os.Getenv("GOGC") != "" {
 		return nil
 	}
@@ -114,7 +114,7 @@ func roomy() []string {
 }
 
 // perform is the demo from the first node's start to the last one's end.
-func (d *demo) perform(ctx context.Context, w demoWish) error {
+func (d *demo) perform(ctx context.Context, w demoFlags) error {
 	if err := d.bringUp(ctx); err != nil {
 		return err
 	}
@@ -135,7 +135,7 @@ func (d *demo) perform(ctx context.Context, w demoWish) error {
 
 // tellStories plays all three, one after another with --once. Else the first is
 // followed on the screen, while the others happen.
-func (d *demo) tellStories(ctx context.Context, w demoWish) error {
+func (d *demo) tellStories(ctx context.Context, w demoFlags) error {
 	if w.once {
 		for n := range stories {
 			if err := d.play(ctx, n+1, w.again, false); err != nil {
@@ -157,7 +157,7 @@ func (d *demo) bringUp(ctx context.Context) error {
 		if err := d.save(); err != nil {
 			return err
 		}
-	} else if err := errors.Join(d.turnBack(), d.startAll(ctx)); err != nil {
+	} else if err := errors.Join(d.moveClocks(), d.startAll(ctx)); err != nil {
 		return err
 	}
 	if err := d.publish(); err != nil {
@@ -229,7 +229,7 @@ func quoted(path string) string {
 func (d *demo) stay(ctx context.Context) error {
 	d.tell("%s", d.t("Ctrl-C menghentikan demo; perintah yang sama meneruskannya.", "Ctrl-C stops the demo; the same command goes on with it."))
 	told := map[string]bool{}
-	for rest(ctx, 200*time.Millisecond) == nil {
+	for pause(ctx, 200*time.Millisecond) == nil {
 		for code, c := range d.children {
 			if c.ended() && !told[code] {
 				told[code] = true

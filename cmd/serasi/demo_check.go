@@ -47,7 +47,7 @@ func (d *demo) check(ctx context.Context) error {
 			faults = append(faults, d.checkAtHome(ctx, r, key, owner, first))
 		}
 	}
-	faults = append(faults, d.drained(ctx))
+	faults = append(faults, d.checkOutboxes(ctx))
 	if err := errors.Join(faults...); err != nil {
 		return &failure{
 			code:  exitFailed,
@@ -139,9 +139,9 @@ func (t ledgerReplay) learn(e client.Event) {
 	}
 }
 
-// drained makes sure that nothing waits in any outbox, and that nothing was
+// checkOutboxes makes sure that nothing waits in any outbox, and that nothing was
 // refused.
-func (d *demo) drained(ctx context.Context) error {
+func (d *demo) checkOutboxes(ctx context.Context) error {
 	var faults []error
 	for _, n := range d.state.Nodes {
 		c := d.as(n.Code, head)

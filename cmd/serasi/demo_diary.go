@@ -115,8 +115,8 @@ func moveClock(file string, by time.Duration) error {
 	return writeFile(file, []byte(by.Round(time.Second).String()), 0o600)
 }
 
-// turnBack moves the clocks of nodes that are to believe it is another day.
-func (d *demo) turnBack() error {
+// moveClocks moves the clocks of nodes that are to believe it is another day.
+func (d *demo) moveClocks() error {
 	if d.day.IsZero() {
 		return nil
 	}
@@ -218,7 +218,7 @@ func (s *diaryPlayer) call(e entry, with map[string]string) (err error) {
 		if err := c.Do(s.ctx, client.Request{Path: client.Prefix + from}, &there); err != nil {
 			return err
 		}
-		seen = dig(there, field)
+		seen = fieldAt(there, field)
 	}
 	if seen != "" {
 		r.IfMatch = `"` + seen + `"`
@@ -241,7 +241,7 @@ func (s *diaryPlayer) call(e entry, with map[string]string) (err error) {
 		return fmt.Errorf("%s: %s: %w", e.As, e.Do, err)
 	}
 	for name, field := range e.Keep {
-		s.known.Store(fill(name), dig(answer, field))
+		s.known.Store(fill(name), fieldAt(answer, field))
 	}
 	return err
 }
@@ -304,8 +304,8 @@ func workday(today time.Time, n int) time.Time {
 	return day
 }
 
-// dig returns a field of an answer: plan.current.version, items.0.id.
-func dig(from any, field string) string {
+// fieldAt returns a field of an answer: plan.current.version, items.0.id.
+func fieldAt(from any, field string) string {
 	for name := range strings.SplitSeq(field, ".") {
 		switch in := from.(type) {
 		case map[string]any:

@@ -75,7 +75,7 @@ func (d *demo) rotateAndBackUp(ctx context.Context, n *demoNode) error {
 		return err
 	}
 	var backup []byte
-	err = d.byTwo(ctx, n, func() error {
+	err = d.withSecondPerson(ctx, n, func() error {
 		backup, err = client.ReadAll(c.Backup(ctx, client.BackupInput{Recipient: recipient}))
 		return err
 	})
@@ -83,8 +83,8 @@ func (d *demo) rotateAndBackUp(ctx context.Context, n *demoNode) error {
 		writeFile(d.folder(n.Code)+".backup", backup, 0o600), writeFile(d.folder(n.Code)+".recovery", []byte(identity+"\n"), 0o600))
 }
 
-// byTwo does what an admin IT may not do alone: the head confirms it.
-func (d *demo) byTwo(ctx context.Context, n *demoNode, do func() error) error {
+// withSecondPerson does what an admin IT may not do alone: the head confirms it.
+func (d *demo) withSecondPerson(ctx context.Context, n *demoNode, do func() error) error {
 	if err := do(); !client.IsStatus(err, http.StatusForbidden) {
 		return err
 	}
@@ -162,7 +162,7 @@ func (d *demo) newOfficers() (keys []node.OfficerKey, kept func() error, err err
 
 // prepare writes the settings of a node and returns them for package node.
 func (d *demo) prepare(n *demoNode) (node.Config, error) {
-	var c chosen
+	var c nodeSettings
 	c.Settings = settings.Defaults()
 	c.Listen, c.People, c.Key, c.Profile = n.Listen, n.People, "file:"+d.folder(n.Code)+".key", cmp.Or(d.profile, "lan")
 	c.InsecureHTTP, c.Rehearsal, c.Peers = true, !d.real, n.peers
@@ -212,7 +212,7 @@ func (d *demo) enrol(ctx context.Context, n *demoNode, role, user string) error 
 // admit takes one balai into the federation.
 func (d *demo) admit(ctx context.Context, host, n *demoNode, officers []node.OfficerKey) error {
 	c := d.as(host.Code, admin)
-	inv, err := insist(ctx, func() (client.Invitation, error) {
+	inv, err := retryUnavailable(ctx, func() (client.Invitation, error) {
 		return c.Invite(ctx, client.InviteInput{Code: n.Code, Hours: 24})
 	})
 	if err != nil {
@@ -248,13 +248,13 @@ func (d *demo) approve(ctx context.Context, c *client.Client, n *demoNode, made 
 	if err != nil {
 		return err
 	}
-	_, err = insist(ctx, func() (client.Decision, error) { return c.ApproveMember(ctx, n.Code, client.Signature(sig)) })
+	_, err = retryUnavailable(ctx, func() (client.Decision, error) { return c.ApproveMember(ctx, n.Code, client.Signature(sig)) })
 	return err
 }
 
-// insist repeats a call while the federation is unavailable. The node answers a
+// retryUnavailable repeats a call while the federation is unavailable. The node answers a
 // repetition of what it has done as a success.
-func insist[T any](ctx context.Context, call func() (T, error)) (answer T, err error) {
+func retryUnavailable[T any](ctx context.Context, call func() (T, error)) (answer T, err error) {
 	late := waitFor(ctx, "an answer of the federation", func() (bool, error) {
 		answer, err = call()
 		return !client.IsStatus(err, http.StatusServiceUnavailable), nil

@@ -92,11 +92,11 @@ func (d *demo) start(ctx context.Context, n *demoNode) error {
 	d.mu.Lock()
 	d.children[n.Code] = c
 	d.mu.Unlock()
-	return d.answers(ctx, c)
+	return d.waitForChild(ctx, c)
 }
 
-// answers waits until a child serves people, or tells why it never will.
-func (d *demo) answers(ctx context.Context, c *child) error {
+// waitForChild waits until a child serves people, or tells why it never will.
+func (d *demo) waitForChild(ctx context.Context, c *child) error {
 	return waitFor(ctx, c.code, func() (bool, error) {
 		if c.ended() {
 			return false, c.exitReport()
@@ -172,8 +172,8 @@ func (d *demo) allFree(from int) bool {
 	return true
 }
 
-// passOver gives other ports to nodes whose own are taken by now.
-func (d *demo) passOver() error {
+// replaceBusyPorts gives other ports to nodes whose own are taken by now.
+func (d *demo) replaceBusyPorts() error {
 	for _, n := range d.state.Nodes {
 		for _, at := range []*string{&n.People, &n.Listen} {
 			if freeAt(*at) {
@@ -212,7 +212,7 @@ func (d *demo) readdress() error {
 		if err != nil {
 			return err
 		}
-		var c chosen
+		var c nodeSettings
 		if c.Reading, err = settings.Read(settings.Sources{File: file, Text: text}); err != nil {
 			return err
 		}
@@ -224,8 +224,8 @@ func (d *demo) readdress() error {
 	return nil
 }
 
-// hold keeps a second demo out of the folder until this process ends.
-func (d *demo) hold() error {
+// lockFolder keeps a second demo out of the folder until this process ends.
+func (d *demo) lockFolder() error {
 	dir, err := os.Open(d.dir)
 	if err != nil {
 		return err

@@ -81,7 +81,7 @@ func (d *demo) open() error {
 	if err := openFolder(d.dir); err != nil {
 		return err
 	}
-	if err := d.hold(); err != nil {
+	if err := d.lockFolder(); err != nil {
 		return err
 	}
 	b, err := os.ReadFile(filepath.Join(d.dir, stateFile))
@@ -91,7 +91,7 @@ func (d *demo) open() error {
 			return usage("--dir", "%s: %v", stateFile, err)
 		}
 		if d.state.Ready {
-			return errors.Join(d.passOver(), d.readdress(), d.save())
+			return errors.Join(d.replaceBusyPorts(), d.readdress(), d.save())
 		}
 	} else if !errors.Is(err, os.ErrNotExist) {
 		return usage("--dir", "%s", reason(err))

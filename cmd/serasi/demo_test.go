@@ -145,7 +145,7 @@ func (s *screen) String() string {
 func TestDemoIsABalaiAtWork(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "demo")
-	out, stop := playDemo(t, demoWish{dir: dir})
+	out, stop := playDemo(t, demoFlags{dir: dir})
 	at := readDemo(t, dir)
 	lookAround(t, at)
 	_, try, _ := strings.Cut(out.String(), "In a second terminal: ")

@@ -60,9 +60,9 @@ func (a *app) checkRunningNode(cmd *cobra.Command) error {
 
 // checkStoppedNode looks at a node that does not answer.
 func (a *app) checkStoppedNode(cmd *cobra.Command) error {
-	now, wrong := a.loaded(cmd)
+	now, wrong := a.loadSettings(cmd)
 	var f *failure
-	if name, kept := strings.CutPrefix(now.Key, "systemd:"); wrong == nil && kept && errors.As(a.credential(name, false), &f) {
+	if name, kept := strings.CutPrefix(now.Key, "systemd:"); wrong == nil && kept && errors.As(a.ensureCredential(name, false), &f) {
 		f.code = exitUnhealthy
 		return f
 	}

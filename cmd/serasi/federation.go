@@ -24,12 +24,12 @@ func (a *app) federationVerb() *cobra.Command {
 		Use: "federation", Args: cobra.NoArgs,
 		Short: a.t("Siapa memutuskan, siapa memilih, versi yang berlaku", "Who decides, who votes, which version is in force"),
 		RunE: a.asReader(func(ctx context.Context, c *client.Client, _ []string) error {
-			return a.showRealm(c.Federation(ctx))
+			return a.showFederation(c.Federation(ctx))
 		}),
 	}
 }
 
-func (a *app) showRealm(r client.Realm, err error) error {
+func (a *app) showFederation(r client.Realm, err error) error {
 	if err != nil {
 		return err
 	}
@@ -190,7 +190,7 @@ func (a *app) reassign(ctx context.Context, c *client.Client, code string, h rea
 	if err != nil {
 		return err
 	}
-	matters, err := a.estate(e, h)
+	matters, err := a.planReassignment(e, h)
 	if err != nil {
 		return err
 	}
@@ -215,8 +215,8 @@ func (a *app) reassign(ctx context.Context, c *client.Client, code string, h rea
 	return a.decideAll(ctx, c, matters, h.vote)
 }
 
-// estate lists what is to be decided and shows it.
-func (a *app) estate(e client.Estate, h reassignFlags) (matters []client.Matter, err error) {
+// planReassignment lists what is to be decided and shows it.
+func (a *app) planReassignment(e client.Estate, h reassignFlags) (matters []client.Matter, err error) {
 	var rows [][]string
 	for _, x := range e.Cases {
 		to := cmp.Or(h.to, x.Before)

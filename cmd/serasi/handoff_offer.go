@@ -17,7 +17,7 @@ type offerTerms struct {
 	answerIn, arriveIn time.Duration
 }
 
-func (a *app) letterFlags(f *pflag.FlagSet, l *offerTerms) {
+func (a *app) offerFlags(f *pflag.FlagSet, l *offerTerms) {
 	f.StringVar(&l.To, "to", "", a.t("kode balai tujuan", "code of the destination"))
 	f.StringVar(&l.Reason, "reason", "", a.t("mengapa diserahkan", "why the person is handed on"))
 	f.StringVar(&l.Wanted, "wanted", "", a.t("apa yang diminta", "what is asked for"))
@@ -59,7 +59,7 @@ func (a *app) handoffOffer() *cobra.Command {
 		},
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error { return a.offer(ctx, c, l, args) }),
 	}
-	a.letterFlags(cmd.Flags(), &l)
+	a.offerFlags(cmd.Flags(), &l)
 	return cmd
 }
 

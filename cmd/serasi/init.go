@@ -69,7 +69,7 @@ func (a *app) init(cmd *cobra.Command, in initFlags) error {
 		}
 		defer func() { _ = backup.Close() }()
 		founding.Backup, founding.Recovery = backup, recovery
-	} else if err := a.place(&in); err != nil {
+	} else if err := a.askCodeAndZone(&in); err != nil {
 		return err
 	}
 	founding.Code, founding.Zone = in.code, in.zone
@@ -101,8 +101,8 @@ func (a *app) madeAndRun(cmd *cobra.Command, made node.Made) error {
 	return a.serve(cmd.Context(), cmd)
 }
 
-// place asks which balai it is.
-func (a *app) place(in *initFlags) error {
+// askCodeAndZone asks which balai it is.
+func (a *app) askCodeAndZone(in *initFlags) error {
 	if err := a.need(&in.code, "code", a.t("Kode balai (mis. SRK)", "Code of the balai (such as SRK)")); err != nil {
 		return err
 	}
@@ -133,10 +133,10 @@ func belongsToNode(e os.DirEntry) bool {
 // somebody asked for stay as they are, and run says that they are taken.
 func (a *app) makeNew(cmd *cobra.Command, do func(node.Config) (node.Made, error)) (node.Made, error) {
 	a.movesPorts = true
-	return a.make(cmd, do)
+	return a.makeNode(cmd, do)
 }
 
-func (c *chosen) passOver(a *app) {
+func (c *nodeSettings) avoidBusyPorts(a *app) {
 	if !a.movesPorts || c.config != "" {
 		return
 	}
@@ -172,13 +172,13 @@ func freeFrom(addr string) string {
 	return addr
 }
 
-// make prepares the folder, which is empty or not there, lets do fill it, and
+// makeNode prepares the folder, which is empty or not there, lets do fill it, and
 // keeps the settings. What it made is taken away again if do fails.
-func (a *app) make(cmd *cobra.Command, do func(node.Config) (node.Made, error)) (made node.Made, err error) {
+func (a *app) makeNode(cmd *cobra.Command, do func(node.Config) (node.Made, error)) (made node.Made, err error) {
 	if a.dry {
 		return a.rehearse(cmd, do)
 	}
-	c, err := a.loaded(cmd)
+	c, err := a.loadSettings(cmd)
 	if err != nil {
 		return made, err
 	}
@@ -191,14 +191,14 @@ func (a *app) make(cmd *cobra.Command, do func(node.Config) (node.Made, error)) 
 			for _, e := range left {
 				a.created = append(a.created, a.file(e.Name()))
 			}
-			a.takeAway()
+			a.removeCreated()
 		}
 	}()
 	a.makes = true
 	if err := c.chooseKey(a); err != nil {
 		return made, err
 	}
-	c.passOver(a)
+	c.avoidBusyPorts(a)
 	cfg, err := c.node(a)
 	if err != nil {
 		return made, err
@@ -221,7 +221,7 @@ func (a *app) dryFlag(cmd *cobra.Command) {
 // rehearse makes the node in a scratch folder and throws it away: what would go
 // wrong goes wrong there.
 func (a *app) rehearse(cmd *cobra.Command, do func(node.Config) (node.Made, error)) (made node.Made, err error) {
-	c, err := a.loaded(cmd)
+	c, err := a.loadSettings(cmd)
 	if err != nil {
 		return made, err
 	}
@@ -245,8 +245,8 @@ func (a *app) rehearse(cmd *cobra.Command, do func(node.Config) (node.Made, erro
 	return made, err
 }
 
-// takeAway removes what a verb made before it failed.
-func (a *app) takeAway() {
+// removeCreated removes what a verb made before it failed.
+func (a *app) removeCreated() {
 	for _, path := range a.created {
 		if err := os.RemoveAll(path); err != nil {
 			a.tell("%s", reason(err))

@@ -50,19 +50,19 @@ func (a *app) offline(cmd *cobra.Command, fresh bool) *cobra.Command {
 		if fresh && a.dry {
 			return do(cmd, args) // no real key is needed for it
 		}
-		s, err := a.loaded(cmd)
+		s, err := a.loadSettings(cmd)
 		name, kept := strings.CutPrefix(s.Key, "systemd:")
 		if err != nil || !kept || os.Getenv("CREDENTIALS_DIRECTORY") != "" {
 			return do(cmd, args) // which also says what is wrong with the settings
 		}
-		if err := a.credential(name, fresh); err != nil {
+		if err := a.ensureCredential(name, fresh); err != nil {
 			return err
 		}
 		if !ofPackage(a.dir) {
 			return a.asUnit(name)
 		}
 		looks := cmd.Flags().Changed("dry-run") || cmd.Flags().Changed("motion-out")
-		if err := a.standingStill(cmd.Context(), fresh, looks, func() error { return a.asUnit(name) }); err != nil || !fresh {
+		if err := a.withNodeStopped(cmd.Context(), fresh, looks, func() error { return a.asUnit(name) }); err != nil || !fresh {
 			return err
 		}
 		if cmd.Name() == "restore" || cmd.Flags().Changed("from") {
@@ -75,9 +75,9 @@ func (a *app) offline(cmd *cobra.Command, fresh bool) *cobra.Command {
 	return cmd
 }
 
-// standingStill runs a verb while the package's node does not, and starts the node
+// withNodeStopped runs a verb while the package's node does not, and starts the node
 // afterwards: if it ran before, or if the verb has made it what it is now.
-func (a *app) standingStill(ctx context.Context, fresh, looks bool, do func() error) error {
+func (a *app) withNodeStopped(ctx context.Context, fresh, looks bool, do func() error) error {
 	ran := exec.Command("systemctl", "is-active", "--quiet", unit).Run() == nil
 	if ran && !fresh {
 		a.tell("%s", a.t("Simpul berhenti selama perintah ini, lalu berjalan lagi.", "The node stops for this command, and then runs again."))
@@ -114,7 +114,7 @@ func (a *app) waitForNode(ctx context.Context) error {
 		if unreachable(err) == nil {
 			return nil // also if it is not well: doctor says that
 		}
-		if rest(ctx, 200*time.Millisecond) != nil {
+		if pause(ctx, 200*time.Millisecond) != nil {
 			return &failure{
 				code:  exitUnreachable,
 				words: a.t("simpul belum menjawab", "the node does not answer yet"),
@@ -133,8 +133,8 @@ func (a *app) systemctl(words ...string) error {
 	return nil
 }
 
-// credential sees to it that there is a root key for a unit.
-func (a *app) credential(name string, fresh bool) error {
+// ensureCredential sees to it that there is a root key for a unit.
+func (a *app) ensureCredential(name string, fresh bool) error {
 	path := filepath.Join(credentials, name)
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return nil // if it may not be seen, systemd says why

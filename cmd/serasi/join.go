@@ -42,7 +42,7 @@ func (a *app) joinVerb() *cobra.Command {
 				return err
 			}
 			if a.dry {
-				return a.lookAt(invitation)
+				return a.showInvitation(invitation)
 			}
 			made, err := a.makeNew(cmd, do)
 			if err != nil {
@@ -61,8 +61,8 @@ func (a *app) joinVerb() *cobra.Command {
 	return cmd
 }
 
-// lookAt shows an invitation and does not use it: that would ask for admission.
-func (a *app) lookAt(invitation string) error {
+// showInvitation shows an invitation and does not use it: that would ask for admission.
+func (a *app) showInvitation(invitation string) error {
 	i, err := node.ReadInvitation(invitation)
 	if err != nil {
 		return err
@@ -72,9 +72,9 @@ func (a *app) lookAt(invitation string) error {
 	return err
 }
 
-// invited is the flag by which a node returns whose keys the federation does not
+// invitationFlag is the flag by which a node returns whose keys the federation does not
 // take any more. It returns the text of the invitation, or nothing.
-func (a *app) invited(cmd *cobra.Command) (text func() (string, error)) {
+func (a *app) invitationFlag(cmd *cobra.Command) (text func() (string, error)) {
 	given := cmd.Flags().String("invitation", "", a.t("undangan baru (atau @BERKAS), bila balai ini dicabut atau kunci tandanya diganti sesudah itu",
 		"a new invitation (or @FILE), if this balai was revoked or its signing key replaced since"))
 	return func() (string, error) {

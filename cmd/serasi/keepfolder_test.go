@@ -17,7 +17,7 @@ import (
 func keepFolder(t *testing.T, to, program string) {
 	t.Helper()
 	dir := t.TempDir()
-	_, stop := playDemo(t, demoWish{dir: dir, once: true, keep: true, program: func(string) string { return program }})
+	_, stop := playDemo(t, demoFlags{dir: dir, once: true, keep: true, program: func(string) string { return program }})
 	answers, err := json.Marshal(inquire(t, readDemo(t, dir)))
 	stop()
 	if err = errors.Join(err, os.WriteFile(filepath.Join(dir, "answers.json"), answers, 0o600)); err != nil {

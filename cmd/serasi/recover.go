@@ -218,13 +218,13 @@ func (a *app) rejoinVerb() *cobra.Command {
 	}
 	a.settingsFlags(cmd.Flags())
 	a.dryRunFlag(cmd, &dry)
-	invited = a.invited(cmd)
+	invited = a.invitationFlag(cmd)
 	return cmd
 }
 
 // storedConfig is the configuration of the node in the data folder.
 func (a *app) storedConfig(cmd *cobra.Command) (node.Config, error) {
-	s, err := a.loaded(cmd)
+	s, err := a.loadSettings(cmd)
 	if err != nil {
 		return node.Config{}, err
 	}

@@ -54,7 +54,7 @@ func TestFolderOfEachRelease(t *testing.T) {
 			}
 			delete(was, "now")
 			was.forgetLeft()
-			_, stop := playDemo(t, demoWish{dir: dir, again: true, day: written}) // terms that ran out since are no loss
+			_, stop := playDemo(t, demoFlags{dir: dir, again: true, day: written}) // terms that ran out since are no loss
 			is := inquire(t, readDemo(t, dir))
 			stop()
 			for question, answer := range was {
@@ -97,7 +97,7 @@ func TestReleasesSideBySide(t *testing.T) {
 			dir := t.TempDir()
 			unpack(t, from, dir)
 			for _, upgraded := range []string{"SRK BKS", "SRK BKS GWA BTR"} {
-				_, stop := playDemo(t, demoWish{dir: dir, once: true, keep: true, again: true, program: func(balai string) string {
+				_, stop := playDemo(t, demoFlags{dir: dir, once: true, keep: true, again: true, program: func(balai string) string {
 					if strings.Contains(upgraded, balai) {
 						return today
 					}
@@ -204,7 +204,7 @@ var changes = map[string]bool{
 }
 
 // playDemo goes on with the demo in a folder until stop is called.
-func playDemo(t *testing.T, w demoWish) (out *screen, stop func()) {
+func playDemo(t *testing.T, w demoFlags) (out *screen, stop func()) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	out = &screen{}

@@ -10,9 +10,9 @@ import (
 	"serasi/node"
 )
 
-// listen calls do at each SIGHUP, until the function it returns is called; that
+// onSIGHUP calls do at each SIGHUP, until the function it returns is called; that
 // one waits for a call under way.
-func (r *runner) listen(do func()) (stop func()) {
+func (r *runner) onSIGHUP(do func()) (stop func()) {
 	hup, end := make(chan os.Signal, 1), make(chan struct{})
 	signal.Notify(hup, syscall.SIGHUP)
 	var all sync.WaitGroup
@@ -36,7 +36,7 @@ func (r *runner) listen(do func()) (stop func()) {
 // reload reads the settings again and gives the running node what it can take.
 // With any fault, everything stays as it was.
 func (r *runner) reload(n *node.Node, cfg *node.Config) {
-	next, err := r.loaded(r.cmd)
+	next, err := r.loadSettings(r.cmd)
 	var fresh node.Config
 	if err == nil {
 		fresh, err = next.node(r.app)

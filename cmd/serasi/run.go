@@ -37,7 +37,7 @@ func (a *app) runVerb() *cobra.Command {
 
 // serve runs the node in the data folder until ctx ends.
 func (a *app) serve(ctx context.Context, cmd *cobra.Command) error {
-	now, err := a.loaded(cmd)
+	now, err := a.loadSettings(cmd)
 	if err != nil {
 		return err
 	}
@@ -66,12 +66,12 @@ func (a *app) runFlag(cmd *cobra.Command) {
 type runner struct {
 	*app
 	cmd   *cobra.Command
-	now   chosen
+	now   nodeSettings
 	level *slog.LevelVar
 	log   *slog.Logger
 }
 
-func (a *app) newRunner(cmd *cobra.Command, now chosen) *runner {
+func (a *app) newRunner(cmd *cobra.Command, now nodeSettings) *runner {
 	r := &runner{app: a, cmd: cmd, now: now, level: new(slog.LevelVar)}
 	r.level.Set(levelOf(now.LogLevel))
 	opts := &slog.HandlerOptions{Level: r.level}
@@ -91,7 +91,7 @@ func levelOf(name string) slog.Level {
 // is; one that cannot go on ends the verb.
 func (r *runner) run(ctx context.Context, cfg node.Config) error {
 	for {
-		err := r.once(ctx, &cfg)
+		err := r.openAndRun(ctx, &cfg)
 		switch {
 		case errors.Is(err, node.ErrAgain):
 			r.tell("%s", r.t("Simpul membuka diri lagi; sebabnya di log.", "The node opens again; its log says why."))
@@ -111,14 +111,14 @@ func (r *runner) run(ctx context.Context, cfg node.Config) error {
 	}
 }
 
-func (r *runner) once(ctx context.Context, cfg *node.Config) error {
+func (r *runner) openAndRun(ctx context.Context, cfg *node.Config) error {
 	n, err := node.Open(*cfg)
 	if err != nil {
 		return err
 	}
 	r.tell(r.t("Simpul %s berjalan di %s; Ctrl-C untuk berhenti.", "Node %s runs at %s; Ctrl-C to stop."), n.Code(), n.URL())
 	r.greet(ctx, n)
-	stop := r.listen(func() { r.reload(n, cfg) })
+	stop := r.onSIGHUP(func() { r.reload(n, cfg) })
 	err = n.Run(ctx)
 	stop()
 	return errors.Join(err, n.Close())

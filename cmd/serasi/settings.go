@@ -22,8 +22,8 @@ const (
 	oldSettingsFile = "serasi.json"
 )
 
-// chosen is how the node runs, and who asks for what is missing.
-type chosen struct {
+// nodeSettings is how the node runs, and who asks for what is missing.
+type nodeSettings struct {
 	settings.Reading
 	config string // file named by --config or $SERASI_CONFIG; empty: the folder's own
 }
@@ -48,11 +48,11 @@ func (a *app) settingsFlags(f *pflag.FlagSet) {
 	}
 }
 
-// loaded returns the settings of the file, with the environment and the flags
+// loadSettings returns the settings of the file, with the environment and the flags
 // that were typed on top of them.
-func (a *app) loaded(cmd *cobra.Command) (chosen, error) {
+func (a *app) loadSettings(cmd *cobra.Command) (nodeSettings, error) {
 	src := settings.Sources{Env: os.Environ(), Flags: map[string]string{}}
-	c := chosen{config: os.Getenv("SERASI_CONFIG")}
+	c := nodeSettings{config: os.Getenv("SERASI_CONFIG")}
 	if f := cmd.Flag("config"); f != nil {
 		c.config = f.Value.String()
 	}
@@ -101,7 +101,7 @@ func (a *app) settingsText(config string) (name string, text []byte, err error) 
 // chooseKey gives a new node a root key if nobody chose one: a node to practise with
 // has it in a file beside the folder; any other asks for a passphrase, because whoever
 // takes the disk would have the file, too.
-func (c *chosen) chooseKey(a *app) error {
+func (c *nodeSettings) chooseKey(a *app) error {
 	switch {
 	case strings.HasPrefix(c.Key, "file:") && !c.Rehearsal:
 		return usage("--key", "%s", a.t("berkas hanya untuk latihan (--rehearsal): siapa mengambil disknya mengambil kuncinya juga. Pilih passphrase atau systemd:NAMA",
@@ -123,7 +123,7 @@ func (c *chosen) chooseKey(a *app) error {
 }
 
 // makeKey writes the root key if it lies in a file that is not there yet.
-func (c *chosen) makeKey(a *app) error {
+func (c *nodeSettings) makeKey(a *app) error {
 	path, ok := strings.CutPrefix(c.Key, "file:")
 	if !ok {
 		return nil
@@ -156,7 +156,7 @@ func (a *app) rootPassphrase(file string) (words []byte, err error) {
 }
 
 // node turns c into what package node wants, and says which setting is wrong.
-func (c chosen) node(a *app) (node.Config, error) {
+func (c nodeSettings) node(a *app) (node.Config, error) {
 	cfg := node.Config{
 		Dir:          a.dir,
 		Key:          c.Key,
@@ -188,7 +188,7 @@ func (c chosen) node(a *app) (node.Config, error) {
 // save writes the settings into the folder, which must be there. Where a file
 // of settings was named, that one stays the only one. The passphrase's place is
 // not kept: it was for this once.
-func (c chosen) save(dir string) error {
+func (c nodeSettings) save(dir string) error {
 	if c.config != "" {
 		return nil
 	}

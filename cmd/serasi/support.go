@@ -117,7 +117,7 @@ func without(object []byte, field string) ([]byte, error) {
 
 // settingsPart is how the node is set, without where its secrets lie.
 func (a *app) settingsPart(cmd *cobra.Command) (bundleFile, error) {
-	c, err := a.loaded(cmd)
+	c, err := a.loadSettings(cmd)
 	if err != nil {
 		return bundleFile{}, err
 	}

@@ -84,7 +84,7 @@ func (t *traffic) insist(ctx context.Context, dir, who string, write func(*clien
 		if err == nil || errors.As(err, &no) && no.Status < http.StatusInternalServerError {
 			return err
 		}
-		if rest(ctx, pace) != nil {
+		if pause(ctx, pace) != nil {
 			return fmt.Errorf("%s at %s: %w", who, dir, err)
 		}
 	}
@@ -118,7 +118,7 @@ func (t *traffic) send(ctx, enough context.Context) error {
 		}
 		t.offered = append(t.offered, h)
 		t.offers <- h
-		_ = rest(enough, pace)
+		_ = pause(enough, pace)
 	}
 	return nil
 }
@@ -152,7 +152,7 @@ func (t *traffic) receive(ctx context.Context, all <-chan int) error {
 		if sent >= 0 && arrived >= sent {
 			return nil
 		}
-		if rest(ctx, pace) != nil {
+		if pause(ctx, pace) != nil {
 			return fmt.Errorf("%d of %d arrived: %w", arrived, sent, last)
 		}
 	}

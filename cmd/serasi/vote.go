@@ -46,7 +46,7 @@ func (a *app) decide(ctx context.Context, m client.Matter, v vote) error {
 	}
 	a.preview(motion)
 	if v.dry || v.motionOut != "" {
-		return a.handOut(motion, v)
+		return a.exportMotion(motion, v)
 	}
 	if motion.Act == "activate" {
 		err = a.compareFingerprint(motion, v)
@@ -60,7 +60,7 @@ func (a *app) decide(ctx context.Context, m client.Matter, v vote) error {
 	if err != nil {
 		return err
 	}
-	return a.handIn(ctx, c, motion, sig)
+	return a.submitSignature(ctx, c, motion, sig)
 }
 
 // motion asks the node for a motion and believes it only as far as its bytes
@@ -86,7 +86,7 @@ func sameTerms(m client.Matter, motion node.Motion) bool {
 	return err1 == nil && err2 == nil && string(want) == string(got)
 }
 
-func (a *app) handOut(m node.Motion, v vote) error {
+func (a *app) exportMotion(m node.Motion, v vote) error {
 	if v.motionOut != "" {
 		if err := a.writeMotion(m, v.motionOut); err != nil {
 			return err
@@ -133,7 +133,7 @@ func (a *app) signingKey(v vote) (key node.OfficerKey, err error) {
 	return a.openOfficer(v.officer, "--officer", v.pass)
 }
 
-func (a *app) handIn(ctx context.Context, c *client.Client, m node.Motion, sig node.Signature) error {
+func (a *app) submitSignature(ctx context.Context, c *client.Client, m node.Motion, sig node.Signature) error {
 	terms, err := convert[*client.MotionTerms](m.Terms, nil)
 	if err != nil {
 		return err

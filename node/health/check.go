@@ -33,8 +33,8 @@ type finding struct {
 	severity Severity // instead of the check's
 }
 
-// one is a finding if bad is so.
-func one(bad bool, title, evidence string) []finding {
+// findingIf is a finding if bad is so.
+func findingIf(bad bool, title, evidence string) []finding {
 	if !bad {
 		return nil
 	}
@@ -84,7 +84,7 @@ type fault struct {
 
 // Examine judges the facts of one moment.
 func (h *History) Examine(f Facts) Checkup {
-	h.follow(f)
+	h.sampleTrends(f)
 	c := Checkup{
 		Balai:    f.Balai,
 		Version:  f.Version,
@@ -116,7 +116,7 @@ func (h *History) Examine(f Facts) Checkup {
 			all = append(all, &fault{finding: found, check: k})
 		}
 	}
-	h.date(all, f.Now)
+	h.recordOnset(all, f.Now)
 	for _, x := range all {
 		x.told = casework.Elapsed(f.Now, x.since) >= h.patience(x.check)
 	}
@@ -146,9 +146,9 @@ func (h *History) Examine(f Facts) Checkup {
 	return c
 }
 
-// date finds out since when each fault has been so, and forgets those that are
+// recordOnset finds out since when each fault has been so, and forgets those that are
 // gone.
-func (h *History) date(all []*fault, now time.Time) {
+func (h *History) recordOnset(all []*fault, now time.Time) {
 	next := map[key]time.Time{}
 	for _, x := range all {
 		k := key{x.check.code, x.about}
@@ -226,8 +226,8 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 	return a
 }
 
-// apart are the faults with which a node is cut off, however well it is.
-var apart = []string{"network.down", "wan.cut", "quorum.lost", "group.leaderless"}
+// isolatingFaults are the faults with which a node is cut off, however well it is.
+var isolatingFaults = []string{"network.down", "wan.cut", "quorum.lost", "group.leaderless"}
 
 func verdict(c Checkup) (Lamp, string) {
 	if len(c.Ailments) == 0 {
@@ -238,7 +238,7 @@ func verdict(c Checkup) (Lamp, string) {
 		title = fmt.Sprintf("%s; and %d more", title, more)
 	}
 	switch {
-	case slices.ContainsFunc(apart, c.Has):
+	case slices.ContainsFunc(isolatingFaults, c.Has):
 		return CutOff, title
 	case c.Worst() == Grave:
 		return Unsure, title

@@ -27,7 +27,7 @@ var strandedChecks = []check{
 		impact:   "The node cannot start, so nobody can work here.",
 		step:     "Mend what is named, or name another folder with --dir.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Stranded.Folder != "", "The data folder cannot be used", f.Stranded.Folder)
+			return findingIf(f.Stranded.Folder != "", "The data folder cannot be used", f.Stranded.Folder)
 		},
 	},
 	{
@@ -39,7 +39,7 @@ var strandedChecks = []check{
 		step:     "Mend the settings that are named.",
 		command:  "run",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Stranded.Settings != "", "The settings are wrong", f.Stranded.Settings)
+			return findingIf(f.Stranded.Settings != "", "The settings are wrong", f.Stranded.Settings)
 		},
 	},
 	{
@@ -50,7 +50,7 @@ var strandedChecks = []check{
 		impact:   "The node cannot start, so nobody can work here.",
 		step:     "Bring back the file or the credential of the root key. Without it only a backup and its recovery key help.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Stranded.Key != "", "The root key cannot be read", f.Stranded.Key)
+			return findingIf(f.Stranded.Key != "", "The root key cannot be read", f.Stranded.Key)
 		},
 	},
 	{
@@ -62,7 +62,7 @@ var strandedChecks = []check{
 		step:     "Find the other serasi process and end it; then start the node once.",
 		command:  "run",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Stranded.Locked, "Another process holds the database", "the lock of node.db is taken")
+			return findingIf(f.Stranded.Locked, "Another process holds the database", "the lock of node.db is taken")
 		},
 	},
 	{
@@ -73,7 +73,7 @@ var strandedChecks = []check{
 		impact:   "The node cannot start, so nobody can work here.",
 		step:     "End the other program, or give the node another address.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Stranded.Ports != "", "Another program holds an address of the node", f.Stranded.Ports)
+			return findingIf(f.Stranded.Ports != "", "Another program holds an address of the node", f.Stranded.Ports)
 		},
 	},
 }
@@ -94,7 +94,7 @@ var diskChecks = []check{
 		code: "disk.full", severity: Grave, known: disk, impact: nothingWritten,
 		step: "Make room on the disk of the data folder, or let the setting min-free keep less; the node goes on by itself.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Disk.Full, "The disk is full: nothing is written", fmt.Sprintf("%s; %s must stay free (min-free)", roomWords(f), size(f.Disk.Reserve)))
+			return findingIf(f.Disk.Full, "The disk is full: nothing is written", fmt.Sprintf("%s; %s must stay free (min-free)", roomWords(f), size(f.Disk.Reserve)))
 		},
 	},
 	{
@@ -107,7 +107,7 @@ var diskChecks = []check{
 		step:     "Make room on the disk of the data folder.",
 		find: func(f Facts, _ *History) []finding {
 			d := f.Disk
-			found := one(d.Free*5 < d.Total && d.Free < roomWarning, "The disk is getting full", roomWords(f))
+			found := findingIf(d.Free*5 < d.Total && d.Free < roomWarning, "The disk is getting full", roomWords(f))
 			return graveIf(d.Free*10 < d.Total && d.Free < roomCritical, found)
 		},
 	},
@@ -116,7 +116,7 @@ var diskChecks = []check{
 		step: "Find what grows, or give the node a larger disk.",
 		find: func(f Facts, h *History) []finding {
 			rate := h.perDay(f)
-			return one(rate > 0 && float64(f.Disk.Free) < 7*rate, "The disk will be full within a week",
+			return findingIf(rate > 0 && float64(f.Disk.Free) < 7*rate, "The disk will be full within a week",
 				fmt.Sprintf("%s free; %s fewer each day", size(f.Disk.Free), size(uint64(rate))))
 		},
 	},
@@ -124,7 +124,7 @@ var diskChecks = []check{
 		code: "disk.stalled", severity: Grave, known: disk, after: time.Second, impact: nothingAtAll,
 		step: "Look at the disk and its cable. The node goes on by itself as soon as the disk answers.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Disk.hangs(), "The disk does not answer", fmt.Sprintf("a write has not come back for %s", span(f.Disk.Hanging)))
+			return findingIf(f.Disk.hangs(), "The disk does not answer", fmt.Sprintf("a write has not come back for %s", span(f.Disk.Hanging)))
 		},
 	},
 	{
@@ -137,7 +137,7 @@ var diskChecks = []check{
 		step:     "Look what else writes to this disk, and whether it reports errors.",
 		find: func(f Facts, _ *History) []finding {
 			worst := max(f.Disk.WriteP99, f.Disk.AppendP99)
-			found := one(worst > 500*time.Millisecond, "The disk is slow", fmt.Sprintf("one write in a hundred takes longer than %s", span(worst)))
+			found := findingIf(worst > 500*time.Millisecond, "The disk is slow", fmt.Sprintf("one write in a hundred takes longer than %s", span(worst)))
 			return graveIf(worst > 5*time.Second, found)
 		},
 	},
@@ -149,14 +149,14 @@ var diskChecks = []check{
 		causes:   []string{"disk.full", "disk.stalled"},
 		step:     "Restart the node; if it stops again, look at the disk.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Store.Stopped, "The database stopped after a failed write", "a write to node.db failed")
+			return findingIf(f.Store.Stopped, "The database stopped after a failed write", "a write to node.db failed")
 		},
 	},
 	{
 		code: "store.damaged", severity: Grave, known: stored, impact: "Some records of this balai cannot be opened.",
 		step: "Restore the node from its last backup.", command: "restore FILE --recovery FILE", page: "/cadangan",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Store.Damaged > 0, "The database is damaged", fmt.Sprintf("%d places of node.db do not open, or are not as they were written last", f.Store.Damaged))
+			return findingIf(f.Store.Damaged > 0, "The database is damaged", fmt.Sprintf("%d places of node.db do not open, or are not as they were written last", f.Store.Damaged))
 		},
 	},
 }
@@ -179,7 +179,7 @@ var machineChecks = []check{
 			if ahead < 0 {
 				side = "behind"
 			}
-			found := one(ahead.Abs() > 30*time.Second || f.Clock.Refuses, "The clock of this machine is wrong", fmt.Sprintf("%s %s of the other balai", span(ahead), side))
+			found := findingIf(ahead.Abs() > 30*time.Second || f.Clock.Refuses, "The clock of this machine is wrong", fmt.Sprintf("%s %s of the other balai", span(ahead), side))
 			return graveIf(ahead.Abs() > 2*time.Minute || f.Clock.Refuses, found)
 		},
 	},
@@ -190,7 +190,7 @@ var machineChecks = []check{
 		impact:   "Times on this node's pages and papers are wrong.",
 		step:     "Take the clock setting out of the settings: it is for rehearsals.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Clock.Moved != 0, "The clock is moved for a test", fmt.Sprintf("by %s", span(f.Clock.Moved)))
+			return findingIf(f.Clock.Moved != 0, "The clock is moved for a test", fmt.Sprintf("by %s", span(f.Clock.Moved)))
 		},
 	},
 	{
@@ -202,7 +202,7 @@ var machineChecks = []check{
 		step:     "Look what else runs on this machine.",
 		find: func(f Facts, _ *History) []finding {
 			m := f.Machine
-			found := one(m.Available*10 < m.Memory, "Memory is short", fmt.Sprintf("%s of %s available", size(m.Available), size(m.Memory)))
+			found := findingIf(m.Available*10 < m.Memory, "Memory is short", fmt.Sprintf("%s of %s available", size(m.Available), size(m.Memory)))
 			return graveIf(m.Available*20 < m.Memory, found)
 		},
 	},
@@ -214,7 +214,7 @@ var machineChecks = []check{
 		impact:   "People are interrupted; what they typed is kept.",
 		step:     "Read why it ended in the log of the last hour.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Machine.Starts > 3, "The node starts again and again", fmt.Sprintf("%d starts in the last hour", f.Machine.Starts))
+			return findingIf(f.Machine.Starts > 3, "The node starts again and again", fmt.Sprintf("%d starts in the last hour", f.Machine.Starts))
 		},
 	},
 	{
@@ -226,14 +226,14 @@ var machineChecks = []check{
 		step:     "Keep a support bundle, then restart the node.",
 		command:  "support",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Machine.Goroutines > 20_000, "The node does more at once than it ever should", fmt.Sprintf("%d goroutines", f.Machine.Goroutines))
+			return findingIf(f.Machine.Goroutines > 20_000, "The node does more at once than it ever should", fmt.Sprintf("%d goroutines", f.Machine.Goroutines))
 		},
 	},
 	{
 		code: "key.loose", severity: Mild, known: func(f Facts) bool { return f.Machine != nil },
 		impact: nothingYet, step: "Keep the root key as a systemd credential or behind a passphrase.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Machine.LoosePlain, "The root key lies in a file beside the data", "whoever takes the disk reads all cases")
+			return findingIf(f.Machine.LoosePlain, "The root key lies in a file beside the data", "whoever takes the disk reads all cases")
 		},
 	},
 	{
@@ -244,7 +244,7 @@ var machineChecks = []check{
 		step:     "Put a new certificate in the place of the old one, then reload the node.",
 		find: func(f Facts, _ *History) []finding {
 			left := f.Machine.CertificateLeft
-			found := one(left < 30*24*time.Hour, "The certificate of the pages ends soon", fmt.Sprintf("in %s", span(max(left, 0))))
+			found := findingIf(left < 30*24*time.Hour, "The certificate of the pages ends soon", fmt.Sprintf("in %s", span(max(left, 0))))
 			return graveIf(left < 48*time.Hour, found) // it needs somebody today, and a week of alarms would be overlooked by then
 		},
 	},
@@ -256,7 +256,7 @@ var machineChecks = []check{
 		impact:   onlyLocal,
 		step:     "Look at the cable and the switch of this machine.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Machine.NoNetwork, "This machine has no network", "no interface but the loopback has an address")
+			return findingIf(f.Machine.NoNetwork, "This machine has no network", "no interface but the loopback has an address")
 		},
 	},
 }

@@ -17,8 +17,8 @@ func cutOff(f Facts) bool {
 	return len(f.Peers) > 0 && !slices.ContainsFunc(f.Peers, func(p Peer) bool { return !p.Silent(f) })
 }
 
-// latest is how long ago the last word of any balai came.
-func latest(f Facts) time.Duration {
+// sinceLastContact is how long ago the last word of any balai came.
+func sinceLastContact(f Facts) time.Duration {
 	out := f.Peers[0].quiet(f)
 	for _, p := range f.Peers {
 		out = min(out, p.quiet(f))
@@ -45,10 +45,10 @@ func eachPeer(find func(Facts, Peer) []finding) func(Facts, *History) []finding 
 	}
 }
 
-// quiet finds the silent peers among the voters, or among the others.
-func quiet(voters bool) func(Facts, *History) []finding {
+// silentPeers finds the silent peers among the voters, or among the others.
+func silentPeers(voters bool) func(Facts, *History) []finding {
 	return eachPeer(func(f Facts, p Peer) []finding {
-		return one(p.Voter == voters && p.Silent(f), fmt.Sprintf("%s does not answer", p.Code), p.evidence())
+		return findingIf(p.Voter == voters && p.Silent(f), fmt.Sprintf("%s does not answer", p.Code), p.evidence())
 	})
 }
 
@@ -58,8 +58,8 @@ func (f Facts) majorityLost() bool {
 	return g.Leader == "" && g.Halted == "" && g.Voters > 0 && 2*g.Reachable <= g.Voters
 }
 
-// spare is how many more voters may fail before nothing is decided.
-func spare(f Facts) (failed, left int) {
+// spareVoters is how many more voters may fail before nothing is decided.
+func spareVoters(f Facts) (failed, left int) {
 	for _, p := range f.Peers {
 		if p.Voter && (p.Degraded || p.off(f)) {
 			failed++
@@ -68,7 +68,7 @@ func spare(f Facts) (failed, left int) {
 	return failed, (f.Group.Voters-1)/2 - failed
 }
 
-var noWay = []string{"network.down", "address.lost", "wan.cut", "member.out"}
+var connectionFaults = []string{"network.down", "address.lost", "wan.cut", "member.out"}
 
 var groupChecks = []check{
 	{
@@ -79,7 +79,7 @@ var groupChecks = []check{
 		step:     "Ask the officers to approve this balai, and read them the fingerprint.",
 		command:  "status",
 		find: func(Facts, *History) []finding {
-			return one(true, "This node waits for the officers to admit it", "it is not a member of the federation yet")
+			return findingIf(true, "This node waits for the officers to admit it", "it is not a member of the federation yet")
 		},
 	},
 	{
@@ -95,9 +95,9 @@ var groupChecks = []check{
 			}
 			const title = "The federation does not take the key of this node"
 			if f.Group.Keyless {
-				return one(true, title, "it has another signing key of this balai, newer than this disk")
+				return findingIf(true, title, "it has another signing key of this balai, newer than this disk")
 			}
-			return one(2*refuse > len(f.Peers), title, fmt.Sprintf("%d of %d balai end every connection from here", refuse, len(f.Peers)))
+			return findingIf(2*refuse > len(f.Peers), title, fmt.Sprintf("%d of %d balai end every connection from here", refuse, len(f.Peers)))
 		},
 	},
 	{
@@ -109,14 +109,14 @@ var groupChecks = []check{
 		step:     "Give the address at which other balai find this machine; another balai tries it before it counts.",
 		command:  "address HOST:PORT",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Address.Lost > 0, fmt.Sprintf("Nobody reaches this node at %s", f.Address.At), fmt.Sprintf("%d balai dialled it and did not find this node", f.Address.Lost))
+			return findingIf(f.Address.Lost > 0, fmt.Sprintf("Nobody reaches this node at %s", f.Address.At), fmt.Sprintf("%d balai dialled it and did not find this node", f.Address.Lost))
 		},
 	},
 	{
 		code: "address.refused", severity: Mild, causes: []string{"network.down", "address.lost"}, known: addressed,
 		impact: nothingYet, step: "Mend advertise in the settings; another balai tries it before it counts.",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Address.Refused != "", "The address in the settings does not lead here", fmt.Sprintf("nobody found this node at %s; %s stays in force", f.Address.Refused, f.Address.At))
+			return findingIf(f.Address.Refused != "", "The address in the settings does not lead here", fmt.Sprintf("nobody found this node at %s; %s stays in force", f.Address.Refused, f.Address.At))
 		},
 	},
 	{
@@ -133,42 +133,42 @@ var groupChecks = []check{
 			if f.majorityLost() { // whether the line or the others are down, only people can find out
 				title = "The majority of the voters is lost: no other balai can be reached from here"
 			}
-			return one(cutOff(f) && len(f.Peers) > 1 && !deserted(f), title, fmt.Sprintf("none of %d balai was heard for %s", len(f.Peers), span(latest(f))))
+			return findingIf(cutOff(f) && len(f.Peers) > 1 && !deserted(f), title, fmt.Sprintf("none of %d balai was heard for %s", len(f.Peers), span(sinceLastContact(f))))
 		},
 	},
 	{
 		code:     "voter.silent",
 		severity: Mild,
-		causes:   append([]string{"quorum.lost"}, noWay...),
+		causes:   append([]string{"quorum.lost"}, connectionFaults...),
 		known:    peered,
 		call:     true,
 		impact:   "Handoffs to that balai wait; all else goes on.",
 		step:     "Telephone that balai: is its node on, is its line up?",
 		page:     "/simpul",
-		find:     quiet(true),
+		find:     silentPeers(true),
 	},
 	{
 		code:     "peer.silent",
 		severity: Mild,
-		causes:   noWay,
+		causes:   connectionFaults,
 		known:    peered,
 		call:     true,
 		impact:   "Handoffs to that balai wait; all else goes on.",
 		step:     "Telephone that balai: is its node on, is its line up?",
 		page:     "/simpul",
-		find:     quiet(false),
+		find:     silentPeers(false),
 	},
 	{
 		code:     "peer.torn",
 		severity: Mild,
 		after:    5 * time.Minute,
-		causes:   append([]string{"peer.unwell"}, noWay...),
+		causes:   append([]string{"peer.unwell"}, connectionFaults...),
 		known:    peered,
 		impact:   "Handoffs may take longer.",
 		step:     "Look whether a firewall lets long connections of the port between balai through.",
 		page:     "/simpul",
 		find: eachPeer(func(f Facts, p Peer) []finding { // only the leader hears all voters by the ledger
-			return one(p.Voter && f.Group.Leader == f.Balai && p.Ledger > f.silence() && p.Gossip >= 0 && p.Gossip < f.silence(),
+			return findingIf(p.Voter && f.Group.Leader == f.Balai && p.Ledger > f.silence() && p.Gossip >= 0 && p.Gossip < f.silence(),
 				fmt.Sprintf("%s is heard by gossip and not by the ledger", p.Code),
 				fmt.Sprintf("last heard by the ledger %s ago", span(p.Ledger)))
 		}),
@@ -177,14 +177,14 @@ var groupChecks = []check{
 		code:     "peer.unwell",
 		severity: Mild,
 		after:    time.Minute,
-		causes:   noWay,
+		causes:   connectionFaults,
 		known:    peered,
 		call:     true,
 		impact:   "Handoffs to that balai may wait; if it votes, one voter fewer can be counted on.",
 		step:     "Telephone that balai: its own node says what is wrong.",
 		page:     "/simpul",
 		find: eachPeer(func(f Facts, p Peer) []finding {
-			return one(p.Degraded && !p.Silent(f),
+			return findingIf(p.Degraded && !p.Silent(f),
 				fmt.Sprintf("%s says that it cannot do its work", p.Code),
 				"its disk, its ledger or its clock")
 		}),
@@ -192,55 +192,55 @@ var groupChecks = []check{
 	{
 		code:     "quorum.lost",
 		severity: Grave,
-		causes:   noWay,
+		causes:   connectionFaults,
 		known:    grouped,
 		call:     true,
 		impact:   onlyLocal,
 		step:     "Telephone the silent balai and have their nodes started; that is all it takes. Only if they are gone for good do the officers begin anew with what is left: serasi recover.",
 		page:     "/simpul",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.majorityLost(), "The majority of the voters is lost", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
+			return findingIf(f.majorityLost(), "The majority of the voters is lost", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
 	},
 	{
 		code:     "group.leaderless",
 		severity: Grave,
 		after:    2 * time.Minute,
-		causes:   append([]string{"quorum.lost", "ledger.halted"}, noWay...),
+		causes:   append([]string{"quorum.lost", "ledger.halted"}, connectionFaults...),
 		known:    grouped,
 		impact:   onlyLocal,
 		step:     "Wait for an election; if there is none, look at the voters.",
 		page:     "/konsensus",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Group.Leader == "", "Nobody leads the ledger", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
+			return findingIf(f.Group.Leader == "", "Nobody leads the ledger", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
 	},
 	{
 		code:     "quorum.thin",
 		severity: Mild,
 		after:    time.Minute,
-		causes:   append([]string{"voter.silent", "peer.unwell", "quorum.lost"}, noWay...),
+		causes:   append([]string{"voter.silent", "peer.unwell", "quorum.lost"}, connectionFaults...),
 		known:    peered,
 		impact:   nothingYet,
 		step:     "Get those voters back before another one fails.",
 		page:     "/konsensus",
 		find: func(f Facts, _ *History) []finding {
-			failed, left := spare(f)
-			found := one(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unwell", failed, f.Group.Voters))
+			failed, left := spareVoters(f)
+			found := findingIf(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unwell", failed, f.Group.Voters))
 			return graveIf(left <= 0, found)
 		},
 	},
 	{
 		code:     "group.elections",
 		severity: Mild,
-		causes:   append([]string{"disk.stalled", "disk.slow", "voter.silent", "clock.off"}, noWay...),
+		causes:   append([]string{"disk.stalled", "disk.slow", "voter.silent", "clock.off"}, connectionFaults...),
 		known:    grouped,
 		impact:   "Handoffs may take some seconds longer.",
 		step:     "Look at the lines and disks of the voters; a shaky line needs the profile wan.",
 		page:     "/konsensus",
 		find: func(_ Facts, h *History) []finding {
 			n := h.Elections()
-			return one(n >= 3, "The leader of the ledger changes often", fmt.Sprintf("%d elections in the last hour", n))
+			return findingIf(n >= 3, "The leader of the ledger changes often", fmt.Sprintf("%d elections in the last hour", n))
 		},
 	},
 	{
@@ -251,7 +251,7 @@ var groupChecks = []check{
 		step:     "Stop this node and let it return as a new incarnation; its cases stay.",
 		command:  "rejoin",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Group.Superseded, "The federation was recovered without this node", fmt.Sprintf("officers began a new group of voters; this node stopped at event %d", f.Group.Event))
+			return findingIf(f.Group.Superseded, "The federation was recovered without this node", fmt.Sprintf("officers began a new group of voters; this node stopped at event %d", f.Group.Event))
 		},
 	},
 	{
@@ -262,7 +262,7 @@ var groupChecks = []check{
 		step:     "Stop this node and let it return as a new incarnation; its cases stay.",
 		command:  "rejoin",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Group.Replaced, "This node comes from an earlier day", "its balai has begun anew since")
+			return findingIf(f.Group.Replaced, "This node comes from an earlier day", "its balai has begun anew since")
 		},
 	},
 	{
@@ -274,7 +274,7 @@ var groupChecks = []check{
 		step:     "Restart the node; if it halts again, keep a support bundle and ask for help.",
 		command:  "support",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Group.Halted != "", "The ledger is not followed here any more", "the log stopped: its last words are in the log of the node")
+			return findingIf(f.Group.Halted != "", "The ledger is not followed here any more", "the log stopped: its last words are in the log of the node")
 		},
 	},
 	{
@@ -285,7 +285,7 @@ var groupChecks = []check{
 		step:     "Do not restart. Keep a support bundle and tell the officers.",
 		command:  "support",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Group.Diverged || f.Group.Foreign, "This node's ledger differs from that of the others", fmt.Sprintf("at event %d", f.Group.Event))
+			return findingIf(f.Group.Diverged || f.Group.Foreign, "This node's ledger differs from that of the others", fmt.Sprintf("at event %d", f.Group.Event))
 		},
 	},
 	{
@@ -297,7 +297,7 @@ var groupChecks = []check{
 		step:     "Tell the officers and that balai at once: its disk or its administrator is not to be trusted.",
 		page:     "/simpul",
 		find: eachPeer(func(f Facts, p Peer) []finding {
-			return one(p.Odd || p.Forgot,
+			return findingIf(p.Odd || p.Forgot,
 				fmt.Sprintf("The history of %s differs from ours", p.Code),
 				fmt.Sprintf("it says that it has event %d", p.Event))
 		}),
@@ -306,7 +306,7 @@ var groupChecks = []check{
 		code: "version.old", severity: Grave, known: grouped,
 		impact: onlyLocal, step: "Upgrade this node to the version of the others.", command: "version",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Group.Newer, "This node is too old for the federation", fmt.Sprintf("it runs version %s", f.Version))
+			return findingIf(f.Group.Newer, "This node is too old for the federation", fmt.Sprintf("it runs version %s", f.Version))
 		},
 	},
 	{
@@ -318,7 +318,7 @@ var groupChecks = []check{
 		step:     "Upgrade the older of the two; what is new can be put in force only when all have it.",
 		command:  "version",
 		find: eachPeer(func(f Facts, p Peer) []finding {
-			return one(p.Version != "" && p.Version != f.Version,
+			return findingIf(p.Version != "" && p.Version != f.Version,
 				fmt.Sprintf("%s runs another version of the program", p.Code),
 				fmt.Sprintf("version %s there, and %s here", p.Version, f.Version))
 		}),
@@ -328,7 +328,7 @@ var groupChecks = []check{
 		severity: Mild,
 		after:    time.Minute,
 		known:    grouped,
-		causes:   append([]string{"ledger.halted", "version.old", "quorum.lost", "group.leaderless", "disk.stalled", "disk.slow"}, noWay...),
+		causes:   append([]string{"ledger.halted", "version.old", "quorum.lost", "group.leaderless", "disk.stalled", "disk.slow"}, connectionFaults...),
 		impact:   "What others did lately is not shown here yet.",
 		step:     "Wait; the node catches up by itself. Look at its line if the number grows.",
 		page:     "/konsensus",
@@ -337,33 +337,33 @@ var groupChecks = []check{
 			if f.Group.Newest > f.Group.Event {
 				behind = max(behind, f.Group.Newest-f.Group.Event)
 			}
-			return one(behind > cmp.Or(f.Behind, 1000), "This node is behind the ledger", fmt.Sprintf("%d entries are missing here", behind))
+			return findingIf(behind > cmp.Or(f.Behind, 1000), "This node is behind the ledger", fmt.Sprintf("%d entries are missing here", behind))
 		},
 	},
 	{
 		code:     "ledger.lease",
 		severity: Mild,
-		causes:   append([]string{"clock.off", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, noWay...),
+		causes:   append([]string{"clock.off", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, connectionFaults...),
 		known:    grouped,
 		impact:   "After 14 days without news only addenda are possible on cases that the ledger knows.",
 		step:     "Get the line to the other balai back.",
 		page:     "/simpul",
 		find: func(f Facts, _ *History) []finding {
 			old := f.Group.Applied
-			found := one(old > lease-4*24*time.Hour, "This node has long had no news of the ledger", fmt.Sprintf("the last event here is %s old", span(old)))
+			found := findingIf(old > lease-4*24*time.Hour, "This node has long had no news of the ledger", fmt.Sprintf("the last event here is %s old", span(old)))
 			return graveIf(old > lease, found)
 		},
 	},
 	{
 		code:     "node.restoring",
 		severity: Mild,
-		causes:   append([]string{"quorum.lost", "group.leaderless"}, noWay...),
+		causes:   append([]string{"quorum.lost", "group.leaderless"}, connectionFaults...),
 		known:    grouped,
 		impact:   "Cases that the ledger knows can be read and not yet edited.",
 		step:     "Wait until the node is level with the ledger.",
 		page:     "/konsensus",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Group.Restoring, "Back from a backup and not yet level with the ledger", fmt.Sprintf("at event %d of %d", f.Group.Event, max(f.Group.Event, f.Group.Newest)))
+			return findingIf(f.Group.Restoring, "Back from a backup and not yet level with the ledger", fmt.Sprintf("at event %d of %d", f.Group.Event, max(f.Group.Event, f.Group.Newest)))
 		},
 	},
 }

@@ -60,7 +60,7 @@ var workChecks = []check{
 		step:     "Decide for each whether it still holds.",
 		page:     "/antrean",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Work.Undecided > 0, "Commands wait for a decision", fmt.Sprintf("%d commands from before the restore", f.Work.Undecided))
+			return findingIf(f.Work.Undecided > 0, "Commands wait for a decision", fmt.Sprintf("%d commands from before the restore", f.Work.Undecided))
 		},
 	},
 	{
@@ -73,7 +73,7 @@ var workChecks = []check{
 		step:     "Restart the node; if it stays so, keep a support bundle.",
 		command:  "support",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Work.Unread > 10*time.Minute, "The inbox does not follow the ledger", fmt.Sprintf("an event of %s ago is not in it", span(f.Work.Unread)))
+			return findingIf(f.Work.Unread > 10*time.Minute, "The inbox does not follow the ledger", fmt.Sprintf("an event of %s ago is not in it", span(f.Work.Unread)))
 		},
 	},
 	{
@@ -85,7 +85,7 @@ var workChecks = []check{
 		step:     "Telephone the balai that sends it: its node must be on.",
 		page:     "/rujukan",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Work.Fetching > waitsLong, "A packet does not arrive", fmt.Sprintf("the oldest was accepted %s ago", span(f.Work.Fetching)))
+			return findingIf(f.Work.Fetching > waitsLong, "A packet does not arrive", fmt.Sprintf("the oldest was accepted %s ago", span(f.Work.Fetching)))
 		},
 	},
 	{
@@ -103,14 +103,14 @@ var workChecks = []check{
 				parts = append(parts, fmt.Sprintf("%s %d", stage, f.Work.Stuck[stage]))
 				total += f.Work.Stuck[stage]
 			}
-			return one(total > 0, "Handoffs are stuck", "by stage: "+strings.Join(parts, ", "))
+			return findingIf(total > 0, "Handoffs are stuck", "by stage: "+strings.Join(parts, ", "))
 		},
 	},
 	{
 		code: "answers.overdue", severity: Mild, causes: []string{"clock.off"}, known: working,
 		impact: "Another balai waits for our answer.", step: "Ask the head to answer what waits.", page: "/rujukan",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Work.Overdue > 0, "Offers wait for our answer", fmt.Sprintf("%d for two working days or longer", f.Work.Overdue))
+			return findingIf(f.Work.Overdue > 0, "Offers wait for our answer", fmt.Sprintf("%d for two working days or longer", f.Work.Overdue))
 		},
 	},
 	{
@@ -122,7 +122,7 @@ var workChecks = []check{
 		step:     "Wait for the next turn of the key; look at the outbox if it does not come.",
 		page:     "/antrean",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Work.SealKey > 8*24*time.Hour, "The sealing key is old", fmt.Sprintf("it was made %s ago; it should turn every week", span(f.Work.SealKey)))
+			return findingIf(f.Work.SealKey > 8*24*time.Hour, "The sealing key is old", fmt.Sprintf("it was made %s ago; it should turn every week", span(f.Work.SealKey)))
 		},
 	},
 	{
@@ -135,7 +135,7 @@ var workChecks = []check{
 		command:  "approve CODE --officer FILE",
 		page:     "/anggota",
 		find: func(f Facts, _ *History) []finding {
-			return one(f.Work.Approvals > 0, "A balai waits to be admitted", fmt.Sprintf("%d have asked and are not answered", f.Work.Approvals))
+			return findingIf(f.Work.Approvals > 0, "A balai waits to be admitted", fmt.Sprintf("%d have asked and are not answered", f.Work.Approvals))
 		},
 	},
 	{
@@ -173,7 +173,7 @@ var workChecks = []check{
 		page:     "/cadangan",
 		find: func(f Facts, _ *History) []finding {
 			b := f.Backup
-			return one(b.Age >= 0 && (b.Proven > 8*24*time.Hour || b.Proven < 0 && b.Lived > 8*24*time.Hour), "No backup was restored for a test lately", provenWords(b))
+			return findingIf(b.Age >= 0 && (b.Proven > 8*24*time.Hour || b.Proven < 0 && b.Lived > 8*24*time.Hour), "No backup was restored for a test lately", provenWords(b))
 		},
 	},
 }

@@ -8,8 +8,8 @@ import (
 	"serasi/node/casework"
 )
 
-// follow notes the figures whose movement tells something.
-func (h *History) follow(f Facts) {
+// sampleTrends notes the figures whose movement tells something.
+func (h *History) sampleTrends(f Facts) {
 	if f.Group != nil && f.Group.Term > 0 {
 		if n := len(h.terms); n == 0 || h.terms[n-1].n != f.Group.Term {
 			h.terms = append(h.terms, sample{f.Now, f.Group.Term})

@@ -64,13 +64,13 @@ type tally struct {
 	count uint64
 }
 
-// listener hears what the libraries tell. They know one listener a process, so
+// librarySink hears what the libraries tell. They know one listener a process, so
 // nodes that share a process share their figures.
-type listener map[string]*tally
+type librarySink map[string]*tally
 
-// listening is the listener of this process, from the first meter on.
-var listening = sync.OnceValue(func() listener {
-	l := listener{}
+// processSink is the listener of this process, from the first meter on.
+var processSink = sync.OnceValue(func() librarySink {
+	l := librarySink{}
 	for _, x := range libraries {
 		l[x.name] = &tally{kind: x.kind, desc: prometheus.NewDesc(x.name, x.help, nil, nil)}
 	}
@@ -82,7 +82,7 @@ var listening = sync.OnceValue(func() listener {
 	return l
 })
 
-func (l listener) hear(kind tallyKind, key []string, v float32) {
+func (l librarySink) hear(kind tallyKind, key []string, v float32) {
 	t := l[strings.Join(key, "_")]
 	if t == nil || t.kind != kind {
 		return
@@ -97,36 +97,38 @@ func (l listener) hear(kind tallyKind, key []string, v float32) {
 }
 
 // SetGauge and what follows implement metrics.MetricSink.
-func (l listener) SetGauge(key []string, v float32)    { l.hear(standing, key, v) }
-func (l listener) IncrCounter(key []string, v float32) { l.hear(growing, key, v) }
-func (l listener) AddSample(key []string, v float32)   { l.hear(sampled, key, v) }
+func (l librarySink) SetGauge(key []string, v float32)    { l.hear(standing, key, v) }
+func (l librarySink) IncrCounter(key []string, v float32) { l.hear(growing, key, v) }
+func (l librarySink) AddSample(key []string, v float32)   { l.hear(sampled, key, v) }
 
 // EmitKey drops what is neither counter, gauge nor sample.
-func (listener) EmitKey([]string, float32) {}
+func (librarySink) EmitKey([]string, float32) {}
 
 // SetGaugeWithLabels is SetGauge; figures with labels that tell them apart are
 // not among those listened to.
-func (l listener) SetGaugeWithLabels(key []string, v float32, _ []metrics.Label) { l.SetGauge(key, v) }
+func (l librarySink) SetGaugeWithLabels(key []string, v float32, _ []metrics.Label) {
+	l.SetGauge(key, v)
+}
 
 // IncrCounterWithLabels is IncrCounter.
-func (l listener) IncrCounterWithLabels(key []string, v float32, _ []metrics.Label) {
+func (l librarySink) IncrCounterWithLabels(key []string, v float32, _ []metrics.Label) {
 	l.IncrCounter(key, v)
 }
 
 // AddSampleWithLabels is AddSample.
-func (l listener) AddSampleWithLabels(key []string, v float32, _ []metrics.Label) {
+func (l librarySink) AddSampleWithLabels(key []string, v float32, _ []metrics.Label) {
 	l.AddSample(key, v)
 }
 
 // Describe implements prometheus.Collector.
-func (l listener) Describe(out chan<- *prometheus.Desc) {
+func (l librarySink) Describe(out chan<- *prometheus.Desc) {
 	for _, t := range l {
 		out <- t.desc
 	}
 }
 
 // Collect implements prometheus.Collector.
-func (l listener) Collect(out chan<- prometheus.Metric) {
+func (l librarySink) Collect(out chan<- prometheus.Metric) {
 	for _, t := range l {
 		t.mu.Lock()
 		sum, count := t.sum, t.count

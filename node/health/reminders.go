@@ -14,7 +14,7 @@ var reminders = []check{
 		page:     "/kalender",
 		find: func(f Facts, _ *History) []finding {
 			year := f.Work.Holidays
-			return one(year != 0, fmt.Sprintf("The holidays of %d are not entered yet", year), fmt.Sprintf("the calendar of this balai has no list for %d", year))
+			return findingIf(year != 0, fmt.Sprintf("The holidays of %d are not entered yet", year), fmt.Sprintf("the calendar of this balai has no list for %d", year))
 		},
 	},
 }

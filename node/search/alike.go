@@ -34,15 +34,17 @@ const (
 // A word is one word of a name, as written and as it sounds.
 type word struct{ text, key string }
 
-// A bearing is a name ready to be compared.
-type bearing struct {
+// A comparableName is a name ready to be compared.
+type comparableName struct {
 	own, father []word
 	baby        bool
 }
 
 func byText(a, b word) int { return strings.Compare(a.text, b.text) }
 
-func bearingOf(n name) bearing { return bearing{wordsAs(n.own), wordsAs(n.father), n.baby} }
+func comparableOf(n name) comparableName {
+	return comparableName{wordsAs(n.own), wordsAs(n.father), n.baby}
+}
 
 func wordsAs(texts []string) []word {
 	out := make([]word, len(texts))
@@ -57,7 +59,7 @@ func wordsAs(texts []string) []word {
 // contradicts another, and no more is left out than papers do. It gives none if
 // they are of two people for certain, as baby and mother, the sons of two
 // fathers, or two children by order of birth.
-func (x *Index) compareNames(a, b bearing) (points float32, same bool) {
+func (x *Index) compareNames(a, b comparableName) (points float32, same bool) {
 	if a.baby != b.baby || unnamed(a.own) || unnamed(b.own) || siblings(a.own, b.own) {
 		return 0, false
 	}
@@ -165,7 +167,7 @@ func (x *Index) match(a, b []word) (m matching) {
 func (x *Index) joined(m *matching, ones, parts *[]word) {
 	for i := 0; i < len(*ones); i++ {
 		one := (*ones)[i : i+1]
-		from, to := run(one, *parts)
+		from, to := findJoinedRun(one, *parts)
 		if to == 0 {
 			continue
 		}
@@ -176,8 +178,8 @@ func (x *Index) joined(m *matching, ones, parts *[]word) {
 	}
 }
 
-// run finds the neighbours in parts that make one if they are written together.
-func run(one, parts []word) (from, to int) {
+// findJoinedRun finds the neighbours in parts that make one if they are written together.
+func findJoinedRun(one, parts []word) (from, to int) {
 	for from = range parts {
 		for to = from + 2; to <= len(parts); to++ {
 			if oneSpelt(one, parts[from:to]) {
@@ -194,7 +196,7 @@ func oneSpelt(a, b []word) bool {
 		return false
 	}
 	p, q := keyOf(together(a)), keyOf(together(b))
-	return p == q || broadly(p, q)
+	return p == q || sameButVowels(p, q)
 }
 
 func together(words []word) string {

@@ -26,7 +26,7 @@ type dictionary struct {
 	words  []spelling // by wordID - firstWord
 	keyOf  map[string]keyID
 	keys   []sounding
-	sized  [maxLetters + 1]shelf // the keys by their length
+	sized  [maxLetters + 1]keyBucket // the keys by their length
 }
 
 type spelling struct {
@@ -39,9 +39,9 @@ type sounding struct {
 	people posting
 }
 
-// A shelf holds the keys of one length, one after the other, with what tells
+// A keyBucket holds the keys of one length, one after the other, with what tells
 // most of them apart at a glance: the letters they have and how they begin.
-type shelf struct {
+type keyBucket struct {
 	keys    []keyID
 	texts   []byte
 	letters []uint64

@@ -122,8 +122,8 @@ func (x *Index) alike(c Candidate, hide []casework.Secrecy) []lead {
 
 // A subject is one side of a comparison.
 type subject struct {
-	names       []bearing
-	mother      []bearing
+	names       []comparableName
+	mother      []comparableName
 	first, last int32 // birth, days since 1970
 	sex         byte
 	region      string
@@ -132,21 +132,21 @@ type subject struct {
 
 func subjectOf(c Candidate) subject {
 	s := subject{
-		mother: bearings(c.Mother),
+		mother: comparableNames(c.Mother),
 		first:  days(c.Born.First),
 		last:   days(c.Born.Last),
 		sex:    sexOf(c.Sex),
 		region: c.Region,
 	}
 	for _, n := range c.Names {
-		s.names = append(s.names, bearings(n)...)
+		s.names = append(s.names, comparableNames(n)...)
 	}
 	return s
 }
 
-func bearings(text string) (out []bearing) {
+func comparableNames(text string) (out []comparableName) {
 	for _, n := range parse(text) {
-		out = append(out, bearingOf(n))
+		out = append(out, comparableOf(n))
 	}
 	return out
 }
@@ -157,7 +157,7 @@ func (x *Index) subject(at uint32, nik bool) subject {
 	s := subject{first: r.bornFirst, last: r.bornLast, sex: r.sex, region: x.names.words[r.region], sameNIK: nik}
 	into, words := &s.names, (*[]word)(nil)
 	next := func() {
-		*into = append(*into, bearing{})
+		*into = append(*into, comparableName{})
 		words = &(*into)[len(*into)-1].own
 	}
 	for i, w := range x.records.of(r) {

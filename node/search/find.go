@@ -35,10 +35,10 @@ func (x *Index) Find(q Query) []Hit {
 		q.Limit = 20
 	}
 	q.Limit = min(q.Limit, MaxPage)
-	a := ask(q.Text)
+	a := parseQuery(q.Text)
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	w := x.want(q.Filter)
+	w := x.compileFilter(q.Filter)
 	if w.none {
 		return nil
 	}
@@ -66,7 +66,7 @@ func (x *Index) rank(hits []Hit, limit int) []Hit {
 
 // byNumber finds by a number, the whole one first. A number that is all there is
 // may be the end of a case number.
-func (x *Index) byNumber(n numeral, alone bool, w *want, limit int) []Hit {
+func (x *Index) byNumber(n numeral, alone bool, w *rowFilter, limit int) []Hit {
 	var hits []Hit
 	seen := map[uint32]bool{} // a NIK and a KK often begin alike
 	add := func(at uint32, round uint16, exact bool) bool {
@@ -100,7 +100,7 @@ type score struct {
 
 // byName finds by name in two passes: a rough score of all people that share a
 // sound with the query, then an exact one of the best.
-func (x *Index) byName(a asked, w *want, limit int) []Hit {
+func (x *Index) byName(a parsedQuery, w *rowFilter, limit int) []Hit {
 	p := x.plan(a)
 	if len(p.ways) == 0 {
 		return nil
@@ -119,9 +119,9 @@ func (x *Index) byName(a asked, w *want, limit int) []Hit {
 			scores = append(scores, sc)
 		}
 	}
-	slices.SortFunc(scores, x.likest)
-	scores = mix(scores, limit)
-	slices.SortFunc(scores, x.likest)
+	slices.SortFunc(scores, x.bySimilarity)
+	scores = diversify(scores, limit)
+	slices.SortFunc(scores, x.bySimilarity)
 	hits := make([]Hit, len(scores))
 	for i, sc := range scores {
 		hits[i] = Hit{x.ref(sc.at), float64(sc.like), "name"}
@@ -129,8 +129,8 @@ func (x *Index) byName(a asked, w *want, limit int) []Hit {
 	return hits
 }
 
-// likest orders by likeness, then the newest change first.
-func (x *Index) likest(a, b score) int {
+// bySimilarity orders by likeness, then the newest change first.
+func (x *Index) bySimilarity(a, b score) int {
 	if a.like != b.like {
 		return cmp.Compare(b.like, a.like)
 	}
@@ -141,10 +141,10 @@ func (x *Index) likest(a, b score) int {
 // more people of a liker one.
 const closeBy = 0.3
 
-// mix takes the first of the sorted scores, but of people of one and the same
+// diversify takes the first of the sorted scores, but of people of one and the same
 // name only a quarter of the page while other names are nearly as like. In a
 // town with a hundred Slamet, who typed Swlamet may mean Selamet.
-func mix(scores []score, limit int) []score {
+func diversify(scores []score, limit int) []score {
 	if len(scores) <= limit {
 		return scores
 	}

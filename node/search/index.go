@@ -273,13 +273,13 @@ func (x *Index) post(at uint32, record []wordID, change func(*posting, uint32)) 
 
 // facets enters row r in the sets that lists ask for, or takes it out.
 func (x *Index) facets(at uint32, r *row, in bool) {
-	turn(x.stages, r.stage, at, in)
-	turn(x.states, r.state, at, in)
-	turn(x.leads, r.lead, at, in)
-	turn(x.units, r.unit, at, in)
+	updateFacet(x.stages, r.stage, at, in)
+	updateFacet(x.states, r.state, at, in)
+	updateFacet(x.leads, r.lead, at, in)
+	updateFacet(x.units, r.unit, at, in)
 }
 
-func turn[K comparable](sets map[K]*posting, k K, at uint32, in bool) {
+func updateFacet[K comparable](sets map[K]*posting, k K, at uint32, in bool) {
 	p := sets[k]
 	if p == nil {
 		p = new(posting)

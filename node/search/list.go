@@ -47,7 +47,7 @@ func (x *Index) List(f Filter, cursor string, limit int) ([]Ref, string, error) 
 	}
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	w := x.want(f)
+	w := x.compileFilter(f)
 	if w.none {
 		return nil, "", nil
 	}
@@ -91,8 +91,8 @@ func (x *Index) ref(at uint32) Ref {
 // larger set is walked in the order of time instead.
 const maxSorted = 20_000
 
-// A want is a filter in the terms of the index.
-type want struct {
+// A rowFilter is a filter in the terms of the index.
+type rowFilter struct {
 	stage    casework.Stage
 	state    casework.State
 	lead     uint32
@@ -102,8 +102,8 @@ type want struct {
 	smallest *posting // the smallest set that holds all that fits, nil for everything
 }
 
-func (x *Index) want(f Filter) want {
-	w := want{stage: f.Stage, state: f.State}
+func (x *Index) compileFilter(f Filter) rowFilter {
+	w := rowFilter{stage: f.Stage, state: f.State}
 	narrow := func(p *posting) {
 		switch {
 		case p == nil:
@@ -135,14 +135,14 @@ func (x *Index) want(f Filter) want {
 }
 
 // fits reports whether the row at a place may be shown.
-func (w *want) fits(r *row) bool {
+func (w *rowFilter) fits(r *row) bool {
 	return !r.gone &&
 		(w.stage == 0 || r.stage == w.stage) && (w.state == 0 || r.state == w.state) &&
 		(w.lead == 0 || r.lead == w.lead) && (w.unit == 0 || r.unit == w.unit) && r.secrecy&w.hide == 0
 }
 
 // everything reports whether w lets all rows pass.
-func (w *want) everything() bool {
+func (w *rowFilter) everything() bool {
 	return w.stage == 0 && w.state == 0 && w.lead == 0 && w.unit == 0 && w.hide == 0
 }
 
@@ -200,7 +200,7 @@ func (x *Index) after(p position, m moment) bool {
 }
 
 // pageOf sorts what fits in a small set.
-func (x *Index) pageOf(set *posting, w *want, from position, limit int) []moment {
+func (x *Index) pageOf(set *posting, w *rowFilter, from position, limit int) []moment {
 	var page []moment
 	set.each(make([]uint32, 1024), func(places []uint32) {
 		for _, at := range places {
@@ -215,7 +215,7 @@ func (x *Index) pageOf(set *posting, w *want, from position, limit int) []moment
 }
 
 // walk goes back in time from a position until the page is full.
-func (x *Index) walk(w *want, from position, limit int) []moment {
+func (x *Index) walk(w *rowFilter, from position, limit int) []moment {
 	var page []moment
 	end := sort.Search(len(x.order), func(i int) bool { return !x.after(from, x.order[i]) })
 	for i := end - 1; i >= 0 && len(page) < limit; i-- {

@@ -49,7 +49,7 @@ const (
 )
 
 // plan looks the words of a query up in the dictionary.
-func (x *Index) plan(a asked) plan {
+func (x *Index) plan(a parsedQuery) plan {
 	p := plan{year: a.year, like: map[keyID][]meaning{}}
 	for i, w := range a.words {
 		p.terms = append(p.terms, term{text: w, match: newMatcher(w)})

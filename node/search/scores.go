@@ -75,7 +75,7 @@ const (
 // best returns the places of about n people with the highest sums that w lets
 // pass. Short names win over long ones that hold the same words. Of too many
 // with the same sum it takes every so many, so that no name crowds out another.
-func (s *scratch) best(x *Index, w *want, n int) []uint32 {
+func (s *scratch) best(x *Index, w *rowFilter, n int) []uint32 {
 	var histogram [steps]int32
 	all := w.everything()
 	for _, at := range s.met {

@@ -105,7 +105,7 @@ func parsePart(fields []string, another bool) []name {
 		return nil
 	}
 	var out []name
-	r := reading{another: another}
+	r := nameParser{another: another}
 	for i, f := range fields {
 		next := ""
 		if i+1 < len(fields) {
@@ -116,7 +116,7 @@ func parsePart(fields []string, another bool) []name {
 			r.comma = true
 		case aliases[bare] || f == "al." && i > 0:
 			out = r.close(out)
-			r = reading{another: true}
+			r = nameParser{another: true}
 		case (bare == "an" || bare == "anak") && mothers[next] && len(r.own) == 0:
 			r.baby = true
 		default:
@@ -128,8 +128,8 @@ func parsePart(fields []string, another bool) []name {
 
 func isNumber(w string) bool { return w[0] >= '0' && w[0] <= '9' }
 
-// A reading is a name while it is read.
-type reading struct {
+// A nameParser is a name while it is read.
+type nameParser struct {
 	name
 	dropped []string // titles, to be the name if nothing else is left
 	another bool     // an alias
@@ -139,7 +139,7 @@ type reading struct {
 }
 
 // word takes one written word, dots included.
-func (r *reading) word(f string, more bool) {
+func (r *nameParser) word(f string, more bool) {
 	bare := strings.ReplaceAll(f, ".", "")
 	inner := strings.Contains(strings.Trim(f, "."), ".")
 	switch {
@@ -162,7 +162,7 @@ func (r *reading) word(f string, more bool) {
 }
 
 // plainWord takes one word without dots inside.
-func (r *reading) plainWord(w string, dot, more bool) {
+func (r *nameParser) plainWord(w string, dot, more bool) {
 	first := len(r.own) == 0
 	switch {
 	case r.baby && !r.inBin && twins[w] != "" && (r.twin || !more):
@@ -197,7 +197,7 @@ func (r *reading) plainWord(w string, dot, more bool) {
 	r.twin = false
 }
 
-func (r *reading) keep(w string) {
+func (r *nameParser) keep(w string) {
 	if len(r.own)+len(r.father) >= maxWords {
 		return
 	}
@@ -210,7 +210,7 @@ func (r *reading) keep(w string) {
 
 // keepSplit keeps w, with Abdul apart from what it was joined to: Abdurrahman
 // is Abdul Rahman. Abdullah is one word.
-func (r *reading) keepSplit(w string) {
+func (r *nameParser) keepSplit(w string) {
 	if w[0] == 'm' && len(w) >= 6 && muhammadKeys[keyOf(w)] {
 		r.keep(muhammadWord)
 		return
@@ -235,7 +235,7 @@ func (r *reading) keepSplit(w string) {
 }
 
 // close ends a name and adds it to out, if it is one.
-func (r *reading) close(out []name) []name {
+func (r *nameParser) close(out []name) []name {
 	if len(r.own) == 0 && len(r.father) == 0 && !r.baby && !r.another && !r.nobody(r.dropped) {
 		r.own = r.dropped
 	}
@@ -249,6 +249,6 @@ func (r *reading) close(out []name) []name {
 }
 
 // nobody reports whether all words are placeholders.
-func (r *reading) nobody(words []string) bool {
+func (r *nameParser) nobody(words []string) bool {
 	return !slices.ContainsFunc(words, func(w string) bool { return !placeholders[w] })
 }

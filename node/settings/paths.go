@@ -45,16 +45,16 @@ func (r *Reading) Find(file string) (found map[string]string) {
 			continue
 		}
 		if !filepath.IsAbs(path) {
-			if near := filepath.Join(dir, path); there(near) || path[0] == '.' && !there(path) {
+			if near := filepath.Join(dir, path); exists(near) || path[0] == '.' && !exists(path) {
 				set(near)
 			}
 			continue
 		}
-		if there(path) {
+		if exists(path) {
 			continue
 		}
 		for _, near := range []string{filepath.Join(dir, filepath.Base(path)), filepath.Join(dir, "..", filepath.Base(path))} {
-			if there(near) {
+			if exists(near) {
 				set(near)
 				if found == nil {
 					found = map[string]string{}
@@ -67,7 +67,7 @@ func (r *Reading) Find(file string) (found map[string]string) {
 	return found
 }
 
-func there(path string) bool {
+func exists(path string) bool {
 	_, err := os.Stat(path)
 	return err == nil
 }

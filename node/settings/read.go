@@ -22,8 +22,8 @@ type Sources struct {
 	Flags map[string]string // what was typed, by name of the key
 }
 
-// elsewhere are the variables that the command line reads by itself.
-var elsewhere = []string{"SERASI_DIR", "SERASI_URL", "SERASI_TOKEN", "SERASI_LANG", "SERASI_CONFIG"}
+// commandLineVariables are the variables that the command line reads by itself.
+var commandLineVariables = []string{"SERASI_DIR", "SERASI_URL", "SERASI_TOKEN", "SERASI_LANG", "SERASI_CONFIG"}
 
 // A Reading is settings and where each came from.
 type Reading struct {
@@ -52,7 +52,7 @@ func Read(src Sources) (Reading, error) {
 	r.file(src.File, src.Text)
 	for _, line := range src.Env {
 		name, v, _ := strings.Cut(line, "=")
-		if v == "" || !strings.HasPrefix(name, "SERASI_") || slices.Contains(elsewhere, name) {
+		if v == "" || !strings.HasPrefix(name, "SERASI_") || slices.Contains(commandLineVariables, name) {
 			continue
 		}
 		i := slices.IndexFunc(keys, func(k Key) bool { return k.Variable() == name })
@@ -144,7 +144,7 @@ func (s Settings) Text() []byte {
 
 func plain(v value) any {
 	switch v := v.(type) {
-	case yes:
+	case boolValue:
 		return *v.to
 	case count:
 		return *v.to

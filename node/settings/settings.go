@@ -54,7 +54,7 @@ func (k Key) Default() string {
 
 // Switch reports whether the key is yes or no.
 func (k Key) Switch() bool {
-	_, is := k.at(&Settings{}).(yes)
+	_, is := k.at(&Settings{}).(boolValue)
 	return is
 }
 
@@ -115,19 +115,19 @@ var keys = []Key{
 		ID:   "HTTP biasa, hanya di alamat loopback",
 		EN:   "plain HTTP, on a loopback address only",
 		old:  "insecureHTTP",
-		at:   func(s *Settings) value { return yes{&s.InsecureHTTP} },
+		at:   func(s *Settings) value { return boolValue{&s.InsecureHTTP} },
 	},
 	{
 		Name: "hsts",
 		ID:   "peramban mengingat setahun: nama komputer ini hanya HTTPS, di semua porta",
 		EN:   "browsers remember for a year that this host name has HTTPS only, on every port",
-		at:   func(s *Settings) value { return yes{&s.HSTS} },
+		at:   func(s *Settings) value { return boolValue{&s.HSTS} },
 	},
 	{
 		Name: "rehearsal",
 		ID:   "simpul latihan: cepat dan murah, bukan untuk data sungguhan",
 		EN:   "a node to practise with: quick and cheap, not for real data",
-		at:   func(s *Settings) value { return yes{&s.Rehearsal} },
+		at:   func(s *Settings) value { return boolValue{&s.Rehearsal} },
 	},
 	{Name: "log-level", ID: "debug, info, warn, error", EN: "debug, info, warn, error", Live: true,
 		at: func(s *Settings) value { return choice{&s.LogLevel, []string{"debug", "info", "warn", "error"}} }},

@@ -40,10 +40,10 @@ func (v choice) Set(s string) error {
 	return nil
 }
 
-type yes struct{ to *bool }
+type boolValue struct{ to *bool }
 
-func (v yes) String() string { return strconv.FormatBool(*v.to) }
-func (v yes) Set(s string) error {
+func (v boolValue) String() string { return strconv.FormatBool(*v.to) }
+func (v boolValue) Set(s string) error {
 	if s != "true" && s != "false" {
 		return errors.New("must be true or false")
 	}

@@ -67,9 +67,9 @@ var errEndpoint = errors.New("must be https://host:port; plain http is only for 
 // long the end of a node waits for the last of them, which go in two parcels at
 // most. A collector that is away holds nobody up.
 const (
-	patience = time.Second
-	most     = 2048
-	farewell = 4 * time.Second
+	sendTimeout  = time.Second
+	maxSpans     = 2048
+	closeTimeout = 4 * time.Second
 )
 
 // New returns a tracer, nil without an endpoint. It connects in the background:
@@ -82,14 +82,14 @@ func New(c Config) (*Tracer, error) {
 		return nil, fmt.Errorf("endpoint of traces: %w", err)
 	}
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { c.Log.Debug("traces are not told", "err", err) }))
-	exporter, err := otlptracegrpc.New(context.Background(), otlptracegrpc.WithEndpointURL(c.Endpoint), otlptracegrpc.WithTimeout(patience))
+	exporter, err := otlptracegrpc.New(context.Background(), otlptracegrpc.WithEndpointURL(c.Endpoint), otlptracegrpc.WithTimeout(sendTimeout))
 	if err != nil {
 		return nil, fmt.Errorf("traces: %w", err)
 	}
 	who := resource.NewSchemaless(
 		attribute.String("service.name", "serasi"), attribute.String("service.version", c.Version), attribute.String("service.instance.id", c.Balai))
-	p := sdk.NewTracerProvider(sdk.WithResource(who), sdk.WithIDGenerator(numbers{}), sdk.WithSampler(sdk.AlwaysSample()),
-		sdk.WithBatcher(exporter, sdk.WithBatchTimeout(patience), sdk.WithMaxQueueSize(most), sdk.WithMaxExportBatchSize(most)))
+	p := sdk.NewTracerProvider(sdk.WithResource(who), sdk.WithIDGenerator(idGenerator{}), sdk.WithSampler(sdk.AlwaysSample()),
+		sdk.WithBatcher(exporter, sdk.WithBatchTimeout(sendTimeout), sdk.WithMaxQueueSize(maxSpans), sdk.WithMaxExportBatchSize(maxSpans)))
 	return &Tracer{provider: p, tracer: p.Tracer("serasi")}, nil
 }
 
@@ -98,7 +98,7 @@ func (t *Tracer) Close() {
 	if t == nil {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), farewell)
+	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
 	_ = t.provider.Shutdown(ctx) // what could not be told is lost, and no work with it
 }
@@ -142,19 +142,19 @@ func rootOf(id []byte) trace.SpanID {
 
 type rootKey struct{}
 
-// numbers gives spans their numbers: that of the first step is known to all.
-type numbers struct{}
+// idGenerator gives spans their numbers: that of the first step is known to all.
+type idGenerator struct{}
 
-func (numbers) NewIDs(ctx context.Context) (trace.TraceID, trace.SpanID) {
+func (idGenerator) NewIDs(ctx context.Context) (trace.TraceID, trace.SpanID) {
 	if root, is := ctx.Value(rootKey{}).(trace.SpanContext); is {
 		return root.TraceID(), root.SpanID()
 	}
 	var id trace.TraceID
 	_, _ = rand.Read(id[:])
-	return id, numbers{}.NewSpanID(ctx, id)
+	return id, idGenerator{}.NewSpanID(ctx, id)
 }
 
-func (numbers) NewSpanID(context.Context, trace.TraceID) (id trace.SpanID) {
+func (idGenerator) NewSpanID(context.Context, trace.TraceID) (id trace.SpanID) {
 	_, _ = rand.Read(id[:])
 	return id
 }

@@ -11,8 +11,8 @@ const (
 	maxTerms = 8   // words of a query that count
 )
 
-// An asked is a query taken apart.
-type asked struct {
+// A parsedQuery is a query taken apart.
+type parsedQuery struct {
 	words   []string
 	typing  bool // the last word may be unfinished
 	numbers []numeral
@@ -21,10 +21,10 @@ type asked struct {
 	onlyNumber bool
 }
 
-// ask takes a query apart: words, numbers and a year of birth.
-func ask(text string) asked {
+// parseQuery takes a query apart: words, numbers and a year of birth.
+func parseQuery(text string) parsedQuery {
 	text = strings.TrimLeft(cut(text, maxQuery), " ")
-	var a asked
+	var a parsedQuery
 	if n, ok := readNumber(strings.TrimSpace(text)); ok {
 		a.numbers = append(a.numbers, n)
 		if n.letters == "" {

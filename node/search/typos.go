@@ -47,11 +47,11 @@ func alikeness(a, b word, beside bool) (like float32) {
 	switch {
 	case a.text == b.text:
 		return 1
-	case a.key == b.key, sameBirth(a.text, b.text), broadly(a.key, b.key), shortened(a.text, b.text), shortened(b.text, a.text):
+	case a.key == b.key, sameBirth(a.text, b.text), sameButVowels(a.key, b.key), shortened(a.text, b.text), shortened(b.text, a.text):
 		like = 1
 	case slip(a, b, beside):
 		like = alikeWord
-	case min(len(a.key), len(b.key)) >= 5 && nearly(a.key, b.key):
+	case min(len(a.key), len(b.key)) >= 5 && oneLetterApart(a.key, b.key):
 		like = nearWord
 	}
 	if like > 0 && tellApart(a, b) {
@@ -60,8 +60,8 @@ func alikeness(a, b word, beside bool) (like float32) {
 	return like
 }
 
-// nearly reports whether two sounds are one letter apart.
-func nearly(a, b string) bool {
+// oneLetterApart reports whether two sounds are one letter apart.
+func oneLetterApart(a, b string) bool {
 	_, ok := difference(a, b)
 	return ok
 }
@@ -100,9 +100,9 @@ func differ(a, b, p, q string) bool {
 	return false
 }
 
-// broadly reports whether two long sounds are one but for the vowels that a
+// sameButVowels reports whether two long sounds are one but for the vowels that a
 // name has in several regions: Kartarejo and Kartorejo, Yohanis and Yohanes.
-func broadly(a, b string) bool {
+func sameButVowels(a, b string) bool {
 	if len(a) != len(b) || len(a) < 5 {
 		return false
 	}
