@@ -15,7 +15,7 @@ import (
 	"serasi/node"
 )
 
-// app is one run of the program. One goroutine uses it, but for tell.
+// app is one run of the program. One goroutine uses it, except for tell.
 type app struct {
 	stdin  *bufio.Reader
 	stdout io.Writer
@@ -35,8 +35,8 @@ type app struct {
 	noInput   bool
 	yes       bool
 
-	moved   []string // what was told of files that moved with their folder
-	created []string // files to take away again if the verb fails
+	moved   []string // notices already printed about files that moved with their folder
+	created []string // files to remove if the verb fails
 	dry     bool     // the verb makes a node only to throw it away
 	goesOn  bool     // the verb makes a node and then runs it
 	makes   bool     // the verb makes a node, with a root key of its own
@@ -63,7 +63,7 @@ func newApp(args []string, stdin io.Reader, stdout, stderr io.Writer) *app {
 	return a
 }
 
-// language is asked for before the command line is read, because the help
+// language is chosen before cobra parses the command line, because the help
 // depends on it: --lang, else the environment, else Indonesian.
 func language(args []string) string {
 	for i, arg := range args {
@@ -93,7 +93,7 @@ func (a *app) t(id, en string) string {
 	return id
 }
 
-// code says a word that programs read, such as offered, to a person.
+// code translates a coded value, such as offered, for people.
 func (a *app) code(word string) string { return node.Language(a.lang).Words(word) }
 
 // root is the whole tree of commands.
@@ -136,7 +136,7 @@ func (a *app) root() *cobra.Command {
 	return root
 }
 
-// explainArgErrors has each verb name the words that it takes when it gets others.
+// explainArgErrors makes each verb name its arguments when it gets the wrong number of them.
 func (a *app) explainArgErrors(verbs *cobra.Command) {
 	for _, verb := range verbs.Commands() {
 		a.explainArgErrors(verb)

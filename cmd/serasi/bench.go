@@ -14,7 +14,7 @@ import (
 	"serasi/node/nodetest/cable"
 )
 
-// bench is what the benchmarks are told.
+// bench holds the flags of the benchmarks.
 type bench struct {
 	seconds         float64
 	at              string

@@ -30,10 +30,10 @@ type finding struct {
 type fleet struct {
 	*demo
 	founding time.Duration // from the first node's charter to the last one's approval
-	news     func(finding) // told each figure as it is known
+	news     func(finding) // called with each figure as soon as it is measured
 }
 
-// note keeps figures, and tells them at once: the rest may take long.
+// note collects figures and prints them at once: the rest may take long.
 func (f *fleet) note(all *[]finding, more ...finding) {
 	for _, one := range more {
 		f.news(one)
@@ -156,7 +156,7 @@ func (f *fleet) status(ctx context.Context, code string) (client.Status, error) 
 	return f.as(code, admin).NodeStatus(ctx)
 }
 
-// leader is the node that leads, by its own word.
+// leader returns the node that reports itself as the leader.
 func (f *fleet) leader(ctx context.Context) (string, error) {
 	for _, n := range f.state.Nodes {
 		if s, err := f.status(ctx, n.Code); err == nil && s.Raft.Role == "leader" {
@@ -184,7 +184,7 @@ func (f *fleet) scrape(ctx context.Context, code string) (map[string]float64, er
 }
 
 // residentMemory is the memory of a process that is in RAM now, in bytes. Pages of
-// files are the program itself and what of the database was read of late; the
+// files are the program itself and the recently read parts of the database; the
 // system takes them back whenever it needs room.
 type residentMemory struct{ own, files uint64 }
 

@@ -42,7 +42,7 @@ func (f *fleet) idle(ctx context.Context, profile string, window time.Duration) 
 	if err := f.restartAll(ctx); err != nil {
 		return nil, err
 	}
-	// All know each other, and what is only said at the start has been said.
+	// Wait until all nodes know each other and the traffic of their start is over.
 	if err := f.waitForVoters(ctx); err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func (f *fleet) sent(ctx context.Context) (map[string]map[string]float64, error)
 	return out, nil
 }
 
-// daily makes of two counts what a node sends in a day, and of the busiest node.
+// daily extrapolates from two counts what the median and the busiest node send in a day.
 func (f *fleet) daily(before, after map[string]map[string]float64, window time.Duration) (all []finding, err error) {
 	for proto, at := range after {
 		var rates []float64

@@ -26,8 +26,7 @@ func (a *app) poorLine(cmd *cobra.Command, p *cable.Poor) {
 	cmd.Flags().DurationVar(&p.Severed, "cut", 5*time.Second, a.t("lama putus", "how long a cut lasts"))
 }
 
-// checkLine refuses a line that is none, and returns the other with its rate in
-// bytes.
+// checkLine validates the flags of a line, and returns it with its rate in bytes.
 func (a *app) checkLine(p cable.Poor) (cable.Poor, error) {
 	switch {
 	case p.Rate < 1 || p.Rate > 1_000_000:
@@ -87,8 +86,8 @@ func (a *app) dayAway(cmd *cobra.Command, day *int) {
 	cmd.Flags().IntVar(day, "day", 300, a.t("kejadian buku besar selama satu balai absen sehari; 0: tidak diukur", "events of the ledger while a balai was away for a day; 0: not measured"))
 }
 
-// line puts the fleet on poor lines, as it runs in the field, and has handoffs
-// go all their way there.
+// line puts the fleet on poor lines, as it runs in the field, and runs handoffs from offer
+// to receipt.
 func (f *fleet) line(ctx context.Context, profile string, p cable.Poor, handoffs, atOnce, size int) ([]finding, error) {
 	l, err := f.newLoad(ctx, len(f.state.Nodes), handoffs)
 	if err != nil {
@@ -118,7 +117,7 @@ func (f *fleet) line(ctx context.Context, profile string, p cable.Poor, handoffs
 	return append([]finding{first}, all...), err
 }
 
-// attach puts a document that cannot be made smaller into each case.
+// attach puts an incompressible document into each case.
 func (l *load) attach(ctx context.Context, size int) error {
 	for range len(l.ready) {
 		s := <-l.ready
@@ -134,7 +133,7 @@ func (l *load) attach(ctx context.Context, size int) error {
 	return nil
 }
 
-// network is the poor lines between all nodes, and who cuts them.
+// network is the poor lines between all nodes, and the goroutines that cut them.
 type network struct {
 	pairs [][2]*cable.Cable
 	cuts  atomic.Int64

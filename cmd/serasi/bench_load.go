@@ -127,8 +127,7 @@ func (l *load) sendOne(ctx context.Context, s sending) (client.Handoff, error) {
 	return l.until(ctx, s.from, h.ID, "the tick of the destination's node", func(h client.Handoff) bool { return !h.Ticks.Delivered.IsZero() })
 }
 
-// percentiles is the median and the bad end of figures, of which there is one at
-// least.
+// percentiles returns the p50 and p99 of figures; there must be at least one.
 func percentiles(name, unit, note string, all []float64) []finding {
 	slices.Sort(all)
 	return []finding{

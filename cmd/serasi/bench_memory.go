@@ -29,7 +29,7 @@ func (a *app) benchMemory() *cobra.Command {
 }
 
 // memory fills the node while it is stopped, starts it as in the field, and
-// weighs the process until it weighs no less.
+// samples the memory of the process for two minutes.
 func (f *fleet) memory(ctx context.Context, cases int) ([]finding, error) {
 	if err := f.stopAll(); err != nil {
 		return nil, err

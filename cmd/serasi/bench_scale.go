@@ -56,7 +56,7 @@ func (a *app) benchScale() *cobra.Command {
 	})
 }
 
-// scale takes the measure of a fleet that has just been founded.
+// scale measures a fleet that has just been founded.
 func (f *fleet) scale(ctx context.Context, handoffs int, atOnce []int, idle time.Duration) ([]finding, error) {
 	n := len(f.state.Nodes)
 	note := fmt.Sprintf("%d nodes", n)
@@ -75,7 +75,7 @@ func (f *fleet) scale(ctx context.Context, handoffs int, atOnce []int, idle time
 	if err := f.stopAll(); err != nil {
 		return out, err
 	}
-	f.real, f.level = true, "debug" // what gossip suspects is told at this level
+	f.real, f.level = true, "debug" // gossip logs its suspicions at this level
 	began := time.Now()
 	if err := f.restartAll(ctx); err != nil {
 		return out, err
@@ -109,7 +109,7 @@ func (f *fleet) restartAll(ctx context.Context) error {
 }
 
 // agree waits until every node names the same leader, has the same history, and
-// holds all others for alive, and returns how long that took.
+// considers all others alive, and returns how long that took.
 func (f *fleet) agree(ctx context.Context) (time.Duration, error) {
 	began := time.Now()
 	var odd error
@@ -200,7 +200,7 @@ func (f *fleet) readCounters(ctx context.Context) (s fleetCounters, err error) {
 
 // steady leaves the nodes alone, and tells what they did meanwhile.
 func (f *fleet) steady(ctx context.Context, idle time.Duration) ([]finding, error) {
-	if err := pause(ctx, min(30*time.Second, idle)); err != nil { // what is only said at the start has been said
+	if err := pause(ctx, min(30*time.Second, idle)); err != nil { // lets the traffic of the start end
 		return nil, err
 	}
 	before, err := f.readCounters(ctx)
@@ -241,8 +241,7 @@ func (f *fleet) countInLogs(from map[string]int64, words string) (n int, err err
 	return n, nil
 }
 
-// rates are the bytes an hour and the processor's time, by what a node is to
-// the ledger.
+// rates are the bytes an hour and the processor's time, by the Raft role of the nodes.
 func rates(before, after fleetCounters, window time.Duration, note string) (out []finding) {
 	for _, role := range []struct{ is, called string }{{"leader", "the leader"}, {"follower", "a voter"}, {"learner", "a non-voter"}} {
 		var busy []float64

@@ -12,8 +12,8 @@ import (
 	"serasi/node/client"
 )
 
-// newAccount is what somebody says who sets up their account at the terminal, behind the
-// same link that a browser opens.
+// newAccount holds the answers of a person who sets up an account at the terminal, through
+// the same link that a browser opens.
 type newAccount struct {
 	name, login, pass string // pass is a file
 	stepUp            bool

@@ -31,9 +31,9 @@ func (a *app) configCheck() *cobra.Command {
 	return cmd
 }
 
-// allFaults reads the settings and tells all that is wrong with them in one round:
-// names and units, then addresses, then the files they name. A setting with a fault of
-// its own is looked at no further.
+// allFaults reads the settings and tells all that is wrong with them in one round: names
+// and units, then addresses, then the files they name. It skips the later checks of a
+// setting that failed an earlier one.
 func (a *app) allFaults(cmd *cobra.Command) (node.Config, error) {
 	c, form := a.loadSettings(cmd)
 	if f := (*failure)(nil); errors.As(form, &f) { // there is no file to read

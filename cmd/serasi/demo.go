@@ -31,8 +31,8 @@ type demo struct {
 	real    bool                      // nodes as in the field, not as in a rehearsal
 	level   string                    // of the nodes' logs; info if empty
 	env     []string                  // of the nodes, beside one's own
-	program func(balai string) string // that a node runs, if not this one
-	day     time.Time                 // that the nodes believe it is; today if zero
+	program func(balai string) string // the program that a node runs, if not this one
+	day     time.Time                 // the date on the nodes' clocks; today if zero
 	state   *demoState
 
 	mu       sync.Mutex // guards children
@@ -45,8 +45,8 @@ type demoFlags struct {
 	dir               string
 	port              int
 	once, keep, again bool
-	program           func(balai string) string // that a node runs, if not this one
-	day               time.Time                 // that they believe it is, if not today
+	program           func(balai string) string // the program that a node runs, if not this one
+	day               time.Time                 // the date on the nodes' clocks; today if zero
 }
 
 func (a *app) demoVerb() *cobra.Command {
@@ -105,7 +105,7 @@ func (a *app) demo(ctx context.Context, w demoFlags) error {
 }
 
 // relaxedGC lets nodes that do eleven weeks of work in seconds use more memory for
-// it and less time, unless somebody has chosen.
+// it and less time, unless the user has set GOGC.
 func relaxedGC() []string {
 	if os.Getenv("GOGC") != "" {
 		return nil

@@ -41,7 +41,7 @@ type entry struct {
 	Say      json.RawMessage   // body
 	File     string            // a table, in place of a body
 	Keep     map[string]string // names for fields of the answer
-	Soon     bool              // what it is about comes over the line first
+	Soon     bool              // retry until its record has arrived from another balai
 	Refused  bool              // the call waits for a second person, so 403 is the right answer
 	Register string            // key of an invented person
 	Scene    string

@@ -192,7 +192,7 @@ func (d *demo) replaceBusyPorts() error {
 }
 
 // readdress writes into the settings of each node where it stands now: the
-// folder may have been moved, and ports passed over.
+// folder may have been moved, and busy ports replaced.
 func (d *demo) readdress() error {
 	peers := ""
 	if d.state.Moved { // the ledger lists where they were founded

@@ -16,7 +16,7 @@ import (
 	"serasi/node"
 )
 
-// initFlags is what init is told.
+// initFlags holds the flags of init.
 type initFlags struct {
 	code, zone  string
 	officers    []string
@@ -128,9 +128,9 @@ func belongsToNode(e os.DirEntry) bool {
 	return e.Name() == settingsFile || e.Name() == oldSettingsFile || e.Name() == "node.db"
 }
 
-// makeNew is make for a node that was nowhere before: default ports on which something
-// else listens are passed over, and those it gets are kept in its settings. Ports that
-// somebody asked for stay as they are, and run says that they are taken.
+// makeNew is makeNode for a new node: default ports on which something else
+// listens are replaced by free ones, which go into its settings. Ports that the operator
+// chose stay, and run reports if they are taken.
 func (a *app) makeNew(cmd *cobra.Command, do func(node.Config) (node.Made, error)) (node.Made, error) {
 	a.movesPorts = true
 	return a.makeNode(cmd, do)
@@ -173,7 +173,7 @@ func freeFrom(addr string) string {
 }
 
 // makeNode prepares the folder, which is empty or not there, lets do fill it, and
-// keeps the settings. What it made is taken away again if do fails.
+// keeps the settings. It removes what it made if do fails.
 func (a *app) makeNode(cmd *cobra.Command, do func(node.Config) (node.Made, error)) (made node.Made, err error) {
 	if a.dry {
 		return a.rehearse(cmd, do)
@@ -280,7 +280,7 @@ func (a *app) showMade(made node.Made) error {
 	return err
 }
 
-// check refuses what goes with no backup, or what the backup says itself.
+// check refuses --recovery without a backup, and flags whose values the backup already holds.
 func (o origin) check(a *app, cmd *cobra.Command) error {
 	if o.from == "" && o.recovery != "" {
 		return usage("--recovery", "%s", a.t("hanya bersama --from", "only with --from"))

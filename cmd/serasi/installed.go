@@ -14,8 +14,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// installed is yes in a program that was built for the package. Others, those of
-// tests above all, leave alone the node of the machine that they run on.
+// installed is yes in a program that was built for the package. Other builds, above all
+// those of tests, never touch the machine's installed node.
 var installed string
 
 // Where the package keeps its node, and systemd the secrets that it encrypted.
@@ -43,7 +43,7 @@ func ofPackage(dir string) bool {
 // offline is for a verb that opens the data itself, because its node is down or
 // not there yet. If systemd keeps the root key, only a unit gets to see it: the
 // verb then runs as one. A new node gets a new root key. The package's node
-// stands still for the verb, and runs once it is done.
+// stops for the verb, and runs once it is done.
 func (a *app) offline(cmd *cobra.Command, fresh bool) *cobra.Command {
 	do := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -76,7 +76,7 @@ func (a *app) offline(cmd *cobra.Command, fresh bool) *cobra.Command {
 }
 
 // withNodeStopped runs a verb while the package's node does not, and starts the node
-// afterwards: if it ran before, or if the verb has made it what it is now.
+// afterwards: if it ran before, or if the verb created or changed it.
 func (a *app) withNodeStopped(ctx context.Context, fresh, looks bool, do func() error) error {
 	ran := exec.Command("systemctl", "is-active", "--quiet", unit).Run() == nil
 	if ran && !fresh {
@@ -133,11 +133,11 @@ func (a *app) systemctl(words ...string) error {
 	return nil
 }
 
-// ensureCredential sees to it that there is a root key for a unit.
+// ensureCredential makes sure that systemd has a root key for the unit.
 func (a *app) ensureCredential(name string, fresh bool) error {
 	path := filepath.Join(credentials, name)
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
-		return nil // if it may not be seen, systemd says why
+		return nil // if it is unreadable, systemd reports why
 	}
 	encrypt := []string{"encrypt", "--name=" + name, "-", path}
 	if !fresh {
@@ -162,7 +162,7 @@ func (a *app) ensureCredential(name string, fresh bool) error {
 }
 
 // asUnit runs this command again, in place of this process, as the node's
-// account, to which all belongs that it writes. It may read and write what root
+// account, which then owns all files that the command writes. It may read and write what root
 // may: officers keep their keys where they like.
 func (a *app) asUnit(name string) error {
 	run, err := exec.LookPath("systemd-run")
@@ -206,7 +206,7 @@ func (a *app) asUnit(name string) error {
 	return err
 }
 
-// asRoot is the command that runs, for somebody who may do it.
+// asRoot returns the current command with sudo in front, or nothing for root.
 func (a *app) asRoot() string {
 	if os.Geteuid() == 0 {
 		return ""

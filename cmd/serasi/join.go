@@ -72,8 +72,8 @@ func (a *app) showInvitation(invitation string) error {
 	return err
 }
 
-// invitationFlag is the flag by which a node returns whose keys the federation does not
-// take any more. It returns the text of the invitation, or nothing.
+// invitationFlag adds the flag for a node whose keys the federation no longer accepts. The
+// result returns the text of the invitation, or nothing.
 func (a *app) invitationFlag(cmd *cobra.Command) (text func() (string, error)) {
 	given := cmd.Flags().String("invitation", "", a.t("undangan baru (atau @BERKAS), bila balai ini dicabut atau kunci tandanya diganti sesudah itu",
 		"a new invitation (or @FILE), if this balai was revoked or its signing key replaced since"))

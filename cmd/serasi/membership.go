@@ -65,7 +65,7 @@ func (a *app) addressVerb() *cobra.Command {
 	return cmd
 }
 
-// reopening does what makes a node open again, and waits until it has.
+// reopening runs a call that restarts the node, and waits until the node is back.
 func (a *app) reopening(ctx context.Context, c *client.Client, do func() error) error {
 	before, err := c.NodeStatus(ctx)
 	if err != nil {

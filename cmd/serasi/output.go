@@ -93,7 +93,7 @@ func (a *app) table(head []string, rows [][]string) error {
 	return cmp.Or(err, w.Flush())
 }
 
-// clean keeps a cell in its cell, and the terminal from being told what to do.
+// clean removes what would break the table or control the terminal, and marks empty cells.
 func clean(row []string) []string {
 	out := make([]string, len(row))
 	for i, s := range row {
@@ -141,7 +141,7 @@ func when(t time.Time) string {
 	return t.Local().Format("2006-01-02 15:04")
 }
 
-// clock is when for today: the time alone.
+// clock formats the time of day in the zone of this machine.
 func clock(t time.Time) string { return t.Local().Format("15:04") }
 
 func yesNo(b bool, yes, no string) string {

@@ -10,7 +10,7 @@ import (
 	"serasi/node"
 )
 
-// recoverFlags is what recover is told.
+// recoverFlags holds the flags of recover.
 type recoverFlags struct {
 	officers, passes, signatures []string
 	motionOut                    string

@@ -61,7 +61,7 @@ func (r *runner) reload(n *node.Node, cfg *node.Config) {
 	if len(live)+len(restart) == 0 {
 		r.tell("%s", r.t("Setelan dibaca ulang; tidak ada yang berubah. Sertifikat dibaca ulang.", "The settings were read again; nothing changed. The certificate was read again."))
 	}
-	// What waits for a restart is told again next time: r.now keeps its values.
+	// r.now keeps the old values of settings that need a restart, so the next reload names them again.
 	r.now.PerSecond, r.now.Burst, r.now.MinFree, r.now.LogLevel = next.PerSecond, next.Burst, next.MinFree, next.LogLevel
 	r.now.Certificate, r.now.CertificateKey = next.Certificate, next.CertificateKey
 }

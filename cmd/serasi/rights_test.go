@@ -84,7 +84,7 @@ var aside = map[string]string{
 	"takes two people: see the script of a node": "backup erasure~confirm erasure~drop",
 }
 
-// Who may not is refused by each verb, and who may is not: the table is the one that
+// Each verb refuses exactly those who lack the right: the table is the one that
 // pages and REST go by. A new verb has to say what it asks for.
 func TestEveryVerbAsksTheTable(t *testing.T) {
 	inEmptyFolder(t)

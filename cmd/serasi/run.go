@@ -41,7 +41,7 @@ func (a *app) serve(ctx context.Context, cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if now.Key == "" || a.checkEmptyFolder() == nil { // where anything written would keep a node from being made
+	if now.Key == "" || a.checkEmptyFolder() == nil { // a file written here would make init and join refuse the folder
 		return usage("--key", "%s", a.t("folder ini belum berisi simpul: serasi init, atau serasi join", "this folder holds no node yet: serasi init, or serasi join"))
 	}
 	if a.goesOn && now.From("log-level") == "" {
@@ -87,8 +87,8 @@ func levelOf(name string) slog.Level {
 	return map[string]slog.Level{"debug": slog.LevelDebug, "warn": slog.LevelWarn, "error": slog.LevelError}[name] // else info, which is 0
 }
 
-// run keeps a node running until ctx ends. A node that asks to be opened again
-// is; one that cannot go on ends the verb.
+// run keeps a node running until ctx ends. It reopens a node that asks for it, and returns
+// if the node cannot go on.
 func (r *runner) run(ctx context.Context, cfg node.Config) error {
 	for {
 		err := r.openAndRun(ctx, &cfg)
@@ -124,8 +124,8 @@ func (r *runner) openAndRun(ctx context.Context, cfg *node.Config) error {
 	return errors.Join(err, n.Close())
 }
 
-// greet tells whoever made this node how to get in. The link stands on a terminal that
-// somebody looks at and nowhere else: what a service writes is kept in a log.
+// greet tells whoever made this node how to get in. It prints the link only to an
+// interactive terminal, because the output of a service ends up in a log.
 func (r *runner) greet(ctx context.Context, n *node.Node) {
 	if n.HasAccount() {
 		return

@@ -15,21 +15,19 @@ import (
 	"serasi/node/settings"
 )
 
-// The settings lie in the data folder, or where --config says. Folders of
-// before hold the same as JSON.
+// The settings lie in the data folder, or where --config says. Older folders hold the same as JSON.
 const (
 	settingsFile    = "serasi.yaml"
 	oldSettingsFile = "serasi.json"
 )
 
-// nodeSettings is how the node runs, and who asks for what is missing.
+// nodeSettings holds the settings in force, and the file that they came from.
 type nodeSettings struct {
 	settings.Reading
 	config string // file named by --config or $SERASI_CONFIG; empty: the folder's own
 }
 
-// typedSetting takes whatever is typed: all faults are told together, once
-// everything is read.
+// typedSetting accepts any text, so that settings.Read can report all faults together.
 type typedSetting struct{ text, kind string }
 
 func (t *typedSetting) String() string     { return t.text }

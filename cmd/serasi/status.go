@@ -109,8 +109,8 @@ func (a *app) showStatus(s client.Status) error {
 	)
 }
 
-// verdict turns a status into the exit code. Advice that can wait is told and leaves
-// a node well: whoever watches the code would else learn to overlook it.
+// verdict turns a status into the exit code. It prints warnings but exits with 0 for them;
+// otherwise whoever watches the code would learn to ignore it.
 func (a *app) verdict(ready bool, lamp string, alone bool, faults []string) error {
 	switch {
 	case alone:

@@ -55,8 +55,8 @@ type bundleFile struct {
 	body []byte
 }
 
-// supportParts asks the node for all that helps to help. A node that does not
-// answer leaves what can be seen from outside.
+// supportParts asks the node for its diagnostics. If the node does not answer, it examines
+// the data folder instead.
 func (a *app) supportParts(cmd *cobra.Command) ([]bundleFile, error) {
 	parts := []bundleFile{{"version.txt", []byte(version + "\n")}}
 	if own, err := a.settingsPart(cmd); err == nil {

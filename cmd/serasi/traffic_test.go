@@ -18,7 +18,7 @@ import (
 )
 
 // traffic is one handoff after the other from one balai to another, whatever
-// happens to their nodes meanwhile. Who sends and who receives only ever repeat
+// happens to their nodes meanwhile. Sender and receiver only ever repeat
 // what was not answered, as people and programs do.
 type traffic struct {
 	work     string
@@ -27,7 +27,7 @@ type traffic struct {
 	sent     chan error // holds why the sender ended
 	received chan error
 	offered  []client.Handoff    // of the sender until it ended
-	offers   chan client.Handoff // on their way to who receives
+	offers   chan client.Handoff // on their way to the receiver
 }
 
 type trafficKey struct{}

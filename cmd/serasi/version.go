@@ -85,8 +85,7 @@ type sbomComponent struct {
 	PURL    string `json:"purl,omitempty"`
 }
 
-// writeSBOM writes what this program was built from, by what it carries itself: not
-// what could be in it, but what is.
+// writeSBOM writes what this program was built from, according to its own build information.
 func (a *app) writeSBOM() error {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {

@@ -63,8 +63,8 @@ func (a *app) decide(ctx context.Context, m client.Matter, v vote) error {
 	return a.submitSignature(ctx, c, motion, sig)
 }
 
-// motion asks the node for a motion and believes it only as far as its bytes
-// bear it out.
+// motion asks the node for a motion and checks it against the request and against the bytes
+// to be signed.
 func (a *app) motion(ctx context.Context, c *client.Client, m client.Matter) (motion node.Motion, err error) {
 	if motion, err = convert[node.Motion](c.PrepareMotion(ctx, m)); err != nil {
 		return motion, err
@@ -236,7 +236,7 @@ func (a *app) tellFacts(facts []string) {
 	}
 }
 
-// matterFlag names what of a matter is wrong as it was typed.
+// matterFlag returns the flag or argument that filled a field of a motion.
 func (a *app) matterFlag(field string) string {
 	field = strings.TrimPrefix(strings.TrimPrefix(field, "body."), "terms.")
 	switch {

@@ -28,7 +28,7 @@ type Figure struct {
 type Bench struct {
 	Dir  string        // where the files go; a folder of its own is made in it and removed after
 	Each time.Duration // how long each figure is measured
-	Out  func(Figure)  // told each figure as it is known
+	Out  func(Figure)  // called with each figure as soon as it is measured
 }
 
 // inScratch runs a benchmark in a folder of its own, and removes the folder.

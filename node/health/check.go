@@ -9,31 +9,30 @@ import (
 	"serasi/node/casework"
 )
 
-// check looks for one kind of fault. The codes are told to programs: they are
-// only ever added.
+// check looks for one kind of fault. Programs depend on the codes: never rename or remove one.
 type check struct {
 	code     string
 	severity Severity
-	after    time.Duration // how long a fault lasts before it is told; no alarm for a blink
-	causes   []string      // codes of what, if it is so, explains this one and is told in its place
+	after    time.Duration // how long a fault lasts before it is reported; brief faults raise no alarm
+	causes   []string      // codes of faults that explain this one and are reported in its place
 	impact   string        // what caseworkers notice
 	step     string        // what to do first
 	command  string        // the same as a command line, without folder
-	page     string        // where it is one press away
-	call     bool          // people should telephone whom it is about, or else the voters that are silent
+	page     string        // the page with the button for that step
+	call     bool          // people should telephone the balai concerned, or else the voters that are silent
 	known    func(Facts) bool
 	find     func(Facts, *History) []finding
 }
 
 // finding is a fault that was found.
 type finding struct {
-	about    casework.BalaiCode // whom it is about, if not this node
+	about    casework.BalaiCode // the balai concerned, if not this node
 	title    string
 	evidence string
 	severity Severity // instead of the check's
 }
 
-// findingIf is a finding if bad is so.
+// findingIf returns one finding if bad is true, and none otherwise.
 func findingIf(bad bool, title, evidence string) []finding {
 	if !bad {
 		return nil
@@ -49,11 +48,10 @@ func graveIf(grave bool, found []finding) []finding {
 	return found
 }
 
-// History is what must be remembered between two looks: since when something has
-// been so, and how figures moved. One goroutine uses it at a time; its zero value
-// remembers nothing.
+// History is the state between two examinations: when each fault began, and how figures
+// changed. One goroutine uses it at a time; its zero value remembers nothing.
 type History struct {
-	// Patience is the longest that a fault may stay untold; 0: as each check
+	// Patience is the longest that a fault may stay unreported; 0: as each check
 	// says. Rehearsals have less.
 	Patience time.Duration
 
@@ -62,7 +60,7 @@ type History struct {
 	free  []sample // of the disk, one in ten minutes, of a week
 }
 
-// key names a fault across looks.
+// key names a fault across examinations.
 type key struct {
 	code  string
 	about casework.BalaiCode
@@ -134,7 +132,7 @@ func (h *History) Examine(f Facts) Checkup {
 		}
 	}
 	for _, x := range all {
-		if len(explains[x]) > 0 || x.told && len(x.roots) == 0 { // a cause is told with the first thing that follows from it
+		if len(explains[x]) > 0 || x.told && len(x.roots) == 0 { // a cause appears as soon as one of its effects is due
 			c.Ailments = append(c.Ailments, x.ailment(f, explains[x]))
 		}
 	}
@@ -146,7 +144,7 @@ func (h *History) Examine(f Facts) Checkup {
 	return c
 }
 
-// recordOnset finds out since when each fault has been so, and forgets those that are
+// recordOnset records when each fault began, and forgets those that are
 // gone.
 func (h *History) recordOnset(all []*fault, now time.Time) {
 	next := map[key]time.Time{}
@@ -169,7 +167,7 @@ func (h *History) patience(k *check) time.Duration {
 }
 
 // rootsOf returns the deepest faults that explain one about a balai with these
-// causes. Causes that are not so themselves lead on to theirs.
+// causes. If a cause is absent, it searches the causes of that cause.
 func rootsOf(causes []string, about casework.BalaiCode, all []*fault) (roots []*fault) {
 	add := func(more []*fault) {
 		for _, r := range more {

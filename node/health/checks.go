@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// What caseworkers notice, of faults that are noticed alike.
+// Texts for what caseworkers notice, shared by several checks.
 const (
 	nothingWritten = "Nobody can save anything on this node until this is mended; reading works."
 	nothingAtAll   = "Nobody can open a file or save anything on this node until this is mended."
@@ -82,8 +82,8 @@ func stranded(f Facts) bool { return f.Stranded != nil }
 func disk(f Facts) bool     { return f.Disk != nil && f.Disk.Total > 0 }
 func stored(f Facts) bool   { return f.Store != nil }
 
-// Little room is measured as a share, but nobody is woken for a tenth of a large
-// disk (operations.md, disk 20 and 10 per cent).
+// Free space is low below 20 per cent and critical below 10, but only below these sizes
+// too: a tenth of a large disk should wake nobody.
 const (
 	roomWarning  = 10e9
 	roomCritical = 2e9

@@ -12,7 +12,7 @@ func peered(f Facts) bool  { return f.Group != nil && len(f.Peers) > 0 }
 
 func addressed(f Facts) bool { return peered(f) && f.Address != nil }
 
-// cutOff reports whether nobody was heard at first hand lately.
+// cutOff reports whether all peers are silent.
 func cutOff(f Facts) bool {
 	return len(f.Peers) > 0 && !slices.ContainsFunc(f.Peers, func(p Peer) bool { return !p.Silent(f) })
 }

@@ -15,7 +15,7 @@ func noLedger() []string { // a wrong clock makes everything old
 }
 func noPeer() []string { return append([]string{"voter.silent", "peer.silent"}, noLedger()...) }
 
-// How long a command may wait, and an offer unread (operations.md, section 5).
+// How long a command may wait, and an offer unread.
 const (
 	waitsLong    = 4 * time.Hour
 	waitsTooLong = 24 * time.Hour

@@ -8,8 +8,8 @@ import (
 	"serasi/node/casework"
 )
 
-// A Lamp says how a node is, as far as the one who looks can know. "Not sure"
-// is an answer: who was last heard, and when, stands beside it.
+// A Lamp says how a node is, as far as the observer can know. "Not sure" is a valid answer;
+// the time of the last contact goes with it.
 type Lamp string
 
 // The lamps.
@@ -29,7 +29,7 @@ const (
 )
 
 // An Ailment is one thing that is not as it should be. Its texts are English
-// and name no person and no case; Language.Words says them.
+// and name no person and no case; Language.Words translates them.
 type Ailment struct {
 	Code     string             `json:"code" doc:"Fixed name of the check, for programs"`
 	Severity Severity           `json:"severity" enum:"warning,critical"`
@@ -47,7 +47,7 @@ type Ailment struct {
 	Silent   []Silent           `json:"silent,omitempty" doc:"Balai to telephone about it"`
 }
 
-// Silent is a balai whose node does not answer, and how people there do.
+// Silent is a balai whose node does not answer, and how to reach its staff.
 type Silent struct {
 	Balai casework.BalaiCode `json:"balai"`
 	Heard time.Time          `json:"heard,omitzero" doc:"When its node was last heard"`
@@ -140,7 +140,7 @@ type Footprint struct {
 	Between uint64    `json:"between" doc:"Bytes to and from other balai"`
 }
 
-// A Checkup is how a node finds itself and the others.
+// A Checkup is a node's assessment of itself and the others.
 type Checkup struct {
 	Balai    casework.BalaiCode `json:"balai"`
 	Version  string             `json:"version"`

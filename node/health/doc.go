@@ -1,9 +1,8 @@
-// Package health is the one model of how a node is. The rooms tell facts; the
-// engine judges them by a table of checks, finds the cause behind what follows
-// from it, and remembers since when. Pages, command line, /healthz and metrics
-// all show the same checkup.
+// Package health is the one model of how a node is. The rooms report facts; the engine
+// judges them by a table of checks, finds the root causes, and remembers when each began.
+// Pages, command line, /healthz and metrics all show the same checkup.
 //
-// It knows numbers and short fixed words only. Nothing in it names a person, a
-// case or a handoff; the code of a balai is the finest thing there is. It asks
-// no room and reads no clock: node hands it the facts of a moment.
+// It knows numbers and short fixed words only. Nothing in it names a person, a case or a
+// handoff; the code of a balai is the finest detail. It asks no room and reads no clock:
+// node hands it the facts of a moment.
 package health

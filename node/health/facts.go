@@ -52,14 +52,14 @@ type Clock struct {
 	Ahead   time.Duration
 	Known   bool          // enough clocks were heard
 	Moved   time.Duration // by the test setting
-	Refuses bool          // so far off that the node neither leads nor stands
+	Refuses bool          // so far off that the node neither leads nor stands for election
 }
 
 // Machine is the computer and the process.
 type Machine struct {
 	Available, Memory uint64 // bytes; Memory 0: unknown
 	Goroutines        int
-	Starts            int  // within the last hour, this one included; none that ended as people wanted
+	Starts            int  // within the last hour, this one included; runs that ended in order do not count
 	NoNetwork         bool // no interface but the loopback has an address
 	LoosePlain        bool // the root key lies in a file beside the data
 
@@ -80,10 +80,10 @@ type Peer struct {
 	Leads     bool
 	Ledger    time.Duration // since it was heard by the replicated log; negative: never
 	Gossip    time.Duration // since it was heard by gossip; negative: never
-	Missed    time.Duration // how long who hears all voters has not heard it; 0: nobody misses it
+	Missed    time.Duration // how long the node that hears all voters has not heard it; 0: nobody misses it
 	MissedBy  casework.BalaiCode
-	Alive     bool // gossip, perhaps of others, holds it for alive
-	Odd       bool // its history is another
+	Alive     bool // gossip, perhaps of others, considers it alive
+	Odd       bool // its history differs from ours
 	Forgot    bool // it remembers more of us than we do
 	RoundTrip time.Duration
 	Clock     time.Duration // ahead of ours

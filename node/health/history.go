@@ -8,7 +8,7 @@ import (
 	"serasi/node/casework"
 )
 
-// sampleTrends notes the figures whose movement tells something.
+// sampleTrends samples the term and the free space, whose trends some checks need.
 func (h *History) sampleTrends(f Facts) {
 	if f.Group != nil && f.Group.Term > 0 {
 		if n := len(h.terms); n == 0 || h.terms[n-1].n != f.Group.Term {

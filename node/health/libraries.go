@@ -64,7 +64,7 @@ type tally struct {
 	count uint64
 }
 
-// librarySink hears what the libraries tell. They know one listener a process, so
+// librarySink receives the metrics of the libraries. They allow one listener a process, so
 // nodes that share a process share their figures.
 type librarySink map[string]*tally
 

@@ -26,10 +26,9 @@ func (f Facts) silence() time.Duration {
 	return 11 * time.Minute
 }
 
-// VoterSilence is the same for a voter, if somebody would hear it all the time or
-// gossip looked for it in vain. A voter that is off is told of within a minute on
-// every node, and a short break of its line is not: this is several heartbeats, and
-// leaves the news time to spread.
+// VoterSilence is the same for a voter, if somebody would hear it all the time or gossip
+// looked for it in vain. Every node reports a voter that is off within a minute, but not a
+// short break of its line: this is several heartbeats, and leaves the news time to spread.
 func (f Facts) VoterSilence() time.Duration {
 	if f.Silence > 0 || f.Local {
 		return f.silence()
@@ -64,16 +63,16 @@ func (p Peer) quiet(f Facts) time.Duration {
 // off reports whether nobody reaches p: neither this node nor, as far as it knows,
 // another.
 func (p Peer) off(f Facts) bool {
-	looked := f.Group != nil && f.Group.Leader == f.Balai && f.Balai != "" // who leads hears all voters
+	looked := f.Group != nil && f.Group.Leader == f.Balai && f.Balai != "" // the leader hears all voters
 	if p.Voter && (looked || p.Missed > 0 || !p.Alive) && p.quiet(f) > f.VoterSilence() {
 		return true
 	}
 	return !p.Alive && p.quiet(f) > f.silence()
 }
 
-// Silent reports whether p said nothing at first hand for longer than it may. Of
-// many balai some speak to this one minutes after its start only: until then the
-// word of the others counts.
+// Silent reports whether p said nothing at first hand for longer than it may. In a large
+// federation some balai first contact this node minutes after its start; until then it
+// relies on what the others report.
 func (p Peer) Silent(f Facts) bool {
 	age, _ := p.heard()
 	return p.off(f) || age > f.silence()
@@ -123,7 +122,7 @@ func contacts(f Facts) []Contact {
 	return out
 }
 
-// lastHeard is when p was last heard, by this node or by who hears all voters; zero
+// lastHeard is when p was last heard, by this node or by the node that hears all voters; zero
 // if nobody knows.
 func (p Peer) lastHeard(f Facts) (t time.Time) {
 	age, _ := p.heard()

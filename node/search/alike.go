@@ -126,7 +126,7 @@ func (m *matching) add(more matching, rest *[]word) {
 	*rest = more.restB
 }
 
-// match pairs the words of two names, the likest first, and then one word with
+// match pairs the words of two names, the most similar first, and then one word with
 // several: Nuraida with Nur Aida.
 func (x *Index) match(a, b []word) (m matching) {
 	m.restA, m.restB = slices.Clone(a), slices.Clone(b)

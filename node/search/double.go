@@ -41,7 +41,7 @@ type Double struct {
 	Reasons []string
 }
 
-// Doubles returns who in the index may be c, at most limit, the likest first,
+// Doubles returns who in the index may be c, at most limit, the most similar first,
 // and nobody from a case that hide keeps secret. Only Weak and Strong are
 // returned.
 func (x *Index) Doubles(c Candidate, hide []casework.Secrecy, limit int) []Double {
@@ -213,7 +213,7 @@ func (v *verdict) add(points float32, reason string) {
 	}
 }
 
-// judge weighs two subjects. Of several names the likest two count. Without a
+// judge weighs two subjects. Of several names the most similar two count. Without a
 // name in common, or a NIK, nothing else says that two are one.
 func (x *Index) judge(a, b subject) verdict {
 	v := verdict{atMost: Strong}
@@ -277,7 +277,7 @@ func (v *verdict) born(a, b subject) {
 		v.add(0.7, "year")
 	case yearOf(a.first) == yearOf(b.first):
 		v.add(1, "year") // day and month are often made up
-	case exact && oneDigit(a.first, b.first): // the commonest error of who types
+	case exact && oneDigit(a.first, b.first): // the commonest typing error
 		v.digit, v.reasons = true, append(v.reasons, "digit")
 	case apart > 5*year:
 		v.add(-3, "")

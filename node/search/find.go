@@ -21,15 +21,14 @@ type Hit struct {
 	By       string  // number or name
 }
 
-// Find returns the cases that fit a query, the likest first, of equally like
-// ones the newest.
+// Find returns the cases that fit a query, the most similar first, of equally similar ones
+// the newest.
 //
-// Numbers (NIK, KK, BPJS, case and register numbers) are found whole or by
-// their first digits, four at least; a case number also by its end, as people
-// say it (00012, or 12). Names are found with old spellings, in any
-// order, joined or split, with one or two typing errors, and by the beginning
-// of the last word. A year next to a name (Siti 1974) prefers those who may be
-// born in it. An empty query finds nobody.
+// Numbers (NIK, KK, BPJS, case and register numbers) are found whole or by their first
+// digits, four at least; a case number also by its end, as people say it (00012, or 12).
+// Names are found with old spellings, in any order, joined or split, with one or two typing
+// errors, and by the beginning of the last word. A year next to a name (Siti 1974) prefers
+// those who may be born in it. An empty query finds nobody.
 func (x *Index) Find(q Query) []Hit {
 	if q.Limit <= 0 {
 		q.Limit = 20
@@ -91,7 +90,7 @@ func (x *Index) byNumber(n numeral, alone bool, w *rowFilter, limit int) []Hit {
 	return hits
 }
 
-// A score says how like a row is, and by which name.
+// A score says how similar a row is to the query, and by which name.
 type score struct {
 	at    uint32
 	like  float32
@@ -137,13 +136,12 @@ func (x *Index) bySimilarity(a, b score) int {
 	return cmp.Or(cmp.Compare(x.rows.at(b.at).changed, x.rows.at(a.at).changed), cmp.Compare(a.at, b.at))
 }
 
-// closeBy is how much less like a name may be and still get a place beside
-// more people of a liker one.
+// closeBy is how much less similar than the best a name may be and still get a place on the page.
 const closeBy = 0.3
 
 // diversify takes the first of the sorted scores, but of people of one and the same
-// name only a quarter of the page while other names are nearly as like. In a
-// town with a hundred Slamet, who typed Swlamet may mean Selamet.
+// name only a quarter of the page while other names are nearly as similar. In a
+// town with a hundred Slamet, whoever typed Swlamet may mean Selamet.
 func diversify(scores []score, limit int) []score {
 	if len(scores) <= limit {
 		return scores

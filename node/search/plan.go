@@ -65,7 +65,7 @@ func (x *Index) plan(a parsedQuery) plan {
 			x.join(&p, i-1)
 		}
 	}
-	// The likest way first, so that a person is counted once and by the best.
+	// The most similar way first, so that a person is counted once and by the best.
 	slices.SortFunc(p.ways, func(a, b way) int {
 		return cmp.Or(a.first-b.first, cmp.Compare(b.likeness, a.likeness), cmp.Compare(a.keys[0], b.keys[0]))
 	})

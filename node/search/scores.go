@@ -8,8 +8,8 @@ const rerank = 800
 // unit is the rough score of a term of weight 1 that sounds the same.
 const unit = 2000
 
-// A scratch is the room one search adds up in: one number a person. It is used
-// again, because it is large.
+// A scratch is the buffer in which one search adds up scores, one per person. Searches
+// reuse it, because it is large.
 type scratch struct {
 	sums  []uint16
 	last  []uint8 // the term that was counted last, + 1
@@ -163,7 +163,7 @@ func nextName(record []wordID) (one, rest []wordID) {
 	return record, nil
 }
 
-// likenessOfName holds one name against the query.
+// likenessOfName compares one name with the query.
 func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
 	var best [maxTerms]float32
 	words, met := 0, 0

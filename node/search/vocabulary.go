@@ -13,7 +13,7 @@ func set(words string) map[string]bool {
 	return m
 }
 
-// The words below have no say in who somebody is. Sources: Permendagri 73/2022
+// The words below do not identify anybody. Sources: Permendagri 73/2022
 // (titles are no part of a name) and the practice of intake desks.
 var (
 	titles = set(`h hj kh ust ustad ustadz drs dra dr drg ir prof alm almh almarhum almarhumah tn tuan ny nyonya nona

@@ -32,8 +32,8 @@ func (s *Settings) pathOf(key string) (path string, set func(string), ok bool) {
 	return path, func(p string) { *at = prefix + p }, path != "" && path != "-"
 }
 
-// Find makes the paths that came from the file of settings those of files. One that is
-// written relative lies beside that file; files of before meant the folder that the
+// Find resolves the paths that came from the file of settings. One that is
+// written relative lies beside that file; older files meant the folder that the
 // program was started in, which still holds for what is only there. One that is gone
 // from where it is said to be, because its folder was moved, is looked for beside the
 // file: found says which settings those were, and where their files are now.
@@ -72,8 +72,8 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// Beside returns s as it is written into a file in dir: files in dir, or next to it, by
-// where they are from there, and all others by their whole path.
+// Beside returns s as it is written into a file in dir: files in dir, or next to it, get
+// relative paths, and all others absolute ones.
 func (s Settings) Beside(dir string) Settings {
 	dir, err := filepath.Abs(dir)
 	if err != nil {

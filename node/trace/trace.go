@@ -5,7 +5,7 @@
 // between them.
 //
 // A span says which balai did what, how long that took, and whether it worked.
-// It has no words of people: an error is told as a fault and not by its text.
+// It holds no text that people wrote: an error sets the status, without its message.
 package trace
 
 import (
@@ -29,22 +29,22 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// A Tracer tells a collector. The nil tracer tells nobody and costs nothing. Use
+// A Tracer sends spans to a collector. The nil tracer sends nothing and costs nothing. Use
 // it from any goroutine.
 type Tracer struct {
 	provider *sdk.TracerProvider
 	tracer   trace.Tracer
 }
 
-// Config says whom to tell, and who does.
+// Config names the collector and the node that reports to it.
 type Config struct {
-	Endpoint string // URL of a collector that takes OTLP over gRPC; empty: nobody is told
+	Endpoint string // URL of a collector that takes OTLP over gRPC; empty: no traces
 	Balai    string
 	Version  string
 	Log      *slog.Logger
 }
 
-// Check returns what is wrong with an endpoint; none is right.
+// Check returns what is wrong with an endpoint; an empty one is valid.
 func Check(endpoint string) error {
 	if endpoint == "" {
 		return nil
@@ -63,9 +63,8 @@ func Check(endpoint string) error {
 
 var errEndpoint = errors.New("must be https://host:port; plain http is only for this machine")
 
-// How long spans may wait to be sent, and be under way; how many may; and how
-// long the end of a node waits for the last of them, which go in two parcels at
-// most. A collector that is away holds nobody up.
+// How long a span may wait in the queue or in transit, how many may wait, and how long
+// Close waits for the last two batches. An absent collector delays no work.
 const (
 	sendTimeout  = time.Second
 	maxSpans     = 2048
@@ -93,22 +92,21 @@ func New(c Config) (*Tracer, error) {
 	return &Tracer{provider: p, tracer: p.Tracer("serasi")}, nil
 }
 
-// Close tells what is left to tell, for some seconds at most.
+// Close sends the remaining spans, for some seconds at most.
 func (t *Tracer) Close() {
 	if t == nil {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
-	_ = t.provider.Shutdown(ctx) // what could not be told is lost, and no work with it
+	_ = t.provider.Shutdown(ctx) // a failure loses spans only, never work
 }
 
-// First is the step of a handoff that all its other steps stand under.
+// First is the step of a handoff that is the parent span of all its other steps.
 const First = "offer"
 
-// Step notes that a step of a handoff begins. What it returns is called once at
-// its end, with its error. The id of a handoff is 32 hex digits; steps of
-// anything else are not told.
+// Step notes that a step of a handoff begins. The caller calls end once, with the step's
+// error. The id of a handoff is 32 hex digits; Step ignores any other id.
 func (t *Tracer) Step(handoff, name string) (end func(error)) {
 	id, err := hex.DecodeString(handoff)
 	if t == nil || err != nil || len(id) != len(trace.TraceID{}) {
