@@ -50,10 +50,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 	if n.At.IsZero() {
 		n.At = now
 	}
-	faults := n.Check()
-	if n.At.After(now.Add(clockSlack)) {
-		faults = append(faults, casework.Fault{Field: "at", Words: "is in the future"})
-	}
+	faults := append(n.Check(), futureTimeFaults(n.At, now)...)
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Note{}, err
 	}
@@ -71,10 +68,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 		}
 		return f.save(true)
 	})
-	if err != nil {
-		return casework.Note{}, err
-	}
-	return n, nil
+	return zeroOnError(n, err)
 }
 
 // mayCorrect lets people correct what they wrote themselves, once, and keeps secret
@@ -106,11 +100,7 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 //
 // The errors are those of AddNote.
 func (cs *Cases) AddDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
-	doc, err := cs.addDocument(ctx, deed{by, casework.AddToCase, ofDocuments}, id, d, r)
-	if err != nil {
-		return casework.Document{}, err
-	}
-	return doc, nil
+	return zeroOnError(cs.addDocument(ctx, deed{by, casework.AddToCase, ofDocuments}, id, d, r))
 }
 
 func (cs *Cases) addDocument(ctx context.Context, what deed, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
@@ -217,10 +207,7 @@ func (cs *Cases) AddConsent(ctx context.Context, by casework.Actor, id casework.
 	if c.At.IsZero() {
 		c.At = now
 	}
-	faults := c.Check()
-	if c.At.After(now.Add(clockSlack)) {
-		faults = append(faults, casework.Fault{Field: "at", Words: "is in the future"})
-	}
+	faults := append(c.Check(), futureTimeFaults(c.At, now)...)
 	if !c.Withdrawn.IsZero() {
 		faults = append(faults, casework.Fault{Field: "withdrawn", Words: "cannot be given along with the consent"})
 	}
@@ -242,10 +229,7 @@ func (cs *Cases) AddConsent(ctx context.Context, by casework.Actor, id casework.
 		}
 		return f.save(true)
 	})
-	if err != nil {
-		return casework.Consent{}, err
-	}
-	return c, nil
+	return zeroOnError(c, err)
 }
 
 // consentAct is what by has to be allowed to record c.
@@ -299,8 +283,5 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id case
 		}
 		return f.save(true)
 	})
-	if err != nil {
-		return casework.Consent{}, err
-	}
-	return c, nil
+	return zeroOnError(c, err)
 }

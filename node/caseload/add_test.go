@@ -228,12 +228,12 @@ func TestTimelineHoldsEverything(t *testing.T) {
 	}))
 	_, err = d.MoveStage(ctx, worker, c.ID, c.Version, casework.Agreement, "sudah dinilai Dinsos", "")
 	ok(t, err)
-	page, err := d.Timeline(ctx, worker, c.ID, "", 2)
+	page, err := d.History(ctx, worker, c.ID, "", "", 2)
 	ok(t, err)
 	if len(page.Items) != 2 || page.Items[0].Step == nil || page.Items[1].Handoff == nil || page.Items[1].Handoff.Summary != nil {
 		t.Fatalf("first page %+v", page.Items)
 	}
-	page, err = d.Timeline(ctx, worker, c.ID, page.Next, 5)
+	page, err = d.History(ctx, worker, c.ID, "", page.Next, 5)
 	ok(t, err)
 	if len(page.Items) != 3 || page.Items[0].Note == nil || page.Items[1].Consent == nil || page.Items[2].Document == nil || page.Next != "" {
 		t.Fatalf("second page %+v", page)

@@ -2,7 +2,6 @@ package caseload
 
 import (
 	"slices"
-	"strings"
 
 	"serasi/node/casework"
 )
@@ -134,14 +133,21 @@ func arriving(c casework.Case, b Bundle, a Arrival) casework.Case {
 	c.Handoff, c.From, c.To, c.Epoch = a.Handoff, a.From, "", max(c.Epoch, a.Epoch)
 	c.Stage, c.Mode, c.Cluster, c.PPKS, c.Ragam = t.Stage, t.Mode, t.Cluster, t.PPKS, t.Ragam
 	c.Urgency, c.Basis, c.Need, c.NumberThere = t.Urgency, t.Basis, t.Need, t.Number
-	for _, s := range t.Secrecy {
-		if !slices.Contains(c.Secrecy, s) {
-			c.Secrecy = append(slices.Clone(c.Secrecy), s)
-		}
-	}
+	c.Secrecy = union(c.Secrecy, t.Secrecy)
 	c.Cleared, c.Assessed = t.Cleared, t.Assessed
 	c = c.Kept(casework.Case{})
 	c.Assessed = nil // as stored, or the same packet a second time would count as a change
-	slices.SortFunc(c.Secrecy, func(a, b casework.Secrecy) int { return strings.Compare(string(a), string(b)) })
+	slices.Sort(c.Secrecy)
 	return c
+}
+
+// union returns a copy of list with those items of more that it lacks.
+func union[T comparable](list, more []T) []T {
+	list = slices.Clone(list)
+	for _, v := range more {
+		if !slices.Contains(list, v) {
+			list = append(list, v)
+		}
+	}
+	return list
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -81,15 +82,12 @@ func (cs *Cases) sought(by casework.Actor, text string) (unseen []casework.Case,
 		}
 		kept := unseen[:0]
 		for _, c := range unseen {
-			p, err := person(tx, c)
+			p, err := casework.PersonOf(tx, c)
 			if err != nil {
 				return err
 			}
-			for _, n := range casework.EntryOf(c, p).Numbers {
-				if digits(n) == number {
-					kept = append(kept, c)
-					break
-				}
+			if slices.ContainsFunc(casework.EntryOf(c, p).Numbers, func(n string) bool { return digits(n) == number }) {
+				kept = append(kept, c)
 			}
 		}
 		unseen = kept

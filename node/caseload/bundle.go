@@ -86,13 +86,9 @@ func (b Bundle) Check() []casework.Fault {
 		f.Addf("format", "is %d; this node reads %d", b.Format, BundleFormat)
 		return f
 	}
-	if !casework.IsBalai(b.Balai) {
-		f.Addf("balai", "is not the code of a balai")
-	}
+	f.NeedBalai("balai", b.Balai)
 	f.Within("case", b.Case.Check(nil))
-	if !casework.IsID(b.Case.Handle) {
-		f.Addf("case.handle", "is not an id")
-	}
+	f.NeedID("case.handle", b.Case.Handle)
 	if !casework.IsID(string(b.Person.ID)) || b.Case.Person != b.Person.ID {
 		f.Addf("person.id", "is not the id of the person of the case")
 	}
@@ -123,9 +119,7 @@ func (b Bundle) Check() []casework.Fault {
 // Check returns what is wrong with a, which another balai made.
 func (a Addenda) Check() []casework.Fault {
 	var f casework.Checker
-	if !casework.IsID(string(a.Handoff)) {
-		f.Addf("handoff", "is not an id")
-	}
+	f.NeedID("handoff", string(a.Handoff))
 	if len(a.Claims) > casework.MaxRows {
 		f.Addf("claims", "are %d; at most %d are possible", len(a.Claims), casework.MaxRows)
 		return f

@@ -1,10 +1,10 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -66,9 +66,7 @@ func (cs *Cases) Care() *Care {
 		open:  cs.staying,
 		look:  lookProvision,
 		stays: func(was care.Provision, x *care.Provision) {
-			if x.Asked == "" { // the waiting list goes by it
-				x.Asked = was.Asked
-			}
+			x.Asked = cmp.Or(x.Asked, was.Asked) // the waiting list is sorted by it
 		},
 	}
 	k.Incidents = &sheet[care.Incident]{
@@ -106,6 +104,9 @@ func (cs *Cases) Care() *Care {
 	return k
 }
 
+// Kept returns the kinds of record that are written one by one.
+func (k *Care) Kept() care.Sheets { return k.Sheets }
+
 // staying returns nil if the person is in the care of this balai, on offer to
 // another one or not, and whether or not the ledger can be heard: life goes on
 // meanwhile, and what is recorded of it follows the case.
@@ -122,17 +123,6 @@ func (cs *Cases) afterwards(c casework.Case) error {
 		return nil
 	}
 	return cs.staying(c)
-}
-
-// today is the day it is at this balai.
-func (cs *Cases) today() casework.Day { return cs.day(cs.now()) }
-
-// past returns a fault if d has not come yet: what is recorded has happened.
-func (f *file) past(field string, d casework.Day) []casework.Fault {
-	if d.Valid() && d > f.day(f.now) {
-		return []casework.Fault{{Field: field, Words: "is in the future"}}
-	}
-	return nil
 }
 
 // sheet keeps one kind of record: see care.Sheet.
@@ -159,10 +149,7 @@ func (s *sheet[T]) Add(ctx context.Context, by casework.Actor, id casework.CaseI
 		r = newRecord(f, data)
 		return keep(f, s.table, r)
 	})
-	if err != nil {
-		return care.Record[T]{}, err
-	}
-	return r, nil
+	return zeroOnError(r, err)
 }
 
 func (s *sheet[T]) check(f *file, data *T) error {
@@ -198,10 +185,7 @@ func (s *sheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.Case
 		}
 		return change(f, s.table, &r, version, data)
 	})
-	if err != nil {
-		return care.Record[T]{}, err
-	}
-	return r, nil
+	return zeroOnError(r, err)
 }
 
 // List returns the records of a case, newest first.
@@ -258,9 +242,7 @@ func change[T any](f *file, t table.Name, r *care.Record[T], version uint64, dat
 		return casework.Stale(r.Data, data)
 	}
 	r.Data, r.By, r.Version = data, f.by, r.Version+1
-	if h := f.under(); h != "" {
-		r.Handoff = h
-	}
+	r.Handoff = cmp.Or(f.under(), r.Handoff)
 	return keep(f, t, *r)
 }
 
@@ -268,10 +250,7 @@ func change[T any](f *file, t table.Name, r *care.Record[T], version uint64, dat
 func records[T any](tx casework.Tx, t table.Name, id casework.CaseID) ([]care.Record[T], error) {
 	list, err := casework.RowsOf[care.Record[T]](tx, t, id)
 	slices.SortStableFunc(list, func(a, b care.Record[T]) int {
-		if c := a.Written.Compare(b.Written); c != 0 {
-			return c
-		}
-		return strings.Compare(string(a.ID), string(b.ID))
+		return cmp.Or(a.Written.Compare(b.Written), cmp.Compare(a.ID, b.ID))
 	})
 	return list, err
 }

@@ -54,7 +54,7 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 		return care.Calendar{}, err
 	}
 	c = c.Sorted()
-	err := k.cs.setUp(ctx, deed{by, casework.SetUp, ofCalendar}, func(tx casework.Tx) error {
+	err := k.cs.guard().Change(ctx, by, casework.SetUp, ofCalendar, func(tx casework.Tx) error {
 		was, err := CalendarOf(tx)
 		if err != nil {
 			return err
@@ -69,8 +69,5 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 		tx.After(k.cs.waits.Stale)
 		return nil
 	})
-	if err != nil {
-		return care.Calendar{}, err
-	}
-	return c, nil
+	return zeroOnError(c, err)
 }

@@ -85,10 +85,7 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 		}
 		return err
 	})
-	if err != nil {
-		return care.File{}, err
-	}
-	return out, nil
+	return zeroOnError(out, err)
 }
 
 // writable returns why by cannot change a part of c now, or nil.

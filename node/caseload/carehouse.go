@@ -43,8 +43,7 @@ func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, 
 	if err := casework.Faulty(h.Check()...); err != nil {
 		return care.House{}, err
 	}
-	d := deed{by, casework.SetUp, ofHouse}
-	err := k.cs.setUp(ctx, d, func(tx casework.Tx) error {
+	err := k.cs.guard().Change(ctx, by, casework.SetUp, ofHouse, func(tx casework.Tx) error {
 		var was care.House
 		if h.ID == "" {
 			h.ID, version = care.ID(k.cs.cfg.NewID()), 0
@@ -61,10 +60,7 @@ func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, 
 		h.Beds, h.Version = beds, was.Version+1
 		return put(tx, table.Houses, casework.NodeOwner, string(h.ID), h)
 	})
-	if err != nil {
-		return care.House{}, err
-	}
-	return h, nil
+	return zeroOnError(h, err)
 }
 
 // beds gives new beds their id, and refuses to lose one that is taken.
@@ -94,30 +90,12 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 	return out, nil
 }
 
-// setUp runs f as one change of what belongs to the balai and to no case.
-func (cs *Cases) setUp(ctx context.Context, d deed, f func(casework.Tx) error) error {
-	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := cs.cfg.Gate.Check(tx, d.by, d.act, nil); err != nil {
-			return err
-		}
-		if err := f(tx); err != nil {
-			return err
-		}
-		return cs.record(tx, d, "", "")
-	})
-	return cs.denied(ctx, d, "", err)
-}
-
 // Board returns the houses with who has which bed. Whoever may find cases sees
 // it; of a case they may not find, only that the bed is taken. Who never reads a case
 // sees no more of any: one bed without a name among others would tell.
 func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, error) {
 	var out []care.HouseView
-	d := deed{by, casework.Find, ofBoard}
-	err := k.cs.cfg.Store.View(func(tx casework.Tx) error {
-		if err := k.cs.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
-			return err
-		}
+	err := k.cs.guard().Look(ctx, by, casework.Find, ofBoard, func(tx casework.Tx) error {
 		list, err := Houses(tx)
 		if err != nil {
 			return err
@@ -133,10 +111,7 @@ func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, 
 		}
 		return nil
 	})
-	if err != nil {
-		return nil, k.cs.denied(ctx, d, "", err)
-	}
-	return out, k.cs.recordAlone(ctx, d, "", "")
+	return zeroOnError(out, err)
 }
 
 func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView, error) {
@@ -155,7 +130,7 @@ func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView,
 	if err != nil || !k.cs.reads(tx, by) || k.cs.cfg.Gate.Check(tx, by, casework.Find, &c) != nil {
 		return v, err
 	}
-	p, err := person(tx, c)
+	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return v, err
 	}

@@ -97,10 +97,7 @@ func (k *Care) editPlan(
 		r = newRecord(f, mine)
 		return keep(f, table.Plans, r)
 	})
-	if err != nil {
-		return care.Record[care.Plan]{}, err
-	}
-	return r, nil
+	return zeroOnError(r, err)
 }
 
 // draft returns what the next change of the plan starts from, and whether that
@@ -159,10 +156,7 @@ func (k *Care) ApprovePlan(ctx context.Context, by casework.Actor, id casework.C
 		p.Approved, p.ApprovedBy = f.now, by.User
 		return change(f, table.Plans, &r, version, p)
 	})
-	if err != nil {
-		return care.Record[care.Plan]{}, err
-	}
-	return r, nil
+	return zeroOnError(r, err)
 }
 
 // EndGoal says how far a goal of the plan in force was reached. It changes no
@@ -203,10 +197,7 @@ func (k *Care) EndGoal(
 		}
 		return nil
 	})
-	if err != nil {
-		return care.Record[care.Plan]{}, err
-	}
-	return r, nil
+	return zeroOnError(r, err)
 }
 
 // ended is p with a result at one of its goals.

@@ -31,45 +31,36 @@ func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID,
 		r, err = f.admit(in)
 		return err
 	})
-	if err != nil {
-		return care.Record[care.Stay]{}, err
-	}
-	return r, nil
+	return zeroOnError(r, err)
 }
 
 // MoveBed ends the stay that the caller saw at version and begins another one
 // the same day. The errors are those of Admit; Conflict also if the person has
 // no bed.
 func (k *Care) MoveBed(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, in care.Admission) (care.Record[care.Stay], error) {
-	var r care.Record[care.Stay]
-	err := k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) (err error) {
+	return k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) (err error) {
 		if now.Data.Bed == in.Bed {
 			return casework.Conflict.Because("case %s has this bed already", f.c.Number)
 		}
 		if err := f.leave(now, in.From, "pindah kamar"); err != nil {
 			return err
 		}
-		r, err = f.admit(in)
-		*now = r
+		*now, err = f.admit(in)
 		return err
 	})
-	if err != nil {
-		return care.Record[care.Stay]{}, err
-	}
-	return r, nil
 }
 
 // Leave ends the stay that the caller saw at version. The errors are those of
 // MoveBed.
 func (k *Care) Leave(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day, why string) (care.Record[care.Stay], error) {
-	return k.restay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error { return f.leave(now, day, why) })
+	return k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error { return f.leave(now, day, why) })
 }
 
 // GoAway notes that the person is elsewhere for a while, as in a hospital. The
 // bed is kept, and this balai stays responsible. The errors are those of
 // MoveBed; Conflict also if the person is away already.
 func (k *Care) GoAway(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, a care.Absence) (care.Record[care.Stay], error) {
-	return k.restay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
+	return k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
 		if now.Data.NowAway() != nil {
 			return casework.Conflict.Because("case %s is away already", f.c.Number)
 		}
@@ -90,7 +81,7 @@ func (k *Care) GoAway(ctx context.Context, by casework.Actor, id casework.CaseID
 // ComeBack ends the absence under way. The errors are those of MoveBed;
 // Conflict also if the person is not away.
 func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (care.Record[care.Stay], error) {
-	return k.restay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
+	return k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
 		if now.Data.NowAway() == nil {
 			return casework.Conflict.Because("case %s is not away", f.c.Number)
 		}
@@ -103,16 +94,6 @@ func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.Case
 		}
 		return change(f, table.Stays, now, now.Version, s)
 	})
-}
-
-func dayFaults(f *file, field string, d casework.Day) []casework.Fault {
-	switch {
-	case d == "":
-		return []casework.Fault{{Field: field, Words: "is missing"}}
-	case !d.Valid():
-		return []casework.Fault{{Field: field, Words: "is not a day such as 2026-03-19"}}
-	}
-	return f.past(field, d)
 }
 
 // stay runs do with the stay under way here, or nil.
@@ -134,36 +115,19 @@ func (k *Care) stay(ctx context.Context, by casework.Actor, id casework.CaseID, 
 // shows what would have become of it: the error takes back what it wrote.
 func (k *Care) changeStay(
 	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, do func(*file, *care.Record[care.Stay]) error,
-) error {
-	return k.stay(ctx, by, id, func(f *file, now *care.Record[care.Stay]) error {
-		switch {
-		case now == nil:
-			return casework.Conflict.Because("case %s has no bed here", f.c.Number)
-		case now.Version == version:
-			return do(f, now)
-		}
-		was := now.Data
-		if err := do(f, now); err != nil {
-			return err
-		}
-		return casework.Stale(was, now.Data)
-	})
-}
-
-// restay is changeStay that answers with the stay.
-func (k *Care) restay(
-	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, do func(*file, *care.Record[care.Stay]) error,
 ) (care.Record[care.Stay], error) {
 	var r care.Record[care.Stay]
-	err := k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
-		err := do(f, now)
+	err := k.stay(ctx, by, id, func(f *file, now *care.Record[care.Stay]) error {
+		if now == nil {
+			return casework.Conflict.Because("case %s has no bed here", f.c.Number)
+		}
 		r = *now
-		return err
+		if err := do(f, &r); err != nil || now.Version == version {
+			return err
+		}
+		return casework.Stale(now.Data, r.Data)
 	})
-	if err != nil {
-		return care.Record[care.Stay]{}, err
-	}
-	return r, nil
+	return zeroOnError(r, err)
 }
 
 // stayNow returns the stay here that has not ended, or nil.
@@ -186,7 +150,7 @@ func (f *file) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err != nil {
 		return r, err
 	}
-	p, err := person(f.tx, f.c)
+	p, err := casework.PersonOf(f.tx, f.c)
 	if err != nil {
 		return r, err
 	}

@@ -39,10 +39,7 @@ func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseI
 		r = newRecord(f, t)
 		return keep(f, table.Tasks, r)
 	})
-	if err != nil {
-		return care.Record[care.Task]{}, err
-	}
-	return r, nil
+	return zeroOnError(r, err)
 }
 
 // FinishTask says that something is done, whether somebody wrote it down or it
@@ -72,10 +69,7 @@ func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.Ca
 		r.By, r.Version = by.User, r.Version+1
 		return keep(f, table.Tasks, r)
 	})
-	if err != nil {
-		return care.Record[care.Task]{}, err
-	}
-	return r, nil
+	return zeroOnError(r, err)
 }
 
 // autoTask makes the record of something that came by itself and is due now.
@@ -264,7 +258,7 @@ func (k *Care) nameFor(tx casework.Tx, by casework.Actor, id casework.CaseID) (s
 	if err != nil || k.cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c) != nil {
 		return "", err
 	}
-	p, err := person(tx, c)
+	p, err := casework.PersonOf(tx, c)
 	return p.Name(), err
 }
 

@@ -3,8 +3,6 @@ package caseload
 import (
 	"context"
 	"errors"
-	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/access"
@@ -32,17 +30,12 @@ func (m Message) note(at time.Time) casework.Note {
 	}
 }
 
-func (m Message) check() (faults []casework.Fault) {
+func (m Message) check() (faults casework.Checker) {
 	if m.Text != "" {
 		faults = m.note(time.Unix(1, 0)).Check()
 	}
-	urgencies := []string{string(casework.Within24h), string(casework.Within3d), string(casework.NotUrgent)}
-	if m.Urgency != "" && !slices.Contains(urgencies, string(m.Urgency)) {
-		faults = append(faults, casework.Fault{
-			Field: "urgency",
-			Words: "must be one of: " + strings.Join(urgencies, ", "),
-		})
-	}
+	urgencies := casework.StringsOf(casework.Within24h, casework.Within3d, casework.NotUrgent)
+	faults.OneOfOrEmpty("urgency", string(m.Urgency), urgencies...)
 	return faults
 }
 

@@ -115,7 +115,7 @@ func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, 
 	if err := f.c.Editable(); err != nil {
 		return f.c, err
 	}
-	p, err := person(tx, f.c)
+	p, err := casework.PersonOf(tx, f.c)
 	if err != nil {
 		return f.c, err
 	}

@@ -83,7 +83,7 @@ func (cs *Cases) known(tx casework.Tx, by casework.Actor, matches []Match) ([]Do
 }
 
 func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (casework.Card, error) {
-	read, full := person, cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil
+	read, full := casework.PersonOf, cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil
 	if full {
 		read = func(tx casework.Tx, c casework.Case) (casework.Person, error) {
 			return casework.PersonFor(tx, cs.cfg.Gate, by, c)
@@ -112,14 +112,11 @@ func (cs *Cases) Doubles(ctx context.Context, by casework.Actor, id casework.Cas
 		out, err = cs.doublesOf(tx, by, c)
 		return err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return out, nil
+	return zeroOnError(out, err)
 }
 
 func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]Double, error) {
-	p, err := person(tx, c)
+	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +162,7 @@ func (cs *Cases) likely(tx casework.Tx, c casework.Case) ([]Match, error) {
 	if c.From == "" || c.State != casework.Arriving && c.State != casework.Open {
 		return nil, nil
 	}
-	p, err := person(tx, c)
+	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -254,10 +251,7 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 		f.tx.After(func() { cs.waits.Changed(id); cs.waits.Changed(other) }) // it may have been due
 		return put(f.tx, table.Decisions, home(second), string(f.c.Person), out)
 	})
-	if err != nil {
-		return casework.PairDecision{}, err
-	}
-	return out, nil
+	return zeroOnError(out, err)
 }
 
 func pairOf(a, b casework.Case) ([2]casework.CaseID, [2]casework.PersonID) {

@@ -2,7 +2,6 @@ package caseload
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -67,7 +66,7 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 		}
 		return put(tx, table.Drafts, id, draftRow(by.User, form), d)
 	})
-	return cs.draftDenied(ctx, by, id, err)
+	return cs.denied(ctx, deed{by, casework.ReadCase, ofCase}, id, err)
 }
 
 // Draft returns what by was typing into a form; it is empty if nothing is kept.
@@ -82,7 +81,7 @@ func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id c
 		}
 		return err
 	})
-	return d, cs.draftDenied(ctx, by, id, err)
+	return d, cs.denied(ctx, deed{by, casework.ReadCase, ofCase}, id, err)
 }
 
 // DropDraft forgets what by was typing into a form; that there is nothing is no
@@ -205,11 +204,4 @@ func (cs *Cases) mayDraft(tx casework.Tx, by casework.Actor, id casework.CaseID,
 		return err
 	}
 	return cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c)
-}
-
-func (cs *Cases) draftDenied(ctx context.Context, by casework.Actor, id casework.CaseID, err error) error {
-	if !errors.Is(err, casework.Forbidden) {
-		return err
-	}
-	return cs.denied(ctx, deed{by, casework.ReadCase, ofCase}, id, err)
 }

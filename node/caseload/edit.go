@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -151,10 +152,7 @@ func (cs *Cases) change(ctx context.Context, d deed, id casework.CaseID, version
 		c = fl.c
 		return err
 	})
-	if err != nil {
-		return casework.Case{}, err
-	}
-	return c, nil
+	return zeroOnError(c, err)
 }
 
 // seenAt runs do and stores the case if it stands at version. Otherwise the caller
@@ -192,7 +190,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 		if err := cs.editable(f.c); err != nil {
 			return err
 		}
-		if p, err = person(f.tx, f.c); err != nil {
+		if p, err = casework.PersonOf(f.tx, f.c); err != nil {
 			return err
 		}
 		p.Claims = append(p.Claims, claims...)
@@ -268,10 +266,8 @@ func checkWords(field, words string) error {
 	if words == "" {
 		return nil
 	}
-	faults := casework.Note{Kind: casework.NoteKinds[0], At: time.Unix(1, 0), Text: words}.Check()
-	for i := range faults {
-		faults[i].Field = field
-	}
+	var faults casework.Checker
+	faults.Need(field, words, casework.MaxText)
 	return casework.Faulty(faults...)
 }
 
@@ -319,34 +315,24 @@ func (f *file) end(reason string) error {
 // every earlier one can follow. The errors are those of Edit; Conflict also if
 // the case is not closed.
 func (cs *Cases) Reopen(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (casework.Case, error) {
-	var c casework.Case
-	err := cs.write(ctx, deed{by, casework.WriteCase, ofReopening}, id, func(f *file) error {
-		if f.c.State != casework.Closed {
-			if err := f.c.Editable(); err != nil {
-				return err
-			}
-			return casework.Conflict.Because("case %s is not closed", f.c.Number)
-		}
-		if err := cs.lets(f.c); err != nil {
+	return cs.change(ctx, deed{by, casework.WriteCase, ofReopening}, id, version, cs.reopenable, func(f *file) (err error) {
+		if err := f.on(day); err != nil {
 			return err
 		}
-		err := f.seenAt(version, func(f *file) (err error) {
-			if err := f.on(day); err != nil {
-				return err
-			}
-			if f.c, err = f.c.Move(casework.Open); err != nil {
-				return err
-			}
-			f.c.Ended, f.c.Reason = time.Time{}, ""
-			return f.step(casework.Step{What: casework.WasReopened})
-		})
-		c = f.c
-		return err
+		if f.c, err = f.c.Move(casework.Open); err != nil {
+			return err
+		}
+		f.c.Ended, f.c.Reason = time.Time{}, ""
+		return f.step(casework.Step{What: casework.WasReopened})
 	})
-	if err != nil {
-		return casework.Case{}, err
+}
+
+// reopenable returns nil if c is closed and the ledger lets this balai edit it.
+func (cs *Cases) reopenable(c casework.Case) error {
+	if c.State == casework.Closed {
+		return cs.lets(c)
 	}
-	return c, nil
+	return cmp.Or(c.Editable(), casework.Conflict.Because("case %s is not closed", c.Number))
 }
 
 // referred reports whether a referral of the case has ended.

@@ -120,7 +120,7 @@ func TestStages(t *testing.T) {
 	if c.Stage != casework.Planning {
 		t.Fatalf("stage %d", c.Stage)
 	}
-	page, err := d.Timeline(ctx, worker, c.ID, "", 0)
+	page, err := d.History(ctx, worker, c.ID, "", "", 0)
 	ok(t, err)
 	if !slices.ContainsFunc(page.Items, func(m caseload.Moment) bool {
 		return m.Step != nil && m.Step.Words == "wali tidak dapat dihubungi" && m.Step.Stage == casework.Assessment

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"reflect"
@@ -60,16 +61,7 @@ func (cs *Cases) file(tx casework.Tx, id casework.CaseID, by casework.UserID) (*
 }
 
 // home is the case that the person of c is stored with.
-func home(c casework.Case) casework.CaseID {
-	if c.Home != "" {
-		return c.Home
-	}
-	return c.ID
-}
-
-func person(tx casework.Tx, c casework.Case) (casework.Person, error) {
-	return casework.PersonOf(tx, c)
-}
+func home(c casework.Case) casework.CaseID { return cmp.Or(c.Home, c.ID) }
 
 // putPerson writes the person of the case, and keeps it for the index entry.
 func (f *file) putPerson(p casework.Person) error {
@@ -119,7 +111,7 @@ func (f *file) save(touched bool) error {
 	}
 	f.was = f.c
 	if f.p == nil {
-		p, err := person(f.tx, f.c)
+		p, err := casework.PersonOf(f.tx, f.c)
 		if err != nil {
 			return err
 		}
@@ -215,4 +207,14 @@ func (cs *Cases) recordAlone(ctx context.Context, d deed, id casework.CaseID, wh
 
 func (cs *Cases) denied(ctx context.Context, d deed, id casework.CaseID, err error) error {
 	return cs.guard().Deny(ctx, d.line(id, ""), err)
+}
+
+// zeroOnError ends a use case. After an error the caller must not get v: it was not
+// stored, or it was read without a line in the audit trail.
+func zeroOnError[T any](v T, err error) (T, error) {
+	if err != nil {
+		var zero T
+		return zero, err
+	}
+	return v, nil
 }

@@ -41,7 +41,6 @@ func (fs *Forms) Library(ctx context.Context, by casework.Actor) ([]forms.Form, 
 	return out, fs.cs.denied(ctx, deed{by, casework.ReadStatus, ofForms}, "", err)
 }
 
-// library is the forms of the program and those of this balai.
 func codesOf(forms []forms.Form) string {
 	var all []string
 	for _, f := range forms {
@@ -51,6 +50,7 @@ func codesOf(forms []forms.Form) string {
 	return casework.Joined(slices.Compact(all))
 }
 
+// library is the forms of the program and those of this balai.
 func library(tx casework.Tx) ([]forms.Form, error) {
 	own, err := casework.RowsOf[forms.Form](tx, table.Forms, casework.NodeOwner)
 	return append(forms.BuiltIn(), own...), err
@@ -66,16 +66,13 @@ func (fs *Forms) PutForm(ctx context.Context, by casework.Actor, form forms.Form
 	if err := casework.Faulty(form.Check()...); err != nil {
 		return forms.Form{}, err
 	}
-	err := fs.cs.setUp(ctx, deed{by, casework.SetUp, ofForms}, func(tx casework.Tx) error {
+	err := fs.cs.guard().Change(ctx, by, casework.SetUp, ofForms, func(tx casework.Tx) error {
 		if err := isNext(tx, form); err != nil {
 			return err
 		}
 		return put(tx, table.Forms, casework.NodeOwner, string(form.Ref()), form)
 	})
-	if err != nil {
-		return forms.Form{}, err
-	}
-	return form, nil
+	return zeroOnError(form, err)
 }
 
 // Preview returns what PutForm would change today, and refuses what it would
@@ -102,10 +99,7 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form
 		}
 		return nil
 	})
-	if err = fs.cs.denied(ctx, deed{by, casework.SetUp, ofForms}, "", err); err != nil {
-		return forms.Preview{}, err
-	}
-	return out, nil
+	return zeroOnError(out, fs.cs.denied(ctx, deed{by, casework.SetUp, ofForms}, "", err))
 }
 
 // isNext refuses a version of a form of this balai that does not follow its last.
@@ -141,10 +135,7 @@ func (fs *Forms) Sheets(ctx context.Context, by casework.Actor, id casework.Case
 		out.Offered = fs.offered(all)
 		return nil
 	})
-	if err != nil {
-		return forms.CaseForms{}, err
-	}
-	return out, nil
+	return zeroOnError(out, err)
 }
 
 // offered are the forms in force today, without their questions.
@@ -213,10 +204,7 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 		s, err = f.beginSheet(form, last)
 		return err
 	})
-	if err != nil {
-		return forms.Sheet{}, err
-	}
-	return s, nil
+	return zeroOnError(s, err)
 }
 
 // lastSheet is the newest sheet of the case under a code; none has no ID.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -24,10 +25,7 @@ func (fs *Forms) Sheet(ctx context.Context, by casework.Actor, id casework.CaseI
 		view, err = fs.view(tx, by, c, sheet)
 		return err
 	})
-	if err != nil {
-		return forms.SheetView{}, err
-	}
-	return view, nil
+	return zeroOnError(view, err)
 }
 
 func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet forms.SheetID) (forms.SheetView, error) {
@@ -36,7 +34,7 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 	if err != nil {
 		return v, err
 	}
-	p, err := person(tx, c)
+	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return v, err
 	}
@@ -158,10 +156,7 @@ func (fs *Forms) Save(
 		a, err = fs.answer(f, by, s, form, part, version, values)
 		return err
 	})
-	if err != nil {
-		return forms.Answer{}, err
-	}
-	return a, nil
+	return zeroOnError(a, err)
 }
 
 func (fs *Forms) answer(
@@ -191,7 +186,7 @@ func (fs *Forms) answer(
 		Balai:   f.cfg.Balai,
 	}
 	switch {
-	case was.Version > 0 && sameValues(a.Values, was.Values):
+	case was.Version > 0 && maps.EqualFunc(a.Values, was.Values, slices.Equal):
 		return was, nil
 	case version != was.Version:
 		return was, casework.Stale(was, a)
@@ -203,18 +198,6 @@ func (fs *Forms) answer(
 		f.c = forms.Learnt(f.c, was.Values, a.Values)
 	}
 	return a, f.save(true)
-}
-
-func sameValues(a, b forms.Values) bool {
-	if len(a) != len(b) {
-		return false
-	}
-	for key, list := range a {
-		if !slices.Equal(list, b[key]) {
-			return false
-		}
-	}
-	return true
 }
 
 // Sign puts a signature under a sheet. That of the social worker ends it, and
@@ -262,16 +245,13 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 		}
 		return f.save(true)
 	})
-	if err != nil {
-		return forms.Sheet{}, err
-	}
-	return s, nil
+	return zeroOnError(s, err)
 }
 
 // complete returns what is missing before the social worker may sign. The field
 // of a fault is section.field, so that a page can lead there.
 func (f *file) complete(s forms.Sheet, form forms.Form) error {
-	p, err := person(f.tx, f.c)
+	p, err := casework.PersonOf(f.tx, f.c)
 	if err != nil {
 		return err
 	}

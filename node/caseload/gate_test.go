@@ -36,7 +36,7 @@ func useCases() map[string]useCase {
 		"Notes":     {casework.ReadCase, func(d *desk, c casework.Case) (any, error) { return d.Notes(ctx, worker, c.ID, "", 0) }},
 		"Documents": {casework.ReadCase, func(d *desk, c casework.Case) (any, error) { return d.Documents(ctx, worker, c.ID, "", 0) }},
 		"Consents":  {casework.ReadCase, func(d *desk, c casework.Case) (any, error) { return d.Consents(ctx, worker, c.ID) }},
-		"Timeline":  {casework.ReadCase, func(d *desk, c casework.Case) (any, error) { return d.Timeline(ctx, worker, c.ID, "", 0) }},
+		"Timeline":  {casework.ReadCase, func(d *desk, c casework.Case) (any, error) { return d.History(ctx, worker, c.ID, "", "", 0) }},
 		"WhoLooked": {casework.ReadAudit, func(d *desk, c casework.Case) (any, error) { return d.WhoLooked(ctx, worker, c.ID, "", 0) }},
 		"OpenDocument": {casework.ReadCase, func(d *desk, c casework.Case) (any, error) {
 			doc, _, err := d.OpenDocument(ctx, worker, c.ID, firstDocument(d, c))

@@ -123,7 +123,7 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	if err != nil || !found {
 		return "", err // erased already: there is nothing to take back
 	}
-	p, err := person(tx, c)
+	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return "", err
 	}

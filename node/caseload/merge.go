@@ -155,7 +155,7 @@ func (m *merge) everything(b Bundle, fresh bool) error {
 func (m *merge) person(theirs casework.Person, fresh bool) error {
 	p := casework.Person{ID: theirs.ID, Unborn: theirs.Unborn, Created: m.now}
 	if !fresh {
-		have, err := person(m.tx, m.c)
+		have, err := casework.PersonOf(m.tx, m.c)
 		if err != nil {
 			return err
 		}

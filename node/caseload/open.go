@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -13,9 +14,6 @@ import (
 
 // maxDoubles is how many possible doubles one intake is told of.
 const maxDoubles = 5
-
-// clockSlack is how far ahead the clock of the PC at the desk may be.
-const clockSlack = 5 * time.Minute
 
 // Open opens a case for a new person, or a new episode of a known one. It works
 // without a NIK, a name, a network or another balai. Warnings tell what is
@@ -31,10 +29,7 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 	var unclear bool
 	in.Claims, unclear = casework.AsWritten(in.Claims)
 	in.Claims = cs.stamp(in.Claims, by.User, now)
-	faults := in.Check(casework.Listed(in.At.In(cs.cfg.Zone)))
-	if in.At.After(now.Add(clockSlack)) {
-		faults = append(faults, casework.Fault{Field: "at", Words: "is in the future"})
-	}
+	faults := append(in.Check(casework.Listed(in.At.In(cs.cfg.Zone))), futureTimeFaults(in.At, now)...)
 	faults = append(faults, casework.CheckBirths("claims", in.Claims, cs.day(now))...)
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Case{}, casework.Person{}, nil, err
@@ -72,9 +67,7 @@ func (cs *Cases) stamp(claims []casework.Claim, by casework.UserID, now time.Tim
 	for i := range claims {
 		c := &claims[i]
 		c.By, c.At, c.Balai = by, now, cs.cfg.Balai
-		if c.Standing == "" {
-			c.Standing = casework.Stated
-		}
+		c.Standing = cmp.Or(c.Standing, casework.Stated)
 		if c.Kind == casework.ClaimRegion {
 			c.Value = casework.RegionCode(c.Value)
 		}
@@ -90,9 +83,7 @@ func (cs *Cases) drafted(by casework.Actor, in casework.Intake) casework.Case {
 	if c.Lead == "" && slices.Contains(by.Roles, casework.Worker) {
 		c.Lead = by.User
 	}
-	if c.Unit == "" {
-		c.Unit = by.Unit
-	}
+	c.Unit = cmp.Or(c.Unit, by.Unit)
 	return c
 }
 
@@ -139,7 +130,7 @@ func (f *file) enrolAgain(by casework.Actor, in casework.Intake) (casework.Perso
 	case err != nil && !errors.Is(err, casework.Forbidden):
 		return casework.Person{}, err
 	}
-	p, err := person(f.tx, former)
+	p, err := casework.PersonOf(f.tx, former)
 	if err != nil {
 		return p, err
 	}

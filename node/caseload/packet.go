@@ -18,7 +18,7 @@ func (cs *Cases) Export(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	if b.Case, err = casework.CaseOf(tx, id); err != nil {
 		return b, err
 	}
-	if b.Person, err = person(tx, b.Case); err != nil {
+	if b.Person, err = casework.PersonOf(tx, b.Case); err != nil {
 		return b, err
 	}
 	if b.Steps, err = casework.RowsOf[casework.Step](tx, table.Steps, id); err != nil {

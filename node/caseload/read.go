@@ -76,10 +76,7 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 		o.Agreed, err = agreed(tx, id, cs.now())
 		return err
 	})
-	if err != nil {
-		return Overview{}, err
-	}
-	return o, nil
+	return zeroOnError(o, err)
 }
 
 // seeing is how by looks at a case: by reading it, or, if another balai has it and
@@ -102,7 +99,7 @@ func (cs *Cases) seeing(by casework.Actor, id casework.CaseID, what string) (dee
 // standing puts into o how a case stands and what by may do with it, and nothing
 // of what it holds.
 func (cs *Cases) standing(tx casework.Tx, by casework.Actor, c casework.Case, o *Overview) error {
-	p, err := person(tx, c)
+	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return err
 	}
@@ -205,16 +202,8 @@ func (cs *Cases) OpenDocument(ctx context.Context, by casework.Actor, id casewor
 	return d, content, nil
 }
 
-// Timeline returns a page of all that happened in a case, newest first: steps,
-// notes, documents, consents, forms, care, letters and handoffs.
-func (cs *Cases) Timeline(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[Moment], error) {
-	return pageOf(ctx, cs, deed{by, casework.ReadCase, ofTimeline}, id, cursor, limit, func(tx casework.Tx) ([]sorted[Moment], error) {
-		return cs.moments(tx, by, id)
-	})
-}
-
-// History is Timeline with one kind of moment only: one of caseload.MomentKinds,
-// or "" for all.
+// History returns a page of what happened in a case, newest first. kind is one of
+// MomentKinds, or "" for all.
 func (cs *Cases) History(ctx context.Context, by casework.Actor, id casework.CaseID, kind, cursor string, limit int) (casework.Page[Moment], error) {
 	if kind != "" && !slices.Contains(MomentKinds, kind) {
 		return casework.Page[Moment]{}, casework.Faulty(casework.Fault{Field: "kind", Words: "is not in the list"})

@@ -31,10 +31,7 @@ func (fs *Forms) Readiness(ctx context.Context, by casework.Actor, id casework.C
 		}
 		return nil
 	})
-	if err != nil {
-		return forms.Readiness{}, err
-	}
-	return out, nil
+	return zeroOnError(out, err)
 }
 
 // milestones finds out what a case has reached.

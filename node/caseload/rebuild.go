@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"hash/maphash"
+	"maps"
 	"runtime"
+	"slices"
 	"sync"
 
 	"serasi/node/casework"
@@ -144,7 +146,7 @@ func readShare(tx casework.Tx, mine func(owner string) bool, to chan<- []read, e
 		var r read
 		if r.err = decode(&c); r.err == nil {
 			var p casework.Person
-			if p, r.err = person(tx, c); r.err == nil {
+			if p, r.err = casework.PersonOf(tx, c); r.err == nil {
 				r.entry = casework.EntryOf(c, p)
 			}
 		}
@@ -174,10 +176,7 @@ func (cs *Cases) changedMeanwhile() []casework.CaseID {
 		cs.fresh, cs.ready = nil, true
 		return nil
 	}
-	ids := make([]casework.CaseID, 0, len(cs.fresh))
-	for id := range cs.fresh {
-		ids = append(ids, id)
-	}
+	ids := slices.Collect(maps.Keys(cs.fresh))
 	cs.fresh = map[casework.CaseID]struct{}{}
 	return ids
 }
@@ -193,7 +192,7 @@ func (cs *Cases) again(ids []casework.CaseID) error {
 			if err != nil {
 				return err
 			}
-			p, err := person(tx, c)
+			p, err := casework.PersonOf(tx, c)
 			if err != nil {
 				return err
 			}

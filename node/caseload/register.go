@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -46,15 +47,8 @@ func (r Registration) Intakes() []casework.Intake {
 		in := r.Intake
 		in.Claims = append(slices.Clone(r.Claims), p.Claims...)
 		in.Unborn = r.Unborn || p.Unborn
-		in.Ragam = slices.Clone(r.Ragam)
-		for _, kind := range p.Ragam {
-			if !slices.Contains(in.Ragam, kind) {
-				in.Ragam = append(in.Ragam, kind)
-			}
-		}
-		if p.Need != "" {
-			in.Need = p.Need
-		}
+		in.Ragam = union(r.Ragam, p.Ragam)
+		in.Need = cmp.Or(p.Need, r.Need)
 		out[i] = in
 	}
 	return out
@@ -100,10 +94,7 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration
 		r.People[i].Claims, unclearOf[i] = casework.AsWritten(r.People[i].Claims)
 		r.People[i].Claims = cs.stamp(r.People[i].Claims, by.User, now)
 	}
-	faults := r.Check(casework.Listed(r.At.In(cs.cfg.Zone)))
-	if r.At.After(now.Add(clockSlack)) {
-		faults = append(faults, casework.Fault{Field: "at", Words: "is in the future"})
-	}
+	faults := append(r.Check(casework.Listed(r.At.In(cs.cfg.Zone))), futureTimeFaults(r.At, now)...)
 	faults = append(faults, casework.CheckBirths("claims", r.Claims, cs.day(now))...)
 	for i, p := range r.People {
 		faults = append(faults, casework.CheckBirths(fmt.Sprintf("people.%d.claims", i), p.Claims, cs.day(now))...)

@@ -93,7 +93,7 @@ func TestWhatWasTakenOutStaysOut(t *testing.T) {
 	if len(c.Secrecy) != 0 {
 		t.Errorf("the next save put it back into %v", c.Secrecy)
 	}
-	page, err := d.Timeline(ctx, worker, c.ID, "", 0)
+	page, err := d.History(ctx, worker, c.ID, "", "", 0)
 	ok(t, err)
 	if !slices.ContainsFunc(page.Items, func(m caseload.Moment) bool {
 		return m.Step != nil && m.Step.Words == "hasil ulang: bukan kasus HIV"

@@ -13,6 +13,38 @@ import (
 
 const ofDay = "day"
 
+// clockSlack is how far ahead the clock of the PC at the desk may be.
+const clockSlack = 5 * time.Minute
+
+// futureTimeFaults returns a fault of the field "at" if that time has not come yet.
+func futureTimeFaults(at, now time.Time) []casework.Fault {
+	if at.After(now.Add(clockSlack)) {
+		return []casework.Fault{{Field: "at", Words: "is in the future"}}
+	}
+	return nil
+}
+
+// past returns a fault if d has not come yet: what is recorded has happened.
+func (f *file) past(field string, d casework.Day) []casework.Fault {
+	if d.Valid() && d > f.day(f.now) {
+		return []casework.Fault{{Field: field, Words: "is in the future"}}
+	}
+	return nil
+}
+
+// today is the day it is at this balai.
+func (cs *Cases) today() casework.Day { return cs.day(cs.now()) }
+
+func dayFaults(f *file, field string, d casework.Day) []casework.Fault {
+	switch {
+	case d == "":
+		return []casework.Fault{{Field: field, Words: "is missing"}}
+	case !d.Valid():
+		return []casework.Fault{{Field: field, Words: "is not a day such as 2026-03-19"}}
+	}
+	return f.past(field, d)
+}
+
 // on says on which day that happened which f writes down now; "" is now. People
 // write down late what happened early. It cannot be before what came before it.
 func (f *file) on(day casework.Day) error {
@@ -105,14 +137,8 @@ func (cs *Cases) day(at time.Time) casework.Day { return casework.DayOf(at.In(cs
 // steps would not follow one another any more, NotFound if there is no such step of
 // this balai.
 func (cs *Cases) Redate(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, step string, day casework.Day) (casework.Case, error) {
-	open := func(c casework.Case) error {
-		if c.State == casework.Closed {
-			return cs.lets(c)
-		}
-		return cs.editable(c)
-	}
-	return cs.change(ctx, deed{by, casework.WriteCase, ofDay}, id, version, open, func(f *file) error {
-		p, err := person(f.tx, f.c)
+	return cs.change(ctx, deed{by, casework.WriteCase, ofDay}, id, version, cs.classable, func(f *file) error {
+		p, err := casework.PersonOf(f.tx, f.c)
 		if err != nil {
 			return err
 		}

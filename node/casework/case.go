@@ -88,6 +88,17 @@ func (u Urgency) Term() time.Duration {
 	return 7 * 24 * time.Hour
 }
 
+// Rank is 0 for the most urgent.
+func (u Urgency) Rank() int {
+	switch u {
+	case Within24h:
+		return 0
+	case Within3d:
+		return 1
+	}
+	return 2
+}
+
 // Basis is the legal ground for working with someone's data (UU 27/2022 art. 20).
 type Basis string
 
@@ -353,17 +364,6 @@ func (c Consent) Shares(to BalaiCode, name string, t time.Time) bool {
 // Valid reports whether c holds at t.
 func (c Consent) Valid(t time.Time) bool {
 	return !c.At.After(t) && (c.Withdrawn.IsZero() || c.Withdrawn.After(t)) && (c.Until.IsZero() || c.Until.After(t))
-}
-
-// Rank is 0 for the most urgent.
-func (u Urgency) Rank() int {
-	switch u {
-	case Within24h:
-		return 0
-	case Within3d:
-		return 1
-	}
-	return 2
 }
 
 // Withheld reports whether c never goes to a register: it is of a secrecy group,

@@ -118,8 +118,22 @@ func (f Fault) OneOf() bool { return strings.HasPrefix(f.Words, oneOf) }
 
 // ID checks an ID that may be left empty.
 func (f *Checker) ID(field, s string) {
-	if s != "" && !IsID(s) {
+	if s != "" {
+		f.NeedID(field, s)
+	}
+}
+
+// NeedID checks an ID that must be given.
+func (f *Checker) NeedID(field, s string) {
+	if !IsID(s) {
 		f.Addf(field, "is not an id")
+	}
+}
+
+// NeedBalai checks the code of a balai that must be given.
+func (f *Checker) NeedBalai(field string, code BalaiCode) {
+	if !IsBalai(code) {
+		f.Addf(field, "is not the code of a balai")
 	}
 }
 
@@ -130,7 +144,7 @@ func (f *Checker) Codes(field string, codes []string, ok func(string) bool) {
 		return
 	}
 	for i, c := range codes {
-		at := field + "." + strconv.Itoa(i)
+		at := Indexed(field, i)
 		switch {
 		case !ok(c):
 			f.Addf(at, "is not in the list")
@@ -149,6 +163,12 @@ func StringsOf[S ~string](list ...S) []string {
 	return out
 }
 
+// Indexed names the i-th item of a field, as in "claims.2".
+func Indexed(field string, i int) string { return field + "." + strconv.Itoa(i) }
+
+// Joined lists codes with commas, for a refusal that names the choices.
+func Joined[S ~string](all []S) string { return strings.Join(StringsOf(all...), ", ") }
+
 // MaxTerm is the longest time that an answer or an arrival may be given.
 const MaxTerm = 90 * 24 * time.Hour
 
@@ -158,12 +178,8 @@ const MaxRows = 50_000
 // Row checks the i-th row of a list that another balai sent.
 func (f *Checker) Row(field string, i int, id string, balai BalaiCode, inner []Fault) {
 	at := Indexed(field, i)
-	if !IsID(id) {
-		f.Addf(at+".id", "is not an id")
-	}
-	if !IsBalai(balai) {
-		f.Addf(at+".balai", "is not the code of a balai")
-	}
+	f.NeedID(at+".id", id)
+	f.NeedBalai(at+".balai", balai)
 	f.Within(at, inner)
 }
 

@@ -71,12 +71,11 @@ func (d Display) With(chosen func(part string) string) Display {
 }
 
 // Check returns a fault for each part that is none of its choices.
-func (d Display) Check() (faults []Fault) {
+func (d Display) Check() []Fault {
+	var faults Checker
 	parts := d.Parts()
 	for i, p := range DisplayParts {
-		if !slices.Contains(p.Choices, parts[i]) {
-			faults = append(faults, Fault{Field: p.Name, Words: "must be one of: " + strings.Join(p.Choices, ", ")})
-		}
+		faults.OneOf(p.Name, parts[i], p.Choices...)
 	}
 	return faults
 }

@@ -40,14 +40,12 @@ var httpStatuses = map[Kind]int{
 // Because makes an error of kind k with words for the person at the screen.
 // The words never name a client and never repeat what was typed into a field.
 func (k Kind) Because(format string, args ...any) error {
-	return &reason{kind: k, words: fmt.Sprintf(format, args...), format: format, args: args}
+	return &reason{kind: k, words: fmt.Sprintf(format, args...)}
 }
 
 type reason struct {
 	kind   Kind
 	words  string
-	format string // what words were made from, for other languages; "": words as they are
-	args   []any
 	faults []Fault
 	detail any
 }
@@ -64,6 +62,14 @@ func (r *reason) Error() string {
 }
 
 func (r *reason) Unwrap() error { return r.kind }
+
+// reasonOf finds the reason inside err. An error without one is Internal.
+func reasonOf(err error) *reason {
+	if r, ok := errors.AsType[*reason](err); ok {
+		return r
+	}
+	return &reason{kind: Internal}
+}
 
 // A Fault is one field of an input and what is wrong with it. Field is the
 // JSON name, dotted for nested fields ("claims.0.value").
@@ -96,21 +102,12 @@ type Versions struct {
 // Explain returns the kind of an error and what a person may read of it. All
 // that was not made here is Internal, and there is nothing to read.
 func Explain(err error) (Kind, string) {
-	var r *reason
-	if errors.As(err, &r) {
-		return r.kind, r.words
-	}
-	return Internal, ""
+	r := reasonOf(err)
+	return r.kind, r.words
 }
 
 // Faults returns the faulty fields that err names.
-func Faults(err error) []Fault {
-	var r *reason
-	if errors.As(err, &r) {
-		return r.faults
-	}
-	return nil
-}
+func Faults(err error) []Fault { return reasonOf(err).faults }
 
 // Detailed returns an error of kind k that names faulty fields and carries a
 // detail for the page that shows it; see DetailOf.
@@ -119,22 +116,12 @@ func (k Kind) Detailed(words string, list []Fault, detail any) error {
 }
 
 // DetailOf returns what err carries beside its words.
-func DetailOf(err error) any {
-	var r *reason
-	if errors.As(err, &r) {
-		return r.detail
-	}
-	return nil
-}
+func DetailOf(err error) any { return reasonOf(err).detail }
 
 // BothVersions returns the two texts of a stale edit.
 func BothVersions(err error) (Versions, bool) {
-	var r *reason
-	if errors.As(err, &r) {
-		v, ok := r.detail.(Versions)
-		return v, ok
-	}
-	return Versions{}, false
+	v, ok := DetailOf(err).(Versions)
+	return v, ok
 }
 
 // Lacking says which of the named parts the settings of a room lack, or hold

@@ -1,6 +1,57 @@
 package casework
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
+
+// What became of a case, as a Step says it.
+const (
+	WasOpened   = "opened"
+	WasEdited   = "edited"
+	WasMoved    = "stage"
+	WasClosed   = "closed"
+	WasReopened = "reopened"
+	WasOffered  = "on offer"
+	WasThawed   = "offer ended"
+	WentAway    = "handed over"
+	Came        = "arriving"
+	WasReceived = "received"
+	WentBack    = "did not arrive"
+
+	ConsentEnded = "consent withdrawn" // and a balai has data under it: Other says which
+	FormSigned   = "form signed"       // Words: code of the form
+)
+
+// A Step is one thing that became of a case. Steps are only ever added; their day can
+// be corrected.
+type Step struct {
+	ID      string    `json:"id"`
+	Case    CaseID    `json:"case"`
+	At      time.Time `json:"at"`
+	By      UserID    `json:"by,omitempty"` // empty: the node, following the ledger
+	Balai   BalaiCode `json:"balai"`
+	What    string    `json:"what"`
+	Stage   Stage     `json:"stage,omitempty"`   // the stage after it
+	Words   string    `json:"words,omitempty"`   // a reason somebody wrote
+	Handoff HandoffID `json:"handoff,omitempty"` // the transfer that did it
+	Other   BalaiCode `json:"other,omitempty"`   // the balai at its other end
+
+	Written time.Time `json:"written,omitzero" doc:"When it was written down, if At is another day that somebody named"`
+	Clock   bool      `json:"clock,omitempty" doc:"At is of a clock that was off: see whether the day is right"`
+}
+
+// Check returns what is wrong with s.
+func (s Step) Check() []Fault {
+	var f Checker
+	f.OneOf("what", s.What, WasOpened, WasEdited, WasMoved, WasClosed, WasReopened, WasOffered, WasThawed, WentAway, Came, WasReceived, WentBack, ConsentEnded, FormSigned)
+	f.Text("words", s.Words, MaxText)
+	f.NeedID("id", s.ID)
+	if s.At.IsZero() {
+		f.Addf("at", "is missing")
+	}
+	return f
+}
 
 // Dated reports whether s is something that happens to a person on a day: they come, go
 // on to another stage, leave. The month's report counts by it.

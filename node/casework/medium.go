@@ -54,10 +54,7 @@ func MediumOf(media string) (m Medium, known bool) {
 
 // Sniff returns the kind of what begins with head, some hundred bytes of it.
 func Sniff(head []byte) (m Medium, known bool) {
-	if i := slices.IndexFunc(Media, func(m Medium) bool { return m.is(head) }); i >= 0 {
-		return Media[i], true
-	}
-	return Medium{}, false
+	return First(Media, func(m Medium) bool { return m.is(head) })
 }
 
 func begins(with ...string) func([]byte) bool {

@@ -6,18 +6,6 @@ import (
 	"strings"
 )
 
-// Roles are all roles that an account may hold.
-var Roles = []Role{Worker, Supervisor, Head, FrontDesk, AdminIT, Auditor, DPO}
-
-// Joined writes a closed list for a refusal that speaks of it.
-func Joined[S ~string](all []S) string {
-	out := make([]string, len(all))
-	for i, s := range all {
-		out[i] = string(s)
-	}
-	return strings.Join(out, ", ")
-}
-
 // Nearest returns the few words of a long list that somebody may have meant by typed:
 // those that differ least, and none that has little to do with it.
 func Nearest(typed string, all []string) []string {

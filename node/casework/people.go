@@ -1,6 +1,9 @@
 package casework
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // ID types. All are 32 lower-case hex digits of 128 random bits, made by the
 // caller; none says anything about whom it names.
@@ -117,11 +120,5 @@ func (p Person) Value(kind ClaimKind) string {
 // Name is what a list shows for p: the current name, else the alias, else a
 // neutral word.
 func (p Person) Name() string {
-	if n := p.Value(ClaimName); n != "" {
-		return n
-	}
-	if n := p.Value(ClaimAlias); n != "" {
-		return n
-	}
-	return "Tidak dikenal"
+	return cmp.Or(p.Value(ClaimName), p.Value(ClaimAlias), "Tidak dikenal")
 }

@@ -1,6 +1,7 @@
 package casework
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -61,10 +62,7 @@ func CaseOf(tx Tx, id CaseID) (c Case, err error) {
 
 // PersonOf reads the person of a case.
 func PersonOf(tx Tx, c Case) (p Person, err error) {
-	home := c.Home
-	if home == "" {
-		home = c.ID
-	}
+	home := cmp.Or(c.Home, c.ID)
 	found, err := tx.Get(table.Persons, string(home), string(c.Person), &p)
 	if err != nil {
 		return p, fmt.Errorf("read the person of case %s: %w", c.ID, err)

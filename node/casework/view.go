@@ -52,42 +52,6 @@ type Card struct {
 	Changed  time.Time `json:"changed"`
 }
 
-// What became of a case, as a Step says it.
-const (
-	WasOpened   = "opened"
-	WasEdited   = "edited"
-	WasMoved    = "stage"
-	WasClosed   = "closed"
-	WasReopened = "reopened"
-	WasOffered  = "on offer"
-	WasThawed   = "offer ended"
-	WentAway    = "handed over"
-	Came        = "arriving"
-	WasReceived = "received"
-	WentBack    = "did not arrive"
-
-	ConsentEnded = "consent withdrawn" // and a balai has data under it: Other says which
-	FormSigned   = "form signed"       // Words: code of the form
-)
-
-// A Step is one thing that became of a case. Steps are only ever added; their day can
-// be corrected.
-type Step struct {
-	ID      string    `json:"id"`
-	Case    CaseID    `json:"case"`
-	At      time.Time `json:"at"`
-	By      UserID    `json:"by,omitempty"` // empty: the node, following the ledger
-	Balai   BalaiCode `json:"balai"`
-	What    string    `json:"what"`
-	Stage   Stage     `json:"stage,omitempty"`   // the stage after it
-	Words   string    `json:"words,omitempty"`   // a reason somebody wrote
-	Handoff HandoffID `json:"handoff,omitempty"` // the transfer that did it
-	Other   BalaiCode `json:"other,omitempty"`   // the balai at its other end
-
-	Written time.Time `json:"written,omitzero" doc:"When it was written down, if At is another day that somebody named"`
-	Clock   bool      `json:"clock,omitempty" doc:"At is of a clock that was off: see whether the day is right"`
-}
-
 // An Entry is one case as the search index holds it, in memory only.
 type Entry struct {
 	ID      CaseID
@@ -142,13 +106,8 @@ func EntryOf(c Case, p Person) Entry {
 }
 
 func appendNew(list []string, s string) []string {
-	if s == "" {
+	if s == "" || slices.Contains(list, s) {
 		return list
-	}
-	for _, have := range list {
-		if have == s {
-			return list
-		}
 	}
 	return append(list, s)
 }
@@ -217,10 +176,7 @@ func CardOf(c Case, p Person, full bool, at time.Time) Card {
 // Initials returns the initials of p's name, for lists on shared screens and
 // for what may be told before the file may: "S. W.", or "X." without a name.
 func (p Person) Initials() string {
-	name := p.Value(ClaimName)
-	if name == "" {
-		name = p.Value(ClaimAlias)
-	}
+	name := cmp.Or(p.Value(ClaimName), p.Value(ClaimAlias))
 	var parts []string
 	for _, word := range strings.Fields(name) {
 		for _, r := range word {
@@ -239,18 +195,4 @@ func (p Person) Initials() string {
 // Wants reports whether c passes the filters of q. Text is not one of them.
 func (q Query) Wants(c Case) bool {
 	return (q.Stage == 0 || c.Stage == q.Stage) && (q.State == 0 || c.State == q.State) && (q.Lead == "" || c.Lead == q.Lead)
-}
-
-// Check returns what is wrong with s.
-func (s Step) Check() []Fault {
-	var f Checker
-	f.OneOf("what", s.What, WasOpened, WasEdited, WasMoved, WasClosed, WasReopened, WasOffered, WasThawed, WentAway, Came, WasReceived, WentBack, ConsentEnded, FormSigned)
-	f.Text("words", s.Words, MaxText)
-	if !IsID(s.ID) {
-		f.Addf("id", "is not an id")
-	}
-	if s.At.IsZero() {
-		f.Addf("at", "is missing")
-	}
-	return f
 }

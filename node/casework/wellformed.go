@@ -2,26 +2,20 @@ package casework
 
 import (
 	"slices"
-	"strconv"
 )
-
-// Indexed names the i-th item of a field, as in "claims.2".
-func Indexed(field string, i int) string { return field + "." + strconv.Itoa(i) }
 
 // Check returns what is wrong with the content of c, which people write. What
 // the node sets (ids, number, state) is checked where it comes from elsewhere:
 // see Bundle.Check.
 func (c Case) Check(known Known) []Fault {
 	var f Checker
-	if c.Mode != "" {
-		f.OneOf("mode", string(c.Mode), StringsOf(SRP, SEP, OSS)...)
-	}
+	f.OneOfOrEmpty("mode", string(c.Mode), StringsOf(SRP, SEP, OSS)...)
 	if c.Cluster != "" && !known.has(ListCluster, c.Cluster) {
 		f.Addf("cluster", "is not in the list")
 	}
 	f.Codes("ppks", c.PPKS, func(s string) bool { return known.has(ListPPKS, s) })
 	f.Codes("ragam", c.Ragam, func(s string) bool { return slices.Contains(Ragams, s) })
-	groups := StringsOf(SecretABH, SecretNAPZA, SecretHIV, SecretTPPO)
+	groups := StringsOf(Secrecies...)
 	f.Codes("secrecy", StringsOf(c.Secrecy...), func(s string) bool { return slices.Contains(groups, s) })
 	f.Codes("cleared", StringsOf(c.Cleared...), func(s string) bool { return slices.Contains(groups, s) })
 	f.OneOf("urgency", string(c.Urgency), StringsOf(Within24h, Within3d, NotUrgent)...)
@@ -43,9 +37,7 @@ func (n Note) Check() []Fault {
 	}
 	f.Text("response", n.Response, MaxText)
 	f.Text("followUp", n.FollowUp, MaxText)
-	if n.Event != "" {
-		f.OneOf("event", n.Event, NoteEvents...)
-	}
+	f.OneOfOrEmpty("event", n.Event, NoteEvents...)
 	if n.At.IsZero() {
 		f.Addf("at", "is missing")
 	}
@@ -92,9 +84,7 @@ func (c Consent) Check() []Fault {
 	} {
 		f.Text(one[0], one[1], MaxValue)
 	}
-	if c.Means != "" {
-		f.OneOf("means", c.Means, ConsentMeans...)
-	}
+	f.OneOfOrEmpty("means", c.Means, ConsentMeans...)
 	if !c.Until.IsZero() && !c.Until.After(c.At) {
 		f.Addf("until", "is before it was given")
 	}

@@ -19,6 +19,9 @@ const (
 	DPO        Role = "ppdp" // pejabat pelindungan data pribadi
 )
 
+// Roles are all roles that an account may hold.
+var Roles = []Role{Worker, Supervisor, Head, FrontDesk, AdminIT, Auditor, DPO}
+
 // Action is something the permission table decides about.
 type Action string
 

@@ -1,6 +1,7 @@
 package care
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -135,9 +136,7 @@ func (p Plan) Check() []casework.Fault {
 	}
 	for i, g := range p.Goals {
 		f.Within(casework.Indexed("goals", i), g.Check())
-		if !casework.IsID(string(g.ID)) {
-			f.Addf(casework.Indexed("goals", i)+".id", "is not an id")
-		}
+		f.NeedID(casework.Indexed("goals", i)+".id", string(g.ID))
 	}
 	return f
 }
@@ -172,10 +171,7 @@ func PlanOf(all []Record[Plan]) PlanView {
 	var v PlanView
 	list := slices.Clone(all)
 	slices.SortStableFunc(list, func(a, b Record[Plan]) int {
-		if c := b.Data.Approved.Compare(a.Data.Approved); c != 0 {
-			return c
-		}
-		return b.Written.Compare(a.Written)
+		return cmp.Or(b.Data.Approved.Compare(a.Data.Approved), b.Written.Compare(a.Written))
 	})
 	for _, r := range list {
 		switch {

@@ -1,7 +1,6 @@
 package care
 
 import (
-	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -120,12 +119,8 @@ type Stay struct {
 // Check returns what is wrong with s.
 func (s Stay) Check() []casework.Fault {
 	var f casework.Checker
-	if !casework.IsID(string(s.House)) {
-		f.Addf("house", "is not an id")
-	}
-	if !casework.IsID(string(s.Bed)) {
-		f.Addf("bed", "is not an id")
-	}
+	f.NeedID("house", string(s.House))
+	f.NeedID("bed", string(s.Bed))
 	f.Text("place", s.Place, casework.MaxText)
 	f.NeedDay("from", s.From)
 	f.Day("until", s.Until)
@@ -198,25 +193,9 @@ func CountHouse(h House, beds []BedView) HouseView {
 	return v
 }
 
-// Occupied returns how many of the stays are here on day, by house: what the
-// monthly report counts.
-func Occupied(stays []Stay, day casework.Day) map[ID]int {
-	out := map[ID]int{}
-	for _, s := range stays {
-		if s.Here(day) {
-			out[s.House]++
-		}
-	}
-	return out
-}
-
 // CurrentStay returns the stay at balai that has not ended.
 func CurrentStay(all []Record[Stay], balai casework.BalaiCode) (Record[Stay], bool) {
-	i := slices.IndexFunc(all, func(r Record[Stay]) bool { return r.Balai == balai && r.Data.Until == "" })
-	if i < 0 {
-		return Record[Stay]{}, false
-	}
-	return all[i], true
+	return casework.First(all, func(r Record[Stay]) bool { return r.Balai == balai && r.Data.Until == "" })
 }
 
 // An Admission is which bed somebody gets, and from when on.

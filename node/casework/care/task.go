@@ -127,9 +127,7 @@ func (b *dues) put(x Due) {
 		return
 	}
 	x.Case, x.Number, x.Unit, x.Urgency = c.ID, c.Number, c.Unit, c.Urgency
-	if x.For == "" {
-		x.For = c.Lead
-	}
+	x.For = cmp.Or(x.For, c.Lead)
 	b.list = append(b.list, x)
 }
 

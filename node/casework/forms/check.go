@@ -59,19 +59,13 @@ func (s Section) check(f Form) []casework.Fault {
 	checkKey(&out, "key", s.Key)
 	checkLabel(&out, "title", s.Title, true)
 	checkLabel(&out, "hint", s.Hint, false)
-	if s.Class != "" {
-		out.OneOf("class", string(s.Class), string(casework.Common), string(casework.Specific), string(casework.Secret))
-	}
-	if s.Domain != "" {
-		out.OneOf("domain", s.Domain, Biological, Psychological, Social, Spiritual)
-	}
+	out.OneOfOrEmpty("class", string(s.Class), string(casework.Common), string(casework.Specific), string(casework.Secret))
+	out.OneOfOrEmpty("domain", s.Domain, Biological, Psychological, Social, Spiritual)
 	if (s.Class == casework.Secret) != (s.Secrecy != "") {
 		out.Addf("secrecy", "goes with the class %s, and the class with it", string(casework.Secret))
 	}
-	groups := casework.StringsOf(casework.SecretABH, casework.SecretNAPZA, casework.SecretHIV, casework.SecretTPPO)
-	if s.Secrecy != "" {
-		out.OneOf("secrecy", string(s.Secrecy), groups...)
-	}
+	groups := casework.StringsOf(casework.Secrecies...)
+	out.OneOfOrEmpty("secrecy", string(s.Secrecy), groups...)
 	out.Codes("for.secrecy", casework.StringsOf(s.For.Secrecy...), func(c string) bool { return slices.Contains(groups, c) })
 	out.Codes("for.clusters", s.For.Clusters, casework.IsCluster)
 	out.Codes("for.ppks", s.For.PPKS, casework.IsPPKS)

@@ -41,7 +41,7 @@ func (f Form) Changes(was Form) (out []Change) {
 			out = append(out, Change{What: ChangeAdded, Section: s.Title})
 			continue
 		}
-		if bare, oldBare := s, old; !sameBut(&bare, &oldBare) {
+		if !sameBut(s, old) {
 			out = append(out, Change{What: ChangeChanged, Section: s.Title})
 		}
 		for _, q := range s.Fields {
@@ -68,9 +68,9 @@ func (f Form) Changes(was Form) (out []Change) {
 }
 
 // sameBut compares two sections without their questions.
-func sameBut(a, b *Section) bool {
+func sameBut(a, b Section) bool {
 	a.Fields, b.Fields = nil, nil
-	return reflect.DeepEqual(*a, *b)
+	return reflect.DeepEqual(a, b)
 }
 
 // sameLists reports whether the lists that q chooses from are the same in both

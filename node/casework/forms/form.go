@@ -163,20 +163,21 @@ func (s Section) Field(key string) (Field, bool) {
 // Choices returns the options of a field of f that are valid on the day of at.
 // A yes-or-no question and a scale have none: they need no words of the form.
 func (f Form) Choices(field Field, at time.Time) []Option {
-	list := field.Options
-	if field.List != "" {
-		list = f.Lists[field.List]
-	}
+	list := f.options(field)
 	return slices.DeleteFunc(slices.Clone(list), func(o Option) bool { return !within(o.From, o.Until, at) })
+}
+
+// options returns all options of a field: those of the list that it names, or its own.
+func (f Form) options(field Field) []Option {
+	if field.List != "" {
+		return f.Lists[field.List]
+	}
+	return field.Options
 }
 
 // option returns an option of a field whatever the day.
 func (f Form) option(field Field, code string) (Option, bool) {
-	list := field.Options
-	if field.List != "" {
-		list = f.Lists[field.List]
-	}
-	return casework.First(list, func(o Option) bool { return o.Code == code })
+	return casework.First(f.options(field), func(o Option) bool { return o.Code == code })
 }
 
 // Traits are what the conditions of a form ask of a case.

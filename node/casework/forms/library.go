@@ -1,6 +1,7 @@
 package forms
 
 import (
+	"cmp"
 	"embed"
 	"encoding/json"
 	"fmt"
@@ -68,10 +69,7 @@ func compareForms(a, b Form) int {
 	if d := len(a.Code) - len(b.Code); d != 0 && a.Code[:1] == b.Code[:1] {
 		return d
 	}
-	if c := strings.Compare(a.Code, b.Code); c != 0 {
-		return c
-	}
-	return a.Version - b.Version
+	return cmp.Or(cmp.Compare(a.Code, b.Code), a.Version-b.Version)
 }
 
 // Read reads the JSON of a form and checks it. A field it does not know is

@@ -107,11 +107,7 @@ func (f Form) points(field Field, v string) (highest, points float64, ok bool) {
 		n, err := strconv.ParseFloat(v, 64)
 		return highest, n, err == nil
 	}
-	list := field.Options
-	if field.List != "" {
-		list = f.Lists[field.List]
-	}
-	for _, o := range list {
+	for _, o := range f.options(field) {
 		if o.Points != nil {
 			highest = max(highest, *o.Points)
 		}

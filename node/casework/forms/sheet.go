@@ -1,8 +1,9 @@
 package forms
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -67,17 +68,8 @@ type Answer struct {
 }
 
 // RowID is the id of a's row: versions of one section follow one another.
-func (a Answer) RowID() string { return AnswerRow(a.Sheet, a.Section, a.Version) }
-
-// AnswerRow is the id of the row of one version of one section of a sheet.
-func AnswerRow(s SheetID, section string, version uint64) string {
-	digits := "00000000"
-	n := []byte(digits)
-	for i := len(n) - 1; i >= 0 && version > 0; i-- {
-		n[i] = byte('0' + version%10)
-		version /= 10
-	}
-	return string(s) + "." + section + "." + string(n)
+func (a Answer) RowID() string {
+	return fmt.Sprintf("%s.%s.%08d", a.Sheet, a.Section, a.Version%100_000_000)
 }
 
 // SheetView is a sheet as somebody may read it.
@@ -111,17 +103,13 @@ type SheetCard struct {
 // Check returns what is wrong with s, which another balai made.
 func (s Sheet) Check() []casework.Fault {
 	var f casework.Checker
-	if !casework.IsID(string(s.ID)) {
-		f.Addf("id", "is not an id")
-	}
+	f.NeedID("id", string(s.ID))
 	if _, _, _, ok := s.Form.Split(); !ok {
 		f.Addf("form", "is not a form such as F3/1")
 	}
 	f.ID("after", string(s.After))
 	f.ID("by", string(s.By))
-	if !casework.IsBalai(s.Balai) {
-		f.Addf("balai", "is not the code of a balai")
-	}
+	f.NeedBalai("balai", s.Balai)
 	if s.At.IsZero() {
 		f.Addf("at", "is missing")
 	}
@@ -149,20 +137,14 @@ func (g Signature) Check() []casework.Fault {
 // not checked: the form it was given to travels beside it, and a code is text.
 func (a Answer) Check() []casework.Fault {
 	var f casework.Checker
-	if !casework.IsID(string(a.Sheet)) {
-		f.Addf("sheet", "is not an id")
-	}
+	f.NeedID("sheet", string(a.Sheet))
 	checkKey(&f, "section", a.Section)
 	if a.Version < 1 || a.Version > 99_999_999 {
 		f.Addf("version", "must be 1 to %d", 99999999)
 	}
-	if a.Secrecy != "" {
-		f.OneOf("secrecy", string(a.Secrecy), casework.StringsOf(casework.SecretABH, casework.SecretNAPZA, casework.SecretHIV, casework.SecretTPPO)...)
-	}
+	f.OneOfOrEmpty("secrecy", string(a.Secrecy), casework.StringsOf(casework.Secrecies...)...)
 	f.ID("by", string(a.By))
-	if !casework.IsBalai(a.Balai) {
-		f.Addf("balai", "is not the code of a balai")
-	}
+	f.NeedBalai("balai", a.Balai)
 	if len(a.Values) > maxCells {
 		f.Addf("values", "has %d answers; at most %d are possible", len(a.Values), maxCells)
 		return f
@@ -193,10 +175,7 @@ func Latest(rows []Answer, sheet SheetID) map[string]Answer {
 
 // CompareSheets orders sheets by when they were begun, the newest first.
 func CompareSheets(a, b Sheet) int {
-	if c := b.At.Compare(a.At); c != 0 {
-		return c
-	}
-	return strings.Compare(string(b.ID), string(a.ID))
+	return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID))
 }
 
 // DomainsOf counts the domains of f that are filled in.

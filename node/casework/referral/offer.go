@@ -1,6 +1,7 @@
 package referral
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,12 +12,11 @@ import (
 
 // Limits of what people write with a handoff, in characters.
 const (
-	MaxSaid    = 8_000 // the text of one act
-	MaxLetter  = 4_000 // one field of the letter, so that all of it fits beside the offer
-	MaxGroup   = 50    // cases in one collective handoff
-	minTerm    = time.Second
-	usualTrip  = 14 * 24 * time.Hour
-	recordMust = 6
+	MaxSaid   = 8_000 // the text of one act
+	MaxLetter = 4_000 // one field of the letter, so that all of it fits beside the offer
+	MaxGroup  = 50    // cases in one collective handoff
+	minTerm   = time.Second
+	usualTrip = 14 * 24 * time.Hour
 )
 
 // A NewOffer asks another balai to take cases over (a transfer), or to do
@@ -105,9 +105,7 @@ func (o NewOffer) WithDefaults() NewOffer {
 	if o.ArriveIn == 0 && o.Kind == Transfer {
 		o.ArriveIn = usualTrip
 	}
-	if o.Basis == "" {
-		o.Basis = casework.ByConsent
-	}
+	o.Basis = cmp.Or(o.Basis, casework.ByConsent)
 	return o
 }
 
@@ -184,7 +182,7 @@ var RecordFields = []string{"time", "place", "handedBy", "receivedBy", "conditio
 var DepartureFields = []string{"handedBy", "belongings", "documents", "medicines"}
 
 // RecordNeeded is how many of RecordFields are required.
-const RecordNeeded = recordMust
+const RecordNeeded = 6
 
 // actReasons are the codes of why, by act. Their places are the numbers in the
 // ledger, from 1 on: only ever add. They betray no diagnosis, because every

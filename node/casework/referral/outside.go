@@ -45,7 +45,7 @@ func (o NewOutside) Check() []casework.Fault {
 	f.Prose("journey", o.Journey, MaxLetter, false)
 	f.Prose("contact", o.Contact, MaxLetter, false)
 	f.Prose("basisWhy", o.BasisWhy, MaxLetter, o.Basis != "" && o.Basis != casework.ByConsent)
-	if !slices.Contains([]casework.Basis{"", casework.ByConsent, casework.ByLegalDuty, casework.ByVitalInterest, casework.ByPublicTask}, o.Basis) {
+	if o.Basis != "" && !slices.Contains(bases, o.Basis) {
 		f.Addf("basis", "must be consent, legal duty, vital interest or public task")
 	}
 	f.Day("answerBy", o.AnswerBy)
