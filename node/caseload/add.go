@@ -13,7 +13,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// entry is how something may be added to a case.
+// entry says whether an addition to a case is an addendum, and to which transfer.
 type entry struct {
 	addendum bool
 	under    casework.HandoffID // the transfer under way, if any
@@ -39,8 +39,8 @@ func (cs *Cases) addition(c casework.Case, addendum bool) (entry, error) {
 	return entry{}, err
 }
 
-// AddNote adds a note to a case. Kind and Text are the caller's, At is if it is
-// given, and Addendum says that the caller knows the case is on its way.
+// AddNote adds a note to a case. The caller sets Kind, Text and optionally At; Addendum says that
+// the caller knows the case is on its way.
 //
 // The error is Frozen if the case is on offer or arriving and n is no addendum,
 // Conflict if it is closed or elsewhere, Invalid, Forbidden or NotFound.
@@ -71,8 +71,8 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 	return zeroOnError(n, err)
 }
 
-// mayCorrect lets people correct what they wrote themselves, once, and keeps secret
-// what was. Who corrects a correction names the newest.
+// mayCorrect lets people correct what they wrote themselves, once, and keeps a confidential note
+// confidential. Whoever corrects a correction names the newest.
 func mayCorrect(tx casework.Tx, n *casework.Note) error {
 	if n.Corrects == "" {
 		return nil
@@ -94,9 +94,9 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 	return nil
 }
 
-// AddDocument adds a document with the content of r, at most MaxDocument bytes.
-// Kind, Title and Addendum are the caller's; Media is too, and must be what the
-// content looks like if it is given. The content is durable before the row is.
+// AddDocument adds a document with the content of r, at most MaxDocument bytes. The caller sets
+// Kind, Title, Addendum and optionally Media, which must match the content. The content is durable
+// before the row is.
 //
 // The errors are those of AddNote.
 func (cs *Cases) AddDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
@@ -232,7 +232,7 @@ func (cs *Cases) AddConsent(ctx context.Context, by casework.Actor, id casework.
 	return zeroOnError(c, err)
 }
 
-// consentAct is what by has to be allowed to record c.
+// consentAct returns the permission that by needs to record c.
 func (cs *Cases) consentAct(by casework.Actor, id casework.CaseID, c casework.Consent) (act casework.Action, err error) {
 	act = casework.WriteCase
 	if c.Scope != casework.ForSharing || c.Recipient == "" {
@@ -252,10 +252,10 @@ func (cs *Cases) consentAct(by casework.Actor, id casework.CaseID, c casework.Co
 	return act, err
 }
 
-// WithdrawConsent ends a consent now. It is possible in every state of a case,
-// also after it was handed over; twice is once. What was to be sent under it is
-// stopped by whoever asks ConsentFor before sending. A balai that has data under
-// it is told: along with the open transfer, else by the lead, who gets a task.
+// WithdrawConsent ends a consent now. It is possible in every state of a case, also after it was
+// handed over; a second call changes nothing. Senders ask ConsentFor first, so nothing more leaves
+// under it. A balai that holds data under it learns of the withdrawal with the open transfer, or
+// else from the lead, who gets a task.
 func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id casework.CaseID, consent casework.ConsentID) (casework.Consent, error) {
 	var c casework.Consent
 	err := cs.write(ctx, deed{by, casework.WriteCase, ofConsents}, id, func(f *file) error {

@@ -42,9 +42,9 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 // a number of this balai. A case that comes back keeps its id and its rows, and
 // gets what is new. The same bundle again adds nothing.
 //
-// The error is Invalid if the bundle is not well formed or a document has no
-// content, Conflict if this balai is responsible for the case already. A bundle that
-// is old news of a case that is here only adds its rows.
+// The error is Invalid if the bundle is not well formed or a document has no content, Conflict if
+// this balai is responsible for the case already. An outdated bundle (Arrival.Old) of a case that
+// is here only adds its rows.
 func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, error) {
 	if err := casework.Faulty(b.Check()...); err != nil {
 		return casework.Case{}, err

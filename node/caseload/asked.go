@@ -12,10 +12,10 @@ import (
 	"serasi/node/casework"
 )
 
-// Whoever looks for somebody whose case they may not know of finds nobody, in the same
-// steps as if there were none. Who has that case is told, and can join the two records.
+// Whoever looks for somebody whose case they may not know of finds nobody, in the same steps as if
+// there were none. The lead of that case gets a notice, and can join the two records.
 
-// reads reports whether by reads cases at all. Who sits at the counter does not.
+// reads reports whether by reads cases at all. Front desk staff do not.
 func (cs *Cases) reads(tx casework.Tx, by casework.Actor) bool {
 	return cs.cfg.Gate.Check(tx, by, casework.ReadCase, &casework.Case{Lead: by.User}) == nil
 }
@@ -37,16 +37,16 @@ func (cs *Cases) unseen(tx casework.Tx, by casework.Actor, matches []Match) (lis
 	return list, nil
 }
 
-// recordAsked records a look that found what by may find, and tells who has the rest.
-// The trail of by must not name those cases: people read their own lines.
+// recordAsked records a search, and notifies the leads of the cases that it hid from by. The trail
+// of by must not name those cases: people read their own lines.
 func (cs *Cases) recordAsked(ctx context.Context, d deed, unseen []casework.Case) error {
 	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		return errors.Join(cs.record(tx, d, "", ""), cs.tellAsked(tx, d.by, unseen, ""))
 	})
 }
 
-// tellAsked tells who has these cases that by looked for their people. If a case was
-// opened for them all the same, it is named.
+// tellAsked tells the leads of these cases that by searched for their people. If by opened a new
+// case all the same, the notice names it.
 func (cs *Cases) tellAsked(tx casework.Tx, by casework.Actor, unseen []casework.Case, opened casework.CaseID) error {
 	if cs.cfg.Tell == nil {
 		return nil
@@ -60,9 +60,8 @@ func (cs *Cases) tellAsked(tx casework.Tx, by casework.Actor, unseen []casework.
 	return nil
 }
 
-// sought returns the cases that a search means without doubt: of a person who is called
-// so, or who has this number. Whoever has one of them is not told of each search for a
-// first name.
+// sought returns the cases hidden from by that a search clearly means: the whole name or a number
+// matches. Their leads should not get a notice for each search for a first name.
 func (cs *Cases) sought(by casework.Actor, text string) (unseen []casework.Case, err error) {
 	if text == "" || len(by.Lacks()) == 0 {
 		return nil, nil
@@ -96,7 +95,8 @@ func (cs *Cases) sought(by casework.Actor, text string) (unseen []casework.Case,
 	return unseen, err
 }
 
-// shortestNumber is how many digits say whom a search is for: those of a case number.
+// shortestNumber is the fewest digits that identify a person in a search: as many as in a case
+// number.
 const shortestNumber = 9
 
 func digits(text string) string {

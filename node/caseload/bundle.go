@@ -96,7 +96,7 @@ func (b Bundle) Check() []casework.Fault {
 		f.Addf("case.stage", "must be 1 to 7")
 	}
 	f.Text("case.number", b.Case.Number, casework.MaxValue)
-	// Each claim is held against all others.
+	// Merging compares each claim with all others, so their number needs a limit.
 	if n := len(b.Person.Claims); n > 10*casework.MaxClaims {
 		f.Addf("person.claims", "are %d; at most %d are possible", n, 10*casework.MaxClaims)
 		return f
@@ -164,7 +164,7 @@ func (a Addenda) rows() []casework.Fault {
 // person (data level "Tingkat 1"): no name, no number, no address, no day of
 // birth. Why, what is wanted and what was given are for the caller to add.
 func (b Bundle) Summary(at time.Time) referral.Summary {
-	groups := append([]casework.Secrecy{}, b.AssessedCase().Kept(casework.Case{}).Secrecy...) // none is said, too
+	groups := append([]casework.Secrecy{}, b.AssessedCase().Kept(casework.Case{}).Secrecy...) // not nil: an empty list says "no groups"
 	s := referral.Summary{
 		Initials: b.Person.Initials(),
 		AgeBand:  b.Person.AgeBand(at),

@@ -11,8 +11,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Words of the audit trail for the records of care. They are stored: add, never
-// rename. The words for what is read are casework's parts.
+// Words of the audit trail for the records of care. They are stored: add, never rename. Reads are
+// recorded under the Part constants of package care.
 const (
 	ofConference = "conference"
 	ofPlan       = "plan"
@@ -31,9 +31,9 @@ const (
 	ofCalendar   = "calendar"
 )
 
-// Care are the use cases on what is planned and done for a person, where they
-// live, and how it ends. It works on the same cases as Cases, by the same rules:
-// one use case is one transaction with its line in the trail.
+// Care holds the use cases on what is planned and done for a person, where they live, and how it
+// ends. It works on the same cases as Cases, by the same rules: one use case is one transaction
+// with its line in the trail.
 type Care struct {
 	cs *Cases
 	care.Sheets
@@ -107,9 +107,9 @@ func (cs *Cases) Care() *Care {
 // Kept returns the kinds of record that are written one by one.
 func (k *Care) Kept() care.Sheets { return k.Sheets }
 
-// staying returns nil if the person is in the care of this balai, on offer to
-// another one or not, and whether or not the ledger can be heard: life goes on
-// meanwhile, and what is recorded of it follows the case.
+// staying returns nil if the person is in the care of this balai, on offer to another one or not,
+// and whether or not the ledger is reachable: care goes on meanwhile, and what is recorded of it
+// follows the case.
 func (cs *Cases) staying(c casework.Case) error {
 	if c.State == casework.OnOffer {
 		return nil
@@ -202,7 +202,7 @@ func (s *sheet[T]) List(ctx context.Context, by casework.Actor, id casework.Case
 	return list, nil
 }
 
-// newRecord makes a record of data, written now by who runs f.
+// newRecord makes a record of data, written now by the user of f.
 func newRecord[T any](f *file, data T) care.Record[T] {
 	return care.Record[T]{
 		ID:      care.ID(f.cfg.NewID()),
@@ -225,7 +225,7 @@ func (f *file) under() casework.HandoffID {
 	return ""
 }
 
-// keep writes a record and what the case owes to it.
+// keep writes a record and raises the revision of its case.
 func keep[T any](f *file, t table.Name, r care.Record[T]) error {
 	if err := put(f.tx, t, f.c.ID, string(r.ID), r); err != nil {
 		return err
@@ -285,7 +285,7 @@ func lookProvision(f *file, x *care.Provision) ([]casework.Fault, error) {
 	return append(list, more...), err
 }
 
-// inPlan says if no version of the plan has this goal.
+// inPlan returns a fault if no approved version of the plan has this goal.
 func (f *file) inPlan(field string, goal care.ID) ([]casework.Fault, error) {
 	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	for _, r := range all {

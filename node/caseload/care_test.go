@@ -414,8 +414,8 @@ func TestFrozenCasesKeepTheirCare(t *testing.T) {
 	}
 }
 
-// TestCareAsksTheGate goes through all that reads or writes: who may not is
-// refused, nothing is left, and the denial is a line.
+// TestCareAsksTheGate goes through all that reads or writes: whoever may not is refused, nothing
+// is left, and the denial is a line.
 func TestCareAsksTheGate(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	k := d.Care()

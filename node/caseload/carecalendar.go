@@ -27,8 +27,8 @@ func CalendarOf(tx casework.Tx) (care.Calendar, error) {
 	return c, nil
 }
 
-// AnswerIn returns how long another balai has to answer an offer that is made now
-// of a case so urgent, if the letter does not say it.
+// AnswerIn returns how long another balai has to answer an offer made now with urgency u, unless
+// the letter sets a term.
 func (cs *Cases) AnswerIn(tx casework.Tx, u casework.Urgency) (time.Duration, error) {
 	c, err := CalendarOf(tx)
 	return c.AnswerIn(u, cs.today()), err

@@ -90,9 +90,9 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 	return out, nil
 }
 
-// Board returns the houses with who has which bed. Whoever may find cases sees
-// it; of a case they may not find, only that the bed is taken. Who never reads a case
-// sees no more of any: one bed without a name among others would tell.
+// Board returns the houses with who has which bed. Whoever may find cases sees it; of a case they
+// may not find, only that the bed is taken. Whoever reads no cases at all sees only that for every
+// bed: one bed without a name among named ones would reveal a secret case.
 func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, error) {
 	var out []care.HouseView
 	err := k.cs.guard().Look(ctx, by, casework.Find, ofBoard, func(tx casework.Tx) error {

@@ -47,7 +47,7 @@ func (k *Care) PutGoal(ctx context.Context, by casework.Actor, id casework.CaseI
 		if i < 0 {
 			return casework.NotFound.Because("there is no such goal in the plan")
 		}
-		if g.Outcome == "" { // who changes the words of a goal does not take its result away
+		if g.Outcome == "" { // rewording a goal keeps its result
 			g.Outcome, g.Result = p.Goals[i].Outcome, p.Goals[i].Result
 		}
 		p.Goals = slices.Clone(p.Goals)

@@ -12,16 +12,16 @@ import (
 	"serasi/node/casework/table"
 )
 
-// bedUse is a row of Beds: who has a bed that is taken. That it is one row a
-// bed is why no bed can be given out twice.
+// bedUse is a row of Beds: who has a bed that is taken. There is one row per bed, so no bed can go
+// to two people.
 type bedUse struct {
 	Case casework.CaseID `json:"case"`
 	Stay care.ID         `json:"stay"`
 }
 
-// Admit gives a person a bed from a day on. The error is Invalid if the house
-// is for others, Conflict if the bed is taken or closed or the person has one,
-// else those of Cases.Edit but for Frozen while the case is on offer.
+// Admit gives a person a bed from a day on. The error is Invalid if the house is for others,
+// Conflict if the bed is taken or closed or the person has one, else those of Cases.Edit except
+// Frozen while the case is on offer.
 func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID, in care.Admission) (care.Record[care.Stay], error) {
 	var r care.Record[care.Stay]
 	err := k.stay(ctx, by, id, func(f *file, now *care.Record[care.Stay]) (err error) {
@@ -110,9 +110,9 @@ func (k *Care) stay(ctx context.Context, by casework.Actor, id casework.CaseID, 
 	})
 }
 
-// changeStay runs do with the stay under way, which the caller saw at version,
-// and which do leaves as it becomes. Of a caller who saw another one, do only
-// shows what would have become of it: the error takes back what it wrote.
+// changeStay lets do change the current stay, which the caller saw at version. If that version is
+// stale, do still runs so that the error can show both results; the error then rolls back what do
+// wrote.
 func (k *Care) changeStay(
 	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, do func(*file, *care.Record[care.Stay]) error,
 ) (care.Record[care.Stay], error) {

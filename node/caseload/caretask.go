@@ -42,9 +42,9 @@ func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseI
 	return zeroOnError(r, err)
 }
 
-// FinishTask says that something is done, whether somebody wrote it down or it
-// came by itself. Twice is once. The error is NotFound if nothing of the kind
-// is due in the case, else those of AddTask.
+// FinishTask says that something is done, whether somebody wrote it down or the node derived it
+// from the case. A second call changes nothing. The error is NotFound if nothing of the kind is
+// due in the case, else those of AddTask.
 func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.CaseID, task care.ID, result string) (care.Record[care.Task], error) {
 	var r care.Record[care.Task]
 	if err := checkWords("result", result); err != nil {
@@ -72,7 +72,7 @@ func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.Ca
 	return zeroOnError(r, err)
 }
 
-// autoTask makes the record of something that came by itself and is due now.
+// autoTask makes the record of a task that the node derived from the case and that is open now.
 func (k *Care) autoTask(f *file, by casework.Actor, id care.ID) (care.Record[care.Task], error) {
 	list, err := k.duesOf(f.tx, by, f.c)
 	if err != nil {
@@ -115,7 +115,8 @@ func (k *Care) duesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]car
 	return list, nil
 }
 
-// asksForDouble reports whether d is only for who may find the other case.
+// asksForDouble reports whether d is about a possible double. Only people who may find the other
+// case see such a task.
 func asksForDouble(d care.Due) bool { return d.Kind == care.DueDouble }
 
 func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]care.Due, error) {
@@ -143,14 +144,14 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 	return d.Dues(cal), nil
 }
 
-// duesIn returns what tells the tasks of a case in tx, as an index of them wants it.
+// duesIn returns a function that lists the tasks of a case in tx, for the index of waits.
 func (cs *Cases) duesIn(tx casework.Tx) (func(casework.Case) ([]care.Due, error), error) {
 	cal, err := CalendarOf(tx)
 	return func(c casework.Case) ([]care.Due, error) { return cs.dues(tx, c, cal) }, err
 }
 
-// shows reports whether by, who may read the case of d, may know of d: that the person
-// is known here tells of another case.
+// shows reports whether by, who may read the case of d, may know of d: a task about a double
+// reveals that another case exists.
 func (cs *Cases) shows(tx casework.Tx, by casework.Actor, d care.Due) (bool, error) {
 	if !asksForDouble(d) {
 		return true, nil

@@ -29,8 +29,8 @@ type Trail interface {
 	OfCase(id casework.CaseID, cursor string, limit int) ([]casework.Line, string, error)
 }
 
-// Index finds cases by name, number and place in the lists. It lives in memory
-// and may be behind while Rebuild runs. All methods may be called at once.
+// Index finds cases by name, number and place in the lists. It lives in memory and may be behind
+// while Rebuild runs. All methods may be called concurrently.
 type Index interface {
 	// Put adds a case or replaces it. An error is a fault of ours, not of e.
 	Put(e casework.Entry) error
@@ -56,7 +56,7 @@ type Blobs interface {
 	// OpenBlob returns the content of a blob. The error is NotFound if there
 	// is none.
 	OpenBlob(owner, name string) (io.ReadCloser, error)
-	// DropBlob removes a blob that no row names; that there is none is no error.
+	// DropBlob removes a blob that no row names; a missing one is no error.
 	DropBlob(name string) error
 }
 
@@ -73,8 +73,8 @@ type Config struct {
 	Zone  *time.Location // of the balai: the year of a case number turns at its midnight
 	Log   *slog.Logger   // nil: discard
 
-	// Tell gives a notice to who leads a case, but for the one who did it, and
-	// to those who watch over it if nobody does. nil: nobody is told.
+	// Tell gives a notice to the lead of a case or, without one, to those who oversee it; never to by.
+	// nil: nobody is told.
 	Tell func(tx casework.Tx, c casework.Case, n access.Notice, by casework.UserID) error
 
 	// Lets returns nil if this balai may edit c now as far as the ledger is
@@ -88,7 +88,7 @@ type Config struct {
 	// and people correct it. It must be quick. nil: nobody knows.
 	Off func() bool
 
-	// Went returns who has got what was written of a case after it was offered, or ""
+	// Went returns the balai that has received what was written of a case after it was offered, or ""
 	// while that is on its way. nil: nobody knows.
 	Went func(tx casework.Tx, c casework.Case) casework.BalaiCode
 }
@@ -108,8 +108,8 @@ func (c Config) Check() error {
 	})
 }
 
-// Cases are the use cases. It starts no goroutine; all methods may be called
-// at once.
+// Cases holds the use cases on the cases of this balai. It starts no goroutine; all methods may be
+// called concurrently.
 type Cases struct {
 	cfg Config
 

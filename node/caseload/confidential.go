@@ -7,9 +7,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// notesFor are the notes of a case as by may read them. Of a confidential note
-// that is for others only that it is there: a gap nobody can see would mislead
-// whoever decides about the case.
+// notesFor are the notes of a case as by may read them. A confidential note that by may not read
+// is listed without its text: a gap nobody can see would mislead whoever decides about the case.
 func (cs *Cases) notesFor(tx casework.Tx, by casework.Actor, id casework.CaseID) ([]casework.Note, error) {
 	list, err := casework.RowsOf[casework.Note](tx, table.Notes, id)
 	if err != nil {

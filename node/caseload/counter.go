@@ -39,9 +39,8 @@ func (m Message) check() (faults casework.Checker) {
 	return faults
 }
 
-// TellWorker tells who looks after a case that its person is here and waits, and returns
-// the card of the case. It takes no more than finding the case: whoever sits at the
-// counter need not open it.
+// TellWorker tells the worker of a case that its person is here and waits, and returns the card of
+// the case. It takes no more than finding the case: whoever sits at the counter need not open it.
 //
 // The error is Invalid, NotFound, Forbidden, or Conflict if nobody here works with the case any
 // more: then a new episode begins.

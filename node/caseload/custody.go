@@ -51,7 +51,8 @@ type turn struct {
 	set      func(*casework.Case)
 }
 
-// take makes t. It returns false if the transfer has been there before.
+// take applies t. It returns false if the transfer does not stand at t.from, as when an event
+// comes twice.
 func (f *file) take(t turn) (bool, error) {
 	l, err := f.linkOf(t.handoff)
 	if err != nil || l.Stage != t.from {
@@ -223,8 +224,8 @@ func (cs *Cases) HandOver(tx casework.Tx, s Stub) (casework.Case, error) {
 	return c, cs.mustHaveBeen(tx, c, s.Handoff, linkGone)
 }
 
-// mustHaveBeen returns Conflict unless a transfer has been at stage: what had
-// no effect then was done before, and not skipped.
+// mustHaveBeen returns Conflict unless a transfer stands at stage. That tells a repeated event
+// from one that came out of order.
 func (cs *Cases) mustHaveBeen(tx casework.Tx, c casework.Case, h casework.HandoffID, stage string) error {
 	l, err := (&file{Cases: cs, tx: tx, c: c}).linkOf(h)
 	if err == nil && l.Stage != stage {

@@ -7,4 +7,8 @@
 // durable; a denial is a line too. The room does not know how rows are stored,
 // how names are searched, who decides about permissions, or what a ledger is:
 // it meets those through the small interfaces of Config.
+//
+// Read cases.go and file.go first, then open.go and edit.go. Care (care*.go) and
+// Forms (form*.go) follow the same pattern. custody.go, packet.go and adopt.go
+// serve node/handoff.
 package caseload

@@ -31,9 +31,9 @@ type Double struct {
 
 const ofDoubles = "doubles"
 
-// Suspects returns the cases that may be of the person whom claims describe, as
-// far as by may find them, the likest first. It is asked before a case is opened
-// and changes nothing; the look is recorded as a search.
+// Suspects returns the cases that may be of the person whom claims describe, as far as by may find
+// them, the likeliest first. It is asked before a case is opened and changes nothing; the look is
+// recorded as a search.
 func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casework.Claim) ([]Double, error) {
 	d := deed{by, casework.Find, ofDoubles}
 	claims, _ = casework.AsWritten(claims)
@@ -103,9 +103,9 @@ func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (ca
 	return card, err
 }
 
-// Doubles returns the cases that may be of the person of a case: those joined to
-// it first, then those nobody has decided about, the likest first, then those
-// decided to be of others. Cases of the very same person record are not doubles.
+// Doubles returns the cases that may be of the person of a case: those joined to it first, then
+// those nobody has decided about, the likeliest first, then those decided to be of others. Cases
+// of the very same person record are not doubles.
 func (cs *Cases) Doubles(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Double, error) {
 	var out []Double
 	err := cs.read(ctx, deed{by, casework.ReadCase, ofDoubles}, id, func(tx casework.Tx, c casework.Case) (err error) {
@@ -155,9 +155,9 @@ func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) (
 	return out, nil
 }
 
-// likely returns the cases that are likely of the person of c, and that nobody
-// has decided about. It asks only of a case that another balai sent: before any
-// other was opened, somebody was shown who is known.
+// likely returns the cases that are likely of the person of c, and that nobody has decided about.
+// It looks only at a case that another balai sent: whoever opened a case here saw the possible
+// doubles then.
 func (cs *Cases) likely(tx casework.Tx, c casework.Case) ([]Match, error) {
 	if c.From == "" || c.State != casework.Arriving && c.State != casework.Open {
 		return nil, nil
@@ -189,8 +189,8 @@ func (cs *Cases) likely(tx casework.Tx, c casework.Case) ([]Match, error) {
 	return out, nil
 }
 
-// likelyFor counts those of likely that by may find: who may not know of a case
-// is not told that there is one.
+// likelyFor counts those of likely that by may find: whoever may not know of a case is not told
+// that there is one.
 func (cs *Cases) likelyFor(tx casework.Tx, by casework.Actor, c casework.Case) (int, error) {
 	matches, err := cs.likely(tx, c)
 	if err != nil || len(matches) == 0 {
@@ -214,10 +214,10 @@ func besides(d casework.PairDecision, me casework.PersonID) (casework.CaseID, ca
 // one, that they are not, or that it is open again. Nothing is moved, so a
 // merger can be taken back at any time, and "not the same" is remembered.
 //
-// It needs the right to write the first case and to see the second. Who has a secret
-// case need only find the second: whoever has that one cannot know of the first, so
-// nobody else could say it. The error is Invalid, NotFound, Forbidden, or Conflict if
-// both cases are of one person record already.
+// It needs the right to write the first case and to see the second. Whoever has a secret case need
+// only find the second: whoever has that one cannot know of the first, so nobody else could say
+// it. The error is Invalid, NotFound, Forbidden, or Conflict if both cases are of one person
+// record already.
 func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casework.CaseID, j casework.Judgement) (casework.PairDecision, error) {
 	var out casework.PairDecision
 	j.By, j.At = by.User, cs.now()

@@ -135,7 +135,7 @@ func TestWhoComesAndMayBeKnownIsAskedAbout(t *testing.T) {
 	there = srk.apply(t, srk.takeOver(there.ID, h1, 2))
 	asked(worker, 1, 1)
 
-	// Who may not find the other case is not told that there is one.
+	// Whoever may not find the other case is not told that there is one.
 	other := casework.Actor{User: "0123456789abcdef0123456789abcdef", Name: "Tini"}
 	srk.mu.Lock()
 	srk.may = func(by casework.Actor, _ casework.Action, c *casework.Case) bool {

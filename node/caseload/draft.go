@@ -24,18 +24,17 @@ type Draft struct {
 
 // Limits of drafts.
 const (
-	draftAge  = 30 * 24 * time.Hour // how long one is kept after the last key
+	draftAge  = 30 * 24 * time.Hour // how long one is kept after the last keystroke
 	draftSize = 256 << 10           // bytes of one
 	maxDrafts = 200                 // of one person
 )
 
 var formName = regexp.MustCompile(`^[a-z0-9_./ -]{1,120}$`)
 
-// SaveDraft keeps what by is typing into a form, in place of what was kept
-// before. A draft about a case lies under the case, sealed with its key, and is
-// erased with it; it is no part of the case and never travels. It may be begun by who
-// may read the case, and stays one's own to write and to read when that ends. The error
-// is Invalid, or that of reading the case.
+// SaveDraft keeps what by is typing into a form, in place of what was kept before. A draft about a
+// case lies under the case, sealed with its key, and is erased with it; it is no part of the case
+// and never travels. Whoever may read the case may begin one, and keeps access to it after losing
+// that right. The error is Invalid, or that of reading the case.
 func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, id casework.CaseID, fields map[string][]string) error {
 	if by.User == "" {
 		return casework.Unknown.Because("sign in first")
@@ -84,8 +83,7 @@ func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id c
 	return d, cs.denied(ctx, deed{by, casework.ReadCase, ofCase}, id, err)
 }
 
-// DropDraft forgets what by was typing into a form; that there is nothing is no
-// error.
+// DropDraft forgets what by was typing into a form; a missing draft is no error.
 func (cs *Cases) DropDraft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) error {
 	var there bool
 	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
@@ -100,7 +98,7 @@ func (cs *Cases) DropDraft(ctx context.Context, by casework.Actor, form string, 
 	})
 }
 
-// Drafts returns all drafts of by, newest first, without what stands in them.
+// Drafts returns all drafts of by, newest first, without their content.
 func (cs *Cases) Drafts(ctx context.Context, by casework.Actor) (mine []Draft, err error) {
 	now, prefix := cs.now(), draftRow(by.User, "")
 	rows, err := cs.waits.Drafts(ctx, by.User)
@@ -137,8 +135,8 @@ func (cs *Cases) Drafts(ctx context.Context, by casework.Actor) (mine []Draft, e
 	return mine, err
 }
 
-// SweepDrafts removes drafts that nobody touched for thirty days. Those of one
-// that was typed while the clock was ahead begin now.
+// SweepDrafts removes drafts that nobody touched for thirty days. For a draft saved while the
+// clock was ahead, the thirty days begin now.
 func (cs *Cases) SweepDrafts(ctx context.Context) (n int, err error) {
 	type row struct{ owner, id string }
 	var due []row

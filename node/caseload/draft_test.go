@@ -34,7 +34,7 @@ func TestDraftsAreOnesOwn(t *testing.T) {
 	}
 }
 
-// Who is taken off a case keeps the words they were writing, and begins no new ones.
+// Whoever is taken off a case keeps the words they were writing, and begins no new ones.
 func TestADraftOutlastsTheRightToTheCase(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)

@@ -18,13 +18,13 @@ import (
 // Edit changes the fields of a case that p names. version is the one the
 // caller saw.
 //
-// The error is Frozen while the case is on offer or arriving, that of
-// Config.Lets if it has one, Conflict if the case is closed or elsewhere, Stale (see casework.BothVersions) if somebody else was
-// quicker, Invalid with the fields at fault, Forbidden or NotFound. To say who
-// has the case (lead, unit) needs the right to assign and is possible while the
-// case is on its way. Whoever grants secrecy puts a case into a group, and alone takes
-// it out, where more people will find it: with a reason and nothing else in p, and after
-// the case has ended, too. All else needs the right to write.
+// The error is Frozen while the case is on offer or arriving, that of Config.Lets if it has one,
+// Conflict if the case is closed or elsewhere, Stale (see casework.BothVersions) if somebody else
+// was quicker, Invalid with the fields at fault, Forbidden or NotFound. To say who has the case
+// (lead, unit) needs the right to assign and is possible while the case is on its way. Whoever
+// grants secrecy may put a case into a group. Nobody else may take it out, because more people
+// then find it; that needs a reason and nothing else in p, and works on a closed case too. All
+// else needs the right to write.
 func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, p casework.Patch) (casework.Case, error) {
 	d, open := deed{by, casework.WriteCase, ofCase}, cs.editable
 	if p.Assigns() && !p.Writes() {
@@ -64,8 +64,8 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 	})
 }
 
-// classes reports whether p is for who grants secrecy: it takes the case out of a group,
-// or is about the groups alone and by may not write the case.
+// classes reports whether p needs the right to grant secrecy: it takes the case out of a group, or
+// is about the groups alone and by may not write the case.
 func (cs *Cases) classes(by casework.Actor, id casework.CaseID, p casework.Patch) (yes bool, err error) {
 	err = cs.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
@@ -83,8 +83,8 @@ func (cs *Cases) classes(by casework.Actor, id casework.CaseID, p casework.Patch
 	return yes, err
 }
 
-// loosened checks an edit that decides about secrecy groups: whoever was let in for that
-// does nothing else, and says why more people may see the case.
+// loosened checks an edit that decides about secrecy groups: a caller who passed the gate for that
+// may change nothing else, and must say why more people may see the case.
 func (f *file) loosened(d deed, p casework.Patch) error {
 	rest := f.c
 	rest.Secrecy, rest.Cleared = f.was.Secrecy, f.was.Cleared
@@ -226,10 +226,10 @@ func (f *file) changePerson(p casework.Person) error {
 	return f.save(true)
 }
 
-// MoveStage takes a case to another of the seven stages. What a stage must have
-// before it is left is in casework: see Case.Missing. why is kept with the step;
-// it stands in for what can be impossible, such as the agreement of somebody
-// who cannot be reached. It happened on day; "" is today, here and below.
+// MoveStage takes a case to another of the seven stages. What a stage must have before it is left
+// is in forms.Missing. why is kept with the step; it stands in for what can be impossible, such as
+// the agreement of somebody who cannot be reached. It happened on day; "" is today, here and
+// below.
 //
 // The errors are those of Edit; Conflict also if the stages do not follow one
 // another, or with what is missing (see forms.LacksOf).

@@ -47,7 +47,7 @@ type file struct {
 	was casework.Case   // as stored
 	c   casework.Case   // as it shall be
 	now time.Time
-	at  time.Time        // when that happened which is written down; zero: now
+	at  time.Time        // when the recorded event happened; zero: now
 	n   *counters        // as they shall be; nil: not looked at
 	p   *casework.Person // as written in this transaction; nil: as stored
 }
@@ -158,9 +158,9 @@ func (cs *Cases) write(ctx context.Context, d deed, id casework.CaseID, f func(*
 	return cs.denied(ctx, d, id, err)
 }
 
-// read runs f on a case, then records that it was read. What f found may be
-// given out only if read returns nil: no line, no answer. The two are apart so
-// that reading never holds the store's one writer.
+// read runs f on a case, then records that it was read. What f found may be given out only if read
+// returns nil, which means that the audit line is durable. The two are apart so that reading never
+// holds the store's one writer.
 func (cs *Cases) read(ctx context.Context, d deed, id casework.CaseID, f func(casework.Tx, casework.Case) error) error {
 	return cs.readPart(ctx, d, id, "", f)
 }

@@ -18,9 +18,8 @@ const (
 	ofReadiness = "readiness"
 )
 
-// Forms are the use cases on forms: what is asked, what was answered to it, and
-// what a case lacks before it leaves a stage. It works on the same cases as
-// Cases, by the same rules.
+// Forms holds the use cases on forms: what is asked, what was answered to it, and what a case
+// lacks before it leaves a stage. It works on the same cases as Cases, by the same rules.
 type Forms struct{ cs *Cases }
 
 // Forms returns the use cases of forms on the cases of cs.
@@ -169,10 +168,10 @@ func sheetCards(tx casework.Tx, id casework.CaseID) ([]forms.SheetCard, error) {
 	return out, nil
 }
 
-// Begin begins a form of a case in its version of today. If one of that code is
-// open already it is that one: two sheets of one assessment would be two truths.
-// A sheet after a signed one begins with what was answered then. While the case
-// is on offer a new one is begun likewise: what was offered stays as it was.
+// Begin begins a form of a case in its version of today. If one of that code is open already it is
+// that one: two sheets of one assessment could contradict each other. A sheet after a signed one
+// begins with what was answered then. While the case is on offer a new one is begun likewise: what
+// was offered stays as it was.
 //
 // The error is Invalid if no form has that code, Frozen, Conflict, Forbidden or
 // NotFound.
@@ -207,7 +206,7 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 	return zeroOnError(s, err)
 }
 
-// lastSheet is the newest sheet of the case under a code; none has no ID.
+// lastSheet is the newest sheet of the case under a code; its ID is empty if there is none.
 func (f *file) lastSheet(code string) (forms.Sheet, error) {
 	var last forms.Sheet
 	list, err := casework.RowsOf[forms.Sheet](f.tx, table.FormSheets, f.c.ID)

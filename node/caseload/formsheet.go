@@ -14,9 +14,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Sheet returns a form as it was filled in, with the sections that are asked of
-// the case. Of a section that needs a grant by does not have, only that it is
-// there.
+// Sheet returns a form as it was filled in, with the sections that are asked of the case. A
+// section that needs a grant that by lacks comes without its answers.
 //
 // The error is NotFound or Forbidden.
 func (fs *Forms) Sheet(ctx context.Context, by casework.Actor, id casework.CaseID, sheet forms.SheetID) (forms.SheetView, error) {
@@ -85,8 +84,8 @@ func sectionView(form forms.Form, section forms.Section, a forms.Answer, answere
 	return v
 }
 
-// askedOf are the sections asked of a case, and those answered when the case
-// looked otherwise: what was written does not go away with a category.
+// askedOf are the sections asked of a case, and those answered while the case had other
+// categories: what was written does not go away with a category.
 func askedOf(form forms.Form, c casework.Case, p casework.Person, at time.Time, latest map[string]forms.Answer) []forms.Section {
 	asked := form.Asked(forms.TraitsOf(c, p, at))
 	return slices.DeleteFunc(slices.Clone(form.Sections), func(s forms.Section) bool {

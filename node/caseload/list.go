@@ -21,7 +21,7 @@ func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) 
 	var page casework.Page[casework.Card]
 	d := deed{by, casework.Find, ofList}
 	if err := cs.cfg.Store.View(func(tx casework.Tx) error {
-		if !cs.reads(tx, by) { // then none of them is theirs, and a page that is one short would tell
+		if !cs.reads(tx, by) { // by leads no secret case, and a short page would reveal one
 			q.Hide = by.Lacks()
 		}
 		return cs.cfg.Gate.Check(tx, by, casework.Find, nil)
@@ -51,7 +51,7 @@ func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) 
 	return casework.Page[casework.Card]{Items: cards, Next: next, Partial: !cs.isReady()}, nil
 }
 
-// ids asks the index for one page of ids, and mends q.
+// ids asks the index for one page of ids, and sets the default limit in q.
 func (cs *Cases) ids(q *casework.Query) ([]casework.CaseID, string, error) {
 	limit, err := limitOf(q.Limit)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"serasi/node/letter"
 )
 
-// merge adds what came from another balai into the rows of a case. It only adds
-// and never overwrites: who knows an id of ours cannot change a row with it.
+// merge adds what came from another balai into the rows of a case. It only adds and never
+// overwrites: whoever knows an id of ours cannot change a row with it.
 type merge struct {
 	*file
 	from  casework.BalaiCode

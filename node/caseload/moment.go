@@ -10,7 +10,7 @@ import (
 	"serasi/node/letter"
 )
 
-// outsideMoments returns what stands of o in the timeline of its case.
+// outsideMoments returns the entries of o for the timeline of its case.
 func outsideMoments(o referral.Outside) []Moment {
 	sent := referral.OutsideMoment{ID: o.ID, Name: o.Name, Partner: o.Partner, State: o.State, By: o.By}
 	list := []Moment{{At: o.At, Outside: &sent}}

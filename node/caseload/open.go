@@ -12,7 +12,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// maxDoubles is how many possible doubles one intake is told of.
+// maxDoubles is the most possible doubles that one intake reports.
 const maxDoubles = 5
 
 // Open opens a case for a new person, or a new episode of a known one. It works
@@ -142,8 +142,8 @@ func (f *file) enrolAgain(by casework.Actor, in casework.Intake) (casework.Perso
 		return p, err
 	}
 	if err := f.cfg.Gate.Check(f.tx, by, casework.ReadCase, &f.c); errors.Is(err, casework.Forbidden) {
-		// Who may open a case but not read it is shown what was typed, and
-		// not what others have learnt about the person.
+		// Whoever may open a case but not read it is shown what was typed, and not what others have learnt
+		// about the person.
 		p.Claims = in.Claims
 		return p, nil
 	} else if err != nil {
@@ -172,7 +172,7 @@ func (f *file) enrolBeside(in casework.Intake, former casework.Case) (casework.P
 	)
 }
 
-// tellAgain leaves a line in the trail of a former case, and tells who leads it.
+// tellAgain leaves a line in the trail of a former case, and notifies its lead.
 func (f *file) tellAgain(by casework.Actor, former casework.Case) error {
 	if err := f.record(f.tx, deed{by, casework.Register, ofEpisode}, former.ID, former.Person); err != nil || f.cfg.Tell == nil {
 		return err
@@ -186,8 +186,8 @@ func (f *file) tellAgain(by casework.Actor, former casework.Case) error {
 	}, by.User)
 }
 
-// found returns a case that by may find. Of any other there is said what is said of one
-// that does not exist.
+// found returns a case that by may find. Any other case gives the same error as one that does not
+// exist.
 func (cs *Cases) found(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Case, error) {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
@@ -281,7 +281,7 @@ func (cs *Cases) doubles(by casework.Actor, in casework.Intake) (told []casework
 			Words: "the search index is still being built; look for an earlier registration later",
 		}}, nil
 	}
-	// More than are told of, because by may not find some of them.
+	// Ask for more than maxDoubles, because by may not find some of them.
 	matches := cs.cfg.Index.Doubles(casework.Person{Claims: in.Claims}, 4*maxDoubles)
 	var may []casework.CaseID
 	err := cs.cfg.Store.View(func(tx casework.Tx) error {

@@ -189,7 +189,7 @@ func TestNewEpisodeOfAPersonKnownHere(t *testing.T) {
 	if names := d.index.get(second.ID).Names; !slices.Equal(names, []string{"Paimin", "Min"}) {
 		t.Fatalf("the index knows %v", names)
 	}
-	// Who may not read the case is shown what was typed and nothing else.
+	// Whoever may not read the case is shown what was typed and nothing else.
 	d.allow(func(_ casework.Actor, act casework.Action, _ *casework.Case) bool { return act != casework.ReadCase })
 	_, p, _, err = d.Open(context.Background(), worker, again)
 	ok(t, err)

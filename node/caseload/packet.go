@@ -43,8 +43,8 @@ func (cs *Cases) Export(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	return b, err
 }
 
-// signedLetters are the letters of a case that somebody signed, here or at the
-// balai it came from. Drafts do not travel: nobody stands for them yet.
+// signedLetters are the letters of a case that somebody signed, here or at the balai it came from.
+// Drafts do not travel: nobody has approved them yet.
 func signedLetters(tx casework.Tx, id casework.CaseID) ([]letter.Letter, error) {
 	list, err := casework.RowsOf[letter.Letter](tx, table.Letters, id)
 	return slices.DeleteFunc(list, func(l letter.Letter) bool { return !l.State.Final() }), err

@@ -16,8 +16,8 @@ var programmeFields = []struct{ field, code string }{
 	{"pkh", "PKH"}, {"sembako", "Sembako"}, {"jkn", "PBI-JK"}, {"pip", "PIP"}, {"dtsen", "DTSEN"},
 }
 
-// toldStates are the states of a programme that an answer of form F1 means. Nobody has
-// verified what a person says; what was only once, or not looked up, is no state.
+// toldStates are the states of a programme that an answer of form F1 means. Nobody has verified
+// what a person says; a past membership, or one that nobody looked up, gives no state.
 var toldStates = map[string]string{
 	"penerima":  "diakui",
 	"diusulkan": "diusulkan",

@@ -121,16 +121,15 @@ func (cs *Cases) standing(tx casework.Tx, by casework.Actor, c casework.Case, o 
 	return nil
 }
 
-// proven is by as they are after proving once more who they are: a page offers
-// what that would allow, and asks for it when it is wanted.
+// proven returns by as after a step-up: a page offers what that would allow, and asks for the
+// proof when somebody chooses it.
 func proven(by casework.Actor) casework.Actor {
 	by.StepUp = true
 	return by
 }
 
-// Notes returns a page of the notes of a case, newest first. Of a case that was
-// handed over they are the late ones, without their words: that they were written,
-// and who has got them.
+// Notes returns a page of the notes of a case, newest first. Of a case that was handed over it
+// returns only the addenda written here, without their text but with the balai that received them.
 func (cs *Cases) Notes(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Note], error) {
 	d, err := cs.seeing(by, id, ofNotes)
 	if err != nil {

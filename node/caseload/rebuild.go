@@ -63,18 +63,17 @@ func (cs *Cases) Rebuild(ctx context.Context, progress func(done int)) error {
 			if lost != nil {
 				return lost
 			}
-			cs.waits.Stale()             // who asked before did not see every double
-			return cs.waits.Refresh(ctx) // so that the first who asks what is due need not wait
+			cs.waits.Stale()             // earlier answers may have missed doubles
+			return cs.waits.Refresh(ctx) // so that the first request for tasks need not wait
 		}
 		err = cs.again(ids)
 	}
 	return fmt.Errorf("rebuild the index: %w", err)
 }
 
-// inShares calls f on every core at once, each time with a view of its own and
-// with what tells the cases of one share. Opening and decoding rows is most of
-// the work of reading all cases. The views may stand at different moments: who
-// calls has begun to note what changes before.
+// inShares calls f on every core at once, each time with a view of its own and with a filter for
+// its share of the cases. Opening and decoding rows is most of the work of reading all cases. The
+// views may stand at different moments: the caller must already be tracking changes.
 func (cs *Cases) inShares(f func(tx casework.Tx, mine func(owner string) bool) error) error {
 	var all sync.WaitGroup
 	faults, seed := make([]error, runtime.GOMAXPROCS(0)), maphash.MakeSeed()
@@ -117,7 +116,7 @@ func (cs *Cases) loadAll(each func() error) (lost, err error) {
 		}
 	})
 	close(enough)
-	for range cases { // ends when all readers have
+	for range cases { // waits until all readers have ended
 	}
 	if lost != nil {
 		lost = fmt.Errorf("rebuild the index: %d cases do not open: %w", count, lost)
@@ -125,7 +124,7 @@ func (cs *Cases) loadAll(each func() error) (lost, err error) {
 	return lost, errors.Join(err, readErr, loadErr)
 }
 
-// readShare reads the cases that are mine, until there are enough.
+// readShare reads the cases that mine selects, until enough is closed.
 func readShare(tx casework.Tx, mine func(owner string) bool, to chan<- []read, enough <-chan struct{}) error {
 	const most = 256
 	batch := make([]read, 0, most)
@@ -157,7 +156,7 @@ func readShare(tx casework.Tx, mine func(owner string) bool, to chan<- []read, e
 	return err
 }
 
-// watch starts or ends the noting of what changes.
+// watch starts or ends the tracking of changed cases.
 func (cs *Cases) watch(on bool) {
 	cs.freshMu.Lock()
 	defer cs.freshMu.Unlock()
@@ -167,8 +166,8 @@ func (cs *Cases) watch(on bool) {
 	}
 }
 
-// changedMeanwhile takes the ids noted so far. If there are none it ends the
-// noting in the same breath and the index is complete.
+// changedMeanwhile takes the ids noted so far. If there are none it ends the tracking under the
+// same lock, and the index is complete.
 func (cs *Cases) changedMeanwhile() []casework.CaseID {
 	cs.freshMu.Lock()
 	defer cs.freshMu.Unlock()
@@ -181,7 +180,7 @@ func (cs *Cases) changedMeanwhile() []casework.CaseID {
 	return ids
 }
 
-// again puts cases as they are stored now.
+// again indexes cases as they are stored now.
 func (cs *Cases) again(ids []casework.CaseID) error {
 	return cs.cfg.Store.View(func(tx casework.Tx) error {
 		for _, id := range ids {

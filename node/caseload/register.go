@@ -54,7 +54,7 @@ func (r Registration) Intakes() []casework.Intake {
 	return out
 }
 
-// Check returns what is wrong with r, but for the answers, which need the form.
+// Check returns what is wrong with r, except for the answers, which need the form.
 func (r Registration) Check(known casework.Known) []casework.Fault {
 	f := casework.Checker(r.Intake.Check(known))
 	switch n := len(r.People); {

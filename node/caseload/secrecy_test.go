@@ -75,8 +75,8 @@ func TestASecretCategoryMakesTheCaseSecret(t *testing.T) {
 	}
 }
 
-// Who took a case out of the group of its category is not overruled by the next save,
-// nor by the balai that the person goes to.
+// Whoever took a case out of the group of its category is not overruled by the next save, nor by
+// the balai that the person goes to.
 func TestWhatWasTakenOutStaysOut(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c, _, _, err := d.Open(ctx, worker, secret())

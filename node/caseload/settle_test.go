@@ -7,8 +7,8 @@ import (
 	"serasi/node/casework/care"
 )
 
-// Who can be helped at once leaves with a record of what was given, and the case
-// is closed in the same step.
+// Whoever can be helped at once leaves with a record of what was given, and the case is closed in
+// the same step.
 func TestSettledOnTheSpot(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	k := d.Care()

@@ -45,14 +45,14 @@ func dayFaults(f *file, field string, d casework.Day) []casework.Fault {
 	return f.past(field, d)
 }
 
-// on says on which day that happened which f writes down now; "" is now. People
-// write down late what happened early. It cannot be before what came before it.
+// on sets the day of the event that f records; "" is now. People often record an event days later.
+// The day cannot be before the previous step of the case.
 func (f *file) on(day casework.Day) error {
 	faults, err := f.dated(day)
 	return errors.Join(err, casework.Faulty(faults...))
 }
 
-// dated is on for who finds more faults, and tells them all at once.
+// dated is setEventDay for callers that report its faults together with their own.
 func (f *file) dated(day casework.Day) ([]casework.Fault, error) {
 	if day == "" || day == f.day(f.now) {
 		return nil, nil
@@ -79,7 +79,7 @@ func (f *file) onDay(day casework.Day, last time.Time) time.Time {
 	return last.Add(time.Nanosecond).UTC()
 }
 
-// when is when that happened which f writes down.
+// when returns the time of the event that f records.
 func (f *file) when() time.Time {
 	if f.at.IsZero() {
 		return f.now
@@ -87,7 +87,7 @@ func (f *file) when() time.Time {
 	return f.at
 }
 
-// came lets what the ledger says count on its day, also if this node hears of it later.
+// came dates an event of the ledger to its own day, even if this node hears of it later.
 func (f *file) came(at time.Time) error {
 	if at.IsZero() || f.day(at) >= f.day(f.now) {
 		return nil
@@ -118,7 +118,7 @@ func (f *file) last(from time.Time) (time.Time, error) {
 // strayed reports whether the node's clock is known to be wrong.
 func (cs *Cases) strayed() bool { return cs.cfg.Off != nil && cs.cfg.Off() }
 
-// lives returns what is wrong with a day in the life of p.
+// lives returns a fault if day is before the birth of p.
 func lives(field string, day casework.Day, p casework.Person) []casework.Fault {
 	if p.BornAfter(day) {
 		return []casework.Fault{{Field: field, Words: "is before the person was born"}}
@@ -169,7 +169,7 @@ func (f *file) cameOn(day casework.Day, steps []casework.Step) error {
 	}
 	for _, s := range steps {
 		switch {
-		case s.What == casework.WasOpened || s.At.After(f.now): // that one says the same, this one is wrong itself
+		case s.What == casework.WasOpened || s.At.After(f.now): // the opening moves too; a future step is itself wrong
 		case f.day(s.At) < day:
 			return outOfOrder
 		case s.At.Before(at):

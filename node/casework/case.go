@@ -76,8 +76,8 @@ const (
 	NotUrgent Urgency = "normal"
 )
 
-// Term is how long another balai has to answer an offer of a case in a week
-// without holidays. Calendar.AnswerIn says it for a given day.
+// Term is how long another balai has to answer an offer of a case in a week without holidays.
+// care.Calendar.AnswerIn says it for a given day.
 func (u Urgency) Term() time.Duration {
 	switch u {
 	case Within24h:
@@ -151,7 +151,7 @@ type Case struct {
 	Ragam       []string  `json:"ragam,omitempty"`   // kinds of disability: fisik, intelektual, mental, sensorik
 	Secrecy     []Secrecy `json:"secrecy,omitempty"`
 	Cleared     []Secrecy `json:"cleared,omitempty"` // groups of its categories that it was taken out of, with a reason
-	Assessed    []Secrecy `json:"-"`                 // groups that its assessments call for; not stored: see AssessedGroups
+	Assessed    []Secrecy `json:"-"`                 // groups that its assessments call for; not stored: see forms.AssessedGroups
 	Urgency     Urgency   `json:"urgency"`
 	Basis       Basis     `json:"basis"`
 	Source      string    `json:"source,omitempty"` // cara masuk, form F1
@@ -172,7 +172,7 @@ type Case struct {
 	Changed     time.Time `json:"changed"`
 }
 
-// Move returns c taken to next. The same step twice is one step.
+// Move returns c taken to next. Repeating a step changes nothing.
 //
 // The error is Conflict if c stands elsewhere, and Invalid if no case ever goes
 // to next.
@@ -247,7 +247,7 @@ type Note struct {
 	Kind         string    `json:"kind"`                 // progress, visit, incident, conference, rapid assessment
 	Text         string    `json:"text"`                 // what was observed
 	Place        string    `json:"place,omitempty"`      //
-	Profession   string    `json:"profession,omitempty"` // of who writes: pekerja sosial, perawat
+	Profession   string    `json:"profession,omitempty"` // of the author: pekerja sosial, perawat
 	Activity     string    `json:"activity,omitempty"`   // what was done
 	Response     string    `json:"response,omitempty"`   // how the person took it
 	FollowUp     string    `json:"followUp,omitempty"`   // what is to follow
@@ -259,7 +259,7 @@ type Note struct {
 	Handoff      HandoffID `json:"handoff,omitempty"`   // for addenda: the transfer under way when it was written
 	Corrects     NoteID    `json:"corrects,omitempty"`  // the note that this one takes the place of; it stays readable
 	Corrected    NoteID    `json:"corrected,omitempty"` // the note that took the place of this one; never stored
-	Went         BalaiCode `json:"went,omitempty"`      // for addenda: who has the case, and this with it; never stored
+	Went         BalaiCode `json:"went,omitempty"`      // for addenda: the balai that has the case and this note; never stored
 	Version      uint64    `json:"version"`
 }
 

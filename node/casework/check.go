@@ -87,8 +87,8 @@ func isTurn(r rune) bool {
 	return r >= 0x202A && r <= 0x202E || r >= 0x2066 && r <= 0x2069
 }
 
-// Visible is what a reader sees of s: blanks count once, at its ends not at all, and
-// signs without a shape never.
+// Visible is what a reader sees of s: blanks count once, at its ends not at all, and invisible
+// characters never.
 func Visible(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool {
 		return unicode.IsSpace(r) || !unicode.IsGraphic(r) || r == '\u2800' || r == '\u3164'
@@ -199,21 +199,21 @@ func (f *Checker) NeedDay(field string, d Day) {
 	f.Day(field, d)
 }
 
-// InOrder says if until is before from.
+// InOrder adds a fault if until is before from.
 func (f *Checker) InOrder(field string, from, until Day) {
 	if from.Valid() && until.Valid() && until < from {
 		f.Addf(field, "is before it begins")
 	}
 }
 
-// OneOfOrEmpty is oneOf for what may be left empty.
+// OneOfOrEmpty is OneOf for what may be left empty.
 func (f *Checker) OneOfOrEmpty(field, s string, list ...string) {
 	if s != "" {
 		f.OneOf(field, s, list...)
 	}
 }
 
-// Reason checks words that must say something.
+// Reason checks a reason of at least so many visible characters.
 func (f *Checker) Reason(field, s string, least int) {
 	if n := len([]rune(Visible(s))); n < least {
 		f.Addf(field, "needs at least %d characters", least)

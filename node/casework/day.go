@@ -5,7 +5,7 @@ import "time"
 // Day is a day of the balai's calendar: 2006-01-02. "" is no day.
 type Day string
 
-// DayOf returns the day of t where t is.
+// DayOf returns the day of t in the zone of t.
 func DayOf(t time.Time) Day { return Day(t.Format(time.DateOnly)) }
 
 // Valid reports whether d is a day that exists.

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// A Display is how somebody wants the pages. The zero value is nothing said: as
-// usual, in the language that the browser asks for.
+// A Display is how somebody wants the pages. The zero value means the defaults, in the language
+// that the browser asks for.
 type Display struct {
 	Lang   Language `json:"lang" enum:"id,en"`
 	Theme  string   `json:"theme" enum:"auto,light,dark,kontras" doc:"kontras is black, white and yellow; auto as the device says"`
@@ -30,8 +30,8 @@ var DisplayParts = []struct {
 	{"keys", []string{"off", "on"}},
 }
 
-// ReadDisplay reads what String made. What it does not say, or what nobody knows
-// any more, is as usual; the language is then not said.
+// ReadDisplay reads what String made. A missing or unknown part gets its default, except the
+// language, which stays empty.
 func ReadDisplay(kept string) Display {
 	parts := make([]string, len(DisplayParts))
 	copy(parts, strings.Split(kept, "."))
@@ -59,7 +59,7 @@ func (d Display) Parts() []string {
 // id.auto.100.auto.system.off.
 func (d Display) String() string { return strings.Join(d.Parts(), ".") }
 
-// With returns d with those parts changed that chosen names and that may be so.
+// With returns d with those parts changed for which chosen returns a valid choice.
 func (d Display) With(chosen func(part string) string) Display {
 	parts := d.Parts()
 	for i, p := range DisplayParts {

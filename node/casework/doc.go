@@ -1,9 +1,50 @@
-// Package casework holds the words of the work: Person, Case, Claim, Consent,
-// Note, Document, Handoff, and the kinds of error. It says what a well-formed
-// one is and which step may follow which.
+// Package casework holds the types that several rooms share: a Case and its Person,
+// the Actor who asks, the kinds of error, and the interfaces to the store and the audit
+// trail. It says what a valid record is and which step may follow which. The use cases
+// are in node/caseload and its neighbours; a type that one room alone needs lives there.
 //
-// It is ground floor: it imports nothing of ours, does no I/O, reads no clock
-// and draws no random number. Times and ids come in as arguments. Terms follow
-// Permensos 16/2020 and 7/2021 (ATENSI); the codes of a list are data with
-// validity dates, because the law changes faster than a release.
+// It is ground floor: of our packages it imports only table and lists, and it does no
+// I/O, reads no clock and draws no random number. Times and ids come in as arguments.
+// Terms follow Permensos 16/2020 and 7/2021; the codes of a list are data with validity
+// dates, because the law changes faster than a release.
+//
+// # Parts
+//
+//   - care: plans, services, stays, tasks, endings and the calendar
+//   - forms: questions, answers, scores, and what a case lacks for its next stage
+//   - referral: handoffs to other balai and referrals to partners
+//   - table: the names of the store's tables
+//   - lists: official lists, embedded as CSV
+//   - caseworktest: a Store in memory, for tests
+//
+// # Reading order
+//
+//  1. people.go: a Person is a list of Claims.
+//  2. case.go, stage.go, step.go, intake.go: a Case, its states, stages and history.
+//  3. who.go, secrecy.go, visibility.go: roles, actions, and who may see what.
+//  4. tx.go, trail.go: one use case is one transaction with its audit line.
+//  5. error.go, check.go, say.go: errors, checks of input, and their translation.
+//
+// # Glossary
+//
+//	balai         a social-rehabilitation centre (since 2022 "sentra"); it runs one node
+//	kepala balai  its head, who signs referrals and the monthly report
+//	peksos        pekerja sosial: the social worker who leads a case
+//	loket         the front desk, which registers whoever comes
+//	PPKS          a person in need of social welfare services; there are 26 categories
+//	PM            penerima manfaat: a beneficiary, a PPKS who has agreed to be served
+//	klaster       a target group, such as children, older people or people with disabilities
+//	ragam         a kind of disability: physical, intellectual, mental or sensory
+//	ATENSI        the rehabilitation service: seven stages, and seven components K1 to K7
+//	rujukan       a referral to another balai or to a partner
+//	BAST          Berita Acara Serah Terima: the handover record, which both sides sign
+//	F1 to F12     the forms: F1 intake, F3 assessment, F7 referral, F8 BAST, F12 report
+//	NIK           the 16-digit population number; many who come have none
+//	KTP, KK       the identity card and the family card
+//	Dukcapil      the civil registry, which issues NIK, KTP and KK
+//	Dinsos, LKS   a local government's social office; a non-governmental welfare institution
+//	kabupaten     a regency: like a kota (city), below a province and above a kecamatan
+//	ABH, NAPZA    secrecy groups, like HIV: children in contact with the law; drug abuse
+//	TPPO          the secrecy group for human trafficking and sexual violence
+//	UU, Permensos a law; a regulation of the Minister of Social Affairs
 package casework

@@ -6,8 +6,8 @@ import "time"
 // program ever says it.
 type Verdict string
 
-// The verdicts. Same joins two persons, and Open takes that back: nothing is
-// moved or overwritten, so undoing loses nothing.
+// The verdicts. SameOne joins two persons, and Undecided takes that back: nothing is moved or
+// overwritten, so undoing loses nothing.
 const (
 	Undecided Verdict = "undecided"
 	SameOne   Verdict = "same"      // gabungkan

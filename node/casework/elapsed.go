@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// clockSlack is by how much a note may lie ahead of a clock that is right: many
-// ask at once, and clocks are nudged.
+// clockSlack is how far a stored time may lie ahead of a correct clock: requests run concurrently,
+// and clocks get small corrections.
 const clockSlack = time.Minute
 
 // Elapsed returns how long ago then was, by the clock that says now, for what ends
@@ -23,8 +23,8 @@ func Elapsed(now, then time.Time) time.Duration {
 	return math.MaxInt64
 }
 
-// Since returns how old then is, and 0 for what was noted by a clock that ran ahead:
-// for figures, and for waits and keepsakes, which must not end too early.
+// Since returns how old then is, and 0 for what was noted by a clock that ran ahead: for figures,
+// and for waiting and retention periods, which must not end too early.
 func Since(now, then time.Time) time.Duration { return max(0, now.Sub(then)) }
 
 // Left returns how long it is until a deadline; less than zero once it is over.

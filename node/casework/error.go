@@ -14,7 +14,7 @@ type Kind string
 // The kinds. Each becomes one HTTP status, one gRPC code and one exit code.
 const (
 	Invalid     Kind = "invalid"     // mend the input; Faults names the fields
-	Unknown     Kind = "unknown"     // who is asking: sign in again
+	Unknown     Kind = "unknown"     // the caller is not known: sign in again
 	Forbidden   Kind = "forbidden"   // ask someone who may
 	NotFound    Kind = "not found"   // or not yours to see
 	Conflict    Kind = "conflict"    // load it again, then decide
@@ -124,8 +124,8 @@ func BothVersions(err error) (Versions, bool) {
 	return v, ok
 }
 
-// Lacking says which of the named parts the settings of a room lack, or hold
-// what cannot be. It is nil if that is none.
+// Lacking returns an error that names the missing or wrong parts of a room's Config, or nil if
+// there are none.
 func Lacking(room string, parts map[string]bool) error {
 	var names []string
 	for name, lacking := range parts {

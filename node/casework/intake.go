@@ -22,7 +22,7 @@ type Intake struct {
 	Source  string    `json:"source,omitempty"`
 	Need    string    `json:"need,omitempty"`
 	Lead    UserID    `json:"lead,omitempty"` // empty: the social worker who opens it
-	Unit    string    `json:"unit,omitempty"` // empty: the unit of who opens it
+	Unit    string    `json:"unit,omitempty"` // empty: the unit of whoever opens it
 	At      time.Time `json:"at,omitzero"`    // when the person came; zero: now. Paper is typed in later
 }
 
@@ -98,7 +98,7 @@ func (p Patch) Classes() bool {
 	return only && p == Patch{}
 }
 
-// CheckWhy returns what is wrong with the reason for that.
+// CheckWhy returns what is wrong with the reason for leaving a secrecy group.
 func (p Patch) CheckWhy() []Fault {
 	var f Checker
 	f.Reason("why", p.Why, 20)
@@ -109,7 +109,7 @@ func (p Patch) CheckWhy() []Fault {
 func (p Patch) Apply(c Case) Case {
 	was := c
 	if p.Loosens(c) {
-		c.Cleared = c.calledFor() // but for those it stays in
+		c.Cleared = c.calledFor() // Kept removes those it stays in
 	}
 	set(&c.Mode, p.Mode)
 	set(&c.Cluster, p.Cluster)

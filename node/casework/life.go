@@ -59,9 +59,9 @@ func (s Step) Dated() bool {
 	return slices.Contains([]string{WasOpened, WasMoved, WasClosed, WasReopened, WasReceived, WentAway}, s.What)
 }
 
-// Beneficiary reports whether steps, those of a case at whatever balai, say that the person is
-// or was a beneficiary (PM), and no longer only a prospective one: the case has been at a
-// stage that rests on an agreement. The month's report counts who is.
+// Beneficiary reports whether steps, those of a case at whatever balai, say that the person is or
+// was a beneficiary (PM), and no longer only a prospective one: the case has been at a stage that
+// rests on an agreement. The month's report counts beneficiaries.
 func Beneficiary(steps []Step) bool {
 	return slices.ContainsFunc(steps, func(s Step) bool { return s.Dated() && s.Stage.NeedsAgreement() })
 }

@@ -19,8 +19,8 @@ type Medium struct {
 // balai, whose program may be newer, and only ever offered for saving.
 const OtherMedium = "application/octet-stream"
 
-// Media are all kinds. Each is told by its first bytes; what people record with
-// their telephones is among them. Nothing here can run anything.
+// Media are all kinds. Sniff recognises each by its first bytes. They include what phones record;
+// none is executable.
 var Media = []Medium{
 	{"application/pdf", nil, ".pdf", true, func(b []byte) bool { return bytes.HasPrefix(bytes.TrimLeft(b, "\xef\xbb\xbf\r\n\t "), []byte("%PDF-")) }},
 	{"image/jpeg", []string{"image/jpg"}, ".jpg", true, begins("\xff\xd8\xff")},
@@ -67,13 +67,13 @@ func riff(kind string) func([]byte) bool {
 	return func(b []byte) bool { return begins("RIFF")(b) && len(b) >= 12 && string(b[8:12]) == kind }
 }
 
-// brand tells the kinds that share the container of MPEG-4 (ISO/IEC 14496-12).
+// brand recognises the kinds that share the container of MPEG-4 (ISO/IEC 14496-12).
 func brand(names ...string) func([]byte) bool {
 	return func(b []byte) bool { return len(b) >= 12 && string(b[4:8]) == "ftyp" && begins(names...)(b[8:]) }
 }
 
-// isMP3 knows a recording with a title, and one that begins with its first frame:
-// layer III, with a bit rate and a sampling rate that there are.
+// isMP3 recognises a recording with an ID3 tag, and one that begins with its first frame: layer
+// III, with a valid bit rate and sampling rate.
 func isMP3(b []byte) bool {
 	return begins("ID3")(b) || len(b) > 3 && b[0] == 0xff && b[1]&0xe6 == 0xe2 && b[1]&0x18 != 0x08 && b[2]>>4 != 15 && b[2]>>4 != 0 && b[2]&0x0c != 0x0c
 }

@@ -53,8 +53,8 @@ func (n NIK) Sex() string {
 	}
 }
 
-// Facts are what is known about a person from elsewhere, to be held against a
-// NIK. The zero value knows nothing.
+// Facts are what is known about a person from elsewhere, to compare with a NIK. The zero value
+// knows nothing.
 type Facts struct {
 	Today  time.Time // the day of asking; only its date counts
 	Born   string    // value of a claim of birth
@@ -63,8 +63,8 @@ type Facts struct {
 	AgeMax int       // 0 for none
 }
 
-// A Filling is what the button "Isi dari NIK" offers. Nothing of it is taken
-// over by itself: NIK and person can both be wrong.
+// A Filling is what a NIK suggests about its holder. A person must confirm it: NIK and person can
+// both be wrong.
 type Filling struct {
 	Sex  string // L or P
 	Born string // 2006-01-02, derived
@@ -91,8 +91,8 @@ func (n NIK) Fill(f Facts) Filling {
 	return Filling{Sex: n.Sex(), Born: best.Format(time.DateOnly), Sure: older.Equal(younger)}
 }
 
-// Doubts holds n against f. None of it blocks. That the prefix is not the place
-// where someone lives is no doubt: a NIK never changes on moving.
+// Doubts compares n with f. None of it blocks. That the prefix is not the place where someone
+// lives is no doubt: a NIK never changes on moving.
 func (n NIK) Doubts(f Facts) []Warning {
 	if len(n) != 16 {
 		return nil
@@ -104,7 +104,7 @@ func (n NIK) Doubts(f Facts) []Warning {
 	if n[12:] == "0000" {
 		warn("nik serial", "the NIK ends in 0000; a spreadsheet may have rounded it")
 	}
-	if !everProvince(string(n[:2])) { // kabupaten have been divided too often to hold them against anybody
+	if !everProvince(string(n[:2])) { // kabupaten have been divided too often to check them
 		warn("nik region", "the region at the start of the NIK is in no list, current or historic")
 	}
 	if b, err := ParseBorn(f.Born); err == nil && !slices.ContainsFunc(n.births(), b.holds) {

@@ -81,9 +81,9 @@ func regionKey(name string) string {
 	return b.String()
 }
 
-// RegionCode returns the code of the region that somebody typed, by its code or
-// by its name: "33.72", "Kota Surakarta", "Baturaden, Banyumas". What fits no
-// region, or several, stays as it is, and regionFault says why.
+// RegionCode returns the code of the region that somebody typed, by its code or by its name:
+// "33.72", "Kota Surakarta", "Baturaden, Banyumas". What fits no region, or several, stays as it
+// is, and Checker.Region says why.
 func RegionCode(text string) string {
 	if text = dotted(text); IsRegion(text) {
 		return text
@@ -108,9 +108,9 @@ var nobodyKnows = []string{"tidak tahu", "tidak diketahui", "belum tahu", "belum
 // UnclearPlaceWords is said of a place that no list has, or that is several.
 const UnclearPlaceWords = "the place of origin fits no region or several: it was kept under the domicile as it was written; add the kabupaten or kota once it is known"
 
-// AsWritten returns claims with the regions that their text means. A place that is none,
-// or several, stops nobody at the door: it is kept as it was written, in the domicile,
-// and unclear is true.
+// AsWritten returns claims with the regions that their text means. A place that matches no region,
+// or several, must not block an intake: it is kept as it was written, in the domicile, and unclear
+// is true.
 func AsWritten(claims []Claim) (out []Claim, unclear bool) {
 	out = slices.Clone(claims)
 	for i := range out {

@@ -12,11 +12,17 @@ import (
 	"sync"
 )
 
-// Language is a language in which people are spoken to.
+// The program has three ways to say something in Indonesian, and each fits its place.
+// Pages look up a text by its id in a catalogue (node/web/words). Errors, faults and
+// warnings are written in English where they arise, and this file translates them by the
+// tables in say/: the English sentence is the key, so change both together. The command
+// line (cmd/serasi) keeps both languages as a pair in the code, beside the flag or the
+// output that they describe.
+
+// Language is a language of the user interface.
 type Language string
 
-// The languages. Words are written in English where an error is made, and said
-// in Indonesian by the tables in say/.
+// The languages.
 const (
 	Indonesian Language = "id"
 	English    Language = "en"
@@ -39,8 +45,8 @@ func SayFaults(l Language, err error) []Fault {
 	return faults
 }
 
-// Words returns what was said in English in l. It is also for the words of
-// warnings and of what waits.
+// Words translates an English sentence into l. It is also for the words of warnings and of what
+// waits.
 func (l Language) Words(english string) string {
 	if l != Indonesian || english == "" {
 		return english
@@ -60,8 +66,8 @@ func (l Language) Words(english string) string {
 //go:embed say/*.json
 var sayFiles embed.FS
 
-// A saying is one format with verbs. An English text that fits its pattern is
-// said with the same values, which are said in turn.
+// A saying is the translation of one format string. It applies to an English text that fits its
+// pattern; the values in that text are translated too.
 type saying struct {
 	prefix  string
 	pattern *regexp.Regexp
@@ -85,7 +91,7 @@ func (s saying) say(l Language, english string) (string, bool) {
 
 type sayingTable struct {
 	whole    map[string]string
-	patterns []saying // the most telling first
+	patterns []saying // the longest first
 }
 
 var sayings = sync.OnceValue(readSayings)

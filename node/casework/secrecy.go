@@ -23,9 +23,9 @@ func (c Case) calledFor() []Secrecy {
 	return groups
 }
 
-// Kept is c in the secrecy groups that it calls for, but for those that it was taken
-// out of. Nor is it put into one whose category it had already when it was as was: that
-// it is not there was decided, or is for the kepala balai to decide.
+// Kept returns c with the secrecy groups that its categories and assessments call for, except
+// those in Cleared. It adds no group that was, the earlier version of c, already called for: the
+// kepala balai has decided about that one, or still has to.
 func (c Case) Kept(was Case) Case {
 	brings, has, had := c.calledFor(), SecrecyOf(c.PPKS), SecrecyOf(was.PPKS)
 	var cleared []Secrecy

@@ -28,7 +28,7 @@ func (s Stage) Next() []Stage { return slices.Clone(stages[s]) }
 // consent to processing) or a recorded reason why there can be none.
 func (s Stage) NeedsAgreement() bool { return s >= Assessment && s <= Monitoring }
 
-// Advance returns c taken to stage next. The same step twice is one step.
+// Advance returns c taken to stage next. Repeating a step changes nothing.
 //
 // The error is Conflict if the stages do not follow one another, and Invalid
 // if next is none of the seven.

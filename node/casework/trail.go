@@ -59,9 +59,9 @@ func (g Guard) Change(ctx context.Context, by Actor, act Action, what string, f 
 	}))
 }
 
-// Look runs f on a consistent copy, if by may do act to no case in particular,
-// then records it. What f found may be given out only if Look returns nil: no
-// line, no answer.
+// Look runs f on a consistent copy, if by may do act to no case in particular, then records it.
+// What f found may be given out only if Look returns nil, which means that the audit line is
+// durable.
 func (g Guard) Look(ctx context.Context, by Actor, act Action, what string, f func(Tx) error) error {
 	line := by.Did(act, what)
 	err := g.Store.View(func(tx Tx) error {
@@ -98,9 +98,8 @@ func (g Guard) Deny(ctx context.Context, line Line, err error) error {
 	return err
 }
 
-// Refused records line as denied in a transaction of its own. It is durable
-// before Refused returns, even if ctx has ended: to hang up in time must not leave
-// no trace.
+// Refused records line as denied in a transaction of its own. It is durable before Refused
+// returns, even if ctx has ended: a caller must not escape the audit trail by disconnecting.
 func (g Guard) Refused(ctx context.Context, line Line) error {
 	line.Outcome = Denied
 	if err := g.Store.Update(context.WithoutCancel(ctx), func(tx Tx) error { return g.Record(tx, line) }); err != nil {

@@ -19,7 +19,7 @@ type Tx interface {
 	Get(t table.Name, owner, id string, into any) (bool, error)
 	// Put writes one row. The first row of an owner makes the owner's key.
 	Put(t table.Name, owner, id string, v any) error
-	// Delete removes one row; that there is none is no error.
+	// Delete removes one row; a missing one is no error.
 	Delete(t table.Name, owner, id string) error
 	// Each calls f for the rows of one owner in order of id, from the first id
 	// >= from, until f returns false or an error.

@@ -31,10 +31,9 @@ type Colleague struct {
 	Unit  string `json:"unit,omitempty"`
 }
 
-// MayWork reads the account of somebody who is to get work, inside the transaction that
-// gives it. The faults say why they cannot have it: who has left gets none, by whatever
-// door, and a case goes to whoever may work with it. Nothing is known of an id that is no
-// account here.
+// MayWork reads the account of somebody who is to get work, inside the transaction that gives it.
+// The faults say why they cannot have it: whoever has left gets no work, and only a social worker
+// or supervisor leads a case. An id that is no account here gives no fault.
 func MayWork(tx Tx, field string, id UserID, leads bool) (u User, f []Fault, err error) {
 	if id == "" {
 		return u, nil, nil

@@ -112,10 +112,10 @@ func appendNew(list []string, s string) []string {
 	return append(list, s)
 }
 
-// Known returns k with what tells its person from others of like names: the minimum
-// card of whoever may find cases. Two people called S. W. are not one, and who sits at
-// the counter can open neither case to see it. Of a name the ends of its words are
-// told, of a place no more than the kabupaten, and nothing that leads to the person.
+// Known returns k with what tells its person from others of like names: the minimum card of
+// whoever may find cases. Two people called S. W. are not one, and the front desk can open neither
+// case to check. The card shows only the ends of the words of a name, at most the kabupaten of a
+// place, and nothing that leads to the person.
 func (k Card) Known(p Person, at time.Time) Card {
 	if k.Initials {
 		k.Letters = p.letters()

@@ -4,9 +4,8 @@ import (
 	"slices"
 )
 
-// Check returns what is wrong with the content of c, which people write. What
-// the node sets (ids, number, state) is checked where it comes from elsewhere:
-// see Bundle.Check.
+// Check returns what is wrong with the content of c, which people write. What the node sets (ids,
+// number, state) is checked where it comes from elsewhere: see caseload.Bundle.Check.
 func (c Case) Check(known Known) []Fault {
 	var f Checker
 	f.OneOfOrEmpty("mode", string(c.Mode), StringsOf(SRP, SEP, OSS)...)
@@ -27,7 +26,7 @@ func (c Case) Check(known Known) []Fault {
 	return f
 }
 
-// Check returns what is wrong with n, but for what the node sets.
+// Check returns what is wrong with n, except for what the node sets.
 func (n Note) Check() []Fault {
 	var f Checker
 	f.OneOf("kind", n.Kind, NoteKinds...)
@@ -45,7 +44,7 @@ func (n Note) Check() []Fault {
 	return f
 }
 
-// Check returns what is wrong with d, but for what the node sets.
+// Check returns what is wrong with d, except for what the node sets.
 func (d Document) Check() []Fault {
 	var f Checker
 	f.OneOf("kind", d.Kind, DocumentKinds...)
@@ -62,7 +61,7 @@ func (d Document) Check() []Fault {
 	return f
 }
 
-// Check returns what is wrong with c, but for what the node sets.
+// Check returns what is wrong with c, except for what the node sets.
 func (c Consent) Check() []Fault {
 	var f Checker
 	f.OneOf("scope", c.Scope, ConsentScopes...)

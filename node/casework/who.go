@@ -67,7 +67,7 @@ const (
 // by name, who may ask how the node is.
 const ViaFolder = "folder"
 
-// An Actor is who asks: a signed-in person or a token, with roles as stored now.
+// An Actor is the caller: a signed-in person or a token, with roles as stored now.
 type Actor struct {
 	User    UserID
 	Name    string // for letters and the screen; never for a log

@@ -74,7 +74,7 @@ var holidays = lists.Of("holidays", func(r lists.Row) Holiday {
 	return Holiday{Day: casework.Day(r["day"]), Name: r["name"], Kind: r["kind"]}
 })
 
-// Check returns what is wrong with c, but for what the node sets.
+// Check returns what is wrong with c, except for what the node sets.
 func (c Calendar) Check() []casework.Fault {
 	var f casework.Checker
 	if n := len(c.Holidays); n > MaxHolidays {
@@ -173,15 +173,14 @@ func (c Calendar) Knows(year int) bool {
 	})
 }
 
-// answerDays are the working days that an answer has which is due in days: as many
-// as an ordinary week leaves.
+// answerDays are the working days for answering an offer that is not urgent: as many as an
+// ordinary week has.
 const answerDays = 5
 
-// AnswerIn returns how long another balai has to answer an offer made on the day
-// today, unless the letter says otherwise. Urgent cases do not wait for anybody's
-// holidays. Any other offer stays open over a feast until people have been back at
-// work, or it would end before somebody could read it. What the other balai has for
-// a calendar is not known here; the sender's stands for it.
+// AnswerIn returns how long another balai has to answer an offer made on the day today, unless the
+// letter says otherwise. Urgent cases do not wait for anybody's holidays. Any other offer stays
+// open over public holidays until people have been back at work, or it would end before somebody
+// could read it. This node does not know the other balai's calendar and uses its own.
 func (c Calendar) AnswerIn(u casework.Urgency, today casework.Day) time.Duration {
 	term := u.Term()
 	if term < casework.NotUrgent.Term() {
@@ -220,7 +219,7 @@ type CatalogueLine struct {
 	Name      string
 }
 
-// Catalogue returns the services that are proposed to who writes a plan.
+// Catalogue returns the services that are proposed to whoever writes a plan.
 func Catalogue() []CatalogueLine { return slices.Clone(catalogue()) }
 
 var catalogue = lists.Of("services", func(r lists.Row) CatalogueLine {

@@ -60,8 +60,8 @@ func (d Discharge) Check() []casework.Fault {
 	return f
 }
 
-// Expected reports whether somebody knew that the case would end. Who dies or
-// runs away leaves goals open and takes no papers along.
+// Expected reports whether somebody knew that the case would end. Whoever dies or runs away leaves
+// goals open and takes no papers along.
 func Expected(reason string) bool {
 	return reason != "meninggal dunia" && reason != "meninggalkan balai tanpa izin"
 }

@@ -33,8 +33,8 @@ const (
 	MomentEnded      = "ended"
 )
 
-// Moments returns what stands of c in the timeline. What was written later than
-// it happened stands at the day it happened, in zone.
+// Moments returns the entries of c for the timeline. What was written later than it happened
+// stands at the day it happened, in zone.
 func (c Care) Moments(zone *time.Location) []Moment {
 	m := careMoments{zone: zone}
 	for _, r := range c.Services {
@@ -108,7 +108,7 @@ func addMoment[T any](m *careMoments, r Record[T], day casework.Day, what, state
 	})
 }
 
-// joined puts texts behind each other that are not empty.
+// joined joins the texts that are not empty.
 func joined(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), ". ")
 }

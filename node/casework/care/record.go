@@ -23,7 +23,7 @@ type Record[T any] struct {
 	Data    T                  `json:"data"`
 }
 
-// Checked is what can say what is wrong with itself.
+// Checked is a record that can list its own faults.
 type Checked interface{ Check() []casework.Fault }
 
 // A Sheet keeps one kind of record of the cases here. Every method decides

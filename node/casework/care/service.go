@@ -15,7 +15,7 @@ var (
 	// ProgrammeStates are what is known of it. Only "terverifikasi" and
 	// "diterima" were seen by somebody.
 	ProgrammeStates = []string{"diakui", "terverifikasi", "diusulkan", "diterima", "tidak"}
-	// IncidentKinds are what must be told upwards (kejadian khusus).
+	// IncidentKinds are what staff must report to their superiors (kejadian khusus).
 	IncidentKinds = []string{"sakit", "berkelahi", "meninggalkan balai", "meninggal", "kekerasan", "lainnya"}
 )
 
@@ -118,8 +118,8 @@ func (i Incident) Check() []casework.Fault {
 	return f
 }
 
-// A CivilPaper is one paper of the civil registry that a person gets while
-// being served: no NIK, no health insurance, no hospital.
+// A CivilPaper is one paper of the civil registry that a person gets while being served: without a
+// NIK there is no health insurance, and so no hospital care.
 type CivilPaper struct {
 	Kind   string       `json:"kind"`
 	State  string       `json:"state"`

@@ -23,7 +23,7 @@ type Bed struct {
 	ID     ID     `json:"id,omitempty"`
 	Room   string `json:"room,omitempty"`
 	Name   string `json:"name"`
-	Closed bool   `json:"closed,omitempty"` // out of use; who is in it stays
+	Closed bool   `json:"closed,omitempty"` // out of use; whoever sleeps there may stay
 }
 
 // A House is one asrama or barak of this balai with its beds.
@@ -38,7 +38,7 @@ type House struct {
 	Version uint64 `json:"version"`
 }
 
-// Check returns what is wrong with h, but for what the node sets.
+// Check returns what is wrong with h, except for what the node sets.
 func (h House) Check() []casework.Fault {
 	var f casework.Checker
 	f.Need("name", h.Name, casework.MaxValue)
@@ -159,8 +159,8 @@ func (s Stay) NowAway() *Absence {
 // Here reports whether s counts among those who live at the balai on day.
 func (s Stay) Here(day casework.Day) bool { return s.From <= day && (s.Until == "" || s.Until > day) }
 
-// A BedView is one bed as the board shows it. Who lies in it is told to those
-// who may find the case.
+// A BedView is one bed as the board shows it. Only people who may find the case see who has the
+// bed.
 type BedView struct {
 	Bed      Bed             `json:"bed"`
 	Taken    bool            `json:"taken,omitempty"`
@@ -202,5 +202,5 @@ func CurrentStay(all []Record[Stay], balai casework.BalaiCode) (Record[Stay], bo
 type Admission struct {
 	Bed       ID           `json:"bed"`
 	From      casework.Day `json:"from"`
-	Companion bool         `json:"companion,omitempty"` // who cares for the person stays too
+	Companion bool         `json:"companion,omitempty"` // a carer stays with the person
 }

@@ -11,8 +11,8 @@ import (
 	"serasi/node/casework"
 )
 
-// The kinds of what must be done by a day. All but the first come by
-// themselves from what the file of the case says.
+// The kinds of what must be done by a day. The node derives all but the first from the file of the
+// case.
 const (
 	DueTask      = "task"      // somebody wrote it down
 	DueStage     = "stage"     // the time of a stage runs out
@@ -20,7 +20,7 @@ const (
 	DueReview    = "review"    // the next look at the plan (stage 5 and 6)
 	DueGoal      = "goal"      // a line of the plan has come to its end without a result
 	DueFeedback  = "feedback"  // to the balai the case came from
-	DueDouble    = "double"    // who came from another balai is likely known here already
+	DueDouble    = "double"    // the person from another balai is likely known here already
 	DueAftercare = "aftercare" // visit after the end of the service
 )
 
@@ -36,7 +36,7 @@ var (
 
 // A Task is something to be done for a case by a day.
 type Task struct {
-	What   string          `json:"what,omitempty"` // in words; empty for what came by itself
+	What   string          `json:"what,omitempty"` // in words; empty for a derived task
 	Kind   string          `json:"kind,omitempty"` // one of DueKinds; "": DueTask
 	Due    casework.Day    `json:"due"`
 	For    casework.UserID `json:"for,omitempty"` // who does it; "": the lead of the case
@@ -76,7 +76,7 @@ type Due struct {
 	Urgency casework.Urgency `json:"urgency"`
 }
 
-// A Dossier is what tells which things are due in one case.
+// A Dossier holds what is needed to work out what is due in one case.
 type Dossier struct {
 	Case     casework.Case
 	Steps    []casework.Step
@@ -131,8 +131,8 @@ func (b *dues) put(x Due) {
 	b.list = append(b.list, x)
 }
 
-// auto puts something that comes by itself. Its id follows from what it is
-// about, so that who says it is done says it of this one and of no other.
+// auto adds a derived task. Its id follows from what it is about, so that marking it as done
+// affects no other task.
 func (b *dues) auto(kind string, step int, anchor string, due casework.Day, what string, who casework.UserID) {
 	b.put(Due{ID: dueID(b.d.Case, kind, anchor), Kind: kind, Step: step, What: what, Due: due, For: who})
 }
@@ -162,7 +162,7 @@ func (b *dues) stage() {
 	switch c.Stage {
 	case casework.Access:
 		due := b.c.After(from, t.Access)
-		switch c.Urgency { // wall time: an emergency knows no weekend, and never has longer than what is not urgent
+		switch c.Urgency { // calendar days: an urgent case does not wait for a weekend, nor longer than others
 		case casework.Within24h:
 			due = min(due, from.Plus(1))
 		case casework.Within3d:
@@ -230,8 +230,8 @@ func (b *dues) received() casework.Day {
 	return b.dayOf(received)
 }
 
-// double asks to look, within three days, whether who came is known here. A
-// case on offer takes no decision, so it is not asked then.
+// double asks to look, within three days, whether the person who came is known here. A case on
+// offer takes no decision, so it is not asked then.
 func (b *dues) double() {
 	if from := b.received(); b.d.Double && from != "" && b.d.Case.State == casework.Open {
 		b.auto(DueDouble, 0, string(from), from.Plus(3), "", "")
@@ -265,7 +265,7 @@ func (b *dues) aftercare() {
 	}
 }
 
-// served reports whether the case ended after a service, and not at the door.
+// served reports whether the case ended after a service, and not at intake.
 func (b *dues) served() bool {
 	return len(b.d.Care.Discharges) > 0 || PlanOf(b.d.Care.Plans).Current != nil
 }

@@ -67,7 +67,7 @@ func (s *Store) Holds(t table.Name, text string) bool {
 	return false
 }
 
-// Drop removes rows behind everybody's back.
+// Drop removes rows outside any transaction, without calling Wrote.
 func (s *Store) Drop(which func(Key) bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -50,10 +50,9 @@ func (s Section) Clean(v Values) Values {
 	return out
 }
 
-// CheckAnswer returns what is wrong with the answers to a section of f on the
-// day of at. What is not answered yet is no fault: see Missing. was holds the
-// answers as they stood: a code that was given then may stay, though its list
-// has left it behind.
+// CheckAnswer returns what is wrong with the answers to a section of f on the day of at. What is
+// not answered yet is no fault: see Missing. was holds the answers as they stood: a code that was
+// given then may stay, even if it has expired since.
 func (f Form) CheckAnswer(s Section, v, was Values, at time.Time) []casework.Fault {
 	var out casework.Checker
 	for key := range v {

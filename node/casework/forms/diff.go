@@ -14,8 +14,7 @@ const (
 	ChangeChanged = "changed"
 )
 
-// A Change is one section or one question that a new version of a form adds,
-// removes or words otherwise.
+// A Change is one section or one question that a new version of a form adds, removes or rewords.
 type Change struct {
 	What    string         `json:"what" enum:"added,removed,changed"`
 	Section casework.Label `json:"section"`

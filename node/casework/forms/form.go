@@ -60,8 +60,8 @@ type Whom struct {
 	Clusters []string           `json:"clusters,omitempty"`
 	PPKS     []string           `json:"ppks,omitempty"`
 	Ragam    bool               `json:"ragam,omitempty"` // anybody with a kind of disability
-	Under    int                `json:"under,omitempty"` // who may be younger than this, in years
-	Over     int                `json:"over,omitempty"`  // who may be this old or older
+	Under    int                `json:"under,omitempty"` // anybody who may be younger than this, in years
+	Over     int                `json:"over,omitempty"`  // anybody who may be this old or older
 	Secrecy  []casework.Secrecy `json:"secrecy,omitempty"`
 }
 
@@ -202,8 +202,8 @@ func TraitsOf(c casework.Case, p casework.Person, at time.Time) Traits {
 	return f
 }
 
-// fits reports whether a section is for a case. Whose age nobody knows is asked
-// by the other conditions only.
+// fits reports whether a section is for a case. If the age is unknown, only the other conditions
+// count.
 func (w Whom) fits(f Traits) bool {
 	if w.isZero() {
 		return true

@@ -32,8 +32,8 @@ const (
 	toServe       = "layani"
 )
 
-// BuiltIn returns the forms that come with the program, by code. They are copies
-// of one another's lists: do not change them.
+// BuiltIn returns the forms that come with the program, by code. All callers share their sections
+// and lists: do not change them.
 func BuiltIn() []Form { return slices.Clone(ownForms()) }
 
 // BuiltInByRef returns a form that comes with the program.

@@ -22,7 +22,7 @@ func CellKey(field string, row int, column string) string {
 	return casework.Indexed(field, row) + "." + column
 }
 
-// cellOf is CellKey undone. It reports whether key is one.
+// cellOf is the inverse of CellKey. It reports whether key is one.
 func cellOf(key string) (field string, row int, column string, ok bool) {
 	parts := strings.Split(key, ".")
 	if len(parts) != 3 {

@@ -64,8 +64,8 @@ func GroupsOfAnswers(answers []Answer) (groups []casework.Secrecy) {
 	return slices.Compact(groups)
 }
 
-// Learnt is c in the secrecy groups of what an assessment says now and did not say
-// before. As with a category, who took c out of a group is not overruled.
+// Learnt is c in the secrecy groups of what an assessment says now and did not say before. As with
+// a category, whoever took c out of a group is not overruled.
 func Learnt(c casework.Case, before, now Values) casework.Case {
 	for _, code := range now[protectionField] {
 		g := ofChildren[code]

@@ -27,11 +27,11 @@ type Sheet struct {
 	Handoff    casework.HandoffID `json:"handoff,omitempty"` // the transfer under way when it was begun, if any: then it is an addendum
 }
 
-// A Signature is somebody who stands for a sheet: the social worker who ends
-// it, and members of the team of other professions.
+// A Signature names somebody who vouches for a sheet: the social worker who ends it, and members
+// of the team of other professions.
 type Signature struct {
 	By         casework.UserID    `json:"by"`             // who entered it
-	Name       string             `json:"name,omitempty"` // of the member of the team, if it is not who entered it
+	Name       string             `json:"name,omitempty"` // of the member of the team, if somebody else entered it
 	Profession string             `json:"profession"`
 	At         time.Time          `json:"at"`
 	Balai      casework.BalaiCode `json:"balai"`
@@ -122,7 +122,7 @@ func (s Sheet) Check() []casework.Fault {
 	return f
 }
 
-// Check returns what is wrong with g, but for what the node sets.
+// Check returns what is wrong with g, except for what the node sets.
 func (g Signature) Check() []casework.Fault {
 	var f casework.Checker
 	f.OneOf("profession", g.Profession, Signers...)

@@ -108,8 +108,9 @@ func (h Handoff) Turn() string {
 	return destination
 }
 
-// CameToNothing reports whether h is an offer of this balai after which it has to look
-// for another way for the person. Who withdraws an offer has one in mind.
+// CameToNothing reports whether h is an offer of this balai after which it has to look for another
+// way for the person. A withdrawn offer does not count: whoever withdraws it already has another
+// plan.
 func (h Handoff) CameToNothing() bool {
 	return h.Box == Out && slices.Contains([]string{"declined", "redirected", "expired", "cancelled", "lapsed", "rejected"}, h.Stage)
 }

@@ -45,7 +45,7 @@ type NewOffer struct {
 	// Residential says that the person travels and is handed over in person,
 	// with a record (form F8). Transfers only.
 	Residential bool          `json:"residential,omitempty"`
-	AnswerIn    time.Duration `json:"answerIn,omitempty"` // for the destination to answer; 0: as Calendar.AnswerIn says
+	AnswerIn    time.Duration `json:"answerIn,omitempty"` // for the destination to answer; 0: as care.Calendar.AnswerIn says
 	ArriveIn    time.Duration `json:"arriveIn,omitempty"` // from acceptance to receipt, transfers only; 0: 14 days
 	// Follows is the handoff that this one goes on from: a return to where the
 	// case came from, or onward. It is for this balai's own record.

@@ -7,8 +7,7 @@ import (
 	"serasi/node/casework"
 )
 
-// A Draft state of what somebody prepared for the head of the balai. The words
-// are stored.
+// The states of what somebody prepared for the head of the balai. The words are stored.
 const (
 	PreparedDraft    = "draft"    // DRAF: still being written
 	PreparedWaiting  = "waiting"  // MENUNGGU_PERSETUJUAN_KEPALA
@@ -55,7 +54,7 @@ type Prepared struct {
 	To      casework.BalaiCode   `json:"to,omitempty"`      // the other balai, or the partner
 	Partner string               `json:"partner,omitempty"` // name of the partner, as it was called then
 	By      casework.UserID      `json:"by"`
-	Name    string               `json:"name,omitempty"` // of who prepared it, for the screen
+	Name    string               `json:"name,omitempty"` // of whoever prepared it, for the screen
 	Created time.Time            `json:"created"`
 	Changed time.Time            `json:"changed"`
 	Talk    []Aside              `json:"talk,omitempty"`

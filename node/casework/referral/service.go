@@ -11,13 +11,13 @@ import (
 // about permissions itself and writes its audit line.
 type Service interface {
 	Preparations
-	// Offer puts cases on offer, each under a handoff of its own. It works
-	// with every cable cut; the handoffs come back as they wait in the outbox.
+	// Offer puts cases on offer, each under a handoff of its own. It works without a network; the
+	// handoffs come back as they wait in the outbox.
 	Offer(ctx context.Context, by casework.Actor, o NewOffer) ([]Handoff, error)
 	// Act takes a step. The error is Invalid with the fields, NotFound,
 	// Forbidden, or Conflict if the step is not possible now.
 	Act(ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in Said) (Handoff, error)
-	// Read notes that a person here has read the last word of the other side.
+	// Read notes that a person here has read the last message of the other side.
 	Read(ctx context.Context, by casework.Actor, id casework.HandoffID) (Handoff, error)
 	Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (Handoff, error)
 	List(ctx context.Context, by casework.Actor, q HandoffQuery) (casework.Page[Handoff], error)

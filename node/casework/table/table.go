@@ -36,7 +36,7 @@ const (
 	Incidents  Name = "incidents" // owner: NodeOwner; breaches of data
 	Erasures   Name = "erasures"  // owner: NodeOwner; asked for, done, and what stays
 	Notices    Name = "notices"   // owner: NodeOwner; id: UserID and the notice's own
-	Seconds    Name = "seconds"   // owner: NodeOwner; id: sortable; what two people do, as asked and as confirmed
+	Seconds    Name = "seconds"   // owner: NodeOwner; id: sortable; acts that need a second person, as asked and as confirmed
 
 	Conferences   Name = "conferences"    // owner: case; these and those below are records of care
 	Plans         Name = "plans"          // owner: case
