@@ -13,8 +13,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// entry says whether an addition to a case is an addendum, and to which transfer.
-type entry struct {
+// additionMode says whether an addition to a case is an addendum, and to which transfer.
+type additionMode struct {
 	addendum bool
 	under    casework.HandoffID // the transfer under way, if any
 	epoch    uint64
@@ -23,20 +23,20 @@ type entry struct {
 // addition tells how something may be added to c now. While the case is on its
 // way, or the ledger does not let this balai edit it, only an addendum may be.
 // On an open case an addendum is an ordinary entry.
-func (cs *Cases) addition(c casework.Case, addendum bool) (entry, error) {
+func (cs *Cases) addition(c casework.Case, addendum bool) (additionMode, error) {
 	err := c.Editable()
 	switch {
 	case err == nil:
-		if err = cs.lets(c); err == nil {
-			return entry{}, nil
+		if err = cs.ledgerAllows(c); err == nil {
+			return additionMode{}, nil
 		}
 		if addendum {
-			return entry{addendum: true, epoch: c.Epoch}, nil
+			return additionMode{addendum: true, epoch: c.Epoch}, nil
 		}
 	case errors.Is(err, casework.Frozen) && addendum:
-		return entry{addendum: true, under: c.Handoff, epoch: c.Epoch}, nil
+		return additionMode{addendum: true, under: c.Handoff, epoch: c.Epoch}, nil
 	}
-	return entry{}, err
+	return additionMode{}, err
 }
 
 // AddNote adds a note to a case. The caller sets Kind, Text and optionally At; Addendum says that
@@ -54,7 +54,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Note{}, err
 	}
-	err := cs.write(ctx, deed{by, casework.AddToCase, ofNotes}, id, func(f *file) error {
+	err := cs.write(ctx, auditEntry{by, casework.AddToCase, ofNotes}, id, func(f *caseTx) error {
 		how, err := cs.addition(f.c, n.Addendum)
 		if err != nil {
 			return err
@@ -100,10 +100,10 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 //
 // The errors are those of AddNote.
 func (cs *Cases) AddDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
-	return zeroOnError(cs.addDocument(ctx, deed{by, casework.AddToCase, ofDocuments}, id, d, r))
+	return zeroOnError(cs.addDocument(ctx, auditEntry{by, casework.AddToCase, ofDocuments}, id, d, r))
 }
 
-func (cs *Cases) addDocument(ctx context.Context, what deed, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
+func (cs *Cases) addDocument(ctx context.Context, what auditEntry, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
 	d.ID, d.Case, d.At, d.By, d.Balai = casework.DocumentID(cs.cfg.NewID()), id, cs.now(), what.by.User, cs.cfg.Balai
 	d.Size, d.Digest = 0, ""
 	// What cannot be added must not be received either: ask before the upload.
@@ -119,10 +119,10 @@ func (cs *Cases) addDocument(ctx context.Context, what deed, id casework.CaseID,
 	if err := casework.Faulty(d.Check()...); err != nil {
 		return d, err
 	}
-	if d.Blob, d.Size, d.Digest, err = cs.cfg.Blobs.PutBlob(ctx, string(id), &capped{r: body, left: casework.MaxDocument}); err != nil {
+	if d.Blob, d.Size, d.Digest, err = cs.cfg.Blobs.PutBlob(ctx, string(id), &cappedReader{r: body, left: casework.MaxDocument}); err != nil {
 		return d, err
 	}
-	err = cs.write(ctx, what, id, func(f *file) error {
+	err = cs.write(ctx, what, id, func(f *caseTx) error {
 		how, err := cs.addition(f.c, d.Addendum)
 		if err != nil {
 			return err
@@ -141,7 +141,7 @@ func (cs *Cases) addDocument(ctx context.Context, what deed, id casework.CaseID,
 	return d, err
 }
 
-func (cs *Cases) mayAdd(ctx context.Context, d deed, id casework.CaseID, addendum bool) error {
+func (cs *Cases) mayAdd(ctx context.Context, d auditEntry, id casework.CaseID, addendum bool) error {
 	err := cs.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
 		if err != nil {
@@ -184,13 +184,13 @@ func sniff(r *bufio.Reader, stated string) (string, error) {
 	return found.Type, nil
 }
 
-// capped ends a document that is too big with an error people can read.
-type capped struct {
+// cappedReader ends a document that is too big with an error people can read.
+type cappedReader struct {
 	r    io.Reader
 	left int64
 }
 
-func (c *capped) Read(b []byte) (int, error) {
+func (c *cappedReader) Read(b []byte) (int, error) {
 	n, err := c.r.Read(b)
 	if c.left -= int64(n); c.left < 0 {
 		return 0, casework.Faulty(casework.Fault{Field: "content", Words: "is larger than 25 MiB"})
@@ -218,7 +218,7 @@ func (cs *Cases) AddConsent(ctx context.Context, by casework.Actor, id casework.
 	if err != nil {
 		return casework.Consent{}, err
 	}
-	err = cs.write(ctx, deed{by, act, ofConsents}, id, func(f *file) error {
+	err = cs.write(ctx, auditEntry{by, act, ofConsents}, id, func(f *caseTx) error {
 		how, err := cs.addition(f.c, true)
 		if err != nil {
 			return err
@@ -244,7 +244,7 @@ func (cs *Cases) consentAct(by casework.Actor, id casework.CaseID, c casework.Co
 			return err
 		}
 		writes := cs.cfg.Gate.Check(tx, by, casework.WriteCase, &now)
-		if errors.Is(writes, casework.Forbidden) && cs.cfg.Gate.Check(tx, proven(by), casework.Offer, &now) == nil {
+		if errors.Is(writes, casework.Forbidden) && cs.cfg.Gate.Check(tx, withStepUp(by), casework.Offer, &now) == nil {
 			act = casework.Offer
 		}
 		return nil
@@ -258,7 +258,7 @@ func (cs *Cases) consentAct(by casework.Actor, id casework.CaseID, c casework.Co
 // else from the lead, who gets a task.
 func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id casework.CaseID, consent casework.ConsentID) (casework.Consent, error) {
 	var c casework.Consent
-	err := cs.write(ctx, deed{by, casework.WriteCase, ofConsents}, id, func(f *file) error {
+	err := cs.write(ctx, auditEntry{by, casework.WriteCase, ofConsents}, id, func(f *caseTx) error {
 		found, err := f.tx.Get(table.Consents, string(id), string(consent), &c)
 		switch {
 		case err != nil:

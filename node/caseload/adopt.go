@@ -14,11 +14,11 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 	if err := casework.Faulty(a.Check()...); err != nil {
 		return err
 	}
-	f, err := cs.file(tx, id, "")
+	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
 		return err
 	}
-	m := &merge{file: f, from: from, blobs: blobs}
+	m := &merger{caseTx: f, from: from, blobs: blobs}
 	for _, part := range []func() error{
 		func() error { return m.person(casework.Person{Claims: a.Claims}, false) },
 		func() error { return m.lateNotes(a.Notes) },
@@ -49,7 +49,7 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 	if err := casework.Faulty(b.Check()...); err != nil {
 		return casework.Case{}, err
 	}
-	f, fresh, err := cs.receiving(tx, b, a)
+	f, fresh, err := cs.caseForBundle(tx, b, a)
 	if err != nil {
 		return casework.Case{}, err
 	}
@@ -60,8 +60,8 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 	if l.Stage != linkNone && l.Stage != linkArriving {
 		return f.c, nil // it was here and has moved on
 	}
-	m := &merge{file: f, from: a.From, blobs: a.Blobs}
-	if err := m.everything(b, fresh); err != nil {
+	m := &merger{caseTx: f, from: a.From, blobs: a.Blobs}
+	if err := m.bundle(b, fresh); err != nil {
 		return f.c, err
 	}
 	if a.Old && !fresh {
@@ -73,7 +73,7 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 	if err := m.keepChanges(b, a.Handoff); err != nil {
 		return f.c, err
 	}
-	t := turn{
+	t := custodyMove{
 		handoff: a.Handoff,
 		from:    linkNone,
 		to:      linkArriving,
@@ -81,7 +81,7 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 		step:    casework.Step{What: casework.Came, Other: a.From},
 		set:     func(c *casework.Case) { *c = arriving(*c, b, a) },
 	}
-	done, err := f.take(t)
+	done, err := f.applyMove(t)
 	if err != nil {
 		return f.c, err
 	}
@@ -94,15 +94,15 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 	return f.c, err
 }
 
-// receiving returns the case here that b is about: the one that left, or a new
+// caseForBundle returns the case here that b is about: the one that left, or a new
 // one.
-func (cs *Cases) receiving(tx casework.Tx, b Bundle, a Arrival) (*file, bool, error) {
+func (cs *Cases) caseForBundle(tx casework.Tx, b Bundle, a Arrival) (*caseTx, bool, error) {
 	id, known, err := cs.Place(tx, b.Case.Handle)
 	if err != nil {
 		return nil, false, err
 	}
 	if known {
-		f, err := cs.file(tx, id, "")
+		f, err := cs.loadCase(tx, id, "")
 		return f, false, err
 	}
 	if !casework.IsID(string(a.Case)) {
@@ -111,7 +111,7 @@ func (cs *Cases) receiving(tx casework.Tx, b Bundle, a Arrival) (*file, bool, er
 	if _, err := casework.CaseOf(tx, a.Case); err == nil {
 		return nil, false, casework.Conflict.Because("the id of a new case is taken")
 	}
-	f := &file{Cases: cs, tx: tx, now: cs.now()}
+	f := &caseTx{Cases: cs, tx: tx, now: cs.now()}
 	f.c = casework.Case{
 		ID:     a.Case,
 		Handle: b.Case.Handle,

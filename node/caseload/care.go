@@ -42,64 +42,72 @@ type Care struct {
 // Care returns the use cases of care on the cases of cs.
 func (cs *Cases) Care() *Care {
 	k := &Care{cs: cs}
-	k.Conferences = &sheet[care.Conference]{
+	k.Conferences = &recordSheet[care.Conference]{
 		cs:    cs,
 		table: table.Conferences,
 		what:  ofConference,
 		act:   casework.WriteCase,
-		open:  cs.staying,
-		look:  func(f *file, x *care.Conference) ([]casework.Fault, error) { return f.past("day", x.Day), nil },
+		open:  cs.checkInCare,
+		validate: func(f *caseTx, x *care.Conference) ([]casework.Fault, error) {
+			return f.futureDayFaults("day", x.Day), nil
+		},
 	}
-	k.Services = &sheet[care.Service]{
-		cs:    cs,
-		table: table.Services,
-		what:  ofService,
-		act:   casework.AddToCase,
-		open:  cs.staying,
-		look:  lookService,
+	k.Services = &recordSheet[care.Service]{
+		cs:       cs,
+		table:    table.Services,
+		what:     ofService,
+		act:      casework.AddToCase,
+		open:     cs.checkInCare,
+		validate: validateService,
 	}
-	k.Provisions = &sheet[care.Provision]{
-		cs:    cs,
-		table: table.Provisions,
-		what:  ofProvision,
-		act:   casework.AddToCase,
-		open:  cs.staying,
-		look:  lookProvision,
-		stays: func(was care.Provision, x *care.Provision) {
+	k.Provisions = &recordSheet[care.Provision]{
+		cs:       cs,
+		table:    table.Provisions,
+		what:     ofProvision,
+		act:      casework.AddToCase,
+		open:     cs.checkInCare,
+		validate: validateProvision,
+		preserve: func(was care.Provision, x *care.Provision) {
 			x.Asked = cmp.Or(x.Asked, was.Asked) // the waiting list is sorted by it
 		},
 	}
-	k.Incidents = &sheet[care.Incident]{
+	k.Incidents = &recordSheet[care.Incident]{
 		cs:    cs,
 		table: table.CareIncidents,
 		what:  ofIncident,
 		act:   casework.AddToCase,
-		open:  cs.staying,
-		look:  func(f *file, x *care.Incident) ([]casework.Fault, error) { return f.past("day", x.Day), nil },
+		open:  cs.checkInCare,
+		validate: func(f *caseTx, x *care.Incident) ([]casework.Fault, error) {
+			return f.futureDayFaults("day", x.Day), nil
+		},
 	}
-	k.Civil = &sheet[care.CivilPaper]{
+	k.Civil = &recordSheet[care.CivilPaper]{
 		cs:    cs,
 		table: table.CivilPapers,
 		what:  ofCivil,
 		act:   casework.AddToCase,
-		open:  cs.staying,
-		look:  func(f *file, x *care.CivilPaper) ([]casework.Fault, error) { return f.past("since", x.Since), nil },
+		open:  cs.checkInCare,
+		validate: func(f *caseTx, x *care.CivilPaper) ([]casework.Fault, error) {
+			return f.futureDayFaults("since", x.Since), nil
+		},
 	}
-	k.Programmes = &sheet[care.Programme]{
+	k.Programmes = &recordSheet[care.Programme]{
 		cs:    cs,
 		table: table.Programmes,
 		what:  ofProgramme,
 		act:   casework.AddToCase,
-		open:  cs.staying,
-		look:  func(f *file, x *care.Programme) ([]casework.Fault, error) { return f.past("seen", x.Seen), nil },
+		open:  cs.checkInCare,
+		validate: func(f *caseTx, x *care.Programme) ([]casework.Fault, error) {
+			return f.futureDayFaults("seen", x.Seen), nil
+		},
 	}
-	k.Visits = &sheet[care.Visit]{
-		cs:    cs,
-		table: table.Visits,
-		what:  ofVisit,
-		act:   casework.AddToCase,
-		open:  cs.afterwards,
-		look:  func(f *file, x *care.Visit) ([]casework.Fault, error) { return f.past("day", x.Day), nil },
+	k.Visits = &recordSheet[care.Visit]{
+		cs:       cs,
+		table:    table.Visits,
+		what:     ofVisit,
+		act:      casework.AddToCase,
+		open:     cs.checkInCareOrClosed,
+		validate: func(f *caseTx, x *care.Visit) ([]casework.Fault, error) { return f.futureDayFaults("day", x.Day), nil },
 	}
 	return k
 }
@@ -107,39 +115,39 @@ func (cs *Cases) Care() *Care {
 // Kept returns the kinds of record that are written one by one.
 func (k *Care) Kept() care.Sheets { return k.Sheets }
 
-// staying returns nil if the person is in the care of this balai, on offer to another one or not,
+// checkInCare returns nil if the person is in the care of this balai, on offer to another one or not,
 // and whether or not the ledger is reachable: care goes on meanwhile, and what is recorded of it
 // follows the case.
-func (cs *Cases) staying(c casework.Case) error {
+func (cs *Cases) checkInCare(c casework.Case) error {
 	if c.State == casework.OnOffer {
 		return nil
 	}
 	return c.Editable()
 }
 
-// afterwards returns nil if c is open or ended here.
-func (cs *Cases) afterwards(c casework.Case) error {
+// checkInCareOrClosed returns nil if c is open or ended here.
+func (cs *Cases) checkInCareOrClosed(c casework.Case) error {
 	if c.State == casework.Closed {
 		return nil
 	}
-	return cs.staying(c)
+	return cs.checkInCare(c)
 }
 
-// sheet keeps one kind of record: see care.Sheet.
-type sheet[T care.Checked] struct {
-	cs    *Cases
-	table table.Name
-	what  string
-	act   casework.Action
-	open  func(casework.Case) error
-	look  func(f *file, x *T) ([]casework.Fault, error) // what Check cannot know; may complete x
-	stays func(was T, x *T)                             // what an edit does not take away; nil: nothing
+// recordSheet keeps one kind of record: see care.Sheet.
+type recordSheet[T care.Checked] struct {
+	cs       *Cases
+	table    table.Name
+	what     string
+	act      casework.Action
+	open     func(casework.Case) error
+	validate func(f *caseTx, x *T) ([]casework.Fault, error) // what Check cannot know; may complete x
+	preserve func(was T, x *T)                               // what an edit does not take away; nil: nothing
 }
 
 // Add writes a new record.
-func (s *sheet[T]) Add(ctx context.Context, by casework.Actor, id casework.CaseID, data T) (care.Record[T], error) {
+func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework.CaseID, data T) (care.Record[T], error) {
 	var r care.Record[T]
-	err := s.cs.write(ctx, deed{by, s.act, s.what}, id, func(f *file) error {
+	err := s.cs.write(ctx, auditEntry{by, s.act, s.what}, id, func(f *caseTx) error {
 		if err := s.open(f.c); err != nil {
 			return err
 		}
@@ -147,13 +155,13 @@ func (s *sheet[T]) Add(ctx context.Context, by casework.Actor, id casework.CaseI
 			return err
 		}
 		r = newRecord(f, data)
-		return keep(f, s.table, r)
+		return saveRecord(f, s.table, r)
 	})
 	return zeroOnError(r, err)
 }
 
-func (s *sheet[T]) check(f *file, data *T) error {
-	list, err := s.look(f, data)
+func (s *recordSheet[T]) check(f *caseTx, data *T) error {
+	list, err := s.validate(f, data)
 	if err != nil {
 		return err
 	}
@@ -161,9 +169,9 @@ func (s *sheet[T]) check(f *file, data *T) error {
 }
 
 // Edit changes a record of this balai.
-func (s *sheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, row care.ID, version uint64, data T) (care.Record[T], error) {
+func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, row care.ID, version uint64, data T) (care.Record[T], error) {
 	var r care.Record[T]
-	err := s.cs.write(ctx, deed{by, s.act, s.what}, id, func(f *file) error {
+	err := s.cs.write(ctx, auditEntry{by, s.act, s.what}, id, func(f *caseTx) error {
 		if err := s.open(f.c); err != nil {
 			return err
 		}
@@ -177,21 +185,21 @@ func (s *sheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.Case
 		if f.c.State == casework.OnOffer && r.Handoff != f.c.Handoff {
 			return casework.Frozen.Because("this stays as it was offered; write a new record, which follows the case")
 		}
-		if s.stays != nil {
-			s.stays(r.Data, &data)
+		if s.preserve != nil {
+			s.preserve(r.Data, &data)
 		}
 		if err := s.check(f, &data); err != nil {
 			return err
 		}
-		return change(f, s.table, &r, version, data)
+		return updateRecord(f, s.table, &r, version, data)
 	})
 	return zeroOnError(r, err)
 }
 
 // List returns the records of a case, newest first.
-func (s *sheet[T]) List(ctx context.Context, by casework.Actor, id casework.CaseID) ([]care.Record[T], error) {
+func (s *recordSheet[T]) List(ctx context.Context, by casework.Actor, id casework.CaseID) ([]care.Record[T], error) {
 	var list []care.Record[T]
-	err := s.cs.read(ctx, deed{by, casework.ReadCase, string(s.table)}, id, func(tx casework.Tx, _ casework.Case) (err error) {
+	err := s.cs.read(ctx, auditEntry{by, casework.ReadCase, string(s.table)}, id, func(tx casework.Tx, _ casework.Case) (err error) {
 		list, err = records[T](tx, s.table, id)
 		return err
 	})
@@ -203,38 +211,38 @@ func (s *sheet[T]) List(ctx context.Context, by casework.Actor, id casework.Case
 }
 
 // newRecord makes a record of data, written now by the user of f.
-func newRecord[T any](f *file, data T) care.Record[T] {
+func newRecord[T any](f *caseTx, data T) care.Record[T] {
 	return care.Record[T]{
 		ID:      care.ID(f.cfg.NewID()),
 		Case:    f.c.ID,
 		By:      f.by,
 		Balai:   f.cfg.Balai,
 		Written: f.now,
-		Handoff: f.under(),
+		Handoff: f.outgoingTransfer(),
 		Version: 1,
 		Data:    data,
 	}
 }
 
-// under is the transfer that takes the case away, if one is under way: what is
+// outgoingTransfer is the transfer that takes the case away, if one is under way: what is
 // written then is an addendum, and follows the packet.
-func (f *file) under() casework.HandoffID {
+func (f *caseTx) outgoingTransfer() casework.HandoffID {
 	if f.c.State == casework.OnOffer {
 		return f.c.Handoff
 	}
 	return ""
 }
 
-// keep writes a record and raises the revision of its case.
-func keep[T any](f *file, t table.Name, r care.Record[T]) error {
+// saveRecord writes a record and raises the revision of its case.
+func saveRecord[T any](f *caseTx, t table.Name, r care.Record[T]) error {
 	if err := put(f.tx, t, f.c.ID, string(r.ID), r); err != nil {
 		return err
 	}
 	return f.save(true)
 }
 
-// change writes data over r, which the caller saw at version.
-func change[T any](f *file, t table.Name, r *care.Record[T], version uint64, data T) error {
+// updateRecord writes data over r, which the caller saw at version.
+func updateRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T) error {
 	if r.Balai != f.cfg.Balai {
 		return casework.Conflict.Because("this was written at %s; only that balai changes it", r.Balai)
 	}
@@ -242,8 +250,8 @@ func change[T any](f *file, t table.Name, r *care.Record[T], version uint64, dat
 		return casework.Stale(r.Data, data)
 	}
 	r.Data, r.By, r.Version = data, f.by, r.Version+1
-	r.Handoff = cmp.Or(f.under(), r.Handoff)
-	return keep(f, t, *r)
+	r.Handoff = cmp.Or(f.outgoingTransfer(), r.Handoff)
+	return saveRecord(f, t, *r)
 }
 
 // records reads the records of a case in one table, oldest first.
@@ -255,10 +263,10 @@ func records[T any](tx casework.Tx, t table.Name, id casework.CaseID) ([]care.Re
 	return list, err
 }
 
-// lookService checks what a service event rests on: a line of the approved
+// validateService checks what a service event rests on: a line of the approved
 // plan, or an emergency.
-func lookService(f *file, x *care.Service) ([]casework.Fault, error) {
-	list := f.past("day", x.Day)
+func validateService(f *caseTx, x *care.Service) ([]casework.Fault, error) {
+	list := f.futureDayFaults("day", x.Day)
 	if x.Goal != "" {
 		more, err := f.inPlan("goal", x.Goal)
 		return append(list, more...), err
@@ -273,8 +281,8 @@ func lookService(f *file, x *care.Service) ([]casework.Fault, error) {
 	return list, err
 }
 
-func lookProvision(f *file, x *care.Provision) ([]casework.Fault, error) {
-	list := f.past("since", x.Since)
+func validateProvision(f *caseTx, x *care.Provision) ([]casework.Fault, error) {
+	list := f.futureDayFaults("since", x.Since)
 	if x.Asked == "" || x.Asked > x.Since {
 		x.Asked = x.Since
 	}
@@ -286,7 +294,7 @@ func lookProvision(f *file, x *care.Provision) ([]casework.Fault, error) {
 }
 
 // inPlan returns a fault if no approved version of the plan has this goal.
-func (f *file) inPlan(field string, goal care.ID) ([]casework.Fault, error) {
+func (f *caseTx) inPlan(field string, goal care.ID) ([]casework.Fault, error) {
 	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	for _, r := range all {
 		if _, ok := r.Data.Goal(goal); ok && !r.Data.Approved.IsZero() {

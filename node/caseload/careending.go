@@ -14,9 +14,9 @@ import (
 //
 // The error is Invalid with all that is missing, else those of Cases.Close.
 func (k *Care) Discharge(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, d care.Discharge) (casework.Case, error) {
-	return k.cs.change(ctx, deed{by, casework.WriteCase, ofClosing}, id, version, k.cs.editable, func(f *file) error {
+	return k.cs.change(ctx, auditEntry{by, casework.WriteCase, ofClosing}, id, version, k.cs.editable, func(f *caseTx) error {
 		all, err := records[care.Plan](f.tx, table.Plans, id)
-		faults, also := f.dated(d.Day)
+		faults, also := f.tryEventDay(d.Day)
 		if err := errors.Join(err, also); err != nil {
 			return err
 		}
@@ -44,13 +44,13 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return casework.Case{}, err
 	}
-	return k.cs.change(ctx, deed{by, casework.WriteCase, ofClosing}, id, version, k.cs.editable, func(f *file) error {
-		if err := errors.Join(f.mustBeDischarged(), f.on(in.Day)); err != nil {
+	return k.cs.change(ctx, auditEntry{by, casework.WriteCase, ofClosing}, id, version, k.cs.editable, func(f *caseTx) error {
+		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(in.Day)); err != nil {
 			return err
 		}
 		if in.Component != "" {
 			given := newRecord(f, care.Service{
-				Day:       casework.DayOf(f.when().In(k.cs.cfg.Zone)),
+				Day:       casework.DayOf(f.eventTime().In(k.cs.cfg.Zone)),
 				Component: in.Component,
 				Activity:  in.Given,
 				Base:      "harian",
@@ -69,7 +69,7 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 
 // mustBeDischarged returns a Conflict if the case was served by a plan: then it
 // ends with a record of how.
-func (f *file) mustBeDischarged() error {
+func (f *caseTx) mustBeDischarged() error {
 	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	if err != nil {
 		return err

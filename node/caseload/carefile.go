@@ -23,8 +23,8 @@ var careParts = map[string][]func(tx casework.Tx, id casework.CaseID, into *care
 	care.PartWelfare:    {readIncidents, readCivil, readProgrammes},
 }
 
-// part reads the records of one table into where they belong.
-func part[T any](t table.Name, where func(*care.Care) *[]care.Record[T]) func(casework.Tx, casework.CaseID, *care.Care) error {
+// recordReader reads the records of one table into where they belong.
+func recordReader[T any](t table.Name, where func(*care.Care) *[]care.Record[T]) func(casework.Tx, casework.CaseID, *care.Care) error {
 	return func(tx casework.Tx, id casework.CaseID, into *care.Care) (err error) {
 		*where(into), err = records[T](tx, t, id)
 		return err
@@ -32,22 +32,22 @@ func part[T any](t table.Name, where func(*care.Care) *[]care.Record[T]) func(ca
 }
 
 var (
-	readConferences = part(table.Conferences, func(c *care.Care) *[]care.Record[care.Conference] { return &c.Conferences })
-	readPlans       = part(table.Plans, func(c *care.Care) *[]care.Record[care.Plan] { return &c.Plans })
-	readServices    = part(table.Services, func(c *care.Care) *[]care.Record[care.Service] { return &c.Services })
-	readProvisions  = part(table.Provisions, func(c *care.Care) *[]care.Record[care.Provision] { return &c.Provisions })
-	readTasks       = part(table.Tasks, func(c *care.Care) *[]care.Record[care.Task] { return &c.Tasks })
-	readStays       = part(table.Stays, func(c *care.Care) *[]care.Record[care.Stay] { return &c.Stays })
-	readDischarges  = part(table.Discharges, func(c *care.Care) *[]care.Record[care.Discharge] { return &c.Discharges })
-	readVisits      = part(table.Visits, func(c *care.Care) *[]care.Record[care.Visit] { return &c.Visits })
-	readIncidents   = part(table.CareIncidents, func(c *care.Care) *[]care.Record[care.Incident] { return &c.Incidents })
-	readCivil       = part(table.CivilPapers, func(c *care.Care) *[]care.Record[care.CivilPaper] { return &c.Civil })
-	readProgrammes  = part(table.Programmes, func(c *care.Care) *[]care.Record[care.Programme] { return &c.Programmes })
+	readConferences = recordReader(table.Conferences, func(c *care.Care) *[]care.Record[care.Conference] { return &c.Conferences })
+	readPlans       = recordReader(table.Plans, func(c *care.Care) *[]care.Record[care.Plan] { return &c.Plans })
+	readServices    = recordReader(table.Services, func(c *care.Care) *[]care.Record[care.Service] { return &c.Services })
+	readProvisions  = recordReader(table.Provisions, func(c *care.Care) *[]care.Record[care.Provision] { return &c.Provisions })
+	readTasks       = recordReader(table.Tasks, func(c *care.Care) *[]care.Record[care.Task] { return &c.Tasks })
+	readStays       = recordReader(table.Stays, func(c *care.Care) *[]care.Record[care.Stay] { return &c.Stays })
+	readDischarges  = recordReader(table.Discharges, func(c *care.Care) *[]care.Record[care.Discharge] { return &c.Discharges })
+	readVisits      = recordReader(table.Visits, func(c *care.Care) *[]care.Record[care.Visit] { return &c.Visits })
+	readIncidents   = recordReader(table.CareIncidents, func(c *care.Care) *[]care.Record[care.Incident] { return &c.Incidents })
+	readCivil       = recordReader(table.CivilPapers, func(c *care.Care) *[]care.Record[care.CivilPaper] { return &c.Civil })
+	readProgrammes  = recordReader(table.Programmes, func(c *care.Care) *[]care.Record[care.Programme] { return &c.Programmes })
 )
 
-// CareOf returns all records of care of a case, oldest first. It is for rooms
+// careOf returns all records of care of a case, oldest first. It is for rooms
 // that have asked the gate: packets, letters, the monthly report.
-func CareOf(tx casework.Tx, id casework.CaseID) (care.Care, error) {
+func careOf(tx casework.Tx, id casework.CaseID) (care.Care, error) {
 	var c care.Care
 	for _, read := range []func(casework.Tx, casework.CaseID, *care.Care) error{
 		readConferences, readPlans, readServices, readProvisions, readTasks, readStays, readDischarges, readVisits, readIncidents, readCivil, readProgrammes,
@@ -67,7 +67,7 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 	if !ok {
 		return out, casework.Invalid.Because("there is no such part of a case; there are: %s", casework.Joined(slices.Sorted(maps.Keys(careParts))))
 	}
-	err := k.cs.read(ctx, deed{by, casework.ReadCase, name}, id, func(tx casework.Tx, c casework.Case) (err error) {
+	err := k.cs.read(ctx, auditEntry{by, casework.ReadCase, name}, id, func(tx casework.Tx, c casework.Case) (err error) {
 		out.Case, out.Today, out.Here = c, k.cs.today(), k.cs.cfg.Balai
 		if out.Person, err = casework.PersonFor(tx, k.cs.cfg.Gate, by, c); err != nil {
 			return err
@@ -90,14 +90,14 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 
 // writable returns why by cannot change a part of c now, or nil.
 func (k *Care) writable(tx casework.Tx, by casework.Actor, c casework.Case, name string) error {
-	act, open := casework.AddToCase, k.cs.staying
+	act, open := casework.AddToCase, k.cs.checkInCare
 	switch name {
 	case care.PartPlan:
 		act, open = casework.WriteCase, k.cs.editable
 	case care.PartConference:
 		act = casework.WriteCase
 	case care.PartEnding:
-		open = k.cs.afterwards
+		open = k.cs.checkInCareOrClosed
 	case care.PartTasks:
 		open = tasksOpen
 	}

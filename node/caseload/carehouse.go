@@ -12,9 +12,9 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Houses returns the houses of this balai in order of site and name. It is for
+// readHouses returns the houses of this balai in order of site and name. It is for
 // rooms that have asked the gate.
-func Houses(tx casework.Tx) ([]care.House, error) {
+func readHouses(tx casework.Tx) ([]care.House, error) {
 	list, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
 	slices.SortFunc(list, func(a, b care.House) int {
 		return cmp.Or(cmp.Compare(a.Site, b.Site), cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
@@ -23,7 +23,7 @@ func Houses(tx casework.Tx) ([]care.House, error) {
 }
 
 func houseOfBed(tx casework.Tx, bed care.ID) (care.House, care.Bed, error) {
-	list, err := Houses(tx)
+	list, err := readHouses(tx)
 	if err != nil {
 		return care.House{}, care.Bed{}, err
 	}
@@ -96,7 +96,7 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, error) {
 	var out []care.HouseView
 	err := k.cs.guard().Look(ctx, by, casework.Find, ofBoard, func(tx casework.Tx) error {
-		list, err := Houses(tx)
+		list, err := readHouses(tx)
 		if err != nil {
 			return err
 		}
@@ -127,7 +127,7 @@ func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView,
 		v.Taken = false // the case was erased, and its stay with it
 		return v, nil
 	}
-	if err != nil || !k.cs.reads(tx, by) || k.cs.cfg.Gate.Check(tx, by, casework.Find, &c) != nil {
+	if err != nil || !k.cs.readsCases(tx, by) || k.cs.cfg.Gate.Check(tx, by, casework.Find, &c) != nil {
 		return v, err
 	}
 	p, err := casework.PersonOf(tx, c)

@@ -9,7 +9,7 @@ import (
 
 // care adds the records of care that came with a case. A stay elsewhere takes
 // no bed here.
-func (m *merge) care(c care.Care) error {
+func (m *merger) care(c care.Care) error {
 	c.Tasks = slices.Clone(c.Tasks)
 	for i := range c.Tasks {
 		c.Tasks[i].Data.For = "" // nobody there has an account here
@@ -44,7 +44,7 @@ func (m *merge) care(c care.Care) error {
 
 // mergeRecords adds the records that are new here. A record that the sender
 // wrote itself may have grown since it last came; any other stays as it is.
-func mergeRecords[T any](m *merge, t table.Name, list []care.Record[T]) error {
+func mergeRecords[T any](m *merger, t table.Name, list []care.Record[T]) error {
 	for _, r := range list {
 		r.Case, r.Balai = m.c.ID, m.origin(r.Balai)
 		var have care.Record[T]

@@ -17,7 +17,7 @@ import (
 // EditPlan sets what the draft says beside its goals. The errors are those of
 // Cases.Edit.
 func (k *Care) EditPlan(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, h care.PlanHead) (care.Record[care.Plan], error) {
-	return k.editPlan(ctx, by, id, version, func(f *file, p *care.Plan) error {
+	return k.editPlan(ctx, by, id, version, func(f *caseTx, p *care.Plan) error {
 		p.WithPerson, p.WithFamily, p.Conference = h.WithPerson, h.WithFamily, h.Conference
 		if h.Conference == "" {
 			return nil
@@ -34,7 +34,7 @@ func (k *Care) EditPlan(ctx context.Context, by casework.Actor, id casework.Case
 // PutGoal adds a goal to the draft, or changes the one with its id. The errors
 // are those of Cases.Edit.
 func (k *Care) PutGoal(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, g care.Goal) (care.Record[care.Plan], error) {
-	return k.editPlan(ctx, by, id, version, func(f *file, p *care.Plan) error {
+	return k.editPlan(ctx, by, id, version, func(f *caseTx, p *care.Plan) error {
 		if err := casework.Faulty(g.Check()...); err != nil {
 			return err
 		}
@@ -58,7 +58,7 @@ func (k *Care) PutGoal(ctx context.Context, by casework.Actor, id casework.CaseI
 
 // DropGoal takes a goal out of the draft. The errors are those of Cases.Edit.
 func (k *Care) DropGoal(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, goal care.ID) (care.Record[care.Plan], error) {
-	return k.editPlan(ctx, by, id, version, func(_ *file, p *care.Plan) error {
+	return k.editPlan(ctx, by, id, version, func(_ *caseTx, p *care.Plan) error {
 		before := len(p.Goals)
 		p.Goals = slices.DeleteFunc(slices.Clone(p.Goals), func(g care.Goal) bool { return g.ID == goal })
 		if len(p.Goals) == before {
@@ -69,14 +69,14 @@ func (k *Care) DropGoal(ctx context.Context, by casework.Actor, id casework.Case
 }
 
 func (k *Care) editPlan(
-	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, edit func(*file, *care.Plan) error,
+	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, edit func(*caseTx, *care.Plan) error,
 ) (care.Record[care.Plan], error) {
 	var r care.Record[care.Plan]
-	err := k.cs.write(ctx, deed{by, casework.WriteCase, ofPlan}, id, func(f *file) error {
+	err := k.cs.write(ctx, auditEntry{by, casework.WriteCase, ofPlan}, id, func(f *caseTx) error {
 		if err := k.cs.editable(f.c); err != nil {
 			return err
 		}
-		base, own, err := f.draft()
+		base, own, err := f.planDraft()
 		if err != nil {
 			return err
 		}
@@ -92,18 +92,18 @@ func (k *Care) editPlan(
 		}
 		if own {
 			r = base
-			return change(f, table.Plans, &r, version, mine)
+			return updateRecord(f, table.Plans, &r, version, mine)
 		}
 		r = newRecord(f, mine)
-		return keep(f, table.Plans, r)
+		return saveRecord(f, table.Plans, r)
 	})
 	return zeroOnError(r, err)
 }
 
-// draft returns what the next change of the plan starts from, and whether that
+// planDraft returns what the next change of the plan starts from, and whether that
 // is a draft of this balai already. If not, its number is the next one and it
 // is approved by nobody.
-func (f *file) draft() (care.Record[care.Plan], bool, error) {
+func (f *caseTx) planDraft() (care.Record[care.Plan], bool, error) {
 	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	if err != nil {
 		return care.Record[care.Plan]{}, false, err
@@ -136,7 +136,7 @@ func unapproved(p care.Plan) care.Plan {
 // lacks, Conflict if there is no draft, else those of Cases.Edit.
 func (k *Care) ApprovePlan(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64) (care.Record[care.Plan], error) {
 	var r care.Record[care.Plan]
-	err := k.cs.write(ctx, deed{by, casework.Assign, ofApproval}, id, func(f *file) error {
+	err := k.cs.write(ctx, auditEntry{by, casework.Assign, ofApproval}, id, func(f *caseTx) error {
 		if err := k.cs.editable(f.c); err != nil {
 			return err
 		}
@@ -154,7 +154,7 @@ func (k *Care) ApprovePlan(ctx context.Context, by casework.Actor, id casework.C
 		r = *v.Draft
 		p := r.Data
 		p.Approved, p.ApprovedBy = f.now, by.User
-		return change(f, table.Plans, &r, version, p)
+		return updateRecord(f, table.Plans, &r, version, p)
 	})
 	return zeroOnError(r, err)
 }
@@ -169,7 +169,7 @@ func (k *Care) EndGoal(
 	if err := casework.Faulty(said.Check()...); err != nil {
 		return r, err
 	}
-	err := k.cs.write(ctx, deed{by, casework.WriteCase, ofPlan}, id, func(f *file) error {
+	err := k.cs.write(ctx, auditEntry{by, casework.WriteCase, ofPlan}, id, func(f *caseTx) error {
 		if err := k.cs.editable(f.c); err != nil {
 			return err
 		}
@@ -182,17 +182,17 @@ func (k *Care) EndGoal(
 			return casework.Conflict.Because("there is no approved plan yet")
 		}
 		r = *v.Current
-		p, ok := ended(r.Data, goal, said)
+		p, ok := withGoalResult(r.Data, goal, said)
 		if !ok {
 			return casework.NotFound.Because("there is no such goal in the plan")
 		}
-		if err := change(f, table.Plans, &r, version, p); err != nil {
+		if err := updateRecord(f, table.Plans, &r, version, p); err != nil {
 			return err
 		}
 		// The draft was copied before this was known.
 		if d := v.Draft; d != nil && d.Balai == f.cfg.Balai {
-			if p, ok := ended(d.Data, goal, said); ok {
-				return change(f, table.Plans, d, d.Version, p)
+			if p, ok := withGoalResult(d.Data, goal, said); ok {
+				return updateRecord(f, table.Plans, d, d.Version, p)
 			}
 		}
 		return nil
@@ -200,8 +200,8 @@ func (k *Care) EndGoal(
 	return zeroOnError(r, err)
 }
 
-// ended is p with a result at one of its goals.
-func ended(p care.Plan, goal care.ID, said care.GoalResult) (care.Plan, bool) {
+// withGoalResult is p with a result at one of its goals.
+func withGoalResult(p care.Plan, goal care.ID, said care.GoalResult) (care.Plan, bool) {
 	i := slices.IndexFunc(p.Goals, func(g care.Goal) bool { return g.ID == goal })
 	if i < 0 {
 		return p, false

@@ -24,7 +24,7 @@ type bedUse struct {
 // Frozen while the case is on offer.
 func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID, in care.Admission) (care.Record[care.Stay], error) {
 	var r care.Record[care.Stay]
-	err := k.stay(ctx, by, id, func(f *file, now *care.Record[care.Stay]) (err error) {
+	err := k.stay(ctx, by, id, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
 		if now != nil {
 			return casework.Conflict.Because("case %s has a bed already: %s", f.c.Number, now.Data.Place)
 		}
@@ -38,7 +38,7 @@ func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID,
 // the same day. The errors are those of Admit; Conflict also if the person has
 // no bed.
 func (k *Care) MoveBed(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, in care.Admission) (care.Record[care.Stay], error) {
-	return k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) (err error) {
+	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
 		if now.Data.Bed == in.Bed {
 			return casework.Conflict.Because("case %s has this bed already", f.c.Number)
 		}
@@ -53,35 +53,35 @@ func (k *Care) MoveBed(ctx context.Context, by casework.Actor, id casework.CaseI
 // Leave ends the stay that the caller saw at version. The errors are those of
 // MoveBed.
 func (k *Care) Leave(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day, why string) (care.Record[care.Stay], error) {
-	return k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error { return f.leave(now, day, why) })
+	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error { return f.leave(now, day, why) })
 }
 
 // GoAway notes that the person is elsewhere for a while, as in a hospital. The
 // bed is kept, and this balai stays responsible. The errors are those of
 // MoveBed; Conflict also if the person is away already.
 func (k *Care) GoAway(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, a care.Absence) (care.Record[care.Stay], error) {
-	return k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
+	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error {
 		if now.Data.NowAway() != nil {
 			return casework.Conflict.Because("case %s is away already", f.c.Number)
 		}
 		a.Until = ""
 		s := now.Data
 		s.Away = append(slices.Clone(s.Away), a)
-		faults := append(a.Check(), f.past("from", a.From)...)
+		faults := append(a.Check(), f.futureDayFaults("from", a.From)...)
 		if a.From.Valid() && a.From < s.From {
 			faults = append(faults, casework.Fault{Field: "from", Words: "is before it begins"})
 		}
 		if err := casework.Faulty(faults...); err != nil {
 			return err
 		}
-		return change(f, table.Stays, now, now.Version, s)
+		return updateRecord(f, table.Stays, now, now.Version, s)
 	})
 }
 
 // ComeBack ends the absence under way. The errors are those of MoveBed;
 // Conflict also if the person is not away.
 func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (care.Record[care.Stay], error) {
-	return k.changeStay(ctx, by, id, version, func(f *file, now *care.Record[care.Stay]) error {
+	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error {
 		if now.Data.NowAway() == nil {
 			return casework.Conflict.Because("case %s is not away", f.c.Number)
 		}
@@ -92,14 +92,14 @@ func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.Case
 		if err := casework.Faulty(append(dayFaults(f, "day", day), last.Check()...)...); err != nil {
 			return err
 		}
-		return change(f, table.Stays, now, now.Version, s)
+		return updateRecord(f, table.Stays, now, now.Version, s)
 	})
 }
 
 // stay runs do with the stay under way here, or nil.
-func (k *Care) stay(ctx context.Context, by casework.Actor, id casework.CaseID, do func(*file, *care.Record[care.Stay]) error) error {
-	return k.cs.write(ctx, deed{by, casework.AddToCase, ofStay}, id, func(f *file) error {
-		if err := k.cs.staying(f.c); err != nil {
+func (k *Care) stay(ctx context.Context, by casework.Actor, id casework.CaseID, do func(*caseTx, *care.Record[care.Stay]) error) error {
+	return k.cs.write(ctx, auditEntry{by, casework.AddToCase, ofStay}, id, func(f *caseTx) error {
+		if err := k.cs.checkInCare(f.c); err != nil {
 			return err
 		}
 		now, err := f.stayNow()
@@ -114,10 +114,10 @@ func (k *Care) stay(ctx context.Context, by casework.Actor, id casework.CaseID, 
 // stale, do still runs so that the error can show both results; the error then rolls back what do
 // wrote.
 func (k *Care) changeStay(
-	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, do func(*file, *care.Record[care.Stay]) error,
+	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, do func(*caseTx, *care.Record[care.Stay]) error,
 ) (care.Record[care.Stay], error) {
 	var r care.Record[care.Stay]
-	err := k.stay(ctx, by, id, func(f *file, now *care.Record[care.Stay]) error {
+	err := k.stay(ctx, by, id, func(f *caseTx, now *care.Record[care.Stay]) error {
 		if now == nil {
 			return casework.Conflict.Because("case %s has no bed here", f.c.Number)
 		}
@@ -131,7 +131,7 @@ func (k *Care) changeStay(
 }
 
 // stayNow returns the stay here that has not ended, or nil.
-func (f *file) stayNow() (*care.Record[care.Stay], error) {
+func (f *caseTx) stayNow() (*care.Record[care.Stay], error) {
 	all, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
 	if err != nil {
 		return nil, err
@@ -144,7 +144,7 @@ func (f *file) stayNow() (*care.Record[care.Stay], error) {
 }
 
 // admit begins a stay.
-func (f *file) admit(in care.Admission) (care.Record[care.Stay], error) {
+func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	var r care.Record[care.Stay]
 	h, bed, err := houseOfBed(f.tx, in.Bed)
 	if err != nil {
@@ -154,7 +154,7 @@ func (f *file) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err != nil {
 		return r, err
 	}
-	faults := slices.Concat(dayFaults(f, "from", in.From), lives("from", in.From, p), h.Suits(p, f.now.In(f.cfg.Zone)))
+	faults := slices.Concat(dayFaults(f, "from", in.From), beforeBirthFaults("from", in.From, p), h.Suits(p, f.now.In(f.cfg.Zone)))
 	if err := casework.Faulty(faults...); err != nil {
 		return r, err
 	}
@@ -163,7 +163,7 @@ func (f *file) admit(in care.Admission) (care.Record[care.Stay], error) {
 	switch {
 	case err != nil:
 		return r, fmt.Errorf("read who has a bed: %w", err)
-	case found && !gone(f.tx, taken.Case):
+	case found && !caseErased(f.tx, taken.Case):
 		return r, casework.Conflict.Because("the bed %s is taken", bed.Name)
 	case bed.Closed:
 		return r, casework.Conflict.Because("the bed %s is out of use", bed.Name)
@@ -186,17 +186,17 @@ func (f *file) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err := put(f.tx, table.Beds, casework.NodeOwner, string(in.Bed), bedUse{f.c.ID, r.ID}); err != nil {
 		return r, err
 	}
-	return r, keep(f, table.Stays, r)
+	return r, saveRecord(f, table.Stays, r)
 }
 
-// gone reports whether a case was erased, and its stay with it.
-func gone(tx casework.Tx, id casework.CaseID) bool {
+// caseErased reports whether a case was erased, and its stay with it.
+func caseErased(tx casework.Tx, id casework.CaseID) bool {
 	_, err := casework.CaseOf(tx, id)
 	return errors.Is(err, casework.NotFound)
 }
 
 // leave ends a stay and frees its bed.
-func (f *file) leave(r *care.Record[care.Stay], day casework.Day, why string) error {
+func (f *caseTx) leave(r *care.Record[care.Stay], day casework.Day, why string) error {
 	s := r.Data
 	s.Until, s.Left = day, why
 	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
@@ -219,12 +219,12 @@ func (f *file) leave(r *care.Record[care.Stay], day casework.Day, why string) er
 	if err := f.tx.Delete(table.Beds, casework.NodeOwner, string(s.Bed)); err != nil {
 		return fmt.Errorf("free a bed: %w", err)
 	}
-	return change(f, table.Stays, r, r.Version, s)
+	return updateRecord(f, table.Stays, r, r.Version, s)
 }
 
 // vacate frees the bed of a case that ended here or went elsewhere. Whoever
 // closes a case or follows the ledger need not think of beds.
-func (f *file) vacate() error {
+func (f *caseTx) vacate() error {
 	was, now := f.was.State, f.c.State
 	if was == now || now != casework.Closed && now != casework.HandedOver {
 		return nil
@@ -245,7 +245,7 @@ func (f *file) vacate() error {
 		why = "keluarga"
 	}
 	s := r.Data
-	s.Until, s.Left = max(f.day(f.when()), s.From), why
+	s.Until, s.Left = max(f.day(f.eventTime()), s.From), why
 	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
 		s.Away = slices.Clone(s.Away)
 		s.Away[n-1].Until = s.Until

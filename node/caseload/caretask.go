@@ -28,7 +28,7 @@ func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseI
 	if err := casework.Faulty(t.Check()...); err != nil {
 		return r, err
 	}
-	err := k.cs.write(ctx, deed{by, casework.AddToCase, ofTask}, id, func(f *file) error {
+	err := k.cs.write(ctx, auditEntry{by, casework.AddToCase, ofTask}, id, func(f *caseTx) error {
 		if err := tasksOpen(f.c); err != nil {
 			return err
 		}
@@ -37,7 +37,7 @@ func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseI
 			return err
 		}
 		r = newRecord(f, t)
-		return keep(f, table.Tasks, r)
+		return saveRecord(f, table.Tasks, r)
 	})
 	return zeroOnError(r, err)
 }
@@ -50,7 +50,7 @@ func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.Ca
 	if err := checkWords("result", result); err != nil {
 		return r, err
 	}
-	err := k.cs.write(ctx, deed{by, casework.AddToCase, ofTask}, id, func(f *file) error {
+	err := k.cs.write(ctx, auditEntry{by, casework.AddToCase, ofTask}, id, func(f *caseTx) error {
 		if err := tasksOpen(f.c); err != nil {
 			return err
 		}
@@ -67,13 +67,13 @@ func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.Ca
 		}
 		r.Data.Done, r.Data.DoneBy, r.Data.Result = f.now, by.User, result
 		r.By, r.Version = by.User, r.Version+1
-		return keep(f, table.Tasks, r)
+		return saveRecord(f, table.Tasks, r)
 	})
 	return zeroOnError(r, err)
 }
 
 // autoTask makes the record of a task that the node derived from the case and that is open now.
-func (k *Care) autoTask(f *file, by casework.Actor, id care.ID) (care.Record[care.Task], error) {
+func (k *Care) autoTask(f *caseTx, by casework.Actor, id care.ID) (care.Record[care.Task], error) {
 	list, err := k.duesOf(f.tx, by, f.c)
 	if err != nil {
 		return care.Record[care.Task]{}, err
@@ -99,7 +99,7 @@ func (k *Care) duesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]car
 		return nil, err
 	}
 	if slices.ContainsFunc(list, asksForDouble) {
-		known, err := k.cs.likelyFor(tx, by, c)
+		known, err := k.cs.countLikelyDoubles(tx, by, c)
 		if err != nil {
 			return nil, err
 		}
@@ -136,7 +136,7 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 			return nil, err
 		}
 	}
-	known, err := cs.likely(tx, c)
+	known, err := cs.likelyDoubles(tx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -150,9 +150,9 @@ func (cs *Cases) duesIn(tx casework.Tx) (func(casework.Case) ([]care.Due, error)
 	return func(c casework.Case) ([]care.Due, error) { return cs.dues(tx, c, cal) }, err
 }
 
-// shows reports whether by, who may read the case of d, may know of d: a task about a double
+// maySeeDue reports whether by, who may read the case of d, may know of d: a task about a double
 // reveals that another case exists.
-func (cs *Cases) shows(tx casework.Tx, by casework.Actor, d care.Due) (bool, error) {
+func (cs *Cases) maySeeDue(tx casework.Tx, by casework.Actor, d care.Due) (bool, error) {
 	if !asksForDouble(d) {
 		return true, nil
 	}
@@ -160,7 +160,7 @@ func (cs *Cases) shows(tx casework.Tx, by casework.Actor, d care.Due) (bool, err
 	if err != nil {
 		return false, err
 	}
-	known, err := cs.likelyFor(tx, by, c)
+	known, err := cs.countLikelyDoubles(tx, by, c)
 	return known > 0, err
 }
 
@@ -174,10 +174,10 @@ func (k *Care) Tasks(ctx context.Context, by casework.Actor, q care.TaskQuery) (
 	}
 	list, err := k.due(ctx, by, q)
 	if err != nil {
-		return page, k.cs.denied(ctx, deed{by, casework.Find, ofTasks}, "", err)
+		return page, k.cs.denied(ctx, auditEntry{by, casework.Find, ofTasks}, "", err)
 	}
-	page = cut(list, q.Cursor, limit)
-	return page, k.cs.recordAlone(ctx, deed{by, casework.Find, ofTasks}, "", "")
+	page = pageOfDues(list, q.Cursor, limit)
+	return page, k.cs.recordAlone(ctx, auditEntry{by, casework.Find, ofTasks}, "", "")
 }
 
 // Late returns how much is overdue for by, for a figure on the first page. It
@@ -220,7 +220,7 @@ func (k *Care) due(ctx context.Context, by casework.Actor, q care.TaskQuery) ([]
 			if name == "" {
 				continue
 			}
-			if may, err := k.cs.shows(tx, by, d); err != nil {
+			if may, err := k.cs.maySeeDue(tx, by, d); err != nil {
 				return err
 			} else if may {
 				d.Name, d.Late = name, max(0, d.Due.Until(today))
@@ -263,8 +263,8 @@ func (k *Care) nameFor(tx casework.Tx, by casework.Actor, id casework.CaseID) (s
 	return p.Name(), err
 }
 
-// cut returns the page after cursor, which is the place of the last one given.
-func cut(list []care.Due, cursor string, limit int) casework.Page[care.Due] {
+// pageOfDues returns the page after cursor, which is the place of the last one given.
+func pageOfDues(list []care.Due, cursor string, limit int) casework.Page[care.Due] {
 	place := func(d care.Due) string { return string(d.Due) + "_" + string(d.Case) + "_" + string(d.ID) }
 	if cursor != "" {
 		after := slices.IndexFunc(list, func(d care.Due) bool { return place(d) == cursor })

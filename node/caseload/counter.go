@@ -48,12 +48,12 @@ func (cs *Cases) TellWorker(ctx context.Context, by casework.Actor, id casework.
 	if err := casework.Faulty(m.check()...); err != nil {
 		return card, err
 	}
-	d := deed{by, casework.Register, ofCase}
+	d := auditEntry{by, casework.Register, ofCase}
 	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
 			return err
 		}
-		c, err := cs.found(tx, by, id)
+		c, err := cs.findableCase(tx, by, id)
 		if err != nil {
 			return err
 		}
@@ -86,7 +86,7 @@ func (cs *Cases) keepMessage(tx casework.Tx, by casework.Actor, id casework.Case
 	if m.Text == "" {
 		return nil
 	}
-	f, err := cs.file(tx, id, by.User)
+	f, err := cs.loadCase(tx, id, by.User)
 	if err != nil {
 		return err
 	}
@@ -100,5 +100,5 @@ func (cs *Cases) keepMessage(tx casework.Tx, by casework.Actor, id casework.Case
 	if err := put(tx, table.Notes, id, string(n.ID), n); err != nil {
 		return err
 	}
-	return errors.Join(f.save(true), cs.record(tx, deed{by, casework.Register, ofNotes}, id, f.c.Person))
+	return errors.Join(f.save(true), cs.record(tx, auditEntry{by, casework.Register, ofNotes}, id, f.c.Person))
 }

@@ -21,28 +21,28 @@ const (
 	linkBack     = "back"     // ended before it was received
 )
 
-// link is a row of CaseHandoffs.
-type link struct {
+// handoffLink is a row of CaseHandoffs.
+type handoffLink struct {
 	Handoff casework.HandoffID `json:"handoff"`
 	Stage   string             `json:"stage,omitempty"`
 	At      time.Time          `json:"at"`
 }
 
-func (f *file) linkOf(h casework.HandoffID) (link, error) {
-	l := link{Handoff: h, At: f.now}
+func (f *caseTx) linkOf(h casework.HandoffID) (handoffLink, error) {
+	l := handoffLink{Handoff: h, At: f.now}
 	if _, err := f.tx.Get(table.CaseHandoffs, string(f.c.ID), string(h), &l); err != nil {
 		return l, fmt.Errorf("read handoffs of case %s: %w", f.c.ID, err)
 	}
 	return l, nil
 }
 
-func (f *file) setLink(h casework.HandoffID, stage string) error {
-	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), link{Handoff: h, Stage: stage, At: f.now})
+func (f *caseTx) setLink(h casework.HandoffID, stage string) error {
+	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), handoffLink{Handoff: h, Stage: stage, At: f.now})
 }
 
-// turn is one move of custody at this balai: it applies if the transfer stands
+// custodyMove is one move of custody at this balai: it applies if the transfer stands
 // at from, and afterwards stands at to.
-type turn struct {
+type custodyMove struct {
 	handoff  casework.HandoffID
 	from, to string
 	state    casework.State
@@ -51,14 +51,14 @@ type turn struct {
 	set      func(*casework.Case)
 }
 
-// take applies t. It returns false if the transfer does not stand at t.from, as when an event
+// applyMove applies t. It returns false if the transfer does not stand at t.from, as when an event
 // comes twice.
-func (f *file) take(t turn) (bool, error) {
+func (f *caseTx) applyMove(t custodyMove) (bool, error) {
 	l, err := f.linkOf(t.handoff)
 	if err != nil || l.Stage != t.from {
 		return false, err
 	}
-	if err := f.came(t.at); err != nil {
+	if err := f.setLedgerTime(t.at); err != nil {
 		return false, err
 	}
 	if f.c, err = f.c.Move(t.state); err != nil {
@@ -75,14 +75,14 @@ func (f *file) take(t turn) (bool, error) {
 	return true, f.save(false)
 }
 
-// byLedger runs a turn that the ledger asks for. Nobody signed in does it, so
+// applyLedgerMove runs a move that the ledger asks for. Nobody signed in does it, so
 // its audit line is the node's. It returns false if there was nothing to do.
-func (cs *Cases) byLedger(tx casework.Tx, id casework.CaseID, t turn) (casework.Case, bool, error) {
-	f, err := cs.file(tx, id, "")
+func (cs *Cases) applyLedgerMove(tx casework.Tx, id casework.CaseID, t custodyMove) (casework.Case, bool, error) {
+	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
 		return casework.Case{}, false, err
 	}
-	done, err := f.take(t)
+	done, err := f.applyMove(t)
 	if err != nil {
 		return casework.Case{}, false, err
 	}
@@ -92,8 +92,8 @@ func (cs *Cases) byLedger(tx casework.Tx, id casework.CaseID, t turn) (casework.
 	return f.c, done, err
 }
 
-func (cs *Cases) recordCustody(tx casework.Tx, c casework.Case, t turn) error {
-	line := deed{casework.Actor{Via: "node"}, casework.Action(t.step.What), ofCustody}.line(c.ID, c.Person)
+func (cs *Cases) recordCustody(tx casework.Tx, c casework.Case, t custodyMove) error {
+	line := auditEntry{casework.Actor{Via: "node"}, casework.Action(t.step.What), ofCustody}.line(c.ID, c.Person)
 	line.Handoff = t.handoff
 	return cs.guard().Record(tx, line)
 }
@@ -106,7 +106,7 @@ func (cs *Cases) recordCustody(tx casework.Tx, c casework.Case, t turn) error {
 // or is elsewhere; Frozen if another transfer has it. The same handoff twice
 // has no effect.
 func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, mark Mark, h casework.HandoffID, to casework.BalaiCode) (casework.Case, error) {
-	f, err := cs.file(tx, id, by)
+	f, err := cs.loadCase(tx, id, by)
 	if err != nil {
 		return casework.Case{}, err
 	}
@@ -123,10 +123,10 @@ func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, 
 	if mark != (Mark{Case: f.c.Revision, Person: p.Version}) {
 		return f.c, casework.Conflict.Because("case %s has changed since it was packed; offer it again", f.c.Number)
 	}
-	if err := cs.travels(tx, f.c); err != nil {
+	if err := cs.indexForTravel(tx, f.c); err != nil {
 		return f.c, err
 	}
-	_, err = f.take(turn{
+	_, err = f.applyMove(custodyMove{
 		handoff: h,
 		from:    linkNone,
 		to:      linkOffered,
@@ -137,8 +137,8 @@ func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, 
 	return f.c, err
 }
 
-// travels notes under which names other balai will know the case and person.
-func (cs *Cases) travels(tx casework.Tx, c casework.Case) error {
+// indexForTravel notes under which names other balai will know the case and person.
+func (cs *Cases) indexForTravel(tx casework.Tx, c casework.Case) error {
 	if err := put(tx, table.Handles, casework.NodeOwner, c.Handle, c.ID); err != nil {
 		return err
 	}
@@ -148,7 +148,7 @@ func (cs *Cases) travels(tx casework.Tx, c casework.Case) error {
 // Thaw makes a case editable again whose offer ended without a move: declined,
 // withdrawn, expired, lapsed or cancelled. Addenda stay, as part of the file.
 func (cs *Cases) Thaw(tx casework.Tx, id casework.CaseID, h casework.HandoffID) (casework.Case, error) {
-	c, _, err := cs.byLedger(tx, id, turn{
+	c, _, err := cs.applyLedgerMove(tx, id, custodyMove{
 		handoff: h,
 		from:    linkOffered,
 		to:      linkThawed,
@@ -162,7 +162,7 @@ func (cs *Cases) Thaw(tx casework.Tx, id casework.CaseID, h casework.HandoffID) 
 // Revive lets a transfer that had ended here freeze the case again: what ended it
 // was lost when the federation was recovered.
 func (cs *Cases) Revive(tx casework.Tx, id casework.CaseID, h casework.HandoffID) error {
-	f, err := cs.file(tx, id, "")
+	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
 		return err
 	}
@@ -176,7 +176,7 @@ func (cs *Cases) Revive(tx casework.Tx, id casework.CaseID, h casework.HandoffID
 // Unclose opens a case that is closed here though the ledger gave it to another balai, so
 // that it can be handed over: it was not for this balai to close. Any other case stays as it is.
 func (cs *Cases) Unclose(tx casework.Tx, id casework.CaseID) error {
-	f, err := cs.file(tx, id, "")
+	f, err := cs.loadCase(tx, id, "")
 	if err != nil || f.c.State != casework.Closed {
 		return err
 	}
@@ -203,7 +203,7 @@ func (cs *Cases) SawEpoch(tx casework.Tx, id casework.CaseID, epoch uint64) erro
 // with s.Handoff (this node was restored from an older state) is Conflict:
 // Freeze it with that handoff first.
 func (cs *Cases) HandOver(tx casework.Tx, s Stub) (casework.Case, error) {
-	c, done, err := cs.byLedger(tx, s.Case, turn{
+	c, done, err := cs.applyLedgerMove(tx, s.Case, custodyMove{
 		handoff: s.Handoff,
 		from:    linkOffered,
 		to:      linkGone,
@@ -227,7 +227,7 @@ func (cs *Cases) HandOver(tx casework.Tx, s Stub) (casework.Case, error) {
 // mustHaveBeen returns Conflict unless a transfer stands at stage. That tells a repeated event
 // from one that came out of order.
 func (cs *Cases) mustHaveBeen(tx casework.Tx, c casework.Case, h casework.HandoffID, stage string) error {
-	l, err := (&file{Cases: cs, tx: tx, c: c}).linkOf(h)
+	l, err := (&caseTx{Cases: cs, tx: tx, c: c}).linkOf(h)
 	if err == nil && l.Stage != stage {
 		err = casework.Conflict.Because("case %s does not stand where this transfer expects it", c.Number)
 	}
@@ -238,7 +238,7 @@ func (cs *Cases) mustHaveBeen(tx casework.Tx, c casework.Case, h casework.Handof
 // now on. It enters the register here. A case that was never adopted with h is
 // Conflict: adopt it first. at is when the person came; zero: now.
 func (cs *Cases) TakeOver(tx casework.Tx, id casework.CaseID, h casework.HandoffID, epoch uint64, at time.Time) (casework.Case, error) {
-	f, err := cs.file(tx, id, "")
+	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
 		return casework.Case{}, err
 	}
@@ -252,7 +252,7 @@ func (cs *Cases) TakeOver(tx casework.Tx, id casework.CaseID, h casework.Handoff
 	if err := f.register(); err != nil {
 		return f.c, err
 	}
-	t := turn{
+	t := custodyMove{
 		handoff: h,
 		from:    linkArriving,
 		to:      linkReceived,
@@ -261,12 +261,12 @@ func (cs *Cases) TakeOver(tx casework.Tx, id casework.CaseID, h casework.Handoff
 		at:      at,
 		set: func(c *casework.Case) {
 			c.Epoch, c.Ended, c.Reason = max(c.Epoch, epoch), time.Time{}, ""
-			if f.when().Before(c.Opened) { // the person was here before the file
-				c.Opened = f.when()
+			if f.eventTime().Before(c.Opened) { // the person was here before the file
+				c.Opened = f.eventTime()
 			}
 		},
 	}
-	if _, err := f.take(t); err != nil {
+	if _, err := f.applyMove(t); err != nil {
 		return f.c, err
 	}
 	if err := tx.Delete(table.Stubs, string(id), string(id)); err != nil {
@@ -280,14 +280,14 @@ func (cs *Cases) TakeOver(tx casework.Tx, id casework.CaseID, h casework.Handoff
 // one that had it is gone. What was written there is lost unless that balai
 // returns. The same act twice has no effect.
 func (cs *Cases) TakeBack(tx casework.Tx, id casework.CaseID, h casework.HandoffID, epoch uint64) (casework.Case, error) {
-	f, err := cs.file(tx, id, "")
+	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
 		return casework.Case{}, err
 	}
 	if err := f.register(); err != nil {
 		return f.c, err
 	}
-	t := turn{
+	t := custodyMove{
 		handoff: h,
 		from:    linkNone,
 		to:      linkReceived,
@@ -297,7 +297,7 @@ func (cs *Cases) TakeBack(tx casework.Tx, id casework.CaseID, h casework.Handoff
 			c.Handoff, c.To, c.Epoch, c.Ended, c.Reason = h, "", max(c.Epoch, epoch), time.Time{}, ""
 		},
 	}
-	done, err := f.take(t)
+	done, err := f.applyMove(t)
 	if err != nil || !done {
 		return f.c, err
 	}
@@ -315,7 +315,7 @@ func (cs *Cases) Release(tx casework.Tx, id casework.CaseID, h casework.HandoffI
 	if err != nil {
 		return c, err
 	}
-	c, done, err := cs.byLedger(tx, id, turn{
+	c, done, err := cs.applyLedgerMove(tx, id, custodyMove{
 		handoff: h,
 		from:    linkArriving,
 		to:      linkBack,
@@ -332,11 +332,11 @@ func (cs *Cases) Release(tx casework.Tx, id casework.CaseID, h casework.HandoffI
 // Link notes a referral of a case, which leaves custody where it is, so that
 // the timeline shows it. A handoff that is known already is left alone.
 func (cs *Cases) Link(tx casework.Tx, id casework.CaseID, h casework.HandoffID) error {
-	f, err := cs.file(tx, id, "")
+	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
 		return err
 	}
-	var have link
+	var have handoffLink
 	if found, err := tx.Get(table.CaseHandoffs, string(id), string(h), &have); err != nil || found {
 		return err
 	}

@@ -8,7 +8,7 @@
 // how names are searched, who decides about permissions, or what a ledger is:
 // it meets those through the small interfaces of Config.
 //
-// Read cases.go and file.go first, then open.go and edit.go. Care (care*.go) and
+// Read cases.go and casetx.go first, then open.go and edit.go. Care (care*.go) and
 // Forms (form*.go) follow the same pattern. custody.go, packet.go and adopt.go
 // serve node/handoff.
 package caseload

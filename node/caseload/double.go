@@ -35,9 +35,9 @@ const ofDoubles = "doubles"
 // them, the likeliest first. It is asked before a case is opened and changes nothing; the look is
 // recorded as a search.
 func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casework.Claim) ([]Double, error) {
-	d := deed{by, casework.Find, ofDoubles}
+	d := auditEntry{by, casework.Find, ofDoubles}
 	claims, _ = casework.AsWritten(claims)
-	faults := append(casework.CheckClaims("claims", cs.stamp(claims, by.User, cs.now())), casework.CheckBirths("claims", claims, cs.today())...)
+	faults := append(casework.CheckClaims("claims", cs.stampClaims(claims, by.User, cs.now())), casework.CheckBirths("claims", claims, cs.today())...)
 	if err := casework.Faulty(faults...); err != nil {
 		return nil, err
 	}
@@ -48,19 +48,19 @@ func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casew
 			return err
 		}
 		matches := cs.cfg.Index.Doubles(casework.Person{Claims: claims}, 4*maxDoubles)
-		if out, err = cs.known(tx, by, matches); err == nil {
-			unseen, err = cs.unseen(tx, by, matches)
+		if out, err = cs.visibleDoubles(tx, by, matches); err == nil {
+			unseen, err = cs.hiddenMatches(tx, by, matches)
 		}
 		return err
 	})
 	if err != nil {
 		return nil, cs.denied(ctx, d, "", err)
 	}
-	return out[:min(len(out), maxDoubles)], cs.recordAsked(ctx, d, unseen)
+	return out[:min(len(out), maxDoubles)], cs.recordSearch(ctx, d, unseen)
 }
 
-// known makes doubles of the matches that by may find.
-func (cs *Cases) known(tx casework.Tx, by casework.Actor, matches []Match) ([]Double, error) {
+// visibleDoubles makes doubles of the matches that by may find.
+func (cs *Cases) visibleDoubles(tx casework.Tx, by casework.Actor, matches []Match) ([]Double, error) {
 	var out []Double
 	for _, m := range matches {
 		c, err := casework.CaseOf(tx, m.Case)
@@ -108,7 +108,7 @@ func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (ca
 // of the very same person record are not doubles.
 func (cs *Cases) Doubles(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Double, error) {
 	var out []Double
-	err := cs.read(ctx, deed{by, casework.ReadCase, ofDoubles}, id, func(tx casework.Tx, c casework.Case) (err error) {
+	err := cs.read(ctx, auditEntry{by, casework.ReadCase, ofDoubles}, id, func(tx casework.Tx, c casework.Case) (err error) {
 		out, err = cs.doublesOf(tx, by, c)
 		return err
 	})
@@ -126,12 +126,12 @@ func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) (
 	}
 	matches := cs.cfg.Index.Doubles(p, 4*maxDoubles)
 	for _, d := range decisions { // a name may have changed since
-		at, _ := besides(d, p.ID)
+		at, _ := otherOfPair(d, p.ID)
 		if !slices.ContainsFunc(matches, func(m Match) bool { return m.Case == at }) {
 			matches = append(matches, Match{Case: at})
 		}
 	}
-	found, err := cs.known(tx, by, matches)
+	found, err := cs.visibleDoubles(tx, by, matches)
 	if err != nil {
 		return nil, err
 	}
@@ -145,7 +145,7 @@ func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) (
 			continue
 		}
 		for _, d := range decisions {
-			if _, who := besides(d, p.ID); who == other.Person {
+			if _, who := otherOfPair(d, p.ID); who == other.Person {
 				f.Verdict, f.Decision = d.Verdict, d
 			}
 		}
@@ -155,10 +155,10 @@ func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) (
 	return out, nil
 }
 
-// likely returns the cases that are likely of the person of c, and that nobody has decided about.
+// likelyDoubles returns the cases that are likely of the person of c, and that nobody has decided about.
 // It looks only at a case that another balai sent: whoever opened a case here saw the possible
 // doubles then.
-func (cs *Cases) likely(tx casework.Tx, c casework.Case) ([]Match, error) {
+func (cs *Cases) likelyDoubles(tx casework.Tx, c casework.Case) ([]Match, error) {
 	if c.From == "" || c.State != casework.Arriving && c.State != casework.Open {
 		return nil, nil
 	}
@@ -189,21 +189,21 @@ func (cs *Cases) likely(tx casework.Tx, c casework.Case) ([]Match, error) {
 	return out, nil
 }
 
-// likelyFor counts those of likely that by may find: whoever may not know of a case is not told
+// countLikelyDoubles counts those of likelyDoubles that by may find: whoever may not know of a case is not told
 // that there is one.
-func (cs *Cases) likelyFor(tx casework.Tx, by casework.Actor, c casework.Case) (int, error) {
-	matches, err := cs.likely(tx, c)
+func (cs *Cases) countLikelyDoubles(tx casework.Tx, by casework.Actor, c casework.Case) (int, error) {
+	matches, err := cs.likelyDoubles(tx, c)
 	if err != nil || len(matches) == 0 {
 		return 0, err
 	}
-	found, err := cs.known(tx, by, matches)
+	found, err := cs.visibleDoubles(tx, by, matches)
 	return len(found), err
 }
 
 var verdictRank = map[casework.Verdict]int{casework.SameOne: 0, casework.Undecided: 1, casework.Different: 2}
 
-// besides returns the other of the two that d is about, with its home case.
-func besides(d casework.PairDecision, me casework.PersonID) (casework.CaseID, casework.PersonID) {
+// otherOfPair returns the other of the two that d is about, with its home case.
+func otherOfPair(d casework.PairDecision, me casework.PersonID) (casework.CaseID, casework.PersonID) {
 	if d.Persons[0] == me {
 		return d.Cases[1], d.Persons[1]
 	}
@@ -221,7 +221,7 @@ func besides(d casework.PairDecision, me casework.PersonID) (casework.CaseID, ca
 func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casework.CaseID, j casework.Judgement) (casework.PairDecision, error) {
 	var out casework.PairDecision
 	j.By, j.At = by.User, cs.now()
-	err := cs.write(ctx, deed{by, casework.WriteCase, ofDoubles}, id, func(f *file) error {
+	err := cs.write(ctx, auditEntry{by, casework.WriteCase, ofDoubles}, id, func(f *caseTx) error {
 		if err := casework.Faulty(j.Check()...); err != nil {
 			return err
 		}
@@ -230,7 +230,7 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 			return err
 		}
 		if len(f.c.Secrecy) > 0 {
-			second, err = cs.found(f.tx, by, other)
+			second, err = cs.findableCase(f.tx, by, other)
 		} else {
 			_, err = casework.Sees(f.tx, cs.cfg.Gate, by, second)
 		}
@@ -261,9 +261,9 @@ func pairOf(a, b casework.Case) ([2]casework.CaseID, [2]casework.PersonID) {
 	return [2]casework.CaseID{home(a), home(b)}, [2]casework.PersonID{a.Person, b.Person}
 }
 
-// also returns the cards of all other cases of the person of c: those of the
+// relatedCards returns the cards of all other cases of the person of c: those of the
 // same record, and those of persons joined to it, as far as by may find them.
-func (cs *Cases) also(tx casework.Tx, by casework.Actor, c casework.Case, p casework.Person) ([]casework.Card, error) {
+func (cs *Cases) relatedCards(tx casework.Tx, by casework.Actor, c casework.Case, p casework.Person) ([]casework.Card, error) {
 	decisions, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home(c))
 	if err != nil {
 		return nil, err
@@ -273,7 +273,7 @@ func (cs *Cases) also(tx casework.Tx, by casework.Actor, c casework.Case, p case
 		if d.Verdict != casework.SameOne {
 			continue
 		}
-		at, who := besides(d, p.ID)
+		at, who := otherOfPair(d, p.ID)
 		var joined casework.Person
 		if found, err := tx.Get(table.Persons, string(at), string(who), &joined); err != nil {
 			return nil, fmt.Errorf("read a joined person: %w", err)
@@ -287,7 +287,7 @@ func (cs *Cases) also(tx casework.Tx, by casework.Actor, c casework.Case, p case
 			matches = append(matches, Match{Case: id})
 		}
 	}
-	doubles, err := cs.known(tx, by, matches)
+	doubles, err := cs.visibleDoubles(tx, by, matches)
 	if err != nil {
 		return nil, err
 	}

@@ -65,7 +65,7 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 		}
 		return put(tx, table.Drafts, id, draftRow(by.User, form), d)
 	})
-	return cs.denied(ctx, deed{by, casework.ReadCase, ofCase}, id, err)
+	return cs.denied(ctx, auditEntry{by, casework.ReadCase, ofCase}, id, err)
 }
 
 // Draft returns what by was typing into a form; it is empty if nothing is kept.
@@ -80,7 +80,7 @@ func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id c
 		}
 		return err
 	})
-	return d, cs.denied(ctx, deed{by, casework.ReadCase, ofCase}, id, err)
+	return d, cs.denied(ctx, auditEntry{by, casework.ReadCase, ofCase}, id, err)
 }
 
 // DropDraft forgets what by was typing into a form; a missing draft is no error.

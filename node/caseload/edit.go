@@ -26,20 +26,20 @@ import (
 // then find it; that needs a reason and nothing else in p, and works on a closed case too. All
 // else needs the right to write.
 func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, p casework.Patch) (casework.Case, error) {
-	d, open := deed{by, casework.WriteCase, ofCase}, cs.editable
+	d, open := auditEntry{by, casework.WriteCase, ofCase}, cs.editable
 	if p.Assigns() && !p.Writes() {
 		d.act, open = casework.Assign, assignable
 	}
 	if p.Secrecy != nil {
-		classes, err := cs.classes(by, id, p)
+		classes, err := cs.needsSecrecyRight(by, id, p)
 		if err != nil {
 			return casework.Case{}, err
 		}
 		if classes {
-			d.act, d.what, open = casework.GrantSecrecy, ofSecrecy, cs.classable
+			d.act, d.what, open = casework.GrantSecrecy, ofSecrecy, cs.editableOrClosed
 		}
 	}
-	return cs.change(ctx, d, id, version, open, func(f *file) error {
+	return cs.change(ctx, d, id, version, open, func(f *caseTx) error {
 		if p.Assigns() && p.Writes() {
 			if err := f.cfg.Gate.Check(f.tx, by, casework.Assign, &f.was); err != nil {
 				return err
@@ -51,22 +51,22 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 		}
 		f.was.Assessed, f.c.Assessed = assessed, assessed
 		f.c = p.Apply(f.c)
-		if err := f.loosened(d, p); err != nil || reflect.DeepEqual(f.c, f.was) {
+		if err := f.checkSecrecyEdit(d, p); err != nil || reflect.DeepEqual(f.c, f.was) {
 			return err
 		}
-		if err := f.led(); err != nil {
+		if err := f.checkNewLead(); err != nil {
 			return err
 		}
-		if err := casework.Faulty(f.c.Check(f.listed())...); err != nil {
+		if err := casework.Faulty(f.c.Check(f.knownCodes())...); err != nil {
 			return err
 		}
 		return f.step(casework.Step{What: casework.WasEdited, Words: p.Why})
 	})
 }
 
-// classes reports whether p needs the right to grant secrecy: it takes the case out of a group, or
+// needsSecrecyRight reports whether p needs the right to grant secrecy: it takes the case out of a group, or
 // is about the groups alone and by may not write the case.
-func (cs *Cases) classes(by casework.Actor, id casework.CaseID, p casework.Patch) (yes bool, err error) {
+func (cs *Cases) needsSecrecyRight(by casework.Actor, id casework.CaseID, p casework.Patch) (yes bool, err error) {
 	err = cs.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
 		if err == nil {
@@ -77,15 +77,15 @@ func (cs *Cases) classes(by casework.Actor, id casework.CaseID, p casework.Patch
 			return err
 		}
 		yes = p.Classes() && errors.Is(cs.cfg.Gate.Check(tx, by, casework.WriteCase, &c), casework.Forbidden) &&
-			cs.cfg.Gate.Check(tx, proven(by), casework.GrantSecrecy, &c) == nil
+			cs.cfg.Gate.Check(tx, withStepUp(by), casework.GrantSecrecy, &c) == nil
 		return nil
 	})
 	return yes, err
 }
 
-// loosened checks an edit that decides about secrecy groups: a caller who passed the gate for that
+// checkSecrecyEdit checks an edit that decides about secrecy groups: a caller who passed the gate for that
 // may change nothing else, and must say why more people may see the case.
-func (f *file) loosened(d deed, p casework.Patch) error {
+func (f *caseTx) checkSecrecyEdit(d auditEntry, p casework.Patch) error {
 	rest := f.c
 	rest.Secrecy, rest.Cleared = f.was.Secrecy, f.was.Cleared
 	switch loosens := p.Loosens(f.was); {
@@ -99,11 +99,11 @@ func (f *file) loosened(d deed, p casework.Patch) error {
 	return casework.Faulty(p.CheckWhy()...)
 }
 
-// classable returns nil if the secrecy groups of c may be changed here: what was written
+// editableOrClosed returns nil if the secrecy groups of c may be changed here: what was written
 // stays secret after the case has ended.
-func (cs *Cases) classable(c casework.Case) error {
+func (cs *Cases) editableOrClosed(c casework.Case) error {
 	if c.State == casework.Closed {
-		return cs.lets(c)
+		return cs.ledgerAllows(c)
 	}
 	return cs.editable(c)
 }
@@ -113,10 +113,10 @@ func (cs *Cases) editable(c casework.Case) error {
 	if err := c.Editable(); err != nil {
 		return err
 	}
-	return cs.lets(c)
+	return cs.ledgerAllows(c)
 }
 
-func (cs *Cases) lets(c casework.Case) error {
+func (cs *Cases) ledgerAllows(c casework.Case) error {
 	if cs.cfg.Lets == nil {
 		return nil
 	}
@@ -132,8 +132,8 @@ func assignable(c casework.Case) error {
 	return nil
 }
 
-// listed is the lists of today, and the codes the case has from older ones.
-func (f *file) listed() casework.Known {
+// knownCodes is the lists of today, and the codes the case has from older ones.
+func (f *caseTx) knownCodes() casework.Known {
 	today := casework.Listed(f.now.In(f.cfg.Zone))
 	return func(list, code string) bool {
 		return today(list, code) || list == casework.ListCluster && code == f.was.Cluster || list == casework.ListPPKS && slices.Contains(f.was.PPKS, code)
@@ -142,22 +142,22 @@ func (f *file) listed() casework.Known {
 
 // change runs f on a case that is open for it and that nobody has changed since
 // version. What f makes of the case is stored; nothing is, if nothing changed.
-func (cs *Cases) change(ctx context.Context, d deed, id casework.CaseID, version uint64, open func(casework.Case) error, f func(*file) error) (casework.Case, error) {
+func (cs *Cases) change(ctx context.Context, d auditEntry, id casework.CaseID, version uint64, open func(casework.Case) error, f func(*caseTx) error) (casework.Case, error) {
 	var c casework.Case
-	err := cs.write(ctx, d, id, func(fl *file) error {
+	err := cs.write(ctx, d, id, func(fl *caseTx) error {
 		if err := open(fl.c); err != nil {
 			return err
 		}
-		err := fl.seenAt(version, f)
+		err := fl.changeAtVersion(version, f)
 		c = fl.c
 		return err
 	})
 	return zeroOnError(c, err)
 }
 
-// seenAt runs do and stores the case if it stands at version. Otherwise the caller
+// changeAtVersion runs do and stores the case if it stands at version. Otherwise the caller
 // is shown both: what is stored and what it would have made of what it saw.
-func (f *file) seenAt(version uint64, do func(*file) error) error {
+func (f *caseTx) changeAtVersion(version uint64, do func(*caseTx) error) error {
 	stale := f.c.Version != version
 	if err := do(f); err != nil {
 		return err
@@ -178,7 +178,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 		p casework.Person
 		c casework.Case
 	)
-	claims = cs.stamp(claims, by.User, cs.now())
+	claims = cs.stampClaims(claims, by.User, cs.now())
 	faults := append(casework.CheckClaims("claims", claims), casework.CheckBirths("claims", claims, cs.today())...)
 	if len(claims) == 0 {
 		faults = append(faults, casework.Fault{Field: "claims", Words: "is missing"})
@@ -186,7 +186,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 	if err := casework.Faulty(faults...); err != nil {
 		return p, nil, err
 	}
-	err := cs.write(ctx, deed{by, casework.WriteCase, ofClaims}, id, func(f *file) (err error) {
+	err := cs.write(ctx, auditEntry{by, casework.WriteCase, ofClaims}, id, func(f *caseTx) (err error) {
 		if err := cs.editable(f.c); err != nil {
 			return err
 		}
@@ -208,7 +208,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 }
 
 // changePerson stores p and tells the index about all cases of p.
-func (f *file) changePerson(p casework.Person) error {
+func (f *caseTx) changePerson(p casework.Person) error {
 	p.Version++
 	if err := f.putPerson(p); err != nil {
 		return err
@@ -221,7 +221,7 @@ func (f *file) changePerson(p casework.Person) error {
 		if err != nil {
 			return fmt.Errorf("read another case of the person: %w", err)
 		}
-		f.indexed(casework.EntryOf(c, p))
+		f.indexAfterCommit(casework.EntryOf(c, p))
 	}
 	return f.save(true)
 }
@@ -237,8 +237,8 @@ func (cs *Cases) MoveStage(ctx context.Context, by casework.Actor, id casework.C
 	if err := checkWords("reason", why); err != nil {
 		return casework.Case{}, err
 	}
-	return cs.change(ctx, deed{by, casework.WriteCase, ofStage}, id, version, cs.editable, func(f *file) error {
-		if err := f.on(day); err != nil {
+	return cs.change(ctx, auditEntry{by, casework.WriteCase, ofStage}, id, version, cs.editable, func(f *caseTx) error {
+		if err := f.setEventDay(day); err != nil {
 			return err
 		}
 		next, err := f.c.Advance(to)
@@ -285,8 +285,8 @@ func (cs *Cases) Close(ctx context.Context, by casework.Actor, id casework.CaseI
 	if !slices.Contains(casework.Endings, reason) {
 		return casework.Case{}, casework.Faulty(casework.Fault{Field: "reason", Words: "is not in the list of endings"})
 	}
-	return cs.change(ctx, deed{by, casework.WriteCase, ofClosing}, id, version, cs.editable, func(f *file) error {
-		if err := errors.Join(f.mustBeDischarged(), f.on(day)); err != nil {
+	return cs.change(ctx, auditEntry{by, casework.WriteCase, ofClosing}, id, version, cs.editable, func(f *caseTx) error {
+		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(day)); err != nil {
 			return err
 		}
 		return f.end(reason)
@@ -294,7 +294,7 @@ func (cs *Cases) Close(ctx context.Context, by casework.Actor, id casework.CaseI
 }
 
 // end closes the case for a reason.
-func (f *file) end(reason string) error {
+func (f *caseTx) end(reason string) error {
 	if reason == casework.EndedReferred {
 		if ok, err := referred(f.tx, f.c.ID); err != nil {
 			return err
@@ -306,7 +306,7 @@ func (f *file) end(reason string) error {
 	if err != nil {
 		return err
 	}
-	next.Ended, next.Reason, next.Stage = f.when(), reason, casework.Termination
+	next.Ended, next.Reason, next.Stage = f.eventTime(), reason, casework.Termination
 	f.c = next
 	return f.step(casework.Step{What: casework.WasClosed})
 }
@@ -315,8 +315,8 @@ func (f *file) end(reason string) error {
 // every earlier one can follow. The errors are those of Edit; Conflict also if
 // the case is not closed.
 func (cs *Cases) Reopen(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (casework.Case, error) {
-	return cs.change(ctx, deed{by, casework.WriteCase, ofReopening}, id, version, cs.reopenable, func(f *file) (err error) {
-		if err := f.on(day); err != nil {
+	return cs.change(ctx, auditEntry{by, casework.WriteCase, ofReopening}, id, version, cs.reopenable, func(f *caseTx) (err error) {
+		if err := f.setEventDay(day); err != nil {
 			return err
 		}
 		if f.c, err = f.c.Move(casework.Open); err != nil {
@@ -330,7 +330,7 @@ func (cs *Cases) Reopen(ctx context.Context, by casework.Actor, id casework.Case
 // reopenable returns nil if c is closed and the ledger lets this balai edit it.
 func (cs *Cases) reopenable(c casework.Case) error {
 	if c.State == casework.Closed {
-		return cs.lets(c)
+		return cs.ledgerAllows(c)
 	}
 	return cmp.Or(c.Editable(), casework.Conflict.Because("case %s is not closed", c.Number))
 }
@@ -349,7 +349,7 @@ func (cs *Cases) HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Hand
 
 // handoffsOf returns the handoffs of a case that the store has a row of.
 func handoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error) {
-	links, err := casework.RowsOf[link](tx, table.CaseHandoffs, id)
+	links, err := casework.RowsOf[handoffLink](tx, table.CaseHandoffs, id)
 	if err != nil {
 		return nil, err
 	}

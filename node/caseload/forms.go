@@ -37,7 +37,7 @@ func (fs *Forms) Library(ctx context.Context, by casework.Actor) ([]forms.Form, 
 		out, err = library(tx)
 		return err
 	})
-	return out, fs.cs.denied(ctx, deed{by, casework.ReadStatus, ofForms}, "", err)
+	return out, fs.cs.denied(ctx, auditEntry{by, casework.ReadStatus, ofForms}, "", err)
 }
 
 func codesOf(forms []forms.Form) string {
@@ -98,7 +98,7 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form
 		}
 		return nil
 	})
-	return zeroOnError(out, fs.cs.denied(ctx, deed{by, casework.SetUp, ofForms}, "", err))
+	return zeroOnError(out, fs.cs.denied(ctx, auditEntry{by, casework.SetUp, ofForms}, "", err))
 }
 
 // isNext refuses a version of a form of this balai that does not follow its last.
@@ -122,7 +122,7 @@ func isNext(tx casework.Tx, form forms.Form) error {
 // Sheets returns the forms of a case, newest first, and which may be begun.
 func (fs *Forms) Sheets(ctx context.Context, by casework.Actor, id casework.CaseID) (forms.CaseForms, error) {
 	var out forms.CaseForms
-	err := fs.cs.read(ctx, deed{by, casework.ReadCase, ofSheets}, id, func(tx casework.Tx, c casework.Case) error {
+	err := fs.cs.read(ctx, auditEntry{by, casework.ReadCase, ofSheets}, id, func(tx casework.Tx, c casework.Case) error {
 		all, err := library(tx)
 		if err != nil {
 			return err
@@ -177,8 +177,8 @@ func sheetCards(tx casework.Tx, id casework.CaseID) ([]forms.SheetCard, error) {
 // NotFound.
 func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseID, code string) (forms.Sheet, error) {
 	var s forms.Sheet
-	err := fs.cs.write(ctx, deed{by, casework.AddToCase, ofSheets}, id, func(f *file) error {
-		if err := fs.cs.staying(f.c); err != nil {
+	err := fs.cs.write(ctx, auditEntry{by, casework.AddToCase, ofSheets}, id, func(f *caseTx) error {
+		if err := fs.cs.checkInCare(f.c); err != nil {
 			return err
 		}
 		all, err := library(f.tx)
@@ -196,7 +196,7 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 		if err != nil {
 			return err
 		}
-		if last.ID != "" && last.Ended().IsZero() && last.Handoff == f.under() {
+		if last.ID != "" && last.Ended().IsZero() && last.Handoff == f.outgoingTransfer() {
 			s = last
 			return nil
 		}
@@ -207,7 +207,7 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 }
 
 // lastSheet is the newest sheet of the case under a code; its ID is empty if there is none.
-func (f *file) lastSheet(code string) (forms.Sheet, error) {
+func (f *caseTx) lastSheet(code string) (forms.Sheet, error) {
 	var last forms.Sheet
 	list, err := casework.RowsOf[forms.Sheet](f.tx, table.FormSheets, f.c.ID)
 	for _, s := range list {
@@ -219,7 +219,7 @@ func (f *file) lastSheet(code string) (forms.Sheet, error) {
 }
 
 // beginSheet writes a new sheet, with the answers of the one before.
-func (f *file) beginSheet(form forms.Form, last forms.Sheet) (forms.Sheet, error) {
+func (f *caseTx) beginSheet(form forms.Form, last forms.Sheet) (forms.Sheet, error) {
 	s := forms.Sheet{
 		ID:      forms.SheetID(f.cfg.NewID()),
 		Case:    f.c.ID,
@@ -228,7 +228,7 @@ func (f *file) beginSheet(form forms.Form, last forms.Sheet) (forms.Sheet, error
 		By:      f.by,
 		Balai:   f.cfg.Balai,
 		After:   last.ID,
-		Handoff: f.under(),
+		Handoff: f.outgoingTransfer(),
 	}
 	if err := put(f.tx, table.FormSheets, f.c.ID, string(s.ID), s); err != nil {
 		return s, err
@@ -242,7 +242,7 @@ func (f *file) beginSheet(form forms.Form, last forms.Sheet) (forms.Sheet, error
 }
 
 // carryOver copies what the form still asks, as it was answered.
-func (f *file) carryOver(form forms.Form, s, last forms.Sheet) error {
+func (f *caseTx) carryOver(form forms.Form, s, last forms.Sheet) error {
 	all, err := casework.RowsOf[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
 		return err

@@ -20,7 +20,7 @@ import (
 // The error is NotFound or Forbidden.
 func (fs *Forms) Sheet(ctx context.Context, by casework.Actor, id casework.CaseID, sheet forms.SheetID) (forms.SheetView, error) {
 	var view forms.SheetView
-	err := fs.cs.read(ctx, deed{by, casework.ReadCase, ofAnswers}, id, func(tx casework.Tx, c casework.Case) (err error) {
+	err := fs.cs.read(ctx, auditEntry{by, casework.ReadCase, ofAnswers}, id, func(tx casework.Tx, c casework.Case) (err error) {
 		view, err = fs.view(tx, by, c, sheet)
 		return err
 	})
@@ -110,7 +110,7 @@ func (fs *Forms) writable(c casework.Case, s forms.Sheet) error {
 	if c.State == casework.OnOffer && s.Handoff != c.Handoff {
 		return casework.Frozen.Because("this form stays as it was offered; begin a new one, which follows the case")
 	}
-	return fs.cs.staying(c)
+	return fs.cs.checkInCare(c)
 }
 
 func sheetOf(tx casework.Tx, id casework.CaseID, sheet forms.SheetID) (forms.Sheet, forms.Form, error) {
@@ -137,7 +137,7 @@ func (fs *Forms) Save(
 	ctx context.Context, by casework.Actor, id casework.CaseID, sheet forms.SheetID, section string, version uint64, values forms.Values,
 ) (forms.Answer, error) {
 	var a forms.Answer
-	err := fs.cs.write(ctx, deed{by, casework.AddToCase, ofAnswers}, id, func(f *file) error {
+	err := fs.cs.write(ctx, auditEntry{by, casework.AddToCase, ofAnswers}, id, func(f *caseTx) error {
 		s, form, err := sheetOf(f.tx, id, sheet)
 		if err == nil {
 			err = fs.writable(f.c, s)
@@ -159,7 +159,7 @@ func (fs *Forms) Save(
 }
 
 func (fs *Forms) answer(
-	f *file, by casework.Actor, s forms.Sheet, form forms.Form, part forms.Section, version uint64, values forms.Values,
+	f *caseTx, by casework.Actor, s forms.Sheet, form forms.Form, part forms.Section, version uint64, values forms.Values,
 ) (forms.Answer, error) {
 	all, err := casework.RowsOf[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
@@ -215,7 +215,7 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 	if err := casework.Faulty(g.Check()...); err != nil {
 		return s, err
 	}
-	err := fs.cs.write(ctx, deed{by, act, ofSignature}, id, func(f *file) error {
+	err := fs.cs.write(ctx, auditEntry{by, act, ofSignature}, id, func(f *caseTx) error {
 		var form forms.Form
 		var err error
 		if s, form, err = sheetOf(f.tx, id, sheet); err == nil {
@@ -230,7 +230,7 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 			return nil
 		}
 		if g.Profession == forms.SocialWorker {
-			if err := f.complete(s, form); err != nil {
+			if err := f.checkComplete(s, form); err != nil {
 				return err
 			}
 			if err := f.step(casework.Step{What: casework.FormSigned, Words: form.Code}); err != nil {
@@ -247,9 +247,9 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 	return zeroOnError(s, err)
 }
 
-// complete returns what is missing before the social worker may sign. The field
+// checkComplete returns what is missing before the social worker may sign. The field
 // of a fault is section.field, so that a page can lead there.
-func (f *file) complete(s forms.Sheet, form forms.Form) error {
+func (f *caseTx) checkComplete(s forms.Sheet, form forms.Form) error {
 	p, err := casework.PersonOf(f.tx, f.c)
 	if err != nil {
 		return err

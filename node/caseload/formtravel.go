@@ -33,12 +33,12 @@ func filledForms(tx casework.Tx, id casework.CaseID) (forms.FilledForms, error) 
 
 // filled adds the forms that came with a case. A sheet that came back gets the
 // signatures it was given elsewhere; answers are only ever added.
-func (m *merge) filled(in forms.FilledForms) error {
+func (m *merger) filled(in forms.FilledForms) error {
 	for _, f := range in.Forms {
 		if _, known := forms.BuiltInByRef(f.Ref()); known || f.Balai == m.cfg.Balai {
 			continue // this node has those of its program, and its own
 		}
-		if err := m.missing(table.FormsThere, string(f.Ref()), f); err != nil {
+		if err := m.addIfMissing(table.FormsThere, string(f.Ref()), f); err != nil {
 			return err
 		}
 	}
@@ -49,14 +49,14 @@ func (m *merge) filled(in forms.FilledForms) error {
 	}
 	for _, a := range in.Answers {
 		a.Case, a.Balai = m.c.ID, m.origin(a.Balai)
-		if err := m.missing(table.FormAnswers, a.RowID(), a); err != nil {
+		if err := m.addIfMissing(table.FormAnswers, a.RowID(), a); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (m *merge) sheet(s forms.Sheet) error {
+func (m *merger) sheet(s forms.Sheet) error {
 	if _, err := forms.OfCase(m.tx, m.c.ID, s.Form); err != nil {
 		return casework.Invalid.Because("the packet lacks a form that was filled in")
 	}
@@ -71,7 +71,7 @@ func (m *merge) sheet(s forms.Sheet) error {
 		return err
 	}
 	if !found {
-		return m.missing(table.FormSheets, string(s.ID), s)
+		return m.addIfMissing(table.FormSheets, string(s.ID), s)
 	}
 	if len(s.Signatures) <= len(have.Signatures) || !have.Ended().IsZero() {
 		return nil

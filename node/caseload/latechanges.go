@@ -51,7 +51,7 @@ func sharedFields(c casework.Case) [][2]string {
 }
 
 // withChanges returns the row of a step, with the fields that somebody changed by it.
-func (f *file) withChanges(s casework.Step) stepRow {
+func (f *caseTx) withChanges(s casework.Step) stepRow {
 	row := stepRow{Step: s}
 	switch s.What {
 	case casework.WasEdited, casework.WasMoved, casework.WasClosed, casework.WasReopened:
@@ -108,7 +108,7 @@ func withoutSteps(notes []casework.Note, steps []casework.Step) []casework.Note 
 }
 
 // lateNotes adds the notes that follow a case, except those about edits that came with its file.
-func (m *merge) lateNotes(list []casework.Note) error {
+func (m *merger) lateNotes(list []casework.Note) error {
 	steps, err := casework.RowsOf[casework.Step](m.tx, table.Steps, m.c.ID)
 	if err != nil {
 		return err
@@ -118,13 +118,13 @@ func (m *merge) lateNotes(list []casework.Note) error {
 
 // keepChanges saves as addenda the edits made here that a returning file lacks, before its
 // fields overwrite them.
-func (m *merge) keepChanges(b Bundle, h casework.HandoffID) error {
+func (m *merger) keepChanges(b Bundle, h casework.HandoffID) error {
 	notes, err := changeNotes(m.tx, m.c, h)
 	if err != nil {
 		return err
 	}
 	for _, n := range withoutSteps(notes, b.Steps) {
-		if err := m.missing(table.Notes, string(n.ID), n); err != nil {
+		if err := m.addIfMissing(table.Notes, string(n.ID), n); err != nil {
 			return err
 		}
 	}

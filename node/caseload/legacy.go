@@ -36,7 +36,7 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if in.At.IsZero() {
 		in.At = now
 	}
-	in.Claims = cs.stamp(in.Claims, by.User, now)
+	in.Claims = cs.stampClaims(in.Claims, by.User, now)
 	faults := append(in.Check(casework.Listed(now.In(cs.cfg.Zone))), casework.CheckBirths("claims", in.Claims, cs.day(now))...)
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Case{}, Mark{}, err
@@ -44,7 +44,7 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
 		return casework.Case{}, Mark{}, err
 	}
-	f := &file{Cases: cs, tx: tx, by: by.User, c: cs.drafted(by, in), now: now}
+	f := &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: now}
 	if l.Stage.Valid() {
 		f.c.Stage = l.Stage
 	}
@@ -55,18 +55,18 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if err != nil {
 		return f.c, Mark{}, err
 	}
-	if err := f.before(l, in.At); err != nil {
+	if err := f.writeLegacyHistory(l, in.At); err != nil {
 		return f.c, Mark{}, err
 	}
-	if err := f.begin(); err != nil {
+	if err := f.saveNew(); err != nil {
 		return f.c, Mark{}, err
 	}
-	err = cs.record(tx, deed{by, casework.Import, ofImport}, f.c.ID, p.ID)
+	err = cs.record(tx, auditEntry{by, casework.Import, ofImport}, f.c.ID, p.ID)
 	return f.c, Mark{Case: f.c.Revision, Person: p.Version}, err
 }
 
-// before writes what is known of a case from before it was entered.
-func (f *file) before(l Legacy, at time.Time) error {
+// writeLegacyHistory writes what is known of a case from before it was entered.
+func (f *caseTx) writeLegacyHistory(l Legacy, at time.Time) error {
 	stage := l.Stage
 	if !stage.Valid() {
 		stage = casework.Access
@@ -135,8 +135,8 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	case mark != Mark{Case: c.Revision, Person: p.Version}:
 		return keptChanged, nil
 	}
-	f := &file{Cases: cs, tx: tx, by: by.User, was: c, c: c, now: cs.now()}
-	row := registered{Number: c.Register, At: f.now, Cancelled: "impor dibatalkan"}
+	f := &caseTx{Cases: cs, tx: tx, by: by.User, was: c, c: c, now: cs.now()}
+	row := registerRow{Number: c.Register, At: f.now, Cancelled: "impor dibatalkan"}
 	if err := put(tx, table.Numbers, casework.NodeOwner, row.Number, row); err != nil {
 		return "", err
 	}
@@ -154,5 +154,5 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 		}
 	}
 	tx.After(func() { cs.waits.Changed(id) })
-	return "", cs.record(tx, deed{by, casework.Import, ofImport + " undone"}, id, c.Person)
+	return "", cs.record(tx, auditEntry{by, casework.Import, ofImport + " undone"}, id, c.Person)
 }

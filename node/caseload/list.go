@@ -19,9 +19,9 @@ import (
 // The search terms go to the audit trail as a keyed digest only.
 func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) (casework.Page[casework.Card], error) {
 	var page casework.Page[casework.Card]
-	d := deed{by, casework.Find, ofList}
+	d := auditEntry{by, casework.Find, ofList}
 	if err := cs.cfg.Store.View(func(tx casework.Tx) error {
-		if !cs.reads(tx, by) { // by leads no secret case, and a short page would reveal one
+		if !cs.readsCases(tx, by) { // by leads no secret case, and a short page would reveal one
 			q.Hide = by.Lacks()
 		}
 		return cs.cfg.Gate.Check(tx, by, casework.Find, nil)
@@ -33,7 +33,7 @@ func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) 
 		return page, err
 	}
 	if q.Text != "" {
-		if d.what, err = cs.searched(ctx, q.Text); err != nil {
+		if d.what, err = cs.searchDigest(ctx, q.Text); err != nil {
 			return page, err
 		}
 	}
@@ -41,11 +41,11 @@ func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) 
 	if err != nil {
 		return page, err
 	}
-	unseen, err := cs.sought(by, q.Text)
+	unseen, err := cs.hiddenSearchHits(by, q.Text)
 	if err != nil {
 		return page, err
 	}
-	if err := cs.recordAsked(ctx, d, unseen); err != nil {
+	if err := cs.recordSearch(ctx, d, unseen); err != nil {
 		return page, err
 	}
 	return casework.Page[casework.Card]{Items: cards, Next: next, Partial: !cs.isReady()}, nil
@@ -108,9 +108,9 @@ func (cs *Cases) cards(by casework.Actor, q casework.Query, ids []casework.CaseI
 // digested with: a digest without a key can be guessed, a NIK in an hour.
 const searchKeyID = "caseload search key"
 
-// searched returns what the trail keeps of a search: enough to see that the
+// searchDigest returns what the trail keeps of a search: enough to see that the
 // same words were looked for again, and not the words.
-func (cs *Cases) searched(ctx context.Context, text string) (string, error) {
+func (cs *Cases) searchDigest(ctx context.Context, text string) (string, error) {
 	var key string
 	get := func(tx casework.Tx) (bool, error) {
 		return tx.Get(table.Settings, casework.NodeOwner, searchKeyID, &key)

@@ -9,10 +9,10 @@ import (
 	"serasi/node/letter"
 )
 
-// merge adds what came from another balai into the rows of a case. It only adds and never
+// merger adds what came from another balai into the rows of a case. It only adds and never
 // overwrites: whoever knows an id of ours cannot change a row with it.
-type merge struct {
-	*file
+type merger struct {
+	*caseTx
 	from  casework.BalaiCode
 	blobs map[casework.DocumentID]string
 	added bool
@@ -20,15 +20,15 @@ type merge struct {
 
 // origin is the balai a row was written at. A row that claims to be ours and
 // is not here was written by whoever sent it, as far as we know.
-func (m *merge) origin(said casework.BalaiCode) casework.BalaiCode {
+func (m *merger) origin(said casework.BalaiCode) casework.BalaiCode {
 	if said == m.cfg.Balai {
 		return m.from
 	}
 	return said
 }
 
-// missing adds a row unless its id is taken.
-func (m *merge) missing(t table.Name, id string, v any) error {
+// addIfMissing adds a row unless its id is taken.
+func (m *merger) addIfMissing(t table.Name, id string, v any) error {
 	var have struct{}
 	if found, err := m.tx.Get(t, string(m.c.ID), id, &have); err != nil || found {
 		return err
@@ -37,17 +37,17 @@ func (m *merge) missing(t table.Name, id string, v any) error {
 	return put(m.tx, t, m.c.ID, id, v)
 }
 
-func (m *merge) notes(list []casework.Note) error {
+func (m *merger) notes(list []casework.Note) error {
 	for _, n := range list {
 		n.Case, n.Balai, n.Went, n.Corrected = m.c.ID, m.origin(n.Balai), "", ""
-		if err := m.missing(table.Notes, string(n.ID), n); err != nil {
+		if err := m.addIfMissing(table.Notes, string(n.ID), n); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (m *merge) documents(list []casework.Document) error {
+func (m *merger) documents(list []casework.Document) error {
 	for _, d := range list {
 		var have struct{}
 		found, err := m.tx.Get(table.Documents, string(m.c.ID), string(d.ID), &have)
@@ -62,17 +62,17 @@ func (m *merge) documents(list []casework.Document) error {
 			return casework.Invalid.Because("the packet lacks the content of one of its documents")
 		}
 		d.Case, d.Balai, d.Blob = m.c.ID, m.origin(d.Balai), blob
-		if err := m.missing(table.Documents, string(d.ID), d); err != nil {
+		if err := m.addIfMissing(table.Documents, string(d.ID), d); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (m *merge) steps(list []casework.Step) error {
+func (m *merger) steps(list []casework.Step) error {
 	for _, s := range list {
 		s.Case, s.Balai = m.c.ID, m.origin(s.Balai)
-		if err := m.missing(table.Steps, s.ID, s); err != nil {
+		if err := m.addIfMissing(table.Steps, s.ID, s); err != nil {
 			return err
 		}
 	}
@@ -81,7 +81,7 @@ func (m *merge) steps(list []casework.Step) error {
 
 // consents adds those that are new, and ends those that were withdrawn there:
 // a withdrawal holds wherever it was said, and cannot be taken back by a copy.
-func (m *merge) consents(list []casework.Consent) error {
+func (m *merger) consents(list []casework.Consent) error {
 	for _, c := range list {
 		var have casework.Consent
 		found, err := m.tx.Get(table.Consents, string(m.c.ID), string(c.ID), &have)
@@ -107,7 +107,7 @@ func (m *merge) consents(list []casework.Consent) error {
 // letters adds the letters that came with a case, to be read here and changed by
 // nobody: their seal says whose they are. One that claims to be ours and that
 // our register does not have is not ours.
-func (m *merge) letters(list []letter.Letter) error {
+func (m *merger) letters(list []letter.Letter) error {
 	for _, l := range list {
 		var have struct{}
 		found, err := m.tx.Get(table.LetterCards, casework.NodeOwner, string(l.ID), &have)
@@ -118,7 +118,7 @@ func (m *merge) letters(list []letter.Letter) error {
 			continue
 		}
 		l.Case = m.c.ID
-		if err := m.missing(table.Letters, string(l.ID), l); err != nil {
+		if err := m.addIfMissing(table.Letters, string(l.ID), l); err != nil {
 			return err
 		}
 		shelved := letter.ShelvedCard{Card: l.Card(), Owner: string(m.c.ID)}
@@ -129,8 +129,8 @@ func (m *merge) letters(list []letter.Letter) error {
 	return nil
 }
 
-// everything merges the rows of a bundle and its person.
-func (m *merge) everything(b Bundle, fresh bool) error {
+// bundle merges the rows of a bundle and its person.
+func (m *merger) bundle(b Bundle, fresh bool) error {
 	if err := m.person(b.Person, fresh); err != nil {
 		return err
 	}
@@ -152,7 +152,7 @@ func (m *merge) everything(b Bundle, fresh bool) error {
 
 // person finds who the bundle is about: the person of the case that comes
 // back, one who travelled before, or somebody new.
-func (m *merge) person(theirs casework.Person, fresh bool) error {
+func (m *merger) person(theirs casework.Person, fresh bool) error {
 	p := casework.Person{ID: theirs.ID, Unborn: theirs.Unborn, Created: m.now}
 	if !fresh {
 		have, err := casework.PersonOf(m.tx, m.c)
@@ -176,7 +176,7 @@ func (m *merge) person(theirs casework.Person, fresh bool) error {
 	for _, c := range theirs.Claims {
 		theirs := c
 		theirs.Balai = m.origin(c.Balai)
-		if !slices.ContainsFunc(p.Claims, func(have casework.Claim) bool { return same(have, c) || same(have, theirs) }) {
+		if !slices.ContainsFunc(p.Claims, func(have casework.Claim) bool { return sameClaim(have, c) || sameClaim(have, theirs) }) {
 			p.Claims = append(p.Claims, theirs)
 		}
 	}
@@ -188,11 +188,11 @@ func (m *merge) person(theirs casework.Person, fresh bool) error {
 	if err := m.putPerson(p); err != nil {
 		return err
 	}
-	return m.travels(m.tx, m.c)
+	return m.indexForTravel(m.tx, m.c)
 }
 
 // traveller returns the person here who left or came under an id before.
-func (m *merge) traveller(id casework.PersonID) (casework.Person, bool, error) {
+func (m *merger) traveller(id casework.PersonID) (casework.Person, bool, error) {
 	var (
 		at casework.CaseID
 		p  casework.Person
@@ -207,6 +207,6 @@ func (m *merge) traveller(id casework.PersonID) (casework.Person, bool, error) {
 	return p, found, err
 }
 
-func same(a, b casework.Claim) bool {
+func sameClaim(a, b casework.Claim) bool {
 	return a.Kind == b.Kind && a.Value == b.Value && a.Standing == b.Standing && a.Source == b.Source && a.At.Equal(b.At) && a.Balai == b.Balai
 }

@@ -21,9 +21,9 @@ type counters struct {
 	States    map[string]int    `json:"states"`    // cases by state
 }
 
-// registered is a row of Numbers: a number of the register and whose it is, or
+// registerRow is a row of Numbers: a number of the register and whose it is, or
 // why it is nobody's.
-type registered struct {
+type registerRow struct {
 	Number    string          `json:"number"`
 	Case      casework.CaseID `json:"case,omitempty"`
 	At        time.Time       `json:"at"`
@@ -46,7 +46,7 @@ func (n counters) write(tx casework.Tx) error {
 }
 
 // counters returns the counters for a change, which save writes.
-func (f *file) counters() (*counters, error) {
+func (f *caseTx) counters() (*counters, error) {
 	if f.n == nil {
 		n, err := readCounters(f.tx)
 		if err != nil {
@@ -57,7 +57,7 @@ func (f *file) counters() (*counters, error) {
 	return f.n, nil
 }
 
-func (f *file) writeCounters() error {
+func (f *caseTx) writeCounters() error {
 	if f.n == nil {
 		return nil
 	}
@@ -67,7 +67,7 @@ func (f *file) writeCounters() error {
 }
 
 // number gives the case the next number of the year. It needs no other node.
-func (f *file) number() error {
+func (f *caseTx) number() error {
 	n, err := f.counters()
 	if err != nil {
 		return err
@@ -80,7 +80,7 @@ func (f *file) number() error {
 
 // register enters the case in the register of the year, whose numbers have no
 // gaps. A case that has a number keeps it.
-func (f *file) register() error {
+func (f *caseTx) register() error {
 	if f.c.Register != "" {
 		return nil
 	}
@@ -91,16 +91,16 @@ func (f *file) register() error {
 	year := f.year()
 	n.Registers[year]++
 	f.c.Register = registerNumber(year, n.Registers[year])
-	row := registered{Number: f.c.Register, Case: f.c.ID, At: f.now}
+	row := registerRow{Number: f.c.Register, Case: f.c.ID, At: f.now}
 	return put(f.tx, table.Numbers, casework.NodeOwner, row.Number, row)
 }
 
 func registerNumber(year string, n uint64) string { return fmt.Sprintf("%s/%05d", year, n) }
 
-func (f *file) year() string { return strconv.Itoa(f.now.In(f.cfg.Zone).Year()) }
+func (f *caseTx) year() string { return strconv.Itoa(f.now.In(f.cfg.Zone).Year()) }
 
 // countStates keeps the count of cases by state; 0 is a case that is new.
-func (f *file) countStates(was, is casework.State) error {
+func (f *caseTx) countStates(was, is casework.State) error {
 	if was == is {
 		return nil
 	}
@@ -148,7 +148,7 @@ func (cs *Cases) SkipNumbers(ctx context.Context, n uint64, reason string) error
 		return casework.Faulty(casework.Fault{Field: "n", Words: "must be 1 to " + strconv.Itoa(maxSkip)})
 	}
 	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		f := &file{Cases: cs, tx: tx, now: cs.now()}
+		f := &caseTx{Cases: cs, tx: tx, now: cs.now()}
 		all, err := readCounters(tx)
 		if err != nil {
 			return err
@@ -157,7 +157,7 @@ func (cs *Cases) SkipNumbers(ctx context.Context, n uint64, reason string) error
 		all.Numbers[year] += n
 		for range n {
 			all.Registers[year]++
-			row := registered{Number: registerNumber(year, all.Registers[year]), At: f.now, Cancelled: reason}
+			row := registerRow{Number: registerNumber(year, all.Registers[year]), At: f.now, Cancelled: reason}
 			if err := put(tx, table.Numbers, casework.NodeOwner, row.Number, row); err != nil {
 				return err
 			}

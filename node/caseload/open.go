@@ -28,31 +28,31 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 	}
 	var unclear bool
 	in.Claims, unclear = casework.AsWritten(in.Claims)
-	in.Claims = cs.stamp(in.Claims, by.User, now)
+	in.Claims = cs.stampClaims(in.Claims, by.User, now)
 	faults := append(in.Check(casework.Listed(in.At.In(cs.cfg.Zone))), futureTimeFaults(in.At, now)...)
 	faults = append(faults, casework.CheckBirths("claims", in.Claims, cs.day(now))...)
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Case{}, casework.Person{}, nil, err
 	}
-	doubles, unseen := cs.doubles(by, in)
+	doubles, unseen := cs.doubleWarnings(by, in)
 	var (
-		f *file
+		f *caseTx
 		p casework.Person
 	)
-	d := deed{by, casework.Register, ofCase}
+	d := auditEntry{by, casework.Register, ofCase}
 	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
 			return err
 		}
-		f = &file{Cases: cs, tx: tx, by: by.User, c: cs.drafted(by, in), now: now}
+		f = &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: now}
 		var err error
 		if p, err = f.enrol(by, in); err != nil {
 			return err
 		}
-		if err := f.begin(); err != nil {
+		if err := f.saveNew(); err != nil {
 			return err
 		}
-		return errors.Join(cs.record(tx, d, f.c.ID, p.ID), cs.tellAsked(tx, by, unseen, f.c.ID))
+		return errors.Join(cs.record(tx, d, f.c.ID, p.ID), cs.notifyOfSearch(tx, by, unseen, f.c.ID))
 	})
 	if err != nil {
 		return casework.Case{}, casework.Person{}, nil, cs.denied(ctx, d, "", err)
@@ -60,9 +60,9 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 	return f.c, p, slices.Concat(casework.Doubts(f.c, p, now.In(cs.cfg.Zone)), casework.UnclearPlace(unclear), doubles), nil
 }
 
-// stamp says who wrote the claims down, when and where. What is typed at the
+// stampClaims says who wrote the claims down, when and where. What is typed at the
 // desk was stated by somebody, unless the desk says that it is firmer or weaker.
-func (cs *Cases) stamp(claims []casework.Claim, by casework.UserID, now time.Time) []casework.Claim {
+func (cs *Cases) stampClaims(claims []casework.Claim, by casework.UserID, now time.Time) []casework.Claim {
 	claims = slices.Clone(claims)
 	for i := range claims {
 		c := &claims[i]
@@ -75,9 +75,9 @@ func (cs *Cases) stamp(claims []casework.Claim, by casework.UserID, now time.Tim
 	return claims
 }
 
-// drafted makes the case of an intake: whoever opens it leads it, if that is a
+// newCase makes the case of an intake: whoever opens it leads it, if that is a
 // social worker and nobody else was named.
-func (cs *Cases) drafted(by casework.Actor, in casework.Intake) casework.Case {
+func (cs *Cases) newCase(by casework.Actor, in casework.Intake) casework.Case {
 	c := in.Case()
 	c.ID, c.Handle, c.By = casework.CaseID(cs.cfg.NewID()), cs.cfg.NewID(), by.User
 	if c.Lead == "" && slices.Contains(by.Roles, casework.Worker) {
@@ -89,7 +89,7 @@ func (cs *Cases) drafted(by casework.Actor, in casework.Intake) casework.Case {
 
 // enrol makes the person of a new case, or adds the case to a person who is
 // registered here already.
-func (f *file) enrol(by casework.Actor, in casework.Intake) (casework.Person, error) {
+func (f *caseTx) enrol(by casework.Actor, in casework.Intake) (casework.Person, error) {
 	if in.Again != "" {
 		return f.enrolAgain(by, in)
 	}
@@ -102,7 +102,7 @@ func (f *file) enrol(by casework.Actor, in casework.Intake) (casework.Person, er
 		Created: f.now,
 	}
 	if in.Mother != "" {
-		mother, err := f.found(f.tx, by, in.Mother)
+		mother, err := f.findableCase(f.tx, by, in.Mother)
 		if err != nil {
 			return p, err
 		}
@@ -116,8 +116,8 @@ func (f *file) enrol(by casework.Actor, in casework.Intake) (casework.Person, er
 // the same colleague leads both. Else the person is somebody new, known by what was
 // typed; the two records are joined, as by says they are one, and nothing of the one
 // shows in the other. Whoever leads the former case is told either way.
-func (f *file) enrolAgain(by casework.Actor, in casework.Intake) (casework.Person, error) {
-	former, err := f.found(f.tx, by, in.Again)
+func (f *caseTx) enrolAgain(by casework.Actor, in casework.Intake) (casework.Person, error) {
+	former, err := f.findableCase(f.tx, by, in.Again)
 	if err != nil {
 		return casework.Person{}, err
 	}
@@ -153,7 +153,7 @@ func (f *file) enrolAgain(by casework.Actor, in casework.Intake) (casework.Perso
 }
 
 // enrolBeside makes a record of its own for a person who is registered here.
-func (f *file) enrolBeside(in casework.Intake, former casework.Case) (casework.Person, error) {
+func (f *caseTx) enrolBeside(in casework.Intake, former casework.Case) (casework.Person, error) {
 	p := casework.Person{
 		ID:      casework.PersonID(f.cfg.NewID()),
 		Claims:  in.Claims,
@@ -173,8 +173,8 @@ func (f *file) enrolBeside(in casework.Intake, former casework.Case) (casework.P
 }
 
 // tellAgain leaves a line in the trail of a former case, and notifies its lead.
-func (f *file) tellAgain(by casework.Actor, former casework.Case) error {
-	if err := f.record(f.tx, deed{by, casework.Register, ofEpisode}, former.ID, former.Person); err != nil || f.cfg.Tell == nil {
+func (f *caseTx) tellAgain(by casework.Actor, former casework.Case) error {
+	if err := f.record(f.tx, auditEntry{by, casework.Register, ofEpisode}, former.ID, former.Person); err != nil || f.cfg.Tell == nil {
 		return err
 	}
 	return f.cfg.Tell(f.tx, former, access.Notice{
@@ -186,9 +186,9 @@ func (f *file) tellAgain(by casework.Actor, former casework.Case) error {
 	}, by.User)
 }
 
-// found returns a case that by may find. Any other case gives the same error as one that does not
+// findableCase returns a case that by may find. Any other case gives the same error as one that does not
 // exist.
-func (cs *Cases) found(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Case, error) {
+func (cs *Cases) findableCase(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Case, error) {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return c, err
@@ -200,8 +200,8 @@ func (cs *Cases) found(tx casework.Tx, by casework.Actor, id casework.CaseID) (c
 	return c, err
 }
 
-// led refuses a new worker of the case who cannot work with it.
-func (f *file) led() error {
+// checkNewLead refuses a new worker of the case who cannot work with it.
+func (f *caseTx) checkNewLead() error {
 	if f.c.Lead == f.was.Lead {
 		return nil
 	}
@@ -212,7 +212,7 @@ func (f *file) led() error {
 // Entrust gives a case that is here or on its way to a worker, as somebody said with a
 // step of the handoff that brings it. The caller has asked the gate.
 func (cs *Cases) Entrust(tx casework.Tx, by casework.UserID, id casework.CaseID, worker casework.UserID) error {
-	f, err := cs.file(tx, id, by)
+	f, err := cs.loadCase(tx, id, by)
 	if err != nil || f.c.Lead == worker {
 		return err
 	}
@@ -232,7 +232,7 @@ func (cs *Cases) Entrust(tx casework.Tx, by casework.UserID, id casework.CaseID,
 // The error is Conflict if somebody looks after it by now, Invalid with the field
 // "worker", Forbidden or NotFound, or that of Edit if the case is closed or elsewhere.
 func (cs *Cases) GiveWorker(ctx context.Context, by casework.Actor, id casework.CaseID, worker casework.UserID) error {
-	return cs.write(ctx, deed{by, casework.Entrust, ofCase}, id, func(f *file) error {
+	return cs.write(ctx, auditEntry{by, casework.Entrust, ofCase}, id, func(f *caseTx) error {
 		has, faults, err := casework.MayWork(f.tx, "lead", f.c.Lead, true)
 		switch {
 		case err != nil:
@@ -251,13 +251,13 @@ func (cs *Cases) GiveWorker(ctx context.Context, by casework.Actor, id casework.
 	})
 }
 
-// begin gives a new case its numbers and writes it.
-func (f *file) begin() error {
-	if err := casework.Faulty(lives("at", f.day(f.c.Opened), *f.p)...); err != nil {
+// saveNew gives a new case its numbers and writes it.
+func (f *caseTx) saveNew() error {
+	if err := casework.Faulty(beforeBirthFaults("at", f.day(f.c.Opened), *f.p)...); err != nil {
 		return err
 	}
-	f.c.Clock = f.c.Opened.Equal(f.now) && f.strayed()
-	if err := f.led(); err != nil {
+	f.c.Clock = f.c.Opened.Equal(f.now) && f.clockIsWrong()
+	if err := f.checkNewLead(); err != nil {
 		return err
 	}
 	if err := f.number(); err != nil {
@@ -269,9 +269,9 @@ func (f *file) begin() error {
 	return f.save(true)
 }
 
-// doubles asks the index who the person of an intake may be already. It tells of those
+// doubleWarnings asks the index who the person of an intake may be already. It tells of those
 // whom by may find, and returns the cases of the others.
-func (cs *Cases) doubles(by casework.Actor, in casework.Intake) (told []casework.Warning, unseen []casework.Case) {
+func (cs *Cases) doubleWarnings(by casework.Actor, in casework.Intake) (told []casework.Warning, unseen []casework.Case) {
 	if !cs.isReady() {
 		if in.Again != "" {
 			return nil, nil
@@ -285,14 +285,14 @@ func (cs *Cases) doubles(by casework.Actor, in casework.Intake) (told []casework
 	matches := cs.cfg.Index.Doubles(casework.Person{Claims: in.Claims}, 4*maxDoubles)
 	var may []casework.CaseID
 	err := cs.cfg.Store.View(func(tx casework.Tx) error {
-		doubles, err := cs.known(tx, by, matches)
+		doubles, err := cs.visibleDoubles(tx, by, matches)
 		if err != nil {
 			return err
 		}
 		for _, d := range doubles[:min(len(doubles), maxDoubles)] {
 			may = append(may, d.Card.ID)
 		}
-		unseen, err = cs.unseen(tx, by, matches)
+		unseen, err = cs.hiddenMatches(tx, by, matches)
 		return err
 	})
 	if err != nil {

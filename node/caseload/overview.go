@@ -20,13 +20,13 @@ type Overview struct {
 	Likely    int             `json:"likely,omitempty" doc:"For a case from another balai: how many here are likely of the same person and not decided about"`
 
 	Held        string            `json:"held,omitempty" doc:"Why only addenda are possible now, though the case is open here"`
-	May         []casework.Action `json:"may,omitempty"` // what the reader may do to it, of OnCase
+	May         []casework.Action `json:"may,omitempty"` // what the reader may do to it, of caseActions
 	Agreed      bool              `json:"agreed"`        // there is an agreement
 	Beneficiary bool              `json:"beneficiary,omitempty" doc:"The person is or was a beneficiary (PM), not only a prospective one"`
 }
 
-// OnCase are the actions that a page of a case offers.
-var OnCase = []casework.Action{casework.WriteCase, casework.AddToCase, casework.Assign, casework.PrepareOffer, casework.Offer, casework.Export, casework.ReadAudit}
+// caseActions are the actions that a page of a case offers.
+var caseActions = []casework.Action{casework.WriteCase, casework.AddToCase, casework.Assign, casework.PrepareOffer, casework.Offer, casework.Export, casework.ReadAudit}
 
 // Editable reports whether more than addenda is possible now.
 func (o Overview) Editable() bool { return o.Case.Editable() == nil && o.Held == "" }

@@ -36,7 +36,7 @@ func (cs *Cases) Export(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	if b.Filled, err = filledForms(tx, id); err != nil {
 		return b, err
 	}
-	if b.Care, err = CareOf(tx, id); err != nil {
+	if b.Care, err = careOf(tx, id); err != nil {
 		return b, err
 	}
 	b.Letters, err = signedLetters(tx, id)

@@ -8,8 +8,8 @@ import (
 	"serasi/node/casework/forms"
 )
 
-// SectionProgrammes is the section of form F1 that asks for social programmes.
-const SectionProgrammes = "program"
+// sectionProgrammes is the section of form F1 that asks for social programmes.
+const sectionProgrammes = "program"
 
 // programmeFields are its fields by the programme they ask for.
 var programmeFields = []struct{ field, code string }{
@@ -25,9 +25,9 @@ var toldStates = map[string]string{
 	"terdaftar": "diakui",
 }
 
-// ProgrammesTold returns what the answers of form F1 say of social programmes, so that
+// programmesFromAnswers returns what the answers of form F1 say of social programmes, so that
 // nobody has to be asked again. day is when they were given.
-func ProgrammesTold(answers forms.Values, day casework.Day) (out []care.Programme) {
+func programmesFromAnswers(answers forms.Values, day casework.Day) (out []care.Programme) {
 	for _, p := range programmeFields {
 		state, said := toldStates[answers.One(p.field)]
 		if !said {

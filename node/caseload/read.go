@@ -34,12 +34,12 @@ func limitOf(n int) (int, error) {
 // where it went, when, and whom to call. The error is NotFound or Forbidden.
 func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID) (Overview, error) {
 	var o Overview
-	d, err := cs.seeing(by, id, ofCase)
+	d, err := cs.readOrFollowUp(by, id, ofCase)
 	if err != nil {
 		return o, err
 	}
 	err = cs.read(ctx, d, id, func(tx casework.Tx, c casework.Case) (err error) {
-		if err := cs.standing(tx, by, c, &o); err != nil || d.act == casework.FollowUp {
+		if err := cs.fillOutline(tx, by, c, &o); err != nil || d.act == casework.FollowUp {
 			return err
 		}
 		o.Case, o.Initials = c, ""
@@ -48,16 +48,16 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 				return err
 			}
 		}
-		if err := cs.lets(c); err != nil && c.State == casework.Open {
+		if err := cs.ledgerAllows(c); err != nil && c.State == casework.Open {
 			_, o.Held = casework.Explain(err)
 		}
 		if o.Person, err = casework.PersonFor(tx, cs.cfg.Gate, by, c); err != nil {
 			return err
 		}
-		if o.Also, err = cs.also(tx, by, c, o.Person); err != nil {
+		if o.Also, err = cs.relatedCards(tx, by, c, o.Person); err != nil {
 			return err
 		}
-		if o.Likely, err = cs.likelyFor(tx, by, c); err != nil {
+		if o.Likely, err = cs.countLikelyDoubles(tx, by, c); err != nil {
 			return err
 		}
 		for _, part := range []struct {
@@ -79,10 +79,10 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 	return zeroOnError(o, err)
 }
 
-// seeing is how by looks at a case: by reading it, or, if another balai has it and
+// readOrFollowUp is how by looks at a case: by reading it, or, if another balai has it and
 // it is not open to them, by following up what is left.
-func (cs *Cases) seeing(by casework.Actor, id casework.CaseID, what string) (deed, error) {
-	d := deed{by, casework.ReadCase, what}
+func (cs *Cases) readOrFollowUp(by casework.Actor, id casework.CaseID, what string) (auditEntry, error) {
+	d := auditEntry{by, casework.ReadCase, what}
 	err := cs.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
 		if err != nil || c.State != casework.HandedOver {
@@ -96,16 +96,16 @@ func (cs *Cases) seeing(by casework.Actor, id casework.CaseID, what string) (dee
 	return d, err
 }
 
-// standing puts into o how a case stands and what by may do with it, and nothing
+// fillOutline puts into o how a case stands and what by may do with it, and nothing
 // of what it holds.
-func (cs *Cases) standing(tx casework.Tx, by casework.Actor, c casework.Case, o *Overview) error {
+func (cs *Cases) fillOutline(tx casework.Tx, by casework.Actor, c casework.Case, o *Overview) error {
 	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return err
 	}
 	o.Case, o.Initials = c.Outline(), p.Initials()
-	for _, act := range OnCase {
-		switch err := cs.cfg.Gate.Check(tx, proven(by), act, &c); {
+	for _, act := range caseActions {
+		switch err := cs.cfg.Gate.Check(tx, withStepUp(by), act, &c); {
 		case err == nil:
 			o.May = append(o.May, act)
 		case !errors.Is(err, casework.Forbidden):
@@ -121,9 +121,9 @@ func (cs *Cases) standing(tx casework.Tx, by casework.Actor, c casework.Case, o 
 	return nil
 }
 
-// proven returns by as after a step-up: a page offers what that would allow, and asks for the
+// withStepUp returns by as after a step-up: a page offers what that would allow, and asks for the
 // proof when somebody chooses it.
-func proven(by casework.Actor) casework.Actor {
+func withStepUp(by casework.Actor) casework.Actor {
 	by.StepUp = true
 	return by
 }
@@ -131,7 +131,7 @@ func proven(by casework.Actor) casework.Actor {
 // Notes returns a page of the notes of a case, newest first. Of a case that was handed over it
 // returns only the addenda written here, without their text but with the balai that received them.
 func (cs *Cases) Notes(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Note], error) {
-	d, err := cs.seeing(by, id, ofNotes)
+	d, err := cs.readOrFollowUp(by, id, ofNotes)
 	if err != nil {
 		return casework.Page[casework.Note]{}, err
 	}
@@ -149,7 +149,7 @@ func (cs *Cases) Notes(ctx context.Context, by casework.Actor, id casework.CaseI
 
 // Documents returns a page of the documents of a case, newest first.
 func (cs *Cases) Documents(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Document], error) {
-	return pageOf(ctx, cs, deed{by, casework.ReadCase, ofDocuments}, id, cursor, limit, func(tx casework.Tx) ([]sorted[casework.Document], error) {
+	return pageOf(ctx, cs, auditEntry{by, casework.ReadCase, ofDocuments}, id, cursor, limit, func(tx casework.Tx) ([]sorted[casework.Document], error) {
 		list, err := casework.RowsOf[casework.Document](tx, table.Documents, id)
 		return sortable(list, func(d casework.Document) (time.Time, string) { return d.At, string(d.ID) }), err
 	})
@@ -160,7 +160,7 @@ func (cs *Cases) Documents(ctx context.Context, by casework.Actor, id casework.C
 // withdrawn.
 func (cs *Cases) Consents(ctx context.Context, by casework.Actor, id casework.CaseID) ([]casework.Consent, error) {
 	var list []casework.Consent
-	d, err := cs.seeing(by, id, ofConsents)
+	d, err := cs.readOrFollowUp(by, id, ofConsents)
 	if err != nil {
 		return nil, err
 	}
@@ -184,7 +184,7 @@ func (cs *Cases) Consents(ctx context.Context, by casework.Actor, id casework.Ca
 // OpenDocument returns a document and its content, which the caller closes.
 func (cs *Cases) OpenDocument(ctx context.Context, by casework.Actor, id casework.CaseID, doc casework.DocumentID) (casework.Document, io.ReadCloser, error) {
 	var d casework.Document
-	err := cs.readPart(ctx, deed{by, casework.ReadCase, ofContent}, id, doc, func(tx casework.Tx, _ casework.Case) error {
+	err := cs.readPart(ctx, auditEntry{by, casework.ReadCase, ofContent}, id, doc, func(tx casework.Tx, _ casework.Case) error {
 		found, err := tx.Get(table.Documents, string(id), string(doc), &d)
 		if err == nil && !found {
 			err = casework.NotFound.Because("there is no such document")
@@ -207,7 +207,7 @@ func (cs *Cases) History(ctx context.Context, by casework.Actor, id casework.Cas
 	if kind != "" && !slices.Contains(MomentKinds, kind) {
 		return casework.Page[Moment]{}, casework.Faulty(casework.Fault{Field: "kind", Words: "is not in the list"})
 	}
-	return pageOf(ctx, cs, deed{by, casework.ReadCase, ofTimeline}, id, cursor, limit, func(tx casework.Tx) ([]sorted[Moment], error) {
+	return pageOf(ctx, cs, auditEntry{by, casework.ReadCase, ofTimeline}, id, cursor, limit, func(tx casework.Tx) ([]sorted[Moment], error) {
 		all, err := cs.moments(tx, by, id)
 		return slices.DeleteFunc(all, func(m sorted[Moment]) bool { return kind != "" && m.row.Kind() != kind }), err
 	})
@@ -245,7 +245,7 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, id casework.CaseID) 
 		}
 		add(string(s.Sheet.ID), Moment{At: at, Sheet: &s})
 	}
-	care, err7 := CareOf(tx, id)
+	care, err7 := careOf(tx, id)
 	for _, m := range care.Moments(cs.cfg.Zone) {
 		add(m.What+string(m.ID), Moment{At: m.At, Care: &m})
 	}
@@ -271,7 +271,7 @@ func (cs *Cases) WhoLooked(ctx context.Context, by casework.Actor, id casework.C
 	if err != nil {
 		return page, err
 	}
-	err = cs.read(ctx, deed{by, casework.ReadAudit, ofTrail}, id, func(casework.Tx, casework.Case) error { return nil })
+	err = cs.read(ctx, auditEntry{by, casework.ReadAudit, ofTrail}, id, func(casework.Tx, casework.Case) error { return nil })
 	if err != nil {
 		return page, err
 	}
@@ -302,7 +302,7 @@ func (s sorted[T]) mark() string {
 
 // pageOf reads one page of the rows of a case. The cursor is the place of the
 // last row given, so rows that come meanwhile move nothing.
-func pageOf[T any](ctx context.Context, cs *Cases, d deed, id casework.CaseID, cursor string, limit int, all func(casework.Tx) ([]sorted[T], error)) (casework.Page[T], error) {
+func pageOf[T any](ctx context.Context, cs *Cases, d auditEntry, id casework.CaseID, cursor string, limit int, all func(casework.Tx) ([]sorted[T], error)) (casework.Page[T], error) {
 	limit, err := limitOf(limit)
 	if err != nil {
 		return casework.Page[T]{}, err

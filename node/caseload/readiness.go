@@ -14,7 +14,7 @@ import (
 // may follow. The error is NotFound or Forbidden.
 func (fs *Forms) Readiness(ctx context.Context, by casework.Actor, id casework.CaseID) (forms.Readiness, error) {
 	var out forms.Readiness
-	err := fs.cs.read(ctx, deed{by, casework.ReadCase, ofReadiness}, id, func(tx casework.Tx, c casework.Case) error {
+	err := fs.cs.read(ctx, auditEntry{by, casework.ReadCase, ofReadiness}, id, func(tx casework.Tx, c casework.Case) error {
 		reached, err := fs.cs.milestones(tx, c)
 		if err != nil {
 			return err
@@ -101,7 +101,7 @@ func milestonesOfForms(tx casework.Tx, id casework.CaseID, m map[forms.Milestone
 
 // milestonesOfCare looks at the plan and what came of it.
 func milestonesOfCare(tx casework.Tx, id casework.CaseID, m map[forms.Milestone]bool) error {
-	records, err := CareOf(tx, id)
+	records, err := careOf(tx, id)
 	if err != nil {
 		return err
 	}

@@ -14,8 +14,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// beat is how many cases pass between two calls of progress.
-const beat = 1000
+// progressEvery is how many cases pass between two calls of progress.
+const progressEvery = 1000
 
 func (cs *Cases) isReady() bool {
 	cs.freshMu.Lock()
@@ -44,14 +44,14 @@ func (cs *Cases) reindex(e casework.Entry) {
 func (cs *Cases) Rebuild(ctx context.Context, progress func(done int)) error {
 	cs.rebuildMu.Lock()
 	defer cs.rebuildMu.Unlock()
-	cs.watch(true)
-	defer cs.watch(false)
+	cs.trackChanges(true)
+	defer cs.trackChanges(false)
 	if progress == nil {
 		progress = func(int) {}
 	}
 	done := 0
 	lost, err := cs.loadAll(func() error {
-		if done++; done%beat == 0 {
+		if done++; done%progressEvery == 0 {
 			progress(done)
 		}
 		return ctx.Err()
@@ -66,7 +66,7 @@ func (cs *Cases) Rebuild(ctx context.Context, progress func(done int)) error {
 			cs.waits.Stale()             // earlier answers may have missed doubles
 			return cs.waits.Refresh(ctx) // so that the first request for tasks need not wait
 		}
-		err = cs.again(ids)
+		err = cs.reindexStored(ids)
 	}
 	return fmt.Errorf("rebuild the index: %w", err)
 }
@@ -85,16 +85,16 @@ func (cs *Cases) inShares(f func(tx casework.Tx, mine func(owner string) bool) e
 	return errors.Join(faults...)
 }
 
-// read is one case as a reader found it: what goes into the index, or why it
+// loadedCase is one case as a reader found it: what goes into the index, or why it
 // does not open.
-type read struct {
+type loadedCase struct {
 	entry casework.Entry
 	err   error
 }
 
 // loadAll loads every case that opens; each is called after each one.
 func (cs *Cases) loadAll(each func() error) (lost, err error) {
-	cases, enough := make(chan []read, 4), make(chan struct{})
+	cases, enough := make(chan []loadedCase, 4), make(chan struct{})
 	var readErr error
 	go func() {
 		defer close(cases)
@@ -125,13 +125,13 @@ func (cs *Cases) loadAll(each func() error) (lost, err error) {
 }
 
 // readShare reads the cases that mine selects, until enough is closed.
-func readShare(tx casework.Tx, mine func(owner string) bool, to chan<- []read, enough <-chan struct{}) error {
+func readShare(tx casework.Tx, mine func(owner string) bool, to chan<- []loadedCase, enough <-chan struct{}) error {
 	const most = 256
-	batch := make([]read, 0, most)
+	batch := make([]loadedCase, 0, most)
 	pass := func() bool {
 		select {
 		case to <- batch:
-			batch = make([]read, 0, most)
+			batch = make([]loadedCase, 0, most)
 			return true
 		case <-enough:
 			return false
@@ -142,7 +142,7 @@ func readShare(tx casework.Tx, mine func(owner string) bool, to chan<- []read, e
 			return true, nil
 		}
 		var c casework.Case
-		var r read
+		var r loadedCase
 		if r.err = decode(&c); r.err == nil {
 			var p casework.Person
 			if p, r.err = casework.PersonOf(tx, c); r.err == nil {
@@ -156,8 +156,8 @@ func readShare(tx casework.Tx, mine func(owner string) bool, to chan<- []read, e
 	return err
 }
 
-// watch starts or ends the tracking of changed cases.
-func (cs *Cases) watch(on bool) {
+// trackChanges starts or ends the tracking of changed cases.
+func (cs *Cases) trackChanges(on bool) {
 	cs.freshMu.Lock()
 	defer cs.freshMu.Unlock()
 	cs.fresh = nil
@@ -180,8 +180,8 @@ func (cs *Cases) changedMeanwhile() []casework.CaseID {
 	return ids
 }
 
-// again indexes cases as they are stored now.
-func (cs *Cases) again(ids []casework.CaseID) error {
+// reindexStored indexes cases as they are stored now.
+func (cs *Cases) reindexStored(ids []casework.CaseID) error {
 	return cs.cfg.Store.View(func(tx casework.Tx) error {
 		for _, id := range ids {
 			c, err := casework.CaseOf(tx, id)

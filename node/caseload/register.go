@@ -88,11 +88,11 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration
 	}
 	var unclear bool // of what all have in common
 	r.Claims, unclear = casework.AsWritten(r.Claims)
-	r.Claims = cs.stamp(r.Claims, by.User, now)
+	r.Claims = cs.stampClaims(r.Claims, by.User, now)
 	unclearOf := make([]bool, len(r.People))
 	for i := range r.People {
 		r.People[i].Claims, unclearOf[i] = casework.AsWritten(r.People[i].Claims)
-		r.People[i].Claims = cs.stamp(r.People[i].Claims, by.User, now)
+		r.People[i].Claims = cs.stampClaims(r.People[i].Claims, by.User, now)
 	}
 	faults := append(r.Check(casework.Listed(r.At.In(cs.cfg.Zone))), futureTimeFaults(r.At, now)...)
 	faults = append(faults, casework.CheckBirths("claims", r.Claims, cs.day(now))...)
@@ -105,10 +105,10 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration
 	intakes := r.Intakes()
 	doubles, unseen := make([][]casework.Warning, len(intakes)), make([][]casework.Case, len(intakes))
 	for i, in := range intakes {
-		doubles[i], unseen[i] = cs.doubles(by, in)
+		doubles[i], unseen[i] = cs.doubleWarnings(by, in)
 	}
 	var out []Registered
-	d := deed{by, casework.Register, ofCase}
+	d := auditEntry{by, casework.Register, ofCase}
 	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
 			return err
@@ -119,18 +119,18 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration
 		}
 		out = nil
 		for i, in := range intakes {
-			f := &file{Cases: cs, tx: tx, by: by.User, c: cs.drafted(by, in), now: now}
+			f := &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: now}
 			p, err := f.enrol(by, in)
 			if err != nil {
 				return err
 			}
-			if err := f.begin(); err != nil {
+			if err := f.saveNew(); err != nil {
 				return err
 			}
 			if err := f.intake(form, r.Answers); err != nil {
 				return err
 			}
-			if err := errors.Join(cs.record(tx, d, f.c.ID, p.ID), cs.tellAsked(tx, by, unseen[i], f.c.ID)); err != nil {
+			if err := errors.Join(cs.record(tx, d, f.c.ID, p.ID), cs.notifyOfSearch(tx, by, unseen[i], f.c.ID)); err != nil {
 				return err
 			}
 			out = append(out, Registered{Case: f.c, Person: p})
@@ -172,15 +172,15 @@ func (fs *Forms) intakeForm(tx casework.Tx, r Registration) (forms.Form, error) 
 }
 
 // programmes keeps what form F1 says of social programmes, unless more is known of them.
-func (f *file) programmes(form forms.Form, section string, answers forms.Values) error {
-	if form.Code != forms.Intake || section != SectionProgrammes {
+func (f *caseTx) programmes(form forms.Form, section string, answers forms.Values) error {
+	if form.Code != forms.Intake || section != sectionProgrammes {
 		return nil
 	}
 	known, err := records[care.Programme](f.tx, table.Programmes, f.c.ID)
 	if err != nil {
 		return err
 	}
-	for _, p := range ProgrammesTold(answers, f.day(f.now)) {
+	for _, p := range programmesFromAnswers(answers, f.day(f.now)) {
 		if slices.ContainsFunc(known, func(r care.Record[care.Programme]) bool { return r.Data.Code == p.Code }) {
 			continue
 		}
@@ -193,7 +193,7 @@ func (f *file) programmes(form forms.Form, section string, answers forms.Values)
 }
 
 // intake writes the answers of the registration as a sheet of the new case.
-func (f *file) intake(form forms.Form, answers map[string]forms.Values) error {
+func (f *caseTx) intake(form forms.Form, answers map[string]forms.Values) error {
 	if form.Code == "" {
 		return nil
 	}

@@ -15,7 +15,7 @@ const withdrawalDays = 3
 
 // tellOfWithdrawal sees to it that whoever got data under c is told. On the way
 // to the same balai the withdrawal goes along as an addendum.
-func (f *file) tellOfWithdrawal(c casework.Consent) error {
+func (f *caseTx) tellOfWithdrawal(c casework.Consent) error {
 	to := string(c.Recipient) + c.Partner
 	if c.Scope != casework.ForSharing || to == "" {
 		return nil
@@ -39,7 +39,7 @@ func (f *file) tellOfWithdrawal(c casework.Consent) error {
 
 // holdsData reports whether a balai is told by a transfer that is under way, and
 // whether it holds data of the case at all.
-func (f *file) holdsData(balai casework.BalaiCode) (told, holds bool, err error) {
+func (f *caseTx) holdsData(balai casework.BalaiCode) (told, holds bool, err error) {
 	if balai == "" {
 		return false, false, nil
 	}

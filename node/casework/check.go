@@ -74,16 +74,16 @@ func (f *Checker) Text(field, s string, limit int) {
 		f.Addf(field, "has %d characters; at most %d are possible", n, limit)
 	}
 	bad := func(r rune) bool {
-		return unicode.IsControl(r) && (limit != MaxText || r != '\n' && r != '\t' && r != '\r') || isTurn(r)
+		return unicode.IsControl(r) && (limit != MaxText || r != '\n' && r != '\t' && r != '\r') || isBidiControl(r)
 	}
 	if strings.IndexFunc(s, bad) >= 0 {
 		f.Addf(field, "has a control character")
 	}
 }
 
-// isTurn reports the marks that turn the reading direction: they make a text
+// isBidiControl reports the marks that turn the reading direction: they make a text
 // look like another one on the screen.
-func isTurn(r rune) bool {
+func isBidiControl(r rune) bool {
 	return r >= 0x202A && r <= 0x202E || r >= 0x2066 && r <= 0x2069
 }
 
@@ -234,7 +234,7 @@ func (f *Checker) Prose(field, text string, limit int, needed bool) {
 		f.Addf(field, "has %d characters; at most %d are possible", n, limit)
 	}
 	if strings.IndexFunc(text, func(r rune) bool {
-		return unicode.IsControl(r) && r != '\n' && r != '\t' && r != '\r' || isTurn(r)
+		return unicode.IsControl(r) && r != '\n' && r != '\t' && r != '\r' || isBidiControl(r)
 	}) >= 0 {
 		f.Addf(field, "has a control character")
 	}

@@ -28,11 +28,11 @@ func (c Claim) Check() []Fault {
 		return f
 	}
 	f.Need("value", c.Value, MaxValue)
-	f.value(c)
+	f.claimValue(c)
 	return f
 }
 
-func (f *Checker) value(c Claim) {
+func (f *Checker) claimValue(c Claim) {
 	switch c.Kind {
 	case ClaimNIK, ClaimKK:
 		f.digits(c.Value, 16)

@@ -104,7 +104,7 @@ func (n NIK) Doubts(f Facts) []Warning {
 	if n[12:] == "0000" {
 		warn("nik serial", "the NIK ends in 0000; a spreadsheet may have rounded it")
 	}
-	if !everProvince(string(n[:2])) { // kabupaten have been divided too often to check them
+	if !isNIKProvince(string(n[:2])) { // kabupaten have been divided too often to check them
 		warn("nik region", "the region at the start of the NIK is in no list, current or historic")
 	}
 	if b, err := ParseBorn(f.Born); err == nil && !slices.ContainsFunc(n.births(), b.holds) {
@@ -116,9 +116,9 @@ func (n NIK) Doubts(f Facts) []Warning {
 	return out
 }
 
-// everProvince reports whether NIKs may begin with these digits: a province, or
+// isNIKProvince reports whether NIKs may begin with these digits: a province, or
 // Timor Timur (54), where people were registered until 1999.
-func everProvince(code string) bool {
+func isNIKProvince(code string) bool {
 	_, known := regionOf(code)
 	return known || code == "54"
 }

@@ -159,7 +159,7 @@ func regionsNamed(text string) []Region {
 	for _, size := range []int{5, 2, 8} {
 		var found []Region
 		for _, r := range regions() {
-			if len(r.Code) == size && r.key == key && fitsTitle(r, name) && (!within || size > 2 && lies(r, far)) {
+			if len(r.Code) == size && r.key == key && fitsTitle(r, name) && (!within || size > 2 && liesWithin(r, far)) {
 				found = append(found, r)
 			}
 		}
@@ -178,8 +178,8 @@ func fitsTitle(r Region, typed string) bool {
 		strings.HasPrefix(r.Name, "Kota ") == strings.HasPrefix(typed, "kota ")
 }
 
-// lies reports whether r lies in a region with that key.
-func lies(r Region, key string) bool {
+// liesWithin reports whether r lies in a region with that key.
+func liesWithin(r Region, key string) bool {
 	for size := len(r.Code) - 3; size >= 2; size -= 3 {
 		if around, known := regionOf(r.Code[:size]); known && around.key == key {
 			return true

@@ -11,7 +11,7 @@ import (
 // nobody sees: they are dropped, and a soft break of lines becomes a line if s has
 // lines, else a blank. What a script needs within its words stays.
 func Typed(s string) string {
-	if strings.IndexFunc(s, unseen) < 0 || !utf8.ValidString(s) {
+	if strings.IndexFunc(s, isInvisible) < 0 || !utf8.ValidString(s) {
 		return s
 	}
 	soft := ' '
@@ -22,26 +22,26 @@ func Typed(s string) string {
 	var last rune // that has a shape of its own
 	for _, r := range s {
 		switch {
-		case isSoft(r):
+		case isSoftBreak(r):
 			b.WriteRune(soft)
-		case isJoiner(r) && joins(last), !unseen(r):
+		case isJoiner(r) && joins(last), !isInvisible(r):
 			b.WriteRune(r)
 		}
-		if !unseen(r) && !unicode.Is(unicode.Inherited, r) {
+		if !isInvisible(r) && !unicode.Is(unicode.Inherited, r) {
 			last = r
 		}
 	}
 	return b.String()
 }
 
-// unseen reports whether r may have to go: a mark for direction or joining, a blank
+// isInvisible reports whether r may have to go: a mark for direction or joining, a blank
 // without width, a place to hyphenate, or a soft break.
-func unseen(r rune) bool {
-	return r == 0xAD || r == 0x61C || r >= 0x200B && r <= 0x200F || r >= 0x2060 && r <= 0x2064 || r == 0xFEFF || isTurn(r) || isSoft(r)
+func isInvisible(r rune) bool {
+	return r == 0xAD || r == 0x61C || r >= 0x200B && r <= 0x200F || r >= 0x2060 && r <= 0x2064 || r == 0xFEFF || isBidiControl(r) || isSoftBreak(r)
 }
 
-// isSoft reports a break of lines that is no new line. Word writes the first.
-func isSoft(r rune) bool {
+// isSoftBreak reports a break of lines that is no new line. Word writes the first.
+func isSoftBreak(r rune) bool {
 	return r == '\v' || r == '\f' || r == 0x85 || r == 0x2028 || r == 0x2029
 }
 
@@ -67,7 +67,7 @@ func Inert(s string) string {
 	}
 	var b strings.Builder
 	for begins := true; s != ""; s = s[1:] {
-		if begins && formula(s) {
+		if begins && isFormula(s) {
 			b.WriteByte('\'')
 		}
 		begins = strings.ContainsRune(",;|\t\r\n", rune(s[0]))
@@ -76,8 +76,8 @@ func Inert(s string) string {
 	return b.String()
 }
 
-// formula reports whether a cell that holds s would be run.
-func formula(s string) bool {
+// isFormula reports whether a cell that holds s would be run.
+func isFormula(s string) bool {
 	s = strings.TrimLeft(s, ` "`)
 	return s != "" && (strings.ContainsRune("=+@", rune(s[0])) || s[0] == '-' && len(s) > 1 && s[1] != ' ')
 }

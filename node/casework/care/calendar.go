@@ -14,8 +14,8 @@ var HolidayKinds = []string{national, "cuti bersama", "libur balai"}
 
 const national = "libur nasional"
 
-// MaxHolidays is how many a calendar may hold: more than fifty years of them.
-const MaxHolidays = 2000
+// maxHolidays is how many a calendar may hold: more than fifty years of them.
+const maxHolidays = 2000
 
 // A Holiday is a day on which a balai does not work.
 type Holiday struct {
@@ -77,8 +77,8 @@ var holidays = lists.Of("holidays", func(r lists.Row) Holiday {
 // Check returns what is wrong with c, except for what the node sets.
 func (c Calendar) Check() []casework.Fault {
 	var f casework.Checker
-	if n := len(c.Holidays); n > MaxHolidays {
-		f.Addf("holidays", "has %d entries; at most %d are possible", n, MaxHolidays)
+	if n := len(c.Holidays); n > maxHolidays {
+		f.Addf("holidays", "has %d entries; at most %d are possible", n, maxHolidays)
 		return f
 	}
 	seen := map[casework.Day]bool{}

@@ -38,7 +38,7 @@ func (d Discharge) Check() []casework.Fault {
 	if d.Functioning < 0 || d.Functioning > 5 {
 		f.Addf("functioning", "must be 1 to 5")
 	}
-	if !Expected(d.Reason) {
+	if !isPlannedEnding(d.Reason) {
 		f.Text("destination", d.Destination, casework.MaxValue)
 	} else {
 		f.Need("destination", d.Destination, casework.MaxValue)
@@ -60,9 +60,9 @@ func (d Discharge) Check() []casework.Fault {
 	return f
 }
 
-// Expected reports whether somebody knew that the case would end. Whoever dies or runs away leaves
+// isPlannedEnding reports whether somebody knew that the case would end. Whoever dies or runs away leaves
 // goals open and takes no papers along.
-func Expected(reason string) bool {
+func isPlannedEnding(reason string) bool {
 	return reason != "meninggal dunia" && reason != "meninggalkan balai tanpa izin"
 }
 
@@ -70,7 +70,7 @@ func Expected(reason string) bool {
 // can end as d says.
 func (d Discharge) ToClose(plan *Plan) []casework.Fault {
 	f := casework.Checker(d.Check())
-	if plan == nil || !Expected(d.Reason) {
+	if plan == nil || !isPlannedEnding(d.Reason) {
 		return f
 	}
 	open := 0

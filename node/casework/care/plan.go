@@ -23,7 +23,7 @@ var (
 
 // Limits of a plan and a conference.
 const (
-	MaxGoals  = 60
+	maxGoals  = 60
 	MaxPeople = 60
 )
 
@@ -130,8 +130,8 @@ func (p Plan) Check() []casework.Fault {
 		f.Addf("number", "must be 1 or more")
 	}
 	f.ID("conference", string(p.Conference))
-	if n := len(p.Goals); n > MaxGoals {
-		f.Addf("goals", "has %d entries; at most %d are possible", n, MaxGoals)
+	if n := len(p.Goals); n > maxGoals {
+		f.Addf("goals", "has %d entries; at most %d are possible", n, maxGoals)
 		return f
 	}
 	for i, g := range p.Goals {

@@ -15,8 +15,8 @@ var (
 	LeavingKinds = []string{"selesai", "pindah balai", "keluarga", "tanpa izin", "meninggal", "pindah kamar", "lainnya"}
 )
 
-// MaxBeds is how many beds one house may have.
-const MaxBeds = 500
+// maxBeds is how many beds one house may have.
+const maxBeds = 500
 
 // A Bed is one place to sleep.
 type Bed struct {
@@ -50,8 +50,8 @@ func (h House) Check() []casework.Fault {
 	if h.AgeMax < 0 || h.AgeMax > 130 || h.AgeMax != 0 && h.AgeMax < h.AgeMin {
 		f.Addf("ageMax", "must be 0 to 130 and not below the lower limit")
 	}
-	if n := len(h.Beds); n > MaxBeds {
-		f.Addf("beds", "has %d entries; at most %d are possible", n, MaxBeds)
+	if n := len(h.Beds); n > maxBeds {
+		f.Addf("beds", "has %d entries; at most %d are possible", n, maxBeds)
 		return f
 	}
 	seen := map[string]bool{}

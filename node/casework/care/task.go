@@ -30,7 +30,7 @@ var DueKinds = []string{DueTask, DueStage, DueConsent, DueReview, DueGoal, DueFe
 // The days after arrival on which the balai a case came from is told how it
 // goes, and the months after the end in which the person is visited.
 var (
-	FeedbackDays    = []int{14, 60}
+	feedbackDays    = []int{14, 60}
 	AftercareMonths = []int{3, 6}
 )
 
@@ -90,7 +90,7 @@ type Dossier struct {
 // Dues returns what is open in the case of d, without its name and without Late:
 // those depend on who looks and when.
 func (d Dossier) Dues(c Calendar) []Due {
-	b := dues{d: d, c: c, done: map[ID]bool{}}
+	b := dueCollector{d: d, c: c, done: map[ID]bool{}}
 	for _, r := range d.Care.Tasks {
 		if !r.Data.Done.IsZero() {
 			b.done[r.ID] = true
@@ -114,14 +114,14 @@ func (d Dossier) Dues(c Calendar) []Due {
 	return b.list
 }
 
-type dues struct {
+type dueCollector struct {
 	d    Dossier
 	c    Calendar
 	done map[ID]bool
 	list []Due
 }
 
-func (b *dues) put(x Due) {
+func (b *dueCollector) put(x Due) {
 	c := b.d.Case
 	if b.done[x.ID] || !x.Due.Valid() {
 		return
@@ -131,9 +131,9 @@ func (b *dues) put(x Due) {
 	b.list = append(b.list, x)
 }
 
-// auto adds a derived task. Its id follows from what it is about, so that marking it as done
+// addDerived adds a derived task. Its id follows from what it is about, so that marking it as done
 // affects no other task.
-func (b *dues) auto(kind string, step int, anchor string, due casework.Day, what string, who casework.UserID) {
+func (b *dueCollector) addDerived(kind string, step int, anchor string, due casework.Day, what string, who casework.UserID) {
 	b.put(Due{ID: dueID(b.d.Case, kind, anchor), Kind: kind, Step: step, What: what, Due: due, For: who})
 }
 
@@ -142,10 +142,10 @@ func dueID(c casework.Case, kind, anchor string) ID {
 	return ID(hex.EncodeToString(sum[:16]))
 }
 
-func (b *dues) dayOf(t time.Time) casework.Day { return casework.DayOf(t.In(b.d.Zone)) }
+func (b *dueCollector) dayOf(t time.Time) casework.Day { return casework.DayOf(t.In(b.d.Zone)) }
 
 // entered is when the case came to the stage it stands at, here.
-func (b *dues) entered() casework.Day {
+func (b *dueCollector) entered() casework.Day {
 	at := b.d.Case.Opened
 	for _, s := range b.d.Steps {
 		begins := s.What == casework.WasMoved || s.What == casework.WasReceived || s.What == casework.WasReopened || s.What == casework.WasOpened
@@ -156,7 +156,7 @@ func (b *dues) entered() casework.Day {
 	return b.dayOf(at)
 }
 
-func (b *dues) stage() {
+func (b *dueCollector) stage() {
 	c, from, t := b.d.Case, b.entered(), b.c.Deadlines
 	days := 0
 	switch c.Stage {
@@ -168,7 +168,7 @@ func (b *dues) stage() {
 		case casework.Within3d:
 			due = min(due, from.Plus(3))
 		}
-		b.auto(DueStage, int(c.Stage), string(from), due, "", "")
+		b.addDerived(DueStage, int(c.Stage), string(from), due, "", "")
 		return
 	case casework.Agreement:
 		days = t.Agreement
@@ -179,12 +179,12 @@ func (b *dues) stage() {
 	default:
 		return
 	}
-	b.auto(DueStage, int(c.Stage), string(from), b.c.After(from, days), "", "")
+	b.addDerived(DueStage, int(c.Stage), string(from), b.c.After(from, days), "", "")
 }
 
 // consent is due where the work began on another ground and nobody has agreed
 // since.
-func (b *dues) consent() {
+func (b *dueCollector) consent() {
 	c := b.d.Case
 	if c.Basis != casework.ByVitalInterest {
 		return
@@ -192,13 +192,13 @@ func (b *dues) consent() {
 	agreed := slices.ContainsFunc(b.d.Consents, func(x casework.Consent) bool { return x.Scope == casework.ForProcessing && x.Withdrawn.IsZero() })
 	if !agreed {
 		from := b.dayOf(c.Opened)
-		b.auto(DueConsent, 0, string(from), b.c.After(from, b.c.Deadlines.Consent), "", "")
+		b.addDerived(DueConsent, 0, string(from), b.c.After(from, b.c.Deadlines.Consent), "", "")
 	}
 }
 
 // plan looks after the approved plan: its reviews, and the goals whose time is
 // over.
-func (b *dues) plan() {
+func (b *dueCollector) plan() {
 	c := b.d.Case
 	cur := PlanOf(b.d.Care.Plans).Current
 	if cur == nil || c.Stage != casework.Implementation && c.Stage != casework.Monitoring {
@@ -208,16 +208,16 @@ func (b *dues) plan() {
 	for _, r := range b.d.Care.Conferences {
 		last = max(last, r.Data.Day)
 	}
-	b.auto(DueReview, 0, string(last), last.Plus(b.c.Deadlines.Review), "", "")
+	b.addDerived(DueReview, 0, string(last), last.Plus(b.c.Deadlines.Review), "", "")
 	for _, g := range cur.Data.Goals {
 		if g.Outcome == "" {
-			b.auto(DueGoal, 0, string(g.ID)+string(g.Until), g.Until, g.Activity, g.Lead)
+			b.addDerived(DueGoal, 0, string(g.ID)+string(g.Until), g.Until, g.Activity, g.Lead)
 		}
 	}
 }
 
 // received is the day on which the case last came from another balai, or "".
-func (b *dues) received() casework.Day {
+func (b *dueCollector) received() casework.Day {
 	var received time.Time
 	for _, s := range b.d.Steps {
 		if s.What == casework.WasReceived && s.Balai == b.d.Balai && s.At.After(received) {
@@ -232,26 +232,26 @@ func (b *dues) received() casework.Day {
 
 // double asks to look, within three days, whether the person who came is known here. A case on
 // offer takes no decision, so it is not asked then.
-func (b *dues) double() {
+func (b *dueCollector) double() {
 	if from := b.received(); b.d.Double && from != "" && b.d.Case.State == casework.Open {
-		b.auto(DueDouble, 0, string(from), from.Plus(3), "", "")
+		b.addDerived(DueDouble, 0, string(from), from.Plus(3), "", "")
 	}
 }
 
 // feedback is owed to the balai that the case came from.
-func (b *dues) feedback() {
+func (b *dueCollector) feedback() {
 	from := b.received()
 	if from == "" {
 		return
 	}
-	for _, n := range FeedbackDays {
-		b.auto(DueFeedback, n, string(from)+string(rune('a'+n)), from.Plus(n), string(b.d.Case.From), "")
+	for _, n := range feedbackDays {
+		b.addDerived(DueFeedback, n, string(from)+string(rune('a'+n)), from.Plus(n), string(b.d.Case.From), "")
 	}
 }
 
 // aftercare is due three and six months after the end, unless such a visit is
 // in the file.
-func (b *dues) aftercare() {
+func (b *dueCollector) aftercare() {
 	c := b.d.Case
 	if !NeedsAftercare(c.Reason) || c.Stage != casework.Termination || !b.served() {
 		return
@@ -260,13 +260,13 @@ func (b *dues) aftercare() {
 	for _, n := range AftercareMonths {
 		visited := slices.ContainsFunc(b.d.Care.Visits, func(r Record[Visit]) bool { return r.Data.Month == n && r.Data.Day >= from })
 		if !visited {
-			b.auto(DueAftercare, n, string(from)+string(rune('a'+n)), from.Months(n), "", "")
+			b.addDerived(DueAftercare, n, string(from)+string(rune('a'+n)), from.Months(n), "", "")
 		}
 	}
 }
 
 // served reports whether the case ended after a service, and not at intake.
-func (b *dues) served() bool {
+func (b *dueCollector) served() bool {
 	return len(b.d.Care.Discharges) > 0 || PlanOf(b.d.Care.Plans).Current != nil
 }
 

@@ -24,7 +24,7 @@ func (v Values) One(key string) string {
 
 // Shown reports whether a field is asked, given the answers so far.
 func (v Values) Shown(f Field) bool {
-	return f.When == nil || meets(f.When.Is, v[f.When.Field])
+	return f.When == nil || overlaps(f.When.Is, v[f.When.Field])
 }
 
 // Clean returns v without what is empty, said twice or not asked.
@@ -116,13 +116,13 @@ func (f Form) checkNumber(out *casework.Checker, field Field, v string) {
 	case field.Kind == FieldScale && n != float64(int(n)):
 		out.Addf(field.Key, "is not a whole number")
 	case field.Min != nil && n < *field.Min:
-		out.Addf(field.Key, "must be at least %s", plain(*field.Min))
+		out.Addf(field.Key, "must be at least %s", formatNumber(*field.Min))
 	case field.Max != nil && n > *field.Max:
-		out.Addf(field.Key, "must be at most %s", plain(*field.Max))
+		out.Addf(field.Key, "must be at most %s", formatNumber(*field.Max))
 	}
 }
 
-func plain(n float64) string { return strconv.FormatFloat(n, 'f', -1, 64) }
+func formatNumber(n float64) string { return strconv.FormatFloat(n, 'f', -1, 64) }
 
 // Missing returns the fields that must be answered and are not. "Not known yet"
 // is an answer.

@@ -40,7 +40,7 @@ func (f Form) Changes(was Form) (out []Change) {
 			out = append(out, Change{What: ChangeAdded, Section: s.Title})
 			continue
 		}
-		if !sameBut(s, old) {
+		if !sameWithoutFields(s, old) {
 			out = append(out, Change{What: ChangeChanged, Section: s.Title})
 		}
 		for _, q := range s.Fields {
@@ -66,8 +66,8 @@ func (f Form) Changes(was Form) (out []Change) {
 	return out
 }
 
-// sameBut compares two sections without their questions.
-func sameBut(a, b Section) bool {
+// sameWithoutFields compares two sections without their questions.
+func sameWithoutFields(a, b Section) bool {
 	a.Fields, b.Fields = nil, nil
 	return reflect.DeepEqual(a, b)
 }

@@ -209,7 +209,7 @@ func (w Whom) fits(f Traits) bool {
 		return true
 	}
 	known := f.Oldest > 0
-	return meets(w.Clusters, f.Clusters) || meets(w.PPKS, f.PPKS) || meets(w.Secrecy, f.Secrecy) ||
+	return overlaps(w.Clusters, f.Clusters) || overlaps(w.PPKS, f.PPKS) || overlaps(w.Secrecy, f.Secrecy) ||
 		w.Ragam && f.Ragam || known && w.Under > 0 && f.Youngest < w.Under || known && w.Over > 0 && f.Oldest >= w.Over
 }
 
@@ -217,7 +217,7 @@ func (w Whom) isZero() bool {
 	return len(w.Clusters)+len(w.PPKS)+len(w.Secrecy)+w.Under+w.Over == 0 && !w.Ragam
 }
 
-func meets[T comparable](a, b []T) bool {
+func overlaps[T comparable](a, b []T) bool {
 	return slices.ContainsFunc(a, func(v T) bool { return slices.Contains(b, v) })
 }
 

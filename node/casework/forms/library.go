@@ -34,16 +34,16 @@ const (
 
 // BuiltIn returns the forms that come with the program, by code. All callers share their sections
 // and lists: do not change them.
-func BuiltIn() []Form { return slices.Clone(ownForms()) }
+func BuiltIn() []Form { return slices.Clone(builtInForms()) }
 
 // BuiltInByRef returns a form that comes with the program.
 func BuiltInByRef(ref Ref) (Form, bool) {
-	return casework.First(ownForms(), func(f Form) bool { return f.Ref() == ref })
+	return casework.First(builtInForms(), func(f Form) bool { return f.Ref() == ref })
 }
 
-// ownForms reads the embedded forms once. They are part of the program, so a
+// builtInForms reads the embedded forms once. They are part of the program, so a
 // broken one is a broken build: it panics, and the first test that asks says so.
-var ownForms = sync.OnceValue(func() []Form {
+var builtInForms = sync.OnceValue(func() []Form {
 	names, err := fs.Glob(formFiles, "builtin/*.json")
 	if err != nil {
 		panic(err)

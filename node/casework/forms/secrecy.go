@@ -9,9 +9,9 @@ import (
 	"serasi/node/casework/table"
 )
 
-// ofChildren are the secrecy groups of children in need of special protection, by the
+// childSecrecy are the secrecy groups of children in need of special protection, by the
 // codes of form F3 (UU 35/2014, article 59).
-var ofChildren = map[string]casework.Secrecy{
+var childSecrecy = map[string]casework.Secrecy{
 	"02": casework.SecretABH,
 	"05": casework.SecretNAPZA,
 	"06": casework.SecretTPPO,
@@ -55,7 +55,7 @@ func GroupsOfAnswers(answers []Answer) (groups []casework.Secrecy) {
 	}
 	for _, a := range latest {
 		for _, code := range a.Values[protectionField] {
-			if g := ofChildren[code]; g != "" {
+			if g := childSecrecy[code]; g != "" {
 				groups = append(groups, g)
 			}
 		}
@@ -68,7 +68,7 @@ func GroupsOfAnswers(answers []Answer) (groups []casework.Secrecy) {
 // a category, whoever took c out of a group is not overruled.
 func Learnt(c casework.Case, before, now Values) casework.Case {
 	for _, code := range now[protectionField] {
-		g := ofChildren[code]
+		g := childSecrecy[code]
 		if g != "" && !slices.Contains(before[protectionField], code) && !slices.Contains(c.Secrecy, g) && !slices.Contains(c.Cleared, g) {
 			c.Secrecy = append(slices.Clone(c.Secrecy), g)
 		}

@@ -15,13 +15,13 @@ import (
 // Whoever looks for somebody whose case they may not know of finds nobody, in the same steps as if
 // there were none. The lead of that case gets a notice, and can join the two records.
 
-// reads reports whether by reads cases at all. Front desk staff do not.
-func (cs *Cases) reads(tx casework.Tx, by casework.Actor) bool {
+// readsCases reports whether by reads cases at all. Front desk staff do not.
+func (cs *Cases) readsCases(tx casework.Tx, by casework.Actor) bool {
 	return cs.cfg.Gate.Check(tx, by, casework.ReadCase, &casework.Case{Lead: by.User}) == nil
 }
 
-// unseen returns the cases of matches that by may not find.
-func (cs *Cases) unseen(tx casework.Tx, by casework.Actor, matches []Match) (list []casework.Case, err error) {
+// hiddenMatches returns the cases of matches that by may not find.
+func (cs *Cases) hiddenMatches(tx casework.Tx, by casework.Actor, matches []Match) (list []casework.Case, err error) {
 	for _, m := range matches {
 		c, err := casework.CaseOf(tx, m.Case)
 		if errors.Is(err, casework.NotFound) {
@@ -37,17 +37,17 @@ func (cs *Cases) unseen(tx casework.Tx, by casework.Actor, matches []Match) (lis
 	return list, nil
 }
 
-// recordAsked records a search, and notifies the leads of the cases that it hid from by. The trail
+// recordSearch records a search, and notifies the leads of the cases that it hid from by. The trail
 // of by must not name those cases: people read their own lines.
-func (cs *Cases) recordAsked(ctx context.Context, d deed, unseen []casework.Case) error {
+func (cs *Cases) recordSearch(ctx context.Context, d auditEntry, unseen []casework.Case) error {
 	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		return errors.Join(cs.record(tx, d, "", ""), cs.tellAsked(tx, d.by, unseen, ""))
+		return errors.Join(cs.record(tx, d, "", ""), cs.notifyOfSearch(tx, d.by, unseen, ""))
 	})
 }
 
-// tellAsked tells the leads of these cases that by searched for their people. If by opened a new
+// notifyOfSearch tells the leads of these cases that by searched for their people. If by opened a new
 // case all the same, the notice names it.
-func (cs *Cases) tellAsked(tx casework.Tx, by casework.Actor, unseen []casework.Case, opened casework.CaseID) error {
+func (cs *Cases) notifyOfSearch(tx casework.Tx, by casework.Actor, unseen []casework.Case, opened casework.CaseID) error {
 	if cs.cfg.Tell == nil {
 		return nil
 	}
@@ -60,9 +60,9 @@ func (cs *Cases) tellAsked(tx casework.Tx, by casework.Actor, unseen []casework.
 	return nil
 }
 
-// sought returns the cases hidden from by that a search clearly means: the whole name or a number
+// hiddenSearchHits returns the cases hidden from by that a search clearly means: the whole name or a number
 // matches. Their leads should not get a notice for each search for a first name.
-func (cs *Cases) sought(by casework.Actor, text string) (unseen []casework.Case, err error) {
+func (cs *Cases) hiddenSearchHits(by casework.Actor, text string) (unseen []casework.Case, err error) {
 	if text == "" || len(by.Lacks()) == 0 {
 		return nil, nil
 	}
@@ -75,7 +75,7 @@ func (cs *Cases) sought(by casework.Actor, text string) (unseen []casework.Case,
 		}
 	}
 	err = cs.cfg.Store.View(func(tx casework.Tx) error {
-		unseen, err = cs.unseen(tx, by, matches)
+		unseen, err = cs.hiddenMatches(tx, by, matches)
 		if err != nil || len(number) < shortestNumber {
 			return err
 		}

@@ -18,7 +18,7 @@ func Nearest(typed string, all []string) []string {
 	typed = strings.ToLower(strings.TrimSpace(typed))
 	for _, text := range all {
 		low := strings.ToLower(text)
-		off := apartBy(typed, low)
+		off := editDistance(typed, low)
 		if len(typed) > 2 && strings.Contains(low, typed) {
 			off = min(off, 1)
 		}
@@ -34,8 +34,8 @@ func Nearest(typed string, all []string) []string {
 	return out
 }
 
-// apartBy is how many letters must be added, taken or changed to make b of a.
-func apartBy(a, b string) int {
+// editDistance is how many letters must be added, taken or changed to make b of a.
+func editDistance(a, b string) int {
 	x, y := []rune(a), []rune(b)
 	row := make([]int, len(y)+1)
 	for j := range row {

@@ -42,14 +42,14 @@ func PersonFor(tx Tx, g Gate, by Actor, c Case) (Person, error) {
 		}
 	}
 	if len(closed) > 0 {
-		p.Claims = slices.DeleteFunc(slices.Clone(p.Claims), func(cl Claim) bool { return cl.By != by.User && !cl.with(c, closed) })
+		p.Claims = slices.DeleteFunc(slices.Clone(p.Claims), func(cl Claim) bool { return cl.By != by.User && !cl.writtenWith(c, closed) })
 	}
 	return p, nil
 }
 
-// with reports whether cl was surely written down with c and not with one of the
+// writtenWith reports whether cl was surely written down with c and not with one of the
 // others. A claim does not name its case: its author and its time tell.
-func (cl Claim) with(c Case, others []Case) bool {
+func (cl Claim) writtenWith(c Case, others []Case) bool {
 	elsewhere := slices.ContainsFunc(others, func(o Case) bool {
 		return cl.By == o.Lead || cl.By == o.By && cl.By == c.Lead || o.Opened.After(c.Opened) && !cl.At.Before(o.Opened) && cl.By != c.Lead
 	})

@@ -24,8 +24,8 @@ func futureTimeFaults(at, now time.Time) []casework.Fault {
 	return nil
 }
 
-// past returns a fault if d has not come yet: what is recorded has happened.
-func (f *file) past(field string, d casework.Day) []casework.Fault {
+// futureDayFaults returns a fault if d has not come yet: what is recorded has happened.
+func (f *caseTx) futureDayFaults(field string, d casework.Day) []casework.Fault {
 	if d.Valid() && d > f.day(f.now) {
 		return []casework.Fault{{Field: field, Words: "is in the future"}}
 	}
@@ -35,32 +35,32 @@ func (f *file) past(field string, d casework.Day) []casework.Fault {
 // today is the day it is at this balai.
 func (cs *Cases) today() casework.Day { return cs.day(cs.now()) }
 
-func dayFaults(f *file, field string, d casework.Day) []casework.Fault {
+func dayFaults(f *caseTx, field string, d casework.Day) []casework.Fault {
 	switch {
 	case d == "":
 		return []casework.Fault{{Field: field, Words: "is missing"}}
 	case !d.Valid():
 		return []casework.Fault{{Field: field, Words: "is not a day such as 2026-03-19"}}
 	}
-	return f.past(field, d)
+	return f.futureDayFaults(field, d)
 }
 
-// on sets the day of the event that f records; "" is now. People often record an event days later.
+// setEventDay sets the day of the event that f records; "" is now. People often record an event days later.
 // The day cannot be before the previous step of the case.
-func (f *file) on(day casework.Day) error {
-	faults, err := f.dated(day)
+func (f *caseTx) setEventDay(day casework.Day) error {
+	faults, err := f.tryEventDay(day)
 	return errors.Join(err, casework.Faulty(faults...))
 }
 
-// dated is setEventDay for callers that report its faults together with their own.
-func (f *file) dated(day casework.Day) ([]casework.Fault, error) {
+// tryEventDay is setEventDay for callers that report its faults together with their own.
+func (f *caseTx) tryEventDay(day casework.Day) ([]casework.Fault, error) {
 	if day == "" || day == f.day(f.now) {
 		return nil, nil
 	}
 	if faults := dayFaults(f, "day", day); len(faults) > 0 {
 		return faults, nil
 	}
-	last, err := f.last(f.c.Opened)
+	last, err := f.lastStepTime(f.c.Opened)
 	if err == nil && day < f.day(last) {
 		return []casework.Fault{{
 			Field: "day",
@@ -72,36 +72,36 @@ func (f *file) dated(day casework.Day) ([]casework.Fault, error) {
 }
 
 // onDay is a moment of day after last: noon, so that it is the same day at every balai.
-func (f *file) onDay(day casework.Day, last time.Time) time.Time {
+func (f *caseTx) onDay(day casework.Day, last time.Time) time.Time {
 	if at := day.In(f.cfg.Zone).Add(12 * time.Hour); at.After(last) {
 		return at.UTC()
 	}
 	return last.Add(time.Nanosecond).UTC()
 }
 
-// when returns the time of the event that f records.
-func (f *file) when() time.Time {
+// eventTime returns the time of the event that f records.
+func (f *caseTx) eventTime() time.Time {
 	if f.at.IsZero() {
 		return f.now
 	}
 	return f.at
 }
 
-// came dates an event of the ledger to its own day, even if this node hears of it later.
-func (f *file) came(at time.Time) error {
+// setLedgerTime dates an event of the ledger to its own day, even if this node hears of it later.
+func (f *caseTx) setLedgerTime(at time.Time) error {
 	if at.IsZero() || f.day(at) >= f.day(f.now) {
 		return nil
 	}
-	last, err := f.last(time.Time{}) // a person may come before their file
+	last, err := f.lastStepTime(time.Time{}) // a person may come before their file
 	if f.at = at.UTC(); !at.After(last) {
 		f.at = last.Add(time.Nanosecond)
 	}
 	return err
 }
 
-// last is when the case came to the point at which it stands, if that was after from.
+// lastStepTime is when the case came to the point at which it stands, if that was after from.
 // What a clock that ran ahead has written does not count.
-func (f *file) last(from time.Time) (time.Time, error) {
+func (f *caseTx) lastStepTime(from time.Time) (time.Time, error) {
 	last := from
 	if last.After(f.now) {
 		last = time.Time{}
@@ -115,11 +115,11 @@ func (f *file) last(from time.Time) (time.Time, error) {
 	return last, err
 }
 
-// strayed reports whether the node's clock is known to be wrong.
-func (cs *Cases) strayed() bool { return cs.cfg.Off != nil && cs.cfg.Off() }
+// clockIsWrong reports whether the node's clock is known to be wrong.
+func (cs *Cases) clockIsWrong() bool { return cs.cfg.Off != nil && cs.cfg.Off() }
 
-// lives returns a fault if day is before the birth of p.
-func lives(field string, day casework.Day, p casework.Person) []casework.Fault {
+// beforeBirthFaults returns a fault if day is before the birth of p.
+func beforeBirthFaults(field string, day casework.Day, p casework.Person) []casework.Fault {
 	if p.BornAfter(day) {
 		return []casework.Fault{{Field: field, Words: "is before the person was born"}}
 	}
@@ -137,14 +137,14 @@ func (cs *Cases) day(at time.Time) casework.Day { return casework.DayOf(at.In(cs
 // steps would not follow one another any more, NotFound if there is no such step of
 // this balai.
 func (cs *Cases) Redate(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, step string, day casework.Day) (casework.Case, error) {
-	return cs.change(ctx, deed{by, casework.WriteCase, ofDay}, id, version, cs.classable, func(f *file) error {
+	return cs.change(ctx, auditEntry{by, casework.WriteCase, ofDay}, id, version, cs.editableOrClosed, func(f *caseTx) error {
 		p, err := casework.PersonOf(f.tx, f.c)
 		if err != nil {
 			return err
 		}
 		faults := dayFaults(f, "day", day)
 		if len(faults) == 0 {
-			faults = lives("day", day, p)
+			faults = beforeBirthFaults("day", day, p)
 		}
 		if err := casework.Faulty(faults...); err != nil {
 			return err
@@ -155,14 +155,14 @@ func (cs *Cases) Redate(ctx context.Context, by casework.Actor, id casework.Case
 		}
 		mine := slices.DeleteFunc(all, func(s casework.Step) bool { return !s.Dated() || s.Balai != cs.cfg.Balai })
 		if step == "" {
-			return f.cameOn(day, mine)
+			return f.redateOpening(day, mine)
 		}
 		return f.redate(mine, step, day)
 	})
 }
 
-// cameOn corrects when the person came.
-func (f *file) cameOn(day casework.Day, steps []casework.Step) error {
+// redateOpening corrects when the person came.
+func (f *caseTx) redateOpening(day casework.Day, steps []casework.Step) error {
 	at := f.onDay(day, time.Time{})
 	if at.After(f.now) {
 		at = f.now
@@ -192,7 +192,7 @@ var outOfOrder = casework.Faulty(casework.Fault{
 
 // redate moves one of steps to a day: to noon, else to where it fits among the others
 // of that day.
-func (f *file) redate(steps []casework.Step, step string, day casework.Day) error {
+func (f *caseTx) redate(steps []casework.Step, step string, day casework.Day) error {
 	i := slices.IndexFunc(steps, func(s casework.Step) bool { return s.ID == step })
 	if i < 0 {
 		return casework.NotFound.Because("there is no such step whose day can be corrected here")
@@ -218,7 +218,7 @@ func (f *file) redate(steps []casework.Step, step string, day casework.Day) erro
 }
 
 // moveStep writes when a step happened, and what follows from it.
-func (f *file) moveStep(s casework.Step, at time.Time) error {
+func (f *caseTx) moveStep(s casework.Step, at time.Time) error {
 	was := s.At
 	if s.Written.IsZero() {
 		s.Written = was
@@ -234,11 +234,11 @@ func (f *file) moveStep(s casework.Step, at time.Time) error {
 		return nil
 	}
 	f.c.Ended = at
-	return f.leftOn(f.day(was), f.day(at))
+	return f.redateEnding(f.day(was), f.day(at))
 }
 
-// leftOn corrects the bed and the record of a case that ended on another day.
-func (f *file) leftOn(was, day casework.Day) error {
+// redateEnding corrects the bed and the record of a case that ended on another day.
+func (f *caseTx) redateEnding(was, day casework.Day) error {
 	stays, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
 	if err != nil {
 		return err

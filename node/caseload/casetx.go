@@ -32,15 +32,15 @@ const (
 	ofSecrecy   = "secrecy"
 )
 
-// A deed is who does what, as the gate judges it and the trail records it.
-type deed struct {
+// An auditEntry is who does what, as the gate judges it and the trail records it.
+type auditEntry struct {
 	by   casework.Actor
 	act  casework.Action
 	what string
 }
 
-// file is one case inside one transaction.
-type file struct {
+// caseTx is one case inside one transaction.
+type caseTx struct {
 	*Cases
 	tx  casework.Tx
 	by  casework.UserID // empty: the node itself
@@ -52,19 +52,19 @@ type file struct {
 	p   *casework.Person // as written in this transaction; nil: as stored
 }
 
-func (cs *Cases) file(tx casework.Tx, id casework.CaseID, by casework.UserID) (*file, error) {
+func (cs *Cases) loadCase(tx casework.Tx, id casework.CaseID, by casework.UserID) (*caseTx, error) {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return nil, err
 	}
-	return &file{Cases: cs, tx: tx, by: by, was: c, c: c, now: cs.now()}, nil
+	return &caseTx{Cases: cs, tx: tx, by: by, was: c, c: c, now: cs.now()}, nil
 }
 
 // home is the case that the person of c is stored with.
 func home(c casework.Case) casework.CaseID { return cmp.Or(c.Home, c.ID) }
 
 // putPerson writes the person of the case, and keeps it for the index entry.
-func (f *file) putPerson(p casework.Person) error {
+func (f *caseTx) putPerson(p casework.Person) error {
 	f.p = &p
 	return put(f.tx, table.Persons, home(f.c), string(p.ID), p)
 }
@@ -87,7 +87,7 @@ func count(tx casework.Tx, t table.Name, owner casework.CaseID) (int, error) {
 
 // save writes the case if anything about it changed. Version grows with the
 // case's own fields; touched says that something beside them has changed.
-func (f *file) save(touched bool) error {
+func (f *caseTx) save(touched bool) error {
 	changed := !reflect.DeepEqual(f.was, f.c)
 	if !changed && !touched {
 		return nil
@@ -117,12 +117,12 @@ func (f *file) save(touched bool) error {
 		}
 		f.p = &p
 	}
-	f.indexed(casework.EntryOf(f.c, *f.p))
+	f.indexAfterCommit(casework.EntryOf(f.c, *f.p))
 	return nil
 }
 
-// indexed tells the index, once the transaction is durable.
-func (f *file) indexed(e casework.Entry) {
+// indexAfterCommit tells the index, once the transaction is durable.
+func (f *caseTx) indexAfterCommit(e casework.Entry) {
 	f.tx.After(func() {
 		f.reindex(e)
 		f.waits.Changed(e.ID)
@@ -130,10 +130,10 @@ func (f *file) indexed(e casework.Entry) {
 }
 
 // step writes what became of the case.
-func (f *file) step(s casework.Step) error {
-	s.ID, s.Case, s.At, s.By, s.Balai, s.Stage = f.cfg.NewID(), f.c.ID, f.when(), f.by, f.cfg.Balai, f.c.Stage
+func (f *caseTx) step(s casework.Step) error {
+	s.ID, s.Case, s.At, s.By, s.Balai, s.Stage = f.cfg.NewID(), f.c.ID, f.eventTime(), f.by, f.cfg.Balai, f.c.Stage
 	if f.at.IsZero() {
-		s.Clock = f.strayed()
+		s.Clock = f.clockIsWrong()
 	} else {
 		s.Written = f.now
 	}
@@ -141,9 +141,9 @@ func (f *file) step(s casework.Step) error {
 }
 
 // write runs f on a case as one use case: gate, change, audit line.
-func (cs *Cases) write(ctx context.Context, d deed, id casework.CaseID, f func(*file) error) error {
+func (cs *Cases) write(ctx context.Context, d auditEntry, id casework.CaseID, f func(*caseTx) error) error {
 	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		fl, err := cs.file(tx, id, d.by.User)
+		fl, err := cs.loadCase(tx, id, d.by.User)
 		if err != nil {
 			return err
 		}
@@ -161,12 +161,12 @@ func (cs *Cases) write(ctx context.Context, d deed, id casework.CaseID, f func(*
 // read runs f on a case, then records that it was read. What f found may be given out only if read
 // returns nil, which means that the audit line is durable. The two are apart so that reading never
 // holds the store's one writer.
-func (cs *Cases) read(ctx context.Context, d deed, id casework.CaseID, f func(casework.Tx, casework.Case) error) error {
+func (cs *Cases) read(ctx context.Context, d auditEntry, id casework.CaseID, f func(casework.Tx, casework.Case) error) error {
 	return cs.readPart(ctx, d, id, "", f)
 }
 
 // readPart is read whose line names a document.
-func (cs *Cases) readPart(ctx context.Context, d deed, id casework.CaseID, doc casework.DocumentID, f func(casework.Tx, casework.Case) error) error {
+func (cs *Cases) readPart(ctx context.Context, d auditEntry, id casework.CaseID, doc casework.DocumentID, f func(casework.Tx, casework.Case) error) error {
 	var who casework.PersonID
 	err := cs.cfg.Store.View(func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
@@ -187,11 +187,11 @@ func (cs *Cases) readPart(ctx context.Context, d deed, id casework.CaseID, doc c
 	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error { return cs.guard().Record(tx, line) })
 }
 
-func (cs *Cases) record(tx casework.Tx, d deed, id casework.CaseID, who casework.PersonID) error {
+func (cs *Cases) record(tx casework.Tx, d auditEntry, id casework.CaseID, who casework.PersonID) error {
 	return cs.guard().Record(tx, d.line(id, who))
 }
 
-func (d deed) line(id casework.CaseID, who casework.PersonID) casework.Line {
+func (d auditEntry) line(id casework.CaseID, who casework.PersonID) casework.Line {
 	line := d.by.Did(d.act, d.what)
 	line.Case, line.Person = id, who
 	return line
@@ -201,11 +201,11 @@ func (cs *Cases) guard() casework.Guard {
 	return casework.Guard{Store: cs.cfg.Store, Gate: cs.cfg.Gate, Trail: cs.cfg.Trail}
 }
 
-func (cs *Cases) recordAlone(ctx context.Context, d deed, id casework.CaseID, who casework.PersonID) error {
+func (cs *Cases) recordAlone(ctx context.Context, d auditEntry, id casework.CaseID, who casework.PersonID) error {
 	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error { return cs.record(tx, d, id, who) })
 }
 
-func (cs *Cases) denied(ctx context.Context, d deed, id casework.CaseID, err error) error {
+func (cs *Cases) denied(ctx context.Context, d auditEntry, id casework.CaseID, err error) error {
 	return cs.guard().Deny(ctx, d.line(id, ""), err)
 }
 
