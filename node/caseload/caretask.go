@@ -172,6 +172,9 @@ func (k *Care) Tasks(ctx context.Context, by casework.Actor, q care.TaskQuery) (
 	if err := errors.Join(err, casework.Faulty(q.Check()...)); err != nil {
 		return page, err
 	}
+	if q.Cursor != "" && !dueCursor.MatchString(q.Cursor) {
+		return page, errBadCursor
+	}
 	list, err := k.due(ctx, by, q)
 	if err != nil {
 		return page, k.cs.denied(ctx, auditEntry{by, casework.Find, ofTasks}, "", err)

@@ -164,6 +164,9 @@ func (x *index) List(q casework.Query) ([]casework.CaseID, string, error) {
 			seen = true
 		}
 	}
+	if !seen {
+		return nil, "", casework.Invalid.Because("the cursor is not one that was given out")
+	}
 	return out, "", nil
 }
 

@@ -59,7 +59,11 @@ func (cs *Cases) ids(q *casework.Query) ([]casework.CaseID, string, error) {
 	}
 	q.Limit = limit
 	if q.Text == "" {
-		return cs.cfg.Index.List(*q)
+		ids, next, err := cs.cfg.Index.List(*q)
+		if errors.Is(err, casework.Invalid) { // the index refuses only cursors, and names no field
+			err = errBadCursor
+		}
+		return ids, next, err
 	}
 	if n := len([]rune(q.Text)); n > casework.MaxValue {
 		return nil, "", casework.Faulty(casework.Fault{Field: "q", Words: "is longer than 500 characters"})

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 func TestListShowsNamesOnlyToReaders(t *testing.T) {
@@ -156,6 +157,24 @@ func TestConfigNamesEveryFault(t *testing.T) {
 	for _, part := range []string{"Store", "Gate", "Trail", "Index", "Blobs", "Clock", "NewID", "Zone", "Balai"} {
 		if err == nil || !strings.Contains(err.Error(), part) {
 			t.Errorf("%s is not in %v", part, err)
+		}
+	}
+}
+
+func TestListsRefuseABadCursorAndNameTheField(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	c := opened(t, d)
+	for _, cursor := range []string{"x", "0", "Paimin_Wongso", "2026-03-19", "2026-03-19T08:00:00.000000000_"} {
+		errs := map[string]error{}
+		_, errs["cases"] = d.List(ctx, worker, casework.Query{Cursor: cursor})
+		_, errs["notes"] = d.Notes(ctx, worker, c.ID, cursor, 0)
+		_, errs["documents"] = d.Documents(ctx, worker, c.ID, cursor, 0)
+		_, errs["timeline"] = d.History(ctx, worker, c.ID, "", cursor, 0)
+		_, errs["tasks"] = d.Care().Tasks(ctx, worker, care.TaskQuery{Cursor: cursor})
+		for list, err := range errs {
+			if faults := casework.Faults(err); len(faults) != 1 || faults[0].Field != "cursor" {
+				t.Errorf("%s after %q: %v, want a fault of the field cursor", list, cursor, err)
+			}
 		}
 	}
 }

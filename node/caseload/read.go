@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -19,6 +20,15 @@ const (
 	defaultLimit = 50
 	maxLimit     = 100
 )
+
+// The shapes of the cursors that sorted.mark and pageOfDues make. A cursor is a position
+// and stays valid when its row is gone, so only its shape can be checked.
+var (
+	rowCursor = regexp.MustCompile(`^-?\d{4,}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}_.+$`)
+	dueCursor = regexp.MustCompile(`^\d{4}-\d\d-\d\d_.+_.+$`)
+)
+
+var errBadCursor = casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
 
 func limitOf(n int) (int, error) {
 	switch {
@@ -306,6 +316,9 @@ func pageOf[T any](ctx context.Context, cs *Cases, d auditEntry, id casework.Cas
 	limit, err := limitOf(limit)
 	if err != nil {
 		return casework.Page[T]{}, err
+	}
+	if cursor != "" && !rowCursor.MatchString(cursor) {
+		return casework.Page[T]{}, errBadCursor
 	}
 	var list []sorted[T]
 	err = cs.read(ctx, d, id, func(tx casework.Tx, _ casework.Case) (err error) {
