@@ -175,12 +175,13 @@ func (k *Care) Tasks(ctx context.Context, by casework.Actor, q care.TaskQuery) (
 	if q.Cursor != "" && !dueCursor.MatchString(q.Cursor) {
 		return page, errBadCursor
 	}
+	d := auditEntry{by, casework.Find, ofTasks}
 	list, err := k.due(ctx, by, q)
 	if err != nil {
-		return page, k.cs.denied(ctx, auditEntry{by, casework.Find, ofTasks}, "", err)
+		return page, k.cs.denied(ctx, d, "", err)
 	}
 	page = pageOfDues(list, q.Cursor, limit)
-	return page, k.cs.recordAlone(ctx, auditEntry{by, casework.Find, ofTasks}, "", "")
+	return page, k.cs.recordSearch(ctx, d, nil)
 }
 
 // Late returns how much is overdue for by, for a figure on the first page. It

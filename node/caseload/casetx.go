@@ -201,10 +201,6 @@ func (cs *Cases) guard() casework.Guard {
 	return casework.Guard{Store: cs.cfg.Store, Gate: cs.cfg.Gate, Trail: cs.cfg.Trail}
 }
 
-func (cs *Cases) recordAlone(ctx context.Context, d auditEntry, id casework.CaseID, who casework.PersonID) error {
-	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error { return cs.record(tx, d, id, who) })
-}
-
 func (cs *Cases) denied(ctx context.Context, d auditEntry, id casework.CaseID, err error) error {
 	return cs.guard().Deny(ctx, d.line(id, ""), err)
 }

@@ -288,12 +288,9 @@ func (cs *Cases) relatedCards(tx casework.Tx, by casework.Actor, c casework.Case
 		}
 	}
 	doubles, err := cs.visibleDoubles(tx, by, matches)
-	if err != nil {
-		return nil, err
-	}
 	var cards []casework.Card
 	for _, d := range doubles {
 		cards = append(cards, d.Card)
 	}
-	return cards, nil
+	return cards, err
 }

@@ -29,11 +29,10 @@ func (cs *Cases) Forms() *Forms { return &Forms{cs} }
 // this balai, with their former versions. It holds no case.
 func (fs *Forms) Library(ctx context.Context, by casework.Actor) ([]forms.Form, error) {
 	var out []forms.Form
-	err := fs.cs.cfg.Store.View(func(tx casework.Tx) error {
+	err := fs.cs.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if err := fs.cs.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
 		}
-		var err error
 		out, err = library(tx)
 		return err
 	})
