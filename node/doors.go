@@ -71,16 +71,13 @@ func (n *Node) pagesDoor(book *once.Book, ops operations) (*web.Site, error) {
 	f := n.folder
 	return web.New(web.Config{
 		Letters:     n.letters,
-		Door:        countedSessions{n.accounts.Sessions(), n.monitor.meter},
-		Drafts:      n.cases,
+		Sessions:    countedSessions{n.accounts.Sessions(), n.monitor.meter},
 		Cases:       n.cases,
 		Forms:       n.cases.Forms(),
 		Care:        n.cases.Care(),
 		News:        inboxNews{f.DB, n.waits},
-		Accounts:    n.privacy,
 		Logins:      n.accounts.Sessions(),
 		People:      n.privacy,
-		Privacy:     n.privacy,
 		Console:     console{ops, f, n.member},
 		Handoffs:    n.handoffs,
 		Directory:   n.directory,

@@ -11,9 +11,6 @@ import (
 )
 
 func (s *Site) accountRoutes() {
-	if s.cfg.Accounts == nil {
-		return
-	}
 	s.page("GET /akun", (*visit).accountPage)
 	s.page("GET /akun/sandi", (*visit).passwordPage)
 	s.page("POST /akun/sandi", (*visit).password)
@@ -33,7 +30,7 @@ func liveTokens(all []access.Token, at time.Time) []access.Token {
 }
 
 func (v *visit) accountPage() error {
-	u, err := v.cfg.Accounts.Self(v.ctx, v.by)
+	u, err := v.cfg.People.Self(v.ctx, v.by)
 	if err != nil {
 		return err
 	}
@@ -41,7 +38,7 @@ func (v *visit) accountPage() error {
 	if err != nil {
 		return err
 	}
-	tokens, err := v.cfg.Accounts.Tokens(v.by, v.by.User)
+	tokens, err := v.cfg.People.Tokens(v.by, v.by.User)
 	if err != nil {
 		return err
 	}
@@ -56,7 +53,7 @@ func (v *visit) showPassword(f *ui.Form) error {
 
 func (v *visit) password() error {
 	f := v.plain()
-	err := v.cfg.Accounts.SetPassword(v.ctx, v.by, v.by.User, f.Value("old"), f.Value("password"))
+	err := v.cfg.People.SetPassword(v.ctx, v.by, v.by.User, f.Value("old"), f.Value("password"))
 	if err == nil {
 		return v.done(nil, "/akun", v.t("account.password.done"))
 	}
@@ -64,14 +61,11 @@ func (v *visit) password() error {
 		f.Words = v.say(err)
 		return v.showPassword(f)
 	}
-	if v.mend(f, err) {
-		return v.showPassword(f)
-	}
-	return err
+	return v.showFaults(f, err, v.showPassword)
 }
 
 func (v *visit) factorPage() error {
-	u, err := v.cfg.Accounts.Self(v.ctx, v.by)
+	u, err := v.cfg.People.Self(v.ctx, v.by)
 	if err != nil {
 		return err
 	}
@@ -82,7 +76,7 @@ func (v *visit) factorPage() error {
 // startFactor shows a new secret, this once: it stands on no page that can be
 // loaded again.
 func (v *visit) startFactor() error {
-	secret, err := v.cfg.Accounts.StartSecondFactor(v.ctx, v.by)
+	secret, err := v.cfg.People.StartSecondFactor(v.ctx, v.by)
 	if err != nil {
 		return err
 	}
@@ -95,7 +89,7 @@ func (v *visit) startFactor() error {
 // confirmFactor shows the recovery codes, this once.
 func (v *visit) confirmFactor() error {
 	f := v.plain()
-	codes, err := v.cfg.Accounts.ConfirmSecondFactor(v.ctx, v.by, f.Trim("first"))
+	codes, err := v.cfg.People.ConfirmSecondFactor(v.ctx, v.by, f.Trim("first"))
 	if v.mend(f, err) {
 		return v.show(ui.PageProps{Title: v.t("factor.title"), Form: f}, confirmBody(f))
 	}
@@ -125,17 +119,15 @@ func (v *visit) showToken(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("token.new"), Form: f}, newTokenBody(v, f))
 }
 
-func (v *visit) scopeOptions() (out []ui.Option) {
-	for _, s := range []access.Scope{access.ScopeRead, access.ScopeWrite, access.ScopeHandoff, access.ScopeNode, access.ScopeStepUp} {
-		out = append(out, ui.Option{Value: string(s), Label: v.code("scope", string(s))})
-	}
-	return out
+func (v *visit) scopeOptions() []ui.Option {
+	all := []access.Scope{access.ScopeRead, access.ScopeWrite, access.ScopeHandoff, access.ScopeNode, access.ScopeStepUp}
+	return v.options("scope", stringsIn(all)...)
 }
 
 // createToken shows the token, this once.
 func (v *visit) createToken() error {
 	f := v.plain()
-	in := access.NewToken{Label: f.Trim("label"), Scopes: chosen[access.Scope](f, "scopes")}
+	in := access.NewToken{Label: f.Trim("label"), Scopes: ui.Chosen[access.Scope](f, "scopes")}
 	if days := f.Trim("days"); days != "" {
 		n, err := strconv.Atoi(days)
 		if err != nil {
@@ -143,19 +135,16 @@ func (v *visit) createToken() error {
 		}
 		in.Days = n
 	}
-	bearer, t, err := v.cfg.Accounts.CreateToken(v.ctx, v.by, in)
-	if v.mend(f, err) {
-		return v.showToken(f)
-	}
+	bearer, t, err := v.cfg.People.CreateToken(v.ctx, v.by, in)
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showToken)
 	}
 	v.fresh = true
 	return v.show(ui.PageProps{Title: v.t("token.made")}, tokenBody(bearer, t))
 }
 
 func (v *visit) revokeToken() error {
-	if err := v.cfg.Accounts.RevokeToken(v.ctx, v.by, v.plain().Value("token")); err != nil {
+	if err := v.cfg.People.RevokeToken(v.ctx, v.by, v.plain().Value("token")); err != nil {
 		return err
 	}
 	return v.done(nil, "/akun", v.t("token.revoked"))

@@ -1,7 +1,9 @@
 package web
 
 import (
+	"cmp"
 	"errors"
+	"maps"
 	"net/http"
 	"net/url"
 	"strings"
@@ -38,10 +40,7 @@ var named = map[string]string{
 
 // act is what the visitor is about to do, in words.
 func (v *visit) act() string {
-	step := v.part("langkah")
-	if step == "" {
-		step = v.r.PostForm.Get("langkah")
-	}
+	step := cmp.Or(v.part("langkah"), v.r.PostForm.Get("langkah"))
 	about := v.whose
 	id, known := named[v.route]
 	switch {
@@ -67,16 +66,14 @@ func (v *visit) act() string {
 // the password once more.
 func (v *visit) askAgain() error {
 	fields := url.Values{}
-	for name, values := range v.r.PostForm {
-		fields[name] = values
-	}
+	maps.Copy(fields, v.r.PostForm)
 	fields[fieldWay] = []string{v.r.Method, v.r.URL.RequestURI(), v.back()}
 	if v.sent != nil {
 		fields[fieldWay] = []string{http.MethodGet, v.back(), v.back()} // files are not kept
 	}
 	fields[fieldNamed] = []string{v.act()}
 	number := strings.ToLower(v.id)
-	if err := v.cfg.Drafts.SaveDraft(v.ctx, v.by, meant+number, "", fields); err != nil {
+	if err := v.cfg.Cases.SaveDraft(v.ctx, v.by, meant+number, "", fields); err != nil {
 		return err
 	}
 	return v.to("/masuk/ulang?" + fieldMeant + "=" + number)
@@ -87,7 +84,7 @@ func (v *visit) waiting(number string) (way []string, fields url.Values, err err
 	if number == "" || strings.Trim(number, "abcdefghijklmnopqrstuvwxyz0123456789") != "" {
 		return nil, nil, nil
 	}
-	d, err := v.cfg.Drafts.Draft(v.ctx, v.by, meant+number, "")
+	d, err := v.cfg.Cases.Draft(v.ctx, v.by, meant+number, "")
 	if way = d.Fields[fieldWay]; len(way) != 3 {
 		way = nil
 	}
@@ -121,7 +118,7 @@ func (v *visit) again() error {
 	if way == nil {
 		return v.to("/")
 	}
-	err = v.cfg.Door.StepUp(v.ctx, v.cookie, access.SignIn{
+	err = v.cfg.Sessions.StepUp(v.ctx, v.cookie, access.SignIn{
 		Password: f.Value("password"),
 		Code:     f.Trim("code"),
 		Source:   v.source(),
@@ -133,7 +130,7 @@ func (v *visit) again() error {
 	case err != nil:
 		return err
 	}
-	if err := v.cfg.Drafts.DropDraft(v.ctx, v.by, meant+f.Value(fieldMeant), ""); err != nil {
+	if err := v.cfg.Cases.DropDraft(v.ctx, v.by, meant+f.Value(fieldMeant), ""); err != nil {
 		return err
 	}
 	to, err := url.ParseRequestURI(inside(way[1]))

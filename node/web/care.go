@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
@@ -46,54 +45,12 @@ func (v *visit) carePart(name string) (care.File, error) {
 	return file, err
 }
 
-// staffOptions are the people to choose from. Without them the page works on.
-func (v *visit) staffOptions() []ui.Option {
-	out := []ui.Option{{Label: v.t("care.lead")}}
-	if v.cfg.People == nil {
-		return out
-	}
-	list, err := v.cfg.People.Colleagues(v.ctx, v.by)
-	if err != nil {
-		v.cfg.Log.Warn("the people of this balai could not be read", "request", v.id, "err", err)
-	}
-	for _, p := range list {
-		out = append(out, ui.Option{Value: string(p.ID), Label: p.Name})
-	}
-	return out
-}
-
-// nameOf is what a colleague is called, or "".
-func (v *visit) nameOf(id casework.UserID) string {
-	if id == "" {
-		return ""
-	}
-	if id == v.by.User {
-		return v.by.Name
-	}
-	for _, o := range v.staffOptions() {
-		if o.Value == string(id) {
-			return o.Label
-		}
-	}
-	return v.t("care.somebody")
-}
-
 // day writes a day of the calendar.
 func (v *visit) day(d casework.Day) string {
 	if !d.Valid() {
 		return ""
 	}
 	return words.Date(v.ctx, d.In(v.cfg.Zone))
-}
-
-// clash reports whether somebody was quicker than the visitor. Then the form
-// is shown again beside what differs, to be sent once more on top of the
-// version it now stands at.
-func (v *visit) clash(err error) ([]pair, bool) {
-	if _, both := casework.BothVersions(err); !both {
-		return nil, false
-	}
-	return append([]pair{}, bothTexts(err)...), true
 }
 
 // readOnly says why a part cannot be changed now, or "".

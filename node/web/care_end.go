@@ -61,14 +61,8 @@ func (v *visit) endCase() error {
 	if errors.Is(err, casework.Invalid) {
 		err = casework.Faulty(gathered(casework.Faults(err), "papers")...)
 	}
-	if v.mend(f, err) {
-		return v.endPage(f, nil)
-	}
-	if both, stale := v.clash(err); stale {
-		return v.endPage(f, append([]pair{}, both...))
-	}
 	if err != nil {
-		return err
+		return v.showFaultsOrConflict(f, err, v.endPage)
 	}
 	return v.done(f, casePath(v.caseID(), "terminasi"), v.t("care.ending.done"))
 }
@@ -80,7 +74,7 @@ func (v *visit) settlePage() error {
 		return err
 	}
 	f := v.form("selesai", v.caseID())
-	f.Set("_versi", strconv.FormatUint(o.Case.Version, 10))
+	f.SetVersion(o.Case.Version)
 	f.Set("destination", v.t("care.settle.home"))
 	return v.showSettle(f)
 }
@@ -91,26 +85,16 @@ func (v *visit) showSettle(f *ui.Form) error {
 
 func (v *visit) settle() error {
 	f := v.form("selesai", v.caseID())
-	_, err := v.cfg.Care.Settle(v.ctx, v.by, v.caseID(), v.version(), care.Settlement{
-		Given: f.Trim("given"), Component: f.Value("component"), Destination: f.Trim("destination"),
-		Day: casework.Day(f.Date("day")),
-	})
-	if v.mend(f, err) {
-		return v.showSettle(f)
-	}
+	_, err := v.cfg.Care.Settle(v.ctx, v.by, v.caseID(), v.version(), ui.Read[care.Settlement](f))
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showSettle)
 	}
 	return v.done(f, v.casePath(), v.t("care.settle.done"))
 }
 
 // componentOptions are the components of a service, or none for information.
 func (v *visit) componentOptions() []ui.Option {
-	out := []ui.Option{{Label: v.t("care.settle.told")}}
-	for _, c := range care.Components {
-		out = append(out, ui.Option{Value: c, Label: words.Code(v.ctx, "care.component", c)})
-	}
-	return out
+	return withBlank(v.t("care.settle.told"), v.options("care.component", care.Components...))
 }
 
 // openGoals are the goals of the plan in force without a result.
@@ -243,14 +227,8 @@ func (v *visit) saveCalendar() error {
 	if errors.Is(err, casework.Invalid) {
 		err = casework.Faulty(v.lineFaults(casework.Faults(err))...)
 	}
-	if v.mend(f, err) {
-		return v.calendarAgain(f, nil)
-	}
-	if both, stale := v.clash(err); stale {
-		return v.calendarAgain(f, append([]pair{}, both...))
-	}
 	if err != nil {
-		return err
+		return v.showFaultsOrConflict(f, err, v.calendarAgain)
 	}
 	return v.done(f, "/kalender", v.t("care.saved"))
 }

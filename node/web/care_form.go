@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strconv"
@@ -40,10 +41,7 @@ type careInput struct {
 }
 
 func (in careInput) word() string {
-	if in.label != "" {
-		return in.label
-	}
-	return in.name
+	return cmp.Or(in.label, in.name)
 }
 
 // label is the name of a field.
@@ -80,10 +78,7 @@ func (v *visit) inputOptions(in careInput, f care.File) []ui.Option {
 	if in.optional {
 		out = append(out, ui.Option{Label: v.t("care.none")})
 	}
-	for _, c := range in.codes {
-		out = append(out, ui.Option{Value: c, Label: words.Code(v.ctx, "care."+in.list, c)})
-	}
-	return out
+	return append(out, v.options("care."+in.list, in.codes...)...)
 }
 
 // mostPeople is how many lines for people a conference shows; more are given
@@ -172,13 +167,7 @@ func readCare[T any](f *ui.Form, inputs []careInput) (T, error) {
 
 // entries are the entries of a text with one a line.
 func entries(s string) []string {
-	out := []string{}
-	for line := range strings.Lines(s) {
-		if line = strings.TrimSpace(line); line != "" {
-			out = append(out, line)
-		}
-	}
-	return out
+	return append([]string{}, linesOf(s)...)
 }
 
 func readPeople(f *ui.Form) []care.Participant {
@@ -200,9 +189,6 @@ func (v *visit) cell(in careInput, fields map[string]string) string {
 	case inDay:
 		return v.day(casework.Day(s))
 	case inPick:
-		if s == "" {
-			return ""
-		}
 		return words.Code(v.ctx, "care."+in.list, s)
 	case inUser:
 		return v.nameOf(casework.UserID(s))
@@ -219,18 +205,14 @@ func (v *visit) cell(in careInput, fields map[string]string) string {
 func (v *visit) withNone(in careInput, f care.File) []ui.Option {
 	out := v.inputOptions(in, f)
 	if in.kind == inPick && !in.optional {
-		out = append([]ui.Option{{Label: v.t("care.choose")}}, out...)
+		out = withBlank(v.t("care.choose"), out)
 	}
 	return out
 }
 
 // conferenceRoles are what somebody may be at a conference.
 func (v *visit) conferenceRoles() []ui.Option {
-	out := []ui.Option{{Label: v.t("care.choose")}}
-	for _, r := range care.ConferenceRoles {
-		out = append(out, ui.Option{Value: r, Label: words.Code(v.ctx, "care.role", r)})
-	}
-	return out
+	return withBlank(v.t("care.choose"), v.options("care.role", care.ConferenceRoles...))
 }
 
 // pairLabel is the name of a field that differs in a stale edit.

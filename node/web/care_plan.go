@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"net/http"
 	"strconv"
 
@@ -46,10 +47,7 @@ func (s *Site) planRoutes() {
 
 // planBase is the version of the plan that the next change starts from.
 func planBase(p care.PlanView) *care.Record[care.Plan] {
-	if p.Draft != nil {
-		return p.Draft
-	}
-	return p.Current
+	return cmp.Or(p.Draft, p.Current)
 }
 
 func baseVersion(p care.PlanView) uint64 {
@@ -67,10 +65,7 @@ func (v *visit) planAgain(f *ui.Form) error {
 		return err
 	}
 	if r := planBase(file.Plan); r != nil && !f.Bad() {
-		fillCare(f, []careInput{{name: "withPerson", kind: inCheck}, {name: "withFamily", kind: inCheck}, {
-			name: "conference",
-			kind: inLine,
-		}}, r.Data)
+		ui.Fill(f, r.Data, "withPerson", "withFamily", "conference")
 	}
 	return v.show(ui.PageProps{Title: v.t("care.plan"), Form: f}, planBody(v, file, f))
 }
@@ -86,16 +81,9 @@ func (v *visit) conferenceOptions(file care.File) []ui.Option {
 
 func (v *visit) savePlan() error {
 	f := v.plain()
-	_, err := v.cfg.Care.EditPlan(v.ctx, v.by, v.caseID(), v.version(), care.PlanHead{
-		WithPerson: f.Trim("withPerson") != "",
-		WithFamily: f.Trim("withFamily") != "",
-		Conference: care.ID(f.Trim("conference")),
-	})
-	if v.mend(f, err) {
-		return v.planAgain(f)
-	}
+	_, err := v.cfg.Care.EditPlan(v.ctx, v.by, v.caseID(), v.version(), ui.Read[care.PlanHead](f))
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.planAgain)
 	}
 	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.saved"))
 }
@@ -103,11 +91,8 @@ func (v *visit) savePlan() error {
 func (v *visit) approvePlan() error {
 	f := v.plain()
 	_, err := v.cfg.Care.ApprovePlan(v.ctx, v.by, v.caseID(), v.version())
-	if v.mend(f, err) {
-		return v.planAgain(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.planAgain)
 	}
 	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.plan.approved.told"))
 }
@@ -169,7 +154,7 @@ func (v *visit) saveGoal() error {
 	if v.mend(f, err) {
 		return v.goalPage(f, nil)
 	}
-	if _, stale := v.clash(err); stale {
+	if _, stale := casework.BothVersions(err); stale {
 		return v.goalPage(f, v.goalPairs(err, g))
 	}
 	if err != nil {
@@ -240,14 +225,8 @@ func (v *visit) saveResult() error {
 	if err == nil {
 		_, err = v.cfg.Care.EndGoal(v.ctx, v.by, v.caseID(), v.version(), row, said)
 	}
-	if v.mend(f, err) {
-		return v.resultPage(f, nil)
-	}
-	if both, stale := v.clash(err); stale {
-		return v.resultPage(f, append([]pair{}, both...))
-	}
 	if err != nil {
-		return err
+		return v.showFaultsOrConflict(f, err, v.resultPage)
 	}
 	return v.done(f, casePath(v.caseID(), "rencana"), v.t("care.saved"))
 }

@@ -162,17 +162,6 @@ func (v *visit) recordsPage(k careSheet) error {
 	return v.show(ui.PageProps{Title: v.t("care." + k.name)}, recordsBody(v, k, file, page, v.from(next)))
 }
 
-// pageAfter cuts a list into pages: those after the one with a mark.
-func pageAfter[T any](all []T, after string, mark func(T) string) (page []T, next string) {
-	if i := slices.IndexFunc(all, func(x T) bool { return mark(x) == after }); after != "" && i >= 0 {
-		all = all[i+1:]
-	}
-	if len(all) > perPage {
-		return all[:perPage], mark(all[perPage-1])
-	}
-	return all, ""
-}
-
 // recordPage is the form of one record, empty or as it is kept. f is what was
 // sent and must be mended, and both what somebody else wrote meanwhile.
 func (v *visit) recordPage(k careSheet, f *ui.Form, both []pair) error {
@@ -233,15 +222,8 @@ func (v *visit) today(f *ui.Form, inputs []careInput) {
 func (v *visit) saveRecord(k careSheet) error {
 	row := care.ID(v.part("row"))
 	f := v.form("care "+k.name+" "+string(row), v.caseID())
-	err := k.save(v, row, v.version(), f)
-	if v.mend(f, err) {
-		return v.recordPage(k, f, nil)
-	}
-	if both, stale := v.clash(err); stale {
-		return v.recordPage(k, f, both)
-	}
-	if err != nil {
-		return err
+	if err := k.save(v, row, v.version(), f); err != nil {
+		return v.showFaultsOrConflict(f, err, func(f *ui.Form, both []pair) error { return v.recordPage(k, f, both) })
 	}
 	return v.done(f, casePath(v.caseID(), k.path), v.t("care.saved"))
 }

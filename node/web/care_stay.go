@@ -22,22 +22,21 @@ type stayStep struct {
 }
 
 var (
-	bedInputs = []careInput{{name: "bed", kind: inBed}, {name: "from", kind: inDay, label: "sincewhen"}, {
-		name: "companion",
-		kind: inCheck,
-	}}
-	awayInputs = []careInput{{
-		name:  "kind",
-		kind:  inPick,
-		label: "absence.kind",
-		list:  "absence",
-		codes: care.AbsenceKinds,
-	}, {name: "where", kind: inLine, optional: true}, {name: "from", kind: inDay, label: "sincewhen"}}
+	bedInputs = []careInput{
+		{name: "bed", kind: inBed},
+		{name: "from", kind: inDay, label: "sincewhen"},
+		{name: "companion", kind: inCheck},
+	}
+	awayInputs = []careInput{
+		{name: "kind", kind: inPick, label: "absence.kind", list: "absence", codes: care.AbsenceKinds},
+		{name: "where", kind: inLine, optional: true},
+		{name: "from", kind: inDay, label: "sincewhen"},
+	}
 	backInputs  = []careInput{{name: "day", kind: inDay}}
-	leaveInputs = []careInput{{name: "left", kind: inPick, list: "left", codes: care.LeavingKinds}, {
-		name: "day",
-		kind: inDay,
-	}}
+	leaveInputs = []careInput{
+		{name: "left", kind: inPick, list: "left", codes: care.LeavingKinds},
+		{name: "day", kind: inDay},
+	}
 )
 
 type onDay struct {
@@ -207,13 +206,7 @@ func (v *visit) bedOptions() []ui.Option {
 
 // bedName is house, room and bed.
 func bedName(h care.House, b care.Bed) string {
-	var parts []string
-	for _, s := range []string{h.Site, h.Name, b.Room, b.Name} {
-		if s != "" {
-			parts = append(parts, s)
-		}
-	}
-	return strings.Join(parts, ", ")
+	return joined(h.Site, h.Name, b.Room, b.Name)
 }
 
 func (v *visit) boardPage() error {
@@ -354,14 +347,8 @@ func (v *visit) saveHouse() error {
 	if errors.Is(err, casework.Invalid) {
 		err = casework.Faulty(gathered(casework.Faults(err), "beds")...)
 	}
-	if v.mend(f, err) {
-		return v.housePage(f, nil)
-	}
-	if both, stale := v.clash(err); stale {
-		return v.housePage(f, append([]pair{}, both...))
-	}
 	if err != nil {
-		return err
+		return v.showFaultsOrConflict(f, err, v.housePage)
 	}
 	return v.done(f, "/hunian", v.t("care.saved"))
 }
@@ -380,10 +367,10 @@ func gathered(list []casework.Fault, field string) []casework.Fault {
 
 // stayFacts say where somebody lives now.
 func (v *visit) stayFacts(s care.Stay) []ui.Fact {
-	facts := []ui.Fact{{Label: v.t("care.f.place"), Value: s.Place}, {
-		Label: v.t("care.f.sincewhen"),
-		Value: v.day(s.From),
-	}}
+	facts := []ui.Fact{
+		{Label: v.t("care.f.place"), Value: s.Place},
+		{Label: v.t("care.f.sincewhen"), Value: v.day(s.From)},
+	}
 	if s.Companion {
 		facts = append(facts, ui.Fact{Label: v.t("care.f.companion"), Value: v.t("care.yes")})
 	}
@@ -419,10 +406,7 @@ func (v *visit) bedState(b care.BedView) (kind, said string) {
 }
 
 func houseName(h care.House) string {
-	if h.Site == "" {
-		return h.Name
-	}
-	return h.Site + ", " + h.Name
+	return joined(h.Site, h.Name)
 }
 
 // newestFirst is a list the other way round.

@@ -23,10 +23,7 @@ func (s *Site) taskRoutes() {
 
 // tasksPage lists what is due, late first.
 func (v *visit) tasksPage() error {
-	f := v.plain()
-	for _, name := range []string{"milik", "terlambat", "jenis"} {
-		f.Set(name, v.query(name))
-	}
+	f := v.filterForm("milik", "terlambat", "jenis")
 	q := care.TaskQuery{
 		Whose:  f.Value("milik"),
 		Late:   f.Value("terlambat") != "",
@@ -43,19 +40,14 @@ func (v *visit) tasksPage() error {
 
 func (v *visit) whoseOptions() []ui.Option {
 	return []ui.Option{
-		{Label: v.t("care.tasks.mine")}, {Value: care.TasksUnit, Label: v.t("care.tasks.unit")}, {
-			Value: care.TasksAll,
-			Label: v.t("care.tasks.balai"),
-		},
+		{Label: v.t("care.tasks.mine")},
+		{Value: care.TasksUnit, Label: v.t("care.tasks.unit")},
+		{Value: care.TasksAll, Label: v.t("care.tasks.balai")},
 	}
 }
 
 func (v *visit) dueOptions() []ui.Option {
-	out := []ui.Option{{Label: v.t("care.tasks.all")}}
-	for _, k := range care.DueKinds {
-		out = append(out, ui.Option{Value: k, Label: words.Code(v.ctx, "care.due", k)})
-	}
-	return out
+	return withBlank(v.t("care.tasks.all"), v.options("care.due", care.DueKinds...))
 }
 
 func (v *visit) taskChips(q care.TaskQuery) (chips []ui.Chip) {
@@ -136,11 +128,8 @@ func (v *visit) addTask() error {
 	if err == nil {
 		_, err = v.cfg.Care.AddTask(v.ctx, v.by, v.caseID(), t)
 	}
-	if v.mend(f, err) {
-		return v.caseTasks(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.caseTasks)
 	}
 	return v.done(f, casePath(v.caseID(), "tugas"), v.t("care.saved"))
 }

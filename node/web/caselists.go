@@ -22,19 +22,8 @@ var bases = []casework.Basis{
 	casework.ByConsent, casework.ByVitalInterest, casework.ByPublicTask, casework.ByLegalDuty, casework.ByContract, casework.ByLegitimate,
 }
 
-// options are stored words to choose from.
-func (v *visit) options(list string, all ...string) (out []ui.Option) {
-	for i, label := range v.codes(list, all) {
-		out = append(out, ui.Option{Value: all[i], Label: label})
-	}
-	return out
-}
-
-func (v *visit) basisOptions() (out []ui.Option) {
-	for _, b := range bases {
-		out = append(out, ui.Option{Value: string(b), Label: v.t("basis." + string(b))})
-	}
-	return out
+func (v *visit) basisOptions() []ui.Option {
+	return v.options("basis", stringsIn(bases)...)
 }
 
 // sourceOptions are the ways in, and the one that stands there if it is another.
@@ -43,7 +32,7 @@ func (v *visit) sourceOptions(now string) []ui.Option {
 	if now != "" && !slices.Contains(all, now) {
 		all = append(all, now)
 	}
-	return append([]ui.Option{{Label: v.t("casefile.notsaid")}}, v.options("source", all...)...)
+	return withBlank(v.t("casefile.notsaid"), v.options("source", all...))
 }
 
 // clusters are those of today.
@@ -56,7 +45,7 @@ func (v *visit) clusters() (out []ui.Option) {
 
 // clusterOptions are the clusters of today, and the one that stands there.
 func (v *visit) clusterOptions(now string) []ui.Option {
-	out := append([]ui.Option{{Label: v.t("casefile.notsaid")}}, v.clusters()...)
+	out := withBlank(v.t("casefile.notsaid"), v.clusters())
 	if now != "" && !slices.ContainsFunc(out, func(o ui.Option) bool { return o.Value == now }) {
 		out = append(out, ui.Option{Value: now, Label: v.groups(report.ByCluster, now)})
 	}
@@ -75,7 +64,7 @@ func (v *visit) ppksOptions() (out []ui.Option) {
 }
 
 func (v *visit) professionOptions() []ui.Option {
-	return append([]ui.Option{{Label: v.t("casefile.notsaid")}}, v.professions(forms.Signers)...)
+	return withBlank(v.t("casefile.notsaid"), v.professions(forms.Signers))
 }
 
 func (v *visit) professions(codes []string) (out []ui.Option) {
@@ -85,9 +74,6 @@ func (v *visit) professions(codes []string) (out []ui.Option) {
 	}
 	return out
 }
-
-// isPage reports whether there is a page at a path of the desk.
-func (v *visit) isPage(path string) bool { return v.patternOf(path) != "" }
 
 // stepTitle says what became of a case.
 func (v *visit) stepTitle(s casework.Step) string {

@@ -2,8 +2,6 @@ package web
 
 import (
 	"cmp"
-	"net/http"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,9 +15,6 @@ import (
 )
 
 func (s *Site) caseRoutes() {
-	if s.cfg.Forms == nil {
-		return
-	}
 	s.page("GET /kasus/{id}", (*visit).casePage)
 	s.page("GET /kasus/{id}/ubah", (*visit).editCasePage)
 	s.page("POST /kasus/{id}/ubah", (*visit).editCase)
@@ -96,43 +91,12 @@ func (v *visit) aboutCase(id casework.CaseID) {
 	v.isAbout(o.Case, o.Person, o.Initials)
 }
 
-// people are the accounts here by name. Without them a page is still of use.
-func (v *visit) people() (map[casework.UserID]string, []casework.Colleague) {
-	who := map[casework.UserID]string{}
-	if v.cfg.People == nil {
-		return who, nil
-	}
-	list, err := v.cfg.People.Colleagues(v.ctx, v.by)
-	if err != nil {
-		v.cfg.Log.Warn("the names of colleagues are missing", "request", v.id, "err", err)
-	}
-	for _, c := range list {
-		who[c.ID] = c.Name
-	}
-	return who, list
-}
-
 // by names who wrote something: somebody here, or the balai it came from.
 func (v *visit) author(f caseFile, by casework.UserID, balai casework.BalaiCode) string {
 	if balai != "" && balai != v.cfg.Balai {
 		return v.t("casefile.balai", "balai", string(balai))
 	}
-	if name := f.who[by]; name != "" {
-		return name
-	}
-	return ""
-}
-
-// has reports whether there is a page of a case at a path: pages of other
-// domains lead on from a case only if they are there.
-func (v *visit) has(path string) bool {
-	return strings.HasPrefix(v.patternOf(path), "GET /kasus/{id}/")
-}
-
-// patternOf is the route that a path would take, or "".
-func (v *visit) patternOf(path string) string {
-	_, pattern := v.mux.Handler(&http.Request{Method: http.MethodGet, URL: &url.URL{Path: path}, Host: v.r.Host})
-	return pattern
+	return f.who[by]
 }
 
 // caseParts are the pages of a case, in the order of the work.
@@ -152,7 +116,7 @@ func (v *visit) partLinks(f caseFile, paths []string) (out []ui.NavItem) {
 		if part == "arsip" && !v.may(casework.SignReport) {
 			continue // only a kepala balai may take a case out
 		}
-		if path := v.casePath(part); v.has(path) && f.opens(path) {
+		if path := v.casePath(part); f.opens(path) {
 			out = append(out, ui.NavItem{Href: path, Label: v.t("casefile.part." + part)})
 		}
 	}
@@ -185,23 +149,16 @@ func (v *visit) casePage() error {
 	if err != nil {
 		return err
 	}
-	if v.cfg.Waits != nil {
-		if f.waits, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Case: v.caseID(), Limit: mostErrands}); err != nil {
-			return err
-		}
+	if f.waits, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Case: v.caseID(), Limit: mostErrands}); err != nil {
+		return err
 	}
-	filter := v.plain()
-	filter.Set("jenis", kind)
+	filter := v.filterForm("jenis")
 	return v.show(ui.PageProps{Title: v.t("casefile.title"), Head: f.Person.Name()}, caseBody(v, f, ready, filter, page))
 }
 
 // kindOptions are what the timeline may be narrowed to.
 func (v *visit) kindOptions() []ui.Option {
-	out := []ui.Option{{Label: v.t("find.all")}}
-	for _, k := range caseload.MomentKinds {
-		out = append(out, ui.Option{Value: k, Label: v.t("casefile.kind." + k)})
-	}
-	return out
+	return withBlank(v.t("find.all"), v.options("casefile.kind", caseload.MomentKinds...))
 }
 
 func (v *visit) kindChips() []ui.Chip {
@@ -281,7 +238,7 @@ func (v *visit) claimValue(c casework.Claim) string {
 	case c.Kind == casework.ClaimSex:
 		return v.code("sex", c.Value)
 	case c.Kind == casework.ClaimNIK || c.Kind == casework.ClaimKK:
-		return maskedNIK(c.Value)
+		return words.Masked(c.Value)
 	case c.Kind == casework.ClaimBorn:
 		return v.bornWords(c.Value)
 	case c.Kind == casework.ClaimRegion:
@@ -299,14 +256,6 @@ func (v *visit) groups(by string, codes ...string) string {
 	return strings.Join(names, ", ")
 }
 
-// code is a stored word in the visitor's language; one nobody knows stays.
-func (v *visit) code(list, word string) string {
-	if word == "" {
-		return ""
-	}
-	return v.codes(list, []string{word})[0]
-}
-
 func (v *visit) editCasePage() error {
 	f, err := v.file()
 	if err != nil {
@@ -314,22 +263,10 @@ func (v *visit) editCasePage() error {
 	}
 	c := f.Case
 	form := v.form("kasus", c.ID)
-	for name, value := range map[string]string{
-		"mode":    string(c.Mode),
-		"cluster": c.Cluster,
-		"urgency": string(c.Urgency),
-		"basis":   string(c.Basis),
-		"source":  c.Source,
-		"need":    c.Need,
-		"_versi":  strconv.FormatUint(c.Version, 10),
-	} {
-		form.Set(name, value)
-	}
-	if !form.Found {
-		form.Values["ppks"], form.Values["ragam"] = c.PPKS, c.Ragam
-		for _, s := range c.Secrecy {
-			form.Values.Add("secrecy", string(s))
-		}
+	form.SetVersion(c.Version)
+	ui.Fill(form, c, "mode", "cluster", "urgency", "basis", "source", "need")
+	if !form.Found { // a draft may have unticked everything
+		ui.Fill(form, c, "ppks", "ragam", "secrecy")
 	}
 	return v.showEdit(form, nil)
 }
@@ -340,19 +277,17 @@ func (v *visit) showEdit(form *ui.Form, pairs []pair) error {
 
 func (v *visit) editCase() error {
 	form := v.form("kasus", v.caseID())
-	mode, cluster, urgency, basis := casework.Mode(form.Value("mode")), form.Value("cluster"), casework.Urgency(form.Value("urgency")), casework.Basis(form.Value("basis"))
-	source, need := form.Trim("source"), strings.ReplaceAll(form.Trim("need"), "\r\n", "\n")
-	ppks, ragam, secrecy := chosen[string](form, "ppks"), chosen[string](form, "ragam"), chosen[casework.Secrecy](form, "secrecy")
+	in := caseFieldsOf(form)
 	c, err := v.cfg.Cases.Edit(v.ctx, v.by, v.caseID(), v.version(), casework.Patch{
-		Mode:    &mode,
-		Cluster: &cluster,
-		PPKS:    &ppks,
-		Ragam:   &ragam,
-		Secrecy: &secrecy,
-		Urgency: &urgency,
-		Basis:   &basis,
-		Source:  &source,
-		Need:    &need,
+		Mode:    &in.Mode,
+		Cluster: &in.Cluster,
+		PPKS:    &in.PPKS,
+		Ragam:   &in.Ragam,
+		Secrecy: &in.Secrecy,
+		Urgency: &in.Urgency,
+		Basis:   &in.Basis,
+		Source:  &in.Source,
+		Need:    &in.Need,
 	})
 	if both, ok := casework.BothVersions(err); ok {
 		current, known := both.Current.(casework.Case)
@@ -385,19 +320,15 @@ func (v *visit) labelled(pairs []pair) []pair {
 	return pairs
 }
 
-func (v *visit) assignPage() error {
+func (v *visit) assignPage() error { return v.showAssign(v.plain()) }
+
+func (v *visit) showAssign(form *ui.Form) error {
 	f, err := v.file()
 	if err != nil {
 		return err
 	}
-	form := v.plain()
-	form.Set("lead", string(f.Case.Lead))
-	form.Set("unit", f.Case.Unit)
-	form.Set("_versi", strconv.FormatUint(f.Case.Version, 10))
-	return v.showAssign(form, f)
-}
-
-func (v *visit) showAssign(form *ui.Form, f caseFile) error {
+	form.SetVersion(f.Case.Version)
+	ui.Fill(form, f.Case, "lead", "unit")
 	leads, err := v.leads(f)
 	if err != nil {
 		return err
@@ -409,15 +340,8 @@ func (v *visit) assign() error {
 	form := v.plain()
 	lead, unit := casework.UserID(form.Value("lead")), form.Trim("unit")
 	_, err := v.cfg.Cases.Edit(v.ctx, v.by, v.caseID(), v.version(), casework.Patch{Lead: &lead, Unit: &unit})
-	if v.mend(form, err) {
-		f, err := v.file()
-		if err != nil {
-			return err
-		}
-		return v.showAssign(form, f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, v.showAssign)
 	}
 	return v.done(nil, v.casePath(), v.t("casefile.assigned"))
 }

@@ -141,9 +141,6 @@ func offered() string {
 	return strings.Join(all, ",")
 }
 
-func (v *visit) documentKinds() (out []ui.Option) {
-	for _, k := range casework.DocumentKinds {
-		out = append(out, ui.Option{Value: k, Label: v.t("doc." + k)})
-	}
-	return out
+func (v *visit) documentKinds() []ui.Option {
+	return v.options("doc", casework.DocumentKinds...)
 }

@@ -16,11 +16,12 @@ import (
 	"serasi/node/web"
 )
 
-// newCaseWorld has an urgent case, and its pages offer everything.
+// newCaseWorld has an urgent case, and its pages offer everything but the acts of the
+// privacy officer, which the real permission table refuses to ani.
 func newCaseWorld(t *testing.T, claims ...casework.Claim) *careWorld {
 	t.Helper()
 	w := &careWorld{world: newWorld(t, func(c *web.Config) {
-		c.Allowed = func(casework.Actor, casework.Action) bool { return true }
+		c.Allowed = func(_ casework.Actor, act casework.Action) bool { return act != casework.KeepPrivacy }
 	})}
 	w.signIn()
 	if len(claims) == 0 {

@@ -2,13 +2,10 @@ package web
 
 import (
 	"errors"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
-
-	"github.com/a-h/templ"
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
@@ -16,22 +13,14 @@ import (
 	"serasi/node/web/words"
 )
 
-// conflict shows a form again after somebody else was quicker: status 409.
-func (v *visit) conflict(form *ui.Form, title string, body templ.Component) error {
-	return v.write(http.StatusConflict, ui.PageProps{Title: title, Form: form}, body)
-}
+func (v *visit) stagePage() error { return v.showStage(v.form("tahap", v.caseID())) }
 
-func (v *visit) stagePage() error {
+func (v *visit) showStage(form *ui.Form) error {
 	ready, err := v.cfg.Forms.Readiness(v.ctx, v.by, v.caseID())
 	if err != nil {
 		return err
 	}
-	form := v.form("tahap", v.caseID())
-	form.Set("_versi", strconv.FormatUint(ready.Version, 10))
-	return v.showStage(form, ready)
-}
-
-func (v *visit) showStage(form *ui.Form, ready forms.Readiness) error {
+	form.SetVersion(ready.Version)
 	return v.show(ui.PageProps{Title: v.t("casefile.stage"), Form: form}, stageBody(v, form, ready))
 }
 
@@ -39,30 +28,19 @@ func (v *visit) moveStage() error {
 	form := v.form("tahap", v.caseID())
 	if form.Value("stage") == "" {
 		form.Faults = []casework.Fault{{Field: "stage", Words: v.t("ui.chooseone")}}
-		ready, err := v.cfg.Forms.Readiness(v.ctx, v.by, v.caseID())
-		if err != nil {
-			return err
-		}
-		return v.showStage(form, ready)
+		return v.showStage(form)
 	}
 	to, err := strconv.ParseUint(form.Value("stage"), 10, 8)
 	if err != nil {
 		to = 0 // the use case says which there are
 	}
-	_, err = v.cfg.Cases.MoveStage(v.ctx, v.by, v.caseID(), v.version(), casework.Stage(to), strings.ReplaceAll(form.Trim("reason"), "\r\n", "\n"), casework.Day(form.Date("day")))
-	unready := forms.LacksOf(err) != nil
-	if unready {
+	_, err = v.cfg.Cases.MoveStage(v.ctx, v.by, v.caseID(), v.version(), casework.Stage(to), lines(form, "reason"), casework.Day(form.Date("day")))
+	if forms.LacksOf(err) != nil {
 		form.Words = v.say(err)
-	}
-	if unready || v.mend(form, err) {
-		ready, failed := v.cfg.Forms.Readiness(v.ctx, v.by, v.caseID())
-		if failed != nil {
-			return failed
-		}
-		return v.showStage(form, ready)
+		return v.showStage(form)
 	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, v.showStage)
 	}
 	return v.done(form, v.casePath(), v.t("casefile.moved"))
 }
@@ -88,7 +66,7 @@ func (v *visit) stageName(s casework.Stage) string { return v.t("stage." + strco
 
 // needHref is where a need of a case is met, if that page is there.
 func (v *visit) needHref(n forms.Need) string {
-	if path := v.casePath(n.Page); v.has(path) {
+	if path := v.casePath(n.Page); v.patternOf(path) != "" {
 		return path
 	}
 	return ""
@@ -107,12 +85,7 @@ func (v *visit) showClaims(form *ui.Form) error {
 
 func (v *visit) addClaim() error {
 	form := v.form("klaim", v.caseID())
-	c := casework.Claim{
-		Kind:     casework.ClaimKind(form.Value("kind")),
-		Value:    form.Trim("value"),
-		Standing: casework.Standing(form.Value("standing")),
-		Source:   form.Trim("source"),
-	}
+	c := ui.Read[casework.Claim](form, "kind", "value", "standing", "source")
 	_, warnings, err := v.cfg.Cases.AddClaims(v.ctx, v.by, v.caseID(), []casework.Claim{c})
 	if v.mend(form, err) {
 		for i, x := range form.Faults {
@@ -130,21 +103,16 @@ func (v *visit) addClaim() error {
 	return v.done(form, v.casePath("klaim"), strings.Join(told, " "))
 }
 
-func (v *visit) claimOptions() (out []ui.Option) {
-	for _, k := range claimKinds {
-		out = append(out, ui.Option{Value: string(k), Label: v.t("claim." + string(k))})
-	}
-	return out
+func (v *visit) claimOptions() []ui.Option {
+	return v.options("claim", stringsIn(claimKinds)...)
 }
 
 // standingOptions are how sure something can be, the usual one first.
-func (v *visit) standingOptions() (out []ui.Option) {
-	for _, s := range []casework.Standing{
+func (v *visit) standingOptions() []ui.Option {
+	all := []casework.Standing{
 		casework.Stated, casework.Documented, casework.Estimated, casework.Verified, casework.Recording, casework.NotKnown,
-	} {
-		out = append(out, ui.Option{Value: string(s), Label: v.t("standing." + string(s))})
 	}
-	return out
+	return v.options("standing", stringsIn(all)...)
 }
 
 // notePage takes a progress note (form F6).
@@ -158,22 +126,8 @@ func (v *visit) notePage() error {
 	if old.ID != "" {
 		at := old.At.In(v.cfg.Zone)
 		form.SetDate("at", at.Format(time.DateOnly))
-		for name, value := range map[string]string{
-			"kind":       old.Kind,
-			"text":       old.Text,
-			"at.t":       at.Format("15.04"),
-			"place":      old.Place,
-			"profession": old.Profession,
-			"activity":   old.Activity,
-			"response":   old.Response,
-			"followUp":   old.FollowUp,
-			"event":      old.Event,
-		} {
-			form.Set(name, value)
-		}
-		if old.Confidential {
-			form.Set("confidential", "1")
-		}
+		form.Set("at.t", at.Format("15.04"))
+		ui.Fill(form, old, "kind", "text", "place", "profession", "activity", "response", "followUp", "event", "confidential")
 	}
 	form.Set("kind", "progress")
 	return v.showNote(form)
@@ -217,19 +171,9 @@ func (v *visit) addNote() error {
 	corrects := casework.NoteID(v.query("perbaiki"))
 	form := v.form(noteDraft(corrects), v.caseID())
 	form.Action = v.r.URL.RequestURI()
-	n := casework.Note{
-		Corrects:     corrects,
-		Kind:         form.Value("kind"),
-		Text:         lines(form, "text"),
-		Place:        form.Trim("place"),
-		Profession:   form.Trim("profession"),
-		Activity:     form.Trim("activity"),
-		Response:     lines(form, "response"),
-		FollowUp:     lines(form, "followUp"),
-		Event:        form.Value("event"),
-		Confidential: form.Value("confidential") != "",
-		Addendum:     form.Value("addendum") != "",
-	}
+	n := ui.Read[casework.Note](form, "kind", "place", "profession", "activity", "event", "confidential", "addendum")
+	n.Corrects = corrects
+	n.Text, n.Response, n.FollowUp = lines(form, "text"), lines(form, "response"), lines(form, "followUp")
 	var err error
 	if n.At, err = v.moment(form, "at"); err == nil {
 		_, err = v.cfg.Cases.AddNote(v.ctx, v.by, v.caseID(), n)
@@ -278,31 +222,13 @@ func (v *visit) moment(form *ui.Form, name string) (time.Time, error) {
 	return t, nil
 }
 
-func (v *visit) noteKinds() (out []ui.Option) {
-	for _, k := range casework.NoteKinds {
-		out = append(out, ui.Option{Value: k, Label: v.t("note." + k)})
-	}
-	return out
+func (v *visit) noteKinds() []ui.Option {
+	return v.options("note", casework.NoteKinds...)
 }
 
 func (v *visit) noteEvents() []ui.Option {
-	out := []ui.Option{{Label: v.t("casefile.noevent")}}
-	for _, e := range casework.NoteEvents {
-		out = append(out, ui.Option{Value: e, Label: v.t("event." + e)})
-	}
-	return out
+	return withBlank(v.t("casefile.noevent"), v.options("event", casework.NoteEvents...))
 }
-
-// codes are stored words in the visitor's language.
-func (v *visit) codes(list string, all []string) []string {
-	out := make([]string, len(all))
-	for i, word := range all {
-		out[i] = words.Code(v.ctx, list, word)
-	}
-	return out
-}
-
-func maskedNIK(n string) string { return words.Masked(n) }
 
 // ageWords is an age as far as it is known.
 func (v *visit) ageWords(b casework.Born) string {

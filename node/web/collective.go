@@ -92,7 +92,7 @@ func (v *visit) groundless(f *ui.Form, err error) bool {
 func (v *visit) collective() error {
 	f := v.form("kolektif", "")
 	o := v.offerOf(f)
-	o.Cases = chosen[casework.CaseID](f, "cases")
+	o.Cases = ui.Chosen[casework.CaseID](f, "cases")
 	setGrounds(f, &o)
 	if faults := o.WithDefaults().Check(v.cfg.Balai); v.groundless(f, casework.Faulty(faults...)) {
 		return v.showCollective(f)
@@ -126,8 +126,7 @@ func (v *visit) collective() error {
 		return v.showCollective(f)
 	}
 	if errors.Is(err, casework.Conflict) {
-		v.tell(v.say(err))
-		return v.to("/rujukan/kolektif")
+		return v.done(nil, "/rujukan/kolektif", v.say(err))
 	}
 	if err != nil {
 		return err

@@ -17,34 +17,27 @@ import (
 	"serasi/node/waits"
 )
 
-// Config is what the pages need. The ports of a domain stand in its own file.
+// Config is what the pages need. Every room is required.
 type Config struct {
-	Door   Door
-	Drafts Drafts
-	Cases  *caseload.Cases
-	Forms  *caseload.Forms // nil: there are no pages of a case
-	Care   *caseload.Care  // nil: there are no pages of plans, services and places
-	News   News
-
-	Handoffs  Handoffs // nil, as each of the two below: there are no pages of handoffs
+	Cases     *caseload.Cases
+	Forms     *caseload.Forms
+	Care      *caseload.Care
 	Directory *directory.Directory
 	Partners  *partner.Register
+	Letters   *letter.Service
+	Reports   *report.Service
+	Imports   *exchange.Service
+	People    *access.Privacy  // accounts, teams, grants and privacy
+	Logins    *access.Sessions // lists and ends the sessions of an account
+	Waits     *waits.Index
+	Once      *once.Book // remembers the forms that were sent
 
-	Accounts Accounts // nil, as each of the three below: there are no pages of people and privacy
-	Logins   *access.Sessions
-	People   *access.Privacy
-	Privacy  *access.Privacy
-
-	Letters *letter.Service // nil: there are no pages of letters
-
-	Console Console // nil: there are no pages about the node and the network
-
-	Waits *waits.Index // nil: nothing waits for anybody
-
-	Once *once.Book // remembers the forms that were sent
-
-	Reports *report.Service   // nil: there are no pages of reports
-	Imports *exchange.Service // nil: there are no pages of imports and archives
+	// These are interfaces because the node builds them from parts that the pages
+	// must not import: metrics, the store and the ledger.
+	Sessions Sessions
+	Handoffs Handoffs
+	Console  Console
+	News     News
 
 	// Allowed reports whether somebody may ever do something, so that a page
 	// need not show what would be refused. The use cases decide.
@@ -66,9 +59,20 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("web", map[string]bool{
-		"Door":        c.Door == nil,
-		"Drafts":      c.Drafts == nil,
 		"Cases":       c.Cases == nil,
+		"Forms":       c.Forms == nil,
+		"Care":        c.Care == nil,
+		"Directory":   c.Directory == nil,
+		"Partners":    c.Partners == nil,
+		"Letters":     c.Letters == nil,
+		"Reports":     c.Reports == nil,
+		"Imports":     c.Imports == nil,
+		"People":      c.People == nil,
+		"Logins":      c.Logins == nil,
+		"Waits":       c.Waits == nil,
+		"Sessions":    c.Sessions == nil,
+		"Handoffs":    c.Handoffs == nil,
+		"Console":     c.Console == nil,
 		"News":        c.News == nil,
 		"Once":        c.Once == nil,
 		"Allowed":     c.Allowed == nil,
@@ -78,8 +82,9 @@ func (c Config) Check() error {
 	})
 }
 
-// Door lets people in and knows who they are afterwards. access.Sessions is one.
-type Door interface {
+// Sessions signs people in and recognises them afterwards. The node passes
+// access.Sessions, wrapped so that it counts sign-ins.
+type Sessions interface {
 	// SignIn returns the value of the cookie. The error is Unknown in the same
 	// words whatever was wrong, or TooMany with the time to wait.
 	SignIn(ctx context.Context, in access.SignIn) (cookie string, s access.Session, err error)
@@ -105,18 +110,6 @@ type Door interface {
 	// Put and Pop keep small things with the session.
 	Put(ctx context.Context, cookie, key, value string) error
 	Pop(ctx context.Context, cookie, key string) (string, error)
-}
-
-// Drafts keeps what is being typed. Everybody has only their own.
-type Drafts interface {
-	// SaveDraft keeps the fields of a form, in place of those kept before. The
-	// error is Invalid if they are too large.
-	SaveDraft(ctx context.Context, by casework.Actor, form string, id casework.CaseID, fields map[string][]string) error
-	// Draft returns what is kept; it is empty if nothing is.
-	Draft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) (caseload.Draft, error)
-	DropDraft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) error
-	// Drafts returns all of one's own, newest first, without their fields.
-	Drafts(ctx context.Context, by casework.Actor) ([]caseload.Draft, error)
 }
 
 // News tells what changed for somebody while a page is open.

@@ -43,20 +43,8 @@ func (v *visit) showConsent(form *ui.Form) error {
 
 func (v *visit) addConsent() error {
 	form := v.form("persetujuan", v.caseID())
-	c := casework.Consent{
-		Scope:     form.Value("scope"),
-		Recipient: casework.BalaiCode(form.Trim("recipient")),
-		Partner:   form.Trim("partner"),
-		Purpose:   form.Trim("purpose"),
-		How:       form.Value("how"),
-		GivenBy:   form.Value("givenBy"),
-		Name:      form.Trim("name"),
-		Witness:   form.Trim("witness"),
-		Text:      form.Trim("text"),
-		Language:  form.Trim("language"),
-		Means:     form.Value("means"),
-		Why:       form.Trim("why"),
-	}
+	c := ui.Read[casework.Consent](form, "scope", "recipient", "partner", "purpose", "how", "givenBy",
+		"name", "witness", "text", "language", "means", "why")
 	if c.Scope != casework.ForSharing {
 		c.Recipient, c.Partner = "", "" // the fields are there for sharing only
 	}
@@ -67,11 +55,8 @@ func (v *visit) addConsent() error {
 	if err == nil {
 		_, err = v.cfg.Cases.AddConsent(v.ctx, v.by, v.caseID(), c)
 	}
-	if v.mend(form, err) {
-		return v.showConsent(form)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, v.showConsent)
 	}
 	return v.done(form, v.casePath("persetujuan"), v.t("consent.added"))
 }
@@ -141,5 +126,5 @@ func (v *visit) consentState(c casework.Consent) (kind, text string) {
 }
 
 func (v *visit) meansOptions() []ui.Option {
-	return append([]ui.Option{{Label: v.t("casefile.notsaid")}}, v.options("consent.means", casework.ConsentMeans...)...)
+	return withBlank(v.t("casefile.notsaid"), v.options("consent.means", casework.ConsentMeans...))
 }

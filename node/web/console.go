@@ -68,7 +68,7 @@ func (v *visit) checkup() (health.Checkup, error) {
 
 // graveAilments are those of the node that stop work, for whoever runs it.
 func (v *visit) graveAilments() (out []health.Ailment) {
-	if v.cfg.Console == nil || !v.may(casework.ManageNode) {
+	if !v.may(casework.ManageNode) {
 		return nil
 	}
 	c, err := v.checkup()
@@ -182,11 +182,8 @@ func (v *visit) showBackups(f *ui.Form) error {
 func (v *visit) backUp() error {
 	f := v.plain()
 	err := v.cfg.Console.BackUp(v.ctx, v.by)
-	if v.mend(f, err) {
-		return v.showBackups(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showBackups)
 	}
 	return v.done(nil, "/cadangan", v.t("console.backup.made"))
 }

@@ -82,10 +82,10 @@ func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 	f.add(v.t("intake.age.to"), form.Trim("age_to"))
 	f.add(v.t("claim.source"), form.Trim("standing_source"))
 	f.add(v.t("intake.at"), words.Dotted(v.asWritten(form.Date("at")), form.Trim("at.t")))
-	f.add(v.t("field.cluster"), v.groups(report.ByCluster, chosen[string](form, "cluster")...))
-	f.add(v.t("field.ppks"), v.groups(report.ByPPKS, chosen[string](form, "ppks")...))
+	f.add(v.t("field.cluster"), v.groups(report.ByCluster, ui.Chosen[string](form, "cluster")...))
+	f.add(v.t("field.ppks"), v.groups(report.ByPPKS, ui.Chosen[string](form, "ppks")...))
 	for _, list := range []string{"ragam", "source", "mode", "secrecy"} {
-		f.add(v.t("field."+list), strings.Join(v.codes(list, chosen[string](form, list)), ", "))
+		f.add(v.t("field."+list), strings.Join(v.codes(list, ui.Chosen[string](form, list)), ", "))
 	}
 	for _, s := range def.Sections {
 		answers := s.Clean(answersOf(form, "f1."+s.Key+".", s))

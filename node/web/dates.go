@@ -2,7 +2,6 @@ package web
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -56,7 +55,7 @@ func (v *visit) showDate(form *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	if form.Set("_versi", strconv.FormatUint(f.Case.Version, 10)); !form.Bad() {
+	if form.SetVersion(f.Case.Version); !form.Bad() {
 		form.SetDate("day", string(v.dayOf(v.happened(f, s))))
 	}
 	return v.show(ui.PageProps{Title: v.t("dates.title"), Form: form}, dateBody(v, form, f, s))
@@ -90,11 +89,8 @@ func (v *visit) dated(id string) (*casework.Step, error) {
 func (v *visit) redate() error {
 	form := v.plain()
 	_, err := v.cfg.Cases.Redate(v.ctx, v.by, v.caseID(), v.version(), form.Value("langkah"), casework.Day(form.Date("day")))
-	if v.mend(form, err) {
-		return v.showDate(form)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, v.showDate)
 	}
 	return v.done(nil, v.casePath(), v.t("dates.done"))
 }

@@ -3,17 +3,21 @@ package web
 import (
 	"encoding/json"
 	"maps"
+	"net/http"
 	"slices"
 	"strings"
+
+	"github.com/a-h/templ"
+
+	"serasi/node/casework"
+	"serasi/node/web/ui"
 )
 
 // differ returns the fields that two versions of one record do not share, by
 // their stored names.
 func differ(current, yours any) (out []pair) {
 	a, b := flat(current), flat(yours)
-	names := slices.Collect(maps.Keys(b))
-	slices.Sort(names)
-	for _, name := range names {
+	for _, name := range slices.Sorted(maps.Keys(b)) {
 		if a[name] != b[name] && !slices.Contains(ours, name) {
 			out = append(out, pair{name, a[name], b[name]})
 		}
@@ -59,4 +63,33 @@ func text(v any) string {
 		return ""
 	}
 	return string(b)
+}
+
+// showFaultsOrConflict is showFaults for a form that also handles a stale edit. Then show
+// gets the differences, never nil, and the form can be sent again on the current version.
+func (v *visit) showFaultsOrConflict(f *ui.Form, err error, show func(*ui.Form, []pair) error) error {
+	if v.mend(f, err) {
+		return show(f, nil)
+	}
+	if _, stale := casework.BothVersions(err); stale {
+		return show(f, append([]pair{}, bothTexts(err)...))
+	}
+	return err
+}
+
+// pair is one field that differs in a stale edit.
+type pair struct{ label, theirs, yours string }
+
+// bothTexts returns what differs in a stale edit, if err is one.
+func bothTexts(err error) []pair {
+	both, ok := casework.BothVersions(err)
+	if !ok {
+		return nil
+	}
+	return differ(both.Current, both.Yours)
+}
+
+// conflict shows a form again after somebody else was quicker: status 409.
+func (v *visit) conflict(form *ui.Form, title string, body templ.Component) error {
+	return v.write(http.StatusConflict, ui.PageProps{Title: title, Form: form}, body)
 }

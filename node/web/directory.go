@@ -44,33 +44,19 @@ func (v *visit) directoryPage() error {
 	if err != nil {
 		return err
 	}
-	f := v.plain()
-	f.Set("cari", v.query("cari"))
-	f.Set("layanan", v.query("layanan"))
-	f.Set("tersambung", v.query("tersambung"))
+	f := v.filterForm("cari", "layanan", "tersambung")
 	all = slices.DeleteFunc(all, func(c directory.Candidate) bool {
 		want := f.Value("layanan")
 		return !c.Called(f.Value("cari")) || f.Value("tersambung") != "" && !c.Connected ||
 			want != "" && !slices.Contains(c.Profile.Components, want) && !slices.Contains(c.Profile.Clusters, want)
 	})
-	from, _ := strconv.Atoi(v.query("dari"))
-	from = min(max(from, 0), len(all))
-	page := all[from:min(from+perPage, len(all))]
-	next := ""
-	if from+perPage < len(all) {
-		next = strconv.Itoa(from + perPage)
-	}
+	page, next := pageAt(all, v.query("dari"))
 	return v.show(ui.PageProps{Title: v.t("directory.title")}, directoryBody(v, f, page, next))
 }
 
 // serviceOptions are what the directory may be narrowed to.
 func (v *visit) serviceOptions() []ui.Option {
-	out := []ui.Option{{Label: v.t("handoff.all")}}
-	out = append(out, v.clusters()...)
-	for _, k := range care.Components {
-		out = append(out, ui.Option{Value: k, Label: v.t("directory.component." + strings.ToLower(k))})
-	}
-	return out
+	return withBlank(v.t("handoff.all"), append(v.clusters(), v.offeredOptions()...))
 }
 
 // emptyRows are how many places more than there are the form has room for.
@@ -90,20 +76,14 @@ func fillProfile(f *ui.Form, p directory.Profile) {
 	if f.Values.Has("name") { // a draft is there
 		return
 	}
-	f.Set("_versi", strconv.FormatUint(p.Version, 10))
-	f.Set("name", p.Name)
+	f.SetVersion(p.Version)
 	f.Set("region", casework.Place(p.Region))
 	f.Set("sites", strings.Join(p.Sites, "\n"))
 	f.Set("areas", strings.Join(areaNames(p.Areas), ", "))
 	f.Set("capabilities", strings.Join(p.Capabilities, ", "))
-	f.Set("opening", p.Opening)
-	f.Set("phone", p.Phone)
-	f.Set("asks", p.Asks)
-	f.Values["clusters"], f.Values["components"] = p.Clusters, p.Components
+	ui.Fill(f, p, "name", "clusters", "components", "opening", "phone", "asks", "places")
 	for i, b := range p.Places {
 		at := "places." + strconv.Itoa(i) + "."
-		f.Set(at+"name", b.Name)
-		f.Set(at+"sex", b.Sex)
 		f.Set(at+"total", strconv.Itoa(b.Total))
 		f.Set(at+"free", strconv.Itoa(b.Free))
 		if b.AgeMin > 0 {
@@ -133,18 +113,10 @@ func (v *visit) showProfile(f *ui.Form, rows int) error {
 
 func (v *visit) saveProfile() error {
 	f := v.form("direktori", "")
-	p := directory.Profile{
-		Name:         f.Trim("name"),
-		Region:       f.Trim("region"),
-		Areas:        splitList(f.Value("areas"), ",;\n"),
-		Clusters:     chosen[string](f, "clusters"),
-		Components:   chosen[string](f, "components"),
-		Capabilities: splitList(f.Value("capabilities"), ",;\n "),
-		Opening:      f.Trim("opening"),
-		Phone:        f.Trim("phone"),
-		Asks:         f.Trim("asks"),
-		Sites:        splitList(f.Value("sites"), "\n"),
-	}
+	p := ui.Read[directory.Profile](f, "name", "region", "clusters", "components", "opening", "phone", "asks")
+	p.Areas = splitList(f.Value("areas"), ",;\n")
+	p.Capabilities = splitList(f.Value("capabilities"), ",;\n ")
+	p.Sites = splitList(f.Value("sites"), "\n")
 	if f.Value("counted") != "" {
 		p.PlacesAt = v.now()
 	}

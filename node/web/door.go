@@ -83,7 +83,7 @@ func (v *visit) findSession() (by casework.Actor, s access.Session, err error) {
 		if missing != nil || c.Value == "" {
 			continue
 		}
-		by, s, err = v.cfg.Door.Session(v.ctx, c.Value)
+		by, s, err = v.cfg.Sessions.Session(v.ctx, c.Value)
 		if errors.Is(err, casework.Unknown) {
 			continue
 		}
@@ -149,8 +149,8 @@ func (v *visit) signIn() error {
 	}
 	var err error
 	if v.session.Locked {
-		err = v.cfg.Door.StepUp(v.ctx, v.cookie, in)
-	} else if v.cookie, v.session, err = v.cfg.Door.SignIn(v.ctx, in); err == nil {
+		err = v.cfg.Sessions.StepUp(v.ctx, v.cookie, in)
+	} else if v.cookie, v.session, err = v.cfg.Sessions.SignIn(v.ctx, in); err == nil {
 		v.setCookie(v.cookie)
 		v.keepCookie(v.cookieName()+browserCookie, in.Browser, year)
 	}
@@ -166,7 +166,7 @@ func (v *visit) signIn() error {
 	if err != nil || len(kept) == 0 {
 		return v.to(back)
 	}
-	if v.by, _, err = v.cfg.Door.Session(v.ctx, v.cookie); err != nil {
+	if v.by, _, err = v.cfg.Sessions.Session(v.ctx, v.cookie); err != nil {
 		return err
 	}
 	if led := v.cameOf(kept); led != "" { // it was sent, and only the answer was lost
@@ -183,9 +183,9 @@ func (v *visit) signIn() error {
 func (v *visit) leave() error {
 	quick := v.r.PostForm.Get("cara") == "tutup"
 	if v.cookie != "" {
-		act := v.cfg.Door.SignOut
+		act := v.cfg.Sessions.SignOut
 		if quick {
-			act = v.cfg.Door.Lock
+			act = v.cfg.Sessions.Lock
 		}
 		if err := act(v.ctx, v.cookie); err != nil {
 			return err
@@ -213,7 +213,7 @@ func (v *visit) showFirst(f *ui.Form) error {
 
 func (v *visit) first() error {
 	f := v.plain()
-	err := v.cfg.Door.ClaimFirst(v.ctx, f.Trim("code"), f.Trim("login"), f.Value("password"))
+	err := v.cfg.Sessions.ClaimFirst(v.ctx, f.Trim("code"), f.Trim("login"), f.Value("password"))
 	if v.mend(f, err) {
 		return v.showFirst(f)
 	}

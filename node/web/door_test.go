@@ -104,9 +104,10 @@ func TestCookiesOfOldNames(t *testing.T) {
 
 func TestTextSurvivesATimeOut(t *testing.T) {
 	w := newWorld(t)
+	id := w.open(casework.NotUrgent).ID
 	w.signIn()
 	w.door.sessions = map[string]*session{} // the time-out
-	a := w.post("/draf/buang", "_draf", "note", "_kasus", "c1", "text", "Ibu datang <b>pagi</b>")
+	a := w.post("/draf/buang", "_draf", "note", "_kasus", string(id), "text", "Ibu datang <b>pagi</b>")
 	if a.StatusCode != http.StatusUnauthorized || !a.has("Tulisan Anda tidak hilang") {
 		t.Fatalf("%d %s", a.StatusCode, a.body)
 	}
@@ -115,7 +116,7 @@ func TestTextSurvivesATimeOut(t *testing.T) {
 		t.Fatalf("what was sent is kept as %q", kept)
 	}
 	w.post("/masuk", "login", "ani", "password", "benar", "_kembali", "/", "_isi", strings.ReplaceAll(kept, "&amp;", "&"))
-	if d := w.drafts.rows["notec1"]; len(d.Fields["text"]) != 1 || d.Fields["text"][0] != "Ibu datang <b>pagi</b>" || d.By != ani.User {
+	if d := w.draft("note", id); len(d.Fields["text"]) != 1 || d.Fields["text"][0] != "Ibu datang <b>pagi</b>" || d.By != ani.User {
 		t.Errorf("the draft is %+v", d)
 	}
 }
@@ -140,8 +141,8 @@ func TestStepUpDoesWhatWasMeant(t *testing.T) {
 	if a := w.prove("benar"); a.Request.URL.RequestURI() != "/kasus?tahap=3" {
 		t.Errorf("led to %s", a.Request.URL)
 	}
-	if len(w.drafts.rows) != 0 {
-		t.Errorf("what was meant is still kept: %v", w.drafts.rows)
+	if len(w.drafts()) != 0 {
+		t.Errorf("what was meant is still kept: %v", w.drafts())
 	}
 	if a := w.get("/masuk/ulang"); a.Request.URL.Path != "/" {
 		t.Errorf("nothing is meant, and led to %s", a.Request.URL)

@@ -27,22 +27,15 @@ func (v *visit) judgeDouble() error {
 	f := v.plain()
 	j := casework.Judgement{Verdict: casework.Verdict(f.Value("verdict")), Why: f.Trim("why_" + f.Value("other"))}
 	_, err := v.cfg.Cases.Judge(v.ctx, v.by, v.caseID(), casework.CaseID(f.Value("other")), j)
-	if v.mend(f, err) {
-		return v.showDoubles(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showDoubles)
 	}
 	return v.done(f, "/kasus/"+string(v.caseID())+"/ganda", v.t("double.done."+string(j.Verdict)))
 }
 
 // reasons says what speaks for two being one person.
 func (v *visit) reasons(d caseload.Double) string {
-	var all []string
-	for _, r := range d.Reasons {
-		all = append(all, v.t("double.by."+r))
-	}
-	return strings.Join(all, ", ")
+	return strings.Join(v.codes("double.by", d.Reasons), ", ")
 }
 
 // verdictKind is how a verdict is shown.

@@ -40,7 +40,7 @@ func (v *visit) keep(sent url.Values, page string) error {
 	if page != "/" {
 		fields[fieldPage] = []string{page}
 	}
-	return v.cfg.Drafts.SaveDraft(v.ctx, v.by, sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")), fields)
+	return v.cfg.Cases.SaveDraft(v.ctx, v.by, sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")), fields)
 }
 
 // draftPath is the page of one draft.
@@ -55,7 +55,7 @@ func (v *visit) draftPage() error {
 	f.Action = "/draf/buang"
 	f.Set("_draf", v.query("nama"))
 	f.Set("_kasus", v.query("kasus"))
-	d, err := v.cfg.Drafts.Draft(v.ctx, v.by, f.Value("_draf"), casework.CaseID(f.Value("_kasus")))
+	d, err := v.cfg.Cases.Draft(v.ctx, v.by, f.Value("_draf"), casework.CaseID(f.Value("_kasus")))
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (v *visit) draftPage() error {
 }
 
 func (v *visit) dropDraft() error {
-	if err := v.cfg.Drafts.DropDraft(v.ctx, v.by, v.r.PostForm.Get("_draf"), casework.CaseID(v.r.PostForm.Get("_kasus"))); err != nil {
+	if err := v.cfg.Cases.DropDraft(v.ctx, v.by, v.r.PostForm.Get("_draf"), casework.CaseID(v.r.PostForm.Get("_kasus"))); err != nil {
 		return err
 	}
 	return v.done(nil, "/", v.t("draft.dropped"))

@@ -12,9 +12,6 @@ import (
 )
 
 func (s *Site) dutyRoutes() {
-	if s.cfg.People == nil || s.cfg.Waits == nil {
-		return
-	}
 	s.page("GET /piket", (*visit).dutyPage)
 	s.page("POST /piket", (*visit).setDuty)
 	s.page("GET /kasus/{id}/piket", (*visit).workerPage)
@@ -51,12 +48,9 @@ func (v *visit) showDuty(f *ui.Form) error {
 
 func (v *visit) setDuty() error {
 	f := v.plain()
-	_, err := v.cfg.People.SetDuty(v.ctx, v.by, access.Duty{Users: chosen[casework.UserID](f, "users")})
-	if v.mend(f, err) {
-		return v.showDuty(f)
-	}
+	_, err := v.cfg.People.SetDuty(v.ctx, v.by, access.Duty{Users: ui.Chosen[casework.UserID](f, "users")})
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showDuty)
 	}
 	return v.done(nil, "/piket", v.t("duty.done"))
 }
@@ -127,7 +121,7 @@ func (v *visit) classesPage() error {
 
 // classify keeps cases in the secrecy groups of their categories: one, or all of a page.
 func (v *visit) classify() error {
-	ids := chosen[casework.CaseID](v.plain(), "kasus")
+	ids := ui.Chosen[casework.CaseID](v.plain(), "kasus")
 	for _, id := range ids {
 		o, err := v.cfg.Cases.Get(v.ctx, v.by, id)
 		if err != nil {

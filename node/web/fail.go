@@ -55,18 +55,6 @@ func code(k casework.Kind) string {
 	return string(k)
 }
 
-// pair is one field that differs in a stale edit.
-type pair struct{ label, theirs, yours string }
-
-// bothTexts returns what differs in a stale edit, if err is one.
-func bothTexts(err error) []pair {
-	both, ok := casework.BothVersions(err)
-	if !ok {
-		return nil
-	}
-	return differ(both.Current, both.Yours)
-}
-
 // back is the page that an error leads back to.
 func (v *visit) back() string {
 	u, err := url.Parse(v.r.Referer())

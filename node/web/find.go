@@ -1,7 +1,6 @@
 package web
 
 import (
-	"net/url"
 	"strconv"
 
 	"serasi/node/casework"
@@ -14,14 +13,11 @@ func (s *Site) findRoutes() {
 	s.menu(20, "/kasus", "find.title", s.who(casework.Find))
 }
 
-// perPage is how long a list is.
-const perPage = 25
-
 // find keeps what is looked for with the session: a name must not stand in an
 // address.
 func (v *visit) find() error {
 	f := v.plain()
-	if err := v.cfg.Door.Put(v.ctx, v.cookie, "find", f.Trim("text")); err != nil {
+	if err := v.cfg.Sessions.Put(v.ctx, v.cookie, "find", f.Trim("text")); err != nil {
 		return err
 	}
 	if f.Trim("text") == "" {
@@ -31,21 +27,18 @@ func (v *visit) find() error {
 }
 
 func (v *visit) findPage() error {
-	f := v.plain()
+	f := v.filterForm("tahap", "keadaan", "milik")
 	q := casework.Query{Limit: perPage, Cursor: v.query("dari")}
 	if v.query("cari") != "" {
-		text, err := v.cfg.Door.Pop(v.ctx, v.cookie, "find")
+		text, err := v.cfg.Sessions.Pop(v.ctx, v.cookie, "find")
 		if err == nil {
-			err = v.cfg.Door.Put(v.ctx, v.cookie, "find", text) // it is asked for again when the reader comes back
+			err = v.cfg.Sessions.Put(v.ctx, v.cookie, "find", text) // it is asked for again when the reader comes back
 		}
 		if err != nil {
 			return err
 		}
 		q.Text, q.Cursor = text, ""
 		f.Set("text", text)
-	}
-	for _, name := range []string{"tahap", "keadaan", "milik"} {
-		f.Set(name, v.query(name))
 	}
 	stage, err := strconv.ParseUint(f.Value("tahap"), 10, 8)
 	if err == nil && casework.Stage(stage).Valid() {
@@ -64,39 +57,6 @@ func (v *visit) findPage() error {
 		return err
 	}
 	return v.show(ui.PageProps{Title: v.t("find.title")}, findBody(v, f, q, page))
-}
-
-// without is this address less one field of the filter, and back at the start.
-func (v *visit) without(name string) string {
-	q := v.r.URL.Query()
-	q.Del(name)
-	q.Del("dari")
-	return address(v.r.URL.Path, q)
-}
-
-// from is this address at another place of the list.
-func (v *visit) from(cursor string) string {
-	if cursor == "" {
-		return ""
-	}
-	q := v.r.URL.Query()
-	q.Set("dari", cursor)
-	return address(v.r.URL.Path, q)
-}
-
-// start is the address of the first page of the list, unless this is it.
-func (v *visit) start() string {
-	if v.query("dari") == "" {
-		return ""
-	}
-	return v.without("dari")
-}
-
-func address(path string, q url.Values) string {
-	if len(q) == 0 {
-		return path
-	}
-	return path + "?" + q.Encode()
 }
 
 func (v *visit) findChips(q casework.Query) (chips []ui.Chip) {

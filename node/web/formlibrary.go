@@ -21,11 +21,8 @@ func (v *visit) showLibrary(form *ui.Form) error {
 // previewForm shows what a version would change. Nothing is kept by it.
 func (v *visit) previewForm(form *ui.Form, def forms.Form) error {
 	p, err := v.cfg.Forms.Preview(v.ctx, v.by, def)
-	if v.mend(form, err) {
-		return v.showLibrary(form)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, v.showLibrary)
 	}
 	list, err := v.cfg.Forms.Library(v.ctx, v.by)
 	if err != nil {
@@ -43,11 +40,8 @@ func (v *visit) putForm() error {
 	if err == nil {
 		def, err = v.cfg.Forms.PutForm(v.ctx, v.by, def)
 	}
-	if v.mend(form, err) {
-		return v.showLibrary(form)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, v.showLibrary)
 	}
 	return v.done(nil, "/formulir", v.t("form.put", "form", string(def.Ref())))
 }

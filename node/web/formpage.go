@@ -3,6 +3,7 @@ package web
 import (
 	"errors"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -68,19 +69,11 @@ func (v *visit) showSheets(form *ui.Form, code string) error {
 }
 
 func onlyCode(list forms.CaseForms, code string) forms.CaseForms {
-	var sheets []forms.SheetCard
-	for _, s := range list.Sheets {
-		if c, _, _, _ := s.Sheet.Form.Split(); c == code {
-			sheets = append(sheets, s)
-		}
-	}
-	var offered []forms.Card
-	for _, o := range list.Offered {
-		if o.Code == code {
-			offered = append(offered, o)
-		}
-	}
-	list.Sheets, list.Offered = sheets, offered
+	list.Sheets = slices.DeleteFunc(list.Sheets, func(s forms.SheetCard) bool {
+		c, _, _, _ := s.Sheet.Form.Split()
+		return c != code
+	})
+	list.Offered = slices.DeleteFunc(list.Offered, func(o forms.Card) bool { return o.Code != code })
 	return list
 }
 
@@ -209,7 +202,7 @@ func (v *visit) sectionPage() error {
 		if !form.Found {
 			fill(form, "", view.Form.Sections[i], a.Values)
 		}
-		form.Set("_versi", strconv.FormatUint(a.Version, 10))
+		form.SetVersion(a.Version)
 	}
 	form.Set("_versi", "0")
 	return v.showSection(http.StatusOK, form, view, i, nil)
@@ -355,7 +348,7 @@ func answersOf(form *ui.Form, prefix string, s forms.Section) forms.Values {
 				out[f.Key] = []string{strings.ReplaceAll(n, ",", ".")}
 			}
 		default:
-			if list := chosen[string](form, name); len(list) > 0 {
+			if list := ui.Chosen[string](form, name); len(list) > 0 {
 				out[f.Key] = list
 			}
 		}
@@ -377,10 +370,10 @@ func listed(f forms.Field) bool {
 // answered stays among them.
 func (v *visit) choicesOf(form forms.Form, f forms.Field, now []string) (out []ui.Option) {
 	if f.Kind == forms.FieldYesNo {
-		out = []ui.Option{{Value: forms.Yes, Label: v.t("form.answer.yes")}, {
-			Value: forms.No,
-			Label: v.t("form.answer.no"),
-		}}
+		out = []ui.Option{
+			{Value: forms.Yes, Label: v.t("form.answer.yes")},
+			{Value: forms.No, Label: v.t("form.answer.no")},
+		}
 	}
 	if f.Kind == forms.FieldScale {
 		for n := int(*f.Min); n <= int(*f.Max); n++ {
@@ -390,14 +383,7 @@ func (v *visit) choicesOf(form forms.Form, f forms.Field, now []string) (out []u
 	}
 	today := form.Choices(f, v.now().In(v.cfg.Zone))
 	for _, o := range allOptions(form, f) {
-		valid := false
-		for _, t := range today {
-			valid = valid || t.Code == o.Code
-		}
-		for _, was := range now {
-			valid = valid || was == o.Code
-		}
-		if valid {
+		if slices.Contains(now, o.Code) || slices.ContainsFunc(today, func(t forms.Option) bool { return t.Code == o.Code }) {
 			out = append(out, ui.Option{Value: o.Code, Label: o.Label().In(v.look.Lang)})
 		}
 	}
@@ -430,12 +416,5 @@ func (v *visit) resultWords(r forms.Result) string {
 	if !r.Known {
 		return v.t("form.score.open", "answered", r.Answered, "of", r.Of)
 	}
-	return words.Of(v.ctx).Number(r.Value, 1) + withMeaning(r.Meaning.In(v.look.Lang))
-}
-
-func withMeaning(s string) string {
-	if s == "" {
-		return ""
-	}
-	return " · " + s
+	return words.Dotted(words.Of(v.ctx).Number(r.Value, 1), r.Meaning.In(v.look.Lang))
 }

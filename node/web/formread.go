@@ -1,26 +1,20 @@
 package web
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
-	"mime"
-	"net/http"
 	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 )
 
 // signer names who stands for a sheet.
 func signer(g forms.Signature, who map[casework.UserID]string) string {
-	switch {
-	case g.Name != "":
-		return g.Name
-	case who[g.By] != "":
-		return who[g.By]
-	}
-	return string(g.Balai)
+	return cmp.Or(g.Name, who[g.By], string(g.Balai))
 }
 
 // sheetTakesTeam reports whether members of the team may sign a sheet: while it
@@ -61,21 +55,11 @@ func (v *visit) answerFacts(view forms.SheetView, i int) (facts []ui.Fact) {
 	return facts
 }
 
-// withEmpty is a list that need not be chosen from.
-func (v *visit) withEmpty(options []ui.Option) []ui.Option {
-	return append([]ui.Option{{Label: v.t("casefile.notsaid")}}, options...)
-}
-
 // sendJSON sends a record as a file.
 func (v *visit) sendJSON(record any, name string) error {
 	raw, err := json.MarshalIndent(record, "", "  ")
 	if err != nil {
 		return fmt.Errorf("write JSON: %w", err)
 	}
-	h := v.w.Header()
-	h.Set("Content-Type", "application/json; charset=utf-8")
-	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
-	v.w.WriteHeader(http.StatusOK)
-	_, _ = v.w.Write(append(raw, '\n')) // a reader that has gone
-	return nil
+	return v.send(report.File{Name: name, Media: "application/json; charset=utf-8", Content: append(raw, '\n')})
 }

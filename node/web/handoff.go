@@ -85,13 +85,7 @@ func (v *visit) whom(h referral.Handoff) string {
 	if h.Summary == nil {
 		return v.t("handoff.one")
 	}
-	var parts []string
-	for _, s := range []string{h.Summary.Initials, h.Summary.AgeBand, v.code("sex", h.Summary.Sex), h.Summary.Number} {
-		if s != "" {
-			parts = append(parts, s)
-		}
-	}
-	return strings.Join(parts, ", ")
+	return joined(h.Summary.Initials, h.Summary.AgeBand, v.code("sex", h.Summary.Sex), h.Summary.Number)
 }
 
 // handoffAct does a step that needs no words.
@@ -118,8 +112,7 @@ func (v *visit) handoffAct() error {
 		_, err = v.cfg.Handoffs.Act(v.ctx, v.by, id, act, in)
 	}
 	if errors.Is(err, casework.Conflict) { // somebody was quicker: the page shows who
-		v.tell(v.say(err))
-		return v.to("/rujukan/" + string(id))
+		return v.done(nil, "/rujukan/"+string(id), v.say(err))
 	}
 	if err != nil {
 		return err
@@ -131,9 +124,6 @@ func (v *visit) handoffAct() error {
 // nobody was chosen there.
 func (v *visit) carers(f *ui.Form, id casework.HandoffID) []ui.Option {
 	out := []ui.Option{{Label: v.t("handoff.worker.later")}}
-	if v.cfg.Waits == nil {
-		return out
-	}
 	list, err := v.cfg.Waits.Carers(v.ctx, v.by, id)
 	if err != nil {
 		v.cfg.Log.Warn("nobody can be proposed to look after somebody", "request", v.id, "err", err)
@@ -251,8 +241,7 @@ func (v *visit) step() error {
 		return v.showStep(f, h, s)
 	}
 	if errors.Is(err, casework.Conflict) {
-		v.tell(v.say(err))
-		return v.to(at)
+		return v.done(nil, at, v.say(err))
 	}
 	if err != nil {
 		return err

@@ -1,7 +1,9 @@
 package web
 
 import (
+	"cmp"
 	"context"
+	"net/url"
 	"strconv"
 	"time"
 
@@ -48,20 +50,13 @@ var handoffParts = []struct{ word, state string }{
 // handoffQuery reads the filter of the list.
 func (v *visit) handoffQuery() (q referral.HandoffQuery, part string) {
 	q = referral.HandoffQuery{Limit: perPage, Cursor: v.query("dari"), Other: casework.BalaiCode(v.query("balai"))}
-	part = handoffParts[0].word
+	part, q.State = handoffParts[0].word, handoffParts[0].state
 	for _, p := range handoffParts {
 		if v.query("bagian") == p.word {
-			part = p.word
+			part, q.State = p.word, p.state
 		}
 	}
-	for _, p := range handoffParts {
-		if part == p.word {
-			q.State = p.state
-		}
-	}
-	if s := v.query("keadaan"); s != "" {
-		q.State = s
-	}
+	q.State = cmp.Or(v.query("keadaan"), q.State)
 	q.Staff = casework.UserID(v.query("oleh"))
 	switch due := v.query("tenggat"); due {
 	case "":
@@ -87,24 +82,15 @@ func (v *visit) handoffsPage() error {
 	if err != nil {
 		return err
 	}
-	f := v.plain()
-	for _, name := range []string{"bagian", "balai", "keadaan", "tenggat", "oleh"} {
-		f.Set(name, v.query(name))
-	}
+	f := v.filterForm("bagian", "balai", "keadaan", "tenggat", "oleh")
 	return v.show(ui.PageProps{Title: v.t("handoff.title")}, handoffsBody(v, f, part, page, waiting, v.colleagues()))
-}
-
-// colleagues are the people that work may be given to.
-func (v *visit) colleagues() []casework.Colleague {
-	_, all := v.people()
-	return all
 }
 
 // handoffsBulk does one thing to all handoffs that were ticked. Nobody accepts
 // or declines in bulk.
 func (v *visit) handoffsBulk() error {
 	f := v.plain()
-	ids := chosen[casework.HandoffID](f, "h")
+	ids := ui.Chosen[casework.HandoffID](f, "h")
 	back := inside("/rujukan?" + f.Value("asal"))
 	if len(ids) == 0 {
 		v.tell(v.t("handoff.bulk.none"))
@@ -124,14 +110,7 @@ func (v *visit) handoffsBulk() error {
 		}
 		return v.done(nil, back, v.n("handoff.bulk.read", len(ids)))
 	}
-	path := "/rujukan/cetak?"
-	for i, id := range ids {
-		if i > 0 {
-			path += "&"
-		}
-		path += "h=" + string(id)
-	}
-	return v.to(inside(path))
+	return v.to(address("/rujukan/cetak", url.Values{"h": stringsIn(ids)}))
 }
 
 // handoffsPrint shows what was ticked, to be printed. Each is read with its
@@ -207,30 +186,9 @@ func (v *visit) deadline(at time.Time) (kind, said string) {
 
 // stageOfOptions are the stages that a list may be narrowed to.
 func (v *visit) stageOfOptions() []ui.Option {
-	out := []ui.Option{{Label: v.t("handoff.all")}}
-	for _, s := range []string{
+	all := []string{
 		"queued", "offered", "asked", "waitlisted", "accepted", "departed", "cancelling", "in-service", "on-hold", "reported",
 		"declined", "redirected", "withdrawn", "expired", "cancelled", "lapsed", "received", "closed", "rejected",
-	} {
-		out = append(out, ui.Option{Value: s, Label: v.t("handoff.stage." + s)})
 	}
-	return out
-}
-
-func (v *visit) givenOptions(list []casework.Colleague) []ui.Option {
-	out := []ui.Option{{Label: v.t("handoff.staff.nobody")}}
-	for _, c := range list {
-		out = append(out, ui.Option{Value: string(c.ID), Label: c.Name})
-	}
-	return out
-}
-
-// nameOf is what a colleague is called.
-func nameOf(list []casework.Colleague, id casework.UserID) string {
-	for _, c := range list {
-		if c.ID == id {
-			return c.Name
-		}
-	}
-	return ""
+	return withBlank(v.t("handoff.all"), v.options("handoff.stage", all...))
 }

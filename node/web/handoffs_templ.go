@@ -447,7 +447,7 @@ func handoffsBody(v *visit, f *ui.Form, part string, page casework.Page[referral
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Select(f, "petugas", words.T(ctx, "handoff.bulk.to"), v.givenOptions(staff), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, "petugas", words.T(ctx, "handoff.bulk.to"), peopleOptions(staff, v.t("handoff.staff.nobody")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -21,14 +21,6 @@ import (
 // knows reports whether the catalogue has a text.
 func (v *visit) knows(id string) bool { return words.Has(v.ctx, id) }
 
-// actName is what a step is called in the talk and in the queue.
-func (v *visit) actName(act string) string {
-	if id := "handoff.act." + act; v.knows(id) {
-		return v.t(id)
-	}
-	return act
-}
-
 // textLabel is what the text of a step is for.
 func (v *visit) textLabel(s stepLink) string {
 	if id := "handoff.text." + s.Slug; v.knows(id) {
@@ -39,7 +31,7 @@ func (v *visit) textLabel(s stepLink) string {
 
 func preparedName(v *visit, p referral.Prepared) string {
 	if p.What.Act != "" {
-		return v.t("prepared.answer", "step", v.actName(p.What.Act), "balai", string(p.To))
+		return v.t("prepared.answer", "step", v.code("handoff.act", p.What.Act), "balai", string(p.To))
 	}
 	return v.t("prepared.offer", "balai", cmp.Or(p.Partner, string(p.To)))
 }
@@ -179,12 +171,7 @@ func (v *visit) reviewFacts(o referral.NewOffer, seen caseload.Overview, to dire
 	if o.Residential {
 		f.add(v.t("handoff.fact.residential"), v.t("handoff.yes"))
 	}
-	f.prose(v.t("f7.reason"), o.Reason)
-	f.prose(v.t("f7.wanted"), o.Wanted)
-	f.prose(v.t("f7.given"), o.Given)
-	f.prose(v.t("f7.health"), o.Health)
-	f.prose(v.t("f7.journey"), o.Journey)
-	f.add(v.t("f7.contact"), o.Contact)
+	f.letter(v, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
 	if o.Kind == referral.Transfer {
 		f.add(v.t("f7.pages"), v.n("f7.pages.n", seen.Documents))
 	}
@@ -291,11 +278,7 @@ func (v *visit) seenToByOptions(staff []casework.Colleague) []ui.Option {
 var queueStates = []string{"pending", "undecided", "rejected", "committed"}
 
 func (v *visit) queueOptions() []ui.Option {
-	out := []ui.Option{{Label: v.t("handoff.all")}}
-	for _, s := range queueStates {
-		out = append(out, ui.Option{Value: s, Label: v.t("queue.state." + s)})
-	}
-	return out
+	return withBlank(v.t("handoff.all"), v.options("queue.state", queueStates...))
 }
 
 func queueKind(q referral.Queued) string {
@@ -310,11 +293,9 @@ func queueKind(q referral.Queued) string {
 
 // offerState says how far the offer of a case has come.
 func (v *visit) offerState(c casework.Case) string {
-	if v.cfg.Handoffs != nil {
-		h, err := v.cfg.Handoffs.Get(v.ctx, v.by, c.Handoff)
-		if err == nil && (h.Stage == "accepted" || h.Stage == "departed") {
-			return v.t("casefile.frozen.accepted", "balai", string(h.To))
-		}
+	h, err := v.cfg.Handoffs.Get(v.ctx, v.by, c.Handoff)
+	if err == nil && (h.Stage == "accepted" || h.Stage == "departed") {
+		return v.t("casefile.frozen.accepted", "balai", string(h.To))
 	}
 	return v.t("casefile.frozen")
 }

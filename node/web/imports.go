@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -35,11 +36,7 @@ func (s *Site) importRoutes() {
 func (v *visit) importID() exchange.ImportID { return exchange.ImportID(v.part("impor")) }
 
 func importPath(id exchange.ImportID, parts ...string) string {
-	path := "/impor/" + string(id)
-	for _, p := range parts {
-		path += "/" + p
-	}
-	return path
+	return strings.Join(append([]string{"/impor", string(id)}, parts...), "/")
 }
 
 func (v *visit) importsPage() error { return v.importsForm(v.plain()) }
@@ -59,11 +56,8 @@ func (v *visit) uploadTable() error {
 		return v.importsForm(f)
 	}
 	u, err := v.cfg.Imports.Upload(v.ctx, v.by, v.sent.name, v.sent)
-	if v.mend(f, err) {
-		return v.importsForm(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.importsForm)
 	}
 	return v.to(importPath(u.ID, "kolom"))
 }
@@ -96,7 +90,7 @@ func (v *visit) mappingPage() error {
 	f.Set("defaults.cluster", u.Defaults.Cluster)
 	f.Set("defaults.source", u.Defaults.Source)
 	f.Set("defaults.unit", u.Defaults.Unit)
-	f.Set("_versi", strconv.FormatUint(u.Version, 10))
+	f.SetVersion(u.Version)
 	return v.mappingForm(f, u)
 }
 
@@ -117,14 +111,8 @@ func (v *visit) mapImport() error {
 	if err != nil {
 		return err
 	}
-	m := exchange.Mapping{Defaults: exchange.ImportDefaults{
-		Urgency: casework.Urgency(f.Value("defaults.urgency")),
-		Basis:   casework.Basis(f.Value("defaults.basis")),
-		Cluster: f.Value("defaults.cluster"),
-		Source:  f.Trim("defaults.source"),
-		Unit:    f.Trim("defaults.unit"),
-		Lead:    u.Defaults.Lead,
-	}}
+	m := exchange.Mapping{Defaults: ui.Read[exchange.ImportDefaults](f.Under("defaults."))}
+	m.Defaults.Lead = u.Defaults.Lead // the page does not offer it
 	for i := range u.Headings {
 		m.Targets = append(m.Targets, exchange.Target(f.Value("targets."+strconv.Itoa(i))))
 	}
@@ -231,16 +219,13 @@ func columnLabel(u exchange.Upload, i int) string {
 
 // samples are the first values of a column, so that it can be told.
 func samples(rows []exchange.ImportRow, i int) string {
-	out := ""
+	var cells []string
 	for _, r := range rows {
-		if i < len(r.Cells) && r.Cells[i] != "" {
-			if out != "" {
-				out += " · "
-			}
-			out += clip(r.Cells[i])
+		if i < len(r.Cells) {
+			cells = append(cells, clip(r.Cells[i]))
 		}
 	}
-	return out
+	return words.Dotted(cells...)
 }
 
 func urgencyOptions(ctx context.Context) (out []ui.Option) {
@@ -323,11 +308,8 @@ func (v *visit) feedRegister() error {
 		Basis:  f.Trim("basis"),
 		Reason: f.Trim("reason"),
 	})
-	if v.mend(f, err) {
-		return v.registerForm(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.registerForm)
 	}
 	return v.send(file)
 }
@@ -340,15 +322,5 @@ func archiveForm() *ui.Form {
 
 // rowText is a row as it stands in the file.
 func rowText(r exchange.ImportRow) string {
-	var out string
-	for _, c := range r.Cells {
-		if c == "" {
-			continue
-		}
-		if out != "" {
-			out += " · "
-		}
-		out += c
-	}
-	return out
+	return words.Dotted(slices.Clone(r.Cells)...)
 }

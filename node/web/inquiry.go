@@ -41,12 +41,9 @@ func (v *visit) showAround(f *ui.Form) error {
 
 func (v *visit) askAround() error {
 	f := v.plain()
-	_, err := v.cfg.Directory.AskAround(v.ctx, v.by, v.caseID(), chosen[casework.BalaiCode](f, "to"))
-	if v.mend(f, err) {
-		return v.showAround(f)
-	}
+	_, err := v.cfg.Directory.AskAround(v.ctx, v.by, v.caseID(), ui.Chosen[casework.BalaiCode](f, "to"))
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showAround)
 	}
 	return v.done(nil, v.casePath("tanya"), v.t("around.asked"))
 }
@@ -72,38 +69,24 @@ func (v *visit) heardOne() (directory.HeardInquiry, error) {
 	return list[i], nil
 }
 
-func (v *visit) heardOnePage() error {
+func (v *visit) heardOnePage() error { return v.showHeard(v.plain()) }
+
+func (v *visit) showHeard(f *ui.Form) error {
 	q, err := v.heardOne()
 	if err != nil {
 		return err
 	}
-	f := v.plain()
-	if a := q.Answer; a != nil {
-		f.Set("answer", a.Answer)
-		f.SetDate("from", string(a.From))
-		f.Set("text", a.Text)
+	if q.Answer != nil && !f.Bad() {
+		ui.Fill(f, *q.Answer)
 	}
-	return v.showHeard(f, q)
-}
-
-func (v *visit) showHeard(f *ui.Form, q directory.HeardInquiry) error {
 	return v.show(ui.PageProps{Title: v.t("around.one", "balai", string(q.From)), Form: f}, heardOneBody(v, f, q))
 }
 
 func (v *visit) answerHeard() error {
 	f := v.plain()
-	_, err := v.cfg.Directory.AnswerInquiry(v.ctx, v.by, v.part("tanya"), directory.PlaceAnswer{
-		Answer: f.Value("answer"), From: casework.Day(f.Date("from")), Text: f.Trim("text"),
-	})
-	if v.mend(f, err) {
-		q, err := v.heardOne()
-		if err != nil {
-			return err
-		}
-		return v.showHeard(f, q)
-	}
+	_, err := v.cfg.Directory.AnswerInquiry(v.ctx, v.by, v.part("tanya"), ui.Read[directory.PlaceAnswer](f))
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showHeard)
 	}
 	return v.done(nil, "/pertanyaan", v.t("around.answered"))
 }
@@ -113,10 +96,7 @@ func (v *visit) questionFacts(q directory.Question) []ui.Fact {
 	var f facts
 	f.add(v.t("f7.age"), q.AgeBand)
 	f.add(v.t("f7.sex"), words.Code(v.ctx, "sex", q.Sex))
-	var needs []string
-	for _, c := range q.Components {
-		needs = append(needs, words.Code(v.ctx, "care.component", c))
-	}
+	needs := v.codes("care.component", q.Components)
 	f.add(v.t("field.cluster"), v.groups(report.ByCluster, q.Clusters...))
 	f.add(v.t("around.needs"), strings.Join(append(needs, q.Capabilities...), ", "))
 	if q.Residential {
@@ -136,11 +116,8 @@ func (v *visit) placeWords(a directory.PlaceAnswer) string {
 	return said
 }
 
-func (v *visit) placeOptions() (out []ui.Option) {
-	for _, a := range directory.InquiryAnswers {
-		out = append(out, ui.Option{Value: a, Label: v.t("around.answer." + a)})
-	}
-	return out
+func (v *visit) placeOptions() []ui.Option {
+	return v.options("around.answer", directory.InquiryAnswers...)
 }
 
 func placeKind(a *directory.PlaceAnswer) string {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -33,18 +32,15 @@ func (v *visit) intakePage() error {
 	for _, name := range []string{"lagi", "ibu"} {
 		form.Set("_"+name, v.query(name))
 	}
-	return v.showIntake(http.StatusOK, form, nil)
+	return v.showIntake(form, nil)
 }
 
-func (v *visit) showIntake(status int, form *ui.Form, suspects []caseload.Double) error {
+func (v *visit) showIntake(form *ui.Form, suspects []caseload.Double) error {
 	def, err := v.intakeForm()
 	if err != nil {
 		return err
 	}
-	if form.Bad() && status == http.StatusOK {
-		status = http.StatusUnprocessableEntity
-	}
-	return v.write(status, ui.PageProps{Title: v.t("intake.title"), Form: form}, intakeBody(v, form, def, suspects))
+	return v.show(ui.PageProps{Title: v.t("intake.title"), Form: form}, intakeBody(v, form, def, suspects))
 }
 
 // intakeForm is the form F1 of today.
@@ -79,22 +75,22 @@ func (v *visit) intake() error {
 	}
 	r, err := v.registration(form, def)
 	if v.mend(form, err) {
-		return v.showIntake(http.StatusOK, form, nil)
+		return v.showIntake(form, nil)
 	}
 	if err != nil {
 		return err
 	}
 	if nobody(r) && form.Value("nobody") == "" {
-		form.Faults = []casework.Fault{{Field: "name", Words: v.t("typed.nobody")}, {
-			Field: "nobody",
-			Words: v.t("typed.nobody.tick"),
-		}}
-		return v.showIntake(http.StatusOK, form, nil)
+		form.Faults = []casework.Fault{
+			{Field: "name", Words: v.t("typed.nobody")},
+			{Field: "nobody", Words: v.t("typed.nobody.tick")},
+		}
+		return v.showIntake(form, nil)
 	}
 	today := v.now().In(v.cfg.Zone)
 	if form.Value("tua") == "" && slices.ContainsFunc(r.People, func(p caseload.Newcomer) bool { return casework.Person{Claims: p.Claims}.TooOld(today) }) {
 		form.Faults = append(form.Faults, casework.Fault{Field: "tua", Words: v.t("dates.old.ask")})
-		return v.showIntake(http.StatusOK, form, nil)
+		return v.showIntake(form, nil)
 	}
 	if form.Value("ganda") == "" && r.Again == "" {
 		suspects, err := v.suspects(r)
@@ -104,13 +100,13 @@ func (v *visit) intake() error {
 		others := strings.Fields(form.Value(fieldOthers))
 		suspects = slices.DeleteFunc(suspects, func(d caseload.Double) bool { return slices.Contains(others, string(d.Card.ID)) })
 		if len(suspects) > 0 {
-			return v.showIntake(http.StatusOK, form, suspects)
+			return v.showIntake(form, suspects)
 		}
 	}
 	list, err := v.cfg.Forms.Register(v.ctx, v.by, r)
 	if v.mend(form, err) {
 		v.renameFaults(form)
-		return v.showIntake(http.StatusOK, form, nil)
+		return v.showIntake(form, nil)
 	}
 	if err != nil {
 		return err
@@ -139,21 +135,17 @@ func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err er
 	return out, nil
 }
 
+// caseFieldsOf reads the fields that the intake shares with the form that edits a case.
+func caseFieldsOf(form *ui.Form) casework.Intake {
+	in := ui.Read[casework.Intake](form, "mode", "cluster", "ppks", "ragam", "secrecy", "urgency", "basis", "source")
+	in.Need = lines(form, "need")
+	return in
+}
+
 // registration reads the form.
 func (v *visit) registration(form *ui.Form, def forms.Form) (caseload.Registration, error) {
-	r := caseload.Registration{Intake: casework.Intake{
-		Mode:    casework.Mode(form.Value("mode")),
-		Cluster: form.Value("cluster"),
-		PPKS:    chosen[string](form, "ppks"),
-		Ragam:   chosen[string](form, "ragam"),
-		Secrecy: chosen[casework.Secrecy](form, "secrecy"),
-		Urgency: casework.Urgency(form.Value("urgency")),
-		Basis:   casework.Basis(form.Value("basis")),
-		Source:  form.Trim("source"),
-		Need:    lines(form, "need"),
-		Again:   casework.CaseID(form.Value("_lagi")),
-		Mother:  casework.CaseID(form.Value("_ibu")),
-	}}
+	r := caseload.Registration{Intake: caseFieldsOf(form)}
+	r.Again, r.Mother = casework.CaseID(form.Value("_lagi")), casework.CaseID(form.Value("_ibu"))
 	if r.Again != "" {
 		r.Mother = ""
 	}
@@ -354,14 +346,14 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered) error {
 	if err != nil {
 		return fmt.Errorf("tell what was opened: %w", err)
 	}
-	if err := v.cfg.Door.Put(v.ctx, v.cookie, "terdaftar", string(raw)); err != nil {
+	if err := v.cfg.Sessions.Put(v.ctx, v.cookie, "terdaftar", string(raw)); err != nil {
 		v.cfg.Log.Warn("what was opened could not be kept", "request", v.id, "err", err)
 	}
 	return v.done(form, "/kasus/terdaftar", v.n("intake.done", len(list)))
 }
 
 func (v *visit) registeredPage() error {
-	raw, err := v.cfg.Door.Pop(v.ctx, v.cookie, "terdaftar")
+	raw, err := v.cfg.Sessions.Pop(v.ctx, v.cookie, "terdaftar")
 	if err != nil {
 		return err
 	}
@@ -372,7 +364,7 @@ func (v *visit) registeredPage() error {
 	if err := json.Unmarshal([]byte(raw), &list); err != nil {
 		return fmt.Errorf("read what was opened: %w", err)
 	}
-	if err := v.cfg.Door.Put(v.ctx, v.cookie, "terdaftar", raw); err != nil {
+	if err := v.cfg.Sessions.Put(v.ctx, v.cookie, "terdaftar", raw); err != nil {
 		return err
 	}
 	return v.show(ui.PageProps{Title: v.t("intake.registered")}, registeredBody(v, list))
@@ -381,14 +373,13 @@ func (v *visit) registeredPage() error {
 // sexOptions are the answers of form F1.
 func (v *visit) sexOptions() []ui.Option {
 	return []ui.Option{
-		{Value: "L", Label: v.t("sex.L")}, {Value: "P", Label: v.t("sex.P")}, {
-			Value: casework.NotYet,
-			Label: v.t("claim.unknown"),
-		},
+		{Value: "L", Label: v.t("sex.L")},
+		{Value: "P", Label: v.t("sex.P")},
+		{Value: casework.NotYet, Label: v.t("claim.unknown")},
 	}
 }
 
 // ownStanding are how sure one claim is, if that differs from the others.
 func (v *visit) ownStanding() []ui.Option {
-	return append([]ui.Option{{Label: v.t("intake.asabove")}}, v.standingOptions()...)
+	return withBlank(v.t("intake.asabove"), v.standingOptions())
 }

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -27,7 +28,7 @@ func (v *visit) editLetterPage() error {
 		return v.to(letterPath(v.letterID()))
 	}
 	f := v.letterForm(got.Letter.Case)
-	f.Set("_versi", strconv.FormatUint(got.Letter.Version, 10))
+	f.SetVersion(got.Letter.Version)
 	return v.showLetterForm(f, got)
 }
 
@@ -69,12 +70,7 @@ func letterPatch(f *ui.Form, l letter.Letter) letter.Patch {
 		return &s
 	}
 	nature := letter.Nature(f.Value("nature"))
-	copies := []string{}
-	for line := range strings.Lines(f.Value("copies")) {
-		if line = strings.TrimSpace(line); line != "" {
-			copies = append(copies, line)
-		}
-	}
+	copies := entries(f.Value("copies"))
 	to := l.To
 	to.Name, to.Place, to.Private = f.Trim("to.name"), f.Trim("to.place"), f.Value("to.private") != ""
 	p := letter.Patch{
@@ -86,17 +82,14 @@ func letterPatch(f *ui.Form, l letter.Letter) letter.Patch {
 		Copies:     &copies,
 	}
 	for i, part := range l.Parts {
-		changed := letter.Part{Key: part.Key, Text: trimLines(f.Value(partField(i)))}
+		changed := letter.Part{Key: part.Key, Text: lines(f, partField(i))}
 		for j, r := range part.Rows {
-			changed.Rows = append(changed.Rows, letter.Row{Name: r.Name, Value: trimLines(f.Value(rowField(i, j)))})
+			changed.Rows = append(changed.Rows, letter.Row{Name: r.Name, Value: lines(f, rowField(i, j))})
 		}
 		p.Parts = append(p.Parts, changed)
 	}
 	return p
 }
-
-// trimLines is a text as browsers send it, with the ends of lines as kept here.
-func trimLines(s string) string { return strings.TrimSpace(strings.ReplaceAll(s, "\r\n", "\n")) }
 
 func (v *visit) editLetter() error {
 	got, err := v.cfg.Letters.Get(v.ctx, v.by, v.letterID())
@@ -104,20 +97,13 @@ func (v *visit) editLetter() error {
 		return err
 	}
 	f := v.letterForm(got.Letter.Case)
-	again := func(err error) (bool, error) {
-		if !v.mend(f, err) {
-			return false, err
-		}
-		for i, x := range f.Faults {
-			if strings.HasPrefix(x.Field, "copies.") {
-				f.Faults[i].Field = "copies"
-			}
-		}
-		return true, v.showLetterForm(f, got)
+	again := func(f *ui.Form) error {
+		f.Faults = gathered(f.Faults, "copies")
+		return v.showLetterForm(f, got)
 	}
 	saved, err := v.cfg.Letters.Edit(v.ctx, v.by, v.letterID(), v.version(), letterPatch(f, got.Letter))
-	if shown, err := again(err); shown || err != nil {
-		return err
+	if err != nil {
+		return v.showFaults(f, err, again)
 	}
 	if f.Value("lanjut") == "" {
 		return v.done(f, letterPath(v.letterID()), v.t("letter.saved"))
@@ -125,8 +111,8 @@ func (v *visit) editLetter() error {
 	f.Values.Set("_versi", strconv.FormatUint(saved.Letter.Version, 10)) // it is saved, whatever comes of the next step
 	got = saved
 	_, err = v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), saved.Letter.Version, letter.Submit, "")
-	if shown, err := again(err); shown || err != nil {
-		return err
+	if err != nil {
+		return v.showFaults(f, err, again)
 	}
 	return v.done(f, letterPath(v.letterID()), v.t("letter.done.submit"))
 }
@@ -158,8 +144,5 @@ func (v *visit) natureOptions() (out []ui.Option) {
 
 // partLabel names the text of a part: by its title, or as a paragraph.
 func partLabel(p letter.Part, paragraph string) string {
-	if p.Title != "" {
-		return p.Title
-	}
-	return paragraph
+	return cmp.Or(p.Title, paragraph)
 }

@@ -45,10 +45,7 @@ func (v *visit) letterID() letter.ID { return letter.ID(v.part("surat")) }
 func letterPath(id letter.ID) string { return "/surat/" + string(id) }
 
 func (v *visit) lettersPage() error {
-	f := v.plain()
-	for _, name := range []string{"jenis", "keadaan", "tahun", "nomor", "kasus", "rujukan"} {
-		f.Set(name, v.query(name))
-	}
+	f := v.filterForm("jenis", "keadaan", "tahun", "nomor", "kasus", "rujukan")
 	q := letter.Query{
 		Kind:    letter.Kind(f.Value("jenis")),
 		State:   letter.State(f.Value("keadaan")),
@@ -98,19 +95,12 @@ func (v *visit) letterChips(q letter.Query) (chips []ui.Chip) {
 	return chips
 }
 
-func (v *visit) letterKinds(kinds ...letter.Kind) (out []ui.Option) {
-	for _, k := range kinds {
-		out = append(out, ui.Option{Value: string(k), Label: v.t("letter.kind." + string(k))})
-	}
-	return out
+func (v *visit) letterKinds(kinds ...letter.Kind) []ui.Option {
+	return v.options("letter.kind", stringsIn(kinds)...)
 }
 
 func (v *visit) letterStates() []ui.Option {
-	out := []ui.Option{{Label: v.t("letter.all")}}
-	for _, s := range letter.States() {
-		out = append(out, ui.Option{Value: string(s), Label: v.t("letter.state." + string(s))})
-	}
-	return out
+	return withBlank(v.t("letter.all"), v.options("letter.state", stringsIn(letter.States())...))
 }
 
 // letterTag is how the state of a letter is shown.
@@ -180,14 +170,11 @@ func (v *visit) actOnLetter() error {
 		if getErr != nil {
 			return getErr
 		}
-		f.Faults = v.faults(err)
+		v.mend(f, err)
 		for i, x := range f.Faults {
 			if x.Field == "words" {
 				f.Faults[i].Field = "words-" + string(act)
 			}
-		}
-		if len(f.Faults) == 0 {
-			f.Words = v.say(err)
 		}
 		return v.showLetter(f, got)
 	}
@@ -285,10 +272,7 @@ func (v *visit) download(media, name string, content []byte) error {
 
 // letterYear is the year a register is asked for; without one, this year.
 func (v *visit) letterYear() string {
-	if y := v.query("tahun"); y != "" {
-		return y
-	}
-	return v.now().In(v.cfg.Zone).Format("2006")
+	return cmp.Or(v.query("tahun"), v.now().In(v.cfg.Zone).Format("2006"))
 }
 
 func (v *visit) letterRegisterPage() error {

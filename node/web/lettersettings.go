@@ -29,19 +29,13 @@ func (v *visit) showLetterSettings(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	var people []casework.Colleague
-	if v.cfg.People != nil {
-		if people, err = v.cfg.People.Colleagues(v.ctx, v.by); err != nil {
-			return err
-		}
+	people, err := v.cfg.People.Colleagues(v.ctx, v.by)
+	if err != nil {
+		return err
 	}
 	f.Action = "/surat/pengaturan"
 	f.Set("site", s.Site)
-	if !f.Values.Has("checked") {
-		for _, k := range s.Checked {
-			f.Values.Add("checked", string(k))
-		}
-	}
+	ui.Fill(f, s, "checked")
 	return v.show(ui.PageProps{Title: v.t("letter.settings"), Form: f}, letterSettingsBody(v, f, s, people))
 }
 
@@ -112,57 +106,28 @@ func without[T any](list []T, at int) []T {
 }
 
 func addSetting(f *ui.Form, s *letter.Settings, part string) {
-	in := func(name string) string { return f.Trim(part + "." + name) }
-	span := letter.Span{From: f.Date(part + ".from"), Until: f.Date(part + ".until")}
-	kinds := chosen[letter.Kind](f, part+".kinds")
+	row := f.Under(part + ".")
+	row.Values.Set("from", row.Date("from")) // a letter.Span has its days as plain text
+	row.Values.Set("until", row.Date("until"))
 	switch part {
 	case partHead:
-		s.Heads = append(s.Heads, letter.Letterhead{
-			Span:    span,
-			Lines:   linesOf(in("lines")),
-			Address: in("address"),
-			Contact: in("contact"),
-			Place:   in("place"),
-		})
+		head := ui.Read[letter.Letterhead](row)
+		head.Lines = linesOf(row.Value("lines"))
+		s.Heads = append(s.Heads, head)
 	case partOfficial:
-		s.Officials = append(s.Officials, letter.Official{
-			Span:   span,
-			User:   casework.UserID(in("user")),
-			Name:   in("name"),
-			NIP:    in("nip"),
-			Office: in("office"),
-		})
+		s.Officials = append(s.Officials, ui.Read[letter.Official](row))
 	case partDelegation:
-		s.Delegations = append(s.Delegations, letter.Delegation{
-			Span:   span,
-			User:   casework.UserID(in("user")),
-			Form:   in("form"),
-			Office: in("office"),
-			Under:  in("under"),
-			Name:   in("name"),
-			NIP:    in("nip"),
-			Ground: in("ground"),
-			Kinds:  kinds,
-		})
+		s.Delegations = append(s.Delegations, ui.Read[letter.Delegation](row))
 	case partNumbering:
-		s.Numberings = append(s.Numberings, letter.Numbering{
-			Span:     span,
-			Register: in("register"),
-			Kinds:    kinds,
-			Pattern:  in("pattern"),
-			Unit:     in("unit"),
-			Class:    in("class"),
-		})
+		s.Numberings = append(s.Numberings, ui.Read[letter.Numbering](row))
 	case partClass:
-		s.Classes = append(s.Classes, letter.ClassCode{Span: span, Code: in("code"), Title: in("title")})
+		s.Classes = append(s.Classes, ui.Read[letter.ClassCode](row))
 	case partCopies:
-		s.Copies = append(s.Copies, letter.CopyList{
-			Span:  span,
-			Kind:  letter.Kind(in("kind")),
-			Lines: linesOf(in("lines")),
-		})
+		copies := ui.Read[letter.CopyList](row)
+		copies.Lines = linesOf(row.Value("lines"))
+		s.Copies = append(s.Copies, copies)
 	case partChecked:
-		s.Checked = chosen[letter.Kind](f, "checked")
+		s.Checked = ui.Chosen[letter.Kind](f, "checked")
 	case partSite:
 		s.Site = f.Trim("site")
 	}
@@ -173,14 +138,6 @@ func linesOf(s string) (out []string) {
 		if line = strings.TrimSpace(line); line != "" {
 			out = append(out, line)
 		}
-	}
-	return out
-}
-
-func peopleOptions(people []casework.Colleague, none string) []ui.Option {
-	out := []ui.Option{{Label: none}}
-	for _, p := range people {
-		out = append(out, ui.Option{Value: string(p.ID), Label: p.Name})
 	}
 	return out
 }
@@ -209,11 +166,7 @@ func (v *visit) kindList(kinds []letter.Kind) string {
 	if len(kinds) == 0 || len(kinds) == len(letter.Kinds()) {
 		return v.t("letter.kinds.all")
 	}
-	var names []string
-	for _, k := range kinds {
-		names = append(names, v.t("letter.kind."+string(k)))
-	}
-	return strings.Join(names, ", ")
+	return strings.Join(v.codes("letter.kind", stringsIn(kinds)), ", ")
 }
 
 // The rows of each list: what it is, and what more there is to say.
@@ -234,10 +187,7 @@ func (v *visit) officialRows(s letter.Settings) (rows [][2]string) {
 
 func (v *visit) delegationRows(s letter.Settings, people []casework.Colleague) (rows [][2]string) {
 	for _, d := range s.Delegations {
-		account := ""
-		if at := slices.IndexFunc(people, func(p casework.Colleague) bool { return p.ID == d.User }); at >= 0 {
-			account = people[at].Name
-		}
+		account := nameOf(people, d.User)
 		rows = append(rows, [2]string{d.Form + " " + d.Office + ": " + d.Name, v.spanWords(d.Span) + " · " + joined(account, d.Under, d.Ground, v.kindList(d.Kinds))})
 	}
 	return rows

@@ -2,9 +2,7 @@ package web
 
 import (
 	"errors"
-	"net/http"
 	"net/url"
-	"strings"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -24,18 +22,7 @@ func (s *Site) linkRoutes() {
 func (v *visit) linkCookie() string { return v.cookieName() + "-awal" }
 
 func (v *visit) setLink(code string) {
-	c := &http.Cookie{
-		Name:     v.linkCookie(),
-		Value:    code,
-		Path:     "/",
-		Secure:   v.cfg.Secure,
-		HttpOnly: true,
-		SameSite: http.SameSiteLaxMode,
-	}
-	if code == "" {
-		c.MaxAge = -1
-	}
-	http.SetCookie(v.w, c)
+	v.sendCookie(v.linkCookie(), code)
 }
 
 // linked is the code of the link that this browser opened last.
@@ -53,7 +40,7 @@ func (v *visit) openLink() error {
 	if u, err := url.Parse(code); err == nil && u.Fragment != "" { // the whole link was pasted
 		code = u.Fragment
 	}
-	if _, err := v.cfg.Door.BehindLink(v.ctx, code, v.source()); err != nil {
+	if _, err := v.cfg.Sessions.BehindLink(v.ctx, code, v.source()); err != nil {
 		return v.noLink(f, err)
 	}
 	v.setLink(code)
@@ -65,7 +52,7 @@ func (v *visit) linkPage() error {
 	if code == "" {
 		return v.noLink(v.plain(), nil)
 	}
-	l, err := v.cfg.Door.BehindLink(v.ctx, code, v.source())
+	l, err := v.cfg.Sessions.BehindLink(v.ctx, code, v.source())
 	if err != nil {
 		return v.noLink(v.plain(), err)
 	}
@@ -98,7 +85,7 @@ func (v *visit) showLink(f *ui.Form, l access.LinkedAccount) error {
 
 func (v *visit) claimLink() error {
 	f, code := v.plain(), v.linked()
-	l, err := v.cfg.Door.BehindLink(v.ctx, code, v.source())
+	l, err := v.cfg.Sessions.BehindLink(v.ctx, code, v.source())
 	if err != nil {
 		return v.noLink(ui.NewForm(nil), err)
 	}
@@ -106,7 +93,7 @@ func (v *visit) claimLink() error {
 		f.Faults = []casework.Fault{{Field: "again", Words: v.t("link.apart")}}
 		return v.showLink(f, l)
 	}
-	cookie, done, err := v.cfg.Door.ClaimLink(v.ctx, access.LinkClaim{
+	cookie, done, err := v.cfg.Sessions.ClaimLink(v.ctx, access.LinkClaim{
 		Code:     code,
 		Name:     f.Trim("name"),
 		Login:    f.Trim("login"),
@@ -116,7 +103,7 @@ func (v *visit) claimLink() error {
 		Source:   v.source(),
 	})
 	if v.mend(f, err) {
-		if l, err = v.cfg.Door.BehindLink(v.ctx, code, v.source()); err != nil { // a good password is kept now
+		if l, err = v.cfg.Sessions.BehindLink(v.ctx, code, v.source()); err != nil { // a good password is kept now
 			return v.noLink(ui.NewForm(nil), err)
 		}
 		return v.showLink(f, l)
@@ -127,7 +114,7 @@ func (v *visit) claimLink() error {
 	v.setLink("")
 	v.setCookie(cookie)
 	v.cookie = cookie
-	if v.by, v.session, err = v.cfg.Door.Session(v.ctx, cookie); err != nil {
+	if v.by, v.session, err = v.cfg.Sessions.Session(v.ctx, cookie); err != nil {
 		return err
 	}
 	if len(done.Recovery) == 0 {
@@ -147,7 +134,7 @@ func (v *visit) giveLink() error {
 }
 
 func (v *visit) showGiven(u casework.User) error {
-	l, err := v.cfg.Accounts.LinkFor(v.ctx, v.by, u.ID)
+	l, err := v.cfg.People.LinkFor(v.ctx, v.by, u.ID)
 	if err != nil {
 		return err
 	}
@@ -174,16 +161,4 @@ func openForm() *ui.Form {
 	f := ui.NewForm(nil)
 	f.Action = access.LinkPage + "/buka"
 	return f
-}
-
-// inFours writes a key so that one keeps one's place while typing it.
-func inFours(key string) string {
-	var b strings.Builder
-	for i, r := range key {
-		if i > 0 && i%4 == 0 {
-			b.WriteByte(' ')
-		}
-		b.WriteRune(r)
-	}
-	return b.String()
 }

@@ -63,19 +63,11 @@ func (v *visit) saveLook() error {
 	f := v.plain()
 	look := v.look.With(f.Value)
 	if v.signedIn() {
-		if err := v.cfg.Door.KeepDisplay(v.ctx, v.by, look); err != nil {
+		if err := v.cfg.Sessions.KeepDisplay(v.ctx, v.by, look); err != nil {
 			return err
 		}
 	} else {
-		http.SetCookie(v.w, &http.Cookie{
-			Name:     v.lookCookie(),
-			Value:    look.String(),
-			Path:     "/",
-			MaxAge:   int(year.Seconds()),
-			Secure:   v.cfg.Secure,
-			HttpOnly: true,
-			SameSite: http.SameSiteLaxMode,
-		})
+		v.keepCookie(v.lookCookie(), look.String(), year)
 	}
 	v.ctx = words.With(v.ctx, v.books[look.Lang])
 	return v.done(nil, inside(f.Value(fieldBack)), v.t("look.saved"))

@@ -64,15 +64,13 @@ func (v *visit) regions() map[casework.BalaiCode]string {
 	for _, s := range directory.Sentras() {
 		regions[s.Code] = s.Region
 	}
-	if v.cfg.Directory != nil {
-		all, err := v.cfg.Directory.All(v.ctx, v.by)
-		if err != nil { // the map is less then, and the table is whole
-			v.cfg.Log.Warn("the map has no directory", "request", v.id, "err", err)
-		}
-		for _, c := range all {
-			if c.Profile.Region != "" {
-				regions[c.Profile.Code] = c.Profile.Region
-			}
+	all, err := v.cfg.Directory.All(v.ctx, v.by)
+	if err != nil { // the map is less then, and the table is whole
+		v.cfg.Log.Warn("the map has no directory", "request", v.id, "err", err)
+	}
+	for _, c := range all {
+		if c.Profile.Region != "" {
+			regions[c.Profile.Code] = c.Profile.Region
 		}
 	}
 	return regions

@@ -3,7 +3,6 @@ package web
 import (
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -14,9 +13,6 @@ import (
 )
 
 func (s *Site) nearRoutes() {
-	if s.cfg.People == nil {
-		return
-	}
 	s.page("GET /kasus/{id}/akses", (*visit).looksPage)
 	s.page("GET /kasus/{id}/akses/cetak", (*visit).looksPaper)
 	s.page("GET /kasus/{id}/tim", (*visit).teamPage)
@@ -82,21 +78,11 @@ func (v *visit) lookedAt(what string) string {
 
 // looksPaper is what the person of a case is given.
 func (v *visit) looksPaper() error {
-	looks, err := v.cfg.Privacy.Looks(v.ctx, v.by, v.caseID())
+	looks, err := v.cfg.People.Looks(v.ctx, v.by, v.caseID())
 	if err != nil {
 		return err
 	}
 	return v.show(ui.PageProps{Title: v.t("looks.paper"), Print: true}, looksPaperBody(v, looks))
-}
-
-// allNames returns how the accounts in use are called.
-func (v *visit) allNames() (map[casework.UserID]string, []casework.Colleague, error) {
-	list, err := v.cfg.People.Colleagues(v.ctx, v.by)
-	names := make(map[casework.UserID]string, len(list))
-	for _, c := range list {
-		names[c.ID] = c.Name
-	}
-	return names, list, err
 }
 
 // colleagueOptions are those who may work with a case.
@@ -144,11 +130,8 @@ func (v *visit) addMember() error {
 	_, err := v.cfg.People.AddMember(v.ctx, v.by, v.caseID(), access.NewTeamMember{
 		User: casework.UserID(f.Value("user")), As: f.Value("as"), Until: v.dayIn(f, "until"),
 	})
-	if v.mend(f, err) {
-		return v.showTeam(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showTeam)
 	}
 	return v.done(nil, "/kasus/"+v.part("id")+"/tim", v.t("team.added"))
 }
@@ -172,10 +155,7 @@ func (v *visit) showGlass(f *ui.Form) error {
 
 func (v *visit) breakGlass() error {
 	f := v.plain()
-	_, err := v.cfg.People.BreakGlass(v.ctx, v.by, v.caseID(), access.NewGlass{
-		Reason: f.Value("reason"),
-		Why:    f.Trim("why"),
-	})
+	_, err := v.cfg.People.BreakGlass(v.ctx, v.by, v.caseID(), ui.Read[access.NewGlass](f))
 	if v.mend(f, err) {
 		return v.showGlass(f)
 	}
@@ -198,10 +178,8 @@ func (v *visit) loosenPage() error {
 		return err
 	}
 	form := v.plain()
-	form.Set("_versi", strconv.FormatUint(f.Case.Version, 10))
-	for _, s := range f.Case.Secrecy {
-		form.Values.Add("secrecy", string(s))
-	}
+	form.SetVersion(f.Case.Version)
+	ui.Fill(form, f.Case, "secrecy")
 	return v.showLoosen(form, f.Case)
 }
 
@@ -211,7 +189,7 @@ func (v *visit) showLoosen(form *ui.Form, c casework.Case) error {
 
 func (v *visit) loosen() error {
 	form := v.plain()
-	stays := chosen[casework.Secrecy](form, "secrecy")
+	stays := ui.Chosen[casework.Secrecy](form, "secrecy")
 	c, err := v.cfg.Cases.Edit(v.ctx, v.by, v.caseID(), v.version(), casework.Patch{
 		Secrecy: &stays,
 		Why:     form.Trim("why"),
@@ -237,14 +215,6 @@ func (v *visit) hides(c casework.Case) bool {
 	return c.Lead != v.by.User && slices.ContainsFunc(c.Secrecy, func(s casework.Secrecy) bool { return !slices.Contains(v.by.Grants, s) })
 }
 
-func stringsIn[T ~string](list []T) []string {
-	out := make([]string, len(list))
-	for i, s := range list {
-		out[i] = string(s)
-	}
-	return out
-}
-
 func (v *visit) grantsPage() error { return v.showGrants(v.plain()) }
 
 func (v *visit) showGrants(f *ui.Form) error {
@@ -256,27 +226,19 @@ func (v *visit) showGrants(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	page, next := cutList(grants, v.query("dari"), func(g access.Grant) string { return g.ID })
+	page, next := pageAfter(grants, v.query("dari"), func(g access.Grant) string { return g.ID })
 	return v.show(ui.PageProps{Title: v.t("grant.title"), Form: f, Wide: true}, grantsBody(v, f, page, next, names, v.colleagueOptions(list)))
 }
 
 func (v *visit) grant() error {
 	f := v.plain()
-	until := v.dayIn(f, "until")
-	if !until.IsZero() {
-		until = until.Add(24*time.Hour - time.Second) // to the end of that day
+	in := ui.Read[access.NewGrant](f)
+	if day := v.dayIn(f, "until"); !day.IsZero() {
+		in.Until = day.Add(24*time.Hour - time.Second) // to the end of that day
 	}
-	_, err := v.cfg.People.Grant(v.ctx, v.by, access.NewGrant{
-		User:  casework.UserID(f.Value("user")),
-		Group: casework.Secrecy(f.Value("group")),
-		Until: until,
-		Why:   f.Trim("why"),
-	})
-	if v.mend(f, err) {
-		return v.showGrants(f)
-	}
+	_, err := v.cfg.People.Grant(v.ctx, v.by, in)
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showGrants)
 	}
 	return v.done(nil, "/izin", v.t("grant.made"))
 }
@@ -293,7 +255,7 @@ func (v *visit) noticesPage() error {
 	if err != nil {
 		return err
 	}
-	page, next := cutList(all, v.query("dari"), func(n access.Notice) string { return n.ID })
+	page, next := pageAfter(all, v.query("dari"), func(n access.Notice) string { return n.ID })
 	return v.show(ui.PageProps{Title: v.t("notice.title")}, noticesBody(v, page, next))
 }
 
@@ -333,11 +295,8 @@ func (v *visit) noticePath(n access.Notice) string {
 	return "/pemberitahuan"
 }
 
-func (v *visit) groupChoices() (out []ui.Option) {
-	for _, g := range casework.Secrecies {
-		out = append(out, ui.Option{Value: string(g), Label: v.code("secrecy", string(g))})
-	}
-	return out
+func (v *visit) groupChoices() []ui.Option {
+	return v.options("secrecy", stringsIn(casework.Secrecies)...)
 }
 
 // glassPath is where a page of a case that was refused can be opened in an
@@ -345,12 +304,12 @@ func (v *visit) groupChoices() (out []ui.Option) {
 func (v *visit) glassPath(kind casework.Kind) string {
 	rest, ok := strings.CutPrefix(v.r.URL.Path, "/kasus/")
 	id, _, _ := strings.Cut(rest, "/")
-	if !ok || kind != casework.Forbidden || v.cfg.People == nil || !casework.IsID(id) || strings.HasSuffix(rest, "/darurat") || !v.may(casework.BreakGlass) {
+	if !ok || kind != casework.Forbidden || !casework.IsID(id) || strings.HasSuffix(rest, "/darurat") || !v.may(casework.BreakGlass) {
 		return ""
 	}
 	return "/kasus/" + id + "/darurat"
 }
 
 func (v *visit) partOptions() []ui.Option {
-	return append([]ui.Option{{Label: v.t("team.choose")}}, v.options("teampart", access.TeamParts...)...)
+	return withBlank(v.t("team.choose"), v.options("teampart", access.TeamParts...))
 }

@@ -1,9 +1,9 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -36,37 +36,16 @@ func (v *visit) staffPage() error {
 	if err != nil {
 		return err
 	}
-	from, _ := strconv.Atoi(v.query("dari"))
-	from = min(max(from, 0), len(all))
-	next := ""
-	if from+perPage < len(all) {
-		next = strconv.Itoa(from + perPage)
-	}
-	return v.show(ui.PageProps{Title: v.t("staff.title")}, staffBody(v, all[from:min(from+perPage, len(all))], gone, next))
+	page, next := pageAt(all, v.query("dari"))
+	return v.show(ui.PageProps{Title: v.t("staff.title")}, staffBody(v, page, gone, next))
 }
 
 func staffOf(f *ui.Form) report.NewStaff {
-	s := report.NewStaff{
-		Name:       f.Trim("name"),
-		Profession: f.Value("profession"),
-		Post:       f.Trim("post"),
-		Account:    casework.UserID(f.Value("account")),
-		From:       casework.Day(f.Date("from")),
-		Until:      casework.Day(f.Date("until")),
-	}
-	for i := range rowsOf(f, "certificates") {
-		at := "certificates." + strconv.Itoa(i) + "."
-		c := report.Certificate{
-			Name:   f.Trim(at + "name"),
-			Number: f.Trim(at + "number"),
-			Issuer: f.Trim(at + "issuer"),
-			Until:  casework.Day(f.Date(at + "until")),
-		}
-		if c != (report.Certificate{}) {
-			c.Kind = f.Value(at + "kind")
-			s.Certificates = append(s.Certificates, c)
-		}
-	}
+	s := ui.Read[report.NewStaff](f)
+	// A row in which only the kind was chosen is empty.
+	s.Certificates = slices.DeleteFunc(s.Certificates, func(c report.Certificate) bool {
+		return c == report.Certificate{Kind: c.Kind}
+	})
 	return s
 }
 
@@ -83,11 +62,8 @@ func (v *visit) newStaffPage() error { return v.staffForm(v.form("pegawai", ""))
 func (v *visit) addStaff() error {
 	f := v.form("pegawai", "")
 	s, err := v.cfg.Reports.AddStaff(v.ctx, v.by, staffOf(f))
-	if v.mend(f, err) {
-		return v.staffForm(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.staffForm)
 	}
 	return v.done(f, "/pegawai", v.t("staff.saved", "name", s.Name))
 }
@@ -98,36 +74,16 @@ func (v *visit) oneOfStaffPage() error {
 		return err
 	}
 	f := v.plain()
-	for name, value := range map[string]string{
-		"_versi":     strconv.FormatUint(s.Version, 10),
-		"name":       s.Name,
-		"profession": s.Profession,
-		"post":       s.Post,
-		"account":    string(s.Account),
-	} {
-		f.Set(name, value)
-	}
-	f.SetDate("from", string(s.From))
-	f.SetDate("until", string(s.Until))
-	for i, c := range s.Certificates {
-		at := "certificates." + strconv.Itoa(i) + "."
-		f.Set(at+"kind", c.Kind)
-		f.Set(at+"name", c.Name)
-		f.Set(at+"number", c.Number)
-		f.Set(at+"issuer", c.Issuer)
-		f.SetDate(at+"until", string(c.Until))
-	}
+	f.SetVersion(s.Version)
+	ui.Fill(f, s.NewStaff)
 	return v.staffForm(f)
 }
 
 func (v *visit) changeStaff() error {
 	f := v.plain()
 	s, err := v.cfg.Reports.ChangeStaff(v.ctx, v.by, v.part("pegawai"), v.version(), staffOf(f))
-	if v.mend(f, err) {
-		return v.staffForm(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.staffForm)
 	}
 	return v.done(nil, "/pegawai", v.t("staff.saved", "name", s.Name))
 }
@@ -163,20 +119,12 @@ func (v *visit) momentOf(day casework.Day) time.Time {
 
 func (v *visit) complain() error {
 	f := v.form("pengaduan", "")
-	c, err := v.cfg.Reports.Complain(v.ctx, v.by, report.NewComplaint{
-		At:    v.momentOf(casework.Day(f.Date("day"))),
-		Way:   f.Value("way"),
-		Topic: f.Value("topic"),
-		Words: f.Trim("words"),
-		From:  f.Trim("from"),
-		Reach: f.Trim("reach"),
-	})
+	in := ui.Read[report.NewComplaint](f)
+	in.At = v.momentOf(casework.Day(f.Date("day")))
+	c, err := v.cfg.Reports.Complain(v.ctx, v.by, in)
 	f.Called("at", v.t("complaint.day"))
-	if v.mend(f, err) {
-		return v.complaintForm(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.complaintForm)
 	}
 	next := "/pengaduan/" + c.ID
 	if !v.may(casework.ReadReport) {
@@ -185,33 +133,23 @@ func (v *visit) complain() error {
 	return v.done(f, next, v.t("complaint.saved", "number", c.ID))
 }
 
-func (v *visit) complaintPage() error {
+func (v *visit) complaintPage() error { return v.showComplaint(v.plain()) }
+
+func (v *visit) showComplaint(f *ui.Form) error {
 	c, err := v.cfg.Reports.Complaint(v.ctx, v.by, v.part("aduan"))
 	if err != nil {
 		return err
 	}
-	f := v.plain()
 	f.Set("answer", c.Answer)
-	f.Set("_versi", strconv.FormatUint(c.Version, 10))
-	return v.showComplaint(f, c)
-}
-
-func (v *visit) showComplaint(f *ui.Form, c report.Complaint) error {
+	f.SetVersion(c.Version)
 	return v.show(ui.PageProps{Title: v.t("complaint.one", "number", c.ID), Form: f, Print: true}, complaintBody(v, f, c))
 }
 
 func (v *visit) answerComplaint() error {
 	f := v.plain()
 	_, err := v.cfg.Reports.AnswerComplaint(v.ctx, v.by, v.part("aduan"), v.version(), f.Trim("answer"))
-	if v.mend(f, err) {
-		c, err := v.cfg.Reports.Complaint(v.ctx, v.by, v.part("aduan"))
-		if err != nil {
-			return err
-		}
-		return v.showComplaint(f, c)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showComplaint)
 	}
 	return v.done(nil, "/pengaduan/"+v.part("aduan"), v.t("complaint.answered"))
 }
@@ -229,24 +167,6 @@ func (v *visit) complaintFacts(c report.Complaint) []ui.Fact {
 		f.add(v.t("complaint.took"), words.Of(v.ctx).Number(c.Hours(), 1)+" "+v.t("report.unit.jam"))
 	}
 	return f
-}
-
-// listOptions are the entries of a short list, by their words in the catalogue.
-func (v *visit) listOptions(group string, codes []string) []ui.Option {
-	out := []ui.Option{{Label: v.t("outside.choose")}}
-	for _, c := range codes {
-		out = append(out, ui.Option{Value: c, Label: v.t(group + c)})
-	}
-	return out
-}
-
-// accountOptions are the accounts that somebody of the staff may have.
-func (v *visit) accountOptions(all []casework.Colleague) []ui.Option {
-	out := []ui.Option{{Label: v.t("staff.account.none")}}
-	for _, c := range all {
-		out = append(out, ui.Option{Value: string(c.ID), Label: c.Name})
-	}
-	return out
 }
 
 // thingPath is the page of something that a figure counts.
@@ -276,7 +196,7 @@ func thingWords(ctx context.Context, t report.Thing, code string) string {
 	if t.Value != nil {
 		parts = append(parts, addedWords(ctx, code, *t.Value))
 	}
-	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), ", ")
+	return joined(parts...)
 }
 
 // addedWords say what something adds to a median or a percentage.
@@ -293,8 +213,5 @@ func addedWords(ctx context.Context, code string, value float64) string {
 
 // thingName is what a thing is called, or that it is no longer there.
 func thingName(ctx context.Context, t report.Thing) string {
-	if t.Name == "" {
-		return words.T(ctx, "report.thing.gone")
-	}
-	return t.Name
+	return cmp.Or(t.Name, words.T(ctx, "report.thing.gone"))
 }

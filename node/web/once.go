@@ -215,7 +215,7 @@ func (v *visit) repeat(s *sending) error {
 		_, err := v.w.Write(s.page)
 		return err
 	}
-	told, _ := v.cfg.Door.Pop(v.ctx, v.cookie, "flash") // nobody saw it yet, if the browser hung up
+	told, _ := v.cfg.Sessions.Pop(v.ctx, v.cookie, "flash") // nobody saw it yet, if the browser hung up
 	v.tell(cmp.Or(told, v.t("sent.already")))
 	return v.to(s.led)
 }

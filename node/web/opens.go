@@ -1,6 +1,8 @@
 package web
 
 import (
+	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -42,4 +44,10 @@ var asksOf = map[string]casework.Action{
 func (f caseFile) opens(href string) bool {
 	act, known := asksOf[href[strings.LastIndexByte(href, '/')+1:]]
 	return !known || f.Can(act)
+}
+
+// patternOf is the route that a path would take, or "".
+func (v *visit) patternOf(path string) string {
+	_, pattern := v.mux.Handler(&http.Request{Method: http.MethodGet, URL: &url.URL{Path: path}, Host: v.r.Host})
+	return pattern
 }

@@ -225,12 +225,13 @@ func TestLook(t *testing.T) {
 
 func TestDrafts(t *testing.T) {
 	w := newWorld(t)
-	if a := w.post("/draf", "_draf", "note", "text", "x"); a.StatusCode != http.StatusUnauthorized || len(w.drafts.rows) > 0 {
+	id := w.open(casework.NotUrgent).ID
+	if a := w.post("/draf", "_draf", "note", "text", "x"); a.StatusCode != http.StatusUnauthorized || len(w.drafts()) > 0 {
 		t.Errorf("a stranger: %d", a.StatusCode)
 	}
 	w.signIn()
-	if a := w.post("/draf", "_draf", "note", "_kasus", "c1", "text", "x"); a.StatusCode != http.StatusNoContent || w.drafts.rows["notec1"].Fields["text"][0] != "x" {
-		t.Errorf("%d %v", a.StatusCode, w.drafts.rows)
+	if a := w.post("/draf", "_draf", "note", "_kasus", string(id), "text", "x"); a.StatusCode != http.StatusNoContent || w.draft("note", id).Fields["text"][0] != "x" {
+		t.Errorf("%d %v", a.StatusCode, w.drafts())
 	}
 	if a := w.post("/draf", "text", "x"); a.StatusCode != http.StatusUnprocessableEntity {
 		t.Errorf("no form: %d", a.StatusCode)

@@ -1,7 +1,7 @@
 package web
 
 import (
-	"strconv"
+	"cmp"
 	"strings"
 
 	"serasi/node/casework"
@@ -36,19 +36,13 @@ func (v *visit) outsideTitle(m referral.OutsideMoment) string {
 }
 
 func (v *visit) partnersPage() error {
-	f := v.plain()
-	f.Set("q", v.query("q"))
+	f := v.filterForm("q")
 	all, err := v.cfg.Partners.Partners(v.ctx, v.by, f.Value("q"))
 	if err != nil {
 		return err
 	}
-	from, _ := strconv.Atoi(v.query("dari"))
-	from = min(max(from, 0), len(all))
-	next := ""
-	if from+perPage < len(all) {
-		next = strconv.Itoa(from + perPage)
-	}
-	return v.show(ui.PageProps{Title: v.t("partner.title")}, partnersBody(v, f, all[from:min(from+perPage, len(all))], next))
+	page, next := pageAt(all, v.query("dari"))
+	return v.show(ui.PageProps{Title: v.t("partner.title")}, partnersBody(v, f, page, next))
 }
 
 func (v *visit) partnerForm(f *ui.Form, warnings []string) error {
@@ -60,38 +54,9 @@ func (v *visit) newPartnerPage() error { return v.partnerForm(v.form("mitra", ""
 // memos are how many agreements the form has room for.
 const memos = 3
 
-func partnerOf(f *ui.Form) partner.Partner {
-	p := partner.Partner{
-		Name:       f.Trim("name"),
-		Kind:       f.Value("kind"),
-		Region:     f.Trim("region"),
-		Address:    f.Trim("address"),
-		Contact:    f.Trim("contact"),
-		Phone:      f.Trim("phone"),
-		Services:   f.Trim("services"),
-		Grade:      f.Value("grade"),
-		GradeNo:    f.Trim("gradeNo"),
-		GradeUntil: casework.Day(f.Date("gradeUntil")),
-		Ended:      f.Value("ended") != "",
-	}
-	for i := range memos {
-		at := "agreements." + strconv.Itoa(i) + "."
-		m := partner.Memo{
-			Number: f.Trim(at + "number"),
-			Scope:  f.Trim(at + "scope"),
-			From:   casework.Day(f.Date(at + "from")),
-			Until:  casework.Day(f.Date(at + "until")),
-		}
-		if m != (partner.Memo{}) {
-			p.Agreements = append(p.Agreements, m)
-		}
-	}
-	return p
-}
-
 func (v *visit) addPartner() error {
 	f := v.form("mitra", "")
-	p, err := v.cfg.Partners.Add(v.ctx, v.by, partnerOf(f))
+	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Partner](f))
 	if v.mend(f, err) {
 		return v.partnerForm(f, nil)
 	}
@@ -107,37 +72,15 @@ func (v *visit) partnerPage() error {
 		return err
 	}
 	f := v.plain()
-	for name, value := range map[string]string{
-		"_versi":   strconv.FormatUint(p.Version, 10),
-		"name":     p.Name,
-		"kind":     p.Kind,
-		"region":   casework.Place(p.Region),
-		"address":  p.Address,
-		"contact":  p.Contact,
-		"phone":    p.Phone,
-		"services": p.Services,
-		"grade":    p.Grade,
-		"gradeNo":  p.GradeNo,
-	} {
-		f.Set(name, value)
-	}
-	f.SetDate("gradeUntil", string(p.GradeUntil))
-	if p.Ended {
-		f.Set("ended", "1")
-	}
-	for i, m := range p.Agreements {
-		at := "agreements." + strconv.Itoa(i) + "."
-		f.Set(at+"number", m.Number)
-		f.Set(at+"scope", m.Scope)
-		f.SetDate(at+"from", string(m.From))
-		f.SetDate(at+"until", string(m.Until))
-	}
+	f.SetVersion(p.Version)
+	f.Set("region", casework.Place(p.Region))
+	ui.Fill(f, p)
 	return v.partnerForm(f, warnings)
 }
 
 func (v *visit) changePartner() error {
 	f := v.plain()
-	p, err := v.cfg.Partners.Change(v.ctx, v.by, casework.BalaiCode(v.part("mitra")), v.version(), partnerOf(f))
+	p, err := v.cfg.Partners.Change(v.ctx, v.by, casework.BalaiCode(v.part("mitra")), v.version(), ui.Read[partner.Partner](f))
 	if v.mend(f, err) {
 		return v.partnerForm(f, nil)
 	}
@@ -149,10 +92,7 @@ func (v *visit) changePartner() error {
 
 func (v *visit) outsidesPage() error {
 	f := v.plain()
-	state := v.query("keadaan")
-	if state == "" {
-		state = "open"
-	}
+	state := cmp.Or(v.query("keadaan"), "open")
 	f.Set("keadaan", state)
 	q := referral.OutsideQuery{State: state, Cursor: v.query("dari"), Limit: perPage}
 	if state == "all" {
@@ -165,22 +105,17 @@ func (v *visit) outsidesPage() error {
 	return v.show(ui.PageProps{Title: v.t("outside.title")}, outsidesBody(v, f, page))
 }
 
-func (v *visit) outsideOptions() (out []ui.Option) {
-	for _, s := range []string{"open", "overdue", "answered", "closed", "recalled", "all"} {
-		out = append(out, ui.Option{Value: s, Label: v.t("outside.state." + s)})
-	}
-	return out
+func (v *visit) outsideOptions() []ui.Option {
+	return v.options("outside.state", "open", "overdue", "answered", "closed", "recalled", "all")
 }
 
-func (v *visit) outsidePage() error {
+func (v *visit) outsidePage() error { return v.showOutside(v.plain()) }
+
+func (v *visit) showOutside(f *ui.Form) error {
 	o, err := v.cfg.Partners.Outside(v.ctx, v.by, casework.HandoffID(v.part("id")))
 	if err != nil {
 		return err
 	}
-	return v.showOutside(v.plain(), o)
-}
-
-func (v *visit) showOutside(f *ui.Form, o referral.Outside) error {
 	return v.show(ui.PageProps{Title: v.t("outside.one"), Form: f, Print: true}, outsideBody(v, f, o, v.paperOf(o.ID)))
 }
 
@@ -194,9 +129,6 @@ func (v *visit) referred(id casework.HandoffID) string {
 
 // paperOf is the letter that goes to a partner; it is zero if there is none.
 func (v *visit) paperOf(id casework.HandoffID) letter.Card {
-	if v.cfg.Letters == nil {
-		return letter.Card{}
-	}
 	page, err := v.cfg.Letters.List(v.ctx, v.by, letter.Query{Handoff: id, Limit: 1})
 	if err != nil {
 		v.cfg.Log.Warn("the letter to a partner cannot be found", "request", v.id, "err", err)
@@ -226,15 +158,8 @@ func (v *visit) outsideAct() error {
 	default:
 		return casework.Invalid.Because("there is no such step of a handoff")
 	}
-	if v.mend(f, err) {
-		o, err := v.cfg.Partners.Outside(v.ctx, v.by, id)
-		if err != nil {
-			return err
-		}
-		return v.showOutside(f, o)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showOutside)
 	}
 	return v.done(nil, "/rujukan/luar/"+string(id), v.t("outside.done."+do))
 }

@@ -141,8 +141,7 @@ func (v *visit) queuePage() error {
 	if err != nil {
 		return err
 	}
-	f := v.plain()
-	f.Set("keadaan", state)
+	f := v.filterForm("keadaan")
 	return v.show(ui.PageProps{Title: v.t("queue.title")}, queueBody(v, f, page))
 }
 

@@ -13,9 +13,6 @@ import (
 )
 
 func (s *Site) privacyRoutes() {
-	if s.cfg.Privacy == nil {
-		return
-	}
 	s.page("GET /privasi", (*visit).privacyPage)
 	s.page("GET /privasi/darurat/{case}/{glass}", (*visit).glassReviewPage)
 	s.page("POST /privasi/darurat/{case}/{glass}", (*visit).glassReview)
@@ -54,13 +51,13 @@ func (v *visit) privacyPage() error {
 	if d.glass, err = v.cfg.People.Emergencies(v.ctx, v.by); err != nil {
 		return err
 	}
-	if d.requests, err = v.cfg.Privacy.Requests(v.ctx, v.by); err != nil {
+	if d.requests, err = v.cfg.People.Requests(v.ctx, v.by); err != nil {
 		return err
 	}
-	if d.erasures, err = v.cfg.Privacy.Erasures(v.ctx, v.by); err != nil {
+	if d.erasures, err = v.cfg.People.Erasures(v.ctx, v.by); err != nil {
 		return err
 	}
-	if d.incidents, err = v.cfg.Privacy.Incidents(v.ctx, v.by); err != nil {
+	if d.incidents, err = v.cfg.People.Incidents(v.ctx, v.by); err != nil {
 		return err
 	}
 	d.glass, d.requests = d.glass[:min(len(d.glass), deskRows)], d.requests[:min(len(d.requests), deskRows)]
@@ -107,17 +104,14 @@ func (v *visit) glassReview() error {
 	f := v.plain()
 	_, err := v.cfg.People.JudgeEmergency(v.ctx, v.by, casework.CaseID(v.part("case")), v.part("glass"),
 		access.GlassReview{Verdict: f.Value("verdict"), Words: f.Trim("words")})
-	if v.mend(f, err) {
-		return v.showGlassReview(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showGlassReview)
 	}
 	return v.done(nil, "/privasi", v.t("review.done"))
 }
 
 func (v *visit) subjectRequest() (access.SubjectRequest, error) {
-	all, err := v.cfg.Privacy.Requests(v.ctx, v.by)
+	all, err := v.cfg.People.Requests(v.ctx, v.by)
 	if err != nil {
 		return access.SubjectRequest{}, err
 	}
@@ -141,13 +135,10 @@ func (v *visit) showRequest(f *ui.Form) error {
 
 func (v *visit) answerRequest() error {
 	f := v.plain()
-	_, err := v.cfg.Privacy.AnswerRequest(v.ctx, v.by, casework.CaseID(v.part("case")), v.part("request"),
+	_, err := v.cfg.People.AnswerRequest(v.ctx, v.by, casework.CaseID(v.part("case")), v.part("request"),
 		access.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: f.Trim("answer")})
-	if v.mend(f, err) {
-		return v.showRequest(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showRequest)
 	}
 	return v.done(nil, "/privasi", v.t("request.answered"))
 }
@@ -155,13 +146,13 @@ func (v *visit) answerRequest() error {
 func (v *visit) casePrivacyPage() error { return v.showCasePrivacy(v.plain()) }
 
 func (v *visit) showCasePrivacy(f *ui.Form) error {
-	r, found, err := v.cfg.Privacy.Restriction(v.ctx, v.by, v.caseID())
+	r, found, err := v.cfg.People.Restriction(v.ctx, v.by, v.caseID())
 	if err != nil {
 		return err
 	}
 	var h access.Hold
 	if v.may(casework.KeepPrivacy) {
-		if h, _, err = v.cfg.Privacy.Held(v.ctx, v.by, v.caseID()); err != nil {
+		if h, _, err = v.cfg.People.Held(v.ctx, v.by, v.caseID()); err != nil {
 			return err
 		}
 	}
@@ -171,18 +162,15 @@ func (v *visit) showCasePrivacy(f *ui.Form) error {
 // toPrivacy leads back to the page of a case, or shows it again if the form must be
 // mended.
 func (v *visit) toPrivacy(f *ui.Form, err error, told string) error {
-	if v.mend(f, err) {
-		return v.showCasePrivacy(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showCasePrivacy)
 	}
 	return v.done(nil, "/kasus/"+v.part("id")+"/privasi", told)
 }
 
 func (v *visit) askRequest() error {
 	f := v.plain()
-	_, err := v.cfg.Privacy.AskRequest(v.ctx, v.by, v.caseID(), access.NewSubjectRequest{
+	_, err := v.cfg.People.AskRequest(v.ctx, v.by, v.caseID(), access.NewSubjectRequest{
 		Kind: f.Value("kind"), From: f.Value("from"), Words: f.Trim("words"), At: v.dayIn(f, "at"),
 	})
 	return v.toPrivacy(f, err, v.t("request.made"))
@@ -190,38 +178,32 @@ func (v *visit) askRequest() error {
 
 func (v *visit) restrict() error {
 	f := v.plain()
-	_, err := v.cfg.Privacy.Restrict(v.ctx, v.by, v.caseID(), access.NewRestriction{Why: f.Trim("why")})
+	_, err := v.cfg.People.Restrict(v.ctx, v.by, v.caseID(), access.NewRestriction{Why: f.Trim("why")})
 	return v.toPrivacy(f, err, v.t("restrict.made"))
 }
 
 func (v *visit) lift() error {
-	return v.toPrivacy(v.plain(), v.cfg.Privacy.Lift(v.ctx, v.by, v.caseID()), v.t("restrict.lifted"))
+	return v.toPrivacy(v.plain(), v.cfg.People.Lift(v.ctx, v.by, v.caseID()), v.t("restrict.lifted"))
 }
 
 // hold keeps a case from being erased, or lets it be erased again.
 func (v *visit) hold() error {
 	f := v.plain()
 	if f.Value("simpan") == "lepas" {
-		return v.toPrivacy(f, v.cfg.Privacy.EndHold(v.ctx, v.by, v.caseID()), v.t("hold.ended"))
+		return v.toPrivacy(f, v.cfg.People.EndHold(v.ctx, v.by, v.caseID()), v.t("hold.ended"))
 	}
-	_, err := v.cfg.Privacy.Hold(v.ctx, v.by, v.caseID(), access.NewHold{
-		Needed: f.Trim("needed"),
-		Paper:  f.Trim("paper"),
-	})
+	_, err := v.cfg.People.Hold(v.ctx, v.by, v.caseID(), ui.Read[access.NewHold](f))
 	return v.toPrivacy(f, err, v.t("hold.made"))
 }
 
 func (v *visit) askErasure() error {
 	f := v.plain()
-	_, err := v.cfg.Privacy.AskErasure(v.ctx, v.by, v.caseID(), access.NewErasure{
-		Reason: f.Value("reason"),
-		Letter: f.Trim("letter"),
-	})
+	_, err := v.cfg.People.AskErasure(v.ctx, v.by, v.caseID(), ui.Read[access.NewErasure](f))
 	return v.toPrivacy(f, err, v.t("erase.asked"))
 }
 
 func (v *visit) erasure() (access.Erasure, error) {
-	all, err := v.cfg.Privacy.Erasures(v.ctx, v.by)
+	all, err := v.cfg.People.Erasures(v.ctx, v.by)
 	if err != nil {
 		return access.Erasure{}, err
 	}
@@ -247,12 +229,12 @@ func (v *visit) erasurePage() error {
 
 func (v *visit) decideErasure() error {
 	if v.plain().Value("putusan") == "batal" {
-		if err := v.cfg.Privacy.DropErasure(v.ctx, v.by, v.part("erasure")); err != nil {
+		if err := v.cfg.People.DropErasure(v.ctx, v.by, v.part("erasure")); err != nil {
 			return err
 		}
 		return v.done(nil, "/privasi", v.t("erase.dropped"))
 	}
-	if _, err := v.cfg.Privacy.ConfirmErasure(v.ctx, v.by, v.part("erasure")); err != nil {
+	if _, err := v.cfg.People.ConfirmErasure(v.ctx, v.by, v.part("erasure")); err != nil {
 		return err
 	}
 	return v.done(nil, v.r.URL.Path, v.t("erase.done"))
@@ -303,23 +285,11 @@ func (v *visit) endIn(f *ui.Form, name string) time.Time {
 
 func (v *visit) newIncident() error {
 	f := v.form("insiden", "")
-	i, err := v.cfg.Privacy.NoteIncident(v.ctx, v.by, access.NewBreach{
-		Kinds:    chosen[string](f, "kinds"),
-		How:      f.Trim("how"),
-		Measures: f.Trim("measures"),
-		Known:    v.momentIn(f, "known"),
-		From:     v.momentIn(f, "from"),
-		To:       v.endIn(f, "to"),
-		User:     casework.UserID(f.Value("user")),
-		Token:    f.Trim("token"),
-		Case:     casework.CaseID(f.Trim("case")),
-		Digest:   f.Trim("digest"),
-	})
-	if v.mend(f, err) {
-		return v.showNewIncident(f)
-	}
+	in := ui.Read[access.NewBreach](f, "kinds", "how", "measures", "user", "token", "case", "digest")
+	in.Known, in.From, in.To = v.momentIn(f, "known"), v.momentIn(f, "from"), v.endIn(f, "to")
+	i, err := v.cfg.People.NoteIncident(v.ctx, v.by, in)
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showNewIncident)
 	}
 	return v.done(f, "/privasi/insiden/"+i.ID, v.t("incident.made"))
 }
@@ -327,11 +297,11 @@ func (v *visit) newIncident() error {
 func (v *visit) incidentPage() error { return v.showIncident(v.plain()) }
 
 func (v *visit) showIncident(f *ui.Form) error {
-	i, affected, err := v.cfg.Privacy.Affected(v.ctx, v.by, v.part("incident"))
+	i, affected, err := v.cfg.People.Affected(v.ctx, v.by, v.part("incident"))
 	if err != nil {
 		return err
 	}
-	page, next := cutList(affected, v.query("dari"), func(a access.Affected) string { return string(a.Case) })
+	page, next := pageAfter(affected, v.query("dari"), func(a access.Affected) string { return string(a.Case) })
 	f.Set("measures", i.Measures)
 	return v.show(ui.PageProps{Title: v.t("incident.title"), Form: f, Wide: true}, incidentBody(v, f, i, page, len(affected), next))
 }
@@ -348,19 +318,16 @@ func (v *visit) changeIncident() error {
 	case "tutup":
 		p.Closed = &yes
 	}
-	_, err := v.cfg.Privacy.ChangeIncident(v.ctx, v.by, v.part("incident"), v.version(), p)
-	if v.mend(f, err) {
-		return v.showIncident(f)
-	}
+	_, err := v.cfg.People.ChangeIncident(v.ctx, v.by, v.part("incident"), v.version(), p)
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showIncident)
 	}
 	return v.done(nil, v.r.URL.Path, v.t("incident.saved"))
 }
 
 // affectedList is the list of those affected as a table for a spreadsheet.
 func (v *visit) affectedList() error {
-	_, affected, err := v.cfg.Privacy.Affected(v.ctx, v.by, v.part("incident"))
+	_, affected, err := v.cfg.People.Affected(v.ctx, v.by, v.part("incident"))
 	if err != nil {
 		return err
 	}

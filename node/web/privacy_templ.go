@@ -1131,7 +1131,7 @@ func requestBody(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component 
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if r.Kind == access.AskCopy && v.cfg.Imports != nil && v.may(casework.KeepPrivacy) {
+			if r.Kind == access.AskCopy && v.may(casework.KeepPrivacy) {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 39, "<form method=\"post\" action=\"")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

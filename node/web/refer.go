@@ -3,17 +3,19 @@ package web
 import (
 	"errors"
 	"fmt"
+	"maps"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/partner"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // mostChoices is how many balai stand on the page before the rest is folded.
@@ -104,10 +106,7 @@ func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
 			f.Set("to", string(c.Code))
 		}
 	}
-	c, err := care.DefaultCalendar(), error(nil)
-	if v.cfg.Care != nil {
-		c, err = v.cfg.Care.Calendar(v.ctx, v.by)
-	}
+	c, err := v.cfg.Care.Calendar(v.ctx, v.by)
 	f.Set("answerIn", strconv.Itoa(int(c.AnswerIn(a.Wish.Urgency, v.dayOf(v.now())).Hours()/24)))
 	return err
 }
@@ -119,29 +118,17 @@ func (v *visit) fillPrepared(f *ui.Form, id string) error {
 		return err
 	}
 	if o := p.What.Offer; o != nil {
-		f.Values.Del("to")
-		for name, value := range map[string]string{
-			"to":          string(o.To),
-			"kind":        string(o.Kind),
-			"reason":      o.Reason,
-			"wanted":      o.Wanted,
-			"given":       o.Given,
-			"health":      o.Health,
-			"journey":     o.Journey,
-			"contact":     o.Contact,
-			"basis":       string(o.Basis),
-			"basisWhy":    o.BasisWhy,
-			"answerIn":    strconv.Itoa(int(o.AnswerIn.Hours() / 24)),
-			"siapan":      p.ID,
-			"siapanVersi": strconv.FormatUint(p.Version, 10),
-		} {
-			f.Values.Set(name, value)
-		}
-		if o.Residential {
-			f.Values.Set("residential", "1")
-		}
+		restorePrepared(f, p, *o, offerFields...)
+		f.Values.Set("answerIn", strconv.Itoa(int(o.AnswerIn.Hours()/24)))
 	}
 	return nil
+}
+
+// restorePrepared puts the letter of a preparation into a form, over any draft.
+func restorePrepared(f *ui.Form, p referral.Prepared, letter any, names ...string) {
+	stored := ui.NewForm(url.Values{"siapan": {p.ID}, "siapanVersi": {strconv.FormatUint(p.Version, 10)}})
+	ui.Fill(stored, letter, names...)
+	maps.Copy(f.Values, stored.Values)
 }
 
 func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
@@ -164,12 +151,12 @@ func (v *visit) refer() error {
 		return v.showRefer(f, advice)
 	}
 	fields := map[string][]string{}
-	for _, name := range append(slices.Clone(letterFields), "to", "kind", "residential", "answerIn", "siapan", "siapanVersi", "basis", "basisWhy") {
+	for _, name := range append([]string{"answerIn", "siapan", "siapanVersi"}, offerFields...) {
 		if value := f.Value(name); value != "" {
 			fields[name] = []string{value}
 		}
 	}
-	if err := v.cfg.Drafts.SaveDraft(v.ctx, v.by, referDraft, v.caseID(), fields); err != nil {
+	if err := v.cfg.Cases.SaveDraft(v.ctx, v.by, referDraft, v.caseID(), fields); err != nil {
 		return err
 	}
 	return v.to("/kasus/" + string(v.caseID()) + "/rujuk/tinjau")
@@ -178,24 +165,15 @@ func (v *visit) refer() error {
 // letterFields are the texts of the letter, form F7.
 var letterFields = []string{"reason", "wanted", "given", "health", "journey", "contact"}
 
+// offerFields are the fields of an offer that its form shows as they are stored.
+var offerFields = append([]string{"to", "kind", "residential", "basis", "basisWhy"}, letterFields...)
+
 // offerOf reads the offer that stands in a form.
 func (v *visit) offerOf(f *ui.Form) referral.NewOffer {
 	days, _ := strconv.Atoi(f.Value("answerIn"))
-	o := referral.NewOffer{
-		Kind:     referral.HandoffKind(f.Value("kind")),
-		Cases:    []casework.CaseID{v.caseID()},
-		To:       casework.BalaiCode(f.Value("to")),
-		Reason:   f.Trim("reason"),
-		Wanted:   f.Trim("wanted"),
-		Given:    f.Trim("given"),
-		Health:   f.Trim("health"),
-		Journey:  f.Trim("journey"),
-		Contact:  f.Trim("contact"),
-		Basis:    casework.Basis(f.Value("basis")),
-		BasisWhy: f.Trim("basisWhy"),
-		AnswerIn: time.Duration(days) * 24 * time.Hour,
-	}
-	o.Residential = o.Kind == referral.Transfer && f.Value("residential") != ""
+	o := ui.Read[referral.NewOffer](f, offerFields...)
+	o.Cases, o.AnswerIn = []casework.CaseID{v.caseID()}, time.Duration(days)*24*time.Hour
+	o.Residential = o.Residential && o.Kind == referral.Transfer
 	return o
 }
 
@@ -231,7 +209,7 @@ func (v *visit) showReferReview(f *ui.Form) error {
 // who may not, asks the head to.
 func (v *visit) referReview() error {
 	kept := v.form(referDraft, v.caseID())
-	d, err := v.cfg.Drafts.Draft(v.ctx, v.by, referDraft, v.caseID())
+	d, err := v.cfg.Cases.Draft(v.ctx, v.by, referDraft, v.caseID())
 	if err != nil && !errors.Is(err, casework.NotFound) {
 		return err
 	}
@@ -244,11 +222,8 @@ func (v *visit) referReview() error {
 		return v.to("/kasus/" + string(v.caseID()) + "/rujuk")
 	}
 	err = v.consentHere(kept, v.caseID(), casework.BalaiCode(kept.Value("to")))
-	if v.mend(kept, err) {
-		return v.showReferReview(kept)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(kept, err, v.showReferReview)
 	}
 	o := v.offerOf(kept)
 	if faults, err := v.unasked(o); err != nil {
@@ -259,20 +234,14 @@ func (v *visit) referReview() error {
 	}
 	if v.may(casework.Offer) && kept.Value("siapan") == "" {
 		made, err := v.cfg.Handoffs.Offer(v.ctx, v.by, o)
-		if v.mend(kept, err) {
-			return v.showReferReview(kept)
-		}
 		if err != nil {
-			return err
+			return v.showFaults(kept, err, v.showReferReview)
 		}
 		return v.done(kept, "/rujukan/"+string(made[0].ID), v.t("refer.sent"))
 	}
 	p, err := v.prepare(kept, referral.NewPrepared{Offer: &o})
-	if v.mend(kept, err) {
-		return v.showReferReview(kept)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(kept, err, v.showReferReview)
 	}
 	return v.done(kept, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
 }
@@ -363,39 +332,22 @@ func (v *visit) partnerName(code casework.BalaiCode) string {
 	return p.Name
 }
 
-func (v *visit) wordOptions(prefix string, codes []string) []ui.Option {
-	out := make([]ui.Option, 0, len(codes))
-	for _, c := range codes {
-		out = append(out, ui.Option{Value: c, Label: v.t(prefix + c)})
-	}
-	return out
-}
-
 // choiceHint is why a balai stands where it stands, in one line.
 func (v *visit) choiceHint(c directory.Choice) string {
-	hint := ""
-	add := func(s string) {
-		if s == "" {
-			return
-		}
-		if hint != "" {
-			hint += " · "
-		}
-		hint += s
-	}
+	var parts []string
 	if c.Total > 0 {
-		add(v.t("refer.places", "free", c.Free, "total", c.Total))
+		parts = append(parts, v.t("refer.places", "free", c.Free, "total", c.Total))
 		if c.Stale {
-			add(v.t("refer.stale"))
+			parts = append(parts, v.t("refer.stale"))
 		}
 	}
 	for _, w := range append(slices.Clone(c.Why), c.But...) {
-		add(v.look.Lang.Words(w))
+		parts = append(parts, v.look.Lang.Words(w))
 	}
 	if c.Consent {
-		add(v.t("refer.consented"))
+		parts = append(parts, v.t("refer.consented"))
 	}
-	return hint
+	return words.Dotted(parts...)
 }
 
 // choiceOptions are the balai to choose from: those at the top, and the rest.

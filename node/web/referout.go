@@ -2,8 +2,8 @@ package web
 
 import (
 	"errors"
+	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"serasi/node/casework"
@@ -22,7 +22,7 @@ func (v *visit) toOutside(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	d, err := v.cfg.Drafts.Draft(v.ctx, v.by, outsideDraft, v.caseID())
+	d, err := v.cfg.Cases.Draft(v.ctx, v.by, outsideDraft, v.caseID())
 	if err != nil && !errors.Is(err, casework.NotFound) {
 		return err
 	}
@@ -31,18 +31,16 @@ func (v *visit) toOutside(f *ui.Form) error {
 		"wanted": advice.Wanted,
 		"given":  advice.Given,
 	}
-	for name, values := range d.Fields {
-		fields[name] = values
-	}
+	maps.Copy(fields, d.Fields)
 	typed := false
 	for _, name := range letterFields {
-		text := strings.ReplaceAll(f.Trim(name), "\r\n", "\n") // as browsers send it
+		text := lines(f, name)
 		if text != "" && text != strings.TrimSpace(known[name]) {
 			fields[name], typed = []string{text}, true
 		}
 	}
 	if typed {
-		if err := v.cfg.Drafts.SaveDraft(v.ctx, v.by, outsideDraft, v.caseID(), fields); err != nil {
+		if err := v.cfg.Cases.SaveDraft(v.ctx, v.by, outsideDraft, v.caseID(), fields); err != nil {
 			return err
 		}
 	}
@@ -62,35 +60,15 @@ func (v *visit) newOutsidePage() error {
 		if err != nil {
 			return err
 		}
-		if p.What.Outside != nil {
-			fillOutside(f, p)
+		if o := p.What.Outside; o != nil {
+			restorePrepared(f, p, *o, append([]string{"partner", "basis", "basisWhy"}, letterFields...)...)
+			f.SetDate("answerBy", string(o.AnswerBy))
 		}
 	}
 	f.Set("reason", advice.Reason)
 	f.Set("wanted", advice.Wanted)
 	f.Set("given", advice.Given)
 	return v.showOutsideForm(f)
-}
-
-// fillOutside puts a letter that waits for the head back into the form.
-func fillOutside(f *ui.Form, p referral.Prepared) {
-	o := p.What.Outside
-	for name, value := range map[string]string{
-		"partner":     string(o.Partner),
-		"reason":      o.Reason,
-		"wanted":      o.Wanted,
-		"given":       o.Given,
-		"health":      o.Health,
-		"journey":     o.Journey,
-		"contact":     o.Contact,
-		"basis":       string(o.Basis),
-		"basisWhy":    o.BasisWhy,
-		"siapan":      p.ID,
-		"siapanVersi": strconv.FormatUint(p.Version, 10),
-	} {
-		f.Values.Set(name, value)
-	}
-	f.SetDate("answerBy", string(o.AnswerBy))
 }
 
 func (v *visit) showOutsideForm(f *ui.Form) error {
@@ -125,31 +103,15 @@ func (v *visit) partnerOptions(all []partner.Partner) (out []ui.Option) {
 	return out
 }
 
-// outsideLetter reads the letter that stands in a form.
-func outsideLetter(f *ui.Form) referral.NewOutside {
-	return referral.NewOutside{
-		Partner:  casework.BalaiCode(f.Value("partner")),
-		Reason:   f.Trim("reason"),
-		Wanted:   f.Trim("wanted"),
-		Given:    f.Trim("given"),
-		Health:   f.Trim("health"),
-		Journey:  f.Trim("journey"),
-		Contact:  f.Trim("contact"),
-		Basis:    casework.Basis(f.Value("basis")),
-		BasisWhy: f.Trim("basisWhy"),
-		AnswerBy: casework.Day(f.Date("answerBy")),
-	}
-}
-
 // referOutside records a consent if one was given here, and signs the letter; or, for who
 // may not, asks the head to.
 func (v *visit) referOutside() error {
 	f := v.form(outsideDraft, v.caseID())
-	err := casework.Faulty(outsideLetter(f).Check()...) // before a consent is kept for nobody
+	err := casework.Faulty(ui.Read[referral.NewOutside](f).Check()...) // before a consent is kept for nobody
 	if err == nil {
 		err = v.consentHere(f, v.caseID(), casework.BalaiCode(f.Value("partner")))
 	}
-	o := outsideLetter(f)
+	o := ui.Read[referral.NewOutside](f)
 	if err == nil && (o.Basis == "" || o.Basis == casework.ByConsent) {
 		var there bool
 		if there, err = v.consented(v.caseID(), o.Partner); err == nil && !there {
@@ -168,8 +130,5 @@ func (v *visit) referOutside() error {
 			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
 		}
 	}
-	if v.mend(f, err) {
-		return v.showOutsideForm(f)
-	}
-	return err
+	return v.showFaults(f, err, v.showOutsideForm)
 }

@@ -1,10 +1,12 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"mime"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -16,9 +18,6 @@ import (
 )
 
 func (s *Site) reportRoutes() {
-	if s.cfg.Reports == nil {
-		return
-	}
 	s.page("GET /laporan", (*visit).reportsPage)
 	s.page("GET /laporan/saya", (*visit).companionPage)
 	s.page("POST /laporan/saya", (*visit).tellObstacles)
@@ -142,27 +141,15 @@ func groupName(ctx context.Context, by, group string) string {
 }
 
 func (v *visit) breakdownPage() error {
-	by := v.query("menurut")
-	if by == "" {
-		by = report.BySex
-	}
+	by := cmp.Or(v.query("menurut"), report.BySex)
 	r, err := v.cfg.Reports.Get(v.ctx, v.by, v.month(), v.query("untuk") == "luar")
 	if err != nil {
 		return err
 	}
-	if len(r.Breakdown(by)) == 0 && !isBreakdown(by) {
+	if len(r.Breakdown(by)) == 0 && !slices.Contains(report.Breakdowns, by) {
 		return errNoPage
 	}
 	return v.show(ui.PageProps{Title: v.t("report.by."+by) + ", " + monthName(v.ctx, r.Month)}, breakdownBody(v, r, by))
-}
-
-func isBreakdown(by string) bool {
-	for _, b := range report.Breakdowns {
-		if b == by {
-			return true
-		}
-	}
-	return false
 }
 
 func (v *visit) behindPage() error {
@@ -221,7 +208,7 @@ func (v *visit) entriesPage() error {
 	for code, value := range e.Values {
 		f.Set("values."+code, value)
 	}
-	f.Set("_versi", strconv.FormatUint(e.Version, 10))
+	f.SetVersion(e.Version)
 	return v.entriesForm(f)
 }
 
@@ -242,11 +229,8 @@ func (v *visit) saveEntries() error {
 		}
 	}
 	_, err := v.cfg.Reports.Enter(v.ctx, v.by, v.version(), in)
-	if v.mend(f, err) {
-		return v.entriesForm(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.entriesForm)
 	}
 	return v.done(f, "/laporan/"+string(v.month()), v.t("report.entries.saved"))
 }
@@ -280,13 +264,8 @@ func missing(r report.Report) (n int) {
 
 // companionPage is one's own monthly report as a pendamping, or that of another.
 func (v *visit) companionPage() error {
-	m, user := report.Month(v.query("bulan")), casework.UserID(v.query("petugas"))
-	if m == "" {
-		m = report.MonthOf(v.now().In(v.cfg.Zone))
-	}
-	if user == "" {
-		user = v.by.User
-	}
+	m := cmp.Or(report.Month(v.query("bulan")), report.MonthOf(v.now().In(v.cfg.Zone)))
+	user := cmp.Or(casework.UserID(v.query("petugas")), v.by.User)
 	c, err := v.cfg.Reports.Companion(v.ctx, v.by, m, user)
 	if err != nil {
 		return err

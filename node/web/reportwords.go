@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -29,10 +30,7 @@ func whole(ctx context.Context, code string) bool {
 }
 
 func orNone(ctx context.Context, s string) string {
-	if s == "" {
-		return words.T(ctx, "report.notentered")
-	}
-	return s
+	return cmp.Or(s, words.T(ctx, "report.notentered"))
 }
 
 func outsideOf(r report.Report) string {

@@ -9,17 +9,17 @@ import (
 
 // secondsPage lists what an admin IT may not do alone.
 func (v *visit) secondsPage() error {
-	all, err := v.cfg.Accounts.Seconds(v.ctx, v.by)
+	all, err := v.cfg.People.Seconds(v.ctx, v.by)
 	if err != nil {
 		return err
 	}
-	page, next := cutList(all, v.query("dari"), func(s access.Second) string { return s.ID })
+	page, next := pageAfter(all, v.query("dari"), func(s access.Second) string { return s.ID })
 	return v.show(ui.PageProps{Title: v.t("second.title"), Wide: true}, secondsBody(v, page, next))
 }
 
 func (v *visit) answerSecond() error {
 	yes := v.r.PostForm.Get("jawab") == "ya"
-	s, err := v.cfg.Accounts.AnswerSecond(v.ctx, v.by, v.part("tegas"), yes)
+	s, err := v.cfg.People.AnswerSecond(v.ctx, v.by, v.part("tegas"), yes)
 	if err != nil {
 		return err
 	}

@@ -3,8 +3,6 @@ package web
 import (
 	"errors"
 	"math"
-	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -24,11 +22,7 @@ const mostErrands = 25
 // todayPage shows what waits, the most urgent first. If it cannot be read now, the page
 // says so: that nothing waits must be true.
 func (v *visit) todayPage() error {
-	var page waits.Errands
-	var err error
-	if v.cfg.Waits != nil {
-		page, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Cursor: v.query("dari"), Limit: mostErrands})
-	}
+	page, err := v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Cursor: v.query("dari"), Limit: mostErrands})
 	switch {
 	case errors.Is(err, casework.Invalid): // an address that was cut
 		return v.to("/")
@@ -77,5 +71,5 @@ func (v *visit) waitedFor(e waits.Errand, who map[casework.UserID]string) string
 	for _, r := range e.Roles {
 		names = append(names, words.Code(v.ctx, "role", string(r)))
 	}
-	return strings.Join(slices.DeleteFunc(names, func(s string) bool { return s == "" }), ", ")
+	return joined(names...)
 }

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"slices"
 
 	"serasi/node/access"
@@ -9,30 +8,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-// Accounts are the people who work here, as admin IT keeps them and as everybody
-// keeps their own. access.Accounts is one. Every method decides about
-// permissions itself and writes its audit line.
-type Accounts interface {
-	List(by casework.Actor) ([]casework.User, error)
-	Create(ctx context.Context, by casework.Actor, in access.NewUser) (casework.User, error)
-	Change(ctx context.Context, by casework.Actor, id casework.UserID, version uint64, p access.UserPatch) (casework.User, error)
-	SetPassword(ctx context.Context, by casework.Actor, id casework.UserID, old, password string) error
-	StartSecondFactor(ctx context.Context, by casework.Actor) (access.SecondFactor, error)
-	ConfirmSecondFactor(ctx context.Context, by casework.Actor, code string) ([]string, error)
-	DropSecondFactor(ctx context.Context, by casework.Actor, id casework.UserID) error
-	LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (access.AccountLink, error)
-	Tokens(by casework.Actor, of casework.UserID) ([]access.Token, error)
-	CreateToken(ctx context.Context, by casework.Actor, in access.NewToken) (string, access.Token, error)
-	RevokeToken(ctx context.Context, by casework.Actor, id string) error
-	Self(ctx context.Context, by casework.Actor) (casework.User, error)
-	Seconds(ctx context.Context, by casework.Actor) ([]access.Second, error)
-	AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (access.Second, error)
-}
-
 func (s *Site) userRoutes() {
-	if s.cfg.Accounts == nil {
-		return
-	}
 	s.page("GET /pengguna", (*visit).usersPage)
 	s.page("GET /pengguna/baru", (*visit).newUserPage)
 	s.page("POST /pengguna/baru", (*visit).newUser)
@@ -68,7 +44,7 @@ func (v *visit) roleOptions() (out []ui.Option) {
 
 // usersPage lists the accounts, 25 a page, those in use first.
 func (v *visit) usersPage() error {
-	all, err := v.cfg.Accounts.List(v.by)
+	all, err := v.cfg.People.List(v.by)
 	if err != nil {
 		return err
 	}
@@ -83,25 +59,8 @@ func (v *visit) usersPage() error {
 		}
 		return 1
 	})
-	page, next := cutList(all, v.query("dari"), func(u casework.User) string { return string(u.ID) })
+	page, next := pageAfter(all, v.query("dari"), func(u casework.User) string { return string(u.ID) })
 	return v.show(ui.PageProps{Title: v.t("user.title"), Wide: true}, usersBody(v, page, next))
-}
-
-// cutList returns the page of a whole list that begins after the row named from, and
-// the name of its last row if there are more.
-func cutList[T any](all []T, from string, name func(T) string) (page []T, next string) {
-	if from != "" {
-		for i, x := range all {
-			if name(x) == from {
-				all = all[i+1:]
-				break
-			}
-		}
-	}
-	if len(all) > perPage {
-		return all[:perPage], name(all[perPage-1])
-	}
-	return all, ""
 }
 
 // policyPage says who must have a second factor.
@@ -111,15 +70,13 @@ func (v *visit) policyPage() error {
 		return err
 	}
 	f := v.plain()
-	for _, r := range p.Roles {
-		f.Values.Add("roles", string(r))
-	}
+	ui.Fill(f, p, "roles")
 	return v.show(ui.PageProps{Title: v.t("user.policy"), Form: f}, policyBody(v, f))
 }
 
 func (v *visit) policy() error {
 	f := v.plain()
-	err := v.cfg.People.SetFactorPolicy(v.ctx, v.by, access.FactorPolicy{Roles: chosen[casework.Role](f, "roles")})
+	err := v.cfg.People.SetFactorPolicy(v.ctx, v.by, access.FactorPolicy{Roles: ui.Chosen[casework.Role](f, "roles")})
 	if v.mend(f, err) {
 		return v.show(ui.PageProps{Title: v.t("user.policy"), Form: f}, policyBody(v, f))
 	}
@@ -131,7 +88,7 @@ func (v *visit) policy() error {
 
 func (v *visit) newUserPage() error {
 	if !v.may(casework.ManageUsers) {
-		_, err := v.cfg.Accounts.List(v.by) // says why not, and records it
+		_, err := v.cfg.People.List(v.by) // says why not, and records it
 		return err
 	}
 	return v.showNewUser(v.form("pengguna", ""))
@@ -144,19 +101,11 @@ func (v *visit) showNewUser(f *ui.Form) error {
 
 func (v *visit) newUser() error {
 	f := v.plain()
-	in := access.NewUser{
-		Login:    f.Trim("login"),
-		Name:     f.Trim("name"),
-		Roles:    chosen[casework.Role](f, "roles"),
-		Unit:     f.Trim("unit"),
-		Password: f.Value("password"),
-	}
-	u, err := v.cfg.Accounts.Create(v.ctx, v.by, in)
-	if v.mend(f, err) {
-		return v.showNewUser(f)
-	}
+	in := ui.Read[access.NewUser](f, "login", "name", "roles", "unit")
+	in.Password = f.Value("password") // blanks count
+	u, err := v.cfg.People.Create(v.ctx, v.by, in)
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showNewUser)
 	}
 	if in.Password == "" {
 		return v.showGiven(u)
@@ -166,7 +115,7 @@ func (v *visit) newUser() error {
 
 // someone returns the account of the address.
 func (v *visit) someone() (casework.User, error) {
-	all, err := v.cfg.Accounts.List(v.by)
+	all, err := v.cfg.People.List(v.by)
 	if err != nil {
 		return casework.User{}, err
 	}
@@ -189,19 +138,12 @@ func (v *visit) showUser(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	tokens, err := v.cfg.Accounts.Tokens(v.by, u.ID)
+	tokens, err := v.cfg.People.Tokens(v.by, u.ID)
 	if err != nil {
 		return err
 	}
 	if !f.Bad() {
-		f.Set("name", u.Name)
-		f.Set("unit", u.Unit)
-		for _, r := range u.Roles {
-			f.Values.Add("roles", string(r))
-		}
-		if u.Disabled {
-			f.Set("disabled", "1")
-		}
+		ui.Fill(f, u, "name", "unit", "roles", "disabled")
 	}
 	return v.show(ui.PageProps{Title: v.t("user.one"), Head: u.Name, Form: f}, userBody(v, f, u, logins, liveTokens(tokens, v.now())))
 }
@@ -209,20 +151,17 @@ func (v *visit) showUser(f *ui.Form) error {
 func (v *visit) changeUser() error {
 	f := v.plain()
 	name, unit, disabled := f.Trim("name"), f.Trim("unit"), f.Has("disabled", "1")
-	list := chosen[casework.Role](f, "roles")
-	_, err := v.cfg.Accounts.Change(v.ctx, v.by, casework.UserID(v.part("id")), v.version(),
+	list := ui.Chosen[casework.Role](f, "roles")
+	_, err := v.cfg.People.Change(v.ctx, v.by, casework.UserID(v.part("id")), v.version(),
 		access.UserPatch{Name: &name, Unit: &unit, Disabled: &disabled, Roles: &list})
-	if v.mend(f, err) {
-		return v.showUser(f)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showUser)
 	}
 	return v.done(nil, v.r.URL.Path, v.t("user.saved"))
 }
 
 func (v *visit) dropFactor() error {
-	if err := v.cfg.Accounts.DropSecondFactor(v.ctx, v.by, casework.UserID(v.part("id"))); err != nil {
+	if err := v.cfg.People.DropSecondFactor(v.ctx, v.by, casework.UserID(v.part("id"))); err != nil {
 		return err
 	}
 	return v.done(nil, "/pengguna/"+v.part("id"), v.t("user.factor.dropped"))
@@ -236,7 +175,7 @@ func (v *visit) endUserLogins() error {
 }
 
 func (v *visit) revokeUserToken() error {
-	if err := v.cfg.Accounts.RevokeToken(v.ctx, v.by, v.plain().Value("token")); err != nil {
+	if err := v.cfg.People.RevokeToken(v.ctx, v.by, v.plain().Value("token")); err != nil {
 		return err
 	}
 	return v.done(nil, "/pengguna/"+v.part("id"), v.t("token.revoked"))

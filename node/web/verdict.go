@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"encoding/json"
 
 	"serasi/node/casework"
@@ -12,13 +13,7 @@ import (
 // officer never comes to a node: the page gives out what is to be signed and
 // takes the signature.
 func (v *visit) verdict() (membership.Motion, error) {
-	act := v.query("putusan")
-	if act == "" {
-		act = v.plain().Value("putusan")
-	}
-	if act == "" {
-		act = membership.Sanctions[0]
-	}
+	act := cmp.Or(v.query("putusan"), v.plain().Value("putusan"), membership.Sanctions[0])
 	return v.cfg.Console.Motion(v.ctx, v.by, membership.Matter{Act: act, Code: casework.BalaiCode(v.part("balai"))})
 }
 

@@ -64,31 +64,27 @@ func proofKind(result string) string {
 }
 
 // verdictFacts are what is told of a letter: nothing of a person.
-func (v *visit) verdictFacts(x letter.Verdict) (facts []ui.Fact) {
-	add := func(label, value string) {
-		if value != "" {
-			facts = append(facts, ui.Fact{Label: label, Value: value})
-		}
-	}
+func (v *visit) verdictFacts(x letter.Verdict) []ui.Fact {
+	var f facts
 	if x.Kind != "" {
-		add(v.t("letter.what"), v.t("letter.kind."+string(x.Kind)))
+		f.add(v.t("letter.what"), v.t("letter.kind."+string(x.Kind)))
 	}
-	add(v.t("letter.number"), x.Number)
+	f.add(v.t("letter.number"), x.Number)
 	if x.Date != "" {
-		add(v.t("letter.date"), v.letterDay(x.Date))
+		f.add(v.t("letter.date"), v.letterDay(x.Date))
 	}
-	add(v.t("letter.from"), string(x.From))
+	f.add(v.t("letter.from"), string(x.From))
 	switch x.To {
 	case "":
 	case letter.NotTold:
-		add(v.t("letter.to"), v.t("letter.to.nottold"))
+		f.add(v.t("letter.to"), v.t("letter.to.nottold"))
 	default:
-		add(v.t("letter.to"), x.To)
+		f.add(v.t("letter.to"), x.To)
 	}
-	add(v.t("letter.code"), x.Code)
-	add(v.t("letter.replacedby"), x.Replaced)
+	f.add(v.t("letter.code"), x.Code)
+	f.add(v.t("letter.replacedby"), x.Replaced)
 	if x.File {
-		add(v.t("letter.verify.file"), v.t("letter.verify.compared"))
+		f.add(v.t("letter.verify.file"), v.t("letter.verify.compared"))
 	}
-	return facts
+	return f
 }

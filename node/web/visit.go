@@ -2,12 +2,12 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"net"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -44,10 +44,7 @@ type visit struct {
 
 // serve lets the visitor in, runs a page, and shows its error if it has one.
 func (v *visit) serve(w http.ResponseWriter, r *http.Request, p func(*visit) error, k kind) {
-	span := k.span
-	if span == 0 {
-		span = pageTime
-	}
+	span := cmp.Or(k.span, pageTime)
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
 	if span != asLongAsItMoves {
@@ -166,7 +163,7 @@ func (v *visit) form(name string, id casework.CaseID) *ui.Form {
 	if v.r.Method == http.MethodPost || !v.signedIn() {
 		return f
 	}
-	d, err := v.cfg.Drafts.Draft(v.ctx, v.by, name, id)
+	d, err := v.cfg.Cases.Draft(v.ctx, v.by, name, id)
 	if err != nil && !errors.Is(err, casework.NotFound) && !errors.Is(err, casework.Forbidden) {
 		v.cfg.Log.Warn("a draft could not be read", "request", v.id, "err", err)
 	}
@@ -215,6 +212,14 @@ func (v *visit) mend(f *ui.Form, err error) bool {
 	return f.Bad()
 }
 
+// showFaults shows a form again if err is about what was typed, and otherwise returns err.
+func (v *visit) showFaults(f *ui.Form, err error, show func(*ui.Form) error) error {
+	if v.mend(f, err) {
+		return show(f)
+	}
+	return err
+}
+
 // show writes a page: 200, or 422 if its form must be mended.
 func (v *visit) show(p ui.PageProps, body templ.Component) error {
 	status := http.StatusOK
@@ -234,7 +239,7 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	p.Whose = strings.TrimPrefix(v.whose, p.Head+" · ") // the head of a case is the name
 	if v.signedIn() {
 		p.User, p.Live, p.Nav = v.by.Name, true, v.nav()
-		if flash, err := v.cfg.Door.Pop(v.ctx, v.cookie, "flash"); err == nil {
+		if flash, err := v.cfg.Sessions.Pop(v.ctx, v.cookie, "flash"); err == nil {
 			p.Flash = flash
 		}
 	}
@@ -296,7 +301,7 @@ func (v *visit) to(path string) error {
 func (v *visit) done(f *ui.Form, path, told string) error {
 	if f != nil && f.Draft != "" && v.signedIn() {
 		v.stored = !f.Values.Has("_versi") // else a stale edit is noticed
-		if err := v.cfg.Drafts.DropDraft(v.ctx, v.by, f.Draft, f.Case); err != nil {
+		if err := v.cfg.Cases.DropDraft(v.ctx, v.by, f.Draft, f.Case); err != nil {
 			v.cfg.Log.Warn("a draft could not be dropped", "request", v.id, "err", err)
 		}
 	}
@@ -309,7 +314,7 @@ func (v *visit) tell(told string) {
 	if told == "" || v.cookie == "" {
 		return
 	}
-	if err := v.cfg.Door.Put(v.ctx, v.cookie, "flash", told); err != nil {
+	if err := v.cfg.Sessions.Put(v.ctx, v.cookie, "flash", told); err != nil {
 		v.cfg.Log.Warn("a notice could not be kept", "request", v.id, "err", err)
 	}
 }
@@ -330,16 +335,6 @@ func inside(path string) string {
 		return "/"
 	}
 	return path
-}
-
-// chosen returns the values of a list that were ticked.
-func chosen[T ~string](f *ui.Form, name string) (out []T) {
-	for _, s := range f.Values[name] {
-		if s != "" && !slices.Contains(out, T(s)) {
-			out = append(out, T(s))
-		}
-	}
-	return out
 }
 
 // say is what the visitor may read of an error.

@@ -20,6 +20,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/exchange"
 	"serasi/node/once"
 	"serasi/node/waits"
 	"serasi/node/web"
@@ -30,22 +31,23 @@ var noon = time.Date(2026, 11, 22, 5, 0, 0, 0, time.UTC)
 // world is the pages over the real rooms, and a browser.
 type world struct {
 	*rooms
-	door   *door
-	drafts *drafts
-	srv    *httptest.Server
-	http   *http.Client
+	door *door
+	srv  *httptest.Server
+	http *http.Client
 }
 
 func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 	t.Helper()
 	w := &world{
-		rooms:  newRooms(t),
-		door:   &door{who: ani, sessions: map[string]*session{}},
-		drafts: &drafts{rows: map[string]caseload.Draft{}},
+		rooms: newRooms(t),
+		door:  &door{who: ani, sessions: map[string]*session{}},
 	}
 	cfg := web.Config{
-		Door:        w.door,
-		Drafts:      w.drafts,
+		Sessions:    w.door,
+		Logins:      w.people.Sessions(),
+		Handoffs:    &tray{},
+		Console:     newConsole(),
+		Imports:     new(exchange.Service), // the tests of whole nodes open its pages
 		News:        news{},
 		Cases:       w.load,
 		Forms:       w.load.Forms(),
@@ -188,15 +190,26 @@ func (w *world) signIn() {
 // prove answers the page that asked last for the password.
 func (w *world) prove(password string) answer {
 	w.t.Helper()
-	w.drafts.mu.Lock()
 	number := ""
-	for _, d := range w.drafts.rows {
+	for _, d := range w.drafts() {
 		if n, ok := strings.CutPrefix(d.Form, "_maksud"); ok {
 			number = n
 		}
 	}
-	w.drafts.mu.Unlock()
 	return w.post("/masuk/ulang", "untuk", number, "password", password)
+}
+
+// drafts are those of whoever signs in, without their fields.
+func (w *world) drafts() []caseload.Draft {
+	all, err := w.load.Drafts(w.t.Context(), w.door.who)
+	w.ok(err)
+	return all
+}
+
+func (w *world) draft(form string, id casework.CaseID) caseload.Draft {
+	d, err := w.load.Draft(w.t.Context(), w.door.who, form, id)
+	w.ok(err)
+	return d
 }
 
 // english sets the language of the browser.
@@ -305,34 +318,6 @@ func (d *door) Pop(_ context.Context, cookie, key string) (value string, err err
 	})
 	return value, err
 }
-
-// drafts keeps drafts in a map.
-type drafts struct {
-	mu   sync.Mutex // guards rows
-	rows map[string]caseload.Draft
-}
-
-func (d *drafts) SaveDraft(_ context.Context, by casework.Actor, form string, id casework.CaseID, fields map[string][]string) error {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.rows[form+string(id)] = caseload.Draft{Form: form, Case: id, By: by.User, Fields: fields}
-	return nil
-}
-
-func (d *drafts) Draft(_ context.Context, _ casework.Actor, form string, id casework.CaseID) (caseload.Draft, error) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return d.rows[form+string(id)], nil
-}
-
-func (d *drafts) DropDraft(_ context.Context, _ casework.Actor, form string, id casework.CaseID) error {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	delete(d.rows, form+string(id))
-	return nil
-}
-
-func (d *drafts) Drafts(context.Context, casework.Actor) ([]caseload.Draft, error) { return nil, nil }
 
 // news has one handoff waiting, and then nothing more.
 type news struct{}

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
@@ -47,6 +48,9 @@ func (f *Form) Set(name, value string) {
 		f.Values.Set(name, value)
 	}
 }
+
+// SetVersion notes which version of a record the form shows, unless a draft has one.
+func (f *Form) SetVersion(version uint64) { f.Set("_versi", strconv.FormatUint(version, 10)) }
 
 // SetDate puts a date of the form 2006-01-02, 2006-01 or 2006 into the three
 // parts of a date field that is empty.
@@ -152,24 +156,15 @@ type FieldProps struct {
 }
 
 func (p FieldProps) kind() string {
-	if p.Type == "" {
-		return "text"
-	}
-	return p.Type
+	return cmp.Or(p.Type, "text")
 }
 
 func (p FieldProps) complete() string {
-	if p.Autocomplete == "" {
-		return "off"
-	}
-	return p.Autocomplete
+	return cmp.Or(p.Autocomplete, "off")
 }
 
 func (p FieldProps) rows() int {
-	if p.Rows == 0 {
-		return 5
-	}
-	return p.Rows
+	return cmp.Or(p.Rows, 5)
 }
 
 // An Option is one choice of a list.
@@ -186,4 +181,14 @@ func choiceID(name string, i int) string {
 		return fieldID(name)
 	}
 	return fieldID(name) + "-" + strconv.Itoa(i)
+}
+
+// Chosen returns the values of a list that were ticked.
+func Chosen[T ~string](f *Form, name string) (out []T) {
+	for _, s := range f.Values[name] {
+		if s != "" && !slices.Contains(out, T(s)) {
+			out = append(out, T(s))
+		}
+	}
+	return out
 }

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"net/url"
 	"slices"
@@ -72,10 +73,7 @@ func (p PageProps) fullTitle(wrong string) string {
 }
 
 func (p PageProps) head() string {
-	if p.Head != "" {
-		return p.Head
-	}
-	return p.Title
+	return cmp.Or(p.Head, p.Title)
 }
 
 // A summary line names a field, and what is wrong with it.

@@ -35,8 +35,7 @@ func TestWriting(t *testing.T) {
 		"a broken one":       {id.Number(1234567.5, 1), "1.234.567,5"},
 		"in English too":     {en.Number(1234567.5, 1), "1,234,567.5"},
 		"money":              {id.Rupiah(1250000), "Rp1.250.000"},
-		"a share":            {id.Percent(0.256), "26%"},
-		"a NIK":              {words.NIK("3372011708150001"), "3372 0117 0815 0001"},
+		"a NIK":              {words.InFours("3372011708150001"), "3372 0117 0815 0001"},
 		"a masked NIK":       {words.Masked("3372011708150001"), "**** **** **** 0001"},
 		"a short number":     {words.Masked("12"), "12"},
 	} {

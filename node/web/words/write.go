@@ -74,11 +74,6 @@ func (b *Book) Number(x float64, digits int) string {
 	return b.print.Sprint(number.Decimal(x, number.MaxFractionDigits(digits)))
 }
 
-// Percent writes a share of one: 0.25 is 25%.
-func (b *Book) Percent(x float64) string {
-	return b.print.Sprint(number.Percent(x, number.MaxFractionDigits(0)))
-}
-
 // Rupiah writes an amount of money in whole rupiah: "Rp1.250.000".
 func (b *Book) Rupiah(n int64) string { return "Rp" + b.print.Sprint(number.Decimal(n)) }
 
@@ -93,19 +88,19 @@ func (b *Book) Size(n int64) string {
 	return b.Int(int(n)) + " byte"
 }
 
-// NIK writes a population number in groups of four.
-func NIK(nik string) string {
+// InFours writes a NIK or a key in groups of four, so that readers keep their place.
+func InFours(s string) string {
 	var groups []string
-	for len(nik) > 4 {
-		groups, nik = append(groups, nik[:4]), nik[4:]
+	for len(s) > 4 {
+		groups, s = append(groups, s[:4]), s[4:]
 	}
-	return strings.Join(append(groups, nik), " ")
+	return strings.Join(append(groups, s), " ")
 }
 
 // Masked writes a population number with only its last four digits.
 func Masked(nik string) string {
 	hidden := max(len(nik)-4, 0)
-	return NIK(strings.Repeat("*", hidden) + nik[hidden:])
+	return InFours(strings.Repeat("*", hidden) + nik[hidden:])
 }
 
 // Date is the day of t in the words of a context.

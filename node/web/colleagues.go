@@ -1,0 +1,67 @@
+package web
+
+import (
+	"cmp"
+
+	"serasi/node/casework"
+	"serasi/node/web/ui"
+)
+
+// allNames returns how the accounts in use are called.
+func (v *visit) allNames() (map[casework.UserID]string, []casework.Colleague, error) {
+	list, err := v.cfg.People.Colleagues(v.ctx, v.by)
+	names := make(map[casework.UserID]string, len(list))
+	for _, c := range list {
+		names[c.ID] = c.Name
+	}
+	return names, list, err
+}
+
+// people are the accounts here by name. Without them a page is still of use.
+func (v *visit) people() (map[casework.UserID]string, []casework.Colleague) {
+	who, list, err := v.allNames()
+	if err != nil {
+		v.cfg.Log.Warn("the names of colleagues are missing", "request", v.id, "err", err)
+	}
+	return who, list
+}
+
+// colleagues are the people that work may be given to.
+func (v *visit) colleagues() []casework.Colleague {
+	_, all := v.people()
+	return all
+}
+
+// nameOf is what a colleague is called.
+func nameOf(list []casework.Colleague, id casework.UserID) string {
+	for _, c := range list {
+		if c.ID == id {
+			return c.Name
+		}
+	}
+	return ""
+}
+
+// nameOf is what a colleague is called, or "".
+func (v *visit) nameOf(id casework.UserID) string {
+	if id == "" {
+		return ""
+	}
+	if id == v.by.User {
+		return v.by.Name
+	}
+	return cmp.Or(nameOf(v.colleagues(), id), v.t("care.somebody"))
+}
+
+// staffOptions are the people to choose from. Without them the page works on.
+func (v *visit) staffOptions() []ui.Option {
+	return peopleOptions(v.colleagues(), v.t("care.lead"))
+}
+
+func peopleOptions(people []casework.Colleague, none string) []ui.Option {
+	out := []ui.Option{{Label: none}}
+	for _, p := range people {
+		out = append(out, ui.Option{Value: string(p.ID), Label: p.Name})
+	}
+	return out
+}
