@@ -90,7 +90,7 @@ func (v *visit) startFactor() error {
 func (v *visit) confirmFactor() error {
 	f := v.plain()
 	codes, err := v.cfg.People.ConfirmSecondFactor(v.ctx, v.by, f.Trim("first"))
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.show(ui.PageProps{Title: v.t("factor.title"), Form: f}, confirmBody(f))
 	}
 	if err != nil {

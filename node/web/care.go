@@ -40,7 +40,7 @@ func casePath(id casework.CaseID, rest string) string {
 func (v *visit) carePart(name string) (care.File, error) {
 	file, err := v.cfg.Care.File(v.ctx, v.by, v.caseID(), name)
 	if err == nil {
-		v.isAbout(file.Case, file.Person, "")
+		v.nameCase(file.Case, file.Person, "")
 	}
 	return file, err
 }

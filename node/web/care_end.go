@@ -34,7 +34,7 @@ func (s *Site) endRoutes() {
 
 // endPage is the record of termination: the form while the case is open, and
 // what it says afterwards.
-func (v *visit) endPage(f *ui.Form, both []pair) error {
+func (v *visit) endPage(f *ui.Form, both []difference) error {
 	file, err := v.carePart(care.PartEnding)
 	if err != nil {
 		return err
@@ -59,7 +59,7 @@ func (v *visit) endCase() error {
 		_, err = v.cfg.Care.Discharge(v.ctx, v.by, v.caseID(), v.version(), d)
 	}
 	if errors.Is(err, casework.Invalid) {
-		err = casework.Faulty(gathered(casework.Faults(err), "papers")...)
+		err = casework.Faulty(faultsAtField(casework.Faults(err), "papers")...)
 	}
 	if err != nil {
 		return v.showFaultsOrConflict(f, err, v.endPage)
@@ -125,7 +125,7 @@ func (v *visit) endFacts(r *care.Record[care.Discharge]) []ui.Fact {
 		{Label: v.t("care.f.outcome.all"), Value: words.Code(v.ctx, "care.outcome", d.Outcome)},
 	}
 	for _, x := range []struct{ label, value string }{
-		{"results", d.Results}, {"functioning", positive(d.Functioning)}, {"destination", d.Destination}, {"with", d.With},
+		{"results", d.Results}, {"functioning", blankIfZero(d.Functioning)}, {"destination", d.Destination}, {"with", d.With},
 		{"papers", strings.Join(d.Papers, ", ")}, {"after", d.After}, {"noAfter", d.NoAfter},
 	} {
 		if x.value != "" {
@@ -138,7 +138,7 @@ func (v *visit) endFacts(r *care.Record[care.Discharge]) []ui.Fact {
 	})
 }
 
-func positive(n int) string {
+func blankIfZero(n int) string {
 	if n == 0 {
 		return ""
 	}
@@ -180,7 +180,7 @@ func readHolidays(text string) []care.Holiday {
 
 func (v *visit) calendarPage() error { return v.calendarAgain(nil, nil) }
 
-func (v *visit) calendarAgain(f *ui.Form, both []pair) error {
+func (v *visit) calendarAgain(f *ui.Form, both []difference) error {
 	c, err := v.cfg.Care.Calendar(v.ctx, v.by)
 	if err != nil {
 		return err
@@ -240,7 +240,7 @@ func (v *visit) lineFaults(list []casework.Fault) []casework.Fault {
 		if rest, ok := strings.CutPrefix(x.Field, "holidays."); ok {
 			at, _, _ := strings.Cut(rest, ".")
 			if n, err := strconv.Atoi(at); err == nil {
-				x.Words = v.t("care.line", "n", n+1, "what", v.look.Lang.Words(x.Words))
+				x.Words = v.t("care.line", "n", n+1, "what", v.display.Lang.Words(x.Words))
 			}
 			x.Field = "holidays"
 		}

@@ -18,7 +18,7 @@ import (
 )
 
 //go:noinline
-func endBody(v *visit, file care.File, f *ui.Form, version uint64, both []pair) templ.Component {
+func endBody(v *visit, file care.File, f *ui.Form, version uint64, both []difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -220,7 +220,7 @@ func endBody(v *visit, file care.File, f *ui.Form, version uint64, both []pair) 
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Hidden("_versi", v.seen(f, version)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hidden("_versi", v.formVersion(f, version)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -268,7 +268,7 @@ func endBody(v *visit, file care.File, f *ui.Form, version uint64, both []pair) 
 }
 
 //go:noinline
-func calendarBody(v *visit, c care.Calendar, f *ui.Form, version uint64, both []pair) templ.Component {
+func calendarBody(v *visit, c care.Calendar, f *ui.Form, version uint64, both []difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -382,7 +382,7 @@ func calendarBody(v *visit, c care.Calendar, f *ui.Form, version uint64, both []
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Hidden("_versi", v.seen(f, version)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hidden("_versi", v.formVersion(f, version)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

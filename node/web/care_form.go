@@ -98,7 +98,7 @@ func peopleLines(f *ui.Form) int {
 
 // fillCare puts a record into the fields of a form that are still empty.
 func fillCare(f *ui.Form, inputs []careInput, data any) {
-	fields, people := flat(data), []care.Participant(nil)
+	fields, people := flatFields(data), []care.Participant(nil)
 	if c, ok := data.(care.Conference); ok {
 		people = c.People
 	}

@@ -97,7 +97,7 @@ func (v *visit) approvePlan() error {
 	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.plan.approved.told"))
 }
 
-func (v *visit) goalPage(f *ui.Form, both []pair) error {
+func (v *visit) goalPage(f *ui.Form, both []difference) error {
 	file, err := v.carePart(care.PartPlan)
 	if err != nil {
 		return err
@@ -135,7 +135,7 @@ func (v *visit) goalPage(f *ui.Form, both []pair) error {
 			fillCare(f, goalInputs, g)
 		}
 	} else if fresh {
-		v.today(f, goalInputs)
+		v.fillToday(f, goalInputs)
 	}
 	if !fresh && both == nil {
 		p.version = v.version()
@@ -151,7 +151,7 @@ func (v *visit) saveGoal() error {
 		g.ID = row
 		_, err = v.cfg.Care.PutGoal(v.ctx, v.by, v.caseID(), v.version(), g)
 	}
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.goalPage(f, nil)
 	}
 	if _, stale := casework.BothVersions(err); stale {
@@ -165,7 +165,7 @@ func (v *visit) saveGoal() error {
 
 // goalPairs is what differs between a goal as it was typed and as it stands in
 // the plan of whoever was quicker. Another goal of theirs is no difference.
-func (v *visit) goalPairs(err error, typed care.Goal) []pair {
+func (v *visit) goalPairs(err error, typed care.Goal) []difference {
 	both, _ := casework.BothVersions(err)
 	theirs, ok := both.Current.(care.Plan)
 	if !ok {
@@ -173,10 +173,10 @@ func (v *visit) goalPairs(err error, typed care.Goal) []pair {
 	}
 	g, found := theirs.Goal(typed.ID)
 	if !found {
-		return []pair{}
+		return []difference{}
 	}
 	typed.Outcome, typed.Result = g.Outcome, g.Result
-	return append([]pair{}, differ(g, typed)...)
+	return append([]difference{}, differ(g, typed)...)
 }
 
 func (v *visit) dropGoal() error {
@@ -187,7 +187,7 @@ func (v *visit) dropGoal() error {
 	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.goal.dropped"))
 }
 
-func (v *visit) resultPage(f *ui.Form, both []pair) error {
+func (v *visit) resultPage(f *ui.Form, both []difference) error {
 	file, err := v.carePart(care.PartPlan)
 	if err != nil {
 		return err

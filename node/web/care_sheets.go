@@ -159,12 +159,12 @@ func (v *visit) recordsPage(k careSheet) error {
 	}
 	all := k.rows(file.Care)
 	page, next := pageAfter(all, v.query("dari"), func(r careRow) string { return string(r.id) })
-	return v.show(ui.PageProps{Title: v.t("care." + k.name)}, recordsBody(v, k, file, page, v.from(next)))
+	return v.show(ui.PageProps{Title: v.t("care." + k.name)}, recordsBody(v, k, file, page, v.pageURL(next)))
 }
 
 // recordPage is the form of one record, empty or as it is kept. f is what was
 // sent and must be mended, and both what somebody else wrote meanwhile.
-func (v *visit) recordPage(k careSheet, f *ui.Form, both []pair) error {
+func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 	file, err := v.carePart(k.part)
 	if err != nil {
 		return err
@@ -193,7 +193,7 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []pair) error {
 			version = v.version() // a fault is mended on top of what was seen
 		}
 	} else if v.r.Method == http.MethodGet {
-		v.today(f, k.inputs)
+		v.fillToday(f, k.inputs)
 	}
 	return v.careForm(careFormProps{
 		title:     title,
@@ -208,9 +208,9 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []pair) error {
 	})
 }
 
-// today puts this day into the first field for a day: most is written the day
+// fillToday puts this day into the first field for a day: most is written the day
 // it happens.
-func (v *visit) today(f *ui.Form, inputs []careInput) {
+func (v *visit) fillToday(f *ui.Form, inputs []careInput) {
 	for _, in := range inputs {
 		if in.kind == inDay && !in.optional {
 			f.SetDate(in.name, string(v.dayOf(v.now())))
@@ -223,7 +223,7 @@ func (v *visit) saveRecord(k careSheet) error {
 	row := care.ID(v.part("row"))
 	f := v.form("care "+k.name+" "+string(row), v.caseID())
 	if err := k.save(v, row, v.version(), f); err != nil {
-		return v.showFaultsOrConflict(f, err, func(f *ui.Form, both []pair) error { return v.recordPage(k, f, both) })
+		return v.showFaultsOrConflict(f, err, func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) })
 	}
 	return v.done(f, casePath(v.caseID(), k.path), v.t("care.saved"))
 }
@@ -236,12 +236,12 @@ type careFormProps struct {
 	f         *ui.Form
 	inputs    []careInput
 	version   uint64
-	both      []pair // a stale edit: what differs
-	back      string // page of the case it leads back to
-	backTo    string // id of that page's name
-	submit    string // id of the button; care.save if empty
-	catalogue bool   // show the services to choose from
-	bare      bool   // no case: the frame of the case is left out
+	both      []difference // a stale edit: what differs
+	back      string       // page of the case it leads back to
+	backTo    string       // id of that page's name
+	submit    string       // id of the button; care.save if empty
+	catalogue bool         // show the services to choose from
+	bare      bool         // no case: the frame of the case is left out
 }
 
 // careForm shows a form: 200, 422 with faults, 409 beside another's text.

@@ -91,7 +91,7 @@ func (s *Site) stayRoutes() {
 		s.page("POST "+at, func(v *visit) error { return v.saveStay(step) })
 	}
 	s.page("GET /hunian", (*visit).boardPage)
-	s.menu(50, "/hunian", "care.board", s.who(casework.Find))
+	s.menu(50, "/hunian", "care.board", s.forAnyOf(casework.Find))
 	s.page("GET /hunian/asrama", func(v *visit) error { return v.housePage(nil, nil) })
 	s.page("POST /hunian/asrama", (*visit).saveHouse)
 	s.page("GET /hunian/asrama/{row}", func(v *visit) error { return v.housePage(nil, nil) })
@@ -120,7 +120,7 @@ func (v *visit) stayPage() error {
 	return v.show(ui.PageProps{Title: v.t("care.stay")}, stayBody(v, file))
 }
 
-func (v *visit) stayForm(step stayStep, f *ui.Form, both []pair) error {
+func (v *visit) stayForm(step stayStep, f *ui.Form, both []difference) error {
 	file, err := v.carePart(care.PartStay)
 	if err != nil {
 		return err
@@ -129,7 +129,7 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []pair) error {
 	version := now.Version
 	if f == nil {
 		f = v.form("care stay "+step.path, v.caseID())
-		v.today(f, step.inputs)
+		v.fillToday(f, step.inputs)
 	} else if both == nil {
 		version = v.version()
 	}
@@ -148,7 +148,7 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []pair) error {
 func (v *visit) saveStay(step stayStep) error {
 	f := v.form("care stay "+step.path, v.caseID())
 	err := step.do(v, f, step.inputs)
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.stayForm(step, f, nil)
 	}
 	if both, stale := casework.BothVersions(err); stale {
@@ -162,17 +162,17 @@ func (v *visit) saveStay(step stayStep) error {
 
 // bothStays is where somebody lives by what a colleague wrote meanwhile, beside
 // what the step would have made of it.
-func (v *visit) bothStays(both casework.Versions) []pair {
+func (v *visit) bothStays(both casework.Versions) []difference {
 	theirs, known := both.Current.(care.Stay)
 	yours, same := both.Yours.(care.Stay)
-	out := []pair{}
+	out := []difference{}
 	if !known || !same {
 		return out
 	}
 	a, b := v.stayWords(theirs), v.stayWords(yours)
 	for i, name := range []string{"place", "sincewhen", "away", "until", "left"} {
 		if a[i] != b[i] {
-			out = append(out, pair{v.t("care.f." + name), a[i], b[i]})
+			out = append(out, difference{v.t("care.f." + name), a[i], b[i]})
 		}
 	}
 	return out
@@ -206,7 +206,7 @@ func (v *visit) bedOptions() []ui.Option {
 
 // bedName is house, room and bed.
 func bedName(h care.House, b care.Bed) string {
-	return joined(h.Site, h.Name, b.Room, b.Name)
+	return joinNonEmpty(h.Site, h.Name, b.Room, b.Name)
 }
 
 func (v *visit) boardPage() error {
@@ -304,7 +304,7 @@ func (v *visit) house() (care.House, error) {
 	return care.House{}, casework.NotFound.Because("there is no such house")
 }
 
-func (v *visit) housePage(f *ui.Form, both []pair) error {
+func (v *visit) housePage(f *ui.Form, both []difference) error {
 	h, err := v.house()
 	if err != nil {
 		return err
@@ -345,7 +345,7 @@ func (v *visit) saveHouse() error {
 		_, err = v.cfg.Care.PutHouse(v.ctx, v.by, v.version(), h)
 	}
 	if errors.Is(err, casework.Invalid) {
-		err = casework.Faulty(gathered(casework.Faults(err), "beds")...)
+		err = casework.Faulty(faultsAtField(casework.Faults(err), "beds")...)
 	}
 	if err != nil {
 		return v.showFaultsOrConflict(f, err, v.housePage)
@@ -353,8 +353,8 @@ func (v *visit) saveHouse() error {
 	return v.done(f, "/hunian", v.t("care.saved"))
 }
 
-// gathered puts the faults of the entries of a field at the field itself.
-func gathered(list []casework.Fault, field string) []casework.Fault {
+// faultsAtField puts the faults of the entries of a field at the field itself.
+func faultsAtField(list []casework.Fault, field string) []casework.Fault {
 	out := make([]casework.Fault, len(list))
 	for i, x := range list {
 		if strings.HasPrefix(x.Field, field+".") {
@@ -406,7 +406,7 @@ func (v *visit) bedState(b care.BedView) (kind, said string) {
 }
 
 func houseName(h care.House) string {
-	return joined(h.Site, h.Name)
+	return joinNonEmpty(h.Site, h.Name)
 }
 
 // newestFirst is a list the other way round.

@@ -15,7 +15,7 @@ var taskInputs = []careInput{
 
 func (s *Site) taskRoutes() {
 	s.page("GET /tugas", (*visit).tasksPage)
-	s.menu(40, "/tugas", "care.tasks", s.who(casework.ReadCase, casework.Find))
+	s.menu(40, "/tugas", "care.tasks", s.forAnyOf(casework.ReadCase, casework.Find))
 	s.page("GET /kasus/{id}/tugas", func(v *visit) error { return v.caseTasks(nil) })
 	s.page("POST /kasus/{id}/tugas", (*visit).addTask)
 	s.page("POST /kasus/{id}/tugas/{row}/selesai", (*visit).finishTask)
@@ -53,14 +53,14 @@ func (v *visit) dueOptions() []ui.Option {
 func (v *visit) taskChips(q care.TaskQuery) (chips []ui.Chip) {
 	for _, o := range v.whoseOptions() {
 		if q.Whose != "" && o.Value == q.Whose {
-			chips = append(chips, ui.Chip{Label: o.Label, Without: v.without("milik")})
+			chips = append(chips, ui.Chip{Label: o.Label, Without: v.urlWithout("milik")})
 		}
 	}
 	if q.Late {
-		chips = append(chips, ui.Chip{Label: v.t("care.tasks.late"), Without: v.without("terlambat")})
+		chips = append(chips, ui.Chip{Label: v.t("care.tasks.late"), Without: v.urlWithout("terlambat")})
 	}
 	if q.Kind != "" {
-		chips = append(chips, ui.Chip{Label: words.Code(v.ctx, "care.due", q.Kind), Without: v.without("jenis")})
+		chips = append(chips, ui.Chip{Label: words.Code(v.ctx, "care.due", q.Kind), Without: v.urlWithout("jenis")})
 	}
 	return chips
 }

@@ -38,7 +38,7 @@ func (v *visit) sourceOptions(now string) []ui.Option {
 // clusters are those of today.
 func (v *visit) clusters() (out []ui.Option) {
 	for _, c := range casework.Clusters(v.now().In(v.cfg.Zone)) {
-		out = append(out, ui.Option{Value: c.Code, Label: c.Name.In(v.look.Lang)})
+		out = append(out, ui.Option{Value: c.Code, Label: c.Name.In(v.display.Lang)})
 	}
 	return out
 }
@@ -56,8 +56,8 @@ func (v *visit) ppksOptions() (out []ui.Option) {
 	for _, c := range casework.Categories() {
 		out = append(out, ui.Option{
 			Value: c.Code,
-			Label: c.Code + " " + c.Name.In(v.look.Lang),
-			Hint:  c.Rule.In(v.look.Lang),
+			Label: c.Code + " " + c.Name.In(v.display.Lang),
+			Hint:  c.Rule.In(v.display.Lang),
 		})
 	}
 	return out

@@ -54,15 +54,15 @@ func (v *visit) file() (caseFile, error) {
 	if err != nil {
 		return caseFile{}, err
 	}
-	v.isAbout(o.Case, o.Person, o.Initials)
+	v.nameCase(o.Case, o.Person, o.Initials)
 	f := caseFile{Overview: o}
 	f.who, f.all = v.people()
 	return f, nil
 }
 
-// isAbout has the page say whose file it is: who has forty open must not write
+// nameCase has the page say whose file it is: who has forty open must not write
 // into the wrong one. Of somebody who was handed over only initials are known.
-func (v *visit) isAbout(c casework.Case, p casework.Person, initials string) {
+func (v *visit) nameCase(c casework.Case, p casework.Person, initials string) {
 	parts := []string{cmp.Or(initials, p.Name()), c.Number}
 	if b, known := p.Born(); known && initials == "" {
 		parts = append(parts, v.ageWords(b))
@@ -70,9 +70,9 @@ func (v *visit) isAbout(c casework.Case, p casework.Person, initials string) {
 	v.whose = strings.Join(parts, " · ")
 }
 
-// named has a page under a case say whose it is, if its handler did not have to
+// nameCaseOfPage has a page under a case say whose it is, if its handler did not have to
 // read the file. Who breaks the glass may not know yet.
-func (v *visit) named(p ui.PageProps) {
+func (v *visit) nameCaseOfPage(p ui.PageProps) {
 	if v.whose == "" && p.Number == "" && strings.Contains(v.route, " /kasus/{id}/") && !strings.HasSuffix(v.route, "/darurat") {
 		v.aboutCase(v.caseID())
 	}
@@ -88,7 +88,7 @@ func (v *visit) aboutCase(id casework.CaseID) {
 		v.cfg.Log.Warn("a page cannot say whose case it is about", "request", v.id, "err", err)
 		return
 	}
-	v.isAbout(o.Case, o.Person, o.Initials)
+	v.nameCase(o.Case, o.Person, o.Initials)
 }
 
 // by names who wrote something: somebody here, or the balai it came from.
@@ -163,7 +163,7 @@ func (v *visit) kindOptions() []ui.Option {
 
 func (v *visit) kindChips() []ui.Chip {
 	if k := v.query("jenis"); k != "" {
-		return []ui.Chip{{Label: v.t("casefile.kind." + k), Without: v.without("jenis")}}
+		return []ui.Chip{{Label: v.t("casefile.kind." + k), Without: v.urlWithout("jenis")}}
 	}
 	return nil
 }
@@ -251,7 +251,7 @@ func (v *visit) claimValue(c casework.Claim) string {
 func (v *visit) groups(by string, codes ...string) string {
 	names := make([]string, len(codes))
 	for i, code := range codes {
-		names[i] = cmp.Or(report.GroupName(v.look.Lang, by, code), code)
+		names[i] = cmp.Or(report.GroupName(v.display.Lang, by, code), code)
 	}
 	return strings.Join(names, ", ")
 }
@@ -271,7 +271,7 @@ func (v *visit) editCasePage() error {
 	return v.showEdit(form, nil)
 }
 
-func (v *visit) showEdit(form *ui.Form, pairs []pair) error {
+func (v *visit) showEdit(form *ui.Form, pairs []difference) error {
 	return v.show(ui.PageProps{Title: v.t("casefile.edit"), Form: form}, editCaseBody(v, form, pairs))
 }
 
@@ -300,20 +300,20 @@ func (v *visit) editCase() error {
 		form.Words = v.say(err)
 		return v.conflict(form, v.t("casefile.edit"), editCaseBody(v, form, v.labelled(differ(both.Current, both.Yours))))
 	}
-	if v.mend(form, err) {
+	if v.markFaults(form, err) {
 		return v.showEdit(form, nil)
 	}
 	if err != nil {
 		return err
 	}
-	if v.hides(c) {
+	if v.isSecretToVisitor(c) {
 		return v.done(form, "/", v.t("classes.hidden"))
 	}
 	return v.done(form, v.casePath(), v.t("casefile.edited"))
 }
 
 // labelled names the fields of a stale edit as the form does.
-func (v *visit) labelled(pairs []pair) []pair {
+func (v *visit) labelled(pairs []difference) []difference {
 	for i, p := range pairs {
 		pairs[i].label = v.code("field", p.label)
 	}

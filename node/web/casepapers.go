@@ -39,7 +39,7 @@ func (v *visit) addDocument() error {
 	if v.sent != nil {
 		_, err = v.cfg.Cases.AddDocument(v.ctx, v.by, v.caseID(), d, v.sent)
 	}
-	if v.mend(form, err) {
+	if v.markFaults(form, err) {
 		for i, x := range form.Faults {
 			if x.Field == "content" || x.Field == "media" {
 				form.Faults[i].Field = "file"
@@ -53,13 +53,13 @@ func (v *visit) addDocument() error {
 	return v.done(nil, v.casePath("dokumen"), v.t("casefile.document.added"))
 }
 
-// asFile is the policy of a document that opens by itself, whoever sent it: nothing in
+// documentPolicy is the policy of a document that opens by itself, whoever sent it: nothing in
 // it runs, and nothing of another address is loaded. A recording asks for itself
 // again, as the reader; the viewer of PDF is a part of the browser that shows nothing
 // in a sandbox.
 const (
-	asFile = "default-src 'none'; img-src 'self'; media-src 'self'; object-src 'self'; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
-	shut   = "; sandbox allow-same-origin"
+	documentPolicy = "default-src 'none'; img-src 'self'; media-src 'self'; object-src 'self'; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
+	sandboxed      = "; sandbox allow-same-origin"
 )
 
 // openDocument sends a document to be shown or kept, as its kind allows. Parts of it
@@ -71,7 +71,7 @@ func (v *visit) openDocument() error {
 	}
 	defer func() { _ = content.Close() }() // it was only read
 	m, _ := casework.MediumOf(d.Media)
-	media, policy, how := m.Type, asFile+shut, "attachment"
+	media, policy, how := m.Type, documentPolicy+sandboxed, "attachment"
 	if m.Page {
 		how = "inline"
 	}
@@ -79,13 +79,13 @@ func (v *visit) openDocument() error {
 	case "text/plain":
 		media += "; charset=utf-8"
 	case "application/pdf":
-		policy = asFile
+		policy = documentPolicy
 	}
 	h := v.w.Header()
 	h.Set("Content-Type", media)
 	h.Set("Content-Security-Policy", policy)
 	h.Set("Content-Disposition", mime.FormatMediaType(how, map[string]string{"filename": string(d.ID)[:8] + m.End}))
-	part := &forward{r: content, size: d.Size}
+	part := &forwardSeeker{r: content, size: d.Size}
 	http.ServeContent(v.w, v.r, "", time.Time{}, part)
 	if part.err != nil {
 		v.cfg.Log.Warn("a document was not sent whole", "request", v.id, "err", part.err)
@@ -93,15 +93,15 @@ func (v *visit) openDocument() error {
 	return nil
 }
 
-// forward lets a stream of known size be asked for from any place on, once.
-type forward struct {
+// forwardSeeker lets a stream of known size be asked for from any place on, once.
+type forwardSeeker struct {
 	r        io.Reader
 	size     int64
 	at, read int64 // where the reader wants to be, and where r is
 	err      error
 }
 
-func (f *forward) Seek(offset int64, whence int) (int64, error) {
+func (f *forwardSeeker) Seek(offset int64, whence int) (int64, error) {
 	switch whence {
 	case io.SeekCurrent:
 		offset += f.at
@@ -112,7 +112,7 @@ func (f *forward) Seek(offset int64, whence int) (int64, error) {
 	return offset, nil
 }
 
-func (f *forward) Read(b []byte) (n int, err error) {
+func (f *forwardSeeker) Read(b []byte) (n int, err error) {
 	if f.at < f.read {
 		err = errors.New("a stream does not go back")
 	}
@@ -132,8 +132,8 @@ func (f *forward) Read(b []byte) (n int, err error) {
 	return n, err
 }
 
-// offered is what a page lets people choose from their files.
-func offered() string {
+// acceptedMedia is what a page lets people choose from their files.
+func acceptedMedia() string {
 	var all []string
 	for _, m := range casework.Media {
 		all = append(all, m.Type, m.End)

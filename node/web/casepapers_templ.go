@@ -286,7 +286,7 @@ func documentsBody(v *visit, form *ui.Form, f caseFile, page casework.Page[casew
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Pager(v.start(), v.from(page.Next)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Pager(v.firstPageURL(), v.pageURL(page.Next)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -347,7 +347,7 @@ func documentsBody(v *visit, form *ui.Form, f caseFile, page casework.Page[casew
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.FileField(form, "file", words.T(ctx, "doc.file"), ui.FieldProps{Hint: words.T(ctx, "doc.file.hint"), Accept: offered()}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.FileField(form, "file", words.T(ctx, "doc.file"), ui.FieldProps{Hint: words.T(ctx, "doc.file.hint"), Accept: acceptedMedia()}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -34,7 +34,7 @@ func (v *visit) moveStage() error {
 	if err != nil {
 		to = 0 // the use case says which there are
 	}
-	_, err = v.cfg.Cases.MoveStage(v.ctx, v.by, v.caseID(), v.version(), casework.Stage(to), lines(form, "reason"), casework.Day(form.Date("day")))
+	_, err = v.cfg.Cases.MoveStage(v.ctx, v.by, v.caseID(), v.version(), casework.Stage(to), longText(form, "reason"), casework.Day(form.Date("day")))
 	if forms.LacksOf(err) != nil {
 		form.Words = v.say(err)
 		return v.showStage(form)
@@ -87,7 +87,7 @@ func (v *visit) addClaim() error {
 	form := v.form("klaim", v.caseID())
 	c := ui.Read[casework.Claim](form, "kind", "value", "standing", "source")
 	_, warnings, err := v.cfg.Cases.AddClaims(v.ctx, v.by, v.caseID(), []casework.Claim{c})
-	if v.mend(form, err) {
+	if v.markFaults(form, err) {
 		for i, x := range form.Faults {
 			form.Faults[i].Field = strings.TrimPrefix(x.Field, "claims.0.")
 		}
@@ -98,7 +98,7 @@ func (v *visit) addClaim() error {
 	}
 	told := []string{v.t("casefile.claimed")}
 	for _, w := range warnings {
-		told = append(told, v.look.Lang.Words(w.Words)+".")
+		told = append(told, v.display.Lang.Words(w.Words)+".")
 	}
 	return v.done(form, v.casePath("klaim"), strings.Join(told, " "))
 }
@@ -173,12 +173,12 @@ func (v *visit) addNote() error {
 	form.Action = v.r.URL.RequestURI()
 	n := ui.Read[casework.Note](form, "kind", "place", "profession", "activity", "event", "confidential", "addendum")
 	n.Corrects = corrects
-	n.Text, n.Response, n.FollowUp = lines(form, "text"), lines(form, "response"), lines(form, "followUp")
+	n.Text, n.Response, n.FollowUp = longText(form, "text"), longText(form, "response"), longText(form, "followUp")
 	var err error
 	if n.At, err = v.moment(form, "at"); err == nil {
 		_, err = v.cfg.Cases.AddNote(v.ctx, v.by, v.caseID(), n)
 	}
-	if v.mend(form, err) {
+	if v.markFaults(form, err) {
 		return v.showNote(form)
 	}
 	if errors.Is(err, casework.Frozen) && !n.Addendum {
@@ -194,8 +194,8 @@ func (v *visit) addNote() error {
 	return v.done(form, v.casePath(), v.t("casefile.noted"))
 }
 
-// lines is a long text as it is stored.
-func lines(form *ui.Form, name string) string {
+// longText is a long text as it is stored.
+func longText(form *ui.Form, name string) string {
 	return strings.ReplaceAll(form.Trim(name), "\r\n", "\n")
 }
 

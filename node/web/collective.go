@@ -27,7 +27,7 @@ func (v *visit) showCollective(f *ui.Form) error {
 	for _, c := range page.Items {
 		options = append(options, ui.Option{Value: string(c.ID), Label: c.Name, Hint: c.Number})
 	}
-	return v.show(ui.PageProps{Title: v.t("collective.title"), Form: f}, collectiveBody(v, f, options, grounds(f, options)))
+	return v.show(ui.PageProps{Title: v.t("collective.title"), Form: f}, collectiveBody(v, f, options, askedForGround(f, options)))
 }
 
 // Names of the fields that say what the sending of one person rests on.
@@ -36,9 +36,9 @@ const (
 	whyField    = "alasan."
 )
 
-// grounds are the people of whom the page asks that: those who were ticked and
+// askedForGround are the people of whom the page asks that: those who were ticked and
 // have no consent, and those of whom it was said before.
-func grounds(f *ui.Form, people []ui.Option) (out []ui.Option) {
+func askedForGround(f *ui.Form, people []ui.Option) (out []ui.Option) {
 	for _, p := range people {
 		if f.Has("cases", p.Value) && (f.Fault(groundField+p.Value) != "" || f.Fault(whyField+p.Value) != "" || f.Value(groundField+p.Value) != "") {
 			out = append(out, p)
@@ -70,9 +70,9 @@ func setGrounds(f *ui.Form, o *referral.NewOffer) {
 	}
 }
 
-// groundless turns faults of one person into faults of their field.
-func (v *visit) groundless(f *ui.Form, err error) bool {
-	if !v.mend(f, err) {
+// markGroundFaults turns faults of one person into faults of their field.
+func (v *visit) markGroundFaults(f *ui.Form, err error) bool {
+	if !v.markFaults(f, err) {
 		return false
 	}
 	for i, x := range f.Faults {
@@ -94,12 +94,12 @@ func (v *visit) collective() error {
 	o := v.offerOf(f)
 	o.Cases = ui.Chosen[casework.CaseID](f, "cases")
 	setGrounds(f, &o)
-	if faults := o.WithDefaults().Check(v.cfg.Balai); v.groundless(f, casework.Faulty(faults...)) {
+	if faults := o.WithDefaults().Check(v.cfg.Balai); v.markGroundFaults(f, casework.Faulty(faults...)) {
 		return v.showCollective(f)
 	}
 	if v.may(casework.Offer) {
 		made, err := v.cfg.Handoffs.Offer(v.ctx, v.by, o)
-		if v.groundless(f, err) {
+		if v.markGroundFaults(f, err) {
 			return v.showCollective(f)
 		}
 		if err != nil {
@@ -111,7 +111,7 @@ func (v *visit) collective() error {
 		}
 		return v.done(f, path, v.t("refer.sent"))
 	}
-	missing, err := v.unasked(o)
+	missing, err := v.casesWithoutConsent(o)
 	if err != nil {
 		return err
 	}
@@ -122,7 +122,7 @@ func (v *visit) collective() error {
 		return v.showCollective(f)
 	}
 	p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Offer: &o, Ask: true})
-	if v.groundless(f, err) {
+	if v.markGroundFaults(f, err) {
 		return v.showCollective(f)
 	}
 	if errors.Is(err, casework.Conflict) {

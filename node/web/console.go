@@ -49,7 +49,7 @@ func (s *Site) consoleRoutes() {
 	s.page("GET /cadangan", (*visit).backupsPage)
 	s.page("POST /cadangan", (*visit).backUp)
 	s.page("GET /hijau", (*visit).greenPage)
-	s.menu(85, "/simpul", "console.nav", s.who(casework.ManageNode))
+	s.menu(85, "/simpul", "console.nav", s.forAnyOf(casework.ManageNode))
 }
 
 // reloads is how often the page loads itself, if its reader asked for that.
@@ -63,7 +63,7 @@ func (v *visit) reloads() int {
 // checkup is the state of the node, in the visitor's language.
 func (v *visit) checkup() (health.Checkup, error) {
 	c, err := v.cfg.Console.Checkup(v.ctx, v.by)
-	return c.In(v.look.Lang), err
+	return c.In(v.display.Lang), err
 }
 
 // graveAilments are those of the node that stop work, for whoever runs it.
@@ -84,8 +84,8 @@ func (v *visit) graveAilments() (out []health.Ailment) {
 	return out
 }
 
-// dialled is a telephone number as a link has it.
-func dialled(phone string) string {
+// dialNumber is a telephone number as a link has it.
+func dialNumber(phone string) string {
 	return strings.Map(func(r rune) rune {
 		if r == '+' || '0' <= r && r <= '9' {
 			return r
@@ -136,7 +136,7 @@ func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error 
 func (v *visit) invite() error {
 	f := v.plain()
 	invitation, err := v.cfg.Console.Invite(v.ctx, v.by, casework.BalaiCode(strings.ToUpper(f.Trim("code"))))
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.showMembers(f, membership.Invitation{})
 	}
 	if err != nil {
@@ -210,7 +210,7 @@ func severityKind(s health.Severity) string {
 }
 
 // inWords is a fixed word of the model in the visitor's language.
-func (v *visit) inWords(word string) string { return v.look.Lang.Words(word) }
+func (v *visit) inWords(word string) string { return v.display.Lang.Words(word) }
 
 // dot is one voter on the line of positions.
 type dot struct {

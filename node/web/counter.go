@@ -60,7 +60,7 @@ func (v *visit) announce(form *ui.Form, id casework.CaseID) error {
 	}
 	form.Values.Del("sini")
 	form.Values.Set("_draf", intakeDraft)
-	if err := v.keep(form.Values, "/kasus/baru"); err != nil {
+	if err := v.keepDraft(form.Values, "/kasus/baru"); err != nil {
 		return err
 	}
 	return v.done(nil, "/kasus/baru", told+" "+v.t("counter.told.group"))
@@ -70,7 +70,7 @@ func (v *visit) announce(form *ui.Form, id casework.CaseID) error {
 // nothing does.
 func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 	var f facts
-	f.add(v.t("field.need"), lines(form, "need"))
+	f.add(v.t("field.need"), longText(form, "need"))
 	f.add(v.t("field.urgency"), v.code("urgency", form.Value("urgency")))
 	for _, kind := range claimKinds {
 		f.add(v.code("claim", string(kind)), form.Trim(string(kind)))
@@ -90,7 +90,7 @@ func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 	for _, s := range def.Sections {
 		answers := s.Clean(answersOf(form, "f1."+s.Key+".", s))
 		for _, field := range s.Fields {
-			f.add(field.Label.In(v.look.Lang), def.Read(field, answers, v.look.Lang))
+			f.add(field.Label.In(v.display.Lang), def.Read(field, answers, v.display.Lang))
 		}
 	}
 	if len(f) == 0 {

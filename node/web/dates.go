@@ -14,16 +14,16 @@ import (
 // This file is about days on which something happened in somebody's life: people write
 // them down late, and clocks go wrong.
 
-// exactly is when a step happened, if more than the day is known.
-func exactly(s casework.Step) time.Time {
+// exactTime is when a step happened, if more than the day is known.
+func exactTime(s casework.Step) time.Time {
 	if s.Written.IsZero() {
 		return s.At
 	}
 	return time.Time{}
 }
 
-// stray reports whether a time is of a clock that was wrong.
-func (v *visit) stray(at time.Time, marked bool) bool {
+// fromWrongClock reports whether a time is of a clock that was wrong.
+func (v *visit) fromWrongClock(at time.Time, marked bool) bool {
 	return marked || casework.Left(v.now(), at) > time.Hour
 }
 
@@ -51,7 +51,7 @@ func (v *visit) showDate(form *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	s, err := v.dated(form.Value("langkah"))
+	s, err := v.findDatedStep(form.Value("langkah"))
 	if err != nil {
 		return err
 	}
@@ -69,8 +69,8 @@ func (v *visit) happened(f caseFile, s *casework.Step) time.Time {
 	return s.At
 }
 
-// dated finds a step of the case of this visit; nil if id is "".
-func (v *visit) dated(id string) (*casework.Step, error) {
+// findDatedStep finds a step of the case of this visit; nil if id is "".
+func (v *visit) findDatedStep(id string) (*casework.Step, error) {
 	for next := ""; id != ""; {
 		page, err := v.cfg.Cases.History(v.ctx, v.by, v.caseID(), "step", next, 100)
 		if err != nil {

@@ -75,7 +75,7 @@ func dayOfLife(v *visit, at time.Time, marked bool) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if v.stray(at, marked) {
+		if v.fromWrongClock(at, marked) {
 			var templ_7745c5c3_Var3 string
 			templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(" ")
 			if templ_7745c5c3_Err != nil {
@@ -126,7 +126,7 @@ func stepDay(v *visit, f caseFile, s casework.Step) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if !s.Written.IsZero() || v.stray(s.At, s.Clock) {
+				if !s.Written.IsZero() || v.fromWrongClock(s.At, s.Clock) {
 					templ_7745c5c3_Err = dayOfLife(v, s.At, s.Clock).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err

@@ -152,7 +152,7 @@ func (v *visit) saveProfile() error {
 		return v.showProfile(f, rows)
 	}
 	_, err := v.cfg.Directory.SetProfile(v.ctx, v.by, v.version(), p)
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.showProfile(f, rows)
 	}
 	if err != nil {

@@ -19,15 +19,15 @@ const fieldPage = "_halaman"
 
 // saveDraft keeps what stands in a form while it is being typed.
 func (v *visit) saveDraft() error {
-	if err := v.keep(v.r.PostForm, v.back()); err != nil {
+	if err := v.keepDraft(v.r.PostForm, v.back()); err != nil {
 		return err
 	}
 	v.w.WriteHeader(http.StatusNoContent)
 	return nil
 }
 
-// keep stores sent fields as the draft that they name, typed on a page.
-func (v *visit) keep(sent url.Values, page string) error {
+// keepDraft stores sent fields as the draft that they name, typed on a page.
+func (v *visit) keepDraft(sent url.Values, page string) error {
 	fields := map[string][]string{}
 	for name, values := range sent {
 		if name != "_draf" && name != "_kasus" && name != fieldNumber {

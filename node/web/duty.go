@@ -18,7 +18,7 @@ func (s *Site) dutyRoutes() {
 	s.page("POST /kasus/{id}/piket", (*visit).giveWorker)
 	s.page("GET /rahasia", (*visit).classesPage)
 	s.page("POST /rahasia", (*visit).classify)
-	s.menu(84, "/piket", "duty.nav", s.who(casework.SetDuty))
+	s.menu(84, "/piket", "duty.nav", s.forAnyOf(casework.SetDuty))
 }
 
 // dutyPage says who is on duty to all who work here.
@@ -87,7 +87,7 @@ func (v *visit) giveWorker() error {
 	worker := casework.UserID(f.Value("worker"))
 	err := v.cfg.Cases.GiveWorker(v.ctx, v.by, v.caseID(), worker)
 	switch {
-	case v.mend(f, err):
+	case v.markFaults(f, err):
 		return v.showWorker(f)
 	case errors.Is(err, casework.Conflict):
 		return v.done(nil, "/", v.say(err))

@@ -13,7 +13,7 @@ import (
 func (v *visit) fail(err error) {
 	switch {
 	case v.cfg.NeedsStepUp(err):
-		err = v.askAgain()
+		err = v.askStepUp()
 	case waitsForSecond(err):
 		v.tell(v.say(err))
 		err = v.to("/penegasan")
@@ -21,7 +21,7 @@ func (v *visit) fail(err error) {
 		v.tell(v.t("factor.must"))
 		err = v.to("/akun/kode")
 	case errors.Is(err, errNobody), errors.Is(err, errLocked):
-		err = v.askWho()
+		err = v.askSignIn()
 	}
 	if err == nil {
 		return
@@ -37,15 +37,15 @@ func (v *visit) fail(err error) {
 	if status >= http.StatusInternalServerError {
 		v.cfg.Log.Error("a page failed", "request", v.id, "route", v.route, "err", err)
 	}
-	p := ui.PageProps{Title: v.t("fail." + code(kind)), Number: v.id}
+	p := ui.PageProps{Title: v.t("fail." + kindID(kind)), Number: v.id}
 	if shown := v.write(status, p, failBody(v, kind, v.say(err), bothTexts(err), v.typed(), v.keepRefused(err))); shown != nil {
 		v.cfg.Log.Error("an error page failed", "request", v.id, "err", shown)
 		http.Error(v.w, http.StatusText(http.StatusInternalServerError), http.StatusInternalServerError)
 	}
 }
 
-// code is the kind as an id of the catalogue.
-func code(k casework.Kind) string {
+// kindID is the kind as an id of the catalogue.
+func kindID(k casework.Kind) string {
 	if k == casework.NotFound {
 		return "notfound"
 	}
@@ -61,5 +61,5 @@ func (v *visit) back() string {
 	if err != nil || u.Host != v.r.Host || u.Path == v.r.URL.Path && v.r.Method == http.MethodGet {
 		return "/"
 	}
-	return inside(u.RequestURI())
+	return localPath(u.RequestURI())
 }

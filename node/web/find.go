@@ -10,7 +10,7 @@ import (
 func (s *Site) findRoutes() {
 	s.page("GET /kasus", (*visit).findPage)
 	s.page("POST /kasus", (*visit).find)
-	s.menu(20, "/kasus", "find.title", s.who(casework.Find))
+	s.menu(20, "/kasus", "find.title", s.forAnyOf(casework.Find))
 }
 
 // find keeps what is looked for with the session: a name must not stand in an
@@ -61,16 +61,16 @@ func (v *visit) findPage() error {
 
 func (v *visit) findChips(q casework.Query) (chips []ui.Chip) {
 	if q.Text != "" {
-		chips = append(chips, ui.Chip{Label: v.t("find.text.chip"), Without: v.without("cari")})
+		chips = append(chips, ui.Chip{Label: v.t("find.text.chip"), Without: v.urlWithout("cari")})
 	}
 	if q.Stage != 0 {
-		chips = append(chips, ui.Chip{Label: v.t("stage." + strconv.Itoa(int(q.Stage))), Without: v.without("tahap")})
+		chips = append(chips, ui.Chip{Label: v.t("stage." + strconv.Itoa(int(q.Stage))), Without: v.urlWithout("tahap")})
 	}
 	if q.State != 0 {
-		chips = append(chips, ui.Chip{Label: v.t("state." + q.State.String()), Without: v.without("keadaan")})
+		chips = append(chips, ui.Chip{Label: v.t("state." + q.State.String()), Without: v.urlWithout("keadaan")})
 	}
 	if q.Lead != "" {
-		chips = append(chips, ui.Chip{Label: v.t("find.mine"), Without: v.without("milik")})
+		chips = append(chips, ui.Chip{Label: v.t("find.mine"), Without: v.urlWithout("milik")})
 	}
 	return chips
 }

@@ -215,7 +215,7 @@ func findBody(v *visit, f *ui.Form, q casework.Query, page casework.Page[casewor
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = ui.Pager(v.start(), v.from(page.Next)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Pager(v.firstPageURL(), v.pageURL(page.Next)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

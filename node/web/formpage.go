@@ -22,7 +22,7 @@ func (s *Site) formRoutes() {
 	s.page("POST /kasus/{id}/formulir/{sheet}/tanda-tangan", (*visit).signSheet)
 	s.page("GET /kasus/{id}/asesmen", (*visit).assessmentPage)
 	s.page("GET /formulir", (*visit).libraryPage)
-	s.menu(70, "/formulir", "form.nav", s.who(casework.SetUp))
+	s.menu(70, "/formulir", "form.nav", s.forAnyOf(casework.SetUp))
 	s.page("POST /formulir", (*visit).putForm)
 	s.page("GET /formulir/{code}/{version}", (*visit).downloadForm)
 }
@@ -61,7 +61,7 @@ func (v *visit) showSheets(form *ui.Form, code string) error {
 	if code != "" {
 		list = onlyCode(list, code)
 		for _, o := range list.Offered {
-			title = o.Title.In(v.look.Lang)
+			title = o.Title.In(v.display.Lang)
 		}
 	}
 	form.Action = v.casePath("formulir")
@@ -80,7 +80,7 @@ func onlyCode(list forms.CaseForms, code string) forms.CaseForms {
 func (v *visit) beginSheet() error {
 	form := v.plain()
 	s, err := v.cfg.Forms.Begin(v.ctx, v.by, v.caseID(), form.Value("form"))
-	if v.mend(form, err) {
+	if v.markFaults(form, err) {
 		return v.showSheets(form, "")
 	}
 	if err != nil {
@@ -106,14 +106,14 @@ func (v *visit) sheetPage() error {
 func (v *visit) showSheet(form *ui.Form, view forms.SheetView) error {
 	form.Action = v.casePath("formulir", string(view.Sheet.ID), "tanda-tangan")
 	who, _ := v.people()
-	return v.show(ui.PageProps{Title: view.Form.Title.In(v.look.Lang), Form: form}, sheetBody(v, form, view, who))
+	return v.show(ui.PageProps{Title: view.Form.Title.In(v.display.Lang), Form: form}, sheetBody(v, form, view, who))
 }
 
 // sectionTasks are the sections of a sheet as a list of tasks.
 func (v *visit) sectionTasks(view forms.SheetView) (out []ui.Task) {
 	for i, s := range view.Form.Sections {
 		state := view.Sections[i]
-		t := ui.Task{Title: s.Title.In(v.look.Lang), State: v.t("form.state." + string(state.State)), Kind: ui.Plain}
+		t := ui.Task{Title: s.Title.In(v.display.Lang), State: v.t("form.state." + string(state.State)), Kind: ui.Plain}
 		switch {
 		case state.Hidden:
 			t.State, t.Kind = v.t("form.hidden"), ui.Wait
@@ -145,7 +145,7 @@ func (v *visit) signSheet() error {
 		if failed != nil {
 			return failed
 		}
-		v.mend(form, err)
+		v.markFaults(form, err)
 		for i, x := range form.Faults { // section.field becomes what the form calls it
 			form.Faults[i].Field = v.fieldName(view.Form, x.Field)
 		}
@@ -168,7 +168,7 @@ func (v *visit) fieldName(form forms.Form, field string) string {
 		return v.code("form", field)
 	}
 	f, _ := s.At(key)
-	return s.Title.In(v.look.Lang) + ": " + f.Label.In(v.look.Lang)
+	return s.Title.In(v.display.Lang) + ": " + f.Label.In(v.display.Lang)
 }
 
 // sectionOf finds the section that the address names.
@@ -200,7 +200,7 @@ func (v *visit) sectionPage() error {
 	form := v.form(v.draftName(), v.caseID())
 	if a := view.Sections[i].Answer; a != nil {
 		if !form.Found {
-			fill(form, "", view.Form.Sections[i], a.Values)
+			fillSection(form, "", view.Form.Sections[i], a.Values)
 		}
 		form.SetVersion(a.Version)
 	}
@@ -208,12 +208,12 @@ func (v *visit) sectionPage() error {
 	return v.showSection(http.StatusOK, form, view, i, nil)
 }
 
-func (v *visit) showSection(status int, form *ui.Form, view forms.SheetView, i int, pairs []pair) error {
+func (v *visit) showSection(status int, form *ui.Form, view forms.SheetView, i int, pairs []difference) error {
 	s := view.Form.Sections[i]
 	if form.Bad() && status == http.StatusOK {
 		status = http.StatusUnprocessableEntity
 	}
-	p := ui.PageProps{Title: view.Form.Title.In(v.look.Lang), Head: s.Title.In(v.look.Lang), Form: form}
+	p := ui.PageProps{Title: view.Form.Title.In(v.display.Lang), Head: s.Title.In(v.display.Lang), Form: form}
 	return v.write(status, p, sectionBody(v, form, view, i, pairs))
 }
 
@@ -241,7 +241,7 @@ func (v *visit) saveSection() error {
 		form.Words = v.say(err)
 		return v.showSection(http.StatusConflict, form, view, i, v.differing(view.Form, s, current.Values, yours.Values))
 	}
-	if v.mend(form, err) {
+	if v.markFaults(form, err) {
 		return v.showSection(http.StatusOK, form, view, i, nil)
 	}
 	if err != nil {
@@ -256,11 +256,11 @@ func (v *visit) saveSection() error {
 			}
 		}
 	}
-	return v.done(form, next, v.t("form.saved", "section", s.Title.In(v.look.Lang)))
+	return v.done(form, next, v.t("form.saved", "section", s.Title.In(v.display.Lang)))
 }
 
 // differing are the answers that two people gave differently.
-func (v *visit) differing(form forms.Form, s forms.Section, theirs, yours forms.Values) (out []pair) {
+func (v *visit) differing(form forms.Form, s forms.Section, theirs, yours forms.Values) (out []difference) {
 	for _, f := range s.Fields {
 		if f.Kind == forms.FieldRows {
 			out = append(out, v.differingRows(form, s, f, theirs, yours)...)
@@ -268,7 +268,7 @@ func (v *visit) differing(form forms.Form, s forms.Section, theirs, yours forms.
 		}
 		a, b := v.answerWords(form, f, theirs[f.Key]), v.answerWords(form, f, yours[f.Key])
 		if a != b {
-			out = append(out, pair{f.Label.In(v.look.Lang), a, b})
+			out = append(out, difference{f.Label.In(v.display.Lang), a, b})
 		}
 	}
 	return out
@@ -290,7 +290,7 @@ func (v *visit) answerWords(form forms.Form, f forms.Field, values []string) str
 		default:
 			for _, o := range allOptions(form, f) {
 				if o.Code == value {
-					value = o.Label().In(v.look.Lang)
+					value = o.Label().In(v.display.Lang)
 				}
 			}
 		}
@@ -309,8 +309,8 @@ func allOptions(form forms.Form, f forms.Field) []forms.Option {
 	return f.Options
 }
 
-// fill puts answers into the fields of a section; their names begin with prefix.
-func fill(form *ui.Form, prefix string, s forms.Section, values forms.Values) {
+// fillSection puts answers into the fields of a section; their names begin with prefix.
+func fillSection(form *ui.Form, prefix string, s forms.Section, values forms.Values) {
 	for _, f := range s.Fields {
 		name := prefix + f.Key
 		if f.Kind == forms.FieldRows {
@@ -318,7 +318,7 @@ func fill(form *ui.Form, prefix string, s forms.Section, values forms.Values) {
 		}
 		for _, value := range values[f.Key] {
 			switch {
-			case value == casework.NotYet && !listed(f):
+			case value == casework.NotYet && !answeredFromList(f):
 				form.Values.Set(name+"._belum", "1")
 			case f.Kind == forms.FieldDate:
 				form.SetDate(name, value)
@@ -356,9 +356,9 @@ func answersOf(form *ui.Form, prefix string, s forms.Section) forms.Values {
 	return out
 }
 
-// listed reports whether a field is answered from a list, in which "not known
+// answeredFromList reports whether a field is answered from a list, in which "not known
 // yet" stands too.
-func listed(f forms.Field) bool {
+func answeredFromList(f forms.Field) bool {
 	switch f.Kind {
 	case forms.FieldChoice, forms.FieldScore, forms.FieldYesNo, forms.FieldMulti:
 		return true
@@ -384,7 +384,7 @@ func (v *visit) choicesOf(form forms.Form, f forms.Field, now []string) (out []u
 	today := form.Choices(f, v.now().In(v.cfg.Zone))
 	for _, o := range allOptions(form, f) {
 		if slices.Contains(now, o.Code) || slices.ContainsFunc(today, func(t forms.Option) bool { return t.Code == o.Code }) {
-			out = append(out, ui.Option{Value: o.Code, Label: o.Label().In(v.look.Lang)})
+			out = append(out, ui.Option{Value: o.Code, Label: o.Label().In(v.display.Lang)})
 		}
 	}
 	return append(out, ui.Option{Value: casework.NotYet, Label: v.t("claim.unknown")})
@@ -400,9 +400,9 @@ func (v *visit) hintOf(form forms.Form, s forms.Section, f forms.Field) string {
 		for _, is := range f.When.Is {
 			values = append(values, v.answerWords(form, forms.Field{Kind: on.Kind, Options: on.Options, List: on.List}, []string{is}))
 		}
-		parts = append(parts, v.t("form.when", "question", on.Label.In(v.look.Lang), "answer", strings.Join(values, " / ")))
+		parts = append(parts, v.t("form.when", "question", on.Label.In(v.display.Lang), "answer", strings.Join(values, " / ")))
 	}
-	if hint := f.Hint.In(v.look.Lang); hint != "" {
+	if hint := f.Hint.In(v.display.Lang); hint != "" {
 		parts = append(parts, hint)
 	}
 	if f.Unit != "" {
@@ -416,5 +416,5 @@ func (v *visit) resultWords(r forms.Result) string {
 	if !r.Known {
 		return v.t("form.score.open", "answered", r.Answered, "of", r.Of)
 	}
-	return words.Dotted(words.Of(v.ctx).Number(r.Value, 1), r.Meaning.In(v.look.Lang))
+	return words.Dotted(words.Of(v.ctx).Number(r.Value, 1), r.Meaning.In(v.display.Lang))
 }

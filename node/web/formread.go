@@ -30,7 +30,7 @@ func (v *visit) teamOptions() []ui.Option {
 func (v *visit) scoreFacts(view forms.SheetView) (facts []ui.Fact) {
 	for _, s := range view.Sections {
 		for _, r := range s.Scores {
-			facts = append(facts, ui.Fact{Label: r.Title.In(v.look.Lang), Value: v.resultWords(r)})
+			facts = append(facts, ui.Fact{Label: r.Title.In(v.display.Lang), Value: v.resultWords(r)})
 		}
 	}
 	return facts
@@ -46,7 +46,7 @@ func (v *visit) answerFacts(view forms.SheetView, i int) (facts []ui.Fact) {
 				continue
 			}
 		}
-		fact := ui.Fact{Label: f.Label.In(v.look.Lang)}
+		fact := ui.Fact{Label: f.Label.In(v.display.Lang)}
 		if a != nil {
 			fact.Value = v.answerWords(view.Form, f, a.Values[f.Key])
 		}

@@ -43,7 +43,7 @@ func rowPrefix(name string, n int) string { return name + "." + strconv.Itoa(n) 
 func fillRows(form *ui.Form, name string, f forms.Field, values forms.Values) {
 	rows := values.Rows(f.Key)
 	for i, r := range rows {
-		fill(form, rowPrefix(name, i), columnsOf(f), r.Values)
+		fillSection(form, rowPrefix(name, i), columnsOf(f), r.Values)
 	}
 	setRows(form, name, len(rows))
 }
@@ -80,7 +80,7 @@ func (v *visit) reshape(form *ui.Form) (reshaped bool, err error) {
 	}
 	form.Values.Del(addRow)
 	form.Values.Del(dropRow)
-	if err := v.keep(form.Values, form.Action); err != nil {
+	if err := v.keepDraft(form.Values, form.Action); err != nil {
 		return true, err
 	}
 	back := form.Action
@@ -123,11 +123,11 @@ func (v *visit) rowFacts(form forms.Form, f forms.Field, values forms.Values) (o
 		var parts []string
 		for _, column := range f.Fields {
 			if said := v.answerWords(form, column, r.Values[column.Key]); said != "" {
-				parts = append(parts, column.Label.In(v.look.Lang)+": "+said)
+				parts = append(parts, column.Label.In(v.display.Lang)+": "+said)
 			}
 		}
 		out = append(out, ui.Fact{
-			Label: f.Label.In(v.look.Lang) + " " + strconv.Itoa(i+1),
+			Label: f.Label.In(v.display.Lang) + " " + strconv.Itoa(i+1),
 			Value: strings.Join(parts, " · "),
 		})
 	}
@@ -135,7 +135,7 @@ func (v *visit) rowFacts(form forms.Form, f forms.Field, values forms.Values) (o
 }
 
 // differingRows are the cells of a field that two people filled in differently.
-func (v *visit) differingRows(form forms.Form, s forms.Section, f forms.Field, theirs, yours forms.Values) (out []pair) {
+func (v *visit) differingRows(form forms.Form, s forms.Section, f forms.Field, theirs, yours forms.Values) (out []difference) {
 	keys := map[string]bool{}
 	for _, values := range []forms.Values{theirs, yours} {
 		for key := range values {
@@ -147,7 +147,7 @@ func (v *visit) differingRows(form forms.Form, s forms.Section, f forms.Field, t
 	for _, key := range slices.Sorted(maps.Keys(keys)) {
 		cell, _ := s.At(key)
 		if a, b := v.answerWords(form, cell, theirs[key]), v.answerWords(form, cell, yours[key]); a != b {
-			out = append(out, pair{cell.Label.In(v.look.Lang), a, b})
+			out = append(out, difference{cell.Label.In(v.display.Lang), a, b})
 		}
 	}
 	return out

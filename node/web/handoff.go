@@ -77,15 +77,15 @@ func (v *visit) handoffHead(h referral.Handoff) string {
 	return who
 }
 
-// whom tells the people of a list of handoffs apart, without a name.
-func (v *visit) whom(h referral.Handoff) string {
+// handoffSubject tells the people of a list of handoffs apart, without a name.
+func (v *visit) handoffSubject(h referral.Handoff) string {
 	if h.Secret {
 		return v.t("handoff.secret")
 	}
 	if h.Summary == nil {
 		return v.t("handoff.one")
 	}
-	return joined(h.Summary.Initials, h.Summary.AgeBand, v.code("sex", h.Summary.Sex), h.Summary.Number)
+	return joinNonEmpty(h.Summary.Initials, h.Summary.AgeBand, v.code("sex", h.Summary.Sex), h.Summary.Number)
 }
 
 // handoffAct does a step that needs no words.
@@ -176,7 +176,7 @@ func (v *visit) stepPage() error {
 
 func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	p := ui.PageProps{Title: v.t("handoff.step." + s.Slug), Form: f}
-	v.whose = v.whom(h)
+	v.whose = v.handoffSubject(h)
 	var balai []ui.Option
 	if s.Act == "redirect" || s.Slug == "teruskan" {
 		balai = v.connectedOptions(h.From, h.To)
@@ -184,8 +184,8 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	return v.show(p, stepBody(v, f, h, s, balai))
 }
 
-// said reads the words of a step.
-func (v *visit) said(f *ui.Form, s stepLink) referral.Said {
+// readStep reads the words of a step.
+func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
 	in := referral.Said{
 		Text:        f.Trim("text"),
 		Reason:      f.Value("reason"),
@@ -224,11 +224,11 @@ func (v *visit) step() error {
 		p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{
 			Handoff: h.ID,
 			Act:     s.Act,
-			Said:    v.said(f, s),
+			Said:    v.readStep(f, s),
 			Note:    f.Trim("catatan"),
 			Ask:     true,
 		})
-		if v.mend(f, err) {
+		if v.markFaults(f, err) {
 			return v.showStep(f, h, s)
 		}
 		if err != nil {
@@ -236,8 +236,8 @@ func (v *visit) step() error {
 		}
 		return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
 	}
-	_, err = v.cfg.Handoffs.Act(v.ctx, v.by, h.ID, s.Act, v.said(f, s))
-	if v.mend(f, err) {
+	_, err = v.cfg.Handoffs.Act(v.ctx, v.by, h.ID, s.Act, v.readStep(f, s))
+	if v.markFaults(f, err) {
 		return v.showStep(f, h, s)
 	}
 	if errors.Is(err, casework.Conflict) {
@@ -276,7 +276,7 @@ func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
 			return v.done(f, "/rujukan/"+string(made[0].ID), v.t("refer.sent"))
 		}
 	}
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.showStep(f, h, s)
 	}
 	return err

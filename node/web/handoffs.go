@@ -39,7 +39,7 @@ func (s *Site) handoffRoutes() {
 	s.page("GET /antrean", (*visit).queuePage)
 	s.page("POST /antrean", (*visit).queueDecide)
 	s.page("POST /antrean/sekarang", (*visit).queueNow)
-	s.menu(30, "/rujukan", "handoff.title", s.who(casework.PrepareAnswer))
+	s.menu(30, "/rujukan", "handoff.title", s.forAnyOf(casework.PrepareAnswer))
 }
 
 // parts of the list, by the word in the address.
@@ -91,7 +91,7 @@ func (v *visit) handoffsPage() error {
 func (v *visit) handoffsBulk() error {
 	f := v.plain()
 	ids := ui.Chosen[casework.HandoffID](f, "h")
-	back := inside("/rujukan?" + f.Value("asal"))
+	back := localPath("/rujukan?" + f.Value("asal"))
 	if len(ids) == 0 {
 		v.tell(v.t("handoff.bulk.none"))
 		return v.to(back)
@@ -148,8 +148,8 @@ func (v *visit) groupPage() error {
 	return v.show(ui.PageProps{Title: v.t("handoff.group.title")}, groupBody(v, page.Items))
 }
 
-// other is the balai at the other end.
-func other(h referral.Handoff) casework.BalaiCode {
+// otherBalai is the balai at the other end.
+func otherBalai(h referral.Handoff) casework.BalaiCode {
 	if h.Box == referral.In {
 		return h.From
 	}

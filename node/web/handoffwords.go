@@ -229,10 +229,10 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 
 func (v *visit) handoffChips(staff []casework.Colleague) (chips []ui.Chip) {
 	if s := v.query("keadaan"); s != "" && v.knows("handoff.stage."+s) {
-		chips = append(chips, ui.Chip{Label: v.t("handoff.stage." + s), Without: v.without("keadaan")})
+		chips = append(chips, ui.Chip{Label: v.t("handoff.stage." + s), Without: v.urlWithout("keadaan")})
 	}
 	if b := v.query("balai"); b != "" {
-		chips = append(chips, ui.Chip{Label: b, Without: v.without("balai")})
+		chips = append(chips, ui.Chip{Label: b, Without: v.urlWithout("balai")})
 	}
 	add := func(name string, options []ui.Option) {
 		value := v.query(name)
@@ -243,7 +243,7 @@ func (v *visit) handoffChips(staff []casework.Colleague) (chips []ui.Chip) {
 		if i := slices.IndexFunc(options, func(o ui.Option) bool { return o.Value == value }); i >= 0 {
 			label = options[i].Label
 		}
-		chips = append(chips, ui.Chip{Label: label, Without: v.without(name)})
+		chips = append(chips, ui.Chip{Label: label, Without: v.urlWithout(name)})
 	}
 	add("tenggat", v.dueWithinOptions())
 	add("oleh", v.seenToByOptions(staff))

@@ -27,7 +27,7 @@ func (v *visit) wordsPage() error {
 	}
 	to, next := from+2*perPage, ""
 	if to < len(all) {
-		next = v.from(strconv.Itoa(to))
+		next = v.pageURL(strconv.Itoa(to))
 	}
 	return v.show(ui.PageProps{Title: v.t("help.words")}, wordsBody(v, all[from:min(to, len(all))], next))
 }

@@ -30,7 +30,7 @@ func (s *Site) importRoutes() {
 	s.upload("POST /kasus/{id}/arsip", (*visit).archive)
 	s.page("GET /laporan/{bulan}/register", (*visit).registerPage)
 	s.page("POST /laporan/{bulan}/register", (*visit).feedRegister)
-	s.menu(65, "/impor", "import.nav", s.who(casework.PrepareImport))
+	s.menu(65, "/impor", "import.nav", s.forAnyOf(casework.PrepareImport))
 }
 
 func (v *visit) importID() exchange.ImportID { return exchange.ImportID(v.part("impor")) }
@@ -117,7 +117,7 @@ func (v *visit) mapImport() error {
 		m.Targets = append(m.Targets, exchange.Target(f.Value("targets."+strconv.Itoa(i))))
 	}
 	_, err = v.cfg.Imports.Map(v.ctx, v.by, u.ID, v.version(), m)
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.mappingForm(f, u)
 	}
 	if err != nil {

@@ -74,13 +74,13 @@ func (v *visit) intake() error {
 		return err
 	}
 	r, err := v.registration(form, def)
-	if v.mend(form, err) {
+	if v.markFaults(form, err) {
 		return v.showIntake(form, nil)
 	}
 	if err != nil {
 		return err
 	}
-	if nobody(r) && form.Value("nobody") == "" {
+	if describesNobody(r) && form.Value("nobody") == "" {
 		form.Faults = []casework.Fault{
 			{Field: "name", Words: v.t("typed.nobody")},
 			{Field: "nobody", Words: v.t("typed.nobody.tick")},
@@ -104,7 +104,7 @@ func (v *visit) intake() error {
 		}
 	}
 	list, err := v.cfg.Forms.Register(v.ctx, v.by, r)
-	if v.mend(form, err) {
+	if v.markFaults(form, err) {
 		v.renameFaults(form)
 		return v.showIntake(form, nil)
 	}
@@ -114,8 +114,8 @@ func (v *visit) intake() error {
 	return v.registered(form, list)
 }
 
-// nobody reports whether nothing at all is said of who comes.
-func nobody(r caseload.Registration) bool {
+// describesNobody reports whether nothing at all is said of who comes.
+func describesNobody(r caseload.Registration) bool {
 	return r.Again == "" && r.Mother == "" && len(r.People) == 1 && len(r.People[0].Claims) == 0 && !r.People[0].Unborn
 }
 
@@ -138,7 +138,7 @@ func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err er
 // caseFieldsOf reads the fields that the intake shares with the form that edits a case.
 func caseFieldsOf(form *ui.Form) casework.Intake {
 	in := ui.Read[casework.Intake](form, "mode", "cluster", "ppks", "ragam", "secrecy", "urgency", "basis", "source")
-	in.Need = lines(form, "need")
+	in.Need = longText(form, "need")
 	return in
 }
 
@@ -238,7 +238,7 @@ func (v *visit) bornOfAge(from, to string) (string, error) {
 // otherPeople reads those who came along: a line each, "name; L or P; age". A
 // line may be a name only.
 func (v *visit) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) {
-	for n, line := range strings.Split(lines(form, "others"), "\n") {
+	for n, line := range strings.Split(longText(form, "others"), "\n") {
 		if strings.TrimSpace(line) == "" {
 			continue
 		}
@@ -307,8 +307,8 @@ func (v *visit) claimField(form *ui.Form, fault string) string {
 	return string(p.Claims[n].Kind)
 }
 
-// enrolled is one new case, as the page after the intake tells of it.
-type enrolled struct {
+// openedCase is one new case, as the page after the intake tells of it.
+type openedCase struct {
 	Case     casework.CaseID `json:"case"`
 	Number   string          `json:"number"`
 	Register string          `json:"register"`
@@ -323,9 +323,9 @@ type enrolled struct {
 // registered leads to the page that tells what was opened. What it shows is
 // kept with the session: a reload shows it again, an address would give it away.
 func (v *visit) registered(form *ui.Form, list []caseload.Registered) error {
-	var told []enrolled
+	var told []openedCase
 	for _, one := range list {
-		e := enrolled{
+		e := openedCase{
 			Case:     one.Case.ID,
 			Number:   one.Case.Number,
 			Register: one.Case.Register,
@@ -357,7 +357,7 @@ func (v *visit) registeredPage() error {
 	if err != nil {
 		return err
 	}
-	var list []enrolled
+	var list []openedCase
 	if raw == "" {
 		return v.to("/kasus")
 	}

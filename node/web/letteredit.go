@@ -82,9 +82,9 @@ func letterPatch(f *ui.Form, l letter.Letter) letter.Patch {
 		Copies:     &copies,
 	}
 	for i, part := range l.Parts {
-		changed := letter.Part{Key: part.Key, Text: lines(f, partField(i))}
+		changed := letter.Part{Key: part.Key, Text: longText(f, partField(i))}
 		for j, r := range part.Rows {
-			changed.Rows = append(changed.Rows, letter.Row{Name: r.Name, Value: lines(f, rowField(i, j))})
+			changed.Rows = append(changed.Rows, letter.Row{Name: r.Name, Value: longText(f, rowField(i, j))})
 		}
 		p.Parts = append(p.Parts, changed)
 	}
@@ -98,7 +98,7 @@ func (v *visit) editLetter() error {
 	}
 	f := v.letterForm(got.Letter.Case)
 	again := func(f *ui.Form) error {
-		f.Faults = gathered(f.Faults, "copies")
+		f.Faults = faultsAtField(f.Faults, "copies")
 		return v.showLetterForm(f, got)
 	}
 	saved, err := v.cfg.Letters.Edit(v.ctx, v.by, v.letterID(), v.version(), letterPatch(f, got.Letter))

@@ -36,7 +36,7 @@ func (s *Site) letterRoutes() {
 	s.open("GET /v", (*visit).verifyPage)
 	s.open("POST /v", (*visit).verify)
 	s.open("GET /v/{kode}", (*visit).verifyCode)
-	s.menu(40, "/surat", "letter.nav", s.who(casework.Find))
+	s.menu(40, "/surat", "letter.nav", s.forAnyOf(casework.Find))
 }
 
 // letterID is the {surat} of the address.
@@ -83,7 +83,7 @@ func (v *visit) caseLettersPage() error { return v.to("/surat?kasus=" + string(v
 func (v *visit) letterChips(q letter.Query) (chips []ui.Chip) {
 	add := func(set bool, label, name string) {
 		if set {
-			chips = append(chips, ui.Chip{Label: label, Without: v.without(name)})
+			chips = append(chips, ui.Chip{Label: label, Without: v.urlWithout(name)})
 		}
 	}
 	add(q.Kind != "", v.t("letter.kind."+string(q.Kind)), "jenis")
@@ -130,7 +130,7 @@ func (v *visit) beginLetter() error {
 		Case:    casework.CaseID(f.Value("kasus")),
 		Handoff: casework.HandoffID(f.Value("rujukan")),
 	})
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.show(ui.PageProps{Title: v.t("letter.new"), Form: f}, newLetterBody(v, f))
 	}
 	if err != nil {
@@ -170,7 +170,7 @@ func (v *visit) actOnLetter() error {
 		if getErr != nil {
 			return getErr
 		}
-		v.mend(f, err)
+		v.markFaults(f, err)
 		for i, x := range f.Faults {
 			if x.Field == "words" {
 				f.Faults[i].Field = "words-" + string(act)
@@ -212,7 +212,7 @@ func (v *visit) scanLetter() error {
 		Title:    v.letterName(got.Letter),
 		Addendum: true,
 	}, v.sent)
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.showLetter(f, got)
 	}
 	if err != nil {
@@ -279,7 +279,7 @@ func (v *visit) letterRegisterPage() error {
 	f := v.plain()
 	f.Set("tahun", v.letterYear())
 	list, err := v.cfg.Letters.Register(v.ctx, v.by, v.letterYear())
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		f.Faults[0].Field = "tahun"
 		list, err = nil, nil
 	}
@@ -293,7 +293,7 @@ func (v *visit) letterRegisterPage() error {
 	}
 	next := ""
 	if len(list) > perPage {
-		next = v.from(list[perPage].Row)
+		next = v.pageURL(list[perPage].Row)
 		list = list[:perPage]
 	}
 	return v.show(ui.PageProps{Title: v.t("letter.register"), Form: f}, letterRegisterBody(v, f, list, next))

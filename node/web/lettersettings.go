@@ -57,7 +57,7 @@ func (v *visit) changeLetterSettings() error {
 		return casework.Conflict.Because("someone else changed this meanwhile")
 	}
 	_, err = v.cfg.Letters.SetUp(v.ctx, v.by, version, s)
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		for i, x := range f.Faults {
 			// The new row is the last of its list: its faults belong to the form.
 			if _, field, found := lastField(x.Field); found {
@@ -173,14 +173,14 @@ func (v *visit) kindList(kinds []letter.Kind) string {
 
 func (v *visit) headRows(s letter.Settings) (rows [][2]string) {
 	for _, h := range s.Heads {
-		rows = append(rows, [2]string{strings.Join(h.Lines, " / "), v.spanWords(h.Span) + " · " + joined(h.Place, h.Address, h.Contact)})
+		rows = append(rows, [2]string{strings.Join(h.Lines, " / "), v.spanWords(h.Span) + " · " + joinNonEmpty(h.Place, h.Address, h.Contact)})
 	}
 	return rows
 }
 
 func (v *visit) officialRows(s letter.Settings) (rows [][2]string) {
 	for _, o := range s.Officials {
-		rows = append(rows, [2]string{o.Name, v.spanWords(o.Span) + " · " + joined(o.Office, o.NIP)})
+		rows = append(rows, [2]string{o.Name, v.spanWords(o.Span) + " · " + joinNonEmpty(o.Office, o.NIP)})
 	}
 	return rows
 }
@@ -188,21 +188,21 @@ func (v *visit) officialRows(s letter.Settings) (rows [][2]string) {
 func (v *visit) delegationRows(s letter.Settings, people []casework.Colleague) (rows [][2]string) {
 	for _, d := range s.Delegations {
 		account := nameOf(people, d.User)
-		rows = append(rows, [2]string{d.Form + " " + d.Office + ": " + d.Name, v.spanWords(d.Span) + " · " + joined(account, d.Under, d.Ground, v.kindList(d.Kinds))})
+		rows = append(rows, [2]string{d.Form + " " + d.Office + ": " + d.Name, v.spanWords(d.Span) + " · " + joinNonEmpty(account, d.Under, d.Ground, v.kindList(d.Kinds))})
 	}
 	return rows
 }
 
 func (v *visit) numberingRows(s letter.Settings) (rows [][2]string) {
 	for _, n := range s.Numberings {
-		rows = append(rows, [2]string{n.Pattern, v.spanWords(n.Span) + " · " + joined(n.Register, n.Unit, n.Class, v.kindList(n.Kinds))})
+		rows = append(rows, [2]string{n.Pattern, v.spanWords(n.Span) + " · " + joinNonEmpty(n.Register, n.Unit, n.Class, v.kindList(n.Kinds))})
 	}
 	return rows
 }
 
 func (v *visit) classRows(s letter.Settings) (rows [][2]string) {
 	for _, c := range s.Classes {
-		rows = append(rows, [2]string{joined(c.Code, c.Title), v.spanWords(c.Span)})
+		rows = append(rows, [2]string{joinNonEmpty(c.Code, c.Title), v.spanWords(c.Span)})
 	}
 	return rows
 }
@@ -214,6 +214,6 @@ func (v *visit) copyRows(s letter.Settings) (rows [][2]string) {
 	return rows
 }
 
-func joined(parts ...string) string {
+func joinNonEmpty(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), ", ")
 }

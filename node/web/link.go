@@ -102,7 +102,7 @@ func (v *visit) claimLink() error {
 		Second:   f.Trim("second"),
 		Source:   v.source(),
 	})
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		if l, err = v.cfg.Sessions.BehindLink(v.ctx, code, v.source()); err != nil { // a good password is kept now
 			return v.noLink(ui.NewForm(nil), err)
 		}
@@ -126,7 +126,7 @@ func (v *visit) claimLink() error {
 
 // giveLink shows a link for somebody else's account, this once.
 func (v *visit) giveLink() error {
-	u, err := v.someone()
+	u, err := v.addressedUser()
 	if err != nil {
 		return err
 	}

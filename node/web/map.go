@@ -53,7 +53,7 @@ func (v *visit) pins(c health.Checkup) (all []pin, lost []string) {
 		}
 		all = append(all, p)
 	}
-	write(all)
+	placeLabels(all)
 	return all, lost
 }
 
@@ -79,9 +79,9 @@ func (v *visit) regions() map[casework.BalaiCode]string {
 // Half the size of what a letter and a pin take on the map.
 const letterWide, lineHigh, pinWide = 5, 9, 8
 
-// write finds room for the labels: beside the pin, or in a line above or below
+// placeLabels finds room for the labels: beside the pin, or in a line above or below
 // it. Where many balai stand close, the last ones have none: the table has all.
-func write(all []pin) {
+func placeLabels(all []pin) {
 	type box struct{ x, y, w, h int } // middle and half sizes
 	taken := make([]box, 0, 2*len(all))
 	for _, p := range all {

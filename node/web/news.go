@@ -12,7 +12,7 @@ import (
 const streamPath = "/aliran"
 
 func (s *Site) newsRoutes() {
-	s.add("GET "+streamPath, (*visit).stream, kind{span: streamTime})
+	s.add("GET "+streamPath, (*visit).stream, routeKind{span: streamTime})
 }
 
 // A stream beats so that dead ones are noticed, and ends at times, so that a
@@ -46,7 +46,7 @@ func (v *visit) stream() error {
 	pace := beat
 	var told map[string]figure
 	if v.query("keadaan") != "" {
-		pace = lookEvery
+		pace = refreshEvery
 	}
 	for last := time.Now(); ctx.Err() == nil; {
 		if pace < beat {

@@ -24,7 +24,7 @@ func (s *Site) officeRoutes() {
 	s.page("POST /pengaduan/baru", (*visit).complain)
 	s.page("GET /pengaduan/{aduan}", (*visit).complaintPage)
 	s.page("POST /pengaduan/{aduan}", (*visit).answerComplaint)
-	s.menu(62, "/pengaduan", "complaint.nav", s.who(casework.ReadReport))
+	s.menu(62, "/pengaduan", "complaint.nav", s.forAnyOf(casework.ReadReport))
 	s.menu(62, "/pengaduan/baru", "complaint.new", func(v *visit) bool { return !v.may(casework.ReadReport) && v.may(casework.Register) })
 }
 
@@ -196,7 +196,7 @@ func thingWords(ctx context.Context, t report.Thing, code string) string {
 	if t.Value != nil {
 		parts = append(parts, addedWords(ctx, code, *t.Value))
 	}
-	return joined(parts...)
+	return joinNonEmpty(parts...)
 }
 
 // addedWords say what something adds to a median or a percentage.

@@ -27,9 +27,9 @@ import (
 // fieldNumber is the hidden field with the number of a form.
 const fieldNumber = "_nomor"
 
-// asks are the routes that may be sent as often as one likes: they change nothing
+// repeatable are the routes that may be sent as often as one likes: they change nothing
 // of the work, or set what is there already.
-var asks = map[string]bool{
+var repeatable = map[string]bool{
 	"POST /draf":      true,
 	"POST /kasus":     true,
 	"POST /v":         true,
@@ -41,8 +41,8 @@ var asks = map[string]bool{
 
 var postForm = []byte(`<form method="post"`)
 
-// numbered gives each form of a page that writes its number.
-func numbered(page []byte) []byte {
+// numberForms gives each form of a page that writes its number.
+func numberForms(page []byte) []byte {
 	var out bytes.Buffer
 	number := rand.Text()
 	for n := 0; ; n++ {
@@ -76,7 +76,7 @@ const answerAge = 2 * time.Minute
 // once runs a page that writes, or tells what came of it before.
 func (v *visit) once(p func(*visit) error) error {
 	number := v.r.PostForm.Get(fieldNumber)
-	if v.r.Method != http.MethodPost || number == "" || asks[v.route] {
+	if v.r.Method != http.MethodPost || number == "" || repeatable[v.route] {
 		return p(v)
 	}
 	key, mine := string(v.by.User)+" "+number, &sending{done: make(chan struct{}), digest: v.digest(v.r.PostForm)}
@@ -117,10 +117,10 @@ func (v *visit) once(p func(*visit) error) error {
 	defer func(ctx context.Context, r *http.Request) { v.ctx, v.r = ctx, r }(v.ctx, v.r) // an error page comes after
 	v.ctx, v.r = ctx, v.r.WithContext(ctx)
 	if !v.signedIn() { // the book is for those who are somebody
-		_, err := v.witness(mine, p)
+		_, err := v.runAndObserve(mine, p)
 		return err
 	}
-	return v.book(number, mine, p)
+	return v.runAndRecord(number, mine, p)
 }
 
 // over reports whether a sending is no longer of use.
@@ -133,8 +133,8 @@ func (s *sending) over(now time.Time) bool {
 	}
 }
 
-// witness runs a page and returns what came of it.
-func (v *visit) witness(s *sending, p func(*visit) error) (o once.Outcome, err error) {
+// runAndObserve runs a page and returns what came of it.
+func (v *visit) runAndObserve(s *sending, p func(*visit) error) (o once.Outcome, err error) {
 	err = p(v)
 	kind, _ := casework.Explain(err)
 	switch {
@@ -161,8 +161,8 @@ func (v *visit) witness(s *sending, p func(*visit) error) (o once.Outcome, err e
 	return o, err
 }
 
-// book runs a page under the number of its form, which the node remembers for a day.
-func (v *visit) book(number string, s *sending, p func(*visit) error) error {
+// runAndRecord runs a page under the number of its form, which the node remembers for a day.
+func (v *visit) runAndRecord(number string, s *sending, p func(*visit) error) error {
 	number = "form " + number // no program can name such a key
 	old, found, err := v.cfg.Once.Reserve(v.ctx, v.by.User, number, v.route)
 	if found && old.State == once.Done && old.Status != http.StatusCreated && !strings.HasPrefix(old.Digest, s.digest) {
@@ -178,8 +178,8 @@ func (v *visit) book(number string, s *sending, p func(*visit) error) error {
 	}
 	whole := func() string { return s.digest + hex.EncodeToString(content.Sum(nil)) }
 	if found {
-		v.readOn()
-		return v.known(old, whole())
+		v.drainUpload()
+		return v.answerResent(old, whole())
 	}
 	o, route := once.Outcome{State: once.Unknown}, v.route
 	defer func() { // also if p panics
@@ -188,12 +188,12 @@ func (v *visit) book(number string, s *sending, p func(*visit) error) error {
 			v.cfg.Log.Error("what came of a form was not stored", "request", v.id, "err", err)
 		}
 	}()
-	o, err = v.witness(s, p)
+	o, err = v.runAndObserve(s, p)
 	return err
 }
 
-// known answers a form that was sent before.
-func (v *visit) known(old once.Outcome, digest string) error {
+// answerResent answers a form that was sent before.
+func (v *visit) answerResent(old once.Outcome, digest string) error {
 	switch {
 	case old.State != once.Done:
 		return v.showSent("sent.unknown", "")
@@ -231,8 +231,8 @@ func (v *visit) digest(fields url.Values) string {
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
-// cameOf returns where a form led that was sent before the session ended, or "".
-func (v *visit) cameOf(fields url.Values) string {
+// earlierRedirect returns where a form led that was sent before the session ended, or "".
+func (v *visit) earlierRedirect(fields url.Values) string {
 	old, found, err := v.cfg.Once.Known(v.by.User, "form "+fields.Get(fieldNumber))
 	if err != nil || !found || old.State != once.Done || !strings.HasPrefix(old.Digest, v.digest(fields)) {
 		return ""

@@ -41,16 +41,16 @@ func (v *visit) filterForm(names ...string) *ui.Form {
 	return f
 }
 
-// without is this address less one field of the filter, and back at the start.
-func (v *visit) without(name string) string {
+// urlWithout is this address less one field of the filter, and back at the start.
+func (v *visit) urlWithout(name string) string {
 	q := v.r.URL.Query()
 	q.Del(name)
 	q.Del("dari")
 	return address(v.r.URL.Path, q)
 }
 
-// from is this address at another place of the list.
-func (v *visit) from(cursor string) string {
+// pageURL is this address at another place of the list.
+func (v *visit) pageURL(cursor string) string {
 	if cursor == "" {
 		return ""
 	}
@@ -59,12 +59,12 @@ func (v *visit) from(cursor string) string {
 	return address(v.r.URL.Path, q)
 }
 
-// start is the address of the first page of the list, unless this is it.
-func (v *visit) start() string {
+// firstPageURL is the address of the first page of the list, unless this is it.
+func (v *visit) firstPageURL() string {
 	if v.query("dari") == "" {
 		return ""
 	}
-	return v.without("dari")
+	return v.urlWithout("dari")
 }
 
 func address(path string, q url.Values) string {

@@ -57,7 +57,7 @@ const memos = 3
 func (v *visit) addPartner() error {
 	f := v.form("mitra", "")
 	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Partner](f))
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.partnerForm(f, nil)
 	}
 	if err != nil {
@@ -81,7 +81,7 @@ func (v *visit) partnerPage() error {
 func (v *visit) changePartner() error {
 	f := v.plain()
 	p, err := v.cfg.Partners.Change(v.ctx, v.by, casework.BalaiCode(v.part("mitra")), v.version(), ui.Read[partner.Partner](f))
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.partnerForm(f, nil)
 	}
 	if err != nil {
@@ -119,8 +119,8 @@ func (v *visit) showOutside(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("outside.one"), Form: f, Print: true}, outsideBody(v, f, o, v.paperOf(o.ID)))
 }
 
-// referred says what to do with the letter of a referral that was made just now.
-func (v *visit) referred(id casework.HandoffID) string {
+// referralNotice says what to do with the letter of a referral that was made just now.
+func (v *visit) referralNotice(id casework.HandoffID) string {
 	if v.paperOf(id).State.Final() {
 		return v.t("outside.sent")
 	}
@@ -179,7 +179,7 @@ func (v *visit) reply() error {
 			return v.show(ui.PageProps{Title: v.t("reply.title")}, replyBody(v, f, &note, true))
 		}
 	}
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		found := &note
 		if note.To == "" {
 			found = nil

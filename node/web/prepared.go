@@ -21,7 +21,7 @@ func (v *visit) showPrepared(f *ui.Form, p referral.Prepared) error {
 		return err
 	}
 	if h, err := v.cfg.Handoffs.Get(v.ctx, v.by, p.What.Handoff); p.What.Handoff != "" && err == nil {
-		v.whose = v.whom(h)
+		v.whose = v.handoffSubject(h)
 	} else if p.Case != "" {
 		v.aboutCase(p.Case)
 	}
@@ -51,7 +51,7 @@ func (v *visit) lacksConsent(p referral.Prepared) (bool, error) {
 // signPrepared sends what was prepared, once what it rests on is recorded: the
 // consent that was given just now, or another basis.
 func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (referral.Prepared, error) {
-	if !consents(f) && f.Value("basis") == "" {
+	if !givesConsent(f) && f.Value("basis") == "" {
 		return v.cfg.Handoffs.SignPrepared(v.ctx, v.by, id, version)
 	}
 	p, err := v.cfg.Handoffs.Prepared(v.ctx, v.by, id)
@@ -59,7 +59,7 @@ func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (referral.Pr
 	if err != nil || len(about) == 0 {
 		return p, err
 	}
-	if consents(f) {
+	if givesConsent(f) {
 		if err := v.recordConsent(f, about[0], p.To); err != nil {
 			return p, err
 		}
@@ -96,7 +96,7 @@ func (v *visit) preparedAct() error {
 	default:
 		return casework.Invalid.Because("there is no such step of a handoff")
 	}
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		p, err := v.cfg.Handoffs.Prepared(v.ctx, v.by, id)
 		if err != nil {
 			return err
@@ -107,7 +107,7 @@ func (v *visit) preparedAct() error {
 		return err
 	}
 	if p.What.Outside != nil && len(p.Sent) > 0 {
-		return v.done(f, sentPath(p, p.Sent[0]), v.referred(p.Sent[0]))
+		return v.done(f, sentPath(p, p.Sent[0]), v.referralNotice(p.Sent[0]))
 	}
 	if len(p.Sent) > 0 {
 		return v.done(f, sentPath(p, p.Sent[0]), v.t("prepared.done."+p.State))

@@ -31,22 +31,22 @@ func (s *Site) privacyRoutes() {
 	s.page("POST /kasus/{id}/privasi/cabut", (*visit).lift)
 	s.page("POST /kasus/{id}/privasi/hapus", (*visit).askErasure)
 	s.page("POST /kasus/{id}/privasi/simpan", (*visit).hold)
-	s.menu(80, "/privasi", "privacy.nav", s.who(casework.Oversee))
+	s.menu(80, "/privasi", "privacy.nav", s.forAnyOf(casework.Oversee))
 }
 
-// officerDesk is what the page of the officer shows.
-type officerDesk struct {
+// privacyLists is what the page of the officer shows.
+type privacyLists struct {
 	glass     []access.Glass
 	requests  []access.SubjectRequest
 	erasures  []access.Erasure
 	incidents []access.Breach
 }
 
-// deskRows is how much of each list the desk shows: what is open stands first.
-const deskRows = perPage
+// privacyRows is how much of each list the desk shows: what is open stands first.
+const privacyRows = perPage
 
 func (v *visit) privacyPage() error {
-	var d officerDesk
+	var d privacyLists
 	var err error
 	if d.glass, err = v.cfg.People.Emergencies(v.ctx, v.by); err != nil {
 		return err
@@ -60,8 +60,8 @@ func (v *visit) privacyPage() error {
 	if d.incidents, err = v.cfg.People.Incidents(v.ctx, v.by); err != nil {
 		return err
 	}
-	d.glass, d.requests = d.glass[:min(len(d.glass), deskRows)], d.requests[:min(len(d.requests), deskRows)]
-	d.erasures, d.incidents = d.erasures[:min(len(d.erasures), deskRows)], d.incidents[:min(len(d.incidents), deskRows)]
+	d.glass, d.requests = d.glass[:min(len(d.glass), privacyRows)], d.requests[:min(len(d.requests), privacyRows)]
+	d.erasures, d.incidents = d.erasures[:min(len(d.erasures), privacyRows)], d.incidents[:min(len(d.incidents), privacyRows)]
 	return v.show(ui.PageProps{Title: v.t("privacy.title"), Wide: true}, privacyBody(v, d))
 }
 
@@ -352,8 +352,8 @@ func (v *visit) affectedList() error {
 
 func (v *visit) csvTime(t time.Time) string { return t.In(v.cfg.Zone).Format("2006-01-02 15:04") }
 
-// below is f sent to an address below that of the case's page.
-func (v *visit) below(f *ui.Form, name string) *ui.Form {
+// privacyForm is f sent to an address below that of the case's page.
+func (v *visit) privacyForm(f *ui.Form, name string) *ui.Form {
 	f.Action = "/kasus/" + v.part("id") + "/privasi/" + name
 	return f
 }

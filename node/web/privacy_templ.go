@@ -52,7 +52,7 @@ func dueState(v *visit, done bool, at time.Time) templ.Component {
 }
 
 //go:noinline
-func privacyBody(v *visit, d officerDesk) templ.Component {
+func privacyBody(v *visit, d privacyLists) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1435,7 +1435,7 @@ func holdPart(v *visit, f *ui.Form, h access.Hold) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.PostForm(v.below(f, "simpan")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var58), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.PostForm(v.privacyForm(f, "simpan")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var58), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1616,7 +1616,7 @@ func casePrivacyBody(v *visit, f *ui.Form, r access.Restriction, found bool, h a
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.PostForm(v.below(f, "batasi")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var65), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.PostForm(v.privacyForm(f, "batasi")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var65), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -1727,7 +1727,7 @@ func casePrivacyBody(v *visit, f *ui.Form, r access.Restriction, found bool, h a
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.PostForm(v.below(f, "permintaan")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var69), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.PostForm(v.privacyForm(f, "permintaan")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var69), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1828,7 +1828,7 @@ func casePrivacyBody(v *visit, f *ui.Form, r access.Restriction, found bool, h a
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.PostForm(v.below(f, "hapus")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var74), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.PostForm(v.privacyForm(f, "hapus")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var74), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -2610,7 +2610,7 @@ func incidentBody(v *visit, f *ui.Form, i access.Breach, page []access.Affected,
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Pager(v.start(), v.from(next)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Pager(v.firstPageURL(), v.pageURL(next)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

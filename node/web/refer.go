@@ -143,7 +143,7 @@ func (v *visit) refer() error {
 	}
 	o := v.offerOf(f)
 	faults := o.WithDefaults().Check(v.cfg.Balai)
-	if v.mend(f, casework.Faulty(faults...)) {
+	if v.markFaults(f, casework.Faulty(faults...)) {
 		advice, err := v.cfg.Directory.Suggest(v.ctx, v.by, v.caseID())
 		if err != nil {
 			return err
@@ -226,7 +226,7 @@ func (v *visit) referReview() error {
 		return v.showFaults(kept, err, v.showReferReview)
 	}
 	o := v.offerOf(kept)
-	if faults, err := v.unasked(o); err != nil {
+	if faults, err := v.casesWithoutConsent(o); err != nil {
 		return err
 	} else if len(faults) > 0 {
 		kept.Faults = []casework.Fault{{Field: "givenBy", Words: v.t("consent.ask")}}
@@ -259,15 +259,15 @@ func (v *visit) prepare(f *ui.Form, in referral.NewPrepared) (referral.Prepared,
 	return v.cfg.Handoffs.Prepare(v.ctx, v.by, in)
 }
 
-// consents reports whether f says that consent is given now.
-func consents(f *ui.Form) bool {
+// givesConsent reports whether f says that consent is given now.
+func givesConsent(f *ui.Form) bool {
 	return f.Value("givenBy") != "" || f.Value("how") != ""
 }
 
 // consentHere stores the consent that a form says was given now, if it says so. What is
 // sent rests on it then.
 func (v *visit) consentHere(f *ui.Form, id casework.CaseID, to casework.BalaiCode) error {
-	if !consents(f) {
+	if !givesConsent(f) {
 		return nil
 	}
 	f.Values.Set("basis", "")
@@ -294,9 +294,9 @@ func (v *visit) recordConsent(f *ui.Form, id casework.CaseID, to casework.BalaiC
 	return err
 }
 
-// unasked are the cases of o that rest on a consent that nobody has recorded. Whoever
+// casesWithoutConsent are the cases of o that rest on a consent that nobody has recorded. Whoever
 // met the person is asked, and not the head, who never did.
-func (v *visit) unasked(o referral.NewOffer) (out []casework.CaseID, err error) {
+func (v *visit) casesWithoutConsent(o referral.NewOffer) (out []casework.CaseID, err error) {
 	o = o.WithDefaults()
 	for _, id := range o.Cases {
 		if o.Ground(id).Basis != casework.ByConsent {
@@ -342,7 +342,7 @@ func (v *visit) choiceHint(c directory.Choice) string {
 		}
 	}
 	for _, w := range append(slices.Clone(c.Why), c.But...) {
-		parts = append(parts, v.look.Lang.Words(w))
+		parts = append(parts, v.display.Lang.Words(w))
 	}
 	if c.Consent {
 		parts = append(parts, v.t("refer.consented"))

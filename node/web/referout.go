@@ -34,7 +34,7 @@ func (v *visit) toOutside(f *ui.Form) error {
 	maps.Copy(fields, d.Fields)
 	typed := false
 	for _, name := range letterFields {
-		text := lines(f, name)
+		text := longText(f, name)
 		if text != "" && text != strings.TrimSpace(known[name]) {
 			fields[name], typed = []string{text}, true
 		}
@@ -92,7 +92,7 @@ func (v *visit) partnerOptions(all []partner.Partner) (out []ui.Option) {
 		hint := v.t("partner.kind." + strings.ReplaceAll(p.Kind, " ", "-"))
 		warnings := p.Warnings(v.thisDay())
 		for _, w := range warnings {
-			hint += " · " + v.look.Lang.Words(w)
+			hint += " · " + v.display.Lang.Words(w)
 		}
 		label := p.Name
 		if len(all) > mostPartners && len(warnings) > 0 {
@@ -122,7 +122,7 @@ func (v *visit) referOutside() error {
 	if err == nil && v.may(casework.Offer) && f.Value("siapan") == "" {
 		var sent referral.Outside
 		if sent, err = v.cfg.Partners.Refer(v.ctx, v.by, v.caseID(), o); err == nil {
-			return v.done(f, "/rujukan/luar/"+string(sent.ID), v.referred(sent.ID))
+			return v.done(f, "/rujukan/luar/"+string(sent.ID), v.referralNotice(sent.ID))
 		}
 	} else if err == nil {
 		var p referral.Prepared

@@ -31,7 +31,7 @@ func (s *Site) reportRoutes() {
 	s.page("POST /laporan/{bulan}/tandatangan", (*visit).sign)
 	s.page("GET /laporan/{bulan}/unduh", (*visit).downloadReport)
 	s.officeRoutes()
-	s.menu(60, "/laporan", "report.nav", s.who(casework.ReadReport))
+	s.menu(60, "/laporan", "report.nav", s.forAnyOf(casework.ReadReport))
 	s.menu(61, "/laporan/saya", "report.mine.nav", func(v *visit) bool { return !v.may(casework.ReadReport) && v.may(casework.WriteCase) })
 }
 
@@ -52,8 +52,8 @@ func (v *visit) reportsPage() error {
 	return v.show(ui.PageProps{Title: v.t("report.title")}, reportsBody(v, months))
 }
 
-// older is the address of the months before those of a page, if there are any.
-func older(months []report.MonthLine) string {
+// olderMonthsURL is the address of the months before those of a page, if there are any.
+func olderMonthsURL(months []report.MonthLine) string {
 	if len(months) < report.MaxMonths {
 		return ""
 	}
@@ -163,7 +163,7 @@ func (v *visit) behindPage() error {
 
 func (v *visit) takePeople() error {
 	f := v.plain()
-	file, err := v.cfg.Reports.People(v.ctx, v.by, v.month(), f.Value("angka"), f.Value("bentuk"), v.look.Lang)
+	file, err := v.cfg.Reports.People(v.ctx, v.by, v.month(), f.Value("angka"), f.Value("bentuk"), v.display.Lang)
 	if err != nil {
 		return err
 	}
@@ -171,7 +171,7 @@ func (v *visit) takePeople() error {
 }
 
 func (v *visit) downloadReport() error {
-	file, err := v.cfg.Reports.Download(v.ctx, v.by, v.month(), v.query("bentuk"), v.query("untuk") == "luar", v.look.Lang)
+	file, err := v.cfg.Reports.Download(v.ctx, v.by, v.month(), v.query("bentuk"), v.query("untuk") == "luar", v.display.Lang)
 	if err != nil {
 		return err
 	}
@@ -252,8 +252,8 @@ func (v *visit) sign() error {
 	return v.done(nil, "/laporan/"+string(v.month()), v.t("report.signed"))
 }
 
-// missing counts the figures that nobody has entered yet.
-func missing(r report.Report) (n int) {
+// missingEntries counts the figures that nobody has entered yet.
+func missingEntries(r report.Report) (n int) {
 	for _, f := range r.Figures {
 		if f.ByHand && !f.Known {
 			n++

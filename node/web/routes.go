@@ -2,8 +2,8 @@ package web
 
 // routes names every domain of the desk, a line each.
 func (s *Site) routes() {
-	s.doorRoutes()
-	s.lookRoutes()
+	s.signInRoutes()
+	s.displayRoutes()
 	s.draftRoutes()
 	s.newsRoutes()
 	s.todayRoutes()
@@ -16,7 +16,7 @@ func (s *Site) routes() {
 	s.doubleRoutes()
 	s.accountRoutes()
 	s.userRoutes()
-	s.nearRoutes()
+	s.caseAccessRoutes()
 	s.dutyRoutes()
 	s.privacyRoutes()
 	s.careRoutes()

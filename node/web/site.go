@@ -94,27 +94,27 @@ func (s *Site) Stop() { s.end.Do(func() { close(s.ended) }) }
 
 // page adds a page for people who are signed in. The pattern is one of
 // http.ServeMux with a method.
-func (s *Site) page(pattern string, p func(*visit) error) { s.add(pattern, p, kind{}) }
+func (s *Site) page(pattern string, p func(*visit) error) { s.add(pattern, p, routeKind{}) }
 
 // open adds a page for everybody.
-func (s *Site) open(pattern string, p func(*visit) error) { s.add(pattern, p, kind{open: true}) }
+func (s *Site) open(pattern string, p func(*visit) error) { s.add(pattern, p, routeKind{open: true}) }
 
 // upload adds a page that takes files.
 func (s *Site) upload(pattern string, p func(*visit) error) {
-	s.add(pattern, p, kind{body: mostSent, span: asLongAsItMoves})
+	s.add(pattern, p, routeKind{body: maxUpload, span: noTimeLimit})
 }
 
-// kind is what sets a route apart.
-type kind struct {
+// routeKind is what sets a route apart.
+type routeKind struct {
 	open bool
 	body int64         // bytes it takes; zero: maxForm
 	span time.Duration // time it has; zero: pageTime
 }
 
-// asLongAsItMoves is the span of a file, which takes its time on a poor line.
-const asLongAsItMoves time.Duration = -1
+// noTimeLimit is the span of a file, which takes its time on a poor line.
+const noTimeLimit time.Duration = -1
 
-func (s *Site) add(pattern string, p func(*visit) error, k kind) {
+func (s *Site) add(pattern string, p func(*visit) error, k routeKind) {
 	s.mux.Handle(pattern, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		visitOf(r).serve(w, r, p, k)
 	}))
@@ -126,8 +126,8 @@ func (s *Site) menu(order int, href, wordID string, show func(*visit) bool) {
 	s.menus = append(s.menus, menu{order, href, wordID, show})
 }
 
-// who is for a menu: those who may do one of acts.
-func (s *Site) who(acts ...casework.Action) func(*visit) bool {
+// forAnyOf is for a menu: those who may do one of acts.
+func (s *Site) forAnyOf(acts ...casework.Action) func(*visit) bool {
 	return func(v *visit) bool { return slices.ContainsFunc(acts, v.may) }
 }
 
@@ -142,7 +142,7 @@ func (s *Site) assets() error {
 	s.mux.HandleFunc("GET /aset/{name}", func(w http.ResponseWriter, r *http.Request) {
 		name := r.PathValue("name")
 		if _, err := fs.Stat(files, name); err != nil {
-			visitOf(r).serve(w, r, func(*visit) error { return errNoPage }, kind{open: true})
+			visitOf(r).serve(w, r, func(*visit) error { return errNoPage }, routeKind{open: true})
 			return
 		}
 		h := w.Header()

@@ -71,5 +71,5 @@ func (v *visit) waitedFor(e waits.Errand, who map[casework.UserID]string) string
 	for _, r := range e.Roles {
 		names = append(names, words.Code(v.ctx, "role", string(r)))
 	}
-	return joined(names...)
+	return joinNonEmpty(names...)
 }

@@ -25,12 +25,12 @@ func (v *visit) formKey(draft string) string {
 	if draft == "" {
 		_, draft, _ = strings.Cut(v.route, " ")
 	}
-	return string(v.look.Lang) + " " + idIn.ReplaceAllString(draft, "")
+	return string(v.display.Lang) + " " + idIn.ReplaceAllString(draft, "")
 }
 
-// knowTexts notes what a form calls its fields for text, for the day when it comes
+// rememberTextLabels notes what a form calls its fields for text, for the day when it comes
 // back without its page.
-func (v *visit) knowTexts(f *ui.Form) {
+func (v *visit) rememberTextLabels(f *ui.Form) {
 	if f != nil && len(f.Texts()) > 0 {
 		v.texts.Store(v.formKey(f.Draft), f.Texts())
 	}
@@ -63,7 +63,7 @@ func (v *visit) writtenIn(draft string, fields map[string][]string) (out []writt
 
 // typed are the texts that came with this request.
 func (v *visit) typed() []written {
-	if v.r.Method != http.MethodPost || !v.signedIn() || asks[v.route] {
+	if v.r.Method != http.MethodPost || !v.signedIn() || repeatable[v.route] {
 		return nil
 	}
 	return v.writtenIn(v.r.PostForm.Get("_draf"), v.r.PostForm)
@@ -73,13 +73,13 @@ func (v *visit) typed() []written {
 // if there is none.
 func (v *visit) keepRefused(why error) string {
 	sent := v.r.PostForm
-	if sent.Get("_draf") == "" || !v.signedIn() || asks[v.route] {
+	if sent.Get("_draf") == "" || !v.signedIn() || repeatable[v.route] {
 		return ""
 	}
 	if errors.Is(why, casework.Conflict) {
 		sent.Del("_versi") // who has seen both texts decides on top of them
 	}
-	if err := v.keep(sent, v.back()); err != nil {
+	if err := v.keepDraft(sent, v.back()); err != nil {
 		return ""
 	}
 	return draftPath(sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")))

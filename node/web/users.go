@@ -23,7 +23,7 @@ func (s *Site) userRoutes() {
 	s.page("POST /pengguna/{id}/token", (*visit).revokeUserToken)
 	s.page("GET /penegasan", (*visit).secondsPage)
 	s.page("POST /penegasan/{tegas}", (*visit).answerSecond)
-	s.menu(90, "/pengguna", "user.nav", s.who(casework.ManageUsers))
+	s.menu(90, "/pengguna", "user.nav", s.forAnyOf(casework.ManageUsers))
 }
 
 // allRoles are all there are, in the order of the page.
@@ -77,7 +77,7 @@ func (v *visit) policyPage() error {
 func (v *visit) policy() error {
 	f := v.plain()
 	err := v.cfg.People.SetFactorPolicy(v.ctx, v.by, access.FactorPolicy{Roles: ui.Chosen[casework.Role](f, "roles")})
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.show(ui.PageProps{Title: v.t("user.policy"), Form: f}, policyBody(v, f))
 	}
 	if err != nil {
@@ -113,8 +113,8 @@ func (v *visit) newUser() error {
 	return v.done(nil, "/pengguna/"+string(u.ID), v.t("user.made"))
 }
 
-// someone returns the account of the address.
-func (v *visit) someone() (casework.User, error) {
+// addressedUser returns the account of the address.
+func (v *visit) addressedUser() (casework.User, error) {
 	all, err := v.cfg.People.List(v.by)
 	if err != nil {
 		return casework.User{}, err
@@ -130,7 +130,7 @@ func (v *visit) someone() (casework.User, error) {
 func (v *visit) userPage() error { return v.showUser(v.plain()) }
 
 func (v *visit) showUser(f *ui.Form) error {
-	u, err := v.someone()
+	u, err := v.addressedUser()
 	if err != nil {
 		return err
 	}

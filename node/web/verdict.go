@@ -49,7 +49,7 @@ func (v *visit) judge() error {
 	}
 	matter := membership.Matter{Act: x.Act, Code: x.Code}
 	decision, err := v.cfg.Console.Sign(v.ctx, v.by, matter, f.Trim("code"), f.Trim("signature"))
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.showVerdict(f, x)
 	}
 	if err != nil {

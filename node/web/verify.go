@@ -43,7 +43,7 @@ func (v *visit) verify() error {
 func (v *visit) answerProof(f *ui.Form, p letter.Proof) error {
 	f.Action = "/v"
 	verdict, err := v.cfg.Letters.Verify(p)
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.show(ui.PageProps{Title: v.t("letter.verify"), Form: f}, verifyBody(v, f, nil))
 	}
 	if err != nil {

@@ -31,7 +31,7 @@ type visit struct {
 	session access.Session
 	cookie  string // of a session that holds
 	shared  bool   // it came under the name that all balai had once
-	look    casework.Display
+	display casework.Display
 	id      string // number of the event
 	route   string
 	led     string // where the answer leads to
@@ -43,16 +43,16 @@ type visit struct {
 }
 
 // serve lets the visitor in, runs a page, and shows its error if it has one.
-func (v *visit) serve(w http.ResponseWriter, r *http.Request, p func(*visit) error, k kind) {
+func (v *visit) serve(w http.ResponseWriter, r *http.Request, p func(*visit) error, k routeKind) {
 	span := cmp.Or(k.span, pageTime)
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
-	if span != asLongAsItMoves {
+	if span != noTimeLimit {
 		ctx, cancel = context.WithTimeout(ctx, span)
 		defer cancel()
 	}
-	v.w, v.r, v.look = w, r, v.lookOf(r)
-	v.ctx = ui.WithLeads(words.With(ctx, v.books[v.look.Lang]), v.opens)
+	v.w, v.r, v.display = w, r, v.displayOf(r)
+	v.ctx = ui.WithLeads(words.With(ctx, v.books[v.display.Lang]), v.opens)
 	err := v.enter(k)
 	if err == nil {
 		err = v.once(p)
@@ -64,7 +64,7 @@ func (v *visit) serve(w http.ResponseWriter, r *http.Request, p func(*visit) err
 
 // enter finds out who is asking, and reads what was typed. A file is for those who
 // were let in: see parse.
-func (v *visit) enter(k kind) error {
+func (v *visit) enter(k routeKind) error {
 	refused := v.identify(k)
 	limit := k.body
 	if limit == 0 || refused != nil || !strings.HasPrefix(v.r.Header.Get("Content-Type"), "multipart/") {
@@ -80,7 +80,7 @@ func (v *visit) enter(k kind) error {
 }
 
 // identify returns nil if the visitor may have pages of kind k.
-func (v *visit) identify(k kind) error {
+func (v *visit) identify(k routeKind) error {
 	by, s, err := v.findSession()
 	switch {
 	case err != nil:
@@ -88,15 +88,15 @@ func (v *visit) identify(k kind) error {
 	case v.cookie == "":
 	case s.Locked && !k.open:
 		v.session = s
-		v.wear(s.Display)
+		v.useDisplay(s.Display)
 		return errLocked
 	case s.Locked:
 		v.session = s
-		v.wear(s.Display)
+		v.useDisplay(s.Display)
 	default:
 		v.by, v.session = by, s
 		v.by.Via = "web"
-		v.wear(s.Display)
+		v.useDisplay(s.Display)
 		if s.Enrol && !k.open && !strings.HasPrefix(v.r.URL.Path, "/akun") {
 			return errEnrol
 		}
@@ -146,9 +146,9 @@ func (v *visit) version() uint64 {
 	return n
 }
 
-// seen is the version that a form is made from. A draft keeps that of its day: what
+// formVersion is the version that a form is made from. A draft keeps that of its day: what
 // was written since is shown before it is undone.
-func (v *visit) seen(f *ui.Form, now uint64) string {
+func (v *visit) formVersion(f *ui.Form, now uint64) string {
 	if f.Found && f.Value("_versi") != "" {
 		return f.Value("_versi")
 	}
@@ -190,7 +190,7 @@ func (v *visit) plain() *ui.Form {
 // faults are the fields that err names. What may stand in one of several choices is
 // on the page: the codes that programs use for it say nothing to people.
 func (v *visit) faults(err error) []casework.Fault {
-	said := casework.SayFaults(v.look.Lang, err)
+	said := casework.SayFaults(v.display.Lang, err)
 	for i, f := range casework.Faults(err) {
 		if f.OneOf() {
 			said[i].Words = v.t("ui.chooseone")
@@ -199,9 +199,9 @@ func (v *visit) faults(err error) []casework.Fault {
 	return said
 }
 
-// mend reports whether err is about what was typed, and puts it at the fields.
+// markFaults reports whether err is about what was typed, and puts it at the fields.
 // The page is then shown again.
-func (v *visit) mend(f *ui.Form, err error) bool {
+func (v *visit) markFaults(f *ui.Form, err error) bool {
 	if !errors.Is(err, casework.Invalid) {
 		return false
 	}
@@ -214,7 +214,7 @@ func (v *visit) mend(f *ui.Form, err error) bool {
 
 // showFaults shows a form again if err is about what was typed, and otherwise returns err.
 func (v *visit) showFaults(f *ui.Form, err error, show func(*ui.Form) error) error {
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return show(f)
 	}
 	return err
@@ -230,12 +230,12 @@ func (v *visit) show(p ui.PageProps, body templ.Component) error {
 }
 
 func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
-	p.Look, p.Balai, p.Style, p.Script = v.look, v.cfg.Name, styleFile, scriptFile
+	p.Look, p.Balai, p.Style, p.Script = v.display, v.cfg.Name, styleFile, scriptFile
 	if v.r.Method == http.MethodGet {
 		p.Here = v.r.URL.Path
 	}
 	var inner, page bytes.Buffer // the fields tell their labels to the summary above them
-	v.named(p)
+	v.nameCaseOfPage(p)
 	p.Whose = strings.TrimPrefix(v.whose, p.Head+" · ") // the head of a case is the name
 	if v.signedIn() {
 		p.User, p.Live, p.Nav = v.by.Name, true, v.nav()
@@ -249,9 +249,9 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	if err := ui.Page(p).Render(templ.WithChildren(v.ctx, templ.Raw(inner.String())), &page); err != nil {
 		return err
 	}
-	v.readOn()
-	v.knowTexts(p.Form)
-	whole := numbered(page.Bytes())
+	v.drainUpload()
+	v.rememberTextLabels(p.Form)
+	whole := numberForms(page.Bytes())
 	if v.fresh {
 		v.made = whole
 	}
@@ -290,7 +290,7 @@ func (v *visit) nav() (items []ui.NavItem) {
 
 // to leads on after a form was sent.
 func (v *visit) to(path string) error {
-	v.readOn()
+	v.drainUpload()
 	v.led = path
 	http.Redirect(v.w, v.r, path, http.StatusSeeOther)
 	return nil
@@ -328,8 +328,8 @@ func (v *visit) source() string {
 	return host
 }
 
-// inside returns path if it leads to a page of ours, else "/".
-func inside(path string) string {
+// localPath returns path if it leads to a page of ours, else "/".
+func localPath(path string) string {
 	u, err := url.Parse(path)
 	if err != nil || u.Host != "" || u.Scheme != "" || !strings.HasPrefix(path, "/") || strings.HasPrefix(path, "//") || strings.ContainsAny(path, "\\\r\n") {
 		return "/"
@@ -339,6 +339,6 @@ func inside(path string) string {
 
 // say is what the visitor may read of an error.
 func (v *visit) say(err error) string {
-	_, said := casework.Say(v.look.Lang, err)
+	_, said := casework.Say(v.display.Lang, err)
 	return said
 }

@@ -17,8 +17,8 @@ import (
 // exchanged where they stand; anything else is told, for nothing is painted anew
 // under who reads it. Without script the page of a moment is complete.
 
-// lookEvery is how often an open page is told what has changed.
-const lookEvery = 5 * time.Second
+// refreshEvery is how often an open page is told what has changed.
+const refreshEvery = 5 * time.Second
 
 // figure is one of them: its words, and the kind of its tag if it has one.
 type figure struct {
@@ -44,15 +44,15 @@ func (v *visit) figures(c health.Checkup) map[string]figure {
 	for _, b := range c.Balais {
 		at := "." + string(b.Balai)
 		all["lamp"+at] = figure{v.inWords(string(b.Lamp)), lampKind(b.Lamp)}
-		all["heard"+at] = figure{Text: v.heard(b)}
+		all["heard"+at] = figure{Text: v.lastHeard(b)}
 		all["trip"+at] = figure{Text: trip(v, b)}
 		all["event"+at] = figure{Text: strconv.FormatUint(b.Event, 10)}
 	}
 	return all
 }
 
-// heard says when a balai was last heard, by whom and how.
-func (v *visit) heard(b health.Contact) string {
+// lastHeard says when a balai was last heard, by whom and how.
+func (v *visit) lastHeard(b health.Contact) string {
 	if b.Heard.IsZero() {
 		return v.t("console.never")
 	}

@@ -44,14 +44,14 @@ func (s *Site) guard(next http.Handler) http.Handler {
 	cross.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		visitOf(r).serve(w, r, func(*visit) error {
 			return casework.Forbidden.Because("this form was not sent from a page of this balai")
-		}, kind{open: true})
+		}, routeKind{open: true})
 	}))
 	next = cross.Handler(next)
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		began := time.Now()
 		v := &visit{Site: s, id: strings.ToUpper(rand.Text()[:8])}
-		w := &watched{ResponseWriter: rw}
-		s.strict(w.Header())
+		w := &loggedResponse{ResponseWriter: rw}
+		s.setSecurityHeaders(w.Header())
 		w.Header().Set("X-Request-Id", v.id)
 		r = r.WithContext(context.WithValue(r.Context(), visitKey{}, v))
 		defer func() {
@@ -59,7 +59,7 @@ func (s *Site) guard(next http.Handler) http.Handler {
 			if err, _ := cause.(error); cause != nil && !errors.Is(err, http.ErrAbortHandler) {
 				s.cfg.Log.Error("a page panicked", "request", v.id, "route", v.route, "cause", fmt.Sprintf("%T", cause), "stack", string(debug.Stack()))
 				if w.status == 0 {
-					v.serve(w, r, func(*visit) error { return casework.Internal }, kind{open: true})
+					v.serve(w, r, func(*visit) error { return casework.Internal }, routeKind{open: true})
 				}
 			}
 			s.cfg.Log.Info("page", "request", v.id, "method", r.Method, "route", v.route, "status", w.status, "bytes", w.bytes, "took", time.Since(began))
@@ -68,7 +68,7 @@ func (s *Site) guard(next http.Handler) http.Handler {
 	})
 }
 
-func (s *Site) strict(h http.Header) {
+func (s *Site) setSecurityHeaders(h http.Header) {
 	h.Set("Content-Security-Policy", csp)
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "same-origin")
@@ -88,32 +88,32 @@ func (s *Site) strict(h http.Header) {
 func (s *Site) route(w http.ResponseWriter, r *http.Request) {
 	v := visitOf(r)
 	if r.URL.Path == "" || path.Clean(r.URL.Path) != r.URL.Path || len(r.URL.RawQuery) > maxQuery {
-		v.serve(w, r, func(*visit) error { return errNoPage }, kind{open: true})
+		v.serve(w, r, func(*visit) error { return errNoPage }, routeKind{open: true})
 		return
 	}
 	_, v.route = s.mux.Handler(r)
 	if v.route == "" {
-		v.serve(w, r, func(*visit) error { return errNoPage }, kind{open: true})
+		v.serve(w, r, func(*visit) error { return errNoPage }, routeKind{open: true})
 		return
 	}
 	s.mux.ServeHTTP(w, r)
 }
 
-// watched remembers how an answer went, for the log.
-type watched struct {
+// loggedResponse remembers how an answer went, for the log.
+type loggedResponse struct {
 	http.ResponseWriter
 	status int
 	bytes  int64
 }
 
-func (w *watched) WriteHeader(status int) {
+func (w *loggedResponse) WriteHeader(status int) {
 	if w.status == 0 && status >= 200 {
 		w.status = status
 	}
 	w.ResponseWriter.WriteHeader(status)
 }
 
-func (w *watched) Write(b []byte) (int, error) {
+func (w *loggedResponse) Write(b []byte) (int, error) {
 	if w.status == 0 {
 		w.status = http.StatusOK
 	}
@@ -123,7 +123,7 @@ func (w *watched) Write(b []byte) (int, error) {
 }
 
 // Unwrap lets http.ResponseController through.
-func (w *watched) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+func (w *loggedResponse) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // acceptsGzip reads the header by its grammar: "gzip;q=0" is a no.
 func acceptsGzip(r *http.Request) bool {

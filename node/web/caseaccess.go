@@ -12,7 +12,7 @@ import (
 	"serasi/node/web/words"
 )
 
-func (s *Site) nearRoutes() {
+func (s *Site) caseAccessRoutes() {
 	s.page("GET /kasus/{id}/akses", (*visit).looksPage)
 	s.page("GET /kasus/{id}/akses/cetak", (*visit).looksPaper)
 	s.page("GET /kasus/{id}/tim", (*visit).teamPage)
@@ -27,7 +27,7 @@ func (s *Site) nearRoutes() {
 	s.page("POST /izin/cabut", (*visit).endGrant)
 	s.page("GET /pemberitahuan", (*visit).noticesPage)
 	s.page("POST /pemberitahuan", (*visit).dropNotice)
-	s.menu(85, "/izin", "grant.nav", s.who(casework.GrantSecrecy, casework.Oversee))
+	s.menu(85, "/izin", "grant.nav", s.forAnyOf(casework.GrantSecrecy, casework.Oversee))
 }
 
 // looksPage shows who looked at a case, newest first.
@@ -42,12 +42,12 @@ func (v *visit) looksPage() error {
 // oneLook is how long somebody may take over one look at a case.
 const oneLook = 10 * time.Minute
 
-// looked makes one line of what somebody did of one kind in one go, with what it
+// mergeAccessLines makes one line of what somebody did of one kind in one go, with what it
 // was in the visitor's language.
-func (v *visit) looked(lines []casework.Line) (out []casework.Line) {
+func (v *visit) mergeAccessLines(lines []casework.Line) (out []casework.Line) {
 	var whats []string // of the last line
 	for _, l := range lines {
-		what := v.lookedAt(l.What)
+		what := v.accessedPart(l.What)
 		if n := len(out); n > 0 {
 			last := &out[n-1]
 			if last.User == l.User && last.Via == l.Via && last.Act == l.Act && last.Outcome == l.Outcome && casework.Elapsed(last.At, l.At) < oneLook {
@@ -64,9 +64,9 @@ func (v *visit) looked(lines []casework.Line) (out []casework.Line) {
 	return out
 }
 
-// lookedAt is a part of a case as the trail calls it. What has no word of its own
+// accessedPart is a part of a case as the trail calls it. What has no word of its own
 // has that of its kind, or none.
-func (v *visit) lookedAt(what string) string {
+func (v *visit) accessedPart(what string) string {
 	kind, _, _ := strings.Cut(what, " ")
 	for _, code := range []string{what, kind} {
 		if code != "" && words.Has(v.ctx, "actwhat."+code) {
@@ -156,7 +156,7 @@ func (v *visit) showGlass(f *ui.Form) error {
 func (v *visit) breakGlass() error {
 	f := v.plain()
 	_, err := v.cfg.People.BreakGlass(v.ctx, v.by, v.caseID(), ui.Read[access.NewGlass](f))
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.showGlass(f)
 	}
 	if errors.Is(err, casework.Conflict) {
@@ -194,7 +194,7 @@ func (v *visit) loosen() error {
 		Secrecy: &stays,
 		Why:     form.Trim("why"),
 	})
-	if v.mend(form, err) {
+	if v.markFaults(form, err) {
 		f, err := v.file()
 		if err != nil {
 			return err
@@ -204,14 +204,14 @@ func (v *visit) loosen() error {
 	if err != nil {
 		return err
 	}
-	if v.hides(c) {
+	if v.isSecretToVisitor(c) {
 		return v.done(nil, "/rahasia", v.t("loosen.done"))
 	}
 	return v.done(nil, v.casePath(), v.t("loosen.done"))
 }
 
-// hides reports whether a case is secret to the visitor, who has just changed it.
-func (v *visit) hides(c casework.Case) bool {
+// isSecretToVisitor reports whether a case is secret to the visitor, who has just changed it.
+func (v *visit) isSecretToVisitor(c casework.Case) bool {
 	return c.Lead != v.by.User && slices.ContainsFunc(c.Secrecy, func(s casework.Secrecy) bool { return !slices.Contains(v.by.Grants, s) })
 }
 

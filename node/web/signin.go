@@ -12,7 +12,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (s *Site) doorRoutes() {
+func (s *Site) signInRoutes() {
 	s.open("GET /masuk", (*visit).signInPage)
 	s.open("POST /masuk", (*visit).signIn)
 	s.open("GET /masuk/pertama", (*visit).firstPage)
@@ -102,10 +102,10 @@ const (
 
 func (v *visit) signInPage() error {
 	if v.signedIn() {
-		return v.to(inside(v.query("kembali")))
+		return v.to(localPath(v.query("kembali")))
 	}
 	f := v.plain()
-	f.Set(fieldBack, inside(v.query("kembali")))
+	f.Set(fieldBack, localPath(v.query("kembali")))
 	return v.showSignIn(f, http.StatusOK)
 }
 
@@ -121,9 +121,9 @@ func (v *visit) showSignIn(f *ui.Form, status int) error {
 	return v.write(status, ui.PageProps{Title: title, Form: f}, signInBody(f, v.session.Locked, f.Value(fieldKept) != ""))
 }
 
-// askWho shows the sign-in page in place of a page, and keeps what was sent:
+// askSignIn shows the sign-in page in place of a page, and keeps what was sent:
 // after signing in it stands in its form again.
-func (v *visit) askWho() error {
+func (v *visit) askSignIn() error {
 	f := ui.NewForm(nil)
 	if v.r.Method != http.MethodPost {
 		if v.r.Method == http.MethodGet && v.r.URL.Path != "/" {
@@ -132,7 +132,7 @@ func (v *visit) askWho() error {
 		return v.to("/masuk")
 	}
 	f.Set(fieldBack, v.back())
-	if sent := v.r.PostForm; !asks[v.route] && (sent.Get("_draf") != "" || len(v.writtenIn("", sent)) > 0) {
+	if sent := v.r.PostForm; !repeatable[v.route] && (sent.Get("_draf") != "" || len(v.writtenIn("", sent)) > 0) {
 		f.Set(fieldKept, v.r.PostForm.Encode())
 	}
 	return v.showSignIn(f, http.StatusUnauthorized)
@@ -161,7 +161,7 @@ func (v *visit) signIn() error {
 	case err != nil:
 		return err
 	}
-	back := inside(f.Value(fieldBack))
+	back := localPath(f.Value(fieldBack))
 	kept, err := url.ParseQuery(f.Value(fieldKept))
 	if err != nil || len(kept) == 0 {
 		return v.to(back)
@@ -169,11 +169,11 @@ func (v *visit) signIn() error {
 	if v.by, _, err = v.cfg.Sessions.Session(v.ctx, v.cookie); err != nil {
 		return err
 	}
-	if led := v.cameOf(kept); led != "" { // it was sent, and only the answer was lost
+	if led := v.earlierRedirect(kept); led != "" { // it was sent, and only the answer was lost
 		v.tell(v.t("sent.already"))
 		return v.to(led)
 	}
-	if kept.Get("_draf") != "" && v.keep(kept, back) == nil {
+	if kept.Get("_draf") != "" && v.keepDraft(kept, back) == nil {
 		return v.to(back)
 	}
 	return v.show(ui.PageProps{Title: v.t("typed.title")}, keptBody(v.writtenIn(kept.Get("_draf"), kept), back))
@@ -214,7 +214,7 @@ func (v *visit) showFirst(f *ui.Form) error {
 func (v *visit) first() error {
 	f := v.plain()
 	err := v.cfg.Sessions.ClaimFirst(v.ctx, f.Trim("code"), f.Trim("login"), f.Value("password"))
-	if v.mend(f, err) {
+	if v.markFaults(f, err) {
 		return v.showFirst(f)
 	}
 	if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.TooMany) {

@@ -19,9 +19,9 @@ type sentFile struct {
 	all io.Reader // also what is too large
 }
 
-// mostSent is how much of a file that is too large is read, so that its sender gets
+// maxUpload is how much of a file that is too large is read, so that its sender gets
 // an answer and the words that came with it.
-const mostSent = 1 << 30
+const maxUpload = 1 << 30
 
 // parse reads what was typed into a form, up to its file, which is the last field.
 // The file waits in v.sent for a handler that wants it: whoever is not let in has
@@ -70,7 +70,7 @@ func (v *visit) parseParts() error {
 			return err
 		}
 		if part.FileName() != "" {
-			v.sent = &sentFile{part.FileName(), &asSent{Reader: part}, part}
+			v.sent = &sentFile{part.FileName(), &limitedUpload{Reader: part}, part}
 			return nil
 		}
 		text, err := io.ReadAll(io.LimitReader(part, left+1))
@@ -84,13 +84,13 @@ func (v *visit) parseParts() error {
 	}
 }
 
-// asSent tells a file that is too large in words for a person.
-type asSent struct {
+// limitedUpload tells a file that is too large in words for a person.
+type limitedUpload struct {
 	io.Reader
 	n int
 }
 
-func (s *asSent) Read(b []byte) (int, error) {
+func (s *limitedUpload) Read(b []byte) (int, error) {
 	n, err := s.Reader.Read(b)
 	var large *http.MaxBytesError
 	if s.n += n; s.n > casework.MaxDocument+64<<10 || errors.As(err, &large) {
@@ -99,9 +99,9 @@ func (s *asSent) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// readOn takes the rest of a file that nobody wanted: a browser that is still
+// drainUpload takes the rest of a file that nobody wanted: a browser that is still
 // sending does not show the answer.
-func (v *visit) readOn() {
+func (v *visit) drainUpload() {
 	if v.sent != nil && v.signedIn() {
 		_, _ = io.Copy(io.Discard, v.sent) // for the digest of a form that is sent twice
 		_, _ = io.Copy(io.Discard, v.sent.all)

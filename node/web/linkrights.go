@@ -9,10 +9,10 @@ import (
 	"serasi/node/casework"
 )
 
-// asksFor says what some pages ask of whoever opens them: one of these. What leads to
+// routeActions says what some pages ask of whoever opens them: one of these. What leads to
 // them is not drawn for those who may do none of it to any case; see ui.WithLeads. Pages
 // that are left out are for all who see a link to them.
-var asksFor = map[string][]casework.Action{
+var routeActions = map[string][]casework.Action{
 	"GET /kasus":                      {casework.Find},
 	"GET /kasus/baru":                 {casework.Register},
 	"GET /kasus/{id}":                 {casework.ReadCase, casework.FollowUp},
@@ -29,12 +29,12 @@ var asksFor = map[string][]casework.Action{
 // opens reports whether a link to one of our pages is of use to the visitor.
 func (v *visit) opens(href string) bool {
 	path, _, _ := strings.Cut(href, "?")
-	acts, known := asksFor[v.patternOf(path)]
+	acts, known := routeActions[v.patternOf(path)]
 	return !known || slices.ContainsFunc(acts, v.may)
 }
 
-// asksOf says what pages of one case ask, by the end of their address.
-var asksOf = map[string]casework.Action{
+// casePageActions says what pages of one case ask, by the end of their address.
+var casePageActions = map[string]casework.Action{
 	"rujuk":    casework.PrepareOffer,
 	"akses":    casework.ReadAudit,
 	"tugaskan": casework.Assign,
@@ -42,7 +42,7 @@ var asksOf = map[string]casework.Action{
 
 // opens reports whether the reader of f may open a page under it.
 func (f caseFile) opens(href string) bool {
-	act, known := asksOf[href[strings.LastIndexByte(href, '/')+1:]]
+	act, known := casePageActions[href[strings.LastIndexByte(href, '/')+1:]]
 	return !known || f.Can(act)
 }
 

@@ -15,21 +15,21 @@ import (
 
 // differ returns the fields that two versions of one record do not share, by
 // their stored names.
-func differ(current, yours any) (out []pair) {
-	a, b := flat(current), flat(yours)
+func differ(current, yours any) (out []difference) {
+	a, b := flatFields(current), flatFields(yours)
 	for _, name := range slices.Sorted(maps.Keys(b)) {
-		if a[name] != b[name] && !slices.Contains(ours, name) {
-			out = append(out, pair{name, a[name], b[name]})
+		if a[name] != b[name] && !slices.Contains(nodeFields, name) {
+			out = append(out, difference{name, a[name], b[name]})
 		}
 	}
 	return out
 }
 
-// ours are fields that the node sets: a reader cannot choose between them.
-var ours = []string{"version", "revision", "changed", "by", "at", "id"}
+// nodeFields are fields that the node sets: a reader cannot choose between them.
+var nodeFields = []string{"version", "revision", "changed", "by", "at", "id"}
 
-// flat returns the fields of a record as text.
-func flat(record any) map[string]string {
+// flatFields returns the fields of a record as text.
+func flatFields(record any) map[string]string {
 	b, err := json.Marshal(record)
 	var fields map[string]any
 	if err == nil {
@@ -67,21 +67,21 @@ func text(v any) string {
 
 // showFaultsOrConflict is showFaults for a form that also handles a stale edit. Then show
 // gets the differences, never nil, and the form can be sent again on the current version.
-func (v *visit) showFaultsOrConflict(f *ui.Form, err error, show func(*ui.Form, []pair) error) error {
-	if v.mend(f, err) {
+func (v *visit) showFaultsOrConflict(f *ui.Form, err error, show func(*ui.Form, []difference) error) error {
+	if v.markFaults(f, err) {
 		return show(f, nil)
 	}
 	if _, stale := casework.BothVersions(err); stale {
-		return show(f, append([]pair{}, bothTexts(err)...))
+		return show(f, append([]difference{}, bothTexts(err)...))
 	}
 	return err
 }
 
-// pair is one field that differs in a stale edit.
-type pair struct{ label, theirs, yours string }
+// difference is one field that differs in a stale edit.
+type difference struct{ label, theirs, yours string }
 
 // bothTexts returns what differs in a stale edit, if err is one.
-func bothTexts(err error) []pair {
+func bothTexts(err error) []difference {
 	both, ok := casework.BothVersions(err)
 	if !ok {
 		return nil

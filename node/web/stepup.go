@@ -13,12 +13,12 @@ import (
 	"serasi/node/web/ui"
 )
 
-// What waits for a step-up is kept as a draft of its own under meant and its number.
+// What waits for a step-up is kept as a draft of its own under pendingDraft and its number.
 // The page that asks for the password has that number, names the act, and does that
 // one, whatever other pages asked for since.
 const (
-	meant      = "_maksud"
-	fieldMeant = "untuk"
+	pendingDraft = "_maksud"
+	fieldPending = "untuk"
 )
 
 // Fields of such a draft: method, address and the page it came from; and its name.
@@ -27,8 +27,8 @@ const (
 	fieldNamed = "_perihal"
 )
 
-// named are the acts that ask for a password, by the route that does them.
-var named = map[string]string{
+// stepUpActs are the acts that ask for a password, by the route that does them.
+var stepUpActs = map[string]string{
 	"POST /rujukan/kolektif": "offer", "POST /kasus/{id}/rujuk/tinjau": "offer", "POST /rujukan/disiapkan/{siapan}": "offer", "POST /kasus/{id}/rujuk/mitra": "offer",
 	"POST /rujukan/luar/{id}": "outside", "POST /antrean": "queue", "POST /kasus/{id}/darurat": "emergency", "POST /rahasia": "secrecy", "POST /kasus/{id}/rahasia": "secrecy", "POST /izin": "grant", "POST /izin/cabut": "ungrant",
 	"POST /kasus/{id}/arsip": "archive", "POST /kasus/{id}/privasi/hapus": "erase", "POST /privasi/hapus/{erasure}": "confirmerase",
@@ -38,18 +38,18 @@ var named = map[string]string{
 	"POST /pengguna/{id}": "changeuser", "POST /pengguna/{id}/kode": "dropfactor", "POST /pengguna/{id}/tautan": "link",
 }
 
-// act is what the visitor is about to do, in words.
-func (v *visit) act() string {
+// pendingActName is what the visitor is about to do, in words.
+func (v *visit) pendingActName() string {
 	step := cmp.Or(v.part("langkah"), v.r.PostForm.Get("langkah"))
 	about := v.whose
-	id, known := named[v.route]
+	id, known := stepUpActs[v.route]
 	switch {
 	case known:
 		id = "again.act." + id
 	case step != "" && strings.HasPrefix(v.route, "POST /rujukan/{id}"):
 		id = "handoff.step." + step
 		if h, err := v.cfg.Handoffs.Get(v.ctx, v.by, casework.HandoffID(v.part("id"))); err == nil {
-			about = v.whom(h)
+			about = v.handoffSubject(h)
 		}
 	case v.r.Method == http.MethodGet:
 		id = "again.act.see"
@@ -62,29 +62,29 @@ func (v *visit) act() string {
 	return v.t(id) + ": " + about
 }
 
-// askAgain keeps what was meant on the node and leads to the page that asks for
+// askStepUp keeps what was meant on the node and leads to the page that asks for
 // the password once more.
-func (v *visit) askAgain() error {
+func (v *visit) askStepUp() error {
 	fields := url.Values{}
 	maps.Copy(fields, v.r.PostForm)
 	fields[fieldWay] = []string{v.r.Method, v.r.URL.RequestURI(), v.back()}
 	if v.sent != nil {
 		fields[fieldWay] = []string{http.MethodGet, v.back(), v.back()} // files are not kept
 	}
-	fields[fieldNamed] = []string{v.act()}
+	fields[fieldNamed] = []string{v.pendingActName()}
 	number := strings.ToLower(v.id)
-	if err := v.cfg.Cases.SaveDraft(v.ctx, v.by, meant+number, "", fields); err != nil {
+	if err := v.cfg.Cases.SaveDraft(v.ctx, v.by, pendingDraft+number, "", fields); err != nil {
 		return err
 	}
-	return v.to("/masuk/ulang?" + fieldMeant + "=" + number)
+	return v.to("/masuk/ulang?" + fieldPending + "=" + number)
 }
 
-// waiting returns what a page that asks for the password is for; nothing if it was done.
-func (v *visit) waiting(number string) (way []string, fields url.Values, err error) {
+// pendingAct returns what a page that asks for the password is for; nothing if it was done.
+func (v *visit) pendingAct(number string) (way []string, fields url.Values, err error) {
 	if number == "" || strings.Trim(number, "abcdefghijklmnopqrstuvwxyz0123456789") != "" {
 		return nil, nil, nil
 	}
-	d, err := v.cfg.Cases.Draft(v.ctx, v.by, meant+number, "")
+	d, err := v.cfg.Cases.Draft(v.ctx, v.by, pendingDraft+number, "")
 	if way = d.Fields[fieldWay]; len(way) != 3 {
 		way = nil
 	}
@@ -93,12 +93,12 @@ func (v *visit) waiting(number string) (way []string, fields url.Values, err err
 
 func (v *visit) againPage() error {
 	f := v.plain()
-	f.Set(fieldMeant, v.query(fieldMeant))
-	return v.showAgain(f)
+	f.Set(fieldPending, v.query(fieldPending))
+	return v.showStepUp(f)
 }
 
-func (v *visit) showAgain(f *ui.Form) error {
-	way, fields, err := v.waiting(f.Value(fieldMeant))
+func (v *visit) showStepUp(f *ui.Form) error {
+	way, fields, err := v.pendingAct(f.Value(fieldPending))
 	if err != nil {
 		return err
 	}
@@ -111,7 +111,7 @@ func (v *visit) showAgain(f *ui.Form) error {
 // again proves who it is, and then does what this page was for.
 func (v *visit) again() error {
 	f := v.plain()
-	way, fields, err := v.waiting(f.Value(fieldMeant))
+	way, fields, err := v.pendingAct(f.Value(fieldPending))
 	if err != nil {
 		return err
 	}
@@ -126,22 +126,22 @@ func (v *visit) again() error {
 	switch {
 	case errors.Is(err, casework.Unknown), errors.Is(err, casework.TooMany), errors.Is(err, casework.Invalid):
 		f.Words = v.say(err)
-		return v.showAgain(f)
+		return v.showStepUp(f)
 	case err != nil:
 		return err
 	}
-	if err := v.cfg.Cases.DropDraft(v.ctx, v.by, meant+f.Value(fieldMeant), ""); err != nil {
+	if err := v.cfg.Cases.DropDraft(v.ctx, v.by, pendingDraft+f.Value(fieldPending), ""); err != nil {
 		return err
 	}
-	to, err := url.ParseRequestURI(inside(way[1]))
+	to, err := url.ParseRequestURI(localPath(way[1]))
 	if err != nil || way[0] != http.MethodPost {
-		return v.to(inside(way[1]))
+		return v.to(localPath(way[1]))
 	}
 	delete(fields, fieldWay)
 	delete(fields, fieldNamed)
 	r := v.r.Clone(v.r.Context())
 	r.URL, r.Form, r.PostForm, r.Body = to, nil, fields, http.NoBody
-	r.Header.Set("Referer", (&url.URL{Scheme: "http", Host: v.r.Host, Path: inside(way[2])}).String())
+	r.Header.Set("Referer", (&url.URL{Scheme: "http", Host: v.r.Host, Path: localPath(way[2])}).String())
 	v.route = ""
 	v.Site.route(v.w, r)
 	return nil
