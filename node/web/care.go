@@ -36,7 +36,7 @@ func casePath(id casework.CaseID, rest string) string {
 	return "/kasus/" + string(id) + "/" + rest
 }
 
-// part reads the part of the care that a page shows.
+// carePart reads the part of the care that a page shows.
 func (v *visit) carePart(name string) (care.File, error) {
 	file, err := v.cfg.Care.File(v.ctx, v.by, v.caseID(), name)
 	if err == nil {

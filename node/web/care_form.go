@@ -44,7 +44,7 @@ func (in careInput) word() string {
 	return cmp.Or(in.label, in.name)
 }
 
-// label is the name of a field.
+// inputLabel is the label of a field.
 func (v *visit) inputLabel(in careInput) string { return v.t("care.f." + in.word()) }
 
 func (v *visit) inputProps(in careInput) ui.FieldProps {
@@ -58,7 +58,7 @@ func (v *visit) inputProps(in careInput) ui.FieldProps {
 	return p
 }
 
-// options are the choices of a pick.
+// inputOptions are the choices of a pick.
 func (v *visit) inputOptions(in careInput, f care.File) []ui.Option {
 	var out []ui.Option
 	switch in.kind {
@@ -129,8 +129,8 @@ func fillCare(f *ui.Form, inputs []careInput, data any) {
 	}
 }
 
-// readCare makes a record of what stands in the fields of a form. Numbers that are
-// none are faults; all else is for the use case to judge.
+// readCare makes a record of what stands in the fields of a form. It reports a number
+// that does not parse as a fault; the use case judges everything else.
 func readCare[T any](f *ui.Form, inputs []careInput) (T, error) {
 	var out T
 	fields := map[string]any{}

@@ -171,7 +171,7 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 	}
 	row := care.ID(v.part("row"))
 	if row == "" && v.r.Method == http.MethodGet && errors.Is(file.Write, casework.Forbidden) {
-		return v.to(v.casePath(k.path)) // a task leads here, and who only reads the case follows it, too
+		return v.to(v.casePath(k.path)) // a task leads here, and whoever only reads the case follows it, too
 	}
 	title := v.t("care." + k.name + ".new")
 	var version uint64
@@ -190,7 +190,7 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 		}
 		version = all[i].version
 		if v.r.Method == http.MethodPost && both == nil {
-			version = v.version() // a fault is mended on top of what was seen
+			version = v.version() // the corrected form keeps the version that its writer saw
 		}
 	} else if v.r.Method == http.MethodGet {
 		v.fillToday(f, k.inputs)
@@ -247,7 +247,7 @@ type careFormProps struct {
 // careForm shows a form: 200, 422 with faults, 409 beside another's text.
 func (v *visit) careForm(p careFormProps) error {
 	if !p.bare && p.file.Write != nil {
-		return p.file.Write // nobody types what cannot be kept
+		return p.file.Write // offer no form that cannot be saved
 	}
 	page := ui.PageProps{Title: p.title, Form: p.f}
 	if p.both != nil {

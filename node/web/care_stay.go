@@ -16,8 +16,8 @@ type stayStep struct {
 	path   string
 	words  string // "care.stay." and this
 	inputs []careInput
-	living bool // for who has a bed here; else for who has none
-	away   bool // for who is away; with living
+	living bool // for a person who has a bed here; otherwise for one who has none
+	away   bool // for a person who is away; with living
 	do     func(v *visit, f *ui.Form, inputs []careInput) error
 }
 

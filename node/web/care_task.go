@@ -82,7 +82,7 @@ func (v *visit) dueWords(d care.Due) string {
 	return words.Code(v.ctx, "care.due", d.Kind)
 }
 
-// duePage is the page where something is done that came by itself.
+// duePage is the page on which a worker does a task that the node created.
 func duePage(d care.Due) string {
 	page := map[string]string{
 		care.DueTask:      "tugas",

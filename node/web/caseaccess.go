@@ -42,8 +42,8 @@ func (v *visit) looksPage() error {
 // oneLook is how long somebody may take over one look at a case.
 const oneLook = 10 * time.Minute
 
-// mergeAccessLines makes one line of what somebody did of one kind in one go, with what it
-// was in the visitor's language.
+// mergeAccessLines merges consecutive lines of one user and one act, and translates the
+// names of the parts that the user accessed.
 func (v *visit) mergeAccessLines(lines []casework.Line) (out []casework.Line) {
 	var whats []string // of the last line
 	for _, l := range lines {

@@ -39,7 +39,7 @@ func (v *visit) casePath(parts ...string) string {
 	return "/kasus/" + strings.Join(append([]string{string(v.caseID())}, parts...), "/")
 }
 
-// file is a case as its pages show it: with the names of who wrote what.
+// caseFile is a case as its pages show it, with the names of its authors.
 type caseFile struct {
 	caseload.Overview
 	who map[casework.UserID]string
@@ -60,8 +60,8 @@ func (v *visit) file() (caseFile, error) {
 	return f, nil
 }
 
-// nameCase has the page say whose file it is: who has forty open must not write
-// into the wrong one. Of somebody who was handed over only initials are known.
+// nameCase makes the page say whose file it is. A caseworker with forty tabs open must
+// not write into the wrong file. Of somebody who was handed over only initials are known.
 func (v *visit) nameCase(c casework.Case, p casework.Person, initials string) {
 	parts := []string{cmp.Or(initials, p.Name()), c.Number}
 	if b, known := p.Born(); known && initials == "" {
@@ -71,7 +71,7 @@ func (v *visit) nameCase(c casework.Case, p casework.Person, initials string) {
 }
 
 // nameCaseOfPage has a page under a case say whose it is, if its handler did not have to
-// read the file. Who breaks the glass may not know yet.
+// read the file. The page for emergency access must not reveal the name yet.
 func (v *visit) nameCaseOfPage(p ui.PageProps) {
 	if v.whose == "" && p.Number == "" && strings.Contains(v.route, " /kasus/{id}/") && !strings.HasSuffix(v.route, "/darurat") {
 		v.aboutCase(v.caseID())
@@ -91,7 +91,7 @@ func (v *visit) aboutCase(id casework.CaseID) {
 	v.nameCase(o.Case, o.Person, o.Initials)
 }
 
-// by names who wrote something: somebody here, or the balai it came from.
+// author names who wrote something: somebody here, or the balai it came from.
 func (v *visit) author(f caseFile, by casework.UserID, balai casework.BalaiCode) string {
 	if balai != "" && balai != v.cfg.Balai {
 		return v.t("casefile.balai", "balai", string(balai))
@@ -110,7 +110,7 @@ var caseParts = []struct {
 	{"who", []string{"tim", "akses", "privasi", "arsip"}},
 }
 
-// partLinks are those of paths that there are, and that f's reader may open.
+// partLinks are those of paths that f's reader may open.
 func (v *visit) partLinks(f caseFile, paths []string) (out []ui.NavItem) {
 	for _, part := range paths {
 		if part == "arsip" && !v.may(casework.SignReport) {
@@ -230,7 +230,7 @@ var claimKinds = []casework.ClaimKind{
 	casework.ClaimLanguage, casework.ClaimMarks, casework.ClaimFound,
 }
 
-// claimValue is what a claim says, for the eye.
+// claimValue is a claim as people read it.
 func (v *visit) claimValue(c casework.Claim) string {
 	switch {
 	case c.Value == "" || c.Value == casework.NotYet:

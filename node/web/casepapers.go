@@ -53,10 +53,10 @@ func (v *visit) addDocument() error {
 	return v.done(nil, v.casePath("dokumen"), v.t("casefile.document.added"))
 }
 
-// documentPolicy is the policy of a document that opens by itself, whoever sent it: nothing in
-// it runs, and nothing of another address is loaded. A recording asks for itself
-// again, as the reader; the viewer of PDF is a part of the browser that shows nothing
-// in a sandbox.
+// documentPolicy is the policy of a document that opens by itself, whoever sent it:
+// nothing in it runs, and nothing of another address is loaded. A player requests its
+// recording again with the reader's session, so the sandbox keeps the origin. The
+// browser's PDF viewer shows nothing in a sandbox, so a PDF gets none.
 const (
 	documentPolicy = "default-src 'none'; img-src 'self'; media-src 'self'; object-src 'self'; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
 	sandboxed      = "; sandbox allow-same-origin"
@@ -93,7 +93,7 @@ func (v *visit) openDocument() error {
 	return nil
 }
 
-// forwardSeeker lets a stream of known size be asked for from any place on, once.
+// forwardSeeker lets http.ServeContent seek in a stream of known size, but only forwards.
 type forwardSeeker struct {
 	r        io.Reader
 	size     int64

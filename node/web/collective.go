@@ -36,8 +36,8 @@ const (
 	whyField    = "alasan."
 )
 
-// askedForGround are the people of whom the page asks that: those who were ticked and
-// have no consent, and those of whom it was said before.
+// askedForGround returns the ticked people for whom the page asks for a legal basis:
+// those without a consent, and those for whom the form already has a basis.
 func askedForGround(f *ui.Form, people []ui.Option) (out []ui.Option) {
 	for _, p := range people {
 		if f.Has("cases", p.Value) && (f.Fault(groundField+p.Value) != "" || f.Fault(whyField+p.Value) != "" || f.Value(groundField+p.Value) != "") {
@@ -56,7 +56,7 @@ func groundOptions(ctx context.Context) []ui.Option {
 	}
 }
 
-// setGrounds reads what was said of one person or another.
+// setGrounds reads the legal basis that the form gives for each person.
 func setGrounds(f *ui.Form, o *referral.NewOffer) {
 	for _, id := range o.Cases {
 		basis := casework.Basis(f.Value(groundField + string(id)))

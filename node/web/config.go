@@ -99,8 +99,8 @@ type Sessions interface {
 	// ClaimFirst makes the first account for whoever has the code from the
 	// console. The error is Invalid, Forbidden or TooMany.
 	ClaimFirst(ctx context.Context, code, login, password string) error
-	// BehindLink returns what an account link is for. The error is Forbidden if it
-	// does not hold, or TooMany.
+	// BehindLink returns what an account link is for. The error is Forbidden if it is not
+	// valid, or TooMany.
 	BehindLink(ctx context.Context, code, source string) (access.LinkedAccount, error)
 	// ClaimLink sets up the account of a link and signs its owner in. The link goes
 	// on if the error is Invalid.

@@ -13,9 +13,9 @@ import (
 	"serasi/node/web/words"
 )
 
-// What changes on a page of the network while somebody looks at it. Figures are
-// exchanged where they stand; anything else is told, for nothing is painted anew
-// under who reads it. Without script the page of a moment is complete.
+// What changes on a page of the network while somebody looks at it. The script replaces
+// figures in place and only announces other changes, so that the page does not move while
+// somebody reads it. Without script the page is a complete snapshot.
 
 // refreshEvery is how often an open page is told what has changed.
 const refreshEvery = 5 * time.Second
@@ -60,7 +60,7 @@ func (v *visit) lastHeard(b health.Contact) string {
 }
 
 // stateOf names what a page of the network is about: its causes and its balai.
-// If that changes, the page is another.
+// If that changes, replacing figures is not enough.
 func stateOf(c health.Checkup) string {
 	var parts []string
 	for _, a := range c.Ailments {
@@ -74,7 +74,7 @@ func stateOf(c health.Checkup) string {
 }
 
 // tellState writes what has changed since the figures that were told, and returns
-// those that are told now. Who may not see the network is told nothing.
+// those that are told now. Whoever may not see the network is told nothing.
 func (v *visit) tellState(told map[string]figure) (map[string]figure, error) {
 	c, err := v.checkup()
 	if err != nil {

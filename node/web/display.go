@@ -19,7 +19,7 @@ func (s *Site) displayRoutes() {
 const sharedDisplayCookie = "tampilan"
 
 // displayCookie holds how somebody wants the pages of this balai before they sign
-// in: id.auto.100.auto.system.off. Then what the account says counts, if it does.
+// in: id.auto.100.auto.system.off. After sign-in the account's choice wins, if it has one.
 func (s *Site) displayCookie() string { return sharedDisplayCookie + "-" + string(s.cfg.Balai) }
 
 // displayOf reads the cookie. What it does not say is as usual, and the language as
@@ -40,7 +40,7 @@ func withLanguage(d casework.Display, r *http.Request) casework.Display {
 	return d
 }
 
-// useDisplay shows the pages as the account says, if it says.
+// useDisplay applies the account's display settings, if it has any.
 func (v *visit) useDisplay(d casework.Display) {
 	if d != (casework.Display{}) {
 		v.display = withLanguage(d, v.r)

@@ -1,56 +1,30 @@
-// Package web is the caseworker's desk in the browser: pages made on the
-// server, which work without script. It knows no store and no rule: each page
-// asks a use case, which decides and records, and shows what it answers.
+// Package web serves the pages. The server renders them, and they work without
+// script. The package knows no store and no rule: a page calls a use case, which
+// decides and writes the audit line, and shows the answer.
 //
-// To add a page of a domain, say "care":
+// To add a page, with partners.go as the model:
 //
-//  1. care.go: a small interface for the use cases it needs, with casework types,
-//     as a field of Config; and its routes, named in one line of routes.go:
+//  1. Add its routes to the routes function of its file; routes.go calls these.
+//  2. Write the handlers as methods of visit. A returned error becomes an error
+//     page. A step-up needs no code: the site asks for the password and repeats
+//     the request.
+//  3. Write the body in a templ file from the components of package ui.
+//     visit.show adds the frame, the h1, the summary of faults and the flash.
+//  4. Put every text into words/catalogue, in both languages; a test checks this.
+//  5. Run go generate ./node/web/... and commit what it writes. Add a row to
+//     node/e2e/pages_test.go, and one for TestProgramsCanWhatPagesCan.
 //
-//     func (s *Site) careRoutes() {
-//     s.page("GET /kasus/{id}/rencana", (*visit).planPage)
-//     s.page("POST /kasus/{id}/rencana", (*visit).savePlan)
-//     s.menu(60, "/tugas", "care.nav", s.who(casework.ReadCase))
-//     }
+// A handler that stores a form looks like this:
 //
-//  2. The handlers. An error that is returned becomes a page of its own kind,
-//     with the number of the event. Input that must be mended goes back to its
-//     form, and what is done is told on the page it leads to:
+//	f := v.form("mitra", "") // what was sent, else the draft
+//	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Partner](f))
+//	if err != nil {
+//		return v.showFaults(f, err, showForm) // status 422, faults at their fields
+//	}
+//	return v.done(f, "/mitra/"+string(p.Code), v.t("partner.saved"))
 //
-//     func (v *visit) planPage() error {
-//     f := v.form("plan", v.caseID())              // typed, or the draft, or empty
-//     plan, err := v.cfg.Care.Plan(v.ctx, v.by, v.caseID())
-//     if err != nil {
-//     return err
-//     }
-//     f.Set("goal", plan.Goal)                     // what is known already
-//     return v.show(ui.PageProps{Title: v.t("care.plan")}, planBody(f, plan))
-//     }
-//
-//     func (v *visit) savePlan() error {
-//     f := v.form("plan", v.caseID())
-//     err := v.cfg.Care.SavePlan(v.ctx, v.by, v.caseID(), v.version(), planOf(f))
-//     if v.mend(f, err) {                          // Invalid: faults stand at the fields
-//     return v.planAgain(f)                    // shows the form again, status 422
-//     }
-//     if err != nil {
-//     return err
-//     }
-//     return v.done(f, "/kasus/"+string(v.caseID()), v.t("care.plan.saved"))
-//     }
-//
-//     A use case that asks to prove again who one is (step-up) needs nothing here:
-//     the page asks, and then does what was meant.
-//
-//  3. care.templ: the body, made of the components of package ui; the frame, the
-//     h1, the summary of errors and the flash come from show. A form is
-//     @ui.PostForm(f) { ... }; f.Action is the page's own path unless set.
-//
-//  4. Words: words/catalogue/care.id.json and care.en.json, ids "care.…", used by
-//     v.t in Go and words.T(ctx, …) in templ. No text in templ files: a test looks.
-//
-//  5. go generate ./node/web/... and commit what it writes; a row for the page in
-//     node/e2e/pages.go.
+// ui.Read and ui.Fill match form fields to JSON names, so a new text, day or check
+// box of a partner needs no Go code here, only a line in partners.templ.
 package web
 
 //go:generate go tool templ generate

@@ -58,7 +58,7 @@ func (v *visit) setDuty() error {
 // workerPage lets whoever is on duty give a worker to a case that they need not see.
 func (v *visit) workerPage() error {
 	f := v.plain()
-	f.Set("worker", string(v.by.User)) // at night that is who is there; see the choices
+	f.Set("worker", string(v.by.User)) // at night the visitor is usually the only worker there
 	return v.showWorker(f)
 }
 
@@ -110,7 +110,7 @@ func (v *visit) classesPage() error {
 		Cursor: v.query("dari"),
 		Limit:  mostErrands,
 	})
-	if errors.Is(err, casework.Invalid) { // an address that was cut
+	if errors.Is(err, casework.Invalid) { // a truncated address
 		return v.to("/rahasia")
 	}
 	if err != nil {

@@ -263,7 +263,7 @@ func rowFaults(ctx context.Context, r exchange.ImportRow) (out []string) {
 }
 
 func (v *visit) archivePage() error {
-	if !v.may(casework.ReadCase) && v.may(casework.KeepPrivacy) { // who gave a copy to its person, and came back
+	if !v.may(casework.ReadCase) && v.may(casework.KeepPrivacy) { // a privacy officer who returns after giving the person a copy
 		return v.to(v.casePath("privasi"))
 	}
 	o, err := v.cfg.Cases.Get(v.ctx, v.by, v.caseID())
@@ -283,7 +283,7 @@ func (v *visit) archive() error {
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": a.Name}))
 	if err := a.Write(v.w); err != nil {
 		v.cfg.Log.Error("an archive broke off", "request", v.id, "err", err)
-		panic(http.ErrAbortHandler) // nobody takes a part for the whole
+		panic(http.ErrAbortHandler) // so that the browser does not keep a partial archive as complete
 	}
 	return nil
 }

@@ -53,8 +53,8 @@ func (v *visit) intakeForm() (forms.Form, error) {
 	return def, nil
 }
 
-// intake looks for doubles before it opens anything: who may be registered
-// already is shown, and the reader decides.
+// intake looks for doubles before it opens anything: it shows the people who may be
+// registered already, and the reader decides.
 func (v *visit) intake() error {
 	form := v.form(intakeDraft, "")
 	if reshaped, err := v.reshape(form); reshaped {
@@ -114,7 +114,7 @@ func (v *visit) intake() error {
 	return v.registered(form, list)
 }
 
-// describesNobody reports whether nothing at all is said of who comes.
+// describesNobody reports whether the form says nothing at all about the person.
 func describesNobody(r caseload.Registration) bool {
 	return r.Again == "" && r.Mother == "" && len(r.People) == 1 && len(r.People[0].Claims) == 0 && !r.People[0].Unborn
 }
@@ -169,7 +169,7 @@ func (v *visit) registration(form *ui.Form, def forms.Form) (caseload.Registrati
 	return r, err
 }
 
-// firstPerson is who the form is mainly about.
+// firstPerson reads the person whom the form is mainly about.
 func (v *visit) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
 	p := caseload.Newcomer{Unborn: form.Value("unborn") != ""}
 	standing, source := casework.Standing(form.Value("standing")), form.Trim("standing_source")

@@ -266,7 +266,7 @@ func (v *visit) download(media, name string, content []byte) error {
 	h.Set("Content-Security-Policy", "sandbox; default-src 'none'")
 	h.Set("Content-Length", strconv.Itoa(len(content)))
 	v.w.WriteHeader(http.StatusOK)
-	_, _ = v.w.Write(content) // a reader that has gone
+	_, _ = v.w.Write(content) // fails only if the reader has gone
 	return nil
 }
 

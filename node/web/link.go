@@ -143,7 +143,7 @@ func (v *visit) showGiven(u casework.User) error {
 }
 
 // origin is how the visitor's browser reaches this node, which may stand behind
-// another door that speaks HTTPS for it.
+// a proxy that handles HTTPS.
 func (v *visit) origin() string {
 	if u, err := url.Parse(v.r.Header.Get("Origin")); err == nil && u.Host == v.r.Host && u.Scheme != "" {
 		return u.Scheme + "://" + u.Host

@@ -9,9 +9,9 @@ import (
 	"serasi/node/casework"
 )
 
-// routeActions says what some pages ask of whoever opens them: one of these. What leads to
-// them is not drawn for those who may do none of it to any case; see ui.WithLeads. Pages
-// that are left out are for all who see a link to them.
+// routeActions lists the actions of which a visitor needs one to open a page. Visitors
+// who may do none of them to any case see no link to it; see ui.WithLeads. Pages that are
+// left out are for all who see a link to them.
 var routeActions = map[string][]casework.Action{
 	"GET /kasus":                      {casework.Find},
 	"GET /kasus/baru":                 {casework.Register},

@@ -65,7 +65,7 @@ func (v *visit) regions() map[casework.BalaiCode]string {
 		regions[s.Code] = s.Region
 	}
 	all, err := v.cfg.Directory.All(v.ctx, v.by)
-	if err != nil { // the map is less then, and the table is whole
+	if err != nil { // the map may then lack pins, but the table is complete
 		v.cfg.Log.Warn("the map has no directory", "request", v.id, "err", err)
 	}
 	for _, c := range all {

@@ -79,7 +79,7 @@ func (s *Site) setSecurityHeaders(h http.Header) {
 	switch {
 	case s.cfg.Secure && s.cfg.HSTS:
 		h.Set("Strict-Transport-Security", "max-age=31536000")
-	case s.cfg.Secure: // it holds for all ports of this host name, and there is no way past it: what was remembered is forgotten
+	case s.cfg.Secure: // HSTS binds all ports of a host and users cannot bypass it, so make browsers forget it
 		h.Set("Strict-Transport-Security", "max-age=0")
 	}
 }

@@ -15,15 +15,15 @@ func (s *Site) newsRoutes() {
 	s.add("GET "+streamPath, (*visit).stream, routeKind{span: streamTime})
 }
 
-// A stream beats so that dead ones are noticed, and ends at times, so that a
-// session that is over is noticed too; the browser comes back by itself.
+// A stream sends heartbeats to detect dead connections, and ends after a while so that
+// the node checks the session again. The browser reconnects by itself.
 const (
 	beat       = 20 * time.Second
 	streamTime = 30 * time.Minute
 )
 
-// stream tells an open page how many handoffs wait, and one about the network how
-// that is.
+// stream tells an open page how many handoffs wait, and tells a console page the state of
+// the network.
 func (v *visit) stream() error {
 	after, err := strconv.ParseUint(v.r.Header.Get("Last-Event-ID"), 10, 64)
 	if err != nil {
@@ -55,7 +55,7 @@ func (v *visit) stream() error {
 			}
 		}
 		if err := out.Flush(); err != nil {
-			return nil // a reader that has gone
+			return nil // fails only if the reader has gone
 		}
 		wait, cancel := context.WithTimeout(ctx, pace)
 		news, err := v.cfg.News.Watch(wait, v.by, after)

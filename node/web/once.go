@@ -106,8 +106,8 @@ func (v *visit) once(p func(*visit) error) error {
 			return true
 		})
 	}()
-	// Whoever hangs up must not turn a write half done into one nobody knows: a
-	// browser does so when its owner presses again.
+	// A closed connection must not cancel a write halfway and leave its outcome unknown. A
+	// browser closes the connection when its user presses the button again.
 	ctx, cancel := context.WithCancel(context.WithoutCancel(v.ctx))
 	defer cancel()
 	if until, bounded := v.ctx.Deadline(); bounded {
@@ -116,7 +116,7 @@ func (v *visit) once(p func(*visit) error) error {
 	}
 	defer func(ctx context.Context, r *http.Request) { v.ctx, v.r = ctx, r }(v.ctx, v.r) // an error page comes after
 	v.ctx, v.r = ctx, v.r.WithContext(ctx)
-	if !v.signedIn() { // the book is for those who are somebody
+	if !v.signedIn() { // the book records signed-in users only
 		_, err := v.runAndObserve(mine, p)
 		return err
 	}

@@ -42,7 +42,7 @@ type privacyLists struct {
 	incidents []access.Breach
 }
 
-// privacyRows is how much of each list the desk shows: what is open stands first.
+// privacyRows is how much of each list the page shows: what is open stands first.
 const privacyRows = perPage
 
 func (v *visit) privacyPage() error {

@@ -1264,7 +1264,7 @@ func requestBody(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component 
 	})
 }
 
-// holdPart is who still needs the case, so that it is not erased.
+// holdPart shows who still needs the case, so that it is not erased.
 //
 //go:noinline
 func holdPart(v *visit, f *ui.Form, h access.Hold) templ.Component {

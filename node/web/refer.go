@@ -54,7 +54,7 @@ func (v *visit) referPage() error {
 // asked before.
 const adviceLine = "%s sudah ditanya dan menyarankan %s. %s"
 
-// fillRefused begins the letter with the one that came to nothing, and with the advice
+// fillRefused begins the letter with the one that was refused, and with the advice
 // of the balai that was asked, if it gave one: where to, and why.
 func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 	h, err := v.cfg.Handoffs.Get(v.ctx, v.by, id)
@@ -205,8 +205,8 @@ func (v *visit) showReferReview(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("refer.review"), Form: f}, referReviewBody(v, f, o, seen, to, advice.Warnings))
 }
 
-// referReview records a consent if one was given here, and sends the letter; or, for
-// who may not, asks the head to.
+// referReview records a consent if one was given here, and sends the letter; if the
+// visitor may not, it asks the head to.
 func (v *visit) referReview() error {
 	kept := v.form(referDraft, v.caseID())
 	d, err := v.cfg.Cases.Draft(v.ctx, v.by, referDraft, v.caseID())
@@ -282,7 +282,7 @@ func (v *visit) consentHere(f *ui.Form, id casework.CaseID, to casework.BalaiCod
 }
 
 // recordConsent stores the consent that was ticked on the review, in place.
-// Asked again, because the page had to ask who is there, it adds none.
+// When a step-up repeats the request, it adds no second consent.
 func (v *visit) recordConsent(f *ui.Form, id casework.CaseID, to casework.BalaiCode) error {
 	if there, err := v.consented(id, to); err != nil || there {
 		return err
@@ -294,8 +294,8 @@ func (v *visit) recordConsent(f *ui.Form, id casework.CaseID, to casework.BalaiC
 	return err
 }
 
-// casesWithoutConsent are the cases of o that rest on a consent that nobody has recorded. Whoever
-// met the person is asked, and not the head, who never did.
+// casesWithoutConsent are the cases of o that rest on a consent that nobody has recorded.
+// The page asks whoever met the person, and not the head, who never did.
 func (v *visit) casesWithoutConsent(o referral.NewOffer) (out []casework.CaseID, err error) {
 	o = o.WithDefaults()
 	for _, id := range o.Cases {

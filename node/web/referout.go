@@ -103,8 +103,8 @@ func (v *visit) partnerOptions(all []partner.Partner) (out []ui.Option) {
 	return out
 }
 
-// referOutside records a consent if one was given here, and signs the letter; or, for who
-// may not, asks the head to.
+// referOutside records a consent if one was given here, and signs the letter; if the
+// visitor may not, it asks the head to.
 func (v *visit) referOutside() error {
 	f := v.form(outsideDraft, v.caseID())
 	err := casework.Faulty(ui.Read[referral.NewOutside](f).Check()...) // before a consent is kept for nobody

@@ -185,7 +185,7 @@ func (v *visit) send(f report.File) error {
 	h.Set("Content-Length", strconv.Itoa(len(f.Content)))
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
 	v.w.WriteHeader(http.StatusOK)
-	_, _ = v.w.Write(f.Content) // a reader that has gone
+	_, _ = v.w.Write(f.Content) // fails only if the reader has gone
 	return nil
 }
 

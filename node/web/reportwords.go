@@ -23,7 +23,7 @@ func unknownFigure(ctx context.Context, r report.Report, f report.Figure) string
 	return words.T(ctx, "report.nothing")
 }
 
-// whole reports whether a figure counts, so that behind its zero stands nothing.
+// whole reports whether a figure is a count, so that a zero has no list behind it.
 func whole(ctx context.Context, code string) bool {
 	u := indicator(ctx, code).Unit
 	return u != "%" && u != "jam"

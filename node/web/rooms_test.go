@@ -30,7 +30,7 @@ import (
 var (
 	wib = time.FixedZone("WIB", 7*3600)
 
-	// ani is who signs in, unless a test says otherwise.
+	// ani signs in, unless a test says otherwise.
 	ani        = actor(0xa1, "Ani", casework.Worker)
 	supervisor = actor(0xa2, "Ratna", casework.Supervisor)
 	head       = actor(0xa3, "Kepala", casework.Head)

@@ -1,6 +1,6 @@
 package web
 
-// routes names every domain of the desk, a line each.
+// routes adds the pages of every area, a line each.
 func (s *Site) routes() {
 	s.signInRoutes()
 	s.displayRoutes()

@@ -29,8 +29,8 @@ func (s *Site) signInRoutes() {
 // is tied to this host.
 func (s *Site) cookieName() string { return s.sharedCookie() + "-" + string(s.cfg.Balai) }
 
-// sharedCookie is the name that every balai gave its cookie once. Sessions under
-// it are read until they end.
+// sharedCookie is the cookie name that all balai shared in earlier versions. The pages
+// accept sessions under it until they end.
 func (s *Site) sharedCookie() string {
 	if s.cfg.Secure {
 		return "__Host-serasi"
@@ -65,7 +65,7 @@ func (v *visit) keepCookie(name, value string, span time.Duration) {
 }
 
 // browserCookie ends the name of the cookie by which a browser is known again after
-// its session: who guesses a password elsewhere does not keep its owner out.
+// its session: somebody who guesses the password elsewhere cannot lock its owner out.
 const browserCookie = "-kenal"
 
 // browser is the secret of the visitor's browser, a new one if it has none.
@@ -76,7 +76,7 @@ func (v *visit) browser() string {
 	return rand.Text() + rand.Text()
 }
 
-// findSession reads who the visitor is. A session that is over leaves nobody.
+// findSession reads who the visitor is. If the session is over, the actor is zero.
 func (v *visit) findSession() (by casework.Actor, s access.Session, err error) {
 	for _, name := range []string{v.cookieName(), v.sharedCookie()} {
 		c, missing := v.r.Cookie(name)

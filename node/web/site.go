@@ -20,7 +20,7 @@ import (
 //go:embed static
 var static embed.FS
 
-// Site serves the pages. It starts nothing that runs on.
+// Site serves the pages. It starts no background work.
 type Site struct {
 	cfg   Config
 	books words.Books
@@ -34,7 +34,7 @@ type Site struct {
 	end      sync.Once
 }
 
-// menu is a part of the desk in the navigation.
+// menu is a section of the site in the navigation.
 type menu struct {
 	order int
 	href  string
@@ -66,8 +66,8 @@ func New(cfg Config) (*Site, error) {
 	}
 	s.routes()
 	slices.SortStableFunc(s.menus, func(a, b menu) int { return cmp.Compare(a.order, b.order) })
-	// Pages say what was typed back to the reader beside secrets of the case:
-	// the jitter hides from their length what is in them.
+	// Pages echo typed text beside secrets of the case. The jitter keeps the compressed
+	// length from revealing those secrets.
 	pack, err := gzhttp.NewWrapper(
 		gzhttp.MinSize(512), gzhttp.RandomJitter(32, 0, false), gzhttp.ContentTypes([]string{"text/html"}),
 	)
@@ -120,8 +120,8 @@ func (s *Site) add(pattern string, p func(*visit) error, k routeKind) {
 	}))
 }
 
-// menu adds a part of the desk to the navigation, for those show says; nil is
-// for all.
+// menu adds a section of the site to the navigation, for the visitors whom show accepts, or
+// for all if show is nil.
 func (s *Site) menu(order int, href, wordID string, show func(*visit) bool) {
 	s.menus = append(s.menus, menu{order, href, wordID, show})
 }
@@ -151,7 +151,7 @@ func (s *Site) assets() error {
 		if packed, err := fs.ReadFile(files, name+".gz"); err == nil && acceptsGzip(r) {
 			h.Set("Content-Type", typeOf(name))
 			h.Set("Content-Encoding", "gzip")
-			_, _ = w.Write(packed) // a reader that has gone
+			_, _ = w.Write(packed) // fails only if the reader has gone
 			return
 		}
 		server.ServeHTTP(w, r)

@@ -13,9 +13,9 @@ import (
 	"serasi/node/web/ui"
 )
 
-// What waits for a step-up is kept as a draft of its own under pendingDraft and its number.
-// The page that asks for the password has that number, names the act, and does that
-// one, whatever other pages asked for since.
+// An act that waits for a step-up is kept as a draft, named pendingDraft plus a number.
+// The page that asks for the password carries that number, so it names and does that act
+// even if other pages have asked for a step-up since.
 const (
 	pendingDraft = "_maksud"
 	fieldPending = "untuk"
@@ -62,7 +62,7 @@ func (v *visit) pendingActName() string {
 	return v.t(id) + ": " + about
 }
 
-// askStepUp keeps what was meant on the node and leads to the page that asks for
+// askStepUp stores the request as a draft and leads to the page that asks for
 // the password once more.
 func (v *visit) askStepUp() error {
 	fields := url.Values{}
@@ -108,7 +108,7 @@ func (v *visit) showStepUp(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("door.again"), Form: f}, againBody(f, fields.Get(fieldNamed), way[2]))
 }
 
-// again proves who it is, and then does what this page was for.
+// again checks the password and then does the act that was waiting for it.
 func (v *visit) again() error {
 	f := v.plain()
 	way, fields, err := v.pendingAct(f.Value(fieldPending))

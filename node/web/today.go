@@ -19,12 +19,12 @@ func (s *Site) todayRoutes() {
 // mostErrands is how many errands the page of the day shows at once.
 const mostErrands = 25
 
-// todayPage shows what waits, the most urgent first. If it cannot be read now, the page
-// says so: that nothing waits must be true.
+// todayPage shows what waits, the most urgent first. If the list cannot be read, the page
+// says so, because an empty list must mean that nothing waits.
 func (v *visit) todayPage() error {
 	page, err := v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Cursor: v.query("dari"), Limit: mostErrands})
 	switch {
-	case errors.Is(err, casework.Invalid): // an address that was cut
+	case errors.Is(err, casework.Invalid): // a truncated address
 		return v.to("/")
 	case err != nil:
 		v.cfg.Log.Error("what waits cannot be shown", "request", v.id, "err", err)

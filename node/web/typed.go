@@ -28,8 +28,8 @@ func (v *visit) formKey(draft string) string {
 	return string(v.display.Lang) + " " + idIn.ReplaceAllString(draft, "")
 }
 
-// rememberTextLabels notes what a form calls its fields for text, for the day when it comes
-// back without its page.
+// rememberTextLabels notes what a form calls its fields for text, so that an error page
+// can label what was typed.
 func (v *visit) rememberTextLabels(f *ui.Form) {
 	if f != nil && len(f.Texts()) > 0 {
 		v.texts.Store(v.formKey(f.Draft), f.Texts())
@@ -77,7 +77,7 @@ func (v *visit) keepRefused(why error) string {
 		return ""
 	}
 	if errors.Is(why, casework.Conflict) {
-		sent.Del("_versi") // who has seen both texts decides on top of them
+		sent.Del("_versi") // the writer has seen both texts and may now overwrite the newer one
 	}
 	if err := v.keepDraft(sent, v.back()); err != nil {
 		return ""

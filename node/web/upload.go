@@ -11,8 +11,8 @@ import (
 	"serasi/node/casework"
 )
 
-// sentFile is the file of a form as it comes in. Nothing of it is kept on the way:
-// in memory it would be a burden, and on the disk it would lie in plain text.
+// sentFile is the file of a form as it comes in. The node streams it: a buffer would cost
+// memory, and a temporary file would be unencrypted.
 type sentFile struct {
 	name string
 	io.Reader
@@ -84,7 +84,7 @@ func (v *visit) parseParts() error {
 	}
 }
 
-// limitedUpload tells a file that is too large in words for a person.
+// limitedUpload turns a file that is too large into a fault of its field.
 type limitedUpload struct {
 	io.Reader
 	n int

@@ -29,7 +29,7 @@ type visit struct {
 	ctx     context.Context // with the words of the visitor's language
 	by      casework.Actor
 	session access.Session
-	cookie  string // of a session that holds
+	cookie  string // of a valid session
 	shared  bool   // it came under the name that all balai had once
 	display casework.Display
 	id      string // number of the event
@@ -113,7 +113,7 @@ var (
 	errLocked = casework.Unknown.Because("the session is locked; prove who you are")
 )
 
-// signedIn reports whether the visitor is somebody.
+// signedIn reports whether the visitor is signed in.
 func (v *visit) signedIn() bool { return v.by.User != "" }
 
 // may reports whether the visitor may ever do act.
@@ -146,8 +146,8 @@ func (v *visit) version() uint64 {
 	return n
 }
 
-// formVersion is the version that a form is made from. A draft keeps that of its day: what
-// was written since is shown before it is undone.
+// formVersion is the version that a form is made from. A draft keeps the version that it
+// began with, so that its writer sees later changes before overwriting them.
 func (v *visit) formVersion(f *ui.Form, now uint64) string {
 	if f.Found && f.Value("_versi") != "" {
 		return f.Value("_versi")
@@ -187,8 +187,8 @@ func (v *visit) plain() *ui.Form {
 	return f
 }
 
-// faults are the fields that err names. What may stand in one of several choices is
-// on the page: the codes that programs use for it say nothing to people.
+// faults are the fields that err names. For a choice it does not list the allowed codes:
+// they mean nothing to people, and the page shows the options.
 func (v *visit) faults(err error) []casework.Fault {
 	said := casework.SayFaults(v.display.Lang, err)
 	for i, f := range casework.Faults(err) {
@@ -257,11 +257,11 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	v.w.WriteHeader(status)
-	_, _ = v.w.Write(whole) // a reader that has gone
+	_, _ = v.w.Write(whole) // fails only if the reader has gone
 	return nil
 }
 
-// inboxPath is the part of the desk that shows how much waits.
+// inboxPath is the section of the site that shows how much waits.
 const inboxPath = "/rujukan"
 
 // nav is the navigation as the visitor sees it.
@@ -288,7 +288,7 @@ func (v *visit) nav() (items []ui.NavItem) {
 	return items
 }
 
-// to leads on after a form was sent.
+// to redirects after a form was sent.
 func (v *visit) to(path string) error {
 	v.drainUpload()
 	v.led = path
@@ -319,7 +319,7 @@ func (v *visit) tell(told string) {
 	}
 }
 
-// source is where the visitor comes from, for the throttle of the door.
+// source is where the visitor comes from, for throttling sign-ins.
 func (v *visit) source() string {
 	host, _, err := net.SplitHostPort(v.r.RemoteAddr)
 	if err != nil {

@@ -80,7 +80,8 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 	return w
 }
 
-// newStrictWorld is a world in which the permission table decides, with who signed in.
+// newStrictWorld is a world in which the permission table decides, and the given actor is
+// signed in.
 func newStrictWorld(t *testing.T, who casework.Actor, change ...func(*web.Config)) *world {
 	t.Helper()
 	w := newWorld(t, append(change, func(c *web.Config) { c.Allowed = access.Gate{}.Ever })...)

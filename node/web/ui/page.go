@@ -19,7 +19,7 @@ type PageProps struct {
 	Head   string // the h1, if it is another one: here a name may stand
 	Whose  string // the person whose file the page belongs to
 	Balai  string // name of the balai
-	User   string // name of who is signed in, or ""
+	User   string // name of the signed-in user, or ""
 	Unread int    // handoffs that wait for an answer
 	Nav    []NavItem
 	Form   *Form // whose errors stand above the page
@@ -36,7 +36,7 @@ type PageProps struct {
 	Print  bool   // a paper: shown without the frame when printed
 }
 
-// A NavItem leads to a part of the desk.
+// A NavItem leads to a section of the site.
 type NavItem struct {
 	Href    string
 	Label   string
@@ -107,7 +107,7 @@ func lookHref(here string) templ.SafeURL {
 
 type leadsKey struct{}
 
-// WithLeads has links ask whether their reader may follow them. A link that leads to a
+// WithLeads makes links check whether their reader may follow them. A link that leads to a
 // refusal is not drawn; where it is the name of something, the name stays.
 func WithLeads(ctx context.Context, leads func(href string) bool) context.Context {
 	return context.WithValue(ctx, leadsKey{}, leads)

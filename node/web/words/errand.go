@@ -50,7 +50,7 @@ func Reason(ctx context.Context, code string) string {
 	return Lang(ctx).Words(code)
 }
 
-// Dotted joins what there is.
+// Dotted joins the parts that are not empty.
 func Dotted(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " · ")
 }

@@ -98,7 +98,7 @@ func Pick(chosen string, r *http.Request) casework.Language {
 
 type bookKey struct{}
 
-// With returns a context in which T and its like speak from b.
+// With returns a context in which T, N and the other functions use b.
 func With(ctx context.Context, b *Book) context.Context { return context.WithValue(ctx, bookKey{}, b) }
 
 // Of returns the book of a context. Without one it is Indonesian in UTC.
