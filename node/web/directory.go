@@ -69,7 +69,7 @@ func (v *visit) profilePage() error {
 	}
 	f := v.form("direktori", "")
 	fillProfile(f, p)
-	return v.showProfile(f, max(len(p.Places), rowsOf(f, "places"))+emptyRows)
+	return v.showProfile(f, max(len(p.Places), rowsOf(f, "places", "name"))+emptyRows)
 }
 
 func fillProfile(f *ui.Form, p directory.Profile) {
@@ -95,9 +95,9 @@ func fillProfile(f *ui.Form, p directory.Profile) {
 	}
 }
 
-// rowsOf is how many rows of a kind stand in a form.
-func rowsOf(f *ui.Form, kind string) (n int) {
-	for f.Values.Has(kind + "." + strconv.Itoa(n) + ".name") {
+// rowsOf counts the rows of a list in a form, by a column that every row has.
+func rowsOf(f *ui.Form, list, column string) (n int) {
+	for f.Values.Has(rowPrefix(list, n) + column) {
 		n++
 	}
 	return n
@@ -123,7 +123,7 @@ func (v *visit) saveProfile() error {
 	bad := func(field string) {
 		f.Faults = append(f.Faults, casework.Fault{Field: field, Words: v.t("directory.number")})
 	}
-	rows := rowsOf(f, "places")
+	rows := rowsOf(f, "places", "name")
 	for i := range rows {
 		at := "places." + strconv.Itoa(i) + "."
 		if f.Trim(at+"name") == "" {

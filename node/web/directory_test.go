@@ -1,10 +1,17 @@
 package web_test
 
 import (
+	"html"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
 	"testing"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/partner"
+	"serasi/node/report"
 )
 
 // Places that somebody typed are as old as their count. Once beds are registered, nobody
@@ -49,4 +56,43 @@ func TestAnAdminITAddsAPartner(t *testing.T) {
 	w.see(w.post("/mitra/baru", "name", "RSUD Contoh", "kind", "rumah sakit"), "Mitra tersimpan", `value="RSUD Contoh"`)
 	w.see(w.post("/mitra/M00001", "_versi", "1", "name", "RSUD Baru", "kind", "rumah sakit"), `value="RSUD Baru"`)
 	w.see(w.get("/mitra"), `href="/mitra/M00001"`)
+}
+
+// saveUnchanged sends the text fields of a page back as it shows them, and the given choices.
+func (w *world) saveUnchanged(path string, pairs ...string) {
+	for _, input := range regexp.MustCompile(`<input [^>]*>`).FindAllString(between(w.get(path).body, "<main", "</main>"), -1) {
+		field := regexp.MustCompile(` name="([^"]*)".* value="([^"]*)"`).FindStringSubmatch(input)
+		if field != nil && !strings.Contains(input, "checkbox") {
+			pairs = append(pairs, field[1], html.UnescapeString(field[2]))
+		}
+	}
+	w.post(path, pairs...)
+}
+
+func TestSavingAPageKeepsEveryRowOfItsList(t *testing.T) {
+	w := newWorld(t)
+	w.signIn()
+	p, in := partner.Partner{Name: "RSUD", Kind: "rumah sakit"}, report.NewStaff{Name: "Ani", Profession: "pekerja sosial"}
+	choices := []string{"profession", in.Profession}
+	for i := range casework.MaxCodes {
+		n := strconv.Itoa(i)
+		p.Agreements = append(p.Agreements, partner.Memo{Number: n, From: "2025-01-01", Until: "2027-01-01"})
+		in.Certificates = append(in.Certificates, report.Certificate{Kind: "kompetensi", Name: n})
+		choices = append(choices, "certificates."+n+".kind", "kompetensi")
+	}
+	p, err := w.partners.Add(t.Context(), head, p)
+	w.ok(err)
+	w.saveUnchanged("/mitra/"+string(p.Code), "kind", p.Kind)
+	saved, _, err := w.partners.Partner(t.Context(), head, p.Code)
+	if w.ok(err); saved.Version != 2 || !slices.Equal(saved.Agreements, p.Agreements) {
+		t.Errorf("version %d has the agreements %v", saved.Version, saved.Agreements)
+	}
+
+	s, err := w.reports.AddStaff(t.Context(), head, in)
+	w.ok(err)
+	w.saveUnchanged("/pegawai/"+s.ID, choices...)
+	s, err = w.reports.OneOfStaff(t.Context(), head, s.ID)
+	if w.ok(err); s.Version != 2 || !slices.Equal(s.Certificates, in.Certificates) {
+		t.Errorf("version %d has the certificates %v", s.Version, s.Certificates)
+	}
 }

@@ -398,7 +398,7 @@ func oneOfStaffBody(v *visit, f *ui.Form, colleagues []casework.Colleague) templ
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			for i := range rowsOf(f, "certificates") + emptyRows {
+			for i := range rowsOf(f, "certificates", "name") + emptyRows {
 				at := "certificates." + strconv.Itoa(i) + "."
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 20, "<fieldset><legend>")
 				if templ_7745c5c3_Err != nil {

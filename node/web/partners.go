@@ -51,8 +51,9 @@ func (v *visit) partnerForm(f *ui.Form, warnings []string) error {
 
 func (v *visit) newPartnerPage() error { return v.partnerForm(v.form("mitra", ""), nil) }
 
-// memos are how many agreements the form has room for.
-const memos = 3
+// agreementRows is how many agreements the form shows: all that it holds, because saving
+// replaces the whole list, and a blank row.
+func agreementRows(f *ui.Form) int { return max(rowsOf(f, "agreements", "number")+1, emptyRows) }
 
 func (v *visit) addPartner() error {
 	f := v.form("mitra", "")

@@ -529,7 +529,7 @@ func partnerBody(v *visit, f *ui.Form, warnings []string) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			for i := range memos {
+			for i := range agreementRows(f) {
 				at := "agreements." + strconv.Itoa(i) + "."
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 28, "<fieldset><legend>")
 				if templ_7745c5c3_Err != nil {
