@@ -274,23 +274,6 @@ func (v *visit) seenToByOptions(staff []casework.Colleague) []ui.Option {
 	return out
 }
 
-// states of the outbox, in the order of the filter.
-var queueStates = []string{"pending", "undecided", "rejected", "committed"}
-
-func (v *visit) queueOptions() []ui.Option {
-	return withBlank(v.t("handoff.all"), v.options("queue.state", queueStates...))
-}
-
-func queueKind(q referral.Queued) string {
-	switch q.State {
-	case "committed":
-		return ui.Good
-	case "rejected":
-		return ui.Bad
-	}
-	return ui.Wait
-}
-
 // offerState says how far the offer of a case has come.
 func (v *visit) offerState(c casework.Case) string {
 	h, err := v.cfg.Handoffs.Get(v.ctx, v.by, c.Handoff)

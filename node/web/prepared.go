@@ -133,35 +133,3 @@ func preparedKind(p referral.Prepared) string {
 	}
 	return ui.Wait
 }
-
-// queuePage shows what is on its way to the ledger, and why it waits.
-func (v *visit) queuePage() error {
-	state := v.query("keadaan")
-	page, err := v.cfg.Handoffs.Outbox(v.ctx, v.by, state, v.query("dari"), perPage)
-	if err != nil {
-		return err
-	}
-	f := v.filterForm("keadaan")
-	return v.show(ui.PageProps{Title: v.t("queue.title")}, queueBody(v, f, page))
-}
-
-// queueNow tries at once what waits.
-func (v *visit) queueNow() error {
-	if err := v.cfg.Handoffs.TryNow(v.ctx, v.by); err != nil {
-		return err
-	}
-	return v.done(nil, "/antrean", v.t("queue.tried"))
-}
-
-// queueDecide says what becomes of a command that waited in a backup.
-func (v *visit) queueDecide() error {
-	f := v.plain()
-	send := f.Value("buat") == "kirim"
-	if err := v.cfg.Handoffs.Decide(v.ctx, v.by, f.Value("baris"), send); err != nil {
-		return err
-	}
-	if send {
-		return v.done(nil, "/antrean", v.t("queue.sent"))
-	}
-	return v.done(nil, "/antrean", v.t("queue.dropped"))
-}

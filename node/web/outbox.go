@@ -1,0 +1,55 @@
+package web
+
+import (
+	"serasi/node/casework/referral"
+	"serasi/node/web/ui"
+)
+
+// queuePage shows what is on its way to the ledger, and why it waits.
+func (v *visit) queuePage() error {
+	state := v.query("keadaan")
+	page, err := v.cfg.Handoffs.Outbox(v.ctx, v.by, state, v.query("dari"), perPage)
+	if err != nil {
+		return err
+	}
+	f := v.filterForm("keadaan")
+	return v.show(ui.PageProps{Title: v.t("queue.title")}, queueBody(v, f, page))
+}
+
+// queueNow tries at once what waits.
+func (v *visit) queueNow() error {
+	if err := v.cfg.Handoffs.TryNow(v.ctx, v.by); err != nil {
+		return err
+	}
+	return v.done(nil, "/antrean", v.t("queue.tried"))
+}
+
+// queueDecide says what becomes of a command that waited in a backup.
+func (v *visit) queueDecide() error {
+	f := v.plain()
+	send := f.Value("buat") == "kirim"
+	if err := v.cfg.Handoffs.Decide(v.ctx, v.by, f.Value("baris"), send); err != nil {
+		return err
+	}
+	if send {
+		return v.done(nil, "/antrean", v.t("queue.sent"))
+	}
+	return v.done(nil, "/antrean", v.t("queue.dropped"))
+}
+
+// queueStates are the states of the outbox, in the order of the filter.
+var queueStates = []string{"pending", "undecided", "rejected", "committed"}
+
+func (v *visit) queueOptions() []ui.Option {
+	return withBlank(v.t("handoff.all"), v.options("queue.state", queueStates...))
+}
+
+func queueKind(q referral.Queued) string {
+	switch q.State {
+	case "committed":
+		return ui.Good
+	case "rejected":
+		return ui.Bad
+	}
+	return ui.Wait
+}
