@@ -85,10 +85,19 @@ func open(dir, kind string, root []byte) (*Vault, error) {
 // Check reports why Open would fail in a folder that has epochs. It changes
 // nothing.
 func Check(dir string, src Source) error {
-	root, err := src.Root()
+	roots, err := rootsOf(src)
 	if err != nil {
 		return err
 	}
+	for _, root := range roots {
+		if err = checkEpochs(dir, root); !errors.Is(err, ErrRoot) {
+			break
+		}
+	}
+	return err
+}
+
+func checkEpochs(dir string, root []byte) error {
 	v := &Vault{dir: dir, root: root, keks: map[uint64]cipher.AEAD{}}
 	files, err := filepath.Glob(filepath.Join(dir, epochPrefix+"*"))
 	for _, f := range files {
