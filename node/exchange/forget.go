@@ -41,13 +41,7 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 		}
 		all, err := svc.allUploads(tx)
 		for _, u := range all {
-			reader := Reader{
-				Targets:  u.Targets,
-				Headings: u.Headings,
-				Defaults: u.Defaults,
-				Rounded:  u.Rounded,
-				Today:    svc.now().In(svc.cfg.Zone),
-			}
+			reader := svc.reader(u)
 			rows, _, failed := svc.rows(tx, u.ID, 0, MaxRows+1, func(r ImportRow) bool {
 				if len(r.Cells) == 0 {
 					return false

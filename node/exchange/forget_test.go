@@ -64,3 +64,17 @@ Wati Empat;;P;1970;01-03-2026;;orang lain
 		t.Errorf("it says %+v", bad)
 	}
 }
+
+func TestWhoeverIsErasedLeavesATableWithTheMonthFirst(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	ran := w.upload("Nama;L/P;Tgl lahir\nSiti Satu;P;4 Maret 1990\n")
+	ran, err := w.desk.Start(t.Context(), chief, ran.ID, ran.Version, false)
+	w.must(err)
+	siti := w.rows(w.wait(ran), exchange.RowOpened)[0].Case
+	american := w.upload("Nama;L/P;Tgl lahir\nSiti Satu;P;03/04/1990\nWati Empat;P;12/31/1970\n")
+	w.must(w.desk.Forget(t.Context(), []casework.CaseID{siti}))
+	if rows := w.rows(american, ""); len(rows[0].Cells) != 0 || len(rows[1].Cells) == 0 {
+		t.Errorf("want only the first row gone: %+v", rows)
+	}
+}
