@@ -218,7 +218,7 @@ func (x *Index) Refresh(ctx context.Context) error {
 	defer x.reading.Unlock()
 	x.mu.Lock()
 	all, rows := !x.known, x.dirty
-	x.dirty = map[row]struct{}{} // from here on what is written is noted
+	x.known, x.dirty = true, map[row]struct{}{} // what changes during the read counts for the next one
 	x.mu.Unlock()
 	var err error
 	switch {

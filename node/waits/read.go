@@ -110,7 +110,7 @@ func (x *Index) readAll(ctx context.Context) error {
 	for r, t := range found {
 		x.put(r, t)
 	}
-	x.known, x.staff, x.lost = true, staff, lost
+	x.staff, x.lost = staff, lost
 	return nil
 }
 
