@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -78,8 +79,13 @@ func (a *app) motion(ctx context.Context, c *client.Client, m client.Matter) (mo
 // sameTerms reports whether the node left what was asked for as it was. It may
 // only add to what a council leaves open.
 func sameTerms(m client.Matter, motion node.Motion) bool {
-	if m.Act == "council" || m.Terms == nil {
-		return m.Terms == nil || motion.Terms != nil && (len(m.Terms.Officers) == 0 || len(m.Terms.Officers) == len(motion.Terms.Officers))
+	if m.Terms == nil || motion.Terms == nil {
+		return m.Terms == nil
+	}
+	if asked, got := m.Terms, motion.Terms; m.Act == "council" {
+		set := func(keys []string) []string { return slices.Compact(slices.Sorted(slices.Values(keys))) }
+		return (len(asked.Officers) == 0 || slices.Equal(set(asked.Officers), set(got.Officers))) &&
+			(asked.K == 0 || asked.K == got.K) && (asked.Seats == 0 || asked.Seats == got.Seats)
 	}
 	want, err1 := json.Marshal(m.Terms)
 	got, err2 := json.Marshal(motion.Terms)
