@@ -224,7 +224,12 @@ func (f *caseTx) moveStep(s casework.Step, at time.Time) error {
 		s.Written = was
 	}
 	s.At, s.Clock = at, false
-	if err := put(f.tx, table.Steps, f.c.ID, s.ID, s); err != nil {
+	var row stepRow // its Changes stay: they may have to follow the case
+	if _, err := f.tx.Get(table.Steps, string(f.c.ID), s.ID, &row); err != nil {
+		return err
+	}
+	row.Step = s
+	if err := put(f.tx, table.Steps, f.c.ID, s.ID, row); err != nil {
 		return err
 	}
 	if s.What == casework.WasReceived && at.Before(f.c.Opened) {
