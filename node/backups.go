@@ -293,7 +293,7 @@ func (k *backupKeeper) save(ctx context.Context, w io.Writer, recipients string)
 	conn := k.member.Connection()
 	if conn != nil && err == nil && !handoffs.Restoring { // a returning node keeps its earlier record
 		err = conn.Ledger().View(func(v ledger.View) error {
-			return k.folder.DB.Update(ctx, func(tx casework.Tx) error { return handoff.Remember(tx, v, math.MaxUint64) })
+			return k.folder.DB.Update(ctx, func(tx casework.Tx) error { return handoff.RecordHistory(tx, v, math.MaxUint64) })
 		})
 	}
 	if err != nil {

@@ -96,7 +96,7 @@ func (e eraser) removeLeftovers(ctx context.Context, cases []casework.CaseID) (o
 // lettersBeside are the letters about handoffs that lie under keys of their own.
 func lettersBeside(tx casework.Tx, about []casework.HandoffID) (owners []string, err error) {
 	err = tx.Each(table.LetterCards, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-		var k letter.ShelvedCard
+		var k letter.CardRow
 		err := decode(&k)
 		if k.Owner == id && slices.Contains(about, k.Handoff) {
 			owners = append(owners, id)

@@ -115,7 +115,7 @@ func (n *Node) openReports() (err error) {
 	f := n.folder
 	n.reports, err = report.New(report.Config{
 		Guard:    f.Guard(),
-		Spread:   exchange.Spread,
+		Spread:   exchange.WriteSheets,
 		Clock:    f.Clock,
 		Balai:    f.ID.Balai(),
 		Zone:     f.Zone,

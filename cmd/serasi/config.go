@@ -40,7 +40,7 @@ func (a *app) allFaults(cmd *cobra.Command) (node.Config, error) {
 		return node.Config{}, form
 	}
 	cfg, meaning := c.node(a)
-	return cfg, settings.Together(form, meaning, c.Locate(node.CheckFiles(cfg)))
+	return cfg, settings.JoinFaults(form, meaning, c.Locate(node.CheckFiles(cfg)))
 }
 
 // setting is one line of config show.

@@ -240,7 +240,7 @@ func (g Gate) MaySee(tx casework.Tx, by casework.Actor, c casework.Case, class c
 	if err != nil {
 		return err
 	}
-	if found && m.Holds(g.now()) && !m.Close() {
+	if found && m.Holds(g.now()) && !m.SeesSpecific() {
 		return casework.Forbidden.Because("this part of the case is for those who work with it")
 	}
 	return nil

@@ -102,7 +102,7 @@ func anyHead(tx casework.Tx) (had bool, err error) {
 // gainedRoles are the roles of after that take two people and that before lacks.
 func gainedRoles(before, after []casework.Role) []casework.Role {
 	return slices.DeleteFunc(slices.Clone(after), func(r casework.Role) bool {
-		return slices.Contains(before, r) || !slices.Contains(ByTwo, r)
+		return slices.Contains(before, r) || !slices.Contains(TwoPersonRoles, r)
 	})
 }
 

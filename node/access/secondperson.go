@@ -20,9 +20,9 @@ const (
 	SecondOwner    = "account owner"      // of a caseworker whom one admin IT let in, before it has emergency access
 )
 
-// ByTwo are the roles whose accounts it takes two people to make: those that read the cases of
+// TwoPersonRoles are the roles whose accounts it takes two people to make: those that read the cases of
 // others, and those that confirm.
-var ByTwo = []casework.Role{casework.Supervisor, casework.Head, casework.AdminIT, casework.DPO}
+var TwoPersonRoles = []casework.Role{casework.Supervisor, casework.Head, casework.AdminIT, casework.DPO}
 
 // A Second is an act that waits for its second person, or was confirmed by one. Whoever
 // asked then does the same again, once.

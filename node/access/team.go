@@ -34,8 +34,8 @@ func (m TeamMember) Holds(at time.Time) bool {
 	return !at.Before(m.Since) && (m.Until.IsZero() || at.Before(m.Until))
 }
 
-// Close reports whether m works with what is of class Specific.
-func (m TeamMember) Close() bool { return slices.Contains(closest, m.As) }
+// SeesSpecific reports whether m works with what is of class Specific.
+func (m TeamMember) SeesSpecific() bool { return slices.Contains(closest, m.As) }
 
 // NewTeamMember puts somebody into the team of a case.
 type NewTeamMember struct {

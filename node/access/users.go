@@ -25,7 +25,7 @@ func newUserFaults(n NewUser) []casework.Fault {
 	return faults
 }
 
-// Create makes an account. Only admin IT may, and for the roles of ByTwo only with a second person,
+// Create makes an account. Only admin IT may, and for the roles of TwoPersonRoles only with a second person,
 // and without a password: see LinkFor. The error is Invalid with the faulty fields, Conflict if the
 // login is taken, or Forbidden.
 func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (casework.User, error) {
@@ -191,7 +191,7 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 }
 
 // widensAccess reports whether a change lets an account read the cases of others, or confirm, where it did
-// not: by a role of ByTwo, by another unit to supervise, or because such an account is in use
+// not: by a role of TwoPersonRoles, by another unit to supervise, or because such an account is in use
 // again.
 func widensAccess(before, after casework.User) bool {
 	return !after.Disabled && (len(gainedRoles(before.Roles, after.Roles)) > 0 ||

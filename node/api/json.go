@@ -14,7 +14,7 @@ var passwordFields = []string{"old", "password"}
 // readJSON is json.Unmarshal that also cleans pasted text: see casework.Typed.
 func readJSON(body []byte, into any) error {
 	escaped := bytes.Contains(body, []byte(`\u`))
-	if text := string(body); !escaped && casework.Typed(text) == text || !json.Valid(body) {
+	if text := string(body); !escaped && casework.StripInvisible(text) == text || !json.Valid(body) {
 		return json.Unmarshal(body, into)
 	}
 	var all any
@@ -33,7 +33,7 @@ func readJSON(body []byte, into any) error {
 func cleanTexts(v any) any {
 	switch v := v.(type) {
 	case string:
-		return casework.Typed(v)
+		return casework.StripInvisible(v)
 	case []any:
 		for i := range v {
 			v[i] = cleanTexts(v[i])

@@ -16,7 +16,7 @@ import (
 func newReports(t testing.TB, store *caseworktest.Store, c *clock) *report.Service {
 	t.Helper()
 	desk, err := report.New(report.Config{
-		Guard: casework.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: c.now}}, Spread: exchange.Spread, Clock: c.now, Balai: "MGL", Zone: time.UTC,
+		Guard: casework.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: c.now}}, Spread: exchange.WriteSheets, Clock: c.now, Balai: "MGL", Zone: time.UTC,
 		Calendar: func(casework.Tx) (care.Calendar, error) { return care.DefaultCalendar(), nil },
 	})
 	if err != nil {

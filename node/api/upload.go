@@ -78,7 +78,7 @@ func (u *upload) field(name string, part io.Reader) error {
 	case "kind":
 		u.doc.Kind = string(text)
 	case "title":
-		u.doc.Title = casework.Typed(string(text))
+		u.doc.Title = casework.StripInvisible(string(text))
 	case "addendum":
 		if u.doc.Addendum, err = strconv.ParseBool(string(text)); err != nil {
 			return fault("body.addendum", "must be true or false")

@@ -135,7 +135,7 @@ func arriving(c casework.Case, b Bundle, a Arrival) casework.Case {
 	c.Urgency, c.Basis, c.Need, c.NumberThere = t.Urgency, t.Basis, t.Need, t.Number
 	c.Secrecy = union(c.Secrecy, t.Secrecy)
 	c.Cleared, c.Assessed = t.Cleared, t.Assessed
-	c = c.Kept(casework.Case{})
+	c = c.WithSecrecy(casework.Case{})
 	c.Assessed = nil // as stored, or the same packet a second time would count as a change
 	slices.Sort(c.Secrecy)
 	return c

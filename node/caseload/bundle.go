@@ -164,7 +164,7 @@ func (a Addenda) rows() []casework.Fault {
 // person (data level "Tingkat 1"): no name, no number, no address, no day of
 // birth. Why, what is wanted and what was given are for the caller to add.
 func (b Bundle) Summary(at time.Time) referral.Summary {
-	groups := append([]casework.Secrecy{}, b.AssessedCase().Kept(casework.Case{}).Secrecy...) // not nil: an empty list says "no groups"
+	groups := append([]casework.Secrecy{}, b.AssessedCase().WithSecrecy(casework.Case{}).Secrecy...) // not nil: an empty list says "no groups"
 	s := referral.Summary{
 		Initials: b.Person.Initials(),
 		AgeBand:  b.Person.AgeBand(at),

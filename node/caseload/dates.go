@@ -210,7 +210,7 @@ func (f *caseTx) redate(steps []casework.Step, step string, day casework.Day) er
 	}
 	for _, at := range places {
 		steps[i].At = at.UTC()
-		if !at.After(f.now) && f.c.Leads(steps) {
+		if !at.After(f.now) && f.c.ReachedBy(steps) {
 			return f.moveStep(s, steps[i].At)
 		}
 	}

@@ -36,7 +36,7 @@ const ofDoubles = "doubles"
 // recorded as a search.
 func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casework.Claim) ([]Double, error) {
 	d := auditEntry{by, casework.Find, ofDoubles}
-	claims, _ = casework.AsWritten(claims)
+	claims, _ = casework.ResolveRegions(claims)
 	faults := append(casework.CheckClaims("claims", cs.stampClaims(claims, by.User, cs.now())), casework.CheckBirths("claims", claims, cs.today())...)
 	if err := casework.Faulty(faults...); err != nil {
 		return nil, err

@@ -76,7 +76,7 @@ func (cs *Cases) needsSecrecyRight(by casework.Actor, id casework.CaseID, p case
 			yes = err == nil
 			return err
 		}
-		yes = p.Classes() && errors.Is(cs.cfg.Gate.Check(tx, by, casework.WriteCase, &c), casework.Forbidden) &&
+		yes = p.OnlySecrecy() && errors.Is(cs.cfg.Gate.Check(tx, by, casework.WriteCase, &c), casework.Forbidden) &&
 			cs.cfg.Gate.Check(tx, withStepUp(by), casework.GrantSecrecy, &c) == nil
 		return nil
 	})

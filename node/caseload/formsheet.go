@@ -194,7 +194,7 @@ func (fs *Forms) answer(
 		return a, err
 	}
 	if form.Code == forms.Assessment {
-		f.c = forms.Learnt(f.c, was.Values, a.Values)
+		f.c = forms.WithAssessedSecrecy(f.c, was.Values, a.Values)
 	}
 	return a, f.save(true)
 }

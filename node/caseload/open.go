@@ -27,7 +27,7 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 		in.At = now
 	}
 	var unclear bool
-	in.Claims, unclear = casework.AsWritten(in.Claims)
+	in.Claims, unclear = casework.ResolveRegions(in.Claims)
 	in.Claims = cs.stampClaims(in.Claims, by.User, now)
 	faults := append(in.Check(casework.Listed(in.At.In(cs.cfg.Zone))), futureTimeFaults(in.At, now)...)
 	faults = append(faults, casework.CheckBirths("claims", in.Claims, cs.day(now))...)

@@ -87,11 +87,11 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration
 		r.At = now
 	}
 	var unclear bool // of what all have in common
-	r.Claims, unclear = casework.AsWritten(r.Claims)
+	r.Claims, unclear = casework.ResolveRegions(r.Claims)
 	r.Claims = cs.stampClaims(r.Claims, by.User, now)
 	unclearOf := make([]bool, len(r.People))
 	for i := range r.People {
-		r.People[i].Claims, unclearOf[i] = casework.AsWritten(r.People[i].Claims)
+		r.People[i].Claims, unclearOf[i] = casework.ResolveRegions(r.People[i].Claims)
 		r.People[i].Claims = cs.stampClaims(r.People[i].Claims, by.User, now)
 	}
 	faults := append(r.Check(casework.Listed(r.At.In(cs.cfg.Zone))), futureTimeFaults(r.At, now)...)

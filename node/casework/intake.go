@@ -44,7 +44,7 @@ func (in Intake) Case() Case {
 		Lead:    in.Lead,
 		Unit:    in.Unit,
 		Opened:  in.At,
-	}.Kept(Case{})
+	}.WithSecrecy(Case{})
 }
 
 // Check returns what is wrong with in.
@@ -91,8 +91,8 @@ func (p Patch) Loosens(c Case) bool {
 	return p.Secrecy != nil && (slices.ContainsFunc(c.Secrecy, out) || p.Why != "" && slices.ContainsFunc(c.Undecided(), out))
 }
 
-// Classes reports whether p is about the secrecy groups and nothing else.
-func (p Patch) Classes() bool {
+// OnlySecrecy reports whether p is about the secrecy groups and nothing else.
+func (p Patch) OnlySecrecy() bool {
 	only := p.Secrecy != nil
 	p.Secrecy, p.Why = nil, ""
 	return only && p == Patch{}
@@ -122,7 +122,7 @@ func (p Patch) Apply(c Case) Case {
 	set(&c.Need, p.Need)
 	set(&c.Lead, p.Lead)
 	set(&c.Unit, p.Unit)
-	return c.Kept(was)
+	return c.WithSecrecy(was)
 }
 
 func set[T any](field *T, v *T) {

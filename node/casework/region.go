@@ -108,10 +108,10 @@ var nobodyKnows = []string{"tidak tahu", "tidak diketahui", "belum tahu", "belum
 // UnclearPlaceWords is said of a place that no list has, or that is several.
 const UnclearPlaceWords = "the place of origin fits no region or several: it was kept under the domicile as it was written; add the kabupaten or kota once it is known"
 
-// AsWritten returns claims with the regions that their text means. A place that matches no region,
+// ResolveRegions returns claims with the regions that their text means. A place that matches no region,
 // or several, must not block an intake: it is kept as it was written, in the domicile, and unclear
 // is true.
-func AsWritten(claims []Claim) (out []Claim, unclear bool) {
+func ResolveRegions(claims []Claim) (out []Claim, unclear bool) {
 	out = slices.Clone(claims)
 	for i := range out {
 		c := &out[i]
@@ -137,7 +137,7 @@ func AsWritten(claims []Claim) (out []Claim, unclear bool) {
 	return out, unclear
 }
 
-// UnclearPlace is the warning about a place that AsWritten found unclear.
+// UnclearPlace is the warning about a place that ResolveRegions found unclear.
 func UnclearPlace(unclear bool) []Warning {
 	if !unclear {
 		return nil

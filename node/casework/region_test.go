@@ -66,7 +66,7 @@ func TestPlacesAsTheyAreWritten(t *testing.T) {
 		"nothing was said":   {[]casework.Claim{home}, "", "Jl. Mawar 3", false},
 		"a code, as it came": {[]casework.Claim{region("33.72.01")}, "33.72.01", "", false},
 	} {
-		claims, unclear := casework.AsWritten(tt.claims)
+		claims, unclear := casework.ResolveRegions(tt.claims)
 		p := casework.Person{Claims: claims}
 		at := func(kind casework.ClaimKind) string { c, _ := p.Current(kind); return c.Value }
 		if at(casework.ClaimRegion) != tt.region || at(casework.ClaimDomicile) != tt.domicile || unclear != tt.unclear {

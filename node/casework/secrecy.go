@@ -23,10 +23,10 @@ func (c Case) calledFor() []Secrecy {
 	return groups
 }
 
-// Kept returns c with the secrecy groups that its categories and assessments call for, except
+// WithSecrecy returns c with the secrecy groups that its categories and assessments call for, except
 // those in Cleared. It adds no group that was, the earlier version of c, already called for: the
 // kepala balai has decided about that one, or still has to.
-func (c Case) Kept(was Case) Case {
+func (c Case) WithSecrecy(was Case) Case {
 	brings, has, had := c.calledFor(), SecrecyOf(c.PPKS), SecrecyOf(was.PPKS)
 	var cleared []Secrecy
 	for _, g := range c.Cleared { // a category that comes back later counts anew

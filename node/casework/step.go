@@ -66,9 +66,9 @@ func Beneficiary(steps []Step) bool {
 	return slices.ContainsFunc(steps, func(s Step) bool { return s.Dated() && s.Stage.NeedsAgreement() })
 }
 
-// Leads reports whether steps, the dated ones of one balai, lead in the order of their
+// ReachedBy reports whether steps, the dated ones of one balai, lead in the order of their
 // days to where c stands: nobody goes on to a stage, or leaves, after they have left.
-func (c Case) Leads(steps []Step) bool {
+func (c Case) ReachedBy(steps []Step) bool {
 	if len(steps) == 0 {
 		return true
 	}

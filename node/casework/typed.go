@@ -6,11 +6,11 @@ import (
 	"unicode/utf8"
 )
 
-// Typed returns s as somebody would have typed it, for every door through which
+// StripInvisible returns s as somebody would have typed it, for every door through which
 // text comes in. Messengers and word processors put marks around what is copied that
 // nobody sees: they are dropped, and a soft break of lines becomes a line if s has
 // lines, else a blank. What a script needs within its words stays.
-func Typed(s string) string {
+func StripInvisible(s string) string {
 	if strings.IndexFunc(s, isInvisible) < 0 || !utf8.ValidString(s) {
 		return s
 	}
@@ -53,11 +53,11 @@ func joins(r rune) bool {
 	return unicode.In(r, unicode.So, unicode.Sk) || !unicode.In(r, unicode.Common, unicode.Latin, unicode.Greek, unicode.Cyrillic)
 }
 
-// Inert returns s so that a spreadsheet takes it for text, whichever of comma,
+// SpreadsheetSafe returns s so that a spreadsheet takes it for text, whichever of comma,
 // semicolon and tab its reader has for the separator: what would begin a formula
 // has an apostrophe before it, which people type for this by hand. A number that is
 // long or begins with 0 keeps its digits.
-func Inert(s string) string {
+func SpreadsheetSafe(s string) string {
 	number := strings.Trim(s, "0123456789") == ""
 	if s == "-" || s == "" {
 		return s

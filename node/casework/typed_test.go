@@ -22,7 +22,7 @@ func TestTyped(t *testing.T) {
 		"bytes that are no text":         {"\xff\u200B", "\xff\u200B"},
 		"a control character is no mark": {"a\x00b", "a\x00b"},
 	} {
-		if got := casework.Typed(tt.came); got != tt.want {
+		if got := casework.StripInvisible(tt.came); got != tt.want {
 			t.Errorf("%s: got %q, want %q", name, got, tt.want)
 		}
 	}

@@ -115,7 +115,7 @@ func (r *rowReader) cell(t Target, s string) {
 			Standing: casework.Stated,
 			Source:   "impor",
 		}
-		if r.in.Claims, unclear = casework.AsWritten(append(r.in.Claims, place)); unclear {
+		if r.in.Claims, unclear = casework.ResolveRegions(append(r.in.Claims, place)); unclear {
 			r.doubt("%s", casework.UnclearPlaceWords)
 		}
 	case "nik", "kk", "bpjs", "phone":

@@ -322,7 +322,7 @@ func blank(row []string) bool { return filled(row) == 0 }
 func trimmed(row []string) []string {
 	out := make([]string, len(row))
 	for i, c := range row {
-		out[i] = strings.TrimSpace(casework.Typed(strings.ToValidUTF8(c, "\ufffd")))
+		out[i] = strings.TrimSpace(casework.StripInvisible(strings.ToValidUTF8(c, "\ufffd")))
 		if r := []rune(out[i]); len(r) > 200 {
 			out[i] = string(r[:200])
 		}
@@ -334,7 +334,7 @@ func trimmed(row []string) []string {
 func padRow(row []string, n int) []string {
 	out := make([]string, n)
 	for i := range min(n, len(row)) {
-		out[i] = casework.Typed(strings.ToValidUTF8(row[i], "\ufffd"))
+		out[i] = casework.StripInvisible(strings.ToValidUTF8(row[i], "\ufffd"))
 		if utf8.RuneCountInString(out[i]) > maxCell {
 			return nil
 		}

@@ -15,13 +15,13 @@ import (
 	"serasi/node/report"
 )
 
-// Spread writes worksheets as csv (all of them, one below the other) or xlsx
+// WriteSheets writes worksheets as csv (all of them, one below the other) or xlsx
 // (a sheet each).
 //
 // The CSV is what Indonesian office programs open with a double click: UTF-8
 // with its mark, semicolons, decimal commas. In both formats text stays text: no
 // cell is run as a formula, and sixteen digits are not rounded.
-func Spread(w io.Writer, format string, sheets []report.Worksheet) error {
+func WriteSheets(w io.Writer, format string, sheets []report.Worksheet) error {
 	switch format {
 	case "csv":
 		return writeCSV(w, sheets)
@@ -41,7 +41,7 @@ func writeCSV(w io.Writer, sheets []report.Worksheet) error {
 	for i, s := range sheets {
 		rows := [][]string{s.Columns}
 		if len(sheets) > 1 {
-			rows = [][]string{{casework.Inert(s.Title)}, s.Columns}
+			rows = [][]string{{casework.SpreadsheetSafe(s.Title)}, s.Columns}
 		}
 		if i > 0 {
 			rows = append([][]string{{""}}, rows...)
@@ -64,7 +64,7 @@ func csvText(c report.Cell) string {
 	if c.IsNum {
 		return strings.Replace(strconv.FormatFloat(c.Number, 'f', -1, 64), ".", ",", 1)
 	}
-	return casework.Inert(c.Text)
+	return casework.SpreadsheetSafe(c.Text)
 }
 
 // nowhere is a folder that cannot exist. The library puts large sheets on the disk, where they

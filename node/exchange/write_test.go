@@ -24,7 +24,7 @@ var sample = []report.Worksheet{{
 
 func TestCSVIsSafe(t *testing.T) {
 	var b bytes.Buffer
-	if err := exchange.Spread(&b, "csv", sample); err != nil {
+	if err := exchange.WriteSheets(&b, "csv", sample); err != nil {
 		t.Fatal(err)
 	}
 	want := "\ufeffNIK;Nama;Nilai\r\n'3372045708900001;\"'=HYPERLINK(\"\"http://x\"\")\";83,5\r\n'007;\"Bu \"\"Sri\"\"; ibu\";-2\r\n'@SUM(A1);'\tX;1136\r\n"
@@ -39,7 +39,7 @@ func TestCellsStayTextWithEverySeparator(t *testing.T) {
 		"Budi,=1+1": "Budi,'=1+1", "a;+1;@x": "a;'+1;'@x", "a\t-1": "a\t'-1", "a\n=1": "a\n'=1", `a, "=1`: `a,' "=1`, " =1": "' =1",
 		"Jl. Melati 3, RT 4": "Jl. Melati 3, RT 4", "Surakarta, -": "Surakarta, -", "1+1=2": "1+1=2", "ibu@contoh.id": "ibu@contoh.id",
 	} {
-		if got := casework.Inert(text); got != want {
+		if got := casework.SpreadsheetSafe(text); got != want {
 			t.Errorf("%q is written as %q, want %q", text, got, want)
 		}
 	}
@@ -47,7 +47,7 @@ func TestCellsStayTextWithEverySeparator(t *testing.T) {
 
 func TestXLSXKeepsText(t *testing.T) {
 	var b bytes.Buffer
-	if err := exchange.Spread(&b, "xlsx", append(sample, report.Worksheet{Title: "Daftar [2]", Columns: []string{"A"}})); err != nil {
+	if err := exchange.WriteSheets(&b, "xlsx", append(sample, report.Worksheet{Title: "Daftar [2]", Columns: []string{"A"}})); err != nil {
 		t.Fatal(err)
 	}
 	f, err := excelize.OpenReader(&b)
@@ -86,7 +86,7 @@ func TestNoSheetLiesOnTheDisk(t *testing.T) {
 		seen += len(left)
 		return len(b), err
 	})
-	if err := exchange.Spread(look, "xlsx", []report.Worksheet{big}); err != nil || seen > 0 {
+	if err := exchange.WriteSheets(look, "xlsx", []report.Worksheet{big}); err != nil || seen > 0 {
 		t.Errorf("%d files seen, %v", seen, err)
 	}
 }
@@ -96,7 +96,7 @@ type writerFunc func([]byte) (int, error)
 func (f writerFunc) Write(b []byte) (int, error) { return f(b) }
 
 func TestSpreadRefusesOtherFormats(t *testing.T) {
-	if err := exchange.Spread(&bytes.Buffer{}, "exe", nil); err == nil || !strings.Contains(err.Error(), "exe") {
+	if err := exchange.WriteSheets(&bytes.Buffer{}, "exe", nil); err == nil || !strings.Contains(err.Error(), "exe") {
 		t.Errorf("got %v", err)
 	}
 }

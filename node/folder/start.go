@@ -36,7 +36,7 @@ func (f *Folder) NoticeCopy() error {
 	err = f.DB.Update(context.Background(), func(tx casework.Tx) error {
 		if was != "" {
 			f.Log.Warn("the data folder is a copy: what may have left since is not edited until the ledger was heard")
-			if err := handoff.Copied(tx); err != nil {
+			if err := handoff.MarkCopied(tx); err != nil {
 				return err
 			}
 		}

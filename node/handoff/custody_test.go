@@ -56,7 +56,7 @@ func (b *balai) turnBack(to disk, copied bool) {
 	b.drawer.blobs, b.drawer.packets, b.drawer.parts = to.blobs, map[string][]byte{}, map[string][]byte{}
 	b.drawer.mu.Unlock()
 	if copied {
-		if err := (store{b.disk, &life{}}).Update(b.t.Context(), handoff.Copied); err != nil {
+		if err := (store{b.disk, &life{}}).Update(b.t.Context(), handoff.MarkCopied); err != nil {
 			b.t.Fatal(err)
 		}
 	}

@@ -23,9 +23,9 @@ type Reconciled struct {
 	Astray    []casework.HandoffID `json:"astray,omitempty"`    // went on in a group that the federation was recovered without, and not in the ledger
 }
 
-// Copied marks a node whose data folder is a copy. Only the ledger can tell whether the copy
+// MarkCopied marks a node whose data folder is a copy. Only the ledger can tell whether the copy
 // is outdated. A node that never pulled an event has no case that could have left.
-func Copied(tx casework.Tx) error {
+func MarkCopied(tx casework.Tx) error {
 	var already restoration
 	at, err := loadCursor(tx)
 	found, also := tx.Get(table.Settings, casework.NodeOwner, restoredRow, &already)

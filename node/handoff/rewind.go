@@ -16,7 +16,7 @@ import (
 // A federation that was recovered without this node goes on from an event that this node has
 // long followed, and has other events after it. When the node returns, three things keep cases
 // from being lost or from having two owners: what was said after that event is said again, by
-// SayAgain; the service finds the last event that both histories have in common; and an event
+// ReplayLost; the service finds the last event that both histories have in common; and an event
 // that comes again is noted and not carried out a second time.
 
 // pastHistory is the end of the history that this service has followed.
@@ -50,10 +50,10 @@ const pastEvents = 10_000
 // saidOwner owns the outbox rows of what is to be said again.
 const saidOwner = "said before"
 
-// Remember records which history this node followed, for its next incarnation or for a node
+// RecordHistory records which history this node followed, for its next incarnation or for a node
 // restored from its backup. As far as is known, the two histories part after event base at the
 // earliest. If the ledger is behind the cursor, the earlier record stays.
-func Remember(tx casework.Tx, followed ledger.View, base uint64) error {
+func RecordHistory(tx casework.Tx, followed ledger.View, base uint64) error {
 	at, err := loadCursor(tx)
 	if err != nil {
 		return err
@@ -71,9 +71,9 @@ func Remember(tx casework.Tx, followed ledger.View, base uint64) error {
 	return tx.Put(table.Settings, casework.NodeOwner, pastRow, p)
 }
 
-// Begin prepares the rows of a balai whose cases begin a new federation: what was under way
+// BeginNewFederation prepares the rows of a balai whose cases begin a new federation: what was under way
 // with others ends.
-func Begin(tx casework.Tx) error {
+func BeginNewFederation(tx casework.Tx) error {
 	return errors.Join(
 		tx.Delete(table.Settings, casework.NodeOwner, cursorRow),
 		tx.Put(table.Settings, casework.NodeOwner, pastRow, pastHistory{First: 1, Parted: true, Gone: true}),
@@ -104,10 +104,10 @@ func Rewind(tx casework.Tx, lost []ledger.Proposal) error {
 	return tx.Put(table.Settings, casework.NodeOwner, restoredRow, restoration{Returned: true})
 }
 
-// SayAgain passes the commands that the federation lost to say, in order, and deletes each
+// ReplayLost passes the commands that the federation lost to say, in order, and deletes each
 // once it is answered. A refusal is an answer: somebody has acted otherwise since. It stops at
 // the first error, and resumes there when called again.
-func SayAgain(ctx context.Context, store casework.Store, say func(ledger.Proposal) (ledger.Result, error)) (taken, refused int, err error) {
+func ReplayLost(ctx context.Context, store casework.Store, say func(ledger.Proposal) (ledger.Result, error)) (taken, refused int, err error) {
 	for {
 		var next struct {
 			id   string

@@ -76,7 +76,7 @@ func (f *fork) back(code casework.BalaiCode) {
 	b := f.balai[code]
 	disk := store{b.disk, &life{}}
 	err := disk.Update(f.t.Context(), func(tx casework.Tx) error {
-		if err := handoff.Remember(tx, ledger.On(f.old[b]), f.base); err != nil {
+		if err := handoff.RecordHistory(tx, ledger.On(f.old[b]), f.base); err != nil {
 			return err
 		}
 		return handoff.Rewind(tx, f.lost)
@@ -84,7 +84,7 @@ func (f *fork) back(code casework.BalaiCode) {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	_, _, err = handoff.SayAgain(f.t.Context(), disk, func(p ledger.Proposal) (ledger.Result, error) {
+	_, _, err = handoff.ReplayLost(f.t.Context(), disk, func(p ledger.Proposal) (ledger.Result, error) {
 		if c, err := ledger.DecodeCommand(p.Bytes); err != nil || f.here[c.Actor] {
 			return ledger.Result{Refused: ledger.NotYours}, err
 		}
@@ -237,7 +237,7 @@ func TestABackupFromBeforeARecovery(t *testing.T) {
 		err := store{mgl.disk, &life{}}.Update(context.Background(), func(tx casework.Tx) error {
 			mgl.logMu.Lock()
 			defer mgl.logMu.Unlock()
-			return handoff.Remember(tx, ledger.On(mgl.rows), 1<<60)
+			return handoff.RecordHistory(tx, ledger.On(mgl.rows), 1<<60)
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -37,7 +37,7 @@ type file struct {
 }
 
 func (svc *Service) open(tx casework.Tx, id ID) (*file, error) {
-	var k ShelvedCard
+	var k CardRow
 	found, err := tx.Get(table.LetterCards, casework.NodeOwner, string(id), &k)
 	if err != nil {
 		return nil, fmt.Errorf("read the card of letter %s: %w", id, err)
@@ -80,7 +80,7 @@ func (f *file) save() error {
 	if err := f.tx.Put(table.Letters, f.owner, string(f.l.ID), f.l); err != nil {
 		return fmt.Errorf("write letter %s: %w", f.l.ID, err)
 	}
-	if err := f.tx.Put(table.LetterCards, casework.NodeOwner, string(f.l.ID), ShelvedCard{
+	if err := f.tx.Put(table.LetterCards, casework.NodeOwner, string(f.l.ID), CardRow{
 		Card:  f.l.Card(),
 		Owner: f.owner,
 	}); err != nil {

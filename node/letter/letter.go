@@ -294,9 +294,9 @@ type Card struct {
 	Changed    time.Time          `json:"changed"`
 }
 
-// A ShelvedCard is a row of LetterCards: the card, and where the letter itself
+// A CardRow is a row of LetterCards: the card, and where the letter itself
 // lies.
-type ShelvedCard struct {
+type CardRow struct {
 	Card
 	Owner string `json:"owner"`
 }

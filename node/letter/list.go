@@ -43,7 +43,7 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, q Query) (page 
 func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query) (page casework.Page[Card], err error) {
 	var list []Card
 	err = tx.Each(table.LetterCards, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var k ShelvedCard
+		var k CardRow
 		if err := decode(&k); err != nil {
 			return false, err
 		}
@@ -163,7 +163,7 @@ func WriteCSV(w io.Writer, list []RegisterEntry) error {
 	}
 	for _, row := range rows {
 		for i, cell := range row {
-			row[i] = casework.Inert(cell)
+			row[i] = casework.SpreadsheetSafe(cell)
 		}
 	}
 	return out.WriteAll(rows)

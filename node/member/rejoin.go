@@ -89,7 +89,7 @@ func keepLostEvents(ctx context.Context, f *folder.Folder, base uint64) error {
 	if err == nil {
 		err = replication.Peek(f.Config.Dir, func(v ledger.View) error {
 			return f.DB.Update(ctx, func(tx casework.Tx) error {
-				return errors.Join(handoff.Remember(tx, v, base), handoff.Rewind(tx, lost))
+				return errors.Join(handoff.RecordHistory(tx, v, base), handoff.Rewind(tx, lost))
 			})
 		})
 	}

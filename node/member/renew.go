@@ -71,7 +71,7 @@ func (c *Connection) renewOnce(body *ledger.RenewBody) (done bool, err error) {
 // resendLost sends the commands that the federation lost when it was recovered without
 // this node. It skips those of a balai that is back already and has sent its own.
 func (c *Connection) resendLost() error {
-	taken, refused, err := handoff.SayAgain(c.done, c.folder.DB, func(p ledger.Proposal) (r ledger.Result, err error) {
+	taken, refused, err := handoff.ReplayLost(c.done, c.folder.DB, func(p ledger.Proposal) (r ledger.Result, err error) {
 		cmd, err := ledger.DecodeCommand(p.Bytes)
 		if err != nil {
 			return r, err

@@ -54,7 +54,7 @@ func Move(ctx context.Context, cfg folder.Config, backup io.Reader, recovery, in
 	defer func() { err = errors.Join(err, f.Close()) }()
 	id := f.ID
 	id.Federation = inv.Federation
-	if err := errors.Join(f.SaveIdentity(ctx, id), f.DB.Update(ctx, handoff.Begin)); err != nil {
+	if err := errors.Join(f.SaveIdentity(ctx, id), f.DB.Update(ctx, handoff.BeginNewFederation)); err != nil {
 		return Made{}, err
 	}
 	return reincarnate(ctx, f, id, nil, invitation)
@@ -79,7 +79,7 @@ func initFromBackup(ctx context.Context, cfg folder.Config, founding Founding) (
 		return Made{}, err
 	}
 	made := Made{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise}
-	return made, f.DB.Update(ctx, handoff.Begin)
+	return made, f.DB.Update(ctx, handoff.BeginNewFederation)
 }
 
 // reincarnate draws a new raft id and sealing key, or all keys if there is an

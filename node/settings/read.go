@@ -92,9 +92,9 @@ func (r Reading) Locate(err error) error {
 	return casework.Faulty(faults...)
 }
 
-// Together is one error with the faults of all errs, the first of each field, or nil if
+// JoinFaults is one error with the faults of all errs, the first of each field, or nil if
 // there are none. One that is no list of faults comes back alone.
-func Together(errs ...error) error {
+func JoinFaults(errs ...error) error {
 	var all []casework.Fault
 	for _, err := range errs {
 		faults := casework.Faults(err)

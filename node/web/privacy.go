@@ -343,7 +343,7 @@ func (v *visit) affectedList() error {
 	_ = out.Write([]string{v.t("incident.number"), v.t("incident.name"), v.t("user.unit"), v.t("incident.times"), v.t("incident.first"), v.t("incident.last")})
 	for _, a := range affected {
 		_ = out.Write([]string{
-			casework.Inert(a.Number), casework.Inert(a.Name), casework.Inert(a.Unit), strconv.Itoa(a.Times), v.csvTime(a.First), v.csvTime(a.Last),
+			casework.SpreadsheetSafe(a.Number), casework.SpreadsheetSafe(a.Name), casework.SpreadsheetSafe(a.Unit), strconv.Itoa(a.Times), v.csvTime(a.First), v.csvTime(a.Last),
 		})
 	}
 	out.Flush()

@@ -66,7 +66,7 @@ func newRooms(t *testing.T) *rooms {
 	r.openLetters(guard)
 	var err error
 	r.reports, err = report.New(report.Config{
-		Guard: guard, Spread: exchange.Spread, Clock: r.clock, Balai: "SRK", Zone: wib, Calendar: caseload.CalendarOf,
+		Guard: guard, Spread: exchange.WriteSheets, Clock: r.clock, Balai: "SRK", Zone: wib, Calendar: caseload.CalendarOf,
 	})
 	r.ok(err)
 	r.partners, err = partner.Open(partner.Config{

@@ -43,7 +43,7 @@ func (v *visit) parse() error {
 	for name, values := range v.r.PostForm {
 		for i, s := range values {
 			if !slices.Contains(secretFields, name) {
-				values[i] = casework.Typed(s)
+				values[i] = casework.StripInvisible(s)
 			}
 		}
 	}

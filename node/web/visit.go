@@ -134,7 +134,7 @@ func (v *visit) caseID() casework.CaseID { return casework.CaseID(v.r.PathValue(
 
 // query is a field of a plain GET form.
 func (v *visit) query(name string) string {
-	return strings.TrimSpace(casework.Typed(v.r.URL.Query().Get(name)))
+	return strings.TrimSpace(casework.StripInvisible(v.r.URL.Query().Get(name)))
 }
 
 // version is what a form was made from: its hidden field "_versi".

@@ -64,9 +64,9 @@ func GroupsOfAnswers(answers []Answer) (groups []casework.Secrecy) {
 	return slices.Compact(groups)
 }
 
-// Learnt is c in the secrecy groups of what an assessment says now and did not say before. As with
+// WithAssessedSecrecy is c in the secrecy groups of what an assessment says now and did not say before. As with
 // a category, whoever took c out of a group is not overruled.
-func Learnt(c casework.Case, before, now Values) casework.Case {
+func WithAssessedSecrecy(c casework.Case, before, now Values) casework.Case {
 	for _, code := range now[protectionField] {
 		g := childSecrecy[code]
 		if g != "" && !slices.Contains(before[protectionField], code) && !slices.Contains(c.Secrecy, g) && !slices.Contains(c.Cleared, g) {
