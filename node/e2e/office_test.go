@@ -1,7 +1,5 @@
 package e2e_test
 
-import "slices"
-
 // officePages are the pages of letters, and those beside a case. A row without
 // words must be no error page.
 var officePages = []pageRow{
@@ -15,9 +13,4 @@ var officePages = []pageRow{
 	{name: "possible doubles", as: "worker", path: "/kasus/{case}/ganda"},
 	{name: "just registered", as: "worker", path: "/kasus/terdaftar"},
 	{name: "another's case", as: "admin", path: "/kasus/{case}", says: "Tidak diizinkan"},
-}
-
-// everyRow is all that is looked at. Whoever makes a list of rows names it here.
-func everyRow() []pageRow {
-	return slices.Concat(pages, carePages, privacyPages, reportPages, officePages, networkPages)
 }

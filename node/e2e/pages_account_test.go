@@ -1,0 +1,17 @@
+package e2e_test
+
+import (
+	"fmt"
+	"time"
+)
+
+var accountPages = []pageRow{
+	{name: "link given", as: "admin", path: "/pengguna/baru", says: "Salin tautan", do: func(p *tab) {
+		login := fmt.Sprintf("baru%d", time.Now().UnixNano())
+		p.fill("login", login)
+		p.fill("name", "Uji baru")
+		p.pick("roles", "pekerja sosial")
+		p.submit()
+	}},
+	{name: "second people", as: "head", path: "/penegasan", says: "memerlukan dua orang"},
+}
