@@ -23,7 +23,7 @@ func tasksOpen(c casework.Case) error {
 // AddTask writes down something to be done. The errors are those of
 // Cases.Edit, but tasks can be written in every state but handed over.
 func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseID, t care.Task) (care.Record[care.Task], error) {
-	t = care.Task{What: t.What, Due: t.Due, For: t.For}
+	t = care.Task{What: t.What, Due: t.Due, At: t.At, Place: t.Place, For: t.For}
 	var r care.Record[care.Task]
 	if err := casework.Faulty(t.Check()...); err != nil {
 		return r, err

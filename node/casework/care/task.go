@@ -39,7 +39,9 @@ type Task struct {
 	What   string          `json:"what,omitempty"` // in words; empty for a derived task
 	Kind   string          `json:"kind,omitempty"` // one of DueKinds; "": DueTask
 	Due    casework.Day    `json:"due"`
-	For    casework.UserID `json:"for,omitempty"` // who does it; "": the lead of the case
+	At     string          `json:"at,omitempty"`    // time of day at the balai, as 15:04; "": any time
+	Place  string          `json:"place,omitempty"` // where it happens, in words
+	For    casework.UserID `json:"for,omitempty"`   // who does it; "": the lead of the case
 	Done   time.Time       `json:"done,omitzero"`
 	DoneBy casework.UserID `json:"doneBy,omitempty"`
 	Result string          `json:"result,omitempty"`
@@ -55,9 +57,20 @@ func (t Task) Check() []casework.Fault {
 		f.Text("what", t.What, casework.MaxValue)
 	}
 	f.NeedDay("due", t.Due)
+	if t.At != "" && !isTimeOfDay(t.At) {
+		f.Addf("at", "must be a time of day such as 09:30")
+	}
+	f.Text("place", t.Place, casework.MaxValue)
 	f.ID("for", string(t.For))
 	f.Text("result", t.Result, casework.MaxText)
 	return f
+}
+
+// isTimeOfDay demands two digits for the hour, so that times sort as text.
+func isTimeOfDay(s string) bool {
+	const layout = "15:04"
+	t, err := time.Parse(layout, s)
+	return err == nil && t.Format(layout) == s
 }
 
 // A Due is one thing that waits for somebody, as a list shows it.
@@ -70,7 +83,9 @@ type Due struct {
 	What    string           `json:"what,omitempty"` // words of the task, or of the goal
 	Step    int              `json:"step,omitempty"` // stage, day or month, after its kind
 	Due     casework.Day     `json:"due"`
-	Late    int              `json:"late,omitempty"` // days it is overdue
+	At      string           `json:"at,omitempty"`    // see Task
+	Place   string           `json:"place,omitempty"` // see Task
+	Late    int              `json:"late,omitempty"`  // days it is overdue
 	For     casework.UserID  `json:"for,omitempty"`
 	Unit    string           `json:"unit,omitempty"`
 	Urgency casework.Urgency `json:"urgency"`
@@ -98,7 +113,15 @@ func (d Dossier) Dues(c Calendar) []Due {
 	}
 	for _, r := range d.Care.Tasks {
 		if r.Data.Done.IsZero() {
-			b.put(Due{ID: r.ID, Kind: cmp.Or(r.Data.Kind, DueTask), What: r.Data.What, Due: r.Data.Due, For: r.Data.For})
+			b.put(Due{
+				ID:    r.ID,
+				Kind:  cmp.Or(r.Data.Kind, DueTask),
+				What:  r.Data.What,
+				Due:   r.Data.Due,
+				At:    r.Data.At,
+				Place: r.Data.Place,
+				For:   r.Data.For,
+			})
 		}
 	}
 	switch d.Case.State {
@@ -270,11 +293,11 @@ func (b *dueCollector) served() bool {
 	return len(b.d.Care.Discharges) > 0 || PlanOf(b.d.Care.Plans).Current != nil
 }
 
-// SortDues puts what is late before what is not, then by day, then by urgency.
+// SortDues puts what is late before what is not, then sorts by day, urgency and time of day.
 func SortDues(list []Due) {
 	slices.SortFunc(list, func(a, b Due) int {
 		return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Urgency.Rank(), b.Urgency.Rank()),
-			strings.Compare(a.Number, b.Number), strings.Compare(string(a.ID), string(b.ID)))
+			strings.Compare(a.At, b.At), strings.Compare(a.Number, b.Number), strings.Compare(string(a.ID), string(b.ID)))
 	})
 }
 
