@@ -100,6 +100,7 @@ type noteInput struct {
 	Response     string    `json:"response,omitempty" doc:"How the person took it"`
 	FollowUp     string    `json:"followUp,omitempty"`
 	Event        string    `json:"event,omitempty" doc:"For kind incident: sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya"`
+	For          string    `json:"for,omitempty" doc:"Id of a colleague who may read the note; they get a task to do so"`
 	Confidential bool      `json:"confidential,omitempty"`
 	Addendum     bool      `json:"addendum,omitempty" doc:"You know that the case is on its way"`
 	Corrects     string    `json:"corrects,omitempty" doc:"A note of your own that this one takes the place of; it stays readable"`

@@ -63,6 +63,9 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 		if err := mayCorrect(f.tx, &n); err != nil {
 			return err
 		}
+		if err := f.tellColleague(by, n); err != nil {
+			return err
+		}
 		if err := put(f.tx, table.Notes, id, string(n.ID), n); err != nil {
 			return err
 		}

@@ -25,6 +25,9 @@ type Bundle struct {
 	Filled    forms.FilledForms   `json:"filled,omitzero"`
 	Care      care.Care           `json:"care,omitzero"`
 	Letters   []letter.Letter     `json:"letters,omitempty"` // signed ones, of whichever balai
+
+	// KeepsAlert is false if the sender's program drops Case.Alert: an empty one then deletes nothing.
+	KeepsAlert bool `json:"keepsAlert,omitempty"`
 }
 
 // BundleFormat is the format of a Bundle that this program writes and reads.

@@ -23,6 +23,8 @@ type stepRow struct {
 	Changes []string `json:"changes,omitempty"` // one line for each field, in Indonesian as all of the file
 }
 
+const alertLabel = "Harus segera diketahui"
+
 var urgencyWords = map[casework.Urgency]string{
 	casework.Within24h: "darurat, 24 jam",
 	casework.Within3d:  "mendesak, 3 hari",
@@ -47,6 +49,7 @@ func sharedFields(c casework.Case) [][2]string {
 		{"Dasar pemrosesan", string(c.Basis)},
 		{"Cara masuk", c.Source},
 		{"Kebutuhan", c.Need},
+		{alertLabel, c.Alert},
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 // contents of the documents. The caller has asked the gate. The rows are in a
 // fixed order, so the same case gives the same bundle.
 func (cs *Cases) Export(tx casework.Tx, id casework.CaseID) (Bundle, error) {
-	b := Bundle{Format: BundleFormat, Balai: cs.cfg.Balai}
+	b := Bundle{Format: BundleFormat, Balai: cs.cfg.Balai, KeepsAlert: true}
 	var err error
 	if b.Case, err = casework.CaseOf(tx, id); err != nil {
 		return b, err

@@ -156,9 +156,10 @@ type Case struct {
 	Basis       Basis     `json:"basis"`
 	Source      string    `json:"source,omitempty"` // cara masuk, form F1
 	Need        string    `json:"need,omitempty"`   // what the person needs, in words
-	Lead        UserID    `json:"lead,omitempty"`   // PJ kasus
-	Unit        string    `json:"unit,omitempty"`   // work unit inside the balai
-	By          UserID    `json:"by,omitempty"`     // who opened it
+	Alert       string    `json:"alert,omitempty" doc:"What whoever looks after the person must know at once, such as seizures or an allergy"`
+	Lead        UserID    `json:"lead,omitempty"` // PJ kasus
+	Unit        string    `json:"unit,omitempty"` // work unit inside the balai
+	By          UserID    `json:"by,omitempty"`   // who opened it
 	Opened      time.Time `json:"opened"`
 	Clock       bool      `json:"clock,omitempty" doc:"Opened is of a clock that was off: see whether the day is right"`
 	Ended       time.Time `json:"ended,omitzero"`
@@ -252,6 +253,7 @@ type Note struct {
 	Response     string    `json:"response,omitempty"`   // how the person took it
 	FollowUp     string    `json:"followUp,omitempty"`   // what is to follow
 	Event        string    `json:"event,omitempty"`      // one of NoteEvents, for kind incident
+	For          UserID    `json:"for,omitempty"`        // the colleague who is asked to read it
 	Confidential bool      `json:"confidential,omitempty"`
 	Hidden       bool      `json:"hidden,omitempty"` // the reader may know only that it is there; never stored
 	Addendum     bool      `json:"addendum,omitempty"`

@@ -79,6 +79,7 @@ type Patch struct {
 	Basis   *Basis     `json:"basis,omitempty"`
 	Source  *string    `json:"source,omitempty"`
 	Need    *string    `json:"need,omitempty"`
+	Alert   *string    `json:"alert,omitempty" doc:"What must be known at once about the person; it travels with the file"`
 	Lead    *UserID    `json:"lead,omitempty"`
 	Unit    *string    `json:"unit,omitempty"`
 	Why     string     `json:"why,omitempty" doc:"Why the case leaves a secrecy group, or need not be in that of its categories: at least 20 characters. Only the kepala balai may do that, and changes nothing else with it"`
@@ -120,6 +121,7 @@ func (p Patch) Apply(c Case) Case {
 	set(&c.Basis, p.Basis)
 	set(&c.Source, p.Source)
 	set(&c.Need, p.Need)
+	set(&c.Alert, p.Alert)
 	set(&c.Lead, p.Lead)
 	set(&c.Unit, p.Unit)
 	return c.WithSecrecy(was)

@@ -21,6 +21,7 @@ func (c Case) Check(known Known) []Fault {
 	f.OneOf("basis", string(c.Basis), StringsOf(ByConsent, ByContract, ByLegalDuty, ByVitalInterest, ByPublicTask, ByLegitimate)...)
 	f.Text("source", c.Source, MaxValue)
 	f.Text("need", c.Need, MaxText)
+	f.Text("alert", c.Alert, MaxValue)
 	f.ID("lead", string(c.Lead))
 	f.Text("unit", c.Unit, MaxValue)
 	return f
@@ -40,6 +41,7 @@ func (n Note) Check() []Fault {
 	if n.At.IsZero() {
 		f.Addf("at", "is missing")
 	}
+	f.ID("for", string(n.For))
 	f.ID("corrects", string(n.Corrects))
 	return f
 }

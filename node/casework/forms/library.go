@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"embed"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"slices"
 	"strings"
@@ -79,12 +81,30 @@ func Read(raw []byte) (Form, error) {
 	d := json.NewDecoder(strings.NewReader(string(raw)))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&f); err != nil {
-		return f, casework.Invalid.Because("this is not the JSON of a form: %s", err.Error())
+		return f, jsonMistake(raw, err)
 	}
 	if d.More() {
 		return f, casework.Invalid.Because("there is more than one form in this JSON")
 	}
 	return f, casework.Faulty(f.Check()...)
+}
+
+// jsonMistake names the line at which the decoder gave up, if it tells where.
+func jsonMistake(raw []byte, err error) error {
+	var (
+		syntax *json.SyntaxError
+		kind   *json.UnmarshalTypeError
+	)
+	switch {
+	case errors.As(err, &syntax):
+		raw = raw[:min(max(int(syntax.Offset)-1, 0), len(raw))]
+	case errors.As(err, &kind):
+		raw = raw[:min(int(kind.Offset), len(raw))]
+	case !errors.Is(err, io.ErrUnexpectedEOF):
+		return casework.Invalid.Because("this is not the JSON of a form: %s", err.Error())
+	}
+	line := 1 + strings.Count(string(raw), "\n")
+	return casework.Invalid.Because("this is not the JSON of a form; check commas, quotes and brackets in line %d", line)
 }
 
 // OfCase returns the form that a sheet of a case was begun with: the program's,
