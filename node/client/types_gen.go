@@ -385,6 +385,7 @@ type Case struct {
 	Basis       string    `json:"basis"`
 	Source      string    `json:"source,omitempty"`
 	Need        string    `json:"need,omitempty"`
+	Alert       string    `json:"alert,omitempty"` // What whoever looks after the person must know at once, such as seizures or an allergy
 	Lead        string    `json:"lead,omitempty"`
 	Unit        string    `json:"unit,omitempty"`
 	By          string    `json:"by,omitempty"`
@@ -846,6 +847,8 @@ type Due struct {
 	What    string `json:"what,omitempty"`
 	Step    int    `json:"step,omitempty"`
 	Due     string `json:"due"`
+	At      string `json:"at,omitempty"`
+	Place   string `json:"place,omitempty"`
 	Late    int    `json:"late,omitempty"`
 	For     string `json:"for,omitempty"`
 	Unit    string `json:"unit,omitempty"`
@@ -2206,6 +2209,7 @@ type Note struct {
 	Response     string    `json:"response,omitempty"`
 	FollowUp     string    `json:"followUp,omitempty"`
 	Event        string    `json:"event,omitempty"`
+	For          string    `json:"for,omitempty"`
 	Confidential bool      `json:"confidential,omitempty"`
 	Hidden       bool      `json:"hidden,omitempty"`
 	Addendum     bool      `json:"addendum,omitempty"`
@@ -2226,6 +2230,7 @@ type NoteInput struct {
 	Corrects     string    `json:"corrects,omitempty"` // A note of your own that this one takes the place of; it stays readable
 	Event        string    `json:"event,omitempty"`    // For kind incident: sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
 	FollowUp     string    `json:"followUp,omitempty"`
+	For          string    `json:"for,omitempty"`  // Id of a colleague who may read the note; they get a task to do so
 	Kind         string    `json:"kind,omitempty"` // progress, visit, incident, conference or rapid assessment
 	Place        string    `json:"place,omitempty"`
 	Profession   string    `json:"profession,omitempty"` // Of who writes: pekerja sosial, perawat
@@ -2457,6 +2462,7 @@ type PartnerBody struct {
 
 // Patch is the schema Patch of the OpenAPI document.
 type Patch struct {
+	Alert   *string   `json:"alert,omitempty"` // What must be known at once about the person; it travels with the file
 	Basis   *string   `json:"basis,omitempty"`
 	Cluster *string   `json:"cluster,omitempty"`
 	Lead    *string   `json:"lead,omitempty"`
@@ -3298,6 +3304,8 @@ type Task struct {
 	What   string    `json:"what,omitempty"`
 	Kind   string    `json:"kind,omitempty"`
 	Due    string    `json:"due"`
+	At     string    `json:"at,omitempty"`
+	Place  string    `json:"place,omitempty"`
 	For    string    `json:"for,omitempty"`
 	Done   time.Time `json:"done,omitzero"`
 	DoneBy string    `json:"doneBy,omitempty"`
