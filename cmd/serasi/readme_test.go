@@ -7,6 +7,8 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -23,6 +25,55 @@ import (
 // that another balai is responsible for. Whoever sits at the terminal only answers.
 func TestReadmeFederation(t *testing.T) {
 	t.Parallel()
+	laptop := &typist{t: t, dir: t.TempDir()}
+	typeReadme(t, laptop, laptop)
+}
+
+// The same lines work on two servers that share nothing but a cable and the invitation.
+func TestReadmeFederationOnTwoServers(t *testing.T) {
+	if !wait.Proof() {
+		t.Skip("not tried, for want of PROOF=1: the README's federation on two servers")
+	}
+	t.Parallel()
+	srk, _ := newServer(t)
+	mgl, mglNetwork := newServer(t)
+	if out, err := srk.shell("ip link add eth0 type veth peer name eth0 netns " + mglNetwork).CombinedOutput(); err != nil {
+		t.Skipf("not tried, for want of ip, nsenter or veth: the README's federation on two servers\n%v: %s", err, out)
+	}
+	for i, server := range []*typist{srk, mgl} {
+		server.run(fmt.Sprintf("ip address add 10.0.0.%d/24 dev eth0", i+1))
+		server.run("ip link set eth0 up")
+		server.run("ip link set lo up")
+	}
+	typeReadme(t, srk, mgl)
+	srk.until(`10\.0\.0\.2:`, "serasi --dir srk member show MGL")
+}
+
+// newServer returns a typist with a home and an empty network namespace of their own,
+// and the id of the process that keeps this namespace until the test ends.
+func newServer(t *testing.T) (server *typist, pid string) {
+	t.Helper()
+	keeper := exec.Command("cat")
+	keeper.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNET}
+	input, err := keeper.StdinPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := keeper.Start(); err != nil {
+		t.Skipf("not tried, for want of network namespaces (root): the README's federation on two servers\n%v", err)
+	}
+	t.Cleanup(func() {
+		_ = input.Close()
+		_ = keeper.Wait()
+	})
+	home, pid := t.TempDir(), strconv.Itoa(keeper.Process.Pid)
+	enter := []string{"nsenter", "--net", "--target", pid, "env", "HOME=" + home, "TMPDIR=" + home}
+	return &typist{t: t, dir: home, enter: enter}, pid
+}
+
+// typeReadme has each line of the README typed at its balai. The nodes run until the test ends.
+func typeReadme(t *testing.T, srk, mgl *typist) {
+	t.Helper()
 	page, err := os.ReadFile("../../README.md")
 	if err != nil {
 		t.Fatal(err)
@@ -33,15 +84,21 @@ func TestReadmeFederation(t *testing.T) {
 	if !found || len(blocks) < 2 {
 		t.Fatalf("%d blocks of commands in the section", len(blocks))
 	}
-	who := &typist{t: t, dir: t.TempDir(), first: blocks[0][1]}
-	var nodes []*terminal
+	srk.first, mgl.first = blocks[0][1], blocks[0][1]
 	for _, block := range blocks[1:] {
 		for line := range strings.Lines(block[1]) {
+			who := srk
+			if strings.Contains(line, "--dir mgl") {
+				who = mgl
+			}
+			if strings.Contains(line, "@mgl.invitation") && srk != mgl {
+				srk.run("mv mgl.invitation '" + mgl.dir + "'")
+			}
 			switch {
 			case strings.Contains(line, "--run"):
 				n := who.open(line)
-				n.answer("runs at")
-				nodes = append(nodes, n)
+				n.answer("/awal#") // a new node shows the link to its first account
+				t.Cleanup(n.end)
 				continue
 			case strings.Contains(line, "handoff offer"): // a person types it later than this test
 				who.until("SRK .*active", "serasi --dir mgl member list")
@@ -49,22 +106,22 @@ func TestReadmeFederation(t *testing.T) {
 			who.run(line)
 		}
 	}
-	who.until(`"owner": "SRK"`, "serasi --dir srk case custody Paimin -o json")
-	for _, n := range nodes {
-		n.end()
-	}
-	for _, n := range nodes {
-		if !strings.Contains(n.text(), "/awal#") {
-			t.Error("a new node showed no link on its terminal")
-		}
-	}
+	srk.until(`"owner": "SRK"`, "serasi --dir srk case custody Paimin -o json")
 }
 
 // typist is somebody with terminals in one folder.
 type typist struct {
 	t     *testing.T
 	dir   string
-	first string // typed first in each terminal
+	first string   // typed first in each terminal
+	enter []string // the command that leads to the typist's server; empty for this machine
+}
+
+func (d *typist) shell(line string) *exec.Cmd {
+	args := slices.Concat(d.enter, []string{"sh", "-c", d.first + "exec " + line})
+	cmd := exec.Command(args[0], args[1:]...)
+	cmd.Dir = d.dir
+	return cmd
 }
 
 // terminal is a pseudo-terminal in which one command runs.
@@ -98,8 +155,8 @@ func (d *typist) open(line string) *terminal {
 		d.t.Fatal(err)
 	}
 	p := &terminal{t: d.t, line: strings.TrimSpace(line), keys: keys, closed: make(chan struct{})}
-	p.cmd = exec.Command("sh", "-c", d.first+"exec "+line)
-	p.cmd.Dir, p.cmd.Env = d.dir, append(os.Environ(), "TERM=xterm", "TZ=Asia/Jakarta")
+	p.cmd = d.shell(line)
+	p.cmd.Env = append(os.Environ(), "TERM=xterm", "TZ=Asia/Jakarta")
 	p.cmd.Stdin, p.cmd.Stdout, p.cmd.Stderr = screen, screen, screen
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
 	if err := p.cmd.Start(); err != nil {
@@ -214,9 +271,7 @@ func (d *typist) until(pattern, line string) {
 	d.t.Helper()
 	fits := regexp.MustCompile(pattern)
 	for began := time.Now(); ; <-time.After(3 * wait.Pause(began)) { // each time a process
-		cmd := exec.Command("sh", "-c", d.first+line)
-		cmd.Dir = d.dir
-		out, err := cmd.CombinedOutput()
+		out, err := d.shell(line).CombinedOutput()
 		if fits.Match(out) {
 			return
 		}
