@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -17,13 +18,27 @@ import (
 	"github.com/pquerna/otp/totp"
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"serasi/node/access"
 	"serasi/node/nodetest/wait"
+	"serasi/node/vault"
 )
 
 // TestMain lets the scripts run this very program as serasi, and lets the demo
 // start it again for its nodes.
 func TestMain(m *testing.M) {
-	testscript.Main(parallelSuite{m}, map[string]func(){"serasi": main})
+	testscript.Main(parallelSuite{m}, map[string]func(){"serasi": scriptedMain})
+}
+
+// cheapHashes is a variable of the environment that only this test program reads.
+const cheapHashes = "TEST_CHEAP_HASHES"
+
+// scriptedMain is the program as the scripts run it. They unlock officers' keys about a
+// hundred times, and argon2 is slow on purpose.
+func scriptedMain() {
+	if os.Getenv(cheapHashes) != "" {
+		vault.LockMemory, access.DefaultCost.Memory = 64, 64
+	}
+	main()
 }
 
 // parallelSuite reads the flags of tests only if this process runs tests, and not serasi.
@@ -41,7 +56,11 @@ func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/script",
 		Setup: func(e *testscript.Env) error {
-			if !strings.HasSuffix(e.WorkDir, "-bench") { // it waits for a minute, so it must not start last
+			script := strings.TrimPrefix(filepath.Base(e.WorkDir), "script-")
+			if !wait.Proof() && script != "account" { // one script always pays the real cost
+				e.Setenv(cheapHashes, "1")
+			}
+			if script != "life" && !strings.HasPrefix(script, "bench-") { // the longest must not start last
 				running <- struct{}{}
 				e.Defer(func() { <-running })
 			}

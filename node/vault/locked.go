@@ -16,13 +16,17 @@ const (
 	lockedSalt   = 16
 )
 
+// LockMemory is the memory in KiB with which Lock and Unlock stretch a passphrase. It is part
+// of the format: a file opens only with the value that locked it. Only tests may lower it.
+var LockMemory uint32 = 64 << 10
+
 // Lock encrypts a small secret under a passphrase (argon2id, as Passphrase), for
 // files that people carry: the key of a federation officer. It takes about half
 // a second.
 func Lock(passphrase, secret []byte) ([]byte, error) {
 	salt := make([]byte, lockedSalt)
 	_, _ = rand.Read(salt) // never fails since Go 1.24
-	box, err := Box(argon2.IDKey(passphraseForms(passphrase)[0], salt, 3, 64<<10, 2, KeySize))
+	box, err := Box(argon2.IDKey(passphraseForms(passphrase)[0], salt, 3, LockMemory, 2, KeySize))
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +41,7 @@ func Unlock(passphrase, locked []byte) ([]byte, error) {
 	}
 	head := locked[:1+lockedSalt]
 	for _, form := range passphraseForms(passphrase) {
-		box, err := Box(argon2.IDKey(form, head[1:], 3, 64<<10, 2, KeySize))
+		box, err := Box(argon2.IDKey(form, head[1:], 3, LockMemory, 2, KeySize))
 		if err != nil {
 			return nil, err
 		}
