@@ -7,6 +7,7 @@ NFPM_VER    := v2.44.0
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS     := -s -w -X main.version=$(VERSION)
 DEMO        ?= demo-data
+PROGRAM     := bin/serasi
 
 # Go compiles a package anew for each set of flags. So the program, the tests, the tools
 # and whatever a test builds all get the same. The linker would drop the DWARF anyway.
@@ -19,7 +20,7 @@ INSTALL     := GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 
 ## demo: five balai on this machine, invented people, a real handoff; stays up until Ctrl-C
 demo: build
-	./bin/serasi demo --dir $(DEMO)
+	$(PROGRAM) demo --dir $(DEMO)
 
 ## test: every package and every behaviour, once, built with the flags of the program.
 ## The last lines name what was not tried for want of a tool; Chromium is one that
@@ -93,17 +94,17 @@ axe:
 
 ## bench: the headline figures of deploy/guide/figures.md, with real fsync
 bench: build
-	./bin/serasi bench ledger
-	./bin/serasi bench cases
-	./bin/serasi bench search
+	$(PROGRAM) bench ledger
+	$(PROGRAM) bench cases
+	$(PROGRAM) bench search
 
 build:
-	$(GO) build -ldflags '$(LDFLAGS)' -o bin/serasi ./cmd/serasi
+	$(GO) build -ldflags '$(LDFLAGS)' -o $(PROGRAM) ./cmd/serasi
 
 ## install: the program for everybody on this machine
 PREFIX ?= /usr/local
 install: build
-	install -D -m 0755 bin/serasi $(DESTDIR)$(PREFIX)/bin/serasi
+	install -D -m 0755 $(PROGRAM) $(DESTDIR)$(PREFIX)/bin/serasi
 
 ## release: a branch from which go install brings the program, with MODULE=HOST/PATH, the
 ## address of the repository; main keeps its short module path
@@ -142,7 +143,7 @@ fuzz:
 
 ## golden: keep a folder that this program wrote, which every later one must open
 golden: build
-	$(GO) test -count 1 -run '^TestFolderOfEachRelease$$' ./cmd/serasi -release $(VERSION)=$(CURDIR)/bin/serasi
+	$(GO) test -count 1 -run '^TestFolderOfEachRelease$$' ./cmd/serasi -release $(VERSION)=$(abspath $(PROGRAM))
 
 ## generate: write generated code anew
 generate:
