@@ -21,7 +21,7 @@ import (
 func TestLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, func(cfg *node.Config) {
-		cfg.Peers = os.DevNull // they meet each other's machines, and not a cable that is always there
+		cfg.Peers = os.DevNull // nodes dial each other directly: a cable would accept calls for a stopped node
 		cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, 3*time.Second
 	}, "SRK", "MGL", "BKS")
 	const phone = "0293 555 0101"
@@ -62,13 +62,23 @@ func TestLostMajorityStandsOnTheFirstPage(t *testing.T) {
 // firstPage is what the admin sees after signing in.
 func firstPage(t *testing.T, b *nodetest.Balai) string {
 	t.Helper()
+	text := adminPage(t, b, "/")
+	if !strings.Contains(text, "Hari ini") {
+		t.Fatal("the admin sees no first page")
+	}
+	return text
+}
+
+// adminPage signs the admin in and returns the page at a path.
+func adminPage(t *testing.T, b *nodetest.Balai, path string) string {
+	t.Helper()
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	browser := &http.Client{Jar: jar}
 	defer browser.CloseIdleConnections()
-	form := url.Values{"login": {"admin"}, "password": {nodetest.Password}, "_kembali": {"/"}}
+	form := url.Values{"login": {"admin"}, "password": {nodetest.Password}, "_kembali": {path}}
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, b.URL()+"/masuk", strings.NewReader(form.Encode()))
 	if err != nil {
 		t.Fatal(err)
@@ -82,14 +92,14 @@ func firstPage(t *testing.T, b *nodetest.Balai) string {
 	}
 	defer func() { _ = answer.Body.Close() }()
 	text, err := io.ReadAll(answer.Body)
-	if err != nil || answer.StatusCode != http.StatusOK || !strings.Contains(string(text), "Hari ini") {
-		t.Fatalf("no first page: %s, %v", answer.Status, err)
+	if err != nil || answer.StatusCode != http.StatusOK {
+		t.Fatalf("no page at %s: %s, %v", path, answer.Status, err)
 	}
 	return string(text)
 }
 
-// Whoever survives, and whenever it joined, the others return to it: they are told
-// the history in lessons, and in the first ones it is not yet a member.
+// The others can return to a survivor that joined late. It sends them the history in
+// parts, although the first parts do not list it as a member yet.
 func TestAllReturnToASurvivorThatJoinedLate(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL")
