@@ -14,11 +14,13 @@ import (
 	"serasi/node/nodetest"
 )
 
-// The token in the data folder opens the questions about the node and the
-// federation, and no other call of the REST door.
+// The token in the data folder allows questions about the node and the federation, and no
+// other REST call.
 func TestReaderOfTheFolderOnlyAsks(t *testing.T) {
-	c := nodetest.Start(t, nil, "SRK")
-	b := c.Of("SRK")
+	t.Parallel()
+	b := nodetest.Shared(t).Of("SRK")
+	reader := &http.Client{Transport: &http.Transport{}}
+	defer reader.CloseIdleConnections()
 	token, err := os.ReadFile(filepath.Join(b.Dir, "status.token"))
 	if err != nil {
 		t.Fatal(err)
@@ -41,7 +43,7 @@ func TestReaderOfTheFolderOnlyAsks(t *testing.T) {
 				t.Fatal(err)
 			}
 			req.Header.Set("Authorization", "Bearer "+strings.TrimSpace(string(token)))
-			resp, err := http.DefaultClient.Do(req)
+			resp, err := reader.Do(req)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -51,7 +53,6 @@ func TestReaderOfTheFolderOnlyAsks(t *testing.T) {
 			}
 		}
 	}
-	http.DefaultClient.CloseIdleConnections()
 	slices.Sort(opened)
 	want := []string{"get /api/v1/federation", "get /api/v1/health", "get /api/v1/members", "get /api/v1/membership", "get /api/v1/node/log", "get /api/v1/node/status"}
 	if !slices.Equal(opened, want) {
