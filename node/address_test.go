@@ -14,8 +14,8 @@ import (
 	"serasi/node/nodetest"
 )
 
-// An address counts once another balai has found the node there. A mistyped one
-// changes nothing, and one that is true no more is mended by the node itself.
+// An address counts once another balai has reached the node there. A mistyped address changes
+// nothing, and the node replaces an outdated one by itself.
 func TestAddressIsTriedBeforeItCounts(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, func(cfg *node.Config) {
@@ -56,7 +56,7 @@ func TestAddressIsTriedBeforeItCounts(t *testing.T) {
 	}
 	c.WaitFor("all to have the new address", func() bool { return address("SRK") == other && address("BKS") == other })
 
-	// A wrong address in the settings is told and does not count; what is in force stays.
+	// The node reports a wrong address in its settings, and keeps the one in force.
 	mgl.Stop()
 	mgl.Adjust(func(cfg *node.Config) { cfg.Advertise = nowhere })
 	mgl.Start()
@@ -65,7 +65,7 @@ func TestAddressIsTriedBeforeItCounts(t *testing.T) {
 		t.Errorf("others dial %s, want %s", at, other)
 	}
 
-	// Where it listens now nobody would look for it: it says that it is lost.
+	// The node now listens where nobody would look for it, and reports that nobody finds it.
 	mgl.Stop()
 	mgl.Adjust(func(cfg *node.Config) { cfg.Listen = net.JoinHostPort("127.0.0.2", port) })
 	mgl.Start()

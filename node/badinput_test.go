@@ -66,7 +66,7 @@ type sweep struct {
 	t     *testing.T
 	at    *nodetest.Balai
 	ids   *strings.Replacer // the parameters of paths
-	last  string            // who was let in
+	last  string            // the account that was last allowed to call
 	count int
 }
 
@@ -74,11 +74,11 @@ var long = strings.Repeat("x", 300<<10)
 
 // A spoiled body is one that a schema does not allow.
 type spoiled struct {
-	what, field string // that is to be named
+	what, field string // that the refusal must name
 	body        any
 }
 
-// spoil returns all ways to spoil a body for the proof, and else each kind once.
+// spoil returns every way to spoil a body under PROOF, and otherwise each kind once.
 func spoil(s *schema) (all []spoiled) {
 	add := func(what, field string, body any) { all = append(all, spoiled{what, field, body}) }
 	add("a list", "body", []any{1})
@@ -106,8 +106,8 @@ func spoil(s *schema) (all []spoiled) {
 	})
 }
 
-// call tries all people until one is let in: what they send must then be judged.
-// Who was let in last is asked first.
+// call tries each account until one is allowed to call, so that the node must check the body.
+// It begins with the account that was allowed last.
 func (w *sweep) call(method, path string, body any) *nodetest.Problem {
 	var p *nodetest.Problem
 	for _, role := range append([]string{w.last}, "head", "worker", "admin", "desk", "dpo", "supervisor") {
@@ -161,8 +161,8 @@ func tally(b *nodetest.Balai) string {
 		len(users.Items), len(tokens.Items), s.Cases, notes, documents, len(b.Outbox("")), s.Ledger)
 }
 
-// Whatever a call is sent that its description does not allow, the answer is a
-// problem that names the field, and nothing changes.
+// Every call refuses a body that its description does not allow: it names the field, and
+// changes nothing.
 func TestBadInputChangesNothing(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL")

@@ -40,7 +40,7 @@ func TestOwnCertificate(t *testing.T) {
 	}
 }
 
-// Whoever put a certificate there is told before browsers refuse it.
+// The node warns whoever installed a certificate before browsers refuse it.
 func TestACertificateThatEndsIsTold(t *testing.T) {
 	t.Parallel()
 	free, err := net.Listen("tcp", "127.0.0.1:0")

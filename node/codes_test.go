@@ -41,7 +41,7 @@ func (d document) strange(s *schema, depth int) any {
 	case strings.Contains(kind, "object"):
 		body := map[string]any{}
 		for name, p := range s.Properties {
-			if !p.ReadOnly && name != "$schema" && name != "lead" { // who has a case is changed by others than who edits it
+			if !p.ReadOnly && name != "$schema" && name != "lead" { // assigning a case takes another right than editing it
 				body[name] = d.strange(p, depth+1)
 			}
 		}
@@ -73,7 +73,8 @@ func (d document) place(s *schema, location string) string {
 	return name + "." + field
 }
 
-// codes asks a node, by a body of strange codes for each call, which it takes.
+// codes sends each call a body of unknown codes, and reads from the refusal which codes it
+// accepts.
 func (w *sweep) codes(d document) map[string][]string {
 	found := map[string][]string{}
 	for _, path := range slices.Sorted(maps.Keys(d.Paths)) {

@@ -13,8 +13,8 @@ import (
 	"serasi/node/nodetest/wait"
 )
 
-// A request may take many times as long as it may stand still. The server gives up
-// only on a client that sends nothing more, or a byte now and then.
+// A slow request may last much longer than the limit for silence. The server gives up only on
+// a client that sends nothing more, or a byte now and then.
 func TestARequestLastsAsLongAsItMoves(t *testing.T) {
 	still := wait.Stretch(100 * time.Millisecond)
 	for name, row := range map[string]struct {

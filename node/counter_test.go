@@ -14,7 +14,7 @@ import (
 	"serasi/node/waits"
 )
 
-// told is what the door says to somebody, also if it says no.
+// told returns the answer of the REST API to an account, even if it is a refusal.
 func told(t *testing.T, b *nodetest.Balai, by, method, path string, in any) string {
 	t.Helper()
 	var text rawText
@@ -66,9 +66,8 @@ func surname() string {
 	return strings.ToUpper(b.String()[:1]) + b.String()[1:]
 }
 
-// Whoever sits at the counter and asks for somebody in a secrecy group hears what they
-// hear of somebody whom nobody knows. The worker of that person hears that they asked, and
-// joins the two records.
+// Whoever searches at the counter for a person in a secrecy group gets the same answer as for
+// an unknown person. The node tells that person's caseworker, who joins the two records.
 func TestTheCounterKnowsOfNoSecretPerson(t *testing.T) {
 	t.Parallel()
 	srk := nodetest.Shared(t).Of("SRK")

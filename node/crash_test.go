@@ -20,9 +20,8 @@ import (
 	"serasi/node/nodetest/wait"
 )
 
-// parts are who takes part in the handoffs under the crash tests, and the points
-// where each is killed. The leader is whoever leads, and a voter is anybody who
-// has a vote.
+// parts are the roles that nodes have in a handoff, with the points at which the test kills
+// each. The leader is whoever leads, and a voter is any node that has a vote.
 var parts = map[string][]string{
 	"sender": {
 		"offer.packed", "offer.queued", "outbox.before-store", "outbox.stored", "outbox.before-send", "outbox.after-send",
@@ -43,8 +42,8 @@ var parts = map[string][]string{
 	},
 }
 
-// shifts are the federations under test, each with the parts that die in it.
-// Whoever dies of voting does so where elections are.
+// shifts are the federations under test, each with the parts that are killed in it. The test
+// kills voters in the federation that holds elections.
 var shifts = [][]string{{"leader", "voter"}, {"sender"}, {"receiver"}, {"bystander"}}
 
 // isPoint finds the names of points in the code.
@@ -115,7 +114,7 @@ type shift struct {
 	jobs             []*job
 	rounds           int
 	happened         int                            // deaths, and steps of jobs
-	leader           atomic.Pointer[nodetest.Balai] // who led when last asked, and lives
+	leader           atomic.Pointer[nodetest.Balai] // the last known leader, unless it was killed
 }
 
 // A job is one handoff from the sender to the receiver.
@@ -131,9 +130,9 @@ type job struct {
 // ends are the ways in which handoffs end here, in turn.
 var ends = []string{"received", "declined", "received", "closed", "withdrawn"}
 
-// eager keeps nodes writing snapshots and trimming logs all the time. The logs
-// that stay must be more than what is on its way to a follower at once: raft has
-// no way to go on with one that trimmed what its leader has not heard it has.
+// eager makes nodes write snapshots and trim their logs all the time. They must keep more
+// entries than a leader sends at once: raft cannot go on with a follower that has trimmed
+// entries before the leader knows that they arrived.
 func eager(c *node.Config) {
 	c.Tuning.SnapshotAfter, c.Tuning.TrailingLogs, c.Tuning.WALSegment = 12, 32, 16<<10
 	c.Tuning.Raft.Snapshot = 200 * time.Millisecond
@@ -147,7 +146,7 @@ func newShift(t *testing.T) *shift {
 	return s
 }
 
-// passes are those at which each point is fatal.
+// passes says on which visits to a point the test kills the node.
 func passes() []int {
 	if wait.Proof() {
 		return []int{1, 2, 5}
@@ -178,8 +177,7 @@ func (s *shift) trap(part string) (set []*nodetest.Trap) {
 	return set
 }
 
-// mostRounds is how many rounds of handoffs pass every point often enough, and
-// some.
+// mostRounds is how many rounds of handoffs pass every point often enough, with a margin.
 const mostRounds = 40
 
 // work lets people work and nodes die until all traps have sprung and all that
@@ -210,8 +208,8 @@ func (s *shift) work(traps []*nodetest.Trap, between func()) {
 	}
 }
 
-// finish lets all work until every job is done. Nodes may die as often as they
-// like: it gives up only when neither a death nor a step of a job comes.
+// finish works until every job is done. It gives up only when no node is killed and no job
+// advances any more.
 func (s *shift) finish() {
 	s.t.Helper()
 	for all := false; !all; {
@@ -238,7 +236,7 @@ func (s *shift) step() bool {
 	return all
 }
 
-// revive brings back the dead, none of whom leads any more.
+// revive restarts the killed nodes; none of them leads afterwards.
 func (s *shift) revive() {
 	s.t.Helper()
 	if l := s.leader.Load(); l != nil && !l.Alive() {
@@ -313,7 +311,7 @@ func (s *shift) try(b *nodetest.Balai, h referral.Handoff, act string, in map[st
 	}
 }
 
-// tolerate lets pass what people see while nodes die and what they do twice.
+// tolerate accepts the errors that come of a killed node or of a repeated step.
 func (s *shift) tolerate(err error) {
 	s.t.Helper()
 	if p := (*nodetest.Problem)(nil); errors.As(err, &p) && p.Status != http.StatusConflict && p.Status != http.StatusServiceUnavailable && p.Status != http.StatusLocked {
@@ -373,8 +371,8 @@ func (s *shift) counted() {
 	}
 }
 
-// Whoever dies at whatever point, at its first pass and for the proof at its second
-// and fifth too: all goes on where it was, once.
+// A node may be killed at any named point: each handoff goes on, and takes no step twice. The
+// test kills at the first pass, and under PROOF also at the second and the fifth.
 func TestCrashAtEachPoint(t *testing.T) {
 	t.Parallel()
 	for _, dying := range shifts {
@@ -391,9 +389,8 @@ func TestCrashAtEachPoint(t *testing.T) {
 	}
 }
 
-// stir makes happen what does not happen by itself in a quiet federation: the
-// leader changes the group, and the bystander misses so much that it is sent a
-// snapshot.
+// stir causes what a quiet federation never does: the leader changes the group, and the
+// bystander misses so much that it needs a snapshot.
 func (s *shift) stir(part string) {
 	s.t.Helper()
 	by := s.Of("BTR")

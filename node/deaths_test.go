@@ -30,8 +30,8 @@ type move struct {
 	from, to *nodetest.Balai
 }
 
-// push does at the destination what comes next, if it can be done now. Whether
-// an act was taken shows at the next look, so that its error says nothing.
+// push takes the next step at the destination, if that is possible now. It ignores errors,
+// because the next reading shows whether the step was taken.
 func (m move) push(h referral.Handoff) (received bool) {
 	switch {
 	case h.Stage == "received":
@@ -45,7 +45,7 @@ func (m move) push(h referral.Handoff) (received bool) {
 	return false
 }
 
-// look is push with a look before it.
+// look reads the handoff and then calls push.
 func (m move) look() (received bool) { return m.push(m.to.Handoff(m.id)) }
 
 // pushAll pushes every move once and returns how many are through. It looks at
@@ -222,8 +222,8 @@ func TestARevokedBalaiIsCutOff(t *testing.T) {
 	c.Check()
 }
 
-// A balai that dies when the ledger has its new key, and before it noted that
-// itself, does not come back with the key that is retired.
+// A node is killed after the ledger has its new key and before it has noted that itself. It
+// must not restart with the retired key.
 func TestCrashWhileAKeyIsReplaced(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK")

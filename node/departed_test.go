@@ -15,8 +15,7 @@ import (
 	"serasi/node/nodetest"
 )
 
-// Who answers for the balai, and who still follows a case that was handed over, by
-// every role at both ends.
+// Each role at both balai tries to answer an offer, and to follow a case that was handed over.
 func TestWhoAnswersAndFollowsUp(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Shared(t)
@@ -48,7 +47,7 @@ func TestWhoAnswersAndFollowsUp(t *testing.T) {
 		if arrive.body = string(record); p.role == casework.Supervisor { // on the page they prepare it for the head
 			arrive.page = ""
 		}
-		if p.role != casework.Worker { // who has the case there now
+		if p.role != casework.Worker { // the caseworker who has the case there now
 			there.ask(p, arrive, &asked)
 		}
 	}
@@ -72,7 +71,8 @@ func TestWhoAnswersAndFollowsUp(t *testing.T) {
 	c.Check()
 }
 
-// What erased data leaves on a whole node, and what an emergency lets through.
+// Emergency access opens a case for half an hour, and an erasure takes two people and leaves
+// no name.
 func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK")

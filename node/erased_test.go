@@ -19,11 +19,11 @@ import (
 	"serasi/node/nodetest"
 )
 
-// rare is a word that only what is said of one person has.
+// rare is a word that occurs only in texts about one person.
 const rare = "Wizurai"
 
-// saidOf are ways to write of a person, with who does so. {c} is their case, {o} that of
-// somebody else, {p} a partner, {W} the word, {d} today and {t} later.
+// saidOf lists the calls that write about a person, each with its account. {c} is their case,
+// {o} that of somebody else, {p} a partner, {W} the word, {d} today and {t} later.
 var saidOf = [][3]string{
 	{"worker", "POST /cases/{c}/notes", `{"kind":"progress","text":"{W} tidur"}`},
 	{"worker", "POST /cases/{c}/claims", `{"claims":[{"kind":"alias","value":"{W}","standing":"stated"}]}`},
@@ -42,8 +42,8 @@ var saidOf = [][3]string{
 	{"dpo", "POST /cases/{c}/requests", `{"kind":"salinan","from":"wali","words":"berkas {W}"}`},
 }
 
-// What is written of a person at any door is nowhere any more when they are erased: in
-// no row, opened with the node's own key, in no file, and in no search.
+// An erasure removes all that any call wrote about a person: from each row (opened with the
+// node's own key), from each file, and from the search.
 func TestWhatWasErasedIsGone(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL")
@@ -107,7 +107,7 @@ func TestWhatWasErasedIsGone(t *testing.T) {
 	}
 }
 
-// once asks the REST door with a key for requests that come again.
+// once makes a REST call with an Idempotency-Key.
 func (w *bench) once(p *person, key, method, path, body string) (int, string) {
 	w.t.Helper()
 	return w.send(p, &http.Client{Transport: keyed(key)}, p.sure, method, "/api/v1"+path, body, "application/json")

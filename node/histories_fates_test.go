@@ -10,10 +10,11 @@ import (
 	"serasi/node/nodetest/wait"
 )
 
-// A fate is a misfortune. What it returns ends it, if it does not end by itself.
+// A fate is a failure that the test causes. It returns the function that ends it, unless it
+// ends by itself.
 type fate struct {
 	name    string
-	alone   bool // it needs the others well
+	alone   bool // the other nodes must be healthy
 	disk    bool // what was written since the last copy is gone
 	happens func(h *history) (over func())
 }
@@ -135,7 +136,7 @@ func (h *history) newKey(use string) func() {
 	if err != nil || use != "sign" {
 		return nil
 	}
-	// The node opens again with it, unless nobody believes it any more.
+	// The node opens again with the new key, unless the others no longer trust it.
 	for patience := wait.Patience(10 * time.Second); h.Revive() == 0 && patience.Rest(0, 20*time.Millisecond); {
 	}
 	return nil

@@ -68,8 +68,7 @@ func (p *colleague) insist(stop <-chan struct{}, write func() error) {
 	until(stop, func() bool { err := write(); p.heard(err); return !nodetest.Unanswered(err) })
 }
 
-// heard counts what was acknowledged. A refusal is an answer; a fault of the program
-// is none.
+// heard counts acknowledged writes. It accepts a refusal, but not an internal error.
 func (p *colleague) heard(err error) {
 	var no *nodetest.Problem
 	switch {
@@ -89,8 +88,8 @@ func (p *colleague) handoffs() []referral.Handoff {
 	return page.Items
 }
 
-// answer takes the next step of a handoff. Who is about to go home takes only steps
-// that bring it to its end: a file that was lost has to be offered again.
+// answer takes the next step of a handoff. Whoever is about to go home takes only steps that
+// end it: a file that was lost has to be offered again.
 func (p *colleague) answer(h referral.Handoff, last bool) {
 	acts := []string{"accept", "receive", "depart", "confirm-cancel"}
 	if h.Packet == "lost" || !last && p.dice.IntN(8) == 0 {
@@ -116,7 +115,7 @@ func (p *colleague) answer(h referral.Handoff, last bool) {
 	}
 }
 
-// finish takes one step of all that is open, and says what was.
+// finish takes one step of each open handoff, and reports what was open.
 func (p *colleague) finish() (left []string) {
 	left = decide(p.at)
 	for _, h := range p.handoffs() {

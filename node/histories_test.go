@@ -19,13 +19,13 @@ import (
 	"serasi/node/nodetest/wait"
 )
 
-// A history is a random one: people at five balai work all the time, while one
-// misfortune after the other befalls their nodes.
+// A history is one random run: people at five balai work all the time, while their nodes
+// suffer one failure after another.
 type history struct {
 	*nodetest.Cluster
 	t         *testing.T
 	seed      uint64
-	dice      *rand.Rand // of the misfortunes
+	dice      *rand.Rand // chooses the failures
 	computers map[string]*computer
 	people    []*colleague
 	begun     time.Time
@@ -33,16 +33,16 @@ type history struct {
 	unlucky   *nodetest.Balai
 	backups   []nodetest.Saved // of the unlucky one, oldest first
 	images    []nodetest.Image
-	open      []func()          // ends what still lasts
-	troubled  []*nodetest.Balai // by what lasts
+	open      []func()          // ends the failures that still last
+	troubled  []*nodetest.Balai // by a failure that still lasts
 }
 
-// TestHistories lets every word that was acknowledged be looked for after a random
-// history, and one custodian for each case at every index. SEED repeats a history;
-// HISTORY=1h tries one after the other for that long, as make histories does.
+// TestHistories checks after a random history that every acknowledged write is there, and that
+// each case had one custodian at every index. SEED repeats a history; HISTORY=1h runs one
+// after another for that long, as make histories does.
 func TestHistories(t *testing.T) {
 	t.Parallel()
-	seed, misfortunes := uint64(1), 4 // a gate answers the same twice, and has no time for disks that are lost
+	seed, misfortunes := uint64(1), 4 // make test must be repeatable, and has no time for lost disks
 	long, err := time.ParseDuration(os.Getenv("HISTORY"))
 	if err == nil {
 		seed, misfortunes = uint64(time.Now().UnixNano())%1e9, len(fates)
@@ -81,7 +81,7 @@ func newHistory(t *testing.T, seed uint64) *history {
 	return h
 }
 
-// any is a balai by the dice, whose next trouble this is.
+// any chooses a random balai for the next failure.
 func (h *history) any() *nodetest.Balai {
 	for {
 		if b := h.Balai[h.dice.IntN(len(h.Balai))]; !slices.Contains(h.troubled, b) {
@@ -91,7 +91,7 @@ func (h *history) any() *nodetest.Balai {
 	}
 }
 
-// unfold lets n misfortunes happen while people work, and then all end well.
+// unfold causes n failures while people work, and then ends them all.
 func (h *history) unfold(n int, told map[string]int) {
 	h.t.Helper()
 	stop := make(chan struct{})
@@ -149,8 +149,8 @@ func (h *history) tell() {
 	}
 }
 
-// readmit does what a balai says that was put back: it returns as a new incarnation, or
-// is brought back by the officers if that was before its signing key.
+// readmit follows the advice of a node whose disk was set back: it returns as a new
+// incarnation, or the officers admit it again if the disk is older than its signing key.
 func (h *history) readmit() {
 	h.t.Helper()
 	for i, b := range h.Balai {
@@ -196,7 +196,7 @@ func (h *history) keepCopies() {
 	b.Start()
 }
 
-// mend ends all that lasts, the last that began first.
+// mend ends all failures, the newest first.
 func (h *history) mend() {
 	h.t.Helper()
 	for _, over := range slices.Backward(h.open) {
@@ -208,8 +208,8 @@ func (h *history) mend() {
 	h.Revive()
 }
 
-// meanwhile lets people go on until so many more of their acts are acknowledged, or
-// none has been for a while. Who asks to be opened again is.
+// meanwhile lets people work until that many more writes are acknowledged, or none has been
+// for a while. It restarts each node that asks to be opened again.
 func (h *history) meanwhile(acts int64) {
 	h.t.Helper()
 	until, last, since := h.done.Load()+acts, int64(-1), time.Now()
@@ -249,7 +249,7 @@ func (h *history) settle() {
 	}
 }
 
-// decide answers what a restored balai asks about: it all still holds.
+// decide confirms all that a restored balai asks about.
 func decide(b *nodetest.Balai) (left []string) {
 	var page struct{ Items []struct{ ID string } }
 	if b.Do("head", http.MethodGet, "/outbox?state=undecided&limit=100", nil, &page) != nil {

@@ -36,7 +36,7 @@ func newSiege(t *testing.T) *siege {
 	t.Helper()
 	c := nodetest.Start(t, func(cfg *node.Config) {
 		cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, 50*time.Millisecond
-		// One election on a busy machine, and the attacker speaks for a term that is over.
+		// An election on a busy machine would leave the attacker with an outdated term.
 		beat := max(4*time.Second, cfg.Tuning.Raft.Heartbeat)
 		cfg.Tuning.Raft.Heartbeat, cfg.Tuning.Raft.Election, cfg.Tuning.Raft.Lease = beat, beat, beat
 	}, "SRK", "MGL", "GWA", "BTR")
@@ -73,7 +73,7 @@ func newSiege(t *testing.T) *siege {
 	return s
 }
 
-// note keeps how the victim stands before an attack.
+// note records the state of the victim before an attack.
 func (s *siege) note() {
 	s.t.Helper()
 	s.WaitFor("the victim to follow a leader", func() (ok bool) {
@@ -83,8 +83,8 @@ func (s *siege) note() {
 	})
 }
 
-// untouched checks that nothing became of an attack. The healthy may have gone on
-// meanwhile: what the victim applied is then what its leader has committed.
+// untouched checks that an attack had no effect. The healthy nodes may have gone on meanwhile;
+// then the victim must have applied only what its leader has committed.
 func (s *siege) untouched(t *testing.T) {
 	t.Helper()
 	now, err := s.victim.Status()
@@ -101,7 +101,7 @@ func (s *siege) untouched(t *testing.T) {
 	}
 }
 
-// lives checks that the healthy go on: a case moves.
+// lives checks that the healthy nodes can still hand a case over.
 func (s *siege) lives() {
 	s.t.Helper()
 	h := s.victim.Offer(s.victim.Open("Ponirah", nil).ID, s.leader.Code, nil)
@@ -142,8 +142,8 @@ func (s *siege) accept(actor string) ledger.Command {
 	return ledger.Command{Act: ledger.Accept, Actor: ledger.NodeID(actor), Subject: ledger.HandoffOf(id), Body: &ledger.StepBody{}}
 }
 
-// Whatever members that have fallen to an attacker send, each is refused, nobody
-// panics, and the healthy go on.
+// The healthy nodes refuse whatever an attacker sends with stolen keys, do not panic, and go
+// on working.
 func TestHostileMembers(t *testing.T) {
 	t.Parallel()
 	s := newSiege(t)
@@ -219,8 +219,7 @@ func (s *siege) proposals(t *testing.T) {
 	s.untouched(t)
 }
 
-// judged hands a proposal of a rogue to one after the other until one answers:
-// whoever leads by now.
+// judged hands a rogue's proposal to each node until the current leader answers.
 func (s *siege) judged(from *nodetest.Rogue, proposal []byte) (got ledger.Result) {
 	s.t.Helper()
 	s.WaitFor("whoever leads to judge a proposal", func() bool {
@@ -318,7 +317,7 @@ func (s *siege) asLeader(req *raft.AppendEntriesRequest) *raft.AppendEntriesRequ
 	return req
 }
 
-// snapshots tell another history, or less of this one.
+// snapshots sends snapshots with a different history, or a shorter one.
 func (s *siege) snapshots(t *testing.T) {
 	s.note()
 	term, ahead := s.before.Raft.Term, s.before.Raft.Applied+100
@@ -327,7 +326,7 @@ func (s *siege) snapshots(t *testing.T) {
 	bent[len(bent)/2] ^= 1
 	self := raft.EncodeConfiguration(raft.Configuration{Servers: []raft.Server{s.voter.Server(s.voter.Code)}})
 	usurped := raft.EncodeConfiguration(raft.Configuration{Servers: []raft.Server{s.voter.Server(s.guest.Code)}})
-	rows := map[string]struct { // without data: what is refused before any is read
+	rows := map[string]struct { // without data, because the node refuses these before it reads any
 		index uint64
 		conf  []byte
 		data  []byte
@@ -362,7 +361,7 @@ func (s *siege) snapshots(t *testing.T) {
 	s.untouched(t)
 }
 
-// noise is no message at all.
+// noise sends bytes that are no message.
 func (s *siege) noise(t *testing.T) {
 	for name, bytes := range map[string][]byte{
 		"an append of nonsense":         append([]byte{0}, bytes.Repeat([]byte{0xc1, 0xff}, 500)...),
@@ -378,7 +377,7 @@ func (s *siege) noise(t *testing.T) {
 	s.untouched(t)
 }
 
-// revoked members are not heard any more, and hear nothing.
+// revoked checks that a revoked member can neither send nor receive.
 func (s *siege) revoked(t *testing.T) {
 	held, err := s.voter.Port.Dial(t.Context(), s.victim.Code, link.Gossip)
 	if err != nil {
@@ -408,7 +407,7 @@ func (s *siege) revoked(t *testing.T) {
 	if _, err := s.voter.Propose(ctx, s.leader.Code, s.voter.Sign(s.accept("")).Encode()); err == nil {
 		t.Error("its proposal was heard")
 	}
-	// Nor does anybody else's word help it: what it signed is worth nothing.
+	// What it signed is refused even if another member forwards it.
 	if got := s.judged(s.guest, s.voter.Sign(s.accept("")).Encode()); got.Refused == ledger.NotRefused {
 		t.Errorf("its command took effect in the hands of another member: %+v", got)
 	}

@@ -22,7 +22,7 @@ import (
 	"serasi/replication"
 )
 
-// alone happens to a node that is all of its federation.
+// alone lists the incidents of a federation with one node.
 var alone = []incident{
 	{
 		name: "the disk fills day by day", told: []string{"disk.filling", "clock.moved"},
@@ -123,8 +123,8 @@ func TestIncidentsOfANodeAlone(t *testing.T) {
 	newScene(t, 0, "SRK").run(alone)
 }
 
-// breakFiles makes every file that is open in a folder read-only to this process,
-// as a disk does that has had enough.
+// breakFiles makes every open file in a folder read-only to this process, as a failing disk
+// does.
 func breakFiles(t *testing.T, dir string) {
 	t.Helper()
 	entries, err := os.ReadDir("/proc/self/fd")
@@ -163,7 +163,7 @@ func rot(t *testing.T, path, owner string) {
 	err = db.Update(func(tx *bbolt.Tx) error {
 		return tx.Bucket([]byte("rows")).ForEach(func(k, v []byte) error {
 			rest, his := bytes.CutPrefix(k, append([]byte{byte(len(owner))}, owner...))
-			if spoiled || !his || rest[0] == 0 { // the number of his key
+			if spoiled || !his || rest[0] == 0 { // the number of the owner's key
 				return nil
 			}
 			spoiled = true
@@ -177,7 +177,7 @@ func rot(t *testing.T, path, owner string) {
 	}
 }
 
-// strandings are why a node does not run, by the code that says so.
+// strandings are the reasons why a node does not start, by the code that reports each.
 var strandings = map[string]func(t *testing.T, cfg *node.Config) (wrong string){
 	"node.folder": func(t *testing.T, cfg *node.Config) string {
 		if err := os.Chmod(cfg.Dir, 0o755); err != nil {
@@ -230,7 +230,7 @@ var strandings = map[string]func(t *testing.T, cfg *node.Config) (wrong string){
 	},
 }
 
-// garble leaves nothing of a file but a wrong beginning.
+// garble replaces a file with a few wrong bytes.
 func garble(t *testing.T, file string) {
 	t.Helper()
 	if err := os.WriteFile(file, []byte("x"), 0o600); err != nil {

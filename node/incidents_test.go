@@ -19,28 +19,28 @@ import (
 	"serasi/node/nodetest/wait"
 )
 
-// An incident is something that really goes wrong with nodes, and what their
-// health must then tell. Its rows are run one after the other on the same nodes,
-// each from its cause to the last sign of it.
+// An incident is a real fault, with what the health checks must then report. The incidents of
+// one list run in order on the same nodes, each until its last sign is gone.
 type incident struct {
 	name    string
-	told    []string // codes that the node tells, the cause first
+	told    []string // codes that the node reports, the cause first
 	hides   []string // codes of what follows from the cause, which are only named with it
 	happens func(*scene)
 	mended  func(*scene)
 }
 
-// scene is where incidents happen. Each says with at where it is looked from.
+// scene is the federation in which incidents happen. Each incident sets at to the node that
+// must report it.
 type scene struct {
 	*nodetest.Cluster
 	t         *testing.T
 	at        *nodetest.Balai
 	computers map[string]*computer
 	version   string   // of the program that was exchanged
-	undo      []func() // what the mending of this incident needs, the last first
+	undo      []func() // steps that end this incident, run in reverse order
 }
 
-// A computer is the machine under a node, as its system answers.
+// A computer stands in for the operating system under a node.
 type computer struct {
 	mu         sync.Mutex // guards what follows
 	free, disk uint64
@@ -70,8 +70,8 @@ func (c *computer) system() node.System {
 	}
 }
 
-// newScene starts nodes whose health has little patience. A leader counts as gone
-// after beat; 0 is as in other tests.
+// newScene starts nodes that report faults at once. A leader counts as gone after beat; 0 is
+// as in other tests.
 func newScene(t *testing.T, beat time.Duration, codes ...string) *scene {
 	t.Helper()
 	s := &scene{t: t, computers: map[string]*computer{}}
@@ -79,7 +79,7 @@ func newScene(t *testing.T, beat time.Duration, codes ...string) *scene {
 		c := &computer{free: 50e9, disk: 100e9, available: 4e9, plugged: true, goroutines: 100}
 		s.computers[filepath.Base(cfg.Dir)] = c
 		cfg.Tuning.Patience, cfg.Tuning.Silence, cfg.Tuning.Behind, cfg.Tuning.System = time.Millisecond, 3*time.Second, 5, c.system()
-		cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, 50*time.Millisecond // what a thief finds is the whole ledger
+		cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, 50*time.Millisecond // so that a stolen snapshot holds the whole ledger
 		cfg.Tuning.GossipInterval = 200 * time.Millisecond
 		if beat > 0 {
 			cfg.Tuning.Raft.Heartbeat, cfg.Tuning.Raft.Election, cfg.Tuning.Raft.Lease = beat, beat, beat
@@ -103,10 +103,10 @@ func (s *scene) clocks(by time.Duration, codes ...string) {
 	}
 }
 
-// later has f run when the incident is over, the last that was said first.
+// later runs f when the incident is over, in the order of defer.
 func (s *scene) later(f func()) { s.undo = append(s.undo, f) }
 
-// sees waits until a node tells these codes, and names the others with the first.
+// sees waits until a node reports these codes, and names the consequences with the first.
 func (s *scene) sees(b *nodetest.Balai, told, hides []string) {
 	s.t.Helper()
 	var c health.Checkup
@@ -141,7 +141,7 @@ func (s *scene) sees(b *nodetest.Balai, told, hides []string) {
 	s.WaitFor(b.Code+" to tell "+strings.Join(told, ", "), func() bool { return len(missing()) == 0 })
 }
 
-// forgets waits until a node tells nothing of these codes any more.
+// forgets waits until a node no longer reports these codes.
 func (s *scene) forgets(b *nodetest.Balai, codes []string) {
 	s.t.Helper()
 	s.WaitFor(b.Code+" to tell no more of "+strings.Join(codes, ", "), func() bool {
@@ -173,7 +173,7 @@ func (s *scene) run(all []incident) {
 			s.forgets(s.at, append(slices.Clone(i.told), i.hides...))
 		})
 		if !ok {
-			s.t.FailNow() // what follows would tell of this one
+			s.t.FailNow() // later incidents would fail because of this one
 		}
 	}
 }
@@ -190,8 +190,8 @@ func (s *scene) other() (voter, leader *nodetest.Balai) {
 	return nil, leader
 }
 
-// federated happens to one of four nodes, of which three vote until a fifth one
-// comes. What takes the time of the ledger ahead stands last: it never goes back.
+// federated lists the incidents of four nodes, of which three vote until a fifth joins. Those
+// that move the ledger's time ahead come last, because it never goes back.
 var federated = []incident{
 	{
 		name: "the disk gets full", told: []string{"disk.low"},
@@ -277,7 +277,7 @@ var federated = []incident{
 			sick.At("wal.append", func() { <-release })
 			s.invite("BBA", "BBB", "BBC", "BBD", "BBE", "BBF")
 			s.sees(sick, []string{"disk.stalled"}, []string{"ledger.halted"}) // it steps aside, and its pages stay
-			s.at = s.Leader()                                                 // it alone knows who does not follow, and may be another by now
+			s.at = s.Leader()                                                 // only the leader knows which node lags, and the leader may have changed
 			s.later(func() { sick.WaitLevel() })
 			s.later(sick.Start)
 			s.later(func() { s.WaitFor("the node to ask to be opened again", sick.Gone) })
@@ -366,7 +366,7 @@ var federated = []incident{
 					return err == nil && theirs.Ledger.Index <= lie().Event
 				})
 				hush := fallen.Fall().Gossip(lie)
-				if code == "MGL" { // one liar is odd, and that is all that becomes of it
+				if code == "MGL" { // one lying peer is reported, and has no other effect
 					s.sees(s.at, []string{"peer.odd"}, nil)
 				}
 				s.later(fallen.Start)
@@ -505,9 +505,9 @@ func (s *scene) restart(code, version string) {
 	b.Start()
 }
 
-// runScenes runs each list on a federation of its own, at the same time, because
-// most of an incident is waiting until nodes believe it. Under the proof, whose race
-// detector leaves no processor idle, one list waits for the other.
+// runScenes runs each list on a federation of its own, at the same time, because an incident
+// is mostly waiting. Under PROOF the lists run in turn: the race detector leaves no processor
+// idle.
 func runScenes(t *testing.T, beat time.Duration, lists ...[]incident) {
 	var all sync.WaitGroup
 	for _, list := range lists {
@@ -540,7 +540,7 @@ func TestIncidentsOfMembers(t *testing.T) {
 // cmd/serasi.
 var upgrades = []string{"version.old"}
 
-// Whoever adds a check adds an incident that it tells of.
+// Whoever adds a health check must add an incident that it reports.
 func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered := slices.Clone(upgrades)
 	for _, i := range slices.Concat(federated, regrouped, restless, alone) {

@@ -16,7 +16,7 @@ import (
 	"serasi/node/waits"
 )
 
-// stepped takes a letter a step on, as one of the people of the balai.
+// stepped takes the next step of a letter, as one of the balai's accounts.
 func stepped(b *nodetest.Balai, role string, v *letter.View, act letter.Act, words string) error {
 	var now letter.View // a fresh one: what an answer leaves out must not stay
 	err := b.Do(role, http.MethodPost, "/letters/"+string(v.Letter.ID)+"/acts/"+string(act), nodetest.At{
@@ -28,7 +28,7 @@ func stepped(b *nodetest.Balai, role string, v *letter.View, act letter.Act, wor
 	return err
 }
 
-// toSign takes a draft of the worker to the table of the head.
+// toSign brings the worker's draft to the head for signing.
 func toSign(t *testing.T, b *nodetest.Balai, v *letter.View) {
 	t.Helper()
 	for _, step := range []struct {
@@ -72,9 +72,9 @@ func letterOf(t *testing.T, b *nodetest.Balai, h casework.HandoffID) *letter.Vie
 	return v
 }
 
-// A letter that goes with a handoff is written by itself, signed with the handoff at one
-// balai and found genuine at another, by its QR code and by its file; what was changed
-// is found, and what was revoked its own balai knows.
+// The node writes the letter of a handoff and signs it with the handoff. Another balai finds
+// it genuine by its QR code and by its file, and notices a change. The issuing balai knows
+// when it is revoked.
 func TestALetterIsGenuineAtEveryBalai(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL")
@@ -223,7 +223,7 @@ func TestLetterNumbersOverDeaths(t *testing.T) {
 	}
 }
 
-// A node restored from an old backup gives no number again that may be out.
+// A node restored from an old backup reuses no number that a letter may already have.
 func TestLetterNumbersAfterARestore(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL")

@@ -43,8 +43,7 @@ func TestAPacketOverAPoorLine(t *testing.T) {
 		c.Heal("MGL")
 	}
 	c.WaitFor("the whole packet", func() bool { comes(t, gwa, h.ID, &got); return gwa.Handoff(h.ID).Packet == "here" })
-	// Had it begun anew after each cut, this would be 1.75 packets; and what else
-	// there is to say is little.
+	// Starting again after each cut would carry 1.75 packets; all other traffic is small.
 	if came := received(t, gwa) - before; came < size || came > size*5/4 {
 		t.Errorf("%.0f bytes came for a packet of %d", came, size)
 	}
@@ -53,7 +52,7 @@ func TestAPacketOverAPoorLine(t *testing.T) {
 	c.Check()
 }
 
-// comes returns how far a packet has come, which never is less than before.
+// comes returns how much of a packet has arrived, which must never shrink.
 func comes(t *testing.T, at *nodetest.Balai, id casework.HandoffID, before *int64) int64 {
 	t.Helper()
 	h := at.Handoff(id)
@@ -82,5 +81,5 @@ func received(t *testing.T, at *nodetest.Balai) float64 {
 	return n
 }
 
-// slowPulse leaves most of a slow line to what is sent over it.
+// slowPulse makes heartbeats rare, so that they leave a slow line to the packet.
 func slowPulse(cfg *node.Config) { cfg.Tuning.Raft.Commit = 500 * time.Millisecond }

@@ -15,9 +15,9 @@ import (
 	"serasi/node/nodetest"
 )
 
-// custodian is the register that the ledger is for each case: who is
-// responsible, and for the how-manieth time that changed. Epoch 0 is a case of
-// which the ledger has never heard; the first offer makes it known.
+// custodian is the ledger's register for one case: which balai is responsible, and how often
+// that has changed. Epoch 0 is a case that the ledger does not know; the first offer makes it
+// known.
 type custodian struct {
 	owner string
 	epoch uint64
@@ -37,7 +37,7 @@ type outcome struct {
 	custodian
 }
 
-// registers are what the histories are held against.
+// registers is the model against which the test checks histories.
 func registers(born map[string]string) porcupine.Model {
 	return porcupine.Model{
 		Partition: func(history []porcupine.Operation) (parts [][]porcupine.Operation) {
@@ -178,8 +178,8 @@ func (v *traveller) watch(stop <-chan struct{}, at *nodetest.Balai, id casework.
 	})
 }
 
-// Custody is one register a case, however often the leader is cut off: what
-// people at any balai read strongly, and what moves, fits one order in time.
+// Custody is linearizable, however often the leader is cut off: all strong reads and all
+// transfers of a case fit one order in time.
 func TestCustodyIsLinearizable(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

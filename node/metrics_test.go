@@ -53,7 +53,7 @@ func TestMetricsAreDocumented(t *testing.T) {
 			t.Errorf("%s is missing", name)
 		}
 	}
-	for _, name := range []string{"raft_apply", "raft_commitTime_count", "memberlist_msg_alive"} { // the libraries are heard
+	for _, name := range []string{"raft_apply", "raft_commitTime_count", "memberlist_msg_alive"} { // the metrics of libraries are there, too
 		if !regexp.MustCompile(`(?m)^` + name + ` [1-9]`).MatchString(page) {
 			t.Errorf("%s stands at nothing", name)
 		}

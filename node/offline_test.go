@@ -109,7 +109,7 @@ func TestBothSidesActAcrossACutLine(t *testing.T) {
 	}
 	c.WaitFor("the packet", func() bool { return srk.Handoff(h.ID).Packet == "here" })
 
-	// What is written behind a cut line follows her, though she has moved on since.
+	// A note written behind a cut line follows the person, although she has moved on since.
 	c.Cut("MGL")
 	mgl.Note(opened.ID, "progress", "perlu insulin dua kali sehari")
 	srk.Act(h.ID, "receive", nil)

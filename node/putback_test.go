@@ -45,8 +45,8 @@ func TestPutBackBeforeANewKey(t *testing.T) {
 	}
 }
 
-// A machine is put back to a day before its balai began anew, while no line reaches the
-// others. When one does, it hears that it is not followed any more, and says what to do.
+// A machine that is cut off is put back to a day before its balai rejoined. When the line
+// returns, the node learns that the others no longer accept it, and says what to do.
 func TestPutBackBeforeItBeganAnew(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

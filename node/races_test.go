@@ -108,8 +108,8 @@ func TestTwoOffersOfOneCase(t *testing.T) {
 	c.Check()
 }
 
-// An offer is accepted when its time is just running out. Either it was in time,
-// or the case is back and can be edited; nothing is ever accepted by the clock.
+// An offer is accepted just as its time runs out. Either that was in time, or the case is back
+// and can be edited; a deadline never accepts an offer.
 func TestAcceptAtTheDeadline(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Shared(t)

@@ -13,7 +13,7 @@ import (
 	"serasi/node/nodetest"
 )
 
-// given has a case handed over from one balai to another without a journey.
+// given hands a case over from one balai to another, without a journey.
 func given(c *nodetest.Cluster, from, to *nodetest.Balai, id casework.CaseID) (casework.HandoffID, casework.CaseID) {
 	c.T.Helper()
 	h := from.Offer(id, to.Code, nil)
@@ -26,7 +26,7 @@ func given(c *nodetest.Cluster, from, to *nodetest.Balai, id casework.CaseID) (c
 	return h.ID, to.Handoff(h.ID).Case
 }
 
-// decline has an offer made and declined, so that the ledger knows the case.
+// decline makes an offer and declines it, so that the ledger knows the case.
 func decline(c *nodetest.Cluster, from, to *nodetest.Balai, id casework.CaseID) {
 	c.T.Helper()
 	h := from.Offer(id, to.Code, nil)

@@ -18,8 +18,8 @@ import (
 	"serasi/node/nodetest"
 )
 
-// canaries are what is told of one person in each field that could leak. No two
-// share a word, so that a find says which field it was.
+// canaries are one person's values for each field that could leak. No two share a word, so
+// that a match names its field.
 var canaries = map[string]string{
 	"name": "Wirakusumahningrat", "alias": "Cemplonkuning", "nik": "3372041708150042", "mother": "Ratnaduhitasari",
 	"address": "Gang Kenarirejowinangun", "phone": "081299887766554", "marks": "tandalahirbulansabit",
@@ -51,9 +51,8 @@ func openedWithCanaries(b *nodetest.Balai) casework.Case {
 	return c
 }
 
-// A person's file goes from Surakarta to Magelang, and Gowa looks on. Nothing of
-// it is found in the plain at either end, at Gowa, in a log, among the figures, or
-// in a backup.
+// A person's file goes from Surakarta to Magelang, and Gowa takes no part. No plain text of it
+// is on any of the three disks, in a log, in the metrics, or in a backup.
 func TestNothingLeaks(t *testing.T) {
 	t.Parallel()
 	diary := &nodetest.Diary{}
@@ -135,8 +134,7 @@ func noLeaks(t *testing.T, b *nodetest.Balai, when string) {
 	}
 }
 
-// controlLeaks checks that the search would have found what it looked for, and
-// that it looked at more than nothing.
+// controlLeaks checks that the search can find a leak, and that it had data to search.
 func controlLeaks(t *testing.T, b *nodetest.Balai, diary *nodetest.Diary) {
 	t.Helper()
 	if len(diary.Text()) < 10_000 {

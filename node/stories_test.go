@@ -14,8 +14,8 @@ import (
 	"serasi/node/nodetest"
 )
 
-// moved is what a case looks like after it moved: open here in a later epoch,
-// and a stub that says where at the balai it left.
+// moved checks a case after a transfer: it is open at the destination in a later epoch, and
+// the source keeps a stub that says where it went.
 func moved(t *testing.T, from *nodetest.Balai, left casework.CaseID, to *nodetest.Balai, h casework.HandoffID) casework.CaseID {
 	t.Helper()
 	from.WaitStage(h, "received")
@@ -37,7 +37,7 @@ func moved(t *testing.T, from *nodetest.Balai, left casework.CaseID, to *nodetes
 	return id
 }
 
-// refused returns the problem that the door must have answered.
+// refused checks that the REST API refused a call, and returns the problem.
 func refused(t *testing.T, err error, status int, field string) {
 	t.Helper()
 	var p *nodetest.Problem

@@ -17,7 +17,7 @@ import (
 	"serasi/node/nodetest"
 )
 
-// A listening post is a collector that keeps what it is told.
+// A listening post is a trace collector that keeps all spans.
 type listeningPost struct {
 	collector.UnimplementedTraceServiceServer
 	mu    sync.Mutex          // guards what follows
@@ -54,8 +54,8 @@ func (l *listeningPost) Export(_ context.Context, r *collector.ExportTraceServic
 	return &collector.ExportTraceServiceResponse{}, err
 }
 
-// A handoff is one trace over the balai that have a part in it, under its own
-// number, and tells nothing of whom it is about.
+// A handoff is one trace across the balai that take part. The trace has the handoff's id, and
+// says nothing about the person.
 func TestAHandoffIsOneTrace(t *testing.T) {
 	t.Parallel()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")

@@ -32,7 +32,7 @@ func waiting(b *nodetest.Balai, role string, ids ...string) (kinds []string) {
 	}
 }
 
-// Each end of a handoff, and who is told of it at both balai.
+// However a handoff ends, the right people at both balai get a notice.
 func TestBothEndsAreTold(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Shared(t)
@@ -75,7 +75,7 @@ func TestBothEndsAreTold(t *testing.T) {
 		t.Errorf("after it was refused, by %s: %s is the last of %d", advice.After, advice.Choices[last].Code, last+1)
 	}
 
-	// It goes on elsewhere, and who accepts says who looks after the person there.
+	// The offer goes to another balai, where whoever accepts it names the caseworker.
 	h := from.Offer(person.ID, "MGL", nil)
 	told("offered again", from, "head", "", id)
 	to.WaitStage(h.ID, "offered")
@@ -87,7 +87,8 @@ func TestBothEndsAreTold(t *testing.T) {
 	there := string(moved(t, from, person.ID, to, h.ID))
 	told("received", to, "head", "", there)
 
-	// Nobody gets the case of somebody who has left but by hand, and nobody who has left gets a case.
+	// The cases of a worker who has left are only reassigned by hand, and that worker gets no new
+	// ones.
 	gone := to.Hire("pergi-"+id[:6], casework.Worker, "read", "write")
 	give := func(lead casework.UserID) error {
 		over, err := to.Case(casework.CaseID(there))

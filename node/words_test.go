@@ -10,8 +10,8 @@ import (
 	"serasi/replication/ledger"
 )
 
-// The words of the ledger and of other nodes stand within refusals of ours, so
-// each has its own in Indonesian. That refusals have them is looked at in casework.
+// Our refusals quote the words of the ledger and of other nodes, so each of those needs an
+// Indonesian translation. Package casework tests the refusals themselves.
 func TestWordsFromBelowAreSaidInIndonesian(t *testing.T) {
 	all := []fmt.Stringer{}
 	for i := range math.MaxUint8 {

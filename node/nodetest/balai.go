@@ -87,7 +87,7 @@ func (b *Balai) Status() (s api.Status, err error) {
 	return s, err
 }
 
-// Checkup is how the node finds itself, without asking its REST door.
+// Checkup returns the node's health checks, without a REST call.
 func (b *Balai) Checkup() health.Checkup { return b.node.Checkup(context.Background()) }
 
 // Adjust changes the settings of a balai that has stopped.

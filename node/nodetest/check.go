@@ -8,7 +8,7 @@ import (
 	"serasi/node/membership"
 )
 
-// Record is a handover record (form F8) that says enough.
+// Record is a handover record (form F8) with all required fields.
 var Record = map[string]string{
 	"time": "09.41 WIB", "place": "Gerbang utama", "handedBy": "Peksos pengirim", "receivedBy": "Peksos penerima",
 	"condition": "sehat, tenang", "belongings": "tas kecil",
@@ -106,8 +106,8 @@ func (b *Balai) Cases() (all []casework.Card) {
 	}
 }
 
-// oneCustodian follows the ledger and compares it with who can edit what, which
-// it returns by the handle of the case.
+// oneCustodian compares the ledger with the balai that can edit each case, and returns
+// those balai by the handle of the case.
 func (c *Cluster) oneCustodian() (holders map[string][]holding) {
 	c.T.Helper()
 	owner, epoch := map[string]casework.BalaiCode{}, map[string]uint64{}
@@ -152,8 +152,8 @@ func (c *Cluster) oneCustodian() (holders map[string][]holding) {
 	return holders
 }
 
-// oneHolder compares who holds a case with who has it by the events, and by the
-// state that the ledger made of them.
+// oneHolder checks that the balai which holds a case is its custodian, both by the
+// ledger's events and by the ledger's state.
 func (c *Cluster) oneHolder(handle string, who []holding, owner casework.BalaiCode, epoch uint64) {
 	c.T.Helper()
 	at := who[0].at

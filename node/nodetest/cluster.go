@@ -2,8 +2,7 @@
 // of nodes with their own folders, ports and disks, tied by lines that a test
 // can cut and heal. Tests talk to a node as people do, through its REST door.
 //
-// It is for tests only and decides nothing; what it checks after a test are the
-// promises of the README.
+// It is for tests only. After a test it checks the promises of deploy/guide/promises.md.
 package nodetest
 
 import (
@@ -36,11 +35,11 @@ type Cluster struct {
 
 // clusterState is what all tests have in common that use one federation.
 type clusterState struct {
-	unharmed bool // other tests use it, so that nobody may harm it
+	unharmed bool // other tests use it, so no test may harm it
 	officer  node.OfficerKey
 	lines    map[[2]string]*cable.Cable
 	dir      string
-	quick    func(*node.Config) // what the test wants otherwise
+	quick    func(*node.Config) // the test's changes to the settings
 	lineMu   sync.Mutex         // held while lines are cut or healed
 	dying    sync.WaitGroup     // copies of what killed nodes left behind
 
@@ -49,7 +48,7 @@ type clusterState struct {
 	passed map[string]int
 
 	paperMu sync.Mutex // guards what follows
-	papers  []paper    // what people were told is kept
+	papers  []paper    // writes that the nodes acknowledged
 	given   int        // how many there were
 	ashes   []string   // handles of cases that were opened on a disk that was lost
 }
@@ -67,8 +66,8 @@ func Start(t testing.TB, adjust func(*node.Config), codes ...string) *Cluster {
 	return c
 }
 
-// begin founds the federation. Balai that join do so side by side, but a seat is
-// filled before anybody comes who could take it from those named before.
+// begin founds the federation. Balai join in parallel, but the voters come first, so
+// that the seats go to the codes that the test named first.
 func (c *Cluster) begin(codes []string) {
 	c.T.Helper()
 	begun := time.Now()
@@ -148,7 +147,7 @@ func (c *Cluster) Of(code string) *Balai {
 	return nil
 }
 
-// Cut parts a balai from all others; Heal joins it again.
+// Cut disconnects a balai from all others; Heal connects it again.
 func (c *Cluster) Cut(code string)  { c.isolate(code, true) }
 func (c *Cluster) Heal(code string) { c.isolate(code, false) }
 
@@ -157,14 +156,14 @@ func (c *Cluster) isolate(code string, cut bool) {
 	c.lineMu.Lock()
 	defer c.lineMu.Unlock()
 	for pair, l := range c.lines {
-		haunted := c.Of(pair[0]).ghost.Load() || c.Of(pair[1]).ghost.Load() // no line to a killed node is whole
+		haunted := c.Of(pair[0]).ghost.Load() || c.Of(pair[1]).ghost.Load() // lines to a killed node stay cut
 		if pair[0] == code || pair[1] == code {
 			l.Cut(cut || haunted)
 		}
 	}
 }
 
-// CutOneWay lets from dial to no more; the other way stays.
+// CutOneWay cuts the line on which from dials to; the other direction stays.
 func (c *Cluster) CutOneWay(from, to string) { c.lines[[2]string{from, to}].Cut(true) }
 
 // Slow makes every line between two balai one of that quality, for connections
@@ -214,7 +213,7 @@ func (c *Cluster) newBalai(code string) *Balai {
 			PromoteAfter: 100 * time.Millisecond, SwapAfter: time.Hour, WALSegment: 1 << 20, MinFree: 1, LetAnybodyKey: true, NoSecondFactor: true,
 			Password: access.Cost{Time: 1, Memory: 64, Threads: 1}, GossipInterval: 500 * time.Millisecond,
 			RetryAtMost: 500 * time.Millisecond,
-			System:      node.System{Disk: func() (string, error) { return "of " + code, nil }}, // to crash, a node is copied
+			System:      node.System{Disk: func() (string, error) { return "of " + code, nil }}, // Kill copies the folder, and the node must not notice
 		},
 	}
 	for _, other := range c.Balai {
@@ -266,7 +265,7 @@ func (b *Balai) joinThrough(inviter *Balai) {
 	b.makePeople()
 }
 
-// Join is one more balai, which has joined and has people.
+// Join adds a balai to the federation, with the usual accounts.
 func (c *Cluster) Join(code string) *Balai {
 	c.T.Helper()
 	c.harms("admit a member")
@@ -276,7 +275,7 @@ func (c *Cluster) Join(code string) *Balai {
 	return b
 }
 
-// Newcomer is one more balai, whose node runs and waits to be approved. Admit
+// Newcomer adds a balai whose node runs and waits to be approved. Admit
 // approves it.
 func (c *Cluster) Newcomer(code string) (b *Balai, admit func()) {
 	c.T.Helper()
@@ -321,7 +320,7 @@ func (b *Balai) admit(inviter *Balai, print string) {
 	if motion.Content != print {
 		b.c.T.Fatalf("officers see %s, the newcomer says %s", motion.Content, print)
 	}
-	// Nobody may have answered yet; who asks again is told if it was done.
+	// The ledger may answer late; whoever asks again gets a conflict if it was done.
 	b.c.WaitFor(b.Code+" to be approved", func() bool {
 		var p *Problem
 		err := inviter.Do("admin", http.MethodPost, "/members/"+b.Code+"/approve", b.c.signature(motion), nil)
@@ -333,7 +332,7 @@ func (b *Balai) admit(inviter *Balai, print string) {
 	b.c.WaitFor(b.Code+" to be a member", func() bool { return b.activeMembers() > 0 })
 }
 
-// signature is the officer's on a motion.
+// signature signs a motion as the officer.
 func (c *Cluster) signature(m node.Motion) node.Signature {
 	c.T.Helper()
 	s, err := c.officer.SignMotion(m)
@@ -375,7 +374,7 @@ func (c *Cluster) ordered(what string, ask func() error) {
 	})
 }
 
-// zone puts the balai of the stories where they are.
+// zone returns the time zone of a balai.
 func (b *Balai) zone() string {
 	if b.Code == "GWA" {
 		return "WITA"
@@ -403,7 +402,7 @@ func (b *Balai) Start() {
 	go func() { ended <- n.Run(ctx) }()
 }
 
-// Stop ends the node as an operator does; twice is once.
+// Stop ends the node as an operator does; a second call does nothing.
 func (b *Balai) Stop() {
 	if b.node == nil {
 		return

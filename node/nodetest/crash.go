@@ -16,9 +16,8 @@ import (
 	"serasi/node"
 )
 
-// A Trap kills a node at a named point, as kill -9 does: what was written stays
-// and nothing more is said. It is for one or more balai, whose passes it counts
-// together.
+// A Trap kills a node at a named point, as kill -9 does: its writes stay, and it sends nothing
+// more. A trap for several balai counts their passes together.
 type Trap struct {
 	Point string
 	who   []*Balai
@@ -41,7 +40,7 @@ func (c *Cluster) CrashAt(point string, at []int, when func(*Balai) bool, who ..
 	return t
 }
 
-// Disarm lets a trap kill nobody any more.
+// Disarm turns a trap off.
 func (t *Trap) Disarm() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -76,8 +75,8 @@ func (t *Trap) pass(point string, b *Balai) bool {
 	return true
 }
 
-// At has f called whenever the balai passes a point, or nothing any more if f is
-// nil. The balai waits for f there: so a disk hangs, or is slow.
+// At calls f whenever the balai passes a point; nil ends that. The node waits for f, so a test
+// can imitate a disk that hangs or is slow.
 func (b *Balai) At(point string, f func()) {
 	b.c.harms("hold up a node")
 	b.c.trapMu.Lock()
@@ -95,10 +94,10 @@ func (c *Cluster) Passed() map[string]int {
 	return maps.Clone(c.passed)
 }
 
-// A life is one run of a node, from its start to its end or violent death.
+// A life is one run of a node, from its start until it stops or is killed.
 type life struct {
 	b      *Balai
-	ctx    context.Context // ends with death: nobody hears the node any more
+	ctx    context.Context // ends when the node is killed or stopped
 	die    context.CancelFunc
 	frozen chan struct{} // closed when what it left behind has been copied
 	left   string        // the copy
@@ -141,9 +140,8 @@ func (l *life) pass(point string) {
 	<-l.frozen
 }
 
-// kill lets nobody hear the node any more, and reports whether it was alive. What
-// it said before it had written before, so what is copied from now on holds that
-// too.
+// kill cuts the node off, and reports whether it was alive. A node writes before it answers,
+// so a copy made from now on holds all that it acknowledged.
 func (l *life) kill() bool {
 	l.b.c.trapMu.Lock()
 	alive := !l.dead()
@@ -193,14 +191,14 @@ func (l *life) copyQuiet() (string, error) {
 	return "", errors.Join(err, os.RemoveAll(dir))
 }
 
-// glance is what a file looks like from outside.
+// glance is the metadata by which look notices that a file changed.
 type glance struct {
 	folder  bool
 	size    int64
 	changed time.Time
 }
 
-// grain is how late the time of a change may be, as the file system notes it.
+// grain is the precision of the file system's modification times.
 const grain = 20 * time.Millisecond
 
 // look returns what is in a folder, or nothing if it changed so lately that the
@@ -277,8 +275,7 @@ func (c *Cluster) Revive() (n int) {
 	return n
 }
 
-// bury takes a killed node out of this process, and puts what it left behind in
-// the place of its folder.
+// bury stops a killed node, and replaces its folder with the copy made when it was killed.
 func (b *Balai) bury() {
 	b.c.T.Helper()
 	l := b.life.Load()

@@ -27,7 +27,7 @@ func (b *Balai) RunImport(u exchange.Upload) exchange.Upload {
 	return b.Imported(u.ID)
 }
 
-// Imported waits until the node has done what it was told about an import.
+// Imported waits until the node has finished its work on an import.
 func (b *Balai) Imported(id exchange.ImportID) (u exchange.Upload) {
 	b.c.T.Helper()
 	b.c.WaitFor("the import to be done", func() bool {

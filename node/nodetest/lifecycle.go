@@ -10,8 +10,8 @@ import (
 )
 
 // Kill ends balai at one moment, as a power cut does: nobody hears them any
-// more, and their folders become what lay on the disks then. They are not
-// started again, and their lines are whole when they are.
+// more, and their folders become what lay on the disks then. Kill does not
+// start them again, but heals their lines for a later Start.
 func (c *Cluster) Kill(codes ...string) {
 	c.T.Helper()
 	var dying []*life

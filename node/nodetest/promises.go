@@ -11,12 +11,12 @@ import (
 	"serasi/node/nodetest/wait"
 )
 
-// A paper is something that a balai said it has: a case, a note, a document or
-// an offer. What was acknowledged must never be lost, wherever the case goes.
+// A paper is a write that a balai acknowledged: a case, a note, a document or an offer. It
+// must never be lost, wherever the case goes.
 type paper struct {
-	no int    // how many were given before it
+	no int    // how many papers came before it
 	of string // handle of the case; empty for an offer
-	at string // balai that said so
+	at string // balai that acknowledged it
 
 	opened   casework.CaseID
 	note     casework.NoteID
@@ -34,7 +34,7 @@ func (c *Cluster) keep(p paper) {
 	c.papers = append(c.papers, p)
 }
 
-// acknowledged is how much people were told until now.
+// acknowledged returns how many papers there have been.
 func (c *Cluster) acknowledged() int {
 	c.paperMu.Lock()
 	defer c.paperMu.Unlock()
@@ -56,8 +56,8 @@ func (c *Cluster) kept() (ofCases map[string][]paper, offers []paper) {
 	return ofCases, offers
 }
 
-// forget drops what a balai acknowledged after a backup that it is now restored
-// from: nobody promised that.
+// forget drops what a balai acknowledged after the backup from which it is restored: no
+// promise covers that.
 func (c *Cluster) forget(code string, after int) {
 	c.paperMu.Lock()
 	defer c.paperMu.Unlock()
@@ -70,15 +70,15 @@ func (c *Cluster) forget(code string, after int) {
 	})
 }
 
-// burnt reports whether only a disk that was lost ever held a case.
+// burnt reports whether a case existed only on a disk that was lost.
 func (c *Cluster) burnt(handle string) bool {
 	c.paperMu.Lock()
 	defer c.paperMu.Unlock()
 	return slices.Contains(c.ashes, handle) && !slices.ContainsFunc(c.papers, func(p paper) bool { return p.of == handle })
 }
 
-// WaitLate gives words that were written when a case had left time to follow it, so
-// that Check finds them there.
+// WaitLate waits until notes that were written after a case had left have followed it, so that
+// Check finds them there.
 func (c *Cluster) WaitLate() {
 	for patience := wait.Patience(30 * time.Second); ; {
 		asked, heard := time.Now(), &listener{}

@@ -80,8 +80,7 @@ func (b *Balai) snapshot() (newest []byte) {
 	return newest
 }
 
-// Fall stops a balai and gives its keys to an attacker, who says of itself what
-// the balai could say.
+// Fall stops a balai and gives its keys to an attacker, who can then pose as that balai.
 func (b *Balai) Fall() *Rogue {
 	b.c.T.Helper()
 	s, err := b.Status()
@@ -151,8 +150,8 @@ func (b *Balai) Inside(look func(casework.Tx) error) {
 	}
 }
 
-// open gives a rogue its ways to the others: whoever the ledger lists, at the
-// addresses that the nodes under test really have.
+// open connects a rogue to the members in the ledger, at the addresses where the nodes under
+// test listen.
 func (c *Cluster) open(r *Rogue, self link.Identity) {
 	c.T.Helper()
 	registry := link.NewRegistry()
@@ -189,8 +188,7 @@ func (r *Rogue) read() {
 	r.Events = r.View.Since(0, int(n))
 }
 
-// Sign signs a command with the stolen key. What c leaves open is as the balai
-// would have it.
+// Sign signs a command with the stolen key. It fills the empty fields of c as the balai would.
 func (r *Rogue) Sign(c ledger.Command) ledger.Proposal {
 	c.Version, c.ID = ledger.Version, ledger.ID(randomID())
 	if c.Federation.IsZero() {
@@ -257,8 +255,8 @@ func (r *Rogue) Knock(ctx context.Context, to, proto string) error {
 	return err
 }
 
-// Babble says who it is and then what no raft says. It returns when the other end
-// has had enough.
+// Babble sends a valid greeting and then bytes that are no raft message. It returns when the
+// other end hangs up.
 func (r *Rogue) Babble(ctx context.Context, to string, noise []byte) error {
 	c, err := r.dial(ctx, to)
 	if err != nil {
@@ -348,7 +346,7 @@ func closeTransport(tr *raft.NetworkTransport) {
 	_ = tr.Close() // never fails
 }
 
-// intruder is the way of a raft transport to the others; nobody calls it.
+// intruder is the network of a rogue's raft transport. It only dials.
 type intruder struct {
 	*Rogue
 	done chan struct{}

@@ -31,7 +31,7 @@ func Shared(t testing.TB) *Cluster {
 		t.Fatal("the shared federation was not founded: see the first test that wanted it")
 	}
 	if shared.Cluster == nil {
-		shared.failed = true // until it stands
+		shared.failed = true // until founding has succeeded
 		dir, err := os.MkdirTemp("", "serasi-shared-")
 		if err != nil {
 			t.Fatal(err)
@@ -68,7 +68,7 @@ func EndShared() error {
 	return errors.Join(append(last.faults, os.RemoveAll(c.dir))...)
 }
 
-// seenBy is the federation for another test.
+// seenBy returns the same federation, reporting its failures to another test.
 func (c *Cluster) seenBy(t testing.TB) *Cluster {
 	view := &Cluster{T: t, clusterState: c.clusterState}
 	for _, b := range c.Balai {
@@ -86,9 +86,9 @@ func (c *Cluster) harms(what string) {
 	}
 }
 
-// A listener hears what is said when all tests are over.
+// A listener collects failures where no test is running to take them.
 type listener struct {
-	testing.TB // none: what is not below is not called then
+	testing.TB // nil: Check calls only the methods below
 
 	mu     sync.Mutex // guards faults
 	faults []error

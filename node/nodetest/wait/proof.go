@@ -3,5 +3,5 @@ package wait
 import "os"
 
 // Proof reports whether tests run under `make proof`, which sets PROOF=1: a sweep
-// then tries all that there is to try, and else each kind of it once.
+// then tries every case, and otherwise one of each kind.
 func Proof() bool { return os.Getenv("PROOF") != "" }

@@ -25,7 +25,7 @@ func For(t testing.TB, what string, yes func() bool) {
 	}
 }
 
-// Pause is how long to leave alone what is asked since then. Whoever asks all the
+// Pause is the rest between two questions; it grows with the wait. Whoever asks all the
 // time takes the processor from those it waits for.
 func Pause(began time.Time) time.Duration {
 	return min(max(time.Since(began)/20, 3*time.Millisecond), 100*time.Millisecond)
@@ -49,7 +49,7 @@ func (p *Patience) Rest(asked, rest time.Duration) bool {
 // given and Patience cannot: a minute, and more on a busy machine.
 func Minute() time.Duration { return time.Duration(float64(time.Minute) * Busy()) }
 
-// Stretch is how long the time-out of a protocol must be, if so much is enough on a
+// Stretch is how long the time-out of a protocol must be, given what is enough on a
 // quiet machine. On a busy one a healthy node may not have its turn for long, and
 // nodes that lose each other all the time do nothing else. The race detector makes
 // every machine a busy one.
@@ -58,7 +58,7 @@ func Stretch(quiet time.Duration) time.Duration {
 }
 
 // Busy is how many programs wanted each processor in the last minute, and at least
-// 1: so many times longer may all take. It is 1 where the system does not say.
+// 1: everything may take that many times longer. It is 1 where the system does not say.
 func Busy() float64 {
 	var load float64
 	b, err := os.ReadFile("/proc/loadavg")
