@@ -3,7 +3,9 @@ package node_test
 import (
 	"net/http"
 	"testing"
+	"time"
 
+	"serasi/node"
 	"serasi/node/nodetest"
 )
 
@@ -59,11 +61,17 @@ func TestPutBackBeforeItBeganAnew(t *testing.T) {
 	given(c, srk, gwa, srk.Open("Sesudah mulai lagi", nil).ID)
 	gwa.Stop()
 	gwa.PutBack(before)
+	// The leader's entries must be able to arrive before the first round of housekeeping.
+	var usual time.Duration
+	gwa.Adjust(func(cfg *node.Config) {
+		usual, cfg.Tuning.Raft.Housekeeping = cfg.Tuning.Raft.Housekeeping, 3*time.Second
+	})
 	c.Cut("GWA")
 	gwa.Start()
 	c.Heal("GWA")
 	c.WaitFor("it to say that it comes from an earlier day", func() bool { return gwa.Checkup().Has("ledger.replaced") })
 	gwa.Stop()
+	gwa.Adjust(func(cfg *node.Config) { cfg.Tuning.Raft.Housekeeping = usual })
 	gwa.Rejoin()
 	gwa.Start()
 	gwa.WaitLevel()

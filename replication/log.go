@@ -80,6 +80,9 @@ func Open(c Config) (*Log, error) {
 		l.stop()
 		return nil, err
 	}
+	// Read before raft starts: the entry that replaces this incarnation may arrive before
+	// the first round of housekeeping.
+	l.housekeeping.member = l.book.roster.Load().members[l.conf.Self].Raft == l.conf.Raft
 	l.wg.Go(func() { l.dog.run(l.ctx) })
 	if err := l.startRaft(); err != nil {
 		l.stop()
