@@ -17,7 +17,7 @@ func (a *API) partnerRoutes() {
 	r.post("/partners", "addPartner", created, partnerETag, partnerURL).does(
 		"Register one; it gets a code that consents can name",
 		withBody(func(c call, b partnerBody) (knownPartner, error) {
-			p, err := partners.Add(c, c.by, into[partner.Partner](b))
+			p, err := partners.Add(c, c.by, partner.Details(b))
 			return knownPartner{Partner: p}, err
 		}))
 	r.get("/partners/{partner}", "getPartner", partnerETag, partnerURL).does(
@@ -28,7 +28,7 @@ func (a *API) partnerRoutes() {
 		}))
 	r.put("/partners/{partner}", "changePartner", ifMatch, partnerETag, partnerURL).does("Change what is known of it",
 		withBody(func(c call, b partnerBody) (knownPartner, error) {
-			p, err := partners.Change(c, c.by, c.code(), c.version, into[partner.Partner](b))
+			p, err := partners.Change(c, c.by, c.code(), c.version, partner.Details(b))
 			return knownPartner{Partner: p}, err
 		}))
 
@@ -62,21 +62,8 @@ func (a *API) partnerRoutes() {
 		}))
 }
 
-// partnerBody is what a caller may write of a partner.
-type partnerBody struct {
-	Name       string         `json:"name"`
-	Kind       string         `json:"kind" doc:"dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ..."`
-	Region     string         `json:"region,omitempty" doc:"Code of the region"`
-	Address    string         `json:"address,omitempty"`
-	Contact    string         `json:"contact,omitempty"`
-	Phone      string         `json:"phone,omitempty"`
-	Services   string         `json:"services,omitempty"`
-	Grade      string         `json:"grade,omitempty" doc:"Of accreditation: A, B or C"`
-	GradeNo    string         `json:"gradeNo,omitempty"`
-	GradeUntil string         `json:"gradeUntil,omitempty" doc:"2006-01-02"`
-	Agreements []partner.Memo `json:"agreements,omitempty"`
-	Ended      bool           `json:"ended,omitempty" doc:"Nobody is referred there any more"`
-}
+// partnerBody gives the schema of partner.Details its published name.
+type partnerBody partner.Details
 
 type knownPartner struct {
 	partner.Partner

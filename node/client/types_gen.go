@@ -1474,17 +1474,17 @@ type Judgement struct {
 type KnownPartner struct {
 	Code       string    `json:"code"`
 	Name       string    `json:"name"`
-	Kind       string    `json:"kind"`
-	Region     string    `json:"region,omitempty"`
+	Kind       string    `json:"kind"`             // dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ...
+	Region     string    `json:"region,omitempty"` // Code of the region
 	Address    string    `json:"address,omitempty"`
 	Contact    string    `json:"contact,omitempty"`
 	Phone      string    `json:"phone,omitempty"`
 	Services   string    `json:"services,omitempty"`
-	Grade      string    `json:"grade,omitempty"`
+	Grade      string    `json:"grade,omitempty"` // Of accreditation: A, B or C
 	GradeNo    string    `json:"gradeNo,omitempty"`
-	GradeUntil string    `json:"gradeUntil,omitempty"`
+	GradeUntil string    `json:"gradeUntil,omitempty"` // 2006-01-02
 	Agreements []Memo    `json:"agreements,omitempty"`
-	Ended      bool      `json:"ended,omitempty"`
+	Ended      bool      `json:"ended,omitempty"` // Nobody is referred there any more
 	Version    uint64    `json:"version"`
 	Changed    time.Time `json:"changed"`
 	Warnings   []string  `json:"warnings,omitempty"` // What speaks against it today; never a block
@@ -2429,17 +2429,17 @@ type Participant struct {
 type Partner struct {
 	Code       string    `json:"code"`
 	Name       string    `json:"name"`
-	Kind       string    `json:"kind"`
-	Region     string    `json:"region,omitempty"`
+	Kind       string    `json:"kind"`             // dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ...
+	Region     string    `json:"region,omitempty"` // Code of the region
 	Address    string    `json:"address,omitempty"`
 	Contact    string    `json:"contact,omitempty"`
 	Phone      string    `json:"phone,omitempty"`
 	Services   string    `json:"services,omitempty"`
-	Grade      string    `json:"grade,omitempty"`
+	Grade      string    `json:"grade,omitempty"` // Of accreditation: A, B or C
 	GradeNo    string    `json:"gradeNo,omitempty"`
-	GradeUntil string    `json:"gradeUntil,omitempty"`
+	GradeUntil string    `json:"gradeUntil,omitempty"` // 2006-01-02
 	Agreements []Memo    `json:"agreements,omitempty"`
-	Ended      bool      `json:"ended,omitempty"`
+	Ended      bool      `json:"ended,omitempty"` // Nobody is referred there any more
 	Version    uint64    `json:"version"`
 	Changed    time.Time `json:"changed"`
 }

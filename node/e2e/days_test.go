@@ -39,6 +39,7 @@ var stories = []struct {
 	{"auditor", (*day).auditor},
 	{"admin IT", (*day).administrator},
 	{"who reads no case", (*day).blind},
+	{"a partner through both doors", (*day).partnerThroughBothDoors},
 }
 
 // TestDaysOfEachRole tells every story with script from the first balai to the last,

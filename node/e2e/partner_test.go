@@ -2,11 +2,14 @@ package e2e_test
 
 import (
 	"net/http"
+	"reflect"
 	"testing"
 
+	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
+	"serasi/node/partner"
 )
 
 // Where others check referral letters first, nobody is told to hand over a draft. The
@@ -55,5 +58,39 @@ func TestACheckedLetterToAPartnerIsAnnouncedOnceSigned(t *testing.T) {
 		if worker.says("Surat ke mitra sudah ditandatangani") != step.told {
 			t.Errorf("after %s the worker reads:\n%s", step.act, worker.text())
 		}
+	}
+}
+
+// Whatever REST writes of a partner, the page shows and saves again. The fields come from
+// the type, so a field that the template lacks fails here.
+func (d *day) partnerThroughBothDoors() {
+	want := partner.Details{
+		Kind:       "lks",
+		Region:     "33.72",
+		Grade:      "B",
+		Agreements: []partner.Memo{{Number: "1/2025", Scope: "rawat inap", From: "2025-01-02", Until: "2027-03-04"}},
+	}
+	for field, value := range reflect.ValueOf(&want).Elem().Fields() {
+		switch value.Interface() {
+		case "":
+			value.SetString("isi " + field.Name)
+		case casework.Day(""):
+			value.SetString("2028-02-29")
+		case false:
+			value.SetBool(true)
+		}
+		if value.IsZero() {
+			d.Fatalf("give %s a value in this test", field.Name)
+		}
+	}
+	var added, saved partner.Partner
+	d.here.Must("head", http.MethodPost, "/partners", want, &added)
+	head := d.at(d.here, "head")
+	head.visit("/mitra/" + string(added.Code))
+	head.submit()
+	head.proveAgain()
+	d.here.Must("head", http.MethodGet, "/partners/"+string(added.Code), nil, &saved)
+	if saved.Version != 2 || !reflect.DeepEqual(saved.Details, want) {
+		d.Errorf("the page saved %+v, want %+v", saved, want)
 	}
 }

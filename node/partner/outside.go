@@ -174,8 +174,9 @@ func (r *Register) withOverdue(o referral.Outside) referral.Outside {
 }
 
 // Outsides returns a page of the referrals that by may read: those that are
-// overdue first, then the newest. Reply codes and words are left out.
-func (r *Register) Outsides(_ context.Context, by casework.Actor, q referral.OutsideQuery) (page casework.Page[referral.Outside], err error) {
+// overdue first, then the newest. Reply codes and words are left out. The page shows
+// initials, so Outsides audits the read before it returns.
+func (r *Register) Outsides(ctx context.Context, by casework.Actor, q referral.OutsideQuery) (page casework.Page[referral.Outside], err error) {
 	if !slices.Contains([]string{"", "open", "overdue", referral.OutsideSent, referral.OutsideAnswered, referral.OutsideClosed, referral.OutsideRecalled}, q.State) {
 		return page, casework.Faulty(casework.Fault{
 			Field: "state",
@@ -206,8 +207,12 @@ func (r *Register) Outsides(_ context.Context, by casework.Actor, q referral.Out
 			return true, err
 		})
 	})
+	line := by.Did(casework.ReadCase, toPartner)
+	if err == nil {
+		err = r.cfg.Store.Update(ctx, func(tx casework.Tx) error { return r.cfg.Record(tx, line) })
+	}
 	if err != nil {
-		return page, err
+		return page, r.cfg.Deny(ctx, line, err)
 	}
 	slices.SortFunc(all, func(a, b referral.Outside) int {
 		return cmp.Or(-boolOrder(a.Overdue, b.Overdue), b.At.Compare(a.At), strings.Compare(string(a.ID), string(b.ID)))
@@ -244,8 +249,10 @@ func (r *Register) visible(tx casework.Tx, by casework.Actor, m indexRow, id cas
 	if err != nil || !found {
 		return referral.Outside{}, err
 	}
-	if _, err := casework.Sees(tx, r.cfg.Gate, by, c); err != nil {
+	if _, err := casework.Sees(tx, r.cfg.Gate, by, c); errors.Is(err, casework.Forbidden) {
 		return referral.Outside{}, nil
+	} else if err != nil {
+		return referral.Outside{}, err
 	}
 	o, err := loadOutside(tx, m.Case, id)
 	if err != nil {

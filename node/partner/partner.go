@@ -1,6 +1,7 @@
 package partner
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -21,21 +22,27 @@ var Grades = []string{"A", "B", "C"}
 // A Partner is an organisation that people are referred to and that runs no
 // node. Its contact person is known to this balai only.
 type Partner struct {
-	Code       casework.BalaiCode `json:"code"` // M00001: given by this balai; a consent refers to the partner by it
-	Name       string             `json:"name"`
-	Kind       string             `json:"kind"`
-	Region     string             `json:"region,omitempty"`
-	Address    string             `json:"address,omitempty"`
-	Contact    string             `json:"contact,omitempty"` // office and person
-	Phone      string             `json:"phone,omitempty"`
-	Services   string             `json:"services,omitempty"`
-	Grade      string             `json:"grade,omitempty"` // of accreditation
-	GradeNo    string             `json:"gradeNo,omitempty"`
-	GradeUntil casework.Day       `json:"gradeUntil,omitempty"`
-	Agreements []Memo             `json:"agreements,omitempty"`
-	Ended      bool               `json:"ended,omitempty"` // nobody is referred there any more
-	Version    uint64             `json:"version"`
-	Changed    time.Time          `json:"changed"`
+	Code casework.BalaiCode `json:"code"` // M00001: given by this balai; a consent refers to the partner by it
+	Details
+	Version uint64    `json:"version"`
+	Changed time.Time `json:"changed"`
+}
+
+// Details are what people write about a partner. The store, REST and the page share this
+// type, so a new text, day or check box is one line here and one in web/partners.templ.
+type Details struct {
+	Name       string       `json:"name"`
+	Kind       string       `json:"kind" doc:"dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ..."`
+	Region     string       `json:"region,omitempty" doc:"Code of the region"`
+	Address    string       `json:"address,omitempty"`
+	Contact    string       `json:"contact,omitempty"` // office and person
+	Phone      string       `json:"phone,omitempty"`
+	Services   string       `json:"services,omitempty"`
+	Grade      string       `json:"grade,omitempty" doc:"Of accreditation: A, B or C"`
+	GradeNo    string       `json:"gradeNo,omitempty"`
+	GradeUntil casework.Day `json:"gradeUntil,omitempty" doc:"2006-01-02"`
+	Agreements []Memo       `json:"agreements,omitempty"`
+	Ended      bool         `json:"ended,omitempty" doc:"Nobody is referred there any more"`
 }
 
 // A Memo is a memorandum of understanding with a partner.
@@ -47,18 +54,13 @@ type Memo struct {
 }
 
 // Check returns what is wrong with p.
-func (p Partner) Check() []casework.Fault {
+func (p Details) Check() []casework.Fault {
 	var f casework.Checker
 	f.Need("name", p.Name, casework.MaxValue)
 	f.OneOf("kind", p.Kind, Kinds...)
 	f.Region("region", p.Region)
-	f.Text("address", p.Address, casework.MaxValue)
-	f.Text("contact", p.Contact, casework.MaxValue)
-	f.Text("phone", p.Phone, casework.MaxValue)
-	f.Text("services", p.Services, casework.MaxValue)
-	f.Text("gradeNo", p.GradeNo, casework.MaxValue)
 	f.OneOfOrEmpty("grade", p.Grade, Grades...)
-	f.Day("gradeUntil", p.GradeUntil)
+	p.checkTextsAndDays(&f)
 	if len(p.Agreements) > casework.MaxCodes {
 		f.Addf("agreements", "has %d entries; at most %d are possible", len(p.Agreements), casework.MaxCodes)
 		return f
@@ -72,6 +74,23 @@ func (p Partner) Check() []casework.Fault {
 		f.InOrder(at+".until", a.From, a.Until)
 	}
 	return f
+}
+
+// checkTextsAndDays checks each text and day that has no fault yet, so that a new field is
+// never stored unchecked.
+func (p Details) checkTextsAndDays(f *casework.Checker) {
+	for field, value := range reflect.ValueOf(p).Fields() {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		if slices.ContainsFunc(*f, func(x casework.Fault) bool { return x.Field == name }) {
+			continue
+		}
+		switch value := value.Interface().(type) {
+		case string:
+			f.Text(name, value, casework.MaxValue)
+		case casework.Day:
+			f.Day(name, value)
+		}
+	}
 }
 
 // IsPartner reports whether code is one that a balai gives to its partners.
@@ -94,7 +113,7 @@ const WarningDays = 60
 
 // Warnings returns what speaks against sending somebody to p on a day. None of
 // it is a block.
-func (p Partner) Warnings(day casework.Day) (words []string) {
+func (p Details) Warnings(day casework.Day) (words []string) {
 	switch {
 	case p.Kind == "lks" && p.Grade == "":
 		words = append(words, "its accreditation is not recorded")

@@ -23,6 +23,8 @@ type gate struct{}
 
 func (gate) Check(_ casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
 	switch {
+	case by.User == unlucky.User && c != nil:
+		return errDisk
 	case len(by.Roles) == 0, by.Roles[0] == casework.Worker && (act == casework.Offer || act == casework.SetUp || c != nil && c.Lead != by.User):
 		return casework.Forbidden.Because("your role may not do this")
 	}
@@ -50,6 +52,10 @@ var (
 	head   = casework.Actor{User: "h", Roles: []casework.Role{casework.Head}}
 	worker = casework.Actor{User: "w", Roles: []casework.Role{casework.Worker}}
 	nobody = casework.Actor{User: "n"}
+
+	// The gate cannot read the grants of unlucky.
+	unlucky = casework.Actor{User: "u", Roles: head.Roles}
+	errDisk = errors.New("the disk fails")
 )
 
 type world struct {
@@ -99,7 +105,7 @@ func (w *world) theCase(state casework.State, shared ...casework.BalaiCode) case
 
 func (w *world) hospital() partner.Partner {
 	w.t.Helper()
-	p, err := w.Add(w.t.Context(), head, partner.Partner{
+	p, err := w.Add(w.t.Context(), head, partner.Details{
 		Name: "RSUD Moewardi", Kind: "rumah sakit", Agreements: []partner.Memo{{Number: "12/2025", From: "2025-01-01", Until: "2027-01-01"}},
 	})
 	if err != nil {
@@ -267,16 +273,16 @@ func TestPartnerWarnings(t *testing.T) {
 		return []partner.Memo{{Number: "1", From: "2025-01-01", Until: until}}
 	}
 	tests := map[string]struct {
-		p    partner.Partner
+		p    partner.Details
 		want []string
 	}{
-		"all in order":     {partner.Partner{Kind: "lks", Grade: "A", GradeUntil: "2028-01-01", Agreements: memo("2028-01-01")}, nil},
-		"no grade":         {partner.Partner{Kind: "lks", Agreements: memo("2028-01-01")}, []string{"its accreditation is not recorded"}},
-		"grade over":       {partner.Partner{Grade: "C", GradeUntil: "2026-03-01", Agreements: memo("2028-01-01")}, []string{"its accreditation is over"}},
-		"grade ends":       {partner.Partner{Grade: "C", GradeUntil: "2026-03-20", Agreements: memo("2028-01-01")}, []string{"its accreditation ends soon"}},
-		"no agreement":     {partner.Partner{Kind: "polisi"}, []string{"there is no agreement with it in force"}},
-		"agreement over":   {partner.Partner{Kind: "polisi", Agreements: memo("2026-03-01")}, []string{"there is no agreement with it in force"}},
-		"agreement ending": {partner.Partner{Kind: "polisi", Agreements: memo("2026-03-20")}, []string{"the agreement with it ends soon"}},
+		"all in order":     {partner.Details{Kind: "lks", Grade: "A", GradeUntil: "2028-01-01", Agreements: memo("2028-01-01")}, nil},
+		"no grade":         {partner.Details{Kind: "lks", Agreements: memo("2028-01-01")}, []string{"its accreditation is not recorded"}},
+		"grade over":       {partner.Details{Grade: "C", GradeUntil: "2026-03-01", Agreements: memo("2028-01-01")}, []string{"its accreditation is over"}},
+		"grade ends":       {partner.Details{Grade: "C", GradeUntil: "2026-03-20", Agreements: memo("2028-01-01")}, []string{"its accreditation ends soon"}},
+		"no agreement":     {partner.Details{Kind: "polisi"}, []string{"there is no agreement with it in force"}},
+		"agreement over":   {partner.Details{Kind: "polisi", Agreements: memo("2026-03-01")}, []string{"there is no agreement with it in force"}},
+		"agreement ending": {partner.Details{Kind: "polisi", Agreements: memo("2026-03-20")}, []string{"the agreement with it ends soon"}},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -290,5 +296,24 @@ func TestPartnerWarnings(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestTheListOfLettersIsAuditedAndHidesNoFailure(t *testing.T) {
+	w := open(t)
+	p := w.hospital()
+	if _, err := w.Refer(t.Context(), head, w.theCase(casework.Open, p.Code), letter(p.Code)); err != nil {
+		t.Fatal(err)
+	}
+	w.lines = nil
+	if _, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{}); err != nil || len(w.lines) != 1 {
+		t.Fatalf("a read leaves the lines %v, %v", w.lines, err)
+	}
+	_, err := w.Outsides(t.Context(), nobody, referral.OutsideQuery{})
+	if err == nil || len(w.lines) != 2 || w.lines[1].Outcome != casework.Denied {
+		t.Errorf("a refusal leaves the lines %v, %v", w.lines, err)
+	}
+	if _, err := w.Outsides(t.Context(), unlucky, referral.OutsideQuery{}); !errors.Is(err, errDisk) {
+		t.Errorf("a failing store looks like an empty list: %v", err)
 	}
 }

@@ -42,7 +42,8 @@ func (r *Register) audited(ctx context.Context, line *casework.Line, f func(case
 }
 
 // Add registers a partner and gives it a code.
-func (r *Register) Add(ctx context.Context, by casework.Actor, p Partner) (Partner, error) {
+func (r *Register) Add(ctx context.Context, by casework.Actor, in Details) (Partner, error) {
+	p := Partner{Details: in}
 	p.Region = casework.RegionCode(p.Region)
 	if err := casework.Faulty(p.Check()...); err != nil {
 		return Partner{}, err
@@ -69,7 +70,8 @@ func (r *Register) Add(ctx context.Context, by casework.Actor, p Partner) (Partn
 
 // Change replaces what is known of a partner and was seen at version. The error
 // is Conflict with both versions if the edit was stale.
-func (r *Register) Change(ctx context.Context, by casework.Actor, code casework.BalaiCode, version uint64, p Partner) (Partner, error) {
+func (r *Register) Change(ctx context.Context, by casework.Actor, code casework.BalaiCode, version uint64, in Details) (Partner, error) {
+	p := Partner{Details: in}
 	p.Region = casework.RegionCode(p.Region)
 	if err := casework.Faulty(p.Check()...); err != nil {
 		return Partner{}, err
@@ -107,7 +109,7 @@ func (r *Register) Partner(_ context.Context, by casework.Actor, code casework.B
 // Partners returns the partners whose name, kind, services or region contain a
 // text, in the order of their names.
 func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (list []Partner, err error) {
-	if faults := (Partner{Name: text + "x", Kind: "lainnya"}).Check(); len(faults) > 0 {
+	if faults := (Details{Name: text + "x", Kind: "lainnya"}).Check(); len(faults) > 0 {
 		return nil, casework.Faulty(casework.Fault{Field: "q", Words: faults[0].Words})
 	}
 	text = strings.ToLower(strings.TrimSpace(text))

@@ -41,10 +41,10 @@ func full(t *testing.T) *world {
 		return errors.Join(
 			row(table.Houses, string(house), care.House{ID: house, Name: "Melati", Beds: []care.Bed{{ID: bed, Name: "1"}, {ID: other, Name: "2"}}}),
 			tx.Put(table.Stays, string(c.ID), w.id(), care.Record[care.Stay]{Case: c.ID, Balai: "SRK", Data: care.Stay{House: house, Bed: bed, From: "2026-01-06"}}),
-			row(table.Partners, "M00001", partner.Partner{
-				Code: "M00001", Name: "LKS Invensi", Kind: "lks", Grade: "A",
+			row(table.Partners, "M00001", partner.Partner{Code: "M00001", Details: partner.Details{
+				Name: "LKS Invensi", Kind: "lks", Grade: "A",
 				Agreements: []partner.Memo{{Number: "1/2025", From: "2025-01-01", Until: "2026-01-31"}},
-			}),
+			}}),
 			row(table.Incidents, "1", access.Breach{ID: "1", NewBreach: access.NewBreach{Known: w.now, Kinds: []string{"identitas"}}}),
 			row(table.Handoffs, "a1", referral.Handoff{
 				ID: "a1", Box: referral.Out, From: "SRK", To: "MGL", Case: c.ID, Stage: "accepted", Created: w.now, Ticks: referral.Ticks{Answered: took},

@@ -203,7 +203,7 @@ func TestFiguresFromRecords(t *testing.T) {
 	}
 	assess(w, first, "2026-01-20 09:00", "3")
 	assess(w, second, "2026-01-20 10:00", "2")
-	for id, p := range map[string]partner.Partner{
+	for id, p := range map[string]partner.Details{
 		"M1": {Kind: "lks", Grade: "B", GradeUntil: "2026-06-30", Agreements: []partner.Memo{{From: "2025-01-01", Until: "2026-01-15"}}},
 		"M2": {Kind: "lks", Grade: "A", GradeUntil: "2025-12-31", Agreements: []partner.Memo{{From: "2026-01-01", Until: "2027-01-01"}}},
 		"M3": {Kind: "lks", Ended: true},

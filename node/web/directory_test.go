@@ -72,15 +72,15 @@ func (w *world) saveUnchanged(path string, pairs ...string) {
 func TestSavingAPageKeepsEveryRowOfItsList(t *testing.T) {
 	w := newWorld(t)
 	w.signIn()
-	p, in := partner.Partner{Name: "RSUD", Kind: "rumah sakit"}, report.NewStaff{Name: "Ani", Profession: "pekerja sosial"}
+	details, in := partner.Details{Name: "RSUD", Kind: "rumah sakit"}, report.NewStaff{Name: "Ani", Profession: "pekerja sosial"}
 	choices := []string{"profession", in.Profession}
 	for i := range casework.MaxCodes {
 		n := strconv.Itoa(i)
-		p.Agreements = append(p.Agreements, partner.Memo{Number: n, From: "2025-01-01", Until: "2027-01-01"})
+		details.Agreements = append(details.Agreements, partner.Memo{Number: n, From: "2025-01-01", Until: "2027-01-01"})
 		in.Certificates = append(in.Certificates, report.Certificate{Kind: "kompetensi", Name: n})
 		choices = append(choices, "certificates."+n+".kind", "kompetensi")
 	}
-	p, err := w.partners.Add(t.Context(), head, p)
+	p, err := w.partners.Add(t.Context(), head, details)
 	w.ok(err)
 	w.saveUnchanged("/mitra/"+string(p.Code), "kind", p.Kind)
 	saved, _, err := w.partners.Partner(t.Context(), head, p.Code)

@@ -17,7 +17,7 @@
 // A handler that stores a form looks like this:
 //
 //	f := v.form("mitra", "") // what was sent, else the draft
-//	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Partner](f))
+//	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Details](f))
 //	if err != nil {
 //		return v.showFaults(f, err, showForm) // status 422, faults at their fields
 //	}

@@ -57,7 +57,7 @@ func agreementRows(f *ui.Form) int { return max(rowsOf(f, "agreements", "number"
 
 func (v *visit) addPartner() error {
 	f := v.form("mitra", "")
-	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Partner](f))
+	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Details](f))
 	if v.markFaults(f, err) {
 		return v.partnerForm(f, nil)
 	}
@@ -81,7 +81,7 @@ func (v *visit) partnerPage() error {
 
 func (v *visit) changePartner() error {
 	f := v.plain()
-	p, err := v.cfg.Partners.Change(v.ctx, v.by, casework.BalaiCode(v.part("mitra")), v.version(), ui.Read[partner.Partner](f))
+	p, err := v.cfg.Partners.Change(v.ctx, v.by, casework.BalaiCode(v.part("mitra")), v.version(), ui.Read[partner.Details](f))
 	if v.markFaults(f, err) {
 		return v.partnerForm(f, nil)
 	}
