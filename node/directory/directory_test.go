@@ -329,3 +329,27 @@ func TestSuggest(t *testing.T) {
 		t.Errorf("no such case: %v", err)
 	}
 }
+
+func TestFreePlacesForAnAgeBand(t *testing.T) {
+	p := directory.Profile{Places: []directory.Places{
+		{Sex: "L", AgeMin: 12, AgeMax: 17, Free: 1},
+		{Sex: "P", AgeMin: 18, Free: 2},
+		{AgeMin: 60, Free: 4},
+	}}
+	for _, tt := range []struct {
+		sex, band string
+		free      int
+		sure      bool
+	}{
+		{"L", "6-17", 1, false},
+		{"L", "0-5", 0, true},
+		{"L", "18-59", 0, true},
+		{"P", "60+", 6, true},
+		{casework.NotYet, "18-59", 2, false},
+		{"P", "", 6, false},
+	} {
+		if free, sure := p.FreeForBand(tt.sex, tt.band); free != tt.free || sure != tt.sure {
+			t.Errorf("%+v: got %d, %v", tt, free, sure)
+		}
+	}
+}

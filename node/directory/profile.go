@@ -2,6 +2,7 @@ package directory
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -160,4 +161,28 @@ func (p Profile) FreeFor(sex string, age int) (free, total int) {
 		}
 	}
 	return free, total
+}
+
+// FreeForBand is FreeFor for a person of whom only the age band is known, such as 6-17 or
+// 60+. It counts each house that takes some age of the band; sure is false if a house
+// with a free place does not take all of them, or is for one sex and the sex is unknown.
+func (p Profile) FreeForBand(sex, band string) (free int, sure bool) {
+	const oldestAge = 100
+	from, until, _ := strings.Cut(strings.TrimSuffix(band, "+"), "-")
+	youngest, _ := strconv.Atoi(from) // 0 without a band
+	oldest, err := strconv.Atoi(until)
+	if err != nil {
+		oldest = oldestAge
+	}
+	if sex == casework.NotYet {
+		sex = ""
+	}
+	sure = true
+	for _, b := range p.Places {
+		if b.Free > 0 && b.Fits(sex, min(max(b.AgeMin, youngest), oldest)) {
+			free += b.Free
+			sure = sure && b.Fits(sex, youngest) && b.Fits(sex, oldest) && (sex != "" || b.Sex == "")
+		}
+	}
+	return free, sure
 }

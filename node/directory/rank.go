@@ -286,12 +286,16 @@ func wishOf(b caseload.Bundle, at time.Time) Wish {
 	return w
 }
 
+// wantedForNeed is what a letter asks for if the case has a need but no open goal. Letters
+// are Indonesian whatever the language of the page.
+const wantedForNeed = "Asesmen dan layanan untuk kebutuhan tersebut."
+
 // offerTextOf begins the letter of an offer (form F7) with what the file says: why,
 // what is wanted, what was given. Nothing that is known is typed again.
 func offerTextOf(b caseload.Bundle) (reason, wanted, given string) {
 	plan := care.PlanOf(b.Care.Plans).Best()
 	if plan == nil {
-		return clip(b.Case.Need, referral.MaxLetter), "", ""
+		plan = &care.Plan{}
 	}
 	var why, what, done []string
 	for _, g := range plan.Goals {
@@ -310,6 +314,9 @@ func offerTextOf(b caseload.Bundle) (reason, wanted, given string) {
 	}
 	if len(why) == 0 {
 		why = []string{b.Case.Need}
+	}
+	if len(what) == 0 && b.Case.Need != "" {
+		what = []string{wantedForNeed}
 	}
 	return clip(strings.Join(unique(why), "\n"), referral.MaxLetter), clip(strings.Join(unique(what), "\n"), referral.MaxLetter), clip(strings.Join(done, "\n"), referral.MaxLetter)
 }
