@@ -96,11 +96,13 @@ func (v *visit) preparedAct() error {
 	default:
 		return casework.Invalid.Because("there is no such step of a handoff")
 	}
+	f.Case = p.Case // the draft lies under the case, so that it is erased with it
 	if v.markFaults(f, err) {
 		p, err := v.cfg.Handoffs.Prepared(v.ctx, v.by, id)
 		if err != nil {
 			return err
 		}
+		f.Case = p.Case
 		return v.showPrepared(f, p)
 	}
 	if err != nil {
