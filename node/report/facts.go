@@ -34,6 +34,13 @@ type span struct {
 // aftercare is how long after the end of a case something may still fall due.
 const aftercare = 7 // months
 
+// relevance reports whether c matters to the period [from, until), and whether it was over before.
+func relevance(c casework.Case, from, until time.Time) (matters, over bool) {
+	gone := c.State == casework.Closed || c.State == casework.HandedOver
+	over = gone && !c.Ended.IsZero() && c.Ended.Before(from) && c.Changed.Before(from)
+	return c.Opened.Before(until) && !(over && c.Ended.AddDate(0, aftercare, 0).Before(from)), over
+}
+
 // facts reads the cases that matter to the period [from, until).
 func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until time.Time) ([]caseFacts, error) {
 	var out []caseFacts
@@ -42,9 +49,7 @@ func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until
 		if err := decode(&c); err != nil {
 			return false, err
 		}
-		gone := c.State == casework.Closed || c.State == casework.HandedOver
-		over := gone && !c.Ended.IsZero() && c.Ended.Before(from) && c.Changed.Before(from)
-		if c.Opened.Before(until) && !(over && c.Ended.AddDate(0, aftercare, 0).Before(from)) {
+		if matters, over := relevance(c, from, until); matters {
 			out = append(out, caseFacts{c: c, over: over})
 		}
 		return true, nil
