@@ -17,6 +17,7 @@ var publishedNames = map[string]string{
 	"api.issuedToken":        "Issued",
 	"api.openedCase":         "Opened",
 	"api.sheetSignatureBody": "SignInBody",
+	"care.Board":             "PageHouseView",
 	"care.File":              "CareFile",
 	"care.Moment":            "CareMoment",
 	"forms.Answer":           "FormAnswer",

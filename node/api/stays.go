@@ -35,8 +35,8 @@ func (a *API) stayRoutes() {
 		house.ID = c.row() // a new house has neither id nor version
 		return records.PutHouse(c, c.by, c.version, house)
 	})
-	r.get("/houses", "listHouses").does("Houses, beds, and who has them",
-		noInput(func(c call) (casework.Page[care.HouseView], error) { return onePage(records.Board(c, c.by)) }))
+	r.get("/houses", "listHouses").does("Houses, beds, who has them, and who may need one",
+		passActor(records.BoardAndUnhoused))
 	r.post("/houses", "addHouse", created, houseETag).does("Add a house with its beds", putHouse)
 	r.put("/houses/{row}", "editHouse", ifMatch, houseETag).does(
 		"Change a house; beds without an id are new, beds left out are gone", putHouse)

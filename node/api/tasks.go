@@ -54,9 +54,11 @@ type tasksQuery struct {
 }
 
 type taskInBody struct {
-	What string `json:"what"`
-	Due  string `json:"due" doc:"2006-01-02"`
-	For  string `json:"for,omitempty" doc:"Id of the account that does it; without it: the lead of the case"`
+	What  string `json:"what"`
+	Due   string `json:"due" doc:"2006-01-02"`
+	At    string `json:"at,omitempty" doc:"Time of day at the balai, as 15:04"`
+	Place string `json:"place,omitempty" doc:"Where it happens"`
+	For   string `json:"for,omitempty" doc:"Id of the account that does it; without it: the lead of the case"`
 }
 
 type taskDoneInBody struct {

@@ -83,8 +83,14 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 		var use bedUse
 		if found, err := tx.Get(table.Beds, casework.NodeOwner, string(b.ID), &use); err != nil {
 			return nil, err
-		} else if found {
+		} else if !found {
+			continue
+		}
+		if !caseErased(tx, use.Case) {
 			return nil, casework.Conflict.Because("the bed %s is taken", b.Name)
+		}
+		if err := tx.Delete(table.Beds, casework.NodeOwner, string(b.ID)); err != nil {
+			return nil, fmt.Errorf("free a bed: %w", err)
 		}
 	}
 	return out, nil
@@ -92,7 +98,8 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 
 // Board returns the houses with who has which bed. Whoever may find cases sees it; of a case they
 // may not find, only that the bed is taken. Whoever reads no cases at all sees only that for every
-// bed: one bed without a name among named ones would reveal a secret case.
+// bed: one bed without a name among named ones would reveal a secret case. A name, and anything of
+// a secret case, is only for whoever may read the case.
 func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, error) {
 	var out []care.HouseView
 	err := k.cs.guard().Look(ctx, by, casework.Find, ofBoard, func(tx casework.Tx) error {
@@ -130,6 +137,10 @@ func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView,
 	if err != nil || !k.cs.readsCases(tx, by) || k.cs.cfg.Gate.Check(tx, by, casework.Find, &c) != nil {
 		return v, err
 	}
+	card, err := k.cs.cardFor(tx, by, c)
+	if err != nil || card.Initials && len(c.Secrecy) > 0 {
+		return v, err
+	}
 	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return v, err
@@ -139,6 +150,10 @@ func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView,
 		return v, err
 	}
 	v.Case, v.Number, v.Initials, v.Since = c.ID, c.Number, p.Initials(), r.Data.From
+	v.Sex, v.Age, v.OnOffer = card.Sex, card.Age, c.State == casework.OnOffer
+	if !card.Initials {
+		v.Name = card.Name
+	}
 	if a := r.Data.NowAway(); a != nil {
 		v.Away = a.Kind
 	}

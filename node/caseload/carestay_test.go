@@ -8,6 +8,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 	"serasi/node/nodetest/wait"
 )
 
@@ -98,7 +99,7 @@ func TestABoardNamesNobodyWhomTheReaderMayNotFind(t *testing.T) {
 	})
 	board, err := k.Board(ctx, worker)
 	ok(t, err)
-	if b := board[1].Beds[0]; !b.Taken || b.Case != "" || b.Number != "" || b.Initials != "" {
+	if b := board[1].Beds[0]; !b.Taken || b.Case != "" || b.Number != "" || b.Initials+b.Name+b.Sex+b.Age != "" {
 		t.Errorf("the board tells %+v", b)
 	}
 }
@@ -173,4 +174,17 @@ func TestManyAskForOneBed(t *testing.T) {
 	if in != 1 {
 		t.Errorf("%d people got the bed", in)
 	}
+}
+
+func TestTheBedOfAnErasedCaseCanBeRemoved(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	k := d.Care()
+	_, all := asylum(t, k)
+	c := opened(t, d)
+	_, err := k.Admit(ctx, worker, c.ID, care.Admission{Bed: all.Beds[1].ID, From: "2026-03-02"})
+	ok(t, err)
+	ok(t, d.store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(table.Cases, string(c.ID), string(c.ID)) }))
+	all.Beds = all.Beds[:1]
+	_, err = k.PutHouse(ctx, supervisor, all.Version, all)
+	ok(t, err)
 }

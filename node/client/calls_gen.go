@@ -812,9 +812,9 @@ func (c *Client) Health(ctx context.Context) (Checkup, error) {
 }
 
 // ListHouses calls GET /api/v1/houses.
-// Houses, beds, and who has them.
-func (c *Client) ListHouses(ctx context.Context) (Page[HouseView], error) {
-	return call[Page[HouseView]](ctx, c, Request{Method: "GET", Path: "/api/v1/houses"})
+// Houses, beds, who has them, and who may need one.
+func (c *Client) ListHouses(ctx context.Context) (PageHouseView, error) {
+	return call[PageHouseView](ctx, c, Request{Method: "GET", Path: "/api/v1/houses"})
 }
 
 // AddHouse calls POST /api/v1/houses.

@@ -39,9 +39,11 @@ type AddDocumentInput struct {
 
 // AddTaskInput is the schema TaskInBody of the OpenAPI document.
 type AddTaskInput struct {
-	Due  string `json:"due"`           // 2006-01-02
-	For  string `json:"for,omitempty"` // Id of the account that does it; without it: the lead of the case
-	What string `json:"what"`
+	At    string `json:"at,omitempty"`    // Time of day at the balai, as 15:04
+	Due   string `json:"due"`             // 2006-01-02
+	For   string `json:"for,omitempty"`   // Id of the account that does it; without it: the lead of the case
+	Place string `json:"place,omitempty"` // Where it happens
+	What  string `json:"what"`
 }
 
 // Addressee is the schema Addressee of the OpenAPI document.
@@ -223,6 +225,10 @@ type BedView struct {
 	Case     string `json:"case,omitempty"`
 	Number   string `json:"number,omitempty"`
 	Initials string `json:"initials,omitempty"`
+	Name     string `json:"name,omitempty"` // Only if you may read the case
+	Sex      string `json:"sex,omitempty"`
+	Age      string `json:"age,omitempty"`     // In years, or from and to: 34, 9-11
+	OnOffer  bool   `json:"onOffer,omitempty"` // The case is offered to another balai
 	Since    string `json:"since,omitempty"`
 	Away     string `json:"away,omitempty"`
 }
@@ -2407,6 +2413,14 @@ type Overview struct {
 	Beneficiary bool     `json:"beneficiary,omitempty"` // The person is or was a beneficiary (PM), not only a prospective one
 }
 
+// PageHouseView is the schema PageHouseView of the OpenAPI document.
+type PageHouseView struct {
+	Items    []HouseView `json:"items"`
+	Next     string      `json:"next,omitempty"`
+	Partial  bool        `json:"partial,omitempty"`
+	Unhoused []Unhoused  `json:"unhoused,omitempty"` // Up to 20 people who may need a bed, of the cases you may read
+}
+
 // PairDecision is the schema PairDecision of the OpenAPI document.
 type PairDecision struct {
 	Cases   []string    `json:"cases"`
@@ -3379,6 +3393,18 @@ type Token struct {
 	Expires time.Time `json:"expires"`
 	Used    time.Time `json:"used,omitzero"` // Last use, to the minute
 	Revoked bool      `json:"revoked,omitempty"`
+}
+
+// Unhoused is the schema Unhoused of the OpenAPI document.
+type Unhoused struct {
+	Case   string `json:"case"`
+	Number string `json:"number"`
+	Name   string `json:"name"`
+	Sex    string `json:"sex,omitempty"`
+	Age    string `json:"age,omitempty"` // In years, or from and to: 34, 9-11
+	Reason string `json:"reason"`
+	Admit  bool   `json:"admit,omitempty"` // You may give this person a bed
+	Bed    string `json:"bed,omitempty"`   // A free bed that is known to suit
 }
 
 // Upload is the schema Upload of the OpenAPI document.

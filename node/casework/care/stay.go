@@ -159,40 +159,6 @@ func (s Stay) NowAway() *Absence {
 // Here reports whether s counts among those who live at the balai on day.
 func (s Stay) Here(day casework.Day) bool { return s.From <= day && (s.Until == "" || s.Until > day) }
 
-// A BedView is one bed as the board shows it. Only people who may find the case see who has the
-// bed.
-type BedView struct {
-	Bed      Bed             `json:"bed"`
-	Taken    bool            `json:"taken,omitempty"`
-	Case     casework.CaseID `json:"case,omitempty"`
-	Number   string          `json:"number,omitempty"`
-	Initials string          `json:"initials,omitempty"`
-	Since    casework.Day    `json:"since,omitempty"`
-	Away     string          `json:"away,omitempty"` // kind of the absence under way
-}
-
-// A HouseView is one house with who lives in it.
-type HouseView struct {
-	House House     `json:"house"`
-	Beds  []BedView `json:"beds"`
-	Taken int       `json:"taken"`
-	Free  int       `json:"free"` // in use and not taken
-}
-
-// CountHouse adds up the beds of a house.
-func CountHouse(h House, beds []BedView) HouseView {
-	v := HouseView{House: h, Beds: beds}
-	for _, b := range beds {
-		switch {
-		case b.Taken:
-			v.Taken++
-		case !b.Bed.Closed:
-			v.Free++
-		}
-	}
-	return v
-}
-
 // CurrentStay returns the stay at balai that has not ended.
 func CurrentStay(all []Record[Stay], balai casework.BalaiCode) (Record[Stay], bool) {
 	return casework.First(all, func(r Record[Stay]) bool { return r.Balai == balai && r.Data.Until == "" })

@@ -89,6 +89,8 @@ type Due struct {
 	For     casework.UserID  `json:"for,omitempty"`
 	Unit    string           `json:"unit,omitempty"`
 	Urgency casework.Urgency `json:"urgency"`
+
+	bed *bedNeed // see BedReason
 }
 
 // A Dossier holds what is needed to work out what is due in one case.
@@ -151,7 +153,21 @@ func (b *dueCollector) put(x Due) {
 	}
 	x.Case, x.Number, x.Unit, x.Urgency = c.ID, c.Number, c.Unit, c.Urgency
 	x.For = cmp.Or(x.For, c.Lead)
+	x.bed = b.bedNeed(x)
 	b.list = append(b.list, x)
+}
+
+// bedNeed returns the need for a bed that x points to. The task of a residential goal brings its own.
+func (b *dueCollector) bedNeed(x Due) *bedNeed {
+	switch {
+	case x.Kind == DueFeedback:
+		from := b.received()
+		return &bedNeed{BedOnArrival, from, from.Plus(newcomerDays)}
+	case x.Kind == DueStage && x.Urgency == casework.Within24h:
+		from := b.dayOf(b.d.Case.Opened)
+		return &bedNeed{BedForEmergency, from, from.Plus(newcomerDays)}
+	}
+	return x.bed
 }
 
 // addDerived adds a derived task. Its id follows from what it is about, so that marking it as done
@@ -233,9 +249,15 @@ func (b *dueCollector) plan() {
 	}
 	b.addDerived(DueReview, 0, string(last), last.Plus(b.c.Deadlines.Review), "", "")
 	for _, g := range cur.Data.Goals {
-		if g.Outcome == "" {
-			b.addDerived(DueGoal, 0, string(g.ID)+string(g.Until), g.Until, g.Activity, g.Lead)
+		if g.Outcome != "" {
+			continue
 		}
+		id := dueID(c, DueGoal, string(g.ID)+string(g.Until))
+		due := Due{ID: id, Kind: DueGoal, What: g.Activity, Due: g.Until, For: g.Lead}
+		if g.Base == "residensial" {
+			due.bed = &bedNeed{BedByPlan, g.From, g.Until}
+		}
+		b.put(due)
 	}
 }
 

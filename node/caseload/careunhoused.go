@@ -1,0 +1,75 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// maxUnhoused is how many people without a bed the board lists.
+const maxUnhoused = 20
+
+// BoardAndUnhoused returns what Board returns, and who may need a bed among the cases that by may
+// read, the most pressing first. It is one line in the trail.
+func (k *Care) BoardAndUnhoused(ctx context.Context, by casework.Actor) (board care.Board, err error) {
+	if board.Items, err = k.Board(ctx, by); err != nil || len(board.Items) == 0 {
+		board.Items = []care.HouseView{} // REST sends an empty list, not null
+		return board, err
+	}
+	dues, err := k.cs.waits.Dues(ctx, "")
+	if err != nil {
+		return care.Board{}, err
+	}
+	today := k.cs.today()
+	rank := func(d care.Due) int { return slices.Index(care.BedReasons, d.BedReason(today)) }
+	dues = slices.DeleteFunc(dues, func(d care.Due) bool { return rank(d) < 0 })
+	slices.SortFunc(dues, func(a, b care.Due) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.Number, b.Number)) })
+	err = k.cs.cfg.Store.View(func(tx casework.Tx) error {
+		seen := map[casework.CaseID]bool{}
+		for _, d := range dues {
+			if seen[d.Case] || len(board.Unhoused) == maxUnhoused {
+				continue
+			}
+			seen[d.Case] = true
+			person, err := k.unhoused(tx, by, d.Case)
+			if err != nil {
+				return err
+			}
+			if person != nil {
+				person.Reason, person.Bed = d.BedReason(today), care.SuggestBed(board.Items, person.Sex, person.Age)
+				board.Unhoused = append(board.Unhoused, *person)
+			}
+		}
+		return nil
+	})
+	return zeroOnError(board, err)
+}
+
+// unhoused returns the person of a case, or nil if by may not read it or the person has had a bed here.
+func (k *Care) unhoused(tx casework.Tx, by casework.Actor, id casework.CaseID) (*care.Unhoused, error) {
+	c, err := casework.CaseOf(tx, id)
+	if errors.Is(err, casework.NotFound) {
+		return nil, nil
+	}
+	if err != nil || !k.cs.readsCases(tx, by) || k.cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c) != nil {
+		return nil, err
+	}
+	stays, err := records[care.Stay](tx, table.Stays, id)
+	if err != nil || slices.ContainsFunc(stays, func(r care.Record[care.Stay]) bool { return r.Balai == k.cs.cfg.Balai }) {
+		return nil, err
+	}
+	card, err := k.cs.cardFor(tx, by, c)
+	return &care.Unhoused{
+		Case:   id,
+		Number: c.Number,
+		Name:   card.Name,
+		Sex:    card.Sex,
+		Age:    card.Age,
+		Admit:  k.writable(tx, by, c, care.PartStay) == nil,
+	}, err
+}
