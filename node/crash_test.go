@@ -401,10 +401,18 @@ func (s *shift) stir(part string) {
 		by.Start()
 	case "bystander":
 		s.Cut(by.Code)
-		for range 8 {
+		for range 18 { // three entries each: more than eager keeps behind and after a snapshot
 			s.jobs = append(s.jobs, &job{ends: "received"})
 		}
 		s.finish()
 		s.Heal(by.Code)
+		// A leader waits longer after each failed call. Without this wait the next round
+		// could cut the line again before it has sent the snapshot.
+		s.WaitFor("the bystander to catch up", func() bool {
+			s.revive()
+			own, err1 := by.Status()
+			theirs, err2 := s.sender.Status()
+			return err1 == nil && err2 == nil && own.Ledger.Hash == theirs.Ledger.Hash
+		})
 	}
 }
