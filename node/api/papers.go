@@ -9,6 +9,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
@@ -73,18 +74,18 @@ func (a *API) addDocument(c call) (doc casework.Document, err error) {
 	return doc, err
 }
 
-// getDocument names the file by its id, because the title may name a person.
 func (a *API) getDocument(c call) (download, error) {
 	doc, content, err := a.cfg.Cases.OpenDocument(c, c.by, c.caseID(), casework.DocumentID(c.param("document")))
 	if err != nil {
 		return download{}, err
 	}
 	medium, _ := casework.MediumOf(doc.Media)
-	d := attachment(medium.Type, string(doc.ID)+medium.End, func(w io.Writer) error {
+	d := attachment(medium.Type, "", func(w io.Writer) error {
 		defer func() { _ = content.Close() }()
 		_, err := io.Copy(w, content)
 		return err
 	})
+	d.header.Set("Content-Disposition", disposition(caseload.FileName(doc)))
 	d.header.Set("Content-Length", strconv.FormatInt(doc.Size, 10))
 	return d, nil
 }

@@ -120,6 +120,8 @@ type Cases struct {
 	fresh   map[casework.CaseID]struct{} // changed while Rebuild runs; nil otherwise
 
 	waits Waits
+
+	decoding chan struct{} // full while Thumbnail has a picture in memory
 }
 
 // New returns the use cases, with nothing in the index yet: see Rebuild.
@@ -130,7 +132,7 @@ func New(c Config) (*Cases, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Cases{cfg: c, waits: noWaits{}}, nil
+	return &Cases{cfg: c, waits: noWaits{}, decoding: make(chan struct{}, 1)}, nil
 }
 
 // now is the time that goes into rows: in UTC, without a monotonic reading.

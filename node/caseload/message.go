@@ -1,8 +1,9 @@
 package caseload
 
 import (
-	"errors"
+	"slices"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -17,11 +18,11 @@ func (f *caseTx) tellColleague(by casework.Actor, n casework.Note) error {
 	if n.For == "" {
 		return nil
 	}
-	u, faults, err := casework.MayWork(f.tx, "for", n.For, false)
-	if err := errors.Join(casework.Faulty(faults...), err); err != nil {
+	readers, err := f.otherReaders(f.tx, by, f.c, n.Confidential)
+	if err != nil {
 		return err
 	}
-	if !f.canAnswer(f.tx, u, f.c, n.Confidential) {
+	if !slices.Contains(readers, n.For) {
 		return casework.Faulty(casework.Fault{
 			Field: "for",
 			Words: "may not read this note: choose somebody of the team of the case",
@@ -39,11 +40,29 @@ func (f *caseTx) tellColleague(by casework.Actor, n casework.Note) error {
 	return put(f.tx, table.Tasks, f.c.ID, string(task.ID), task)
 }
 
-// canAnswer reports whether u may read a note of c and mark the task about it as done.
-func (cs *Cases) canAnswer(tx casework.Tx, u casework.User, c casework.Case, confidential bool) bool {
-	reader, gate := casework.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit}, cs.cfg.Gate
-	return u.ID != "" && !u.Disabled &&
-		gate.Check(tx, reader, casework.AddToCase, &c) == nil &&
-		gate.Check(tx, reader, casework.ReadCase, &c) == nil &&
-		(!confidential || gate.MaySee(tx, reader, c, casework.Secret, "") == nil)
+// otherReaders are the colleagues of by who may read a note of c and mark the task about it as done.
+func (cs *Cases) otherReaders(
+	tx casework.Tx, by casework.Actor, c casework.Case, confidential bool,
+) (ids []casework.UserID, err error) {
+	users, err := casework.RowsOf[casework.User](tx, table.Users, casework.NodeOwner)
+	if err != nil {
+		return nil, err
+	}
+	grants, err := casework.RowsOf[access.Grant](tx, table.Grants, casework.NodeOwner)
+	gate := cs.cfg.Gate
+	for _, u := range users {
+		reader := casework.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit}
+		for _, g := range grants {
+			if g.User == u.ID && g.Holds(cs.now()) {
+				reader.Grants = append(reader.Grants, g.Group)
+			}
+		}
+		if u.ID != by.User && !u.Disabled &&
+			gate.Check(tx, reader, casework.AddToCase, &c) == nil &&
+			gate.Check(tx, reader, casework.ReadCase, &c) == nil &&
+			(!confidential || gate.MaySee(tx, reader, c, casework.Secret, "") == nil) {
+			ids = append(ids, u.ID)
+		}
+	}
+	return ids, err
 }

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -209,6 +210,15 @@ func (cs *Cases) OpenDocument(ctx context.Context, by casework.Actor, id casewor
 		return casework.Document{}, nil, err
 	}
 	return d, content, nil
+}
+
+// FileName is the name under which a document is saved: its title, without what a file system
+// would misread, and the ending of its content.
+func FileName(d casework.Document) string {
+	medium, _ := casework.MediumOf(d.Media)
+	parts := strings.FieldsFunc(d.Title, func(r rune) bool { return strings.ContainsRune(`/\:*?"<>|`, r) })
+	name := []rune(strings.TrimSuffix(casework.Visible(strings.Join(parts, " ")), medium.End))
+	return cmp.Or(strings.Trim(string(name[:min(len(name), 80)]), ". -"), string(d.ID)) + medium.End
 }
 
 // History returns a page of what happened in a case, newest first. kind is one of

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 )
@@ -84,7 +85,7 @@ func (v *visit) openDocument() error {
 	h := v.w.Header()
 	h.Set("Content-Type", media)
 	h.Set("Content-Security-Policy", policy)
-	h.Set("Content-Disposition", mime.FormatMediaType(how, map[string]string{"filename": string(d.ID)[:8] + m.End}))
+	h.Set("Content-Disposition", mime.FormatMediaType(how, map[string]string{"filename": caseload.FileName(d)}))
 	part := &forwardSeeker{r: content, size: d.Size}
 	http.ServeContent(v.w, v.r, "", time.Time{}, part)
 	if part.err != nil {

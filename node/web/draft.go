@@ -17,6 +17,10 @@ func (s *Site) draftRoutes() {
 // fieldPage is the field of a draft with the page that it was typed on.
 const fieldPage = "_halaman"
 
+// fieldBoxes names the check boxes of a form. A browser sends nothing for an unticked box, so
+// the draft notes it as empty; otherwise the page would fill in the stored tick again.
+const fieldBoxes = "_kotak"
+
 // saveDraft keeps what stands in a form while it is being typed.
 func (v *visit) saveDraft() error {
 	if err := v.keepDraft(v.r.PostForm, v.back()); err != nil {
@@ -29,8 +33,11 @@ func (v *visit) saveDraft() error {
 // keepDraft stores sent fields as the draft that they name, typed on a page.
 func (v *visit) keepDraft(sent url.Values, page string) error {
 	fields := map[string][]string{}
+	for _, name := range sent[fieldBoxes] {
+		fields[name] = []string{""}
+	}
 	for name, values := range sent {
-		if name != "_draf" && name != "_kasus" && name != fieldNumber {
+		if name != fieldBoxes && name != "_draf" && name != "_kasus" && name != fieldNumber {
 			fields[name] = values
 		}
 	}
