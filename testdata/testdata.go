@@ -6,5 +6,5 @@ import "embed"
 
 // Files holds pilots.json and people/people.json.
 //
-//go:embed pilots.json people/*.json
+//go:embed pilots.json people/*.json people/*.png
 var Files embed.FS

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/client"
+	"serasi/testdata"
 )
 
 // invented is one person of the test data.
@@ -25,6 +26,7 @@ type invented struct {
 		Title string    `json:"title"`
 		At    time.Time `json:"at"`
 		Text  string    `json:"text"`
+		File  string    `json:"file"` // in the test data, instead of Text
 	} `json:"documents"`
 }
 
@@ -171,7 +173,14 @@ func (d *demo) register(ctx context.Context, c *client.Client, p invented, intak
 	}
 	for i := 0; err == nil && i < len(p.Documents); i++ {
 		in := client.AddDocumentInput{Kind: p.Documents[i].Kind, Title: p.Documents[i].Title}
-		_, err = next().AddDocument(ctx, o.Case.ID, in, documentFile("isi.txt", []byte(p.Documents[i].Text)))
+		name, content := "isi.txt", []byte(p.Documents[i].Text)
+		if p.Documents[i].File != "" {
+			name = p.Documents[i].File
+			if content, err = testdata.Files.ReadFile(name); err != nil {
+				return o, err
+			}
+		}
+		_, err = next().AddDocument(ctx, o.Case.ID, in, documentFile(name, content))
 	}
 	return o, err
 }

@@ -201,7 +201,7 @@ func everyCaseCall(w *world, do doer) {
 	do(w, "budi", "POST", at+"/documents", body, 201, media(ct)).into(&doc)
 	do(w, "budi", "GET", at+"/documents", "", 200)
 	if got := do(w, "budi", "GET", at+"/documents/"+string(doc.ID), "", 200); got.Body.String() != "isi surat" || got.Header().Get("Content-Type") != "text/plain" ||
-		!strings.Contains(got.Header().Get("Content-Disposition"), string(doc.ID)+".txt") {
+		!strings.Contains(got.Header().Get("Content-Disposition"), "surat.txt") {
 		t.Errorf("document %q %v", got.Body, got.Header())
 	}
 	do(w, "budi", "POST", at+"/stage", `{"stage":2,"why":"setuju"}`, 200, ifMatch(`W/"3"`))
