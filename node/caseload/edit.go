@@ -60,11 +60,7 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 		if err := casework.Faulty(f.c.Check(f.knownCodes())...); err != nil {
 			return err
 		}
-		words := p.Why
-		if f.c.Alert != f.was.Alert { // the history keeps each wording, also at a node that drops the field
-			words = alertLabel + ": " + cmp.Or(f.c.Alert, "-")
-		}
-		return f.step(casework.Step{What: casework.WasEdited, Words: words})
+		return f.step(casework.Step{What: casework.WasEdited, Words: cmp.Or(f.changedAlert(), p.Why)})
 	})
 }
 

@@ -53,6 +53,15 @@ func sharedFields(c casework.Case) [][2]string {
 	}
 }
 
+// changedAlert is the new alert as a line of the file, or "". So the history keeps each wording,
+// also at a node whose program drops the field.
+func (f *caseTx) changedAlert() string {
+	if f.c.Alert == f.was.Alert {
+		return ""
+	}
+	return alertLabel + ": " + cmp.Or(f.c.Alert, "-")
+}
+
 // withChanges returns the row of a step, with the fields that somebody changed by it.
 func (f *caseTx) withChanges(s casework.Step) stepRow {
 	row := stepRow{Step: s}
