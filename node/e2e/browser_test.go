@@ -333,15 +333,28 @@ func quote(v any) string {
 func byWords(words string) string {
 	q, _ := json.Marshal(words) // a string has no trouble
 	return `(() => {
-		const all = [...document.querySelectorAll('main a, main button, main summary, main label, a, button')].filter(e => e.getClientRects().length);
-		const said = e => e.innerText.trim().replace(/\s+/g, ' ');
+		const all = [...document.querySelectorAll('main a, main button, main summary, main label, a, button')]
+			.filter(e => e.getClientRects().length).sort((a, b) => b.checkVisibility() - a.checkVisibility());
+		const said = e => (e.innerText || e.textContent).trim().replace(/\s+/g, ' ');
 		return all.find(e => said(e) === ` + string(q) + `) || all.find(e => said(e).startsWith(` + string(q) + `)) || all.find(e => said(e).includes(` + string(q) + `));
 	})()`
+}
+
+// unfold opens the folds that hide an element, and counts a click for each.
+func (p *tab) unfold(element string) {
+	p.t.Helper()
+	var opened int
+	p.must(`(() => { let n = 0;
+		for (let e = `+element+`; e?.parentElement; e = e.parentElement)
+			if (e.matches('details:not([open]) > :not(summary)')) { e.parentElement.open = true; n++; }
+		return n; })()`, &opened)
+	p.clicks += opened
 }
 
 // hit clicks the middle of an element with the mouse.
 func (p *tab) hit(element, what string) {
 	p.t.Helper()
+	p.unfold(element)
 	var at *struct{ X, Y float64 }
 	p.must(`(() => { const e = `+element+`; if (!e) return null; e.scrollIntoView({block: 'center', behavior: 'instant'});
 		const r = e.getClientRects()[0]; return {X: r.x + r.width / 2, Y: r.y + r.height / 2}; })()`, &at)
@@ -356,6 +369,7 @@ func (p *tab) fill(name, value string) {
 	p.t.Helper()
 	q, _ := json.Marshal(name)
 	v, _ := json.Marshal(value)
+	p.unfold(`document.querySelector('main [name=' + CSS.escape(` + string(q) + `) + ']:not([type=hidden])')`)
 	var ok bool
 	p.must(`(() => { const e = document.querySelector('main [name=' + CSS.escape(`+string(q)+`) + ']:not([type=hidden])'); if (!e) return false;
 		e.focus(); if (e.tagName === 'SELECT') { e.value = `+string(v)+`; return e.value === `+string(v)+`; } e.select(); return true; })()`, &ok)

@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.427dc8300b03.css"
-	scriptFile = "/aset/app.0dbccd97954b.js"
+	styleFile  = "/aset/app.c8194e89c7ac.css"
+	scriptFile = "/aset/app.8a56de21e62b.js"
 )

@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -39,6 +40,7 @@ type visit struct {
 	fresh   bool   // the page shows what was just made, and is shown this once
 	made    []byte // that page
 	whose   string // person and number of the case that this page is about
+	alert   string // what must be known at once about that person
 	sent    *sentFile
 }
 
@@ -52,7 +54,7 @@ func (v *visit) serve(w http.ResponseWriter, r *http.Request, p func(*visit) err
 		defer cancel()
 	}
 	v.w, v.r, v.display = w, r, v.displayOf(r)
-	v.ctx = ui.WithLeads(words.With(ctx, v.books[v.display.Lang]), v.opens)
+	v.ctx = ui.WithLeads(words.WithNow(words.With(ctx, v.books[v.display.Lang]), v.now()), v.opens)
 	err := v.enter(k)
 	if err == nil {
 		err = v.once(p)
@@ -229,6 +231,10 @@ func (v *visit) show(p ui.PageProps, body templ.Component) error {
 	return v.write(status, p, body)
 }
 
+// caseNumberInWhose finds the only part of visit.whose that a title may hold: it tells
+// tabs apart, and the history of a shared computer keeps no name.
+var caseNumberInWhose = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:$| · )`)
+
 func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	p.Look, p.Balai, p.Style, p.Script = v.display, v.cfg.Name, styleFile, scriptFile
 	if v.r.Method == http.MethodGet {
@@ -236,17 +242,20 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	}
 	var inner, page bytes.Buffer // the fields tell their labels to the summary above them
 	v.nameCaseOfPage(p)
-	p.Whose = strings.TrimPrefix(v.whose, p.Head+" · ") // the head of a case is the name
+	ctx := ui.WithSubject(v.ctx, strings.TrimPrefix(v.whose, p.Head+" · "), v.alert) // the head of a case is the name
+	if number := caseNumberInWhose.FindStringSubmatch(v.whose); number != nil && !strings.Contains(p.Title, number[1]) {
+		p.Title, p.Head = words.Dotted(p.Title, number[1]), cmp.Or(p.Head, p.Title)
+	}
 	if v.signedIn() {
 		p.User, p.Live, p.Nav = v.by.Name, true, v.nav()
 		if flash, err := v.cfg.Sessions.Pop(v.ctx, v.cookie, "flash"); err == nil {
 			p.Flash = flash
 		}
 	}
-	if err := body.Render(v.ctx, &inner); err != nil {
+	if err := body.Render(ctx, &inner); err != nil {
 		return err
 	}
-	if err := ui.Page(p).Render(templ.WithChildren(v.ctx, templ.Raw(inner.String())), &page); err != nil {
+	if err := ui.Page(p).Render(templ.WithChildren(ctx, templ.Raw(inner.String())), &page); err != nil {
 		return err
 	}
 	v.drainUpload()

@@ -73,9 +73,9 @@ if (body.dataset.live && window.EventSource) {
   const open = () => {
     stream = new EventSource(body.dataset.live);
     stream.addEventListener('inbox', e => {
-      const n = +e.data, link = document.querySelector('nav [data-count]');
+      const n = +e.data;
       if (told === undefined) { told = n; }
-      if (link) {
+      for (const link of document.querySelectorAll('nav [data-count]')) {
         let c = link.querySelector('.count');
         if (!c && n) { c = document.createElement('span'); c.className = 'count'; link.append(' ', c); }
         if (c) { if (n) c.textContent = n; else c.remove(); }
@@ -110,6 +110,15 @@ for (const copy of document.querySelectorAll('[data-copy]')) {
   copy.addEventListener('click', () => navigator.clipboard.writeText(document.getElementById(copy.dataset.copy).innerText).then(() => { say.textContent = copy.dataset.done; }));
 }
 
+for (const button of document.querySelectorAll('[data-print]')) {
+  button.hidden = false;
+  button.addEventListener('click', () => print());
+}
+
+// The open menu covers the page, so it closes when the reader turns to something else.
+const menu = document.querySelector('.menu');
+if (menu) for (const type of ['click', 'focusin']) addEventListener(type, e => { if (!menu.contains(e.target)) menu.open = false; });
+
 // Quick exit: Escape twice locks the session and leaves a neutral page.
 const quick = document.querySelector('[data-quick]');
 let escaped = 0;
@@ -135,7 +144,7 @@ if (root.hasAttribute('data-keys')) {
   const go = {h: '/', k: '/kasus', r: '/rujukan', s: '/surat'};
   addEventListener('keydown', e => {
     if (e.ctrlKey || e.altKey || e.metaKey || e.target.closest('input,textarea,select,[contenteditable]')) return;
-    const links = [...document.querySelectorAll('main [data-item] a, main .cards h3 a, main tbody th a')];
+    const links = [...document.querySelectorAll('main [data-item] a, main .rows h3 a, main tbody th a')];
     const at = links.indexOf(document.activeElement);
     if (Date.now() - g < 1000 && go[e.key]) { location.href = go[e.key]; }
     else if (e.key === 'g') { g = Date.now(); return; }

@@ -23,6 +23,7 @@ type Form struct {
 	Action string           // where it is sent
 	labels map[string]string
 	texts  []TextField
+	drawn  []string // names of the fields, in the order of the page
 }
 
 // A TextField is one that people write into, as its page calls it.
@@ -105,6 +106,7 @@ func (f *Form) label(name, label string) string {
 		f.labels = map[string]string{}
 	}
 	f.labels[name] = label
+	f.drawn = append(f.drawn, name)
 	return label
 }
 
@@ -149,10 +151,12 @@ type FieldProps struct {
 	Width        string // short, medium or "" for full
 	Rows         int    // of a text area; 5 if zero
 	Max          int    // length in characters, if there is a limit
-	Optional     bool   // the label says so
+	Optional     bool   // the label says so, unless the form has many such fields
 	Lang         string
 	Accept       string // of a file
 	Inline       bool   // choices stand beside each other
+	Capture      string // of a file: "environment" opens the camera of a telephone
+	Beside       Act    // a button at the end of a line of text
 }
 
 func (p FieldProps) kind() string {

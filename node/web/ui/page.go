@@ -15,25 +15,26 @@ import (
 
 // PageProps is what the frame around a page shows.
 type PageProps struct {
-	Title  string // of the page; never holds anything about a person
-	Head   string // the h1, if it is another one: here a name may stand
-	Whose  string // the person whose file the page belongs to
-	Balai  string // name of the balai
-	User   string // name of the signed-in user, or ""
-	Unread int    // handoffs that wait for an answer
-	Nav    []NavItem
-	Form   *Form // whose errors stand above the page
-	Flash  string
-	Look   casework.Display
-	Style  string // address of the style sheet
-	Script string // address of the script
-	Number string // of the event, on error pages
-	Wide   bool
-	Live   bool   // listens to news
-	State  string // what the page is about, if it also listens to how the network is
-	Here   string // path of the page, to come back to it
-	Again  int    // seconds after which the page loads itself again, as its reader asked; 0: never
-	Print  bool   // a paper: shown without the frame when printed
+	Title   string // of the page; never holds anything about a person
+	Head    string // the h1, if it is another one: here a name may stand
+	Lead    string // the sentence below the h1
+	OwnHead bool   // the body draws the h1, with Head or Person
+	Balai   string // name of the balai
+	User    string // name of the signed-in user, or ""
+	Nav     []NavItem
+	Form    *Form // whose errors stand above the page
+	Flash   string
+	Look    casework.Display
+	Style   string // address of the style sheet
+	Script  string // address of the script
+	Number  string // of the event, on error pages
+	// Deprecated: all pages have one width.
+	Wide  bool
+	Live  bool   // listens to news
+	State string // what the page is about, if it also listens to how the network is
+	Here  string // path of the page, to come back to it
+	Again int    // seconds after which the page loads itself again, as its reader asked; 0: never
+	Print bool   // a paper: shown without the frame when printed
 }
 
 // A NavItem leads to a section of the site.
@@ -44,19 +45,21 @@ type NavItem struct {
 	Current bool
 }
 
-// A menu of up to mostNav stands in one line of a usual window; of a longer one
-// all but firstNav fold away.
+// The room for links in the top line, counted in letters.
 const (
-	mostNav  = 9
-	firstNav = 7
+	narrowNavLetters = 20
+	wideNavLetters   = 66
+	navGapLetters    = 3
 )
 
-// nav is the menu, and the part of it that folds away.
-func (p PageProps) nav() (first, more []NavItem) {
-	if len(p.Nav) <= mostNav {
-		return p.Nav, nil
+// navThatFits returns how many items of the menu fit into a line of so many letters.
+func (p PageProps) navThatFits(letters int) int {
+	for i, item := range p.Nav {
+		if letters -= len(item.Label) + navGapLetters; letters < 0 {
+			return i
+		}
 	}
-	return p.Nav[:firstNav], p.Nav[firstNav:]
+	return len(p.Nav)
 }
 
 func anyCurrent(list []NavItem) bool {
@@ -116,4 +119,19 @@ func WithLeads(ctx context.Context, leads func(href string) bool) context.Contex
 func leads(ctx context.Context, href string) bool {
 	f, known := ctx.Value(leadsKey{}).(func(string) bool)
 	return !known || f(href)
+}
+
+type subjectKey struct{}
+
+type subject struct{ whose, alert string }
+
+// WithSubject has the Head of a page say whose file the page belongs to, and what must
+// be known at once about that person.
+func WithSubject(ctx context.Context, whose, alert string) context.Context {
+	return context.WithValue(ctx, subjectKey{}, subject{whose, alert})
+}
+
+func subjectOf(ctx context.Context) subject {
+	s, _ := ctx.Value(subjectKey{}).(subject)
+	return s
 }

@@ -111,3 +111,27 @@ func Day(ctx context.Context, t time.Time) string { return Of(ctx).Day(t) }
 
 // Time is a day and a time of day, with the zone.
 func Time(ctx context.Context, t time.Time) string { return Of(ctx).Time(t) }
+
+type nowKey struct{}
+
+// WithNow tells ShortDate which year is the present one.
+func WithNow(ctx context.Context, now time.Time) context.Context {
+	return context.WithValue(ctx, nowKey{}, now)
+}
+
+// ShortDate writes "22 Des", and the year too unless it is the present one.
+func ShortDate(ctx context.Context, t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	b := Of(ctx)
+	t = t.In(b.Zone)
+	day := fmt.Sprintf("%d %s", t.Day(), b.ShortMonth(t.Month()))
+	if now, _ := ctx.Value(nowKey{}).(time.Time); now.In(b.Zone).Year() == t.Year() {
+		return day
+	}
+	return fmt.Sprintf("%s %d", day, t.Year())
+}
+
+// ShortMonth returns the name of a month in three letters.
+func (b *Book) ShortMonth(m time.Month) string { return monthsShort[b.Lang][(m+11)%12] }

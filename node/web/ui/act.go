@@ -1,0 +1,51 @@
+package ui
+
+// An Act is something to press. GoTo, PostTo and Press make one, so it always has a
+// label. The zero Act is not drawn.
+type Act struct {
+	label       string
+	href        string
+	action      string
+	fields      []string // names and values, by turns
+	name, value string
+	about       string
+	key         string
+	filled      bool
+	danger      bool
+}
+
+// GoTo leads to a page. It is not drawn for a reader who may not open that page.
+func GoTo(href, label string) Act { return Act{href: href, label: label} }
+
+// PostTo is a form of one button, so it cannot stand inside another form.
+// Pairs are the names and values of its hidden fields.
+func PostTo(action, label string, pairs ...string) Act {
+	return Act{action: action, label: label, fields: pairs}
+}
+
+// Press sends the form that it stands in, with name=value unless name is empty.
+func Press(name, value, label string) Act { return Act{name: name, value: value, label: label} }
+
+// Filled marks the one act of a form or panel that most people want.
+func (a Act) Filled() Act {
+	a.filled = true
+	return a
+}
+
+// Dangerous marks an act that cannot be taken back.
+func (a Act) Dangerous() Act {
+	a.danger = true
+	return a
+}
+
+// About tells a screen reader which of several acts with the same label this is.
+func (a Act) About(subject string) Act {
+	a.about = subject
+	return a
+}
+
+// WithKey names the keyboard shortcut that follows the link.
+func (a Act) WithKey(key string) Act {
+	a.key = key
+	return a
+}

@@ -1,0 +1,66 @@
+package ui
+
+import (
+	"context"
+	"io"
+	"regexp"
+	"slices"
+
+	"github.com/a-h/templ"
+
+	"serasi/node/web/words"
+)
+
+// FormFold folds the fields that few people need. It counts their answers, and is
+// open when one of them has a fault.
+func FormFold(f *Form, title string) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		before := len(f.drawn)
+		fields, err := renderChildren(ctx)
+		if err != nil {
+			return err
+		}
+		names := slices.Compact(slices.Sorted(slices.Values(f.drawn[before:])))
+		var props FoldProps
+		answers := 0
+		for _, name := range names {
+			if f.Trim(name) != "" || f.Date(name) != "" {
+				answers++
+			}
+			props.Open = props.Open || f.Fault(name) != ""
+		}
+		props.Note = words.N(ctx, "ui.questions", len(names))
+		if answers > 0 {
+			props.Note = words.T(ctx, "ui.answered", "answers", answers, "all", len(names))
+		}
+		fields = optionalMark.ReplaceAllString(fields, "")
+		return Fold(title, props).Render(templ.WithChildren(ctx, templ.Raw(fields)), w)
+	})
+}
+
+// optionalMark matches what labelOf writes behind an optional field.
+var optionalMark = regexp.MustCompile(` ?<span class="optional">[^<]*</span>`)
+
+const maxOptionalMarks = 2
+
+// withFewOptionalMarks marks optional fields only where they are the exception: a
+// mark on every label hides the labels.
+func withFewOptionalMarks() templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		fields, err := renderChildren(ctx)
+		if err != nil {
+			return err
+		}
+		if len(optionalMark.FindAllStringIndex(fields, -1)) > maxOptionalMarks {
+			fields = optionalMark.ReplaceAllString(fields, "")
+		}
+		_, err = io.WriteString(w, fields)
+		return err
+	})
+}
+
+func renderChildren(ctx context.Context) (string, error) {
+	children := templ.GetChildren(ctx)
+	html, err := templ.ToGoHTML(templ.ClearChildren(ctx), children)
+	return string(html), err
+}
