@@ -16,27 +16,6 @@ func (s *Site) directoryRoutes() {
 	s.page("GET /direktori", (*visit).directoryPage)
 	s.page("GET /direktori/balai", (*visit).profilePage)
 	s.page("POST /direktori/balai", (*visit).saveProfile)
-	s.open("GET /layanan", (*visit).servicesPage)
-}
-
-// servicesPage is for whoever thinks of coming, and to be put up on the wall.
-func (v *visit) servicesPage() error {
-	p, err := v.cfg.Directory.Profile(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	var f facts
-	f.add(v.t("directory.region"), casework.Place(p.Region))
-	f.prose(v.t("directory.sites"), strings.Join(p.Sites, "\n"))
-	f.add(v.t("directory.opening"), p.Opening)
-	f.add(v.t("directory.phone"), p.Phone)
-	f.add(v.t("directory.clusters"), v.groups(report.ByCluster, p.Clusters...))
-	f.prose(v.t("services.given"), strings.Join(v.serviceNames(p), "\n"))
-	f.add(v.t("directory.capabilities"), capabilityWords(p.Capabilities))
-	f.prose(v.t("services.asks"), p.Asks)
-	f.add(v.t("services.time"), v.t("services.time.more"))
-	f.add(v.t("services.complain"), v.t("services.complain.more"))
-	return v.show(ui.PageProps{Title: v.t("services.title", "name", p.Name), Print: true}, servicesBody(f))
 }
 
 func (v *visit) directoryPage() error {
