@@ -76,16 +76,13 @@ func (p *tab) loaded() load {
 	}
 }
 
-// What a page may weigh on the wire, in bytes, and how often it may ask. The
-// pages of whoever runs the node may weigh more.
+// What a page may weigh on the wire, in bytes, and how often it may ask.
 const (
-	firstLoad    = 30 << 10
-	nextPage     = 10 << 10
+	firstLoad    = 16 << 10
+	nextPage     = 8 << 10
 	mostRequests = 6
 	mostAsset    = 10 << 10 // style, script, each
 )
-
-var consolePages = []string{"/simpul", "/anggota", "/konsensus", "/jejak", "/cadangan", "/hijau"}
 
 // policy is all that a page may do: nothing inline, nobody else.
 var policy = []string{"default-src 'none'", "script-src 'self'", "style-src 'self'", "base-uri 'none'", "frame-ancestors 'none'", "form-action 'self'"}
@@ -95,11 +92,6 @@ func (p *tab) lean() {
 	p.t.Helper()
 	l := p.loaded()
 	next, first := float64(nextPage), float64(firstLoad)
-	for _, at := range consolePages {
-		if strings.HasPrefix(p.where(), at) {
-			next, first = 20<<10, 45<<10
-		}
-	}
 	if l.bytes > next || l.bytes+assets(p.t) > first {
 		p.t.Errorf("%s: %.0f bytes, and %.0f with style and script; at most %.0f and %.0f", p.where(), l.bytes, l.bytes+assets(p.t), next, first)
 	}

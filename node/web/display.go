@@ -55,7 +55,7 @@ func (v *visit) lookPage() error {
 		f.Set(p.Name, now[i])
 	}
 	f.Set(fieldBack, localPath(v.query("kembali")))
-	return v.show(ui.PageProps{Title: v.t("look.title")}, lookBody(f))
+	return v.show(ui.PageProps{Title: v.t("look.title"), Lead: v.t("look.why")}, lookBody(f))
 }
 
 // saveLook takes the whole form, or only a language.

@@ -12,10 +12,11 @@ func (s *Site) helpRoutes() {
 	s.open("GET /bantuan", (*visit).helpPage)
 	s.open("GET /bantuan/istilah", (*visit).wordsPage)
 	s.open("GET /bantuan/dasar", (*visit).lawsPage)
+	s.open("GET /layanan", (*visit).publicServicesPage)
 }
 
 func (v *visit) helpPage() error {
-	return v.show(ui.PageProps{Title: v.t("help.title")}, helpBody())
+	return v.show(ui.PageProps{Title: v.t("help.title"), Lead: v.t("help.intro")}, helpBody())
 }
 
 // wordsPage is the official glossary, a part at a time.

@@ -7,6 +7,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // The page behind an account link. The code of the link stands behind the # of the
@@ -76,11 +77,11 @@ func (v *visit) noLink(f *ui.Form, err error) error {
 }
 
 func (v *visit) showLink(f *ui.Form, l access.LinkedAccount) error {
-	title := v.t("link.founds")
-	if !l.Founds {
-		title = v.t("link.welcome", "name", l.Name)
+	title, lead := v.t("link.welcome", "name", l.Name), v.t("link.until", "time", words.Time(v.ctx, l.Expires))
+	if l.Founds {
+		title, lead = v.t("link.founds"), v.t("link.founds.what")+" "+lead
 	}
-	return v.show(ui.PageProps{Title: v.t("link.title"), Head: title, Form: f}, linkBody(v, f, l))
+	return v.show(ui.PageProps{Title: v.t("link.title"), Head: title, Lead: lead, Form: f}, linkBody(f, l))
 }
 
 func (v *visit) claimLink() error {
@@ -121,7 +122,7 @@ func (v *visit) claimLink() error {
 		return v.to("/")
 	}
 	v.fresh = true
-	return v.show(ui.PageProps{Title: v.t("factor.recovery")}, linkDoneBody(v, done.Recovery, l.Founds))
+	return v.show(ui.PageProps{Title: v.t("factor.recovery")}, linkDoneBody(done.Recovery, l.Founds))
 }
 
 // giveLink shows a link for somebody else's account, this once.

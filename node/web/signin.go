@@ -118,7 +118,7 @@ func (v *visit) showSignIn(f *ui.Form, status int) error {
 	if f.Bad() {
 		status = http.StatusUnprocessableEntity
 	}
-	return v.write(status, ui.PageProps{Title: title, Form: f}, signInBody(f, v.session.Locked, f.Value(fieldKept) != ""))
+	return v.write(status, ui.PageProps{Title: title, Lead: v.cfg.Name, Form: f}, signInBody(f, v.session.Locked, f.Value(fieldKept) != ""))
 }
 
 // askSignIn shows the sign-in page in place of a page, and keeps what was sent:
@@ -208,7 +208,7 @@ func (v *visit) closedPage() error {
 func (v *visit) firstPage() error { return v.showFirst(v.plain()) }
 
 func (v *visit) showFirst(f *ui.Form) error {
-	return v.show(ui.PageProps{Title: v.t("door.first"), Form: f}, firstBody(f))
+	return v.show(ui.PageProps{Title: v.t("door.first"), Lead: v.t("door.first.why"), Form: f}, firstBody(f))
 }
 
 func (v *visit) first() error {
