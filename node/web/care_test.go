@@ -346,8 +346,8 @@ func TestNothingOfAPersonInAddressesAndTitles(t *testing.T) {
 	title := regexp.MustCompile(`<title>[^<]*</title>`)
 	for _, path := range []string{"rencana", "rencana/tujuan", "layanan", "layanan/baru", "alat", "konferensi", "konferensi/baru", "tugas", "hunian", "hunian/masuk", "kejadian", "adminduk", "program", "terminasi", "pascalayanan"} {
 		a := w.ask(w.at + "/" + path)
-		if strings.Contains(title.FindString(a.body), "Siti") || strings.Contains(title.FindString(a.body), w.c.Number) {
-			t.Errorf("%s: the title tells who it is about", path)
+		if strings.Contains(title.FindString(a.body), "Siti") || !strings.Contains(title.FindString(a.body), w.c.Number) {
+			t.Errorf("%s: the title has the name, or lacks the case number", path)
 		}
 		for _, href := range regexp.MustCompile(`(?:href|action)="([^"]*)"`).FindAllStringSubmatch(a.body, -1) {
 			if u, err := url.QueryUnescape(href[1]); err != nil || strings.Contains(u, "Siti") {

@@ -260,10 +260,10 @@ func TestNoPageProposesToGiveUp(t *testing.T) {
 	c := w.open(casework.NotUrgent)
 	d.h.Box, d.h.Case, d.h.Actions, d.h.Prepares = referral.Out, c.ID, []string{"withdraw"}, nil
 	at := "/kasus/" + string(c.ID)
-	w.see(w.get("/rujukan/"+hid), `class="button" href="`+at+`"`, `class="button danger" href="/rujukan/`+hid+`/tarik"`)
+	w.see(w.get("/rujukan/"+hid), `class="button main" href="`+at+`"`, `class="button danger" href="/rujukan/`+hid+`/tarik"`)
 	d.h.Stage, d.h.Reason, d.h.Ended, d.h.Actions = "declined", "penuh", noon, []string{"lay-aside"}
 	a := w.get("/rujukan/" + hid)
-	if w.see(a, `class="button" href="`+at+`/rujuk"`, "Sisihkan"); a.has(`class="main"`) {
+	if w.see(a, `class="button main" href="`+at+`/rujuk"`, "Sisihkan"); a.has(`class="main"`) {
 		t.Error("the main button lays the offer aside")
 	}
 	w.putHandoff(d.h)
