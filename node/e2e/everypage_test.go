@@ -124,6 +124,7 @@ func (p *tab) glance(w *world, row pageRow, lang string, turn int) {
 	}
 	p.look(w, row, lang)
 	p.wellSaid(lang)
+	p.hasOneTopLine()
 	p.legible(theme)
 	p.axe(theme, slowRules...)
 	if wide {
@@ -134,6 +135,14 @@ func (p *tab) glance(w *world, row pageRow, lang string, turn int) {
 	}
 	p.light()
 	p.quiet()
+}
+
+func (p *tab) hasOneTopLine() {
+	p.t.Helper()
+	var height float64
+	if p.must("document.querySelector('.top').offsetHeight", &height); height > 60 {
+		p.t.Errorf("%s: the top line takes %.0f px, more than 60", p.where(), height)
+	}
 }
 
 // straight fails if Tab does not lead through the page as it is read.
@@ -188,6 +197,7 @@ func (p *tab) faultless(lang string) {
 		}
 	}
 	p.narrow("320 px")
+	p.hasOneTopLine()
 	p.spaced()
 	p.narrow("320 px, spaced")
 	p.width(1280)

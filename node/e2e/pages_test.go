@@ -27,7 +27,7 @@ var publicPages = []pageRow{
 	{name: "first account", path: "/masuk/pertama", says: "Kode sekali pakai"},
 	{name: "first account, wrong", path: "/masuk/pertama", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "account link", path: "/awal", says: "Kode dari tautan"},
-	{name: "account link, wrong", path: "/awal", says: "tautan ini salah", do: func(p *tab) { p.fill("link", "x"); p.submit() }},
+	{name: "account link, wrong", path: "/awal", says: "Tautan ini salah", do: func(p *tab) { p.fill("link", "x"); p.submit() }},
 	{name: "account link, opened", path: "/awal", says: "Hubungkan telepon Anda", do: (*tab).openLink},
 	{name: "account link, wrong code", path: "/awal", says: "Kata sandi Anda sudah tersimpan", do: func(p *tab) {
 		p.openLink()

@@ -18,7 +18,7 @@ type load struct {
 	document network.RequestID
 	policy   string // Content-Security-Policy of the document
 	asked    map[network.RequestID]string
-	bytes    float64 // of what has come to its end
+	bytes    float64 // of what has come to its end, without style and script
 	came     float64 // of all
 	done     bool    // the document has come
 }
@@ -50,7 +50,9 @@ func (l *load) note(ev any) {
 		}
 	case *network.EventLoadingFinished:
 		if l.asked[ev.RequestID] != "" {
-			l.bytes += ev.EncodedDataLength
+			if !strings.Contains(l.asked[ev.RequestID], "/aset/app.") {
+				l.bytes += ev.EncodedDataLength
+			}
 			l.done = l.done || ev.RequestID == l.document
 		}
 	}

@@ -231,7 +231,7 @@ func helpBody() templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Figures(words.T(ctx, "help.keys.caption"), words.T(ctx, "help.key"), words.T(ctx, "help.does")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.List(words.T(ctx, "help.keys.caption"), words.T(ctx, "help.key"), words.T(ctx, "help.does")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -53,9 +53,10 @@ const (
 )
 
 // navThatFits returns how many items of the menu fit into a line of so many letters.
+// The account and what follows it are always folded.
 func (p PageProps) navThatFits(letters int) int {
 	for i, item := range p.Nav {
-		if letters -= len(item.Label) + navGapLetters; letters < 0 {
+		if letters -= len(item.Label) + navGapLetters; letters < 0 || item.Href == "/akun" {
 			return i
 		}
 	}
