@@ -165,7 +165,7 @@ func tally(b *nodetest.Balai) string {
 // changes nothing.
 func TestBadInputChangesNothing(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL")
+	c := nodetest.Copy(t, "SRK", "MGL")
 	srk := c.Of("SRK")
 	opened := srk.Open("Paimin", nil)
 	other := srk.Open("Ponirah", nil)

@@ -68,7 +68,7 @@ func pushAll(all []move) (received int) {
 // confirms the receipt; each time the transfer goes on when it is back.
 func TestTheDestinationDies(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 	mgl, gwa := c.Of("MGL"), c.Of("GWA")
 	for _, death := range []struct {
 		name, stage, point string

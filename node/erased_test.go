@@ -46,7 +46,7 @@ var saidOf = [][3]string{
 // node's own key), from each file, and from the search.
 func TestWhatWasErasedIsGone(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL")
+	c := nodetest.Copy(t, "SRK", "MGL")
 	b, there := c.Of("SRK"), c.Of("MGL")
 	id, other := b.Open(rare+" Kencana", nil).ID, b.Open("Budi Contoh", nil).ID
 	var partner struct{ Code string }
@@ -155,7 +155,7 @@ func (w *bench) nothingSays(tx casework.Tx, word string) error {
 // erased, at either end, the others keep that letter without the name, and can travel on.
 func TestErasedFromACollectiveOffer(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	ids := []casework.CaseID{srk.Open(rare+" Kencana", nil).ID, srk.Open("Budi Kencana", nil).ID, srk.Open("Tono Kencana", nil).ID}
 	group := srk.OfferGroup(ids, "MGL", map[string]any{

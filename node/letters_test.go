@@ -77,7 +77,7 @@ func letterOf(t *testing.T, b *nodetest.Balai, h casework.HandoffID) *letter.Vie
 // when it is revoked.
 func TestALetterIsGenuineAtEveryBalai(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL")
+	c := nodetest.Copy(t, "SRK", "MGL")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	child := mgl.Open("Rahmat Contoh", nil)
 	h := mgl.Offer(child.ID, "SRK", map[string]any{"wanted": "fisioterapi tiga bulan"})
@@ -179,7 +179,7 @@ func TestLettersTravelWithTheFile(t *testing.T) {
 // letter has one number, and the numbers run without a gap.
 func TestLetterNumbersOverDeaths(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL")
+	c := nodetest.Copy(t, "SRK", "MGL")
 	mgl := c.Of("MGL")
 	var waiting []*letter.View
 	for i := range 24 {
@@ -226,7 +226,7 @@ func TestLetterNumbersOverDeaths(t *testing.T) {
 // A node restored from an old backup reuses no number that a letter may already have.
 func TestLetterNumbersAfterARestore(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL")
+	c := nodetest.Copy(t, "SRK", "MGL")
 	mgl := c.Of("MGL")
 	sign := func(name string) letter.Letter {
 		v := report(t, mgl, name)

@@ -182,7 +182,7 @@ func (v *traveller) watch(stop <-chan struct{}, at *nodetest.Balai, id casework.
 // transfers of a case fit one order in time.
 func TestCustodyIsLinearizable(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 	seen := &chronicle{start: time.Now()}
 	born := map[string]string{}
 	var cases []*traveller

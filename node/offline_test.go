@@ -15,7 +15,7 @@ import (
 // when the line is back each offer is in the ledger once.
 func TestABalaiWorksAlone(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	c.Cut("MGL")
 
@@ -83,7 +83,7 @@ func killAlone(c *nodetest.Cluster, b *nodetest.Balai) {
 // meanwhile is not lost.
 func TestBothSidesActAcrossACutLine(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	opened := mgl.Open("Wagiyem", nil)
 	h := mgl.Offer(opened.ID, "SRK", nil)

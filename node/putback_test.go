@@ -16,7 +16,7 @@ func TestPutBackBeforeANewKey(t *testing.T) {
 	for _, use := range []string{"seal", "sign", "tls"} {
 		t.Run(use, func(t *testing.T) {
 			t.Parallel()
-			c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+			c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 			srk, gwa := c.Of("SRK"), c.Of("GWA")
 			gwa.Stop()
 			before := gwa.Image()
@@ -51,7 +51,7 @@ func TestPutBackBeforeANewKey(t *testing.T) {
 // returns, the node learns that the others no longer accept it, and says what to do.
 func TestPutBackBeforeItBeganAnew(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 	srk, gwa := c.Of("SRK"), c.Of("GWA")
 	gwa.Stop()
 	before := gwa.Image()

@@ -39,7 +39,7 @@ func decline(c *nodetest.Cluster, from, to *nodetest.Balai, id casework.CaseID) 
 // and learns from the ledger what became of its cases since.
 func TestRestoredFromAnOldBackup(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	kept, gone, waiting := mgl.Open("Suparmi", nil), mgl.Open("Wagino", nil), mgl.Open("Tukijo", nil)
 	mgl.Note(kept.ID, "progress", "Sebelum cadangan.")
@@ -101,7 +101,7 @@ func TestRestoredFromAnOldBackup(t *testing.T) {
 // to people. They send it or drop it; a case that left meanwhile is archived.
 func TestRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 	mgl, srk, gwa := c.Of("MGL"), c.Of("SRK"), c.Of("GWA")
 	sent, dropped, gone := mgl.Open("Kirim", nil), mgl.Open("Batal", nil), mgl.Open("Pergi", nil)
 	h := mgl.Offer(gone.ID, "SRK", nil)
@@ -146,7 +146,7 @@ func TestRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
 // comes back under a new raft id with all it had.
 func TestTheRaftFolderIsLost(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	kept := mgl.Open("Sukinem", nil)
 	mgl.Note(kept.ID, "progress", "Tetap ada.")
