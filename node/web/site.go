@@ -70,6 +70,7 @@ func New(cfg Config) (*Site, error) {
 	// length from revealing those secrets.
 	pack, err := gzhttp.NewWrapper(
 		gzhttp.MinSize(512), gzhttp.RandomJitter(32, 0, false), gzhttp.ContentTypes([]string{"text/html"}),
+		gzhttp.PreferZstd(false), gzhttp.CompressionLevel(8), // smaller than quick zstd for pages of our size
 	)
 	if err != nil {
 		return nil, fmt.Errorf("web: %w", err)
