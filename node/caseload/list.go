@@ -51,6 +51,20 @@ func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) 
 	return casework.Page[casework.Card]{Items: cards, Next: next, Partial: !cs.isReady()}, nil
 }
 
+// Cards returns the cards of those cases among ids that by may find, and records that by listed
+// cases. The error is Forbidden for whoever may find no case.
+func (cs *Cases) Cards(ctx context.Context, by casework.Actor, ids []casework.CaseID) ([]casework.Card, error) {
+	d := auditEntry{by, casework.Find, ofList}
+	err := cs.cfg.Store.View(func(tx casework.Tx) error { return cs.cfg.Gate.Check(tx, by, casework.Find, nil) })
+	if err != nil {
+		return nil, cs.denied(ctx, d, "", err)
+	}
+	if err := cs.recordSearch(ctx, d, nil); err != nil {
+		return nil, err
+	}
+	return cs.cards(by, casework.Query{}, ids)
+}
+
 // ids asks the index for one page of ids, and sets the default limit in q.
 func (cs *Cases) ids(q *casework.Query) ([]casework.CaseID, string, error) {
 	limit, err := limitOf(q.Limit)

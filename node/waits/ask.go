@@ -15,7 +15,6 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -49,7 +48,7 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 		return page, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 200"})
 	}
 	if len(q.Cursor) > 0 && len(q.Cursor) != cursorSize {
-		return page, casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
+		return page, errBadCursor
 	}
 	if err := x.Refresh(ctx); err != nil {
 		return page, err
@@ -63,10 +62,10 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 		if list, page.Partial, err = x.shownToToken(tx, by, list); err != nil {
 			return err
 		}
-		for i, f := range list {
-			list[i].at = f.place()
+		if now := x.cfg.Clock().In(x.cfg.Zone); q.Section != "" {
+			list = slices.DeleteFunc(list, func(f candidate) bool { return sectionOf(f.Errand, by, now) != q.Section })
 		}
-		slices.SortFunc(list, func(a, b candidate) int { return strings.Compare(a.at, b.at) })
+		sortByPlace(list)
 		from, _ := slices.BinarySearchFunc(list, q.Cursor, func(f candidate, at string) int {
 			if f.at <= at {
 				return -1
@@ -78,26 +77,34 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 			page.More, page.Next = len(list)-limit, list[limit-1].at
 			list = list[:limit]
 		}
-		for _, f := range list {
-			e, err := x.withPerson(tx, by, f)
-			if err != nil {
-				return err
-			}
-			private = private || f.on.id != "" || f.Handoff != ""
-			page.Items = append(page.Items, e)
-		}
-		return nil
+		private = slices.ContainsFunc(list, candidate.isPrivate)
+		page.Items, err = x.withPersons(tx, by, list)
+		return err
 	})
 	if err == nil && private {
-		err = x.cfg.Store.Update(ctx, func(tx casework.Tx) error { return x.cfg.Trail.Record(tx, by.Did(casework.Find, "errands")) })
+		err = x.recordRead(ctx, by)
 	}
 	if err != nil {
 		return Errands{}, fmt.Errorf("what waits: %w", err)
 	}
-	x.mu.Lock()
-	page.Partial = page.Partial || x.lost > 0
-	x.mu.Unlock()
+	page.Partial = page.Partial || x.lostRows()
 	return page, nil
+}
+
+var errBadCursor = casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
+
+func sortByPlace(list []candidate) {
+	for i, f := range list {
+		list[i].at = f.place()
+	}
+	slices.SortFunc(list, func(a, b candidate) int { return strings.Compare(a.at, b.at) })
+}
+
+// lostRows reports whether some rows could not be read.
+func (x *Index) lostRows() bool {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return x.lost > 0
 }
 
 // candidates returns what q asks for, as far as names and roles tell.
@@ -207,10 +214,8 @@ func (x *Index) Drafts(ctx context.Context, of casework.UserID) (rows [][2]strin
 	return rows, nil
 }
 
-// forWhom returns what waits for by now, as far as their name and their roles tell.
-func (x *Index) forWhom(by casework.Actor) (list []candidate) {
-	now := x.cfg.Clock()
-	soon := casework.DayOf(now.In(x.cfg.Zone)).Plus(dueSoon)
+// addresseesOf returns by as a person, and then in each role of the account.
+func addresseesOf(by casework.Actor) []addressee {
 	asked := []addressee{{user: by.User}}
 	for _, r := range by.Roles {
 		asked = append(asked, addressee{role: r})
@@ -218,6 +223,21 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 			asked = append(asked, addressee{role: r, unit: "unit " + by.Unit})
 		}
 	}
+	return asked
+}
+
+// addresses reports whether w is for one of those asked, the first of whom is the person.
+func (t *entry) addresses(w Wait, asked []addressee) bool {
+	return slices.Contains(w.For.Users, asked[0].user) || slices.ContainsFunc(w.For.Roles, func(r casework.Role) bool {
+		return slices.Contains(asked, addressee{role: r, unit: t.unitFor(r)})
+	})
+}
+
+// forWhom returns what waits for by now, as far as their name and their roles tell.
+func (x *Index) forWhom(by casework.Actor) (list []candidate) {
+	now := x.cfg.Clock()
+	soon := casework.DayOf(now.In(x.cfg.Zone)).Plus(dueSoon)
+	asked := addresseesOf(by)
 	for _, r := range x.temporaryRoles(by, now) {
 		asked = append(asked, addressee{role: r})
 	}
@@ -237,7 +257,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 				if w.From.After(now) || !w.Until.IsZero() && !w.Until.After(now) || w.For.Not == by.User && by.User != "" {
 					continue
 				}
-				if slices.Contains(w.For.Users, by.User) || slices.ContainsFunc(w.For.Roles, func(r casework.Role) bool { return slices.Contains(asked, addressee{role: r, unit: t.unitFor(r)}) }) {
+				if t.addresses(w, asked) {
 					list = append(list, candidate{Wait: w, on: t.on})
 				}
 			}
@@ -336,6 +356,12 @@ func (x *Index) task(d care.Due) Wait {
 		Kind: IsDue, Words: d.What, Case: d.Case, Number: d.Number, Path: "/kasus/" + string(d.Case) + "/tugas",
 		Due: d.Due.Plus(1).In(x.cfg.Zone).Add(-time.Minute), // it may be done until the day is over
 	}
+	if e.Where = d.Place; d.At != "" {
+		e.At, _ = time.ParseInLocation(time.DateOnly+" 15:04", string(d.Due)+" "+d.At, x.cfg.Zone) // else it has no time
+	}
+	if d.Kind == care.DueStage {
+		e.Stage = casework.Stage(d.Step)
+	}
 	if d.Kind != care.DueTask {
 		e.Kind += " " + d.Kind
 	}
@@ -343,105 +369,6 @@ func (x *Index) task(d care.Due) Wait {
 		e.Urgency = urgent(d.Urgency)
 	}
 	return Wait{Errand: e, For: For{May: casework.ReadCase}}
-}
-
-// shownToToken is shown, and reports whether the scopes of a token hide some of what waits
-// for its owner. Such a list must not pass for complete.
-func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, hides bool, err error) {
-	if out, err = x.shown(tx, by, list); err != nil || by.Token == "" || len(out) == len(list) {
-		return out, false, err
-	}
-	by.Token = ""
-	all, err := x.shown(tx, by, list)
-	return out, len(all) > len(out), err
-}
-
-// shown leaves out what by may not know of, and strips the details where they may only know that
-// something waits.
-func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, err error) {
-	by.StepUp = true // one more proof is asked for when it is done
-	for _, f := range list {
-		if f.due != nil && x.cfg.Shows != nil {
-			if may, err := x.cfg.Shows(tx, by, *f.due); err != nil {
-				return nil, err
-			} else if !may {
-				continue
-			}
-		}
-		if f.For.May != "" {
-			err = x.may(tx, by, f)
-		}
-		switch {
-		case err == nil:
-			out = append(out, f)
-		case !errors.Is(err, casework.Forbidden):
-			return nil, err
-		case lacksWorker(f.Kind) && x.cfg.Gate.Check(tx, by, casework.Entrust, f.on.asCase()) == nil:
-			f.veiled, f.Secret, f.Path = true, len(f.on.secrecy) > 0, "/kasus/"+string(f.on.id)+"/piket"
-			out = append(out, f)
-		case f.For.Still:
-			f.Errand, f.on = Errand{Kind: f.Kind, Path: f.Path, Since: f.Since}, subject{}
-			out = append(out, f)
-		case len(f.on.secrecy) > 0 && x.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil:
-			f.Errand = Errand{
-				Kind:    f.Kind,
-				Handoff: f.Handoff,
-				Balai:   f.Balai,
-				Due:     f.Due,
-				Since:   f.Since,
-				Urgency: f.Urgency,
-				Secret:  true,
-				Path:    "/izin",
-			}
-			f.on = subject{}
-			out = append(out, f)
-		}
-		err = nil
-	}
-	return out, nil
-}
-
-func (x *Index) may(tx casework.Tx, by casework.Actor, f candidate) error {
-	c := f.on.asCase()
-	if c != nil && c.ID != "" && f.For.May == casework.ReadCase {
-		_, err := casework.Sees(tx, x.cfg.Gate, by, *c)
-		return err
-	}
-	return x.cfg.Gate.Check(tx, by, f.For.May, c)
-}
-
-// withPerson adds the case number and the name of the person, as far as by may know.
-func (x *Index) withPerson(tx casework.Tx, by casework.Actor, f candidate) (Errand, error) {
-	if f.on.id == "" || f.Name != "" {
-		return f.Errand, nil
-	}
-	c, err := casework.CaseOf(tx, f.on.id)
-	if errors.Is(err, casework.NotFound) { // erased a moment ago
-		return f.Errand, nil
-	}
-	if err != nil {
-		return f.Errand, err
-	}
-	f.Number = c.Number
-	reads := x.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil
-	if reads || f.veiled {
-		p, err := casework.PersonOf(tx, c)
-		if err != nil {
-			return f.Errand, err
-		}
-		if f.Name = p.Initials(); reads {
-			f.Name = p.Name()
-		}
-		if f.Kind == ToClass {
-			if slices.Contains(by.Roles, casework.Head) { // not every member of the team may read the assessment
-				if c.Assessed, err = forms.AssessedGroups(tx, c.ID); err != nil {
-					return f.Errand, err
-				}
-			}
-			f.Groups = c.Undecided()
-		}
-	}
-	return f.Errand, nil
 }
 
 // cursorSize is the length of a place in the list.

@@ -1,7 +1,6 @@
 package waits_test
 
 import (
-	"context"
 	"fmt"
 	"iter"
 	"path/filepath"
@@ -40,10 +39,33 @@ func BenchmarkErrands(b *testing.B) {
 	}
 }
 
+// BenchmarkFirstPages is the day and the list of cases in a balai with 20,000 open cases.
+func BenchmarkFirstPages(b *testing.B) {
+	index := crowd(b, 20_000)
+	if err := index.Refresh(b.Context()); err != nil {
+		b.Fatal(err)
+	}
+	for _, role := range []casework.Role{casework.Worker, casework.Head} {
+		by := casework.Actor{User: user(role), Roles: []casework.Role{role}, Unit: "anak"}
+		b.Run("day of "+string(role), func(b *testing.B) {
+			for b.Loop() {
+				if _, err := index.Day(b.Context(), by); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+		b.Run("list of "+string(role), func(b *testing.B) {
+			for b.Loop() {
+				if list, err := index.Worklist(b.Context(), by, waits.WorklistQuery{}); err != nil || list.Total != 20_000 {
+					b.Fatal(list.Total, err)
+				}
+			}
+		})
+	}
+}
+
 // crowd is a balai with n open cases, forty of which the worker leads.
-func crowd(b *testing.B, n int) interface {
-	Errands(context.Context, casework.Actor, waits.ErrandQuery) (waits.Errands, error)
-} {
+func crowd(b *testing.B, n int) *waits.Index {
 	b.Helper()
 	must := func(err error) {
 		b.Helper()

@@ -18,7 +18,7 @@ type Carer struct {
 	ID    casework.UserID `json:"id"`
 	Name  string          `json:"name"`
 	Unit  string          `json:"unit,omitempty"`
-	Cases int             `json:"cases" doc:"Open cases they lead"`
+	Cases int             `json:"cases" doc:"Open cases they lead, of those that you may find"`
 	Knows bool            `json:"knows,omitempty" doc:"Had this person before, or was chosen when the offer was accepted"`
 }
 
@@ -57,13 +57,11 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 	}
 	fits := map[string]int{} // cases of this kind, by unit
 	x.mu.Lock()
+	led := x.casesByLead(by)
 	for i, c := range list {
+		list[i].Cases = led[c.ID]
 		for t := range x.whom[addressee{user: c.ID}] {
-			if !t.isCase || t.on.lead != c.ID || t.on.state == casework.HandedOver || t.on.state == casework.Closed {
-				continue
-			}
-			list[i].Cases++
-			if kind != "" && t.on.cluster == kind {
+			if t.isOpenCase() && t.on.lead == c.ID && kind != "" && t.on.cluster == kind {
 				fits[c.Unit]++
 			}
 		}

@@ -61,10 +61,16 @@ type Errand struct {
 	Case    casework.CaseID    `json:"case,omitempty" doc:"Where it leads, if it is about a case"`
 	Number  string             `json:"number,omitempty" doc:"Of the case"`
 	Name    string             `json:"name,omitempty" doc:"Of the person, as you may see it"`
+	Age     string             `json:"age,omitempty" doc:"Of the person, if you may read the case: 34, 9-11"`
 	Handoff casework.HandoffID `json:"handoff,omitempty" doc:"Where it leads, if it is about a handoff"`
 	Balai   casework.BalaiCode `json:"balai,omitempty" doc:"The other end"`
 	Path    string             `json:"path,omitempty" doc:"The page it leads to, if elsewhere"`
 	Due     time.Time          `json:"due,omitzero" doc:"Deadline"`
+	At      time.Time          `json:"at,omitzero" doc:"When a task is to happen, if it has a time of day"`
+	Where   string             `json:"where,omitempty" doc:"Where a task is to happen"`
+	Stage   casework.Stage     `json:"stage,omitempty" doc:"The stage that is to be finished"`
+	Version uint64             `json:"version,omitempty" doc:"Of a case without a worker, unless it is secret"`
+	Unit    string             `json:"unit,omitempty" doc:"Of such a case"`
 	Since   time.Time          `json:"since,omitzero" doc:"Since when it waits"`
 	Urgency casework.Urgency   `json:"urgency,omitempty" doc:"24h or 3d, if it is urgent"`
 	Groups  []casework.Secrecy `json:"groups,omitempty" doc:"Secrecy groups that somebody has to decide about"`
@@ -76,10 +82,11 @@ type Errand struct {
 
 // An ErrandQuery asks for a page of what waits for somebody.
 type ErrandQuery struct {
-	Case   casework.CaseID // what waits in this case, whoever is waited for
-	Kind   string          // only errands of this kind; those that are told as one stand each for itself
-	Cursor string          // Next of the page before
-	Limit  int             // 1 to 200; 0: 200
+	Case    casework.CaseID // what waits in this case, whoever is waited for
+	Kind    string          // only errands of this kind; those that are told as one stand each for itself
+	Section string          // only errands of this section of the Day
+	Cursor  string          // Next of the page before
+	Limit   int             // 1 to 200; 0: 200
 }
 
 // Errands are a page of what waits for somebody, the most urgent first.
@@ -96,6 +103,8 @@ func (e Errand) Place() string {
 	due := e.Due.Unix()
 	if e.Due.IsZero() {
 		due = 1 << 40
+	} else if !e.At.IsZero() {
+		due = e.At.Unix()
 	}
 	return fmt.Sprintf("%d%016x%016x", e.Urgency.Rank(), max(due, 0), max(e.Since.Unix(), 0))
 }

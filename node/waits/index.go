@@ -2,6 +2,7 @@ package waits
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -25,6 +26,8 @@ type Config struct {
 	Dues func(casework.Tx) (func(casework.Case) ([]care.Due, error), error)
 	// Shows reports whether by may know of a task in a case they may read.
 	Shows func(tx casework.Tx, by casework.Actor, d care.Due) (bool, error)
+	// Cards returns the cards of cases as by may see them, and records that by listed cases.
+	Cards func(ctx context.Context, by casework.Actor, ids []casework.CaseID) ([]casework.Card, error)
 	// Shares runs f on several cores, each with a view and a share of the owners
 	// of its own. nil: one view has all.
 	Shares func(f func(tx casework.Tx, mine func(owner string) bool) error) error
@@ -43,6 +46,7 @@ type Index struct {
 	whom   map[addressee]map[*entry]struct{}
 	about  map[casework.CaseID]map[row]struct{} // what else waits about a case
 	staff  Staff
+	tally  tally
 
 	unclassed map[*entry]struct{} // cases whose secrecy the head has yet to decide about
 
@@ -71,6 +75,12 @@ type entry struct {
 	on        subject // the case it is about
 	waits     []Wait
 	dues      []care.Due
+	news      []Wait
+
+	// Of an open case, for lists and counts.
+	urgency  casework.Urgency // see pressing
+	bed      care.ID
+	firstDue int64 // see firstDeadline
 }
 
 // subject is what the gate asks of a case, and nothing else of it.
@@ -128,7 +138,7 @@ func Over(cases *caseload.Cases) *Index {
 	s := cases.UseWaits(x)
 	x.cfg = Config{
 		Store: s.Store, Gate: s.Gate, Trail: s.Trail, Clock: s.Clock, Zone: s.Zone, Balai: s.Balai, Log: s.Log.Error,
-		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares,
+		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares, Cards: cases.Cards,
 	}
 	return x
 }
@@ -238,6 +248,7 @@ func (x *Index) put(r row, t *entry) {
 	if old := x.things[r]; old != nil {
 		delete(x.things, r)
 		delete(x.unclassed, old)
+		x.tally.add(old, -1)
 		old.each(func(w addressee) {
 			if delete(x.whom[w], old); len(x.whom[w]) == 0 {
 				delete(x.whom, w)
@@ -253,6 +264,7 @@ func (x *Index) put(r row, t *entry) {
 		return
 	}
 	t.at, x.things[r] = r, t
+	x.tally.add(t, 1)
 	if t.unclassed {
 		x.unclassed[t] = struct{}{}
 	}
@@ -280,7 +292,7 @@ func (t *entry) each(f func(addressee)) {
 			f(addressee{user: d.For})
 		}
 	}
-	for _, w := range t.waits {
+	for _, w := range slices.Concat(t.waits, t.news) {
 		for _, u := range w.For.Users {
 			f(addressee{user: u})
 		}

@@ -80,6 +80,16 @@ func (f CaseFile) needsBed() bool {
 	}) && !slices.ContainsFunc(f.Stays, func(s care.Record[care.Stay]) bool { return s.Balai == f.Balai && !s.Written.Before(f.Since) })
 }
 
+// bed is the bed that the person has at this balai, or "".
+func (f CaseFile) bed() care.ID {
+	for _, s := range f.Stays {
+		if s.Balai == f.Balai && s.Data.Until == "" {
+			return s.Data.Bed
+		}
+	}
+	return ""
+}
+
 // isUnclassed reports whether the kepala balai has yet to say if a case is secret: its category or
 // assessment is secret, but was recorded before that made a case secret. Until then whoever saw the
 // case still sees it.

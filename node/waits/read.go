@@ -107,6 +107,7 @@ func (x *Index) readAll(ctx context.Context) error {
 	defer x.mu.Unlock()
 	x.things, x.whom, x.about = make(map[row]*entry, len(found)), map[addressee]map[*entry]struct{}{}, map[casework.CaseID]map[row]struct{}{}
 	x.unclassed = map[*entry]struct{}{}
+	x.tally = tally{cases: map[caseKind]int{}, beds: map[care.ID]int{}}
 	for r, t := range found {
 		x.put(r, t)
 	}
@@ -195,7 +196,14 @@ type userRow struct {
 func readStaff(tx casework.Tx, into Staff) error {
 	users, err := casework.RowsOf[userRow](tx, table.Users, casework.NodeOwner)
 	for _, u := range users {
-		into[u.ID] = Account{Roles: u.Roles, Unit: u.Unit, Disabled: u.Disabled, SignsIn: u.Password != "", Left: u.Left}
+		into[u.ID] = Account{
+			Name:     u.Name,
+			Roles:    u.Roles,
+			Unit:     u.Unit,
+			Disabled: u.Disabled,
+			SignsIn:  u.Password != "",
+			Left:     u.Left,
+		}
 	}
 	return err
 }
@@ -281,8 +289,10 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 		return nil, err
 	}
 	f.Houses = house != ""
-	t.waits = ofCase(f, r.staff)
-	return t, nil
+	t.waits, t.urgency, t.bed = ofCase(f, r.staff), pressing(c), f.bed()
+	t.firstDue = firstDeadline(r.listedWaits(t), r.cfg.Clock())
+	t.news, err = r.newsOfCase(f)
+	return t, err
 }
 
 // underway is when somebody last prepared to refer the person of a case elsewhere, or
@@ -317,9 +327,10 @@ func (r *reader) handoff(id casework.HandoffID) (h referral.Handoff, found bool,
 	}
 	var p struct {
 		Summary *referral.Summary `json:"summary"`
+		Talk    []referral.Remark `json:"talk"`
 	}
 	_, err = r.tx.Get(table.Correspondence, rec.Held, string(id), &p)
-	rec.Summary = p.Summary
+	rec.Summary, rec.Talk = p.Summary, p.Talk
 	return rec.Handoff, true, err
 }
 
@@ -416,18 +427,21 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 	case table.Notices:
 		t.waits, err = decodeWaits(decode, func(n access.Notice) ([]Wait, error) { return ofNotice(n, r.staff), nil })
 	}
-	if err != nil || len(t.waits) == 0 {
+	if err != nil || len(t.waits)+len(t.news) == 0 {
 		return nil, err
 	}
 	return t, nil
 }
 
-func (r *reader) ofHandoff(t *entry, h referral.Handoff) ([]Wait, error) {
+func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {
 	if !h.Ended.IsZero() {
-		return nil, nil
+		t.news, err = r.newsOfHandoff(t, h)
+		return nil, err
 	}
-	h, _, err := r.handoff(h.ID)
-	if err != nil {
+	if h, _, err = r.handoff(h.ID); err != nil {
+		return nil, err
+	}
+	if t.news, err = r.newsOfHandoff(t, h); err != nil {
 		return nil, err
 	}
 	c, err := r.about(t, h.Case)

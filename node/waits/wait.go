@@ -42,6 +42,7 @@ type Staff map[casework.UserID]Account
 
 // An Account is what tells whether somebody can be waited for.
 type Account struct {
+	Name     string
 	Roles    []casework.Role
 	Unit     string
 	Disabled bool

@@ -1,0 +1,18 @@
+package api
+
+import "serasi/node/waits"
+
+func (a *API) dayRoutes() {
+	r := a.chapter("cases")
+	r.get("/day", "getDay").does("Your first page: what waits in sections, the schedule of today, and news",
+		passActor(a.cfg.Waits.Day))
+	r.get("/worklist", "getWorklist").does("Open cases, the most urgent first, and how many each filter shows",
+		withParams(func(c call, q worklistQuery) (waits.Worklist, error) {
+			return a.cfg.Waits.Worklist(c, c.by, into[waits.WorklistQuery](q))
+		}))
+}
+
+type worklistQuery struct {
+	Filter string `query:"filter" enum:"all,mine,urgent,unassigned,late,offered,resident,children,elderly"`
+	Cursor string `query:"cursor" maxLength:"100" doc:"next of the page before"`
+}

@@ -1,0 +1,186 @@
+package waits
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/letter"
+)
+
+// The sections of a Day. Supervisors and the head get their errands by the kind of decision,
+// everybody else by deadline.
+const (
+	SectionEmergency = "emergency"
+	SectionUrgent    = "urgent"
+	SectionLate      = "late"
+	SectionToday     = "today"
+	SectionSoon      = "soon"
+	SectionUndated   = "undated"
+
+	SectionUnassigned = "unassigned"
+	SectionDeclined   = "declined"
+	SectionSign       = "sign"
+	SectionHandoffs   = "handoffs"
+	SectionOther      = "other"
+
+	SectionResting = "resting"
+)
+
+var sectionOrder = []string{
+	SectionEmergency, SectionUrgent, SectionLate, SectionToday, SectionSoon, SectionUndated,
+	SectionUnassigned, SectionDeclined, SectionSign, SectionHandoffs, SectionOther, SectionResting,
+}
+
+const (
+	// dayLines is how many errands a Day holds. Each section gets at least sectionLines of
+	// them, so that forty late tasks do not hide what is due today.
+	dayLines     = 25
+	sectionLines = 3
+	newsLines    = 5
+)
+
+// A Day is the first page of somebody.
+type Day struct {
+	Sections []Section `json:"sections" doc:"What waits for you; the section with the most urgent errand first"`
+	Schedule []Errand  `json:"schedule,omitempty" doc:"Your tasks of today that have a time, in order"`
+	News     []Errand  `json:"news,omitempty" doc:"What others did in the last three days, newest first"`
+	Workers  []Carer   `json:"workers,omitempty" doc:"For supervisors and the head; fewest cases first"`
+	Beds     BedCount  `json:"beds,omitzero" doc:"For supervisors and the head"`
+	Partial  bool      `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
+}
+
+// A Section is a group of errands on the page of the day.
+type Section struct {
+	Name  string   `json:"name"`
+	Count int      `json:"count" doc:"How many errands it has in all"`
+	Items []Errand `json:"items" doc:"The first of them"`
+	Next  string   `json:"next,omitempty" doc:"Cursor for the rest: ask for the errands of this section"`
+}
+
+// Day returns what waits for by, what happens today and what is new. It shows of a case what
+// Errands shows, and records the read once.
+func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error) {
+	if err := x.Refresh(ctx); err != nil {
+		return day, err
+	}
+	errands, news := x.forWhom(by), x.newsFor(by)
+	err = x.cfg.Store.View(func(tx casework.Tx) error {
+		if errands, day.Partial, err = x.shownToToken(tx, by, errands); err != nil {
+			return err
+		}
+		sortByPlace(errands)
+		if day.Sections, err = x.sections(tx, by, errands); err != nil {
+			return err
+		}
+		if day.Schedule, err = x.withPersons(tx, by, x.scheduled(errands)); err != nil {
+			return err
+		}
+		if day.News, err = x.shownNews(tx, by, news); err != nil {
+			return err
+		}
+		if isChief(by) && x.cfg.Gate.Check(tx, by, casework.Find, nil) == nil {
+			day.Workers = x.workloads(by)
+			day.Beds, err = x.countBeds(tx)
+		}
+		return err
+	})
+	if err == nil && (len(day.News) > 0 || slices.ContainsFunc(errands, candidate.isPrivate)) {
+		err = x.recordRead(ctx, by)
+	}
+	if err != nil {
+		return Day{}, fmt.Errorf("read the day: %w", err)
+	}
+	day.Partial = day.Partial || x.lostRows()
+	return day, nil
+}
+
+// sections divides a sorted list.
+func (x *Index) sections(tx casework.Tx, by casework.Actor, list []candidate) ([]Section, error) {
+	now, groups := x.cfg.Clock().In(x.cfg.Zone), map[string][]candidate{}
+	for _, f := range list {
+		name := sectionOf(f.Errand, by, now)
+		groups[name] = append(groups[name], f)
+	}
+	names := slices.DeleteFunc(slices.Clone(sectionOrder), func(name string) bool { return groups[name] == nil })
+	slices.SortStableFunc(names, func(a, b string) int {
+		return cmp.Compare(groups[a][0].Urgency.Rank(), groups[b][0].Urgency.Rank())
+	})
+	spare := dayLines
+	for _, group := range groups {
+		spare -= min(len(group), sectionLines)
+	}
+	out := make([]Section, 0, len(names))
+	for _, name := range names {
+		group := groups[name]
+		n := min(len(group), sectionLines+spare)
+		spare -= max(n-sectionLines, 0)
+		items, err := x.withPersons(tx, by, group[:n])
+		if err != nil {
+			return nil, err
+		}
+		s := Section{Name: name, Count: len(group), Items: items}
+		if n < len(group) {
+			s.Next = group[n-1].at
+		}
+		out = append(out, s)
+	}
+	return out, nil
+}
+
+// sectionOf needs now in the zone of the balai.
+func sectionOf(e Errand, by casework.Actor, now time.Time) string {
+	switch {
+	case e.Kind == Resting:
+		return SectionResting
+	case isChief(by):
+		return sectionOfKind(e.Kind)
+	case e.Urgency == casework.Within24h:
+		return SectionEmergency
+	case e.Urgency == casework.Within3d:
+		return SectionUrgent
+	case e.Due.IsZero():
+		return SectionUndated
+	case e.Due.Before(now):
+		return SectionLate
+	case casework.DayOf(e.Due.In(now.Location())) == casework.DayOf(now):
+		return SectionToday
+	}
+	return SectionSoon
+}
+
+func sectionOfKind(kind string) string {
+	switch kind {
+	case NoWorker, WorkerLeft:
+		return SectionUnassigned
+	case ToSign, ToApprove, LetterWaits + string(letter.Checking), LetterWaits + string(letter.Initials),
+		LetterWaits + string(letter.Signing):
+		return SectionSign
+	case ToAnswer, Answered, Travels, Serves, Troubled, ToAnswerAround:
+		return SectionHandoffs
+	}
+	if strings.HasPrefix(kind, Ended) {
+		return SectionDeclined
+	}
+	return SectionOther
+}
+
+func isChief(by casework.Actor) bool {
+	return slices.ContainsFunc(by.Roles, func(r casework.Role) bool { return slices.Contains(chiefs, r) })
+}
+
+// scheduled picks the errands that have a time today.
+func (x *Index) scheduled(list []candidate) (out []candidate) {
+	today := casework.DayOf(x.cfg.Clock().In(x.cfg.Zone))
+	for _, f := range list {
+		if !f.At.IsZero() && casework.DayOf(f.At) == today {
+			out = append(out, f)
+		}
+	}
+	slices.SortStableFunc(out, func(a, b candidate) int { return a.At.Compare(b.At) })
+	return out
+}

@@ -1,0 +1,126 @@
+package waits
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+)
+
+// The kinds of news. News has the shape of an Errand but asks nothing of its reader, and Since
+// is when it happened. The words stand in the catalogue of the pages as "news.<kind>".
+const (
+	NewsAccepted     = "accepted"      // the other balai accepted our offer
+	NewsWaitlisted   = "waitlisted"    // or put the person on its waiting list
+	NewsArrivedThere = "arrived there" // the person reached the other balai
+	NewsArrivedHere  = "arrived here"  // or came from there
+	NewsPlan         = "plan approved"
+	NewsNote         = "note"       // a colleague wrote in a case; Words is the colleague's name
+	NewsRegistered   = "registered" // for the counter, which registered the person; Words is the worker's name
+)
+
+// newsLasts is how long something is news: over a weekend.
+const newsLasts = 3 * 24 * time.Hour
+
+func (x *Index) isRecent(t time.Time) bool { return t.Add(newsLasts).After(x.cfg.Clock()) }
+
+// newsOfHandoff returns the good news of a handoff. Bad news is an errand.
+func (r *reader) newsOfHandoff(t *entry, h referral.Handoff) ([]Wait, error) {
+	e := Errand{Handoff: h.ID, Balai: h.To, Since: h.Ticks.Answered}
+	for _, said := range h.Talk { // the tick is of the first answer, which may have been a question
+		if said.Act == "accept" || said.Act == "wait" {
+			e.Since = said.At
+		}
+	}
+	switch {
+	case h.Stage == "received" && h.Box == referral.In:
+		e.Kind, e.Balai, e.Since = NewsArrivedHere, h.From, h.Ended
+	case h.Box == referral.In:
+	case h.Stage == "received":
+		e.Kind, e.Since = NewsArrivedThere, h.Ended
+	case h.Stage == "waitlisted":
+		e.Kind = NewsWaitlisted
+	case h.Stage == "accepted" || h.Stage == "departed" || h.Stage == "in-service":
+		e.Kind = NewsAccepted
+	}
+	if e.Kind == "" || !r.isRecent(e.Since) {
+		return nil, nil
+	}
+	c, err := r.about(t, h.Case)
+	if c == nil || err != nil {
+		return nil, err
+	}
+	return []Wait{{Errand: e, For: For{Users: r.staff.active(c.Lead), Roles: chiefs, May: casework.ReadCase}}}, nil
+}
+
+// newsOfCase returns what others did lately in an open case.
+func (r *reader) newsOfCase(f CaseFile) (list []Wait, err error) {
+	c := f.Case
+	if !r.isRecent(c.Changed) {
+		return nil, nil
+	}
+	tell := func(user casework.UserID, may casework.Action, e Errand) {
+		if e.Case = c.ID; user != "" && r.isRecent(e.Since) {
+			list = append(list, Wait{Errand: e, For: For{Users: []casework.UserID{user}, May: may}})
+		}
+	}
+	if slices.Contains(r.staff[c.By].Roles, casework.FrontDesk) {
+		tell(c.By, casework.Find, Errand{Kind: NewsRegistered, Words: r.staff[c.Lead].Name, Since: c.Opened})
+	}
+	if p := care.PlanOf(f.Plans).Current; p != nil && p.Data.ApprovedBy != c.Lead {
+		path := "/kasus/" + string(c.ID) + "/rencana"
+		tell(c.Lead, casework.ReadCase, Errand{Kind: NewsPlan, Path: path, Since: p.Data.Approved})
+	}
+	notes, err := casework.RowsOf[casework.Note](r.tx, table.Notes, c.ID)
+	last := Errand{Kind: NewsNote}
+	for _, n := range notes {
+		if author, here := r.staff[n.By]; here && n.By != c.Lead && !n.Confidential && n.Written.After(last.Since) {
+			last.Words, last.Since = author.Name, n.Written
+		}
+	}
+	tell(c.Lead, casework.ReadCase, last)
+	return list, err
+}
+
+// newsFor returns the news for by, newest first, as far as their name and their roles tell.
+func (x *Index) newsFor(by casework.Actor) (list []candidate) {
+	asked, seen := addresseesOf(by), map[*entry]bool{}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for _, a := range asked {
+		for t := range x.whom[a] {
+			if len(t.news) == 0 || seen[t] {
+				continue
+			}
+			seen[t] = true
+			for _, w := range t.news {
+				if x.isRecent(w.Since) && t.addresses(w, asked) {
+					list = append(list, candidate{Wait: w, on: t.on, veiled: true})
+				}
+			}
+		}
+	}
+	slices.SortFunc(list, func(a, b candidate) int {
+		return cmp.Or(b.Since.Compare(a.Since), cmp.Compare(a.on.id, b.on.id), cmp.Compare(a.Kind, b.Kind))
+	})
+	return list
+}
+
+// shownNews returns the first news that by may know of. Unlike an errand, news of a secret case
+// leaves no trace for the head.
+func (x *Index) shownNews(tx casework.Tx, by casework.Actor, list []candidate) ([]Errand, error) {
+	var shown []candidate
+	for ; len(list) > 0 && len(shown) < newsLines; list = list[1:] {
+		if err := x.may(tx, by, list[0]); err == nil {
+			shown = append(shown, list[0])
+		} else if !errors.Is(err, casework.Forbidden) {
+			return nil, err
+		}
+	}
+	return x.withPersons(tx, by, shown)
+}

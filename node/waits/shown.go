@@ -1,0 +1,135 @@
+package waits
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+)
+
+// shownToToken is shown, and reports whether the scopes of a token hide some of what waits
+// for its owner. Such a list must not pass for complete.
+func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, hides bool, err error) {
+	if out, err = x.shown(tx, by, list); err != nil || by.Token == "" || len(out) == len(list) {
+		return out, false, err
+	}
+	by.Token = ""
+	all, err := x.shown(tx, by, list)
+	return out, len(all) > len(out), err
+}
+
+// shown leaves out what by may not know of, and strips the details where they may only know that
+// something waits.
+func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, err error) {
+	by.StepUp = true // one more proof is asked for when it is done
+	for _, f := range list {
+		if f.due != nil && x.cfg.Shows != nil {
+			if may, err := x.cfg.Shows(tx, by, *f.due); err != nil {
+				return nil, err
+			} else if !may {
+				continue
+			}
+		}
+		if f.For.May != "" {
+			err = x.may(tx, by, f)
+		}
+		switch {
+		case err == nil:
+			out = append(out, f)
+		case !errors.Is(err, casework.Forbidden):
+			return nil, err
+		case lacksWorker(f.Kind) && x.cfg.Gate.Check(tx, by, casework.Entrust, f.on.asCase()) == nil:
+			f.veiled, f.Secret, f.Path = true, len(f.on.secrecy) > 0, "/kasus/"+string(f.on.id)+"/piket"
+			out = append(out, f)
+		case f.For.Still:
+			f.Errand, f.on = Errand{Kind: f.Kind, Path: f.Path, Since: f.Since}, subject{}
+			out = append(out, f)
+		case len(f.on.secrecy) > 0 && x.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil:
+			f.Errand = Errand{
+				Kind:    f.Kind,
+				Handoff: f.Handoff,
+				Balai:   f.Balai,
+				Due:     f.Due,
+				Since:   f.Since,
+				Urgency: f.Urgency,
+				Secret:  true,
+				Path:    "/izin",
+			}
+			f.on = subject{}
+			out = append(out, f)
+		}
+		err = nil
+	}
+	return out, nil
+}
+
+func (x *Index) may(tx casework.Tx, by casework.Actor, f candidate) error {
+	c := f.on.asCase()
+	if c != nil && c.ID != "" && f.For.May == casework.ReadCase {
+		_, err := casework.Sees(tx, x.cfg.Gate, by, *c)
+		return err
+	}
+	return x.cfg.Gate.Check(tx, by, f.For.May, c)
+}
+
+// withPerson adds the case number and the name of the person, as far as by may know.
+func (x *Index) withPerson(tx casework.Tx, by casework.Actor, f candidate) (Errand, error) {
+	if f.on.id == "" {
+		return f.Errand, nil
+	}
+	c, err := casework.CaseOf(tx, f.on.id)
+	if errors.Is(err, casework.NotFound) { // erased a moment ago
+		return f.Errand, nil
+	}
+	if err != nil {
+		return f.Errand, err
+	}
+	reads := x.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil
+	if f.Name != "" && !reads { // the initials of a handoff
+		return f.Errand, nil
+	}
+	f.Number = c.Number
+	if reads || f.veiled {
+		p, err := casework.PersonOf(tx, c)
+		if err != nil {
+			return f.Errand, err
+		}
+		if f.Name = p.Initials(); reads {
+			f.Name, f.Age = p.Name(), casework.Card{}.Known(p, x.cfg.Clock().In(x.cfg.Zone)).Age
+		}
+		if lacksWorker(f.Kind) && !f.veiled && len(c.Secrecy) == 0 {
+			f.Version, f.Unit = c.Version, c.Unit
+		}
+		if f.Kind == ToClass {
+			if slices.Contains(by.Roles, casework.Head) { // not every member of the team may read the assessment
+				if c.Assessed, err = forms.AssessedGroups(tx, c.ID); err != nil {
+					return f.Errand, err
+				}
+			}
+			f.Groups = c.Undecided()
+		}
+	}
+	return f.Errand, nil
+}
+
+func (x *Index) withPersons(tx casework.Tx, by casework.Actor, list []candidate) (out []Errand, err error) {
+	for _, f := range list {
+		e, err := x.withPerson(tx, by, f)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, e)
+	}
+	return out, nil
+}
+
+// isPrivate reports whether f is about a person, so that the audit trail must record the read.
+func (f candidate) isPrivate() bool { return f.on.id != "" || f.Handoff != "" }
+
+func (x *Index) recordRead(ctx context.Context, by casework.Actor) error {
+	return x.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		return x.cfg.Trail.Record(tx, by.Did(casework.Find, "errands"))
+	})
+}

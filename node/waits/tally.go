@@ -1,0 +1,111 @@
+package waits
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// A tally counts the open cases as they change, so that the head's day reads none of them.
+type tally struct {
+	cases map[caseKind]int
+	beds  map[care.ID]int
+}
+
+// A caseKind holds all that the roles and grants of a reader are compared with. The gate gives one
+// answer for all cases of a kind.
+type caseKind struct {
+	lead, by casework.UserID
+	unit     string
+	secrecy  string // the groups, joined by spaces
+}
+
+func (s subject) kind() caseKind {
+	k := caseKind{lead: s.lead, unit: s.unit}
+	for _, group := range s.secrecy {
+		k.by, k.secrecy = s.by, k.secrecy+" "+string(group)
+	}
+	return k
+}
+
+// allows reports whether the roles and grants of by allow act on all cases of a kind. It ignores
+// teams and emergencies, which hold for one case, and tokens, which the caller checks.
+func (x *Index) allows(by casework.Actor, act casework.Action, k caseKind) bool {
+	c := casework.Case{Lead: k.lead, By: k.by, Unit: k.unit, State: casework.Open}
+	for group := range strings.FieldsSeq(k.secrecy) {
+		c.Secrecy = append(c.Secrecy, casework.Secrecy(group))
+	}
+	by.Token = ""
+	return x.cfg.Gate.Check(nil, by, act, &c) == nil
+}
+
+// add counts an entry n times; -1 takes it out.
+func (t tally) add(e *entry, n int) {
+	if !e.isOpenCase() {
+		return
+	}
+	t.cases[e.on.kind()] += n
+	if e.bed != "" {
+		t.beds[e.bed] += n
+	}
+}
+
+func (t *entry) isOpenCase() bool {
+	return t.isCase && t.on.state != casework.Closed && t.on.state != casework.HandedOver
+}
+
+// casesByLead counts only the open cases that by may find: a higher figure would betray the
+// secret ones. The caller holds x.mu.
+func (x *Index) casesByLead(by casework.Actor) map[casework.UserID]int {
+	led := map[casework.UserID]int{}
+	for k, n := range x.tally.cases {
+		if x.allows(by, casework.Find, k) {
+			led[k.lead] += n
+		}
+	}
+	return led
+}
+
+// workloads returns the social workers who can take a case, whoever has the fewest first. A
+// supervisor gets those of their unit.
+func (x *Index) workloads(by casework.Actor) (list []Carer) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	led := x.casesByLead(by)
+	for id, a := range x.staff {
+		near := a.Unit == by.Unit || slices.Contains(by.Roles, casework.Head)
+		if near && a.SignsIn && !a.Disabled && slices.Contains(a.Roles, casework.Worker) {
+			list = append(list, Carer{ID: id, Name: a.Name, Unit: a.Unit, Cases: led[id]})
+		}
+	}
+	slices.SortFunc(list, func(a, b Carer) int {
+		return cmp.Or(a.Cases-b.Cases, cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
+	return list
+}
+
+// A BedCount says how full the houses of the balai are.
+type BedCount struct {
+	Taken int `json:"taken"`
+	Free  int `json:"free"`
+}
+
+func (x *Index) countBeds(tx casework.Tx) (n BedCount, err error) {
+	houses, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for _, h := range houses {
+		for _, b := range h.Beds {
+			if x.tally.beds[b.ID] > 0 {
+				n.Taken++
+			} else if !b.Closed {
+				n.Free++
+			}
+		}
+	}
+	return n, err
+}

@@ -1,0 +1,247 @@
+package waits
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+)
+
+// A WorklistQuery asks for a page of the open cases.
+type WorklistQuery struct {
+	Filter string // the name of a FilterCount; "": all
+	Cursor string // Next of the page before
+}
+
+// A Worklist is a page of the open cases: the urgent ones first, then by their next deadline.
+type Worklist struct {
+	Items   []CaseLine    `json:"items"`
+	Filters []FilterCount `json:"filters"`
+	Total   int           `json:"total" doc:"How many cases pass the filter"`
+	Before  int           `json:"before,omitempty" doc:"How many of them stand on earlier pages"`
+	Next    string        `json:"next,omitempty" doc:"Cursor of the next page"`
+	Partial bool          `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
+}
+
+// A FilterCount says how many cases a filter shows to whoever asks.
+type FilterCount struct {
+	Name  string `json:"name"`
+	Count int    `json:"count"`
+}
+
+// A CaseLine is a case in a list. All but the card is for those whose role reads the case.
+type CaseLine struct {
+	Card    casework.Card `json:"card"`
+	Need    string        `json:"need,omitempty" doc:"Never of a secret case: others may see the screen"`
+	Next    *Errand       `json:"next,omitempty" doc:"What is due first"`
+	Version uint64        `json:"version,omitempty" doc:"Of the case, if you may give it to somebody"`
+}
+
+const (
+	worklistLines = 25
+	noDeadline    = math.MaxInt64
+)
+
+// caseFilters are in the order of the page. A filter that asks what a card does not show passes
+// only cases that the reader may read.
+var caseFilters = []struct {
+	name   string
+	passes func(sighting) bool
+}{
+	{"all", func(sighting) bool { return true }},
+	{"mine", func(s sighting) bool { return s.mine }},
+	{"urgent", func(s sighting) bool { return s.urgency != "" }},
+	{"unassigned", func(s sighting) bool { return s.unassigned }},
+	{"late", func(s sighting) bool { return s.late }},
+	{"offered", func(s sighting) bool { return s.on.state == casework.OnOffer }},
+	{"resident", func(s sighting) bool { return s.reads && s.bed != "" }},
+	{"children", func(s sighting) bool { return s.reads && s.on.cluster == "anak" }},
+	{"elderly", func(s sighting) bool { return s.reads && s.on.cluster == "lansia" }},
+}
+
+// A sighting is an open case as one reader sees it.
+type sighting struct {
+	*entry
+	finds, reads, mine, unassigned, late bool
+}
+
+// A listPlace is where a case stands in a Worklist.
+type listPlace struct {
+	rank         int
+	due, changed int64
+	id           casework.CaseID
+}
+
+const listCursor = "%d.%d.%d.%s"
+
+func (p listPlace) compare(q listPlace) int {
+	if n := cmp.Or(cmp.Compare(p.rank, q.rank), cmp.Compare(p.due, q.due), cmp.Compare(q.changed, p.changed)); n != 0 {
+		return n
+	}
+	return cmp.Compare(p.id, q.id)
+}
+
+// Worklist returns a page of the open cases that by may find. A case that by may not find is in no
+// count, and the deadline of a case that by may not read does not move it in the list.
+//
+// The error is Forbidden, or Invalid for an unknown filter or cursor.
+func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery) (Worklist, error) {
+	var list Worklist
+	for _, f := range caseFilters {
+		list.Filters = append(list.Filters, FilterCount{Name: f.name})
+	}
+	chosen := slices.Index(list.Filters, FilterCount{Name: cmp.Or(q.Filter, "all")})
+	if chosen < 0 {
+		return Worklist{}, casework.Faulty(casework.Fault{Field: "filter", Words: "is not one that a page before gave"})
+	}
+	after := listPlace{rank: -1}
+	if q.Cursor != "" {
+		if _, err := fmt.Sscanf(q.Cursor, listCursor, &after.rank, &after.due, &after.changed, &after.id); err != nil {
+			return Worklist{}, errBadCursor
+		}
+	}
+	if err := x.Refresh(ctx); err != nil {
+		return Worklist{}, err
+	}
+	var page []listPlace
+	x.eachOpenCase(by, func(s sighting, at listPlace) {
+		for i, f := range caseFilters {
+			if f.passes(s) {
+				list.Filters[i].Count++
+			}
+		}
+		switch {
+		case !caseFilters[chosen].passes(s):
+		case at.compare(after) <= 0:
+			list.Before++
+		case len(page) < worklistLines || at.compare(page[worklistLines-1]) < 0:
+			i, _ := slices.BinarySearchFunc(page, at, listPlace.compare)
+			page = slices.Insert(page[:min(len(page), worklistLines-1)], i, at)
+		}
+	})
+	if list.Total = list.Filters[chosen].Count; list.Before+len(page) < list.Total {
+		last := page[len(page)-1]
+		list.Next = fmt.Sprintf(listCursor, last.rank, last.due, last.changed, last.id)
+	}
+	ids := make([]casework.CaseID, len(page))
+	for i, at := range page {
+		ids[i] = at.id
+	}
+	cards, err := x.cfg.Cards(ctx, by, ids)
+	if err != nil {
+		return Worklist{}, err
+	}
+	list.Partial = x.lostRows()
+	list.Items, err = x.Lines(ctx, by, cards)
+	return list, err
+}
+
+// eachOpenCase calls f, with x.mu held, for each open case that by may find.
+func (x *Index) eachOpenCase(by casework.Actor, f func(sighting, listPlace)) {
+	now := x.cfg.Clock()
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	byKind := map[caseKind]sighting{}
+	for k := range x.tally.cases {
+		byKind[k] = sighting{
+			finds:      x.allows(by, casework.Find, k),
+			reads:      x.allows(by, casework.ReadCase, k),
+			mine:       k.lead == by.User,
+			unassigned: !x.staff.Works(k.lead),
+		}
+	}
+	for _, t := range x.things {
+		s := byKind[t.on.kind()]
+		if !t.isOpenCase() || !s.finds {
+			continue
+		}
+		at := listPlace{rank: t.urgency.Rank(), due: noDeadline, changed: t.on.changed.Unix(), id: t.on.id}
+		if s.reads {
+			at.due = t.firstDue
+			for r := range x.about[t.on.id] {
+				at.due = min(at.due, firstDeadline(x.things[r].waits, now))
+			}
+		}
+		s.entry, s.late = t, at.due < now.Unix()
+		f(s, at)
+	}
+}
+
+// firstDeadline is the earliest deadline, in Unix seconds, of what waits now.
+func firstDeadline(list []Wait, now time.Time) int64 {
+	first := int64(noDeadline)
+	for _, w := range list {
+		if !w.Due.IsZero() && !w.From.After(now) {
+			first = min(first, w.Due.Unix())
+		}
+	}
+	return first
+}
+
+// listedWaits are the waits and tasks of an entry that a list may name. The task to compare a
+// double is left out: it could betray a secret case.
+func (x *Index) listedWaits(t *entry) []Wait {
+	list := slices.Clone(t.waits)
+	for _, d := range t.dues {
+		if d.Kind != care.DueDouble {
+			list = append(list, x.task(d))
+		}
+	}
+	return list
+}
+
+// Lines adds the need and the next step to cards that by was just given.
+func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.Card) ([]CaseLine, error) {
+	if err := x.Refresh(ctx); err != nil {
+		return nil, err
+	}
+	lines := make([]CaseLine, 0, len(cards))
+	err := x.cfg.Store.View(func(tx casework.Tx) error {
+		for _, card := range cards {
+			c, err := casework.CaseOf(tx, card.ID)
+			if errors.Is(err, casework.NotFound) { // erased a moment ago
+				continue
+			} else if err != nil {
+				return err
+			}
+			line := CaseLine{Card: card}
+			if !card.Initials && x.allows(by, casework.ReadCase, subjectOf(c).kind()) {
+				if line.Next = x.nextIn(c.ID); len(c.Secrecy) == 0 {
+					line.Need = c.Need
+				}
+				if c.State != casework.Closed && x.cfg.Gate.Check(tx, by, casework.Assign, &c) == nil {
+					line.Version = c.Version
+				}
+			}
+			lines = append(lines, line)
+		}
+		return nil
+	})
+	return lines, err
+}
+
+// nextIn returns what is due first in a case, or nil if nothing has a deadline.
+func (x *Index) nextIn(id casework.CaseID) *Errand {
+	now := x.cfg.Clock()
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	t := x.things[rowOf(id)]
+	if t == nil {
+		return nil
+	}
+	list := x.listedWaits(t)
+	for r := range x.about[id] {
+		list = append(list, x.things[r].waits...)
+	}
+	first := firstDeadline(list, now)
+	if i := slices.IndexFunc(list, func(w Wait) bool { return w.Due.Unix() == first && !w.From.After(now) }); i >= 0 {
+		return &list[i].Errand
+	}
+	return nil
+}
