@@ -40,6 +40,7 @@ const nobody = "00000000000000000000000000000000"
 // page. {c} is the case, {u} a colleague, {p} a letter that waits for the head.
 var rights = []right{
 	{act: casework.Find, none: true, rest: "GET /cases", page: "/kasus"},
+	{act: casework.Find, none: true, rest: "GET /worklist", page: "/kasus?tahap=1"},
 	{act: casework.ReadCase, rest: "GET /cases/{c}", page: "/kasus/{c}"},
 	{act: casework.ReadCase, rest: "GET /cases/{c}/notes", page: "/kasus/{c}/dokumen"},
 	{act: casework.ReadCase, rest: "GET /cases/{c}/timeline"},

@@ -30,6 +30,11 @@ const goalText = `{"problem":"belum bisa berjalan","aim":"berjalan 10 meter","co
 func everyCareCall(w *world, do doer) {
 	t := w.t
 	at := w.served()
+	for _, path := range []string{"/day", "/worklist?filter=mine"} {
+		if got := do(w, "budi", "GET", base+path, "", 200).Body.String(); !strings.Contains(got, `"due stage"`) {
+			w.t.Errorf("%s: %s", path, got)
+		}
+	}
 	if got := do(w, "budi", "GET", base+"/errands?limit=1", "", 200).Body.String(); !strings.Contains(got, `"due stage"`) {
 		t.Errorf("errands %s", got)
 	}

@@ -13,7 +13,7 @@ import (
 var rights = map[casework.Action]string{
 	casework.Register: "openCase register announce complain",
 	casework.Find: `listCases searchCases findDoubles listTasks listHouses listLetters letterRegister letterRegisterCSV letterSettings
-		listPartners getPartner listOutside getCompanionReport tellCompanionReport`,
+		listPartners getPartner listOutside getCompanionReport tellCompanionReport getWorklist`,
 	casework.ReadCase: `getCase custody readiness timeline listNotes listDocuments getDocument listConsents listDoubles listTeam listSheets getSheet
 		getPlan getStays getTasks getEnding listConferences listServices listProvisions listCaseIncidents listCivilPapers listProgrammes listVisits
 		getHandoff readHandoff getLetter letterFile letterText letterBraille getOutside listInquiries getRestriction`,
@@ -61,7 +61,7 @@ var rights = map[casework.Action]string{
 // needNoRight lists the calls that are public or only about the caller's own account.
 const needNoRight = `healthz readyz openapi signIn claimFirst firstLink behindLink claimLink createToken verifyLetter lookUpReply reply
 	me getDisplay setDisplay startSecondFactor confirmSecondFactor listTokens revokeToken setPassword listLogins endLogin endLogins
-	listNotices dropNotice listErrands`
+	listNotices dropNotice listErrands getDay`
 
 // rightsOf returns the sorted rights of a call, or nil if no row names it.
 func rightsOf(name string) (out []string) {

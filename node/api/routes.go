@@ -26,6 +26,7 @@ func (a *API) addRoutes() {
 	a.formRoutes()
 	a.careRoutes()
 	a.taskRoutes()
+	a.dayRoutes()
 	a.stayRoutes()
 	a.handoffRoutes()
 	a.preparedRoutes()
