@@ -28,6 +28,7 @@ func fromTheDoor(t *testing.T, script bool) {
 	p.click("Daftarkan orang baru")
 	p.fill("name", "Rahmat Contoh")
 	p.fill("age", "9")
+	p.click("Isi formulir lengkap")
 	p.fill("age_to", "11")
 	p.pick("urgency", "24h")
 	p.fill("need", "kursi roda")

@@ -3,6 +3,9 @@ package e2e_test
 var todayPages = []pageRow{
 	{name: "today", as: "worker", path: "/", says: "Hari ini"},
 	{name: "today, of admin IT", as: "admin", path: "/", says: "Hari ini"},
+	{name: "today, of the head", as: "head", path: "/", says: "Kasus tiap petugas"},
+	{name: "today, of the counter", as: "desk", path: "/", says: "Siapa yang datang?"},
+	{name: "find, to assign", as: "head", path: "/kasus/tugaskan", says: "Pilih sedikitnya satu kasus", do: (*tab).submit},
 	{name: "find", as: "worker", path: "/kasus", says: "Ani Contoh"},
 	{name: "find, filtered", as: "worker", path: "/kasus?tahap=1&milik=1", says: "Hanya kasus saya"},
 	{name: "find, nothing", as: "worker", path: "/kasus?tahap=6&keadaan=closed", says: "Tidak ketemu"},

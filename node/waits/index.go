@@ -78,7 +78,7 @@ type entry struct {
 	news      []Wait
 
 	// Of an open case, for lists and counts.
-	urgency  casework.Urgency // see pressing
+	urgency  casework.Urgency // see listedUrgency
 	bed      care.ID
 	firstDue int64 // see firstDeadline
 }
@@ -248,7 +248,7 @@ func (x *Index) put(r row, t *entry) {
 	if old := x.things[r]; old != nil {
 		delete(x.things, r)
 		delete(x.unclassed, old)
-		x.tally.add(old, -1)
+		x.tally.remove(old)
 		old.each(func(w addressee) {
 			if delete(x.whom[w], old); len(x.whom[w]) == 0 {
 				delete(x.whom, w)
@@ -264,7 +264,7 @@ func (x *Index) put(r row, t *entry) {
 		return
 	}
 	t.at, x.things[r] = r, t
-	x.tally.add(t, 1)
+	x.tally.add(t)
 	if t.unclassed {
 		x.unclassed[t] = struct{}{}
 	}

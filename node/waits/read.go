@@ -107,7 +107,7 @@ func (x *Index) readAll(ctx context.Context) error {
 	defer x.mu.Unlock()
 	x.things, x.whom, x.about = make(map[row]*entry, len(found)), map[addressee]map[*entry]struct{}{}, map[casework.CaseID]map[row]struct{}{}
 	x.unclassed = map[*entry]struct{}{}
-	x.tally = tally{cases: map[caseKind]int{}, beds: map[care.ID]int{}}
+	x.tally = tally{cases: map[caseKind]map[*entry]struct{}{}, beds: map[care.ID]int{}}
 	for r, t := range found {
 		x.put(r, t)
 	}
@@ -289,7 +289,7 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 		return nil, err
 	}
 	f.Houses = house != ""
-	t.waits, t.urgency, t.bed = ofCase(f, r.staff), pressing(c), f.bed()
+	t.waits, t.urgency, t.bed = ofCase(f, r.staff), listedUrgency(c), f.bed()
 	t.firstDue = firstDeadline(r.listedWaits(t), r.cfg.Clock())
 	t.news, err = r.newsOfCase(f)
 	return t, err

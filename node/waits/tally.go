@@ -12,7 +12,7 @@ import (
 
 // A tally counts the open cases as they change, so that the head's day reads none of them.
 type tally struct {
-	cases map[caseKind]int
+	cases map[caseKind]map[*entry]struct{}
 	beds  map[care.ID]int
 }
 
@@ -43,14 +43,22 @@ func (x *Index) allows(by casework.Actor, act casework.Action, k caseKind) bool 
 	return x.cfg.Gate.Check(nil, by, act, &c) == nil
 }
 
-// add counts an entry n times; -1 takes it out.
-func (t tally) add(e *entry, n int) {
+func (t tally) add(e *entry) {
 	if !e.isOpenCase() {
 		return
 	}
-	t.cases[e.on.kind()] += n
-	if e.bed != "" {
-		t.beds[e.bed] += n
+	k := e.on.kind()
+	if t.cases[k] == nil {
+		t.cases[k] = map[*entry]struct{}{}
+	}
+	t.cases[k][e] = struct{}{}
+	t.beds[e.bed]++
+}
+
+func (t tally) remove(e *entry) {
+	if e.isOpenCase() {
+		delete(t.cases[e.on.kind()], e)
+		t.beds[e.bed]--
 	}
 }
 
@@ -62,9 +70,9 @@ func (t *entry) isOpenCase() bool {
 // secret ones. The caller holds x.mu.
 func (x *Index) casesByLead(by casework.Actor) map[casework.UserID]int {
 	led := map[casework.UserID]int{}
-	for k, n := range x.tally.cases {
+	for k, cases := range x.tally.cases {
 		if x.allows(by, casework.Find, k) {
-			led[k.lead] += n
+			led[k.lead] += len(cases)
 		}
 	}
 	return led

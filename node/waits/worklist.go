@@ -35,12 +35,13 @@ type FilterCount struct {
 	Count int    `json:"count"`
 }
 
-// A CaseLine is a case in a list. All but the card is for those whose role reads the case.
+// A CaseLine is a case in a list. All but card and urgency is for those whose role reads the case.
 type CaseLine struct {
-	Card    casework.Card `json:"card"`
-	Need    string        `json:"need,omitempty" doc:"Never of a secret case: others may see the screen"`
-	Next    *Errand       `json:"next,omitempty" doc:"What is due first"`
-	Version uint64        `json:"version,omitempty" doc:"Of the case, if you may give it to somebody"`
+	Card    casework.Card    `json:"card"`
+	Urgency casework.Urgency `json:"urgency,omitempty" doc:"24h or 3d, while the person waits for first help"`
+	Need    string           `json:"need,omitempty" doc:"Never of a secret case: others may see the screen"`
+	Next    *Errand          `json:"next,omitempty" doc:"What is due first"`
+	Version uint64           `json:"version,omitempty" doc:"Of the case, if you may give it to somebody"`
 }
 
 const (
@@ -68,7 +69,7 @@ var caseFilters = []struct {
 // A sighting is an open case as one reader sees it.
 type sighting struct {
 	*entry
-	finds, reads, mine, unassigned, late bool
+	reads, mine, unassigned, late bool
 }
 
 // A listPlace is where a case stands in a Worklist.
@@ -147,30 +148,35 @@ func (x *Index) eachOpenCase(by casework.Actor, f func(sighting, listPlace)) {
 	now := x.cfg.Clock()
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	byKind := map[caseKind]sighting{}
-	for k := range x.tally.cases {
-		byKind[k] = sighting{
-			finds:      x.allows(by, casework.Find, k),
-			reads:      x.allows(by, casework.ReadCase, k),
-			mine:       k.lead == by.User,
-			unassigned: !x.staff.Works(k.lead),
-		}
-	}
-	for _, t := range x.things {
-		s := byKind[t.on.kind()]
-		if !t.isOpenCase() || !s.finds {
+	for k, cases := range x.tally.cases {
+		if !x.allows(by, casework.Find, k) {
 			continue
 		}
-		at := listPlace{rank: t.urgency.Rank(), due: noDeadline, changed: t.on.changed.Unix(), id: t.on.id}
-		if s.reads {
-			at.due = t.firstDue
-			for r := range x.about[t.on.id] {
-				at.due = min(at.due, firstDeadline(x.things[r].waits, now))
+		s := sighting{reads: x.allows(by, casework.ReadCase, k), mine: k.lead == by.User, unassigned: !x.staff.Works(k.lead)}
+		for t := range cases {
+			at := listPlace{rank: t.urgency.Rank(), due: noDeadline, changed: t.on.changed.Unix(), id: t.on.id}
+			if s.reads {
+				at.due = t.firstDue
+				for r := range x.about[t.on.id] {
+					at.due = min(at.due, firstDeadline(x.things[r].waits, now))
+				}
 			}
+			s.entry, s.late = t, at.due < now.Unix()
+			f(s, at)
 		}
-		s.entry, s.late = t, at.due < now.Unix()
-		f(s, at)
 	}
+}
+
+// listedUrgency is the urgency of a case while its person waits for a first look or for a place.
+// A case keeps its urgency for good, and a list with old emergencies on top would hide the new one.
+func listedUrgency(c casework.Case) casework.Urgency {
+	switch c.State {
+	case casework.Open:
+		return pressing(c)
+	case casework.OnOffer, casework.Arriving:
+		return urgent(c.Urgency)
+	}
+	return ""
 }
 
 // firstDeadline is the earliest deadline, in Unix seconds, of what waits now.
@@ -210,7 +216,7 @@ func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.C
 			} else if err != nil {
 				return err
 			}
-			line := CaseLine{Card: card}
+			line := CaseLine{Card: card, Urgency: listedUrgency(c)}
 			if !card.Initials && x.allows(by, casework.ReadCase, subjectOf(c).kind()) {
 				if line.Next = x.nextIn(c.ID); len(c.Secrecy) == 0 {
 					line.Need = c.Need

@@ -105,17 +105,34 @@ func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 
 // cardWords tell a case and its person from others.
 func (v *visit) cardWords(c casework.Card) string {
-	age := cmp.Or(c.Age, c.AgeBand)
-	if age != "" {
-		age = v.t("find.age", "band", strings.Replace(age, "-", "–", 1))
+	return words.Dotted(c.Number, v.ageAndSex(c), v.comesFrom(c), v.stageName(c.Stage))
+}
+
+func (v *visit) ageAndSex(c casework.Card) string {
+	age := v.yearsOld(cmp.Or(c.Age, c.AgeBand))
+	if c.Sex != "L" && c.Sex != "P" {
+		return age
 	}
-	from := c.From
-	if from != "" {
-		from = v.t("counter.from", "place", from)
+	return joinNonEmpty(age, v.code("sex", c.Sex))
+}
+
+func (v *visit) comesFrom(c casework.Card) string {
+	if c.From == "" {
+		return ""
 	}
-	sex := c.Sex
-	if sex != "" {
-		sex = v.code("sex", sex)
+	return v.t("counter.from", "place", c.From)
+}
+
+// firstWords cuts a text to what fits into a column of a list.
+func firstWords(text string) string {
+	const most = 36
+	letters := []rune(text)
+	if len(letters) <= most {
+		return text
 	}
-	return words.Dotted(c.Number, age, sex, from, v.stageName(c.Stage))
+	text = string(letters[:most])
+	if i := strings.LastIndexByte(text, ' '); i > 0 {
+		text = text[:i]
+	}
+	return strings.TrimRight(text, ",;:.") + "…"
 }

@@ -1,11 +1,36 @@
 package web_test
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"serasi/node/casework"
 )
+
+func TestTheCounterAsksSixQuestionsAndLosesNoAnswer(t *testing.T) {
+	w := newStrictWorld(t, actor(0xa4, "Loket", casework.FrontDesk))
+	known := w.open(casework.NotUrgent, named("Rahmat Hidayatullah"))
+	var asked []string
+	for _, m := range regexp.MustCompile(`<(?:input|textarea|select)[^>]* name="(.*?)"`).FindAllStringSubmatch(w.get("/kasus/baru").body, -1) {
+		if !strings.Contains(m[0], "hidden") {
+			asked = append(asked, m[1])
+		}
+	}
+	if asked = slices.Compact(asked); len(asked) != 6 {
+		t.Errorf("the counter asks %v", asked)
+	}
+	typed := []string{"name", "Rahmat", "f1.pelapor.nama", "Joko", "urgency", "normal", "basis", "consent", "standing", "stated"}
+	a := w.post("/kasus/baru", append(typed, "cari", "1")...)
+	if w.see(a, known.Number, "Ini orangnya", `value="Joko"`); a.has("Hidayatullah") || a.has(`name="nik"`) {
+		t.Error("looking somebody up shows the whole name, or the full form")
+	}
+	w.see(w.post("/kasus/baru", append(typed, "lengkap", "1")...), `name="nik"`, `value="Rahmat"`, `value="Joko"`)
+	w.post("/draf", "_draf", "daftar", "_kasus", "", "nik", "3372")
+	w.see(w.get("/kasus/baru"), `value="3372"`)
+	w.see(w.post("/kasus/baru", append(typed, "ganda", "baru")...), "SRK-2026-00002")
+}
 
 func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
 	w := newStrictWorld(t, actor(0xa4, "Loket", casework.FrontDesk))
@@ -30,7 +55,7 @@ func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
 	}
 	w.become(ani)
 	w.see(w.get("/kasus/"+id), "Kebutuhan: obat habis sejak kemarin", "0812 000", "1950", "HIV")
-	if first := between(w.get("/").body, `class="cards rows"`, "</li>"); !strings.Contains(first, "Darurat: 24 jam") {
+	if first := between(w.get("/").body, `class="rows"`, "</li>"); !strings.Contains(first, "Darurat: 24 jam") {
 		t.Errorf("on top of the worker's page is %s", first)
 	}
 }

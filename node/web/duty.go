@@ -40,10 +40,10 @@ func (v *visit) showDuty(f *ui.Form) error {
 	var who []ui.Option
 	for _, c := range list {
 		if slices.ContainsFunc(c.Roles, func(r casework.Role) bool { return r != casework.AdminIT && r != casework.Auditor && r != casework.DPO }) {
-			who = append(who, ui.Option{Value: string(c.ID), Label: c.Name + " (" + roleWords(v, c.Roles) + ")"})
+			who = append(who, ui.Option{Value: string(c.ID), Label: c.Name, Hint: roleWords(v, c.Roles)})
 		}
 	}
-	return v.show(ui.PageProps{Title: v.t("duty.title"), Form: f}, dutyBody(v, f, who, names))
+	return v.show(ui.PageProps{Title: v.t("duty.title"), Lead: v.t("duty.what"), Form: f}, dutyBody(v, f, who, names))
 }
 
 func (v *visit) setDuty() error {
@@ -116,7 +116,8 @@ func (v *visit) classesPage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("classes.title"), Form: v.plain()}, classesBody(v, page))
+	props := ui.PageProps{Title: v.t("classes.title"), Lead: v.t("classes.what"), Form: v.plain()}
+	return v.show(props, classesBody(v, page))
 }
 
 // classify keeps cases in the secrecy groups of their categories: one, or all of a page.

@@ -1,15 +1,21 @@
 package web
 
 import (
+	"cmp"
+	"errors"
+	"slices"
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/waits"
 	"serasi/node/web/ui"
 )
 
 func (s *Site) findRoutes() {
 	s.page("GET /kasus", (*visit).findPage)
 	s.page("POST /kasus", (*visit).find)
+	s.page("GET /kasus/tugaskan", (*visit).findPage)
+	s.page("POST /kasus/tugaskan", (*visit).giveCases)
 	s.menu(20, "/kasus", "find.title", s.forAnyOf(casework.Find))
 }
 
@@ -26,8 +32,79 @@ func (v *visit) find() error {
 	return v.to("/kasus?cari=1")
 }
 
+// caseList is a page of cases: the open ones by urgency, or any that a search or a filter finds.
+type caseList struct {
+	waits.Worklist
+	filter  *ui.Form
+	chips   []ui.NavItem
+	caption string
+	empty   string // what stands there if it has no case
+	who     map[casework.UserID]string
+	staff   []casework.Colleague
+}
+
 func (v *visit) findPage() error {
-	f := v.filterForm("tahap", "keadaan", "milik")
+	if v.r.URL.Path == givePath {
+		return v.showGiveCases(v.plain())
+	}
+	list, err := v.caseList()
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("find.title"), OwnHead: true}, findBody(v, list))
+}
+
+// caseList reads the list that the address asks for.
+func (v *visit) caseList() (caseList, error) {
+	list, read := caseList{filter: v.filterForm("tahap", "keadaan", "milik")}, v.readOpenCases
+	if slices.ContainsFunc([]string{"cari", "semua", "tahap", "keadaan", "milik"}, v.r.URL.Query().Has) {
+		read = v.readFoundCases
+	}
+	if err := read(&list); err != nil {
+		return list, err
+	}
+	list.who, list.staff = v.people()
+	return list, nil
+}
+
+func (v *visit) readOpenCases(list *caseList) (err error) {
+	q := waits.WorklistQuery{Filter: cmp.Or(v.query("saring"), "all"), Cursor: v.query("dari")}
+	list.Worklist, err = v.cfg.Waits.Worklist(v.ctx, v.by, q)
+	if errors.Is(err, casework.Invalid) && q.Cursor != "" { // older addresses have a cursor of the list of all cases
+		return v.readFoundCases(list)
+	}
+	for _, f := range list.Filters {
+		if f.Count > 0 || f.Name == q.Filter {
+			list.chips = append(list.chips, ui.NavItem{
+				Href:    v.r.URL.Path + "?saring=" + f.Name,
+				Label:   v.t("find.chip." + f.Name),
+				Count:   f.Count,
+				Current: f.Name == q.Filter,
+			})
+		}
+	}
+	list.caption, list.empty = v.n("find.caption", list.Total), v.t("find.none")
+	return err
+}
+
+func (v *visit) readFoundCases(list *caseList) error {
+	q, err := v.findQuery(list.filter)
+	if err != nil {
+		return err
+	}
+	page, err := v.cfg.Cases.List(v.ctx, v.by, q)
+	if err != nil {
+		return err
+	}
+	list.Next, list.Partial, list.chips = page.Next, page.Partial, v.findChips(q)
+	if list.caption, list.empty = v.t("find.caption.newest"), v.t("find.empty"); q.Text != "" {
+		list.caption = v.t("find.caption.best")
+	}
+	list.Items, err = v.cfg.Waits.Lines(v.ctx, v.by, page.Items)
+	return err
+}
+
+func (v *visit) findQuery(f *ui.Form) (casework.Query, error) {
 	q := casework.Query{Limit: perPage, Cursor: v.query("dari")}
 	if v.query("cari") != "" {
 		text, err := v.cfg.Sessions.Pop(v.ctx, v.cookie, "find")
@@ -35,7 +112,7 @@ func (v *visit) findPage() error {
 			err = v.cfg.Sessions.Put(v.ctx, v.cookie, "find", text) // it is asked for again when the reader comes back
 		}
 		if err != nil {
-			return err
+			return q, err
 		}
 		q.Text, q.Cursor = text, ""
 		f.Set("text", text)
@@ -46,33 +123,53 @@ func (v *visit) findPage() error {
 	}
 	if s := f.Value("keadaan"); s != "" {
 		if err := q.State.UnmarshalText([]byte(s)); err != nil {
-			return err
+			return q, err
 		}
 	}
 	if f.Value("milik") != "" {
 		q.Lead = v.by.User
 	}
-	page, err := v.cfg.Cases.List(v.ctx, v.by, q)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("find.title")}, findBody(v, f, q, page))
+	return q, nil
 }
 
-func (v *visit) findChips(q casework.Query) (chips []ui.Chip) {
+// findChips are the filters in use. Pressing one takes it away.
+func (v *visit) findChips(q casework.Query) []ui.NavItem {
+	chips := []ui.NavItem{{Href: v.r.URL.Path, Label: v.t("find.chip.all")}}
+	add := func(field, label string) {
+		chips = append(chips, ui.NavItem{Href: v.urlWithout(field), Label: label + " ×", Current: true})
+	}
 	if q.Text != "" {
-		chips = append(chips, ui.Chip{Label: v.t("find.text.chip"), Without: v.urlWithout("cari")})
+		add("cari", v.t("find.text.chip"))
 	}
 	if q.Stage != 0 {
-		chips = append(chips, ui.Chip{Label: v.t("stage." + strconv.Itoa(int(q.Stage))), Without: v.urlWithout("tahap")})
+		add("tahap", v.stageName(q.Stage))
 	}
 	if q.State != 0 {
-		chips = append(chips, ui.Chip{Label: v.t("state." + q.State.String()), Without: v.urlWithout("keadaan")})
+		add("keadaan", v.t("state."+q.State.String()))
 	}
 	if q.Lead != "" {
-		chips = append(chips, ui.Chip{Label: v.t("find.mine"), Without: v.urlWithout("milik")})
+		add("milik", v.t("find.mine"))
+	}
+	if len(chips) == 1 {
+		add("semua", v.t("find.archive"))
 	}
 	return chips
+}
+
+// cardName is the name of a person, or its letters for whoever may not open the case.
+func cardName(c casework.Card) string {
+	if c.Shut {
+		return cmp.Or(c.Letters, c.Name)
+	}
+	return c.Name
+}
+
+// cardPath is "" for a case that the visitor may not open.
+func cardPath(c casework.Card) string {
+	if c.Shut {
+		return ""
+	}
+	return "/kasus/" + string(c.ID)
 }
 
 func (v *visit) stageOptions() []ui.Option {

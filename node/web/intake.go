@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -28,6 +29,9 @@ func (v *visit) intakePage() error {
 	form.Set("urgency", string(casework.NotUrgent))
 	form.Set("basis", string(casework.ByConsent))
 	form.Set("standing", string(casework.Stated))
+	if v.query("lengkap") != "" {
+		form.Set("lengkap", "1")
+	}
 	form.Action = v.r.URL.RequestURI() // it says whose new case this is
 	for _, name := range []string{"lagi", "ibu"} {
 		form.Set("_"+name, v.query(name))
@@ -40,7 +44,58 @@ func (v *visit) showIntake(form *ui.Form, suspects []caseload.Double) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("intake.title"), Form: form}, intakeBody(v, form, def, suspects))
+	page := ui.PageProps{Title: v.t("intake.title"), Head: v.t("intake.head"), Lead: v.t("intake.intro"), Form: form}
+	if form.Value("_lagi") != "" {
+		page.Lead = v.t("intake.again")
+	} else if form.Value("_ibu") != "" {
+		page.Lead = v.t("intake.mother")
+	}
+	return v.show(page, intakeBody(v, form, def, suspects))
+}
+
+// broughtByField is the question of form F1 that the short form asks.
+const broughtByField = "f1.pelapor.nama"
+
+func asksWhoBrought(def forms.Form) bool {
+	return slices.ContainsFunc(def.Sections, func(s forms.Section) bool {
+		return slices.ContainsFunc(s.Fields, func(f forms.Field) bool { return "f1."+s.Key+"."+f.Key == broughtByField })
+	})
+}
+
+// shortIntakeFields are the questions, hidden fields and buttons of the short form.
+var shortIntakeFields = []string{
+	"name", "sex", "age", "need", "urgency", broughtByField,
+	"basis", "standing", "nobody", "tua", "simpan", "cari", "ganda", "ini", "sini",
+}
+
+// needsFullIntake reports whether the visitor asked for the full form, or the short one would lose
+// an answer or hide a fault. A child of a known mother may be unborn, which only the full form asks.
+func needsFullIntake(form *ui.Form) bool {
+	names := slices.Collect(maps.Keys(form.Values))
+	for _, f := range form.Faults {
+		names = append(names, f.Field)
+	}
+	return form.Value("_ibu") != "" || slices.ContainsFunc(names, func(name string) bool {
+		return !strings.HasPrefix(name, "_") && !slices.Contains(shortIntakeFields, name)
+	})
+}
+
+// lookUpNewcomer shows who may be known already, and registers nobody.
+func (v *visit) lookUpNewcomer(form *ui.Form, r caseload.Registration) error {
+	suspects, err := v.suspects(r)
+	if err != nil && !v.markFaults(form, err) {
+		return err
+	}
+	if name := form.Trim("name"); name != "" && err == nil && len(suspects) == 0 { // a part of a name is no double yet
+		page, err := v.cfg.Cases.List(v.ctx, v.by, casework.Query{Text: name, Limit: 5})
+		if err != nil {
+			return err
+		}
+		for _, card := range page.Items {
+			suspects = append(suspects, caseload.Double{Card: card, Verdict: casework.Undecided})
+		}
+	}
+	return v.showIntake(form, suspects)
 }
 
 // intakeForm is the form F1 of today.
@@ -59,6 +114,9 @@ func (v *visit) intake() error {
 	form := v.form(intakeDraft, "")
 	if reshaped, err := v.reshape(form); reshaped {
 		return err
+	}
+	if form.Value("lengkap") != "" {
+		return v.showIntake(form, nil)
 	}
 	if known := form.Value("sini"); known != "" {
 		return v.announce(form, casework.CaseID(known))
@@ -79,6 +137,9 @@ func (v *visit) intake() error {
 	}
 	if err != nil {
 		return err
+	}
+	if form.Value("cari") != "" {
+		return v.lookUpNewcomer(form, r)
 	}
 	if describesNobody(r) && form.Value("nobody") == "" {
 		form.Faults = []casework.Fault{
@@ -368,6 +429,15 @@ func (v *visit) registeredPage() error {
 		return err
 	}
 	return v.show(ui.PageProps{Title: v.t("intake.registered")}, registeredBody(v, list))
+}
+
+func (v *visit) openedLine(e openedCase) ui.LineProps {
+	p := ui.LineProps{What: v.t("casefile.register") + ": " + e.Register}
+	if e.Mine {
+		p.Href = "/kasus/" + string(e.Case)
+		p.Act = ui.GoTo(p.Href+"/formulir/F2", v.t("intake.rapid"))
+	}
+	return p
 }
 
 // sexOptions are the answers of form F1.

@@ -1,9 +1,10 @@
 package web
 
 import (
+	"cmp"
 	"errors"
-	"math"
-	"time"
+	"slices"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/waits"
@@ -19,57 +20,130 @@ func (s *Site) todayRoutes() {
 // mostErrands is how many errands the page of the day shows at once.
 const mostErrands = 25
 
-// todayPage shows what waits, the most urgent first. If the list cannot be read, the page
-// says so, because an empty list must mean that nothing waits.
+// todayPage shows what waits, what happens today and what is new. If that cannot be read, the
+// page says so, because an empty page must mean that nothing waits.
 func (v *visit) todayPage() error {
-	page, err := v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Cursor: v.query("dari"), Limit: mostErrands})
-	switch {
-	case errors.Is(err, casework.Invalid): // a truncated address
-		return v.to("/")
-	case err != nil:
+	if v.query("dari") != "" {
+		return v.showMoreErrands()
+	}
+	day, err := v.cfg.Waits.Day(v.ctx, v.by)
+	if err != nil {
 		v.cfg.Log.Error("what waits cannot be shown", "request", v.id, "err", err)
-		page.Partial = true
+		day.Partial = true
 	}
-	return v.show(ui.PageProps{Title: v.t("today.title")}, todayBody(v, page))
+	return v.show(ui.PageProps{Title: v.t("today.title"), OwnHead: true}, todayBody(v, day))
 }
 
-// errandPath is where an errand leads.
-func errandPath(e waits.Errand) string {
+// showMoreErrands shows the rest of a long section.
+func (v *visit) showMoreErrands() error {
+	q := waits.ErrandQuery{Section: v.query("bagian"), Cursor: v.query("dari"), Limit: mostErrands}
+	page, err := v.cfg.Waits.Errands(v.ctx, v.by, q)
+	if errors.Is(err, casework.Invalid) || err == nil && len(page.Items) == 0 { // a truncated or an old address
+		return v.to("/")
+	}
+	if err != nil {
+		return err
+	}
+	s := waits.Section{Name: q.Section, Count: len(page.Items) + page.More, Items: page.Items, Next: page.Next}
+	return v.show(ui.PageProps{Title: v.t("today.title")}, moreErrandsBody(v, s, page.Partial))
+}
+
+// dayLead is the sentence below the heading.
+func (v *visit) dayLead(day waits.Day) string {
+	waiting := 0
+	for _, s := range day.Sections {
+		waiting += s.Count
+	}
+	if waiting == 0 {
+		return words.Day(v.ctx, v.now())
+	}
+	return words.Day(v.ctx, v.now()) + ". " + v.n("today.waiting", waiting)
+}
+
+func (v *visit) sectionTitle(s waits.Section) string {
+	if s.Name == "" {
+		return v.t("today.list")
+	}
+	return v.t("today.section." + s.Name)
+}
+
+func sectionKind(s waits.Section) string {
 	switch {
-	case e.Path != "":
-		return e.Path
-	case e.Handoff != "":
-		return "/rujukan/" + string(e.Handoff)
-	case e.Case != "":
-		return "/kasus/" + string(e.Case)
+	case s.Items[0].Urgency == casework.Within24h:
+		return ui.Urgent
+	case s.Name == waits.SectionToday || s.Name == waits.SectionSign:
+		return ui.Wait
 	}
-	return "/"
+	return ui.Plain
 }
 
-// urgency is how the deadline of an errand is shown.
-func (v *visit) urgency(due time.Time) (kind, words string) {
-	left := casework.Left(v.now(), due)
-	switch {
-	case due.IsZero():
-		return "", ""
-	case left <= -24*time.Hour:
-		return ui.Bad, v.n("today.overdue", int(math.Ceil(-left.Hours()/24)))
-	case left < 0:
-		return ui.Bad, v.t("today.late")
-	case left < 24*time.Hour:
-		return ui.Wait, v.t("today.soon")
+// countedSections are the sections whose counts fit into one row of four, beside that of the beds.
+func countedSections(day waits.Day) []waits.Section {
+	room := 4
+	if day.Beds != (waits.BedCount{}) {
+		room--
 	}
-	return ui.Plain, v.n("today.days", v.dayOf(v.now()).Until(v.dayOf(due))) // as people count: the 26th is seven days after the 19th
+	return day.Sections[:min(room, len(day.Sections))]
 }
 
-// waitedFor names who is waited for, in the list of a case.
-func (v *visit) waitedFor(e waits.Errand, who map[casework.UserID]string) string {
-	var names []string
-	for _, u := range e.Users {
-		names = append(names, who[u])
+// errandLine names who waits first: that is what a caseworker looks for.
+func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string, p ui.LineProps) {
+	p = ui.LineProps{
+		Href: errandPath(e),
+		Note: cmp.Or(v.yearsOld(e.Age), e.Number),
+		What: v.errandDetail(e),
+		Late: v.isLate(e),
+		Act:  ui.GoTo(errandActPath(e), v.errandAct(e)),
 	}
-	for _, r := range e.Roles {
-		names = append(names, words.Code(v.ctx, "role", string(r)))
+	p.When, p.WhenNote = v.errandWhen(e)
+	if title = v.errandWhat(e); e.Name != "" {
+		title, p.What = e.Name, words.Dotted(title, p.What)
 	}
-	return joinNonEmpty(names...)
+	if e.Case != "" && e.Name != "" && !strings.HasSuffix(e.Path, "/piket") { // whoever is on duty may not open the case
+		p.Href = "/kasus/" + string(e.Case)
+	}
+	if w, found := suggestedWorker(e, workers); found {
+		label := v.t("today.give", "name", w.Name)
+		p.Act = ui.PostTo(givePath, label, "kasus", caseAtVersion(e.Case, e.Version), "lead", string(w.ID), "kembali", "/")
+	}
+	if e.Urgency == casework.Within24h {
+		p.Act = p.Act.Filled()
+	}
+	return title, p
 }
+
+// suggestedWorker is whoever has the fewest cases in the unit of a case without a worker. A secret
+// case gets no suggestion: its worker will read it, so somebody must choose.
+func suggestedWorker(e waits.Errand, workers []waits.Carer) (waits.Carer, bool) {
+	i := slices.IndexFunc(workers, func(w waits.Carer) bool { return e.Unit == "" || w.Unit == e.Unit })
+	if e.Version == 0 || i < 0 {
+		return waits.Carer{}, false
+	}
+	return workers[i], true
+}
+
+func hasSuggestion(s waits.Section, workers []waits.Carer) bool {
+	return slices.ContainsFunc(s.Items, func(e waits.Errand) bool {
+		_, found := suggestedWorker(e, workers)
+		return found
+	})
+}
+
+func workerBars(workers []waits.Carer) (bars []ui.Bar) {
+	for _, w := range workers {
+		bars = append(bars, ui.Bar{Label: w.Name, Value: w.Cases})
+	}
+	return bars
+}
+
+// splitSchedule divides the schedule at the present moment.
+func (v *visit) splitSchedule(list []waits.Errand) (past, coming []waits.Errand) {
+	i := slices.IndexFunc(list, func(e waits.Errand) bool { return e.At.After(v.now()) })
+	if i < 0 {
+		return list, nil
+	}
+	return list[:i], list[i:]
+}
+
+// atCounter reports whether the visitor registers people and opens no case.
+func (v *visit) atCounter() bool { return v.may(casework.Register) && !v.may(casework.ReadCase) }

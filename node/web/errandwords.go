@@ -1,0 +1,155 @@
+package web
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/waits"
+	"serasi/node/web/words"
+)
+
+// errandPath is where an errand leads.
+func errandPath(e waits.Errand) string {
+	switch {
+	case e.Path != "":
+		return e.Path
+	case e.Handoff != "":
+		return "/rujukan/" + string(e.Handoff)
+	case e.Case != "":
+		return "/kasus/" + string(e.Case)
+	}
+	return "/"
+}
+
+// duePages are the pages of a case on which the tasks that the node made get done.
+var duePages = map[string]string{
+	care.DueStage:   "",
+	care.DueConsent: "/persetujuan",
+	care.DueDouble:  "/ganda",
+	care.DueGoal:    "/rencana",
+	care.DueReview:  "/rencana",
+}
+
+// errandActPath is where the button of an errand leads.
+func errandActPath(e waits.Errand) string {
+	kind, isDue := strings.CutPrefix(e.Kind, waits.IsDue+" ")
+	if page, known := duePages[kind]; isDue && known && e.Case != "" {
+		return "/kasus/" + string(e.Case) + page
+	}
+	return errandPath(e)
+}
+
+// errandAct is the label of the button of an errand: that of its kind, else of the first word of
+// its kind.
+func (v *visit) errandAct(e waits.Errand) string {
+	if e.Secret && e.Name == "" {
+		return v.t("today.act.grant")
+	}
+	family, _, _ := strings.Cut(e.Kind, " ")
+	for _, kind := range []string{e.Kind, family} {
+		if words.Has(v.ctx, "today.act."+kind) {
+			return v.t("today.act." + kind)
+		}
+	}
+	return v.t("today.act.open")
+}
+
+// errandWhat says what waits, without the name of the person.
+func (v *visit) errandWhat(e waits.Errand) string {
+	switch {
+	case e.Kind == waits.IsDue && e.Words != "":
+		return e.Words
+	case e.Stage != 0:
+		return v.t("today.stage", "stage", v.stageName(e.Stage))
+	case words.Has(v.ctx, "today.what."+e.Kind):
+		return v.t("today.what."+e.Kind, "balai", balaiWords(e.Balai))
+	}
+	return words.Dotted(v.code("errand", e.Kind), balaiWords(e.Balai))
+}
+
+// errandDetail is what errandWhat leaves out.
+func (v *visit) errandDetail(e waits.Errand) string {
+	detail := e.Words
+	switch {
+	case e.Secret && e.Name != "": // whoever reads this gives the case a worker, and needs no grant
+		detail = v.t("casefile.secret")
+	case e.Secret:
+		detail = v.t("errand.secret")
+	case e.Count > 0:
+		detail = v.n("classes.count", e.Count)
+	case e.Reason != "":
+		detail = words.Reason(v.ctx, e.Reason)
+	case e.Kind == waits.IsDue:
+		detail = e.Where
+	}
+	return words.Dotted(detail, words.Advice(v.ctx, e.Kind))
+}
+
+// errandWhen says by when an errand is due: in short, and exactly.
+func (v *visit) errandWhen(e waits.Errand) (short, exact string) {
+	if e.Due.IsZero() {
+		if !e.Since.IsZero() {
+			exact = v.t("today.from", "when", v.nearMoment(e.Since))
+		}
+		return "", exact
+	}
+	left, days := casework.Left(v.now(), e.Due), v.daysUntil(e.Due)
+	switch {
+	case days < 0:
+		return v.n("today.overdue", -days), v.t("today.from", "when", v.nearMoment(e.Due))
+	case left < 0:
+		return v.t("today.late"), v.t("today.from", "when", v.nearMoment(e.Due))
+	case days > 1:
+		return v.n("today.days", days), words.Dotted(v.nearMoment(e.Due), v.hourAndMinute(e.At))
+	case days == 1:
+		return v.t("today.tomorrow"), words.Dotted(v.nearMoment(e.Due), v.hourAndMinute(e.At))
+	case v.daysUntil(e.Due.Add(time.Minute)) > 0: // a task may be done until the day is over
+		return v.t("today.title"), v.hourAndMinute(e.At)
+	case left < time.Hour:
+		return v.n("today.minutes", int(left.Minutes())), v.t("today.until", "when", v.nearMoment(e.Due))
+	}
+	return v.n("today.hours", int(left.Hours())), v.t("today.until", "when", v.nearMoment(e.Due))
+}
+
+func (v *visit) isLate(e waits.Errand) bool { return !e.Due.IsZero() && e.Due.Before(v.now()) }
+
+// daysUntil counts as people do: the 26th is seven days after the 19th.
+func (v *visit) daysUntil(t time.Time) int { return v.dayOf(v.now()).Until(v.dayOf(t)) }
+
+// nearMoment is the time of a moment today, and else its day, without the year if it is this one.
+func (v *visit) nearMoment(t time.Time) string {
+	switch v.daysUntil(t) {
+	case 0:
+		return v.hourAndMinute(t)
+	case -1:
+		return v.t("today.yesterday")
+	}
+	day, _, _ := strings.Cut(words.Time(v.ctx, t), ",")
+	return strings.TrimSuffix(day, " "+strconv.Itoa(v.now().In(v.cfg.Zone).Year()))
+}
+
+func (v *visit) hourAndMinute(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return t.In(v.cfg.Zone).Format("15") + "." + t.In(v.cfg.Zone).Format("04")
+}
+
+// yearsOld writes the age of a card, "" if it is not known.
+func (v *visit) yearsOld(age string) string {
+	if age == "" {
+		return ""
+	}
+	return v.t("find.age", "band", strings.Replace(age, "-", "–", 1))
+}
+
+func (v *visit) newsWords(e waits.Errand) string {
+	if e.Kind == waits.NewsRegistered && e.Words == "" {
+		return v.t("news.unassigned", "name", e.Name)
+	}
+	return v.t("news."+e.Kind, "name", cmp.Or(e.Name, e.Number), "balai", balaiWords(e.Balai), "who", e.Words)
+}
