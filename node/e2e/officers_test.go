@@ -286,6 +286,10 @@ func (d *day) desk() {
 	desk.visit("/kasus")
 	desk.clicks = 0
 	desk.click("Daftarkan orang baru")
+	var bottom float64
+	if desk.must(`document.querySelector('main button.main').getBoundingClientRect().bottom + scrollY`, &bottom); bottom > 900 {
+		d.Errorf("the form of the counter ends %.0f px down", bottom)
+	}
 	desk.fill("name", "Putri Datang Sendiri")
 	desk.fill("need", "tempat tidur malam ini")
 	desk.press("Darurat: 24 jam")
@@ -296,11 +300,11 @@ func (d *day) desk() {
 	desk.see("Sudah terdaftar", "Sudah diberi tahu: Uji asing")
 	duty.visit("/")
 	var top string
-	duty.must(`document.querySelector('main li').innerText`, &top)
+	duty.must(`document.querySelector('main .rows li').innerText`, &top)
 	if !strings.Contains(top, "P. D. S.") || !strings.Contains(top, "Darurat: 24 jam") || strings.Contains(top, "Putri") {
 		d.Errorf("on top of the day of whoever is on duty stands %q", top)
 	}
-	duty.leave(func() { duty.hit(`document.querySelector('main li a')`, "what is on top") })
+	duty.leave(func() { duty.hit(`document.querySelector('main .rows li a')`, "what is on top") })
 	duty.submit()
 	duty.see("Kasus sudah ditugaskan", "Putri Datang Sendiri")
 	desk.visit("/kasus")

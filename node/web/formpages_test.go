@@ -175,7 +175,7 @@ func TestTheLibraryOfForms(t *testing.T) {
 
 func TestAnIntakeOnItsPage(t *testing.T) {
 	w := newCaseWorld(t)
-	a := w.ask("/kasus/baru")
+	a := w.ask("/kasus/baru?lengkap=1")
 	for _, s := range []string{"Nama sesuai dokumen", "Kelengkapan berkas", "Cara masuk", "Datang beberapa orang sekaligus"} {
 		if !a.has(s) {
 			t.Errorf("the form lacks %q", s)

@@ -100,7 +100,7 @@ func TestStaleRowsShowBothTexts(t *testing.T) {
 
 func TestRowsInTheIntake(t *testing.T) {
 	w := newCaseWorld(t)
-	at := "/kasus/baru"
+	at := "/kasus/baru?lengkap=1"
 	a := w.do(w.request(at, w.typed(at, "name", "Rahmat", "urgency", "24h", "basis", "public task", "standing", "stated", "_tambah", "f1.ditemukan.bawaan")))
 	if a.Request.Method != http.MethodGet || !a.has(`value="Rahmat"`) || !a.has(`id="f-f1.ditemukan.bawaan.0.barang"`) || !a.has(`<details class="fold" open>`) {
 		t.Fatalf("%s, %d\n%s", a.Request.URL, a.StatusCode, a.body)

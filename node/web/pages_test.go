@@ -152,18 +152,18 @@ func TestToday(t *testing.T) {
 	for range 40 {
 		untouched()
 	}
-	if a = w.get("/"); strings.Count(a.body, "Lama tidak disentuh") != 23 || !a.has(`">Dan 18 lagi.</a>`) {
-		t.Errorf("a long day: %d", strings.Count(a.body, "Lama tidak disentuh"))
+	if a = w.get("/"); strings.Count(a.body, "<p>Lama tidak disentuh") != 23 || !a.has(`">Dan 18 lagi.</a>`) {
+		t.Errorf("a long day: %d", strings.Count(a.body, "<p>Lama tidak disentuh"))
 	}
-	if a = w.next(a); strings.Count(a.body, "Lama tidak disentuh") != 18 || a.has("lagi.") {
-		t.Errorf("the rest of a long day: %d", strings.Count(a.body, "Lama tidak disentuh"))
+	if a = w.next(a); strings.Count(a.body, "<p>Lama tidak disentuh") != 18 || a.has("lagi.") {
+		t.Errorf("the rest of a long day: %d", strings.Count(a.body, "<p>Lama tidak disentuh"))
 	}
 }
 
 func TestFind(t *testing.T) {
 	w := newWorld(t)
 	w.signIn()
-	if a := w.get("/kasus"); !a.has("Tidak ketemu") {
+	if a := w.get("/kasus"); !a.has("Tidak ada kasus terbuka") {
 		t.Errorf("an empty list: %s", a.body)
 	}
 	add := func(name string, stage casework.Stage, state casework.State, lead casework.UserID) {
