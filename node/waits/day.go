@@ -46,16 +46,16 @@ const (
 
 // A Day is the first page of somebody.
 type Day struct {
-	Sections []Section `json:"sections" doc:"What waits for you; the section with the most urgent errand first"`
-	Schedule []Errand  `json:"schedule,omitempty" doc:"Your tasks of today that have a time, in order"`
-	News     []Errand  `json:"news,omitempty" doc:"What others did in the last three days, newest first"`
-	Workers  []Carer   `json:"workers,omitempty" doc:"For supervisors and the head; fewest cases first"`
-	Beds     BedCount  `json:"beds,omitzero" doc:"For supervisors and the head"`
-	Partial  bool      `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
+	Sections []DaySection `json:"sections" doc:"What waits for you; the section with the most urgent errand first"`
+	Schedule []Errand     `json:"schedule,omitempty" doc:"Your tasks of today that have a time, in order"`
+	News     []Errand     `json:"news,omitempty" doc:"What others did in the last three days, newest first"`
+	Workers  []Carer      `json:"workers,omitempty" doc:"For supervisors and the head; fewest cases first"`
+	Beds     BedCount     `json:"beds,omitzero" doc:"For supervisors and the head"`
+	Partial  bool         `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
 }
 
-// A Section is a group of errands on the page of the day.
-type Section struct {
+// A DaySection is a group of errands on the page of the day.
+type DaySection struct {
 	Name  string   `json:"name"`
 	Count int      `json:"count" doc:"How many errands it has in all"`
 	Items []Errand `json:"items" doc:"The first of them"`
@@ -100,7 +100,7 @@ func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error)
 }
 
 // sections divides a sorted list.
-func (x *Index) sections(tx casework.Tx, by casework.Actor, list []candidate) ([]Section, error) {
+func (x *Index) sections(tx casework.Tx, by casework.Actor, list []candidate) ([]DaySection, error) {
 	now, groups := x.cfg.Clock().In(x.cfg.Zone), map[string][]candidate{}
 	for _, f := range list {
 		name := sectionOf(f.Errand, by, now)
@@ -114,7 +114,7 @@ func (x *Index) sections(tx casework.Tx, by casework.Actor, list []candidate) ([
 	for _, group := range groups {
 		spare -= min(len(group), sectionLines)
 	}
-	out := make([]Section, 0, len(names))
+	out := make([]DaySection, 0, len(names))
 	for _, name := range names {
 		group := groups[name]
 		n := min(len(group), sectionLines+spare)
@@ -123,7 +123,7 @@ func (x *Index) sections(tx casework.Tx, by casework.Actor, list []candidate) ([
 		if err != nil {
 			return nil, err
 		}
-		s := Section{Name: name, Count: len(group), Items: items}
+		s := DaySection{Name: name, Count: len(group), Items: items}
 		if n < len(group) {
 			s.Next = group[n-1].at
 		}

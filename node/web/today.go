@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/health"
 	"serasi/node/waits"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -44,7 +45,7 @@ func (v *visit) showMoreErrands() error {
 	if err != nil {
 		return err
 	}
-	s := waits.Section{Name: q.Section, Count: len(page.Items) + page.More, Items: page.Items, Next: page.Next}
+	s := waits.DaySection{Name: q.Section, Count: len(page.Items) + page.More, Items: page.Items, Next: page.Next}
 	return v.show(ui.PageProps{Title: v.t("today.title")}, moreErrandsBody(v, s, page.Partial))
 }
 
@@ -60,14 +61,14 @@ func (v *visit) dayLead(day waits.Day) string {
 	return words.Day(v.ctx, v.now()) + ". " + v.n("today.waiting", waiting)
 }
 
-func (v *visit) sectionTitle(s waits.Section) string {
+func (v *visit) sectionTitle(s waits.DaySection) string {
 	if s.Name == "" {
 		return v.t("today.list")
 	}
 	return v.t("today.section." + s.Name)
 }
 
-func sectionKind(s waits.Section) string {
+func sectionKind(s waits.DaySection) string {
 	switch {
 	case s.Items[0].Urgency == casework.Within24h:
 		return ui.Urgent
@@ -78,7 +79,7 @@ func sectionKind(s waits.Section) string {
 }
 
 // countedSections are the sections whose counts fit into one row of four, beside that of the beds.
-func countedSections(day waits.Day) []waits.Section {
+func countedSections(day waits.Day) []waits.DaySection {
 	room := 4
 	if day.Beds != (waits.BedCount{}) {
 		room--
@@ -122,7 +123,7 @@ func suggestedWorker(e waits.Errand, workers []waits.Carer) (waits.Carer, bool) 
 	return workers[i], true
 }
 
-func hasSuggestion(s waits.Section, workers []waits.Carer) bool {
+func hasSuggestion(s waits.DaySection, workers []waits.Carer) bool {
 	return slices.ContainsFunc(s.Items, func(e waits.Errand) bool {
 		_, found := suggestedWorker(e, workers)
 		return found
@@ -143,6 +144,19 @@ func (v *visit) splitSchedule(list []waits.Errand) (past, coming []waits.Errand)
 		return list, nil
 	}
 	return list[:i], list[i:]
+}
+
+// mildCheckup is how the node is, for whoever runs it. It is empty while something is grave:
+// graveAilments then says it, and nothing else should distract.
+func (v *visit) mildCheckup() health.Checkup {
+	if !v.may(casework.ManageNode) {
+		return health.Checkup{}
+	}
+	c, err := v.checkup() // graveAilments logs the error
+	if err != nil || slices.ContainsFunc(c.Ailments, func(a health.Ailment) bool { return a.Severity == health.Grave }) {
+		return health.Checkup{}
+	}
+	return c
 }
 
 // atCounter reports whether the visitor registers people and opens no case.
