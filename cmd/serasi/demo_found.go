@@ -279,6 +279,24 @@ func (d *demo) accounts(ctx context.Context, n *demoNode) error {
 	return nil
 }
 
+// staffNames are invented. Accounts that no story or page names are called after their role.
+var staffNames = map[string]string{
+	"peksos SRK":     "Ratna Kusuma",
+	"kepala SRK":     "Haryo Wibowo",
+	"supervisor SRK": "Maria Goreti",
+	"loket SRK":      "Tuti Sundari",
+	"ppdp SRK":       "Yusuf Rahman",
+	"auditor SRK":    "Lina Marlina",
+	"peksos MGL":     "Endah Pratiwi",
+	"kepala MGL":     "Agus Prasetyo",
+	"peksos GWA":     "Andi Tenri",
+	"kepala GWA":     "Syamsul Bahri",
+	"peksos BTR":     "Teguh Santoso",
+	"kepala BTR":     "Nining Lestari",
+	"peksos BKS":     "Euis Komala",
+	"kepala BKS":     "Binsar Siregar",
+}
+
 func (d *demo) createAccounts(ctx context.Context, n *demoNode, wanted func(role string) bool) error {
 	return inParallel(cast, func(p demoAccount) error {
 		if !wanted(p.role) {
@@ -286,7 +304,7 @@ func (d *demo) createAccounts(ctx context.Context, n *demoNode, wanted func(role
 		}
 		u, err := d.as(n.Code, admin).CreateUser(ctx, client.NewUser{
 			Login:    p.login,
-			Name:     p.role + " " + n.Code,
+			Name:     cmp.Or(staffNames[p.login+" "+n.Code], p.role+" "+n.Code),
 			Roles:    []string{p.role},
 			Unit:     "rehabilitasi",
 			Password: d.state.Password,
