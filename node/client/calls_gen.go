@@ -631,6 +631,12 @@ func (c *Client) AnswerComplaint(ctx context.Context, complaint string, version 
 	return call[Complaint](ctx, c, Request{Method: "PUT", Path: "/api/v1/complaints/" + segment(complaint) + "/answer", IfMatch: ETag(version), Body: in})
 }
 
+// GetDay calls GET /api/v1/day.
+// Your first page: what waits in sections, the schedule of today, and news.
+func (c *Client) GetDay(ctx context.Context) (Day, error) {
+	return call[Day](ctx, c, Request{Method: "GET", Path: "/api/v1/day"})
+}
+
 // Directory calls GET /api/v1/directory.
 // All balai, with what they say of themselves; places are as of placesAt.
 func (c *Client) Directory(ctx context.Context, q DirectoryQuery) (Page[ListedBalai], error) {
@@ -1517,6 +1523,12 @@ func (c *Client) DropSecondFactor(ctx context.Context, id string) error {
 // Is a letter genuine: by its QR code, its file, or its code; the answer names nobody.
 func (c *Client) VerifyLetter(ctx context.Context, in VerifyLetterInput) (LetterVerdict, error) {
 	return call[LetterVerdict](ctx, c, Request{Method: "POST", Path: "/api/v1/verify", Body: in})
+}
+
+// GetWorklist calls GET /api/v1/worklist.
+// Open cases, the most urgent first, and how many each filter shows.
+func (c *Client) GetWorklist(ctx context.Context, q GetWorklistQuery) (Worklist, error) {
+	return call[Worklist](ctx, c, Request{Method: "GET", Path: "/api/v1/worklist", Query: values(q)})
 }
 
 // Healthz calls GET /healthz.

@@ -218,6 +218,12 @@ type Bed struct {
 	Closed bool   `json:"closed,omitempty"`
 }
 
+// BedCount is the schema BedCount of the OpenAPI document.
+type BedCount struct {
+	Taken int `json:"taken"`
+	Free  int `json:"free"`
+}
+
 // BedView is the schema BedView of the OpenAPI document.
 type BedView struct {
 	Bed      Bed    `json:"bed"`
@@ -366,7 +372,7 @@ type Carer struct {
 	ID    string `json:"id"`
 	Name  string `json:"name"`
 	Unit  string `json:"unit,omitempty"`
-	Cases int    `json:"cases"`           // Open cases they lead
+	Cases int    `json:"cases"`           // Open cases they lead, of those that you may find
 	Knows bool   `json:"knows,omitempty"` // Had this person before, or was chosen when the offer was accepted
 }
 
@@ -413,6 +419,15 @@ type CaseForms struct {
 	Case    Case        `json:"case"`
 	Sheets  []SheetCard `json:"sheets"`
 	Offered []FormCard  `json:"offered"`
+}
+
+// CaseLine is the schema CaseLine of the OpenAPI document.
+type CaseLine struct {
+	Card    Card    `json:"card"`
+	Urgency string  `json:"urgency,omitempty"` // 24h or 3d, while the person waits for first help
+	Need    string  `json:"need,omitempty"`    // Never of a secret case: others may see the screen
+	Next    *Errand `json:"next,omitempty"`    // What is due first
+	Version uint64  `json:"version,omitempty"` // Of the case, if you may give it to somebody
 }
 
 // CellFault is the schema CellFault of the OpenAPI document.
@@ -735,6 +750,24 @@ type DataVersions struct {
 	Store  int `json:"store"`            // Format of its own store
 }
 
+// Day is the schema Day of the OpenAPI document.
+type Day struct {
+	Sections []DaySection `json:"sections"`           // What waits for you; the section with the most urgent errand first
+	Schedule []Errand     `json:"schedule,omitempty"` // Your tasks of today that have a time, in order
+	News     []Errand     `json:"news,omitempty"`     // What others did in the last three days, newest first
+	Workers  []Carer      `json:"workers,omitempty"`  // For supervisors and the head; fewest cases first
+	Beds     BedCount     `json:"beds,omitzero"`      // For supervisors and the head
+	Partial  bool         `json:"partial,omitempty"`  // A part of what is stored could not be read
+}
+
+// DaySection is the schema DaySection of the OpenAPI document.
+type DaySection struct {
+	Name  string   `json:"name"`
+	Count int      `json:"count"`          // How many errands it has in all
+	Items []Errand `json:"items"`          // The first of them
+	Next  string   `json:"next,omitempty"` // Cursor for the rest: ask for the errands of this section
+}
+
 // Deadlines is the schema Deadlines of the OpenAPI document.
 type Deadlines struct {
 	Access     int `json:"access"`
@@ -916,10 +949,16 @@ type Errand struct {
 	Case    string    `json:"case,omitempty"`    // Where it leads, if it is about a case
 	Number  string    `json:"number,omitempty"`  // Of the case
 	Name    string    `json:"name,omitempty"`    // Of the person, as you may see it
+	Age     string    `json:"age,omitempty"`     // Of the person, if you may read the case: 34, 9-11
 	Handoff string    `json:"handoff,omitempty"` // Where it leads, if it is about a handoff
 	Balai   string    `json:"balai,omitempty"`   // The other end
 	Path    string    `json:"path,omitempty"`    // The page it leads to, if elsewhere
 	Due     time.Time `json:"due,omitzero"`      // Deadline
+	At      time.Time `json:"at,omitzero"`       // When a task is to happen, if it has a time of day
+	Where   string    `json:"where,omitempty"`   // Where a task is to happen
+	Stage   uint8     `json:"stage,omitempty"`   // The stage that is to be finished
+	Version uint64    `json:"version,omitempty"` // Of a case without a worker, unless it is secret
+	Unit    string    `json:"unit,omitempty"`    // Of such a case
 	Since   time.Time `json:"since,omitzero"`    // Since when it waits
 	Urgency string    `json:"urgency,omitempty"` // 24h or 3d, if it is urgent
 	Groups  []string  `json:"groups,omitempty"`  // Secrecy groups that somebody has to decide about
@@ -1012,6 +1051,12 @@ type Figure struct {
 	Text   string  `json:"text,omitempty"`
 	ByHand bool    `json:"byHand,omitempty"`
 	List   bool    `json:"list,omitempty"`
+}
+
+// FilterCount is the schema FilterCount of the OpenAPI document.
+type FilterCount struct {
+	Name  string `json:"name"`
+	Count int    `json:"count"`
 }
 
 // FindDoublesInput is the schema SuspectsInBody of the OpenAPI document.
@@ -1151,6 +1196,12 @@ type FormerName struct {
 // GetReportQuery is the query of [Client.GetReport].
 type GetReportQuery struct {
 	Outside string `url:"outside"` // true: for outsiders, who see no figure below five
+}
+
+// GetWorklistQuery is the query of [Client.GetWorklist].
+type GetWorklistQuery struct {
+	Filter string `url:"filter"`
+	Cursor string `url:"cursor"` // next of the page before
 }
 
 // GiveWorkerInput is the schema WorkerInBody of the OpenAPI document.
@@ -1770,10 +1821,11 @@ type ListDocumentsQuery struct {
 
 // ListErrandsQuery is the query of [Client.ListErrands].
 type ListErrandsQuery struct {
-	Case   string `url:"case"`   // Only what waits in this case, whoever is waited for
-	Kind   string `url:"kind"`   // Only errands of this kind; secrecy: each case of a secret category that is in no secrecy group
-	Cursor string `url:"cursor"` // next of the page before
-	Limit  *int   `url:"limit"`
+	Case    string `url:"case"`    // Only what waits in this case, whoever is waited for
+	Kind    string `url:"kind"`    // Only errands of this kind; secrecy: each case of a secret category that is in no secrecy group
+	Section string `url:"section"` // Only errands of this section of GET /day
+	Cursor  string `url:"cursor"`  // next of the page before
+	Limit   *int   `url:"limit"`
 }
 
 // ListHandoffsQuery is the query of [Client.ListHandoffs].
@@ -3510,4 +3562,14 @@ type Whom struct {
 	Under    int      `json:"under,omitempty"`
 	Over     int      `json:"over,omitempty"`
 	Secrecy  []string `json:"secrecy,omitempty"`
+}
+
+// Worklist is the schema Worklist of the OpenAPI document.
+type Worklist struct {
+	Items   []CaseLine    `json:"items"`
+	Filters []FilterCount `json:"filters"`
+	Total   int           `json:"total"`             // How many cases pass the filter
+	Before  int           `json:"before,omitempty"`  // How many of them stand on earlier pages
+	Next    string        `json:"next,omitempty"`    // Cursor of the next page
+	Partial bool          `json:"partial,omitempty"` // A part of what is stored could not be read
 }
