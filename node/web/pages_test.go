@@ -122,8 +122,7 @@ func TestStaleEditShowsBothTexts(t *testing.T) {
 }
 
 func TestToday(t *testing.T) {
-	w := newWorld(t)
-	w.signIn()
+	w := newStrictWorld(t, ani)
 	if a := w.get("/"); !a.has("Tidak ada yang menunggu.") || !a.has("Minggu, 22 November 2026") {
 		t.Errorf("an empty day: %s", a.body)
 	}
