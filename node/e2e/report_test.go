@@ -56,7 +56,7 @@ var reportPages = []pageRow{
 		p.fill("profession", "perawat")
 		p.submit()
 	}},
-	{name: "one of the staff", as: "head", path: "/pegawai/P00001", says: "Hari kerja terakhir"},
+	{name: "one of the staff", as: "head", path: "/pegawai/P00001", says: "Masa kerja"},
 	{name: "complaint, entered", as: "head", path: "/pengaduan/baru", says: "tercatat", do: func(p *tab) {
 		p.fill("way", "langsung")
 		p.fill("topic", "layanan")
@@ -100,11 +100,13 @@ func theMonthIsSigned(t *testing.T, script bool) {
 	head.signIn("head")
 	head.visit("/laporan?sampai=2026-02")
 	head.click("Januari 2026")
-	head.see("0 PM awal bulan + 3 masuk − 0 keluar = 3 PM akhir bulan", "belum diisi")
+	head.see("+ 3", "− 0", "= 3", "belum diisi")
 	head.click("Isi angka")
 	head.fill("values.budget", "83,5")
 	head.submit()
-	head.see("Isian laporan tersimpan", "83,5 %", "diisi tangan")
+	head.see("Isian laporan tersimpan")
+	head.click("Semua angka untuk dicetak")
+	head.see("83,5 %", "diisi tangan")
 	head.click("3 PM masuk")
 	head.see("Gita Rekaan", "Hasan Rekaan", "3 kasus")
 	head.visit("/laporan/2026-01")
@@ -114,7 +116,7 @@ func theMonthIsSigned(t *testing.T, script bool) {
 	head.see("Ditandatangani oleh", "Ditandatangani")
 	srk.RunImport(srk.Upload("Nama;L/P;Tanggal masuk;Tahap\nLina Rekaan;P;05-01-2026;5\n"))
 	head.visit("/laporan/2026-01")
-	head.see("ralat", "Ralat sejak ditandatangani", "= 3 PM akhir bulan")
+	head.see("ralat", "Ralat sejak ditandatangani", "= 3")
 	head.quiet()
 }
 

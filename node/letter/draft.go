@@ -200,7 +200,7 @@ func (svc *Service) draft(by casework.Actor, b draftRequest, c *casework.Case, k
 			l.To = b.to
 			at := slices.IndexFunc(l.Parts, func(p Part) bool { return p.Key == "answer" })
 			l.Parts[at].Rows = append(l.Parts[at].Rows, Row{Name: "Kode balasan", Value: b.reply}, Row{
-				Name:  "Halaman balasan",
+				Name:  replyPageRow,
 				Value: known.one["site"],
 			})
 		}

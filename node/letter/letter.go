@@ -3,6 +3,7 @@ package letter
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -149,6 +150,15 @@ type Part struct {
 	Annex bool   `json:"annex,omitempty"` // on the closed annex of a secret letter, not on its cover
 	Rows  []Row  `json:"rows,omitempty"`
 	Text  string `json:"text,omitempty"`
+}
+
+// replyPageRow names the row that tells a partner where to answer.
+const replyPageRow = "Halaman balasan"
+
+// ReplyPage returns the web address at which a partner answers, or "" if p names none.
+func (p Part) ReplyPage() string {
+	row, _ := casework.First(p.Rows, func(r Row) bool { return r.Name == replyPageRow && strings.HasPrefix(r.Value, "http") })
+	return row.Value
 }
 
 // An Addressee is whom a letter is for.

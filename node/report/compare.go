@@ -7,8 +7,8 @@ import (
 	"serasi/node/casework"
 )
 
-// trendMonths is how many months a trend shows at most.
-const trendMonths = 6
+// TrendMonths is how many months a trend shows at most.
+const TrendMonths = 6
 
 // A Comparison is the report of a month beside the months before it. It is not for outsiders: the
 // end of the month before would reveal a hidden opening figure.
@@ -26,11 +26,11 @@ func (svc *Service) Compare(ctx context.Context, by casework.Actor, month Month)
 	}
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, string(month), func(tx casework.Tx) error {
 		from, until := month.Bounds(svc.cfg.Zone)
-		all, err := svc.read(tx, from.AddDate(0, 1-trendMonths, 0), until)
+		all, err := svc.read(tx, from.AddDate(0, 1-TrendMonths, 0), until)
 		if err != nil {
 			return err
 		}
-		for back := trendMonths - 1; back >= 0; back-- {
+		for back := TrendMonths - 1; back >= 0; back-- {
 			m := month.Add(-back)
 			if len(m.Check()) > 0 {
 				continue
@@ -40,7 +40,7 @@ func (svc *Service) Compare(ctx context.Context, by casework.Actor, month Month)
 				return err
 			}
 			c.Before, c.Report = c.Report, signedOrLive(now, was)
-			if line := monthLine(c.Report); len(c.Trend) > 0 || !line.Empty() {
+			if line := c.Report.Line(); len(c.Trend) > 0 || !line.Empty() {
 				c.Trend = append(c.Trend, line)
 			}
 		}

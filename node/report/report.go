@@ -255,7 +255,7 @@ func (svc *Service) Months(ctx context.Context, by casework.Actor, last Month) (
 			if err != nil {
 				return err
 			}
-			out = append(out, monthLine(signedOrLive(now, was)))
+			out = append(out, signedOrLive(now, was).Line())
 		}
 		return nil
 	})
@@ -268,7 +268,8 @@ func (svc *Service) Months(ctx context.Context, by casework.Actor, last Month) (
 	return out, nil
 }
 
-func monthLine(r Report) MonthLine {
+// Line is r as the list of months shows it.
+func (r Report) Line() MonthLine {
 	n := func(code string) int { return int(r.Figure(code).Value) }
 	return MonthLine{
 		Month: r.Month, Opening: n("open"), In: n("in"), Out: n("out"), Closing: n("close"), Signed: r.Signed,

@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.d7286d26aad4.css"
+	styleFile  = "/aset/app.9ed4adb9fe26.css"
 	scriptFile = "/aset/app.8a56de21e62b.js"
 )

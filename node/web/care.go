@@ -2,10 +2,12 @@ package web
 
 import (
 	"errors"
+	"net/url"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
@@ -88,4 +90,33 @@ func (v *visit) dayOf(t time.Time) casework.Day {
 		return ""
 	}
 	return casework.DayOf(t.In(v.cfg.Zone))
+}
+
+// careChips lead back to the case and to its other pages about care.
+func (v *visit) careChips(id casework.CaseID, here string) []ui.NavItem {
+	chips := []ui.NavItem{{Href: casePath(id, ""), Label: v.t("care.overview")}}
+	for _, p := range carePages {
+		chips = append(chips, ui.NavItem{Href: casePath(id, p.path), Label: v.t(p.words), Current: p.path == here})
+	}
+	return chips
+}
+
+// writerOf names the colleague who wrote a record, or the balai that it came from.
+func (v *visit) writerOf(file care.File, balai casework.BalaiCode, by casework.UserID) string {
+	if balai != file.Here {
+		return string(balai)
+	}
+	return v.nameOf(by)
+}
+
+// filterChip leads to the first page of this list with one filter changed. An empty value clears it.
+func (v *visit) filterChip(name, value, label string) ui.NavItem {
+	query := v.r.URL.Query()
+	query.Del("dari")
+	query.Del(name)
+	if value != "" {
+		query.Set(name, value)
+	}
+	to := url.URL{Path: v.r.URL.Path, RawQuery: query.Encode()}
+	return ui.NavItem{Href: to.String(), Label: label, Current: v.query(name) == value}
 }

@@ -14,14 +14,14 @@ import (
 
 var endInputs = []careInput{
 	{name: "reason", kind: inPick, list: "reason", codes: casework.Endings},
-	{name: "outcome", kind: inPick, list: "outcome", label: "outcome.all", codes: care.Outcomes},
+	{name: "outcome", kind: inPick, list: "outcome", label: "outcome.all", codes: care.Outcomes, beside: true},
 	{name: "results", kind: inText, optional: true},
 	{name: "functioning", kind: inNumber, optional: true},
 	{name: "destination", kind: inLine},
-	{name: "with", kind: inLine, optional: true},
+	{name: "with", kind: inLine, optional: true, beside: true, unfolded: true},
 	{name: "papers", kind: inLines, optional: true},
-	{name: "after", kind: inText, optional: true},
-	{name: "noAfter", kind: inText, optional: true},
+	{name: "after", kind: inText, optional: true, unfolded: true},
+	{name: "noAfter", kind: inText, optional: true, beside: true, unfolded: true},
 	{name: "day", kind: inDay, label: "leftday", optional: true},
 }
 
@@ -146,13 +146,13 @@ func blankIfZero(n int) string {
 }
 
 var calendarInputs = []careInput{
-	{name: "holidays", kind: inText},
+	{name: "holidays", kind: inText, lines: 10},
 	{name: "deadlines.access", kind: inNumber, label: "deadline.access"},
-	{name: "deadlines.agreement", kind: inNumber, label: "deadline.agreement"},
+	{name: "deadlines.agreement", kind: inNumber, label: "deadline.agreement", beside: true},
 	{name: "deadlines.assessment", kind: inNumber, label: "deadline.assessment"},
-	{name: "deadlines.planning", kind: inNumber, label: "deadline.planning"},
+	{name: "deadlines.planning", kind: inNumber, label: "deadline.planning", beside: true},
 	{name: "deadlines.review", kind: inNumber, label: "deadline.review"},
-	{name: "deadlines.consent", kind: inNumber, label: "deadline.consent"},
+	{name: "deadlines.consent", kind: inNumber, label: "deadline.consent", beside: true},
 }
 
 // holidayLines writes the holidays, one a line: day, kind, name.

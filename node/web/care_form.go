@@ -19,6 +19,7 @@ const (
 	inText   = "text"
 	inLines  = "lines" // one entry a line
 	inDay    = "day"
+	inTime   = "time" // of the day
 	inPick   = "pick"
 	inNumber = "number"
 	inCheck  = "check"
@@ -36,8 +37,12 @@ type careInput struct {
 	label      string
 	list       string   // of a pick: the catalogue's name of the codes
 	codes      []string // of a pick
+	lines      int      // of a text; 3 if zero
 	optional   bool
 	shown      bool // in the list of records
+	names      bool // it is the title of its record in that list
+	unfolded   bool // optional, but most people need it
+	beside     bool // in one row with the field before
 }
 
 func (in careInput) word() string {
@@ -52,8 +57,13 @@ func (v *visit) inputProps(in careInput) ui.FieldProps {
 	if id := "care.h." + in.word(); words.Has(v.ctx, id) {
 		p.Hint = v.t("care.h." + in.word())
 	}
-	if in.kind == inNumber {
+	switch in.kind {
+	case inNumber:
 		p.InputMode, p.Width = "numeric", "short"
+	case inTime:
+		p.Type, p.Width = "time", "medium"
+	case inText, inLines:
+		p.Rows = cmp.Or(in.lines, 3)
 	}
 	return p
 }
@@ -225,22 +235,45 @@ func (v *visit) pairLabel(inputs []careInput, name string) string {
 	return words.Code(v.ctx, "field", name)
 }
 
-// shown are the fields that stand in the list.
-func (k careSheet) shown() (out []careInput) {
-	for _, in := range k.inputs {
-		if in.shown {
-			out = append(out, in)
+// inputRows splits the fields of a form into the rows that stand first and those that are folded.
+func inputRows(inputs []careInput) (first, folded [][]careInput) {
+	for _, in := range inputs {
+		rows := &first
+		if in.optional && !in.shown && !in.unfolded {
+			rows = &folded
+		}
+		if n := len(*rows); in.beside && n > 0 {
+			(*rows)[n-1] = append((*rows)[n-1], in)
+		} else {
+			*rows = append(*rows, []careInput{in})
 		}
 	}
-	return out
+	return first, folded
 }
 
-// columns are the names of the columns of a list.
-func (v *visit) columns(k careSheet) (out []string) {
-	for _, in := range k.shown() {
-		out = append(out, v.inputLabel(in))
+// recordLine returns the arguments of ui.Line for a record.
+func (v *visit) recordLine(k careSheet, file care.File, r careRow) (title string, line ui.LineProps) {
+	title = v.t("care." + k.name)
+	fields := flatFields(r.data)
+	var details []string
+	for _, in := range k.inputs {
+		switch text := v.cell(in, fields); {
+		case !in.shown || fields[in.name] == "" || text == "":
+		case in.names:
+			title = text
+		case in.kind == inDay:
+			line.Note = text
+		case in.optional:
+			details = append(details, v.inputLabel(in)+": "+text)
+		default:
+			details = append(details, text)
+		}
 	}
-	return append(out, v.t("care.by"))
+	line.What, line.WhenNote = strings.Join(details, " · "), v.writerOf(file, r.balai, r.by)
+	if r.balai == file.Here && file.Write == nil {
+		line.Act = ui.GoTo(casePath(file.Case.ID, k.path+"/"+string(r.id)), v.t("ui.change")).About(title + ", " + line.Note)
+	}
+	return title, line
 }
 
 // servicesUnder are the services proposed under a component.

@@ -16,19 +16,19 @@ var goalInputs = []careInput{
 	{name: "aim", kind: inText},
 	{name: "indicator", kind: inText, optional: true},
 	{name: "component", kind: inPick, list: "component", codes: care.Components},
-	{name: "activity", kind: inLine},
+	{name: "activity", kind: inLine, beside: true},
 	{name: "base", kind: inPick, list: "base", codes: care.Bases},
 	{name: "lead", kind: inUser, optional: true},
-	{name: "partner", kind: inLine, optional: true},
+	{name: "partner", kind: inLine, optional: true, beside: true},
 	{name: "from", kind: inDay},
-	{name: "until", kind: inDay},
+	{name: "until", kind: inDay, beside: true},
 	{name: "cost", kind: inNumber, optional: true},
-	{name: "funds", kind: inLine, optional: true},
+	{name: "funds", kind: inLine, optional: true, beside: true},
 }
 
 var resultInputs = []careInput{
 	{name: "outcome", kind: inPick, list: "outcome", codes: care.Outcomes},
-	{name: "result", kind: inText, optional: true},
+	{name: "result", kind: inText, optional: true, unfolded: true},
 }
 
 func (s *Site) planRoutes() {
@@ -67,7 +67,7 @@ func (v *visit) planAgain(f *ui.Form) error {
 	if r := planBase(file.Plan); r != nil && !f.Bad() {
 		ui.Fill(f, r.Data, "withPerson", "withFamily", "conference")
 	}
-	return v.show(ui.PageProps{Title: v.t("care.plan"), Form: f}, planBody(v, file, f))
+	return v.show(ui.PageProps{Title: v.t("care.plan"), Form: f, OwnHead: true}, planBody(v, file, f))
 }
 
 // conferenceOptions are the conferences a plan may rest on.
@@ -289,4 +289,27 @@ func outcomeKind(outcome string) string {
 		return ui.Wait
 	}
 	return ui.Bad
+}
+
+// goalDetails say when, by whom and at what cost a goal is worked on.
+func (v *visit) goalDetails(g care.Goal) string {
+	lead := v.t("care.lead")
+	if g.Lead != "" {
+		lead = v.nameOf(g.Lead)
+	}
+	base := words.Code(v.ctx, "care.base", g.Base)
+	return joinNonEmpty(v.span(g.From, g.Until), base, lead, g.Partner, v.money(g.Cost), g.Funds)
+}
+
+func goalPath(file care.File, g care.Goal) string {
+	return casePath(file.Case.ID, "rencana/tujuan/"+string(g.ID))
+}
+
+// goalLine offers to note a result only for the plan in force.
+func (v *visit) goalLine(file care.File, r *care.Record[care.Plan], g care.Goal) ui.LineProps {
+	line := ui.LineProps{Note: g.Problem, What: words.Code(v.ctx, "care.component", g.Component) + ": " + g.Activity}
+	if file.Write == nil && file.Plan.Current == r && r.Balai == file.Here {
+		line.Act = ui.GoTo(goalPath(file, g)+"/hasil", v.t("care.goal.result"))
+	}
+	return line
 }

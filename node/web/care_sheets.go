@@ -62,19 +62,19 @@ var sheets = []careSheet{
 	sheetOf("layanan", "services", care.PartServices, []careInput{
 		{name: "day", kind: inDay, shown: true},
 		{name: "component", kind: inPick, list: "component", codes: care.Components, shown: true},
-		{name: "activity", kind: inLine, shown: true},
-		{name: "goal", kind: inGoal, optional: true},
+		{name: "activity", kind: inLine, shown: true, names: true, beside: true},
+		{name: "goal", kind: inGoal, optional: true, unfolded: true},
 		{name: "base", kind: inPick, list: "base", codes: care.Bases, shown: true},
 		{name: "amount", kind: inNumber, optional: true},
-		{name: "unit", kind: inLine, optional: true},
-		{name: "provider", kind: inLine, optional: true, shown: true},
+		{name: "unit", kind: inLine, optional: true, beside: true},
+		{name: "provider", kind: inLine, optional: true, shown: true, beside: true},
 		{name: "partner", kind: inLine, optional: true},
 		{name: "remark", kind: inText, optional: true},
 	}, func(s care.Sheets) care.Sheet[care.Service] { return s.Services }, func(c care.Care) []care.Record[care.Service] { return c.Services }),
 
 	sheetOf("alat", "provisions", care.PartServices, []careInput{
 		{name: "kind", kind: inPick, label: "provision.kind", list: "provision", codes: care.ProvisionKinds, shown: true},
-		{name: "item", kind: inLine, shown: true},
+		{name: "item", kind: inLine, shown: true, names: true, beside: true},
 		{
 			name:  "state",
 			kind:  inPick,
@@ -92,14 +92,14 @@ var sheets = []careSheet{
 	sheetOf("konferensi", "conferences", care.PartConference, []careInput{
 		{name: "day", kind: inDay, shown: true},
 		{name: "place", kind: inLine, optional: true, shown: true},
-		{name: "topic", kind: inLine, optional: true, shown: true},
+		{name: "topic", kind: inLine, optional: true, shown: true, names: true, beside: true},
 		{name: "people", kind: inPeople},
 		{name: "decisions", kind: inText, shown: true},
 	}, func(s care.Sheets) care.Sheet[care.Conference] { return s.Conferences }, func(c care.Care) []care.Record[care.Conference] { return c.Conferences }),
 
 	sheetOf("kejadian", "incidents", care.PartWelfare, []careInput{
 		{name: "day", kind: inDay, shown: true},
-		{name: "kind", kind: inPick, label: "incident.kind", list: "incident", codes: care.IncidentKinds, shown: true},
+		{name: "kind", kind: inPick, label: "incident.kind", list: "incident", codes: care.IncidentKinds, shown: true, names: true},
 		{name: "place", kind: inLine, optional: true},
 		{name: "account", kind: inText, shown: true},
 		{name: "done", kind: inText, optional: true, shown: true},
@@ -107,15 +107,15 @@ var sheets = []careSheet{
 	}, func(s care.Sheets) care.Sheet[care.Incident] { return s.Incidents }, func(c care.Care) []care.Record[care.Incident] { return c.Incidents }),
 
 	sheetOf("adminduk", "civil", care.PartWelfare, []careInput{
-		{name: "kind", kind: inPick, label: "civil.kind", list: "civil", codes: care.CivilKinds, shown: true},
-		{name: "state", kind: inPick, label: "civil.state", list: "civil.state", codes: care.CivilStates, shown: true},
+		{name: "kind", kind: inPick, label: "civil.kind", list: "civil", codes: care.CivilKinds, shown: true, names: true},
+		{name: "state", kind: inPick, label: "civil.state", list: "civil.state", codes: care.CivilStates, shown: true, beside: true},
 		{name: "since", kind: inDay, shown: true},
 		{name: "office", kind: inLine, optional: true, shown: true},
 		{name: "remark", kind: inText, optional: true},
 	}, func(s care.Sheets) care.Sheet[care.CivilPaper] { return s.Civil }, func(c care.Care) []care.Record[care.CivilPaper] { return c.Civil }),
 
 	sheetOf("program", "programmes", care.PartWelfare, []careInput{
-		{name: "code", kind: inPick, list: "programme", codes: care.ProgrammeCodes, shown: true},
+		{name: "code", kind: inPick, list: "programme", codes: care.ProgrammeCodes, shown: true, names: true},
 		{
 			name:  "state",
 			kind:  inPick,
@@ -127,16 +127,16 @@ var sheets = []careSheet{
 		{name: "seen", kind: inDay, shown: true},
 		{name: "source", kind: inLine, optional: true, shown: true},
 		{name: "number", kind: inLine, optional: true},
-		{name: "decile", kind: inNumber, optional: true},
+		{name: "decile", kind: inNumber, optional: true, beside: true},
 	}, func(s care.Sheets) care.Sheet[care.Programme] { return s.Programmes }, func(c care.Care) []care.Record[care.Programme] { return c.Programmes }),
 
 	sheetOf("pascalayanan", "visits", care.PartEnding, []careInput{
 		{name: "day", kind: inDay, shown: true},
-		{name: "way", kind: inPick, list: "way", codes: care.VisitWays, shown: true},
+		{name: "way", kind: inPick, list: "way", codes: care.VisitWays, shown: true, names: true},
 		{name: "month", kind: inNumber, optional: true, shown: true},
 		{name: "condition", kind: inText, shown: true},
 		{name: "livesWith", kind: inLine, optional: true},
-		{name: "work", kind: inLine, optional: true},
+		{name: "work", kind: inLine, optional: true, beside: true},
 		{name: "problems", kind: inText, optional: true},
 		{name: "next", kind: inText, optional: true},
 	}, func(s care.Sheets) care.Sheet[care.Visit] { return s.Visits }, func(c care.Care) []care.Record[care.Visit] { return c.Visits }),
@@ -159,7 +159,7 @@ func (v *visit) recordsPage(k careSheet) error {
 	}
 	all := k.rows(file.Care)
 	page, next := pageAfter(all, v.query("dari"), func(r careRow) string { return string(r.id) })
-	return v.show(ui.PageProps{Title: v.t("care." + k.name)}, recordsBody(v, k, file, page, v.pageURL(next)))
+	return v.show(ui.PageProps{Title: v.t("care." + k.name), OwnHead: true}, recordsBody(v, k, file, page, v.pageURL(next)))
 }
 
 // recordPage is the form of one record, empty or as it is kept. f is what was
@@ -239,7 +239,6 @@ type careFormProps struct {
 	both      []difference // a stale edit: what differs
 	back      string       // page of the case it leads back to
 	backTo    string       // id of that page's name
-	submit    string       // id of the button; care.save if empty
 	catalogue bool         // show the services to choose from
 	bare      bool         // no case: the frame of the case is left out
 }

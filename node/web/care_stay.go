@@ -29,7 +29,7 @@ var (
 	}
 	awayInputs = []careInput{
 		{name: "kind", kind: inPick, label: "absence.kind", list: "absence", codes: care.AbsenceKinds},
-		{name: "where", kind: inLine, optional: true},
+		{name: "where", kind: inLine, optional: true, unfolded: true, beside: true},
 		{name: "from", kind: inDay, label: "sincewhen"},
 	}
 	backInputs  = []careInput{{name: "day", kind: inDay}}
@@ -196,8 +196,8 @@ func (v *visit) bedOptions() []ui.Option {
 	}
 	for _, h := range board {
 		for _, b := range h.Beds {
-			if !b.Taken && !b.Bed.Closed {
-				out = append(out, ui.Option{Value: string(b.Bed.ID), Label: bedName(h.House, b.Bed)})
+			if b.Free() {
+				out = append(out, ui.Option{Value: string(b.Bed.ID), Label: bedName(h.House, b.Bed) + " (" + v.limits(h.House) + ")"})
 			}
 		}
 	}
@@ -207,14 +207,6 @@ func (v *visit) bedOptions() []ui.Option {
 // bedName is house, room and bed.
 func bedName(h care.House, b care.Bed) string {
 	return joinNonEmpty(h.Site, h.Name, b.Room, b.Name)
-}
-
-func (v *visit) boardPage() error {
-	board, err := v.cfg.Care.Board(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("care.board"), Wide: true}, boardBody(v, board))
 }
 
 // limits say for whom a house is.
@@ -239,11 +231,11 @@ func (v *visit) limits(h care.House) string {
 
 var houseInputs = []careInput{
 	{name: "name", kind: inLine, label: "house.name"},
-	{name: "site", kind: inLine, optional: true},
-	{name: "sex", kind: inPick, label: "house.sex", list: "house.sex", codes: []string{"L", "P"}, optional: true},
-	{name: "ageMin", kind: inNumber, optional: true},
-	{name: "ageMax", kind: inNumber, optional: true},
-	{name: "beds", kind: inText},
+	{name: "site", kind: inLine, optional: true, unfolded: true, beside: true},
+	{name: "sex", kind: inPick, label: "house.sex", list: "house.sex", codes: []string{"L", "P"}, optional: true, unfolded: true},
+	{name: "ageMin", kind: inNumber, optional: true, unfolded: true},
+	{name: "ageMax", kind: inNumber, optional: true, unfolded: true, beside: true},
+	{name: "beds", kind: inText, lines: 8},
 }
 
 // closedMark stands behind a bed that is out of use.
@@ -365,19 +357,27 @@ func faultsAtField(list []casework.Fault, field string) []casework.Fault {
 	return out
 }
 
-// stayFacts say where somebody lives now.
-func (v *visit) stayFacts(s care.Stay) []ui.Fact {
-	facts := []ui.Fact{
-		{Label: v.t("care.f.place"), Value: s.Place},
-		{Label: v.t("care.f.sincewhen"), Value: v.day(s.From)},
+// stayActs are the steps from where somebody is. Giving a bed and noting a return are the usual ones.
+func (v *visit) stayActs(file care.File) (acts []ui.Act) {
+	if file.Write != nil {
+		return nil
 	}
-	if s.Companion {
-		facts = append(facts, ui.Fact{Label: v.t("care.f.companion"), Value: v.t("care.yes")})
+	for _, s := range stepsFor(file) {
+		act := ui.GoTo(casePath(file.Case.ID, "hunian/"+s.path), v.t("care.stay."+s.words))
+		if !s.living || s.away {
+			act = act.Filled()
+		}
+		acts = append(acts, act)
 	}
-	if a := s.NowAway(); a != nil {
-		facts = append(facts, ui.Fact{Label: v.t("care.f.away"), Value: v.absence(*a)})
+	return acts
+}
+
+// stayPeriod says from when until when a stay lasted, and why it ended.
+func (v *visit) stayPeriod(s care.Stay) string {
+	if s.Until == "" {
+		return v.t("care.f.since") + " " + v.day(s.From)
 	}
-	return facts
+	return joinNonEmpty(v.span(s.From, s.Until), words.Code(v.ctx, "care.left", s.Left))
 }
 
 // absence says where somebody was, and when.
@@ -390,19 +390,6 @@ func (v *visit) absence(a care.Absence) string {
 		return v.t("care.absence.since", "what", said, "from", v.day(a.From))
 	}
 	return v.t("care.absence.was", "what", said, "from", v.day(a.From), "until", v.day(a.Until))
-}
-
-// bedState says whether a bed is free.
-func (v *visit) bedState(b care.BedView) (kind, said string) {
-	switch {
-	case b.Away != "":
-		return ui.Wait, words.Code(v.ctx, "care.absence", b.Away)
-	case b.Taken:
-		return ui.Plain, v.t("care.bed.taken")
-	case b.Bed.Closed:
-		return ui.Bad, v.t("care.bed.closed")
-	}
-	return ui.Good, v.t("care.bed.free")
 }
 
 func houseName(h care.House) string {

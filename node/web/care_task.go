@@ -1,7 +1,9 @@
 package web
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -10,7 +12,11 @@ import (
 )
 
 var taskInputs = []careInput{
-	{name: "what", kind: inLine}, {name: "due", kind: inDay}, {name: "for", kind: inUser, optional: true},
+	{name: "what", kind: inLine},
+	{name: "due", kind: inDay},
+	{name: "at", kind: inTime, optional: true, unfolded: true},
+	{name: "place", kind: inLine, optional: true},
+	{name: "for", kind: inUser, optional: true},
 }
 
 func (s *Site) taskRoutes() {
@@ -35,34 +41,83 @@ func (v *visit) tasksPage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("care.tasks")}, tasksBody(v, f, q, page))
+	return v.show(ui.PageProps{Title: v.t("care.tasks")}, tasksBody(v, q, page))
 }
 
-func (v *visit) whoseOptions() []ui.Option {
-	return []ui.Option{
-		{Label: v.t("care.tasks.mine")},
-		{Value: care.TasksUnit, Label: v.t("care.tasks.unit")},
-		{Value: care.TasksAll, Label: v.t("care.tasks.balai")},
-	}
-}
-
-func (v *visit) dueOptions() []ui.Option {
-	return withBlank(v.t("care.tasks.all"), v.options("care.due", care.DueKinds...))
-}
-
-func (v *visit) taskChips(q care.TaskQuery) (chips []ui.Chip) {
-	for _, o := range v.whoseOptions() {
-		if q.Whose != "" && o.Value == q.Whose {
-			chips = append(chips, ui.Chip{Label: o.Label, Without: v.urlWithout("milik")})
-		}
-	}
+// taskChips choose whose tasks are listed. The last one switches "only late" on and off.
+func (v *visit) taskChips(q care.TaskQuery) []ui.NavItem {
+	late := v.filterChip("terlambat", "1", v.t("care.tasks.late"))
 	if q.Late {
-		chips = append(chips, ui.Chip{Label: v.t("care.tasks.late"), Without: v.urlWithout("terlambat")})
+		late.Href, late.Current = v.urlWithout("terlambat"), true
 	}
-	if q.Kind != "" {
-		chips = append(chips, ui.Chip{Label: words.Code(v.ctx, "care.due", q.Kind), Without: v.urlWithout("jenis")})
+	return []ui.NavItem{
+		v.filterChip("milik", "", v.t("care.tasks.mine")),
+		v.filterChip("milik", care.TasksUnit, v.t("care.tasks.unit")),
+		v.filterChip("milik", care.TasksAll, v.t("care.tasks.balai")),
+		late,
+	}
+}
+
+func (v *visit) taskKindChips() []ui.NavItem {
+	chips := []ui.NavItem{v.filterChip("jenis", "", v.t("care.tasks.all"))}
+	for _, kind := range care.DueKinds {
+		chips = append(chips, v.filterChip("jenis", kind, words.Code(v.ctx, "care.due", kind)))
 	}
 	return chips
+}
+
+// A taskGroup is the tasks that are late, due today, or due later.
+type taskGroup struct {
+	title, kind string
+	dues        []care.Due
+}
+
+func (v *visit) taskGroups(dues []care.Due) []taskGroup {
+	groups := []taskGroup{
+		{title: v.t("care.tasks.late"), kind: ui.Bad},
+		{title: v.t("care.due.today"), kind: ui.Wait},
+		{title: v.t("care.tasks.later")},
+	}
+	for _, d := range dues {
+		g := &groups[1+cmp.Compare(d.Due, v.thisDay())]
+		g.dues = append(g.dues, d)
+	}
+	return slices.DeleteFunc(groups, func(g taskGroup) bool { return len(g.dues) == 0 })
+}
+
+// taskDetails are time and place of a task, and who does it if that is not the reader.
+func (v *visit) taskDetails(d care.Due) string {
+	var clock, who string
+	if at, err := time.ParseInLocation("2006-01-02 15:04", string(d.Due)+" "+d.At, v.cfg.Zone); err == nil {
+		clock = words.Of(v.ctx).Clock(at)
+	}
+	if d.For != "" && d.For != v.by.User {
+		who = v.nameOf(d.For)
+	}
+	return joinNonEmpty(clock, d.Place, who)
+}
+
+// taskLine is a task among those of many cases: who, what and when, in three lines on a telephone.
+func (v *visit) taskLine(d care.Due) ui.LineProps {
+	_, when := v.lateness(d)
+	line := ui.LineProps{Href: duePage(d), What: v.dueWords(d), When: when, WhenNote: v.taskDetails(d), Late: d.Late > 0}
+	if line.Note = d.Number; d.Urgency != casework.NotUrgent && d.Urgency != "" {
+		line.Note = words.Code(v.ctx, "urgency", string(d.Urgency))
+	}
+	return line
+}
+
+// caseTaskLine is a task on the page of its case, where it can be marked as done.
+func (v *visit) caseTaskLine(file care.File, d care.Due) ui.LineProps {
+	_, when := v.lateness(d)
+	line := ui.LineProps{What: joinNonEmpty(v.day(d.Due), v.taskDetails(d)), When: when, Late: d.Late > 0}
+	if d.Kind != care.DueTask && d.Kind != care.DueFeedback {
+		line.Href = duePage(d)
+	}
+	if file.Write == nil {
+		line.Act = ui.PostTo(casePath(file.Case.ID, "tugas/"+string(d.ID)+"/selesai"), v.t("care.task.finish"))
+	}
+	return line
 }
 
 // dueWords say what is due.

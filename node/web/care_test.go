@@ -79,8 +79,8 @@ func TestAPlanOnPages(t *testing.T) {
 	if !a.has("Asesmen dulu") || !a.has(w.at+"/asesmen") {
 		t.Error("without a plan the page does not lead to the assessment")
 	}
-	if !a.has("Siti &lt;b&gt;Contoh&lt;/b&gt;") {
-		t.Error("a name is not shown as it was written")
+	if strings.Count(a.body, "Siti &lt;b&gt;Contoh&lt;/b&gt;") != 1 {
+		t.Error("a name is not shown once, as it was written")
 	}
 	form := w.ask(w.at + "/rencana/tujuan")
 	bad := w.post(w.at+"/rencana/tujuan", "_versi", form.seen(), "aim", "berjalan 10 meter", "from.d", "31", "from.m", "2", "from.y", "2026")
@@ -212,8 +212,9 @@ func TestTasksOnPages(t *testing.T) {
 	if a := w.post(w.at+"/tugas", "what", "", "due.d", "1"); a.StatusCode != http.StatusUnprocessableEntity || !a.has(`href="#f-what"`) {
 		t.Fatalf("an empty task: %d", a.StatusCode)
 	}
-	a := w.send(w.at+"/tugas", w.at+"/tugas", "what", "telepon dinsos", "due.d", "20", "due.m", "11", "due.y", "2026")
-	if !a.has("telepon dinsos") || !a.has("terlambat 2 hari") {
+	a := w.send(w.at+"/tugas", w.at+"/tugas", "what", "telepon dinsos", "due.d", "20", "due.m", "11", "due.y", "2026",
+		"at", "09:30", "place", "Kantor")
+	if !a.has("telepon dinsos") || !a.has("Lewat 2 hari") || !a.has("09.30 WIB, Kantor") {
 		t.Fatalf("a late task: %s", a.body)
 	}
 	for query, want := range map[string]bool{"": true, "?terlambat=1": true, "?jenis=task": true, "?jenis=consent": false, "?milik=balai": true, "?milik=unit": false} {
@@ -229,7 +230,7 @@ func TestTasksOnPages(t *testing.T) {
 		t.Fatalf("%d tasks can be finished, want the task and the stage", len(finish))
 	}
 	a = w.send(finish[0][1], w.at+"/tugas")
-	if a.has(">telepon dinsos</th>") || !a.has("Sudah selesai") {
+	if a.has(finish[0][1]) || !a.has("Sudah selesai") {
 		t.Error("what is done is not where it belongs")
 	}
 }
@@ -265,7 +266,7 @@ func TestPlacesOnPages(t *testing.T) {
 	if !a.has("Rumah sakit (RSUD)") || !a.has("/hunian/kembali") {
 		t.Errorf("in hospital: %s", a.body)
 	}
-	if a := w.ask("/hunian"); !a.has("1 terisi, 1 kosong") || !a.has(w.c.Number) || !a.has("Rumah sakit") || a.has("Siti") {
+	if a := w.ask("/hunian"); !a.has("1 terisi, 1 kosong") || !a.has("Rumah sakit") || !a.has("Siti &lt;b&gt;") {
 		t.Errorf("the board shows more or less than it should: %s", a.body)
 	}
 	back := w.ask(w.at + "/hunian/kembali")

@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // partField names the text of a part, and rowField the value of a row, as the
@@ -145,4 +146,9 @@ func (v *visit) natureOptions() (out []ui.Option) {
 // partLabel names the text of a part: by its title, or as a paragraph.
 func partLabel(p letter.Part, paragraph string) string {
 	return cmp.Or(p.Title, paragraph)
+}
+
+// partTitle names a part in the form; the first and the last sentence have no title on the paper.
+func (v *visit) partTitle(p letter.Part) string {
+	return cmp.Or(p.Title, words.Code(v.ctx, "letter.part", p.Key))
 }

@@ -74,33 +74,37 @@ func (v *visit) lettersPage() error {
 	if q.Case != "" {
 		v.aboutCase(q.Case)
 	}
-	return v.show(ui.PageProps{Title: v.t("letter.title"), Form: f}, lettersBody(v, f, q, page))
+	return v.show(ui.PageProps{Title: v.t("letter.title"), Form: f, OwnHead: true}, lettersBody(v, f, q, page))
 }
 
 // caseLettersPage leads from a case to its letters.
 func (v *visit) caseLettersPage() error { return v.to("/surat?kasus=" + string(v.caseID())) }
 
-func (v *visit) letterChips(q letter.Query) (chips []ui.Chip) {
-	add := func(set bool, label, name string) {
-		if set {
-			chips = append(chips, ui.Chip{Label: label, Without: v.urlWithout(name)})
+// letterChips narrow the list to the letters that still wait for somebody.
+func (v *visit) letterChips(q letter.Query) []ui.NavItem {
+	chips := []ui.NavItem{v.filterChip("keadaan", "", v.t("letter.all"))}
+	for _, state := range letter.States() {
+		if state == q.State || state == letter.Draft || letterTag(state) == ui.Wait {
+			chips = append(chips, v.filterChip("keadaan", string(state), v.t("letter.state."+string(state))))
 		}
 	}
-	add(q.Kind != "", v.t("letter.kind."+string(q.Kind)), "jenis")
-	add(q.State != "", v.t("letter.state."+string(q.State)), "keadaan")
-	add(q.Year != "", q.Year, "tahun")
-	add(q.Number != "", q.Number, "nomor")
-	add(q.Case != "", v.t("letter.chip.case"), "kasus")
-	add(q.Handoff != "", v.t("letter.chip.handoff"), "rujukan")
 	return chips
-}
-
-func (v *visit) letterKinds(kinds ...letter.Kind) []ui.Option {
-	return v.options("letter.kind", stringsIn(kinds)...)
 }
 
 func (v *visit) letterStates() []ui.Option {
 	return withBlank(v.t("letter.all"), v.options("letter.state", stringsIn(letter.States())...))
+}
+
+// letterAddressee is whom a list may name as the addressee.
+func (v *visit) letterAddressee(to string) string {
+	if to == letter.NotTold {
+		return v.t("letter.to.nottold")
+	}
+	return to
+}
+
+func (v *visit) letterKinds(kinds ...letter.Kind) []ui.Option {
+	return v.options("letter.kind", stringsIn(kinds)...)
 }
 
 // letterTag is how the state of a letter is shown.
@@ -148,11 +152,6 @@ func (v *visit) letterPage() error {
 		return err
 	}
 	return v.showLetter(v.plain(), got)
-}
-
-func (v *visit) showLetter(f *ui.Form, got letter.View) error {
-	f.Action = letterPath(got.Letter.ID)
-	return v.show(ui.PageProps{Title: v.letterName(got.Letter), Form: f, Print: true}, letterBody(v, f, got, got.QR))
 }
 
 // letterName is what a letter is called: its kind, and its number if it has one.
@@ -314,27 +313,4 @@ func (v *visit) letterDay(day string) string {
 		return day
 	}
 	return words.Date(v.ctx, t)
-}
-
-// The words of the paper itself. A letter is in Indonesian, whatever language
-// its reader has chosen for the pages.
-const (
-	paperTo      = "Yth. "
-	paperAt      = "di "
-	paperCopies  = "Tembusan"
-	paperAnnex   = "Lampiran tertutup"
-	paperAnnexOf = "Lampiran surat nomor"
-	paperNIP     = "NIP "
-	paperCode    = "Kode verifikasi: "
-	paperRevoked = "DICABUT"
-	paperDots    = "........................"
-)
-
-// letterHandoff is the page of the handoff, or of the referral to a partner, that a letter
-// goes with.
-func letterHandoff(l letter.Letter) string {
-	if l.Kind == letter.ReferralLetter && l.To.Balai == "" {
-		return "/rujukan/luar/" + string(l.Handoff)
-	}
-	return "/rujukan/" + string(l.Handoff)
 }

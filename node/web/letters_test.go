@@ -165,7 +165,7 @@ func TestALetterOnPaper(t *testing.T) {
 	paper, version := pageOf(v), fmt.Sprint(v.Letter.Version)
 	a := w.get(paper)
 	for _, want := range []string{
-		`<article class="sheet" lang="id"`, "SENTRA UJI", `<th scope="row">Nomor</th>`, "1/SRK/2026", "Surakarta, 22 November 2026", "Plt. Kepala Sentra Uji",
+		`<article class="letter" lang="id"`, "SENTRA UJI", `<th scope="row">Nomor</th>`, "1/SRK/2026", "Surakarta, 22 November 2026", "Plt. Kepala Sentra Uji",
 		"Budi Contoh", "<svg", `role="img"`, v.Letter.Code, "Tembusan", "Arsipkan", "Cabut surat", "&lt;script&gt;x",
 	} {
 		if !a.has(want) {
@@ -193,7 +193,7 @@ func TestALetterOnPaper(t *testing.T) {
 		t.Errorf("no scan: %d", a.StatusCode)
 	}
 	a = w.post(paper, "act", "revoke", "_versi", version)
-	if a.StatusCode != http.StatusUnprocessableEntity || !a.has("<details open") || !a.has("belum diisi") {
+	if a.StatusCode != http.StatusUnprocessableEntity || !a.has(`class="fold" open`) || !a.has("belum diisi") {
 		t.Errorf("revoked without words: %d", a.StatusCode)
 	}
 	a = w.post(paper, "act", "revoke", "_versi", version, "words-revoke", "keliru")
@@ -278,5 +278,23 @@ func TestSettingsOfLetters(t *testing.T) {
 	}
 	if a := w.post(at, "bagian", "alamat", "_versi", "1", "site", "https://x.example"); a.StatusCode != http.StatusConflict {
 		t.Errorf("stale: %d", a.StatusCode)
+	}
+}
+
+func TestALetterSaysWhereItIs(t *testing.T) {
+	w := newOffice(t, ani)
+	v := w.act(ani, w.draft(), letter.Submit)
+	w.see(w.get(pageOf(v)), "Laporan sosial: menunggu diperiksa", "Diajukan", "Paraf koordinator", "data-print")
+}
+
+func TestTheReplyPageOfALetterIsAQRCode(t *testing.T) {
+	w := newOffice(t, ani)
+	l := w.draft().Letter
+	for page, want := range map[string]bool{"https://balai.example/balas": true, "": false} {
+		l.Parts = []letter.Part{{Key: "answer", Rows: []letter.Row{{Name: "Halaman balasan", Value: page}}}}
+		w.put(table.Letters, string(w.c.ID), string(l.ID), l)
+		if w.get("/surat/"+string(l.ID)).has("Pindai untuk menjawab") != want {
+			t.Errorf("the reply page %q has a QR code: %t", page, !want)
+		}
 	}
 }

@@ -37,7 +37,7 @@ func (v *visit) staffPage() error {
 		return err
 	}
 	page, next := pageAt(all, v.query("dari"))
-	return v.show(ui.PageProps{Title: v.t("staff.title")}, staffBody(v, page, gone, next))
+	return v.show(ui.PageProps{Title: v.t("staff.title"), OwnHead: true}, staffBody(v, page, next))
 }
 
 func staffOf(f *ui.Form) report.NewStaff {
@@ -94,7 +94,20 @@ func (v *visit) complaintsPage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("complaint.title")}, complaintsBody(v, page, open))
+	return v.show(ui.PageProps{Title: v.t("complaint.title"), OwnHead: true}, complaintsBody(v, page))
+}
+
+func (v *visit) complaintLine(c report.Complaint) ui.LineProps {
+	line := ui.LineProps{
+		Href: "/pengaduan/" + c.ID,
+		Note: c.ID,
+		What: joinNonEmpty(words.Date(v.ctx, c.At), words.Code(v.ctx, "complaint.way", c.Way)),
+		When: v.t("complaint.waits"),
+	}
+	if !c.Answered.IsZero() {
+		line.When, line.WhenNote = v.t("complaint.answered.at"), words.Date(v.ctx, c.Answered)
+	}
+	return line
 }
 
 func (v *visit) newComplaintPage() error {

@@ -49,7 +49,7 @@ func (v *visit) reportsPage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("report.title")}, reportsBody(v, months))
+	return v.show(ui.PageProps{Title: v.t("report.title"), OwnHead: true}, reportsBody(v, months))
 }
 
 // olderMonthsURL is the address of the months before those of a page, if there are any.
@@ -58,14 +58,6 @@ func olderMonthsURL(months []report.MonthLine) string {
 		return ""
 	}
 	return "/laporan?sampai=" + string(months[len(months)-1].Month.Add(-1))
-}
-
-func (v *visit) reportPage() error {
-	r, err := v.cfg.Reports.Get(v.ctx, v.by, v.month(), v.query("untuk") == "luar")
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("report.of", "month", monthName(v.ctx, r.Month))}, reportBody(v, r))
 }
 
 // reportState is how far the report of a month is, and how it is shown.
@@ -190,13 +182,8 @@ func (v *visit) send(f report.File) error {
 }
 
 // byHand are the figures that people enter.
-func byHand(r report.Report) (out []report.Indicator) {
-	for _, f := range r.Figures {
-		if i, ok := report.IndicatorOf(f.Code); ok && f.ByHand {
-			out = append(out, i)
-		}
-	}
-	return out
+func byHand(r report.Report) []report.Figure {
+	return slices.DeleteFunc(slices.Clone(r.Figures), func(f report.Figure) bool { return !f.ByHand })
 }
 
 func (v *visit) entriesPage() error {

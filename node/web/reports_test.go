@@ -49,8 +49,8 @@ func TestReportPages(t *testing.T) {
 	const at = "/laporan/2026-10"
 	w.see(w.get(at), "belum diisi", "83,5 %", "&lt;script&gt;", at+"/daftar?angka=open", "tidak ada", "Belum ditandatangani")
 	a := w.get(at + "?untuk=luar")
-	if w.see(a, "Untuk pihak luar", "kurang dari 5", "untuk=luar"); a.has("PM awal bulan +") {
-		t.Error("outsiders read a sum of figures that are hidden")
+	if w.see(a, "Untuk pihak luar", "kurang dari 5", "untuk=luar"); a.has(`class="sum"`) || a.has(">Sep<") {
+		t.Error("outsiders read a sum of figures that are hidden, or the month before")
 	}
 	w.see(w.get(at+"/rincian"), "perempuan", "sex%2FP%2Fopening")
 	w.see(w.get(at+"/rincian?menurut=age"), "pindah kelompok: masuk 1")
@@ -110,5 +110,23 @@ func TestReportForms(t *testing.T) {
 	w.see(w.get("/laporan/saya?bulan=2026-10"), "Kunjungan", "Hujan &lt;b&gt;")
 	if a = w.get(at); a.StatusCode != http.StatusForbidden {
 		t.Errorf("forbidden: %d", a.StatusCode)
+	}
+}
+
+func TestAMonthStandsBesideTheMonthsBefore(t *testing.T) {
+	w := reportWorld(t)
+	w.serve("Tini", "1970")
+	a := w.get("/laporan/2026-11")
+	w.see(a, "+ 1", "= 4", "September 3, Oktober 3, November 4", "Belum lengkap", "/isian?bab=balai")
+	if n := strings.Count(a.body, `role="rowheader"`); n != len(report.Indicators()) {
+		t.Errorf("the chapters hold %d figures", n)
+	}
+	if n := strings.Count(w.get("/laporan/2026-11?semua=1").body, `class="fold" open`); n != 7 {
+		t.Errorf("%d chapters are open for printing", n)
+	}
+	c, err := w.reports.Compare(t.Context(), head, "2026-11")
+	w.ok(err)
+	if c.Before.Hash != w.october().Hash {
+		t.Error("October has other figures beside November than alone")
 	}
 }
