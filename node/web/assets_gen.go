@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.9ed4adb9fe26.css"
+	styleFile  = "/aset/app.b568190d654e.css"
 	scriptFile = "/aset/app.8a56de21e62b.js"
 )

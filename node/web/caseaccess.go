@@ -313,3 +313,29 @@ func (v *visit) glassPath(kind casework.Kind) string {
 func (v *visit) partOptions() []ui.Option {
 	return withBlank(v.t("team.choose"), v.options("teampart", access.TeamParts...))
 }
+
+func (v *visit) teamLine(m access.TeamMember) ui.LineProps {
+	line := ui.LineProps{What: v.code("teampart", m.As), WhenNote: v.t("team.open")}
+	if !m.Until.IsZero() {
+		line.WhenNote = v.t("front.until", "day", words.Date(v.ctx, m.Until))
+	}
+	if v.may(casework.Assign) {
+		line.Act = ui.PostTo(v.casePath("tim", "keluar"), v.t("team.drop.do"), "user", string(m.User))
+	}
+	return line
+}
+
+func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {
+	line := ui.LineProps{
+		Note:     v.code("secrecy", string(g.Group)),
+		What:     words.Dotted(g.Why, v.t("grant.by")+" "+grantor),
+		When:     v.t("grant.holds"),
+		WhenNote: v.t("front.until", "day", words.Date(v.ctx, g.Until)),
+	}
+	if !g.Holds(v.now()) {
+		line.When = v.t("grant.over")
+	} else if v.may(casework.GrantSecrecy) {
+		line.Act = ui.PostTo("/izin/cabut", v.t("grant.end"), "izin", g.ID)
+	}
+	return line
+}

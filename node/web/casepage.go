@@ -42,6 +42,8 @@ func (v *visit) casePath(parts ...string) string {
 // caseFile is a case as its pages show it, with the names of its authors.
 type caseFile struct {
 	caseload.Overview
+	caseload.Situation // only on pages that read it
+
 	who map[casework.UserID]string
 	all []casework.Colleague
 
@@ -67,7 +69,7 @@ func (v *visit) nameCase(c casework.Case, p casework.Person, initials string) {
 	if b, known := p.Born(); known && initials == "" {
 		parts = append(parts, v.ageWords(b))
 	}
-	v.whose = strings.Join(parts, " · ")
+	v.whose, v.alert = strings.Join(parts, " · "), c.Alert
 }
 
 // nameCaseOfPage has a page under a case say whose it is, if its handler did not have to
@@ -94,7 +96,7 @@ func (v *visit) aboutCase(id casework.CaseID) {
 // author names who wrote something: somebody here, or the balai it came from.
 func (v *visit) author(f caseFile, by casework.UserID, balai casework.BalaiCode) string {
 	if balai != "" && balai != v.cfg.Balai {
-		return v.t("casefile.balai", "balai", string(balai))
+		return v.balaiInFull(balai)
 	}
 	return f.who[by]
 }
@@ -104,8 +106,8 @@ var caseParts = []struct {
 	words string // "casefile.parts." and this
 	paths []string
 }{
-	{"work", []string{"catatan", "asesmen", "rencana", "layanan", "konferensi", "tugas", "rujuk", "terminasi", "pascalayanan"}},
-	{"life", []string{"hunian", "kejadian", "alat", "adminduk", "program"}},
+	{"work", []string{"asesmen", "rencana", "layanan", "konferensi", "terminasi", "pascalayanan"}},
+	{"life", []string{"tugas", "hunian", "kejadian", "alat", "adminduk", "program"}},
 	{"papers", []string{"formulir", "surat", "dokumen", "persetujuan", "klaim", "ganda"}},
 	{"who", []string{"tim", "akses", "privasi", "arsip"}},
 }
@@ -123,101 +125,39 @@ func (v *visit) partLinks(f caseFile, paths []string) (out []ui.NavItem) {
 	return out
 }
 
-func (v *visit) casePage() error {
-	f, err := v.file()
-	if err != nil {
-		return err
-	}
-	if f.Initials != "" {
-		late, err := v.cfg.Cases.Notes(v.ctx, v.by, v.caseID(), "", perPage)
-		if err != nil {
-			return err
-		}
-		return v.show(ui.PageProps{Title: v.t("casefile.title"), Head: f.Initials}, goneBody(v, f, late.Items))
-	}
-	ready, err := v.cfg.Forms.Readiness(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return err
-	}
-	kind := v.query("jenis")
-	page, err := v.cfg.Cases.History(v.ctx, v.by, v.caseID(), kind, v.query("dari"), perPage)
-	for err == nil && page.Next != "" && v.query("semua") != "" {
-		var more casework.Page[caseload.Moment]
-		more, err = v.cfg.Cases.History(v.ctx, v.by, v.caseID(), kind, page.Next, 100)
-		page.Items, page.Next = append(page.Items, more.Items...), more.Next
-	}
-	if err != nil {
-		return err
-	}
-	if f.waits, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Case: v.caseID(), Limit: mostErrands}); err != nil {
-		return err
-	}
-	filter := v.filterForm("jenis")
-	return v.show(ui.PageProps{Title: v.t("casefile.title"), Head: f.Person.Name()}, caseBody(v, f, ready, filter, page))
-}
-
-// kindOptions are what the timeline may be narrowed to.
-func (v *visit) kindOptions() []ui.Option {
-	return withBlank(v.t("find.all"), v.options("casefile.kind", caseload.MomentKinds...))
-}
-
-func (v *visit) kindChips() []ui.Chip {
-	if k := v.query("jenis"); k != "" {
-		return []ui.Chip{{Label: v.t("casefile.kind." + k), Without: v.urlWithout("jenis")}}
-	}
-	return nil
-}
-
 // facts are what the case says of itself.
 func (v *visit) facts(f caseFile) []ui.Fact {
-	c, change := f.Case, ""
-	if f.Can(casework.WriteCase) && f.Editable() {
-		change = v.casePath("ubah")
-	}
-	status := v.t("casefile.prospective")
-	if f.Beneficiary {
-		status = v.t("casefile.beneficiary")
-	}
+	c := f.Case
 	facts := []ui.Fact{
 		{Label: v.t("casefile.number"), Value: c.Number},
 		{Label: v.t("casefile.register"), Value: c.Register},
-		{Label: v.t("casefile.status"), Value: status},
+		{Label: v.t("casefile.status"), Value: v.beneficiaryStatus(f)},
 		{Label: v.t("dates.came"), Body: dayOfLife(v, c.Opened, c.Clock), Change: v.datePath(f, "")},
-		{Label: v.t("field.urgency"), Value: v.code("urgency", string(c.Urgency)), Change: change},
-		{Label: v.t("field.need"), Value: c.Need, Change: change},
-		{Label: v.t("field.cluster"), Value: v.groups(report.ByCluster, c.Cluster), Change: change},
-		{Label: v.t("field.ppks"), Value: v.groups(report.ByPPKS, c.PPKS...), Change: change},
-		{Label: v.t("field.ragam"), Value: strings.Join(v.codes("ragam", c.Ragam), ", "), Change: change},
-		{Label: v.t("field.source"), Value: words.Code(v.ctx, "source", c.Source), Change: change},
-		{Label: v.t("field.basis"), Value: v.code("basis", string(c.Basis)), Change: change},
-		{Label: v.t("field.mode"), Value: string(c.Mode), Change: change},
+		{Label: v.t("field.urgency"), Value: v.code("urgency", string(c.Urgency))},
+		{Label: v.t("field.need"), Value: c.Need},
+		{Label: v.t("field.cluster"), Value: v.groups(report.ByCluster, c.Cluster)},
+		{Label: v.t("field.ppks"), Value: v.groups(report.ByPPKS, c.PPKS...)},
+		{Label: v.t("field.ragam"), Value: strings.Join(v.codes("ragam", c.Ragam), ", ")},
+		{Label: v.t("field.source"), Value: words.Code(v.ctx, "source", c.Source)},
+		{Label: v.t("field.basis"), Value: v.code("basis", string(c.Basis))},
+		{Label: v.t("field.mode"), Value: string(c.Mode)},
+		{Label: v.t("field.lead"), Value: f.who[c.Lead]},
+		{Label: v.t("field.unit"), Value: c.Unit},
+		{Label: v.t("casefile.there", "balai", string(c.From)), Value: c.NumberThere},
 	}
-	lead := ui.Fact{Label: v.t("field.lead"), Value: f.who[c.Lead]}
-	if f.Can(casework.Assign) && (c.Editable() == nil || c.State == casework.OnOffer || c.State == casework.Arriving) {
-		lead.Change = v.casePath("tugaskan")
-	}
-	facts = append(facts, lead, ui.Fact{Label: v.t("field.unit"), Value: c.Unit})
-	if c.NumberThere != "" {
-		facts = append(facts, ui.Fact{Label: v.t("casefile.there", "balai", string(c.From)), Value: c.NumberThere})
-	}
-	return facts
+	return slices.DeleteFunc(facts, func(x ui.Fact) bool { return x.Value == "" && x.Body == nil })
 }
 
 // identity is what is known of the person, and how sure it is.
 func (v *visit) identity(f caseFile) (facts []ui.Fact) {
-	change := ""
-	if f.Can(casework.WriteCase) && f.Editable() {
-		change = v.casePath("klaim")
-	}
 	for _, kind := range claimKinds {
 		c, ok := f.Person.Current(kind)
 		if !ok {
 			continue
 		}
 		facts = append(facts, ui.Fact{
-			Label:  v.t("claim." + string(kind)),
-			Value:  v.claimValue(c) + " (" + v.t("standing."+string(c.Standing)) + ")",
-			Change: change,
+			Label: v.t("claim." + string(kind)),
+			Value: v.claimValue(c) + " (" + v.t("standing."+string(c.Standing)) + ")",
 		})
 	}
 	return facts
@@ -264,7 +204,7 @@ func (v *visit) editCasePage() error {
 	c := f.Case
 	form := v.form("kasus", c.ID)
 	form.SetVersion(c.Version)
-	ui.Fill(form, c, "mode", "cluster", "urgency", "basis", "source", "need")
+	ui.Fill(form, c, "mode", "cluster", "urgency", "basis", "source", "need", "alert")
 	if !form.Found { // a draft may have unticked everything
 		ui.Fill(form, c, "ppks", "ragam", "secrecy")
 	}
@@ -278,7 +218,12 @@ func (v *visit) showEdit(form *ui.Form, pairs []difference) error {
 func (v *visit) editCase() error {
 	form := v.form("kasus", v.caseID())
 	in := caseFieldsOf(form)
+	var alert *string // a form without the field deletes nothing
+	if text := form.Trim("alert"); form.Values.Has("alert") {
+		alert = &text
+	}
 	c, err := v.cfg.Cases.Edit(v.ctx, v.by, v.caseID(), v.version(), casework.Patch{
+		Alert:   alert,
 		Mode:    &in.Mode,
 		Cluster: &in.Cluster,
 		PPKS:    &in.PPKS,

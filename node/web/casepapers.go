@@ -19,6 +19,9 @@ func (s *Site) paperRoutes() {
 	s.upload("GET /kasus/{id}/dokumen/{doc}", (*visit).openDocument)
 }
 
+// documentsPerPage is small, because the node decodes a picture for each thumbnail.
+const documentsPerPage = 12
+
 func (v *visit) documentsPage() error { return v.showDocuments(v.plain()) }
 
 func (v *visit) showDocuments(form *ui.Form) error {
@@ -26,10 +29,11 @@ func (v *visit) showDocuments(form *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	page, err := v.cfg.Cases.Documents(v.ctx, v.by, v.caseID(), v.query("dari"), perPage)
+	page, err := v.cfg.Cases.Documents(v.ctx, v.by, v.caseID(), v.query("dari"), documentsPerPage)
 	if err != nil {
 		return err
 	}
+	form.Action = v.r.URL.RequestURI()
 	return v.show(ui.PageProps{Title: v.t("casefile.part.dokumen"), Form: form}, documentsBody(v, form, f, page))
 }
 
@@ -66,6 +70,9 @@ const (
 // openDocument sends a document to be shown or kept, as its kind allows. Parts of it
 // may be asked for: without that some players play nothing.
 func (v *visit) openDocument() error {
+	if v.query("kecil") != "" {
+		return v.sendThumbnail()
+	}
 	d, content, err := v.cfg.Cases.OpenDocument(v.ctx, v.by, v.caseID(), casework.DocumentID(v.part("doc")))
 	if err != nil {
 		return err
@@ -92,6 +99,50 @@ func (v *visit) openDocument() error {
 		v.cfg.Log.Warn("a document was not sent whole", "request", v.id, "err", part.err)
 	}
 	return nil
+}
+
+func (v *visit) sendThumbnail() error {
+	picture, err := v.cfg.Cases.Thumbnail(v.ctx, v.by, v.caseID(), casework.DocumentID(v.part("doc")))
+	if err != nil {
+		return err
+	}
+	media := "image/jpeg"
+	if picture == nil { // a clear picture lets the name of the format show through
+		media, picture = "image/svg+xml", []byte(`<svg xmlns="http://www.w3.org/2000/svg"/>`)
+	}
+	v.w.Header().Set("Content-Type", media)
+	_, _ = v.w.Write(picture) // fails only if the reader has gone
+	return nil
+}
+
+// thumbnailPath is "" for what has no thumbnail. Medical and police pictures may show injuries,
+// so they appear only when somebody opens them.
+func (v *visit) thumbnailPath(d casework.Document) string {
+	if !caseload.HasThumbnail(d) || d.Kind == "medical" || d.Kind == "police" {
+		return ""
+	}
+	return v.casePath("dokumen", string(d.ID)) + "?kecil=1"
+}
+
+func documentFormat(d casework.Document) string {
+	m, _ := casework.MediumOf(d.Media)
+	return strings.ToUpper(strings.TrimPrefix(m.End, "."))
+}
+
+func documentDigests(list []casework.Document) (facts []ui.Fact) {
+	for _, d := range list {
+		facts = append(facts, ui.Fact{Label: d.Title, Value: d.Digest[:min(len(d.Digest), 16)]})
+	}
+	return facts
+}
+
+// documentSources switch the one file field between stored files and the camera.
+func (v *visit) documentSources() []ui.NavItem {
+	camera := v.query("kamera") != ""
+	return []ui.NavItem{
+		{Href: v.casePath("dokumen") + "#tambah", Label: v.t("doc.choose"), Current: !camera},
+		{Href: v.casePath("dokumen") + "?kamera=1#tambah", Label: v.t("doc.camera"), Current: camera},
+	}
 }
 
 // forwardSeeker lets http.ServeContent seek in a stream of known size, but only forwards.

@@ -35,7 +35,7 @@ func newCaseWorld(t *testing.T, claims ...casework.Claim) *careWorld {
 func TestACaseOnItsPage(t *testing.T) {
 	w := newCaseWorld(t)
 	a := w.ask(w.at)
-	for _, s := range []string{"Siti &lt;b&gt;Contoh&lt;/b&gt;", "SRK-2026-00001", "Darurat: 24 jam", "asesmen cepat belum ada", w.at + "/formulir/F2", "Calon penerima manfaat"} {
+	for _, s := range []string{"Siti &lt;b&gt;Contoh&lt;/b&gt;", "SRK-2026-00001", "Darurat: 24 jam", "Lakukan asesmen cepat", w.at + "/formulir/F2", "Calon penerima manfaat"} {
 		if !a.has(s) {
 			t.Errorf("the page lacks %q", s)
 		}
@@ -72,7 +72,7 @@ func TestACaseOnItsPage(t *testing.T) {
 		t.Errorf("a case that is not there: %d", a.StatusCode)
 	}
 	w.english()
-	if a = w.ask(w.at); !a.has("Prospective beneficiary") || !a.has("the rapid assessment is missing") || a.has("Calon penerima") {
+	if a = w.ask(w.at); !a.has("Prospective beneficiary") || !a.has("Do the rapid assessment") || a.has("Calon penerima") {
 		t.Error("the English page speaks Indonesian")
 	}
 	w.gate.may = func(act casework.Action) bool { return act != casework.ReadCase }
@@ -146,7 +146,7 @@ func TestStagesOnPages(t *testing.T) {
 		t.Error("the page does not say that something is missing")
 	}
 	refused := w.post(w.at+"/tahap", "_versi", a.seen(), "stage", "2")
-	if refused.StatusCode != http.StatusUnprocessableEntity || !refused.has("kasus belum siap untuk tahap ini") || !refused.has("asesmen cepat belum ada") {
+	if refused.StatusCode != http.StatusUnprocessableEntity || !refused.has("kasus belum siap untuk tahap ini") || !refused.has("Lakukan asesmen cepat") {
 		t.Fatalf("an unready case: %d\n%s", refused.StatusCode, refused.body)
 	}
 	w.send(w.at+"/tahap", w.at, "_versi", a.seen(), "stage", "2", "reason", "sudah dinilai Dinsos")
@@ -368,6 +368,8 @@ func TestTheWholeHistory(t *testing.T) {
 		}
 	}
 	a := w.ask(w.at)
+	w.see(a, "36 catatan lain", "Yang tercetak hanya sebagian", w.at+"?jenis=note")
+	a = w.ask(w.at + "?jenis=note")
 	if n := strings.Count(a.body, "catatan ke-"); n != 25 || !a.has("Yang tercetak hanya sebagian") {
 		t.Errorf("%d notes, and no word that some are missing", n)
 	}

@@ -130,6 +130,9 @@ func (v *visit) notePage() error {
 		ui.Fill(form, old, "kind", "text", "place", "profession", "activity", "response", "followUp", "event", "confidential")
 	}
 	form.Set("kind", "progress")
+	if colleague := v.query("untuk"); colleague != "" {
+		form.Values.Set("for", colleague)
+	}
 	return v.showNote(form)
 }
 
@@ -156,7 +159,7 @@ func (v *visit) toCorrect(id string) (casework.Note, error) {
 }
 
 func (v *visit) showNote(form *ui.Form) error {
-	f, err := v.file()
+	f, err := v.fileWithSituation()
 	if err != nil {
 		return err
 	}
@@ -171,7 +174,7 @@ func (v *visit) addNote() error {
 	corrects := casework.NoteID(v.query("perbaiki"))
 	form := v.form(noteDraft(corrects), v.caseID())
 	form.Action = v.r.URL.RequestURI()
-	n := ui.Read[casework.Note](form, "kind", "place", "profession", "activity", "event", "confidential", "addendum")
+	n := ui.Read[casework.Note](form, "kind", "for", "place", "profession", "activity", "event", "confidential", "addendum")
 	n.Corrects = corrects
 	n.Text, n.Response, n.FollowUp = longText(form, "text"), longText(form, "response"), longText(form, "followUp")
 	var err error
@@ -190,6 +193,9 @@ func (v *visit) addNote() error {
 	}
 	if corrects != "" {
 		return v.done(form, v.casePath(), v.t("note.corrected"))
+	}
+	if n.For != "" {
+		return v.done(form, v.casePath(), v.t("front.told", "name", v.nameOf(n.For)))
 	}
 	return v.done(form, v.casePath(), v.t("casefile.noted"))
 }

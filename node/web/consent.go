@@ -1,11 +1,13 @@
 package web
 
 import (
+	"cmp"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 func (s *Site) consentRoutes() {
@@ -127,4 +129,27 @@ func (v *visit) consentState(c casework.Consent) (kind, text string) {
 
 func (v *visit) meansOptions() []ui.Option {
 	return withBlank(v.t("casefile.notsaid"), v.options("consent.means", casework.ConsentMeans...))
+}
+
+func (v *visit) consentTitle(c casework.Consent) string {
+	title := v.code("consent.scope", c.Scope)
+	if to := cmp.Or(v.partnerName(c.Recipient), string(c.Recipient), c.Partner); to != "" {
+		title += " " + v.t("consent.to", "balai", to)
+	}
+	return title
+}
+
+func (v *visit) consentLine(f caseFile, c casework.Consent) ui.LineProps {
+	line := ui.LineProps{
+		What:     words.Dotted(c.Purpose, v.code("consent.givenby", c.GivenBy)+", "+v.code("consent.how", c.How)),
+		When:     words.ShortDate(v.ctx, c.At),
+		WhenNote: v.author(f, c.By, c.Balai),
+	}
+	if c.Witness != "" {
+		line.What = words.Dotted(line.What, v.t("consent.seen", "who", c.Witness))
+	}
+	if c.Withdrawn.IsZero() && f.Can(casework.WriteCase) {
+		line.Act = ui.GoTo(v.casePath("persetujuan", string(c.ID), "tarik"), v.t("consent.withdraw")).About(v.consentWords(c))
+	}
+	return line
 }

@@ -14,12 +14,12 @@ import (
 // This file is about days on which something happened in somebody's life: people write
 // them down late, and clocks go wrong.
 
-// exactTime is when a step happened, if more than the day is known.
-func exactTime(s casework.Step) time.Time {
-	if s.Written.IsZero() {
-		return s.At
+// stepLinks lead to where the day of a step is corrected, if the reader can do that. s may be nil.
+func (v *visit) stepLinks(f caseFile, s *casework.Step) []ui.NavItem {
+	if s == nil || !s.Dated() || s.Balai != v.cfg.Balai || v.datePath(f, s.ID) == "" {
+		return nil
 	}
-	return time.Time{}
+	return []ui.NavItem{{Href: v.datePath(f, s.ID), Label: v.t("dates.correct")}}
 }
 
 // fromWrongClock reports whether a time is of a clock that was wrong.

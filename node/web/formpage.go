@@ -100,40 +100,10 @@ func (v *visit) sheetPage() error {
 	if err != nil {
 		return err
 	}
-	return v.showSheet(v.plain(), view)
-}
-
-func (v *visit) showSheet(form *ui.Form, view forms.SheetView) error {
-	form.Action = v.casePath("formulir", string(view.Sheet.ID), "tanda-tangan")
-	who, _ := v.people()
-	return v.show(ui.PageProps{Title: view.Form.Title.In(v.display.Lang), Form: form}, sheetBody(v, form, view, who))
-}
-
-// sectionTasks are the sections of a sheet as a list of tasks.
-func (v *visit) sectionTasks(view forms.SheetView) (out []ui.Task) {
-	for i, s := range view.Form.Sections {
-		state := view.Sections[i]
-		t := ui.Task{Title: s.Title.In(v.display.Lang), State: v.t("form.state." + string(state.State)), Kind: ui.Plain}
-		switch {
-		case state.Hidden:
-			t.State, t.Kind = v.t("form.hidden"), ui.Wait
-		case state.State == forms.Filled:
-			t.Kind = ui.Good
-		case state.State == forms.Partly:
-			t.Kind = ui.Wait
-		}
-		if !state.Hidden {
-			t.Href = v.casePath("formulir", string(view.Sheet.ID), s.Key)
-		}
-		switch s.Class {
-		case casework.Specific:
-			t.Hint = v.t("form.specific")
-		case casework.Secret:
-			t.Hint = v.t("form.secret")
-		}
-		out = append(out, t)
+	if v.query("semua") != "" {
+		return v.openSection(view, noSection)
 	}
-	return out
+	return v.openSection(view, nextSection(view))
 }
 
 func (v *visit) signSheet() error {
@@ -149,7 +119,7 @@ func (v *visit) signSheet() error {
 		for i, x := range form.Faults { // section.field becomes what the form calls it
 			form.Faults[i].Field = v.fieldName(view.Form, x.Field)
 		}
-		return v.showSheet(form, view)
+		return v.showSheet(http.StatusUnprocessableEntity, foldedSheet{SheetView: view, current: noSection, signature: form})
 	}
 	if err != nil {
 		return err
@@ -189,32 +159,12 @@ func (v *visit) sectionOf() (forms.SheetView, int, error) {
 	return view, 0, casework.NotFound.Because("there is no such section in this form")
 }
 
-// draftName keeps the drafts of two sections apart.
-func (v *visit) draftName() string { return "f-" + v.part("sheet")[:8] + "-" + v.part("section") }
-
 func (v *visit) sectionPage() error {
 	view, i, err := v.sectionOf()
 	if err != nil {
 		return err
 	}
-	form := v.form(v.draftName(), v.caseID())
-	if a := view.Sections[i].Answer; a != nil {
-		if !form.Found {
-			fillSection(form, "", view.Form.Sections[i], a.Values)
-		}
-		form.SetVersion(a.Version)
-	}
-	form.Set("_versi", "0")
-	return v.showSection(http.StatusOK, form, view, i, nil)
-}
-
-func (v *visit) showSection(status int, form *ui.Form, view forms.SheetView, i int, pairs []difference) error {
-	s := view.Form.Sections[i]
-	if form.Bad() && status == http.StatusOK {
-		status = http.StatusUnprocessableEntity
-	}
-	p := ui.PageProps{Title: view.Form.Title.In(v.display.Lang), Head: s.Title.In(v.display.Lang), Form: form}
-	return v.write(status, p, sectionBody(v, form, view, i, pairs))
+	return v.openSection(view, i)
 }
 
 // saveSection stores one section and leads on to the next.
@@ -223,7 +173,8 @@ func (v *visit) saveSection() error {
 	if err != nil {
 		return err
 	}
-	form := v.form(v.draftName(), v.caseID())
+	form := v.sectionForm(view, i)
+	again := foldedSheet{SheetView: view, current: i, answers: form}
 	if reshaped, err := v.reshape(form); reshaped {
 		return err
 	}
@@ -239,10 +190,11 @@ func (v *visit) saveSection() error {
 		// is stored now.
 		form.Values.Set("_versi", strconv.FormatUint(current.Version, 10))
 		form.Words = v.say(err)
-		return v.showSection(http.StatusConflict, form, view, i, v.differing(view.Form, s, current.Values, yours.Values))
+		again.conflicts = v.differing(view.Form, s, current.Values, yours.Values)
+		return v.showSheet(http.StatusConflict, again)
 	}
 	if v.markFaults(form, err) {
-		return v.showSection(http.StatusOK, form, view, i, nil)
+		return v.showSheet(http.StatusUnprocessableEntity, again)
 	}
 	if err != nil {
 		return err
@@ -251,7 +203,7 @@ func (v *visit) saveSection() error {
 	if form.Value("lanjut") != "" {
 		for j := i + 1; j < len(view.Sections); j++ {
 			if !view.Sections[j].Hidden {
-				next = v.casePath("formulir", string(view.Sheet.ID), view.Form.Sections[j].Key)
+				next = v.sectionPath(view, j)
 				break
 			}
 		}

@@ -49,7 +49,7 @@ func TestAnAssessmentOnItsPages(t *testing.T) {
 		t.Fatalf("a scale that ends at four: %d", bad.StatusCode)
 	}
 	w.send(sheet+"/keberfungsian", sheet, "_versi", page.seen(), "peran", "2", "kebutuhan", "2", "masalah", "2", "relasi", "2", "kegiatan", "2", "kembang", "4")
-	if a = w.ask(sheet); !a.has("58 · Sedang") || !a.has("Selesai") {
+	if a = w.ask(sheet); !a.has("58 · Sedang") || !a.has("1 dari 9 bagian selesai") {
 		t.Error("the score or the state of the section is not shown")
 	}
 	page = w.ask(sheet + "/biologis")
@@ -128,7 +128,7 @@ func TestARapidAssessmentIsSigned(t *testing.T) {
 	if a = w.post(sheet+"/kesehatan", "_versi", "1", "sadar", "bingung"); a.StatusCode != http.StatusConflict {
 		t.Errorf("a signed section is written: %d", a.StatusCode)
 	}
-	if a = w.ask(w.at); a.has("asesmen cepat belum ada") || !a.has("Formulir ditandatangani: F2") {
+	if a = w.ask(w.at); a.has("Lakukan asesmen cepat") || !a.has("Formulir ditandatangani: F2") {
 		t.Error("the case does not know of its rapid assessment")
 	}
 }
@@ -165,6 +165,8 @@ func TestTheLibraryOfForms(t *testing.T) {
 		t.Error("the balai's version is not listed")
 	}
 	w.ask("/formulir/F2/1@SRK")
+	w.see(w.send("/formulir", "/formulir", "json", string(mine)), "F2/2@SRK")
+	w.see(w.post("/formulir", "json", "{\n\n]"), "di baris 3")
 	if a := w.ask(w.begun("F2")); !a.has("Asesmen cepat Soeharso") {
 		t.Error("a new sheet is not of the balai's version")
 	}

@@ -30,27 +30,26 @@ func (v *visit) teamOptions() []ui.Option {
 func (v *visit) scoreFacts(view forms.SheetView) (facts []ui.Fact) {
 	for _, s := range view.Sections {
 		for _, r := range s.Scores {
-			facts = append(facts, ui.Fact{Label: r.Title.In(v.display.Lang), Value: v.resultWords(r)})
+			if r.Answered > 0 {
+				facts = append(facts, ui.Fact{Label: r.Title.In(v.display.Lang), Value: v.resultWords(r)})
+			}
 		}
 	}
 	return facts
 }
 
-// answerFacts are the answers of a section that cannot be written to.
+// answerFacts are the answered questions of a section.
 func (v *visit) answerFacts(view forms.SheetView, i int) (facts []ui.Fact) {
 	a := view.Sections[i].Answer
+	if a == nil {
+		return nil
+	}
 	for _, f := range view.Form.Sections[i].Fields {
-		if f.Kind == forms.FieldRows && a != nil {
-			if rows := v.rowFacts(view.Form, f, a.Values); len(rows) > 0 {
-				facts = append(facts, rows...)
-				continue
-			}
+		if f.Kind == forms.FieldRows {
+			facts = append(facts, v.rowFacts(view.Form, f, a.Values)...)
+		} else if said := v.answerWords(view.Form, f, a.Values[f.Key]); said != "" {
+			facts = append(facts, ui.Fact{Label: f.Label.In(v.display.Lang), Value: said})
 		}
-		fact := ui.Fact{Label: f.Label.In(v.display.Lang)}
-		if a != nil {
-			fact.Value = v.answerWords(view.Form, f, a.Values[f.Key])
-		}
-		facts = append(facts, fact)
 	}
 	return facts
 }

@@ -1,0 +1,278 @@
+package web
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/waits"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// How much the first page of a case shows; links lead to the rest.
+const (
+	frontNotes       = 4
+	frontEvents      = 8
+	frontDocuments   = 6
+	frontTasks       = 4
+	frontNeedLetters = 120
+)
+
+func (v *visit) casePage() error {
+	f, err := v.file()
+	if err != nil {
+		return err
+	}
+	if f.Initials != "" {
+		late, err := v.cfg.Cases.Notes(v.ctx, v.by, v.caseID(), "", perPage)
+		if err != nil {
+			return err
+		}
+		return v.show(ui.PageProps{Title: v.t("casefile.title"), Head: f.Initials}, goneBody(v, f, late.Items))
+	}
+	if q := v.r.URL.Query(); q.Has("jenis") || q.Has("dari") || q.Has("semua") {
+		return v.historyPage(f)
+	}
+	if f.Situation, err = v.cfg.Cases.Situation(v.ctx, v.by, v.caseID(), v.display.Lang); err != nil {
+		return err
+	}
+	if f.waits, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Case: v.caseID()}); err != nil {
+		return err
+	}
+	note := v.form(noteDraft(""), v.caseID())
+	note.Action = v.casePath("catatan")
+	return v.show(ui.PageProps{Title: v.t("casefile.title"), OwnHead: true}, caseBody(v, f, note))
+}
+
+// fileWithSituation reads the case of this visit, and how it stands.
+func (v *visit) fileWithSituation() (caseFile, error) {
+	f, err := v.file()
+	if err == nil && f.Initials == "" {
+		f.Situation, err = v.cfg.Cases.Situation(v.ctx, v.by, v.caseID(), v.display.Lang)
+	}
+	return f, err
+}
+
+func (f caseFile) mayEdit() bool { return f.Can(casework.WriteCase) && f.Editable() }
+
+func (f caseFile) mayAdd() bool {
+	return f.Can(casework.AddToCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed
+}
+
+func (v *visit) personHead(f caseFile) ui.PersonProps {
+	var sex, age, lead string
+	if code := f.Person.Value(casework.ClaimSex); code != "" {
+		sex = v.code("sex", code)
+	}
+	if born, known := f.Person.Born(); known {
+		age = v.ageWords(born)
+	}
+	if name := f.who[f.Case.Lead]; name != "" {
+		lead = v.t("front.lead", "name", name)
+	}
+	about := []string{joinNonEmpty(sex, age), excerpt(f.Case.Need, frontNeedLetters)}
+	if language := f.Person.Value(casework.ClaimLanguage); language != "" {
+		about = append(about, v.t("front.speaks", "language", language))
+	}
+	if f.Person.Unborn {
+		about = append(about, v.t("casefile.unborn"))
+	}
+	initials := []rune(strings.NewReplacer(".", "", " ", "").Replace(f.Person.Initials()))
+	head := ui.PersonProps{
+		Initials: string(firstItems(initials, 2)),
+		About:    asSentences(about),
+		Care:     f.Case.Alert,
+		Details:  words.Dotted(f.Case.Number, f.Bed, lead),
+	}
+	if f.Can(casework.PrepareOffer) && f.Editable() {
+		head.Acts = []ui.Act{ui.GoTo(v.casePath("rujuk"), v.t("casefile.refer"))}
+	}
+	head.Acts = append(head.Acts, ui.GoTo("#alat", v.t("front.tools")))
+	return head
+}
+
+func firstItems[T any](list []T, n int) []T { return list[:min(n, len(list))] }
+
+func excerpt(text string, letters int) string {
+	all := []rune(casework.Visible(text))
+	if len(all) <= letters {
+		return string(all)
+	}
+	return string(all[:letters]) + "…"
+}
+
+func asSentences(parts []string) string {
+	parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" })
+	for i, part := range parts {
+		if strings.TrimRight(part, ".!?…") == part {
+			parts[i] += "."
+		}
+	}
+	return strings.Join(parts, " ")
+}
+
+// stageLine gives each stage the day on which the case last entered it. A case that ended early
+// has skipped the stages between.
+func (v *visit) stageLine(f caseFile) (line []ui.Stage) {
+	entered, furthest := map[casework.Stage]time.Time{}, casework.Access
+	if f.Case.From == "" {
+		entered[casework.Access] = f.Case.Opened
+	}
+	for _, m := range slices.Backward(f.momentsOf("step")) {
+		s := m.Step
+		if s.What == casework.WasOpened || s.What == casework.WasMoved || s.What == casework.WasClosed {
+			entered[s.Stage] = s.At
+		}
+		if s.Stage != casework.Termination {
+			furthest = max(furthest, s.Stage)
+		}
+	}
+	for s := casework.Access; s <= casework.Termination; s++ {
+		stage := ui.Stage{Name: v.shortStageName(s), Skipped: f.Case.Stage == casework.Termination && s > furthest}
+		if at, known := entered[s]; known && s == f.Case.Stage {
+			stage.Note = v.t("front.since", "day", words.ShortDate(v.ctx, at))
+		} else if s < f.Case.Stage {
+			stage.Note = words.ShortDate(v.ctx, at)
+		}
+		line = append(line, stage)
+	}
+	return line
+}
+
+func (v *visit) shortStageName(s casework.Stage) string {
+	return v.t("front.stage." + strconv.Itoa(int(s)))
+}
+
+// A journeyStop is one place on the way of a person.
+type journeyStop struct {
+	progress    ui.Progress
+	place, note string
+}
+
+// journey is how the person came, which balai were responsible, and where the person is to go.
+func (v *visit) journey(f caseFile) []journeyStop {
+	c := f.Case
+	var stops []journeyStop
+	var offeredTo casework.BalaiCode
+	since := ""
+	if c.Source != casework.FromBalai {
+		since = words.ShortDate(v.ctx, c.Opened)
+		if c.Source != "" {
+			stops = append(stops, journeyStop{ui.Done, v.code("source", c.Source), since})
+		}
+	}
+	until := func(end time.Time) string {
+		return strings.TrimSpace(since + " " + v.t("front.until", "day", words.ShortDate(v.ctx, end)))
+	}
+	for _, m := range slices.Backward(f.momentsOf("step")) {
+		switch s := m.Step; s.What {
+		case casework.WasOffered:
+			offeredTo = s.Other
+		case casework.WasReceived:
+			stops = append(stops, journeyStop{ui.Done, v.balaiInFull(s.Other), until(s.At)})
+			since = words.ShortDate(v.ctx, s.At)
+		}
+	}
+	here := journeyStop{ui.Now, v.cfg.Name, v.t("front.since", "day", cmp.Or(since, words.ShortDate(v.ctx, c.Opened)))}
+	left := journeyStop{ui.Done, v.cfg.Name, until(c.Ended)}
+	switch c.State {
+	case casework.Arriving:
+		here.progress, here.note = ui.Later, v.t("front.expected")
+		return append(stops, journeyStop{ui.Now, v.balaiInFull(c.From), v.t("front.responsible")}, here)
+	case casework.OnOffer:
+		return append(stops, here, journeyStop{ui.Later, v.balaiInFull(offeredTo), v.t("front.offered")})
+	case casework.HandedOver:
+		return append(stops, left, journeyStop{ui.Now, v.balaiInFull(c.To), ""})
+	case casework.Closed:
+		return append(stops, left)
+	}
+	return append(stops, here)
+}
+
+func (v *visit) balaiInFull(code casework.BalaiCode) string {
+	for _, s := range directory.Sentras() {
+		if s.Code == code && code != "" {
+			return s.Name
+		}
+	}
+	return v.t("casefile.balai", "balai", string(code))
+}
+
+func (v *visit) contactLine(c caseload.Contact) ui.NewsProps {
+	line := ui.NewsProps{Note: c.Relation}
+	switch {
+	case c.Guardian:
+		line.Note = joinNonEmpty(c.Relation, v.t("front.guardian"))
+	case c.Reporter:
+		line.Note = joinNonEmpty(c.Relation, v.t("front.reporter"))
+	}
+	line.End = c.Phone
+	number := strings.NewReplacer(" ", "", "-", "", "(", "", ")", "").Replace(c.Phone)
+	if number != "" && strings.Trim(number, "+0123456789") == "" {
+		line.EndHref = "tel:" + number
+	}
+	return line
+}
+
+// readerOptions are the colleagues whom a note may be for.
+func (v *visit) readerOptions(f caseFile) []ui.Option {
+	options := []ui.Option{{Label: v.t("front.for.nobody")}}
+	for _, c := range f.all {
+		if slices.Contains(f.Readers, c.ID) {
+			options = append(options, ui.Option{Value: string(c.ID), Label: v.t("front.for", "name", c.Name)})
+		}
+	}
+	return options
+}
+
+// carriedNoteFields are those fields of a draft that only the long form of a note shows. The
+// note box sends them along, so that a note begun as confidential stays so.
+func carriedNoteFields(note *ui.Form) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(note.Values)), func(name string) bool {
+		return note.Value(name) == "" || slices.Contains([]string{"text", "kind", "for", "addendum"}, name)
+	})
+}
+
+func (v *visit) identitySummary(f caseFile) string {
+	summary := v.n("front.facts", len(v.identity(f)))
+	if f.Person.Value(casework.ClaimNIK) == "" {
+		return joinNonEmpty(summary, v.t("front.nonik"))
+	}
+	return summary
+}
+
+func (v *visit) beneficiaryStatus(f caseFile) string {
+	if f.Beneficiary {
+		return v.t("casefile.beneficiary")
+	}
+	return v.t("casefile.prospective")
+}
+
+// caseChanges are the links that change how a case stands.
+func (v *visit) caseChanges(f caseFile) (links []ui.NavItem) {
+	c := f.Case
+	add := func(possible bool, href, label string) {
+		if possible {
+			links = append(links, ui.NavItem{Href: href, Label: label})
+		}
+	}
+	ended := c.State == casework.Closed || c.State == casework.HandedOver
+	registers := f.Can(casework.AddToCase) && v.may(casework.Register) && c.State != casework.Arriving
+	mother := !ended && f.Person.Value(casework.ClaimSex) == "P"
+	loosens := v.may(casework.GrantSecrecy) && (c.State == casework.Open || c.State == casework.Closed)
+	add(f.mayEdit(), v.casePath("tahap"), v.t("casefile.stage"))
+	add(f.mayEdit(), v.casePath("ubah"), v.t("front.edit"))
+	add(f.Can(casework.Assign) && !ended, v.casePath("tugaskan"), v.t("casefile.assign"))
+	add(f.mayEdit() && c.Stage < casework.Implementation, v.casePath("selesai"), v.t("care.settle"))
+	add(loosens && len(c.Secrecy) > 0, v.casePath("rahasia"), v.t("loosen.title"))
+	add(registers && ended, "/kasus/baru?lagi="+string(c.ID), v.t("casefile.newepisode"))
+	add(registers && mother, "/kasus/baru?ibu="+string(c.ID), v.t("casefile.newborn"))
+	return links
+}

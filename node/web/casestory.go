@@ -1,0 +1,114 @@
+package web
+
+import (
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// historyPage shows what happened in a case: a page of it, or all of it for printing.
+func (v *visit) historyPage(f caseFile) error {
+	kind := v.query("jenis")
+	page, err := v.cfg.Cases.History(v.ctx, v.by, v.caseID(), kind, v.query("dari"), perPage)
+	for err == nil && page.Next != "" && v.query("semua") != "" {
+		var more casework.Page[caseload.Moment]
+		more, err = v.cfg.Cases.History(v.ctx, v.by, v.caseID(), kind, page.Next, 100)
+		page.Items, page.Next = append(page.Items, more.Items...), more.Next
+	}
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("casefile.history")}, historyBody(v, f, page))
+}
+
+func (v *visit) historyPath(kind string) string { return v.casePath() + "?jenis=" + kind }
+
+func (v *visit) historyFilters() (chips []ui.NavItem) {
+	for _, o := range withBlank(v.t("front.everything"), v.options("casefile.kind", caseload.MomentKinds...)) {
+		chips = append(chips, ui.NavItem{Href: v.historyPath(o.Value), Label: o.Label, Current: o.Value == v.query("jenis")})
+	}
+	return chips
+}
+
+func (f caseFile) momentsOf(kind string) []caseload.Moment {
+	return slices.DeleteFunc(slices.Clone(f.Moments), func(m caseload.Moment) bool { return m.Kind() != kind })
+}
+
+// events are all moments but the notes.
+func (f caseFile) events() []caseload.Moment {
+	return slices.DeleteFunc(slices.Clone(f.Moments), func(m caseload.Moment) bool { return m.Note != nil })
+}
+
+func (v *visit) notesSummary(notes []caseload.Moment) string {
+	balai := map[casework.BalaiCode]bool{}
+	for _, m := range notes {
+		balai[m.Note.Balai] = true
+	}
+	switch len(balai) {
+	case 0:
+		return ""
+	case 1:
+		return v.n("casefile.notes", len(notes))
+	}
+	return v.t("front.notes.from", "notes", len(notes), "balai", len(balai))
+}
+
+// A storyEvent is a moment other than a note, in words.
+type storyEvent struct{ title, href, text, who string }
+
+func (v *visit) storyEventOf(f caseFile, m caseload.Moment) (e storyEvent) {
+	switch {
+	case m.Step != nil:
+		e.title, e.who = v.stepTitle(*m.Step), v.author(f, m.Step.By, m.Step.Balai)
+		if m.Step.What != casework.FormSigned {
+			e.text = v.display.Lang.Words(m.Step.Words)
+		}
+	case m.Document != nil:
+		e.title, e.who = v.t("casefile.document")+": "+m.Document.Title, v.author(f, m.Document.By, m.Document.Balai)
+		e.href = v.casePath("dokumen", string(m.Document.ID))
+	case m.Consent != nil:
+		e.title, e.who = v.t("casefile.consent"), v.author(f, m.Consent.By, m.Consent.Balai)
+		e.text = v.consentWords(*m.Consent)
+	case m.Handoff != nil:
+		h := m.Handoff
+		e.title, e.who = v.code("casefile.handoff", string(h.Kind)), string(h.From)+" → "+string(h.To)
+		e.text = words.Dotted(v.t("handoff.stage."+h.Stage), words.Reason(v.ctx, h.Reason))
+		e.href = "/rujukan/" + string(h.ID)
+	case m.Sheet != nil:
+		e.title, e.who = m.Sheet.Title.In(v.display.Lang), v.author(f, m.Sheet.Sheet.By, m.Sheet.Sheet.Balai)
+		e.href = v.casePath("formulir", string(m.Sheet.Sheet.ID))
+	case m.Letter != nil:
+		e.title = v.t("letter.kind."+string(m.Letter.Kind)) + " " + m.Letter.Number
+		e.href, e.who = letterPath(m.Letter.ID), v.author(f, m.Letter.By, m.Letter.Balai)
+	case m.Outside != nil:
+		e.title, e.who = v.outsideTitle(*m.Outside), v.author(f, m.Outside.By, "")
+		e.href, e.text = "/rujukan/luar/"+string(m.Outside.ID), v.code("reply.answer", m.Outside.Answer)
+	case m.Care != nil:
+		e.title, e.text, e.who = v.careTitle(*m.Care), m.Care.Words, v.author(f, m.Care.By, m.Care.Balai)
+	}
+	return e
+}
+
+func (v *visit) noteByline(f caseFile, n casework.Note) string {
+	author := joinNonEmpty(v.author(f, n.By, n.Balai), v.code("staff.profession", n.Profession))
+	return words.Dotted(author, v.code("note", n.Kind), n.Place, words.Of(v.ctx).Clock(n.At))
+}
+
+// noteLinks are what the reader can do with a note: correct their own, or answer one for them.
+func (v *visit) noteLinks(f caseFile, n casework.Note) []ui.NavItem {
+	switch {
+	case !f.mayAdd() || n.Balai != v.cfg.Balai || n.Corrected != "":
+	case n.By == v.by.User:
+		return []ui.NavItem{{Href: v.casePath("catatan") + "?perbaiki=" + string(n.ID), Label: v.t("note.correct")}}
+	case n.For == v.by.User:
+		return []ui.NavItem{{Href: v.messagePath(n.By), Label: v.t("front.reply")}}
+	}
+	return nil
+}
+
+func (v *visit) messagePath(to casework.UserID) string {
+	return v.casePath("catatan") + "?untuk=" + string(to)
+}
