@@ -16,3 +16,10 @@ func (p *tab) answersOnFirstScreen() {
 		}
 	}
 }
+
+// fillPart unfolds a part of a form and asks for its questions.
+func (p *tab) fillPart(title string) {
+	p.t.Helper()
+	p.press(title)
+	p.leave(func() { p.hit(`document.querySelector('.fold[open]:not(.now) a.button')`, "the button of "+title) })
+}

@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/directory"
 	"serasi/node/waits"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -77,7 +77,7 @@ func (v *visit) personHead(f caseFile) ui.PersonProps {
 	if name := f.who[f.Case.Lead]; name != "" {
 		lead = v.t("front.lead", "name", name)
 	}
-	about := []string{joinNonEmpty(sex, age), excerpt(f.Case.Need, frontNeedLetters)}
+	about := []string{withCapital(joinNonEmpty(sex, age)), excerpt(f.Case.Need, frontNeedLetters)}
 	if language := f.Person.Value(casework.ClaimLanguage); language != "" {
 		about = append(about, v.t("front.speaks", "language", language))
 	}
@@ -106,6 +106,11 @@ func excerpt(text string, letters int) string {
 		return string(all)
 	}
 	return string(all[:letters]) + "…"
+}
+
+func withCapital(text string) string {
+	_, size := utf8.DecodeRuneInString(text)
+	return strings.ToUpper(text[:size]) + text[size:]
 }
 
 func asSentences(parts []string) string {
@@ -165,7 +170,7 @@ func (v *visit) journey(f caseFile) []journeyStop {
 	if c.Source != casework.FromBalai {
 		since = words.ShortDate(v.ctx, c.Opened)
 		if c.Source != "" {
-			stops = append(stops, journeyStop{ui.Done, v.code("source", c.Source), since})
+			stops = append(stops, journeyStop{ui.Done, withCapital(v.code("source", c.Source)), since})
 		}
 	}
 	until := func(end time.Time) string {
@@ -176,7 +181,7 @@ func (v *visit) journey(f caseFile) []journeyStop {
 		case casework.WasOffered:
 			offeredTo = s.Other
 		case casework.WasReceived:
-			stops = append(stops, journeyStop{ui.Done, v.balaiInFull(s.Other), until(s.At)})
+			stops = append(stops, journeyStop{ui.Done, balaiWords(s.Other), until(s.At)})
 			since = words.ShortDate(v.ctx, s.At)
 		}
 	}
@@ -185,24 +190,15 @@ func (v *visit) journey(f caseFile) []journeyStop {
 	switch c.State {
 	case casework.Arriving:
 		here.progress, here.note = ui.Later, v.t("front.expected")
-		return append(stops, journeyStop{ui.Now, v.balaiInFull(c.From), v.t("front.responsible")}, here)
+		return append(stops, journeyStop{ui.Now, balaiWords(c.From), v.t("front.responsible")}, here)
 	case casework.OnOffer:
-		return append(stops, here, journeyStop{ui.Later, v.balaiInFull(offeredTo), v.t("front.offered")})
+		return append(stops, here, journeyStop{ui.Later, balaiWords(offeredTo), v.t("front.offered")})
 	case casework.HandedOver:
-		return append(stops, left, journeyStop{ui.Now, v.balaiInFull(c.To), ""})
+		return append(stops, left, journeyStop{ui.Now, balaiWords(c.To), ""})
 	case casework.Closed:
 		return append(stops, left)
 	}
 	return append(stops, here)
-}
-
-func (v *visit) balaiInFull(code casework.BalaiCode) string {
-	for _, s := range directory.Sentras() {
-		if s.Code == code && code != "" {
-			return s.Name
-		}
-	}
-	return v.t("casefile.balai", "balai", string(code))
 }
 
 func (v *visit) contactLine(c caseload.Contact) ui.NewsProps {

@@ -16,6 +16,7 @@ import (
 // A caseTodo is one thing to do in a case.
 type caseTodo struct {
 	what, detail string
+	day          string
 	tagKind, tag string // how the deadline stands
 	href, button string // no href if the reader cannot do it
 	needs        []forms.Need
@@ -38,10 +39,11 @@ func (v *visit) caseTodos(f caseFile) (next caseTodo, others []caseTodo) {
 			pressing = append(pressing, v.errandTodo(f, e))
 		}
 	}
+	notes := f.momentsOf("note")
 	for _, d := range f.Dues {
 		switch {
-		case d.Kind == care.DueStage:
-		case f.isMessage(d):
+		case d.Kind == care.DueStage, asksToRead(d, firstItems(notes, frontNotes)): // the page shows these elsewhere
+		case asksToRead(d, notes):
 			messages = append(messages, v.dueTodo(f, d))
 		case d.Due <= v.thisDay():
 			pressing = append(pressing, v.dueTodo(f, d))
@@ -61,10 +63,8 @@ func (v *visit) caseTodos(f caseFile) (next caseTodo, others []caseTodo) {
 	return all[0], append(messages, all[1:]...)
 }
 
-func (f caseFile) isMessage(d care.Due) bool {
-	return slices.ContainsFunc(f.Moments, func(m caseload.Moment) bool {
-		return m.Note != nil && care.ID(m.Note.ID) == d.ID
-	})
+func asksToRead(d care.Due, notes []caseload.Moment) bool {
+	return slices.ContainsFunc(notes, func(m caseload.Moment) bool { return care.ID(m.Note.ID) == d.ID })
 }
 
 func (f caseFile) isUnread(n casework.Note) bool {
@@ -97,9 +97,10 @@ func (v *visit) errandTodo(f caseFile, e waits.Errand) caseTodo {
 }
 
 func (v *visit) dueTodo(f caseFile, d care.Due) caseTodo {
-	todo := caseTodo{what: v.dueWords(d), detail: words.Day(v.ctx, d.Due.In(v.cfg.Zone)), button: v.t("front.task")}
+	todo := caseTodo{what: v.dueWords(d), day: words.Day(v.ctx, d.Due.In(v.cfg.Zone)), button: v.t("front.task")}
+	todo.detail = joinNonEmpty(strings.Replace(d.At, ":", ".", 1), d.Place)
 	if d.For != v.by.User {
-		todo.detail = words.Dotted(todo.detail, f.who[d.For])
+		todo.detail, todo.button = words.Dotted(todo.detail, f.who[d.For]), v.t("front.open")
 	}
 	if f.Can(casework.AddToCase) {
 		todo.href = duePage(d)
@@ -126,7 +127,7 @@ func (v *visit) stageTodo(f caseFile) caseTodo {
 		todo.href, todo.button = v.casePath("tahap"), v.t("casefile.stage")
 	}
 	if i := slices.IndexFunc(f.Dues, func(d care.Due) bool { return d.Kind == care.DueStage }); i >= 0 {
-		todo.detail = v.t("front.deadline", "day", words.ShortDate(v.ctx, f.Dues[i].Due.In(v.cfg.Zone)))
+		todo.day = v.t("front.deadline", "day", words.ShortDate(v.ctx, f.Dues[i].Due.In(v.cfg.Zone)))
 		todo.tagKind, todo.tag = v.lateness(f.Dues[i])
 	}
 	if !f.mayEdit() {

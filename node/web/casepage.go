@@ -78,6 +78,9 @@ func (v *visit) nameCaseOfPage(p ui.PageProps) {
 	if v.whose == "" && p.Number == "" && strings.Contains(v.route, " /kasus/{id}/") && !strings.HasSuffix(v.route, "/darurat") {
 		v.aboutCase(v.caseID())
 	}
+	if p.Print { // a paper goes to people outside the balai
+		v.alert = ""
+	}
 }
 
 // aboutCase has the page say whose file a case is, to whoever may read it.
@@ -96,7 +99,7 @@ func (v *visit) aboutCase(id casework.CaseID) {
 // author names who wrote something: somebody here, or the balai it came from.
 func (v *visit) author(f caseFile, by casework.UserID, balai casework.BalaiCode) string {
 	if balai != "" && balai != v.cfg.Balai {
-		return v.balaiInFull(balai)
+		return balaiWords(balai)
 	}
 	return f.who[by]
 }

@@ -83,6 +83,24 @@ func (s foldedSheet) filled() (n int) {
 	return n
 }
 
+// splitQuestions sets apart the optional questions of a section, if there are several beside
+// required ones. Questions that depend on each other stay together, and the rapid assessment,
+// which looks for danger, hides nothing.
+func splitQuestions(form forms.Form, section forms.Section) (first, rest []forms.Field) {
+	for _, f := range section.Fields {
+		follows := func(other forms.Field) bool { return other.When != nil && other.When.Field == f.Key }
+		if f.Required || f.When != nil || f.Kind == forms.FieldRows || slices.ContainsFunc(section.Fields, follows) {
+			first = append(first, f)
+		} else {
+			rest = append(rest, f)
+		}
+	}
+	if form.Code == forms.Rapid || len(rest) < 3 || len(section.Missing(nil)) == 0 {
+		return section.Fields, nil
+	}
+	return first, rest
+}
+
 // sectionFold says how far a section is, and who wrote it.
 func (v *visit) sectionFold(s foldedSheet, i int) ui.FoldProps {
 	section := s.Sections[i]
