@@ -48,13 +48,13 @@ func fromTheDoor(t *testing.T, script bool) {
 	p.submit()
 	p.see("Mungkin sudah terdaftar", "Tetap baru")
 	p.click("Buka")
-	p.see("kursi roda", "asesmen cepat belum ada")
+	p.see("kursi roda", "Lakukan asesmen cepat")
+	p.answersOnFirstScreen()
 	p.visit(p.where() + "/formulir/F1")
-	p.click("Bila ditemukan telantar")
+	p.fillPart("Bila ditemukan telantar")
 	if p.value("bawaan.0.barang") != "cincin" || p.says("Hapus Barang bawaan 2") {
 		t.Errorf("the belongings are %q:\n%s", p.value("bawaan.0.barang"), p.text())
 	}
-	p.click("Pendaftaran")
 	p.click("Kembali ke kasus")
 
 	// A stage is not left before its time.
@@ -63,17 +63,15 @@ func fromTheDoor(t *testing.T, script bool) {
 	p.submit()
 	p.see("kasus belum siap untuk tahap ini")
 
-	p.click("asesmen cepat belum ada")
+	p.click("Lakukan asesmen cepat")
 	p.click("Mulai")
-	p.click("Keselamatan")
 	p.pick("ancaman", "no")
 	p.pick("bunuh_diri", "tidak")
 	p.pick("kekerasan", "unknown")
 	p.submit()
 	p.see("Kesehatan")
 	p.pick("sadar", "sadar")
-	p.click("Simpan dan kembali ke daftar")
-	p.click("Kesimpulan")
+	p.click("Simpan saja") // the next part that lacks an answer opens
 	p.pick("simpulan", "aman")
 	p.pick("putusan", "layani")
 	p.submit()
@@ -84,8 +82,8 @@ func fromTheDoor(t *testing.T, script bool) {
 	p.click("Pindah tahap")
 	p.pick("stage", "2")
 	p.submit()
-	p.see("2 Kesepakatan", "kesepakatan belum ada")
-	p.click("kesepakatan belum ada")
+	p.see("2 Kesepakatan", "Minta persetujuan untuk dilayani")
+	p.click("Catat persetujuan")
 	p.fill("purpose", "layanan di balai")
 	p.pick("givenBy", "guardian")
 	p.pick("how", "thumbprint")
@@ -102,7 +100,7 @@ func fromTheDoor(t *testing.T, script bool) {
 	p.click("Asesmen")
 	p.click("Mulai")
 	p.see("Fisik dan kesehatan", "Anak") // by his age
-	p.click("Mental dan spiritual")
+	p.fillPart("Mental dan spiritual")
 	p.fill("ibadah", "Rajin mengaji bersama nenek.")
 	p.submit()
 	p.visit("/kasus")
