@@ -267,5 +267,5 @@ func TestNoPageProposesToGiveUp(t *testing.T) {
 		t.Error("the main button lays the offer aside")
 	}
 	w.putHandoff(d.h)
-	w.see(w.get(at), "<p>Ditolak · Penuh</p>")
+	w.see(w.get(at), ">Ditolak · Penuh</p>")
 }
