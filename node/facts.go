@@ -85,6 +85,11 @@ func (m *monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 	for to, at := range handoffs.Waiting {
 		w.Oldest[to] = casework.Since(now, at)
 	}
+	for _, sender := range m.alerts {
+		if cause := sender.Failure(); cause != "" {
+			w.Unsent = append(w.Unsent, health.UnsentAlert{Setting: sender.Setting, Cause: cause})
+		}
+	}
 	c := m.countLedger(now)
 	w.Overdue, w.Stuck, w.Approvals, w.Holidays = c.overdue, c.stuck, c.approvals, c.holidays
 	conn := m.member.Connection()

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"serasi/node/alert"
 	"serasi/node/caseload"
 	"serasi/node/folder"
 	"serasi/node/handoff"
@@ -26,6 +27,7 @@ type monitor struct {
 	index    *search.Index
 	cases    *caseload.Cases
 	handoffs *handoff.Service
+	alerts   []*alert.Sender
 	people   *peoplePort
 	meter    *health.Meter
 	fail     func(error)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/alert"
 	"serasi/node/api"
 	"serasi/node/bench"
 	"serasi/node/caseload"
@@ -29,6 +30,7 @@ type (
 	Config = folder.Config
 	Tuning = folder.Tuning
 	System = folder.System
+	Alerts = alert.Settings
 )
 
 // What the commands on a stopped node take and return.

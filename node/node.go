@@ -17,6 +17,7 @@ import (
 	"sync"
 
 	"serasi/node/access"
+	"serasi/node/alert"
 	"serasi/node/caseload"
 	"serasi/node/directory"
 	"serasi/node/exchange"
@@ -49,6 +50,7 @@ type Node struct {
 	directory *directory.Directory
 	partners  *partner.Register
 	privacy   *access.Privacy
+	alerts    []*alert.Sender
 
 	backups *backupKeeper
 	monitor *monitor
@@ -88,6 +90,7 @@ func Open(cfg Config) (n *Node, err error) {
 		n.openReports,
 		n.openDirectory,
 		n.openPrivacy,
+		n.openAlerts,
 		n.openMonitor,
 		n.openMember, // other balai can call from here on
 		n.noteStart,
@@ -117,6 +120,9 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.backups.run(ctx) })
 	all.Go(func() { n.monitor.run(ctx) })
 	all.Go(func() { n.monitor.probeDisk(ctx) })
+	for _, sender := range n.alerts {
+		all.Go(func() { sender.Run(ctx) })
+	}
 	all.Go(func() {
 		if err := n.member.AwaitAdmission(ctx); err != nil {
 			n.fail(err)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"serasi/node/access"
+	"serasi/node/alert"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/directory"
@@ -40,6 +41,7 @@ func (n *Node) openCases() (err error) {
 		Clock:        f.Clock,
 		Cost:         f.Config.Tuning.Password,
 		SecondFactor: secondFactorRoles(f.Config),
+		AlertWays:    access.AlertWays{Mail: f.Config.Alerts.Relay != "", Phone: f.Config.Alerts.Gateway != ""},
 		Issuer:       "SERASI " + string(f.ID.Code),
 		Log:          f.Log,
 	})
@@ -192,6 +194,19 @@ func (n *Node) openPrivacy() (err error) {
 	return inRoom("privacy", err)
 }
 
+func (n *Node) openAlerts() (err error) {
+	n.alerts, err = alert.Senders(alert.Config{
+		Settings:   n.folder.Config.Alerts,
+		Store:      n.folder.DB,
+		Recipients: n.accounts.AlertRecipients,
+		Urgent:     n.waits.UrgentMarks,
+		Clock:      n.folder.Clock,
+		Log:        n.folder.Log,
+		Every:      n.folder.Config.Tuning.AlertEvery,
+	})
+	return inRoom("alerts", err)
+}
+
 // openMonitor builds the backups, and the monitor that watches them with all else.
 func (n *Node) openMonitor() error {
 	n.backups = &backupKeeper{
@@ -208,6 +223,7 @@ func (n *Node) openMonitor() error {
 		index:    n.index,
 		cases:    n.cases,
 		handoffs: n.handoffs,
+		alerts:   n.alerts,
 		people:   n.people,
 		meter:    health.NewMeter(),
 		fail:     n.fail,

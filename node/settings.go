@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/alert"
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/store"
@@ -68,6 +69,10 @@ func CheckFiles(cfg Config) error {
 		_, err := os.Stat(cfg.Peers)
 		add("peers", err)
 	}
+	_, err := alert.ReadSecret(cfg.Alerts.PasswordFile)
+	add("mail-password-file", err)
+	_, err = alert.ReadSecret(cfg.Alerts.TokenFile)
+	add("call-token-file", err)
 	// A key in a file is there once the node is; other kinds can only be asked
 	// for by the node itself.
 	if source, err := folder.KeySource(cfg); err == nil && source.String() == vault.KindFile {

@@ -170,6 +170,14 @@ func (c nodeSettings) node(a *app) (node.Config, error) {
 		Version:      version,
 		Traces:       c.Traces,
 		Ask:          func() ([]byte, error) { return a.rootPassphrase(c.PassphraseFile) },
+		Alerts: node.Alerts{
+			Relay:        c.MailRelay,
+			From:         c.MailFrom,
+			PasswordFile: c.MailPasswordFile,
+			Gateway:      c.CallGateway,
+			TokenFile:    c.CallTokenFile,
+			SignIn:       c.SignInURL,
+		},
 	}
 	if c.Rehearsal {
 		cfg.Tuning = node.Rehearsal()

@@ -127,6 +127,9 @@ func (a *app) settingsPart(cmd *cobra.Command) (bundleFile, error) {
 		if k.Name == "key" || strings.Contains(k.Name, "passphrase") {
 			v, _, _ = strings.Cut(v, ":") // how it is kept, not where
 		}
+		if k.Private && v != "" {
+			v = "(set)"
+		}
 		shown[k.Name] = v
 	}
 	body, err := json.MarshalIndent(shown, "", "  ")

@@ -24,6 +24,7 @@ type Config struct {
 	// pages, until the balai says otherwise. nil: none.
 	SecondFactor []casework.Role
 	Issuer       string       // shown beside the code in an authenticator app; zero: SERASI
+	AlertWays    AlertWays    // what the operator has set up
 	Log          *slog.Logger // nil: nothing is logged
 }
 
@@ -50,6 +51,7 @@ type Accounts struct {
 	clock     func() time.Time
 	issuer    string
 	demand    []casework.Role // see Config.SecondFactor
+	alertWays AlertWays
 	log       *slog.Logger
 	trail     Trail
 	gate      Gate
@@ -73,6 +75,7 @@ func New(c Config) (*Accounts, error) {
 		store: c.Store, clock: c.Clock, issuer: cmp.Or(c.Issuer, "SERASI"), demand: c.SecondFactor, log: c.Log,
 		trail: Trail{Clock: c.Clock}, gate: Gate{Clock: c.Clock},
 		passwords: newPasswords(cmp.Or(c.Cost, DefaultCost), cmp.Or(c.AtOnce, 2)),
+		alertWays: c.AlertWays,
 		throttle:  throttle{tries: map[string]tries{}},
 	}, nil
 }
@@ -95,6 +98,8 @@ type account struct {
 
 	SoleAdmin     casework.UserID `json:"soleAdmin,omitempty"`     // the admin who alone let its owner in, until a second person confirms
 	GivenPassword bool            `json:"givenPassword,omitempty"` // an admin IT typed its password
+
+	Alerts AlertAddress `json:"alerts,omitzero"`
 }
 
 // actor is what a use case may know of a, but for its grants.

@@ -119,6 +119,10 @@ func everyPrivacyCall(w *world, do doer) {
 	}
 	budi := string(w.users["budi"].ID)
 	do(w, "budi", "GET", base+"/colleagues", "", 200)
+	do(w, "sari", "PUT", base+"/me/alerts", `{"mail":"sari@balai.test","phone":"0800-0000-0001"}`, 200)
+	if got := do(w, "sari", "GET", base+"/me/alerts", "", 200).Body.String(); !strings.Contains(got, "+6280000000001") {
+		t.Errorf("alerts %s", got)
+	}
 	look := base + "/me/display"
 	do(w, "budi", "GET", look, "", 404)
 	do(w, "budi", "PUT", look, `{"lang":"en","theme":"kontras","text":"150","motion":"still","font":"atkinson","keys":"on"}`, 200)
@@ -225,6 +229,8 @@ func TestBadWordsOfPrivacy(t *testing.T) {
 		"restriction: few words":    {"dpo", "PUT", at + "/restriction", `{"why":"ya"}`, "body.why"},
 		"hold: no paper":            {"dpo", "PUT", at + "/hold", `{"needed":"pengadilan negeri"}`, "body.paper"},
 		"erasure: no letter":        {"head", "POST", at + "/erasure", `{"reason":"masa simpan habis","letter":" "}`, "body.letter"},
+		"alerts: two addresses":     {"sari", "PUT", base + "/me/alerts", `{"mail":"a@balai.test, b@balai.test"}`, "body.mail"},
+		"alerts: no number":         {"sari", "PUT", base + "/me/alerts", `{"phone":"112"}`, "body.phone"},
 		"policy: no role":           {"sari", "PUT", base + "/second-factor/policy", `{"roles":["raja"]}`, "body.roles"},
 		"incident: not known":       {"dpo", "POST", base + "/incidents", `{"kinds":["x"],"how":"telepon petugas hilang di jalan","known":"2020-01-01T00:00:00Z","from":"2020-01-01T00:00:00Z","to":"2020-01-01T00:00:00Z"}`, "body.kinds"},
 		"incident: ends before":     {"dpo", "POST", base + "/incidents", `{"kinds":["anak"],"how":"telepon petugas hilang di jalan","known":"2020-01-01T00:00:00Z","from":"2020-01-02T00:00:00Z","to":"2020-01-01T00:00:00Z"}`, "body.to"},

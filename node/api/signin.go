@@ -45,6 +45,9 @@ func (a *API) signInRoutes() {
 		withBody(func(c call, b casework.Display) (casework.Display, error) {
 			return b, logins.KeepDisplay(c, c.by, b)
 		}))
+	r.get("/me/alerts", "getAlerts").does("Where you hear that something urgent waits", passActor(a.cfg.People.Alerts))
+	r.put("/me/alerts", "setAlerts").does("Give your mail address or telephone number for that; with step-up",
+		passBody(a.cfg.People.SetAlerts))
 
 	r.post("/first-link", "firstLink", created, public, shownOnce).does(
 		"A link for the first account, for whoever may read the data folder of the node",

@@ -13,6 +13,7 @@ import (
 
 	"serasi/federation/link"
 	"serasi/node/access"
+	"serasi/node/alert"
 	"serasi/node/casework"
 	"serasi/node/trace"
 	"serasi/node/vault"
@@ -43,6 +44,7 @@ type Config struct {
 	Profile replication.Profile // replication.LAN or replication.WAN
 	Version string              // of the program, for status and metrics
 	Traces  string              // URL of an OpenTelemetry collector (OTLP over gRPC); empty: none
+	Alerts  alert.Settings      // mails and calls about urgent work; zero: none
 
 	Log *slog.Logger // nil: discard
 	// Point is called at each named point where a crash leaves a different state on
@@ -67,6 +69,7 @@ type Tuning struct {
 	GossipInterval time.Duration
 	Patience       time.Duration // longest wait before the node reports a fault; 0: as each check says
 	RetryAtMost    time.Duration // longest wait between two tries to send a command or to fetch a file
+	AlertEvery     time.Duration // between two looks for urgent work
 	AnswerIn       time.Duration // default time to answer an offer
 	ArriveIn       time.Duration // default time from acceptance to receipt
 	NoSecondFactor bool          // nobody must have one to use the pages, unless the balai says so
@@ -115,7 +118,7 @@ func (c Config) Check() error {
 	if c.Profile != replication.LAN && c.Profile != replication.WAN {
 		fault("profile", "must be lan or wan")
 	}
-	return casework.Faulty(faults...)
+	return casework.Faulty(append(faults, c.Alerts.Faults()...)...)
 }
 
 // IsLoopback reports whether host:port is an address that only this machine reaches.

@@ -58,6 +58,9 @@ type History struct {
 	since map[key]time.Time
 	terms []sample // one a term, of the last hour
 	free  []sample // of the disk, one in ten minutes, of a week
+
+	trips   map[casework.BalaiCode][]float64
+	tripsAt time.Time
 }
 
 // key names a fault across examinations.
@@ -140,6 +143,7 @@ func (h *History) Examine(f Facts) Checkup {
 		return cmp.Compare(a.Severity, b.Severity) // "critical" sorts before "warning"
 	})
 	c.Lamp, c.Title = verdict(c)
+	c.RoundTrips = h.sampleTrips(c)
 	c.Reminders = h.remind(f)
 	return c
 }

@@ -139,6 +139,22 @@ var workChecks = []check{
 		},
 	},
 	{
+		code:     "alert.unsent",
+		severity: Mild,
+		after:    time.Minute,
+		causes:   []string{"network.down"},
+		known:    working,
+		impact:   "Somebody learns of urgent work only after signing in.",
+		step:     "Tell whoever is on duty, then check that setting and its server. The node tries again by itself.",
+		command:  "config check",
+		find: func(f Facts, _ *History) (out []finding) {
+			for _, a := range f.Work.Unsent {
+				out = append(out, finding{title: fmt.Sprintf("An alert through %s has not left", a.Setting), evidence: a.Cause})
+			}
+			return out
+		},
+	},
+	{
 		code:     "backup.old",
 		severity: Mild,
 		known:    backedUp,

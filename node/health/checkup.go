@@ -155,6 +155,8 @@ type Checkup struct {
 	Group     *Following    `json:"group,omitempty" doc:"The node's part in the ledger; absent before admission"`
 	Checked   []string      `json:"checked" doc:"Codes of all checks that were made"`
 	Data      *DataVersions `json:"data,omitempty" doc:"Versions of the ledger and of the store"`
+
+	RoundTrips map[casework.BalaiCode][]float64 `json:"roundTrips,omitempty" doc:"Seconds, one figure an hour for a day, oldest first; 0: not measured"`
 }
 
 // In returns c with its texts in l.

@@ -97,6 +97,9 @@ var faulty = map[string]func(*health.Facts){
 	"handoff.stuck":     func(f *health.Facts) { f.Work.Stuck = map[string]int{"accepted": 2, "offered": 1} },
 	"answers.overdue":   func(f *health.Facts) { f.Work.Overdue = 1 },
 	"key.old":           func(f *health.Facts) { f.Work.SealKey = 9 * 24 * time.Hour },
+	"alert.unsent": func(f *health.Facts) {
+		f.Work.Unsent = []health.UnsentAlert{{Setting: "mail-relay", Cause: "the server refused with status 550"}}
+	},
 	"approvals.pending": func(f *health.Facts) { f.Work.Approvals = 1 },
 	"backup.old":        func(f *health.Facts) { f.Backup.Age = 30 * time.Hour },
 	"backup.unproven":   func(f *health.Facts) { f.Backup.Proven = 9 * 24 * time.Hour },

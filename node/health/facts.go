@@ -129,6 +129,13 @@ type Work struct {
 	SealKey   time.Duration                        // age of the sealing key; negative: none
 	Approvals int                                  // balai that asked to join and are not answered
 	Holidays  int                                  // year whose list of holidays should be entered now; 0: none
+	Unsent    []UnsentAlert
+}
+
+// An UnsentAlert is a mail or a call about urgent work that has not left.
+type UnsentAlert struct {
+	Setting string // that names the server
+	Cause   string
 }
 
 // Backup is the state of the backups.

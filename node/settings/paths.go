@@ -12,12 +12,14 @@ import (
 // pathOf is the path that a setting names; ok is false if it names none.
 func (s *Settings) pathOf(key string) (path string, set func(string), ok bool) {
 	at := map[string]*string{
-		"key":             &s.Key,
-		"passphrase-file": &s.PassphraseFile,
-		"peers":           &s.Peers,
-		"clock":           &s.Clock,
-		"certificate":     &s.Certificate,
-		"certificate-key": &s.CertificateKey,
+		"key":                &s.Key,
+		"passphrase-file":    &s.PassphraseFile,
+		"peers":              &s.Peers,
+		"clock":              &s.Clock,
+		"certificate":        &s.Certificate,
+		"certificate-key":    &s.CertificateKey,
+		"mail-password-file": &s.MailPasswordFile,
+		"call-token-file":    &s.CallTokenFile,
 	}[key]
 	if at == nil {
 		return "", nil, false

@@ -26,16 +26,20 @@ type Settings struct {
 	LogLevel, LogFormat, Traces string
 	PerSecond, Burst            int    // proposals of one member at the leader
 	MinFree                     uint64 // bytes of free disk below which nothing is written; 0: the default
+
+	MailRelay, MailFrom, MailPasswordFile string
+	CallGateway, CallTokenFile, SignInURL string
 }
 
 // A Key is one setting by its name: NAME in the file, --NAME on the command
 // line, SERASI_NAME in the environment with dashes as underscores.
 type Key struct {
-	Name   string
-	ID, EN string // what it is, for help and guide
-	Live   bool   // a running node takes a new value on SIGHUP; others need a restart
-	old    string // its name in files of before
-	at     func(*Settings) value
+	Name    string
+	ID, EN  string // what it is, for help and guide
+	Live    bool   // a running node takes a new value on SIGHUP; others need a restart
+	Private bool   // a support bundle says only whether it is set
+	old     string // its name in files of before
+	at      func(*Settings) value
 }
 
 // Keys are all settings, in the order in which people think of them.
@@ -138,6 +142,48 @@ var keys = []Key{
 		ID:   "alamat pengumpul OpenTelemetry (OTLP lewat gRPC), https://host:port; kosong: tidak ada",
 		EN:   "address of an OpenTelemetry collector (OTLP over gRPC), https://host:port; empty: none",
 		at:   func(s *Settings) value { return text{&s.Traces} },
+	},
+	{
+		Name:    "mail-relay",
+		ID:      "server email untuk kabar mendesak, smtp://[pengguna@]host:port atau smtps://…; kosong: tanpa email",
+		EN:      "mail server for alerts, smtp://[user@]host:port or smtps://…; empty: no mail",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.MailRelay} },
+	},
+	{
+		Name:    "mail-from",
+		ID:      "alamat pengirim email itu",
+		EN:      "sender address of those mails",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.MailFrom} },
+	},
+	{
+		Name:    "mail-password-file",
+		ID:      "berkas kata sandi untuk server email",
+		EN:      "file with the password for the mail server",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.MailPasswordFile} },
+	},
+	{
+		Name:    "call-gateway",
+		ID:      "URL gerbang telepon untuk kabar mendesak; kosong: tanpa telepon",
+		EN:      "URL of a telephone gateway for alerts; empty: no calls",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.CallGateway} },
+	},
+	{
+		Name:    "call-token-file",
+		ID:      "berkas token untuk gerbang telepon",
+		EN:      "file with the token for the telephone gateway",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.CallTokenFile} },
+	},
+	{
+		Name:    "sign-in-url",
+		ID:      "alamat halaman yang disebut dalam kabar mendesak",
+		EN:      "address of the pages, as alerts name it",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.SignInURL} },
 	},
 	{
 		Name: "proposals-per-second",

@@ -1,0 +1,117 @@
+package access
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"strings"
+
+	"serasi/node/casework"
+)
+
+// An AlertAddress is where somebody wants to hear that something urgent waits. Only its owner sees it.
+type AlertAddress struct {
+	Mail  string `json:"mail,omitempty" maxLength:"254" doc:"Empty: no mail"`
+	Phone string `json:"phone,omitempty" maxLength:"30" doc:"08… or +62…; empty: no call"`
+}
+
+// AlertWays says which ways the operator has set up.
+type AlertWays struct {
+	Mail  bool `json:"mail"`
+	Phone bool `json:"phone"`
+}
+
+// Alerts are the address of one account, and the ways in which this node can reach it.
+type Alerts struct {
+	Address AlertAddress `json:"address"`
+	Ways    AlertWays    `json:"ways" doc:"What the operator has set up"`
+}
+
+// An AlertRecipient is an account in use that has an AlertAddress.
+type AlertRecipient struct {
+	Actor    casework.Actor
+	Address  AlertAddress
+	Language casework.Language
+}
+
+var (
+	mailForm  = regexp.MustCompile(`^[\w+'-]+(\.[\w+'-]+)*@[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)+$`)
+	phoneForm = regexp.MustCompile(`^(?:\+?620?|0)([2-9]\d{7,11})$`) // Indonesia only: the balai pays for each call
+	phoneGaps = strings.NewReplacer(" ", "", "-", "", ".", "", "(", "", ")", "")
+)
+
+// IsMailAddress reports whether text is one bare address that is safe in the header of a mail.
+func IsMailAddress(text string) bool { return len(text) <= 254 && mailForm.MatchString(text) }
+
+// normalized returns a with its number as +62…. The error is Invalid.
+func (a AlertAddress) normalized() (AlertAddress, error) {
+	var faults []casework.Fault
+	if a.Mail != "" && !IsMailAddress(a.Mail) {
+		faults = append(faults, casework.Fault{Field: "mail", Words: "must be one mail address, such as nama@example.org"})
+	}
+	if number := phoneForm.FindStringSubmatch(phoneGaps.Replace(a.Phone)); number != nil {
+		a.Phone = "+62" + number[1]
+	} else if a.Phone != "" {
+		faults = append(faults, casework.Fault{Field: "phone", Words: "must be an Indonesian number that begins with 0 or +62"})
+	}
+	return a, casework.Faulty(faults...)
+}
+
+// Alerts returns how by is told that something urgent waits.
+func (a *Accounts) Alerts(_ context.Context, by casework.Actor) (Alerts, error) {
+	if by.User == "" {
+		return Alerts{}, casework.Unknown.Because("sign in first")
+	}
+	row, err := a.account(by.User)
+	return Alerts{Address: row.Alerts, Ways: a.alertWays}, err
+}
+
+// SetAlerts replaces the address of by's own account. The error is Invalid, or Forbidden without
+// step-up: whoever finds an open browser must not redirect the alerts.
+func (a *Accounts) SetAlerts(ctx context.Context, by casework.Actor, to AlertAddress) (Alerts, error) {
+	const act = "set alerts"
+	to, err := to.normalized()
+	switch {
+	case by.User == "":
+		return Alerts{}, casework.Unknown.Because("sign in first")
+	case err != nil:
+		return Alerts{}, err
+	case !by.StepUp:
+		return Alerts{}, a.denied(ctx, by, act, stepUpError{casework.Forbidden.Because("sign in again to confirm this")})
+	}
+	err = a.store.Update(ctx, func(tx casework.Tx) error {
+		row, err := getAccount(tx, by.User)
+		if err != nil {
+			return err
+		}
+		row.Alerts = to
+		if err := putAccount(tx, row); err != nil {
+			return err
+		}
+		return a.trail.Record(tx, lineOf(by, act, casework.Done, ""))
+	})
+	return unlessFailed(Alerts{Address: to, Ways: a.alertWays}, err)
+}
+
+// AlertRecipients returns whom the node may alert. It is for the node itself; no door offers it.
+func (a *Accounts) AlertRecipients() (list []AlertRecipient, err error) {
+	err = a.store.View(func(tx casework.Tx) error {
+		var rows []account
+		err := eachAccount(tx, func(row account) bool {
+			if !row.Disabled && row.Alerts != (AlertAddress{}) {
+				rows = append(rows, row)
+			}
+			return true
+		})
+		for _, row := range rows {
+			by, err := a.actorAt(tx, row, "")
+			if err != nil {
+				return err
+			}
+			language := cmp.Or(casework.ReadDisplay(row.Look).Lang, casework.Indonesian)
+			list = append(list, AlertRecipient{Actor: by, Address: row.Alerts, Language: language})
+		}
+		return err
+	})
+	return list, err
+}

@@ -1,0 +1,231 @@
+// Package alert tells people by mail or telephone that something urgent waits for them.
+//
+// Package waits decides what is urgent and gives this package only opaque marks, so a message
+// cannot name a person, a case or a category. There is no queue: each round compares what waits
+// with what the person was told. Whatever is done before the line returns causes no message.
+package alert
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/x509"
+	"errors"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// Config is what the senders need.
+type Config struct {
+	Settings
+	Store      casework.Store
+	Recipients func() ([]access.AlertRecipient, error)
+	Urgent     func(context.Context, casework.Actor) (marks []string, err error)
+	Clock      func() time.Time
+	Log        *slog.Logger
+	Every      time.Duration  // between two rounds; 0: 30 seconds
+	Roots      *x509.CertPool // nil: those that the machine trusts
+}
+
+const (
+	sendWithin = 20 * time.Second
+	// longestRest is the most rounds between two tries.
+	longestRest = 10
+	// failureShown is how long the admin sees a failure after the last try: it may have been at night.
+	failureShown = 72 * time.Hour
+)
+
+// A Sender sends messages in one way. Each runs by itself, so a silent relay delays no call.
+type Sender struct {
+	Setting string // the name of the setting that switches it on
+
+	cfg     Config
+	address func(access.AlertAddress) string
+	send    func(context.Context, message) error
+	cause   atomic.Value // string
+
+	told    map[casework.UserID]record // nil before the first round
+	unsaved bool
+	failed  map[casework.UserID]failure
+}
+
+// A record is what one person was told and still waits.
+type record struct {
+	To    string   `json:"to"`
+	Marks []string `json:"marks,omitempty"`
+}
+
+// A failure is a message that has not left.
+type failure struct {
+	message
+	cause       string
+	at          time.Time
+	tries, rest int
+}
+
+// Senders returns a sender for each way that is set up. The error is Invalid for wrong settings.
+func Senders(c Config) (all []*Sender, err error) {
+	if err := casework.Faulty(c.Faults()...); err != nil {
+		return nil, err
+	}
+	if c.Relay != "" {
+		mail := func(a access.AlertAddress) string { return a.Mail }
+		all = append(all, &Sender{Setting: "mail-relay", cfg: c, address: mail, send: c.sendMail})
+	}
+	if c.Gateway != "" {
+		phone := func(a access.AlertAddress) string { return a.Phone }
+		all = append(all, &Sender{Setting: "call-gateway", cfg: c, address: phone, send: c.sendCall})
+	}
+	return all, nil
+}
+
+// Failure says why a message has not left, or "" if all have. It names nobody.
+func (s *Sender) Failure() string {
+	cause, _ := s.cause.Load().(string)
+	return cause
+}
+
+// Run makes rounds until ctx ends.
+func (s *Sender) Run(ctx context.Context) {
+	tick := time.NewTicker(cmp.Or(s.cfg.Every, 30*time.Second))
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		}
+		if err := s.Round(ctx); err != nil && ctx.Err() == nil {
+			s.cfg.Log.Error("alerts: the database failed", "way", s.Setting, "err", err)
+		}
+	}
+}
+
+// Round sends at most one message to each person. The error is one of the store; see Failure for
+// those of the line. One goroutine calls it at a time.
+func (s *Sender) Round(ctx context.Context) error {
+	people, err := s.cfg.Recipients()
+	if err = errors.Join(err, s.load()); err != nil {
+		return err
+	}
+	addresses := map[casework.UserID]string{}
+	for _, p := range people {
+		if to := s.address(p.Address); to != "" {
+			addresses[p.Actor.User] = to
+			err = errors.Join(err, s.tell(ctx, p, to), s.save(ctx))
+		}
+	}
+	for user := range s.told {
+		if addresses[user] == "" {
+			delete(s.told, user)
+			s.unsaved = true
+		}
+	}
+	maps.DeleteFunc(s.failed, func(user casework.UserID, f failure) bool {
+		return addresses[user] != f.To || casework.Since(s.cfg.Clock(), f.at) > failureShown
+	})
+	cause := ""
+	for _, f := range s.failed {
+		cause = max(cause, f.cause) // any of them, but the same in each round
+	}
+	s.cause.Store(cause)
+	return errors.Join(err, s.save(ctx))
+}
+
+// tell sends p a message if something new waits. A new address gets a test message, so that a
+// mistake shows before anything is urgent.
+func (s *Sender) tell(ctx context.Context, p access.AlertRecipient, to string) error {
+	marks, err := s.cfg.Urgent(ctx, p.Actor)
+	if err != nil {
+		return err
+	}
+	slices.Sort(marks)
+	was := s.told[p.Actor.User]
+	untold := func(mark string) bool {
+		_, told := slices.BinarySearch(was.Marks, mark)
+		return !told || was.To != to
+	}
+	now := record{To: to, Marks: marks}
+	urgent, words := slices.ContainsFunc(marks, untold), trialWords
+	if urgent {
+		words = urgentWords
+	}
+	if !urgent && was.To == to {
+		s.stopTrying(p.Actor.User)
+	} else if !s.try(ctx, p, to, words) {
+		now = record{To: was.To, Marks: slices.DeleteFunc(marks, untold)}
+	}
+	if now.To != was.To || !slices.Equal(now.Marks, was.Marks) {
+		s.told[p.Actor.User], s.unsaved = now, true
+	}
+	return nil
+}
+
+// stopTrying keeps a failure for the admin to see, and lets the next message start anew.
+func (s *Sender) stopTrying(user casework.UserID) {
+	if f, failed := s.failed[user]; failed {
+		f.Text = ""
+		s.failed[user] = f
+	}
+}
+
+// try reports whether the message has left. After each failure it rests one round longer.
+func (s *Sender) try(ctx context.Context, p access.AlertRecipient, to string, words casework.Label) bool {
+	user, subject := p.Actor.User, words.In(p.Language)
+	text := subject + ". " + signInWords.In(p.Language) + " " + s.cfg.SignIn
+	f := s.failed[user]
+	if f.To != to || f.Text != text {
+		f = failure{message: message{ID: rand.Text(), To: to, Language: p.Language, Text: text, subject: subject}}
+	}
+	if f.rest--; f.rest <= 0 {
+		limited, cancel := context.WithTimeout(ctx, sendWithin)
+		defer cancel()
+		err := s.send(limited, f.message)
+		if err == nil {
+			delete(s.failed, user)
+			return true
+		}
+		if f.tries++; f.tries == 1 && ctx.Err() == nil {
+			s.cfg.Log.Warn("an alert has not left", "way", s.Setting, "account", user, "cause", causeOf(err))
+		}
+		f.cause, f.at, f.rest = causeOf(err), s.cfg.Clock(), min(f.tries, longestRest)
+	}
+	s.failed[user] = f
+	return false
+}
+
+func (s *Sender) rowID() string { return "alerts by " + s.Setting }
+
+func (s *Sender) load() error {
+	if s.told != nil {
+		return nil
+	}
+	return s.cfg.Store.View(func(tx casework.Tx) error {
+		told := map[casework.UserID]record{}
+		_, err := tx.Get(table.Settings, casework.NodeOwner, s.rowID(), &told)
+		if err == nil {
+			s.told, s.failed = told, map[casework.UserID]failure{}
+		}
+		return err
+	})
+}
+
+// save comes after sending: a crash between the two repeats a message, and loses none. It also writes
+// while the node stops. On a full disk the copy in memory prevents repeats.
+func (s *Sender) save(ctx context.Context) error {
+	if !s.unsaved {
+		return nil
+	}
+	err := s.cfg.Store.Update(context.WithoutCancel(ctx), func(tx casework.Tx) error {
+		return tx.Put(table.Settings, casework.NodeOwner, s.rowID(), s.told)
+	})
+	s.unsaved = err != nil
+	return err
+}

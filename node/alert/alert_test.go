@@ -1,0 +1,198 @@
+package alert_test
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"log/slog"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/alert"
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+)
+
+// A balai has one person, and one way to reach them.
+type balai struct {
+	servers
+	t          *testing.T
+	cfg        alert.Config
+	sender     *alert.Sender
+	person     access.AlertRecipient
+	marks      []string
+	now        time.Time
+	disk       error
+	secretFile string
+	log        strings.Builder
+}
+
+func newBalai(t *testing.T, way string) *balai {
+	b := &balai{t: t, now: time.Now(), secretFile: filepath.Join(t.TempDir(), "secret")}
+	b.person.Actor.User, b.person.Address = "u1", access.AlertAddress{Mail: "sari@balai.test", Phone: "+6280000000001"}
+	b.writeSecret(secret + "\n")
+	gateway := httptest.NewTLSServer(&b.servers)
+	t.Cleanup(gateway.Close)
+	relay := b.startRelay(t, &tls.Config{Certificates: gateway.TLS.Certificates}, way == "smtps")
+	b.cfg = alert.Config{
+		Settings: map[string]alert.Settings{
+			"local":   {Relay: "smtp://" + relay, From: "s@balai.test"},
+			"smtp":    {Relay: "smtp://serasi@" + relay, From: "s@balai.test", PasswordFile: b.secretFile},
+			"smtps":   {Relay: "smtps://serasi@" + relay, From: "s@balai.test", PasswordFile: b.secretFile},
+			"gateway": {Gateway: gateway.URL, TokenFile: b.secretFile},
+		}[way],
+		Store:      &caseworktest.Store{Fail: func() error { return b.disk }},
+		Recipients: func() ([]access.AlertRecipient, error) { return []access.AlertRecipient{b.person}, nil },
+		Urgent:     func(context.Context, casework.Actor) ([]string, error) { return slices.Clone(b.marks), nil },
+		Clock:      func() time.Time { return b.now },
+		Log:        slog.New(slog.NewTextHandler(&b.log, nil)),
+		Roots:      x509.NewCertPool(),
+	}
+	b.cfg.SignIn = "https://serasi.balai.test"
+	b.cfg.Roots.AddCert(gateway.Certificate())
+	b.restart()
+	return b
+}
+
+func (b *balai) writeSecret(text string) {
+	if err := os.WriteFile(b.secretFile, []byte(text), 0o600); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+func (b *balai) restart() {
+	all, err := alert.Senders(b.cfg)
+	if err != nil || len(all) != 1 {
+		b.t.Fatal(all, err)
+	}
+	b.sender = all[0]
+}
+
+// expect lets these things wait for many rounds, and wants one message with the words, or none for "".
+func (b *balai) expect(words string, marks ...string) {
+	b.t.Helper()
+	b.marks = marks
+	for range 10 {
+		if err := b.sender.Round(b.t.Context()); !errors.Is(err, b.disk) {
+			b.t.Fatal(err)
+		}
+	}
+	if got := b.drain(); len(got) != min(1, len(words)) || !strings.Contains(strings.Join(got, ""), words) {
+		b.t.Fatalf("want %q, got %q; %s", words, got, b.sender.Failure())
+	}
+}
+
+const urgent = "Ada hal mendesak yang menunggu Anda di SERASI. Masuk di https://serasi.balai.test"
+
+func TestEachThingIsToldOnce(t *testing.T) {
+	for _, way := range []string{"local", "smtp", "smtps", "gateway"} {
+		t.Run(way, func(t *testing.T) {
+			b := newBalai(t, way)
+			b.expect("Pesan uji")
+			b.expect(urgent, "b", "a")
+			b.restart()
+			b.expect("", "a", "b")
+			b.expect("", "a")
+
+			b.down.Store(true)
+			b.expect("", "a", "c")
+			b.restart()
+			b.expect("", "a", "c")
+			b.down.Store(false)
+			b.expect(urgent, "a", "c")
+			if cause := b.sender.Failure(); cause != "" {
+				t.Errorf("after the line is back: %s", cause)
+			}
+
+			b.disk = errors.New("full")
+			b.expect(urgent, "d")
+			b.disk = nil
+			b.expect("", "d")
+			b.restart()
+			b.expect("", "d")
+
+			b.person.Language = casework.English
+			b.person.Address = access.AlertAddress{Mail: "baru@balai.test", Phone: "+6280000000002"}
+			b.expect("Something urgent waits", "d")
+			b.person.Address = access.AlertAddress{}
+			b.expect("", "e")
+		})
+	}
+}
+
+func TestWhatWasDoneMeanwhileIsNotTold(t *testing.T) {
+	b := newBalai(t, "local")
+	b.expect("To: <sari@balai.test>")
+	b.down.Store(true)
+	b.expect("", "a")
+	b.down.Store(false)
+	if b.expect(""); b.sender.Failure() == "" {
+		t.Error("the admin does not learn that a message never left")
+	}
+	b.now = b.now.Add(73 * time.Hour)
+	if b.expect(""); b.sender.Failure() != "" {
+		t.Error("the failure stays for ever")
+	}
+}
+
+func TestFailuresNameTheCauseAndNobody(t *testing.T) {
+	distrust := func(b *balai) { b.cfg.Roots = x509.NewCertPool(); b.restart() }
+	for _, c := range []struct {
+		way, cause string
+		spoil      func(*balai)
+	}{
+		{"smtp", "550", func(b *balai) { b.refuses.Store(true) }},
+		{"smtp", "535", func(b *balai) { b.writeSecret("rahasia-lama") }},
+		{"smtp", "no encryption", func(b *balai) { b.noTLS.Store(true) }},
+		{"smtp", "certificate", distrust},
+		{"smtps", "secret", func(b *balai) { b.writeSecret("") }},
+		{"gateway", "secret", func(b *balai) { b.writeSecret("a\nb") }},
+		{"gateway", "307", func(b *balai) { b.refuses.Store(true) }},
+		{"gateway", "401", func(b *balai) { b.writeSecret("rahasia-lama") }},
+		{"gateway", "cannot be reached", func(b *balai) { b.down.Store(true) }},
+	} {
+		b := newBalai(t, c.way)
+		c.spoil(b)
+		b.expect("", "a")
+		cause := b.sender.Failure()
+		if !strings.Contains(cause, c.cause) || casework.Indonesian.Words(cause) == cause {
+			t.Errorf("%s: want %q in both languages, got %q", c.way, c.cause, cause)
+		}
+		for _, private := range []string{"sari", "+628", "rahasia", "PLAIN", "127.0.0.1"} {
+			if strings.Contains(cause+b.log.String(), private) {
+				t.Errorf("%s, %s: %q is told", c.way, c.cause, private)
+			}
+		}
+	}
+}
+
+// Faults only reads text: nothing here is dialled.
+func TestWrongSettings(t *testing.T) {
+	const relay, from, site = "smtp://relay.test:25", "s@balai.test", "https://balai.test"
+	for s, field := range map[alert.Settings]string{
+		{From: from}: "mail-relay",
+		{Relay: "relay.test:25", From: from, SignIn: site}:                  "mail-relay",
+		{Relay: "smtp://relay.test:99999", From: from, SignIn: site}:        "mail-relay",
+		{Relay: "smtp://u:rahasia@relay.test:25", From: from, SignIn: site}: "mail-relay",
+		{Relay: "smtp://u@relay.test:25", From: from, SignIn: site}:         "mail-password-file",
+		{Relay: relay, From: from + "\n", SignIn: site}:                     "mail-from",
+		{Relay: relay, From: from}:                                          "sign-in-url",
+		{TokenFile: "token"}:                                                "call-gateway",
+		{Gateway: "http://gateway.test", SignIn: site}:                      "call-gateway",
+		{Gateway: "https://gateway.test/?key=rahasia", SignIn: site}:        "call-gateway",
+	} {
+		if got := s.Faults(); len(got) != 1 || got[0].Field != field || strings.Contains(got[0].Words, "rahasia") {
+			t.Errorf("%+v: %v", s, got)
+		}
+	}
+	if all, err := alert.Senders(alert.Config{}); len(all) > 0 || err != nil {
+		t.Errorf("without settings: %v, %v", all, err)
+	}
+}
