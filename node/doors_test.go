@@ -32,6 +32,7 @@ import (
 // why there is none.
 var programs = map[string]string{
 	"accountPage": "me listLogins listTokens", "endLogins": "endLogin endLogins", "passwordPage": onlyForm, "password": "setPassword",
+	"alertsPage": "getAlerts", "saveAlerts": "setAlerts",
 	"factorPage": onlyForm, "startFactor": "startSecondFactor", "confirmFactor": "confirmSecondFactor", "tokenPage": onlyForm, "createToken": "createToken", "revokeToken": "revokeToken",
 	"signInPage": onlyForm, "signIn": "signIn", "firstPage": onlyForm, "first": "claimFirst", "linkPage": "behindLink", "openLink": "behindLink", "claimLink": "claimLink", "giveLink": "linkUser", "againPage": onlyForm, "again": "createToken",
 	"leave": "endLogin", "closedPage": "- the quick exit hides a page from whoever comes in", "secondsPage": "listSeconds", "answerSecond": "confirmSecond refuseSecond", "lookPage": "getDisplay", "saveLook": "setDisplay",

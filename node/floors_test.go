@@ -51,6 +51,7 @@ var floors = map[string][]string{
 
 	// The use cases, each after those whose words it uses.
 	"node/access":    {"node/casework"},
+	"node/alert":     {"node/casework", "node/access"},
 	"node/letter":    {"node/casework"},
 	"node/caseload":  {"node/casework", "node/access", "node/letter"},
 	"node/directory": {"node/casework", "node/caseload"},
@@ -78,7 +79,7 @@ var floors = map[string][]string{
 	},
 	"node/folder": {
 		"node/access", "node/caseload", "node/casework", "node/directory", "node/handoff", "node/letter", "node/search",
-		"node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
+		"node/alert", "node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
 }
 

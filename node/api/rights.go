@@ -61,7 +61,7 @@ var rights = map[casework.Action]string{
 // needNoRight lists the calls that are public or only about the caller's own account.
 const needNoRight = `healthz readyz openapi signIn claimFirst firstLink behindLink claimLink createToken verifyLetter lookUpReply reply
 	me getDisplay setDisplay startSecondFactor confirmSecondFactor listTokens revokeToken setPassword listLogins endLogin endLogins
-	listNotices dropNotice listErrands getDay`
+	listNotices dropNotice listErrands getAlerts setAlerts getDay`
 
 // rightsOf returns the sorted rights of a call, or nil if no row names it.
 func rightsOf(name string) (out []string) {

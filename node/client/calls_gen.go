@@ -1027,6 +1027,18 @@ func (c *Client) Me(ctx context.Context) (WhoYouAre, error) {
 	return call[WhoYouAre](ctx, c, Request{Method: "GET", Path: "/api/v1/me"})
 }
 
+// GetAlerts calls GET /api/v1/me/alerts.
+// Where you hear that something urgent waits.
+func (c *Client) GetAlerts(ctx context.Context) (Alerts, error) {
+	return call[Alerts](ctx, c, Request{Method: "GET", Path: "/api/v1/me/alerts"})
+}
+
+// SetAlerts calls PUT /api/v1/me/alerts.
+// Give your mail address or telephone number for that; with step-up.
+func (c *Client) SetAlerts(ctx context.Context, in AlertAddress) (Alerts, error) {
+	return call[Alerts](ctx, c, Request{Method: "PUT", Path: "/api/v1/me/alerts", Body: in})
+}
+
 // GetDisplay calls GET /api/v1/me/display.
 // How you want the pages; 404 if you never said.
 func (c *Client) GetDisplay(ctx context.Context) (Display, error) {

@@ -114,6 +114,24 @@ type Ailment struct {
 	Silent   []Silent  `json:"silent,omitempty"`   // Balai to telephone about it
 }
 
+// AlertAddress is the schema AlertAddress of the OpenAPI document.
+type AlertAddress struct {
+	Mail  string `json:"mail,omitempty"`  // Empty: no mail
+	Phone string `json:"phone,omitempty"` // 08… or +62…; empty: no call
+}
+
+// AlertWays is the schema AlertWays of the OpenAPI document.
+type AlertWays struct {
+	Mail  bool `json:"mail"`
+	Phone bool `json:"phone"`
+}
+
+// Alerts is the schema Alerts of the OpenAPI document.
+type Alerts struct {
+	Address AlertAddress `json:"address"`
+	Ways    AlertWays    `json:"ways"` // What the operator has set up
+}
+
 // Alone is the schema Alone of the OpenAPI document.
 type Alone struct {
 	Days  int    `json:"days"`  // 3650 at most
@@ -453,18 +471,19 @@ type Chain struct {
 
 // Checkup is the schema Checkup of the OpenAPI document.
 type Checkup struct {
-	Balai     string        `json:"balai"`
-	Version   string        `json:"version"`
-	At        time.Time     `json:"at"`
-	Lamp      string        `json:"lamp"`
-	Title     string        `json:"title"`               // The state in one sentence
-	Ailments  []Ailment     `json:"ailments"`            // Causes, worst first; what follows from a cause is only named there
-	Reminders []Ailment     `json:"reminders,omitempty"` // What somebody should do within weeks; nothing is wrong yet
-	Balais    []Contact     `json:"balais"`              // All other members, by code
-	Alone     Alone         `json:"alone"`               // How long this node can work alone
-	Group     *Following    `json:"group,omitempty"`     // The node's part in the ledger; absent before admission
-	Checked   []string      `json:"checked"`             // Codes of all checks that were made
-	Data      *DataVersions `json:"data,omitempty"`      // Versions of the ledger and of the store
+	Balai      string               `json:"balai"`
+	Version    string               `json:"version"`
+	At         time.Time            `json:"at"`
+	Lamp       string               `json:"lamp"`
+	Title      string               `json:"title"`                // The state in one sentence
+	Ailments   []Ailment            `json:"ailments"`             // Causes, worst first; what follows from a cause is only named there
+	Reminders  []Ailment            `json:"reminders,omitempty"`  // What somebody should do within weeks; nothing is wrong yet
+	Balais     []Contact            `json:"balais"`               // All other members, by code
+	Alone      Alone                `json:"alone"`                // How long this node can work alone
+	Group      *Following           `json:"group,omitempty"`      // The node's part in the ledger; absent before admission
+	Checked    []string             `json:"checked"`              // Codes of all checks that were made
+	Data       *DataVersions        `json:"data,omitempty"`       // Versions of the ledger and of the store
+	RoundTrips map[string][]float64 `json:"roundTrips,omitempty"` // Seconds, one figure an hour for a day, oldest first; 0: not measured
 }
 
 // Choice is the schema Choice of the OpenAPI document.
