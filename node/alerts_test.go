@@ -2,8 +2,12 @@ package node_test
 
 import (
 	"encoding/json"
+	"errors"
+	"io"
 	"net/http"
+	"net/http/cookiejar"
 	"net/http/httptest"
+	"net/url"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -41,17 +45,17 @@ func TestAnUrgentOfferCausesOneCall(t *testing.T) {
 			t.Fatalf("want %q to %s, got %v", text, to, got)
 		}
 	}
-	giveNumber := func(login, number string) {
-		t.Helper()
-		mgl.Must(login, http.MethodPut, "/me/alerts", access.AlertAddress{Phone: number}, nil)
-		expect(number, "Pesan uji: SERASI akan mengabari Anda di sini")
-	}
 	offer := func(name string, u casework.Urgency) {
 		urgency := map[string]any{"urgency": u}
-		mgl.WaitStage(srk.Offer(srk.Open(name, urgency).ID, "MGL", urgency).ID, "offered")
+		mgl.WaitStage(srk.Offer(srk.Open(name, urgency).ID, "MGL", nil).ID, "offered")
 	}
 	offer("Ani Contoh", casework.NotUrgent)
-	giveNumber("head", "+6280000000001")
+	number := access.AlertAddress{Phone: "+6280000000001"}
+	if mgl.Do("admin", http.MethodPut, "/me/alerts", number, nil) == nil {
+		t.Fatal("a token without step-up redirects the alerts")
+	}
+	mgl.Must("head", http.MethodPut, "/me/alerts", number, nil)
+	expect(number.Phone, trialCall)
 
 	down.Store(true)
 	offer("Kanari Contoh", casework.Within24h)
@@ -66,6 +70,31 @@ func TestAnUrgentOfferCausesOneCall(t *testing.T) {
 	mgl.Stop()
 	mgl.Start()
 	// Two test messages take two rounds, so a second call to the head would come before the last.
-	giveNumber("admin", "+6280000000002")
-	giveNumber("admin", "+6280000000003")
+	saveNumberOnPage(t, mgl, "+6280000000002", "6280000000002")
+	expect("+6280000000002", trialCall)
+	saveNumberOnPage(t, mgl, "112", "harus nomor Indonesia")
+	saveNumberOnPage(t, mgl, "0800 0000 0003", "6280000000003")
+	expect("+6280000000003", trialCall)
+}
+
+const trialCall = "Pesan uji: SERASI akan mengabari Anda di sini"
+
+func saveNumberOnPage(t *testing.T, b *nodetest.Balai, number, says string) {
+	t.Helper()
+	jar, _ := cookiejar.New(nil) // without options it cannot fail
+	post := func(path string, form url.Values) string {
+		answer, err := (&http.Client{Jar: jar}).PostForm(b.URL()+path, form)
+		if err != nil {
+			t.Fatal(err)
+		}
+		page, err := io.ReadAll(answer.Body)
+		if err = errors.Join(err, answer.Body.Close()); err != nil {
+			t.Fatal(err)
+		}
+		return string(page)
+	}
+	post("/masuk", url.Values{"login": {"admin"}, "password": {nodetest.Password}})
+	if page := post("/akun/kabar", url.Values{"phone": {number}}); !strings.Contains(page, says) {
+		t.Fatalf("the page does not say %q: %s", says, page)
+	}
 }

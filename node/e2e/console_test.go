@@ -27,11 +27,11 @@ func TestTheConsoleIsLive(t *testing.T) {
 	p.waitFor("the cause to be told", "document.getElementById('kabar').textContent.includes('Keadaan jaringan berubah')")
 	p.waitFor("its lamp to change", "document.querySelector('[data-figure=\"lamp.MGL\"] .tag').textContent.includes('putus')")
 	var stays bool
-	if p.must("window.stays === 1 && ![...document.querySelectorAll('main .notice')].some(n => n.innerText.includes('MGL'))", &stays); !stays {
+	if p.must("window.stays === 1 && ![...document.querySelectorAll('h1, .step')].some(n => n.innerText.includes('tidak menjawab'))", &stays); !stays {
 		t.Error("the page was loaded or painted again")
 	}
 	p.click("Muat ulang halaman")
-	p.see("MGL tidak menjawab")
+	p.see("Antasena tidak menjawab")
 	mgl.Start()
 	p.quiet()
 }
@@ -40,7 +40,7 @@ func TestTheConsoleIsLive(t *testing.T) {
 // reloads itself for who asks is looked at in node/web: axe takes it for a page
 // that reloads unasked.
 var networkPages = []pageRow{
-	{name: "console, state", as: "admin", path: "/simpul", says: "Keadaan jaringan"},
+	{name: "console, state", as: "admin", path: "/simpul", says: "Bisa bekerja sendiri"},
 	{name: "console, forbidden", as: "worker", path: "/simpul", says: "Tidak diizinkan"},
 	{name: "console, a balai", as: "admin", path: "/simpul/MGL", says: "Terakhir terdengar"},
 	{name: "console, members", as: "admin", path: "/anggota", says: "Undang balai"},

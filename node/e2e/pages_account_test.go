@@ -13,5 +13,6 @@ var accountPages = []pageRow{
 		p.pick("roles", "pekerja sosial")
 		p.submit()
 	}},
+	{name: "account, alerts", as: "worker", path: "/akun/kabar", says: "tanpa nama atau nomor kasus"},
 	{name: "second people", as: "head", path: "/penegasan", says: "memerlukan dua orang"},
 }

@@ -37,6 +37,7 @@ func (w *world) guarded(id string) {
 // privacyPages are those of people, secrecy and privacy.
 var privacyPages = []pageRow{
 	{name: "users", as: "admin", path: "/pengguna", says: "Uji worker"},
+	{name: "users, one state", as: "admin", path: "/pengguna?keadaan=sandi", says: "Uji worker"},
 	{name: "users, forbidden", as: "head", path: "/pengguna", says: "Tidak diizinkan"},
 	{name: "user, new", as: "admin", path: "/pengguna/baru", says: "Buat pengguna"},
 	{name: "user, new, wrong", as: "admin", path: "/pengguna/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
@@ -78,6 +79,7 @@ var privacyPages = []pageRow{
 	{name: "notices, none", as: "desk", path: "/pemberitahuan", says: "Tidak ada pemberitahuan"},
 	{name: "today, of the officer", as: "dpo", path: "/", says: "Nilai pembukaan darurat"},
 	{name: "privacy", as: "dpo", path: "/privasi", says: "Pembukaan darurat"},
+	{name: "privacy, one kind", as: "dpo", path: "/privasi?jenis=permintaan", says: "Permintaan wali: Salinan data"},
 	{name: "privacy, forbidden", as: "admin", path: "/privasi", says: "Tidak diizinkan"},
 	{name: "review", as: "dpo", path: "/privasi/darurat/{case}/{glass}", says: "Simpan penilaian"},
 	{name: "review, wrong", as: "dpo", path: "/privasi/darurat/{case}/{glass}", says: "Ada yang perlu diperbaiki", do: (*tab).submit},

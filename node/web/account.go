@@ -1,8 +1,10 @@
 package web
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"serasi/node/access"
@@ -17,6 +19,8 @@ func (s *Site) accountRoutes() {
 	s.page("GET /akun/kode", (*visit).factorPage)
 	s.page("POST /akun/kode", (*visit).startFactor)
 	s.page("POST /akun/kode/sah", (*visit).confirmFactor)
+	s.page("GET /akun/kabar", (*visit).alertsPage)
+	s.page("POST /akun/kabar", (*visit).saveAlerts)
 	s.page("POST /akun/sesi", (*visit).endLogins)
 	s.page("GET /akun/token", (*visit).tokenPage)
 	s.page("POST /akun/token", (*visit).createToken)
@@ -42,7 +46,44 @@ func (v *visit) accountPage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("account.title")}, accountBody(v, u, logins, liveTokens(tokens, v.now())))
+	alerts, err := v.cfg.People.Alerts(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("account.title")}, accountBody(v, u, alerts, logins, liveTokens(tokens, v.now())))
+}
+
+// alertsSummary names the addresses that the node really sends to.
+func (v *visit) alertsSummary(a access.Alerts) string {
+	var used []string
+	if a.Ways.Mail && a.Address.Mail != "" {
+		used = append(used, a.Address.Mail)
+	}
+	if a.Ways.Phone && a.Address.Phone != "" {
+		used = append(used, a.Address.Phone)
+	}
+	return cmp.Or(strings.Join(used, ", "), v.t("account.alerts.none"))
+}
+
+func (v *visit) alertsPage() error { return v.showAlerts(v.plain()) }
+
+func (v *visit) showAlerts(f *ui.Form) error {
+	a, err := v.cfg.People.Alerts(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
+	if !f.Bad() {
+		ui.Fill(f, a.Address, "mail", "phone")
+	}
+	return v.show(ui.PageProps{Title: v.t("account.alerts"), Lead: v.t("account.alerts.what"), Form: f}, alertsBody(v, f, a))
+}
+
+func (v *visit) saveAlerts() error {
+	f := v.plain()
+	if _, err := v.cfg.People.SetAlerts(v.ctx, v.by, ui.Read[access.AlertAddress](f)); err != nil {
+		return v.showFaults(f, err, v.showAlerts)
+	}
+	return v.done(nil, "/akun", v.t("account.alerts.saved"))
 }
 
 func (v *visit) passwordPage() error { return v.showPassword(v.plain()) }

@@ -2,13 +2,15 @@ package web
 
 import (
 	"context"
-	"slices"
 	"strings"
+
+	"github.com/a-h/templ"
 
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/membership"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // Console is the node and the network, for whoever runs it. Every method decides
@@ -50,6 +52,27 @@ func (s *Site) consoleRoutes() {
 	s.page("POST /cadangan", (*visit).backUp)
 	s.page("GET /hijau", (*visit).greenPage)
 	s.menu(85, "/simpul", "console.nav", s.forAnyOf(casework.ManageNode))
+}
+
+// showConsole shows a page of the console below the menu of these pages.
+func (v *visit) showConsole(p ui.PageProps, body templ.Component) error {
+	p.OwnHead = true
+	return v.show(p, consoleFrame(v, p, body))
+}
+
+func (v *visit) consoleMenu() []ui.NavItem {
+	menu := []ui.NavItem{
+		{Href: "/simpul", Label: v.t("console.lamp")},
+		{Href: "/cadangan", Label: v.t("console.backups")},
+		{Href: "/anggota", Label: v.t("console.fellows")},
+		{Href: "/konsensus", Label: v.t("console.group")},
+		{Href: "/jejak", Label: v.t("console.trail")},
+		{Href: "/hijau", Label: v.t("console.green")},
+	}
+	for i, item := range menu {
+		menu[i].Current = strings.HasPrefix(v.r.URL.Path, item.Href)
+	}
+	return menu
 }
 
 // reloads is how often the page loads itself, if its reader asked for that.
@@ -94,29 +117,6 @@ func dialNumber(phone string) string {
 	}, phone)
 }
 
-// statePage says how the node and the network are: the cause first.
-func (v *visit) statePage() error {
-	c, err := v.checkup()
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("console.state"), Wide: true, Again: v.reloads(), State: stateOf(c)}, stateBody(v, c, v.figures(c)))
-}
-
-// contactPage is one balai as this node knows it.
-func (v *visit) contactPage() error {
-	c, err := v.checkup()
-	if err != nil {
-		return err
-	}
-	code := casework.BalaiCode(v.part("balai"))
-	i := slices.IndexFunc(c.Balais, func(x health.Contact) bool { return x.Balai == code })
-	if i < 0 {
-		return casework.NotFound.Because("there is no such balai")
-	}
-	return v.show(ui.PageProps{Title: v.t("console.one"), Head: string(code), Again: v.reloads(), State: stateOf(c)}, contactBody(v, c, c.Balais[i], v.figures(c)))
-}
-
 func (v *visit) membersPage() error { return v.showMembers(v.plain(), membership.Invitation{}) }
 
 func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error {
@@ -128,7 +128,8 @@ func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error 
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("console.fellows"), Wide: true, Form: f}, membersBody(v, f, list, c.Group, invitation))
+	p := ui.PageProps{Title: v.t("console.fellows"), Lead: v.majorityWords(c.Group), Form: f}
+	return v.showConsole(p, membersBody(v, f, list, v.balaiSites(), invitation))
 }
 
 // invite shows the invitation on the page itself: it is shown once and kept
@@ -147,18 +148,34 @@ func (v *visit) invite() error {
 }
 
 func (v *visit) consensusPage() error {
-	c, err := v.checkup()
+	n, err := v.networkView()
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("console.group"), Wide: true, Again: v.reloads(), State: stateOf(c)}, consensusBody(c, v.figures(c)))
+	p := ui.PageProps{Title: v.t("console.group"), Again: v.reloads(), State: stateOf(n.Checkup)}
+	g := n.Group
+	if g == nil {
+		return v.showConsole(p, ui.Empty(v.t("console.alone.now")))
+	}
+	p.Head, p.Lead = v.t("network.undecided"), v.majorityWords(g)
+	if g.Leader != "" && g.Reachable > g.Voters/2 {
+		p.Head, p.Lead = v.t("network.majority"), p.Lead+" "+v.n("console.spare", g.Spare())
+	}
+	return v.showConsole(p, consensusBody(v, n))
+}
+
+func (v *visit) majorityWords(g *health.Following) string {
+	if g == nil {
+		return ""
+	}
+	return v.t("console.majority", "need", g.Voters/2+1, "all", g.Voters)
 }
 
 func (v *visit) trailPage() error {
 	if _, err := v.cfg.Console.Checkup(v.ctx, v.by); err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("console.trail")}, trailBody(v.plain()))
+	return v.showConsole(ui.PageProps{Title: v.t("console.trail"), Head: v.t("network.trail")}, trailBody(v))
 }
 
 func (v *visit) verifyTrail() error {
@@ -176,7 +193,14 @@ func (v *visit) showBackups(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("console.backups"), Form: f}, backupsBody(v, f, b))
+	p := ui.PageProps{Title: v.t("console.backups"), Head: v.t("console.backup.none"), Form: f}
+	if !b.Made.IsZero() {
+		p.Head, p.Lead = v.t("console.backup.last")+": "+words.Time(v.ctx, b.Made), v.t("console.backup.never")
+	}
+	if !b.Proven.IsZero() {
+		p.Lead = v.t("console.backup.proven") + ": " + words.Time(v.ctx, b.Proven)
+	}
+	return v.showConsole(p, backupsBody(v, b))
 }
 
 func (v *visit) backUp() error {
@@ -193,7 +217,7 @@ func (v *visit) greenPage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("console.green")}, greenBody(v, f))
+	return v.showConsole(ui.PageProps{Title: v.t("console.green"), Lead: v.t("console.green.more")}, greenBody(v, f))
 }
 
 // lampKind is the kind of tag of a lamp.
@@ -212,37 +236,15 @@ func severityKind(s health.Severity) string {
 // inWords is a fixed word of the model in the visitor's language.
 func (v *visit) inWords(word string) string { return v.display.Lang.Words(word) }
 
-// dot is one voter on the line of positions.
-type dot struct {
-	code  casework.BalaiCode
-	event uint64
-	x     int // of 1000
-}
-
-// dots puts this node and the voters on a line, by the last event they have.
-func dots(c health.Checkup) []dot {
-	var out []dot
-	if c.Group.Votes {
-		out = append(out, dot{code: c.Balai, event: c.Group.Event})
+// voterPositions says how far each voter has followed the ledger.
+func voterPositions(n networkView) (bars []ui.Bar) {
+	if n.Group.Votes {
+		bars = append(bars, ui.Bar{Label: n.sites.name(n.Balai), Value: int(n.Group.Event)})
 	}
-	for _, b := range c.Balais {
+	for _, b := range n.Balais {
 		if b.Voter && b.Event > 0 {
-			out = append(out, dot{code: b.Balai, event: b.Event})
+			bars = append(bars, ui.Bar{Label: n.sites.name(b.Balai), Value: int(b.Event)})
 		}
 	}
-	if len(out) == 0 {
-		return nil
-	}
-	least := out[0].event
-	for _, d := range out {
-		least = min(least, d.event)
-	}
-	wide := max(c.Group.Newest, least+1) - least
-	for i := range out {
-		out[i].x = 40 + int(920*(out[i].event-least)/wide)
-		if c.Group.Newest == least {
-			out[i].x = 960
-		}
-	}
-	return out
+	return bars
 }

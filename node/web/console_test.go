@@ -105,7 +105,7 @@ func TestRemindersOfANode(t *testing.T) {
 	}}
 	w := newWorld(t, func(cfg *web.Config) { cfg.Console = c })
 	w.signIn()
-	if a := w.get("/simpul"); !a.has("Hari libur 2027 belum diisi") || !a.has(`href="/kalender"`) {
+	if a := w.get("/simpul"); !a.has(">Hari libur 2027 belum diisi") || !a.has(`href="/kalender"`) {
 		t.Errorf("%d: the page does not say what is due\n%s", a.StatusCode, a.body)
 	}
 }
@@ -169,10 +169,10 @@ func TestConsolePages(t *testing.T) {
 	w := newWorld(t, func(cfg *web.Config) { cfg.Console = c })
 	w.signIn()
 	for path, want := range map[string][]string{
-		"/simpul": {"BKS tidak menjawab", "Rujukan ke balai itu menunggu", "terakhir terdengar 12 detik lalu, lewat kabar antarbalai", "Telepon balai itu", `href="/konsensus"`, "12 ms",
-			"putus", "sehat", "13 hari", "[warning] BKS tidak menjawab", `action="/antrean/sekarang"`, "Coba sekarang", `class="map" role="img"`, "bukan acuan batas resmi", `<tspan data-figure="trip.MGL">12 ms<`, "BKS: putus, belum diketahui", "MGL: sehat, 12 ms", "Salin laporan"},
+		"/simpul": {"Pangudi Luhur tidak menjawab", "Ada 1 peringatan lain", "Rujukan ke balai itu menunggu", "terakhir terdengar 12 detik lalu, lewat kabar antarbalai", "Telepon balai itu", `href="/konsensus"`, "12 ms",
+			"putus", "sehat", "13 hari", "[warning] BKS tidak menjawab", `action="/antrean/sekarang"`, "Coba sekarang", `class="map net" role="img"`, "bukan acuan batas resmi", `<span data-figure="trip.MGL">12 ms<`, "Bekasi, putus", "MGL: sehat", "Salin laporan"},
 		"/simpul/BKS": {"putus", "oleh SRK, lewat kabar antarbalai", "BKS tidak menjawab"},
-		"/konsensus":  {"2 dari 3 pemilih harus hidup", "<svg", "<circle", "MGL"},
+		"/konsensus":  {"2 dari 3 pemilih harus hidup", `<rect width="40"`, "Cukup pemilih", "MGL"},
 		"/anggota":    {"aktif", "meminta bergabung", "1 dari 2", "ab12", "Undang balai"},
 		"/jejak":      {"Verifikasi rantai"},
 		"/hijau":      {"12 s", "Ditulis ke disk"},
@@ -203,7 +203,7 @@ func TestConsolePages(t *testing.T) {
 		t.Errorf("the verified chain: %d", a.StatusCode)
 	}
 	w.english()
-	if a := w.get("/simpul"); !a.has("Telephone that balai") || strings.Contains(a.body, "Langkah pertama") {
+	if a := w.get("/simpul"); !a.has("Telephone that balai") || strings.Contains(a.body, "Yang perlu dilakukan") {
 		t.Error("the state is not in English")
 	}
 	c.err = casework.Forbidden.Because("no")
@@ -212,4 +212,29 @@ func TestConsolePages(t *testing.T) {
 			t.Errorf("%s forbidden: %d", path, a.StatusCode)
 		}
 	}
+}
+
+// The heading of the network is true of the data, and the page goes from the answer to the details.
+func TestTheNetworkAnswersFirst(t *testing.T) {
+	c := newConsole()
+	c.found.Ailments = c.found.Ailments[1:]
+	c.found.Ailments[0].Silent = []health.Silent{{Balai: "BKS", Phone: "0800 0001"}}
+	c.found.Balais[0], c.found.Balais[1] = c.found.Balais[1], c.found.Balais[0]
+	c.found.RoundTrips = map[casework.BalaiCode][]float64{"MGL": {1, 0, 2}}
+	w := newWorld(t, func(cfg *web.Config) { cfg.Console = c })
+	w.signIn()
+	inOrder := func(parts ...string) {
+		t.Helper()
+		rest, found := w.get("/simpul").body, false
+		for _, part := range parts {
+			if _, rest, found = strings.Cut(rest, part); !found {
+				t.Fatalf("%q is missing or too early", part)
+			}
+		}
+	}
+	inOrder("<main", `href="/cadangan"`, "<h1>Pangudi Luhur tidak menjawab", "tel:08000001", "<table", "/simpul/BKS", "/simpul/MGL", "M2 10h0M94 2h0")
+	c.found.Ailments = nil
+	inOrder("<h1>Keadaan Pangudi Luhur belum pasti")
+	c.found.Balais[1].Lamp = health.Healthy
+	inOrder("<h1>Semua 3 balai tersambung")
 }

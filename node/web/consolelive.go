@@ -30,7 +30,6 @@ type figure struct {
 func (v *visit) figures(c health.Checkup) map[string]figure {
 	all := map[string]figure{
 		"lamp":  {v.inWords(string(c.Lamp)), lampKind(c.Lamp)},
-		"title": {Text: c.Title},
 		"at":    {Text: words.Time(v.ctx, c.At)},
 		"alone": {Text: v.n("console.days", c.Alone.Days, "limit", c.Alone.Limit)},
 	}
@@ -45,7 +44,10 @@ func (v *visit) figures(c health.Checkup) map[string]figure {
 		at := "." + string(b.Balai)
 		all["lamp"+at] = figure{v.inWords(string(b.Lamp)), lampKind(b.Lamp)}
 		all["heard"+at] = figure{Text: v.lastHeard(b)}
-		all["trip"+at] = figure{Text: trip(v, b)}
+		all["trip"+at] = figure{Text: trip(b)}
+		if !b.Heard.IsZero() {
+			all["when"+at] = figure{Text: words.Time(v.ctx, b.Heard)}
+		}
 		all["event"+at] = figure{Text: strconv.FormatUint(b.Event, 10)}
 	}
 	return all
@@ -66,10 +68,10 @@ func stateOf(c health.Checkup) string {
 	for _, a := range c.Ailments {
 		parts = append(parts, a.Code+" "+string(a.Balai)+" "+string(a.Severity))
 	}
-	slices.Sort(parts)
 	for _, b := range c.Balais {
-		parts = append(parts, string(b.Balai))
+		parts = append(parts, string(b.Balai)+" "+lampKind(b.Lamp))
 	}
+	slices.Sort(parts)
 	return strings.Join(parts, ";")
 }
 

@@ -34,37 +34,6 @@ func (s *Site) privacyRoutes() {
 	s.menu(80, "/privasi", "privacy.nav", s.forAnyOf(casework.Oversee))
 }
 
-// privacyLists is what the page of the officer shows.
-type privacyLists struct {
-	glass     []access.Glass
-	requests  []access.SubjectRequest
-	erasures  []access.Erasure
-	incidents []access.Breach
-}
-
-// privacyRows is how much of each list the page shows: what is open stands first.
-const privacyRows = perPage
-
-func (v *visit) privacyPage() error {
-	var d privacyLists
-	var err error
-	if d.glass, err = v.cfg.People.Emergencies(v.ctx, v.by); err != nil {
-		return err
-	}
-	if d.requests, err = v.cfg.People.Requests(v.ctx, v.by); err != nil {
-		return err
-	}
-	if d.erasures, err = v.cfg.People.Erasures(v.ctx, v.by); err != nil {
-		return err
-	}
-	if d.incidents, err = v.cfg.People.Incidents(v.ctx, v.by); err != nil {
-		return err
-	}
-	d.glass, d.requests = d.glass[:min(len(d.glass), privacyRows)], d.requests[:min(len(d.requests), privacyRows)]
-	d.erasures, d.incidents = d.erasures[:min(len(d.erasures), privacyRows)], d.incidents[:min(len(d.incidents), privacyRows)]
-	return v.show(ui.PageProps{Title: v.t("privacy.title"), Wide: true}, privacyBody(v, d))
-}
-
 // dueTag says how long is left until due, if it is still to be done.
 func (v *visit) dueTag(done bool, due time.Time) (kind, text string) {
 	if done {
@@ -97,7 +66,7 @@ func (v *visit) showGlassReview(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("review.title"), Form: f}, glassReviewBody(v, f, g))
+	return v.show(ui.PageProps{Title: v.t("review.title"), Lead: g.Number, Form: f}, glassReviewBody(v, f, g))
 }
 
 func (v *visit) glassReview() error {
@@ -130,7 +99,7 @@ func (v *visit) showRequest(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("request.title"), Form: f}, requestBody(v, f, r))
+	return v.show(ui.PageProps{Title: v.t("request.title"), Lead: r.Number, Form: f}, requestBody(v, f, r))
 }
 
 func (v *visit) answerRequest() error {
@@ -250,7 +219,7 @@ func (v *visit) showNewIncident(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("incident.new"), Form: f}, newIncidentBody(v, f, v.colleagueOptions(list)))
+	return v.show(ui.PageProps{Title: v.t("incident.new"), Lead: v.t("incident.what"), Form: f}, newIncidentBody(v, f, v.colleagueOptions(list)))
 }
 
 // momentIn reads a day and a time of that day.
@@ -302,8 +271,10 @@ func (v *visit) showIncident(f *ui.Form) error {
 		return err
 	}
 	page, next := pageAfter(affected, v.query("dari"), func(a access.Affected) string { return string(a.Case) })
-	f.Set("measures", i.Measures)
-	return v.show(ui.PageProps{Title: v.t("incident.title"), Form: f, Wide: true}, incidentBody(v, f, i, page, len(affected), next))
+	if !f.Bad() {
+		f.Set("measures", i.Measures)
+	}
+	return v.show(ui.PageProps{Title: v.t("incident.title"), Form: f}, incidentBody(v, f, i, page, len(affected), next))
 }
 
 func (v *visit) changeIncident() error {

@@ -13,8 +13,16 @@ func (v *visit) secondsPage() error {
 	if err != nil {
 		return err
 	}
-	page, next := pageAfter(all, v.query("dari"), func(s access.Second) string { return s.ID })
-	return v.show(ui.PageProps{Title: v.t("second.title"), Wide: true}, secondsBody(v, page, next))
+	var open, done []access.Second
+	for _, s := range all {
+		if s.Open(v.now()) && s.Confirmed.IsZero() {
+			open = append(open, s)
+		} else {
+			done = append(done, s)
+		}
+	}
+	done, next := pageAfter(done, v.query("dari"), func(s access.Second) string { return s.ID })
+	return v.show(ui.PageProps{Title: v.t("second.title"), Lead: v.t("second.what")}, secondsBody(v, open, done, next))
 }
 
 func (v *visit) answerSecond() error {

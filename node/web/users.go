@@ -2,6 +2,7 @@ package web
 
 import (
 	"slices"
+	"strings"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -33,13 +34,31 @@ var allRoles = []casework.Role{
 
 func (v *visit) roleOptions() (out []ui.Option) {
 	for _, r := range allRoles {
-		out = append(out, ui.Option{
-			Value: string(r),
-			Label: v.code("role", string(r)),
-			Hint:  v.code("rolehint", string(r)),
-		})
+		out = append(out, ui.Option{Value: string(r), Label: v.code("role", string(r))})
 	}
 	return out
+}
+
+// An accountState is a tag in the list of users, and a filter above it.
+type accountState struct{ query, label, kind string }
+
+var (
+	accountUnclaimed  = accountState{"menunggu", "user.unclaimed", ui.Wait}
+	accountOneFactor  = accountState{"sandi", "user.factor.off", ui.Plain}
+	accountTwoFactors = accountState{"kode", "user.factor.on", ui.Good}
+	accountDisabled   = accountState{"nonaktif", "user.disabled", ui.Bad}
+)
+
+func accountStateOf(u casework.User) accountState {
+	switch {
+	case u.Disabled:
+		return accountDisabled
+	case u.Unclaimed:
+		return accountUnclaimed
+	case u.SecondFactor:
+		return accountTwoFactors
+	}
+	return accountOneFactor
 }
 
 // usersPage lists the accounts, 25 a page, those in use first.
@@ -54,13 +73,28 @@ func (v *visit) usersPage() error {
 			return -1
 		case a.Disabled != b.Disabled:
 			return 1
-		case a.Name < b.Name:
-			return -1
 		}
-		return 1
+		return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
 	})
-	page, next := pageAfter(all, v.query("dari"), func(u casework.User) string { return string(u.ID) })
-	return v.show(ui.PageProps{Title: v.t("user.title"), Wide: true}, usersBody(v, page, next))
+	chosen := v.query("keadaan")
+	chips := []ui.NavItem{{Href: "/pengguna", Label: v.t("privacy.all"), Count: len(all), Current: chosen == ""}}
+	shown := all
+	for _, state := range []accountState{accountUnclaimed, accountOneFactor, accountTwoFactors, accountDisabled} {
+		users := slices.DeleteFunc(slices.Clone(all), func(u casework.User) bool { return accountStateOf(u) != state })
+		if state.query == chosen {
+			shown = users
+		} else if len(users) == 0 {
+			continue
+		}
+		chips = append(chips, ui.NavItem{
+			Href:    "/pengguna?keadaan=" + state.query,
+			Label:   v.t(state.label),
+			Count:   len(users),
+			Current: state.query == chosen,
+		})
+	}
+	page, next := pageAfter(shown, v.query("dari"), func(u casework.User) string { return string(u.ID) })
+	return v.show(ui.PageProps{Title: v.t("user.title"), OwnHead: true}, usersBody(v, chips, page, next))
 }
 
 // policyPage says who must have a second factor.
@@ -96,7 +130,7 @@ func (v *visit) newUserPage() error {
 
 func (v *visit) showNewUser(f *ui.Form) error {
 	f.Draft = "" // a password is not kept
-	return v.show(ui.PageProps{Title: v.t("user.new"), Form: f}, newUserBody(v, f))
+	return v.show(ui.PageProps{Title: v.t("user.new"), Lead: v.t("user.new.more"), Form: f}, newUserBody(v, f))
 }
 
 func (v *visit) newUser() error {

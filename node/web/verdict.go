@@ -26,7 +26,12 @@ func (v *visit) verdictPage() error {
 }
 
 func (v *visit) showVerdict(f *ui.Form, x membership.Motion) error {
-	return v.show(ui.PageProps{Title: v.t("verdict." + x.Act), Head: string(x.Code), Form: f}, verdictBody(v, f, x))
+	return v.showConsole(ui.PageProps{
+		Title: v.t("verdict." + x.Act),
+		Head:  v.t("verdict."+x.Act) + ": " + v.balaiSites().name(x.Code) + " (" + string(x.Code) + ")",
+		Lead:  v.t("verdict." + x.Act + ".more"),
+		Form:  f,
+	}, verdictBody(v, f, x))
 }
 
 func (v *visit) verdictFile() error {
