@@ -1,10 +1,13 @@
 package e2e_test
 
 import (
+	"math"
 	"net/http"
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
 
 	"serasi/node/letter"
 	"serasi/node/nodetest"
@@ -57,6 +60,7 @@ func letterInTheOffice(t *testing.T, script bool) {
 	head.click("Tanda tangani")
 	head.proveAgain()
 	head.see("Ditandatangani", "1/SRK/RH/", "Kepala", "Kode verifikasi:")
+	head.printsOnOneSheet()
 	shoot(head, "surat")
 	code := head.textOf(".sign .qr + p b")
 	stranger.visit("/v")
@@ -94,6 +98,21 @@ func letterInTheOffice(t *testing.T, script bool) {
 	for _, p := range []*tab{worker, supervisor, head, stranger} {
 		p.quiet()
 	}
+}
+
+// printsOnOneSheet lays a signed letter out for paper, and expects its QR code beside the signature.
+func (p *tab) printsOnOneSheet() {
+	p.t.Helper()
+	const width, height = 658, 986 // A4 inside margins of 18 mm, in CSS pixels
+	p.width(width)
+	ask(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+	var bottoms []float64
+	p.must(`['main', '.sign .qr', '.sign > p'].map(s => document.querySelector(s).getBoundingClientRect().bottom + scrollY)`, &bottoms)
+	if page, qr, signature := bottoms[0], bottoms[1], bottoms[2]; page > height || math.Abs(qr-signature) > 20 {
+		p.t.Errorf("on paper the letter ends at %.0f, the QR code at %.0f, the signature at %.0f", page, qr, signature)
+	}
+	ask(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{})
+	p.width(1280)
 }
 
 // forged is a seal with another letter in its signature.

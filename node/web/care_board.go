@@ -51,6 +51,17 @@ func (v *visit) boardHead(houses []care.HouseView) (heading, lead string) {
 	return v.n("care.board.free", free), lead
 }
 
+// freeBedsByLimits adds up the free beds of houses that are for the same people.
+func (v *visit) freeBedsByLimits(houses []care.HouseView) map[string]int {
+	free := map[string]int{}
+	for _, h := range houses {
+		if h.Free > 0 {
+			free[v.limits(h.House)] += h.Free
+		}
+	}
+	return free
+}
+
 // bedsByRoom keeps the order in which the rooms were entered.
 func bedsByRoom(h care.HouseView) (rooms [][]care.BedView) {
 	for _, b := range h.Beds {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -61,7 +62,7 @@ func (v *visit) inputProps(in careInput) ui.FieldProps {
 	case inNumber:
 		p.InputMode, p.Width = "numeric", "short"
 	case inTime:
-		p.Type, p.Width = "time", "medium"
+		p.InputMode, p.Width = "decimal", "short"
 	case inText, inLines:
 		p.Rows = cmp.Or(in.lines, 3)
 	}
@@ -149,6 +150,8 @@ func readCare[T any](f *ui.Form, inputs []careInput) (T, error) {
 		switch typed := f.Trim(in.name); in.kind {
 		case inDay:
 			fields[in.name] = f.Date(in.name)
+		case inTime:
+			fields[in.name] = typedTimeOfDay(typed)
 		case inLines:
 			fields[in.name] = entries(typed)
 		case inCheck:
@@ -173,6 +176,16 @@ func readCare[T any](f *ui.Form, inputs []careInput) (T, error) {
 		return out, fmt.Errorf("read a form: %w", err)
 	}
 	return out, casework.Faulty(faults...)
+}
+
+// typedTimeOfDay turns 9.30, 9,30 and 9 into the stored form. It leaves other text for the use case to refuse.
+func typedTimeOfDay(typed string) string {
+	for _, layout := range []string{"15:04", "15"} {
+		if t, err := time.Parse(layout, strings.NewReplacer(".", ":", ",", ":").Replace(typed)); err == nil {
+			return t.Format("15:04")
+		}
+	}
+	return typed
 }
 
 // entries are the entries of a text with one a line.

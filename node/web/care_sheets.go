@@ -99,7 +99,15 @@ var sheets = []careSheet{
 
 	sheetOf("kejadian", "incidents", care.PartWelfare, []careInput{
 		{name: "day", kind: inDay, shown: true},
-		{name: "kind", kind: inPick, label: "incident.kind", list: "incident", codes: care.IncidentKinds, shown: true, names: true},
+		{
+			name:  "kind",
+			kind:  inPick,
+			label: "incident.kind",
+			list:  "incident",
+			codes: care.IncidentKinds,
+			shown: true,
+			names: true,
+		},
 		{name: "place", kind: inLine, optional: true},
 		{name: "account", kind: inText, shown: true},
 		{name: "done", kind: inText, optional: true, shown: true},
@@ -107,8 +115,24 @@ var sheets = []careSheet{
 	}, func(s care.Sheets) care.Sheet[care.Incident] { return s.Incidents }, func(c care.Care) []care.Record[care.Incident] { return c.Incidents }),
 
 	sheetOf("adminduk", "civil", care.PartWelfare, []careInput{
-		{name: "kind", kind: inPick, label: "civil.kind", list: "civil", codes: care.CivilKinds, shown: true, names: true},
-		{name: "state", kind: inPick, label: "civil.state", list: "civil.state", codes: care.CivilStates, shown: true, beside: true},
+		{
+			name:  "kind",
+			kind:  inPick,
+			label: "civil.kind",
+			list:  "civil",
+			codes: care.CivilKinds,
+			shown: true,
+			names: true,
+		},
+		{
+			name:   "state",
+			kind:   inPick,
+			label:  "civil.state",
+			list:   "civil.state",
+			codes:  care.CivilStates,
+			shown:  true,
+			beside: true,
+		},
 		{name: "since", kind: inDay, shown: true},
 		{name: "office", kind: inLine, optional: true, shown: true},
 		{name: "remark", kind: inText, optional: true},

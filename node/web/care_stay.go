@@ -197,7 +197,10 @@ func (v *visit) bedOptions() []ui.Option {
 	for _, h := range board {
 		for _, b := range h.Beds {
 			if b.Free() {
-				out = append(out, ui.Option{Value: string(b.Bed.ID), Label: bedName(h.House, b.Bed) + " (" + v.limits(h.House) + ")"})
+				out = append(out, ui.Option{
+					Value: string(b.Bed.ID),
+					Label: bedName(h.House, b.Bed) + " (" + v.limits(h.House) + ")",
+				})
 			}
 		}
 	}
@@ -232,7 +235,15 @@ func (v *visit) limits(h care.House) string {
 var houseInputs = []careInput{
 	{name: "name", kind: inLine, label: "house.name"},
 	{name: "site", kind: inLine, optional: true, unfolded: true, beside: true},
-	{name: "sex", kind: inPick, label: "house.sex", list: "house.sex", codes: []string{"L", "P"}, optional: true, unfolded: true},
+	{
+		name:     "sex",
+		kind:     inPick,
+		label:    "house.sex",
+		list:     "house.sex",
+		codes:    []string{"L", "P"},
+		optional: true,
+		unfolded: true,
+	},
 	{name: "ageMin", kind: inNumber, optional: true, unfolded: true},
 	{name: "ageMax", kind: inNumber, optional: true, unfolded: true, beside: true},
 	{name: "beds", kind: inText, lines: 8},

@@ -157,7 +157,7 @@ func stayBody(v *visit, file care.File) templ.Component {
 							}
 							return nil
 						})
-						templ_7745c5c3_Err = ui.Line(r.Data.Place, ui.LineProps{Note: v.writerOf(file, r.Balai, r.By), What: v.stayPeriod(r.Data)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Line(r.Data.Place, ui.LineProps{WhenNote: v.writerOf(file, r.Balai, r.By), What: v.stayPeriod(r.Data)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

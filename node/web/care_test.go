@@ -213,7 +213,7 @@ func TestTasksOnPages(t *testing.T) {
 		t.Fatalf("an empty task: %d", a.StatusCode)
 	}
 	a := w.send(w.at+"/tugas", w.at+"/tugas", "what", "telepon dinsos", "due.d", "20", "due.m", "11", "due.y", "2026",
-		"at", "09:30", "place", "Kantor")
+		"at", "9.30", "place", "Kantor")
 	if !a.has("telepon dinsos") || !a.has("Lewat 2 hari") || !a.has("09.30 WIB, Kantor") {
 		t.Fatalf("a late task: %s", a.body)
 	}
