@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
+	"time"
 
 	"serasi/node/casework"
 )
@@ -89,8 +91,12 @@ func sheets(r Report, l casework.Language) []Worksheet {
 	if len(r.Corrections) > 0 {
 		changes := Worksheet{Title: w[2], Columns: h["changes"]}
 		for _, c := range r.Corrections {
+			name := c.Code
+			if i, ok := IndicatorOf(c.Code); ok {
+				name = i.Name(l)
+			}
 			changes.Rows = append(changes.Rows, []Cell{
-				TextCell(c.Code), TextCell(c.Was), TextCell(c.Now), NumberCell(float64(c.Added)), NumberCell(float64(c.Gone)),
+				TextCell(name), TextCell(c.Was), TextCell(c.Now), NumberCell(float64(c.Added)), NumberCell(float64(c.Gone)),
 			})
 		}
 		out = append(out, changes)
@@ -98,12 +104,22 @@ func sheets(r Report, l casework.Language) []Worksheet {
 	return out
 }
 
+var breakdownNames = map[string]casework.Label{
+	BySex:     {ID: "Jenis kelamin", EN: "Sex"},
+	ByAge:     {ID: "Umur", EN: "Age"},
+	ByCluster: {ID: "Klaster", EN: "Cluster"},
+	ByPPKS:    {ID: "Kategori PPKS", EN: "PPKS category"},
+	ByRagam:   {ID: "Ragam disabilitas", EN: "Kind of disability"},
+	ByRegion:  {ID: "Kab/kota asal", EN: "District of origin"},
+	BySource:  {ID: "Cara masuk", EN: "How people came"},
+}
+
 func flowSheet(r Report, l casework.Language, w, columns []string) Worksheet {
 	flows := Worksheet{Title: w[1], Columns: columns}
 	for _, b := range r.Breakdowns {
 		for _, f := range b.Rows {
 			group := cmp.Or(GroupName(l, b.By, f.Group), w[6])
-			row := []Cell{TextCell(b.By), TextCell(group)}
+			row := []Cell{TextCell(cmp.Or(breakdownNames[b.By].In(l), b.By)), TextCell(group)}
 			for _, n := range []int{f.Opening, f.In, f.Out, f.Closing, f.MovedIn, f.MovedOut} {
 				cell := NumberCell(float64(n))
 				if f.Hidden {
@@ -116,9 +132,6 @@ func flowSheet(r Report, l casework.Language, w, columns []string) Worksheet {
 	}
 	return flows
 }
-
-// maxPeople is how many people one list that is taken out may hold.
-const maxPeople = 2000
 
 // People returns the list behind a figure as a file with names and NIK, the NIK
 // as text. It is an export of every case in it: each asks the gate for it and
@@ -147,11 +160,11 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 		}
 		if len(behind.cases) == 0 && len(behind.things) > 0 {
 			sheet.Columns = h["things"]
-			sheet.Rows, err = thingRows(tx, behind.things[:min(len(behind.things), maxPeople)])
+			sheet.Rows, err = thingRows(tx, behind.things)
 			return err
 		}
 		var refused error
-		for _, id := range behind.cases[:min(len(behind.cases), maxPeople)] {
+		for _, id := range behind.cases {
 			row, err := svc.exported(tx, by, id, l)
 			switch {
 			case errors.Is(err, casework.Forbidden):
@@ -200,10 +213,14 @@ func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.Case
 	if err := svc.cfg.Record(tx, line); err != nil {
 		return nil, err
 	}
+	var categories []string
+	for _, code := range c.PPKS {
+		categories = append(categories, GroupName(l, ByPPKS, code))
+	}
 	text := TextCell
 	return []Cell{
 		text(c.Number), text(p.Name()), text(p.Value(casework.ClaimNIK)), text(p.Value(casework.ClaimSex)), text(p.Value(casework.ClaimBorn)),
-		text(GroupName(l, ByCluster, c.Cluster)), text(GroupName(l, ByPPKS, first(c.PPKS))), text(strconv.Itoa(int(c.Stage))),
-		text(c.Opened.In(svc.cfg.Zone).Format("02-01-2006")),
+		text(GroupName(l, ByCluster, c.Cluster)), text(strings.Join(categories, "; ")), text(strconv.Itoa(int(c.Stage))),
+		text(c.Opened.In(svc.cfg.Zone).Format(time.DateOnly)),
 	}, nil
 }

@@ -1,0 +1,28 @@
+package report_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+)
+
+func TestListsAreWholeAndInWords(t *testing.T) {
+	w, people := newWorld(t), 2
+	if os.Getenv("PROOF") != "" {
+		people = 2001 // the first release stopped at 2,000
+	}
+	for range people {
+		w.serve(w.open("P", "1990-08-17", casework.Intake{PPKS: []string{"11", "12"}}))
+	}
+	list, err := w.desk.People(t.Context(), head, "2026-01", "in", "csv", casework.Indonesian)
+	w.must(err)
+	if n := strings.Count(string(list.Content), "11 Gelandangan; 12 Pengemis"); n != people {
+		t.Errorf("%d of %d people are listed with both categories", n, people)
+	}
+	month, err := w.desk.Download(t.Context(), head, "2026-01", "csv", false, casework.Indonesian)
+	if err != nil || !strings.Contains(string(month.Content), "\nJenis kelamin,") {
+		t.Errorf("%s, %v", month.Content, err)
+	}
+}
