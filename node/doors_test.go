@@ -78,6 +78,7 @@ var programs = map[string]string{
 	"staffPage": "listStaff", "newStaffPage": onlyForm, "addStaff": "addStaff", "oneOfStaffPage": "getStaff", "changeStaff": "changeStaff",
 	"complaintsPage": "listComplaints", "newComplaintPage": onlyForm, "complain": "complain", "complaintPage": "getComplaint", "answerComplaint": "answerComplaint",
 	"signPage": "getReport", "sign": "signReport", "downloadReport": "downloadReport", "companionPage": "getCompanionReport", "tellObstacles": "tellCompanionReport",
+	"importTemplate": "getImportTemplate", "importCorrections": "getImportCorrections",
 	"importsPage": "listImports", "importPage": "getImport", "importRowsPage": "listImportRows", "mappingPage": "getImport", "mapImport": "mapImport", "uploadTable": "uploadTable",
 	"runImport": "runImport", "undoImport": "undoImport", "discardImport": "discardImport",
 }

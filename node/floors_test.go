@@ -34,6 +34,7 @@ var floors = map[string][]string{
 	"node/web/words":          {"node/casework", "node/waits"},
 	"node/web/gen":            {},
 	"node/web/gen/outline":    {},
+	"node/exchange/sheet":     {},
 	"node/e2e":                {},
 	"node/client":             {},
 	"node/health":             {"node/casework"},
@@ -58,7 +59,7 @@ var floors = map[string][]string{
 	"node/partner":   {"node/casework", "node/caseload", "node/letter"},
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/partner", "replication", "replication/ledger"},
 	"node/report":    {"node/casework", "node/access", "node/partner"},
-	"node/exchange":  {"node/casework", "node/access", "node/caseload", "node/report"},
+	"node/exchange":  {"node/casework", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
 	"node/waits":     {"node/casework", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report"},
 
 	"node/casework":              {"node/casework/lists", "node/casework/table"},

@@ -19,17 +19,27 @@ const importWait = 2 * time.Second
 func (a *API) importRoutes() {
 	r, imports := a.chapter("imports"), a.cfg.Imports
 	importETag := etag(func(u exchange.Upload) uint64 { return u.Version })
-	tableForm := form(map[string]*huma.Schema{"file": {Type: huma.TypeString, Format: "binary"}}, "file")
+	tableForm := form(map[string]*huma.Schema{
+		"kind": {Type: huma.TypeString, Description: "people (if left out), partners, staff, houses, plans or documents"},
+		"file": {Type: huma.TypeString, Format: "binary"},
+	}, "file")
 	r.post("/imports", "uploadTable", created, streams, tableForm, importETag).does(
-		"Upload a table of people and cases, CSV or XLSX of at most 10 MiB; a form with file. Nothing is opened yet",
+		"Upload a table (XLSX, ODS, CSV, HTML; for documents a ZIP) of at most 25 MiB; a form with kind, then file. Nothing is opened yet",
 		noInput(a.uploadTable))
 	r.get("/imports", "listImports").does("All imports, newest first", passActor(imports.Uploads))
 	r.get("/imports/{import}", "getImport", importETag).does("One import; waits a moment for work under way",
 		noInput(func(c call) (exchange.Upload, error) { return imports.Get(c, c.by, c.importID(), importWait) }))
-	r.get("/imports/{import}/rows", "listImportRows").does("Its rows, 25 a page, with what is wrong with each cell",
+	r.get("/imports/{import}/rows", "listImportRows").does("Its rows, with what was understood and what is wrong",
 		withParams(func(c call, q importRowsQuery) (casework.Page[exchange.ImportRow], error) {
-			return imports.Rows(c, c.by, c.importID(), q.State, q.Cursor)
+			return imports.Rows(c, c.by, c.importID(), q.State, q.Cursor, q.Limit)
 		}))
+	r.get("/import-template", "getImportTemplate", streams).does("An empty workbook for a kind of import",
+		withParams(func(c call, q importTemplateQuery) (download, error) {
+			return sendFile(imports.Template(c, c.by, q.Kind, c.lang))
+		}))
+	r.get("/imports/{import}/corrections", "getImportCorrections", streams).does(
+		"The refused and marked rows that were not imported, as a file to correct and upload again",
+		noInput(func(c call) (download, error) { return sendFile(imports.Corrections(c, c.by, c.importID(), c.lang)) }))
 	r.post("/imports/{import}/mapping", "mapImport", ifMatch, importETag).does(
 		"Say what the columns are; a dry run of every row begins and writes nothing",
 		withBody(func(c call, b mapImportInBody) (exchange.Upload, error) {
@@ -38,7 +48,7 @@ func (a *API) importRoutes() {
 	r.post("/imports/{import}/run", "runImport", ifMatch, importETag).does(
 		"Open a case for each good row; goes on by itself, also after a restart",
 		withBody(func(c call, b runImportInBody) (exchange.Upload, error) {
-			return imports.Start(c, c.by, c.importID(), c.version, b.Doubles)
+			return imports.Start(c, c.by, c.importID(), c.version, exchange.RunChoice(b))
 		}))
 	r.post("/imports/{import}/undo", "undoImport", ifMatch, importETag).does(
 		"Take back the cases that nobody has touched since; the others stay, with why", passIDVersion(imports.Undo))
@@ -53,6 +63,12 @@ func (a *API) uploadTable(c call) (u exchange.Upload, err error) {
 	}
 	parts, sum := multipart.NewReader(c.body, boundary), newFormSum()
 	part, err := parts.NextPart()
+	var kind []byte
+	if err == nil && part.FormName() == "kind" {
+		if kind, err = io.ReadAll(io.LimitReader(sum.file("kind", part), maxField)); err == nil {
+			part, err = parts.NextPart()
+		}
+	}
 	switch {
 	case errors.Is(err, io.EOF):
 		return u, fault("body.file", "is missing")
@@ -61,24 +77,27 @@ func (a *API) uploadTable(c call) (u exchange.Upload, err error) {
 	case part.FormName() != "file":
 		return u, fault("body."+plainLocation(part.FormName()), "unexpected property; the form has file")
 	}
-	u, err = a.cfg.Imports.Upload(c, c.by, part.FileName(), &lastPart{from: sum.file("file", part), rest: parts})
+	u, err = a.cfg.Imports.Upload(c, c.by, string(kind), part.FileName(), &lastPart{from: sum.file("file", part), rest: parts})
 	c.digest = sum.end()
 	return u, err
 }
 
 func (b mapImportInBody) mapping() exchange.Mapping {
-	return exchange.Mapping{Targets: into[[]exchange.Target](b.Targets), Defaults: exchange.ImportDefaults{
+	m := exchange.Mapping{Targets: into[[]exchange.Target](b.Targets), Sheets: b.Sheets, DayOrder: b.DayOrder, Words: b.Words}
+	m.Defaults = exchange.ImportDefaults{
 		Urgency: casework.Urgency(b.Urgency),
 		Basis:   casework.Basis(b.Basis),
 		Cluster: b.Cluster,
 		Source:  b.Source,
 		Unit:    b.Unit,
 		Lead:    casework.UserID(b.Lead),
-	}}
+	}
+	return m
 }
 
 type importRowsQuery struct {
-	State  string `query:"state" enum:"good,bad,double,opened,undone,kept"`
+	State  string `query:"state" enum:"good,bad,double,opened,undone,kept,aside,ready,marked"`
+	Limit  int    `query:"limit" minimum:"1" maximum:"1000" doc:"Without it 25"`
 	Cursor string `query:"cursor" maxLength:"20" doc:"next of the page before"`
 }
 
@@ -90,8 +109,17 @@ type mapImportInBody struct {
 	Source  string   `json:"source,omitempty"`
 	Unit    string   `json:"unit,omitempty"`
 	Lead    string   `json:"lead,omitempty" doc:"Id of the account that gets the cases"`
+
+	Sheets   []int                  `json:"sheets,omitempty" maxItems:"100" doc:"The sheets to take, from 0; left out: as the import has them"`
+	DayOrder string                 `json:"dayOrder,omitempty" doc:"day or month: which comes first in the unsure columns"`
+	Words    []exchange.WordMeaning `json:"words,omitempty" maxItems:"2100" doc:"Words to teach; later imports know them too"`
 }
 
 type runImportInBody struct {
-	Doubles bool `json:"doubles,omitempty" doc:"Open those too who may be registered already"`
+	Doubles   bool `json:"doubles,omitempty" doc:"Open those too who may be registered already"`
+	OnlyReady bool `json:"onlyReady,omitempty" doc:"Hold marked rows back, to correct them first"`
+}
+
+type importTemplateQuery struct {
+	Kind string `query:"kind" enum:"people,partners,staff,houses,plans,documents"`
 }

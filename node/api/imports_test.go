@@ -36,7 +36,7 @@ func newImports(t testing.TB, w *world) *exchange.Service {
 	return desk
 }
 
-const tableFile = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"daftar.csv\"\r\n\r\nNama;L/P\nSiti Rekaan;P\nBudi Rekaan;salah\n\r\n--x--\r\n"
+const tableFile = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"daftar.csv\"\r\n\r\nNama;L/P\nSiti Rekaan;P\n#N/A;L\n\r\n--x--\r\n"
 
 // everyImportCall is the part of TestEveryCall about tables and archives.
 func everyImportCall(w *world, do doer) {
@@ -60,6 +60,11 @@ func everyImportCall(w *world, do doer) {
 	if len(rows.Items) != 1 || rows.Items[0].No != 3 {
 		t.Errorf("rows %+v", rows)
 	}
+	do(w, "head", "GET", base+"/import-template?kind=staff", "", 200)
+	if back := do(w, "head", "GET", at+"/corrections", "", 200).Body.String(); !strings.Contains(back, "#N/A;L") || strings.Contains(back, "Siti") {
+		t.Errorf("corrections: %s", back)
+	}
+	w.do("budi", "GET", at+"/corrections", "").want(403)
 	w.do("head", "POST", at+"/run", `{}`, ifMatch(`"1"`)).want(409)
 	do(w, "head", "POST", at+"/run", `{}`, 200, ifMatch(a.Header().Get("ETag")))
 	a = do(w, "head", "GET", at, "", 200)

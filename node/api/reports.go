@@ -111,7 +111,7 @@ type tellInBody struct {
 
 type feedInBody struct {
 	People bool   `json:"people,omitempty" doc:"A row for each person, with name and NIK; without it the figures, those below five left out"`
-	Format string `json:"format" doc:"csv or json"`
+	Format string `json:"format" doc:"csv for spreadsheets; plain (CSV without apostrophes) or json for programs"`
 	Basis  string `json:"basis,omitempty" doc:"For people: the law, regulation or letter that asks for them"`
 	Reason string `json:"reason,omitempty" doc:"For people: at least 10 characters"`
 }

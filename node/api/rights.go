@@ -53,7 +53,7 @@ var rights = map[casework.Action]string{
 	casework.WriteReport:   "editReportEntries addStaff changeStaff answerComplaint",
 	casework.SignReport:    "signReport",
 	casework.FeedRegister:  "feedRegister",
-	casework.PrepareImport: "listImports getImport listImportRows uploadTable mapImport discardImport",
+	casework.PrepareImport: "listImports getImport listImportRows uploadTable mapImport discardImport getImportTemplate getImportCorrections",
 	casework.Import:        "runImport undoImport",
 	casework.SetUp:         "previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setUpLetters actOnLetter",
 }

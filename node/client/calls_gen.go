@@ -835,6 +835,12 @@ func (c *Client) EditHouse(ctx context.Context, row string, version uint64, in H
 	return call[House](ctx, c, Request{Method: "PUT", Path: "/api/v1/houses/" + segment(row), IfMatch: ETag(version), Body: in})
 }
 
+// GetImportTemplate calls GET /api/v1/import-template.
+// An empty workbook for a kind of import.
+func (c *Client) GetImportTemplate(ctx context.Context, q GetImportTemplateQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/import-template", Query: values(q)})
+}
+
 // ListImports calls GET /api/v1/imports.
 // All imports, newest first.
 func (c *Client) ListImports(ctx context.Context) (Page[Upload], error) {
@@ -842,9 +848,9 @@ func (c *Client) ListImports(ctx context.Context) (Page[Upload], error) {
 }
 
 // UploadTable calls POST /api/v1/imports.
-// Upload a table of people and cases, CSV or XLSX of at most 10 MiB; a form with file. Nothing is opened yet.
-func (c *Client) UploadTable(ctx context.Context, file File) (Upload, error) {
-	return call[Upload](ctx, c, Request{Method: "POST", Path: "/api/v1/imports", File: &file})
+// Upload a table (XLSX, ODS, CSV, HTML; for documents a ZIP) of at most 25 MiB; a form with kind, then file. Nothing is opened yet.
+func (c *Client) UploadTable(ctx context.Context, in UploadTableInput, file File) (Upload, error) {
+	return call[Upload](ctx, c, Request{Method: "POST", Path: "/api/v1/imports", Form: values(in), File: &file})
 }
 
 // GetImport calls GET /api/v1/imports/{import}.
@@ -859,6 +865,12 @@ func (c *Client) DiscardImport(ctx context.Context, id string, version uint64) e
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/imports/" + segment(id), IfMatch: ETag(version)}, nil)
 }
 
+// GetImportCorrections calls GET /api/v1/imports/{import}/corrections.
+// The refused and marked rows that were not imported, as a file to correct and upload again.
+func (c *Client) GetImportCorrections(ctx context.Context, id string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/imports/" + segment(id) + "/corrections"})
+}
+
 // MapImport calls POST /api/v1/imports/{import}/mapping.
 // Say what the columns are; a dry run of every row begins and writes nothing.
 func (c *Client) MapImport(ctx context.Context, id string, version uint64, in MapImportInput) (Upload, error) {
@@ -866,7 +878,7 @@ func (c *Client) MapImport(ctx context.Context, id string, version uint64, in Ma
 }
 
 // ListImportRows calls GET /api/v1/imports/{import}/rows.
-// Its rows, 25 a page, with what is wrong with each cell.
+// Its rows, with what was understood and what is wrong.
 func (c *Client) ListImportRows(ctx context.Context, id string, q ListImportRowsQuery) (Page[ImportRow], error) {
 	return call[Page[ImportRow]](ctx, c, Request{Method: "GET", Path: "/api/v1/imports/" + segment(id) + "/rows", Query: values(q)})
 }

@@ -779,6 +779,14 @@ type Day struct {
 	Partial  bool         `json:"partial,omitempty"`  // A part of what is stored could not be read
 }
 
+// DayColumns is the schema DayColumns of the OpenAPI document.
+type DayColumns struct {
+	American []int `json:"american,omitempty"` // Read with the month first
+	Mixed    []int `json:"mixed,omitempty"`    // Written both ways
+	Unsure   []int `json:"unsure,omitempty"`   // Nothing tells the order
+	Swapped  []int `json:"swapped,omitempty"`  // The spreadsheet may have swapped day and month as they were typed
+}
+
 // DaySection is the schema DaySection of the OpenAPI document.
 type DaySection struct {
 	Name  string   `json:"name"`
@@ -1041,7 +1049,7 @@ type FactorPolicy struct {
 // FeedRegisterInput is the schema FeedInBody of the OpenAPI document.
 type FeedRegisterInput struct {
 	Basis  string `json:"basis,omitempty"`  // For people: the law, regulation or letter that asks for them
-	Format string `json:"format"`           // csv or json
+	Format string `json:"format"`           // csv for spreadsheets; plain (CSV without apostrophes) or json for programs
 	People bool   `json:"people,omitempty"` // A row for each person, with name and NIK; without it the figures, those below five left out
 	Reason string `json:"reason,omitempty"` // For people: at least 10 characters
 }
@@ -1070,6 +1078,13 @@ type Figure struct {
 	Text   string  `json:"text,omitempty"`
 	ByHand bool    `json:"byHand,omitempty"`
 	List   bool    `json:"list,omitempty"`
+}
+
+// FileFormat is the schema FileFormat of the OpenAPI document.
+type FileFormat struct {
+	Type      string `json:"type"` // xlsx, ods, html or csv
+	Separator string `json:"separator,omitempty"`
+	From1904  bool   `json:"from1904,omitempty"` // The workbook counts days from 1904
 }
 
 // FilterCount is the schema FilterCount of the OpenAPI document.
@@ -1210,6 +1225,11 @@ type FormerName struct {
 	Region   string `json:"region"`
 	Until    string `json:"until"`            // Last day of the name
 	Merged   bool   `json:"merged,omitempty"` // It was a balai of its own
+}
+
+// GetImportTemplateQuery is the query of [Client.GetImportTemplate].
+type GetImportTemplateQuery struct {
+	Kind string `url:"kind"`
 }
 
 // GetReportQuery is the query of [Client.GetReport].
@@ -1447,17 +1467,38 @@ type ImportDefaults struct {
 
 // ImportRow is the schema ImportRow of the OpenAPI document.
 type ImportRow struct {
-	No     int         `json:"no"`
-	Cells  []string    `json:"cells,omitempty"`
-	State  string      `json:"state,omitempty"`
-	Faults []CellFault `json:"faults,omitempty"`
-	Doubts []CellFault `json:"doubts,omitempty"`
-	Twins  []string    `json:"twins,omitempty"`
-	Same   int         `json:"same,omitempty"`
-	Case   string      `json:"case,omitempty"`
-	Number string      `json:"number,omitempty"`
-	Mark   Mark        `json:"mark,omitzero"`
-	Why    string      `json:"why,omitempty"`
+	No         int         `json:"no"`
+	Cells      []string    `json:"cells,omitempty"`
+	State      string      `json:"state,omitempty"`
+	Faults     []CellFault `json:"faults,omitempty"`
+	Doubts     []CellFault `json:"doubts,omitempty"`
+	Twins      []string    `json:"twins,omitempty"`
+	Same       int         `json:"same,omitempty"`
+	Case       string      `json:"case,omitempty"`
+	Number     string      `json:"number,omitempty"`
+	Mark       Mark        `json:"mark,omitzero"`
+	Why        string      `json:"why,omitempty"`
+	Sheet      int         `json:"sheet,omitempty"`  // From 0
+	Line       int         `json:"line,omitempty"`   // Number of the row in its sheet
+	Kinds      string      `json:"kinds,omitempty"`  // A letter for each cell: t text, n number, d day, x damaged, ? not said
+	Places     []int       `json:"places,omitempty"` // For each column of its sheet the place among cells, where they differ
+	Hidden     bool        `json:"hidden,omitempty"`
+	Overlong   bool        `json:"overlong,omitempty"` // It has more cells than there are headings
+	Aside      string      `json:"aside,omitempty"`    // Why it is nobody: title, headings, numbers, group, total, signature, remark, sheet or file
+	Group      string      `json:"group,omitempty"`    // The group or house that it stands under
+	For        string      `json:"for,omitempty"`      // The case that a goal or a document goes to
+	File       *RowFile    `json:"file,omitempty"`
+	Made       []string    `json:"made,omitempty"` // What the node needs to take the row back
+	Understood *Understood `json:"understood,omitempty"`
+}
+
+// ImportSheet is the schema ImportSheet of the OpenAPI document.
+type ImportSheet struct {
+	Name  string     `json:"name"`
+	Rows  int        `json:"rows"`
+	Left  string     `json:"left,omitempty"`  // Why it is left out: hidden, no table or not chosen
+	After int        `json:"after,omitempty"` // The numbers of its rows go on from here
+	Days  DayColumns `json:"days"`
 }
 
 // ImportWorker is the schema ImportWorker of the OpenAPI document.
@@ -1864,6 +1905,7 @@ type ListHandoffsQuery struct {
 // ListImportRowsQuery is the query of [Client.ListImportRows].
 type ListImportRowsQuery struct {
 	State  string `url:"state"`
+	Limit  int    `url:"limit"`  // Without it 25
 	Cursor string `url:"cursor"` // next of the page before
 }
 
@@ -1962,13 +2004,16 @@ type LookUpReplyInput struct {
 
 // MapImportInput is the schema MapImportInBody of the OpenAPI document.
 type MapImportInput struct {
-	Basis   string   `json:"basis"`
-	Cluster string   `json:"cluster,omitempty"`
-	Lead    string   `json:"lead,omitempty"` // Id of the account that gets the cases
-	Source  string   `json:"source,omitempty"`
-	Targets []string `json:"targets"` // One for each column; empty: left out
-	Unit    string   `json:"unit,omitempty"`
-	Urgency string   `json:"urgency"` // Of rows that do not say it
+	Basis    string        `json:"basis"`
+	Cluster  string        `json:"cluster,omitempty"`
+	DayOrder string        `json:"dayOrder,omitempty"` // day or month: which comes first in the unsure columns
+	Lead     string        `json:"lead,omitempty"`     // Id of the account that gets the cases
+	Sheets   []int         `json:"sheets,omitempty"`   // The sheets to take, from 0; left out: as the import has them
+	Source   string        `json:"source,omitempty"`
+	Targets  []string      `json:"targets"` // One for each column; empty: left out
+	Unit     string        `json:"unit,omitempty"`
+	Urgency  string        `json:"urgency"`         // Of rows that do not say it
+	Words    []WordMeaning `json:"words,omitempty"` // Words to teach; later imports know them too
 }
 
 // Mark is the schema Mark of the OpenAPI document.
@@ -2771,6 +2816,12 @@ type RaftStatus struct {
 	Reachable int    `json:"reachable"` // Voters reachable from here, this one included
 }
 
+// ReadValue is the schema ReadValue of the OpenAPI document.
+type ReadValue struct {
+	Target string `json:"target"`
+	Value  string `json:"value"`
+}
+
 // Readiness is the schema Readiness of the OpenAPI document.
 type Readiness struct {
 	Stage   uint8         `json:"stage"`
@@ -3081,9 +3132,17 @@ type RotateKeyInput struct {
 	Use string `json:"use"` // Which key
 }
 
+// RowFile is the schema RowFile of the OpenAPI document.
+type RowFile struct {
+	Size   int    `json:"size"`
+	Media  string `json:"media,omitempty"` // Empty: of a kind that cannot be kept
+	Digest string `json:"digest"`
+}
+
 // RunImportInput is the schema RunImportInBody of the OpenAPI document.
 type RunImportInput struct {
-	Doubles bool `json:"doubles,omitempty"` // Open those too who may be registered already
+	Doubles   bool `json:"doubles,omitempty"`   // Open those too who may be registered already
+	OnlyReady bool `json:"onlyReady,omitempty"` // Hold marked rows back, to correct them first
 }
 
 // Said is the schema Said of the OpenAPI document.
@@ -3466,6 +3525,14 @@ type Token struct {
 	Revoked bool      `json:"revoked,omitempty"`
 }
 
+// Understood is the schema Understood of the OpenAPI document.
+type Understood struct {
+	Name   string      `json:"name"`
+	ID     string      `json:"id"` // The rest as a sentence, in Indonesian
+	EN     string      `json:"en"` // The same in English
+	Values []ReadValue `json:"values"`
+}
+
 // Unhoused is the schema Unhoused of the OpenAPI document.
 type Unhoused struct {
 	Case   string `json:"case"`
@@ -3480,30 +3547,44 @@ type Unhoused struct {
 
 // Upload is the schema Upload of the OpenAPI document.
 type Upload struct {
-	ID       string         `json:"id"`
-	Name     string         `json:"name"`
-	By       string         `json:"by"`
-	ByName   string         `json:"byName,omitempty"`
-	At       time.Time      `json:"at"`
-	State    string         `json:"state"`
-	Headings []string       `json:"headings"`
-	Targets  []string       `json:"targets"`
-	Defaults ImportDefaults `json:"defaults"`
-	Rows     int            `json:"rows"`
-	Done     int            `json:"done"`
-	Good     int            `json:"good"`
-	Bad      int            `json:"bad"`
-	Doubles  int            `json:"doubles"`
-	Opened   int            `json:"opened"`
-	Undone   int            `json:"undone"`
-	Kept     int            `json:"kept"`
-	Also     bool           `json:"also,omitempty"`
-	Rounded  bool           `json:"rounded"`
-	American []int          `json:"american,omitempty"` // Columns, from 0, whose days are written with the month first, and read so
-	Mixed    []int          `json:"mixed,omitempty"`    // Columns, from 0, in which some days can only have the month first and others only the day
-	Worker   *ImportWorker  `json:"worker,omitempty"`
-	Version  uint64         `json:"version"`
-	Changed  time.Time      `json:"changed"`
+	ID        string         `json:"id"`
+	Name      string         `json:"name"`
+	By        string         `json:"by"`
+	ByName    string         `json:"byName,omitempty"`
+	At        time.Time      `json:"at"`
+	State     string         `json:"state"`
+	Headings  []string       `json:"headings"`
+	Targets   []string       `json:"targets"`
+	Defaults  ImportDefaults `json:"defaults"`
+	Rows      int            `json:"rows"`
+	Done      int            `json:"done"`
+	Good      int            `json:"good"`
+	Bad       int            `json:"bad"`
+	Doubles   int            `json:"doubles"`
+	Opened    int            `json:"opened"`
+	Undone    int            `json:"undone"`
+	Kept      int            `json:"kept"`
+	Also      bool           `json:"also,omitempty"`
+	Rounded   bool           `json:"rounded"`
+	American  []int          `json:"american,omitempty"` // Columns, from 0, whose days are written with the month first, and read so
+	Mixed     []int          `json:"mixed,omitempty"`    // Columns, from 0, in which some days can only have the month first and others only the day
+	Worker    *ImportWorker  `json:"worker,omitempty"`
+	Version   uint64         `json:"version"`
+	Changed   time.Time      `json:"changed"`
+	Kind      string         `json:"kind,omitempty"` // people, partners, staff, houses, plans or documents; empty: people
+	Format    FileFormat     `json:"format,omitzero"`
+	Sheets    []ImportSheet  `json:"sheets,omitempty"` // All sheets of the file, also those left out
+	Marked    int            `json:"marked,omitempty"` // Of the good rows, those with something to look at
+	Aside     int            `json:"aside,omitempty"`  // Titles, groups, totals and other rows that are nobody
+	Unsure    []int          `json:"unsure,omitempty"` // Columns, from 0, of which only dayOrder can tell whether day or month comes first
+	DayOrder  string         `json:"dayOrder,omitempty"`
+	Words     []WordMeaning  `json:"words,omitempty"`     // Words that are in no list: the 20 most frequent, and those taught
+	OnlyReady bool           `json:"onlyReady,omitempty"` // Marked rows were held back
+}
+
+// UploadTableInput is the form of [Client.UploadTable].
+type UploadTableInput struct {
+	Kind string `url:"kind"` // people (if left out), partners, staff, houses, plans or documents
 }
 
 // User is the schema User of the OpenAPI document.
@@ -3581,6 +3662,15 @@ type Whom struct {
 	Under    int      `json:"under,omitempty"`
 	Over     int      `json:"over,omitempty"`
 	Secrecy  []string `json:"secrecy,omitempty"`
+}
+
+// WordMeaning is the schema WordMeaning of the OpenAPI document.
+type WordMeaning struct {
+	List   string `json:"list"` // Such as ppks, ragam or sex
+	Word   string `json:"word"`
+	Code   string `json:"code,omitempty"`   // Empty: not known, or to be forgotten
+	Column int    `json:"column,omitempty"` // From 0; set by the node
+	Rows   int    `json:"rows,omitempty"`   // How many rows have it; set by the node
 }
 
 // Worklist is the schema Worklist of the OpenAPI document.

@@ -15,7 +15,7 @@ import (
 const peopleFile = "Nama;NIK;L/P;Tgl lahir;Tanggal masuk;Tahap;Keterangan\n" +
 	"Gita Rekaan;3372045708900001;P;17-08-1990;02-01-2026;5;kamar 3\n" +
 	"Hasan Rekaan;;L;1985;03-01-2026;5;-\n" +
-	"Indah Rekaan;;salah;17-08-1990;03-01-2026;;\n" +
+	"#N/A;;salah;17-08-1990;03-01-2026;;\n" +
 	"Ani Contoh;;P;;04-01-2026;5;\n"
 
 // lists fills the world with imports at every point, and with a month that has
@@ -144,9 +144,9 @@ func importInTheBrowser(t *testing.T, script bool) {
 	head.visit("/impor")
 	head.do(chromedp.SetUploadFiles(`input[type=file]`, []string{file}))
 	head.submit()
-	head.see("daftar.csv: 4 baris", "C: L/P", "Gita Rekaan")
+	head.see("daftar.csv: 4 baris", "lahir 17 Agustus 1990, perempuan", "Gita Rekaan")
 	head.submit()
-	head.see("Sudah diperiksa", "Siap dibuka", "Perlu diperbaiki", "Mungkin sudah terdaftar")
+	head.see("2 baris dapat dimasukkan", "Perlu dilihat", "Perlu diperbaiki", "Mungkin sudah terdaftar")
 
 	id := head.part(2)
 	head.visit("/impor/" + id + "/baris?keadaan=bad")
@@ -154,7 +154,7 @@ func importInTheBrowser(t *testing.T, script bool) {
 	head.visit("/impor/" + id)
 	head.click("Buka 2 kasus")
 	head.proveAgain()
-	head.see("Selesai", "Kasus dibuka")
+	head.see("2 baris dari berkas ini ada di SERASI")
 	cases := srk.Cases()
 	if len(cases) != 3 {
 		t.Fatalf("%d cases", len(cases))

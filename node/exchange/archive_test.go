@@ -67,6 +67,11 @@ func TestArchive(t *testing.T) {
 			t.Errorf("no %q in the page", want)
 		}
 	}
+	for _, code := range []string{"stated", "documented", "visit", "progress", "letter", "normal"} {
+		if strings.Contains(page, ">"+code+"<") {
+			t.Errorf("the page shows the code %q", code)
+		}
+	}
 	if strings.Contains(page, "<script") || files["dokumen/001-letter.txt"] != "isi surat" {
 		t.Error("the page runs something, or the document is another")
 	}

@@ -1,314 +1,157 @@
 package exchange
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/exchange/sheet"
 )
 
-// A Reader reads the rows of a table as offices write them.
-type Reader struct {
-	Targets  []Target
-	Headings []string
-	Defaults ImportDefaults
-	Rounded  bool      // the NIK of this table have lost their last digit
-	American []int     // columns whose days have the month first
-	Mixed    []int     // columns with days of both kinds
-	Today    time.Time // in the zone of the balai
+// A tableReader reads the rows of one import as offices write them.
+type tableReader struct {
+	Upload
+	today  time.Time         // in the zone of the balai
+	taught map[string]string // codes by WordMeaning.key
 }
 
-// Read makes a case of a row. Faults say why it cannot be one; doubts are for a
-// person to look at.
-func (r Reader) Read(cells []string) (l caseload.Legacy, bad, doubts []CellFault) {
-	if isSum(cells) {
-		return l, []CellFault{{-1, "adds up other rows and is nobody"}}, nil
+func newTableReader(u Upload, today time.Time) *tableReader {
+	t := &tableReader{Upload: u, today: today, taught: map[string]string{}}
+	for _, w := range u.Words {
+		t.taught[w.key()] = w.Code
 	}
-	row := &rowReader{Reader: r}
-	row.in = casework.Intake{
-		Urgency: r.Defaults.Urgency, Basis: r.Defaults.Basis, Cluster: r.Defaults.Cluster, Source: r.Defaults.Source,
-		Unit: r.Defaults.Unit, Lead: r.Defaults.Lead,
+	return t
+}
+
+// A rowReader holds what was understood of one row. Faults say why it cannot be imported; doubts are its marks.
+type rowReader struct {
+	*tableReader
+	row      ImportRow
+	days     DayColumns
+	column   int
+	faults   []CellFault
+	doubts   []CellFault
+	unlisted []WordMeaning
+	notes    []string
+
+	legacy caseload.Legacy // of a person
+	nik    casework.NIK    // to compare with, even if its last digit is lost
+	record importedRecord  // of all other kinds
+	values []ReadValue
+}
+
+func (t *tableReader) read(row ImportRow) *rowReader {
+	r := &rowReader{tableReader: t, row: row, column: -1, days: DayColumns{American: t.American, Mixed: t.Mixed}}
+	if row.Sheet < len(t.Sheets) {
+		r.days = t.Sheets[row.Sheet].Days
+	}
+	r.markDamage()
+	if t.OfPeople() {
+		r.readPerson()
+	} else {
+		r.readRecord()
+	}
+	return r
+}
+
+func (r *rowReader) markDamage() {
+	if r.row.Hidden {
+		r.doubt("this row is hidden in the workbook")
+	}
+	if r.row.Overlong {
+		r.doubt("this row has more cells than there are headings; its cells may have moved")
 	}
 	for i, t := range r.Targets {
-		if i < len(cells) && t != Ignored {
-			row.column = i
-			row.cell(t, clean(cells[i]))
+		r.column = i
+		switch cell := cellAt(r.row.Cells, i); {
+		case t == Ignored:
+		case isFormulaError(cell):
+			r.doubt("holds a formula that gave no value")
+		case r.row.kindAt(i) == sheet.Damaged:
+			r.doubt("has a quotation mark that does not close in its row")
+		case strings.Contains(cell, "\ufffd") || strings.Contains(cell, "â€") || strings.Contains(cell, "Ã"):
+			r.doubt("has a character that could not be read")
+		case isDitto(cell):
+			r.doubt("refers to the row above; write it out")
 		}
 	}
-	return row.end()
 }
 
-// clean returns what a cell says: nothing for the ways in which people write
-// that there is nothing.
+func isFormulaError(s string) bool {
+	return len(s) > 3 && s[0] == '#' && (s == "#N/A" || strings.ContainsAny(s[len(s)-1:], "!?#")) ||
+		strings.HasPrefix(s, "Err:5")
+}
+
+func isDitto(s string) bool {
+	return s == `"` || s == `-"-` || strings.EqualFold(s, "sda") || strings.EqualFold(s, "s.d.a") || strings.EqualFold(s, "idem")
+}
+
+// clean returns what a cell says: nothing for the ways in which people write that there is nothing.
 func clean(s string) string {
-	s = strings.TrimPrefix(strings.TrimSpace(strings.ReplaceAll(s, "\u00a0", " ")), "'")
-	switch strings.ToLower(strings.TrimSpace(s)) {
-	case "-", "--", "---", "–", "—", "n/a", "na", "null", "nihil", "tidak ada", "tdk ada", "belum ada", "#n/a", "#ref!", "#value!", ".", "?":
+	s = strings.TrimSpace(strings.ReplaceAll(printable(s), "\u00a0", " "))
+	if inner, ok := strings.CutPrefix(s, `="`); ok { // how websites keep Excel from rounding
+		s = strings.TrimSuffix(inner, `"`)
+	}
+	s = strings.TrimSpace(strings.TrimLeft(s, "'`"))
+	if len(s) > 20 {
+		return s
+	}
+	switch strings.ToLower(strings.Trim(s, "-–—.? ")) {
+	case "", "n/a", "na", "null", "none", `\n`, "nihil", "kosong", "tidak ada", "tdk ada", "belum ada":
 		return ""
 	}
-	return strings.TrimSpace(s)
+	if isFormulaError(s) || isDitto(s) || s == "NaN" {
+		return ""
+	}
+	return s
 }
 
-type rowReader struct {
-	Reader
-	column int
-	in     casework.Intake
-	legacy caseload.Legacy
-	age    string
-	notes  []string
-	bad    []CellFault
-	doubts []CellFault
+// seek moves to the column of a target and returns its text.
+func (r *rowReader) seek(t Target) string {
+	r.column = slices.Index(r.Targets, t)
+	return clean(cellAt(r.row.Cells, r.column))
 }
+
+// joined returns the text of all columns of a target as one line.
+func (r *rowReader) joined(t Target) string {
+	var all []string
+	r.column = slices.Index(r.Targets, t)
+	for i, have := range r.Targets {
+		if have != t {
+			continue
+		}
+		if s := clean(cellAt(r.row.Cells, i)); s != "" {
+			all = append(all, singleSpaced(s))
+		}
+	}
+	return strings.Join(all, ", ")
+}
+
+func (r *rowReader) target() Target { return r.Targets[r.column] }
+
+func (r *rowReader) heading() string { return cmp.Or(cellAt(r.Headings, r.column), "Catatan") }
 
 func (r *rowReader) fault(format string, args ...any) {
-	r.bad = append(r.bad, CellFault{r.column, fmt.Sprintf(format, args...)})
+	r.faults = append(r.faults, CellFault{r.column, fmt.Sprintf(format, args...)})
 }
 
 func (r *rowReader) doubt(format string, args ...any) {
 	r.doubts = append(r.doubts, CellFault{r.column, fmt.Sprintf(format, args...)})
 }
 
-func (r *rowReader) claim(kind casework.ClaimKind, value string, standing casework.Standing) {
-	c := casework.Claim{Kind: kind, Value: value, Standing: standing, Source: "impor"}
-	for _, f := range c.Check() {
-		r.fault("%s", f.Words)
-		return
-	}
-	r.in.Claims = append(r.in.Claims, c)
-}
-
-// simple are the targets that are a claim as they stand.
-var simple = map[Target]casework.ClaimKind{
-	"name":       casework.ClaimName,
-	"alias":      casework.ClaimAlias,
-	"birthplace": casework.ClaimBirthplace,
-	"mother":     casework.ClaimMother,
-	"address":    casework.ClaimAddress,
-	"domicile":   casework.ClaimDomicile,
-	"language":   casework.ClaimLanguage,
-	"marks":      casework.ClaimMarks,
-	"found":      casework.ClaimFound,
-}
-
-func (r *rowReader) cell(t Target, s string) {
-	if s == "" {
-		return
-	}
-	if kind, ok := simple[t]; ok {
-		r.claim(kind, strings.Join(strings.Fields(s), " "), casework.Stated)
-		return
-	}
-	switch t {
-	case "region":
-		if isScientific(s) {
-			r.number(t, s)
-			return
-		}
-		var unclear bool
-		place := casework.Claim{
-			Kind:     casework.ClaimRegion,
-			Value:    strings.TrimSuffix(s, ".0"),
-			Standing: casework.Stated,
-			Source:   "impor",
-		}
-		if r.in.Claims, unclear = casework.ResolveRegions(append(r.in.Claims, place)); unclear {
-			r.doubt("%s", casework.UnclearPlaceWords)
-		}
-	case "nik", "kk", "bpjs", "phone":
-		r.number(t, s)
-	case "born":
-		r.birth(s)
-	case "age":
-		r.age = s
-	case "sex":
-		r.sex(s)
-	case "cluster", "ppks", "ragam", "urgency", "stage", "reason":
-		r.code(t, s)
-	case "opened", "ended":
-		r.day(t, s)
-	case "source":
-		r.in.Source = s
-	case "need":
-		r.in.Need = s
-	case "unit":
-		r.in.Unit = s
-	case "number":
-		r.notes = append(r.notes, "Nomor lama: "+s)
-	case "legacy":
-		r.notes = append(r.notes, "PROGRES 5.0, "+r.heading()+": "+s)
-	case "note":
-		r.notes = append(r.notes, r.heading()+": "+s)
+// keepAsNote keeps the present cell as it was written.
+func (r *rowReader) keepAsNote() {
+	if note := r.heading() + ": " + clean(cellAt(r.row.Cells, r.column)); !slices.Contains(r.notes, note) {
+		r.notes = append(r.notes, note)
 	}
 }
 
-func (r *rowReader) heading() string {
-	if r.column < len(r.Headings) && r.Headings[r.column] != "" {
-		return r.Headings[r.column]
-	}
-	return "Catatan"
-}
-
-// number reads numbers that a spreadsheet may have taken for quantities.
-func (r *rowReader) number(t Target, s string) {
-	if isScientific(s) {
-		r.doubt("was turned into a rounded number by a spreadsheet and is lost; take it from the card again")
-		r.notes = append(r.notes, r.heading()+" rusak oleh lembar kerja: "+s)
-		return
-	}
-	digits := strings.TrimSuffix(s, ".0")
-	switch t {
-	case "nik":
-		r.nik(digits)
-	case "kk":
-		r.claim(casework.ClaimKK, digits, casework.Stated)
-	case "bpjs":
-		if casework.IsDigits(digits) && len(digits) < 13 && len(digits) >= 9 {
-			digits = strings.Repeat("0", 13-len(digits)) + digits
-			r.doubt("had lost the zeros at its beginning; they were put back")
-		}
-		r.claim(casework.ClaimBPJS, digits, casework.Stated)
-	case "phone":
-		if casework.IsDigits(digits) && digits[0] == '8' {
-			digits = "0" + digits
-		}
-		r.claim(casework.ClaimPhone, digits, casework.Stated)
-	}
-}
-
-// isScientific reports whether a number was written as 3.372E+15.
-func isScientific(s string) bool {
-	mantissa, exponent, ok := strings.Cut(strings.ToUpper(s), "E+")
-	_, err := strconv.Atoi(exponent)
-	return ok && err == nil && strings.Trim(mantissa, "0123456789.,") == ""
-}
-
-func (r *rowReader) nik(s string) {
-	n, err := casework.ParseNIK(s)
-	switch {
-	case err == nil && n == "":
-		return // what software writes for "has none"
-	case r.Rounded && len(n) == 16:
-		r.doubt("ends in 0 like all of its column: a spreadsheet has rounded it; the first fifteen digits are kept")
-		r.claim(casework.ClaimNIK, string(n[:15]), casework.Stated)
-		return
-	case err != nil:
-		_, words := casework.Explain(err)
-		r.doubt("%s", words)
-	}
-	for _, w := range n.Doubts(casework.Facts{Today: r.Today}) {
-		r.doubt("%s", w.Words)
-	}
-	r.claim(casework.ClaimNIK, s, casework.Stated)
-}
-
-func (r *rowReader) sex(s string) {
-	switch strings.ToLower(strings.Trim(s, ". ")) {
-	case "l", "lk", "laki", "laki-laki", "laki laki", "pria", "m", "male", "cowok":
-		r.claim(casework.ClaimSex, "L", casework.Stated)
-	case "p", "pr", "perempuan", "wanita", "w", "f", "female", "cewek":
-		r.claim(casework.ClaimSex, "P", casework.Stated)
-	default:
-		r.fault("is not L or P")
-	}
-}
-
-func (r *rowReader) birth(s string) {
-	// "Surakarta, 17-08-1990": place and day in one cell (TTL).
-	if place, day, ok := strings.Cut(s, ","); ok && !strings.ContainsAny(place, "0123456789") {
-		r.claim(casework.ClaimBirthplace, strings.TrimSpace(place), casework.Stated)
-		s = strings.TrimSpace(day)
-	}
-	value, two, ok := ParseDay(r.ordered(s), r.Today)
-	if !ok {
-		r.fault("is not a date such as 17-08-1990")
-		return
-	}
-	if two {
-		r.doubt("has a year of two digits; the century was guessed")
-	}
-	switch p := (casework.Person{Claims: []casework.Claim{{Kind: casework.ClaimBorn, Value: value}}}); {
-	case p.BornAfter(casework.DayOf(r.Today)):
-		r.fault("is in the future")
-		return
-	case p.TooOld(r.Today):
-		r.doubt("%s", casework.TooOldWords)
-	}
-	r.claim(casework.ClaimBorn, value, casework.Stated)
-}
-
-func (r *rowReader) day(t Target, s string) {
-	value, _, ok := ParseDay(r.ordered(s), r.Today)
-	at, err := time.ParseInLocation(time.DateOnly, value, r.Today.Location())
-	switch {
-	case !ok || err != nil:
-		r.fault("is not a date such as 17-08-1990")
-	case at.After(r.Today):
-		r.fault("is in the future")
-	case t == "opened":
-		r.in.At = at
-	default:
-		r.legacy.Ended = at
-	}
-}
-
-// end checks the row as a whole.
-func (r *rowReader) end() (caseload.Legacy, []CellFault, []CellFault) {
-	r.column = -1
-	if len(r.in.Claims) == 0 {
-		r.fault("says nothing about anybody")
-	}
-	r.ageAsBirth()
-	r.legacy.Intake, r.legacy.Note = r.in, strings.Join(r.notes, "\n")
-	switch l := &r.legacy; {
-	case l.Reason != "" && l.Ended.IsZero():
-		r.doubt("says why the person left, and not when; the case stays open")
-		r.notes = append(r.notes, "Alasan keluar: "+l.Reason)
-		l.Reason, l.Note = "", strings.Join(r.notes, "\n")
-	case !l.Ended.IsZero() && l.Reason == "":
-		l.Reason = "lainnya"
-	}
-	if !r.in.At.IsZero() && (casework.Person{Claims: r.in.Claims}).BornAfter(casework.DayOf(r.in.At)) {
-		r.column = slices.Index(r.Targets, "opened")
-		r.fault("is before the person was born")
-		r.column = -1
-	}
-	if !r.legacy.Ended.IsZero() && r.legacy.Ended.Before(r.in.At) {
-		r.fault("the person left before coming in")
-	}
-	if len(r.bad) == 0 {
-		for _, f := range r.in.Check(casework.Listed(r.Today)) {
-			field, _, _ := strings.Cut(f.Field, ".")
-			r.column = slices.Index(r.Targets, Target(field)) // -1: the row as a whole
-			r.fault("%s", f.Words)
-		}
-		if len([]rune(r.legacy.Note)) > casework.MaxText {
-			r.fault("has more notes than one case can hold")
-		}
-	}
-	return r.legacy, r.bad, r.doubts
-}
-
-// ageAsBirth turns an age into the years it allows, if no birth date is known.
-func (r *rowReader) ageAsBirth() {
-	if r.age == "" || slices.ContainsFunc(r.in.Claims, func(c casework.Claim) bool { return c.Kind == casework.ClaimBorn }) {
-		return
-	}
-	digits := strings.TrimSpace(strings.TrimSuffix(strings.ToLower(strings.TrimSuffix(r.age, ".0")), "tahun"))
-	digits = strings.TrimSpace(strings.TrimSuffix(strings.TrimSuffix(digits, "thn"), "th"))
-	n, err := strconv.Atoi(digits)
-	if err != nil || n < 0 || n > 120 {
-		r.column = slices.Index(r.Targets, "age")
-		r.fault("is not an age in years")
-		r.column = -1
-		return
-	}
-	at := r.in.At
-	if at.IsZero() {
-		at = r.Today
-	}
-	r.claim(casework.ClaimBorn, fmt.Sprintf("%d..%d", at.Year()-n-1, at.Year()-n), casework.Estimated)
+// noteAndMark is for an optional cell that cannot be used: it must not cost the whole row.
+func (r *rowReader) noteAndMark(format string, args ...any) {
+	r.keepAsNote()
+	r.doubt(format, args...)
 }

@@ -16,11 +16,11 @@ var readDay = time.Date(2026, 11, 22, 9, 0, 0, 0, time.FixedZone("WIB", 7*3600))
 
 func TestGuessTargets(t *testing.T) {
 	headings := []string{"No", "NAMA LENGKAP", "Tgl. Lahir (dd-mm-yyyy)", "L/P", "No. KTP", "Keterangan", "Terapi Penghidupan", "Jenis PMKS", "Nama Ibu", "Tanggal Masuk balai", ""}
-	want := []exchange.Target{"", "name", "born", "sex", "nik", "note", "legacy", "ppks", "mother", "opened", ""}
+	want := []exchange.Target{"", "name", "born", "sex", "nik", "note", "legacy", "ppks", "mother", "opened", "note"}
 	if got := exchange.GuessTargets(headings); !slices.Equal(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}
-	if got := exchange.GuessTargets([]string{"Nama", "Nama lengkap"}); got[0] != "name" || got[1] != exchange.Ignored {
+	if got := exchange.GuessTargets([]string{"Nama", "Nama lengkap"}); got[0] != "name" || got[1] != "note" {
 		t.Errorf("one target twice: %q", got)
 	}
 }
@@ -61,14 +61,12 @@ func TestParseDay(t *testing.T) {
 
 // read takes one cell for a target, beside a name.
 func read(t exchange.Target, cell string, rounded bool) (caseload.Legacy, []exchange.CellFault, []exchange.CellFault) {
-	r := exchange.Reader{
-		Targets: []exchange.Target{"name", t}, Headings: []string{"Nama", "Kolom"}, Rounded: rounded, Today: readDay,
-		Defaults: exchange.ImportDefaults{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask},
-	}
-	return r.Read([]string{"Siti  Invensi", cell})
+	u := exchange.Upload{Targets: []exchange.Target{"name", t}, Headings: []string{"Nama", "Kolom"}, Rounded: rounded}
+	return exchange.ReadPerson(u, readDay, "Siti  Invensi", cell)
 }
 
 func TestReadCells(t *testing.T) {
+	note := func(l caseload.Legacy) string { return l.Note }
 	claim := func(kind casework.ClaimKind) func(caseload.Legacy) string {
 		return func(l caseload.Legacy) string { return casework.Person{Claims: l.Intake.Claims}.Value(kind) }
 	}
@@ -79,45 +77,44 @@ func TestReadCells(t *testing.T) {
 		get     func(caseload.Legacy) string
 		want    string
 		doubts  int
-		bad     bool
 	}{
-		"the name":                {"", "", false, claim(casework.ClaimName), "Siti Invensi", 0, false},
-		"a NIK":                   {"nik", "3372 0457 0890 0001", false, claim(casework.ClaimNIK), "3372 0457 0890 0001", 0, false},
-		"a NIK with apostrophe":   {"nik", "'3372045708900001", false, claim(casework.ClaimNIK), "3372045708900001", 0, false},
-		"a destroyed NIK":         {"nik", "3,37204E+15", false, claim(casework.ClaimNIK), "", 1, false},
-		"a destroyed NIK is told": {"nik", "3.37204E+15", false, func(l caseload.Legacy) string { return l.Note }, "Kolom rusak oleh lembar kerja: 3.37204E+15", 1, false},
-		"a rounded NIK":           {"nik", "3372045708900000", true, claim(casework.ClaimNIK), "337204570890000", 1, false},
-		"a short NIK":             {"nik", "33720457", false, claim(casework.ClaimNIK), "33720457", 1, false},
-		"no NIK":                  {"nik", "0", false, claim(casework.ClaimNIK), "", 0, false},
-		"a dash":                  {"nik", "-", false, claim(casework.ClaimNIK), "", 0, false},
-		"letters for a NIK":       {"nik", "belum punya", false, nil, "", 1, true},
-		"zeros lost":              {"bpjs", "1234567890", false, claim(casework.ClaimBPJS), "0001234567890", 1, false},
-		"a phone":                 {"phone", "81234567", false, claim(casework.ClaimPhone), "081234567", 0, false},
-		"a region":                {"region", "3372", false, claim(casework.ClaimRegion), "33.72", 0, false},
-		"a place that is several": {"region", "Bekasi", false, claim(casework.ClaimDomicile), "Bekasi", 1, false},
-		"born tomorrow":           {"born", "23-11-2026", false, nil, "", 0, true},
-		"born long ago":           {"born", "01-01-1890", false, claim(casework.ClaimBorn), "1890-01-01", 1, false},
-		"a woman":                 {"sex", "Perempuan", false, claim(casework.ClaimSex), "P", 0, false},
-		"a man":                   {"sex", "Laki-laki", false, claim(casework.ClaimSex), "L", 0, false},
-		"neither":                 {"sex", "x", false, nil, "", 0, true},
-		"place and day":           {"born", "Surakarta, 17-08-1990", false, claim(casework.ClaimBirthplace), "Surakarta", 0, false},
-		"an age":                  {"age", "36 th", false, claim(casework.ClaimBorn), "1989..1990", 0, false},
-		"no age":                  {"age", "tua", false, nil, "", 0, true},
-		"categories":              {"ppks", "5; Anak telantar", false, func(l caseload.Legacy) string { return strings.Join(l.Intake.PPKS, " ") }, "05 02", 0, false},
-		"no category":             {"ppks", "33", false, nil, "", 0, true},
-		"old words":               {"ragam", "Tuna Daksa/grahita", false, func(l caseload.Legacy) string { return strings.Join(l.Intake.Ragam, " ") }, "fisik intelektual", 0, false},
-		"a stage":                 {"stage", "5. Implementasi", false, func(l caseload.Legacy) string { return strconv.Itoa(int(l.Stage)) }, "5", 0, false},
-		"PROGRES 5.0":             {"legacy", "terapi penghidupan", false, func(l caseload.Legacy) string { return l.Note }, "PROGRES 5.0, Kolom: terapi penghidupan", 0, false},
-		"an old stage":            {"stage", "terapi penghidupan", false, func(l caseload.Legacy) string { return l.Note }, "Kolom: terapi penghidupan", 1, false},
-		"opened":                  {"opened", "01-03-2026", false, func(l caseload.Legacy) string { return l.Intake.At.Format(time.DateOnly) }, "2026-03-01", 0, false},
-		"opened tomorrow":         {"opened", "23-11-2026", false, nil, "", 0, true},
-		"a control character":     {"need", "a\x00b", false, nil, "", 0, true},
-		"a formula":               {"need", "=1+1", false, func(l caseload.Legacy) string { return l.Intake.Need }, "=1+1", 0, false},
+		"the name":                {"", "", false, claim(casework.ClaimName), "Siti Invensi", 0},
+		"a NIK":                   {"nik", "3372 0457 0890 0001", false, claim(casework.ClaimNIK), "3372045708900001", 0},
+		"a NIK with apostrophe":   {"nik", "'3372045708900001", false, claim(casework.ClaimNIK), "3372045708900001", 0},
+		"a destroyed NIK":         {"nik", "3,37204E+15", false, claim(casework.ClaimNIK), "", 1},
+		"a destroyed NIK is told": {"nik", "3.37204E+15", false, func(l caseload.Legacy) string { return l.Note }, "Kolom rusak oleh lembar kerja: 3.37204E+15", 1},
+		"a rounded NIK":           {"nik", "3372045708900000", true, claim(casework.ClaimNIK), "337204570890000", 1},
+		"a short NIK":             {"nik", "33720457", false, claim(casework.ClaimNIK), "33720457", 1},
+		"no NIK":                  {"nik", "0", false, claim(casework.ClaimNIK), "", 0},
+		"a dash":                  {"nik", "-", false, claim(casework.ClaimNIK), "", 0},
+		"letters for a NIK":       {"nik", "belum punya", false, note, "Kolom: belum punya", 0},
+		"zeros lost":              {"bpjs", "1234567890", false, claim(casework.ClaimBPJS), "0001234567890", 1},
+		"a phone":                 {"phone", "81234567", false, claim(casework.ClaimPhone), "081234567", 0},
+		"a region":                {"region", "3372", false, claim(casework.ClaimRegion), "33.72", 0},
+		"a place that is several": {"region", "Bekasi", false, claim(casework.ClaimDomicile), "Bekasi", 1},
+		"born tomorrow":           {"born", "23-11-2026", false, note, "Kolom: 23-11-2026", 1},
+		"born long ago":           {"born", "01-01-1890", false, claim(casework.ClaimBorn), "1890-01-01", 1},
+		"a woman":                 {"sex", "Perempuan", false, claim(casework.ClaimSex), "P", 0},
+		"a man":                   {"sex", "Laki-laki", false, claim(casework.ClaimSex), "L", 0},
+		"neither":                 {"sex", "x", false, note, "Kolom: x", 1},
+		"place and day":           {"born", "Surakarta, 17-08-1990", false, claim(casework.ClaimBirthplace), "Surakarta", 0},
+		"an age":                  {"age", "36 th", false, claim(casework.ClaimBorn), "1989..1990", 0},
+		"no age":                  {"age", "tua", false, note, "Kolom: tua", 1},
+		"categories":              {"ppks", "5; Anak telantar", false, func(l caseload.Legacy) string { return strings.Join(l.Intake.PPKS, " ") }, "05 02", 0},
+		"no category":             {"ppks", "33", false, note, "Kolom: 33", 1},
+		"old words":               {"ragam", "Tuna Daksa/grahita", false, func(l caseload.Legacy) string { return strings.Join(l.Intake.Ragam, " ") }, "fisik intelektual", 0},
+		"a stage":                 {"stage", "5. Implementasi", false, func(l caseload.Legacy) string { return strconv.Itoa(int(l.Stage)) }, "5", 0},
+		"PROGRES 5.0":             {"legacy", "terapi penghidupan", false, func(l caseload.Legacy) string { return l.Note }, "PROGRES 5.0, Kolom: terapi penghidupan", 0},
+		"an old stage":            {"stage", "terapi penghidupan", false, func(l caseload.Legacy) string { return l.Note }, "Kolom: terapi penghidupan", 1},
+		"opened":                  {"opened", "01-03-2026", false, func(l caseload.Legacy) string { return l.Intake.At.Format(time.DateOnly) }, "2026-03-01", 0},
+		"opened tomorrow":         {"opened", "23-11-2026", false, note, "Kolom: 23-11-2026", 1},
+		"a control character":     {"need", "a\x00b", false, func(l caseload.Legacy) string { return l.Intake.Need }, "a b", 0},
+		"a formula":               {"need", "=1+1", false, func(l caseload.Legacy) string { return l.Intake.Need }, "=1+1", 0},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			l, bad, doubts := read(tt.target, tt.cell, tt.rounded)
-			if (len(bad) > 0) != tt.bad || len(doubts) != tt.doubts {
+			if len(bad) > 0 || len(doubts) != tt.doubts {
 				t.Errorf("faults %v, doubts %v", bad, doubts)
 			}
 			if tt.get != nil && tt.get(l) != tt.want {

@@ -1,36 +1,79 @@
 package exchange
 
 import (
-	"cmp"
 	"slices"
-	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/lists"
 )
 
-// code reads a cell that names something of a list.
-func (r *rowReader) code(t Target, s string) {
-	switch t {
-	case "cluster":
-		code, ok := clusterNamed(s, r.Today)
-		if !ok {
-			r.fault("is no cluster; there are: %s", casework.Joined(ClusterNames(r.Today)))
-		}
-		r.in.Cluster = code
-	case "ppks":
-		r.categories(s)
-	case "ragam":
-		r.ragams(s)
-	case "urgency":
-		r.urgency(s)
-	case "stage":
-		r.stage(s)
-	case "reason":
-		r.reason(s)
-	}
+// A Choice is one code of a list that cells may name.
+type Choice struct {
+	Code  string
+	Name  casework.Label
+	list  string
+	words []string
 }
+
+// In import_words, a row without a name only adds words. Its code may be several joined by +, or - for none.
+var wordRows = lists.Of("import_words", func(r lists.Row) Choice {
+	return Choice{r["code"], casework.Label{ID: r["id"], EN: r["en"]}, r["list"], strings.Split(r["words"], "|")}
+})
+
+var allChoices = sync.OnceValue(func() []Choice {
+	var all []Choice
+	for _, c := range casework.Categories() {
+		all = append(all, Choice{c.Code, c.Name, "ppks", []string{strings.TrimPrefix(c.Code, "0")}})
+	}
+	for _, c := range wordRows() {
+		if cluster, ok := casework.ClusterOf(c.Code); ok && c.list == "cluster" {
+			c.Name = cluster.Name
+		}
+		all = append(all, c)
+	}
+	return all
+})
+
+// Choices returns what a word of a list can be taught to mean.
+func Choices(list string) (out []Choice) {
+	for _, c := range allChoices() {
+		if c.list == list && c.Name.ID != "" {
+			out = append(out, c)
+		}
+	}
+	return out
+}
+
+// codeName returns what people call a code, or the code if it has no name.
+func codeName(list, code string, l casework.Language) string {
+	if c, ok := casework.First(Choices(list), func(c Choice) bool { return c.Code == code }); ok {
+		return c.Name.In(l)
+	}
+	return code
+}
+
+// builtInWords has the codes of each list by folded phrase.
+var builtInWords = sync.OnceValue(func() map[string]map[string][]string {
+	all := map[string]map[string][]string{}
+	for _, c := range allChoices() {
+		if all[c.list] == nil {
+			all[c.list] = map[string][]string{}
+		}
+		codes := strings.Split(c.Code, "+")
+		if c.Code == "-" {
+			codes = []string{}
+		}
+		for _, phrase := range append([]string{c.Code, c.Name.ID, c.Name.EN}, c.words...) {
+			if key := foldKey(phrase); key != "" {
+				all[c.list][key] = codes
+			}
+		}
+	}
+	return all
+})
 
 // ClusterNames are the clusters in force on the day of at, by code and name.
 func ClusterNames(at time.Time) (all []string) {
@@ -40,172 +83,98 @@ func ClusterNames(at time.Time) (all []string) {
 	return all
 }
 
-func clusterNamed(s string, at time.Time) (string, bool) {
-	for _, c := range casework.Clusters(at) {
-		if strings.EqualFold(s, c.Code) || strings.EqualFold(s, c.Name.ID) {
-			return c.Code, true
+var (
+	connectives = strings.Fields("dan and serta dengan disabilitas penyandang tahap")
+	negations   = strings.Fields("bukan non tidak belum negatif")
+)
+
+const longestPhrase = 12 // words
+
+// matchWords finds the longest known phrases in a cell, and reports whether they are all of it.
+func matchWords(list, cell string) (codes []string, whole bool) {
+	known, words := builtInWords()[list], foldWords(strings.TrimSuffix(cell, ".0"))
+	var numbered []string
+	whole, matched := true, false
+	for len(words) > 0 {
+		n := min(len(words), longestPhrase)
+		if len(words) > 1 && casework.IsDigits(words[0]+words[1]) { // "1, 2" is not 12
+			n = 1
 		}
+		for n > 0 && known[strings.Join(words[:n], "")] == nil {
+			n--
+		}
+		switch phrase := strings.Join(words[:n], ""); {
+		case casework.IsDigits(phrase):
+			numbered = append(numbered, known[phrase]...)
+		case n == 0 && slices.Contains(negations, words[0]), len(words) > 1 && slices.Contains(negations, phrase):
+			return codes, false
+		case n == 0:
+			whole = whole && slices.Contains(connectives, words[0])
+		}
+		for _, code := range known[strings.Join(words[:n], "")] {
+			if !slices.Contains(codes, code) {
+				codes = append(codes, code)
+			}
+		}
+		words, matched = words[max(n, 1):], matched || n > 0
 	}
-	return "", false
+	// Beside words, a number is a code only in a list such as "5; Anak telantar": "3. Pengemis" is another numbering.
+	if len(numbered) > 0 && hasLetter(cell) && (!whole || len(codes) > len(numbered) && !strings.ContainsAny(cell, ";,/")) {
+		return slices.DeleteFunc(codes, func(c string) bool { return slices.Contains(numbered, c) }), false
+	}
+	return codes, whole && matched
 }
 
-// parts splits what people write into one cell: "05; 07" or "fisik/mental".
-func parts(s string, by string) []string {
-	var out []string
-	for _, p := range strings.FieldsFunc(s, func(r rune) bool { return strings.ContainsRune(by, r) }) {
-		if p = strings.TrimSpace(p); p != "" {
-			out = append(out, p)
+// codes reads a cell that may name several things of a list. What is not understood stays as a note and a mark.
+func (r *rowReader) codes(list, cell string) []string {
+	codes, whole := matchWords(list, cell)
+	if !whole {
+		if code := r.taughtCode(list, cell); code != "" && !slices.Contains(codes, code) {
+			codes = append(codes, code)
 		}
 	}
-	return out
+	if list == "ragam" && len(codes) > 0 && foldKey(cell) != strings.Join(codes, "") { // "Polio" says more than "fisik"
+		r.keepAsNote()
+	}
+	return codes
 }
 
-func (r *rowReader) categories(s string) {
-	if c, ok := categoryNamed(s); ok { // a name may hold a comma
-		r.in.PPKS = append(r.in.PPKS, c)
-		return
+// oneCode reads a cell that names one thing of a list, or returns "".
+func (r *rowReader) oneCode(list, cell string) string {
+	if codes, whole := matchWords(list, cell); cell == "" || whole && len(codes) <= 1 {
+		return strings.Join(codes, "")
 	}
-	for _, p := range parts(s, ",;/+&\n") {
-		c, ok := categoryNamed(p)
-		if !ok {
-			r.fault("%s", noCategory(p))
-			return
-		}
-		if !slices.Contains(r.in.PPKS, c) {
-			r.in.PPKS = append(r.in.PPKS, c)
-		}
-	}
+	return r.taughtCode(list, cell)
 }
 
-// noCategory names the categories that p may have meant, and where all of them stand.
-func noCategory(p string) string {
-	var all []string
+func (r *rowReader) taughtCode(list, cell string) string {
+	w := WordMeaning{List: list, Word: oneLine(cell), Column: r.column}
+	w.Code = r.taught[w.key()]
+	r.unlisted = append(r.unlisted, w)
+	r.keepAsNote()
+	switch {
+	case w.Code != "":
+	case list == "sex":
+		r.doubt("is not L or P")
+	case list == "ppks":
+		r.doubt("%s", noCategory(w.Word))
+	default:
+		r.doubt("has a word that is in no list")
+	}
+	return w.Code
+}
+
+// noCategory names the categories that a word may have meant, or where all of them stand.
+func noCategory(word string) string {
+	var all, near []string
 	for _, c := range casework.Categories() {
 		all = append(all, c.Name.ID)
 	}
-	var near []string
-	for _, name := range casework.Nearest(p, all) {
-		code, _ := categoryNamed(name)
-		near = append(near, code+" "+name)
+	for _, name := range casework.Nearest(word, all) {
+		near = append(near, builtInWords()["ppks"][foldKey(name)][0]+" "+name)
 	}
 	if len(near) == 0 {
 		return "is no category of the 26: write 01 to 26, as on the form for a new case"
 	}
 	return "is no category of the 26; perhaps: " + strings.Join(near, ", ")
-}
-
-func categoryNamed(s string) (string, bool) {
-	s = strings.TrimSuffix(s, ".0")
-	if n, err := strconv.Atoi(s); err == nil && n > 0 && n < 100 {
-		s = string([]byte{byte('0' + n/10), byte('0' + n%10)}) // 5 was 05 before a spreadsheet saw it
-	}
-	for _, c := range casework.Categories() {
-		if s == c.Code || strings.EqualFold(s, c.Name.ID) || strings.EqualFold(s, c.Code+" "+c.Name.ID) {
-			return c.Code, true
-		}
-	}
-	return "", false
-}
-
-// formerRagam are words that offices still write.
-var formerRagam = map[string]string{
-	"tuna daksa":        "fisik",
-	"tunadaksa":         "fisik",
-	"daksa":             "fisik",
-	"tuna netra":        "sensorik",
-	"tunanetra":         "sensorik",
-	"netra":             "sensorik",
-	"tuna rungu":        "sensorik",
-	"tunarungu":         "sensorik",
-	"rungu":             "sensorik",
-	"wicara":            "sensorik",
-	"rungu wicara":      "sensorik",
-	"tuna rungu wicara": "sensorik",
-	"tuna grahita":      "intelektual",
-	"tunagrahita":       "intelektual",
-	"grahita":           "intelektual",
-	"down syndrome":     "intelektual",
-	"eks psikotik":      "mental",
-	"psikososial":       "mental",
-	"odgj":              "mental",
-	"gangguan jiwa":     "mental",
-}
-
-func (r *rowReader) ragams(s string) {
-	for _, p := range parts(s, ",;/+&\n") {
-		p = strings.TrimPrefix(strings.ToLower(p), "disabilitas ")
-		p = cmp.Or(formerRagam[p], p)
-		switch {
-		case slices.Contains(casework.Ragams, p):
-			if !slices.Contains(r.in.Ragam, p) {
-				r.in.Ragam = append(r.in.Ragam, p)
-			}
-		case p == "ganda" || p == "multi" || p == "ganda/multi":
-			r.doubt("says that there are several kinds, and not which; they can be added later")
-		case p == "tidak" || p == "non disabilitas" || p == "bukan":
-		default:
-			r.fault("is no kind of disability: fisik, intelektual, mental or sensorik")
-			return
-		}
-	}
-}
-
-func (r *rowReader) urgency(s string) {
-	switch strings.ToLower(s) {
-	case "24 jam", "24h", "darurat", "gawat":
-		r.in.Urgency = casework.Within24h
-	case "3 hari", "3d", "mendesak", "segera", "ya":
-		r.in.Urgency = casework.Within3d
-	case "biasa", "normal", "tidak", "tidak mendesak":
-		r.in.Urgency = casework.NotUrgent
-	default:
-		r.fault("is no urgency: 24 jam, 3 hari or biasa")
-	}
-}
-
-var stageWords = []string{"akses", "kesepakatan", "asesmen", "perencanaan", "implementasi", "monitoring", "terminasi"}
-
-func (r *rowReader) stage(s string) {
-	low := strings.ToLower(strings.TrimSuffix(s, ".0"))
-	if n, err := strconv.Atoi(strings.Fields(low + " x")[0]); err == nil && n >= 1 && n <= 7 {
-		r.legacy.Stage = casework.Stage(n)
-		return
-	}
-	for i, w := range stageWords {
-		if strings.Contains(low, w) || w == "terminasi" && strings.Contains(low, "pascalayanan") {
-			r.legacy.Stage = casework.Stage(i + 1)
-			return
-		}
-	}
-	// PROGRES 5.0 and what each office made of it: it is kept, not lost.
-	r.notes = append(r.notes, r.heading()+": "+s)
-	r.doubt("is no stage of ATENSI; it was kept as a note")
-}
-
-var formerReasons = map[string]string{
-	"meninggal":           "meninggal dunia",
-	"wafat":               "meninggal dunia",
-	"melarikan diri":      "meninggalkan balai tanpa izin",
-	"kabur":               "meninggalkan balai tanpa izin",
-	"tanpa izin":          "meninggalkan balai tanpa izin",
-	"kembali ke keluarga": "reunifikasi",
-	"pulang ke keluarga":  "reunifikasi",
-	"dipulangkan":         "reunifikasi",
-	"selesai":             "tujuan tercapai",
-	"lulus":               "tujuan tercapai",
-	"mandiri":             "tujuan tercapai",
-	"mengundurkan diri":   "mengundurkan diri",
-}
-
-// reason reads an ending. "dirujuk" needs a handoff that says so, so it is kept
-// as a note here.
-func (r *rowReader) reason(s string) {
-	low := strings.ToLower(s)
-	low = cmp.Or(formerReasons[low], low)
-	if slices.Contains(casework.Endings, low) && low != casework.EndedReferred {
-		r.legacy.Reason = low
-		return
-	}
-	r.legacy.Reason = "lainnya"
-	r.notes = append(r.notes, r.heading()+": "+s)
 }

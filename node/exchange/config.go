@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/report"
 )
 
@@ -20,6 +21,15 @@ type Cases interface {
 	// Withdraw takes an entered case back if nobody has touched it; why says
 	// why it stays.
 	Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID, mark caseload.Mark) (why string, err error)
+
+	// These do the same for beds, goals and documents. Each Withdraw takes the receipt of its Enter.
+	EnterBeds(casework.Tx, care.House) (receipt []string, err error)
+	WithdrawBeds(tx casework.Tx, receipt []string) error
+	EnterGoal(casework.Tx, casework.Actor, casework.CaseID, care.Goal) (number string, receipt []string, err error)
+	WithdrawGoal(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error
+	StoreContent(context.Context, casework.Actor, casework.Document, []byte) (casework.Document, error)
+	EnterDocument(casework.Tx, casework.Actor, casework.Document) (number string, receipt []string, err error)
+	WithdrawDocument(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error
 }
 
 // Files holds the contents of documents.
@@ -74,7 +84,8 @@ type Service struct {
 	cfg  Config
 	bell chan struct{} // there is work
 
-	writing sync.Mutex // held while rows are read and written back
+	decoding sync.Mutex // held while a file lies unpacked in memory, so that only one does
+	writing  sync.Mutex // held while rows are read and written back
 
 	mu   sync.Mutex    // guards step
 	step chan struct{} // closed and made new at each step of the work

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -8,149 +9,87 @@ import (
 	"unicode"
 
 	"serasi/node/casework"
+	"serasi/node/exchange/sheet"
 )
 
-// dayOrder says in which order the days of a column are written, which no cell can tell
-// alone: american if the month comes first, mixed if some cells can be read only so and
-// others only the other way round.
-func dayOrder(cells []string) (american, mixed bool) {
-	dayFirst := false
-	for _, c := range cells {
-		if a, b, ok := twoNumbers(c); ok {
-			american = american || a <= 12 && b > 12
-			dayFirst = dayFirst || a > 12 && b <= 12
-		}
-	}
-	return american && !dayFirst, american && dayFirst
-}
-
-// DayColumns returns the columns of u whose days have the month first, and those that
-// are mixed.
-func (u Upload) DayColumns(rows []ImportRow) (american, mixed []int) {
-	for i, t := range u.Targets {
-		if t != "born" && t != "opened" && t != "ended" {
-			continue
-		}
-		var column []string
-		for _, r := range rows {
-			if i < len(r.Cells) {
-				column = append(column, r.Cells[i])
-			}
-		}
-		switch first, both := dayOrder(column); {
-		case first:
-			american = append(american, i)
-		case both:
-			mixed = append(mixed, i)
-		}
-	}
-	return american, mixed
-}
-
-// twoNumbers are what stands before the year in 03/04/1990, also behind a place.
-func twoNumbers(s string) (a, b int, ok bool) {
-	if place, day, found := strings.Cut(s, ","); found && !strings.ContainsAny(place, "0123456789") {
-		s = day
-	}
-	f := strings.FieldsFunc(s, isDayBreak)
-	if len(f) < 3 || len(f[0]) > 2 {
-		return 0, 0, false
-	}
-	a, err := strconv.Atoi(f[0])
-	if err != nil {
-		return 0, 0, false
-	}
-	b, err = strconv.Atoi(f[1])
-	return a, b, err == nil
-}
-
-func isDayBreak(r rune) bool { return strings.ContainsRune("-/. ,", r) }
-
-// ordered is the text of a day with the day before the month.
-func (r *rowReader) ordered(s string) string {
-	a, b, ok := twoNumbers(s)
-	switch {
-	case !ok:
-	case slices.Contains(r.American, r.column):
-		f := strings.FieldsFunc(s, isDayBreak)
-		f[0], f[1] = f[1], f[0]
-		return strings.Join(f[:3], "-")
-	case slices.Contains(r.Mixed, r.column) && a <= 12 && b <= 12 && a != b:
-		r.doubt("was read with the day first; other rows of this column have the month first")
-	}
-	return s
-}
-
-// sums are what rows are called that add up others, and words that go with that.
 var (
-	sums     = []string{"jumlah", "jml", "total", "subtotal", "sub total", "grand total", "rata rata"}
-	sumWords = strings.Fields("jumlah total pm orang jiwa kasus data penerima manfaat seluruh seluruhnya keseluruhan semua umum bulan ini umur usia")
+	indonesianMonths = strings.Fields("Januari Februari Maret April Mei Juni Juli Agustus September Oktober November Desember")
+	otherMonthNames  = pairs(`peb=2 pebruari=2 mrt=3 agt=8 ags=8 agst=8 agsts=8 nop=11 nopember=11
+		i=1 ii=2 iii=3 iv=4 v=5 vi=6 vii=7 viii=8 ix=9 x=10 xi=11 xii=12`)
+	// besideDates are words that stand with a date and add nothing to it.
+	besideDates = strings.Fields(`senin selasa rabu kamis jumat sabtu minggu ahad tgl tanggal tahun th thn st nd rd
+		monday tuesday wednesday thursday friday saturday sunday mon tue wed thu fri sat sun`)
+
+	timeOfDay    = regexp.MustCompile(`(?i)(\d)(?:T|,? +(?:pukul |jam )?)\d{1,2}(?::\d\d.*|\.\d\d(?:\.\d\d)?(?: *wi\w+)?)$`)
+	eveningInUTC = regexp.MustCompile(`[T ](1[5-9]|2\d):[\d:.]+ ?(Z|UTC|\+00:?00)$`)
+	dateField    = regexp.MustCompile(`\d+|\pL+|[<>?]`) // a sign of doubt makes the date unreadable, and so marked
+	serialNumber = regexp.MustCompile(`^(\d{5}([.,]\d+)?|[3-9]\d{3}(\.0)?)$`)
 )
 
-// isSum reports whether a row of a table adds up others: its only words say so.
-func isSum(cells []string) bool {
-	said := ""
-	for _, c := range cells {
-		if c = clean(c); strings.ContainsFunc(c, unicode.IsLetter) {
-			if said != "" {
-				return false
-			}
-			said = foldHeading(c)
-		}
+// dayFields returns the numbers and the name of the month in a date.
+func dayFields(s string) []string {
+	if len(s) > 10 {
+		s = timeOfDay.ReplaceAllString(s, "$1")
 	}
-	for _, s := range sums {
-		if rest, ok := strings.CutPrefix(said, s); ok && (rest == "" || rest[0] == ' ') {
-			return !slices.ContainsFunc(strings.Fields(rest), func(w string) bool { return !slices.Contains(sumWords, w) })
+	if s = strings.TrimSuffix(s, ".0"); len(s) == 8 && casework.IsDigits(s) {
+		if monthOf(s[4:6]) != 0 { // no year begins with 01 to 12
+			return []string{s[:4], s[4:6], s[6:]}
 		}
+		return []string{s[:2], s[2:4], s[4:]}
 	}
-	return false
+	return slices.DeleteFunc(dateField.FindAllString(strings.ToLower(s), 8), func(f string) bool {
+		return slices.Contains(besideDates, f)
+	})
 }
 
-var monthNames = map[string]int{
-	"jan": 1,
-	"feb": 2,
-	"peb": 2,
-	"mar": 3,
-	"apr": 4,
-	"mei": 5,
-	"may": 5,
-	"jun": 6,
-	"jul": 7,
-	"agu": 8,
-	"agt": 8,
-	"ags": 8,
-	"aug": 8,
-	"sep": 9,
-	"okt": 10,
-	"oct": 10,
-	"nov": 11,
-	"nop": 11,
-	"des": 12,
-	"dec": 12,
+// splitPlace parts "Surakarta, 17-08-1990" and "Sukoharjo/Juli 1952".
+func splitPlace(s string) (place, date string) {
+	at := strings.IndexFunc(s, unicode.IsDigit)
+	if at <= 0 {
+		return "", s
+	}
+	const between = " ,/-;.\n"
+	for at > 0 {
+		place = strings.TrimRight(s[:at], between)
+		start := strings.LastIndexAny(place, between) + 1
+		word := strings.ToLower(place[start:])
+		isMonth := len(word) >= 3 && monthOf(word) != 0
+		if !isMonth && !slices.Contains(besideDates, word) && !roughly.MatchString(word) && hasLetter(word) {
+			break
+		}
+		at, place = start, ""
+	}
+	if roughly.MatchString(s) || strings.EqualFold(place, "sebelum") || strings.EqualFold(place, "setelah") {
+		return "", s
+	}
+	return place, s[at:]
+}
+
+// serialDay reads the number that a spreadsheet shows for a date that has lost its format.
+func serialDay(s string, from1904 bool) (string, bool) {
+	if !serialNumber.MatchString(s) {
+		return "", false
+	}
+	n, _ := strconv.ParseFloat(strings.Replace(s, ",", ".", 1), 64) // the pattern checked it
+	return sheet.SerialDay(n, from1904)
 }
 
 // ParseDay reads a day as offices write it: 17-08-1990, 17/8/90, 17 Agustus
 // 1990, 1990-08-17, the number of a spreadsheet's day, or only 08-1990 or 1990.
 // It returns 1990-08-17, 1990-08 or 1990, and whether the year had two digits.
-// The month never comes before the day.
+// A month in digits never comes before the day.
 func ParseDay(s string, today time.Time) (value string, two, ok bool) {
-	s = strings.TrimSuffix(strings.TrimSpace(s), ".0")
-	if day, _, timed := strings.Cut(s, " 00:00"); timed {
-		s = day
+	if day, ok := serialDay(s, false); ok {
+		return day, false, true
 	}
-	if casework.IsDigits(s) && len(s) >= 4 && len(s) <= 5 {
-		n, _ := strconv.Atoi(s) // digits were checked
-		if y := casework.BirthYear(s); y != 0 {
-			return s, false, true
-		}
-		if n > 59 && n < 80_000 { // days since 30 December 1899
-			return time.Date(1899, 12, 30+n, 0, 0, 0, 0, time.UTC).Format(time.DateOnly), false, true
-		}
-		return "", false, false
-	}
-	f := strings.FieldsFunc(s, isDayBreak)
-	if len(f) == 3 && len(f[0]) == 4 {
-		f[0], f[2] = f[2], f[0]
+	f := dayFields(s)
+	switch {
+	case len(f) == 1 && casework.BirthYear(f[0]) != 0:
+		return f[0], false, true
+	case len(f) > 1 && casework.BirthYear(f[0]) != 0:
+		slices.Reverse(f)
+	case len(f) == 3 && hasLetter(f[0]): // August 17, 1990
+		f[0], f[1] = f[1], f[0]
 	}
 	if len(f) == 2 {
 		f = append([]string{""}, f...)
@@ -181,10 +120,14 @@ func monthOf(s string) int {
 		}
 		return n
 	}
-	if len(s) < 3 {
-		return 0
+	for i, name := range indonesianMonths {
+		english := time.Month(i + 1).String()
+		if len(s) >= 3 && (strings.HasPrefix(strings.ToLower(name), s) || strings.HasPrefix(strings.ToLower(english), s)) {
+			return i + 1
+		}
 	}
-	return monthNames[strings.ToLower(s[:3])]
+	n, _ := strconv.Atoi(otherMonthNames[s]) // none is 0
+	return n
 }
 
 // fullYear reads a year. Of two digits it takes the latest century that does not put it in the

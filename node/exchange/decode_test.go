@@ -57,7 +57,7 @@ func TestDecodeRefuses(t *testing.T) {
 		"binary": []byte("GIF89a\x00\x00\x01"), "an old workbook": []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), "a broken zip": []byte("PK\x03\x04nonsense"),
 		"too many rows":                 []byte("Nama;NIK\n" + strings.Repeat("a;b\n", exchange.MaxRows+1)),
 		"too many columns":              []byte("Nama" + strings.Repeat(";x", 101) + "\n" + strings.Repeat("y;", 101) + "z\n"),
-		"a line of ten million columns": append([]byte("Nama;NIK\n"), bytes.Repeat([]byte("x;"), exchange.MaxFile/2-10)...),
+		"a line of ten million columns": append([]byte("Nama;NIK\n"), bytes.Repeat([]byte("x;"), 5<<20)...),
 		"headings of a million columns": bytes.Repeat([]byte("x;"), 1_000_000),
 		"empty cells without end":       append([]byte("Nama;NIK\n1;2"), bytes.Repeat([]byte(";"), 1_000_000)...),
 		"a huge cell":                   []byte("Nama;NIK\n" + strings.Repeat("a", 5000) + ";1\n"),
@@ -72,7 +72,7 @@ func TestDecodeRefuses(t *testing.T) {
 	}
 }
 
-// bomb is a small file that unpacks to 100 MiB: the same packed MiB again and
+// bomb is a small file that unpacks to 201 MiB: the same packed MiB again and
 // again, so that it is made in no time.
 func bomb(t *testing.T) []byte {
 	t.Helper()
@@ -85,7 +85,7 @@ func bomb(t *testing.T) []byte {
 	if _, err := pack.Write(zero); err != nil || pack.Flush() != nil {
 		t.Fatal("the bomb is not packed:", err)
 	}
-	const times = 100
+	const times = 201
 	body := bytes.Repeat(packed.Bytes(), times)
 	for range times {
 		_, _ = sum.Write(zero) // a hash takes all
@@ -93,7 +93,7 @@ func bomb(t *testing.T) []byte {
 	body = append(body, 3, 0) // an empty last block
 	z := zip.NewWriter(&b)
 	w, err := z.CreateRaw(&zip.FileHeader{
-		Name: "xl/worksheets/sheet1.xml", Method: zip.Deflate, CRC32: sum.Sum32(),
+		Name: "xl/workbook.xml", Method: zip.Deflate, CRC32: sum.Sum32(),
 		CompressedSize64: uint64(len(body)), UncompressedSize64: times << 20,
 	})
 	if err != nil {

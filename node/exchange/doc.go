@@ -1,5 +1,5 @@
-// Package exchange imports people and cases from tables and exports them as files: it reads CSV and
-// XLSX as they are found in offices, opens cases from them row by row with an undo, writes
+// Package exchange imports people, partners, staff, houses, plans and documents from tables, and exports files:
+// it finds the rows in what package sheet has read, tries them, enters them with an undo, writes
 // worksheets that no spreadsheet damages, and packs a case as an archive that is readable without
 // this program.
 //

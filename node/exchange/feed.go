@@ -22,7 +22,7 @@ const FeedLayout = "serasi-register/1"
 type FeedOrder struct {
 	Month  report.Month
 	People bool   // a row for each person, with name and NIK; else the figures, which name nobody
-	Format string // csv or json
+	Format string // csv for spreadsheets; plain (CSV without apostrophes) or json for programs
 	Basis  string // the law, regulation or letter that asks for the rows
 	Reason string
 }
@@ -31,7 +31,7 @@ type FeedOrder struct {
 func (o FeedOrder) Check() []casework.Fault {
 	var f casework.Checker
 	f = append(f, o.Month.Check()...)
-	f.OneOf("format", o.Format, "csv", "json")
+	f.OneOf("format", o.Format, "csv", "plain", "json")
 	if o.People {
 		f.Reason("basis", o.Basis, 5)
 		f.Reason("reason", o.Reason, 10)
@@ -107,9 +107,14 @@ func (svc *Service) Feed(ctx context.Context, by casework.Actor, o FeedOrder) (r
 	}
 	out := report.File{Name: fmt.Sprintf("register-%s-%s-%s.%s", svc.cfg.Balai, o.Month, name, o.Format)}
 	var b bytes.Buffer
-	if o.Format == "csv" {
-		out.Media, err = "text/csv; charset=utf-8", writeCSV(&b, []report.Worksheet{feedSheet(f, o.People)})
-	} else {
+	switch o.Format {
+	case "csv":
+		out.Media, err = "text/csv; charset=utf-8", writeCSV(&b, ';', []report.Worksheet{feedSheet(f, o.People)})
+	case "plain":
+		// Not .csv: a double click would round each NIK, and run a name that looks like a formula.
+		out.Name = strings.TrimSuffix(out.Name, "plain") + "csv.txt"
+		out.Media, err = "text/plain; charset=utf-8", writePlainCSV(&b, feedSheet(f, o.People))
+	default:
 		out.Media, err = "application/json", writeJSON(&b, f)
 	}
 	if err != nil {

@@ -91,4 +91,16 @@ func TestARegisterIsFedWithPeople(t *testing.T) {
 	if len(exported) != 1 || exported[0] != plain || why != "Permensos 3/2021: diminta Pusdatin" {
 		t.Errorf("the trail has %v, because %q", exported, why)
 	}
+
+	order.Format = "plain"
+	forPrograms, err := w.desk.Feed(t.Context(), granted, order)
+	if err != nil || !strings.Contains(string(forPrograms.Content), ",=Siti,3307041708650001,") {
+		t.Errorf("for programs: %s, %v", forPrograms.Content, err)
+	}
+	for _, file := range []report.File{f, forPrograms} {
+		rows, err := exchange.TryPeople(file.Content, w.now)
+		if err != nil || rows[0].Understood.Name != "=Siti" || valueOf(rows[0], "opened") != "2026-11-22" || rows[0].Doubts != nil {
+			t.Errorf("%s comes back as %+v, %v", file.Name, rows, err)
+		}
+	}
 }

@@ -42,12 +42,17 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 		all, err := svc.allUploads(tx)
 		for _, u := range all {
 			reader := svc.reader(u)
-			rows, _, failed := svc.rows(tx, u.ID, 0, MaxRows+1, func(r ImportRow) bool {
+			rows, _, failed := svc.rows(tx, u.ID, 0, allRows, func(r ImportRow) bool {
 				if len(r.Cells) == 0 {
 					return false
 				}
-				l, _, _ := reader.Read(r.Cells)
-				row := identifiersOf(casework.Person{Claims: l.Intake.Claims})
+				if slices.Contains(cases, r.For) {
+					return true
+				}
+				if r.Aside != "" && r.Aside != AsideSheet { // it has no columns to go by
+					return slices.ContainsFunc(who, func(one identifiers) bool { return one.namedIn(r.Cells) })
+				}
+				row := identifiersOf(reader.read(r).person())
 				twin := slices.ContainsFunc(r.Twins, func(id casework.CaseID) bool { return slices.Contains(cases, id) })
 				return slices.ContainsFunc(who, func(one identifiers) bool { return one.is(row, twin) })
 			})
@@ -76,15 +81,14 @@ func (svc *Service) eraseRows(tx casework.Tx, id ImportID, rows []ImportRow) err
 		return nil
 	}
 	for _, r := range rows {
-		switch r.State {
-		case RowGood:
-			u.Good, u.Bad = u.Good-1, u.Bad+1
-		case RowDouble:
-			u.Doubles, u.Bad = u.Doubles-1, u.Bad+1
+		gone := ImportRow{No: r.No, Sheet: r.Sheet, State: RowBad, Faults: []CellFault{{Column: -1, Words: struck}}}
+		if u.State != ImportMapping {
+			u.count(r, -1)
+			u.count(gone, 1)
 		}
-		gone := ImportRow{No: r.No, State: RowBad, Faults: []CellFault{{Column: -1, Words: struck}}}
-		err = errors.Join(err, putRow(tx, id, gone))
+		err = errors.Join(err, putRow(tx, id, gone), dropFile(tx, id, r))
 	}
+	u.Words = slices.DeleteFunc(u.Words, func(w WordMeaning) bool { return w.Code == "" }) // they quote cells
 	return errors.Join(err, svc.save(tx, &u))
 }
 
@@ -119,4 +123,13 @@ func (e identifiers) is(row identifiers, twin bool) bool {
 		return strings.HasPrefix(row.born, e.born) || strings.HasPrefix(e.born, row.born)
 	}
 	return len(row.niks) == 0 || len(e.niks) == 0
+}
+
+// namedIn reports whether a name or a NIK of e stands anywhere in some cells.
+func (e identifiers) namedIn(cells []string) bool {
+	spaced := func(s string) string { return " " + strings.Join(foldWords(s), " ") + " " }
+	text := spaced(strings.Join(cells, " "))
+	return slices.ContainsFunc(slices.Concat(e.names, casework.StringsOf(e.niks...)), func(s string) bool {
+		return strings.Contains(text, spaced(s))
+	})
 }

@@ -14,7 +14,7 @@ func TestWhoIsErasedIsInNoTable(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	ran := w.upload(sheet)
-	ran, err := w.desk.Start(t.Context(), chief, ran.ID, ran.Version, false)
+	ran, err := w.desk.Start(t.Context(), chief, ran.ID, ran.Version, exchange.RunChoice{})
 	w.must(err)
 	ran = w.wait(ran)
 	siti := w.rows(ran, exchange.RowOpened)[0].Case
@@ -69,7 +69,7 @@ func TestWhoeverIsErasedLeavesATableWithTheMonthFirst(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	ran := w.upload("Nama;L/P;Tgl lahir\nSiti Satu;P;4 Maret 1990\n")
-	ran, err := w.desk.Start(t.Context(), chief, ran.ID, ran.Version, false)
+	ran, err := w.desk.Start(t.Context(), chief, ran.ID, ran.Version, exchange.RunChoice{})
 	w.must(err)
 	siti := w.rows(w.wait(ran), exchange.RowOpened)[0].Case
 	american := w.upload("Nama;L/P;Tgl lahir\nSiti Satu;P;03/04/1990\nWati Empat;P;12/31/1970\n")

@@ -1,101 +1,18 @@
 package exchange
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/lists"
+	"serasi/node/exchange/sheet"
 )
 
 // ImportID names one upload of a table. It is an ID like the others.
 type ImportID string
-
-// A Target is what a column of an uploaded table is taken for. The words are
-// stored with an import: add, never rename.
-type Target string
-
-// Ignored is the target of a column that is left out.
-const Ignored Target = ""
-
-// A Column is one target with what it is called, and the headings it is
-// guessed from.
-type Column struct {
-	Target   Target
-	ID, EN   string
-	headings []string
-}
-
-// Name returns what c is called.
-func (c Column) Name(l casework.Language) string {
-	if l == casework.English {
-		return c.EN
-	}
-	return c.ID
-}
-
-// Columns returns the targets in the order of the form.
-func Columns() []Column { return slices.Clone(columns()) }
-
-var columns = lists.Of("import_columns", func(r lists.Row) Column {
-	return Column{Target: Target(r["target"]), ID: r["id"], EN: r["en"], headings: strings.Split(r["headings"], "|")}
-})
-
-// isTarget reports whether a column can be taken for t.
-func isTarget(t Target) bool {
-	return t == Ignored || slices.ContainsFunc(columns(), func(c Column) bool { return c.Target == t })
-}
-
-// repeats are the targets that several columns may have.
-var repeats = []Target{Ignored, "note", "legacy"}
-
-// GuessTargets takes headings for what offices usually mean by them. A target is
-// given once, to the first heading that fits best.
-func GuessTargets(headings []string) []Target {
-	out := make([]Target, len(headings))
-	taken := map[Target]bool{}
-	for _, whole := range []bool{true, false} {
-		for i, h := range headings {
-			if out[i] != Ignored {
-				continue
-			}
-			t := guess(foldHeading(h), whole)
-			if t != Ignored && (!taken[t] || slices.Contains(repeats, t)) {
-				out[i], taken[t] = t, true
-			}
-		}
-	}
-	return out
-}
-
-func guess(h string, whole bool) Target {
-	for _, c := range columns() {
-		for _, known := range c.headings {
-			if h == foldHeading(known) || !whole && len(known) > 4 && strings.HasPrefix(h, foldHeading(known)+" ") {
-				return c.Target
-			}
-		}
-	}
-	return Ignored
-}
-
-// foldHeading makes "Tgl. Lahir (dd-mm-yyyy)" and "TGL LAHIR" alike.
-func foldHeading(s string) string {
-	s, _, _ = strings.Cut(strings.ToLower(s), "(")
-	s = strings.Map(func(r rune) rune {
-		switch {
-		case strings.ContainsRune(".:*'\"", r):
-			return -1
-		case strings.ContainsRune("_-\n\r\t\u00a0", r):
-			return ' '
-		}
-		return r
-	}, s)
-	return strings.Join(strings.Fields(s), " ")
-}
 
 // How far an import is. The words are stored.
 const (
@@ -134,6 +51,54 @@ type Upload struct {
 	Worker   *ImportWorker   `json:"worker,omitempty"` // in whose name it runs
 	Version  uint64          `json:"version"`
 	Changed  time.Time       `json:"changed"`
+
+	Kind      string        `json:"kind,omitempty" doc:"people, partners, staff, houses, plans or documents; empty: people"`
+	Format    FileFormat    `json:"format,omitzero" required:"false"`
+	Sheets    []ImportSheet `json:"sheets,omitempty" doc:"All sheets of the file, also those left out"`
+	Marked    int           `json:"marked,omitempty" doc:"Of the good rows, those with something to look at"`
+	Aside     int           `json:"aside,omitempty" doc:"Titles, groups, totals and other rows that are nobody"`
+	Unsure    []int         `json:"unsure,omitempty" doc:"Columns, from 0, of which only dayOrder can tell whether day or month comes first"`
+	DayOrder  string        `json:"dayOrder,omitempty"`
+	Words     []WordMeaning `json:"words,omitempty" doc:"Words that are in no list: the 20 most frequent, and those taught"`
+	OnlyReady bool          `json:"onlyReady,omitempty" doc:"Marked rows were held back"`
+}
+
+// Holds returns which of ImportKinds u is.
+func (u Upload) Holds() string { return cmp.Or(u.Kind, OfPeople) }
+
+// OfPeople reports whether the rows of u become cases.
+func (u Upload) OfPeople() bool { return u.Holds() == OfPeople }
+
+// A FileFormat is the form in which a table came.
+type FileFormat struct {
+	Type      string `json:"type" doc:"xlsx, ods, html or csv"`
+	Separator string `json:"separator,omitempty"`
+	From1904  bool   `json:"from1904,omitempty" doc:"The workbook counts days from 1904"`
+}
+
+// Why a sheet is left out. The words are stored.
+const (
+	SheetHidden    = "hidden"
+	SheetNoTable   = "no table"
+	SheetNotChosen = "not chosen"
+)
+
+// An ImportSheet is one sheet of an uploaded file.
+type ImportSheet struct {
+	Name  string     `json:"name"`
+	Rows  int        `json:"rows"`
+	Left  string     `json:"left,omitempty" doc:"Why it is left out: hidden, no table or not chosen"`
+	After int        `json:"after,omitempty" doc:"The numbers of its rows go on from here"`
+	Days  DayColumns `json:"days"`
+}
+
+// CanBeChosen reports whether the rows of s were kept.
+func (s ImportSheet) CanBeChosen() bool { return s.Left == "" || s.Left == SheetNotChosen }
+
+// A RunChoice says which rows are imported beside those that are ready.
+type RunChoice struct {
+	Doubles   bool // also those that may be registered already
+	OnlyReady bool // not those with a mark
 }
 
 // An ImportWorker is the user who started the work, as it was decided then: the work goes on in
@@ -174,27 +139,37 @@ type ImportDefaults struct {
 type Mapping struct {
 	Targets  []Target       `json:"targets"`
 	Defaults ImportDefaults `json:"defaults"`
+	Sheets   []int          `json:"sheets"`   // to take, from 0; nil: as before
+	DayOrder string         `json:"dayOrder"` // for Upload.Unsure
+	Words    []WordMeaning  `json:"words"`    // to teach
 }
 
-// Check returns what is wrong with m for a table of a number of columns.
-func (m Mapping) Check(columns int, known casework.Known) []casework.Fault {
-	var f casework.Checker
-	if len(m.Targets) != columns {
+// Check returns what is wrong with m for an upload.
+func (m Mapping) Check(u Upload, known casework.Known) []casework.Fault {
+	f := m.checkAnswers(u)
+	if columns := len(u.Headings); len(m.Targets) != columns {
 		f.Addf("targets", "must be one for each of the %d columns", columns)
 		return f
 	}
 	seen := map[Target]bool{}
 	for i, t := range m.Targets {
 		at := casework.Indexed("targets", i)
-		switch {
-		case !isTarget(t):
+		switch _, listed := columnOf(u.Kind, t); {
+		case !listed && t != Ignored:
 			f.Addf(at, "is not in the list")
 		case seen[t] && !slices.Contains(repeats, t):
 			f.Addf(at, "is there twice")
+		case (t == "file") != (u.Targets[i] == "file"):
+			f.Addf(at, "the column of files cannot be changed; correct the list and upload it again")
 		}
 		seen[t] = true
 	}
-	if !seen["name"] && !seen["alias"] && !seen["nik"] && !seen["found"] {
+	for _, t := range neededColumns[u.Kind] {
+		if c, _ := columnOf(u.Kind, t); !seen[t] {
+			f.Addf("targets", "name no column for %s", c.ID)
+		}
+	}
+	if !slices.ContainsFunc(m.Targets, Target.identifies) {
 		f.Addf("targets", "name no column with a name, a NIK or a place where somebody was found")
 	}
 	d := m.Defaults
@@ -210,6 +185,26 @@ func (m Mapping) Check(columns int, known casework.Known) []casework.Fault {
 	return f
 }
 
+var neededColumns = map[string][]Target{OfPlans: {"problem", "aim", "component", "activity", "base", "from", "until"}}
+
+func (m Mapping) checkAnswers(u Upload) (f casework.Checker) {
+	f.OneOfOrEmpty("dayOrder", m.DayOrder, DayFirst, MonthFirst)
+	if m.Sheets != nil && len(m.Sheets) == 0 {
+		f.Addf("sheets", "is missing")
+	}
+	if slices.ContainsFunc(m.Sheets, func(i int) bool { return i < 0 || i >= len(u.Sheets) || !u.Sheets[i].CanBeChosen() }) {
+		f.Addf("sheets", "is not in the list")
+	}
+	for i, w := range m.Words {
+		at := casework.Indexed("words", i)
+		f.Need(at, w.Word, casework.MaxValue)
+		if !slices.ContainsFunc(Choices(w.List), func(c Choice) bool { return w.Code == "" || c.Code == w.Code }) {
+			f.Addf(at, "is not in the list")
+		}
+	}
+	return f
+}
+
 // What became of a row. The words are stored.
 const (
 	RowGood   = "good"
@@ -218,12 +213,19 @@ const (
 	RowOpened = "opened"
 	RowUndone = "undone"
 	RowKept   = "kept"
+	RowAside  = "aside"
+)
+
+// Beside the states, rows can be listed by these.
+const (
+	RowsReady  = "ready"  // good, without a mark
+	RowsMarked = "marked" // good or imported, with a mark
 )
 
 // An ImportRow is one row of an uploaded table. Once its case is open only the
 // case is kept of it.
 type ImportRow struct {
-	No     int               `json:"no"` // of the row in the file, from 1
+	No     int               `json:"no"` // of the row in the file, from 1; further sheets count on
 	Cells  []string          `json:"cells,omitempty"`
 	State  string            `json:"state,omitempty"`
 	Faults []CellFault       `json:"faults,omitempty"`
@@ -234,6 +236,34 @@ type ImportRow struct {
 	Number string            `json:"number,omitempty"` // of the case
 	Mark   caseload.Mark     `json:"mark,omitzero"`    // of the case as it was opened
 	Why    string            `json:"why,omitempty"`    // it stays
+
+	Sheet      int             `json:"sheet,omitempty" doc:"From 0"`
+	Line       int             `json:"line,omitempty" doc:"Number of the row in its sheet"`
+	Kinds      string          `json:"kinds,omitempty" doc:"A letter for each cell: t text, n number, d day, x damaged, ? not said"`
+	Places     []int           `json:"places,omitempty" doc:"For each column of its sheet the place among cells, where they differ"`
+	Hidden     bool            `json:"hidden,omitempty"`
+	Overlong   bool            `json:"overlong,omitempty" doc:"It has more cells than there are headings"`
+	Aside      string          `json:"aside,omitempty" doc:"Why it is nobody: title, headings, numbers, group, total, signature, remark, sheet or file"`
+	Group      string          `json:"group,omitempty" doc:"The group or house that it stands under"`
+	For        casework.CaseID `json:"for,omitempty" doc:"The case that a goal or a document goes to"`
+	File       *RowFile        `json:"file,omitempty"`
+	Made       []string        `json:"made,omitempty" doc:"What the node needs to take the row back"`
+	Understood *Understood     `json:"understood,omitempty"`
+}
+
+func (r ImportRow) kindAt(column int) sheet.Kind { return sheet.Kinds(r.Kinds).At(column) }
+
+// is reports whether r belongs in a list of rows; "" lists all below the headings.
+func (r ImportRow) is(state string) bool {
+	switch state {
+	case "":
+		return !r.outsideTable()
+	case RowsReady:
+		return r.State == RowGood && len(r.Doubts) == 0
+	case RowsMarked:
+		return (r.State == RowGood || r.State == RowOpened) && len(r.Doubts) > 0
+	}
+	return r.State == state
 }
 
 // A CellFault is what is wrong with one cell. Words never repeat what it holds.

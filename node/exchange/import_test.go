@@ -16,7 +16,7 @@ import (
 const sheet = `Nama;NIK;L/P;Tgl lahir;Tanggal masuk;Tahap;Keterangan
 Siti Satu;3372045708900001;P;17-08-1990;01-03-2026;5;kamar 3
 Budi Dua;;L;1985;02-03-2026;;-
-Tanpa Kelamin;;x;17-08-1990;03-03-2026;;
+#N/A;;x;17-08-1990;03-03-2026;;
 Ani Tiga;3,37204E+15;P;17-08-90;04-03-2026;terapi penghidupan;
 Siti Satu;3372045708900001;P;17-08-1990;01-03-2026;5;
 `
@@ -32,13 +32,13 @@ func TestImport(t *testing.T) {
 		t.Fatal("the dry run opened a case")
 	}
 	bad := w.rows(u, exchange.RowBad)
-	if len(bad) != 1 || bad[0].No != 4 || exchange.CellName(bad[0].Faults[0].Column, bad[0].No) != "C4" {
+	if len(bad) != 1 || bad[0].No != 4 || exchange.CellName(bad[0].Faults[0].Column, bad[0].No) != "A4" {
 		t.Errorf("bad rows %+v", bad)
 	}
 	if d := w.rows(u, exchange.RowDouble); len(d) != 1 || d[0].No != 6 || d[0].Same != 2 {
 		t.Errorf("doubles %+v", d)
 	}
-	u, err := w.desk.Start(t.Context(), chief, u.ID, u.Version, false)
+	u, err := w.desk.Start(t.Context(), chief, u.ID, u.Version, exchange.RunChoice{})
 	w.must(err)
 	u = w.wait(u)
 	if u.State != exchange.ImportDone || u.Opened != 3 || w.count(table.Cases) != 3 {
@@ -60,7 +60,7 @@ func TestUndoLeavesWhatWasTouched(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	u := w.upload(sheet)
-	u, err := w.desk.Start(t.Context(), chief, u.ID, u.Version, true)
+	u, err := w.desk.Start(t.Context(), chief, u.ID, u.Version, exchange.RunChoice{Doubles: true})
 	w.must(err)
 	u = w.wait(u)
 	if u.Opened != 4 {
@@ -114,7 +114,7 @@ func TestTheWorkGoesOn(t *testing.T) {
 	for i := range n {
 		fmt.Fprintf(&file, "Orang Rekaan %d;%02d-03-19%02d\n", i, i%28+1, i%90+10)
 	}
-	u, err := w.desk.Upload(t.Context(), chief, "besar.csv", strings.NewReader(file.String()))
+	u, err := w.desk.Upload(t.Context(), chief, "", "besar.csv", strings.NewReader(file.String()))
 	w.must(err)
 	u, err = w.desk.Map(t.Context(), chief, u.ID, u.Version, exchange.Mapping{Targets: u.Targets, Defaults: u.Defaults})
 	w.must(err)
@@ -123,7 +123,7 @@ func TestTheWorkGoesOn(t *testing.T) {
 	if u.Good != n {
 		t.Fatalf("checked %+v", u)
 	}
-	u, err = w.desk.Start(t.Context(), chief, u.ID, u.Version, false)
+	u, err = w.desk.Start(t.Context(), chief, u.ID, u.Version, exchange.RunChoice{})
 	w.must(err)
 	u = w.interrupted(u, &stops)
 	if u.Opened != n || w.count(table.Cases) != n || len(w.rows(u, exchange.RowOpened)) != n {
@@ -183,7 +183,7 @@ func TestRoundedColumn(t *testing.T) {
 func TestWhoMayImport(t *testing.T) {
 	w := newWorld(t)
 	for name, by := range map[string]casework.Actor{"worker": worker, "admin it": admin} {
-		if _, err := w.desk.Upload(t.Context(), by, "a.csv", strings.NewReader(sheet)); !isKind(err, casework.Forbidden) {
+		if _, err := w.desk.Upload(t.Context(), by, "", "a.csv", strings.NewReader(sheet)); !isKind(err, casework.Forbidden) {
 			t.Errorf("%s uploads: %v", name, err)
 		}
 	}
@@ -191,10 +191,10 @@ func TestWhoMayImport(t *testing.T) {
 	u := w.upload(sheet)
 	unproven := chief
 	unproven.StepUp = false
-	if _, err := w.desk.Start(t.Context(), unproven, u.ID, u.Version, false); !isKind(err, casework.Forbidden) {
+	if _, err := w.desk.Start(t.Context(), unproven, u.ID, u.Version, exchange.RunChoice{}); !isKind(err, casework.Forbidden) {
 		t.Errorf("without step-up: %v", err)
 	}
-	if _, err := w.desk.Start(t.Context(), chief, u.ID, u.Version+1, false); !isKind(err, casework.Conflict) {
+	if _, err := w.desk.Start(t.Context(), chief, u.ID, u.Version+1, exchange.RunChoice{}); !isKind(err, casework.Conflict) {
 		t.Errorf("another version: %v", err)
 	}
 	if _, err := w.desk.Undo(t.Context(), chief, u.ID, u.Version); !isKind(err, casework.Conflict) {
@@ -234,15 +234,14 @@ func TestDaysWithTheMonthFirst(t *testing.T) {
 		doubts    int    // in the first row
 	}{
 		"month first": {"Nama;Tgl Lahir\n" + rows, 4, 0, "1990-03-04", 0},
-		"both":        {"Nama;Tgl Lahir\n" + rows + "Tini Lima;31/12/1985\n", 3, 2, "1990-04-03", 1},
+		"both":        {"Nama;Tgl Lahir\n" + rows + "Tini Lima;31/12/1985\n", 5, 0, "1990-04-03", 1},
 		"day first":   {"Nama;Tgl Lahir\nSiti Satu;03/04/1990\nTini Lima;31/12/1985\n", 2, 0, "1990-04-03", 0},
 	} {
 		u := w.upload(tt.file)
 		if u.Good != tt.good || u.Bad != tt.bad || len(u.American) == 1 != (name == "month first") || len(u.Mixed) == 1 != (name == "both") {
 			t.Errorf("%s: %+v", name, u)
 		}
-		reader := exchange.Reader{Targets: u.Targets, Headings: u.Headings, Defaults: u.Defaults, American: u.American, Mixed: u.Mixed, Today: w.now}
-		l, _, doubts := reader.Read([]string{"Siti Satu", "03/04/1990"})
+		l, _, doubts := exchange.ReadPerson(u, w.now, "Siti Satu", "03/04/1990")
 		if got := (casework.Person{Claims: l.Intake.Claims}).Value(casework.ClaimBorn); got != tt.first || len(doubts) != tt.doubts {
 			t.Errorf("%s: the first is born on %s, with doubts %v", name, got, doubts)
 		}
@@ -254,7 +253,7 @@ func TestSumsAreNobody(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	u := w.upload("No;Nama;Umur\n1;Siti Satu;40\n2;Jumlah Santoso;55\n;Jumlah;2\n;TOTAL;95\nJumlah PM;;95\n;Rata-rata umur;47,5\n")
-	if bad := w.rows(u, exchange.RowBad); u.Good != 2 || len(bad) != 4 || len(bad[0].Faults) != 1 {
+	if bad := w.rows(u, exchange.RowAside); u.Good != 2 || len(bad) != 4 || bad[0].Aside != exchange.AsideTotal {
 		t.Errorf("%+v, bad rows %+v", u, bad)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -101,7 +102,7 @@ func moment(t, zone time.Time) string {
 
 // claimName returns the Indonesian name of a kind of claim.
 func claimName(k casework.ClaimKind) string {
-	for _, c := range Columns() {
+	for _, c := range Columns(OfPeople) {
 		if string(c.Target) == string(k) {
 			return c.ID
 		}
@@ -109,12 +110,19 @@ func claimName(k casework.ClaimKind) string {
 	return string(k)
 }
 
+// spoken returns the Indonesian for a code of a list.
+func spoken[T ~string](list string, code T) string {
+	return codeName(list, string(code), casework.Indonesian)
+}
+
+func stageName(s casework.Stage) string { return spoken("stage", strconv.Itoa(int(s))) }
+
 func caseParts(b caseload.Bundle, at time.Time) []part {
 	c := b.Case
 	facts := [][2]string{
-		{"Nomor kasus", c.Number}, {"Nomor register", c.Register}, {"Balai", string(b.Balai)}, {"Tahap", fmt.Sprint(int(c.Stage))},
+		{"Nomor kasus", c.Number}, {"Nomor register", c.Register}, {"Balai", string(b.Balai)}, {"Tahap", stageName(c.Stage)},
 		{"Klaster", report.GroupName(casework.Indonesian, report.ByCluster, c.Cluster)}, {"Ragam disabilitas", strings.Join(c.Ragam, ", ")},
-		{"Kegentingan", string(c.Urgency)}, {"Cara masuk", c.Source}, {"Kebutuhan", c.Need}, {"Dibuka", moment(c.Opened, at)},
+		{"Kegentingan", spoken("urgency", c.Urgency)}, {"Cara masuk", c.Source}, {"Kebutuhan", c.Need}, {"Dibuka", moment(c.Opened, at)},
 		{"Ditutup", moment(c.Ended, at)}, {"Alasan", c.Reason},
 	}
 	for _, code := range c.PPKS {
@@ -123,11 +131,11 @@ func caseParts(b caseload.Bundle, at time.Time) []part {
 	facts = slices.DeleteFunc(facts, func(f [2]string) bool { return f[1] == "" })
 	identity := part{Title: "Identitas", Columns: []string{"Jenis", "Isi", "Keyakinan", "Sumber", "Dicatat"}}
 	for _, cl := range b.Person.Claims {
-		identity.Rows = append(identity.Rows, texts(claimName(cl.Kind), cl.Value, string(cl.Standing), cl.Source, moment(cl.At, at)))
+		identity.Rows = append(identity.Rows, texts(claimName(cl.Kind), spoken("value", cl.Value), spoken("standing", cl.Standing), cl.Source, moment(cl.At, at)))
 	}
 	steps := part{Title: "Perjalanan kasus", Columns: []string{"Waktu", "Balai", "Peristiwa", "Tahap", "Keterangan"}}
 	for _, s := range slices.SortedFunc(slices.Values(b.Steps), func(a, b casework.Step) int { return a.At.Compare(b.At) }) {
-		steps.Rows = append(steps.Rows, texts(moment(s.At, at), string(s.Balai), casework.Indonesian.Words(s.What), fmt.Sprint(int(s.Stage)), casework.Indonesian.Words(s.Words)))
+		steps.Rows = append(steps.Rows, texts(moment(s.At, at), string(s.Balai), casework.Indonesian.Words(s.What), stageName(s.Stage), casework.Indonesian.Words(s.Words)))
 	}
 	return []part{{Title: "Kasus", Lists: []list{{Facts: facts}}}, identity, steps}
 }
@@ -143,18 +151,20 @@ func texts(list ...string) []cell {
 func paperParts(b caseload.Bundle, at time.Time, names []string) []part {
 	notes := part{Title: "Catatan", Columns: []string{"Waktu", "Balai", "Jenis", "Isi"}}
 	for _, n := range slices.SortedFunc(slices.Values(b.Notes), func(a, b casework.Note) int { return a.At.Compare(b.At) }) {
-		notes.Rows = append(notes.Rows, texts(moment(n.At, at), string(n.Balai), n.Kind, n.Text))
+		notes.Rows = append(notes.Rows, texts(moment(n.At, at), string(n.Balai), spoken("noteKind", n.Kind), n.Text))
 	}
 	docs := part{Title: "Dokumen", Columns: []string{"Waktu", "Jenis", "Judul", "Berkas"}}
 	for i, x := range b.Documents {
-		docs.Rows = append(docs.Rows, append(texts(moment(x.At, at), x.Kind, x.Title), cell{names[i], names[i]}))
+		docs.Rows = append(docs.Rows, append(texts(moment(x.At, at), spoken("documentKind", x.Kind), x.Title), cell{names[i], names[i]}))
 	}
 	consents := part{
 		Title:   "Persetujuan",
 		Columns: []string{"Waktu", "Lingkup", "Kepada", "Untuk", "Cara", "Oleh", "Ditarik"},
 	}
 	for _, c := range b.Consents {
-		consents.Rows = append(consents.Rows, texts(moment(c.At, at), c.Scope, string(c.Recipient), c.Purpose, c.How, c.GivenBy, moment(c.Withdrawn, at)))
+		consents.Rows = append(consents.Rows, texts(
+			moment(c.At, at), spoken("scope", c.Scope), cmp.Or(string(c.Recipient), c.Partner), c.Purpose,
+			spoken("how", c.How), spoken("giver", c.GivenBy), moment(c.Withdrawn, at)))
 	}
 	return []part{notes, docs, consents}
 }
@@ -246,9 +256,12 @@ func flatten(out *[][2]string, at string, v any) {
 		for i, x := range v {
 			flatten(out, fmt.Sprintf("%s %d", at, i+1), x)
 		}
+	case nil:
+	case float64:
+		*out = append(*out, [2]string{at, strconv.FormatFloat(v, 'f', -1, 64)})
 	default:
 		if s := fmt.Sprint(v); s != "" && !casework.IsID(s) {
-			*out = append(*out, [2]string{at, s})
+			*out = append(*out, [2]string{at, spoken("value", spoken("component", s))})
 		}
 	}
 }
@@ -263,4 +276,8 @@ var fieldNames = map[string]string{
 	"problems": "masalah", "next": "tindak lanjut", "way": "cara", "account": "uraian", "done": "tindakan", "told": "diberitahukan kepada", "what": "apa",
 	"due": "tenggat", "code": "program", "seen": "dilihat", "source": "sumber", "functioning": "keberfungsian sosial", "left": "sebab keluar",
 	"withPerson": "bersama PM", "withFamily": "bersama keluarga", "office": "kantor",
+	"aim": "sasaran", "at": "waktu", "bed": "tempat tidur", "house": "wisma", "room": "kamar", "site": "lokasi",
+	"companion": "pendamping", "consent": "persetujuan", "decile": "desil", "funds": "sumber dana", "given": "diberikan",
+	"noAfter": "tanpa pascalayanan", "results": "hasil", "step": "langkah", "where": "tempat", "words": "uraian",
+	"month": "bulan", "for": "untuk", "by": "oleh",
 }

@@ -1,12 +1,14 @@
 package exchange
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -51,15 +53,16 @@ func putRow(tx casework.Tx, id ImportID, r ImportRow) error {
 	return nil
 }
 
-// Upload takes a table in: CSV or XLSX of at most MaxFile bytes. Its rows are
+// Upload takes in a table of one of ImportKinds, of at most MaxFile bytes. Its rows are
 // encrypted under a key of their own, and nothing of them is a case yet. The
 // columns are guessed from the headings.
 //
 // The error is Invalid with what is wrong with the file, or Forbidden.
-func (svc *Service) Upload(ctx context.Context, by casework.Actor, name string, r io.Reader) (Upload, error) {
+func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name string, r io.Reader) (Upload, error) {
 	u := Upload{
 		ID:       ImportID(svc.cfg.NewID()),
 		Name:     fileName(name),
+		Kind:     cmp.Or(kind, OfPeople),
 		By:       by.User,
 		ByName:   by.Name,
 		At:       svc.now(),
@@ -67,7 +70,11 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, name string, 
 		Defaults: ImportDefaults{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Unit: by.Unit},
 	}
 	// Check the permission before reading any of the file.
-	err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.cfg.Gate.Check(tx, by, casework.PrepareImport, nil) })
+	var taught taughtWords
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		taught, err = loadTaught(tx)
+		return cmp.Or(svc.cfg.Gate.Check(tx, by, casework.PrepareImport, nil), err, checkKind(kind))
+	})
 	if err != nil {
 		return Upload{}, svc.cfg.Deny(ctx, by.Did(casework.PrepareImport, "upload"), err)
 	}
@@ -79,14 +86,24 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, name string, 
 	case err != nil:
 		return Upload{}, fmt.Errorf("receive a table: %w", err)
 	case len(content) > MaxFile:
-		return Upload{}, fileFault("is larger than 10 MiB; split it")
+		return Upload{}, fileFault("is larger than 25 MiB; delete the pictures in it, or split it")
 	}
-	t, err := decode(content)
+	svc.decoding.Lock()
+	defer svc.decoding.Unlock()
+	var folder *zippedFolder
+	if kind == OfDocuments {
+		if folder, content, err = openFolder(content); err != nil {
+			return Upload{}, err
+		}
+	}
+	t, err := decode(content, headingGuesser{u.Kind, taught.Headings})
 	if err != nil {
 		return Upload{}, err
 	}
-	u.Headings, u.Targets = t.headings, GuessTargets(t.headings)
-	if err := svc.putRows(ctx, &u, t); err != nil {
+	u.Headings, u.Targets, u.Format, u.Sheets, u.Rows = t.headings, t.targets, t.format, t.sheets, t.dataRows()
+	setAside(u, t.rows)
+	u.judgeColumns(t.rows)
+	if err := svc.putRows(ctx, u.ID, t, folder); err != nil {
 		return Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
 	}
 	err = svc.cfg.Change(ctx, by, casework.PrepareImport, "upload", func(tx casework.Tx) error { return svc.save(tx, &u) })
@@ -113,13 +130,16 @@ func fileName(name string) string {
 // batch is how many rows go into one transaction.
 const batch = 200
 
-func (svc *Service) putRows(ctx context.Context, u *Upload, t parsedTable) error {
-	rows := t.numbered()
-	u.Rows = len(rows)
-	for some := range slices.Chunk(rows, batch) {
+func (svc *Service) putRows(ctx context.Context, id ImportID, t parsedTable, folder *zippedFolder) error {
+	if folder != nil {
+		if err := svc.putFiles(ctx, id, folder, &t); err != nil {
+			return err
+		}
+	}
+	for some := range slices.Chunk(t.rows, batch) {
 		err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 			for _, r := range some {
-				if err := putRow(tx, u.ID, r); err != nil {
+				if err := putRow(tx, id, r); err != nil {
 					return err
 				}
 			}
@@ -201,13 +221,14 @@ func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, pat
 	return u, nil
 }
 
-// rowsPage is how many rows one page holds.
+// rowsPage is how many rows one page holds if no limit is given.
 const rowsPage = 25
 
 // Rows returns a page of the rows of an import in the order of the file: those
 // in a state, or all if it is "".
-func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, state, cursor string) (page casework.Page[ImportRow], err error) {
-	states := []string{"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept}
+func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, state, cursor string, limit int) (page casework.Page[ImportRow], err error) {
+	limit = cmp.Or(limit, rowsPage)
+	states := []string{"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept, RowAside, RowsReady, RowsMarked}
 	var faults []casework.Fault
 	if !slices.Contains(states, state) {
 		faults = append(faults, casework.Fault{
@@ -222,24 +243,23 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 		return page, err
 	}
 	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "import rows", func(tx casework.Tx) error {
-		if _, err := svc.load(tx, id); err != nil {
+		u, err := svc.load(tx, id)
+		if err != nil {
 			return err
 		}
-		return tx.Each(table.ImportRows, string(id), cursor, func(at string, decode func(any) error) (bool, error) {
-			var r ImportRow
-			if err := decode(&r); err != nil {
-				return false, err
+		from, _ := strconv.Atoi(cursor) // none is 0
+		rows, _, err := svc.rows(tx, id, from, limit+1, func(r ImportRow) bool { return r.is(state) })
+		if len(rows) > limit {
+			rows, page.Next = rows[:limit], rowID(rows[limit].No)
+		}
+		reader := svc.reader(u)
+		for i, r := range rows {
+			if len(r.Cells) > 0 && r.Aside == "" {
+				rows[i].Understood = reader.read(r).understood()
 			}
-			if state != "" && r.State != state {
-				return true, nil
-			}
-			if len(page.Items) == rowsPage {
-				page.Next = at
-				return false, nil
-			}
-			page.Items = append(page.Items, r)
-			return true, nil
-		})
+		}
+		page.Items = rows
+		return err
 	})
 	if err != nil {
 		return casework.Page[ImportRow]{}, err
@@ -249,7 +269,7 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 
 // startWork takes an import from one of some states to another, for somebody who
 // may do act, and wakes the work.
-func (svc *Service) startWork(ctx context.Context, by casework.Actor, act casework.Action, what string, id ImportID, version uint64, from []string, set func(*Upload) error) (u Upload, err error) {
+func (svc *Service) startWork(ctx context.Context, by casework.Actor, act casework.Action, what string, id ImportID, version uint64, from []string, set func(casework.Tx, *Upload) error) (u Upload, err error) {
 	err = svc.cfg.Change(ctx, by, act, what, func(tx casework.Tx) error {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
@@ -262,7 +282,7 @@ func (svc *Service) startWork(ctx context.Context, by casework.Actor, act casewo
 		}
 		u.Done = 0
 		u.Worker = &ImportWorker{User: by.User, Name: by.Name, Roles: by.Roles, Unit: by.Unit, Via: by.Via}
-		if err := set(&u); err != nil {
+		if err := set(tx, &u); err != nil {
 			return err
 		}
 		return svc.save(tx, &u)
@@ -281,22 +301,31 @@ func (svc *Service) startWork(ctx context.Context, by casework.Actor, act casewo
 // the import has been run, NotFound or Forbidden.
 func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, version uint64, m Mapping) (Upload, error) {
 	from := []string{ImportMapping, ImportChecked}
-	return svc.startWork(ctx, by, casework.PrepareImport, "map import", id, version, from, func(u *Upload) error {
-		if err := casework.Faulty(m.Check(len(u.Headings), casework.Listed(svc.now().In(svc.cfg.Zone)))...); err != nil {
+	return svc.startWork(ctx, by, casework.PrepareImport, "map import", id, version, from, func(tx casework.Tx, u *Upload) error {
+		if err := casework.Faulty(m.Check(*u, casework.Listed(svc.now().In(svc.cfg.Zone)))...); err != nil {
 			return err
 		}
-		u.Targets, u.Defaults, u.State = m.Targets, m.Defaults, ImportChecking
-		u.Good, u.Bad, u.Doubles = 0, 0, 0
+		if err := learnMapping(tx, *u, m); err != nil {
+			return err
+		}
+		for i, s := range u.Sheets {
+			if slices.Contains(m.Sheets, i) {
+				u.Sheets[i].Left = ""
+			} else if m.Sheets != nil && s.CanBeChosen() {
+				u.Sheets[i].Left = SheetNotChosen
+			}
+		}
+		u.Targets, u.Defaults, u.DayOrder, u.State = m.Targets, m.Defaults, cmp.Or(m.DayOrder, u.DayOrder), ImportChecking
+		u.Good, u.Marked, u.Bad, u.Doubles, u.Aside = 0, 0, 0, 0, 0
 		return nil
 	})
 }
 
-// Start opens a case for each row that is good, and for those that may be
-// registered already too if doubles is true. It goes on by itself, also after a
+// Start imports the good rows, or those that c chooses. It goes on by itself, also after a
 // restart. The errors are those of Map.
-func (svc *Service) Start(ctx context.Context, by casework.Actor, id ImportID, version uint64, doubles bool) (Upload, error) {
-	return svc.startWork(ctx, by, casework.Import, "run import", id, version, []string{ImportChecked}, func(u *Upload) error {
-		u.State, u.Also = ImportRunning, doubles
+func (svc *Service) Start(ctx context.Context, by casework.Actor, id ImportID, version uint64, c RunChoice) (Upload, error) {
+	return svc.startWork(ctx, by, casework.Import, "run import", id, version, []string{ImportChecked}, func(_ casework.Tx, u *Upload) error {
+		u.State, u.Also, u.OnlyReady = ImportRunning, c.Doubles, c.OnlyReady
 		return nil
 	})
 }
@@ -304,7 +333,7 @@ func (svc *Service) Start(ctx context.Context, by casework.Actor, id ImportID, v
 // Undo takes back the cases of an import that nobody has touched since; the
 // others stay, each with why. The errors are those of Map.
 func (svc *Service) Undo(ctx context.Context, by casework.Actor, id ImportID, version uint64) (Upload, error) {
-	return svc.startWork(ctx, by, casework.Import, "undo import", id, version, []string{ImportDone, ImportUndone}, func(u *Upload) error {
+	return svc.startWork(ctx, by, casework.Import, "undo import", id, version, []string{ImportDone, ImportUndone}, func(_ casework.Tx, u *Upload) error {
 		u.State, u.Kept = ImportUndoing, 0
 		return nil
 	})

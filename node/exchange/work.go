@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/partner"
 )
 
 // pause is how long Run waits after a fault before it tries again.
@@ -65,10 +66,16 @@ func (svc *Service) work(ctx context.Context) (busy bool, err error) {
 	return true, err
 }
 
+// allRows asks rows for all there are.
+const allRows = -1
+
 // rows reads up to n rows of an import that f wants, from the row numbered from
 // on, and the number of the row after them, or 0.
 func (svc *Service) rows(tx casework.Tx, id ImportID, from, n int, f func(ImportRow) bool) (out []ImportRow, next int, err error) {
-	err = tx.Each(table.ImportRows, string(id), rowID(from), func(_ string, decode func(any) error) (bool, error) {
+	err = tx.Each(table.ImportRows, string(id), rowID(from), func(at string, decode func(any) error) (bool, error) {
+		if strings.HasPrefix(at, piecePrefix) {
+			return false, nil
+		}
 		var r ImportRow
 		if err := decode(&r); err != nil {
 			return false, err
@@ -85,57 +92,8 @@ func (svc *Service) rows(tx casework.Tx, id ImportID, from, n int, f func(Import
 	return out, next, err
 }
 
-// check is the dry run of the whole table. It is short enough to be done at
-// once: nothing is written but what it found.
-func (svc *Service) check(ctx context.Context, u Upload) error {
-	var rows []ImportRow
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		rows, _, err = svc.rows(tx, u.ID, 0, MaxRows+1, nil)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	u.Rounded = rounded(u, rows)
-	u.American, u.Mixed = u.DayColumns(rows)
-	reader := svc.reader(u)
-	twins := map[string]int{}
-	u.Good, u.Bad, u.Doubles, u.Done = 0, 0, 0, 0
-	for some := range slices.Chunk(rows, batch) {
-		for i := range some {
-			if len(some[i].Cells) > 0 { // else see Forget
-				svc.checkRow(reader, twins, u, &some[i])
-			}
-			switch some[i].State {
-			case RowGood:
-				u.Good++
-			case RowDouble:
-				u.Doubles++
-			default:
-				u.Bad++
-			}
-		}
-		u.Done += len(some)
-		if u.Done == len(rows) {
-			u.State = ImportChecked
-		}
-		if err := svc.saveProgress(ctx, &u, some); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (svc *Service) reader(u Upload) Reader {
-	return Reader{
-		Targets:  u.Targets,
-		Headings: u.Headings,
-		Defaults: u.Defaults,
-		Rounded:  u.Rounded,
-		American: u.American,
-		Mixed:    u.Mixed,
-		Today:    svc.now().In(svc.cfg.Zone),
-	}
+func (svc *Service) reader(u Upload) *tableReader {
+	return newTableReader(u, svc.now().In(svc.cfg.Zone))
 }
 
 // saveProgress writes rows and how far the work is, in one transaction.
@@ -150,113 +108,52 @@ func (svc *Service) saveProgress(ctx context.Context, u *Upload, rows []ImportRo
 	})
 }
 
-// rounded reports whether the column of NIK was rounded by a spreadsheet.
-func rounded(u Upload, rows []ImportRow) bool {
-	at := slices.Index(u.Targets, Target(casework.ClaimNIK))
-	if at < 0 {
-		return false
+// open imports the rows of one batch.
+func (svc *Service) open(ctx context.Context, u Upload) error {
+	reader, by := svc.reader(u), u.Worker.Actor()
+	wanted := func(r ImportRow) bool {
+		return (r.State == RowGood || u.Also && r.State == RowDouble) && (!u.OnlyReady || len(r.Doubts) == 0)
 	}
-	var column []casework.NIK
-	for _, r := range rows {
-		if len(r.Cells) == 0 { // see Forget
-			continue
-		}
-		if n, err := casework.ParseNIK(strings.TrimSuffix(r.Cells[at], ".0")); err == nil {
-			column = append(column, n)
-		}
-	}
-	return casework.ColumnRounded(column)
-}
-
-// checkRow reads one row, and looks for who it may be: in the file and here.
-func (svc *Service) checkRow(reader Reader, twins map[string]int, u Upload, r *ImportRow) {
-	l, bad, doubts := reader.Read(r.Cells)
-	r.State, r.Faults, r.Doubts, r.Twins, r.Same = RowGood, bad, doubts, nil, 0
-	if len(bad) > 0 {
-		r.State = RowBad
-		return
-	}
-	p := casework.Person{Claims: l.Intake.Claims}
-	for _, key := range keysOf(p) {
-		if twins[key] != 0 && r.Same == 0 {
-			r.Same = twins[key]
-		} else if twins[key] == 0 {
-			twins[key] = r.No
-		}
-	}
-	for _, m := range svc.cfg.Doubles(p, 5) {
-		r.Twins = append(r.Twins, m.Case)
-	}
-	if r.Twins = svc.visible(u.Worker.Actor(), r.Twins); len(r.Twins) > 0 || r.Same != 0 {
-		r.State = RowDouble
-	}
-}
-
-// keysOf are what two rows of one file must not share.
-func keysOf(p casework.Person) (keys []string) {
-	if n, err := casework.ParseNIK(p.Value(casework.ClaimNIK)); err == nil && n != "" {
-		keys = append(keys, "nik "+string(n))
-	}
-	name, born := strings.ToLower(p.Value(casework.ClaimName)), p.Value(casework.ClaimBorn)
-	if name != "" && len(born) == len("2006-01-02") {
-		keys = append(keys, "name "+name+" "+born)
-	}
-	return keys
-}
-
-// visible drops the cases that by may not find: by must not learn that they exist.
-func (svc *Service) visible(by casework.Actor, ids []casework.CaseID) (out []casework.CaseID) {
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		for _, id := range ids {
-			var c casework.Case
-			found, err := tx.Get(table.Cases, string(id), string(id), &c)
-			if err != nil {
-				return err
-			}
-			if found && svc.cfg.Gate.Check(tx, by, casework.Find, &c) == nil {
-				out = append(out, id)
-			}
-		}
-		return nil
+	var rows []ImportRow
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		rows, u.Done, err = svc.rows(tx, u.ID, u.Done, batch/4, wanted)
+		return err
 	})
 	if err != nil {
-		svc.cfg.Log.Warn("possible doubles could not be read", "err", err)
+		return err
 	}
-	return out
-}
-
-// open opens the cases of one batch.
-func (svc *Service) open(ctx context.Context, u Upload) error {
-	reader := svc.reader(u)
-	by := u.Worker.Actor()
-	wanted := func(r ImportRow) bool {
-		return r.State == RowGood || u.Also && r.State == RowDouble
+	if u.Done == 0 {
+		u.State, u.Done = ImportDone, u.Rows
+	}
+	read, failed := make([]*rowReader, len(rows)), make([]error, len(rows))
+	for i, r := range rows {
+		if read[i] = reader.read(r); u.Kind == OfDocuments {
+			failed[i] = svc.storeDocument(ctx, by, read[i])
+		}
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rows, next, err := svc.rows(tx, u.ID, u.Done, batch/4, wanted)
-		if err != nil {
-			return err
-		}
-		for _, r := range rows {
-			l, _, _ := reader.Read(r.Cells)
-			c, mark, err := svc.cfg.Cases.Enter(tx, by, l)
+		for i, r := range rows {
+			err := failed[i]
+			if err == nil {
+				err = svc.enterRow(tx, by, read[i], &r)
+			}
 			switch {
-			case errors.Is(err, casework.Invalid), errors.Is(err, casework.Forbidden):
+			case isRefusal(err):
 				_, words := casework.Explain(err)
+				r = rows[i]
+				u.count(r, -1)
 				r.State, r.Faults = RowBad, []CellFault{{Column: -1, Words: words}}
 				u.Bad++
 			case err != nil:
-				return fmt.Errorf("open row %d: %w", r.No, err)
+				return fmt.Errorf("import row %d: %w", r.No, err)
 			default:
-				r.State, r.Case, r.Number, r.Mark, r.Cells = RowOpened, c.ID, c.Number, mark, nil
+				r.State, r.Cells, r.Group = RowOpened, nil, ""
 				u.Opened++
 			}
-			if err := putRow(tx, u.ID, r); err != nil {
+			r.File = nil
+			if err := errors.Join(dropFile(tx, u.ID, rows[i]), putRow(tx, u.ID, r)); err != nil {
 				return err
 			}
-		}
-		if u.Done = next; next == 0 {
-			u.State, u.Done = ImportDone, u.Rows
 		}
 		return svc.save(tx, &u)
 	})
@@ -274,14 +171,20 @@ func (svc *Service) takeBack(ctx context.Context, u Upload) error {
 		if err != nil {
 			return err
 		}
+		var inUse map[casework.BalaiCode]bool
+		if u.Kind == OfPartners {
+			if inUse, err = partner.CodesInUse(tx); err != nil {
+				return err
+			}
+		}
 		for _, r := range rows {
-			why, err := svc.cfg.Cases.Withdraw(tx, by, r.Case, r.Mark)
+			why, err := svc.withdrawRow(tx, by, u.Kind, r, inUse)
 			if err != nil {
 				return fmt.Errorf("take back row %d: %w", r.No, err)
 			}
 			if r.State, r.Why = RowUndone, why; why != "" {
 				r.State = RowKept
-			} else {
+			} else if u.Undone++; u.OfPeople() {
 				gone = append(gone, r.Case)
 			}
 			if err := putRow(tx, u.ID, r); err != nil {
@@ -312,11 +215,12 @@ func (svc *Service) shred(ctx context.Context, u Upload) error {
 	var owners []string
 	u.Opened, u.Undone, u.Kept = 0, 0, 0
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		rows, _, err := svc.rows(tx, u.ID, 0, MaxRows+1, func(r ImportRow) bool { return r.Case != "" })
+		rows, _, err := svc.rows(tx, u.ID, 0, allRows, func(r ImportRow) bool { return r.Case != "" || r.Made != nil })
 		for _, r := range rows {
 			if r.State == RowUndone {
-				owners = append(owners, string(r.Case))
-				u.Undone++
+				if u.Undone++; u.OfPeople() {
+					owners = append(owners, string(r.Case))
+				}
 			} else {
 				u.Opened++
 				u.Kept++

@@ -136,7 +136,7 @@ func (w *world) run() {
 // upload uploads a table and says what its columns are, as guessed.
 func (w *world) upload(file string) exchange.Upload {
 	w.Helper()
-	u, err := w.desk.Upload(w.Context(), chief, "daftar.csv", strings.NewReader(file))
+	u, err := w.desk.Upload(w.Context(), chief, "", "daftar.csv", strings.NewReader(file))
 	w.must(err)
 	u, err = w.desk.Map(w.Context(), chief, u.ID, u.Version, exchange.Mapping{Targets: u.Targets, Defaults: u.Defaults})
 	w.must(err)
@@ -159,7 +159,7 @@ func (w *world) rows(u exchange.Upload, state string) []exchange.ImportRow {
 	var out []exchange.ImportRow
 	cursor := ""
 	for {
-		page, err := w.desk.Rows(w.Context(), chief, u.ID, state, cursor)
+		page, err := w.desk.Rows(w.Context(), chief, u.ID, state, cursor, 0)
 		w.must(err)
 		out = append(out, page.Items...)
 		if cursor = page.Next; cursor == "" {

@@ -24,24 +24,28 @@ import (
 func WriteSheets(w io.Writer, format string, sheets []report.Worksheet) error {
 	switch format {
 	case "csv":
-		return writeCSV(w, sheets)
+		return writeCSV(w, ';', sheets)
 	case "xlsx":
 		return writeXLSX(w, sheets)
 	}
 	return fmt.Errorf("exchange: no such format: %q", format)
 }
 
-func writeCSV(w io.Writer, sheets []report.Worksheet) error {
+func writeCSV(w io.Writer, separator rune, sheets []report.Worksheet) error {
 	b := bufio.NewWriter(w)
 	if _, err := b.WriteString("\ufeff"); err != nil {
 		return err
 	}
 	c := csv.NewWriter(b)
-	c.Comma, c.UseCRLF = ';', true
+	c.Comma, c.UseCRLF = separator, true
 	for i, s := range sheets {
-		rows := [][]string{s.Columns}
+		var headings []string
+		for _, h := range s.Columns { // they may come from an uploaded file
+			headings = append(headings, casework.SpreadsheetSafe(h))
+		}
+		rows := [][]string{headings}
 		if len(sheets) > 1 {
-			rows = [][]string{{casework.SpreadsheetSafe(s.Title)}, s.Columns}
+			rows = [][]string{{casework.SpreadsheetSafe(s.Title)}, headings}
 		}
 		if i > 0 {
 			rows = append([][]string{{""}}, rows...)
@@ -58,6 +62,23 @@ func writeCSV(w io.Writer, sheets []report.Worksheet) error {
 		}
 	}
 	return b.Flush()
+}
+
+// writePlainCSV writes for programs (RFC 4180): commas, decimal points, and each value as it is.
+func writePlainCSV(w io.Writer, s report.Worksheet) error {
+	rows := [][]string{s.Columns}
+	for _, row := range s.Rows {
+		line := make([]string, len(row))
+		for i, c := range row {
+			if line[i] = c.Text; c.IsNum {
+				line[i] = strconv.FormatFloat(c.Number, 'f', -1, 64)
+			}
+		}
+		rows = append(rows, line)
+	}
+	c := csv.NewWriter(w)
+	c.UseCRLF = true
+	return c.WriteAll(rows)
 }
 
 func csvText(c report.Cell) string {
@@ -108,6 +129,11 @@ func writeSheet(f *excelize.File, i int, s report.Worksheet, text, bold int) err
 	}
 	if err := out.SetColWidth(1, max(len(s.Columns), 1), 22); err != nil {
 		return err
+	}
+	if len(s.Rows) == 0 { // what is typed into it later stays text
+		if err := out.SetColStyle(1, max(len(s.Columns), 1), text); err != nil {
+			return err
+		}
 	}
 	head := make([]any, len(s.Columns))
 	for j, c := range s.Columns {

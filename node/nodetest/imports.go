@@ -11,7 +11,7 @@ import (
 // their headings say. It returns the import once every row was tried.
 func (b *Balai) Upload(file string) exchange.Upload {
 	b.c.T.Helper()
-	u, err := b.As("head").UploadTable(background, client.File{Name: "daftar.csv", Content: strings.NewReader(file)})
+	u, err := b.As("head").UploadTable(background, client.UploadTableInput{}, client.File{Name: "daftar.csv", Content: strings.NewReader(file)})
 	b.require("upload a table", err)
 	mapping := client.MapImportInput{Targets: u.Targets, Urgency: u.Defaults.Urgency, Basis: u.Defaults.Basis}
 	_, err = b.As("head").MapImport(background, u.ID, u.Version, mapping)

@@ -1,11 +1,8 @@
 package web
 
 import (
-	"context"
 	"mime"
 	"net/http"
-	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -19,6 +16,8 @@ import (
 func (s *Site) importRoutes() {
 	s.page("GET /impor", (*visit).importsPage)
 	s.upload("POST /impor", (*visit).uploadTable)
+	s.page("GET /impor/templat", (*visit).importTemplate)
+	s.page("GET /impor/{impor}/perbaikan", (*visit).importCorrections)
 	s.page("GET /impor/{impor}", (*visit).importPage)
 	s.page("GET /impor/{impor}/kolom", (*visit).mappingPage)
 	s.page("POST /impor/{impor}/kolom", (*visit).mapImport)
@@ -46,7 +45,10 @@ func (v *visit) importsForm(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("import.title"), Form: f}, importsBody(v, f, list))
+	if kind := v.importKind(); kind != exchange.OfPeople {
+		f.Action = "/impor?jenis=" + kind
+	}
+	return v.show(ui.PageProps{Title: v.t("import.title"), Lead: v.t("import.what"), Form: f}, importsBody(v, f, list))
 }
 
 func (v *visit) uploadTable() error {
@@ -55,7 +57,7 @@ func (v *visit) uploadTable() error {
 		f.Faults = []casework.Fault{{Field: "file", Words: v.t("import.file.missing")}}
 		return v.importsForm(f)
 	}
-	u, err := v.cfg.Imports.Upload(v.ctx, v.by, v.sent.name, v.sent)
+	u, err := v.cfg.Imports.Upload(v.ctx, v.by, v.importKind(), v.sent.name, v.sent)
 	if err != nil {
 		return v.showFaults(f, err, v.importsForm)
 	}
@@ -73,7 +75,12 @@ func (v *visit) importPage() error {
 	if u.State == exchange.ImportMapping {
 		return v.to(importPath(u.ID, "kolom"))
 	}
-	return v.show(ui.PageProps{Title: v.t("import.one")}, importBody(v, u))
+	first, err := v.cfg.Imports.Rows(v.ctx, v.by, u.ID, "", "", 5)
+	if err != nil {
+		return err
+	}
+	lead := words.Dotted(v.t("import.kind."+u.Holds()), words.N(v.ctx, "import.count", u.Rows), u.ByName)
+	return v.show(ui.PageProps{Title: v.t("import.one"), Head: u.Name, Lead: lead}, importBody(u, first.Items))
 }
 
 func (v *visit) mappingPage() error {
@@ -90,6 +97,15 @@ func (v *visit) mappingPage() error {
 	f.Set("defaults.cluster", u.Defaults.Cluster)
 	f.Set("defaults.source", u.Defaults.Source)
 	f.Set("defaults.unit", u.Defaults.Unit)
+	f.Set("dayOrder", u.DayOrder)
+	for i, s := range u.Sheets {
+		if s.Left == "" {
+			f.Values.Add("sheets", strconv.Itoa(i))
+		}
+	}
+	for i, w := range u.Words {
+		f.Set("words."+strconv.Itoa(i), w.Code)
+	}
 	f.SetVersion(u.Version)
 	return v.mappingForm(f, u)
 }
@@ -98,11 +114,12 @@ func (v *visit) mappingForm(f *ui.Form, u exchange.Upload) error {
 	if u.State != exchange.ImportMapping && u.State != exchange.ImportChecked {
 		return v.to(importPath(u.ID))
 	}
-	page, err := v.cfg.Imports.Rows(v.ctx, v.by, u.ID, "", "")
+	page, err := v.cfg.Imports.Rows(v.ctx, v.by, u.ID, "", "", 4)
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("import.columns"), Form: f}, mappingBody(v, f, u, page.Items[:min(len(page.Items), 5)]))
+	lead := v.t("import.columns.what", "name", u.Name, "rows", words.Of(v.ctx).Int(u.Rows))
+	return v.show(ui.PageProps{Title: v.t("import.columns"), Lead: lead, Form: f}, mappingBody(v, f, u, page.Items))
 }
 
 func (v *visit) mapImport() error {
@@ -116,6 +133,23 @@ func (v *visit) mapImport() error {
 	for i := range u.Headings {
 		m.Targets = append(m.Targets, exchange.Target(f.Value("targets."+strconv.Itoa(i))))
 	}
+	if m.DayOrder = f.Value("dayOrder"); !u.OfPeople() {
+		m.Defaults = u.Defaults
+	}
+	if f.Value("sheetsAsked") != "" {
+		m.Sheets = []int{}
+	}
+	for i := range u.Sheets {
+		if f.Has("sheets", strconv.Itoa(i)) {
+			m.Sheets = append(m.Sheets, i)
+		}
+	}
+	for i, w := range u.Words {
+		if name := "words." + strconv.Itoa(i); f.Values.Has(name) {
+			w.Code = f.Value(name)
+		}
+		m.Words = append(m.Words, w)
+	}
 	_, err = v.cfg.Imports.Map(v.ctx, v.by, u.ID, v.version(), m)
 	if v.markFaults(f, err) {
 		return v.mappingForm(f, u)
@@ -128,7 +162,10 @@ func (v *visit) mapImport() error {
 
 func (v *visit) runImport() error {
 	f := v.plain()
-	u, err := v.cfg.Imports.Start(v.ctx, v.by, v.importID(), v.version(), f.Value("doubles") == "1")
+	u, err := v.cfg.Imports.Start(v.ctx, v.by, v.importID(), v.version(), exchange.RunChoice{
+		Doubles:   f.Value("doubles") == "1",
+		OnlyReady: f.Value("onlyReady") == "1",
+	})
 	if err != nil {
 		return err
 	}
@@ -155,111 +192,27 @@ func (v *visit) importRowsPage() error {
 	if err != nil {
 		return err
 	}
-	page, err := v.cfg.Imports.Rows(v.ctx, v.by, u.ID, v.query("keadaan"), v.query("dari"))
+	page, err := v.cfg.Imports.Rows(v.ctx, v.by, u.ID, v.query("keadaan"), v.query("dari"), 0)
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("import.rows")}, importRowsBody(v, u, page))
+	return v.show(ui.PageProps{Title: v.t("import.rows"), Lead: u.Name}, importRowsBody(v, u, page))
 }
 
-// rowsPath is the address of the rows in a state.
-func rowsPath(u exchange.Upload, state string) string {
-	return importPath(u.ID, "baris") + "?" + url.Values{"keadaan": {state}}.Encode()
+func (v *visit) importTemplate() error {
+	file, err := v.cfg.Imports.Template(v.ctx, v.by, v.importKind(), words.Lang(v.ctx))
+	if err != nil {
+		return err
+	}
+	return v.send(file)
 }
 
-// importCounts are the numbers of an import with the rows behind them.
-func importCounts(ctx context.Context, u exchange.Upload) (out []ui.Fact) {
-	for _, c := range []struct {
-		state string
-		n     int
-	}{
-		{exchange.RowGood, u.Good}, {exchange.RowDouble, u.Doubles}, {exchange.RowBad, u.Bad}, {exchange.RowOpened, u.Opened}, {exchange.RowUndone, u.Undone},
-		{exchange.RowKept, u.Kept},
-	} {
-		if c.n > 0 {
-			out = append(out, ui.Fact{
-				Label: words.T(ctx, "import.row."+c.state),
-				Value: words.Of(ctx).Int(c.n),
-				Href:  rowsPath(u, c.state),
-			})
-		}
+func (v *visit) importCorrections() error {
+	file, err := v.cfg.Imports.Corrections(v.ctx, v.by, v.importID(), words.Lang(v.ctx))
+	if err != nil {
+		return err
 	}
-	return out
-}
-
-// importState is how far an import is, and how it is shown.
-func importState(ctx context.Context, u exchange.Upload) (kind, text string) {
-	kind = ui.Plain
-	switch {
-	case u.Working():
-		kind = ui.Wait
-	case u.State == exchange.ImportDone:
-		kind = ui.Good
-	}
-	return kind, words.T(ctx, "import.state."+u.State)
-}
-
-func targetOptions(ctx context.Context) []ui.Option {
-	out := []ui.Option{{Label: words.T(ctx, "import.ignore")}}
-	for _, c := range exchange.Columns() {
-		out = append(out, ui.Option{Value: string(c.Target), Label: c.Name(words.Lang(ctx))})
-	}
-	return out
-}
-
-// columnLabel names a column of the table: "C: Tgl lahir".
-func columnLabel(u exchange.Upload, i int) string {
-	letter := exchange.CellName(i, 0)
-	letter = letter[:len(letter)-1]
-	if u.Headings[i] == "" {
-		return letter
-	}
-	return letter + ": " + u.Headings[i]
-}
-
-// samples are the first values of a column, so that it can be told.
-func samples(rows []exchange.ImportRow, i int) string {
-	var cells []string
-	for _, r := range rows {
-		if i < len(r.Cells) {
-			cells = append(cells, clip(r.Cells[i]))
-		}
-	}
-	return words.Dotted(cells...)
-}
-
-func urgencyOptions(ctx context.Context) (out []ui.Option) {
-	for _, u := range []casework.Urgency{casework.Within24h, casework.Within3d, casework.NotUrgent} {
-		out = append(out, ui.Option{Value: string(u), Label: words.Code(ctx, "urgency", string(u))})
-	}
-	return out
-}
-
-func basisOptions(ctx context.Context) (out []ui.Option) {
-	for _, b := range []casework.Basis{casework.ByPublicTask, casework.ByLegalDuty, casework.ByConsent, casework.ByVitalInterest, casework.ByContract, casework.ByLegitimate} {
-		out = append(out, ui.Option{Value: string(b), Label: words.Code(ctx, "import.basis", string(b))})
-	}
-	return out
-}
-
-// rowFaults are the words about the cells of a row, each with the name of its
-// cell.
-func rowFaults(ctx context.Context, r exchange.ImportRow) (out []string) {
-	say := words.Lang(ctx)
-	for _, f := range slices.Concat(r.Faults, r.Doubts) {
-		text := say.Words(f.Words)
-		if f.Column >= 0 {
-			text = exchange.CellName(f.Column, r.No) + ": " + text
-		}
-		out = append(out, text)
-	}
-	if r.Same != 0 {
-		out = append(out, words.T(ctx, "import.same", "row", strconv.Itoa(r.Same)))
-	}
-	if r.Why != "" {
-		out = append(out, say.Words(r.Why))
-	}
-	return out
+	return v.send(file)
 }
 
 func (v *visit) archivePage() error {
@@ -314,13 +267,9 @@ func (v *visit) feedRegister() error {
 	return v.send(file)
 }
 
-func archiveForm() *ui.Form {
+func archiveForm(id casework.CaseID) *ui.Form {
 	f := ui.NewForm(nil)
+	f.Action = "/kasus/" + string(id) + "/arsip"
 	f.Set("kind", exchange.WholeCase)
 	return f
-}
-
-// rowText is a row as it stands in the file.
-func rowText(r exchange.ImportRow) string {
-	return words.Dotted(slices.Clone(r.Cells)...)
 }

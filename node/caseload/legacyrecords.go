@@ -1,0 +1,194 @@
+package caseload
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// Beds, goals and documents of a former system are entered inside the transaction of an import. Each Enter method
+// returns a receipt for its Withdraw method, and refuses before it writes anything.
+
+func usedSinceImport() error {
+	return casework.Conflict.Because("it was changed or used since the import")
+}
+
+// EnterBeds adds the beds of h to the house of its name and site, or adds h with its ID if there is none.
+// The caller has checked the right to do so.
+func (cs *Cases) EnterBeds(tx casework.Tx, h care.House) (receipt []string, err error) {
+	all, err := readHouses(tx)
+	if err != nil {
+		return nil, err
+	}
+	house, found := casework.First(all, func(have care.House) bool {
+		return have.ID == h.ID || strings.EqualFold(have.Name, h.Name) && strings.EqualFold(have.Site, h.Site)
+	})
+	if !found {
+		house = h
+		house.Beds = []care.Bed{}
+	}
+	if h.Sex != "" && h.Sex != house.Sex || h.AgeMin != 0 && h.AgeMin != house.AgeMin || h.AgeMax != 0 && h.AgeMax != house.AgeMax {
+		return nil, casework.Conflict.Because("a house of this name is for another sex or age")
+	}
+	receipt = []string{string(house.ID), strconv.FormatBool(house.ID == h.ID)}
+	for _, b := range h.Beds {
+		b.ID = care.ID(cs.cfg.NewID())
+		house.Beds, receipt = append(house.Beds, b), append(receipt, string(b.ID))
+	}
+	if err := casework.Faulty(house.Check()...); err != nil {
+		return nil, err
+	}
+	house.Version++
+	return receipt, put(tx, table.Houses, casework.NodeOwner, string(house.ID), house)
+}
+
+// WithdrawBeds removes beds unless one of them is taken, and with its last bed a house that the import added.
+func (cs *Cases) WithdrawBeds(tx casework.Tx, receipt []string) error {
+	id, added, beds := receipt[0], receipt[1] == "true", receipt[2:]
+	var house care.House
+	if found, err := tx.Get(table.Houses, casework.NodeOwner, id, &house); err != nil || !found {
+		return err
+	}
+	for _, bed := range beds {
+		if taken, err := tx.Get(table.Beds, casework.NodeOwner, bed, &bedUse{}); err != nil {
+			return err
+		} else if taken {
+			return usedSinceImport()
+		}
+	}
+	house.Beds = slices.DeleteFunc(house.Beds, func(b care.Bed) bool { return slices.Contains(beds, string(b.ID)) })
+	if added && len(house.Beds) == 0 {
+		return tx.Delete(table.Houses, casework.NodeOwner, id)
+	}
+	house.Version++
+	return put(tx, table.Houses, casework.NodeOwner, id, house)
+}
+
+// changeForImport is write for a transaction that is open already. It returns the number of the case.
+func (cs *Cases) changeForImport(tx casework.Tx, entry auditEntry, id casework.CaseID, change func(*caseTx) error) (string, error) {
+	f, err := cs.loadCase(tx, id, entry.by.User)
+	if err != nil {
+		return "", err
+	}
+	if err := cs.cfg.Gate.Check(tx, entry.by, entry.act, &f.c); err != nil {
+		return "", err
+	}
+	if cs.editable(f.c) != nil {
+		return "", casework.Conflict.Because(keptMoved)
+	}
+	if err := change(f); err != nil {
+		return "", err
+	}
+	return f.c.Number, cs.record(tx, entry, id, f.c.Person)
+}
+
+func goalDigest(g care.Goal) string {
+	raw, _ := json.Marshal(g) // texts and a number
+	return fmt.Sprintf("%x", sha256.Sum256(raw))
+}
+
+// EnterGoal adds a goal to the draft of a case's plan. A table approves nothing: that stays with a person.
+func (cs *Cases) EnterGoal(tx casework.Tx, by casework.Actor, id casework.CaseID, g care.Goal) (number string, receipt []string, err error) {
+	g.ID = care.ID(cs.cfg.NewID())
+	number, err = cs.changeForImport(tx, auditEntry{by, casework.WriteCase, ofPlan}, id, func(f *caseTx) error {
+		draft, own, err := f.planDraft()
+		if err != nil {
+			return err
+		}
+		plan := draft.Data
+		plan.Goals = append(slices.Clone(plan.Goals), g)
+		if err := casework.Faulty(plan.Check()...); err != nil {
+			return err
+		}
+		if own {
+			return updateRecord(f, table.Plans, &draft, draft.Version, plan)
+		}
+		return saveRecord(f, table.Plans, newRecord(f, plan))
+	})
+	return number, []string{goalDigest(g)}, err
+}
+
+// WithdrawGoal removes a goal that was neither changed nor approved, and a draft that then holds nothing new.
+func (cs *Cases) WithdrawGoal(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error {
+	entered := func(g care.Goal) bool { return goalDigest(g) == receipt[0] }
+	_, err := cs.changeForImport(tx, auditEntry{by, casework.WriteCase, ofPlan}, id, func(f *caseTx) error {
+		all, err := records[care.Plan](tx, table.Plans, id)
+		if err != nil {
+			return err
+		}
+		view, approved := care.PlanOf(all), []care.Goal(nil)
+		if view.Current != nil {
+			approved = view.Current.Data.Goals
+		}
+		if view.Draft == nil || !slices.ContainsFunc(view.Draft.Data.Goals, entered) || slices.ContainsFunc(approved, entered) {
+			return usedSinceImport()
+		}
+		plan := view.Draft.Data
+		if plan.Goals = slices.DeleteFunc(slices.Clone(plan.Goals), entered); !slices.Equal(plan.Goals, approved) {
+			return updateRecord(f, table.Plans, view.Draft, view.Draft.Version, plan)
+		}
+		if err := tx.Delete(table.Plans, string(id), string(view.Draft.ID)); err != nil {
+			return err
+		}
+		return f.save(true)
+	})
+	return err
+}
+
+// StoreContent keeps the content of a document of d.Case, outside any transaction, for EnterDocument. If that
+// never follows, housekeeping removes the content.
+func (cs *Cases) StoreContent(ctx context.Context, by casework.Actor, d casework.Document, content []byte) (_ casework.Document, err error) {
+	if err := cs.mayAdd(ctx, auditEntry{by, casework.AddToCase, ofDocuments}, d.Case, d.Addendum); err != nil {
+		return d, err
+	}
+	d.Blob, d.Size, d.Digest, err = cs.cfg.Blobs.PutBlob(ctx, string(d.Case), bytes.NewReader(content))
+	return d, err
+}
+
+// EnterDocument adds a document that StoreContent returned.
+func (cs *Cases) EnterDocument(tx casework.Tx, by casework.Actor, d casework.Document) (number string, receipt []string, err error) {
+	d.ID, d.At, d.By, d.Balai = casework.DocumentID(cs.cfg.NewID()), cs.now(), by.User, cs.cfg.Balai
+	if err := casework.Faulty(d.Check()...); err != nil {
+		return "", nil, err
+	}
+	number, err = cs.changeForImport(tx, auditEntry{by, casework.AddToCase, ofDocuments}, d.Case, func(f *caseTx) error {
+		how, err := cs.addition(f.c, d.Addendum)
+		if err != nil {
+			return err
+		}
+		d.Addendum, d.Handoff, d.Epoch = how.addendum, how.under, how.epoch
+		receipt = []string{string(d.ID), fmt.Sprint(f.c.Version)}
+		if err := put(tx, table.Documents, d.Case, string(d.ID), d); err != nil {
+			return err
+		}
+		return f.save(true)
+	})
+	return number, receipt, err
+}
+
+// WithdrawDocument removes an entered document unless its case has moved on since: a stage or an offer may rest on it.
+func (cs *Cases) WithdrawDocument(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error {
+	_, err := cs.changeForImport(tx, auditEntry{by, casework.AddToCase, ofImport + " undone"}, id, func(f *caseTx) error {
+		var d casework.Document
+		if found, err := tx.Get(table.Documents, string(id), receipt[0], &d); err != nil || !found {
+			return err
+		}
+		if fmt.Sprint(f.c.Version) != receipt[1] {
+			return usedSinceImport()
+		}
+		if err := tx.Delete(table.Documents, string(id), receipt[0]); err != nil {
+			return err
+		}
+		return f.save(true) // housekeeping removes the content, which a running backup may still be reading
+	})
+	return err
+}

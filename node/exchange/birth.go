@@ -1,0 +1,141 @@
+package exchange
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+)
+
+func (r *rowReader) readBirth(s string) {
+	place, s := splitPlace(s)
+	s, rough := cutRoughly(s)
+	value, two, ok := r.readDay(s, func(value string) bool {
+		day, month := dayAndMonth(value)
+		return nikHasDay(r.nik, day, month)
+	})
+	if _, err := casework.ParseBorn(s); err == nil && strings.Contains(s, "..") { // as this program writes an estimate
+		value, rough, ok = s, true, true
+	}
+	if !ok {
+		r.noteAndMark("is not a date such as 17-08-1990")
+		return
+	}
+	if place != "" {
+		r.claim(casework.ClaimBirthplace, singleSpaced(place), casework.Stated)
+	}
+	p := casework.Person{Claims: []casework.Claim{{Kind: casework.ClaimBorn, Value: value}}}
+	year, future := casework.BirthYear(value[:4]), p.BornAfter(casework.DayOf(r.today))
+	switch {
+	case future && year > r.today.Year() && year < 2100 && !rough: // Excel makes 2029 of 12/8/29
+		r.noteAndMark("is in the future; the same day a century earlier was taken as an estimate")
+		value, rough = strconv.Itoa(year-100)+value[4:], true
+	case future:
+		r.noteAndMark("is in the future")
+		return
+	case two:
+		r.doubt("has a year of two digits; the century was guessed")
+	case p.TooOld(r.today):
+		r.doubt("%s", casework.TooOldWords)
+	}
+	standing := casework.Stated
+	if rough {
+		standing = casework.Estimated
+	}
+	r.claim(casework.ClaimBorn, value, standing)
+}
+
+var roughly = regexp.MustCompile(`(?i)^(±|\+/?-|~|sekitar|kira.kira|kurang lebih|perkiraan) *`)
+
+func cutRoughly(s string) (rest string, found bool) {
+	word := roughly.FindString(s)
+	return s[len(word):], word != ""
+}
+
+var (
+	agePattern  = regexp.MustCompile(`^(?:(\d{1,3})(?:[.,]\d+)? *(?:tahun|thn|th|t|years?)?\.?,?)?(?:(?:^| +)(\d{1,2}) *(?:bulan|bln|bl)\.?)?(?:(?:^| +)(\d{1,2}) *(hari|hr|minggu))?$`)
+	agesPattern = regexp.MustCompile(`^(\d{1,3}) *(?:(?:tahun)?-? *an|(?:-|s/?d) *(\d{1,3})) *(?:tahun|thn|th)?$`)
+)
+
+// parseAge returns the least and the most months that an age allows: "45 th", "8 bulan", "± 60", "60-an", "40-45".
+func parseAge(s string) (least, most int, ok bool) {
+	s, rough := cutRoughly(strings.ToLower(singleSpaced(s)))
+	number := func(s string) int {
+		n, _ := strconv.Atoi(s) // digits or nothing
+		return n
+	}
+	if m := agesPattern.FindStringSubmatch(s); m != nil {
+		least, most = 12*number(m[1]), 12*cmp.Or(number(m[2]), number(m[1])+9)+12
+	} else if m := agePattern.FindStringSubmatch(s); m != nil && s != "" {
+		least = 12*number(m[1]) + number(m[2])
+		if m[4] == "minggu" {
+			least += number(m[3]) * 7 / 30
+		} else {
+			least += number(m[3]) / 30
+		}
+		if most = least + 1; m[2]+m[3] == "" {
+			most = least + 12
+		}
+	}
+	ok = least < most && most <= 121*12
+	if rough {
+		least, most = least-min(24, least/5), most+min(24, least/5)
+	}
+	return least, most, ok
+}
+
+// readAge turns an age into the years of birth that it allows, or compares it with the birth date.
+func (r *rowReader) readAge() {
+	s := r.seek("age")
+	if s == "" {
+		return
+	}
+	least, most, ok := parseAge(s)
+	at := r.legacy.Intake.At
+	if at.IsZero() {
+		at = r.today
+	}
+	yearBefore := func(t time.Time, months int) int { return (t.Year()*12 + int(t.Month()) - 1 - months) / 12 }
+	first, last := yearBefore(at, most), yearBefore(at, least)
+	if heading := foldKey(r.heading()); !strings.Contains(heading, "masuk") { // the age may be that of any day since
+		last = yearBefore(r.today, least)
+	}
+	switch born, known := r.person().Born(); {
+	case !ok:
+		r.noteAndMark("is not an age in years")
+	case !known:
+		r.claim(casework.ClaimBorn, fmt.Sprintf("%d..%d", first, last), casework.Estimated)
+	case born.First.Year() > last+1 || born.Last.Year() < first-1 && !r.legacy.Intake.At.IsZero():
+		r.noteAndMark("does not fit the birth date")
+	}
+}
+
+// compareWithNIK marks a birth date or a sex that the NIK or the category contradicts.
+func (r *rowReader) compareWithNIK() {
+	p := r.person()
+	facts := casework.Facts{Today: r.today, Born: p.Value(casework.ClaimBorn), Sex: p.Value(casework.ClaimSex)}
+	day, month := dayAndMonth(facts.Born)
+	for _, w := range r.nik.Doubts(facts) {
+		if r.seek(Target(strings.TrimPrefix(w.Code, "nik "))); r.column < 0 {
+			r.seek("nik")
+		}
+		switch {
+		case w.Code == "nik serial" && len(p.Value(casework.ClaimNIK)) < 16: // marked as rounded already
+		case w.Code == "nik born" && day != month && nikHasDay(r.nik, month, day):
+			r.doubts = slices.DeleteFunc(r.doubts, func(d CellFault) bool { return d.Column == r.column })
+			r.doubt("has day and month swapped against the NIK")
+		default:
+			r.doubt("%s", w.Words)
+		}
+	}
+	old := slices.Contains(r.legacy.Intake.PPKS, "08") || r.legacy.Intake.Cluster == "lansia"
+	if born, ok := p.Born(); ok && old && born.First.Year() >= 2000 {
+		r.seek("born")
+		r.doubt("is too late for an older person; the century may be wrong")
+	}
+}

@@ -1,0 +1,224 @@
+package exchange
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
+	"serasi/node/report"
+)
+
+// A dryRun tries every row of an import and writes nothing but what it found.
+type dryRun struct {
+	svc      *Service
+	reader   *tableReader
+	by       casework.Actor
+	firstRow map[string]int               // by double key
+	here     map[string]bool              // double keys of what the balai has already
+	cases    map[string][]casework.CaseID // by number, NIK and folded name
+	words    wordTally
+}
+
+func (svc *Service) check(ctx context.Context, u Upload) error {
+	d := &dryRun{
+		svc:      svc,
+		by:       u.Worker.Actor(),
+		firstRow: map[string]int{},
+		here:     map[string]bool{},
+		cases:    map[string][]casework.CaseID{},
+		words:    wordTally{at: map[string]int{}},
+	}
+	var rows []ImportRow
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if rows, _, err = svc.rows(tx, u.ID, 0, allRows, nil); err != nil {
+			return err
+		}
+		setAside(u, rows)
+		u.judgeColumns(rows)
+		taught, err := loadTaught(tx)
+		d.reader = svc.reader(u)
+		d.reader.taught = taught.Codes
+		return cmp.Or(err, d.loadExisting(tx, rows))
+	})
+	if err != nil {
+		return err
+	}
+	u.Good, u.Marked, u.Bad, u.Doubles, u.Aside, u.Done = 0, 0, 0, 0, 0, 0
+	left := len(rows)
+	for some := range slices.Chunk(rows, batch) {
+		for i := range some {
+			r := &some[i]
+			if err := svc.cfg.Store.View(func(tx casework.Tx) error { return d.checkRow(tx, r) }); err != nil {
+				return err
+			}
+			if u.count(*r, 1); !r.outsideTable() {
+				u.Done++
+			}
+		}
+		if left -= len(some); left == 0 {
+			u.State, u.Words = ImportChecked, d.words.toKeep()
+		}
+		if err := svc.saveProgress(ctx, &u, some); err != nil {
+			return err
+		}
+		clear(some) // frees their cells
+	}
+	return nil
+}
+
+// count adds n to the figures that a checked row belongs to.
+func (u *Upload) count(r ImportRow, n int) {
+	switch r.State {
+	case RowGood:
+		if u.Good += n; len(r.Doubts) > 0 {
+			u.Marked += n
+		}
+	case RowDouble:
+		u.Doubles += n
+	case RowAside:
+		u.Aside += n
+	case RowBad:
+		u.Bad += n
+	}
+}
+
+// loadExisting reads what rows are compared with. People are looked up in the index instead.
+func (d *dryRun) loadExisting(tx casework.Tx, rows []ImportRow) error {
+	switch d.reader.Kind {
+	case OfPartners:
+		return noteKeys(d, tx, table.Partners, "", func(p partner.Partner) []string { return []string{foldKey(p.Name)} })
+	case OfStaff:
+		return noteKeys(d, tx, table.Staff, "", func(s report.Staff) []string { return []string{foldKey(s.Name)} })
+	case OfHouses:
+		return noteKeys(d, tx, table.Houses, "", bedKeys)
+	case OfPlans, OfDocuments:
+		for _, r := range rows {
+			for _, key := range d.reader.read(r).caseKeys() {
+				d.cases[key] = nil
+			}
+		}
+		return d.loadCases(tx)
+	}
+	return nil
+}
+
+// noteKeys notes the double keys of the rows of a case, or of the node.
+func noteKeys[T any](d *dryRun, tx casework.Tx, t table.Name, of casework.CaseID, keys func(T) []string) error {
+	all, err := casework.RowsOf[T](tx, t, cmp.Or(of, casework.NodeOwner))
+	for _, one := range all {
+		for _, key := range keys(one) {
+			d.here[key] = true
+		}
+	}
+	return err
+}
+
+// caseKeys are the number, the NIK and the name that a row gives for its case.
+func (r *rowReader) caseKeys() [3]string { return caseKeysOf(r.seek("case"), r.person()) }
+
+func caseKeysOf(number string, p casework.Person) [3]string {
+	return [3]string{foldKey(number), foldKey(p.Value(casework.ClaimNIK)), foldKey(p.Value(casework.ClaimName))}
+}
+
+// loadCases finds the open cases that rows name, among those that the importer may find.
+func (d *dryRun) loadCases(tx casework.Tx) error {
+	delete(d.cases, "")
+	return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		var c casework.Case
+		if err := decode(&c); err != nil || c.State != casework.Open {
+			return true, err
+		}
+		p, err := casework.PersonOf(tx, c)
+		for _, key := range caseKeysOf(c.Number, p) {
+			if ids, wanted := d.cases[key]; wanted && d.svc.cfg.Gate.Check(tx, d.by, casework.Find, &c) == nil {
+				d.cases[key] = append(ids, c.ID)
+			}
+		}
+		return true, err
+	})
+}
+
+func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
+	if len(r.Cells) == 0 { // see Forget
+		return nil
+	}
+	r.State, r.Faults, r.Doubts, r.Twins, r.Same, r.For = RowAside, nil, nil, nil, 0, ""
+	if r.Aside != "" {
+		return nil
+	}
+	read := d.reader.read(*r)
+	if kind := d.reader.Kind; kind == OfPlans || kind == OfDocuments {
+		if r.For, err = d.findCase(tx, read); err != nil {
+			return err
+		}
+	}
+	d.words.add(read.unlisted)
+	if r.State, r.Faults, r.Doubts = RowBad, read.faults, read.doubts; len(r.Faults) > 0 {
+		return nil
+	}
+	known := false
+	for _, key := range read.doubleKeys(r.For) {
+		r.Same, known = cmp.Or(r.Same, d.firstRow[key]), known || d.here[key]
+		if len(d.firstRow) < 5*MaxRows { // a row may ask for hundreds of beds
+			d.firstRow[key] = cmp.Or(d.firstRow[key], r.No)
+		}
+	}
+	if d.reader.OfPeople() {
+		r.Twins, err = d.visibleTwins(tx, read.person())
+	}
+	if r.State = RowGood; known || len(r.Twins) > 0 || r.Same != 0 {
+		r.State = RowDouble
+	}
+	return err
+}
+
+// visibleTwins leaves out the cases that the importer may not find, and must not learn of.
+func (d *dryRun) visibleTwins(tx casework.Tx, p casework.Person) (out []casework.CaseID, err error) {
+	for _, m := range d.svc.cfg.Doubles(p, 5) {
+		c, err := casework.CaseOf(tx, m.Case)
+		if err != nil && !errors.Is(err, casework.NotFound) {
+			return nil, err
+		}
+		if err == nil && d.svc.cfg.Gate.Check(tx, d.by, casework.Find, &c) == nil {
+			out = append(out, m.Case)
+		}
+	}
+	return out, nil
+}
+
+// findCase returns the one case that fits all that a row says. A paper in the wrong file is a leak, so it never guesses.
+func (d *dryRun) findCase(tx casework.Tx, r *rowReader) (casework.CaseID, error) {
+	keys := r.caseKeys()
+	found := slices.DeleteFunc(slices.Clone(d.cases[cmp.Or(keys[:]...)]), func(id casework.CaseID) bool {
+		return slices.ContainsFunc(keys[:], func(key string) bool { return key != "" && !slices.Contains(d.cases[key], id) })
+	})
+	if r.column = -1; len(found) != 1 {
+		r.fault("number, NIK and name must together fit exactly one open case")
+		return "", nil
+	}
+	if keys[0]+keys[1] == "" {
+		r.doubt("the case was found by the name alone")
+	}
+	c, err := casework.CaseOf(tx, found[0])
+	if err == nil {
+		err = d.svc.cfg.Gate.Check(tx, d.by, rightOf[r.Kind], &c)
+	}
+	if isRefusal(err) {
+		_, words := casework.Explain(err)
+		r.fault("%s", words)
+		return "", nil
+	}
+	return c.ID, cmp.Or(err,
+		noteKeys(d, tx, table.Documents, c.ID, func(x casework.Document) []string { return []string{string(c.ID) + x.Digest} }),
+		noteKeys(d, tx, table.Plans, c.ID, func(p care.Record[care.Plan]) (keys []string) {
+			for _, g := range p.Data.Goals {
+				keys = append(keys, goalKey(c.ID, g))
+			}
+			return keys
+		}))
+}

@@ -1,0 +1,95 @@
+package exchange
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/partner"
+	"serasi/node/report"
+)
+
+// rightOf is the right that somebody needs to enter one such record by hand, and so to import it.
+var rightOf = map[string]casework.Action{
+	OfPartners:  casework.SetUp,
+	OfHouses:    casework.SetUp,
+	OfStaff:     casework.WriteReport,
+	OfPlans:     casework.WriteCase,
+	OfDocuments: casework.AddToCase,
+}
+
+// isRefusal reports whether err concerns one row only, so that the import goes on.
+func isRefusal(err error) bool {
+	return errors.Is(err, casework.Invalid) || errors.Is(err, casework.Forbidden) ||
+		errors.Is(err, casework.Conflict) || errors.Is(err, casework.NotFound)
+}
+
+// enterRow writes what a row says, and notes in r how to take it back.
+func (svc *Service) enterRow(tx casework.Tx, by casework.Actor, read *rowReader, r *ImportRow) (err error) {
+	record := read.record
+	switch read.Kind {
+	case OfPlans:
+		r.Number, r.Made, err = svc.cfg.Cases.EnterGoal(tx, by, r.For, record.goal)
+		return err
+	case OfDocuments:
+		r.Number, r.Made, err = svc.cfg.Cases.EnterDocument(tx, by, record.document)
+		return err
+	case OfPartners, OfStaff, OfHouses:
+		if err := svc.cfg.Gate.Check(tx, by, rightOf[read.Kind], nil); err != nil {
+			return err
+		}
+	}
+	var id string
+	switch read.Kind {
+	case OfPartners:
+		id, err = partner.Enter(tx, record.partner, svc.now())
+		r.Number, r.Made = record.partner.Name, []string{id}
+	case OfStaff:
+		id, err = report.EnterStaff(tx, record.staff, svc.now())
+		r.Number, r.Made = record.staff.Name, []string{id}
+	case OfHouses:
+		// The ID tells later rows of this import, and its undoing, that the house is their own.
+		sum := sha256.Sum256([]byte(string(read.ID) + houseKey(record.house)))
+		record.house.ID, r.Number = care.ID(hex.EncodeToString(sum[:16])), record.house.Name
+		r.Made, err = svc.cfg.Cases.EnterBeds(tx, record.house)
+	default:
+		l := read.legacy
+		l.Note = read.noteWithMarks()
+		c, mark, err := svc.cfg.Cases.Enter(tx, by, l)
+		if err == nil {
+			r.Case, r.Number, r.Mark = c.ID, c.Number, mark
+		}
+		return err
+	}
+	return err
+}
+
+// withdrawRow takes back what enterRow wrote, or says why it stays.
+func (svc *Service) withdrawRow(
+	tx casework.Tx, by casework.Actor, kind string, r ImportRow, inUse map[casework.BalaiCode]bool,
+) (why string, err error) {
+	switch kind {
+	case OfPartners:
+		err = partner.Withdraw(tx, casework.BalaiCode(r.Made[0]), inUse)
+	case OfStaff:
+		err = report.WithdrawStaff(tx, r.Made[0])
+	case OfHouses:
+		err = svc.cfg.Cases.WithdrawBeds(tx, r.Made)
+	case OfPlans:
+		err = svc.cfg.Cases.WithdrawGoal(tx, by, r.For, r.Made)
+	case OfDocuments:
+		err = svc.cfg.Cases.WithdrawDocument(tx, by, r.For, r.Made)
+	default:
+		return svc.cfg.Cases.Withdraw(tx, by, r.Case, r.Mark)
+	}
+	switch {
+	case errors.Is(err, casework.NotFound): // erased meanwhile
+		return "", nil
+	case isRefusal(err):
+		_, why = casework.Explain(err)
+		return why, nil
+	}
+	return "", err
+}

@@ -1,0 +1,290 @@
+package exchange
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"serasi/node/casework"
+)
+
+func (r *rowReader) person() casework.Person { return casework.Person{Claims: r.legacy.Intake.Claims} }
+
+// readPerson makes a case of the row. The NIK comes first, because dates are compared with it.
+func (r *rowReader) readPerson() {
+	d := r.Defaults
+	r.legacy.Intake = casework.Intake{
+		Urgency: d.Urgency,
+		Basis:   d.Basis,
+		Cluster: d.Cluster,
+		Source:  d.Source,
+		Unit:    d.Unit,
+		Lead:    d.Lead,
+	}
+	if s := r.seek("nik"); s != "" {
+		r.readNIK(s)
+	}
+	if r.row.Group != "" {
+		r.notes = append(r.notes, "Kelompok: "+r.row.Group)
+	}
+	said := 0
+	for i, t := range r.Targets {
+		if s := clean(cellAt(r.row.Cells, i)); s != "" && t != Ignored {
+			r.column = i
+			r.personCell(t, s)
+			said++
+		}
+	}
+	if s := r.joined("address"); s != "" {
+		r.claim(casework.ClaimAddress, s, casework.Stated)
+	}
+	r.checkStay()
+	r.readAge()
+	r.compareWithNIK()
+	r.checkPerson(said)
+}
+
+func (r *rowReader) claim(kind casework.ClaimKind, value string, standing casework.Standing) {
+	c := casework.Claim{Kind: kind, Value: value, Standing: standing, Source: "impor"}
+	if faults := c.Check(); len(faults) > 0 {
+		r.noteAndMark("%s", faults[0].Words)
+		return
+	}
+	r.legacy.Intake.Claims = append(r.legacy.Intake.Claims, c)
+}
+
+func (r *rowReader) personCell(t Target, s string) {
+	in := &r.legacy.Intake
+	switch t {
+	case "name", "alias":
+		if !hasLetter(s) {
+			r.noteAndMark("is no name")
+			return
+		}
+		r.claim(casework.ClaimKind(t), singleSpaced(s), casework.Stated)
+	case "birthplace", "mother", "domicile", "language", "marks", "found":
+		r.claim(casework.ClaimKind(t), singleSpaced(s), casework.Stated)
+	case "region":
+		r.readRegion(s)
+	case "kk", "bpjs":
+		r.readCardNumber(t, s)
+	case "phone":
+		r.readPhones(s)
+	case "born":
+		r.readBirth(s)
+	case "sex":
+		if code := r.oneCode("sex", s); code != "" {
+			r.claimSex(code)
+		}
+	case "male", "female":
+		r.readTick(t, s)
+	case "cluster":
+		r.readCluster(s)
+	case "ppks":
+		in.PPKS = r.codes("ppks", s)
+	case "ragam":
+		in.Ragam = r.codes("ragam", s)
+	case "urgency":
+		in.Urgency = cmp.Or(casework.Urgency(r.oneCode("urgency", s)), in.Urgency)
+	case "stage":
+		n, _ := strconv.Atoi(r.oneCode("stage", s)) // none is 0
+		r.legacy.Stage = casework.Stage(n)
+	case "reason":
+		r.legacy.Reason = cmp.Or(r.oneCode("reason", s), "lainnya")
+		if !strings.EqualFold(s, r.legacy.Reason) {
+			r.keepAsNote()
+		}
+	case "opened":
+		in.At = r.pastDay(s)
+	case "ended":
+		r.legacy.Ended = r.pastDay(s)
+	case "source":
+		in.Source = cmp.Or(r.shortText(s), in.Source)
+	case "unit":
+		in.Unit = cmp.Or(r.shortText(s), in.Unit)
+	case "need":
+		in.Need = s
+	case "number":
+		r.notes = append(r.notes, "Nomor lama: "+s)
+	case "legacy":
+		r.notes = append(r.notes, "PROGRES 5.0, "+r.heading()+": "+s)
+	case "note":
+		r.notes = append(r.notes, r.heading()+": "+s)
+	}
+}
+
+// shortText returns s if it fits a field of one line.
+func (r *rowReader) shortText(s string) string {
+	s = singleSpaced(s)
+	if n := utf8.RuneCountInString(s); n > casework.MaxValue {
+		r.noteAndMark("has %d characters; at most %d are possible", n, casework.MaxValue)
+		return ""
+	}
+	return s
+}
+
+func (r *rowReader) readCluster(s string) {
+	code := r.oneCode("cluster", s)
+	switch {
+	case code == "":
+	case casework.Listed(r.today)(casework.ListCluster, code):
+		r.legacy.Intake.Cluster = code
+	default:
+		r.noteAndMark("is no cluster; there are: %s", casework.Joined(ClusterNames(r.today)))
+	}
+}
+
+func (r *rowReader) readRegion(s string) {
+	if code := r.regionCode(s); code != "" {
+		r.claim(casework.ClaimRegion, code, casework.Stated)
+		return
+	}
+	r.noteAndMark("%s", casework.UnclearPlaceWords)
+	if !slices.Contains(r.Targets, "domicile") && hasLetter(s) {
+		r.claim(casework.ClaimDomicile, singleSpaced(s), casework.Stated)
+	}
+}
+
+func (r *rowReader) regionCode(s string) string {
+	if s = strings.TrimSuffix(s, ".0"); !hasLetter(s) {
+		if s = strings.ReplaceAll(s, ",", "."); len(s) == 4 && s[2] == '.' { // a spreadsheet made 33.1 of 33.10
+			s += "0"
+		}
+	}
+	if code := casework.RegionCode(s); casework.IsRegion(code) {
+		return code
+	}
+	return ""
+}
+
+func (r *rowReader) claimSex(code string) {
+	switch r.person().Value(casework.ClaimSex) {
+	case "":
+		r.claim(casework.ClaimSex, code, casework.Stated)
+	case code:
+	default:
+		in := &r.legacy.Intake
+		in.Claims = slices.DeleteFunc(in.Claims, func(c casework.Claim) bool { return c.Kind == casework.ClaimSex })
+		r.noteAndMark("says both L and P")
+	}
+}
+
+// readTick reads a column headed L or P. Some registers write the age instead of a tick; ü is a tick in Wingdings.
+func (r *rowReader) readTick(t Target, s string) {
+	code := "L"
+	if t == "female" {
+		code = "P"
+	}
+	switch s = strings.ToLower(s); {
+	case s == "0", s == "false", s == "tidak":
+	case slices.Contains(strings.Fields("√ ✓ ✔ ☑ v x ü * + 1 ya y true"), s), strings.EqualFold(s, code):
+		r.claimSex(code)
+	case casework.IsDigits(s):
+		r.claimSex(code)
+		r.keepAsNote()
+	default:
+		r.noteAndMark("is not L or P")
+	}
+}
+
+func (r *rowReader) pastDay(s string) time.Time {
+	value, _, _ := r.readDay(s, nil)
+	at, err := time.ParseInLocation(time.DateOnly, value, r.today.Location())
+	switch {
+	case err != nil:
+		r.noteAndMark("is not a date such as 17-08-1990")
+	case at.After(r.today):
+		r.noteAndMark("is in the future")
+	default:
+		return at
+	}
+	return time.Time{}
+}
+
+// checkStay compares the days of birth, coming and leaving.
+func (r *rowReader) checkStay() {
+	l := &r.legacy
+	if r.seek("opened"); !l.Intake.At.IsZero() && r.person().BornAfter(casework.DayOf(l.Intake.At)) {
+		r.noteAndMark("is before the person was born")
+		l.Intake.At = time.Time{}
+	}
+	switch {
+	case l.Ended.IsZero():
+		if r.seek("reason"); l.Reason != "" {
+			r.noteAndMark("says why the person left, and not when; the case stays open")
+		}
+		l.Reason = ""
+		return
+	case l.Intake.At.IsZero():
+		r.doubt("the day of intake is not known; the day of leaving stands in for it")
+		l.Intake.At = l.Ended
+	case l.Ended.Before(l.Intake.At):
+		r.noteAndMark("the person left before coming in")
+		l.Intake.At = l.Ended
+	}
+	l.Reason = cmp.Or(l.Reason, "lainnya")
+}
+
+// secretWords in a note hint at a case whose readers should be few.
+var secretWords = strings.Fields("hiv aids odha odhiv napza narkoba narkotika sabu abh tppo trafficking")
+
+// checkPerson checks the row as a whole. said is how many of its cells held something.
+func (r *rowReader) checkPerson(said int) {
+	l, p := &r.legacy, r.person()
+	r.seek("name")
+	switch {
+	case !slices.ContainsFunc(p.Claims, func(c casework.Claim) bool { return Target(c.Kind).identifies() }):
+		r.fault("has no name, no NIK and no place where somebody was found")
+	case r.column >= 0 && p.Value(casework.ClaimName)+p.Value(casework.ClaimAlias) == "":
+		r.doubt("has no name")
+	case said == 1 && len(r.Targets) > 2, slices.Contains(totalBegins, cellAt(foldWords(p.Value(casework.ClaimName)), 0)):
+		r.doubt("may be a heading or a total rather than a person")
+	}
+	r.column = -1
+	l.Note = strings.Join(r.notes, "\n")
+	if hintsAtSecrecy(l.Note) && !slices.ContainsFunc(l.Intake.PPKS, isSecretCategory) {
+		r.doubt("its notes mention a secrecy group, and its category does not; the case will not be kept secret")
+	}
+	if utf8.RuneCountInString(l.Note) > casework.MaxText {
+		r.fault("has more notes than one case can hold")
+	}
+	r.faultFields(l.Intake.Check(casework.Listed(r.today)))
+}
+
+func hintsAtSecrecy(note string) bool {
+	for word := range strings.FieldsFuncSeq(strings.ToLower(note), func(r rune) bool { return r < 'a' || r > 'z' }) {
+		if slices.Contains(secretWords, word) {
+			return true
+		}
+	}
+	return false
+}
+
+func isSecretCategory(code string) bool {
+	c, _ := casework.CategoryOf(code)
+	return c.Secrecy != ""
+}
+
+// faultFields puts the faults of a record at the columns that its fields came from.
+func (r *rowReader) faultFields(faults []casework.Fault) {
+	for _, f := range faults {
+		field, _, _ := strings.Cut(f.Field, ".")
+		r.seek(Target(field))
+		r.fault("%s", f.Words)
+	}
+}
+
+// noteWithMarks is the first note of the case: whoever works with it sees what was doubtful in the table.
+func (r *rowReader) noteWithMarks() string {
+	note := r.legacy.Note
+	for _, d := range r.doubts {
+		line := "\nPerlu dilihat, " + cmp.Or(cellAt(r.Headings, d.Column), "baris") + ": " + casework.Indonesian.Words(d.Words)
+		if utf8.RuneCountInString(note+line) <= casework.MaxText {
+			note += line
+		}
+	}
+	return strings.TrimSpace(note)
+}

@@ -1,0 +1,139 @@
+package exchange_test
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/exchange"
+)
+
+func (w *world) uploadOf(kind, file string) exchange.Upload {
+	w.Helper()
+	u, err := w.desk.Upload(w.Context(), chief, kind, "daftar", strings.NewReader(file))
+	w.must(err)
+	return w.remap(u, exchange.Mapping{})
+}
+
+func (w *world) start(u exchange.Upload, c exchange.RunChoice) exchange.Upload {
+	w.Helper()
+	u, err := w.desk.Start(w.Context(), chief, u.ID, u.Version, c)
+	w.must(err)
+	return w.wait(u)
+}
+
+func (w *world) undo(u exchange.Upload) exchange.Upload {
+	w.Helper()
+	u, err := w.desk.Undo(w.Context(), chief, u.ID, u.Version)
+	w.must(err)
+	return w.wait(u)
+}
+
+var folderOfSiti = zipOf(
+	"x/daftar.csv", "Nama;Berkas;Jenis\nSiti;ktp.pdf;KTP\nSiti;sub\\b.txt;\nSiti;hilang.pdf;\n",
+	"x/KTP.pdf", "%PDF-1.7\n"+strings.Repeat("x", 300_000), "x/sub/b.txt", "halo", "x/siti lain.txt", "lain")
+
+// Each table has two good rows and a bad one.
+func TestEveryKindGoesInAndBack(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	w.start(w.upload("Nama;NIK\nSiti;3372015208850002\nAndi;\n"), exchange.RunChoice{})
+	const goal = ";Latihan;Terapi fisik;asrama;22-03-2026;30-06-27\n"
+	for kind, tt := range map[string]struct {
+		file  string
+		table table.Name
+		made  int
+	}{
+		exchange.OfPartners: {"Nama LKS;Kab/Kota;Akreditasi\nLKS Harapan;Gowa;B\nRSUD Contoh;33.72;\n;Gowa;A\n", table.Partners, 2},
+		exchange.OfStaff:    {"Nama;Jabatan;TMT\nBudi;Peksos Ahli Muda;22-03-2020\nAni;Perawat;\n;Sopir;22-03-2020\n", table.Staff, 2},
+		exchange.OfHouses:   {"Wisma;Kamar;Kapasitas;L/P\nMelati;1;4;P\nMelati;2;3;P\n;A;2;L\n", table.Houses, 1},
+		exchange.OfPlans: {
+			"Nama;NIK;Masalah;Tujuan;Kegiatan;Komponen;Basis;Mulai;Sampai\nSiti;;Lemah;Berdiri" + goal +
+				";3372015208850002;Lemah;Berjalan" + goal + "Andi;3372015208850002;Lemah;Berlari" + goal, table.Plans, 1,
+		},
+		exchange.OfDocuments: {folderOfSiti, table.Documents, 2},
+	} {
+		u := w.uploadOf(kind, tt.file)
+		if u.Good != 2 || u.Bad != 1 || w.count(tt.table) != 0 {
+			t.Errorf("%s, tried: %+v", kind, w.rows(u, ""))
+		}
+		if u = w.start(u, exchange.RunChoice{}); u.Opened != 2 || w.count(tt.table) != tt.made {
+			t.Errorf("%s, run: %+v", kind, w.rows(u, ""))
+		}
+		if again := w.uploadOf(kind, tt.file); again.Doubles != 2 {
+			t.Errorf("%s, again: %+v", kind, again)
+		}
+		if u = w.undo(u); u.Undone != 2 || w.count(tt.table) != 0 || w.count(table.Cases) != 2 {
+			t.Errorf("%s, undone: %+v", kind, w.rows(u, ""))
+		}
+	}
+}
+
+func TestPartnerWithAConsentStays(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	siti := w.rows(w.start(w.upload("Nama\nSiti\n"), exchange.RunChoice{}), "")[0].Case
+	u := w.start(w.uploadOf(exchange.OfPartners, "Nama\nLKS Satu\nLKS Dua\n"), exchange.RunChoice{})
+	w.must(w.db.Update(t.Context(), func(tx casework.Tx) error {
+		return tx.Put(table.Consents, string(siti), w.id(), casework.Consent{Recipient: "M00002"})
+	}))
+	if u = w.undo(u); u.Undone != 1 || u.Kept != 1 {
+		t.Errorf("%+v", u)
+	}
+}
+
+func TestErasureReachesAFolder(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	siti := w.rows(w.start(w.upload("Nama\nSiti\n"), exchange.RunChoice{}), "")[0].Case
+	u := w.uploadOf(exchange.OfDocuments, folderOfSiti)
+	w.must(w.desk.Forget(t.Context(), []casework.CaseID{siti}))
+	rows := w.rows(u, exchange.RowBad)
+	if len(rows) != 4 || w.count(table.ImportRows) != 1+4 || slices.ContainsFunc(rows, func(r exchange.ImportRow) bool { return r.Cells != nil }) {
+		t.Errorf("%d stored rows; %+v", w.count(table.ImportRows), rows)
+	}
+}
+
+func TestEveryTemplateIsUnderstood(t *testing.T) {
+	w := newWorld(t)
+	for i, kind := range exchange.ImportKinds {
+		template, err := w.desk.Template(t.Context(), chief, kind, []casework.Language{casework.Indonesian, casework.English}[i%2])
+		w.must(err)
+		f, err := excelize.OpenReader(bytes.NewReader(template.Content))
+		w.must(err)
+		w.must(f.SetCellValue("Data", "A2", "Contoh"))
+		filled, err := f.WriteToBuffer()
+		w.must(err)
+		w.must(f.Close())
+		if kind == exchange.OfDocuments {
+			filled = bytes.NewBufferString(zipOf(template.Name, filled.String()))
+		}
+		u, err := w.desk.Upload(t.Context(), chief, kind, template.Name, filled)
+		if err != nil || u.Rows != 1 || slices.Contains(u.Targets, exchange.Ignored) {
+			t.Errorf("%s: %+v, %v", kind, u, err)
+		}
+	}
+}
+
+// An import that the first release left checked has no kind, no sheets and no kinds of cells.
+func TestImportOfTheFirstReleaseRuns(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	id := w.id()
+	w.must(w.db.Update(t.Context(), func(tx casework.Tx) error {
+		w.must(tx.Put(table.ImportRows, id, "00000002", map[string]any{"no": 2, "state": "good", "cells": []string{"Siti", "33102"}}))
+		return tx.Put(table.Imports, casework.NodeOwner, id, map[string]any{
+			"id": id, "state": "checked", "rows": 1, "good": 1, "headings": []string{"Nama", "Lahir"}, "targets": []string{"name", "born"},
+			"defaults": map[string]string{"urgency": "normal", "basis": "public task"},
+		})
+	}))
+	u := w.wait(exchange.Upload{ID: exchange.ImportID(id)})
+	if born := valueOf(w.rows(u, "")[0], "born"); born != "1990-08-17" || w.undo(w.start(u, exchange.RunChoice{})).Undone != 1 {
+		t.Errorf("born %s, %+v", born, w.wait(u))
+	}
+}

@@ -1,0 +1,94 @@
+package sheet
+
+import (
+	"strconv"
+	"strings"
+)
+
+// An htmlReader takes each table of a page for a sheet. End tags may be missing, as browsers allow.
+type htmlReader struct {
+	bookBuilder
+	row, column int
+	span        int // columns of the open cell; 0 if none is open
+	text        []byte
+	coveredTo   [MaxColumns]int // the last row that a cell from above reaches
+}
+
+func readHTML(page string) (Book, error) {
+	h := &htmlReader{}
+	h.book.Format = "html"
+	s, open := newTagScanner(strings.NewReader(page)), 0
+	for h.err == nil && s.next() {
+		switch tag := strings.ToLower(string(s.name)); {
+		case s.isText():
+			if h.span > 0 {
+				h.text = s.appendText(h.text)
+			}
+		case s.opens && (tag == "script" || tag == "style"):
+			s.skip()
+		case tag == "table" && s.opens:
+			// A table inside a cell of data is text of that cell; one inside a frame of the page is a sheet.
+			if open > 0 && h.span > 0 && h.column > 0 && len(h.sheet.Rows) > 0 && len(h.sheet.Rows[0].Cells) > 1 {
+				h.readInnerTable(s)
+				break
+			}
+			h.closeRow()
+			h.beginSheet(strconv.Itoa(len(h.book.Sheets)+1), false)
+			h.row, h.coveredTo = 1, [MaxColumns]int{}
+			open++
+		case tag == "table":
+			h.closeRow()
+			open--
+		case tag == "tr":
+			h.closeRow()
+		case tag == "td" || tag == "th":
+			if h.closeCell(); s.opens {
+				h.openCell(s.count("rowspan", 1), s.count("colspan", 1))
+			}
+		case tag == "br" || tag == "p" || tag == "div" || tag == "li":
+			h.text = appendBounded(h.text, " ")
+		}
+	}
+	switch {
+	case h.err != nil:
+		return Book{}, h.err
+	case s.tokens.Err() != nil, open > 0: // a download that broke off
+		return Book{}, refusal(Broken)
+	case len(h.book.Sheets) == 0:
+		return Book{}, refusal(NoTable)
+	}
+	return h.book, nil
+}
+
+func (h *htmlReader) readInnerTable(s *tagScanner) {
+	for s.next() && (!s.closes || !strings.EqualFold(string(s.name), "table")) {
+		if s.isText() {
+			h.text = s.appendText(appendBounded(h.text, " "))
+		}
+	}
+}
+
+func (h *htmlReader) openCell(down, across int) {
+	for h.column < MaxColumns && h.coveredTo[h.column] >= h.row {
+		h.column++
+	}
+	for i := h.column; i < min(h.column+across, MaxColumns); i++ {
+		h.coveredTo[i] = h.row + down - 1
+	}
+	h.merge(Merge{h.row, h.column, h.row + down - 1, h.column + across - 1})
+	h.span = across
+}
+
+func (h *htmlReader) closeCell() {
+	if h.span > 0 {
+		h.setCell(h.column, Untyped, strings.Join(strings.Fields(string(h.text)), " "))
+	}
+	h.column, h.span, h.text = min(h.column+h.span, lastColumn), 0, h.text[:0]
+}
+
+func (h *htmlReader) closeRow() {
+	if h.closeCell(); h.column > 0 {
+		h.endRow(h.row, 1, false)
+		h.row, h.column = h.row+1, 0
+	}
+}

@@ -1,0 +1,85 @@
+package sheet
+
+import (
+	"cmp"
+	"strings"
+)
+
+func readODS(parts *zippedParts) (Book, error) {
+	b := &bookBuilder{book: Book{Format: "ods"}}
+	if err := parts.scan("META-INF/manifest.xml", func(s *tagScanner) bool {
+		if s.start("encryption-data") {
+			b.err = refusal(Locked)
+		}
+		return b.err == nil
+	}); err != nil || b.err != nil {
+		return Book{}, cmp.Or(err, b.err)
+	}
+	hiddenStyles, style := map[string]bool{}, ""
+	row, times, column, hidden, whole := 1, 1, 0, false, false
+	err := parts.scan("content.xml", func(s *tagScanner) bool {
+		switch {
+		case s.start("table-cell"), s.start("covered-table-cell"):
+			repeats := s.count("number-columns-repeated", 1)
+			down, across := s.count("number-rows-spanned", 1), s.count("number-columns-spanned", 1)
+			b.merge(Merge{row, column, row + down - 1, column + across - 1})
+			kind, text := odsCell(s)
+			for i := 0; text != "" && i < min(repeats, MaxColumns+1); i++ {
+				b.setCell(column+i, kind, text)
+			}
+			column = min(column+repeats, lastColumn)
+		case s.start("table-row"):
+			times, column = s.count("number-rows-repeated", 1), 0
+			hidden = cmp.Or(s.attribute("visibility"), "visible") != "visible"
+		case s.start("table"):
+			b.beginSheet(s.attribute("name"), hiddenStyles[s.attribute("style-name")])
+			row = 1
+		case s.start("style"):
+			style = s.attribute("name")
+		case s.start("table-properties") && s.attribute("display") == "false" && len(hiddenStyles) < maxSheets:
+			hiddenStyles[style] = true
+		case s.start("null-date"):
+			b.book.From1904 = strings.HasPrefix(s.attribute("date-value"), "1904")
+		case s.end("document-content"):
+			whole = true
+		}
+		if s.end("table-row") {
+			b.endRow(row, times, hidden)
+			row = min(row+times, lastRow+1)
+		}
+		return b.err == nil
+	})
+	if err = cmp.Or(err, b.err); err == nil && !whole {
+		err = refusal(Broken)
+	}
+	return b.book, err
+}
+
+// odsCell reads to the end of the cell that has just begun.
+func odsCell(s *tagScanner) (Kind, string) {
+	element, day, number := string(s.name), s.attribute("date-value"), s.attribute("value")
+	isText := s.attribute("value-type") == "string"
+	var text []byte
+	inside := false
+	for !s.end(element) && s.next() {
+		switch {
+		case s.isText() && inside:
+			text = s.appendText(text)
+		case s.start("annotation"), s.start("frame"):
+			s.skip()
+		case s.start("s"), s.start("tab"):
+			text = appendBounded(text, " ")
+		case s.start("line-break"), s.end("p"):
+			text, inside = appendBounded(text, "\n"), !s.end("p")
+		case s.start("p"):
+			inside = true
+		}
+	}
+	switch {
+	case day != "":
+		return isoDay(day)
+	case number != "" && !isText:
+		return asNumber.typed(number, false)
+	}
+	return Text, strings.TrimSuffix(string(text), "\n")
+}

@@ -1,0 +1,221 @@
+// Package sheet reads a file of tables into typed cells: XLSX and XLSM, ODS, CSV, and the HTML tables that
+// websites offer as Excel. It knows nothing of people or headings.
+//
+// Workbooks are unpacked as streams and never to the disk. Only cells that hold something are kept, so time and
+// memory follow the content and not the borders that somebody drew.
+package sheet
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"unicode/utf8"
+)
+
+// Limits on a file. They are far above what a balai has and far below what would hurt its node.
+const (
+	MaxRows    = 20_000 // rows of data; spareRows more are read for titles and totals
+	MaxColumns = 100
+	MaxCell    = 4000 // characters
+
+	spareRows   = 500
+	maxSheets   = 90
+	maxCells    = 2_200_000 // in all sheets, with the empty ones between them
+	maxText     = 40 << 20  // bytes in all cells; a shared or repeated text counts each time
+	maxUnpacked = 200 << 20
+	maxEntries  = 2000
+	maxMerges   = 100_000
+	lastRow     = 1 << 20
+	lastColumn  = 1 << 14
+)
+
+// A Kind says how a file stored a cell. The letters are stored with imports.
+type Kind byte
+
+// The kinds of cells.
+const (
+	Untyped Kind = '?' // CSV and HTML do not say
+	Text    Kind = 't'
+	Number  Kind = 'n' // with all its digits, a decimal point and no exponent
+	Day     Kind = 'd' // as 1985-08-12
+	Damaged Kind = 'x' // the error of a formula, a formula without a result, or text whose end is uncertain
+)
+
+// Kinds has one letter for each cell of a row, or none if all are Untyped.
+type Kinds string
+
+// At returns the kind of a cell.
+func (k Kinds) At(column int) Kind {
+	if column < 0 || column >= len(k) {
+		return Untyped
+	}
+	return Kind(k[column])
+}
+
+// A Row holds at least one cell that is not empty.
+type Row struct {
+	No     int // as a spreadsheet shows it, from 1
+	Cells  []string
+	Kinds  Kinds
+	Hidden bool
+}
+
+// A Merge is a block of cells shown as one. Rows count from 1, columns from 0, and both ends belong to it.
+type Merge struct{ Top, Left, Bottom, Right int }
+
+// A Sheet is one table. Of a hidden sheet only the name is read.
+type Sheet struct {
+	Name   string
+	Hidden bool
+	Rows   []Row
+	Merges []Merge
+	// Cut is the limit that the sheet passed; Rows are then only its beginning. A long list of codes beside the
+	// register must not make the whole workbook unreadable.
+	Cut *Refusal
+}
+
+// A Book is a file as it was read.
+type Book struct {
+	Format    string // xlsx, ods, html or csv
+	Separator string // of a CSV
+	From1904  bool   // plain numbers that mean days count from 1904
+	Sheets    []Sheet
+}
+
+// A Cause is why a file cannot be read.
+type Cause string
+
+// The causes of a Refusal.
+const (
+	Empty       Cause = "empty"
+	Locked      Cause = "locked"
+	OldExcel    Cause = "old Excel"
+	OtherFormat Cause = "another kind of workbook"
+	NoTable     Cause = "no table"
+	Packed      Cause = "an archive"
+	Broken      Cause = "broken"
+	TooLarge    Cause = "too large"
+	TooLong     Cause = "too many rows"
+	TooWide     Cause = "too many columns"
+	LongCell    Cause = "too long a cell"
+)
+
+// A Refusal is the only error of this package. It never quotes the file.
+type Refusal struct {
+	Cause Cause
+	Row   int // where it was noticed, or 0
+}
+
+func (r *Refusal) Error() string { return fmt.Sprintf("sheet: %s (row %d)", r.Cause, r.Row) }
+
+func refusal(c Cause) error { return &Refusal{Cause: c} }
+
+// Read reads a file by its content, whatever it is called.
+func Read(content []byte) (Book, error) {
+	begins := func(s string) bool { return bytes.HasPrefix(content, []byte(s)) }
+	switch {
+	case begins("PK\x03\x04"):
+		return readZipped(content)
+	case begins("\xd0\xcf\x11\xe0"): // Excel wraps a locked workbook in its old container
+		if bytes.Contains(content, []byte("E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00")) {
+			return Book{}, refusal(Locked)
+		}
+		return Book{}, refusal(OldExcel)
+	case begins("\x1f\x8b"), begins("Rar!"), begins("7z\xbc"):
+		return Book{}, refusal(Packed)
+	}
+	text := decodeText(content)
+	start := strings.TrimSpace(text)
+	start = strings.ToLower(start[:min(len(start), 2000)])
+	switch {
+	case start == "":
+		return Book{}, refusal(Empty)
+	case strings.ContainsRune(text, 0), begins("%PDF"):
+		return Book{}, refusal(NoTable)
+	case start[0] == '<' && (strings.Contains(start, "<workbook") || strings.Contains(start, "<office:document")):
+		return Book{}, refusal(OtherFormat)
+	case start[0] == '<' && strings.Contains(start, ">"):
+		return readHTML(text)
+	}
+	return readCSV(text)
+}
+
+// A bookBuilder collects cells for all decoders and holds them to the limits.
+type bookBuilder struct {
+	book    Book
+	sheet   *Sheet
+	cells   []string // of the row being read
+	kinds   []byte
+	rowCut  Cause
+	nCells  int
+	nBytes  int
+	nMerges int
+	err     error
+}
+
+func (b *bookBuilder) beginSheet(name string, hidden bool) {
+	if len(b.book.Sheets) == maxSheets {
+		b.err = refusal(TooLarge)
+	}
+	b.book.Sheets = append(b.book.Sheets, Sheet{Name: name, Hidden: hidden})
+	b.sheet = &b.book.Sheets[len(b.book.Sheets)-1]
+	b.cells, b.kinds, b.rowCut = b.cells[:0], b.kinds[:0], ""
+}
+
+// wantsRows reports whether further rows of the sheet would be kept.
+func (b *bookBuilder) wantsRows() bool {
+	return b.err == nil && b.sheet != nil && b.sheet.Cut == nil && !b.sheet.Hidden
+}
+
+func (b *bookBuilder) setCell(column int, kind Kind, text string) {
+	switch {
+	case strings.TrimSpace(text) == "":
+	case column >= MaxColumns:
+		b.rowCut = TooWide
+	case len(text) > MaxCell && utf8.RuneCountInString(text) > MaxCell:
+		b.rowCut = LongCell
+	default:
+		for len(b.cells) <= column {
+			b.cells, b.kinds = append(b.cells, ""), append(b.kinds, byte(Untyped))
+		}
+		b.cells[column], b.kinds[column] = strings.ToValidUTF8(text, "\ufffd"), byte(kind)
+	}
+}
+
+// endRow keeps the cells that were set as row no and, if times is above 1, as the rows after it.
+func (b *bookBuilder) endRow(no, times int, hidden bool) {
+	for i := 0; i < times && len(b.cells) > 0 && b.wantsRows(); i++ {
+		rows := b.sheet.Rows
+		if len(rows) > 0 && no+i <= rows[len(rows)-1].No {
+			b.err = refusal(Broken)
+		}
+		b.nCells += len(b.cells) + 4 // a row itself weighs as much as four cells
+		for _, c := range b.cells {
+			b.nBytes += len(c)
+		}
+		if b.nCells > maxCells || b.nBytes > maxText {
+			b.err = refusal(TooLarge)
+		}
+		if len(rows) == MaxRows+spareRows || no+i > lastRow {
+			b.rowCut = TooLong
+			break
+		}
+		kinds := Kinds(bytes.TrimRight(b.kinds, "?"))
+		b.sheet.Rows = append(rows, Row{no + i, append([]string(nil), b.cells...), kinds, hidden})
+	}
+	if b.rowCut != "" && b.wantsRows() {
+		b.sheet.Cut = &Refusal{b.rowCut, no}
+	}
+	b.cells, b.kinds, b.rowCut = b.cells[:0], b.kinds[:0], ""
+}
+
+func (b *bookBuilder) merge(m Merge) {
+	if !b.wantsRows() || m.Left < 0 || m.Left >= MaxColumns || m.Bottom <= m.Top && m.Right <= m.Left {
+		return
+	}
+	if b.nMerges++; b.nMerges > maxMerges {
+		b.err = refusal(TooLarge)
+	}
+	m.Right = min(m.Right, MaxColumns-1)
+	b.sheet.Merges = append(b.sheet.Merges, m)
+}

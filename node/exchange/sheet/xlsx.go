@@ -1,0 +1,202 @@
+package sheet
+
+import (
+	"bytes"
+	"cmp"
+	"path"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+const maxStyles = 1 << 16
+
+type xlsxReader struct {
+	bookBuilder
+	parts  *zippedParts
+	shared []string
+	styles []numberStyle
+}
+
+func readXLSX(parts *zippedParts) (Book, error) {
+	x := &xlsxReader{parts: parts}
+	x.book.Format = "xlsx"
+	type listed struct{ name, state, id string }
+	var sheets []listed
+	err := parts.scan("xl/workbook.xml", func(s *tagScanner) bool {
+		if s.start("workbookPr") && s.isSet("date1904") {
+			x.book.From1904 = true
+		}
+		if s.start("sheet") {
+			sheets = append(sheets, listed{s.attribute("name"), s.attribute("state"), s.attribute("id")})
+		}
+		return len(sheets) <= maxSheets
+	})
+	paths := map[string]string{"styles": "xl/styles.xml", "sharedStrings": "xl/sharedStrings.xml"} // by id and by type
+	err = cmp.Or(err, parts.scan("xl/_rels/workbook.xml.rels", func(s *tagScanner) bool {
+		if s.start("Relationship") {
+			target, absolute := strings.CutPrefix(s.attribute("Target"), "/")
+			if !absolute {
+				target = path.Join("xl", target)
+			}
+			paths[s.attribute("Id")], paths[path.Base(s.attribute("Type"))] = target, target
+		}
+		return len(paths) < maxEntries
+	}))
+	if err := cmp.Or(err, x.readStyles(paths["styles"]), x.readShared(paths["sharedStrings"])); err != nil {
+		return Book{}, err
+	}
+	for _, one := range sheets {
+		if x.beginSheet(one.name, one.state != "" && one.state != "visible"); x.wantsRows() {
+			if err := x.readSheet(paths[one.id]); err != nil {
+				return Book{}, err
+			}
+		}
+	}
+	return x.book, x.err
+}
+
+func (x *xlsxReader) readStyles(part string) error {
+	codes, ofCells := map[int]numberStyle{}, false
+	return x.parts.scan(part, func(s *tagScanner) bool {
+		switch {
+		case s.start("numFmt"):
+			codes[s.count("numFmtId", 0)] = styleOfCode(s.attribute("formatCode"))
+		case s.start("cellXfs"):
+			ofCells = true
+		case s.start("xf") && ofCells:
+			id := s.count("numFmtId", 0)
+			style, own := codes[id]
+			if !own {
+				style = builtInStyle(id)
+			}
+			x.styles = append(x.styles, style)
+		}
+		return !s.end("cellXfs") && len(x.styles) < maxStyles && len(codes) < maxStyles
+	})
+}
+
+func (x *xlsxReader) readShared(part string) error {
+	var text []byte
+	size := 0
+	return x.parts.scan(part, func(s *tagScanner) bool {
+		if s.start("si") {
+			text, _ = xlsxValue(s, "si", text[:0])
+			x.shared = append(x.shared, unescapeXLSX(text))
+			if size += len(text); size > maxText || len(x.shared) > maxCells {
+				x.err = refusal(TooLarge)
+			}
+		}
+		return x.err == nil
+	})
+}
+
+// xlsxValue reads to the end of a cell or a shared text.
+func xlsxValue(s *tagScanner, element string, text []byte) (_ []byte, formula bool) {
+	inside := false
+	for !s.end(element) && s.next() {
+		switch {
+		case s.isText():
+			if inside {
+				text = s.appendText(text)
+			}
+		case s.start("rPh"): // how the text is pronounced
+			s.skip()
+		default:
+			formula = formula || s.start("f")
+			inside = !s.closes && (s.start("v") || s.start("t"))
+		}
+	}
+	return text, formula
+}
+
+var xlsxEscape = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
+
+func unescapeXLSX(text []byte) string {
+	if !bytes.Contains(text, []byte("_x")) {
+		return string(text)
+	}
+	return xlsxEscape.ReplaceAllStringFunc(string(text), func(escape string) string {
+		n, _ := strconv.ParseUint(escape[2:6], 16, 16) // the pattern checked it
+		return string(rune(n))
+	})
+}
+
+func (x *xlsxReader) readSheet(part string) error {
+	var text []byte
+	row, column, hidden, whole := 0, -1, false, false
+	err := x.parts.scan(part, func(s *tagScanner) bool {
+		switch {
+		case s.start("c"):
+			column++
+			if at, _ := cellAddress(s.rawAttribute("r")); at >= 0 {
+				column = at
+			}
+			if s.closes {
+				break
+			}
+			stored, style := string(s.rawAttribute("t")), s.count("s", 0)
+			var formula bool
+			if text, formula = xlsxValue(s, "c", text[:0]); len(text) > 0 {
+				kind, value := x.typed(stored, style, text)
+				x.setCell(column, kind, value)
+			} else if formula && stored != "str" {
+				x.setCell(column, Damaged, "#N/A")
+			}
+		case s.start("row"):
+			row, column, hidden = s.count("r", row+1), -1, s.isSet("hidden")
+		case s.end("row"):
+			x.endRow(max(row, 1), 1, hidden)
+		case s.start("mergeCell"):
+			from, to, _ := bytes.Cut(s.rawAttribute("ref"), []byte(":"))
+			left, top := cellAddress(from)
+			right, bottom := cellAddress(to)
+			x.merge(Merge{top, left, bottom, right})
+		case s.end("worksheet"), s.end("chartsheet"), s.end("dialogsheet"), s.end("macrosheet"):
+			whole = true
+		}
+		return x.wantsRows()
+	})
+	if err == nil && !whole && x.wantsRows() {
+		return refusal(Broken)
+	}
+	return err
+}
+
+func (x *xlsxReader) typed(stored string, style int, text []byte) (Kind, string) {
+	switch stored {
+	case "s":
+		i, err := strconv.Atoi(string(bytes.TrimSpace(text)))
+		if err != nil || i < 0 || i >= len(x.shared) {
+			x.err = refusal(Broken)
+			return Text, ""
+		}
+		return Text, x.shared[i]
+	case "str", "inlineStr":
+		return Text, unescapeXLSX(text)
+	case "e":
+		return Damaged, string(text)
+	case "b":
+		return Text, strings.ToUpper(strconv.FormatBool(string(text) == "1"))
+	case "d":
+		return isoDay(string(text))
+	}
+	shown := asNumber
+	if style < len(x.styles) {
+		shown = x.styles[style]
+	}
+	return shown.typed(string(text), x.book.From1904)
+}
+
+// cellAddress reads B7 as column 1 and row 7. The column is -1 if there is none.
+func cellAddress(name []byte) (column, row int) {
+	for _, c := range name[:min(len(name), 12)] {
+		switch {
+		case c >= '0' && c <= '9':
+			row = min(row*10+int(c-'0'), lastRow)
+		case c|0x20 >= 'a' && c|0x20 <= 'z':
+			column = min(column*26+int(c|0x20-'a')+1, lastColumn)
+		}
+	}
+	return column - 1, row
+}

@@ -1,0 +1,116 @@
+package exchange
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// Understood is what a row will become. It is worked out when the row is shown, and not stored.
+type Understood struct {
+	Name   string      `json:"name"`
+	ID     string      `json:"id" doc:"The rest as a sentence, in Indonesian"`
+	EN     string      `json:"en" doc:"The same in English"`
+	Values []ReadValue `json:"values"`
+}
+
+// A ReadValue is one field as it will be kept.
+type ReadValue struct {
+	Target Target `json:"target"`
+	Value  string `json:"value"`
+}
+
+// In returns the sentence in a language.
+func (u Understood) In(l casework.Language) string { return casework.Label{ID: u.ID, EN: u.EN}.In(l) }
+
+// keep records a value for showing, and returns it.
+func (r *rowReader) keep(t Target, value string) string {
+	if value != "" {
+		r.values = append(r.values, ReadValue{t, value})
+	}
+	return value
+}
+
+func (r *rowReader) keepPerson() {
+	l, in := r.legacy, r.legacy.Intake
+	for _, c := range in.Claims {
+		r.keep(Target(c.Kind), c.Value)
+	}
+	for _, code := range in.PPKS {
+		r.keep("ppks", code)
+	}
+	for _, code := range in.Ragam {
+		r.keep("ragam", code)
+	}
+	for t, at := range map[Target]time.Time{"opened": in.At, "ended": l.Ended} {
+		if !at.IsZero() {
+			r.keep(t, at.Format(time.DateOnly))
+		}
+	}
+	if l.Stage != 0 {
+		r.keep("stage", strconv.Itoa(int(l.Stage)))
+	}
+	if in.Urgency != casework.NotUrgent {
+		r.keep("urgency", string(in.Urgency))
+	}
+	r.keep("cluster", in.Cluster)
+	r.keep("source", in.Source)
+	r.keep("need", in.Need)
+	r.keep("reason", l.Reason)
+	r.keep("note", l.Note)
+}
+
+func (r *rowReader) understood() *Understood {
+	if r.OfPeople() {
+		r.keepPerson()
+	}
+	order := []Target{"name", "born", "sex"}
+	for _, c := range Columns(r.Kind) {
+		order = append(order, c.Target)
+	}
+	slices.SortStableFunc(r.values, func(a, b ReadValue) int { return slices.Index(order, a.Target) - slices.Index(order, b.Target) })
+	u := &Understood{Values: r.values}
+	var id, en []string
+	for _, v := range r.values {
+		if v.Target == "name" {
+			u.Name = v.Value
+		} else if v.Target != "note" {
+			id, en = append(id, v.phrase(r.Kind, casework.Indonesian)), append(en, v.phrase(r.Kind, casework.English))
+		}
+	}
+	u.ID, u.EN = strings.Join(id, ", "), strings.Join(en, ", ")
+	return u
+}
+
+func (v ReadValue) phrase(kind string, l casework.Language) string {
+	column, _ := columnOf(kind, v.Target)
+	label, value := column.Name(l), codeName(string(v.Target), v.Value, l)
+	switch v.Target {
+	case "sex", "ppks":
+		return value
+	case "born":
+		return casework.Label{ID: "lahir ", EN: "born "}.In(l) + spellDay(value, l)
+	case "opened", "ended", "from", "until":
+		value = spellDay(value, l)
+	case "region":
+		value = casework.Place(value)
+	}
+	if label != strings.ToUpper(label) {
+		label = strings.ToLower(label[:1]) + label[1:]
+	}
+	return label + " " + value
+}
+
+// spellDay writes the month as a word, so that nobody can mistake it for the day.
+func spellDay(value string, l casework.Language) string {
+	t, err := time.Parse("2006-01", value[:min(len(value), 7)])
+	if err != nil {
+		return strings.Replace(value, "..", "–", 1)
+	}
+	month := casework.Label{ID: indonesianMonths[t.Month()-1], EN: t.Month().String()}.In(l)
+	return strings.TrimSpace(fmt.Sprint(strings.TrimLeft(value[7:], "-0"), " ", month, " ", t.Year()))
+}

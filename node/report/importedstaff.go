@@ -1,0 +1,31 @@
+package report
+
+import (
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// EnterStaff adds a member of staff inside the transaction of an import. The caller has checked the right to do so.
+func EnterStaff(tx casework.Tx, in NewStaff, now time.Time) (id string, err error) {
+	if err := casework.Faulty(in.Check()...); err != nil {
+		return "", err
+	}
+	if id, err = nextID(tx, table.Staff, "P"); err != nil {
+		return "", err
+	}
+	return id, putRow(tx, table.Staff, id, Staff{ID: id, NewStaff: in, Version: 1, Changed: now})
+}
+
+// WithdrawStaff removes whom EnterStaff added. The error is Conflict if the entry was changed since.
+func WithdrawStaff(tx casework.Tx, id string) error {
+	s, err := rowOf[Staff](tx, table.Staff, id)
+	if err != nil {
+		return err
+	}
+	if s.Version != 1 {
+		return casework.Conflict.Because("it was changed or used since the import")
+	}
+	return tx.Delete(table.Staff, casework.NodeOwner, id)
+}
