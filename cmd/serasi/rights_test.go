@@ -54,6 +54,11 @@ var asking = map[string]struct {
 	"second confirm": {casework.Confirm, ""},
 	"second refuse":  {casework.Confirm, ""},
 
+	"import list":     {casework.PrepareImport, ""},
+	"import try":      {casework.PrepareImport, "KEY"},
+	"import run":      {casework.PrepareImport, "KEY"},
+	"import template": {casework.PrepareImport, ""},
+
 	"user list":         {casework.ManageUsers, ""},
 	"user add":          {casework.ManageUsers, "tono --name Tono --role auditor"},
 	"user link":         {casework.ManageUsers, "nobody"},
@@ -75,12 +80,13 @@ var asking = map[string]struct {
 // aside are the other verbs, by why they are not asked here.
 var aside = map[string]string{
 	"works without a node, or on its folder": `backup~list backup~test bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~scale
-		bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
+		bench~import bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
 		rejoin restore run version`,
 	"is for everybody, or about oneself": "today first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
 	"is done as handoff accept is": `handoff~answer handoff~ask handoff~cancel handoff~close handoff~confirm-cancel handoff~decline handoff~depart handoff~hold
 		handoff~redirect handoff~report handoff~start handoff~wait handoff~withdraw`,
 	"is done as member suspend is":               "approve council member~revoke member~successor reassign switch voters",
+	"reads an import first, as import list does": "import~corrections import~discard import~show import~undo",
 	"takes two people: see the script of a node": "backup erasure~confirm erasure~drop",
 }
 

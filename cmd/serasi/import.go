@@ -1,0 +1,142 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"slices"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+const importKinds = "people, partners, staff, houses, plans, documents"
+
+func (a *app) importVerb() *cobra.Command {
+	return a.group("import", a.t("Masukkan daftar dari Excel, ODS atau CSV", "Take in lists from Excel, ODS or CSV"),
+		a.importTemplate(), a.importTry(), a.importRun(), a.importList(), a.importCorrections(),
+		a.onImport("show", a.t("Satu impor dengan semua barisnya", "One import with all its rows"), a.showImport),
+		a.onImport("undo", a.t("Tarik kembali yang belum disentuh", "Take back what nobody has touched"), a.undoImport),
+		a.onImport("discard", a.t("Buang unggahan; hasilnya tetap", "Throw the upload away; what it made stays"),
+			func(ctx context.Context, c *client.Client, u client.Upload) error {
+				question := a.t("Setelah itu impor ini tidak dapat dibatalkan.", "Afterwards this import cannot be taken back.")
+				if err := a.confirm(a.t("buang", "discard"), question); err != nil {
+					return err
+				}
+				return c.DiscardImport(ctx, u.ID, u.Version)
+			}))
+}
+
+// onImport makes a verb that takes the ID of an import.
+func (a *app) onImport(verb, short string, do func(context.Context, *client.Client, client.Upload) error) *cobra.Command {
+	return &cobra.Command{
+		Use:   verb + " ID",
+		Short: short,
+		Args:  cobra.ExactArgs(1),
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error {
+			u, err := waitForImport(ctx, c, args[0])
+			if err != nil {
+				return err
+			}
+			return do(ctx, c, u)
+		}),
+	}
+}
+
+// waitForImport needs no pause: the node holds each answer while it works.
+func waitForImport(ctx context.Context, c *client.Client, id string) (client.Upload, error) {
+	for {
+		u, err := c.GetImport(ctx, id)
+		if err != nil || !slices.Contains([]string{"checking", "running", "undoing"}, u.State) {
+			return u, err
+		}
+	}
+}
+
+func (a *app) undoImport(ctx context.Context, c *client.Client, u client.Upload) error {
+	err := a.confirm(a.t("batalkan", "undo"), a.t("Hasil impor ini akan dihapus.", "What this import made will be erased."))
+	if err != nil {
+		return err
+	}
+	if _, err = c.UndoImport(ctx, u.ID, u.Version); err != nil {
+		return err
+	}
+	if u, err = waitForImport(ctx, c, u.ID); err != nil {
+		return err
+	}
+	return a.showImport(ctx, c, u)
+}
+
+func (a *app) importList() *cobra.Command {
+	return &cobra.Command{
+		Use:   "list",
+		Short: a.t("Semua impor, yang terbaru dulu", "All imports, newest first"),
+		Args:  cobra.NoArgs,
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
+			page, err := c.ListImports(ctx)
+			if err != nil {
+				return err
+			}
+			var rows [][]string
+			for _, u := range page.Items {
+				rows = append(rows, []string{u.ID, when(u.At), a.importWord(u.State), strconv.Itoa(u.Rows), u.Name})
+			}
+			return a.show(page, a.columns("ID|WAKTU|KEADAAN|BARIS|BERKAS", "ID|WHEN|STATE|ROWS|FILE"), rows)
+		}),
+	}
+}
+
+func (a *app) importTemplate() *cobra.Command {
+	var q client.GetImportTemplateQuery
+	var out string
+	cmd := &cobra.Command{
+		Use:   "template",
+		Short: a.t("Buku kerja kosong untuk diisi", "An empty workbook to fill in"),
+		Args:  cobra.NoArgs,
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, _ []string) error {
+			content, err := c.GetImportTemplate(ctx, q)
+			if err != nil {
+				return err
+			}
+			return a.saveTable(out, content)
+		}),
+	}
+	cmd.Flags().StringVar(&q.Kind, "kind", "people", importKinds)
+	cmd.Flags().StringVar(&out, "out", "templat.xlsx", a.t("berkas baru", "the new file"))
+	return cmd
+}
+
+func (a *app) importCorrections() *cobra.Command {
+	var out string
+	short := a.t("Baris yang ditolak dan bertanda, untuk diperbaiki", "The refused and marked rows, to be corrected")
+	cmd := a.onImport("corrections", short, func(ctx context.Context, c *client.Client, u client.Upload) error {
+		if err := a.need(&out, "out", a.t("Berkas baru", "The new file")); err != nil {
+			return err
+		}
+		content, err := c.GetImportCorrections(ctx, u.ID)
+		if err != nil {
+			return err
+		}
+		return a.saveTable(out, content)
+	})
+	cmd.Flags().StringVar(&out, "out", "", a.t("berkas baru: .csv untuk CSV, selain itu .xlsx", "the new file: .csv for a CSV, else .xlsx"))
+	return cmd
+}
+
+// saveTable writes a file that only its owner can read, and never over another.
+func (a *app) saveTable(path string, content io.ReadCloser) error {
+	defer func() { _ = content.Close() }() // only read
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return usage("--out", "%v", err)
+	}
+	_, err = io.Copy(f, content)
+	if err = errors.Join(err, f.Close()); err != nil {
+		return errors.Join(err, os.Remove(path))
+	}
+	a.tell(a.t("Tersimpan: %s", "Saved: %s"), path)
+	return nil
+}

@@ -1,0 +1,136 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+// importAnswers are what the page asks about a file.
+type importAnswers struct {
+	kind                   string
+	mapping                client.MapImportInput
+	columns, sheets, words []string
+}
+
+func (a *app) importFlags(cmd *cobra.Command, in *importAnswers) {
+	f := cmd.Flags()
+	f.StringVar(&in.kind, "kind", "people", importKinds)
+	f.StringArrayVar(&in.columns, "column", nil, a.t("JUDUL=arti, misalnya Asma=name", "HEADING=field, such as Asma=name"))
+	f.StringArrayVar(&in.sheets, "sheet", nil, a.t("hanya lembar ini", "only this sheet"))
+	f.StringArrayVar(&in.words, "word", nil, a.t("ajarkan kata, misalnya sex:2=P", "teach a word, such as sex:2=P"))
+	f.StringVar(&in.mapping.DayOrder, "first", "", a.t("day atau month: yang pertama dalam 03/04/1990", "day or month: which is first in 03/04/1990"))
+	fallback := a.t("bila berkas tidak menyebutnya", "where the file does not say")
+	f.StringVar(&in.mapping.Urgency, "urgency", "normal", fallback)
+	f.StringVar(&in.mapping.Basis, "basis", "public task", a.t("dasar pemrosesan", "legal basis"))
+	f.StringVar(&in.mapping.Cluster, "cluster", "", fallback)
+	f.StringVar(&in.mapping.Source, "source", "", fallback)
+	f.StringVar(&in.mapping.Unit, "unit", "", fallback)
+}
+
+func (a *app) importTry() *cobra.Command {
+	var in importAnswers
+	cmd := &cobra.Command{
+		Use:   "try FILE",
+		Short: a.t("Tunjukkan apa yang akan terjadi, tanpa mengimpor", "Print what would happen, and import nothing"),
+		Args:  cobra.ExactArgs(1),
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error {
+			u, err := a.tryFile(ctx, c, args[0], in)
+			if err != nil {
+				return err
+			}
+			return errors.Join(a.showImport(ctx, c, u), c.DiscardImport(ctx, u.ID, u.Version))
+		}),
+	}
+	a.importFlags(cmd, &in)
+	return cmd
+}
+
+func (a *app) importRun() *cobra.Command {
+	var in importAnswers
+	var run client.RunImportInput
+	cmd := &cobra.Command{
+		Use:   "run FILE",
+		Short: a.t("Periksa berkas, lalu impor barisnya", "Check a file, then import its rows"),
+		Args:  cobra.ExactArgs(1),
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error {
+			u, err := a.tryFile(ctx, c, args[0], in)
+			if err != nil {
+				return err
+			}
+			if _, err = c.RunImport(ctx, u.ID, u.Version, run); err != nil {
+				return err
+			}
+			if u, err = waitForImport(ctx, c, u.ID); err != nil {
+				return err
+			}
+			err = a.showImport(ctx, c, u)
+			a.tell(a.t("Untuk membatalkan: serasi import undo %s", "To take it back: serasi import undo %s"), u.ID)
+			return err
+		}),
+	}
+	a.importFlags(cmd, &in)
+	cmd.Flags().BoolVar(&run.Doubles, "doubles", false, a.t("juga yang mungkin sudah terdaftar", "also rows that may be registered already"))
+	cmd.Flags().BoolVar(&run.OnlyReady, "only-ready", false, a.t("tahan baris yang bertanda", "hold marked rows back"))
+	return cmd
+}
+
+// tryFile uploads a file and waits for its dry run.
+func (a *app) tryFile(ctx context.Context, c *client.Client, path string, in importAnswers) (client.Upload, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return client.Upload{}, usage("FILE", "%v", err)
+	}
+	defer func() { _ = file.Close() }() // only read
+	u, err := c.UploadTable(ctx, client.UploadTableInput{Kind: in.kind}, client.File{Name: filepath.Base(path), Content: file})
+	if err != nil {
+		return u, err
+	}
+	m, err := a.importMapping(u, in)
+	if err == nil {
+		_, err = c.MapImport(ctx, u.ID, u.Version, m)
+	}
+	if err != nil {
+		return u, errors.Join(err, c.DiscardImport(ctx, u.ID, u.Version))
+	}
+	return waitForImport(ctx, c, u.ID)
+}
+
+func (a *app) importMapping(u client.Upload, in importAnswers) (client.MapImportInput, error) {
+	m, absent := in.mapping, a.t("tidak ada di berkas", "is not in the file")
+	m.Targets, m.Unit = u.Targets, cmp.Or(m.Unit, u.Defaults.Unit)
+	for _, pair := range in.columns {
+		heading, target, ok := strings.Cut(pair, "=")
+		i := slices.IndexFunc(u.Headings, func(h string) bool { return strings.EqualFold(h, heading) })
+		if !ok {
+			return m, usage("--column", "%q: %s", pair, a.t("tulis JUDUL=arti", "write HEADING=field"))
+		} else if i < 0 {
+			return m, usage("--column", "%q %s", heading, absent)
+		}
+		m.Targets[i] = target
+	}
+	for _, name := range in.sheets {
+		i := slices.IndexFunc(u.Sheets, func(s client.ImportSheet) bool { return strings.EqualFold(s.Name, name) })
+		if i < 0 {
+			return m, usage("--sheet", "%q %s", name, absent)
+		}
+		m.Sheets = append(m.Sheets, i)
+	}
+	for _, lesson := range in.words {
+		list, rest, _ := strings.Cut(lesson, ":")
+		word, code, ok := strings.Cut(rest, "=")
+		if !ok {
+			return m, usage("--word", "%q: %s", lesson, a.t("tulis daftar:kata=kode", "write list:word=code"))
+		}
+		m.Words = append(m.Words, client.WordMeaning{List: list, Word: word, Code: code})
+	}
+	return m, nil
+}

@@ -1,0 +1,94 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"serasi/node"
+	"serasi/node/client"
+)
+
+var importWords = map[string]string{
+	"mapping":    "menunggu arti kolom",
+	"checking":   "sedang diperiksa",
+	"checked":    "sudah diperiksa",
+	"running":    "sedang diimpor",
+	"done":       "selesai",
+	"undoing":    "sedang dibatalkan",
+	"undone":     "dibatalkan",
+	"ready":      "siap",
+	"marked":     "perlu dilihat",
+	"bad":        "perlu diperbaiki",
+	"double":     "mungkin ganda",
+	"aside":      "disisihkan",
+	"opened":     "diimpor",
+	"kept":       "tetap",
+	"hidden":     "tersembunyi",
+	"no table":   "tanpa tabel",
+	"not chosen": "tidak dipilih",
+}
+
+func (a *app) importWord(word string) string { return a.t(cmp.Or(importWords[word], word), word) }
+
+func allImportRows(ctx context.Context, c *client.Client, id string) (rows []client.ImportRow, err error) {
+	for _, state := range []string{"", "aside"} { // titles are in the second list only
+		for q, more := (client.ListImportRowsQuery{State: state, Limit: 1000}), true; more; {
+			page, err := c.ListImportRows(ctx, id, q)
+			if err != nil {
+				return nil, err
+			}
+			rows, q.Cursor, more = append(rows, page.Items...), page.Next, page.Next != ""
+		}
+	}
+	slices.SortFunc(rows, func(a, b client.ImportRow) int { return a.No - b.No })
+	return slices.CompactFunc(rows, func(a, b client.ImportRow) bool { return a.No == b.No }), nil
+}
+
+func (a *app) showImport(ctx context.Context, c *client.Client, u client.Upload) error {
+	rows, err := convert[[]node.ImportRow](allImportRows(ctx, c, u.ID))
+	upload, err := convert[node.Import](u, err)
+	if err != nil {
+		return err
+	}
+	var lines [][]string
+	for _, r := range rows {
+		state, what := r.State, cmp.Or(r.Number, strings.Join(r.Cells, " "))
+		if r.Understood != nil {
+			what = strings.Trim(r.Understood.Name+", "+r.Understood.In(node.Language(a.lang)), ", ")
+		}
+		if state == "good" {
+			if state = "ready"; len(r.Doubts) > 0 {
+				state = "marked"
+			}
+		}
+		findings := strings.Join(upload.Findings(r, node.Language(a.lang)), " | ")
+		lines = append(lines, []string{upload.RowName(r.No), a.importWord(state), strings.Join(strings.Fields(what), " "), findings})
+	}
+	head := a.columns("BARIS|KEADAAN|DIPAHAMI|TEMUAN", "ROW|STATE|UNDERSTOOD|FINDINGS")
+	err = a.show(map[string]any{"import": u, "rows": rows}, head, lines)
+	a.tellImportSummary(u)
+	return err
+}
+
+func (a *app) tellImportSummary(u client.Upload) {
+	for _, s := range u.Sheets {
+		if s.Left != "" {
+			a.tell(a.t("Lembar %q tidak diambil: %s.", "Sheet %q is left out: %s."), s.Name, a.importWord(s.Left))
+		}
+	}
+	for i, target := range u.Targets {
+		switch {
+		case target == "":
+			a.tell(a.t("Kolom %q tidak diambil.", "Column %q is left out."), u.Headings[i])
+		case target == "note":
+			a.tell(a.t("Kolom %q disimpan sebagai catatan.", "Column %q is kept as a note."), u.Headings[i])
+		case slices.Contains(u.Unsure, i) && u.DayOrder == "":
+			a.tell(a.t("Kolom %q: jawab dengan --first day atau --first month.", "Column %q: answer with --first day or --first month."), u.Headings[i])
+		}
+	}
+	a.tell(a.t("%d siap, %d perlu dilihat, %d mungkin ganda, %d perlu diperbaiki, %d disisihkan; %d diimpor.",
+		"%d ready, %d marked, %d possible doubles, %d bad, %d set aside; %d imported."),
+		u.Good-u.Marked, u.Marked, u.Doubles, u.Bad, u.Aside, u.Opened)
+}
