@@ -32,7 +32,7 @@ func fromTheDoor(t *testing.T, script bool) {
 	p.fill("age_to", "11")
 	p.pick("urgency", "24h")
 	p.fill("need", "kursi roda")
-	p.press("Bila ditemukan telantar")
+	p.click("Bila ditemukan telantar")
 	p.click("Tambah baris: Barang bawaan")
 	p.fill("f1.ditemukan.bawaan.0.barang", "tas")
 	p.click("Tambah baris: Barang bawaan")

@@ -125,7 +125,7 @@ func (v *visit) comesFrom(c casework.Card) string {
 
 // firstWords cuts a text to what fits into a column of a list.
 func firstWords(text string) string {
-	const most = 36
+	const most = 30
 	letters := []rune(text)
 	if len(letters) <= most {
 		return text

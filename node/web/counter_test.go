@@ -29,7 +29,12 @@ func TestTheCounterAsksSixQuestionsAndLosesNoAnswer(t *testing.T) {
 	w.see(w.post("/kasus/baru", append(typed, "lengkap", "1")...), `name="nik"`, `value="Rahmat"`, `value="Joko"`)
 	w.post("/draf", "_draf", "daftar", "_kasus", "", "nik", "3372")
 	w.see(w.get("/kasus/baru"), `value="3372"`)
-	w.see(w.post("/kasus/baru", append(typed, "ganda", "baru")...), "SRK-2026-00002")
+	w.see(w.post("/kasus/baru", append(typed, "lengkap", "berkas")...), `name="f1.berkas.ktp"`, `value="Joko"`)
+	// A browser sends the empty hidden field along with the button.
+	w.see(w.post("/kasus/baru", append(typed, "_lagi", "", "ini", string(known.ID))...), "SRK-2026-00002")
+	if o, err := w.load.Get(t.Context(), head, known.ID); err != nil || len(o.Also) != 1 {
+		t.Errorf("the new case is not of the known person: %v, %v", o.Also, err)
+	}
 }
 
 func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {

@@ -66,9 +66,15 @@ func (v *visit) errandWhat(e waits.Errand) string {
 	case e.Stage != 0:
 		return v.t("today.stage", "stage", v.stageName(e.Stage))
 	case words.Has(v.ctx, "today.what."+e.Kind):
-		return v.t("today.what."+e.Kind, "balai", balaiWords(e.Balai))
+		return v.t("today.what."+e.Kind, "balai", spokenBalai(e.Balai))
 	}
-	return words.Dotted(v.code("errand", e.Kind), balaiWords(e.Balai))
+	return words.Dotted(v.code("errand", e.Kind), spokenBalai(e.Balai))
+}
+
+// spokenBalai is a balai as colleagues call it: "Satria" for "Sentra Satria (BTR)".
+func spokenBalai(code casework.BalaiCode) string {
+	name, _, _ := strings.Cut(balaiWords(code), " (")
+	return strings.TrimPrefix(strings.TrimPrefix(name, "Sentra "), "Terpadu ")
 }
 
 // errandDetail is what errandWhat leaves out.
@@ -84,7 +90,9 @@ func (v *visit) errandDetail(e waits.Errand) string {
 	case e.Reason != "":
 		detail = words.Reason(v.ctx, e.Reason)
 	case e.Kind == waits.IsDue:
-		detail = e.Where
+		detail = ""
+	case strings.HasPrefix(e.Kind, waits.ToKnow) && e.Words != "":
+		detail = v.t("today.by", "who", e.Words)
 	}
 	return words.Dotted(detail, words.Advice(v.ctx, e.Kind))
 }
@@ -98,21 +106,26 @@ func (v *visit) errandWhen(e waits.Errand) (short, exact string) {
 		return "", exact
 	}
 	left, days := casework.Left(v.now(), e.Due), v.daysUntil(e.Due)
+	wholeDay := v.daysUntil(e.Due.Add(time.Minute)) > days // a task may be done until its day is over
 	switch {
 	case days < 0:
 		return v.n("today.overdue", -days), v.t("today.from", "when", v.nearMoment(e.Due))
 	case left < 0:
 		return v.t("today.late"), v.t("today.from", "when", v.nearMoment(e.Due))
-	case days > 1:
-		return v.n("today.days", days), words.Dotted(v.nearMoment(e.Due), v.hourAndMinute(e.At))
-	case days == 1:
-		return v.t("today.tomorrow"), words.Dotted(v.nearMoment(e.Due), v.hourAndMinute(e.At))
-	case v.daysUntil(e.Due.Add(time.Minute)) > 0: // a task may be done until the day is over
-		return v.t("today.title"), v.hourAndMinute(e.At)
+	case days == 0 && !e.At.IsZero():
+		return v.t("today.at", "when", v.hourAndMinute(e.At)), e.Where
+	case days == 0 && wholeDay:
+		return v.t("today.title"), e.Where
 	case left < time.Hour:
-		return v.n("today.minutes", int(left.Minutes())), v.t("today.until", "when", v.nearMoment(e.Due))
+		return v.n("today.minutes", int(left.Minutes())), v.t("today.until", "when", v.hourAndMinute(e.Due))
+	case left < 24*time.Hour:
+		return v.n("today.hours", int(left.Hours())), v.t("today.until", "when", v.hourAndMinute(e.Due))
 	}
-	return v.n("today.hours", int(left.Hours())), v.t("today.until", "when", v.nearMoment(e.Due))
+	exact = words.Dotted(v.nearMoment(e.Due), v.hourAndMinute(e.At), e.Where)
+	if days == 1 {
+		return v.t("today.tomorrow"), exact
+	}
+	return v.n("today.days", days), exact
 }
 
 func (v *visit) isLate(e waits.Errand) bool { return !e.Due.IsZero() && e.Due.Before(v.now()) }
@@ -136,7 +149,7 @@ func (v *visit) hourAndMinute(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return t.In(v.cfg.Zone).Format("15") + "." + t.In(v.cfg.Zone).Format("04")
+	return t.In(v.cfg.Zone).Format("15.04")
 }
 
 // yearsOld writes the age of a card, "" if it is not known.
@@ -151,5 +164,5 @@ func (v *visit) newsWords(e waits.Errand) string {
 	if e.Kind == waits.NewsRegistered && e.Words == "" {
 		return v.t("news.unassigned", "name", e.Name)
 	}
-	return v.t("news."+e.Kind, "name", cmp.Or(e.Name, e.Number), "balai", balaiWords(e.Balai), "who", e.Words)
+	return v.t("news."+e.Kind, "name", cmp.Or(e.Name, e.Number), "balai", spokenBalai(e.Balai), "who", e.Words)
 }

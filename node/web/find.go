@@ -43,6 +43,13 @@ type caseList struct {
 	staff   []casework.Colleague
 }
 
+// workers are the colleagues who can lead a case.
+func (list caseList) workers() []casework.Colleague {
+	return slices.DeleteFunc(slices.Clone(list.staff), func(c casework.Colleague) bool {
+		return !slices.Contains(c.Roles, casework.Worker) && !slices.Contains(c.Roles, casework.Supervisor)
+	})
+}
+
 func (v *visit) findPage() error {
 	if v.r.URL.Path == givePath {
 		return v.showGiveCases(v.plain())
@@ -56,8 +63,8 @@ func (v *visit) findPage() error {
 
 // caseList reads the list that the address asks for.
 func (v *visit) caseList() (caseList, error) {
-	list, read := caseList{filter: v.filterForm("tahap", "keadaan", "milik")}, v.readOpenCases
-	if slices.ContainsFunc([]string{"cari", "semua", "tahap", "keadaan", "milik"}, v.r.URL.Query().Has) {
+	list, read := caseList{filter: v.filterForm("tahap", "keadaan", "milik", "petugas")}, v.readOpenCases
+	if slices.ContainsFunc([]string{"cari", "semua", "tahap", "keadaan", "milik", "petugas"}, v.r.URL.Query().Has) {
 		read = v.readFoundCases
 	}
 	if err := read(&list); err != nil {
@@ -127,8 +134,9 @@ func (v *visit) findQuery(f *ui.Form) (casework.Query, error) {
 		}
 	}
 	if f.Value("milik") != "" {
-		q.Lead = v.by.User
+		f.Values.Set("petugas", string(v.by.User))
 	}
+	q.Lead = casework.UserID(f.Value("petugas"))
 	return q, nil
 }
 
@@ -147,8 +155,10 @@ func (v *visit) findChips(q casework.Query) []ui.NavItem {
 	if q.State != 0 {
 		add("keadaan", v.t("state."+q.State.String()))
 	}
-	if q.Lead != "" {
+	if v.query("milik") != "" {
 		add("milik", v.t("find.mine"))
+	} else if q.Lead != "" {
+		add("petugas", v.nameOf(q.Lead))
 	}
 	if len(chips) == 1 {
 		add("semua", v.t("find.archive"))

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,7 +32,6 @@ func (v *visit) intakePage() error {
 	if v.query("lengkap") != "" {
 		form.Set("lengkap", "1")
 	}
-	form.Action = v.r.URL.RequestURI() // it says whose new case this is
 	for _, name := range []string{"lagi", "ibu"} {
 		form.Set("_"+name, v.query(name))
 	}
@@ -45,57 +44,16 @@ func (v *visit) showIntake(form *ui.Form, suspects []caseload.Double) error {
 		return err
 	}
 	page := ui.PageProps{Title: v.t("intake.title"), Head: v.t("intake.head"), Lead: v.t("intake.intro"), Form: form}
-	if form.Value("_lagi") != "" {
-		page.Lead = v.t("intake.again")
-	} else if form.Value("_ibu") != "" {
-		page.Lead = v.t("intake.mother")
+	// The address says whose new case this is, because a draft does not.
+	if id := form.Value("_lagi"); id != "" {
+		page.Lead, form.Action = v.t("intake.again"), "/kasus/baru?lagi="+url.QueryEscape(id)
+	} else if id := form.Value("_ibu"); id != "" {
+		page.Lead, form.Action = v.t("intake.mother"), "/kasus/baru?ibu="+url.QueryEscape(id)
+	}
+	if needsFullIntake(form) {
+		form.Action += "#" + openedSectionID
 	}
 	return v.show(page, intakeBody(v, form, def, suspects))
-}
-
-// broughtByField is the question of form F1 that the short form asks.
-const broughtByField = "f1.pelapor.nama"
-
-func asksWhoBrought(def forms.Form) bool {
-	return slices.ContainsFunc(def.Sections, func(s forms.Section) bool {
-		return slices.ContainsFunc(s.Fields, func(f forms.Field) bool { return "f1."+s.Key+"."+f.Key == broughtByField })
-	})
-}
-
-// shortIntakeFields are the questions, hidden fields and buttons of the short form.
-var shortIntakeFields = []string{
-	"name", "sex", "age", "need", "urgency", broughtByField,
-	"basis", "standing", "nobody", "tua", "simpan", "cari", "ganda", "ini", "sini",
-}
-
-// needsFullIntake reports whether the visitor asked for the full form, or the short one would lose
-// an answer or hide a fault. A child of a known mother may be unborn, which only the full form asks.
-func needsFullIntake(form *ui.Form) bool {
-	names := slices.Collect(maps.Keys(form.Values))
-	for _, f := range form.Faults {
-		names = append(names, f.Field)
-	}
-	return form.Value("_ibu") != "" || slices.ContainsFunc(names, func(name string) bool {
-		return !strings.HasPrefix(name, "_") && !slices.Contains(shortIntakeFields, name)
-	})
-}
-
-// lookUpNewcomer shows who may be known already, and registers nobody.
-func (v *visit) lookUpNewcomer(form *ui.Form, r caseload.Registration) error {
-	suspects, err := v.suspects(r)
-	if err != nil && !v.markFaults(form, err) {
-		return err
-	}
-	if name := form.Trim("name"); name != "" && err == nil && len(suspects) == 0 { // a part of a name is no double yet
-		page, err := v.cfg.Cases.List(v.ctx, v.by, casework.Query{Text: name, Limit: 5})
-		if err != nil {
-			return err
-		}
-		for _, card := range page.Items {
-			suspects = append(suspects, caseload.Double{Card: card, Verdict: casework.Undecided})
-		}
-	}
-	return v.showIntake(form, suspects)
 }
 
 // intakeForm is the form F1 of today.
@@ -122,10 +80,10 @@ func (v *visit) intake() error {
 		return v.announce(form, casework.CaseID(known))
 	}
 	if known := form.Value("ini"); known != "" {
-		form.Set("_lagi", known)
+		form.Values.Set("_lagi", known)
 	}
 	if form.Value("ganda") != "" {
-		form.Set(fieldOthers, form.Value(fieldOthers)+" "+form.Value(fieldShown))
+		form.Values.Set(fieldOthers, form.Value(fieldOthers)+" "+form.Value(fieldShown))
 	}
 	def, err := v.intakeForm()
 	if err != nil {
@@ -443,8 +401,8 @@ func (v *visit) openedLine(e openedCase) ui.LineProps {
 // sexOptions are the answers of form F1.
 func (v *visit) sexOptions() []ui.Option {
 	return []ui.Option{
-		{Value: "L", Label: v.t("sex.L")},
-		{Value: "P", Label: v.t("sex.P")},
+		{Value: "L", Label: v.t("intake.male")},
+		{Value: "P", Label: v.t("intake.female")},
 		{Value: casework.NotYet, Label: v.t("claim.unknown")},
 	}
 }

@@ -21,6 +21,9 @@ func (s *Site) todayRoutes() {
 // mostErrands is how many errands the page of the day shows at once.
 const mostErrands = 25
 
+// mostCounts is how many sections have their count on top of the page.
+const mostCounts = 4
+
 // todayPage shows what waits, what happens today and what is new. If that cannot be read, the
 // page says so, because an empty page must mean that nothing waits.
 func (v *visit) todayPage() error {
@@ -50,8 +53,8 @@ func (v *visit) showMoreErrands() error {
 }
 
 // dayLead is the sentence below the heading.
-func (v *visit) dayLead(day waits.Day) string {
-	waiting := 0
+func (v *visit) dayLead(day waits.Day, chores int) string {
+	waiting := chores
 	for _, s := range day.Sections {
 		waiting += s.Count
 	}
@@ -76,15 +79,6 @@ func sectionKind(s waits.DaySection) string {
 		return ui.Wait
 	}
 	return ui.Plain
-}
-
-// countedSections are the sections whose counts fit into one row of four, beside that of the beds.
-func countedSections(day waits.Day) []waits.DaySection {
-	room := 4
-	if day.Beds != (waits.BedCount{}) {
-		room--
-	}
-	return day.Sections[:min(room, len(day.Sections))]
 }
 
 // errandLine names who waits first: that is what a caseworker looks for.

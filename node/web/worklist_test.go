@@ -85,6 +85,9 @@ func TestSeveralCasesAreGivenAtOnce(t *testing.T) {
 	w.become(budi)
 	w.see(w.post("/kasus/tugaskan", form[:4]...), "Tidak diizinkan")
 	w.see(w.get("/kasus"), "Kasus saya <b>2</b>")
+	if a := w.get("/kasus?petugas=" + string(budi.User)); strings.Count(a.body, "SRK-2026-") != 2 {
+		t.Error("the filter by worker does not find two cases")
+	}
 }
 
 func TestTheScheduleHoldsTheTimesOfToday(t *testing.T) {
