@@ -1,5 +1,12 @@
 package e2e_test
 
+// search uses the search box of the page, in whatever language.
+func (p *tab) search(text string) {
+	p.t.Helper()
+	p.fill("text", text)
+	p.leave(func() { p.hit(`document.querySelector('main .find button')`, "the search button") })
+}
+
 var todayPages = []pageRow{
 	{name: "today", as: "worker", path: "/", says: "Hari ini"},
 	{name: "today, of admin IT", as: "admin", path: "/", says: "Hari ini"},
@@ -9,7 +16,7 @@ var todayPages = []pageRow{
 	{name: "find", as: "worker", path: "/kasus", says: "Ani Contoh"},
 	{name: "find, filtered", as: "worker", path: "/kasus?tahap=1&milik=1", says: "Hanya kasus saya"},
 	{name: "find, nothing", as: "worker", path: "/kasus?tahap=6&keadaan=closed", says: "Tidak ketemu"},
-	{name: "find, by name", as: "worker", path: "/kasus", says: "Hasil pencarian", do: func(p *tab) { p.fill("text", "ani contoh"); p.submit() }},
+	{name: "find, by name", as: "worker", path: "/kasus", says: "Hasil pencarian", do: func(p *tab) { p.search("ani contoh") }},
 	{name: "find, forbidden", as: "admin", path: "/kasus", says: "Tidak diizinkan"},
 	{name: "find, no such state", as: "worker", path: "/kasus?keadaan=x", says: "Ada yang perlu diperbaiki"},
 }

@@ -80,7 +80,7 @@ type entry struct {
 	// Of an open case, for lists and counts.
 	urgency  casework.Urgency // see listedUrgency
 	bed      care.ID
-	firstDue int64 // see firstDeadline
+	firstDue deadline
 }
 
 // subject is what the gate asks of a case, and nothing else of it.

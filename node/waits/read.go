@@ -290,7 +290,7 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	}
 	f.Houses = house != ""
 	t.waits, t.urgency, t.bed = ofCase(f, r.staff), listedUrgency(c), f.bed()
-	t.firstDue = firstDeadline(r.listedWaits(t), r.cfg.Clock())
+	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t), r.cfg.Clock())
 	t.news, err = r.newsOfCase(f)
 	return t, err
 }

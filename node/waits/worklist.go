@@ -44,10 +44,7 @@ type CaseLine struct {
 	Version uint64           `json:"version,omitempty" doc:"Of the case, if you may give it to somebody"`
 }
 
-const (
-	worklistLines = 25
-	noDeadline    = math.MaxInt64
-)
+const worklistLines = 25
 
 // caseFilters are in the order of the page. A filter that asks what a card does not show passes
 // only cases that the reader may read.
@@ -74,15 +71,16 @@ type sighting struct {
 
 // A listPlace is where a case stands in a Worklist.
 type listPlace struct {
-	rank         int
-	due, changed int64
-	id           casework.CaseID
+	rank    int
+	next    deadline
+	changed int64
+	id      casework.CaseID
 }
 
-const listCursor = "%d.%d.%d.%s"
+const listCursor = "%d.%d.%d.%d.%s"
 
 func (p listPlace) compare(q listPlace) int {
-	if n := cmp.Or(cmp.Compare(p.rank, q.rank), cmp.Compare(p.due, q.due), cmp.Compare(q.changed, p.changed)); n != 0 {
+	if n := cmp.Or(cmp.Compare(p.rank, q.rank), p.next.compare(q.next), cmp.Compare(q.changed, p.changed)); n != 0 {
 		return n
 	}
 	return cmp.Compare(p.id, q.id)
@@ -103,7 +101,8 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 	}
 	after := listPlace{rank: -1}
 	if q.Cursor != "" {
-		if _, err := fmt.Sscanf(q.Cursor, listCursor, &after.rank, &after.due, &after.changed, &after.id); err != nil {
+		_, err := fmt.Sscanf(q.Cursor, listCursor, &after.rank, &after.next.due, &after.next.at, &after.changed, &after.id)
+		if err != nil {
 			return Worklist{}, errBadCursor
 		}
 	}
@@ -128,7 +127,7 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 	})
 	if list.Total = list.Filters[chosen].Count; list.Before+len(page) < list.Total {
 		last := page[len(page)-1]
-		list.Next = fmt.Sprintf(listCursor, last.rank, last.due, last.changed, last.id)
+		list.Next = fmt.Sprintf(listCursor, last.rank, last.next.due, last.next.at, last.changed, last.id)
 	}
 	ids := make([]casework.CaseID, len(page))
 	for i, at := range page {
@@ -154,14 +153,14 @@ func (x *Index) eachOpenCase(by casework.Actor, f func(sighting, listPlace)) {
 		}
 		s := sighting{reads: x.allows(by, casework.ReadCase, k), mine: k.lead == by.User, unassigned: !x.staff.Works(k.lead)}
 		for t := range cases {
-			at := listPlace{rank: t.urgency.Rank(), due: noDeadline, changed: t.on.changed.Unix(), id: t.on.id}
+			at := listPlace{rank: t.urgency.Rank(), next: noDeadline, changed: t.on.changed.Unix(), id: t.on.id}
 			if s.reads {
-				at.due = t.firstDue
+				at.next = t.firstDue
 				for r := range x.about[t.on.id] {
-					at.due = min(at.due, firstDeadline(x.things[r].waits, now))
+					at.next = firstDeadline(at.next, x.things[r].waits, now)
 				}
 			}
-			s.entry, s.late = t, at.due < now.Unix()
+			s.entry, s.late = t, at.next.due < now.Unix()
 			f(s, at)
 		}
 	}
@@ -179,12 +178,31 @@ func listedUrgency(c casework.Case) casework.Urgency {
 	return ""
 }
 
-// firstDeadline is the earliest deadline, in Unix seconds, of what waits now.
-func firstDeadline(list []Wait, now time.Time) int64 {
-	first := int64(noDeadline)
+// A deadline is in Unix seconds. Tasks of one day are due together, and at orders them.
+type deadline struct{ due, at int64 }
+
+var noDeadline = deadline{math.MaxInt64, math.MaxInt64}
+
+func (d deadline) compare(other deadline) int {
+	return cmp.Or(cmp.Compare(d.due, other.due), cmp.Compare(d.at, other.at))
+}
+
+// deadline is noDeadline as long as w does not wait yet.
+func (w Wait) deadline(now time.Time) deadline {
+	switch {
+	case w.Due.IsZero() || w.From.After(now):
+		return noDeadline
+	case w.At.IsZero():
+		return deadline{w.Due.Unix(), w.Due.Unix()}
+	}
+	return deadline{w.Due.Unix(), w.At.Unix()}
+}
+
+// firstDeadline is the earliest of first and the deadlines in list.
+func firstDeadline(first deadline, list []Wait, now time.Time) deadline {
 	for _, w := range list {
-		if !w.Due.IsZero() && !w.From.After(now) {
-			first = min(first, w.Due.Unix())
+		if d := w.deadline(now); d.compare(first) < 0 {
+			first = d
 		}
 	}
 	return first
@@ -245,9 +263,9 @@ func (x *Index) nextIn(id casework.CaseID) *Errand {
 	for r := range x.about[id] {
 		list = append(list, x.things[r].waits...)
 	}
-	first := firstDeadline(list, now)
-	if i := slices.IndexFunc(list, func(w Wait) bool { return w.Due.Unix() == first && !w.From.After(now) }); i >= 0 {
-		return &list[i].Errand
+	first := firstDeadline(noDeadline, list, now)
+	if first == noDeadline {
+		return nil
 	}
-	return nil
+	return &list[slices.IndexFunc(list, func(w Wait) bool { return w.deadline(now) == first })].Errand
 }

@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.ca006089f5d5.css"
+	styleFile  = "/aset/app.febc55aa0bde.css"
 	scriptFile = "/aset/app.8a56de21e62b.js"
 )

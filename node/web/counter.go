@@ -134,5 +134,5 @@ func firstWords(text string) string {
 	if i := strings.LastIndexByte(text, ' '); i > 0 {
 		text = text[:i]
 	}
-	return strings.TrimRight(text, ",;:.") + "…"
+	return strings.TrimRight(text, ",;:.· ") + "…"
 }

@@ -30,6 +30,10 @@ func TestTheCounterAsksSixQuestionsAndLosesNoAnswer(t *testing.T) {
 	w.post("/draf", "_draf", "daftar", "_kasus", "", "nik", "3372")
 	w.see(w.get("/kasus/baru"), `value="3372"`)
 	w.see(w.post("/kasus/baru", append(typed, "lengkap", "berkas")...), `name="f1.berkas.ktp"`, `value="Joko"`)
+	a = w.post("/kasus/baru", append(typed, "_lagi", "", "lanjut", string(known.ID))...)
+	if w.see(a, "Episode baru", `value="Joko"`); a.has(`value="Rahmat"`) {
+		t.Error("what was typed to find somebody would become their name")
+	}
 	// A browser sends the empty hidden field along with the button.
 	w.see(w.post("/kasus/baru", append(typed, "_lagi", "", "ini", string(known.ID))...), "SRK-2026-00002")
 	if o, err := w.load.Get(t.Context(), head, known.ID); err != nil || len(o.Also) != 1 {

@@ -381,7 +381,7 @@ func caseRow(v *visit, line waits.CaseLine, worker string) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.MiniStages(int(c.Stage), int(casework.Termination), v.code("find.stage", strconv.Itoa(int(c.Stage)))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.MiniStages(int(c.Stage), int(casework.Termination), strconv.Itoa(int(c.Stage))+" "+v.shortStageName(c.Stage)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -76,6 +76,9 @@ func (v *visit) intake() error {
 	if form.Value("lengkap") != "" {
 		return v.showIntake(form, nil)
 	}
+	if known := form.Value("lanjut"); known != "" {
+		return v.continueWithKnown(form, known)
+	}
 	if known := form.Value("sini"); known != "" {
 		return v.announce(form, casework.CaseID(known))
 	}

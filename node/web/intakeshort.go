@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // broughtByField is the question of form F1 that the short form asks.
@@ -23,7 +24,7 @@ func asksWhoBrought(def forms.Form) bool {
 // shortIntakeFields are the questions, hidden fields and buttons of the short form.
 var shortIntakeFields = []string{
 	"name", "sex", "age", "need", "urgency", broughtByField,
-	"basis", "standing", "nobody", "tua", "simpan", "cari", "ganda", "ini", "sini",
+	"basis", "standing", "nobody", "tua", "simpan", "cari", "ganda", "ini", "sini", "lanjut",
 }
 
 // needsFullIntake reports whether the visitor asked for the full form, or the short one would lose
@@ -54,6 +55,25 @@ func (v *visit) lookUpNewcomer(form *ui.Form, r caseload.Registration) error {
 		}
 	}
 	return v.showIntake(form, suspects)
+}
+
+// knownLine is somebody whom looking up has found, with the one way to go on.
+func (v *visit) knownLine(c casework.Card) ui.LineProps {
+	act := ui.GoTo(cardPath(c), v.t("intake.open"))
+	if !active(c) {
+		act = ui.Press("lanjut", string(c.ID), v.t("counter.again"))
+	} else if c.Shut {
+		act = ui.Press("sini", string(c.ID), v.t("counter.here"))
+	}
+	return ui.LineProps{Note: v.ageAndSex(c), What: words.Dotted(c.Number, v.comesFrom(c)), Act: act.About(c.Number)}
+}
+
+// continueWithKnown asks the other questions about somebody whom looking up has found. It drops
+// what was typed to find them: half a name must not become their name.
+func (v *visit) continueWithKnown(form *ui.Form, id string) error {
+	form.Values.Set("_lagi", id)
+	form.Values.Del("name")
+	return v.showIntake(form, nil)
 }
 
 // openedSectionID marks the part of form F1 that was just asked for, so that the browser goes there.

@@ -101,9 +101,11 @@ func TestTheScheduleHoldsTheTimesOfToday(t *testing.T) {
 		_, err := w.load.Care().AddTask(t.Context(), ani, c.ID, task)
 		w.ok(err)
 	}
+	w.see(w.get("/"), "<b>Pukul 13.00</b> Ruang Melati")
+	w.see(w.get("/kasus"), "Pukul 08.30")
 	agenda := between(w.get("/").body, `class="agenda"`, "</ol>")
 	times := regexp.MustCompile(`\d\d\.\d\d`).FindAllString(agenda, -1)
-	if !slices.Equal(times, []string{"08.30", "12.00", "13.00"}) || !strings.Contains(agenda, "Ruang Melati") {
+	if !slices.Equal(times, []string{"08.30", "12.00", "13.00"}) || !strings.Contains(agenda, "Nenek datang") {
 		t.Errorf("at noon the schedule is %s", agenda)
 	}
 }
