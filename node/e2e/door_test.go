@@ -25,8 +25,7 @@ func TestDoorWithoutScript(t *testing.T) {
 	if p.address() != "/kasus" {
 		t.Fatalf("signing in led to %s", p.address())
 	}
-	p.fill("text", "ani contoh")
-	p.submit()
+	p.search("ani contoh")
 	p.see("Ani Contoh")
 	if at := p.address(); strings.Contains(strings.ToLower(at), "ani") {
 		t.Errorf("a name stands in the address: %s", at)

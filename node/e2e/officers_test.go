@@ -115,8 +115,7 @@ func (d *day) erased() {
 	head.visit(at)
 	head.see("Tidak ditemukan")
 	head.visit("/kasus")
-	head.fill("text", "Hilda Dihapus")
-	head.submit()
+	head.search("Hilda Dihapus")
 	if head.says(c.Number) {
 		d.Error("who was erased is found")
 	}
@@ -308,12 +307,10 @@ func (d *day) desk() {
 	duty.submit()
 	duty.see("Kasus sudah ditugaskan", "Putri Datang Sendiri")
 	desk.visit("/kasus")
-	desk.fill("text", "putri datang sendiri")
-	desk.submit()
+	desk.search("putri datang sendiri")
 	desk.see("P…i D…ng S…ri") // found by the name, and shown by its letters
 	supervisor.visit("/kasus")
-	supervisor.fill("text", "putri datang sendiri")
-	supervisor.submit()
+	supervisor.search("putri datang sendiri")
 	supervisor.click("Putri Datang Sendiri")
 	at := supervisor.address()
 	desk.visit(at)
