@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.febc55aa0bde.css"
+	styleFile  = "/aset/app.8ed40abee0f5.css"
 	scriptFile = "/aset/app.8a56de21e62b.js"
 )
