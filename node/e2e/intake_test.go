@@ -61,7 +61,7 @@ func fromTheDoor(t *testing.T, script bool) {
 	p.click("Pindah tahap")
 	p.pick("stage", "2")
 	p.submit()
-	p.see("kasus belum siap untuk tahap ini")
+	p.see("Kasus belum siap untuk tahap ini")
 
 	p.click("Lakukan asesmen cepat")
 	p.click("Mulai")
