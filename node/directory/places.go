@@ -2,6 +2,7 @@ package directory
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -29,9 +30,19 @@ func (d *Directory) withBeds(tx casework.Tx, p Profile) (_ Profile, counted bool
 		return p, false, err
 	}
 	taken := map[care.ID]bool{}
-	err = tx.Each(table.Beds, casework.NodeOwner, "", func(bed string, _ func(any) error) (bool, error) {
+	err = tx.Each(table.Beds, casework.NodeOwner, "", func(bed string, decode func(any) error) (bool, error) {
+		var use struct {
+			Case casework.CaseID `json:"case"`
+		}
+		if err := decode(&use); err != nil {
+			return false, err
+		}
+		_, err := casework.CaseOf(tx, use.Case)
+		if errors.Is(err, casework.NotFound) { // erased, so the bed is free
+			return true, nil
+		}
 		taken[care.ID(bed)] = true
-		return true, nil
+		return true, err
 	})
 	if err != nil {
 		return p, false, fmt.Errorf("read which beds are taken: %w", err)

@@ -18,9 +18,7 @@ func (d *day) declined() {
 	to.visit(at)
 	to.clicks = 0
 	to.click("Tolak")
-	to.submit()
 	to.see("Ada yang perlu diperbaiki") // not without a reason
-	to.clicks--
 	to.pick("reason", "penuh")
 	to.fill("text", "coba lagi bulan depan")
 	to.submit()

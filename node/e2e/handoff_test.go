@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/nodetest"
 )
 
@@ -22,12 +23,16 @@ func (w *world) handOn(id string) {
 	letter := map[string]string{"partner": "M00001", "reason": "demam", "wanted": "rawat inap", "basis": "vital interest", "basisWhy": "darurat"}
 	w.srk.Must("head", http.MethodPost, "/cases/"+id+"/outside", letter, &outside)
 	made := w.srk.OfferGroup([]casework.CaseID{w.srk.Open("Gita Contoh", nil).ID, w.srk.Open("Hadi Contoh", nil).ID}, "MGL", nil)
+	w.mgl.WaitStage(made[0].ID, "offered")
+	w.mgl.Must("head", http.MethodPost, "/handoffs/"+string(made[0].ID)+"/accept", map[string]any{}, nil)
+	w.srk.WaitStage(made[0].ID, "accepted")
+	w.ids["accepted"] = string(made[0].ID)
 	w.ids["prepared"], w.ids["outside"], w.ids["group"] = prepared.ID, outside.ID, made[0].Group
 }
 
-// A handoff is sent from an open case with at most five clicks. It is answered with two
-// and the arrival recorded with two, and the person has a worker. Nothing is typed beyond
-// what the file holds.
+// Where need and consent are known, a social worker and the head hand a person over with
+// four clicks in all, signed letter included. The answer takes two and the arrival two,
+// and then the person has a worker. Nobody types anything.
 func TestHandoffInFewClicks(t *testing.T) {
 	inTwoWays(t, "without script", true, handoffInFewClicks)
 }
@@ -42,42 +47,47 @@ func handoffInFewClicks(t *testing.T, script bool) {
 	srk.Must("worker", http.MethodPost, at+"/consents", map[string]any{
 		"scope": "sharing", "recipient": "MGL", "purpose": "rujukan", "how": "written", "givenBy": "person",
 	}, nil)
-	srk.Must("worker", http.MethodPost, at+"/plan/goals", nodetest.At{Body: map[string]any{
-		"problem": "tidak dapat berjalan", "aim": "bergerak sendiri", "component": "K7", "activity": "kursi roda", "base": "komunitas",
-		"from": "2026-01-01", "until": "2026-12-31",
-	}}, nil)
-	from, to := open(t, srk), open(t, mgl)
+	worker, from, to := open(t, srk), open(t, srk), open(t, mgl)
 	if !script {
-		from, to = from.withoutScript(), to.withoutScript()
+		worker, from, to = worker.withoutScript(), from.withoutScript(), to.withoutScript()
 	}
+	worker.signIn("worker")
+	worker.visit("/kasus/" + string(ani.ID))
+	worker.clicks = 0
+	worker.click("Rujuk")
+	worker.endsAbove(900, "main button.main")
+	worker.submit()
+	worker.see("Kepala balai akan memutuskan", "kursi roda")
 	from.signIn("head")
-	from.visit("/kasus/" + string(ani.ID))
-	from.clicks = 0
-	from.click("Rujuk")
-	from.submit()
-	from.see("bergerak sendiri") // as the plan says
-	from.submit()
-	from.proveAgain()
-	from.see("Rujukan dikirim")
-	if from.clicks > 5 {
-		t.Errorf("sending took %d clicks", from.clicks)
+	from.fromToday(2, worker.where(), from.submit)
+	from.see("Ditandatangani")
+	if clicks := worker.clicks + from.clicks; clicks != 4 {
+		t.Errorf("handing over took %d clicks", clicks)
 	}
 	id := from.part(2)
 	mgl.WaitStage(casework.HandoffID(id), "offered")
 
+	var letters casework.Page[letter.Card]
+	srk.Must("head", http.MethodGet, "/letters?handoff="+id, nil, &letters)
+	if len(letters.Items) != 1 || !letters.Items[0].State.Final() {
+		t.Errorf("after the signature the letters are %+v", letters.Items)
+	}
 	from.visit("/")
 	if from.says("surat") {
 		t.Errorf("after the signature there is still something to do:\n%s", from.text())
 	}
 
 	to.signIn("head")
-	to.fromToday(2, "Jawab rujukan", func() { to.click("Terima") })
+	to.fromToday(2, "/rujukan/"+id, func() {
+		to.endsAbove(900, "main .step")
+		to.click("Terima")
+	})
 	to.see("Diterima")
 	srk.WaitStage(casework.HandoffID(id), "accepted")
 	from.visit("/rujukan/" + id)
 	from.see("Diterima", "Dijawab")
 	mgl.WaitStage(casework.HandoffID(id), "accepted")
-	to.fromToday(2, "Catat kedatangan", to.submit)
+	to.fromToday(2, "/rujukan/"+id+"/serah-terima", to.submit)
 	srk.WaitStage(casework.HandoffID(id), "received")
 	mgl.WaitStage(casework.HandoffID(id), "received")
 	if here, err := mgl.Case(mgl.Handoff(casework.HandoffID(id)).Case); err != nil || here.Case.Lead != mgl.Worker() {
@@ -103,16 +113,26 @@ func (p *tab) proveAgain() {
 	p.clicks = n
 }
 
-// fromToday does an errand from the first page on, with so many clicks.
-func (p *tab) fromToday(clicks int, errand string, do func()) {
+// endsAbove fails unless an element ends within so many pixels from the top of the page.
+func (p *tab) endsAbove(pixels float64, selector string) {
+	p.t.Helper()
+	var end float64
+	p.must("document.querySelector("+quote(selector)+").getBoundingClientRect().bottom + scrollY", &end)
+	if end > pixels {
+		p.t.Errorf("%s: %s ends at %.0f px, want at most %.0f", p.where(), selector, end, pixels)
+	}
+}
+
+// fromToday follows the link of the first page to path and does an errand, with so many clicks.
+func (p *tab) fromToday(clicks int, path string, do func()) {
 	p.t.Helper()
 	p.visit("/")
-	p.clicks = 0
-	p.click(errand)
+	p.clicks = 1
+	p.leave(func() { p.hit("document.querySelector("+quote(`main a[href="`+path+`"]`)+")", path) })
 	do()
 	p.proveAgain()
 	if p.clicks != clicks {
-		p.t.Errorf("%s: %d clicks, not %d", errand, p.clicks, clicks)
+		p.t.Errorf("%s: %d clicks, not %d", path, p.clicks, clicks)
 	}
 }
 
@@ -146,18 +166,17 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 		worker.see("Kepala balai akan memutuskan", "pemeriksaan tulang")
 		return worker.clicks
 	}
-	balai := prepare("Ani Contoh", worker.submit)
-	head.fromToday(2, "Ani Contoh · Tandatangani rujukan", head.submit)
+	balai := prepare("Ani Contoh", func() {})
+	head.fromToday(2, worker.where(), head.submit)
 	head.see("Ditandatangani")
 	hospital := prepare("Siti Contoh", func() {
 		worker.click("Rujuk ke mitra dengan surat")
-		worker.pick("partner", "M00001")
 	})
-	if balai > 5 || hospital > balai+1 { // the balai that fits best is chosen already
+	if balai > 5 || hospital > balai+1 { // the best balai and the only partner are chosen already
 		t.Errorf("to a balai with %d clicks, to a hospital with %d", balai, hospital)
 	}
 	worker.see("RSUD Moewardi")
-	head.fromToday(2, "Siti Contoh · Tandatangani rujukan", head.submit)
+	head.fromToday(2, worker.where(), head.submit)
 	head.see("Cetak dan serahkan", "RSUD Moewardi", "pemeriksaan tulang")
 	head.visit("/")
 	head.see("Tidak ada yang menunggu")
@@ -180,26 +199,24 @@ func TestPreparedForTheHead(t *testing.T) {
 	worker.visit("/kasus/" + string(ani.ID) + "/rujuk")
 	worker.fill("wanted", "kursi roda")
 	worker.submit()
-	worker.submit()
 	worker.see("Belum ada persetujuan untuk balai itu") // who met the person is asked, and not the head
 	worker.pick("givenBy", "person")
 	worker.pick("how", "thumbprint")
 	worker.submit()
 	worker.see("Kepala balai akan memutuskan")
 	head.visit("/rujukan")
-	head.click("Rujukan ke MGL")
+	head.click("Rujukan ke Sentra Antasena")
 	head.fill("text", "tulis layanan yang sudah diberikan")
 	head.click("Kembalikan")
 	worker.visit("/rujukan")
-	worker.click("Rujukan ke MGL")
+	worker.click("Rujukan ke Sentra Antasena")
 	worker.see("Dikembalikan", "tulis layanan yang sudah diberikan")
 	worker.click("Ubah")
 	worker.press("Isian lain dalam surat")
 	worker.fill("given", "makan dan tempat tidur")
 	worker.submit()
-	worker.submit()
 	head.visit("/rujukan")
-	head.click("Rujukan ke MGL")
+	head.click("Rujukan ke Sentra Antasena")
 	head.see("makan dan tempat tidur")
 	head.submit()
 	head.proveAgain()
@@ -274,4 +291,7 @@ func TestDirectorySpreads(t *testing.T) {
 		worker.visit("/direktori?layanan=anak")
 		return worker.says("3 dari 10 tempat kosong")
 	})
+	worker.visit("/direktori")
+	worker.see("dari 34 balai")
+	worker.endsAbove(1800, "footer")
 }

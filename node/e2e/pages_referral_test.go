@@ -16,7 +16,7 @@ var referralPages = []pageRow{
 	{name: "print handoffs", as: "head", at: "mgl", path: "/rujukan/cetak?h={handoff}", says: "Cetak rujukan"},
 	{name: "refer", as: "head", path: "/kasus/{case}/rujuk", says: "Balai tujuan"},
 	{name: "refer, no reason", as: "head", path: "/kasus/{case}/rujuk", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("reason", ""); p.submit() }},
-	{name: "review", as: "head", path: "/kasus/{case}/rujuk", says: "Kirim rujukan", do: func(p *tab) { p.fill("wanted", "kursi roda"); p.submit() }},
+	{name: "review", as: "head", path: "/kasus/{case}/rujuk", says: "Kirim rujukan", do: func(p *tab) { p.fill("wanted", "kursi roda"); p.review() }},
 	{name: "review again", as: "head", path: "/kasus/{case}/rujuk/tinjau", says: "Balai tujuan"},
 	{name: "handoff prepared", as: "head", path: "/rujukan/disiapkan/{prepared}", says: "Tandatangani dan kirim"},
 	{name: "handoff prepared, of the worker", as: "worker", path: "/rujukan/disiapkan/{prepared}", says: "Menunggu persetujuan kepala"},
@@ -25,7 +25,9 @@ var referralPages = []pageRow{
 	{name: "collective sent", as: "head", path: "/rujukan/kelompok/{group}", says: "Jawaban untuk tiap orang"},
 	{name: "outbox", as: "head", path: "/antrean", says: "Antrean kirim"},
 	{name: "outbox, nothing", as: "head", path: "/antrean?keadaan=rejected", says: "Antrean kosong"},
-	{name: "directory", as: "worker", path: "/direktori", says: "Direktori balai"},
+	{name: "directory", as: "worker", path: "/direktori", says: "balai tersambung"},
+	{name: "directory, one balai", as: "worker", path: "/direktori?balai=MGL", says: "Magelang"},
+	{name: "driver", as: "head", path: "/rujukan/pengantar/{accepted}", says: "Yang diantar"},
 	{name: "own profile", as: "head", path: "/direktori/balai", says: "Simpan dan umumkan"},
 	{name: "own profile, wrong", as: "head", path: "/direktori/balai", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("name", ""); p.submit() }},
 	{name: "partners", as: "worker", path: "/mitra", says: "RSUD Contoh"},
@@ -39,4 +41,9 @@ var referralPages = []pageRow{
 	{name: "letter to a partner", as: "head", path: "/kasus/{case}/rujuk/mitra", says: "RSUD Contoh"},
 	{name: "reply", path: "/balas", says: "Kode balasan"},
 	{name: "reply, wrong", path: "/balas", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("code", "ABCD"); p.submit() }},
+}
+
+// review presses the button that shows a letter before it is sent, in either language.
+func (p *tab) review() {
+	p.leave(func() { p.hit(`document.querySelector('main button[value=tinjau]')`, "review") })
 }

@@ -18,26 +18,6 @@ func (s *Site) directoryRoutes() {
 	s.page("POST /direktori/balai", (*visit).saveProfile)
 }
 
-func (v *visit) directoryPage() error {
-	all, err := v.cfg.Directory.All(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	f := v.filterForm("cari", "layanan", "tersambung")
-	all = slices.DeleteFunc(all, func(c directory.Candidate) bool {
-		want := f.Value("layanan")
-		return !c.Called(f.Value("cari")) || f.Value("tersambung") != "" && !c.Connected ||
-			want != "" && !slices.Contains(c.Profile.Components, want) && !slices.Contains(c.Profile.Clusters, want)
-	})
-	page, next := pageAt(all, v.query("dari"))
-	return v.show(ui.PageProps{Title: v.t("directory.title")}, directoryBody(v, f, page, next))
-}
-
-// serviceOptions are what the directory may be narrowed to.
-func (v *visit) serviceOptions() []ui.Option {
-	return withBlank(v.t("handoff.all"), append(v.clusters(), v.offeredOptions()...))
-}
-
 // emptyRows are how many places more than there are the form has room for.
 const emptyRows = 3
 
@@ -87,7 +67,8 @@ func (v *visit) showProfile(f *ui.Form, rows int) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("directory.own"), Form: f}, profileBody(v, f, rows, counted))
+	return v.show(ui.PageProps{Title: v.t("directory.own"), Lead: v.t("directory.own.about"), Form: f},
+		profileBody(v, f, rows, counted))
 }
 
 func (v *visit) saveProfile() error {
@@ -167,6 +148,14 @@ func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	var f facts
 	p := c.Profile
 	f.add(v.t("directory.location"), c.Location)
+	f.add(v.t("directory.phone"), p.Phone)
+	f.add(v.t("directory.opening"), p.Opening)
+	f.prose(v.t("refer.asks"), p.Asks)
+	f.prose(v.t("directory.sites"), strings.Join(p.Sites, "\n"))
+	f.add(v.t("directory.clusters"), v.groups(report.ByCluster, p.Clusters...))
+	f.add(v.t("directory.components"), strings.Join(v.serviceNames(p), "; "))
+	f.add(v.t("directory.capabilities"), capabilityWords(p.Capabilities))
+	f.add(v.t("directory.areas"), strings.Join(areaNames(p.Areas), ", "))
 	var before, merged []string
 	for _, u := range c.Former {
 		if name := u.Name + " (" + u.Short + "), " + u.Location; u.Merged() {
@@ -180,23 +169,6 @@ func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 		f.add(v.t("directory.earlier", "day", v.day(v.dayOf(old.Until))), old.Name)
 	}
 	f.add(v.t("directory.merged"), strings.Join(merged, "; "))
-	f.prose(v.t("directory.sites"), strings.Join(p.Sites, "\n"))
-	f.add(v.t("directory.clusters"), v.groups(report.ByCluster, p.Clusters...))
-	f.add(v.t("directory.components"), strings.Join(v.serviceNames(p), "; "))
-	f.add(v.t("directory.capabilities"), capabilityWords(p.Capabilities))
-	f.add(v.t("directory.areas"), strings.Join(areaNames(p.Areas), ", "))
-	if len(p.Places) > 0 {
-		free, total := p.FreeFor("", -1)
-		said := v.t("refer.places", "free", free, "total", total)
-		if p.Stale(v.now()) {
-			said += " · " + v.t("refer.stale")
-		}
-		f.add(v.t("directory.places"), said)
-		f.at(v.t("directory.places.at"), p.PlacesAt)
-	}
-	f.add(v.t("directory.opening"), p.Opening)
-	f.add(v.t("directory.phone"), p.Phone)
-	f.prose(v.t("refer.asks"), p.Asks)
 	return f
 }
 

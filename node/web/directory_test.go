@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 	"serasi/node/partner"
 	"serasi/node/report"
 )
@@ -37,6 +38,7 @@ func TestFreePlacesAreAsFreshAsTheyLook(t *testing.T) {
 	w.ok(err)
 	w.see(save("3"), "2 dari 2 tempat kosong")
 	w.now = noon.AddDate(0, 0, 5)
+	w.put(table.Beds, casework.NodeOwner, string(house.Beds[1].ID), map[string]string{"case": hid}) // erased since
 	_, err = w.load.Care().Admit(t.Context(), ani, w.serve("Wati", "1990").ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-11-27"})
 	w.ok(err)
 	a := w.get("/direktori?cari=sentra+uji")
@@ -94,5 +96,18 @@ func TestSavingAPageKeepsEveryRowOfItsList(t *testing.T) {
 	s, err = w.reports.OneOfStaff(t.Context(), head, s.ID)
 	if w.ok(err); s.Version != 2 || !slices.Equal(s.Certificates, in.Certificates) {
 		t.Errorf("version %d has the certificates %v", s.Version, s.Certificates)
+	}
+}
+
+func TestTheDirectoryCountsWhatItsChipsShow(t *testing.T) {
+	w := newWorld(t, desks(&tray{}))
+	w.hearOf("MGL", "Sentra Antasena")
+	w.signIn()
+	w.see(w.get("/direktori"), "2 tempat kosong di 1 balai", "Semua <b>34</b>", "Ada tempat <b>1</b>", ">Magelang 2<")
+	w.see(w.get("/direktori?kosong=1"), "1 dari 1 balai")
+	w.see(w.get("/direktori?balai=Bahagia"), "<h1>Sentra Bahagia</h1>", "Belum tersambung")
+	w.see(w.get("/direktori?cari=zzz"), "Tidak ada balai yang cocok")
+	if a := w.get("/direktori?layanan=napza"); !a.has("Insyaf") || a.has("Antasena") {
+		t.Errorf("balai for NAPZA:\n%s", a.body)
 	}
 }

@@ -60,14 +60,6 @@ func stepsOf(h referral.Handoff) (list []stepLink) {
 	return list
 }
 
-func (v *visit) handoffPage() error {
-	h, err := v.cfg.Handoffs.Read(v.ctx, v.by, casework.HandoffID(v.part("id")))
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("handoff.one"), Head: v.handoffHead(h)}, handoffBody(v, h, v.colleagues()))
-}
-
 // handoffHead names a handoff for its reader: by initials, never by a name.
 func (v *visit) handoffHead(h referral.Handoff) string {
 	who := v.t("handoff.one")
@@ -85,7 +77,7 @@ func (v *visit) handoffSubject(h referral.Handoff) string {
 	if h.Summary == nil {
 		return v.t("handoff.one")
 	}
-	return joinNonEmpty(h.Summary.Initials, h.Summary.AgeBand, v.code("sex", h.Summary.Sex), h.Summary.Number)
+	return joinNonEmpty(h.Summary.Initials, v.bandWords(h.Summary.AgeBand), v.code("sex", h.Summary.Sex), h.Summary.Number)
 }
 
 // handoffAct does a step that needs no words.
@@ -176,6 +168,7 @@ func (v *visit) stepPage() error {
 
 func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	p := ui.PageProps{Title: v.t("handoff.step." + s.Slug), Form: f}
+	p.Lead = v.t("handoff.with", "balai", balaiWords(otherBalai(h)))
 	v.whose = v.handoffSubject(h)
 	var balai []ui.Option
 	if s.Act == "redirect" || s.Slug == "teruskan" {
@@ -216,6 +209,7 @@ func (v *visit) step() error {
 		return err
 	}
 	f := v.form("langkah-"+s.Slug+"-"+string(h.ID), h.Case)
+	f.Set("text", f.Value(conditionField))
 	at := "/rujukan/" + string(h.ID)
 	switch {
 	case s.Act == "onward":

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // Handoffs can also say what would be sent before it is sent.
@@ -26,6 +27,7 @@ func (s *Site) handoffRoutes() {
 	s.page("POST /rujukan/kolektif", (*visit).collective)
 	s.page("GET /rujukan/cetak", (*visit).handoffsPrint)
 	s.page("GET /rujukan/kelompok/{group}", (*visit).groupPage)
+	s.page("GET /rujukan/pengantar/{id}", (*visit).driverPage)
 	s.page("GET /rujukan/{id}", (*visit).handoffPage)
 	s.page("POST /rujukan/{id}", (*visit).handoffAct)
 	s.page("GET /rujukan/{id}/{langkah}", (*visit).stepPage)
@@ -191,4 +193,32 @@ func (v *visit) stageOfOptions() []ui.Option {
 		"declined", "redirected", "withdrawn", "expired", "cancelled", "lapsed", "received", "closed", "rejected",
 	}
 	return withBlank(v.t("handoff.all"), v.options("handoff.stage", all...))
+}
+
+// optionChips makes a chip of each value that the filter name of this page can have.
+func (v *visit) optionChips(name, chosen string, options []ui.Option) (chips []ui.NavItem) {
+	for _, o := range options {
+		href := address(v.r.URL.Path, url.Values{name: {o.Value}})
+		chips = append(chips, ui.NavItem{Href: href, Label: o.Label, Current: o.Value == chosen})
+	}
+	return chips
+}
+
+// handoffLineProps says of a handoff in a list where it goes and until when.
+func (v *visit) handoffLineProps(h referral.Handoff) ui.LineProps {
+	line := ui.LineProps{Href: "/rujukan/" + string(h.ID), Note: v.directionWords(h)}
+	if h.Secret {
+		line.Href, line.Act = "", ui.GoTo("/izin", v.t("handoff.secret.grant"))
+	}
+	kind, left := v.deadline(h.Deadline)
+	line.When, line.Late = left, kind == ui.Bad
+	line.WhenNote = words.ShortDate(v.ctx, cmp.Or(h.Deadline, h.Ended))
+	return line
+}
+
+func (v *visit) handoffOptions(list []referral.Handoff) (options []ui.Option) {
+	for _, h := range list {
+		options = append(options, ui.Option{Value: string(h.ID), Label: v.handoffSubject(h) + " " + v.directionWords(h)})
+	}
+	return options
 }

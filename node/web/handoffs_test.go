@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
@@ -61,8 +62,13 @@ func (d *tray) Preparations(context.Context, casework.Actor) ([]referral.Prepare
 func (d *tray) Prepared(context.Context, casework.Actor, string) (referral.Prepared, error) {
 	return referral.Prepared{
 		ID: hid, Version: 3, State: referral.PreparedWaiting, To: "MGL", Name: "Budi", Changed: noon, What: d.prepared,
+		Case: d.h.Case,
 		Talk: []referral.Aside{{Name: "Kepala", At: noon, Text: "lengkapi <b>surat</b>"}},
 	}, nil
+}
+
+func (d *tray) ReturnPrepared(context.Context, casework.Actor, string, uint64, string) (referral.Prepared, error) {
+	return referral.Prepared{ID: hid, Case: d.h.Case, State: referral.PreparedReturned}, nil
 }
 
 func (d *tray) Prepare(_ context.Context, _ casework.Actor, in referral.NewPrepared) (referral.Prepared, error) {
@@ -143,8 +149,8 @@ func TestHandoffPages(t *testing.T) {
 		id, en   []string
 		wouldNot string
 	}{
-		"list":      {"/rujukan", []string{"Perlu jawaban", "dari MGL", "Dikirim", "1 hari lagi", "Rujukan ke MGL", "S. R., perempuan"}, []string{"Needs our answer", "from MGL", "Offered", "1 day left"}, "kursi"},
-		"ended":     {"/rujukan?bagian=selesai", []string{"Belum ada rujukan yang selesai"}, []string{"No handoff has ended yet"}, "MGL</td>"},
+		"list":      {"/rujukan", []string{"Perlu jawaban", "dari Magelang", "Dikirim", "1 hari lagi", "Rujukan ke Sentra Antasena (MGL)", "S. R., perempuan"}, []string{"Needs our answer", "from Magelang", "Offered", "1 day left"}, "kursi"},
+		"ended":     {"/rujukan?bagian=selesai", []string{"Belum ada rujukan yang selesai"}, []string{"No handoff has ended yet"}, "dari Magelang"},
 		"one":       {"/rujukan/" + hid, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Siapkan: Alihkan"}, []string{"Accept", "Prepare: Redirect", "Reason for the handoff"}, "<roda>"},
 		"balai":     {"/rujukan/" + hid, []string{"Sentra Antasena (MGL)"}, []string{"Sentra Antasena (MGL)"}, "Disarankan ke balai"},
 		"group":     {"/rujukan/kelompok/" + group, []string{"Jawaban untuk tiap orang", "S. R."}, []string{"Answer for each person"}, "<roda>"},
@@ -237,7 +243,7 @@ func TestFilterHandoffs(t *testing.T) {
 	w.signIn()
 	at := "/rujukan?bagian=jawab&oleh=" + hid + "&tenggat="
 	for query, want := range map[string][]string{
-		"/rujukan?tenggat=3": {"dari MGL", `href="/rujukan"`, "dalam 3 hari, atau sudah lewat"},
+		"/rujukan?tenggat=3": {"dari Magelang", `href="/rujukan"`, "dalam 3 hari, atau sudah lewat"},
 		at + "lewat":         {"Tidak ada rujukan yang cocok", `href="/rujukan?bagian=jawab&amp;oleh=` + hid + `"`, `href="/rujukan?bagian=jawab&amp;tenggat=lewat"`},
 	} {
 		a := w.get(query)
@@ -268,4 +274,68 @@ func TestNoPageProposesToGiveUp(t *testing.T) {
 	}
 	w.putHandoff(d.h)
 	w.see(w.get(at), ">Ditolak · Penuh</p>")
+}
+
+func TestAnOfferIsAnsweredOnItsPage(t *testing.T) {
+	d := &tray{h: offered()}
+	d.h.Summary.AgeBand = "18-59"
+	w := newWorld(t, desks(d))
+	w.signIn()
+	const at = "/rujukan/" + hid
+	if w.get(at).has("empat kosong") {
+		t.Error("a balai that counts no places is told of some")
+	}
+	_, err := w.load.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "1"}}})
+	w.ok(err)
+	a := w.get(at)
+	w.see(a, "Terima perempuan, 18-59 tahun dari Magelang?", "1 tempat kosong untuk perempuan", `name="syarat"`)
+	if strings.Index(a.body, `value="terima"`) < strings.Index(a.body, "fisioterapi") {
+		t.Error("the button stands above the summary")
+	}
+	d.h.Summary.Sex = "L"
+	w.see(w.get(at), "Tidak ada tempat kosong untuk laki-laki")
+	if w.post(at+"/terima-bersyarat", "syarat", "surat sehat"); !d.said.Conditional || d.said.Text != "surat sehat" {
+		t.Errorf("said %+v", d.said)
+	}
+}
+
+func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
+	d := &tray{h: offered()}
+	w := newWorld(t, desks(d))
+	w.signIn()
+	c := w.open(casework.NotUrgent, named("Paimin"))
+	c.Alert = "mudah kejang"
+	w.put(table.Cases, string(c.ID), string(c.ID), c)
+	d.h.Box, d.h.From, d.h.To, d.h.Case, d.h.Actions = referral.Out, "SRK", "MGL", c.ID, nil
+	d.h.Summary.Journey, d.h.Summary.Health = "berhenti tiap jam", "diabetes"
+	const at = "/rujukan/pengantar/" + hid
+	if a := w.get(at); a.has("Paimin") || a.has(at) {
+		t.Error("there is a sheet before the destination has accepted")
+	}
+	d.h.Stage = "accepted"
+	w.see(w.get("/rujukan/"+hid), at)
+	a := w.get(at)
+	w.see(a, "Paimin", "mudah kejang", "berhenti tiap jam", "Sentra Antasena, Magelang")
+	if a.has("diabetes") || a.has("fisioterapi") || a.has("kursi") {
+		t.Errorf("the sheet tells too much:\n%s", a.body)
+	}
+	c.Secrecy = []casework.Secrecy{"hiv"}
+	w.put(table.Cases, string(c.ID), string(c.ID), c)
+	a = w.get(at)
+	if w.see(a, c.Number, "tanyakan kepada petugas"); a.has("Paimin") || a.has("kejang") || a.has("tiap jam") {
+		t.Errorf("the sheet tells of somebody in a secret group:\n%s", a.body)
+	}
+}
+
+func TestWordsThatWereSentBackLeaveNoDraft(t *testing.T) {
+	d := &tray{}
+	w := newWorld(t, desks(d))
+	w.signIn()
+	d.h.Case = w.open(casework.NotUrgent).ID
+	const at = "/rujukan/disiapkan/" + hid
+	w.post("/draf", "_draf", "siapan-"+hid, "_kasus", string(d.h.Case), "text", "kurang jelas")
+	w.see(w.get(at), "kurang jelas")
+	if w.post(at, "buat", "kembalikan", "text", "kurang jelas"); w.get(at).has("kurang jelas") {
+		t.Error("the draft is still there")
+	}
 }

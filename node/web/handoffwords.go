@@ -31,9 +31,9 @@ func (v *visit) textLabel(s stepLink) string {
 
 func preparedName(v *visit, p referral.Prepared) string {
 	if p.What.Act != "" {
-		return v.t("prepared.answer", "step", v.code("handoff.act", p.What.Act), "balai", string(p.To))
+		return v.t("prepared.answer", "step", v.code("handoff.act", p.What.Act), "balai", balaiWords(p.To))
 	}
-	return v.t("prepared.offer", "balai", cmp.Or(p.Partner, string(p.To)))
+	return v.t("prepared.offer", "balai", cmp.Or(p.Partner, balaiWords(p.To)))
 }
 
 // facts gathers lines; those without a value are left out.
@@ -118,20 +118,14 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 	return f
 }
 
-// summaryFacts are what the destination decides on: initials, and no name.
+// summaryFacts are what the destination decides on. They hold no name.
 func (v *visit) summaryFacts(s referral.Summary) []ui.Fact {
 	var f facts
-	f.add(v.t("f7.initials"), s.Initials)
-	f.add(v.t("f7.number"), s.Number)
-	f.add(v.t("f7.age"), s.AgeBand)
-	f.add(v.t("f7.sex"), words.Code(v.ctx, "sex", s.Sex))
-	f.add(v.t("field.cluster"), v.groups(report.ByCluster, s.Cluster))
-	f.add(v.t("field.ppks"), v.groups(report.ByPPKS, s.PPKS...))
-	f.add(v.t("field.ragam"), strings.Join(v.codes("ragam", s.Ragam), ", "))
+	groups := []string{v.groups(report.ByCluster, s.Cluster), v.groups(report.ByPPKS, s.PPKS...)}
+	f.add(v.t("f7.groups"), words.Dotted(append(slices.Compact(groups), v.codes("ragam", s.Ragam)...)...))
 	f.add(v.t("f7.region"), casework.Place(s.Region))
-	f.add(v.t("field.urgency"), words.Code(v.ctx, "urgency", string(s.Urgency)))
-	f.add(v.t("field.basis"), v.basisName(s.Basis))
 	f.letter(v, s.Reason, s.Wanted, s.Given, s.Health, s.Journey, s.Contact)
+	f.add(v.t("field.basis"), v.basisName(s.Basis))
 	if s.Pages > 0 {
 		f.add(v.t("f7.pages"), v.n("f7.pages.n", s.Pages))
 	}
@@ -197,16 +191,14 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 		}
 		f.prose(v.t("refer.basis.why"), why)
 	}
-	to := "refer.to"
-	if p.Partner != "" {
-		to = "outside.to"
-	}
-	f.add(v.t(to), cmp.Or(p.Partner, string(p.To)))
 	switch w := p.What; {
 	case w.Offer != nil:
 		o := w.Offer
 		f.link(v.t("handoff.fact.case"), v.t("handoff.case.open"), "/kasus/"+string(p.Case))
 		f.add(v.t("refer.kind"), v.t("handoff.kind."+string(o.Kind)))
+		if o.Residential {
+			f.add(v.t("handoff.fact.residential"), v.t("handoff.yes"))
+		}
 		f.letter(v, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
 		basis(o.Basis, o.BasisWhy)
 	case w.Outside != nil:
@@ -227,12 +219,15 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 	return f
 }
 
-func (v *visit) handoffChips(staff []casework.Colleague) (chips []ui.Chip) {
+func (v *visit) handoffChips(staff []casework.Colleague) (chips []ui.NavItem) {
+	without := func(name, label string) {
+		chips = append(chips, ui.NavItem{Href: v.urlWithout(name), Label: v.t("handoff.filter.drop", "filter", label)})
+	}
 	if s := v.query("keadaan"); s != "" && v.knows("handoff.stage."+s) {
-		chips = append(chips, ui.Chip{Label: v.t("handoff.stage." + s), Without: v.urlWithout("keadaan")})
+		without("keadaan", v.t("handoff.stage."+s))
 	}
 	if b := v.query("balai"); b != "" {
-		chips = append(chips, ui.Chip{Label: b, Without: v.urlWithout("balai")})
+		without("balai", b)
 	}
 	add := func(name string, options []ui.Option) {
 		value := v.query(name)
@@ -243,7 +238,7 @@ func (v *visit) handoffChips(staff []casework.Colleague) (chips []ui.Chip) {
 		if i := slices.IndexFunc(options, func(o ui.Option) bool { return o.Value == value }); i >= 0 {
 			label = options[i].Label
 		}
-		chips = append(chips, ui.Chip{Label: label, Without: v.urlWithout(name)})
+		without(name, label)
 	}
 	add("tenggat", v.dueWithinOptions())
 	add("oleh", v.seenToByOptions(staff))

@@ -3,6 +3,7 @@ package web
 import (
 	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // queuePage shows what is on its way to the ledger, and why it waits.
@@ -12,8 +13,7 @@ func (v *visit) queuePage() error {
 	if err != nil {
 		return err
 	}
-	f := v.filterForm("keadaan")
-	return v.show(ui.PageProps{Title: v.t("queue.title")}, queueBody(v, f, page))
+	return v.show(ui.PageProps{Title: v.t("queue.title"), Lead: v.t("queue.about")}, queueBody(v, page))
 }
 
 // queueNow tries at once what waits.
@@ -52,4 +52,12 @@ func queueKind(q referral.Queued) string {
 		return ui.Bad
 	}
 	return ui.Wait
+}
+
+func (v *visit) outboxLineProps(q referral.Queued) ui.LineProps {
+	line := ui.LineProps{When: words.ShortDate(v.ctx, q.Created), WhenNote: words.Of(v.ctx).Clock(q.Created)}
+	if q.Handoff != "" {
+		line.Href, line.Note = "/rujukan/"+string(q.Handoff), v.t("handoff.to", "balai", townOrCode(q.To))
+	}
+	return line
 }

@@ -42,18 +42,18 @@ func (v *visit) partnersPage() error {
 		return err
 	}
 	page, next := pageAt(all, v.query("dari"))
-	return v.show(ui.PageProps{Title: v.t("partner.title")}, partnersBody(v, f, page, next))
+	return v.show(ui.PageProps{Title: v.t("partner.title"), OwnHead: true}, partnersBody(v, f, page, next))
 }
 
 func (v *visit) partnerForm(f *ui.Form, warnings []string) error {
-	return v.show(ui.PageProps{Title: v.t("partner.one"), Form: f}, partnerBody(v, f, warnings))
+	return v.show(ui.PageProps{Title: v.t("partner.one"), Head: f.Trim("name"), Form: f}, partnerBody(v, f, warnings))
 }
 
 func (v *visit) newPartnerPage() error { return v.partnerForm(v.form("mitra", ""), nil) }
 
 // agreementRows is how many agreements the form shows: all that it holds, because saving
 // replaces the whole list, and a blank row.
-func agreementRows(f *ui.Form) int { return max(rowsOf(f, "agreements", "number")+1, emptyRows) }
+func agreementRows(f *ui.Form) int { return rowsOf(f, "agreements", "number") + 1 }
 
 func (v *visit) addPartner() error {
 	f := v.form("mitra", "")
@@ -92,9 +92,7 @@ func (v *visit) changePartner() error {
 }
 
 func (v *visit) outsidesPage() error {
-	f := v.plain()
 	state := cmp.Or(v.query("keadaan"), "open")
-	f.Set("keadaan", state)
 	q := referral.OutsideQuery{State: state, Cursor: v.query("dari"), Limit: perPage}
 	if state == "all" {
 		q.State = ""
@@ -103,7 +101,7 @@ func (v *visit) outsidesPage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("outside.title")}, outsidesBody(v, f, page))
+	return v.show(ui.PageProps{Title: v.t("outside.title"), Lead: v.t("outside.about")}, outsidesBody(v, state, page))
 }
 
 func (v *visit) outsideOptions() []ui.Option {
@@ -117,7 +115,8 @@ func (v *visit) showOutside(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("outside.one"), Form: f, Print: true}, outsideBody(v, f, o, v.paperOf(o.ID)))
+	page := ui.PageProps{Title: v.t("outside.one"), Head: v.t("prepared.offer", "balai", o.Name), Form: f}
+	return v.show(page, outsideBody(v, f, o, v.paperOf(o.ID)))
 }
 
 // referralNotice says what to do with the letter of a referral that was made just now.

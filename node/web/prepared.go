@@ -25,7 +25,8 @@ func (v *visit) showPrepared(f *ui.Form, p referral.Prepared) error {
 	} else if p.Case != "" {
 		v.aboutCase(p.Case)
 	}
-	return v.show(ui.PageProps{Title: v.t("prepared.title"), Form: f}, preparedBody(v, f, p, lacks))
+	page := ui.PageProps{Title: v.t("prepared.title"), Head: preparedName(v, p), Form: f}
+	return v.show(page, preparedBody(v, f, p, lacks))
 }
 
 // lacksConsent reports whether whoever signs p has first to say what it rests on.
@@ -123,15 +124,4 @@ func sentPath(p referral.Prepared, id casework.HandoffID) string {
 		return "/rujukan/luar/" + string(id)
 	}
 	return "/rujukan/" + string(id)
-}
-
-// preparedKind is how the state of a preparation is shown.
-func preparedKind(p referral.Prepared) string {
-	switch p.State {
-	case referral.PreparedSent:
-		return ui.Good
-	case referral.PreparedReturned, referral.PreparedDropped:
-		return ui.Bad
-	}
-	return ui.Wait
 }

@@ -15,11 +15,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/partner"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
-
-// mostChoices is how many balai stand on the page before the rest is folded.
-const mostChoices = 4
 
 // referDraft is the name that the letter is kept under while it is written.
 const referDraft = "rujuk"
@@ -131,27 +127,31 @@ func restorePrepared(f *ui.Form, p referral.Prepared, letter any, names ...strin
 	maps.Copy(f.Values, stored.Values)
 }
 
-func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
-	return v.show(ui.PageProps{Title: v.t("refer.title"), Form: f}, referBody(v, f, a))
-}
-
-// refer keeps the letter with the node and leads on to its review.
+// refer sends the letter, or keeps it with the node and leads on to its review.
 func (v *visit) refer() error {
 	f := v.form(referDraft, v.caseID())
 	if f.Value("buat") == "mitra" {
 		return v.toOutside(f)
 	}
-	o := v.offerOf(f)
-	faults := o.WithDefaults().Check(v.cfg.Balai)
-	if v.markFaults(f, casework.Faulty(faults...)) {
+	again := func(f *ui.Form) error {
 		advice, err := v.cfg.Directory.Suggest(v.ctx, v.by, v.caseID())
 		if err != nil {
 			return err
 		}
 		return v.showRefer(f, advice)
 	}
+	if givesConsent(f) {
+		f.Values.Set("basis", "")
+	}
+	if v.markFaults(f, casework.Faulty(v.offerOf(f).WithDefaults().Check(v.cfg.Balai)...)) {
+		return again(f)
+	}
+	if f.Value("buat") == "kirim" {
+		return v.sendOffer(f, again)
+	}
+	besides := []string{"answerIn", "siapan", "siapanVersi", "givenBy", "how", "witness", "catatan"}
 	fields := map[string][]string{}
-	for _, name := range append([]string{"answerIn", "siapan", "siapanVersi"}, offerFields...) {
+	for _, name := range append(besides, offerFields...) {
 		if value := f.Value(name); value != "" {
 			fields[name] = []string{value}
 		}
@@ -205,8 +205,7 @@ func (v *visit) showReferReview(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("refer.review"), Form: f}, referReviewBody(v, f, o, seen, to, advice.Warnings))
 }
 
-// referReview records a consent if one was given here, and sends the letter; if the
-// visitor may not, it asks the head to.
+// referReview sends the letter that was reviewed.
 func (v *visit) referReview() error {
 	kept := v.form(referDraft, v.caseID())
 	d, err := v.cfg.Cases.Draft(v.ctx, v.by, referDraft, v.caseID())
@@ -221,29 +220,38 @@ func (v *visit) referReview() error {
 	if kept.Value("to") == "" {
 		return v.to("/kasus/" + string(v.caseID()) + "/rujuk")
 	}
-	err = v.consentHere(kept, v.caseID(), casework.BalaiCode(kept.Value("to")))
+	return v.sendOffer(kept, v.showReferReview)
+}
+
+// signsAtOnce reports whether the letter in f leaves without waiting for the head.
+func (v *visit) signsAtOnce(f *ui.Form) bool { return v.may(casework.Offer) && f.Value("siapan") == "" }
+
+// sendOffer records a consent if one was given here, and sends the letter; if the visitor
+// may not, it asks the head to. After a fault it calls again.
+func (v *visit) sendOffer(f *ui.Form, again func(*ui.Form) error) error {
+	err := v.consentHere(f, v.caseID(), casework.BalaiCode(f.Value("to")))
 	if err != nil {
-		return v.showFaults(kept, err, v.showReferReview)
+		return v.showFaults(f, err, again)
 	}
-	o := v.offerOf(kept)
+	o := v.offerOf(f)
 	if faults, err := v.casesWithoutConsent(o); err != nil {
 		return err
 	} else if len(faults) > 0 {
-		kept.Faults = []casework.Fault{{Field: "givenBy", Words: v.t("consent.ask")}}
-		return v.showReferReview(kept)
+		f.Faults = []casework.Fault{{Field: "givenBy", Words: v.t("consent.ask")}}
+		return again(f)
 	}
-	if v.may(casework.Offer) && kept.Value("siapan") == "" {
+	if v.signsAtOnce(f) {
 		made, err := v.cfg.Handoffs.Offer(v.ctx, v.by, o)
 		if err != nil {
-			return v.showFaults(kept, err, v.showReferReview)
+			return v.showFaults(f, err, again)
 		}
-		return v.done(kept, "/rujukan/"+string(made[0].ID), v.t("refer.sent"))
+		return v.done(f, "/rujukan/"+string(made[0].ID), v.t("refer.sent"))
 	}
-	p, err := v.prepare(kept, referral.NewPrepared{Offer: &o})
+	p, err := v.prepare(f, referral.NewPrepared{Offer: &o})
 	if err != nil {
-		return v.showFaults(kept, err, v.showReferReview)
+		return v.showFaults(f, err, again)
 	}
-	return v.done(kept, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
+	return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
 }
 
 // prepare asks the head for what stands in a form: once more, if it came back from there.
@@ -330,37 +338,4 @@ func (v *visit) partnerName(code casework.BalaiCode) string {
 		v.cfg.Log.Warn("the name of a partner cannot be read", "request", v.id, "err", err)
 	}
 	return p.Name
-}
-
-// choiceHint is why a balai stands where it stands, in one line.
-func (v *visit) choiceHint(c directory.Choice) string {
-	var parts []string
-	if c.Total > 0 {
-		parts = append(parts, v.t("refer.places", "free", c.Free, "total", c.Total))
-		if c.Stale {
-			parts = append(parts, v.t("refer.stale"))
-		}
-	}
-	for _, w := range append(slices.Clone(c.Why), c.But...) {
-		parts = append(parts, v.display.Lang.Words(w))
-	}
-	if c.Consent {
-		parts = append(parts, v.t("refer.consented"))
-	}
-	return words.Dotted(parts...)
-}
-
-// choiceOptions are the balai to choose from: those at the top, and the rest.
-func (v *visit) choiceOptions(a directory.Advice) (top, rest []ui.Option, away []directory.Choice) {
-	for _, c := range a.Choices {
-		switch o := (ui.Option{Value: string(c.Code), Label: c.Name, Hint: v.choiceHint(c)}); {
-		case !c.Connected:
-			away = append(away, c)
-		case len(top) < mostChoices:
-			top = append(top, o)
-		default:
-			rest = append(rest, o)
-		}
-	}
-	return top, rest, away
 }

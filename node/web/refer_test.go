@@ -107,3 +107,26 @@ func TestACollectiveLetterWithBases(t *testing.T) {
 		t.Errorf("offered %+v", d.offered)
 	}
 }
+
+func TestReferringIsOnePage(t *testing.T) {
+	d := &tray{}
+	w := newWorld(t, desks(d))
+	w.signIn()
+	w.hearOf("MGL", "Sentra Antasena")
+	at := "/kasus/" + string(w.open(casework.NotUrgent).ID) + "/rujuk"
+	send := func(more ...string) answer {
+		return w.post(at, append(more, "to", "MGL", "kind", "transfer", "reason", "lumpuh", "wanted", "terapi")...)
+	}
+	w.see(w.get(at), "1. Sentra Antasena", "<b>2</b> tempat kosong", "lebih dari 24 jam")
+	w.see(send("buat", "kirim"), "Belum ada persetujuan untuk balai itu")
+	if a := send("buat", "kirim", "givenBy", "person", "how", "spoken", "reason", ""); a.has("persetujuan sudah ada") {
+		t.Error("a letter with a fault has recorded a consent")
+	}
+	if a := send(); a.Request.URL.Path != at+"/tinjau" || d.prepared.Offer != nil {
+		t.Fatalf("a form without the button for sending leads to %s", a.Request.URL.Path)
+	}
+	if send("buat", "kirim", "givenBy", "person", "how", "spoken"); d.prepared.Offer == nil || !d.prepared.Ask {
+		t.Errorf("prepared %+v", d.prepared)
+	}
+	w.see(w.get(at), "sudah ada untuk Sentra Antasena")
+}

@@ -77,6 +77,9 @@ func (v *visit) showOutsideForm(f *ui.Form) error {
 		return err
 	}
 	all = slices.DeleteFunc(all, func(p partner.Partner) bool { return p.Ended })
+	if len(all) == 1 {
+		f.Set("partner", string(all[0].Code))
+	}
 	return v.show(ui.PageProps{Title: v.t("outside.new"), Form: f}, outsideFormBody(v, f, all))
 }
 
@@ -119,7 +122,7 @@ func (v *visit) referOutside() error {
 			return v.showOutsideForm(f)
 		}
 	}
-	if err == nil && v.may(casework.Offer) && f.Value("siapan") == "" {
+	if err == nil && v.signsAtOnce(f) {
 		var sent referral.Outside
 		if sent, err = v.cfg.Partners.Refer(v.ctx, v.by, v.caseID(), o); err == nil {
 			return v.done(f, "/rujukan/luar/"+string(sent.ID), v.referralNotice(sent.ID))

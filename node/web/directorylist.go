@@ -1,0 +1,195 @@
+package web
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/directory"
+	"serasi/node/report"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// A directoryView is the directory as its filters leave it.
+type directoryView struct {
+	heading, lead string
+	chips         []ui.NavItem
+	found         []directory.Candidate
+	top           []directory.Candidate            // beside the map: connected, the most free places first
+	islands       map[string][]directory.Candidate // all others, by the names in islandNames
+	gone          []directory.Candidate
+	marks         []ui.Mark
+}
+
+// maxBesideMap is how many lines are as high as the map.
+const maxBesideMap = 6
+
+// islandNames are in the order of the page. The first digit of a region tells the island.
+var (
+	islandNames   = []string{"jawa", "sumatra", "kalimantan", "sulawesi", "nusa", "timur", "lain"}
+	islandOfDigit = map[string]string{
+		"1": "sumatra", "2": "sumatra", "3": "jawa", "5": "nusa",
+		"6": "kalimantan", "7": "sulawesi", "8": "timur", "9": "timur",
+	}
+)
+
+func (v *visit) directoryPage() error {
+	all, err := v.cfg.Directory.All(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
+	d := directoryView{found: filterBalai(all, v.query), chips: v.directoryChips(all)}
+	page := ui.PageProps{Title: v.t("directory.title"), OwnHead: true}
+	if len(d.found) == 1 && v.query("balai")+v.query("cari") != "" {
+		return v.show(page, balaiBody(v, d.found[0]))
+	}
+	v.arrangeDirectory(&d)
+	return v.show(page, directoryBody(v, v.filterForm("cari", "layanan"), d))
+}
+
+func filterBalai(all []directory.Candidate, query func(string) string) []directory.Candidate {
+	name, text, service := query("balai"), query("cari"), query("layanan")
+	connected, free := query("tersambung") != "", query("kosong") != ""
+	return slices.DeleteFunc(slices.Clone(all), func(c directory.Candidate) bool {
+		return !c.Called(text) || name != "" && name != balaiKey(c) ||
+			connected && !c.Connected || free && freePlaces(c) == 0 || service != "" && !serves(c, service)
+	})
+}
+
+func (v *visit) directoryChips(all []directory.Candidate) []ui.NavItem {
+	chips := []ui.NavItem{{Href: "/direktori", Label: v.t("handoff.all"), Count: len(all), Current: v.r.URL.RawQuery == ""}}
+	add := func(name, value, label string) {
+		q := url.Values{name: {value}}
+		chip := ui.NavItem{Href: address("/direktori", q), Label: label, Current: v.query(name) == value}
+		if chip.Count = len(filterBalai(all, q.Get)); chip.Count > 0 || chip.Current {
+			chips = append(chips, chip)
+		}
+	}
+	add("kosong", "1", v.t("directory.free.only"))
+	add("tersambung", "1", v.t("directory.connected"))
+	for _, group := range []string{"anak", "lansia", "disabilitas", "napza", "hiv"} {
+		add("layanan", group, v.t("directory.group."+group))
+	}
+	return chips
+}
+
+// arrangeDirectory gives each balai that was found its line and its mark.
+func (v *visit) arrangeDirectory(d *directoryView) {
+	slices.SortStableFunc(d.found, func(a, b directory.Candidate) int {
+		return cmp.Or(freePlaces(b)-freePlaces(a), cmp.Compare(shortName(a), shortName(b)))
+	})
+	d.islands = map[string][]directory.Candidate{}
+	var places, withPlaces, connected int
+	var unlabelled []ui.Mark
+	for _, c := range d.found {
+		places, withPlaces = places+freePlaces(c), withPlaces+min(1, freePlaces(c))
+		if c.Connected {
+			connected++
+		}
+		mark := ui.Mark{Here: c.Profile.Code == v.cfg.Balai, Faint: !c.Connected}
+		switch {
+		case c.Gone:
+			d.gone = append(d.gone, c)
+		case c.Connected && len(d.top) < maxBesideMap:
+			mark.Label = townOrCode(c.Profile.Code)
+			if len(c.Profile.Places) > 0 {
+				mark.Label += " " + strconv.Itoa(freePlaces(c))
+			}
+			d.top, d.marks = append(d.top, c), withMark(d.marks, c, mark)
+		default:
+			island := cmp.Or(islandOfDigit[cmp.Or(c.Profile.Region, c.Region, "0")[:1]], "lain")
+			d.islands[island], unlabelled = append(d.islands[island], c), withMark(unlabelled, c, mark)
+		}
+	}
+	d.marks, d.heading = append(d.marks, unlabelled...), v.t("directory.title")
+	if places > 0 {
+		d.heading = v.n("directory.heading", places, "balai", withPlaces)
+	}
+	if len(d.found) > 0 {
+		d.lead = v.t("directory.lead", "connected", connected, "all", len(d.found))
+	}
+}
+
+// freePlaces counts nothing for a balai that has left the network: no offer would reach it.
+func freePlaces(c directory.Candidate) int {
+	if !c.Connected {
+		return 0
+	}
+	free, _ := c.Profile.FreeFor("", -1)
+	return free
+}
+
+func shortName(c directory.Candidate) string {
+	return strings.TrimPrefix(strings.TrimPrefix(c.Profile.Name, "Sentra "), "Terpadu ")
+}
+
+// balaiKey names a balai in an address. Most have no code before they join.
+func balaiKey(c directory.Candidate) string { return cmp.Or(string(c.Profile.Code), shortName(c)) }
+
+func balaiPath(c directory.Candidate) string {
+	return address("/direktori", url.Values{"balai": {balaiKey(c)}})
+}
+
+// groupOfWord reads the target groups of the ministry's list of 2020.
+var groupOfWord = map[string]string{
+	"anak": "anak", "lanjut": "lansia", "disabilitas": "disabilitas", "braille": "disabilitas",
+	"NAPZA": "napza", "HIV": "hiv", "pengemis": "tuna", "tuna": "tuna",
+}
+
+// formerGroups are the people whom a balai was made for.
+func formerGroups(c directory.Candidate) (groups []string) {
+	for _, unit := range c.Former {
+		for word := range strings.FieldsSeq(unit.Group) {
+			if group := groupOfWord[word]; group != "" && !slices.Contains(groups, group) {
+				groups = append(groups, group)
+			}
+		}
+	}
+	return groups
+}
+
+// serves goes by what a balai says. The list of 2020 counts where it says nothing, and for
+// NAPZA and HIV, which are not among today's clusters.
+func serves(c directory.Candidate, service string) bool {
+	byList := !c.Described || service == "napza" || service == "hiv"
+	return slices.Contains(c.Profile.Components, service) || slices.Contains(c.Profile.Clusters, service) ||
+		byList && slices.Contains(formerGroups(c), service)
+}
+
+// servedWords says whom a balai serves.
+func (v *visit) servedWords(c directory.Candidate) string {
+	if c.Described {
+		return v.groups(report.ByCluster, c.Profile.Clusters...)
+	}
+	return strings.Join(v.codes("directory.group", formerGroups(c)), ", ")
+}
+
+// placesWords is empty for a balai that announces no places.
+func (v *visit) placesWords(c directory.Candidate) string {
+	free, total := c.Profile.FreeFor("", -1)
+	if total == 0 || !c.Connected {
+		return ""
+	}
+	return words.Dotted(v.t("refer.places", "free", free, "total", total), v.staleWords(c.Profile))
+}
+
+func (v *visit) staleWords(p directory.Profile) string {
+	if len(p.Places) == 0 || !p.Stale(v.now()) {
+		return ""
+	}
+	return v.t("refer.stale")
+}
+
+// houseWords says whom a house takes.
+func (v *visit) houseWords(b directory.Places) string {
+	ages := ""
+	if b.AgeMax > 0 {
+		ages = v.t("handoff.years", "band", strconv.Itoa(b.AgeMin)+"-"+strconv.Itoa(b.AgeMax))
+	} else if b.AgeMin > 0 {
+		ages = v.t("handoff.years", "band", strconv.Itoa(b.AgeMin)+"+")
+	}
+	return joinNonEmpty(v.code("sex", b.Sex), ages)
+}

@@ -1,0 +1,217 @@
+package web
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/directory"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// conditionField holds the text of a conditional acceptance on the page of an offer, where
+// the question has the field "text".
+const conditionField = "syarat"
+
+// maxCarerPicks is how many choices stand beside each other; more become a list.
+const maxCarerPicks = 4
+
+// A handoffView is a handoff with what its reader can do.
+type handoffView struct {
+	referral.Handoff
+	steps []stepLink
+	own   directory.Profile // of this balai, while it has to answer
+}
+
+func (h handoffView) path() string { return "/rujukan/" + string(h.ID) }
+
+func (h handoffView) step(slug string) (stepLink, bool) {
+	return casework.First(h.steps, func(s stepLink) bool { return s.Slug == slug })
+}
+
+func (h handoffView) awaitsAnswer() bool {
+	_, can := h.step("terima")
+	return can
+}
+
+func (v *visit) handoffPage() error {
+	read, err := v.cfg.Handoffs.Read(v.ctx, v.by, casework.HandoffID(v.part("id")))
+	if err != nil {
+		return err
+	}
+	h := handoffView{Handoff: read, steps: stepsOf(read)}
+	heading := v.handoffHead(read) + " " + v.directionWords(read)
+	if h.awaitsAnswer() && h.Summary != nil {
+		if h.own, err = v.cfg.Directory.Profile(v.ctx, v.by); err != nil {
+			return err
+		}
+		who := cmp.Or(v.sexAndBand(*h.Summary), v.t("answer.somebody"))
+		heading = v.t("answer.heading", "who", who, "balai", townOrCode(h.From))
+	}
+	return v.show(ui.PageProps{Title: v.t("handoff.one"), OwnHead: true}, handoffBody(v, heading, h))
+}
+
+func (v *visit) directionWords(h referral.Handoff) string {
+	if h.Box == referral.In {
+		return v.t("handoff.from", "balai", townOrCode(h.From))
+	}
+	return v.t("handoff.to", "balai", townOrCode(h.To))
+}
+
+func (v *visit) bandWords(band string) string {
+	if band == "" {
+		return ""
+	}
+	return v.t("handoff.years", "band", band)
+}
+
+func (v *visit) sexAndBand(s referral.Summary) string {
+	if s.Sex == casework.NotYet {
+		s.Sex = ""
+	}
+	return joinNonEmpty(v.code("sex", s.Sex), v.bandWords(s.AgeBand))
+}
+
+func (v *visit) timeOrNothing(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return words.Time(v.ctx, t)
+}
+
+// handoffLead is the line below the heading of a handoff.
+func (v *visit) handoffLead(h referral.Handoff) string {
+	parts := []string{v.handoffSubject(h), v.t("handoff.kind." + string(h.Kind))}
+	if h.Residential {
+		parts = append(parts, v.t("handoff.fact.residential"))
+	}
+	return words.Dotted(parts...)
+}
+
+// placeFor says whether this balai has a bed for the person of an offer, and how sure that is.
+func (v *visit) placeFor(h handoffView) (sentence, doubt string) {
+	if len(h.own.Places) == 0 || h.Kind != referral.Transfer {
+		return v.t("answer.question"), ""
+	}
+	free, sure := h.own.FreeForBand(h.Summary.Sex, h.Summary.AgeBand)
+	who := cmp.Or(v.sexAndBand(*h.Summary), v.t("answer.somebody"))
+	switch doubt = v.staleWords(h.own); {
+	case free == 0:
+		return v.t("answer.full", "who", who), doubt
+	case !sure:
+		return v.n("answer.free.maybe", free), words.Dotted(v.t("answer.free.check"), doubt)
+	}
+	return v.n("answer.free", free, "who", who), doubt
+}
+
+func (v *visit) stepLabel(s stepLink) string {
+	if s.Prepare {
+		return v.t("handoff.prepare", "step", v.t("handoff.step."+s.Slug))
+	}
+	return v.t("handoff.step." + s.Slug)
+}
+
+// stepAct does a step that needs no words, and leads to the form of any other.
+func (v *visit) stepAct(h handoffView, s stepLink) ui.Act {
+	act := ui.GoTo(h.path()+"/"+s.Slug, v.stepLabel(s))
+	if s.Plain {
+		act = ui.PostTo(h.path(), v.stepLabel(s), "langkah", s.Slug)
+	}
+	if s.givesUp() {
+		return act.Dangerous()
+	}
+	return act
+}
+
+// handoffActs returns the one act that helps the person on, which may be zero, and the others.
+func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
+	steps, casePath := h.steps, "/kasus/"+string(h.Case)
+	received := h.Box == referral.In && h.Stage == "received" && h.Case != ""
+	switch {
+	case h.CameToNothing() && h.Aside.IsZero() && h.Case != "" && v.may(casework.PrepareOffer):
+		next = ui.GoTo(casePath+"/rujuk", v.t("handoff.other"))
+		if h.Redirect != "" {
+			next = ui.GoTo(casePath+"/rujuk", v.t("handoff.again", "balai", string(h.Redirect)))
+		}
+	case len(steps) > 0 && !steps[0].givesUp():
+		next, steps = v.stepAct(h, steps[0]), steps[1:]
+	case h.Case != "" && (h.Box == referral.Out || received):
+		next = ui.GoTo(casePath, v.t("handoff.case.open"))
+	}
+	if needsDriver(h.Handoff) && v.may(casework.ReadCase) {
+		others = append(others, ui.GoTo("/rujukan/pengantar/"+string(h.ID), v.t("driver.title")))
+	}
+	if received && v.may(casework.PrepareAnswer) {
+		steps = slices.Concat(steps, []stepLink{{Slug: "kembalikan"}, {Slug: "teruskan"}})
+	}
+	for _, s := range steps {
+		others = append(others, v.stepAct(h, s))
+	}
+	return next.Filled(), others
+}
+
+// standing says in one sentence how a handoff stands.
+func (v *visit) standing(h referral.Handoff) string {
+	switch over := "handoff.over." + h.Stage; {
+	case h.Box == referral.In && v.knows(over):
+		return v.t(over)
+	case h.Box == referral.Out && h.Stage == "offered":
+		return v.t("handoff.awaited", "balai", townOrCode(h.To))
+	case h.Conditional && h.Stage == "accepted":
+		return v.t("handoff.fact.conditional")
+	}
+	return v.t("handoff.stage." + h.Stage)
+}
+
+// standingFacts are what the reader needs beside standing.
+func (v *visit) standingFacts(h referral.Handoff) (f facts) {
+	if h.Reason != "" {
+		f.add(v.t("handoff.why"), words.Reason(v.ctx, h.Reason))
+	}
+	f.add(v.t("handoff.fact.redirect"), balaiWords(h.Redirect))
+	f.at(v.t("handoff.fact.expected"), h.Expected)
+	f.at(v.t("handoff.fact.deadline"), h.Deadline)
+	f.add(v.t("handoff.fact.packet"), v.packetWords(h))
+	f.at(v.t("handoff.fact.ended"), h.Ended)
+	return f
+}
+
+// A handoffStop is one step on the way of a handoff.
+type handoffStop struct {
+	progress    ui.Progress
+	title, note string
+}
+
+// handoffStops returns the steps that have happened, and while h is open those to come.
+func (v *visit) handoffStops(h referral.Handoff) (stops []handoffStop) {
+	next := ui.Now
+	add := func(title string, at time.Time, happened bool) {
+		if happened || !at.IsZero() {
+			stops = append(stops, handoffStop{ui.Done, title, v.timeOrNothing(at)})
+		} else if h.Turn() != referral.Nobody {
+			stops, next = append(stops, handoffStop{next, title, v.t("handoff.way.awaited")}), ui.Later
+		}
+	}
+	// An answer shows that the offer came and was read, even if no receipt says so.
+	read := !h.Ticks.Read.IsZero() || !h.Ticks.Answered.IsZero() || h.Box == referral.In
+	add(v.t("handoff.way.made", "balai", townOrCode(h.From)), h.Created, true)
+	add(v.t("handoff.way.delivered", "balai", townOrCode(h.To)), h.Ticks.Delivered, read)
+	add(v.t("handoff.way.read"), h.Ticks.Read, read)
+	add(v.t("handoff.way.answered"), h.Ticks.Answered, false)
+	if h.Stage == "received" {
+		add(v.t("handoff.act.receive"), h.Ended, true)
+	} else if h.Kind == referral.Transfer {
+		add(v.t("handoff.act.receive"), time.Time{}, false)
+	}
+	return stops
+}
+
+// formTo is an empty form that is sent to another page.
+func formTo(action string) *ui.Form {
+	f := ui.NewForm(nil)
+	f.Action = action
+	return f
+}

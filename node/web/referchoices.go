@@ -1,0 +1,76 @@
+package web
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/directory"
+	"serasi/node/web/ui"
+)
+
+// mostChoices is how many balai stand on the page before the rest is folded.
+const mostChoices = 4
+
+// A referView is the advice for a case as the page Rujuk shows it.
+type referView struct {
+	directory.Advice
+	connected []directory.Choice // the best first
+	chosen    int                // index in connected, or -1
+	marks     []ui.Mark
+}
+
+func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
+	all, err := v.cfg.Directory.All(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
+	r := referView{Advice: a}
+	r.connected = slices.DeleteFunc(slices.Clone(a.Choices), func(c directory.Choice) bool { return !c.Connected })
+	r.chosen = slices.IndexFunc(r.connected, func(c directory.Choice) bool { return f.Has("to", string(c.Code)) })
+	for i, c := range r.best() {
+		r.marks = withMark(r.marks, balaiIn(all, c.Code), ui.Mark{Label: strconv.Itoa(i + 1)})
+	}
+	r.marks = withMark(r.marks, balaiIn(all, v.cfg.Balai), ui.Mark{Label: v.t("refer.map.you"), Here: true})
+	return v.show(ui.PageProps{Title: v.t("refer.title"), Head: v.t("refer.heading"), Form: f}, referBody(v, f, r))
+}
+
+func (r referView) best() []directory.Choice { return r.connected[:min(len(r.connected), mostChoices)] }
+
+// consented reports whether the page need not ask for a consent.
+func (r referView) consented(f *ui.Form) bool {
+	return r.chosen >= 0 && r.connected[r.chosen].Consent && !givesConsent(f) && f.Value("basis") == "" && !f.Bad()
+}
+
+// choiceReasons say why a balai stands where it stands. They leave out what the number of
+// free places beside them says already.
+func (v *visit) choiceReasons(c directory.Choice) (reasons []ui.Reason) {
+	for i, text := range slices.Concat(c.Why, c.But) {
+		if !strings.Contains(text, "free place") {
+			reasons = append(reasons, ui.Reason{Text: v.display.Lang.Words(text), Against: i >= len(c.Why)})
+		}
+	}
+	if c.Stale && c.Total > 0 {
+		reasons = append(reasons, ui.Reason{Text: v.t("refer.stale"), Against: true})
+	}
+	if c.Consent {
+		reasons = append(reasons, ui.Reason{Text: v.t("refer.consented.short")})
+	}
+	return reasons
+}
+
+// letterFold hides the letter only if it is complete and the head will still read it.
+func (v *visit) letterFold(f *ui.Form) ui.FoldProps {
+	if f.Trim("reason") == "" || f.Trim("wanted") == "" || f.Bad() || f.Value("siapan") != "" || v.signsAtOnce(f) {
+		return ui.FoldProps{Open: true}
+	}
+	return ui.FoldProps{Note: v.t("refer.letter.filled", "kind", v.code("handoff.kind", f.Value("kind")))}
+}
+
+// sendLabel says what the main button of a letter does.
+func (v *visit) sendLabel(f *ui.Form) string {
+	if v.signsAtOnce(f) {
+		return v.t("refer.send")
+	}
+	return v.t("prepared.ask")
+}
