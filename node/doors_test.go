@@ -52,6 +52,7 @@ var programs = map[string]string{
 	"calendarPage": "getCalendar", "saveCalendar": "setCalendar", "tasksPage": "listTasks", "caseTasks": "getTasks", "addTask": "addTask", "finishTask": "finishTask",
 	"endPage": "getEnding", "settlePage": onlyForm, "settle": "settleCase", "endCase": "dischargeCase",
 	"handoffsPage": "listHandoffs", "handoffsBulk": "assignHandoffs readHandoff", "handoffsPrint": "getHandoff", "handoffPage": "getHandoff custody listCarers", "groupPage": "listHandoffs",
+	"driverPage": "getHandoff getCase directory",
 	"handoffAct": "actOnHandoff layAside", "stepPage": "getHandoff listCarers", "step": "actOnHandoff sendOn prepare",
 	"referPage": "advice directory", "refer": onlyForm, "askAroundPage": "listInquiries advice", "askAround": "askAround", "heardPage": "listHeard", "heardOnePage": "listHeard", "answerHeard": "answerInquiry", "referReviewPage": onlyForm, "referReview": "offerTransfer offerReferral prepare",
 	"collectivePage": "listCases directory", "collective": "offerGroup prepare", "preparedPage": "getPrepared", "preparedAct": "changePrepared signPrepared returnPrepared dropPrepared",
