@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.011b99c12d14.css"
+	styleFile  = "/aset/app.b1b8c80d7a75.css"
 	scriptFile = "/aset/app.8a56de21e62b.js"
 )

@@ -104,7 +104,7 @@ func (v *visit) arrangeDirectory(d *directoryView) {
 			d.islands[island], unlabelled = append(d.islands[island], c), withMark(unlabelled, c, mark)
 		}
 	}
-	d.marks, d.heading = append(d.marks, unlabelled...), v.t("directory.title")
+	d.marks, d.heading = slices.Concat(d.marks, unlabelled, wholeCountry), v.t("directory.title")
 	if places > 0 {
 		d.heading = v.n("directory.heading", places, "balai", withPlaces)
 	}
@@ -159,12 +159,30 @@ func serves(c directory.Candidate, service string) bool {
 		byList && slices.Contains(formerGroups(c), service)
 }
 
-// servedWords says whom a balai serves.
+// servedWords says in short words whom a balai serves.
 func (v *visit) servedWords(c directory.Candidate) string {
+	groups := formerGroups(c)
 	if c.Described {
-		return v.groups(report.ByCluster, c.Profile.Clusters...)
+		groups = c.Profile.Clusters
 	}
-	return strings.Join(v.codes("directory.group", formerGroups(c)), ", ")
+	var names []string
+	for _, group := range groups {
+		name := v.groups(report.ByCluster, group)
+		if short := "directory.group." + group; v.knows(short) {
+			name = v.t(short)
+		}
+		names = append(names, name)
+	}
+	return strings.Join(names, ", ")
+}
+
+// islandLine is the line of a balai below the map.
+func (v *visit) islandLine(c directory.Candidate) ui.NewsProps {
+	line := ui.NewsProps{Href: balaiPath(c), Note: shortTown(c.Location), End: v.servedWords(c)}
+	if c.Connected {
+		line.End = cmp.Or(v.placesWords(c), v.t("directory.connected"))
+	}
+	return line
 }
 
 // placesWords is empty for a balai that announces no places.

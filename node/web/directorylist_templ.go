@@ -9,8 +9,6 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"cmp"
-
 	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/web/ui"
@@ -95,7 +93,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "directory.map.key"), mapOutline, wideAtlas, d.marks).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "directory.map.key"), roughOutline(), wideAtlas, d.marks).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -129,7 +127,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 					var templ_7745c5c3_Var6 string
 					templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "directory.top"))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `directorylist.templ`, Line: 26, Col: 39}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `directorylist.templ`, Line: 24, Col: 39}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var6))
 					if templ_7745c5c3_Err != nil {
@@ -245,8 +243,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 								}
 								ctx = templ.InitializeContext(ctx)
 								for _, c := range d.islands[island] {
-									end := cmp.Or(v.placesWords(c), v.servedWords(c))
-									templ_7745c5c3_Err = ui.NewsItem(shortName(c), ui.NewsProps{Href: balaiPath(c), Note: shortTown(c.Location), End: end}).Render(ctx, templ_7745c5c3_Buffer)
+									templ_7745c5c3_Err = ui.NewsItem(shortName(c), v.islandLine(c)).Render(ctx, templ_7745c5c3_Buffer)
 									if templ_7745c5c3_Err != nil {
 										return templ_7745c5c3_Err
 									}
@@ -500,7 +497,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				marks := withMark(nil, c, ui.Mark{Label: shortTown(c.Location)})
-				templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "directory.map.borders"), mapOutline, sideAtlas, marks).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "directory.map.borders"), roughOutline(), sideAtlas, marks).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

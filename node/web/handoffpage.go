@@ -174,7 +174,9 @@ func (v *visit) standingFacts(h referral.Handoff) (f facts) {
 	f.add(v.t("handoff.fact.redirect"), balaiWords(h.Redirect))
 	f.at(v.t("handoff.fact.expected"), h.Expected)
 	f.at(v.t("handoff.fact.deadline"), h.Deadline)
-	f.add(v.t("handoff.fact.packet"), v.packetWords(h))
+	if h.Box == referral.In {
+		f.add(v.t("handoff.fact.packet"), v.packetWords(h))
+	}
 	f.at(v.t("handoff.fact.ended"), h.Ended)
 	return f
 }

@@ -121,8 +121,11 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 // summaryFacts are what the destination decides on. They hold no name.
 func (v *visit) summaryFacts(s referral.Summary) []ui.Fact {
 	var f facts
-	groups := []string{v.groups(report.ByCluster, s.Cluster), v.groups(report.ByPPKS, s.PPKS...)}
-	f.add(v.t("f7.groups"), words.Dotted(append(slices.Compact(groups), v.codes("ragam", s.Ragam)...)...))
+	cluster, categories := v.groups(report.ByCluster, s.Cluster), v.groups(report.ByPPKS, s.PPKS...)
+	if strings.Contains(categories, cluster) {
+		cluster = ""
+	}
+	f.add(v.t("f7.groups"), words.Dotted(cluster, categories, strings.Join(v.codes("ragam", s.Ragam), ", ")))
 	f.add(v.t("f7.region"), casework.Place(s.Region))
 	f.letter(v, s.Reason, s.Wanted, s.Given, s.Health, s.Journey, s.Contact)
 	f.add(v.t("field.basis"), v.basisName(s.Basis))
@@ -194,6 +197,9 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 	switch w := p.What; {
 	case w.Offer != nil:
 		o := w.Offer
+		if len(o.Cases) > 1 {
+			f.add(v.t("handoff.group"), v.t("prepared.people", "people", len(o.Cases)))
+		}
 		f.link(v.t("handoff.fact.case"), v.t("handoff.case.open"), "/kasus/"+string(p.Case))
 		f.add(v.t("refer.kind"), v.t("handoff.kind."+string(o.Kind)))
 		if o.Residential {

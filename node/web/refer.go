@@ -98,6 +98,11 @@ func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
 		f.Set("residential", "1")
 	}
 	for _, c := range a.Choices {
+		if c.Connected && c.Consent && a.After == "" { // after a refusal the consent is for the balai that refused
+			f.Set("to", string(c.Code))
+		}
+	}
+	for _, c := range a.Choices {
 		if c.Connected {
 			f.Set("to", string(c.Code))
 		}

@@ -113,11 +113,12 @@ func TestReferringIsOnePage(t *testing.T) {
 	w := newWorld(t, desks(d))
 	w.signIn()
 	w.hearOf("MGL", "Sentra Antasena")
+	w.hearOf("BKS", "Sentra Abadi")
 	at := "/kasus/" + string(w.open(casework.NotUrgent).ID) + "/rujuk"
 	send := func(more ...string) answer {
 		return w.post(at, append(more, "to", "MGL", "kind", "transfer", "reason", "lumpuh", "wanted", "terapi")...)
 	}
-	w.see(w.get(at), "1. Sentra Antasena", "<b>2</b> tempat kosong", "lebih dari 24 jam")
+	w.see(w.get(at), `value="BKS" checked`, "2. Sentra Antasena", "<b>2</b> tempat kosong", "lebih dari 24 jam")
 	w.see(send("buat", "kirim"), "Belum ada persetujuan untuk balai itu")
 	if a := send("buat", "kirim", "givenBy", "person", "how", "spoken", "reason", ""); a.has("persetujuan sudah ada") {
 		t.Error("a letter with a fault has recorded a consent")
@@ -128,5 +129,5 @@ func TestReferringIsOnePage(t *testing.T) {
 	if send("buat", "kirim", "givenBy", "person", "how", "spoken"); d.prepared.Offer == nil || !d.prepared.Ask {
 		t.Errorf("prepared %+v", d.prepared)
 	}
-	w.see(w.get(at), "sudah ada untuk Sentra Antasena")
+	w.see(w.get(at), `value="MGL" checked`, "sudah ada untuk Sentra Antasena")
 }

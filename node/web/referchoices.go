@@ -47,7 +47,7 @@ func (r referView) consented(f *ui.Form) bool {
 func (v *visit) choiceReasons(c directory.Choice) (reasons []ui.Reason) {
 	for i, text := range slices.Concat(c.Why, c.But) {
 		if !strings.Contains(text, "free place") {
-			reasons = append(reasons, ui.Reason{Text: v.display.Lang.Words(text), Against: i >= len(c.Why)})
+			reasons = append(reasons, ui.Reason{Text: v.shortReason(text), Against: i >= len(c.Why)})
 		}
 	}
 	if c.Stale && c.Total > 0 {
@@ -57,6 +57,16 @@ func (v *visit) choiceReasons(c directory.Choice) (reasons []ui.Reason) {
 		reasons = append(reasons, ui.Reason{Text: v.t("refer.consented.short")})
 	}
 	return reasons
+}
+
+// shortReason says a reason of directory.Choice in two or three words, so that a balai takes
+// one line. A reason without short words is said in full.
+func (v *visit) shortReason(reason string) string {
+	kind, what, _ := strings.Cut(reason, ": ")
+	if short := "refer.why." + kind; v.knows(short) {
+		return strings.TrimSpace(v.t(short) + " " + what)
+	}
+	return v.display.Lang.Words(reason)
 }
 
 // letterFold hides the letter only if it is complete and the head will still read it.

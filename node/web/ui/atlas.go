@@ -13,6 +13,7 @@ type Mark struct {
 	Label string
 	Here  bool // a square: the reader's own balai
 	Faint bool // a small ring
+	Blank bool // not drawn: it only keeps its place in view
 }
 
 // An atlasView is the part of an outline that holds some marks. It scales the land and not
@@ -66,7 +67,10 @@ func (v atlasView) place(marks []Mark) (placed []placedMark) {
 	for i, m := range placed {
 		placed[i].Label = ""
 		half := halfLetter * (utf8.RuneCountInString(m.Label) + 1)
-		steps := []image.Point{{0, -12}, {0, 12}, {half, -12}, {-half, 12}, {half, 12}, {-half, -12}, {0, 26}, {0, -26}}
+		steps := []image.Point{{0, -12}, {4 - half, 12}, {half - 4, 12}, {half - 4, -12}, {4 - half, -12}, {0, 26}, {0, -26}}
+		if m.Here { // below, which leaves the room above to its neighbours
+			steps[0], steps[2] = steps[2], steps[0]
+		}
 		for _, step := range steps {
 			box := around(m.At.Add(step), half, halfLine)
 			if m.Label != "" && box.In(image.Rectangle{Max: v.size}) && !slices.ContainsFunc(taken, box.Overlaps) {
