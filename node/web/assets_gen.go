@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.b1b8c80d7a75.css"
+	styleFile  = "/aset/app.15ded35def6f.css"
 	scriptFile = "/aset/app.8a56de21e62b.js"
 )

@@ -93,7 +93,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "directory.map.key"), roughOutline(), wideAtlas, d.marks).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "directory.map.key"), mapOutline, wideAtlas, d.marks).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -497,7 +497,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				marks := withMark(nil, c, ui.Mark{Label: shortTown(c.Location)})
-				templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "directory.map.borders"), roughOutline(), sideAtlas, marks).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "directory.map.borders"), mapOutline, sideAtlas, marks).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -100,7 +100,7 @@ func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				if len(r.connected) > 0 {
-					templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "refer.map.key"), roughOutline(), sideAtlas, r.marks).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Atlas(words.T(ctx, "directory.map"), words.T(ctx, "refer.map.key"), mapOutline, sideAtlas, r.marks).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -42,11 +42,6 @@ func (v atlasView) project(p image.Point) image.Point {
 	return image.Pt(int(float64(p.X)*v.scale), int(float64(p.Y)*v.scale)).Add(v.size.Div(2))
 }
 
-func (v atlasView) transform() string {
-	origin := v.project(image.Point{})
-	return fmt.Sprintf("translate(%d %d) scale(%.3f)", origin.X, origin.Y, v.scale)
-}
-
 // A placedMark is a Mark in the units of the picture.
 type placedMark struct {
 	Mark
@@ -62,12 +57,17 @@ func (v atlasView) place(marks []Mark) (placed []placedMark) {
 		placed = append(placed, placedMark{Mark: m})
 		if !m.Faint {
 			taken = append(taken, around(m.At, halfPin, halfPin))
+		} else {
+			taken = append(taken, around(m.At, 2, 2))
 		}
 	}
 	for i, m := range placed {
 		placed[i].Label = ""
 		half := halfLetter * (utf8.RuneCountInString(m.Label) + 1)
-		steps := []image.Point{{0, -12}, {4 - half, 12}, {half - 4, 12}, {half - 4, -12}, {4 - half, -12}, {0, 26}, {0, -26}}
+		steps := []image.Point{
+			{0, -12}, {4 - half, 12}, {half - 4, 12}, {half - 4, -12}, {4 - half, -12},
+			{half - 4, 22}, {half - 4, -22}, {4 - half, 26}, {0, -36},
+		}
 		if m.Here { // below, which leaves the room above to its neighbours
 			steps[0], steps[2] = steps[2], steps[0]
 		}
