@@ -193,6 +193,9 @@ func (v *visit) finishTask() error {
 	if _, err := v.cfg.Care.FinishTask(v.ctx, v.by, v.caseID(), care.ID(v.part("row")), v.plain().Trim("result")); err != nil {
 		return err
 	}
+	if back := v.plain().Value("kembali"); back != "" {
+		return v.done(nil, localPath(back), v.t("care.task.done"))
+	}
 	return v.done(nil, casePath(v.caseID(), "tugas"), v.t("care.task.done"))
 }
 
