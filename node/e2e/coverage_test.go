@@ -21,6 +21,8 @@ var unseen = map[string]string{
 	"/anggota/{balai}/berkas": "a download",
 
 	"/formulir/{code}/{version}":         "a download",
+	"/impor/templat":                     "a download",
+	"/impor/{impor}/perbaikan":           "a download",
 	"/privasi/insiden/{incident}/daftar": "a download",
 }
 
