@@ -31,6 +31,9 @@ func (a *app) benchImport() *cobra.Command {
 }
 
 func (f *fleet) importFigures(ctx context.Context, rows int) ([]finding, error) {
+	if err := f.accounts(ctx, f.state.Nodes[0]); err != nil {
+		return nil, err
+	}
 	code := f.state.Nodes[0].Code
 	c := f.as(code, head)
 	large, tooLong := inventedWorkbook(rows, 40), inventedWorkbook(200_000, 4)

@@ -169,7 +169,7 @@ func (m Mapping) Check(u Upload, known casework.Known) []casework.Fault {
 			f.Addf("targets", "name no column for %s", c.ID)
 		}
 	}
-	if !slices.ContainsFunc(m.Targets, Target.identifies) {
+	if len(f) == 0 && !slices.ContainsFunc(m.Targets, Target.identifies) {
 		f.Addf("targets", "name no column with a name, a NIK or a place where somebody was found")
 	}
 	d := m.Defaults
@@ -185,7 +185,12 @@ func (m Mapping) Check(u Upload, known casework.Known) []casework.Fault {
 	return f
 }
 
-var neededColumns = map[string][]Target{OfPlans: {"problem", "aim", "component", "activity", "base", "from", "until"}}
+var neededColumns = map[string][]Target{
+	OfPartners: {"name"},
+	OfStaff:    {"name"},
+	OfHouses:   {"name"},
+	OfPlans:    {"problem", "aim", "component", "activity", "base", "from", "until"},
+}
 
 func (m Mapping) checkAnswers(u Upload) (f casework.Checker) {
 	f.OneOfOrEmpty("dayOrder", m.DayOrder, DayFirst, MonthFirst)

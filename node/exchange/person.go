@@ -238,7 +238,7 @@ func (r *rowReader) checkPerson(said int) {
 	switch {
 	case !slices.ContainsFunc(p.Claims, func(c casework.Claim) bool { return Target(c.Kind).identifies() }):
 		r.fault("has no name, no NIK and no place where somebody was found")
-	case r.column >= 0 && p.Value(casework.ClaimName)+p.Value(casework.ClaimAlias) == "":
+	case p.Value(casework.ClaimName)+p.Value(casework.ClaimAlias) == "":
 		r.doubt("has no name")
 	case said == 1 && len(r.Targets) > 2, slices.Contains(totalBegins, cellAt(foldWords(p.Value(casework.ClaimName)), 0)):
 		r.doubt("may be a heading or a total rather than a person")

@@ -9,7 +9,6 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/encoding/unicode/utf32"
-	"golang.org/x/text/unicode/norm"
 )
 
 // decodeText returns content as UTF-8. A byte that cannot be read becomes U+FFFD, and harms no other.
@@ -18,7 +17,7 @@ func decodeText(content []byte) string {
 		content, _ = e.NewDecoder().Bytes(content) // these decoders replace and do not fail
 	}
 	text := strings.TrimLeft(strings.ToValidUTF8(string(content), "\ufffd"), "\ufeff")
-	return norm.NFC.String(strings.TrimRight(text, "\x00\x1a"))
+	return strings.TrimRight(text, "\x00\x1a")
 }
 
 // guessEncoding returns nil for UTF-8.

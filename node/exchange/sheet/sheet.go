@@ -10,6 +10,8 @@ import (
 	"fmt"
 	"strings"
 	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
 )
 
 // Limits on a file. They are far above what a balai has and far below what would hurt its node.
@@ -130,14 +132,14 @@ func Read(content []byte) (Book, error) {
 	switch {
 	case start == "":
 		return Book{}, refusal(Empty)
-	case strings.ContainsRune(text, 0), begins("%PDF"):
+	case strings.Count(text, "\x00") > 1+len(text)/1000, begins("%PDF"):
 		return Book{}, refusal(NoTable)
 	case start[0] == '<' && (strings.Contains(start, "<workbook") || strings.Contains(start, "<office:document")):
 		return Book{}, refusal(OtherFormat)
 	case start[0] == '<' && strings.Contains(start, ">"):
 		return readHTML(text)
 	}
-	return readCSV(text)
+	return readCSV(strings.ReplaceAll(text, "\x00", "\ufffd"))
 }
 
 // A bookBuilder collects cells for all decoders and holds them to the limits.
@@ -178,7 +180,7 @@ func (b *bookBuilder) setCell(column int, kind Kind, text string) {
 		for len(b.cells) <= column {
 			b.cells, b.kinds = append(b.cells, ""), append(b.kinds, byte(Untyped))
 		}
-		b.cells[column], b.kinds[column] = strings.ToValidUTF8(text, "\ufffd"), byte(kind)
+		b.cells[column], b.kinds[column] = norm.NFC.String(strings.ToValidUTF8(text, "\ufffd")), byte(kind)
 	}
 }
 
