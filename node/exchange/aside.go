@@ -23,7 +23,7 @@ const (
 )
 
 var (
-	totalBegins = strings.Fields("jumlah total subtotal sub grand rata rekap rekapitulasi sum")
+	totalBegins = strings.Fields("jumlah total subtotal sub grand rata rekap rekapitulasi")
 	totalGoesOn = strings.Fields(`jumlah total rata pm ppks klien orang org jiwa kasus data penerima manfaat seluruh
 		seluruhnya keseluruhan semua umum bulan tahun ini umur usia l p laki perempuan pria wanita anak lansia akhir
 		dan mitra lks pegawai tempat tidur halaman`)
@@ -82,7 +82,7 @@ func whyNobody(u Upload, cells []string, signed bool) string {
 	switch {
 	case numbersColumns(cells):
 		return AsideNumbers
-	case isTotal(cells):
+	case isTotal(cells) && !casework.IsDigits(cells[0]): // a numbered row is marked instead
 		return AsideTotal
 	case len(names) > 0 && hasData || filled(cells) > 3 && hasData:
 		return ""

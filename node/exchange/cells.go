@@ -17,6 +17,8 @@ type tableReader struct {
 	Upload
 	today  time.Time         // in the zone of the balai
 	taught map[string]string // codes by WordMeaning.key
+
+	severalSheets bool
 }
 
 func newTableReader(u Upload, today time.Time) *tableReader {
@@ -24,6 +26,7 @@ func newTableReader(u Upload, today time.Time) *tableReader {
 	for _, w := range u.Words {
 		t.taught[w.key()] = w.Code
 	}
+	t.severalSheets = slices.ContainsFunc(u.Sheets, func(s ImportSheet) bool { return s.After > 0 })
 	return t
 }
 

@@ -28,7 +28,10 @@ var (
 
 // dayFields returns the numbers and the name of the month in a date.
 func dayFields(s string) []string {
-	if len(s) > 10 {
+	if len(s) == 10 && strings.Trim(s, "0123456789-/") == "" { // most dates need no pattern
+		return strings.FieldsFunc(s, func(r rune) bool { return r == '-' || r == '/' })
+	}
+	if strings.ContainsAny(s, ":.") {
 		s = timeOfDay.ReplaceAllString(s, "$1")
 	}
 	if s = strings.TrimSuffix(s, ".0"); len(s) == 8 && casework.IsDigits(s) {

@@ -27,6 +27,9 @@ func (r *rowReader) readPerson() {
 	if s := r.seek("nik"); s != "" {
 		r.readNIK(s)
 	}
+	if r.severalSheets { // its name may be all that says the house or the category
+		r.notes = append(r.notes, "Lembar: "+r.Sheets[r.row.Sheet].Name)
+	}
 	if r.row.Group != "" {
 		r.notes = append(r.notes, "Kelompok: "+r.row.Group)
 	}

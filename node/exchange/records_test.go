@@ -137,3 +137,20 @@ func TestImportOfTheFirstReleaseRuns(t *testing.T) {
 		t.Errorf("born %s, %+v", born, w.wait(u))
 	}
 }
+
+func TestPlansAndDocumentsNeedTheRightToTheCase(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	w.start(w.upload("Nama\nSiti\n"), exchange.RunChoice{})
+	for kind, file := range map[string]string{
+		exchange.OfDocuments: folderOfSiti,
+		exchange.OfPlans:     "Nama;Masalah;Tujuan;Kegiatan;Komponen;Basis;Mulai;Sampai\nSiti;a;b;c;K1;harian;2026-01-01;2027-01-01\n",
+	} {
+		u := w.uploadOf(kind, file)
+		_, err := w.desk.Start(t.Context(), head, u.ID, u.Version, exchange.RunChoice{})
+		w.must(err)
+		if after := w.wait(u); u.Good == 0 || after.Opened != 0 || after.Bad != after.Rows {
+			t.Errorf("%s that a supervisor checked and the head ran: %+v", kind, after)
+		}
+	}
+}

@@ -78,8 +78,12 @@ func TestRegistersAsBalaiKeepThem(t *testing.T) {
 		"a stray zero byte":    {"Nama;L/P\nAn\x00di;L\n", "name", "An\ufffddi !", 0},
 		"accents of a Mac":     {asXLSX("Nama\nRene\u0301"), "name", "René", 0},
 		"names not recognised": {"Asma;NIK\nAndi;3372011208850001\n", "note", "Asma: Andi !", 0},
-		"an HTML table":        {asHTML(two), "nik", "3372011208850001; 3372015208850002", 0},
-		"a LibreOffice file":   {asODS(two), "nik", "3372011208850001; 3372015208850002", 0},
+		"a sheet for each category": {
+			workbook(false, "NAPZA\nNama\nAndi", "Lansia\nNama\nSiti"), "note", "Lembar: NAPZA !; Lembar: Lansia", 0,
+		},
+		"names like totals":  {"No;Nama;JK\n1;Sum;P\n2;Rata;L\n", "name", "Sum; Rata !", 0},
+		"an HTML table":      {asHTML(two), "nik", "3372011208850001; 3372015208850002", 0},
+		"a LibreOffice file": {asODS(two), "nik", "3372011208850001; 3372015208850002", 0},
 		"a Google form": {
 			"Timestamp,Nama Lengkap,\"Tempat, Tanggal Lahir\",Nomor WhatsApp,Agama\n22/03/2026 14:30:12,Siti,\"Solo, 12 Agustus 1985\",+62 812-3456-7802,Islam\n",
 			"opened born phone note", "2026-03-22 1985-08-12 +6281234567802 Agama: Islam", 0,
