@@ -16,7 +16,7 @@ export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(B
 export CGO_ENABLED := 0
 INSTALL     := GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 
-.PHONY: dist install release nfpm linter demo test proof prove-races prove-deaths prove-doors prove-days prove-packages screenshots axe bench lint fuzz histories build golden generate fresh vuln clean
+.PHONY: dist install release nfpm linter demo test proof prove-races prove-deaths prove-doors prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
 
 ## demo: five balai on this machine, invented people, a real handoff; stays up until Ctrl-C
 demo: build
@@ -87,6 +87,11 @@ prove-packages: bin/nfpm-$(NFPM_VER)
 ## screenshots: the pictures of the README's tour, made by the pages themselves
 screenshots:
 	SCREENSHOTS=$(CURDIR)/deploy/screenshots $(GO) test -count 1 -timeout 10m -run TestScreenshots serasi/node/e2e
+
+## parts: every component of the pages with an example, in bin/parts/index.html
+parts:
+	mkdir -p bin/parts
+	PARTS=$(CURDIR)/bin/parts $(GO) test -count 1 -run TestGallery serasi/node/web/ui
 
 ## axe: every page and state, in each language, theme and width, by axe-core
 axe:
