@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.15ded35def6f.css"
-	scriptFile = "/aset/app.8a56de21e62b.js"
+	styleFile  = "/aset/app.96af5b6269f1.css"
+	scriptFile = "/aset/app.02625e7ca512.js"
 )

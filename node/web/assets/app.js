@@ -100,6 +100,7 @@ if (body.dataset.live && window.EventSource) {
     });
   };
   open();
+  addEventListener('beforeprint', () => { document.title = document.title.replace(/^\(\d+\) /, ''); });
   addEventListener('pagehide', () => stream.close());
   addEventListener('pageshow', e => { if (e.persisted) open(); });
 }
