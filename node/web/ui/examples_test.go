@@ -1,0 +1,186 @@
+package ui_test
+
+import (
+	"image"
+	"slices"
+	"time"
+
+	"github.com/a-h/templ"
+
+	"serasi/node/web/ui"
+)
+
+var noon = time.Date(2026, 12, 23, 12, 0, 0, 0, time.UTC)
+
+type example struct {
+	title string
+	drawn templ.Component
+}
+
+func show(title string, parts ...templ.Component) example {
+	return example{title, templ.Join(parts...)}
+}
+
+func text(s string) templ.Component { return templ.Raw(templ.EscapeString(s)) }
+
+func examples(f *ui.Form) []example {
+	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples())
+}
+
+func pageExamples(f *ui.Form) []example {
+	return []example{
+		show("Head and columns",
+			with(ui.Head("Hari ini", "Rabu, 23 Desember 2026"), ui.Search(f, "cari", "Nama atau nomor", true)),
+			with(ui.Columns(),
+				with(ui.Main(), with(ui.Section("Keadaan"), ui.Text("Sehat.\nMau sekolah lagi."), ui.Hint("Ditulis Ratna"))),
+				with(ui.Side("Lain-lain"), with(ui.Panel("Lihat juga"), ui.Links([]ui.NavItem{{Href: "#", Label: "Istilah"}})))),
+		),
+		show("Next step",
+			with(ui.NextStep("Berikutnya", "Bacakan rencana layanan", ui.GoTo("#", "Buka rencana").Filled()),
+				with(ui.Ticks(), ui.Tick("Tujuan ditulis", "", true), ui.Tick("Nenek setuju", "#", false))),
+			with(ui.Instructions(), templ.Raw("<li>Uji sambungan.</li><li>Telepon petugas piket.</li>")),
+		),
+		show("Buttons and links",
+			with(ui.Buttons(), ui.Submit("Kirim rujukan"), ui.SubmitAs("cara", "draf", "Simpan draf"),
+				ui.Danger("buang", "1", "Buang draf"), ui.Button(ui.PostTo("#", "Tandai selesai")), ui.PrintButton("Cetak")),
+			with(ui.Buttons(), ui.LinkButton("#", "Daftarkan orang"), ui.Link("#", "Batal"), with(ui.Name("#"), text("Rizal"))),
+			with(ui.ScreenOnly(), ui.Back("#", "Kembali ke kasus")),
+			ui.CopyText("laporan", "Gowa putus sejak 08.42.", "Salin", "Disalin."),
+		),
+		show("States in words",
+			with(ui.Buttons(), ui.Tag(ui.Urgent, "Darurat"), ui.Tag(ui.Bad, "Lewat 2 hari"), ui.Tag(ui.Wait, "Hari ini"),
+				ui.Tag(ui.Good, "Sehat"), ui.Tag(ui.Plain, "Draf"), ui.OnDay(noon), ui.Spoken("untuk pembaca layar")),
+			with(ui.Notice(ui.Wait, "Menunggu jawaban"), ui.When(noon), ui.Soft("paling lambat")),
+			ui.Warning("Kejang bila demam."), ui.Refusal("peran Anda tidak boleh melakukan ini"),
+			ui.FieldError("Pilih satu balai."), ui.Saved("Tersimpan 10.19"), ui.Empty("Belum ada catatan."),
+		),
+		show("Fold and facts",
+			with(ui.Fold("Data orang", ui.FoldProps{Note: "2 isian", Open: true}),
+				ui.FactList([]ui.Fact{{Label: "Lahir", Value: "2015"}, {Label: "Rumah", Value: "Wonosobo", Change: "#"}})),
+		),
+	}
+}
+
+func listExamples() []example {
+	return []example{
+		show("Counts and lines",
+			with(ui.Counts("Yang menunggu"), ui.Count(ui.Urgent, 2, "darurat", "#"), ui.Count(ui.Wait, 4, "hari ini", "#")),
+			with(ui.Group("Darurat", ui.GroupProps{Kind: ui.Urgent, Note: "2"}),
+				with(ui.Lines(), ui.Line("Sumarni", ui.LineProps{
+					Note: "67 tahun", What: "Asesmen belum ada", When: "Sisa 4 jam", Act: ui.GoTo("#", "Mulai asesmen"),
+				})),
+				ui.More("#", "1 lagi")),
+		),
+		show("Agenda and news",
+			with(ui.Agenda(), ui.AgendaItem("08.00", "Apel pagi", ""), ui.AgendaNow("Sekarang 10.20")),
+			with(ui.News(), ui.NewsItem("Bekasi menerima Paimin", ui.NewsProps{End: "09.40"})),
+		),
+		show("List with chips",
+			ui.Filters("Saring", []ui.NavItem{{Href: "#", Label: "Semua", Count: 47, Current: true}, {Href: "#", Label: "Anak"}}),
+			with(ui.List("47 kasus", "Nama", "Tahap"),
+				with(ui.Tr(), with(ui.Th("Nama"), ui.Link("#", "Rizal")), with(ui.Td("Tahap"), ui.MiniStages(3, 7, "3 Asesmen")))),
+			ui.Pager("", "#"),
+		),
+		show("Tables",
+			with(ui.Table("Petugas", "Nama", "Kasus"), with(ui.Tr(), with(ui.Th("Nama"), text("Ratna")), ui.Num("Kasus", "19"))),
+			with(ui.Figures("Masuk", "Cara", "Orang"), with(ui.Tr(), with(ui.Th("Cara"), text("Baru")), ui.Num("Orang", "9"))),
+		),
+		show("Directory",
+			with(ui.Directory(), with(ui.DirectoryGroup("Jawa"),
+				with(ui.NewsItem("Antasena", ui.NewsProps{Note: "Magelang"}), ui.Spare(11, "Penuh", "11 tempat kosong")))),
+		),
+	}
+}
+
+func caseExamples(f *ui.Form) []example {
+	return []example{
+		show("Person and stages",
+			ui.Person("Rizal Ramadhan", ui.PersonProps{Initials: "RR", About: "11 tahun", Care: "Kejang bila demam."}),
+			ui.Stages("Empat langkah", 2, []ui.Stage{{Name: "Diterima"}, {Name: "Ditelepon"}, {Name: "Datang"}, {Name: "Selesai"}}),
+		),
+		show("Note box and story",
+			with(ui.NoteBox(f, "catatan", "Catatan baru"), ui.Submit("Simpan catatan")),
+			with(ui.Story(), with(ui.StoryEntry(noon, "Dwi Astuti"), ui.Text("Diukur untuk kursi roda."))), ui.PrintedInPart(),
+			ui.Versus("Kebutuhan", "Kursi roda", "Kursi roda dan fisioterapi"),
+		),
+		show("Route, papers and tools",
+			with(ui.Route(), ui.Stop(ui.Done, "Magelang", "3 Des"), ui.Stop(ui.Now, "Surakarta", ""), ui.Stop(ui.Later, "Pulang", "")),
+			with(ui.Papers(), ui.Paper("Surat sehat", "#", "", "PDF")),
+			with(ui.Tools("Alat kasus"), ui.ToolGroup("Pelayanan", []ui.NavItem{{Href: "#", Label: "Asesmen"}})),
+		),
+	}
+}
+
+func formExamples(f *ui.Form) []example {
+	var plain ui.FieldProps
+	ways := []ui.Option{{Value: "spoken", Label: "Lisan"}, {Value: "written", Label: "Tertulis"}}
+	return []example{
+		show("Form",
+			with(ui.PostForm(f), ui.DefaultButton("cara", "simpan"), ui.Hidden("_versi", "1"),
+				with(ui.Pair(), ui.Field(f, "nama", "Nama", plain), ui.Picks(f, "cara", "Cara", ways, plain)),
+				ui.TextArea(f, "perlu", "Kebutuhan", ui.FieldProps{Rows: 2}), ui.NotKnownYet(f, "belum", "Belum tahu", "Kebutuhan"),
+				with(ui.Pair(), ui.Radios(f, "satu", "Pilih satu", ways, plain), ui.Checks(f, "semua", "Pilih semua", ways, plain)),
+				with(ui.FormFold(f, "Data lain"), ui.DateField(f, "lahir", "Lahir", plain), ui.Check(f, "wali", "Ada wali", plain)),
+				with(ui.Rows(f, "barang", "Bawaan", plain), with(ui.Row("barang.0", "Barang 1"), ui.Field(f, "jenis", "Jenis", plain)))),
+			with(ui.Multipart(f), ui.FileField(f, "berkas", "Berkas", plain)),
+			with(ui.GetForm("#"), ui.Select(f, "saring", "Cara", ways, plain), ui.Submit("Saring")),
+		),
+		show("Options and answers",
+			with(ui.OptionCards(f, "balai", "Balai tujuan"),
+				with(ui.OptionCard(f, "balai", ui.Option{Value: "BKS", Label: "Pangudi Luhur", Hint: "Bekasi"},
+					[]ui.Reason{{Text: "Melayani lansia"}, {Text: "Jauh dari keluarga", Against: true}}), ui.Dots(18, "tempat kosong")),
+				ui.OptionNote("Bawa surat sehat.")),
+			with(ui.Answers(), with(ui.Answer(ui.Press("jawab", "tanya", "Kirim")), ui.Field(f, "tanya", "Tanya dulu", plain))),
+		),
+		show("A short form with help close by",
+			with(ui.NearColumns(),
+				with(ui.Main(), with(ui.Scan("CONTOH", "Kode QR", "Atau ketik:", "CONT OH"), ui.CodeField(f, "kode", "Enam angka", ""))),
+				with(ui.Side("Bantuan"), ui.Hint("Buka aplikasi kode di telepon Anda."))),
+		),
+	}
+}
+
+func pictureExamples() []example {
+	const island = "M60 70 200 55 360 90 340 125 80 105z"
+	return []example{
+		show("Sum, trend and bars",
+			with(ui.Sum([]ui.Term{{Label: "awal", Value: "112"}, {Label: "masuk", Value: "+ 7"}, {Label: "sekarang", Value: "= 119"}}),
+				ui.Trend("Naik dari 112 ke 119", []ui.Bar{{Label: "Nov", Value: 112}, {Label: "Des", Value: 119}})),
+			ui.Bars("Layanan", "Tebal: Desember. Tipis: November.", []ui.Bar{{Label: "Terapi fisik", Value: 31, Last: 24}}),
+			ui.Spark([]float64{20, 26, 22, 40, 24}), text("24 ms"),
+		),
+		show("Bed plan",
+			with(ui.House("Anggrek", "anak", "1 kosong"), with(ui.Room("Kamar 1"),
+				ui.Bed(ui.BedTaken, "A1", "Rizal", "#"), ui.Bed(ui.BedFree, "A2", "Kosong", "#"),
+				ui.Bed(ui.BedReserved, "A3", "Dipesan", ""), ui.Bed(ui.BedOutOfUse, "A4", "Rusak", ""))),
+		),
+		show("Maps",
+			ui.Atlas("Bekasi di barat", "Pulau rekaan", island, image.Pt(840, 240), []ui.Mark{{At: image.Pt(120, 85), Label: "Bekasi"}}),
+			ui.NetworkMap("Gowa putus", "Pulau rekaan", island, "scale(1)", []ui.NetworkPin{
+				{Here: true, X: 120, Y: 85, Label: "Di sini", LabelX: 120, LabelY: 75},
+				{Kind: ui.Bad, X: 300, Y: 100, Label: "Gowa, putus", LabelX: 300, LabelY: 90},
+			}),
+		),
+		show("Queue",
+			ui.Queue("Loket 1, sekarang", "A 14", ui.PostTo("#", "Panggil A 15").Filled()),
+		),
+		show("Wall",
+			ui.Wall(ui.Call{Number: "A 14", Place: "Loket 1"}, "Baru dipanggil", []ui.Call{{Number: "B 07", Place: "Ruang 2"}}),
+		),
+	}
+}
+
+func paperExamples() []example {
+	return []example{
+		show("Letter",
+			with(ui.Letter("Surat rujukan", "id"),
+				ui.Letterhead([]string{"KEMENTERIAN SOSIAL"}, "SENTRA CONTOH", "Jalan Contoh 1"), ui.LetterStamp("BATAL"),
+				ui.LetterNumber([]ui.Fact{{Label: "Nomor", Value: "318/SRK/2026"}}, "23 Desember 2026"),
+				with(ui.LetterPart("Keterangan"), ui.LetterFacts([]ui.Fact{{Label: "Inisial", Value: "R. R."}})),
+				with(ui.Signature("Kepala Sentra,", "Hendra Wijaya", "NIP 0000"), ui.QR("CONTOH", "Kode QR")),
+				ui.SignatureBoxes([]string{"Yang menyerahkan", "Yang menerima"}, "(nama)"),
+				ui.LetterCopies("Tembusan:", []string{"Dinas Sosial"}),
+				with(ui.LetterAnnex("Lampiran"), ui.Text("Hasil asesmen."))),
+		),
+	}
+}
