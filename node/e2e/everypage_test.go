@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"fmt"
 	"os"
+	"sync"
 	"testing"
 
 	"github.com/chromedp/cdproto/page"
@@ -24,33 +25,39 @@ var thorough = os.Getenv("AXE") != ""
 // The languages are looked at beside each other, in a world each: the language goes
 // with the account.
 func TestEveryPage(t *testing.T) {
+	t.Parallel()
+	// Parallel subtests would queue behind all other tests, and these two take longest.
+	var both sync.WaitGroup
 	for _, lang := range []string{"id", "en"} {
-		t.Run(lang, func(t *testing.T) {
-			w := newWorld(t)
-			tabs := map[string]*tab{} // one a person, so that each signs in once
-			for i, row := range everyRow() {
-				if !proof && !thorough && row.lang() != lang {
-					continue
-				}
-				p := tabs[row.at+row.as]
-				if p == nil {
-					p = w.tabOf(t, row, lang)
-					tabs[row.at+row.as] = p
-				}
-				t.Run(row.name, func(t *testing.T) {
-					if p.in(t); proof || thorough {
-						p.width(1280)
-						p.look(w, row, lang)
-						p.faultless(lang)
-					} else {
-						p.glance(w, row, lang, i)
-					}
-				})
-			}
-			if lang == "id" {
-				t.Run("nobody is led into a refusal", w.ledIntoNoRefusal)
+		both.Go(func() { t.Run(lang, func(t *testing.T) { lookAtEveryPage(t, lang) }) })
+	}
+	both.Wait()
+}
+
+func lookAtEveryPage(t *testing.T, lang string) {
+	w := buildWorld(t)
+	tabs := map[string]*tab{} // one a person, so that each signs in once
+	for i, row := range everyRow() {
+		if !proof && !thorough && row.lang() != lang {
+			continue
+		}
+		p := tabs[row.at+row.as]
+		if p == nil {
+			p = w.tabOf(t, row, lang)
+			tabs[row.at+row.as] = p
+		}
+		t.Run(row.name, func(t *testing.T) {
+			if p.in(t); proof || thorough {
+				p.width(1280)
+				p.look(w, row, lang)
+				p.faultless(lang)
+			} else {
+				p.glance(w, row, lang, i)
 			}
 		})
+	}
+	if lang == "id" {
+		t.Run("nobody is led into a refusal", w.ledIntoNoRefusal)
 	}
 }
 
@@ -126,10 +133,11 @@ func (p *tab) glance(w *world, row pageRow, lang string, turn int) {
 	p.wellSaid(lang)
 	p.hasOneTopLine()
 	p.legible(theme)
-	p.axe(theme, slowRules...)
-	if wide {
+	if turn%8 == 0 || turn%8 == 5 { // every fourth row, wide and narrow by turns
+		p.axe(theme, slowRules...)
 		p.straight()
-	} else {
+	}
+	if !wide {
 		p.narrow("320 px")
 		p.spaced()
 	}

@@ -22,6 +22,7 @@ func onlyFor(t *testing.T, chosen bool) {
 // told once only, script says how.
 func inTwoWays(t *testing.T, without string, script bool, tell func(t *testing.T, script bool)) {
 	t.Helper()
+	t.Parallel()
 	t.Run("with script", func(t *testing.T) { onlyFor(t, script); tell(t, true) })
 	t.Run(without, func(t *testing.T) { onlyFor(t, !script); tell(t, false) })
 }

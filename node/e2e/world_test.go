@@ -22,6 +22,12 @@ func newWorld(t testing.TB) *world {
 	if t, test := t.(*testing.T); test {
 		t.Parallel()
 	}
+	return buildWorld(t)
+}
+
+// buildWorld is newWorld for a test that already runs beside the others.
+func buildWorld(t testing.TB) *world {
+	t.Helper()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	w := &world{c: c, srk: c.Of("SRK"), mgl: c.Of("MGL"), ids: map[string]string{}}
