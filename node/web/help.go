@@ -12,7 +12,7 @@ func (s *Site) helpRoutes() {
 	s.open("GET /bantuan", (*visit).helpPage)
 	s.open("GET /bantuan/istilah", (*visit).wordsPage)
 	s.open("GET /bantuan/dasar", (*visit).lawsPage)
-	s.open("GET /layanan", (*visit).publicServicesPage)
+	s.open("GET /layanan", (*visit).servicesPage)
 }
 
 func (v *visit) helpPage() error {

@@ -7,14 +7,14 @@ import (
 	"serasi/node/web/ui"
 )
 
-// publicServicesPage is for whoever thinks of coming, and to be put up on the wall.
-func (v *visit) publicServicesPage() error {
+// servicesPage is for whoever thinks of coming, and to be put up on the wall.
+func (v *visit) servicesPage() error {
 	p, err := v.cfg.Directory.Profile(v.ctx, v.by)
 	if err != nil {
 		return err
 	}
 	page := ui.PageProps{Title: v.t("public.title", "name", p.Name), Lead: v.t("public.anybody"), Print: true}
-	return v.show(page, publicServicesBody(v, p))
+	return v.show(page, servicesBody(v, p))
 }
 
 var (
