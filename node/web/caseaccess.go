@@ -227,7 +227,7 @@ func (v *visit) showGrants(f *ui.Form) error {
 		return err
 	}
 	page, next := pageAfter(grants, v.query("dari"), func(g access.Grant) string { return g.ID })
-	return v.show(ui.PageProps{Title: v.t("grant.title"), Form: f, Wide: true}, grantsBody(v, f, page, next, names, v.colleagueOptions(list)))
+	return v.show(ui.PageProps{Title: v.t("grant.title"), Form: f}, grantsBody(v, f, page, next, names, v.colleagueOptions(list)))
 }
 
 func (v *visit) grant() error {

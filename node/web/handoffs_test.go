@@ -156,7 +156,7 @@ func TestHandoffPages(t *testing.T) {
 		"group":     {"/rujukan/kelompok/" + group, []string{"Jawaban untuk tiap orang", "S. R."}, []string{"Answer for each person"}, "<roda>"},
 		"decline":   {"/rujukan/" + hid + "/tolak", []string{"Tidak sesuai kapabilitas", "Saran untuk pengirim"}, []string{"Beyond what we can do"}, ""},
 		"print":     {"/rujukan/cetak?h=" + hid, []string{"fisioterapi"}, []string{"fisioterapi"}, "<roda>"},
-		"outbox":    {"/antrean", []string{"belum ada jawaban dari buku besar"}, []string{"there is no answer from the ledger yet"}, ""},
+		"outbox":    {"/antrean", []string{"sedang dicatat"}, []string{"there is no answer from the ledger yet"}, ""},
 		"directory": {"/direktori", []string{"2 dari 5 tempat kosong", "lebih dari 24 jam", "Belum tersambung"}, []string{"2 of 5 places free", "Not connected yet"}, ""},
 		"old name":  {"/direktori?cari=budhi+dharma", []string{"Pangudi Luhur", "Nama sampai Februari 2022", "Gabungan dari"}, []string{"Merged into it"}, "Antasena"},
 		"prepared":  {"/rujukan/disiapkan/" + hid, []string{"Menunggu persetujuan kepala", "lengkapi &lt;b&gt;surat&lt;/b&gt;"}, []string{"Waits for the head"}, "<b>surat"},
