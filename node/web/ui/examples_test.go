@@ -141,7 +141,7 @@ func formExamples(f *ui.Form) []example {
 }
 
 func pictureExamples() []example {
-	const island = "M60 70 200 55 360 90 340 125 80 105z"
+	const island = "M60 70l140 -15 160 35 -20 35 -260 -20z"
 	return []example{
 		show("Sum, trend and bars",
 			with(ui.Sum([]ui.Term{{Label: "awal", Value: "112"}, {Label: "masuk", Value: "+ 7"}, {Label: "sekarang", Value: "= 119"}}),

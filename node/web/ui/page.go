@@ -28,13 +28,11 @@ type PageProps struct {
 	Style   string // address of the style sheet
 	Script  string // address of the script
 	Number  string // of the event, on error pages
-	// Deprecated: all pages have one width.
-	Wide  bool
-	Live  bool   // listens to news
-	State string // what the page is about, if it also listens to how the network is
-	Here  string // path of the page, to come back to it
-	Again int    // seconds after which the page loads itself again, as its reader asked; 0: never
-	Print bool   // a paper: shown without the frame when printed
+	Live    bool   // listens to news
+	State   string // what the page is about, if it also listens to how the network is
+	Here    string // path of the page, to come back to it
+	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
+	Print   bool   // a paper: shown without the frame when printed
 }
 
 // A NavItem leads to a section of the site.

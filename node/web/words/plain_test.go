@@ -8,7 +8,7 @@ import (
 
 // Caseworkers know no node and no ledger, and urgency has one name.
 func TestCaseworkersReadNoJargon(t *testing.T) {
-	jargon := regexp.MustCompile(`(?i).*(simpul\b|buku besar|kemendesakan).*`)
+	jargon := regexp.MustCompile(`(?i).*(simpul\b|buku besar|kemendesakan|kegentingan).*`)
 	for _, part := range []string{
 		"care", "case", "casefile", "consent", "counter", "custody", "fail", "find", "forms", "handoff", "help", "intake",
 		"letter", "office", "today", "ui", "waits",
