@@ -27,6 +27,7 @@ func (v *visit) referPage() error {
 		return err
 	}
 	f := v.form(referDraft, v.caseID())
+	drafted := f.Value("to")
 	if id := v.query("siapan"); id != "" {
 		if err := v.fillPrepared(f, id); err != nil {
 			return err
@@ -39,6 +40,10 @@ func (v *visit) referPage() error {
 	}
 	if to := v.query("ke"); to != "" { // it said that it has a place
 		f.Values.Set("to", to)
+	}
+	if f.Value("to") != drafted { // a consent in the draft was given for another balai
+		f.Values.Del("givenBy")
+		f.Values.Del("how")
 	}
 	if err := v.fillLetter(f, advice); err != nil {
 		return err

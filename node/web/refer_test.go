@@ -126,6 +126,10 @@ func TestReferringIsOnePage(t *testing.T) {
 	if a := send(); a.Request.URL.Path != at+"/tinjau" || d.prepared.Offer != nil {
 		t.Fatalf("a form without the button for sending leads to %s", a.Request.URL.Path)
 	}
+	send("buat", "tinjau", "givenBy", "person", "how", "spoken")
+	if w.see(w.get(at), `value="person" checked`); w.get(at + "?ke=BKS").has(`value="person" checked`) {
+		t.Error("a consent for one balai is ticked for another")
+	}
 	if send("buat", "kirim", "givenBy", "person", "how", "spoken"); d.prepared.Offer == nil || !d.prepared.Ask {
 		t.Errorf("prepared %+v", d.prepared)
 	}
