@@ -29,7 +29,7 @@ func TestTheCounterAsksSixQuestionsAndLosesNoAnswer(t *testing.T) {
 	w.see(w.post("/kasus/baru", append(typed, "lengkap", "1")...), `name="nik"`, `value="Rahmat"`, `value="Joko"`)
 	w.post("/draf", "_draf", "daftar", "_kasus", "", "nik", "3372")
 	w.see(w.get("/kasus/baru"), `value="3372"`)
-	w.see(w.post("/kasus/baru", append(typed, "lengkap", "berkas")...), `name="f1.berkas.ktp"`, `value="Joko"`)
+	w.see(w.post("/kasus/baru", append(typed, "lengkap", "f1.berkas.", "ppks", "05")...), `name="f1.berkas.ktp"`, `name="ppks"`, `value="Joko"`)
 	a = w.post("/kasus/baru", append(typed, "_lagi", "", "lanjut", string(known.ID))...)
 	if w.see(a, "Episode baru", `value="Joko"`); a.has(`value="Rahmat"`) {
 		t.Error("what was typed to find somebody would become their name")

@@ -17,7 +17,7 @@ const broughtByField = "f1.pelapor.nama"
 
 func asksWhoBrought(def forms.Form) bool {
 	return slices.ContainsFunc(def.Sections, func(s forms.Section) bool {
-		return slices.ContainsFunc(s.Fields, func(f forms.Field) bool { return "f1."+s.Key+"."+f.Key == broughtByField })
+		return slices.ContainsFunc(s.Fields, func(f forms.Field) bool { return sectionPrefix(s)+f.Key == broughtByField })
 	})
 }
 
@@ -79,9 +79,11 @@ func (v *visit) continueWithKnown(form *ui.Form, id string) error {
 // openedSectionID marks the part of form F1 that was just asked for, so that the browser goes there.
 const openedSectionID = "bagian"
 
-// drawsSection reports whether a part of form F1 was asked for, was on the page, or has a fault.
-// All eight parts together would make the page too heavy for a slow line.
-func drawsSection(form *ui.Form, s forms.Section) bool {
-	prefix := "f1." + s.Key + "."
-	return form.Value("lengkap") == s.Key || inUse(form, prefix) || form.Values.Has("bagian."+s.Key)
+// drawsPart reports whether the fields with a prefix were asked for, were on the page, or have a
+// fault. All parts together would make the page too heavy for a slow line.
+func drawsPart(form *ui.Form, prefix string) bool {
+	return form.Value("lengkap") == prefix || inUse(form, prefix) || form.Values.Has("bagian."+prefix)
 }
+
+// sectionPrefix begins the names of the fields of a part of form F1.
+func sectionPrefix(s forms.Section) string { return "f1." + s.Key + "." }
