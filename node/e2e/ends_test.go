@@ -29,7 +29,7 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 		terms             any
 		steps             []step
 	}{
-		{"expired", "Ani", "Tidak dijawab sampai tenggat", body{"answerIn": 3}, nil},
+		{"expired", "Ani", "Tidak dijawab Antasena sampai tenggat", body{"answerIn": 3}, nil},
 		{"lapsed", "Budi", "Tidak pernah tiba", body{"arriveIn": 1}, []step{accept}},
 		{"declined", "Citra", "Ditolak", nil, []step{{"offered", mgl, "decline", body{"reason": "penuh"}}}},
 		{"cancelled", "Dewi", "Rujukan dibatalkan", nil, []step{
@@ -58,15 +58,26 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 		from, to := open(t, srk), open(t, mgl)
 		from.signIn(role)
 		to.signIn(role)
+		sent, received := from.errands(), to.errands()
 		for _, end := range ends {
-			if end.told != "" {
-				from.see(end.name + " · " + end.told)
-			} else if role != "worker" && from.says(end.name) { // the worker has the deadline of the stage
-				t.Errorf("%s: the %s still reads of it:\n%s", end.stage, role, from.text())
+			if end.told != "" && !strings.Contains(sent, end.name+" · "+end.told) {
+				t.Errorf("%s: the %s is not told:\n%s", end.stage, role, sent)
+			} else if end.told == "" && role != "worker" && strings.Contains(sent, end.name) { // the worker has the deadline of the stage
+				t.Errorf("%s: the %s still reads of it:\n%s", end.stage, role, sent)
 			}
 		}
-		if text := to.text(); strings.Contains(text, "SRK") || role == "head" && !strings.Contains(text, "Fitri · Belum ada penanggung jawab") {
-			t.Errorf("the %s of the receiver reads:\n%s", role, text)
+		from.see("tiba di Antasena") // news, and no errand
+		namesSender := strings.Contains(to.text(), "SRK") || strings.Contains(received, "Soeharso")
+		if namesSender || role == "head" && !strings.Contains(received, "Fitri · Belum ada penanggung jawab") {
+			t.Errorf("the %s of the receiver reads:\n%s", role, to.text())
 		}
 	}
+}
+
+// errands are the lines of the first page, each as "who · what".
+func (p *tab) errands() (lines string) {
+	p.t.Helper()
+	p.must(`[...document.querySelectorAll('main .rows h3')]
+		.map(h => h.firstChild.textContent + ' · ' + h.nextElementSibling?.textContent).join('\n')`, &lines)
+	return lines
 }
