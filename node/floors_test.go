@@ -115,6 +115,7 @@ var fences = map[string][]string{
 	"github.com/a-h/templ":                {"node/web", "node/web/ui"},
 	"github.com/nicksnyder/go-i18n/v2":    {"node/web/words"},
 	"github.com/evanw/esbuild":            {"node/web/gen"},
+	"github.com/andybalholm/brotli":       {"node/web/gen"},
 	"filippo.io/age":                      {"node/store"},
 	"github.com/xuri/excelize/v2":         {"node/exchange"},
 	"rsc.io/qr":                           {"node/web/ui", "cmd/serasi"},
