@@ -119,7 +119,7 @@ func (p *tab) lean() {
 func assets(t testing.TB) (all float64) {
 	t.Helper()
 	for _, kind := range []string{"css", "js"} {
-		files, err := filepath.Glob("../web/static/app.*." + kind + ".gz")
+		files, err := filepath.Glob("../web/static/app.*." + kind + ".br")
 		if err != nil || len(files) != 1 {
 			t.Fatal(files, err)
 		}
@@ -130,7 +130,7 @@ func assets(t testing.TB) (all float64) {
 		if f.Size() > mostAsset {
 			t.Errorf("%s has %d bytes", files[0], f.Size())
 		}
-		all += float64(f.Size()) + 512
+		all += float64(f.Size()) + 680
 	}
 	return all
 }

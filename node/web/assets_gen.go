@@ -4,6 +4,6 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.65fe5fb3c062.css"
+	styleFile  = "/aset/app.0706bdd8ae74.css"
 	scriptFile = "/aset/app.02625e7ca512.js"
 )

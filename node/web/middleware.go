@@ -125,11 +125,11 @@ func (w *loggedResponse) Write(b []byte) (int, error) {
 // Unwrap lets http.ResponseController through.
 func (w *loggedResponse) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// acceptsGzip reads the header by its grammar: "gzip;q=0" is a no.
-func acceptsGzip(r *http.Request) bool {
+// acceptsEncoding reads the header by its grammar: "gzip;q=0" is a no.
+func acceptsEncoding(r *http.Request, encoding string) bool {
 	for part := range strings.SplitSeq(strings.Join(r.Header.Values("Accept-Encoding"), ","), ",") {
 		name, weight, _ := strings.Cut(part, ";")
-		if strings.EqualFold(strings.TrimSpace(name), "gzip") {
+		if strings.EqualFold(strings.TrimSpace(name), encoding) {
 			q, found := strings.CutPrefix(strings.ReplaceAll(strings.ToLower(weight), " ", ""), "q=")
 			return !found || strings.Trim(q, "0.") != ""
 		}

@@ -149,9 +149,13 @@ func (s *Site) assets() error {
 		h := w.Header()
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
 		h.Set("Vary", "Accept-Encoding")
-		if packed, err := fs.ReadFile(files, name+".gz"); err == nil && acceptsGzip(r) {
+		encoding, suffix := "br", ".br"
+		if !acceptsEncoding(r, encoding) {
+			encoding, suffix = "gzip", ".gz"
+		}
+		if packed, err := fs.ReadFile(files, name+suffix); err == nil && acceptsEncoding(r, encoding) {
 			h.Set("Content-Type", typeOf(name))
-			h.Set("Content-Encoding", "gzip")
+			h.Set("Content-Encoding", encoding)
 			_, _ = w.Write(packed) // fails only if the reader has gone
 			return
 		}

@@ -16,6 +16,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/andybalholm/brotli"
 	"github.com/evanw/esbuild/pkg/api"
 )
 
@@ -125,9 +126,18 @@ func write(to, ext string, content []byte) (string, error) {
 	if err := z.Close(); err != nil {
 		return "", err
 	}
+	var tight bytes.Buffer
+	b := brotli.NewWriterLevel(&tight, brotli.BestCompression)
+	if _, err := b.Write(content); err != nil {
+		return "", err
+	}
+	if err := b.Close(); err != nil {
+		return "", err
+	}
 	return name, errors.Join(
 		os.MkdirAll(to, 0o755),
 		os.WriteFile(filepath.Join(to, name), content, 0o644),
 		os.WriteFile(filepath.Join(to, name+".gz"), packed.Bytes(), 0o644),
+		os.WriteFile(filepath.Join(to, name+".br"), tight.Bytes(), 0o644),
 	)
 }

@@ -22,7 +22,7 @@ var (
 	paintedValue = regexp.MustCompile(`[{;]\s*(?:--|[a-z-]*(?:color|background|border|outline|fill|stroke|shadow))[\w-]*:([^;}]*)`)
 	// colourless is all that such a value may hold. Canvas and Highlight are the reader's own colours.
 	colourless = regexp.MustCompile(`(?i)var\(--[\w-]+\)|[\d.]+(px|r?em|%)?|[-\s,()]|!important|currentcolor|transparent|inherit|` +
-		`none|solid|dashed|dotted|double|inset|round|collapse|(radial|linear)-gradient|Canvas(Text)?|Highlight`)
+		`none|solid|dashed|dotted|double|inset|round|collapse|exact|(radial|linear)-gradient|Canvas(Text)?|Highlight`)
 )
 
 func namedColours(css string) (found []string) {
