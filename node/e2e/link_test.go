@@ -91,7 +91,7 @@ func TestAccountByLink(t *testing.T) {
 		q.visit("/awal")
 		q.fill("link", l.Code)
 		q.submit()
-		q.see("tautan ini salah, terlalu lama, atau sudah dipakai")
+		q.see("Tautan ini salah, terlalu lama, atau sudah dipakai")
 	}
 }
 
