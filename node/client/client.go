@@ -90,7 +90,8 @@ func (c *Client) Do(ctx context.Context, r Request, out any) error {
 	if err != nil {
 		return c.wrap(err)
 	}
-	answer, err := ReadAll(resp.Body, nil)
+	defer func() { _ = resp.Body.Close() }() // it was only read
+	answer, err := io.ReadAll(resp.Body)
 	if err == nil && out != nil && resp.StatusCode != http.StatusNoContent {
 		err = json.Unmarshal(answer, out)
 	}

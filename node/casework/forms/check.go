@@ -156,7 +156,7 @@ func (s Score) check(f Form) []casework.Fault {
 		}
 	}
 	for i, b := range s.Bands {
-		checkLabel(&out, casework.Indexed("bands", i), casework.Label{b.ID, b.EN}, true)
+		checkLabel(&out, casework.Indexed("bands", i), casework.Label{ID: b.ID, EN: b.EN}, true)
 		if i > 0 && b.From <= s.Bands[i-1].From {
 			out.Addf(casework.Indexed("bands", i)+".from", "must be more than the band before")
 		}

@@ -115,7 +115,7 @@ type Option struct {
 }
 
 // Label returns the words of o.
-func (o Option) Label() casework.Label { return casework.Label{o.ID, o.EN} }
+func (o Option) Label() casework.Label { return casework.Label{ID: o.ID, EN: o.EN} }
 
 // Yes, No and NotYet are the answers to a yes-or-no question.
 const (

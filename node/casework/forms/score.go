@@ -92,7 +92,7 @@ func (f Form) score(score Score, s Section, v Values) Result {
 	}
 	for _, b := range score.Bands {
 		if r.Value >= b.From {
-			r.Meaning = casework.Label{b.ID, b.EN}
+			r.Meaning = casework.Label{ID: b.ID, EN: b.EN}
 		}
 	}
 	return r
