@@ -236,7 +236,7 @@ func lookAround(t *testing.T, f demoFile) {
 		if login == "peksos" && (scheduled == 0 || !strings.Contains(first, `class="news"`)) {
 			t.Errorf("the day of %s lacks its schedule or its news", login)
 		}
-		if waits := strings.Count(first, "<h3>"); waits < 2 || waits-scheduled > 6 {
+		if waits := strings.Count(first, "<h3>"); waits < 2 || waits > 6 {
 			t.Errorf("%d things wait for %s:\n%s", waits, login, regexp.MustCompile(`(?s)<h3>.*?</h3>`).FindAllString(first, -1))
 		}
 		_, menu, _ := strings.Cut(first, "<nav")
