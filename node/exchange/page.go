@@ -122,7 +122,7 @@ func caseParts(b caseload.Bundle, at time.Time) []part {
 	facts := [][2]string{
 		{"Nomor kasus", c.Number}, {"Nomor register", c.Register}, {"Balai", string(b.Balai)}, {"Tahap", stageName(c.Stage)},
 		{"Klaster", report.GroupName(casework.Indonesian, report.ByCluster, c.Cluster)}, {"Ragam disabilitas", strings.Join(c.Ragam, ", ")},
-		{"Kegentingan", spoken("urgency", c.Urgency)}, {"Cara masuk", c.Source}, {"Kebutuhan", c.Need}, {"Dibuka", moment(c.Opened, at)},
+		{"Seberapa mendesak", spoken("urgency", c.Urgency)}, {"Cara masuk", c.Source}, {"Kebutuhan", c.Need}, {"Dibuka", moment(c.Opened, at)},
 		{"Ditutup", moment(c.Ended, at)}, {"Alasan", c.Reason},
 	}
 	for _, code := range c.PPKS {

@@ -219,7 +219,7 @@ func (svc *Service) ofHandoff(f facts, h referral.Handoff) {
 		}
 		f.set("dataKind", "Berkas kasus digital tersegel untuk balai tujuan, beserta lampirannya")
 		f.set("dataVolume", strconv.Itoa(s.Pages)+" dokumen, "+strconv.FormatInt(s.Bytes/1024, 10)+" KiB")
-		f.set("dataWay", "Dikirim langsung antarsimpul, diperiksa terhadap sidik digital di buku besar")
+		f.set("dataWay", "Dikirim langsung antarbalai, diperiksa terhadap sidik digital di catatan antarbalai")
 	}
 	for _, r := range h.Talk {
 		if r.Act != "receive" { // what was said to go along may not have arrived
