@@ -1,7 +1,6 @@
 package waits
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -12,8 +11,8 @@ import (
 	"serasi/node/letter"
 )
 
-// The sections of a Day. Supervisors and the head get their errands by the kind of decision,
-// everybody else by deadline.
+// The sections of a Day. What is urgent comes first for everybody. Supervisors and the head
+// get the rest by the kind of decision, everybody else by deadline.
 const (
 	SectionEmergency = "emergency"
 	SectionUrgent    = "urgent"
@@ -107,9 +106,6 @@ func (x *Index) sections(tx casework.Tx, by casework.Actor, list []candidate) ([
 		groups[name] = append(groups[name], f)
 	}
 	names := slices.DeleteFunc(slices.Clone(sectionOrder), func(name string) bool { return groups[name] == nil })
-	slices.SortStableFunc(names, func(a, b string) int {
-		return cmp.Compare(groups[a][0].Urgency.Rank(), groups[b][0].Urgency.Rank())
-	})
 	spare := dayLines
 	for _, group := range groups {
 		spare -= min(len(group), sectionLines)
@@ -137,12 +133,12 @@ func sectionOf(e Errand, by casework.Actor, now time.Time) string {
 	switch {
 	case e.Kind == Resting:
 		return SectionResting
-	case isChief(by):
-		return sectionOfKind(e.Kind)
 	case e.Urgency == casework.Within24h:
 		return SectionEmergency
 	case e.Urgency == casework.Within3d:
 		return SectionUrgent
+	case isChief(by):
+		return sectionOfKind(e.Kind)
 	case e.Due.IsZero():
 		return SectionUndated
 	case e.Due.Before(now):

@@ -36,7 +36,7 @@ func TestALongSectionHidesNoOther(t *testing.T) {
 	for _, s := range b.day(casework.Head).Sections {
 		got = append(got, fmt.Sprintf("%s %d of %d", s.Name, len(s.Items), s.Count))
 	}
-	if want := []string{"declined 1 of 1", "unassigned 23 of 40", "sign 1 of 1"}; !slices.Equal(got, want) || b.lines != 1 {
+	if want := []string{"emergency 1 of 1", "unassigned 23 of 40", "sign 1 of 1"}; !slices.Equal(got, want) || b.lines != 1 {
 		t.Errorf("sections %q with %d audit lines, want %q with one", got, b.lines, want)
 	}
 }
