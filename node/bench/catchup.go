@@ -112,7 +112,9 @@ func (g *group) leaveAndReturn(ctx context.Context, events int, poor *cable.Poor
 		return f, err
 	}
 	g.logs = append(g.logs, back)
-	if err := until(ctx, "the one that was away", func() bool { return back.Status().Event >= g.leader.Status().Event }); err != nil {
+	// The leader's status shows an event a moment after its commit.
+	level := func() bool { return back.Status().Event >= max(g.leader.Status().Event, was.Event+uint64(events)) }
+	if err := until(ctx, "the one that was away", level); err != nil {
 		return f, err
 	}
 	took, came := time.Since(began), port.Stats().In[link.Raft]
