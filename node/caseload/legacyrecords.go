@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/letter"
 )
 
 // Beds, goals and documents of a former system are entered inside the transaction of an import. Each Enter method
@@ -125,15 +126,17 @@ func (cs *Cases) WithdrawGoal(tx casework.Tx, by casework.Actor, id casework.Cas
 		if err != nil {
 			return err
 		}
-		view, approved := care.PlanOf(all), []care.Goal(nil)
+		view, approved := care.PlanOf(all), care.Plan{}
 		if view.Current != nil {
-			approved = view.Current.Data.Goals
+			approved = view.Current.Data
 		}
-		if view.Draft == nil || !slices.ContainsFunc(view.Draft.Data.Goals, entered) || slices.ContainsFunc(approved, entered) {
+		if view.Draft == nil || !slices.ContainsFunc(view.Draft.Data.Goals, entered) || slices.ContainsFunc(approved.Goals, entered) {
 			return usedSinceImport()
 		}
 		plan := view.Draft.Data
-		if plan.Goals = slices.DeleteFunc(slices.Clone(plan.Goals), entered); !slices.Equal(plan.Goals, approved) {
+		plan.Goals = slices.DeleteFunc(slices.Clone(plan.Goals), entered)
+		if !slices.Equal(plan.Goals, approved.Goals) || plan.Conference != approved.Conference ||
+			plan.WithPerson != approved.WithPerson || plan.WithFamily != approved.WithFamily {
 			return updateRecord(f, table.Plans, view.Draft, view.Draft.Version, plan)
 		}
 		if err := tx.Delete(table.Plans, string(id), string(view.Draft.ID)); err != nil {
@@ -182,7 +185,12 @@ func (cs *Cases) WithdrawDocument(tx casework.Tx, by casework.Actor, id casework
 		if found, err := tx.Get(table.Documents, string(id), receipt[0], &d); err != nil || !found {
 			return err
 		}
-		if fmt.Sprint(f.c.Version) != receipt[1] {
+		letters, err := casework.RowsOf[letter.Letter](tx, table.Letters, id)
+		if err != nil {
+			return err
+		}
+		attached := slices.ContainsFunc(letters, func(l letter.Letter) bool { return l.Scan == d.ID })
+		if attached || fmt.Sprint(f.c.Version) != receipt[1] {
 			return usedSinceImport()
 		}
 		if err := tx.Delete(table.Documents, string(id), receipt[0]); err != nil {

@@ -60,6 +60,7 @@ func (svc *Service) Corrections(ctx context.Context, by casework.Actor, id Impor
 		rows, _, err = svc.rows(tx, id, 0, allRows, func(r ImportRow) bool {
 			return len(r.Cells) > 0 && (r.State == RowBad || r.State == RowDouble || r.is(RowsMarked))
 		})
+		svc.hideClosedRows(tx, by, u, rows)
 		return err
 	})
 	if err != nil {

@@ -60,6 +60,9 @@ func decode(content []byte, g headingGuesser) (parsedTable, error) {
 		if t.sheets = append(t.sheets, info); info.CanBeChosen() {
 			t.addSheet(i, s, h, g)
 		}
+		if len(t.rows) > 3*MaxRows { // rows that are set aside take memory, too
+			return t, explainRefusal(&sheet.Refusal{Cause: sheet.TooLong})
+		}
 		if len(t.headings) > sheet.MaxColumns {
 			return t, explainRefusal(&sheet.Refusal{Cause: sheet.TooWide})
 		}

@@ -125,7 +125,8 @@ func caseKeysOf(number string, p casework.Person) [3]string {
 	return [3]string{foldKey(number), foldKey(p.Value(casework.ClaimNIK)), foldKey(p.Value(casework.ClaimName))}
 }
 
-// loadCases finds the open cases that rows name, among those that the importer may find.
+// loadCases finds the open cases that rows name. Secret ones count, too: else their papers
+// would go into the file of a namesake.
 func (d *dryRun) loadCases(tx casework.Tx) error {
 	delete(d.cases, "")
 	return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
@@ -135,7 +136,7 @@ func (d *dryRun) loadCases(tx casework.Tx) error {
 		}
 		p, err := casework.PersonOf(tx, c)
 		for _, key := range caseKeysOf(c.Number, p) {
-			if ids, wanted := d.cases[key]; wanted && d.svc.cfg.Gate.Check(tx, d.by, casework.Find, &c) == nil {
+			if ids, wanted := d.cases[key]; wanted {
 				d.cases[key] = append(ids, c.ID)
 			}
 		}
@@ -197,7 +198,7 @@ func (d *dryRun) findCase(tx casework.Tx, r *rowReader) (casework.CaseID, error)
 	found := slices.DeleteFunc(slices.Clone(d.cases[cmp.Or(keys[:]...)]), func(id casework.CaseID) bool {
 		return slices.ContainsFunc(keys[:], func(key string) bool { return key != "" && !slices.Contains(d.cases[key], id) })
 	})
-	if r.column = -1; len(found) != 1 {
+	if r.column = -1; len(found) != 1 || !d.svc.may(tx, d.by, casework.Find, found[0]) {
 		r.fault("number, NIK and name must together fit exactly one open case")
 		return "", nil
 	}

@@ -30,7 +30,13 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 	due := map[ImportID][]ImportRow{}
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		var who []identifiers
+		numbers := map[string]bool{}
 		for _, id := range cases {
+			if c, err := casework.CaseOf(tx, id); err == nil {
+				numbers[foldKey(c.Number)] = c.Number != ""
+			} else if !errors.Is(err, casework.NotFound) {
+				return err
+			}
 			people, err := casework.RowsOf[casework.Person](tx, table.Persons, id)
 			if err != nil {
 				return err
@@ -52,7 +58,15 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
 				if r.Aside != "" && r.Aside != AsideSheet { // it has no columns to go by
 					return slices.ContainsFunc(who, func(one identifiers) bool { return one.namedIn(r.Cells) })
 				}
-				row := identifiersOf(reader.read(r).person())
+				read := reader.read(r)
+				row := identifiersOf(read.person())
+				if numbers[read.caseKeys()[0]] {
+					return true
+				}
+				if reader.OfPeople() && len(row.names)+len(row.niks) == 0 && // these columns are not mapped
+					slices.ContainsFunc(who, func(one identifiers) bool { return one.namedIn(r.Cells) }) {
+					return true
+				}
 				twin := slices.ContainsFunc(r.Twins, func(id casework.CaseID) bool { return slices.Contains(cases, id) })
 				return slices.ContainsFunc(who, func(one identifiers) bool { return one.is(row, twin) })
 			})

@@ -252,6 +252,7 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 		if len(rows) > limit {
 			rows, page.Next = rows[:limit], rowID(rows[limit].No)
 		}
+		svc.hideClosedRows(tx, by, u, rows)
 		reader := svc.reader(u)
 		for i, r := range rows {
 			if len(r.Cells) > 0 && r.Aside == "" {

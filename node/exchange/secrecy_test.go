@@ -1,0 +1,44 @@
+package exchange_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/exchange"
+)
+
+func TestAColleagueReadsNoSecretRow(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	u := w.upload("Nama;PPKS;Tgl lahir\nSiti;16;entah\nAndi;08;entah\n")
+	granted := head
+	granted.Grants = []casework.Secrecy{casework.SecretHIV}
+	for _, tt := range []struct {
+		by    casework.Actor
+		reads bool
+	}{{chief, true}, {granted, true}, {head, false}} {
+		page, err := w.desk.Rows(t.Context(), tt.by, u.ID, "", "", 10)
+		w.must(err)
+		file, err := w.desk.Corrections(t.Context(), tt.by, u.ID, casework.Indonesian)
+		w.must(err)
+		for _, text := range []string{fmt.Sprint(page), string(file.Content)} {
+			if strings.Contains(text, "Siti") != tt.reads || !strings.Contains(text, "Andi") {
+				t.Errorf("%v with grants %v reads %s", tt.by.Roles, tt.by.Grants, text)
+			}
+		}
+	}
+}
+
+func TestPapersOfASecretPersonGoToNoNamesake(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	people := w.upload("Nama;PPKS;Tgl lahir\nSiti;16;22-03-1990\nSiti;08;25-11-1950\n")
+	if u := w.start(people, exchange.RunChoice{Doubles: true}); u.Opened != 2 {
+		t.Fatalf("%+v", w.rows(u, ""))
+	}
+	if u := w.uploadOf(exchange.OfDocuments, folderOfSiti); u.Good != 0 {
+		t.Errorf("%+v", w.rows(u, ""))
+	}
+}
