@@ -93,6 +93,9 @@ func (x *Index) withPerson(tx casework.Tx, by casework.Actor, f candidate) (Erra
 	f.Number = c.Number
 	if reads || f.veiled {
 		p, err := casework.PersonOf(tx, c)
+		if err == nil && reads && len(p.Cases) > 1 { // another episode may be closed to the reader
+			p, err = casework.PersonFor(tx, x.cfg.Gate, by, c)
+		}
 		if err != nil {
 			return f.Errand, err
 		}

@@ -236,8 +236,10 @@ func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.C
 			}
 			line := CaseLine{Card: card, Urgency: listedUrgency(c)}
 			if !card.Initials && x.allows(by, casework.ReadCase, subjectOf(c).kind()) {
-				if line.Next = x.nextIn(c.ID); len(c.Secrecy) == 0 {
+				if line.Next = x.nextIn(c.ID); len(c.Secrecy)+len(c.Undecided()) == 0 {
 					line.Need = c.Need
+				} else if line.Next != nil { // a task may tell the secret, too
+					line.Next.Words, line.Next.Where = "", ""
 				}
 				if c.State != casework.Closed && x.cfg.Gate.Check(tx, by, casework.Assign, &c) == nil {
 					line.Version = c.Version
