@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -60,7 +61,7 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 		if err := casework.Faulty(f.c.Check(f.knownCodes())...); err != nil {
 			return err
 		}
-		return f.step(casework.Step{What: casework.WasEdited, Words: cmp.Or(f.changedAlert(), p.Why)})
+		return f.step(casework.Step{What: casework.WasEdited, Words: strings.TrimSpace(f.changedAlert() + " " + p.Why)})
 	})
 }
 

@@ -72,7 +72,9 @@ func (v *visit) knownLine(c casework.Card) ui.LineProps {
 // what was typed to find them: half a name must not become their name.
 func (v *visit) continueWithKnown(form *ui.Form, id string) error {
 	form.Values.Set("_lagi", id)
-	form.Values.Del("name")
+	if !v.atCounter() { // a new episode of the counter holds only what it typed
+		form.Values.Del("name")
+	}
 	return v.showIntake(form, nil)
 }
 
