@@ -26,7 +26,7 @@ type typist struct {
 func (p typist) date(t time.Time) string {
 	if p.swapping { // types the day first into an Excel that expects the month
 		if t.Day() <= 12 {
-			return t.Format("@2006-02-01")
+			return t.Format("@2006-") + t.Format("02-01")
 		}
 		return t.Format("02/01/2006")
 	}
