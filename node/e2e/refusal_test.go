@@ -30,7 +30,11 @@ const alike = 4
 // never told that they may not.
 func (w *world) ledIntoNoRefusal(t *testing.T) {
 	w.srk.Hire("auditor", casework.Auditor, "read")
-	for _, login := range []string{"desk", "worker", "supervisor", "head", "dpo", "auditor", "admin"} {
+	logins := []string{"desk", "worker"}
+	if proof {
+		logins = append(logins, "supervisor", "head", "dpo", "auditor", "admin")
+	}
+	for _, login := range logins {
 		jar, err := cookiejar.New(nil)
 		if err != nil {
 			t.Fatal(err)

@@ -60,6 +60,9 @@ var unsent = []string{"/akun/sesi", "/akun/sandi", "/akun/kode"}
 // does or a browser that asks again. The second sending changes nothing, and leads to
 // where the first one led. A page that is new in the table is tried too.
 func TestEveryFormCountsOnce(t *testing.T) {
+	if !proof {
+		t.Skip("make proof sweeps all forms; TestAFormCountsOnce of node/web tries the behaviour")
+	}
 	w := newWorld(t)
 	routes := map[string]bool{}
 	for _, login := range []string{"desk", "worker", "supervisor", "dpo", "head", "admin"} {
