@@ -173,7 +173,9 @@ func (c *Connection) settleAddress() bool {
 					id.Overruled = ""
 				}
 			})
-		case len(t.Lost) > 0 && want == setting:
+		case len(t.Lost) == 0:
+			return false // nobody could be asked; if the old address passed next, this one would wait an hour
+		case want == setting:
 			c.address.refuse(want)
 		}
 	}
