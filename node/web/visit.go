@@ -42,6 +42,8 @@ type visit struct {
 	whose   string // person and number of the case that this page is about
 	alert   string // what must be known at once about that person
 	sent    *sentFile
+
+	drawnAt time.Time // all lines of a page count from this one moment
 }
 
 // serve lets the visitor in, runs a page, and shows its error if it has one.
@@ -126,7 +128,12 @@ func (v *visit) t(id string, pairs ...any) string        { return words.T(v.ctx,
 func (v *visit) n(id string, n int, pairs ...any) string { return words.N(v.ctx, id, n, pairs...) }
 
 // now is the time of the node.
-func (v *visit) now() time.Time { return v.cfg.Clock() }
+func (v *visit) now() time.Time {
+	if !v.drawnAt.IsZero() {
+		return v.drawnAt
+	}
+	return v.cfg.Clock()
+}
 
 // part is a part of the address: {id} of the pattern.
 func (v *visit) part(name string) string { return v.r.PathValue(name) }
@@ -236,6 +243,7 @@ func (v *visit) show(p ui.PageProps, body templ.Component) error {
 var caseNumberInWhose = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:$| · )`)
 
 func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
+	v.drawnAt = v.cfg.Clock()
 	p.Look, p.Balai, p.Style, p.Script = v.display, v.cfg.Name, styleFile, scriptFile
 	if v.r.Method == http.MethodGet {
 		p.Here = v.r.URL.Path

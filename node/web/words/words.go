@@ -34,6 +34,7 @@ type Book struct {
 	Zone  *time.Location // in which times are written
 	texts *i18n.Localizer
 	print *message.Printer
+	fixed sync.Map // id to text, for texts without placeholders
 }
 
 // Books are the books of a balai, one a language.
@@ -133,6 +134,12 @@ func (b *Book) text(id string, n any, pairs []any) string {
 	if b.texts == nil {
 		return id
 	}
+	isFixed := n == nil && len(pairs) == 0
+	if isFixed {
+		if s, known := b.fixed.Load(id); known {
+			return s.(string)
+		}
+	}
 	data := make(map[string]any, len(pairs)/2)
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if name, ok := pairs[i].(string); ok {
@@ -145,6 +152,9 @@ func (b *Book) text(id string, n any, pairs []any) string {
 	if err != nil && s == "" {
 		return id
 	}
+	if isFixed && err == nil {
+		b.fixed.Store(id, s)
+	}
 	return s
 }
 
@@ -154,6 +164,9 @@ func Has(ctx context.Context, id string) bool {
 	b := Of(ctx)
 	if b.texts == nil {
 		return false
+	}
+	if _, known := b.fixed.Load(id); known {
+		return true
 	}
 	_, tag, err := b.texts.LocalizeWithTag(&i18n.LocalizeConfig{MessageID: id})
 	return err == nil && strings.HasPrefix(tag.String(), string(b.Lang))
