@@ -25,13 +25,13 @@ func TestScreenshots(t *testing.T) {
 		theme              string
 	}{
 		{"01-masuk", "", "", "/masuk", 900, "light"},
-		{"02-hari-ini", "head", "mgl", "/", 1000, "light"},
-		{"03-kasus", "worker", "", "/kasus", 1000, "light"},
-		{"04-satu-kasus", "worker", "", "/kasus/{case}", 1000, "light"},
-		{"05-rujuk", "head", "", "/kasus/{case}/rujuk", 1000, "light"},
-		{"06-rujukan", "head", "mgl", "/rujukan/{handoff}", 1000, "light"},
+		{"02-hari-ini", "head", "mgl", "/", 1280, "light"},
+		{"03-kasus", "worker", "", "/kasus", 1280, "light"},
+		{"04-satu-kasus", "worker", "", "/kasus/{case}", 1280, "light"},
+		{"05-rujuk", "head", "", "/kasus/{case}/rujuk", 1280, "light"},
+		{"06-rujukan", "head", "mgl", "/rujukan/{handoff}", 1280, "light"},
 		{"07-asesmen-telepon", "worker", "", "/kasus/{case}/asesmen", 360, "light"},
-		{"08-kontras", "worker", "", "/kasus/{case}", 1000, "kontras"},
+		{"08-kontras", "worker", "", "/kasus/{case}", 1280, "kontras"},
 	} {
 		b := w.srk
 		if s.at == "mgl" {
