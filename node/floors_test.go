@@ -53,6 +53,7 @@ var floors = map[string][]string{
 	// The use cases, each after those whose words it uses.
 	"node/access":    {"node/casework"},
 	"node/alert":     {"node/casework", "node/access"},
+	"node/courier":   {"node/casework"},
 	"node/letter":    {"node/casework"},
 	"node/caseload":  {"node/casework", "node/access", "node/letter"},
 	"node/directory": {"node/casework", "node/caseload"},
@@ -76,7 +77,7 @@ var floors = map[string][]string{
 	},
 	"node/member": {
 		"node/access", "node/casework", "node/directory", "node/folder", "node/handoff", "node/health", "node/membership",
-		"node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
+		"node/courier", "node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
 	},
 	"node/folder": {
 		"node/access", "node/caseload", "node/casework", "node/directory", "node/handoff", "node/letter", "node/search",

@@ -19,6 +19,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/alert"
 	"serasi/node/caseload"
+	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/folder"
@@ -43,6 +44,7 @@ type Node struct {
 	index     *search.Index
 	cases     *caseload.Cases
 	waits     *waits.Index
+	courier   *courier.Courier
 	handoffs  *handoff.Service
 	letters   *letter.Service
 	reports   *report.Service
@@ -84,6 +86,7 @@ func Open(cfg Config) (n *Node, err error) {
 	for _, step := range []func() error{
 		n.folder.NoticeCopy, // before any room writes
 		n.openTracer,
+		n.openCourier,
 		n.openCases, // each room comes after those that it calls
 		n.openHandoffs,
 		n.openLetters,
@@ -113,6 +116,7 @@ func (n *Node) Run(ctx context.Context) error {
 	house := n.housekeeper()
 	all.Go(func() { house.buildIndex(ctx) })
 	all.Go(func() { n.handoffs.Run(ctx) })
+	all.Go(func() { n.courier.Run(ctx) })
 	all.Go(func() { n.exchange.Run(ctx) })
 	all.Go(func() { n.directory.Run(ctx) })
 	all.Go(func() { n.people.run(ctx, n.fail) })

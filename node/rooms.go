@@ -7,6 +7,7 @@ import (
 	"serasi/node/alert"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/folder"
@@ -29,6 +30,21 @@ func (n *Node) openTracer() (err error) {
 		Balai:    string(f.ID.Code),
 		Version:  f.Config.Version,
 		Log:      f.Log,
+	})
+	return err
+}
+
+func (n *Node) openCourier() (err error) {
+	f := n.folder
+	n.courier, err = courier.New(courier.Config{
+		Self:    f.ID.Balai(),
+		Store:   f.DB,
+		Members: n.member.Codes,
+		Tell:    n.member.Tell,
+		NewID:   folder.NewID,
+		Clock:   f.Clock,
+		Log:     f.Log,
+		Poll:    5 * f.Config.Tuning.GossipInterval,
 	})
 	return err
 }
@@ -235,6 +251,7 @@ func (n *Node) openMember() error {
 	return n.member.Open(member.Rooms{
 		Handoffs:     n.handoffs,
 		Directory:    n.directory,
+		Courier:      n.courier,
 		Tracer:       n.tracer,
 		CaseStates:   n.cases.States,
 		CannotStore:  n.monitor.cannotStore,

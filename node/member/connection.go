@@ -169,7 +169,7 @@ func (c *Connection) serve() (err error) {
 		Ledger:    ledgerService{c.ledger, c.rooms.Tracer},
 		Packets:   packetService{c.rooms.Handoffs, c.rooms.Tracer},
 		Status:    statusService{c.ledger, c.clock, c.cfg.Version},
-		Inquiries: inquiryService{c.rooms.Directory, c.rooms.Handoffs},
+		Inquiries: inquiryService{c.rooms.Directory, c.rooms.Handoffs, c.rooms.Courier},
 		Log:       c.log,
 	})
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/folder"
 	"serasi/node/handoff"
@@ -37,6 +38,7 @@ type local struct {
 type Rooms struct {
 	Handoffs     *handoff.Service
 	Directory    *directory.Directory
+	Courier      *courier.Courier
 	Tracer       *trace.Tracer
 	CaseStates   func() (map[casework.State]int, error) // counts the local cases
 	CannotStore  func() bool                            // the disk is full or hangs

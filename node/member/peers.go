@@ -8,6 +8,7 @@ import (
 
 	"serasi/federation/rpc"
 	"serasi/node/casework"
+	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/handoff"
 	"serasi/node/trace"
@@ -146,15 +147,19 @@ func (s ledgerService) Fetch(_ context.Context, _ string, from uint64, _ int) ([
 	return [][]byte{b}, nil
 }
 
-// inquiryService receives what other balai ask before a handoff, and their notices
-// that a case which came from them has additions.
+// inquiryService receives what other balai ask before a handoff, their notices
+// that a case which came from them has additions, and the messages of their courier.
 type inquiryService struct {
 	directory *directory.Directory
 	handoffs  *handoff.Service
+	courier   *courier.Courier
 }
 
 func (s inquiryService) Hear(ctx context.Context, caller string, message []byte) error {
 	taken, err := s.handoffs.Hear(ctx, casework.BalaiCode(caller), message)
+	if !taken {
+		taken, err = s.courier.Hear(ctx, casework.BalaiCode(caller), message)
+	}
 	if !taken {
 		err = s.directory.Hear(ctx, casework.BalaiCode(caller), message)
 	}

@@ -1,0 +1,9 @@
+package table
+
+// The tables of messages between balai.
+const (
+	CourierQueue    Name = "courier queue"    // owner: NodeOwner; id: receiver/serial; a message without its body
+	CourierBodies   Name = "courier bodies"   // owner: chosen by the sending room; id: of the message
+	CourierReceipts Name = "courier receipts" // owner: NodeOwner; id: sender/message; when it came
+	CourierCounts   Name = "courier counts"   // owner: NodeOwner; id: sender; how many messages came today
+)

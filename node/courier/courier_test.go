@@ -1,0 +1,184 @@
+package courier_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+)
+
+// A pair is MGL, which sends, and SRK, which receives.
+type pair struct {
+	testing.TB
+	mgl, srk     *courier.Courier
+	sent, stored caseworktest.Store
+	now          time.Time
+	line         func(ctx context.Context, to casework.BalaiCode, text []byte) error
+	heard, ended []string
+}
+
+func newPair(t testing.TB) *pair {
+	p := &pair{TB: t, now: time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)}
+	p.line = p.hear
+	p.mgl, p.srk = p.open("MGL", &p.sent), p.open("SRK", &p.stored)
+	return p
+}
+
+func (p *pair) open(self casework.BalaiCode, store casework.Store) *courier.Courier {
+	ids := 0
+	c, err := courier.New(courier.Config{
+		Self:    self,
+		Store:   store,
+		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"GWA", "MGL", "SRK"} },
+		Tell:    func(ctx context.Context, to casework.BalaiCode, text []byte) error { return p.line(ctx, to, text) },
+		NewID:   func() string { ids++; return fmt.Sprintf("%032x", ids) },
+		Clock:   func() time.Time { return p.now },
+	})
+	p.must(err)
+	for _, kind := range []courier.Kind{"order", "list", courier.Kind("only " + self)} {
+		courier.Handle(c, kind, courier.Handler[string]{
+			Receive: func(_ casework.Tx, from casework.BalaiCode, body string) error {
+				if kind := casework.Kind(body); kind.HTTPStatus() != 0 {
+					return kind.Because("no")
+				}
+				p.heard = append(p.heard, string(from)+":"+body)
+				return nil
+			},
+			Done: func(_ casework.Tx, m courier.Message, outcome courier.Outcome) error {
+				p.ended = append(p.ended, m.Ref+":"+string(outcome))
+				return nil
+			},
+		})
+	}
+	return c
+}
+
+func (p *pair) hear(ctx context.Context, _ casework.BalaiCode, text []byte) error {
+	_, err := p.srk.Hear(ctx, "MGL", text)
+	return err
+}
+
+func (p *pair) must(err error) {
+	p.Helper()
+	if err != nil {
+		p.Fatal(err)
+	}
+}
+
+func (p *pair) send(to casework.BalaiCode, kind courier.Kind, bodies ...string) error {
+	return p.sent.Update(p.Context(), func(tx casework.Tx) (err error) {
+		for _, body := range bodies {
+			err = errors.Join(err, p.mgl.Send(tx, courier.Message{To: to, Kind: kind, Owner: body, Ref: body, Body: body}))
+		}
+		return err
+	})
+}
+
+func (p *pair) deliver(heard, ended string) {
+	p.Helper()
+	p.heard, p.ended = nil, nil
+	p.must(p.mgl.Deliver(p.Context()))
+	if strings.Join(p.heard, " ") != heard || strings.Join(p.ended, " ") != ended {
+		p.Fatalf("heard %q and ended %q, want %q and %q", p.heard, p.ended, heard, ended)
+	}
+}
+
+func TestMessagesArriveOnceAndInOrderThroughLostAnswersAndARestart(t *testing.T) {
+	p := newPair(t)
+	p.must(p.send("SRK", "order", "a", "b"))
+	p.line = func(ctx context.Context, to casework.BalaiCode, text []byte) error {
+		return errors.Join(p.hear(ctx, to, text), context.DeadlineExceeded)
+	}
+	p.deliver("MGL:a", "")
+	p.must(p.srk.Sweep(t.Context()))
+	p.mgl, p.srk, p.line = p.open("MGL", &p.sent), p.open("SRK", &p.stored), p.hear
+	p.deliver("MGL:b", "a:delivered b:delivered")
+	p.now = p.now.AddDate(0, 0, 91)
+	p.must(p.srk.Sweep(t.Context()))
+	if left := len(p.sent.Rows()) + p.stored.Count(table.CourierReceipts); left != 0 {
+		t.Errorf("%d rows are left", left)
+	}
+}
+
+func TestTheSenderLearnsWhyAMessageDidNotArrive(t *testing.T) {
+	p := newPair(t)
+	p.must(p.send("SRK", "order", "invalid", "unavailable", "behind"))
+	p.must(p.send("SRK", "only MGL", "new"))
+	p.must(p.send("SRK", "list", "erased", "other"))
+	p.sent.Drop(func(k caseworktest.Key) bool { return k.Owner == "erased" })
+	p.deliver("MGL:other", "invalid:refused new:unsupported other:delivered")
+	p.now = p.now.AddDate(0, 0, 31)
+	p.deliver("", "unavailable:expired behind:expired")
+}
+
+func TestSendIsBounded(t *testing.T) {
+	p := newPair(t)
+	for name, err := range map[string]error{
+		"to itself":     p.send("MGL", "order", "a"),
+		"to a stranger": p.send("XYZ", "order", "a"),
+		"too large":     p.send("SRK", "order", "a", strings.Repeat("x", courier.MaxBody)),
+	} {
+		if !errors.Is(err, casework.Invalid) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+	if err := p.send("SRK", "order", make([]string, 1001)...); !errors.Is(err, casework.TooMany) {
+		t.Errorf("a full queue: %v", err)
+	}
+	p.deliver("", "") // nothing of a failed transaction leaves
+}
+
+func TestOneBalaiCannotFillTheDisk(t *testing.T) {
+	p := newPair(t)
+	var err error
+	for i := 0; err == nil && i <= 5000; i++ {
+		p.stored.Drop(func(k caseworktest.Key) bool { return k.Table == table.CourierReceipts }) // keeps the test quick
+		err = p.hear(t.Context(), "SRK", fmt.Appendf(nil, `{"courier":"%032x","kind":"list","body":"a"}`, i))
+	}
+	if !errors.Is(err, casework.TooMany) {
+		t.Fatal(err)
+	}
+	p.now = p.now.AddDate(0, 0, 1)
+	p.must(p.send("SRK", "order", "a"))
+	p.deliver("MGL:a", "a:delivered")
+}
+
+func TestABalaiThatHangsDelaysNoOther(t *testing.T) {
+	p := newPair(t)
+	called := make(chan casework.BalaiCode, 10)
+	p.line = func(ctx context.Context, to casework.BalaiCode, _ []byte) error {
+		called <- to
+		<-t.Context().Done()
+		return ctx.Err()
+	}
+	var running sync.WaitGroup
+	t.Cleanup(running.Wait)
+	running.Go(func() { p.mgl.Run(t.Context()) })
+	for _, to := range []casework.BalaiCode{"GWA", "SRK"} {
+		p.must(p.send(to, "order", "a"))
+		if got := <-called; got != to {
+			t.Fatalf("called %s, want %s", got, to)
+		}
+	}
+}
+
+func FuzzHear(f *testing.F) {
+	f.Add([]byte(`{"courier":"00000000000000000000000000000001","kind":"order","body":"a"}`))
+	f.Add([]byte(`{"courier":"../x","kind":"order","body":7}`))
+	f.Add([]byte(`{"id":"00000000000000000000000000000001","question":{}}`))
+	f.Fuzz(func(t *testing.T, text []byte) {
+		p := newPair(t)
+		taken, err := p.srk.Hear(t.Context(), "MGL", text)
+		if stored := len(p.stored.Rows()) > 0; stored != (taken && err == nil) {
+			t.Errorf("taken %v, error %v, stored %v", taken, err, stored)
+		}
+	})
+}

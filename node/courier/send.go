@@ -1,0 +1,229 @@
+package courier
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// queued is a row of CourierQueue.
+type queued struct {
+	Message
+	Row string    `json:"row"` // its own id in the table
+	ID  string    `json:"id"`
+	At  time.Time `json:"at"`
+}
+
+// Send queues a message, which leaves once tx is durable.
+//
+// The error is Invalid if m.To is no other balai with a node (field "to") or the body is
+// too large, and TooMany if too much waits for that balai.
+func (c *Courier) Send(tx casework.Tx, m Message) error {
+	if m.To == c.cfg.Self || !slices.Contains(c.cfg.Members(), m.To) {
+		return casework.Faulty(casework.Fault{Field: "to", Words: "is not another balai with a node"})
+	}
+	body, err := json.Marshal(m.Body)
+	if err != nil {
+		return fmt.Errorf("encode a message of kind %s: %w", m.Kind, err)
+	}
+	if len(body) > MaxBody {
+		return casework.Invalid.Because("this is too much for one message to another balai")
+	}
+	row, err := nextRow(tx, m.To)
+	if err != nil {
+		return err
+	}
+	q := queued{Message: m, Row: row, ID: c.cfg.NewID(), At: c.cfg.Clock().UTC()}
+	tx.After(c.wakeUp)
+	return errors.Join(
+		tx.Put(table.CourierQueue, casework.NodeOwner, row, q),
+		tx.Put(table.CourierBodies, m.Owner, q.ID, json.RawMessage(body)),
+	)
+}
+
+// nextRow returns an id behind all that waits for a balai. It counts, because a clock may
+// go back.
+func nextRow(tx casework.Tx, to casework.BalaiCode) (string, error) {
+	prefix := string(to) + "/"
+	var waiting, last uint64
+	err := tx.Each(table.CourierQueue, casework.NodeOwner, prefix, func(id string, _ func(any) error) (_ bool, err error) {
+		serial, same := strings.CutPrefix(id, prefix)
+		if same {
+			waiting++
+			last, err = strconv.ParseUint(serial, 16, 64)
+		}
+		return same, err
+	})
+	if err == nil && waiting >= maxQueued {
+		err = casework.TooMany.Because("too many messages wait for that balai")
+	}
+	return fmt.Sprintf("%s%016x", prefix, last+1), err
+}
+
+func (c *Courier) wakeUp() {
+	select {
+	case c.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Run delivers until ctx ends. Each balai is served by itself, so that one which hangs
+// delays no other.
+func (c *Courier) Run(ctx context.Context) {
+	var lanes sync.WaitGroup
+	defer lanes.Wait()
+	poll := time.NewTicker(c.cfg.Poll)
+	defer poll.Stop()
+	daily := time.NewTimer(time.Minute)
+	defer daily.Stop()
+	warn := func(err error) {
+		if err != nil && ctx.Err() == nil {
+			c.cfg.Log.Warn("messages to other balai could not be handled", "err", err)
+		}
+	}
+	wakes := map[casework.BalaiCode]chan struct{}{}
+	for {
+		receivers, err := c.receivers()
+		warn(err)
+		for _, to := range receivers {
+			if wakes[to] == nil {
+				wake := make(chan struct{}, 1)
+				wakes[to] = wake
+				lanes.Go(func() {
+					for range wake {
+						warn(c.deliverTo(ctx, to))
+					}
+				})
+			}
+			select {
+			case wakes[to] <- struct{}{}:
+			default:
+			}
+		}
+		select {
+		case <-ctx.Done():
+			for _, wake := range wakes {
+				close(wake)
+			}
+			return
+		case <-daily.C:
+			warn(c.Sweep(ctx))
+			daily.Reset(24 * time.Hour)
+		case <-poll.C:
+		case <-c.wake:
+		}
+	}
+}
+
+// Deliver tries once to deliver all that waits, for callers that do not use Run.
+func (c *Courier) Deliver(ctx context.Context) error {
+	receivers, err := c.receivers()
+	for _, to := range receivers {
+		err = errors.Join(err, c.deliverTo(ctx, to))
+	}
+	return err
+}
+
+// receivers returns the balai for which something waits.
+func (c *Courier) receivers() (list []casework.BalaiCode, err error) {
+	err = c.cfg.Store.View(func(tx casework.Tx) error {
+		return tx.Each(table.CourierQueue, casework.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
+			to, _, _ := strings.Cut(id, "/")
+			list = append(list, casework.BalaiCode(to))
+			return true, nil
+		})
+	})
+	return slices.Compact(list), err
+}
+
+func (c *Courier) queueOf(to casework.BalaiCode) (list []queued, err error) {
+	err = c.cfg.Store.View(func(tx casework.Tx) error {
+		return tx.Each(table.CourierQueue, casework.NodeOwner, string(to)+"/", func(_ string, decode func(any) error) (bool, error) {
+			var q queued
+			if err := decode(&q); err != nil || q.To != to {
+				return false, err
+			}
+			list = append(list, q)
+			return true, nil
+		})
+	})
+	return list, err
+}
+
+// deliverTo tries what waits for one balai. A message that stays holds back those of its
+// kind only.
+func (c *Courier) deliverTo(ctx context.Context, to casework.BalaiCode) error {
+	list, failed := c.queueOf(to)
+	held := map[Kind]bool{}
+	for _, q := range list {
+		if held[q.Kind] {
+			continue
+		}
+		outcome, err := c.try(ctx, q)
+		if outcome != "" {
+			err = c.finish(ctx, q, outcome)
+		}
+		held[q.Kind], failed = outcome == "" || err != nil, errors.Join(failed, err)
+	}
+	return failed
+}
+
+// try sends a message once. Without an outcome it must be sent again.
+func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
+	e := envelope{ID: q.ID, Kind: q.Kind}
+	err := c.cfg.Store.View(func(tx casework.Tx) error {
+		_, err := tx.Get(table.CourierBodies, q.Owner, q.ID, &e.Body)
+		return err
+	})
+	if err != nil {
+		return "", err
+	}
+	if e.Body == nil || c.cfg.Clock().After(q.At.Add(giveUpAfter)) {
+		return Expired, nil
+	}
+	text, err := json.Marshal(e)
+	if err != nil {
+		return "", err
+	}
+	const perByte = time.Second / 4000 // a line of 32 kbit/s
+	ctx, stop := context.WithTimeout(ctx, 10*time.Second+time.Duration(len(text))*perByte)
+	defer stop()
+	switch err = c.cfg.Tell(ctx, q.To, text); {
+	case err == nil:
+		return Delivered, nil
+	case errors.Is(err, casework.Invalid):
+		return Unsupported, nil
+	case errors.Is(err, casework.NotFound):
+		return Refused, nil
+	}
+	c.cfg.Log.Debug("a balai does not take a message now", "balai", q.To, "kind", q.Kind, "err", err)
+	return "", nil
+}
+
+// finish removes a message and tells its room, unless its owner was erased meanwhile.
+func (c *Courier) finish(ctx context.Context, q queued, outcome Outcome) error {
+	return c.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if err := tx.Delete(table.CourierQueue, casework.NodeOwner, q.Row); err != nil {
+			return err
+		}
+		if found, err := tx.Get(table.CourierBodies, q.Owner, q.ID, new(json.RawMessage)); err != nil || !found {
+			return err
+		}
+		if err := tx.Delete(table.CourierBodies, q.Owner, q.ID); err != nil {
+			return err
+		}
+		if done := c.handlers[q.Kind].Done; done != nil {
+			return done(tx, q.Message, outcome)
+		}
+		return nil
+	})
+}
