@@ -89,13 +89,18 @@ func (svc *Service) read(tx casework.Tx, from, until time.Time) (s dataset, err 
 }
 
 // sum counts a month. What is not counted takes what was entered by hand.
-func (svc *Service) sum(month Month, s dataset, e Entries) (sum, error) {
+func (svc *Service) sum(tx casework.Tx, month Month, s dataset, e Entries) (sum, error) {
 	from, until := month.Bounds(svc.cfg.Zone)
 	p := period{month: month, from: from, until: until, zone: svc.cfg.Zone, calendar: s.calendar}
 	t, movers := p.count(s.facts)
 	p.handoffs(t, s.handoffs)
 	p.care(t, s)
 	p.countRegisters(t, s)
+	for _, count := range roomCounts {
+		if err := count(p, tx, t); err != nil {
+			return sum{}, err
+		}
+	}
 	now := svc.now()
 	out := sum{movers: movers, peopleLists: newLists()}
 	out.report = Report{
@@ -215,7 +220,7 @@ func (svc *Service) sumOf(tx casework.Tx, month Month, s dataset) (now sum, was 
 	if err != nil {
 		return now, nil, err
 	}
-	if now, err = svc.sum(month, s, e); err != nil {
+	if now, err = svc.sum(tx, month, s, e); err != nil {
 		return now, nil, err
 	}
 	was, err = snapshotOf(tx, month)
