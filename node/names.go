@@ -116,7 +116,7 @@ func KnownVersions() (ledgerVersion, storeFormat int) { return int(ledger.Versio
 func ErasureReasons() []string { return slices.Clone(access.ErasureReasons) }
 
 // Roles are the roles that an account may hold.
-func Roles() string { return casework.Joined(casework.Roles) }
+func Roles() string { return casework.Joined(access.Roles) }
 
 // Clusters are the clusters in force today, by code and name.
 func Clusters() string { return casework.Joined(exchange.ClusterNames(time.Now())) }

@@ -40,7 +40,7 @@ func TestEveryCallIsInTheTable(t *testing.T) {
 		t.Fatal(err)
 	}
 	named := 0
-	for _, row := range regexp.MustCompile("(?:casework\\.\\w+:|unasked =)\\s+(\"[^\"]*\"|`[^`]*`)").FindAllStringSubmatch(string(src), -1) {
+	for _, row := range regexp.MustCompile("(?:(?:casework|access)\\.\\w+:|unasked =)\\s+(\"[^\"]*\"|`[^`]*`)").FindAllStringSubmatch(string(src), -1) {
 		for _, name := range strings.Fields(strings.Trim(row[1], "\"`")) {
 			if named++; calls[name] == nil {
 				t.Errorf("node/api/rights.go names %s, which is no call", name)
@@ -147,7 +147,7 @@ A call in several rows asks for one of them, by what is in the request or by how
 // The guide says what the program does.
 func TestGuideOfRights(t *testing.T) {
 	acts, calls := meanings(t), callRights(t)
-	roles := []casework.Role{casework.Worker, casework.Supervisor, casework.Head, casework.FrontDesk, casework.AdminIT, casework.Auditor, casework.DPO}
+	roles := access.Roles
 	var b strings.Builder
 	b.WriteString(guideHead + "| right |")
 	for _, role := range roles {

@@ -34,7 +34,7 @@ func (a *app) userAdd() *cobra.Command {
 				return err
 			}
 			if len(in.Roles) == 0 {
-				return usage("--role", "pekerja sosial, supervisor, kepala balai, petugas loket, admin it, auditor, ppdp")
+				return usage("--role", node.Roles())
 			}
 			c, err := a.signedIn()
 			if err != nil {

@@ -31,6 +31,21 @@ func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 	return checkScope(tx, by, act)
 }
 
+// CheckRead is Check for a use case that only reads what act is about, such as the list of the
+// workshop: a token needs the scope "read" for it, and nobody needs a fresh proof.
+func (g Gate) CheckRead(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
+	by.StepUp = true
+	if err := g.judge(tx, by, act, c); err != nil {
+		return err
+	}
+	return checkScope(tx, by, casework.ReadCase)
+}
+
+// MayName reports whether by may see the name of the person of c on a list.
+func (g Gate) MayName(tx casework.Tx, by casework.Actor, c *casework.Case) bool {
+	return g.Check(tx, by, casework.ReadCase, c) == nil || g.CheckRead(tx, by, Assist, c) == nil
+}
+
 // judge is Check without the token. What a case alone does not tell is read only
 // if it matters: who helps with it, and who opened it in an emergency.
 func (g Gate) judge(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {

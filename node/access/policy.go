@@ -67,7 +67,7 @@ func (a *Accounts) SetFactorPolicy(ctx context.Context, by casework.Actor, p Fac
 		if !knownRole(r) || slices.Contains(p.Roles[:i], r) {
 			return casework.Faulty(casework.Fault{
 				Field: "roles",
-				Words: "holds a role that does not exist, or one twice; there are: " + casework.Joined(casework.Roles),
+				Words: "holds a role that does not exist, or one twice; there are: " + casework.Joined(Roles),
 			})
 		}
 	}

@@ -75,7 +75,7 @@ func roleFaults(roles []casework.Role) []casework.Fault {
 	}
 	for i, r := range roles {
 		if !knownRole(r) {
-			add("roles", "holds a role that does not exist; there are: "+casework.Joined(casework.Roles))
+			add("roles", "holds a role that does not exist; there are: "+casework.Joined(Roles))
 		}
 		if slices.Contains(roles[:i], r) {
 			add("roles", "holds a role twice")

@@ -128,6 +128,8 @@ var permissions = map[casework.Action]cells{
 	casework.ReadStatus: {
 		casework.Worker: always, casework.Supervisor: always, casework.Head: always, casework.FrontDesk: always,
 		casework.AdminIT: always, casework.Auditor: always, casework.DPO: always,
+		Psychologist: always, Nurse: always, Therapist: always, Carer: always, Instructor: always, Companion: always,
+		Secretariat: always,
 	},
 	casework.ReadReport: {
 		casework.Supervisor: always, casework.Head: always, casework.Auditor: always, casework.DPO: always,
@@ -161,6 +163,42 @@ var permissions = map[casework.Action]cells{
 		casework.Supervisor: watch, casework.Head: watch, casework.DPO: watch,
 		casework.AdminIT: never,
 	},
+	ServeCounter: {
+		casework.Worker: always, casework.Supervisor: always, casework.Head: always, casework.FrontDesk: always,
+		casework.AdminIT: never,
+	},
+	AnswerRequests: {
+		casework.Worker: always, casework.Supervisor: always, casework.Head: always, casework.FrontDesk: always,
+		casework.AdminIT: never,
+	},
+	OpenPublicPort: {casework.Head: confirmed(always)},
+	// A partner's account hears about people, so an admin IT must not be able to make one.
+	KeepPartnerAccounts: {casework.Supervisor: always, casework.Head: always, casework.AdminIT: never},
+	// These three give a list, and no name on it: a name needs ReadCase or Assist for its case.
+	RunWorkshop: {
+		casework.Worker: always, casework.Supervisor: always, casework.Head: always,
+		Therapist: always, Instructor: always,
+		casework.AdminIT: never,
+	},
+	RunCourses: {
+		casework.Worker: always, casework.Supervisor: always, casework.Head: always, Instructor: always,
+		casework.AdminIT: never,
+	},
+	Outreach: {
+		casework.Worker: always, casework.Supervisor: always, casework.Head: always, Companion: always,
+		casework.AdminIT: never,
+	},
+	Assist: {
+		casework.Worker: team, casework.Supervisor: unit,
+		Psychologist: team, Nurse: team, Therapist: team, Carer: team, Instructor: team, Companion: team,
+		casework.AdminIT: never,
+	},
+	casework.KeepLetters: {
+		casework.Supervisor: always, casework.Head: always, Secretariat: always,
+		casework.AdminIT: never,
+	},
+	AllowOffline: {casework.Head: always},
+	RunTraining:  {casework.Supervisor: always, casework.Head: always, casework.AdminIT: always},
 	// An erasure takes two people of these roles; the use case checks that they differ.
 	casework.Erase: {
 		casework.Head: confirmed(balai), casework.DPO: confirmed(balai),
@@ -172,7 +210,7 @@ var permissions = map[casework.Action]cells{
 // that has the person now. What stays is FollowUp, and the sealed copy for those to whom the law
 // gives more: the head takes it out (Export), the data protection officer for the person who asked,
 // and in an emergency it opens for half an hour (BreakGlass).
-var endsWithHandover = map[casework.Action]bool{casework.ReadCase: true}
+var endsWithHandover = map[casework.Action]bool{casework.ReadCase: true, Assist: true}
 
 // allow is the table as a function. What it does not know it denies.
 func allow(role casework.Role, act casework.Action) permission { return permissions[act][role] }
@@ -241,4 +279,15 @@ var scopeFor = map[casework.Action]Scope{
 	casework.ManageNode:    ScopeNode,
 	casework.LeaveGroup:    ScopeNode,
 	casework.SetUp:         ScopeWrite,
+	casework.KeepLetters:   ScopeWrite,
+	ServeCounter:           ScopeWrite,
+	AnswerRequests:         ScopeWrite,
+	OpenPublicPort:         ScopeWrite,
+	KeepPartnerAccounts:    ScopeWrite,
+	RunWorkshop:            ScopeWrite,
+	RunCourses:             ScopeWrite,
+	Outreach:               ScopeWrite,
+	Assist:                 ScopeWrite,
+	AllowOffline:           ScopeWrite,
+	RunTraining:            ScopeWrite,
 }

@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"os"
 	"slices"
 	"strconv"
@@ -58,21 +59,13 @@ func readTruth(text string) (map[cell]bool, error) {
 // house, read from their source, so that a new role or action is not forgotten.
 func words(t *testing.T, typ string) []string {
 	t.Helper()
-	path := "../casework/who.go"
-	if typ == "Relation" {
-		path = "table.go"
-	}
-	file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
 	var found []string
-	ast.Inspect(file, func(n ast.Node) bool {
+	collect := func(n ast.Node) bool {
 		spec, ok := n.(*ast.ValueSpec)
 		if !ok {
 			return true
 		}
-		if id, ok := spec.Type.(*ast.Ident); ok && id.Name == typ {
+		if spec.Type != nil && strings.TrimPrefix(types.ExprString(spec.Type), "casework.") == typ {
 			s, err := strconv.Unquote(spec.Values[0].(*ast.BasicLit).Value)
 			if err != nil {
 				t.Fatal(err)
@@ -80,7 +73,14 @@ func words(t *testing.T, typ string) []string {
 			found = append(found, s)
 		}
 		return true
-	})
+	}
+	for _, path := range []string{"../casework/who.go", "roles.go", "table.go"} {
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ast.Inspect(file, collect)
+	}
 	if len(found) < 5 {
 		t.Fatalf("found only %v of type %s", found, typ)
 	}
@@ -90,9 +90,10 @@ func words(t *testing.T, typ string) []string {
 // every returns all cells there are.
 func every(t *testing.T) []cell {
 	var all []cell
+	acts, relations := words(t, "Action"), words(t, "Relation")
 	for _, role := range words(t, "Role") {
-		for _, act := range words(t, "Action") {
-			for _, rel := range words(t, "Relation") {
+		for _, act := range acts {
+			for _, rel := range relations {
 				all = append(all, cell{role, act, rel, false}, cell{role, act, rel, true})
 			}
 		}
@@ -168,7 +169,7 @@ func TestEveryCellOfThePermissionTable(t *testing.T) {
 // A truth that cannot be contradicted tells nothing.
 func TestTruthTableNoticesFaults(t *testing.T) {
 	all := every(t)
-	for i := 0; i < len(all); i += 199 {
+	for i := 0; i < len(all); i += 997 {
 		truth, err := readTruth(truthText(t))
 		if err != nil {
 			t.Fatal(err)

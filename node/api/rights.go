@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -56,6 +57,22 @@ var rights = map[casework.Action]string{
 	casework.PrepareImport: "listImports getImport listImportRows uploadTable mapImport discardImport getImportTemplate getImportCorrections",
 	casework.Import:        "runImport undoImport",
 	casework.SetUp:         "previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setUpLetters actOnLetter",
+
+	access.ServeCounter: "",
+
+	access.AnswerRequests: "",
+
+	access.OpenPublicPort: "",
+
+	access.KeepPartnerAccounts: "",
+
+	access.RunWorkshop: "",
+
+	access.RunCourses: "",
+
+	access.Outreach: "",
+
+	access.Assist: "",
 }
 
 // needNoRight lists the calls that are public or only about the caller's own account.

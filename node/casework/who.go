@@ -8,7 +8,7 @@ import (
 // Role is what somebody is at a balai. Federation officers are keys, not roles.
 type Role string
 
-// The roles of the permission table.
+// The roles that many rooms name. access.Roles lists all.
 const (
 	Worker     Role = "pekerja sosial"
 	Supervisor Role = "supervisor"
@@ -19,13 +19,10 @@ const (
 	DPO        Role = "ppdp" // pejabat pelindungan data pribadi
 )
 
-// Roles are all roles that an account may hold.
-var Roles = []Role{Worker, Supervisor, Head, FrontDesk, AdminIT, Auditor, DPO}
-
 // Action is something the permission table decides about.
 type Action string
 
-// The actions of the permission table.
+// Actions of the permission table. Package access has more.
 const (
 	Register      Action = "register"       // open a case
 	Find          Action = "find"           // minimum card of a person
@@ -60,6 +57,7 @@ const (
 	SetUp         Action = "set up"         // the balai's own forms, calendar, houses and beds
 	Entrust       Action = "entrust"        // give a worker to a case that nobody looks after, without seeing it
 	SetDuty       Action = "set duty"       // say who is on duty
+	KeepLetters   Action = "keep letters"   // note how numbered letters were sent, without reading them
 	FollowUp      Action = "follow up"      // of a case that was handed over: where it went, the receipt, what is left to do
 )
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
@@ -45,7 +46,7 @@ func TestNewsIsForThoseWhoReadTheCase(t *testing.T) {
 	b := newBalai(t)
 	readers := func(want ...casework.Role) {
 		t.Helper()
-		for _, r := range casework.Roles {
+		for _, r := range access.Roles {
 			if news := b.day(r).News; (len(news) > 0) != slices.Contains(want, r) {
 				t.Errorf("the %s reads %+v", r, news)
 			}

@@ -111,7 +111,7 @@ func ofSecond(s access.Second, staff Staff) []Wait {
 	}
 	list := []Wait{w}
 	if s.AskedBy != "" && !staff.confirms(s) {
-		w.Path, w.For.Roles = "/", slices.DeleteFunc(slices.Clone(casework.Roles), func(r casework.Role) bool { return slices.Contains(seconds, r) })
+		w.Path, w.For.Roles = "/", slices.DeleteFunc(slices.Clone(access.Roles), func(r casework.Role) bool { return slices.Contains(seconds, r) })
 		list = append(list, w)
 	}
 	return list

@@ -48,7 +48,7 @@ func newBalai(t *testing.T) *balai {
 		},
 	})
 	b.store.Wrote = b.Wrote
-	for _, r := range casework.Roles {
+	for _, r := range access.Roles {
 		b.put(table.Users, "", string(user(r)), map[string]any{"id": user(r), "roles": []casework.Role{r}, "unit": "anak", "password": "x"})
 	}
 	return b
@@ -89,7 +89,7 @@ func (b *balai) asks(r casework.Role, grants ...casework.Secrecy) []waits.Errand
 // told returns the roles whose page names something, each with the kind of it.
 func (b *balai) told() map[casework.Role][]string {
 	out := map[casework.Role][]string{}
-	for _, r := range casework.Roles {
+	for _, r := range access.Roles {
 		for _, e := range b.asks(r) {
 			out[r] = append(out[r], e.Kind)
 		}

@@ -39,7 +39,7 @@ func (v *visit) showDuty(f *ui.Form) error {
 	}
 	var who []ui.Option
 	for _, c := range list {
-		if slices.ContainsFunc(c.Roles, func(r casework.Role) bool { return r != casework.AdminIT && r != casework.Auditor && r != casework.DPO }) {
+		if (access.Gate{}).Rule(casework.Actor{User: c.ID, Roles: c.Roles}, casework.Entrust, access.OnDuty) == nil {
 			who = append(who, ui.Option{Value: string(c.ID), Label: c.Name, Hint: roleWords(v, c.Roles)})
 		}
 	}

@@ -29,7 +29,9 @@ func (s *Site) userRoutes() {
 
 // allRoles are all there are, in the order of the page.
 var allRoles = []casework.Role{
-	casework.Worker, casework.FrontDesk, casework.Supervisor, casework.Head, casework.DPO, casework.Auditor, casework.AdminIT,
+	casework.Worker, casework.FrontDesk, casework.Supervisor, casework.Head,
+	access.Psychologist, access.Nurse, access.Therapist, access.Carer, access.Instructor, access.Companion,
+	access.Secretariat, casework.DPO, casework.Auditor, casework.AdminIT,
 }
 
 func (v *visit) roleOptions() (out []ui.Option) {
