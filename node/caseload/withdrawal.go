@@ -20,6 +20,9 @@ func (f *caseTx) tellOfWithdrawal(c casework.Consent) error {
 	if c.Scope != casework.ForSharing || to == "" {
 		return nil
 	}
+	if _, news := ProgressRecipient(c); news { // to tell of the withdrawal would itself be news
+		return nil
+	}
 	told, holds, err := f.holdsData(c.Recipient)
 	if err != nil || told || !holds && c.Partner == "" {
 		return err

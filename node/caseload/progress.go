@@ -1,0 +1,192 @@
+package caseload
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+)
+
+// An Outsider asks about a case and has no account of the staff: a partner, a relative, a neighbour.
+type Outsider struct {
+	Key  string // unique among all balai and no secret, because consents travel: "SRK M00001"
+	Name string // as staff read it in the list of consents
+}
+
+// progressPrefix begins the recipient of a consent to tell progress. Such a consent has the scope
+// "sharing", which older nodes know. The prefix keeps it from counting as a consent to share the file.
+const progressPrefix = "Kabar saja: "
+
+func (o Outsider) suffix() string { return " [" + o.Key + "]" }
+
+// Consent is the consent that lets o hear how a case goes. Record it with AddConsent or
+// AddConsentIn. GivenBy is one of casework.ConsentGivers, and how one of casework.ConsentWays.
+func (o Outsider) Consent(givenBy, how string) casework.Consent {
+	name := []rune(o.Name)
+	return casework.Consent{
+		Scope:   casework.ForSharing,
+		Partner: progressPrefix + string(name[:min(len(name), 80)]) + o.suffix(),
+		Purpose: "Kabar bahwa orangnya diterima, dilayani, dirujuk, atau selesai",
+		GivenBy: givenBy,
+		How:     how,
+	}
+}
+
+// ProgressRecipient returns the name of whoever may hear of progress under c. It reports false for
+// every other kind of consent.
+func ProgressRecipient(c casework.Consent) (name string, ok bool) {
+	name, ok = strings.CutPrefix(c.Partner, progressPrefix)
+	if i := strings.LastIndex(name, " ["); ok && i >= 0 && c.Scope == casework.ForSharing {
+		return name[:i], true
+	}
+	return "", false
+}
+
+// Progress is all that an outsider may learn of a case. The zero value says nothing, not even
+// that there is a case.
+type Progress struct {
+	Accepted  casework.Day       `json:"accepted,omitempty" doc:"The case was opened"`
+	Served    casework.Day       `json:"served,omitempty" doc:"The first service or bed"`
+	Housed    casework.Day       `json:"housed,omitempty" doc:"The person has had a bed since"`
+	Referred  casework.Day       `json:"referred,omitempty" doc:"Another balai or a partner took over"`
+	To        casework.BalaiCode `json:"to,omitempty" doc:"The balai that took over"`
+	Left      casework.Day       `json:"left,omitempty" doc:"The service ended; the reason is never told"`
+	Aftercare bool               `json:"aftercare,omitempty" doc:"Visits of after-care follow"`
+}
+
+// ProgressFor is the only way by which news of a case reaches an outsider. It returns the zero
+// Progress, without an error, if the case is secret, restricted, erased or unknown, or if no consent
+// for this outsider holds now. Callers ask at each look and keep no copy, so that a withdrawal works at once.
+func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (Progress, error) {
+	if id == "" || to.Key == "" {
+		return Progress{}, nil
+	}
+	c, err := casework.CaseOf(tx, id)
+	if errors.Is(err, casework.NotFound) {
+		return Progress{}, nil
+	} else if err != nil {
+		return Progress{}, err
+	}
+	consents, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
+	now := cs.now()
+	if err != nil || !slices.ContainsFunc(consents, func(k casework.Consent) bool { return to.hearsUnder(k, now) }) {
+		return Progress{}, err
+	}
+	if hidden, err := HiddenFromOutsiders(tx, c); hidden || err != nil {
+		return Progress{}, err
+	}
+	return zeroOnError(cs.progressOf(tx, c))
+}
+
+// hearsUnder does not count a consent that an officer gave in the person's place: news is never urgent.
+func (o Outsider) hearsUnder(c casework.Consent, now time.Time) bool {
+	_, ok := ProgressRecipient(c)
+	return ok && strings.HasSuffix(c.Partner, o.suffix()) && c.GivenBy != "officer" && c.Valid(now)
+}
+
+// HiddenFromOutsiders reports whether any case of the person of c is secret or restricted. Otherwise
+// somebody in hiding could be traced through a second, harmless case.
+func HiddenFromOutsiders(tx casework.Tx, c casework.Case) (bool, error) {
+	for ids, i := []casework.CaseID{c.ID}, 0; i < len(ids); i++ {
+		one, err := casework.CaseOf(tx, ids[i])
+		if errors.Is(err, casework.NotFound) {
+			continue
+		}
+		assessed, err2 := forms.AssessedGroups(tx, ids[i])
+		restricted, err3 := tx.Get(table.Limits, string(ids[i]), string(ids[i]), new(struct{}))
+		if err := cmp.Or(err, err2, err3); err != nil || restricted || one.Withheld() || len(assessed) > 0 {
+			return true, err
+		}
+		more, err := casesOfSamePerson(tx, one)
+		if err != nil {
+			return true, err
+		}
+		ids = union(ids, more)
+	}
+	return false, nil
+}
+
+// casesOfSamePerson returns the episodes of the person of c, and the first case of each record joined to theirs.
+func casesOfSamePerson(tx casework.Tx, c casework.Case) ([]casework.CaseID, error) {
+	var p casework.Person
+	_, err := tx.Get(table.Persons, string(home(c)), string(c.Person), &p)
+	decisions, err2 := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home(c))
+	for _, d := range decisions {
+		if d.Verdict == casework.SameOne {
+			p.Cases = append(p.Cases, d.Cases[:]...)
+		}
+	}
+	return p.Cases, cmp.Or(err, err2)
+}
+
+func (cs *Cases) progressOf(tx casework.Tx, c casework.Case) (Progress, error) {
+	services, err1 := records[care.Service](tx, table.Services, c.ID)
+	stays, err2 := records[care.Stay](tx, table.Stays, c.ID)
+	stubs, err3 := casework.RowsOf[Stub](tx, table.Stubs, c.ID)
+	p := Progress{Accepted: cs.day(c.Opened)}
+	served := func(day casework.Day) { p.Served = min(cmp.Or(p.Served, day), day) }
+	for _, r := range services {
+		served(r.Data.Day)
+	}
+	for _, r := range stays {
+		served(r.Data.From)
+		if r.Data.Until == "" {
+			p.Housed = r.Data.From
+		}
+	}
+	switch {
+	case c.State == casework.HandedOver:
+		for _, s := range stubs {
+			p.Referred = max(p.Referred, cs.day(s.At))
+		}
+		p.Referred, p.To, p.Housed = cmp.Or(p.Referred, cs.day(c.Changed)), c.To, ""
+	case c.State == casework.Closed && c.Reason == casework.EndedReferred:
+		p.Referred = cs.day(c.Ended)
+	case c.State == casework.Closed:
+		p.Left, p.Aftercare = cs.day(c.Ended), care.NeedsAftercare(c.Reason)
+		if c.Reason == casework.EndedHere {
+			served(p.Left)
+		}
+	}
+	return p, cmp.Or(err1, err2, err3)
+}
+
+// AddConsentIn records a consent inside the caller's transaction, with its audit line. The caller
+// has asked the gate. The errors are those of AddConsent, but a closed case takes a consent too:
+// after-care begins then.
+func (cs *Cases) AddConsentIn(tx casework.Tx, by casework.Actor, id casework.CaseID, c casework.Consent) error {
+	f, err := cs.loadCase(tx, id, by.User)
+	if err != nil {
+		return err
+	}
+	c.ID, c.Case, c.By, c.Balai, c.At = casework.ConsentID(cs.cfg.NewID()), id, by.User, cs.cfg.Balai, f.now
+	c.Handoff = f.outgoingTransfer()
+	if err := cmp.Or(casework.Faulty(c.Check()...), cs.checkInCareOrClosed(f.c)); err != nil {
+		return err
+	}
+	return errors.Join(
+		put(tx, table.Consents, id, string(c.ID), c),
+		f.save(true),
+		cs.record(tx, auditEntry{by, casework.WriteCase, ofConsents}, id, f.c.Person),
+	)
+}
+
+// AddOutsideVisit files a visit of after-care that a partner made. The caller has checked the right
+// to do so, and writes the audit line.
+func (cs *Cases) AddOutsideVisit(tx casework.Tx, id casework.CaseID, v care.Visit) error {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil {
+		return err
+	}
+	faults := append(v.Check(), f.futureDayFaults("day", v.Day)...)
+	if err := cmp.Or(casework.Faulty(faults...), cs.checkInCareOrClosed(f.c)); err != nil {
+		return err
+	}
+	return saveRecord(f, table.Visits, newRecord(f, v))
+}
