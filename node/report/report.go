@@ -113,7 +113,7 @@ func (svc *Service) sum(tx casework.Tx, month Month, s dataset, e Entries) (sum,
 	}
 	for _, i := range Indicators() {
 		out.report.Figures = append(out.report.Figures, figure(i, t[i.Code], e.Values[i.Code]))
-		if f := t[i.Code]; f != nil {
+		if f := t[i.Code]; f != nil && i.Source != fromEvents {
 			out.keep(i.Code, f)
 		}
 	}
@@ -126,6 +126,10 @@ func (svc *Service) sum(tx casework.Tx, month Month, s dataset, e Entries) (sum,
 func figure(i Indicator, t *tally, entered string) Figure {
 	f := Figure{Code: i.Code}
 	switch {
+	case i.Source == fromEvents:
+		if f.Known = true; t != nil {
+			f.Value = t.value
+		}
 	case t != nil:
 		f.Known, f.Value, f.List = true, t.value, true
 	case counted(i):
@@ -143,7 +147,15 @@ func figure(i Indicator, t *tally, entered string) Figure {
 // entered by hand. What comes from care is entered as long as a balai keeps no
 // such records.
 func counted(i Indicator) bool {
-	return i.Source == "cases" || i.Source == "handoffs" || i.Source == "plan"
+	return i.Source == "cases" || i.Source == "handoffs" || i.Source == "plan" || i.Source == fromEvents
+}
+
+// fromEvents is the source of figures that a room counts as things happen. No list lies behind them.
+const fromEvents = "event"
+
+// hasEvents reports whether any such figure of r is above zero.
+func (r Report) hasEvents() bool {
+	return slices.ContainsFunc(indicators(), func(i Indicator) bool { return i.Source == fromEvents && r.Figure(i.Code).Value > 0 })
 }
 
 // clustersOf returns the clusters that are in force on a day of the month.
@@ -248,6 +260,7 @@ func (svc *Service) Months(ctx context.Context, by casework.Actor, last Month) (
 		return nil, err
 	}
 	var out []MonthLine
+	shown := 1
 	err := svc.cfg.Look(ctx, by, casework.ReadReport, "months", func(tx casework.Tx) error {
 		from, _ := last.Add(1 - MaxMonths).Bounds(svc.cfg.Zone)
 		_, until := last.Bounds(svc.cfg.Zone)
@@ -260,17 +273,17 @@ func (svc *Service) Months(ctx context.Context, by casework.Actor, last Month) (
 			if err != nil {
 				return err
 			}
-			out = append(out, signedOrLive(now, was).Line())
+			r := signedOrLive(now, was)
+			if out = append(out, r.Line()); !out[i].Empty() || r.hasEvents() {
+				shown = i + 1
+			}
 		}
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	for len(out) > 1 && out[len(out)-1].Empty() {
-		out = out[:len(out)-1]
-	}
-	return out, nil
+	return out[:shown], nil
 }
 
 // Line is r as the list of months shows it.

@@ -101,6 +101,9 @@ func corrections(now sum, was snapshot) []Correction {
 	var out []Correction
 	for _, f := range now.report.Figures {
 		old := was.Report.Figure(f.Code)
+		if old.Code == "" { // the form did not have this figure when the month was signed
+			continue
+		}
 		added, gone := 0, 0
 		if old.List {
 			added, gone = now.since(was.peopleLists, f.Code)
