@@ -50,6 +50,7 @@ func (a *app) intakeFlags(f *pflag.FlagSet, in *intake) {
 	f.StringVar(&in.body.Basis, "basis", "", "consent, contract, legal duty, vital interest, public task, legitimate interest")
 	f.StringVar(&in.body.Need, "need", "", a.t("kebutuhan", "what the person needs"))
 	f.StringVar(&in.body.Source, "source", "", a.t("cara masuk", "how the person came"))
+	f.StringVar(&in.body.Alert, "alert", "", a.t("yang harus segera diketahui, misalnya kejang", "what must be known at once, such as seizures"))
 	f.StringVar(&in.body.Mode, "mode", "", "SRP, SEP, OSS")
 	f.StringVar(&in.body.Cluster, "cluster", "", a.t("klaster: ", "cluster: ")+node.Clusters())
 	f.StringSliceVar(&in.body.PPKS, "ppks", nil, "01-26")

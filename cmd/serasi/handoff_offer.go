@@ -25,6 +25,7 @@ func (a *app) offerFlags(f *pflag.FlagSet, l *offerTerms) {
 	f.StringVar(&l.Health, "health", "", a.t("kesehatan", "health"))
 	f.StringVar(&l.Journey, "journey", "", a.t("kebutuhan di perjalanan", "needs on the way"))
 	f.StringVar(&l.Contact, "contact", "", a.t("kontak kantor", "office contact"))
+	f.StringVar(&l.Bidang, "bidang", "", "rehabilitasi, jaminan, pemberdayaan, kemiskinan")
 	f.StringVar(&l.Basis, "basis", "", "consent, legal duty, vital interest, public task")
 	f.StringVar(&l.BasisWhy, "basis-why", "", a.t("penjelasan bila bukan consent", "why, unless it is consent"))
 	f.BoolVar(&l.Residential, "residential", false, a.t("orangnya ikut pindah; perlu BAST", "the person travels; needs a record"))

@@ -137,6 +137,7 @@ type intakeInput struct {
 	Basis   string       `json:"basis"`
 	Source  string       `json:"source,omitempty"`
 	Need    string       `json:"need,omitempty"`
+	Alert   string       `json:"alert,omitempty" doc:"What must be known at once about the person"`
 	Lead    string       `json:"lead,omitempty"`
 	Unit    string       `json:"unit,omitempty"`
 	At      time.Time    `json:"at,omitzero" doc:"When the person came; without it: now"`

@@ -106,6 +106,7 @@ type Terms struct {
 	Given       string                              `json:"given,omitempty" doc:"Basic services already given"`
 	Health      string                              `json:"health,omitempty"`
 	Journey     string                              `json:"journey,omitempty" doc:"Special needs on the way"`
+	Bidang      string                              `json:"bidang,omitempty" doc:"Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan"`
 	Contact     string                              `json:"contact,omitempty" doc:"Office contact of the sender"`
 	Basis       string                              `json:"basis,omitempty" doc:"consent (if left out), legal duty, vital interest or public task"`
 	BasisWhy    string                              `json:"basisWhy,omitempty" doc:"For every basis but consent"`

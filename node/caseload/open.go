@@ -49,7 +49,7 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 		if p, err = f.enrol(by, in); err != nil {
 			return err
 		}
-		if err := f.saveNew(); err != nil {
+		if err := errors.Join(f.defaultMode(), f.saveNew()); err != nil {
 			return err
 		}
 		return errors.Join(cs.record(tx, d, f.c.ID, p.ID), cs.notifyOfSearch(tx, by, unseen, f.c.ID))

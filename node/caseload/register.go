@@ -81,6 +81,14 @@ func (r Registration) Check(known casework.Known) []casework.Fault {
 //
 // The errors are those of Open; faults of one person are named people.N.
 func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration) ([]Registered, error) {
+	return fs.RegisterWith(ctx, by, r, func(casework.Tx, []Registered) error { return nil })
+}
+
+// RegisterWith is Register with more to write in its transaction, such as the end of the ticket or
+// request that the cases come from. If also fails, no case is opened.
+func (fs *Forms) RegisterWith(
+	ctx context.Context, by casework.Actor, r Registration, also func(casework.Tx, []Registered) error,
+) ([]Registered, error) {
 	cs := fs.cs
 	now := cs.now()
 	if r.At.IsZero() {
@@ -124,7 +132,7 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration
 			if err != nil {
 				return err
 			}
-			if err := f.saveNew(); err != nil {
+			if err := errors.Join(f.defaultMode(), f.saveNew()); err != nil {
 				return err
 			}
 			if err := f.intake(form, r.Answers); err != nil {
@@ -135,7 +143,7 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration
 			}
 			out = append(out, Registered{Case: f.c, Person: p})
 		}
-		return nil
+		return also(tx, out)
 	})
 	if err != nil {
 		return nil, cs.denied(ctx, d, "", err)

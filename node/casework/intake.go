@@ -21,9 +21,10 @@ type Intake struct {
 	Basis   Basis     `json:"basis"`
 	Source  string    `json:"source,omitempty"`
 	Need    string    `json:"need,omitempty"`
-	Lead    UserID    `json:"lead,omitempty"` // empty: the social worker who opens it
-	Unit    string    `json:"unit,omitempty"` // empty: the unit of whoever opens it
-	At      time.Time `json:"at,omitzero"`    // when the person came; zero: now. Paper is typed in later
+	Alert   string    `json:"alert,omitempty"` // what must be known at once about the person
+	Lead    UserID    `json:"lead,omitempty"`  // empty: the social worker who opens it
+	Unit    string    `json:"unit,omitempty"`  // empty: the unit of whoever opens it
+	At      time.Time `json:"at,omitzero"`     // when the person came; zero: now. Paper is typed in later
 }
 
 // Case returns the content of the case that in asks for, in the secrecy groups of its
@@ -41,6 +42,7 @@ func (in Intake) Case() Case {
 		Basis:   in.Basis,
 		Source:  in.Source,
 		Need:    in.Need,
+		Alert:   in.Alert,
 		Lead:    in.Lead,
 		Unit:    in.Unit,
 		Opened:  in.At,

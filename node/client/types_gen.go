@@ -1533,6 +1533,7 @@ type Inquiry struct {
 // IntakeInput is the schema IntakeInput of the OpenAPI document.
 type IntakeInput struct {
 	Again   string       `json:"again,omitempty"` // An earlier case of the same person here
+	Alert   string       `json:"alert,omitempty"` // What must be known at once about the person
 	At      time.Time    `json:"at,omitzero"`     // When the person came; without it: now
 	Basis   string       `json:"basis"`
 	Claims  []ClaimInput `json:"claims,omitempty"`
@@ -2221,6 +2222,7 @@ type NewOffer struct {
 	Given       string            `json:"given,omitempty"`
 	Health      string            `json:"health,omitempty"`
 	Journey     string            `json:"journey,omitempty"`
+	Bidang      string            `json:"bidang,omitempty"` // Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan
 	Contact     string            `json:"contact,omitempty"`
 	Basis       string            `json:"basis,omitempty"`
 	BasisWhy    string            `json:"basisWhy,omitempty"`
@@ -2249,6 +2251,7 @@ type NewOutside struct {
 	Given    string `json:"given,omitempty"`
 	Health   string `json:"health,omitempty"`
 	Journey  string `json:"journey,omitempty"`
+	Bidang   string `json:"bidang,omitempty"` // Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan
 	Contact  string `json:"contact,omitempty"`
 	Basis    string `json:"basis,omitempty"`
 	BasisWhy string `json:"basisWhy,omitempty"`
@@ -2390,6 +2393,7 @@ type OfferGroupInput struct {
 	ArriveIn    int               `json:"arriveIn,omitempty"` // Transfers: seconds from acceptance to receipt; without it: 14 days
 	Basis       string            `json:"basis,omitempty"`    // consent (if left out), legal duty, vital interest or public task
 	BasisWhy    string            `json:"basisWhy,omitempty"` // For every basis but consent
+	Bidang      string            `json:"bidang,omitempty"`   // Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan
 	Cases       []string          `json:"cases"`
 	Contact     string            `json:"contact,omitempty"` // Office contact of the sender
 	Given       string            `json:"given,omitempty"`   // Basic services already given
@@ -2695,6 +2699,7 @@ type PreparedOffer struct {
 	ArriveIn    int               `json:"arriveIn,omitempty"` // Transfers: seconds from acceptance to receipt; without it: 14 days
 	Basis       string            `json:"basis,omitempty"`    // consent (if left out), legal duty, vital interest or public task
 	BasisWhy    string            `json:"basisWhy,omitempty"` // For every basis but consent
+	Bidang      string            `json:"bidang,omitempty"`   // Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan
 	Cases       []string          `json:"cases"`
 	Contact     string            `json:"contact,omitempty"` // Office contact of the sender
 	Follows     string            `json:"follows,omitempty"` // Handoff this one goes on from
@@ -2729,6 +2734,7 @@ type PreparedView struct {
 type Profile struct {
 	Code         string    `json:"code"`
 	Name         string    `json:"name"`
+	Mode         string    `json:"mode,omitempty"`
 	Earlier      []OldName `json:"earlier,omitempty"`
 	Sites        []string  `json:"sites,omitempty"`
 	Region       string    `json:"region,omitempty"`
@@ -3436,6 +3442,7 @@ type Summary struct {
 	Given    string    `json:"given,omitempty"`
 	Health   string    `json:"health,omitempty"`
 	Journey  string    `json:"journey,omitempty"`
+	Bidang   string    `json:"bidang,omitempty"`
 	Contact  string    `json:"contact,omitempty"`
 	Number   string    `json:"number,omitempty"`
 	Pages    int       `json:"pages,omitempty"`
@@ -3476,6 +3483,7 @@ type Terms struct {
 	ArriveIn    int               `json:"arriveIn,omitempty"` // Transfers: seconds from acceptance to receipt; without it: 14 days
 	Basis       string            `json:"basis,omitempty"`    // consent (if left out), legal duty, vital interest or public task
 	BasisWhy    string            `json:"basisWhy,omitempty"` // For every basis but consent
+	Bidang      string            `json:"bidang,omitempty"`   // Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan
 	Contact     string            `json:"contact,omitempty"`  // Office contact of the sender
 	Given       string            `json:"given,omitempty"`    // Basic services already given
 	Grounds     map[string]Ground `json:"grounds,omitempty"`  // By case, of a collective offer: cases that rest on another basis than the rest

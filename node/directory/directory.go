@@ -10,13 +10,14 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 )
 
 // profileRow is the row of Settings with this balai's own profile. The name is
 // stored.
-const profileRow = "profile"
+const profileRow = caseload.ProfileRow
 
 // A Directory is what this node knows of all balai. All methods may be called concurrently;
 // Run is called once.

@@ -47,6 +47,7 @@ type OldName struct {
 type Profile struct {
 	Code         casework.BalaiCode `json:"code"`
 	Name         string             `json:"name"`
+	Mode         casework.Mode      `json:"mode,omitempty"`         // SRP, SEP or OSS; new cases begin in it
 	Earlier      []OldName          `json:"earlier,omitempty"`      // names it gave up, the latest first
 	Sites        []string           `json:"sites,omitempty"`        // further places it works at, in words, and what state they are in
 	Region       string             `json:"region,omitempty"`       // code of the regency it stands in
@@ -81,6 +82,7 @@ func (p Profile) Check() []casework.Fault {
 		f.Addf("code", "is not the code of a balai")
 	}
 	f.Need("name", p.Name, casework.MaxValue)
+	f.OneOfOrEmpty("mode", string(p.Mode), casework.StringsOf(casework.SRP, casework.SEP, casework.OSS)...)
 	f.Text("opening", p.Opening, casework.MaxValue)
 	f.Text("phone", p.Phone, casework.MaxValue)
 	f.Prose("asks", p.Asks, referral.MaxLetter, false)

@@ -239,7 +239,7 @@ func clipSummary(s referral.Summary) referral.Summary {
 	for _, f := range []*string{&s.Reason, &s.Wanted, &s.Given, &s.Health, &s.Journey, &s.Contact} {
 		*f = clip(*f, referral.MaxLetter)
 	}
-	for _, f := range []*string{&s.Initials, &s.AgeBand, &s.Sex, &s.Cluster, &s.Region, &s.Number} {
+	for _, f := range []*string{&s.Initials, &s.AgeBand, &s.Sex, &s.Cluster, &s.Region, &s.Number, (*string)(&s.Bidang)} {
 		*f = clip(*f, maxField)
 	}
 	s.PPKS, s.Ragam = s.PPKS[:min(len(s.PPKS), casework.MaxCodes)], s.Ragam[:min(len(s.Ragam), casework.MaxCodes)]

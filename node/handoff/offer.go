@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
@@ -96,6 +97,10 @@ func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.New
 			if err := svc.writeLetter(tx, by, h, ledger.Offer.String(), referral.Said{}); err != nil {
 				return err
 			}
+		}
+		today := casework.DayOf(svc.now().In(svc.cfg.Zone))
+		if err := care.CountInMonth(tx, today, len(list), o.Bidang.ReferredFigure()); err != nil {
+			return err
 		}
 		return also(tx, list)
 	})
@@ -184,6 +189,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 	dr.sum = b.Summary(now.In(svc.cfg.Zone))
 	dr.sum.Reason, dr.sum.Wanted, dr.sum.Given, dr.sum.Health = o.Reason, o.Wanted, o.Given, o.Health
 	dr.sum.Journey, dr.sum.Contact, dr.sum.Basis = o.Journey, o.Contact, o.Ground(id).Basis
+	dr.sum.Bidang = o.Bidang
 	if err := checkPayloadSize(dr.sum); err != nil {
 		return dr, err
 	}

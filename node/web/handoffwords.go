@@ -128,6 +128,7 @@ func (v *visit) summaryFacts(s referral.Summary) []ui.Fact {
 	f.add(v.t("f7.groups"), words.Dotted(cluster, categories, strings.Join(v.codes("ragam", s.Ragam), ", ")))
 	f.add(v.t("f7.region"), casework.Place(s.Region))
 	f.letter(v, s.Reason, s.Wanted, s.Given, s.Health, s.Journey, s.Contact)
+	f.bidang(v, s.Bidang)
 	f.add(v.t("field.basis"), v.basisName(s.Basis))
 	if s.Pages > 0 {
 		f.add(v.t("f7.pages"), v.n("f7.pages.n", s.Pages))
@@ -169,6 +170,7 @@ func (v *visit) reviewFacts(o referral.NewOffer, seen caseload.Overview, to dire
 		f.add(v.t("handoff.fact.residential"), v.t("handoff.yes"))
 	}
 	f.letter(v, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
+	f.bidang(v, o.Bidang)
 	if o.Kind == referral.Transfer {
 		f.add(v.t("f7.pages"), v.n("f7.pages.n", seen.Documents))
 	}
@@ -206,11 +208,13 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 			f.add(v.t("handoff.fact.residential"), v.t("handoff.yes"))
 		}
 		f.letter(v, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
+		f.bidang(v, o.Bidang)
 		basis(o.Basis, o.BasisWhy)
 	case w.Outside != nil:
 		o := w.Outside
 		f.link(v.t("handoff.fact.case"), v.t("handoff.case.open"), "/kasus/"+string(p.Case))
 		f.letter(v, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
+		f.bidang(v, o.Bidang)
 		f.add(v.t("outside.due"), v.day(o.AnswerBy))
 		basis(o.Basis, o.BasisWhy)
 	default:

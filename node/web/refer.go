@@ -173,7 +173,7 @@ func (v *visit) refer() error {
 }
 
 // letterFields are the texts of the letter, form F7.
-var letterFields = []string{"reason", "wanted", "given", "health", "journey", "contact"}
+var letterFields = []string{"reason", "wanted", "given", "health", "journey", "contact", "bidang"}
 
 // offerFields are the fields of an offer that its form shows as they are stored.
 var offerFields = append([]string{"to", "kind", "residential", "basis", "basisWhy"}, letterFields...)

@@ -30,6 +30,7 @@ func (v *visit) toOutside(f *ui.Form) error {
 		"reason": advice.Reason,
 		"wanted": advice.Wanted,
 		"given":  advice.Given,
+		"bidang": string(referral.Rehabilitation),
 	}
 	maps.Copy(fields, d.Fields)
 	typed := false

@@ -143,6 +143,7 @@ type Summary struct {
 	Given    string           `json:"given,omitempty"`  // basic services already given
 	Health   string           `json:"health,omitempty"`
 	Journey  string           `json:"journey,omitempty"` // special needs on the way
+	Bidang   Bidang           `json:"bidang,omitempty"`  // field of the ministry
 	Contact  string           `json:"contact,omitempty"` // office contact of the sender
 	Number   string           `json:"number,omitempty"`  // case number at the sender
 	Pages    int              `json:"pages,omitempty"`   // documents in the packet

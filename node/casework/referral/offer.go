@@ -33,6 +33,7 @@ type NewOffer struct {
 	Given   string `json:"given,omitempty"`
 	Health  string `json:"health,omitempty"`
 	Journey string `json:"journey,omitempty"`
+	Bidang  Bidang `json:"bidang,omitempty" doc:"Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan"`
 	Contact string `json:"contact,omitempty"`
 
 	// Basis is what the sending rests on: empty or ByConsent asks each case for
@@ -133,6 +134,7 @@ func (o NewOffer) Check(self casework.BalaiCode) []casework.Fault {
 	f.Prose("given", o.Given, MaxLetter, false)
 	f.Prose("health", o.Health, MaxLetter, false)
 	f.Prose("journey", o.Journey, MaxLetter, false)
+	o.Bidang.Check(&f)
 	f.Prose("contact", o.Contact, MaxLetter, false)
 	f.Prose("basisWhy", o.BasisWhy, MaxLetter, o.Basis != casework.ByConsent)
 	if !slices.Contains(bases, o.Basis) {

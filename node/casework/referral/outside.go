@@ -26,6 +26,7 @@ type NewOutside struct {
 	Given    string             `json:"given,omitempty"`
 	Health   string             `json:"health,omitempty"`
 	Journey  string             `json:"journey,omitempty"`
+	Bidang   Bidang             `json:"bidang,omitempty" doc:"Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan"`
 	Contact  string             `json:"contact,omitempty"`
 	Basis    casework.Basis     `json:"basis,omitempty"` // empty: consent to share with the partner
 	BasisWhy string             `json:"basisWhy,omitempty"`
@@ -43,6 +44,7 @@ func (o NewOutside) Check() []casework.Fault {
 	f.Prose("given", o.Given, MaxLetter, false)
 	f.Prose("health", o.Health, MaxLetter, false)
 	f.Prose("journey", o.Journey, MaxLetter, false)
+	o.Bidang.Check(&f)
 	f.Prose("contact", o.Contact, MaxLetter, false)
 	f.Prose("basisWhy", o.BasisWhy, MaxLetter, o.Basis != "" && o.Basis != casework.ByConsent)
 	if o.Basis != "" && !slices.Contains(bases, o.Basis) {

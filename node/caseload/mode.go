@@ -1,0 +1,29 @@
+package caseload
+
+import (
+	"fmt"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// ProfileRow is the row of Settings in which package directory keeps this balai's own profile.
+const ProfileRow = "profile"
+
+// ModeOfBalai returns the mode that this balai has declared, or "". New cases begin in it.
+func ModeOfBalai(tx casework.Tx) (casework.Mode, error) {
+	var profile struct {
+		Mode casework.Mode `json:"mode"`
+	}
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, ProfileRow, &profile); err != nil {
+		return "", fmt.Errorf("read the mode of the balai: %w", err)
+	}
+	return profile.Mode, nil
+}
+
+func (f *caseTx) defaultMode() (err error) {
+	if f.c.Mode == "" {
+		f.c.Mode, err = ModeOfBalai(f.tx)
+	}
+	return err
+}
