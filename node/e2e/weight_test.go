@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -50,7 +51,7 @@ func (l *load) note(ev any) {
 		}
 	case *network.EventLoadingFinished:
 		if l.asked[ev.RequestID] != "" {
-			if !strings.Contains(l.asked[ev.RequestID], "/aset/app.") {
+			if !strings.Contains(l.asked[ev.RequestID], "/aset/app") {
 				l.bytes += ev.EncodedDataLength
 			}
 			l.done = l.done || ev.RequestID == l.document
@@ -66,6 +67,7 @@ func (p *tab) loaded() load {
 	for deadline := time.After(patience); ; {
 		p.mu.Lock()
 		now := p.load
+		now.asked = maps.Clone(now.asked)
 		p.mu.Unlock()
 		if now.done {
 			return now
@@ -94,8 +96,8 @@ func (p *tab) lean() {
 	p.t.Helper()
 	l := p.loaded()
 	next, first := float64(nextPage), float64(firstLoad)
-	if l.bytes > next || l.bytes+assets(p.t) > first {
-		p.t.Errorf("%s: %.0f bytes, and %.0f with style and script; at most %.0f and %.0f", p.where(), l.bytes, l.bytes+assets(p.t), next, first)
+	if l.bytes > next || l.bytes+l.assets(p.t) > first {
+		p.t.Errorf("%s: %.0f bytes, and %.0f with style and script; at most %.0f and %.0f", p.where(), l.bytes, l.bytes+l.assets(p.t), next, first)
 	}
 	if len(l.asked) > mostRequests {
 		p.t.Errorf("%s asks %d times: %v", p.where(), len(l.asked), l.asked)
@@ -115,22 +117,25 @@ func (p *tab) lean() {
 	}
 }
 
-// assets is what style and script weigh, with their headers.
-func assets(t testing.TB) (all float64) {
+// assets is what the style and script of this page weigh, with their headers, in a
+// browser without brotli.
+func (l load) assets(t testing.TB) (all float64) {
 	t.Helper()
-	for _, kind := range []string{"css", "js"} {
-		files, err := filepath.Glob("../web/static/app.*." + kind + ".br")
-		if err != nil || len(files) != 1 {
-			t.Fatal(files, err)
+	for _, address := range l.asked {
+		if !strings.Contains(address, "/aset/app") {
+			continue
 		}
-		f, err := os.Stat(files[0])
+		f, err := os.Stat("../web/static/" + filepath.Base(address) + ".gz")
 		if err != nil {
 			t.Fatal(err)
 		}
 		if f.Size() > mostAsset {
-			t.Errorf("%s has %d bytes", files[0], f.Size())
+			t.Errorf("%s has %d bytes", f.Name(), f.Size())
 		}
 		all += float64(f.Size()) + 680
+	}
+	if all == 0 {
+		t.Error("the page asked for no style")
 	}
 	return all
 }

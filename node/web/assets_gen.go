@@ -4,6 +4,18 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.0706bdd8ae74.css"
+	styleFile  = "/aset/app.70a8d575994f.css"
 	scriptFile = "/aset/app.02625e7ca512.js"
 )
+
+// partFiles are the addresses of what only some pages load.
+var partFiles = map[string]string{
+	"beds.css":    "/aset/app-beds.36e8ccaa1e4f.css",
+	"charts.css":  "/aset/app-charts.aec2b3c9307c.css",
+	"letter.css":  "/aset/app-letter.50c1fda6a31e.css",
+	"map.css":     "/aset/app-map.493c2eea504c.css",
+	"options.css": "/aset/app-options.17116810a004.css",
+	"papers.css":  "/aset/app-papers.db72946d7505.css",
+	"person.css":  "/aset/app-person.95e110869e62.css",
+	"queue.css":   "/aset/app-queue.58afde8e21f3.css",
+}

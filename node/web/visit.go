@@ -268,7 +268,7 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	}
 	v.drainUpload()
 	v.rememberTextLabels(p.Form)
-	whole := numberForms(page.Bytes())
+	whole := numberForms(ui.LinkParts(page.Bytes(), partFiles))
 	if v.fresh {
 		v.made = whole
 	}

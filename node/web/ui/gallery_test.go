@@ -38,11 +38,18 @@ func render(t *testing.T, c templ.Component) string {
 }
 
 // readFiles returns the content of the files that match a pattern, by their paths.
-func readFiles(t *testing.T, pattern string) map[string]string {
+func readFiles(t *testing.T, patterns ...string) map[string]string {
 	t.Helper()
-	paths, err := filepath.Glob(pattern)
-	if err != nil || len(paths) == 0 {
-		t.Fatalf("no files %s: %v", pattern, err)
+	var paths []string
+	for _, pattern := range patterns {
+		found, err := filepath.Glob(pattern)
+		if err != nil {
+			t.Fatal(err)
+		}
+		paths = append(paths, found...)
+	}
+	if len(paths) == 0 {
+		t.Fatalf("no files %s", patterns)
 	}
 	files := map[string]string{}
 	for _, path := range paths {
@@ -91,6 +98,9 @@ func TestGallery(t *testing.T) {
 	}
 	for path, content := range readFiles(t, "../static/app.*s") {
 		files["app"+filepath.Ext(path)] = content
+	}
+	for _, content := range readFiles(t, "../static/app-*.css") {
+		files["app.css"] += content
 	}
 	for name, content := range files {
 		if err := os.WriteFile(filepath.Join(folder, name), []byte(content), 0o644); err != nil {

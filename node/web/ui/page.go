@@ -50,6 +50,9 @@ const (
 	navGapLetters    = 3
 )
 
+// navColumnItems is how many folded items fit into one column on a low screen.
+const navColumnItems = 8
+
 // navThatFits returns how many items of the menu fit into a line of so many letters.
 // The account and what follows it are always folded.
 func (p PageProps) navThatFits(letters int) int {

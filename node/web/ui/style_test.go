@@ -2,6 +2,7 @@ package ui_test
 
 import (
 	"maps"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -39,7 +40,7 @@ func TestOnlyTheTokensNameColours(t *testing.T) {
 		t.Errorf("of three colours, these are noticed: %q", found)
 	}
 	const tokensFile = "../assets/0-tokens.css"
-	sheets := readFiles(t, "../assets/*.css")
+	sheets := readFiles(t, "../assets/*.css", "../assets/parts/*.css")
 	for path, css := range sheets {
 		if found := namedColours(css); path != tokensFile && len(found) > 0 {
 			t.Errorf("%s names colours: %q", path, found)
@@ -52,10 +53,9 @@ func TestOnlyTheTokensNameColours(t *testing.T) {
 	}
 }
 
-// Every first page carries the whole style sheet.
 func TestEveryStyledClassIsDrawn(t *testing.T) {
 	sources := readFiles(t, "*.templ")
-	maps.Copy(sources, readFiles(t, "../assets/*.js"))
+	maps.Copy(sources, readFiles(t, "../assets/*.js", "../assets/parts/*.js"))
 	drawn := map[string]bool{}
 	literal := regexp.MustCompile(`["']([\w -]+)["']`)
 	for _, source := range sources {
@@ -66,11 +66,27 @@ func TestEveryStyledClassIsDrawn(t *testing.T) {
 		}
 	}
 	class := regexp.MustCompile(`\.(([a-z]+-)?[a-z][\w-]*)`)
-	for path, css := range readFiles(t, "../assets/[^0]*.css") {
+	for path, css := range readFiles(t, "../assets/[^0]*.css", "../assets/parts/*.css") {
 		for _, m := range class.FindAllStringSubmatch(cssComment.ReplaceAllString(css, ""), -1) {
 			if !drawn[m[1]] && !drawn[m[2]] { // "tag-" + kind draws .tag-bad
 				t.Errorf("%s: no component draws %s", path, m[0])
 			}
 		}
+	}
+}
+
+func TestPartsAndTheirFilesMatch(t *testing.T) {
+	used, present := map[string]bool{}, map[string]bool{}
+	call := regexp.MustCompile(`@uses\("([^"]+)"\)`)
+	for _, source := range readFiles(t, "*.templ") {
+		for _, m := range call.FindAllStringSubmatch(source, -1) {
+			used[m[1]] = true
+		}
+	}
+	for path := range readFiles(t, "../assets/parts/*") {
+		present[strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))] = true
+	}
+	if !maps.Equal(used, present) {
+		t.Errorf("components use %v, but assets/parts has %v", used, present)
 	}
 }
