@@ -67,6 +67,7 @@ var floors = map[string][]string{
 	"node/casework/care":         {"node/casework"},
 	"node/casework/caseworktest": {"node/casework"},
 	"node/casework/forms":        {"node/casework"},
+	"node/casework/listing":      {"node/casework"},
 	"node/casework/lists":        {},
 	"node/casework/referral":     {"node/casework"},
 	"node/casework/table":        {},
@@ -95,6 +96,7 @@ var forDoors = []string{
 
 // caseworkParts are the ground floor beside node/casework itself.
 var caseworkParts = []string{
+	"node/casework/listing",
 	"node/casework/care", "node/casework/forms", "node/casework/lists", "node/casework/referral", "node/casework/table",
 }
 

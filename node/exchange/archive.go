@@ -88,8 +88,8 @@ func granted(by casework.Actor, b caseload.Bundle) []forms.Answer {
 	})
 }
 
-// A listing is one file of an archive, in its manifest.
-type listing struct {
+// An archivedFile is one file of an archive, in its manifest.
+type archivedFile struct {
 	Name   string `json:"name"`
 	Size   int64  `json:"size"`
 	SHA256 string `json:"sha256"`
@@ -102,13 +102,13 @@ type manifest struct {
 	Case   string             `json:"case"` // its number
 	Kind   string             `json:"kind"`
 	Made   time.Time          `json:"made"`
-	Files  []listing          `json:"files"`
+	Files  []archivedFile     `json:"files"`
 }
 
 // packer writes an archive and keeps its list.
 type packer struct {
 	z     *zip.Writer
-	files []listing
+	files []archivedFile
 	at    time.Time
 }
 
@@ -122,7 +122,7 @@ func (p *packer) put(name string, write func(io.Writer) error) error {
 	if err := write(t); err != nil {
 		return fmt.Errorf("%s of an archive: %w", name, err)
 	}
-	p.files = append(p.files, listing{name, t.n, hex.EncodeToString(t.sum.Sum(nil))})
+	p.files = append(p.files, archivedFile{name, t.n, hex.EncodeToString(t.sum.Sum(nil))})
 	return nil
 }
 
