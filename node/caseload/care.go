@@ -67,9 +67,7 @@ func (cs *Cases) Care() *Care {
 		act:      casework.AddToCase,
 		open:     cs.checkInCare,
 		validate: validateProvision,
-		preserve: func(was care.Provision, x *care.Provision) {
-			x.Asked = cmp.Or(x.Asked, was.Asked) // the waiting list is sorted by it
-		},
+		preserve: func(was care.Provision, x *care.Provision) { *x = x.Keeping(was) },
 	}
 	k.Incidents = &recordSheet[care.Incident]{
 		cs:    cs,
@@ -150,6 +148,9 @@ func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework
 	err := s.cs.write(ctx, auditEntry{by, s.act, s.what}, id, func(f *caseTx) error {
 		if err := s.open(f.c); err != nil {
 			return err
+		}
+		if s.preserve != nil {
+			s.preserve(r.Data, &data) // clears what only the node may write
 		}
 		if err := s.check(f, &data); err != nil {
 			return err

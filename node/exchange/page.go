@@ -276,6 +276,8 @@ var fieldNames = map[string]string{
 	"problems": "masalah", "next": "tindak lanjut", "way": "cara", "account": "uraian", "done": "tindakan", "told": "diberitahukan kepada", "what": "apa",
 	"due": "tenggat", "code": "program", "seen": "dilihat", "source": "sumber", "functioning": "keberfungsian sosial", "left": "sebab keluar",
 	"withPerson": "bersama PM", "withFamily": "bersama keluarga", "office": "kantor",
+	"workshop": "bengkel", "measured": "diukur", "made": "dibuat", "fitted": "dicoba", "promised": "dijanjikan",
+	"appointment": "janji temu", "hour": "pukul", "measures": "ukuran", "note": "catatan", "order": "pesanan",
 	"aim": "sasaran", "at": "waktu", "bed": "tempat tidur", "house": "wisma", "room": "kamar", "site": "lokasi",
 	"companion": "pendamping", "consent": "persetujuan", "decile": "desil", "funds": "sumber dana", "given": "diberikan",
 	"noAfter": "tanpa pascalayanan", "results": "hasil", "step": "langkah", "where": "tempat", "words": "uraian",

@@ -28,7 +28,7 @@ const (
 // provisionStates are the steps of each kind, in order, the last one for what
 // came to nothing.
 var provisionStates = map[string][]string{
-	ProvisionAid:      {"diminta", "dibuat", "diserahkan", "batal"},
+	ProvisionAid:      {Asked, Made, HandedOver, Cancelled},
 	ProvisionTraining: {"mengikuti", "lulus", "bekerja", "usaha", "berhenti"},
 }
 
@@ -78,6 +78,12 @@ type Provision struct {
 	Goal    ID           `json:"goal,omitempty"`
 	Partner string       `json:"partner,omitempty"` // workshop, school, employer
 	Remark  string       `json:"remark,omitempty"`  // measures, hours, wage
+
+	// The workshop and the courses keep these; an edit of the record leaves them as they are.
+	Work      Work        `json:"workshop,omitzero" readOnly:"true"`
+	Order     DeviceOrder `json:"order,omitzero" readOnly:"true"`
+	Course    ID          `json:"course,omitempty" readOnly:"true"`
+	Continues ID          `json:"continues,omitempty" readOnly:"true" doc:"The record of the balai that had the case before"`
 }
 
 // Check returns what is wrong with p.
@@ -90,6 +96,7 @@ func (p Provision) Check() []casework.Fault {
 	f.Need("item", p.Item, casework.MaxValue)
 	f.NeedDay("since", p.Since)
 	f.Day("asked", p.Asked)
+	p.checkKept(&f)
 	f.ID("goal", string(p.Goal))
 	f.Text("partner", p.Partner, casework.MaxValue)
 	f.Text("remark", p.Remark, casework.MaxText)

@@ -1,0 +1,34 @@
+package caseload
+
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// SaveProvision writes a device or a training for a room that has asked the gate and writes
+// the audit line. A record without an ID is new. One of another balai stays as it is, and
+// a new record continues it. A closed case still takes the steps of what was begun: people
+// go home while their wheelchair is made.
+func (cs *Cases) SaveProvision(tx casework.Tx, by casework.UserID, r *care.Record[care.Provision]) error {
+	f, err := cs.loadCase(tx, r.Case, by)
+	if err != nil {
+		return err
+	}
+	open := cs.checkInCareOrClosed
+	if r.ID == "" {
+		open = cs.checkInCare
+	}
+	if err := open(f.c); err != nil {
+		return err
+	}
+	if err := casework.Faulty(r.Data.Check()...); err != nil {
+		return err
+	}
+	if r.Balai == cs.cfg.Balai {
+		return updateRecord(f, table.Provisions, r, r.Version, r.Data)
+	}
+	r.Data.Continues = r.ID
+	*r = newRecord(f, r.Data)
+	return saveRecord(f, table.Provisions, *r)
+}
