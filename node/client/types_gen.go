@@ -488,22 +488,24 @@ type Checkup struct {
 
 // Choice is the schema Choice of the OpenAPI document.
 type Choice struct {
-	Code      string    `json:"code,omitempty"`
-	Name      string    `json:"name"`
-	Location  string    `json:"location,omitempty"`
-	Connected bool      `json:"connected"`
-	Described bool      `json:"described"`
-	Score     int       `json:"score"`
-	Why       []string  `json:"why,omitempty"`
-	But       []string  `json:"but,omitempty"`
-	Free      int       `json:"free,omitempty"`
-	Total     int       `json:"total,omitempty"`
-	PlacesAt  time.Time `json:"placesAt,omitzero"`
-	Stale     bool      `json:"stale,omitempty"`
-	Consent   bool      `json:"consent,omitempty"`
-	Phone     string    `json:"phone,omitempty"`
-	Opening   string    `json:"opening,omitempty"`
-	Asks      string    `json:"asks,omitempty"`
+	Code      string          `json:"code,omitempty"`
+	Name      string          `json:"name"`
+	Location  string          `json:"location,omitempty"`
+	Connected bool            `json:"connected"`
+	Described bool            `json:"described"`
+	Score     int             `json:"score"`
+	Why       []string        `json:"why,omitempty"`
+	But       []string        `json:"but,omitempty"`
+	Free      int             `json:"free,omitempty"`
+	Total     int             `json:"total,omitempty"`
+	PlacesAt  time.Time       `json:"placesAt,omitzero"`
+	Stale     bool            `json:"stale,omitempty"`
+	Consent   bool            `json:"consent,omitempty"`
+	Phone     string          `json:"phone,omitempty"`
+	Opening   string          `json:"opening,omitempty"`
+	Asks      string          `json:"asks,omitempty"`
+	Workshop  []WorkshopQueue `json:"workshop,omitempty"` // Its lists for what the person waits for, or else all its lists
+	Courses   []OpenCourse    `json:"courses,omitempty"`  // Those with a free place
 }
 
 // CivilPaper is the schema CivilPaper of the OpenAPI document.
@@ -832,6 +834,13 @@ type Delegation struct {
 	NIP    string   `json:"nip,omitempty"`
 	Ground string   `json:"ground,omitempty"`
 	Kinds  []string `json:"kinds,omitempty"`
+}
+
+// DeviceOrder is the schema DeviceOrder of the OpenAPI document.
+type DeviceOrder struct {
+	ID    string `json:"id"`
+	Balai string `json:"balai"`
+	State string `json:"state"` // queued, taken, sent, declined, unsupported, expired or withdrawn
 }
 
 // DirectoryQuery is the query of [Client.Directory].
@@ -1528,6 +1537,18 @@ type Inquiry struct {
 	At       time.Time `json:"at"`
 	By       string    `json:"by"`
 	Asked    []Asked   `json:"asked"`
+}
+
+// Institution is the schema Institution of the OpenAPI document.
+type Institution struct {
+	Name       string `json:"name"`
+	Region     string `json:"region,omitempty"`
+	Services   string `json:"services,omitempty"`
+	Grade      string `json:"grade,omitempty"` // Of accreditation
+	GradeUntil string `json:"gradeUntil,omitempty"`
+	Total      int    `json:"total,omitempty"`
+	Free       int    `json:"free,omitempty"`
+	Counted    string `json:"counted,omitempty"` // When the free places were counted
 }
 
 // IntakeInput is the schema IntakeInput of the OpenAPI document.
@@ -2434,6 +2455,16 @@ type OnDay struct {
 	Day string `json:"day,omitempty"` // 2006-01-02, when it happened; without it: today
 }
 
+// OpenCourse is the schema OpenCourse of the OpenAPI document.
+type OpenCourse struct {
+	Name   string `json:"name"`
+	Trade  string `json:"trade"`
+	From   string `json:"from"`
+	Until  string `json:"until"`
+	Places int    `json:"places"`
+	Free   int    `json:"free"`
+}
+
 // OpenMotion is the schema OpenMotion of the OpenAPI document.
 type OpenMotion struct {
 	Act     string   `json:"act"`
@@ -2749,6 +2780,7 @@ type Profile struct {
 	Asks         string    `json:"asks,omitempty"`
 	Updated      time.Time `json:"updated,omitzero"`
 	Version      uint64    `json:"version,omitempty"`
+	Registers    Registers `json:"registers,omitzero"`
 }
 
 // Programme is the schema Programme of the OpenAPI document.
@@ -2763,14 +2795,18 @@ type Programme struct {
 
 // Provision is the schema Provision of the OpenAPI document.
 type Provision struct {
-	Kind    string `json:"kind"`
-	Item    string `json:"item"`
-	State   string `json:"state"`
-	Since   string `json:"since"`
-	Asked   string `json:"asked,omitempty"`
-	Goal    string `json:"goal,omitempty"`
-	Partner string `json:"partner,omitempty"`
-	Remark  string `json:"remark,omitempty"`
+	Kind      string      `json:"kind"`
+	Item      string      `json:"item"`
+	State     string      `json:"state"`
+	Since     string      `json:"since"`
+	Asked     string      `json:"asked,omitempty"`
+	Goal      string      `json:"goal,omitempty"`
+	Partner   string      `json:"partner,omitempty"`
+	Remark    string      `json:"remark,omitempty"`
+	Workshop  Work        `json:"workshop,omitzero"`
+	Order     DeviceOrder `json:"order,omitzero"`
+	Course    string      `json:"course,omitempty"`
+	Continues string      `json:"continues,omitempty"` // The record of the balai that had the case before
 }
 
 // Question is the schema Question of the OpenAPI document.
@@ -3029,6 +3065,14 @@ type Registered struct {
 	Person   Person      `json:"person"`
 	Warnings []Warning   `json:"warnings"`
 	Told     []Colleague `json:"told,omitempty"` // Whose page says that the person has come, whoever is on duty first
+}
+
+// Registers is the schema Registers of the OpenAPI document.
+type Registers struct {
+	Workshop     []WorkshopQueue `json:"workshop,omitempty"`
+	Courses      []OpenCourse    `json:"courses,omitempty"`
+	SiteChecks   []SiteCheck     `json:"siteChecks,omitempty"`
+	Institutions []Institution   `json:"institutions,omitempty"`
 }
 
 // RegistrationInput is the schema RegistrationInput of the OpenAPI document.
@@ -3322,6 +3366,21 @@ type Silent struct {
 	Balai string    `json:"balai"`
 	Heard time.Time `json:"heard,omitzero"`  // When its node was last heard
 	Phone string    `json:"phone,omitempty"` // By the directory
+}
+
+// SiteCheck is the schema SiteCheck of the OpenAPI document.
+type SiteCheck struct {
+	ID       string        `json:"id"`
+	Site     string        `json:"site"` // Its name; a report replaces the one of the same name
+	Day      string        `json:"day"`
+	Findings []SiteFinding `json:"findings"` // Each item of access and environment, and the rooms that there are
+	Remark   string        `json:"remark,omitempty"`
+}
+
+// SiteFinding is the schema SiteFinding of the OpenAPI document.
+type SiteFinding struct {
+	Item      string `json:"item"`
+	Condition string `json:"condition"` // baik, perlu perbaikan or tidak ada
 }
 
 // Staff is the schema Staff of the OpenAPI document.
@@ -3681,6 +3740,18 @@ type WordMeaning struct {
 	Rows   int    `json:"rows,omitempty"`   // How many rows have it; set by the node
 }
 
+// Work is the schema Work of the OpenAPI document.
+type Work struct {
+	Measured    string `json:"measured,omitempty"`
+	Made        string `json:"made,omitempty"`
+	Fitted      string `json:"fitted,omitempty"`
+	Promised    string `json:"promised,omitempty"`    // Day of delivery, if it is not the usual one
+	Appointment string `json:"appointment,omitempty"` // For the next step
+	Hour        string `json:"hour,omitempty"`        // Of the appointment: 09:30
+	Measures    string `json:"measures,omitempty"`
+	Note        string `json:"note,omitempty"`
+}
+
 // Worklist is the schema Worklist of the OpenAPI document.
 type Worklist struct {
 	Items   []CaseLine    `json:"items"`
@@ -3689,4 +3760,11 @@ type Worklist struct {
 	Before  int           `json:"before,omitempty"`  // How many of them stand on earlier pages
 	Next    string        `json:"next,omitempty"`    // Cursor of the next page
 	Partial bool          `json:"partial,omitempty"` // A part of what is stored could not be read
+}
+
+// WorkshopQueue is the schema WorkshopQueue of the OpenAPI document.
+type WorkshopQueue struct {
+	Device  string `json:"device"`
+	Waiting int    `json:"waiting"`
+	Days    int    `json:"days"` // How long an order of today is likely to take
 }

@@ -63,7 +63,7 @@ func (d *Directory) candidates() ([]Candidate, error) {
 		code := c.Profile.Code
 		switch p, said := d.profileOf(kept, code); {
 		case code == "":
-		case code == d.cfg.Self && own.Version > 0:
+		case code == d.cfg.Self && own.saysSomething():
 			all[i].Profile, all[i].Described = own, true
 		case said:
 			all[i].Profile, all[i].Described = p, true
@@ -86,6 +86,7 @@ func (d *Directory) profileOf(kept map[casework.BalaiCode]Entry, code casework.B
 	if now := d.now(); p.PlacesAt.After(now) { // a clock that runs ahead makes nothing fresher
 		p.PlacesAt = now
 	}
+	p.Registers = p.Registers.sound()
 	return p, true
 }
 

@@ -3,7 +3,6 @@ package directory
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -24,6 +23,8 @@ const profileRow = caseload.ProfileRow
 type Directory struct {
 	cfg  Config
 	bell chan struct{} // rings when a question or an answer wants to leave
+
+	sources []func(*Registers) error
 }
 
 // Open returns the directory of this node. It starts nothing: see Run.
@@ -31,7 +32,9 @@ func Open(cfg Config) (*Directory, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err
 	}
-	return &Directory{cfg.withDefaults(), make(chan struct{}, 1)}, nil
+	d := &Directory{cfg: cfg.withDefaults(), bell: make(chan struct{}, 1)}
+	d.AddSource(d.fillSiteChecks)
+	return d, nil
 }
 
 func (d *Directory) now() time.Time { return d.cfg.Clock().UTC().Round(0) }
@@ -95,10 +98,11 @@ func (d *Directory) Exchange(ctx context.Context) error {
 
 // publish spreads this balai's profile if the others have another one.
 func (d *Directory) publish(gossip Gossip, heard []Entry, own Profile) error {
-	if own.Version == 0 { // nobody has filled it in
+	published := slices.ContainsFunc(heard, func(e Entry) bool { return e.Owner == d.cfg.Self })
+	if !own.saysSomething() && !published {
 		return nil
 	}
-	body, err := json.Marshal(own)
+	body, err := encodeEntry(own)
 	if err != nil {
 		return fmt.Errorf("encode the profile: %w", err)
 	}
@@ -142,6 +146,7 @@ func (d *Directory) ownProfile() (p Profile, err error) {
 		p, err = d.loadOwnProfile(tx)
 		return err
 	})
+	p.Registers = d.ownRegisters()
 	return p, err
 }
 
@@ -171,6 +176,7 @@ func (d *Directory) Profile(_ context.Context, _ casework.Actor) (Profile, error
 // counted now, unless p says when. Where beds are registered, they give the places.
 func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version uint64, p Profile) (Profile, error) {
 	p.Code, p.Region, p.Areas = d.cfg.Self, casework.RegionCode(p.Region), slices.Clone(p.Areas)
+	p.Registers = Registers{}
 	for i, a := range p.Areas {
 		p.Areas[i] = casework.RegionCode(a)
 	}
@@ -201,5 +207,6 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 	if err != nil {
 		return Profile{}, err
 	}
+	p.Registers = d.ownRegisters()
 	return p, nil
 }

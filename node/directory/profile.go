@@ -62,7 +62,11 @@ type Profile struct {
 	Asks         string             `json:"asks,omitempty"`  // papers and conditions, shown before anything is sent
 	Updated      time.Time          `json:"updated,omitzero"`
 	Version      uint64             `json:"version,omitempty"` // at its owner, for a stale edit
+
+	Registers Registers `json:"registers,omitzero" readOnly:"true"`
 }
+
+func (p Profile) saysSomething() bool { return p.Version > 0 || !p.Registers.IsZero() }
 
 // Renamed returns p as the successor of what was said before: a name that it
 // gives up is kept.

@@ -45,6 +45,9 @@ type Choice struct {
 	Phone     string             `json:"phone,omitempty"`
 	Opening   string             `json:"opening,omitempty"`
 	Asks      string             `json:"asks,omitempty"`
+
+	Workshop []WorkshopQueue `json:"workshop,omitempty" doc:"Its lists for what the person waits for, or else all its lists"`
+	Courses  []OpenCourse    `json:"courses,omitempty" doc:"Those with a free place"`
 }
 
 // Advice is what may be said about where a case could go.
@@ -141,11 +144,19 @@ func (c Candidate) judge(w Wish, now time.Time) Choice {
 	if c.Described {
 		c.judgeService(&v, w)
 		c.judgePlaces(&v, w, now)
+		v.addRegisters(p.Registers, w, casework.DayOf(now))
 	} else if c.Connected {
 		v.no(0, "it has not said yet what it does")
 	}
 	c.judgeWhere(&v, w)
 	return v.Choice
+}
+
+func (v *verdict) addRegisters(r Registers, w Wish, today casework.Day) {
+	v.Workshop = slices.DeleteFunc(slices.Clone(r.Workshop), func(q WorkshopQueue) bool {
+		return len(w.Capabilities) > 0 && !slices.Contains(w.Capabilities, MakesDevice+q.Device)
+	})
+	v.Courses = slices.DeleteFunc(slices.Clone(r.Courses), func(c OpenCourse) bool { return c.Free == 0 || c.Until < today })
 }
 
 // judgeService looks at what a balai can do. A balai takes whoever stands at its
@@ -164,7 +175,7 @@ func (c Candidate) judgeService(v *verdict, w Wish) {
 	if missing := len(w.Components) - len(both); missing > 0 && len(p.Components) > 0 {
 		v.no(missing, "does not name all that the plan needs")
 	}
-	if can := common(w.Capabilities, p.Capabilities); len(can) > 0 {
+	if can := common(w.Capabilities, p.AllCapabilities()); len(can) > 0 {
 		v.yes(4*len(can), "can do: "+strings.Join(can, ", "))
 	}
 }
@@ -272,6 +283,11 @@ func wishOf(b caseload.Bundle, at time.Time) Wish {
 	}
 	if b.Case.Cluster != "" {
 		w.Clusters = []string{b.Case.Cluster}
+	}
+	for _, r := range care.CurrentProvisions(b.Care.Provisions) {
+		if r.Data.IsAwaited() {
+			w.Capabilities = withCapability(w.Capabilities, MakesDevice, r.Data.Device())
+		}
 	}
 	plan := care.PlanOf(b.Care.Plans).Best()
 	if plan == nil {
