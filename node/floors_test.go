@@ -119,6 +119,7 @@ var fences = map[string][]string{
 	"github.com/nicksnyder/go-i18n/v2":    {"node/web/words"},
 	"github.com/evanw/esbuild":            {"node/web/gen"},
 	"github.com/andybalholm/brotli":       {"node/web/gen"},
+	"filippo.io/edwards25519":             {"replication"},
 	"filippo.io/age":                      {"node/store"},
 	"github.com/xuri/excelize/v2":         {"node/exchange"},
 	"rsc.io/qr":                           {"node/web/ui", "cmd/serasi"},

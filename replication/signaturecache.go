@@ -13,6 +13,8 @@ import (
 // It holds two generations of at most half its size each and drops the older
 // when the younger is full.
 type signatureCache struct {
+	verifier verifier
+
 	mu         sync.Mutex // guards young and old
 	young, old map[[32]byte]struct{}
 }
@@ -33,7 +35,7 @@ func (v *signatureCache) check(pub ed25519.PublicKey, msg, sig []byte) bool {
 	if v.knows(key) {
 		return true
 	}
-	if !ed25519.Verify(pub, msg, sig) {
+	if !v.verifier.verify(pub, msg, sig) {
 		return false
 	}
 	v.keep(key)
