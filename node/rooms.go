@@ -104,6 +104,7 @@ func (n *Node) openHandoffs() (err error) {
 		Clock:      f.Clock,
 		Zone:       f.Zone,
 		NewID:      folder.NewID,
+		NewTimedID: folder.NewTimedID,
 		Shred:      f.DB.Shred,
 		Tell:       n.accounts.Tell,
 		Letters:    func() handoff.Letters { return n.letters },

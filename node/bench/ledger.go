@@ -184,14 +184,13 @@ func (g *group) awaitLeader(ctx context.Context) error {
 
 // commit signs one offer and has it committed.
 func (g *group) commit(ctx context.Context, _, _ int) error {
-	var handoff, caseID ledger.ID
-	_, _ = rand.Read(handoff[:])
+	var caseID ledger.ID
 	_, _ = rand.Read(caseID[:])
 	payload := make([]byte, 1024)
 	_, _ = rand.Read(payload)
 	signed, err := g.signer.SignCommand(ledger.Command{
 		Act:     ledger.Offer,
-		Subject: ledger.HandoffOf(handoff),
+		Subject: ledger.HandoffOf(folder.NewTimedID()),
 		Payload: sha256.Sum256(payload),
 		Body: &ledger.OfferBody{
 			Kind:     ledger.Transfer,

@@ -1,8 +1,6 @@
 package folder
 
 import (
-	"crypto/rand"
-	"encoding/hex"
 	"iter"
 
 	"serasi/node/access"
@@ -26,13 +24,6 @@ func (f *Folder) CaseConfig(index *search.Index) caseload.Config {
 		Zone:  f.Zone,
 		Log:   f.Log,
 	}
-}
-
-// NewID draws a random id: 32 hex digits of 128 bits.
-func NewID() string {
-	var b [16]byte
-	_, _ = rand.Read(b[:])
-	return hex.EncodeToString(b[:])
 }
 
 // caseIndex adapts the search index to package caseload.

@@ -3,9 +3,10 @@ package folder
 import (
 	"context"
 	"crypto/ed25519"
-	"crypto/rand"
+	"crypto/subtle"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"serasi/federation/link"
@@ -61,7 +62,17 @@ type Peer struct {
 func (id Identity) Balai() casework.BalaiCode { return casework.BalaiCode(id.Code) }
 
 // PrivateKey returns the signing key.
-func (id Identity) PrivateKey() ed25519.PrivateKey { return ed25519.NewKeyFromSeed(id.Sign) }
+func (id Identity) PrivateKey() ed25519.PrivateKey {
+	if key := lastKey.Load(); key != nil && subtle.ConstantTimeCompare((*key)[:ed25519.SeedSize], id.Sign) == 1 {
+		return *key
+	}
+	key := ed25519.NewKeyFromSeed(id.Sign)
+	lastKey.Store(&key)
+	return key
+}
+
+// lastKey is the key that PrivateKey derived last: deriving takes as long as signing.
+var lastKey atomic.Pointer[ed25519.PrivateKey]
 
 // PublicKey returns the public half of the signing key.
 func (id Identity) PublicKey() ed25519.PublicKey { return id.PrivateKey().Public().(ed25519.PublicKey) }
@@ -76,7 +87,7 @@ func (id Identity) SignCommand(c ledger.Command) (ledger.Signed, error) {
 		c.Version = ledger.Version
 	}
 	if c.ID.IsZero() {
-		_, _ = rand.Read(c.ID[:])
+		c.ID = NewTimedID()
 	}
 	return ledger.Sign(id.PrivateKey(), c)
 }

@@ -173,6 +173,10 @@ type Config struct {
 	Clock func() time.Time // the node's wall clock
 	Zone  *time.Location   // of the balai: people grow older at its midnight; nil: UTC
 	NewID func() string    // a new random id: 32 hex digits of 128 bits
+
+	// NewTimedID draws the id of a handoff or a command, which begins with the time.
+	NewTimedID func() ledger.ID
+
 	// Letters and Partners are asked for when they are needed, because they come after the
 	// service. Letters nil: none are written. Partners nil: nobody signs one to them.
 	Letters  func() Letters
@@ -213,6 +217,7 @@ func (c Config) Check() error {
 		"Sign":       c.Sign == nil,
 		"Clock":      c.Clock == nil,
 		"NewID":      c.NewID == nil,
+		"NewTimedID": c.NewTimedID == nil,
 		"Self":       !ledger.NodeID(c.Self).Valid(),
 	})}
 	for name, d := range map[string]time.Duration{

@@ -194,7 +194,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 		return dr, err
 	}
 	dr.rec = record{Handoff: referral.Handoff{
-		ID:          casework.HandoffID(svc.cfg.NewID()),
+		ID:          casework.HandoffID(svc.cfg.NewTimedID().String()),
 		Kind:        o.Kind,
 		Box:         referral.Out,
 		From:        svc.cfg.Self,

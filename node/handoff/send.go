@@ -349,11 +349,7 @@ func (s *sender) storeBytes(tx casework.Tx, r outRow) error {
 // command makes the command of a row, with its payload sealed to the key that
 // is in force now.
 func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
-	id, err := ledger.ParseID(s.cfg.NewID())
-	if err != nil {
-		return ledger.Command{}, "", fmt.Errorf("make a command id: %w", err)
-	}
-	cmd := ledger.Command{ID: id, Act: r.act(), Prev: r.Prev, Staff: r.Staff, Minute: s.now().Unix() / 60}
+	cmd := ledger.Command{ID: s.cfg.NewTimedID(), Act: r.act(), Prev: r.Prev, Staff: r.Staff, Minute: s.now().Unix() / 60}
 	switch self := ledger.MemberOf(ledger.NodeID(s.cfg.Self)); {
 	case r.Anchor != nil:
 		cmd.Subject, cmd.Body = self, r.Anchor

@@ -438,7 +438,8 @@ func (b *balai) start() {
 	desk, err := handoff.Open(handoff.Config{
 		Self: b.code, Federation: b.fed, Store: s, Ledger: port{b, alive}, Cases: cases, Gate: gate{}, Trail: trail{}, Files: f,
 		Peers: peers{b, alive}, Sign: b.signs, Clock: b.now, NewID: newID,
-		Shred: b.shredded, Tell: tell,
+		NewTimedID: func() ledger.ID { id, _ := ledger.ParseID(newID()); return id },
+		Shred:      b.shredded, Tell: tell,
 		Point: func(name string) {
 			if point != nil && b.armed.Load() && alive.err() == nil && point(name) {
 				alive.dead.Store(true)
