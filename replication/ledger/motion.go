@@ -91,6 +91,8 @@ func Approved(b Body, by []Approval) {
 		b.Approvals = by
 	case *VerdictBody:
 		b.Approvals = by
+	case *RecoverBody:
+		b.Approvals = by
 	}
 }
 
