@@ -61,7 +61,9 @@ func (b *book) command(s *stack, e *raft.Log) (a answer, err error) {
 			err = fmt.Errorf("%w: applying entry %d: %v", ErrDisk, e.Index, p)
 		}
 	}()
-	r, err := ledger.New(s, b.check).Apply(e.Data)
+	state := ledger.New(s, b.check)
+	state.View = state.With(b.roster.Load().decoded)
+	r, err := state.Apply(e.Data)
 	return answer{Result: r}, err
 }
 

@@ -125,7 +125,7 @@ func (l *Log) decide(ctx context.Context, from string, p ledger.Proposal) (ledge
 // screen keeps out of the log what every guard would refuse to store.
 func (l *Log) screen(entry []byte) ledger.Reason {
 	members := l.book.roster.Load()
-	known, err := ledger.On(members).Vet(entry, l.verified.check)
+	known, err := members.view().Vet(entry, l.verified.check)
 	switch {
 	case errors.Is(err, ledger.ErrMalformed):
 		return ledger.Malformed

@@ -18,6 +18,7 @@ type roster struct {
 	event   uint64
 	realm   ledger.Realm
 	founded bool
+	decoded *ledger.Decoded
 	members map[ledger.NodeID]ledger.Member
 	cluster ledger.Cluster // the group a recovery began; zero for the founders'
 
@@ -27,7 +28,8 @@ type roster struct {
 
 func newRoster(hot map[string][]byte, event uint64) *roster {
 	r := &roster{rows: maps.Clone(hot), event: event, members: map[ledger.NodeID]ledger.Member{}}
-	v := ledger.On(r)
+	r.decoded = ledger.On(r).Decode()
+	v := r.view()
 	r.realm, r.founded = v.Realm()
 	r.cluster, _ = v.Cluster()
 	for _, m := range v.Members() {
@@ -35,6 +37,8 @@ func newRoster(hot map[string][]byte, event uint64) *roster {
 	}
 	return r
 }
+
+func (r *roster) view() ledger.View { return ledger.On(r).With(r.decoded) }
 
 // covers reports whether nothing changed among the members of now that hints do not know
 // of. Whatever else the source of the hints says, it cannot hide a revocation that way.

@@ -299,8 +299,7 @@ func (s *State) write(e Event) {
 	b := e.encode()
 	h := chain(before, b)
 	s.kv.Put(row(rowEvent, be(e.N)), append(h[:], b...))
-	head := append(be(e.N), h[:]...)
-	s.kv.Put(row(rowHead), append(head, be(uint64(e.Time))...))
+	s.kv.Put(headRow, slices.Concat(be(e.N), h[:], be(uint64(e.Time))))
 }
 
 // upto is the version up to which commands are read now.

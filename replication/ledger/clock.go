@@ -20,7 +20,7 @@ func (s *State) undue(t Time, kind SubjectKind, name []byte) {
 
 // nextDue returns the first thing the clock will do.
 func (v View) nextDue() (t Time, s Subject, ok bool) {
-	v.r.Scan(row(rowDue), nil, func(k, _ []byte) bool {
+	v.r.Scan(dueRows, nil, func(k, _ []byte) bool {
 		t = Time(binary.BigEndian.Uint64(k[1:]))
 		s = Subject{Kind: SubjectKind(k[9]), Name: string(k[10:])}
 		ok = true

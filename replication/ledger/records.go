@@ -332,7 +332,7 @@ type Custody struct {
 }
 
 func (c Custody) encode() []byte {
-	var e encoder
+	e := encoder{b: make([]byte, 0, 96)}
 	e.fixed(c.Case[:])
 	e.string(string(c.Owner))
 	e.u64(c.Epoch)

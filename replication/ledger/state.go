@@ -49,8 +49,11 @@ const (
 // The key begins like the realm's, so every node keeps the row in memory.
 var clusterRow = row(rowRealm, []byte("cluster"))
 
+// The keys that every command asks for.
+var realmRow, headRow, dueRows = row(rowRealm), row(rowHead), row(rowDue)
+
 func row(kind byte, parts ...[]byte) []byte {
-	k := make([]byte, 1, 48)
+	k := make([]byte, 1, 32)
 	k[0] = kind
 	for _, p := range parts {
 		k = append(k, p...)
@@ -61,15 +64,18 @@ func row(kind byte, parts ...[]byte) []byte {
 func be(n uint64) []byte { return binary.BigEndian.AppendUint64(nil, n) }
 
 // View answers questions about a state.
-type View struct{ r Reader }
+type View struct {
+	r       Reader
+	decoded *Decoded // nil: each row is decoded when it is asked for
+}
 
 // On returns a view on r.
-func On(r Reader) View { return View{r} }
+func On(r Reader) View { return View{r: r} }
 
 // Head returns the number, hash and time of the last event; zeros before the
 // genesis.
 func (v View) Head() (n uint64, h Hash, t Time) {
-	b := v.r.Get(row(rowHead))
+	b := v.r.Get(headRow)
 	if len(b) != 48 {
 		return 0, Hash{}, 0
 	}
@@ -78,11 +84,13 @@ func (v View) Head() (n uint64, h Hash, t Time) {
 }
 
 // Realm returns the federation. It reports false before the genesis.
-func (v View) Realm() (Realm, bool) { return load(v.r, row(rowRealm), decodeRealm) }
+func (v View) Realm() (Realm, bool) {
+	return load(v.r, realmRow, v.decoded.realmFrom)
+}
 
 // Member returns what is known of one balai.
 func (v View) Member(code NodeID) (Member, bool) {
-	return load(v.r, row(rowMember, []byte(code)), decodeMember)
+	return load(v.r, row(rowMember, []byte(code)), func(b []byte) (Member, error) { return v.decoded.memberFrom(code, b) })
 }
 
 // Members returns all balai that were ever invited, by code.

@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"crypto/sha256"
 	"maps"
+	"reflect"
 	"slices"
 	"time"
 
@@ -159,9 +160,15 @@ func (w *world) applyAt(stamp ledger.Time, s ledger.Signed, payload []byte) ledg
 	w.t.Helper()
 	entry := ledger.Entry{Stamp: stamp, Proposal: ledger.Proposal{Signed: s, Payload: payload}}.Encode()
 	w.entries = append(w.entries, entry)
+	// As on a node, the rules work on decoded members; they must leave them as they were.
+	before, untouched := ledger.On(w.rows).Decode(), ledger.On(w.rows).Decode()
+	w.state.View = w.state.With(before)
 	r, err := w.state.Apply(entry)
 	if err != nil {
 		w.t.Fatal(err)
+	}
+	if !reflect.DeepEqual(before, untouched) {
+		w.t.Fatal("a rule changed a record that it shares with others")
 	}
 	return r
 }
