@@ -19,6 +19,17 @@ const (
 	flushLimit = 250 * time.Millisecond
 )
 
+// The custody of cases lies at random keys, so in a long history each offer changes a page
+// of its own. During a flood of commands a longer pause lets more of them share a page.
+const (
+	floodRows  = 500
+	floodLimit = time.Second
+)
+
+// pageFill is how full bbolt leaves a page that it splits. Most rows are added behind the
+// last of their kind, where the default would leave half of each page empty for ever.
+const pageFill = 0.9
+
 // runFlusher flushes whenever there is something, until ctx ends.
 func (b *book) runFlusher(ctx context.Context) {
 	for {
@@ -27,12 +38,15 @@ func (b *book) runFlusher(ctx context.Context) {
 			return
 		case <-b.kick:
 		}
-		start := time.Now()
+		start, limit := time.Now(), flushLimit
+		if b.pendingRows() >= floodRows {
+			limit = floodLimit
+		}
 		b.flush()
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(min(flushShare*time.Since(start), flushLimit)):
+		case <-time.After(min(flushShare*time.Since(start), limit)):
 		}
 	}
 }
@@ -102,7 +116,7 @@ func (b *book) write(h flushBatch) (at mark, err error) {
 		return at, err
 	}
 	err = b.db.Load().Update(func(tx *bbolt.Tx) error {
-		kv := &bucketKV{reader: reader{tx.Bucket(rowsBucket)}}
+		kv := rowsToWrite(tx)
 		h.rows.writeTo(kv)
 		if kv.err != nil {
 			return kv.err

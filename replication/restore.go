@@ -60,7 +60,7 @@ func (b *book) replay(db *bbolt.DB, in io.Reader, witness mark, accept func(ledg
 	synced := int64(0)
 	r.Update = func(f func(ledger.KV) error) error {
 		err := db.Update(func(tx *bbolt.Tx) error {
-			kv := &bucketKV{reader: reader{tx.Bucket(rowsBucket)}}
+			kv := rowsToWrite(tx)
 			return errors.Join(f(kv), kv.err)
 		})
 		stats := db.Stats()

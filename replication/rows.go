@@ -76,8 +76,9 @@ func (t *table) order() []string {
 type stack struct {
 	layers []*layer
 	base   func() *bbolt.Bucket // begun when first needed; nil if nothing lies below
-	hot    map[string][]byte    // complete copy of the hot rows, or nil
-	dirty  bool                 // a hot row changed
+	lookup *bbolt.Cursor
+	hot    map[string][]byte // complete copy of the hot rows, or nil
+	dirty  bool              // a hot row changed
 }
 
 // hotRow reports whether rows like key are kept in memory as well: who is a
@@ -108,7 +109,18 @@ func (s *stack) Get(key []byte) []byte {
 	if s.base == nil {
 		return nil
 	}
-	return s.base().Get(key)
+	if k, v := s.cursor().Seek(key); bytes.Equal(k, key) {
+		return v
+	}
+	return nil
+}
+
+// cursor is the one cursor of all lookups in the base; Bucket.Get would allocate one for each.
+func (s *stack) cursor() *bbolt.Cursor {
+	if s.lookup == nil {
+		s.lookup = s.base().Cursor()
+	}
+	return s.lookup
 }
 
 func (s *stack) Put(key, value []byte) { s.set(key, append(make([]byte, 0, len(value)), value...)) }
@@ -149,7 +161,8 @@ func (s *stack) Scan(prefix, from []byte, f func(k, v []byte) bool) {
 	var c *bbolt.Cursor
 	var bk, bv []byte
 	if s.base != nil {
-		c = s.base().Cursor()
+		c, s.lookup = s.cursor(), nil // f may look rows up
+		defer func() { s.lookup = c }()
 		bk, bv = c.Seek(from)
 	}
 	for {
@@ -224,6 +237,12 @@ func (r reader) Scan(prefix, from []byte, f func(k, v []byte) bool) {
 type bucketKV struct {
 	reader
 	err error
+}
+
+func rowsToWrite(tx *bbolt.Tx) *bucketKV {
+	rows := tx.Bucket(rowsBucket)
+	rows.FillPercent = pageFill
+	return &bucketKV{reader: reader{rows}}
 }
 
 func (b *bucketKV) Put(key, value []byte) { b.keep(b.Bucket.Put(key, value)) }
