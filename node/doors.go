@@ -12,7 +12,7 @@ import (
 	"serasi/node/web"
 )
 
-// openDoors puts REST and the pages on the people's port.
+// openDoors puts REST and the pages on the staff's port, and the public pages on theirs.
 func (n *Node) openDoors() error {
 	n.folder.WriteToken()
 	book := once.New(n.folder.DB, n.folder.Clock, nil)
@@ -26,6 +26,7 @@ func (n *Node) openDoors() error {
 		return fmt.Errorf("the people's port: pages: %w", err)
 	}
 	count := n.monitor.meter.CountRequests
+	n.public.pages = count("public", pages.PublicHandler())
 	return n.people.open(n.folder, book, route(count("api", rest.Handler()), count("pages", pages.Handler())), pages.Stop)
 }
 
@@ -52,6 +53,7 @@ func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
 		Privacy:   n.privacy,
 		Letters:   n.letters,
 		Reports:   n.reports,
+		Requests:  n.requests,
 		Imports:   n.exchange,
 		Ledger:    n.member,
 		Members:   n.member,
@@ -83,6 +85,7 @@ func (n *Node) pagesDoor(book *once.Book, ops operations) (*web.Site, error) {
 		Directory:   n.directory,
 		Partners:    n.partners,
 		Reports:     n.reports,
+		Requests:    n.requests,
 		Imports:     n.exchange,
 		Waits:       n.waits,
 		Once:        book,

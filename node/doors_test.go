@@ -24,6 +24,7 @@ import (
 	"serasi/node/once"
 	"serasi/node/partner"
 	reports "serasi/node/report"
+	asking "serasi/node/request"
 	"serasi/node/waits"
 )
 
@@ -77,6 +78,7 @@ var programs = map[string]string{
 	"backupsPage": "backups", "backUp": "backUp", "greenPage": "footprint",
 	"reportsPage": "listReports", "reportPage": "getReport", "breakdownPage": "getReport", "behindPage": "listBehindFigure", "takePeople": "exportBehindFigure", "entriesPage": "getReportEntries", "saveEntries": "editReportEntries",
 	"staffPage": "listStaff", "newStaffPage": onlyForm, "addStaff": "addStaff", "oneOfStaffPage": "getStaff", "changeStaff": "changeStaff",
+	"leavePublic":    "- the quick exit hides a page from whoever comes in",
 	"complaintsPage": "listComplaints", "newComplaintPage": onlyForm, "complain": "complain", "complaintPage": "getComplaint", "answerComplaint": "answerComplaint",
 	"signPage": "getReport", "sign": "signReport", "downloadReport": "downloadReport", "companionPage": "getCompanionReport", "tellObstacles": "tellCompanionReport",
 	"importTemplate": "getImportTemplate", "importCorrections": "getImportCorrections",
@@ -160,6 +162,7 @@ func callRights(t *testing.T) map[string][]string {
 		Partners:  &partner.Register{},
 		Letters:   &letter.Service{},
 		Reports:   &reports.Service{},
+		Requests:  &asking.Service{},
 		Imports:   &exchange.Service{},
 		People:    &access.Privacy{},
 		Logins:    &access.Sessions{},

@@ -60,6 +60,7 @@ var floors = map[string][]string{
 	"node/partner":   {"node/casework", "node/caseload", "node/letter"},
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/partner", "replication", "replication/ledger"},
 	"node/report":    {"node/casework", "node/access", "node/partner"},
+	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/report"},
 	"node/exchange":  {"node/casework", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
 	"node/waits":     {"node/casework", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report"},
 
@@ -90,6 +91,7 @@ var floors = map[string][]string{
 // reaches the store, the vault or the ledger.
 var forDoors = []string{
 	"node/casework", "node/membership", "node/once",
+	"node/request",
 	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
 	"node/letter", "node/partner", "node/report", "node/waits",
 }

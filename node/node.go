@@ -28,6 +28,7 @@ import (
 	"serasi/node/member"
 	"serasi/node/partner"
 	"serasi/node/report"
+	"serasi/node/request"
 	"serasi/node/search"
 	"serasi/node/trace"
 	"serasi/node/waits"
@@ -51,12 +52,14 @@ type Node struct {
 	exchange  *exchange.Service
 	directory *directory.Directory
 	partners  *partner.Register
+	requests  *request.Service
 	privacy   *access.Privacy
 	alerts    []*alert.Sender
 
 	backups *backupKeeper
 	monitor *monitor
 	people  *peoplePort
+	public  *publicPort
 	tail    *logTail
 	dead    chan error // why the node cannot go on; holds one
 }
@@ -83,6 +86,7 @@ func Open(cfg Config) (n *Node, err error) {
 		return nil, err
 	}
 	n.member = member.New(n.folder)
+	n.public = &publicPort{folder: n.folder, staff: n.people}
 	for _, step := range []func() error{
 		n.folder.NoticeCopy, // before any room writes
 		n.openTracer,
@@ -93,6 +97,7 @@ func Open(cfg Config) (n *Node, err error) {
 		n.openReports,
 		n.openDirectory,
 		n.openPrivacy,
+		n.openRequests,
 		n.openAlerts,
 		n.openMonitor,
 		n.openMember, // other balai can call from here on
@@ -120,6 +125,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.exchange.Run(ctx) })
 	all.Go(func() { n.directory.Run(ctx) })
 	all.Go(func() { n.people.run(ctx, n.fail) })
+	all.Go(func() { n.public.run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { house.run(ctx) })
 	all.Go(func() { n.backups.run(ctx) })
 	all.Go(func() { n.monitor.run(ctx) })
@@ -145,7 +151,7 @@ func (n *Node) Run(ctx context.Context) error {
 // on the way. Run must have returned, if it was called.
 func (n *Node) Close() error {
 	defer n.tracer.Close()
-	return errors.Join(n.folder.RemoveToken(), n.people.close(), n.member.Close(), n.folder.Close())
+	return errors.Join(n.folder.RemoveToken(), n.people.close(), n.public.Listen(false), n.member.Close(), n.folder.Close())
 }
 
 // fail keeps the first reason why the node cannot go on.
@@ -169,14 +175,19 @@ func withRemedy(err error) error {
 }
 
 // Adjust gives a running node what it can take of new settings: the budget of
-// proposals, the room to keep free on the disk, and the certificate of the people's
-// port, which it reads again even if the name is the old one. It ignores the rest of
+// proposals, the room to keep free on the disk, and the certificates for staff and
+// public, which it reads again even if the names are the old ones. It ignores the rest of
 // cfg. With an error nothing changes; the error is Invalid if the certificate is.
 func (n *Node) Adjust(cfg Config) error {
 	if !n.folder.Config.InsecureHTTP {
+		public, err := publicCertificate(cfg.Public)
+		if err != nil {
+			return unusable("public-certificate", err)
+		}
 		if err := n.people.certify(cfg, n.folder.Clock()); err != nil {
 			return unusable("certificate", err)
 		}
+		n.public.cert.Store(public)
 	}
 	if conn := n.member.Connection(); conn != nil {
 		conn.Ledger().SetBudget(cfg.Tuning.Budget)

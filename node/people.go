@@ -22,7 +22,7 @@ import (
 	"serasi/node/once"
 )
 
-// peoplePort serves the pages and REST over HTTPS.
+// peoplePort serves the pages of staff and REST over HTTPS.
 type peoplePort struct {
 	ln     net.Listener
 	http   *http.Server
@@ -115,18 +115,21 @@ func localAddress(addr net.Addr) string {
 	return addr.String()
 }
 
-// addressed adds the address at which a link opens. If the port listens on every
-// address, that is the one of this machine in its network.
+// networkAddress is where other computers dial a listener, also one on every address.
+func networkAddress(addr net.Addr) string {
+	if tcp, ok := addr.(*net.TCPAddr); ok && tcp.IP.IsUnspecified() {
+		return net.JoinHostPort(member.MachineAddress(), strconv.Itoa(tcp.Port))
+	}
+	return addr.String()
+}
+
+// addressed adds the address at which a link opens.
 func (p *peoplePort) addressed(l AccountLink, err error) (AccountLink, error) {
 	if err != nil {
 		return l, err
 	}
-	at := p.url
-	if tcp, ok := p.ln.Addr().(*net.TCPAddr); ok && tcp.IP.IsUnspecified() {
-		scheme, _, _ := strings.Cut(at, "://")
-		at = fmt.Sprintf("%s://%s", scheme, net.JoinHostPort(member.MachineAddress(), fmt.Sprint(tcp.Port)))
-	}
-	l.Address = at + access.LinkPage + "#" + l.Code
+	scheme, _, _ := strings.Cut(p.url, "://")
+	l.Address = scheme + "://" + networkAddress(p.ln.Addr()) + access.LinkPage + "#" + l.Code
 	return l, nil
 }
 

@@ -71,6 +71,8 @@ func CheckFiles(cfg Config) error {
 	}
 	_, err := alert.ReadSecret(cfg.Alerts.PasswordFile)
 	add("mail-password-file", err)
+	_, err = publicCertificate(cfg.Public)
+	add("public-certificate", err)
 	_, err = alert.ReadSecret(cfg.Alerts.TokenFile)
 	add("call-token-file", err)
 	// A key in a file is there once the node is; other kinds can only be asked

@@ -160,7 +160,7 @@ func (d *demo) bringUp(ctx context.Context) error {
 	} else if err := errors.Join(d.moveClocks(), d.startAll(ctx)); err != nil {
 		return err
 	}
-	if err := d.publish(); err != nil {
+	if err := errors.Join(d.openPublicPorts(ctx), d.publish()); err != nil {
 		return err
 	}
 	return d.settle(ctx)

@@ -165,6 +165,7 @@ func (d *demo) prepare(n *demoNode) (node.Config, error) {
 	var c nodeSettings
 	c.Settings = settings.Defaults()
 	c.Listen, c.People, c.Key, c.Profile = n.Listen, n.People, "file:"+d.folder(n.Code)+".key", cmp.Or(d.profile, "lan")
+	c.Public = d.publicAddress(n)
 	c.InsecureHTTP, c.Rehearsal, c.Peers = true, !d.real, n.peers
 	if err := errors.Join(os.MkdirAll(d.folder(n.Code), 0o700), node.NewRootKey(d.folder(n.Code)+".key")); err != nil {
 		return node.Config{}, err

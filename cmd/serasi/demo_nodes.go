@@ -217,6 +217,7 @@ func (d *demo) readdress() error {
 			return err
 		}
 		c.Listen, c.People, c.Key, c.Peers = n.Listen, n.People, "file:"+d.folder(n.Code)+".key", peers
+		c.Public = d.publicAddress(n)
 		if err := c.save(here.dir); err != nil {
 			return err
 		}

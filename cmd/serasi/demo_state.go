@@ -34,6 +34,8 @@ type demoNode struct {
 
 	clock string // file that moves its clock while it is founded
 	peers string // file that says where to dial the others, if not where they are
+
+	public string // address of its public pages
 }
 
 // round is one time that a story is played.
@@ -147,6 +149,7 @@ type published struct {
 	Name   string            `json:"name"`
 	Balai  string            `json:"balai"`
 	URL    string            `json:"url"`
+	Public string            `json:"public,omitempty"`
 	PID    int               `json:"pid"`
 	Dir    string            `json:"dir"`
 	Listen string            `json:"listen"`
@@ -172,6 +175,7 @@ func (d *demo) publish() error {
 			Name:   n.Name,
 			Balai:  n.Code,
 			URL:    c.url,
+			Public: n.public,
 			PID:    c.cmd.Process.Pid,
 			Dir:    d.folder(n.Code),
 			Listen: n.Listen,

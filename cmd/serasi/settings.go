@@ -170,6 +170,13 @@ func (c nodeSettings) node(a *app) (node.Config, error) {
 		Version:      version,
 		Traces:       c.Traces,
 		Ask:          func() ([]byte, error) { return a.rootPassphrase(c.PassphraseFile) },
+		Public: node.Public{
+			Listen:      c.Public,
+			URL:         c.PublicURL,
+			Proxies:     c.PublicProxy,
+			Certificate: c.PublicCertificate,
+			CertKey:     c.PublicCertificateKey,
+		},
 		Alerts: node.Alerts{
 			Relay:        c.MailRelay,
 			From:         c.MailFrom,

@@ -15,6 +15,7 @@ import (
 	"serasi/node/once"
 	"serasi/node/partner"
 	"serasi/node/report"
+	asking "serasi/node/request"
 	"serasi/node/waits"
 )
 
@@ -28,6 +29,7 @@ type Config struct {
 	Partners  *partner.Register
 	Letters   *letter.Service
 	Reports   *report.Service
+	Requests  *asking.Service
 	Imports   *exchange.Service
 	Access    Access
 	People    *access.Privacy
@@ -57,7 +59,8 @@ func (c Config) Check() error {
 		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "Letters": c.Letters == nil,
 		"Imports": c.Imports == nil, "Access": c.Access == nil, "People": c.People == nil, "Logins": c.Logins == nil,
 		"Privacy": c.Privacy == nil, "Ledger": c.Ledger == nil, "Members": c.Members == nil, "Own": c.Own == nil,
-		"Node": c.Node == nil, "Trail": c.Trail == nil, "Waits": c.Waits == nil, "Replays": c.Replays == nil,
+		"Requests": c.Requests == nil,
+		"Node":     c.Node == nil, "Trail": c.Trail == nil, "Waits": c.Waits == nil, "Replays": c.Replays == nil,
 		"Metrics": c.Metrics == nil, "Reports": c.Reports == nil, "Version": c.Version == "", "MaxBody": c.MaxBody < 0,
 	})
 }

@@ -128,6 +128,7 @@ func TestEveryCall(t *testing.T) {
 	t.Run("care", func(t *testing.T) { everyCareCall(w.in(t), do) })
 	t.Run("imports", func(t *testing.T) { everyImportCall(w.in(t), do) })
 	t.Run("reports", func(t *testing.T) { everyReportCall(w.in(t), do) })
+	t.Run("public", func(t *testing.T) { everyPublicRequestCall(w.in(t), do) })
 	t.Run("letters", func(t *testing.T) { everyLetterCall(w.in(t), do) })
 	t.Run("people", func(t *testing.T) { everyPeopleCall(w.in(t), do) })
 	t.Run("privacy", func(t *testing.T) { everyPrivacyCall(w.in(t), do) })

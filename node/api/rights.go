@@ -39,7 +39,7 @@ var rights = map[casework.Action]string{
 	casework.ManageNode: `log footprint backups backUp backup estate motion prepareMotion signMotion approveMember suspendMember revokeMember invite
 		membership relocate rotateKey metrics`,
 	casework.LeaveGroup:   "leaveFederation prepareMotion signMotion",
-	casework.ReadStatus:   `nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getCalendar listForms listColleagues getDuty`,
+	casework.ReadStatus:   `nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getCalendar listForms listColleagues getDuty getPublicPort`,
 	casework.Confirm:      "listSeconds confirmSecond refuseSecond",
 	casework.Erase:        "askErasure confirmErasure dropErasure",
 	casework.GrantSecrecy: "createGrant endGrant editCase",
@@ -62,7 +62,7 @@ var rights = map[casework.Action]string{
 
 	access.AnswerRequests: "",
 
-	access.OpenPublicPort: "",
+	access.OpenPublicPort: "switchPublicPort",
 
 	access.KeepPartnerAccounts: "",
 

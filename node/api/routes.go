@@ -37,6 +37,7 @@ func (a *API) addRoutes() {
 	a.nodeRoutes()
 	a.officeRoutes()
 	a.reportRoutes()
+	a.publicRequestRoutes()
 	a.importRoutes()
 }
 

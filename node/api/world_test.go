@@ -134,6 +134,7 @@ func newWorld(t testing.TB) *world {
 	w.conf.Care = w.cases.Care()
 	w.conf.Forms = w.cases.Forms()
 	w.conf.Reports = newReports(t, w.store, w.clock)
+	w.conf.Requests = w.newRequests()
 	w.conf.Imports = newImports(t, w)
 	w.conf.Waits = waits.Over(w.cases)
 	w.restart()

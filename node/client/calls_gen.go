@@ -1303,6 +1303,18 @@ func (c *Client) SignPrepared(ctx context.Context, prepared string, version uint
 	return call[PreparedView](ctx, c, Request{Method: "POST", Path: "/api/v1/prepared/" + segment(prepared) + "/sign", IfMatch: ETag(version)})
 }
 
+// GetPublicPort calls GET /api/v1/public-port.
+// Whether families and partners can reach this balai, and where.
+func (c *Client) GetPublicPort(ctx context.Context) (PublicPort, error) {
+	return call[PublicPort](ctx, c, Request{Method: "GET", Path: "/api/v1/public-port"})
+}
+
+// SwitchPublicPort calls PUT /api/v1/public-port.
+// Open or close the public port.
+func (c *Client) SwitchPublicPort(ctx context.Context, in PortSwitchBody) (PublicPort, error) {
+	return call[PublicPort](ctx, c, Request{Method: "PUT", Path: "/api/v1/public-port", Body: in})
+}
+
 // Register calls POST /api/v1/registrations.
 // Open a case for each of those who came, with the answers to form F1; all or none.
 func (c *Client) Register(ctx context.Context, in RegistrationInput) (Page[Registered], error) {

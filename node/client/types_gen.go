@@ -2712,6 +2712,11 @@ type PlanView struct {
 	Old     []RecordPlan `json:"old,omitempty"`
 }
 
+// PortSwitchBody is the schema PortSwitchBody of the OpenAPI document.
+type PortSwitchBody struct {
+	On bool `json:"on"`
+}
+
 // PreparedBody is the schema PreparedBody of the OpenAPI document.
 type PreparedBody struct {
 	Act     string         `json:"act,omitempty"`     // Of an answer: accept, decline, ...
@@ -2807,6 +2812,13 @@ type Provision struct {
 	Order     DeviceOrder `json:"order,omitzero"`
 	Course    string      `json:"course,omitempty"`
 	Continues string      `json:"continues,omitempty"` // The record of the balai that had the case before
+}
+
+// PublicPort is the schema PublicPort of the OpenAPI document.
+type PublicPort struct {
+	On         bool   `json:"on"`                // The head has switched it on
+	Configured bool   `json:"configured"`        // The setting public names an address
+	Address    string `json:"address,omitempty"` // What people type; absent while nothing listens
 }
 
 // Question is the schema Question of the OpenAPI document.

@@ -90,6 +90,8 @@ func browser() (context.Context, error) {
 
 // tab is one person at one balai, with cookies of their own.
 type tab struct {
+	origin string // of the staff's port, or of the public one
+
 	t      testing.TB
 	b      *nodetest.Balai
 	ctx    context.Context
@@ -125,7 +127,7 @@ func needBrowser(t testing.TB) context.Context {
 func open(t testing.TB, b *nodetest.Balai) *tab {
 	t.Helper()
 	running := needBrowser(t)
-	p := &tab{t: t, b: b}
+	p := &tab{t: t, b: b, origin: b.URL()}
 	place := chromedp.WithNewBrowserContext()
 	if os.Getenv("SCREENSHOTS") == "" { // only a window can be pictured
 		place = chromedp.WithTargetID(blank(t, running))
@@ -263,7 +265,7 @@ func (p *tab) visit(path string) {
 	p.leave(func() {
 		ctx, cancel := context.WithTimeout(p.ctx, patience)
 		defer cancel()
-		r, err := chromedp.Call(ctx, page.Navigate, page.NavigateParams{URL: p.b.URL() + path})
+		r, err := chromedp.Call(ctx, page.Navigate, page.NavigateParams{URL: p.origin + path})
 		if err == nil && r.ErrorText != "" && r.ErrorText != "net::ERR_HTTP_RESPONSE_CODE_FAILURE" {
 			err = errors.New(r.ErrorText)
 		}

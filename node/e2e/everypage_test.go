@@ -79,6 +79,9 @@ func (w *world) tabOf(t *testing.T, row pageRow, lang string) *tab {
 		b = w.mgl
 	}
 	p := open(t, b)
+	if row.at == "public" {
+		p.origin = b.PublicURL()
+	}
 	if row.as != "" {
 		p.signIn(row.as)
 	}

@@ -6,7 +6,7 @@ import "slices"
 type pageRow struct {
 	name string
 	as   string // login; "": nobody is signed in
-	at   string // balai: srk (the usual one) or mgl
+	at   string // balai: srk (the usual one), mgl, or public for the public port of srk
 	path string // {name} is an id of the world
 	says string // words of the page in Indonesian, to know it is the right one
 	do   func(*tab)

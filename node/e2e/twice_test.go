@@ -72,7 +72,7 @@ func TestEveryFormCountsOnce(t *testing.T) {
 		p.signIn(login)
 		seen := map[string]bool{}
 		for _, row := range everyRow() {
-			if row.as != login || row.at == "mgl" || seen[row.path] {
+			if row.as != login || row.at == "mgl" || row.at == "public" || seen[row.path] {
 				continue
 			}
 			seen[row.path] = true

@@ -103,7 +103,7 @@ func (p *tab) lean() {
 		p.t.Errorf("%s asks %d times: %v", p.where(), len(l.asked), l.asked)
 	}
 	for _, at := range l.asked {
-		if !strings.HasPrefix(at, p.b.URL()+"/") {
+		if !strings.HasPrefix(at, p.origin+"/") {
 			p.t.Errorf("%s asks %s", p.where(), at)
 		}
 	}

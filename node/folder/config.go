@@ -41,6 +41,8 @@ type Config struct {
 	InsecureHTTP bool // plain HTTP; only on a loopback address
 	HSTS         bool // browsers remember for a year that this host name has HTTPS only, on every port
 
+	Public Public // the port for families and partners; zero: none
+
 	Profile replication.Profile // replication.LAN or replication.WAN
 	Version string              // of the program, for status and metrics
 	Traces  string              // URL of an OpenTelemetry collector (OTLP over gRPC); empty: none
@@ -118,6 +120,7 @@ func (c Config) Check() error {
 	if c.Profile != replication.LAN && c.Profile != replication.WAN {
 		fault("profile", "must be lan or wan")
 	}
+	faults = append(faults, c.publicFaults()...)
 	return casework.Faulty(append(faults, c.Alerts.Faults()...)...)
 }
 

@@ -161,7 +161,7 @@ func NewMeter() *Meter {
 		registry: prometheus.NewRegistry(),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "serasi_requests_total",
-			Help: "Answers of the people's port, by door (pages or api) and class of status.",
+			Help: "Answers to people and programs, by door (pages, api or public) and class of status.",
 		}, []string{"door", "status"}),
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "serasi_request_seconds",

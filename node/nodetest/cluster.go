@@ -203,6 +203,7 @@ func (c *Cluster) newBalai(code string) *Balai {
 	b.config = node.Config{
 		Dir: b.Dir, Key: "file:" + root, Listen: listen, People: people, InsecureHTTP: true, Profile: replication.LAN, Version: "test",
 		Peers: filepath.Join(c.dir, code+".peers"), Clock: filepath.Join(c.dir, code+".clock"),
+		Public: node.Public{Listen: "127.0.0.1:0"},
 		Tuning: node.Tuning{
 			// A call may take longer than an election, so that a slow machine keeps
 			// the connections it has just made, and elects somebody in the end.

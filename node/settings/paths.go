@@ -20,6 +20,9 @@ func (s *Settings) pathOf(key string) (path string, set func(string), ok bool) {
 		"certificate-key":    &s.CertificateKey,
 		"mail-password-file": &s.MailPasswordFile,
 		"call-token-file":    &s.CallTokenFile,
+
+		"public-certificate":     &s.PublicCertificate,
+		"public-certificate-key": &s.PublicCertificateKey,
 	}[key]
 	if at == nil {
 		return "", nil, false

@@ -29,6 +29,9 @@ type Settings struct {
 
 	MailRelay, MailFrom, MailPasswordFile string
 	CallGateway, CallTokenFile, SignInURL string
+
+	Public, PublicURL, PublicProxy          string
+	PublicCertificate, PublicCertificateKey string
 }
 
 // A Key is one setting by its name: NAME in the file, --NAME on the command
@@ -80,7 +83,7 @@ var keys = []Key{
 		at: func(s *Settings) value { return text{&s.Listen} }},
 	{Name: "advertise", ID: "alamat yang dihubungi balai lain", EN: "address that other balai dial",
 		at: func(s *Settings) value { return text{&s.Advertise} }},
-	{Name: "people", ID: "alamat untuk petugas (halaman dan REST)", EN: "address for people (pages and REST)",
+	{Name: "people", ID: "alamat untuk petugas (halaman dan REST)", EN: "address for staff (pages and REST)",
 		at: func(s *Settings) value { return text{&s.People} }},
 	{
 		Name: "key",
@@ -113,6 +116,38 @@ var keys = []Key{
 		Live: true,
 		old:  "certificateKey",
 		at:   func(s *Settings) value { return text{&s.CertificateKey} },
+	},
+	{
+		Name: "public",
+		ID:   "alamat untuk keluarga dan mitra; tertutup sampai kepala balai membukanya",
+		EN:   "address for families and partners; closed until the head switches it on",
+		at:   func(s *Settings) value { return text{&s.Public} },
+	},
+	{
+		Name: "public-url",
+		ID:   "alamat halaman publik seperti yang diketik orang, https://host",
+		EN:   "address of the public pages as people type it, https://host",
+		at:   func(s *Settings) value { return text{&s.PublicURL} },
+	},
+	{
+		Name: "public-proxy",
+		ID:   "alamat proksi di depan port publik, yang X-Forwarded-For-nya dipercaya",
+		EN:   "addresses of proxies before the public port, whose X-Forwarded-For is trusted",
+		at:   func(s *Settings) value { return text{&s.PublicProxy} },
+	},
+	{
+		Name: "public-certificate",
+		ID:   "sertifikat PEM untuk port publik; kosong: sama dengan port petugas",
+		EN:   "PEM certificate of the public port; empty: that of the staff's port",
+		Live: true,
+		at:   func(s *Settings) value { return text{&s.PublicCertificate} },
+	},
+	{
+		Name: "public-certificate-key",
+		ID:   "kunci sertifikat itu",
+		EN:   "key of that certificate",
+		Live: true,
+		at:   func(s *Settings) value { return text{&s.PublicCertificateKey} },
 	},
 	{
 		Name: "insecure-http",

@@ -14,6 +14,7 @@ import (
 	"serasi/node/once"
 	"serasi/node/partner"
 	"serasi/node/report"
+	"serasi/node/request"
 	"serasi/node/waits"
 )
 
@@ -26,6 +27,7 @@ type Config struct {
 	Partners  *partner.Register
 	Letters   *letter.Service
 	Reports   *report.Service
+	Requests  *request.Service
 	Imports   *exchange.Service
 	People    *access.Privacy  // accounts, teams, grants and privacy
 	Logins    *access.Sessions // lists and ends the sessions of an account
@@ -66,6 +68,7 @@ func (c Config) Check() error {
 		"Partners":    c.Partners == nil,
 		"Letters":     c.Letters == nil,
 		"Reports":     c.Reports == nil,
+		"Requests":    c.Requests == nil,
 		"Imports":     c.Imports == nil,
 		"People":      c.People == nil,
 		"Logins":      c.Logins == nil,

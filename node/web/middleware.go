@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net/http"
 	"path"
 	"runtime/debug"
@@ -47,6 +48,10 @@ func (s *Site) guard(next http.Handler) http.Handler {
 		}, routeKind{open: true})
 	}))
 	next = cross.Handler(next)
+	level := slog.LevelInfo
+	if s.isPublic { // strangers must not fill the disk with lines
+		level = slog.LevelDebug
+	}
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		began := time.Now()
 		v := &visit{Site: s, id: strings.ToUpper(rand.Text()[:8])}
@@ -62,7 +67,8 @@ func (s *Site) guard(next http.Handler) http.Handler {
 					v.serve(w, r, func(*visit) error { return casework.Internal }, routeKind{open: true})
 				}
 			}
-			s.cfg.Log.Info("page", "request", v.id, "method", r.Method, "route", v.route, "status", w.status, "bytes", w.bytes, "took", time.Since(began))
+			s.cfg.Log.Log(r.Context(), level, "page", "request", v.id, "method", r.Method, "route", v.route,
+				"status", w.status, "bytes", w.bytes, "took", time.Since(began))
 		}()
 		next.ServeHTTP(w, r)
 	})

@@ -73,10 +73,16 @@ type sending struct {
 // once. Where it led is in the book for a day.
 const answerAge = 2 * time.Minute
 
+// These bound what strangers can make the node keep in memory.
+const (
+	maxFormNumber = 100 // bytes
+	maxSendings   = 1000
+)
+
 // once runs a page that writes, or tells what came of it before.
 func (v *visit) once(p func(*visit) error) error {
 	number := v.r.PostForm.Get(fieldNumber)
-	if v.r.Method != http.MethodPost || number == "" || repeatable[v.route] {
+	if v.r.Method != http.MethodPost || number == "" || len(number) > maxFormNumber || repeatable[v.route] {
 		return p(v)
 	}
 	key, mine := string(v.by.User)+" "+number, &sending{done: make(chan struct{}), digest: v.digest(v.r.PostForm)}
@@ -99,12 +105,17 @@ func (v *visit) once(p func(*visit) error) error {
 	defer func() {
 		mine.at = v.now()
 		close(mine.done)
+		kept := 0
 		v.sendings.Range(func(key, old any) bool {
+			kept++
 			if s := old.(*sending); s == mine && s.led == "" && s.page == nil || s.over(v.now()) {
 				v.sendings.CompareAndDelete(key, s)
 			}
 			return true
 		})
+		if kept > maxSendings && !v.signedIn() {
+			v.sendings.CompareAndDelete(key, mine)
+		}
 	}()
 	// A closed connection must not cancel a write halfway and leave its outcome unknown. A
 	// browser closes the connection when its user presses the button again.

@@ -29,6 +29,9 @@ type Site struct {
 	outer http.Handler
 	ended chan struct{} // closed by Stop
 
+	public   *Site // the site at the public port; nil in that site itself
+	isPublic bool
+
 	sendings sync.Map // of forms that are being done, or were just now: user and number to *sending
 	texts    sync.Map // what the fields for text are called: see typed.go
 	end      sync.Once
@@ -61,11 +64,19 @@ func New(cfg Config) (*Site, error) {
 	if s.books, err = words.Open(cfg.Zone); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
 	}
-	if err := s.assets(); err != nil {
+	s.public = &Site{cfg: cfg, books: s.books, mux: http.NewServeMux(), isPublic: true}
+	s.routes()
+	s.public.publicRoutes()
+	if err := cmp.Or(s.assets(), s.wrap(), s.public.assets(), s.public.wrap()); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
 	}
-	s.routes()
+	s.public.outer = inTurns(s.public.outer)
 	slices.SortStableFunc(s.menus, func(a, b menu) int { return cmp.Compare(a.order, b.order) })
+	return s, nil
+}
+
+// wrap puts compression and the guard around the routes.
+func (s *Site) wrap() error {
 	// Pages echo typed text beside secrets of the case. The jitter keeps the compressed
 	// length from revealing those secrets.
 	pack, err := gzhttp.NewWrapper(
@@ -73,7 +84,7 @@ func New(cfg Config) (*Site, error) {
 		gzhttp.PreferZstd(false), gzhttp.CompressionLevel(8), // smaller than quick zstd for pages of our size
 	)
 	if err != nil {
-		return nil, fmt.Errorf("web: %w", err)
+		return err
 	}
 	packed := pack(http.HandlerFunc(s.route))
 	s.outer = s.guard(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -83,11 +94,14 @@ func New(cfg Config) (*Site, error) {
 		}
 		packed.ServeHTTP(w, r)
 	}))
-	return s, nil
+	return nil
 }
 
-// Handler serves every page and what the pages load.
+// Handler serves the pages of staff and what the pages load.
 func (s *Site) Handler() http.Handler { return s.outer }
+
+// PublicHandler serves the pages of families and partners, and nothing else.
+func (s *Site) PublicHandler() http.Handler { return s.public.outer }
 
 // Stop ends the streams to open pages, so that the server can stop; it may be
 // called twice.

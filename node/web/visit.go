@@ -85,6 +85,12 @@ func (v *visit) enter(k routeKind) error {
 
 // identify returns nil if the visitor may have pages of kind k.
 func (v *visit) identify(k routeKind) error {
+	if v.isPublic { // a browser sends the cookies of staff to every port of a host
+		if !k.open {
+			return errNoPage
+		}
+		return nil
+	}
 	by, s, err := v.findSession()
 	switch {
 	case err != nil:
@@ -244,6 +250,7 @@ var caseNumberInWhose = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:$|
 
 func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	v.drawnAt = v.cfg.Clock()
+	p.Public = v.isPublic
 	p.Look, p.Balai, p.Style, p.Script = v.display, v.cfg.Name, styleFile, scriptFile
 	if v.r.Method == http.MethodGet {
 		p.Here = v.r.URL.Path

@@ -56,6 +56,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		People:      w.people,
 		Letters:     w.letters,
 		Reports:     w.reports,
+		Requests:    w.newRequests(),
 		Directory:   w.directory,
 		Partners:    w.partners,
 		Allowed:     func(by casework.Actor, act casework.Action) bool { return act == casework.Find && by.User != "" },

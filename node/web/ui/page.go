@@ -33,6 +33,8 @@ type PageProps struct {
 	Here    string // path of the page, to come back to it
 	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
 	Print   bool   // a paper: shown without the frame when printed
+	Public  bool   // served at the public port
+	SignOut string // where a partner signs out there
 }
 
 // A NavItem leads to a section of the site.

@@ -1,0 +1,81 @@
+package request
+
+import (
+	"context"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// Port is the network port for families and partners.
+type Port interface {
+	// Configured reports whether the settings of the node name an address.
+	Configured() bool
+	// Listen opens or closes the port. It does nothing if the port is in that state.
+	Listen(on bool) error
+	// URL is the address that people type, or "" while the port is closed.
+	URL() string
+}
+
+// PublicPort is the state of the public port.
+type PublicPort struct {
+	On         bool   `json:"on" doc:"The head has switched it on"`
+	Configured bool   `json:"configured" doc:"The setting public names an address"`
+	Address    string `json:"address,omitempty" doc:"What people type; absent while nothing listens"`
+}
+
+const switchRow = "public port"
+
+func switchedOn(tx casework.Tx) (on bool, err error) {
+	_, err = tx.Get(table.Settings, casework.NodeOwner, switchRow, &on)
+	return on, err
+}
+
+// PublicURL is the address of the public pages without a final slash, or "" while the port is closed.
+func (s *Service) PublicURL() string { return s.cfg.Port.URL() }
+
+// PublicPort returns the state of the port.
+func (s *Service) PublicPort(ctx context.Context, by casework.Actor) (p PublicPort, err error) {
+	err = s.readSettings(ctx, by, func(tx casework.Tx) error {
+		on, err := switchedOn(tx)
+		p = PublicPort{on, s.cfg.Port.Configured(), s.PublicURL()}
+		return err
+	})
+	return p, err
+}
+
+// SwitchPort opens or closes the port at once, and for later starts of the node.
+//
+// The error is Conflict if the settings name no address. It is Unavailable if the port cannot be
+// opened; the switch then stays on, and the node tries again.
+func (s *Service) SwitchPort(ctx context.Context, by casework.Actor, on bool) (PublicPort, error) {
+	what := "public port off"
+	if on {
+		what = "public port on"
+	}
+	err := s.guard.Change(ctx, by, access.OpenPublicPort, what, func(tx casework.Tx) error {
+		if on && !s.cfg.Port.Configured() {
+			return casework.Conflict.Because("the IT administrator must first give the setting public an address")
+		}
+		return tx.Put(table.Settings, casework.NodeOwner, switchRow, on)
+	})
+	if err != nil {
+		return PublicPort{}, err
+	}
+	if s.ApplySwitch() != nil { // the node logs the cause at its next try
+		return PublicPort{}, casework.Unavailable.Because("the public port cannot be opened; tell the IT administrator")
+	}
+	return PublicPort{on, s.cfg.Port.Configured(), s.PublicURL()}, nil
+}
+
+// ApplySwitch puts the port into the state that the head chose.
+func (s *Service) ApplySwitch() error {
+	s.switching.Lock()
+	defer s.switching.Unlock()
+	var on bool
+	if err := s.cfg.Store.View(func(tx casework.Tx) (err error) { on, err = switchedOn(tx); return err }); err != nil {
+		return err
+	}
+	return s.cfg.Port.Listen(on && s.cfg.Port.Configured())
+}

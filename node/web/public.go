@@ -1,0 +1,97 @@
+package web
+
+import (
+	"bytes"
+	"cmp"
+	"io"
+	"net/http"
+	"strings"
+)
+
+// publicRoutes lists all that answers at the public port. The site there has its own mux and
+// never reads the session of a member of staff.
+func (s *Site) publicRoutes() {
+	s.open("GET /{$}", (*visit).servicesPage)
+	s.open("POST /keluar", (*visit).leavePublic)
+	s.open("GET /tutup", (*visit).closedPage)
+
+	// These answer at both ports.
+	s.displayRoutes()
+	s.open("GET /layanan", (*visit).servicesPage)
+	s.open("GET /v", (*visit).verifyPage)
+	s.open("POST /v", (*visit).verify)
+	s.open("GET /v/{kode}", (*visit).verifyCode)
+	s.open("GET /balas", (*visit).replyPage)
+	s.open("POST /balas", (*visit).reply)
+
+	// The pages of partners.
+}
+
+// leavePublic is the quick exit.
+func (v *visit) leavePublic() error {
+	return v.to("/tutup")
+}
+
+// Limits of the public port.
+const (
+	maxPublicForm  = 64 << 10 // bytes
+	maxLargeBodies = 16       // letters to verify that may be arriving at one time
+	pagesAtOnce    = 4        // in each lane
+)
+
+// partnerPrefix begins the address of every page of partners.
+const partnerPrefix = "/meja"
+
+// inTurns lets only a few public requests use the processor at a time, so that staff can work
+// during a rush. A request holds its turn neither while it arrives nor while its answer leaves.
+// Forms wait for the disk and partners for password hashes, so each kind has its own lane.
+func inTurns(next http.Handler) http.Handler {
+	newLane := func() chan struct{} { return make(chan struct{}, pagesAtOnce) }
+	pages, forms, partners, large := newLane(), newLane(), newLane(), make(chan struct{}, maxLargeBodies)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		limit, lane := int64(maxPublicForm), pages
+		if r.URL.Path == "/v" && r.ContentLength > limit {
+			if !takeTurn(r, large) {
+				return
+			}
+			defer func() { <-large }()
+			limit += maxProof
+		}
+		if r.ContentLength != 0 {
+			// The limited reader repeats its error after the bytes, and the page reports it.
+			limited := http.MaxBytesReader(w, r.Body, limit)
+			body, _ := io.ReadAll(limited)
+			r.Body, lane = io.NopCloser(io.MultiReader(bytes.NewReader(body), limited)), forms
+		}
+		if strings.HasPrefix(r.URL.Path, partnerPrefix) {
+			lane = partners
+		}
+		if !takeTurn(r, lane) {
+			return
+		}
+		answer := &bufferedResponse{header: w.Header()}
+		next.ServeHTTP(answer, r) // Site.guard recovers from panics
+		<-lane
+		w.WriteHeader(cmp.Or(answer.status, http.StatusOK))
+		_, _ = answer.WriteTo(w) // fails only if the reader has gone
+	})
+}
+
+// takeTurn reports false if the visitor left while waiting.
+func takeTurn(r *http.Request, lane chan<- struct{}) bool {
+	select {
+	case lane <- struct{}{}:
+		return true
+	case <-r.Context().Done():
+		return false
+	}
+}
+
+type bufferedResponse struct {
+	bytes.Buffer
+	header http.Header
+	status int
+}
+
+func (b *bufferedResponse) Header() http.Header    { return b.header }
+func (b *bufferedResponse) WriteHeader(status int) { b.status = cmp.Or(b.status, status) }
