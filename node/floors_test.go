@@ -67,6 +67,7 @@ var floors = map[string][]string{
 	"node/casework":              {"node/casework/lists", "node/casework/table"},
 	"node/casework/care":         {"node/casework"},
 	"node/casework/caseworktest": {"node/casework"},
+	"node/casework/follow":       {"node/casework"},
 	"node/casework/forms":        {"node/casework"},
 	"node/casework/listing":      {"node/casework"},
 	"node/casework/lists":        {},
@@ -99,6 +100,7 @@ var forDoors = []string{
 // caseworkParts are the ground floor beside node/casework itself.
 var caseworkParts = []string{
 	"node/casework/listing",
+	"node/casework/follow",
 	"node/casework/care", "node/casework/forms", "node/casework/lists", "node/casework/referral", "node/casework/table",
 }
 

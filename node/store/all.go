@@ -12,12 +12,14 @@ func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, 
 	if err := v.check(t, "", "-"); err != nil {
 		return err
 	}
-	fresh := v.onlyInMemory(t)
 	visit := func(c cell, owner, id string) (bool, error) {
 		return f(owner, id, func(into any) error { return v.decode(t, c, into) })
 	}
 	more, err := v.walk(t, visit)
-	for _, it := range fresh {
+	if err != nil || !more {
+		return err
+	}
+	for _, it := range v.onlyInMemory(t) {
 		if err != nil || !more {
 			break
 		}
@@ -32,8 +34,7 @@ func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, 
 // onlyInMemory lists the rows of t that the file does not have at all.
 func (v *view) onlyInMemory(t table.Name) (fresh []*item) {
 	v.mem.AscendGreaterOrEqual(&item{key: string(rune(inRows))}, func(it *item) bool {
-		key := []byte(it.key[1:])
-		if rt, _, _, err := splitKey(key); err == nil && rt == t && !it.deletes() && v.rows.Get(key) == nil {
+		if rt, _, _ := partsOfKey(it.key[1:]); rt == t && !it.deletes() && v.rows.Get([]byte(it.key[1:])) == nil {
 			fresh = append(fresh, it)
 		}
 		return true

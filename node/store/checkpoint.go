@@ -262,5 +262,6 @@ func (db *DB) endCheckpoint(err error) error {
 func (db *DB) publish(m *memory) {
 	db.fileMu.Lock()
 	db.memory = m
+	db.moment++
 	db.fileMu.Unlock()
 }

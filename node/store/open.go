@@ -54,11 +54,14 @@ type DB struct {
 	minFree atomic.Uint64         // Config.MinFree, or what SetMinFree said since
 	spent   atomic.Bool           // the ballast was given back, and is not there again
 	owned   sync.Map              // tables that have rows of cases
+	history history
+	erased  atomic.Pointer[func()]
 	watcher atomic.Pointer[func(t table.Name, owner, id string)]
 
-	fileMu sync.RWMutex // guards file and memory for readers; only the writer changes them
+	fileMu sync.RWMutex // guards file, memory and moment for readers; only the writer changes them
 	file   *bbolt.DB    // compaction replaces it
 	memory *memory      // what only the journal has; never changed once it is here
+	moment uint64       // grows whenever memory is published
 
 	seal     *seal    // the store's own key; not changed once the store is open
 	journals journals // of the writer
@@ -90,6 +93,8 @@ func Open(c Config) (*DB, error) {
 		written: make(chan struct{}),
 		cleaned: make(chan struct{}),
 		memory:  newMemory(),
+		moment:  1,
+		history: history{tables: map[table.Name]*tableHistory{}},
 	}
 	db.chore <- struct{}{}
 	db.minFree.Store(db.cfg.MinFree)

@@ -40,8 +40,15 @@ func (db *DB) Shred(ctx context.Context, owners ...string) error {
 	if err == nil {
 		db.wakeJanitor()
 	}
+	if f := db.erased.Load(); f != nil {
+		(*f)()
+	}
 	return err
 }
+
+// AfterShred makes Shred call f before it returns, so that what was erased leaves memory too. f may
+// read the store. A second call takes the place of the first.
+func (db *DB) AfterShred(f func()) { db.erased.Store(&f) }
 
 // shred runs on the writer.
 func (db *DB) shred(owners []string) error {
@@ -74,6 +81,8 @@ func (db *DB) shred(owners []string) error {
 	case err != nil:
 		return errors.Join(err, db.cfg.Vault.Abandon())
 	}
+	db.history.noteShredded(db.moment+1, owners)
+	db.publish(db.memory)
 	for _, no := range gone {
 		db.ring.drop(no)
 	}

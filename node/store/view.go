@@ -25,6 +25,7 @@ type view struct {
 	mem        *memory
 	scratch    []byte // of the row opened last
 	ended      bool
+	moment     uint64 // see Moment
 
 	lastNo  uint64 // the key used last: rows of an owner come together
 	lastBox cipher.AEAD
@@ -41,12 +42,13 @@ func (db *DB) View(f func(casework.Tx) error) error {
 }
 
 func (db *DB) read(f func(*view) error) error {
-	tx, mem, err := db.begin()
+	tx, mem, moment, err := db.beginAtMoment()
 	if err != nil {
 		return err
 	}
 	defer func() { _ = tx.Rollback() }() // fails only if tx is closed
 	v := db.newView(tx, mem)
+	v.moment = moment
 	defer func() { v.ended = true }()
 	return f(v)
 }
@@ -55,16 +57,21 @@ func (db *DB) read(f func(*view) error) error {
 // belongs above it. Commits reach the file before they leave memory, so one
 // that is in both is read twice the same.
 func (db *DB) begin() (*bbolt.Tx, *memory, error) {
+	tx, mem, _, err := db.beginAtMoment()
+	return tx, mem, err
+}
+
+func (db *DB) beginAtMoment() (*bbolt.Tx, *memory, uint64, error) {
 	db.fileMu.RLock()
 	defer db.fileMu.RUnlock()
 	if db.file == nil {
-		return nil, nil, errClosed()
+		return nil, nil, 0, errClosed()
 	}
 	tx, err := db.file.Begin(false)
 	if err != nil {
-		return nil, nil, fmt.Errorf("store: begin view: %w", err)
+		return nil, nil, 0, fmt.Errorf("store: begin view: %w", err)
 	}
-	return tx, db.memory, nil
+	return tx, db.memory, db.moment, nil
 }
 
 // beginSettled starts a read transaction on the file when it holds all commits.

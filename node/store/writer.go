@@ -184,6 +184,7 @@ func (db *DB) flush(g *group) error {
 		return db.fail(err)
 	}
 	db.journals.seq = seq
+	db.history.noteCommit(db.moment+1, items)
 	db.publish(g.mem)
 	return nil
 }
