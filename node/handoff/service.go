@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/follow"
 	"serasi/node/casework/referral"
 	"serasi/replication/ledger"
 )
@@ -24,6 +25,7 @@ const Lease = ledger.Lease - 24*time.Hour
 type Service struct {
 	cfg    Config
 	outbox *sender
+	listed follow.Extracts[record, listEntry]
 
 	arrivals     chan struct{} // rings when there may be a packet to fetch
 	housekeeping chan struct{} // rings when housekeeping cannot wait

@@ -72,34 +72,6 @@ func badCursor() error {
 	return casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
 }
 
-func (r record) fits(f referral.HandoffQuery, now time.Time) bool {
-	for _, no := range []bool{
-		f.Box != "" && r.Box != f.Box,
-		f.Other != "" && r.other() != f.Other,
-		f.Case != "" && r.Case != f.Case,
-		f.Group != "" && r.Group != f.Group,
-		f.Staff != "" && r.Staff != f.Staff,
-		(f.Late || f.Within > 0) && r.Deadline.IsZero(),
-		f.Late && !r.Deadline.Before(now),
-		f.Within > 0 && r.Deadline.After(now.AddDate(0, 0, f.Within)),
-	} {
-		if no {
-			return false
-		}
-	}
-	switch f.State {
-	case "":
-		return true
-	case "open":
-		return !r.ended()
-	case "ended":
-		return r.ended()
-	case referral.Ours, referral.Theirs:
-		return !r.ended() && r.Turn() == f.State
-	}
-	return r.Stage == f.State
-}
-
 // List returns the handoffs that by may read, newest first, with a glance of whom
 // they are about and without what was said in them.
 func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.HandoffQuery) (page casework.Page[referral.Handoff], err error) {
@@ -112,13 +84,10 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.Hand
 		if err := svc.mayList(tx, by); err != nil {
 			return err
 		}
-		wanted, err := recordsWhere(tx, func(r record) bool {
-			return r.fits(f, now) && (f.Cursor == "" || r.sortKey() > f.Cursor)
-		})
+		wanted, err := svc.listEntries(tx, f, now)
 		if err != nil {
 			return err
 		}
-		slices.SortFunc(wanted, func(a, b record) int { return strings.Compare(a.sortKey(), b.sortKey()) })
 		page, err = svc.page(tx, by, wanted, limit)
 		return err
 	})
@@ -137,9 +106,16 @@ func (r record) sortKey() string {
 }
 
 // page takes the first handoffs that by may see.
-func (svc *Service) page(tx casework.Tx, by casework.Actor, from []record, limit int) (page casework.Page[referral.Handoff], err error) {
+func (svc *Service) page(tx casework.Tx, by casework.Actor, from []*listEntry, limit int) (page casework.Page[referral.Handoff], err error) {
 	last := ""
-	for _, r := range from {
+	for _, e := range from {
+		r, found, err := loadRecord(tx, e.id)
+		if err != nil {
+			return page, err
+		}
+		if !found { // newer than tx
+			continue
+		}
 		s, err := svc.visibilityInList(tx, by, r)
 		if err != nil {
 			return page, err

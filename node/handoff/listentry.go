@@ -1,0 +1,78 @@
+package handoff
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+)
+
+// A listEntry is what a list filters and sorts a handoff by. The service keeps one in memory for
+// each handoff, so that a list decodes only the rows of its page.
+type listEntry struct {
+	id                 casework.HandoffID
+	sortKey            string
+	box                referral.Box
+	other              casework.BalaiCode
+	caseID             casework.CaseID
+	staff              casework.UserID
+	group, stage, turn string
+	deadline           time.Time
+	ended              bool
+}
+
+func (r record) listEntry() *listEntry {
+	return &listEntry{
+		id:       r.ID,
+		sortKey:  r.sortKey(),
+		box:      r.Box,
+		other:    r.other(),
+		caseID:   r.Case,
+		staff:    r.Staff,
+		group:    r.Group,
+		stage:    r.Stage,
+		turn:     r.Turn(),
+		deadline: r.Deadline,
+		ended:    r.ended(),
+	}
+}
+
+// listEntries returns the entries that a query asks for, the newest first.
+func (svc *Service) listEntries(tx casework.Tx, f referral.HandoffQuery, now time.Time) ([]*listEntry, error) {
+	list, err := svc.listed.Select(tx, table.Handoffs, record.listEntry, func(e *listEntry) bool {
+		return e.sortKey > f.Cursor && e.fits(f, now)
+	})
+	slices.SortFunc(list, func(a, b *listEntry) int { return strings.Compare(a.sortKey, b.sortKey) })
+	return list, err
+}
+
+func (e *listEntry) fits(f referral.HandoffQuery, now time.Time) bool {
+	for _, no := range []bool{
+		f.Box != "" && e.box != f.Box,
+		f.Other != "" && e.other != f.Other,
+		f.Case != "" && e.caseID != f.Case,
+		f.Group != "" && e.group != f.Group,
+		f.Staff != "" && e.staff != f.Staff,
+		(f.Late || f.Within > 0) && e.deadline.IsZero(),
+		f.Late && !e.deadline.Before(now),
+		f.Within > 0 && e.deadline.After(now.AddDate(0, 0, f.Within)),
+	} {
+		if no {
+			return false
+		}
+	}
+	switch f.State {
+	case "":
+		return true
+	case "open":
+		return !e.ended
+	case "ended":
+		return e.ended
+	case referral.Ours, referral.Theirs:
+		return !e.ended && e.turn == f.State
+	}
+	return e.stage == f.State
+}
