@@ -135,7 +135,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 // when they are due, then the others, newest first. It needs the right to oversee the balai.
 func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass, error) {
 	var list []Glass
-	err := a.guard().Change(ctx, by, casework.Oversee, "emergencies", func(tx casework.Tx) error {
+	err := a.guard().Look(ctx, by, casework.Oversee, "emergencies", func(tx casework.Tx) error {
 		return tx.All(table.BreakGlass, func(_, _ string, decode func(any) error) (bool, error) {
 			var g Glass
 			if err := decode(&g); err != nil {

@@ -252,7 +252,7 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 
 // Erasures returns all erasures, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Erasures(ctx context.Context, by casework.Actor) (list []Erasure, err error) {
-	err = p.guard().Change(ctx, by, casework.Oversee, "erasures", func(tx casework.Tx) (err error) {
+	err = p.guard().Look(ctx, by, casework.Oversee, "erasures", func(tx casework.Tx) (err error) {
 		list, err = erasures(tx)
 		return err
 	})

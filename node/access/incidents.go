@@ -112,7 +112,7 @@ func patchFaults(i Breach, now time.Time) []casework.Fault {
 
 // Incidents returns all incidents, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Incidents(ctx context.Context, by casework.Actor) (list []Breach, err error) {
-	err = p.guard().Change(ctx, by, casework.Oversee, "incidents", func(tx casework.Tx) error {
+	err = p.guard().Look(ctx, by, casework.Oversee, "incidents", func(tx casework.Tx) error {
 		list, err = casework.RowsOf[Breach](tx, table.Incidents, casework.NodeOwner)
 		return err
 	})

@@ -98,7 +98,7 @@ func (p *Privacy) AnswerRequest(
 // Requests returns what people asked: those not answered yet first, by when they are due, then the
 // others, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []SubjectRequest, err error) {
-	err = p.guard().Change(ctx, by, casework.Oversee, "requests", func(tx casework.Tx) error {
+	err = p.guard().Look(ctx, by, casework.Oversee, "requests", func(tx casework.Tx) error {
 		return tx.All(table.Requests, func(_, _ string, decode func(any) error) (bool, error) {
 			var r SubjectRequest
 			if err := decode(&r); err != nil {
