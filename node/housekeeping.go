@@ -15,11 +15,13 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/member"
+	"serasi/node/report"
 	"serasi/node/search"
 )
 
 // housekeeper does the slow work in the background of a node.
 type housekeeper struct {
+	reports  *report.Service
 	folder   *folder.Folder
 	member   *member.Member
 	index    *search.Index
@@ -43,7 +45,7 @@ const orphanAge = 24 * time.Hour
 // checksums, and damage should show before somebody needs the row.
 const scrubEvery = 7 * 24 * time.Hour
 
-// buildIndex reads all cases into the search index.
+// buildIndex reads all cases into the search index, and then keeps the months counted until ctx ends.
 func (h housekeeper) buildIndex(ctx context.Context) {
 	if err := h.cases.Rebuild(ctx, nil); err != nil && ctx.Err() == nil {
 		h.folder.Log.Error("not every case can be found", "err", err) // work on all others goes on
@@ -54,6 +56,7 @@ func (h housekeeper) buildIndex(ctx context.Context) {
 	if h.index.Len() > 1000 {
 		debug.FreeOSMemory()
 	}
+	h.prepareReports(ctx)
 }
 
 // run removes orphaned files and old drafts once a day, and replaces an old TLS key.

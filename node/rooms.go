@@ -144,6 +144,7 @@ func (n *Node) openReports() (err error) {
 	if err != nil {
 		return fmt.Errorf("reports: %w", err)
 	}
+	f.DB.AfterShred(n.reports.Forget)
 	n.exchange, err = exchange.New(exchange.Config{
 		Guard:   f.Guard(),
 		Cases:   n.cases,
@@ -268,6 +269,7 @@ func (n *Node) noteStart() error {
 
 func (n *Node) housekeeper() housekeeper {
 	return housekeeper{
+		reports:  n.reports,
 		folder:   n.folder,
 		member:   n.member,
 		index:    n.index,

@@ -156,8 +156,8 @@ func (svc *Service) feedValues(ctx context.Context, by casework.Actor, month rep
 
 func (svc *Service) feedPeople(ctx context.Context, by casework.Actor, o FeedOrder) ([]FeedPerson, error) {
 	what := "register " + string(o.Month)
-	out := []FeedPerson{}
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	out, lines := []FeedPerson{}, []casework.Line(nil)
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		if err := svc.cfg.Gate.Check(tx, by, casework.FeedRegister, nil); err != nil {
 			return err
 		}
@@ -167,11 +167,9 @@ func (svc *Service) feedPeople(ctx context.Context, by casework.Actor, o FeedOrd
 		}
 		line := by.Did(casework.FeedRegister, what)
 		line.Why = o.Basis + ": " + o.Reason
-		if err := svc.cfg.Record(tx, line); err != nil {
-			return err
-		}
+		lines = append(lines, line)
 		for _, id := range ids {
-			p, err := svc.feedPerson(tx, by, id, what)
+			p, err := svc.feedPerson(tx, by, id, what, &lines)
 			switch {
 			case errors.Is(err, casework.Forbidden), errors.Is(err, casework.NotFound): // it stays here, or was erased
 			case err != nil:
@@ -182,11 +180,14 @@ func (svc *Service) feedPeople(ctx context.Context, by casework.Actor, o FeedOrd
 		}
 		return nil
 	})
+	if err == nil {
+		err = report.RecordAll(ctx, svc.cfg.Guard, lines)
+	}
 	return out, svc.cfg.Deny(ctx, by.Did(casework.FeedRegister, what), err)
 }
 
-// feedPerson reads one row and writes its line.
-func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.CaseID, what string) (out FeedPerson, err error) {
+// feedPerson reads one row and adds its audit line to lines.
+func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.CaseID, what string, lines *[]casework.Line) (out FeedPerson, err error) {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return out, err
@@ -203,9 +204,7 @@ func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.Ca
 	}
 	line := by.Did(casework.Export, what)
 	line.Case, line.Person = id, c.Person
-	if err := svc.cfg.Record(tx, line); err != nil {
-		return out, err
-	}
+	*lines = append(*lines, line)
 	p := b.Person
 	return FeedPerson{
 		Number:  c.Number,

@@ -28,7 +28,7 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 		return out, err
 	}
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx casework.Tx) error {
-		l, err := svc.listed(tx, month, code)
+		l, err := svc.listed(ctx, tx, month, code)
 		if err != nil {
 			return err
 		}
@@ -64,7 +64,7 @@ func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, from, until
 		}
 		one := Counted{Card: card}
 		if i < len(l.values) {
-			one.Value = &l.values[i]
+			one.Value = new(l.values[i])
 		}
 		out.Items = append(out.Items, one)
 	}
@@ -89,17 +89,24 @@ type list struct {
 	things []Thing
 }
 
-// listed returns what lies behind a figure: of a signed month what was counted
-// then.
-func (svc *Service) listed(tx casework.Tx, month Month, code string) (list, error) {
-	was, err := snapshotOf(tx, month)
+// listsOf returns what lies behind all figures: of a signed month what was counted then.
+func (svc *Service) listsOf(ctx context.Context, tx casework.Tx, month Month) (lists sum, err error) {
+	err = svc.counting(ctx, tx, month, func(s *session) error {
+		was, err := s.snapshot(month)
+		if was != nil {
+			lists = sum{peopleLists: was.peopleLists, movers: was.Movers}
+		} else if err == nil {
+			lists, err = s.sum(month)
+		}
+		return err
+	})
+	return lists, err
+}
+
+// listed returns what lies behind one figure.
+func (svc *Service) listed(ctx context.Context, tx casework.Tx, month Month, code string) (list, error) {
+	s, err := svc.listsOf(ctx, tx, month)
 	if err != nil {
-		return list{}, err
-	}
-	var s sum
-	if was != nil {
-		s = sum{peopleLists: was.peopleLists, movers: was.Movers}
-	} else if s, _, err = svc.liveAndSigned(tx, month); err != nil {
 		return list{}, err
 	}
 	if ids, ok := s.Cases[code]; ok {
@@ -119,15 +126,11 @@ func (svc *Service) listed(tx casework.Tx, month Month, code string) (list, erro
 // Served returns the cases that the report of a month counts: those of its
 // beginning, and those that came in. It asks no permission.
 func (svc *Service) Served(tx casework.Tx, month Month) ([]casework.CaseID, error) {
-	first, err := svc.listed(tx, month, "open")
+	s, err := svc.listsOf(context.Background(), tx, month)
 	if err != nil {
 		return nil, err
 	}
-	more, err := svc.listed(tx, month, "in")
-	if err != nil {
-		return nil, err
-	}
-	all := slices.Concat(first.cases, more.cases)
+	all := slices.Concat(s.Cases["open"], s.Cases["in"])
 	slices.Sort(all)
 	return slices.Compact(all), nil
 }

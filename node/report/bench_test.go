@@ -8,38 +8,43 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/report"
 )
 
-// BenchmarkMonth counts one month, and the list of thirteen, of a node with
-// 20,000 cases of five years, some 1,100 of which were there in any month.
+// BenchmarkMonth counts one month, and the list of thirteen, of a node with 20,000 cases of five years:
+// with stays of a hundred days, and with everybody still here. Twelve months are signed. Before
+// each count a case is added that changes all months.
 func BenchmarkMonth(b *testing.B) {
-	w := newWorld(b)
-	w.fill(20_000)
-	w.now = time.Date(2026, 11, 22, 9, 0, 0, 0, w.zone)
-	b.Run("one", func(b *testing.B) {
-		for b.Loop() {
-			if w.get("2026-06").Figure("close").Value < 500 {
-				b.Fatal("hardly anybody is there")
-			}
+	for _, days := range []int{100, 10_000} {
+		w := newWorld(b)
+		w.fill(20_000, days)
+		w.now = time.Date(2026, 11, 22, 9, 0, 0, 0, w.zone)
+		for back := range 12 {
+			month := report.Month("2026-10").Add(-back)
+			_, err := w.desk.Sign(b.Context(), head, month, w.get(month).Hash)
+			w.must(err)
 		}
-	})
-	b.Run("thirteen", func(b *testing.B) {
-		for b.Loop() {
-			if _, err := w.desk.Months(b.Context(), head, "2026-11"); err != nil {
-				b.Fatal(err)
-			}
+		measure := func(name string, count func()) {
+			b.Run(fmt.Sprintf("%d days/%s", days, name), func(b *testing.B) {
+				for count(); b.Loop(); count() {
+					w.put(func(tx casework.Tx) error { return w.row(tx, 0, w.now.AddDate(-2, 0, 0), 10_000) })
+				}
+			})
 		}
-	})
+		measure("first", func() { w.desk = w.newService(w.db); w.get("2026-11") })
+		measure("one", func() { w.get("2026-10") })
+		measure("thirteen", func() { w.must(w.desk.Prepare(b.Context())) })
+	}
 }
 
-// fill writes n cases, opened evenly over five years, served for a hundred days.
-func (w *world) fill(n int) {
+// fill writes n cases, opened evenly over five years, each served for some days.
+func (w *world) fill(n, days int) {
 	w.Helper()
 	start, every := time.Date(2022, 1, 1, 3, 0, 0, 0, time.UTC), 5*365*24*time.Hour/time.Duration(n)
 	for from := 0; from < n; from += 500 {
 		err := w.db.Update(context.Background(), func(tx casework.Tx) error {
 			for i := from; i < min(from+500, n); i++ {
-				if err := w.row(tx, i, start.Add(time.Duration(i)*every)); err != nil {
+				if err := w.row(tx, i, start.Add(time.Duration(i)*every), days); err != nil {
 					return err
 				}
 			}
@@ -49,12 +54,12 @@ func (w *world) fill(n int) {
 	}
 }
 
-func (w *world) row(tx casework.Tx, i int, at time.Time) error {
+func (w *world) row(tx casework.Tx, i int, at time.Time, days int) error {
 	id, person := w.id(), w.id()
 	c := casework.Case{
 		ID: casework.CaseID(id), Person: casework.PersonID(person), Number: fmt.Sprintf("SRK-2026-%05d", i), State: casework.Closed,
-		Stage: casework.Termination, Cluster: "lansia", PPKS: []string{"13"}, Opened: at, Ended: at.AddDate(0, 0, 100), Reason: "reunifikasi",
-		Changed: at.AddDate(0, 0, 100),
+		Stage: casework.Termination, Cluster: "lansia", PPKS: []string{"13"}, Opened: at, Ended: at.AddDate(0, 0, days), Reason: "reunifikasi",
+		Changed: at.AddDate(0, 0, days),
 	}
 	p := casework.Person{ID: c.Person, Cases: []casework.CaseID{c.ID}, Created: at, Claims: []casework.Claim{
 		claim(casework.ClaimName, "Orang Rekaan"), claim(casework.ClaimSex, "P"), claim(casework.ClaimBorn, "1950-03"), claim(casework.ClaimRegion, "33.72.04"),
@@ -68,6 +73,9 @@ func (w *world) row(tx casework.Tx, i int, at time.Time) error {
 	for j, s := range []casework.Step{{What: casework.WasMoved, Stage: casework.Agreement}, {What: casework.WasMoved, Stage: casework.Assessment},
 		{What: casework.WasMoved, Stage: casework.Planning}, {What: casework.WasMoved, Stage: casework.Implementation}, {What: casework.WasClosed, Stage: casework.Termination}} {
 		s.ID, s.Case, s.Balai, s.At = w.id(), c.ID, "SRK", at.AddDate(0, 0, j*25)
+		if s.What == casework.WasClosed {
+			s.At = c.Ended
+		}
 		if err := tx.Put(table.Steps, id, s.ID, s); err != nil {
 			return err
 		}

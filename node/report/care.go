@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -54,20 +53,17 @@ var careTables = []table.Name{
 	table.CivilPapers, table.Programmes, table.FormSheets, table.Decisions,
 }
 
-// tablesInUse tells which kinds of record this balai keeps. Where it keeps none, a
-// figure is not zero: nobody has counted.
-func tablesInUse(tx casework.Tx) (map[table.Name]bool, error) {
-	out := map[table.Name]bool{}
-	for _, t := range careTables {
-		err := tx.All(t, func(string, string, func(any) error) (bool, error) {
-			out[t] = true
-			return false, nil
-		})
-		if err != nil {
-			return nil, fmt.Errorf("look for %s: %w", t, err)
-		}
+// hasRows reports whether this balai keeps a kind of record. Where it keeps none, a figure is not
+// zero: nobody has counted. It looks first under the owner that is likely to have one.
+func hasRows(tx casework.Tx, t table.Name, likely string) (found bool, err error) {
+	if last, err := tx.Last(t, likely); last != "" || err != nil {
+		return true, err
 	}
-	return out, nil
+	err = tx.All(t, func(string, string, func(any) error) (bool, error) {
+		found = true
+		return false, nil
+	})
+	return found, err
 }
 
 // bedsOf returns the beds in use at this balai.
@@ -83,8 +79,8 @@ func bedsOf(tx casework.Tx) (beds []Thing, err error) {
 	return beds, err
 }
 
-// care counts what the records of care say.
-func (p period) care(t tallies, s dataset) {
+// countCases counts the marks of all cases.
+func (p period) countCases(t tallies, m *memory, beds []Thing) {
 	for name, codes := range map[table.Name][]string{
 		table.Services: {"base.family", "base.community", "base.residential", "base.day", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "served", "traced"},
 		table.Provisions: {
@@ -94,24 +90,28 @@ func (p period) care(t tallies, s dataset) {
 		table.Visits:        {"aftercare.due", "aftercare.done"},
 		table.CareIncidents: {"violence"},
 	} {
-		t.begin(s.keeps[name], codes...)
+		t.begin(m.keeps[name], codes...)
 	}
-	for _, f := range s.facts {
-		p.services(t, f)
-		p.plans(t, f)
-		p.provisions(t, f)
-		p.programmes(t, f)
-		p.incidents(t, f)
-		p.civil(t, f)
-		p.functioning(t, f)
-		if s.keeps[table.Visits] {
-			p.aftercare(t, f)
-		}
+	countBeds(t, beds, p.countMarks(t, m.cases))
+	if !m.keeps[table.Visits] {
+		delete(t, "aftercare.due")
 	}
+	t.conclude("response.hours", median)
+	t.conclude("assessed.on time", share(func(days float64) bool { return int(days) <= p.calendar.Deadlines.Assessment }))
 	t.conclude("functioning", share(func(gained float64) bool { return gained > 0 }))
-	if len(s.beds) > 0 {
-		p.stays(t, s)
+}
+
+func countBeds(t tallies, beds []Thing, taken map[string]bool) {
+	if len(beds) == 0 {
+		delete(t, "occupied")
+		return
 	}
+	for _, bed := range beds {
+		t.thing("beds", bed)
+		bed.Taken = taken[bed.ID]
+		t.thing("occupancy", bed)
+	}
+	t["occupancy"].value = oneDecimal(100 * t.of("occupied").value / float64(len(beds)))
 }
 
 // tracing is what the service of looking for a family is called in the catalogue
@@ -125,127 +125,106 @@ var bases = map[string]string{
 	"harian":      "base.day",
 }
 
-func (p period) services(t tallies, f caseFacts) {
-	seen := map[string]bool{}
-	for _, r := range f.care.services {
-		if !p.hasDay(r.Data.Day) || len(r.Data.Component) < 2 {
-			continue
-		}
-		t.add("k"+r.Data.Component[1:2], f.c.ID) // K4a, b and c are K4
-		if strings.Contains(strings.ToLower(r.Data.Activity), tracing) {
-			t.person("traced", f)
-		}
-		for _, code := range []string{bases[r.Data.Base], "served"} {
-			if code != "" && !seen[code] {
-				seen[code] = true
-				t.person(code, f)
-			}
-		}
-	}
-}
+// The figure that each state of a record counts in.
+var (
+	programmeCodes = map[string]string{"diusulkan": "programme.proposed", "diterima": "programme.received"}
+	civilCodes     = map[string]string{"direkam": "nik.recording", "terbit": "nik.issued"}
+	deviceCodes    = map[string]string{"dibuat": "devices.made", "diserahkan": "devices.given"}
+	trainingCodes  = map[string]string{"lulus": "vocational.done", "bekerja": "vocational.work", "usaha": "vocational.business"}
+)
 
-func (p period) plans(t tallies, f caseFacts) {
-	for _, r := range f.care.conferences {
-		if p.hasDay(r.Data.Day) {
-			t.add("conferences", f.c.ID)
-		}
+// markCare marks what the records of care say.
+func (k *marker) markCare() {
+	k.services()
+	k.plans()
+	k.provisions()
+	k.stays()
+	k.gains()
+	for _, r := range k.care.programmes {
+		k.person(programmeCodes[r.Data.State], monthOfDay(r.Data.Seen))
 	}
-	if slices.ContainsFunc(f.care.plans, func(r care.Record[care.Plan]) bool { return p.has(r.Data.Approved) }) {
-		t.add("planned", f.c.ID)
-	}
-}
-
-func (p period) provisions(t tallies, f caseFacts) {
-	for _, r := range f.care.provisions {
-		v := r.Data
-		since, open := p.hasDay(v.Since), v.Since > p.lastDay()
-		begun := v.Asked != "" && v.Asked <= p.lastDay()
-		add := func(code string, yes bool) {
-			if yes && v.Kind == care.ProvisionAid {
-				t.add(code, f.c.ID)
-			} else if yes {
-				t.person(code, f)
-			}
-		}
-		if v.Kind == care.ProvisionAid {
-			add("devices.asked", p.hasDay(v.Asked))
-			add("devices.made", since && v.State == "dibuat")
-			add("devices.given", since && v.State == "diserahkan")
-			add("devices.queued", begun && (open || v.State == "diminta" || v.State == "dibuat"))
-		} else {
-			add("vocational", begun && (open || since || v.State == "mengikuti"))
-			add("vocational.done", since && v.State == "lulus")
-			add("vocational.work", since && v.State == "bekerja")
-			add("vocational.business", since && v.State == "usaha")
-		}
-	}
-}
-
-func (p period) programmes(t tallies, f caseFacts) {
-	for state, code := range map[string]string{"diusulkan": "programme.proposed", "diterima": "programme.received"} {
-		if slices.ContainsFunc(f.care.programmes, func(r care.Record[care.Programme]) bool {
-			return r.Data.State == state && p.hasDay(r.Data.Seen)
-		}) {
-			t.person(code, f)
-		}
-	}
-}
-
-func (p period) incidents(t tallies, f caseFacts) {
-	for _, r := range f.care.incidents {
-		if !p.hasDay(r.Data.Day) {
-			continue
-		}
-		t.add("incidents", f.c.ID)
+	for _, r := range k.care.incidents {
+		k.add("incidents", monthOfDay(r.Data.Day))
 		if r.Data.Kind == "kekerasan" {
-			t.add("violence", f.c.ID)
+			k.add("violence", monthOfDay(r.Data.Day))
+		}
+	}
+	for _, r := range k.care.civil {
+		if r.Data.Kind == "nik" {
+			k.person(civilCodes[r.Data.State], monthOfDay(r.Data.Since))
+		}
+	}
+	for _, r := range k.care.visits {
+		k.add("aftercare.done", monthOfDay(r.Data.Day))
+	}
+}
+
+func (k *marker) services() {
+	for _, r := range k.care.services {
+		if len(r.Data.Component) < 2 {
+			continue
+		}
+		month := monthOfDay(r.Data.Day)
+		k.add("k"+r.Data.Component[1:2], month) // K4a, b and c are K4
+		k.person(bases[r.Data.Base], month)
+		k.person("served", month)
+		if strings.Contains(strings.ToLower(r.Data.Activity), tracing) {
+			k.person("traced", month)
 		}
 	}
 }
 
-// civil counts what the papers of the civil registry say, where the claims did
-// not say it already.
-func (p period) civil(t tallies, f caseFacts) {
-	for _, r := range f.care.civil {
-		code := map[string]string{"direkam": "nik.recording", "terbit": "nik.issued"}[r.Data.State]
-		if code != "" && r.Data.Kind == "nik" && p.hasDay(r.Data.Since) {
-			t.person(code, f)
+func (k *marker) plans() {
+	for _, r := range k.care.conferences {
+		k.add("conferences", monthOfDay(r.Data.Day))
+	}
+	var approved []monthNumber
+	for _, r := range k.care.plans {
+		if month := k.month(r.Data.Approved); !slices.Contains(approved, month) {
+			approved = append(approved, month)
+			k.add("planned", month)
 		}
 	}
 }
 
-// aftercare counts the visits that fell due and those that were made.
-func (p period) aftercare(t tallies, f caseFacts) {
-	if f.c.State == casework.Closed && care.NeedsAftercare(f.c.Reason) {
-		ended := casework.DayOf(f.c.Ended.In(p.zone))
+func (k *marker) provisions() {
+	for _, r := range k.care.provisions {
+		v := r.Data
+		asked, since := monthOfDay(v.Asked), monthOfDay(v.Since)
+		underWay, goesOn := mark{kind: perPerson, code: "vocational", first: asked, last: since}, v.State == "mengikuti"
+		if v.Kind == care.ProvisionAid {
+			k.add("devices.asked", asked)
+			k.add(deviceCodes[v.State], since)
+			underWay = mark{kind: perCase, code: "devices.queued", first: asked, last: since - 1, value: 1}
+			goesOn = v.State == "diminta" || v.State == "dibuat"
+		} else {
+			k.person(trainingCodes[v.State], since)
+		}
+		if goesOn {
+			underWay.last = forEver
+		}
+		if asked != noMonth {
+			k.put(underWay)
+		}
+	}
+}
+
+// aftercareDue marks the visits that fall due after the end of a case.
+func (k *marker) aftercareDue() {
+	if k.c.State == casework.Closed && care.NeedsAftercare(k.c.Reason) {
 		for _, n := range care.AftercareMonths {
-			if p.hasDay(ended.Months(n)) {
-				t.add("aftercare.due", f.c.ID)
-			}
-		}
-	}
-	for _, r := range f.care.visits {
-		if p.hasDay(r.Data.Day) {
-			t.add("aftercare.done", f.c.ID)
+			k.add("aftercare.due", k.month(k.c.Ended)+monthNumber(n))
 		}
 	}
 }
 
-func (p period) stays(t tallies, s dataset) {
-	t.of("occupied")
-	taken := map[string]bool{}
-	for _, f := range s.facts {
-		for _, r := range f.care.stays {
-			if r.Data.Here(p.lastDay()) {
-				t.add("occupied", f.c.ID)
-				taken[string(r.Data.House)+"/"+string(r.Data.Bed)] = true
-			}
+// stays marks the months on whose last night the person has a bed.
+func (k *marker) stays() {
+	for _, r := range k.care.stays {
+		bed, last := string(r.Data.House)+"/"+string(r.Data.Bed), forEver
+		if r.Data.Until != "" {
+			last = monthOfDay(r.Data.Until) - 1
 		}
+		k.put(mark{kind: housed, code: "occupied", about: bed, first: monthOfDay(r.Data.From), last: last, value: 1})
 	}
-	for _, bed := range s.beds {
-		t.thing("beds", bed)
-		bed.Taken = taken[bed.ID]
-		t.thing("occupancy", bed)
-	}
-	t["occupancy"].value = oneDecimal(100 * t["occupied"].value / float64(len(s.beds)))
 }

@@ -21,8 +21,11 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Mont
 		act, out.Name = casework.Find, by.Name
 	}
 	err := svc.cfg.Look(ctx, by, act, "companion "+string(month), func(tx casework.Tx) error {
-		from, until := month.Bounds(svc.cfg.Zone)
-		s, err := svc.read(tx, from, until)
+		var did map[string]float64
+		err := svc.counting(ctx, tx, month, func(s *session) error {
+			did = s.period(month).workOf(s.cases, user)
+			return nil
+		})
 		if err != nil {
 			return err
 		}
@@ -30,12 +33,10 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Mont
 		if err != nil {
 			return err
 		}
-		p := period{month: month, from: from, until: until, zone: svc.cfg.Zone, calendar: s.calendar}
-		t := p.companion(s, user)
 		for _, code := range companionCodes {
 			f := Figure{Code: code, ByHand: code == "obstacles", Text: words, Known: words != ""}
 			if code != "obstacles" {
-				f = Figure{Code: code, Known: true, Value: t.of(code).value}
+				f = Figure{Code: code, Known: true, Value: did[code]}
 			}
 			out.Figures = append(out.Figures, f)
 		}
@@ -56,45 +57,46 @@ func checkCompanion(month Month, user casework.UserID) error {
 	return casework.Faulty(faults...)
 }
 
-// companion counts what one account did.
-func (p period) companion(s dataset, user casework.UserID) tallies {
-	t := tallies{}
-	for _, f := range s.facts {
-		if f.c.Lead == user && f.c.Opened.Before(p.until) && (f.c.Ended.IsZero() || !f.c.Ended.Before(p.from)) {
-			t.add("led", f.c.ID)
-		}
-		for _, n := range f.notes {
-			if n.By == user && p.has(n.At) {
-				t.add(noteCodes[n.Kind], f.c.ID)
-			}
-		}
-		for _, c := range f.p.Claims {
-			if c.By == user && p.has(c.At) && (c.Standing == casework.Verified || c.Standing == casework.Documented) {
-				t.add("verified", f.c.ID)
-			}
-		}
-		for _, r := range f.care.services {
-			if r.By == user && p.hasDay(r.Data.Day) {
-				t.add("access", f.c.ID)
-			}
-		}
-		for _, r := range f.care.conferences {
-			if r.By == user && p.hasDay(r.Data.Day) {
-				t.add("conferences", f.c.ID)
-			}
-		}
-		for _, r := range f.care.incidents {
-			if r.By == user && p.hasDay(r.Data.Day) {
-				t.add("incidents", f.c.ID)
-			}
-		}
-		for _, r := range f.care.visits {
-			if r.By == user && p.hasDay(r.Data.Day) {
-				t.add("visits", f.c.ID)
+// workOf counts what one account did.
+func (p period) workOf(cases []*digest, user casework.UserID) map[string]float64 {
+	did := map[string]float64{}
+	for _, d := range cases {
+		for _, m := range d.marks {
+			if m.kind == worked && m.countsIn(p.number) && m.about == string(user) {
+				did[m.code] += m.value
 			}
 		}
 	}
-	return t
+	return did
+}
+
+// markWork marks who did what in the case.
+func (k *marker) markWork() {
+	led := mark{kind: worked, code: "led", about: string(k.c.Lead), last: forEver, value: 1}
+	if !k.c.Ended.IsZero() {
+		led.last = k.month(k.c.Ended)
+	}
+	k.put(led)
+	for _, n := range k.notes {
+		k.work(noteCodes[n.Kind], k.month(n.At), n.By)
+	}
+	for _, c := range k.p.Claims {
+		if c.Standing == casework.Verified || c.Standing == casework.Documented {
+			k.work("verified", k.month(c.At), c.By)
+		}
+	}
+	for _, r := range k.care.services {
+		k.work("access", monthOfDay(r.Data.Day), r.By)
+	}
+	for _, r := range k.care.conferences {
+		k.work("conferences", monthOfDay(r.Data.Day), r.By)
+	}
+	for _, r := range k.care.incidents {
+		k.work("incidents", monthOfDay(r.Data.Day), r.By)
+	}
+	for _, r := range k.care.visits {
+		k.work("visits", monthOfDay(r.Data.Day), r.By)
+	}
 }
 
 var noteCodes = map[string]string{

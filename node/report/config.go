@@ -7,6 +7,8 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/follow"
+	"serasi/node/casework/referral"
 )
 
 // Spread writes worksheets as a file: format is csv or xlsx.
@@ -41,14 +43,20 @@ func (c Config) Check() error {
 }
 
 // Service holds the use cases on reports. All methods may be called concurrently.
-type Service struct{ cfg Config }
+type Service struct {
+	cfg      Config
+	memory   *memory
+	handoffs follow.Extracts[referral.Handoff, handoffFacts]
+}
 
 // New returns the use cases.
 func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
-	return &Service{cfg: c}, nil
+	svc := &Service{cfg: c}
+	svc.memory = svc.newMemory()
+	return svc, nil
 }
 
 func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }

@@ -24,10 +24,12 @@ type tally struct {
 type tallies map[string]*tally
 
 func (t tallies) of(code string) *tally {
-	if t[code] == nil {
-		t[code] = &tally{}
+	f := t[code]
+	if f == nil {
+		f = &tally{}
+		t[code] = f
 	}
-	return t[code]
+	return f
 }
 
 // add counts one case in a figure.
@@ -39,16 +41,16 @@ func (t tallies) add(code string, id casework.CaseID) {
 
 // person counts the person of a case in a figure, once, however many cases of
 // theirs say so.
-func (t tallies) person(code string, f caseFacts) {
+func (t tallies) person(code string, d *digest) {
 	one := t.of(code)
-	if f.p.ID != "" && one.people[f.p.ID] {
+	if d.person != "" && one.people[d.person] {
 		return
 	}
 	if one.people == nil {
 		one.people = map[casework.PersonID]bool{}
 	}
-	one.people[f.p.ID] = true
-	t.add(code, f.c.ID)
+	one.people[d.person] = true
+	t.add(code, d.id)
 }
 
 // thing counts something that is no case.
@@ -74,6 +76,7 @@ func (t tallies) conclude(code string, of func([]float64) float64) {
 // A period is one month at one balai.
 type period struct {
 	month       Month
+	number      monthNumber
 	from, until time.Time
 	zone        *time.Location
 	calendar    care.Calendar
@@ -100,10 +103,10 @@ type beneficiary struct {
 }
 
 // beneficiaryOf counts a span of a case in the month. ok is false if it lies outside.
-func (p period) beneficiaryOf(f caseFacts, s span) (m beneficiary, ok bool) {
+func (p period) beneficiaryOf(d *digest, s span, firstDay, dayAfter dayNumber) (m beneficiary, ok bool) {
 	open := s.out.IsZero()
 	m = beneficiary{
-		Case:    f.c.ID,
+		Case:    d.id,
 		Opening: s.in.Before(p.from) && (open || !s.out.Before(p.from)),
 		In:      p.has(s.in),
 		Out:     !open && p.has(s.out) && s.in.Before(p.until),
@@ -112,60 +115,66 @@ func (p period) beneficiaryOf(f caseFacts, s span) (m beneficiary, ok bool) {
 	if !m.Opening && !m.In {
 		return m, false
 	}
-	end := p.until
-	if m.Out {
-		end = s.out
-	}
-	switch m.Start = f.groups(end, p.zone); {
-	case m.Opening && m.Closing:
-		if start := f.groups(p.from, p.zone); !slices.Equal(start, m.Start) {
-			m.Start, m.End = start, m.Start
-		}
+	switch {
 	case m.Opening:
-		m.Start = f.groups(p.from, p.zone)
+		m.Start = d.served.groupsOn(firstDay)
+		if m.Closing && d.served.born.ageGroup(dayAfter) != m.Start[ageColumn] {
+			m.End = d.served.groupsOn(dayAfter)
+		}
+	case m.Out:
+		m.Start = d.served.groupsOn(numberOfDay(s.out.In(p.zone)))
+	default:
+		m.Start = d.served.groupsOn(dayAfter)
 	}
 	return m, true
 }
 
-// count counts a month.
-func (p period) count(facts []caseFacts) (tallies, []beneficiary) {
+// countPeople counts who was here, came and left.
+func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 	t := tallies{}
 	for _, code := range []string{"open", "in", inNew, inAgain, inHandoff, "out", "out.reunified", "out.referred", "out.goal", "out.resigned",
 		"out.left", "out.died", outOther, "close", "reunified", "died", "absconded", "nik.none", "nik.recording", "nik.issued", "response",
 		"assessed", "planned", "conferences", "incidents"} {
 		t.of(code)
 	}
-	var movers []beneficiary
-	for _, one := range presences(facts) {
-		if m, ok := p.beneficiaryOf(one.caseFacts, one.span); ok {
-			movers = append(movers, m)
-			t.flow(m, one.span)
-			p.arrived(t, one.caseFacts, one.span)
+	movers := make([]beneficiary, 0, len(people))
+	firstDay, dayAfter := numberOfDay(p.from), numberOfDay(p.until)
+	var times []presence
+	for _, cases := range people {
+		times = presences(times[:0], cases, p.number)
+		for _, one := range times {
+			if m, ok := p.beneficiaryOf(one.digest, one.span, firstDay, dayAfter); ok {
+				movers = append(movers, m)
+				t.flow(m, one)
+			}
 		}
 	}
-	for _, f := range facts {
-		p.papers(t, f)
-		p.notes(t, f)
-		p.response(t, f)
-		p.stages(t, f)
-	}
-	t.conclude("response.hours", median)
-	t.conclude("assessed.on time", share(func(days float64) bool { return int(days) <= p.calendar.Deadlines.Assessment }))
 	return t, movers
 }
 
-func (t tallies) flow(m beneficiary, s span) {
-	for _, column := range []struct {
-		in   bool
-		code string
-	}{{m.Opening, "open"}, {m.In, "in"}, {m.In, s.how}, {m.Out, "out"}, {m.Out, s.why}, {m.Closing, "close"}} {
-		if column.in {
-			t.add(column.code, m.Case)
+// alsoCounted are the reasons to leave that the form asks for in a second place.
+var alsoCounted = map[string]string{"out.reunified": "reunified", "out.died": "died", "out.left": "absconded"}
+
+func (t tallies) flow(m beneficiary, one presence) {
+	if m.Opening {
+		t.add("open", m.Case)
+	}
+	if m.In {
+		t.add("in", m.Case)
+		t.add(one.how, m.Case)
+		if one.served.lacksNIK || one.served.nikNoted.After(one.in.Add(settling)) {
+			t.person("nik.none", one.digest)
 		}
 	}
-	also := map[string]string{"out.reunified": "reunified", "out.died": "died", "out.left": "absconded"}[s.why]
-	if m.Out && also != "" {
-		t.add(also, m.Case)
+	if m.Out {
+		t.add("out", m.Case)
+		t.add(one.why, m.Case)
+		if also := alsoCounted[one.why]; also != "" {
+			t.add(also, m.Case)
+		}
+	}
+	if m.Closing {
+		t.add("close", m.Case)
 	}
 }
 

@@ -7,7 +7,11 @@
 // who works at the balai with their certificates, and complaints with their
 // answers.
 //
-// Everything is counted from what the files say and nothing is kept twice. What
+// Each case is read once into a digest, which says in which figures and months it
+// counts, and again when one of its rows is written. Digests and counted months
+// live in memory only.
+//
+// Everything is counted from what the files say and nothing is stored twice. What
 // no program can count is entered by hand and says so: there is no invented
 // zero. The room does not know how rows are stored, who decides about
 // permissions, or how a spreadsheet is written.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -14,7 +13,6 @@ import (
 // caseFacts are what the report needs to know of one case.
 type caseFacts struct {
 	c     casework.Case
-	over  bool // ended before, and nothing came since: only care afterwards may fall due, and the rest is not read
 	p     casework.Person
 	steps []casework.Step
 	notes []casework.Note
@@ -31,45 +29,8 @@ type span struct {
 	why     string    // code of why the person left
 }
 
-// aftercare is how long after the end of a case something may still fall due.
-const aftercare = 7 // months
-
-// relevance reports whether c matters to the period [from, until), and whether it was over before.
-func relevance(c casework.Case, from, until time.Time) (matters, over bool) {
-	gone := c.State == casework.Closed || c.State == casework.HandedOver
-	over = gone && !c.Ended.IsZero() && c.Ended.Before(from) && c.Changed.Before(from)
-	return c.Opened.Before(until) && !(over && c.Ended.AddDate(0, aftercare, 0).Before(from)), over
-}
-
-// facts reads the cases that matter to the period [from, until).
-func (svc *Service) facts(tx casework.Tx, keeps map[table.Name]bool, from, until time.Time) ([]caseFacts, error) {
-	var out []caseFacts
-	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
-		var c casework.Case
-		if err := decode(&c); err != nil {
-			return false, err
-		}
-		if matters, over := relevance(c, from, until); matters {
-			out = append(out, caseFacts{c: c, over: over})
-		}
-		return true, nil
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read the cases: %w", err)
-	}
-	for i := range out {
-		if out[i].over {
-			continue
-		}
-		if err := svc.fill(tx, keeps, &out[i]); err != nil {
-			return nil, err
-		}
-	}
-	slices.SortFunc(out, func(a, b caseFacts) int { return strings.Compare(string(a.c.ID), string(b.c.ID)) })
-	return out, nil
-}
-
-func (svc *Service) fill(tx casework.Tx, keeps map[table.Name]bool, f *caseFacts) error {
+// fill reads the other rows of the case.
+func (f *caseFacts) fill(tx casework.Tx, keeps map[table.Name]bool, self casework.BalaiCode) error {
 	home := cmp.Or(f.c.Home, f.c.ID)
 	if _, err := tx.Get(table.Persons, string(home), string(f.c.Person), &f.p); err != nil {
 		return fmt.Errorf("read the person of case %s: %w", f.c.ID, err)
@@ -90,7 +51,7 @@ func (svc *Service) fill(tx casework.Tx, keeps map[table.Name]bool, f *caseFacts
 			return err
 		}
 	}
-	f.spans = spansOf(f.c, again, f.steps, svc.cfg.Balai)
+	f.spans = spansOf(f.c, again, f.steps, self)
 	if f.care, err = careOf(tx, keeps, f.c.ID); err != nil || !keeps[table.FormSheets] {
 		return err
 	}

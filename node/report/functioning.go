@@ -57,19 +57,12 @@ func measures(tx casework.Tx, id casework.CaseID) ([]measure, error) {
 	return out, nil
 }
 
-// functioning weighs how far the social functioning of somebody has risen since
-// it was first assessed, if it was assessed again in the month.
-func (p period) functioning(t tallies, f caseFacts) {
-	if len(f.functioning) < 2 {
-		return
-	}
-	var last *measure
-	for _, m := range f.functioning[1:] {
-		if p.has(m.at) {
-			last = &m
+// gains weighs how far the social functioning of somebody has risen since it was first assessed, by
+// the last assessment of each month.
+func (k *marker) gains() {
+	for i, m := range k.functioning {
+		if i > 0 && (i+1 == len(k.functioning) || k.month(k.functioning[i+1].at) != k.month(m.at)) {
+			k.weigh("functioning", k.month(m.at), oneDecimal(m.score-k.functioning[0].score))
 		}
-	}
-	if last != nil {
-		t.weigh("functioning", f.c.ID, oneDecimal(last.score-f.functioning[0].score))
 	}
 }

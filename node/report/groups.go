@@ -8,12 +8,28 @@ import (
 	"serasi/node/casework"
 )
 
-// groups returns the group of a case in each of Breakdowns at a time. Only the age changes with it.
-func (f caseFacts) groups(at time.Time, zone *time.Location) []string {
-	return []string{
-		f.p.Value(casework.ClaimSex), ageGroup(f.p, at.In(zone)), f.c.Cluster, first(f.c.PPKS), ragam(f.c.Ragam),
+// ageColumn is the place of ByAge in Breakdowns. Only this group changes with time.
+const ageColumn = 1
+
+// groups returns the group of a case in each of Breakdowns.
+func (f *caseFacts) groups(age string) []string {
+	list := []string{
+		f.p.Value(casework.ClaimSex), age, f.c.Cluster, first(f.c.PPKS), ragam(f.c.Ragam),
 		regency(f.p.Value(casework.ClaimRegion)), source(f.c.Source),
 	}
+	for i, group := range list {
+		list[i] = interned(group)
+	}
+	return list
+}
+
+func (s *servedPerson) groupsOn(day dayNumber) []string {
+	groups := s.groups
+	if age := s.born.ageGroup(day); age != groups[ageColumn] {
+		groups = slices.Clone(groups)
+		groups[ageColumn] = age
+	}
+	return groups
 }
 
 func first(codes []string) string {
@@ -33,12 +49,31 @@ func ragam(kinds []string) string {
 // regency cuts the code of a region to kab/kota.
 func regency(code string) string { return code[:min(len(code), 5)] }
 
-func ageGroup(p casework.Person, at time.Time) string {
-	b, ok := p.Born()
-	if !ok {
+// A dayNumber is a day written as 20261225. The difference of two, divided by 10,000, is the whole
+// years between them.
+type dayNumber int32
+
+func numberOfDay(t time.Time) dayNumber {
+	year, month, day := t.Date()
+	return dayNumber(year*10_000 + int(month)*100 + day)
+}
+
+// A birth lies between two days. They are zero if nobody knows.
+type birth struct{ first, last dayNumber }
+
+func birthOf(p casework.Person) birth {
+	b, known := p.Born()
+	if !known {
+		return birth{}
+	}
+	return birth{numberOfDay(b.First), numberOfDay(b.Last)}
+}
+
+func (b birth) ageGroup(on dayNumber) string {
+	if b.first == 0 {
 		return ""
 	}
-	young, old := b.Age(at)
+	young, old := int(on-b.last)/10_000, int(on-b.first)/10_000
 	if ageClass(young) != ageClass(old) {
 		return ""
 	}
@@ -93,16 +128,18 @@ func tables(movers []beneficiary, clusters []string) []Breakdown {
 	for i, by := range Breakdowns {
 		at := map[string]*Flow{}
 		row := func(group string) *Flow {
-			if at[group] == nil {
-				at[group] = &Flow{Group: group}
+			f := at[group]
+			if f == nil {
+				f = &Flow{Group: group}
+				at[group] = f
 			}
-			return at[group]
+			return f
 		}
 		for _, g := range fixedGroups(by, clusters) {
 			row(g)
 		}
-		for _, m := range movers {
-			addToFlows(row, m, i)
+		for j := range movers {
+			addToFlows(row, &movers[j], i)
 		}
 		out[i] = Breakdown{By: by}
 		for _, f := range at {
@@ -131,26 +168,29 @@ func fixedGroups(by string, clusters []string) []string {
 	return nil
 }
 
-func addToFlows(row func(string) *Flow, m beneficiary, i int) {
-	start, end := m.Start[i], m.at(i)
+func addToFlows(row func(string) *Flow, m *beneficiary, i int) {
+	start := row(m.Start[i])
+	end := start
+	if m.End != nil {
+		end = row(m.End[i])
+	}
 	if m.Opening {
-		row(start).Opening++
+		start.Opening++
 	}
 	if m.In {
-		row(end).In++
+		end.In++
 	}
 	if m.Out {
-		row(end).Out++
+		end.Out++
 	}
 	if m.Closing {
-		row(end).Closing++
+		end.Closing++
 	}
 	if start != end {
-		from, to := row(start), row(end)
-		from.Out++
-		from.MovedOut++
-		to.In++
-		to.MovedIn++
+		start.Out++
+		start.MovedOut++
+		end.In++
+		end.MovedIn++
 	}
 }
 

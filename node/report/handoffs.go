@@ -1,7 +1,7 @@
 package report
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"time"
 
@@ -18,28 +18,31 @@ var (
 	waiting = []string{"queued", "offered", "asked", "waitlisted"}
 )
 
-// handoffs reads the transfers and referrals that matter to the period [from, until).
-func handoffs(tx casework.Tx, from, until time.Time) ([]referral.Handoff, error) {
-	var out []referral.Handoff
-	err := tx.Each(table.Handoffs, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var h referral.Handoff
-		if err := decode(&h); err != nil {
-			return false, err
-		}
-		if h.Created.Before(until) && (h.Ended.IsZero() || !h.Ended.Before(from)) {
-			out = append(out, h)
-		}
-		return true, nil
+// handoffFacts are what the report needs to know of a transfer or a referral.
+type handoffFacts struct {
+	ID                       casework.HandoffID
+	Case                     casework.CaseID
+	Box                      referral.Box
+	Stage                    string
+	Created, Answered, Ended time.Time
+}
+
+func factsOfHandoff(h referral.Handoff) *handoffFacts {
+	return &handoffFacts{h.ID, h.Case, h.Box, h.Stage, h.Created, h.Ticks.Answered, h.Ended}
+}
+
+// handoffsIn returns the handoffs that matter to a month, by id.
+func (svc *Service) handoffsIn(tx casework.Tx, p period) ([]*handoffFacts, error) {
+	list, err := svc.handoffs.Select(tx, table.Handoffs, factsOfHandoff, func(h *handoffFacts) bool {
+		return h.Created.Before(p.until) && (h.Ended.IsZero() || !h.Ended.Before(p.from))
 	})
-	if err != nil {
-		return nil, fmt.Errorf("read the handoffs: %w", err)
-	}
-	return out, nil
+	slices.SortFunc(list, func(a, b *handoffFacts) int { return cmp.Compare(a.ID, b.ID) })
+	return list, err
 }
 
 // handoffs counts those sent and received in the month, what was answered in it, and what waits at
 // its end.
-func (p period) handoffs(t tallies, list []referral.Handoff) {
+func (p period) handoffs(t tallies, list []*handoffFacts) {
 	names := map[referral.Box]string{referral.Out: "sent", referral.In: "got"}
 	for _, name := range names {
 		for _, what := range []string{"", ".accepted", ".declined", ".waiting"} {
@@ -54,7 +57,7 @@ func (p period) handoffs(t tallies, list []referral.Handoff) {
 		if p.has(h.Created) {
 			p.countHandoff(t, name, h)
 		}
-		answered := h.Ticks.Answered
+		answered := h.Answered
 		if answered.IsZero() && slices.Contains(refusals, h.Stage) {
 			answered = h.Ended
 		}
@@ -78,13 +81,13 @@ func (p period) handoffs(t tallies, list []referral.Handoff) {
 	}
 }
 
-func (p period) thingOf(h referral.Handoff) Thing {
+func (p period) thingOf(h *handoffFacts) Thing {
 	return Thing{Kind: "handoff", ID: string(h.ID), Day: casework.DayOf(h.Created.In(p.zone))}
 }
 
 // countHandoff counts a handoff. The list behind it holds the handoff, and its case for
 // a list of people, if it is here.
-func (p period) countHandoff(t tallies, code string, h referral.Handoff) {
+func (p period) countHandoff(t tallies, code string, h *handoffFacts) {
 	t.thing(code, p.thingOf(h))
 	if h.Case != "" {
 		f := t.of(code)

@@ -7,36 +7,46 @@ import (
 )
 
 // A presence is a time in which a person was a beneficiary here, in however many
-// cases at once: the form counts people. Its fact is of the case that lasts
+// cases at once: the form counts people. Its digest is of the case that lasts
 // longest, which is where the person is found.
 type presence struct {
-	caseFacts
+	*digest
 	span
 }
 
-// presences are those of all people, in the order of facts. Of somebody with two
-// cases that overlap it is one: they came in with the first, in its way, and left
-// with the last, for its reason.
-func presences(facts []caseFacts) (out []presence) {
-	of := map[casework.PersonID][]presence{}
-	var people []casework.PersonID
-	for _, f := range facts {
-		id := f.p.ID
-		if id == "" { // nobody is known to be the same
-			id = casework.PersonID(f.c.ID)
+// beneficiaries returns the cases of each person who was ever served, in the order of their first ids.
+func (m *memory) beneficiaries() [][]*digest {
+	if m.people != nil {
+		return m.people
+	}
+	place := make(map[casework.PersonID]int, len(m.cases))
+	for _, d := range m.cases {
+		if d.served == nil {
+			continue
 		}
-		if _, met := of[id]; !met {
-			people = append(people, id)
-			of[id] = nil
-		}
-		for _, s := range f.spans {
-			of[id] = append(of[id], presence{f, s})
+		if at, met := place[d.person]; met && d.person != "" {
+			m.people[at] = append(m.people[at], d)
+		} else {
+			place[d.person], m.people = len(m.people), append(m.people, []*digest{d})
 		}
 	}
-	for _, id := range people {
-		out = append(out, union(of[id])...)
+	return m.people
+}
+
+// presences appends those of one person to the empty list. Of two cases that overlap it makes one:
+// the person came in with the first, in its way, and left with the last, for its reason.
+func presences(list []presence, cases []*digest, month monthNumber) []presence {
+	for _, d := range cases {
+		if d.served.countsIn(month) {
+			for _, s := range d.served.spans {
+				list = append(list, presence{d, s})
+			}
+		}
 	}
-	return out
+	if len(list) < 2 {
+		return list
+	}
+	return union(list)
 }
 
 // union joins what overlaps.

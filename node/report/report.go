@@ -11,8 +11,6 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
@@ -45,33 +43,17 @@ func (l peopleLists) keep(code string, f *tally) {
 	}
 }
 
-// A dataset is what one or more months are counted from, read in one view.
+// A dataset is the registers that belong to no case.
 type dataset struct {
-	facts    []caseFacts
-	handoffs []referral.Handoff
-	keeps    map[table.Name]bool // kinds of record of care
 	beds     []Thing
 	partners []partner.Partner
 	breaches []access.Breach
 	staff    []Staff
-	calendar care.Calendar
 
 	complaints []Complaint
 }
 
-func (svc *Service) read(tx casework.Tx, from, until time.Time) (s dataset, err error) {
-	if s.keeps, err = tablesInUse(tx); err != nil {
-		return s, err
-	}
-	if s.facts, err = svc.facts(tx, s.keeps, from, until); err != nil {
-		return s, err
-	}
-	if s.handoffs, err = handoffs(tx, from, until); err != nil {
-		return s, err
-	}
-	if s.calendar, err = svc.cfg.Calendar(tx); err != nil {
-		return s, err
-	}
+func readRegisters(tx casework.Tx) (s dataset, err error) {
 	if s.beds, err = bedsOf(tx); err != nil {
 		return s, err
 	}
@@ -89,27 +71,41 @@ func (svc *Service) read(tx casework.Tx, from, until time.Time) (s dataset, err 
 }
 
 // sum counts a month. What is not counted takes what was entered by hand.
-func (svc *Service) sum(tx casework.Tx, month Month, s dataset, e Entries) (sum, error) {
-	from, until := month.Bounds(svc.cfg.Zone)
-	p := period{month: month, from: from, until: until, zone: svc.cfg.Zone, calendar: s.calendar}
-	t, movers := p.count(s.facts)
-	p.handoffs(t, s.handoffs)
-	p.care(t, s)
-	p.countRegisters(t, s)
+func (s *session) sum(month Month) (sum, error) {
+	if s.registers == nil {
+		registers, err := readRegisters(s.tx)
+		if err != nil {
+			return sum{}, err
+		}
+		s.registers = &registers
+	}
+	p := s.period(month)
+	e, err := entriesOf(s.tx, month)
+	if err != nil {
+		return sum{}, err
+	}
+	handoffs, err := s.svc.handoffsIn(s.tx.Tx, p)
+	if err != nil {
+		return sum{}, err
+	}
+	t, movers := p.countPeople(s.beneficiaries())
+	p.countCases(t, s.memory, s.registers.beds)
+	p.handoffs(t, handoffs)
+	p.countRegisters(t, *s.registers)
 	for _, count := range roomCounts {
-		if err := count(p, tx, t); err != nil {
+		if err := count(p, s.tx, t); err != nil {
 			return sum{}, err
 		}
 	}
-	now := svc.now()
+	now := s.svc.now()
 	out := sum{movers: movers, peopleLists: newLists()}
 	out.report = Report{
 		Month:    month,
-		Balai:    svc.cfg.Balai,
+		Balai:    s.balai,
 		Entries:  e.Version,
-		Over:     !now.Before(until),
+		Over:     !now.Before(p.until),
 		Computed: now,
-		Clusters: clustersOf(from, until),
+		Clusters: clustersOf(p.from, p.until),
 	}
 	for _, i := range Indicators() {
 		out.report.Figures = append(out.report.Figures, figure(i, t[i.Code], e.Values[i.Code]))
@@ -118,7 +114,6 @@ func (svc *Service) sum(tx casework.Tx, month Month, s dataset, e Entries) (sum,
 		}
 	}
 	out.report.Breakdowns = tables(movers, out.report.Clusters)
-	var err error
 	out.report.Hash, err = hashOf(out.report)
 	return out, err
 }
@@ -204,39 +199,17 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, month Month, wha
 		return r, err
 	}
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
-		now, was, err := svc.liveAndSigned(tx, month)
+		list, err := svc.reports(ctx, tx, month, 1)
 		if err != nil {
 			return err
 		}
-		r = signedOrLive(now, was)
+		r = list[0]
 		return nil
 	})
 	if err != nil {
 		return Report{}, err
 	}
 	return r, nil
-}
-
-// liveAndSigned counts a month and returns what was signed of it; nil if nothing was.
-func (svc *Service) liveAndSigned(tx casework.Tx, month Month) (now sum, was *snapshot, err error) {
-	from, until := month.Bounds(svc.cfg.Zone)
-	s, err := svc.read(tx, from, until)
-	if err != nil {
-		return now, nil, err
-	}
-	return svc.sumOf(tx, month, s)
-}
-
-func (svc *Service) sumOf(tx casework.Tx, month Month, s dataset) (now sum, was *snapshot, err error) {
-	e, err := entriesOf(tx, month)
-	if err != nil {
-		return now, nil, err
-	}
-	if now, err = svc.sum(tx, month, s, e); err != nil {
-		return now, nil, err
-	}
-	was, err = snapshotOf(tx, month)
-	return now, was, err
 }
 
 // signedOrLive is what people see of a month: the signed figures if there are any.
@@ -262,18 +235,11 @@ func (svc *Service) Months(ctx context.Context, by casework.Actor, last Month) (
 	var out []MonthLine
 	shown := 1
 	err := svc.cfg.Look(ctx, by, casework.ReadReport, "months", func(tx casework.Tx) error {
-		from, _ := last.Add(1 - MaxMonths).Bounds(svc.cfg.Zone)
-		_, until := last.Bounds(svc.cfg.Zone)
-		s, err := svc.read(tx, from, until)
+		list, err := svc.reports(ctx, tx, last, MaxMonths)
 		if err != nil {
 			return err
 		}
-		for i := range MaxMonths {
-			now, was, err := svc.sumOf(tx, last.Add(-i), s)
-			if err != nil {
-				return err
-			}
-			r := signedOrLive(now, was)
+		for i, r := range list {
 			if out = append(out, r.Line()); !out[i].Empty() || r.hasEvents() {
 				shown = i + 1
 			}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -153,8 +154,9 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 	}
 	sheet := Worksheet{Title: h["words"][7], Columns: h["people"]}
 	what := "export list " + string(month) + " " + code
-	err := svc.cfg.Change(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
-		behind, err := svc.listed(tx, month, code)
+	var lines []casework.Line
+	err := svc.cfg.Look(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
+		behind, err := svc.listed(ctx, tx, month, code)
 		if err != nil {
 			return err
 		}
@@ -165,7 +167,7 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 		}
 		var refused error
 		for _, id := range behind.cases {
-			row, err := svc.exported(tx, by, id, l)
+			row, err := svc.exported(tx, by, id, l, &lines)
 			switch {
 			case errors.Is(err, casework.Forbidden):
 				refused = err
@@ -181,6 +183,9 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 		}
 		return nil
 	})
+	if err == nil {
+		err = RecordAll(ctx, svc.cfg.Guard, lines)
+	}
 	if err != nil {
 		return File{}, err
 	}
@@ -199,8 +204,8 @@ func thingRows(tx casework.Tx, things []Thing) (rows [][]Cell, err error) {
 	return rows, err
 }
 
-// exported reads one row of People and writes its line.
-func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.CaseID, l casework.Language) ([]Cell, error) {
+// exported reads one row of People and adds its audit line to lines.
+func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.CaseID, l casework.Language, lines *[]casework.Line) ([]Cell, error) {
 	c, p, err := caseOf(tx, id)
 	if err != nil {
 		return nil, err
@@ -210,9 +215,7 @@ func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.Case
 	}
 	line := by.Did(casework.Export, "list of a report")
 	line.Case, line.Person = id, p.ID
-	if err := svc.cfg.Record(tx, line); err != nil {
-		return nil, err
-	}
+	*lines = append(*lines, line)
 	var categories []string
 	for _, code := range c.PPKS {
 		categories = append(categories, GroupName(l, ByPPKS, code))
@@ -223,4 +226,23 @@ func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.Case
 		text(GroupName(l, ByCluster, c.Cluster)), text(strings.Join(categories, "; ")), text(strconv.Itoa(int(c.Stage))),
 		text(c.Opened.In(svc.cfg.Zone).Format(time.DateOnly)),
 	}, nil
+}
+
+// RecordAll writes the audit lines of a list of people, in commits so small that other writers need
+// not wait. The list may be given out only if RecordAll returns nil.
+func RecordAll(ctx context.Context, g casework.Guard, lines []casework.Line) error {
+	for some := range slices.Chunk(lines, 200) {
+		err := g.Store.Update(ctx, func(tx casework.Tx) error {
+			for _, line := range some {
+				if err := g.Record(tx, line); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -45,8 +46,10 @@ func (svc *Service) Sign(ctx context.Context, by casework.Actor, month Month, ha
 		if err := svc.cfg.Gate.Check(tx, by, casework.SignReport, nil); err != nil {
 			return err
 		}
-		now, _, err = svc.liveAndSigned(tx, month)
-		return err
+		return svc.counting(ctx, tx, month, func(s *session) error {
+			now, err = s.sum(month)
+			return err
+		})
 	})
 	if err != nil {
 		return Report{}, svc.cfg.Deny(ctx, by.Did(casework.SignReport, what), err)
@@ -112,6 +115,7 @@ func corrections(now sum, was snapshot) []Correction {
 			out = append(out, Correction{Code: f.Code, Was: old.String(), Now: f.String(), Added: added, Gone: gone})
 		}
 	}
+	now.movers, was.Movers = withoutCommon(now.movers, was.Movers, func(m beneficiary) casework.CaseID { return m.Case }, beneficiary.equal)
 	for i, by := range Breakdowns {
 		out = append(out, breakdownCorrections(i, by, now, was)...)
 	}
@@ -134,6 +138,7 @@ func ids(list []Thing) (out []string) {
 	return out
 }
 
+// breakdownCorrections needs only those movers in which the two counts differ.
 func breakdownCorrections(i int, by string, now sum, was snapshot) []Correction {
 	groups := map[string]bool{}
 	for _, f := range append(slices.Clone(now.report.Breakdown(by)), was.Report.Breakdown(by)...) {
@@ -146,8 +151,8 @@ func breakdownCorrections(i int, by string, now sum, was snapshot) []Correction 
 			if added, gone := differ(is, were); added+gone > 0 {
 				out = append(out, Correction{
 					Code:  by + "/" + g + "/" + column,
-					Was:   fmt.Sprint(len(were)),
-					Now:   fmt.Sprint(len(is)),
+					Was:   fmt.Sprint(was.Report.cell(by, g, column)),
+					Now:   fmt.Sprint(now.report.cell(by, g, column)),
 					Added: added,
 					Gone:  gone,
 				})
@@ -169,7 +174,8 @@ func listOf(movers []beneficiary, i int, group, column string) []casework.CaseID
 
 // differ returns how many items of the first list are missing from the second, and the other way
 // round. A case that counts twice is there twice.
-func differ[T comparable](is, were []T) (added, gone int) {
+func differ[T ~string](is, were []T) (added, gone int) {
+	is, were = withoutCommon(is, were, func(id T) T { return id }, func(a, b T) bool { return a == b })
 	n := map[T]int{}
 	for _, id := range is {
 		n[id]++
@@ -181,4 +187,31 @@ func differ[T comparable](is, were []T) (added, gone int) {
 		added, gone = added+max(v, 0), gone+max(-v, 0)
 	}
 	return added, gone
+}
+
+// withoutCommon drops pairs of equal items from two lists. It finds all of them in lists that are
+// sorted by key, and most of them in lists that nearly are.
+func withoutCommon[T any, K cmp.Ordered](a, b []T, key func(T) K, equal func(T, T) bool) (restA, restB []T) {
+	for len(a) > 0 && len(b) > 0 {
+		switch {
+		case equal(a[0], b[0]):
+			a, b = a[1:], b[1:]
+		case len(a) > 1 && equal(a[1], b[0]), key(a[0]) < key(b[0]) && (len(b) == 1 || !equal(a[0], b[1])):
+			restA, a = append(restA, a[0]), a[1:]
+		default:
+			restB, b = append(restB, b[0]), b[1:]
+		}
+	}
+	return append(restA, a...), append(restB, b...)
+}
+
+func (m beneficiary) equal(o beneficiary) bool {
+	return m.Case == o.Case && m.Opening == o.Opening && m.In == o.In && m.Out == o.Out && m.Closing == o.Closing &&
+		slices.Equal(m.Start, o.Start) && slices.Equal(m.End, o.End)
+}
+
+// cell returns one number of a breakdown.
+func (r Report) cell(by, group, column string) int {
+	f, _ := casework.First(r.Breakdown(by), func(f Flow) bool { return f.Group == group })
+	return map[string]int{colOpening: f.Opening, colIn: f.In, colOut: f.Out, colClosing: f.Closing}[column]
 }

@@ -75,14 +75,23 @@ func newWorld(t testing.TB) *world {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.desk, err = report.New(report.Config{
-		Guard: casework.Guard{Store: w.db, Gate: access.Gate{}, Trail: trail}, Spread: spread, Clock: clock, Balai: "SRK", Zone: w.zone,
+	w.desk = w.newService(w.db)
+	return w
+}
+
+// newService returns use cases that have counted nothing yet.
+func (w *world) newService(store casework.Store) *report.Service {
+	clock := func() time.Time { return w.now }
+	svc, err := report.New(report.Config{
+		Guard:    casework.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: clock}},
+		Spread:   spread,
+		Clock:    clock,
+		Balai:    "SRK",
+		Zone:     w.zone,
 		Calendar: func(casework.Tx) (care.Calendar, error) { return care.DefaultCalendar(), nil },
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return w
+	w.must(err)
+	return svc
 }
 
 func openStore(t testing.TB) *store.DB {

@@ -1,0 +1,122 @@
+package report
+
+import (
+	"math"
+	"slices"
+	"time"
+	"unique"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+)
+
+// A monthNumber counts months from January of the year 0.
+type monthNumber int32
+
+const (
+	noMonth monthNumber = -1
+	forEver monthNumber = math.MaxInt32
+)
+
+func numberOfMonth(t time.Time) monthNumber { return monthNumber(t.Year()*12 + int(t.Month()) - 1) }
+
+func monthOfDay(d casework.Day) monthNumber {
+	t := d.In(time.UTC)
+	if t.IsZero() {
+		return noMonth
+	}
+	return numberOfMonth(t)
+}
+
+// A mark says that a case counts in a figure, in each month from first to last.
+type mark struct {
+	code        string
+	about       string  // the account of a worked mark, the bed of a housed mark
+	value       float64 // what a weighed mark adds; of the others, how often they count
+	first, last monthNumber
+	kind        markKind
+}
+
+type markKind uint8
+
+const (
+	perCase   markKind = iota
+	perPerson          // once, however many cases of the person say so
+	weighed            // in a median or a percentage
+	housed             // as perCase, and it takes a bed
+	worked             // in the report of one companion only
+)
+
+func (m mark) countsIn(month monthNumber) bool { return m.first <= month && month <= m.last }
+
+// A marker makes the marks of one case.
+type marker struct {
+	*caseFacts
+	zone        *time.Location
+	calendar    care.Calendar
+	first, last monthNumber // marks outside these months are left out
+	marks       []mark
+}
+
+func (k *marker) month(t time.Time) monthNumber { return numberOfMonth(t.In(k.zone)) }
+
+// put adds a mark. Equal marks become one, so that memory grows with months and not with notes.
+func (k *marker) put(m mark) {
+	m.first, m.last = max(m.first, k.first), min(m.last, k.last)
+	if m.first > m.last || m.code == "" {
+		return
+	}
+	same := slices.IndexFunc(k.marks, func(old mark) bool {
+		return old.first == m.first && old.last == m.last && old.kind == m.kind && old.code == m.code && old.about == m.about
+	})
+	switch {
+	case same < 0 || m.kind == weighed:
+		m.about = interned(m.about)
+		k.marks = append(k.marks, m)
+	case m.kind != perPerson:
+		k.marks[same].value++
+	}
+}
+
+// interned returns s in memory that equal strings share.
+func interned(s string) string { return unique.Make(s).Value() }
+
+func (k *marker) add(code string, in monthNumber) {
+	k.put(mark{kind: perCase, code: code, first: in, last: in, value: 1})
+}
+
+func (k *marker) person(code string, in monthNumber) {
+	k.put(mark{kind: perPerson, code: code, first: in, last: in})
+}
+
+func (k *marker) weigh(code string, in monthNumber, value float64) {
+	k.put(mark{kind: weighed, code: code, first: in, last: in, value: value})
+}
+
+func (k *marker) work(code string, in monthNumber, by casework.UserID) {
+	k.put(mark{kind: worked, code: code, first: in, last: in, about: string(by), value: 1})
+}
+
+// countMarks adds up the marks of the month, and returns the beds that are taken at its end.
+func (p period) countMarks(t tallies, cases []*digest) (taken map[string]bool) {
+	taken = map[string]bool{}
+	for _, d := range cases {
+		for _, m := range d.marks {
+			switch {
+			case !m.countsIn(p.number) || m.kind == worked:
+			case m.kind == perPerson:
+				t.person(m.code, d)
+			case m.kind == weighed:
+				t.weigh(m.code, d.id, m.value)
+			default:
+				for range int(m.value) {
+					t.add(m.code, d.id)
+				}
+				if m.kind == housed {
+					taken[m.about] = true
+				}
+			}
+		}
+	}
+	return taken
+}

@@ -1,0 +1,199 @@
+package report
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"sync"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/follow"
+	"serasi/node/casework/table"
+)
+
+// caseTables are all tables that a digest is made of. A table that is missing here would leave
+// reports stale; TestKeptFiguresAreNeverStale writes to each.
+var caseTables = append([]table.Name{table.Cases, table.Persons, table.Steps, table.Notes, table.FormAnswers}, careTables...)
+
+// memory is what a Service keeps between requests. Whoever asks holds the lock while counting, so
+// those who ask at the same time wait and find the month counted.
+type memory struct {
+	zone  *time.Location
+	balai casework.BalaiCode
+
+	mu       sync.Mutex    // guards all below
+	moment   follow.Moment // up to which cases is current; zero before the first reading
+	horizon  monthNumber   // the first month that cases can count
+	calendar care.Calendar
+	keeps    map[table.Name]bool // the kinds of record of care that the balai has
+	cases    []*digest           // by id
+	people   [][]*digest         // the cases of each beneficiary; nil after one of them changed
+	reports  map[monthNumber]keptReport
+	signed   map[Month]*snapshot
+}
+
+type keptReport struct {
+	report Report
+	basis  follow.Basis // the tables beside caseTables
+}
+
+// keptMonths bounds the counted months in memory, and the signed ones.
+const keptMonths = MaxMonths + TrendMonths
+
+func (svc *Service) newMemory() *memory { return &memory{zone: svc.cfg.Zone, balai: svc.cfg.Balai} }
+
+// counting runs f with a session that can count earliest and all later months, as tx shows them or newer.
+func (svc *Service) counting(ctx context.Context, tx casework.Tx, earliest Month, f func(*session) error) error {
+	calendar, err := svc.cfg.Calendar(tx)
+	if err != nil {
+		return err
+	}
+	m := svc.memory
+	if follow.MomentOf(tx) == 0 {
+		m = svc.newMemory()
+	}
+	from, _ := earliest.Bounds(svc.cfg.Zone)
+	horizon := min(numberOfMonth(from), numberOfMonth(svc.now().In(svc.cfg.Zone))-keptMonths)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if err := m.catchUp(ctx, tx, horizon, calendar); err != nil {
+		m.forget()
+		return fmt.Errorf("read the cases: %w", err)
+	}
+	return f(&session{svc: svc, memory: m, tx: follow.Noting(tx)})
+}
+
+func (m *memory) forget() {
+	m.moment, m.cases, m.people = 0, nil, nil
+	m.keeps, m.reports, m.signed = map[table.Name]bool{}, map[monthNumber]keptReport{}, map[Month]*snapshot{}
+}
+
+// Prepare reads and counts what the list of months needs, so that whoever asks next need not wait.
+func (svc *Service) Prepare(ctx context.Context) error {
+	return svc.cfg.Store.View(func(tx casework.Tx) error {
+		_, err := svc.reports(ctx, tx, MonthOf(svc.now().In(svc.cfg.Zone)), MaxMonths)
+		return err
+	})
+}
+
+// Forget takes cases out of memory at once, after the store has erased them.
+func (svc *Service) Forget() {
+	m := svc.memory
+	// After an error, whoever asks next reads everything and is told.
+	_ = svc.cfg.Store.View(func(tx casework.Tx) error {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		if m.moment == 0 {
+			return nil
+		}
+		err := m.catchUp(context.Background(), tx, m.horizon, m.calendar)
+		if err != nil {
+			m.forget()
+		}
+		return err
+	})
+}
+
+func (m *memory) catchUp(ctx context.Context, tx casework.Tx, horizon monthNumber, calendar care.Calendar) error {
+	usable := m.moment != 0 && m.horizon <= horizon && reflect.DeepEqual(calendar, m.calendar)
+	if usable && follow.MomentOf(tx) <= m.moment {
+		return nil
+	}
+	changed, lastWriter := map[casework.CaseID]bool{}, map[table.Name]string{}
+	for _, t := range caseTables {
+		usable = m.moment.Written(tx, t, func(owner, _ string) { changed[casework.CaseID(owner)], lastWriter[t] = true, owner }) && usable
+	}
+	usable = m.moment.Written(tx, table.Reports, func(_, month string) { delete(m.signed, Month(month)) }) && usable
+	if !usable {
+		m.forget()
+		m.horizon, m.calendar = horizon, calendar
+	}
+	m.moment = follow.MomentOf(tx)
+	for _, t := range careTables {
+		if owner, written := lastWriter[t]; written || !usable {
+			kept, err := hasRows(tx, t, owner)
+			if err != nil {
+				return err
+			}
+			if kept != m.keeps[t] {
+				m.keeps[t] = kept
+				clear(m.reports)
+			}
+		}
+	}
+	if !usable {
+		return m.readAll(ctx, tx)
+	}
+	return m.readChanged(tx, changed)
+}
+
+func (m *memory) readAll(ctx context.Context, tx casework.Tx) error {
+	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		var c casework.Case
+		if err := cmp.Or(ctx.Err(), decode(&c)); err != nil {
+			return false, err
+		}
+		d, err := m.digestOf(tx, c)
+		if d != nil {
+			m.cases = append(m.cases, d)
+		}
+		return true, err
+	})
+	slices.SortFunc(m.cases, func(a, b *digest) int { return cmp.Compare(a.id, b.id) })
+	return err
+}
+
+func (m *memory) readChanged(tx casework.Tx, changed map[casework.CaseID]bool) error {
+	if len(changed) == 0 {
+		return nil
+	}
+	for _, d := range m.cases {
+		if d.home != "" && changed[d.home] { // the row of the person lies there
+			changed[d.id] = true
+		}
+	}
+	delete(changed, casework.NodeOwner)
+	for id := range changed {
+		var d *digest
+		c, err := casework.CaseOf(tx, id)
+		if err == nil {
+			d, err = m.digestOf(tx, c)
+		}
+		if err != nil && !errors.Is(err, casework.NotFound) {
+			return err
+		}
+		m.replace(id, d)
+	}
+	return nil
+}
+
+// replace puts d, or nothing, in the place of a case, and drops the months that this changes.
+func (m *memory) replace(id casework.CaseID, d *digest) {
+	var old *digest
+	at, found := m.find(id)
+	switch {
+	case found && d != nil:
+		old, m.cases[at] = m.cases[at], d
+	case found:
+		old = m.cases[at]
+		m.cases = slices.Delete(m.cases, at, at+1)
+	case d != nil:
+		m.cases = slices.Insert(m.cases, at, d)
+	}
+	if old != nil && old.served != nil || d != nil && d.served != nil {
+		m.people = nil
+	}
+	maps.DeleteFunc(m.reports, func(month monthNumber, _ keptReport) bool {
+		return !reflect.DeepEqual(old.partIn(month), d.partIn(month))
+	})
+}
+
+func (m *memory) find(id casework.CaseID) (at int, found bool) {
+	return slices.BinarySearchFunc(m.cases, id, func(d *digest, id casework.CaseID) int { return cmp.Compare(d.id, id) })
+}

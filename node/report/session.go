@@ -1,0 +1,114 @@
+package report
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/follow"
+	"serasi/node/casework/table"
+)
+
+// A session counts months for one request, while it holds the lock of the memory.
+type session struct {
+	*memory
+	svc       *Service
+	tx        follow.Reads
+	registers *dataset // read when the first month is counted
+}
+
+// reports returns n months up to last as people see them, the newest first.
+func (svc *Service) reports(ctx context.Context, tx casework.Tx, last Month, n int) (list []Report, err error) {
+	for len(last.Add(1-n).Check()) > 0 && n > 1 {
+		n--
+	}
+	err = svc.counting(ctx, tx, last.Add(1-n), func(s *session) error {
+		for back := range n {
+			r, err := s.report(last.Add(-back))
+			if err != nil {
+				return err
+			}
+			list = append(list, r)
+		}
+		return nil
+	})
+	return list, err
+}
+
+func (s *session) period(month Month) period {
+	from, until := month.Bounds(s.zone)
+	return period{month: month, number: numberOfMonth(from), from: from, until: until, zone: s.zone, calendar: s.calendar}
+}
+
+// report counts a month only if something that it rests on was written since it was counted last.
+func (s *session) report(month Month) (Report, error) {
+	p := s.period(month)
+	kept, found := s.reports[p.number]
+	if !found || !kept.basis.Holds(s.tx.Tx) {
+		now, err := s.sum(month)
+		if err != nil {
+			return Report{}, err
+		}
+		was, err := s.snapshot(month)
+		if err != nil {
+			return Report{}, err
+		}
+		if len(s.reports) > keptMonths {
+			clear(s.reports)
+		}
+		kept = keptReport{signedOrLive(now, was), s.tx.Basis(table.Handoffs, table.Reports)}
+		s.reports[p.number] = kept
+	}
+	r := kept.report.clone()
+	r.Computed = s.svc.now()
+	r.Over = !r.Computed.Before(p.until)
+	return r, nil
+}
+
+func (r Report) clone() Report {
+	r.Figures, r.Corrections, r.Clusters = slices.Clone(r.Figures), slices.Clone(r.Corrections), slices.Clone(r.Clusters)
+	r.Breakdowns = slices.Clone(r.Breakdowns)
+	for i, b := range r.Breakdowns {
+		r.Breakdowns[i].Rows = slices.Clone(b.Rows)
+	}
+	if r.Signed != nil {
+		r.Signed = new(*r.Signed)
+	}
+	return r
+}
+
+// snapshot returns what was signed of a month, or nil. The caller must not change it.
+func (s *session) snapshot(month Month) (*snapshot, error) {
+	if was := s.signed[month]; was != nil {
+		return was, nil
+	}
+	was, err := snapshotOf(s.tx, month)
+	if was == nil {
+		return nil, err
+	}
+	if len(s.signed) > keptMonths {
+		clear(s.signed)
+	}
+	was.shareStrings()
+	s.signed[month] = was
+	return was, nil
+}
+
+// shareStrings shrinks a snapshot in memory: the same ids and groups stand in it many times.
+func (s *snapshot) shareStrings() {
+	groups := map[string][]string{}
+	for i := range s.Movers {
+		m := &s.Movers[i]
+		key := strings.Join(m.Start, "\x00")
+		if groups[key] == nil {
+			groups[key] = m.Start
+		}
+		m.Case, m.Start = casework.CaseID(interned(string(m.Case))), groups[key]
+	}
+	for _, ids := range s.Cases {
+		for i, id := range ids {
+			ids[i] = casework.CaseID(interned(string(id)))
+		}
+	}
+}
