@@ -129,7 +129,6 @@ var bases = map[string]string{
 var (
 	programmeCodes = map[string]string{"diusulkan": "programme.proposed", "diterima": "programme.received"}
 	civilCodes     = map[string]string{"direkam": "nik.recording", "terbit": "nik.issued"}
-	deviceCodes    = map[string]string{"dibuat": "devices.made", "diserahkan": "devices.given"}
 	trainingCodes  = map[string]string{"lulus": "vocational.done", "bekerja": "vocational.work", "usaha": "vocational.business"}
 )
 
@@ -194,7 +193,10 @@ func (k *marker) provisions() {
 		underWay, goesOn := mark{kind: perPerson, code: "vocational", first: asked, last: since}, v.State == "mengikuti"
 		if v.Kind == care.ProvisionAid {
 			k.add("devices.asked", asked)
-			k.add(deviceCodes[v.State], since)
+			k.add("devices.made", monthOfDay(v.DayOf(care.Made)))
+			if v.State == "diserahkan" {
+				k.add("devices.given", since)
+			}
 			underWay = mark{kind: perCase, code: "devices.queued", first: asked, last: since - 1, value: 1}
 			goesOn = v.State == "diminta" || v.State == "dibuat"
 		} else {
