@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,27 +19,41 @@ import (
 	"serasi/node/folder"
 	"serasi/node/search"
 	"serasi/node/vault"
+	"serasi/node/waits"
 )
 
-// Cases measures opening cases as the REST door does: permission, number and
-// register number, encryption under a new key, the audit line in its chain, one
-// durable commit, and the search index.
+// casesBefore is how many cases the balai has when Cases begins to measure.
+const casesBefore = 20_000
+
+// Cases measures opening cases as a running node does: the search for doubles, permission, number
+// and register number, encryption under a new key, the audit line in its chain, one durable commit,
+// and the search index.
 func (b Bench) Cases(ctx context.Context, writers []int) error {
 	return b.inScratch(func(dir string) error {
 		cases, f, err := openCases(dir)
 		if err != nil {
 			return err
 		}
-		by := newWorker()
-		people := inventPeople(100_000)
+		by, people := newWorker(), inventPeople(150_000)
+		err = inParallel(casesBefore, func(i int) error {
+			_, _, _, err := cases.Open(ctx, by, intakeOf(people[i]))
+			return err
+		})
+		if err == nil {
+			err = cases.Rebuild(ctx, nil) // until then, nobody looks for doubles
+		}
+		if err != nil {
+			return errors.Join(err, f.Close())
+		}
 		var next atomic.Int64
+		next.Store(casesBefore)
 		open := func(ctx context.Context, _, _ int) error {
 			n := next.Add(1)
 			_, _, _, err := cases.Open(context.WithoutCancel(ctx), by, intakeOf(people[n%int64(len(people))]))
 			return err
 		}
 		for _, w := range writers {
-			if err := b.measure(ctx, "open a case, durable and audited", w, open); err != nil {
+			if err := b.measure(ctx, "open a case, doubles looked for", w, open); err != nil {
 				return errors.Join(err, f.Close())
 			}
 		}
@@ -92,7 +107,11 @@ func openCases(dir string) (*caseload.Cases, *folder.Folder, error) {
 	conf := f.CaseConfig(search.New())
 	conf.Balai, conf.Zone = "BNC", time.FixedZone("WIB", 7*3600)
 	cases, err := caseload.New(conf)
-	return cases, f, err
+	if err != nil {
+		return nil, nil, errors.Join(err, f.Close())
+	}
+	f.DB.Watch(waits.Over(cases).Wrote)
+	return cases, f, nil
 }
 
 // FillInvented puts n invented cases into the folder of a stopped node.
@@ -106,17 +125,27 @@ func FillInvented(ctx context.Context, cfg folder.Config, n int) error {
 	if err != nil {
 		return errors.Join(err, f.Close())
 	}
-	by, people, errs := newWorker(), inventPeople(n), make([]error, 32)
+	by, people := newWorker(), inventPeople(n)
+	err = inParallel(n, func(i int) error {
+		_, _, _, err := cases.Open(ctx, by, intakeOf(people[i]))
+		return err
+	})
+	return errors.Join(err, f.Close())
+}
+
+// inParallel calls f with each number below n, so many at once that they share commits.
+func inParallel(n int, f func(i int) error) error {
+	errs := make([]error, 64)
 	var all sync.WaitGroup
 	for w := range errs {
 		all.Go(func() {
 			for i := w; i < n && errs[w] == nil; i += len(errs) {
-				_, _, _, errs[w] = cases.Open(ctx, by, intakeOf(people[i]))
+				errs[w] = f(i)
 			}
 		})
 	}
 	all.Wait()
-	return errors.Join(append(errs, f.Close())...)
+	return cmp.Or(errs...)
 }
 
 func newWorker() casework.Actor {
