@@ -18,6 +18,7 @@ type Match struct {
 	Case    casework.CaseID `json:"case"`
 	Strong  bool            `json:"strong"`
 	Reasons []string        `json:"reasons,omitempty"`
+	Plain   bool            `json:"-"` // the index knows that the case is in no secrecy group
 }
 
 // A Double is a match as people see it, with what was decided about it.

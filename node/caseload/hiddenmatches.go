@@ -23,6 +23,9 @@ func (cs *Cases) readsCases(tx casework.Tx, by casework.Actor) bool {
 // hiddenMatches returns the cases of matches that by may not find.
 func (cs *Cases) hiddenMatches(tx casework.Tx, by casework.Actor, matches []Match) (list []casework.Case, err error) {
 	for _, m := range matches {
+		if m.Plain {
+			continue
+		}
 		c, err := casework.CaseOf(tx, m.Case)
 		if errors.Is(err, casework.NotFound) {
 			continue // erased since

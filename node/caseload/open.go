@@ -284,13 +284,9 @@ func (cs *Cases) doubleWarnings(by casework.Actor, in casework.Intake) (told []c
 	// Ask for more than maxDoubles, because by may not find some of them.
 	matches := cs.cfg.Index.Doubles(casework.Person{Claims: in.Claims}, 4*maxDoubles)
 	var may []casework.CaseID
-	err := cs.cfg.Store.View(func(tx casework.Tx) error {
-		doubles, err := cs.visibleDoubles(tx, by, matches)
-		if err != nil {
+	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if may, err = cs.findableMatches(tx, by, matches); err != nil {
 			return err
-		}
-		for _, d := range doubles[:min(len(doubles), maxDoubles)] {
-			may = append(may, d.Card.ID)
 		}
 		unseen, err = cs.hiddenMatches(tx, by, matches)
 		return err

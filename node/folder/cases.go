@@ -54,7 +54,7 @@ func (x caseIndex) List(q casework.Query) (ids []casework.CaseID, next string, e
 
 func (x caseIndex) Doubles(p casework.Person, limit int) (out []caseload.Match) {
 	for _, d := range x.index.Doubles(search.CandidateOf(p), nil, limit) {
-		out = append(out, caseload.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons})
+		out = append(out, caseload.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons, Plain: !d.Secret})
 	}
 	return out
 }

@@ -81,8 +81,8 @@ func (d *dictionary) near(key string, limit int, f func(id keyID, edits int)) {
 	for n := max(1, len(key)-limit); n <= min(len(key)+limit, maxLetters); n++ {
 		s := &d.sized[n]
 		for i, has := range s.letters {
-			// One error changes at most two of the letters.
-			if bits.OnesCount64(has^want) > 2*limit {
+			// One error takes at most one of the letters away, and adds at most one.
+			if bits.OnesCount64(has^want) > 2*limit || bits.OnesCount64(has&^want) > limit || bits.OnesCount64(want&^has) > limit {
 				continue
 			}
 			if e := edits(m, s.texts[i*n:(i+1)*n]); e <= limit {

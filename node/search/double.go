@@ -39,37 +39,49 @@ type Double struct {
 	Ref
 	Band    Band
 	Reasons []string
+	Secret  bool // the case is in a secrecy group
 }
 
 // Doubles returns who in the index may be c, at most limit, the most similar first,
 // and nobody from a case that hide keeps secret. Only Weak and Strong are
 // returned.
 func (x *Index) Doubles(c Candidate, hide []casework.Secrecy, limit int) []Double {
-	found := x.alike(c, hide)
+	me := subjectOf(c)
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	me := subjectOf(c)
 	type ranked struct {
-		Double
-		points float32
+		verdict
+		at uint32
 	}
 	var out []ranked
-	for _, f := range found {
-		at, ok := x.places.find(&x.rows, f.id)
-		if !ok {
+	for _, f := range x.alike(c, hide) {
+		if !f.nik && x.ruledOut(&me, x.rows.at(f.at)) {
 			continue
 		}
-		v := x.judge(me, x.subject(at, f.nik))
-		if v.band() != No {
-			out = append(out, ranked{Double{x.ref(at), v.band(), v.reasons}, v.points})
+		if v := x.judge(me, x.subject(f.at, f.nik)); v.band() != No {
+			out = append(out, ranked{v, f.at})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b ranked) int { return cmp.Compare(b.points, a.points) })
-	doubles := make([]Double, 0, limit)
-	for _, r := range out[:min(limit, len(out))] {
-		doubles = append(doubles, r.Double)
+	doubles := make([]Double, min(limit, len(out)))
+	for i, r := range out[:len(doubles)] {
+		doubles[i] = Double{x.ref(r.at), r.band(), r.reasons, x.rows.at(r.at).secrecy != 0}
 	}
 	return doubles
+}
+
+// ruledOut reports whether birth and sex speak so strongly against a row that judge would refuse it
+// even with the same name, mother and region. It saves comparing the names.
+func (x *Index) ruledOut(me *subject, r *row) bool {
+	v := verdict{atMost: Strong, points: fullName + regionPoints}
+	if len(me.mother) > 0 && slices.Contains(x.records.of(r), markMother) {
+		v.points += motherPoints
+	}
+	if me.sex != 0 && r.sex != 0 && me.sex != r.sex {
+		v.points += otherSexPoints
+	}
+	v.born(*me, subject{first: r.bornFirst, last: r.bornLast})
+	return v.band() == No
 }
 
 // Score compares two candidates by the weights of this node: words many people
@@ -88,34 +100,31 @@ func (x *Index) Score(a, b Candidate) (Band, []string) {
 
 // A lead is a case worth comparing.
 type lead struct {
-	id  [16]byte
+	at  uint32
 	nik bool // it has the same NIK
 }
 
 // alike collects cases worth comparing: those with the NIK of c, and those with
 // a name like its names.
 func (x *Index) alike(c Candidate, hide []casework.Secrecy) []lead {
-	var out []lead
-	seen := map[casework.CaseID]bool{}
-	add := func(hits []Hit, nik bool) {
-		for _, h := range hits {
-			if id, ok := rawID(string(h.ID)); ok && !seen[h.ID] {
-				seen[h.ID] = true
-				out = append(out, lead{id, nik})
+	out, filter := make([]lead, 0, MaxPage), x.compileFilter(Filter{Hide: hide})
+	add := func(text string, nik bool) {
+		earlier := out
+		for _, f := range x.find(parseQuery(text), &filter, MaxPage) {
+			if (!nik || f.likeness >= 1) && !slices.ContainsFunc(earlier, func(l lead) bool { return l.at == f.at }) {
+				out = append(out, lead{f.at, nik})
 			}
 		}
 	}
-	filter := Filter{Hide: hide}
 	if n, err := casework.ParseNIK(c.NIK); err == nil && n != "" {
-		same := slices.DeleteFunc(x.Find(Query{Text: string(n), Filter: filter, Limit: MaxPage}), func(h Hit) bool { return h.Likeness < 1 })
-		add(same, true)
+		add(string(n), true)
 	}
 	year := ""
 	if !c.Born.First.IsZero() && c.Born.First.Year() == c.Born.Last.Year() {
 		year = " " + c.Born.First.Format("2006")
 	}
 	for _, n := range c.Names {
-		add(x.Find(Query{Text: n + year + " ", Filter: filter, Limit: MaxPage}), false)
+		add(n+year+" ", false)
 	}
 	return out
 }
@@ -193,6 +202,10 @@ const (
 	strongPoints = 6
 	weakPoints   = 3
 	hintPoints   = 1.5 // of two names, if the births differ in one digit
+
+	motherPoints   = 3
+	regionPoints   = 0.5
+	otherSexPoints = -3
 )
 
 func (v verdict) band() Band {
@@ -240,16 +253,16 @@ func (x *Index) judge(a, b subject) verdict {
 	if len(a.mother) > 0 && len(b.mother) > 0 {
 		switch points, _ := x.compareNames(a.mother[0], b.mother[0]); {
 		case points >= 2:
-			v.add(3, "mother")
+			v.add(motherPoints, "mother")
 		case points == 0:
 			v.add(-2, "")
 		}
 	}
 	if a.region != "" && a.region == b.region {
-		v.add(0.5, "region")
+		v.add(regionPoints, "region")
 	}
 	if a.sex != 0 && b.sex != 0 && a.sex != b.sex {
-		v.add(-3, "")
+		v.add(otherSexPoints, "")
 		if !nik {
 			v.atMost = Weak
 		}
@@ -288,10 +301,13 @@ func (v *verdict) born(a, b subject) {
 
 // oneDigit reports whether two days, as they are typed, differ in one digit.
 func oneDigit(a, b int32) bool {
-	typed := func(day int32) string { return time.Unix(int64(day)*86400, 0).UTC().Format("20060102") }
-	p, q, others := typed(a), typed(b), 0
-	for i := range len(p) {
-		if p[i] != q[i] {
+	typed := func(days int32) int {
+		year, month, day := time.Unix(int64(days)*86400, 0).UTC().Date()
+		return year*10_000 + int(month)*100 + day
+	}
+	others := 0
+	for p, q := typed(a), typed(b); p != q; p, q = p/10, q/10 {
+		if p%10 != q%10 {
 			others++
 		}
 	}

@@ -1,12 +1,5 @@
 package search
 
-import (
-	"cmp"
-	"slices"
-
-	"serasi/node/casework"
-)
-
 // A Query is what someone typed, and whom they may see.
 type Query struct {
 	Text   string
@@ -38,35 +31,35 @@ func (x *Index) Find(q Query) []Hit {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	w := x.compileFilter(q.Filter)
+	var hits []Hit
+	for _, f := range x.find(a, &w, q.Limit) {
+		by := "name"
+		if f.byNumber {
+			by = "number"
+		}
+		hits = append(hits, Hit{x.ref(f.at), f.likeness, by})
+	}
+	return hits
+}
+
+// find is Find for a caller that holds the lock.
+func (x *Index) find(a parsedQuery, w *rowFilter, limit int) (all []finding) {
 	if w.none {
 		return nil
 	}
-	var hits []Hit
+	if len(a.numbers) == 0 {
+		return x.byName(a, w, limit)
+	}
 	for _, n := range a.numbers {
-		hits = append(hits, x.byNumber(n, a.onlyNumber, &w, q.Limit)...)
+		all = append(all, x.byNumber(n, a.onlyNumber, w, limit)...)
 	}
-	if len(a.words) > 0 {
-		hits = append(hits, x.byName(a, &w, q.Limit)...)
-	}
-	return x.rank(hits, q.Limit)
-}
-
-// rank sorts hits and drops the second of two for one case.
-func (x *Index) rank(hits []Hit, limit int) []Hit {
-	slices.SortStableFunc(hits, func(a, b Hit) int { return cmp.Compare(b.Likeness, a.Likeness) })
-	seen := map[casework.CaseID]bool{}
-	hits = slices.DeleteFunc(hits, func(h Hit) bool {
-		twice := seen[h.ID]
-		seen[h.ID] = true
-		return twice
-	})
-	return hits[:min(limit, len(hits))]
+	return merged(append(all, x.byName(a, w, limit)...), limit)
 }
 
 // byNumber finds by a number, the whole one first. A number that is all there is
 // may be the end of a case number.
-func (x *Index) byNumber(n numeral, alone bool, w *rowFilter, limit int) []Hit {
-	var hits []Hit
+func (x *Index) byNumber(n numeral, alone bool, w *rowFilter, limit int) []finding {
+	var hits []finding
 	seen := map[uint32]bool{} // a NIK and a KK often begin alike
 	add := func(at uint32, round uint16, exact bool) bool {
 		r := x.rows.at(at)
@@ -78,7 +71,7 @@ func (x *Index) byNumber(n numeral, alone bool, w *rowFilter, limit int) []Hit {
 		if !exact {
 			like = float64(len(n.digits)) / float64(maxDigits+1)
 		}
-		hits = append(hits, Hit{x.ref(at), like, "number"})
+		hits = append(hits, finding{at: at, likeness: like, byNumber: true})
 		return len(hits) < limit
 	}
 	if alone {
@@ -90,16 +83,9 @@ func (x *Index) byNumber(n numeral, alone bool, w *rowFilter, limit int) []Hit {
 	return hits
 }
 
-// A score says how similar a row is to the query, and by which name.
-type score struct {
-	at    uint32
-	like  float32
-	named uint64 // stands for the name as written
-}
-
 // byName finds by name in two passes: a rough score of all people that share a
 // sound with the query, then an exact one of the best.
-func (x *Index) byName(a parsedQuery, w *rowFilter, limit int) []Hit {
+func (x *Index) byName(a parsedQuery, w *rowFilter, limit int) []finding {
 	p := x.plan(a)
 	if len(p.ways) == 0 {
 		return nil
@@ -111,54 +97,12 @@ func (x *Index) byName(a parsedQuery, w *rowFilter, limit int) []Hit {
 	for i := range p.ways {
 		x.addUp(s, &p, i)
 	}
-	best := s.best(x, w, max(rerank, 3*limit))
-	scores := make([]score, 0, len(best))
-	for _, at := range best {
+	for _, at := range s.best(x, w, max(rerank, 3*limit)) {
 		if sc := x.likeness(&p, at); sc.like > 0 {
-			scores = append(scores, sc)
+			s.scores = append(s.scores, sc)
 		}
 	}
-	slices.SortFunc(scores, x.bySimilarity)
-	scores = diversify(scores, limit)
-	slices.SortFunc(scores, x.bySimilarity)
-	hits := make([]Hit, len(scores))
-	for i, sc := range scores {
-		hits[i] = Hit{x.ref(sc.at), float64(sc.like), "name"}
-	}
-	return hits
-}
-
-// bySimilarity orders by likeness, then the newest change first.
-func (x *Index) bySimilarity(a, b score) int {
-	if a.like != b.like {
-		return cmp.Compare(b.like, a.like)
-	}
-	return cmp.Or(cmp.Compare(x.rows.at(b.at).changed, x.rows.at(a.at).changed), cmp.Compare(a.at, b.at))
-}
-
-// closeBy is how much less similar than the best a name may be and still get a place on the page.
-const closeBy = 0.3
-
-// diversify takes the first of the sorted scores, but of people of one and the same
-// name only a quarter of the page while other names are nearly as similar. In a
-// town with a hundred Slamet, whoever typed Swlamet may mean Selamet.
-func diversify(scores []score, limit int) []score {
-	if len(scores) <= limit {
-		return scores
-	}
-	quota, count := max(limit/4, 1), map[uint64]int{}
-	var page, rest []score
-	for _, sc := range scores {
-		if len(page) == limit {
-			break
-		}
-		if count[sc.named]++; count[sc.named] > quota || sc.like < scores[0].like-closeBy {
-			rest = append(rest, sc)
-			continue
-		}
-		page = append(page, sc)
-	}
-	return append(page, rest[:min(len(rest), limit-len(page))]...)
+	return rankingOf(s.scores).page(limit, s.bearers)
 }
 
 // ByNumber returns the cases that have exactly this number, written in any

@@ -32,27 +32,25 @@ func at[T string | []byte](w T, i int) byte {
 	return w[i]
 }
 
-// pairs are two letters that sound as one, wherever they stand.
-var pairs = map[string]string{
-	"oe": "u",
-	"tj": "c",
-	"sh": "s",
-	"kh": "h",
-	"th": "t",
-	"dh": "d",
-	"gh": "g",
-	"bh": "b",
-	"ph": "p",
-	"ck": "k",
-	"ts": "s",
-	"ie": "i",
-	"ae": "ai",
-	"oi": "ai",
-	"ei": "ai",
+// soundOfPair returns how two letters sound that are one sound wherever they stand, else "".
+func soundOfPair(pair string) string {
+	switch pair {
+	case "sh", "th", "dh", "gh", "bh", "ph", "ie":
+		return pair[:1]
+	case "kh", "ck", "ts":
+		return pair[1:]
+	case "oe":
+		return "u"
+	case "tj":
+		return "c"
+	case "ae", "oi", "ei":
+		return "ai"
+	}
+	return ""
 }
 
 // single are letters that sound as another.
-var single = map[byte]string{'f': "p", 'v': "p", 'q': "k", 'x': "ks"}
+var single = [256]string{'f': "p", 'v': "p", 'q': "k", 'x': "ks"}
 
 // consonants unites what is one consonant in several spellings. In its result
 // j stands for j, dj, dz and z before a vowel.
@@ -75,7 +73,7 @@ func sound(w string, i int) (string, int) {
 		return s, n + 1 // Badruzzaman
 	}
 	if next != 0 && (w[i:] != "iem" || i < 2) { // Wagiem is Wagiyem, but Liem is Lim
-		if s, ok := pairs[w[i:i+2]]; ok {
+		if s := soundOfPair(w[i : i+2]); s != "" {
 			return s, 2
 		}
 	}
@@ -111,7 +109,7 @@ func sound(w string, i int) (string, int) {
 	case c == 'w' && !isVowel(next) && next != 'y':
 		return "u", 1
 	}
-	if s, ok := single[c]; ok {
+	if s := single[c]; s != "" {
 		return s, 1
 	}
 	return w[i : i+1], 1

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"time"
 )
 
 // A plan is how a query will be answered: its terms, and the ways in which the
@@ -14,7 +15,15 @@ type plan struct {
 	year  int
 	total float32             // weight of all terms
 	like  map[keyID][]meaning // what a word of a person may stand for
+
+	// Shortcuts for scoring hundreds of people, most of whom bear the same few words.
+	yearBegins, yearEnds int32          // as days since 1970
+	compounds            []way          // the ways that join or split words
+	meant                [64]uint64     // a bit for each key in like; keys share bits
+	judged               [32]judgedWord // the words met last, by the low bits of their ids
 }
+
+func (p *plan) mayMean(key keyID) bool { return p.meant[key/64%64]&(1<<(key%64)) != 0 }
 
 // A term is one word of the query.
 type term struct {
@@ -51,6 +60,8 @@ const (
 // plan looks the words of a query up in the dictionary.
 func (x *Index) plan(a parsedQuery) plan {
 	p := plan{year: a.year, like: map[keyID][]meaning{}}
+	p.yearBegins = days(time.Date(a.year, 1, 1, 0, 0, 0, 0, time.UTC))
+	p.yearEnds = days(time.Date(a.year, 12, 31, 0, 0, 0, 0, time.UTC))
 	for i, w := range a.words {
 		p.terms = append(p.terms, term{text: w, match: newMatcher(w)})
 		x.sounds(&p, i, a.typing && i == len(a.words)-1)
@@ -59,12 +70,14 @@ func (x *Index) plan(a parsedQuery) plan {
 		p.terms[i].weight = x.rarity(&p, i)
 		p.total += p.terms[i].weight
 	}
+	simple := len(p.ways)
 	for i := range p.terms {
 		x.split(&p, i)
 		if i > 0 {
 			x.join(&p, i-1)
 		}
 	}
+	p.compounds = slices.Clone(p.ways[simple:])
 	// The most similar way first, so that a person is counted once and by the best.
 	slices.SortFunc(p.ways, func(a, b way) int {
 		return cmp.Or(a.first-b.first, cmp.Compare(b.likeness, a.likeness), cmp.Compare(a.keys[0], b.keys[0]))
@@ -88,6 +101,7 @@ func (x *Index) sounds(p *plan, i int, typing bool) {
 	for id, m := range found {
 		p.ways = append(p.ways, way{i, i, []keyID{id}, m.likeness})
 		p.like[id] = append(p.like[id], m)
+		p.meant[id/64%64] |= 1 << (id % 64)
 	}
 }
 

@@ -188,13 +188,3 @@ func (n *interner) id(word string) uint32 {
 	n.words = append(n.words, word)
 	return id
 }
-
-// bornIn reports whether r may be born in a year.
-func (r *row) bornIn(year int) bool {
-	if r.bornFirst == unknownDay {
-		return false
-	}
-	first := days(time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC))
-	last := days(time.Date(year, 12, 31, 0, 0, 0, 0, time.UTC))
-	return r.bornFirst <= last && r.bornLast >= first
-}

@@ -15,6 +15,10 @@ type scratch struct {
 	last  []uint8 // the term that was counted last, + 1
 	batch []uint32
 	met   []uint32 // all with a sum
+
+	chosen  []uint32 // those who get an exact score
+	scores  []score
+	bearers map[uint64]int // of each name on the page
 }
 
 func (s *scratch) reset(n int) {
@@ -22,9 +26,10 @@ func (s *scratch) reset(n int) {
 		s.sums, s.last = make([]uint16, n+n/8), make([]uint8, n+n/8)
 	}
 	if s.batch == nil {
-		s.batch = make([]uint32, 4096)
+		s.batch, s.bearers = make([]uint32, 4096), map[uint64]int{}
 	}
-	s.met = s.met[:0]
+	s.met, s.chosen, s.scores = s.met[:0], s.chosen[:0], s.scores[:0]
+	clear(s.bearers)
 }
 
 // wipe leaves s as it was found.
@@ -95,19 +100,18 @@ func (s *scratch) best(x *Index, w *rowFilter, n int) []uint32 {
 	}
 	at := int(histogram[floor])
 	every := max(1, at/max(1, n-(count-at)))
-	var found []uint32
 	for _, place := range s.met {
 		switch sum := int(s.sums[place]); {
 		case sum == 0 || sum/step < floor:
 		case sum/step > floor:
-			found = append(found, place)
+			s.chosen = append(s.chosen, place)
 		default:
 			if at--; at%every == 0 {
-				found = append(found, place)
+				s.chosen = append(s.chosen, place)
 			}
 		}
 	}
-	return found
+	return s.chosen
 }
 
 // What spelling and the rest of a name take off an exact score.
@@ -122,7 +126,7 @@ const (
 func (x *Index) likeness(p *plan, at uint32) score {
 	r := x.rows.at(at)
 	record := x.records.of(r)
-	best := score{at: at}
+	best := score{at: at, changed: r.changed}
 	for len(record) > 0 {
 		var one []wordID
 		one, record = nextName(record)
@@ -133,7 +137,7 @@ func (x *Index) likeness(p *plan, at uint32) score {
 			}
 		}
 	}
-	if p.year != 0 && !r.bornIn(p.year) {
+	if p.year != 0 && (r.bornFirst == unknownDay || r.bornFirst > p.yearEnds || r.bornLast < p.yearBegins) {
 		best.like -= otherYear
 	}
 	best.like = min(max(best.like, 0), 1)
@@ -173,22 +177,24 @@ func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
 		}
 		words++
 		w := x.dict.word(id)
-		hit := false
-		for _, m := range p.like[w.key] {
-			term := &p.terms[m.term]
-			errors := edits(term.match, w.text)
-			if m.far && 2*errors >= len(term.text) && 2*edits(term.match, x.dict.keys[w.key].text) >= len(term.text) {
-				continue // xyzzy is not Siti
-			}
-			best[m.term] = max(best[m.term], spelt(m.likeness, errors))
-			hit = true
+		if !p.mayMean(w.key) {
+			continue
 		}
-		if hit {
+		known := &p.judged[id%wordID(len(p.judged))]
+		if known.word != id {
+			*known = x.judgeWord(p, id)
+		}
+		for t := range p.terms {
+			if known.like[t] > best[t] {
+				best[t] = known.like[t]
+			}
+		}
+		if known.hit {
 			met++
 		}
 	}
-	for i := range p.ways {
-		if w := &p.ways[i]; (len(w.keys) == 2 || w.first < w.last) && x.holds(one, w.keys) {
+	for i := range p.compounds {
+		if w := &p.compounds[i]; x.holds(one, w.keys) {
 			met += len(w.keys)
 			for t := w.first; t <= w.last; t++ {
 				best[t] = max(best[t], w.likeness)
@@ -203,6 +209,26 @@ func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
 		return 0
 	}
 	return sum/p.total - restOfName*float32(max(words-met, 0))
+}
+
+// A judgedWord says how like each term of a query one word of the dictionary is.
+type judgedWord struct {
+	word wordID
+	hit  bool
+	like [maxTerms]float32
+}
+
+func (x *Index) judgeWord(p *plan, id wordID) judgedWord {
+	j, w := judgedWord{word: id}, x.dict.word(id)
+	for _, m := range p.like[w.key] {
+		term := &p.terms[m.term]
+		errors := edits(term.match, w.text)
+		if m.far && 2*errors >= len(term.text) && 2*edits(term.match, x.dict.keys[w.key].text) >= len(term.text) {
+			continue // xyzzy is not Siti
+		}
+		j.like[m.term], j.hit = max(j.like[m.term], spelt(m.likeness, errors)), true
+	}
+	return j
 }
 
 // holds reports whether a name has all sounds.

@@ -15,8 +15,11 @@ var birthOrder = []map[string]int{
 // siblings reports whether two names tell different places among the children.
 func siblings(a, b []word) bool {
 	for _, order := range birthOrder {
-		p, q := placesIn(a, order), placesIn(b, order)
-		if p != 0 && q != 0 && p&q == 0 {
+		p := placesIn(a, order)
+		if p == 0 {
+			continue
+		}
+		if q := placesIn(b, order); q != 0 && p&q == 0 {
 			return true
 		}
 	}
