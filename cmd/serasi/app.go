@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
@@ -96,6 +97,13 @@ func (a *app) t(id, en string) string {
 // code translates a coded value, such as offered, for people.
 func (a *app) code(word string) string { return node.Language(a.lang).Words(word) }
 
+// usageTemplate lists a switch as people type it; pflag would print --yes[=true|false].
+var usageTemplate = sync.OnceValue(func() string {
+	const values = "[=true|false]"
+	cobra.AddTemplateFunc("bareSwitches", strings.NewReplacer(values, strings.Repeat(" ", len(values))).Replace)
+	return strings.ReplaceAll(new(cobra.Command).UsageTemplate(), "FlagUsages |", "FlagUsages | bareSwitches |")
+})
+
 // root is the whole tree of commands.
 func (a *app) root() *cobra.Command {
 	root := &cobra.Command{
@@ -107,6 +115,7 @@ func (a *app) root() *cobra.Command {
 		SilenceErrors: true, SilenceUsage: true,
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return a.begin(cmd) },
 	}
+	root.SetUsageTemplate(usageTemplate())
 	root.SetOut(a.stdout)
 	root.SetErr(a.stderr)
 	f := root.PersistentFlags()
