@@ -43,6 +43,7 @@ func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
 	return api.New(api.Config{
 		Cases:     n.cases,
 		Forms:     n.cases.Forms(),
+		Counter:   n.counter,
 		Care:      n.cases.Care(),
 		Handoffs:  n.handoffs,
 		Directory: n.directory,
@@ -76,6 +77,7 @@ func (n *Node) pagesDoor(book *once.Book, ops operations) (*web.Site, error) {
 		Sessions:    countedSessions{n.accounts.Sessions(), n.monitor.meter},
 		Cases:       n.cases,
 		Forms:       n.cases.Forms(),
+		Counter:     n.counter,
 		Care:        n.cases.Care(),
 		News:        inboxNews{f.DB, n.waits},
 		Logins:      n.accounts.Sessions(),

@@ -18,6 +18,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
+	"serasi/node/counter"
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/letter"
@@ -39,7 +40,11 @@ var programs = map[string]string{
 	"leave": "endLogin", "closedPage": "- the quick exit hides a page from whoever comes in", "secondsPage": "listSeconds", "answerSecond": "confirmSecond refuseSecond", "lookPage": "getDisplay", "saveLook": "setDisplay",
 	"draftPage": "- what is half typed is a matter of a page", "saveDraft": "- what is half typed is a matter of a page", "dropDraft": "- what is half typed is a matter of a page",
 	"helpPage": onlyHelp, "wordsPage": onlyHelp, "lawsPage": onlyHelp, "servicesPage": "ownProfile", "todayPage": "getDay listErrands",
-	"findPage": "getWorklist listCases", "giveCases": "assignCase", "find": "searchCases", "registeredPage": "getCase", "intakePage": "findDoubles listForms", "intake": "register findDoubles announce",
+	"findPage": "getWorklist listCases", "giveCases": "assignCase", "find": "searchCases", "registeredPage": "getCase", "intakePage": "findDoubles listForms", "intake": "register findDoubles announce registerVisitor attachVisitor",
+	"counterPage": "listQueues", "admitVisitor": "giveTicket searchCases", "callNextVisitor": "callNext", "ticketsPage": "listTickets ticketTable",
+	"ticketPage": "getTicket", "ticketAct": "callTicket moveTicket endTicket", "counterMonthPage": "getCounterMonth counterMonthTable",
+	"screenPage": "listAnnouncements", "nextScreen": "listAnnouncements", "screenSound": "- a sound file",
+	"counterDesksPage": "listDesks", "counterDeskPage": "listDesks", "saveCounterDesk": "setDesk", "becomeScreen": "endLogin listAnnouncements",
 	"casePage": "getCase timeline readiness", "editCasePage": "getCase", "editCase": "editCase", "assignPage": "listColleagues", "assign": "assignCase",
 	"stagePage": "readiness", "moveStage": "moveStage closeCase reopenCase", "datePage": "getCase", "redate": "redateCase", "notePage": onlyForm, "addNote": "addNote", "claimsPage": "getCase", "addClaim": "addClaims",
 	"documentsPage": "listDocuments", "openDocument": "getDocument", "addDocument": "addDocument",
@@ -91,7 +96,7 @@ const (
 	onlyHelp = "- help for readers"
 )
 
-var handler = regexp.MustCompile(`s\.(?:page|open|upload)\(.+?, (?:\(\*visit\)\.(\w+)|func\(v \*visit\) error \{ return v\.(\w+)\()`)
+var handler = regexp.MustCompile(`s\.(?:page|open|withoutSession|upload)\(.+?, (?:\(\*visit\)\.(\w+)|func\(v \*visit\) error \{ return v\.(\w+)\()`)
 
 // What a page shows or does, a program can ask for. A new page without a row
 // here, and a row without its page or its call, is noticed.
@@ -141,7 +146,8 @@ func handlers(t *testing.T) (names []string) {
 		for _, m := range found {
 			names = append(names, m[1]+m[2])
 		}
-		if routes := strings.Count(string(src), "s.page(") + strings.Count(string(src), "s.open(") + strings.Count(string(src), "s.upload("); routes != len(found) {
+		if routes := strings.Count(string(src), "s.withoutSession(") +
+			strings.Count(string(src), "s.page(") + strings.Count(string(src), "s.open(") + strings.Count(string(src), "s.upload("); routes != len(found) {
 			t.Errorf("%s: %d of %d routes are understood", file, len(found), routes)
 		}
 	}
@@ -157,6 +163,7 @@ func callRights(t *testing.T) map[string][]string {
 	a, err := api.New(api.Config{
 		Cases:     &caseload.Cases{},
 		Forms:     &caseload.Forms{},
+		Counter:   &counter.Service{},
 		Care:      &caseload.Care{},
 		Directory: &directory.Directory{},
 		Partners:  &partner.Register{},

@@ -29,6 +29,8 @@ var saidOf = [][3]string{
 	{"worker", "POST /cases/{c}/claims", `{"claims":[{"kind":"alias","value":"{W}","standing":"stated"}]}`},
 	{"worker", "POST /cases/{c}/claims", `{"claims":[{"kind":"nik","value":"3372045708900001","standing":"stated"}]}`},
 	{"worker", "POST /cases/{c}/consents", `{"scope":"sharing","recipient":"MGL","purpose":"agar {W} sembuh","how":"written","givenBy":"family"}`},
+	{"worker", "POST /tickets", `{"name":"{W} Kencana","need":"tanya"}`},
+	{"worker", "POST /tickets", `{"case":"{c}","need":"{W} datang"}`},
 	{"worker", "POST /cases/{c}/tasks", `{"what":"telepon {W}","due":"{t}"}`},
 	{"worker", "POST /cases/{c}/services", `{"day":"{d}","component":"K1","activity":"{W} makan","base":"residensial"}`},
 	{"worker", "POST /cases/{c}/incidents", `{"day":"{d}","kind":"sakit","account":"{W} demam"}`},

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/counter"
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
@@ -62,6 +63,10 @@ func (e eraser) removeLeftovers(ctx context.Context, cases []casework.CaseID) (o
 					marks = append(marks, string(nik))
 				}
 			}
+		}
+		visits, err := counter.OwnersToErase(tx, cases)
+		if owners = append(owners, visits...); err != nil {
+			return err
 		}
 		for table, mentions := range mentionTests(marks) {
 			err := tx.All(table, func(owner, id string, decode func(any) error) (bool, error) {

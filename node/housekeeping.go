@@ -12,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/counter"
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/member"
@@ -26,6 +27,7 @@ type housekeeper struct {
 	member   *member.Member
 	index    *search.Index
 	cases    *caseload.Cases
+	counter  *counter.Service
 	handoffs *handoff.Service
 	privacy  *access.Privacy
 	found    *findings
@@ -74,6 +76,9 @@ func (h housekeeper) run(ctx context.Context) {
 	for every := time.NewTicker(orphanAge); ; {
 		if err := h.sweep(); err != nil && ctx.Err() == nil {
 			h.folder.Log.Error("orphaned files could not be swept", "err", err)
+		}
+		if err := h.counter.Sweep(ctx); err != nil && ctx.Err() == nil {
+			h.folder.Log.Error("old visits to the counter could not be destroyed", "err", err)
 		}
 		if _, err := h.cases.SweepDrafts(ctx); err != nil && ctx.Err() == nil {
 			h.folder.Log.Error("old drafts could not be swept", "err", err)

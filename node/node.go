@@ -19,6 +19,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/alert"
 	"serasi/node/caseload"
+	"serasi/node/counter"
 	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/exchange"
@@ -44,6 +45,7 @@ type Node struct {
 	accounts  *access.Accounts
 	index     *search.Index
 	cases     *caseload.Cases
+	counter   *counter.Service
 	waits     *waits.Index
 	courier   *courier.Courier
 	handoffs  *handoff.Service
@@ -94,6 +96,7 @@ func Open(cfg Config) (n *Node, err error) {
 		n.openCases, // each room comes after those that it calls
 		n.openHandoffs,
 		n.openLetters,
+		n.openCounter,
 		n.openReports,
 		n.openDirectory,
 		n.openPrivacy,

@@ -41,6 +41,8 @@ const nobody = "00000000000000000000000000000000"
 var rights = []right{
 	{act: casework.Find, none: true, rest: "GET /cases", page: "/kasus"},
 	{act: casework.Find, none: true, rest: "GET /worklist", page: "/kasus?tahap=1"},
+	{act: access.ServeCounter, none: true, rest: "GET /tickets", page: "/loket/nomor"},
+	{act: access.ServeCounter, none: true, rest: "POST /tickets", body: `{"need":"tanya"}`, page: "/loket", form: url.Values{"need": {"tanya"}}},
 	{act: casework.ReadCase, rest: "GET /cases/{c}", page: "/kasus/{c}"},
 	{act: casework.ReadCase, rest: "GET /cases/{c}/notes", page: "/kasus/{c}/dokumen"},
 	{act: casework.ReadCase, rest: "GET /cases/{c}/timeline"},

@@ -269,6 +269,7 @@ func (n *Node) noteStart() error {
 
 func (n *Node) housekeeper() housekeeper {
 	return housekeeper{
+		counter:  n.counter,
 		reports:  n.reports,
 		folder:   n.folder,
 		member:   n.member,

@@ -133,7 +133,7 @@ func (a *app) root() *cobra.Command {
 		a.councilVerb(), a.switchVerb(), a.reassignVerb(),
 		a.addressVerb(), a.keysVerb(), a.leaveVerb(), a.statusVerb(), a.doctorVerb(), a.supportVerb(),
 		a.firstAdminVerb(), a.signInVerb(), a.factorVerb(), a.tokenVerb(), a.userVerb(), a.secondVerb(),
-		a.todayVerb(), a.caseVerb(), a.erasureVerb(), a.handoffVerb(), a.letterVerb(), a.outboxVerb(),
+		a.todayVerb(), a.counterVerb(), a.caseVerb(), a.erasureVerb(), a.handoffVerb(), a.letterVerb(), a.outboxVerb(),
 		a.importVerb(), a.ledgerVerb(), a.auditVerb(),
 		a.configVerb(), a.backupVerb(), a.offline(a.restoreVerb(), true),
 		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false),

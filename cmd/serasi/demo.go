@@ -163,7 +163,7 @@ func (d *demo) bringUp(ctx context.Context) error {
 	if err := errors.Join(d.openPublicPorts(ctx), d.publish()); err != nil {
 		return err
 	}
-	return d.settle(ctx)
+	return errors.Join(d.settle(ctx), d.fillQueue(ctx))
 }
 
 // welcome prints where everything is, how to sign in, and what to do first.
@@ -191,6 +191,7 @@ func (d *demo) welcome() error {
 	d.tell("")
 	d.tell("%s %s", d.t("Sandi semua akun, di semua balai:", "Password of every account, at every balai:"), d.paint(bold, d.state.Password))
 	d.tell(d.t("Mulai: buka %s sebagai peksos, lalu sebagai kepala.", "Start: open %s as peksos, then as kepala."), d.paint(bold, d.children[first.Code].url))
+	d.tellQueueAddress()
 	d.tell("%s %s --dir %s --token-file %s case list", d.t("Di terminal kedua:", "In a second terminal:"), program(), quoted(at), quoted(filepath.Join(at, "tokens", "worker")))
 	d.tell(d.t("Untuk program: %s", "For programs: %s"), filepath.Join(d.typed, "demo.json"))
 	return nil

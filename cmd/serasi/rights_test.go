@@ -37,6 +37,16 @@ var asking = map[string]struct {
 	"case close":  {casework.WriteCase, "{x} --reason meninggal~dunia"},
 	"case assign": {casework.Assign, "{c} --unit satu"},
 
+	"counter ticket":   {access.ServeCounter, "--need tanya"},
+	"counter queue":    {access.ServeCounter, ""},
+	"counter list":     {access.ServeCounter, ""},
+	"counter call":     {access.ServeCounter, "A"},
+	"counter show":     {access.ServeCounter, "2026-01-05-A001"},
+	"counter move":     {access.ServeCounter, "2026-01-05-A001 B"},
+	"counter end":      {access.ServeCounter, "2026-01-05-A001 informed"},
+	"counter register": {access.ServeCounter, "2026-01-05-A001"},
+	"counter desk":     {casework.SetUp, "A --wait-minutes 20"},
+
 	"case custody": {casework.ReadCase, "{c}"}, "case document": {casework.AddToCase, "{c} KEY --kind letter --title surat"},
 	"case consent": {casework.WriteCase, "{c} --scope processing --purpose rawat --how written --given-by person"},
 
@@ -79,6 +89,7 @@ var asking = map[string]struct {
 
 // aside are the other verbs, by why they are not asked here.
 var aside = map[string]string{
+	"is for whoever serves the counter or reads reports: see node/counter": "counter~month",
 	"works without a node, or on its folder": `backup~list backup~test bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~scale
 		bench~import bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
 		rejoin restore run version`,

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/counter"
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/letter"
@@ -23,6 +24,7 @@ import (
 type Config struct {
 	Cases     *caseload.Cases
 	Forms     *caseload.Forms
+	Counter   *counter.Service
 	Care      *caseload.Care
 	Handoffs  referral.Service
 	Directory *directory.Directory
@@ -55,7 +57,8 @@ const defaultMaxBody = 1 << 20
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("api", map[string]bool{
-		"Cases": c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil, "Handoffs": c.Handoffs == nil,
+		"Counter": c.Counter == nil,
+		"Cases":   c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil, "Handoffs": c.Handoffs == nil,
 		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "Letters": c.Letters == nil,
 		"Imports": c.Imports == nil, "Access": c.Access == nil, "People": c.People == nil, "Logins": c.Logins == nil,
 		"Privacy": c.Privacy == nil, "Ledger": c.Ledger == nil, "Members": c.Members == nil, "Own": c.Own == nil,

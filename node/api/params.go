@@ -21,6 +21,7 @@ var pathSchemas = map[string]*huma.Schema{
 	"month":     matching(`^2[0-9]{3}-(0[1-9]|1[0-2])$`, "a month such as 2026-11"),
 	"partner":   matching(`^[A-Z0-9]{2,8}$`, "the code of a partner, such as M00001"),
 	"staff":     matching(`^P[0-9]{5}$`, "a number such as P00001"),
+	"ticket":    ticketSchema,
 }
 
 func matching(pattern, description string) *huma.Schema {

@@ -39,7 +39,7 @@ var rights = map[casework.Action]string{
 	casework.ManageNode: `log footprint backups backUp backup estate motion prepareMotion signMotion approveMember suspendMember revokeMember invite
 		membership relocate rotateKey metrics`,
 	casework.LeaveGroup:   "leaveFederation prepareMotion signMotion",
-	casework.ReadStatus:   `nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getCalendar listForms listColleagues getDuty getPublicPort`,
+	casework.ReadStatus:   `listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getCalendar listForms listColleagues getDuty getPublicPort`,
 	casework.Confirm:      "listSeconds confirmSecond refuseSecond",
 	casework.Erase:        "askErasure confirmErasure dropErasure",
 	casework.GrantSecrecy: "createGrant endGrant editCase",
@@ -50,15 +50,16 @@ var rights = map[casework.Action]string{
 	casework.KeepPrivacy: `askRequest answerRequest getRestriction restrictCase liftRestriction getHold holdCase endHold noteIncident changeIncident
 		listAffected archiveCase`,
 	casework.ReadReport: `listReports getReport getReportEntries getCompanionReport listBehindFigure exportBehindFigure downloadReport listStaff getStaff
-		listComplaints getComplaint`,
+		listComplaints getComplaint getCounterMonth counterMonthTable`,
 	casework.WriteReport:   "editReportEntries addStaff changeStaff answerComplaint",
 	casework.SignReport:    "signReport",
 	casework.FeedRegister:  "feedRegister",
 	casework.PrepareImport: "listImports getImport listImportRows uploadTable mapImport discardImport getImportTemplate getImportCorrections",
 	casework.Import:        "runImport undoImport",
-	casework.SetUp:         "previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setUpLetters actOnLetter",
+	casework.SetUp:         "listDesks setDesk previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setUpLetters actOnLetter",
 
-	access.ServeCounter: "",
+	access.ServeCounter: `listDesks listQueues callNext getCounterMonth counterMonthTable giveTicket listTickets ticketTable getTicket
+		callTicket moveTicket endTicket registerVisitor attachVisitor`,
 
 	access.AnswerRequests: "",
 

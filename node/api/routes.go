@@ -24,6 +24,7 @@ func (a *API) addRoutes() {
 	a.caseRoutes()
 	a.paperRoutes()
 	a.formRoutes()
+	a.counterRoutes()
 	a.careRoutes()
 	a.taskRoutes()
 	a.dayRoutes()

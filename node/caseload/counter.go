@@ -45,44 +45,58 @@ func (m Message) check() (faults casework.Checker) {
 // The error is Invalid, NotFound, Forbidden, or Conflict if nobody here works with the case any
 // more: then a new episode begins.
 func (cs *Cases) TellWorker(ctx context.Context, by casework.Actor, id casework.CaseID, m Message) (card casework.Card, err error) {
-	if err := casework.Faulty(m.check()...); err != nil {
-		return card, err
-	}
-	d := auditEntry{by, casework.Register, ofCase}
 	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
-			return err
-		}
-		c, err := cs.findableCase(tx, by, id)
-		if err != nil {
-			return err
-		}
-		if c.State == casework.Closed || c.State == casework.HandedOver {
-			return casework.Conflict.Because("nobody here works with this case any more; open a new episode")
-		}
-		if card, err = cs.cardFor(tx, by, c); err != nil {
-			return err
-		}
-		if err := cs.keepMessage(tx, by, id, m); err != nil {
-			return err
-		}
-		if cs.cfg.Tell != nil {
-			n := access.Notice{Kind: access.NoticeHere, Case: id, Number: c.Number, By: by.Name, Urgency: m.Urgency}
-			if err := cs.cfg.Tell(tx, c, n, by.User); err != nil {
-				return err
-			}
-		}
-		return cs.record(tx, d, id, c.Person)
+		card, err = cs.TellWorkerIn(tx, by, id, m)
+		return err
 	})
 	if err != nil {
-		return casework.Card{}, cs.denied(ctx, d, "", err)
+		return casework.Card{}, cs.denied(ctx, auditEntry{by, casework.Register, ofCase}, "", err)
 	}
 	return card, nil
 }
 
-// keepMessage writes the text into the case and not into the notice: there it is sealed,
-// read and erased like the rest of the file.
-func (cs *Cases) keepMessage(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) error {
+// TellWorkerIn is TellWorker inside the caller's transaction. The caller audits a refusal.
+func (cs *Cases) TellWorkerIn(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) (card casework.Card, err error) {
+	if err := casework.Faulty(m.check()...); err != nil {
+		return card, err
+	}
+	if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
+		return card, err
+	}
+	c, err := cs.findableCase(tx, by, id)
+	if err != nil {
+		return card, err
+	}
+	if c.State == casework.Closed || c.State == casework.HandedOver {
+		return card, casework.Conflict.Because("nobody here works with this case any more; open a new episode")
+	}
+	if card, err = cs.cardFor(tx, by, c); err != nil {
+		return card, err
+	}
+	if err := cs.KeepMessage(tx, by, id, m); err != nil {
+		return card, err
+	}
+	if cs.cfg.Tell != nil {
+		n := access.Notice{Kind: access.NoticeHere, Case: id, Number: c.Number, By: by.Name, Urgency: m.Urgency}
+		if err := cs.cfg.Tell(tx, c, n, by.User); err != nil {
+			return card, err
+		}
+	}
+	return card, cs.record(tx, auditEntry{by, casework.Register, ofCase}, id, c.Person)
+}
+
+// FindCard returns the card of a case. The error is NotFound also if by may not find it.
+func (cs *Cases) FindCard(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Card, error) {
+	c, err := cs.findableCase(tx, by, id)
+	if err != nil {
+		return casework.Card{}, err
+	}
+	return cs.cardFor(tx, by, c)
+}
+
+// KeepMessage writes the text into the case and not into the notice: there it is sealed,
+// read and erased like the rest of the file. The caller has asked the gate.
+func (cs *Cases) KeepMessage(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) error {
 	if m.Text == "" {
 		return nil
 	}

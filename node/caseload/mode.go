@@ -27,3 +27,12 @@ func (f *caseTx) defaultMode() (err error) {
 	}
 	return err
 }
+
+// BalaiMode is ModeOfBalai in a view of its own. Anybody may know it.
+func (cs *Cases) BalaiMode() (mode casework.Mode, err error) {
+	err = cs.cfg.Store.View(func(tx casework.Tx) error {
+		mode, err = ModeOfBalai(tx)
+		return err
+	})
+	return mode, err
+}

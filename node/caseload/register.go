@@ -54,6 +54,27 @@ func (r Registration) Intakes() []casework.Intake {
 	return out
 }
 
+// AnswerIfAsked adds an answer to r, unless it is empty or the balai's form F1 lacks the question.
+func (r *Registration) AnswerIfAsked(form forms.Form, section, field, answer string) {
+	s, _ := casework.First(form.Sections, func(s forms.Section) bool { return s.Key == section })
+	if answer == "" || !slices.ContainsFunc(s.Fields, func(f forms.Field) bool { return f.Key == field }) {
+		return
+	}
+	if r.Answers == nil {
+		r.Answers = map[string]forms.Values{}
+	}
+	if r.Answers[section] == nil {
+		r.Answers[section] = forms.Values{}
+	}
+	r.Answers[section][field] = []string{answer}
+}
+
+// endsWithInformation reports whether the first decision of form F1 leaves nothing to do. An urgent
+// case stays open all the same, until a worker has looked at it.
+func (r Registration) endsWithInformation() bool {
+	return r.Answers["putusan"].One("putusan") == "informasi" && r.Urgency == casework.NotUrgent
+}
+
 // Check returns what is wrong with r, except for the answers, which need the form.
 func (r Registration) Check(known casework.Known) []casework.Fault {
 	f := casework.Checker(r.Intake.Check(known))
@@ -143,7 +164,10 @@ func (fs *Forms) RegisterWith(
 			}
 			out = append(out, Registered{Case: f.c, Person: p})
 		}
-		return also(tx, out)
+		if err := also(tx, out); err != nil || !r.endsWithInformation() {
+			return err
+		}
+		return cs.settleWithInformation(tx, by, out)
 	})
 	if err != nil {
 		return nil, cs.denied(ctx, d, "", err)
@@ -160,6 +184,26 @@ func (fs *Forms) RegisterWith(
 		}
 	}
 	return out, nil
+}
+
+// settleWithInformation closes cases that were just opened, on the day on which their people came.
+func (cs *Cases) settleWithInformation(tx casework.Tx, by casework.Actor, opened []Registered) error {
+	for i := range opened {
+		f, err := cs.loadCase(tx, opened[i].Case.ID, by.User)
+		if err != nil {
+			return err
+		}
+		given := care.Settlement{Given: "Informasi", Destination: "Tidak dicatat", Day: f.day(f.c.Opened)}
+		if err := f.setEventDay(given.Day); err != nil {
+			return err
+		}
+		r := newRecord(f, given.Record())
+		if err := errors.Join(put(tx, table.Discharges, f.c.ID, string(r.ID), r), f.end(casework.EndedHere), f.save(true)); err != nil {
+			return err
+		}
+		opened[i].Case = f.c
+	}
+	return nil
 }
 
 // intakeForm is the form F1 of today, if there are answers to it.

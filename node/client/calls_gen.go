@@ -631,6 +631,48 @@ func (c *Client) AnswerComplaint(ctx context.Context, complaint string, version 
 	return call[Complaint](ctx, c, Request{Method: "PUT", Path: "/api/v1/complaints/" + segment(complaint) + "/answer", IfMatch: ETag(version), Body: in})
 }
 
+// ListAnnouncements calls GET /api/v1/counter/calls.
+// What the call screen shows: numbers and places.
+func (c *Client) ListAnnouncements(ctx context.Context) (Page[Announcement], error) {
+	return call[Page[Announcement]](ctx, c, Request{Method: "GET", Path: "/api/v1/counter/calls"})
+}
+
+// CallNext calls POST /api/v1/counter/calls.
+// Call whoever is first at a desk.
+func (c *Client) CallNext(ctx context.Context, in DeskChoice) (Ticket, error) {
+	return call[Ticket](ctx, c, Request{Method: "POST", Path: "/api/v1/counter/calls", Body: in})
+}
+
+// ListDesks calls GET /api/v1/counter/desks.
+// The desks and their service standards.
+func (c *Client) ListDesks(ctx context.Context) (DeskList, error) {
+	return call[DeskList](ctx, c, Request{Method: "GET", Path: "/api/v1/counter/desks"})
+}
+
+// SetDesk calls POST /api/v1/counter/desks.
+// Add a desk, or replace the one with its letter.
+func (c *Client) SetDesk(ctx context.Context, version uint64, in Desk) (DeskList, error) {
+	return call[DeskList](ctx, c, Request{Method: "POST", Path: "/api/v1/counter/desks", IfMatch: ETag(version), Body: in})
+}
+
+// GetCounterMonth calls GET /api/v1/counter/months/{month}.
+// Visits and times of each desk against its standard.
+func (c *Client) GetCounterMonth(ctx context.Context, month string) (Page[DeskMonth], error) {
+	return call[Page[DeskMonth]](ctx, c, Request{Method: "GET", Path: "/api/v1/counter/months/" + segment(month)})
+}
+
+// CounterMonthTable calls GET /api/v1/counter/months/{month}/table.
+// The same as CSV.
+func (c *Client) CounterMonthTable(ctx context.Context, month string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/counter/months/" + segment(month) + "/table"})
+}
+
+// ListQueues calls GET /api/v1/counter/queues.
+// Who is at each desk today, and who waits.
+func (c *Client) ListQueues(ctx context.Context) (Page[DeskQueue], error) {
+	return call[Page[DeskQueue]](ctx, c, Request{Method: "GET", Path: "/api/v1/counter/queues"})
+}
+
 // GetDay calls GET /api/v1/day.
 // Your first page: what waits in sections, the schedule of today, and news.
 func (c *Client) GetDay(ctx context.Context) (Day, error) {
@@ -1481,6 +1523,60 @@ func (c *Client) ChangeStaff(ctx context.Context, staff string, version uint64, 
 // What is due in the cases you may read, late first.
 func (c *Client) ListTasks(ctx context.Context, q ListTasksQuery) (Page[Due], error) {
 	return call[Page[Due]](ctx, c, Request{Method: "GET", Path: "/api/v1/tasks", Query: values(q)})
+}
+
+// ListTickets calls GET /api/v1/tickets.
+// The visits of a day.
+func (c *Client) ListTickets(ctx context.Context, q ListTicketsQuery) (Page[TicketFile], error) {
+	return call[Page[TicketFile]](ctx, c, Request{Method: "GET", Path: "/api/v1/tickets", Query: values(q)})
+}
+
+// GiveTicket calls POST /api/v1/tickets.
+// Give a visitor a number; only the need is required.
+func (c *Client) GiveTicket(ctx context.Context, in Arrival) (Ticket, error) {
+	return call[Ticket](ctx, c, Request{Method: "POST", Path: "/api/v1/tickets", Body: in})
+}
+
+// TicketTable calls GET /api/v1/tickets.csv.
+// The same as CSV, without names and needs.
+func (c *Client) TicketTable(ctx context.Context, q TicketTableQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/tickets.csv", Query: values(q)})
+}
+
+// GetTicket calls GET /api/v1/tickets/{ticket}.
+// One visit, with what the visitor said.
+func (c *Client) GetTicket(ctx context.Context, ticket string) (TicketFile, error) {
+	return call[TicketFile](ctx, c, Request{Method: "GET", Path: "/api/v1/tickets/" + segment(ticket)})
+}
+
+// AttachVisitor calls POST /api/v1/tickets/{ticket}/attach.
+// The visitor has a case already: tell its worker.
+func (c *Client) AttachVisitor(ctx context.Context, ticket string, in VisitorCase) (Card, error) {
+	return call[Card](ctx, c, Request{Method: "POST", Path: "/api/v1/tickets/" + segment(ticket) + "/attach", Body: in})
+}
+
+// CallTicket calls POST /api/v1/tickets/{ticket}/call.
+// Call a number out of turn, or once more.
+func (c *Client) CallTicket(ctx context.Context, ticket string) (Ticket, error) {
+	return call[Ticket](ctx, c, Request{Method: "POST", Path: "/api/v1/tickets/" + segment(ticket) + "/call"})
+}
+
+// EndTicket calls POST /api/v1/tickets/{ticket}/end.
+// Say how the visit ended.
+func (c *Client) EndTicket(ctx context.Context, ticket string, in TicketEnd) (Ticket, error) {
+	return call[Ticket](ctx, c, Request{Method: "POST", Path: "/api/v1/tickets/" + segment(ticket) + "/end", Body: in})
+}
+
+// MoveTicket calls POST /api/v1/tickets/{ticket}/move.
+// Let the visitor wait at another desk.
+func (c *Client) MoveTicket(ctx context.Context, ticket string, in DeskChoice) (Ticket, error) {
+	return call[Ticket](ctx, c, Request{Method: "POST", Path: "/api/v1/tickets/" + segment(ticket) + "/move", Body: in})
+}
+
+// RegisterVisitor calls POST /api/v1/tickets/{ticket}/register.
+// Open a case from all that the visitor said.
+func (c *Client) RegisterVisitor(ctx context.Context, ticket string, in VisitorSecrecy) (Opened, error) {
+	return call[Opened](ctx, c, Request{Method: "POST", Path: "/api/v1/tickets/" + segment(ticket) + "/register", Body: in})
 }
 
 // ListTokens calls GET /api/v1/tokens.

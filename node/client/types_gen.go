@@ -138,6 +138,14 @@ type Alone struct {
 	Limit string `json:"limit"` // disk or ledger lease
 }
 
+// Announcement is the schema Announcement of the OpenAPI document.
+type Announcement struct {
+	Serial uint64    `json:"serial"` // Grows with each call, also a repeated one
+	Number string    `json:"number"`
+	Place  string    `json:"place"`
+	At     time.Time `json:"at"`
+}
+
 // AnswerComplaintInput is the schema AnswerComplaintInBody of the OpenAPI document.
 type AnswerComplaintInput struct {
 	Answer string `json:"answer"`
@@ -153,6 +161,23 @@ type AnswerInquiryInput struct {
 // ArchiveCaseInput is the schema ArchiveInBody of the OpenAPI document.
 type ArchiveCaseInput struct {
 	Kind string `json:"kind"` // whole, or subject: the copy for the person it is about
+}
+
+// Arrival is the schema Arrival of the OpenAPI document.
+type Arrival struct {
+	Age         *int      `json:"age,omitempty"`        // In years, roughly
+	Alert       string    `json:"alert,omitempty"`      // What must be known at once, such as seizures
+	Appointment time.Time `json:"appointment,omitzero"` // Today; from then on the visitor goes ahead
+	BroughtBy   string    `json:"broughtBy,omitempty"`
+	Case        string    `json:"case,omitempty"`     // A case of this person. If it goes on, its worker is told
+	Desk        string    `json:"desk,omitempty"`     // Its letter; without it: the first open desk
+	Disabled    bool      `json:"disabled,omitempty"` // Has a disability, and so goes first
+	Name        string    `json:"name,omitempty"`
+	Need        string    `json:"need"`
+	Secrecy     []string  `json:"secrecy,omitempty"` // Opens a secret case at once; the counter keeps nothing of what was said
+	Sex         string    `json:"sex,omitempty"`     // L or P
+	State       string    `json:"state,omitempty"`   // waiting (if left out); or without queueing: called, informed, served
+	Urgency     string    `json:"urgency,omitempty"` // normal (if left out), 3d, or 24h, which opens a case at once
 }
 
 // Aside is the schema Aside of the OpenAPI document.
@@ -834,6 +859,52 @@ type Delegation struct {
 	NIP    string   `json:"nip,omitempty"`
 	Ground string   `json:"ground,omitempty"`
 	Kinds  []string `json:"kinds,omitempty"`
+}
+
+// Desk is the schema Desk of the OpenAPI document.
+type Desk struct {
+	Letter       string   `json:"letter"`            // A to Z; it begins the numbers of this desk
+	Name         string   `json:"name"`              // Never shown on the call screen
+	Place        string   `json:"place"`             // Loket, Ruang, Meja or Bengkel, then perhaps a number or a letter: Ruang 2B
+	Bidang       string   `json:"bidang,omitempty"`  // rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan
+	WaitMinutes  int      `json:"waitMinutes"`       // Service standard: the longest wait
+	ServeMinutes int      `json:"serveMinutes"`      // Service standard: the longest time at the desk
+	Targets      []string `json:"targets,omitempty"` // Offices that this desk refers to
+	Closed       bool     `json:"closed,omitempty"`  // It gives no new numbers
+}
+
+// DeskChoice is the schema DeskChoice of the OpenAPI document.
+type DeskChoice struct {
+	Desk string `json:"desk"`
+}
+
+// DeskList is the schema DeskList of the OpenAPI document.
+type DeskList struct {
+	Desks   []Desk `json:"desks"`
+	Version uint64 `json:"version"`
+}
+
+// DeskMonth is the schema DeskMonth of the OpenAPI document.
+type DeskMonth struct {
+	Letter  string         `json:"letter"`
+	Name    string         `json:"name"`
+	Ends    map[string]int `json:"ends"`    // Visits by how they ended
+	Waiting DeskTimes      `json:"waiting"` // From the number to the call, of those who queued
+	Serving DeskTimes      `json:"serving"` // From the call to the end
+}
+
+// DeskQueue is the schema DeskQueue of the OpenAPI document.
+type DeskQueue struct {
+	Desk    Desk     `json:"desk"`
+	Called  []Ticket `json:"called,omitempty"`  // Called and not ended, the latest first
+	Waiting []Ticket `json:"waiting,omitempty"` // In the order in which they will be called
+}
+
+// DeskTimes is the schema DeskTimes of the OpenAPI document.
+type DeskTimes struct {
+	Count   int `json:"count"`
+	Within  int `json:"within"`  // How many kept to the standard
+	Seconds int `json:"seconds"` // Of all together
 }
 
 // DeviceOrder is the schema DeviceOrder of the OpenAPI document.
@@ -1979,6 +2050,15 @@ type ListTasksQuery struct {
 	Late   bool   `url:"late"`   // Only what is overdue
 	Within string `url:"within"` // Only what is due within so many days
 	Kind   string `url:"kind"`
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
+// ListTicketsQuery is the query of [Client.ListTickets].
+type ListTicketsQuery struct {
+	Day    string `url:"day"` // 2006-01-02; without it: today
+	Desk   string `url:"desk"`
+	State  string `url:"state"`
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
 }
@@ -3576,6 +3656,63 @@ type Thing struct {
 	Value *float64 `json:"value,omitempty"` // What it adds to a median: hours
 }
 
+// Ticket is the schema Ticket of the OpenAPI document.
+type Ticket struct {
+	ID          string    `json:"id"`
+	Day         string    `json:"day"`
+	Number      string    `json:"number"` // As printed and called: A 14
+	Desk        string    `json:"desk"`   // Letter of the desk where it is now
+	State       string    `json:"state"`  // waiting, called, informed, served, referred, registered or left
+	Urgency     string    `json:"urgency"`
+	Priority    bool      `json:"priority,omitempty"` // An older or disabled person
+	HasCase     bool      `json:"hasCase,omitempty"`  // What the visitor said is in a case
+	Appointment time.Time `json:"appointment,omitzero"`
+	Came        time.Time `json:"came"`
+	Queued      time.Time `json:"queued,omitzero"` // Start of the wait at this desk; left out if the visitor did not queue
+	Due         time.Time `json:"due,omitzero"`    // By when the service standard wants it called
+	Called      time.Time `json:"called,omitzero"`
+	CalledBy    string    `json:"calledBy,omitempty"`
+	Ended       time.Time `json:"ended,omitzero"`
+}
+
+// TicketEnd is the schema TicketEnd of the OpenAPI document.
+type TicketEnd struct {
+	Answer string `json:"answer,omitempty"` // What the visitor was told or given
+	State  string `json:"state"`            // informed, served, referred or left
+	To     string `json:"to,omitempty"`     // Where the visitor was referred
+}
+
+// TicketFile is the schema TicketFile of the OpenAPI document.
+type TicketFile struct {
+	ID          string    `json:"id"`
+	Day         string    `json:"day"`
+	Number      string    `json:"number"` // As printed and called: A 14
+	Desk        string    `json:"desk"`   // Letter of the desk where it is now
+	State       string    `json:"state"`  // waiting, called, informed, served, referred, registered or left
+	Urgency     string    `json:"urgency"`
+	Priority    bool      `json:"priority,omitempty"` // An older or disabled person
+	HasCase     bool      `json:"hasCase,omitempty"`  // What the visitor said is in a case
+	Appointment time.Time `json:"appointment,omitzero"`
+	Came        time.Time `json:"came"`
+	Queued      time.Time `json:"queued,omitzero"` // Start of the wait at this desk; left out if the visitor did not queue
+	Due         time.Time `json:"due,omitzero"`    // By when the service standard wants it called
+	Called      time.Time `json:"called,omitzero"`
+	CalledBy    string    `json:"calledBy,omitempty"`
+	Ended       time.Time `json:"ended,omitzero"`
+	Visitor     *Visitor  `json:"visitor,omitempty"` // Until the visit has a case
+	Case        string    `json:"case,omitempty"`    // If you may read it
+	Earlier     string    `json:"earlier,omitempty"` // An ended case of the same person
+	Answer      string    `json:"answer,omitempty"`
+	To          string    `json:"to,omitempty"`
+}
+
+// TicketTableQuery is the query of [Client.TicketTable].
+type TicketTableQuery struct {
+	Day   string `url:"day"` // 2006-01-02; without it: today
+	Desk  string `url:"desk"`
+	State string `url:"state"`
+}
+
 // Ticks is the schema Ticks of the OpenAPI document.
 type Ticks struct {
 	Queued    time.Time `json:"queued,omitzero"`
@@ -3706,6 +3843,27 @@ type Visit struct {
 	Work      string `json:"work,omitempty"`
 	Problems  string `json:"problems,omitempty"`
 	Next      string `json:"next,omitempty"`
+}
+
+// Visitor is the schema Visitor of the OpenAPI document.
+type Visitor struct {
+	Name      string `json:"name,omitempty"`
+	Sex       string `json:"sex,omitempty"` // L or P
+	Age       *int   `json:"age,omitempty"` // In years, roughly
+	Need      string `json:"need"`
+	BroughtBy string `json:"broughtBy,omitempty"`
+	Disabled  bool   `json:"disabled,omitempty"` // Has a disability, and so goes first
+	Alert     string `json:"alert,omitempty"`    // What must be known at once, such as seizures
+}
+
+// VisitorCase is the schema VisitorCase of the OpenAPI document.
+type VisitorCase struct {
+	Case string `json:"case"`
+}
+
+// VisitorSecrecy is the schema VisitorSecrecy of the OpenAPI document.
+type VisitorSecrecy struct {
+	Secrecy []string `json:"secrecy,omitempty"` // Groups of the new case: ABH, NAPZA, HIV, TPPO
 }
 
 // Warning is the schema Warning of the OpenAPI document.

@@ -11,6 +11,8 @@ import (
 // unseen are routes of GET that show no page of their own.
 var unseen = map[string]string{
 	"/aliran":                 "a stream",
+	"/layar/berikut":          "a stream",
+	"/layar/suara/{kata}":     "a sound",
 	"/aset/{name}":            "style and script",
 	"/masuk/ulang":            "asked for five minutes after signing in; node/web waits with a clock of its own",
 	"/surat/agenda.csv":       "a download",
@@ -26,7 +28,7 @@ var unseen = map[string]string{
 	"/privasi/insiden/{incident}/daftar": "a download",
 }
 
-var pageRoute = regexp.MustCompile(`s\.(?:page|open|add)\("GET (/[^"]*)"`)
+var pageRoute = regexp.MustCompile(`s\.(?:page|open|withoutSession|add)\("GET (/[^"]*)"`)
 
 // TestEveryPageIsInTheTable finds pages that nobody looks at.
 func TestEveryPageIsInTheTable(t *testing.T) {

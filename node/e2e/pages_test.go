@@ -16,6 +16,7 @@ type pageRow struct {
 // light and in both languages. Add yours to the list of its subject.
 func everyRow() []pageRow {
 	return slices.Concat(
+		counterPages,
 		publicPages, accountPages, todayPages, referralPages, intakePages, casePages, letterPages,
 		carePages, privacyPages, reportPages, officePages, networkPages,
 	)

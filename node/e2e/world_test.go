@@ -37,6 +37,7 @@ func buildWorld(t testing.TB) *world {
 		w.srk.Open(name, nil)
 	}
 	w.fileOf(string(ani.ID))
+	w.queueVisitors()
 	w.guarded(string(ani.ID))
 	away := w.srk.Open("Eko Contoh", nil)
 	h := w.srk.Offer(away.ID, "MGL", nil)

@@ -115,6 +115,7 @@ func everyFigureOpensItsList(w *world, least int) {
 		i, _ := report.IndicatorOf(f.Code)
 		b, err := w.desk.Behind(w.Context(), head, "2026-01", f.Code, "")
 		switch {
+		case i.Source == "event" && !f.List: // what it counts is deleted, so it must offer no list
 		case err != nil || !f.List:
 			w.Errorf("%s opens no list: %v", f.Code, err)
 		case i.Unit != "%" && i.Unit != "jam" && b.Total != int(f.Value):

@@ -7,6 +7,7 @@ import "serasi/node/casework"
 // period alone, never on the clock: a count is kept until a table that it read is written.
 var roomCounts = []func(p period, tx casework.Tx, t tallies) error{
 	// The front desk.
+	period.countEvents,
 
 	// Requests from the public.
 

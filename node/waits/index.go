@@ -164,6 +164,7 @@ var caseTables = map[table.Name]bool{
 var standaloneTables = map[table.Name]bool{
 	table.Handoffs:       true,
 	table.LetterCards:    true,
+	table.OpenTickets:    true,
 	table.HeardInquiries: true,
 	table.InquiryIndex:   true,
 	table.Complaints:     true,

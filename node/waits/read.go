@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/counter"
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/report"
@@ -406,6 +407,8 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 			c, err := r.about(t, casework.CaseID(at.owner))
 			return ofDraft(d, c), err
 		})
+	case table.OpenTickets:
+		t.waits, err = decodeWaits(decode, func(k counter.Ticket) ([]Wait, error) { return ofTicket(k, r.staff), nil })
 	case table.HeardInquiries:
 		t.waits, err = decodeWaits(decode, withoutError(ofHeard))
 	case table.Complaints:

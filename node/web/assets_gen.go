@@ -17,5 +17,7 @@ var partFiles = map[string]string{
 	"options.css": "/aset/app-options.17116810a004.css",
 	"papers.css":  "/aset/app-papers.db72946d7505.css",
 	"person.css":  "/aset/app-person.95e110869e62.css",
-	"queue.css":   "/aset/app-queue.58afde8e21f3.css",
+	"queue.css":   "/aset/app-queue.2e6612a7f3c5.css",
+	"wall.css":    "/aset/app-wall.9d8592045eb4.css",
+	"wall.js":     "/aset/app-wall.50b422aa4576.js",
 }

@@ -46,6 +46,9 @@ func (v *visit) casePage() error {
 	if f.waits, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Case: v.caseID()}); err != nil {
 		return err
 	}
+	if f.short, err = v.shortPathOf(f); err != nil {
+		return err
+	}
 	note := v.form(noteDraft(""), v.caseID())
 	note.Action = v.casePath("catatan")
 	return v.show(ui.PageProps{Title: v.t("casefile.title"), OwnHead: true}, caseBody(v, f, note))

@@ -111,6 +111,9 @@ func (v *visit) dueTodo(f caseFile, d care.Due) caseTodo {
 
 // stageTodo is the first thing that the stage lacks, or else the way out of the stage.
 func (v *visit) stageTodo(f caseFile) caseTodo {
+	if f.refersNext() {
+		return v.referTodo(f)
+	}
 	stage := f.Case.Stage
 	// The decision to serve is assumed, so it is listed only where somebody decided otherwise.
 	assumed := func(m forms.Milestone) bool { return m == forms.ToBeServed && f.Reached[m] }

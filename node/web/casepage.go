@@ -48,6 +48,7 @@ type caseFile struct {
 	all []casework.Colleague
 
 	waits waits.Errands // on the first page of the case only
+	short *shortPath    // likewise; nil: all seven stages
 }
 
 // file reads the case of this visit.
@@ -121,7 +122,7 @@ func (v *visit) partLinks(f caseFile, paths []string) (out []ui.NavItem) {
 		if part == "arsip" && !v.may(casework.SignReport) {
 			continue // only a kepala balai may take a case out
 		}
-		if path := v.casePath(part); f.opens(path) {
+		if path := v.casePath(part); f.opens(path) && !f.short.hides(part) {
 			out = append(out, ui.NavItem{Href: path, Label: v.t("casefile.part." + part)})
 		}
 	}

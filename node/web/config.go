@@ -8,6 +8,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/counter"
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/letter"
@@ -22,6 +23,7 @@ import (
 type Config struct {
 	Cases     *caseload.Cases
 	Forms     *caseload.Forms
+	Counter   *counter.Service
 	Care      *caseload.Care
 	Directory *directory.Directory
 	Partners  *partner.Register
@@ -63,6 +65,7 @@ func (c Config) Check() error {
 	return casework.Lacking("web", map[string]bool{
 		"Cases":       c.Cases == nil,
 		"Forms":       c.Forms == nil,
+		"Counter":     c.Counter == nil,
 		"Care":        c.Care == nil,
 		"Directory":   c.Directory == nil,
 		"Partners":    c.Partners == nil,

@@ -1,138 +1,183 @@
 package web
 
 import (
-	"cmp"
-	"strings"
+	"errors"
+	"slices"
+	"strconv"
 
-	"serasi/node/caseload"
+	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/casework/forms"
-	"serasi/node/report"
+	"serasi/node/counter"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-// Fields of an intake that keep what was said of possible doubles, so that nobody is
-// asked twice: the cases that were shown, and those that are of somebody else.
-const (
-	fieldShown  = "_tampil"
-	fieldOthers = "_bukan"
-)
+func (s *Site) counterRoutes() {
+	s.page("GET /loket", (*visit).counterPage)
+	s.page("POST /loket", (*visit).admitVisitor)
+	s.page("POST /loket/panggil", (*visit).callNextVisitor)
+	s.page("GET /loket/nomor", (*visit).ticketsPage)
+	s.page("GET /loket/nomor/{tiket}", (*visit).ticketPage)
+	s.page("POST /loket/nomor/{tiket}", (*visit).ticketAct)
+	s.page("GET /loket/bulan", (*visit).counterMonthPage)
+	s.page("GET /loket/meja", (*visit).counterDesksPage)
+	s.page("GET /loket/meja/{huruf}", (*visit).counterDeskPage)
+	s.page("POST /loket/meja/{huruf}", (*visit).saveCounterDesk)
+	s.open("POST /layar", (*visit).becomeScreen)
+	s.withoutSession("GET /layar", (*visit).screenPage)
+	s.withoutSession("GET /layar/berikut", (*visit).nextScreen)
+	s.withoutSession("GET /layar/suara/{kata}", (*visit).screenSound)
+	s.menu(15, "/loket", "counter.title", (*visit).atCounter)
+	s.menu(51, "/loket", "counter.title", func(v *visit) bool { return v.may(access.ServeCounter) && !v.atCounter() })
+}
 
-func idsOf(list []caseload.Double) string {
-	ids := make([]string, len(list))
-	for i, d := range list {
-		ids[i] = string(d.Card.ID)
+// A counterView is what the page of the counter shows around its form.
+type counterView struct {
+	queues []counter.DeskQueue
+	mine   counter.DeskQueue // of the desk at which the reader sits
+	known  []casework.Card   // who the visitor may be
+	mode   casework.Mode
+}
+
+// The form of the counter keeps no draft: the next visitor must not find the words of the last.
+func (v *visit) counterPage() error { return v.showCounter(v.plain()) }
+
+func (v *visit) showCounter(f *ui.Form) (err error) {
+	var c counterView
+	if c.queues, err = v.cfg.Counter.Queues(v.ctx, v.by); err != nil {
+		return err
 	}
-	return strings.Join(ids, " ")
+	if c.mode, err = v.cfg.Cases.BalaiMode(); err != nil {
+		return err
+	}
+	if name := f.Trim("name"); name != "" && f.Value("cari")+f.Value("case") != "" {
+		found, err := v.cfg.Cases.List(v.ctx, v.by, casework.Query{Text: name, Limit: 5})
+		if err != nil && !errors.Is(err, casework.Invalid) {
+			return err
+		}
+		c.known = found.Items
+	}
+	letter := v.ownDesk()
+	c.mine = c.queues[max(0, slices.IndexFunc(c.queues, func(q counter.DeskQueue) bool { return q.Desk.Letter == letter }))]
+	f.Set("desk", c.mine.Desk.Letter)
+	f.Set("urgency", string(casework.NotUrgent))
+	f.Set("case", "")
+	page := ui.PageProps{Title: v.t("counter.title"), Head: v.t("intake.head"), Lead: v.t("counter.intro"), Form: f}
+	return v.show(page, counterBody(v, f, c))
 }
 
-// active reports whether somebody here works with a case.
-func active(c casework.Card) bool {
-	return c.State != casework.Closed && c.State != casework.HandedOver
+// ownDesk is the letter of the desk that was last chosen in this browser.
+func (v *visit) ownDesk() string {
+	name := v.cookieName() + "-loket"
+	if letter := v.query("meja"); len(letter) == 1 && letter >= "A" && letter <= "Z" {
+		v.sendCookie(name, letter)
+		return letter
+	}
+	if c, err := v.r.Cookie(name); err == nil {
+		return c.Value
+	}
+	return ""
 }
 
-// announce tells the worker of a case that its person is here. What was typed into the
-// intake goes along as a confidential note: it may hold a NIK or a secret category.
-func (v *visit) announce(form *ui.Form, id casework.CaseID) error {
-	def, err := v.intakeForm()
+func (v *visit) admitVisitor() error {
+	f := v.plain()
+	if f.Value("cari") != "" {
+		return v.showCounter(f)
+	}
+	a := ui.Read[counter.Arrival](f, "name", "sex", "broughtBy", "disabled", "alert", "desk", "urgency", "secrecy", "case", "state")
+	a.Need = longText(f, "need")
+	if f.Trim("age") != "" {
+		a.Age = new(numberOrInvalid(f, "age"))
+	}
+	if f.Value("lengkap") != "" {
+		return v.showIntakeOfArrival(a)
+	}
+	t, err := v.cfg.Counter.Arrive(v.ctx, v.by, a)
+	if err != nil {
+		return v.showFaults(f, err, v.showCounter)
+	}
+	told := ""
+	if t.HasCase {
+		told = v.t("counter.incase.told")
+	}
+	if !t.Open() {
+		return v.done(nil, "/loket", v.endedWords(t)+" "+told)
+	}
+	return v.done(nil, ticketPath(t), told)
+}
+
+// numberOrInvalid is -1 for a field that holds no number, so that the use case names the fault.
+func numberOrInvalid(f *ui.Form, name string) int {
+	n, err := strconv.Atoi(f.Trim(name))
+	if err != nil {
+		return -1
+	}
+	return n
+}
+
+func (v *visit) callNextVisitor() error {
+	t, err := v.cfg.Counter.CallNext(v.ctx, v.by, v.plain().Value("desk"))
+	if errors.Is(err, casework.Conflict) { // a colleague was quicker
+		return v.done(nil, "/loket", v.t("counter.nobody"))
+	}
 	if err != nil {
 		return err
 	}
-	// Of a group it is not known which one has this case: nothing about the others may get into it.
-	group := form.Trim("others") != ""
-	m := caseload.Message{Urgency: casework.Urgency(form.Value("urgency")), Confidential: true}
-	if !group {
-		m.Text = v.intakeText(form, def)
-	}
-	card, err := v.cfg.Cases.TellWorker(v.ctx, v.by, id, m)
-	if err != nil {
-		return err
-	}
-	who, _ := v.people()
-	told := v.t("counter.told", "who", cmp.Or(who[card.Lead], v.t("counter.told.chiefs")), "number", card.Number)
-	if m.Text != "" {
-		return v.done(form, "/kasus", told+" "+v.t("counter.told.note"))
-	}
-	v.stored = true
-	if !group { // from the list of cases: a draft of the intake is about somebody else
-		return v.done(nil, "/kasus", told)
-	}
-	form.Values.Del("sini")
-	form.Values.Set("_draf", intakeDraft)
-	if err := v.keepDraft(form.Values, "/kasus/baru"); err != nil {
-		return err
-	}
-	return v.done(nil, "/kasus/baru", told+" "+v.t("counter.told.group"))
+	return v.to(ticketPath(t))
 }
 
-// intakeText is what stands in an intake, a line for each answer and unchecked; "" if
-// nothing does.
-func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
-	var f facts
-	f.add(v.t("field.need"), longText(form, "need"))
-	f.add(v.t("field.urgency"), v.code("urgency", form.Value("urgency")))
-	for _, kind := range claimKinds {
-		f.add(v.code("claim", string(kind)), form.Trim(string(kind)))
+// callNextAct is offered for an empty queue too: somebody may have come since the page was drawn.
+func (v *visit) callNextAct(q counter.DeskQueue) ui.Act {
+	if len(q.Waiting) == 0 {
+		return ui.PostTo("/loket/panggil", v.t("counter.call.next"), "desk", q.Desk.Letter)
 	}
-	if born := form.Date("born"); born != "" {
-		f.add(v.t("claim.born"), v.bornWords(born))
+	return ui.PostTo("/loket/panggil", v.t("counter.call", "number", q.Waiting[0].Number), "desk", q.Desk.Letter).Filled()
+}
+
+func numberAtDesk(q counter.DeskQueue) string {
+	if len(q.Called) == 0 {
+		return "–"
 	}
-	f.add(v.t("intake.age"), form.Trim("age"))
-	f.add(v.t("intake.age.to"), form.Trim("age_to"))
-	f.add(v.t("claim.source"), form.Trim("standing_source"))
-	f.add(v.t("intake.at"), words.Dotted(v.asWritten(form.Date("at")), form.Trim("at.t")))
-	f.add(v.t("field.cluster"), v.groups(report.ByCluster, ui.Chosen[string](form, "cluster")...))
-	f.add(v.t("field.ppks"), v.groups(report.ByPPKS, ui.Chosen[string](form, "ppks")...))
-	for _, list := range []string{"ragam", "source", "mode", "secrecy"} {
-		f.add(v.t("field."+list), strings.Join(v.codes(list, ui.Chosen[string](form, list)), ", "))
+	return q.Called[0].Number
+}
+
+// allWaiting lists who waits at any desk, the longest wait first.
+func allWaiting(queues []counter.DeskQueue) (all []counter.Ticket) {
+	for _, q := range queues {
+		all = append(all, q.Waiting...)
 	}
-	for _, s := range def.Sections {
-		answers := s.Clean(answersOf(form, "f1."+s.Key+".", s))
-		for _, field := range s.Fields {
-			f.add(field.Label.In(v.display.Lang), def.Read(field, answers, v.display.Lang))
+	slices.SortFunc(all, func(a, b counter.Ticket) int { return a.Queued.Compare(b.Queued) })
+	return all
+}
+
+func (v *visit) minutesWaited(t counter.Ticket) string {
+	return v.n("counter.minutes", int(casework.Since(v.now(), t.Queued).Minutes()))
+}
+
+func counterDeskName(d counter.Desk) string { return words.Dotted(d.Letter, d.Name) }
+
+func openDeskOptions(queues []counter.DeskQueue) (options []ui.Option) {
+	for _, q := range queues {
+		if !q.Desk.Closed {
+			options = append(options, ui.Option{Value: q.Desk.Letter, Label: counterDeskName(q.Desk)})
 		}
 	}
-	if len(f) == 0 {
-		return ""
-	}
-	text := []string{v.t("counter.note")}
-	for _, one := range f {
-		text = append(text, one.Label+": "+one.Value)
-	}
-	return strings.Join(text, "\n")
+	return options
 }
 
-// cardWords tell a case and its person from others.
-func (v *visit) cardWords(c casework.Card) string {
-	return words.Dotted(c.Number, v.ageAndSex(c), v.comesFrom(c), v.stageName(c.Stage))
+func (v *visit) knownVisitorOptions(cards []casework.Card) (options []ui.Option) {
+	for _, c := range cards {
+		hint := words.Dotted(v.ageAndSex(c), v.comesFrom(c), c.Number)
+		options = append(options, ui.Option{Value: string(c.ID), Label: cardName(c), Hint: hint})
+	}
+	return append(options, ui.Option{Label: v.t("counter.known.none")})
 }
 
-func (v *visit) ageAndSex(c casework.Card) string {
-	age := v.yearsOld(cmp.Or(c.Age, c.AgeBand))
-	if c.Sex != "L" && c.Sex != "P" {
-		return age
+// counterLinks lead to the other pages of the counter.
+func (v *visit) counterLinks() []ui.NavItem {
+	return []ui.NavItem{
+		{Href: "/loket/nomor", Label: v.t("counter.list")},
+		{Href: "/loket/bulan", Label: v.t("counter.month")},
+		{Href: "/loket/meja", Label: v.t("counter.desks")},
 	}
-	return joinNonEmpty(age, v.code("sex", c.Sex))
-}
-
-func (v *visit) comesFrom(c casework.Card) string {
-	if c.From == "" {
-		return ""
-	}
-	return v.t("counter.from", "place", c.From)
-}
-
-// firstWords cuts a text to what fits into a column of a list.
-func firstWords(text string) string {
-	const most = 30
-	letters := []rune(text)
-	if len(letters) <= most {
-		return text
-	}
-	text = string(letters[:most])
-	if i := strings.LastIndexByte(text, ' '); i > 0 {
-		text = text[:i]
-	}
-	return strings.TrimRight(text, ",;:.· ") + "…"
 }

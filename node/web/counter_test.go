@@ -1,68 +1,169 @@
 package web_test
 
 import (
-	"regexp"
-	"slices"
+	"context"
+	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/counter"
+	"serasi/node/web"
 )
 
-func TestTheCounterAsksSixQuestionsAndLosesNoAnswer(t *testing.T) {
-	w := newStrictWorld(t, actor(0xa4, "Loket", casework.FrontDesk))
-	known := w.open(casework.NotUrgent, named("Rahmat Hidayatullah"))
-	var asked []string
-	for _, m := range regexp.MustCompile(`<(?:input|textarea|select)[^>]* name="(.*?)"`).FindAllStringSubmatch(w.get("/kasus/baru").body, -1) {
-		if !strings.Contains(m[0], "hidden") {
-			asked = append(asked, m[1])
+var counterClerk = actor(0xa4, "Loket", casework.FrontDesk)
+
+const firstTicket = "2026-11-22-A001"
+
+func (r *rooms) newCounter() *counter.Service {
+	svc, err := counter.New(counter.Config{
+		Guard: casework.Guard{Store: r.shelf, Gate: r.gate, Trail: noTrail{}},
+		Cases: r.load,
+		Shred: func(context.Context, ...string) error { return nil },
+		Clock: r.clock,
+		Zone:  wib,
+	})
+	r.ok(err)
+	return svc
+}
+
+func (w *world) seeNone(a answer, texts ...string) {
+	w.t.Helper()
+	for _, text := range texts {
+		if a.has(text) {
+			w.t.Errorf("%s shows %q", a.Request.URL.Path, text)
 		}
-	}
-	if asked = slices.Compact(asked); len(asked) != 6 {
-		t.Errorf("the counter asks %v", asked)
-	}
-	typed := []string{"name", "Rahmat", "f1.pelapor.nama", "Joko", "urgency", "normal", "basis", "consent", "standing", "stated"}
-	a := w.post("/kasus/baru", append(typed, "cari", "1")...)
-	if w.see(a, known.Number, "Ini orangnya", `value="Joko"`); a.has("Hidayatullah") || a.has(`name="nik"`) {
-		t.Error("looking somebody up shows the whole name, or the full form")
-	}
-	w.see(w.post("/kasus/baru", append(typed, "lengkap", "1")...), `name="nik"`, `value="Rahmat"`, `value="Joko"`)
-	w.post("/draf", "_draf", "daftar", "_kasus", "", "nik", "3372")
-	w.see(w.get("/kasus/baru"), `value="3372"`)
-	w.see(w.post("/kasus/baru", append(typed, "lengkap", "f1.berkas.", "ppks", "05")...), `name="f1.berkas.ktp"`, `name="ppks"`, `value="Joko"`)
-	a = w.post("/kasus/baru", append(typed, "_lagi", "", "lanjut", string(known.ID))...)
-	w.see(a, "Episode baru", `value="Joko"`, `value="Rahmat"`) // without it the episode would have no name
-	// A browser sends the empty hidden field along with the button.
-	w.see(w.post("/kasus/baru", append(typed, "_lagi", "", "ini", string(known.ID))...), "SRK-2026-00002")
-	if o, err := w.load.Get(t.Context(), head, known.ID); err != nil || len(o.Also) != 1 {
-		t.Errorf("the new case is not of the known person: %v, %v", o.Also, err)
 	}
 }
 
-func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
-	w := newStrictWorld(t, actor(0xa4, "Loket", casework.FrontDesk))
-	c := w.open(casework.NotUrgent, named("Rahmat Hidayatullah"))
-	id := string(c.ID)
-	typed := []string{
-		"sini", id, "name", "Rahmat Hidayatullah", "urgency", "24h", "need", "obat habis sejak kemarin",
-		"phone", "0812 000", "born.y", "1950", "cluster", "", "source", "", "ppks", "16",
+func TestTheThreeWaysOnCountInTheMonth(t *testing.T) {
+	w := newStrictWorld(t, counterClerk)
+	w.see(w.post("/loket", "name", "Darmi", "age", "tua"), `value="Darmi"`, "#f-need", "#f-age")
+	w.see(w.post("/loket", "need", "jam buka", "state", "informed"), "A 01 selesai")
+	w.see(w.post("/loket", "need", "tongkat", "state", "served"), "A 02 selesai")
+	a := w.post("/loket", "need", "kursus", "desk", "C", "state", "called")
+	w.see(a, "Balai Latihan Kerja")
+	w.see(w.post(a.Request.URL.Path, "state", "referred"), "#f-to")
+	w.see(w.post(a.Request.URL.Path, "state", "referred", "to", "Balai Latihan Kerja"), "Dirujuk ke: Balai Latihan Kerja")
+	w.seeNone(w.get("/loket/nomor?keadaan=served"), "jam buka", "kursus")
+	month, err := w.reports.Get(t.Context(), head, "2026-11", false)
+	w.ok(err)
+	for _, code := range []string{"counter.informed", "counter.served", "counter.referred", "asked.pemberdayaan", "referred.pemberdayaan"} {
+		if f := month.Figure(code); f.Value != 1 {
+			t.Errorf("the report has %+v", f)
+		}
 	}
-	a := w.post("/kasus/baru", append(typed, "others", "Siti; P; 7")...)
-	w.see(a, "sudah diberi tahu", "belum terdaftar", "Siti; P; 7", "obat habis sejak kemarin")
-	w.see(w.post("/kasus/baru", "sini", id), "sudah diberi tahu") // the button in the list of cases
-	w.see(w.get("/kasus/baru"), "Siti; P; 7")
-	w.see(w.post("/kasus/baru", typed...), "Ani Pekerja sudah diberi tahu", "ikut sebagai catatan")
+}
 
-	notes, err := w.load.Notes(t.Context(), ani, c.ID, "", 10)
-	if err != nil || len(notes.Items) != 1 || !notes.Items[0].Confidential {
-		t.Fatalf("the notes are %+v, %v", notes.Items, err)
+func TestTheFullFormBeginsWithWhatTheCounterHeard(t *testing.T) {
+	w := newStrictWorld(t, counterClerk)
+	w.post("/draf", "_draf", "daftar", "_kasus", "", "nik", "3372") // of somebody else
+	said := []string{"name", "Darmi", "age", "74", "need", "tongkat", "broughtBy", "Joko", "alert", "kejang", "urgency", "3d", "desk", "A"}
+	w.post("/loket", append(said, "state", "called")...)
+	for _, a := range []answer{w.get("/kasus/baru?tiket=" + firstTicket), w.post("/loket", append(said, "lengkap", "1")...)} {
+		w.see(a, `"Darmi"`, `"74"`, "tongkat", `"Joko"`, `"kejang"`, `value="3d" checked`, `"Rehabilitasi sosial"`, `name="nik"`)
+		w.seeNone(a, `"3372"`)
 	}
-	if text := notes.Items[0].Text; strings.Count(text, "\n") != 6 {
-		t.Errorf("the note has not a line for each of six answers:\n%s", text)
+	w.see(w.post("/kasus/baru?tiket="+firstTicket, "name", "Sudarmi", "urgency", "3d", "basis", "consent"), "SRK-2026-00001")
+	a := w.get("/loket/nomor/" + firstTicket)
+	w.see(a, "Didaftarkan")
+	w.seeNone(a, "Darmi", "tongkat")
+	w.see(w.post("/loket", "name", "Sudarmi", "cari", "1"), "SRK-2026-00001", `name="case"`)
+}
+
+func TestBothShortFormsTakeASecretAndAnAlert(t *testing.T) {
+	for _, path := range []string{"/loket", "/kasus/baru"} {
+		w := newStrictWorld(t, counterClerk)
+		w.see(w.get(path), `name="secrecy"`, `name="alert"`)
+		a := w.post(path, "name", "Wulan", "need", "obat", "urgency", "normal", "basis", "consent", "secrecy", "HIV", "alert", "alergi sulfa")
+		w.seeNone(a, "Wulan", "sulfa")
+		if !w.shelf.Holds(table.Cases, `"secrecy":["HIV"]`) || !w.shelf.Holds(table.Cases, `"alert":"alergi sulfa"`) {
+			t.Errorf("%s opened no secret case with the alert", path)
+		}
 	}
-	w.become(ani)
-	w.see(w.get("/kasus/"+id), "Kebutuhan: obat habis sejak kemarin", "0812 000", "1950", "HIV")
-	if first := between(w.get("/").body, `class="rows"`, "</li>"); !strings.Contains(first, "Darurat: 24 jam") {
-		t.Errorf("on top of the worker's page is %s", first)
+}
+
+func TestSettledWithInformationLeavesNoOpenCase(t *testing.T) {
+	for urgency, state := range map[string]string{"normal": "closed", "24h": "open"} {
+		w := newStrictWorld(t, counterClerk)
+		w.post("/kasus/baru", "name", "Yusuf", "urgency", urgency, "basis", "consent", "f1.putusan.putusan", "informasi")
+		if !w.shelf.Holds(table.Cases, `"state":"`+state+`"`) {
+			t.Errorf("with urgency %s the case is not %s", urgency, state)
+		}
+	}
+}
+
+type watchedSessions struct {
+	web.Sessions
+	used *atomic.Int64
+}
+
+func (s watchedSessions) Session(ctx context.Context, cookie string) (casework.Actor, access.Session, error) {
+	s.used.Add(1)
+	return s.Sessions.Session(ctx, cookie)
+}
+
+func TestTheScreenShowsNoNameAndKeepsNoSession(t *testing.T) {
+	var used atomic.Int64
+	w := newStrictWorld(t, counterClerk, func(c *web.Config) { c.Sessions = watchedSessions{c.Sessions, &used} })
+	w.post("/loket", "name", "Darmi", "need", "tongkat")
+	w.post("/loket/panggil", "desk", "A")
+	used.Store(0)
+	screen := w.get("/layar")
+	w.see(screen, "A 01", "Loket 1", "nomor a satu silakan loket satu")
+	w.seeNone(screen, "Darmi", "tongkat", "Rehabilitasi", "<a ", "<form")
+	w.see(w.get("/layar/berikut?sesudah=0"), "renew")
+	if w.get("/layar/suara/satu").StatusCode != http.StatusOK || w.get("/layar/suara/NOTICE").StatusCode != http.StatusNotFound {
+		t.Error("a sound is missing, or something else is served")
+	}
+	if used.Load() > 0 {
+		t.Error("the screen prolongs the session of its browser")
+	}
+	w.see(w.post("/layar"), "A 01")
+	if len(w.door.sessions) > 0 {
+		t.Error("the session outlives turning the computer into a screen")
+	}
+}
+
+func TestADeskIsAddedOnItsPage(t *testing.T) {
+	w := newStrictWorld(t, supervisor)
+	desk := []string{"_versi", "1", "name", "Konseling", "waitMinutes", "10", "serveMinutes", "45", "targets", "LBH\r\n\r\nUPTD PPA", "place"}
+	w.see(w.post("/loket/meja/F", append(desk, "Ruang Melati")...), "tidak dapat diucapkan", `"Konseling"`)
+	w.see(w.post("/loket/meja/F", append(desk, "ruang 2b")...), "Ruang 2B", "/loket/meja/G")
+	w.see(w.post("/loket/meja/F", append(desk, "Ruang 3")...), "baru saja mengubah", `"Ruang 3"`)
+	w.get("/loket?meja=F")
+	w.see(w.get("/loket"), "Ruang 2B, sekarang")
+	w.see(w.post("/loket", "need", "konseling", "desk", "F"), "F 01", "UPTD PPA")
+}
+
+func TestTheModeDecidesTheSteps(t *testing.T) {
+	for mode, want := range map[casework.Mode]struct{ shown, hidden string }{
+		casework.SRP: {"Informasi dan rujukan|Rujuk, atau selesaikan", `/formulir/F2|/layanan"|/rencana"`},
+		casework.SEP: {`Bantuan darurat|/formulir/F2|/layanan"`, `/rencana"|Kesepakatan</b>`},
+		casework.OSS: {`/formulir/F2|/rencana"|Kesepakatan</b>`, "Langkah layanan"},
+	} {
+		w := newStrictWorld(t, ani)
+		profile, err := w.directory.Profile(t.Context(), head)
+		w.ok(err)
+		profile.Mode = mode
+		_, err = w.directory.SetProfile(t.Context(), head, profile.Version, profile)
+		w.ok(err)
+		c := w.open(casework.NotUrgent, named("Paimin"))
+		if c.Mode != mode || w.get("/loket").has("Dilayani di sini") == (mode == casework.SRP) {
+			t.Errorf("%s: a new case has the mode %q, or the counter offers the wrong ways on", mode, c.Mode)
+		}
+		page := "/kasus/" + string(c.ID)
+		w.see(w.get(page), strings.Split(want.shown, "|")...)
+		w.seeNone(w.get(page), strings.Split(want.hidden, "|")...)
+
+		w.advance(c, casework.Agreement)
+		w.see(w.get(page), `/rencana"`) // work that has begun is never hidden
+
+		c.Mode, c.From = casework.SRP, "MGL" // the sender's mode does not count here
+		w.put(table.Cases, string(c.ID), string(c.ID), c)
+		w.see(w.get(page), strings.Split(want.shown, "|")[0])
 	}
 }

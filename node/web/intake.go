@@ -24,11 +24,18 @@ func (s *Site) intakeRoutes() {
 // intakeDraft is the name of the draft of a new case.
 const intakeDraft = "daftar"
 
-func (v *visit) intakePage() error {
-	form := v.form(intakeDraft, "")
+func setIntakeDefaults(form *ui.Form) {
 	form.Set("urgency", string(casework.NotUrgent))
 	form.Set("basis", string(casework.ByConsent))
 	form.Set("standing", string(casework.Stated))
+}
+
+func (v *visit) intakePage() error {
+	form := v.form(v.intakeDraftName(), "")
+	if v.intakeTicket() != "" {
+		return v.showIntakeOfTicket(form)
+	}
+	setIntakeDefaults(form)
 	if v.query("lengkap") != "" {
 		form.Set("lengkap", "1")
 	}
@@ -50,6 +57,9 @@ func (v *visit) showIntake(form *ui.Form, suspects []caseload.Double) error {
 	} else if id := form.Value("_ibu"); id != "" {
 		page.Lead, form.Action = v.t("intake.mother"), "/kasus/baru?ibu="+url.QueryEscape(id)
 	}
+	if id := v.intakeTicket(); id != "" {
+		page.Lead, form.Action = v.t("intake.ticket"), "/kasus/baru?tiket="+string(id)
+	}
 	if needsFullIntake(form) {
 		form.Action += "#" + openedSectionID
 	}
@@ -69,7 +79,7 @@ func (v *visit) intakeForm() (forms.Form, error) {
 // intake looks for doubles before it opens anything: it shows the people who may be
 // registered already, and the reader decides.
 func (v *visit) intake() error {
-	form := v.form(intakeDraft, "")
+	form := v.form(v.intakeDraftName(), "")
 	if reshaped, err := v.reshape(form); reshaped {
 		return err
 	}
@@ -125,7 +135,7 @@ func (v *visit) intake() error {
 			return v.showIntake(form, suspects)
 		}
 	}
-	list, err := v.cfg.Forms.Register(v.ctx, v.by, r)
+	list, err := v.registerIntake(r)
 	if v.markFaults(form, err) {
 		v.renameFaults(form)
 		return v.showIntake(form, nil)
@@ -167,6 +177,7 @@ func caseFieldsOf(form *ui.Form) casework.Intake {
 // registration reads the form.
 func (v *visit) registration(form *ui.Form, def forms.Form) (caseload.Registration, error) {
 	r := caseload.Registration{Intake: caseFieldsOf(form)}
+	r.Alert = form.Trim("alert")
 	r.Again, r.Mother = casework.CaseID(form.Value("_lagi")), casework.CaseID(form.Value("_ibu"))
 	if r.Again != "" {
 		r.Mother = ""
@@ -336,6 +347,8 @@ type openedCase struct {
 	Register string          `json:"register"`
 	Mine     bool            `json:"mine"`
 	Doubts   []string        `json:"doubts"`
+	Settled  bool            `json:"settled,omitempty"`
+	Refers   bool            `json:"refers,omitempty"` // its mode knows no assessment
 
 	// Of the first; those who came together are alike in it.
 	Secret bool     `json:"secret,omitempty"`
@@ -352,6 +365,8 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered) error {
 			Number:   one.Case.Number,
 			Register: one.Case.Register,
 			Mine:     one.Case.Lead == v.by.User,
+			Settled:  one.Case.State == casework.Closed,
+			Refers:   one.Case.Mode == casework.SRP,
 		}
 		for _, w := range one.Warnings {
 			e.Doubts = append(e.Doubts, w.Words)
@@ -397,6 +412,11 @@ func (v *visit) openedLine(e openedCase) ui.LineProps {
 	if e.Mine {
 		p.Href = "/kasus/" + string(e.Case)
 		p.Act = ui.GoTo(p.Href+"/formulir/F2", v.t("intake.rapid"))
+	}
+	if e.Settled {
+		p.When, p.Act = v.t("intake.settled"), ui.Act{}
+	} else if e.Mine && e.Refers {
+		p.Act = ui.GoTo(p.Href+"/rujuk", v.t("casefile.refer"))
 	}
 	return p
 }

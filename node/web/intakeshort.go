@@ -23,7 +23,7 @@ func asksWhoBrought(def forms.Form) bool {
 
 // shortIntakeFields are the questions, hidden fields and buttons of the short form.
 var shortIntakeFields = []string{
-	"name", "sex", "age", "need", "urgency", broughtByField,
+	"name", "sex", "age", "need", "urgency", broughtByField, "secrecy", "alert",
 	"basis", "standing", "nobody", "tua", "simpan", "cari", "ganda", "ini", "sini", "lanjut",
 }
 

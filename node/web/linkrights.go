@@ -15,6 +15,8 @@ import (
 var routeActions = map[string][]casework.Action{
 	"GET /kasus":                      {casework.Find},
 	"GET /kasus/baru":                 {casework.Register},
+	"GET /loket":                      {casework.Register},
+	"GET /loket/meja/{huruf}":         {casework.SetUp},
 	"GET /kasus/{id}":                 {casework.ReadCase, casework.FollowUp},
 	"GET /kasus/{id}/hunian":          {casework.ReadCase},
 	"GET /kasus/{id}/privasi":         {casework.ReadCase, casework.KeepPrivacy},

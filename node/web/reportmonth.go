@@ -177,6 +177,7 @@ const lastChapter = "balai"
 func chaptersOf(figures []report.Figure) []reportChapter {
 	chapters := []reportChapter{
 		{name: "flow", numbers: []int{1, 2, 3, 4}},
+		{name: "door", numbers: []int{32, 33}},
 		{name: "services", numbers: []int{5, 10, 11}},
 		{name: "casework", numbers: []int{12, 13, 14, 15, 23, 24}},
 		{name: "referrals", numbers: []int{16, 17}},

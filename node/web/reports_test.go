@@ -121,7 +121,7 @@ func TestAMonthStandsBesideTheMonthsBefore(t *testing.T) {
 	if n := strings.Count(a.body, `role="rowheader"`); n != len(report.Indicators()) {
 		t.Errorf("the chapters hold %d figures", n)
 	}
-	if n := strings.Count(w.get("/laporan/2026-11?semua=1").body, `class="fold" open`); n != 7 {
+	if n := strings.Count(w.get("/laporan/2026-11?semua=1").body, `class="fold" open`); n != 8 {
 		t.Errorf("%d chapters are open for printing", n)
 	}
 	c, err := w.reports.Compare(t.Context(), head, "2026-11")

@@ -8,6 +8,7 @@ func (s *Site) routes() {
 	s.newsRoutes()
 	s.todayRoutes()
 	s.findRoutes()
+	s.counterRoutes()
 	s.caseRoutes()
 	s.handoffRoutes()
 	s.directoryRoutes()

@@ -51,6 +51,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		News:        news{},
 		Cases:       w.load,
 		Forms:       w.load.Forms(),
+		Counter:     w.newCounter(),
 		Care:        w.load.Care(),
 		Waits:       w.waits,
 		People:      w.people,

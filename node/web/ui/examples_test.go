@@ -165,7 +165,8 @@ func pictureExamples() []example {
 			ui.Queue("Loket 1, sekarang", "A 14", ui.PostTo("#", "Panggil A 15").Filled()),
 		),
 		show("Wall",
-			ui.Wall(ui.Call{Number: "A 14", Place: "Loket 1"}, "Baru dipanggil", []ui.Call{{Number: "B 07", Place: "Ruang 2"}}),
+			ui.Slip("Sentra Soeharso", "A 14", "Loket 1", "23 Des 2026, 10.05"),
+			ui.Wall([]ui.Call{{Number: "A 14", Place: "Loket 1"}, {Number: "B 07", Place: "Ruang 2"}}, "10.20"),
 		),
 	}
 }

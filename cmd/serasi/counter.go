@@ -1,0 +1,219 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+func (a *app) counterVerb() *cobra.Command {
+	return a.group("counter", a.t("Loket: nomor antrean, panggilan, meja", "The counter: queue numbers, calls, desks"),
+		a.giveTicketVerb(),
+		a.signedInVerb("queue", a.t("Antrean setiap meja hari ini", "Today's queue of each desk"), a.showQueues),
+		a.signedInVerb("call DESK|ID", a.t("Panggil yang berikutnya di satu meja, atau satu nomor", "Call the next at a desk, or one number"),
+			func(ctx context.Context, c *client.Client, args []string) error {
+				if len(args[0]) == 1 {
+					return a.showTicket(c.CallNext(ctx, client.DeskChoice{Desk: args[0]}))
+				}
+				return a.showTicket(c.CallTicket(ctx, args[0]))
+			}),
+		a.signedInVerb("show ID", a.t("Yang dikatakan pengunjung", "What a visitor said"), a.showVisitor),
+		a.signedInVerb("move ID DESK", a.t("Pindahkan ke meja lain", "Move a visitor to another desk"),
+			func(ctx context.Context, c *client.Client, args []string) error {
+				return a.showTicket(c.MoveTicket(ctx, args[0], client.DeskChoice{Desk: args[1]}))
+			}),
+		a.endTicketVerb(), a.registerVisitorVerb(), a.listTicketsVerb(), a.counterMonthVerb(), a.setDeskVerb(),
+	)
+}
+
+func (a *app) ticketState(state string) string {
+	indonesian := map[string]string{
+		"waiting":    "menunggu",
+		"called":     "dipanggil",
+		"informed":   "diberi informasi",
+		"served":     "dilayani di sini",
+		"referred":   "dirujuk",
+		"registered": "didaftarkan",
+		"left":       "tidak hadir",
+	}
+	return a.t(cmp.Or(indonesian[state], state), state)
+}
+
+func (a *app) showTicket(t client.Ticket, err error) error {
+	if err != nil {
+		return err
+	}
+	return a.facts(t, a.t("Nomor", "Number"), t.Number, "ID", t.ID, a.t("Meja", "Desk"), t.Desk,
+		a.t("Keadaan", "State"), a.ticketState(t.State))
+}
+
+func (a *app) showVisitor(ctx context.Context, c *client.Client, args []string) error {
+	t, err := c.GetTicket(ctx, args[0])
+	if err != nil {
+		return err
+	}
+	who := cmp.Or(t.Visitor, &client.Visitor{})
+	return a.facts(t,
+		a.t("Nomor", "Number"), t.Number,
+		a.t("Keadaan", "State"), a.ticketState(t.State),
+		a.t("Nama", "Name"), who.Name,
+		a.t("Kebutuhan", "Need"), who.Need,
+		a.t("Harus segera diketahui", "To be known at once"), who.Alert,
+		a.t("Yang diberikan", "Given"), t.Answer,
+		a.t("Dirujuk ke", "Referred to"), t.To,
+		a.t("Kasus", "Case"), t.Case)
+}
+
+func (a *app) showQueues(ctx context.Context, c *client.Client, _ []string) error {
+	queues, err := c.ListQueues(ctx)
+	if err != nil {
+		return err
+	}
+	numbers := func(tickets []client.Ticket) string {
+		var all []string
+		for _, t := range tickets {
+			all = append(all, t.Number)
+		}
+		return strings.Join(all, ", ")
+	}
+	var rows [][]string
+	for _, q := range queues.Items {
+		rows = append(rows, []string{q.Desk.Letter, q.Desk.Name, q.Desk.Place, numbers(q.Called), numbers(q.Waiting)})
+	}
+	return a.show(queues, a.columns("MEJA|LAYANAN|TEMPAT|DIPANGGIL|MENUNGGU", "DESK|SERVICE|PLACE|CALLED|WAITING"), rows)
+}
+
+func (a *app) giveTicketVerb() (cmd *cobra.Command) {
+	var in client.Arrival
+	cmd = a.signedInVerb("ticket", a.t("Beri nomor; hanya --need yang wajib", "Give a number; only --need is required"),
+		func(ctx context.Context, c *client.Client, _ []string) error {
+			if !cmd.Flags().Changed("age") {
+				in.Age = nil
+			}
+			return a.showTicket(c.GiveTicket(ctx, in))
+		})
+	f := cmd.Flags()
+	f.StringVar(&in.Need, "need", "", a.t("apa yang dibutuhkan", "what is needed"))
+	f.StringVar(&in.Name, "name", "", a.t("nama atau panggilan", "name or nickname"))
+	f.StringVar(&in.Sex, "sex", "", "L, P")
+	in.Age = f.Int("age", 0, a.t("umur, kira-kira", "age, roughly"))
+	f.BoolVar(&in.Disabled, "disabled", false, a.t("penyandang disabilitas: didahulukan", "has a disability: goes first"))
+	f.StringVar(&in.BroughtBy, "brought-by", "", a.t("siapa yang mengantar", "who brought the person"))
+	f.StringVar(&in.Alert, "alert", "", a.t("yang harus segera diketahui", "what must be known at once"))
+	f.StringVar(&in.Urgency, "urgency", "", "normal, 3d, 24h")
+	f.StringSliceVar(&in.Secrecy, "secrecy", nil, "ABH, NAPZA, HIV, TPPO")
+	f.StringVar(&in.Desk, "desk", "", a.t("huruf meja", "letter of the desk"))
+	f.StringVar(&in.Case, "case", "", a.t("id kasus orang ini, bila ada", "id of this person's case, if there is one"))
+	return cmd
+}
+
+func (a *app) endTicketVerb() *cobra.Command {
+	var end client.TicketEnd
+	cmd := a.signedInVerb("end ID informed|served|referred|left", a.t("Catat hasil kunjungan", "Say how a visit ended"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			end.State = args[1]
+			return a.showTicket(c.EndTicket(ctx, args[0], end))
+		})
+	cmd.Flags().StringVar(&end.Answer, "answer", "", a.t("yang disampaikan atau diberikan", "what was said or given"))
+	cmd.Flags().StringVar(&end.To, "to", "", a.t("tujuan rujukan", "where the visitor is referred"))
+	return cmd
+}
+
+func (a *app) registerVisitorVerb() *cobra.Command {
+	var in client.VisitorSecrecy
+	cmd := a.signedInVerb("register ID", a.t("Buka kasus dari yang dikatakan pengunjung", "Open a case from what a visitor said"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			opened, err := c.RegisterVisitor(ctx, args[0], in)
+			if err != nil {
+				return err
+			}
+			for _, w := range opened.Warnings {
+				a.tell("%s", a.code(w.Words))
+			}
+			return a.facts(opened, a.t("Kasus", "Case"), opened.Case.Number, "ID", opened.Case.ID)
+		})
+	cmd.Flags().StringSliceVar(&in.Secrecy, "secrecy", nil, "ABH, NAPZA, HIV, TPPO")
+	return cmd
+}
+
+func (a *app) listTicketsVerb() *cobra.Command {
+	var q client.TicketTableQuery
+	cmd := listVerb[client.TicketFile]{
+		page: func(ctx context.Context, c *client.Client, cursor string) (client.Page[client.TicketFile], error) {
+			return c.ListTickets(ctx, client.ListTicketsQuery{Day: q.Day, Desk: q.Desk, State: q.State, Cursor: cursor})
+		},
+		csv:     func(ctx context.Context, c *client.Client) (io.ReadCloser, error) { return c.TicketTable(ctx, q) },
+		columns: a.columns("ID|MEJA|KEADAAN|DATANG", "ID|DESK|STATE|CAME"),
+		row: func(t client.TicketFile) []string {
+			return []string{t.ID, t.Desk, a.ticketState(t.State), clock(t.Came)}
+		},
+	}.command(a, "list", a.t("Pengunjung satu hari", "The visitors of a day"))
+	cmd.Flags().StringVar(&q.Day, "day", "", a.t("2026-11-23; kosong: hari ini", "2026-11-23; none: today"))
+	cmd.Flags().StringVar(&q.Desk, "desk", "", a.t("huruf meja", "letter of the desk"))
+	cmd.Flags().StringVar(&q.State, "state", "", "waiting, called, informed, served, referred, registered, left")
+	return cmd
+}
+
+func (a *app) counterMonthVerb() *cobra.Command {
+	var asCSV bool
+	cmd := a.signedInVerb("month YYYY-MM", a.t("Berapa kunjungan yang sesuai standar", "How many visits kept to the standard"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			if asCSV {
+				return a.printFile(c.CounterMonthTable(ctx, args[0]))
+			}
+			month, err := c.GetCounterMonth(ctx, args[0])
+			if err != nil {
+				return err
+			}
+			within := func(d client.DeskTimes) string { return number(d.Within) + "/" + number(d.Count) }
+			var rows [][]string
+			for _, m := range month.Items {
+				rows = append(rows, []string{m.Letter, m.Name, within(m.Waiting), within(m.Serving)})
+			}
+			return a.show(month, a.columns("MEJA|LAYANAN|TUNGGU|DI MEJA", "DESK|SERVICE|WAITING|AT THE DESK"), rows)
+		})
+	cmd.Flags().BoolVar(&asCSV, "csv", false, a.t("semua angka sebagai CSV", "all figures as CSV"))
+	return cmd
+}
+
+func (a *app) setDeskVerb() (cmd *cobra.Command) {
+	var d client.Desk
+	cmd = a.signedInVerb("desk LETTER", a.t("Tambah meja, atau ubah yang disebut", "Add a desk, or change what the flags name"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			list, err := c.ListDesks(ctx)
+			if err != nil {
+				return err
+			}
+			old := client.Desk{WaitMinutes: list.Desks[0].WaitMinutes, ServeMinutes: list.Desks[0].ServeMinutes}
+			if i := slices.IndexFunc(list.Desks, func(d client.Desk) bool { return d.Letter == args[0] }); i >= 0 {
+				old = list.Desks[i]
+			}
+			d.Letter, d.Name, d.Place, d.Bidang = args[0], cmp.Or(d.Name, old.Name), cmp.Or(d.Place, old.Place), cmp.Or(d.Bidang, old.Bidang)
+			d.WaitMinutes, d.ServeMinutes = cmp.Or(d.WaitMinutes, old.WaitMinutes), cmp.Or(d.ServeMinutes, old.ServeMinutes)
+			if !cmd.Flags().Changed("target") {
+				d.Targets = old.Targets
+			}
+			if !cmd.Flags().Changed("closed") {
+				d.Closed = old.Closed
+			}
+			if list, err = c.SetDesk(ctx, list.Version, d); err != nil {
+				return err
+			}
+			return a.facts(list, a.t("Meja", "Desk"), d.Letter, a.t("Layanan", "Service"), d.Name, a.t("Tempat", "Place"), d.Place)
+		})
+	f := cmd.Flags()
+	f.StringVar(&d.Name, "name", "", a.t("nama layanan", "name of the service"))
+	f.StringVar(&d.Place, "place", "", "Loket 1, Ruang 2B, Meja C, Bengkel")
+	f.StringVar(&d.Bidang, "bidang", "", "rehabilitasi, jaminan, pemberdayaan, kemiskinan")
+	f.IntVar(&d.WaitMinutes, "wait-minutes", 0, a.t("standar waktu tunggu", "longest wait"))
+	f.IntVar(&d.ServeMinutes, "serve-minutes", 0, a.t("standar waktu di meja", "longest time at the desk"))
+	f.StringArrayVar(&d.Targets, "target", nil, a.t("tujuan rujukan; boleh diulang", "where it refers to; may be repeated"))
+	f.BoolVar(&d.Closed, "closed", false, a.t("tidak ada nomor baru", "no new numbers"))
+	return cmd
+}

@@ -1,0 +1,145 @@
+package counter
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// maxNumber is the highest number of a desk in one day, and the highest that the screen can say.
+const maxNumber = 999
+
+// An Arrival is somebody who has come to the counter.
+type Arrival struct {
+	Visitor
+	Desk        string             `json:"desk,omitempty" doc:"Its letter; without it: the first open desk"`
+	Urgency     casework.Urgency   `json:"urgency,omitempty" doc:"normal (if left out), 3d, or 24h, which opens a case at once"`
+	Secrecy     []casework.Secrecy `json:"secrecy,omitempty" doc:"Opens a secret case at once; the counter keeps nothing of what was said"`
+	Case        casework.CaseID    `json:"case,omitempty" doc:"A case of this person. If it goes on, its worker is told"`
+	Appointment time.Time          `json:"appointment,omitzero" doc:"Today; from then on the visitor goes ahead"`
+	State       State              `json:"state,omitempty" doc:"waiting (if left out); or without queueing: called, informed, served"`
+}
+
+func (svc *Service) checkArrival(a Arrival) error {
+	f := a.check()
+	f.OneOf("urgency", string(a.Urgency), casework.StringsOf(casework.Within24h, casework.Within3d, casework.NotUrgent)...)
+	f.OneOf("state", string(a.State), casework.StringsOf(Waiting, Called, Informed, Served)...)
+	f.Codes("secrecy", casework.StringsOf(a.Secrecy...), func(s string) bool {
+		return slices.Contains(casework.Secrecies, casework.Secrecy(s))
+	})
+	f.ID("case", string(a.Case))
+	if !a.Appointment.IsZero() && casework.DayOf(a.Appointment.In(svc.cfg.Zone)) != svc.today() {
+		f.Addf("appointment", "is not today")
+	}
+	return casework.Faulty(f...)
+}
+
+// Arrive gives a visitor a number. An emergency also opens a case, so that it reaches whoever is on
+// duty and outlives the visit. So does a secret matter, because only a case can keep it secret.
+//
+// The error is Invalid with the fields, Forbidden, NotFound for a.Case, or Conflict if the desk has
+// no number left.
+func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t Ticket, err error) {
+	a.Urgency, a.State = cmp.Or(a.Urgency, casework.NotUrgent), cmp.Or(a.State, Waiting)
+	if err := svc.checkArrival(a); err != nil {
+		return t, err
+	}
+	var known casework.Card
+	var desk Desk
+	err = svc.view(ctx, by, func(tx casework.Tx) (err error) {
+		if desk, err = openDesk(tx, a.Desk); err == nil && a.Case != "" {
+			known, err = svc.cfg.Cases.FindCard(tx, by, a.Case)
+		}
+		return err
+	})
+	if err != nil {
+		return t, err
+	}
+	youngest, _, _ := strings.Cut(cmp.Or(a.Years(), known.Age), "-")
+	years, _ := strconv.Atoi(youngest) // 0 if nobody knows
+	t = Ticket{
+		Day:         svc.today(),
+		Desk:        desk.Letter,
+		State:       a.State,
+		Urgency:     a.Urgency,
+		Priority:    a.Disabled || years >= olderFrom,
+		Appointment: a.Appointment.UTC(),
+		Came:        svc.now(),
+	}
+	row := visitorRow{Visitor: a.Visitor, Earlier: a.Case}
+	goesOn := a.Case != "" && known.State != casework.Closed && known.State != casework.HandedOver
+	if !goesOn && (a.Urgency == casework.Within24h || len(a.Secrecy) > 0) {
+		_, err = svc.openCase(ctx, by, t, row, a.Secrecy, func(tx casework.Tx, opened casework.CaseID) error {
+			inCase, err := svc.moveIntoCase(tx, by, row, opened)
+			return errors.Join(err, svc.issue(tx, by, &t, desk, inCase))
+		})
+		return t, err
+	}
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if goesOn {
+			m := caseload.Message{Text: row.noteText(a.Secrecy...), Urgency: a.Urgency, Confidential: true}
+			if _, err := svc.cfg.Cases.TellWorkerIn(tx, by, a.Case, m); err != nil {
+				return err
+			}
+			row = visitorRow{Case: a.Case}
+		}
+		return svc.issue(tx, by, &t, desk, row)
+	})
+	return t, svc.cfg.Deny(ctx, by.Did(access.ServeCounter, "ticket"), err)
+}
+
+// issue gives t the next number of a desk, and writes and counts it.
+func (svc *Service) issue(tx casework.Tx, by casework.Actor, t *Ticket, desk Desk, row visitorRow) error {
+	if err := svc.cfg.Gate.Check(tx, by, access.ServeCounter, nil); err != nil {
+		return err
+	}
+	prefix := string(t.Day) + "-" + desk.Letter
+	n, err := nextNumber(tx, prefix)
+	if err != nil {
+		return err
+	}
+	t.ID, t.Number = TicketID(fmt.Sprintf("%s%03d", prefix, n)), fmt.Sprintf("%s %02d", desk.Letter, n)
+	t.HasCase = row.Case != ""
+	switch t.State {
+	case Waiting:
+		t.enqueue(desk, t.Came)
+	case Called:
+		t.Called, t.CalledBy = t.Came, by.User
+	default:
+		err = svc.finish(tx, t, t.State)
+	}
+	return errors.Join(
+		err,
+		saveTicket(tx, *t),
+		saveVisitor(tx, t.ID, row),
+		care.CountInMonth(tx, t.Day, 1, visitsFigure, desk.Bidang.AskedFigure()),
+		svc.cfg.Record(tx, by.Did(access.ServeCounter, t.ID.auditWords())),
+	)
+}
+
+// nextNumber follows the stored tickets, so a clock that is set back a day repeats no number.
+func nextNumber(tx casework.Tx, prefix string) (int, error) {
+	last := 0
+	err := tx.Each(table.Tickets, casework.NodeOwner, prefix, func(id string, _ func(any) error) (more bool, err error) {
+		digits, more := strings.CutPrefix(id, prefix)
+		if more {
+			last, err = strconv.Atoi(digits)
+		}
+		return more, err
+	})
+	if err == nil && last >= maxNumber {
+		err = casework.Conflict.Because("this desk has given out all its numbers for today; choose another desk")
+	}
+	return last + 1, err
+}

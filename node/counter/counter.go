@@ -1,0 +1,102 @@
+// Package counter runs the front door of a balai: its desks, a number for each visitor, the order
+// in which they are called, and how each visit ended. It needs no other balai and no network.
+//
+// A visit is not a case. A Ticket holds a number and times. What the visitor said lies under a key
+// of its own, moves into the case if one is opened, and is destroyed after the following month.
+package counter
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// Config is what a Service needs. All of it is required.
+type Config struct {
+	casework.Guard
+	Cases *caseload.Cases
+	Shred func(ctx context.Context, owners ...string) error // destroys the keys and rows of owners
+	Clock func() time.Time
+	Zone  *time.Location // of the balai: numbers begin anew at its midnight
+}
+
+// Service holds the use cases of the counter. All methods may be called concurrently.
+type Service struct {
+	cfg Config
+
+	mu       sync.Mutex    // guards nextCall
+	nextCall chan struct{} // closed and replaced at each call
+}
+
+// New returns the counter of a balai.
+func New(cfg Config) (*Service, error) {
+	err := casework.Lacking("counter", map[string]bool{
+		"Store": cfg.Store == nil,
+		"Gate":  cfg.Gate == nil,
+		"Trail": cfg.Trail == nil,
+		"Cases": cfg.Cases == nil,
+		"Shred": cfg.Shred == nil,
+		"Clock": cfg.Clock == nil,
+		"Zone":  cfg.Zone == nil,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &Service{cfg: cfg, nextCall: make(chan struct{})}, nil
+}
+
+func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }
+
+func (svc *Service) today() casework.Day { return casework.DayOf(svc.now().In(svc.cfg.Zone)) }
+
+// view runs f for whoever serves the counter, or may do one of the other actions. It records only
+// a refusal, so f must read nothing about a person.
+func (svc *Service) view(ctx context.Context, by casework.Actor, f func(casework.Tx) error, others ...casework.Action) error {
+	return svc.cfg.Deny(ctx, by.Did(access.ServeCounter, "queue"), svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		for _, act := range append(others, access.ServeCounter) {
+			if err = (access.Gate{}).CheckRead(tx, by, act, nil); err == nil {
+				return f(tx)
+			}
+		}
+		return err
+	}))
+}
+
+func put(tx casework.Tx, t table.Name, id string, row any) error {
+	if err := tx.Put(t, casework.NodeOwner, id, row); err != nil {
+		return fmt.Errorf("write %s %s: %w", t, id, err)
+	}
+	return nil
+}
+
+func get(tx casework.Tx, t table.Name, id string, row any) (found bool, err error) {
+	if found, err = tx.Get(t, casework.NodeOwner, id, row); err != nil {
+		return false, fmt.Errorf("read %s %s: %w", t, id, err)
+	}
+	return found, nil
+}
+
+// rowsBetween reads the rows with from <= id < until.
+func rowsBetween[T any](tx casework.Tx, t table.Name, from, until string) (rows []T, err error) {
+	err = tx.Each(t, casework.NodeOwner, from, func(id string, decode func(any) error) (bool, error) {
+		if id >= until {
+			return false, nil
+		}
+		rows = append(rows, *new(T))
+		return true, decode(&rows[len(rows)-1])
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read %s: %w", t, err)
+	}
+	return rows, nil
+}
+
+func rowsWithPrefix[T any](tx casework.Tx, t table.Name, prefix string) ([]T, error) {
+	return rowsBetween[T](tx, t, prefix, prefix+"~")
+}

@@ -1,0 +1,177 @@
+package counter
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/table"
+)
+
+// A TicketFile is a ticket with what its reader may know of the person. Once the visit has a case,
+// that is only the way to the case, and only for those who may read it. So a secret case looks like
+// any other that is closed to the reader.
+type TicketFile struct {
+	Ticket
+	Visitor *Visitor        `json:"visitor,omitempty" doc:"Until the visit has a case"`
+	Case    casework.CaseID `json:"case,omitempty" doc:"If you may read it"`
+	Earlier casework.CaseID `json:"earlier,omitempty" doc:"An ended case of the same person"`
+	Answer  string          `json:"answer,omitempty"`
+	To      string          `json:"to,omitempty"`
+}
+
+func (svc *Service) fileFor(tx casework.Tx, by casework.Actor, t Ticket) (TicketFile, error) {
+	f := TicketFile{Ticket: t}
+	row, err := loadVisitor(tx, t.ID)
+	if err != nil {
+		return f, err
+	}
+	if row.Need != "" {
+		f.Visitor = &row.Visitor
+	}
+	if f.Case, err = svc.caseIfAllowed(tx, by, casework.ReadCase, row.Case); err != nil {
+		return f, err
+	}
+	if f.Case == row.Case || row.EndedBy == by.User {
+		f.Answer, f.To = row.Answer, row.To
+	}
+	f.Earlier, err = svc.caseIfAllowed(tx, by, casework.Find, row.Earlier)
+	return f, err
+}
+
+// caseIfAllowed returns id if by may do act to that case, and otherwise "".
+func (svc *Service) caseIfAllowed(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) (casework.CaseID, error) {
+	if id == "" {
+		return "", nil
+	}
+	c, err := casework.CaseOf(tx, id)
+	if err == nil {
+		err = svc.cfg.Gate.Check(tx, by, act, &c)
+	}
+	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Forbidden) {
+		return "", nil
+	}
+	return id, err
+}
+
+// auditedView is view for what visitors said: the read is recorded before it returns.
+func (svc *Service) auditedView(ctx context.Context, by casework.Actor, what string, f func(casework.Tx) error) error {
+	if err := svc.view(ctx, by, f); err != nil {
+		return err
+	}
+	line := by.Did(access.ServeCounter, "read "+what)
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, line) })
+}
+
+// Ticket returns one visit.
+func (svc *Service) Ticket(ctx context.Context, by casework.Actor, id TicketID) (f TicketFile, err error) {
+	err = svc.auditedView(ctx, by, id.auditWords(), func(tx casework.Tx) error {
+		t, err := loadTicket(tx, id)
+		if err == nil {
+			f, err = svc.fileFor(tx, by, t)
+		}
+		return err
+	})
+	if err != nil {
+		return TicketFile{}, err
+	}
+	return f, nil
+}
+
+// A Query asks for the visits of a day, in the order of their numbers.
+type Query struct {
+	Day    casework.Day // empty: today
+	Desk   string       // empty: all
+	State  State        // empty: all
+	Cursor string       // Next of the page before
+	Limit  int          // 0: 50
+}
+
+// matching returns the tickets that q asks for, and how many each state has at that day and desk.
+func (svc *Service) matching(tx casework.Tx, q Query) (list []Ticket, counts map[State]int, err error) {
+	var f casework.Checker
+	f.Day("day", q.Day)
+	f.OneOfOrEmpty("state", string(q.State), casework.StringsOf(States...)...)
+	if q.Cursor != "" && !ticketShape.MatchString(q.Cursor) {
+		f.Addf("cursor", "is not the id of a queue number")
+	}
+	if err := casework.Faulty(f...); err != nil {
+		return nil, nil, err
+	}
+	list, err = rowsWithPrefix[Ticket](tx, table.Tickets, string(cmp.Or(q.Day, svc.today())))
+	list = slices.DeleteFunc(list, func(t Ticket) bool { return q.Desk != "" && t.Desk != q.Desk })
+	counts = map[State]int{}
+	for _, t := range list {
+		counts[t.State]++
+	}
+	unwanted := func(t Ticket) bool { return q.State != "" && t.State != q.State || string(t.ID) <= q.Cursor }
+	return slices.DeleteFunc(list, unwanted), counts, err
+}
+
+// Tickets returns a page of visits, and how many visits of that day and desk are in each state.
+func (svc *Service) Tickets(ctx context.Context, by casework.Actor, q Query) (page casework.Page[TicketFile], counts map[State]int, err error) {
+	err = svc.auditedView(ctx, by, "tickets", func(tx casework.Tx) error {
+		var list []Ticket
+		if list, counts, err = svc.matching(tx, q); err != nil {
+			return err
+		}
+		if limit := cmp.Or(max(q.Limit, 0), 50); len(list) > limit {
+			list, page.Next = list[:limit], string(list[limit-1].ID)
+		}
+		page.Items = make([]TicketFile, len(list))
+		for i, t := range list {
+			if page.Items[i], err = svc.fileFor(tx, by, t); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return casework.Page[TicketFile]{}, nil, err
+	}
+	return page, counts, nil
+}
+
+var indonesianStates = map[State]string{
+	Waiting:    "menunggu",
+	Called:     "dipanggil",
+	Informed:   "diberi informasi",
+	Served:     "dilayani di sini",
+	Referred:   "dirujuk",
+	Registered: "didaftarkan",
+	Left:       "tidak hadir",
+}
+
+// TicketTable is all pages of Tickets to take away, without anything that visitors said.
+func (svc *Service) TicketTable(ctx context.Context, by casework.Actor, q Query, lang casework.Language) (listing.Table, error) {
+	out := listing.New("antrean", lang, "Tanggal|Nomor|Layanan|Keadaan|Datang|Dipanggil|Selesai", "Day|Number|Desk|State|Came|Called|Ended")
+	clock := func(at time.Time) string {
+		if at.IsZero() {
+			return ""
+		}
+		return at.In(svc.cfg.Zone).Format("15:04")
+	}
+	q.Cursor = ""
+	err := svc.view(ctx, by, func(tx casework.Tx) error {
+		desks, err := loadDesks(tx)
+		if err != nil {
+			return err
+		}
+		list, _, err := svc.matching(tx, q)
+		for _, t := range list {
+			desk, _ := desks.Desk(t.Desk)
+			state := indonesianStates[t.State]
+			if lang == casework.English {
+				state = string(t.State)
+			}
+			out.Rows = append(out.Rows, []string{string(t.Day), t.Number, desk.Name, state, clock(t.Came), clock(t.Called), clock(t.Ended)})
+		}
+		return err
+	})
+	return out, err
+}

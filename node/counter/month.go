@@ -1,0 +1,106 @@
+package counter
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strconv"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/table"
+)
+
+// visitsFigure counts the visits in the monthly report. With a dot and an end it counts those that ended so.
+const visitsFigure = "counter"
+
+// A DeskMonth sums up the visits of one month that ended at a desk.
+type DeskMonth struct {
+	Letter  string        `json:"letter"`
+	Name    string        `json:"name"`
+	Ends    map[State]int `json:"ends" doc:"Visits by how they ended"`
+	Waiting DeskTimes     `json:"waiting" doc:"From the number to the call, of those who queued"`
+	Serving DeskTimes     `json:"serving" doc:"From the call to the end"`
+}
+
+// DeskTimes compares durations with the service standard that held at the time.
+type DeskTimes struct {
+	Count   int `json:"count"`
+	Within  int `json:"within" doc:"How many kept to the standard"`
+	Seconds int `json:"seconds" doc:"Of all together"`
+}
+
+func (d *DeskTimes) add(from, until, due time.Time) {
+	d.Count++
+	d.Seconds += int(casework.Since(until, from).Seconds())
+	if !until.After(due) {
+		d.Within++
+	}
+}
+
+// MeanMinutes is the average, rounded.
+func (d DeskTimes) MeanMinutes() int { return (d.Seconds/max(d.Count, 1) + 30) / 60 }
+
+func monthOf(day casework.Day) string { return string(day[:len("2006-01")]) }
+
+// countEnd adds an ended ticket to the month of its desk, and to the monthly report.
+func countEnd(tx casework.Tx, t Ticket) error {
+	desk, err := deskOf(tx, t)
+	if err != nil {
+		return err
+	}
+	id, m := monthOf(t.Day)+" "+t.Desk, DeskMonth{Ends: map[State]int{}}
+	if _, err := get(tx, table.DeskMonths, id, &m); err != nil {
+		return err
+	}
+	m.Letter, m.Name = desk.Letter, desk.Name
+	m.Ends[t.State]++
+	// An end that somebody entered the next day says nothing about how long the visit took.
+	endIsTimely := t.State != Left && casework.Since(t.Ended, t.Came) < 12*time.Hour
+	if !t.Queued.IsZero() && (endIsTimely || !t.Called.IsZero()) {
+		m.Waiting.add(t.Queued, cmp.Or(t.Called, t.Ended), t.Due)
+	}
+	if endIsTimely && !t.Called.IsZero() {
+		m.Serving.add(t.Called, t.Ended, t.Called.Add(time.Duration(desk.ServeMinutes)*time.Minute))
+	}
+	figures := []string{visitsFigure + "." + string(t.State)}
+	if t.State == Referred {
+		figures = append(figures, desk.Bidang.ReferredFigure())
+	}
+	return errors.Join(put(tx, table.DeskMonths, id, m), care.CountInMonth(tx, t.Day, 1, figures...))
+}
+
+// Month returns the sums of each desk at which a visit of a month, such as 2026-11, has ended.
+func (svc *Service) Month(ctx context.Context, by casework.Actor, month string) (desks []DeskMonth, err error) {
+	if !casework.Day(month + "-01").Valid() {
+		return nil, casework.Faulty(casework.Fault{Field: "month", Words: "is not a month such as 2026-11"})
+	}
+	err = svc.view(ctx, by, func(tx casework.Tx) error {
+		desks, err = rowsWithPrefix[DeskMonth](tx, table.DeskMonths, month)
+		return err
+	}, casework.ReadReport)
+	return desks, err
+}
+
+// MonthTable is Month to take away.
+func (svc *Service) MonthTable(ctx context.Context, by casework.Actor, month string, lang casework.Language) (listing.Table, error) {
+	desks, err := svc.Month(ctx, by, month)
+	t := listing.New("loket-"+month, lang,
+		"Huruf|Layanan|Diberi informasi|Dilayani|Dirujuk|Didaftarkan|Tidak hadir|"+
+			"Tunggu: diukur|Tunggu: sesuai standar|Tunggu: rata-rata menit|Layanan: diukur|Layanan: sesuai standar|Layanan: rata-rata menit",
+		"Letter|Desk|Informed|Served|Referred|Registered|Did not come|"+
+			"Wait: measured|Wait: within standard|Wait: mean minutes|Service: measured|Service: within standard|Service: mean minutes")
+	for _, m := range desks {
+		row := []string{m.Letter, m.Name}
+		for _, end := range Ends {
+			row = append(row, strconv.Itoa(m.Ends[end]))
+		}
+		for _, d := range []DeskTimes{m.Waiting, m.Serving} {
+			row = append(row, strconv.Itoa(d.Count), strconv.Itoa(d.Within), strconv.Itoa(d.MeanMinutes()))
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	return t, err
+}

@@ -1,0 +1,169 @@
+package counter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+)
+
+// Register opens a case from all that a visitor said. A visitor who still waits keeps the place in
+// the queue. The error is Conflict if the visit has a case already, or one of caseload's Register.
+func (svc *Service) Register(
+	ctx context.Context, by casework.Actor, id TicketID, secrecy []casework.Secrecy,
+) (opened caseload.Registered, err error) {
+	var t Ticket
+	var row visitorRow
+	err = svc.view(ctx, by, func(tx casework.Tx) error {
+		t, row, err = loadWithoutCase(tx, id)
+		return err
+	})
+	if err != nil {
+		return opened, err
+	}
+	return svc.openCase(ctx, by, t, row, secrecy, func(tx casework.Tx, c casework.CaseID) error {
+		return svc.link(tx, by, id, c)
+	})
+}
+
+// RegisterAs is Register for a registration that somebody began from the visit, and then corrected
+// and completed. The visitor is its first person.
+func (svc *Service) RegisterAs(
+	ctx context.Context, by casework.Actor, id TicketID, r caseload.Registration,
+) ([]caseload.Registered, error) {
+	return svc.cfg.Cases.Forms().RegisterWith(ctx, by, r, func(tx casework.Tx, opened []caseload.Registered) error {
+		return svc.link(tx, by, id, opened[0].Case.ID)
+	})
+}
+
+// Attach says that a visitor has a case that goes on, and tells its worker. The case gets a note
+// with text or, if that is empty, with what the visitor said.
+func (svc *Service) Attach(
+	ctx context.Context, by casework.Actor, id TicketID, c casework.CaseID, text string,
+) (card casework.Card, err error) {
+	err = svc.cfg.Change(ctx, by, access.ServeCounter, id.auditWords(), func(tx casework.Tx) error {
+		t, row, err := loadWithoutCase(tx, id)
+		if err != nil {
+			return err
+		}
+		if text == "" {
+			text = visitorRow{Visitor: row.Visitor}.noteText()
+		}
+		m := caseload.Message{Text: text, Urgency: t.Urgency, Confidential: true}
+		if card, err = svc.cfg.Cases.TellWorkerIn(tx, by, c, m); err != nil {
+			return err
+		}
+		return svc.link(tx, by, id, c)
+	})
+	return card, err
+}
+
+func loadWithoutCase(tx casework.Tx, id TicketID) (t Ticket, row visitorRow, err error) {
+	if t, err = loadTicket(tx, id); err != nil {
+		return t, row, err
+	}
+	if t.HasCase {
+		return t, row, casework.Conflict.Because("the visitor with number %s has a case already", t.Number)
+	}
+	row, err = loadVisitor(tx, id)
+	return t, row, err
+}
+
+// link gives a stored ticket its case. That ends the visit of somebody who is at the desk.
+func (svc *Service) link(tx casework.Tx, by casework.Actor, id TicketID, c casework.CaseID) error {
+	if err := svc.cfg.Gate.Check(tx, by, access.ServeCounter, nil); err != nil {
+		return err
+	}
+	t, row, err := loadWithoutCase(tx, id)
+	if err != nil {
+		return err
+	}
+	if row, err = svc.moveIntoCase(tx, by, row, c); err != nil {
+		return err
+	}
+	if t.HasCase = true; t.State == Called {
+		err = svc.finish(tx, &t, Registered)
+	}
+	return errors.Join(err, saveVisitor(tx, id, row), saveTicket(tx, t))
+}
+
+// moveIntoCase notes in a case what a registration has no field for, and returns what stays of row.
+func (svc *Service) moveIntoCase(tx casework.Tx, by casework.Actor, row visitorRow, c casework.CaseID) (visitorRow, error) {
+	row.Visitor = Visitor{Disabled: row.Disabled}
+	return visitorRow{Case: c}, svc.cfg.Cases.KeepMessage(tx, by, c, caseload.Message{Text: row.noteText(), Confidential: true})
+}
+
+// noteInCase adds the end of a visit to its case. It skips a case that by may not find, because the
+// note would name that case in the audit lines of by, and a case that takes no more notes.
+func (svc *Service) noteInCase(tx casework.Tx, by casework.Actor, row visitorRow) error {
+	if row.Case == "" {
+		return nil
+	}
+	_, err := svc.cfg.Cases.FindCard(tx, by, row.Case)
+	if err == nil {
+		err = svc.cfg.Cases.KeepMessage(tx, by, row.Case, caseload.Message{Text: row.noteText(), Confidential: true})
+	}
+	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Conflict) {
+		return nil
+	}
+	return err
+}
+
+// openCase registers a visitor, and runs also in the same transaction.
+func (svc *Service) openCase(
+	ctx context.Context, by casework.Actor, t Ticket, row visitorRow, secrecy []casework.Secrecy,
+	also func(casework.Tx, casework.CaseID) error,
+) (none caseload.Registered, err error) {
+	library, err := svc.cfg.Cases.Forms().Library(ctx, by)
+	if err != nil {
+		return none, err
+	}
+	desks, err := svc.Desks(ctx, by)
+	if err != nil {
+		return none, err
+	}
+	desk, _ := desks.Desk(t.Desk)
+	intakeForm, _ := forms.Current(library, forms.Intake, svc.now().In(svc.cfg.Zone))
+	r := caseload.Registration{
+		Intake: casework.Intake{
+			Again:   row.Earlier,
+			Secrecy: secrecy,
+			Urgency: t.Urgency,
+			Basis:   casework.ByConsent,
+			Need:    row.Need,
+			Alert:   row.Alert,
+		},
+		People: []caseload.Newcomer{{Claims: row.claims(t.Came.In(svc.cfg.Zone).Year())}},
+	}
+	if t.Urgency == casework.Within24h {
+		r.Basis = casework.ByVitalInterest
+	}
+	r.AnswerIfAsked(intakeForm, "penerimaan", "loket", desk.Name)
+	r.AnswerIfAsked(intakeForm, "pelapor", "nama", row.BroughtBy)
+	opened, err := svc.cfg.Cases.Forms().RegisterWith(ctx, by, r, func(tx casework.Tx, opened []caseload.Registered) error {
+		return also(tx, opened[0].Case.ID)
+	})
+	if err != nil {
+		return none, err
+	}
+	return opened[0], nil
+}
+
+// claims are what v said of the person in a year.
+func (v Visitor) claims(year int) (claims []casework.Claim) {
+	if casework.Visible(v.Name) != "" {
+		claims = append(claims, casework.Claim{Kind: casework.ClaimName, Value: v.Name})
+	}
+	if v.Sex != "" {
+		claims = append(claims, casework.Claim{Kind: casework.ClaimSex, Value: v.Sex})
+	}
+	if v.Age != nil {
+		years := fmt.Sprintf("%d..%d", year-*v.Age-1, year-*v.Age)
+		claims = append(claims, casework.Claim{Kind: casework.ClaimBorn, Value: years, Standing: casework.Estimated})
+	}
+	return claims
+}

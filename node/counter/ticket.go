@@ -1,0 +1,181 @@
+package counter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// A TicketID is the day and the number of a ticket: 2026-11-23-A014.
+type TicketID string
+
+// TicketPattern is the regular expression of a TicketID.
+const TicketPattern = `^[0-9]{4}-[0-9]{2}-[0-9]{2}-[A-Z][0-9]{3}$`
+
+var ticketShape = regexp.MustCompile(TicketPattern)
+
+// State says how far a visit is. The words are stored.
+type State string
+
+// The states. All but the first two are ends.
+const (
+	Waiting    State = "waiting"
+	Called     State = "called"
+	Informed   State = "informed"
+	Served     State = "served"
+	Referred   State = "referred"
+	Registered State = "registered" // the help goes on in a case
+	Left       State = "left"       // did not come when called
+)
+
+// States lists all states, and Ends those in which a visit is over.
+var (
+	States = []State{Waiting, Called, Informed, Served, Referred, Registered, Left}
+	Ends   = States[2:]
+)
+
+// A Ticket is a place in the queue. It holds no name, no need and no case.
+type Ticket struct {
+	ID          TicketID         `json:"id"`
+	Day         casework.Day     `json:"day"`
+	Number      string           `json:"number" doc:"As printed and called: A 14"`
+	Desk        string           `json:"desk" doc:"Letter of the desk where it is now"`
+	State       State            `json:"state" doc:"waiting, called, informed, served, referred, registered or left"`
+	Urgency     casework.Urgency `json:"urgency"`
+	Priority    bool             `json:"priority,omitempty" doc:"An older or disabled person"`
+	HasCase     bool             `json:"hasCase,omitempty" doc:"What the visitor said is in a case"`
+	Appointment time.Time        `json:"appointment,omitzero"`
+	Came        time.Time        `json:"came"`
+	Queued      time.Time        `json:"queued,omitzero" doc:"Start of the wait at this desk; left out if the visitor did not queue"`
+	Due         time.Time        `json:"due,omitzero" doc:"By when the service standard wants it called"`
+	Called      time.Time        `json:"called,omitzero"`
+	CalledBy    casework.UserID  `json:"calledBy,omitempty"`
+	Ended       time.Time        `json:"ended,omitzero"`
+}
+
+// Open reports whether the visit is not over yet.
+func (t Ticket) Open() bool { return t.State == Waiting || t.State == Called }
+
+// Overlong is when t has waited twice as long as the standard allows.
+func (t Ticket) Overlong() time.Time { return t.Due.Add(casework.Since(t.Due, t.Queued)) }
+
+// enqueue lets t wait at a desk. Coming early to an appointment does not count as waiting.
+func (t *Ticket) enqueue(d Desk, now time.Time) {
+	t.Desk, t.State, t.Queued, t.Called, t.CalledBy = d.Letter, Waiting, now, time.Time{}, ""
+	if t.Appointment.After(now) {
+		t.Queued = t.Appointment
+	}
+	t.Due = t.Queued.Add(time.Duration(d.WaitMinutes) * time.Minute)
+}
+
+func loadTicket(tx casework.Tx, id TicketID) (t Ticket, err error) {
+	found := false
+	if ticketShape.MatchString(string(id)) {
+		found, err = get(tx, table.Tickets, string(id), &t)
+	}
+	if err == nil && !found {
+		err = casework.NotFound.Because("there is no such queue number")
+	}
+	return t, err
+}
+
+// saveTicket keeps a copy of open tickets in a table of their own, so that the queue reads no history.
+func saveTicket(tx casework.Tx, t Ticket) error {
+	if err := put(tx, table.Tickets, string(t.ID), t); err != nil {
+		return err
+	}
+	if t.Open() {
+		return put(tx, table.OpenTickets, string(t.ID), t)
+	}
+	return tx.Delete(table.OpenTickets, casework.NodeOwner, string(t.ID))
+}
+
+// auditWords name a ticket in the audit trail. Anything else that came as an id stays out of it.
+func (id TicketID) auditWords() string { return "ticket " + ticketShape.FindString(string(id)) }
+
+// changeOpenTicket runs f on a ticket that has not ended, and saves it.
+func (svc *Service) changeOpenTicket(
+	ctx context.Context, by casework.Actor, id TicketID, f func(casework.Tx, *Ticket) error,
+) (t Ticket, err error) {
+	err = svc.cfg.Change(ctx, by, access.ServeCounter, id.auditWords(), func(tx casework.Tx) error {
+		if t, err = loadTicket(tx, id); err != nil {
+			return err
+		}
+		if !t.Open() {
+			return casework.Conflict.Because("the visit of number %s has ended already", t.Number)
+		}
+		if err := f(tx, &t); err != nil {
+			return err
+		}
+		return saveTicket(tx, t)
+	})
+	return t, err
+}
+
+// A TicketEnd says how a visit ended.
+type TicketEnd struct {
+	State  State  `json:"state" doc:"informed, served, referred or left"`
+	Answer string `json:"answer,omitempty" doc:"What the visitor was told or given"`
+	To     string `json:"to,omitempty" doc:"Where the visitor was referred"`
+}
+
+func (e TicketEnd) check() (f casework.Checker) {
+	f.OneOf("state", string(e.State), casework.StringsOf(Informed, Served, Referred, Left)...)
+	f.Text("answer", e.Answer, MaxNeed)
+	if e.State == Referred {
+		f.Need("to", e.To, casework.MaxValue)
+	} else if e.To != "" {
+		f.Addf("to", "is only for somebody who is referred")
+	}
+	return f
+}
+
+// End ends a visit and counts it in the month in which the visitor came.
+func (svc *Service) End(ctx context.Context, by casework.Actor, id TicketID, e TicketEnd) (Ticket, error) {
+	if err := casework.Faulty(e.check()...); err != nil {
+		return Ticket{}, err
+	}
+	return svc.changeOpenTicket(ctx, by, id, func(tx casework.Tx, t *Ticket) error {
+		row, err := loadVisitor(tx, id)
+		if err != nil {
+			return err
+		}
+		row.Answer, row.To, row.EndedBy = e.Answer, e.To, by.User
+		return errors.Join(svc.noteInCase(tx, by, row), saveVisitor(tx, id, row), svc.finish(tx, t, e.State))
+	})
+}
+
+func (svc *Service) finish(tx casework.Tx, t *Ticket, end State) error {
+	t.State, t.Ended = end, svc.now()
+	if err := countEnd(tx, *t); err != nil {
+		return fmt.Errorf("count ticket %s: %w", t.ID, err)
+	}
+	return nil
+}
+
+// Move lets a visitor wait at another desk, or again at the same one. The visitor keeps the number,
+// and the place that the time of arrival gives.
+func (svc *Service) Move(ctx context.Context, by casework.Actor, id TicketID, desk string) (Ticket, error) {
+	return svc.changeOpenTicket(ctx, by, id, func(tx casework.Tx, t *Ticket) error {
+		d, err := openDesk(tx, desk)
+		if err != nil {
+			return err
+		}
+		t.enqueue(d, svc.now())
+		return svc.checkIsOfToday(*t)
+	})
+}
+
+// checkIsOfToday keeps an old ticket out of the queue: somebody else holds its number today.
+func (svc *Service) checkIsOfToday(t Ticket) error {
+	if t.Day != svc.today() {
+		return casework.Conflict.Because("number %s is of another day; end it and give a new one", t.Number)
+	}
+	return nil
+}

@@ -1,0 +1,159 @@
+package counter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// MaxNeed is the length of the longest need or answer, in characters.
+const MaxNeed = 4_000
+
+const (
+	olderFrom = 60 // years: lanjut usia, UU 13/1998
+	maxAge    = 130
+)
+
+// A Visitor is what somebody said at the counter. Only the need is required.
+type Visitor struct {
+	Name      string `json:"name,omitempty"`
+	Sex       string `json:"sex,omitempty" doc:"L or P"`
+	Age       *int   `json:"age,omitempty" doc:"In years, roughly"`
+	Need      string `json:"need"`
+	BroughtBy string `json:"broughtBy,omitempty"`
+	Disabled  bool   `json:"disabled,omitempty" doc:"Has a disability, and so goes first"`
+	Alert     string `json:"alert,omitempty" doc:"What must be known at once, such as seizures"`
+}
+
+func (v Visitor) check() (f casework.Checker) {
+	f.Text("name", v.Name, casework.MaxValue)
+	f.OneOfOrEmpty("sex", v.Sex, "L", "P", casework.NotYet)
+	if v.Age != nil && (*v.Age < 0 || *v.Age > maxAge) {
+		f.Addf("age", "must be a number of years from 0 to %d", maxAge)
+	}
+	f.Need("need", v.Need, MaxNeed)
+	f.Text("broughtBy", v.BroughtBy, casework.MaxValue)
+	f.Text("alert", v.Alert, casework.MaxValue)
+	return f
+}
+
+// Years is the age as text, or "" if it is not known.
+func (v Visitor) Years() string {
+	if v.Age == nil {
+		return ""
+	}
+	return strconv.Itoa(*v.Age)
+}
+
+// visitorRow is all that a ticket says about a person.
+type visitorRow struct {
+	Visitor                 // empty once Case is set
+	Case    casework.CaseID `json:"case,omitempty"`
+	Earlier casework.CaseID `json:"earlier,omitempty"` // an ended case of the same person
+	Answer  string          `json:"answer,omitempty"`
+	To      string          `json:"to,omitempty"`
+	EndedBy casework.UserID `json:"endedBy,omitempty"`
+}
+
+// noteText is r as a note of a case, or "" if r says nothing. Notes are Indonesian.
+func (r visitorRow) noteText(secrecy ...casework.Secrecy) string {
+	var lines []string
+	add := func(label, value string) {
+		if value != "" {
+			lines = append(lines, label+": "+value)
+		}
+	}
+	add("Nama", r.Name)
+	add("Jenis kelamin", r.Sex)
+	add("Umur, kira-kira", r.Years())
+	add("Kebutuhan", r.Need)
+	add("Diantar oleh", r.BroughtBy)
+	if r.Disabled {
+		add("Penyandang disabilitas", "ya")
+	}
+	add("Harus segera diketahui", r.Alert)
+	add("Kerahasiaan", casework.Joined(secrecy))
+	add("Yang diberikan", r.Answer)
+	add("Dirujuk ke", r.To)
+	return strings.Join(lines, "\n")
+}
+
+// owner names the key that seals the visitorRow of a ticket.
+func (id TicketID) owner() string { return "visitor " + string(id) }
+
+// loadVisitor returns an empty row if the person was erased.
+func loadVisitor(tx casework.Tx, id TicketID) (row visitorRow, err error) {
+	if _, err := tx.Get(table.Visitors, id.owner(), string(id), &row); err != nil {
+		return row, fmt.Errorf("read the visitor of ticket %s: %w", id, err)
+	}
+	return row, nil
+}
+
+func saveVisitor(tx casework.Tx, id TicketID, row visitorRow) error {
+	if err := tx.Put(table.Visitors, id.owner(), string(id), row); err != nil {
+		return fmt.Errorf("write the visitor of ticket %s: %w", id, err)
+	}
+	return nil
+}
+
+// Sweep destroys the ended visits from before last month. Their sums stay. It goes by whole months
+// because each shredding rewrites all keys of the store.
+func (svc *Service) Sweep(ctx context.Context) error {
+	firstKept := casework.Day(monthOf(svc.today()) + "-01").Months(-1)
+	var old []Ticket
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		old, err = rowsBetween[Ticket](tx, table.Tickets, "", string(firstKept))
+		return err
+	})
+	if old = slices.DeleteFunc(old, Ticket.Open); err != nil || len(old) == 0 {
+		return err
+	}
+	owners := make([]string, len(old))
+	for i, t := range old {
+		owners[i] = t.ID.owner()
+	}
+	if err := svc.cfg.Shred(ctx, owners...); err != nil { // first: after a crash the tickets still name the keys
+		return fmt.Errorf("destroy old visits: %w", err)
+	}
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+		for _, t := range old {
+			err = errors.Join(err, tx.Delete(table.Tickets, casework.NodeOwner, string(t.ID)))
+		}
+		return err
+	})
+}
+
+// OwnersToErase returns the keys that must go when cases are erased: of the visits that belong to
+// them, and of other visits under a name of their people. A visit does not tell namesakes apart.
+func OwnersToErase(tx casework.Tx, cases []casework.CaseID) (owners []string, err error) {
+	fold := func(name string) string { return strings.ToLower(strings.Join(strings.Fields(name), " ")) }
+	names := map[string]bool{}
+	for _, id := range cases {
+		people, err := casework.RowsOf[casework.Person](tx, table.Persons, id)
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range people {
+			for _, c := range p.Claims {
+				if c.Value != "" && (c.Kind == casework.ClaimName || c.Kind == casework.ClaimAlias) {
+					names[fold(c.Value)] = true
+				}
+			}
+		}
+	}
+	err = tx.All(table.Visitors, func(owner, _ string, decode func(any) error) (bool, error) {
+		var row visitorRow
+		err := decode(&row)
+		if slices.Contains(cases, row.Case) || slices.Contains(cases, row.Earlier) || names[fold(row.Name)] {
+			owners = append(owners, owner)
+		}
+		return true, err
+	})
+	return owners, err
+}

@@ -1,0 +1,90 @@
+package counter_test
+
+import (
+	"testing"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/counter"
+)
+
+var darmi = counter.Visitor{Name: "Darmi", Sex: "P", Age: new(74), Need: "obat habis", BroughtBy: "Joko", Disabled: true, Alert: "kejang"}
+
+func TestOnlyTheNeedIsRequired(t *testing.T) {
+	w := newWorld(t)
+	_, err := w.Arrive(w.ctx, clerk, counter.Arrival{})
+	if faults := casework.Faults(err); len(faults) != 1 || faults[0].Field != "need" {
+		t.Errorf("faults: %v", faults)
+	}
+	w.arrive(counter.Arrival{})
+	w.equal(w.store.Count(table.Cases), "0")
+}
+
+func TestARegistrationTakesOverAllThatWasSaid(t *testing.T) {
+	w := newWorld(t)
+	id := w.arrive(counter.Arrival{Visitor: darmi, Urgency: casework.Within3d}).ID
+	must(w.End(w.ctx, clerk, id, counter.TicketEnd{State: counter.Referred, To: "Puskesmas Jebres"}))
+	opened := must(w.Register(w.ctx, worker, id, nil))
+	c, p := opened.Case, opened.Person
+	w.equal([]any{p.Name(), p.Value(casework.ClaimSex), p.Value(casework.ClaimBorn), c.Need, c.Alert, c.Urgency},
+		"[Darmi P 1951..1952 obat habis kejang 3d]")
+	for text, where := range map[string]table.Name{"Joko": table.FormAnswers, "Jebres": table.Notes, "disabilitas": table.Notes} {
+		if !w.store.Holds(where, text) || w.keeps(text) {
+			t.Errorf("%q has not moved into the case", text)
+		}
+	}
+	w.is(casework.Conflict, errorOf(w.Register(w.ctx, worker, id, nil)))
+	w.equal(must(w.Ticket(w.ctx, worker, id)).Case, string(c.ID))
+}
+
+func TestASecretVisitLooksLikeAnyOtherWithACase(t *testing.T) {
+	w := newWorld(t)
+	secret := w.arrive(counter.Arrival{Visitor: darmi, Secrecy: []casework.Secrecy{casework.SecretHIV}}).ID
+	if w.keeps("Darmi") || w.keeps("obat") || w.keeps("HIV") || !w.store.Holds(table.Cases, `"secrecy":["HIV"]`) {
+		t.Error("the secret is at the counter, or not in a secret case")
+	}
+	plain := w.arrive(counter.Arrival{Visitor: darmi}).ID
+	must(w.Register(w.ctx, clerk, plain, nil))
+	for _, id := range []counter.TicketID{secret, plain} {
+		must(w.End(w.ctx, clerk, id, counter.TicketEnd{State: counter.Referred, To: "Klinik VCT"}))
+	}
+	for _, reader := range []casework.Actor{clerk, worker} {
+		a, b := must(w.Ticket(w.ctx, reader, secret)), must(w.Ticket(w.ctx, reader, plain))
+		if a.ID, a.Number = b.ID, b.Number; a != b {
+			t.Errorf("%s tells %+v from %+v", reader.Name, a, b)
+		}
+	}
+	w.equal(must(w.Ticket(w.ctx, head, secret)).To, "")
+	granted := head
+	granted.Grants = casework.Secrecies
+	file := must(w.Ticket(w.ctx, granted, secret))
+	w.equal(file.To, "Klinik VCT")
+	w.is(casework.NotFound, errorOf(w.Arrive(w.ctx, clerk, counter.Arrival{Visitor: darmi, Case: file.Case})))
+}
+
+func TestAKnownPersonGetsNoSecondCase(t *testing.T) {
+	w := newWorld(t)
+	c := must(w.Register(w.ctx, worker, w.arrive(counter.Arrival{Visitor: darmi}).ID, nil)).Case
+	ticket := w.arrive(counter.Arrival{Visitor: counter.Visitor{Need: "jatuh"}, Case: c.ID, Urgency: casework.Within24h})
+	if !ticket.Priority || w.store.Count(table.Cases) != 1 || !w.store.Holds(table.Notes, "jatuh") || w.keeps("jatuh") {
+		t.Errorf("the visit %+v has not reached the case, or ignores the age in it", ticket)
+	}
+	w.equal(w.told, "["+string(access.NoticeHere)+"]")
+	w.equal(w.errands(supervisor), "[visitor]") // the worker may be away
+}
+
+func TestEndedVisitsAreDestroyedAfterTheNextMonth(t *testing.T) {
+	w := newWorld(t)
+	id := w.arrive(counter.Arrival{Visitor: darmi, State: counter.Served}).ID
+	open := w.arrive(counter.Arrival{}).ID
+	w.pass(31 * 24 * 60)
+	w.is(nil, w.Sweep(w.ctx))
+	w.equal(w.keeps("Darmi"), "true")
+	w.pass(24 * 60)
+	w.is(nil, w.Sweep(w.ctx))
+	w.equal(w.keeps("Darmi"), "false")
+	w.is(casework.NotFound, errorOf(w.Ticket(w.ctx, clerk, id)))
+	w.is(nil, errorOf(w.Ticket(w.ctx, clerk, open)))
+	w.equal(must(w.Month(w.ctx, clerk, "2026-11"))[0].Ends, "map[served:1]")
+}

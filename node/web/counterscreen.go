@@ -1,0 +1,100 @@
+package web
+
+import (
+	"bytes"
+	"embed"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/counter"
+	"serasi/node/web/ui"
+)
+
+//go:embed voice/*.mp3
+var voice embed.FS
+
+// screenWait is how long the screen's request waits for a call. It also moves the screen's clock on.
+const screenWait = 20 * time.Second
+
+// withoutSession adds a page that ignores cookies, so that it neither uses nor prolongs a session.
+func (s *Site) withoutSession(pattern string, p func(*visit) error) {
+	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
+		r.Header.Del("Cookie")
+		visitOf(r).serve(w, r, p, routeKind{open: true})
+	})
+}
+
+func (v *visit) screenPage() error {
+	list, _, err := v.cfg.Counter.Announcements()
+	if err != nil {
+		return err
+	}
+	calls := make([]ui.Call, len(list))
+	for i, a := range list {
+		calls[i] = ui.Call{Number: a.Number, Place: a.Place, Serial: serialOf(a), Sounds: strings.Join(a.Sounds(), " ")}
+	}
+	var page bytes.Buffer
+	if err := ui.WriteWallPage(v.ctx, &page, styleFile, ui.Wall(calls, v.hourAndMinute(v.now()))); err != nil {
+		return err
+	}
+	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	_, _ = v.w.Write(ui.LinkParts(page.Bytes(), partFiles)) // fails only if the reader has gone
+	return nil
+}
+
+func serialOf(a counter.Announcement) string { return strconv.FormatUint(a.Serial, 10) }
+
+// nextScreen answers as soon as the latest call is another one than the screen shows.
+func (v *visit) nextScreen() error {
+	list, next, err := v.cfg.Counter.Announcements()
+	if err != nil {
+		return err
+	}
+	latest := "0"
+	if len(list) > 0 {
+		latest = serialOf(list[0])
+	}
+	if latest == v.query("sesudah") {
+		select {
+		case <-next:
+		case <-time.After(screenWait):
+		case <-v.ended:
+		case <-v.ctx.Done():
+		}
+	}
+	v.w.Header().Set("Content-Type", "text/event-stream") // the metrics do not take a stream for a slow page
+	_, _ = v.w.Write([]byte("data: renew\n\n"))           // fails only if the reader has gone
+	return nil
+}
+
+func (v *visit) screenSound() error {
+	sound, err := voice.ReadFile("voice/" + v.part("kata") + ".mp3")
+	if err != nil {
+		return errNoPage
+	}
+	v.w.Header().Set("Content-Type", "audio/mpeg")
+	v.w.Header().Set("Cache-Control", "public, max-age=86400")
+	_, _ = v.w.Write(sound) // fails only if the reader has gone
+	return nil
+}
+
+// becomeScreen signs out first: whoever walks up to the display must find no session on it.
+func (v *visit) becomeScreen() error {
+	if v.cookie != "" {
+		if err := v.cfg.Sessions.SignOut(v.ctx, v.cookie); err != nil {
+			return err
+		}
+	}
+	v.setCookie("")
+	v.w.Header().Set("Clear-Site-Data", `"cache"`)
+	return v.to("/layar")
+}
+
+func (v *visit) screenAddress() string {
+	if v.cfg.Secure {
+		return "https://" + v.r.Host + "/layar"
+	}
+	return "http://" + v.r.Host + "/layar"
+}

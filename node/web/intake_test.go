@@ -1,0 +1,69 @@
+package web_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+)
+
+func TestTheCounterAsksSixQuestionsAndLosesNoAnswer(t *testing.T) {
+	w := newStrictWorld(t, actor(0xa4, "Loket", casework.FrontDesk))
+	known := w.open(casework.NotUrgent, named("Rahmat Hidayatullah"))
+	var asked []string
+	unfolded := regexp.MustCompile(`(?s)<details class="fold">.*?</details>`).ReplaceAllString(w.get("/kasus/baru").body, "")
+	for _, m := range regexp.MustCompile(`<(?:input|textarea|select)[^>]* name="(.*?)"`).FindAllStringSubmatch(unfolded, -1) {
+		if !strings.Contains(m[0], "hidden") {
+			asked = append(asked, m[1])
+		}
+	}
+	if asked = slices.Compact(asked); len(asked) != 6 {
+		t.Errorf("the counter asks %v", asked)
+	}
+	typed := []string{"name", "Rahmat", "f1.pelapor.nama", "Joko", "urgency", "normal", "basis", "consent", "standing", "stated"}
+	a := w.post("/kasus/baru", append(typed, "cari", "1")...)
+	if w.see(a, known.Number, "Ini orangnya", `value="Joko"`); a.has("Hidayatullah") || a.has(`name="nik"`) {
+		t.Error("looking somebody up shows the whole name, or the full form")
+	}
+	w.see(w.post("/kasus/baru", append(typed, "lengkap", "1")...), `name="nik"`, `value="Rahmat"`, `value="Joko"`)
+	w.post("/draf", "_draf", "daftar", "_kasus", "", "nik", "3372")
+	w.see(w.get("/kasus/baru"), `value="3372"`)
+	w.see(w.post("/kasus/baru", append(typed, "lengkap", "f1.berkas.", "ppks", "05")...), `name="f1.berkas.ktp"`, `name="ppks"`, `value="Joko"`)
+	a = w.post("/kasus/baru", append(typed, "_lagi", "", "lanjut", string(known.ID))...)
+	w.see(a, "Episode baru", `value="Joko"`, `value="Rahmat"`) // without it the episode would have no name
+	// A browser sends the empty hidden field along with the button.
+	w.see(w.post("/kasus/baru", append(typed, "_lagi", "", "ini", string(known.ID))...), "SRK-2026-00002")
+	if o, err := w.load.Get(t.Context(), head, known.ID); err != nil || len(o.Also) != 1 {
+		t.Errorf("the new case is not of the known person: %v, %v", o.Also, err)
+	}
+}
+
+func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
+	w := newStrictWorld(t, actor(0xa4, "Loket", casework.FrontDesk))
+	c := w.open(casework.NotUrgent, named("Rahmat Hidayatullah"))
+	id := string(c.ID)
+	typed := []string{
+		"sini", id, "name", "Rahmat Hidayatullah", "urgency", "24h", "need", "obat habis sejak kemarin",
+		"phone", "0812 000", "born.y", "1950", "cluster", "", "source", "", "ppks", "16",
+	}
+	a := w.post("/kasus/baru", append(typed, "others", "Siti; P; 7")...)
+	w.see(a, "sudah diberi tahu", "belum terdaftar", "Siti; P; 7", "obat habis sejak kemarin")
+	w.see(w.post("/kasus/baru", "sini", id), "sudah diberi tahu") // the button in the list of cases
+	w.see(w.get("/kasus/baru"), "Siti; P; 7")
+	w.see(w.post("/kasus/baru", typed...), "Ani Pekerja sudah diberi tahu", "ikut sebagai catatan")
+
+	notes, err := w.load.Notes(t.Context(), ani, c.ID, "", 10)
+	if err != nil || len(notes.Items) != 1 || !notes.Items[0].Confidential {
+		t.Fatalf("the notes are %+v, %v", notes.Items, err)
+	}
+	if text := notes.Items[0].Text; strings.Count(text, "\n") != 6 {
+		t.Errorf("the note has not a line for each of six answers:\n%s", text)
+	}
+	w.become(ani)
+	w.see(w.get("/kasus/"+id), "Kebutuhan: obat habis sejak kemarin", "0812 000", "1950", "HIV")
+	if first := between(w.get("/").body, `class="rows"`, "</li>"); !strings.Contains(first, "Darurat: 24 jam") {
+		t.Errorf("on top of the worker's page is %s", first)
+	}
+}
