@@ -24,6 +24,7 @@ import (
 	"serasi/node/letter"
 	"serasi/node/once"
 	"serasi/node/partner"
+	"serasi/node/programme"
 	reports "serasi/node/report"
 	asking "serasi/node/request"
 	"serasi/node/waits"
@@ -35,6 +36,9 @@ import (
 var programs = map[string]string{
 	"accountPage": "me listLogins listTokens", "endLogins": "endLogin endLogins", "passwordPage": onlyForm, "password": "setPassword",
 	"alertsPage": "getAlerts", "saveAlerts": "setAlerts",
+	"proposalsPage": "listProposals listProposalsCSV", "newProposalPage": onlyForm, "proposePeople": "proposePeople",
+	"proposalPage": "getProposal", "actOnProposal": "signProposal answerProposal", "ownListsPage": "getOwnLists",
+	"proposalAnnexPage": "getProposalAnnex getProposalAnnexCSV", "changeOwnLists": "setOwnLists",
 	"factorPage": onlyForm, "startFactor": "startSecondFactor", "confirmFactor": "confirmSecondFactor", "tokenPage": onlyForm, "createToken": "createToken", "revokeToken": "revokeToken",
 	"signInPage": onlyForm, "signIn": "signIn", "firstPage": onlyForm, "first": "claimFirst", "linkPage": "behindLink", "openLink": "behindLink", "claimLink": "claimLink", "giveLink": "linkUser", "againPage": onlyForm, "again": "createToken",
 	"leave": "endLogin", "closedPage": "- the quick exit hides a page from whoever comes in", "secondsPage": "listSeconds", "answerSecond": "confirmSecond refuseSecond", "lookPage": "getDisplay", "saveLook": "setDisplay",
@@ -171,6 +175,7 @@ func callRights(t *testing.T) map[string][]string {
 		Reports:   &reports.Service{},
 		Requests:  &asking.Service{},
 		Imports:   &exchange.Service{},
+		Proposals: &programme.Service{},
 		People:    &access.Privacy{},
 		Logins:    &access.Sessions{},
 		Privacy:   &access.Privacy{},

@@ -60,10 +60,11 @@ var floors = map[string][]string{
 	"node/directory": {"node/casework", "node/caseload"},
 	"node/partner":   {"node/casework", "node/caseload", "node/letter"},
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/partner", "replication", "replication/ledger"},
+	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
 	"node/report":    {"node/casework", "node/access", "node/partner"},
 	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/report"},
-	"node/exchange":  {"node/casework", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
-	"node/waits":     {"node/casework", "node/counter", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report"},
+	"node/exchange":  {"node/casework", "node/programme", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
+	"node/waits":     {"node/casework", "node/programme", "node/counter", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report"},
 
 	"node/casework":              {"node/casework/lists", "node/casework/table"},
 	"node/casework/care":         {"node/casework"},
@@ -93,7 +94,7 @@ var floors = map[string][]string{
 // forDoors are the rooms that REST and the pages may import. None of them
 // reaches the store, the vault or the ledger.
 var forDoors = []string{
-	"node/casework", "node/membership", "node/once",
+	"node/casework", "node/membership", "node/once", "node/programme",
 	"node/counter",
 	"node/request",
 	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",

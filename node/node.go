@@ -28,6 +28,7 @@ import (
 	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/node/partner"
+	"serasi/node/programme"
 	"serasi/node/report"
 	"serasi/node/request"
 	"serasi/node/search"
@@ -52,6 +53,7 @@ type Node struct {
 	letters   *letter.Service
 	reports   *report.Service
 	exchange  *exchange.Service
+	proposals *programme.Service
 	directory *directory.Directory
 	partners  *partner.Register
 	requests  *request.Service
@@ -96,6 +98,7 @@ func Open(cfg Config) (n *Node, err error) {
 		n.openCases, // each room comes after those that it calls
 		n.openHandoffs,
 		n.openLetters,
+		n.openProposals,
 		n.openCounter,
 		n.openReports,
 		n.openDirectory,

@@ -88,6 +88,9 @@ var rights = []right{
 	}},
 	{act: casework.SignReport, none: true, rest: "POST /reports/2026-01/sign", body: `{"hash":"x"}`, page: "/laporan/2026-01/tandatangan", form: url.Values{"hash": {"x"}}},
 	{act: casework.PrepareImport, none: true, rest: "GET /imports", page: "/impor"},
+	{act: casework.Find, none: true, rest: "GET /proposals", page: "/usulan"},
+	{act: casework.Offer, none: true, rest: "POST /proposals/" + nobody + "/sign", body: "{}"},
+	{act: casework.SetUp, none: true, rest: "PUT /own-lists", body: "{}", page: "/daftar-balai", form: url.Values{"_versi": {"0"}}},
 	{act: casework.Import, none: true, rest: "POST /imports/" + nobody + "/run", body: "{}", page: "/impor/" + nobody + "/jalankan", form: url.Values{"_versi": {"1"}}},
 	{act: casework.SetUp, none: true, rest: "POST /houses", body: `{"name":"Melati","beds":[]}`},
 	{act: casework.SetUp, none: true, page: "/kalender", form: url.Values{

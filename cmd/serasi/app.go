@@ -134,7 +134,7 @@ func (a *app) root() *cobra.Command {
 		a.addressVerb(), a.keysVerb(), a.leaveVerb(), a.statusVerb(), a.doctorVerb(), a.supportVerb(),
 		a.firstAdminVerb(), a.signInVerb(), a.factorVerb(), a.tokenVerb(), a.userVerb(), a.secondVerb(),
 		a.todayVerb(), a.counterVerb(), a.caseVerb(), a.erasureVerb(), a.handoffVerb(), a.letterVerb(), a.outboxVerb(),
-		a.importVerb(), a.ledgerVerb(), a.auditVerb(),
+		a.importVerb(), a.proposalVerb(), a.ownVerb(), a.ledgerVerb(), a.auditVerb(),
 		a.configVerb(), a.backupVerb(), a.offline(a.restoreVerb(), true),
 		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false),
 		a.demoVerb(), a.benchVerb(), a.versionVerb(),

@@ -13,7 +13,7 @@ import (
 	"serasi/node/client"
 )
 
-const importKinds = "people, partners, staff, houses, plans, documents"
+const importKinds = "people, partners, staff, houses, plans, documents, programmes"
 
 func (a *app) importVerb() *cobra.Command {
 	return a.group("import", a.t("Masukkan daftar dari Excel, ODS atau CSV", "Take in lists from Excel, ODS or CSV"),

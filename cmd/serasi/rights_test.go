@@ -68,6 +68,10 @@ var asking = map[string]struct {
 	"import try":      {casework.PrepareImport, "KEY"},
 	"import run":      {casework.PrepareImport, "KEY"},
 	"import template": {casework.PrepareImport, ""},
+	"proposal list":   {casework.Find, ""},
+	"own list":        {casework.ReadStatus, ""},
+	"own programme":   {casework.SetUp, "Jamkesda"},
+	"own law":         {casework.SetUp, "Perda --remove"},
 
 	"user list":         {casework.ManageUsers, ""},
 	"user add":          {casework.ManageUsers, "tono --name Tono --role auditor"},
@@ -97,6 +101,7 @@ var aside = map[string]string{
 	"is done as handoff accept is": `handoff~answer handoff~ask handoff~cancel handoff~close handoff~confirm-cancel handoff~decline handoff~depart handoff~hold
 		handoff~redirect handoff~report handoff~start handoff~wait handoff~withdraw`,
 	"is done as member suspend is":               "approve council member~revoke member~successor reassign switch voters",
+	"see TestProposalFromTheCommandLine":         "proposal~add proposal~annex proposal~answer proposal~show proposal~sign own~form",
 	"reads an import first, as import list does": "import~corrections import~discard import~show import~undo",
 	"takes two people: see the script of a node": "backup erasure~confirm erasure~drop",
 }

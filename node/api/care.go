@@ -87,6 +87,7 @@ func planVersion(f care.File) uint64 {
 type planGoal struct {
 	Problem   string `json:"problem"`
 	Aim       string `json:"aim" doc:"Measurable"`
+	Kind      string `json:"kind,omitempty" doc:"rehabilitasi or habilitasi"`
 	Indicator string `json:"indicator,omitempty"`
 	Component string `json:"component" doc:"K1, K2, K3, K4a, K4b, K4c, K5, K6 or K7"`
 	Activity  string `json:"activity"`

@@ -15,6 +15,7 @@ import (
 	"serasi/node/letter"
 	"serasi/node/once"
 	"serasi/node/partner"
+	"serasi/node/programme"
 	"serasi/node/report"
 	asking "serasi/node/request"
 	"serasi/node/waits"
@@ -33,6 +34,7 @@ type Config struct {
 	Reports   *report.Service
 	Requests  *asking.Service
 	Imports   *exchange.Service
+	Proposals *programme.Service
 	Access    Access
 	People    *access.Privacy
 	Logins    *access.Sessions
@@ -61,7 +63,8 @@ func (c Config) Check() error {
 		"Cases":   c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil, "Handoffs": c.Handoffs == nil,
 		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "Letters": c.Letters == nil,
 		"Imports": c.Imports == nil, "Access": c.Access == nil, "People": c.People == nil, "Logins": c.Logins == nil,
-		"Privacy": c.Privacy == nil, "Ledger": c.Ledger == nil, "Members": c.Members == nil, "Own": c.Own == nil,
+		"Proposals": c.Proposals == nil,
+		"Privacy":   c.Privacy == nil, "Ledger": c.Ledger == nil, "Members": c.Members == nil, "Own": c.Own == nil,
 		"Requests": c.Requests == nil,
 		"Node":     c.Node == nil, "Trail": c.Trail == nil, "Waits": c.Waits == nil, "Replays": c.Replays == nil,
 		"Metrics": c.Metrics == nil, "Reports": c.Reports == nil, "Version": c.Version == "", "MaxBody": c.MaxBody < 0,

@@ -137,6 +137,7 @@ func TestEveryCall(t *testing.T) {
 	t.Run("prepared", func(t *testing.T) { everyPreparedCall(w.in(t), do) })
 	t.Run("directory", func(t *testing.T) { everyDirectoryCall(w.in(t), do) })
 	t.Run("partners", func(t *testing.T) { everyPartnerCall(w.in(t), do) })
+	t.Run("proposals", func(t *testing.T) { everyProposalCall(newWorld(t), do) })
 	for path, ops := range document.Paths {
 		for method := range ops {
 			if route := strings.ToUpper(method) + " " + path; !seen[route] {

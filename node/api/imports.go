@@ -20,7 +20,7 @@ func (a *API) importRoutes() {
 	r, imports := a.chapter("imports"), a.cfg.Imports
 	importETag := etag(func(u exchange.Upload) uint64 { return u.Version })
 	tableForm := form(map[string]*huma.Schema{
-		"kind": {Type: huma.TypeString, Description: "people (if left out), partners, staff, houses, plans or documents"},
+		"kind": {Type: huma.TypeString, Description: "people (if left out), partners, staff, houses, plans, documents or programmes"},
 		"file": {Type: huma.TypeString, Format: "binary"},
 	}, "file")
 	r.post("/imports", "uploadTable", created, streams, tableForm, importETag).does(
@@ -121,5 +121,5 @@ type runImportInBody struct {
 }
 
 type importTemplateQuery struct {
-	Kind string `query:"kind" enum:"people,partners,staff,houses,plans,documents"`
+	Kind string `query:"kind" enum:"people,partners,staff,houses,plans,documents,programmes"`
 }

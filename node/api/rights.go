@@ -13,7 +13,7 @@ import (
 // on the request or on the state of the case.
 var rights = map[casework.Action]string{
 	casework.Register: "openCase register announce complain",
-	casework.Find: `listCases searchCases findDoubles listTasks listHouses listLetters letterRegister letterRegisterCSV letterSettings
+	casework.Find: `listProposals listProposalsCSV getProposal listCases searchCases findDoubles listTasks listHouses listLetters letterRegister letterRegisterCSV letterSettings
 		listPartners getPartner listOutside getCompanionReport tellCompanionReport getWorklist`,
 	casework.ReadCase: `getCase custody readiness timeline listNotes listDocuments getDocument listConsents listDoubles listTeam listSheets getSheet
 		getPlan getStays getTasks getEnding listConferences listServices listProvisions listCaseIncidents listCivilPapers listProgrammes listVisits
@@ -21,17 +21,17 @@ var rights = map[casework.Action]string{
 	casework.FollowUp: "getCase custody listConsents getHandoff readHandoff getLetter letterFile letterText letterBraille getOutside getRestriction",
 	casework.WriteCase: `editCase addClaims addConsent withdrawConsent moveStage closeCase reopenCase redateCase judgeDouble editPlan addGoal editGoal dropGoal
 		endGoal dischargeCase settleCase addConference editConference`,
-	casework.AddToCase: `addNote addDocument beginSheet saveSection signSheet addTask finishTask admit moveBed goAway comeBack leave addService editService
+	casework.AddToCase: `answerProposal addNote addDocument beginSheet saveSection signSheet addTask finishTask admit moveBed goAway comeBack leave addService editService
 		addProvision editProvision addCaseIncident editCaseIncident addCivilPaper editCivilPaper addProgramme editProgramme addVisit editVisit`,
 	casework.Assign: "assignCase addMember dropMember approvePlan actOnLetter editCase",
-	casework.PrepareOffer: `advice askAround prepare getPrepared changePrepared returnPrepared dropPrepared layAside beginLetter editLetter actOnLetter
+	casework.PrepareOffer: `proposePeople answerProposal getProposalAnnex advice askAround prepare getPrepared changePrepared returnPrepared dropPrepared layAside beginLetter editLetter actOnLetter
 		correctLetter attachScan answerOutside closeOutside recallOutside`,
-	casework.Offer: "offerTransfer offerReferral offerGroup sendOn signPrepared actOnHandoff referOutside decide actOnLetter setUpLetters addConsent",
+	casework.Offer: "signProposal offerTransfer offerReferral offerGroup sendOn signPrepared actOnHandoff referOutside decide actOnLetter setUpLetters addConsent",
 	casework.PrepareAnswer: `listHandoffs assignHandoffs listCarers listPrepared prepare getPrepared changePrepared returnPrepared dropPrepared getHandoff readHandoff
 		listHeard answerInquiry beginLetter editLetter actOnLetter getLetter letterFile letterText letterBraille`,
 	casework.Answer:     "actOnHandoff signPrepared decide actOnLetter",
 	casework.Arrive:     "actOnHandoff signPrepared decide",
-	casework.Export:     "archiveCase exportBehindFigure feedRegister",
+	casework.Export:     "getProposalAnnexCSV archiveCase exportBehindFigure feedRegister",
 	casework.BreakGlass: "breakGlass",
 	casework.ReadAudit:  "audit verifyAudit listLooks",
 	casework.ManageUsers: `listUsers createUser changeUser setPassword linkUser dropSecondFactor getFactorPolicy setFactorPolicy listLogins endLogin endLogins
@@ -39,7 +39,7 @@ var rights = map[casework.Action]string{
 	casework.ManageNode: `log footprint backups backUp backup estate motion prepareMotion signMotion approveMember suspendMember revokeMember invite
 		membership relocate rotateKey metrics`,
 	casework.LeaveGroup:   "leaveFederation prepareMotion signMotion",
-	casework.ReadStatus:   `listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getCalendar listForms listColleagues getDuty getPublicPort`,
+	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getCalendar listForms listColleagues getDuty getPublicPort`,
 	casework.Confirm:      "listSeconds confirmSecond refuseSecond",
 	casework.Erase:        "askErasure confirmErasure dropErasure",
 	casework.GrantSecrecy: "createGrant endGrant editCase",
@@ -56,7 +56,7 @@ var rights = map[casework.Action]string{
 	casework.FeedRegister:  "feedRegister",
 	casework.PrepareImport: "listImports getImport listImportRows uploadTable mapImport discardImport getImportTemplate getImportCorrections",
 	casework.Import:        "runImport undoImport",
-	casework.SetUp:         "listDesks setDesk previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setUpLetters actOnLetter",
+	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setUpLetters actOnLetter",
 
 	access.ServeCounter: `listDesks listQueues callNext getCounterMonth counterMonthTable giveTicket listTickets ticketTable getTicket
 		callTicket moveTicket endTicket registerVisitor attachVisitor`,

@@ -34,6 +34,7 @@ func (a *API) addRoutes() {
 	a.directoryRoutes()
 	a.partnerRoutes()
 	a.letterRoutes()
+	a.proposalRoutes()
 	a.memberRoutes()
 	a.nodeRoutes()
 	a.officeRoutes()

@@ -137,6 +137,7 @@ func newWorld(t testing.TB) *world {
 	w.conf.Reports = newReports(t, w.store, w.clock)
 	w.conf.Requests = w.newRequests()
 	w.conf.Imports = newImports(t, w)
+	w.conf.Proposals = newProposals(t, w)
 	w.conf.Waits = waits.Over(w.cases)
 	w.restart()
 	w.populate()

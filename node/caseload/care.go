@@ -90,14 +90,12 @@ func (cs *Cases) Care() *Care {
 		},
 	}
 	k.Programmes = &recordSheet[care.Programme]{
-		cs:    cs,
-		table: table.Programmes,
-		what:  ofProgramme,
-		act:   casework.AddToCase,
-		open:  cs.checkInCare,
-		validate: func(f *caseTx, x *care.Programme) ([]casework.Fault, error) {
-			return f.futureDayFaults("seen", x.Seen), nil
-		},
+		cs:       cs,
+		table:    table.Programmes,
+		what:     ofProgramme,
+		act:      casework.AddToCase,
+		open:     cs.checkInCare,
+		validate: validateProgramme,
 	}
 	k.Visits = &recordSheet[care.Visit]{
 		cs:       cs,

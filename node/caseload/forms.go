@@ -61,11 +61,11 @@ func library(tx casework.Tx) ([]forms.Form, error) {
 // version is not the next one of that code.
 func (fs *Forms) PutForm(ctx context.Context, by casework.Actor, form forms.Form) (forms.Form, error) {
 	form.Balai = fs.cs.cfg.Balai
-	if err := casework.Faulty(form.Check()...); err != nil {
+	if err := casework.Faulty(form.CheckUnnumbered()...); err != nil {
 		return forms.Form{}, err
 	}
 	err := fs.cs.guard().Change(ctx, by, casework.SetUp, ofForms, func(tx casework.Tx) error {
-		if err := isNext(tx, form); err != nil {
+		if err := numberForm(tx, &form); err != nil {
 			return err
 		}
 		return put(tx, table.Forms, casework.NodeOwner, string(form.Ref()), form)
@@ -77,21 +77,22 @@ func (fs *Forms) PutForm(ctx context.Context, by casework.Actor, form forms.Form
 // refuse; nothing is kept.
 func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form) (forms.Preview, error) {
 	form.Balai = fs.cs.cfg.Balai
-	if err := casework.Faulty(form.Check()...); err != nil {
+	if err := casework.Faulty(form.CheckUnnumbered()...); err != nil {
 		return forms.Preview{}, err
 	}
-	out := forms.Preview{Form: form.Ref(), From: form.From, Title: form.Title}
+	out := forms.Preview{From: form.From, Title: form.Title}
 	err := fs.cs.cfg.Store.View(func(tx casework.Tx) error {
 		if err := fs.cs.cfg.Gate.Check(tx, by, casework.SetUp, nil); err != nil {
 			return err
 		}
-		if err := isNext(tx, form); err != nil {
+		if err := numberForm(tx, &form); err != nil {
 			return err
 		}
 		all, err := library(tx)
 		if err != nil {
 			return err
 		}
+		out.Form = form.Ref()
 		if was, ok := forms.Current(all, form.Code, fs.cs.now().In(fs.cs.cfg.Zone)); ok {
 			out.Was, out.Changes = was.Ref(), form.Changes(was)
 		}
@@ -100,8 +101,8 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form
 	return zeroOnError(out, fs.cs.denied(ctx, auditEntry{by, casework.SetUp, ofForms}, "", err))
 }
 
-// isNext refuses a version of a form of this balai that does not follow its last.
-func isNext(tx casework.Tx, form forms.Form) error {
+// numberForm gives a form without a version the next one, and refuses any other than that.
+func numberForm(tx casework.Tx, form *forms.Form) error {
 	own, err := casework.RowsOf[forms.Form](tx, table.Forms, casework.NodeOwner)
 	if err != nil {
 		return err
@@ -111,6 +112,10 @@ func isNext(tx casework.Tx, form forms.Form) error {
 		if f.Code == form.Code {
 			last = max(last, f.Version)
 		}
+	}
+	if form.Version == 0 {
+		form.Version = last + 1
+		return casework.Faulty(form.Check()...)
 	}
 	if form.Version != last+1 {
 		return casework.Conflict.Because("the next version of form %s here is %d", form.Code, last+1)

@@ -46,6 +46,9 @@ func (f *caseTx) holdsData(balai casework.BalaiCode) (told, holds bool, err erro
 	if balai == "" {
 		return false, false, nil
 	}
+	if proposed, err := f.proposedTo(balai); err != nil || proposed {
+		return false, proposed, err
+	}
 	list, err := handoffsOf(f.tx, f.c.ID)
 	if err != nil {
 		return false, false, err

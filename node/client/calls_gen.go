@@ -1279,6 +1279,18 @@ func (c *Client) RecallOutside(ctx context.Context, id string, in RecallOutsideI
 	return call[Outside](ctx, c, Request{Method: "POST", Path: "/api/v1/outside/" + segment(id) + "/recall", Body: in})
 }
 
+// GetOwnLists calls GET /api/v1/own-lists.
+// Programmes and laws that this balai added.
+func (c *Client) GetOwnLists(ctx context.Context) (OwnLists, error) {
+	return call[OwnLists](ctx, c, Request{Method: "GET", Path: "/api/v1/own-lists"})
+}
+
+// SetOwnLists calls PUT /api/v1/own-lists.
+// Replace them.
+func (c *Client) SetOwnLists(ctx context.Context, version uint64, in OwnLists) (OwnLists, error) {
+	return call[OwnLists](ctx, c, Request{Method: "PUT", Path: "/api/v1/own-lists", IfMatch: ETag(version), Body: in})
+}
+
 // ListPartners calls GET /api/v1/partners.
 // Organisations that run no node.
 func (c *Client) ListPartners(ctx context.Context, q ListPartnersQuery) (Page[Partner], error) {
@@ -1343,6 +1355,54 @@ func (c *Client) ReturnPrepared(ctx context.Context, prepared string, version ui
 // Send it in the name of the balai; 202, it waits in the outbox.
 func (c *Client) SignPrepared(ctx context.Context, prepared string, version uint64) (PreparedView, error) {
 	return call[PreparedView](ctx, c, Request{Method: "POST", Path: "/api/v1/prepared/" + segment(prepared) + "/sign", IfMatch: ETag(version)})
+}
+
+// ListProposals calls GET /api/v1/proposals.
+// Proposals with somebody whose case you may read, the overdue first.
+func (c *Client) ListProposals(ctx context.Context, q ListProposalsQuery) (ProposalList, error) {
+	return call[ProposalList](ctx, c, Request{Method: "GET", Path: "/api/v1/proposals", Query: values(q)})
+}
+
+// ProposePeople calls POST /api/v1/proposals.
+// Add people to the draft for a programme and an office; a secret case gets its own.
+func (c *Client) ProposePeople(ctx context.Context, in NewProposal) (Page[Proposal], error) {
+	return call[Page[Proposal]](ctx, c, Request{Method: "POST", Path: "/api/v1/proposals", Body: in})
+}
+
+// ListProposalsCSV calls GET /api/v1/proposals.csv.
+// The whole list, a row for each case number.
+func (c *Client) ListProposalsCSV(ctx context.Context, q ListProposalsCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/proposals.csv", Query: values(q)})
+}
+
+// GetProposal calls GET /api/v1/proposals/{id}.
+// One proposal.
+func (c *Client) GetProposal(ctx context.Context, id string) (Proposal, error) {
+	return call[Proposal](ctx, c, Request{Method: "GET", Path: "/api/v1/proposals/" + segment(id)})
+}
+
+// GetProposalAnnex calls GET /api/v1/proposals/{id}/annex.
+// The names that go with the letter.
+func (c *Client) GetProposalAnnex(ctx context.Context, id string) (ProposalAnnex, error) {
+	return call[ProposalAnnex](ctx, c, Request{Method: "GET", Path: "/api/v1/proposals/" + segment(id) + "/annex"})
+}
+
+// GetProposalAnnexCSV calls GET /api/v1/proposals/{id}/annex.csv.
+// The same as a table that the office fills in and that can then be imported.
+func (c *Client) GetProposalAnnexCSV(ctx context.Context, id string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/proposals/" + segment(id) + "/annex.csv"})
+}
+
+// AnswerProposal calls POST /api/v1/proposals/{id}/answer.
+// Enter what the office decided, or withdraw people.
+func (c *Client) AnswerProposal(ctx context.Context, id string, in ProposalAnswer) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/proposals/" + segment(id) + "/answer", Body: in}, nil)
+}
+
+// SignProposal calls POST /api/v1/proposals/{id}/sign.
+// Make its letter; whoever must not be named any more is left out.
+func (c *Client) SignProposal(ctx context.Context, id string, version uint64, in ProposalSigning) (Proposal, error) {
+	return call[Proposal](ctx, c, Request{Method: "POST", Path: "/api/v1/proposals/" + segment(id) + "/sign", IfMatch: ETag(version), Body: in})
 }
 
 // GetPublicPort calls GET /api/v1/public-port.

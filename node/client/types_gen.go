@@ -138,6 +138,20 @@ type Alone struct {
 	Limit string `json:"limit"` // disk or ledger lease
 }
 
+// AnnexPerson is the schema AnnexPerson of the OpenAPI document.
+type AnnexPerson struct {
+	Number     string `json:"number"` // Of the case
+	Name       string `json:"name"`
+	Nik        string `json:"nik,omitempty"`
+	Kk         string `json:"kk,omitempty"`
+	Sex        string `json:"sex,omitempty"`
+	Birthplace string `json:"birthplace,omitempty"`
+	Born       string `json:"born,omitempty"`
+	Address    string `json:"address,omitempty"`
+	Mother     string `json:"mother,omitempty"` // For identity papers only
+	Decile     string `json:"decile,omitempty"` // Of DTSEN; not for identity papers
+}
+
 // Announcement is the schema Announcement of the OpenAPI document.
 type Announcement struct {
 	Serial uint64    `json:"serial"` // Grows with each call, also a repeated one
@@ -1224,7 +1238,7 @@ type Footprint struct {
 // Form is the schema Form of the OpenAPI document.
 type Form struct {
 	Code     string              `json:"code"`
-	Version  int                 `json:"version"`
+	Version  int                 `json:"version,omitempty"` // Counts up from 1 for each balai; left out: the next one
 	Balai    string              `json:"balai,omitempty"`
 	From     string              `json:"from"`
 	Until    string              `json:"until,omitempty"`
@@ -1364,6 +1378,7 @@ type Goal struct {
 	ID        string `json:"id,omitempty"`
 	Problem   string `json:"problem"`
 	Aim       string `json:"aim"`
+	Kind      string `json:"kind,omitempty"` // rehabilitasi or habilitasi
 	Indicator string `json:"indicator,omitempty"`
 	Component string `json:"component"`
 	Activity  string `json:"activity"`
@@ -2034,6 +2049,22 @@ type ListPartnersQuery struct {
 	Q string `url:"q"` // Part of the name, kind, services, region or code
 }
 
+// ListProposalsCSVQuery is the query of [Client.ListProposalsCSV].
+type ListProposalsCSVQuery struct {
+	State     string `url:"state"`
+	Programme string `url:"programme"`
+	Case      string `url:"case"`
+}
+
+// ListProposalsQuery is the query of [Client.ListProposals].
+type ListProposalsQuery struct {
+	State     string `url:"state"`
+	Programme string `url:"programme"`
+	Case      string `url:"case"`
+	Cursor    string `url:"cursor"` // next of the page before
+	Limit     *int   `url:"limit"`
+}
+
 // ListReportsQuery is the query of [Client.ListReports].
 type ListReportsQuery struct {
 	Last string `url:"last"` // Without it: the month that is running
@@ -2371,6 +2402,15 @@ type NewPrepared struct {
 	Ask     bool        `json:"ask,omitempty"`
 }
 
+// NewProposal is the schema NewProposal of the OpenAPI document.
+type NewProposal struct {
+	Basis     string   `json:"basis,omitempty"`    // Left out: consent. A secret case always needs consent
+	BasisWhy  string   `json:"basisWhy,omitempty"` // Needed with another basis
+	Cases     []string `json:"cases"`
+	Partner   string   `json:"partner"`   // The code of the office, such as M00001
+	Programme string   `json:"programme"` // PKH, Sembako, PBI-JK, DTSEN, nik, ktp, kk, akta, ..., or one that the balai added
+}
+
 // NewRestriction is the schema NewRestriction of the OpenAPI document.
 type NewRestriction struct {
 	Why string `json:"why"` // At least 10 characters
@@ -2417,6 +2457,20 @@ type NewcomerInput struct {
 	Need   string       `json:"need,omitempty"`
 	Ragam  []string     `json:"ragam,omitempty"`
 	Unborn bool         `json:"unborn,omitempty"`
+}
+
+// Nominee is the schema Nominee of the OpenAPI document.
+type Nominee struct {
+	Case     string `json:"case"`
+	Number   string `json:"number"`
+	Name     string `json:"name"`
+	State    string `json:"state"` // draft, sent, granted, refused, withdrawn or left out
+	NoNik    bool   `json:"noNik,omitempty"`
+	Basis    string `json:"basis"`
+	BasisWhy string `json:"basisWhy,omitempty"`
+	Obstacle string `json:"obstacle,omitempty"` // Why the person must not be named to the office now
+	Answered string `json:"answered,omitempty"`
+	Source   string `json:"source,omitempty"` // Of the answer
 }
 
 // Note is the schema Note of the OpenAPI document.
@@ -2644,6 +2698,23 @@ type Overview struct {
 	Beneficiary bool     `json:"beneficiary,omitempty"` // The person is or was a beneficiary (PM), not only a prospective one
 }
 
+// OwnLaw is the schema OwnLaw of the OpenAPI document.
+type OwnLaw struct {
+	Code       string `json:"code"` // As it is cited: Perda 9/2020
+	Title      string `json:"title"`
+	From       string `json:"from"`
+	Until      string `json:"until,omitempty"`
+	ReplacedBy string `json:"replacedBy,omitempty"`
+	Cited      bool   `json:"cited,omitempty"` // Referrals and proposals name it as their ground
+}
+
+// OwnLists is the schema OwnLists of the OpenAPI document.
+type OwnLists struct {
+	Programmes []string `json:"programmes,omitempty"`
+	Laws       []OwnLaw `json:"laws,omitempty"`
+	Version    uint64   `json:"version,omitempty"` // Set by the node
+}
+
 // PageHouseView is the schema PageHouseView of the OpenAPI document.
 type PageHouseView struct {
 	Items    []HouseView `json:"items"`
@@ -2772,6 +2843,7 @@ type PlanGoal struct {
 	From      string `json:"from"`           // 2006-01-02
 	Funds     string `json:"funds,omitempty"`
 	Indicator string `json:"indicator,omitempty"`
+	Kind      string `json:"kind,omitempty"` // rehabilitasi or habilitasi
 	Lead      string `json:"lead,omitempty"` // Id of the account that is responsible; without it: the lead of the case
 	Partner   string `json:"partner,omitempty"`
 	Problem   string `json:"problem"`
@@ -2871,11 +2943,56 @@ type Profile struct {
 // Programme is the schema Programme of the OpenAPI document.
 type Programme struct {
 	Code   string `json:"code"`
+	Name   string `json:"name,omitempty"` // Of a programme with the code lainnya
 	State  string `json:"state"`
 	Seen   string `json:"seen"`
 	Source string `json:"source,omitempty"`
 	Number string `json:"number,omitempty"`
 	Decile int    `json:"decile,omitempty"`
+}
+
+// Proposal is the schema Proposal of the OpenAPI document.
+type Proposal struct {
+	ID        string      `json:"id"` // Also that of its letter
+	Programme string      `json:"programme"`
+	Partner   string      `json:"partner"`
+	Office    string      `json:"office"`
+	State     string      `json:"state"` // draft, sent, overdue or done
+	Secret    bool        `json:"secret,omitempty"`
+	At        time.Time   `json:"at"`
+	Due       string      `json:"due,omitempty"`
+	Letter    *LetterCard `json:"letter,omitempty"`
+	People    []Nominee   `json:"people"`              // Only those whose case you may read
+	Printable bool        `json:"printable,omitempty"` // You may print its list of names
+	Version   uint64      `json:"version"`
+}
+
+// ProposalAnnex is the schema ProposalAnnex of the OpenAPI document.
+type ProposalAnnex struct {
+	Letter    string        `json:"letter"` // Its number
+	Programme string        `json:"programme"`
+	Secret    bool          `json:"secret,omitempty"`
+	People    []AnnexPerson `json:"people"`
+}
+
+// ProposalAnswer is the schema ProposalAnswer of the OpenAPI document.
+type ProposalAnswer struct {
+	Answer string   `json:"answer"` // granted or refused by the office, or withdrawn by the balai
+	Cases  []string `json:"cases"`
+	Day    string   `json:"day,omitempty"`    // Left out: today
+	Remark string   `json:"remark,omitempty"` // Goes into the case of each of them: name nobody
+}
+
+// ProposalList is the schema ProposalList of the OpenAPI document.
+type ProposalList struct {
+	Items  []Proposal     `json:"items"`
+	Next   string         `json:"next,omitempty"`
+	Counts map[string]int `json:"counts"` // By state, whichever state was asked for
+}
+
+// ProposalSigning is the schema ProposalSigning of the OpenAPI document.
+type ProposalSigning struct {
+	Due string `json:"due,omitempty"` // When the answer is due; left out: in 30 days
 }
 
 // Provision is the schema Provision of the OpenAPI document.
@@ -3763,44 +3880,45 @@ type Unhoused struct {
 
 // Upload is the schema Upload of the OpenAPI document.
 type Upload struct {
-	ID        string         `json:"id"`
-	Name      string         `json:"name"`
-	By        string         `json:"by"`
-	ByName    string         `json:"byName,omitempty"`
-	At        time.Time      `json:"at"`
-	State     string         `json:"state"`
-	Headings  []string       `json:"headings"`
-	Targets   []string       `json:"targets"`
-	Defaults  ImportDefaults `json:"defaults"`
-	Rows      int            `json:"rows"`
-	Done      int            `json:"done"`
-	Good      int            `json:"good"`
-	Bad       int            `json:"bad"`
-	Doubles   int            `json:"doubles"`
-	Opened    int            `json:"opened"`
-	Undone    int            `json:"undone"`
-	Kept      int            `json:"kept"`
-	Also      bool           `json:"also,omitempty"`
-	Rounded   bool           `json:"rounded"`
-	American  []int          `json:"american,omitempty"` // Columns, from 0, whose days are written with the month first, and read so
-	Mixed     []int          `json:"mixed,omitempty"`    // Columns, from 0, in which some days can only have the month first and others only the day
-	Worker    *ImportWorker  `json:"worker,omitempty"`
-	Version   uint64         `json:"version"`
-	Changed   time.Time      `json:"changed"`
-	Kind      string         `json:"kind,omitempty"` // people, partners, staff, houses, plans or documents; empty: people
-	Format    FileFormat     `json:"format,omitzero"`
-	Sheets    []ImportSheet  `json:"sheets,omitempty"` // All sheets of the file, also those left out
-	Marked    int            `json:"marked,omitempty"` // Of the good rows, those with something to look at
-	Aside     int            `json:"aside,omitempty"`  // Titles, groups, totals and other rows that are nobody
-	Unsure    []int          `json:"unsure,omitempty"` // Columns, from 0, of which only dayOrder can tell whether day or month comes first
-	DayOrder  string         `json:"dayOrder,omitempty"`
-	Words     []WordMeaning  `json:"words,omitempty"`     // Words that are in no list: the 20 most frequent, and those taught
-	OnlyReady bool           `json:"onlyReady,omitempty"` // Marked rows were held back
+	ID         string         `json:"id"`
+	Name       string         `json:"name"`
+	By         string         `json:"by"`
+	ByName     string         `json:"byName,omitempty"`
+	At         time.Time      `json:"at"`
+	State      string         `json:"state"`
+	Headings   []string       `json:"headings"`
+	Targets    []string       `json:"targets"`
+	Defaults   ImportDefaults `json:"defaults"`
+	Rows       int            `json:"rows"`
+	Done       int            `json:"done"`
+	Good       int            `json:"good"`
+	Bad        int            `json:"bad"`
+	Doubles    int            `json:"doubles"`
+	Opened     int            `json:"opened"`
+	Undone     int            `json:"undone"`
+	Kept       int            `json:"kept"`
+	Also       bool           `json:"also,omitempty"`
+	Rounded    bool           `json:"rounded"`
+	American   []int          `json:"american,omitempty"` // Columns, from 0, whose days are written with the month first, and read so
+	Mixed      []int          `json:"mixed,omitempty"`    // Columns, from 0, in which some days can only have the month first and others only the day
+	Worker     *ImportWorker  `json:"worker,omitempty"`
+	Version    uint64         `json:"version"`
+	Changed    time.Time      `json:"changed"`
+	Kind       string         `json:"kind,omitempty"` // people, partners, staff, houses, plans, documents or programmes; empty: people
+	Format     FileFormat     `json:"format,omitzero"`
+	Sheets     []ImportSheet  `json:"sheets,omitempty"` // All sheets of the file, also those left out
+	Marked     int            `json:"marked,omitempty"` // Of the good rows, those with something to look at
+	Aside      int            `json:"aside,omitempty"`  // Titles, groups, totals and other rows that are nobody
+	Unsure     []int          `json:"unsure,omitempty"` // Columns, from 0, of which only dayOrder can tell whether day or month comes first
+	DayOrder   string         `json:"dayOrder,omitempty"`
+	Words      []WordMeaning  `json:"words,omitempty"`      // Words that are in no list: the 20 most frequent, and those taught
+	OnlyReady  bool           `json:"onlyReady,omitempty"`  // Marked rows were held back
+	Programmes []string       `json:"programmes,omitempty"` // The balai's own, as they were at the dry run
 }
 
 // UploadTableInput is the form of [Client.UploadTable].
 type UploadTableInput struct {
-	Kind string `url:"kind"` // people (if left out), partners, staff, houses, plans or documents
+	Kind string `url:"kind"` // people (if left out), partners, staff, houses, plans, documents or programmes
 }
 
 // User is the schema User of the OpenAPI document.

@@ -175,7 +175,7 @@ func (d *Directory) Profile(_ context.Context, _ casework.Actor) (Profile, error
 // The others hear of it by themselves. If the places changed they count as
 // counted now, unless p says when. Where beds are registered, they give the places.
 func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version uint64, p Profile) (Profile, error) {
-	p.Code, p.Region, p.Areas = d.cfg.Self, casework.RegionCode(p.Region), slices.Clone(p.Areas)
+	p.Code, p.Region, p.Areas = d.cfg.Self, casework.RegionCode(p.Region), expandAreas(p.Areas)
 	p.Registers = Registers{}
 	for i, a := range p.Areas {
 		p.Areas[i] = casework.RegionCode(a)

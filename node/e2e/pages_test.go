@@ -18,7 +18,7 @@ func everyRow() []pageRow {
 	return slices.Concat(
 		counterPages,
 		publicPages, accountPages, todayPages, referralPages, intakePages, casePages, letterPages,
-		carePages, privacyPages, reportPages, officePages, networkPages,
+		carePages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)
 }
 

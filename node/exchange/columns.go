@@ -13,16 +13,17 @@ import (
 
 // What the rows of a table are. The words are stored; an import without a kind is of people.
 const (
-	OfPeople    = "people"
-	OfPartners  = "partners"
-	OfStaff     = "staff"
-	OfHouses    = "houses"
-	OfPlans     = "plans"
-	OfDocuments = "documents"
+	OfPeople     = "people"
+	OfPartners   = "partners"
+	OfStaff      = "staff"
+	OfHouses     = "houses"
+	OfPlans      = "plans"
+	OfDocuments  = "documents"
+	OfProgrammes = "programmes" // what offices say of people: results of proposals, DTSEN
 )
 
 // ImportKinds are all that can be imported.
-var ImportKinds = []string{OfPeople, OfPartners, OfStaff, OfHouses, OfPlans, OfDocuments}
+var ImportKinds = []string{OfPeople, OfPartners, OfStaff, OfHouses, OfPlans, OfDocuments, OfProgrammes}
 
 // A Target is what a column of an uploaded table is taken for. The words are
 // stored with an import: add, never rename.

@@ -27,6 +27,8 @@ type Cases interface {
 	WithdrawBeds(tx casework.Tx, receipt []string) error
 	EnterGoal(casework.Tx, casework.Actor, casework.CaseID, care.Goal) (number string, receipt []string, err error)
 	WithdrawGoal(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error
+	EnterOutcome(casework.Tx, casework.Actor, casework.Action, casework.CaseID, caseload.Outcome) (string, []string, error)
+	WithdrawOutcome(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error
 	StoreContent(context.Context, casework.Actor, casework.Document, []byte) (casework.Document, error)
 	EnterDocument(casework.Tx, casework.Actor, casework.Document) (number string, receipt []string, err error)
 	WithdrawDocument(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error

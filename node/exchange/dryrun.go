@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -40,6 +41,11 @@ func (svc *Service) check(ctx context.Context, u Upload) error {
 		}
 		setAside(u, rows)
 		u.judgeColumns(rows)
+		if u.Kind == OfProgrammes {
+			if u.Programmes, err = caseload.OwnProgrammes(tx); err != nil {
+				return err
+			}
+		}
 		taught, err := loadTaught(tx)
 		d.reader = svc.reader(u)
 		d.reader.taught = taught.Codes
@@ -96,7 +102,7 @@ func (d *dryRun) loadExisting(tx casework.Tx, rows []ImportRow) error {
 		return noteKeys(d, tx, table.Staff, "", func(s report.Staff) []string { return []string{foldKey(s.Name)} })
 	case OfHouses:
 		return noteKeys(d, tx, table.Houses, "", bedKeys)
-	case OfPlans, OfDocuments:
+	case OfPlans, OfDocuments, OfProgrammes:
 		for _, r := range rows {
 			for _, key := range d.reader.read(r).caseKeys() {
 				d.cases[key] = nil
@@ -129,9 +135,13 @@ func caseKeysOf(number string, p casework.Person) [3]string {
 // would go into the file of a namesake.
 func (d *dryRun) loadCases(tx casework.Tx) error {
 	delete(d.cases, "")
+	states := []casework.State{casework.Open}
+	if d.reader.Kind == OfProgrammes {
+		states = append(states, casework.OnOffer, casework.Closed)
+	}
 	return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
-		if err := decode(&c); err != nil || c.State != casework.Open {
+		if err := decode(&c); err != nil || !slices.Contains(states, c.State) {
 			return true, err
 		}
 		p, err := casework.PersonOf(tx, c)
@@ -153,10 +163,14 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 		return nil
 	}
 	read := d.reader.read(*r)
-	if kind := d.reader.Kind; kind == OfPlans || kind == OfDocuments {
-		if r.For, err = d.findCase(tx, read); err != nil {
-			return err
-		}
+	switch d.reader.Kind {
+	case OfPlans, OfDocuments:
+		r.For, err = d.findCase(tx, read)
+	case OfProgrammes:
+		r.For, err = d.findOutcomeCase(tx, read)
+	}
+	if err != nil {
+		return err
 	}
 	d.words.add(read.unlisted)
 	if r.State, r.Faults, r.Doubts = RowBad, read.faults, read.doubts; len(r.Faults) > 0 {

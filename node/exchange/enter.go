@@ -36,6 +36,9 @@ func (svc *Service) enterRow(tx casework.Tx, by casework.Actor, read *rowReader,
 	case OfDocuments:
 		r.Number, r.Made, err = svc.cfg.Cases.EnterDocument(tx, by, record.document)
 		return err
+	case OfProgrammes:
+		r.Number, r.Made, err = svc.cfg.Cases.EnterOutcome(tx, by, casework.AddToCase, r.For, record.outcome)
+		return err
 	case OfPartners, OfStaff, OfHouses:
 		if err := svc.cfg.Gate.Check(tx, by, rightOf[read.Kind], nil); err != nil {
 			return err
@@ -81,6 +84,8 @@ func (svc *Service) withdrawRow(
 		err = svc.cfg.Cases.WithdrawGoal(tx, by, r.For, r.Made)
 	case OfDocuments:
 		err = svc.cfg.Cases.WithdrawDocument(tx, by, r.For, r.Made)
+	case OfProgrammes:
+		err = svc.cfg.Cases.WithdrawOutcome(tx, by, r.For, r.Made)
 	default:
 		return svc.cfg.Cases.Withdraw(tx, by, r.Case, r.Mark)
 	}

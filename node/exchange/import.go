@@ -52,7 +52,7 @@ type Upload struct {
 	Version  uint64          `json:"version"`
 	Changed  time.Time       `json:"changed"`
 
-	Kind      string        `json:"kind,omitempty" doc:"people, partners, staff, houses, plans or documents; empty: people"`
+	Kind      string        `json:"kind,omitempty" doc:"people, partners, staff, houses, plans, documents or programmes; empty: people"`
 	Format    FileFormat    `json:"format,omitzero" required:"false"`
 	Sheets    []ImportSheet `json:"sheets,omitempty" doc:"All sheets of the file, also those left out"`
 	Marked    int           `json:"marked,omitempty" doc:"Of the good rows, those with something to look at"`
@@ -61,6 +61,8 @@ type Upload struct {
 	DayOrder  string        `json:"dayOrder,omitempty"`
 	Words     []WordMeaning `json:"words,omitempty" doc:"Words that are in no list: the 20 most frequent, and those taught"`
 	OnlyReady bool          `json:"onlyReady,omitempty" doc:"Marked rows were held back"`
+
+	Programmes []string `json:"programmes,omitempty" doc:"The balai's own, as they were at the dry run"`
 }
 
 // Holds returns which of ImportKinds u is.

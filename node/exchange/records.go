@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/partner"
@@ -21,6 +22,7 @@ type importedRecord struct {
 	house    care.House // with the beds of this row
 	goal     care.Goal
 	document casework.Document
+	outcome  caseload.Outcome
 }
 
 func (r *rowReader) readRecord() {
@@ -35,6 +37,8 @@ func (r *rowReader) readRecord() {
 		r.readGoal()
 	case OfDocuments:
 		r.readDocument()
+	case OfProgrammes:
+		r.readOutcome()
 	}
 }
 
@@ -183,6 +187,8 @@ func (r *rowReader) doubleKeys(of casework.CaseID) []string {
 		return []string{goalKey(of, r.record.goal)}
 	case OfDocuments:
 		return []string{string(of) + r.row.File.Digest}
+	case OfProgrammes:
+		return []string{outcomeKey(of, r.record.outcome)}
 	}
 	var keys []string
 	p := r.person()

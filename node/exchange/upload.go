@@ -152,6 +152,11 @@ func (svc *Service) putRows(ctx context.Context, id ImportID, t parsedTable, fol
 	return nil
 }
 
+// expires also holds for an office's table that was run: its other rows name people who have no case here.
+func (u Upload) expires() bool {
+	return !u.Working() && (u.State != ImportDone || u.Kind == OfProgrammes)
+}
+
 // sweep throws away what was uploaded long ago and never run.
 func (svc *Service) sweep(ctx context.Context) error {
 	var old []string
@@ -162,7 +167,7 @@ func (svc *Service) sweep(ctx context.Context) error {
 				u.Changed = now
 				err = errors.Join(err, tx.Put(table.Imports, casework.NodeOwner, string(u.ID), u))
 			}
-			if casework.Since(svc.now(), u.Changed) > uploadKeptFor && (u.State == ImportMapping || u.State == ImportChecked || u.State == ImportUndone) {
+			if casework.Since(svc.now(), u.Changed) > uploadKeptFor && u.expires() {
 				old = append(old, string(u.ID))
 				err = errors.Join(err, tx.Delete(table.Imports, casework.NodeOwner, string(u.ID)))
 			}

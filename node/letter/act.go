@@ -221,7 +221,7 @@ func (svc *Service) view(f *file, by casework.Actor) View {
 			v.Actions = append(v.Actions, act)
 		}
 	}
-	prepares := allowed(svc.mayPrepare(by, f))
+	prepares := allowed(svc.mayPrepare(by, f)) && !f.l.IsProposal()
 	v.Edit = prepares && f.l.State == Draft
 	v.Attach = prepares && f.l.State.Final()
 	v.Correct = prepares && f.l.State.Final() && f.l.ReplacedBy == ""

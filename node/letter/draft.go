@@ -221,7 +221,7 @@ func (svc *Service) Edit(ctx context.Context, by casework.Actor, id ID, version 
 		return View{}, err
 	}
 	return svc.write(ctx, by, id, string(Write), func(f *file) error {
-		if err := svc.mayPrepare(by, f); err != nil {
+		if err := cmp.Or(svc.mayPrepare(by, f), f.l.checkRewritable()); err != nil {
 			return err
 		}
 		if f.l.State != Draft {
@@ -308,7 +308,7 @@ func (svc *Service) Correct(ctx context.Context, by casework.Actor, id ID) (View
 			return err
 		}
 		x.about(f)
-		if err := svc.mayPrepare(by, f); err != nil {
+		if err := cmp.Or(svc.mayPrepare(by, f), f.l.checkRewritable()); err != nil {
 			return err
 		}
 		fresh, err := svc.correct(f, by)

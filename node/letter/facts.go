@@ -19,7 +19,11 @@ import (
 // types again what the case already holds.
 func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.Case, b draftRequest) (facts, error) {
 	f := facts{one: map[string]string{}, list: map[string][]Row{}}
-	f.set("laws", svc.laws())
+	laws, err := svc.citedLaws(tx)
+	if err != nil {
+		return f, err
+	}
+	f.set("laws", laws)
 	if b.reply != "" {
 		s, err := svc.settings(tx)
 		if err != nil {
@@ -49,16 +53,6 @@ func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.C
 	return f, nil
 }
 
-// laws are the rules that a handoff rests on today. They are the same for
-// everybody: one that holds only for some would tell what the letter must not.
-func (svc *Service) laws() string {
-	var codes []string
-	for _, l := range LawsFor("referral", svc.today()) {
-		codes = append(codes, l.Code)
-	}
-	return strings.Join(codes, "; ")
-}
-
 var sexWords = map[string]string{"L": "Laki-laki", "P": "Perempuan"}
 
 var basisWords = map[casework.Basis]string{
@@ -82,7 +76,7 @@ func (svc *Service) ofCase(f facts, c casework.Case, p casework.Person) {
 		"sex":         sexWords[p.Value(casework.ClaimSex)],
 		"age":         p.AgeBand(now),
 		"birthplace":  p.Value(casework.ClaimBirthplace),
-		"born":        born(p.Value(casework.ClaimBorn)),
+		"born":        SpellBirth(p.Value(casework.ClaimBorn)),
 		"mother":      p.Value(casework.ClaimMother),
 		"address":     p.Value(casework.ClaimAddress),
 		"domicile":    p.Value(casework.ClaimDomicile),
@@ -141,7 +135,7 @@ var standingWords = map[casework.Standing]string{
 func (svc *Service) claim(cl casework.Claim) string {
 	value := cl.Value
 	if cl.Kind == casework.ClaimBorn {
-		value = born(value)
+		value = SpellBirth(value)
 	}
 	from := standingWords[cl.Standing]
 	if cl.Source != "" {
@@ -150,8 +144,8 @@ func (svc *Service) claim(cl casework.Claim) string {
 	return fmt.Sprintf("%s (%s; %s)", value, from, svc.day(cl.At))
 }
 
-// born writes a birth date with its precision.
-func born(v string) string {
+// SpellBirth writes a birth date with its precision.
+func SpellBirth(v string) string {
 	switch from, to, spans := strings.Cut(v, ".."); {
 	case spans:
 		return "antara tahun " + from + " dan " + to

@@ -19,6 +19,8 @@ type kinds struct {
 	Telling []string              `json:"telling"` // words that would betray why a letter is secret
 	Cover   partTemplate          `json:"cover"`   // what the cover of a secret letter tells of the person
 	Kinds   map[Kind]kindTemplate `json:"kinds"`
+
+	Proposal kindTemplate `json:"proposal"`
 }
 
 type kindTemplate struct {

@@ -12,7 +12,7 @@ import (
 type Law struct {
 	Code       string // as it is cited: Permensos 7/2021
 	Title      string
-	Use        []string // what it is the ground of: atensi, referral, data, category, partner, register, secrecy, archive
+	Use        []string // what it is the ground of: atensi, referral, data, category, partner, register, secrecy, archive, staff
 	From       string   // first day it is in force, or the year where the day is not sure
 	Until      string   // last day, or ""
 	ReplacedBy string   // Code of the one that followed, or ""
@@ -26,8 +26,8 @@ func (l Law) In(day string) bool { return l.From <= day && (l.Until == "" || day
 func Laws() []Law { return slices.Clone(laws()) }
 
 // LawsFor returns the rules that are the ground of a use on a day, 2006-01-02.
-func LawsFor(use, day string) (out []Law) {
-	for _, l := range laws() {
+func LawsFor(all []Law, use, day string) (out []Law) {
+	for _, l := range all {
 		if l.In(day) && slices.Contains(l.Use, use) {
 			out = append(out, l)
 		}

@@ -18,7 +18,7 @@ func TestLawsOfADay(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			has := func(code string) bool {
-				return slices.ContainsFunc(letter.LawsFor("referral", tt.day), func(l letter.Law) bool { return l.Code == code })
+				return slices.ContainsFunc(letter.LawsFor(letter.Laws(), "referral", tt.day), func(l letter.Law) bool { return l.Code == code })
 			}
 			if !has(tt.has) || has(tt.hasNot) {
 				t.Errorf("%s in force: %v; %s: %v", tt.has, has(tt.has), tt.hasNot, has(tt.hasNot))

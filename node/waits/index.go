@@ -169,6 +169,8 @@ var standaloneTables = map[table.Name]bool{
 	table.InquiryIndex:   true,
 	table.Complaints:     true,
 	table.Imports:        true,
+	table.Proposals:      true,
+	table.Nominees:       false,
 	table.Erasures:       true,
 	table.Incidents:      true,
 	table.Seconds:        true,

@@ -20,6 +20,7 @@ import (
 	"serasi/node/counter"
 	"serasi/node/exchange"
 	"serasi/node/letter"
+	"serasi/node/programme"
 	"serasi/node/report"
 )
 
@@ -413,6 +414,10 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 		t.waits, err = decodeWaits(decode, withoutError(ofHeard))
 	case table.Complaints:
 		t.waits, err = decodeWaits(decode, func(c report.Complaint) ([]Wait, error) { return ofComplaint(c, r.staff), nil })
+	case table.Proposals:
+		t.waits, err = decodeWaits(decode, func(b programme.Batch) ([]Wait, error) { return r.ofProposal(t, b) })
+	case table.Nominees:
+		return r.ofNomination(decode)
 	case table.Imports:
 		t.waits, err = decodeWaits(decode, func(u exchange.Upload) ([]Wait, error) { return ofUpload(u, r.staff), nil })
 	case table.BreakGlass:

@@ -89,6 +89,9 @@ func (v *visit) inputOptions(in careInput, f care.File) []ui.Option {
 	if in.optional {
 		out = append(out, ui.Option{Label: v.t("care.none")})
 	}
+	if in.list == "programme" {
+		out = append(out, v.ownProgrammeOptions()...)
+	}
 	return append(out, v.options("care."+in.list, in.codes...)...)
 }
 

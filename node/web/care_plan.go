@@ -14,6 +14,7 @@ import (
 var goalInputs = []careInput{
 	{name: "problem", kind: inText},
 	{name: "aim", kind: inText},
+	{name: "kind", kind: inPick, label: "goal.kind", list: "goal.kind", codes: care.GoalKinds, optional: true},
 	{name: "indicator", kind: inText, optional: true},
 	{name: "component", kind: inPick, list: "component", codes: care.Components},
 	{name: "activity", kind: inLine, beside: true},
@@ -298,7 +299,7 @@ func (v *visit) goalDetails(g care.Goal) string {
 		lead = v.nameOf(g.Lead)
 	}
 	base := words.Code(v.ctx, "care.base", g.Base)
-	return joinNonEmpty(v.span(g.From, g.Until), base, lead, g.Partner, v.money(g.Cost), g.Funds)
+	return joinNonEmpty(v.span(g.From, g.Until), words.Code(v.ctx, "care.goal.kind", g.Kind), base, lead, g.Partner, v.money(g.Cost), g.Funds)
 }
 
 func goalPath(file care.File, g care.Goal) string {

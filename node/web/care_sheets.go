@@ -140,6 +140,7 @@ var sheets = []careSheet{
 
 	sheetOf("program", "programmes", care.PartWelfare, []careInput{
 		{name: "code", kind: inPick, list: "programme", codes: care.ProgrammeCodes, shown: true, names: true},
+		{name: "name", kind: inLine, label: "programme.name", optional: true, shown: true, names: true, beside: true},
 		{
 			name:  "state",
 			kind:  inPick,

@@ -14,6 +14,7 @@ import (
 	"serasi/node/letter"
 	"serasi/node/once"
 	"serasi/node/partner"
+	"serasi/node/programme"
 	"serasi/node/report"
 	"serasi/node/request"
 	"serasi/node/waits"
@@ -31,6 +32,7 @@ type Config struct {
 	Reports   *report.Service
 	Requests  *request.Service
 	Imports   *exchange.Service
+	Proposals *programme.Service
 	People    *access.Privacy  // accounts, teams, grants and privacy
 	Logins    *access.Sessions // lists and ends the sessions of an account
 	Waits     *waits.Index
@@ -73,6 +75,7 @@ func (c Config) Check() error {
 		"Reports":     c.Reports == nil,
 		"Requests":    c.Requests == nil,
 		"Imports":     c.Imports == nil,
+		"Proposals":   c.Proposals == nil,
 		"People":      c.People == nil,
 		"Logins":      c.Logins == nil,
 		"Waits":       c.Waits == nil,

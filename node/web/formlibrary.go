@@ -34,9 +34,7 @@ func (v *visit) previewForm(form *ui.Form, def forms.Form) error {
 func (v *visit) putForm() error {
 	form := v.plain()
 	def, err := forms.Read([]byte(form.Value("json")))
-	if err == nil {
-		def.Version, err = v.nextFormVersion(def.Code)
-	}
+	def.Version = 0 // the node numbers it
 	if err == nil && form.Value("lihat") != "" {
 		return v.previewForm(form, def)
 	}
@@ -47,18 +45,6 @@ func (v *visit) putForm() error {
 		return v.showFaults(form, err, v.showLibrary)
 	}
 	return v.done(nil, "/formulir", v.t("form.put", "form", string(def.Ref())))
-}
-
-// nextFormVersion is the number that the next version of this balai's own form gets.
-func (v *visit) nextFormVersion(code string) (int, error) {
-	list, err := v.cfg.Forms.Library(v.ctx, v.by)
-	last := 0
-	for _, f := range list {
-		if f.Code == code && f.Balai == v.cfg.Balai {
-			last = max(last, f.Version)
-		}
-	}
-	return last + 1, err
 }
 
 // downloadForm sends the JSON of a form, to be changed and put back.

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"slices"
 	"strconv"
 
 	"serasi/node/casework"
@@ -19,9 +20,10 @@ func (v *visit) helpPage() error {
 	return v.show(ui.PageProps{Title: v.t("help.title"), Lead: v.t("help.intro")}, helpBody())
 }
 
-// wordsPage is the official glossary, a part at a time.
+// wordsPage is the glossary, a part at a time. Terms with a definition come first.
 func (v *visit) wordsPage() error {
-	all := casework.Glossary()
+	all := slices.Clone(casework.Glossary())
+	slices.SortStableFunc(all, func(a, b casework.Term) int { return min(len(b.Sense.ID), 1) - min(len(a.Sense.ID), 1) })
 	from, err := strconv.Atoi(v.query("dari"))
 	if err != nil || from < 0 || from > len(all) {
 		from = 0
@@ -35,7 +37,11 @@ func (v *visit) wordsPage() error {
 
 // lawsPage is every rule the work rests on, those that were replaced too.
 func (v *visit) lawsPage() error {
-	return v.show(ui.PageProps{Title: v.t("help.laws")}, lawsBody(v, letter.Laws()))
+	laws, err := v.cfg.Letters.Laws()
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("help.laws")}, lawsBody(v, laws))
 }
 
 // lawDay is a day in words, or the year where no more is sure.

@@ -22,6 +22,7 @@ func (s *Site) routes() {
 	s.privacyRoutes()
 	s.careRoutes()
 	s.letterRoutes()
+	s.proposalRoutes()
 	s.consoleRoutes()
 	s.helpRoutes()
 	s.reportRoutes()

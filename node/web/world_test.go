@@ -48,6 +48,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		Handoffs:    &tray{},
 		Console:     newConsole(),
 		Imports:     new(exchange.Service), // the tests of whole nodes open its pages
+		Proposals:   w.newProposals(),
 		News:        news{},
 		Cases:       w.load,
 		Forms:       w.load.Forms(),

@@ -15,6 +15,8 @@ var (
 	// Bases are where a service is given. Residential care is the last resort
 	// for children.
 	Bases = []string{"keluarga", "komunitas", "residensial", "harian"}
+	// GoalKinds say whether a goal restores a function or builds one that was never there.
+	GoalKinds = []string{"rehabilitasi", "habilitasi"}
 	// Outcomes are how far a goal was reached.
 	Outcomes = []string{"tercapai", "sebagian", "tidak"}
 	// ConferenceRoles are what somebody is at a case conference.
@@ -73,6 +75,7 @@ type Goal struct {
 	ID        ID              `json:"id,omitempty"` // stays the same from version to version
 	Problem   string          `json:"problem"`
 	Aim       string          `json:"aim"` // measurable
+	Kind      string          `json:"kind,omitempty" doc:"rehabilitasi or habilitasi"`
 	Indicator string          `json:"indicator,omitempty"`
 	Component string          `json:"component"`
 	Activity  string          `json:"activity"`
@@ -93,6 +96,7 @@ func (g Goal) Check() []casework.Fault {
 	f.ID("id", string(g.ID))
 	f.Need("problem", g.Problem, casework.MaxText)
 	f.Need("aim", g.Aim, casework.MaxText)
+	f.OneOfOrEmpty("kind", g.Kind, GoalKinds...)
 	f.Text("indicator", g.Indicator, casework.MaxText)
 	f.OneOf("component", g.Component, Components...)
 	f.Need("activity", g.Activity, casework.MaxValue)

@@ -150,6 +150,7 @@ func (p CivilPaper) Check() []casework.Fault {
 // never decides whether somebody is served.
 type Programme struct {
 	Code   string       `json:"code"`
+	Name   string       `json:"name,omitempty" doc:"Of a programme with the code lainnya"`
 	State  string       `json:"state"`
 	Seen   casework.Day `json:"seen"` // when this was last looked up
 	Source string       `json:"source,omitempty"`
@@ -161,6 +162,7 @@ type Programme struct {
 func (p Programme) Check() []casework.Fault {
 	var f casework.Checker
 	f.OneOf("code", p.Code, ProgrammeCodes...)
+	f.Text("name", p.Name, casework.MaxValue)
 	f.OneOf("state", p.State, ProgrammeStates...)
 	f.NeedDay("seen", p.Seen)
 	f.Text("source", p.Source, casework.MaxValue)

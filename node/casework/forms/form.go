@@ -16,8 +16,8 @@ import (
 // its instruments more often than the program is released, and because an
 // answer is read with the questions it was given to.
 type Form struct {
-	Code     string              `json:"code"`            // F2, F3
-	Version  int                 `json:"version"`         // counts up from 1, for each balai by itself
+	Code     string              `json:"code"` // F2, F3
+	Version  int                 `json:"version,omitempty" doc:"Counts up from 1 for each balai; left out: the next one"`
 	Balai    casework.BalaiCode  `json:"balai,omitempty"` // whose version it is; empty: the one that comes with the program
 	From     string              `json:"from"`            // first day it is filled in, 2006-01-02
 	Until    string              `json:"until,omitempty"` // last day, or ""

@@ -86,7 +86,13 @@ func Read(raw []byte) (Form, error) {
 	if d.More() {
 		return f, casework.Invalid.Because("there is more than one form in this JSON")
 	}
-	return f, casework.Faulty(f.Check()...)
+	return f, casework.Faulty(f.CheckUnnumbered()...)
+}
+
+// CheckUnnumbered is Check for a form that may still wait for its version.
+func (f Form) CheckUnnumbered() []casework.Fault {
+	f.Version = cmp.Or(f.Version, 1)
+	return f.Check()
 }
 
 // jsonMistake names the line at which the decoder gave up, if it tells where.

@@ -1,0 +1,167 @@
+package caseload
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
+)
+
+// otherProgramme is the code of a programme that has only a name. Older nodes know no further codes.
+const otherProgramme = "lainnya"
+
+// An Outcome is how a person stands with a social programme or an identity paper. It is stored as a
+// care.Programme or a care.CivilPaper, so it travels with the case and counts in the report.
+type Outcome struct {
+	ID        care.ID
+	Programme string // one of BuiltInProgrammes or OwnProgrammes
+	State     string // one of care.ProgrammeStates
+	Day       casework.Day
+	Source    string
+	Number    string
+	Decile    int
+}
+
+// The states of an Outcome that offices decide.
+const (
+	OutcomeProposed = "diusulkan"
+	OutcomeGranted  = "diterima"
+	OutcomeVerified = "terverifikasi"
+	OutcomeNone     = "tidak"
+)
+
+var (
+	paperStates   = map[string]string{OutcomeProposed: "diajukan", OutcomeNone: "belum ada"}
+	paperOutcomes = map[string]string{"terbit": OutcomeGranted, "belum ada": OutcomeNone}
+)
+
+// BuiltInProgrammes are the codes of the programmes and identity papers that every balai knows.
+func BuiltInProgrammes() []string {
+	all := slices.Concat(care.ProgrammeCodes, care.CivilKinds)
+	return slices.DeleteFunc(all, func(code string) bool { return code == otherProgramme })
+}
+
+// OwnProgrammes returns the names of the programmes that this balai added.
+func OwnProgrammes(tx casework.Tx) ([]string, error) {
+	var own struct {
+		Programmes []string `json:"programmes"`
+	}
+	_, err := tx.Get(table.Settings, casework.NodeOwner, letter.OwnListsRow, &own)
+	return own.Programmes, err
+}
+
+// validateProgramme also takes the name of one of OwnProgrammes as a code.
+func validateProgramme(f *caseTx, p *care.Programme) ([]casework.Fault, error) {
+	own, err := OwnProgrammes(f.tx)
+	if slices.Contains(own, p.Code) {
+		p.Code, p.Name = otherProgramme, p.Code
+	}
+	faults := f.futureDayFaults("seen", p.Seen)
+	if p.Name != "" && p.Code != otherProgramme {
+		faults = append(faults, casework.Fault{Field: "name", Words: "is only for a programme that is not in the list"})
+	}
+	return faults, err
+}
+
+// OutcomesOf returns what a case holds about one programme, oldest first.
+func OutcomesOf(tx casework.Tx, id casework.CaseID, programme string) (out []Outcome, err error) {
+	if slices.Contains(care.CivilKinds, programme) {
+		papers, err := records[care.CivilPaper](tx, table.CivilPapers, id)
+		for _, r := range papers {
+			if p := r.Data; p.Kind == programme {
+				state := cmp.Or(paperOutcomes[p.State], OutcomeProposed)
+				out = append(out, Outcome{ID: r.ID, Programme: programme, State: state, Day: p.Since, Source: p.Office})
+			}
+		}
+		return out, err
+	}
+	all, err := records[care.Programme](tx, table.Programmes, id)
+	for _, r := range all {
+		if p := r.Data; strings.EqualFold(cmp.Or(p.Name, p.Code), programme) {
+			out = append(out, Outcome{r.ID, programme, p.State, p.Seen, p.Source, p.Number, p.Decile})
+		}
+	}
+	return out, err
+}
+
+// changeOutcomes also works on a closed case: offices often answer after the person has gone home.
+func (cs *Cases) changeOutcomes(tx casework.Tx, entry auditEntry, id casework.CaseID, change func(*caseTx) error) error {
+	f, err := cs.loadCase(tx, id, entry.by.User)
+	if err != nil {
+		return err
+	}
+	if err := cmp.Or(cs.cfg.Gate.Check(tx, entry.by, entry.act, &f.c), cs.checkInCareOrClosed(f.c)); err != nil {
+		return err
+	}
+	if err := change(f); err != nil {
+		return err
+	}
+	return cs.record(tx, entry, id, f.c.Person)
+}
+
+// EnterOutcome adds o to a case, if by may do act to it. The receipt is for WithdrawOutcome.
+func (cs *Cases) EnterOutcome(
+	tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID, o Outcome,
+) (number string, receipt []string, err error) {
+	if source := []rune(o.Source); len(source) > casework.MaxValue {
+		o.Source = string(source[:casework.MaxValue])
+	}
+	err = cs.changeOutcomes(tx, auditEntry{by, act, ofProgramme}, id, func(f *caseTx) (err error) {
+		if err := casework.Faulty(f.futureDayFaults("day", o.Day)...); err != nil {
+			return err
+		}
+		if number = f.c.Number; slices.Contains(care.CivilKinds, o.Programme) {
+			receipt, err = addWithReceipt(f, table.CivilPapers, care.CivilPaper{
+				Kind:   o.Programme,
+				State:  cmp.Or(paperStates[o.State], "terbit"),
+				Since:  o.Day,
+				Office: o.Source,
+				Remark: o.Number,
+			})
+			return err
+		}
+		p := care.Programme{Code: o.Programme, State: o.State, Seen: o.Day, Source: o.Source, Number: o.Number, Decile: o.Decile}
+		if !slices.Contains(care.ProgrammeCodes, p.Code) {
+			p.Code, p.Name = otherProgramme, p.Code
+		}
+		receipt, err = addWithReceipt(f, table.Programmes, p)
+		return err
+	})
+	return number, receipt, err
+}
+
+func addWithReceipt[T care.Checked](f *caseTx, t table.Name, data T) ([]string, error) {
+	if err := casework.Faulty(data.Check()...); err != nil {
+		return nil, err
+	}
+	r := newRecord(f, data)
+	return []string{string(t), string(r.ID)}, saveRecord(f, t, r)
+}
+
+// WithdrawOutcome removes an entered outcome, unless it was edited or its case is on offer.
+func (cs *Cases) WithdrawOutcome(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error {
+	return cs.changeOutcomes(tx, auditEntry{by, casework.AddToCase, ofImport + " undone"}, id, func(f *caseTx) error {
+		var r care.Record[struct{}]
+		if found, err := tx.Get(table.Name(receipt[0]), string(id), receipt[1], &r); err != nil || !found {
+			return err
+		}
+		if r.Version > 1 || f.c.State == casework.OnOffer {
+			return usedSinceImport()
+		}
+		return cmp.Or(tx.Delete(table.Name(receipt[0]), string(id), receipt[1]), f.save(true))
+	})
+}
+
+// proposedTo reports whether a signed proposal named the person to a partner.
+func (f *caseTx) proposedTo(partner casework.BalaiCode) (bool, error) {
+	type nominee struct {
+		Partner casework.BalaiCode `json:"partner"`
+		Sent    casework.Day       `json:"sent"`
+	}
+	all, err := casework.RowsOf[nominee](f.tx, table.Nominees, f.c.ID)
+	return slices.ContainsFunc(all, func(n nominee) bool { return n.Partner == partner && n.Sent != "" }), err
+}

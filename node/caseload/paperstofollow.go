@@ -1,0 +1,48 @@
+package caseload
+
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+)
+
+const (
+	sectionPapers = "berkas" // of form F1
+	paperDays     = 14       // until somebody asks for a paper that was to follow
+)
+
+// recordAnswers turns answers of form F1 into records, so that nobody has to ask again.
+func (f *caseTx) recordAnswers(form forms.Form, section string, answers forms.Values) error {
+	if papers, found := form.Section(section); found && form.Code == forms.Intake && section == sectionPapers {
+		return f.trackPapers(papers, answers)
+	}
+	return f.programmes(form, section, answers)
+}
+
+// trackPapers gives each paper that is to follow a task, and ends that task when the answer changes.
+func (f *caseTx) trackPapers(papers forms.Section, answers forms.Values) error {
+	tasks, err := records[care.Task](f.tx, table.Tasks, f.c.ID)
+	if err != nil {
+		return err
+	}
+	for _, field := range papers.Fields {
+		what, answer := "Berkas menyusul: "+field.Label.ID, answers.One(field.Key)
+		task, known := casework.First(tasks, func(r care.Record[care.Task]) bool {
+			return r.Data.What == what && r.Balai == f.cfg.Balai
+		})
+		switch follows := answer == "menyusul"; {
+		case follows && !known:
+			task = newRecord(f, care.Task{What: what, Kind: care.DueTask, Due: f.day(f.now).Plus(paperDays)})
+		case !follows && answer != "" && known && task.Data.Done.IsZero():
+			task.Data.Done, task.Data.DoneBy, task.Handoff = f.now, f.by, f.outgoingTransfer()
+			task.Version++
+		default:
+			continue
+		}
+		if err := put(f.tx, table.Tasks, f.c.ID, string(task.ID), task); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package letter
+
+import (
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// OwnListsRow is the row of table.Settings with the programmes and laws that a balai added. The name is stored.
+const OwnListsRow = "own lists"
+
+// An OwnLaw is a rule that a balai added. With the code of a built-in rule it takes that rule's place.
+type OwnLaw struct {
+	Code       string       `json:"code" doc:"As it is cited: Perda 9/2020"`
+	Title      string       `json:"title"`
+	From       casework.Day `json:"from"`
+	Until      casework.Day `json:"until,omitempty"`
+	ReplacedBy string       `json:"replacedBy,omitempty"`
+	Cited      bool         `json:"cited,omitempty" doc:"Referrals and proposals name it as their ground"`
+}
+
+// Check returns what is wrong with l.
+func (l OwnLaw) Check() []casework.Fault {
+	var f casework.Checker
+	f.Need("code", l.Code, 80)
+	f.Need("title", l.Title, casework.MaxValue)
+	f.NeedDay("from", l.From)
+	f.Day("until", l.Until)
+	f.InOrder("until", l.From, l.Until)
+	f.Text("replacedBy", l.ReplacedBy, 80)
+	return f
+}
+
+// Laws returns the built-in rules and those of this balai. Anybody may read them.
+func (svc *Service) Laws() (all []Law, err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		all, err = lawsOfBalai(tx)
+		return err
+	})
+	return all, err
+}
+
+func lawsOfBalai(tx casework.Tx) ([]Law, error) {
+	var own struct {
+		Laws []OwnLaw `json:"laws"`
+	}
+	_, err := tx.Get(table.Settings, casework.NodeOwner, OwnListsRow, &own)
+	all := Laws()
+	for _, o := range own.Laws {
+		law := Law{Code: o.Code, Title: o.Title, From: string(o.From), Until: string(o.Until), ReplacedBy: o.ReplacedBy}
+		if o.Cited {
+			law.Use = []string{"referral"}
+		}
+		all = append(slices.DeleteFunc(all, func(l Law) bool { return strings.EqualFold(l.Code, o.Code) }), law)
+	}
+	return all, err
+}
+
+// citedLaws are the rules that a referral rests on today. They are the same for everybody: one that
+// holds only for some would tell what the letter must not.
+func (svc *Service) citedLaws(tx casework.Tx) (string, error) {
+	all, err := lawsOfBalai(tx)
+	var codes []string
+	for _, l := range LawsFor(all, "referral", svc.today()) {
+		codes = append(codes, l.Code)
+	}
+	return strings.Join(codes, "; "), err
+}

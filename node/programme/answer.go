@@ -1,0 +1,90 @@
+package programme
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// A ProposalAnswer ends the wait of some people of a proposal.
+type ProposalAnswer struct {
+	Cases  []casework.CaseID `json:"cases"`
+	Answer string            `json:"answer" doc:"granted or refused by the office, or withdrawn by the balai"`
+	Day    casework.Day      `json:"day,omitempty" doc:"Left out: today"`
+	Remark string            `json:"remark,omitempty" doc:"Goes into the case of each of them: name nobody"`
+}
+
+// MaxRemark is the length of the longest remark.
+const MaxRemark = 200
+
+func (in ProposalAnswer) check() error {
+	var f casework.Checker
+	checkCases(&f, in.Cases)
+	f.OneOf("answer", in.Answer, Granted, Refused, Withdrawn)
+	f.Day("day", in.Day)
+	f.Text("remark", in.Remark, MaxRemark)
+	return casework.Faulty(f...)
+}
+
+// Answer writes an answer into the case of each person, or takes them off a draft. A draft without
+// people is deleted.
+func (s *Service) Answer(ctx context.Context, by casework.Actor, id string, in ProposalAnswer) error {
+	in.Day = cmp.Or(in.Day, s.today())
+	err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if err := cmp.Or(s.cfg.Gate.Check(tx, by, casework.Find, nil), in.check()); err != nil {
+			return err
+		}
+		b, members, err := s.load(tx, by, id)
+		if err != nil {
+			return err
+		}
+		for _, of := range in.Cases {
+			m, found := casework.First(members, func(m member) bool { return m.Case == of })
+			if !found || !s.may(tx, by, casework.ReadCase, m.c) { // one refusal for both: it must not tell who is listed
+				return casework.Forbidden.Because("this case is not in the proposal, or you may not read it")
+			}
+			if err := s.answerOne(tx, by, &b, m, in); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return s.cfg.Deny(ctx, by.Did(casework.AddToCase, ofProposal), err)
+}
+
+func (s *Service) answerOne(tx casework.Tx, by casework.Actor, b *Batch, m member, in ProposalAnswer) error {
+	act := casework.AddToCase
+	if !s.may(tx, by, act, m.c) {
+		act = casework.PrepareOffer // the head answers for what the head signs
+	}
+	state, _, err := m.Standing(tx)
+	if err := cmp.Or(err, s.cfg.Gate.Check(tx, by, act, &m.c)); err != nil {
+		return err
+	}
+	line := by.Did(act, ofProposal)
+	outcome := caseload.Outcome{Programme: b.Programme, State: caseload.OutcomeNone, Day: in.Day, Source: b.Office}
+	switch withdraws := in.Answer == Withdrawn; {
+	case withdraws && state == Draft:
+		b.Cases = slices.DeleteFunc(b.Cases, func(id casework.CaseID) bool { return id == m.Case })
+		return cmp.Or(tx.Delete(table.Nominees, string(m.Case), b.ID), b.save(tx), s.recordFor(tx, line, m.c))
+	case withdraws && state == LeftOut:
+		m.State = Withdrawn
+		return cmp.Or(m.save(tx), s.recordFor(tx, line, m.c))
+	case state != Sent:
+		return casework.Conflict.Because("%s does not wait for an answer to this proposal", m.c.Number)
+	case in.Day < m.Sent:
+		return casework.Faulty(casework.Fault{Field: "day", Words: "is before the day of the letter"})
+	case withdraws:
+		m.State, outcome.Source = Withdrawn, "Usulan ditarik"
+	case in.Answer == Granted:
+		outcome.State = caseload.OutcomeGranted
+	}
+	outcome.Source = strings.TrimSuffix(outcome.Source+": "+in.Remark, ": ")
+	_, _, err = s.cfg.Cases.EnterOutcome(tx, by, act, m.Case, outcome)
+	return cmp.Or(err, m.save(tx))
+}

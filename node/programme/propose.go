@@ -1,0 +1,255 @@
+package programme
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
+	"serasi/node/partner"
+)
+
+const (
+	// MaxPeople is how many people one letter covers. Further people begin another proposal.
+	MaxPeople = 200
+	// AnswerDays is how long an office has unless the head names a day.
+	AnswerDays = 30
+)
+
+// A NewProposal names people for a programme.
+type NewProposal struct {
+	Programme string             `json:"programme" doc:"PKH, Sembako, PBI-JK, DTSEN, nik, ktp, kk, akta, ..., or one that the balai added"`
+	Partner   casework.BalaiCode `json:"partner" doc:"The code of the office, such as M00001"`
+	Cases     []casework.CaseID  `json:"cases"`
+	Basis     casework.Basis     `json:"basis,omitempty" doc:"Left out: consent. A secret case always needs consent"`
+	BasisWhy  string             `json:"basisWhy,omitempty" doc:"Needed with another basis"`
+}
+
+func (in NewProposal) check(own []string) error {
+	var f casework.Checker
+	f.OneOf("programme", in.Programme, append(caseload.BuiltInProgrammes(), own...)...)
+	if !partner.IsPartner(in.Partner) {
+		f.Addf("partner", "is not in the list")
+	}
+	checkCases(&f, in.Cases)
+	f.OneOf("basis", string(in.Basis), casework.StringsOf(
+		casework.ByConsent, casework.ByContract, casework.ByLegalDuty,
+		casework.ByVitalInterest, casework.ByPublicTask, casework.ByLegitimate)...)
+	if in.Basis != casework.ByConsent || in.BasisWhy != "" {
+		f.Need("basisWhy", in.BasisWhy, casework.MaxValue)
+	}
+	return casework.Faulty(f...)
+}
+
+func checkCases(f *casework.Checker, ids []casework.CaseID) {
+	switch {
+	case len(ids) == 0:
+		f.Addf("cases", "is missing")
+	case len(ids) > MaxPeople:
+		f.Addf("cases", "has %d entries; at most %d are possible", len(ids), MaxPeople)
+	case slices.ContainsFunc(ids, func(id casework.CaseID) bool { return !casework.IsID(string(id)) }):
+		f.Addf("cases", "is not an id")
+	case len(slices.Compact(slices.Sorted(slices.Values(ids)))) < len(ids):
+		f.Addf("cases", "is there twice")
+	}
+}
+
+// Propose adds people to the draft for this programme and office, all of them or none. Each secret case
+// gets a proposal of its own. It returns the proposals that the people are in.
+func (s *Service) Propose(ctx context.Context, by casework.Actor, in NewProposal) (out []Proposal, err error) {
+	in.Basis = cmp.Or(in.Basis, casework.ByConsent)
+	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		own, err := caseload.OwnProgrammes(tx)
+		if err := cmp.Or(s.cfg.Gate.Check(tx, by, casework.Find, nil), err, in.check(own)); err != nil {
+			return err
+		}
+		batches, err := s.nominateAll(tx, by, in)
+		for _, b := range batches {
+			p, viewErr := s.view(tx, by, *b)
+			out, err = append(out, p), cmp.Or(err, viewErr)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, s.cfg.Deny(ctx, by.Did(casework.PrepareOffer, ofProposal), err)
+	}
+	return out, nil
+}
+
+func (s *Service) nominateAll(tx casework.Tx, by casework.Actor, in NewProposal) (used []*Batch, err error) {
+	office, err := partner.ForReferral(tx, in.Partner)
+	if err != nil {
+		return nil, err
+	}
+	batches, err := casework.RowsOf[*Batch](tx, table.Proposals, casework.NodeOwner)
+	if err != nil {
+		return nil, err
+	}
+	hasRoom := func(b *Batch) bool {
+		return b.State == Draft && !b.Secret && b.Programme == in.Programme && b.Partner == in.Partner && len(b.Cases) < MaxPeople
+	}
+	var faults casework.Checker
+	for _, id := range in.Cases {
+		c, err := casework.CaseOf(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		secret, err := isSecret(tx, c)
+		if err := cmp.Or(err, s.cfg.Gate.Check(tx, by, casework.PrepareOffer, &c)); err != nil {
+			return nil, err
+		}
+		b, found := casework.First(batches, hasRoom)
+		if secret || !found {
+			b = &Batch{
+				ID:        s.cfg.NewID(),
+				Programme: in.Programme,
+				Partner:   in.Partner,
+				Office:    office.Name,
+				State:     Draft,
+				Secret:    secret,
+				At:        s.cfg.Clock(),
+			}
+			batches = append(batches, b)
+		}
+		if obstacle, err := s.nominate(tx, by, b, c, in); err != nil {
+			return nil, err
+		} else if obstacle != "" {
+			faults.Addf("cases", "%s cannot be proposed: %s", c.Number, obstacle)
+		}
+		if !slices.Contains(used, b) {
+			used = append(used, b)
+		}
+	}
+	return used, casework.Faulty(faults...)
+}
+
+func (s *Service) nominate(
+	tx casework.Tx, by casework.Actor, b *Batch, c casework.Case, in NewProposal,
+) (obstacle string, err error) {
+	if pending, err := Pending(tx, c.ID, b.Programme); err != nil || pending {
+		return "a proposal for this programme is under way", err
+	}
+	n := Nomination{
+		Proposal:  b.ID,
+		Case:      c.ID,
+		Programme: b.Programme,
+		Partner:   b.Partner,
+		State:     Draft,
+		Basis:     in.Basis,
+		BasisWhy:  in.BasisWhy,
+		By:        by.User,
+		At:        s.cfg.Clock(),
+	}
+	if obstacle, err = s.obstacle(tx, *b, member{n, c}); err != nil || obstacle != "" {
+		return obstacle, err
+	}
+	earlier, err := casework.RowsOf[Nomination](tx, table.Nominees, c.ID)
+	for _, old := range earlier {
+		if old.State == LeftOut && old.Programme == n.Programme { // it no longer waits for the worker
+			old.State = Withdrawn
+			err = errors.Join(err, old.save(tx))
+		}
+	}
+	b.Cases = append(b.Cases, c.ID)
+	return "", errors.Join(err, n.save(tx), b.save(tx), s.recordFor(tx, by.Did(casework.PrepareOffer, ofProposal), c))
+}
+
+// A ProposalSigning is what the head decides about a draft.
+type ProposalSigning struct {
+	Due casework.Day `json:"due,omitempty" doc:"When the answer is due; left out: in 30 days"`
+}
+
+// Sign makes the letter of a draft that was read at version. Whoever must not be named any more is left
+// out, and their worker is told. If nobody remains, the proposal ends without a letter.
+func (s *Service) Sign(ctx context.Context, by casework.Actor, id string, version uint64, in ProposalSigning) (p Proposal, err error) {
+	err = s.cfg.Change(ctx, by, casework.Offer, ofProposal, func(tx casework.Tx) error {
+		b, members, err := s.load(tx, by, id)
+		if err != nil {
+			return err
+		}
+		if b.State != Draft || b.Version != version {
+			return casework.Conflict.Because("this proposal has changed since you saw it; look at it again")
+		}
+		b.State, b.Due = Sent, cmp.Or(in.Due, s.today().Plus(AnswerDays))
+		if !b.Due.Valid() || b.Due < s.today() || b.Due > s.today().Plus(366) {
+			return casework.Faulty(casework.Fault{Field: "due", Words: "must be a day within the next year"})
+		}
+		if err := cmp.Or(s.send(tx, by, b, members), b.save(tx)); err != nil {
+			return err
+		}
+		p, err = s.view(tx, by, b)
+		return err
+	})
+	if err != nil {
+		return Proposal{}, err
+	}
+	return p, nil
+}
+
+func (s *Service) send(tx casework.Tx, by casework.Actor, b Batch, members []member) error {
+	var named []member
+	for _, m := range members {
+		obstacle, err := s.obstacle(tx, b, m)
+		if obstacle == "" {
+			named = append(named, m)
+		} else {
+			m.State = LeftOut
+			err = m.save(tx)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if len(named) == 0 {
+		return nil
+	}
+	card, err := s.writeLetter(tx, by, b, named)
+	if err != nil {
+		return err
+	}
+	source := "Usulan " + Title(b.Programme) + " kepada " + b.Office
+	if card.Number != "" {
+		source += ", surat " + card.Number
+	}
+	for _, m := range named {
+		earlier, err := caseload.OutcomesOf(tx, m.Case, b.Programme)
+		if err != nil {
+			return err
+		}
+		for _, o := range earlier {
+			m.Earlier = append(m.Earlier, o.ID)
+		}
+		m.State, m.Sent, m.Due = Sent, s.today(), b.Due
+		proposed := caseload.Outcome{Programme: b.Programme, State: caseload.OutcomeProposed, Day: m.Sent, Source: source}
+		_, _, err = s.cfg.Cases.EnterOutcome(tx, by, casework.Offer, m.Case, proposed)
+		if err := cmp.Or(err, m.save(tx)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) writeLetter(tx casework.Tx, by casework.Actor, b Batch, named []member) (letter.Card, error) {
+	office, err := partner.ForReferral(tx, b.Partner)
+	if err != nil {
+		return letter.Card{}, err
+	}
+	cover := letter.Proposal{
+		ID:        letter.ID(b.ID),
+		Programme: Title(b.Programme),
+		To:        letter.Addressee{Name: office.Name, Place: office.Address},
+		Due:       b.Due,
+		Carrier:   named[0].By,
+	}
+	if slices.ContainsFunc(named, func(m member) bool { return m.By != cover.Carrier }) {
+		cover.Carrier = by.User // no single worker may print the whole list
+	}
+	if b.Secret {
+		cover.Secret = named[0].Case
+	}
+	return s.cfg.Letters.ForProposal(tx, by, cover)
+}

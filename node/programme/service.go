@@ -1,0 +1,57 @@
+// Package programme proposes people to the offices that grant social programmes and identity papers,
+// and keeps the programmes and laws that a balai adds to the built-in lists.
+//
+// A proposal gathers the people for one programme and one office until the head signs its letter.
+// Neither the proposal nor the letter holds anything of a person: that stays under the key of each
+// case. An answer is a record in the case, whether it was entered here, imported, or written there.
+package programme
+
+import (
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/letter"
+)
+
+// Words of the audit trail. They are stored: add, never rename.
+const (
+	ofProposal = "proposal"
+	ofAnnex    = "proposal annex"
+	ofLists    = "programme and law lists"
+)
+
+// Config is what a Service needs. All of it is required.
+type Config struct {
+	casework.Guard
+	Cases   *caseload.Cases
+	Letters *letter.Service
+	Clock   func() time.Time
+	Zone    *time.Location
+	NewID   func() string
+}
+
+// Service holds the use cases. Its methods may be called concurrently.
+type Service struct{ cfg Config }
+
+// New returns the use cases, or says what c lacks.
+func New(c Config) (*Service, error) {
+	return &Service{c}, casework.Lacking("programme", map[string]bool{
+		"Store":   c.Store == nil,
+		"Gate":    c.Gate == nil,
+		"Trail":   c.Trail == nil,
+		"Cases":   c.Cases == nil,
+		"Letters": c.Letters == nil,
+		"Clock":   c.Clock == nil,
+		"Zone":    c.Zone == nil,
+		"NewID":   c.NewID == nil,
+	})
+}
+
+func (s *Service) today() casework.Day { return casework.DayOf(s.cfg.Clock().In(s.cfg.Zone)) }
+
+// recordFor writes a line that the person finds in the access log of their case.
+func (s *Service) recordFor(tx casework.Tx, line casework.Line, c casework.Case) error {
+	line.Case, line.Person = c.ID, c.Person
+	return s.cfg.Record(tx, line)
+}

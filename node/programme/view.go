@@ -1,0 +1,219 @@
+package programme
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
+)
+
+// A Proposal is a proposal as one reader may see it. Its state follows from its People alone.
+type Proposal struct {
+	ID        string             `json:"id" doc:"Also that of its letter"`
+	Programme string             `json:"programme"`
+	Partner   casework.BalaiCode `json:"partner"`
+	Office    string             `json:"office"`
+	State     string             `json:"state" doc:"draft, sent, overdue or done"`
+	Secret    bool               `json:"secret,omitempty"`
+	At        time.Time          `json:"at"`
+	Due       casework.Day       `json:"due,omitempty"`
+	Letter    *letter.Card       `json:"letter,omitempty"`
+	People    []Nominee          `json:"people" doc:"Only those whose case you may read"`
+	Printable bool               `json:"printable,omitempty" doc:"You may print its list of names"`
+	Version   uint64             `json:"version"`
+}
+
+// A Nominee is one person of a Proposal.
+type Nominee struct {
+	Case     casework.CaseID `json:"case"`
+	Number   string          `json:"number"`
+	Name     string          `json:"name"`
+	State    string          `json:"state" doc:"draft, sent, granted, refused, withdrawn or left out"`
+	NoNIK    bool            `json:"noNik,omitempty"`
+	Basis    casework.Basis  `json:"basis"`
+	BasisWhy string          `json:"basisWhy,omitempty"`
+	Obstacle string          `json:"obstacle,omitempty" doc:"Why the person must not be named to the office now"`
+	Answered casework.Day    `json:"answered,omitempty"`
+	Source   string          `json:"source,omitempty" doc:"Of the answer"`
+}
+
+// Count returns how many people are in one of some states.
+func (p Proposal) Count(states ...string) (n int) {
+	for _, person := range p.People {
+		if slices.Contains(states, person.State) {
+			n++
+		}
+	}
+	return n
+}
+
+func (s *Service) view(tx casework.Tx, by casework.Actor, b Batch) (Proposal, error) {
+	p := Proposal{
+		ID:        b.ID,
+		Programme: b.Programme,
+		Partner:   b.Partner,
+		Office:    b.Office,
+		State:     b.State,
+		Secret:    b.Secret,
+		At:        b.At,
+		Due:       b.Due,
+		People:    []Nominee{},
+		Version:   b.Version,
+	}
+	members, err := b.members(tx)
+	if err != nil {
+		return p, err
+	}
+	for _, m := range members {
+		if s.may(tx, by, casework.ReadCase, m.c) {
+			nominee, err := s.nominee(tx, by, b, m)
+			if err != nil {
+				return p, err
+			}
+			p.People = append(p.People, nominee)
+		}
+	}
+	if b.State == Sent && p.Count(Sent) == 0 {
+		p.State = Done
+	} else if b.State == Sent && b.Due < s.today() {
+		p.State = Overdue
+	}
+	var card letter.Card
+	found, err := tx.Get(table.LetterCards, casework.NodeOwner, b.ID, &card)
+	if found {
+		p.Letter = &card
+	}
+	return p, err
+}
+
+func (s *Service) nominee(tx casework.Tx, by casework.Actor, b Batch, m member) (Nominee, error) {
+	person, personErr := casework.PersonFor(tx, s.cfg.Gate, by, m.c)
+	state, answer, err := m.Standing(tx)
+	n := Nominee{
+		Case:     m.Case,
+		Number:   m.c.Number,
+		Name:     person.Name(),
+		State:    state,
+		NoNIK:    person.Value(casework.ClaimNIK) == "",
+		Basis:    m.Basis,
+		BasisWhy: m.BasisWhy,
+		Answered: answer.Day,
+		Source:   answer.Source,
+	}
+	if err == nil && state == m.State && state != Withdrawn {
+		n.Obstacle, err = s.obstacle(tx, b, m)
+	}
+	return n, errors.Join(personErr, err)
+}
+
+// Get returns one proposal. The error is NotFound or Forbidden.
+func (s *Service) Get(ctx context.Context, by casework.Actor, id string) (p Proposal, err error) {
+	err = s.cfg.Look(ctx, by, casework.Find, ofProposal, func(tx casework.Tx) error {
+		b, members, err := s.load(tx, by, id)
+		if err != nil {
+			return err
+		}
+		p, err = s.view(tx, by, b)
+		_, _, refusal := s.named(tx, by, casework.PrepareOffer, b, members)
+		p.Printable = refusal == nil
+		return err
+	})
+	if err != nil {
+		return Proposal{}, err
+	}
+	return p, nil
+}
+
+// A Query asks for a page of proposals. Empty fields do not filter.
+type Query struct {
+	State     string
+	Programme string
+	Case      casework.CaseID
+	Cursor    string
+	Limit     int // 0: all
+}
+
+// A ProposalList is a page of proposals: the overdue ones first, then the newest.
+type ProposalList struct {
+	Items  []Proposal     `json:"items"`
+	Next   string         `json:"next,omitempty"`
+	Counts map[string]int `json:"counts" doc:"By state, whichever state was asked for"`
+}
+
+// List returns the proposals with somebody whose case by may read.
+func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (ProposalList, error) {
+	out := ProposalList{Counts: map[string]int{}}
+	var f casework.Checker
+	f.OneOfOrEmpty("state", q.State, States...)
+	err := s.cfg.Look(ctx, by, casework.Find, ofProposal, func(tx casework.Tx) error {
+		all, err := casework.RowsOf[Batch](tx, table.Proposals, casework.NodeOwner)
+		for _, b := range all {
+			if q.Programme != "" && b.Programme != q.Programme {
+				continue
+			}
+			b.Cases = slices.DeleteFunc(b.Cases, func(id casework.CaseID) bool { return q.Case != "" && id != q.Case })
+			p, err := s.view(tx, by, b)
+			if err != nil {
+				return err
+			}
+			if len(p.People) == 0 {
+				continue
+			}
+			if out.Counts[p.State]++; q.State == "" || q.State == p.State {
+				out.Items = append(out.Items, p)
+			}
+		}
+		return err
+	})
+	rank := map[string]int{Overdue: -2, Draft: -1, Done: 1}
+	slices.SortStableFunc(out.Items, func(a, b Proposal) int { return cmp.Or(rank[a.State]-rank[b.State], b.At.Compare(a.At)) })
+	after := slices.IndexFunc(out.Items, func(p Proposal) bool { return p.ID == q.Cursor })
+	if q.Cursor != "" && after < 0 {
+		f.Addf("cursor", "is not one that a page before gave")
+	}
+	if err := cmp.Or(err, casework.Faulty(f...)); err != nil {
+		return ProposalList{}, err
+	}
+	if out.Items = out.Items[after+1:]; q.Limit > 0 && len(out.Items) > q.Limit {
+		out.Items, out.Next = out.Items[:q.Limit], out.Items[q.Limit-1].ID
+	}
+	return out, nil
+}
+
+var stateNames = map[string]casework.Label{
+	Draft:     {ID: "Menunggu tanda tangan", EN: "Waits for the signature"},
+	Sent:      {ID: "Menunggu jawaban", EN: "Waits for an answer"},
+	Overdue:   {ID: "Lewat batas", EN: "Overdue"},
+	Done:      {ID: "Selesai", EN: "Done"},
+	Granted:   {ID: "Diterima", EN: "Granted"},
+	Refused:   {ID: "Ditolak", EN: "Refused"},
+	Withdrawn: {ID: "Ditarik", EN: "Withdrawn"},
+	LeftOut:   {ID: "Tidak ikut dikirim", EN: "Left out"},
+}
+
+// StateName returns what people call a state.
+func StateName(state string, l casework.Language) string { return stateNames[state].In(l) }
+
+// Table is the whole list with a row for each person, by case number.
+func (s *Service) Table(ctx context.Context, by casework.Actor, q Query, l casework.Language) (listing.Table, error) {
+	q.Cursor, q.Limit = "", 0
+	list, err := s.List(ctx, by, q)
+	t := listing.New("usulan", l,
+		"Nomor kasus|Program|Instansi|Surat|Batas jawaban|Keadaan|Dijawab",
+		"Case number|Programme|Office|Letter|Answer due|State|Answered")
+	for _, p := range list.Items {
+		number := cmp.Or(p.Letter, &letter.Card{}).Number
+		for _, n := range p.People {
+			t.Rows = append(t.Rows, []string{
+				n.Number, Title(p.Programme), p.Office, number, string(p.Due), StateName(n.State, l), string(n.Answered),
+			})
+		}
+	}
+	return t, err
+}

@@ -1,0 +1,173 @@
+package programme_test
+
+import (
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"iter"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
+	"serasi/node/partner"
+	"serasi/node/programme"
+	"serasi/node/waits"
+)
+
+var (
+	head = actor("a", casework.Head)
+	ani  = actor("b", casework.Worker)
+	budi = actor("c", casework.Worker)
+)
+
+func actor(digit string, role casework.Role) casework.Actor {
+	return casework.Actor{User: casework.UserID(strings.Repeat(digit, 32)), Name: digit, Roles: []casework.Role{role}, StepUp: true}
+}
+
+const dinsos = "M00001"
+
+type world struct {
+	*testing.T
+	*programme.Service
+	store   *caseworktest.Store
+	cases   *caseload.Cases
+	letters *letter.Service
+	waits   *waits.Index
+	now     time.Time
+}
+
+type noIndex struct{ caseload.Index }
+
+func (noIndex) Put(casework.Entry) error                      { return nil }
+func (noIndex) Load(iter.Seq[casework.Entry]) error           { return nil }
+func (noIndex) Doubles(casework.Person, int) []caseload.Match { return nil }
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(fmt.Sprint(err, casework.Faults(err)))
+	}
+	return v
+}
+
+func second[T any](_ T, err error) error { return err }
+
+func newWorld(t *testing.T) *world {
+	w := &world{T: t, store: &caseworktest.Store{}, now: time.Date(2026, 11, 2, 9, 0, 0, 0, time.UTC)}
+	ids, clock := 0, func() time.Time { return w.now }
+	newID := func() string {
+		ids++
+		return fmt.Sprintf("%08x%024x", ids, ids)
+	}
+	trail, key := access.Trail{Clock: clock}, ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	guard := casework.Guard{Store: w.store, Gate: access.Gate{Clock: clock}, Trail: trail}
+	w.cases = must(caseload.New(caseload.Config{
+		Store: w.store,
+		Gate:  access.Gate{Clock: clock},
+		Trail: access.CaseTrail{Trail: trail, Store: w.store},
+		Index: noIndex{},
+		Blobs: struct{ caseload.Blobs }{},
+		Clock: clock,
+		NewID: newID,
+		Balai: "SRK",
+		Zone:  time.UTC,
+	}))
+	w.letters = must(letter.New(letter.Config{
+		Balai:    "SRK",
+		Zone:     time.UTC,
+		Guard:    guard,
+		Handoffs: struct{ letter.Handoffs }{},
+		Clock:    clock,
+		NewID:    newID,
+		Sign:     func(b []byte) []byte { return ed25519.Sign(key, b) },
+		Keys:     func(casework.BalaiCode) []ed25519.PublicKey { return nil },
+		Name:     func(casework.BalaiCode, string) string { return "Sentra" },
+		Defaults: letter.Settings{
+			Heads:      []letter.Letterhead{{Lines: []string{"SENTRA"}, Place: "Surakarta"}},
+			Numberings: []letter.Numbering{{Register: "surat", Kinds: letter.Kinds(), Pattern: "{urut}/{tahun}"}},
+		},
+	}))
+	w.waits = waits.Over(w.cases)
+	w.store.Wrote = w.waits.Wrote
+	conf := programme.Config{Guard: guard, Cases: w.cases, Letters: w.letters, Clock: clock, Zone: time.UTC, NewID: newID}
+	w.Service = must(programme.New(conf))
+	w.put(table.Partners, "", dinsos, partner.Partner{Code: dinsos, Details: partner.Details{Name: "Dinsos", Kind: "dinsos"}})
+	for _, a := range []casework.Actor{head, ani, budi} {
+		w.put(table.Users, "", string(a.User), casework.User{ID: a.User, Name: a.Name, Roles: a.Roles})
+	}
+	return w
+}
+
+func (w *world) put(t table.Name, owner casework.CaseID, id string, row any) {
+	w.is(w.store.Update(w.Context(), func(tx casework.Tx) error { return tx.Put(t, string(owner), id, row) }), nil)
+}
+
+func (w *world) is(err, want error) {
+	w.Helper()
+	if !errors.Is(err, want) {
+		w.Fatalf("got %v %v, want %v", err, casework.Faults(err), want)
+	}
+}
+
+func (w *world) equal(got any, want string) {
+	w.Helper()
+	if fmt.Sprint(got) != want {
+		w.Errorf("got %v, want %s", got, want)
+	}
+}
+
+func (w *world) open(by casework.Actor, name string, ppks ...string) casework.CaseID {
+	c, _, _, err := w.cases.Open(w.Context(), by, casework.Intake{
+		Claims:  []casework.Claim{{Kind: casework.ClaimName, Value: name, Standing: casework.Stated}},
+		Urgency: casework.NotUrgent,
+		Basis:   casework.ByPublicTask,
+		PPKS:    ppks,
+	})
+	return must(c, err).ID
+}
+
+func (w *world) agreed(by casework.Actor, id casework.CaseID) casework.CaseID {
+	c := casework.Consent{Scope: casework.ForSharing, Recipient: dinsos, Purpose: "PKH", How: "written", GivenBy: "person"}
+	must(w.cases.AddConsent(w.Context(), by, id, c))
+	return id
+}
+
+func (w *world) withdrawConsent(id casework.CaseID) {
+	must(w.cases.WithdrawConsent(w.Context(), ani, id, must(w.cases.Consents(w.Context(), ani, id))[0].ID))
+}
+
+func (w *world) propose(by casework.Actor, name string, ids ...casework.CaseID) ([]programme.Proposal, error) {
+	return w.Propose(w.Context(), by, programme.NewProposal{Programme: name, Partner: dinsos, Cases: ids})
+}
+
+func (w *world) sign(p programme.Proposal) programme.Proposal {
+	return must(w.Sign(w.Context(), head, p.ID, p.Version, programme.ProposalSigning{}))
+}
+
+func (w *world) answer(by casework.Actor, p programme.Proposal, answer string, ids ...casework.CaseID) error {
+	return w.Answer(w.Context(), by, p.ID, programme.ProposalAnswer{Cases: ids, Answer: answer})
+}
+
+func (w *world) printed(p programme.Proposal) (names []string) {
+	for _, person := range must(w.Annex(w.Context(), head, p.ID)).People {
+		names = append(names, person.Name)
+	}
+	return names
+}
+
+func (w *world) errands(by casework.Actor, kind string) int {
+	return len(must(w.waits.Errands(w.Context(), by, waits.ErrandQuery{Kind: kind})).Items)
+}
+
+func (w *world) file(id casework.CaseID) (b caseload.Bundle) {
+	w.is(w.store.View(func(tx casework.Tx) (err error) {
+		b, err = w.cases.Export(tx, id)
+		return err
+	}), nil)
+	return b
+}
