@@ -32,7 +32,10 @@ const (
 )
 
 // A word is one word of a name, as written and as it sounds.
-type word struct{ text, key string }
+type word struct {
+	text, key string
+	sound     *sounding // of key in the dictionary; nil if nobody has looked it up
+}
 
 // A comparableName is a name ready to be compared.
 type comparableName struct {
@@ -49,7 +52,7 @@ func comparableOf(n name) comparableName {
 func wordsAs(texts []string) []word {
 	out := make([]word, len(texts))
 	for i, w := range texts {
-		out[i] = word{w, keyOf(w)}
+		out[i] = word{text: w, key: keyOf(w)}
 	}
 	return out
 }
@@ -129,7 +132,8 @@ func (m *matching) add(more matching, rest *[]word) {
 // match pairs the words of two names, the most similar first, and then one word with
 // several: Nuraida with Nur Aida.
 func (x *Index) match(a, b []word) (m matching) {
-	m.restA, m.restB = slices.Clone(a), slices.Clone(b)
+	both := append(append(make([]word, 0, len(a)+len(b)), a...), b...)
+	m.restA, m.restB = both[:len(a):len(a)], both[len(a):]
 	beside, most := len(a) > 1 && len(b) > 1, float32(0)
 	for _, v := range a {
 		for _, w := range b {
@@ -143,7 +147,7 @@ func (x *Index) match(a, b []word) (m matching) {
 		for i := 0; i < len(m.restA); i++ {
 			for j := range m.restB {
 				if like := alikeness(m.restA[i], m.restB[j], beside); like >= least {
-					m.weight += like * (x.weight(m.restA[i].key) + x.weight(m.restB[j].key)) / 2
+					m.weight += like * (x.weight(m.restA[i]) + x.weight(m.restB[j])) / 2
 					m.words++
 					m.doubtful = m.doubtful || like == nearWord
 					m.restA, m.restB = slices.Delete(m.restA, i, i+1), slices.Delete(m.restB, j, j+1)
@@ -171,7 +175,7 @@ func (x *Index) joined(m *matching, ones, parts *[]word) {
 		if to == 0 {
 			continue
 		}
-		m.weight += (x.weight(one[0].key) + min(x.weigh((*parts)[from:to]), 1)) / 2
+		m.weight += (x.weight(one[0]) + min(x.weigh((*parts)[from:to]), 1)) / 2
 		m.words += to - from
 		*ones, *parts = slices.Delete(*ones, i, i+1), slices.Delete(*parts, from, to)
 		i--
@@ -217,7 +221,7 @@ func letterCount(words []word) (n int) {
 func (x *Index) weigh(words []word) float32 {
 	sum := float32(0)
 	for _, w := range words {
-		sum += x.weight(w.key)
+		sum += x.weight(w)
 	}
 	return sum
 }
@@ -227,15 +231,19 @@ func (x *Index) weigh(words []word) float32 {
 const fewPeople = 1000
 
 // weight is how much a word says about who someone is, 0 to 1.
-func (x *Index) weight(key string) float32 {
-	if common[key] {
+func (x *Index) weight(w word) float32 {
+	if common[w.key] {
 		return commonWord
 	}
-	id, ok := x.dict.keyOf[key]
-	if !ok || x.live < fewPeople {
+	if w.sound == nil {
+		if id, ok := x.dict.keyOf[w.key]; ok {
+			w.sound = &x.dict.keys[id]
+		}
+	}
+	if w.sound == nil || x.live < fewPeople {
 		return 1
 	}
-	bearers := float64(x.dict.keys[id].people.len())
+	bearers := float64(w.sound.people.len())
 	// One in a thousand is rare enough to weigh 1; one in four weighs as a common word.
 	return float32(min(max(math.Log2(float64(x.live)/(bearers+1))/10, commonWord), 1))
 }

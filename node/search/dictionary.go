@@ -2,6 +2,8 @@ package search
 
 import (
 	"math/bits"
+	"slices"
+	"sync/atomic"
 )
 
 // A wordID names a distinct word as written, a keyID one as it sounds. Word ids
@@ -27,6 +29,9 @@ type dictionary struct {
 	keyOf  map[string]keyID
 	keys   []sounding
 	sized  [maxLetters + 1]keyBucket // the keys by their length
+
+	soundOf []keyID                                            // words[i].key once more, dense enough to stay in the processor's cache
+	recent  *[keptNeighbourhoods]atomic.Pointer[neighbourhood] // by the low bits of the key; readers write here
 }
 
 type spelling struct {
@@ -49,7 +54,11 @@ type keyBucket struct {
 }
 
 func newDictionary() dictionary {
-	return dictionary{wordOf: map[string]wordID{}, keyOf: map[string]keyID{}}
+	return dictionary{
+		wordOf: map[string]wordID{},
+		keyOf:  map[string]keyID{},
+		recent: new([keptNeighbourhoods]atomic.Pointer[neighbourhood]),
+	}
 }
 
 func (d *dictionary) word(id wordID) spelling { return d.words[id-firstWord] }
@@ -71,25 +80,38 @@ func (d *dictionary) enter(word string) wordID {
 	}
 	id := firstWord + wordID(len(d.words))
 	d.wordOf[word] = id
-	d.words = append(d.words, spelling{word, key})
+	d.words, d.soundOf = append(d.words, spelling{word, key}), append(d.soundOf, key)
 	return id
 }
 
-// near calls f with every key at most limit typing errors away from key.
-func (d *dictionary) near(key string, limit int, f func(id keyID, edits int)) {
+// near calls f with every key, from an id on, that is at most limit typing errors away from key.
+func (d *dictionary) near(key string, limit int, from keyID, f func(id keyID, text []byte, edits int)) {
 	want, m := letters(key), newMatcher(key)
 	for n := max(1, len(key)-limit); n <= min(len(key)+limit, maxLetters); n++ {
 		s := &d.sized[n]
-		for i, has := range s.letters {
-			// One error takes at most one of the letters away, and adds at most one.
-			if bits.OnesCount64(has^want) > 2*limit || bits.OnesCount64(has&^want) > limit || bits.OnesCount64(want&^has) > limit {
-				continue
-			}
-			if e := edits(m, s.texts[i*n:(i+1)*n]); e <= limit {
-				f(s.keys[i], e)
+		// One error takes at most one letter away, and an error that makes the word longer takes none.
+		mayLack := limit - max(n-len(key), 0)
+		if n == maxLetters { // these keys may be cut
+			mayLack = 2 * limit
+		}
+		first, _ := slices.BinarySearch(s.keys, from)
+		for i := nextWith(s.letters, first, want, mayLack); i >= 0; i = nextWith(s.letters, i+1, want, mayLack) {
+			text := s.texts[i*n : (i+1)*n]
+			if e := edits(m, text); e <= limit && bits.OnesCount64(s.letters[i]^want) <= 2*limit {
+				f(s.keys[i], text, e)
 			}
 		}
 	}
+}
+
+// nextWith returns the next of sets that lacks at most mayLack letters of want, or -1.
+func nextWith(sets []uint64, from int, want uint64, mayLack int) int {
+	for i, has := range sets[from:] {
+		if bits.OnesCount64(want&^has) <= mayLack {
+			return from + i
+		}
+	}
+	return -1
 }
 
 // starting calls f with every key that begins like stem.

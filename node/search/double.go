@@ -166,7 +166,7 @@ func (x *Index) subject(at uint32, nik bool) subject {
 	s := subject{first: r.bornFirst, last: r.bornLast, sex: r.sex, region: x.names.words[r.region], sameNIK: nik}
 	into, words := &s.names, (*[]word)(nil)
 	next := func() {
-		*into = append(*into, comparableName{})
+		*into = append(*into, comparableName{own: make([]word, 0, min(r.size, 4))})
 		words = &(*into)[len(*into)-1].own
 	}
 	for i, w := range x.records.of(r) {
@@ -184,7 +184,8 @@ func (x *Index) subject(at uint32, nik bool) subject {
 			words = &(*into)[len(*into)-1].father
 		case w >= firstWord:
 			known := x.dict.word(w)
-			*words = append(*words, word{known.text, x.dict.keys[known.key].text})
+			sound := &x.dict.keys[known.key]
+			*words = append(*words, word{known.text, sound.text, sound})
 		}
 	}
 	return s

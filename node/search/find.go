@@ -86,22 +86,18 @@ func (x *Index) byNumber(n numeral, alone bool, w *rowFilter, limit int) []findi
 // byName finds by name in two passes: a rough score of all people that share a
 // sound with the query, then an exact one of the best.
 func (x *Index) byName(a parsedQuery, w *rowFilter, limit int) []finding {
-	p := x.plan(a)
-	if len(p.ways) == 0 {
+	if len(a.words) == 0 {
 		return nil
 	}
 	s := x.scratch.Get().(*scratch)
 	defer x.scratch.Put(s)
 	s.reset(int(x.rows.n))
 	defer s.wipe()
-	for i := range p.ways {
-		x.addUp(s, &p, i)
+	x.plan(&s.plan, a)
+	for i := range s.plan.ways {
+		x.addUp(s, &s.plan, i)
 	}
-	for _, at := range s.best(x, w, max(rerank, 3*limit)) {
-		if sc := x.likeness(&p, at); sc.like > 0 {
-			s.scores = append(s.scores, sc)
-		}
-	}
+	x.scoreExactly(s, s.best(x, w, max(rerank, 3*limit)))
 	return rankingOf(s.scores).page(limit, s.bearers)
 }
 

@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -13,14 +14,13 @@ type plan struct {
 	terms []term
 	ways  []way
 	year  int
-	total float32             // weight of all terms
-	like  map[keyID][]meaning // what a word of a person may stand for
+	total float32 // weight of all terms
 
 	// Shortcuts for scoring hundreds of people, most of whom bear the same few words.
-	yearBegins, yearEnds int32          // as days since 1970
-	compounds            []way          // the ways that join or split words
-	meant                [64]uint64     // a bit for each key in like; keys share bits
-	judged               [32]judgedWord // the words met last, by the low bits of their ids
+	yearBegins, yearEnds int32           // as days since 1970
+	compounds            []way           // the ways that join or split words
+	meant                [64]uint64      // a bit for each sound of a term; keys share bits
+	judged               [128]judgedWord // the words met last, by the low bits of their ids
 }
 
 func (p *plan) mayMean(key keyID) bool { return p.meant[key/64%64]&(1<<(key%64)) != 0 }
@@ -30,21 +30,17 @@ type term struct {
 	text   string
 	match  *matcher
 	weight float32 // by rarity
+	key    string
+	sounds []neighbour // that may stand for it, the most similar first
 }
 
-// A way is a set of sounds that a person must have, all of them, to count for
+// A way is one or two sounds that a person must have, all of them, to count for
 // terms first to last.
 type way struct {
 	first, last int
-	keys        []keyID
+	keys        [2]keyID
+	count       int // of keys
 	likeness    float32
-}
-
-// A meaning says that a sound is like a term.
-type meaning struct {
-	term     int
-	likeness float32
-	far      bool // two errors away: what is written must be like it too
 }
 
 // How much a sound counts for a term.
@@ -57,60 +53,56 @@ const (
 	beginSlope = 0.02 // less for each letter still missing
 )
 
-// plan looks the words of a query up in the dictionary.
-func (x *Index) plan(a parsedQuery) plan {
-	p := plan{year: a.year, like: map[keyID][]meaning{}}
+// plan looks the words of a query up in the dictionary. It reuses the memory of p.
+func (x *Index) plan(p *plan, a parsedQuery) {
+	*p = plan{year: a.year, ways: p.ways[:0]}
 	p.yearBegins = days(time.Date(a.year, 1, 1, 0, 0, 0, 0, time.UTC))
 	p.yearEnds = days(time.Date(a.year, 12, 31, 0, 0, 0, 0, time.UTC))
 	for i, w := range a.words {
-		p.terms = append(p.terms, term{text: w, match: newMatcher(w)})
-		x.sounds(&p, i, a.typing && i == len(a.words)-1)
-	}
-	for i := range p.terms {
-		p.terms[i].weight = x.rarity(&p, i)
-		p.total += p.terms[i].weight
-	}
-	simple := len(p.ways)
-	for i := range p.terms {
-		x.split(&p, i)
+		t := x.termOf(w, a.typing && i == len(a.words)-1)
+		p.terms, p.total = append(p.terms, t), p.total+t.weight
+		for _, n := range t.sounds {
+			p.ways = append(p.ways, way{i, i, [2]keyID{n.key}, 1, n.likeness})
+			p.meant[n.key/64%64] |= 1 << (n.key % 64)
+		}
+		x.split(p, i)
 		if i > 0 {
-			x.join(&p, i-1)
+			x.join(p, i-1)
 		}
 	}
-	p.compounds = slices.Clone(p.ways[simple:])
 	// The most similar way first, so that a person is counted once and by the best.
-	slices.SortFunc(p.ways, func(a, b way) int {
-		return cmp.Or(a.first-b.first, cmp.Compare(b.likeness, a.likeness), cmp.Compare(a.keys[0], b.keys[0]))
-	})
-	return p
+	for _, w := range p.compounds {
+		at, _ := slices.BinarySearchFunc(p.ways, w, func(a, b way) int {
+			return cmp.Or(a.first-b.first, cmp.Compare(b.likeness, a.likeness), cmp.Compare(a.keys[0], b.keys[0]), -1)
+		})
+		p.ways = slices.Insert(p.ways, at, w)
+	}
 }
 
-// sounds finds the sounds that are like term i: itself, with typing errors in
+// termOf finds the sounds that are like a word: itself, with typing errors in
 // words that are long enough, and as a beginning if it is still being typed.
-func (x *Index) sounds(p *plan, i int, typing bool) {
-	key := keyOf(p.terms[i].text)
-	found := map[keyID]meaning{}
-	limit := errorsIn(key)
-	x.dict.near(key, limit, func(id keyID, edits int) {
-		found[id] = meaning{i, likenessOf(key, x.dict.keys[id].text, edits), edits > 1}
-	})
-	text := p.terms[i].text
-	if stem := string(stemOf(text)); typing && len(text) >= 2 && (len(text) == 2 || len(stem) >= 2) { // Oe, not zzz
-		x.begins(stem, i, found)
+func (x *Index) termOf(text string, typing bool) term {
+	t := term{text: text, key: keyOf(text), match: newMatcher(text)}
+	t.sounds = x.dict.neighbours(t.key)
+	if typing && len(text) >= 2 {
+		if stem := string(stemOf(text)); len(text) == 2 || len(stem) >= 2 { // Oe, not zzz
+			t.sounds = x.withBeginners(stem, t.sounds)
+		}
 	}
-	for id, m := range found {
-		p.ways = append(p.ways, way{i, i, []keyID{id}, m.likeness})
-		p.like[id] = append(p.like[id], m)
-		p.meant[id/64%64] |= 1 << (id % 64)
-	}
+	t.weight = x.rarity(t)
+	return t
 }
 
 // maxBegins is how many sounds a beginning may stand for. Two letters begin
 // thousands; then those with the most people count.
 const maxBegins = 400
 
-// begins adds the sounds that begin with stem to found, as meanings of term i.
-func (x *Index) begins(stem string, i int, found map[keyID]meaning) {
+// withBeginners returns sounds together with those that begin with stem.
+func (x *Index) withBeginners(stem string, sounds []neighbour) []neighbour {
+	found := map[keyID]neighbour{}
+	for _, n := range sounds {
+		found[n.key] = n
+	}
 	type beginner struct {
 		id     keyID
 		people int
@@ -124,9 +116,10 @@ func (x *Index) begins(stem string, i int, found map[keyID]meaning) {
 	for _, b := range all {
 		missing := len(x.dict.keys[b.id].text) - len(stem)
 		if like := float32(max(beginning-beginSlope*float64(missing), 0.3)); like > found[b.id].likeness {
-			found[b.id] = meaning{i, like, false}
+			found[b.id] = neighbour{b.id, like, false}
 		}
 	}
+	return slices.SortedFunc(maps.Values(found), byLikeness)
 }
 
 // stemOf spells the beginning of a word as it sounds, its end left open.
@@ -153,7 +146,7 @@ func errorsIn(key string) int {
 }
 
 // likenessOf weighs typing errors. People seldom get the first letter wrong.
-func likenessOf(a, b string, edits int) float32 {
+func likenessOf(a string, b []byte, edits int) float32 {
 	like := float32(sameSound)
 	switch edits {
 	case 1:
@@ -170,19 +163,17 @@ func likenessOf(a, b string, edits int) float32 {
 	return like
 }
 
-// rarity weighs term i by how few people have it. A term that is not in the
+// rarity weighs a term by how few people have it. A term that is not in the
 // dictionary weighs as much as the most common word it may be.
-func (x *Index) rarity(p *plan, i int) float32 {
+func (x *Index) rarity(t term) float32 {
 	most := 0
-	if id, ok := x.dict.keyOf[keyOf(p.terms[i].text)]; ok {
+	if id, ok := x.dict.keyOf[t.key]; ok {
 		most = x.dict.keys[id].people.len()
 	}
 	if most == 0 {
-		for id, meanings := range p.like {
-			for _, m := range meanings {
-				if m.term == i && m.likeness >= oneError-0.1 {
-					most = max(most, x.dict.keys[id].people.len())
-				}
+		for _, n := range t.sounds {
+			if n.likeness >= oneError-0.1 {
+				most = max(most, x.dict.keys[n.key].people.len())
 			}
 		}
 	}
@@ -200,7 +191,7 @@ func (x *Index) split(p *plan, i int) {
 			continue
 		}
 		if b, ok := x.dict.keyOf[keyOf(text[at:])]; ok {
-			p.ways = append(p.ways, way{i, i, []keyID{a, b}, joined})
+			p.compounds = append(p.compounds, way{i, i, [2]keyID{a, b}, 2, joined})
 		}
 	}
 }
@@ -213,7 +204,7 @@ func (x *Index) join(p *plan, i int) {
 	if len(key) >= 6 {
 		limit = 1
 	}
-	x.dict.near(key, limit, func(id keyID, edits int) {
-		p.ways = append(p.ways, way{i, i + 1, []keyID{id}, joined - 0.15*float32(edits)})
+	x.dict.near(key, limit, 0, func(id keyID, _ []byte, edits int) {
+		p.compounds = append(p.compounds, way{i, i + 1, [2]keyID{id}, 1, joined - 0.15*float32(edits)})
 	})
 }

@@ -16,6 +16,8 @@ type scratch struct {
 	batch []uint32
 	met   []uint32 // all with a sum
 
+	plan    plan
+	copies  []rowCopy
 	chosen  []uint32 // those who get an exact score
 	scores  []score
 	bearers map[uint64]int // of each name on the page
@@ -34,6 +36,7 @@ func (s *scratch) reset(n int) {
 
 // wipe leaves s as it was found.
 func (s *scratch) wipe() {
+	s.plan.terms = nil // what somebody typed
 	for _, at := range s.met {
 		s.sums[at], s.last[at] = 0, 0
 	}
@@ -58,7 +61,7 @@ func (x *Index) addUp(s *scratch, p *plan, i int) {
 		s.sums[at] += points
 	}
 	first := &x.dict.keys[w.keys[0]].people
-	if len(w.keys) == 2 {
+	if w.count == 2 {
 		first.both(&x.dict.keys[w.keys[1]].people, count)
 		return
 	}
@@ -122,11 +125,35 @@ const (
 	maxSpelling = 3
 )
 
+// A rowCopy is what an exact score needs of a row.
+type rowCopy struct {
+	record              []wordID
+	changed             int64
+	bornFirst, bornLast int32
+	first               wordID // of record; reading it brings the record into the processor's cache
+}
+
+// scoreExactly fills s.scores. The rows lie all over the memory: in short loops of their own the
+// processor fetches many at once, where it would otherwise wait for each.
+func (x *Index) scoreExactly(s *scratch, places []uint32) {
+	s.copies = slices.Grow(s.copies[:0], len(places))[:len(places)]
+	for i, at := range places {
+		r, c := x.rows.at(at), &s.copies[i]
+		c.record, c.changed, c.bornFirst, c.bornLast = x.records.of(r), r.changed, r.bornFirst, r.bornLast
+	}
+	for i := range s.copies {
+		s.copies[i].first = s.copies[i].record[0]
+	}
+	for i, at := range places {
+		if sc := x.likeness(&s.plan, at, &s.copies[i]); sc.like > 0 {
+			s.scores = append(s.scores, sc)
+		}
+	}
+}
+
 // likeness is the exact score of one person: the best of the person's names.
-func (x *Index) likeness(p *plan, at uint32) score {
-	r := x.rows.at(at)
-	record := x.records.of(r)
-	best := score{at: at, changed: r.changed}
+func (x *Index) likeness(p *plan, at uint32, r *rowCopy) score {
+	record, best := r.record, score{at: at, changed: r.changed}
 	for len(record) > 0 {
 		var one []wordID
 		one, record = nextName(record)
@@ -176,8 +203,7 @@ func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
 			continue
 		}
 		words++
-		w := x.dict.word(id)
-		if !p.mayMean(w.key) {
+		if !p.mayMean(x.dict.soundOf[id-firstWord]) {
 			continue
 		}
 		known := &p.judged[id%wordID(len(p.judged))]
@@ -194,8 +220,8 @@ func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
 		}
 	}
 	for i := range p.compounds {
-		if w := &p.compounds[i]; x.holds(one, w.keys) {
-			met += len(w.keys)
+		if w := &p.compounds[i]; x.holds(one, w.keys[:w.count]) {
+			met += w.count
 			for t := w.first; t <= w.last; t++ {
 				best[t] = max(best[t], w.likeness)
 			}
@@ -220,13 +246,18 @@ type judgedWord struct {
 
 func (x *Index) judgeWord(p *plan, id wordID) judgedWord {
 	j, w := judgedWord{word: id}, x.dict.word(id)
-	for _, m := range p.like[w.key] {
-		term := &p.terms[m.term]
+	for t := range p.terms {
+		term := &p.terms[t]
+		at := slices.IndexFunc(term.sounds, func(n neighbour) bool { return n.key == w.key })
+		if at < 0 {
+			continue
+		}
+		m := term.sounds[at]
 		errors := edits(term.match, w.text)
 		if m.far && 2*errors >= len(term.text) && 2*edits(term.match, x.dict.keys[w.key].text) >= len(term.text) {
 			continue // xyzzy is not Siti
 		}
-		j.like[m.term], j.hit = max(j.like[m.term], spelt(m.likeness, errors)), true
+		j.like[t], j.hit = spelt(m.likeness, errors), true
 	}
 	return j
 }
@@ -234,7 +265,7 @@ func (x *Index) judgeWord(p *plan, id wordID) judgedWord {
 // holds reports whether a name has all sounds.
 func (x *Index) holds(one []wordID, keys []keyID) bool {
 	for _, k := range keys {
-		if !slices.ContainsFunc(one, func(id wordID) bool { return id >= firstWord && x.dict.word(id).key == k }) {
+		if !slices.ContainsFunc(one, func(id wordID) bool { return id >= firstWord && x.dict.soundOf[id-firstWord] == k }) {
 			return false
 		}
 	}

@@ -12,6 +12,9 @@ var birthOrder = []map[string]int{
 	{"satu": 1, "dua": 2, "tiga": 3, "empat": 4},
 }
 
+// longestOfOrder is the length of the longest word in birthOrder.
+const longestOfOrder = 6
+
 // siblings reports whether two names tell different places among the children.
 func siblings(a, b []word) bool {
 	for _, order := range birthOrder {
@@ -29,6 +32,9 @@ func siblings(a, b []word) bool {
 // placesIn is the set of places that words tell, as bits.
 func placesIn(words []word, order map[string]int) (set int) {
 	for _, w := range words {
+		if len(w.text) > longestOfOrder {
+			continue
+		}
 		if n := order[w.text]; n != 0 {
 			set |= 1 << n
 		}
@@ -50,6 +56,8 @@ func alikeness(a, b word, beside bool) (like float32) {
 	switch {
 	case a.text == b.text:
 		return 1
+	case unlikeAtBothEnds(a.text, b.text) && unlikeAtBothEnds(a.key, b.key) && !sameBirth(a.text, b.text):
+		return 0
 	case a.key == b.key, sameBirth(a.text, b.text), sameButVowels(a.key, b.key), shortened(a.text, b.text), shortened(b.text, a.text):
 		like = 1
 	case slip(a, b, beside):
@@ -63,6 +71,11 @@ func alikeness(a, b word, beside bool) (like float32) {
 	return like
 }
 
+// unlikeAtBothEnds tells most pairs of words apart quickly: one slip cannot change both ends.
+func unlikeAtBothEnds(a, b string) bool {
+	return min(len(a), len(b)) > 2 && levelOf(a[0]) != levelOf(b[0]) && a[len(a)-1] != b[len(b)-1]
+}
+
 // oneLetterApart reports whether two sounds are one letter apart.
 func oneLetterApart(a, b string) bool {
 	_, ok := difference(a, b)
@@ -71,6 +84,9 @@ func oneLetterApart(a, b string) bool {
 
 // sameBirth reports whether both words tell the same place: Made is Kadek.
 func sameBirth(a, b string) bool {
+	if max(len(a), len(b)) > longestOfOrder {
+		return false
+	}
 	n := birthOrder[0][a]
 	return n != 0 && n == birthOrder[0][b]
 }
