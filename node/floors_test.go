@@ -77,7 +77,7 @@ var floors = map[string][]string{
 	"node/casework/table":        {},
 
 	"node/bench": {
-		"node/access", "node/waits",
+		"node/waits",
 		"node/caseload", "node/casework", "node/folder", "node/member", "node/nodetest/cable", "node/search", "node/vault",
 		"federation/link", "replication", "replication/ledger",
 	},

@@ -1,0 +1,127 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+)
+
+func (a *app) benchStaff() *cobra.Command {
+	var in string
+	var people, cases, seconds, think int
+	cmd := &cobra.Command{
+		Use:   "staff",
+		Short: a.t("waktu server tiap halaman selagi banyak petugas bekerja", "server time of a page while many people are at work"),
+	}
+	cmd.Flags().IntVar(&people, "people", 200, a.t("petugas yang bekerja", "people at work"))
+	cmd.Flags().IntVar(&cases, "cases", 20_000, a.t("banyaknya kasus karangan", "invented cases"))
+	cmd.Flags().IntVar(&seconds, "seconds", 60, a.t("lama mereka bekerja", "how long they work"))
+	cmd.Flags().IntVar(&think, "pause-ms", 5_000, a.t("jeda rata-rata antara dua klik seseorang", "mean pause between two clicks of one person"))
+	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
+		err := cmp.Or(inRange("--people", people, 3, 1000), inRange("--cases", cases, ownCases+people, 2_000_000),
+			inRange("--seconds", seconds, 1, 3600), inRange("--pause-ms", think, 1, 1000*seconds))
+		if err != nil {
+			return nil, err
+		}
+		return a.withFleet(ctx, in, 1, "lan", func(f *fleet) ([]finding, error) {
+			o, err := f.newOffice(ctx, people-1, cases) // and the head
+			if err != nil {
+				return nil, err
+			}
+			return o.workingHours(ctx, time.Duration(seconds)*time.Second, time.Duration(think)*time.Millisecond)
+		})
+	})
+}
+
+// workingHours lets everybody work, and reads from the node's own log how long each page took it.
+func (o *benchOffice) workingHours(ctx context.Context, long, think time.Duration) ([]finding, error) {
+	var staff []func(context.Context) error
+	for i, login := range append(o.logins, "kepala") {
+		list, superior := ownList, isBenchSupervisor(i) || i == len(o.logins)
+		if superior {
+			list = wholeList
+		}
+		v, err := o.signIn(ctx, login, list)
+		if err != nil {
+			return nil, err
+		}
+		staff = append(staff, func(ctx context.Context) error { return o.work(ctx, v, superior, think) })
+	}
+	logFile := o.folder(o.only.Code) + ".log"
+	before, err := os.Stat(logFile)
+	if err != nil {
+		return nil, err
+	}
+	hours, end := context.WithTimeout(ctx, long)
+	defer end()
+	if err := cmp.Or(inParallel(staff, func(work func(context.Context) error) error { return work(hours) }), ctx.Err()); err != nil {
+		return nil, err
+	}
+	log, err := os.ReadFile(logFile)
+	if err != nil {
+		return nil, err
+	}
+	return serverTimes(string(log[before.Size():]))
+}
+
+// work clicks until hours ends. Between two clicks the page listens for news, as in a browser.
+func (o *benchOffice) work(hours context.Context, v *benchVisitor, superior bool, think time.Duration) (err error) {
+	ctx := context.WithoutCancel(hours) // the last page counts, too
+	for err == nil {
+		reading, done := context.WithTimeout(hours, rand.N(2*think))
+		_ = v.visit(reading, "/aliran", nil) // ends with the pause
+		<-reading.Done()
+		if done(); hours.Err() != nil {
+			break
+		}
+		switch percent := rand.IntN(100); {
+		case percent < 25:
+			err = v.visit(ctx, "/", nil)
+		case percent < 55:
+			err = v.visit(ctx, anyOne([]string{wholeList, "/tugas", "/rujukan"}), nil)
+		case percent < 65:
+			err = o.search(ctx, v)
+		case superior:
+			err = v.visit(ctx, monthPage(), nil)
+		case percent < 85:
+			err = v.visit(ctx, anyOne(v.cases), nil)
+		case percent < 98:
+			err = v.writeNote(ctx, "progress")
+		default:
+			err = o.openCase(ctx)
+		}
+	}
+	return err
+}
+
+var loggedPage = regexp.MustCompile(`msg=page .*route="([^"]+)".* took=(\S+)`)
+
+func serverTimes(log string) ([]finding, error) {
+	const every = "ALL PAGES"
+	times := map[string][]float64{}
+	for _, m := range loggedPage.FindAllStringSubmatch(log, -1) {
+		if took, err := time.ParseDuration(m[2]); err == nil && m[1] != "GET /aliran" {
+			ms := took.Seconds() * 1000
+			times[every], times[m[1]] = append(times[every], ms), append(times[m[1]], ms)
+		}
+	}
+	if len(times) == 0 {
+		return nil, errors.New("the log of the node tells of no page")
+	}
+	var all []finding
+	for _, route := range slices.Sorted(maps.Keys(times)) {
+		ms, n := times[route], len(times[route])
+		slices.Sort(ms)
+		all = append(all, finding{route + ", p95", ms[n*95/100], "ms", fmt.Sprintf("%d pages; p50 %.1f, p99 %.1f", n, ms[n/2], ms[n*99/100])})
+	}
+	return all, nil
+}
