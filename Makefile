@@ -173,12 +173,12 @@ clean:
 ## Two builds of one commit are the same to the byte.
 ARCHES      ?= amd64 arm64
 EPOCH       := $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
-DEB_VERSION := 0.$(shell TZ=UTC git log -1 --date=format-local:%Y%m%d.%H%M --format=%cd 2>/dev/null || echo 0)+$(shell git log -1 --format=%h 2>/dev/null || echo dev)
+DEB_VERSION  = $(shell sh deploy/debian/version)
 dist: bin/nfpm-$(NFPM_VER)
 	rm -rf bin/dist && mkdir -p bin/dist
 	@set -e; for arch in $(ARCHES); do \
 	  GOOS=linux GOARCH=$$arch $(GO) build -buildvcs=false -ldflags '$(LDFLAGS) -X main.installed=yes -buildid=' -o bin/dist/serasi-linux-$$arch ./cmd/serasi; \
-	  ARCH=$$arch DEB_VERSION=$(DEB_VERSION) SOURCE_DATE_EPOCH=$(EPOCH) bin/nfpm-$(NFPM_VER) package -f deploy/debian/nfpm.yaml -p deb -t bin/dist/; \
+	  ARCH=$$arch DEB_VERSION=$(DEB_VERSION) SOURCE_DATE_EPOCH=$(EPOCH) sh deploy/debian/pack bin/nfpm-$(NFPM_VER) bin/dist/; \
 	done
 	$(GO) run -buildvcs=false ./cmd/serasi version --sbom >bin/dist/serasi.cdx.json
 	cd bin/dist && sha256sum * >SHA256SUMS

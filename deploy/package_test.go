@@ -64,7 +64,7 @@ func TestPackageKeepsTheData(t *testing.T) {
 	// The package's scripts run on this machine, so what they call is ours.
 	stubs := filepath.Join(box, "stubs")
 	must(t, os.MkdirAll(stubs, 0o755))
-	for _, name := range []string{"adduser", "systemctl", "getent"} {
+	for _, name := range []string{"adduser", "systemctl", "deb-systemd-invoke", "getent"} {
 		must(t, os.WriteFile(filepath.Join(stubs, name), []byte("#!/bin/sh\necho "+name+" \"$@\" >>"+box+"/called\n[ "+name+" != getent ]\n"), 0o755))
 	}
 	dpkg := func(args ...string) {
@@ -128,13 +128,13 @@ func pack(t *testing.T, program, version string) string {
 	from := t.TempDir()
 	must(t, os.MkdirAll(filepath.Join(from, "bin", "dist"), 0o755))
 	must(t, os.Link(program, filepath.Join(from, "bin", "dist", "serasi-linux-amd64")))
-	for _, name := range []string{"deploy", "LICENSE"} {
+	for _, name := range []string{"deploy", "CHANGELOG.md"} {
 		at, err := filepath.Abs("../" + name)
 		must(t, err)
 		must(t, os.Symlink(at, filepath.Join(from, name)))
 	}
 	out := filepath.Join(from, "serasi_"+version+"_amd64.deb")
-	cmd := exec.CommandContext(t.Context(), builder, "package", "-f", "deploy/debian/nfpm.yaml", "-p", "deb", "-t", out)
+	cmd := exec.CommandContext(t.Context(), "sh", "deploy/debian/pack", builder, out)
 	cmd.Dir, cmd.Env = from, append(os.Environ(), "ARCH=amd64", "DEB_VERSION="+version)
 	if b, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("nfpm: %v\n%s", err, b)

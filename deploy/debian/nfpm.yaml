@@ -8,7 +8,7 @@ section: net
 priority: optional
 maintainer: SERASI <serasi@localhost>
 description: |
-  SERASI, the node of a social-rehabilitation centre (balai).
+  node of a social-rehabilitation centre (balai)
   One program that keeps the cases of a balai encrypted on its own disk, works
   with the network down, and hands people on to other balai.
 license: Apache-2.0
@@ -39,7 +39,19 @@ contents:
   - src: ./deploy/guide/guide.md
     dst: /usr/share/doc/serasi/guide.md
     file_info: {mode: 0644}
-  - src: ./LICENSE
+  - src: ./bin/debian/changelog.gz
+    dst: /usr/share/doc/serasi/changelog.gz
+    file_info: {mode: 0644}
+  - src: ./bin/debian/NEWS.gz
+    dst: /usr/share/doc/serasi/NEWS.gz
+    file_info: {mode: 0644}
+  - src: ./bin/debian/serasi.1.gz
+    dst: /usr/share/man/man1/serasi.1.gz
+    file_info: {mode: 0644}
+  - src: ./deploy/debian/lintian-overrides
+    dst: /usr/share/lintian/overrides/serasi
+    file_info: {mode: 0644}
+  - src: ./deploy/debian/copyright
     dst: /usr/share/doc/serasi/copyright
     file_info: {mode: 0644}
   - src: ./deploy/monitoring/serasi.rules.yml

@@ -2,6 +2,7 @@
 # and read the fingerprint and the code of the first account in the log. It takes
 # the volume that the node will have, which must not run meanwhile. A first balai
 # founds a federation the same way, with the arguments of init.
+# For Kubernetes 1.32 and later.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -15,6 +16,7 @@ spec:
     runAsUser: 65532
     runAsGroup: 65532
     fsGroup: 65532
+    fsGroupChangePolicy: OnRootMismatch # else each mount opens the key files to the group
     seccompProfile: {type: RuntimeDefault}
   containers:
     - name: serasi

@@ -3,6 +3,7 @@
 # the address that other balai dial, and make the secret:
 #   kubectl create secret generic serasi-root --from-file=passphrase=FILE
 # The first start is by hand (first.yaml), as the guide says under "Kubernetes".
+# For Kubernetes 1.32 and later.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -50,6 +51,7 @@ spec:
         runAsUser: 65532
         runAsGroup: 65532
         fsGroup: 65532
+        fsGroupChangePolicy: OnRootMismatch # else each mount opens the key files to the group
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: serasi
