@@ -134,7 +134,7 @@ func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 	t := tallies{}
 	for _, code := range []string{"open", "in", inNew, inAgain, inHandoff, "out", "out.reunified", "out.referred", "out.goal", "out.resigned",
 		"out.left", "out.died", outOther, "close", "reunified", "died", "absconded", "nik.none", "nik.recording", "nik.issued", "response",
-		"assessed", "planned", "conferences", "incidents"} {
+		"settled", "assessed", "planned", "conferences", "incidents"} {
 		t.of(code)
 	}
 	movers := make([]beneficiary, 0, len(people))

@@ -15,6 +15,9 @@ func (k *marker) markCasework() {
 	k.papers()
 	k.response()
 	k.stages()
+	if k.c.State == casework.Closed && k.c.Reason == casework.EndedHere {
+		k.add("settled", k.month(k.c.Ended))
+	}
 	for _, n := range k.notes {
 		switch n.Kind {
 		case "conference":
