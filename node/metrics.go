@@ -19,6 +19,7 @@ func (m *monitor) reading() health.Reading {
 	set := func(name health.Metric, v float64) { r.Values[name] = v }
 	set(health.Ready, one(facts.Ready()))
 	set(health.AloneDays, float64(checkup.Alone.Days))
+	set(health.AloneSeconds, float64(checkup.Alone.Days)*24*3600)
 	set(health.StoreBytes, float64(st.FileBytes))
 	set(health.StoreFree, float64(st.FreeBytes))
 	set(health.StoreCommits, float64(st.Commits))

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"regexp"
 	"strings"
 	"sync"
 
@@ -10,7 +11,8 @@ import (
 
 // libraries are the figures of raft and of the gossip that are worth having,
 // under the names of those libraries with underscores. Times are milliseconds,
-// as they come. Everything else that the libraries tell is dropped, and with it
+// as they come. Each is also shown under its conventional name.
+// Everything else that the libraries tell is dropped, and with it
 // every label, for those name peers.
 var libraries = []struct {
 	name string
@@ -59,6 +61,9 @@ type tally struct {
 	desc *prometheus.Desc
 	kind tallyKind
 
+	conventional *prometheus.Desc
+	scale        float64 // from the unit of desc to that of conventional
+
 	mu    sync.Mutex // guards what follows
 	sum   float64
 	count uint64
@@ -72,7 +77,13 @@ type librarySink map[string]*tally
 var processSink = sync.OnceValue(func() librarySink {
 	l := librarySink{}
 	for _, x := range libraries {
-		l[x.name] = &tally{kind: x.kind, desc: prometheus.NewDesc(x.name, x.help, nil, nil)}
+		name, scale := conventional(x.name, x.kind, x.help)
+		l[x.name] = &tally{
+			kind:         x.kind,
+			desc:         prometheus.NewDesc(x.name, x.help, nil, nil),
+			conventional: prometheus.NewDesc(name, strings.Replace(x.help, "Milliseconds", "Seconds", 1), nil, nil),
+			scale:        scale,
+		}
 	}
 	conf := metrics.DefaultConfig("")
 	conf.EnableHostname, conf.EnableRuntimeMetrics, conf.EnableHostnameLabel = false, false, false
@@ -81,6 +92,20 @@ var processSink = sync.OnceValue(func() librarySink {
 	}
 	return l
 })
+
+var capitalLetter = regexp.MustCompile(`[A-Z]`)
+
+// conventional names a figure as Prometheus wants it: in lower case, with _total or its base unit.
+func conventional(name string, kind tallyKind, help string) (_ string, scale float64) {
+	name = "serasi_" + strings.ToLower(capitalLetter.ReplaceAllString(name, "_$0"))
+	switch {
+	case kind == growing:
+		return name + "_total", 1
+	case kind == sampled, strings.HasPrefix(help, "Milliseconds"):
+		return name + "_seconds", 1e-3
+	}
+	return name, 1
+}
 
 func (l librarySink) hear(kind tallyKind, key []string, v float32) {
 	t := l[strings.Join(key, "_")]
@@ -124,6 +149,7 @@ func (l librarySink) AddSampleWithLabels(key []string, v float32, _ []metrics.La
 func (l librarySink) Describe(out chan<- *prometheus.Desc) {
 	for _, t := range l {
 		out <- t.desc
+		out <- t.conventional
 	}
 }
 
@@ -133,13 +159,17 @@ func (l librarySink) Collect(out chan<- prometheus.Metric) {
 		t.mu.Lock()
 		sum, count := t.sum, t.count
 		t.mu.Unlock()
-		switch t.kind {
-		case growing:
-			out <- prometheus.MustNewConstMetric(t.desc, prometheus.CounterValue, sum)
-		case standing:
-			out <- prometheus.MustNewConstMetric(t.desc, prometheus.GaugeValue, sum)
-		case sampled:
-			out <- prometheus.MustNewConstSummary(t.desc, count, sum, nil)
-		}
+		out <- t.kind.metric(t.desc, sum, count)
+		out <- t.kind.metric(t.conventional, sum*t.scale, count)
 	}
+}
+
+func (kind tallyKind) metric(desc *prometheus.Desc, sum float64, count uint64) prometheus.Metric {
+	switch kind {
+	case growing:
+		return prometheus.MustNewConstMetric(desc, prometheus.CounterValue, sum)
+	case standing:
+		return prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, sum)
+	}
+	return prometheus.MustNewConstSummary(desc, count, sum, nil)
 }

@@ -41,6 +41,7 @@ type Metric string
 const (
 	Ready          Metric = "serasi_ready"
 	AloneDays      Metric = "serasi_alone_days"
+	AloneSeconds   Metric = "serasi_alone_seconds"
 	LedgerEvent    Metric = "serasi_ledger_event"
 	LedgerLag      Metric = "serasi_ledger_lag_entries"
 	LedgerUnread   Metric = "serasi_ledger_unread_events"
@@ -93,6 +94,7 @@ const (
 var help = map[Metric]string{
 	Ready:          "1 if the node serves people and, if it is a member, follows the ledger.",
 	AloneDays:      "Days that this node can work without all others.",
+	AloneSeconds:   "How long this node can work without all others.",
 	LedgerEvent:    "Number of the last event of the ledger on disk here.",
 	LedgerLag:      "Entries known to be committed and not yet applied here.",
 	LedgerUnread:   "Events of the ledger whose effects are not yet in node.db.",
