@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"serasi/node/access"
@@ -32,6 +33,7 @@ const (
 	recipientID = "backup recipient" // row of Settings: the public half of the recovery key
 	backedUpID  = "backed up"        // row of Settings: the time of the newest backup
 	provenID    = "backup proven"    // row of Settings: the time of the last tested restore
+	damagedID   = "backup lacks"     // row of Settings: how many damaged documents the last backup left out
 )
 
 // backupKeeper backs the node up every day, once it knows the recovery key, into the
@@ -42,8 +44,9 @@ type backupKeeper struct {
 	member   *member.Member
 	accounts *access.Accounts
 	handoffs *handoff.Service
-	turn     chan struct{} // holds a token while a backup is made
-	bell     chan struct{} // rings when the recovery key becomes known
+	turn     chan struct{}         // holds a token while a backup is made
+	bell     chan struct{}         // rings when the recovery key becomes known
+	failure  atomic.Pointer[error] // of the last try in the node's folder
 }
 
 // run makes a backup whenever one is due, until ctx ends.
@@ -56,9 +59,10 @@ func (k *backupKeeper) run(ctx context.Context) {
 	look := time.NewTicker(backupLook)
 	defer look.Stop()
 	for {
-		if err := errors.Join(k.askAboutKey(ctx), k.backUpIfDue(ctx)); err != nil && ctx.Err() == nil {
-			k.folder.Log.Error("the daily backup failed", "err", err)
+		if err := k.askAboutKey(ctx); err != nil && ctx.Err() == nil {
+			k.folder.Log.Error("the head could not be asked about the recovery key", "err", err)
 		}
+		k.noteOutcome(ctx, k.backUpIfDue(ctx))
 		select {
 		case <-ctx.Done():
 			return
@@ -108,7 +112,27 @@ func (k *backupKeeper) BackUp(ctx context.Context, by casework.Actor) error {
 	if err != nil {
 		return err
 	}
-	return k.backUp(ctx, to, by.Did("backup", ""))
+	err = k.backUp(ctx, to, by.Did("backup", ""))
+	k.noteOutcome(ctx, err)
+	return err
+}
+
+func (k *backupKeeper) noteOutcome(ctx context.Context, err error) {
+	switch {
+	case err == nil:
+		k.failure.Store(nil)
+	case ctx.Err() == nil:
+		k.failure.Store(&err)
+		k.folder.Log.Error("the backup failed", "err", err)
+	}
+}
+
+// addFacts says how the last backup went.
+func (k *backupKeeper) addFacts(b *health.Backup) {
+	if err := k.failure.Load(); err != nil {
+		b.Failed, b.NoRoom = true, store.Full(*err)
+	}
+	_ = k.folder.Setting(damagedID, &b.Damaged) // an unreadable store has a check of its own
 }
 
 // Backup writes an encrypted copy of the node for an age recipient, and
@@ -137,7 +161,7 @@ func (k *backupKeeper) Backup(ctx context.Context, by casework.Actor, recipient 
 	if err := k.member.RememberMembers(ctx); err != nil {
 		return err
 	}
-	if _, err := k.save(ctx, w, recipient); err != nil {
+	if err := k.save(ctx, w, recipient); err != nil {
 		return err
 	}
 	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
@@ -276,7 +300,7 @@ func (k *backupKeeper) writeBackup(ctx context.Context, path, recipients string)
 	if err != nil {
 		return err
 	}
-	_, err = k.save(ctx, f, recipients)
+	err = k.save(ctx, f, recipients)
 	if err == nil {
 		err = f.Sync()
 	}
@@ -288,7 +312,7 @@ func (k *backupKeeper) writeBackup(ctx context.Context, path, recipients string)
 
 // save writes a backup that records the history of the ledger, because the federation
 // may be recovered without this node before somebody restores it.
-func (k *backupKeeper) save(ctx context.Context, w io.Writer, recipients string) (store.BackupInfo, error) {
+func (k *backupKeeper) save(ctx context.Context, w io.Writer, recipients string) error {
 	handoffs, err := k.handoffs.Status()
 	conn := k.member.Connection()
 	if conn != nil && err == nil && !handoffs.Restoring { // a returning node keeps its earlier record
@@ -299,5 +323,11 @@ func (k *backupKeeper) save(ctx context.Context, w io.Writer, recipients string)
 	if err != nil {
 		k.folder.Log.Warn("the backup does not know the history of the ledger", "err", err)
 	}
-	return k.folder.DB.Backup(ctx, w, recipients)
+	info, err := k.folder.DB.Backup(ctx, w, recipients)
+	if err != nil {
+		return err
+	}
+	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
+		return tx.Put(table.Settings, casework.NodeOwner, damagedID, info.Damaged)
+	})
 }

@@ -114,6 +114,7 @@ func (m *monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 // backupFacts says how old the last backup and the last tested restore are.
 func (m *monitor) backupFacts(now time.Time) *health.Backup {
 	b := &health.Backup{Age: -1, Proven: -1, Lived: casework.Since(now, m.folder.ID.Created)}
+	m.backups.addFacts(b)
 	made, proven := lastBackups(m.folder)
 	if !made.IsZero() {
 		b.Age = casework.Since(now, made)

@@ -39,7 +39,7 @@ var alone = []incident{
 		mended:  func(s *scene) { s.at.Backup() },
 	},
 	{
-		name: "no backup is ever tested", told: []string{"backup.unproven"},
+		name: "no backup is ever tested", told: []string{"backup.failed", "backup.unproven"},
 		happens: func(s *scene) {
 			folder := filepath.Join(s.at.Dir, "backups")
 			s.WaitFor("the node to make one by itself", func() bool { list, err := node.Backups(s.at.Dir); return err == nil && len(list) > 0 })

@@ -550,6 +550,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "address.refused", "address.lost") // in address_test.go
 	covered = append(covered, "certificate.ends")                // in certificate_internal_test.go
 	covered = append(covered, "ledger.replaced")                 // in putback_test.go
+	covered = append(covered, "backup.incomplete")               // in surroundings_test.go
 	covered = append(covered, "alert.unsent")                    // in alerts_test.go
 	for name := range strandings {
 		code, _, _ := strings.Cut(name, ", ")

@@ -236,6 +236,7 @@ func (n *Node) openMonitor() error {
 		bell:     make(chan struct{}, 1),
 	}
 	n.monitor = &monitor{
+		backups:  n.backups,
 		folder:   n.folder,
 		member:   n.member,
 		index:    n.index,

@@ -155,6 +155,32 @@ var workChecks = []check{
 		},
 	},
 	{
+		code:     "backup.failed",
+		severity: Mild,
+		known:    backedUp,
+		causes:   []string{"disk.full", "disk.stalled", "store.stopped", "store.damaged"},
+		impact:   "If the disk fails now, the work since the last backup is lost.",
+		step:     "Mend the cause, then make a backup.",
+		page:     "/cadangan",
+		find: func(f Facts, _ *History) []finding {
+			if f.Backup.NoRoom {
+				return findingIf(f.Backup.Failed, "The last backup failed", "the disk is full, or its quota is used up")
+			}
+			return findingIf(f.Backup.Failed, "The last backup failed", "the log of the node has the cause")
+		},
+	},
+	{
+		code:     "backup.incomplete",
+		severity: Grave,
+		known:    backedUp,
+		impact:   "Some documents cannot be opened; only older backups still hold them.",
+		step:     "Copy the older backups to a safe place before they age out, and look at the disk.",
+		page:     "/cadangan",
+		find: func(f Facts, _ *History) []finding {
+			return findingIf(f.Backup.Damaged > 0, "The last backup lacks damaged documents", fmt.Sprintf("%d files on this disk do not open", f.Backup.Damaged))
+		},
+	},
+	{
 		code:     "backup.old",
 		severity: Mild,
 		known:    backedUp,

@@ -102,6 +102,8 @@ var faulty = map[string]func(*health.Facts){
 	},
 	"approvals.pending": func(f *health.Facts) { f.Work.Approvals = 1 },
 	"backup.old":        func(f *health.Facts) { f.Backup.Age = 30 * time.Hour },
+	"backup.failed":     func(f *health.Facts) { f.Backup.Failed = true },
+	"backup.incomplete": func(f *health.Facts) { f.Backup.Damaged = 2 },
 	"backup.unproven":   func(f *health.Facts) { f.Backup.Proven = 9 * 24 * time.Hour },
 }
 

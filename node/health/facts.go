@@ -143,6 +143,9 @@ type Backup struct {
 	Age    time.Duration // of the newest; negative: there is none
 	Proven time.Duration // since one was last restored for a test; negative: never
 	Lived  time.Duration // how long this node has been there
+
+	Failed, NoRoom bool // the last try failed; for lack of room
+	Damaged        int  // documents that the last backup left out
 }
 
 // Stranded is what an examination finds of a node that does not run.

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"crypto/cipher"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -27,8 +28,9 @@ type BackupInfo struct {
 	Keys    int64     `json:"keys"`
 	Blobs   int64     `json:"blobs"`
 	Packets int64     `json:"packets"`
-	Bytes   int64     `json:"bytes"`  // before encryption
-	Digest  string    `json:"digest"` // SHA-256 of the content, hex
+	Bytes   int64     `json:"bytes"`             // before encryption
+	Digest  string    `json:"digest"`            // SHA-256 of the content, hex
+	Damaged int       `json:"damaged,omitempty"` // blobs that were left out because they do not open; only Backup knows
 }
 
 // header is the first frame of a backup.
@@ -96,9 +98,10 @@ func (db *DB) Backup(ctx context.Context, w io.Writer, recipients string) (Backu
 		return BackupInfo{}, err
 	}
 	b := &backup{
-		db:   db,
-		info: BackupInfo{Node: db.cfg.Node, Made: db.cfg.Now().UTC().Truncate(time.Second)},
-		seen: map[uint64]bool{},
+		db:    db,
+		info:  BackupInfo{Node: db.cfg.Node, Made: db.cfg.Now().UTC().Truncate(time.Second)},
+		seen:  map[uint64]bool{},
+		boxes: map[uint64]cipher.AEAD{},
 	}
 	release := db.hold()
 	defer release()
@@ -150,10 +153,11 @@ func parseRecipients(text string) ([]age.Recipient, error) {
 
 // backup is one backup being written.
 type backup struct {
-	db   *DB
-	out  *frameWriter
-	info BackupInfo
-	seen map[uint64]bool // data keys written
+	db    *DB
+	out   *frameWriter
+	info  BackupInfo
+	seen  map[uint64]bool        // data keys written
+	boxes map[uint64]cipher.AEAD // of the owners of blobs
 }
 
 // run writes the rows to a spool first, because a client may be slow and a long
@@ -219,7 +223,7 @@ func (b *backup) rows(ctx context.Context) (files []fileFrame, err error) {
 	if err := b.out.json(frameHeader, head); err != nil {
 		return nil, err
 	}
-	keys := tx.Bucket(keysBucket)
+	keys, v := tx.Bucket(keysBucket), b.db.newView(tx, newMemory())
 	var owner []byte // the entry of the owner of the rows that follow
 	cur := tx.Bucket(rowsBucket).Cursor()
 	for key, value := cur.First(); key != nil; key, value = cur.Next() {
@@ -243,12 +247,16 @@ func (b *backup) rows(ctx context.Context) (files []fileFrame, err error) {
 			}
 			owner = nil
 		}
+		// Restore would refuse the whole backup, and it would push good ones out.
+		if _, _, err := v.open(cell{key: key, value: value, listed: true}); err != nil {
+			return nil, fmt.Errorf("back up table %s: %w", t, err)
+		}
 		if err := b.out.row(key, value); err != nil {
 			return nil, err
 		}
 		b.info.Rows++
 	}
-	return files, b.skipOrphans(files)
+	return files, b.skipOrphans(v, files)
 }
 
 // owner writes the data key of an owner and the entry that names it.
@@ -279,7 +287,7 @@ func (b *backup) key(keys *bbolt.Bucket, no uint64) error {
 
 // skipOrphans leaves out of files the blobs whose owner is not in the backup:
 // those just written and not named by a row, and those that were shredded.
-func (b *backup) skipOrphans(files []fileFrame) error {
+func (b *backup) skipOrphans(v *view, files []fileFrame) error {
 	for i, f := range files {
 		if f.Folder != blobFolder {
 			continue
@@ -290,11 +298,35 @@ func (b *backup) skipOrphans(files []fileFrame) error {
 		}
 		no, err := readBlobHead(file)
 		_ = file.Close() // it was only read
-		if err != nil || !b.seen[no] {
-			files[i].Folder = "" // skipped; Check names the damaged ones
+		switch {
+		case err != nil:
+			b.leaveOut(f, err)
+		case no > v.keys.Sequence()+keysMeanwhile:
+			b.leaveOut(f, errors.New("it names a key that never was"))
+		case b.seen[no]:
+			if b.boxes[no], err = v.box(no, false); err != nil {
+				return err
+			}
+			continue
 		}
+		files[i].Folder = ""
 	}
 	return nil
+}
+
+// keysMeanwhile is more data keys than can be made between the view of a backup and its list of files.
+const keysMeanwhile = 1 << 16
+
+func (b *backup) leaveOut(f fileFrame, why error) {
+	b.info.Damaged++
+	b.db.cfg.Log.Error("a damaged document is left out of the backup", "blob", f.Name, "err", why)
+}
+
+func (b *backup) box(no uint64) (cipher.AEAD, error) {
+	if b.boxes[no] == nil {
+		return nil, errors.New("store: blob changed during the backup")
+	}
+	return b.boxes[no], nil
 }
 
 func (b *backup) list() (files []fileFrame, err error) {
@@ -322,6 +354,12 @@ func (b *backup) files(ctx context.Context, files []fileFrame) error {
 	for _, f := range files {
 		if f.Folder == "" {
 			continue
+		}
+		if f.Folder == blobFolder { // Restore refuses a backup with a blob that does not open
+			if err := scrubBlob(b.db.cfg.Vault, b.box, filepath.Join(b.db.path(blobFolder), f.Name)); err != nil {
+				b.leaveOut(f, err)
+				continue
+			}
 		}
 		if err := b.file(ctx, f, buf); err != nil {
 			return err

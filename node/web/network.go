@@ -128,7 +128,7 @@ func (v *visit) remedy(a health.Ailment) ui.Act {
 	switch page := "/simpul/" + string(a.Balai); {
 	case a.Code == "outbox.old", a.Code == "packet.waiting":
 		return ui.PostTo("/antrean/sekarang", v.t("queue.now"))
-	case a.Code == "backup.old", a.Code == "backup.unproven":
+	case a.Code == "backup.old", a.Code == "backup.failed", a.Code == "backup.unproven":
 		return ui.PostTo("/cadangan", v.t("console.backup.now"))
 	case a.Balai != "" && page != v.r.URL.Path:
 		return ui.GoTo(page, v.t("console.look", "balai", string(a.Balai)))
