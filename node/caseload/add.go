@@ -113,7 +113,7 @@ func (cs *Cases) addDocument(ctx context.Context, what auditEntry, id casework.C
 	if err := cs.mayAdd(ctx, what, id, d.Addendum); err != nil {
 		return d, err
 	}
-	body := bufio.NewReaderSize(r, 512)
+	body := bufio.NewReaderSize(r, 32<<10)
 	found, err := sniff(body, d.Media)
 	if err != nil {
 		return d, err
@@ -161,18 +161,18 @@ func (cs *Cases) mayAdd(ctx context.Context, d auditEntry, id casework.CaseID, a
 
 // sniff returns the media type of what r begins with.
 func sniff(r *bufio.Reader, stated string) (string, error) {
-	head, err := r.Peek(512)
+	head, err := r.Peek(r.Size())
+	if err != nil && !errors.Is(err, io.EOF) {
+		return "", fmt.Errorf("receive the document: %w", err)
+	}
 	if len(head) == 0 {
-		if err != nil && !errors.Is(err, io.EOF) {
-			return "", fmt.Errorf("receive the document: %w", err)
-		}
 		return "", casework.Faulty(casework.Fault{Field: "content", Words: "is empty"})
 	}
 	found, known := casework.Sniff(head)
 	if !known {
 		return "", casework.Faulty(casework.Fault{
 			Field: "content",
-			Words: "is of a kind that cannot be kept; use PDF, a picture, a recording or plain text",
+			Words: "is of a kind that cannot be kept; use PDF, DOCX, a picture, a recording or plain text",
 		})
 	}
 	if stated == "" {

@@ -57,6 +57,7 @@ func TestAddendumOnAnOpenCaseIsANote(t *testing.T) {
 func TestDocuments(t *testing.T) {
 	zeros := strings.Repeat("\x00", 100)
 	png := "\x89PNG\r\n\x1a\n" + strings.Repeat("\x00", 100)
+	office := "PK\x03\x04" + zeros[:26] + "[Content_Types].xml" + strings.Repeat(zeros, 20) + "PK\x03\x04" + zeros[:26]
 	tests := map[string]struct {
 		media, content string
 		want           string // media type, or the field at fault with a star before it
@@ -81,6 +82,8 @@ func TestDocuments(t *testing.T) {
 		"empty":                              {"", "", "*content"},
 		"page":                               {"text/html", "<html><script>alert(1)</script>", "*content"},
 		"page as letter":                     {"text/plain", "<!DOCTYPE html><p>", "*content"},
+		"Word letter":                        {"", office + "word/document.xml", "application/vnd.openxmlformats-officedocument.wordprocessingml.document"},
+		"workbook":                           {"", office + "xl/workbook.xml", "*content"},
 		"zip":                                {"", "PK\x03\x04....", "*content"},
 		"photo as pdf":                       {"application/pdf", png, "*media"},
 		"bad media":                          {"nonsense", png, "*media"},

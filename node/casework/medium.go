@@ -41,6 +41,7 @@ var Media = []Medium{
 	{"video/webm", []string{"audio/webm"}, ".webm", true, hasMagic("\x1a\x45\xdf\xa3")},
 	{"audio/aac", []string{"audio/x-aac", "audio/aacp"}, ".aac", true, func(b []byte) bool { return len(b) > 3 && b[0] == 0xff && b[1]&0xf6 == 0xf0 }},
 	{"audio/mpeg", []string{"audio/mp3", "audio/x-mpeg", "audio/mpeg3"}, ".mp3", true, isMP3},
+	{wordLetter, nil, ".docx", false, isWordLetter},
 	{"text/plain", nil, ".txt", true, isText},
 }
 
@@ -52,7 +53,7 @@ func MediumOf(media string) (m Medium, known bool) {
 	return Medium{Type: OtherMedium}, media == OtherMedium
 }
 
-// Sniff returns the kind of what begins with head, some hundred bytes of it.
+// Sniff returns the kind of what begins with head. A Word letter may need 32 KiB, all else 512 bytes.
 func Sniff(head []byte) (m Medium, known bool) {
 	return First(Media, func(m Medium) bool { return m.is(head) })
 }
@@ -81,6 +82,7 @@ func isMP3(b []byte) bool {
 // isText takes what holds no control characters, and no page of the web: people would
 // see its source.
 func isText(b []byte) bool {
+	b = b[:min(len(b), 512)]
 	if hasMagic("\xff\xfe", "\xfe\xff")(b) { // UTF-16
 		return len(b) > 2
 	}

@@ -32,6 +32,8 @@ func TestDocumentsOpen(t *testing.T) {
 		p.visit("/kasus/" + string(c.ID) + "/dokumen/" + string(d.ID))
 		p.waitFor(name, tt.shown)
 	}
+	p.visit("/kasus/" + string(c.ID) + "/dokumen")
+	p.waitFor("the player on the page", "(a => { a.preload = 'auto'; return a.readyState > 0 })(document.querySelector('audio[controls]'))")
 	p.quiet()
 }
 

@@ -110,7 +110,7 @@ func (svc *Service) putFiles(ctx context.Context, id ImportID, z *zippedFolder, 
 			return err
 		}
 		named[f], t.rows[i].File = true, &RowFile{Size: len(content), Digest: fmt.Sprintf("%x", sha256.Sum256(content))}
-		if medium, known := casework.Sniff(content[:min(len(content), 512)]); known && len(content) > 0 {
+		if medium, known := casework.Sniff(content[:min(len(content), 32<<10)]); known && len(content) > 0 {
 			t.rows[i].File.Media = medium.Type
 		}
 		for at := 0; at < len(content); at += pieceSize {

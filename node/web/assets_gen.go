@@ -15,7 +15,7 @@ var partFiles = map[string]string{
 	"letter.css":  "/aset/app-letter.50c1fda6a31e.css",
 	"map.css":     "/aset/app-map.493c2eea504c.css",
 	"options.css": "/aset/app-options.17116810a004.css",
-	"papers.css":  "/aset/app-papers.db72946d7505.css",
+	"papers.css":  "/aset/app-papers.5ffd2ff20cef.css",
 	"person.css":  "/aset/app-person.95e110869e62.css",
 	"queue.css":   "/aset/app-queue.2e6612a7f3c5.css",
 	"wall.css":    "/aset/app-wall.9d8592045eb4.css",

@@ -124,6 +124,11 @@ func (v *visit) thumbnailPath(d casework.Document) string {
 	return v.casePath("dokumen", string(d.ID)) + "?kecil=1"
 }
 
+func canBeHeard(d casework.Document) bool {
+	m, _ := casework.MediumOf(d.Media)
+	return m.Page && strings.HasPrefix(m.Type, "audio/")
+}
+
 func documentFormat(d casework.Document) string {
 	m, _ := casework.MediumOf(d.Media)
 	return strings.ToUpper(strings.TrimPrefix(m.End, "."))

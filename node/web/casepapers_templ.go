@@ -76,6 +76,16 @@ func documentsBody(v *visit, form *ui.Form, f caseFile, page casework.Page[casew
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
+						if canBeHeard(d) {
+							templ_7745c5c3_Err = ui.Player(d.Title, v.casePath("dokumen", string(d.ID))).Render(ctx, templ_7745c5c3_Buffer)
+							if templ_7745c5c3_Err != nil {
+								return templ_7745c5c3_Err
+							}
+						}
+						templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, " ")
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
+						}
 						if d.Addendum {
 							templ_7745c5c3_Err = ui.Tag(ui.Wait, v.t("casefile.addendum")).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
@@ -135,7 +145,7 @@ func documentsBody(v *visit, form *ui.Form, f caseFile, page casework.Page[casew
 							return templ_7745c5c3_Err
 						}
 					}
-					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, " ")
+					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, " ")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -176,7 +186,7 @@ func documentsBody(v *visit, form *ui.Form, f caseFile, page casework.Page[casew
 							return templ_7745c5c3_Err
 						}
 					}
-					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, " ")
+					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, " ")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

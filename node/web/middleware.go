@@ -17,7 +17,7 @@ import (
 
 // csp lets a page load its own style and script, and nothing else.
 const csp = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; " +
-	"form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
+	"media-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 
 // Limits of a page.
 const (

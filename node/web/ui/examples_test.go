@@ -105,7 +105,7 @@ func caseExamples(f *ui.Form) []example {
 		),
 		show("Route, papers and tools",
 			with(ui.Route(), ui.Stop(ui.Done, "Magelang", "3 Des"), ui.Stop(ui.Now, "Surakarta", ""), ui.Stop(ui.Later, "Pulang", "")),
-			with(ui.Papers(), ui.Paper("Surat sehat", "#", "", "PDF")),
+			with(ui.Papers(), ui.Paper("Surat sehat", "#", "", "PDF"), with(ui.Paper("Persetujuan", "#", "", "M4A"), ui.Player("Persetujuan", "#"))),
 			with(ui.Tools("Alat kasus"), ui.ToolGroup("Pelayanan", []ui.NavItem{{Href: "#", Label: "Asesmen"}})),
 		),
 	}
