@@ -36,8 +36,9 @@ func certificate(cfg Config, now time.Time) (tls.Certificate, error) {
 	}
 	certFile, keyFile := filepath.Join(cfg.Dir, "people.crt"), filepath.Join(cfg.Dir, "people.key")
 	cert, err := tls.LoadX509KeyPair(certFile, keyFile)
-	if err != nil || !lasts(cert.Leaf, now) { // also a damaged one: it must keep nobody from the cases
-		if err = makeCertificate(certFile, keyFile, cfg.People, now); err == nil {
+	typed := cfg.PeopleHost()
+	if err != nil || !lasts(cert.Leaf, now) || typed != "" && cert.Leaf.VerifyHostname(typed) != nil { // also a damaged one: it must keep nobody from the cases
+		if err = makeCertificate(certFile, keyFile, cfg, now); err == nil {
 			cert, err = tls.LoadX509KeyPair(certFile, keyFile)
 		}
 	}
@@ -52,7 +53,7 @@ func lasts(c *x509.Certificate, now time.Time) bool {
 	return c != nil && now.Add(certificateSpare).Before(c.NotAfter)
 }
 
-func makeCertificate(certFile, keyFile, addr string, now time.Time) error {
+func makeCertificate(certFile, keyFile string, cfg Config, now time.Time) error {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return err
@@ -61,7 +62,12 @@ func makeCertificate(certFile, keyFile, addr string, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	names, addresses := ownNames(addr)
+	names, addresses := ownNames(cfg.People)
+	if typed := cfg.PeopleHost(); net.ParseIP(typed) != nil {
+		addresses = append(addresses, net.ParseIP(typed))
+	} else if typed != "" {
+		names = append(names, typed)
+	}
 	template := &x509.Certificate{
 		SerialNumber:          serial,
 		Subject:               pkix.Name{CommonName: names[0]},

@@ -38,6 +38,11 @@ func TestOwnCertificate(t *testing.T) {
 			t.Errorf("after %d days it is renewed: %v, want %v; %v", days, !renewed, renewed, err)
 		}
 	}
+	for _, cfg.PeopleURL = range []string{"https://serasi.balai.test:8400", "https://[2001:db8::7]"} {
+		if cert, err := certificate(cfg, now); err != nil || cert.Leaf.VerifyHostname(cfg.PeopleHost()) != nil {
+			t.Errorf("it is not for %s: %v", cfg.PeopleURL, err)
+		}
+	}
 }
 
 // The node warns whoever installed a certificate before browsers refuse it.
@@ -54,7 +59,7 @@ func TestACertificateThatEndsIsTold(t *testing.T) {
 	}
 	officer, err := NewOfficerKey()
 	if err == nil {
-		err = errors.Join(vault.NewFile(filepath.Join(home, "root")), makeCertificate(cfg.Certificate, cfg.CertKey, cfg.People, time.Now().AddDate(0, 0, -780)))
+		err = errors.Join(vault.NewFile(filepath.Join(home, "root")), makeCertificate(cfg.Certificate, cfg.CertKey, cfg, time.Now().AddDate(0, 0, -780)))
 	}
 	if err != nil {
 		t.Fatal(err)

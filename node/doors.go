@@ -98,7 +98,7 @@ func (n *Node) pagesDoor(book *once.Book, ops operations) (*web.Site, error) {
 		Balai:       f.ID.Balai(),
 		Name:        folder.BalaiName(f.ID.Balai()),
 		Zone:        f.Zone,
-		Secure:      !f.Config.InsecureHTTP,
+		Secure:      !f.Config.InsecureHTTP || f.Config.PeopleURL != "",
 		HSTS:        f.Config.HSTS,
 		Version:     f.Config.Version,
 		Clock:       f.Clock,

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"crypto/tls"
@@ -27,6 +28,7 @@ type peoplePort struct {
 	ln     net.Listener
 	http   *http.Server
 	url    string
+	typed  string // the setting people-url
 	file   string // where commands on this machine find the door
 	clock  func() time.Time
 	log    *slog.Logger
@@ -44,6 +46,7 @@ func (p *peoplePort) open(f *folder.Folder, book *once.Book, doors http.Handler,
 		return fmt.Errorf("open the people's port: %w", err)
 	}
 	p.once, p.file, p.clock, p.log = book, filepath.Join(f.Config.Dir, "people.url"), f.Clock, f.Log
+	p.typed = strings.TrimSuffix(f.Config.PeopleURL, "/")
 	if f.Config.InsecureHTTP {
 		p.ln, p.url = ln, "http://"+localAddress(ln.Addr())
 		err = p.use(nil)
@@ -55,7 +58,7 @@ func (p *peoplePort) open(f *folder.Folder, book *once.Book, doors http.Handler,
 		return errors.Join(err, p.ln.Close())
 	}
 	p.http = &http.Server{
-		Handler:           withDeadlines(standstill, doors),
+		Handler:           withDeadlines(standstill, behindStaffProxy(f.Config, doors)),
 		ReadHeaderTimeout: 10 * time.Second,
 		IdleTimeout:       2 * time.Minute,
 		MaxHeaderBytes:    32 << 10,
@@ -129,7 +132,7 @@ func (p *peoplePort) addressed(l AccountLink, err error) (AccountLink, error) {
 		return l, err
 	}
 	scheme, _, _ := strings.Cut(p.url, "://")
-	l.Address = scheme + "://" + networkAddress(p.ln.Addr()) + access.LinkPage + "#" + l.Code
+	l.Address = cmp.Or(p.typed, scheme+"://"+networkAddress(p.ln.Addr())) + access.LinkPage + "#" + l.Code
 	return l, nil
 }
 

@@ -112,6 +112,7 @@ func (r *runner) run(ctx context.Context, cfg node.Config) error {
 }
 
 func (r *runner) openAndRun(ctx context.Context, cfg *node.Config) error {
+	node.KeepWithinMemory()
 	n, err := node.Open(*cfg)
 	if err != nil {
 		return err

@@ -167,6 +167,8 @@ func (c nodeSettings) node(a *app) (node.Config, error) {
 		CertKey:      c.CertificateKey,
 		InsecureHTTP: c.InsecureHTTP,
 		HSTS:         c.HSTS,
+		PeopleURL:    c.PeopleURL,
+		PeopleProxy:  c.PeopleProxy,
 		Version:      version,
 		Traces:       c.Traces,
 		Ask:          func() ([]byte, error) { return a.rootPassphrase(c.PassphraseFile) },

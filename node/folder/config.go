@@ -41,6 +41,9 @@ type Config struct {
 	InsecureHTTP bool // plain HTTP; only on a loopback address
 	HSTS         bool // browsers remember for a year that this host name has HTTPS only, on every port
 
+	PeopleURL   string // what staff type, for links and the node's own certificate; empty: made from People
+	PeopleProxy string // addresses or networks of proxies before People, with commas
+
 	Public Public // the port for families and partners; zero: none
 
 	Profile replication.Profile // replication.LAN or replication.WAN
@@ -96,7 +99,11 @@ func (c Config) Check() error {
 		fault("key", "%v", err)
 	}
 	for _, at := range []struct{ name, addr string }{{"listen", c.Listen}, {"people", c.People}} {
-		if _, _, err := net.SplitHostPort(at.addr); err != nil {
+		_, port, err := net.SplitHostPort(at.addr)
+		if err == nil {
+			_, err = net.LookupPort("tcp", port)
+		}
+		if err != nil {
 			fault(at.name, "%q is not host:port", at.addr)
 		}
 	}
@@ -120,6 +127,7 @@ func (c Config) Check() error {
 	if c.Profile != replication.LAN && c.Profile != replication.WAN {
 		fault("profile", "must be lan or wan")
 	}
+	faults = append(faults, c.staffProxyFaults()...)
 	faults = append(faults, c.publicFaults()...)
 	return casework.Faulty(append(faults, c.Alerts.Faults()...)...)
 }

@@ -51,9 +51,9 @@ func room(dir string) (free, total uint64, err error) {
 	return fs.Bavail * uint64(fs.Bsize), fs.Blocks * uint64(fs.Bsize), nil
 }
 
-// memory returns the bytes of memory that are available, and that the system has.
+// memory returns the bytes of memory that are available, and that the process may have at most.
 func memory() (available, total uint64) {
-	return procNumber("/proc/meminfo", "MemAvailable:") << 10, procNumber("/proc/meminfo", "MemTotal:") << 10
+	return MemoryUnder("/")
 }
 
 // BytesWritten returns how much this process has written to disks, or 0 if the

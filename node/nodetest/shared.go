@@ -32,7 +32,7 @@ func Shared(t testing.TB) *Cluster {
 	}
 	if shared.Cluster == nil {
 		shared.failed = true // until founding has succeeded
-		dir, err := os.MkdirTemp("", "serasi-shared-")
+		dir, err := os.MkdirTemp(os.Getenv("GOTMPDIR"), "serasi-shared-")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -21,6 +21,7 @@ type Settings struct {
 	Profile                     string // lan or wan
 	Peers, Clock                string // files
 	Certificate, CertificateKey string // PEM files of the people's port
+	PeopleURL, PeopleProxy      string
 	InsecureHTTP, HSTS          bool
 	Rehearsal                   bool
 	LogLevel, LogFormat, Traces string
@@ -155,6 +156,18 @@ var keys = []Key{
 		EN:   "plain HTTP, on a loopback address only",
 		old:  "insecureHTTP",
 		at:   func(s *Settings) value { return boolValue{&s.InsecureHTTP} },
+	},
+	{
+		Name: "people-url",
+		ID:   "alamat halaman petugas seperti yang mereka ketik, https://host",
+		EN:   "address of the staff's pages as they type it, https://host",
+		at:   func(s *Settings) value { return text{&s.PeopleURL} },
+	},
+	{
+		Name: "people-proxy",
+		ID:   "alamat proksi di depan port petugas, yang X-Forwarded-For-nya dipercaya",
+		EN:   "addresses of proxies before the staff's port, whose X-Forwarded-For is trusted",
+		at:   func(s *Settings) value { return text{&s.PeopleProxy} },
 	},
 	{
 		Name: "hsts",
