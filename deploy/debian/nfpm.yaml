@@ -11,7 +11,6 @@ description: |
   node of a social-rehabilitation centre (balai)
   One program that keeps the cases of a balai encrypted on its own disk, works
   with the network down, and hands people on to other balai.
-license: Apache-2.0
 depends:
   - systemd (>= 252)
   - adduser
