@@ -113,7 +113,7 @@ func (cs *Cases) addDocument(ctx context.Context, what auditEntry, id casework.C
 	if err := cs.mayAdd(ctx, what, id, d.Addendum); err != nil {
 		return d, err
 	}
-	body := bufio.NewReaderSize(r, 32<<10)
+	body := bufio.NewReaderSize(&repeatsError{r: r}, 32<<10)
 	found, err := sniff(body, d.Media)
 	if err != nil {
 		return d, err
@@ -159,13 +159,27 @@ func (cs *Cases) mayAdd(ctx context.Context, d auditEntry, id casework.CaseID, a
 	return cs.denied(ctx, d, id, err)
 }
 
+// repeatsError goes on failing once r has failed. Peek uses an error up, and a document that broke
+// off early would else look whole.
+type repeatsError struct {
+	r   io.Reader
+	err error
+}
+
+func (s *repeatsError) Read(p []byte) (n int, _ error) {
+	if s.err == nil {
+		n, s.err = s.r.Read(p)
+	}
+	return n, s.err
+}
+
 // sniff returns the media type of what r begins with.
 func sniff(r *bufio.Reader, stated string) (string, error) {
 	head, err := r.Peek(r.Size())
-	if err != nil && !errors.Is(err, io.EOF) {
-		return "", fmt.Errorf("receive the document: %w", err)
-	}
 	if len(head) == 0 {
+		if err != nil && !errors.Is(err, io.EOF) {
+			return "", fmt.Errorf("receive the document: %w", err)
+		}
 		return "", casework.Faulty(casework.Fault{Field: "content", Words: "is empty"})
 	}
 	found, known := casework.Sniff(head)
