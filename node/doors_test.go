@@ -23,6 +23,7 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/once"
+	"serasi/node/outreach"
 	"serasi/node/partner"
 	"serasi/node/programme"
 	reports "serasi/node/report"
@@ -56,8 +57,11 @@ var programs = map[string]string{
 	"sheetsPage": "listSheets", "assessmentPage": "listSheets", "beginSheet": "beginSheet", "sheetPage": "getSheet", "sectionPage": "getSheet", "saveSection": "saveSection", "signSheet": "signSheet",
 	"libraryPage": "listForms", "putForm": "putForm previewForm", "downloadForm": "listForms",
 	"doublesPage": "listDoubles", "judgeDouble": "judgeDouble",
+	"relativesPage": "listRelatives", "relate": "relate unrelate searchCases", "tripsPage": "listTrips listTripsCSV", "tripPlanPage": "getTrip",
+	"saveTripPlan": "planTrip replanTrip", "tripPage": "getTrip listPeopleMet listPeopleMetCSV", "meetPerson": "meetPerson",
+	"tripReportPage": onlyForm, "closeTrip": "closeTrip", "personMetPage": "listPeopleMet", "takePersonOn": "helpPersonMet registerPersonMet",
 	"planPage": "getPlan", "savePlan": "editPlan", "approvePlan": "approvePlan", "goalPage": "getPlan", "saveGoal": "addGoal editGoal", "dropGoal": "dropGoal", "resultPage": "getPlan", "saveResult": "endGoal",
-	"recordsPage": "listConferences listServices listProvisions listCaseIncidents listCivilPapers listProgrammes listVisits", "recordPage": onlyForm, "saveRecord": "addConference editConference addService editService addProvision editProvision addCaseIncident editCaseIncident addCivilPaper editCivilPaper addProgramme editProgramme addVisit editVisit",
+	"recordsPage": "listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers listProgrammes listVisits", "recordPage": onlyForm, "saveRecord": "addConference editConference addService editService addProvision editProvision addCaseIncident editCaseIncident addCivilPaper addHouseholdMember editCivilPaper editHouseholdMember addProgramme editProgramme addVisit editVisit",
 	"stayPage": "getStays", "stayForm": "getStays", "saveStay": "admit moveBed goAway comeBack leave", "boardPage": "listHouses", "housePage": "listHouses", "saveHouse": "addHouse editHouse",
 	"calendarPage": "getCalendar", "saveCalendar": "setCalendar", "tasksPage": "listTasks", "caseTasks": "getTasks", "addTask": "addTask", "finishTask": "finishTask",
 	"endPage": "getEnding", "settlePage": onlyForm, "settle": "settleCase", "endCase": "dischargeCase",
@@ -169,6 +173,7 @@ func callRights(t *testing.T) map[string][]string {
 		Forms:     &caseload.Forms{},
 		Counter:   &counter.Service{},
 		Care:      &caseload.Care{},
+		Outreach:  &outreach.Service{},
 		Directory: &directory.Directory{},
 		Partners:  &partner.Register{},
 		Letters:   &letter.Service{},

@@ -63,6 +63,8 @@ func TestWhatWasErasedIsGone(t *testing.T) {
 			t.Errorf("%s: %d %s", say[1], status, text)
 		}
 	}
+	b.Must("worker", http.MethodPost, fill.Replace("/cases/{c}/members"), map[string]string{"name": rare, "role": "child", "since": "2020-01-02"}, nil)
+	b.Must("worker", http.MethodPost, fill.Replace("/cases/{o}/relations"), map[string]any{"other": id, "kind": "child"}, nil)
 	b.Document(id, "letter", "surat "+rare, "isi "+rare)
 	for _, form := range []url.Values{
 		{"_draf": {"insiden"}, "how": {rare + " hilang"}, "case": {string(id)}},
@@ -101,6 +103,13 @@ func TestWhatWasErasedIsGone(t *testing.T) {
 	}
 	b.Stop()
 	b.Inside(func(tx casework.Tx) error { return w.nothingSays(tx, rare) })
+	b.Inside(func(tx casework.Tx) error {
+		left, err := tx.Last(table.Relations, string(other))
+		if left != "" {
+			t.Error("a relative's case still points to them")
+		}
+		return err
+	})
 	for _, folder := range []string{"blobs", "packets"} {
 		files, err := filepath.Glob(filepath.Join(b.Dir, folder, "*"))
 		if err != nil || len(files) > 0 {

@@ -132,6 +132,16 @@ func mentionTests(marks []string) map[table.Name]func(decode func(any) error) (b
 			err := decode(&d)
 			return marked(string(d.Cases[0])) || marked(string(d.Cases[1])), err
 		},
+		table.Relations: func(decode func(any) error) (bool, error) {
+			var r caseload.Relation
+			err := decode(&r)
+			return marked(string(r.Other)), err
+		},
+		table.TripPeople: func(decode func(any) error) (bool, error) {
+			var p struct{ Case casework.CaseID }
+			err := decode(&p)
+			return marked(string(p.Case)), err
+		},
 		table.InquiryIndex: func(decode func(any) error) (bool, error) {
 			var q struct{ Case casework.CaseID }
 			err := decode(&q)

@@ -16,6 +16,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/member"
+	"serasi/node/outreach"
 	"serasi/node/report"
 	"serasi/node/search"
 )
@@ -28,6 +29,7 @@ type housekeeper struct {
 	index    *search.Index
 	cases    *caseload.Cases
 	counter  *counter.Service
+	outreach *outreach.Service
 	handoffs *handoff.Service
 	privacy  *access.Privacy
 	found    *findings
@@ -85,6 +87,9 @@ func (h housekeeper) run(ctx context.Context) {
 		}
 		if err := h.member.RotateIfOld(ctx); err != nil && ctx.Err() == nil {
 			h.folder.Log.Error("an old key could not be replaced", "err", err)
+		}
+		if err := h.outreach.Sweep(ctx); err != nil && ctx.Err() == nil {
+			h.folder.Log.Error("old lists of trips could not be erased", "err", err)
 		}
 		if time.Since(scrubbed) > scrubEvery {
 			h.scrub(ctx)

@@ -27,6 +27,7 @@ import (
 	"serasi/node/handoff"
 	"serasi/node/letter"
 	"serasi/node/member"
+	"serasi/node/outreach"
 	"serasi/node/partner"
 	"serasi/node/programme"
 	"serasi/node/report"
@@ -51,6 +52,7 @@ type Node struct {
 	courier   *courier.Courier
 	handoffs  *handoff.Service
 	letters   *letter.Service
+	outreach  *outreach.Service
 	reports   *report.Service
 	exchange  *exchange.Service
 	proposals *programme.Service
@@ -100,6 +102,7 @@ func Open(cfg Config) (n *Node, err error) {
 		n.openLetters,
 		n.openProposals,
 		n.openCounter,
+		n.openOutreach,
 		n.openReports,
 		n.openDirectory,
 		n.openPrivacy,

@@ -273,6 +273,7 @@ func (n *Node) housekeeper() housekeeper {
 		counter:  n.counter,
 		reports:  n.reports,
 		folder:   n.folder,
+		outreach: n.outreach,
 		member:   n.member,
 		index:    n.index,
 		cases:    n.cases,

@@ -14,6 +14,7 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/once"
+	"serasi/node/outreach"
 	"serasi/node/partner"
 	"serasi/node/programme"
 	"serasi/node/report"
@@ -27,6 +28,7 @@ type Config struct {
 	Forms     *caseload.Forms
 	Counter   *counter.Service
 	Care      *caseload.Care
+	Outreach  *outreach.Service
 	Handoffs  referral.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
@@ -60,7 +62,8 @@ const defaultMaxBody = 1 << 20
 func (c Config) Check() error {
 	return casework.Lacking("api", map[string]bool{
 		"Counter": c.Counter == nil,
-		"Cases":   c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil, "Handoffs": c.Handoffs == nil,
+		"Cases":   c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil,
+		"Outreach": c.Outreach == nil, "Handoffs": c.Handoffs == nil,
 		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "Letters": c.Letters == nil,
 		"Imports": c.Imports == nil, "Access": c.Access == nil, "People": c.People == nil, "Logins": c.Logins == nil,
 		"Proposals": c.Proposals == nil,

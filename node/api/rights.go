@@ -16,13 +16,14 @@ var rights = map[casework.Action]string{
 	casework.Find: `listProposals listProposalsCSV getProposal listCases searchCases findDoubles listTasks listHouses listLetters letterRegister letterRegisterCSV letterSettings
 		listPartners getPartner listOutside getCompanionReport tellCompanionReport getWorklist`,
 	casework.ReadCase: `getCase custody readiness timeline listNotes listDocuments getDocument listConsents listDoubles listTeam listSheets getSheet
-		getPlan getStays getTasks getEnding listConferences listServices listProvisions listCaseIncidents listCivilPapers listProgrammes listVisits
+		getPlan getStays getTasks getEnding listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers listRelatives listProgrammes listVisits
 		getHandoff readHandoff getLetter letterFile letterText letterBraille getOutside listInquiries getRestriction`,
 	casework.FollowUp: "getCase custody listConsents getHandoff readHandoff getLetter letterFile letterText letterBraille getOutside getRestriction",
 	casework.WriteCase: `editCase addClaims addConsent withdrawConsent moveStage closeCase reopenCase redateCase judgeDouble editPlan addGoal editGoal dropGoal
-		endGoal dischargeCase settleCase addConference editConference`,
+		endGoal dischargeCase settleCase addConference editConference relate unrelate`,
 	casework.AddToCase: `answerProposal addNote addDocument beginSheet saveSection signSheet addTask finishTask admit moveBed goAway comeBack leave addService editService
-		addProvision editProvision addCaseIncident editCaseIncident addCivilPaper editCivilPaper addProgramme editProgramme addVisit editVisit`,
+		addProvision editProvision addCaseIncident editCaseIncident addCivilPaper editCivilPaper
+		addHouseholdMember editHouseholdMember addProgramme editProgramme addVisit editVisit`,
 	casework.Assign: "assignCase addMember dropMember approvePlan actOnLetter editCase",
 	casework.PrepareOffer: `proposePeople answerProposal getProposalAnnex advice askAround prepare getPrepared changePrepared returnPrepared dropPrepared layAside beginLetter editLetter actOnLetter
 		correctLetter attachScan answerOutside closeOutside recallOutside`,
@@ -71,7 +72,8 @@ var rights = map[casework.Action]string{
 
 	access.RunCourses: "",
 
-	access.Outreach: "",
+	access.Outreach: `listTrips listTripsCSV planTrip getTrip replanTrip closeTrip listPeopleMet listPeopleMetCSV meetPerson
+		helpPersonMet registerPersonMet`,
 
 	access.Assist: "",
 }

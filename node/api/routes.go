@@ -26,6 +26,8 @@ func (a *API) addRoutes() {
 	a.formRoutes()
 	a.counterRoutes()
 	a.careRoutes()
+	a.familyRoutes()
+	a.outreachRoutes()
 	a.taskRoutes()
 	a.dayRoutes()
 	a.stayRoutes()

@@ -132,6 +132,7 @@ func newWorld(t testing.TB) *world {
 	w.conf.Letters = w.newLetters()
 	w.conf.People, w.conf.Logins, w.conf.Privacy = w.newPrivacy()
 	w.conf.Care = w.cases.Care()
+	w.conf.Outreach = w.newOutreach()
 	w.conf.Forms = w.cases.Forms()
 	w.conf.Counter = w.newCounter()
 	w.conf.Reports = newReports(t, w.store, w.clock)

@@ -42,6 +42,7 @@ type Care struct {
 // Care returns the use cases of care on the cases of cs.
 func (cs *Cases) Care() *Care {
 	k := &Care{cs: cs}
+	k.Members = cs.memberSheet()
 	k.Conferences = &recordSheet[care.Conference]{
 		cs:    cs,
 		table: table.Conferences,
@@ -138,6 +139,9 @@ type recordSheet[T care.Checked] struct {
 	open     func(casework.Case) error
 	validate func(f *caseTx, x *T) ([]casework.Fault, error) // what Check cannot know; may complete x
 	preserve func(was T, x *T)                               // what an edit does not take away; nil: nothing
+
+	// followsCustody lets the balai that has the case change what another one wrote.
+	followsCustody bool
 }
 
 // Add writes a new record.
@@ -146,6 +150,9 @@ func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework
 	err := s.cs.write(ctx, auditEntry{by, s.act, s.what}, id, func(f *caseTx) error {
 		if err := s.open(f.c); err != nil {
 			return err
+		}
+		if s.followsCustody {
+			r.Balai = s.cs.cfg.Balai
 		}
 		if s.preserve != nil {
 			s.preserve(r.Data, &data) // clears what only the node may write
@@ -183,6 +190,9 @@ func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casewor
 		}
 		if f.c.State == casework.OnOffer && r.Handoff != f.c.Handoff {
 			return casework.Frozen.Because("this stays as it was offered; write a new record, which follows the case")
+		}
+		if s.followsCustody {
+			r.Balai = s.cs.cfg.Balai
 		}
 		if s.preserve != nil {
 			s.preserve(r.Data, &data)

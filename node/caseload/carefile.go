@@ -19,6 +19,7 @@ var careParts = map[string][]func(tx casework.Tx, id casework.CaseID, into *care
 	care.PartConference: {readConferences},
 	care.PartTasks:      {readTasks},
 	care.PartStay:       {readStays},
+	care.PartMembers:    {readMembers},
 	care.PartEnding:     {readPlans, readDischarges, readVisits},
 	care.PartWelfare:    {readIncidents, readCivil, readProgrammes},
 }
@@ -51,6 +52,7 @@ func careOf(tx casework.Tx, id casework.CaseID) (care.Care, error) {
 	var c care.Care
 	for _, read := range []func(casework.Tx, casework.CaseID, *care.Care) error{
 		readConferences, readPlans, readServices, readProvisions, readTasks, readStays, readDischarges, readVisits, readIncidents, readCivil, readProgrammes,
+		readMembers,
 	} {
 		if err := read(tx, id, &c); err != nil {
 			return c, fmt.Errorf("read the care of case %s: %w", id, err)

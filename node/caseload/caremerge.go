@@ -32,6 +32,7 @@ func (m *merger) care(c care.Care) error {
 		func() error { return mergeRecords(m, table.Discharges, c.Discharges) },
 		func() error { return mergeRecords(m, table.Visits, c.Visits) },
 		func() error { return mergeRecords(m, table.CareIncidents, c.Incidents) },
+		func() error { return m.members(c.Members) },
 		func() error { return mergeRecords(m, table.CivilPapers, c.Civil) },
 		func() error { return mergeRecords(m, table.Programmes, c.Programmes) },
 	} {

@@ -107,6 +107,9 @@ func (f *caseTx) enrol(by casework.Actor, in casework.Intake) (casework.Person, 
 			return p, err
 		}
 		p.Mother = mother.Person
+		if err := putRelation(f.tx, f.c.ID, Relation{Other: mother.ID, Kind: "parent"}); err != nil {
+			return p, err
+		}
 	}
 	f.c.Person = p.ID
 	return p, f.putPerson(p)

@@ -21,6 +21,9 @@ type Situation struct {
 	Bed      string     // house, room and bed in words
 	Contacts []Contact
 	Readers  []casework.UserID // the colleagues whom a note may be for
+
+	Members   []care.Record[care.HouseholdMember]
+	Relatives []Relative
 }
 
 // A Contact is somebody around the person, as the intake form names them.
@@ -57,6 +60,12 @@ func (cs *Cases) Situation(
 			return err
 		}
 		if s.Contacts, err = cs.contacts(tx, by, c, lang); err != nil {
+			return err
+		}
+		if s.Members, err = records[care.HouseholdMember](tx, table.Members, id); err != nil {
+			return err
+		}
+		if s.Relatives, err = cs.relatives(tx, by, c); err != nil {
 			return err
 		}
 		if s.Readers, err = cs.otherReaders(tx, by, c, false); err != nil {

@@ -319,6 +319,24 @@ func (c *Client) ListLooks(ctx context.Context, id string) (Page[Look], error) {
 	return call[Page[Look]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/looks"})
 }
 
+// ListHouseholdMembers calls GET /api/v1/cases/{id}/members.
+// List: a member of the household or community; newest first.
+func (c *Client) ListHouseholdMembers(ctx context.Context, id string) (Page[RecordHouseholdMember], error) {
+	return call[Page[RecordHouseholdMember]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/members"})
+}
+
+// AddHouseholdMember calls POST /api/v1/cases/{id}/members.
+// Add a member of the household or community.
+func (c *Client) AddHouseholdMember(ctx context.Context, id string, in HouseholdMember) (RecordHouseholdMember, error) {
+	return call[RecordHouseholdMember](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/members", Body: in})
+}
+
+// EditHouseholdMember calls PUT /api/v1/cases/{id}/members/{row}.
+// Correct a member of the household or community.
+func (c *Client) EditHouseholdMember(ctx context.Context, id string, row string, version uint64, in HouseholdMember) (RecordHouseholdMember, error) {
+	return call[RecordHouseholdMember](ctx, c, Request{Method: "PUT", Path: "/api/v1/cases/" + segment(id) + "/members/" + segment(row), IfMatch: ETag(version), Body: in})
+}
+
 // ListNotes calls GET /api/v1/cases/{id}/notes.
 // Notes, newest first.
 func (c *Client) ListNotes(ctx context.Context, id string, q ListNotesQuery) (Page[Note], error) {
@@ -425,6 +443,24 @@ func (c *Client) Readiness(ctx context.Context, id string) (Readiness, error) {
 // Ask another balai for a service; responsibility stays here.
 func (c *Client) OfferReferral(ctx context.Context, id string, in Terms) (Handoff, error) {
 	return call[Handoff](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/referrals", Body: in})
+}
+
+// ListRelatives calls GET /api/v1/cases/{id}/relations.
+// Registered people related to this one, if you may read their cases.
+func (c *Client) ListRelatives(ctx context.Context, id string) (Page[Relative], error) {
+	return call[Page[Relative]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/relations"})
+}
+
+// Relate calls POST /api/v1/cases/{id}/relations.
+// Say what the person of another case is to this one.
+func (c *Client) Relate(ctx context.Context, id string, in Relation) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/relations", Body: in}, nil)
+}
+
+// Unrelate calls DELETE /api/v1/cases/{id}/relations/{other}.
+// Remove a relation that was a mistake.
+func (c *Client) Unrelate(ctx context.Context, id string, other string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/relations/" + segment(other)}, nil)
 }
 
 // ReopenCase calls POST /api/v1/cases/{id}/reopen.
@@ -1655,6 +1691,72 @@ func (c *Client) CreateToken(ctx context.Context, in CreateTokenInput) (Issued, 
 // End a token for good.
 func (c *Client) RevokeToken(ctx context.Context, token string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/tokens/" + segment(token)}, nil)
+}
+
+// ListTrips calls GET /api/v1/trips.
+// Outreach trips and lists after a disaster, open ones first.
+func (c *Client) ListTrips(ctx context.Context, q ListTripsQuery) (TripList, error) {
+	return call[TripList](ctx, c, Request{Method: "GET", Path: "/api/v1/trips", Query: values(q)})
+}
+
+// PlanTrip calls POST /api/v1/trips.
+// Plan a trip.
+func (c *Client) PlanTrip(ctx context.Context, in TripPlan) (Trip, error) {
+	return call[Trip](ctx, c, Request{Method: "POST", Path: "/api/v1/trips", Body: in})
+}
+
+// ListTripsCSV calls GET /api/v1/trips.csv.
+// The trips as a table.
+func (c *Client) ListTripsCSV(ctx context.Context, q ListTripsCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/trips.csv", Query: values(q)})
+}
+
+// GetTrip calls GET /api/v1/trips/{id}.
+// One trip, without its people.
+func (c *Client) GetTrip(ctx context.Context, id string) (Trip, error) {
+	return call[Trip](ctx, c, Request{Method: "GET", Path: "/api/v1/trips/" + segment(id)})
+}
+
+// ReplanTrip calls PUT /api/v1/trips/{id}.
+// Change the plan; an invited balai changes only its team.
+func (c *Client) ReplanTrip(ctx context.Context, id string, version uint64, in TripPlan) (Trip, error) {
+	return call[Trip](ctx, c, Request{Method: "PUT", Path: "/api/v1/trips/" + segment(id), IfMatch: ETag(version), Body: in})
+}
+
+// RegisterPersonMet calls POST /api/v1/trips/{id}/cases.
+// Open a case with what the list says of somebody.
+func (c *Client) RegisterPersonMet(ctx context.Context, id string, in RegisterPersonMetInput) (Registered, error) {
+	return call[Registered](ctx, c, Request{Method: "POST", Path: "/api/v1/trips/" + segment(id) + "/cases", Body: in})
+}
+
+// CloseTrip calls POST /api/v1/trips/{id}/close.
+// End this balai's part with a report.
+func (c *Client) CloseTrip(ctx context.Context, id string, in TripReport) (Trip, error) {
+	return call[Trip](ctx, c, Request{Method: "POST", Path: "/api/v1/trips/" + segment(id) + "/close", Body: in})
+}
+
+// HelpPersonMet calls POST /api/v1/trips/{id}/help.
+// Say that somebody was helped without a case, or take that back.
+func (c *Client) HelpPersonMet(ctx context.Context, id string, in HelpPersonMetInput) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/trips/" + segment(id) + "/help", Body: in}, nil)
+}
+
+// ListPeopleMet calls GET /api/v1/trips/{id}/people.
+// For the team: the people met, those who wait first.
+func (c *Client) ListPeopleMet(ctx context.Context, id string, q ListPeopleMetQuery) (PeopleList, error) {
+	return call[PeopleList](ctx, c, Request{Method: "GET", Path: "/api/v1/trips/" + segment(id) + "/people", Query: values(q)})
+}
+
+// MeetPerson calls POST /api/v1/trips/{id}/people.
+// Write somebody on the list.
+func (c *Client) MeetPerson(ctx context.Context, id string, in Meeting) (ListNumber, error) {
+	return call[ListNumber](ctx, c, Request{Method: "POST", Path: "/api/v1/trips/" + segment(id) + "/people", Body: in})
+}
+
+// ListPeopleMetCSV calls GET /api/v1/trips/{id}/people.csv.
+// The people met as a table, without names.
+func (c *Client) ListPeopleMetCSV(ctx context.Context, id string, q ListPeopleMetCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/trips/" + segment(id) + "/people.csv", Query: values(q)})
 }
 
 // ListUsers calls GET /api/v1/users.

@@ -389,17 +389,18 @@ type Card struct {
 
 // Care is the schema Care of the OpenAPI document.
 type Care struct {
-	Conferences []RecordConference `json:"conferences,omitempty"`
-	Plans       []RecordPlan       `json:"plans,omitempty"`
-	Services    []RecordService    `json:"services,omitempty"`
-	Provisions  []RecordProvision  `json:"provisions,omitempty"`
-	Tasks       []RecordTask       `json:"tasks,omitempty"`
-	Stays       []RecordStay       `json:"stays,omitempty"`
-	Discharges  []RecordDischarge  `json:"discharges,omitempty"`
-	Visits      []RecordVisit      `json:"visits,omitempty"`
-	Incidents   []RecordIncident   `json:"incidents,omitempty"`
-	Civil       []RecordCivilPaper `json:"civil,omitempty"`
-	Programmes  []RecordProgramme  `json:"programmes,omitempty"`
+	Conferences []RecordConference      `json:"conferences,omitempty"`
+	Plans       []RecordPlan            `json:"plans,omitempty"`
+	Services    []RecordService         `json:"services,omitempty"`
+	Provisions  []RecordProvision       `json:"provisions,omitempty"`
+	Tasks       []RecordTask            `json:"tasks,omitempty"`
+	Stays       []RecordStay            `json:"stays,omitempty"`
+	Discharges  []RecordDischarge       `json:"discharges,omitempty"`
+	Visits      []RecordVisit           `json:"visits,omitempty"`
+	Incidents   []RecordIncident        `json:"incidents,omitempty"`
+	Civil       []RecordCivilPaper      `json:"civil,omitempty"`
+	Programmes  []RecordProgramme       `json:"programmes,omitempty"`
+	Members     []RecordHouseholdMember `json:"members,omitempty"`
 }
 
 // CareFile is the schema CareFile of the OpenAPI document.
@@ -1504,6 +1505,12 @@ type HeldReferral struct {
 	Stage   string `json:"stage"`
 }
 
+// HelpPersonMetInput is the schema HelpMetInBody of the OpenAPI document.
+type HelpPersonMetInput struct {
+	Number string `json:"number"`
+	Undo   bool   `json:"undo,omitempty"`
+}
+
 // Hold is the schema Hold of the OpenAPI document.
 type Hold struct {
 	Case   string    `json:"case"`
@@ -1548,6 +1555,18 @@ type HouseView struct {
 	Beds  []BedView `json:"beds"`
 	Taken int       `json:"taken"`
 	Free  int       `json:"free"`
+}
+
+// HouseholdMember is the schema HouseholdMember of the OpenAPI document.
+type HouseholdMember struct {
+	Name    string `json:"name"`
+	Role    string `json:"role"`
+	Sex     string `json:"sex,omitempty"`     // L or P
+	Born    int    `json:"born,omitempty"`    // The year
+	Persons int    `json:"persons,omitempty"` // How many the line stands for, if more than one
+	Need    string `json:"need,omitempty"`
+	Since   string `json:"since"`           // Served with the household from this day
+	Until   string `json:"until,omitempty"` // The first day on which they no longer belong to it
 }
 
 // ImportDefaults is the schema ImportDefaults of the OpenAPI document.
@@ -2035,6 +2054,11 @@ type ListNotesQuery struct {
 	Limit  *int   `url:"limit"`
 }
 
+// ListNumber is the schema ListNumber of the OpenAPI document.
+type ListNumber struct {
+	Number string `json:"number"`
+}
+
 // ListOutsideQuery is the query of [Client.ListOutside].
 type ListOutsideQuery struct {
 	State   string `url:"state"` // Without it: all
@@ -2047,6 +2071,18 @@ type ListOutsideQuery struct {
 // ListPartnersQuery is the query of [Client.ListPartners].
 type ListPartnersQuery struct {
 	Q string `url:"q"` // Part of the name, kind, services, region or code
+}
+
+// ListPeopleMetCSVQuery is the query of [Client.ListPeopleMetCSV].
+type ListPeopleMetCSVQuery struct {
+	View string `url:"view"`
+}
+
+// ListPeopleMetQuery is the query of [Client.ListPeopleMet].
+type ListPeopleMetQuery struct {
+	View   string `url:"view"`
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
 }
 
 // ListProposalsCSVQuery is the query of [Client.ListProposalsCSV].
@@ -2097,6 +2133,18 @@ type ListTicketsQuery struct {
 // ListTokensQuery is the query of [Client.ListTokens].
 type ListTokensQuery struct {
 	User string `url:"user"` // Another account, for admin IT
+}
+
+// ListTripsCSVQuery is the query of [Client.ListTripsCSV].
+type ListTripsCSVQuery struct {
+	View string `url:"view"`
+}
+
+// ListTripsQuery is the query of [Client.ListTrips].
+type ListTripsQuery struct {
+	View   string `url:"view"`
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
 }
 
 // ListedBalai is the schema ListedBalai of the OpenAPI document.
@@ -2160,6 +2208,18 @@ type Matter struct {
 	Act   string       `json:"act"`
 	Code  string       `json:"code,omitempty"`  // activate, suspend, revoke, succeed: about whom
 	Terms *MotionTerms `json:"terms,omitempty"` // seat, council, switch, succeed, reassign: what it would bring
+}
+
+// Meeting is the schema Meeting of the OpenAPI document.
+type Meeting struct {
+	Age    string `json:"age,omitempty"`    // In years, roughly
+	Helped bool   `json:"helped,omitempty"` // Helped on the spot: name and note are not kept
+	Name   string `json:"name,omitempty"`
+	Need   string `json:"need"`
+	Note   string `json:"note,omitempty"`
+	Sex    string `json:"sex,omitempty"`    // L or P
+	Urgent bool   `json:"urgent,omitempty"` // Needs help within a day
+	Where  string `json:"where,omitempty"`  // Where to find them, such as a tent
 }
 
 // Member is the schema Member of the OpenAPI document.
@@ -2793,6 +2853,14 @@ type Patch struct {
 	Why     string    `json:"why,omitempty"` // Why the case leaves a secrecy group, or need not be in that of its categories: at least 20 characters. Only the kepala balai may do that, and changes nothing else with it
 }
 
+// PeopleList is the schema PeopleList of the OpenAPI document.
+type PeopleList struct {
+	Items   []PersonMet    `json:"items"`
+	Next    string         `json:"next,omitempty"`
+	Partial bool           `json:"partial,omitempty"`
+	Counts  map[string]int `json:"counts"` // For each view, and for all
+}
+
 // Person is the schema Person of the OpenAPI document.
 type Person struct {
 	ID      string    `json:"id"`
@@ -2802,6 +2870,23 @@ type Person struct {
 	Cases   []string  `json:"cases,omitempty"`
 	Version uint64    `json:"version"`
 	Created time.Time `json:"created"`
+}
+
+// PersonMet is the schema PersonMet of the OpenAPI document.
+type PersonMet struct {
+	Number     string    `json:"number"` // The balai that wrote the line and its count: SRK-012
+	Need       string    `json:"need"`
+	Sex        string    `json:"sex,omitempty"`    // L or P
+	Age        string    `json:"age,omitempty"`    // In years, roughly
+	Where      string    `json:"where,omitempty"`  // Where to find them, such as a tent
+	Urgent     bool      `json:"urgent,omitempty"` // Needs help within a day
+	Initials   string    `json:"initials"`
+	Name       string    `json:"name,omitempty"` // Only while they wait, at the balai that wrote the line
+	Note       string    `json:"note,omitempty"`
+	At         time.Time `json:"at"`
+	TakenBy    []string  `json:"takenBy,omitempty"` // Several, if they had not heard of each other
+	Case       string    `json:"case,omitempty"`    // Only if you may read it
+	CaseNumber string    `json:"caseNumber,omitempty"`
 }
 
 // PlaceAnswer is the schema PlaceAnswer of the OpenAPI document.
@@ -3143,6 +3228,18 @@ type RecordDischarge struct {
 	Data    Discharge `json:"data"`
 }
 
+// RecordHouseholdMember is the schema RecordHouseholdMember of the OpenAPI document.
+type RecordHouseholdMember struct {
+	ID      string          `json:"id"`
+	Case    string          `json:"case"`
+	By      string          `json:"by,omitempty"`
+	Balai   string          `json:"balai"`
+	Written time.Time       `json:"written"`
+	Handoff string          `json:"handoff,omitempty"`
+	Version uint64          `json:"version"`
+	Data    HouseholdMember `json:"data"`
+}
+
 // RecordIncident is the schema RecordIncident of the OpenAPI document.
 type RecordIncident struct {
 	ID      string    `json:"id"`
@@ -3268,6 +3365,14 @@ type RegisterEntry struct {
 	Replaced  string    `json:"replaced,omitempty"`
 }
 
+// RegisterPersonMetInput is the schema RegisterMetInBody of the OpenAPI document.
+type RegisterPersonMetInput struct {
+	Category string `json:"category,omitempty"` // The main category; that of a disaster is added
+	Name     string `json:"name,omitempty"`     // Empty: as on the list
+	Need     string `json:"need,omitempty"`     // Empty: as on the list
+	Number   string `json:"number"`
+}
+
 // Registered is the schema Registered of the OpenAPI document.
 type Registered struct {
 	Case     Case        `json:"case"`
@@ -3289,6 +3394,24 @@ type RegistrationInput struct {
 	Answers map[string]map[string][]string `json:"answers,omitempty"` // Form F1 beside the claims: sections by key, values by field, of rows by field, row from 0 and question: bawaan.0.barang
 	People  []NewcomerInput                `json:"people"`
 	Shared  IntakeInput                    `json:"shared"` // What holds for all of them
+}
+
+// Relation is the schema Relation of the OpenAPI document.
+type Relation struct {
+	From  string `json:"from,omitempty"`
+	Kind  string `json:"kind"`
+	Other string `json:"other"`
+	Until string `json:"until,omitempty"`
+}
+
+// Relative is the schema Relative of the OpenAPI document.
+type Relative struct {
+	Other string `json:"other"`
+	Kind  string `json:"kind"`
+	From  string `json:"from,omitempty"`
+	Until string `json:"until,omitempty"`
+	Case  string `json:"case"` // The case of this person in which it was noted, perhaps an earlier one
+	Card  Card   `json:"card"`
 }
 
 // RelocateInput is the schema RelocateInBody of the OpenAPI document.
@@ -3856,6 +3979,65 @@ type Token struct {
 	Expires time.Time `json:"expires"`
 	Used    time.Time `json:"used,omitzero"` // Last use, to the minute
 	Revoked bool      `json:"revoked,omitempty"`
+}
+
+// Trip is the schema Trip of the OpenAPI document.
+type Trip struct {
+	ID        string      `json:"id"`
+	Kind      string      `json:"kind"` // A planned visit, a quick response, or a natural or social disaster
+	Place     string      `json:"place"`
+	Day       string      `json:"day"`
+	Until     string      `json:"until,omitempty"` // The last day, if there are several
+	Purpose   string      `json:"purpose,omitempty"`
+	With      string      `json:"with,omitempty"`      // Organisations that come along
+	Team      []string    `json:"team,omitempty"`      // Staff of this balai; empty: the caller
+	Invited   []string    `json:"invited,omitempty"`   // After a disaster: other balai that share the list
+	Report    string      `json:"report"`              // What was done, without names
+	Cancelled bool        `json:"cancelled,omitempty"` // Nobody of this balai went
+	Host      string      `json:"host"`                // The balai that planned it
+	By        string      `json:"by,omitempty"`
+	Met       int         `json:"met"`              // People on the list, of all balai
+	Waiting   int         `json:"waiting"`          // Those whom this balai wrote down, and whom nobody has taken on
+	Urgent    bool        `json:"urgent,omitempty"` // One of them needs help within a day
+	Since     time.Time   `json:"since,omitzero"`   // When the first of them was written down
+	Closed    string      `json:"closed,omitempty"`
+	Erased    bool        `json:"erased,omitempty"` // The list is no longer kept
+	Shares    []TripShare `json:"shares,omitempty"`
+	Version   uint64      `json:"version"` // Of the plan
+}
+
+// TripList is the schema TripList of the OpenAPI document.
+type TripList struct {
+	Items   []Trip         `json:"items"`
+	Next    string         `json:"next,omitempty"`
+	Partial bool           `json:"partial,omitempty"`
+	Counts  map[string]int `json:"counts"` // For each view, and for all
+}
+
+// TripPlan is the schema TripPlan of the OpenAPI document.
+type TripPlan struct {
+	Day     string   `json:"day"`
+	Invited []string `json:"invited,omitempty"` // After a disaster: other balai that share the list
+	Kind    string   `json:"kind"`              // A planned visit, a quick response, or a natural or social disaster
+	Place   string   `json:"place"`
+	Purpose string   `json:"purpose,omitempty"`
+	Team    []string `json:"team,omitempty"`  // Staff of this balai; empty: the caller
+	Until   string   `json:"until,omitempty"` // The last day, if there are several
+	With    string   `json:"with,omitempty"`  // Organisations that come along
+}
+
+// TripReport is the schema TripReport of the OpenAPI document.
+type TripReport struct {
+	Cancelled bool   `json:"cancelled,omitempty"` // Nobody of this balai went
+	Report    string `json:"report"`              // What was done, without names
+}
+
+// TripShare is the schema TripShare of the OpenAPI document.
+type TripShare struct {
+	Balai   string `json:"balai"`
+	State   string `json:"state,omitempty"` // sending, refused, unsupported or expired; empty: it knows all
+	Sent    uint64 `json:"sent"`            // Changes that were sent
+	Arrived uint64 `json:"arrived"`         // Changes that have arrived
 }
 
 // Understood is the schema Understood of the OpenAPI document.

@@ -17,7 +17,7 @@ type pageRow struct {
 func everyRow() []pageRow {
 	return slices.Concat(
 		counterPages,
-		publicPages, accountPages, todayPages, referralPages, intakePages, casePages, letterPages,
+		publicPages, accountPages, todayPages, referralPages, intakePages, casePages, familyPages, letterPages,
 		carePages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)
 }

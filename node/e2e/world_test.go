@@ -45,6 +45,7 @@ func buildWorld(t testing.TB) *world {
 	w.handOn(string(ani.ID))
 	w.ids["month"] = time.Now().Format("2006-01")
 	w.ids["frozen"], w.ids["handoff"] = string(away.ID), string(h.ID)
+	w.goOnTrip()
 	w.serve("Fitri Contoh")
 	w.lists()
 	return w

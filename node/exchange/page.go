@@ -214,7 +214,7 @@ func formOf(b caseload.Bundle, ref forms.Ref) (forms.Form, bool) {
 var careNames = []struct{ key, title string }{
 	{"plans", "Rencana layanan"}, {"services", "Layanan"}, {"provisions", "Alat bantu dan vokasional"}, {"conferences", "Pembahasan kasus"},
 	{"tasks", "Tugas"}, {"stays", "Hunian"}, {"incidents", "Kejadian khusus"}, {"civil", "Adminduk"}, {"programmes", "Program"},
-	{"discharges", "Terminasi"}, {"visits", "Pascalayanan"},
+	{"discharges", "Terminasi"}, {"visits", "Pascalayanan"}, {"members", "Anggota keluarga atau komunitas"},
 }
 
 // careParts shows the records of care field by field, as they are kept: new
@@ -281,5 +281,5 @@ var fieldNames = map[string]string{
 	"aim": "sasaran", "at": "waktu", "bed": "tempat tidur", "house": "wisma", "room": "kamar", "site": "lokasi",
 	"companion": "pendamping", "consent": "persetujuan", "decile": "desil", "funds": "sumber dana", "given": "diberikan",
 	"noAfter": "tanpa pascalayanan", "results": "hasil", "step": "langkah", "where": "tempat", "words": "uraian",
-	"month": "bulan", "for": "untuk", "by": "oleh",
+	"month": "bulan", "for": "untuk", "by": "oleh", "sex": "jenis kelamin", "born": "lahir", "need": "kebutuhan", "persons": "jumlah jiwa",
 }

@@ -12,4 +12,5 @@ var roomCounts = []func(p period, tx casework.Tx, t tallies) error{
 	// Requests from the public.
 
 	// Work outside the balai.
+	period.countTrips,
 }

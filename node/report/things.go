@@ -52,6 +52,10 @@ func nameOf(tx casework.Tx, one Thing) (name string, err error) {
 		var c Complaint
 		err = get(table.Complaints, &c)
 		name = strings.TrimSpace(c.ID + " " + c.Topic)
+	case "trip":
+		var trip storedTrip
+		err = get(table.Trips, &trip)
+		name = trip.Place
 	case "breach":
 		var b access.Breach
 		err = get(table.Incidents, &b)

@@ -173,6 +173,7 @@ var standaloneTables = map[table.Name]bool{
 	table.Nominees:       false,
 	table.Erasures:       true,
 	table.Incidents:      true,
+	table.Trips:          true,
 	table.Seconds:        true,
 	table.Notices:        true,
 	table.Users:          true,

@@ -20,6 +20,7 @@ import (
 	"serasi/node/counter"
 	"serasi/node/exchange"
 	"serasi/node/letter"
+	"serasi/node/outreach"
 	"serasi/node/programme"
 	"serasi/node/report"
 )
@@ -428,6 +429,8 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 		t.waits, err = decodeWaits(decode, withoutError(ofErasure))
 	case table.Incidents:
 		t.waits, err = decodeWaits(decode, func(b access.Breach) ([]Wait, error) { return ofBreach(b, r.staff), nil })
+	case table.Trips:
+		t.waits, err = decodeWaits(decode, func(x outreach.Trip) ([]Wait, error) { return ofTrip(x, r.cfg.Zone, r.staff), nil })
 	case table.Seconds:
 		t.waits, err = decodeWaits(decode, func(s access.Second) ([]Wait, error) { return ofSecond(s, r.staff), nil })
 	case table.Users:

@@ -59,6 +59,8 @@ func sheetOf[T care.Checked](
 
 // sheets are all kinds of record that are written one by one.
 var sheets = []careSheet{
+	memberSheet,
+
 	sheetOf("layanan", "services", care.PartServices, []careInput{
 		{name: "day", kind: inDay, shown: true},
 		{name: "component", kind: inPick, list: "component", codes: care.Components, shown: true},

@@ -80,7 +80,7 @@ func (v *visit) personHead(f caseFile) ui.PersonProps {
 	if name := f.who[f.Case.Lead]; name != "" {
 		lead = v.t("front.lead", "name", name)
 	}
-	about := []string{withCapital(joinNonEmpty(sex, age)), excerpt(f.Case.Need, frontNeedLetters)}
+	about := []string{cmp.Or(v.householdWords(f), withCapital(joinNonEmpty(sex, age))), excerpt(f.Case.Need, frontNeedLetters)}
 	if language := f.Person.Value(casework.ClaimLanguage); language != "" {
 		about = append(about, v.t("front.speaks", "language", language))
 	}

@@ -13,6 +13,7 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/once"
+	"serasi/node/outreach"
 	"serasi/node/partner"
 	"serasi/node/programme"
 	"serasi/node/report"
@@ -26,6 +27,7 @@ type Config struct {
 	Forms     *caseload.Forms
 	Counter   *counter.Service
 	Care      *caseload.Care
+	Outreach  *outreach.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
 	Letters   *letter.Service
@@ -69,6 +71,7 @@ func (c Config) Check() error {
 		"Forms":       c.Forms == nil,
 		"Counter":     c.Counter == nil,
 		"Care":        c.Care == nil,
+		"Outreach":    c.Outreach == nil,
 		"Directory":   c.Directory == nil,
 		"Partners":    c.Partners == nil,
 		"Letters":     c.Letters == nil,

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -21,6 +22,7 @@ var routeActions = map[string][]casework.Action{
 	"GET /kasus/{id}/hunian":          {casework.ReadCase},
 	"GET /kasus/{id}/privasi":         {casework.ReadCase, casework.KeepPrivacy},
 	"GET /hunian":                     {casework.Find},
+	"GET /penjangkauan/{trip}":        {access.Outreach},
 	"GET /mitra/baru":                 {casework.SetUp},
 	"GET /mitra/{mitra}":              {casework.Find, casework.SetUp},
 	"GET /rujukan/{id}":               {casework.ReadCase, casework.PrepareAnswer},

@@ -15,6 +15,8 @@ func (s *Site) routes() {
 	s.inquiryRoutes()
 	s.partnerRoutes()
 	s.doubleRoutes()
+	s.familyRoutes()
+	s.outreachRoutes()
 	s.accountRoutes()
 	s.userRoutes()
 	s.caseAccessRoutes()

@@ -54,6 +54,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		Forms:       w.load.Forms(),
 		Counter:     w.newCounter(),
 		Care:        w.load.Care(),
+		Outreach:    w.newOutreach(),
 		Waits:       w.waits,
 		People:      w.people,
 		Letters:     w.letters,

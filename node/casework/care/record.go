@@ -45,6 +45,7 @@ type Sheets struct {
 	Services    Sheet[Service]
 	Provisions  Sheet[Provision]
 	Incidents   Sheet[Incident]
+	Members     Sheet[HouseholdMember]
 	Civil       Sheet[CivilPaper]
 	Programmes  Sheet[Programme]
 	Visits      Sheet[Visit]
@@ -64,6 +65,8 @@ type Care struct {
 	Incidents   []Record[Incident]   `json:"incidents,omitempty"`
 	Civil       []Record[CivilPaper] `json:"civil,omitempty"`
 	Programmes  []Record[Programme]  `json:"programmes,omitempty"`
+
+	Members []Record[HouseholdMember] `json:"members,omitempty"`
 }
 
 // The parts of care that are read together. They stand in the audit trail:
@@ -94,7 +97,7 @@ type File struct {
 // Rows returns how many records c holds.
 func (c Care) Rows() int {
 	return len(c.Conferences) + len(c.Plans) + len(c.Services) + len(c.Provisions) + len(c.Tasks) + len(c.Stays) + len(c.Discharges) +
-		len(c.Visits) + len(c.Incidents) + len(c.Civil) + len(c.Programmes)
+		len(c.Visits) + len(c.Incidents) + len(c.Civil) + len(c.Members) + len(c.Programmes)
 }
 
 // Addenda returns the records that were written while a transfer was under way.
@@ -109,6 +112,7 @@ func (c Care) Addenda() Care {
 		Discharges:  addenda(c.Discharges),
 		Visits:      addenda(c.Visits),
 		Incidents:   addenda(c.Incidents),
+		Members:     addenda(c.Members),
 		Civil:       addenda(c.Civil),
 		Programmes:  addenda(c.Programmes),
 	}
@@ -143,6 +147,7 @@ func (c Care) Check() []casework.Fault {
 	checkRecords(&f, "care.discharges", c.Discharges)
 	checkRecords(&f, "care.visits", c.Visits)
 	checkRecords(&f, "care.incidents", c.Incidents)
+	checkRecords(&f, "care.members", c.Members)
 	checkRecords(&f, "care.civil", c.Civil)
 	checkRecords(&f, "care.programmes", c.Programmes)
 	return f
@@ -179,6 +184,7 @@ func (c Care) WithoutAuthors() Care {
 		Discharges:  withoutAuthors(c.Discharges),
 		Visits:      withoutAuthors(c.Visits),
 		Incidents:   withoutAuthors(c.Incidents),
+		Members:     withoutAuthors(c.Members),
 		Civil:       withoutAuthors(c.Civil),
 		Programmes:  withoutAuthors(c.Programmes),
 	}

@@ -1,0 +1,90 @@
+package api
+
+import (
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/outreach"
+)
+
+func (a *API) familyRoutes() {
+	r, cases := a.chapter("care"), a.cfg.Cases
+	recordRoutes(r, a.cfg.Care.Kept().Members, "members", "HouseholdMember", "a member of the household or community")
+	r.get("/cases/{id}/relations", "listRelatives").does("Registered people related to this one, if you may read their cases",
+		noInput(func(c call) (casework.Page[caseload.Relative], error) {
+			return onePage(cases.Relatives(c, c.by, c.caseID()))
+		}))
+	r.post("/cases/{id}/relations", "relate").does("Say what the person of another case is to this one",
+		withBody(func(c call, b caseload.Relation) (noContent, error) {
+			return done(cases.Relate(c, c.by, c.caseID(), b))
+		}))
+	r.delete("/cases/{id}/relations/{other}", "unrelate").does("Remove a relation that was a mistake",
+		noInput(func(c call) (noContent, error) {
+			return done(cases.Unrelate(c, c.by, c.caseID(), casework.CaseID(c.param("other"))))
+		}))
+}
+
+func (a *API) outreachRoutes() {
+	r, trips := a.chapter("outreach"), a.cfg.Outreach
+	tripETag := etag(func(t outreach.Trip) uint64 { return t.Version })
+	tripURL := location(func(t outreach.Trip) string { return "/trips/" + t.ID })
+	r.get("/trips", "listTrips").does("Outreach trips and lists after a disaster, open ones first",
+		withParams(func(c call, q tripsQuery) (outreach.TripList, error) {
+			return trips.Trips(c, c.by, into[outreach.Query](q))
+		}))
+	r.get("/trips.csv", "listTripsCSV", streams).does("The trips as a table",
+		withParams(func(c call, q TripsView) (download, error) {
+			return c.takeAway(trips.TripsTable(c, c.by, q.View, c.lang))
+		}))
+	r.post("/trips", "planTrip", created, tripETag, tripURL).does("Plan a trip", passBody(trips.Plan))
+	r.get("/trips/{id}", "getTrip", tripETag).does("One trip, without its people", passID(trips.Trip))
+	r.put("/trips/{id}", "replanTrip", ifMatch, tripETag).does("Change the plan; an invited balai changes only its team",
+		passIDVersionBody(trips.Replan))
+	r.post("/trips/{id}/close", "closeTrip", tripETag).does("End this balai's part with a report", passIDBody(trips.Close))
+	r.get("/trips/{id}/people", "listPeopleMet").does("For the team: the people met, those who wait first",
+		withParams(func(c call, q peopleMetQuery) (outreach.PeopleList, error) {
+			return trips.People(c, c.by, c.id(), into[outreach.Query](q))
+		}))
+	r.get("/trips/{id}/people.csv", "listPeopleMetCSV", streams).does("The people met as a table, without names",
+		withParams(func(c call, q PeopleMetView) (download, error) {
+			return c.takeAway(trips.PeopleTable(c, c.by, c.id(), q.View, c.lang))
+		}))
+	r.post("/trips/{id}/people", "meetPerson", created).does("Write somebody on the list", passIDBody(trips.Meet))
+	r.post("/trips/{id}/help", "helpPersonMet").does("Say that somebody was helped without a case, or take that back",
+		withBody(func(c call, b helpMetInBody) (noContent, error) {
+			return done(trips.SetHelped(c, c.by, c.id(), b.Number, !b.Undo))
+		}))
+	r.post("/trips/{id}/cases", "registerPersonMet", created).does("Open a case with what the list says of somebody",
+		withBody(func(c call, b registerMetInBody) (caseload.Registered, error) {
+			return trips.OpenCase(c, c.by, c.id(), b.Number, b.TripIntake)
+		}))
+}
+
+// TripsView narrows the list of trips.
+type TripsView struct {
+	View string `query:"view" enum:"open,disaster,closed"`
+}
+
+// PeopleMetView narrows the list of a trip.
+type PeopleMetView struct {
+	View string `query:"view" enum:"waiting,urgent,taken"`
+}
+
+type tripsQuery struct {
+	TripsView
+	Paging
+}
+
+type peopleMetQuery struct {
+	PeopleMetView
+	Paging
+}
+
+type helpMetInBody struct {
+	Number string `json:"number" pattern:"^[A-Z0-9]{2,8}-[0-9]{3}$"`
+	Undo   bool   `json:"undo,omitempty"`
+}
+
+type registerMetInBody struct {
+	Number string `json:"number" pattern:"^[A-Z0-9]{2,8}-[0-9]{3}$"`
+	outreach.TripIntake
+}

@@ -1,0 +1,217 @@
+package outreach
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/table"
+)
+
+// The views of the two lists. The empty view has all.
+var (
+	TripViews   = []string{"open", "disaster", "closed"}
+	PeopleViews = []string{"waiting", "urgent", "taken"}
+)
+
+// A Query asks for a page of one view.
+type Query struct {
+	View   string
+	Cursor string
+	Limit  int // 0: all
+}
+
+// A TripList is a page of trips: open ones first, then the newest.
+type TripList struct {
+	casework.Page[Trip]
+	Counts map[string]int `json:"counts" doc:"For each view, and for all"`
+}
+
+// A PeopleList is a page of the people met: the urgent first, then others who wait.
+type PeopleList struct {
+	casework.Page[PersonMet]
+	Counts map[string]int `json:"counts" doc:"For each view, and for all"`
+}
+
+func (t Trip) inView(view string) bool {
+	if view == "disaster" {
+		return t.VictimCategory() != ""
+	}
+	return (view == "closed") == (t.Closed != "")
+}
+
+func (p PersonMet) inView(view string) bool {
+	if view == "urgent" {
+		return p.Waits() && p.Urgent
+	}
+	return (view == "waiting") == p.Waits()
+}
+
+type viewable interface{ inView(string) bool }
+
+// viewFirst sorts what is in a view before what is not.
+func viewFirst[T viewable](view string, a, b T) int {
+	switch {
+	case a.inView(view) == b.inView(view):
+		return 0
+	case a.inView(view):
+		return -1
+	}
+	return 1
+}
+
+func pageOf[T viewable](all []T, views []string, q Query) (page casework.Page[T], counts map[string]int, err error) {
+	var f casework.Checker
+	f.OneOfOrEmpty("view", q.View, views...)
+	from, err := strconv.Atoi(cmp.Or(q.Cursor, "0"))
+	if err != nil || from < 0 {
+		f.Addf("cursor", "is not a number")
+	}
+	if len(f) > 0 {
+		return page, nil, casework.Faulty(f...)
+	}
+	page.Items, counts = []T{}, map[string]int{"all": len(all)}
+	for _, item := range all {
+		for _, view := range views {
+			if item.inView(view) {
+				counts[view]++
+			}
+		}
+		if q.View == "" || item.inView(q.View) {
+			page.Items = append(page.Items, item)
+		}
+	}
+	if page.Items = page.Items[min(from, len(page.Items)):]; q.Limit > 0 && len(page.Items) > q.Limit {
+		page.Items, page.Next = page.Items[:q.Limit], strconv.Itoa(from+q.Limit)
+	}
+	return page, counts, nil
+}
+
+// look gives out what f has read only once the audit line is durable.
+func look[T any](ctx context.Context, s *Service, by casework.Actor, what string, f func(casework.Tx, *T) error) (T, error) {
+	var found, nothing T
+	if err := s.reads.Look(ctx, by, access.Outreach, what, func(tx casework.Tx) error { return f(tx, &found) }); err != nil {
+		return nothing, err
+	}
+	return found, nil
+}
+
+// Trips lists the trips of this balai, and those to which it was invited.
+func (s *Service) Trips(ctx context.Context, by casework.Actor, q Query) (TripList, error) {
+	return look(ctx, s, by, "read trips", func(tx casework.Tx, list *TripList) error {
+		all, err := casework.RowsOf[Trip](tx, table.Trips, casework.NodeOwner)
+		if err != nil {
+			return err
+		}
+		slices.SortStableFunc(all, func(a, b Trip) int { return cmp.Or(viewFirst("open", a, b), cmp.Compare(b.Day, a.Day)) })
+		list.Page, list.Counts, err = pageOf(all, TripViews, q)
+		return err
+	})
+}
+
+// Trip returns one trip without its people.
+func (s *Service) Trip(ctx context.Context, by casework.Actor, id string) (Trip, error) {
+	return look(ctx, s, by, auditWords("read trip", id), func(tx casework.Tx, trip *Trip) error {
+		t, err := loadTrip(tx, id)
+		*trip = t.Trip
+		return err
+	})
+}
+
+// People lists who was met on a trip that is open to by.
+func (s *Service) People(ctx context.Context, by casework.Actor, id string, q Query) (PeopleList, error) {
+	return look(ctx, s, by, auditWords("read people met", id), func(tx casework.Tx, list *PeopleList) error {
+		t, err := loadTripFor(tx, by, id)
+		if err != nil {
+			return err
+		}
+		rows, err := t.people(tx)
+		if err != nil {
+			return err
+		}
+		all := make([]PersonMet, len(rows))
+		for i, p := range rows {
+			all[i] = p.PersonMet
+		}
+		slices.SortStableFunc(all, func(a, b PersonMet) int { return cmp.Or(viewFirst("urgent", a, b), viewFirst("waiting", a, b)) })
+		list.Page, list.Counts, err = pageOf(all, PeopleViews, q)
+		for i := 0; err == nil && i < len(list.Items); i++ {
+			list.Items[i], err = s.shown(tx, by, list.Items[i])
+		}
+		return err
+	})
+}
+
+// Person returns one line of a list, and its trip.
+func (s *Service) Person(ctx context.Context, by casework.Actor, id, number string) (Trip, PersonMet, error) {
+	var t tripRow
+	p, err := look(ctx, s, by, auditWords("read people met", id), func(tx casework.Tx, p *PersonMet) (err error) {
+		if t, err = loadTripFor(tx, by, id); err != nil {
+			return err
+		}
+		row, err := t.person(tx, number)
+		if err == nil {
+			*p, err = s.shown(tx, by, row.PersonMet)
+		}
+		return err
+	})
+	return t.Trip, p, err
+}
+
+func (s *Service) shown(tx casework.Tx, by casework.Actor, p PersonMet) (PersonMet, error) {
+	if !p.Waits() { // stored until the list ends if another balai took the person on: it may take that back
+		p.Name, p.Note = "", ""
+	}
+	if p.Case == "" {
+		return p, nil
+	}
+	c, _, err := s.cfg.Cases.ReadableCase(tx, by, p.Case)
+	p.Case, p.CaseNumber = c.ID, c.Number
+	return p, err
+}
+
+// TripsTable is a view of Trips to take away.
+func (s *Service) TripsTable(ctx context.Context, by casework.Actor, view string, lang casework.Language) (listing.Table, error) {
+	list, err := s.Trips(ctx, by, Query{View: view})
+	out := listing.New("penjangkauan", lang,
+		"Mulai|Sampai|Jenis|Tempat|Balai|Ditemui|Menunggu|Ditutup", "From|Until|Kind|Place|Balai|Met|Waiting|Closed")
+	for _, t := range list.Items {
+		out.Rows = append(out.Rows, []string{
+			string(t.Day), string(t.LastDay()), Label(t.Kind).In(lang), t.Place, casework.Joined(t.allBalai()),
+			strconv.Itoa(t.Met), strconv.Itoa(t.Waiting), string(t.Closed),
+		})
+	}
+	return out, err
+}
+
+// PeopleTable is a view of People to take away, without names and whereabouts.
+func (s *Service) PeopleTable(ctx context.Context, by casework.Actor, id, view string, lang casework.Language) (listing.Table, error) {
+	list, err := s.People(ctx, by, id, Query{View: view})
+	out := listing.New("ditemui", lang, "Nomor|Jenis kelamin|Umur|Kebutuhan|Ditangani", "Number|Sex|Age|Need|Taken on by")
+	for _, p := range list.Items {
+		out.Rows = append(out.Rows, []string{p.Number, p.Sex, p.Age, Label(p.Need).In(lang), casework.Joined(p.TakenBy)})
+	}
+	return out, err
+}
+
+// Label is what people call one of Kinds or Needs.
+func Label(code string) casework.Label { return labels[code] }
+
+var labels = map[string]casework.Label{
+	"visit":        {ID: "Kunjungan (UPSK)", EN: "Planned visit"},
+	"response":     {ID: "Respon cepat (TRC)", EN: "Quick response"},
+	"natural":      {ID: "Bencana alam", EN: "Natural disaster"},
+	"social":       {ID: "Bencana sosial", EN: "Social disaster"},
+	"basic":        {ID: "Makanan dan pakaian", EN: "Food and clothing"},
+	"shelter":      {ID: "Tempat tinggal", EN: "Shelter"},
+	"health":       {ID: "Kesehatan", EN: "Health care"},
+	"psychosocial": {ID: "Dukungan psikososial", EN: "Psychosocial support"},
+	"device":       {ID: "Alat bantu", EN: "Assistive device"},
+	"family":       {ID: "Mencari keluarga", EN: "Finding family"},
+	"papers":       {ID: "Dokumen", EN: "Papers"},
+	"other":        {ID: "Lainnya", EN: "Something else"},
+}

@@ -1,0 +1,107 @@
+// Package outreach keeps the trips on which staff go to people who do not come by themselves,
+// and the list of the people met. After a disaster several balai keep one such list together.
+//
+// A name stays on a list only while the person waits, and never travels. Afterwards the list
+// says the same of everybody, whether or not a case was opened, so it cannot reveal a secret case.
+package outreach
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+)
+
+// KeepDays is how long the list of a trip is kept after the trip was closed.
+const KeepDays = 90
+
+// Config is what a Service needs. All of it is required.
+type Config struct {
+	Self    casework.BalaiCode
+	Store   casework.Store
+	Gate    access.Gate
+	Trail   casework.Trail
+	Cases   *caseload.Cases
+	Courier *courier.Courier
+	Members func() []casework.BalaiCode // the balai that have a node
+	Shred   func(ctx context.Context, owners ...string) error
+	Clock   func() time.Time
+	Zone    *time.Location
+	NewID   func() string
+}
+
+// A Service holds the use cases of outreach. All methods may be called concurrently.
+type Service struct {
+	cfg           Config
+	writes, reads casework.Guard
+}
+
+// New returns the service, and has the courier bring it the lists of other balai.
+func New(cfg Config) (*Service, error) {
+	err := casework.Lacking("outreach", map[string]bool{
+		"Self":    !casework.IsBalai(cfg.Self),
+		"Store":   cfg.Store == nil,
+		"Trail":   cfg.Trail == nil,
+		"Cases":   cfg.Cases == nil,
+		"Courier": cfg.Courier == nil,
+		"Members": cfg.Members == nil,
+		"Shred":   cfg.Shred == nil,
+		"Clock":   cfg.Clock == nil,
+		"Zone":    cfg.Zone == nil,
+		"NewID":   cfg.NewID == nil,
+	})
+	if err != nil {
+		return nil, err
+	}
+	s := &Service{
+		cfg:    cfg,
+		writes: casework.Guard{Store: cfg.Store, Gate: cfg.Gate, Trail: cfg.Trail},
+		reads:  casework.Guard{Store: cfg.Store, Gate: readGate{cfg.Gate}, Trail: cfg.Trail},
+	}
+	courier.Handle(cfg.Courier, listKind, courier.Handler[listUpdate]{Receive: s.receive, Done: s.delivered})
+	return s, nil
+}
+
+// readGate admits a token that may only read.
+type readGate struct{ access.Gate }
+
+func (g readGate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
+	return g.CheckRead(tx, by, act, c)
+}
+
+func (s *Service) today() casework.Day { return casework.DayOf(s.cfg.Clock().In(s.cfg.Zone)) }
+
+// Sweep destroys the lists that were kept for KeepDays. Plans, reports and counts stay.
+func (s *Service) Sweep(ctx context.Context) error {
+	var due []tripRow
+	var keys []string
+	// Nothing is written under the key of a trip that is marked, so marking comes first.
+	err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		all, err := casework.RowsOf[tripRow](tx, table.Trips, casework.NodeOwner)
+		for _, t := range all {
+			if t.Key != "" && t.Closed != "" && t.Waiting == 0 && t.Closed.Plus(KeepDays) <= s.today() {
+				t.Erased = true
+				due, keys, err = append(due, t), append(keys, t.Key), errors.Join(err, t.put(tx))
+			}
+		}
+		return err
+	})
+	if err != nil || len(due) == 0 {
+		return err
+	}
+	if err := s.cfg.Shred(ctx, keys...); err != nil {
+		return err
+	}
+	return s.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+		for _, t := range due {
+			t.Key = ""
+			err = errors.Join(err, t.put(tx))
+		}
+		return err
+	})
+}

@@ -1,0 +1,234 @@
+package outreach
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// Needs are what somebody may need first. None of them points to a secrecy group.
+var Needs = []string{"basic", "shelter", "health", "psychosocial", "device", "family", "papers", "other"}
+
+const (
+	maxWritten = 999 // people whom one balai writes on one list
+	maxAge     = 130
+	maxWhere   = 80
+)
+
+var listNumber = regexp.MustCompile(`^[A-Z0-9]{2,8}-[0-9]{3}$`)
+
+// SharedFacts are what all balai on a list know of somebody, beside the initials.
+type SharedFacts struct {
+	Need   string `json:"need" enum:"basic,shelter,health,psychosocial,device,family,papers,other"`
+	Sex    string `json:"sex,omitempty" doc:"L or P"`
+	Age    string `json:"age,omitempty" doc:"In years, roughly"`
+	Where  string `json:"where,omitempty" doc:"Where to find them, such as a tent"`
+	Urgent bool   `json:"urgent,omitempty" doc:"Needs help within a day"`
+}
+
+func (x SharedFacts) check() casework.Checker {
+	var f casework.Checker
+	f.OneOf("need", x.Need, Needs...)
+	f.OneOfOrEmpty("sex", x.Sex, "L", "P")
+	f.Text("where", x.Where, maxWhere)
+	if age, err := strconv.ParseUint(x.Age, 10, 8); x.Age != "" && (err != nil || age > maxAge || len(x.Age) > 3) {
+		f.Addf("age", "must lie between 0 and %d", maxAge)
+	}
+	return f
+}
+
+// A Meeting is what the team writes down of one person.
+type Meeting struct {
+	SharedFacts
+	Name   string `json:"name,omitempty"`
+	Note   string `json:"note,omitempty"`
+	Helped bool   `json:"helped,omitempty" doc:"Helped on the spot: name and note are not kept"`
+}
+
+// A PersonMet is one line of a list.
+type PersonMet struct {
+	Number string `json:"number" doc:"The balai that wrote the line and its count: SRK-012"`
+	SharedFacts
+	Initials   string               `json:"initials"`
+	Name       string               `json:"name,omitempty" doc:"Only while they wait, at the balai that wrote the line"`
+	Note       string               `json:"note,omitempty"`
+	At         time.Time            `json:"at"`
+	TakenBy    []casework.BalaiCode `json:"takenBy,omitempty" doc:"Several, if they had not heard of each other"`
+	Case       casework.CaseID      `json:"case,omitempty" doc:"Only if you may read it"`
+	CaseNumber string               `json:"caseNumber,omitempty"`
+}
+
+// Waits reports whether no balai has taken the person on.
+func (p PersonMet) Waits() bool { return len(p.TakenBy) == 0 }
+
+func (p PersonMet) writer() casework.BalaiCode {
+	code, _, _ := strings.Cut(p.Number, "-")
+	return casework.BalaiCode(code)
+}
+
+func (p *PersonMet) setTaken(by casework.BalaiCode, taken bool) {
+	p.TakenBy = slices.DeleteFunc(p.TakenBy, func(code casework.BalaiCode) bool { return code == by })
+	if taken {
+		p.TakenBy = append(p.TakenBy, by)
+		slices.Sort(p.TakenBy)
+	}
+}
+
+// personRow is a line as it is stored. It has no Need as long as only a third balai has told of it.
+type personRow struct {
+	PersonMet
+	Change uint64 `json:"change"` // tripRow.Changes when this balai last changed it
+}
+
+func (t tripRow) people(tx casework.Tx) ([]personRow, error) {
+	if t.Erased {
+		return nil, nil
+	}
+	rows, err := casework.RowsOf[personRow](tx, table.TripPeople, casework.CaseID(t.Key))
+	return slices.DeleteFunc(rows, func(p personRow) bool { return p.Need == "" }), err
+}
+
+func (t tripRow) person(tx casework.Tx, number string) (p personRow, err error) {
+	if !t.Erased && listNumber.MatchString(number) {
+		_, err = tx.Get(table.TripPeople, t.Key, number, &p)
+	}
+	if err == nil && p.Need == "" {
+		err = casework.NotFound.Because("nobody on the list has this number")
+	}
+	return p, err
+}
+
+func (s *Service) putPerson(tx casework.Tx, t *tripRow, p personRow, taken bool) error {
+	if p.setTaken(s.cfg.Self, taken); taken {
+		p.Name, p.Note = "", ""
+	}
+	t.noteChange()
+	p.Change = t.Changes
+	return tx.Put(table.TripPeople, t.Key, p.Number, p)
+}
+
+// A ListNumber is what a person is told, so that another team finds their line.
+type ListNumber struct {
+	Number string `json:"number"`
+}
+
+// Meet writes somebody on the list of a trip.
+func (s *Service) Meet(ctx context.Context, by casework.Actor, id string, m Meeting) (ListNumber, error) {
+	f := m.check()
+	f.Text("name", m.Name, casework.MaxValue)
+	f.Text("note", m.Note, casework.MaxValue)
+	if len(f) > 0 {
+		return ListNumber{}, casework.Faulty(f...)
+	}
+	named := casework.Person{Claims: []casework.Claim{{Kind: casework.ClaimName, Value: m.Name}}}
+	p := PersonMet{SharedFacts: m.SharedFacts, Initials: named.Initials(), Name: m.Name, Note: m.Note, At: s.cfg.Clock().UTC()}
+	_, err := s.change(ctx, by, id, "person met", func(tx casework.Tx, t *tripRow) error {
+		switch {
+		case t.Closed != "":
+			return errClosed
+		case t.Written >= maxWritten:
+			return casework.Conflict.Because("this list is full; plan another trip")
+		}
+		t.Written++
+		p.Number = fmt.Sprintf("%s-%03d", s.cfg.Self, t.Written)
+		return cmp.Or(s.countInMonth(t, 1), s.putPerson(tx, t, personRow{PersonMet: p}, m.Helped))
+	})
+	if err != nil {
+		return ListNumber{}, err
+	}
+	return ListNumber{p.Number}, nil
+}
+
+var errTaken = casework.Conflict.Because("somebody has taken this person on already")
+
+// SetHelped says that this balai has helped somebody without a case, or takes that back.
+func (s *Service) SetHelped(ctx context.Context, by casework.Actor, id, number string, helped bool) error {
+	_, err := s.change(ctx, by, id, "person helped", func(tx casework.Tx, t *tripRow) error {
+		p, err := t.person(tx, number)
+		if err != nil {
+			return err
+		}
+		if helped && !p.Waits() {
+			return errTaken
+		}
+		return s.putPerson(tx, t, p, helped)
+	})
+	return err
+}
+
+// A TripIntake adds to what the list says of somebody who gets a case.
+type TripIntake struct {
+	Name     string `json:"name,omitempty" doc:"Empty: as on the list"`
+	Need     string `json:"need,omitempty" doc:"Empty: as on the list"`
+	Category string `json:"category,omitempty" doc:"The main category; that of a disaster is added"`
+}
+
+// OpenCase opens a case for somebody who waits, with all that the list says.
+func (s *Service) OpenCase(
+	ctx context.Context, by casework.Actor, id, number string, in TripIntake,
+) (caseload.Registered, error) {
+	var f casework.Checker
+	f.Text("name", in.Name, casework.MaxValue)
+	f.Text("need", in.Need, casework.MaxText)
+	if _, known := casework.CategoryOf(in.Category); !known && in.Category != "" {
+		f.Addf("category", "is not in the list")
+	}
+	if len(f) > 0 {
+		return caseload.Registered{}, casework.Faulty(f...)
+	}
+	t, p, err := s.Person(ctx, by, id, number)
+	if err != nil {
+		return caseload.Registered{}, err
+	}
+	link := func(tx casework.Tx, opened []caseload.Registered) error {
+		t, err := loadTripFor(tx, by, id)
+		if err != nil {
+			return err
+		}
+		p, err := t.person(tx, number)
+		if err != nil || !p.Waits() {
+			return cmp.Or(err, errTaken)
+		}
+		p.Case = opened[0].Case.ID
+		line := by.Did(access.Outreach, auditWords("person helped", id))
+		return errors.Join(s.putPerson(tx, &t, p, true), s.save(tx, &t), s.writes.Record(tx, line))
+	}
+	opened, err := s.cfg.Cases.Forms().RegisterWith(ctx, by, s.registration(t, p, in), link)
+	if err != nil {
+		return caseload.Registered{}, err
+	}
+	return opened[0], nil
+}
+
+func (s *Service) registration(t Trip, p PersonMet, in TripIntake) caseload.Registration {
+	r := caseload.Registration{People: make([]caseload.Newcomer, 1)}
+	r.Source, r.Need = "penjangkauan-TRC", cmp.Or(in.Need, strings.TrimSpace(Label(p.Need).ID+". "+p.Note))
+	r.Urgency, r.Basis = casework.NotUrgent, casework.ByPublicTask
+	if p.Urgent {
+		r.Urgency, r.Basis = casework.Within24h, casework.ByVitalInterest
+	}
+	r.PPKS = slices.Compact(strings.Fields(in.Category + " " + t.VictimCategory()))
+	claim := func(kind casework.ClaimKind, value string, standing casework.Standing) {
+		if value != "" {
+			r.Claims = append(r.Claims, casework.Claim{Kind: kind, Value: value, Standing: standing})
+		}
+	}
+	claim(casework.ClaimName, cmp.Or(in.Name, p.Name), casework.Stated)
+	claim(casework.ClaimSex, p.Sex, casework.Stated)
+	claim(casework.ClaimFound, strings.TrimSuffix(fmt.Sprintf("%.400s, %s", t.Place, p.Where), ", "), casework.Stated)
+	if age, err := strconv.Atoi(p.Age); err == nil {
+		claim(casework.ClaimBorn, strconv.Itoa(p.At.In(s.cfg.Zone).Year()-age), casework.Estimated)
+	}
+	return r
+}
