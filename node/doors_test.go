@@ -29,6 +29,7 @@ import (
 	reports "serasi/node/report"
 	asking "serasi/node/request"
 	"serasi/node/waits"
+	"serasi/node/workshop"
 )
 
 // programs says for each page and act of the desk, by the name of its handler,
@@ -62,6 +63,11 @@ var programs = map[string]string{
 	"tripReportPage": onlyForm, "closeTrip": "closeTrip", "personMetPage": "listPeopleMet", "takePersonOn": "helpPersonMet registerPersonMet",
 	"planPage": "getPlan", "savePlan": "editPlan", "approvePlan": "approvePlan", "goalPage": "getPlan", "saveGoal": "addGoal editGoal", "dropGoal": "dropGoal", "resultPage": "getPlan", "saveResult": "endGoal",
 	"recordsPage": "listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers listProgrammes listVisits", "recordPage": onlyForm, "saveRecord": "addConference editConference addService editService addProvision editProvision addCaseIncident editCaseIncident addCivilPaper addHouseholdMember editCivilPaper editHouseholdMember addProgramme editProgramme addVisit editVisit",
+	"workshopPage": "listDevices listDevicesCSV", "promisesPage": "getPromises", "savePromises": "setPromises",
+	"askDevicePage": onlyForm, "askDevice": "askDevice", "devicePage": "getDevice", "changeDevice": "changeDevice orderDevice",
+	"coursesPage": "listCourses listCoursesCSV", "coursePage": "getCourse listParticipantsCSV", "courseFormPage": onlyForm,
+	"saveCourse": "addCourse changeCourse", "setParticipant": "setParticipant", "institutionsPage": "directory",
+	"sitesPage": "ownProfile", "siteCheckPage": onlyForm, "saveSiteCheck": "checkSite", "dropSiteCheck": "dropSiteCheck",
 	"stayPage": "getStays", "stayForm": "getStays", "saveStay": "admit moveBed goAway comeBack leave", "boardPage": "listHouses", "housePage": "listHouses", "saveHouse": "addHouse editHouse",
 	"calendarPage": "getCalendar", "saveCalendar": "setCalendar", "tasksPage": "listTasks", "caseTasks": "getTasks", "addTask": "addTask", "finishTask": "finishTask",
 	"endPage": "getEnding", "settlePage": onlyForm, "settle": "settleCase", "endCase": "dischargeCase",
@@ -175,6 +181,7 @@ func callRights(t *testing.T) map[string][]string {
 		Care:      &caseload.Care{},
 		Outreach:  &outreach.Service{},
 		Directory: &directory.Directory{},
+		Workshop:  &workshop.Service{},
 		Partners:  &partner.Register{},
 		Letters:   &letter.Service{},
 		Reports:   &reports.Service{},

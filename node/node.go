@@ -35,6 +35,7 @@ import (
 	"serasi/node/search"
 	"serasi/node/trace"
 	"serasi/node/waits"
+	"serasi/node/workshop"
 	"serasi/replication"
 )
 
@@ -57,6 +58,7 @@ type Node struct {
 	exchange  *exchange.Service
 	proposals *programme.Service
 	directory *directory.Directory
+	workshop  *workshop.Service
 	partners  *partner.Register
 	requests  *request.Service
 	privacy   *access.Privacy
@@ -105,6 +107,7 @@ func Open(cfg Config) (n *Node, err error) {
 		n.openOutreach,
 		n.openReports,
 		n.openDirectory,
+		n.openWorkshop,
 		n.openPrivacy,
 		n.openRequests,
 		n.openAlerts,
@@ -131,6 +134,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { house.buildIndex(ctx) })
 	all.Go(func() { n.handoffs.Run(ctx) })
 	all.Go(func() { n.courier.Run(ctx) })
+	all.Go(func() { n.workshop.Run(ctx) })
 	all.Go(func() { n.exchange.Run(ctx) })
 	all.Go(func() { n.directory.Run(ctx) })
 	all.Go(func() { n.people.run(ctx, n.fail) })

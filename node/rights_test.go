@@ -87,6 +87,9 @@ var rights = []right{
 	{act: casework.ManageNode, none: true, rest: "GET /node/backups", page: "/cadangan"},
 	{act: casework.LeaveGroup, none: true, rest: "POST /membership/leave", body: `{"code":"XYZ"}`, bad: true},
 	{act: casework.ReadStatus, none: true, rest: "GET /members", page: "/antrean"},
+	{act: access.RunWorkshop, none: true, rest: "GET /devices", page: "/bengkel"},
+	{act: access.RunWorkshop, none: true, rest: "PATCH /devices/" + nobody, body: "{}", page: "/bengkel/" + nobody, form: url.Values{"step": {"dibuat"}}},
+	{act: access.RunCourses, none: true, rest: "GET /courses", page: "/kursus"},
 	{act: casework.ReadReport, none: true, rest: "GET /reports", page: "/laporan"},
 	{act: casework.WriteReport, none: true, rest: "PUT /complaints/2026-00009/answer", body: `{"answer":"sudah ditambah petugas"}`, page: "/pegawai/baru", form: url.Values{
 		"name": {"Budi"}, "profession": {"perawat"},

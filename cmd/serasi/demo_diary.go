@@ -143,6 +143,9 @@ func (d *demo) playTogether(ctx context.Context) error {
 	for key, id := range d.state.Cases {
 		s.known.Store(key, id)
 	}
+	if err := s.playWorkshop(); err != nil {
+		return err
+	}
 	return s.play(all.Together)
 }
 

@@ -71,6 +71,14 @@ var asking = map[string]struct {
 	"handoff accept":  {casework.Answer, "{h}"},
 	"handoff receive": {casework.Arrive, "{h}"},
 
+	"device list":    {access.RunWorkshop, ""},
+	"device ask":     {casework.AddToCase, "{c} kruk"},
+	"device promise": {casework.SetUp, "kruk"},
+	"course list":    {access.RunCourses, ""},
+	"course add":     {access.RunCourses, "Pijat"},
+	"site list":      {casework.ReadStatus, ""},
+	"site check":     {casework.SetUp, "Manahan"},
+
 	"audit":          {casework.ReadAudit, "--case {c}"},
 	"erasure ask":    {casework.Erase, "{c} --reason masa~simpan~habis --letter B-1"},
 	"erasure list":   {casework.Oversee, ""},
@@ -116,6 +124,7 @@ var aside = map[string]string{
 		handoff~redirect handoff~report handoff~start handoff~wait handoff~withdraw`,
 	"is done as member suspend is":               "approve council member~revoke member~successor reassign switch voters",
 	"see TestProposalFromTheCommandLine":         "proposal~add proposal~annex proposal~answer proposal~show proposal~sign own~form",
+	"looks its record up in the list first":      "device~show device~change device~order course~change course~show course~enrol site~drop",
 	"reads an import first, as import list does": "import~corrections import~discard import~show import~undo",
 	"takes two people: see the script of a node": "backup erasure~confirm erasure~drop",
 }

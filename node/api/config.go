@@ -20,6 +20,7 @@ import (
 	"serasi/node/report"
 	asking "serasi/node/request"
 	"serasi/node/waits"
+	"serasi/node/workshop"
 )
 
 // Config is what an API needs. All but Log, Clock and MaxBody is required.
@@ -29,6 +30,7 @@ type Config struct {
 	Counter   *counter.Service
 	Care      *caseload.Care
 	Outreach  *outreach.Service
+	Workshop  *workshop.Service
 	Handoffs  referral.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
@@ -62,7 +64,7 @@ const defaultMaxBody = 1 << 20
 func (c Config) Check() error {
 	return casework.Lacking("api", map[string]bool{
 		"Counter": c.Counter == nil,
-		"Cases":   c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil,
+		"Cases":   c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil, "Workshop": c.Workshop == nil,
 		"Outreach": c.Outreach == nil, "Handoffs": c.Handoffs == nil,
 		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "Letters": c.Letters == nil,
 		"Imports": c.Imports == nil, "Access": c.Access == nil, "People": c.People == nil, "Logins": c.Logins == nil,

@@ -128,6 +128,7 @@ func TestEveryCall(t *testing.T) {
 	t.Run("counter", func(t *testing.T) { everyCounterCall(w.in(t), do) })
 	t.Run("care", func(t *testing.T) { everyCareCall(w.in(t), do) })
 	t.Run("outreach", func(t *testing.T) { everyOutreachCall(w.in(t), do) })
+	t.Run("workshop", func(t *testing.T) { everyWorkshopCall(w.in(t), do) })
 	t.Run("imports", func(t *testing.T) { everyImportCall(w.in(t), do) })
 	t.Run("reports", func(t *testing.T) { everyReportCall(w.in(t), do) })
 	t.Run("public", func(t *testing.T) { everyPublicRequestCall(w.in(t), do) })

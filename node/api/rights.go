@@ -40,7 +40,7 @@ var rights = map[casework.Action]string{
 	casework.ManageNode: `log footprint backups backUp backup estate motion prepareMotion signMotion approveMember suspendMember revokeMember invite
 		membership relocate rotateKey metrics`,
 	casework.LeaveGroup:   "leaveFederation prepareMotion signMotion",
-	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getCalendar listForms listColleagues getDuty getPublicPort`,
+	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getPromises getCalendar listForms listColleagues getDuty getPublicPort`,
 	casework.Confirm:      "listSeconds confirmSecond refuseSecond",
 	casework.Erase:        "askErasure confirmErasure dropErasure",
 	casework.GrantSecrecy: "createGrant endGrant editCase",
@@ -57,7 +57,7 @@ var rights = map[casework.Action]string{
 	casework.FeedRegister:  "feedRegister",
 	casework.PrepareImport: "listImports getImport listImportRows uploadTable mapImport discardImport getImportTemplate getImportCorrections",
 	casework.Import:        "runImport undoImport",
-	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setUpLetters actOnLetter",
+	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setPromises checkSite dropSiteCheck setUpLetters actOnLetter",
 
 	access.ServeCounter: `listDesks listQueues callNext getCounterMonth counterMonthTable giveTicket listTickets ticketTable getTicket
 		callTicket moveTicket endTicket registerVisitor attachVisitor`,
@@ -68,9 +68,9 @@ var rights = map[casework.Action]string{
 
 	access.KeepPartnerAccounts: "",
 
-	access.RunWorkshop: "",
+	access.RunWorkshop: "listDevices listDevicesCSV getDevice changeDevice askDevice orderDevice",
 
-	access.RunCourses: "",
+	access.RunCourses: "listCourses listCoursesCSV addCourse getCourse changeCourse listParticipantsCSV setParticipant",
 
 	access.Outreach: `listTrips listTripsCSV planTrip getTrip replanTrip closeTrip listPeopleMet listPeopleMetCSV meetPerson
 		helpPersonMet registerPersonMet`,

@@ -133,6 +133,7 @@ func newWorld(t testing.TB) *world {
 	w.conf.People, w.conf.Logins, w.conf.Privacy = w.newPrivacy()
 	w.conf.Care = w.cases.Care()
 	w.conf.Outreach = w.newOutreach()
+	w.conf.Workshop = w.newWorkshop()
 	w.conf.Forms = w.cases.Forms()
 	w.conf.Counter = w.newCounter()
 	w.conf.Reports = newReports(t, w.store, w.clock)

@@ -169,6 +169,12 @@ func (c *Client) WithdrawConsent(ctx context.Context, id string, consent string)
 	return call[Consent](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/consents/" + segment(consent) + "/withdraw"})
 }
 
+// SetParticipant calls PUT /api/v1/cases/{id}/courses/{row}.
+// Give a person a place in a course, or record their result.
+func (c *Client) SetParticipant(ctx context.Context, id string, row string, in Participation) (CourseView, error) {
+	return call[CourseView](ctx, c, Request{Method: "PUT", Path: "/api/v1/cases/" + segment(id) + "/courses/" + segment(row), Body: in})
+}
+
 // Custody calls GET /api/v1/cases/{id}/custody.
 // Which balai is responsible; strong asks a majority.
 func (c *Client) Custody(ctx context.Context, id string, q CustodyQuery) (Custody, error) {
@@ -179,6 +185,12 @@ func (c *Client) Custody(ctx context.Context, id string, q CustodyQuery) (Custod
 // Correct the day on which a step of a case happened, or on which the person came.
 func (c *Client) RedateCase(ctx context.Context, id string, version uint64, in RedateCaseInput) (Case, error) {
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/dates", IfMatch: ETag(version), Body: in})
+}
+
+// AskDevice calls POST /api/v1/cases/{id}/devices.
+// Put a device on the list.
+func (c *Client) AskDevice(ctx context.Context, id string, in DeviceRequest) (Device, error) {
+	return call[Device](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/devices", Body: in})
 }
 
 // DischargeCase calls POST /api/v1/cases/{id}/discharge.
@@ -709,10 +721,76 @@ func (c *Client) ListQueues(ctx context.Context) (Page[DeskQueue], error) {
 	return call[Page[DeskQueue]](ctx, c, Request{Method: "GET", Path: "/api/v1/counter/queues"})
 }
 
+// ListCourses calls GET /api/v1/courses.
+// The courses, with their free places.
+func (c *Client) ListCourses(ctx context.Context, q ListCoursesQuery) (CourseList, error) {
+	return call[CourseList](ctx, c, Request{Method: "GET", Path: "/api/v1/courses", Query: values(q)})
+}
+
+// AddCourse calls POST /api/v1/courses.
+// Open a course.
+func (c *Client) AddCourse(ctx context.Context, in CourseDetails) (CourseView, error) {
+	return call[CourseView](ctx, c, Request{Method: "POST", Path: "/api/v1/courses", Body: in})
+}
+
+// ListCoursesCSV calls GET /api/v1/courses.csv.
+// The same list as a table.
+func (c *Client) ListCoursesCSV(ctx context.Context, q ListCoursesCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/courses.csv", Query: values(q)})
+}
+
+// GetCourse calls GET /api/v1/courses/{row}.
+// One course, with its class list.
+func (c *Client) GetCourse(ctx context.Context, row string) (CourseView, error) {
+	return call[CourseView](ctx, c, Request{Method: "GET", Path: "/api/v1/courses/" + segment(row)})
+}
+
+// ChangeCourse calls PUT /api/v1/courses/{row}.
+// Change or cancel a course.
+func (c *Client) ChangeCourse(ctx context.Context, row string, version uint64, in CourseDetails) (CourseView, error) {
+	return call[CourseView](ctx, c, Request{Method: "PUT", Path: "/api/v1/courses/" + segment(row), IfMatch: ETag(version), Body: in})
+}
+
+// ListParticipantsCSV calls GET /api/v1/courses/{row}/participants.csv.
+// The class list as a table, without names.
+func (c *Client) ListParticipantsCSV(ctx context.Context, row string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/courses/" + segment(row) + "/participants.csv"})
+}
+
 // GetDay calls GET /api/v1/day.
 // Your first page: what waits in sections, the schedule of today, and news.
 func (c *Client) GetDay(ctx context.Context) (Day, error) {
 	return call[Day](ctx, c, Request{Method: "GET", Path: "/api/v1/day"})
+}
+
+// ListDevices calls GET /api/v1/devices.
+// The assistive devices of all cases and orders, the longest wait first.
+func (c *Client) ListDevices(ctx context.Context, q ListDevicesQuery) (DeviceList, error) {
+	return call[DeviceList](ctx, c, Request{Method: "GET", Path: "/api/v1/devices", Query: values(q)})
+}
+
+// ListDevicesCSV calls GET /api/v1/devices.csv.
+// The same list as a table, without names.
+func (c *Client) ListDevicesCSV(ctx context.Context, q ListDevicesCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/devices.csv", Query: values(q)})
+}
+
+// GetDevice calls GET /api/v1/devices/{row}.
+// One device, with the day of each step.
+func (c *Client) GetDevice(ctx context.Context, row string) (Device, error) {
+	return call[Device](ctx, c, Request{Method: "GET", Path: "/api/v1/devices/" + segment(row)})
+}
+
+// ChangeDevice calls PATCH /api/v1/devices/{row}.
+// Record a step, an appointment, the day of delivery or the measures.
+func (c *Client) ChangeDevice(ctx context.Context, row string, version uint64, in DeviceChange) (Device, error) {
+	return call[Device](ctx, c, Request{Method: "PATCH", Path: "/api/v1/devices/" + segment(row), IfMatch: ETag(version), Body: in})
+}
+
+// OrderDevice calls PUT /api/v1/devices/{row}/order.
+// Order it from another balai, which learns age band, sex and measures.
+func (c *Client) OrderDevice(ctx context.Context, row string, version uint64, in OrderRequest) (Device, error) {
+	return call[Device](ctx, c, Request{Method: "PUT", Path: "/api/v1/devices/" + segment(row) + "/order", IfMatch: ETag(version), Body: in})
 }
 
 // Directory calls GET /api/v1/directory.
@@ -731,6 +809,18 @@ func (c *Client) OwnProfile(ctx context.Context) (Profile, error) {
 // Say it anew; the others hear of it by themselves.
 func (c *Client) SetOwnProfile(ctx context.Context, version uint64, in Profile) (Profile, error) {
 	return call[Profile](ctx, c, Request{Method: "PUT", Path: "/api/v1/directory/own", IfMatch: ETag(version), Body: in})
+}
+
+// CheckSite calls POST /api/v1/directory/own/sites.
+// Keep the yearly check of a site; it stands in the registers of the profile.
+func (c *Client) CheckSite(ctx context.Context, in SiteReport) (SiteCheck, error) {
+	return call[SiteCheck](ctx, c, Request{Method: "POST", Path: "/api/v1/directory/own/sites", Body: in})
+}
+
+// DropSiteCheck calls DELETE /api/v1/directory/own/sites/{row}.
+// Remove the check of a site that was given up.
+func (c *Client) DropSiteCheck(ctx context.Context, row string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/directory/own/sites/" + segment(row)}, nil)
 }
 
 // FindDoubles calls POST /api/v1/doubles.
@@ -1823,6 +1913,18 @@ func (c *Client) VerifyLetter(ctx context.Context, in VerifyLetterInput) (Letter
 // Open cases, the most urgent first, and how many each filter shows.
 func (c *Client) GetWorklist(ctx context.Context, q GetWorklistQuery) (Worklist, error) {
 	return call[Worklist](ctx, c, Request{Method: "GET", Path: "/api/v1/worklist", Query: values(q)})
+}
+
+// GetPromises calls GET /api/v1/workshop/promises.
+// What the workshop makes, and in how many days.
+func (c *Client) GetPromises(ctx context.Context) (Promises, error) {
+	return call[Promises](ctx, c, Request{Method: "GET", Path: "/api/v1/workshop/promises"})
+}
+
+// SetPromises calls PUT /api/v1/workshop/promises.
+// Say it anew; other balai can order these.
+func (c *Client) SetPromises(ctx context.Context, version uint64, in Promises) (Promises, error) {
+	return call[Promises](ctx, c, Request{Method: "PUT", Path: "/api/v1/workshop/promises", IfMatch: ETag(version), Body: in})
 }
 
 // Healthz calls GET /healthz.

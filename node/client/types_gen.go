@@ -545,7 +545,7 @@ type Choice struct {
 	Opening   string          `json:"opening,omitempty"`
 	Asks      string          `json:"asks,omitempty"`
 	Workshop  []WorkshopQueue `json:"workshop,omitempty"` // Its lists for what the person waits for, or else all its lists
-	Courses   []OpenCourse    `json:"courses,omitempty"`  // Those with a free place
+	Courses   []OpenCourse    `json:"courses,omitempty"`  // Those with a free place, if the plan asks for training
 }
 
 // CivilPaper is the schema CivilPaper of the OpenAPI document.
@@ -776,6 +776,54 @@ type Counted struct {
 	Value    *float64  `json:"value,omitempty"` // Hours to respond, working days of an assessment, or points of social functioning gained
 }
 
+// CourseDetails is the schema CourseDetails of the OpenAPI document.
+type CourseDetails struct {
+	Cancelled  bool   `json:"cancelled,omitempty"`
+	From       string `json:"from"`
+	Instructor string `json:"instructor,omitempty"`
+	Name       string `json:"name"`
+	Places     int    `json:"places"`
+	Trade      string `json:"trade"` // A standard name such as menjahit, or lainnya
+	Until      string `json:"until"`
+}
+
+// CourseList is the schema CourseList of the OpenAPI document.
+type CourseList struct {
+	Items  []CourseView   `json:"items"`
+	Next   string         `json:"next,omitempty"`
+	Counts map[string]int `json:"counts"` // How many there are in each phase
+}
+
+// CourseParticipant is the schema CourseParticipant of the OpenAPI document.
+type CourseParticipant struct {
+	ID     string `json:"id"`
+	Case   string `json:"case,omitempty"` // With number and name: only if you read the case or are in its team
+	Number string `json:"number,omitempty"`
+	Name   string `json:"name,omitempty"`
+	Age    string `json:"age,omitempty"` // Years; without a name only a band such as 6-17
+	Sex    string `json:"sex,omitempty"`
+	State  string `json:"state"`
+	Since  string `json:"since"`
+	Left   bool   `json:"left,omitempty"` // The case is closed, so the place is free
+}
+
+// CourseView is the schema CourseView of the OpenAPI document.
+type CourseView struct {
+	ID           string              `json:"id"`
+	Version      uint64              `json:"version"`
+	Name         string              `json:"name"`
+	Trade        string              `json:"trade"` // A standard name such as menjahit, or lainnya
+	From         string              `json:"from"`
+	Until        string              `json:"until"`
+	Places       int                 `json:"places"`
+	Instructor   string              `json:"instructor,omitempty"`
+	Cancelled    bool                `json:"cancelled,omitempty"`
+	Phase        string              `json:"phase"` // rencana, berjalan or selesai
+	Taken        int                 `json:"taken"`
+	Free         int                 `json:"free"`
+	Participants []CourseParticipant `json:"participants,omitempty"` // Of one course: those whom you may know by name
+}
+
 // CreateTokenInput is the schema CreateTokenInBody of the OpenAPI document.
 type CreateTokenInput struct {
 	Code     string   `json:"code,omitempty"` // One-time or recovery code, if the account has a second factor
@@ -922,11 +970,68 @@ type DeskTimes struct {
 	Seconds int `json:"seconds"` // Of all together
 }
 
+// Device is the schema Device of the OpenAPI document.
+type Device struct {
+	ID          string      `json:"id"`
+	Version     uint64      `json:"version"`
+	Reference   string      `json:"reference"`      // For the label and the telephone; the same at both ends of an order
+	Case        string      `json:"case,omitempty"` // With number and name: only if you read the case or are in its team
+	Number      string      `json:"number,omitempty"`
+	Name        string      `json:"name,omitempty"`
+	Age         string      `json:"age,omitempty"` // Years; without a name only a band such as 6-17
+	Sex         string      `json:"sex,omitempty"`
+	Lead        string      `json:"lead,omitempty"` // The social worker
+	Device      string      `json:"device"`         // Its standard name
+	Item        string      `json:"item,omitempty"` // As the case calls it; only with a name
+	Step        string      `json:"step"`           // diminta, diukur, dibuat, dicoba, diserahkan or batal
+	Asked       string      `json:"asked"`
+	Measured    string      `json:"measured,omitempty"`
+	Made        string      `json:"made,omitempty"`
+	Fitted      string      `json:"fitted,omitempty"`
+	Promised    string      `json:"promised,omitempty"`    // Day of delivery, if it is not the usual one
+	Appointment string      `json:"appointment,omitempty"` // For the next step
+	Hour        string      `json:"hour,omitempty"`        // Of the appointment: 09:30
+	Measures    string      `json:"measures,omitempty"`
+	Note        string      `json:"note,omitempty"`
+	Ended       string      `json:"ended,omitempty"` // When it was handed over or cancelled
+	Due         string      `json:"due"`
+	Late        bool        `json:"late,omitempty"`
+	Order       DeviceOrder `json:"order,omitzero"`    // If it was ordered from another balai
+	For         string      `json:"for,omitempty"`     // The balai that ordered it here
+	Unheard     bool        `json:"unheard,omitempty"` // That balai did not get the last news
+}
+
+// DeviceChange is the schema DeviceChange of the OpenAPI document.
+type DeviceChange struct {
+	Appointment *string `json:"appointment,omitempty"` // For the next step; a step ends it
+	Day         string  `json:"day,omitempty"`         // Of the step; today if left out
+	Hour        string  `json:"hour,omitempty"`        // Of the appointment: 09:30
+	Measures    *string `json:"measures,omitempty"`
+	Note        *string `json:"note,omitempty"`     // A step ends the note before; batal needs one
+	Promised    *string `json:"promised,omitempty"` // Day of delivery
+	Step        string  `json:"step,omitempty"`     // An earlier one takes back those after it
+}
+
+// DeviceList is the schema DeviceList of the OpenAPI document.
+type DeviceList struct {
+	Items  []Device       `json:"items"`
+	Next   string         `json:"next,omitempty"`
+	Counts map[string]int `json:"counts"` // How many each value of show would list
+}
+
 // DeviceOrder is the schema DeviceOrder of the OpenAPI document.
 type DeviceOrder struct {
 	ID    string `json:"id"`
 	Balai string `json:"balai"`
 	State string `json:"state"` // queued, taken, sent, declined, unsupported, expired or withdrawn
+}
+
+// DeviceRequest is the schema DeviceRequest of the OpenAPI document.
+type DeviceRequest struct {
+	Day      string `json:"day,omitempty"`      // When it was asked for; today if left out
+	Device   string `json:"device"`             // A standard name such as kursi_roda, or lainnya
+	Measures string `json:"measures,omitempty"` // What the workshop must know; no name
+	To       string `json:"to,omitempty"`       // Order it from the workshop of this balai
 }
 
 // DirectoryQuery is the query of [Client.Directory].
@@ -1065,7 +1170,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind
+	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind
 	Words   string    `json:"words,omitempty"`   // More about it, as somebody wrote it
 	Reason  string    `json:"reason,omitempty"`  // Coded reason of an offer that came to nothing
 	Case    string    `json:"case,omitempty"`    // Where it leads, if it is about a case
@@ -2000,6 +2105,30 @@ type ListComplaintsQuery struct {
 	Cursor string `url:"cursor"` // next of the page before
 }
 
+// ListCoursesCSVQuery is the query of [Client.ListCoursesCSV].
+type ListCoursesCSVQuery struct {
+	Show string `url:"show"` // rencana, berjalan or selesai; without it the first two
+}
+
+// ListCoursesQuery is the query of [Client.ListCourses].
+type ListCoursesQuery struct {
+	Show   string `url:"show"`   // rencana, berjalan or selesai; without it the first two
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
+// ListDevicesCSVQuery is the query of [Client.ListDevicesCSV].
+type ListDevicesCSVQuery struct {
+	Show string `url:"show"` // A step, a standard name, terlambat, pesanan (for other balai) or dipesan (from them)
+}
+
+// ListDevicesQuery is the query of [Client.ListDevices].
+type ListDevicesQuery struct {
+	Show   string `url:"show"`   // A step, a standard name, terlambat, pesanan (for other balai) or dipesan (from them)
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
 // ListDocumentsQuery is the query of [Client.ListDocuments].
 type ListDocumentsQuery struct {
 	Cursor string `url:"cursor"` // next of the page before
@@ -2687,6 +2816,12 @@ type Option struct {
 	Until  string   `json:"until,omitempty"`
 }
 
+// OrderRequest is the schema OrderRequest of the OpenAPI document.
+type OrderRequest struct {
+	Measures *string `json:"measures,omitempty"` // New measures, also for an order that is under way
+	To       string  `json:"to"`                 // Our own code withdraws the order
+}
+
 // OutboxQuery is the query of [Client.Outbox].
 type OutboxQuery struct {
 	State  string `url:"state"`  // Without it: all
@@ -2799,6 +2934,12 @@ type Participant struct {
 	Role   string `json:"role"`
 	Name   string `json:"name"`
 	Agency string `json:"agency,omitempty"`
+}
+
+// Participation is the schema Participation of the OpenAPI document.
+type Participation struct {
+	Day   string `json:"day,omitempty"`   // Today if left out
+	State string `json:"state,omitempty"` // mengikuti if left out; lulus, bekerja, usaha or berhenti
 }
 
 // Partner is the schema Partner of the OpenAPI document.
@@ -3034,6 +3175,18 @@ type Programme struct {
 	Source string `json:"source,omitempty"`
 	Number string `json:"number,omitempty"`
 	Decile int    `json:"decile,omitempty"`
+}
+
+// Promise is the schema Promise of the OpenAPI document.
+type Promise struct {
+	Device string `json:"device"`
+	Days   int    `json:"days"`
+}
+
+// Promises is the schema Promises of the OpenAPI document.
+type Promises struct {
+	Items   []Promise `json:"items"`
+	Version uint64    `json:"version,omitempty"`
 }
 
 // Proposal is the schema Proposal of the OpenAPI document.
@@ -3713,6 +3866,14 @@ type SiteCheck struct {
 type SiteFinding struct {
 	Item      string `json:"item"`
 	Condition string `json:"condition"` // baik, perlu perbaikan or tidak ada
+}
+
+// SiteReport is the schema SiteReport of the OpenAPI document.
+type SiteReport struct {
+	Day      string        `json:"day"`
+	Findings []SiteFinding `json:"findings"` // Each item of access and environment, and the rooms that there are
+	Remark   string        `json:"remark,omitempty"`
+	Site     string        `json:"site"` // Its name; a report replaces the one of the same name
 }
 
 // Staff is the schema Staff of the OpenAPI document.

@@ -47,7 +47,7 @@ type Choice struct {
 	Asks      string             `json:"asks,omitempty"`
 
 	Workshop []WorkshopQueue `json:"workshop,omitempty" doc:"Its lists for what the person waits for, or else all its lists"`
-	Courses  []OpenCourse    `json:"courses,omitempty" doc:"Those with a free place"`
+	Courses  []OpenCourse    `json:"courses,omitempty" doc:"Those with a free place, if the plan asks for training"`
 }
 
 // Advice is what may be said about where a case could go.
@@ -156,13 +156,20 @@ func (v *verdict) addRegisters(r Registers, w Wish, today casework.Day) {
 	v.Workshop = slices.DeleteFunc(slices.Clone(r.Workshop), func(q WorkshopQueue) bool {
 		return len(w.Capabilities) > 0 && !slices.Contains(w.Capabilities, MakesDevice+q.Device)
 	})
-	v.Courses = slices.DeleteFunc(slices.Clone(r.Courses), func(c OpenCourse) bool { return c.Free == 0 || c.Until < today })
+	if slices.Contains(w.Components, "K5") {
+		v.Courses = slices.DeleteFunc(slices.Clone(r.Courses), func(c OpenCourse) bool { return c.Free == 0 || c.Until < today })
+	}
 }
 
 // judgeService looks at what a balai can do. A balai takes whoever stands at its
 // door, so what it does not name counts little against it.
 func (c Candidate) judgeService(v *verdict, w Wish) {
 	p := c.Profile
+	if p.Mode == casework.SRP {
+		v.no(10, "only informs and refers")
+	} else if p.Mode == casework.SEP && w.Urgency != casework.Within24h {
+		v.no(5, "serves emergencies only")
+	}
 	if both := common(w.Clusters, p.Clusters); len(both) > 0 {
 		v.yes(6, "serves this cluster: "+strings.Join(both, ", "))
 	} else if len(w.Clusters) > 0 && len(p.Clusters) > 0 {

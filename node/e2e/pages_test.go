@@ -18,7 +18,7 @@ func everyRow() []pageRow {
 	return slices.Concat(
 		counterPages,
 		publicPages, accountPages, todayPages, referralPages, intakePages, casePages, familyPages, letterPages,
-		carePages, privacyPages, reportPages, programmePages, officePages, networkPages,
+		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)
 }
 

@@ -38,6 +38,7 @@ func buildWorld(t testing.TB) *world {
 	}
 	w.fileOf(string(ani.ID))
 	w.queueVisitors()
+	w.fillWorkshop(string(ani.ID))
 	w.guarded(string(ani.ID))
 	away := w.srk.Open("Eko Contoh", nil)
 	h := w.srk.Offer(away.ID, "MGL", nil)

@@ -155,8 +155,17 @@ func (u *update) notifyWatcher(t table.Name, owner, id string) {
 
 // Watch makes the store call f for each row that is written or removed from now on, once
 // that is durable and before whoever did it goes on. f must be quick and not ask the
-// store. A second call takes the place of the first.
-func (db *DB) Watch(f func(t table.Name, owner, id string)) { db.watcher.Store(&f) }
+// store. Each call adds a watcher; two calls must not run at once.
+func (db *DB) Watch(f func(t table.Name, owner, id string)) {
+	all := f
+	if earlier := db.watcher.Load(); earlier != nil {
+		all = func(t table.Name, owner, id string) {
+			(*earlier)(t, owner, id)
+			f(t, owner, id)
+		}
+	}
+	db.watcher.Store(&all)
+}
 
 // frozenView returns a view of what u sees now, for a walk during which more may be
 // written: rows written by then may or may not be met.

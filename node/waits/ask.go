@@ -298,7 +298,7 @@ func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []candidate) 
 			waits = append(slices.Clone(waits), ofClass(t.on))
 		}
 		for _, w := range waits {
-			if !w.From.After(now) {
+			if !w.From.After(now) && (w.Until.IsZero() || w.Until.After(now)) {
 				w.Users, w.Roles = w.For.Users, slices.DeleteFunc(slices.Clone(w.For.Roles), func(r casework.Role) bool { return r == Deputy || r == OnDuty })
 				if slices.Contains(w.For.Roles, OnDuty) {
 					w.Users = x.staff.active(append(slices.Clone(w.Users), duty.Users...)...)

@@ -167,6 +167,9 @@ var standaloneTables = map[table.Name]bool{
 	table.OpenTickets:    true,
 	table.HeardInquiries: true,
 	table.InquiryIndex:   true,
+	table.SiteChecks:     true,
+	table.Provisions:     false,
+	table.WorkOrders:     false,
 	table.Complaints:     true,
 	table.Imports:        true,
 	table.Proposals:      true,
@@ -187,12 +190,13 @@ var standaloneTables = map[table.Name]bool{
 // Wrote says that a row was written or removed.
 func (x *Index) Wrote(t table.Name, owner, id string) {
 	_, byItself := standaloneTables[t]
-	if !byItself && !caseTables[t] && t != table.Houses {
+	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises
+	if !byItself && !caseTables[t] && !concernsAll {
 		return
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if t == table.Houses { // whoever came to live here may wait for a bed now
+	if concernsAll { // any case may wait for a bed now, or have another deadline
 		x.known = false
 		return
 	}

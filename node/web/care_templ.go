@@ -101,6 +101,12 @@ func recordsBody(v *visit, k careSheet, file care.File, rows []careRow, next str
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
+		if k.name == "provisions" && file.Write == nil {
+			templ_7745c5c3_Err = provisionActs(v, file.Case).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		if len(rows) == 0 && k.name == "visits" && file.Case.State == casework.Closed && !care.NeedsAftercare(file.Case.Reason) {
 			templ_7745c5c3_Err = ui.Empty(words.T(ctx, "care.visits.none")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
@@ -137,7 +143,7 @@ func recordsBody(v *visit, k careSheet, file care.File, rows []careRow, next str
 					}
 					ctx = templ.InitializeContext(ctx)
 					for _, r := range rows {
-						templ_7745c5c3_Err = ui.Line(v.recordLine(k, file, r)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Line(v.provisionLine(k, file, r)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -19,6 +19,7 @@ import (
 	"serasi/node/report"
 	"serasi/node/request"
 	"serasi/node/waits"
+	"serasi/node/workshop"
 )
 
 // Config is what the pages need. Every room is required.
@@ -28,6 +29,7 @@ type Config struct {
 	Counter   *counter.Service
 	Care      *caseload.Care
 	Outreach  *outreach.Service
+	Workshop  *workshop.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
 	Letters   *letter.Service
@@ -72,6 +74,7 @@ func (c Config) Check() error {
 		"Counter":     c.Counter == nil,
 		"Care":        c.Care == nil,
 		"Outreach":    c.Outreach == nil,
+		"Workshop":    c.Workshop == nil,
 		"Directory":   c.Directory == nil,
 		"Partners":    c.Partners == nil,
 		"Letters":     c.Letters == nil,

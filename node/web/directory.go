@@ -16,6 +16,11 @@ func (s *Site) directoryRoutes() {
 	s.page("GET /direktori", (*visit).directoryPage)
 	s.page("GET /direktori/balai", (*visit).profilePage)
 	s.page("POST /direktori/balai", (*visit).saveProfile)
+	s.page("GET /direktori/lks", (*visit).institutionsPage)
+	s.page("GET /direktori/lokasi", (*visit).sitesPage)
+	s.page("GET /direktori/lokasi/periksa", (*visit).siteCheckPage)
+	s.page("POST /direktori/lokasi/periksa", (*visit).saveSiteCheck)
+	s.page("POST /direktori/lokasi/{row}/hapus", (*visit).dropSiteCheck)
 }
 
 // emptyRows are how many places more than there are the form has room for.
@@ -39,8 +44,9 @@ func fillProfile(f *ui.Form, p directory.Profile) {
 	f.Set("region", casework.Place(p.Region))
 	f.Set("sites", strings.Join(p.Sites, "\n"))
 	f.Set("areas", strings.Join(areaNames(p.Areas), ", "))
-	f.Set("capabilities", strings.Join(p.Capabilities, ", "))
-	ui.Fill(f, p, "name", "clusters", "components", "opening", "phone", "asks", "places")
+	isStandard := func(code string) bool { return slices.Contains(directory.StandardCapabilities(), code) }
+	f.Set("otherCapabilities", strings.Join(slices.DeleteFunc(slices.Clone(p.Capabilities), isStandard), ", "))
+	ui.Fill(f, p, "name", "mode", "capabilities", "clusters", "components", "opening", "phone", "asks", "places")
 	for i, b := range p.Places {
 		at := "places." + strconv.Itoa(i) + "."
 		f.Set(at+"total", strconv.Itoa(b.Total))
@@ -73,9 +79,9 @@ func (v *visit) showProfile(f *ui.Form, rows int) error {
 
 func (v *visit) saveProfile() error {
 	f := v.form("direktori", "")
-	p := ui.Read[directory.Profile](f, "name", "region", "clusters", "components", "opening", "phone", "asks")
+	p := ui.Read[directory.Profile](f, "name", "mode", "region", "clusters", "components", "opening", "phone", "asks")
 	p.Areas = splitList(f.Value("areas"), ",;\n")
-	p.Capabilities = splitList(f.Value("capabilities"), ",;\n ")
+	p.Capabilities = splitList(strings.Join(f.Values["capabilities"], ",")+","+f.Value("otherCapabilities"), ",;\n ")
 	p.Sites = splitList(f.Value("sites"), "\n")
 	if f.Value("counted") != "" {
 		p.PlacesAt = v.now()
@@ -148,13 +154,14 @@ func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	var f facts
 	p := c.Profile
 	f.add(v.t("directory.location"), c.Location)
+	f.add(v.t("field.mode"), v.code("mode", string(p.Mode)))
 	f.add(v.t("directory.phone"), p.Phone)
 	f.add(v.t("directory.opening"), p.Opening)
 	f.prose(v.t("refer.asks"), p.Asks)
 	f.prose(v.t("directory.sites"), strings.Join(p.Sites, "\n"))
 	f.add(v.t("directory.clusters"), v.groups(report.ByCluster, p.Clusters...))
 	f.add(v.t("directory.components"), strings.Join(v.serviceNames(p), "; "))
-	f.add(v.t("directory.capabilities"), capabilityWords(p.Capabilities))
+	f.add(v.t("directory.capabilities"), v.capabilityWords(p.AllCapabilities()))
 	f.add(v.t("directory.areas"), strings.Join(areaNames(p.Areas), ", "))
 	var before, merged []string
 	for _, u := range c.Former {
@@ -180,8 +187,46 @@ func (v *visit) offeredOptions() (out []ui.Option) {
 }
 
 // capabilityWords are what a balai can do, from the codes that matching goes by.
-func capabilityWords(codes []string) string {
-	return strings.NewReplacer("_", " ", ":", ": ").Replace(strings.Join(codes, ", "))
+func (v *visit) capabilityWords(codes []string) string {
+	var names []string
+	for _, code := range codes {
+		name := v.code("capability.name", code)
+		if device, ok := strings.CutPrefix(code, directory.MakesDevice); ok {
+			name = strings.ToLower(v.deviceName(device))
+		} else if trade, ok := strings.CutPrefix(code, directory.TeachesTrade); ok {
+			name = v.t("capability.trade", "trade", strings.ToLower(v.code("course.trade", trade)))
+		}
+		names = append(names, strings.ReplaceAll(name, "_", " "))
+	}
+	return strings.Join(names, ", ")
+}
+
+func (v *visit) capabilityOptions() (options []ui.Option) {
+	for _, code := range directory.StandardCapabilities() {
+		options = append(options, ui.Option{Value: code, Label: v.capabilityWords([]string{code})})
+	}
+	return options
+}
+
+// registerReasons say on the page Rujuk how long the list of a workshop is, and whether
+// the courses have room.
+func (v *visit) registerReasons(c directory.Choice) (reasons []ui.Reason) {
+	var waiting, free int
+	for _, q := range c.Workshop {
+		waiting += q.Waiting
+	}
+	if len(c.Workshop) == 1 {
+		reasons = append(reasons, ui.Reason{Text: strings.ToLower(v.t("workshop.title")) + ": " + v.queueWords(c.Workshop[0])})
+	} else if len(c.Workshop) > 1 {
+		reasons = append(reasons, ui.Reason{Text: v.t("workshop.waiting", "n", waiting)})
+	}
+	for _, course := range c.Courses {
+		free += course.Free
+	}
+	if free > 0 {
+		reasons = append(reasons, ui.Reason{Text: v.t("course.free", "n", free)})
+	}
+	return reasons
 }
 
 func (v *visit) serviceNames(p directory.Profile) (names []string) {

@@ -73,6 +73,8 @@ func (v *visit) directoryChips(all []directory.Candidate) []ui.NavItem {
 	for _, group := range []string{"anak", "lansia", "disabilitas", "napza", "hiv"} {
 		add("layanan", group, v.t("directory.group."+group))
 	}
+	add("layanan", "bengkel", v.t("workshop.title"))
+	add("layanan", "kursus", v.t("course.title"))
 	return chips
 }
 
@@ -154,6 +156,12 @@ func formerGroups(c directory.Candidate) (groups []string) {
 // serves goes by what a balai says. The list of 2020 counts where it says nothing, and for
 // NAPZA and HIV, which are not among today's clusters.
 func serves(c directory.Candidate, service string) bool {
+	switch service {
+	case "bengkel":
+		return len(c.Profile.Registers.Workshop) > 0
+	case "kursus":
+		return slices.ContainsFunc(c.Profile.Registers.Courses, func(x directory.OpenCourse) bool { return x.Free > 0 })
+	}
 	byList := !c.Described || service == "napza" || service == "hiv"
 	return slices.Contains(c.Profile.Components, service) || slices.Contains(c.Profile.Clusters, service) ||
 		byList && slices.Contains(formerGroups(c), service)
@@ -180,7 +188,7 @@ func (v *visit) servedWords(c directory.Candidate) string {
 func (v *visit) islandLine(c directory.Candidate) ui.NewsProps {
 	line := ui.NewsProps{Href: balaiPath(c), Note: shortTown(c.Location), End: v.servedWords(c)}
 	if c.Connected {
-		line.End = cmp.Or(v.placesWords(c), v.t("directory.connected"))
+		line.End = words.Dotted(string(c.Profile.Mode), cmp.Or(v.placesWords(c), v.t("directory.connected")))
 	}
 	return line
 }

@@ -98,7 +98,7 @@ func (v *visit) questionFacts(q directory.Question) []ui.Fact {
 	f.add(v.t("f7.sex"), words.Code(v.ctx, "sex", q.Sex))
 	needs := v.codes("care.component", q.Components)
 	f.add(v.t("field.cluster"), v.groups(report.ByCluster, q.Clusters...))
-	f.add(v.t("around.needs"), strings.Join(append(needs, q.Capabilities...), ", "))
+	f.add(v.t("around.needs"), joinNonEmpty(strings.Join(needs, ", "), v.capabilityWords(q.Capabilities)))
 	if q.Residential {
 		f.add(v.t("around.residential"), v.t("around.yes"))
 	}

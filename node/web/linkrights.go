@@ -23,6 +23,8 @@ var routeActions = map[string][]casework.Action{
 	"GET /kasus/{id}/privasi":         {casework.ReadCase, casework.KeepPrivacy},
 	"GET /hunian":                     {casework.Find},
 	"GET /penjangkauan/{trip}":        {access.Outreach},
+	"GET /bengkel/baru":               {casework.AddToCase},
+	"GET /direktori/lokasi/periksa":   {casework.SetUp},
 	"GET /mitra/baru":                 {casework.SetUp},
 	"GET /mitra/{mitra}":              {casework.Find, casework.SetUp},
 	"GET /rujukan/{id}":               {casework.ReadCase, casework.PrepareAnswer},

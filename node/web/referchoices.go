@@ -56,13 +56,16 @@ func (v *visit) choiceReasons(c directory.Choice) (reasons []ui.Reason) {
 	if c.Consent {
 		reasons = append(reasons, ui.Reason{Text: v.t("refer.consented.short")})
 	}
-	return reasons
+	return append(reasons, v.registerReasons(c)...)
 }
 
 // shortReason says a reason of directory.Choice in two or three words, so that a balai takes
 // one line. A reason without short words is said in full.
 func (v *visit) shortReason(reason string) string {
 	kind, what, _ := strings.Cut(reason, ": ")
+	if kind == "can do" {
+		return v.capabilityWords(strings.Split(what, ", "))
+	}
 	if short := "refer.why." + kind; v.knows(short) {
 		return strings.TrimSpace(v.t(short) + " " + what)
 	}

@@ -23,6 +23,8 @@ func (s *Site) routes() {
 	s.dutyRoutes()
 	s.privacyRoutes()
 	s.careRoutes()
+	s.workshopRoutes()
+	s.courseRoutes()
 	s.letterRoutes()
 	s.proposalRoutes()
 	s.consoleRoutes()

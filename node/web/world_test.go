@@ -55,6 +55,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		Counter:     w.newCounter(),
 		Care:        w.load.Care(),
 		Outreach:    w.newOutreach(),
+		Workshop:    w.newWorkshop(),
 		Waits:       w.waits,
 		People:      w.people,
 		Letters:     w.letters,

@@ -1,0 +1,72 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+func (a *app) siteVerb() *cobra.Command {
+	return a.group("site", a.t("Pemeriksaan tahunan tiap lokasi", "The yearly check of each site"),
+		a.signedInVerb("list", a.t("Hasil pemeriksaan terakhir", "What the last checks found"), a.listSites),
+		a.siteCheck(),
+		a.signedInVerb("drop NAME", a.t("Hapus lokasi yang tidak dipakai lagi", "Remove a site that was given up"), a.dropSite))
+}
+
+func siteChecks(ctx context.Context, c *client.Client) ([]client.SiteCheck, error) {
+	p, err := c.OwnProfile(ctx)
+	return p.Registers.SiteChecks, err
+}
+
+func (a *app) listSites(ctx context.Context, c *client.Client, _ []string) error {
+	checks, err := siteChecks(ctx, c)
+	if err != nil {
+		return err
+	}
+	var rows [][]string
+	for _, check := range checks {
+		for _, found := range check.Findings {
+			rows = append(rows, []string{check.Site, check.Day, found.Item, found.Condition})
+		}
+	}
+	return a.show(checks, a.columns("LOKASI|TANGGAL|BUTIR|KEADAAN", "SITE|DAY|ITEM|CONDITION"), rows)
+}
+
+func (a *app) dropSite(ctx context.Context, c *client.Client, args []string) error {
+	checks, err := siteChecks(ctx, c)
+	named := slices.DeleteFunc(checks, func(x client.SiteCheck) bool { return !strings.EqualFold(x.Site, args[0]) })
+	check, unknown := onlyMatch(a, named, "site")
+	if err := cmp.Or(err, unknown); err != nil {
+		return err
+	}
+	return c.DropSiteCheck(ctx, check.ID)
+}
+
+func (a *app) siteCheck() *cobra.Command {
+	in := client.SiteReport{Findings: []client.SiteFinding{}}
+	short := a.t("Catat pemeriksaan; hasilnya untuk umum", "Record a check; the public sees it")
+	cmd := a.signedInVerb("check NAME", short, func(ctx context.Context, c *client.Client, args []string) error {
+		in.Site, in.Day = args[0], cmp.Or(in.Day, time.Now().Format(time.DateOnly))
+		if _, err := c.CheckSite(ctx, in); err != nil {
+			return err
+		}
+		return a.listSites(ctx, c, nil)
+	})
+	for flag, condition := range map[string]string{"good": "baik", "repair": "perlu perbaikan", "absent": "tidak ada"} {
+		cmd.Flags().Func(flag, a.t("butir, misalnya ramp,toilet", "items, such as ramp,toilet"), func(items string) error {
+			for item := range strings.SplitSeq(items, ",") {
+				in.Findings = append(in.Findings, client.SiteFinding{Item: item, Condition: condition})
+			}
+			return nil
+		})
+	}
+	cmd.Flags().StringVar(&in.Day, "day", "", a.t("tanggal, bila bukan hari ini", "the day, if not today"))
+	cmd.Flags().StringVar(&in.Remark, "remark", "", a.t("keterangan untuk pengunjung", "a remark for visitors"))
+	return cmd
+}

@@ -1,0 +1,159 @@
+package web
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/web/ui"
+)
+
+// mainSite is what the first check calls the balai itself. Checks are public, so it is Indonesian.
+const mainSite = "Gedung utama"
+
+// siteItems are the parts of a check, by the words of their headings.
+var siteItems = []struct {
+	title string
+	items []string
+}{
+	{"site.access", directory.AccessItems},
+	{"site.environment", directory.EnvironmentItems},
+	{"site.rooms", directory.RoomItems},
+}
+
+// allSites returns the checks of a balai, and one without a day for each site that has none.
+func allSites(p directory.Profile) []directory.SiteCheck {
+	all, names := slices.Clone(p.Registers.SiteChecks), p.Sites
+	if !slices.ContainsFunc(all, func(c directory.SiteCheck) bool { return !slices.ContainsFunc(p.Sites, c.IsOf) }) {
+		names = append([]string{mainSite}, names...)
+	}
+	for _, name := range names {
+		if !slices.ContainsFunc(all, func(c directory.SiteCheck) bool { return c.IsOf(name) }) {
+			all = append(all, directory.SiteCheck{SiteReport: directory.SiteReport{Site: name}})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b directory.SiteCheck) int { // the main site first
+		return slices.IndexFunc(p.Sites, a.IsOf) - slices.IndexFunc(p.Sites, b.IsOf)
+	})
+	return all
+}
+
+func (v *visit) sitesPage() error {
+	p, err := v.cfg.Directory.Profile(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("site.title"), Lead: v.t("site.about")}, sitesBody(v, allSites(p)))
+}
+
+func (v *visit) siteLine(c directory.SiteCheck) ui.LineProps {
+	path := address("/direktori/lokasi/periksa", url.Values{"site": {c.Site}})
+	line := ui.LineProps{What: v.siteChecked(c), Act: ui.GoTo(path, v.t("site.check"))}
+	if c.Day != "" {
+		line.When, line.WhenNote, line.Late = v.briefDay(c.Due()), v.t("site.next"), c.Due() < v.dayOf(v.now())
+	}
+	return line
+}
+
+func (v *visit) siteChecked(c directory.SiteCheck) string {
+	switch {
+	case c.Day == "":
+		return v.t("site.never")
+	case c.Due() < v.dayOf(v.now()):
+		return v.t("site.old", "day", v.day(c.Day))
+	}
+	return v.t("site.checked", "day", v.day(c.Day))
+}
+
+func (v *visit) openCoursePlaces(c directory.OpenCourse) string {
+	switch {
+	case c.Free == 0:
+		return v.t("refer.full")
+	case v.signedIn():
+		return v.t("refer.places", "free", c.Free, "total", c.Places)
+	}
+	return v.t("course.room")
+}
+
+// siteFacts lists the items by their condition.
+func (v *visit) siteFacts(c directory.SiteCheck) []ui.Fact {
+	var f facts
+	for _, condition := range directory.Conditions {
+		var names []string
+		for _, found := range c.Findings {
+			if found.Condition == condition && v.knows("site.item."+found.Item) {
+				names = append(names, v.code("site.item", found.Item))
+			}
+		}
+		f.add(v.code("site.condition", condition), strings.ToLower(strings.Join(names, ", ")))
+	}
+	f.add(v.t("site.remark"), c.Remark)
+	return f
+}
+
+// siteCheckPage keeps the rooms of the last check. It leaves access and environment empty,
+// so that nobody renews the day without looking.
+func (v *visit) siteCheckPage() error {
+	p, err := v.cfg.Directory.Profile(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
+	f := v.filterForm("site")
+	f.SetDate("day", string(v.dayOf(v.now())))
+	last, _ := casework.First(p.Registers.SiteChecks, func(c directory.SiteCheck) bool { return c.IsOf(f.Value("site")) })
+	f.Set("lalu", last.ID)
+	for _, room := range directory.RoomItems {
+		f.Set(room, last.Condition(room))
+	}
+	return v.showSiteCheck(f)
+}
+
+func (v *visit) showSiteCheck(f *ui.Form) error {
+	return v.show(ui.PageProps{Title: v.t("site.form"), Lead: v.t("site.about"), Form: f}, siteCheckBody(v, f))
+}
+
+// conditionOptions records nothing for a room that a site does not have.
+func (v *visit) conditionOptions(item string) []ui.Option {
+	options := v.options("site.condition", directory.Conditions...)
+	if slices.Contains(directory.RoomItems, item) {
+		options[len(options)-1].Value = ""
+	}
+	return options
+}
+
+func (v *visit) saveSiteCheck() error {
+	f := v.plain()
+	report := ui.Read[directory.SiteReport](f, "site", "day", "remark")
+	fields := map[string]string{}
+	for _, item := range slices.Concat(directory.AccessItems, directory.EnvironmentItems, directory.RoomItems) {
+		if condition := f.Value(item); condition != "" || !slices.Contains(directory.RoomItems, item) {
+			fields[casework.Indexed("findings", len(report.Findings))+".condition"] = item
+			report.Findings = append(report.Findings, directory.SiteFinding{Item: item, Condition: condition})
+		}
+	}
+	if _, err := v.cfg.Directory.CheckSite(v.ctx, v.by, report); err != nil {
+		return v.showFaults(f, err, withFaultsAt(fields, v.showSiteCheck))
+	}
+	return v.done(f, "/direktori/lokasi", v.t("care.saved"))
+}
+
+// withFaultsAt moves faults to the fields that the page has for them, and then shows the form.
+func withFaultsAt(fields map[string]string, show func(*ui.Form) error) func(*ui.Form) error {
+	return func(f *ui.Form) error {
+		for i, fault := range f.Faults {
+			if field, moved := fields[fault.Field]; moved {
+				f.Faults[i].Field = field
+			}
+		}
+		return show(f)
+	}
+}
+
+func (v *visit) dropSiteCheck() error {
+	if err := v.cfg.Directory.DropSiteCheck(v.ctx, v.by, v.part("row")); err != nil {
+		return err
+	}
+	return v.done(nil, "/direktori/lokasi", v.t("care.saved"))
+}

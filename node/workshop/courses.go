@@ -1,0 +1,203 @@
+package workshop
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/table"
+	"serasi/node/directory"
+)
+
+const maxCoursePlaces = 200
+
+// CourseDetails are what people write about a course. All but Instructor is public.
+type CourseDetails struct {
+	Name       string       `json:"name"`
+	Trade      string       `json:"trade" doc:"A standard name such as menjahit, or lainnya"`
+	From       casework.Day `json:"from"`
+	Until      casework.Day `json:"until"`
+	Places     int          `json:"places"`
+	Instructor string       `json:"instructor,omitempty"`
+	Cancelled  bool         `json:"cancelled,omitempty"`
+}
+
+// A Course is a row of Courses.
+type Course struct {
+	ID      care.ID `json:"id"`
+	Version uint64  `json:"version"`
+	CourseDetails
+}
+
+// The phases of a course.
+const (
+	Running = "berjalan"
+	Planned = "rencana"
+	Over    = "selesai"
+)
+
+// Phases are the phases in the order of the list.
+var Phases = []string{Running, Planned, Over}
+
+func (c Course) phase(today casework.Day) string {
+	switch {
+	case c.Cancelled || c.Until < today:
+		return Over
+	case c.From > today:
+		return Planned
+	}
+	return Running
+}
+
+// A CourseView is a course as it stands today.
+type CourseView struct {
+	Course
+	Phase        string              `json:"phase" doc:"rencana, berjalan or selesai"`
+	Taken        int                 `json:"taken"`
+	Free         int                 `json:"free"`
+	Participants []CourseParticipant `json:"participants,omitempty" doc:"Of one course: those whom you may know by name"`
+}
+
+func (s *Service) courseView(c Course, seats []seat) CourseView {
+	v := CourseView{Course: c, Phase: c.phase(s.today())}
+	for _, x := range seats {
+		if x.isTaken() {
+			v.Taken++
+		}
+	}
+	if v.Phase != Over {
+		v.Free = max(0, c.Places-v.Taken)
+	}
+	return v
+}
+
+func loadCourse(tx casework.Tx, id care.ID) (c Course, seats []seat, err error) {
+	if !casework.IsID(string(id)) {
+		return c, nil, errNoRecord
+	}
+	if found, err := tx.Get(table.Courses, casework.NodeOwner, string(id), &c); err != nil || !found {
+		return c, nil, cmp.Or(err, errNoRecord)
+	}
+	seats, err = seatsOf(tx, id)
+	return c, seats, err
+}
+
+// AddCourse opens a course.
+func (s *Service) AddCourse(ctx context.Context, by casework.Actor, in CourseDetails) (v CourseView, err error) {
+	err = s.cfg.Change(ctx, by, access.RunCourses, "course", func(tx casework.Tx) error {
+		v = s.courseView(Course{care.ID(s.cfg.NewID()), 1, in}, nil)
+		return putCourse(tx, v)
+	})
+	return v, err
+}
+
+// ChangeCourse replaces the details of a course that by saw at version.
+func (s *Service) ChangeCourse(
+	ctx context.Context, by casework.Actor, id care.ID, version uint64, in CourseDetails,
+) (v CourseView, err error) {
+	err = s.cfg.Change(ctx, by, access.RunCourses, "course", func(tx casework.Tx) error {
+		was, seats, err := loadCourse(tx, id)
+		if err != nil {
+			return err
+		}
+		if was.Version != version {
+			return casework.Stale(was.CourseDetails, in)
+		}
+		v = s.courseView(Course{id, version + 1, in}, seats)
+		return putCourse(tx, v)
+	})
+	return v, err
+}
+
+func putCourse(tx casework.Tx, v CourseView) error {
+	var f casework.Checker
+	f.Need("name", v.Name, casework.MaxValue)
+	f.OneOf("trade", v.Trade, care.Trades...)
+	f.NeedDay("from", v.From)
+	f.NeedDay("until", v.Until)
+	f.InOrder("until", v.From, v.Until)
+	f.Text("instructor", v.Instructor, casework.MaxValue)
+	checkCount(&f, "places", v.Places, maxCoursePlaces)
+	if v.Places > 0 && v.Places < v.Taken {
+		f.Addf("places", "must not be fewer than the participants")
+	}
+	if len(f) > 0 {
+		return casework.Faulty(f...)
+	}
+	return tx.Put(table.Courses, casework.NodeOwner, string(v.ID), v.Course)
+}
+
+// A CourseList is a page of courses, the latest beginning first.
+type CourseList struct {
+	Items  []CourseView   `json:"items"`
+	Next   string         `json:"next,omitempty"`
+	Counts map[string]int `json:"counts" doc:"How many there are in each phase"`
+}
+
+// Courses returns the courses in the phase q.Show, or without one all that are not over.
+func (s *Service) Courses(_ context.Context, by casework.Actor, q Query) (list CourseList, err error) {
+	err = s.cfg.Store.View(func(tx casework.Tx) (err error) {
+		var f casework.Checker
+		f.OneOfOrEmpty("show", q.Show, Phases...)
+		if err = cmp.Or(s.gate.CheckRead(tx, by, access.RunCourses, nil), casework.Faulty(f...)); err == nil {
+			list, err = s.courses(tx, q)
+		}
+		return err
+	})
+	return list, err
+}
+
+func (c Course) cursor() string { return string(c.From) + string(c.ID) }
+
+func (s *Service) courses(tx casework.Tx, q Query) (CourseList, error) {
+	list := CourseList{Counts: map[string]int{}}
+	all, err := casework.RowsOf[Course](tx, table.Courses, casework.NodeOwner)
+	slices.SortFunc(all, func(a, b Course) int { return cmp.Compare(b.cursor(), a.cursor()) })
+	for _, c := range all {
+		phase := c.phase(s.today())
+		list.Counts[phase]++
+		switch wanted := phase == q.Show || q.Show == "" && phase != Over; {
+		case !wanted || q.Cursor != "" && c.cursor() >= q.Cursor:
+		case q.Limit > 0 && len(list.Items) == q.Limit:
+			list.Next = list.Items[q.Limit-1].cursor()
+		default:
+			seats, err := seatsOf(tx, c.ID)
+			if err != nil {
+				return list, err
+			}
+			list.Items = append(list.Items, s.courseView(c, seats))
+		}
+	}
+	return list, err
+}
+
+func (s *Service) openCourses(tx casework.Tx) (open []directory.OpenCourse, err error) {
+	list, err := s.courses(tx, Query{})
+	for _, c := range slices.Backward(list.Items) {
+		open = append(open, directory.OpenCourse{
+			Name:   c.Name,
+			Trade:  c.Trade,
+			From:   c.From,
+			Until:  c.Until,
+			Places: c.Places,
+			Free:   c.Free,
+		})
+	}
+	return open, err
+}
+
+// CourseTable returns the courses of a phase to be taken away.
+func (s *Service) CourseTable(ctx context.Context, by casework.Actor, show string, lang casework.Language) (listing.Table, error) {
+	t := listing.New("kursus", lang, "Kursus|Bidang|Mulai|Sampai|Tempat|Kosong", "Course|Trade|From|Until|Places|Free")
+	list, err := s.Courses(ctx, by, Query{Show: show})
+	for _, c := range list.Items {
+		places, free := strconv.Itoa(c.Places), strconv.Itoa(c.Free)
+		t.Rows = append(t.Rows, []string{c.Name, c.Trade, string(c.From), string(c.Until), places, free})
+	}
+	return t, err
+}

@@ -1,0 +1,185 @@
+package workshop
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
+)
+
+// A Device is one line of the list, as its reader may see it.
+type Device struct {
+	ID        care.ID `json:"id"`
+	Version   uint64  `json:"version"`
+	Reference string  `json:"reference" doc:"For the label and the telephone; the same at both ends of an order"`
+	Recipient
+	Lead   casework.UserID `json:"lead,omitempty" doc:"The social worker"`
+	Device string          `json:"device" doc:"Its standard name"`
+	Item   string          `json:"item,omitempty" doc:"As the case calls it; only with a name"`
+	Step   string          `json:"step" doc:"diminta, diukur, dibuat, dicoba, diserahkan or batal"`
+	Asked  casework.Day    `json:"asked"`
+	care.Work
+	Ended   casework.Day       `json:"ended,omitempty" doc:"When it was handed over or cancelled"`
+	Due     casework.Day       `json:"due"`
+	Late    bool               `json:"late,omitempty"`
+	Order   care.DeviceOrder   `json:"order,omitzero" doc:"If it was ordered from another balai"`
+	For     casework.BalaiCode `json:"for,omitempty" doc:"The balai that ordered it here"`
+	Unheard bool               `json:"unheard,omitempty" doc:"That balai did not get the last news"`
+}
+
+// Reference is the short name of a device, which says nothing of its case.
+func Reference(r care.Record[care.Provision]) string {
+	id := string(r.ID)
+	if order := r.Data.Order; order.ID != "" && order.State != Withdrawn {
+		id = order.ID
+	}
+	return "AB-" + strings.ToUpper(id[max(0, len(id)-6):])
+}
+
+func (s *Service) sees(tx casework.Tx, by casework.Actor, j job) bool {
+	return j.of == nil || len(j.of.Secrecy) == 0 || s.gate.CheckRead(tx, by, access.RunWorkshop, j.of) == nil
+}
+
+func (s *Service) device(tx casework.Tx, by casework.Actor, j job, promises Promises) (d Device, err error) {
+	p := j.Data
+	d = Device{
+		ID:        j.ID,
+		Version:   j.Version,
+		Reference: Reference(j.provision),
+		Device:    p.Device(),
+		Step:      p.Step(),
+		Asked:     p.DayOf(care.Asked),
+		Work:      p.Work,
+		Due:       promises.Due(p),
+	}
+	d.Made, d.Late = p.DayOf(care.Made), p.IsAwaited() && d.Due < s.today()
+	if !p.IsAwaited() {
+		d.Ended = p.Since
+	}
+	if j.of == nil {
+		d.For, d.Age, d.Sex, d.Unheard = j.Balai, j.order.AgeBand, j.order.Sex, j.order.Unheard
+		return d, nil
+	}
+	d.Lead, d.Order = j.of.Lead, p.Order
+	if d.Recipient, err = s.recipient(tx, by, *j.of); d.Case != "" {
+		d.Item = p.Item
+	}
+	return d, err
+}
+
+// Device returns one device. The error is Forbidden or NotFound.
+func (s *Service) Device(ctx context.Context, by casework.Actor, id care.ID) (d Device, err error) {
+	err = s.read(ctx, by, access.RunWorkshop, "workshop", func(tx casework.Tx) error {
+		j, err := s.findJob(tx, by, id)
+		if err != nil {
+			return err
+		}
+		promises, err := PromisesOf(tx)
+		if err == nil {
+			d, err = s.device(tx, by, j, promises)
+		}
+		return err
+	})
+	return d, err
+}
+
+// The filters of the list beside the steps. They show awaited devices only.
+const (
+	Awaited   = "semua"
+	Late      = "terlambat"
+	ForOthers = "pesanan"
+	Elsewhere = "dipesan"
+)
+
+// A Query asks for a part of the list.
+type Query struct {
+	Show   string // a step, care.Cancelled, one of care.Devices, or a filter; "": Awaited
+	Cursor string
+	Limit  int // 0: all
+}
+
+// A DeviceList is a page of the list, whoever has waited longest first.
+type DeviceList struct {
+	Items  []Device       `json:"items"`
+	Next   string         `json:"next,omitempty"`
+	Counts map[string]int `json:"counts" doc:"How many each value of show would list"`
+}
+
+// filters returns the values of Query.Show that list j.
+func (j job) filters(promises Promises, today casework.Day) []string {
+	all := []string{j.Data.Step()}
+	if !j.Data.IsAwaited() {
+		return all
+	}
+	if promises.Due(j.Data) < today {
+		all = append(all, Late)
+	}
+	if j.of == nil {
+		all = append(all, ForOthers)
+	} else if IsOpen(j.Data.Order) {
+		all = append(all, Elsewhere)
+	}
+	return append(all, Awaited, j.Data.Device())
+}
+
+func (j job) cursor() string { return string(j.Data.DayOf(care.Asked)) + string(j.ID) }
+
+// List returns the devices of all cases that are not secret to by, and those ordered here.
+func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (DeviceList, error) {
+	list, seen := DeviceList{Counts: map[string]int{}}, s.changes.Load()
+	q.Show = cmp.Or(q.Show, Awaited)
+	err := s.read(ctx, by, access.RunWorkshop, "workshop", func(tx casework.Tx) error {
+		var f casework.Checker
+		filters := []string{care.Cancelled, Awaited, Late, ForOthers, Elsewhere}
+		f.OneOf("show", q.Show, slices.Concat(care.DeviceSteps, filters, care.Devices)...)
+		promises, err := PromisesOf(tx)
+		if err := cmp.Or(err, casework.Faulty(f...)); err != nil {
+			return err
+		}
+		jobs, err := s.jobs(tx, seen)
+		if err != nil {
+			return err
+		}
+		jobs = slices.DeleteFunc(jobs, func(j job) bool { return !s.sees(tx, by, j) })
+		var shown []job
+		for _, j := range jobs {
+			for _, filter := range j.filters(promises, s.today()) {
+				if list.Counts[filter]++; filter == q.Show && j.cursor() > q.Cursor {
+					shown = append(shown, j)
+				}
+			}
+		}
+		slices.SortFunc(shown, func(a, b job) int { return cmp.Compare(a.cursor(), b.cursor()) })
+		if q.Limit > 0 && len(shown) > q.Limit {
+			shown, list.Next = shown[:q.Limit], shown[q.Limit-1].cursor()
+		}
+		for _, j := range shown {
+			d, err := s.device(tx, by, j, promises)
+			if err != nil {
+				return err
+			}
+			list.Items = append(list.Items, d)
+		}
+		return nil
+	})
+	return list, err
+}
+
+// Table returns the whole list to be taken away. It has no names and no free text.
+func (s *Service) Table(ctx context.Context, by casework.Actor, show string, lang casework.Language) (listing.Table, error) {
+	t := listing.New("bengkel", lang,
+		"Kode|Kasus|Alat|Langkah|Untuk balai|Dipesan di|Diminta|Diukur|Dibuat|Dicoba|Selesai|Dijanjikan|Janji temu",
+		"Reference|Case|Device|Step|For balai|Ordered at|Asked|Measured|Made|Fitted|Ended|Promised|Appointment")
+	list, err := s.List(ctx, by, Query{Show: show})
+	for _, d := range list.Items {
+		t.Rows = append(t.Rows, append(
+			[]string{d.Reference, d.Number, d.Device, d.Step, string(d.For), string(d.Order.Balai)},
+			casework.StringsOf(d.Asked, d.Measured, d.Made, d.Fitted, d.Ended, d.Due, d.Appointment)...))
+	}
+	return t, err
+}

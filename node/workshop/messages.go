@@ -1,0 +1,56 @@
+package workshop
+
+import (
+	"regexp"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/courier"
+)
+
+const (
+	kindOrder    courier.Kind = "workshop order"
+	kindProgress courier.Kind = "workshop progress"
+)
+
+// An orderMessage is all that a workshop learns. It comes again with new measures, or to
+// withdraw the order: one kind, so that a withdrawal cannot overtake its order.
+type orderMessage struct {
+	Order     string       `json:"order"`
+	Withdrawn bool         `json:"withdrawn,omitempty"`
+	Device    string       `json:"device,omitempty"`
+	AgeBand   string       `json:"ageBand,omitempty"`
+	Sex       string       `json:"sex,omitempty"`
+	Asked     casework.Day `json:"asked,omitempty"`
+	Measured  casework.Day `json:"measured,omitempty"`
+	Measures  string       `json:"measures,omitempty"`
+}
+
+var ageBand = regexp.MustCompile(`^(\d\d?(-\d\d?|\+))?$`)
+
+func (m orderMessage) check() error {
+	f := casework.Checker(care.Work{Measured: m.Measured, Measures: m.Measures}.Check())
+	f.NeedID("order", m.Order)
+	f.OneOfOrEmpty("sex", m.Sex, "L", "P")
+	if !m.Withdrawn {
+		f.NeedDay("asked", m.Asked)
+	}
+	if !ageBand.MatchString(m.AgeBand) {
+		f.Addf("ageBand", "is not an age band")
+	}
+	return casework.Faulty(f...)
+}
+
+// progress is the whole state of an order at its workshop.
+type progress struct {
+	Order string    `json:"order"`
+	State string    `json:"state"`
+	Work  care.Work `json:"work"`
+}
+
+func (m progress) check() error {
+	f := casework.Checker(m.Work.Check())
+	f.NeedID("order", m.Order)
+	f.OneOf("state", m.State, care.ProvisionStates(care.ProvisionAid)...)
+	return casework.Faulty(f...)
+}

@@ -1,0 +1,205 @@
+package workshop
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+)
+
+// The states of a care.DeviceOrder, beside courier.Unsupported and courier.Expired.
+const (
+	Queued    = "queued"
+	Taken     = "taken"
+	Sent      = "sent" // the device is on its way to the balai that ordered it
+	Declined  = "declined"
+	Withdrawn = "withdrawn"
+)
+
+// IsOpen reports whether the other workshop has the work, or is about to get it.
+func IsOpen(o care.DeviceOrder) bool { return o.State == Queued || o.State == Taken }
+
+// CameToNothing reports whether there was an order, and no device will come of it.
+func CameToNothing(o care.DeviceOrder) bool { return o.State != "" && o.State != Sent && !IsOpen(o) }
+
+// OrderOf returns the order of a device as it stands at the balai self. A balai withdraws
+// its orders when it hands a case over, but the file has left by then.
+func OrderOf(r care.Record[care.Provision], self casework.BalaiCode) care.DeviceOrder {
+	if r.Balai != self && IsOpen(r.Data.Order) {
+		r.Data.Order.State = Withdrawn
+	}
+	return r.Data.Order
+}
+
+// placedOrder is a row of PlacedOrders. It outlives an erased case until Tidy has told the
+// workshop.
+type placedOrder struct {
+	Order care.DeviceOrder `json:"order"`
+	Case  casework.CaseID  `json:"case"`
+	Row   care.ID          `json:"row"`
+}
+
+// An OrderRequest says where a device is to be made.
+type OrderRequest struct {
+	To       casework.BalaiCode `json:"to" doc:"Our own code withdraws the order"`
+	Measures *string            `json:"measures,omitempty" doc:"New measures, also for an order that is under way"`
+}
+
+// Order asks the workshop of another balai to make a device, and withdraws an order elsewhere.
+func (s *Service) Order(ctx context.Context, by casework.Actor, id care.ID, version uint64, in OrderRequest) (d Device, err error) {
+	err = s.write(ctx, by, access.RunWorkshop, func(tx casework.Tx, line *casework.Line) error {
+		j, err := s.jobToChange(tx, by, id, version)
+		switch {
+		case err != nil:
+			return err
+		case j.of == nil:
+			return casework.Conflict.Because("an order of another balai cannot be passed on")
+		case !j.Data.IsAwaited():
+			return errEnded
+		}
+		line.Case, line.What = j.Case, "device order"
+		j.Data.Work.Measures = *cmp.Or(in.Measures, &j.Data.Work.Measures)
+		d, err = s.placeOrder(tx, by, j, in.To)
+		return err
+	})
+	return d, err
+}
+
+func (s *Service) placeOrder(tx casework.Tx, by casework.Actor, j job, to casework.BalaiCode) (Device, error) {
+	var f casework.Checker
+	f.NeedBalai("to", to)
+	order, work := &j.Data.Order, &j.Data.Work
+	work.Note = ""
+	if err := cmp.Or(s.gate.Check(tx, by, casework.PrepareOffer, j.of), s.checkWork(tx, by, j, f)); err != nil {
+		return Device{}, err
+	}
+	if !IsOpen(*order) || order.Balai != to {
+		if err := s.withdraw(tx, *order); err != nil {
+			return Device{}, err
+		}
+		*order = care.DeviceOrder{ID: s.cfg.NewID(), Balai: to, State: Queued}
+		work.Promised, work.Appointment, work.Hour = "", "", ""
+	}
+	if to == s.cfg.Self {
+		*order = care.DeviceOrder{}
+		return s.save(tx, by, &j)
+	}
+	person, err := casework.PersonFor(tx, s.gate, by, *j.of)
+	if err != nil {
+		return Device{}, err
+	}
+	who := s.anonymous(person)
+	err = s.cfg.Courier.Send(tx, courier.Message{To: to, Kind: kindOrder, Owner: string(j.Case), Ref: order.ID, Body: orderMessage{
+		Order:    order.ID,
+		Device:   j.Data.Device(),
+		AgeBand:  who.Age,
+		Sex:      who.Sex,
+		Asked:    j.Data.DayOf(care.Asked),
+		Measured: work.Measured,
+		Measures: work.Measures,
+	}})
+	if err != nil {
+		return Device{}, err
+	}
+	d, err := s.save(tx, by, &j)
+	if err != nil {
+		return d, err
+	}
+	return d, tx.Put(table.PlacedOrders, casework.NodeOwner, order.ID, placedOrder{*order, j.Case, j.ID})
+}
+
+// withdraw tells a workshop that an open order has ended, and not why.
+func (s *Service) withdraw(tx casework.Tx, o care.DeviceOrder) error {
+	if !IsOpen(o) {
+		return nil
+	}
+	return errors.Join(
+		s.tell(tx, courier.Message{To: o.Balai, Kind: kindOrder, Body: orderMessage{Order: o.ID, Withdrawn: true}}),
+		tx.Delete(table.PlacedOrders, casework.NodeOwner, o.ID),
+	)
+}
+
+// tell sends news of an order, unless that balai has left the federation.
+func (s *Service) tell(tx casework.Tx, m courier.Message) error {
+	if err := s.cfg.Courier.Send(tx, m); !errors.Is(err, casework.Invalid) {
+		return err
+	}
+	return nil
+}
+
+// orderedDevice returns the device of an order at a balai. The error is NotFound if nobody
+// here waits for it any more.
+func orderedDevice(tx casework.Tx, at casework.BalaiCode, id string) (provision, error) {
+	var placed placedOrder
+	if _, err := tx.Get(table.PlacedOrders, casework.NodeOwner, id, &placed); err != nil || placed.Order.Balai != at {
+		return provision{}, cmp.Or(err, errNoRecord)
+	}
+	_, r, err := provisionOf(tx, placed.Case, placed.Row)
+	if !r.Data.IsAwaited() || r.Data.Order.ID != id {
+		err = cmp.Or(err, errNoRecord)
+	}
+	return r, err
+}
+
+// saveNews writes what became of an order into its case.
+func (s *Service) saveNews(tx casework.Tx, r provision) error {
+	if !IsOpen(r.Data.Order) {
+		if err := tx.Delete(table.PlacedOrders, casework.NodeOwner, r.Data.Order.ID); err != nil {
+			return err
+		}
+	}
+	line := nodeLine()
+	line.Case = r.Case
+	return errors.Join(s.cfg.Cases.SaveProvision(tx, "", &r), s.cfg.Record(tx, line))
+}
+
+func nodeLine() casework.Line {
+	return casework.Actor{Via: "node"}.Did(access.RunWorkshop, "device order")
+}
+
+// orderDone notes an order that did not arrive. One that did is answered with progress.
+func (s *Service) orderDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	if outcome == courier.Delivered || m.Ref == "" {
+		return nil
+	}
+	r, err := orderedDevice(tx, m.To, m.Ref)
+	if errors.Is(err, casework.NotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if r.Data.Order.State = string(outcome); outcome == courier.Refused {
+		r.Data.Order.State = Declined
+	}
+	return s.saveNews(tx, r)
+}
+
+// receiveProgress takes over what the workshop has done. Only this balai can say that the
+// person has the device, or no longer needs it.
+func (s *Service) receiveProgress(tx casework.Tx, from casework.BalaiCode, m progress) error {
+	if err := m.check(); err != nil {
+		return err
+	}
+	r, err := orderedDevice(tx, from, m.Order)
+	if err != nil {
+		return err
+	}
+	p := &r.Data
+	p.Asked, p.Work, p.Order.State = p.DayOf(care.Asked), m.Work, Taken
+	switch m.State {
+	case care.HandedOver:
+		p.Order.State, p.Work.Made = Sent, cmp.Or(p.Work.Made, s.today())
+	case care.Cancelled:
+		p.Order.State, p.Work.Made, p.Work.Fitted, p.Work.Promised = Declined, "", "", ""
+	}
+	if p.State, p.Since = care.Asked, p.Asked; p.Work.Made != "" {
+		p.State, p.Since = care.Made, min(p.Work.Made, s.today())
+	}
+	return s.saveNews(tx, r)
+}

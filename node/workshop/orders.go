@@ -1,0 +1,186 @@
+package workshop
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+)
+
+// maxOrders is how many orders of one balai are kept here, ended ones included.
+const maxOrders = 200
+
+// An Order is a row of WorkOrders: a device without a case, for the balai Record.Balai.
+// Record.By is empty until somebody here has acted on its latest measures.
+type Order struct {
+	care.Record[care.Provision]
+	AgeBand string `json:"ageBand,omitempty"`
+	Sex     string `json:"sex,omitempty"`
+	Unheard bool   `json:"unheard,omitempty"`
+}
+
+func (o Order) job() job { return job{provision: o.Record, order: o} }
+
+// orderID is also the owner of a key that will be shredded. It is a hash, so that a sender
+// can name neither a case nor the order of a third balai.
+func orderID(from casework.BalaiCode, theirs string) care.ID {
+	sum := sha256.Sum256([]byte("workshop order " + string(from) + " " + theirs))
+	return care.ID(hex.EncodeToString(sum[:16]))
+}
+
+func loadOrder(tx casework.Tx, id care.ID) (o Order, found bool, err error) {
+	err = tx.Each(table.WorkOrders, string(id), "", func(_ string, decode func(any) error) (bool, error) {
+		found = true
+		return false, decode(&o)
+	})
+	return o, found, err
+}
+
+func putOrder(tx casework.Tx, o Order) error {
+	return tx.Put(table.WorkOrders, string(o.ID), string(o.Balai), o)
+}
+
+func eachOrder(tx casework.Tx, f func(Order)) error {
+	return tx.All(table.WorkOrders, func(_, _ string, decode func(any) error) (bool, error) {
+		var o Order
+		err := decode(&o)
+		if err == nil {
+			f(o)
+		}
+		return true, err
+	})
+}
+
+// saveOrder stores an order and tells its balai how far it is.
+func (s *Service) saveOrder(tx casework.Tx, o Order) error {
+	return errors.Join(putOrder(tx, o), s.tell(tx, courier.Message{
+		To:    o.Balai,
+		Kind:  kindProgress,
+		Owner: string(o.ID),
+		Body:  progress{Order: o.Data.Order.ID, State: o.Data.State, Work: o.Data.Work},
+	}))
+}
+
+func progressDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	o, found, err := loadOrder(tx, care.ID(m.Owner))
+	if unheard := outcome != courier.Delivered; err == nil && found && o.Unheard != unheard {
+		o.Unheard = unheard
+		return putOrder(tx, o)
+	}
+	return err
+}
+
+func (s *Service) receiveOrder(tx casework.Tx, from casework.BalaiCode, m orderMessage) error {
+	if err := m.check(); err != nil {
+		return err
+	}
+	o, found, err := loadOrder(tx, orderID(from, m.Order))
+	if err == nil && !found && !m.Withdrawn {
+		o, err = s.newOrder(tx, from, m)
+	}
+	if err != nil || m.Withdrawn && !o.Data.IsAwaited() {
+		return err
+	}
+	if !o.Data.IsAwaited() { // its balai has missed the end
+		return s.saveOrder(tx, o)
+	}
+	if err := s.cfg.Record(tx, nodeLine()); err != nil {
+		return err
+	}
+	o.Version++
+	if m.Withdrawn { // the case may have been erased, so nothing of the person stays in sight
+		o.Data = o.Data.AtStep(care.Cancelled, s.today())
+		o.AgeBand, o.Sex, o.Data.Work = "", "", care.Work{Note: "Ditarik oleh " + string(from)}
+		return putOrder(tx, o)
+	}
+	if o.Data.Work.Measures != m.Measures {
+		o.Data.Work.Measures, o.By = m.Measures, ""
+	}
+	return s.saveOrder(tx, o)
+}
+
+func (s *Service) newOrder(tx casework.Tx, from casework.BalaiCode, m orderMessage) (o Order, err error) {
+	promises, err := PromisesOf(tx)
+	if err != nil {
+		return o, err
+	}
+	kept := 0
+	err = tx.All(table.WorkOrders, func(_, balai string, _ func(any) error) (bool, error) {
+		if balai == string(from) {
+			kept++
+		}
+		return true, nil
+	})
+	days, today := promises.DaysFor(m.Device), s.today()
+	if err == nil && (days == 0 || kept >= maxOrders) {
+		err = casework.Conflict.Because("this balai does not take this message")
+	}
+	o.ID, o.Balai, o.Written, o.AgeBand, o.Sex = orderID(from, m.Order), from, s.now().UTC(), m.AgeBand, m.Sex
+	o.Data = care.Provision{
+		Kind:  care.ProvisionAid,
+		Item:  itemOf(m.Device),
+		State: care.Asked,
+		Since: min(m.Asked, today), // the time that the person has already waited counts
+		Work:  care.Work{Measured: min(m.Measured, today), Promised: today.Plus(days)},
+		Order: care.DeviceOrder{ID: m.Order},
+	}
+	return o, err
+}
+
+// Run calls Tidy every five minutes until ctx ends.
+func (s *Service) Run(ctx context.Context) {
+	tick := time.NewTicker(5 * time.Minute)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		}
+		if err := s.Tidy(ctx); err != nil && ctx.Err() == nil {
+			s.cfg.Log.Warn("the orders of the workshop could not be tidied", "err", err)
+		}
+	}
+}
+
+// Tidy withdraws the orders for devices that were ended in their case, erased or handed
+// over with it. It shreds the orders of other balai that ended more than keepDays ago.
+func (s *Service) Tidy(ctx context.Context) error {
+	var unwanted []placedOrder
+	var old []string
+	err := s.cfg.Store.View(func(tx casework.Tx) error {
+		placed, err := casework.RowsOf[placedOrder](tx, table.PlacedOrders, casework.NodeOwner)
+		for _, p := range placed {
+			if _, err := orderedDevice(tx, p.Order.Balai, p.Order.ID); errors.Is(err, casework.NotFound) {
+				unwanted = append(unwanted, p)
+			}
+		}
+		return errors.Join(err, eachOrder(tx, func(o Order) {
+			if !o.Data.IsAwaited() && o.Data.Since.Plus(keepDays) < s.today() {
+				old = append(old, string(o.ID))
+			}
+		}))
+	})
+	for _, p := range unwanted {
+		err = errors.Join(err, s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return s.withdrawUnwanted(tx, p) }))
+	}
+	return errors.Join(err, s.cfg.Shred(ctx, old...))
+}
+
+// withdrawUnwanted also marks the record, if there still is one. It does so even in a case
+// that has left: should the case come back, its order must not look open.
+func (s *Service) withdrawUnwanted(tx casework.Tx, p placedOrder) error {
+	var r provision
+	_, err := tx.Get(table.Provisions, string(p.Case), string(p.Row), &r)
+	if err == nil && r.Data.Order.ID == p.Order.ID {
+		r.Data.Order.State = Withdrawn
+		err = tx.Put(table.Provisions, string(p.Case), string(p.Row), r)
+	}
+	return errors.Join(err, s.withdraw(tx, p.Order))
+}

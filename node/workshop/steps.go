@@ -1,0 +1,193 @@
+package workshop
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+)
+
+// A DeviceRequest puts a device on the list.
+type DeviceRequest struct {
+	Device   string             `json:"device" doc:"A standard name such as kursi_roda, or lainnya"`
+	Measures string             `json:"measures,omitempty" doc:"What the workshop must know; no name"`
+	Day      casework.Day       `json:"day,omitempty" doc:"When it was asked for; today if left out"`
+	To       casework.BalaiCode `json:"to,omitempty" doc:"Order it from the workshop of this balai"`
+}
+
+func itemOf(device string) string { return strings.ReplaceAll(device, "_", " ") }
+
+// Ask adds a device to a case that by works with.
+func (s *Service) Ask(ctx context.Context, by casework.Actor, id casework.CaseID, in DeviceRequest) (d Device, err error) {
+	err = s.write(ctx, by, access.RunWorkshop, func(tx casework.Tx, line *casework.Line) error {
+		line.Case = id
+		c, err := s.caseToAddTo(tx, by, id)
+		if err != nil {
+			return err
+		}
+		day := cmp.Or(in.Day, s.today())
+		j := job{of: &c, provision: provision{Case: id, Data: care.Provision{
+			Kind:  care.ProvisionAid,
+			Item:  itemOf(in.Device),
+			State: care.Asked,
+			Since: day,
+			Asked: day,
+			Work:  care.Work{Measures: in.Measures},
+		}}}
+		var f casework.Checker
+		f.OneOf("device", in.Device, care.Devices...)
+		if in.Device == care.Other && casework.Visible(in.Measures) == "" {
+			f.Addf("measures", "is missing")
+		}
+		s.checkPast(&f, day, "")
+		if err := s.checkWork(tx, by, j, f); err != nil {
+			return err
+		}
+		if d, err = s.save(tx, by, &j); err != nil || in.To == "" {
+			return err
+		}
+		line.What = "device order"
+		d, err = s.placeOrder(tx, by, j, in.To)
+		return err
+	})
+	return d, err
+}
+
+// A DeviceChange is a step, new dates, new words, or several of these.
+type DeviceChange struct {
+	Step        string        `json:"step,omitempty" doc:"An earlier one takes back those after it"`
+	Day         casework.Day  `json:"day,omitempty" doc:"Of the step; today if left out"`
+	Promised    *casework.Day `json:"promised,omitempty" doc:"Day of delivery"`
+	Appointment *casework.Day `json:"appointment,omitempty" doc:"For the next step; a step ends it"`
+	Hour        string        `json:"hour,omitempty" doc:"Of the appointment: 09:30"`
+	Measures    *string       `json:"measures,omitempty"`
+	Note        *string       `json:"note,omitempty" doc:"A step ends the note before; batal needs one"`
+}
+
+func (s *Service) apply(p care.Provision, in DeviceChange) (_ care.Provision, f casework.Checker) {
+	if in.Step != "" {
+		steps := append(slices.Clone(care.DeviceSteps), care.Cancelled)
+		f.OneOf("step", in.Step, steps...)
+		var before casework.Day
+		for _, step := range steps[:max(0, slices.Index(steps, in.Step))] {
+			before = max(before, p.DayOf(step))
+		}
+		day := cmp.Or(in.Day, s.today())
+		s.checkPast(&f, day, before)
+		if len(f) == 0 {
+			p = p.AtStep(in.Step, day)
+			p.Work.Appointment, p.Work.Hour, p.Work.Note = "", "", ""
+		}
+	}
+	w := &p.Work
+	w.Promised = *cmp.Or(in.Promised, &w.Promised)
+	w.Measures, w.Note = *cmp.Or(in.Measures, &w.Measures), *cmp.Or(in.Note, &w.Note)
+	if in.Appointment != nil {
+		w.Appointment, w.Hour = *in.Appointment, strings.Replace(in.Hour, ".", ":", 1)
+	}
+	if in.Hour != "" && (in.Appointment == nil || w.Appointment == "") {
+		f.Addf("appointment", "is missing")
+	}
+	if in.Step == care.Cancelled && casework.Visible(w.Note) == "" {
+		f.Addf("note", "is missing")
+	}
+	f.InOrder("promised", p.DayOf(care.Asked), w.Promised)
+	f.InOrder("appointment", p.DayOf(care.Asked), w.Appointment)
+	return p, f
+}
+
+// Change records what became of a device that by saw at version. If another balai ordered
+// it, that balai hears of it.
+func (s *Service) Change(ctx context.Context, by casework.Actor, id care.ID, version uint64, in DeviceChange) (d Device, err error) {
+	err = s.write(ctx, by, access.RunWorkshop, func(tx casework.Tx, line *casework.Line) error {
+		j, err := s.jobToChange(tx, by, id, version)
+		if err != nil {
+			return err
+		}
+		line.Case = j.Case
+		if j.of == nil && !j.Data.IsAwaited() {
+			return errEnded
+		}
+		var f casework.Checker
+		j.Data, f = s.apply(j.Data, in)
+		if err := s.checkWork(tx, by, j, f); err != nil {
+			return err
+		}
+		switch order := &j.Data.Order; {
+		case j.of == nil:
+		case IsOpen(*order) && j.Data.IsAwaited():
+			return casework.Conflict.Because("the workshop of %s records the steps until it sends the device", order.Balai)
+		case IsOpen(*order):
+			order.State, err = Withdrawn, s.withdraw(tx, *order)
+		case order.State != Sent: // the work goes on here
+			*order = care.DeviceOrder{}
+		}
+		if err == nil {
+			d, err = s.save(tx, by, &j)
+		}
+		return err
+	})
+	return d, err
+}
+
+var errEnded = casework.Conflict.Because("this device is no longer awaited")
+
+func (s *Service) jobToChange(tx casework.Tx, by casework.Actor, id care.ID, version uint64) (job, error) {
+	j, err := s.findJob(tx, by, id)
+	if err == nil && j.Version != version {
+		err = casework.Conflict.Because("someone else changed this meanwhile")
+	}
+	return j, err
+}
+
+func (s *Service) save(tx casework.Tx, by casework.Actor, j *job) (Device, error) {
+	promises, err := PromisesOf(tx)
+	switch {
+	case err != nil:
+	case j.of != nil:
+		err = s.cfg.Cases.SaveProvision(tx, by.User, &j.provision)
+	default:
+		j.Version, j.By = j.Version+1, by.User
+		j.order.Record = j.provision
+		err = s.saveOrder(tx, j.order)
+	}
+	if err != nil {
+		return Device{}, err
+	}
+	return s.device(tx, by, *j, promises)
+}
+
+var longNumber = regexp.MustCompile(`\d{10}`) // a NIK or a telephone number
+
+// checkWork returns the faults f with those of j. People without the case read measures and
+// note, so these must not name the person. Only whoever may know the name is checked for
+// it: to anybody else a refusal would confirm a guess.
+func (s *Service) checkWork(tx casework.Tx, by casework.Actor, j job, f casework.Checker) error {
+	var names []string
+	if j.of != nil && s.gate.MayName(tx, by, j.of) {
+		p, err := casework.PersonFor(tx, s.gate, by, *j.of)
+		if err != nil {
+			return err
+		}
+		names = wordsOf(p.Value(casework.ClaimName))
+	}
+	isName := func(word string) bool { return len(word) > 2 && slices.Contains(names, word) }
+	check := func(field, text string) {
+		if longNumber.MatchString(text) || slices.ContainsFunc(wordsOf(text), isName) {
+			f.Addf(field, "must not hold the name or a number of the person: others read it")
+		}
+	}
+	check("measures", j.Data.Work.Measures)
+	check("note", j.Data.Work.Note)
+	return casework.Faulty(append(f, j.Data.Work.Check()...)...)
+}
+
+func wordsOf(text string) []string {
+	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) })
+}

@@ -1,0 +1,211 @@
+package workshop_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/node/directory"
+	"serasi/node/waits"
+	"serasi/node/workshop"
+)
+
+var (
+	worker    = actor("a", casework.Worker)
+	therapist = actor("b", access.Therapist)
+	teacher   = actor("c", access.Instructor)
+	head      = actor("d", casework.Head)
+)
+
+func actor(digit string, role casework.Role) casework.Actor {
+	return casework.Actor{User: casework.UserID(strings.Repeat(digit, 32)), Roles: []casework.Role{role}}
+}
+
+// A world is SRK, which makes wheelchairs in 30 days, and MGL. The node of OLD is of the
+// last release.
+type world struct {
+	testing.TB
+	ctx      context.Context
+	now      time.Time
+	ids      int
+	srk, mgl *balai
+	wire     string
+}
+
+type balai struct {
+	*world
+	*workshop.Service
+	cfg   workshop.Config
+	store caseworktest.Store
+	waits *waits.Index
+}
+
+type noIndex struct{ caseload.Index }
+
+func (noIndex) Put(casework.Entry) error { return nil }
+
+type trail struct{ caseload.Trail }
+
+func (trail) Record(tx casework.Tx, line casework.Line) error { return access.Trail{}.Record(tx, line) }
+
+// must is for steps that a test takes for granted.
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func newWorld(t testing.TB) *world {
+	w := &world{TB: t, ctx: t.Context(), now: time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)}
+	w.srk, w.mgl = w.newBalai("SRK"), w.newBalai("MGL")
+	must(w.srk.SetPromises(w.ctx, head, 0, workshop.Promises{Items: []workshop.Promise{{Device: "kursi_roda", Days: 30}}}))
+	return w
+}
+
+func (w *world) clock() time.Time { return w.now }
+func (w *world) pass(days int)    { w.now = w.now.AddDate(0, 0, days) }
+
+func (w *world) newID() string {
+	w.ids++
+	return fmt.Sprintf("%032x", w.ids)
+}
+
+func (w *world) newBalai(self casework.BalaiCode) *balai {
+	b, gate := &balai{world: w}, access.Gate{Clock: w.clock}
+	b.cfg = workshop.Config{Self: self, NewID: w.newID, Clock: w.clock, Zone: time.UTC, Shred: b.shred}
+	b.cfg.Guard = casework.Guard{Store: &b.store, Gate: gate, Trail: trail{}}
+	b.cfg.Cases = must(caseload.New(caseload.Config{
+		Store: &b.store,
+		Gate:  gate,
+		Trail: trail{},
+		Index: noIndex{},
+		Blobs: struct{ caseload.Blobs }{},
+		Clock: w.clock,
+		NewID: w.newID,
+		Balai: self,
+		Zone:  time.UTC,
+	}))
+	b.cfg.Courier = must(courier.New(courier.Config{
+		Self:    self,
+		Store:   &b.store,
+		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "OLD"} },
+		Tell:    b.tell,
+		NewID:   w.newID,
+		Clock:   w.clock,
+	}))
+	b.Service, b.waits = must(workshop.New(b.cfg)), waits.Over(b.cfg.Cases)
+	b.store.Wrote = func(t table.Name, owner, id string) {
+		b.Wrote(t, owner, id)
+		b.waits.Wrote(t, owner, id)
+	}
+	for _, a := range []casework.Actor{worker, therapist, head} {
+		b.put(table.Users, "", string(a.User), map[string]any{"id": a.User, "roles": a.Roles, "password": "set"})
+	}
+	return b
+}
+
+func (b *balai) tell(ctx context.Context, to casework.BalaiCode, text []byte) error {
+	b.wire += string(text)
+	there := map[casework.BalaiCode]*balai{"SRK": b.srk, "MGL": b.mgl}[to]
+	if there == nil {
+		return casework.Invalid
+	}
+	_, err := there.cfg.Courier.Hear(ctx, b.cfg.Self, text)
+	return err
+}
+
+func (b *balai) shred(_ context.Context, owners ...string) error {
+	b.store.Drop(func(k caseworktest.Key) bool { return slices.Contains(owners, k.Owner) })
+	return nil
+}
+
+// settle does what both nodes do by themselves.
+func (w *world) settle() {
+	for _, b := range []*balai{w.mgl, w.srk} {
+		must(0, errors.Join(b.Tidy(w.ctx), b.cfg.Courier.Deliver(w.ctx)))
+	}
+}
+
+func (b *balai) put(t table.Name, owner casework.CaseID, id string, row any) {
+	must(0, b.store.Update(b.ctx, func(tx casework.Tx) error { return tx.Put(t, string(owner), id, row) }))
+}
+
+// open returns a case that worker leads.
+func (b *balai) open(name string, secrecy ...casework.Secrecy) casework.Case {
+	in := casework.Intake{Urgency: casework.NotUrgent, Basis: "consent", Secrecy: secrecy}
+	for kind, value := range map[casework.ClaimKind]string{casework.ClaimName: name, casework.ClaimSex: "L", "born": "2016-05-17"} {
+		in.Claims = append(in.Claims, casework.Claim{Kind: kind, Value: value, Standing: "stated"})
+	}
+	c, _, _, err := b.cfg.Cases.Open(b.ctx, worker, in)
+	return must(c, err)
+}
+
+func (b *balai) setState(c casework.Case, state casework.State) {
+	c.State = state
+	b.put(table.Cases, c.ID, string(c.ID), c)
+}
+
+func (b *balai) ask(c casework.Case, to casework.BalaiCode) care.ID {
+	return must(b.Ask(b.ctx, worker, c.ID, workshop.DeviceRequest{Device: "kursi_roda", Measures: "32 cm", To: to})).ID
+}
+
+func (b *balai) get(id care.ID) workshop.Device { return must(b.Device(b.ctx, worker, id)) }
+
+func (b *balai) change(id care.ID, in workshop.DeviceChange) (workshop.Device, error) {
+	return b.Change(b.ctx, worker, id, b.get(id).Version, in)
+}
+
+func (b *balai) step(id care.ID, step string) workshop.Device {
+	return must(b.change(id, workshop.DeviceChange{Step: step, Note: new("dicatat")}))
+}
+
+func (b *balai) list(by casework.Actor) workshop.DeviceList {
+	return must(b.List(b.ctx, by, workshop.Query{}))
+}
+
+func (b *balai) described() (r directory.Registers) {
+	must(0, b.Describe(&r))
+	return r
+}
+
+// errands returns what of this room waits for by, as "name: kind".
+func (b *balai) errands(by casework.Actor) (list []string) {
+	for _, e := range must(b.waits.Errands(b.ctx, by, waits.ErrandQuery{})).Items {
+		if family, _, _ := strings.Cut(e.Kind, " "); slices.Contains([]string{"device", "course", "site"}, family) {
+			list = append(list, e.Name+": "+e.Kind)
+		}
+	}
+	return list
+}
+
+// want compares values as they are printed, with a blank between them.
+func (w *world) want(text string, got ...any) {
+	w.Helper()
+	if printed := strings.TrimSpace(fmt.Sprintln(got...)); printed != text {
+		w.Errorf("got %q, want %q", printed, text)
+	}
+}
+
+// refusal returns the kind of an error and its fields.
+func refusal(_ any, err error) string {
+	if err == nil {
+		return "done"
+	}
+	kind, _ := casework.Explain(err)
+	for _, f := range casework.Faults(err) {
+		kind += casework.Kind(" " + f.Field)
+	}
+	return string(kind)
+}
