@@ -11,6 +11,7 @@ func (n *Node) openProposals() (err error) {
 		Guard:   n.folder.Guard(),
 		Cases:   n.cases,
 		Letters: n.letters,
+		Balai:   n.folder.ID.Balai(),
 		Clock:   n.folder.Clock,
 		Zone:    n.folder.Zone,
 		NewID:   folder.NewID,

@@ -15,6 +15,7 @@ func newProposals(t testing.TB, w *world) *programme.Service {
 		Guard:   casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
 		Cases:   w.cases,
 		Letters: w.conf.Letters,
+		Balai:   "SRK",
 		Clock:   w.clock.now,
 		Zone:    time.UTC,
 		NewID:   w.disk.newID,

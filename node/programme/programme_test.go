@@ -53,6 +53,7 @@ func TestConsentHoldsForEachPersonAtEachStep(t *testing.T) {
 		ids = append(ids, w.agreed(ani, w.open(ani, name)))
 	}
 	unasked := w.open(ani, "Eko")
+	w.put(table.Consents, unasked, "1", casework.Consent{Scope: casework.ForSharing, Recipient: dinsos, Balai: "MGL"})
 	err := second(w.propose(ani, "ktp", ids[0], unasked))
 	w.equal(casework.Indonesian.Words(casework.Faults(err)[0].Words),
 		"SRK-2026-00005 tidak dapat diusulkan: belum ada persetujuan untuk instansi ini")

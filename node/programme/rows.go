@@ -156,6 +156,9 @@ func (s *Service) obstacle(tx casework.Tx, b Batch, m member) (string, error) {
 	}
 	agreed, objected := false, false
 	for _, c := range consents {
+		if c.Balai != s.cfg.Balai { // each balai numbers its own partners
+			c.Recipient = ""
+		}
 		agreed = agreed || c.Shares(b.Partner, b.Office, s.cfg.Clock())
 		if !c.Withdrawn.IsZero() {
 			c.Withdrawn = time.Time{}

@@ -26,6 +26,7 @@ type Config struct {
 	casework.Guard
 	Cases   *caseload.Cases
 	Letters *letter.Service
+	Balai   casework.BalaiCode
 	Clock   func() time.Time
 	Zone    *time.Location
 	NewID   func() string
@@ -42,6 +43,7 @@ func New(c Config) (*Service, error) {
 		"Trail":   c.Trail == nil,
 		"Cases":   c.Cases == nil,
 		"Letters": c.Letters == nil,
+		"Balai":   c.Balai == "",
 		"Clock":   c.Clock == nil,
 		"Zone":    c.Zone == nil,
 		"NewID":   c.NewID == nil,

@@ -95,6 +95,7 @@ func newWorld(t *testing.T) *world {
 	w.waits = waits.Over(w.cases)
 	w.store.Wrote = w.waits.Wrote
 	conf := programme.Config{Guard: guard, Cases: w.cases, Letters: w.letters, Clock: clock, Zone: time.UTC, NewID: newID}
+	conf.Balai = "SRK"
 	w.Service = must(programme.New(conf))
 	w.put(table.Partners, "", dinsos, partner.Partner{Code: dinsos, Details: partner.Details{Name: "Dinsos", Kind: "dinsos"}})
 	for _, a := range []casework.Actor{head, ani, budi} {

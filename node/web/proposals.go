@@ -89,7 +89,7 @@ func (v *visit) proposalLine(p programme.Proposal) (string, ui.LineProps) {
 }
 
 func (v *visit) nomineeLine(n programme.Nominee) (string, ui.LineProps) {
-	line := ui.LineProps{Href: "/kasus/" + string(n.Case), Note: n.Number, What: n.Source, When: v.day(n.Answered)}
+	line := ui.LineProps{Href: "/kasus/" + string(n.Case), Note: n.Number, What: words.Dotted(v.day(n.Answered), n.Source)}
 	if n.State == programme.Draft {
 		line.What = words.Dotted(v.basisName(n.Basis), n.BasisWhy)
 	}
@@ -230,10 +230,12 @@ func (v *visit) recordProposalConsent(f *ui.Form, in programme.NewProposal) erro
 	if len(in.Cases) != 1 || in.Programme == "" || in.Partner == "" {
 		return nil // Propose says what is missing
 	}
-	if there, err := v.consented(in.Cases[0], in.Partner); err != nil || there {
+	given, err := v.cfg.Cases.Consents(v.ctx, v.by, in.Cases[0])
+	holds := func(c casework.Consent) bool { return c.Balai == v.cfg.Balai && c.Shares(in.Partner, "", v.now()) }
+	if err != nil || slices.ContainsFunc(given, holds) {
 		return err
 	}
-	_, err := v.cfg.Cases.AddConsent(v.ctx, v.by, in.Cases[0], casework.Consent{
+	_, err = v.cfg.Cases.AddConsent(v.ctx, v.by, in.Cases[0], casework.Consent{
 		Scope:     casework.ForSharing,
 		Recipient: in.Partner,
 		Purpose:   v.t("proposal.head", "programme", programme.Title(in.Programme)),

@@ -13,6 +13,7 @@ func (r *rooms) newProposals() *programme.Service {
 		Guard:   casework.Guard{Store: r.shelf, Gate: r.gate, Trail: access.Trail{Clock: r.clock}},
 		Cases:   r.load,
 		Letters: r.letters,
+		Balai:   "SRK",
 		Clock:   r.clock,
 		Zone:    wib,
 		NewID:   r.newID,
