@@ -122,7 +122,7 @@ func (a *app) importCorrections() *cobra.Command {
 		}
 		return a.saveTable(out, content)
 	})
-	cmd.Flags().StringVar(&out, "out", "", a.t("berkas baru: .csv untuk CSV, selain itu .xlsx", "the new file: .csv for a CSV, else .xlsx"))
+	cmd.Flags().StringVar(&out, "out", "", a.t("berkas baru, dalam format unggahannya", "the new file, in the format of the upload"))
 	return cmd
 }
 

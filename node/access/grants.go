@@ -60,13 +60,19 @@ const maxGrantDays = 366
 // actorAt is row as an actor, with the secrecy groups granted to it now.
 func (a *Accounts) actorAt(tx casework.Tx, row account, via string) (casework.Actor, error) {
 	by := row.actor(via)
-	now := a.clock()
-	err := eachRow(tx, table.Grants, string(row.ID), func(_ string, g Grant) {
-		if g.Holds(now) && !slices.Contains(by.Grants, g.Group) {
-			by.Grants = append(by.Grants, g.Group)
+	var err error
+	by.Grants, err = GroupsGranted(tx, row.ID, a.clock())
+	return by, err
+}
+
+// GroupsGranted returns the secrecy groups that a user may see at a time.
+func GroupsGranted(tx casework.Tx, user casework.UserID, at time.Time) (groups []casework.Secrecy, err error) {
+	err = eachRow(tx, table.Grants, string(user), func(_ string, g Grant) {
+		if g.Holds(at) && !slices.Contains(groups, g.Group) {
+			groups = append(groups, g.Group)
 		}
 	})
-	return by, err
+	return groups, err
 }
 
 // grantRow is the id of a grant's row: those of one account lie together.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/table"
 )
 
@@ -16,6 +17,7 @@ type Legacy struct {
 	Ended  time.Time      // zero: open
 	Reason string         // one of Endings
 	Note   string         // what has no field of its own, with its headings
+	House  care.ID        // where the person gets a bed, or ""
 }
 
 // ofImport is the word of the audit trail for a case that came from a table.
@@ -55,10 +57,19 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if err != nil {
 		return f.c, Mark{}, err
 	}
-	if err := f.writeLegacyHistory(l, in.At); err != nil {
+	if err := f.saveNew(); err != nil {
 		return f.c, Mark{}, err
 	}
-	if err := f.saveNew(); err != nil {
+	if l.House != "" && f.c.State == casework.Open {
+		line, err := f.admitToHouse(l.House)
+		if err != nil {
+			return f.c, Mark{}, err
+		}
+		if note := l.Note + "\n" + line; len(note) <= casework.MaxText {
+			l.Note = note
+		}
+	}
+	if err := f.writeLegacyHistory(l, in.At); err != nil {
 		return f.c, Mark{}, err
 	}
 	err = cs.record(tx, auditEntry{by, casework.Import, ofImport}, f.c.ID, p.ID)
@@ -136,6 +147,9 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 		return keptChanged, nil
 	}
 	f := &caseTx{Cases: cs, tx: tx, by: by.User, was: c, c: c, now: cs.now()}
+	if err := f.freeImportedBed(); err != nil {
+		return "", err
+	}
 	row := registerRow{Number: c.Register, At: f.now, Cancelled: "impor dibatalkan"}
 	if err := put(tx, table.Numbers, casework.NodeOwner, row.Number, row); err != nil {
 		return "", err

@@ -49,15 +49,21 @@ func (cs *Cases) EnterBeds(tx casework.Tx, h care.House) (receipt []string, err 
 		return nil, err
 	}
 	house.Version++
+	receipt[1] += " " + bedsDigest(house, receipt[2:])
 	return receipt, put(tx, table.Houses, casework.NodeOwner, string(house.ID), house)
 }
 
-// WithdrawBeds removes beds unless one of them is taken, and with its last bed a house that the import added.
+// WithdrawBeds removes beds and, with its last bed, a house that the import added. It refuses if one of the
+// beds is taken, or if they or the house were edited.
 func (cs *Cases) WithdrawBeds(tx casework.Tx, receipt []string) error {
-	id, added, beds := receipt[0], receipt[1] == "true", receipt[2:]
+	id, beds := receipt[0], receipt[2:]
+	added, digest, hasDigest := strings.Cut(receipt[1], " ")
 	var house care.House
 	if found, err := tx.Get(table.Houses, casework.NodeOwner, id, &house); err != nil || !found {
 		return err
+	}
+	if hasDigest && digest != bedsDigest(house, beds) {
+		return usedSinceImport()
 	}
 	for _, bed := range beds {
 		if taken, err := tx.Get(table.Beds, casework.NodeOwner, bed, &bedUse{}); err != nil {
@@ -67,7 +73,7 @@ func (cs *Cases) WithdrawBeds(tx casework.Tx, receipt []string) error {
 		}
 	}
 	house.Beds = slices.DeleteFunc(house.Beds, func(b care.Bed) bool { return slices.Contains(beds, string(b.ID)) })
-	if added && len(house.Beds) == 0 {
+	if added == "true" && len(house.Beds) == 0 {
 		return tx.Delete(table.Houses, casework.NodeOwner, id)
 	}
 	house.Version++

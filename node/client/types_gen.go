@@ -1282,7 +1282,7 @@ type Figure struct {
 
 // FileFormat is the schema FileFormat of the OpenAPI document.
 type FileFormat struct {
-	Type      string `json:"type"` // xlsx, ods, html or csv
+	Type      string `json:"type"` // xlsx, ods, html, csv, json or archive
 	Separator string `json:"separator,omitempty"`
 	From1904  bool   `json:"from1904,omitempty"` // The workbook counts days from 1904
 }
@@ -1705,6 +1705,7 @@ type ImportRow struct {
 	Overlong   bool        `json:"overlong,omitempty"` // It has more cells than there are headings
 	Aside      string      `json:"aside,omitempty"`    // Why it is nobody: title, headings, numbers, group, total, signature, remark, sheet or file
 	Group      string      `json:"group,omitempty"`    // The group or house that it stands under
+	House      *RowHouse   `json:"house,omitempty"`    // Where the person gets a bed
 	For        string      `json:"for,omitempty"`      // The case that a goal or a document goes to
 	File       *RowFile    `json:"file,omitempty"`
 	Made       []string    `json:"made,omitempty"` // What the node needs to take the row back
@@ -3669,9 +3670,16 @@ type RotateKeyInput struct {
 
 // RowFile is the schema RowFile of the OpenAPI document.
 type RowFile struct {
-	Size   int    `json:"size"`
-	Media  string `json:"media,omitempty"` // Empty: of a kind that cannot be kept
-	Digest string `json:"digest"`
+	Size    int      `json:"size"`
+	Media   string   `json:"media,omitempty"` // Empty: of a kind that cannot be kept
+	Digest  string   `json:"digest"`
+	Secrecy []string `json:"secrecy,omitempty"` // Of the archive of a case
+}
+
+// RowHouse is the schema RowHouse of the OpenAPI document.
+type RowHouse struct {
+	ID   string `json:"id"`
+	Name string `json:"name"`
 }
 
 // RunImportInput is the schema RunImportInBody of the OpenAPI document.

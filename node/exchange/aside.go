@@ -38,6 +38,9 @@ var (
 
 // setAside finds the rows that are nobody, and gives the others the group that they stand under.
 func setAside(u Upload, rows []ImportRow) {
+	if u.Format.Type == formatArchive {
+		return
+	}
 	group, signed := "", false
 	for i := range rows {
 		r := &rows[i]

@@ -58,6 +58,9 @@ func (t *tableReader) read(row ImportRow) *rowReader {
 	} else {
 		r.readRecord()
 	}
+	if t.Format.Type == formatArchive {
+		r.markArchive()
+	}
 	return r
 }
 

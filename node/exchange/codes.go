@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -84,14 +85,20 @@ func ClusterNames(at time.Time) (all []string) {
 }
 
 var (
-	connectives = strings.Fields("dan and serta dengan disabilitas penyandang tahap")
+	connectives = strings.Fields("dan and serta dengan disabilitas penyandang tahap akibat ringan sedang berat")
 	negations   = strings.Fields("bukan non tidak belum negatif")
 )
+
+// formCode is how public forms number a disability: "03. Tuna rungu", "Grahita Sedang (C1)".
+var formCode = regexp.MustCompile(`^\d{1,2}\. |\([A-Q]1?\)$`)
 
 const longestPhrase = 12 // words
 
 // matchWords finds the longest known phrases in a cell, and reports whether they are all of it.
 func matchWords(list, cell string) (codes []string, whole bool) {
+	if list == "ragam" {
+		cell = formCode.ReplaceAllString(cell, "")
+	}
 	known, words := builtInWords()[list], foldWords(strings.TrimSuffix(cell, ".0"))
 	var numbered []string
 	whole, matched := true, false

@@ -33,7 +33,7 @@ type Target string
 const Ignored Target = ""
 
 // repeats are the targets that several columns may have.
-var repeats = []Target{Ignored, "note", "legacy", "address", "phone"}
+var repeats = []Target{Ignored, "note", "legacy", "address", "phone", "ppks"}
 
 // identifies reports whether a column says whom or what a row is about.
 func (t Target) identifies() bool {
@@ -80,7 +80,8 @@ func columnOf(kind string, t Target) (Column, bool) {
 // spellings make short forms and variants alike, in headings and in cells.
 var spellings = pairs(`tgl=tanggal tg=tanggal lhr=lahir nomor=no nomer=no nmr=no jns=jenis tmp=tempat tpt=tempat
 	tmpt=tempat telp=telepon tlp=telepon telpon=telepon thn=tahun th=tahun bln=bulan msk=masuk almt=alamat jml=jumlah
-	terlantar=telantar ex=eks tdk=tidak blm=belum dgn=dengan yg=yang`)
+	terlantar=telantar ex=eks tdk=tidak blm=belum dgn=dengan yg=yang
+	lgkp=lengkap permasyarakatan=pemasyarakatan`)
 
 func pairs(text string) map[string]string {
 	out := map[string]string{}
@@ -118,7 +119,7 @@ var knownHeadings = sync.OnceValue(func() map[string]Target {
 var (
 	// otherPeople in a heading say that the column is not about the person: "Tanggal lahir ibu".
 	otherPeople = strings.Fields(`ibu ayah bapak wali ortu tua suami istri pasangan keluarga pendamping petugas peksos
-		penanggung penjamin pengantar pelapor pengasuh saudara anak kk pj mother father guardian`)
+		penanggung penjamin pengampu pengantar pelapor pengasuh saudara anak kk pj mother father guardian`)
 	// thePerson in a heading adds nothing: "Identitas PM / Nama".
 	thePerson = strings.Fields("identitas data diri biodata pm klien penerima manfaat ppks")
 	// countingHeadings are left out: they count the rows, or this program added them.
@@ -167,6 +168,7 @@ func (g headingGuesser) targets(headings []string) []Target {
 		for i, h := range headings {
 			t, whole := g.guess(h)
 			again := slices.Contains(repeats, t) && (t != "address" || !whole) // parts of an address, not two addresses
+			again = again && (t != "ppks" || whole)                            // "Kategori umur" is no second category
 			if out[i] == Ignored && whole == wantWhole && (again || !slices.Contains(out, t)) {
 				out[i] = t
 			}

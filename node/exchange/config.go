@@ -18,6 +18,8 @@ import (
 type Cases interface {
 	// Enter opens a case that was begun elsewhere, inside a transaction.
 	Enter(tx casework.Tx, by casework.Actor, l caseload.Legacy) (casework.Case, caseload.Mark, error)
+	StoreArchived(context.Context, caseload.Bundle, [][]byte) (caseload.Archived, error)
+	EnterArchived(casework.Tx, casework.Actor, caseload.Archived, casework.Intake) (casework.Case, caseload.Mark, error)
 	// Withdraw takes an entered case back if nobody has touched it; why says
 	// why it stays.
 	Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID, mark caseload.Mark) (why string, err error)

@@ -47,8 +47,14 @@ func (svc *Service) Template(ctx context.Context, by casework.Actor, kind string
 	return tableFile("templat-"+codeName("import", cmp.Or(kind, OfPeople), l), FileFormat{}, data, help)
 }
 
+// HasCorrections reports whether rows are left that somebody can correct.
+func (u Upload) HasCorrections() bool {
+	heldBack := u.Marked > 0 && (u.OnlyReady || u.State == ImportChecked)
+	return u.Format.Type != formatArchive && (u.Bad > 0 || u.Doubles > 0 && !u.Also || heldBack)
+}
+
 // Corrections returns the refused, marked and possibly double rows that have not been imported, under their own
-// headings and with the findings beside them: as CSV if they came so, else as XLSX. It can be uploaded as it is.
+// headings and with the findings beside them, in the format in which they came. It can be uploaded as it is.
 // The error is NotFound or Forbidden.
 func (svc *Service) Corrections(ctx context.Context, by casework.Actor, id ImportID, l casework.Language) (report.File, error) {
 	var u Upload
@@ -165,7 +171,16 @@ func textCells(texts ...string) (cells []report.Cell) {
 
 func tableFile(name string, like FileFormat, sheets ...report.Worksheet) (report.File, error) {
 	var b bytes.Buffer
-	if like.Type == "csv" {
+	switch like.Type {
+	case "ods":
+		err := writeODS(&b, sheets[0])
+		return report.File{Name: name + ".ods", Media: odsMedia, Content: b.Bytes()}, err
+	case "html":
+		return report.File{Name: name + ".xls", Media: "application/vnd.ms-excel", Content: []byte(htmlTable(sheets[0]))}, nil
+	case "json":
+		err := writeLooseFeed(&b, sheets[0])
+		return report.File{Name: name + ".json", Media: "application/json", Content: b.Bytes()}, err
+	case "csv":
 		separator := ';'
 		if strings.ContainsAny(like.Separator, ",\t|") {
 			separator = rune(like.Separator[0])

@@ -24,11 +24,12 @@ type parsedTable struct {
 	targets  []Target
 	keys     []string // by which the columns of further sheets find theirs
 	rows     []ImportRow
+	archive  []byte // the file of its one row, if that is a case
 }
 
 // decode reads a file and finds the tables in it. The error is Invalid with words for a person.
 func decode(content []byte, g headingGuesser) (parsedTable, error) {
-	book, err := sheet.Read(content)
+	book, err := readBook(content)
 	if err != nil {
 		return parsedTable{}, explainRefusal(err)
 	}

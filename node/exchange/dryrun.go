@@ -23,12 +23,15 @@ type dryRun struct {
 	here     map[string]bool              // double keys of what the balai has already
 	cases    map[string][]casework.CaseID // by number, NIK and folded name
 	words    wordTally
+
+	houses      map[string][]*houseWithRoom // by bareHouseName
+	houseColumn int
 }
 
-func (svc *Service) check(ctx context.Context, u Upload) error {
+func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) error {
 	d := &dryRun{
 		svc:      svc,
-		by:       u.Worker.Actor(),
+		by:       by,
 		firstRow: map[string]int{},
 		here:     map[string]bool{},
 		cases:    map[string][]casework.CaseID{},
@@ -110,7 +113,7 @@ func (d *dryRun) loadExisting(tx casework.Tx, rows []ImportRow) error {
 		}
 		return d.loadCases(tx)
 	}
-	return nil
+	return d.loadHouses(tx)
 }
 
 // noteKeys notes the double keys of the rows of a case, or of the node.
@@ -158,7 +161,7 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 	if len(r.Cells) == 0 { // see Forget
 		return nil
 	}
-	r.State, r.Faults, r.Doubts, r.Twins, r.Same, r.For = RowAside, nil, nil, nil, 0, ""
+	r.State, r.Faults, r.Doubts, r.Twins, r.Same, r.For, r.House = RowAside, nil, nil, nil, 0, "", nil
 	if r.Aside != "" {
 		return nil
 	}
@@ -189,6 +192,8 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 	if r.State = RowGood; known || len(r.Twins) > 0 || r.Same != 0 {
 		r.State = RowDouble
 	}
+	r.House = d.findHouse(read, r.State == RowGood)
+	r.Doubts = read.doubts
 	return err
 }
 

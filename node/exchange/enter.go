@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/partner"
@@ -58,15 +59,24 @@ func (svc *Service) enterRow(tx casework.Tx, by casework.Actor, read *rowReader,
 		record.house.ID, r.Number = care.ID(hex.EncodeToString(sum[:16])), record.house.Name
 		r.Made, err = svc.cfg.Cases.EnterBeds(tx, record.house)
 	default:
-		l := read.legacy
-		l.Note = read.noteWithMarks()
-		c, mark, err := svc.cfg.Cases.Enter(tx, by, l)
+		c, mark, err := svc.enterPerson(tx, by, read)
 		if err == nil {
 			r.Case, r.Number, r.Mark = c.ID, c.Number, mark
 		}
 		return err
 	}
 	return err
+}
+
+func (svc *Service) enterPerson(tx casework.Tx, by casework.Actor, read *rowReader) (casework.Case, caseload.Mark, error) {
+	l := read.legacy
+	if read.Format.Type == formatArchive {
+		return svc.cfg.Cases.EnterArchived(tx, by, read.record.archive, l.Intake)
+	}
+	if l.Note = read.noteWithMarks(); read.row.House != nil {
+		l.House = read.row.House.ID
+	}
+	return svc.cfg.Cases.Enter(tx, by, l)
 }
 
 // withdrawRow takes back what enterRow wrote, or says why it stays.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/report"
 )
@@ -205,7 +206,11 @@ func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.Ca
 	line := by.Did(casework.Export, what)
 	line.Case, line.Person = id, c.Person
 	*lines = append(*lines, line)
-	p := b.Person
+	return svc.feedPersonOf(b), nil
+}
+
+func (svc *Service) feedPersonOf(b caseload.Bundle) FeedPerson {
+	c, p := b.Case, b.Person
 	return FeedPerson{
 		Number:  c.Number,
 		Name:    p.Name(),
@@ -220,7 +225,7 @@ func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.Ca
 		Opened:  svc.dayOf(c.Opened),
 		Ended:   svc.dayOf(c.Ended),
 		Reason:  c.Reason,
-	}, nil
+	}
 }
 
 func (svc *Service) dayOf(t time.Time) casework.Day {

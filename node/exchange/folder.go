@@ -4,7 +4,6 @@ import (
 	"archive/zip"
 	"bytes"
 	"context"
-	"crypto/sha256"
 	"fmt"
 	"io"
 	"path"
@@ -30,6 +29,8 @@ type RowFile struct {
 	Size   int    `json:"size"`
 	Media  string `json:"media,omitempty" doc:"Empty: of a kind that cannot be kept"`
 	Digest string `json:"digest"`
+
+	Secrecy []casework.Secrecy `json:"secrecy,omitempty" doc:"Of the archive of a case"`
 }
 
 func slashed(name string) string { return strings.ReplaceAll(name, `\`, "/") }
@@ -109,16 +110,12 @@ func (svc *Service) putFiles(ctx context.Context, id ImportID, z *zippedFolder, 
 		if err != nil {
 			return err
 		}
-		named[f], t.rows[i].File = true, &RowFile{Size: len(content), Digest: fmt.Sprintf("%x", sha256.Sum256(content))}
+		named[f], t.rows[i].File = true, &RowFile{Size: len(content), Digest: digestOf(content)}
 		if medium, known := casework.Sniff(content[:min(len(content), 32<<10)]); known && len(content) > 0 {
 			t.rows[i].File.Media = medium.Type
 		}
-		for at := 0; at < len(content); at += pieceSize {
-			if err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-				return tx.Put(table.ImportRows, string(id), pieceID(r.No, at), content[at:min(at+pieceSize, len(content))])
-			}); err != nil {
-				return fmt.Errorf("keep the file of row %d: %w", r.No, err)
-			}
+		if err := svc.putFile(ctx, id, r.No, content); err != nil {
+			return err
 		}
 	}
 	for _, f := range z.files {
@@ -130,8 +127,18 @@ func (svc *Service) putFiles(ctx context.Context, id ImportID, z *zippedFolder, 
 	return nil
 }
 
-// storeDocument moves the content of a row's file to its case.
-func (svc *Service) storeDocument(ctx context.Context, by casework.Actor, r *rowReader) error {
+func (svc *Service) putFile(ctx context.Context, id ImportID, row int, content []byte) error {
+	for at := 0; at < len(content); at += pieceSize {
+		if err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+			return tx.Put(table.ImportRows, string(id), pieceID(row, at), content[at:min(at+pieceSize, len(content))])
+		}); err != nil {
+			return fmt.Errorf("keep the file of row %d: %w", row, err)
+		}
+	}
+	return nil
+}
+
+func (svc *Service) fileOf(r *rowReader) ([]byte, error) {
 	content := make([]byte, 0, r.row.File.Size)
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		for at := 0; at < r.row.File.Size; at += pieceSize {
@@ -145,6 +152,12 @@ func (svc *Service) storeDocument(ctx context.Context, by casework.Actor, r *row
 		}
 		return nil
 	})
+	return content, err
+}
+
+// storeDocument moves the content of a row's file to its case.
+func (svc *Service) storeDocument(ctx context.Context, by casework.Actor, r *rowReader) error {
+	content, err := svc.fileOf(r)
 	if err != nil {
 		return err
 	}

@@ -78,3 +78,19 @@ func TestWhoeverIsErasedLeavesATableWithTheMonthFirst(t *testing.T) {
 		t.Errorf("want only the first row gone: %+v", rows)
 	}
 }
+
+func TestErasureReachesRowsThatGiveOnlyACaseNumber(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	_, siti := w.imported("Nama\nSiti\nAndi\n")
+	file := strings.Replace(goalsByNumber, "00001", "00002", 1)
+	unchecked, err := w.desk.Upload(t.Context(), chief, exchange.OfPlans, "x", strings.NewReader(file))
+	w.must(err)
+	checked := w.uploadOf(exchange.OfPlans, file)
+	w.must(w.desk.Forget(t.Context(), []casework.CaseID{siti}))
+	for _, u := range []exchange.Upload{unchecked, checked} {
+		if rows := w.rows(u, ""); rows[0].Cells == nil || rows[1].Cells != nil {
+			t.Errorf("%s: %+v", u.State, rows)
+		}
+	}
+}

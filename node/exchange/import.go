@@ -73,7 +73,7 @@ func (u Upload) OfPeople() bool { return u.Holds() == OfPeople }
 
 // A FileFormat is the form in which a table came.
 type FileFormat struct {
-	Type      string `json:"type" doc:"xlsx, ods, html or csv"`
+	Type      string `json:"type" doc:"xlsx, ods, html, csv, json or archive"`
 	Separator string `json:"separator,omitempty"`
 	From1904  bool   `json:"from1904,omitempty" doc:"The workbook counts days from 1904"`
 }
@@ -252,6 +252,7 @@ type ImportRow struct {
 	Overlong   bool            `json:"overlong,omitempty" doc:"It has more cells than there are headings"`
 	Aside      string          `json:"aside,omitempty" doc:"Why it is nobody: title, headings, numbers, group, total, signature, remark, sheet or file"`
 	Group      string          `json:"group,omitempty" doc:"The group or house that it stands under"`
+	House      *RowHouse       `json:"house,omitempty" doc:"Where the person gets a bed"`
 	For        casework.CaseID `json:"for,omitempty" doc:"The case that a goal or a document goes to"`
 	File       *RowFile        `json:"file,omitempty"`
 	Made       []string        `json:"made,omitempty" doc:"What the node needs to take the row back"`

@@ -87,7 +87,11 @@ func (r *rowReader) personCell(t Target, s string) {
 	case "cluster":
 		r.readCluster(s)
 	case "ppks":
-		in.PPKS = r.codes("ppks", s)
+		for _, code := range r.codes("ppks", s) {
+			if !slices.Contains(in.PPKS, code) {
+				in.PPKS = append(in.PPKS, code)
+			}
+		}
 	case "ragam":
 		in.Ragam = r.codes("ragam", s)
 	case "urgency":

@@ -23,6 +23,7 @@ type importedRecord struct {
 	goal     care.Goal
 	document casework.Document
 	outcome  caseload.Outcome
+	archive  caseload.Archived
 }
 
 func (r *rowReader) readRecord() {

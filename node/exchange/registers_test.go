@@ -182,7 +182,7 @@ func TestQuestionsAreAskedOnce(t *testing.T) {
 
 func TestCorrectionsComeBackWithoutDoubles(t *testing.T) {
 	const table = "Nama|Lahir|L/P|NIK\nAndi|12/31/1985|L\nSiti|03/04/1990|entah\n|1970|L\nEko||L|#3372011208850120"
-	for _, file := range []string{asCSV(table, ','), asXLSX(table)} {
+	for _, file := range []string{asCSV(table, ','), asXLSX(table), asODS(table), asHTML(table)} {
 		w := newWorld(t)
 		w.run()
 		u := w.start(w.upload(file), exchange.RunChoice{OnlyReady: true})

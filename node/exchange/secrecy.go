@@ -3,6 +3,7 @@ package exchange
 import (
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -12,22 +13,45 @@ func (svc *Service) may(tx casework.Tx, by casework.Actor, act casework.Action, 
 	return err == nil && svc.cfg.Gate.Check(tx, by, act, &c) == nil
 }
 
+// workerOf returns in whose name an import runs, with the grants that hold now. They count only for
+// one's own upload: the uploader knows every row, and would learn from the findings who is secret here.
+func (svc *Service) workerOf(tx casework.Tx, u Upload) (by casework.Actor, err error) {
+	if by = u.Worker.Actor(); by.User != "" && by.User == u.By {
+		by.Grants, err = access.GroupsGranted(tx, by.User, svc.now())
+	}
+	return by, err
+}
+
 // hideClosedRows empties the rows of a colleague's upload that by may not read: those of a secret
-// category without its grant, and those for a case that is closed to by.
+// category without its grant, and those for or like a case that is closed to by.
 func (svc *Service) hideClosedRows(tx casework.Tx, by casework.Actor, u Upload, rows []ImportRow) {
 	if u.By == by.User {
 		return
 	}
 	reader := svc.reader(u)
 	lacksGrant := func(g casework.Secrecy) bool { return !slices.Contains(by.Grants, g) }
+	hidden := func(id casework.CaseID) bool { return !svc.may(tx, by, casework.Find, id) }
 	for i, r := range rows {
-		if len(r.Cells) == 0 || r.Aside != "" && r.Aside != AsideSheet {
+		if r.Aside != "" && r.Aside != AsideSheet {
 			continue
 		}
-		secret := slices.ContainsFunc(casework.SecrecyOf(reader.read(r).legacy.Intake.PPKS), lacksGrant)
-		if secret || r.For != "" && !svc.may(tx, by, casework.ReadCase, r.For) {
+		secret := slices.ContainsFunc(reader.read(r).legacy.Intake.Case().Secrecy, lacksGrant)
+		if secret || slices.ContainsFunc(r.Twins, hidden) || r.For != "" && !svc.may(tx, by, casework.ReadCase, r.For) {
 			closed := CellFault{Column: -1, Words: "you may not read this row; whoever uploaded the file can"}
 			rows[i] = ImportRow{No: r.No, State: r.State, Faults: []CellFault{closed}}
 		}
 	}
+}
+
+// mayCheckAgain keeps a colleague with fewer grants from repeating the uploader's dry run. The rows that
+// then open would be those of the people who are secret here.
+func (svc *Service) mayCheckAgain(tx casework.Tx, by casework.Actor, u Upload) error {
+	if u.By == by.User || u.State != ImportChecked {
+		return nil
+	}
+	groups, err := access.GroupsGranted(tx, u.By, u.Changed)
+	if slices.ContainsFunc(groups, func(g casework.Secrecy) bool { return !slices.Contains(by.Grants, g) }) {
+		return casework.Forbidden.Because("this file was checked with a grant that you do not have; upload it yourself")
+	}
+	return err
 }

@@ -5,7 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/exchange"
 )
 
@@ -40,5 +42,26 @@ func TestPapersOfASecretPersonGoToNoNamesake(t *testing.T) {
 	}
 	if u := w.uploadOf(exchange.OfDocuments, folderOfSiti); u.Good != 0 {
 		t.Errorf("%+v", w.rows(u, ""))
+	}
+}
+
+func TestSecretDoublesAreShownWithTheGrantOnly(t *testing.T) {
+	w := newWorld(t)
+	w.run()
+	w.secretSiti()
+	const file = "Nama\nSiti\n"
+	without := w.upload(file)
+	w.put(table.Grants, "", string(chief.User), access.Grant{User: chief.User, Group: casework.SecretHIV, Until: w.now.AddDate(0, 0, 1)})
+	with := w.upload(file)
+	ofColleague, err := w.desk.Upload(t.Context(), head, "", "x", strings.NewReader(file))
+	w.must(err)
+	page, err := w.desk.Rows(t.Context(), head, with.ID, "", "", 1)
+	w.must(err)
+	got := fmt.Sprint(without.Doubles, with.Doubles, w.remap(ofColleague, exchange.Mapping{}).Doubles, page.Items[0].Cells, page.Items[0].Twins)
+	if got != "0 1 0 [] []" {
+		t.Error(got)
+	}
+	if _, err := w.desk.Map(t.Context(), head, with.ID, with.Version, exchange.Mapping{Targets: with.Targets, Defaults: with.Defaults}); !isKind(err, casework.Forbidden) {
+		t.Errorf("a second dry run would open the closed row: %v", err)
 	}
 }

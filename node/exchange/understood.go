@@ -82,6 +82,9 @@ func (r *rowReader) understood() *Understood {
 			id, en = append(id, v.phrase(r.Kind, casework.Indonesian)), append(en, v.phrase(r.Kind, casework.English))
 		}
 	}
+	if h := r.row.House; h != nil {
+		id, en = append(id, "mendapat tempat tidur di "+h.Name), append(en, "gets a bed in "+h.Name)
+	}
 	u.ID, u.EN = strings.Join(id, ", "), strings.Join(en, ", ")
 	return u
 }

@@ -96,7 +96,7 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 			return Upload{}, err
 		}
 	}
-	t, err := decode(content, headingGuesser{u.Kind, taught.Headings})
+	t, err := svc.decodeUpload(content, headingGuesser{u.Kind, taught.Headings})
 	if err != nil {
 		return Upload{}, err
 	}
@@ -131,6 +131,9 @@ func fileName(name string) string {
 const batch = 200
 
 func (svc *Service) putRows(ctx context.Context, id ImportID, t parsedTable, folder *zippedFolder) error {
+	if err := svc.putFile(ctx, id, t.rows[0].No, t.archive); err != nil {
+		return err
+	}
 	if folder != nil {
 		if err := svc.putFiles(ctx, id, folder, &t); err != nil {
 			return err
@@ -309,6 +312,9 @@ func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, ver
 	from := []string{ImportMapping, ImportChecked}
 	return svc.startWork(ctx, by, casework.PrepareImport, "map import", id, version, from, func(tx casework.Tx, u *Upload) error {
 		if err := casework.Faulty(m.Check(*u, casework.Listed(svc.now().In(svc.cfg.Zone)))...); err != nil {
+			return err
+		}
+		if err := svc.mayCheckAgain(tx, by, *u); err != nil {
 			return err
 		}
 		if err := learnMapping(tx, *u, m); err != nil {

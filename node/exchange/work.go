@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
+	"serasi/node/programme"
 )
 
 // pause is how long Run waits after a fault before it tries again.
@@ -41,10 +42,12 @@ func (svc *Service) work(ctx context.Context) (busy bool, err error) {
 	svc.writing.Lock()
 	defer svc.writing.Unlock()
 	var next Upload
+	var by casework.Actor
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		all, err := svc.allUploads(tx)
-		if i := slices.IndexFunc(all, Upload.Working); i >= 0 {
+		if i := slices.IndexFunc(all, Upload.Working); i >= 0 && err == nil {
 			next = all[i]
+			by, err = svc.workerOf(tx, next)
 		}
 		return err
 	})
@@ -53,11 +56,11 @@ func (svc *Service) work(ctx context.Context) (busy bool, err error) {
 	}
 	switch next.State {
 	case ImportChecking:
-		err = svc.check(ctx, next)
+		err = svc.check(ctx, by, next)
 	case ImportRunning:
-		err = svc.open(ctx, next)
+		err = svc.open(ctx, by, next)
 	case ImportUndoing:
-		err = svc.takeBack(ctx, next)
+		err = svc.takeBack(ctx, by, next)
 	}
 	svc.mu.Lock()
 	close(svc.step)
@@ -109,8 +112,8 @@ func (svc *Service) saveProgress(ctx context.Context, u *Upload, rows []ImportRo
 }
 
 // open imports the rows of one batch.
-func (svc *Service) open(ctx context.Context, u Upload) error {
-	reader, by := svc.reader(u), u.Worker.Actor()
+func (svc *Service) open(ctx context.Context, by casework.Actor, u Upload) error {
+	reader := svc.reader(u)
 	wanted := func(r ImportRow) bool {
 		return (r.State == RowGood || u.Also && r.State == RowDouble) && (!u.OnlyReady || len(r.Doubts) == 0)
 	}
@@ -129,6 +132,8 @@ func (svc *Service) open(ctx context.Context, u Upload) error {
 	for i, r := range rows {
 		if read[i] = reader.read(r); u.Kind == OfDocuments {
 			failed[i] = svc.storeDocument(ctx, by, read[i])
+		} else if u.Format.Type == formatArchive {
+			failed[i] = svc.storeArchive(ctx, read[i])
 		}
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
@@ -147,10 +152,12 @@ func (svc *Service) open(ctx context.Context, u Upload) error {
 			case err != nil:
 				return fmt.Errorf("import row %d: %w", r.No, err)
 			default:
-				r.State, r.Cells, r.Group = RowOpened, nil, ""
+				r.State, r.Cells, r.Group, r.House = RowOpened, nil, "", nil
 				u.Opened++
 			}
-			r.File = nil
+			if r.File = nil; u.Format.Type == formatArchive { // its file said who may read the row
+				r.Cells = nil
+			}
 			if err := errors.Join(dropFile(tx, u.ID, rows[i]), putRow(tx, u.ID, r)); err != nil {
 				return err
 			}
@@ -161,8 +168,7 @@ func (svc *Service) open(ctx context.Context, u Upload) error {
 
 // takeBack withdraws the cases of one batch, and shreds all that were withdrawn
 // after the last.
-func (svc *Service) takeBack(ctx context.Context, u Upload) error {
-	by := u.Worker.Actor()
+func (svc *Service) takeBack(ctx context.Context, by casework.Actor, u Upload) error {
 	var gone []casework.CaseID
 	opened := func(r ImportRow) bool { return r.State == RowOpened || r.State == RowKept }
 	last := false
@@ -173,7 +179,7 @@ func (svc *Service) takeBack(ctx context.Context, u Upload) error {
 		}
 		var inUse map[casework.BalaiCode]bool
 		if u.Kind == OfPartners {
-			if inUse, err = partner.CodesInUse(tx); err != nil {
+			if inUse, err = partnersInUse(tx); err != nil {
 				return err
 			}
 		}
@@ -206,6 +212,18 @@ func (svc *Service) takeBack(ctx context.Context, u Upload) error {
 		return nil
 	}
 	return svc.shred(ctx, u)
+}
+
+func partnersInUse(tx casework.Tx) (map[casework.BalaiCode]bool, error) {
+	inUse, err := partner.CodesInUse(tx)
+	if err != nil {
+		return nil, err
+	}
+	proposals, err := casework.RowsOf[programme.Batch](tx, table.Proposals, casework.NodeOwner)
+	for _, p := range proposals {
+		inUse[p.Partner] = true
+	}
+	return inUse, err
 }
 
 // shred destroys what is left of the cases that were taken back: their keys, and

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"mime"
 	"net/http"
 	"strconv"
@@ -80,7 +81,19 @@ func (v *visit) importPage() error {
 		return err
 	}
 	lead := words.Dotted(v.t("import.kind."+u.Holds()), words.N(v.ctx, "import.count", u.Rows), u.ByName)
-	return v.show(ui.PageProps{Title: v.t("import.one"), Head: u.Name, Lead: lead}, importBody(u, first.Items))
+	page := ui.PageProps{Title: v.t("import.one"), Head: u.Name, Lead: lead}
+	if u.Working() && v.query("diam") == "" {
+		page.Again = 3
+	}
+	return v.show(page, importBody(u, first.Items, page.Again > 0))
+}
+
+// importReloadAct can stop the reloading, which would interrupt a screen reader.
+func importReloadAct(ctx context.Context, u exchange.Upload, reloads bool) ui.Act {
+	if reloads {
+		return ui.GoTo(importPath(u.ID)+"?diam=1", words.T(ctx, "import.refresh.stop"))
+	}
+	return ui.GoTo(importPath(u.ID)+"?diam=1", words.T(ctx, "import.refresh")).Filled()
 }
 
 func (v *visit) mappingPage() error {

@@ -77,7 +77,7 @@ func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = ui.FileField(f, "file", words.T(ctx, "import.file"), ui.FieldProps{Hint: words.T(ctx, "import.file.hint"), Accept: ".xlsx,.xlsm,.xls,.ods,.csv,.tsv,.txt,.html,.zip"}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.FileField(f, "file", words.T(ctx, "import.file"), ui.FieldProps{Hint: words.T(ctx, "import.file.hint"), Accept: ".xlsx,.xlsm,.xls,.ods,.csv,.tsv,.txt,.html,.json,.zip"}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -236,7 +236,7 @@ func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 }
 
 //go:noinline
-func importBody(u exchange.Upload, first []exchange.ImportRow) templ.Component {
+func importBody(u exchange.Upload, first []exchange.ImportRow, reloads bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -325,7 +325,7 @@ func importBody(u exchange.Upload, first []exchange.ImportRow) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.NextStep(words.T(ctx, "import.state."+u.State), words.T(ctx, "import.progress", "done", words.Of(ctx).Int(done), "rows", words.Of(ctx).Int(all)), ui.GoTo(importPath(u.ID), words.T(ctx, "import.refresh")).Filled()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.NextStep(words.T(ctx, "import.state."+u.State), words.T(ctx, "import.progress", "done", words.Of(ctx).Int(done), "rows", words.Of(ctx).Int(all)), importReloadAct(ctx, u, reloads)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -824,7 +824,7 @@ func importSide(u exchange.Upload) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			if u.Bad > 0 || u.Doubles > 0 && !u.Also || u.Marked > 0 && (u.OnlyReady || u.State == exchange.ImportChecked) {
+			if u.HasCorrections() {
 				templ_7745c5c3_Var39 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)

@@ -1,0 +1,46 @@
+package web_test
+
+import (
+	"context"
+	"testing"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/exchange"
+	"serasi/node/web"
+)
+
+func TestAnImportShowsItsProgressByItself(t *testing.T) {
+	t.Parallel()
+	r := newRooms(t)
+	idle, err := exchange.New(exchange.Config{
+		Guard:   casework.Guard{Store: r.shelf, Gate: r.gate, Trail: access.Trail{Clock: r.clock}},
+		Cases:   r.load,
+		Files:   pile{},
+		Doubles: func(casework.Person, int) []caseload.Match { return nil },
+		Forget:  func(casework.CaseID) {},
+		Shred:   func(context.Context, ...string) error { return nil },
+		Copy:    r.load.Export,
+		Report:  r.reports.Get,
+		Served:  r.reports.Served,
+		Clock:   r.clock,
+		NewID:   r.newID,
+		Balai:   "SRK",
+		Zone:    wib,
+	})
+	r.ok(err)
+	w, id := newWorld(t, func(c *web.Config) { c.Imports = idle }), r.newID()
+	w.signIn()
+	w.become(supervisor)
+	for _, tt := range []struct {
+		state, query string
+		reloads      bool
+	}{{exchange.ImportRunning, "", true}, {exchange.ImportRunning, "?diam=1", false}, {exchange.ImportDone, "", false}} {
+		r.put(table.Imports, casework.NodeOwner, id, exchange.Upload{ID: exchange.ImportID(id), State: tt.state, Rows: 9})
+		if a := w.get("/impor/" + id + tt.query); a.StatusCode != 200 || a.has(`http-equiv="refresh"`) != tt.reloads {
+			t.Errorf("%+v: status %d", tt, a.StatusCode)
+		}
+	}
+}
