@@ -21,6 +21,7 @@ type careRecords struct {
 	incidents   []care.Record[care.Incident]
 	civil       []care.Record[care.CivilPaper]
 	programmes  []care.Record[care.Programme]
+	members     []care.Record[care.HouseholdMember]
 }
 
 // readCareRecords fills one kind of record, if this balai keeps it at all.
@@ -44,13 +45,14 @@ func careOf(tx casework.Tx, keeps map[table.Name]bool, id casework.CaseID) (c ca
 		readCareRecords(tx, keeps, table.CareIncidents, id, &c.incidents),
 		readCareRecords(tx, keeps, table.CivilPapers, id, &c.civil),
 		readCareRecords(tx, keeps, table.Programmes, id, &c.programmes),
+		readCareRecords(tx, keeps, table.Members, id, &c.members),
 	)
 	return c, err
 }
 
 var careTables = []table.Name{
 	table.Plans, table.Conferences, table.Services, table.Provisions, table.Stays, table.Visits, table.CareIncidents,
-	table.CivilPapers, table.Programmes, table.FormSheets, table.Decisions,
+	table.CivilPapers, table.Programmes, table.Members, table.FormSheets, table.Decisions,
 }
 
 // hasRows reports whether this balai keeps a kind of record. Where it keeps none, a figure is not

@@ -134,7 +134,7 @@ func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 	t := tallies{}
 	for _, code := range []string{"open", "in", inNew, inAgain, inHandoff, "out", "out.reunified", "out.referred", "out.goal", "out.resigned",
 		"out.left", "out.died", outOther, "close", "reunified", "died", "absconded", "nik.none", "nik.recording", "nik.issued", "response",
-		"settled", "assessed", "planned", "conferences", "incidents"} {
+		"close.families", "close.communities", "close.members", "settled", "assessed", "planned", "conferences", "incidents"} {
 		t.of(code)
 	}
 	movers := make([]beneficiary, 0, len(people))
@@ -145,7 +145,7 @@ func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 		for _, one := range times {
 			if m, ok := p.beneficiaryOf(one.digest, one.span, firstDay, dayAfter); ok {
 				movers = append(movers, m)
-				t.flow(m, one)
+				t.flow(m, one, one.served.householdIn(p.number))
 			}
 		}
 	}
@@ -155,14 +155,14 @@ func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 // alsoCounted are the reasons to leave that the form asks for in a second place.
 var alsoCounted = map[string]string{"out.reunified": "reunified", "out.died": "died", "out.left": "absconded"}
 
-func (t tallies) flow(m beneficiary, one presence) {
+func (t tallies) flow(m beneficiary, one presence, h household) {
 	if m.Opening {
 		t.add("open", m.Case)
 	}
 	if m.In {
 		t.add("in", m.Case)
 		t.add(one.how, m.Case)
-		if one.served.lacksNIK || one.served.nikNoted.After(one.in.Add(settling)) {
+		if h.unit == care.ForPerson && (one.served.lacksNIK || one.served.nikNoted.After(one.in.Add(settling))) {
 			t.person("nik.none", one.digest)
 		}
 	}
@@ -175,6 +175,7 @@ func (t tallies) flow(m beneficiary, one presence) {
 	}
 	if m.Closing {
 		t.add("close", m.Case)
+		t.household(m.Case, h)
 	}
 }
 

@@ -23,6 +23,7 @@ type servedPerson struct {
 	groups      []string // in each of Breakdowns, with the age at the beginning of the last span
 	born        birth
 	nikNoted    time.Time // when a NIK was written down, if that was not at the registration
+	households  []household
 	lacksNIK    bool
 }
 
@@ -59,7 +60,7 @@ func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 }
 
 func (k *marker) servedPerson() *servedPerson {
-	s := &servedPerson{first: k.first, last: k.last, spans: k.spans, born: birthOf(k.p)}
+	s := &servedPerson{first: k.first, last: k.last, spans: k.spans, born: birthOf(k.p), households: k.households()}
 	s.groups = k.groups(s.born.ageGroup(numberOfDay(k.spans[len(k.spans)-1].in.In(k.zone))))
 	noted, has := firstNIK(k.p)
 	if s.lacksNIK = !has; noted.After(k.p.Created.Add(settling)) {

@@ -18,7 +18,7 @@ import (
 )
 
 // caseTables are all tables that a digest is made of. A table that is missing here would leave
-// reports stale; TestKeptFiguresAreNeverStale writes to each.
+// reports stale.
 var caseTables = append([]table.Name{table.Cases, table.Persons, table.Steps, table.Notes, table.FormAnswers}, careTables...)
 
 // memory is what a Service keeps between requests. Whoever asks holds the lock while counting, so
