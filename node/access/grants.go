@@ -148,15 +148,15 @@ func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) e
 func (a *Accounts) Grants(ctx context.Context, by casework.Actor) ([]Grant, error) {
 	const act = "read grants"
 	var list []Grant
-	err := a.store.Update(ctx, func(tx casework.Tx) error {
+	err := a.store.View(func(tx casework.Tx) error {
 		if err := a.gate.Check(tx, by, casework.Oversee, nil); err != nil {
 			return err
 		}
-		if err := eachRow(tx, table.Grants, "", func(_ string, g Grant) { list = append(list, g) }); err != nil {
-			return err
-		}
-		return a.trail.Record(tx, lineOf(by, act, casework.Done, ""))
+		return eachRow(tx, table.Grants, "", func(_ string, g Grant) { list = append(list, g) })
 	})
+	if err == nil {
+		err = a.store.Update(ctx, func(tx casework.Tx) error { return a.trail.Record(tx, lineOf(by, act, casework.Done, "")) })
+	}
 	if err != nil {
 		return nil, a.denied(ctx, by, act, err)
 	}
