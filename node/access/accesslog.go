@@ -68,6 +68,9 @@ func purpose(line casework.Line) string {
 	if line.Outcome != casework.Done {
 		return LookRefused
 	}
+	if line.Act == string(Assist) && line.What == "case" {
+		return LookRead
+	}
 	if what, ok := purposes[casework.Action(line.Act)]; ok {
 		return what
 	}

@@ -43,7 +43,8 @@ func (g Gate) CheckRead(tx casework.Tx, by casework.Actor, act casework.Action, 
 
 // MayName reports whether by may see the name of the person of c on a list.
 func (g Gate) MayName(tx casework.Tx, by casework.Actor, c *casework.Case) bool {
-	return g.Check(tx, by, casework.ReadCase, c) == nil || g.CheckRead(tx, by, Assist, c) == nil
+	return g.Check(tx, by, casework.ReadCase, c) == nil ||
+		c.State != casework.Closed && g.CheckRead(tx, by, Assist, c) == nil
 }
 
 // judge is Check without the token. What a case alone does not tell is read only
@@ -96,7 +97,7 @@ func (g Gate) allowedByException(tx casework.Tx, by casework.Actor, act casework
 		}
 	}
 	if checkHandedOver(act, c) == nil && g.Rule(by, act, InTeam) == nil {
-		if in, err := inTeam(tx, by.User, c.ID, g.now()); in || err != nil {
+		if in, err := inTeam(tx, by.User, act, c.ID, g.now()); in || err != nil {
 			return in, err
 		}
 	}
@@ -189,7 +190,7 @@ func secrecy(by casework.Actor, act casework.Action, c *casework.Case) error {
 // openedBy reports whether by opened c, and does not work only at the front desk, where others look at
 // the same screen.
 func openedBy(by casework.Actor, c *casework.Case) bool {
-	return c.By != "" && c.By == by.User && slices.ContainsFunc(by.Roles, func(r casework.Role) bool { return allow(r, casework.ReadCase).may })
+	return c.By != "" && c.By == by.User && slices.ContainsFunc(by.Roles, readsCases)
 }
 
 // ignoresSecrecy reports whether a role of by may do act without seeing a case.

@@ -31,6 +31,7 @@ const (
 	RunCourses          casework.Action = "run courses"           // places, periods and participants
 	Outreach            casework.Action = "outreach"              // trips, and lists after a disaster
 	Assist              casework.Action = "assist"                // the narrow view of a case, and notes of one's own
+	ReportOwnWork       casework.Action = "report own work"       // one's own monthly report
 	AllowOffline        casework.Action = "allow offline"         // decide whether telephones may keep visits
 	RunTraining         casework.Action = "run training"          // switch the training mode, and reset it
 )

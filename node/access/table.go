@@ -193,6 +193,11 @@ var permissions = map[casework.Action]cells{
 		Psychologist: team, Nurse: team, Therapist: team, Carer: team, Instructor: team, Companion: team,
 		casework.AdminIT: never,
 	},
+	ReportOwnWork: {
+		casework.Worker: always, casework.Supervisor: always, casework.Head: always, casework.FrontDesk: always,
+		Psychologist: always, Nurse: always, Therapist: always, Carer: always, Instructor: always, Companion: always,
+		casework.AdminIT: never,
+	},
 	casework.KeepLetters: {
 		casework.Supervisor: always, casework.Head: always, Secretariat: always,
 		casework.AdminIT: never,
@@ -252,6 +257,7 @@ var scopeFor = map[casework.Action]Scope{
 	casework.BreakGlass:    ScopeRead,
 	casework.ReadAudit:     ScopeRead,
 	casework.ReadStatus:    ScopeRead,
+	ReportOwnWork:          ScopeRead,
 	casework.Oversee:       ScopeRead,
 	casework.Register:      ScopeWrite,
 	casework.WriteCase:     ScopeWrite,

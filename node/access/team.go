@@ -2,6 +2,7 @@ package access
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -27,6 +28,8 @@ type TeamMember struct {
 	Since time.Time       `json:"since"`
 	Until time.Time       `json:"until,omitzero"` // zero: until taken out
 	By    casework.UserID `json:"by"`
+	// Narrow stays whatever role the account gets later, because one admin IT can change roles alone.
+	Narrow bool `json:"narrow,omitempty" doc:"Sees what the profession needs, and not the file"`
 }
 
 // Holds reports whether m helps at that time.
@@ -56,10 +59,10 @@ func (n NewTeamMember) Check(at time.Time) []casework.Fault {
 	return f
 }
 
-// inTeam reports whether an account helps with a case now.
-func inTeam(tx casework.Tx, user casework.UserID, id casework.CaseID, at time.Time) (bool, error) {
+// inTeam reports whether an account helps with a case now, closely enough for act.
+func inTeam(tx casework.Tx, user casework.UserID, act casework.Action, id casework.CaseID, at time.Time) (bool, error) {
 	m, found, err := teamMemberOf(tx, user, id)
-	return found && m.Holds(at), err
+	return found && m.Holds(at) && (!m.Narrow || act == Assist), err
 }
 
 func teamMemberOf(tx casework.Tx, user casework.UserID, id casework.CaseID) (m TeamMember, found bool, err error) {
@@ -121,6 +124,13 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 		if row.Disabled || slices.Contains(row.Roles, casework.AdminIT) {
 			return casework.Faulty(casework.Fault{Field: "user", Words: "cannot help with a case"})
 		}
+		m.Narrow = !slices.ContainsFunc(row.Roles, readsCases)
+		if m.Narrow && slices.ContainsFunc(row.Roles, onlyAssists) && !slices.Contains(row.Roles, casework.Role(m.As)) {
+			return casework.Faulty(casework.Fault{Field: "as", Words: "is not the profession of this account"})
+		}
+		if err := indexMember(tx, m.User, id, true); err != nil {
+			return err
+		}
 		if err := tx.Put(table.Teams, string(id), string(m.User), m); err != nil {
 			return fmt.Errorf("team: %w", err)
 		}
@@ -132,6 +142,6 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 // DropMember takes somebody out of the team of a case; a second call changes nothing.
 func (a *Accounts) DropMember(ctx context.Context, by casework.Actor, id casework.CaseID, user casework.UserID) error {
 	return a.onCase(ctx, by, casework.Assign, "team", id, func(tx casework.Tx, _ casework.Case) error {
-		return tx.Delete(table.Teams, string(id), string(user))
+		return errors.Join(tx.Delete(table.Teams, string(id), string(user)), indexMember(tx, user, id, false))
 	})
 }

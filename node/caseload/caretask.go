@@ -50,26 +50,31 @@ func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.Ca
 	if err := checkWords("result", result); err != nil {
 		return r, err
 	}
-	err := k.cs.write(ctx, auditEntry{by, casework.AddToCase, ofTask}, id, func(f *caseTx) error {
-		if err := tasksOpen(f.c); err != nil {
-			return err
-		}
-		found, err := f.tx.Get(table.Tasks, string(id), string(task), &r)
-		switch {
-		case err != nil:
-			return fmt.Errorf("read a task of case %s: %w", id, err)
-		case !found:
-			if r, err = k.autoTask(f, by, task); err != nil {
-				return err
-			}
-		case !r.Data.Done.IsZero():
-			return nil
-		}
-		r.Data.Done, r.Data.DoneBy, r.Data.Result = f.now, by.User, result
-		r.By, r.Version = by.User, r.Version+1
-		return saveRecord(f, table.Tasks, r)
+	err := k.cs.write(ctx, auditEntry{by, casework.AddToCase, ofTask}, id, func(f *caseTx) (err error) {
+		r, err = k.finishTask(f, by, task, result)
+		return err
 	})
 	return zeroOnError(r, err)
+}
+
+func (k *Care) finishTask(f *caseTx, by casework.Actor, task care.ID, result string) (r care.Record[care.Task], err error) {
+	if err := tasksOpen(f.c); err != nil {
+		return r, err
+	}
+	found, err := f.tx.Get(table.Tasks, string(f.c.ID), string(task), &r)
+	switch {
+	case err != nil:
+		return r, fmt.Errorf("read a task of case %s: %w", f.c.ID, err)
+	case !found:
+		if r, err = k.autoTask(f, by, task); err != nil {
+			return r, err
+		}
+	case !r.Data.Done.IsZero():
+		return r, nil
+	}
+	r.Data.Done, r.Data.DoneBy, r.Data.Result = f.now, by.User, result
+	r.By, r.Version = by.User, r.Version+1
+	return r, saveRecord(f, table.Tasks, r)
 }
 
 // autoTask makes the record of a task that the node derived from the case and that is open now.

@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 )
@@ -102,6 +103,11 @@ func (f *caseTx) save(touched bool) error {
 	}
 	if err := f.countStates(f.was.State, f.c.State); err != nil {
 		return err
+	}
+	if f.was.State != 0 && f.was.State != f.c.State {
+		if err := access.IndexTeam(f.tx, f.c); err != nil {
+			return err
+		}
 	}
 	if err := f.writeCounters(); err != nil {
 		return err

@@ -57,10 +57,11 @@ func (cs *Cases) otherReaders(
 				reader.Grants = append(reader.Grants, g.Group)
 			}
 		}
-		if u.ID != by.User && !u.Disabled &&
-			gate.Check(tx, reader, casework.AddToCase, &c) == nil &&
+		reads := gate.Check(tx, reader, casework.AddToCase, &c) == nil &&
 			gate.Check(tx, reader, casework.ReadCase, &c) == nil &&
-			(!confidential || gate.MaySee(tx, reader, c, casework.Secret, "") == nil) {
+			(!confidential || gate.MaySee(tx, reader, c, casework.Secret, "") == nil)
+		assists := !confidential && gate.Check(tx, reader, access.Assist, &c) == nil
+		if u.ID != by.User && !u.Disabled && (reads || assists) {
 			ids = append(ids, u.ID)
 		}
 	}

@@ -1,0 +1,70 @@
+package access
+
+import (
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// Teams are stored by case. The index here finds them by account. It grants nothing, and may
+// name more than is true: whoever reads it asks the gate about each case.
+
+// TeamCases returns the cases in whose team an account was put.
+func TeamCases(tx casework.Tx, user casework.UserID) (ids []casework.CaseID, err error) {
+	err = eachRow(tx, table.TeamsByUser, string(user)+" ", func(_ string, id casework.CaseID) { ids = append(ids, id) })
+	return ids, err
+}
+
+// IndexTeam follows the state of a case, so that the lists of its team do not grow with the years.
+func IndexTeam(tx casework.Tx, c casework.Case) error {
+	team, err := casework.RowsOf[TeamMember](tx, table.Teams, c.ID)
+	for _, m := range team {
+		if err := indexMember(tx, m.User, c.ID, c.State != casework.Closed && c.State != casework.HandedOver); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+func indexMember(tx casework.Tx, user casework.UserID, id casework.CaseID, listed bool) error {
+	row := string(user) + " " + string(id)
+	if listed {
+		return tx.Put(table.TeamsByUser, casework.NodeOwner, row, id)
+	}
+	return tx.Delete(table.TeamsByUser, casework.NodeOwner, row)
+}
+
+// indexTeamsOf finds the teams that an account joined before there was an index. A psychologist
+// who had the account of a social worker keeps their people when they get their own role.
+func indexTeamsOf(tx casework.Tx, u casework.User) error {
+	if !slices.ContainsFunc(u.Roles, onlyAssists) {
+		return nil
+	}
+	var ids []casework.CaseID
+	err := tx.All(table.Teams, func(owner, user string, _ func(any) error) (bool, error) {
+		if user == string(u.ID) {
+			ids = append(ids, casework.CaseID(owner))
+		}
+		return true, nil
+	})
+	for _, id := range ids {
+		if err := indexMember(tx, u.ID, id, true); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+func readsCases(r casework.Role) bool  { return allow(r, casework.ReadCase).may }
+func onlyAssists(r casework.Role) bool { return allow(r, Assist).may && !readsCases(r) }
+
+// ProfessionIn returns as what by helps with a case, or "". The team and the account must agree:
+// an admin IT alone changes roles, and must not turn a carer's view into a nurse's.
+func ProfessionIn(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Role, error) {
+	m, _, err := teamMemberOf(tx, by.User, id)
+	if as := casework.Role(m.As); slices.Contains(by.Roles, as) {
+		return as, err
+	}
+	return "", err
+}

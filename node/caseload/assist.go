@@ -1,0 +1,348 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// Assistance holds the use cases of the professions that help with a case and do not read its
+// file. Its results have types of their own, filled field by field: see needToKnow.
+type Assistance struct{ cs *Cases }
+
+// Assistance returns the use cases of the other professions on the cases of cs.
+func (cs *Cases) Assistance() Assistance { return Assistance{cs} }
+
+// Assisted is somebody whom the reader helps.
+type Assisted struct {
+	Case   casework.CaseID `json:"case"`
+	Number string          `json:"number"`
+	Name   string          `json:"name"`
+	Age    string          `json:"age,omitempty"`
+	As     casework.Role   `json:"as,omitempty" doc:"The profession of the reader in this team"`
+	Alert  string          `json:"alert,omitempty"`
+	Where  string          `json:"where,omitempty" doc:"The bed or the address, for professions that go there"`
+	Tasks  []BriefTask     `json:"tasks,omitempty" doc:"Of the reader, the soonest first"`
+}
+
+// A Brief is all that a profession sees of a case.
+type Brief struct {
+	Assisted
+	Initials string      `json:"initials"`
+	Sex      string      `json:"sex,omitempty"`
+	Language string      `json:"language,omitempty"`
+	Phone    string      `json:"phone,omitempty"`
+	Worker   string      `json:"worker,omitempty" doc:"Name of the social worker who leads the case"`
+	Facts    []BriefFact `json:"facts,omitempty"`
+	Goals    []BriefGoal `json:"goals,omitempty"`
+	Notes    []BriefNote `json:"notes,omitempty" doc:"Newest first, 25 a page"`
+	Next     string      `json:"next,omitempty" doc:"Cursor of older notes"`
+}
+
+// A BriefFact is one answer of an assessment.
+type BriefFact struct {
+	Label string `json:"label"`
+	Value string `json:"value"`
+}
+
+// A BriefGoal is a goal of the plan.
+type BriefGoal struct {
+	Aim      string       `json:"aim"`
+	Activity string       `json:"activity"`
+	Until    casework.Day `json:"until"`
+}
+
+// A BriefTask is something that the reader has to do.
+type BriefTask struct {
+	ID   care.ID      `json:"id"`
+	What string       `json:"what"`
+	Due  casework.Day `json:"due"`
+	At   string       `json:"at,omitempty"`
+	Late int          `json:"late,omitempty" doc:"Days it is overdue"`
+}
+
+// A BriefNote is a note as a profession reads it.
+type BriefNote struct {
+	ID     casework.NoteID `json:"id"`
+	At     time.Time       `json:"at"`
+	Kind   string          `json:"kind"`
+	Text   string          `json:"text"`
+	Author string          `json:"author,omitempty"`
+	Own    bool            `json:"own,omitempty"`
+}
+
+// An OwnNote is what a profession writes.
+type OwnNote struct {
+	Kind       string          `json:"kind,omitempty" doc:"progress, visit or incident; without it: progress"`
+	Text       string          `json:"text"`
+	At         time.Time       `json:"at,omitzero" doc:"When it happened; without it: now"`
+	TellWorker bool            `json:"tellWorker,omitempty" doc:"The social worker gets a task to read it, as for every incident"`
+	Corrects   casework.NoteID `json:"corrects,omitempty" doc:"A note of one's own that this one replaces"`
+}
+
+// OwnNoteKinds are the kinds of an OwnNote.
+var OwnNoteKinds = []string{"progress", "visit", "incident"}
+
+const briefNotes = 25
+
+func (a Assistance) gate() access.Gate { return access.Gate{Clock: a.cs.cfg.Clock} }
+
+// checkRole refuses whoever assists with no case at all.
+func (a Assistance) checkRole(tx casework.Tx, by casework.Actor) error {
+	return a.gate().CheckRead(tx, by, access.Assist, &casework.Case{Lead: by.User})
+}
+
+// open returns a case that by may see the brief of. That ends when the case does.
+func (a Assistance) open(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Case, error) {
+	c, err := casework.CaseOf(tx, id)
+	if err == nil {
+		err = a.gate().CheckRead(tx, by, access.Assist, &c)
+	}
+	if err == nil && c.State == casework.Closed {
+		err = casework.Forbidden.Because("case %s is closed", c.Number)
+	}
+	return c, err
+}
+
+// look runs read on a consistent copy, and records it before anything is given out.
+func (a Assistance) look(ctx context.Context, line *casework.Line, read func(casework.Tx) error) error {
+	guard := a.cs.guard()
+	if err := guard.Store.View(read); err != nil {
+		return guard.Deny(ctx, *line, err)
+	}
+	return guard.Store.Update(ctx, func(tx casework.Tx) error { return guard.Record(tx, *line) })
+}
+
+// People returns whom by helps or leads now, by name. The error is Forbidden.
+func (a Assistance) People(ctx context.Context, by casework.Actor) (list []Assisted, err error) {
+	line := by.Did(access.Assist, ofList)
+	err = a.look(ctx, &line, func(tx casework.Tx) (err error) {
+		list, err = a.people(tx, by)
+		return err
+	})
+	return zeroOnError(list, err)
+}
+
+func (a Assistance) people(tx casework.Tx, by casework.Actor) ([]Assisted, error) {
+	if err := a.checkRole(tx, by); err != nil {
+		return nil, err
+	}
+	ids, err := a.casesOf(tx, by)
+	if err != nil {
+		return nil, err
+	}
+	list := []Assisted{}
+	for _, id := range ids {
+		c, err := a.open(tx, by, id)
+		if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		brief, err := a.outline(tx, by, c)
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, brief.Assisted)
+	}
+	slices.SortStableFunc(list, func(x, y Assisted) int { return cmp.Compare(x.Name, y.Name) })
+	return list, nil
+}
+
+// casesOf returns the cases in whose team by is, and the open ones that by leads.
+func (a Assistance) casesOf(tx casework.Tx, by casework.Actor) ([]casework.CaseID, error) {
+	ids, err := access.TeamCases(tx, by.User)
+	q := casework.Query{Lead: by.User, State: casework.Open, Limit: maxLimit}
+	for more := true; more && err == nil; more = q.Cursor != "" {
+		var page []casework.CaseID
+		page, q.Cursor, err = a.cs.cfg.Index.List(q)
+		ids = append(ids, page...)
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids), err
+}
+
+// outline is a brief without facts, goals and notes.
+func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) (b Brief, err error) {
+	p, err1 := casework.PersonFor(tx, a.gate(), by, c)
+	as, err2 := access.ProfessionIn(tx, by, c.ID)
+	stays, err3 := records[care.Stay](tx, table.Stays, c.ID)
+	dues, err4 := a.cs.Care().duesOf(tx, by, c)
+	if err := errors.Join(err1, err2, err3, err4); err != nil {
+		return b, err
+	}
+	b.Assisted = Assisted{Case: c.ID, Number: c.Number, Name: p.Name(), As: as, Alert: c.Alert}
+	b.Age = casework.Card{}.Known(p, a.cs.now().In(a.cs.cfg.Zone)).Age
+	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(casework.ClaimSex), p.Value(casework.ClaimLanguage)
+	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
+		b.Where = stay.Data.Place
+	}
+	if needsToKnow[as].address {
+		b.Where = cmp.Or(p.Value(casework.ClaimDomicile), p.Value(casework.ClaimAddress))
+		b.Phone = p.Value(casework.ClaimPhone)
+	}
+	for _, d := range dues {
+		if isOwnTask(by, d) {
+			b.Tasks = append(b.Tasks, BriefTask{ID: d.ID, What: d.What, Due: d.Due, At: d.At, Late: d.Late})
+		}
+	}
+	return b, nil
+}
+
+// isOwnTask leaves out the deadlines of the case itself, which have no text.
+func isOwnTask(by casework.Actor, d care.Due) bool { return d.For == by.User && d.What != "" }
+
+// Brief returns what by needs of a case, with the notes from a cursor on. The error is NotFound,
+// Forbidden, or Invalid for the cursor.
+func (a Assistance) Brief(
+	ctx context.Context, by casework.Actor, id casework.CaseID, lang casework.Language, cursor string,
+) (b Brief, err error) {
+	line := auditEntry{by, access.Assist, ofCase}.line(id, "")
+	err = a.look(ctx, &line, func(tx casework.Tx) error {
+		c, err := a.open(tx, by, id)
+		if err != nil {
+			return err
+		}
+		if b, err = a.outline(tx, by, c); err != nil {
+			return err
+		}
+		if b.Facts, err = needsToKnow[b.As].findings(tx, c, lang); err != nil {
+			return err
+		}
+		if b.Goals, err = needsToKnow[b.As].goals(tx, by, id); err != nil {
+			return err
+		}
+		worker, err := accountOf(tx, c.Lead)
+		line.Person, b.Worker = c.Person, worker.Name
+		return cmp.Or(err, b.addNotes(tx, by, cursor))
+	})
+	return zeroOnError(b, err)
+}
+
+// accountOf returns an account, or none if it is not of this balai.
+func accountOf(tx casework.Tx, id casework.UserID) (u casework.User, err error) {
+	if id != "" {
+		_, err = tx.Get(table.Users, casework.NodeOwner, string(id), &u)
+	}
+	return u, err
+}
+
+func (b *Brief) addNotes(tx casework.Tx, by casework.Actor, cursor string) error {
+	notes, err := casework.RowsOf[casework.Note](tx, table.Notes, b.Case)
+	if err != nil {
+		return err
+	}
+	slices.SortStableFunc(notes, func(x, y casework.Note) int { return y.At.Compare(x.At) })
+	corrected := casework.Corrections(notes)
+	from := slices.IndexFunc(notes, func(n casework.Note) bool { return string(n.ID) == cursor })
+	if cursor != "" && from < 0 {
+		return errBadCursor
+	}
+	for _, n := range notes[max(from, 0):] {
+		author, err := accountOf(tx, n.By)
+		switch {
+		case err != nil:
+			return err
+		case corrected[n.ID] != "" || !needsToKnow[b.As].reads(by, n, author):
+		case len(b.Notes) == briefNotes:
+			b.Next = string(n.ID)
+			return nil
+		default:
+			b.Notes = append(b.Notes, briefNote(n, author.Name, by))
+		}
+	}
+	return nil
+}
+
+func briefNote(n casework.Note, author string, reader casework.Actor) BriefNote {
+	return BriefNote{ID: n.ID, At: n.At, Kind: n.Kind, Text: n.Text, Author: author, Own: n.By == reader.User}
+}
+
+// AddNote writes a note into the file, under the profession of by. While the case is on its way
+// to another balai it is an addendum. The errors are those of Cases.AddNote.
+func (a Assistance) AddNote(ctx context.Context, by casework.Actor, id casework.CaseID, in OwnNote) (BriefNote, error) {
+	var n casework.Note
+	err := a.cs.write(ctx, auditEntry{by, access.Assist, ofNotes}, id, func(f *caseTx) (err error) {
+		n, err = f.addOwnNote(by, in)
+		return err
+	})
+	return zeroOnError(briefNote(n, by.Name, by), err)
+}
+
+func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err error) {
+	as, err := access.ProfessionIn(f.tx, by, f.c.ID)
+	if err != nil {
+		return n, err
+	}
+	how, err := f.addition(f.c, true)
+	if err != nil {
+		return n, err
+	}
+	as = cmp.Or(as, by.Roles[0])
+	n = casework.Note{
+		ID:           casework.NoteID(f.cfg.NewID()),
+		Case:         f.c.ID,
+		At:           cmp.Or(in.At, f.now),
+		Written:      f.now,
+		By:           by.User,
+		Balai:        f.cfg.Balai,
+		Kind:         cmp.Or(in.Kind, "progress"),
+		Text:         in.Text,
+		Profession:   string(as),
+		Confidential: needsToKnow[as].confidential,
+		Corrects:     in.Corrects,
+		Addendum:     how.addendum,
+		Handoff:      how.under,
+		Epoch:        how.epoch,
+		Version:      1,
+	}
+	var faults casework.Checker
+	if faults.OneOf("kind", n.Kind, OwnNoteKinds...); len(faults) == 0 {
+		faults = append(n.Check(), futureTimeFaults(n.At, f.now)...)
+	}
+	if err := cmp.Or(casework.Faulty(faults...), mayCorrect(f.tx, &n)); err != nil {
+		return n, err
+	}
+	if in.TellWorker || n.Kind == "incident" {
+		if err := f.tellWorker(by, &n); err != nil {
+			return n, err
+		}
+	}
+	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
+		return n, err
+	}
+	return n, f.save(true)
+}
+
+// tellWorker addresses n to the lead of the case. A case without one waits for the head already.
+func (f *caseTx) tellWorker(by casework.Actor, n *casework.Note) error {
+	readers, err := f.otherReaders(f.tx, by, f.c, true)
+	if err != nil || !slices.Contains(readers, f.c.Lead) {
+		return err
+	}
+	n.For = f.c.Lead
+	return f.tellColleague(by, *n)
+}
+
+// FinishTask says that a task of by is done. The error is NotFound if by has no such open task.
+func (a Assistance) FinishTask(ctx context.Context, by casework.Actor, id casework.CaseID, task care.ID) error {
+	return a.cs.write(ctx, auditEntry{by, access.Assist, ofTask}, id, func(f *caseTx) error {
+		dues, err := a.cs.Care().duesOf(f.tx, by, f.c)
+		if err != nil {
+			return err
+		}
+		if !slices.ContainsFunc(dues, func(d care.Due) bool { return d.ID == task && isOwnTask(by, d) }) {
+			return casework.NotFound.Because("nothing of the kind is due in this case")
+		}
+		_, err = a.cs.Care().finishTask(f, by, task, "")
+		return err
+	})
+}

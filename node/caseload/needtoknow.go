@@ -1,0 +1,139 @@
+package caseload
+
+import (
+	"slices"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+)
+
+// needToKnow is what a profession sees of a person, beyond name, age, sex, language, the alert
+// and its own tasks, goals and notes. It names what is shown, so that nothing that is added to
+// a case or a form later appears by itself.
+type needToKnow struct {
+	answers      []string        // "FORM section field field ..."
+	components   []string        // of the plan, whose goals it works on
+	notesOf      []casework.Role // colleagues whose notes it reads
+	bed, address bool
+	confidential bool // its notes are about health
+}
+
+const (
+	communication = "F1 keterangan komunikasi"
+	abilities     = "F2 kemampuan melihat mendengar berjalan mengingat merawat_diri berkomunikasi"
+)
+
+var needsToKnow = map[casework.Role]needToKnow{
+	access.Psychologist: {
+		answers: []string{
+			communication,
+			"F2 keselamatan bunuh_diri",
+			"F3 psikologis emosi kognitif perilaku trauma risiko",
+			"F3 potensi potensi harapan_pm",
+		},
+		components:   []string{"K4b", "K4c"},
+		bed:          true,
+		confidential: true,
+	},
+	access.Nurse: {
+		answers: []string{
+			communication,
+			"F2 kesehatan sadar gejala hamil obat obat_apa menular",
+			"F3 biologis riwayat obat berat tinggi gizi alat adl catatan",
+			"F3 lansia jatuh kronis indera",
+		},
+		components:   []string{"K2", "K4a"},
+		notesOf:      []casework.Role{access.Nurse, access.Carer}, // the shift before
+		bed:          true,
+		confidential: true,
+	},
+	access.Therapist: {
+		answers: []string{
+			communication,
+			abilities,
+			"F3 biologis alat adl",
+			"F3 disabilitas derajat alat_perlu hambatan",
+		},
+		components:   []string{"K4a", "K7"},
+		notesOf:      []casework.Role{access.Therapist},
+		bed:          true,
+		confidential: true,
+	},
+	access.Carer: {
+		answers:    []string{communication, abilities},
+		components: []string{"K1", "K2"},
+		notesOf:    []casework.Role{access.Carer},
+		bed:        true,
+	},
+	access.Instructor: {
+		answers:    []string{communication + " pendidikan pekerjaan"},
+		components: []string{"K5"},
+		notesOf:    []casework.Role{access.Instructor},
+	},
+	access.Companion: {
+		answers:    []string{communication},
+		components: []string{"K3", "K6"},
+		notesOf:    []casework.Role{access.Companion},
+		address:    true,
+	},
+}
+
+// findings reads the named answers from the newest sheet of each form. A section that is secret
+// by its definition, or was when it was answered, gives none.
+func (n needToKnow) findings(tx casework.Tx, c casework.Case, lang casework.Language) (list []BriefFact, err error) {
+	answers, err := casework.RowsOf[forms.Answer](tx, table.FormAnswers, c.ID)
+	if err != nil {
+		return nil, err
+	}
+	for _, line := range n.answers {
+		names := strings.Fields(line)
+		sheet, err := (&caseTx{tx: tx, c: c}).lastSheet(names[0])
+		if err != nil {
+			return nil, err
+		}
+		answer, found := forms.Latest(answers, sheet.ID)[names[1]]
+		if !found {
+			continue
+		}
+		_, form, err := sheetOf(tx, c.ID, sheet.ID)
+		if err != nil {
+			return nil, err
+		}
+		section, _ := form.Section(names[1])
+		if section.Class == casework.Secret || answer.Secrecy != "" {
+			continue
+		}
+		for _, field := range section.Fields {
+			if text := form.Read(field, answer.Values, lang); text != "" && slices.Contains(names[2:], field.Key) {
+				list = append(list, BriefFact{Label: field.Label.In(lang), Value: text})
+			}
+		}
+	}
+	return list, nil
+}
+
+// goals are the open goals of the approved plan, without the problem that each is about.
+func (n needToKnow) goals(tx casework.Tx, by casework.Actor, id casework.CaseID) (list []BriefGoal, err error) {
+	plans, err := records[care.Plan](tx, table.Plans, id)
+	if plan := care.PlanOf(plans).Current; plan != nil {
+		for _, g := range plan.Data.Goals {
+			if g.Outcome == "" && (g.Lead == by.User || slices.Contains(n.components, g.Component)) {
+				list = append(list, BriefGoal{Aim: g.Aim, Activity: g.Activity, Until: g.Until})
+			}
+		}
+	}
+	return list, err
+}
+
+// reads reports whether by may read a note. A social worker can type any profession into a note,
+// so the account of its author must have that role too.
+func (n needToKnow) reads(by casework.Actor, note casework.Note, author casework.User) bool {
+	as := casework.Role(note.Profession)
+	return note.By == by.User ||
+		note.For == by.User && !note.Confidential ||
+		slices.Contains(n.notesOf, as) && slices.Contains(author.Roles, as) && (n.confidential || !note.Confidential)
+}

@@ -1,0 +1,241 @@
+package caseload
+
+import (
+	"context"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/ecdh"
+	"crypto/hkdf"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// A telephone without network seals each visit to a public key of the node, and keeps neither a
+// key that opens it nor a list of people. So the writer names the person inside the seal, and the
+// node looks for them among the writer's people. deploy/guide/professions.md has the format.
+
+// OfflineRule says whether telephones may keep visits until they have a network.
+type OfflineRule struct {
+	Allowed bool   `json:"allowed"`
+	Key     string `json:"key,omitempty" doc:"While it is allowed: the P-256 public key to seal visits to, in base64"`
+}
+
+// offlineRow is the stored rule. The key outlives a ban, because telephones may still hold visits.
+type offlineRow struct {
+	Allowed bool   `json:"allowed"`
+	Private []byte `json:"private"`
+}
+
+const (
+	offlineSetting = "offline visits"
+	sealPurpose    = "serasi visit 1"
+	sealKeySize    = 65 // an uncompressed point of P-256
+)
+
+// UnfiledVisit begins the form name of a draft that holds a visit which the node could not file.
+// Its fields are "who", "day" and "text".
+const UnfiledVisit = "kunjungan/"
+
+// A VisitReceipt lets a telephone forget a visit.
+type VisitReceipt struct {
+	Filed bool `json:"filed" doc:"It is in the case. Otherwise it waits on the page /lapangan for its writer to choose the person"`
+}
+
+// fieldVisit is what a seal holds.
+type fieldVisit struct {
+	Who  string    `json:"who"` // a case number or a whole name
+	At   time.Time `json:"at"`
+	Text string    `json:"text"`
+}
+
+func readOfflineRow(tx casework.Tx) (row offlineRow, err error) {
+	_, err = tx.Get(table.Settings, casework.NodeOwner, offlineSetting, &row)
+	return row, err
+}
+
+func (row offlineRow) rule() (OfflineRule, error) {
+	if !row.Allowed {
+		return OfflineRule{}, nil
+	}
+	key, err := ecdh.P256().NewPrivateKey(row.Private)
+	if err != nil {
+		return OfflineRule{}, err
+	}
+	return OfflineRule{Allowed: true, Key: base64.StdEncoding.EncodeToString(key.PublicKey().Bytes())}, nil
+}
+
+// Offline returns the rule of the balai to anybody who works there.
+func (a Assistance) Offline(_ context.Context, by casework.Actor) (rule OfflineRule, err error) {
+	err = a.cs.cfg.Store.View(func(tx casework.Tx) error {
+		if err := a.cs.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
+			return err
+		}
+		row, err := readOfflineRow(tx)
+		if err == nil {
+			rule, err = row.rule()
+		}
+		return err
+	})
+	return rule, err
+}
+
+// AllowOffline sets the rule. Only the kepala balai may.
+func (a Assistance) AllowOffline(ctx context.Context, by casework.Actor, allowed bool) (rule OfflineRule, err error) {
+	what := "off"
+	if allowed {
+		what = "on"
+	}
+	err = a.cs.guard().Change(ctx, by, access.AllowOffline, what, func(tx casework.Tx) error {
+		row, err := readOfflineRow(tx)
+		if err != nil {
+			return err
+		}
+		if row.Allowed = allowed; allowed && row.Private == nil {
+			key, err := ecdh.P256().GenerateKey(rand.Reader)
+			if err != nil {
+				return err
+			}
+			row.Private = key.Bytes()
+		}
+		if rule, err = row.rule(); err != nil {
+			return err
+		}
+		return tx.Put(table.Settings, casework.NodeOwner, offlineSetting, row)
+	})
+	return zeroOnError(rule, err)
+}
+
+// ReceiveVisit takes a sealed visit once, however often it is sent. Its writer cannot read or mend
+// it on the telephone, so a visit that no case takes becomes a draft and is not refused.
+//
+// The error is Forbidden, or Invalid if it was not sealed for this node and this account.
+func (a Assistance) ReceiveVisit(ctx context.Context, by casework.Actor, sealed string) (VisitReceipt, error) {
+	var people []Assisted
+	var row offlineRow
+	entry := auditEntry{by, access.Assist, ofNotes}
+	err := a.cs.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if err := a.gate().Check(tx, by, access.Assist, &casework.Case{Lead: by.User}); err != nil {
+			return err
+		}
+		if people, err = a.people(tx, by); err == nil {
+			row, err = readOfflineRow(tx)
+		}
+		return err
+	})
+	if err != nil {
+		return VisitReceipt{}, a.cs.denied(ctx, entry, "", err)
+	}
+	visit, id, err := unsealVisit(row.Private, by.User, sealed)
+	if err != nil {
+		return VisitReceipt{}, casework.Faulty(casework.Fault{
+			Field: "sealed",
+			Words: "was not sealed for this balai and this account",
+		})
+	}
+	if people = slices.DeleteFunc(people, visit.isNotAbout); len(people) == 1 {
+		receipt, err := a.receiveOnce(ctx, id, true, func(tx casework.Tx) error {
+			return a.fileVisit(tx, entry, people[0].Case, visit)
+		})
+		if kind, _ := casework.Explain(err); err == nil || kind == casework.Internal {
+			return receipt, err
+		}
+	}
+	return a.receiveOnce(ctx, id, false, func(tx casework.Tx) error {
+		d := Draft{Form: UnfiledVisit + id, By: by.User, At: a.cs.now(), Fields: map[string][]string{
+			"who":  {visit.Who},
+			"day":  {string(casework.DayOf(visit.At.In(a.cs.cfg.Zone)))},
+			"text": {visit.Text},
+		}}
+		return errors.Join(put(tx, table.Drafts, "", draftRow(by.User, d.Form), d), a.cs.record(tx, entry, "", ""))
+	})
+}
+
+// isNotAbout asks for the whole name: a visit in the file of the wrong Siti is worse than one more click.
+func (v fieldVisit) isNotAbout(p Assisted) bool {
+	who := strings.Join(strings.Fields(v.Who), " ")
+	return !strings.EqualFold(who, p.Number) && !strings.EqualFold(who, p.Name)
+}
+
+// receiveOnce runs keep in one transaction with the receipt, unless there is a receipt.
+func (a Assistance) receiveOnce(ctx context.Context, id string, filed bool, keep func(casework.Tx) error) (VisitReceipt, error) {
+	var receipt VisitReceipt
+	err := a.cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if found, err := tx.Get(table.VisitReceipts, casework.NodeOwner, id, &receipt); found || err != nil {
+			return err
+		}
+		if err := keep(tx); err != nil {
+			return err
+		}
+		receipt.Filed = filed
+		return tx.Put(table.VisitReceipts, casework.NodeOwner, id, receipt)
+	})
+	return zeroOnError(receipt, err)
+}
+
+func (a Assistance) fileVisit(tx casework.Tx, entry auditEntry, id casework.CaseID, visit fieldVisit) error {
+	f, err := a.cs.loadCase(tx, id, entry.by.User)
+	if err != nil {
+		return err
+	}
+	if err := a.gate().Check(tx, entry.by, entry.act, &f.c); err != nil {
+		return err
+	}
+	if f.day(visit.At) < f.day(f.c.Opened) {
+		return casework.Invalid // the clock of the telephone was wrong
+	}
+	if _, err := f.addOwnNote(entry.by, OwnNote{Kind: "visit", Text: visit.Text, At: visit.At}); err != nil {
+		return err
+	}
+	return a.cs.record(tx, entry, id, f.c.Person)
+}
+
+// unsealVisit opens a visit and returns the id that it is received under.
+func unsealVisit(private []byte, writer casework.UserID, text string) (visit fieldVisit, id string, err error) {
+	sealed, err := base64.StdEncoding.DecodeString(text)
+	if err != nil || len(sealed) < sealKeySize || len(sealed) > draftSize {
+		return visit, "", casework.Invalid
+	}
+	aead, err := visitCipher(private, sealed[:sealKeySize])
+	if err != nil {
+		return visit, "", err
+	}
+	// Each visit has a key of its own, so the nonce may be zero.
+	plain, err := aead.Open(nil, make([]byte, aead.NonceSize()), sealed[sealKeySize:], []byte(writer))
+	if err == nil {
+		err = json.Unmarshal(plain, &visit)
+	}
+	hash := sha256.Sum256(sealed)
+	return visit, hex.EncodeToString(hash[:16]), err
+}
+
+func visitCipher(private, ephemeral []byte) (cipher.AEAD, error) {
+	ours, err1 := ecdh.P256().NewPrivateKey(private)
+	theirs, err2 := ecdh.P256().NewPublicKey(ephemeral)
+	if err := errors.Join(err1, err2); err != nil {
+		return nil, err
+	}
+	shared, err := ours.ECDH(theirs)
+	if err != nil {
+		return nil, err
+	}
+	key, err := hkdf.Key(sha256.New, shared, ephemeral, sealPurpose, 32)
+	if err != nil {
+		return nil, err
+	}
+	block, err := aes.NewCipher(key)
+	if err != nil {
+		return nil, err
+	}
+	return cipher.NewGCM(block)
+}

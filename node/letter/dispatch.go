@@ -1,0 +1,104 @@
+package letter
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// A Dispatch is a signed letter as the secretariat sees it: what stands on the envelope, and
+// nothing of the case.
+type Dispatch struct {
+	ID     ID     `json:"id"`
+	Number string `json:"number"`
+	Date   string `json:"date"`
+	Kind   Kind   `json:"kind"`
+	To     string `json:"to" doc:"A dash for a private person, and on a secret letter"`
+	Sent   bool   `json:"sent,omitempty"`
+	Note   string `json:"note,omitempty" doc:"How it was sent, if the reader noted that"`
+}
+
+const (
+	ofDispatch = "dispatch"
+	// sentDays is how long a letter stays in the book after it was sent.
+	sentDays = 90
+)
+
+// goesByPost leaves out the letters of handoffs, which travel with them.
+func (svc *Service) goesByPost(k Card) bool {
+	return k.State.Final() && k.Balai == svc.cfg.Balai && k.Case != "" && k.Handoff == "" && !k.Revoked && !k.Replaced
+}
+
+// Dispatches returns the signed letters that wait to be sent, and those sent lately, newest first.
+func (svc *Service) Dispatches(ctx context.Context, by casework.Actor) ([]Dispatch, error) {
+	list := []Dispatch{}
+	since := svc.cfg.Clock().AddDate(0, 0, -sentDays)
+	err := svc.cfg.Look(ctx, by, casework.KeepLetters, ofDispatch, func(tx casework.Tx) error {
+		cards, err := casework.RowsOf[CardRow](tx, table.LetterCards, casework.NodeOwner)
+		for _, k := range cards {
+			if !svc.goesByPost(k.Card) || k.State == Delivered && k.Changed.Before(since) {
+				continue
+			}
+			if f, err := svc.openForDispatch(tx, by, k.ID); err == nil {
+				list = append(list, dispatchOf(f.l, by))
+			} else if !errors.Is(err, casework.NotFound) {
+				return err
+			}
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(list, func(a, b Dispatch) int { return cmp.Or(cmp.Compare(b.Date, a.Date), cmp.Compare(b.Number, a.Number)) })
+	return list, nil
+}
+
+// openForDispatch answers for the letter of a secret case as for one that does not exist.
+func (svc *Service) openForDispatch(tx casework.Tx, by casework.Actor, id ID) (*file, error) {
+	f, err := svc.open(tx, id)
+	if err == nil && (!svc.goesByPost(f.l.Card()) || svc.cfg.Gate.Check(tx, by, casework.KeepLetters, f.c) != nil) {
+		err = casework.NotFound.Because("there is no such letter")
+	}
+	return f, err
+}
+
+func dispatchOf(l Letter, by casework.Actor) Dispatch {
+	d := Dispatch{ID: l.ID, Number: l.Number, Date: l.Date, Kind: l.Kind, To: l.PublicTo(), Sent: l.State == Delivered}
+	// What a caseworker noted may name the family.
+	if slices.ContainsFunc(l.Steps, func(s Step) bool { return s.Act == Deliver && s.By == by.User }) {
+		d.Note = l.Delivered
+	}
+	return d
+}
+
+// NoteDispatch files a signed letter and notes how it was sent. The error is Invalid, NotFound,
+// Forbidden, or Conflict if it was sent already.
+func (svc *Service) NoteDispatch(ctx context.Context, by casework.Actor, id ID, note string) (d Dispatch, err error) {
+	note = strings.TrimSpace(note)
+	err = svc.cfg.Change(ctx, by, casework.KeepLetters, ofDispatch, func(tx casework.Tx) error {
+		var faults casework.Checker
+		faults.Need("note", note, casework.MaxValue)
+		f, err := svc.openForDispatch(tx, by, id)
+		if err := cmp.Or(err, casework.Faulty(faults...)); err != nil {
+			return err
+		}
+		if filed, err := f.l.Take(Archive); err == nil {
+			f.l = filed
+			svc.addStep(f, by, Archive, "")
+		}
+		if f.l, err = f.l.Take(Deliver); err != nil {
+			return err
+		}
+		svc.addStep(f, by, Deliver, note)
+		f.l.Delivered, f.l.Changed = note, svc.cfg.Clock()
+		d = dispatchOf(f.l, by)
+		return f.save()
+	})
+	return d, err
+}
