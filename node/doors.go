@@ -25,9 +25,13 @@ func (n *Node) openDoors() error {
 	if err != nil {
 		return fmt.Errorf("the people's port: pages: %w", err)
 	}
+	if n.ground != nil { // the real node passes requests on to it
+		n.ground.pages = pages
+		return nil
+	}
 	count := n.monitor.meter.CountRequests
 	n.public.pages = count("public", pages.PublicHandler())
-	return n.people.open(n.folder, book, route(count("api", rest.Handler()), count("pages", pages.Handler())), pages.Stop)
+	return n.people.open(n.folder, book, route(count("api", rest.Handler()), pages.WithTraining(count("pages", pages.Handler()))), pages.Stop)
 }
 
 // operations is what both doors offer to whoever runs the node.
@@ -65,6 +69,7 @@ func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
 		Node:      ops,
 		Trail:     ops.auditTrail,
 		Waits:     n.waits,
+		Training:  n.training,
 		Replays:   book,
 		Metrics:   n.monitor.meter.Handler(n.monitor.reading),
 		Version:   f.Config.Version,
@@ -77,7 +82,9 @@ func (n *Node) pagesDoor(book *once.Book, ops operations) (*web.Site, error) {
 	f := n.folder
 	return web.New(web.Config{
 		Letters:     n.letters,
-		Sessions:    countedSessions{n.accounts.Sessions(), n.monitor.meter},
+		Sessions:    n.pageSessions(),
+		Training:    n.training,
+		Practice:    n.ground != nil,
 		Cases:       n.cases,
 		Forms:       n.cases.Forms(),
 		Counter:     n.counter,

@@ -61,6 +61,7 @@ var floors = map[string][]string{
 	"node/directory": {"node/casework", "node/caseload"},
 	"node/workshop":  {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory"},
 	"node/partner":   {"node/casework", "node/caseload", "node/letter"},
+	"node/training":  {"node/casework", "node/access", "node/caseload", "node/partner"},
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/partner", "replication", "replication/ledger"},
 	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
 	"node/report":    {"node/casework", "node/access", "node/partner"},
@@ -100,7 +101,7 @@ var forDoors = []string{
 	"node/counter",
 	"node/request",
 	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
-	"node/letter", "node/partner", "node/report", "node/waits",
+	"node/letter", "node/partner", "node/report", "node/training", "node/waits",
 }
 
 // caseworkParts are the ground floor beside node/casework itself.

@@ -34,6 +34,7 @@ import (
 	"serasi/node/request"
 	"serasi/node/search"
 	"serasi/node/trace"
+	"serasi/node/training"
 	"serasi/node/waits"
 	"serasi/node/workshop"
 	"serasi/replication"
@@ -70,6 +71,9 @@ type Node struct {
 	public  *publicPort
 	tail    *logTail
 	dead    chan error // why the node cannot go on; holds one
+
+	training *training.Mode
+	ground   *practiceGround // nil, unless this node is the practice ground of another
 }
 
 // ErrAgain means that the node must be closed and opened again: what is on disk
@@ -84,11 +88,14 @@ var ErrRejoin = errors.New("node: must rejoin the ledger under a new raft id")
 // if it has been admitted. Nothing moves before Run. The error says what to do
 // if the folder holds no node, and is ErrRejoin if its raft files are lost or of
 // no use.
-func Open(cfg Config) (n *Node, err error) {
+func Open(cfg Config) (*Node, error) { return open(cfg, nil) }
+
+func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 	if err := cfg.Check(); err != nil {
 		return nil, fmt.Errorf("settings: %w", err)
 	}
 	n = &Node{people: &peoplePort{}, tail: &logTail{}, dead: make(chan error, 1)}
+	n.ground = ground
 	cfg.Log = n.tail.attach(cfg.Log)
 	if n.folder, err = folder.Open(cfg, n.fail); err != nil {
 		return nil, err
@@ -112,6 +119,7 @@ func Open(cfg Config) (n *Node, err error) {
 		n.openRequests,
 		n.openAlerts,
 		n.openMonitor,
+		n.openTraining,
 		n.openMember, // other balai can call from here on
 		n.noteStart,
 		n.openDoors, // people can connect from here on; Run answers them
@@ -143,6 +151,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.backups.run(ctx) })
 	all.Go(func() { n.monitor.run(ctx) })
 	all.Go(func() { n.monitor.probeDisk(ctx) })
+	all.Go(func() { n.runTraining(ctx) })
 	for _, sender := range n.alerts {
 		all.Go(func() { sender.Run(ctx) })
 	}

@@ -19,6 +19,7 @@ import (
 	"serasi/node/programme"
 	"serasi/node/report"
 	asking "serasi/node/request"
+	"serasi/node/training"
 	"serasi/node/waits"
 	"serasi/node/workshop"
 )
@@ -49,6 +50,7 @@ type Config struct {
 	Node      Node
 	Trail     Trail
 	Waits     *waits.Index
+	Training  *training.Mode
 	Replays   *once.Book   // remembers the writes that name an Idempotency-Key
 	Metrics   http.Handler // Prometheus text
 

@@ -14,7 +14,7 @@ import (
 var rights = map[casework.Action]string{
 	casework.Register: "openCase register announce complain",
 	casework.Find: `listProposals listProposalsCSV getProposal listCases searchCases findDoubles listTasks listHouses listLetters letterRegister letterRegisterCSV letterSettings
-		listPartners getPartner listOutside getCompanionReport tellCompanionReport getWorklist`,
+		listPartners getPartner listOutside getWorklist`,
 	casework.ReadCase: `getCase custody readiness timeline listNotes listDocuments getDocument listConsents listDoubles listTeam listSheets getSheet
 		getPlan getStays getTasks getEnding listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers listRelatives listProgrammes listVisits
 		getHandoff readHandoff getLetter letterFile letterText letterBraille getOutside listInquiries getRestriction`,
@@ -40,7 +40,7 @@ var rights = map[casework.Action]string{
 	casework.ManageNode: `log footprint backups backUp backup estate motion prepareMotion signMotion approveMember suspendMember revokeMember invite
 		membership relocate rotateKey metrics`,
 	casework.LeaveGroup:   "leaveFederation prepareMotion signMotion",
-	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getPromises getCalendar listForms listColleagues getDuty getPublicPort`,
+	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getPromises getCalendar listForms listColleagues getDuty getOfflineRule getTraining getPublicPort`,
 	casework.Confirm:      "listSeconds confirmSecond refuseSecond",
 	casework.Erase:        "askErasure confirmErasure dropErasure",
 	casework.GrantSecrecy: "createGrant endGrant editCase",
@@ -75,7 +75,11 @@ var rights = map[casework.Action]string{
 	access.Outreach: `listTrips listTripsCSV planTrip getTrip replanTrip closeTrip listPeopleMet listPeopleMetCSV meetPerson
 		helpPersonMet registerPersonMet`,
 
-	access.Assist: "",
+	access.Assist:        "listAssisted listAssistedCSV getBrief addOwnNote finishOwnTask sendSealedVisit",
+	access.ReportOwnWork: "getCompanionReport tellCompanionReport",
+	access.AllowOffline:  "setOfflineRule",
+	access.RunTraining:   "switchTraining resetTraining",
+	casework.KeepLetters: "listDispatches listDispatchesCSV noteDispatch",
 }
 
 // needNoRight lists the calls that are public or only about the caller's own account.

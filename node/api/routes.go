@@ -30,6 +30,8 @@ func (a *API) addRoutes() {
 	a.outreachRoutes()
 	a.taskRoutes()
 	a.dayRoutes()
+	a.assistRoutes()
+	a.trainingRoutes()
 	a.stayRoutes()
 	a.workshopRoutes()
 	a.courseRoutes()

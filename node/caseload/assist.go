@@ -5,11 +5,13 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 )
 
@@ -287,10 +289,16 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 		return n, err
 	}
 	as = cmp.Or(as, by.Roles[0])
+	var corrected casework.Note // a correction keeps its day
+	if casework.IsID(string(in.Corrects)) {
+		if _, err := f.tx.Get(table.Notes, string(f.c.ID), string(in.Corrects), &corrected); err != nil {
+			return n, err
+		}
+	}
 	n = casework.Note{
 		ID:           casework.NoteID(f.cfg.NewID()),
 		Case:         f.c.ID,
-		At:           cmp.Or(in.At, f.now),
+		At:           cmp.Or(in.At, corrected.At, f.now),
 		Written:      f.now,
 		By:           by.User,
 		Balai:        f.cfg.Balai,
@@ -345,4 +353,13 @@ func (a Assistance) FinishTask(ctx context.Context, by casework.Actor, id casewo
 		_, err = a.cs.Care().finishTask(f, by, task, "")
 		return err
 	})
+}
+
+// AssistedTable is a list of People to take away. It names nobody.
+func AssistedTable(people []Assisted, lang casework.Language) listing.Table {
+	t := listing.New("dampingan", lang, "Nomor kasus|Sebagai|Tugas terbuka", "Case number|As|Open tasks")
+	for _, p := range people {
+		t.Rows = append(t.Rows, []string{p.Number, string(p.As), strconv.Itoa(len(p.Tasks))})
+	}
+	return t
 }

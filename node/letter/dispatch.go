@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 )
 
@@ -29,9 +31,16 @@ const (
 	sentDays = 90
 )
 
-// goesByPost leaves out the letters of handoffs, which travel with them.
-func (svc *Service) goesByPost(k Card) bool {
-	return k.State.Final() && k.Balai == svc.cfg.Balai && k.Case != "" && k.Handoff == "" && !k.Revoked && !k.Replaced
+// goesByPost leaves out the letters of handoffs between balai, which travel with them.
+func (svc *Service) goesByPost(tx casework.Tx, k Card) bool {
+	if !k.State.Final() || k.Balai != svc.cfg.Balai || k.Case == "" || k.Revoked || k.Replaced {
+		return false
+	}
+	if k.Handoff == "" {
+		return true
+	}
+	toPartner, err := tx.Get(table.Outsides, string(k.Case), string(k.Handoff), &referral.Outside{})
+	return toPartner && err == nil
 }
 
 // Dispatches returns the signed letters that wait to be sent, and those sent lately, newest first.
@@ -41,7 +50,7 @@ func (svc *Service) Dispatches(ctx context.Context, by casework.Actor) ([]Dispat
 	err := svc.cfg.Look(ctx, by, casework.KeepLetters, ofDispatch, func(tx casework.Tx) error {
 		cards, err := casework.RowsOf[CardRow](tx, table.LetterCards, casework.NodeOwner)
 		for _, k := range cards {
-			if !svc.goesByPost(k.Card) || k.State == Delivered && k.Changed.Before(since) {
+			if k.State == Delivered && k.Changed.Before(since) || !svc.goesByPost(tx, k.Card) {
 				continue
 			}
 			if f, err := svc.openForDispatch(tx, by, k.ID); err == nil {
@@ -62,7 +71,7 @@ func (svc *Service) Dispatches(ctx context.Context, by casework.Actor) ([]Dispat
 // openForDispatch answers for the letter of a secret case as for one that does not exist.
 func (svc *Service) openForDispatch(tx casework.Tx, by casework.Actor, id ID) (*file, error) {
 	f, err := svc.open(tx, id)
-	if err == nil && (!svc.goesByPost(f.l.Card()) || svc.cfg.Gate.Check(tx, by, casework.KeepLetters, f.c) != nil) {
+	if err == nil && (!svc.goesByPost(tx, f.l.Card()) || svc.cfg.Gate.Check(tx, by, casework.KeepLetters, f.c) != nil) {
 		err = casework.NotFound.Because("there is no such letter")
 	}
 	return f, err
@@ -101,4 +110,17 @@ func (svc *Service) NoteDispatch(ctx context.Context, by casework.Actor, id ID, 
 		return f.save()
 	})
 	return d, err
+}
+
+// DispatchTable is a list of Dispatches to take away.
+func DispatchTable(list []Dispatch, lang casework.Language) listing.Table {
+	t := listing.New("ekspedisi", lang, "Nomor|Tanggal|Jenis|Kepada|Terkirim", "Number|Date|Kind|To|Sent")
+	for _, d := range list {
+		sent := "0"
+		if d.Sent {
+			sent = "1"
+		}
+		t.Rows = append(t.Rows, []string{d.Number, d.Date, kindWords[d.Kind], d.To, sent})
+	}
+	return t
 }

@@ -4,12 +4,13 @@ import (
 	"context"
 	"fmt"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 )
 
 // Companion returns the monthly report of one pendamping: what that account did
-// in a month. One's own needs no more than the right to find cases; that of
+// in a month. One's own needs the right to report one's own work; that of
 // another needs the right to read reports.
 func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Month, user casework.UserID) (Companion, error) {
 	out := Companion{Month: month, User: user}
@@ -18,7 +19,7 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Mont
 	}
 	act := casework.ReadReport
 	if user == by.User {
-		act, out.Name = casework.Find, by.Name
+		act, out.Name = access.ReportOwnWork, by.Name
 	}
 	err := svc.cfg.Look(ctx, by, act, "companion "+string(month), func(tx casework.Tx) error {
 		var did map[string]float64
@@ -127,7 +128,7 @@ func (svc *Service) Tell(ctx context.Context, by casework.Actor, month Month, wo
 	if err := casework.Faulty(e.Check()...); err != nil {
 		return err
 	}
-	return svc.cfg.Change(ctx, by, casework.Find, "companion "+string(month), func(tx casework.Tx) error {
+	return svc.cfg.Change(ctx, by, access.ReportOwnWork, "companion "+string(month), func(tx casework.Tx) error {
 		return putRow(tx, table.ReportEntries, companionRow(month, by.User), e)
 	})
 }

@@ -10,14 +10,17 @@ const (
 
 // partFiles are the addresses of what only some pages load.
 var partFiles = map[string]string{
-	"beds.css":    "/aset/app-beds.36e8ccaa1e4f.css",
-	"charts.css":  "/aset/app-charts.aec2b3c9307c.css",
-	"letter.css":  "/aset/app-letter.50c1fda6a31e.css",
-	"map.css":     "/aset/app-map.493c2eea504c.css",
-	"options.css": "/aset/app-options.17116810a004.css",
-	"papers.css":  "/aset/app-papers.5ffd2ff20cef.css",
-	"person.css":  "/aset/app-person.95e110869e62.css",
-	"queue.css":   "/aset/app-queue.2e6612a7f3c5.css",
-	"wall.css":    "/aset/app-wall.9d8592045eb4.css",
-	"wall.js":     "/aset/app-wall.50b422aa4576.js",
+	"beds.css":         "/aset/app-beds.36e8ccaa1e4f.css",
+	"charts.css":       "/aset/app-charts.aec2b3c9307c.css",
+	"letter.css":       "/aset/app-letter.50c1fda6a31e.css",
+	"map.css":          "/aset/app-map.493c2eea504c.css",
+	"offline.js":       "/aset/app-offline.7683b9bb5ca2.js",
+	"offlineworker.js": "/aset/app-offlineworker.bac69dd4feeb.js",
+	"options.css":      "/aset/app-options.17116810a004.css",
+	"papers.css":       "/aset/app-papers.5ffd2ff20cef.css",
+	"person.css":       "/aset/app-person.95e110869e62.css",
+	"practice.css":     "/aset/app-practice.2ded4dd902d5.css",
+	"queue.css":        "/aset/app-queue.2e6612a7f3c5.css",
+	"wall.css":         "/aset/app-wall.9d8592045eb4.css",
+	"wall.js":          "/aset/app-wall.50b422aa4576.js",
 }

@@ -18,6 +18,7 @@ import (
 	"serasi/node/programme"
 	"serasi/node/report"
 	"serasi/node/request"
+	"serasi/node/training"
 	"serasi/node/waits"
 	"serasi/node/workshop"
 )
@@ -48,6 +49,9 @@ type Config struct {
 	Handoffs Handoffs
 	Console  Console
 	News     News
+
+	Training *training.Mode // nil: there is no training mode
+	Practice bool           // these are the pages of its practice ground
 
 	// Allowed reports whether somebody may ever do something, so that a page
 	// need not show what would be refused. The use cases decide.

@@ -42,9 +42,9 @@ var repeatable = map[string]bool{
 var postForm = []byte(`<form method="post"`)
 
 // numberForms gives each form of a page that writes its number.
-func numberForms(page []byte) []byte {
+func (s *Site) numberForms(page []byte) []byte {
 	var out bytes.Buffer
-	number := rand.Text()
+	number := s.formMark() + rand.Text()
 	for n := 0; ; n++ {
 		at := bytes.Index(page, postForm)
 		if at < 0 {

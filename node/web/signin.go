@@ -195,6 +195,7 @@ func (v *visit) leave() error {
 		return v.to("/tutup")
 	}
 	v.setCookie("")
+	v.leaveTraining()
 	v.w.Header().Set("Clear-Site-Data", `"cache"`)
 	return v.to("/masuk")
 }

@@ -35,6 +35,9 @@ func (v *visit) todayPage() error {
 		v.cfg.Log.Error("what waits cannot be shown", "request", v.id, "err", err)
 		day.Partial = true
 	}
+	if v.onlyAssists() || v.onlyDispatches() {
+		return v.showProfessionDay(day)
+	}
 	return v.show(ui.PageProps{Title: v.t("today.title"), OwnHead: true}, todayBody(v, day))
 }
 

@@ -80,7 +80,7 @@ func (v *visit) enter(k routeKind) error {
 			return err
 		}
 	}
-	return refused
+	return cmp.Or(v.checkFormOrigin(), refused)
 }
 
 // identify returns nil if the visitor may have pages of kind k.
@@ -249,7 +249,7 @@ func (v *visit) show(p ui.PageProps, body templ.Component) error {
 var caseNumberInWhose = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:$| · )`)
 
 func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
-	v.drawnAt = v.cfg.Clock()
+	v.drawnAt, p.Practice = v.cfg.Clock(), v.practises()
 	p.Public = v.isPublic
 	p.Look, p.Balai, p.Style, p.Script = v.display, v.cfg.Name, styleFile, scriptFile
 	if v.r.Method == http.MethodGet {
@@ -275,7 +275,7 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	}
 	v.drainUpload()
 	v.rememberTextLabels(p.Form)
-	whole := numberForms(ui.LinkParts(page.Bytes(), partFiles))
+	whole := v.numberForms(ui.LinkParts(page.Bytes(), partFiles))
 	if v.fresh {
 		v.made = whole
 	}

@@ -54,6 +54,7 @@ func pageExamples(f *ui.Form) []example {
 			ui.Warning("Kejang bila demam."), ui.Refusal("peran Anda tidak boleh melakukan ini"),
 			ui.FieldError("Pilih satu balai."), ui.Saved("Tersimpan 10.19"), ui.Empty("Belum ada catatan."),
 		),
+		show("Training, and visits without network", ui.PracticeBanner(), ui.OfflineVisits(ui.OfflineProps{})),
 		show("Fold and facts",
 			with(ui.Fold("Data orang", ui.FoldProps{Note: "2 isian", Open: true}),
 				ui.FactList([]ui.Fact{{Label: "Lahir", Value: "2015"}, {Label: "Rumah", Value: "Wonosobo", Change: "#"}})),

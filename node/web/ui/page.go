@@ -33,8 +33,10 @@ type PageProps struct {
 	Here    string // path of the page, to come back to it
 	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
 	Print   bool   // a paper: shown without the frame when printed
-	Public  bool   // served at the public port
-	SignOut string // where a partner signs out there
+
+	Practice bool   // a page of the training mode
+	Public   bool   // served at the public port
+	SignOut  string // where a partner signs out there
 }
 
 // A NavItem leads to a section of the site.
@@ -73,6 +75,9 @@ func anyCurrent(list []NavItem) bool {
 // fullTitle is the title of the window. It says first that something is wrong.
 func (p PageProps) fullTitle(wrong string) string {
 	t := p.Title + " – SERASI"
+	if p.Practice {
+		t = "LATIHAN: " + t
+	}
 	if p.Form.Bad() {
 		return wrong + " " + t
 	}

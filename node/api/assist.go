@@ -1,0 +1,83 @@
+package api
+
+import (
+	"serasi/node/caseload"
+	"serasi/node/letter"
+	"serasi/node/training"
+)
+
+func (a *API) assistRoutes() {
+	r, assistance, letters := a.chapter("professions"), a.cfg.Cases.Assistance(), a.cfg.Letters
+	r.get("/assisted", "listAssisted").does("The people whom the caller helps, with the caller's tasks",
+		passActor(assistance.People))
+	r.get("/assisted.csv", "listAssistedCSV", streams).does("The same as a table, without names",
+		noInput(func(c call) (download, error) {
+			people, err := assistance.People(c, c.by)
+			return c.takeAway(caseload.AssistedTable(people, c.lang), err)
+		}))
+	r.get("/assisted/{id}", "getBrief").does("What the caller's profession needs of a case",
+		withParams(func(c call, q briefQuery) (caseload.Brief, error) {
+			return assistance.Brief(c, c.by, c.caseID(), c.lang, string(q.Cursor))
+		}))
+	r.post("/assisted/{id}/notes", "addOwnNote", created).does("Write a note under one's own profession",
+		passIDBody(assistance.AddNote))
+	r.post("/assisted/{id}/tasks/{row}/done", "finishOwnTask").does("Say that a task of one's own is done",
+		noInput(func(c call) (noContent, error) { return done(assistance.FinishTask(c, c.by, c.caseID(), c.row())) }))
+
+	r.get("/offline", "getOfflineRule").does("Whether telephones may keep visits, and the key to seal them to",
+		passActor(assistance.Offline))
+	r.put("/offline", "setOfflineRule").does("Allow or forbid that telephones keep visits",
+		withBody(func(c call, b offlineSwitch) (caseload.OfflineRule, error) {
+			return assistance.AllowOffline(c, c.by, b.Allowed)
+		}))
+	r.post("/offline/visits", "sendSealedVisit").does("Hand in a sealed visit; sending it again changes nothing",
+		withBody(func(c call, b sealedVisit) (caseload.VisitReceipt, error) {
+			return assistance.ReceiveVisit(c, c.by, b.Sealed)
+		}))
+
+	r.get("/dispatches", "listDispatches").does("Signed letters that wait to be sent, or were sent in the last 90 days",
+		passActor(letters.Dispatches))
+	r.get("/dispatches.csv", "listDispatchesCSV", streams).does("The same as a table",
+		noInput(func(c call) (download, error) {
+			list, err := letters.Dispatches(c, c.by)
+			return c.takeAway(letter.DispatchTable(list, c.lang), err)
+		}))
+	r.post("/dispatches/{id}", "noteDispatch").does("Note how a letter was sent",
+		withBody(func(c call, b dispatchNote) (letter.Dispatch, error) {
+			return letters.NoteDispatch(c, c.by, c.letterID(), b.Note)
+		}))
+}
+
+func (a *API) trainingRoutes() {
+	r, mode := a.chapter("training"), a.cfg.Training
+	r.get("/training", "getTraining").does("Whether staff can practise on invented people",
+		noInput(func(c call) (trainingSetting, error) {
+			s, err := mode.Setting(c, c.by)
+			return trainingSetting(s), err
+		}))
+	r.put("/training", "switchTraining").does("Switch the training mode; off destroys what was practised",
+		withBody(func(c call, b trainingSetting) (trainingSetting, error) {
+			s, err := mode.Switch(c, c.by, training.Setting(b))
+			return trainingSetting(s), err
+		}))
+	r.post("/training/reset", "resetTraining").does("Begin again with the invented people",
+		noInput(func(c call) (noContent, error) { return done(mode.Reset(c, c.by)) }))
+}
+
+type trainingSetting training.Setting
+
+type briefQuery struct {
+	Cursor hexID `query:"cursor" doc:"The value of next, for older notes"`
+}
+
+type offlineSwitch struct {
+	Allowed bool `json:"allowed"`
+}
+
+type sealedVisit struct {
+	Sealed string `json:"sealed" doc:"In base64, as deploy/guide/professions.md describes"`
+}
+
+type dispatchNote struct {
+	Note string `json:"note" doc:"How it went out: the carrier, the receipt"`
+}

@@ -1,0 +1,157 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/member"
+	"serasi/node/training"
+	"serasi/node/web"
+	"serasi/replication/ledger"
+)
+
+// practiceGround is a Node inside a Node. It belongs to no federation, listens on no port, and
+// never gets Run, so it has no ledger and makes no alert or backup. Its root key is only in
+// memory: somebody may type a real name by mistake, and a crash must leave nothing readable.
+type practiceGround struct {
+	web.Sessions // of the real node: whoever is signed in there may practise
+
+	node    *Node
+	pages   *web.Site
+	staff   training.Staff
+	flashes sync.Map // by cookie and key; they name invented people, so the real session must not keep them
+	stop    context.CancelFunc
+	running sync.WaitGroup
+}
+
+func groundFolder(host Config) string { return filepath.Join(host.Dir, "training") }
+
+func (n *Node) openTraining() error {
+	n.training = training.New(n.folder.Guard(), func(ctx context.Context) (training.Ground, error) {
+		return buildGround(ctx, n.folder, n.accounts.Sessions())
+	})
+	return os.RemoveAll(groundFolder(n.folder.Config)) // left by a crash
+}
+
+// runTraining ends the ground with the node: its open pages would keep the port from closing.
+func (n *Node) runTraining(ctx context.Context) {
+	<-ctx.Done()
+	if err := n.training.Close(); err != nil {
+		n.folder.Log.Error("the practice ground was not removed", "err", err)
+	}
+}
+
+// groundConfig names each setting that the ground takes over. Any other could lead outside.
+func groundConfig(host *folder.Folder) Config {
+	cfg := host.Config
+	return Config{
+		Dir:          groundFolder(cfg),
+		Listen:       "127.0.0.1:0", // required, and never opened
+		People:       "127.0.0.1:0",
+		InsecureHTTP: cfg.InsecureHTTP,
+		HSTS:         cfg.HSTS,
+		Clock:        cfg.Clock,
+		Profile:      cfg.Profile,
+		Version:      cfg.Version,
+		Log:          host.Log.With("training", true),
+		Tuning: Tuning{
+			MinFree:        cfg.Tuning.MinFree,
+			System:         cfg.Tuning.System,
+			NoSecondFactor: true,
+			LetAnybodyKey:  true,
+			Password:       access.Cost{Time: 1, Memory: 8, Threads: 1},
+		},
+	}
+}
+
+func buildGround(ctx context.Context, host *folder.Folder, sessions web.Sessions) (_ *practiceGround, err error) {
+	g, cfg := &practiceGround{Sessions: sessions}, groundConfig(host)
+	keyFile := filepath.Join(cfg.Dir, "root.key")
+	cfg.Key = "file:" + keyFile
+	if err = createGroundFolder(ctx, cfg, keyFile, host.ID.Zone); err == nil {
+		g.node, err = open(cfg, g)
+	}
+	if err != nil {
+		return nil, errors.Join(err, os.RemoveAll(cfg.Dir))
+	}
+	n := g.node
+	ctx, g.stop = context.WithCancel(ctx)
+	n.housekeeper().buildIndex(ctx)
+	g.running.Go(func() { n.exchange.Run(ctx) })
+	g.staff, err = training.Populate(ctx, training.Rooms{
+		Accounts: n.accounts,
+		Cases:    n.cases,
+		Partners: n.partners,
+		Today:    casework.DayOf(host.Clock().In(host.Zone)),
+	})
+	if err := errors.Join(err, os.Remove(keyFile)); err != nil {
+		return nil, errors.Join(err, g.Destroy())
+	}
+	return g, nil
+}
+
+func createGroundFolder(ctx context.Context, cfg Config, keyFile, zone string) error {
+	if err := errors.Join(os.RemoveAll(cfg.Dir), os.Mkdir(cfg.Dir, 0o700), NewRootKey(keyFile)); err != nil {
+		return err
+	}
+	f, err := folder.Create(cfg)
+	if err != nil {
+		return err
+	}
+	id, err := member.NewIdentity(ledger.NodeID(training.Balai), zone, "", f.Clock().UTC())
+	if err == nil {
+		err = f.SaveIdentity(ctx, id)
+	}
+	return errors.Join(err, f.Close())
+}
+
+func (g *practiceGround) Destroy() error {
+	g.pages.Stop()
+	g.stop()
+	g.running.Wait()
+	return errors.Join(g.node.Close(), os.RemoveAll(g.node.folder.Config.Dir))
+}
+
+type traineeRoleKey struct{}
+
+func (g *practiceGround) Serve(w http.ResponseWriter, r *http.Request, as casework.Role) {
+	g.pages.Handler().ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), traineeRoleKey{}, as)))
+}
+
+// Session turns whoever has a real session into the invented colleague of the role they chose.
+func (g *practiceGround) Session(ctx context.Context, cookie string) (casework.Actor, access.Session, error) {
+	trainee, s, err := g.Sessions.Session(ctx, cookie)
+	if err != nil || s.Locked || s.Enrol {
+		return casework.Actor{}, s, err
+	}
+	role, _ := ctx.Value(traineeRoleKey{}).(casework.Role)
+	by, err := g.node.accounts.Actor(g.staff[role].User, "web")
+	by.StepUp, s.User, s.Name, s.Roles = trainee.StepUp, by.User, by.Name, by.Roles
+	return by, s, err
+}
+
+func (g *practiceGround) Put(_ context.Context, cookie, key, value string) error {
+	g.flashes.Store([2]string{cookie, key}, value)
+	return nil
+}
+
+func (g *practiceGround) Pop(_ context.Context, cookie, key string) (string, error) {
+	kept, _ := g.flashes.LoadAndDelete([2]string{cookie, key})
+	value, _ := kept.(string)
+	return value, nil
+}
+
+// pageSessions are the sessions by which the pages of n know their visitors.
+func (n *Node) pageSessions() web.Sessions {
+	if n.ground != nil {
+		return n.ground
+	}
+	return countedSessions{n.accounts.Sessions(), n.monitor.meter}
+}

@@ -1,0 +1,104 @@
+// Visits without network. Each is sealed to the node's public key before it is stored, and removed
+// when the node has confirmed it. The node takes a seal once, so sending again is always safe.
+const box = document.querySelector('[data-visits]'), data = box.dataset;
+const status = box.firstElementChild, form = box.querySelector('form');
+const home = '/lapangan', shelf = 'serasi-visits', prefix = `visit ${data.visits} `;
+
+const bytes = text => new TextEncoder().encode(text);
+const kept = () => Object.keys(localStorage).filter(name => name.startsWith(prefix));
+
+function say(words, withLink) {
+  const line = status.firstElementChild;
+  status.hidden = false;
+  line.textContent = words + ' ';
+  if (withLink) line.append(Object.assign(document.createElement('a'), {href: home, textContent: data.open}));
+}
+
+// The private half of the pair never leaves this function, so the telephone cannot open the seal.
+async function seal(visit) {
+  const subtle = crypto.subtle, curve = {name: 'ECDH', namedCurve: 'P-256'};
+  const node = await subtle.importKey('raw', Uint8Array.from(atob(data.seal), c => c.charCodeAt(0)), curve, false, []);
+  const pair = await subtle.generateKey(curve, false, ['deriveBits']);
+  const point = await subtle.exportKey('raw', pair.publicKey);
+  const shared = await subtle.deriveBits({name: 'ECDH', public: node}, pair.privateKey, 256);
+  const key = await subtle.deriveKey(
+    {name: 'HKDF', hash: 'SHA-256', salt: point, info: bytes('serasi visit 1')},
+    await subtle.importKey('raw', shared, 'HKDF', false, ['deriveKey']),
+    {name: 'AES-GCM', length: 256}, false, ['encrypt']);
+  const sealed = await subtle.encrypt(
+    {name: 'AES-GCM', iv: new Uint8Array(12), additionalData: bytes(data.visits)}, key, bytes(JSON.stringify(visit)));
+  return btoa([...new Uint8Array(point), ...new Uint8Array(sealed)].map(b => String.fromCharCode(b)).join(''));
+}
+
+let sent = 0, unfiled = 0;
+
+async function sendAll() {
+  let refusal = 0;
+  for (const name of kept()) {
+    const sealed = localStorage.getItem(name);
+    if (!sealed) continue; // another tab sent it
+    try {
+      const answer = await fetch(home + '/kirim', {method: 'POST', body: new URLSearchParams({sealed}), redirect: 'error'});
+      // The sign-in page of a hotspot answers 200 too, so only the node's own word counts.
+      const receipt = answer.ok && await answer.text();
+      if (receipt !== 'filed' && receipt !== 'unfiled') { refusal = answer.status; continue; }
+      if (localStorage.getItem(name)) receipt === 'filed' ? sent++ : unfiled++;
+      localStorage.removeItem(name);
+    } catch {
+      break; // still no network
+    }
+  }
+  report(refusal);
+}
+
+function report(refusal) {
+  const counts = [[data.kept, kept().length], [data.sent, sent], [data.unfiled, unfiled]];
+  const lines = counts.filter(count => count[1]).map(count => `${count[0]} ${count[1]}.`);
+  if (refusal) lines.push(refusal === 401 ? data.signin : data.refused);
+  if (lines.length) say(lines.join(' '), unfiled || refusal === 401);
+}
+
+// setUp stores the empty form with its style and script. That page names nobody.
+async function setUp() {
+  const page = await fetch(home + '/luring', {redirect: 'error'});
+  if (!page.ok) throw page;
+  const files = [...new Set((await page.clone().text()).match(/\/aset\/[\w.-]+/g))], cache = await caches.open(shelf);
+  await cache.addAll(files);
+  await cache.put(home, page);
+  await navigator.serviceWorker.register(home + '/pekerja.js', {scope: home});
+  await navigator.serviceWorker.ready;
+}
+
+async function tearDown() {
+  await window.caches?.delete(shelf);
+  await (await navigator.serviceWorker?.getRegistration(home))?.unregister();
+}
+
+let sealing = false;
+if (data.seal && form && crypto.subtle) form.addEventListener('submit', async e => {
+  e.preventDefault();
+  status.scrollIntoView({block: 'center'});
+  const who = form.elements.who.value.trim(), text = form.elements.text.value.trim();
+  if (!who || !text) return say(data.missing);
+  if (sealing) return;
+  sealing = true;
+  try {
+    if (text.length > 20000) throw text.length; // more than a note holds
+    const sealed = await seal({who, text, at: new Date()});
+    localStorage.setItem(prefix + sealed.slice(0, 24), sealed);
+  } catch {
+    return say(data.failed); // the text stays in the form
+  } finally {
+    sealing = false;
+  }
+  form.reset();
+  navigator.storage?.persist?.();
+  report();
+  sendAll();
+});
+
+if (!data.seal) tearDown();
+else if ('keep' in data) setUp().then(() => data.ready, () => data.unable).then(words => status.hidden && say(words));
+addEventListener('online', sendAll);
+setInterval(() => kept().length && sendAll(), 60000);
+sendAll();

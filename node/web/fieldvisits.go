@@ -1,0 +1,160 @@
+package web
+
+import (
+	"io"
+	"path"
+	"slices"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+const fieldVisitPath = "/lapangan"
+
+func (s *Site) fieldVisitRoutes() {
+	s.page("GET /lapangan", (*visit).fieldVisitPage)
+	s.page("POST /lapangan", (*visit).addFieldVisit)
+	s.page("GET /lapangan/luring", (*visit).offlinePage)
+	s.open("GET /lapangan/pekerja.js", (*visit).offlineWorker)
+	s.page("POST /lapangan/kirim", (*visit).receiveSealedVisit)
+	s.page("POST /lapangan/izin", (*visit).allowOffline)
+	s.menu(58, fieldVisitPath, "offline.nav", s.forAnyOf(access.Assist, access.AllowOffline))
+}
+
+// fieldState is what a page knows about the visits of its reader.
+type fieldState struct {
+	ui.OfflineProps
+	unfiled []caseload.Draft
+}
+
+func (v *visit) fieldState() (state fieldState, err error) {
+	rule, err := v.cfg.Cases.Assistance().Offline(v.ctx, v.by)
+	if err != nil {
+		return state, err
+	}
+	state.User, state.Key = string(v.by.User), rule.Key
+	drafts, err := v.cfg.Cases.Drafts(v.ctx, v.by)
+	state.unfiled = slices.DeleteFunc(drafts, func(d caseload.Draft) bool {
+		return !strings.HasPrefix(d.Form, caseload.UnfiledVisit)
+	})
+	return state, err
+}
+
+// fieldStateOfDay is for the first page, which must open whatever else fails.
+func (v *visit) fieldStateOfDay() fieldState {
+	state, err := v.fieldState()
+	if err != nil {
+		v.cfg.Log.Warn("the visits from the field could not be read", "request", v.id, "err", err)
+	}
+	return state
+}
+
+func unfiledVisitPath(d caseload.Draft) string {
+	return fieldVisitPath + "?draf=" + strings.TrimPrefix(d.Form, caseload.UnfiledVisit)
+}
+
+// fieldVisitForm is a new visit, or the unfiled one that the address names.
+func (v *visit) fieldVisitForm() *ui.Form {
+	if !casework.IsID(v.query("draf")) {
+		return v.plain()
+	}
+	f := v.form(caseload.UnfiledVisit+v.query("draf"), "")
+	f.Action = v.r.URL.RequestURI()
+	if day := f.Value("day"); day != "" {
+		f.SetDate("at", day)
+	}
+	return f
+}
+
+func (v *visit) fieldVisitPage() error { return v.showFieldVisit(v.fieldVisitForm()) }
+
+func (v *visit) showFieldVisit(f *ui.Form) error {
+	state, err := v.fieldState()
+	if err != nil {
+		return err
+	}
+	state.Keep = true
+	if v.may(access.AllowOffline) && !v.may(access.Assist) {
+		return v.show(ui.PageProps{Title: v.t("offline.rule")}, offlineRule(v, state.Key != ""))
+	}
+	people, err := v.cfg.Cases.Assistance().People(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
+	options := []ui.Option{{Label: v.t("team.choose")}}
+	for _, p := range people {
+		options = append(options, ui.Option{Value: p.Number, Label: words.Dotted(p.Name, p.Number)})
+	}
+	return v.show(ui.PageProps{Title: v.t("offline.title"), Form: f}, fieldVisitBody(v, f, state, options))
+}
+
+func (v *visit) addFieldVisit() error {
+	f, assistance := v.fieldVisitForm(), v.cfg.Cases.Assistance()
+	people, err := assistance.People(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(people, func(p caseload.Assisted) bool { return p.Number == f.Value("who") })
+	note := caseload.OwnNote{Kind: "visit", Text: longText(f, "text")}
+	if note.At, err = v.moment(f, "at"); i < 0 {
+		err = casework.Faulty(casework.Fault{Field: "who", Words: "is missing"})
+	}
+	if err == nil {
+		_, err = assistance.AddNote(v.ctx, v.by, people[i].Case, note)
+	}
+	if err != nil {
+		return v.showFaults(f, err, v.showFieldVisit)
+	}
+	return v.done(f, fieldVisitPath, v.t("assist.saved"))
+}
+
+// offlinePage is the form that a telephone stores. It names nobody, not even its reader.
+func (v *visit) offlinePage() error {
+	state, err := v.fieldState()
+	if err != nil {
+		return err
+	}
+	if state.Key == "" || v.cfg.Practice || !v.may(access.Assist) {
+		return casework.Forbidden.Because("this balai does not let your telephone keep visits")
+	}
+	f := v.plain()
+	f.Action, v.by = fieldVisitPath, casework.Actor{}
+	props := ui.PageProps{Title: v.t("offline.title"), Lead: v.t("offline.lead")}
+	return v.show(props, offlineBody(v, f, state.OfflineProps))
+}
+
+// offlineWorker has an address that never changes, because browsers look there for a newer one.
+func (v *visit) offlineWorker() error {
+	script, err := static.ReadFile("static/" + path.Base(partFiles["offlineworker.js"]))
+	if err != nil {
+		return err
+	}
+	v.w.Header().Set("Content-Type", typeOf(".js"))
+	v.w.Header().Set("Service-Worker-Allowed", fieldVisitPath)
+	_, _ = v.w.Write(script) // fails only if the reader has gone
+	return nil
+}
+
+func (v *visit) receiveSealedVisit() error {
+	receipt, err := v.cfg.Cases.Assistance().ReceiveVisit(v.ctx, v.by, v.plain().Value("sealed"))
+	if err != nil {
+		return err
+	}
+	word := "unfiled"
+	if receipt.Filed {
+		word = "filed"
+	}
+	_, _ = io.WriteString(v.w, word) // if this is lost, the telephone asks again
+	return nil
+}
+
+func (v *visit) allowOffline() error {
+	if _, err := v.cfg.Cases.Assistance().AllowOffline(v.ctx, v.by, v.plain().Value("allowed") == "yes"); err != nil {
+		return err
+	}
+	return v.to(fieldVisitPath)
+}
