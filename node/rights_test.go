@@ -57,6 +57,12 @@ var rights = []right{
 	{act: casework.WriteCase, rest: "POST /cases/{c}/claims", body: `{"claims":[{"kind":"alias","value":"Min","standing":"stated"}]}`},
 	{act: casework.Assign, rest: "POST /cases/{c}/team", body: `{"user":"{u}","as":"perawat"}`, page: "/kasus/{c}/tim", form: url.Values{"user": {"{u}"}, "as": {"perawat"}}},
 	{act: casework.Entrust, rest: "POST /cases/{c}/worker", body: `{"worker":"{u}"}`, page: "/kasus/{c}/piket", form: url.Values{"worker": {"{u}"}}},
+	{act: access.Assist, rest: "GET /assisted/{c}", page: "/dampingan/{c}"},
+	{act: access.Assist, rest: "POST /assisted/{c}/notes", body: `{"text":"sehat"}`, page: "/dampingan/{c}", form: url.Values{"text": {"sehat"}}},
+	{act: access.AllowOffline, none: true, rest: "PUT /offline", body: `{"allowed":false}`, page: "/lapangan/izin", form: url.Values{"allowed": {"no"}}},
+	{act: access.RunTraining, none: true, rest: "POST /training/reset", page: "/latihan", form: url.Values{"langkah": {"off"}}},
+	{act: access.ReportOwnWork, none: true, rest: "PUT /reports/2026-01/companion", body: `{"words":"hujan"}`, page: "/laporan/saya"},
+	{act: casework.KeepLetters, none: true, rest: "GET /dispatches", page: "/ekspedisi"},
 	{act: casework.SetDuty, none: true, rest: "PUT /duty", body: `{"users":[]}`, page: "/piket", form: url.Values{"users": {""}}},
 	{act: casework.BreakGlass, rest: "POST /cases/{c}/break-glass", body: `{"reason":"lainnya","why":"uji hak akses setiap peran"}`, page: "/kasus/{c}/darurat", form: url.Values{"reason": {"lainnya"}, "why": {"uji hak akses setiap peran"}}},
 	{act: casework.Review, rest: "POST /cases/{c}/break-glass/" + nobody + "/review", body: `{"verdict":"dapat dibenarkan","words":"uji hak akses"}`, page: "/privasi/darurat/{c}/" + nobody, form: url.Values{"verdict": {"dapat dibenarkan"}, "words": {"uji hak akses"}}},
@@ -297,6 +303,16 @@ func TestEveryRoleAtEveryDoor(t *testing.T) {
 		w.enter("auditor", casework.Auditor, access.SameBalai), w.enter("admin", casework.AdminIT, access.SameBalai),
 	}
 	asked := 0
+	professions := access.Roles[slices.Index(access.Roles, access.Psychologist):]
+	for i, role := range professions {
+		b.Hire(string(role), role)
+		p := w.enter(string(role), role, access.SameUnit)
+		for n, r := range rights {
+			if os.Getenv("PROOF") != "" || n%len(professions) == i {
+				w.ask(p, r, &asked)
+			}
+		}
+	}
 	for _, p := range people {
 		for _, r := range rights {
 			w.ask(p, r, &asked)

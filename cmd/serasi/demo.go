@@ -186,6 +186,7 @@ func (d *demo) welcome() error {
 	if err := d.table([]string{d.t("AKUN", "LOGIN"), d.t("PERAN", "ROLE"), d.t("YANG TERLIHAT", "WHAT THERE IS TO SEE")}, rows); err != nil {
 		return err
 	}
+	d.tellProfessions()
 	first := d.state.Nodes[0]
 	at := filepath.Join(d.typed, first.Code)
 	d.tell("")

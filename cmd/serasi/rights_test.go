@@ -86,6 +86,20 @@ var asking = map[string]struct {
 	"second confirm": {casework.Confirm, ""},
 	"second refuse":  {casework.Confirm, ""},
 
+	"assist list":         {access.Assist, ""},
+	"assist show":         {access.Assist, "{c}"},
+	"assist note":         {access.Assist, "{c} --text sehat"},
+	"assist done":         {access.Assist, "{c} {c}"},
+	"dispatch list":       {casework.KeepLetters, ""},
+	"dispatch note":       {casework.KeepLetters, "{h} pos"},
+	"offline-visits show": {casework.ReadStatus, ""},
+	"offline-visits on":   {access.AllowOffline, ""},
+	"offline-visits off":  {access.AllowOffline, ""},
+	"training show":       {casework.ReadStatus, ""},
+	"training on":         {access.RunTraining, ""},
+	"training off":        {access.RunTraining, ""},
+	"training reset":      {access.RunTraining, ""},
+
 	"import list":     {casework.PrepareImport, ""},
 	"import try":      {casework.PrepareImport, "KEY"},
 	"import run":      {casework.PrepareImport, "KEY"},
@@ -189,7 +203,7 @@ func allowed(role casework.Role, act casework.Action, onCase bool) bool {
 	by := casework.Actor{User: "u", Roles: []casework.Role{role}, StepUp: true}
 	near := map[casework.Role]access.Relation{casework.Worker: access.Assigned, casework.Supervisor: access.SameUnit}[role]
 	switch {
-	case !onCase:
+	case !onCase && act != access.Assist: // its list is of the cases that one is near
 		near = access.NoRelation
 	case near == "":
 		near = access.SameBalai

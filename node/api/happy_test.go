@@ -133,6 +133,7 @@ func TestEveryCall(t *testing.T) {
 	t.Run("reports", func(t *testing.T) { everyReportCall(w.in(t), do) })
 	t.Run("public", func(t *testing.T) { everyPublicRequestCall(w.in(t), do) })
 	t.Run("letters", func(t *testing.T) { everyLetterCall(w.in(t), do) })
+	t.Run("professions", func(t *testing.T) { everyProfessionCall(newWorld(t), do) })
 	t.Run("people", func(t *testing.T) { everyPeopleCall(w.in(t), do) })
 	t.Run("privacy", func(t *testing.T) { everyPrivacyCall(w.in(t), do) })
 	t.Run("the machine", func(t *testing.T) { everyMachineCall(w.in(t), do) })

@@ -131,6 +131,7 @@ func newWorld(t testing.TB) *world {
 	w.conf.Directory, w.conf.Partners = w.rooms()
 	w.conf.Letters = w.newLetters()
 	w.conf.People, w.conf.Logins, w.conf.Privacy = w.newPrivacy()
+	w.conf.Training = w.newTraining()
 	w.conf.Care = w.cases.Care()
 	w.conf.Outreach = w.newOutreach()
 	w.conf.Workshop = w.newWorkshop()

@@ -14,6 +14,7 @@ var unseen = map[string]string{
 	"/layar/berikut":          "a stream",
 	"/layar/suara/{kata}":     "a sound",
 	"/aset/{name}":            "style and script",
+	"/lapangan/pekerja.js":    "a script",
 	"/masuk/ulang":            "asked for five minutes after signing in; node/web waits with a clock of its own",
 	"/surat/agenda.csv":       "a download",
 	"/surat/{surat}/teks":     "a download",

@@ -16,7 +16,7 @@ type pageRow struct {
 // light and in both languages. Add yours to the list of its subject.
 func everyRow() []pageRow {
 	return slices.Concat(
-		counterPages,
+		counterPages, professionPages,
 		publicPages, accountPages, todayPages, referralPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)

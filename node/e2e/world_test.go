@@ -40,6 +40,7 @@ func buildWorld(t testing.TB) *world {
 	w.queueVisitors()
 	w.fillWorkshop(string(ani.ID))
 	w.guarded(string(ani.ID))
+	joinTeam(w.srk, "nurse", "perawat", ani.ID)
 	away := w.srk.Open("Eko Contoh", nil)
 	h := w.srk.Offer(away.ID, "MGL", nil)
 	w.mgl.WaitStage(h.ID, "offered")

@@ -1,0 +1,62 @@
+package api_test
+
+import (
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/training"
+)
+
+func (w *world) newTraining() *training.Mode {
+	return training.New(casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: w.accounts.trail}, nil)
+}
+
+func everyProfessionCall(w *world, do doer) {
+	c := w.filed()
+	at := base + "/assisted/" + string(c.ID)
+	var task struct{ ID string }
+	w.do("budi", "POST", base+"/cases/"+string(c.ID)+"/tasks", `{"what":"Kunjungi","due":"2026-12-30"}`).want(201).into(&task)
+	do(w, "budi", "GET", base+"/assisted", "", 200)
+	do(w, "budi", "GET", base+"/assisted.csv", "", 200)
+	do(w, "budi", "POST", at+"/notes", `{"text":"Sehat"}`, 201)
+	do(w, "budi", "POST", at+"/tasks/"+task.ID+"/done", "", 204)
+	do(w, "budi", "GET", at, "", 200)
+	do(w, "head", "PUT", base+"/offline", `{"allowed":true}`, 200)
+	do(w, "budi", "GET", base+"/offline", "", 200)
+	do(w, "budi", "POST", base+"/offline/visits", `{"sealed":"AAAA"}`, 422)
+	do(w, "head", "PUT", base+"/training", `{"on":true}`, 200)
+	do(w, "desk", "GET", base+"/training", "", 200)
+	do(w, "head", "POST", base+"/training/reset", "", 204)
+	everyDispatchCall(w, do, c)
+}
+
+func everyDispatchCall(w *world, do doer, c casework.Case) {
+	at := w.do("budi", "POST", base+"/letters", `{"kind":"report","case":"`+string(c.ID)+`"}`).want(201).Header().Get("Location")
+	id := at[strings.LastIndexByte(at, '/')+1:]
+	listed := func(want bool) {
+		w.t.Helper()
+		body := do(w, "head", "GET", base+"/dispatches", "", 200).Body.String()
+		if strings.Contains(body, id) != want || strings.Contains(body, string(c.ID)) {
+			w.t.Errorf("listed should be %v, and without the case: %s", want, body)
+		}
+	}
+	tag := w.do("budi", "PATCH", at, `{"to":{"name":"Dinas Sosial"}}`, ifMatch(`"1"`)).want(200).Header().Get("ETag")
+	for _, step := range [][2]string{{"budi", "submit"}, {"head", "check"}, {"head", "initial"}, {"head", "sign"}} {
+		listed(false)
+		tag = w.do(step[0], "POST", at+"/acts/"+step[1], `{}`, ifMatch(tag)).want(200).Header().Get("ETag")
+	}
+	listed(true)
+	do(w, "head", "GET", base+"/dispatches.csv", "", 200)
+	do(w, "head", "POST", base+"/dispatches/"+id, `{"note":""}`, 422)
+	do(w, "head", "POST", base+"/dispatches/"+id, `{"note":"pos"}`, 200)
+	do(w, "head", "POST", base+"/dispatches/"+id, `{"note":"pos"}`, 409)
+	c.Secrecy = []casework.Secrecy{casework.SecretHIV}
+	err := w.store.Update(w.t.Context(), func(tx casework.Tx) error { return tx.Put(table.Cases, string(c.ID), string(c.ID), c) })
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	listed(false)
+	do(w, "head", "POST", base+"/dispatches/"+id, `{"note":"pos"}`, 404)
+}

@@ -1,0 +1,226 @@
+package caseload_test
+
+import (
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/ecdh"
+	"crypto/hkdf"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+)
+
+// careTeam is one case with every profession in its team, behind the real permission table.
+type careTeam struct {
+	*desk
+	accounts *access.Accounts
+	c        casework.Case
+	staff    map[casework.Role]casework.Actor
+}
+
+var (
+	assistants = []casework.Role{access.Psychologist, access.Nurse, access.Therapist, access.Carer, access.Instructor, access.Companion}
+	teamAdmin  = casework.Actor{User: "admin", Roles: []casework.Role{casework.AdminIT}}
+	teamHead   = casework.Actor{User: "head", Roles: []casework.Role{casework.Head}}
+)
+
+// surely returns v, for steps that only set a test up.
+func surely[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func newCareTeam(t testing.TB) *careTeam {
+	w := &careTeam{desk: newDesk(t, "SRK", wib), staff: map[casework.Role]casework.Actor{}}
+	w.conf.Gate, w.conf.Trail = access.Gate{Clock: w.now}, access.CaseTrail{Trail: access.Trail{Clock: w.now}, Store: w.store}
+	w.Cases = surely(caseload.New(w.conf))
+	w.accounts = surely(access.New(access.Config{Store: w.store, Clock: w.now, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
+	for i, role := range append([]casework.Role{casework.Worker, casework.AdminIT}, assistants...) {
+		in := access.NewUser{Login: fmt.Sprint("user", i), Name: "Uji", Roles: []casework.Role{role}, Password: "kuda laut makan pisang"}
+		w.staff[role] = surely(w.accounts.Actor(surely(w.accounts.Create(ctx, teamAdmin, in)).ID, "web"))
+	}
+	var err error
+	w.c, _, _, err = w.Open(ctx, w.staff[casework.Worker], casework.Intake{
+		Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Need: "#need",
+		Claims: []casework.Claim{named("Siti Aminah"), {Kind: casework.ClaimAddress, Value: "#address", Standing: casework.Stated}},
+	})
+	ok(t, err)
+	for _, role := range assistants {
+		surely(w.accounts.AddMember(ctx, teamHead, w.c.ID, access.NewTeamMember{User: w.staff[role].User, As: string(role)}))
+	}
+	f3 := surely(w.Forms().Begin(ctx, w.staff[casework.Worker], w.c.ID, "F3"))
+	for section, field := range map[string]string{"biologis": "riwayat", "psikologis": "trauma", "sosial": "ekonomi"} {
+		surely(w.Forms().Save(ctx, w.staff[casework.Worker], w.c.ID, f3.ID, section, 0, forms.Values{field: {"#" + section}}))
+	}
+	return w
+}
+
+// marksFor returns the texts that begin with # in the brief of somebody.
+func (w *careTeam) marksFor(by casework.Actor) string {
+	brief := surely(json.Marshal(surely(w.Assistance().Brief(ctx, by, w.c.ID, casework.English, ""))))
+	marks := regexp.MustCompile(`#\w+`).FindAllString(string(brief), -1)
+	slices.Sort(marks)
+	return strings.Join(slices.Compact(marks), " ")
+}
+
+func (w *careTeam) notes() []casework.Note {
+	return surely(w.Notes(ctx, w.staff[casework.Worker], w.c.ID, "", 0)).Items
+}
+
+func TestEachProfessionSeesOnlyWhatItNeeds(t *testing.T) {
+	w := newCareTeam(t)
+	lead := w.staff[casework.Worker]
+	surely(w.AddNote(ctx, lead, w.c.ID, casework.Note{Kind: "progress", Text: "#worker", Profession: "perawat"}))
+	surely(w.AddNote(ctx, lead, w.c.ID, casework.Note{Kind: "progress", Text: "#message", For: w.staff[access.Carer].User}))
+	goal := aGoal()
+	goal.Component, goal.Aim, goal.Problem = "K5", "#aim", "#problem"
+	plan := surely(w.Care().PutGoal(ctx, lead, w.c.ID, 0, goal))
+	plan = surely(w.Care().EditPlan(ctx, lead, w.c.ID, plan.Version, care.PlanHead{WithPerson: true}))
+	surely(w.Care().ApprovePlan(ctx, teamHead, w.c.ID, plan.Version))
+	for _, role := range assistants {
+		surely(w.Assistance().AddNote(ctx, w.staff[role], w.c.ID, caseload.OwnNote{Text: "#" + string(role)}))
+	}
+	for role, want := range map[casework.Role]string{
+		access.Psychologist: "#psikolog #psikologis",
+		access.Nurse:        "#biologis #pengasuh #perawat",
+		access.Therapist:    "#terapis",
+		access.Carer:        "#message #pengasuh",
+		access.Instructor:   "#aim #instruktur",
+		access.Companion:    "#address #pendamping",
+	} {
+		if got := w.marksFor(w.staff[role]); got != want {
+			t.Errorf("the %s sees %q, want %q", role, got, want)
+		}
+		_, err := w.Get(ctx, w.staff[role], w.c.ID)
+		kind(t, err, casework.Forbidden)
+	}
+	if n := len(w.notes()); n != 8 {
+		t.Errorf("the social worker reads %d notes, want all 8", n)
+	}
+}
+
+func TestAnAdminWidensNoViewByChangingRoles(t *testing.T) {
+	w := newCareTeam(t)
+	user := w.staff[access.Instructor].User
+	_, err := w.accounts.AddMember(ctx, teamHead, w.c.ID, access.NewTeamMember{User: user, As: "perawat"})
+	kind(t, err, casework.Invalid)
+	for i, role := range []casework.Role{access.Nurse, casework.Worker} {
+		surely(w.accounts.Change(ctx, teamAdmin, user, uint64(i+1), access.UserPatch{Roles: &[]casework.Role{role}}))
+		by := surely(w.accounts.Actor(user, "web"))
+		if got := w.marksFor(by); got != "" {
+			t.Errorf("turned into a %s, the instructor sees %q", role, got)
+		}
+		_, err := w.Get(ctx, by, w.c.ID)
+		kind(t, err, casework.Forbidden)
+	}
+}
+
+func TestTheNarrowViewEnds(t *testing.T) {
+	for name, change := range map[string]func(*casework.Case){
+		"secret":      func(c *casework.Case) { c.Secrecy = []casework.Secrecy{casework.SecretHIV} },
+		"closed":      func(c *casework.Case) { c.State = casework.Closed },
+		"handed over": func(c *casework.Case) { c.State = casework.HandedOver },
+		"out of team": nil,
+	} {
+		w := newCareTeam(t)
+		nurse := w.staff[access.Nurse]
+		if change == nil {
+			ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, nurse.User))
+		} else {
+			change(&w.c)
+			ok(t, w.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Cases, string(w.c.ID), string(w.c.ID), w.c) }))
+		}
+		_, err := w.Assistance().Brief(ctx, nurse, w.c.ID, casework.English, "")
+		kind(t, err, casework.Forbidden)
+		_, err = w.Assistance().AddNote(ctx, nurse, w.c.ID, caseload.OwnNote{Text: "x"})
+		if people := surely(w.Assistance().People(ctx, nurse)); err == nil || len(people) > 0 {
+			t.Errorf("%s: a note: %v; listed: %v", name, err, people)
+		}
+	}
+}
+
+func TestAnIncidentIsATaskOfTheWorkerAlone(t *testing.T) {
+	w := newCareTeam(t)
+	a, carer := w.Assistance(), w.staff[access.Carer]
+	note := surely(a.AddNote(ctx, carer, w.c.ID, caseload.OwnNote{Kind: "incident", Text: "Jatuh"}))
+	kind(t, a.FinishTask(ctx, carer, w.c.ID, care.ID(note.ID)), casework.NotFound)
+	ok(t, a.FinishTask(ctx, w.staff[casework.Worker], w.c.ID, care.ID(note.ID)))
+	_, err := a.AddNote(ctx, w.staff[access.Nurse], w.c.ID, caseload.OwnNote{Text: "x", Corrects: note.ID})
+	kind(t, err, casework.Forbidden)
+}
+
+// sealVisit does what the script of a telephone does.
+func sealVisit(rule caseload.OfflineRule, by casework.Actor, plain []byte) string {
+	node := surely(ecdh.P256().NewPublicKey(surely(base64.StdEncoding.DecodeString(rule.Key))))
+	pair := surely(ecdh.P256().GenerateKey(rand.Reader))
+	point := pair.PublicKey().Bytes()
+	key := surely(hkdf.Key(sha256.New, surely(pair.ECDH(node)), point, "serasi visit 1", 32))
+	aead := surely(cipher.NewGCM(surely(aes.NewCipher(key))))
+	return base64.StdEncoding.EncodeToString(aead.Seal(point, make([]byte, 12), plain, []byte(by.User)))
+}
+
+func visitTo(who string, at time.Time) []byte {
+	return surely(json.Marshal(map[string]any{"who": who, "at": at, "text": "Atap bocor"}))
+}
+
+func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
+	w := newCareTeam(t)
+	a, by := w.Assistance(), w.staff[access.Companion]
+	rule := surely(a.AllowOffline(ctx, teamHead, true))
+	if surely(a.AllowOffline(ctx, teamHead, false)).Key != "" { // what telephones hold must still arrive
+		t.Error("the key is given out although the balai forbids it")
+	}
+	for plain, filed := range map[string]bool{
+		string(visitTo(" siti  aminah", start)):              true,
+		string(visitTo(w.c.Number, start)):                   true,
+		string(visitTo("Siti", start)):                       false,
+		string(visitTo(w.c.Number, start.AddDate(1, 0, 0))):  false,
+		string(visitTo(w.c.Number, start.AddDate(-9, 0, 0))): false,
+	} {
+		sealed := sealVisit(rule, by, []byte(plain))
+		_, err := a.ReceiveVisit(ctx, w.staff[access.Nurse], sealed)
+		kind(t, err, casework.Invalid)
+		var tabs sync.WaitGroup
+		for range 3 {
+			tabs.Go(func() {
+				if receipt, err := a.ReceiveVisit(ctx, by, sealed); err != nil || receipt.Filed != filed {
+					t.Errorf("%s: %+v, %v", plain, receipt, err)
+				}
+			})
+		}
+		tabs.Wait()
+	}
+	if notes, drafts := len(w.notes()), len(surely(w.Drafts(ctx, by))); notes != 2 || drafts != 3 {
+		t.Errorf("%d notes and %d drafts, want 2 and 3", notes, drafts)
+	}
+}
+
+func FuzzSealedVisit(f *testing.F) {
+	w := newCareTeam(f)
+	by, rule := w.staff[access.Companion], surely(w.Assistance().AllowOffline(ctx, teamHead, true))
+	f.Add(visitTo(w.c.Number, start))
+	f.Fuzz(func(t *testing.T, data []byte) {
+		for _, sealed := range []string{base64.StdEncoding.EncodeToString(data), sealVisit(rule, by, data)} {
+			if _, err := w.Assistance().ReceiveVisit(ctx, by, sealed); err != nil {
+				kind(t, err, casework.Invalid)
+			}
+		}
+	})
+}
