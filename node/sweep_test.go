@@ -126,7 +126,8 @@ func (w *bench) callDoors() (doors []sweptDoor) {
 		for _, method := range slices.Sorted(maps.Keys(document.Paths[path])) {
 			op := document.Paths[path][method]
 			d := sweptDoor{method: strings.ToUpper(method), path: path, rights: op.Rights}
-			d.public = len(op.Security) == 0 && slices.Contains(op.Rights, "")
+			d.public = len(op.Security) == 0 && slices.Contains(op.Rights, "") ||
+				path == "/metrics" // open to the machine itself, where this test runs
 			if content, found := op.RequestBody.Content["application/json"]; found {
 				body, _ := json.Marshal(content.Schema.least(document.Components.Schemas)) // plain values
 				d.body = string(body)
@@ -178,8 +179,8 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 			t.Errorf("the %s was signed out on the way, so the refusals prove nothing", p.role)
 		}
 	}
-	if t.Logf("%d doors; answers by status: %v", len(doors), statuses); len(doors) < 500 {
-		t.Error("too few doors were found")
+	if t.Logf("%d doors; answers by status: %v", len(doors), statuses); len(doors) < 500 || statuses[403] < 2*(statuses[400]+statuses[422]) {
+		t.Error("too few requests got as far as the permission table")
 	}
 	w.trailAgreesWithTable(people)
 	c.Check()
@@ -200,11 +201,11 @@ func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id strin
 	may := d.public || p.sure != "" && slices.ContainsFunc(d.rights, func(act string) bool {
 		return act == "" || w.tableLets(p.role, relation, act)
 	})
-	media := "application/x-www-form-urlencoded"
+	sender, media := p.browser, "application/x-www-form-urlencoded"
 	if strings.HasPrefix(d.path, "/api/") {
-		media = "application/json"
+		sender, media = http.DefaultClient, "application/json" // REST refuses cookies
 	}
-	status, text := w.send(p, p.browser, p.sure, d.method, d.address(id), d.body, media)
+	status, text := w.send(p, sender, p.sure, d.method, d.address(id), d.body, media)
 	knowsPaimin := w.tableLets(p.role, access.InTeam, string(access.Assist))
 	leaks := strings.Contains(text, unseenWord) || !knowsPaimin && strings.Contains(text, "Paimin")
 	if leaks || !may && status < 300 || status == http.StatusInternalServerError {

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"net/http"
 	"os"
@@ -23,12 +24,14 @@ import (
 type practiceGround struct {
 	web.Sessions // of the real node: whoever is signed in there may practise
 
-	node    *Node
-	pages   *web.Site
-	staff   training.Staff
-	flashes sync.Map // by cookie and key; they name invented people, so the real session must not keep them
-	stop    context.CancelFunc
-	running sync.WaitGroup
+	dir       string
+	accounts  *access.Accounts
+	closeNode func() error
+	pages     *web.Site
+	staff     training.Staff
+	flashes   sync.Map // by cookie and key; they name invented people, so the real session must not keep them
+	stop      context.CancelFunc
+	running   sync.WaitGroup
 }
 
 func groundFolder(host Config) string { return filepath.Join(host.Dir, "training") }
@@ -75,13 +78,14 @@ func buildGround(ctx context.Context, host *folder.Folder, sessions web.Sessions
 	g, cfg := &practiceGround{Sessions: sessions}, groundConfig(host)
 	keyFile := filepath.Join(cfg.Dir, "root.key")
 	cfg.Key = "file:" + keyFile
+	var n *Node
 	if err = createGroundFolder(ctx, cfg, keyFile, host.ID.Zone); err == nil {
-		g.node, err = open(cfg, g)
+		n, err = open(cfg, g)
 	}
 	if err != nil {
 		return nil, errors.Join(err, os.RemoveAll(cfg.Dir))
 	}
-	n := g.node
+	g.dir, g.accounts, g.closeNode = cfg.Dir, n.accounts, n.Close
 	ctx, g.stop = context.WithCancel(ctx)
 	n.housekeeper().buildIndex(ctx)
 	g.running.Go(func() { n.exchange.Run(ctx) })
@@ -107,6 +111,7 @@ func createGroundFolder(ctx context.Context, cfg Config, keyFile, zone string) e
 	}
 	id, err := member.NewIdentity(ledger.NodeID(training.Balai), zone, "", f.Clock().UTC())
 	if err == nil {
+		_, _ = rand.Read(id.Federation[:]) // no real balai takes what is signed for this one
 		err = f.SaveIdentity(ctx, id)
 	}
 	return errors.Join(err, f.Close())
@@ -116,7 +121,7 @@ func (g *practiceGround) Destroy() error {
 	g.pages.Stop()
 	g.stop()
 	g.running.Wait()
-	return errors.Join(g.node.Close(), os.RemoveAll(g.node.folder.Config.Dir))
+	return errors.Join(g.closeNode(), os.RemoveAll(g.dir))
 }
 
 type traineeRoleKey struct{}
@@ -132,7 +137,7 @@ func (g *practiceGround) Session(ctx context.Context, cookie string) (casework.A
 		return casework.Actor{}, s, err
 	}
 	role, _ := ctx.Value(traineeRoleKey{}).(casework.Role)
-	by, err := g.node.accounts.Actor(g.staff[role].User, "web")
+	by, err := g.accounts.Actor(g.staff[role].User, "web")
 	by.StepUp, s.User, s.Name, s.Roles = trainee.StepUp, by.User, by.Name, by.Roles
 	return by, s, err
 }

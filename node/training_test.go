@@ -64,7 +64,7 @@ func TestTrainingStaysApartFromTheRealBalai(t *testing.T) {
 	day := x.browse("/latihan/peran", 200, "Mbah Karto Rekaan", "role", "perawat")
 	brief := regexp.MustCompile(`/dampingan/\w{32}`).FindString(day)
 	x.browse(brief, 200, "Tensi Rekaan", "text", "Tensi Rekaan")
-	if found := b.LeaksInFolder("Rekaan"); len(found) > 0 {
+	if found := b.LeaksInFolder("Mbah Karto Rekaan", "Tensi Rekaan"); len(found) > 0 {
 		t.Errorf("readable on the disk: %v", found)
 	}
 

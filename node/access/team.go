@@ -134,6 +134,9 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 		if err := tx.Put(table.Teams, string(id), string(m.User), m); err != nil {
 			return fmt.Errorf("team: %w", err)
 		}
+		if m.Narrow && slices.ContainsFunc(row.Roles, onlyAssists) {
+			return nil // the person appears on their first page, and a notice would lead to the file
+		}
 		return a.Tell(tx, Notice{Kind: NoticeTeam, Case: id, Number: c.Number, By: by.Name}, m.User)
 	})
 	return unlessFailed(m, err)

@@ -23,6 +23,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
+	"serasi/node/waits"
 )
 
 // careTeam is one case with every profession in its team, behind the real permission table.
@@ -51,6 +52,7 @@ func newCareTeam(t testing.TB) *careTeam {
 	w := &careTeam{desk: newDesk(t, "SRK", wib), staff: map[casework.Role]casework.Actor{}}
 	w.conf.Gate, w.conf.Trail = access.Gate{Clock: w.now}, access.CaseTrail{Trail: access.Trail{Clock: w.now}, Store: w.store}
 	w.Cases = surely(caseload.New(w.conf))
+	waits.Over(w.Cases)
 	w.accounts = surely(access.New(access.Config{Store: w.store, Clock: w.now, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
 	for i, role := range append([]casework.Role{casework.Worker, casework.AdminIT}, assistants...) {
 		in := access.NewUser{Login: fmt.Sprint("user", i), Name: "Uji", Roles: []casework.Role{role}, Password: "kuda laut makan pisang"}

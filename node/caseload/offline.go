@@ -192,7 +192,7 @@ func (a Assistance) fileVisit(tx casework.Tx, entry auditEntry, id casework.Case
 		return err
 	}
 	if f.day(visit.At) < f.day(f.c.Opened) {
-		return casework.Invalid // the clock of the telephone was wrong
+		return casework.Invalid.Because("the clock of the telephone was wrong")
 	}
 	if _, err := f.addOwnNote(entry.by, OwnNote{Kind: "visit", Text: visit.Text, At: visit.At}); err != nil {
 		return err

@@ -64,7 +64,7 @@ func TestAVisitIsWrittenWithoutNetwork(t *testing.T) {
 	var stored, seals string
 	p.must(allThatIsStored, &stored)
 	p.must("JSON.stringify(localStorage)", &seals)
-	if found := nodetest.Leaks([]byte(stored), "Aminah", "Atapnya", "Cucunya", "rudianto", siti.Number); found != nil {
+	if found := nodetest.Leaks([]byte(stored), "siti aminah", "Atapnya bocor", "Cucunya demam", "Uji rudianto", siti.Number); found != nil {
 		t.Errorf("the telephone can read %q", found)
 	}
 

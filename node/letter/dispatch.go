@@ -70,6 +70,9 @@ func (svc *Service) Dispatches(ctx context.Context, by casework.Actor) ([]Dispat
 
 // openForDispatch answers for the letter of a secret case as for one that does not exist.
 func (svc *Service) openForDispatch(tx casework.Tx, by casework.Actor, id ID) (*file, error) {
+	if !casework.IsID(string(id)) {
+		return nil, casework.NotFound.Because("there is no such letter")
+	}
 	f, err := svc.open(tx, id)
 	if err == nil && (!svc.goesByPost(tx, f.l.Card()) || svc.cfg.Gate.Check(tx, by, casework.KeepLetters, f.c) != nil) {
 		err = casework.NotFound.Because("there is no such letter")

@@ -308,6 +308,9 @@ func (v *visit) house() (care.House, error) {
 }
 
 func (v *visit) housePage(f *ui.Form, both []difference) error {
+	if !v.may(casework.Find) && !v.may(casework.SetUp) {
+		return casework.Forbidden.Because("your role may not do this")
+	}
 	h, err := v.house()
 	if err != nil {
 		return err

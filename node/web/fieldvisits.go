@@ -1,8 +1,8 @@
 package web
 
 import (
+	_ "embed"
 	"io"
-	"path"
 	"slices"
 	"strings"
 
@@ -127,15 +127,14 @@ func (v *visit) offlinePage() error {
 	return v.show(props, offlineBody(v, f, state.OfflineProps))
 }
 
+//go:embed offlineworker.js
+var offlineWorkerScript []byte
+
 // offlineWorker has an address that never changes, because browsers look there for a newer one.
 func (v *visit) offlineWorker() error {
-	script, err := static.ReadFile("static/" + path.Base(partFiles["offlineworker.js"]))
-	if err != nil {
-		return err
-	}
 	v.w.Header().Set("Content-Type", typeOf(".js"))
 	v.w.Header().Set("Service-Worker-Allowed", fieldVisitPath)
-	_, _ = v.w.Write(script) // fails only if the reader has gone
+	_, _ = v.w.Write(offlineWorkerScript) // fails only if the reader has gone
 	return nil
 }
 

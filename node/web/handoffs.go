@@ -118,6 +118,9 @@ func (v *visit) handoffsBulk() error {
 // handoffsPrint shows what was ticked, to be printed. Each is read with its
 // line in the trail.
 func (v *visit) handoffsPrint() error {
+	if !v.may(casework.PrepareAnswer) {
+		return casework.Forbidden.Because("your role may not do this")
+	}
 	var list []referral.Handoff
 	for _, id := range v.r.URL.Query()["h"] {
 		if len(list) == perPage {

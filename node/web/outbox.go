@@ -27,6 +27,9 @@ func (v *visit) queueNow() error {
 // queueDecide says what becomes of a command that waited in a backup.
 func (v *visit) queueDecide() error {
 	f := v.plain()
+	if f.Value("baris") == "" {
+		return errNoPage
+	}
 	send := f.Value("buat") == "kirim"
 	if err := v.cfg.Handoffs.Decide(v.ctx, v.by, f.Value("baris"), send); err != nil {
 		return err
