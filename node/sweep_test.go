@@ -222,7 +222,9 @@ func (w *bench) trailAgreesWithTable(people []*person) {
 		w.b.Must("dpo", http.MethodGet, "/audit?limit=100"+query, nil, &page)
 		for _, line := range page.Items {
 			swept := slices.ContainsFunc(people, func(p *person) bool { return p.role == line.Role })
-			if swept && line.Outcome == casework.Done && acts[line.Act] != "" && !w.tableLets(line.Role, access.InTeam, line.Act) {
+			// Whoever sees a list may take it away without names; the trail calls that an export too.
+			takeAway := line.Act == string(casework.Export) && strings.HasPrefix(line.What, "list ")
+			if swept && !takeAway && line.Outcome == casework.Done && acts[line.Act] != "" && !w.tableLets(line.Role, access.InTeam, line.Act) {
 				w.t.Errorf("the %s did %q (%s)", line.Role, line.Act, line.What)
 			}
 		}

@@ -87,7 +87,7 @@ func buildGround(ctx context.Context, host *folder.Folder, sessions web.Sessions
 	}
 	g.dir, g.accounts, g.closeNode = cfg.Dir, n.accounts, n.Close
 	ctx, g.stop = context.WithCancel(ctx)
-	n.housekeeper().buildIndex(ctx)
+	indexErr := n.cases.Rebuild(ctx, nil)
 	g.running.Go(func() { n.exchange.Run(ctx) })
 	g.staff, err = training.Populate(ctx, training.Rooms{
 		Accounts: n.accounts,
@@ -95,7 +95,7 @@ func buildGround(ctx context.Context, host *folder.Folder, sessions web.Sessions
 		Partners: n.partners,
 		Today:    casework.DayOf(host.Clock().In(host.Zone)),
 	})
-	if err := errors.Join(err, os.Remove(keyFile)); err != nil {
+	if err := errors.Join(err, indexErr, os.Remove(keyFile)); err != nil {
 		return nil, errors.Join(err, g.Destroy())
 	}
 	return g, nil

@@ -19,6 +19,36 @@ func (c *Client) ClaimLink(ctx context.Context, in ClaimLinkInput) (Admitted, er
 	return call[Admitted](ctx, c, Request{Method: "POST", Path: "/api/v1/account-link/claim", Body: in})
 }
 
+// ListAssisted calls GET /api/v1/assisted.
+// The people whom the caller helps, with the caller's tasks.
+func (c *Client) ListAssisted(ctx context.Context) (Page[Assisted], error) {
+	return call[Page[Assisted]](ctx, c, Request{Method: "GET", Path: "/api/v1/assisted"})
+}
+
+// ListAssistedCSV calls GET /api/v1/assisted.csv.
+// The same as a table, without names.
+func (c *Client) ListAssistedCSV(ctx context.Context) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/assisted.csv"})
+}
+
+// GetBrief calls GET /api/v1/assisted/{id}.
+// What the caller's profession needs of a case.
+func (c *Client) GetBrief(ctx context.Context, id string, q GetBriefQuery) (Brief, error) {
+	return call[Brief](ctx, c, Request{Method: "GET", Path: "/api/v1/assisted/" + segment(id), Query: values(q)})
+}
+
+// AddOwnNote calls POST /api/v1/assisted/{id}/notes.
+// Write a note under one's own profession.
+func (c *Client) AddOwnNote(ctx context.Context, id string, in OwnNote) (BriefNote, error) {
+	return call[BriefNote](ctx, c, Request{Method: "POST", Path: "/api/v1/assisted/" + segment(id) + "/notes", Body: in})
+}
+
+// FinishOwnTask calls POST /api/v1/assisted/{id}/tasks/{row}/done.
+// Say that a task of one's own is done.
+func (c *Client) FinishOwnTask(ctx context.Context, id string, row string) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/assisted/" + segment(id) + "/tasks/" + segment(row) + "/done"}, nil)
+}
+
 // Audit calls GET /api/v1/audit.
 // Who read or changed a case, or what one account did; newest first.
 func (c *Client) Audit(ctx context.Context, q AuditQuery) (Page[Line], error) {
@@ -823,6 +853,24 @@ func (c *Client) DropSiteCheck(ctx context.Context, row string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/directory/own/sites/" + segment(row)}, nil)
 }
 
+// ListDispatches calls GET /api/v1/dispatches.
+// Signed letters that wait to be sent, or were sent in the last 90 days.
+func (c *Client) ListDispatches(ctx context.Context) (Page[Dispatch], error) {
+	return call[Page[Dispatch]](ctx, c, Request{Method: "GET", Path: "/api/v1/dispatches"})
+}
+
+// ListDispatchesCSV calls GET /api/v1/dispatches.csv.
+// The same as a table.
+func (c *Client) ListDispatchesCSV(ctx context.Context) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/dispatches.csv"})
+}
+
+// NoteDispatch calls POST /api/v1/dispatches/{id}.
+// Note how a letter was sent.
+func (c *Client) NoteDispatch(ctx context.Context, id string, in DispatchNote) (Dispatch, error) {
+	return call[Dispatch](ctx, c, Request{Method: "POST", Path: "/api/v1/dispatches/" + segment(id), Body: in})
+}
+
 // FindDoubles calls POST /api/v1/doubles.
 // Who may be registered already as the person these claims describe; ask before you open a case.
 func (c *Client) FindDoubles(ctx context.Context, in FindDoublesInput) (Page[Double], error) {
@@ -1351,6 +1399,24 @@ func (c *Client) DropNotice(ctx context.Context, notice string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/notices/" + segment(notice)}, nil)
 }
 
+// GetOfflineRule calls GET /api/v1/offline.
+// Whether telephones may keep visits, and the key to seal them to.
+func (c *Client) GetOfflineRule(ctx context.Context) (OfflineRule, error) {
+	return call[OfflineRule](ctx, c, Request{Method: "GET", Path: "/api/v1/offline"})
+}
+
+// SetOfflineRule calls PUT /api/v1/offline.
+// Allow or forbid that telephones keep visits.
+func (c *Client) SetOfflineRule(ctx context.Context, in OfflineSwitch) (OfflineRule, error) {
+	return call[OfflineRule](ctx, c, Request{Method: "PUT", Path: "/api/v1/offline", Body: in})
+}
+
+// SendSealedVisit calls POST /api/v1/offline/visits.
+// Hand in a sealed visit; sending it again changes nothing.
+func (c *Client) SendSealedVisit(ctx context.Context, in SealedVisit) (VisitReceipt, error) {
+	return call[VisitReceipt](ctx, c, Request{Method: "POST", Path: "/api/v1/offline/visits", Body: in})
+}
+
 // OpenAPI calls GET /api/v1/openapi.json.
 // This document.
 func (c *Client) OpenAPI(ctx context.Context) (io.ReadCloser, error) {
@@ -1781,6 +1847,24 @@ func (c *Client) CreateToken(ctx context.Context, in CreateTokenInput) (Issued, 
 // End a token for good.
 func (c *Client) RevokeToken(ctx context.Context, token string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/tokens/" + segment(token)}, nil)
+}
+
+// GetTraining calls GET /api/v1/training.
+// Whether staff can practise on invented people.
+func (c *Client) GetTraining(ctx context.Context) (TrainingSetting, error) {
+	return call[TrainingSetting](ctx, c, Request{Method: "GET", Path: "/api/v1/training"})
+}
+
+// SwitchTraining calls PUT /api/v1/training.
+// Switch the training mode; off destroys what was practised.
+func (c *Client) SwitchTraining(ctx context.Context, in TrainingSetting) (TrainingSetting, error) {
+	return call[TrainingSetting](ctx, c, Request{Method: "PUT", Path: "/api/v1/training", Body: in})
+}
+
+// ResetTraining calls POST /api/v1/training/reset.
+// Begin again with the invented people.
+func (c *Client) ResetTraining(ctx context.Context) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/training/reset"}, nil)
 }
 
 // ListTrips calls GET /api/v1/trips.

@@ -226,6 +226,18 @@ type AssignHandoffsInput struct {
 	To  string   `json:"to,omitempty"` // Id of the account; without it nobody in particular
 }
 
+// Assisted is the schema Assisted of the OpenAPI document.
+type Assisted struct {
+	Case   string      `json:"case"`
+	Number string      `json:"number"`
+	Name   string      `json:"name"`
+	Age    string      `json:"age,omitempty"`
+	As     string      `json:"as,omitempty"` // The profession of the reader in this team
+	Alert  string      `json:"alert,omitempty"`
+	Where  string      `json:"where,omitempty"` // The bed or the address, for professions that go there
+	Tasks  []BriefTask `json:"tasks,omitempty"` // Of the reader, the soonest first
+}
+
 // AttachScanInput is the schema AttachScanInBody of the OpenAPI document.
 type AttachScanInput struct {
 	Document string `json:"document"`
@@ -356,6 +368,59 @@ type BreachPatch struct {
 type Breakdown struct {
 	By   string `json:"by"`
 	Rows []Flow `json:"rows"`
+}
+
+// Brief is the schema Brief of the OpenAPI document.
+type Brief struct {
+	Case     string      `json:"case"`
+	Number   string      `json:"number"`
+	Name     string      `json:"name"`
+	Age      string      `json:"age,omitempty"`
+	As       string      `json:"as,omitempty"` // The profession of the reader in this team
+	Alert    string      `json:"alert,omitempty"`
+	Where    string      `json:"where,omitempty"` // The bed or the address, for professions that go there
+	Tasks    []BriefTask `json:"tasks,omitempty"` // Of the reader, the soonest first
+	Initials string      `json:"initials"`
+	Sex      string      `json:"sex,omitempty"`
+	Language string      `json:"language,omitempty"`
+	Phone    string      `json:"phone,omitempty"`
+	Worker   string      `json:"worker,omitempty"` // Name of the social worker who leads the case
+	Facts    []BriefFact `json:"facts,omitempty"`
+	Goals    []BriefGoal `json:"goals,omitempty"`
+	Notes    []BriefNote `json:"notes,omitempty"` // Newest first, 25 a page
+	Next     string      `json:"next,omitempty"`  // Cursor of older notes
+}
+
+// BriefFact is the schema BriefFact of the OpenAPI document.
+type BriefFact struct {
+	Label string `json:"label"`
+	Value string `json:"value"`
+}
+
+// BriefGoal is the schema BriefGoal of the OpenAPI document.
+type BriefGoal struct {
+	Aim      string `json:"aim"`
+	Activity string `json:"activity"`
+	Until    string `json:"until"`
+}
+
+// BriefNote is the schema BriefNote of the OpenAPI document.
+type BriefNote struct {
+	ID     string    `json:"id"`
+	At     time.Time `json:"at"`
+	Kind   string    `json:"kind"`
+	Text   string    `json:"text"`
+	Author string    `json:"author,omitempty"`
+	Own    bool      `json:"own,omitempty"`
+}
+
+// BriefTask is the schema BriefTask of the OpenAPI document.
+type BriefTask struct {
+	ID   string `json:"id"`
+	What string `json:"what"`
+	Due  string `json:"due"`
+	At   string `json:"at,omitempty"`
+	Late int    `json:"late,omitempty"` // Days it is overdue
 }
 
 // Calendar is the schema Calendar of the OpenAPI document.
@@ -1060,6 +1125,22 @@ type DiskStatus struct {
 	Node  uint64 `json:"node"` // Size of the node's own store
 }
 
+// Dispatch is the schema Dispatch of the OpenAPI document.
+type Dispatch struct {
+	ID     string `json:"id"`
+	Number string `json:"number"`
+	Date   string `json:"date"`
+	Kind   string `json:"kind"`
+	To     string `json:"to"` // A dash for a private person, and on a secret letter
+	Sent   bool   `json:"sent,omitempty"`
+	Note   string `json:"note,omitempty"` // How it was sent, if the reader noted that
+}
+
+// DispatchNote is the schema DispatchNote of the OpenAPI document.
+type DispatchNote struct {
+	Note string `json:"note"` // How it went out: the carrier, the receipt
+}
+
 // Display is the schema Display of the OpenAPI document.
 type Display struct {
 	Lang   string `json:"lang"`
@@ -1425,6 +1506,11 @@ type FormerName struct {
 	Region   string `json:"region"`
 	Until    string `json:"until"`            // Last day of the name
 	Merged   bool   `json:"merged,omitempty"` // It was a balai of its own
+}
+
+// GetBriefQuery is the query of [Client.GetBrief].
+type GetBriefQuery struct {
+	Cursor string `url:"cursor"` // The value of next, for older notes
 }
 
 // GetImportTemplateQuery is the query of [Client.GetImportTemplate].
@@ -2768,6 +2854,17 @@ type Official struct {
 	Office string `json:"office"`
 }
 
+// OfflineRule is the schema OfflineRule of the OpenAPI document.
+type OfflineRule struct {
+	Allowed bool   `json:"allowed"`
+	Key     string `json:"key,omitempty"` // While it is allowed: the P-256 public key to seal visits to, in base64
+}
+
+// OfflineSwitch is the schema OfflineSwitch of the OpenAPI document.
+type OfflineSwitch struct {
+	Allowed bool `json:"allowed"`
+}
+
 // OldName is the schema OldName of the OpenAPI document.
 type OldName struct {
 	Name  string    `json:"name"`
@@ -2909,6 +3006,15 @@ type OwnLists struct {
 	Programmes []string `json:"programmes,omitempty"`
 	Laws       []OwnLaw `json:"laws,omitempty"`
 	Version    uint64   `json:"version,omitempty"` // Set by the node
+}
+
+// OwnNote is the schema OwnNote of the OpenAPI document.
+type OwnNote struct {
+	At         time.Time `json:"at,omitzero"`          // When it happened; without it: now
+	Corrects   string    `json:"corrects,omitempty"`   // A note of one's own that this one replaces
+	Kind       string    `json:"kind,omitempty"`       // progress, visit or incident; without it: progress
+	TellWorker bool      `json:"tellWorker,omitempty"` // The social worker gets a task to read it, as for every incident
+	Text       string    `json:"text"`
 }
 
 // PageHouseView is the schema PageHouseView of the OpenAPI document.
@@ -3715,6 +3821,11 @@ type Score struct {
 	Bands   []Band   `json:"bands,omitempty"`
 }
 
+// SealedVisit is the schema SealedVisit of the OpenAPI document.
+type SealedVisit struct {
+	Sealed string `json:"sealed"` // In base64, as deploy/guide/professions.md describes
+}
+
 // SearchInput is the schema SearchInput of the OpenAPI document.
 type SearchInput struct {
 	Lead  string `json:"lead,omitempty"`
@@ -4025,11 +4136,12 @@ type Task struct {
 
 // TeamMember is the schema TeamMember of the OpenAPI document.
 type TeamMember struct {
-	User  string    `json:"user"`
-	As    string    `json:"as"`
-	Since time.Time `json:"since"`
-	Until time.Time `json:"until,omitzero"`
-	By    string    `json:"by"`
+	User   string    `json:"user"`
+	As     string    `json:"as"`
+	Since  time.Time `json:"since"`
+	Until  time.Time `json:"until,omitzero"`
+	By     string    `json:"by"`
+	Narrow bool      `json:"narrow,omitempty"` // Sees what the profession needs, and not the file
 }
 
 // TellCompanionReportInput is the schema TellInBody of the OpenAPI document.
@@ -4148,6 +4260,11 @@ type Token struct {
 	Expires time.Time `json:"expires"`
 	Used    time.Time `json:"used,omitzero"` // Last use, to the minute
 	Revoked bool      `json:"revoked,omitempty"`
+}
+
+// TrainingSetting is the schema TrainingSetting of the OpenAPI document.
+type TrainingSetting struct {
+	On bool `json:"on"`
 }
 
 // Trip is the schema Trip of the OpenAPI document.
@@ -4312,6 +4429,11 @@ type Visit struct {
 	Work      string `json:"work,omitempty"`
 	Problems  string `json:"problems,omitempty"`
 	Next      string `json:"next,omitempty"`
+}
+
+// VisitReceipt is the schema VisitReceipt of the OpenAPI document.
+type VisitReceipt struct {
+	Filed bool `json:"filed"` // It is in the case. Otherwise it waits on the page /lapangan for its writer to choose the person
 }
 
 // Visitor is the schema Visitor of the OpenAPI document.
