@@ -176,7 +176,7 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 			}
 		}
 		if status, _ := w.send(p, p.browser, "", http.MethodGet, "/", "", ""); p.sure != "" && status != http.StatusOK {
-			t.Errorf("the %s was signed out on the way, so the refusals prove nothing", p.role)
+			t.Errorf("the %s gets %d for the first page, so the refusals prove nothing", p.role, status)
 		}
 	}
 	if t.Logf("%d doors; answers by status: %v", len(doors), statuses); len(doors) < 500 || statuses[403] < 2*(statuses[400]+statuses[422]) {
@@ -224,7 +224,8 @@ func (w *bench) trailAgreesWithTable(people []*person) {
 			swept := slices.ContainsFunc(people, func(p *person) bool { return p.role == line.Role })
 			// Whoever sees a list may take it away without names; the trail calls that an export too.
 			takeAway := line.Act == string(casework.Export) && strings.HasPrefix(line.What, "list ")
-			if swept && !takeAway && line.Outcome == casework.Done && acts[line.Act] != "" && !w.tableLets(line.Role, access.InTeam, line.Act) {
+			ownDay := line.What == "errands" // recorded as "find" for every role
+			if swept && !takeAway && !ownDay && line.Outcome == casework.Done && acts[line.Act] != "" && !w.tableLets(line.Role, access.InTeam, line.Act) {
 				w.t.Errorf("the %s did %q (%s)", line.Role, line.Act, line.What)
 			}
 		}
