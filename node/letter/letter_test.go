@@ -430,6 +430,15 @@ func TestVerify(t *testing.T) {
 	if _, err := w.Verify(letter.Proof{Code: "MGL-00000000", Source: "198.51.100.8"}); err != nil {
 		t.Errorf("another place is refused too: %v", err)
 	}
+	for i := range 700 {
+		_, err = w.Verify(letter.Proof{Code: gone.Letter.Code, Source: string(rune('a' + i))})
+	}
+	w.kind(err, casework.TooMany)
+	for _, p := range []letter.Proof{{QR: gone.QR}, {Code: gone.Letter.Code, Number: gone.Letter.Number}} {
+		if got, err := w.Verify(p); err != nil || got.Result != letter.Revoked {
+			t.Errorf("a flood locks out whoever holds the letter: %+v, %v", got, err)
+		}
+	}
 	w.now = w.now.Add(2 * time.Minute)
 	if _, err := w.Verify(letter.Proof{Code: "MGL-00000000", Source: "198.51.100.7"}); err != nil {
 		t.Errorf("a minute later: %v", err)

@@ -15,7 +15,8 @@ func (svc *Service) Verify(p Proof) (Verdict, error) {
 	if p.QR == "" && p.File == "" && p.Code == "" {
 		return Verdict{}, casework.Faulty(casework.Fault{Field: "code", Words: "is missing"})
 	}
-	if !svc.guesses.let(p.Source, svc.cfg.Clock()) {
+	allowed, flood := svc.guesses.let(p.Source, svc.cfg.Clock())
+	if !allowed {
 		return Verdict{}, casework.TooMany.Because("too many letters were checked from here; try again in a minute")
 	}
 	var v Verdict
@@ -33,7 +34,13 @@ func (svc *Service) Verify(p Proof) (Verdict, error) {
 	if issuerOf(p.Code) != svc.cfg.Balai {
 		return foreignVerdict(v, p), nil
 	}
-	return svc.compare(v, p)
+	sealed := v.Result == Genuine
+	v, err := svc.compare(v, p)
+	if flood && !sealed && (p.Number == "" || !v.Here) {
+		return Verdict{}, casework.TooMany.Because(
+			"many codes are being tried just now; give the number of the letter too, or its QR code")
+	}
+	return v, err
 }
 
 // foreignVerdict is the answer about a letter of another balai: the seal proves it,
@@ -86,7 +93,8 @@ func sameNumber(a, b string) bool {
 }
 
 // How often one source, and all together, may ask within a minute. A code has 40 random bits:
-// at this pace nobody finds one in a lifetime.
+// at this pace nobody finds one in a lifetime. Beyond fromAll a code alone gets no answer, but
+// whoever holds the letter still does: strangers must not be able to lock everybody out.
 const (
 	fromOne = 30
 	fromAll = 600
@@ -101,16 +109,17 @@ type guessLimiter struct {
 	by    map[string]int
 }
 
-func (g *guessLimiter) let(source string, now time.Time) bool {
+func (g *guessLimiter) let(source string, now time.Time) (allowed, flood bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.by == nil || casework.Elapsed(now, g.since) >= time.Minute {
 		g.since, g.all, g.by = now, 0, map[string]int{}
 	}
-	if g.all >= fromAll || g.by[source] >= fromOne || len(g.by) >= places {
-		return false
+	if g.by[source] >= fromOne {
+		return false, false
 	}
-	g.all++
-	g.by[source]++
-	return true
+	if g.all++; g.by[source] > 0 || len(g.by) < places {
+		g.by[source]++
+	}
+	return true, g.all > fromAll
 }
