@@ -20,6 +20,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/counter"
 	"serasi/node/directory"
+	"serasi/node/district"
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/once"
@@ -79,6 +80,11 @@ var programs = map[string]string{
 	"queuePage": "outbox", "queueDecide": "decide", "queueNow": "tryOutbox", "directoryPage": "directory", "profilePage": "ownProfile", "saveProfile": "setOwnProfile",
 	"partnersPage": "listPartners", "newPartnerPage": onlyForm, "addPartner": "addPartner", "partnerPage": "getPartner", "changePartner": "changePartner",
 	"outsidesPage": "listOutside", "outsidePage": "getOutside", "newOutsidePage": onlyForm, "referOutside": "referOutside prepare", "outsideAct": "answerOutside closeOutside recallOutside",
+	"partnerScansPage": "getPartner", "addPartnerScan": "addPartnerScan", "openPartnerScan": "getPartnerScan",
+	"dropPartnerScan": "dropPartnerScan", "partnerPlacesPage": "getPartner", "setPartnerPlaces": "setPartnerPlaces",
+	"partnerAccountsPage": "listPartnerAccounts", "keepPartnerAccount": "addPartnerAccount changePartnerAccount linkPartnerAccount",
+	"inboundListPage": "listInbound listInboundCSV", "paperInboundPage": onlyForm, "enterInbound": "enterInbound",
+	"inboundPage": "getInbound", "actOnInbound": "decideInbound consentInbound writeInbound settleInbound",
 	"replyPage": "lookUpReply", "reply": "lookUpReply reply",
 	"lettersPage": "listLetters", "caseLettersPage": "listLetters", "newLetterPage": onlyForm, "beginLetter": "beginLetter", "letterPage": "getLetter", "editLetterPage": "getLetter", "editLetter": "editLetter actOnLetter",
 	"actOnLetter": "actOnLetter", "correctLetter": "correctLetter", "scanLetter": "attachScan", "letterFile": "letterFile", "letterText": "letterText", "letterBraille": "letterBraille",
@@ -187,6 +193,7 @@ func callRights(t *testing.T) map[string][]string {
 		Directory: &directory.Directory{},
 		Workshop:  &workshop.Service{},
 		Partners:  &partner.Register{},
+		District:  &district.Register{},
 		Letters:   &letter.Service{},
 		Reports:   &reports.Service{},
 		Requests:  &asking.Service{},

@@ -135,9 +135,14 @@ var tableName = regexp.MustCompile(`Name = "([^"]+)"`)
 
 // nothingSays looks for a word in every row there is.
 func (w *bench) nothingSays(tx casework.Tx, word string) error {
-	src, err := os.ReadFile(filepath.Join("casework", "table", "table.go"))
-	if err != nil {
-		return err
+	var src []byte
+	files, _ := filepath.Glob(filepath.Join("casework", "table", "*.go")) // the count of tables is checked below
+	for _, file := range files {
+		part, err := os.ReadFile(file)
+		if err != nil {
+			return err
+		}
+		src = append(src, part...)
 	}
 	tables, rows := tableName.FindAllStringSubmatch(string(src), -1), 0
 	for _, m := range tables {

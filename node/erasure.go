@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
+	"serasi/node/district"
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
@@ -19,6 +20,7 @@ import (
 // eraser finds what mentions an erased case outside the rows under the case's own key.
 type eraser struct {
 	folder   *folder.Folder
+	district *district.Register
 	handoffs *handoff.Service
 	exchange *exchange.Service
 }
@@ -85,6 +87,11 @@ func (e eraser) removeLeftovers(ctx context.Context, cases []casework.CaseID) (o
 		}
 		return nil
 	})
+	if err == nil {
+		var referrals []string
+		referrals, err = e.district.Forget(ctx, marks)
+		owners = append(owners, referrals...)
+	}
 	if err != nil || len(rows) == 0 {
 		return owners, err
 	}
@@ -126,6 +133,11 @@ func mentionTests(marks []string) map[table.Name]func(decode func(any) error) (b
 				yes = yes || slices.ContainsFunc(values, marked)
 			}
 			return yes, err
+		},
+		table.SenderNumbers: func(decode func(any) error) (bool, error) {
+			var id string
+			err := decode(&id)
+			return marked(id), err
 		},
 		table.Decisions: func(decode func(any) error) (bool, error) {
 			var d casework.PairDecision

@@ -62,12 +62,13 @@ var floors = map[string][]string{
 	"node/workshop":  {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory"},
 	"node/partner":   {"node/casework", "node/caseload", "node/letter"},
 	"node/training":  {"node/casework", "node/access", "node/caseload", "node/partner"},
+	"node/district":  {"node/casework", "node/access", "node/caseload", "node/partner"},
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/partner", "replication", "replication/ledger"},
 	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
 	"node/report":    {"node/casework", "node/access", "node/partner"},
 	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/report"},
 	"node/exchange":  {"node/casework", "node/programme", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
-	"node/waits":     {"node/casework", "node/workshop", "node/outreach", "node/programme", "node/counter", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report"},
+	"node/waits":     {"node/casework", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report"},
 
 	"node/casework":              {"node/casework/lists", "node/casework/table"},
 	"node/casework/care":         {"node/casework"},
@@ -101,7 +102,7 @@ var forDoors = []string{
 	"node/counter",
 	"node/request",
 	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
-	"node/letter", "node/partner", "node/report", "node/training", "node/waits",
+	"node/district", "node/letter", "node/partner", "node/report", "node/training", "node/waits",
 }
 
 // caseworkParts are the ground floor beside node/casework itself.

@@ -13,10 +13,12 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
+	"serasi/node/district"
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/member"
 	"serasi/node/outreach"
+	"serasi/node/partner"
 	"serasi/node/report"
 	"serasi/node/search"
 )
@@ -25,6 +27,7 @@ import (
 type housekeeper struct {
 	reports  *report.Service
 	folder   *folder.Folder
+	district *district.Register
 	member   *member.Member
 	index    *search.Index
 	cases    *caseload.Cases
@@ -91,6 +94,9 @@ func (h housekeeper) run(ctx context.Context) {
 		if err := h.outreach.Sweep(ctx); err != nil && ctx.Err() == nil {
 			h.folder.Log.Error("old lists of trips could not be erased", "err", err)
 		}
+		if err := h.district.Sweep(ctx); err != nil && ctx.Err() == nil {
+			h.folder.Log.Error("old referrals of partners could not be swept", "err", err)
+		}
 		if time.Since(scrubbed) > scrubEvery {
 			h.scrub(ctx)
 			scrubbed = time.Now()
@@ -134,6 +140,9 @@ func (h housekeeper) sweep() error {
 	// alone, so that a file whose row comes in between is safe.
 	named := map[string]bool{}
 	err := h.folder.DB.View(func(tx casework.Tx) error {
+		if err := partner.MarkBlobs(tx, named); err != nil {
+			return err
+		}
 		return tx.All(table.Documents, func(_, _ string, decode func(any) error) (bool, error) {
 			var d casework.Document
 			err := decode(&d)

@@ -22,6 +22,7 @@ import (
 	"serasi/node/counter"
 	"serasi/node/courier"
 	"serasi/node/directory"
+	"serasi/node/district"
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
@@ -61,6 +62,7 @@ type Node struct {
 	directory *directory.Directory
 	workshop  *workshop.Service
 	partners  *partner.Register
+	district  *district.Register
 	requests  *request.Service
 	privacy   *access.Privacy
 	alerts    []*alert.Sender
@@ -115,6 +117,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openReports,
 		n.openDirectory,
 		n.openWorkshop,
+		n.openDistrict,
 		n.openPrivacy,
 		n.openRequests,
 		n.openAlerts,

@@ -88,6 +88,9 @@ var rights = []right{
 	{act: casework.PrepareOffer, page: "/kasus/{c}/rujuk/mitra", form: url.Values{ // who may not send it asks the head to
 		"partner": {"RSUD"}, "reason": {"demam"}, "wanted": {"periksa"}, "basis": {"vital interest"}, "basisWhy": {"darurat"},
 	}},
+	{act: access.AnswerRequests, none: true, rest: "GET /inbound", page: "/kiriman"},
+	{act: access.AnswerRequests, none: true, rest: "POST /inbound/" + nobody + "/settle", page: "/kiriman/" + nobody},
+	{act: access.KeepPartnerAccounts, none: true, rest: "POST /partner-accounts/" + nobody + "/link", page: "/mitra/M00001/akun"},
 	{act: casework.PrepareAnswer, none: true, rest: "GET /handoffs", page: "/rujukan"},
 	{act: casework.Export, rest: "POST /cases/{c}/archive", body: `{"kind":"whole"}`, page: "/kasus/{c}/arsip", form: url.Values{"kind": {"whole"}}},
 	{act: casework.ManageNode, none: true, rest: "GET /node/backups", page: "/cadangan"},

@@ -177,6 +177,7 @@ func TestGuideOfRights(t *testing.T) {
 		}
 		fmt.Fprintf(&b, "| %s | %s |\n", word, strings.Join(asking, ", "))
 	}
+	b.WriteString(guideOfPartnerRights())
 	file := filepath.Join("..", "deploy", "guide", "rights.md")
 	if *update {
 		if err := os.WriteFile(file, []byte(b.String()), 0o644); err != nil {

@@ -191,6 +191,7 @@ func (n *Node) openDirectory() (err error) {
 		Guard:   f.Guard(),
 		Cases:   n.cases,
 		Letters: n.letters,
+		Blobs:   f.DB,
 		Clock:   f.Clock,
 		Zone:    f.Zone,
 		NewID:   folder.NewID,
@@ -203,7 +204,7 @@ func (n *Node) openPrivacy() (err error) {
 		Accounts:  n.accounts,
 		Shred:     n.folder.DB.Shred,
 		Zone:      n.folder.Zone,
-		Leftovers: eraser{n.folder, n.handoffs, n.exchange}.removeLeftovers,
+		Leftovers: eraser{n.folder, n.district, n.handoffs, n.exchange}.removeLeftovers,
 		Forget: func(id casework.CaseID) { // what memory holds of a case goes before its key
 			n.index.Remove(id)
 			n.waits.Changed(id)
@@ -274,6 +275,7 @@ func (n *Node) housekeeper() housekeeper {
 		reports:  n.reports,
 		folder:   n.folder,
 		outreach: n.outreach,
+		district: n.district,
 		member:   n.member,
 		index:    n.index,
 		cases:    n.cases,

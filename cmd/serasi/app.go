@@ -135,7 +135,7 @@ func (a *app) root() *cobra.Command {
 		a.assistVerb(), a.dispatchVerb(), a.offlineVisitsVerb(), a.trainingVerb(),
 		a.firstAdminVerb(), a.signInVerb(), a.factorVerb(), a.tokenVerb(), a.userVerb(), a.secondVerb(),
 		a.todayVerb(), a.counterVerb(), a.caseVerb(), a.familyVerb(), a.tripVerb(),
-		a.erasureVerb(), a.handoffVerb(), a.letterVerb(), a.outboxVerb(),
+		a.erasureVerb(), a.handoffVerb(), a.partnerVerb(), a.letterVerb(), a.outboxVerb(),
 		a.importVerb(), a.proposalVerb(), a.ownVerb(), a.ledgerVerb(), a.auditVerb(),
 		a.deviceVerb(), a.courseVerb(), a.siteVerb(),
 		a.configVerb(), a.backupVerb(), a.offline(a.restoreVerb(), true),

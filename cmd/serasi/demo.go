@@ -118,6 +118,9 @@ func (d *demo) perform(ctx context.Context, w demoFlags) error {
 	if err := d.bringUp(ctx); err != nil {
 		return err
 	}
+	if err := d.playDistrict(ctx); err != nil {
+		return err
+	}
 	if err := d.tellStories(ctx, w); err != nil {
 		return err
 	}
@@ -193,6 +196,7 @@ func (d *demo) welcome() error {
 	d.tell("%s %s", d.t("Sandi semua akun, di semua balai:", "Password of every account, at every balai:"), d.paint(bold, d.state.Password))
 	d.tell(d.t("Mulai: buka %s sebagai peksos, lalu sebagai kepala.", "Start: open %s as peksos, then as kepala."), d.paint(bold, d.children[first.Code].url))
 	d.tellQueueAddress()
+	d.tellOfDistrict()
 	d.tell("%s %s --dir %s --token-file %s case list", d.t("Di terminal kedua:", "In a second terminal:"), program(), quoted(at), quoted(filepath.Join(at, "tokens", "worker")))
 	d.tell(d.t("Untuk program: %s", "For programs: %s"), filepath.Join(d.typed, "demo.json"))
 	return nil

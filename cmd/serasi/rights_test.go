@@ -100,6 +100,13 @@ var asking = map[string]struct {
 	"training off":        {access.RunTraining, ""},
 	"training reset":      {access.RunTraining, ""},
 
+	"partner sent":     {access.AnswerRequests, ""},
+	"partner enter":    {access.AnswerRequests, "M00009 7/I --need tongkat"},
+	"partner accept":   {access.AnswerRequests, "{h}"},
+	"partner places":   {casework.SetUp, "M00009 --total 2 --free 1"},
+	"partner accounts": {access.KeepPartnerAccounts, "M00009"},
+	"partner invite":   {access.KeepPartnerAccounts, "M00009 endah --name Endah --role manajer"},
+
 	"import list":     {casework.PrepareImport, ""},
 	"import try":      {casework.PrepareImport, "KEY"},
 	"import run":      {casework.PrepareImport, "KEY"},
@@ -136,6 +143,9 @@ var aside = map[string]string{
 	"is for everybody, or about oneself": "today first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
 	"is done as handoff accept is": `handoff~answer handoff~ask handoff~cancel handoff~close handoff~confirm-cancel handoff~decline handoff~depart handoff~hold
 		handoff~redirect handoff~report handoff~start handoff~wait handoff~withdraw`,
+	"is done as partner accept is":               "partner~decline partner~show partner~write partner~consent partner~settle",
+	"is done as partner invite is":               "partner~link partner~disable",
+	"takes either of two rights":                 "partner~list",
 	"is done as member suspend is":               "approve council member~revoke member~successor reassign switch voters",
 	"see TestProposalFromTheCommandLine":         "proposal~add proposal~annex proposal~answer proposal~show proposal~sign own~form",
 	"looks its record up in the list first":      "device~show device~change device~order course~change course~show course~enrol site~drop",

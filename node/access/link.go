@@ -306,10 +306,11 @@ const claimAccount = "claim account"
 // transaction.
 func (a *Accounts) fillIn(ctx context.Context, l *link, row account, in LinkClaim) (err error) {
 	l.Login, l.Name = row.Login, row.Name
-	if l.User == "" {
+	var faults []casework.Fault
+	if l.User == "" { // any other account was checked when it was made
 		l.Login, l.Name = foldLogin(in.Login), strings.TrimSpace(in.Name)
+		faults = newUserFaults(NewUser{Login: l.Login, Name: l.Name, Roles: row.Roles, Unit: row.Unit})
 	}
-	faults := newUserFaults(NewUser{Login: l.Login, Name: l.Name, Roles: row.Roles, Unit: row.Unit})
 	if in.Password != "" || l.Password == "" {
 		faults = append(faults, passwordFaults("password", in.Password, l.Login)...)
 	}

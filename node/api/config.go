@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/counter"
 	"serasi/node/directory"
+	"serasi/node/district"
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/once"
@@ -35,6 +36,7 @@ type Config struct {
 	Handoffs  referral.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
+	District  *district.Register
 	Letters   *letter.Service
 	Reports   *report.Service
 	Requests  *asking.Service
@@ -68,7 +70,7 @@ func (c Config) Check() error {
 		"Counter": c.Counter == nil,
 		"Cases":   c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil, "Workshop": c.Workshop == nil,
 		"Outreach": c.Outreach == nil, "Handoffs": c.Handoffs == nil,
-		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "Letters": c.Letters == nil,
+		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "District": c.District == nil, "Letters": c.Letters == nil,
 		"Imports": c.Imports == nil, "Access": c.Access == nil, "People": c.People == nil, "Logins": c.Logins == nil,
 		"Proposals": c.Proposals == nil,
 		"Privacy":   c.Privacy == nil, "Ledger": c.Ledger == nil, "Members": c.Members == nil, "Own": c.Own == nil,

@@ -139,6 +139,7 @@ func TestEveryCall(t *testing.T) {
 	t.Run("the machine", func(t *testing.T) { everyMachineCall(w.in(t), do) })
 	t.Run("prepared", func(t *testing.T) { everyPreparedCall(w.in(t), do) })
 	t.Run("directory", func(t *testing.T) { everyDirectoryCall(w.in(t), do) })
+	t.Run("inbound", func(t *testing.T) { everyInboundCall(w.in(t), do) })
 	t.Run("partners", func(t *testing.T) { everyPartnerCall(w.in(t), do) })
 	t.Run("proposals", func(t *testing.T) { everyProposalCall(newWorld(t), do) })
 	for path, ops := range document.Paths {

@@ -1,6 +1,12 @@
 package api
 
 import (
+	"io"
+	"mime/multipart"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/partner"
@@ -32,6 +38,21 @@ func (a *API) partnerRoutes() {
 			return knownPartner{Partner: p}, err
 		}))
 
+	r.put("/partners/{partner}/places", "setPartnerPlaces").does("The places of an LKS as of today; all balai see them",
+		withBody(func(c call, b partner.FreePlaces) (noContent, error) {
+			return done(partners.SetPlaces(c, c.by, c.code(), b))
+		}))
+	scanForm := form(map[string]*huma.Schema{
+		"title": {Type: huma.TypeString},
+		"file":  {Type: huma.TypeString, Format: "binary", Description: "The last part"},
+	}, "title", "file")
+	r.post("/partners/{partner}/scans", "addPartnerScan", created, streams, scanForm).does(
+		"Keep the scan of an agreement: a PDF or a picture of at most 25 MiB", noInput(a.addPartnerScan))
+	r.get("/partners/{partner}/scans/{scan}", "getPartnerScan", streams).does("Its content", noInput(a.getPartnerScan))
+	r.delete("/partners/{partner}/scans/{scan}", "dropPartnerScan").does("Remove it",
+		noInput(func(c call) (noContent, error) { return done(partners.DropScan(c, c.by, c.code(), c.param("scan"))) }))
+	a.inboundRoutes()
+
 	outsideURL := location(func(o referral.Outside) string { return "/outside/" + string(o.ID) })
 	r.post("/cases/{id}/outside", "referOutside", created, outsideURL).does(
 		"Refer somebody to a partner by letter, with a reply code", passIDBody(partners.Refer))
@@ -60,6 +81,30 @@ func (a *API) partnerRoutes() {
 		withBody(func(c call, b replyInBody) (noContent, error) {
 			return done(partners.ReplyTo(c, c.from, b.Code, into[referral.Reply](b.ReplyBody)))
 		}))
+}
+
+func (a *API) addPartnerScan(c call) (scan partner.AgreementScan, err error) {
+	boundary, ok := formBoundary(c.media)
+	if !ok {
+		return scan, httpProblem(http.StatusUnsupportedMediaType, "send the document as "+multipartType)
+	}
+	u := &upload{parts: multipart.NewReader(c.body, boundary), sum: newFormSum()}
+	file, err := u.fields()
+	if err != nil {
+		return scan, err
+	}
+	scan, err = a.cfg.Partners.AddScan(c, c.by, c.code(), u.doc.Title, file)
+	c.digest = u.sum.end()
+	return scan, err
+}
+
+func (a *API) getPartnerScan(c call) (download, error) {
+	scan, content, err := a.cfg.Partners.OpenScan(c, c.by, c.code(), c.param("scan"))
+	return attachment(scan.Media, scan.FileName(), func(w io.Writer) error {
+		defer func() { _ = content.Close() }() // only read
+		_, err := io.Copy(w, content)
+		return err
+	}), err
 }
 
 // partnerBody gives the schema of partner.Details its published name.

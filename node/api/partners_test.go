@@ -29,7 +29,7 @@ func (w *world) rooms() (*directory.Directory, *partner.Register) {
 		w.t.Fatal(err)
 	}
 	partners, err := partner.Open(partner.Config{
-		Self: "SRK", Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail}, Cases: exporter{}, Clock: w.clock.now, Zone: time.UTC, NewID: w.disk.newID,
+		Self: "SRK", Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail}, Blobs: w.disk, Cases: exporter{}, Clock: w.clock.now, Zone: time.UTC, NewID: w.disk.newID,
 	})
 	if err != nil {
 		w.t.Fatal(err)

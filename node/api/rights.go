@@ -14,7 +14,7 @@ import (
 var rights = map[casework.Action]string{
 	casework.Register: "openCase register announce complain",
 	casework.Find: `listProposals listProposalsCSV getProposal listCases searchCases findDoubles listTasks listHouses listLetters letterRegister letterRegisterCSV letterSettings
-		listPartners getPartner listOutside getWorklist`,
+		listPartners getPartner getPartnerScan listOutside getWorklist`,
 	casework.ReadCase: `getCase custody readiness timeline listNotes listDocuments getDocument listConsents listDoubles listTeam listSheets getSheet
 		getPlan getStays getTasks getEnding listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers listRelatives listProgrammes listVisits
 		getHandoff readHandoff getLetter letterFile letterText letterBraille getOutside listInquiries getRestriction`,
@@ -57,16 +57,17 @@ var rights = map[casework.Action]string{
 	casework.FeedRegister:  "feedRegister",
 	casework.PrepareImport: "listImports getImport listImportRows uploadTable mapImport discardImport getImportTemplate getImportCorrections",
 	casework.Import:        "runImport undoImport",
-	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setOwnProfile setPromises checkSite dropSiteCheck setUpLetters actOnLetter",
+	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setPartnerPlaces addPartnerScan getPartnerScan dropPartnerScan setOwnProfile setPromises checkSite dropSiteCheck setUpLetters actOnLetter",
 
 	access.ServeCounter: `listDesks listQueues callNext getCounterMonth counterMonthTable giveTicket listTickets ticketTable getTicket
 		callTicket moveTicket endTicket registerVisitor attachVisitor`,
 
-	access.AnswerRequests: "",
+	access.AnswerRequests: `
+		listInbound listInboundCSV enterInbound getInbound decideInbound consentInbound writeInbound settleInbound`,
 
 	access.OpenPublicPort: "switchPublicPort",
 
-	access.KeepPartnerAccounts: "",
+	access.KeepPartnerAccounts: "listPartnerAccounts addPartnerAccount changePartnerAccount linkPartnerAccount",
 
 	access.RunWorkshop: "listDevices listDevicesCSV getDevice changeDevice askDevice orderDevice",
 

@@ -129,6 +129,7 @@ func newWorld(t testing.TB) *world {
 		MaxBody: 64 << 10, Version: "1.0", Log: slog.New(slog.NewTextHandler(w.logs, nil)), Clock: w.clock.now,
 	}
 	w.conf.Directory, w.conf.Partners = w.rooms()
+	w.conf.District = w.newDistrict()
 	w.conf.Letters = w.newLetters()
 	w.conf.People, w.conf.Logins, w.conf.Privacy = w.newPrivacy()
 	w.conf.Training = w.newTraining()

@@ -190,7 +190,7 @@ func (fs *Forms) answer(
 	case version != was.Version:
 		return was, casework.Stale(was, a)
 	}
-	if err := errors.Join(put(f.tx, table.FormAnswers, f.c.ID, a.RowID(), a), f.recordAnswers(form, part.Key, a.Values)); err != nil {
+	if err := errors.Join(putAnswer(f.tx, a), f.recordAnswers(form, part.Key, a.Values)); err != nil {
 		return a, err
 	}
 	if form.Code == forms.Assessment {

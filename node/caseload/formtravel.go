@@ -49,6 +49,9 @@ func (m *merger) filled(in forms.FilledForms) error {
 	}
 	for _, a := range in.Answers {
 		a.Case, a.Balai = m.c.ID, m.origin(a.Balai)
+		if err := indexSenderNumbers(m.tx, a); err != nil {
+			return err
+		}
 		if err := m.addIfMissing(table.FormAnswers, a.RowID(), a); err != nil {
 			return err
 		}

@@ -88,7 +88,7 @@ func (cs *Cases) ids(q *casework.Query) ([]casework.CaseID, string, error) {
 			Words: "does not go with a search: use more words",
 		})
 	}
-	return cs.cfg.Index.Find(*q), "", nil
+	return cs.findWithSenderNumber(*q)
 }
 
 // cards reads the cards of ids, as by may see them.

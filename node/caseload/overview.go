@@ -19,6 +19,8 @@ type Overview struct {
 	Also      []casework.Card `json:"also,omitempty"` // other cases of the same person, and of persons joined to it
 	Likely    int             `json:"likely,omitempty" doc:"For a case from another balai: how many here are likely of the same person and not decided about"`
 
+	SenderNumbers []string `json:"senderNumbers,omitempty" doc:"Under which an SLRT or another office sent the person"`
+
 	Held        string            `json:"held,omitempty" doc:"Why only addenda are possible now, though the case is open here"`
 	May         []casework.Action `json:"may,omitempty"` // what the reader may do to it, of caseActions
 	Agreed      bool              `json:"agreed"`        // there is an agreement

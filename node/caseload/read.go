@@ -68,6 +68,9 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 		if o.Also, err = cs.relatedCards(tx, by, c, o.Person); err != nil {
 			return err
 		}
+		if o.SenderNumbers, err = senderNumbersOf(tx, id); err != nil {
+			return err
+		}
 		if o.Likely, err = cs.countLikelyDoubles(tx, by, c); err != nil {
 			return err
 		}

@@ -269,7 +269,7 @@ func (f *caseTx) intake(form forms.Form, answers map[string]forms.Values) error 
 			By:      f.by,
 			Balai:   f.cfg.Balai,
 		}
-		if err := errors.Join(put(f.tx, table.FormAnswers, f.c.ID, a.RowID(), a), f.recordAnswers(form, section.Key, values)); err != nil {
+		if err := errors.Join(putAnswer(f.tx, a), f.recordAnswers(form, section.Key, values)); err != nil {
 			return err
 		}
 	}

@@ -1111,6 +1111,54 @@ func (c *Client) UndoImport(ctx context.Context, id string, version uint64) (Upl
 	return call[Upload](ctx, c, Request{Method: "POST", Path: "/api/v1/imports/" + segment(id) + "/undo", IfMatch: ETag(version)})
 }
 
+// ListInbound calls GET /api/v1/inbound.
+// What partners sent: first what the balai owes them, by its date.
+func (c *Client) ListInbound(ctx context.Context, q ListInboundQuery) (InboundReferrals, error) {
+	return call[InboundReferrals](ctx, c, Request{Method: "GET", Path: "/api/v1/inbound", Query: values(q)})
+}
+
+// EnterInbound calls POST /api/v1/inbound.
+// Enter what a partner sent on paper.
+func (c *Client) EnterInbound(ctx context.Context, in PaperReferral) (InboundReferral, error) {
+	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound", Body: in})
+}
+
+// ListInboundCSV calls GET /api/v1/inbound.csv.
+// The whole register, without names.
+func (c *Client) ListInboundCSV(ctx context.Context, q ListInboundCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/inbound.csv", Query: values(q)})
+}
+
+// GetInbound calls GET /api/v1/inbound/{id}.
+// One referral of a partner.
+func (c *Client) GetInbound(ctx context.Context, id string) (InboundReferral, error) {
+	return call[InboundReferral](ctx, c, Request{Method: "GET", Path: "/api/v1/inbound/" + segment(id)})
+}
+
+// ConsentInbound calls POST /api/v1/inbound/{id}/consent.
+// The person agrees now that the partner hears back.
+func (c *Client) ConsentInbound(ctx context.Context, id string, in ReferralConsent) (InboundReferral, error) {
+	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound/" + segment(id) + "/consent", Body: in})
+}
+
+// DecideInbound calls POST /api/v1/inbound/{id}/decision.
+// Decline it, or accept it and open its case.
+func (c *Client) DecideInbound(ctx context.Context, id string, in ReferralDecision) (InboundReferral, error) {
+	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound/" + segment(id) + "/decision", Body: in})
+}
+
+// WriteInbound calls POST /api/v1/inbound/{id}/messages.
+// Tell or ask the partner something.
+func (c *Client) WriteInbound(ctx context.Context, id string, in NewPartnerMessage) (InboundReferral, error) {
+	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound/" + segment(id) + "/messages", Body: in})
+}
+
+// SettleInbound calls POST /api/v1/inbound/{id}/settle.
+// The reading or the news that was owed is done.
+func (c *Client) SettleInbound(ctx context.Context, id string) (InboundReferral, error) {
+	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound/" + segment(id) + "/settle"})
+}
+
 // ListIncidents calls GET /api/v1/incidents.
 // All incidents, newest first.
 func (c *Client) ListIncidents(ctx context.Context) (Page[Breach], error) {
@@ -1483,6 +1531,18 @@ func (c *Client) SetOwnLists(ctx context.Context, version uint64, in OwnLists) (
 	return call[OwnLists](ctx, c, Request{Method: "PUT", Path: "/api/v1/own-lists", IfMatch: ETag(version), Body: in})
 }
 
+// ChangePartnerAccount calls PUT /api/v1/partner-accounts/{id}.
+// Give it another role, close it or open it again.
+func (c *Client) ChangePartnerAccount(ctx context.Context, id string, in PartnerAccountChange) (PartnerAccount, error) {
+	return call[PartnerAccount](ctx, c, Request{Method: "PUT", Path: "/api/v1/partner-accounts/" + segment(id), Body: in})
+}
+
+// LinkPartnerAccount calls POST /api/v1/partner-accounts/{id}/link.
+// A link to choose a new password.
+func (c *Client) LinkPartnerAccount(ctx context.Context, id string) (PartnerAccount, error) {
+	return call[PartnerAccount](ctx, c, Request{Method: "POST", Path: "/api/v1/partner-accounts/" + segment(id) + "/link"})
+}
+
 // ListPartners calls GET /api/v1/partners.
 // Organisations that run no node.
 func (c *Client) ListPartners(ctx context.Context, q ListPartnersQuery) (Page[Partner], error) {
@@ -1505,6 +1565,42 @@ func (c *Client) GetPartner(ctx context.Context, partner string) (KnownPartner, 
 // Change what is known of it.
 func (c *Client) ChangePartner(ctx context.Context, partner string, version uint64, in PartnerBody) (KnownPartner, error) {
 	return call[KnownPartner](ctx, c, Request{Method: "PUT", Path: "/api/v1/partners/" + segment(partner), IfMatch: ETag(version), Body: in})
+}
+
+// ListPartnerAccounts calls GET /api/v1/partners/{partner}/accounts.
+// Who of a partner can sign in at the public port.
+func (c *Client) ListPartnerAccounts(ctx context.Context, partner string) (Page[PartnerAccount], error) {
+	return call[Page[PartnerAccount]](ctx, c, Request{Method: "GET", Path: "/api/v1/partners/" + segment(partner) + "/accounts"})
+}
+
+// AddPartnerAccount calls POST /api/v1/partners/{partner}/accounts.
+// Make such an account, with a link for its owner.
+func (c *Client) AddPartnerAccount(ctx context.Context, partner string, in NewPartnerAccount) (PartnerAccount, error) {
+	return call[PartnerAccount](ctx, c, Request{Method: "POST", Path: "/api/v1/partners/" + segment(partner) + "/accounts", Body: in})
+}
+
+// SetPartnerPlaces calls PUT /api/v1/partners/{partner}/places.
+// The places of an LKS as of today; all balai see them.
+func (c *Client) SetPartnerPlaces(ctx context.Context, partner string, in FreePlaces) error {
+	return c.Do(ctx, Request{Method: "PUT", Path: "/api/v1/partners/" + segment(partner) + "/places", Body: in}, nil)
+}
+
+// AddPartnerScan calls POST /api/v1/partners/{partner}/scans.
+// Keep the scan of an agreement: a PDF or a picture of at most 25 MiB.
+func (c *Client) AddPartnerScan(ctx context.Context, partner string, in AddPartnerScanInput, file File) (AgreementScan, error) {
+	return call[AgreementScan](ctx, c, Request{Method: "POST", Path: "/api/v1/partners/" + segment(partner) + "/scans", Form: values(in), File: &file})
+}
+
+// GetPartnerScan calls GET /api/v1/partners/{partner}/scans/{scan}.
+// Its content.
+func (c *Client) GetPartnerScan(ctx context.Context, partner string, scan string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/partners/" + segment(partner) + "/scans/" + segment(scan)})
+}
+
+// DropPartnerScan calls DELETE /api/v1/partners/{partner}/scans/{scan}.
+// Remove it.
+func (c *Client) DropPartnerScan(ctx context.Context, partner string, scan string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/partners/" + segment(partner) + "/scans/" + segment(scan)}, nil)
 }
 
 // ListPrepared calls GET /api/v1/prepared.

@@ -37,6 +37,11 @@ type AddDocumentInput struct {
 	Title    string `url:"title"`
 }
 
+// AddPartnerScanInput is the form of [Client.AddPartnerScan].
+type AddPartnerScanInput struct {
+	Title string `url:"title"`
+}
+
 // AddTaskInput is the schema TaskInBody of the OpenAPI document.
 type AddTaskInput struct {
 	At    string `json:"at,omitempty"`    // Time of day at the balai, as 15:04
@@ -94,6 +99,15 @@ type Affected struct {
 type AffectedOut struct {
 	Incident Breach     `json:"incident"`
 	Items    []Affected `json:"items"`
+}
+
+// AgreementScan is the schema AgreementScan of the OpenAPI document.
+type AgreementScan struct {
+	ID    string    `json:"id"`
+	Title string    `json:"title"`
+	Media string    `json:"media"`
+	Size  int64     `json:"size"`
+	At    time.Time `json:"at"`
 }
 
 // Ailment is the schema Ailment of the OpenAPI document.
@@ -574,6 +588,14 @@ type Chain struct {
 	Head  string `json:"head"` // hash of the last line
 }
 
+// ChainStep is the schema ChainStep of the OpenAPI document.
+type ChainStep struct {
+	From string    `json:"from"`
+	By   string    `json:"by"` // A name
+	At   time.Time `json:"at"`
+	Why  string    `json:"why,omitempty"` // Set if it was sent back to its writer
+}
+
 // Checkup is the schema Checkup of the OpenAPI document.
 type Checkup struct {
 	Balai      string               `json:"balai"`
@@ -799,6 +821,13 @@ type Contact struct {
 	Degraded  bool      `json:"degraded,omitempty"`  // It says itself that not everything works
 	Address   string    `json:"address,omitempty"`   // Where it says it can be dialled
 	Version   string    `json:"version,omitempty"`   // Of its program, as it last said
+}
+
+// ContactPerson is the schema ContactPerson of the OpenAPI document.
+type ContactPerson struct {
+	Role  string `json:"role"` // kepala, koordinator, petugas, lurah, camat or wali kota
+	Name  string `json:"name"`
+	Phone string `json:"phone,omitempty"`
 }
 
 // CopyList is the schema CopyList of the OpenAPI document.
@@ -1508,6 +1537,13 @@ type FormerName struct {
 	Merged   bool   `json:"merged,omitempty"` // It was a balai of its own
 }
 
+// FreePlaces is the schema FreePlaces of the OpenAPI document.
+type FreePlaces struct {
+	Total int    `json:"total"`
+	Free  int    `json:"free"`
+	Day   string `json:"day,omitempty"` // When they were counted; the node sets it
+}
+
 // GetBriefQuery is the query of [Client.GetBrief].
 type GetBriefQuery struct {
 	Cursor string `url:"cursor"` // The value of next, for older notes
@@ -1816,6 +1852,47 @@ type ImportWorker struct {
 	Via   string   `json:"via,omitempty"`
 }
 
+// InboundReferral is the schema InboundReferral of the OpenAPI document.
+type InboundReferral struct {
+	ID          string           `json:"id"`
+	Partner     string           `json:"partner"`
+	PartnerName string           `json:"partnerName"`
+	State       string           `json:"state"` // sent, accepted, declined or withdrawn
+	Sent        time.Time        `json:"sent,omitzero"`
+	Paper       bool             `json:"paper,omitempty"`  // Staff entered it
+	Number      string           `json:"number,omitempty"` // The partner's own; needed to send it
+	Name        string           `json:"name,omitempty"`
+	Born        string           `json:"born,omitempty"` // 2015-08-17, 2015-08 or 2015
+	Sex         string           `json:"sex,omitempty"`  // L or P
+	Nik         string           `json:"nik,omitempty"`
+	Address     string           `json:"address,omitempty"`
+	Phone       string           `json:"phone,omitempty"`
+	Need        string           `json:"need,omitempty"`   // Required
+	Bidang      string           `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Urgency     string           `json:"urgency,omitempty"`
+	Secrecy     []string         `json:"secrecy,omitempty"`
+	Recommends  bool             `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
+	Agrees      string           `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person, guardian or family
+	Steps       []ChainStep      `json:"steps,omitempty"`
+	Messages    []PartnerMessage `json:"messages,omitempty"`
+	Answer      *ReferralAnswer  `json:"answer,omitempty"`
+	Visits      []Visit          `json:"visits,omitempty"`  // Those of the partner
+	Veiled      bool             `json:"veiled,omitempty"`  // You may not read it, or it was deleted: only its number is given
+	Progress    Progress         `json:"progress,omitzero"` // What the partner may hear
+	Hears       bool             `json:"hears,omitempty"`   // The partner sees more than that it was received
+	Case        string           `json:"case,omitempty"`
+	CaseNumber  string           `json:"caseNumber,omitempty"`
+	Owed        string           `json:"owed,omitempty"` // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
+	Due         time.Time        `json:"due,omitzero"`   // By when
+}
+
+// InboundReferrals is the schema InboundReferrals of the OpenAPI document.
+type InboundReferrals struct {
+	Items  []InboundReferral `json:"items"`
+	Next   string            `json:"next,omitempty"` // Cursor of the next page
+	Counts map[string]int    `json:"counts"`         // How many each filter has
+}
+
 // Incident is the schema Incident of the OpenAPI document.
 type Incident struct {
 	Day     string `json:"day"`
@@ -1908,22 +1985,28 @@ type Judgement struct {
 
 // KnownPartner is the schema KnownPartner of the OpenAPI document.
 type KnownPartner struct {
-	Code       string    `json:"code"`
-	Name       string    `json:"name"`
-	Kind       string    `json:"kind"`             // dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ...
-	Region     string    `json:"region,omitempty"` // Code of the region
-	Address    string    `json:"address,omitempty"`
-	Contact    string    `json:"contact,omitempty"`
-	Phone      string    `json:"phone,omitempty"`
-	Services   string    `json:"services,omitempty"`
-	Grade      string    `json:"grade,omitempty"` // Of accreditation: A, B or C
-	GradeNo    string    `json:"gradeNo,omitempty"`
-	GradeUntil string    `json:"gradeUntil,omitempty"` // 2006-01-02
-	Agreements []Memo    `json:"agreements,omitempty"`
-	Ended      bool      `json:"ended,omitempty"` // Nobody is referred there any more
-	Version    uint64    `json:"version"`
-	Changed    time.Time `json:"changed"`
-	Warnings   []string  `json:"warnings,omitempty"` // What speaks against it today; never a block
+	Code       string          `json:"code"`
+	Name       string          `json:"name"`
+	Kind       string          `json:"kind"`              // dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ...
+	Bidang     string          `json:"bidang,omitempty"`  // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Region     string          `json:"region,omitempty"`  // Code of the region
+	Village    string          `json:"village,omitempty"` // Code of the kelurahan or desa: 33.72.04.1010
+	Address    string          `json:"address,omitempty"`
+	Contact    string          `json:"contact,omitempty"`
+	Phone      string          `json:"phone,omitempty"`
+	Contacts   []ContactPerson `json:"contacts,omitempty"`
+	Services   string          `json:"services,omitempty"`
+	Grade      string          `json:"grade,omitempty"` // Of accreditation: A, B or C
+	GradeNo    string          `json:"gradeNo,omitempty"`
+	GradeUntil string          `json:"gradeUntil,omitempty"` // 2006-01-02
+	Agreements []Memo          `json:"agreements,omitempty"`
+	Ended      bool            `json:"ended,omitempty"`  // Nobody is referred there any more
+	Shared     []SharedMemo    `json:"shared,omitempty"` // Agreements that are kept with another partner and name this one
+	Scans      []AgreementScan `json:"scans,omitempty"`
+	Places     FreePlaces      `json:"places,omitzero"` // Of an LKS
+	Version    uint64          `json:"version"`
+	Changed    time.Time       `json:"changed"`
+	Warnings   []string        `json:"warnings,omitempty"` // What speaks against it today; never a block
 }
 
 // Label is the schema Label of the OpenAPI document.
@@ -2252,6 +2335,22 @@ type ListImportRowsQuery struct {
 	Cursor string `url:"cursor"` // next of the page before
 }
 
+// ListInboundCSVQuery is the query of [Client.ListInboundCSV].
+type ListInboundCSVQuery struct {
+	Filter  string `url:"filter"`
+	Partner string `url:"partner"`
+	Number  string `url:"number"` // A part of the partner's number, or of that of the answer
+}
+
+// ListInboundQuery is the query of [Client.ListInbound].
+type ListInboundQuery struct {
+	Filter  string `url:"filter"`
+	Partner string `url:"partner"`
+	Number  string `url:"number"` // A part of the partner's number, or of that of the answer
+	Cursor  string `url:"cursor"` // next of the page before
+	Limit   *int   `url:"limit"`
+}
+
 // ListLettersQuery is the query of [Client.ListLetters].
 type ListLettersQuery struct {
 	Kind    string `url:"kind"`
@@ -2482,10 +2581,12 @@ type Membership struct {
 
 // Memo is the schema Memo of the OpenAPI document.
 type Memo struct {
-	Number string `json:"number"`
-	Scope  string `json:"scope,omitempty"`
-	From   string `json:"from"`
-	Until  string `json:"until"`
+	Number   string   `json:"number"`
+	Scope    string   `json:"scope,omitempty"`
+	From     string   `json:"from"`
+	Until    string   `json:"until"`
+	Partners []string `json:"partners,omitempty"` // Further partners of this balai that have signed it
+	Others   string   `json:"others,omitempty"`   // Further parties in words, such as other balai
 }
 
 // Message is the schema Message of the OpenAPI document.
@@ -2664,6 +2765,19 @@ type NewOutside struct {
 	Basis    string `json:"basis,omitempty"`
 	BasisWhy string `json:"basisWhy,omitempty"`
 	AnswerBy string `json:"answerBy,omitempty"`
+}
+
+// NewPartnerAccount is the schema NewPartnerAccount of the OpenAPI document.
+type NewPartnerAccount struct {
+	Login string `json:"login"` // 3 to 32 of a-z, 0-9, dot, dash and underscore
+	Name  string `json:"name"`
+	Role  string `json:"role"` // fasilitator, front office, back office, staf, kepala bidang or manajer
+}
+
+// NewPartnerMessage is the schema NewPartnerMessage of the OpenAPI document.
+type NewPartnerMessage struct {
+	Due     string `json:"due,omitempty"` // By when the partner should answer
+	Message string `json:"message"`
 }
 
 // NewPrepared is the schema NewPrepared of the OpenAPI document.
@@ -2976,19 +3090,20 @@ type OutsideNote struct {
 
 // Overview is the schema Overview of the OpenAPI document.
 type Overview struct {
-	Case        Case     `json:"case"`
-	Person      Person   `json:"person"`
-	Notes       int      `json:"notes"`
-	Documents   int      `json:"documents"`
-	Consents    int      `json:"consents"`
-	Stub        *Stub    `json:"stub,omitempty"`
-	Initials    string   `json:"initials,omitempty"` // Of the person, instead of all else about them: the case was handed over
-	Also        []Card   `json:"also,omitempty"`
-	Likely      int      `json:"likely,omitempty"` // For a case from another balai: how many here are likely of the same person and not decided about
-	Held        string   `json:"held,omitempty"`   // Why only addenda are possible now, though the case is open here
-	May         []string `json:"may,omitempty"`
-	Agreed      bool     `json:"agreed"`
-	Beneficiary bool     `json:"beneficiary,omitempty"` // The person is or was a beneficiary (PM), not only a prospective one
+	Case          Case     `json:"case"`
+	Person        Person   `json:"person"`
+	Notes         int      `json:"notes"`
+	Documents     int      `json:"documents"`
+	Consents      int      `json:"consents"`
+	Stub          *Stub    `json:"stub,omitempty"`
+	Initials      string   `json:"initials,omitempty"` // Of the person, instead of all else about them: the case was handed over
+	Also          []Card   `json:"also,omitempty"`
+	Likely        int      `json:"likely,omitempty"`        // For a case from another balai: how many here are likely of the same person and not decided about
+	SenderNumbers []string `json:"senderNumbers,omitempty"` // Under which an SLRT or another office sent the person
+	Held          string   `json:"held,omitempty"`          // Why only addenda are possible now, though the case is open here
+	May           []string `json:"may,omitempty"`
+	Agreed        bool     `json:"agreed"`
+	Beneficiary   bool     `json:"beneficiary,omitempty"` // The person is or was a beneficiary (PM), not only a prospective one
 }
 
 // OwnLaw is the schema OwnLaw of the OpenAPI document.
@@ -3036,6 +3151,25 @@ type PairDecision struct {
 	Past    []Judgement `json:"past,omitempty"`
 }
 
+// PaperReferral is the schema PaperReferral of the OpenAPI document.
+type PaperReferral struct {
+	Address    string   `json:"address,omitempty"`
+	Agrees     string   `json:"agrees,omitempty"` // Who agreed, by the partner's word, that it hears back: person, guardian or family
+	Bidang     string   `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Born       string   `json:"born,omitempty"`   // 2015-08-17, 2015-08 or 2015
+	Day        string   `json:"day,omitempty"`    // When it came; without it: today
+	Name       string   `json:"name,omitempty"`
+	Need       string   `json:"need,omitempty"` // Required
+	Nik        string   `json:"nik,omitempty"`
+	Number     string   `json:"number,omitempty"` // The partner's own; needed to send it
+	Partner    string   `json:"partner"`
+	Phone      string   `json:"phone,omitempty"`
+	Recommends bool     `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
+	Secrecy    []string `json:"secrecy,omitempty"`
+	Sex        string   `json:"sex,omitempty"` // L or P
+	Urgency    string   `json:"urgency,omitempty"`
+}
+
 // Participant is the schema Participant of the OpenAPI document.
 type Participant struct {
 	Role   string `json:"role"`
@@ -3051,37 +3185,73 @@ type Participation struct {
 
 // Partner is the schema Partner of the OpenAPI document.
 type Partner struct {
-	Code       string    `json:"code"`
-	Name       string    `json:"name"`
-	Kind       string    `json:"kind"`             // dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ...
-	Region     string    `json:"region,omitempty"` // Code of the region
-	Address    string    `json:"address,omitempty"`
-	Contact    string    `json:"contact,omitempty"`
-	Phone      string    `json:"phone,omitempty"`
-	Services   string    `json:"services,omitempty"`
-	Grade      string    `json:"grade,omitempty"` // Of accreditation: A, B or C
-	GradeNo    string    `json:"gradeNo,omitempty"`
-	GradeUntil string    `json:"gradeUntil,omitempty"` // 2006-01-02
-	Agreements []Memo    `json:"agreements,omitempty"`
-	Ended      bool      `json:"ended,omitempty"` // Nobody is referred there any more
-	Version    uint64    `json:"version"`
-	Changed    time.Time `json:"changed"`
+	Code       string          `json:"code"`
+	Name       string          `json:"name"`
+	Kind       string          `json:"kind"`              // dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ...
+	Bidang     string          `json:"bidang,omitempty"`  // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Region     string          `json:"region,omitempty"`  // Code of the region
+	Village    string          `json:"village,omitempty"` // Code of the kelurahan or desa: 33.72.04.1010
+	Address    string          `json:"address,omitempty"`
+	Contact    string          `json:"contact,omitempty"`
+	Phone      string          `json:"phone,omitempty"`
+	Contacts   []ContactPerson `json:"contacts,omitempty"`
+	Services   string          `json:"services,omitempty"`
+	Grade      string          `json:"grade,omitempty"` // Of accreditation: A, B or C
+	GradeNo    string          `json:"gradeNo,omitempty"`
+	GradeUntil string          `json:"gradeUntil,omitempty"` // 2006-01-02
+	Agreements []Memo          `json:"agreements,omitempty"`
+	Ended      bool            `json:"ended,omitempty"`  // Nobody is referred there any more
+	Shared     []SharedMemo    `json:"shared,omitempty"` // Agreements that are kept with another partner and name this one
+	Scans      []AgreementScan `json:"scans,omitempty"`
+	Places     FreePlaces      `json:"places,omitzero"` // Of an LKS
+	Version    uint64          `json:"version"`
+	Changed    time.Time       `json:"changed"`
+}
+
+// PartnerAccount is the schema PartnerAccount of the OpenAPI document.
+type PartnerAccount struct {
+	ID        string       `json:"id"`
+	Partner   string       `json:"partner"`
+	Login     string       `json:"login"` // 3 to 32 of a-z, 0-9, dot, dash and underscore
+	Name      string       `json:"name"`
+	Role      string       `json:"role"` // fasilitator, front office, back office, staf, kepala bidang or manajer
+	Disabled  bool         `json:"disabled,omitempty"`
+	Unclaimed bool         `json:"unclaimed,omitempty"` // Its owner has yet to choose a password
+	Link      *AccountLink `json:"link,omitempty"`      // Shown this once. Its code is typed into /meja/awal at the public port
+}
+
+// PartnerAccountChange is the schema PartnerAccountChange of the OpenAPI document.
+type PartnerAccountChange struct {
+	Disabled bool   `json:"disabled,omitempty"`
+	Role     string `json:"role,omitempty"` // Without it the role stays
 }
 
 // PartnerBody is the schema PartnerBody of the OpenAPI document.
 type PartnerBody struct {
-	Address    string `json:"address,omitempty"`
-	Agreements []Memo `json:"agreements,omitempty"`
-	Contact    string `json:"contact,omitempty"`
-	Ended      bool   `json:"ended,omitempty"` // Nobody is referred there any more
-	Grade      string `json:"grade,omitempty"` // Of accreditation: A, B or C
-	GradeNo    string `json:"gradeNo,omitempty"`
-	GradeUntil string `json:"gradeUntil,omitempty"` // 2006-01-02
-	Kind       string `json:"kind"`                 // dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ...
-	Name       string `json:"name"`
-	Phone      string `json:"phone,omitempty"`
-	Region     string `json:"region,omitempty"` // Code of the region
-	Services   string `json:"services,omitempty"`
+	Address    string          `json:"address,omitempty"`
+	Agreements []Memo          `json:"agreements,omitempty"`
+	Bidang     string          `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Contact    string          `json:"contact,omitempty"`
+	Contacts   []ContactPerson `json:"contacts,omitempty"`
+	Ended      bool            `json:"ended,omitempty"` // Nobody is referred there any more
+	Grade      string          `json:"grade,omitempty"` // Of accreditation: A, B or C
+	GradeNo    string          `json:"gradeNo,omitempty"`
+	GradeUntil string          `json:"gradeUntil,omitempty"` // 2006-01-02
+	Kind       string          `json:"kind"`                 // dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ...
+	Name       string          `json:"name"`
+	Phone      string          `json:"phone,omitempty"`
+	Region     string          `json:"region,omitempty"` // Code of the region
+	Services   string          `json:"services,omitempty"`
+	Village    string          `json:"village,omitempty"` // Code of the kelurahan or desa: 33.72.04.1010
+}
+
+// PartnerMessage is the schema PartnerMessage of the OpenAPI document.
+type PartnerMessage struct {
+	FromBalai bool      `json:"fromBalai,omitempty"`
+	By        string    `json:"by"` // A name
+	At        time.Time `json:"at"`
+	Text      string    `json:"text"`
+	Due       string    `json:"due,omitempty"` // The balai asks for an answer by then
 }
 
 // Patch is the schema Patch of the OpenAPI document.
@@ -3282,6 +3452,17 @@ type Programme struct {
 	Source string `json:"source,omitempty"`
 	Number string `json:"number,omitempty"`
 	Decile int    `json:"decile,omitempty"`
+}
+
+// Progress is the schema Progress of the OpenAPI document.
+type Progress struct {
+	Accepted  string `json:"accepted,omitempty"`  // The case was opened
+	Served    string `json:"served,omitempty"`    // The first service or bed
+	Housed    string `json:"housed,omitempty"`    // The person has had a bed since
+	Referred  string `json:"referred,omitempty"`  // Another balai or a partner took over
+	To        string `json:"to,omitempty"`        // The balai that took over
+	Left      string `json:"left,omitempty"`      // The service ended; the reason is never told
+	Aftercare bool   `json:"aftercare,omitempty"` // Visits of after-care follow
 }
 
 // Promise is the schema Promise of the OpenAPI document.
@@ -3608,6 +3789,28 @@ type RedateCaseInput struct {
 	Step string `json:"step,omitempty"` // Of the timeline; without it: when the person came
 }
 
+// ReferralAnswer is the schema ReferralAnswer of the OpenAPI document.
+type ReferralAnswer struct {
+	Number string    `json:"number"` // Random, so that no gap tells of another referral
+	Text   string    `json:"text,omitempty"`
+	By     string    `json:"by"` // A name
+	At     time.Time `json:"at"`
+}
+
+// ReferralConsent is the schema ReferralConsent of the OpenAPI document.
+type ReferralConsent struct {
+	Agrees string `json:"agrees,omitempty"` // person, guardian or family. Empty withdraws the consent to tell of a refusal
+}
+
+// ReferralDecision is the schema ReferralDecision of the OpenAPI document.
+type ReferralDecision struct {
+	Accept  bool     `json:"accept"`
+	Agrees  string   `json:"agrees,omitempty"`  // Who agreed that the partner hears back: person, guardian or family. Without it the partner sees only that the referral was received
+	Known   string   `json:"known,omitempty"`   // A case of the same person here: the referral joins it or, if it has ended, begins a new episode
+	Secrecy []string `json:"secrecy,omitempty"` // Groups beside those that the partner named
+	Text    string   `json:"text,omitempty"`    // What happens next; a refusal needs its reason and advice
+}
+
 // RegisterEntry is the schema RegisterEntry of the OpenAPI document.
 type RegisterEntry struct {
 	Row       string    `json:"row"`
@@ -3912,6 +4115,17 @@ type Settlement struct {
 	Day         string `json:"day,omitempty"`       // When it was given; without it: today
 	Destination string `json:"destination"`         // Where the person goes now
 	Given       string `json:"given"`               // What was given, or what the person was told
+}
+
+// SharedMemo is the schema SharedMemo of the OpenAPI document.
+type SharedMemo struct {
+	KeptWith string   `json:"keptWith"` // The partner at which it is changed, and which has its scan
+	Number   string   `json:"number"`
+	Scope    string   `json:"scope,omitempty"`
+	From     string   `json:"from"`
+	Until    string   `json:"until"`
+	Partners []string `json:"partners,omitempty"` // Further partners of this balai that have signed it
+	Others   string   `json:"others,omitempty"`   // Further parties in words, such as other balai
 }
 
 // SheetCard is the schema SheetCard of the OpenAPI document.

@@ -24,6 +24,7 @@ var unseen = map[string]string{
 	"/anggota/{balai}/berkas": "a download",
 
 	"/formulir/{code}/{version}":         "a download",
+	"/mitra/{mitra}/berkas/{scan}":       "a download",
 	"/impor/templat":                     "a download",
 	"/impor/{impor}/perbaikan":           "a download",
 	"/privasi/insiden/{incident}/daftar": "a download",

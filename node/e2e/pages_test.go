@@ -17,7 +17,7 @@ type pageRow struct {
 func everyRow() []pageRow {
 	return slices.Concat(
 		counterPages, professionPages,
-		publicPages, accountPages, todayPages, referralPages, intakePages, casePages, familyPages, letterPages,
+		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)
 }

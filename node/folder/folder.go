@@ -153,7 +153,7 @@ func (f *Folder) storeConfig(fatal func(error)) store.Config {
 // notInBackup keeps out of a backup what must not come back with it: sealing
 // keys, and the sessions of people who had signed in.
 func notInBackup(t table.Name, owner, id string) bool {
-	return t == table.Sessions || handoff.IsSealingKey(t, owner, id)
+	return t == table.Sessions || t == table.OfPartners+table.Sessions || handoff.IsSealingKey(t, owner, id)
 }
 
 // onLowDisk reports the tables that the store writes until the disk is completely

@@ -57,12 +57,14 @@ func hashOf(code string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Limits of guessing, for one source and for all together.
+// Limits of guessing. While many codes are wrong, each source gets fewer tries. A source without a
+// wrong try always gets one, or strangers could lock out every partner.
 const (
-	triesEach  = 10
-	triesAll   = 300
-	triesOver  = time.Hour
-	maxSources = 10_000
+	triesEach       = 10
+	triesUnderFlood = 2
+	floodFrom       = 300 // wrong codes of all sources together
+	triesOver       = time.Hour
+	maxSources      = 10_000
 )
 
 // guessLimiter counts wrong codes.
@@ -80,17 +82,21 @@ func (t *guessLimiter) allowed(source string, now time.Time) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.renew(now)
-	return t.from[source] < triesEach && t.all < triesAll
+	return t.from[source] < triesUnderFlood || t.from[source] < triesEach && t.all < floodFrom
 }
 
 func (t *guessLimiter) wrong(source string, now time.Time) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.renew(now)
-	t.all++
-	if len(t.from) < maxSources {
-		t.from[source]++
+	if t.from[source] == 0 && len(t.from) >= maxSources {
+		for other := range t.from { // forget any one, so that every new source is counted
+			delete(t.from, other)
+			break
+		}
 	}
+	t.all++
+	t.from[source]++
 }
 
 func (t *guessLimiter) renew(now time.Time) {

@@ -23,7 +23,7 @@ type Letters interface {
 	Void(tx casework.Tx, id casework.HandoffID, act, why string) error
 }
 
-// Config is what a Register needs. All is required but Letters.
+// Config is what a Register needs. All is required but Letters and Blobs.
 type Config struct {
 	Self casework.BalaiCode
 	casework.Guard
@@ -32,6 +32,8 @@ type Config struct {
 	Clock   func() time.Time
 	Zone    *time.Location // of the balai: days begin there
 	NewID   func() string  // a new random id: 32 hex digits of 128 bits
+
+	Blobs caseload.Blobs // nil: no scans are kept
 }
 
 // Check returns all that is wrong with c.

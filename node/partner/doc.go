@@ -3,7 +3,7 @@
 // referral there is a letter with a reply code; the answer is entered by our own
 // people, or by the partner with the code, so that this loop closes too.
 //
-// All of it is this balai's own record: the ledger does not know it. Whoever has
+// The ledger knows none of it; other balai get only the list of LKS. Whoever has
 // a reply code may answer that one letter and learns nothing of a person by it.
 //
 // The room does not know how letters look or how pages are served.

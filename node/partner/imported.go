@@ -2,7 +2,6 @@ package partner
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"serasi/node/casework"
@@ -14,16 +13,18 @@ func Enter(tx casework.Tx, p Partner, now time.Time) (code string, err error) {
 	if err := casework.Faulty(p.Check()...); err != nil {
 		return "", err
 	}
-	last, err := tx.Last(table.Partners, casework.NodeOwner)
-	if err != nil {
-		return "", fmt.Errorf("read the last partner: %w", err)
+	p, err = addPartner(tx, p.Details, now)
+	return string(p.Code), err
+}
+
+// Keep protects a partner from Withdraw. Call it before anything else refers to its code.
+func Keep(tx casework.Tx, code casework.BalaiCode) (Partner, error) {
+	p, err := Load(tx, code)
+	if err != nil || p.Version > 1 {
+		return p, err
 	}
-	n := 0
-	if _, err := fmt.Sscanf(cmp.Or(last, "M0"), "M%d", &n); err != nil {
-		return "", fmt.Errorf("the last partner is %q: %w", last, err)
-	}
-	p.Code, p.Version, p.Changed = casework.BalaiCode(fmt.Sprintf("M%05d", n+1)), 1, now
-	return string(p.Code), putPartner(tx, p)
+	p.Version++
+	return p, putPartner(tx, p)
 }
 
 // CodesInUse returns the partners that a referral or a consent names. The code of a withdrawn partner may be
@@ -44,11 +45,11 @@ func CodesInUse(tx casework.Tx) (map[casework.BalaiCode]bool, error) {
 
 // Withdraw removes a partner that Enter added. The error is Conflict if it was changed or is in use.
 func Withdraw(tx casework.Tx, code casework.BalaiCode, inUse map[casework.BalaiCode]bool) error {
-	p, err := loadPartner(tx, code)
+	p, err := Load(tx, code)
 	if err != nil {
 		return err
 	}
-	if p.Version != 1 || inUse[code] {
+	if p.Version != 1 || inUse[code] || len(p.Shared)+len(p.Scans) > 0 || p.Places.Day != "" {
 		return casework.Conflict.Because("it was changed or used since the import")
 	}
 	return tx.Delete(table.Partners, casework.NodeOwner, string(code))

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
@@ -75,6 +76,9 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	if err != nil {
 		return o, err
 	}
+	for i, c := range b.Consents {
+		b.Consents[i] = ConsentAt(r.cfg.Self, c)
+	}
 	if in.Basis == casework.ByConsent && !b.SharedWith(p.Code, p.Name, r.now()) {
 		return o, casework.Faulty(casework.Fault{
 			Field: "basis",
@@ -103,7 +107,8 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	if err := tx.Put(table.ReplyCodes, casework.NodeOwner, hashOf(code), string(o.ID)); err != nil {
 		return o, fmt.Errorf("keep a reply code: %w", err)
 	}
-	if err := errors.Join(putOutside(tx, o), r.cfg.Record(tx, line)); err != nil || r.cfg.Letters == nil {
+	counted := care.CountInMonth(tx, r.today(), 1, in.Bidang.ReferredFigure())
+	if err := errors.Join(counted, putOutside(tx, o), r.cfg.Record(tx, line)); err != nil || r.cfg.Letters == nil {
 		return o, err
 	}
 	err = r.cfg.Letters.ToPartner(tx, by, o, p.Address)

@@ -7,14 +7,18 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // Kinds are what a partner that runs no node may be. They are stored:
 // add, never rename.
 var Kinds = []string{
 	"dinsos", "puskesos", "slrt", "lks", "rumah sakit", "puskesmas", "polisi", "kejaksaan", "pengadilan", "sekolah", "panti provinsi",
-	"ipwl", "dukcapil", "uptd ppa", "disnaker", "perusahaan", "olahraga", "lainnya",
+	"ipwl", "dukcapil", "uptd ppa", "disnaker", "perusahaan", "olahraga", "uppks", "pemerintah daerah", "lainnya",
 }
+
+// ContactRoles are the offices that a contact person may hold. They are stored.
+var ContactRoles = []string{"kepala", "koordinator", "petugas", "lurah", "camat", "wali kota"}
 
 // Grades are the grades of an accredited welfare institution.
 var Grades = []string{"A", "B", "C"}
@@ -24,25 +28,31 @@ var Grades = []string{"A", "B", "C"}
 type Partner struct {
 	Code casework.BalaiCode `json:"code"` // M00001: given by this balai; a consent refers to the partner by it
 	Details
-	Version uint64    `json:"version"`
-	Changed time.Time `json:"changed"`
+	Shared  []SharedMemo    `json:"shared,omitempty" doc:"Agreements that are kept with another partner and name this one"`
+	Scans   []AgreementScan `json:"scans,omitempty"`
+	Places  FreePlaces      `json:"places,omitzero" doc:"Of an LKS"`
+	Version uint64          `json:"version"`
+	Changed time.Time       `json:"changed"`
 }
 
 // Details are what people write about a partner. The store, REST and the page share this
 // type, so a new text, day or check box is one line here and one in web/partners.templ.
 type Details struct {
-	Name       string       `json:"name"`
-	Kind       string       `json:"kind" doc:"dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ..."`
-	Region     string       `json:"region,omitempty" doc:"Code of the region"`
-	Address    string       `json:"address,omitempty"`
-	Contact    string       `json:"contact,omitempty"` // office and person
-	Phone      string       `json:"phone,omitempty"`
-	Services   string       `json:"services,omitempty"`
-	Grade      string       `json:"grade,omitempty" doc:"Of accreditation: A, B or C"`
-	GradeNo    string       `json:"gradeNo,omitempty"`
-	GradeUntil casework.Day `json:"gradeUntil,omitempty" doc:"2006-01-02"`
-	Agreements []Memo       `json:"agreements,omitempty"`
-	Ended      bool         `json:"ended,omitempty" doc:"Nobody is referred there any more"`
+	Name       string          `json:"name"`
+	Kind       string          `json:"kind" doc:"dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ..."`
+	Bidang     referral.Bidang `json:"bidang,omitempty" doc:"rehabilitasi, jaminan, pemberdayaan or kemiskinan"`
+	Region     string          `json:"region,omitempty" doc:"Code of the region"`
+	Village    string          `json:"village,omitempty" doc:"Code of the kelurahan or desa: 33.72.04.1010"`
+	Address    string          `json:"address,omitempty"`
+	Contact    string          `json:"contact,omitempty"` // office and person
+	Phone      string          `json:"phone,omitempty"`
+	Contacts   []ContactPerson `json:"contacts,omitempty"`
+	Services   string          `json:"services,omitempty"`
+	Grade      string          `json:"grade,omitempty" doc:"Of accreditation: A, B or C"`
+	GradeNo    string          `json:"gradeNo,omitempty"`
+	GradeUntil casework.Day    `json:"gradeUntil,omitempty" doc:"2006-01-02"`
+	Agreements []Memo          `json:"agreements,omitempty"`
+	Ended      bool            `json:"ended,omitempty" doc:"Nobody is referred there any more"`
 }
 
 // A Memo is a memorandum of understanding with a partner.
@@ -51,6 +61,21 @@ type Memo struct {
 	Scope  string       `json:"scope,omitempty"`
 	From   casework.Day `json:"from"`
 	Until  casework.Day `json:"until"`
+
+	Partners []casework.BalaiCode `json:"partners,omitempty" doc:"Further partners of this balai that have signed it"`
+	Others   string               `json:"others,omitempty" doc:"Further parties in words, such as other balai"`
+}
+
+// A ContactPerson is whom to ask at a partner.
+type ContactPerson struct {
+	Role  string `json:"role" doc:"kepala, koordinator, petugas, lurah, camat or wali kota"`
+	Name  string `json:"name"`
+	Phone string `json:"phone,omitempty"`
+}
+
+func (p Details) withRegionCodes() Details {
+	p.Region, p.Village = casework.RegionCode(p.Region), casework.RegionCode(p.Village)
+	return p
 }
 
 // Check returns what is wrong with p.
@@ -60,7 +85,21 @@ func (p Details) Check() []casework.Fault {
 	f.OneOf("kind", p.Kind, Kinds...)
 	f.Region("region", p.Region)
 	f.OneOfOrEmpty("grade", p.Grade, Grades...)
+	p.Bidang.Check(&f)
+	if p.Village != "" && (!casework.IsRegion(p.Village) || strings.Count(p.Village, ".") != 3) {
+		f.Addf("village", "is not the code of a kelurahan or desa, such as 33.72.04.1010")
+	}
 	p.checkTextsAndDays(&f)
+	if len(p.Contacts) > casework.MaxCodes {
+		f.Addf("contacts", "has %d entries; at most %d are possible", len(p.Contacts), casework.MaxCodes)
+		return f
+	}
+	for i, c := range p.Contacts {
+		at := casework.Indexed("contacts", i)
+		f.OneOf(at+".role", c.Role, ContactRoles...)
+		f.Need(at+".name", c.Name, casework.MaxValue)
+		f.Text(at+".phone", c.Phone, casework.MaxValue)
+	}
 	if len(p.Agreements) > casework.MaxCodes {
 		f.Addf("agreements", "has %d entries; at most %d are possible", len(p.Agreements), casework.MaxCodes)
 		return f
@@ -69,6 +108,10 @@ func (p Details) Check() []casework.Fault {
 		at := casework.Indexed("agreements", i)
 		f.Need(at+".number", a.Number, casework.MaxValue)
 		f.Text(at+".scope", a.Scope, casework.MaxValue)
+		f.Text(at+".others", a.Others, casework.MaxValue)
+		f.Codes(at+".partners", casework.StringsOf(a.Partners...), func(s string) bool {
+			return IsPartner(casework.BalaiCode(s))
+		})
 		f.NeedDay(at+".from", a.From)
 		f.NeedDay(at+".until", a.Until)
 		f.InOrder(at+".until", a.From, a.Until)
@@ -98,10 +141,19 @@ func IsPartner(code casework.BalaiCode) bool {
 	return len(code) == 6 && code[0] == 'M' && strings.Trim(string(code[1:]), "0123456789") == ""
 }
 
+// ConsentAt returns a consent as it counts at a balai. Each balai gives its own codes to partners,
+// so such a code in a consent from elsewhere names nobody here.
+func ConsentAt(self casework.BalaiCode, c casework.Consent) casework.Consent {
+	if IsPartner(c.Recipient) && c.Balai != "" && c.Balai != self {
+		c.Recipient = ""
+	}
+	return c
+}
+
 // ForReferral returns the partner that somebody is to be referred to. The error is
 // NotFound, or Invalid if it takes nobody any more.
 func ForReferral(tx casework.Tx, code casework.BalaiCode) (p Partner, err error) {
-	if p, err = loadPartner(tx, code); err == nil && p.Ended {
+	if p, err = Load(tx, code); err == nil && p.Ended {
 		return p, casework.Faulty(casework.Fault{Field: "partner", Words: "takes nobody any more"})
 	}
 	return p, err

@@ -1,13 +1,17 @@
 package partner
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/letter"
 )
 
 // wrongCode is the answer to every code that opens nothing, whatever the cause,
@@ -53,13 +57,53 @@ func (r *Register) ReplyTo(ctx context.Context, source, code string, in referral
 			return err
 		}
 		line.Case, line.Handoff = o.Case, o.ID
-		in.By, in.At = "", r.now()
-		if err := r.setReply(&o, in); err != nil {
-			return err
-		}
-		o.Version++
-		return putOutside(tx, o)
+		return r.FileReply(tx, o, in)
 	})
+}
+
+// FileReply stores the partner's own answer to o. The caller has made sure who answers, and writes the audit line.
+func (r *Register) FileReply(tx casework.Tx, o referral.Outside, in referral.Reply) error {
+	in.By, in.At = "", r.now()
+	if err := cmp.Or(casework.Faulty(in.Check()...), r.setReply(&o, in)); err != nil {
+		return err
+	}
+	o.Version++
+	return putOutside(tx, o)
+}
+
+// OpenLettersTo returns the referrals that p may read and answer with an account, the newest first.
+// All others reach it on paper only: those of secret cases, and those without a consent that holds now.
+func (r *Register) OpenLettersTo(tx casework.Tx, p Partner) (list []referral.Outside, err error) {
+	err = tx.Each(table.OutsideIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		var m indexRow
+		if err := decode(&m); err != nil || m.To != p.Code || !matchesState("open", referral.Outside{State: m.State}) {
+			return true, err
+		}
+		o, err := loadOutside(tx, m.Case, casework.HandoffID(id))
+		if errors.Is(err, casework.NotFound) { // erased
+			return true, nil
+		}
+		readable, err2 := r.partnerMayRead(tx, o)
+		if readable {
+			list = append(list, r.withOverdue(o))
+		}
+		return true, cmp.Or(err, err2)
+	})
+	slices.SortFunc(list, func(a, b referral.Outside) int { return b.At.Compare(a.At) })
+	return list, err
+}
+
+func (r *Register) partnerMayRead(tx casework.Tx, o referral.Outside) (bool, error) {
+	c, err1 := casework.CaseOf(tx, o.Case)
+	hidden, err2 := caseload.HiddenFromOutsiders(tx, c)
+	consents, err3 := casework.RowsOf[casework.Consent](tx, table.Consents, o.Case)
+	letters, err4 := casework.RowsOf[letter.Letter](tx, table.Letters, o.Case)
+	if err := cmp.Or(err1, err2, err3, err4); err != nil || hidden || c.State == casework.HandedOver {
+		return false, err
+	}
+	agreed := func(k casework.Consent) bool { return ConsentAt(r.cfg.Self, k).Shares(o.Partner, o.Name, r.now()) }
+	signed := func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() }
+	return slices.ContainsFunc(consents, agreed) && (!o.SignedLater || slices.ContainsFunc(letters, signed)), nil
 }
 
 // byCode finds the letter that waits under a code, and counts those that are

@@ -42,25 +42,14 @@ func (r *Register) audited(ctx context.Context, line *casework.Line, f func(case
 }
 
 // Add registers a partner and gives it a code.
-func (r *Register) Add(ctx context.Context, by casework.Actor, in Details) (Partner, error) {
-	p := Partner{Details: in}
-	p.Region = casework.RegionCode(p.Region)
-	if err := casework.Faulty(p.Check()...); err != nil {
+func (r *Register) Add(ctx context.Context, by casework.Actor, in Details) (p Partner, err error) {
+	in = in.withRegionCodes()
+	if err := casework.Faulty(in.Check()...); err != nil {
 		return Partner{}, err
 	}
-	err := r.cfg.Change(ctx, by, casework.SetUp, "partner", func(tx casework.Tx) error {
-		last, err := tx.Last(table.Partners, casework.NodeOwner)
-		if err != nil {
-			return fmt.Errorf("read the last partner: %w", err)
-		}
-		n := 0
-		if last != "" {
-			if _, err := fmt.Sscanf(last, "M%d", &n); err != nil {
-				return fmt.Errorf("the last partner is %q: %w", last, err)
-			}
-		}
-		p.Code, p.Version, p.Changed = casework.BalaiCode(fmt.Sprintf("M%05d", n+1)), 1, r.now()
-		return putPartner(tx, p)
+	err = r.cfg.Change(ctx, by, casework.SetUp, "partner", func(tx casework.Tx) error {
+		p, err = addPartner(tx, in, r.now())
+		return err
 	})
 	if err != nil {
 		return Partner{}, err
@@ -68,25 +57,38 @@ func (r *Register) Add(ctx context.Context, by casework.Actor, in Details) (Part
 	return p, nil
 }
 
+// addPartner stores a partner under the next code.
+func addPartner(tx casework.Tx, in Details, now time.Time) (Partner, error) {
+	last, err := tx.Last(table.Partners, casework.NodeOwner)
+	if err != nil {
+		return Partner{}, fmt.Errorf("read the last partner: %w", err)
+	}
+	n := 0
+	if _, err := fmt.Sscanf(cmp.Or(last, "M0"), "M%d", &n); err != nil {
+		return Partner{}, fmt.Errorf("the last partner is %q: %w", last, err)
+	}
+	p := Partner{Code: casework.BalaiCode(fmt.Sprintf("M%05d", n+1)), Details: in, Version: 1, Changed: now}
+	return p, cmp.Or(putPartner(tx, p), shareAgreements(tx, p, nil))
+}
+
 // Change replaces what is known of a partner and was seen at version. The error
 // is Conflict with both versions if the edit was stale.
 func (r *Register) Change(ctx context.Context, by casework.Actor, code casework.BalaiCode, version uint64, in Details) (Partner, error) {
-	p := Partner{Details: in}
-	p.Region = casework.RegionCode(p.Region)
+	p := Partner{Details: in.withRegionCodes()}
 	if err := casework.Faulty(p.Check()...); err != nil {
 		return Partner{}, err
 	}
 	err := r.cfg.Change(ctx, by, casework.SetUp, "partner", func(tx casework.Tx) error {
-		now, err := loadPartner(tx, code)
+		now, err := Load(tx, code)
 		if err != nil {
 			return err
 		}
-		p.Code = code
+		p.Code, p.Shared, p.Scans, p.Places = code, now.Shared, now.Scans, now.Places
 		if now.Version != version {
 			return casework.Stale(now, p)
 		}
 		p.Version, p.Changed = now.Version+1, r.now()
-		return putPartner(tx, p)
+		return cmp.Or(putPartner(tx, p), shareAgreements(tx, p, now.Agreements))
 	})
 	if err != nil {
 		return Partner{}, err
@@ -100,7 +102,7 @@ func (r *Register) Partner(_ context.Context, by casework.Actor, code casework.B
 		if err := r.mayLook(tx, by); err != nil {
 			return err
 		}
-		p, err = loadPartner(tx, code)
+		p, err = Load(tx, code)
 		return err
 	})
 	return p, p.Warnings(r.today()), err
@@ -121,7 +123,7 @@ func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (
 		return err
 	})
 	list = slices.DeleteFunc(list, func(p Partner) bool {
-		fields := strings.Join([]string{p.Name, p.Kind, p.Services, p.Region, string(p.Code)}, "\n")
+		fields := strings.Join([]string{p.Name, p.Kind, p.Services, p.Region, p.Village, string(p.Code)}, "\n")
 		return !strings.Contains(strings.ToLower(fields), text)
 	})
 	slices.SortFunc(list, func(a, b Partner) int {
@@ -139,7 +141,8 @@ func (r *Register) mayLook(tx casework.Tx, by casework.Actor) error {
 	return r.cfg.Gate.Check(tx, by, casework.Find, nil)
 }
 
-func loadPartner(tx casework.Tx, code casework.BalaiCode) (p Partner, err error) {
+// Load reads a partner and asks no permission. The error is NotFound.
+func Load(tx casework.Tx, code casework.BalaiCode) (p Partner, err error) {
 	found, err := tx.Get(table.Partners, casework.NodeOwner, string(code), &p)
 	if err != nil {
 		return p, fmt.Errorf("read partner %s: %w", code, err)

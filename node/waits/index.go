@@ -28,6 +28,8 @@ type Config struct {
 	Shows func(tx casework.Tx, by casework.Actor, d care.Due) (bool, error)
 	// Cards returns the cards of cases as by may see them, and records that by listed cases.
 	Cards func(ctx context.Context, by casework.Actor, ids []casework.CaseID) ([]casework.Card, error)
+	// Progress says what a partner may hear of a case.
+	Progress func(casework.Tx, casework.CaseID, caseload.Outsider) (caseload.Progress, error)
 	// Shares runs f on several cores, each with a view and a share of the owners
 	// of its own. nil: one view has all.
 	Shares func(f func(tx casework.Tx, mine func(owner string) bool) error) error
@@ -138,7 +140,7 @@ func Over(cases *caseload.Cases) *Index {
 	s := cases.UseWaits(x)
 	x.cfg = Config{
 		Store: s.Store, Gate: s.Gate, Trail: s.Trail, Clock: s.Clock, Zone: s.Zone, Balai: s.Balai, Log: s.Log.Error,
-		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares, Cards: cases.Cards,
+		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares, Cards: cases.Cards, Progress: cases.ProgressFor,
 	}
 	return x
 }
@@ -162,6 +164,9 @@ var caseTables = map[table.Name]bool{
 // standaloneTables are the tables in which each row can wait by itself. The value is true if the rows belong
 // to the balai, false if they belong to a case.
 var standaloneTables = map[table.Name]bool{
+	table.Partners:             true,
+	table.PartnerReferralCards: true,
+
 	table.Handoffs:       true,
 	table.LetterCards:    true,
 	table.OpenTickets:    true,

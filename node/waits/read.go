@@ -18,6 +18,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
+	"serasi/node/district"
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/outreach"
@@ -396,6 +397,10 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 			c, err := r.about(t, o.Case)
 			return ofOutside(o, c, r.cfg.Zone, r.staff), err
 		})
+	case table.PartnerReferralCards:
+		t.waits, err = decodeWaits(decode, func(k district.Card) ([]Wait, error) { return r.ofInbound(t, k) })
+	case table.Partners:
+		t.waits, err = decodeWaits(decode, withoutError(r.ofPartner))
 	case table.InquiryIndex:
 		t.waits, err = decodeWaits(decode, func(q Echo) ([]Wait, error) {
 			c, err := r.about(t, q.Case)

@@ -135,6 +135,7 @@ func (v *visit) facts(f caseFile) []ui.Fact {
 	facts := []ui.Fact{
 		{Label: v.t("casefile.number"), Value: c.Number},
 		{Label: v.t("casefile.register"), Value: c.Register},
+		{Label: v.t("inbound.number"), Value: casework.Joined(f.SenderNumbers)},
 		{Label: v.t("casefile.status"), Value: v.beneficiaryStatus(f)},
 		{Label: v.t("dates.came"), Body: dayOfLife(v, c.Opened, c.Clock), Change: v.datePath(f, "")},
 		{Label: v.t("field.urgency"), Value: v.code("urgency", string(c.Urgency))},

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/counter"
 	"serasi/node/directory"
+	"serasi/node/district"
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/once"
@@ -33,6 +34,7 @@ type Config struct {
 	Workshop  *workshop.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
+	District  *district.Register
 	Letters   *letter.Service
 	Reports   *report.Service
 	Requests  *request.Service
@@ -81,6 +83,7 @@ func (c Config) Check() error {
 		"Workshop":    c.Workshop == nil,
 		"Directory":   c.Directory == nil,
 		"Partners":    c.Partners == nil,
+		"District":    c.District == nil,
 		"Letters":     c.Letters == nil,
 		"Reports":     c.Reports == nil,
 		"Requests":    c.Requests == nil,

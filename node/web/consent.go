@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/directory"
+	"serasi/node/partner"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -132,8 +134,11 @@ func (v *visit) meansOptions() []ui.Option {
 }
 
 func (v *visit) consentTitle(c casework.Consent) string {
+	if name, ok := caseload.ProgressRecipient(c); ok {
+		return v.t("consent.progress", "name", name)
+	}
 	title := v.code("consent.scope", c.Scope)
-	if to := cmp.Or(v.partnerName(c.Recipient), string(c.Recipient), c.Partner); to != "" {
+	if to := cmp.Or(v.partnerName(partner.ConsentAt(v.cfg.Balai, c).Recipient), string(c.Recipient), c.Partner); to != "" {
 		title += " " + v.t("consent.to", "balai", to)
 	}
 	return title

@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"html"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -86,7 +87,7 @@ func TestSavingAPageKeepsEveryRowOfItsList(t *testing.T) {
 	w.ok(err)
 	w.saveUnchanged("/mitra/"+string(p.Code), "kind", p.Kind)
 	saved, _, err := w.partners.Partner(t.Context(), head, p.Code)
-	if w.ok(err); saved.Version != 2 || !slices.Equal(saved.Agreements, p.Agreements) {
+	if w.ok(err); saved.Version != 2 || !reflect.DeepEqual(saved.Agreements, p.Agreements) {
 		t.Errorf("version %d has the agreements %v", saved.Version, saved.Agreements)
 	}
 

@@ -37,6 +37,9 @@ var repeatable = map[string]bool{
 	"POST /keluar":    true,
 	"POST /awal/buka": true,
 	"POST /tampilan":  true,
+
+	"POST /meja/masuk":  true,
+	"POST /meja/keluar": true,
 }
 
 var postForm = []byte(`<form method="post"`)

@@ -17,6 +17,15 @@ func (s *Site) partnerRoutes() {
 	s.page("POST /mitra/baru", (*visit).addPartner)
 	s.page("GET /mitra/{mitra}", (*visit).partnerPage)
 	s.page("POST /mitra/{mitra}", (*visit).changePartner)
+	s.page("GET /mitra/{mitra}/berkas", (*visit).partnerScansPage)
+	s.upload("POST /mitra/{mitra}/berkas", (*visit).addPartnerScan)
+	s.page("GET /mitra/{mitra}/berkas/{scan}", (*visit).openPartnerScan)
+	s.page("POST /mitra/{mitra}/berkas/{scan}", (*visit).dropPartnerScan)
+	s.page("GET /mitra/{mitra}/tempat", (*visit).partnerPlacesPage)
+	s.page("POST /mitra/{mitra}/tempat", (*visit).setPartnerPlaces)
+	s.page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage)
+	s.page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount)
+	s.inboundRoutes()
 	s.page("GET /rujukan/luar", (*visit).outsidesPage)
 	s.page("GET /rujukan/luar/{id}", (*visit).outsidePage)
 	s.page("POST /rujukan/luar/{id}", (*visit).outsideAct)
@@ -46,7 +55,21 @@ func (v *visit) partnersPage() error {
 }
 
 func (v *visit) partnerForm(f *ui.Form, warnings []string) error {
-	return v.show(ui.PageProps{Title: v.t("partner.one"), Head: f.Trim("name"), Form: f}, partnerBody(v, f, warnings))
+	all, err := v.cfg.Partners.Partners(v.ctx, v.by, "")
+	if err != nil {
+		return err
+	}
+	var this partner.Partner
+	var others []ui.Option
+	for _, p := range all {
+		if string(p.Code) == v.part("mitra") {
+			this = p
+		} else {
+			others = append(others, ui.Option{Value: string(p.Code), Label: p.Name})
+		}
+	}
+	page := ui.PageProps{Title: v.t("partner.one"), Head: f.Trim("name"), Form: f}
+	return v.show(page, partnerBody(v, f, this, others, warnings))
 }
 
 func (v *visit) newPartnerPage() error { return v.partnerForm(v.form("mitra", ""), nil) }
@@ -75,6 +98,9 @@ func (v *visit) partnerPage() error {
 	f := v.plain()
 	f.SetVersion(p.Version)
 	f.Set("region", casework.Place(p.Region))
+	if p.Village == "" && strings.Count(p.Region, ".") == 3 { // the name of the place would lose the village
+		p.Village = p.Region
+	}
 	ui.Fill(f, p)
 	return v.partnerForm(f, warnings)
 }
@@ -217,6 +243,7 @@ func (v *visit) outsideFacts(o referral.Outside) []ui.Fact {
 	f.add(v.t("outside.due"), v.day(o.Due))
 	f.at(v.t("outside.at"), o.At)
 	f.letter(v, o.Letter.Reason, o.Letter.Wanted, o.Letter.Given, o.Letter.Health, o.Letter.Journey, o.Letter.Contact)
+	f.bidang(v, o.Letter.Bidang)
 	f.add(v.t("field.basis"), v.basisName(o.Letter.Basis))
 	if r := o.Reply; r != nil {
 		f.add(v.t("outside.answer"), v.t("reply.answer."+strings.ReplaceAll(r.Answer, " ", "-")))

@@ -25,6 +25,7 @@ func (s *Site) publicRoutes() {
 	s.open("POST /balas", (*visit).reply)
 
 	// The pages of partners.
+	s.agentRoutes()
 }
 
 // leavePublic is the quick exit.

@@ -335,7 +335,9 @@ func (v *visit) casesWithoutConsent(o referral.NewOffer) (out []casework.CaseID,
 func (v *visit) consented(id casework.CaseID, to casework.BalaiCode) (bool, error) {
 	have, err := v.cfg.Cases.Consents(v.ctx, v.by, id)
 	name := v.partnerName(to)
-	return slices.ContainsFunc(have, func(c casework.Consent) bool { return c.Shares(to, name, v.now()) }), err
+	return slices.ContainsFunc(have, func(c casework.Consent) bool {
+		return partner.ConsentAt(v.cfg.Balai, c).Shares(to, name, v.now())
+	}), err
 }
 
 // partnerName is what a partner is called, or "" for a balai.

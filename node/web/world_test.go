@@ -63,6 +63,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		Requests:    w.newRequests(),
 		Directory:   w.directory,
 		Partners:    w.partners,
+		District:    w.newDistrict(),
 		Allowed:     func(by casework.Actor, act casework.Action) bool { return act == casework.Find && by.User != "" },
 		NeedsStepUp: func(err error) bool { return errors.As(err, new(prove)) },
 		Once:        once.New(&caseworktest.Store{}, w.clock, nil),

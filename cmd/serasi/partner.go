@@ -1,0 +1,178 @@
+package main
+
+import (
+	"context"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+func (a *app) partnerVerb() *cobra.Command {
+	return a.group("partner", a.t("Mitra: kiriman mereka, akun, tempat kosong", "Partners: what they sent, accounts, free places"),
+		a.partnerListVerb(), a.partnerSentVerb(), a.partnerEnterVerb(),
+		a.signedInVerb("show ID", a.t("Satu kiriman", "One referral"),
+			func(ctx context.Context, c *client.Client, args []string) error {
+				return a.showInbound(c.GetInbound(ctx, args[0]))
+			}),
+		a.partnerDecideVerb("accept", a.t("Terima kiriman dan buka kasusnya", "Accept a referral and open its case")),
+		a.partnerDecideVerb("decline", a.t("Tolak kiriman", "Decline a referral")),
+		a.signedInVerb("consent ID WHO", a.t("Catat siapa yang setuju mitra dikabari", "Record who agrees that the partner hears back"),
+			func(ctx context.Context, c *client.Client, args []string) error {
+				return a.showInbound(c.ConsentInbound(ctx, args[0], client.ReferralConsent{Agrees: args[1]}))
+			}),
+		a.signedInVerb("write ID TEXT", a.t("Kirim pesan kepada mitra", "Send the partner a message"),
+			func(ctx context.Context, c *client.Client, args []string) error {
+				return a.showInbound(c.WriteInbound(ctx, args[0], client.NewPartnerMessage{Message: args[1]}))
+			}),
+		a.signedInVerb("settle ID", a.t("Kabar sudah dibaca atau disampaikan", "The news was read, or told"),
+			func(ctx context.Context, c *client.Client, args []string) error {
+				return a.showInbound(c.SettleInbound(ctx, args[0]))
+			}),
+		a.partnerPlacesVerb(), a.partnerAccountsVerb(), a.partnerInviteVerb(),
+		a.signedInVerb("link ACCOUNT", a.t("Tautan untuk kata sandi baru", "A link for a new password"),
+			func(ctx context.Context, c *client.Client, args []string) error {
+				return a.showPartnerAccount(c.LinkPartnerAccount(ctx, args[0]))
+			}),
+		a.signedInVerb("disable ACCOUNT", a.t("Tutup akun mitra", "Close the account of a partner"),
+			func(ctx context.Context, c *client.Client, args []string) error {
+				return a.showPartnerAccount(c.ChangePartnerAccount(ctx, args[0], client.PartnerAccountChange{Disabled: true}))
+			}),
+	)
+}
+
+func (a *app) partnerListVerb() *cobra.Command {
+	return a.signedInVerb("list", a.t("Mitra dan kodenya", "Partners and their codes"),
+		func(ctx context.Context, c *client.Client, _ []string) error {
+			page, err := c.ListPartners(ctx, client.ListPartnersQuery{})
+			if err != nil {
+				return err
+			}
+			var rows [][]string
+			for _, p := range page.Items {
+				rows = append(rows, []string{p.Code, p.Name, p.Kind, p.Grade, p.GradeUntil})
+			}
+			return a.show(page, a.columns("KODE|NAMA|JENIS|AKREDITASI|SAMPAI", "CODE|NAME|KIND|GRADE|UNTIL"), rows)
+		})
+}
+
+func (a *app) partnerSentVerb() *cobra.Command {
+	var q client.ListInboundQuery
+	cmd := listVerb[client.InboundReferral]{
+		page: func(ctx context.Context, c *client.Client, cursor string) (client.Page[client.InboundReferral], error) {
+			q.Cursor = cursor
+			page, err := c.ListInbound(ctx, q)
+			return client.Page[client.InboundReferral]{Items: page.Items, Next: page.Next}, err
+		},
+		csv: func(ctx context.Context, c *client.Client) (io.ReadCloser, error) {
+			return c.ListInboundCSV(ctx, client.ListInboundCSVQuery{Filter: q.Filter, Partner: q.Partner, Number: q.Number})
+		},
+		columns: a.columns("ID|MITRA|NOMOR|KEADAAN|KASUS|KEWAJIBAN|BATAS", "ID|PARTNER|NUMBER|STATE|CASE|OWED|DUE"),
+		row: func(r client.InboundReferral) []string {
+			return []string{r.ID, r.PartnerName, r.Number, r.State, r.CaseNumber, r.Owed, when(r.Due)}
+		},
+	}.command(a, "sent", a.t("Kiriman mitra dan kewajiban balai", "What partners sent, and what the balai owes them"))
+	cmd.Flags().StringVar(&q.Filter, "filter", "", "owed, accepted, declined, withdrawn")
+	cmd.Flags().StringVar(&q.Partner, "partner", "", a.t("kode mitra", "code of a partner"))
+	cmd.Flags().StringVar(&q.Number, "number", "", a.t("nomor dari mitra", "the partner's own number"))
+	return cmd
+}
+
+func (a *app) partnerEnterVerb() *cobra.Command {
+	var in client.PaperReferral
+	cmd := a.signedInVerb("enter PARTNER NUMBER", a.t("Catat surat masuk dari mitra", "Enter what a partner sent on paper"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			in.Partner, in.Number = args[0], args[1]
+			return a.showInbound(c.EnterInbound(ctx, in))
+		})
+	cmd.Flags().StringVar(&in.Name, "name", "", a.t("nama orangnya", "name of the person"))
+	cmd.Flags().StringVar(&in.Need, "need", "", a.t("yang dibutuhkan", "what is needed"))
+	cmd.Flags().StringVar(&in.Urgency, "urgency", "", "24h, 3d, normal")
+	cmd.Flags().StringSliceVar(&in.Secrecy, "secrecy", nil, "ABH, NAPZA, HIV, TPPO")
+	return cmd
+}
+
+func (a *app) partnerDecideVerb(verb, short string) *cobra.Command {
+	in := client.ReferralDecision{Accept: verb == "accept"}
+	cmd := a.signedInVerb(verb+" ID", short, func(ctx context.Context, c *client.Client, args []string) error {
+		return a.showInbound(c.DecideInbound(ctx, args[0], in))
+	})
+	cmd.Flags().StringVar(&in.Text, "text", "", a.t("jawaban untuk mitra", "the answer for the partner"))
+	cmd.Flags().StringVar(&in.Agrees, "agrees", "",
+		a.t("siapa yang setuju mitra dikabari", "who agrees that the partner hears back")+": person, guardian, family")
+	return cmd
+}
+
+func (a *app) showInbound(r client.InboundReferral, err error) error {
+	if err != nil {
+		return err
+	}
+	pairs := []string{
+		"ID", r.ID,
+		a.t("Mitra", "Partner"), r.PartnerName,
+		a.t("Nomor", "Number"), r.Number,
+		a.t("Nama", "Name"), r.Name,
+		a.t("Kebutuhan", "Need"), r.Need,
+		a.t("Keadaan", "State"), r.State,
+		a.t("Kasus", "Case"), r.CaseNumber,
+		a.t("Kewajiban", "Owed"), r.Owed,
+		a.t("Batas", "Due"), when(r.Due),
+	}
+	for _, m := range r.Messages {
+		pairs = append(pairs, when(m.At), m.By+": "+m.Text)
+	}
+	for _, v := range r.Visits {
+		pairs = append(pairs, v.Day, v.Condition)
+	}
+	return a.facts(r, pairs...)
+}
+
+func (a *app) partnerPlacesVerb() *cobra.Command {
+	var in client.FreePlaces
+	cmd := a.signedInVerb("places PARTNER", a.t("Umumkan tempat kosong sebuah LKS", "Tell all balai the free places of an LKS"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return c.SetPartnerPlaces(ctx, args[0], in)
+		})
+	cmd.Flags().IntVar(&in.Total, "total", -1, a.t("semua tempat", "all places"))
+	cmd.Flags().IntVar(&in.Free, "free", -1, a.t("kosong hari ini", "free today"))
+	return cmd
+}
+
+func (a *app) partnerAccountsVerb() *cobra.Command {
+	return a.signedInVerb("accounts PARTNER", a.t("Akun sebuah mitra", "The accounts of a partner"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			page, err := c.ListPartnerAccounts(ctx, args[0])
+			if err != nil {
+				return err
+			}
+			var rows [][]string
+			for _, u := range page.Items {
+				rows = append(rows, []string{u.ID, u.Login, u.Name, u.Role, yesNo(u.Disabled, a.t("ditutup", "closed"), "")})
+			}
+			return a.show(page, a.columns("ID|AKUN|NAMA|PERAN|KEADAAN", "ID|LOGIN|NAME|ROLE|STATE"), rows)
+		})
+}
+
+func (a *app) partnerInviteVerb() *cobra.Command {
+	var in client.NewPartnerAccount
+	cmd := a.signedInVerb("invite PARTNER LOGIN", a.t("Buat akun untuk orang dari mitra", "Make an account for somebody of a partner"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			in.Login = args[1]
+			return a.showPartnerAccount(c.AddPartnerAccount(ctx, args[0], in))
+		})
+	cmd.Flags().StringVar(&in.Name, "name", "", a.t("nama lengkap", "full name"))
+	cmd.Flags().StringVar(&in.Role, "role", "", "fasilitator, front office, back office, staf, kepala bidang, manajer")
+	return cmd
+}
+
+func (a *app) showPartnerAccount(u client.PartnerAccount, err error) error {
+	if err != nil {
+		return err
+	}
+	pairs := []string{"ID", u.ID, a.t("Akun", "Login"), u.Login + yesNo(u.Disabled, a.t(" (ditutup)", " (closed)"), "")}
+	if u.Link != nil {
+		pairs = append(pairs, a.t("Tautan di halaman umum", "Link at the public address"), "/meja/awal#"+u.Link.Code)
+	}
+	return a.facts(u, pairs...)
+}

@@ -1,0 +1,52 @@
+package api
+
+import (
+	"cmp"
+
+	"serasi/node/district"
+)
+
+// inboundRoutes are the calls of staff about what partners send. Partners themselves have pages only.
+func (a *API) inboundRoutes() {
+	r, register := a.chapter("partners"), a.cfg.District
+	url := location(func(in district.InboundReferral) string { return "/inbound/" + string(in.ID) })
+	r.get("/inbound", "listInbound").does("What partners sent: first what the balai owes them, by its date",
+		withParams(func(c call, q inboundQuery) (district.InboundReferrals, error) {
+			q.Limit = cmp.Or(q.Limit, 50)
+			return register.List(c, c.by, into[district.Query](q))
+		}))
+	r.get("/inbound.csv", "listInboundCSV", streams).does("The whole register, without names",
+		withParams(func(c call, q InboundFilter) (download, error) {
+			return c.takeAway(register.Table(c, c.by, into[district.Query](q), c.lang))
+		}))
+	r.post("/inbound", "enterInbound", created, url).does("Enter what a partner sent on paper", passBody(register.Enter))
+	r.get("/inbound/{id}", "getInbound").does("One referral of a partner", passID(register.Get))
+	r.post("/inbound/{id}/decision", "decideInbound").does("Decline it, or accept it and open its case",
+		passIDBody(register.Decide))
+	r.post("/inbound/{id}/consent", "consentInbound").does("The person agrees now that the partner hears back",
+		passIDBody(register.Consent))
+	r.post("/inbound/{id}/messages", "writeInbound").does("Tell or ask the partner something", passIDBody(register.Write))
+	r.post("/inbound/{id}/settle", "settleInbound").does("The reading or the news that was owed is done",
+		passID(register.Settle))
+
+	r.get("/partners/{partner}/accounts", "listPartnerAccounts").does("Who of a partner can sign in at the public port",
+		passID(register.Accounts))
+	r.post("/partners/{partner}/accounts", "addPartnerAccount", created, shownOnce).does(
+		"Make such an account, with a link for its owner", passIDBody(register.AddAccount))
+	r.put("/partner-accounts/{id}", "changePartnerAccount").does("Give it another role, close it or open it again",
+		passIDBody(register.ChangeAccount))
+	r.post("/partner-accounts/{id}/link", "linkPartnerAccount", shownOnce).does("A link to choose a new password",
+		passID(register.LinkAccount))
+}
+
+// InboundFilter narrows the register of what partners sent.
+type InboundFilter struct {
+	Filter  string `query:"filter" enum:"all,owed,accepted,declined,withdrawn"`
+	Partner string `query:"partner" pattern:"^[A-Z0-9]{2,8}$" patternDescription:"the code of a partner"`
+	Number  string `query:"number" maxLength:"60" doc:"A part of the partner's number, or of that of the answer"`
+}
+
+type inboundQuery struct {
+	InboundFilter
+	Paging
+}

@@ -1,0 +1,150 @@
+package caseload
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+)
+
+// Where form F1 says who sent the person, and under which number.
+const (
+	sectionReception = "penerimaan"
+	fieldSender      = "surat_dari"
+	fieldLetterDate  = "surat_tanggal"
+	fieldLetter      = "surat_nomor"
+	fieldSLRT        = "slrt_nomor"
+)
+
+// A Sender is the office that sent a person, with its own number for that.
+type Sender struct {
+	Name, Number string
+	Day          casework.Day
+}
+
+// FoldNumber makes the ways in which people type the number of a letter alike.
+func FoldNumber(number string) string {
+	return strings.ToUpper(strings.Join(strings.Fields(number), ""))
+}
+
+func senderKey(number string) string {
+	sum := sha256.Sum256([]byte(FoldNumber(number)))
+	return hex.EncodeToString(sum[:16]) + "/"
+}
+
+// IndexSenderNumber lets a search for the number find the case.
+func IndexSenderNumber(tx casework.Tx, id casework.CaseID, number string) error {
+	return put(tx, table.SenderNumbers, casework.NodeOwner, senderKey(number)+string(id), id)
+}
+
+func senderNumbersIn(a forms.Answer) []string {
+	if a.Section != sectionReception {
+		return nil
+	}
+	return union(a.Values[fieldSLRT], a.Values[fieldLetter])
+}
+
+func indexSenderNumbers(tx casework.Tx, a forms.Answer) (err error) {
+	for _, number := range senderNumbersIn(a) {
+		err = errors.Join(err, IndexSenderNumber(tx, a.Case, number))
+	}
+	return err
+}
+
+// putAnswer writes an answer to a form, and lets a search find the sender's numbers in it.
+func putAnswer(tx casework.Tx, a forms.Answer) error {
+	return errors.Join(put(tx, table.FormAnswers, a.Case, a.RowID(), a), indexSenderNumbers(tx, a))
+}
+
+// senderNumbersOf returns the numbers in the latest answer of form F1.
+func senderNumbersOf(tx casework.Tx, id casework.CaseID) ([]string, error) {
+	var latest forms.Answer
+	err := tx.Each(table.FormAnswers, string(id), "", func(row string, decode func(any) error) (bool, error) {
+		if !strings.Contains(row, "."+sectionReception+".") {
+			return true, nil
+		}
+		var a forms.Answer
+		err := decode(&a)
+		if !a.At.Before(latest.At) {
+			latest = a
+		}
+		return true, err
+	})
+	return senderNumbersIn(latest), err
+}
+
+// findWithSenderNumber puts the cases that came under the number q.Text before what the index finds.
+func (cs *Cases) findWithSenderNumber(q casework.Query) (ids []casework.CaseID, next string, err error) {
+	if !strings.ContainsAny(q.Text, "0123456789") {
+		return cs.cfg.Index.Find(q), "", nil
+	}
+	key := senderKey(q.Text)
+	err = cs.cfg.Store.View(func(tx casework.Tx) error {
+		return tx.Each(table.SenderNumbers, casework.NodeOwner, key, func(row string, _ func(any) error) (bool, error) {
+			id, same := strings.CutPrefix(row, key)
+			if same {
+				ids = append(ids, casework.CaseID(id))
+			}
+			return same && len(ids) < q.Limit, nil
+		})
+	})
+	// The list is not cut to the limit: a secret case would then show as a missing last line.
+	return union(ids, cs.cfg.Index.Find(q)), "", err
+}
+
+// OpenFrom is Open inside the caller's transaction, for somebody whom an office sent. Form F1
+// keeps the sender, so its number travels with the case.
+func (cs *Cases) OpenFrom(tx casework.Tx, by casework.Actor, in casework.Intake, from Sender) (casework.Case, error) {
+	in.At = cs.now()
+	in.Claims = cs.stampClaims(in.Claims, by.User, in.At)
+	answers := map[string]forms.Values{sectionReception: {
+		fieldSender:     {from.Name},
+		fieldLetter:     {from.Number},
+		fieldLetterDate: {string(from.Day)},
+	}}
+	all, err := library(tx)
+	faults := in.Check(casework.Listed(in.At.In(cs.cfg.Zone)))
+	if err := cmp.Or(err, cs.cfg.Gate.Check(tx, by, casework.Register, nil), casework.Faulty(faults...)); err != nil {
+		return casework.Case{}, err
+	}
+	f := &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: in.At}
+	p, err := f.enrol(by, in)
+	if err == nil {
+		err = f.saveNew()
+	}
+	if err != nil {
+		return casework.Case{}, err
+	}
+	form, _ := forms.Current(all, forms.Intake, in.At.In(cs.cfg.Zone))
+	unseen, err := cs.hiddenMatches(tx, by, cs.cfg.Index.Doubles(casework.Person{Claims: in.Claims}, 4*maxDoubles))
+	return f.c, errors.Join(
+		err,
+		f.intake(form, answers),
+		cs.record(tx, auditEntry{by, casework.Register, ofCase}, f.c.ID, p.ID),
+		cs.notifyOfSearch(tx, by, unseen, f.c.ID),
+	)
+}
+
+// AddSenderNote files what was written to or by a sender, so that the file has it when it travels
+// or is copied for the person. By is empty for the sender's own words. The caller has checked the right to do so.
+func (cs *Cases) AddSenderNote(tx casework.Tx, by casework.UserID, id casework.CaseID, sender, text string) error {
+	f, err := cs.loadCase(tx, id, by)
+	if err != nil {
+		return err
+	}
+	var how additionMode
+	if f.c.State != casework.Closed { // after-care goes on in a closed case
+		if how, err = cs.addition(f.c, true); err != nil {
+			return err
+		}
+	}
+	n := casework.Note{Kind: "progress", Place: sender, Text: text, At: f.now, Written: f.now, Version: 1}
+	n.ID, n.Case, n.By, n.Balai = casework.NoteID(cs.cfg.NewID()), id, by, cs.cfg.Balai
+	n.Addendum, n.Handoff, n.Epoch = how.addendum, how.under, how.epoch
+	return errors.Join(casework.Faulty(n.Check()...), put(tx, table.Notes, id, string(n.ID), n), f.save(true))
+}

@@ -1,0 +1,181 @@
+package district
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/partner"
+)
+
+// LinkPage is the page of the public port on which an agent sets up their account.
+const LinkPage = "/meja/awal"
+
+// A PartnerAccount lets one person of a partner sign in at the public port.
+type PartnerAccount struct {
+	ID      casework.UserID    `json:"id"`
+	Partner casework.BalaiCode `json:"partner"`
+	NewPartnerAccount
+	Disabled  bool                `json:"disabled,omitempty"`
+	Unclaimed bool                `json:"unclaimed,omitempty" doc:"Its owner has yet to choose a password"`
+	Link      *access.AccountLink `json:"link,omitempty" doc:"Shown this once. Its code is typed into /meja/awal at the public port"`
+}
+
+// NewPartnerAccount is what an account of a partner is made of.
+type NewPartnerAccount struct {
+	Login string `json:"login" doc:"3 to 32 of a-z, 0-9, dot, dash and underscore"`
+	Name  string `json:"name"`
+	Role  Role   `json:"role" doc:"fasilitator, front office, back office, staf, kepala bidang or manajer"`
+}
+
+// A PartnerAccountChange replaces the role of an account, and whether it is closed.
+type PartnerAccountChange struct {
+	Role     Role `json:"role,omitempty" doc:"Without it the role stays"`
+	Disabled bool `json:"disabled,omitempty"`
+}
+
+func roleOf(stored []casework.Role) Role {
+	return Role(strings.TrimPrefix(casework.Joined(stored), rolePrefix))
+}
+
+func accountOf(u casework.User) PartnerAccount {
+	return PartnerAccount{
+		ID:                u.ID,
+		Partner:           casework.BalaiCode(u.Unit),
+		NewPartnerAccount: NewPartnerAccount{Login: u.Login, Name: u.Name, Role: roleOf(u.Roles)},
+		Disabled:          u.Disabled,
+		Unclaimed:         u.Unclaimed,
+	}
+}
+
+func (r Role) check() error {
+	var f casework.Checker
+	f.OneOf("role", string(r), casework.StringsOf(Roles...)...)
+	return casework.Faulty(f...)
+}
+
+// Accounts returns the accounts of a partner, by name.
+func (r *Register) Accounts(_ context.Context, by casework.Actor, code casework.BalaiCode) (list []PartnerAccount, err error) {
+	err = r.cfg.Store.View(func(tx casework.Tx) error {
+		_, missing := partner.Load(tx, code)
+		all, err := r.agents.All(tx)
+		for _, u := range all {
+			if u.Unit == string(code) {
+				list = append(list, accountOf(u))
+			}
+		}
+		return cmp.Or(access.Gate{Clock: r.cfg.Clock}.CheckRead(tx, by, access.KeepPartnerAccounts, nil), missing, err)
+	})
+	slices.SortFunc(list, func(a, b PartnerAccount) int { return cmp.Compare(a.Name, b.Name) })
+	return unlessFailed(list, err)
+}
+
+func (r *Register) keepAccount(ctx context.Context, by casework.Actor, what string, f func(casework.Tx) (PartnerAccount, error)) (a PartnerAccount, err error) {
+	err = r.audited(ctx, by.Did(access.KeepPartnerAccounts, what), func(tx casework.Tx, line *casework.Line) error {
+		if err := r.cfg.Gate.Check(tx, by, access.KeepPartnerAccounts, nil); err != nil {
+			return err
+		}
+		a, err = f(tx)
+		line.Why = "account " + string(a.ID)
+		return err
+	})
+	return unlessFailed(a, err)
+}
+
+// AddAccount makes an account, with the link by which its owner chooses a password.
+func (r *Register) AddAccount(ctx context.Context, by casework.Actor, code casework.BalaiCode, in NewPartnerAccount) (PartnerAccount, error) {
+	return r.keepAccount(ctx, by, "new partner account", func(tx casework.Tx) (PartnerAccount, error) {
+		_, missing := partner.Keep(tx, code)
+		u, err := r.agents.Add(tx, access.NewUser{Login: in.Login, Name: in.Name, Roles: in.Role.stored(), Unit: string(code)})
+		if err := cmp.Or(missing, in.Role.check(), err); err != nil {
+			return PartnerAccount{}, err
+		}
+		return r.withLink(tx, u.ID)
+	})
+}
+
+// LinkAccount gives a new link, for an owner who has lost the password or the telephone.
+func (r *Register) LinkAccount(ctx context.Context, by casework.Actor, id casework.UserID) (PartnerAccount, error) {
+	return r.keepAccount(ctx, by, "partner account link", func(tx casework.Tx) (PartnerAccount, error) {
+		return r.withLink(tx, id)
+	})
+}
+
+func (r *Register) withLink(tx casework.Tx, id casework.UserID) (PartnerAccount, error) {
+	u, link, err := r.agents.Link(tx, id)
+	a := accountOf(u)
+	a.Link = &link
+	return a, err
+}
+
+// ChangeAccount changes, closes or reopens an account. Its sessions end at once.
+func (r *Register) ChangeAccount(ctx context.Context, by casework.Actor, id casework.UserID, in PartnerAccountChange) (PartnerAccount, error) {
+	return r.keepAccount(ctx, by, "partner account", func(tx casework.Tx) (PartnerAccount, error) {
+		patch := access.UserPatch{Disabled: &in.Disabled}
+		if in.Role != "" {
+			if err := in.Role.check(); err != nil {
+				return PartnerAccount{}, err
+			}
+			patch.Roles = new(in.Role.stored())
+		}
+		u, err := r.agents.Change(tx, id, patch)
+		return accountOf(u), err
+	})
+}
+
+// An Agent is somebody of a partner who has signed in. Only Desk.Agent makes one that may do anything.
+type Agent struct {
+	Name    string
+	Role    Role
+	Partner partner.Partner
+	actor   casework.Actor
+}
+
+// May reports whether the agent has a right.
+func (a Agent) May(right Right) bool {
+	return a.actor.User != "" && a.Role.May(right) && (right != MayCount || a.Partner.Kind == "lks")
+}
+
+func (a Agent) need(right Right) error {
+	if !a.May(right) {
+		return casework.Forbidden.Because("your role may not do this")
+	}
+	return nil
+}
+
+// MayAdvance reports whether the agent may take a referral from s to its next state.
+func (a Agent) MayAdvance(s State) bool { return a.May(chainRights[s]) }
+
+// Sessions signs agents in and out. It knows no account of the staff.
+func (d *Desk) Sessions() *access.Sessions { return d.agents.Sessions }
+
+// Agent returns whom a cookie belongs to. The error is Unknown if the session is over, or if the
+// balai no longer works with their partner.
+func (d *Desk) Agent(ctx context.Context, cookie string) (Agent, error) {
+	by, _, err := d.agents.Session(ctx, cookie)
+	if err != nil {
+		return Agent{}, err
+	}
+	by.Via = "partner"
+	a := Agent{Name: by.Name, Role: roleOf(by.Roles), actor: by}
+	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if a.Partner, err = partner.Load(tx, casework.BalaiCode(by.Unit)); a.Partner.Ended {
+			return casework.Unknown.Because("this account does not exist or is disabled")
+		}
+		return err
+	})
+	return unlessFailed(a, err)
+}
+
+// Admit returns Forbidden unless the agent has a right, and records a refusal.
+func (d *Desk) Admit(ctx context.Context, a Agent, right Right) error {
+	return d.cfg.Deny(ctx, a.actor.Did(partnerReads, ofReferral), a.need(right))
+}
+
+// SetPassword changes the agent's own password.
+func (d *Desk) SetPassword(ctx context.Context, a Agent, old, password string) error {
+	return d.agents.SetOwnPassword(ctx, a.actor, old, password)
+}

@@ -1,0 +1,334 @@
+package district
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/partner"
+)
+
+// A Desk holds the use cases of the partners. All methods may be called concurrently.
+type Desk struct{ *room }
+
+// What the audit trail calls the acts of agents.
+const (
+	partnerReads  casework.Action = "partner reads"
+	partnerWrites casework.Action = "partner writes"
+)
+
+// sees keeps a secret referral to its writer, those who sign, and whoever has to take its next step.
+// Only the partner's own mark counts: a secrecy that the balai added must make no difference.
+func (a Agent) sees(rec *record) bool {
+	switch {
+	case rec.Partner != a.Partner.Code, rec.Shredded && rec.Sent.IsZero():
+		return false
+	case rec.Writer == a.actor.User, a.May(MaySign):
+		return true
+	case rec.Discreet:
+		return rec.State != Draft && a.MayAdvance(rec.State)
+	}
+	return a.May(MaySeeAll)
+}
+
+// shownToPartner is the only view of a referral that leaves the Desk.
+func (rec *record) shownToPartner() InboundReferral {
+	out := rec.shown(rec.partnerHears())
+	if out.Paper {
+		out.ReferralText = ReferralText{Number: out.Number, Name: out.Name}
+	}
+	switch {
+	case out.Veiled && rec.State != Withdrawn:
+		out.State = Received
+	case rec.State == Sent:
+		out.Owed, out.Due = OwesAnswer, rec.Due
+	}
+	return out
+}
+
+// visible hides old cards by their age alone. Otherwise one that stays would tell of a case that is still open.
+func (d *Desk) visible(a Agent, rec *record) bool {
+	if rec.Writer == "" && !rec.partnerHears() { // the person may have brought the paper, and its entry would tell that they came
+		return false
+	}
+	return a.sees(rec) && (rec.partnerHears() || !d.cardIsOld(rec.Card))
+}
+
+// A Day is the first page of an agent.
+type Day struct {
+	InboundReferrals
+	Todo    []InboundReferral // with a step, an answer or a visit that is up to this agent
+	Awaited []InboundReferral // which the balai has to answer
+	Letters []Letter
+}
+
+// Day returns a page of the agent's referrals, and all that waits for them.
+func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
+	err = d.auditedView(ctx, a.actor.Did(partnerReads, ofReferral), func(tx casework.Tx) error {
+		cards, err := allCards(tx)
+		if err := cmp.Or(a.need(MayDraft), err); err != nil {
+			return err
+		}
+		cards = slices.DeleteFunc(cards, func(k Card) bool { return k.Partner != a.Partner.Code })
+		slices.SortStableFunc(cards, func(x, y Card) int { return x.Sent.Compare(y.Sent) })
+		var all []InboundReferral
+		for _, k := range cards {
+			rec, err := d.complete(tx, k)
+			if err != nil {
+				return err
+			}
+			if !d.visible(a, rec) {
+				continue
+			}
+			r := rec.shownToPartner()
+			if all = append(all, r); d.waitsFor(a, k, r) {
+				day.Todo = append(day.Todo, r)
+			}
+			if r.State == Sent {
+				day.Awaited = append(day.Awaited, r)
+			}
+		}
+		slices.SortStableFunc(day.Todo, func(x, y InboundReferral) int {
+			return cmp.Or(cmp.Compare(x.PartnerDue(), y.PartnerDue()), x.Urgency.Rank()-y.Urgency.Rank())
+		})
+		if day.InboundReferrals, err = q.page(all, DeskFilters); err != nil || !a.May(MayReply) {
+			return err
+		}
+		letters, err := d.cfg.Partners.OpenLettersTo(tx, a.Partner)
+		for _, o := range letters {
+			day.Letters = append(day.Letters, letterOf(o))
+		}
+		return err
+	})
+	return unlessFailed(day, err)
+}
+
+func (d *Desk) waitsFor(a Agent, k Card, r InboundReferral) bool {
+	if r.State == Draft {
+		return k.Writer == a.actor.User
+	}
+	if r.State == Declined { // the person still needs help from somebody
+		return d.dayOf(k.Changed).Until(d.today()) <= newsDays
+	}
+	visit := r.NextVisit()
+	return a.MayAdvance(r.State) || r.Asked() != nil ||
+		a.May(MayVisit) && visit != "" && d.today().Until(visit) <= visitMargin
+}
+
+// with runs f on a referral that the agent may see, with an audit line.
+func (d *Desk) with(ctx context.Context, a Agent, line casework.Line, id ID, f func(casework.Tx, *record) error) error {
+	return d.audited(ctx, line, func(tx casework.Tx, line *casework.Line) error {
+		rec, err := d.load(tx, id)
+		if err := cmp.Or(a.need(MayDraft), err); err != nil {
+			return err
+		}
+		if !d.visible(a, rec) {
+			return errNoReferral
+		}
+		line.Case, line.Why = rec.Case, string(id)
+		return f(tx, rec)
+	})
+}
+
+func (d *Desk) change(ctx context.Context, a Agent, id ID, what string, f func(casework.Tx, *record) error) error {
+	return d.with(ctx, a, a.actor.Did(partnerWrites, what), id, func(tx casework.Tx, rec *record) error {
+		if err := f(tx, rec); err != nil {
+			return err
+		}
+		return d.save(tx, rec)
+	})
+}
+
+// Get returns one referral.
+func (d *Desk) Get(ctx context.Context, a Agent, id ID) (out InboundReferral, err error) {
+	err = d.with(ctx, a, a.actor.Did(partnerReads, ofReferral), id, func(_ casework.Tx, rec *record) error {
+		out = rec.shownToPartner()
+		return nil
+	})
+	return unlessFailed(out, err)
+}
+
+var errMoved = casework.Conflict.Because("this referral is at another step by now; open it again")
+
+// Draft writes a new referral or, with an id, changes a draft. Submit passes it on to be checked.
+func (d *Desk) Draft(ctx context.Context, a Agent, id ID, in ReferralText, submit bool) (ID, error) {
+	write := func(_ casework.Tx, rec *record) error {
+		if rec.State != Draft {
+			return errMoved
+		}
+		if rec.file.ReferralText, rec.Discreet = in, len(in.Secrecy) > 0; submit {
+			d.step(a, rec, Checking, "")
+		}
+		return casework.Faulty(in.check(d.today())...)
+	}
+	if id != "" {
+		return id, d.change(ctx, a, id, ofReferral, write)
+	}
+	rec := &record{Card: Card{ID: ID(d.cfg.NewID()), Partner: a.Partner.Code, State: Draft, Writer: a.actor.User}}
+	return rec.ID, d.audited(ctx, a.actor.Did(partnerWrites, ofReferral), func(tx casework.Tx, line *casework.Line) error {
+		if err := cmp.Or(a.need(MayDraft), write(tx, rec), checkRoom(tx, rec.Partner)); err != nil {
+			return err
+		}
+		line.Why = string(rec.ID)
+		return d.save(tx, rec)
+	})
+}
+
+// checkRoom bounds what a stolen account can store. Discarded drafts count until the daily sweep removes them.
+func checkRoom(tx casework.Tx, of casework.BalaiCode) error {
+	cards, err := allCards(tx)
+	cards = slices.DeleteFunc(cards, func(k Card) bool {
+		return k.Partner != of || !k.Answered.IsZero() || k.State == Withdrawn && k.Unread.IsZero()
+	})
+	if len(cards) >= maxPending {
+		return casework.TooMany.Because("your office has too many unanswered referrals and drafts; call the balai")
+	}
+	return err
+}
+
+func (d *Desk) step(a Agent, rec *record, to State, why string) {
+	rec.file.Steps = append(rec.file.Steps, ChainStep{From: rec.State, By: a.Name, At: d.now(), Why: why})
+	rec.State = to
+}
+
+// takeStep runs f if the referral has as many steps as the agent saw. Nobody then signs a text that
+// was sent back and changed meanwhile.
+func (d *Desk) takeStep(ctx context.Context, a Agent, id ID, seen int, f func(casework.Tx, *record) error) error {
+	return d.change(ctx, a, id, "step of a referral", func(tx casework.Tx, rec *record) error {
+		if !rec.State.Unsent() || len(rec.file.Steps) != seen {
+			return errMoved
+		}
+		return cmp.Or(a.need(chainRights[rec.State]), f(tx, rec))
+	})
+}
+
+// Advance takes the next step of the chain. The signature needs the partner's number, and sends the referral.
+func (d *Desk) Advance(ctx context.Context, a Agent, id ID, seen int, number string) error {
+	return d.takeStep(ctx, a, id, seen, func(tx casework.Tx, rec *record) error {
+		if d.step(a, rec, Chain[slices.Index(Chain, rec.State)+1], ""); rec.State != Sent {
+			return nil
+		}
+		rec.file.Number = cmp.Or(number, rec.file.Number)
+		return d.send(tx, rec, d.now())
+	})
+}
+
+// Return sends a referral back to its writer. The chain then begins again.
+func (d *Desk) Return(ctx context.Context, a Agent, id ID, seen int, why string) error {
+	return d.takeStep(ctx, a, id, seen, func(_ casework.Tx, rec *record) error {
+		var f casework.Checker
+		f.Need("why", why, casework.MaxValue)
+		d.step(a, rec, Draft, why)
+		return casework.Faulty(f...)
+	})
+}
+
+// Withdraw discards a draft, or takes back an unanswered referral. Staff read the latter before it is deleted.
+func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
+	return d.change(ctx, a, id, "withdrawal of a referral", func(_ casework.Tx, rec *record) error {
+		switch rec.shownToPartner().State {
+		case Draft:
+			if rec.Shredded = true; rec.Writer == a.actor.User {
+				return nil
+			}
+		case Sent:
+			rec.State, rec.Unread = Withdrawn, d.now()
+		default:
+			return errMoved
+		}
+		return a.need(MaySign)
+	})
+}
+
+// Write sends a message to the balai.
+func (d *Desk) Write(ctx context.Context, a Agent, id ID, text string) error {
+	return d.change(ctx, a, id, ofMessage, func(tx casework.Tx, rec *record) error {
+		rec.Unread = cmp.Or(rec.Unread, d.now())
+		return d.addMessage(tx, rec, "", PartnerMessage{By: a.Name, Text: text})
+	})
+}
+
+// Visit writes a visit of after-care into the case. It counts as that of month 3 or 6 if its day fits.
+func (d *Desk) Visit(ctx context.Context, a Agent, id ID, v care.Visit) error {
+	return d.change(ctx, a, id, "aftercare visit", func(tx casework.Tx, rec *record) error {
+		if err := a.need(MayVisit); err != nil || !rec.progress.Aftercare {
+			return cmp.Or(err, casework.Conflict.Because("no visit can be written for this referral"))
+		}
+		v.Way, v.Month = "lewat mitra", 0
+		for _, month := range care.AftercareMonths {
+			if v.Day >= rec.progress.Left.Months(month).Plus(-visitMargin) {
+				v.Month = month
+			}
+		}
+		var f casework.Checker
+		f.Prose("condition", v.Condition, MaxText, true)
+		f.Prose("problems", v.Problems, MaxText, false)
+		f.Prose("next", v.Next, MaxText, false)
+		if v.Day.Valid() && v.Day < rec.progress.Left {
+			f.Addf("day", "is before the person left the balai")
+		}
+		rec.file.Visits, rec.Unread = append(rec.file.Visits, v), cmp.Or(rec.Unread, d.now())
+		// The record has no field for an author from outside, and older nodes must be able to read it.
+		v.Condition += fmt.Sprintf("\n(%s, %s)", a.Name, a.Partner.Name)
+		return cmp.Or(casework.Faulty(f...), d.cfg.Cases.AddOutsideVisit(tx, rec.Case, v))
+	})
+}
+
+// A Letter is what the balai referred to the partner. The name and the annex travel on paper only.
+type Letter struct {
+	ID                               casework.HandoffID
+	Number, Initials, Reason, Wanted string
+	Due                              casework.Day
+	Answer                           string // one of referral.Replies, once it is answered
+}
+
+func letterOf(o referral.Outside) Letter {
+	answer := cmp.Or(o.Reply, new(referral.Reply)).Answer
+	return Letter{o.ID, o.Number, o.Initials, o.Letter.Reason, o.Letter.Wanted, o.Due, answer}
+}
+
+func (d *Desk) withLetter(ctx context.Context, a Agent, line casework.Line, id casework.HandoffID, f func(casework.Tx, referral.Outside) error) error {
+	return d.audited(ctx, line, func(tx casework.Tx, line *casework.Line) error {
+		letters, err := d.cfg.Partners.OpenLettersTo(tx, a.Partner)
+		if err := cmp.Or(a.need(MayReply), err); err != nil {
+			return err
+		}
+		o, found := casework.First(letters, func(o referral.Outside) bool { return o.ID == id })
+		if !found {
+			return errNoReferral
+		}
+		line.Case, line.Handoff = o.Case, o.ID
+		return f(tx, o)
+	})
+}
+
+// Letter returns one referral of the balai to the agent's partner.
+func (d *Desk) Letter(ctx context.Context, a Agent, id casework.HandoffID) (l Letter, err error) {
+	err = d.withLetter(ctx, a, a.actor.Did(partnerReads, "letter to a partner"), id, func(_ casework.Tx, o referral.Outside) error {
+		l = letterOf(o)
+		return nil
+	})
+	return unlessFailed(l, err)
+}
+
+// Reply answers such a referral in the agent's name.
+func (d *Desk) Reply(ctx context.Context, a Agent, id casework.HandoffID, in referral.Reply) error {
+	in.Signed = a.Name
+	return d.withLetter(ctx, a, a.actor.Did(partnerWrites, "answer of a partner"), id, func(tx casework.Tx, o referral.Outside) error {
+		return d.cfg.Partners.FileReply(tx, o, in)
+	})
+}
+
+// SetPlaces tells all balai how many places the agent's LKS has free today.
+func (d *Desk) SetPlaces(ctx context.Context, a Agent, in partner.FreePlaces) error {
+	return d.audited(ctx, a.actor.Did(partnerWrites, "places"), func(tx casework.Tx, _ *casework.Line) error {
+		if err := a.need(MayCount); err != nil {
+			return err
+		}
+		return d.cfg.Partners.FilePlaces(tx, a.Partner.Code, in)
+	})
+}

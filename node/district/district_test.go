@@ -1,0 +1,265 @@
+package district_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/district"
+	"serasi/node/partner"
+)
+
+var acceptAndTell = district.ReferralDecision{Accept: true, Agrees: "person"}
+
+func (w *world) sendHome(id casework.CaseID) {
+	must(w.cases.Care().Discharge(ctx, worker, id, must(w.cases.Get(ctx, worker, id)).Case.Version, care.Discharge{
+		Reason: "reunifikasi", Outcome: "tercapai", Destination: "rumah", After: "Puskesos",
+	}))
+}
+
+func TestTheChainOfAPartner(t *testing.T) {
+	w := newWorld(t)
+	desk, volunteer := w.Desk(), w.agent(district.Facilitator)
+	back, section := w.agent(district.BackOffice), w.agent(district.SectionHead)
+	id := must(desk.Draft(ctx, volunteer, "", district.ReferralText{Need: "kursi"}, true))
+	w.is(casework.Forbidden, desk.Advance(ctx, volunteer, id, 1, ""))
+	w.is(casework.Conflict, errorOf(desk.Draft(ctx, volunteer, id, district.ReferralText{Need: "lain"}, false)))
+	w.is(nil, desk.Return(ctx, back, id, 1, "kursi apa?"))
+	must(desk.Draft(ctx, volunteer, id, district.ReferralText{Need: "kursi roda"}, true))
+	w.is(casework.Conflict, desk.Advance(ctx, back, id, 1, "")) // not the text that they saw
+	w.is(nil, desk.Advance(ctx, back, id, 3, ""))
+	w.is(casework.Forbidden, desk.Advance(ctx, back, id, 4, ""))
+	w.is(nil, desk.Advance(ctx, section, id, 4, ""))
+	w.is(casework.Forbidden, desk.Advance(ctx, section, id, 5, "1"))
+	w.is(casework.Invalid, desk.Advance(ctx, w.manager, id, 5, ""))
+	w.is(casework.NotFound, errorOf(w.Get(ctx, head, id)))
+	w.waitsFor("inbound answer")
+
+	w.is(nil, desk.Advance(ctx, w.manager, id, 5, "1"))
+	w.waitsFor("inbound answer", supervisor)
+	question := district.NewPartnerMessage{Text: "ada keluarga?", Due: "2030-01-01"}
+	must(w.Write(ctx, worker, id, question))
+	w.waitsFor("inbound answer")
+	w.is(nil, desk.Write(ctx, volunteer, id, "ada"))
+	w.waitsFor("inbound answer", supervisor)
+	must(w.Write(ctx, worker, id, question))
+	w.now = w.now.AddDate(1, 0, 0)
+	w.is(nil, w.Sweep(ctx))
+	w.waitsFor("inbound answer", supervisor, head)
+	w.is(casework.Forbidden, desk.Withdraw(ctx, volunteer, id))
+	w.is(nil, desk.Withdraw(ctx, w.manager, id))
+	w.is(casework.Conflict, errorOf(w.Decide(ctx, worker, id, acceptAndTell)))
+	w.waitsFor("inbound reading", supervisor)
+}
+
+func TestFromReferralToAftercare(t *testing.T) {
+	w := newWorld(t)
+	id := w.send(district.ReferralText{Urgency: casework.Within24h})
+	w.waitsFor("inbound answer", supervisor, head)
+	c := must(w.Decide(ctx, worker, id, acceptAndTell)).Case
+	found := must(w.cases.List(ctx, worker, casework.Query{Text: "421 / pks / iii"})).Items
+	if len(found) != 1 || found[0].ID != c || must(w.cases.Get(ctx, worker, c)).SenderNumbers[0] != "421/PKS/III" {
+		t.Errorf("the partner's number finds %+v", found)
+	}
+	if r := must(w.Get(ctx, clerk, id)); r.Name+r.Need != "" || r.Number == "" {
+		t.Errorf("whoever may not read the case sees %+v", r)
+	}
+	w.is(casework.Forbidden, errorOf(w.Write(ctx, clerk, id, district.NewPartnerMessage{Text: "halo"})))
+	visit := care.Visit{Day: "2026-06-01", Condition: "sehat"}
+	w.is(casework.Conflict, w.Desk().Visit(ctx, w.manager, id, visit))
+	w.sendHome(c)
+	w.now = w.now.AddDate(0, 3, 0)
+	if todo := must(w.Desk().Day(ctx, w.manager, district.Query{})).Todo; len(todo) != 1 || todo[0].Progress.Left == "" {
+		t.Errorf("the partner is asked for %+v", todo)
+	}
+	w.is(nil, w.Desk().Visit(ctx, w.manager, id, visit))
+	if v := must(w.cases.Care().Visits.List(ctx, worker, c))[0].Data; v.Month != 3 || !strings.Contains(v.Condition, "Jebres") {
+		t.Errorf("the case has the visit %+v", v)
+	}
+	w.waitsFor("inbound reading", worker)
+	must(w.Settle(ctx, worker, id))
+	w.waitsFor("inbound reading")
+
+	for _, kept := range []bool{true, false} {
+		if w.is(nil, w.Sweep(ctx)); w.store.Holds(table.PartnerReferrals, "Wagiman") != kept {
+			t.Errorf("on %s the file is kept: %t", w.now, !kept)
+		}
+		w.now = w.now.AddDate(1, 0, 0)
+	}
+}
+
+func TestSilenceLooksTheSameWhateverItsCause(t *testing.T) {
+	type story struct {
+		decision district.ReferralDecision
+		then     func(*world, casework.CaseID)
+	}
+	hiding := []casework.Secrecy{casework.SecretTPPO}
+	var first string
+	for name, s := range map[string]story{
+		"no consent":          {decision: district.ReferralDecision{Accept: true, Text: "datang"}},
+		"declined":            {decision: district.ReferralDecision{Text: "penuh"}},
+		"declined and secret": {decision: district.ReferralDecision{Text: "penuh", Agrees: "person", Secrecy: hiding}},
+		"secret":              {decision: district.ReferralDecision{Accept: true, Agrees: "person", Secrecy: hiding}},
+		"secret later": {acceptAndTell, func(w *world, c casework.CaseID) {
+			must(w.cases.Edit(ctx, worker, c, 1, casework.Patch{Secrecy: &hiding}))
+		}},
+		"withdrawn": {acceptAndTell, func(w *world, c casework.CaseID) {
+			w.sendHome(c)
+			must(w.cases.WithdrawConsent(ctx, worker, c, must(w.cases.Consents(ctx, worker, c))[0].ID))
+		}},
+		"erased": {acceptAndTell, func(w *world, c casework.CaseID) {
+			w.is(nil, w.shred(ctx, append(must(w.Forget(ctx, []string{string(c)})), string(c))...))
+			if w.store.Count(table.PartnerReferrals) > 0 || w.store.Holds(table.PartnerReferralCards, string(c)) {
+				t.Error("the referral outlives the erasure")
+			}
+		}},
+	} {
+		w := newWorld(t)
+		a, id, desk := w.agent(district.BackOffice), w.send(district.ReferralText{}), w.Desk()
+		if r := must(w.Decide(ctx, worker, id, s.decision)); s.then != nil {
+			s.then(w, r.Case)
+		}
+		seen := fmt.Sprint(must(desk.Get(ctx, a, id)), must(desk.Day(ctx, a, district.Query{})),
+			desk.Write(ctx, a, id, "halo"), desk.Visit(ctx, a, id, care.Visit{}), desk.Withdraw(ctx, w.manager, id))
+		if first == "" {
+			first = seen
+		}
+		if seen != first || strings.Contains(seen, "Wagiman") {
+			t.Errorf("%s:\n%s\n%s", name, seen, first)
+		}
+		if n := must(w.List(ctx, supervisor, district.Query{})).Counts["all"]; strings.Contains(name, "secret") && n > 0 {
+			t.Errorf("%s: staff without a grant count it", name)
+		}
+	}
+}
+
+func TestASecretReferralReachesTheHead(t *testing.T) {
+	w := newWorld(t)
+	id := w.send(district.ReferralText{Secrecy: []casework.Secrecy{casework.SecretHIV}})
+	w.is(casework.NotFound, errorOf(w.Desk().Get(ctx, w.agent(district.FrontOffice), id)))
+	w.is(casework.NotFound, errorOf(w.Get(ctx, supervisor, id)))
+	w.waitsFor("inbound answer", head)
+	if r := must(w.Desk().Get(ctx, w.manager, id)); !r.Veiled { // a supervisor without a grant can make such an account
+		t.Errorf("the public port still shows %+v", r)
+	}
+}
+
+func TestSomebodyHearsOfEveryRefusal(t *testing.T) {
+	w := newWorld(t)
+	must(w.Decide(ctx, worker, w.send(district.ReferralText{}), district.ReferralDecision{Text: "penuh", Agrees: "family"}))
+	w.waitsFor("inbound refusal")
+	silent := must(w.Decide(ctx, worker, w.send(district.ReferralText{}), district.ReferralDecision{Text: "penuh"}))
+	w.waitsFor("inbound refusal", supervisor)
+	must(w.Settle(ctx, worker, silent.ID))
+	w.waitsFor("inbound refusal")
+	if todo := must(w.Desk().Day(ctx, w.manager, district.Query{})).Todo; len(todo) != 1 || todo[0].ID == silent.ID {
+		t.Errorf("the partner is shown %+v", todo)
+	}
+}
+
+func TestASenderOnPaperIsOwedNews(t *testing.T) {
+	w := newWorld(t)
+	in := district.PaperReferral{Partner: "M00001", ReferralText: district.ReferralText{Number: "9/2026", Need: "tongkat"}}
+	id := must(w.Enter(ctx, clerk, in)).ID
+	w.is(casework.NotFound, errorOf(w.Desk().Get(ctx, w.manager, id)))
+	known := acceptAndTell
+	known.Known = must(w.Decide(ctx, worker, w.send(district.ReferralText{}), acceptAndTell)).Case
+	if r := must(w.Decide(ctx, worker, id, known)); r.Case != known.Known || w.store.Count(table.Consents) != 1 {
+		t.Errorf("a second referral of one person: %+v", r)
+	}
+	w.waitsFor("inbound news", worker)
+	must(w.Settle(ctx, worker, id))
+	w.waitsFor("inbound news")
+	w.sendHome(known.Known)
+	w.waitsFor("inbound news", worker)
+}
+
+func TestLettersToAPartnerNeedConsent(t *testing.T) {
+	w, signer := newWorld(t), head
+	signer.StepUp = true
+	c := must(w.Decide(ctx, worker, w.send(district.ReferralText{}), acceptAndTell)).Case
+	in := referral.NewOutside{Partner: "M00001", Reason: "a", Wanted: "b", Basis: casework.ByPublicTask, BasisWhy: "c"}
+	id := must(w.partners.Refer(ctx, signer, c, in)).ID
+	w.is(casework.NotFound, errorOf(w.Desk().Letter(ctx, w.manager, id)))
+	must(w.cases.AddConsent(ctx, worker, c, casework.Consent{
+		Scope: casework.ForSharing, Recipient: "M00001", Purpose: "rujukan", How: "spoken", GivenBy: "person",
+	}))
+	must(w.Desk().Letter(ctx, w.manager, id))
+	must(w.cases.Edit(ctx, worker, c, 1, casework.Patch{PPKS: &[]string{"16"}}))
+	w.is(casework.NotFound, errorOf(w.Desk().Letter(ctx, w.manager, id)))
+}
+
+func TestAccountsOfStaffAndPartnersAreApart(t *testing.T) {
+	w := newWorld(t)
+	inside, outside, account := w.accounts.Sessions(), w.Desk().Sessions(), w.account(district.Manager)
+	w.is(casework.Forbidden, errorOf(inside.BehindLink(ctx, account.Link.Code, "")))
+	cookie := w.claim(account)
+	_, _, err := inside.Session(ctx, cookie)
+	w.is(casework.Unknown, err)
+	w.is(casework.Unknown, errorOf(w.accounts.SignIn(ctx, access.Credentials{Login: account.Login, Password: password})))
+
+	admin := access.SignIn{Login: "admin", Password: password}
+	for range 5 {
+		_, _, err = outside.SignIn(ctx, admin)
+		w.is(casework.Unknown, err)
+	}
+	_, _, err = outside.SignIn(ctx, admin)
+	w.is(casework.TooMany, err)
+	staffCookie, _, err := inside.SignIn(ctx, admin) // tries at the public port do not slow the staff
+	w.is(nil, err)
+	w.is(casework.Unknown, errorOf(w.Desk().Agent(ctx, staffCookie)))
+
+	must(w.Desk().Agent(ctx, cookie))
+	must(w.ChangeAccount(ctx, head, account.ID, district.PartnerAccountChange{Disabled: true}))
+	w.is(casework.Unknown, errorOf(w.Desk().Agent(ctx, cookie)))
+	cookie = w.claim(w.account(district.Clerk))
+	must(w.partners.Change(ctx, head, "M00001", 2, partner.Details{Name: "Bubar", Kind: "puskesos", Ended: true}))
+	w.is(casework.Unknown, errorOf(w.Desk().Agent(ctx, cookie)))
+}
+
+func TestAnAccountCannotFillTheDisk(t *testing.T) {
+	w := newWorld(t)
+	var err error
+	for range 201 {
+		_, err = w.Desk().Draft(ctx, w.manager, "", district.ReferralText{Need: "x"}, false)
+	}
+	w.is(casework.TooMany, err)
+	w.now = w.now.AddDate(0, 0, 91)
+	w.is(nil, w.Sweep(ctx))
+	w.is(nil, w.Sweep(ctx))
+	w.send(district.ReferralText{})
+}
+
+func TestRemindersBeforeAnEnd(t *testing.T) {
+	w := newWorld(t)
+	in := partner.Details{Name: "LKS Kasih", Kind: "lks", Grade: "B", GradeUntil: "2026-06-01"}
+	in.Agreements = []partner.Memo{{Number: "1", From: "2025-01-01", Until: "2026-03-04"}}
+	p := must(w.partners.Add(ctx, head, in))
+	w.waitsFor("accreditation")
+	w.waitsFor("agreement", supervisor, head)
+	in.Agreements = append(in.Agreements, partner.Memo{Number: "2", From: "2026-03-05", Until: "2029-03-04"})
+	must(w.partners.Change(ctx, head, p.Code, 1, in))
+	w.waitsFor("agreement")
+	w.now = w.now.AddDate(0, 2, 0)
+	w.waitsFor("accreditation", supervisor)
+}
+
+// Whatever a partner could send must be able to become a case.
+func FuzzWhatWasSentCanBeAccepted(f *testing.F) {
+	f.Add("1/I", "Sri", "1950", "3372 04", "+62 811", "kursi\nroda")
+	f.Fuzz(func(t *testing.T, number, name, born, nik, phone, need string) {
+		w := newWorld(t)
+		text := district.ReferralText{Number: number, Name: name, Born: born, NIK: nik, Phone: phone, Need: need}
+		r, err := w.Enter(ctx, clerk, district.PaperReferral{Partner: "M00001", ReferralText: text})
+		if err != nil {
+			w.is(casework.Invalid, err)
+			return
+		}
+		w.is(nil, errorOf(w.Decide(ctx, worker, r.ID, acceptAndTell)))
+	})
+}

@@ -1,0 +1,10 @@
+// Package district keeps the people whom partners send to this balai: the desks of a district (SLRT,
+// Puskesos), the social office (Dinsos) and welfare institutions (LKS).
+//
+// A [Register] is the side of the staff. A [Desk] is the side of the partners, who have accounts
+// and a permission table of their own. The Desk takes an [Agent] and never a casework.Actor, so
+// neither side can call the other's use cases.
+//
+// A partner hears of a case only through caseload.ProgressFor. If that says nothing, the partner
+// sees its own number and the day, whether the person was declined, did not agree, is secret or was erased.
+package district

@@ -1,0 +1,302 @@
+package district
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+)
+
+// ID names a referral.
+type ID string
+
+// State is how far a referral is. The words are stored.
+type State string
+
+// The states. The balai sees nothing of a referral before Sent.
+const (
+	Draft     State = "draft"
+	Checking  State = "checking"
+	Initials  State = "initials"
+	Signing   State = "signing"
+	Sent      State = "sent"
+	Accepted  State = "accepted"
+	Declined  State = "declined"
+	Withdrawn State = "withdrawn"
+
+	// Received stands for Accepted and Declined where the partner may not know which. It is never stored.
+	Received State = "received"
+)
+
+// Chain is the way of a referral through the partner's office.
+var Chain = []State{Draft, Checking, Initials, Signing, Sent}
+
+// chainRights says who takes a referral from a state to the next.
+var chainRights = map[State]Right{Draft: MayDraft, Checking: MayCheck, Initials: MayInitial, Signing: MaySign}
+
+// Unsent reports whether a referral is still in the partner's office.
+func (s State) Unsent() bool { return chainRights[s] != "" }
+
+// MaxText is the most characters of a need, an answer or a message.
+const MaxText = 2000
+
+const (
+	maxNumber   = 60
+	maxEntries  = 100 // steps, messages or visits of one referral
+	maxPending  = 200 // unanswered referrals of one partner
+	newsDays    = 7   // to tell a sender on paper what happened
+	firstVisit  = 30  // days after the person left
+	visitMargin = 30  // days by which a visit may come before its month
+)
+
+// ReferralText is what a partner writes about the person whom it sends.
+type ReferralText struct {
+	Number     string             `json:"number,omitempty" doc:"The partner's own; needed to send it"`
+	Name       string             `json:"name,omitempty"`
+	Born       string             `json:"born,omitempty" doc:"2015-08-17, 2015-08 or 2015"`
+	Sex        string             `json:"sex,omitempty" doc:"L or P"`
+	NIK        string             `json:"nik,omitempty"`
+	Address    string             `json:"address,omitempty"`
+	Phone      string             `json:"phone,omitempty"`
+	Need       string             `json:"need,omitempty" doc:"Required"`
+	Bidang     referral.Bidang    `json:"bidang,omitempty" doc:"rehabilitasi, jaminan, pemberdayaan or kemiskinan"`
+	Urgency    casework.Urgency   `json:"urgency,omitempty"`
+	Secrecy    []casework.Secrecy `json:"secrecy,omitempty"`
+	Recommends bool               `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
+	Agrees     string             `json:"agrees,omitempty" doc:"Who agreed, by the partner's word, that it hears back: person, guardian or family"`
+}
+
+// ConsentGivers are who can agree that a partner hears back.
+var ConsentGivers = []string{"person", "guardian", "family"}
+
+// claims are what t says of the person. The source of each is the name of its field.
+func (t ReferralText) claims() []casework.Claim {
+	return slices.DeleteFunc([]casework.Claim{
+		{Source: "name", Kind: casework.ClaimName, Value: t.Name},
+		{Source: "born", Kind: casework.ClaimBorn, Value: t.Born},
+		{Source: "sex", Kind: casework.ClaimSex, Value: t.Sex},
+		{Source: "nik", Kind: casework.ClaimNIK, Value: t.NIK},
+		{Source: "address", Kind: casework.ClaimAddress, Value: t.Address},
+		{Source: "phone", Kind: casework.ClaimPhone, Value: t.Phone},
+	}, func(c casework.Claim) bool { return c.Value == "" })
+}
+
+// check is as strict as an intake, so that whatever was sent can become a case.
+func (t ReferralText) check(today casework.Day) (f casework.Checker) {
+	f.Text("number", t.Number, maxNumber)
+	for _, c := range t.claims() {
+		c.Standing = casework.Stated
+		for _, fault := range append(c.Check(), casework.CheckBirths("", []casework.Claim{c}, today)...) {
+			f = append(f, casework.Fault{Field: c.Source, Words: fault.Words})
+		}
+	}
+	f.Prose("need", t.Need, MaxText, true)
+	t.Bidang.Check(&f)
+	f.OneOfOrEmpty("agrees", t.Agrees, ConsentGivers...)
+	return append(f, checkUrgencyAndSecrecy(t.urgency(), t.Secrecy)...)
+}
+
+func checkUrgencyAndSecrecy(u casework.Urgency, groups []casework.Secrecy) []casework.Fault {
+	return casework.Case{Urgency: u, Secrecy: groups, Basis: casework.ByPublicTask}.Check(nil)
+}
+
+func (t ReferralText) urgency() casework.Urgency { return cmp.Or(t.Urgency, casework.NotUrgent) }
+
+// A ChainStep says who moved a referral in the partner's office.
+type ChainStep struct {
+	From State     `json:"from"`
+	By   string    `json:"by" doc:"A name"`
+	At   time.Time `json:"at"`
+	Why  string    `json:"why,omitempty" doc:"Set if it was sent back to its writer"`
+}
+
+// A PartnerMessage is one line of the correspondence about a referral.
+type PartnerMessage struct {
+	FromBalai bool         `json:"fromBalai,omitempty"`
+	By        string       `json:"by" doc:"A name"`
+	At        time.Time    `json:"at"`
+	Text      string       `json:"text"`
+	Due       casework.Day `json:"due,omitempty" doc:"The balai asks for an answer by then"`
+}
+
+func (m PartnerMessage) check() error {
+	var f casework.Checker
+	f.Prose("message", m.Text, MaxText, true)
+	f.Day("due", m.Due)
+	return casework.Faulty(f...)
+}
+
+// A ReferralAnswer is what the balai answered.
+type ReferralAnswer struct {
+	Number string    `json:"number" doc:"Random, so that no gap tells of another referral"`
+	Text   string    `json:"text,omitempty"`
+	By     string    `json:"by" doc:"A name"`
+	At     time.Time `json:"at"`
+}
+
+// ReferralFile is all that is personal about a referral. It lies under a key of its own.
+type ReferralFile struct {
+	ReferralText
+	Steps    []ChainStep      `json:"steps,omitempty"`
+	Messages []PartnerMessage `json:"messages,omitempty"`
+	Answer   *ReferralAnswer  `json:"answer,omitempty"`
+	Visits   []care.Visit     `json:"visits,omitempty" doc:"Those of the partner"`
+}
+
+// A Card is what lists and the index of waits need of a referral. It outlives the file, and names no person.
+type Card struct {
+	ID       ID                 `json:"id"`
+	Partner  casework.BalaiCode `json:"partner"`
+	Number   string             `json:"number,omitempty"`
+	State    State              `json:"state"`
+	Writer   casework.UserID    `json:"writer,omitempty"` // an agent; empty if it came on paper
+	Urgency  casework.Urgency   `json:"urgency,omitempty"`
+	Secrecy  []casework.Secrecy `json:"secrecy,omitempty"`
+	Discreet bool               `json:"discreet,omitempty"` // the partner itself called it secret
+	Sent     time.Time          `json:"sent,omitzero"`
+	Due      time.Time          `json:"due,omitzero"`
+	Answered time.Time          `json:"answered,omitzero"`
+	Changed  time.Time          `json:"changed"`
+	Case     casework.CaseID    `json:"case,omitempty"`
+	Tells    bool               `json:"tells,omitempty"`    // the person agreed that the partner hears of a refusal
+	Told     string             `json:"told,omitempty"`     // the last stage that a sender on paper was told
+	Unread   time.Time          `json:"unread,omitzero"`    // since when something of the partner waits to be read
+	Asked    casework.Day       `json:"asked,omitempty"`    // until when the balai waits for the answer to a question
+	Shredded bool               `json:"shredded,omitempty"` // the file is gone, or about to go
+}
+
+// Outsider is the partner of a card as consents name it.
+func (k Card) Outsider(balai casework.BalaiCode, name string) caseload.Outsider {
+	return caseload.Outsider{Key: string(balai) + " " + string(k.Partner), Name: name}
+}
+
+// stageOf is the furthest that p tells, or "".
+func stageOf(p caseload.Progress) (stage string, day casework.Day) {
+	switch {
+	case p.Left != "":
+		return "left", p.Left
+	case p.Referred != "":
+		return "referred", p.Referred
+	case p.Served != "":
+		return "served", p.Served
+	case p.Accepted != "":
+		return string(Accepted), p.Accepted
+	}
+	return "", ""
+}
+
+// What the balai can owe a partner.
+const (
+	OwesAnswer  = "answer"
+	OwesReading = "reading" // of a message, a visit or a withdrawal
+	OwesRefusal = "refusal" // to the person, because the partner may not hear of it
+	OwesNews    = "news"    // to a sender on paper, who may have no account to look it up
+)
+
+// Owed returns what the balai owes the partner next, and by when.
+func (k Card) Owed(p caseload.Progress, zone *time.Location) (what string, due time.Time) {
+	stage, day := stageOf(p)
+	if k.State == Declined {
+		stage, day = string(Declined), casework.DayOf(k.Answered.In(zone))
+	}
+	switch {
+	case k.Shredded:
+	case k.State == Sent:
+		return OwesAnswer, k.Due
+	case !k.Unread.IsZero():
+		return OwesReading, k.Unread.AddDate(0, 0, newsDays)
+	case k.State == Declined && !k.Tells && k.Told == "":
+		return OwesRefusal, k.Answered.Add(k.Urgency.Term())
+	case k.Writer == "" && stage != "" && stage != k.Told:
+		return OwesNews, day.Plus(newsDays + 1).In(zone).Add(-time.Minute)
+	}
+	return "", time.Time{}
+}
+
+// An InboundReferral is a referral as one reader may see it.
+type InboundReferral struct {
+	ID          ID                 `json:"id"`
+	Partner     casework.BalaiCode `json:"partner"`
+	PartnerName string             `json:"partnerName"`
+	State       State              `json:"state" doc:"sent, accepted, declined or withdrawn"`
+	Sent        time.Time          `json:"sent,omitzero"`
+	Paper       bool               `json:"paper,omitempty" doc:"Staff entered it"`
+	ReferralFile
+	Veiled     bool              `json:"veiled,omitempty" doc:"You may not read it, or it was deleted: only its number is given"`
+	Progress   caseload.Progress `json:"progress,omitzero" doc:"What the partner may hear"`
+	Hears      bool              `json:"hears,omitempty" doc:"The partner sees more than that it was received"`
+	Case       casework.CaseID   `json:"case,omitempty"`
+	CaseNumber string            `json:"caseNumber,omitempty"`
+	Owed       string            `json:"owed,omitempty" doc:"What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)"`
+	Due        time.Time         `json:"due,omitzero" doc:"By when"`
+}
+
+// Stage is the state, or for an accepted person how far they are: served, referred or left.
+func (r InboundReferral) Stage() (stage string, day casework.Day) {
+	stage, day = stageOf(r.Progress)
+	return cmp.Or(stage, string(r.State)), day
+}
+
+// Claims are what the referral says of the person, as a case keeps it.
+func (r InboundReferral) Claims() []casework.Claim {
+	claims := r.claims()
+	for i := range claims {
+		claims[i].Source, claims[i].Standing = r.PartnerName, casework.Stated
+	}
+	return claims
+}
+
+// TakesMessages reports whether the partner and the balai can write to each other about r.
+func (r InboundReferral) TakesMessages() bool {
+	return r.Hears && (r.State == Sent || r.State == Accepted) && r.Progress.To == ""
+}
+
+// Asked returns what the balai asked for and the partner has not answered, or nil.
+func (r InboundReferral) Asked() *PartnerMessage {
+	for _, m := range slices.Backward(r.Messages) {
+		if !m.FromBalai || !r.TakesMessages() {
+			break
+		}
+		if m.Due != "" {
+			return &m
+		}
+	}
+	return nil
+}
+
+// PartnerDue is by when the partner should answer or visit, or "".
+func (r InboundReferral) PartnerDue() casework.Day {
+	if asked := r.Asked(); asked != nil {
+		return asked.Due
+	}
+	return r.NextVisit()
+}
+
+// NextVisit is when the partner should visit the person next, or "".
+func (r InboundReferral) NextVisit() casework.Day {
+	if !r.Progress.Aftercare {
+		return ""
+	}
+	if len(r.Visits) == 0 {
+		return r.Progress.Left.Plus(firstVisit)
+	}
+	for _, month := range care.AftercareMonths {
+		if !slices.ContainsFunc(r.Visits, func(v care.Visit) bool { return v.Month >= month }) {
+			return r.Progress.Left.Months(month)
+		}
+	}
+	return ""
+}
+
+func (r InboundReferral) hasNumber(text string) bool {
+	numbers := r.Number
+	if r.Answer != nil {
+		numbers += "|" + r.Answer.Number
+	}
+	return strings.Contains(caseload.FoldNumber(numbers), caseload.FoldNumber(text))
+}

@@ -1,0 +1,315 @@
+package district
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/partner"
+)
+
+// A Register holds the use cases of the staff. All methods may be called concurrently.
+type Register struct{ *room }
+
+// Desk returns the use cases of the partners.
+func (r *Register) Desk() *Desk { return &Desk{r.room} }
+
+// shownTo is a referral as by may see it. Once it is a case, only readers of that case see more
+// than its number. The error is errNoReferral if by may not know of it.
+func (r *Register) shownTo(tx casework.Tx, by casework.Actor, rec *record) (out InboundReferral, err error) {
+	c := casework.Case{Secrecy: rec.Secrecy}
+	if rec.Case != "" {
+		c, err = casework.CaseOf(tx, rec.Case)
+	}
+	by.Token = "" // the caller has checked its scope
+	err = cmp.Or(err, r.cfg.Gate.Check(tx, by, casework.Find, &c))
+	erased := rec.State == Accepted && rec.Case == ""
+	if rec.Sent.IsZero() || erased || errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
+		return out, errNoReferral
+	}
+	out = rec.shown(rec.Case == "" || r.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil)
+	out.Case, out.CaseNumber = c.ID, c.Number
+	if _, refused := casework.Sees(tx, r.cfg.Gate, by, c); rec.Case == "" || refused == nil {
+		out.Progress = rec.progress // whoever handed the case over still tells the sender
+		out.Owed, out.Due = rec.Owed(rec.progress, r.cfg.Zone)
+	}
+	return out, err
+}
+
+func (r *Register) mayRead(tx casework.Tx, by casework.Actor) error {
+	return access.Gate{Clock: r.cfg.Clock}.CheckRead(tx, by, access.AnswerRequests, nil)
+}
+
+// List returns what partners sent: first what the balai owes them, by its date, then the newest.
+func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page InboundReferrals, err error) {
+	err = r.auditedView(ctx, by.Did(access.AnswerRequests, ofReferral), func(tx casework.Tx) error {
+		cards, err := allCards(tx)
+		if err := cmp.Or(r.mayRead(tx, by), err); err != nil {
+			return err
+		}
+		var all []InboundReferral
+		for _, k := range cards {
+			if q.Partner != "" && k.Partner != q.Partner {
+				continue
+			}
+			rec, err := r.complete(tx, k)
+			if err != nil {
+				return err
+			}
+			if one, err := r.shownTo(tx, by, rec); err == nil {
+				// The audit trail names a case only when its referral is opened, so a list gives no more than a line.
+				one.NIK, one.Address, one.Phone, one.Messages, one.Visits, one.Steps = "", "", "", nil, nil, nil
+				all = append(all, one)
+			} else if !errors.Is(err, errNoReferral) {
+				return err
+			}
+		}
+		page, err = q.page(all, RegisterFilters)
+		return err
+	})
+	return unlessFailed(page, err)
+}
+
+// Get returns one referral.
+func (r *Register) Get(ctx context.Context, by casework.Actor, id ID) (out InboundReferral, err error) {
+	err = r.audited(ctx, by.Did(access.AnswerRequests, ofReferral), func(tx casework.Tx, line *casework.Line) error {
+		rec, err := r.load(tx, id)
+		if err := cmp.Or(r.mayRead(tx, by), err); err != nil {
+			return err
+		}
+		line.Case, line.Why = rec.Case, string(id)
+		out, err = r.shownTo(tx, by, rec)
+		return err
+	})
+	return unlessFailed(out, err)
+}
+
+// A PaperReferral is what a partner sent on paper.
+type PaperReferral struct {
+	Partner casework.BalaiCode `json:"partner"`
+	Day     casework.Day       `json:"day,omitempty" doc:"When it came; without it: today"`
+	ReferralText
+}
+
+// Enter registers what came on paper. One letter may name several people, so a number may repeat.
+func (r *Register) Enter(ctx context.Context, by casework.Actor, in PaperReferral) (out InboundReferral, err error) {
+	err = r.cfg.Change(ctx, by, access.AnswerRequests, ofReferral, func(tx casework.Tx) error {
+		f, at := in.check(r.today()), r.now()
+		if f.Day("day", in.Day); in.Day.Valid() && in.Day > r.today() {
+			f.Addf("day", "is in the future")
+		} else if in.Day.Valid() && in.Day < r.today() {
+			at = in.Day.In(r.cfg.Zone).Add(12 * time.Hour).UTC()
+		}
+		rec := &record{Card: Card{ID: ID(r.cfg.NewID()), Partner: in.Partner}}
+		rec.file.ReferralText = in.ReferralText
+		if partner.IsPartner(in.Partner) {
+			rec.sender, err = partner.Keep(tx, in.Partner)
+		}
+		if rec.sender.Code == "" {
+			f.Addf("partner", "is not the code of a partner")
+		}
+		if err := cmp.Or(casework.Faulty(f...), err, r.send(tx, rec, at)); err != nil {
+			return err
+		}
+		out = rec.shown(true)
+		out.Owed, out.Due = OwesAnswer, rec.Due
+		return r.save(tx, rec)
+	})
+	return unlessFailed(out, err)
+}
+
+// change runs f on a referral that by may know of, and whose case, if there is one, by may follow.
+func (r *Register) change(ctx context.Context, by casework.Actor, id ID, what string, f func(casework.Tx, *record) error) (out InboundReferral, err error) {
+	err = r.audited(ctx, by.Did(access.AnswerRequests, what), func(tx casework.Tx, line *casework.Line) error {
+		rec, err := r.load(tx, id)
+		if err := cmp.Or(r.cfg.Gate.Check(tx, by, access.AnswerRequests, nil), err); err != nil {
+			return err
+		}
+		if out, err = r.shownTo(tx, by, rec); err != nil {
+			return err
+		}
+		if out.Veiled && out.Owed == "" {
+			return casework.Forbidden.Because("this case is not assigned to you")
+		}
+		if err := f(tx, rec); err != nil {
+			return err
+		}
+		if err := r.save(tx, rec); err != nil {
+			return err
+		}
+		line.Case, line.Why = rec.Case, string(id)
+		if rec, err = r.complete(tx, rec.Card); err != nil {
+			return err
+		}
+		if out, err = r.shownTo(tx, by, rec); errors.Is(err, errNoReferral) { // by has just made it secret
+			out, err = rec.shown(false), nil
+		}
+		return err
+	})
+	return unlessFailed(out, err)
+}
+
+// A ReferralDecision is the balai's answer to a referral.
+type ReferralDecision struct {
+	Accept  bool               `json:"accept"`
+	Text    string             `json:"text,omitempty" doc:"What happens next; a refusal needs its reason and advice"`
+	Agrees  string             `json:"agrees,omitempty" doc:"Who agreed that the partner hears back: person, guardian or family. Without it the partner sees only that the referral was received"`
+	Known   casework.CaseID    `json:"known,omitempty" doc:"A case of the same person here: the referral joins it or, if it has ended, begins a new episode"`
+	Secrecy []casework.Secrecy `json:"secrecy,omitempty" doc:"Groups beside those that the partner named"`
+}
+
+// Decide accepts or declines a referral. To accept it opens a case with all that the partner wrote.
+func (r *Register) Decide(ctx context.Context, by casework.Actor, id ID, in ReferralDecision) (InboundReferral, error) {
+	f := casework.Checker(checkUrgencyAndSecrecy(casework.NotUrgent, in.Secrecy))
+	f.OneOfOrEmpty("agrees", in.Agrees, ConsentGivers...)
+	f.Prose("text", in.Text, MaxText, !in.Accept)
+	f.ID("known", string(in.Known))
+	if err := casework.Faulty(f...); err != nil {
+		return InboundReferral{}, err
+	}
+	return r.change(ctx, by, id, "answer to a partner", func(tx casework.Tx, rec *record) error {
+		if rec.State != Sent {
+			return casework.Conflict.Because("this referral was answered or withdrawn already")
+		}
+		rec.file.Secrecy = slices.Compact(slices.Sorted(slices.Values(append(rec.file.Secrecy, in.Secrecy...))))
+		number := fmt.Sprintf("J-%.6s/%s/%.4s", strings.ToUpper(r.cfg.NewID()), r.cfg.Self, r.today())
+		rec.file.Answer = &ReferralAnswer{Number: number, Text: in.Text, By: by.Name, At: r.now()}
+		rec.State, rec.Answered, rec.Unread = Declined, r.now(), time.Time{}
+		if in.Accept {
+			rec.State = Accepted
+			if err := r.takeIn(tx, by, rec, in.Known); err != nil {
+				return err
+			}
+		}
+		return r.recordConsent(tx, by, rec, in.Agrees)
+	})
+}
+
+// sources says how form F1 calls the way in, by the kind of the partner.
+var sources = map[string]string{
+	"slrt":     "rujukan SLRT-Puskesos",
+	"puskesos": "rujukan SLRT-Puskesos",
+	"dinsos":   "rujukan Dinsos",
+	"lks":      "LKS",
+}
+
+// takeIn gives a referral its case, and copies into that case all that was written.
+func (r *Register) takeIn(tx casework.Tx, by casework.Actor, rec *record, known casework.CaseID) error {
+	c, err := r.caseToJoin(tx, by, rec, known)
+	if err == nil && c.ID == "" {
+		c, err = r.cfg.Cases.OpenFrom(tx, by, casework.Intake{
+			Claims:  rec.shown(true).Claims(),
+			Again:   known,
+			Secrecy: rec.file.Secrecy,
+			Urgency: rec.Urgency,
+			Basis:   casework.ByPublicTask,
+			Source:  cmp.Or(sources[rec.sender.Kind], rec.sender.Kind),
+			Need:    rec.file.Need,
+		}, caseload.Sender{Name: rec.sender.Name, Number: rec.Number, Day: r.dayOf(rec.Sent)})
+	}
+	if err != nil {
+		return err
+	}
+	rec.Case = c.ID
+	text := fmt.Sprintf("Dikirim %s dengan nomor %s: %s\nJawaban %s: diterima. %s",
+		rec.sender.Name, rec.Number, rec.file.Need, rec.file.Answer.Number, rec.file.Answer.Text)
+	err = r.cfg.Cases.AddSenderNote(tx, by.User, c.ID, rec.sender.Name, strings.TrimSpace(text))
+	for _, m := range rec.file.Messages {
+		err = cmp.Or(err, r.noteMessage(tx, rec, by.User, m))
+	}
+	return cmp.Or(err, caseload.IndexSenderNumber(tx, c.ID, rec.Number))
+}
+
+// caseToJoin returns the known case if it is open and as secret as the referral, else none.
+func (r *Register) caseToJoin(tx casework.Tx, by casework.Actor, rec *record, known casework.CaseID) (none casework.Case, _ error) {
+	if known == "" {
+		return none, nil
+	}
+	c, err := casework.CaseOf(tx, known)
+	lessSecret := slices.ContainsFunc(rec.file.Secrecy, func(g casework.Secrecy) bool { return !slices.Contains(c.Secrecy, g) })
+	if err != nil || c.State != casework.Open || lessSecret || r.cfg.Gate.Check(tx, by, casework.Find, &c) != nil {
+		return none, err // OpenFrom refuses a case that by may not find as one that does not exist
+	}
+	return c, r.cfg.Gate.Check(tx, by, casework.WriteCase, &c)
+}
+
+func (r *Register) recordConsent(tx casework.Tx, by casework.Actor, rec *record, givenBy string) error {
+	tells := givenBy != "" && len(rec.file.Secrecy) == 0
+	if rec.Tells = tells && rec.State == Declined; !tells || rec.Case == "" {
+		return nil
+	}
+	if heard, err := r.cfg.Cases.ProgressFor(tx, rec.Case, rec.Outsider(r.cfg.Self, "")); err != nil || heard.Accepted != "" {
+		return err // a second consent would outlive the withdrawal of the first
+	}
+	return r.cfg.Cases.AddConsentIn(tx, by, rec.Case, rec.Outsider(r.cfg.Self, rec.sender.Name).Consent(givenBy, "spoken"))
+}
+
+// A ReferralConsent says who agrees that the partner hears back.
+type ReferralConsent struct {
+	Agrees string `json:"agrees,omitempty" doc:"person, guardian or family. Empty withdraws the consent to tell of a refusal"`
+}
+
+// Consent records a consent that came after the answer. That of a case is withdrawn like its other consents.
+func (r *Register) Consent(ctx context.Context, by casework.Actor, id ID, in ReferralConsent) (InboundReferral, error) {
+	var f casework.Checker
+	f.OneOfOrEmpty("agrees", in.Agrees, ConsentGivers...)
+	if err := casework.Faulty(f...); err != nil {
+		return InboundReferral{}, err
+	}
+	return r.change(ctx, by, id, "consents", func(tx casework.Tx, rec *record) error {
+		if in.Agrees == "" && rec.State == Accepted {
+			return casework.Faulty(casework.Fault{Field: "agrees", Words: "is missing"})
+		}
+		if rec.Answered.IsZero() {
+			return casework.Conflict.Because("this referral has no answer yet")
+		}
+		if rec.Case != "" {
+			c, err := casework.CaseOf(tx, rec.Case)
+			if err := cmp.Or(err, r.cfg.Gate.Check(tx, by, casework.WriteCase, &c)); err != nil {
+				return err
+			}
+		}
+		return r.recordConsent(tx, by, rec, in.Agrees)
+	})
+}
+
+// A NewPartnerMessage is news for a partner or, with a day, something that the balai asks of it.
+type NewPartnerMessage struct {
+	Text string       `json:"message"`
+	Due  casework.Day `json:"due,omitempty" doc:"By when the partner should answer"`
+}
+
+// Write sends a message to the partner. The error is Conflict if the partner may hear nothing.
+func (r *Register) Write(ctx context.Context, by casework.Actor, id ID, in NewPartnerMessage) (InboundReferral, error) {
+	m := PartnerMessage{By: by.Name, Text: in.Text, Due: in.Due}
+	if err := m.check(); err != nil {
+		return InboundReferral{}, err
+	}
+	return r.change(ctx, by, id, ofMessage, func(tx casework.Tx, rec *record) error {
+		rec.Unread = time.Time{}
+		return r.addMessage(tx, rec, by.User, m)
+	})
+}
+
+const ofMessage = "message about a referral"
+
+// Settle says that the reading or the news which the balai owed is done.
+func (r *Register) Settle(ctx context.Context, by casework.Actor, id ID) (InboundReferral, error) {
+	return r.change(ctx, by, id, ofReferral, func(_ casework.Tx, rec *record) error {
+		switch owed, _ := rec.Owed(rec.progress, r.cfg.Zone); owed {
+		case OwesAnswer:
+			return casework.Conflict.Because("this referral has no answer yet")
+		case OwesNews, OwesRefusal:
+			rec.Told, _ = rec.shown(true).Stage()
+		}
+		rec.Unread = time.Time{}
+		return nil
+	})
+}

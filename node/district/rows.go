@@ -1,0 +1,260 @@
+package district
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
+)
+
+// Config is what the room needs. All of it is required.
+type Config struct {
+	Self casework.BalaiCode
+	casework.Guard
+	Accounts *access.Accounts // of the staff; those of partners take their settings from it
+	Cases    *caseload.Cases
+	Partners *partner.Register
+	Shred    func(ctx context.Context, owners ...string) error
+	Clock    func() time.Time
+	Zone     *time.Location
+	NewID    func() string
+}
+
+// room is what Register and Desk share.
+type room struct {
+	cfg    Config
+	agents *access.PartnerAccounts
+}
+
+// Open returns the side of the staff; Register.Desk returns that of the partners.
+func Open(cfg Config) (*Register, error) {
+	if err := casework.Lacking("district", map[string]bool{
+		"Self":     !casework.IsBalai(cfg.Self),
+		"Guard":    cfg.Store == nil || cfg.Gate == nil || cfg.Trail == nil,
+		"Accounts": cfg.Accounts == nil,
+		"Cases":    cfg.Cases == nil,
+		"Partners": cfg.Partners == nil,
+		"Shred":    cfg.Shred == nil,
+		"Clock":    cfg.Clock == nil,
+		"Zone":     cfg.Zone == nil,
+		"NewID":    cfg.NewID == nil,
+	}); err != nil {
+		return nil, err
+	}
+	agents, err := cfg.Accounts.ForPartners()
+	return &Register{&room{cfg, agents}}, err
+}
+
+func (r *room) now() time.Time      { return r.cfg.Clock().UTC().Round(0) }
+func (r *room) today() casework.Day { return r.dayOf(r.now()) }
+
+func (r *room) dayOf(t time.Time) casework.Day { return casework.DayOf(t.In(r.cfg.Zone)) }
+
+// ofReferral is what the audit trail calls a referral of a partner.
+const ofReferral = "referral of a partner"
+
+// errNoReferral is also the answer about a referral that the reader may not know of.
+var errNoReferral = casework.NotFound.Because("there is no such referral")
+
+// A record is one referral inside one transaction.
+type record struct {
+	Card
+	file     ReferralFile
+	sender   partner.Partner
+	progress caseload.Progress
+}
+
+func allCards(tx casework.Tx) ([]Card, error) {
+	return casework.RowsOf[Card](tx, table.PartnerReferralCards, casework.NodeOwner)
+}
+
+func putCard(tx casework.Tx, k Card) error {
+	return tx.Put(table.PartnerReferralCards, casework.NodeOwner, string(k.ID), k)
+}
+
+func (r *room) load(tx casework.Tx, id ID) (*record, error) {
+	if !casework.IsID(string(id)) {
+		return nil, errNoReferral
+	}
+	var k Card
+	if found, err := tx.Get(table.PartnerReferralCards, casework.NodeOwner, string(id), &k); err != nil || !found {
+		return nil, cmp.Or(err, errNoReferral)
+	}
+	return r.complete(tx, k)
+}
+
+func (r *room) complete(tx casework.Tx, k Card) (rec *record, err error) {
+	rec = &record{Card: k}
+	if rec.sender, err = partner.Load(tx, k.Partner); err != nil || k.Shredded {
+		return rec, err
+	}
+	if _, err := tx.Get(table.PartnerReferrals, string(k.ID), string(k.ID), &rec.file); err != nil || len(k.Secrecy) > 0 {
+		return rec, err
+	}
+	rec.progress, err = r.cfg.Cases.ProgressFor(tx, k.Case, k.Outsider(r.cfg.Self, ""))
+	return rec, err
+}
+
+func (r *room) save(tx casework.Tx, rec *record) error {
+	if max(len(rec.file.Steps), len(rec.file.Messages), len(rec.file.Visits)) > maxEntries {
+		return casework.Conflict.Because("this referral holds as many entries as it can; use the telephone")
+	}
+	rec.Changed = r.now()
+	if rec.Shredded {
+		return putCard(tx, rec.Card)
+	}
+	rec.Number, rec.Urgency, rec.Secrecy = rec.file.Number, rec.file.urgency(), rec.file.Secrecy
+	return errors.Join(putCard(tx, rec.Card), tx.Put(table.PartnerReferrals, string(rec.ID), string(rec.ID), rec.file))
+}
+
+// send puts a referral before the balai, with the time that the balai has for its answer.
+func (r *room) send(tx casework.Tx, rec *record, at time.Time) error {
+	var f casework.Checker
+	f.Need("number", rec.file.Number, maxNumber)
+	term, err := r.cfg.Cases.AnswerIn(tx, rec.file.urgency())
+	rec.State, rec.Sent, rec.Due = Sent, at, at.Add(term)
+	return cmp.Or(err, casework.Faulty(f...), care.CountInMonth(tx, r.today(), 1, rec.file.Bidang.AskedFigure()))
+}
+
+// partnerHears reports whether the partner may know more than that the referral was received.
+func (rec *record) partnerHears() bool {
+	switch {
+	case rec.Shredded, rec.Discreet && !rec.State.Unsent():
+		return false
+	case rec.State == Accepted:
+		return rec.progress.Accepted != ""
+	case rec.State == Declined:
+		return rec.Tells
+	}
+	return rec.Writer != "" // staff may have typed more of a paper than its sender knows
+}
+
+// shown is what both sides may know of a referral: all of its file, or only its number.
+func (rec *record) shown(whole bool) InboundReferral {
+	out := InboundReferral{
+		ID:          rec.ID,
+		Partner:     rec.Partner,
+		PartnerName: rec.sender.Name,
+		State:       rec.State,
+		Sent:        rec.Sent,
+		Paper:       rec.Writer == "",
+		Veiled:      !whole || rec.Shredded,
+	}
+	if out.Number = rec.Number; !out.Veiled {
+		out.ReferralFile, out.Progress, out.Hears = rec.file, rec.progress, rec.partnerHears()
+	}
+	return out
+}
+
+// addMessage appends to the correspondence, and to the case if there is one.
+func (r *room) addMessage(tx casework.Tx, rec *record, staff casework.UserID, m PartnerMessage) error {
+	if !rec.shown(true).TakesMessages() {
+		return casework.Conflict.Because("no messages can be sent about this referral")
+	}
+	m.At, m.FromBalai, rec.Asked = r.now(), staff != "", m.Due
+	rec.file.Messages = append(rec.file.Messages, m)
+	if err := m.check(); err != nil || rec.Case == "" {
+		return err
+	}
+	return r.noteMessage(tx, rec, staff, m)
+}
+
+// noteMessage writes Indonesian, like all notes.
+func (r *room) noteMessage(tx casework.Tx, rec *record, by casework.UserID, m PartnerMessage) error {
+	lead := "Pesan dari "
+	if m.FromBalai {
+		lead = "Pesan kepada "
+	}
+	return r.cfg.Cases.AddSenderNote(tx, by, rec.Case, rec.sender.Name, lead+rec.sender.Name+": "+m.Text)
+}
+
+// audited runs f in a transaction with its audit line; a refusal is recorded too.
+func (r *room) audited(ctx context.Context, line casework.Line, f func(casework.Tx, *casework.Line) error) error {
+	err := r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if err := f(tx, &line); err != nil {
+			return err
+		}
+		return r.cfg.Record(tx, line)
+	})
+	return r.cfg.Deny(ctx, line, err)
+}
+
+// auditedView reads without holding the store's one writer, and then records that.
+func (r *room) auditedView(ctx context.Context, line casework.Line, f func(casework.Tx) error) error {
+	err := r.cfg.Store.View(f)
+	return r.audited(ctx, line, func(casework.Tx, *casework.Line) error { return err })
+}
+
+// A Query asks for a page of referrals.
+type Query struct {
+	Filter  string             // one of RegisterFilters or DeskFilters; empty: all
+	Partner casework.BalaiCode // empty: of any
+	Number  string             // a part of the partner's number, or of that of the answer
+	Cursor  string
+	Limit   int // 0: all
+}
+
+// InboundReferrals are a page of referrals.
+type InboundReferrals struct {
+	Items  []InboundReferral `json:"items"`
+	Next   string            `json:"next,omitempty" doc:"Cursor of the next page"`
+	Counts map[string]int    `json:"counts" doc:"How many each filter has"`
+}
+
+// The views of the two lists.
+var (
+	RegisterFilters = []string{"all", "owed", string(Accepted), string(Declined), string(Withdrawn)}
+	DeskFilters     = []string{"all", "unsent", string(Sent), string(Accepted), string(Declined)}
+)
+
+func (r InboundReferral) matches(filter string) bool {
+	return filter == "all" || filter == string(r.State) ||
+		filter == "owed" && r.Owed != "" || filter == "unsent" && r.State.Unsent()
+}
+
+// page filters, counts and sorts by what the reader sees, so that no order tells more.
+func (q Query) page(all []InboundReferral, filters []string) (InboundReferrals, error) {
+	var f casework.Checker
+	f.OneOfOrEmpty("filter", q.Filter, filters...)
+	f.Text("number", q.Number, maxNumber)
+	out := InboundReferrals{Items: []InboundReferral{}, Counts: map[string]int{}}
+	for _, r := range all {
+		for _, filter := range filters {
+			if r.matches(filter) && r.hasNumber(q.Number) {
+				out.Counts[filter]++
+				if filter == cmp.Or(q.Filter, "all") {
+					out.Items = append(out.Items, r)
+				}
+			}
+		}
+	}
+	never := time.Unix(1<<40, 0)
+	slices.SortFunc(out.Items, func(a, b InboundReferral) int {
+		byDue := cmp.Or(a.Due, never).Compare(cmp.Or(b.Due, never))
+		return cmp.Or(byDue, cmp.Or(b.Sent, never).Compare(cmp.Or(a.Sent, never)), cmp.Compare(a.ID, b.ID))
+	})
+	after := slices.IndexFunc(out.Items, func(r InboundReferral) bool { return string(r.ID) == q.Cursor })
+	if q.Cursor != "" && after < 0 {
+		f.Addf("cursor", "is not one that a page before gave")
+	}
+	if out.Items = out.Items[after+1:]; q.Limit > 0 && len(out.Items) > q.Limit {
+		out.Items, out.Next = out.Items[:q.Limit], string(out.Items[q.Limit-1].ID)
+	}
+	return unlessFailed(out, casework.Faulty(f...))
+}
+
+// unlessFailed returns v only if err is nil: otherwise no audit line says that v was read.
+func unlessFailed[T any](v T, err error) (none T, _ error) {
+	if err != nil {
+		return none, err
+	}
+	return v, nil
+}

@@ -1,0 +1,54 @@
+package district
+
+import (
+	"context"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/listing"
+)
+
+// Table is the whole register for a spreadsheet: numbers and dates, and no name of a person.
+func (r *Register) Table(ctx context.Context, by casework.Actor, q Query, lang casework.Language) (listing.Table, error) {
+	q.Cursor, q.Limit = "", 0
+	page, err := r.List(ctx, by, q)
+	return r.table(page.Items, lang), err
+}
+
+// Table is the agent's list for a spreadsheet, and who takes it away, for the audit trail.
+func (d *Desk) Table(ctx context.Context, a Agent, q Query, lang casework.Language) (listing.Table, casework.Actor, error) {
+	q.Cursor, q.Limit = "", 0
+	day, err := d.Day(ctx, a, q)
+	return d.table(day.Items, lang), a.actor, err
+}
+
+// inIndonesian holds the words of a table whose codes are English.
+var inIndonesian = map[string]string{
+	string(Draft): "draf", string(Checking): "diperiksa", string(Initials): "menunggu paraf",
+	string(Signing): "menunggu tanda tangan", string(Sent): "dikirim", string(Received): "sampai di balai",
+	string(Accepted): "diterima", string(Declined): "ditolak", string(Withdrawn): "ditarik",
+	OwesAnswer: "jawaban", OwesReading: "membaca", OwesNews: "kabar", OwesRefusal: "penolakan",
+}
+
+func (r *room) table(list []InboundReferral, lang casework.Language) listing.Table {
+	t := listing.New("kiriman-mitra", lang,
+		"Mitra|Nomor mitra|Dikirim|Keadaan|Kasus|Diterima|Dilayani|Dirujuk|Selesai|Kewajiban balai|Batas",
+		"Partner|Its number|Sent|State|Case|Accepted|Served|Referred|Left|Owed by the balai|Due")
+	day := func(t time.Time) string {
+		if t.IsZero() {
+			return ""
+		}
+		return string(r.dayOf(t))
+	}
+	for _, one := range list {
+		state, owed, p := string(one.State), one.Owed, one.Progress
+		if lang != casework.English {
+			state, owed = inIndonesian[state], inIndonesian[owed]
+		}
+		t.Rows = append(t.Rows, []string{
+			one.PartnerName, one.Number, day(one.Sent), state, one.CaseNumber,
+			string(p.Accepted), string(p.Served), string(p.Referred), string(p.Left), owed, day(one.Due),
+		})
+	}
+	return t
+}

@@ -1,0 +1,113 @@
+package e2e_test
+
+import (
+	"crypto/rand"
+	"net/http"
+	"testing"
+
+	"serasi/node/client"
+	"serasi/node/nodetest"
+)
+
+var districtPages = []pageRow{
+	{name: "sent by partners", as: "worker", path: "/kiriman", says: "Kiriman mitra"},
+	{name: "letter of a partner, wrong", as: "desk", path: "/kiriman/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
+	{name: "letter of a partner", as: "worker", path: "/kiriman/baru", says: "Terima dan buka kasus", do: func(p *tab) {
+		p.fill("partner", "M00001")
+		p.fill("number", "7/RS")
+		p.fill("need", "Tongkat")
+		p.submit()
+	}},
+	{name: "scans of a partner", as: "head", path: "/mitra/M00001/berkas", says: "Tambah pindaian"},
+	{name: "places of a partner", as: "head", path: "/mitra/M00001/tempat", says: "Kosong hari ini"},
+	{name: "accounts of a partner", as: "head", path: "/mitra/M00001/akun", says: "Buat akun"},
+	{name: "partner's sign-in", at: "public", path: "/meja/masuk", says: "Masuk sebagai mitra"},
+	{name: "partner's desk", at: "public", path: "/meja/masuk", says: "Diminta dari Anda", do: func(p *tab) {
+		p.draftAsAgent()
+		p.visit("/meja")
+	}},
+	{name: "partner's referral", at: "public", path: "/meja/masuk", says: "Sudah saya periksa", do: (*tab).draftAsAgent},
+	{name: "partner's form", at: "public", path: "/meja/masuk", says: "Siapa yang perlu dibantu", do: func(p *tab) {
+		p.becomeAgent("manajer")
+		p.visit("/meja/kirim")
+	}},
+}
+
+// becomeAgent sets up a new account of the partner M00001.
+func (p *tab) becomeAgent(role string) {
+	p.t.Helper()
+	var account client.PartnerAccount
+	owner := client.NewPartnerAccount{Login: rand.Text(), Name: "Endah", Role: role}
+	p.b.Must("head", http.MethodPost, "/partners/M00001/accounts", owner, &account)
+	p.visit("/meja/awal")
+	p.fill("link", account.Link.Code)
+	p.submit()
+	p.fill("password", nodetest.Password)
+	p.fill("again", nodetest.Password)
+	p.submit()
+}
+
+func (p *tab) draftAsAgent() {
+	p.becomeAgent("manajer")
+	p.visit("/meja/kirim")
+	p.fill("name", "Wagiman")
+	p.fill("need", "Tongkat")
+	p.submit()
+}
+
+// A volunteer refers a neighbour from a telephone, reads the answer, and visits her once she is home.
+func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
+	srk.Must("head", http.MethodPost, "/partners", map[string]string{"name": "Puskesos Jebres", "kind": "puskesos"}, nil)
+	volunteer, coordinator, worker := open(t, srk), open(t, srk), open(t, srk)
+	volunteer.origin, coordinator.origin = srk.PublicURL(), srk.PublicURL()
+	volunteer.width(360)
+	volunteer.becomeAgent("fasilitator")
+	volunteer.click("Kirim orang")
+	volunteer.fill("name", "Sutinah")
+	volunteer.fill("need", "Sulit berjalan setelah jatuh")
+	volunteer.pick("agrees", "person")
+	volunteer.pick("recommends", "1")
+	volunteer.click("Ajukan untuk diperiksa")
+
+	coordinator.becomeAgent("manajer")
+	coordinator.click("Periksa")
+	coordinator.click("Sudah saya periksa")
+	coordinator.click("Beri paraf")
+	coordinator.fill("number", "17/PKS/XII")
+	coordinator.click("Tanda tangani dan kirim")
+	id := coordinator.part(3)
+	coordinator.visit("/meja/kiriman/" + id + "/surat")
+	coordinator.see("17/PKS/XII", "Sutinah", "Sulit berjalan", "Surat rekomendasi")
+
+	worker.signIn("worker")
+	worker.visit("/kiriman")
+	worker.click("Sutinah")
+	worker.fill("text", "Datanglah Senin pagi.")
+	worker.pick("agrees", "person")
+	worker.click("Terima dan buka kasus")
+	worker.click("Buka kasus")
+	worker.see("17/PKS/XII")
+	itsCase := worker.part(2)
+
+	volunteer.visit("/meja")
+	volunteer.click("Sutinah")
+	volunteer.see("Jawaban atas 17/PKS/XII", "Datanglah Senin pagi.", "Nomor jawaban J-")
+	home := client.Discharge{Reason: "tujuan tercapai", Outcome: "tercapai", Destination: "rumah", After: "Puskesos"}
+	if _, err := srk.As("worker").DischargeCase(t.Context(), itsCase, 1, home); err != nil {
+		t.Fatal(err)
+	}
+	volunteer.visit("/meja")
+	volunteer.click("Tulis kunjungan")
+	volunteer.fill("condition", "Sudah berjalan ke pasar.")
+	volunteer.click("Kirim ke balai")
+	volunteer.see("Kunjungan sudah masuk")
+
+	worker.visit("/")
+	worker.see("Ada kabar dari mitra")
+	worker.visit("/kasus/" + itsCase)
+	worker.click("Pascalayanan")
+	worker.see("Sudah berjalan ke pasar.")
+}

@@ -1,0 +1,62 @@
+package partner
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+const maxPlaces = 10_000
+
+// FreePlaces are the places of an LKS, as counted on one day.
+type FreePlaces struct {
+	Total int          `json:"total"`
+	Free  int          `json:"free"`
+	Day   casework.Day `json:"day,omitempty" doc:"When they were counted; the node sets it"`
+}
+
+func (p FreePlaces) check() (f casework.Checker) {
+	if p.Total < 0 || p.Total > maxPlaces {
+		f.Addf("total", "must be a number from 0 to %d", maxPlaces)
+	} else if p.Free < 0 || p.Free > p.Total {
+		f.Addf("free", "must be a number from 0 to %d", p.Total)
+	}
+	f.Day("day", p.Day)
+	return f
+}
+
+// SetPlaces notes the places of an LKS as of today.
+func (r *Register) SetPlaces(ctx context.Context, by casework.Actor, code casework.BalaiCode, in FreePlaces) error {
+	return r.cfg.Change(ctx, by, casework.SetUp, "partner", func(tx casework.Tx) error {
+		return r.FilePlaces(tx, code, in)
+	})
+}
+
+// FilePlaces is SetPlaces for a caller that has checked the right and writes the audit line.
+func (r *Register) FilePlaces(tx casework.Tx, code casework.BalaiCode, in FreePlaces) error {
+	p, err := Load(tx, code)
+	if err := cmp.Or(err, casework.Faulty(in.check()...)); err != nil {
+		return err
+	}
+	if p.Kind != "lks" {
+		return casework.Conflict.Because("only an LKS lists free places")
+	}
+	in.Day = r.today()
+	p.Places = in
+	return putPartner(tx, p)
+}
+
+// Institutions returns the LKS for the directory of all balai. Those with the most free places
+// come first, because the directory cuts a long list.
+func (r *Register) Institutions() (list []Partner, err error) {
+	err = r.cfg.Store.View(func(tx casework.Tx) error {
+		list, err = casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
+		return err
+	})
+	list = slices.DeleteFunc(list, func(p Partner) bool { return p.Kind != "lks" || p.Ended })
+	slices.SortStableFunc(list, func(a, b Partner) int { return cmp.Compare(b.Places.Free, a.Places.Free) })
+	return list, err
+}

@@ -1,0 +1,82 @@
+package waits
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/district"
+	"serasi/node/partner"
+)
+
+// The kinds of an Errand about partners.
+const (
+	OwedToPartner     = "inbound "      // followed by what is owed: answer, reading, news or refusal
+	AccreditationEnds = "accreditation" // of a partner
+	AgreementEnds     = "agreement"     // with a partner, and no later one follows it
+)
+
+// ofInbound returns who owes something to the partner that sent a referral. Supervisors answer it.
+// The head is asked too on its last day, and in an emergency at once, with whoever is on duty.
+func (r *reader) ofInbound(t *entry, k district.Card) ([]Wait, error) {
+	if k.Shredded || k.Sent.IsZero() {
+		return nil, nil
+	}
+	t.on.secrecy = k.Secrecy
+	c, err1 := r.about(t, k.Case)
+	sender, err2 := partner.Load(r.tx, k.Partner)
+	progress, err3 := r.cfg.Progress(r.tx, k.Case, k.Outsider(r.cfg.Balai, ""))
+	if err := cmp.Or(err1, err2, err3); err != nil {
+		return nil, err
+	}
+	owed, due := k.Owed(progress, r.cfg.Zone)
+	e := Errand{Kind: OwedToPartner + owed, Case: k.Case, Words: sender.Name, Path: "/kiriman/" + string(k.ID), Due: due}
+	switch {
+	case owed == "" && c != nil && k.Writer == "":
+		// A wait that is over keeps the card in the index, which reads it again when its case has news.
+		return []Wait{{Errand: e, Until: time.Unix(1, 0)}}, nil
+	case owed == "":
+		return nil, nil
+	case c != nil:
+		return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(casework.ReadCase, c.Lead)}}, nil
+	case owed == district.OwesAnswer:
+		e.Since, e.Urgency = k.Sent, urgent(k.Urgency)
+	}
+	if e.Urgency == casework.Within24h || len(k.Secrecy) > 0 { // the head may have to give a grant first
+		roles := []casework.Role{casework.Supervisor, casework.Head, OnDuty}
+		return []Wait{{Errand: e, For: For{Roles: roles, May: access.AnswerRequests}}}, nil
+	}
+	list := r.staff.escalate(e, access.AnswerRequests, casework.Supervisor, chiefs, due.Add(-within))
+	if owed == district.OwesAnswer && k.Asked != "" && len(list) > 1 { // it is the partner's turn, but never past the last day
+		list[0].From = k.Asked.Plus(1).In(r.cfg.Zone)
+	}
+	return list, nil
+}
+
+// ofPartner reminds of an accreditation or agreement from 60 days before its end to 30 days after it.
+func (r *reader) ofPartner(p partner.Partner) (list []Wait) {
+	remind := func(kind string, last casework.Day) {
+		if p.Ended || !last.Valid() {
+			return
+		}
+		due := last.Plus(1).In(r.cfg.Zone).Add(-time.Minute)
+		e := Errand{Kind: kind, Words: p.Name, Path: "/mitra/" + string(p.Code), Due: due}
+		for _, w := range r.staff.escalate(e, casework.SetUp, casework.Supervisor, chiefs, due.Add(-week)) {
+			w.From, w.Until = cmp.Or(w.From, due.AddDate(0, 0, -partner.WarningDays)), cmp.Or(w.Until, due.AddDate(0, 0, 30))
+			list = append(list, w)
+		}
+	}
+	remind(AccreditationEnds, p.GradeUntil)
+	for _, m := range p.Agreements {
+		renews := func(next partner.Memo) bool {
+			dropped := slices.ContainsFunc(m.Partners, func(c casework.BalaiCode) bool { return !slices.Contains(next.Partners, c) })
+			return next.Until > m.Until && !dropped && (next.From > m.From || next.Scope == m.Scope)
+		}
+		if !slices.ContainsFunc(p.AllAgreements(), renews) {
+			remind(AgreementEnds, m.Until)
+		}
+	}
+	return list
+}

@@ -1,0 +1,256 @@
+package web
+
+import (
+	"cmp"
+	"strconv"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/district"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// agentRoutes are the pages of partners. They answer at the public port only.
+func (s *Site) agentRoutes() {
+	s.agentRoute("GET /meja/masuk", "", (*agentVisit).signInForm)
+	s.agentRoute("POST /meja/masuk", "", (*agentVisit).beginSession)
+	s.agentRoute("POST /meja/keluar", "", (*agentVisit).endSession)
+	s.agentRoute("GET /meja/awal", "", (*agentVisit).linkCodeForm)
+	s.agentRoute("POST /meja/awal", "", (*agentVisit).setUpAccount)
+
+	s.agentRoute("GET /meja", district.MayDraft, (*agentVisit).dayPage)
+	s.agentRoute("GET /meja/akun", district.MayDraft, (*agentVisit).passwordForm)
+	s.agentRoute("POST /meja/akun", district.MayDraft, (*agentVisit).changePassword)
+	s.agentRoute("GET /meja/kirim", district.MayDraft, (*agentVisit).referralForm)
+	s.agentRoute("POST /meja/kirim", district.MayDraft, (*agentVisit).saveReferral)
+	s.agentRoute("GET /meja/kiriman/{kiriman}", district.MayDraft, (*agentVisit).referralPage)
+	s.agentRoute("POST /meja/kiriman/{kiriman}", district.MayDraft, (*agentVisit).actOnReferral)
+	s.agentRoute("GET /meja/kiriman/{kiriman}/ubah", district.MayDraft, (*agentVisit).referralForm)
+	s.agentRoute("POST /meja/kiriman/{kiriman}/ubah", district.MayDraft, (*agentVisit).saveReferral)
+	s.agentRoute("GET /meja/kiriman/{kiriman}/surat", district.MayDraft, (*agentVisit).referralOnPaper)
+	s.agentRoute("GET /meja/kiriman/{kiriman}/kunjungan", district.MayVisit, (*agentVisit).aftercareForm)
+	s.agentRoute("POST /meja/kiriman/{kiriman}/kunjungan", district.MayVisit, (*agentVisit).saveAftercare)
+	s.agentRoute("GET /meja/surat/{surat}", district.MayReply, (*agentVisit).replyForm)
+	s.agentRoute("POST /meja/surat/{surat}", district.MayReply, (*agentVisit).saveReply)
+	s.agentRoute("GET /meja/tempat", district.MayCount, (*agentVisit).placesForm)
+	s.agentRoute("POST /meja/tempat", district.MayCount, (*agentVisit).savePlaces)
+}
+
+func agentPath(id district.ID) string { return "/meja/kiriman/" + string(id) }
+
+func (v *agentVisit) dayPage() error {
+	if v.wantsTable() {
+		return v.sendList()
+	}
+	day, err := v.desk.Day(v.ctx, v.agent, v.inboundQuery())
+	if err != nil {
+		return err
+	}
+	v.waits = len(day.Todo)
+	for _, l := range day.Letters {
+		if l.Answer == "" {
+			v.waits++
+		}
+	}
+	return v.showInFrame(ui.PageProps{Title: v.t("agent.list"), OwnHead: true}, agentDayBody(v, day))
+}
+
+func (v *agentVisit) sendList() error {
+	table, by, err := v.desk.Table(v.ctx, v.agent, v.inboundQuery(), v.display.Lang)
+	if err != nil {
+		return err
+	}
+	file, err := v.cfg.Imports.TakeAway(v.ctx, by, table)
+	if err != nil {
+		return err
+	}
+	return v.send(file)
+}
+
+// todoLine says what a referral needs of the agent.
+func (v *agentVisit) todoLine(r district.InboundReferral) ui.LineProps {
+	line := ui.LineProps{Href: agentPath(r.ID), Note: v.inboundAbout(r)}
+	switch asked := r.Asked(); {
+	case r.State.Unsent():
+		line.What, line.Act = r.Need, ui.GoTo(line.Href, v.code("agent.open", string(r.State)))
+		if r.Urgency == casework.Within24h {
+			line.When, line.Late = v.code("urgency", string(r.Urgency)), true
+		}
+		return line
+	case r.State == district.Declined:
+		line.What, line.When = r.Answer.Text, v.t("inbound.stage.declined")
+		return line
+	case asked != nil:
+		line.What, line.Act = asked.Text, ui.GoTo(line.Href, v.t("agent.answer"))
+	default:
+		line.What = v.t("agent.visit.due", "day", v.inboundDay(r.Progress.Left))
+		line.Act = ui.GoTo(line.Href+"/kunjungan", v.t("agent.visit.write"))
+	}
+	return v.withDue(line, r.PartnerDue())
+}
+
+func (v *agentVisit) withDue(line ui.LineProps, due casework.Day) ui.LineProps {
+	line.When, line.WhenNote, line.Late = v.inboundDay(due), v.t("agent.latest"), due < v.thisDay()
+	if line.Late {
+		line.WhenNote = v.t("today.late")
+	}
+	return line
+}
+
+func (v *agentVisit) referredToUsLine(l district.Letter) ui.LineProps {
+	line := ui.LineProps{Href: "/meja/surat/" + string(l.ID), Note: l.Number, What: l.Wanted}
+	if l.Answer != "" {
+		line.When = v.t("agent.answered")
+		return line
+	}
+	line.Act = ui.GoTo(line.Href, v.t("agent.answer"))
+	return v.withDue(line, l.Due)
+}
+
+// latestNews is the last column of the agent's list.
+func (v *agentVisit) latestNews(r district.InboundReferral) string {
+	switch _, day := r.Stage(); {
+	case r.State.Unsent():
+		return v.t("inbound.stage.unsent")
+	case r.State == district.Sent:
+		return v.t("agent.promise", "day", words.ShortDate(v.ctx, r.Due))
+	case day != "":
+		return words.Dotted(v.t("agent.since", "day", v.inboundDay(day)), spokenBalai(r.Progress.To))
+	}
+	return v.t("agent.sent", "day", words.ShortDate(v.ctx, r.Sent))
+}
+
+func (v *agentVisit) referralForm() error {
+	f := v.plain()
+	if v.inboundID() != "" {
+		r, err := v.desk.Get(v.ctx, v.agent, v.inboundID())
+		if err != nil {
+			return err
+		}
+		if r.State != district.Draft {
+			return v.to(agentPath(r.ID))
+		}
+		ui.Fill(f, r.ReferralText)
+		f.SetDate("born", r.Born)
+	}
+	return v.showReferralForm(f)
+}
+
+func (v *agentVisit) showReferralForm(f *ui.Form) error {
+	page := ui.PageProps{Title: v.t("agent.new"), Head: v.t("agent.new.head"), Lead: v.t("agent.new.lead"), Form: f}
+	return v.showInFrame(page, agentReferralFormBody(v.visit, f))
+}
+
+func (v *agentVisit) saveReferral() error {
+	f := v.plain()
+	in := ui.Read[district.ReferralText](f)
+	in.Born = f.Date("born")
+	id, err := v.desk.Draft(v.ctx, v.agent, v.inboundID(), in, f.Value("buat") == "ajukan")
+	return v.finish(f, err, v.showReferralForm, agentPath(id), v.t("inbound.done"))
+}
+
+func (v *agentVisit) referralPage() error { return v.showReferral(v.plain()) }
+
+func (v *agentVisit) showReferral(f *ui.Form) error {
+	r, err := v.desk.Get(v.ctx, v.agent, v.inboundID())
+	if err != nil {
+		return err
+	}
+	f.Set("number", r.Number)
+	lead := words.Dotted(v.inboundAbout(r), cmp.Or(r.Number, v.t("agent.unnumbered")))
+	page := ui.PageProps{Title: v.t("agent.list"), Head: v.inboundName(r), Lead: lead, Form: f}
+	return v.showInFrame(page, agentReferralBody(v, f, r))
+}
+
+func (v *agentVisit) actOnReferral() (err error) {
+	f, id := v.plain(), v.inboundID()
+	seen, _ := strconv.Atoi(f.Value("langkah")) // the use case refuses a wrong count
+	next := "/meja"                             // a secret referral leaves the sight of whoever passes it on
+	if v.agent.May(district.MaySign) {
+		next = agentPath(id)
+	}
+	switch f.Value("buat") {
+	case "lanjut":
+		err = v.desk.Advance(v.ctx, v.agent, id, seen, f.Trim("number"))
+	case "kembalikan":
+		err = v.desk.Return(v.ctx, v.agent, id, seen, f.Trim("why"))
+	case "tarik":
+		next, err = "/meja", v.desk.Withdraw(v.ctx, v.agent, id)
+	default:
+		next, err = agentPath(id), v.desk.Write(v.ctx, v.agent, id, f.Trim("message"))
+	}
+	return v.finish(f, err, v.showReferral, next, v.t("inbound.done"))
+}
+
+func isSignedReferral(r district.InboundReferral) bool {
+	return !r.State.Unsent() && r.State != district.Withdrawn && len(r.Steps) > 0
+}
+
+func (v *agentVisit) referralOnPaper() error {
+	r, err := v.desk.Get(v.ctx, v.agent, v.inboundID())
+	if err != nil {
+		return err
+	}
+	if !isSignedReferral(r) {
+		return v.to(agentPath(r.ID))
+	}
+	return v.showInFrame(ui.PageProps{Title: v.inboundKind(r), Print: true}, agentPaperBody(v, r))
+}
+
+func (v *agentVisit) aftercareForm() error { return v.showAftercareForm(v.plain()) }
+
+func (v *agentVisit) showAftercareForm(f *ui.Form) error {
+	r, err := v.desk.Get(v.ctx, v.agent, v.inboundID())
+	if err != nil {
+		return err
+	}
+	if !r.Progress.Aftercare {
+		return v.to(agentPath(r.ID))
+	}
+	f.SetDate("day", string(v.thisDay()))
+	page := ui.PageProps{Title: v.t("agent.visit"), Head: v.t("agent.visit.head", "name", v.inboundName(r)), Form: f}
+	page.Lead = v.t("agent.visit.lead")
+	return v.showInFrame(page, agentAftercareBody(v.visit, f))
+}
+
+func (v *agentVisit) saveAftercare() error {
+	f := v.plain()
+	in := ui.Read[care.Visit](f, "day", "condition", "livesWith", "work", "problems")
+	err := v.desk.Visit(v.ctx, v.agent, v.inboundID(), in)
+	return v.finish(f, err, v.showAftercareForm, agentPath(v.inboundID()), v.t("agent.visit.done"))
+}
+
+func (v *agentVisit) replyForm() error { return v.showReplyForm(v.plain()) }
+
+func (v *agentVisit) showReplyForm(f *ui.Form) error {
+	l, err := v.desk.Letter(v.ctx, v.agent, casework.HandoffID(v.part("surat")))
+	if err != nil {
+		return err
+	}
+	f.Set("answer", l.Answer)
+	var about facts
+	about.letter(v.visit, l.Reason, l.Wanted, "", "", "", "")
+	about.add(v.t("outside.due"), v.day(l.Due))
+	page := ui.PageProps{Title: v.t("agent.letters"), Lead: words.Dotted(l.Initials, l.Number), Form: f}
+	return v.showInFrame(page, agentReplyBody(v.visit, f, about))
+}
+
+func (v *agentVisit) saveReply() error {
+	f := v.plain()
+	err := v.desk.Reply(v.ctx, v.agent, casework.HandoffID(v.part("surat")), v.replyOf(f))
+	return v.finish(f, err, v.showReplyForm, "/meja", v.t("reply.done"))
+}
+
+func (v *agentVisit) placesForm() error { return v.showPlacesForm(v.plain()) }
+
+func (v *agentVisit) showPlacesForm(f *ui.Form) error {
+	page := ui.PageProps{Title: v.t("partner.places"), Lead: v.agent.Partner.Name, Form: f}
+	return v.showInFrame(page, freePlacesForm(v.visit, f, v.agent.Partner.Places, true))
+}
+
+func (v *agentVisit) savePlaces() error {
+	f := v.plain()
+	err := v.desk.SetPlaces(v.ctx, v.agent, readFreePlaces(f))
+	return v.finish(f, err, v.showPlacesForm, "/meja/tempat", v.t("partner.places.saved"))
+}

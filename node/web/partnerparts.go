@@ -1,0 +1,146 @@
+package web
+
+import (
+	"io"
+	"strconv"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/district"
+	"serasi/node/partner"
+	"serasi/node/web/ui"
+)
+
+func (v *visit) partnerCode() casework.BalaiCode { return casework.BalaiCode(v.part("mitra")) }
+
+// partnerParts are the pages of one partner.
+func (v *visit) partnerParts(p partner.Partner) (tabs []ui.NavItem) {
+	add := func(shown bool, href, label string, count int) {
+		if shown && p.Code != "" {
+			tabs = append(tabs, ui.NavItem{Href: href, Label: label, Count: count, Current: href == v.r.URL.Path})
+		}
+	}
+	at := "/mitra/" + string(p.Code)
+	add(true, at, v.t("partner.data"), 0)
+	add(true, at+"/berkas", v.t("partner.scans"), len(p.Scans))
+	add(p.Kind == "lks", at+"/tempat", v.t("partner.places"), p.Places.Free)
+	add(v.may(access.KeepPartnerAccounts), at+"/akun", v.t("partner.accounts"), 0)
+	add(v.may(access.AnswerRequests), "/kiriman?mitra="+string(p.Code), v.t("agent.list"), 0)
+	return tabs
+}
+
+func (v *visit) partnerScansPage() error { return v.showPartnerScans(v.plain()) }
+
+func (v *visit) showPartnerScans(f *ui.Form) error {
+	p, _, err := v.cfg.Partners.Partner(v.ctx, v.by, v.partnerCode())
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("partner.scans"), Head: p.Name, Form: f}, partnerScansBody(v, f, p))
+}
+
+func (v *visit) addPartnerScan() error {
+	f, err := v.plain(), casework.Faulty(casework.Fault{Field: "file", Words: "is missing"})
+	if v.sent != nil {
+		_, err = v.cfg.Partners.AddScan(v.ctx, v.by, v.partnerCode(), f.Trim("title"), v.sent)
+	}
+	if err != nil {
+		return v.showFaults(f, err, v.showPartnerScans)
+	}
+	return v.done(nil, v.r.URL.Path, v.t("partner.saved"))
+}
+
+func (v *visit) openPartnerScan() error {
+	scan, content, err := v.cfg.Partners.OpenScan(v.ctx, v.by, v.partnerCode(), v.part("scan"))
+	if err != nil {
+		return err
+	}
+	defer func() { _ = content.Close() }() // only read
+	h := v.w.Header()
+	h.Set("Content-Type", scan.Media)
+	h.Set("Content-Length", strconv.FormatInt(scan.Size, 10))
+	h.Set("Content-Disposition", `attachment; filename="`+scan.FileName()+`"`)
+	_, _ = io.Copy(v.w, content) // the browser notices a short file by its length
+	return nil
+}
+
+func (v *visit) dropPartnerScan() error {
+	if err := v.cfg.Partners.DropScan(v.ctx, v.by, v.partnerCode(), v.part("scan")); err != nil {
+		return err
+	}
+	return v.done(nil, "/mitra/"+v.part("mitra")+"/berkas", v.t("partner.saved"))
+}
+
+// readFreePlaces turns what is no number into one that the use case refuses.
+func readFreePlaces(f *ui.Form) partner.FreePlaces {
+	number := func(name string) int {
+		if n, err := strconv.Atoi(f.Trim(name)); err == nil {
+			return n
+		}
+		return -1
+	}
+	return partner.FreePlaces{Total: number("total"), Free: number("free")}
+}
+
+func (v *visit) partnerPlacesPage() error { return v.showPartnerPlaces(v.plain()) }
+
+func (v *visit) showPartnerPlaces(f *ui.Form) error {
+	p, _, err := v.cfg.Partners.Partner(v.ctx, v.by, v.partnerCode())
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("partner.places"), Head: p.Name, Form: f}, partnerPlacesBody(v, f, p))
+}
+
+func (v *visit) setPartnerPlaces() error {
+	f := v.plain()
+	if err := v.cfg.Partners.SetPlaces(v.ctx, v.by, v.partnerCode(), readFreePlaces(f)); err != nil {
+		return v.showFaults(f, err, v.showPartnerPlaces)
+	}
+	return v.done(nil, v.r.URL.Path, v.t("partner.places.saved"))
+}
+
+func (v *visit) partnerAccountsPage() error { return v.showPartnerAccounts(v.plain()) }
+
+func (v *visit) showPartnerAccounts(f *ui.Form) error {
+	list, err := v.cfg.District.Accounts(v.ctx, v.by, v.partnerCode())
+	if err != nil {
+		return err
+	}
+	p, _, err := v.cfg.Partners.Partner(v.ctx, v.by, v.partnerCode())
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("partner.accounts"), Head: p.Name, Form: f}, partnerAccountsBody(v, f, p, list))
+}
+
+func (v *visit) keepPartnerAccount() (err error) {
+	f := v.plain()
+	var account district.PartnerAccount
+	switch id, do := casework.UserID(f.Value("akun")), f.Value("buat"); do {
+	case "tautan":
+		account, err = v.cfg.District.LinkAccount(v.ctx, v.by, id)
+	case "ubah", "tutup":
+		change := district.PartnerAccountChange{Role: district.Role(f.Value("role." + string(id))), Disabled: do == "tutup"}
+		account, err = v.cfg.District.ChangeAccount(v.ctx, v.by, id, change)
+	default:
+		account, err = v.cfg.District.AddAccount(v.ctx, v.by, v.partnerCode(), ui.Read[district.NewPartnerAccount](f))
+	}
+	if err != nil {
+		return v.showFaults(f, err, v.showPartnerAccounts)
+	}
+	if account.Link == nil {
+		return v.done(nil, v.r.URL.Path, v.t("partner.saved"))
+	}
+	v.fresh = true
+	page := ui.PageProps{Title: v.t("link.given"), Head: v.t("link.given.for", "name", account.Name)}
+	return v.show(page, partnerLinkBody(v, account))
+}
+
+func (v *visit) agentRoleOptions() []ui.Option {
+	options := v.options("agent.role", stringsIn(district.Roles)...)
+	for i, o := range options {
+		options[i].Hint = v.code("agent.may", o.Value)
+	}
+	return options
+}
