@@ -133,6 +133,7 @@ const guideNarrow = `
 - **A case that was handed over** ends *read case*. *Follow up* stays: where it went, when, whom to call, the receipt, consents to withdraw. The
   sealed copy opens by *export*, by *break glass*, and to the PPDP for a person who asked for a copy.
 - **Parts of a case** of the class *specific* are not for members of the team who do not work with them, and secret ones need the grant of their group.
+- **The other professions** never read a case. *Assist* gives [a narrow view](professions.md), which ends when the case is closed or handed over.
 - **Erasure** takes two people, and waits while a court needs the case.
 - **Tokens** do only what their scopes name.
 

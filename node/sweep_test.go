@@ -168,7 +168,7 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 	for i, p := range people {
 		p.browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 		for n, d := range doors {
-			signsOut := d.path == "/keluar" || d.path == "/akun/sesi"
+			signsOut := d.method == http.MethodPost && slices.Contains([]string{"/keluar", "/akun/sesi", "/layar"}, d.path)
 			for relation, id := range cases {
 				if !signsOut && (os.Getenv("PROOF") != "" || n%len(people) == i) {
 					statuses[w.sweep(p, d, relation, string(id))]++

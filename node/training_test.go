@@ -56,7 +56,11 @@ func TestTrainingStaysApartFromTheRealBalai(t *testing.T) {
 
 	x.browse("/latihan/peran", 200, "Sumi Rekaan", "role", "kepala balai")
 	x.browse(actual, 404, `class="practice"`)
-	x.everyPageIsMarked()
+	id := regexp.MustCompile(`/kasus/(\w{32})`).FindStringSubmatch(x.browse("/kasus", 200, "Rekaan"))[1]
+	x.everyPageIsMarked(id)
+	x.browse("/kasus/"+id+"/rujuk/mitra", 200, "RSUD Latihan",
+		"partner", "M00001", "reason", "demam", "wanted", "periksa", "basis", "vital interest", "basisWhy", "darurat")
+	x.browse("/ekspedisi", 200, "1/LATIHAN/")
 	file, err := x.who.browser.Get(b.URL() + "/surat/agenda.csv")
 	if err != nil || file.Body.Close() != nil || !strings.Contains(file.Header.Get("Content-Disposition"), "LATIHAN-") {
 		t.Errorf("a download is not marked: %v, %v", file, err)
@@ -103,8 +107,7 @@ func TestTrainingStaysApartFromTheRealBalai(t *testing.T) {
 	})
 }
 
-func (x *trainee) everyPageIsMarked() {
-	id := regexp.MustCompile(`/kasus/(\w{32})`).FindStringSubmatch(x.browse("/kasus", 200, "Rekaan"))[1]
+func (x *trainee) everyPageIsMarked(id string) {
 	for _, door := range pageDoors(x.t) {
 		if door.method != http.MethodGet || ownAccountPage.MatchString(door.path) {
 			continue
