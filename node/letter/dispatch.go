@@ -97,7 +97,7 @@ func (svc *Service) NoteDispatch(ctx context.Context, by casework.Actor, id ID, 
 		var faults casework.Checker
 		faults.Need("note", note, casework.MaxValue)
 		f, err := svc.openForDispatch(tx, by, id)
-		if err := cmp.Or(err, casework.Faulty(faults...)); err != nil {
+		if err := cmp.Or(casework.Faulty(faults...), err); err != nil {
 			return err
 		}
 		if filed, err := f.l.Take(Archive); err == nil {
