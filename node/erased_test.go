@@ -36,6 +36,7 @@ var saidOf = [][3]string{
 	{"worker", "POST /cases/{c}/incidents", `{"day":"{d}","kind":"sakit","account":"{W} demam"}`},
 	{"worker", "POST /cases/{c}/conferences", `{"day":"{d}","people":[{"role":"psikolog","name":"Contoh"}],"decisions":"{W} pulang"}`},
 	{"worker", "POST /cases/{c}/provisions", `{"kind":"alat bantu","item":"kursi {W}","state":"diminta","since":"{d}"}`},
+	{"worker", "POST /cases/{c}/codes", `{"holder":"adik {W}","givenBy":"person"}`},
 	{"worker", "POST /cases/{c}/inquiries", `{"to":["MGL"]}`},
 	{"worker", "POST /letters", `{"kind":"report","case":"{c}"}`},
 	{"worker", "POST /prepared", `{"offer":{"kind":"transfer","cases":["{c}"],"to":"MGL","reason":"{W} sakit","wanted":"tempat"}}`},

@@ -15,6 +15,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/letter"
+	"serasi/node/request"
 )
 
 // eraser finds what mentions an erased case outside the rows under the case's own key.
@@ -70,6 +71,11 @@ func (e eraser) removeLeftovers(ctx context.Context, cases []casework.CaseID) (o
 		if owners = append(owners, visits...); err != nil {
 			return err
 		}
+		requests, err := request.KeysOf(tx, cases)
+		if err != nil {
+			return err
+		}
+		owners, marks = append(owners, requests...), append(marks, requests...)
 		for table, mentions := range mentionTests(marks) {
 			err := tx.All(table, func(owner, id string, decode func(any) error) (bool, error) {
 				if slices.Contains(marks, owner) {

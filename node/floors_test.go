@@ -66,9 +66,9 @@ var floors = map[string][]string{
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/partner", "replication", "replication/ledger"},
 	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
 	"node/report":    {"node/casework", "node/access", "node/partner"},
-	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/report"},
+	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory", "node/report"},
 	"node/exchange":  {"node/casework", "node/programme", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
-	"node/waits":     {"node/casework", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report"},
+	"node/waits":     {"node/casework", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
 	"node/casework":              {"node/casework/lists", "node/casework/table"},
 	"node/casework/care":         {"node/casework"},

@@ -6,10 +6,19 @@ import "serasi/node/request"
 func (n *Node) openRequests() (err error) {
 	f := n.folder
 	n.requests, err = request.New(request.Config{
-		Store: f.DB,
-		Gate:  f.Gate(),
-		Trail: f.Trail(),
-		Port:  n.public,
+		Store:   f.DB,
+		Gate:    f.Gate(),
+		Trail:   f.Trail(),
+		Port:    n.public,
+		Self:    f.ID.Balai(),
+		Cases:   n.cases,
+		Courier: n.courier,
+		Balai:   n.directory.All,
+		Shred:   f.DB.Shred,
+		Clock:   f.Clock,
+		Zone:    f.Zone,
+		Log:     f.Log,
+		Poll:    2 * f.Config.Tuning.GossipInterval,
 	})
 	return inRoom("requests", err)
 }

@@ -134,6 +134,7 @@ func (a *app) root() *cobra.Command {
 		a.addressVerb(), a.keysVerb(), a.leaveVerb(), a.statusVerb(), a.doctorVerb(), a.supportVerb(),
 		a.assistVerb(), a.dispatchVerb(), a.offlineVisitsVerb(), a.trainingVerb(),
 		a.firstAdminVerb(), a.signInVerb(), a.factorVerb(), a.tokenVerb(), a.userVerb(), a.secondVerb(),
+		a.requestVerb(), a.publicVerb(),
 		a.todayVerb(), a.counterVerb(), a.caseVerb(), a.familyVerb(), a.tripVerb(),
 		a.erasureVerb(), a.handoffVerb(), a.partnerVerb(), a.letterVerb(), a.outboxVerb(),
 		a.importVerb(), a.proposalVerb(), a.ownVerb(), a.ledgerVerb(), a.auditVerb(),

@@ -163,7 +163,7 @@ func (d *demo) bringUp(ctx context.Context) error {
 	} else if err := errors.Join(d.moveClocks(), d.startAll(ctx)); err != nil {
 		return err
 	}
-	if err := errors.Join(d.openPublicPorts(ctx), d.publish()); err != nil {
+	if err := errors.Join(d.openPublicPorts(ctx), d.askFromHome(ctx), d.publish()); err != nil {
 		return err
 	}
 	return errors.Join(d.settle(ctx), d.fillQueue(ctx))
@@ -193,6 +193,7 @@ func (d *demo) welcome() error {
 	first := d.state.Nodes[0]
 	at := filepath.Join(d.typed, first.Code)
 	d.tell("")
+	d.tellPublicPages()
 	d.tell("%s %s", d.t("Sandi semua akun, di semua balai:", "Password of every account, at every balai:"), d.paint(bold, d.state.Password))
 	d.tell(d.t("Mulai: buka %s sebagai peksos, lalu sebagai kepala.", "Start: open %s as peksos, then as kepala."), d.paint(bold, d.children[first.Code].url))
 	d.tellQueueAddress()

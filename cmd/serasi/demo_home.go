@@ -1,8 +1,10 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"net/netip"
+	"time"
 
 	"serasi/node/client"
 )
@@ -28,4 +30,47 @@ func (d *demo) openPublicPorts(ctx context.Context) error {
 		n.public = port.Address
 		return err
 	})
+}
+
+// askFromHome leaves one request at the first balai that waits, and one with an appointment to follow.
+func (d *demo) askFromHome(ctx context.Context) error {
+	if d.program != nil || d.state.HomeCode != "" {
+		return nil
+	}
+	c := d.as(d.state.Nodes[0].Code, desk)
+	_, err1 := c.TakeDownPublicRequest(ctx, client.Submission{
+		Need:     "Ayah tinggal sendiri dan sudah dua kali jatuh. Kami di Solo dan tidak bisa menjaganya.",
+		Age:      "older",
+		Name:     "Daeng Rewa",
+		Place:    "Kabupaten Gowa",
+		Relation: "family",
+		Asker:    "Nurhayati",
+		Reach:    "0800 0000 0142",
+	})
+	issued, err2 := c.TakeDownPublicRequest(ctx, client.Submission{
+		Need:     "Kursi rodanya sudah kekecilan, jadi ia tidak bisa berangkat sekolah.",
+		Age:      "child",
+		Place:    "Sukoharjo",
+		Relation: "volunteer",
+		Asker:    "Bu Marni",
+		Reach:    "0800 0000 0177",
+	})
+	r, err3 := c.GetPublicRequest(ctx, issued.ID)
+	if err := cmp.Or(err1, err2, err3); err != nil {
+		return err
+	}
+	reply := client.WriteBack{Text: "Tolong bawa kursi roda yang lama, supaya bisa kami ukur."}
+	reply.Appointment = client.Appointment{Day: r.Due.Format(time.DateOnly), Time: "09:00"}
+	if _, err := c.ReplyToPublicRequest(ctx, r.ID, r.Version, reply); err != nil {
+		return err
+	}
+	d.state.HomeCode = issued.Code
+	return d.save()
+}
+
+func (d *demo) tellPublicPages() {
+	if public := d.state.Nodes[0].public; public != "" {
+		d.tell(d.t("Keluarga meminta di %s/minta; coba kode %s di %s/status", "Families ask at %s/minta; try the code %s at %s/status"),
+			public, d.paint(bold, d.state.HomeCode), public)
+	}
 }

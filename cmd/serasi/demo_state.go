@@ -17,7 +17,8 @@ type demoState struct {
 	Ready    bool              `json:"ready"` // founded, and the people are loaded
 	Password string            `json:"password"`
 	Nodes    []*demoNode       `json:"nodes"`
-	Cases    map[string]string `json:"cases"` // key of an invented person: id of the case
+	HomeCode string            `json:"homeCode,omitempty"` // of an invented request
+	Cases    map[string]string `json:"cases"`              // key of an invented person: id of the case
 	Rounds   []*round          `json:"rounds"`
 	Moved    bool              `json:"moved,omitempty"` // a node listens elsewhere than the ledger says
 }

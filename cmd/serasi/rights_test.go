@@ -123,6 +123,17 @@ var asking = map[string]struct {
 	"user enable":       {casework.ManageUsers, "nobody"},
 	"user set-password": {casework.ManageUsers, "nobody"},
 
+	"public show":   {casework.ReadStatus, ""},
+	"public on":     {access.OpenPublicPort, ""},
+	"public off":    {access.OpenPublicPort, ""},
+	"request list":  {access.AnswerRequests, ""},
+	"request add":   {access.AnswerRequests, "tongkat"},
+	"request show":  {access.AnswerRequests, "P-X"},
+	"request reply": {access.AnswerRequests, "P-X"},
+	"request pass":  {access.AnswerRequests, "P-X"},
+	"request close": {access.AnswerRequests, "P-X"},
+	"request case":  {access.AnswerRequests, "P-X"},
+
 	"invite":         {casework.ManageNode, "BKS"},
 	"address":        {casework.ManageNode, ""},
 	"keys list":      {casework.ManageNode, ""},
@@ -138,7 +149,7 @@ var asking = map[string]struct {
 var aside = map[string]string{
 	"is for whoever serves the counter or reads reports: see node/counter": "counter~month",
 	"works without a node, or on its folder": `backup~list backup~test bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~scale
-		bench~grow bench~staff bench~import bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
+		bench~grow bench~staff bench~import bench~public bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
 		rejoin restore run version`,
 	"is for everybody, or about oneself": "today first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
 	"is done as handoff accept is": `handoff~answer handoff~ask handoff~cancel handoff~close handoff~confirm-cancel handoff~decline handoff~depart handoff~hold

@@ -6,10 +6,16 @@
 listen: 0.0.0.0:7400
 # advertise: serasi.balai.example:7400
 
-# For people. Behind this address stand the pages and the REST door.
+# For staff. Behind this address stand the pages and the REST door.
 people: 127.0.0.1:8400
 # certificate: /etc/serasi/people.crt
 # certificate-key: /etc/serasi/people.key
+
+# For families and partners. It stays closed until the head switches it on.
+# public: 0.0.0.0:9400
+# public-url: https://layanan.balai.example
+# public-certificate: /etc/serasi/public.crt
+# public-certificate-key: /etc/serasi/public.key
 
 # wan for the country, lan for one site.
 profile: wan

@@ -13,6 +13,8 @@ data:
     listen: 0.0.0.0:7400
     advertise: serasi.balai.example:7400
     people: 0.0.0.0:8400
+    # For families and partners; add the port to a Service and to the NetworkPolicy too.
+    # public: 0.0.0.0:9400
     profile: wan
     key: passphrase
     passphrase-file: /run/serasi/passphrase

@@ -1,7 +1,12 @@
 package api_test
 
 import (
+	"context"
+	"time"
+
 	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/courier"
 	asking "serasi/node/request"
 )
 
@@ -12,11 +17,29 @@ func (fakePort) Listen(bool) error { return nil }
 func (fakePort) URL() string       { return "" }
 
 func (w *world) newRequests() *asking.Service {
+	post, err := courier.New(courier.Config{
+		Self:    "SRK",
+		Store:   w.store,
+		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"BTR"} },
+		Tell:    func(context.Context, casework.BalaiCode, []byte) error { return nil },
+		NewID:   w.disk.newID,
+		Clock:   w.clock.now,
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
 	s, err := asking.New(asking.Config{
-		Store: w.store,
-		Gate:  access.Gate{Clock: w.clock.now},
-		Trail: access.Trail{Clock: w.clock.now},
-		Port:  fakePort{},
+		Store:   w.store,
+		Gate:    access.Gate{Clock: w.clock.now},
+		Trail:   access.Trail{Clock: w.clock.now},
+		Port:    fakePort{},
+		Self:    "SRK",
+		Cases:   w.cases,
+		Courier: post,
+		Balai:   w.conf.Directory.All,
+		Shred:   func(context.Context, ...string) error { return nil },
+		Clock:   w.clock.now,
+		Zone:    time.UTC,
 	})
 	if err != nil {
 		w.t.Fatal(err)
@@ -27,4 +50,19 @@ func (w *world) newRequests() *asking.Service {
 func everyPublicRequestCall(w *world, do doer) {
 	do(w, "head", "PUT", base+"/public-port", `{"on":true}`, 200)
 	do(w, "budi", "GET", base+"/public-port", "", 200)
+	do(w, "head", "PUT", base+"/booking-hours", `{"times":["09:00"],"places":1}`, 200)
+	do(w, "budi", "GET", base+"/booking-hours", "", 200)
+	var issued asking.IssuedCode
+	do(w, "desk", "POST", base+"/public-requests", `{"need":"kursi roda"}`, 201).into(&issued)
+	at := base + "/public-requests/" + string(issued.ID)
+	do(w, "desk", "GET", base+"/public-requests?state=waiting", "", 200)
+	do(w, "desk", "GET", base+"/public-requests.csv", "", 200)
+	do(w, "desk", "POST", at+"/reply", `{"text":"kami telepon besok"}`, 200, ifMatch(`"1"`))
+	do(w, "desk", "POST", at+"/pass", `{"to":"BTR"}`, 200, ifMatch(`"2"`))
+	do(w, "desk", "POST", at+"/close", `{"outcome":"closed"}`, 200, ifMatch(`"3"`))
+	do(w, "budi", "POST", at+"/case", `{}`, 201, ifMatch(`"4"`))
+	do(w, "budi", "POST", at+"/consent", `{"givenBy":"person"}`, 200, ifMatch(`"5"`))
+	var r asking.PublicRequest
+	do(w, "budi", "GET", at, "", 200).into(&r)
+	do(w, "budi", "POST", base+"/cases/"+string(r.Case)+"/codes", `{"holder":"adik","givenBy":"person"}`, 201)
 }

@@ -40,7 +40,7 @@ var rights = map[casework.Action]string{
 	casework.ManageNode: `log footprint backups backUp backup estate motion prepareMotion signMotion approveMember suspendMember revokeMember invite
 		membership relocate rotateKey metrics`,
 	casework.LeaveGroup:   "leaveFederation prepareMotion signMotion",
-	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getPromises getCalendar listForms listColleagues getDuty getOfflineRule getTraining getPublicPort`,
+	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getPromises getCalendar listForms listColleagues getDuty getOfflineRule getTraining getPublicPort getBookingHours`,
 	casework.Confirm:      "listSeconds confirmSecond refuseSecond",
 	casework.Erase:        "askErasure confirmErasure dropErasure",
 	casework.GrantSecrecy: "createGrant endGrant editCase",
@@ -57,13 +57,15 @@ var rights = map[casework.Action]string{
 	casework.FeedRegister:  "feedRegister",
 	casework.PrepareImport: "listImports getImport listImportRows uploadTable mapImport discardImport getImportTemplate getImportCorrections",
 	casework.Import:        "runImport undoImport",
-	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar addHouse editHouse listPartners getPartner addPartner changePartner setPartnerPlaces addPartnerScan getPartnerScan dropPartnerScan setOwnProfile setPromises checkSite dropSiteCheck setUpLetters actOnLetter",
+	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar setBookingHours addHouse editHouse listPartners getPartner addPartner changePartner setPartnerPlaces addPartnerScan getPartnerScan dropPartnerScan setOwnProfile setPromises checkSite dropSiteCheck setUpLetters actOnLetter",
 
 	access.ServeCounter: `listDesks listQueues callNext getCounterMonth counterMonthTable giveTicket listTickets ticketTable getTicket
 		callTicket moveTicket endTicket registerVisitor attachVisitor`,
 
 	access.AnswerRequests: `
-		listInbound listInboundCSV enterInbound getInbound decideInbound consentInbound writeInbound settleInbound`,
+		listInbound listInboundCSV enterInbound getInbound decideInbound consentInbound writeInbound settleInbound
+		listPublicRequests listPublicRequestsCSV takeDownPublicRequest getPublicRequest replyToPublicRequest
+		passPublicRequest closePublicRequest openCaseFromRequest agreeToNews giveCaseCode`,
 
 	access.OpenPublicPort: "switchPublicPort",
 

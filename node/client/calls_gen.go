@@ -61,6 +61,18 @@ func (c *Client) VerifyAudit(ctx context.Context) (Chain, error) {
 	return call[Chain](ctx, c, Request{Method: "POST", Path: "/api/v1/audit/verify"})
 }
 
+// GetBookingHours calls GET /api/v1/booking-hours.
+// The appointments that people can book from home.
+func (c *Client) GetBookingHours(ctx context.Context) (BookingHours, error) {
+	return call[BookingHours](ctx, c, Request{Method: "GET", Path: "/api/v1/booking-hours"})
+}
+
+// SetBookingHours calls PUT /api/v1/booking-hours.
+// Change them.
+func (c *Client) SetBookingHours(ctx context.Context, in BookingHours) (BookingHours, error) {
+	return call[BookingHours](ctx, c, Request{Method: "PUT", Path: "/api/v1/booking-hours", Body: in})
+}
+
 // GetCalendar calls GET /api/v1/calendar.
 // Holidays and deadlines of this balai.
 func (c *Client) GetCalendar(ctx context.Context) (Calendar, error) {
@@ -161,6 +173,12 @@ func (c *Client) AddClaims(ctx context.Context, id string, in AddClaimsInput) (C
 // End a case.
 func (c *Client) CloseCase(ctx context.Context, id string, version uint64, in CloseCaseInput) (Case, error) {
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/close", IfMatch: ETag(version), Body: in})
+}
+
+// GiveCaseCode calls POST /api/v1/cases/{id}/codes.
+// Make a code with which somebody follows a case from home.
+func (c *Client) GiveCaseCode(ctx context.Context, id string, in CodeOrder) (IssuedCode, error) {
+	return call[IssuedCode](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/codes", Body: in})
 }
 
 // ListConferences calls GET /api/v1/cases/{id}/conferences.
@@ -1703,6 +1721,60 @@ func (c *Client) GetPublicPort(ctx context.Context) (PublicPort, error) {
 // Open or close the public port.
 func (c *Client) SwitchPublicPort(ctx context.Context, in PortSwitchBody) (PublicPort, error) {
 	return call[PublicPort](ctx, c, Request{Method: "PUT", Path: "/api/v1/public-port", Body: in})
+}
+
+// ListPublicRequests calls GET /api/v1/public-requests.
+// Requests and complaints from home, the oldest waiting first.
+func (c *Client) ListPublicRequests(ctx context.Context, q ListPublicRequestsQuery) (PublicRequests, error) {
+	return call[PublicRequests](ctx, c, Request{Method: "GET", Path: "/api/v1/public-requests", Query: values(q)})
+}
+
+// TakeDownPublicRequest calls POST /api/v1/public-requests.
+// Enter one that came by telephone or from another system; the answer holds its code.
+func (c *Client) TakeDownPublicRequest(ctx context.Context, in Submission) (IssuedCode, error) {
+	return call[IssuedCode](ctx, c, Request{Method: "POST", Path: "/api/v1/public-requests", Body: in})
+}
+
+// ListPublicRequestsCSV calls GET /api/v1/public-requests.csv.
+// The whole list, without what people typed.
+func (c *Client) ListPublicRequestsCSV(ctx context.Context, q ListPublicRequestsCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/public-requests.csv", Query: values(q)})
+}
+
+// GetPublicRequest calls GET /api/v1/public-requests/{id}.
+// One of them.
+func (c *Client) GetPublicRequest(ctx context.Context, id string) (PublicRequest, error) {
+	return call[PublicRequest](ctx, c, Request{Method: "GET", Path: "/api/v1/public-requests/" + segment(id)})
+}
+
+// OpenCaseFromRequest calls POST /api/v1/public-requests/{id}/case.
+// Open a case with all that was said.
+func (c *Client) OpenCaseFromRequest(ctx context.Context, id string, version uint64, in CaseFromRequest) (Registered, error) {
+	return call[Registered](ctx, c, Request{Method: "POST", Path: "/api/v1/public-requests/" + segment(id) + "/case", IfMatch: ETag(version), Body: in})
+}
+
+// ClosePublicRequest calls POST /api/v1/public-requests/{id}/close.
+// Answer it without a new case.
+func (c *Client) ClosePublicRequest(ctx context.Context, id string, version uint64, in RequestEnding) (PublicRequest, error) {
+	return call[PublicRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/public-requests/" + segment(id) + "/close", IfMatch: ETag(version), Body: in})
+}
+
+// AgreeToNews calls POST /api/v1/public-requests/{id}/consent.
+// Record that the asker may follow the case.
+func (c *Client) AgreeToNews(ctx context.Context, id string, version uint64, in NewsConsent) (PublicRequest, error) {
+	return call[PublicRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/public-requests/" + segment(id) + "/consent", IfMatch: ETag(version), Body: in})
+}
+
+// PassPublicRequest calls POST /api/v1/public-requests/{id}/pass.
+// Pass it to another balai.
+func (c *Client) PassPublicRequest(ctx context.Context, id string, version uint64, in RequestPassing) (PublicRequest, error) {
+	return call[PublicRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/public-requests/" + segment(id) + "/pass", IfMatch: ETag(version), Body: in})
+}
+
+// ReplyToPublicRequest calls POST /api/v1/public-requests/{id}/reply.
+// Write to the asker, or give an appointment.
+func (c *Client) ReplyToPublicRequest(ctx context.Context, id string, version uint64, in WriteBack) (PublicRequest, error) {
+	return call[PublicRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/public-requests/" + segment(id) + "/reply", IfMatch: ETag(version), Body: in})
 }
 
 // Register calls POST /api/v1/registrations.

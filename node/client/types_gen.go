@@ -186,6 +186,12 @@ type AnswerInquiryInput struct {
 	Text   string `json:"text,omitempty"` // Conditions, or advice
 }
 
+// Appointment is the schema Appointment of the OpenAPI document.
+type Appointment struct {
+	Day  string `json:"day"`
+	Time string `json:"time"` // Such as 09:00
+}
+
 // ArchiveCaseInput is the schema ArchiveInBody of the OpenAPI document.
 type ArchiveCaseInput struct {
 	Kind string `json:"kind"` // whole, or subject: the copy for the person it is about
@@ -347,6 +353,12 @@ type Behind struct {
 // BehindLinkInput is the schema BehindLinkInBody of the OpenAPI document.
 type BehindLinkInput struct {
 	Code string `json:"code"` // Of the link
+}
+
+// BookingHours is the schema BookingHours of the OpenAPI document.
+type BookingHours struct {
+	Times  []string `json:"times,omitempty"` // Such as 09:00; without any, only staff give appointments
+	Places int      `json:"places"`          // Appointments at one time
 }
 
 // Breach is the schema Breach of the OpenAPI document.
@@ -558,6 +570,15 @@ type CaseForms struct {
 	Offered []FormCard  `json:"offered"`
 }
 
+// CaseFromRequest is the schema CaseFromRequest of the OpenAPI document.
+type CaseFromRequest struct {
+	Bidang  string      `json:"bidang,omitempty"`
+	Consent NewsConsent `json:"consent,omitzero"` // Needs the right to change the new case
+	Name    string      `json:"name,omitempty"`   // Without it: as the asker wrote
+	Secrecy []string    `json:"secrecy,omitempty"`
+	Urgency string      `json:"urgency,omitempty"`
+}
+
 // CaseLine is the schema CaseLine of the OpenAPI document.
 type CaseLine struct {
 	Card    Card    `json:"card"`
@@ -705,6 +726,13 @@ type ClockStatus struct {
 type CloseCaseInput struct {
 	Day    string `json:"day,omitempty"` // 2006-01-02, when it happened; without it: today
 	Reason string `json:"reason"`        // One of the endings, such as: tujuan tercapai
+}
+
+// CodeOrder is the schema CodeOrder of the OpenAPI document.
+type CodeOrder struct {
+	GivenBy string `json:"givenBy"`       // person or guardian
+	Holder  string `json:"holder"`        // Who gets the code
+	How     string `json:"how,omitempty"` // As for other consents; without it: spoken
 }
 
 // Colleague is the schema Colleague of the OpenAPI document.
@@ -951,6 +979,12 @@ type DataVersions struct {
 	Ledger int `json:"ledger,omitempty"` // In force in the federation
 	Knows  int `json:"knows"`            // Newest version of the ledger that its program knows
 	Store  int `json:"store"`            // Format of its own store
+}
+
+// DatedText is the schema DatedText of the OpenAPI document.
+type DatedText struct {
+	At   time.Time `json:"at"`
+	Text string    `json:"text"`
 }
 
 // Day is the schema Day of the OpenAPI document.
@@ -1969,6 +2003,13 @@ type Issued struct {
 	Expires time.Time `json:"expires"`
 }
 
+// IssuedCode is the schema IssuedCode of the OpenAPI document.
+type IssuedCode struct {
+	ID     string `json:"id"`
+	Number string `json:"number"`
+	Code   string `json:"code"`
+}
+
 // JudgeDoubleInput is the schema JudgeInBody of the OpenAPI document.
 type JudgeDoubleInput struct {
 	Verdict string `json:"verdict"` // undecided, same or different
@@ -2416,6 +2457,22 @@ type ListProposalsQuery struct {
 	Limit     *int   `url:"limit"`
 }
 
+// ListPublicRequestsCSVQuery is the query of [Client.ListPublicRequestsCSV].
+type ListPublicRequestsCSVQuery struct {
+	State   string `url:"state"`  // Without it: all
+	Number  string `url:"number"` // Such as P-4A7C21
+	Network string `url:"network"`
+}
+
+// ListPublicRequestsQuery is the query of [Client.ListPublicRequests].
+type ListPublicRequestsQuery struct {
+	State   string `url:"state"`  // Without it: all
+	Number  string `url:"number"` // Such as P-4A7C21
+	Network string `url:"network"`
+	Cursor  string `url:"cursor"` // next of the page before
+	Limit   *int   `url:"limit"`
+}
+
 // ListReportsQuery is the query of [Client.ListReports].
 type ListReportsQuery struct {
 	Last string `url:"last"` // Without it: the month that is running
@@ -2847,6 +2904,12 @@ type NewcomerInput struct {
 	Need   string       `json:"need,omitempty"`
 	Ragam  []string     `json:"ragam,omitempty"`
 	Unborn bool         `json:"unborn,omitempty"`
+}
+
+// NewsConsent is the schema NewsConsent of the OpenAPI document.
+type NewsConsent struct {
+	GivenBy string `json:"givenBy"`       // person or guardian
+	How     string `json:"how,omitempty"` // As for other consents; without it: spoken
 }
 
 // Nominee is the schema Nominee of the OpenAPI document.
@@ -3544,6 +3607,41 @@ type PublicPort struct {
 	Address    string `json:"address,omitempty"` // What people type; absent while nothing listens
 }
 
+// PublicRequest is the schema PublicRequest of the OpenAPI document.
+type PublicRequest struct {
+	ID          string      `json:"id"`
+	Complaint   bool        `json:"complaint,omitempty"`
+	Bidang      string      `json:"bidang,omitempty"`
+	At          time.Time   `json:"at"`                 // When it came
+	WaitsFrom   time.Time   `json:"waitsFrom,omitzero"` // From when it waits for staff here
+	Due         time.Time   `json:"due,omitzero"`       // From when it waits for the head too
+	Answered    time.Time   `json:"answered,omitzero"`  // Absent again once the asker adds or withdraws
+	Outcome     string      `json:"outcome,omitempty"`  // served, referred, closed, spam or case
+	Withdrawn   bool        `json:"withdrawn,omitempty"`
+	Appointment Appointment `json:"appointment,omitzero"`
+	Case        string      `json:"case,omitempty"`
+	From        string      `json:"from,omitempty"`    // The balai that passed it here
+	To          string      `json:"to,omitempty"`      // The balai that it was passed to
+	Bounced     string      `json:"bounced,omitempty"` // The balai whose node did not take it
+	Network     string      `json:"network,omitempty"` // Equal for unanswered requests from one network
+	Version     uint64      `json:"version"`
+	Number      string      `json:"number"`
+	State       string      `json:"state"` // waiting, appointments, passed or answered
+	Said        Submission  `json:"said"`
+	Added       []DatedText `json:"added,omitempty"`
+	Replies     []DatedText `json:"replies,omitempty"`
+	Confirmed   bool        `json:"confirmed,omitempty"` // The asker will come to the appointment
+	MayReply    bool        `json:"mayReply"`            // A reply or an appointment would reach the asker
+	Alike       int         `json:"alike,omitempty"`     // Other unanswered requests from the same network
+}
+
+// PublicRequests is the schema PublicRequests of the OpenAPI document.
+type PublicRequests struct {
+	Items  []PublicRequest `json:"items"`
+	Next   string          `json:"next,omitempty"`
+	Counts map[string]int  `json:"counts"` // By state; a waiting request with an appointment counts in both
+}
+
 // Question is the schema Question of the OpenAPI document.
 type Question struct {
 	AgeBand      string   `json:"ageBand,omitempty"`
@@ -3940,6 +4038,20 @@ type ReportSignature struct {
 	Hash string    `json:"hash"`
 }
 
+// RequestEnding is the schema RequestEnding of the OpenAPI document.
+type RequestEnding struct {
+	Agreed  bool   `json:"agreed,omitempty"` // The person agreed that the asker sees the outcome
+	Answer  string `json:"answer,omitempty"` // For whoever holds the code; a complaint needs one
+	Bidang  string `json:"bidang,omitempty"`
+	Outcome string `json:"outcome"` // served, referred, closed or spam
+}
+
+// RequestPassing is the schema RequestPassing of the OpenAPI document.
+type RequestPassing struct {
+	Bidang string `json:"bidang,omitempty"`
+	To     string `json:"to"`
+}
+
 // Restriction is the schema Restriction of the OpenAPI document.
 type Restriction struct {
 	Case  string    `json:"case"`
@@ -4309,6 +4421,19 @@ type SubjectRequest struct {
 	DoneBy  string    `json:"doneBy,omitempty"`
 	Refused bool      `json:"refused,omitempty"`
 	Answer  string    `json:"answer,omitempty"`
+}
+
+// Submission is the schema Submission of the OpenAPI document.
+type Submission struct {
+	Complaint bool   `json:"complaint,omitempty"`
+	Topic     string `json:"topic,omitempty"`    // Of a complaint, as in the register of complaints
+	Need      string `json:"need"`               // What happened and what is needed
+	Age       string `json:"age,omitempty"`      // child, adult or older
+	Name      string `json:"name,omitempty"`     // Of the person who needs help
+	Place     string `json:"place,omitempty"`    // Where that person is
+	Relation  string `json:"relation,omitempty"` // Who asks: self, family, neighbour or volunteer
+	Asker     string `json:"asker,omitempty"`    // Name of whoever asks
+	Reach     string `json:"reach,omitempty"`    // How to reach whoever asks
 }
 
 // Summary is the schema Summary of the OpenAPI document.
@@ -4742,4 +4867,10 @@ type WorkshopQueue struct {
 	Device  string `json:"device"`
 	Waiting int    `json:"waiting"`
 	Days    int    `json:"days"` // How long an order of today is likely to take
+}
+
+// WriteBack is the schema WriteBack of the OpenAPI document.
+type WriteBack struct {
+	Appointment Appointment `json:"appointment,omitzero"`
+	Text        string      `json:"text,omitempty"` // Never say whether or where the person is known
 }

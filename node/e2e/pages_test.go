@@ -17,6 +17,7 @@ type pageRow struct {
 func everyRow() []pageRow {
 	return slices.Concat(
 		counterPages, professionPages,
+		homePages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)

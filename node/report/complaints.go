@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -86,4 +87,22 @@ func (svc *Service) AnswerComplaint(ctx context.Context, by casework.Actor, id s
 		return putRow(tx, table.Complaints, id, c)
 	})
 	return c, err
+}
+
+// FileAnswered enters a complaint that was answered on the public page, inside the caller's
+// transaction. The register is kept for good, so it gets the number and the times but none of the words.
+func FileAnswered(tx casework.Tx, by casework.UserID, number, topic string, came, answered time.Time) error {
+	id, err := nextID(tx, table.Complaints, strconv.Itoa(answered.Year())+"-")
+	if err != nil {
+		return err
+	}
+	return putRow(tx, table.Complaints, id, Complaint{
+		ID:           id,
+		NewComplaint: NewComplaint{At: came, Way: "lainnya", Topic: topic, Words: number},
+		By:           by,
+		Answer:       "Dijawab di halaman publik",
+		Answered:     answered,
+		AnsweredBy:   by,
+		Version:      1,
+	})
 }

@@ -277,7 +277,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 			}
 		}
 	}
-	return list
+	return foldRequests(list)
 }
 
 // inCase returns what waits in a case now, with who is waited for. What somebody is typing

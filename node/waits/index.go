@@ -176,6 +176,7 @@ var standaloneTables = map[table.Name]bool{
 	table.Provisions:     false,
 	table.WorkOrders:     false,
 	table.Complaints:     true,
+	table.RequestCards:   true,
 	table.Imports:        true,
 	table.Proposals:      true,
 	table.Nominees:       false,

@@ -426,6 +426,8 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 		t.waits, err = decodeWaits(decode, func(b programme.Batch) ([]Wait, error) { return r.ofProposal(t, b) })
 	case table.Nominees:
 		return r.ofNomination(decode)
+	case table.RequestCards:
+		t.waits, err = r.ofPublicRequest(t, decode)
 	case table.Imports:
 		t.waits, err = decodeWaits(decode, func(u exchange.Upload) ([]Wait, error) { return ofUpload(u, r.staff), nil })
 	case table.BreakGlass:

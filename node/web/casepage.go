@@ -113,7 +113,7 @@ var caseParts = []struct {
 	{"work", []string{"asesmen", "rencana", "layanan", "konferensi", "terminasi", "pascalayanan"}},
 	{"life", []string{"tugas", "hunian", "kejadian", "alat", "adminduk", "program"}},
 	{"papers", []string{"formulir", "surat", "dokumen", "persetujuan", "klaim", "ganda"}},
-	{"who", []string{"anggota", "kerabat", "tim", "akses", "privasi", "arsip"}},
+	{"who", []string{"anggota", "kerabat", "tim", "akses", "kode", "privasi", "arsip"}},
 }
 
 // partLinks are those of paths that f's reader may open.

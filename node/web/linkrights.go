@@ -43,6 +43,7 @@ func (v *visit) opens(href string) bool {
 var casePageActions = map[string]casework.Action{
 	"rujuk":    casework.PrepareOffer,
 	"akses":    casework.ReadAudit,
+	"kode":     casework.WriteCase,
 	"tugaskan": casework.Assign,
 }
 

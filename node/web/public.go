@@ -3,16 +3,17 @@ package web
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"io"
 	"net/http"
 	"strings"
+	"time"
 )
 
 // publicRoutes lists all that answers at the public port. The site there has its own mux and
 // never reads the session of a member of staff.
 func (s *Site) publicRoutes() {
-	s.open("GET /{$}", (*visit).servicesPage)
-	s.open("POST /keluar", (*visit).leavePublic)
+	s.homeRoutes()
 	s.open("GET /tutup", (*visit).closedPage)
 
 	// These answer at both ports.
@@ -28,17 +29,16 @@ func (s *Site) publicRoutes() {
 	s.agentRoutes()
 }
 
-// leavePublic is the quick exit.
-func (v *visit) leavePublic() error {
-	return v.to("/tutup")
-}
-
 // Limits of the public port.
 const (
 	maxPublicForm  = 64 << 10 // bytes
 	maxLargeBodies = 16       // letters to verify that may be arriving at one time
 	pagesAtOnce    = 4        // in each lane
 )
+
+// statusTime is the least time of an answer to a code. A request with a case behind it takes some
+// microseconds longer than one without, which a patient stranger could otherwise measure.
+const statusTime = 25 * time.Millisecond
 
 // partnerPrefix begins the address of every page of partners.
 const partnerPrefix = "/meja"
@@ -70,9 +70,14 @@ func inTurns(next http.Handler) http.Handler {
 		if !takeTurn(r, lane) {
 			return
 		}
+		earliest := time.After(statusTime)
 		answer := &bufferedResponse{header: w.Header()}
-		next.ServeHTTP(answer, r) // Site.guard recovers from panics
+		// A visitor who hangs up must not cause an error line in the log. Site.guard recovers from panics.
+		next.ServeHTTP(answer, r.WithContext(context.WithoutCancel(r.Context())))
 		<-lane
+		if r.URL.Path == statusPath || r.URL.Path == askPath && r.Method == http.MethodPost {
+			<-earliest
+		}
 		w.WriteHeader(cmp.Or(answer.status, http.StatusOK))
 		_, _ = answer.WriteTo(w) // fails only if the reader has gone
 	})

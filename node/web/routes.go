@@ -9,6 +9,7 @@ func (s *Site) routes() {
 	s.todayRoutes()
 	s.findRoutes()
 	s.counterRoutes()
+	s.publicRequestRoutes()
 	s.caseRoutes()
 	s.handoffRoutes()
 	s.directoryRoutes()

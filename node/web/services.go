@@ -22,10 +22,18 @@ var (
 	onePhoneNumber   = regexp.MustCompile(`^\+?\d{3,15}$`)
 )
 
-// dialAct calls a typed telephone number. It is absent if the text is anything but one number.
-func dialAct(phone, label string) ui.Act {
+// dialAddress is the link to a typed telephone number, or "" if the text is anything but one number.
+func dialAddress(phone string) string {
 	if number := phonePunctuation.Replace(phone); onePhoneNumber.MatchString(number) {
-		return ui.GoTo("tel:"+number, label).Filled()
+		return "tel:" + number
+	}
+	return ""
+}
+
+// dialAct is absent where dialAddress is empty.
+func dialAct(phone, label string) ui.Act {
+	if address := dialAddress(phone); address != "" {
+		return ui.GoTo(address, label).Filled()
 	}
 	return ui.Act{}
 }

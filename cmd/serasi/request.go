@@ -1,0 +1,189 @@
+package main
+
+import (
+	"context"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+func (a *app) requestVerb() *cobra.Command {
+	return a.group("request", a.t("Permintaan dan keluhan dari rumah", "Requests and complaints from home"),
+		a.requestList(), a.requestShow(), a.requestAdd(), a.requestReply(), a.requestPass(), a.requestClose(), a.requestCase())
+}
+
+func (a *app) requestList() *cobra.Command {
+	var state string
+	cmd := listVerb[client.PublicRequest]{
+		page: func(ctx context.Context, c *client.Client, cursor string) (client.Page[client.PublicRequest], error) {
+			page, err := c.ListPublicRequests(ctx, client.ListPublicRequestsQuery{State: state, Cursor: cursor})
+			return client.Page[client.PublicRequest]{Items: page.Items, Next: page.Next}, err
+		},
+		csv: func(ctx context.Context, c *client.Client) (io.ReadCloser, error) {
+			return c.ListPublicRequestsCSV(ctx, client.ListPublicRequestsCSVQuery{State: state})
+		},
+		columns: a.columns("NOMOR|MASUK|KEADAAN|BATAS|TEMPAT", "NUMBER|RECEIVED|STATE|DUE|PLACE"),
+		row: func(r client.PublicRequest) []string {
+			return []string{r.Number, when(r.At), r.State, when(r.Due), r.Said.Place}
+		},
+	}.command(a, "list", a.t("Daftar permintaan", "List the requests"))
+	cmd.Flags().StringVar(&state, "state", "", "waiting, appointments, passed, answered")
+	return cmd
+}
+
+// findRequest takes an ID, or as much of a number as tells it from all others.
+func (a *app) findRequest(ctx context.Context, c *client.Client, name string) (none client.PublicRequest, _ error) {
+	if len(name) != 32 {
+		page, err := c.ListPublicRequests(ctx, client.ListPublicRequestsQuery{Number: name})
+		if err != nil {
+			return none, err
+		}
+		if len(page.Items) != 1 {
+			return none, usage("NUMBER", a.t("cocok dengan %d permintaan", "fits %d requests"), len(page.Items))
+		}
+		name = page.Items[0].ID
+	}
+	return c.GetPublicRequest(ctx, name)
+}
+
+func (a *app) printRequest(r client.PublicRequest, err error) error {
+	if err != nil {
+		return err
+	}
+	pairs := []string{
+		a.t("Nomor", "Number"), r.Number,
+		a.t("Keadaan", "State"), strings.TrimSpace(r.State + " " + r.Outcome + " " + r.To),
+		a.t("Ditarik", "Withdrawn"), yesNo(r.Withdrawn, a.t("ya", "yes"), ""),
+		a.t("Kebutuhan", "Need"), r.Said.Need,
+		a.t("Nama", "Name"), r.Said.Name,
+		a.t("Tempat", "Place"), r.Said.Place,
+		a.t("Pemohon", "Asker"), strings.TrimSpace(r.Said.Asker + " " + r.Said.Reach),
+		a.t("Janji", "Appointment"), strings.TrimSpace(r.Appointment.Day + " " + r.Appointment.Time),
+	}
+	for _, added := range r.Added {
+		pairs = append(pairs, a.t("Tambahan", "Added"), added.Text)
+	}
+	return a.facts(r, append(pairs, a.t("Versi", "Version"), number(r.Version))...)
+}
+
+func (a *app) requestShow() *cobra.Command {
+	return a.signedInVerb("show NUMBER", a.t("Satu permintaan", "Show a request"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return a.printRequest(a.findRequest(ctx, c, args[0]))
+		})
+}
+
+func (a *app) requestAdd() *cobra.Command {
+	var in client.Submission
+	cmd := a.signedInVerb("add NEED", a.t("Catat permintaan dan tampilkan kodenya", "Take down a request and print its code"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			in.Need = args[0]
+			issued, err := c.TakeDownPublicRequest(ctx, in)
+			if err != nil {
+				return err
+			}
+			return a.facts(issued, a.t("Nomor", "Number"), issued.Number, a.t("Kode", "Code"), issued.Code)
+		})
+	f := cmd.Flags()
+	f.StringVar(&in.Name, "name", "", a.t("yang perlu bantuan", "who needs help"))
+	f.StringVar(&in.Place, "place", "", a.t("tempat orangnya", "where the person is"))
+	f.StringVar(&in.Asker, "asker", "", a.t("yang meminta", "who asks"))
+	f.StringVar(&in.Reach, "reach", "", a.t("cara menghubunginya", "how to reach the asker"))
+	return cmd
+}
+
+// requestStep makes a verb that changes a request. What the asker added or withdrew must have been read.
+func (a *app) requestStep(verb, short string, do action[client.PublicRequest]) *cobra.Command {
+	var seen uint64
+	cmd := a.signedInVerb(verb+" NUMBER", short, func(ctx context.Context, c *client.Client, args []string) error {
+		r, err := a.findRequest(ctx, c, args[0])
+		if err != nil {
+			return err
+		}
+		if (r.Withdrawn || len(r.Added) > 0) && seen != r.Version {
+			return usage("--seen", "%s", a.t("pemohon mengubah permintaannya; baca dengan request show, lalu sebut versinya",
+				"the asker has changed the request; read it with request show, then give its version"))
+		}
+		return do(ctx, c, r)
+	})
+	cmd.Flags().Uint64Var(&seen, "seen", 0, a.t("versi yang sudah Anda baca", "the version that you have read"))
+	return cmd
+}
+
+func (a *app) requestReply() *cobra.Command {
+	var in client.WriteBack
+	cmd := a.requestStep("reply", a.t("Tulis pesan atau beri janji", "Write back or give an appointment"),
+		func(ctx context.Context, c *client.Client, r client.PublicRequest) error {
+			return a.printRequest(c.ReplyToPublicRequest(ctx, r.ID, r.Version, in))
+		})
+	cmd.Flags().StringVar(&in.Text, "text", "", a.t("untuk pemegang kode", "for whoever holds the code"))
+	cmd.Flags().StringVar(&in.Appointment.Day, "day", "", a.t("hari janji, mis. 2027-01-04", "day, such as 2027-01-04"))
+	cmd.Flags().StringVar(&in.Appointment.Time, "time", "", a.t("jam janji, mis. 09:00", "time, such as 09:00"))
+	return cmd
+}
+
+func (a *app) requestPass() *cobra.Command {
+	var in client.RequestPassing
+	cmd := a.requestStep("pass", a.t("Teruskan ke balai lain", "Pass it to another balai"),
+		func(ctx context.Context, c *client.Client, r client.PublicRequest) error {
+			return a.printRequest(c.PassPublicRequest(ctx, r.ID, r.Version, in))
+		})
+	cmd.Flags().StringVar(&in.To, "to", "", a.t("kode balai", "code of the balai"))
+	return cmd
+}
+
+func (a *app) requestClose() *cobra.Command {
+	var in client.RequestEnding
+	cmd := a.requestStep("close", a.t("Selesaikan tanpa kasus", "Finish it without a case"),
+		func(ctx context.Context, c *client.Client, r client.PublicRequest) error {
+			return a.printRequest(c.ClosePublicRequest(ctx, r.ID, r.Version, in))
+		})
+	f := cmd.Flags()
+	f.StringVar(&in.Outcome, "outcome", "closed", "served, referred, closed, spam")
+	f.StringVar(&in.Answer, "answer", "", a.t("untuk pemegang kode", "for whoever holds the code"))
+	f.BoolVar(&in.Agreed, "agreed", false, a.t("orangnya setuju hasilnya terlihat", "the person agrees that the outcome is shown"))
+	return cmd
+}
+
+func (a *app) requestCase() *cobra.Command {
+	var in client.CaseFromRequest
+	cmd := a.requestStep("case", a.t("Jadikan kasus", "Make it a case"),
+		func(ctx context.Context, c *client.Client, r client.PublicRequest) error {
+			opened, err := c.OpenCaseFromRequest(ctx, r.ID, r.Version, in)
+			if err != nil {
+				return err
+			}
+			for _, w := range opened.Warnings {
+				a.tell("%s", w.Words)
+			}
+			return a.facts(opened, a.t("Kasus", "Case"), opened.Case.Number)
+		})
+	f := cmd.Flags()
+	f.StringVar(&in.Urgency, "urgency", "normal", "24h, 3d, normal")
+	f.StringSliceVar(&in.Secrecy, "secrecy", nil, "ABH, NAPZA, HIV, TPPO")
+	f.StringVar(&in.Consent.GivenBy, "consent-by", "", a.t("yang setuju pemohon mendapat kabar: person atau guardian",
+		"who agrees that the asker gets news: person or guardian"))
+	return cmd
+}
+
+func (a *app) publicVerb() *cobra.Command {
+	show := func(p client.PublicPort, err error) error {
+		if err != nil {
+			return err
+		}
+		return a.facts(p, a.t("Sakelar", "Switch"), yesNo(p.On, "on", "off"), a.t("Alamat", "Address"), p.Address)
+	}
+	set := func(on bool) action[[]string] {
+		return func(ctx context.Context, c *client.Client, _ []string) error {
+			return show(c.SwitchPublicPort(ctx, client.PortSwitchBody{On: on}))
+		}
+	}
+	return a.group("public", a.t("Port untuk keluarga dan mitra", "The port for families and partners"),
+		a.signedInVerb("show", a.t("Terbuka atau tidak, dan di mana", "Whether it is open, and where"),
+			func(ctx context.Context, c *client.Client, _ []string) error { return show(c.GetPublicPort(ctx)) }),
+		a.signedInVerb("on", a.t("Buka (kepala balai)", "Open it (the head)"), set(true)),
+		a.signedInVerb("off", a.t("Tutup (kepala balai)", "Close it (the head)"), set(false)))
+}

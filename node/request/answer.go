@@ -1,0 +1,163 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/report"
+)
+
+// change applies a step of staff in a transaction of its own.
+func (s *Service) change(
+	ctx context.Context, by casework.Actor, id ID, version uint64, what string, step func(*record) error,
+) (out PublicRequest, err error) {
+	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+		out, err = s.changeIn(tx, by, id, version, what, step)
+		return err
+	})
+	if err != nil {
+		return PublicRequest{}, s.guard.Deny(ctx, by.Did(access.AnswerRequests, what), err)
+	}
+	return out, nil
+}
+
+// changeIn insists on the version, so that nobody answers without having seen an addition or a withdrawal.
+func (s *Service) changeIn(
+	tx casework.Tx, by casework.Actor, id ID, version uint64, what string, step func(*record) error,
+) (none PublicRequest, _ error) {
+	if err := s.cfg.Gate.Check(tx, by, access.AnswerRequests, nil); err != nil {
+		return none, err
+	}
+	r, err := s.loadFor(tx, by, id)
+	if err != nil {
+		return none, err
+	}
+	if r.Version != version {
+		return none, casework.Conflict.Because("the request has changed meanwhile; read it again")
+	}
+	if err := step(r); err != nil {
+		return none, err
+	}
+	line := by.Did(access.AnswerRequests, what)
+	line.Why, line.Case = id.Number(), r.liveCase()
+	if err := cmp.Or(r.save(), s.guard.Record(tx, line)); err != nil {
+		return none, err
+	}
+	return s.forStaff(r)
+}
+
+// An IssuedCode is shown once. The node keeps only its hash.
+type IssuedCode struct {
+	ID     ID     `json:"id"`
+	Number string `json:"number"`
+	Code   string `json:"code"`
+}
+
+// TakeDown stores a request that came by telephone, by letter or from another system.
+func (s *Service) TakeDown(ctx context.Context, by casework.Actor, in Submission) (IssuedCode, error) {
+	return s.issue(ctx, by, in, func(*record) error { return casework.Faulty(in.check()...) })
+}
+
+func (s *Service) issue(ctx context.Context, by casework.Actor, in Submission, also func(*record) error) (out IssuedCode, err error) {
+	code := codeFrom(rand.Text())
+	err = s.guard.Change(ctx, by, access.AnswerRequests, "request code", func(tx casework.Tx) error {
+		r, err := s.begin(tx, code, in)
+		out = IssuedCode{r.ID, r.ID.Number(), spell(code)}
+		return cmp.Or(err, also(r), r.save())
+	})
+	if err != nil {
+		return IssuedCode{}, err
+	}
+	return out, nil
+}
+
+// A WriteBack is a message, an appointment or both, for whoever holds the code.
+type WriteBack struct {
+	Text        string      `json:"text,omitempty" doc:"Never say whether or where the person is known"`
+	Appointment Appointment `json:"appointment,omitzero"`
+}
+
+// Reply writes to the asker. With an appointment the request rests until then; without, it goes on waiting.
+//
+// The error is Conflict if the person has not agreed that the asker hears more.
+func (s *Service) Reply(ctx context.Context, by casework.Actor, id ID, version uint64, in WriteBack) (PublicRequest, error) {
+	var f casework.Checker
+	a := in.Appointment
+	f.Within("appointment", a.check())
+	if f == nil && a.Day != "" && (a.Day < s.today() || a.Day > s.today().Plus(maxAhead)) {
+		f.Addf("appointment.day", "must lie within the next %d days", maxAhead)
+	}
+	f.Prose("text", in.Text, MaxMessage, a == Appointment{})
+	return s.change(ctx, by, id, version, "request reply", func(r *record) error {
+		if err := cmp.Or(casework.Faulty(f...), s.addReply(r, in.Text)); err != nil || a.Day == "" {
+			return err
+		}
+		return cmp.Or(r.hold(a), r.waitFrom(a.in(s.cfg.Zone)))
+	})
+}
+
+// maxAhead is how many days an appointment may keep a request off everybody's page.
+const maxAhead = 30
+
+func (s *Service) addReply(r *record, text string) error {
+	if seen, err := s.forStaff(r); err != nil || !seen.MayReply {
+		return cmp.Or(err, error(casework.Conflict.Because("the holder of this code may not be told more")))
+	}
+	if text != "" {
+		r.Replies = lastReplies(append(r.Replies, DatedText{s.now(), text}))
+	}
+	return nil
+}
+
+func lastReplies(all []DatedText) []DatedText { return all[max(len(all)-maxReplies, 0):] }
+
+// A RequestEnding says how a request ended without a new case.
+type RequestEnding struct {
+	Outcome string          `json:"outcome" doc:"served, referred, closed or spam"`
+	Answer  string          `json:"answer,omitempty" doc:"For whoever holds the code; a complaint needs one"`
+	Agreed  bool            `json:"agreed,omitempty" doc:"The person agreed that the asker sees the outcome"`
+	Bidang  referral.Bidang `json:"bidang,omitempty"`
+}
+
+// Close answers a request, or says that what the asker added or withdrew since has been seen.
+func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version uint64, in RequestEnding) (PublicRequest, error) {
+	return s.change(ctx, by, id, version, "request closed", func(r *record) error {
+		var f casework.Checker
+		f.OneOf("outcome", in.Outcome, Outcomes...)
+		newComplaint := r.Complaint && !r.Counted && in.Outcome != Spam
+		f.Prose("answer", in.Answer, MaxMessage, newComplaint && !r.Withdrawn)
+		in.Bidang.Check(&f)
+		err := casework.Faulty(f...)
+		if in.Answer != "" {
+			err = cmp.Or(err, s.addReply(r, in.Answer))
+		}
+		switch {
+		case newComplaint:
+			r.Counted = true
+			err = cmp.Or(err, report.FileAnswered(r.tx, by.User, id.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.now()))
+		case in.Outcome == Spam:
+			err = cmp.Or(err, r.hold(Appointment{}))
+		case in.Agreed && in.Outcome == Served:
+			r.Agreed = caseload.Progress{Served: s.today()}
+		case in.Agreed && in.Outcome == Referred:
+			r.Agreed = caseload.Progress{Referred: s.today()}
+		case in.Outcome != Closed:
+			r.Agreed = caseload.Progress{}
+		}
+		r.Bidang = cmp.Or(in.Bidang, r.Bidang)
+		return cmp.Or(err, s.finish(r, in.Outcome))
+	})
+}
+
+func (s *Service) finish(r *record, outcome string) error {
+	if r.Outcome = outcome; r.Case != "" {
+		r.Outcome = BecameCase
+	}
+	r.markAnswered(s.now())
+	return r.takeUp(s.today())
+}

@@ -1,0 +1,180 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// An Appointment is a meeting with the asker, in the local time of the balai that holds it.
+type Appointment struct {
+	Day  casework.Day `json:"day"`
+	Time string       `json:"time" doc:"Such as 09:00"`
+}
+
+// Key writes a so that ParseAppointment reads it and earlier ones sort first.
+func (a Appointment) Key() string { return strings.TrimSpace(string(a.Day) + " " + a.Time) }
+
+// ParseAppointment reads "2026-12-24 09:00". The use cases check the result.
+func ParseAppointment(key string) Appointment {
+	day, clock, _ := strings.Cut(key, " ")
+	return Appointment{casework.Day(day), clock}
+}
+
+func (a Appointment) in(zone *time.Location) time.Time {
+	t, _ := time.ParseInLocation("2006-01-02 15:04", a.Key(), zone) // check has read it
+	return t
+}
+
+func (a Appointment) check() (f casework.Checker) {
+	if a != (Appointment{}) {
+		f.NeedDay("day", a.Day)
+		checkClock(&f, "time", a.Time)
+	}
+	return f
+}
+
+func checkClock(f *casework.Checker, field, clock string) {
+	if t, err := time.Parse("15:04", clock); err != nil || t.Format("15:04") != clock {
+		f.Addf(field, "is not a time such as 09:00")
+	}
+}
+
+// BookingHours say what askers can book on each of the next working days.
+type BookingHours struct {
+	Times  []string `json:"times,omitempty" doc:"Such as 09:00; without any, only staff give appointments"`
+	Places int      `json:"places" doc:"Appointments at one time"`
+}
+
+const (
+	hoursRow    = "booking hours"
+	bookingDays = 5
+	maxTimes    = 12
+	maxPlaces   = 20
+)
+
+func hoursOf(tx casework.Tx) (h BookingHours, err error) {
+	found, err := tx.Get(table.Settings, casework.NodeOwner, hoursRow, &h)
+	if !found {
+		h = BookingHours{Times: []string{"09:00", "10:00", "14:00"}, Places: 2}
+	}
+	return h, err
+}
+
+// Hours returns what askers can book.
+func (s *Service) Hours(ctx context.Context, by casework.Actor) (h BookingHours, err error) {
+	err = s.readSettings(ctx, by, func(tx casework.Tx) error {
+		h, err = hoursOf(tx)
+		return err
+	})
+	return h, err
+}
+
+// SetHours changes what askers can book. Appointments that were made stay.
+func (s *Service) SetHours(ctx context.Context, by casework.Actor, h BookingHours) (BookingHours, error) {
+	var f casework.Checker
+	if h.Times = slices.Compact(slices.Sorted(slices.Values(h.Times))); len(h.Times) > maxTimes {
+		f.Addf("times", "has %d entries; at most %d are possible", len(h.Times), maxTimes)
+	}
+	for i := 0; i < len(h.Times) && f == nil; i++ {
+		checkClock(&f, "times", h.Times[i])
+	}
+	if h.Places < 1 || h.Places > maxPlaces {
+		f.Addf("places", "must be 1 to %d places", maxPlaces)
+	}
+	return h, s.guard.Change(ctx, by, casework.SetUp, "booking hours", func(tx casework.Tx) error {
+		return cmp.Or(casework.Faulty(f...), tx.Put(table.Settings, casework.NodeOwner, hoursRow, h))
+	})
+}
+
+func (s *Service) freeAppointments(tx casework.Tx) (free []Appointment, err error) {
+	hours, err1 := hoursOf(tx)
+	calendar, err2 := caseload.CalendarOf(tx)
+	day := s.today()
+	for range bookingDays {
+		day = calendar.After(day.Plus(1), 0)
+		for _, clock := range hours.Times {
+			holders, err := holdersOf(tx, Appointment{day, clock})
+			if err != nil {
+				return nil, err
+			}
+			if len(holders) < hours.Places {
+				free = append(free, Appointment{day, clock})
+			}
+		}
+	}
+	return free, cmp.Or(err1, err2)
+}
+
+func holdersOf(tx casework.Tx, a Appointment) (ids []ID, err error) {
+	_, err = tx.Get(table.Appointments, casework.NodeOwner, a.Key(), &ids)
+	return ids, err
+}
+
+// hold moves r to another appointment, or to none.
+func (r *record) hold(next Appointment) error {
+	for _, a := range []Appointment{r.Appointment, next} {
+		if a.Day == "" {
+			continue
+		}
+		ids, err := holdersOf(r.tx, a)
+		if ids = slices.DeleteFunc(ids, func(id ID) bool { return id == r.ID }); a == next {
+			ids = append(ids, r.ID)
+		}
+		if len(ids) > 0 {
+			err = cmp.Or(err, r.tx.Put(table.Appointments, casework.NodeOwner, a.Key(), ids))
+		} else {
+			err = cmp.Or(err, r.tx.Delete(table.Appointments, casework.NodeOwner, a.Key()))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	r.Appointment = next
+	return nil
+}
+
+// AppointmentsIn returns the unanswered requests with an appointment on a day that by may read, the
+// earliest first. The caller writes the audit line.
+func (s *Service) AppointmentsIn(tx casework.Tx, by casework.Actor, day casework.Day) (list []PublicRequest, err error) {
+	var all []ID
+	err = tx.Each(table.Appointments, casework.NodeOwner, string(day), func(key string, decode func(any) error) (bool, error) {
+		var ids []ID
+		if err := decode(&ids); err != nil || ParseAppointment(key).Day != day {
+			return false, err
+		}
+		all = append(all, ids...)
+		return true, nil
+	})
+	for _, id := range all {
+		r, err := load(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		if r.Answered.IsZero() && s.mayRead(tx, by, r.Card) {
+			one, err := s.forStaff(r)
+			if err != nil {
+				return nil, err
+			}
+			list = append(list, one)
+		}
+	}
+	return list, err
+}
+
+// CameIn ends a request whose asker came to the counter. The case may be empty. The caller writes
+// the audit line.
+func (s *Service) CameIn(tx casework.Tx, by casework.Actor, id ID, opened casework.CaseID) error {
+	r, err := s.loadFor(tx, by, id)
+	if err != nil || r.Withdrawn || r.To != "" { // these go on waiting for somebody to read them
+		return err
+	}
+	r.Case = cmp.Or(r.Case, opened)
+	return cmp.Or(s.finish(r, Served), r.save())
+}

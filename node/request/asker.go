@@ -1,0 +1,187 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// errRepeated undoes a transaction that has nothing new to write, and is no error for the caller.
+var errRepeated = errors.New("done before")
+
+func (s *Service) updateOnce(ctx context.Context, f func(casework.Tx) error) error {
+	if err := s.cfg.Store.Update(ctx, f); !errors.Is(err, errRepeated) {
+		return err
+	}
+	return nil
+}
+
+// leastNonce is the length of a random form number that nobody else can have.
+const leastNonce = 26
+
+// Ask stores a request and returns its code. The address is stored as a keyed hash until staff answer.
+// The same nonce with the same words gives the same code, so that sending twice makes one request.
+//
+// The error is Invalid or TooMany.
+func (s *Service) Ask(ctx context.Context, address, nonce string, in Submission) (code string, err error) {
+	if err := casework.Faulty(in.check()...); err != nil {
+		return "", err
+	}
+	if len(nonce) < leastNonce {
+		nonce = rand.Text()
+	}
+	err = s.updateOnce(ctx, func(tx casework.Tx) error {
+		secret, err := nodeSecret(tx)
+		if err != nil {
+			return err
+		}
+		code = codeFrom(secret, nonce, fmt.Sprintf("%#v", in))
+		if _, err := loadByCode(tx, code); !errors.Is(err, casework.Invalid) {
+			return cmp.Or(err, errRepeated)
+		}
+		r, err := s.begin(tx, code, in)
+		return cmp.Or(err, r.admit(hexDigest(secret, address)), r.save(), s.recordAsker(r, "public asks"))
+	})
+	if err != nil {
+		return "", err
+	}
+	return code, nil
+}
+
+// begin returns a new request that a code opens, also with an error. The caller saves it.
+func (s *Service) begin(tx casework.Tx, code string, in Submission) (*record, error) {
+	r := &record{tx: tx}
+	r.Card = Card{ID: ID(hexDigest(rand.Text())), Complaint: in.Complaint, At: s.now()}
+	r.CodeHash, r.Said = hexDigest(code), in
+	return r, cmp.Or(r.waitFrom(r.At), tx.Put(table.RequestCodes, casework.NodeOwner, r.CodeHash, r.ID))
+}
+
+func (s *Service) recordAsker(r *record, act casework.Action) error {
+	return s.guard.Record(r.tx, casework.Actor{Via: "public"}.Did(act, r.ID.Number()))
+}
+
+// Follow returns what a code shows. It writes nothing. The error is Invalid for a code that opens nothing.
+func (s *Service) Follow(code string) (st Status, err error) {
+	err = s.cfg.Store.View(func(tx casework.Tx) error {
+		r, err := loadByCode(tx, code)
+		if err == nil {
+			st, err = s.statusOf(r)
+			st.Code = spell(code)
+		}
+		return err
+	})
+	return st, err
+}
+
+func (s *Service) statusOf(r *record) (Status, error) {
+	news, err := s.newsOf(r)
+	st := Status{
+		News:      news,
+		Number:    r.ID.Number(),
+		Complaint: r.Complaint,
+		Received:  casework.DayOf(r.At.In(s.cfg.Zone)),
+		Added:     len(r.Added),
+		Withdrawn: r.Withdrawn,
+		Confirmed: r.ComesTo.Day != "" && r.ComesTo == news.Appointment,
+	}
+	if err == nil && news.Balai == "" && !r.Complaint && !r.Withdrawn && !r.Crowded {
+		st.Free, err = s.freeAppointments(r.tx)
+	}
+	return st, err
+}
+
+// newsOf decides what the holder of the code may know now.
+func (s *Service) newsOf(r *record) (n News, err error) {
+	n = News{Appointment: r.Appointment, Replies: r.Replies, Progress: r.Agreed}
+	switch {
+	case r.Case != "":
+		n.Progress, err = s.cfg.Cases.ProgressFor(r.tx, r.Case, s.outsider(r))
+	case r.To != "":
+		heard := r.Heard
+		if s.now().After(r.HeardAt.Add(newsLasts)) {
+			heard.Progress = caseload.Progress{}
+		}
+		if !r.HidesTo || heard.Progress != (caseload.Progress{}) {
+			n = heard
+			n.Balai, n.Replies = cmp.Or(heard.Balai, r.To), slices.Concat(r.Replies, heard.Replies)
+		}
+	}
+	return n, err
+}
+
+func (s *Service) outsider(r *record) caseload.Outsider {
+	return caseload.Outsider{Key: string(s.cfg.Self) + " " + r.ID.Number(), Name: cmp.Or(r.Said.Asker, "Pemegang kode")}
+}
+
+var errTooManyChanges = casework.TooMany.Because("nothing more can be added to this request; please call the balai")
+
+// changeByCode applies what the asker did, and puts the request before whoever has it now.
+func (s *Service) changeByCode(ctx context.Context, code string, change func(*record) error) error {
+	return s.updateOnce(ctx, func(tx casework.Tx) error {
+		r, err := loadByCode(tx, code)
+		if err != nil {
+			return err
+		}
+		withdrawn := r.Withdrawn
+		if err := change(r); err != nil {
+			return err
+		}
+		if r.Changes++; r.Changes > maxChanges && withdrawn == r.Withdrawn {
+			return errTooManyChanges
+		}
+		return cmp.Or(s.announceChange(r), r.save())
+	})
+}
+
+// Add adds words to a request. The error is Invalid or TooMany.
+func (s *Service) Add(ctx context.Context, code, text string) error {
+	return s.changeByCode(ctx, code, func(r *record) error {
+		var f casework.Checker
+		f.Prose("text", text, MaxMessage, true)
+		switch n := len(r.Added); {
+		case n > 0 && r.Added[n-1].Text == text && casework.DayOf(r.Added[n-1].At.In(s.cfg.Zone)) == s.today():
+			return errRepeated
+		case n >= maxAdded:
+			return errTooManyChanges
+		}
+		r.Added = append(r.Added, DatedText{s.now(), text})
+		return casework.Faulty(f...)
+	})
+}
+
+// Withdraw deletes nothing. Staff must see the withdrawal first, because it may have been forced.
+func (s *Service) Withdraw(ctx context.Context, code string) error {
+	return s.changeByCode(ctx, code, func(r *record) error {
+		if r.Withdrawn {
+			return errRepeated
+		}
+		r.Withdrawn = true
+		return cmp.Or(r.hold(Appointment{}), s.recordAsker(r, "public withdraws"))
+	})
+}
+
+// Book takes a free appointment, or confirms the one that staff gave. The error is Invalid for any other.
+func (s *Service) Book(ctx context.Context, code string, a Appointment) error {
+	return s.changeByCode(ctx, code, func(r *record) error {
+		st, err := s.statusOf(r)
+		r.ComesTo = a
+		switch {
+		case err != nil:
+			return err
+		case a == st.Appointment && st.Confirmed:
+			return errRepeated
+		case a == st.Appointment && a.Day != "":
+			return nil
+		case !slices.Contains(st.Free, a):
+			return casework.Faulty(casework.Fault{Field: "appointment", Words: "is not free; choose another time"})
+		}
+		return r.hold(a)
+	})
+}

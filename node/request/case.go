@@ -1,0 +1,159 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+)
+
+// ConsentGivers may agree that an asker hears of a case. A relative may not: the asker often is one.
+var ConsentGivers = []string{"person", "guardian"}
+
+// A NewsConsent lets the holder of a code follow a case. It is withdrawn like any other consent.
+type NewsConsent struct {
+	GivenBy string `json:"givenBy" doc:"person or guardian"`
+	How     string `json:"how,omitempty" doc:"As for other consents; without it: spoken"`
+}
+
+// A CaseFromRequest is what staff add to a request to make it a case.
+type CaseFromRequest struct {
+	Name    string             `json:"name,omitempty" doc:"Without it: as the asker wrote"`
+	Urgency casework.Urgency   `json:"urgency,omitempty"`
+	Secrecy []casework.Secrecy `json:"secrecy,omitempty"`
+	Bidang  referral.Bidang    `json:"bidang,omitempty"`
+	Consent NewsConsent        `json:"consent,omitzero" doc:"Needs the right to change the new case"`
+}
+
+var errNotMovable = casework.Conflict.Because("this is a complaint, or it has become a case already")
+
+// OpenCase registers the person of a request with all that was said, and answers the request.
+func (s *Service) OpenCase(
+	ctx context.Context, by casework.Actor, id ID, version uint64, in CaseFromRequest,
+) (none caseload.Registered, _ error) {
+	var f casework.Checker
+	f.Text("name", in.Name, MaxLine)
+	in.Bidang.Check(&f)
+	if in.Consent != (NewsConsent{}) {
+		f.Within("consent", in.Consent.check())
+	}
+	seen, err := s.Get(ctx, by, id)
+	if err := cmp.Or(err, casework.Faulty(f...)); err != nil {
+		return none, err
+	}
+	link := func(tx casework.Tx, opened []caseload.Registered) error {
+		_, err := s.changeIn(tx, by, id, version, "request became case", func(r *record) error {
+			if r.Complaint || r.Case != "" {
+				return errNotMovable
+			}
+			r.Case, r.To, r.Bidang = opened[0].Case.ID, "", cmp.Or(in.Bidang, r.Bidang)
+			err := cmp.Or(s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.finish(r, BecameCase))
+			if err != nil || in.Consent == (NewsConsent{}) {
+				return err
+			}
+			return s.addConsent(r, by, in.Consent)
+		})
+		if err == nil { // a consent has changed its version
+			opened[0].Case, err = casework.CaseOf(tx, opened[0].Case.ID)
+		}
+		return err
+	}
+	opened, err := s.cfg.Cases.Forms().RegisterWith(ctx, by, in.registration(seen.Said), link)
+	if err != nil {
+		return none, err
+	}
+	return opened[0], nil
+}
+
+func (in CaseFromRequest) registration(said Submission) caseload.Registration {
+	name := cmp.Or(in.Name, said.PersonName())
+	claims := []casework.Claim{{Kind: casework.ClaimName, Value: name}, {Kind: casework.ClaimRegion, Value: said.Place}}
+	return caseload.Registration{
+		People: []caseload.Newcomer{{}},
+		Intake: casework.Intake{
+			Claims:  slices.DeleteFunc(claims, func(c casework.Claim) bool { return casework.Visible(c.Value) == "" }),
+			Secrecy: in.Secrecy,
+			Urgency: cmp.Or(in.Urgency, casework.NotUrgent),
+			Basis:   casework.ByPublicTask,
+			Source:  "permintaan dari rumah",
+			Need:    said.Need,
+		},
+	}
+}
+
+// PersonName is the name of whoever needs help, if the asker gave it.
+func (in Submission) PersonName() string {
+	if in.Relation == "self" {
+		return cmp.Or(in.Name, in.Asker)
+	}
+	return in.Name
+}
+
+// asNote holds what has no field in a case, so that it travels with the file and outlives the request.
+func (r *record) asNote() string {
+	lines := []string{"Permintaan " + r.ID.Number()}
+	add := func(label, text string) {
+		if text != "" {
+			lines = append(lines, label+": "+text)
+		}
+	}
+	add("Untuk", indonesianCodes[r.Said.Age])
+	add("Pemohon", r.Said.Asker)
+	add("Hubungan", indonesianCodes[r.Said.Relation])
+	add("Kontak", r.Said.Reach)
+	for _, a := range r.Added {
+		add("Tambahan", a.Text)
+	}
+	for _, a := range r.Replies {
+		add("Balasan", a.Text)
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (c NewsConsent) check() (f casework.Checker) {
+	f.OneOf("givenBy", c.GivenBy, ConsentGivers...)
+	f.OneOfOrEmpty("how", c.How, casework.ConsentWays...)
+	return f
+}
+
+func (s *Service) addConsent(r *record, by casework.Actor, in NewsConsent) error {
+	if r.Case == "" {
+		return casework.Conflict.Because("this request has not become a case")
+	}
+	c, err := casework.CaseOf(r.tx, r.Case)
+	if err != nil {
+		return err
+	}
+	if err := cmp.Or(s.cfg.Gate.Check(r.tx, by, casework.WriteCase, &c), casework.Faulty(in.check()...)); err != nil {
+		return err
+	}
+	return s.cfg.Cases.AddConsentIn(r.tx, by, c.ID, s.outsider(r).Consent(in.GivenBy, cmp.Or(in.How, "spoken")))
+}
+
+// Agree records later that the asker may follow the case. A secret case still shows nothing.
+func (s *Service) Agree(ctx context.Context, by casework.Actor, id ID, version uint64, in NewsConsent) (PublicRequest, error) {
+	return s.change(ctx, by, id, version, "request consent", func(r *record) error { return s.addConsent(r, by, in) })
+}
+
+// A CodeOrder asks for a code to a case that did not begin as a request.
+type CodeOrder struct {
+	Holder string `json:"holder" doc:"Who gets the code"`
+	NewsConsent
+}
+
+// GiveCode lets the person, or somebody whom they name, follow a case from home.
+func (s *Service) GiveCode(ctx context.Context, by casework.Actor, id casework.CaseID, in CodeOrder) (IssuedCode, error) {
+	var f casework.Checker
+	f.Need("holder", in.Holder, MaxLine)
+	return s.issue(ctx, by, Submission{Asker: in.Holder}, func(r *record) error {
+		r.Case, r.Counted = id, true
+		if err := casework.Faulty(f...); err != nil {
+			return err
+		}
+		return cmp.Or(s.addConsent(r, by, in.NewsConsent), s.finish(r, BecameCase))
+	})
+}

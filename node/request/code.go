@@ -1,0 +1,63 @@
+package request
+
+import (
+	"cmp"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base32"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// codeBytes makes a code of 80 bits. Nobody guesses one at any speed, so wrong codes need no limit,
+// which strangers could use to lock a family out.
+const codeBytes = 10
+
+var (
+	codeLetters = base32.NewEncoding("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
+	lookAlikes  = strings.NewReplacer("O", "0", "I", "1", "L", "1", "U", "V", " ", "", "-", "", ".", "")
+
+	errWrongCode = casework.Faulty(casework.Fault{Field: "code", Words: "is not known here; check each letter, or call the balai"})
+)
+
+func digest(parts ...string) []byte {
+	sum := sha256.Sum256(fmt.Appendf(nil, "SERASI request %q", parts))
+	return sum[:]
+}
+
+func hexDigest(parts ...string) string { return hex.EncodeToString(digest(parts...)[:16]) }
+
+func codeFrom(seed ...string) string { return codeLetters.EncodeToString(digest(seed...)[:codeBytes]) }
+
+func normalizeCode(code string) string { return lookAlikes.Replace(strings.ToUpper(code)) }
+
+// spell writes a valid code in groups.
+func spell(code string) string {
+	code = normalizeCode(code)
+	return code[:4] + " " + code[4:8] + " " + code[8:12] + " " + code[12:]
+}
+
+// nodeSecret keys the hashes of networks and the codes. The first call makes it.
+func nodeSecret(tx casework.Tx) (secret string, err error) {
+	const row = "request secret"
+	if found, err := tx.Get(table.Settings, casework.NodeOwner, row, &secret); found || err != nil {
+		return secret, err
+	}
+	secret = rand.Text()
+	return secret, tx.Put(table.Settings, casework.NodeOwner, row, secret)
+}
+
+func loadByCode(tx casework.Tx, code string) (*record, error) {
+	var id ID
+	_, failed := tx.Get(table.RequestCodes, casework.NodeOwner, hexDigest(normalizeCode(code)), &id)
+	r, err := load(tx, id)
+	if errors.Is(err, casework.NotFound) {
+		err = errWrongCode
+	}
+	return r, cmp.Or(failed, err)
+}

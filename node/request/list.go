@@ -1,0 +1,225 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/listing"
+)
+
+// mayRead reports whether a request exists for by. A complaint may be about a colleague, so only those
+// who answer complaints read it. A request that became a case is as closed as that case.
+func (s *Service) mayRead(tx casework.Tx, by casework.Actor, c Card) bool {
+	if c.Complaint {
+		return s.cfg.Gate.CheckRead(tx, by, casework.WriteReport, nil) == nil
+	}
+	if c.Case == "" {
+		return true
+	}
+	opened, err := casework.CaseOf(tx, c.Case)
+	if err != nil { // what the asker adds after an erasure still needs a reader
+		return errors.Is(err, casework.NotFound) && c.Answered.IsZero()
+	}
+	_, err = casework.Sees(tx, s.cfg.Gate, by, opened)
+	return err == nil
+}
+
+func (s *Service) loadFor(tx casework.Tx, by casework.Actor, id ID) (*record, error) {
+	r, err := load(tx, id)
+	if err == nil && !s.mayRead(tx, by, r.Card) {
+		return nil, errNoRequest
+	}
+	return r, err
+}
+
+func (s *Service) forStaff(r *record) (PublicRequest, error) {
+	news, err1 := s.newsOf(r)
+	alike, err2 := loadOf(r.tx, r.Network)
+	return PublicRequest{
+		Card:      r.Card,
+		Number:    r.ID.Number(),
+		State:     r.state(s.now()),
+		Said:      r.Said,
+		Added:     r.Added,
+		Replies:   r.Replies,
+		Confirmed: r.ComesTo.Day != "" && r.ComesTo == r.Appointment,
+		MayReply:  r.To == "" && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
+		Alike:     max(alike-1, 0),
+	}, cmp.Or(err1, err2)
+}
+
+// look runs read for whoever answers requests, and records line before it returns.
+func (s *Service) look(ctx context.Context, by casework.Actor, line *casework.Line, read func(casework.Tx) error) error {
+	err := s.cfg.Store.View(func(tx casework.Tx) error {
+		if err := s.cfg.Gate.CheckRead(tx, by, access.AnswerRequests, nil); err != nil {
+			return err
+		}
+		return read(tx)
+	})
+	if err != nil {
+		return s.guard.Deny(ctx, *line, err)
+	}
+	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return s.guard.Record(tx, *line) })
+}
+
+// Get returns one request. The error is Forbidden or NotFound.
+func (s *Service) Get(ctx context.Context, by casework.Actor, id ID) (out PublicRequest, err error) {
+	line := by.Did(access.AnswerRequests, "public request")
+	err = s.look(ctx, by, &line, func(tx casework.Tx) error {
+		r, err := s.loadFor(tx, by, id)
+		if err == nil {
+			line.Why, line.Case = id.Number(), r.liveCase()
+			out, err = s.forStaff(r)
+		}
+		return err
+	})
+	if err != nil {
+		return PublicRequest{}, err
+	}
+	return out, nil
+}
+
+// liveCase is the case of r unless that was erased: an audit line would give it a key again.
+func (r *record) liveCase() casework.CaseID {
+	if r.Case == "" {
+		return ""
+	}
+	c, _ := casework.CaseOf(r.tx, r.Case)
+	return c.ID
+}
+
+// A Query asks for a page of requests. An empty field does not filter.
+type Query struct {
+	State   string // one of States
+	Number  string // a part of a number, or a whole code
+	Network string
+	Cursor  string
+	Limit   int // 0: 50
+}
+
+// PublicRequests is a page of the list.
+type PublicRequests struct {
+	Items  []PublicRequest `json:"items"`
+	Next   string          `json:"next,omitempty"`
+	Counts map[string]int  `json:"counts" doc:"By state; a waiting request with an appointment counts in both"`
+}
+
+// List returns a page: what is due first, and of the answered the newest.
+func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (out PublicRequests, err error) {
+	var f casework.Checker
+	f.OneOfOrEmpty("state", q.State, States...)
+	err = s.look(ctx, by, new(by.Did(access.AnswerRequests, "public requests")), func(tx casework.Tx) error {
+		places, counts, err := s.matches(tx, by, q)
+		if limit := cmp.Or(q.Limit, 50); len(places) > limit {
+			places, out.Next = places[:limit], places[limit-1]
+		}
+		out.Counts = counts
+		for _, place := range places {
+			_, id, _ := strings.Cut(place, ".")
+			r, err := load(tx, ID(id))
+			if err != nil {
+				return err
+			}
+			one, err := s.forStaff(r)
+			if err != nil {
+				return err
+			}
+			out.Items = append(out.Items, one)
+		}
+		return cmp.Or(err, casework.Faulty(f...))
+	})
+	if err != nil {
+		return PublicRequests{}, err
+	}
+	return out, nil
+}
+
+// matches returns the sorted places of the requests that fit q and lie behind its cursor.
+func (s *Service) matches(tx casework.Tx, by casework.Actor, q Query) (places []string, counts map[string]int, err error) {
+	cards, err := allCards(tx)
+	counts = map[string]int{}
+	now, codeHash := s.now(), hexDigest(normalizeCode(q.Number))
+	for _, c := range cards {
+		named := strings.Contains(c.ID.Number(), strings.ToUpper(q.Number)) || c.CodeHash == codeHash
+		if !named || q.Network != "" && q.Network != c.Network || c.Deleting || !s.mayRead(tx, by, c.Card) {
+			continue
+		}
+		states := []string{c.state(now)}
+		if states[0] != Appointed && c.Appointment.Day >= casework.DayOf(now) {
+			states = append(states, Appointed)
+		}
+		for _, state := range states {
+			counts[state]++
+		}
+		if place := c.place(q.State); place > q.Cursor && (q.State == "" || slices.Contains(states, q.State)) {
+			places = append(places, place)
+		}
+	}
+	slices.Sort(places)
+	return places, counts, err
+}
+
+// place sorts a list and ends in the ID. What one network sent in bulk stands behind all others.
+func (c storedCard) place(view string) string {
+	rank, at := 0, c.WaitsFrom.UnixMilli()
+	switch {
+	case view == Appointed:
+		at = c.Appointment.in(time.UTC).UnixMilli()
+	case !c.Answered.IsZero():
+		rank, at = 2, math.MaxInt64-c.Answered.UnixMilli()
+	case c.Crowded && c.From == "":
+		rank = 1
+	}
+	return fmt.Sprintf("%d%016x.%s", rank, at, c.ID)
+}
+
+// Table returns the whole list without anything that an asker typed.
+func (s *Service) Table(ctx context.Context, by casework.Actor, q Query, lang casework.Language) (listing.Table, error) {
+	t := listing.New("permintaan", lang,
+		"Nomor|Masuk|Jenis|Bidang|Keadaan|Janji|Dijawab|Hasil|Dari|Ke",
+		"Number|Received|Kind|Field|State|Appointment|Answered|Outcome|From|To")
+	moment := func(t time.Time) string {
+		if t.IsZero() {
+			return ""
+		}
+		return t.In(s.cfg.Zone).Format("2006-01-02 15:04")
+	}
+	word := func(code string) string {
+		if lang == casework.English {
+			return code
+		}
+		return indonesianCodes[code]
+	}
+	return listing.Fill(t, func(cursor string) (casework.Page[PublicRequest], error) {
+		q.Cursor, q.Limit = cursor, 1000
+		page, err := s.List(ctx, by, q)
+		return casework.Page[PublicRequest]{Items: page.Items, Next: page.Next}, err
+	}, func(r PublicRequest) []string {
+		kind := "request"
+		if r.Complaint {
+			kind = "complaint"
+		}
+		return []string{
+			r.Number, moment(r.At), word(kind), string(r.Bidang.OrDefault()), word(r.State),
+			r.Appointment.Key(), moment(r.Answered), word(r.Outcome), string(r.From), string(r.To),
+		}
+	})
+}
+
+// indonesianCodes are for tables and for the first note of a case.
+var indonesianCodes = map[string]string{
+	"request": "permintaan", "complaint": "pengaduan",
+	Waiting: "menunggu", Appointed: "janji", Passed: "diteruskan", Answered: "dijawab",
+	Served: "dilayani", Referred: "dirujuk", Closed: "ditutup", Spam: "sampah", BecameCase: "menjadi kasus",
+	"self": "diri sendiri", "family": "keluarga", "neighbour": "tetangga", "volunteer": "relawan desa",
+	"child": "anak", "adult": "dewasa", "older": "lansia",
+}

@@ -1,0 +1,169 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/node/directory"
+)
+
+const (
+	kindPassed courier.Kind = "public request"
+
+	// A passed request waits here again if the other balai has not stored or answered it by then.
+	storedWithin   = 24 * time.Hour
+	answeredWithin = 7 * 24 * time.Hour
+)
+
+// passed is the whole request as the asker has left it. Each change sends it again.
+type passed struct {
+	askerPart
+	Ref       ID              `json:"ref"`
+	Bidang    referral.Bidang `json:"bidang,omitempty"`
+	Changes   int             `json:"changes,omitempty"`
+	Withdrawn bool            `json:"withdrawn,omitempty"`
+	Unnamed   bool            `json:"unnamed,omitempty"`
+}
+
+// A Destination is another balai with a node.
+type Destination struct {
+	Code   casework.BalaiCode
+	Name   string
+	Serves bool // it is the balai for the place
+}
+
+// Destinations returns where a request about a place can go, the balai for that place first.
+func (s *Service) Destinations(ctx context.Context, by casework.Actor, place string) ([]Destination, error) {
+	all, err := s.cfg.Balai(ctx, by)
+	best := s.balaiFor(all, place)
+	var near, far []Destination
+	for _, c := range all {
+		switch {
+		case !c.Connected || c.Profile.Code == s.cfg.Self:
+		case c.Profile.Code == best:
+			near = append(near, Destination{c.Profile.Code, c.Profile.Name, true})
+		default:
+			far = append(far, Destination{c.Profile.Code, c.Profile.Name, false})
+		}
+	}
+	return append(near, far...), err
+}
+
+// balaiFor returns the one balai that follows from a place alone, or "": that with the narrowest
+// working area, regency or province around it. Among equals this balai comes first.
+func (s *Service) balaiFor(all []directory.Candidate, place string) (best casework.BalaiCode) {
+	region, narrowest := casework.RegionCode(place), 0
+	for _, c := range all {
+		seat, self := cmp.Or(c.Profile.Region, c.Region), c.Profile.Code == s.cfg.Self
+		province, _, _ := strings.Cut(seat, ".")
+		for _, area := range append([]string{seat, province}, c.Profile.Areas...) {
+			fits := area != "" && casework.IsRegion(region) && strings.HasPrefix(region, area)
+			if fits && (c.Connected && len(area) > narrowest || self && len(area) >= narrowest) {
+				best, narrowest = c.Profile.Code, len(area)
+			}
+		}
+	}
+	return best
+}
+
+// A RequestPassing names the balai that should take a request.
+type RequestPassing struct {
+	To     casework.BalaiCode `json:"to"`
+	Bidang referral.Bidang    `json:"bidang,omitempty"`
+}
+
+// Pass sends a request to another balai. The code goes on working here. It names that balai only if it
+// follows from the place that the asker typed: any other choice could give away where the person is.
+func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version uint64, in RequestPassing) (PublicRequest, error) {
+	var f casework.Checker
+	in.Bidang.Check(&f)
+	all, err := s.cfg.Balai(ctx, by)
+	return s.change(ctx, by, id, version, "request passed", func(r *record) error {
+		if r.Complaint || r.Case != "" {
+			return errNotMovable
+		}
+		r.To, r.Bidang, r.Outcome, r.Heard = in.To, cmp.Or(in.Bidang, r.Bidang), "", News{}
+		if r.HidesTo = in.To != s.balaiFor(all, r.Said.Place); !r.HidesTo {
+			err = cmp.Or(err, r.hold(Appointment{}))
+		}
+		return cmp.Or(err, casework.Faulty(f...), s.send(r), r.takeUp(s.today()), r.waitFrom(s.now().Add(storedWithin)))
+	})
+}
+
+func (s *Service) send(r *record) error {
+	body := passed{r.askerPart, r.ID, r.Bidang, r.Changes, r.Withdrawn, r.Unnamed || r.HidesTo}
+	return s.cfg.Courier.Send(r.tx, courier.Message{To: r.To, Kind: kindPassed, Owner: string(r.ID), Ref: string(r.ID), Body: body})
+}
+
+// announceChange puts a changed request before staff, here or where it was passed. A refusal of the
+// courier must not reach the asker, who may not know that the request was passed.
+func (s *Service) announceChange(r *record) error {
+	if r.To != "" && s.send(r) == nil {
+		return r.waitAtLatest(s.now().Add(storedWithin))
+	}
+	return r.waitAtLatest(s.now())
+}
+
+func (s *Service) passDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	r, err := load(tx, ID(m.Ref))
+	switch {
+	case errors.Is(err, casework.NotFound):
+		return nil
+	case err != nil || r.To != m.To || !r.Answered.IsZero():
+		return err
+	case outcome == courier.Delivered:
+		err = r.waitFrom(s.now().Add(answeredWithin))
+	default:
+		r.Bounced, r.To = r.To, ""
+		err = r.waitAtLatest(s.now())
+	}
+	return cmp.Or(err, r.save())
+}
+
+func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in passed) error {
+	f := slices.Concat(in.Said.check(), in.ComesTo.check(), checkTexts(in.Added, maxAdded))
+	f.NeedID("ref", string(in.Ref))
+	in.Bidang.Check(&f)
+	if err := casework.Faulty(f...); err != nil || in.Said.Complaint {
+		return cmp.Or(err, errNotMovable)
+	}
+	id := ID(hexDigest(string(from), string(in.Ref))) // so that no balai can name the request of another
+	r, err := load(tx, id)
+	if errors.Is(err, casework.NotFound) {
+		if deleting, err := tx.Get(table.RequestCards, casework.NodeOwner, string(id), new(Card)); deleting || err != nil {
+			return cmp.Or(err, errTooMany) // its key is about to be shredded; the sender tries again
+		}
+		r = &record{tx: tx}
+		r.Card, r.Ref = Card{ID: id, At: s.now(), From: from, Bidang: in.Bidang}, in.Ref
+		err = cmp.Or(r.admit(hexDigest(string(from))), s.recordAsker(r, "public asks"))
+	}
+	if err != nil {
+		return err
+	}
+	if r.Case != "" && r.Said.Need == "" { // the case was erased, and only the newest words may come back
+		in.Said, in.Added = Submission{}, in.Added[max(len(in.Added)-1, 0):]
+	}
+	r.askerPart, r.Changes, r.Withdrawn, r.Unnamed = in.askerPart, in.Changes, in.Withdrawn, in.Unnamed
+	if r.Withdrawn {
+		err = r.hold(Appointment{})
+	}
+	return cmp.Or(err, s.announceChange(r), r.save(), tx.Put(table.RelayedRequests, casework.NodeOwner, string(id), relayMark{ID: id}))
+}
+
+func checkTexts(list []DatedText, limit int) (f casework.Checker) {
+	if len(list) > limit {
+		f.Addf("text", "has %d entries; at most %d are possible", len(list), limit)
+	}
+	for _, remark := range list {
+		f.Prose("text", remark.Text, MaxMessage, true)
+	}
+	return f
+}

@@ -1,0 +1,110 @@
+package request
+
+import (
+	"cmp"
+	"errors"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// storedCard is a row of table.RequestCards.
+type storedCard struct {
+	Card
+	CodeHash string `json:"codeHash,omitempty"`
+	Ref      ID     `json:"ref,omitempty"`      // its ID at the balai From
+	Changes  int    `json:"changes,omitempty"`  // made by the asker
+	Crowded  bool   `json:"crowded,omitempty"`  // its network had sent several, so only staff book for it
+	Counted  bool   `json:"counted,omitempty"`  // in the monthly report
+	Unnamed  bool   `json:"unnamed,omitempty"`  // the asker does not know that this balai has it
+	HidesTo  bool   `json:"hidesTo,omitempty"`  // nor that the balai To has it
+	Deleting bool   `json:"deleting,omitempty"` // only its key remains to be shredded
+}
+
+// askerPart is what the asker has said. It follows a request to another balai.
+type askerPart struct {
+	Said    Submission  `json:"said"`
+	Added   []DatedText `json:"added,omitempty"`
+	ComesTo Appointment `json:"comesTo,omitzero"`
+}
+
+// content is a row of table.PublicRequests. It is zero after the case of the request was erased.
+type content struct {
+	askerPart
+	Replies []DatedText       `json:"replies,omitempty"`
+	Agreed  caseload.Progress `json:"agreed,omitzero"` // an outcome without a case, which the asker may hear
+	Heard   News              `json:"heard,omitzero"`  // from the balai To
+	HeardAt time.Time         `json:"heardAt,omitzero"`
+}
+
+// A record is a request inside one transaction.
+type record struct {
+	storedCard
+	content
+	tx casework.Tx
+}
+
+var errNoRequest = casework.NotFound.Because("there is no such request")
+
+func load(tx casework.Tx, id ID) (*record, error) {
+	r := &record{tx: tx}
+	if !casework.IsID(string(id)) {
+		return nil, errNoRequest
+	}
+	if found, err := tx.Get(table.RequestCards, casework.NodeOwner, string(id), &r.storedCard); !found || err != nil || r.Deleting {
+		return nil, cmp.Or(err, errNoRequest)
+	}
+	_, err := tx.Get(table.PublicRequests, string(id), string(id), &r.content)
+	return r, err
+}
+
+func allCards(tx casework.Tx) ([]storedCard, error) {
+	return casework.RowsOf[storedCard](tx, table.RequestCards, casework.NodeOwner)
+}
+
+func (r *record) save() error {
+	r.Version++
+	return errors.Join(
+		r.tx.Put(table.RequestCards, casework.NodeOwner, string(r.ID), r.storedCard),
+		r.tx.Put(table.PublicRequests, string(r.ID), string(r.ID), r.content),
+	)
+}
+
+// closingHour ends the working day by which staff should have answered.
+const closingHour = 16 * time.Hour
+
+// waitFrom makes r wait for staff from a moment on, and for the head after the next working day.
+func (r *record) waitFrom(from time.Time) error {
+	calendar, err := caseload.CalendarOf(r.tx)
+	r.Answered, r.WaitsFrom = time.Time{}, from
+	r.Due = calendar.After(casework.DayOf(from).Plus(1), 0).In(from.Location()).Add(closingHour)
+	return err
+}
+
+// waitAtLatest is waitFrom that never postpones: adding words must not take a request off the head's page.
+func (r *record) waitAtLatest(from time.Time) error {
+	if r.Answered.IsZero() && !r.WaitsFrom.IsZero() && r.WaitsFrom.Before(from) {
+		return nil
+	}
+	return r.waitFrom(from)
+}
+
+func (r *record) markAnswered(now time.Time) {
+	r.Answered, r.WaitsFrom, r.Due = now, time.Time{}, time.Time{}
+}
+
+// takeUp frees the place that r had among the unanswered, and counts it in the month unless it is spam.
+func (r *record) takeUp(today casework.Day) error {
+	if err := addLoad(r.tx, r.Network, -1); err != nil {
+		return err
+	}
+	r.Network, r.Bounced = "", ""
+	if r.Counted || r.Complaint || r.Outcome == Spam {
+		return nil
+	}
+	r.Counted = true
+	return care.CountInMonth(r.tx, today, 1, "requests", r.Bidang.AskedFigure())
+}

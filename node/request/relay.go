@@ -1,0 +1,111 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+)
+
+const (
+	kindNews courier.Kind = "public request news"
+
+	// newsLasts ends the progress that another balai sent, which renews it each day. So a withdrawn
+	// consent takes effect even while the line is down.
+	newsLasts = 36 * time.Hour
+)
+
+// relayed goes back to the balai that passed a request here. Without consent it is the same for
+// every outcome.
+type relayed struct {
+	News
+	Ref      ID        `json:"ref"`
+	Changes  int       `json:"changes,omitempty"` // how many of the asker's changes this balai has
+	Answered bool      `json:"answered,omitempty"`
+	At       time.Time `json:"at,omitzero"`
+}
+
+// relayMark is a row of table.RelayedRequests.
+type relayMark struct {
+	ID   ID     `json:"id"`
+	Sent string `json:"sent,omitempty"` // digest of the last news
+}
+
+// Relay sends the news that has changed. It looks instead of being told, because a bed, a consent
+// or a secrecy group changes in other rooms.
+func (s *Service) Relay(ctx context.Context) error {
+	var changed []ID
+	err := s.cfg.Store.View(func(tx casework.Tx) error {
+		marks, failed := casework.RowsOf[relayMark](tx, table.RelayedRequests, casework.NodeOwner)
+		for _, old := range marks {
+			_, mark, err := s.newsMessage(tx, old.ID)
+			if failed = errors.Join(failed, err); err == nil && mark != old {
+				changed = append(changed, old.ID)
+			}
+		}
+		return failed
+	})
+	for _, id := range changed {
+		err = errors.Join(err, s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+			m, mark, err := s.newsMessage(tx, id)
+			if err != nil {
+				return err
+			}
+			if err := s.cfg.Courier.Send(tx, m); err != nil && !errors.Is(err, casework.Invalid) { // Invalid: that balai has left
+				return err
+			}
+			return tx.Put(table.RelayedRequests, casework.NodeOwner, string(id), mark)
+		}))
+	}
+	return err
+}
+
+func (s *Service) newsMessage(tx casework.Tx, id ID) (m courier.Message, mark relayMark, err error) {
+	r, err := load(tx, id)
+	if err != nil {
+		return m, mark, err
+	}
+	body := relayed{Ref: r.Ref, Changes: r.Changes, Answered: !r.Answered.IsZero()}
+	body.News, err = s.newsOf(r)
+	body.Replies = lastReplies(body.Replies)
+	if body.Progress != (caseload.Progress{}) {
+		body.At = s.today().In(s.cfg.Zone)
+	}
+	text, err2 := json.Marshal(body)
+	m = courier.Message{To: r.From, Kind: kindNews, Owner: string(id), Body: body}
+	return m, relayMark{id, hexDigest(string(text))}, cmp.Or(err, err2)
+}
+
+func (s *Service) receiveNews(tx casework.Tx, from casework.BalaiCode, in relayed) error {
+	r, err := load(tx, in.Ref)
+	if err := cmp.Or(err, casework.Faulty(in.check()...)); err != nil || r.To != from {
+		return cmp.Or(err, errNoRequest)
+	}
+	if r.Heard, r.HeardAt = in.News, in.At; in.At.After(s.now()) {
+		r.HeardAt = s.now()
+	}
+	if in.Answered && in.Changes == r.Changes && r.Answered.IsZero() {
+		r.markAnswered(s.now())
+	}
+	return r.save()
+}
+
+func (n News) check() casework.Checker {
+	f, p := slices.Concat(n.Appointment.check(), checkTexts(n.Replies, maxReplies)), n.Progress
+	for _, day := range []casework.Day{p.Accepted, p.Served, p.Housed, p.Referred, p.Left} {
+		f.Day("progress", day)
+	}
+	for _, code := range []casework.BalaiCode{n.Balai, p.To} {
+		if code != "" {
+			f.NeedBalai("balai", code)
+		}
+	}
+	return f
+}

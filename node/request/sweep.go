@@ -1,0 +1,104 @@
+package request
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// KeepDays is how long a request stays after its answer. It is the same for every outcome, so the day
+// on which a code stops working tells nothing about the person.
+const KeepDays = 90
+
+// Run relays news and deletes old requests until ctx ends.
+func (s *Service) Run(ctx context.Context) {
+	poll, daily := time.NewTicker(cmp.Or(s.cfg.Poll, 15*time.Second)), time.NewTimer(10*time.Minute)
+	defer poll.Stop()
+	defer daily.Stop()
+	for {
+		var err error
+		select {
+		case <-ctx.Done():
+			return
+		case <-poll.C:
+			err = s.Relay(ctx)
+		case <-daily.C:
+			err = s.Sweep(ctx)
+			const night = 2 * time.Hour // shredding holds up other writes
+			daily.Reset(casework.Left(s.now(), s.today().Plus(1).In(s.cfg.Zone).Add(night)))
+		}
+		if err != nil && ctx.Err() == nil && s.cfg.Log != nil {
+			s.cfg.Log.Warn("public requests could not be relayed or swept", "err", err)
+		}
+	}
+}
+
+// Sweep shreds the requests whose time is over. A card goes last, so that a crash leaves no key behind.
+func (s *Service) Sweep(ctx context.Context) error {
+	var owners []string
+	err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		cards, err := allCards(tx)
+		for _, c := range cards {
+			if gone, err := s.retire(tx, c); err != nil {
+				return err
+			} else if gone {
+				owners = append(owners, string(c.ID))
+			}
+		}
+		return err
+	})
+	if err != nil || owners == nil {
+		return err
+	}
+	if err := s.cfg.Shred(ctx, owners...); err != nil {
+		return err
+	}
+	return s.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+		for _, id := range owners {
+			err = errors.Join(err, tx.Delete(table.RequestCards, casework.NodeOwner, id))
+		}
+		return err
+	})
+}
+
+// retire makes a request unreachable if its time is over. A code that follows a case with consent
+// stays until that case has ended as long ago.
+func (s *Service) retire(tx casework.Tx, c storedCard) (bool, error) {
+	oldest := s.today().Plus(-KeepDays)
+	if c.Deleting || c.Answered.IsZero() || casework.DayOf(c.Answered.In(s.cfg.Zone)) > oldest {
+		return c.Deleting, nil
+	}
+	r, err := load(tx, c.ID)
+	if err != nil {
+		return false, err
+	}
+	news, err := s.newsOf(r)
+	p := news.Progress
+	if r.To != "" && r.HeardAt.After(oldest.In(s.cfg.Zone)) { // a line that is down must not end the code
+		p = r.Heard.Progress
+	}
+	if err != nil || p.Accepted != "" && cmp.Or(p.Left, p.Referred, s.today()) > oldest {
+		return false, err
+	}
+	if r.Deleting = true; r.CodeHash != "" {
+		err = tx.Delete(table.RequestCodes, casework.NodeOwner, r.CodeHash)
+	}
+	return true, cmp.Or(err, r.hold(Appointment{}), tx.Delete(table.RelayedRequests, casework.NodeOwner, string(r.ID)), r.save())
+}
+
+// KeysOf returns the owners of the keys that go with erased cases. The cards stay for their usual
+// time: a code that stopped working at once would tell of the erasure.
+func KeysOf(tx casework.Tx, cases []casework.CaseID) (owners []string, err error) {
+	cards, err := allCards(tx)
+	for _, c := range cards {
+		if slices.Contains(cases, c.Case) {
+			owners = append(owners, string(c.ID))
+		}
+	}
+	return owners, err
+}

@@ -1,0 +1,181 @@
+package request_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/node/directory"
+	"serasi/node/request"
+	"serasi/node/waits"
+)
+
+const day = 24 * time.Hour
+
+var (
+	ctx = context.Background()
+	wib = time.FixedZone("WIB", 7*3600)
+
+	worker, colleague = staff(1, casework.Worker), staff(2, casework.Worker)
+	desk, supervisor  = staff(3, casework.FrontDesk), staff(4, casework.Supervisor)
+	head              = staff(5, casework.Head)
+
+	father = request.Submission{Need: "sering jatuh", Name: "Daeng Rewa", Place: "Gowa", Asker: "Nur", Reach: "0800"}
+	agreed = request.NewsConsent{GivenBy: "person"}
+)
+
+func staff(n int, role casework.Role) casework.Actor {
+	return casework.Actor{User: casework.UserID(fmt.Sprintf("a%031d", n)), Roles: []casework.Role{role}, StepUp: true}
+}
+
+// world is three balai on a Monday morning.
+type world struct {
+	t             testing.TB
+	now           time.Time
+	ids           int
+	line          error // the answer to every message, if it is not nil
+	bks, gwa, srk *balai
+}
+
+type balai struct {
+	*request.Service
+	*world
+	store *caseworktest.Store
+	cases *caseload.Cases
+	waits *waits.Index
+	post  *courier.Courier
+}
+
+// silentIndex panics at every search: nothing that an asker does may look for a person.
+type silentIndex struct{ caseload.Index }
+
+func (silentIndex) Put(casework.Entry) error { return nil }
+
+type noTrail struct{ caseload.Trail }
+
+func (noTrail) Record(casework.Tx, casework.Line) error { return nil }
+
+func newWorld(t testing.TB) *world {
+	w := &world{t: t, now: time.Date(2026, 11, 2, 9, 0, 0, 0, wib)}
+	w.bks, w.gwa, w.srk = w.newBalai("BKS"), w.newBalai("GWA"), w.newBalai("SRK")
+	return w
+}
+
+func (w *world) newBalai(self casework.BalaiCode) *balai {
+	b := &balai{world: w, store: &caseworktest.Store{}}
+	clock := func() time.Time { return w.now }
+	newID := func() string { w.ids++; return fmt.Sprintf("%032x", w.ids) }
+	gate := access.Gate{Clock: clock}
+	b.cases = must(caseload.New(caseload.Config{
+		Store: b.store, Gate: gate, Trail: noTrail{}, Index: silentIndex{}, Blobs: struct{ caseload.Blobs }{},
+		Clock: clock, NewID: newID, Balai: self, Zone: wib,
+	}))
+	b.waits = waits.Over(b.cases)
+	b.store.Wrote = b.waits.Wrote
+	b.post = must(courier.New(courier.Config{
+		Self: self, Store: b.store, NewID: newID, Clock: clock,
+		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"BKS", "GWA", "SRK"} },
+		Tell: func(ctx context.Context, to casework.BalaiCode, text []byte) error {
+			if w.line != nil {
+				return w.line
+			}
+			return errOf(map[casework.BalaiCode]*balai{"BKS": w.bks, "GWA": w.gwa, "SRK": w.srk}[to].post.Hear(ctx, self, text))
+		},
+	}))
+	b.Service = must(request.New(request.Config{
+		Self: self, Store: b.store, Gate: gate, Trail: access.Trail{Clock: clock}, Port: struct{ request.Port }{},
+		Cases: b.cases, Courier: b.post, Clock: clock, Zone: wib, Shred: b.shred,
+		Balai: func(context.Context, casework.Actor) ([]directory.Candidate, error) {
+			return []directory.Candidate{
+				{Profile: directory.Profile{Code: "SRK", Areas: []string{"73"}}, Connected: true},
+				{Profile: directory.Profile{Code: "GWA"}, Region: "73.06", Connected: true},
+			}, nil
+		},
+	}))
+	for _, a := range []casework.Actor{worker, colleague, desk, supervisor, head} {
+		b.put(table.Users, string(a.User), map[string]any{"id": a.User, "roles": a.Roles, "password": "x"})
+	}
+	return b
+}
+
+func (b *balai) shred(_ context.Context, owners ...string) error {
+	b.store.Drop(func(k caseworktest.Key) bool { return slices.Contains(owners, k.Owner) })
+	return nil
+}
+
+func (b *balai) put(t table.Name, id string, row any) {
+	b.is(b.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(t, casework.NodeOwner, id, row) }), nil)
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(fmt.Sprint(err, casework.Faults(err)))
+	}
+	return v
+}
+
+func errOf[T any](_ T, err error) error { return err }
+
+func (w *world) is(err, want error) {
+	w.t.Helper()
+	if !errors.Is(err, want) {
+		w.t.Fatalf("got %v %v, want %v", err, casework.Faults(err), want)
+	}
+}
+
+func (w *world) equal(got, want any) {
+	w.t.Helper()
+	if a, b := fmt.Sprintf("%+v", got), fmt.Sprintf("%+v", want); a != b {
+		w.t.Fatalf("got  %s\nwant %s", a, b)
+	}
+}
+
+// pass lets time go by, and then all nodes do their background work.
+func (w *world) pass(d time.Duration) {
+	w.t.Helper()
+	w.now = w.now.Add(d)
+	for _, b := range []*balai{w.bks, w.gwa, w.srk, w.gwa, w.bks} {
+		w.is(errors.Join(b.Relay(ctx), b.post.Deliver(ctx), b.Sweep(ctx)), nil)
+	}
+}
+
+func (b *balai) ask(in request.Submission) string { return must(b.Ask(ctx, "192.0.2.1", "", in)) }
+
+func (b *balai) list(by casework.Actor) []request.PublicRequest {
+	return must(b.List(ctx, by, request.Query{})).Items
+}
+
+func (b *balai) close(in request.RequestEnding) {
+	r := b.list(worker)[0]
+	must(b.Close(ctx, worker, r.ID, r.Version, in))
+}
+
+func (b *balai) openCase(in request.CaseFromRequest) casework.Case {
+	r := b.list(worker)[0]
+	return must(b.OpenCase(ctx, worker, r.ID, r.Version, in)).Case
+}
+
+func (b *balai) passTo(to casework.BalaiCode) {
+	r := b.list(desk)[0]
+	must(b.Pass(ctx, desk, r.ID, r.Version, request.RequestPassing{To: to}))
+	b.pass(0)
+}
+
+// errands are the kinds of what waits for somebody about requests.
+func (b *balai) errands(by casework.Actor) (kinds []string) {
+	for _, e := range must(b.waits.Errands(ctx, by, waits.ErrandQuery{})).Items {
+		if len(e.Kind) > 4 && e.Kind[:4] == "home" {
+			kinds = append(kinds, e.Kind)
+		}
+	}
+	return kinds
+}

@@ -1,0 +1,81 @@
+package waits
+
+import (
+	"slices"
+	"strconv"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/request"
+)
+
+// The kinds of errands about requests from the public.
+const (
+	RequestWaits     = "home request"
+	RequestWithdrawn = "home withdrawn"
+	RequestPassed    = "home passed" // the other balai has not answered it
+	RequestComplains = "home complaint"
+	ManyRequests     = "home many" // Words holds their number
+)
+
+func (r *reader) ofPublicRequest(t *entry, decode func(any) error) ([]Wait, error) {
+	var q request.Card
+	if err := decode(&q); err != nil || !q.Answered.IsZero() {
+		return nil, err
+	}
+	c, err := r.about(t, q.Case)
+	return ofPublicRequest(q, c, r.staff), err
+}
+
+// ofPublicRequest lets a request wait for the front desk, and once it is due for the head too. It is
+// never urgent, because a stranger could then make telephones ring at night.
+func ofPublicRequest(q request.Card, c *casework.Case, staff Staff) (list []Wait) {
+	e := Errand{Kind: RequestWaits, Words: q.ID.Number(), Path: "/permintaan/" + string(q.ID), Since: q.At, Due: q.Due}
+	switch {
+	case q.Complaint:
+		e.Kind = RequestComplains
+	case q.To != "":
+		e.Kind, e.Balai = RequestPassed, q.To
+	case q.Withdrawn:
+		e.Kind = RequestWithdrawn
+	}
+	switch {
+	case q.Complaint:
+		list = staff.escalate(e, casework.WriteReport, casework.Supervisor, chiefs, q.Due)
+	case c != nil:
+		e.Case = c.ID
+		lead := staff.firstActiveOrChiefs(casework.ReadCase, c.Lead)
+		list = []Wait{
+			{Errand: e, For: lead, Until: q.Due},
+			{Errand: e, For: For{Users: lead.Users, Roles: chiefs, May: casework.ReadCase}, From: q.Due},
+		}
+	default:
+		all := append([]casework.Role{casework.FrontDesk}, chiefs...)
+		list = staff.escalate(e, access.AnswerRequests, casework.FrontDesk, all, q.Due)
+	}
+	list[0].From = q.WaitsFrom
+	return list
+}
+
+// requestsShownSingly keeps a flood of requests from burying the other work of a day.
+const requestsShownSingly = 3
+
+// foldRequests replaces many requests by one line with the earliest deadline. Those that belong to a
+// case stay, because the gate has yet to see them.
+func foldRequests(list []candidate) []candidate {
+	kinds := []string{RequestWaits, RequestWithdrawn, RequestPassed, RequestComplains}
+	folds := func(f candidate) bool { return f.on.id == "" && slices.Contains(kinds, f.Kind) }
+	n, many := 0, Errand{Kind: ManyRequests, Path: "/permintaan"}
+	for _, f := range list {
+		if folds(f) {
+			if n++; n == 1 || f.Due.Before(many.Due) {
+				many.Due = f.Due
+			}
+		}
+	}
+	if n <= requestsShownSingly {
+		return list
+	}
+	many.Words = strconv.Itoa(n)
+	return append(slices.DeleteFunc(list, folds), candidate{Wait: Wait{Errand: many, For: For{May: access.AnswerRequests}}})
+}

@@ -1,0 +1,237 @@
+package web
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/request"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+const requestsPath = "/permintaan"
+
+func (s *Site) publicRequestRoutes() {
+	s.page("GET /permintaan", (*visit).publicRequestsPage)
+	s.page("POST /permintaan", (*visit).publicRequestsPage) // a search may hold a code
+	s.page("POST /permintaan/sampah", (*visit).closeAsSpam)
+	s.page("GET /permintaan/baru", (*visit).takeDownPage)
+	s.page("POST /permintaan/baru", (*visit).takeDown)
+	s.page("GET /permintaan/pengaturan", (*visit).publicPortPage)
+	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort)
+	s.page("GET /permintaan/{request}", (*visit).publicRequestPage)
+	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest)
+	s.page("GET /kasus/{id}/kode", (*visit).caseCodePage)
+	s.page("POST /kasus/{id}/kode", (*visit).giveCaseCode)
+	s.menu(52, requestsPath, "requests.menu", s.forAnyOf(access.AnswerRequests))
+}
+
+func (v *visit) publicRequestsPage() error {
+	q := request.Query{State: v.query("lihat"), Network: v.query("jaringan"), Cursor: v.query("dari"), Limit: perPage}
+	if q.Number = v.plain().Trim("nomor"); q.Number == "" {
+		q.State = cmp.Or(q.State, request.Waiting)
+	}
+	if v.wantsTable() {
+		return v.takeAway(v.cfg.Requests.Table(v.ctx, v.by, q, v.display.Lang))
+	}
+	page, err := v.cfg.Requests.List(v.ctx, v.by, q)
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("requests.title"), OwnHead: true}, publicRequestsBody(v, q, page))
+}
+
+func (v *visit) publicRequestChips(q request.Query, counts map[string]int) (chips []ui.NavItem) {
+	for _, state := range request.States {
+		chips = append(chips, ui.NavItem{
+			Href:    address(requestsPath, url.Values{"lihat": {state}}),
+			Label:   v.code("requests.state", state),
+			Count:   counts[state],
+			Current: state == q.State,
+		})
+	}
+	return chips
+}
+
+func (v *visit) publicRequestTitle(r request.PublicRequest) string {
+	if r.Complaint {
+		return v.t("requests.complaint")
+	}
+	return cmp.Or(r.Said.PersonName(), v.code("home.age", r.Said.Age), v.t("requests.unnamed"))
+}
+
+// publicRequestState says in a few words where a request stands.
+func (v *visit) publicRequestState(r request.PublicRequest) string {
+	switch {
+	case r.To != "":
+		return v.t("requests.at", "balai", spokenBalai(r.To))
+	case r.State == request.Answered:
+		return v.code("requests.outcome", r.Outcome)
+	case r.Withdrawn:
+		return v.t("requests.withdrawn")
+	case r.Due.Before(v.now()):
+		return v.t("today.late")
+	case r.Appointment.Day != "":
+		return words.ShortDate(v.ctx, r.Appointment.Day.In(v.cfg.Zone)) + ", " + strings.Replace(r.Appointment.Time, ":", ".", 1)
+	}
+	return v.t("today.until", "when", v.nearMoment(r.Due))
+}
+
+func (v *visit) publicRequestLine(r request.PublicRequest) ui.LineProps {
+	need := []rune(r.Said.Need)
+	if len(need) > 140 {
+		need = append(need[:140], '…')
+	}
+	return ui.LineProps{
+		Href:     requestsPath + "/" + string(r.ID),
+		Note:     words.Dotted(r.Said.Place, r.Number),
+		What:     string(need),
+		When:     v.publicRequestState(r),
+		WhenNote: v.t("today.from", "when", v.nearMoment(r.At)),
+		Late:     r.State == request.Waiting && r.Due.Before(v.now()),
+	}
+}
+
+// closeAsSpam closes only what the page showed, as it was then: an honest family may share the network.
+func (v *visit) closeAsSpam() error {
+	for _, shown := range v.r.PostForm["shown"] {
+		id, seen, _ := strings.Cut(shown, " ")
+		version, _ := strconv.ParseUint(seen, 10, 64)
+		_, err := v.cfg.Requests.Close(v.ctx, v.by, request.ID(id), version, request.RequestEnding{Outcome: request.Spam})
+		if err != nil && !errors.Is(err, casework.Conflict) {
+			return err
+		}
+	}
+	return v.done(nil, requestsPath, v.t("requests.done.tutup"))
+}
+
+func (v *visit) publicRequestPage() error { return v.showPublicRequest(v.plain()) }
+
+func (v *visit) showPublicRequest(f *ui.Form) error {
+	r, err := v.cfg.Requests.Get(v.ctx, v.by, request.ID(v.part("request")))
+	if err != nil {
+		return err
+	}
+	others, err := v.cfg.Requests.Destinations(v.ctx, v.by, r.Said.Place)
+	if err != nil {
+		return err
+	}
+	f.Values.Set("_versi", strconv.FormatUint(r.Version, 10))
+	f.Set("name", r.Said.PersonName())
+	f.Set("urgency", string(casework.NotUrgent))
+	f.Set("bidang", string(r.Bidang))
+	f.Set("closeBidang", string(r.Bidang))
+	f.Set("consent.how", "spoken")
+	page := ui.PageProps{
+		Title: v.t("requests.one", "number", r.Number),
+		Head:  v.publicRequestTitle(r),
+		Lead:  words.Dotted(r.Said.Place, r.Number, v.publicRequestState(r)),
+		Form:  f,
+	}
+	return v.show(page, publicRequestBody(v, f, r, others))
+}
+
+func (v *visit) publicRequestFacts(r request.PublicRequest) []ui.Fact {
+	var f facts
+	f.add(v.t("requests.asker"), words.Dotted(r.Said.Asker, v.code("requests.relation", r.Said.Relation)))
+	f.add(v.t("requests.for"), v.code("home.age", r.Said.Age))
+	f.add(v.t("complaint.topic"), v.code("complaint.topic", r.Said.Topic))
+	f.at(v.t("home.stage.received"), r.At)
+	if r.From != "" {
+		f.add(v.t("requests.from"), balaiWords(r.From))
+	}
+	label := v.t("home.stage.appointment")
+	if r.Confirmed {
+		label = v.t("requests.confirmed")
+	}
+	f.add(label, v.appointmentWords(r.Appointment))
+	f.bidang(v, r.Bidang)
+	f.at(v.t("requests.state.answered"), r.Answered)
+	return f
+}
+
+func (v *visit) requestDestinationOptions(others []request.Destination) (options []ui.Option) {
+	for _, d := range others {
+		if d.Serves {
+			d.Name = v.t("requests.pass.serves", "balai", d.Name)
+		}
+		options = append(options, ui.Option{Value: string(d.Code), Label: d.Name})
+	}
+	if !others[0].Serves {
+		return withBlank(v.t("outside.choose"), options)
+	}
+	return options
+}
+
+func newsConsentIn(f *ui.Form, prefix string) request.NewsConsent {
+	if f.Value(prefix+"givenBy") == "" {
+		return request.NewsConsent{}
+	}
+	return request.NewsConsent{GivenBy: f.Value(prefix + "givenBy"), How: f.Value(prefix + "how")}
+}
+
+// clockAsTyped accepts 9.00 for 09:00.
+func clockAsTyped(text string) string {
+	if text = strings.Replace(text, ".", ":", 1); strings.Index(text, ":") == 1 {
+		return "0" + text
+	}
+	return text
+}
+
+func (v *visit) actOnPublicRequest() (err error) {
+	f, id, requests := v.plain(), request.ID(v.part("request")), v.cfg.Requests
+	step, next := f.Value("buat"), requestsPath
+	switch step {
+	case "kasus":
+		return v.openCaseFromRequest(f, id)
+	case "balas":
+		at := request.Appointment{Day: casework.Day(f.Date("appointment.day")), Time: clockAsTyped(f.Trim("appointment.time"))}
+		_, err = requests.Reply(v.ctx, v.by, id, v.version(), request.WriteBack{Text: f.Trim("text"), Appointment: at})
+		next = f.Action
+	case "teruskan":
+		_, err = requests.Pass(v.ctx, v.by, id, v.version(), ui.Read[request.RequestPassing](f))
+	case "setuju":
+		_, err = requests.Agree(v.ctx, v.by, id, v.version(), newsConsentIn(f, ""))
+		next = f.Action
+	default:
+		in := ui.Read[request.RequestEnding](f)
+		step, in.Bidang = "tutup", referral.Bidang(f.Value("closeBidang"))
+		_, err = requests.Close(v.ctx, v.by, id, v.version(), in)
+	}
+	if err != nil {
+		return v.showRefusedStep(f, err)
+	}
+	return v.done(nil, next, v.t("requests.done."+step))
+}
+
+// showRefusedStep shows a request that has changed together with what staff had typed.
+func (v *visit) showRefusedStep(f *ui.Form, err error) error {
+	if errors.Is(err, casework.Conflict) {
+		f.Words = v.say(err)
+		return v.showPublicRequest(f)
+	}
+	return v.showFaults(f, err, v.showPublicRequest)
+}
+
+func (v *visit) openCaseFromRequest(f *ui.Form, id request.ID) error {
+	in := ui.Read[request.CaseFromRequest](f)
+	in.Consent = newsConsentIn(f, "consent.")
+	opened, err := v.cfg.Requests.OpenCase(v.ctx, v.by, id, v.version(), in)
+	if err != nil {
+		return v.showRefusedStep(f, err)
+	}
+	next, told := requestsPath, v.t("requests.done.kasus", "number", opened.Case.Number)
+	if opened.Case.Lead == v.by.User {
+		next = "/kasus/" + string(opened.Case.ID)
+	}
+	for _, w := range opened.Warnings {
+		told = words.Dotted(told, v.display.Lang.Words(w.Words))
+	}
+	return v.done(nil, next, told)
+}
