@@ -143,7 +143,7 @@ func sectionOf(e Errand, by casework.Actor, now time.Time) string {
 		return SectionUndated
 	case e.Due.Before(now):
 		return SectionLate
-	case casework.DayOf(e.Due.In(now.Location())) == casework.DayOf(now):
+	case !e.Due.After(now.Add(within)): // a bed that is due tomorrow morning is needed tonight
 		return SectionToday
 	}
 	return SectionSoon
