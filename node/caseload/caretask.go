@@ -172,21 +172,28 @@ func (cs *Cases) maySeeDue(tx casework.Tx, by casework.Actor, d care.Due) (bool,
 // Tasks returns a page of what is due in the cases that by may read, what is
 // late and what is urgent first. It is one line in the trail.
 func (k *Care) Tasks(ctx context.Context, by casework.Actor, q care.TaskQuery) (casework.Page[care.Due], error) {
-	var page casework.Page[care.Due]
+	page, _, err := k.TasksAndCounts(ctx, by, q)
+	return page, err
+}
+
+// TasksAndCounts is Tasks with the counts of its filters.
+func (k *Care) TasksAndCounts(
+	ctx context.Context, by casework.Actor, q care.TaskQuery,
+) (page casework.Page[care.Due], counts TaskCounts, err error) {
 	limit, err := limitOf(q.Limit)
 	if err := errors.Join(err, casework.Faulty(q.Check()...)); err != nil {
-		return page, err
+		return page, counts, err
 	}
 	if q.Cursor != "" && !dueCursor.MatchString(q.Cursor) {
-		return page, errBadCursor
+		return page, counts, errBadCursor
 	}
 	d := auditEntry{by, casework.Find, ofTasks}
-	list, err := k.due(ctx, by, q)
+	list, err := k.due(ctx, by, care.TaskQuery{Whose: q.Whose, Within: q.Within})
 	if err != nil {
-		return page, k.cs.denied(ctx, d, "", err)
+		return page, counts, k.cs.denied(ctx, d, "", err)
 	}
-	page = pageOfDues(list, q.Cursor, limit)
-	return page, k.cs.recordSearch(ctx, d, nil)
+	page, counts = narrowTasks(list, q, limit)
+	return page, counts, k.cs.recordSearch(ctx, d, nil)
 }
 
 // Late returns how much is overdue for by, for a figure on the first page. It
@@ -245,8 +252,7 @@ func (k *Care) due(ctx context.Context, by casework.Actor, q care.TaskQuery) ([]
 func (k *Care) wants(by casework.Actor, q care.TaskQuery, d care.Due, today casework.Day) bool {
 	switch {
 	case q.Late && d.Due >= today,
-		q.Within > 0 && d.Due > today.Plus(q.Within),
-		q.Kind != "" && q.Kind != d.Kind:
+		q.Within > 0 && d.Due > today.Plus(q.Within):
 		return false
 	}
 	switch q.Whose {

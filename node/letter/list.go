@@ -19,6 +19,10 @@ const usualPage = 50
 // person, so whoever may look for cases may see them; the letters of a secret
 // case are listed for those who may read it only.
 func (svc *Service) List(ctx context.Context, by casework.Actor, q Query) (page casework.Page[Card], err error) {
+	return svc.list(ctx, by, q, func(casework.Tx, Card) error { return nil })
+}
+
+func (svc *Service) list(ctx context.Context, by casework.Actor, q Query, visit cardVisitor) (page casework.Page[Card], err error) {
 	if err := casework.Faulty(q.Check()...); err != nil {
 		return page, err
 	}
@@ -28,7 +32,7 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, q Query) (page 
 		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
 		}
-		page, err = svc.page(tx, by, q)
+		page, err = svc.page(tx, by, q, visit)
 		return err
 	})
 	if err == nil {
@@ -40,7 +44,7 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, q Query) (page 
 	return page, nil
 }
 
-func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query) (page casework.Page[Card], err error) {
+func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query, visit cardVisitor) (page casework.Page[Card], err error) {
 	var list []Card
 	err = tx.Each(table.LetterCards, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 		var k CardRow
@@ -50,7 +54,7 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query) (page casew
 		if svc.lists(q, k.Card) && matchesQuery(q, k.Card) && (q.Cursor == "" || sortKey(k.Card) < q.Cursor) {
 			list = append(list, k.Card)
 		}
-		return true, nil
+		return true, visit(tx, k.Card)
 	})
 	if err != nil {
 		return page, fmt.Errorf("read the letters: %w", err)

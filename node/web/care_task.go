@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/web/ui"
@@ -37,31 +38,38 @@ func (v *visit) tasksPage() error {
 		Cursor: v.query("dari"),
 		Limit:  perPage,
 	}
-	page, err := v.cfg.Care.Tasks(v.ctx, v.by, q)
+	page, counts, err := v.cfg.Care.TasksAndCounts(v.ctx, v.by, q)
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("care.tasks")}, tasksBody(v, q, page))
+	return v.show(ui.PageProps{Title: v.t("care.tasks")}, tasksBody(v, q, page, counts))
 }
 
 // taskChips choose whose tasks are listed. The last one switches "only late" on and off.
-func (v *visit) taskChips(q care.TaskQuery) []ui.NavItem {
+func (v *visit) taskChips(q care.TaskQuery, counts caseload.TaskCounts) []ui.NavItem {
 	late := v.filterChip("terlambat", "1", v.t("care.tasks.late"))
-	if q.Late {
+	if late.Count = counts.Late; q.Late {
 		late.Href, late.Current = v.urlWithout("terlambat"), true
 	}
-	return []ui.NavItem{
+	chips := []ui.NavItem{
 		v.filterChip("milik", "", v.t("care.tasks.mine")),
 		v.filterChip("milik", care.TasksUnit, v.t("care.tasks.unit")),
 		v.filterChip("milik", care.TasksAll, v.t("care.tasks.balai")),
-		late,
 	}
+	for i := range chips {
+		if chips[i].Current { // counting the others would read every case of the balai
+			chips[i].Count = counts.Listed
+		}
+	}
+	return append(chips, late)
 }
 
-func (v *visit) taskKindChips() []ui.NavItem {
-	chips := []ui.NavItem{v.filterChip("jenis", "", v.t("care.tasks.all"))}
-	for _, kind := range care.DueKinds {
-		chips = append(chips, v.filterChip("jenis", kind, words.Code(v.ctx, "care.due", kind)))
+func (v *visit) taskKindChips(counts caseload.TaskCounts) (chips []ui.NavItem) {
+	for _, kind := range append([]string{""}, care.DueKinds...) {
+		chip := v.filterChip("jenis", kind, cmp.Or(v.code("care.due", kind), v.t("care.tasks.all")))
+		if chip.Count = counts.Kinds[kind]; chip.Count > 0 || chip.Current || kind == "" {
+			chips = append(chips, chip)
+		}
 	}
 	return chips
 }

@@ -10,6 +10,7 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/web/ui"
@@ -17,7 +18,7 @@ import (
 )
 
 //go:noinline
-func tasksBody(v *visit, q care.TaskQuery, page casework.Page[care.Due]) templ.Component {
+func tasksBody(v *visit, q care.TaskQuery, page casework.Page[care.Due], counts caseload.TaskCounts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -34,7 +35,7 @@ func tasksBody(v *visit, q care.TaskQuery, page casework.Page[care.Due]) templ.C
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Filters(v.t("care.tasks.whose"), v.taskChips(q)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Filters(v.t("care.tasks.whose"), v.taskChips(q, counts)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -100,13 +101,13 @@ func tasksBody(v *visit, q care.TaskQuery, page casework.Page[care.Due]) templ.C
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = ui.Filters(v.t("care.tasks.kind"), v.taskKindChips()).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Filters(v.t("care.tasks.kind"), v.taskKindChips(counts)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Fold(v.t("care.tasks.kind"), ui.FoldProps{Open: q.Kind != ""}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Section(v.t("care.tasks.kind")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -16,6 +16,8 @@ import (
 // Handoffs can also say what would be sent before it is sent.
 type Handoffs interface {
 	referral.Service
+	// CountTurns counts the open handoffs in the list of by, by whose turn it is.
+	CountTurns(by casework.Actor) (map[string]int, error)
 	// Onward is the offer that sends on somebody who was received here.
 	Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewOnward) (referral.NewOffer, error)
 }
@@ -86,6 +88,20 @@ func (v *visit) handoffsPage() error {
 	}
 	f := v.filterForm("bagian", "balai", "keadaan", "tenggat", "oleh")
 	return v.show(ui.PageProps{Title: v.t("handoff.title")}, handoffsBody(v, f, part, page, waiting, v.colleagues()))
+}
+
+// handoffPartChips count what is open. The list is shown even if that fails.
+func (v *visit) handoffPartChips(part string) []ui.NavItem {
+	counts, err := v.cfg.Handoffs.CountTurns(v.by)
+	if err != nil {
+		v.cfg.Log.Warn("the handoffs could not be counted", "request", v.id, "err", err)
+		counts = nil
+	}
+	chips := v.optionChips("bagian", part, v.options("handoff.part", "jawab", "tunggu", "selesai"))
+	for i, p := range handoffParts {
+		chips[i].Count = counts[p.state]
+	}
+	return chips
 }
 
 // handoffsBulk does one thing to all handoffs that were ticked. Nobody accepts

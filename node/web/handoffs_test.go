@@ -319,11 +319,14 @@ func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
 	if a.has("diabetes") || a.has("fisioterapi") || a.has("kursi") {
 		t.Errorf("the sheet tells too much:\n%s", a.body)
 	}
-	c.Secrecy = []casework.Secrecy{"hiv"}
-	w.put(table.Cases, string(c.ID), string(c.ID), c)
-	a = w.get(at)
-	if w.see(a, c.Number, "tanyakan kepada petugas"); a.has("Paimin") || a.has("kejang") || a.has("tiap jam") {
-		t.Errorf("the sheet tells of somebody in a secret group:\n%s", a.body)
+	c.PPKS = []string{"16"}
+	for _, groups := range [][]casework.Secrecy{nil, {casework.SecretHIV}} { // not yet classed, then secret
+		c.Secrecy = groups
+		w.put(table.Cases, string(c.ID), string(c.ID), c)
+		a = w.get(at)
+		if w.see(a, c.Number, "tanyakan kepada petugas"); a.has("Paimin") || a.has("kejang") || a.has("tiap jam") {
+			t.Errorf("the sheet tells of somebody in a secret group:\n%s", a.body)
+		}
 	}
 }
 

@@ -56,7 +56,7 @@ func (v *visit) lettersPage() error {
 		Cursor:  v.query("dari"),
 		Limit:   perPage,
 	}
-	page, err := v.cfg.Letters.List(v.ctx, v.by, q)
+	page, counts, err := v.cfg.Letters.ListAndCount(v.ctx, v.by, q)
 	if f.Faults = v.faults(err); errors.Is(err, casework.Invalid) {
 		for i := range f.Faults { // the address names the fields in Indonesian
 			f.Faults[i].Field = cmp.Or(map[string]string{
@@ -74,18 +74,20 @@ func (v *visit) lettersPage() error {
 	if q.Case != "" {
 		v.aboutCase(q.Case)
 	}
-	return v.show(ui.PageProps{Title: v.t("letter.title"), Form: f, OwnHead: true}, lettersBody(v, f, q, page))
+	return v.show(ui.PageProps{Title: v.t("letter.title"), Form: f, OwnHead: true}, lettersBody(v, f, q, page, counts))
 }
 
 // caseLettersPage leads from a case to its letters.
 func (v *visit) caseLettersPage() error { return v.to("/surat?kasus=" + string(v.caseID())) }
 
 // letterChips narrow the list to the letters that still wait for somebody.
-func (v *visit) letterChips(q letter.Query) []ui.NavItem {
+func (v *visit) letterChips(q letter.Query, counts map[letter.State]int) []ui.NavItem {
 	chips := []ui.NavItem{v.filterChip("keadaan", "", v.t("letter.all"))}
 	for _, state := range letter.States() {
 		if state == q.State || state == letter.Draft || letterTag(state) == ui.Wait {
-			chips = append(chips, v.filterChip("keadaan", string(state), v.t("letter.state."+string(state))))
+			chip := v.filterChip("keadaan", string(state), v.t("letter.state."+string(state)))
+			chip.Count = counts[state]
+			chips = append(chips, chip)
 		}
 	}
 	return chips

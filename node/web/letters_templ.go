@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter.Card]) templ.Component {
+func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter.Card], counts map[letter.State]int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -65,7 +65,7 @@ func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.Filters(v.t("letter.state"), v.letterChips(q)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Filters(v.t("letter.state"), v.letterChips(q, counts)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

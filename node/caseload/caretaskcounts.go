@@ -1,0 +1,35 @@
+package caseload
+
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+)
+
+// TaskCounts say how long a list of tasks is, and how long it would be with one filter changed.
+type TaskCounts struct {
+	Listed int
+	Late   int
+	Kinds  map[string]int // "" counts all kinds
+}
+
+// narrowTasks applies the filters Kind and Late of q.
+func narrowTasks(all []care.Due, q care.TaskQuery, limit int) (casework.Page[care.Due], TaskCounts) {
+	var list []care.Due
+	counts := TaskCounts{Kinds: map[string]int{}}
+	for _, d := range all {
+		ofKind := q.Kind == "" || q.Kind == d.Kind
+		if ofKind && d.Late > 0 {
+			counts.Late++
+		}
+		if q.Late && d.Late == 0 {
+			continue
+		}
+		counts.Kinds[d.Kind]++
+		counts.Kinds[""]++
+		if ofKind {
+			list = append(list, d)
+		}
+	}
+	counts.Listed = len(list)
+	return pageOfDues(list, q.Cursor, limit), counts
+}
