@@ -7,6 +7,9 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"serasi/node/casework"
+	"serasi/node/nodetest"
 )
 
 // TestScreenshots takes the pictures of the README's tour, into SCREENSHOTS.
@@ -16,6 +19,8 @@ func TestScreenshots(t *testing.T) {
 		t.Skip("make screenshots takes them")
 	}
 	w := newWorld(t)
+	nameStaff(w.srk, map[string]string{"worker": "Ratna Kusuma", "head": "Haryo Wibowo", "supervisor": "Maria Goreti"})
+	nameStaff(w.mgl, map[string]string{"worker": "Endah Pratiwi", "head": "Budi Santosa", "supervisor": "Agus Salam"})
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}
@@ -50,6 +55,17 @@ func TestScreenshots(t *testing.T) {
 		}
 		if err := os.WriteFile(filepath.Join(dir, s.name+".png"), b64, 0o644); err != nil {
 			t.Fatal(err)
+		}
+	}
+}
+
+// nameStaff gives the accounts of a test the names of people, by their logins.
+func nameStaff(b *nodetest.Balai, names map[string]string) {
+	var users casework.Page[casework.User]
+	b.Must("admin", "GET", "/users", nil, &users)
+	for _, u := range users.Items {
+		if name := names[u.Login]; name != "" {
+			b.Must("admin", "PATCH", "/users/"+string(u.ID), nodetest.At{Version: u.Version, Body: map[string]string{"name": name}}, nil)
 		}
 	}
 }

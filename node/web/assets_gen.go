@@ -4,18 +4,18 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.70a8d575994f.css"
+	styleFile  = "/aset/app.5c945b5ac60c.css"
 	scriptFile = "/aset/app.02625e7ca512.js"
 )
 
 // partFiles are the addresses of what only some pages load.
 var partFiles = map[string]string{
-	"beds.css":     "/aset/app-beds.36e8ccaa1e4f.css",
+	"beds.css":     "/aset/app-beds.ba54433fc5bb.css",
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
-	"letter.css":   "/aset/app-letter.50c1fda6a31e.css",
-	"map.css":      "/aset/app-map.493c2eea504c.css",
+	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
+	"map.css":      "/aset/app-map.f809fd028094.css",
 	"offline.js":   "/aset/app-offline.7683b9bb5ca2.js",
-	"options.css":  "/aset/app-options.17116810a004.css",
+	"options.css":  "/aset/app-options.5a1c7c4ffb82.css",
 	"papers.css":   "/aset/app-papers.5ffd2ff20cef.css",
 	"person.css":   "/aset/app-person.aa2d75932949.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",

@@ -18,11 +18,11 @@ var wholeCountry = []ui.Mark{{At: image.Pt(30, 30), Blank: true}, {At: image.Pt(
 
 // withMark adds m at the town of a balai, if that is known.
 func withMark(marks []ui.Mark, c directory.Candidate, m ui.Mark) []ui.Mark {
-	at, known := townOf(cmp.Or(c.Profile.Region, c.Region))
+	at, known := pointOf(cmp.Or(c.Profile.Region, c.Region))
 	if !known {
 		return marks
 	}
-	m.At = image.Pt(int((at[0]-mapWest)*mapScale), int((mapNorth-at[1])*mapScale))
+	m.At = at
 	return append(marks, m)
 }
 

@@ -87,7 +87,7 @@ func (v *visit) inputOptions(in careInput, f care.File) []ui.Option {
 		return out
 	}
 	if in.optional {
-		out = append(out, ui.Option{Label: v.t("care.none")})
+		out = v.withEmpty(nil)
 	}
 	if in.list == "programme" {
 		out = append(out, v.ownProgrammeOptions()...)

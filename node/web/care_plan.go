@@ -73,7 +73,7 @@ func (v *visit) planAgain(f *ui.Form) error {
 
 // conferenceOptions are the conferences a plan may rest on.
 func (v *visit) conferenceOptions(file care.File) []ui.Option {
-	out := []ui.Option{{Label: v.t("care.none")}}
+	out := []ui.Option{{Label: v.t("casefile.notsaid")}}
 	for _, r := range file.Care.Conferences {
 		out = append(out, ui.Option{Value: string(r.ID), Label: v.day(r.Data.Day) + " · " + r.Data.Topic})
 	}

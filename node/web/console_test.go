@@ -170,7 +170,7 @@ func TestConsolePages(t *testing.T) {
 	w.signIn()
 	for path, want := range map[string][]string{
 		"/simpul": {"Pangudi Luhur tidak menjawab", "Ada 1 peringatan lain", "Rujukan ke balai itu menunggu", "terakhir terdengar 12 detik lalu, lewat kabar antarbalai", "Telepon balai itu", `href="/konsensus"`, "12 ms",
-			"putus", "sehat", "13 hari", "[warning] BKS tidak menjawab", `action="/antrean/sekarang"`, "Coba sekarang", `class="map net" role="img"`, "bukan acuan batas resmi", `<span data-figure="trip.MGL">12 ms<`, "Bekasi, putus", "MGL: sehat", "Salin laporan"},
+			"putus", "sehat", "13 hari", "[warning] BKS tidak menjawab", `action="/antrean/sekarang"`, "Coba sekarang", `class="map atlas" role="img"`, "bukan acuan batas resmi", `<span data-figure="trip.MGL">12 ms<`, "Bekasi, putus", "MGL: sehat", "Salin laporan"},
 		"/simpul/BKS": {"putus", "oleh SRK, lewat kabar antarbalai", "BKS tidak menjawab"},
 		"/konsensus":  {"2 dari 3 pemilih harus hidup", `<rect width="40"`, "Cukup pemilih", "MGL"},
 		"/anggota":    {"aktif", "meminta bergabung", "1 dari 2", "ab12", "Undang balai"},

@@ -62,7 +62,7 @@ func (v *visit) errandAct(e waits.Errand) string {
 func (v *visit) errandWhat(e waits.Errand) string {
 	switch {
 	case e.Kind == waits.IsDue && e.Words != "":
-		return e.Words
+		return words.Stored(v.ctx, e.Words)
 	case e.Stage != 0:
 		return v.t("today.stage", "stage", v.stageName(e.Stage))
 	case words.Has(v.ctx, "today.what."+e.Kind):
@@ -118,6 +118,8 @@ func (v *visit) errandWhen(e waits.Errand) (short, exact string) {
 		return v.t("today.title"), e.Where
 	case left < time.Hour:
 		return v.n("today.minutes", int(left.Minutes())), v.t("today.until", "when", v.hourAndMinute(e.Due))
+	case left < 24*time.Hour && days > 0:
+		return v.n("today.hours", int(left.Hours())), v.t("today.until.tomorrow", "when", v.hourAndMinute(e.Due))
 	case left < 24*time.Hour:
 		return v.n("today.hours", int(left.Hours())), v.t("today.until", "when", v.hourAndMinute(e.Due))
 	}

@@ -1,6 +1,15 @@
 package web
 
-import "strings"
+import (
+	"image"
+	"strings"
+)
+
+// pointOf is where a region lies on mapOutline.
+func pointOf(region string) (image.Point, bool) {
+	at, known := townOf(region)
+	return image.Pt(int((at[0]-mapWest)*mapScale), int((mapNorth-at[1])*mapScale)), known
+}
 
 // townOf is where a region is, in degrees east and north: its own town, or the
 // capital of its province.

@@ -5,12 +5,13 @@ import (
 	"strconv"
 	"strings"
 
+	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/web/ui"
 )
 
 // mostChoices is how many balai stand on the page before the rest is folded.
-const mostChoices = 4
+const mostChoices = 3
 
 // A referView is the advice for a case as the page Rujuk shows it.
 type referView struct {
@@ -67,14 +68,37 @@ func (v *visit) shortReason(reason string) string {
 		return v.capabilityWords(strings.Split(what, ", "))
 	}
 	if short := "refer.why." + kind; v.knows(short) {
-		return strings.TrimSpace(v.t(short) + " " + what)
+		return strings.TrimSpace(v.t(short) + " " + v.reasonSubjects(what))
 	}
 	return v.display.Lang.Words(reason)
 }
 
-// letterFold hides the letter only if it is complete and the head will still read it.
+// reasonSubjects names the components or clusters that a reason lists by their codes.
+func (v *visit) reasonSubjects(codes string) string {
+	names := strings.Split(codes, ", ")
+	for i, code := range names {
+		if cluster, known := casework.ClusterOf(code); known && v.display.Lang == casework.English {
+			names[i] = strings.ToLower(cluster.Name.EN)
+		} else {
+			names[i] = v.code("refer.component", code)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// letterGist is the text of the letter for whoever signs it here, or "" if it takes over two lines.
+func letterGist(f *ui.Form) string {
+	const twoLines = 200
+	if gist := asSentences([]string{f.Trim("reason"), f.Trim("wanted")}); len(gist) <= twoLines {
+		return gist
+	}
+	return ""
+}
+
+// letterFold hides the fields of the letter only if it is complete and whoever signs will read it.
 func (v *visit) letterFold(f *ui.Form) ui.FoldProps {
-	if f.Trim("reason") == "" || f.Trim("wanted") == "" || f.Bad() || f.Value("siapan") != "" || v.signsAtOnce(f) {
+	unread := v.signsAtOnce(f) && letterGist(f) == ""
+	if f.Trim("reason") == "" || f.Trim("wanted") == "" || f.Bad() || f.Value("siapan") != "" || unread {
 		return ui.FoldProps{Open: true}
 	}
 	return ui.FoldProps{Note: v.t("refer.letter.filled", "kind", v.code("handoff.kind", f.Value("kind")))}

@@ -162,9 +162,9 @@ func pictureExamples() []example {
 		),
 		show("Maps",
 			ui.Atlas("Bekasi di barat", "Pulau rekaan", island, image.Pt(840, 240), []ui.Mark{{At: image.Pt(120, 85), Label: "Bekasi"}}),
-			ui.NetworkMap("Gowa putus", "Pulau rekaan", island, "scale(1)", []ui.NetworkPin{
-				{Here: true, X: 120, Y: 85, Label: "Di sini", LabelX: 120, LabelY: 75},
-				{Kind: ui.Bad, X: 300, Y: 100, Label: "Gowa, putus", LabelX: 300, LabelY: 90},
+			ui.Atlas("Gowa putus", "Pulau rekaan", island, image.Pt(420, 180), []ui.Mark{
+				{Here: true, At: image.Pt(120, 85), Label: "Di sini"},
+				{Link: ui.Bad, At: image.Pt(300, 100), Label: "Gowa, putus"},
 			}),
 		),
 		show("Queue",

@@ -137,7 +137,7 @@ type subject struct{ whose, alert string }
 // WithSubject has the Head of a page say whose file the page belongs to, and what must
 // be known at once about that person.
 func WithSubject(ctx context.Context, whose, alert string) context.Context {
-	return context.WithValue(ctx, subjectKey{}, subject{whose, alert})
+	return context.WithValue(ctx, subjectKey{}, subject{words.Stored(ctx, whose), alert})
 }
 
 func subjectOf(ctx context.Context) subject {

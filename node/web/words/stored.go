@@ -1,0 +1,55 @@
+package words
+
+import (
+	"context"
+	"strings"
+
+	"serasi/node/casework"
+)
+
+// storedPhrases are what the program itself writes into a file, where people write too. A file
+// is Indonesian and travels, so the translation happens when it is shown. * is a name or a text.
+var storedPhrases = [][2]string{
+	{"Tidak dikenal", "Unknown"},
+	{"Tidak dicatat", "Not recorded"},
+	{"Informasi", "Information"},
+	{"Loket", "Front desk"},
+	{"episode baru", "new episode"},
+	{"formulir F1", "form F1"},
+	{"*: formulir F1", "*: form F1"},
+	{"impor", "import"},
+	{"Pesan dari *", "Message from *"},
+	{"Beri tahu *: persetujuan berbagi data ditarik", "Tell *: the consent to share data was withdrawn"},
+	{"menerima kembali PM yang dirujuk", "to take back the person who was referred"},
+	{"Asesmen dan layanan untuk kebutuhan tersebut.", "Assessment and services for this need."},
+	{"Kabar bahwa orangnya diterima, dilayani, dirujuk, atau selesai", "News that the person was accepted, served, referred, or has left"},
+	{
+		"Diubah di * sebelum balai itu tahu bahwa kasus sudah pindah. Periksa, lalu terapkan bila perlu.",
+		"Changed at * before that balai knew that the case had moved. Check it, and apply it if needed.",
+	},
+}
+
+// Stored translates those parts of a text's first line that are phrases of the program. The parts
+// are those of Dotted. All other text stays as it is.
+func Stored(ctx context.Context, text string) string {
+	if Lang(ctx) != casework.English {
+		return text
+	}
+	line, _, _ := strings.Cut(text, "\n")
+	parts := strings.Split(line, " · ")
+	for i, part := range parts {
+		parts[i] = storedInEnglish(part)
+	}
+	return strings.Join(parts, " · ") + text[len(line):]
+}
+
+func storedInEnglish(text string) string {
+	for _, phrase := range storedPhrases {
+		before, after, open := strings.Cut(phrase[0], "*")
+		rest, begins := strings.CutPrefix(text, before)
+		if middle, ends := strings.CutSuffix(rest, after); begins && ends && open == (middle != "") {
+			return strings.Replace(phrase[1], "*", middle, 1)
+		}
+	}
+	return text
+}
