@@ -85,8 +85,8 @@ prove-packages: bin/nfpm-$(NFPM_VER)
 	cmp bin/dist/SHA256SUMS "$$again/serasi/bin/dist/SHA256SUMS"; echo 'two builds are the same to the byte'
 
 ## screenshots: the pictures of the README's tour, made by the pages themselves
-screenshots:
-	SCREENSHOTS=$(CURDIR)/deploy/screenshots $(GO) test -count 1 -timeout 10m -run TestScreenshots serasi/node/e2e
+screenshots: build
+	PROGRAM=$(abspath $(PROGRAM)) SCREENSHOTS=$(CURDIR)/deploy/screenshots $(GO) test -count 1 -timeout 10m -run TestScreenshots serasi/node/e2e
 
 ## parts: every component of the pages with an example, in bin/parts/index.html
 parts:

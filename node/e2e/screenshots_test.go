@@ -1,73 +1,96 @@
 package e2e_test
 
 import (
+	"bufio"
 	"context"
+	"encoding/json"
+	"errors"
+	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
 
-// TestScreenshots takes the pictures of the README's tour, into SCREENSHOTS.
+// TestScreenshots takes the pictures of the README from the demo of PROGRAM, into SCREENSHOTS.
 func TestScreenshots(t *testing.T) {
 	dir := os.Getenv("SCREENSHOTS")
 	if dir == "" {
 		t.Skip("make screenshots takes them")
 	}
-	w := newWorld(t)
-	nameStaff(w.srk, map[string]string{"worker": "Ratna Kusuma", "head": "Haryo Wibowo", "supervisor": "Maria Goreti"})
-	nameStaff(w.mgl, map[string]string{"worker": "Endah Pratiwi", "head": "Budi Santosa", "supervisor": "Agus Salam"})
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		t.Fatal(err)
-	}
+	demo, anyBalai := startDemo(t), nodetest.Start(t, nil, "SRK").Of("SRK")
+	paimin := "/kasus/" + demo.Cases["srk-paimin"]
 	for _, s := range []struct {
-		name, as, at, path string
-		width              int64
-		theme              string
+		name, as, path, link string
+		width                int64
+		theme                string
 	}{
-		{"01-masuk", "", "", "/masuk", 900, "light"},
-		{"02-hari-ini", "head", "mgl", "/", 1280, "light"},
-		{"03-kasus", "worker", "", "/kasus", 1280, "light"},
-		{"04-satu-kasus", "worker", "", "/kasus/{case}", 1280, "light"},
-		{"05-rujuk", "head", "", "/kasus/{case}/rujuk", 1280, "light"},
-		{"06-rujukan", "head", "mgl", "/rujukan/{handoff}", 1280, "light"},
-		{"07-asesmen-telepon", "worker", "", "/kasus/{case}/asesmen", 360, "light"},
-		{"08-kontras", "worker", "", "/kasus/{case}", 1280, "kontras"},
+		{"01-masuk", "", "/masuk", "", 900, "light"},
+		{"02-hari-ini", "peksos", "/", "", 1280, "light"},
+		{"03-kasus", "peksos", "/kasus", "", 1280, "light"},
+		{"04-satu-kasus", "peksos", paimin, "", 1280, "light"},
+		{"05-rujuk", "peksos", paimin + "/rujuk", "", 1280, "light"},
+		{"06-rujukan", "kepala", "/", "Jawab rujukan", 1280, "light"},
+		{"07-asesmen-telepon", "peksos", paimin + "/asesmen", "", 360, "light"},
+		{"08-kontras", "peksos", paimin, "", 1280, "kontras"},
 	} {
-		b := w.srk
-		if s.at == "mgl" {
-			b = w.mgl
-		}
-		p := open(t, b)
-		if s.as != "" {
-			p.signIn(s.as)
+		p := open(t, anyBalai)
+		if p.origin = demo.Nodes[0].URL; s.as != "" {
+			p.visit("/masuk")
+			p.fill("login", s.as)
+			p.fill("password", demo.Password)
+			p.submit()
 		}
 		p.width(s.width)
-		p.visit(w.path(t, s.path))
+		if p.visit(s.path); s.link != "" {
+			p.click(s.link)
+		}
 		p.theme(s.theme)
-		b64 := p.picture()
-		if len(b64) < 2000 {
+		png := p.picture()
+		if len(png) < 2000 {
 			t.Errorf("%s is an empty picture", s.name)
 		}
-		if err := os.WriteFile(filepath.Join(dir, s.name+".png"), b64, 0o644); err != nil {
+		if err := errors.Join(os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, s.name+".png"), png, 0o644)); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
-// nameStaff gives the accounts of a test the names of people, by their logins.
-func nameStaff(b *nodetest.Balai, names map[string]string) {
-	var users casework.Page[casework.User]
-	b.Must("admin", "GET", "/users", nil, &users)
-	for _, u := range users.Items {
-		if name := names[u.Login]; name != "" {
-			b.Must("admin", "PATCH", "/users/"+string(u.ID), nodetest.At{Version: u.Version, Body: map[string]string{"name": name}}, nil)
+type runningDemo struct {
+	Password string
+	Nodes    []struct{ URL string }
+	Cases    map[string]string
+}
+
+// startDemo runs the demo until the test ends.
+func startDemo(t *testing.T) (demo runningDemo) {
+	dir := filepath.Join(t.TempDir(), "demo")
+	cmd := exec.CommandContext(t.Context(), os.Getenv("PROGRAM"), "demo", "--dir", dir, "--port", "0", "--lang", "en")
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	out, err := cmd.StdoutPipe()
+	cmd.Stderr = cmd.Stdout
+	if err := errors.Join(err, cmd.Start()); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_, _ = io.Copy(io.Discard, out)
+		_ = cmd.Wait() // it was interrupted
+	})
+	for lines := bufio.NewScanner(out); lines.Scan() && !strings.Contains(lines.Text(), "Password of every"); {
+		t.Log(lines.Text())
+	}
+	for _, name := range []string{"state.json", "demo.json"} {
+		text, err := os.ReadFile(filepath.Join(dir, name))
+		if err := errors.Join(err, json.Unmarshal(text, &demo)); err != nil {
+			t.Fatal(err)
 		}
 	}
+	return demo
 }
 
 // picture is the page as a PNG, no higher than a screen and a half.
