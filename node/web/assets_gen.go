@@ -15,7 +15,7 @@ var partFiles = map[string]string{
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
 	"map.css":      "/aset/app-map.f809fd028094.css",
 	"offline.js":   "/aset/app-offline.7683b9bb5ca2.js",
-	"options.css":  "/aset/app-options.5a1c7c4ffb82.css",
+	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.5ffd2ff20cef.css",
 	"person.css":   "/aset/app-person.aa2d75932949.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
