@@ -126,3 +126,13 @@ func TestARelationShowsOnlyToWhoeverReadsBothCases(t *testing.T) {
 		t.Error("a removed relation is still shown")
 	}
 }
+
+func TestChildrenInCourtAndAddictionAreSecretAtOnce(t *testing.T) {
+	w := newStrictWorld(t, ani)
+	for code, group := range map[string]casework.Secrecy{"03": casework.SecretABH, "17": casework.SecretNAPZA} {
+		in := casework.Intake{PPKS: []string{code}, Urgency: casework.NotUrgent, Basis: casework.ByPublicTask}
+		if c, _, _, err := w.load.Open(t.Context(), ani, in); err != nil || !reflect.DeepEqual(c.Secrecy, []casework.Secrecy{group}) {
+			t.Errorf("category %s gives %v, %v", code, c.Secrecy, err)
+		}
+	}
+}
