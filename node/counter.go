@@ -5,11 +5,12 @@ import "serasi/node/counter"
 func (n *Node) openCounter() (err error) {
 	f := n.folder
 	n.counter, err = counter.New(counter.Config{
-		Guard: f.Guard(),
-		Cases: n.cases,
-		Shred: f.DB.Shred,
-		Clock: f.Clock,
-		Zone:  f.Zone,
+		Guard:    f.Guard(),
+		Cases:    n.cases,
+		Requests: n.requests,
+		Shred:    f.DB.Shred,
+		Clock:    f.Clock,
+		Zone:     f.Zone,
 	})
 	return inRoom("counter", err)
 }

@@ -31,6 +31,10 @@ func (a *API) counterRoutes() {
 	ticketURL := location(func(t counter.Ticket) string { return "/tickets/" + string(t.ID) })
 	r.post("/tickets", "giveTicket", created, ticketURL).does("Give a visitor a number; only the need is required",
 		passBody(desks.Arrive))
+	r.get("/counter/appointments", "listExpectedVisitors").does("Today's appointments that have no number yet",
+		passActor(desks.Expected))
+	r.post("/counter/appointments/{id}/ticket", "giveAppointmentTicket", created, ticketURL).does(
+		"Whoever booked with this request has come", passID(desks.ArriveByAppointment))
 	r.get("/tickets", "listTickets").does("The visits of a day",
 		withParams(func(c call, q ticketsQuery) (casework.Page[counter.TicketFile], error) {
 			page, _, err := desks.Tickets(c, c.by, into[counter.Query](q))

@@ -12,11 +12,12 @@ import (
 
 func (w *world) newCounter() *counter.Service {
 	svc, err := counter.New(counter.Config{
-		Guard: casework.Guard{Store: w.disk, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
-		Cases: w.cases,
-		Shred: func(context.Context, ...string) error { return nil },
-		Clock: w.clock.now,
-		Zone:  time.UTC,
+		Guard:    casework.Guard{Store: w.disk, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
+		Cases:    w.cases,
+		Requests: w.conf.Requests,
+		Shred:    func(context.Context, ...string) error { return nil },
+		Clock:    w.clock.now,
+		Zone:     time.UTC,
 	})
 	if err != nil {
 		w.t.Fatal(err)
@@ -39,6 +40,8 @@ func everyCounterCall(w *world, do doer) {
 	do(w, "desk", "POST", ticket+"/end", `{"state":"served"}`, 200)
 	do(w, "desk", "POST", ticket+"/register", `{}`, 201)
 	do(w, "desk", "POST", give()+"/attach", `{"case":"`+path.Base(w.open())+`"}`, 200)
+	do(w, "desk", "GET", base+"/counter/appointments", "", 200)
+	do(w, "desk", "POST", base+"/counter/appointments/"+path.Base(w.open())+"/ticket", "", 404)
 	do(w, "desk", "GET", ticket, "", 200)
 	for _, list := range []string{"/counter/queues", "/tickets", "/tickets.csv", "/counter/months/2026-11", "/counter/months/2026-11/table"} {
 		do(w, "desk", "GET", base+list, "", 200)

@@ -60,7 +60,7 @@ var rights = map[casework.Action]string{
 	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar setBookingHours addHouse editHouse listPartners getPartner addPartner changePartner setPartnerPlaces addPartnerScan getPartnerScan dropPartnerScan setOwnProfile setPromises checkSite dropSiteCheck setUpLetters actOnLetter",
 
 	access.ServeCounter: `listDesks listQueues callNext getCounterMonth counterMonthTable giveTicket listTickets ticketTable getTicket
-		callTicket moveTicket endTicket registerVisitor attachVisitor`,
+		callTicket moveTicket endTicket registerVisitor attachVisitor listExpectedVisitors giveAppointmentTicket`,
 
 	access.AnswerRequests: `
 		listInbound listInboundCSV enterInbound getInbound decideInbound consentInbound writeInbound settleInbound

@@ -727,6 +727,18 @@ func (c *Client) AnswerComplaint(ctx context.Context, complaint string, version 
 	return call[Complaint](ctx, c, Request{Method: "PUT", Path: "/api/v1/complaints/" + segment(complaint) + "/answer", IfMatch: ETag(version), Body: in})
 }
 
+// ListExpectedVisitors calls GET /api/v1/counter/appointments.
+// Today's appointments that have no number yet.
+func (c *Client) ListExpectedVisitors(ctx context.Context) (Page[ExpectedVisitor], error) {
+	return call[Page[ExpectedVisitor]](ctx, c, Request{Method: "GET", Path: "/api/v1/counter/appointments"})
+}
+
+// GiveAppointmentTicket calls POST /api/v1/counter/appointments/{id}/ticket.
+// Whoever booked with this request has come.
+func (c *Client) GiveAppointmentTicket(ctx context.Context, id string) (Ticket, error) {
+	return call[Ticket](ctx, c, Request{Method: "POST", Path: "/api/v1/counter/appointments/" + segment(id) + "/ticket"})
+}
+
 // ListAnnouncements calls GET /api/v1/counter/calls.
 // What the call screen shows: numbers and places.
 func (c *Client) ListAnnouncements(ctx context.Context) (Page[Announcement], error) {

@@ -1379,6 +1379,13 @@ type Events struct {
 	Next  uint64  `json:"next,omitempty"` // from of the next page, if there was a full one
 }
 
+// ExpectedVisitor is the schema ExpectedVisitor of the OpenAPI document.
+type ExpectedVisitor struct {
+	Request string    `json:"request"`
+	Number  string    `json:"number"` // Of the request, as on the visitor's paper
+	At      time.Time `json:"at"`
+}
+
 // ExportBehindFigureInput is the schema PeopleInBody of the OpenAPI document.
 type ExportBehindFigureInput struct {
 	Figure string `json:"figure"`
@@ -4562,6 +4569,7 @@ type TicketFile struct {
 	Visitor     *Visitor  `json:"visitor,omitempty"` // Until the visit has a case
 	Case        string    `json:"case,omitempty"`    // If you may read it
 	Earlier     string    `json:"earlier,omitempty"` // An ended case of the same person
+	Request     string    `json:"request,omitempty"` // The unanswered request that booked the appointment
 	Answer      string    `json:"answer,omitempty"`
 	To          string    `json:"to,omitempty"`
 }

@@ -119,11 +119,15 @@ func (svc *Service) issue(tx casework.Tx, by casework.Actor, t *Ticket, desk Des
 	default:
 		err = svc.finish(tx, t, t.State)
 	}
+	figures := []string{visitsFigure}
+	if row.Request == "" { // a request from home is counted by its own room
+		figures = append(figures, desk.Bidang.AskedFigure())
+	}
 	return errors.Join(
 		err,
 		saveTicket(tx, *t),
 		saveVisitor(tx, t.ID, row),
-		care.CountInMonth(tx, t.Day, 1, visitsFigure, desk.Bidang.AskedFigure()),
+		care.CountInMonth(tx, t.Day, 1, figures...),
 		svc.cfg.Record(tx, by.Did(access.ServeCounter, t.ID.auditWords())),
 	)
 }

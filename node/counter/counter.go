@@ -20,10 +20,11 @@ import (
 // Config is what a Service needs. All of it is required.
 type Config struct {
 	casework.Guard
-	Cases *caseload.Cases
-	Shred func(ctx context.Context, owners ...string) error // destroys the keys and rows of owners
-	Clock func() time.Time
-	Zone  *time.Location // of the balai: numbers begin anew at its midnight
+	Cases    *caseload.Cases
+	Requests Requests
+	Shred    func(ctx context.Context, owners ...string) error // destroys the keys and rows of owners
+	Clock    func() time.Time
+	Zone     *time.Location // of the balai: numbers begin anew at its midnight
 }
 
 // Service holds the use cases of the counter. All methods may be called concurrently.
@@ -37,13 +38,14 @@ type Service struct {
 // New returns the counter of a balai.
 func New(cfg Config) (*Service, error) {
 	err := casework.Lacking("counter", map[string]bool{
-		"Store": cfg.Store == nil,
-		"Gate":  cfg.Gate == nil,
-		"Trail": cfg.Trail == nil,
-		"Cases": cfg.Cases == nil,
-		"Shred": cfg.Shred == nil,
-		"Clock": cfg.Clock == nil,
-		"Zone":  cfg.Zone == nil,
+		"Store":    cfg.Store == nil,
+		"Gate":     cfg.Gate == nil,
+		"Trail":    cfg.Trail == nil,
+		"Cases":    cfg.Cases == nil,
+		"Requests": cfg.Requests == nil,
+		"Shred":    cfg.Shred == nil,
+		"Clock":    cfg.Clock == nil,
+		"Zone":     cfg.Zone == nil,
 	})
 	if err != nil {
 		return nil, err

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
+	"serasi/node/request"
 )
 
 // A TicketFile is a ticket with what its reader may know of the person. Once the visit has a case,
@@ -21,6 +22,7 @@ type TicketFile struct {
 	Visitor *Visitor        `json:"visitor,omitempty" doc:"Until the visit has a case"`
 	Case    casework.CaseID `json:"case,omitempty" doc:"If you may read it"`
 	Earlier casework.CaseID `json:"earlier,omitempty" doc:"An ended case of the same person"`
+	Request request.ID      `json:"request,omitempty" doc:"The unanswered request that booked the appointment"`
 	Answer  string          `json:"answer,omitempty"`
 	To      string          `json:"to,omitempty"`
 }
@@ -31,13 +33,20 @@ func (svc *Service) fileFor(tx casework.Tx, by casework.Actor, t Ticket) (Ticket
 	if err != nil {
 		return f, err
 	}
+	asked, err := svc.requestOf(tx, by, t, row)
+	if err != nil {
+		return f, err
+	}
+	if f.Request = asked.ID; asked.ID != "" && asked.Case == "" {
+		row.Visitor = Visitor{Name: asked.Said.PersonName(), Need: asked.Said.Need}
+	}
 	if row.Need != "" {
 		f.Visitor = &row.Visitor
 	}
 	if f.Case, err = svc.caseIfAllowed(tx, by, casework.ReadCase, row.Case); err != nil {
 		return f, err
 	}
-	if f.Case == row.Case || row.EndedBy == by.User {
+	if row.Request == "" && f.Case == row.Case || row.EndedBy == by.User {
 		f.Answer, f.To = row.Answer, row.To
 	}
 	f.Earlier, err = svc.caseIfAllowed(tx, by, casework.Find, row.Earlier)

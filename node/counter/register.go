@@ -69,7 +69,9 @@ func loadWithoutCase(tx casework.Tx, id TicketID) (t Ticket, row visitorRow, err
 	if t.HasCase {
 		return t, row, casework.Conflict.Because("the visitor with number %s has a case already", t.Number)
 	}
-	row, err = loadVisitor(tx, id)
+	if row, err = loadVisitor(tx, id); row.Request != "" {
+		err = casework.Conflict.Because("this visitor asked from home; open the case from that request")
+	}
 	return t, row, err
 }
 

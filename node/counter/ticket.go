@@ -147,7 +147,10 @@ func (svc *Service) End(ctx context.Context, by casework.Actor, id TicketID, e T
 			return err
 		}
 		row.Answer, row.To, row.EndedBy = e.Answer, e.To, by.User
-		return errors.Join(svc.noteInCase(tx, by, row), saveVisitor(tx, id, row), svc.finish(tx, t, e.State))
+		if err := svc.finish(tx, t, e.State); err != nil {
+			return err
+		}
+		return errors.Join(svc.noteInCase(tx, by, row), svc.answerRequest(tx, by, *t, row), saveVisitor(tx, id, row))
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/request"
 )
 
 // MaxNeed is the length of the longest need or answer, in characters.
@@ -56,6 +57,7 @@ type visitorRow struct {
 	Visitor                 // empty once Case is set
 	Case    casework.CaseID `json:"case,omitempty"`
 	Earlier casework.CaseID `json:"earlier,omitempty"` // an ended case of the same person
+	Request request.ID      `json:"request,omitempty"` // that booked the appointment
 	Answer  string          `json:"answer,omitempty"`
 	To      string          `json:"to,omitempty"`
 	EndedBy casework.UserID `json:"endedBy,omitempty"`
@@ -147,10 +149,15 @@ func OwnersToErase(tx casework.Tx, cases []casework.CaseID) (owners []string, er
 			}
 		}
 	}
+	requests, err := request.KeysOf(tx, cases)
+	if err != nil {
+		return nil, err
+	}
 	err = tx.All(table.Visitors, func(owner, _ string, decode func(any) error) (bool, error) {
 		var row visitorRow
 		err := decode(&row)
-		if slices.Contains(cases, row.Case) || slices.Contains(cases, row.Earlier) || names[fold(row.Name)] {
+		ofCase := slices.Contains(cases, row.Case) || slices.Contains(cases, row.Earlier)
+		if ofCase || slices.Contains(requests, string(row.Request)) || names[fold(row.Name)] {
 			owners = append(owners, owner)
 		}
 		return true, err

@@ -43,6 +43,9 @@ type world struct {
 	told  []string // kinds of the notices to workers
 }
 
+// noRequests is never asked here: node/web tries appointments with the real room.
+type noRequests struct{ counter.Requests }
+
 type noIndex struct{ caseload.Index }
 
 func (noIndex) Put(casework.Entry) error { return nil }
@@ -76,8 +79,9 @@ func newWorld(t *testing.T) *world {
 	w.waits = waits.Over(w.cases)
 	w.store.Wrote = w.waits.Wrote
 	w.Service = must(counter.New(counter.Config{
-		Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: trail},
-		Cases: w.cases,
+		Guard:    casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: trail},
+		Cases:    w.cases,
+		Requests: noRequests{},
 		Shred: func(_ context.Context, owners ...string) error {
 			w.store.Drop(func(k caseworktest.Key) bool { return slices.Contains(owners, k.Owner) })
 			return nil

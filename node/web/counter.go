@@ -8,6 +8,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/counter"
+	"serasi/node/request"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -16,6 +17,7 @@ func (s *Site) counterRoutes() {
 	s.page("GET /loket", (*visit).counterPage)
 	s.page("POST /loket", (*visit).admitVisitor)
 	s.page("POST /loket/panggil", (*visit).callNextVisitor)
+	s.page("POST /loket/janji", (*visit).admitExpectedVisitor)
 	s.page("GET /loket/nomor", (*visit).ticketsPage)
 	s.page("GET /loket/nomor/{tiket}", (*visit).ticketPage)
 	s.page("POST /loket/nomor/{tiket}", (*visit).ticketAct)
@@ -37,6 +39,8 @@ type counterView struct {
 	mine   counter.DeskQueue // of the desk at which the reader sits
 	known  []casework.Card   // who the visitor may be
 	mode   casework.Mode
+
+	expected []counter.ExpectedVisitor
 }
 
 // The form of the counter keeps no draft: the next visitor must not find the words of the last.
@@ -45,6 +49,9 @@ func (v *visit) counterPage() error { return v.showCounter(v.plain()) }
 func (v *visit) showCounter(f *ui.Form) (err error) {
 	var c counterView
 	if c.queues, err = v.cfg.Counter.Queues(v.ctx, v.by); err != nil {
+		return err
+	}
+	if c.expected, err = v.cfg.Counter.Expected(v.ctx, v.by); err != nil {
 		return err
 	}
 	if c.mode, err = v.cfg.Cases.BalaiMode(); err != nil {
@@ -104,6 +111,14 @@ func (v *visit) admitVisitor() error {
 		return v.done(nil, "/loket", v.endedWords(t)+" "+told)
 	}
 	return v.done(nil, ticketPath(t), told)
+}
+
+func (v *visit) admitExpectedVisitor() error {
+	t, err := v.cfg.Counter.ArriveByAppointment(v.ctx, v.by, request.ID(v.plain().Value("request")))
+	if err != nil {
+		return err
+	}
+	return v.to(ticketPath(t))
 }
 
 // numberOrInvalid is -1 for a field that holds no number, so that the use case names the fault.

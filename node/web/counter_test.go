@@ -6,11 +6,13 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
+	"serasi/node/request"
 	"serasi/node/web"
 )
 
@@ -18,13 +20,14 @@ var counterClerk = actor(0xa4, "Loket", casework.FrontDesk)
 
 const firstTicket = "2026-11-22-A001"
 
-func (r *rooms) newCounter() *counter.Service {
+func (r *rooms) newCounter(requests *request.Service) *counter.Service {
 	svc, err := counter.New(counter.Config{
-		Guard: casework.Guard{Store: r.shelf, Gate: r.gate, Trail: noTrail{}},
-		Cases: r.load,
-		Shred: func(context.Context, ...string) error { return nil },
-		Clock: r.clock,
-		Zone:  wib,
+		Guard:    casework.Guard{Store: r.shelf, Gate: r.gate, Trail: noTrail{}},
+		Cases:    r.load,
+		Requests: requests,
+		Shred:    func(context.Context, ...string) error { return nil },
+		Clock:    r.clock,
+		Zone:     wib,
 	})
 	r.ok(err)
 	return svc
@@ -93,6 +96,33 @@ func TestSettledWithInformationLeavesNoOpenCase(t *testing.T) {
 		if !w.shelf.Holds(table.Cases, `"state":"`+state+`"`) {
 			t.Errorf("with urgency %s the case is not %s", urgency, state)
 		}
+	}
+}
+
+func TestAnAppointmentFitsIntoTheQueue(t *testing.T) {
+	var requests *request.Service
+	w := newStrictWorld(t, counterClerk, func(c *web.Config) { requests = c.Requests })
+	_, err := requests.TakeDown(t.Context(), counterClerk, request.Submission{Name: "Karto", Need: "alat bantu dengar"})
+	w.ok(err)
+	list, err := requests.List(t.Context(), counterClerk, request.Query{})
+	w.ok(err)
+	asked, hour := list.Items[0], request.Appointment{Day: "2026-11-22", Time: "12:10"}
+	_, err = requests.Reply(t.Context(), counterClerk, asked.ID, asked.Version, request.WriteBack{Appointment: hour})
+	w.ok(err)
+	w.post("/loket", "need", "kursus")
+	w.see(w.get("/loket"), asked.Number, "12.10")
+	w.see(w.post("/loket/janji", "request", string(asked.ID)), "A 02", "Karto", "alat bantu dengar", "1 orang lagi")
+	w.seeNone(w.get("/loket"), asked.Number)
+	w.see(w.post("/loket/janji", "request", string(asked.ID)), "sudah mendapat nomor")
+
+	w.now = w.now.Add(10 * time.Minute)
+	w.see(w.post(w.post("/loket/panggil", "desk", "A").Request.URL.Path, "state", "served"), "A 02 selesai")
+	asked, err = requests.Get(t.Context(), counterClerk, asked.ID)
+	w.ok(err)
+	month, err := w.reports.Get(t.Context(), head, "2026-11", false)
+	w.ok(err)
+	if n := month.Figure("asked.rehabilitasi").Value; asked.Outcome != request.Served || n != 2 || w.shelf.Holds(table.Visitors, "Karto") {
+		t.Errorf("the request ended as %q, %v people asked, or the counter keeps a copy", asked.Outcome, n)
 	}
 }
 

@@ -242,7 +242,12 @@ func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					if t.Visitor != nil {
+					if t.Request != "" {
+						templ_7745c5c3_Err = ui.Button(ui.GoTo("/permintaan/"+string(t.Request), v.t("ticket.request"))).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
+						}
+					} else if t.Visitor != nil {
 						templ_7745c5c3_Err = ui.Button(ui.GoTo("/kasus/baru?tiket="+string(t.ID), v.t("ticket.register"))).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err

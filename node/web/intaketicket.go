@@ -31,7 +31,7 @@ func (v *visit) showIntakeOfTicket(form *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	if t.Visitor == nil {
+	if t.Visitor == nil || t.Request != "" {
 		return v.to(ticketPath(t.Ticket))
 	}
 	return v.showIntakeWith(form, counter.Arrival{Visitor: *t.Visitor, Urgency: t.Urgency, Desk: t.Desk, Case: t.Earlier})

@@ -84,6 +84,7 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 			"health":  s.Health,
 			"journey": s.Journey,
 			"contact": s.Contact,
+			"bidang":  string(s.Bidang),
 		} {
 			if text != "" { // else what the file says may stand there
 				f.Set(name, text)

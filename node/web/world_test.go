@@ -52,7 +52,6 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		News:        news{},
 		Cases:       w.load,
 		Forms:       w.load.Forms(),
-		Counter:     w.newCounter(),
 		Care:        w.load.Care(),
 		Outreach:    w.newOutreach(),
 		Workshop:    w.newWorkshop(),
@@ -72,6 +71,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		Zone:        wib,
 		Clock:       w.clock,
 	}
+	cfg.Counter = w.newCounter(cfg.Requests)
 	for _, f := range change {
 		f(&cfg)
 	}
