@@ -166,7 +166,11 @@ func TestADeskIsAddedOnItsPage(t *testing.T) {
 	w.see(w.post("/loket/meja/F", append(desk, "Ruang 3")...), "baru saja mengubah", `"Ruang 3"`)
 	w.get("/loket?meja=F")
 	w.see(w.get("/loket"), "Ruang 2B, sekarang")
-	w.see(w.post("/loket", "need", "konseling", "desk", "F"), "F 01", "UPTD PPA")
+	w.post("/mitra/baru", "name", "LKS Harapan", "kind", "lks", "bidang", "rehabilitasi")
+	w.post("/mitra/baru", "name", "PT Karya", "kind", "perusahaan", "bidang", "pemberdayaan")
+	ticket := w.post("/loket", "need", "konseling", "desk", "F")
+	w.see(ticket, "F 01", "UPTD PPA", "LKS Harapan")
+	w.seeNone(ticket, "PT Karya")
 }
 
 func TestTheModeDecidesTheSteps(t *testing.T) {

@@ -53,7 +53,7 @@ func (v *visit) deskTargets(d counter.Desk) (options []ui.Option, err error) {
 	partners, err := v.cfg.Partners.Partners(v.ctx, v.by, "")
 	names := slices.Clone(d.Targets)
 	for _, p := range partners {
-		if !p.Ended {
+		if !p.Ended && p.Bidang.OrDefault() == d.Bidang {
 			names = append(names, excerpt(joinNonEmpty(p.Name, p.Address), frontNeedLetters))
 		}
 	}
