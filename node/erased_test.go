@@ -66,6 +66,9 @@ func TestWhatWasErasedIsGone(t *testing.T) {
 	}
 	b.Must("worker", http.MethodPost, fill.Replace("/cases/{c}/members"), map[string]string{"name": rare, "role": "child", "since": "2020-01-02"}, nil)
 	b.Must("worker", http.MethodPost, fill.Replace("/cases/{o}/relations"), map[string]any{"other": id, "kind": "child"}, nil)
+	var trip struct{ ID string }
+	b.Must("worker", http.MethodPost, "/trips", map[string]string{"kind": "visit", "place": "Selo", "day": "2020-01-02"}, &trip)
+	b.Must("worker", http.MethodPost, "/trips/"+trip.ID+"/people", map[string]string{"need": "basic", "name": rare + " Kencana"}, nil)
 	b.Document(id, "letter", "surat "+rare, "isi "+rare)
 	for _, form := range []url.Values{
 		{"_draf": {"insiden"}, "how": {rare + " hilang"}, "case": {string(id)}},

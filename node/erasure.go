@@ -15,6 +15,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/letter"
+	"serasi/node/outreach"
 	"serasi/node/request"
 )
 
@@ -38,6 +39,9 @@ func (e eraser) removeLeftovers(ctx context.Context, cases []casework.CaseID) (o
 	about, err := e.handoffs.Forget(ctx, cases)
 	if err == nil {
 		err = e.exchange.Forget(ctx, cases)
+	}
+	if err == nil {
+		err = e.folder.DB.Update(ctx, func(tx casework.Tx) error { return outreach.Forget(tx, cases) })
 	}
 	if err != nil {
 		return nil, err
@@ -154,11 +158,6 @@ func mentionTests(marks []string) map[table.Name]func(decode func(any) error) (b
 			var r caseload.Relation
 			err := decode(&r)
 			return marked(string(r.Other)), err
-		},
-		table.TripPeople: func(decode func(any) error) (bool, error) {
-			var p struct{ Case casework.CaseID }
-			err := decode(&p)
-			return marked(string(p.Case)), err
 		},
 		table.InquiryIndex: func(decode func(any) error) (bool, error) {
 			var q struct{ Case casework.CaseID }

@@ -2592,7 +2592,7 @@ type Matter struct {
 // Meeting is the schema Meeting of the OpenAPI document.
 type Meeting struct {
 	Age    string `json:"age,omitempty"`    // In years, roughly
-	Helped bool   `json:"helped,omitempty"` // Helped on the spot: name and note are not kept
+	Helped bool   `json:"helped,omitempty"` // Helped on the spot: they do not wait
 	Name   string `json:"name,omitempty"`
 	Need   string `json:"need"`
 	Note   string `json:"note,omitempty"`

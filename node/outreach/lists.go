@@ -163,7 +163,7 @@ func (s *Service) Person(ctx context.Context, by casework.Actor, id, number stri
 }
 
 func (s *Service) shown(tx casework.Tx, by casework.Actor, p PersonMet) (PersonMet, error) {
-	if !p.Waits() { // stored until the list ends if another balai took the person on: it may take that back
+	if !p.Waits() { // still stored, in case the mark was a mistake
 		p.Name, p.Note = "", ""
 	}
 	if p.Case == "" {

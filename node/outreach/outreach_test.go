@@ -188,11 +188,11 @@ func TestAListIsClosedAndErased(t *testing.T) {
 	_, err = srk.Close(ctx, head, d.ID, report)
 	d.is(err, casework.Conflict)
 	d.is(srk.SetHelped(ctx, head, d.ID, "SRK-001", true), nil)
+	_, err = srk.Close(ctx, head, d.ID, report)
+	d.is(err, nil)
 	if srk.store.Holds(table.TripPeople, "Karto") {
 		t.Error("the name is still stored")
 	}
-	_, err = srk.Close(ctx, head, d.ID, report)
-	d.is(err, nil)
 	d.now = d.now.AddDate(0, 0, outreach.KeepDays-1)
 	d.is(srk.Sweep(ctx), nil)
 	d.wantList("SRK", "MGL-001 K.[], SRK-001 K.[SRK]")
@@ -203,6 +203,23 @@ func TestAListIsClosedAndErased(t *testing.T) {
 	if trip, err := srk.Trip(ctx, head, d.ID); err != nil || trip.Met != 2 || srk.store.Count(table.TripPeople) != 0 {
 		t.Errorf("after its time: %+v, %v, %d rows", trip, err, srk.store.Count(table.TripPeople))
 	}
+}
+
+func TestAWrongMarkLosesNoName(t *testing.T) {
+	d := newDisaster(t)
+	d.meet("SRK")
+	d.is(d.at["SRK"].SetHelped(t.Context(), head, d.ID, "SRK-001", true), nil)
+	d.wantList("SRK", "SRK-001 K.[SRK]")
+	d.is(d.at["SRK"].SetHelped(t.Context(), head, d.ID, "SRK-001", false), nil)
+	d.wantList("SRK", "SRK-001 K.Karto[]")
+}
+
+func TestAnInvitedBalaiMayBeADayBehindItsHost(t *testing.T) {
+	d := newDisaster(t)
+	d.now = d.Day.In(time.UTC).Add(-time.Hour)
+	d.meet("MGL")
+	_, err := d.at["SRK"].Meet(t.Context(), head, d.ID, outreach.Meeting{SharedFacts: outreach.SharedFacts{Need: "basic"}})
+	d.is(err, casework.Conflict)
 }
 
 // Whatever another balai sends, the host's plan and lines stay its own.

@@ -53,7 +53,7 @@ type Meeting struct {
 	SharedFacts
 	Name   string `json:"name,omitempty"`
 	Note   string `json:"note,omitempty"`
-	Helped bool   `json:"helped,omitempty" doc:"Helped on the spot: name and note are not kept"`
+	Helped bool   `json:"helped,omitempty" doc:"Helped on the spot: they do not wait"`
 }
 
 // A PersonMet is one line of a list.
@@ -89,6 +89,8 @@ func (p *PersonMet) setTaken(by casework.BalaiCode, taken bool) {
 type personRow struct {
 	PersonMet
 	Change uint64 `json:"change"` // tripRow.Changes when this balai last changed it
+
+	Earlier []casework.CaseID `json:"earlier,omitempty"` // opened from this line before Case
 }
 
 func (t tripRow) people(tx casework.Tx) ([]personRow, error) {
@@ -110,7 +112,7 @@ func (t tripRow) person(tx casework.Tx, number string) (p personRow, err error) 
 }
 
 func (s *Service) putPerson(tx casework.Tx, t *tripRow, p personRow, taken bool) error {
-	if p.setTaken(s.cfg.Self, taken); taken {
+	if p.setTaken(s.cfg.Self, taken); taken && t.Closed != "" {
 		p.Name, p.Note = "", ""
 	}
 	t.noteChange()
@@ -152,7 +154,8 @@ func (s *Service) Meet(ctx context.Context, by casework.Actor, id string, m Meet
 
 var errTaken = casework.Conflict.Because("somebody has taken this person on already")
 
-// SetHelped says that this balai has helped somebody without a case, or takes that back.
+// SetHelped says that this balai has helped somebody without a case, or takes that back. A line
+// with a case is treated like any other, because a refusal would reveal the case.
 func (s *Service) SetHelped(ctx context.Context, by casework.Actor, id, number string, helped bool) error {
 	_, err := s.change(ctx, by, id, "person helped", func(tx casework.Tx, t *tripRow) error {
 		p, err := t.person(tx, number)
@@ -199,6 +202,9 @@ func (s *Service) OpenCase(
 		p, err := t.person(tx, number)
 		if err != nil || !p.Waits() {
 			return cmp.Or(err, errTaken)
+		}
+		if p.Case != "" {
+			p.Earlier = append(p.Earlier, p.Case)
 		}
 		p.Case = opened[0].Case.ID
 		line := by.Did(access.Outreach, auditWords("person helped", id))

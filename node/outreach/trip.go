@@ -250,7 +250,7 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id string, r Tri
 	if f.Need("report", r.Report, casework.MaxText); len(f) > 0 {
 		return Trip{}, casework.Faulty(f...)
 	}
-	return s.change(ctx, by, id, "trip report", func(_ casework.Tx, t *tripRow) error {
+	return s.change(ctx, by, id, "trip report", func(tx casework.Tx, t *tripRow) error {
 		switch {
 		case t.Closed != "":
 			return errClosed
@@ -262,14 +262,19 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id string, r Tri
 		if t.TripReport, t.Closed = r, s.today(); r.Cancelled {
 			return casework.Faulty(f...)
 		}
-		return s.countInMonth(t, 0)
+		takenHere := func(p *personRow) bool { return slices.Contains(p.TakenBy, s.cfg.Self) }
+		return cmp.Or(s.countInMonth(t, 0), t.dropNames(tx, takenHere))
 	})
 }
 
 // countInMonth counts people, and the trip once. What is typed in after the return belongs to
 // the last day of the trip.
 func (s *Service) countInMonth(t *tripRow, people int) error {
-	if s.today() < t.Day {
+	first := t.Day
+	if t.Host != s.cfg.Self { // the day may have begun in the zone of the host
+		first = first.Plus(-1)
+	}
+	if s.today() < first {
 		return casework.Conflict.Because("this trip has not begun; change its day first")
 	}
 	if t.MetOn == nil {

@@ -8,6 +8,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/outreach"
 )
@@ -135,4 +136,26 @@ func TestChildrenInCourtAndAddictionAreSecretAtOnce(t *testing.T) {
 			t.Errorf("category %s gives %v, %v", code, c.Secrecy, err)
 		}
 	}
+}
+
+func TestErasureFindsLinesByEarlierCaseAndByName(t *testing.T) {
+	w, ctx := newStrictWorld(t, ani), t.Context()
+	trips := w.newOutreach()
+	trip, err := trips.Plan(ctx, ani, outreach.TripPlan{Kind: "visit", Place: "Selo", Day: "2026-11-21"})
+	w.ok(err)
+	at := "/penjangkauan/" + trip.ID
+	w.post(at, "name", "Mbah Karto", "need", "basic", "where", "Tenda 2")
+	w.post(at, "name", "karto  wiyono", "need", "basic")
+	w.post(at, "name", "Lastri", "need", "basic")
+	first, err := trips.OpenCase(ctx, ani, trip.ID, "SRK-001", outreach.TripIntake{Name: "Karto Wiyono"})
+	w.ok(err)
+	w.ok(trips.SetHelped(ctx, ani, trip.ID, "SRK-001", false))
+	w.see(w.post(at+"/orang/SRK-001"), "SRK-2026-00002")
+	w.ok(w.shelf.Update(ctx, func(tx casework.Tx) error { return outreach.Forget(tx, []casework.CaseID{first.Case.ID}) }))
+	for _, text := range []string{"arto", "Tenda 2", string(first.Case.ID)} {
+		if w.shelf.Holds(table.TripPeople, text) {
+			t.Errorf("the list still holds %q", text)
+		}
+	}
+	w.see(w.get(at), "Lastri", "Menunggu <b>2</b>")
 }

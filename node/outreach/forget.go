@@ -1,0 +1,62 @@
+package outreach
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// Forget removes from all lists what they say of the people of cases that are being erased. A line
+// that only bears the same name loses name and note and stays: it may be a namesake who waits.
+func Forget(tx casework.Tx, cases []casework.CaseID) error {
+	names, err := namesIn(tx, cases)
+	if err != nil {
+		return err
+	}
+	erased := func(id casework.CaseID) bool { return slices.Contains(cases, id) }
+	trips, err := casework.RowsOf[tripRow](tx, table.Trips, casework.NodeOwner)
+	for _, t := range trips {
+		err = errors.Join(err, t.dropNames(tx, func(p *personRow) bool {
+			if !erased(p.Case) && !slices.ContainsFunc(p.Earlier, erased) {
+				return p.Name != "" && names[plainName(p.Name)]
+			}
+			p.Initials, p.SharedFacts = casework.Person{}.Initials(), SharedFacts{Need: "other"}
+			p.Case, p.Earlier = "", nil
+			return true
+		}))
+	}
+	return err
+}
+
+func plainName(name string) string { return strings.ToLower(casework.Visible(name)) }
+
+func namesIn(tx casework.Tx, cases []casework.CaseID) (map[string]bool, error) {
+	names := map[string]bool{}
+	for _, id := range cases {
+		people, err := casework.RowsOf[casework.Person](tx, table.Persons, id)
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range people {
+			for _, name := range casework.EntryOf(casework.Case{}, p).Names {
+				names[plainName(name)] = true
+			}
+		}
+	}
+	return names, nil
+}
+
+// dropNames deletes name and note of the lines that pick accepts. It may change them further.
+func (t tripRow) dropNames(tx casework.Tx, pick func(*personRow) bool) error {
+	people, err := t.people(tx)
+	for _, p := range people {
+		if pick(&p) {
+			p.Name, p.Note = "", ""
+			err = errors.Join(err, tx.Put(table.TripPeople, t.Key, p.Number, p))
+		}
+	}
+	return err
+}
