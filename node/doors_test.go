@@ -95,7 +95,7 @@ var programs = map[string]string{
 	"dropFactor": "dropSecondFactor", "endUserLogins": "endLogins", "revokeUserToken": "revokeToken", "policyPage": "getFactorPolicy", "policy": "setFactorPolicy",
 	"loosenPage": "getCase", "loosen": "editCase", "teamPage": "listTeam", "addMember": "addMember", "dropMember": "dropMember", "grantsPage": "listGrants", "grant": "createGrant", "endGrant": "endGrant",
 	"assistedPage": "listAssisted listAssistedCSV", "briefPage": "getBrief", "addOwnNote": "addOwnNote", "finishOwnTask": "finishOwnTask",
-	"dispatchPage": "listDispatches listDispatchesCSV", "noteDispatch": "noteDispatch", "fieldVisitPage": "listAssisted getOfflineRule", "addFieldVisit": "addOwnNote",
+	"dispatchPage": "listDispatches listDispatchesCSV", "noteDispatch": "noteDispatch", "fieldVisitPage": "listAssisted getOfflineRule listOverdueVisits", "passVisit": "passVisit", "addFieldVisit": "addOwnNote",
 	"offlinePage": onlyForm, "offlineWorker": "- a script", "receiveSealedVisit": "sendSealedVisit", "allowOffline": "setOfflineRule",
 	"trainingPage": "getTraining", "switchTraining": "switchTraining resetTraining", "chooseTrainingRole": "- people practise on the pages",
 	"dutyPage": "getDuty", "setDuty": "setDuty", "workerPage": "listErrands listColleagues", "giveWorker": "giveWorker", "classesPage": "listErrands", "classify": "editCase",

@@ -71,6 +71,7 @@ func TestWhatWasErasedIsGone(t *testing.T) {
 	b.Must("worker", http.MethodPost, "/trips/"+trip.ID+"/people", map[string]string{"need": "basic", "name": rare + " Kencana"}, nil)
 	b.Document(id, "letter", "surat "+rare, "isi "+rare)
 	for _, form := range []url.Values{
+		{"_draf": {"kunjungan/" + nobody}, "who": {rare + " Kencana"}},
 		{"_draf": {"insiden"}, "how": {rare + " hilang"}, "case": {string(id)}},
 		{"_draf": {"catatan"}, "_kasus": {string(id)}, "text": {rare}},
 		{"_draf": {"terima"}, "name": {rare}, "nik": {"3372045708900001"}},

@@ -75,6 +75,10 @@ func (e eraser) removeLeftovers(ctx context.Context, cases []casework.CaseID) (o
 		if owners = append(owners, visits...); err != nil {
 			return err
 		}
+		unfiled, err := caseload.UnfiledVisitsAbout(tx, cases)
+		if marks = append(marks, unfiled...); err != nil {
+			return err
+		}
 		requests, err := request.KeysOf(tx, cases)
 		if err != nil {
 			return err

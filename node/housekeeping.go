@@ -73,6 +73,9 @@ func (h housekeeper) run(ctx context.Context) {
 	if err := h.privacy.FinishErasures(ctx); err != nil && ctx.Err() == nil {
 		h.folder.Log.Error("an erasure could not be finished", "err", err)
 	}
+	if err := h.privacy.IndexOldTeams(ctx); err != nil && ctx.Err() == nil {
+		h.folder.Log.Error("not every member of a team finds their cases", "err", err)
+	}
 	if h.folder.DB.Stats().Unclean {
 		h.scrub(ctx)
 	} else {

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"context"
 	"slices"
 
 	"serasi/node/casework"
@@ -20,7 +21,7 @@ func TeamCases(tx casework.Tx, user casework.UserID) (ids []casework.CaseID, err
 func IndexTeam(tx casework.Tx, c casework.Case) error {
 	team, err := casework.RowsOf[TeamMember](tx, table.Teams, c.ID)
 	for _, m := range team {
-		if err := indexMember(tx, m.User, c.ID, c.State != casework.Closed && c.State != casework.HandedOver); err != nil {
+		if err := indexMember(tx, m.User, c.ID, teamIsAtWork(c)); err != nil {
 			return err
 		}
 	}
@@ -35,25 +36,35 @@ func indexMember(tx casework.Tx, user casework.UserID, id casework.CaseID, liste
 	return tx.Delete(table.TeamsByUser, casework.NodeOwner, row)
 }
 
-// indexTeamsOf finds the teams that an account joined before there was an index. A psychologist
-// who had the account of a social worker keeps their people when they get their own role.
-func indexTeamsOf(tx casework.Tx, u casework.User) error {
-	if !slices.ContainsFunc(u.Roles, onlyAssists) {
-		return nil
-	}
-	var ids []casework.CaseID
-	err := tx.All(table.Teams, func(owner, user string, _ func(any) error) (bool, error) {
-		if user == string(u.ID) {
-			ids = append(ids, casework.CaseID(owner))
-		}
-		return true, nil
+// IndexOldTeams adds the teams that an earlier release wrote. It writes only if there are any.
+func (a *Accounts) IndexOldTeams(ctx context.Context) error {
+	missing := map[casework.CaseID]casework.Case{}
+	err := a.store.View(func(tx casework.Tx) error {
+		return tx.All(table.Teams, func(owner, user string, _ func(any) error) (bool, error) {
+			if listed, err := tx.Get(table.TeamsByUser, casework.NodeOwner, user+" "+owner, new(string)); listed || err != nil {
+				return true, err
+			}
+			if c, err := casework.CaseOf(tx, casework.CaseID(owner)); err == nil && teamIsAtWork(c) {
+				missing[c.ID] = c
+			}
+			return true, ctx.Err()
+		})
 	})
-	for _, id := range ids {
-		if err := indexMember(tx, u.ID, id, true); err != nil {
-			return err
-		}
+	if err != nil || len(missing) == 0 {
+		return err
 	}
-	return err
+	return a.store.Update(ctx, func(tx casework.Tx) error {
+		for _, c := range missing {
+			if err := IndexTeam(tx, c); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func teamIsAtWork(c casework.Case) bool {
+	return c.State != casework.Closed && c.State != casework.HandedOver
 }
 
 func readsCases(r casework.Role) bool  { return allow(r, casework.ReadCase).may }

@@ -179,9 +179,6 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 			if err := revokeAll(tx, id); err != nil {
 				return id, err
 			}
-			if err := indexTeamsOf(tx, next); err != nil {
-				return id, err
-			}
 			row.Era, row.Left = row.Era+1, a.clock().UTC()
 		}
 		row.User, out = next, next

@@ -2,6 +2,7 @@ package api
 
 import (
 	"serasi/node/caseload"
+	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/training"
 )
@@ -33,6 +34,12 @@ func (a *API) assistRoutes() {
 	r.post("/offline/visits", "sendSealedVisit").does("Hand in a sealed visit; sending it again changes nothing",
 		withBody(func(c call, b sealedVisit) (caseload.VisitReceipt, error) {
 			return assistance.ReceiveVisit(c, c.by, b.Sealed)
+		}))
+	r.get("/offline/visits", "listOverdueVisits").does("Visits that nobody has filed for a week, without their content",
+		passActor(assistance.OverdueVisits))
+	r.post("/offline/visits/{id}/pass", "passVisit").does("Give such a visit to a social worker or a supervisor",
+		withBody(func(c call, b visitRecipient) (noContent, error) {
+			return done(assistance.PassVisit(c, c.by, c.id(), b.To))
 		}))
 
 	r.get("/dispatches", "listDispatches").does("Signed letters that wait to be sent, or were sent in the last 90 days",
@@ -80,4 +87,8 @@ type sealedVisit struct {
 
 type dispatchNote struct {
 	Note string `json:"note" doc:"How it went out: the carrier, the receipt"`
+}
+
+type visitRecipient struct {
+	To casework.UserID `json:"to"`
 }

@@ -26,6 +26,8 @@ func everyProfessionCall(w *world, do doer) {
 	do(w, "head", "PUT", base+"/offline", `{"allowed":true}`, 200)
 	do(w, "budi", "GET", base+"/offline", "", 200)
 	do(w, "budi", "POST", base+"/offline/visits", `{"sealed":"AAAA"}`, 422)
+	do(w, "head", "GET", base+"/offline/visits", "", 200)
+	do(w, "head", "POST", base+"/offline/visits/"+task.ID+"/pass", `{"to":"`+string(w.users["budi"].ID)+`"}`, 404)
 	do(w, "head", "PUT", base+"/training", `{"on":true}`, 200)
 	do(w, "desk", "GET", base+"/training", "", 200)
 	do(w, "head", "POST", base+"/training/reset", "", 204)

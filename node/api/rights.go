@@ -80,7 +80,7 @@ var rights = map[casework.Action]string{
 
 	access.Assist:        "listAssisted listAssistedCSV getBrief addOwnNote finishOwnTask sendSealedVisit",
 	access.ReportOwnWork: "getCompanionReport tellCompanionReport",
-	access.AllowOffline:  "setOfflineRule",
+	access.AllowOffline:  "setOfflineRule listOverdueVisits passVisit",
 	access.RunTraining:   "switchTraining resetTraining",
 	casework.KeepLetters: "listDispatches listDispatchesCSV noteDispatch",
 }

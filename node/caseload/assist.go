@@ -174,7 +174,7 @@ func (a Assistance) casesOf(tx casework.Tx, by casework.Actor) ([]casework.CaseI
 
 // outline is a brief without facts, goals and notes.
 func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) (b Brief, err error) {
-	p, err1 := casework.PersonFor(tx, a.gate(), by, c)
+	p, err1 := PersonForTeam(tx, a.gate(), by, c)
 	as, err2 := access.ProfessionIn(tx, by, c.ID)
 	stays, err3 := records[care.Stay](tx, table.Stays, c.ID)
 	dues, err4 := a.cs.Care().duesOf(tx, by, c)
@@ -285,7 +285,7 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 		return n, err
 	}
 	how, err := f.addition(f.c, true)
-	if err != nil {
+	if err != nil && !f.takesLateVisit(in) {
 		return n, err
 	}
 	as = cmp.Or(as, by.Roles[0])
@@ -319,8 +319,9 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 	if err := cmp.Or(casework.Faulty(faults...), mayCorrect(f.tx, &n)); err != nil {
 		return n, err
 	}
-	if in.TellWorker || n.Kind == "incident" {
-		if err := f.tellWorker(by, &n); err != nil {
+	if (in.TellWorker || n.Kind == "incident") && by.User != f.c.Lead {
+		// A task for nobody in particular is for whoever leads the case, now or next.
+		if err := f.addTaskToRead(by, n); err != nil {
 			return n, err
 		}
 	}
@@ -328,16 +329,6 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 		return n, err
 	}
 	return n, f.save(true)
-}
-
-// tellWorker addresses n to the lead of the case. A case without one waits for the head already.
-func (f *caseTx) tellWorker(by casework.Actor, n *casework.Note) error {
-	readers, err := f.otherReaders(f.tx, by, f.c, true)
-	if err != nil || !slices.Contains(readers, f.c.Lead) {
-		return err
-	}
-	n.For = f.c.Lead
-	return f.tellColleague(by, *n)
 }
 
 // FinishTask says that a task of by is done. The error is NotFound if by has no such open task.

@@ -82,6 +82,11 @@ func (w *careTeam) marksFor(by casework.Actor) string {
 	return strings.Join(slices.Compact(marks), " ")
 }
 
+func (w *careTeam) change(t *testing.T, edit func(*casework.Case)) {
+	edit(&w.c)
+	ok(t, w.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Cases, string(w.c.ID), string(w.c.ID), w.c) }))
+}
+
 func (w *careTeam) notes() []casework.Note {
 	return surely(w.Notes(ctx, w.staff[casework.Worker], w.c.ID, "", 0)).Items
 }
@@ -146,8 +151,7 @@ func TestTheNarrowViewEnds(t *testing.T) {
 		if change == nil {
 			ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, nurse.User))
 		} else {
-			change(&w.c)
-			ok(t, w.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Cases, string(w.c.ID), string(w.c.ID), w.c) }))
+			w.change(t, change)
 		}
 		_, err := w.Assistance().Brief(ctx, nurse, w.c.ID, casework.English, "")
 		kind(t, err, casework.Forbidden)
@@ -161,7 +165,9 @@ func TestTheNarrowViewEnds(t *testing.T) {
 func TestAnIncidentIsATaskOfTheWorkerAlone(t *testing.T) {
 	w := newCareTeam(t)
 	a, carer := w.Assistance(), w.staff[access.Carer]
+	w.change(t, func(c *casework.Case) { c.Lead = "" }) // it must reach whoever leads the case next
 	note := surely(a.AddNote(ctx, carer, w.c.ID, caseload.OwnNote{Kind: "incident", Text: "Jatuh"}))
+	w.change(t, func(c *casework.Case) { c.Lead = w.staff[casework.Worker].User })
 	kind(t, a.FinishTask(ctx, carer, w.c.ID, care.ID(note.ID)), casework.NotFound)
 	ok(t, a.FinishTask(ctx, w.staff[casework.Worker], w.c.ID, care.ID(note.ID)))
 	_, err := a.AddNote(ctx, w.staff[access.Nurse], w.c.ID, caseload.OwnNote{Text: "x", Corrects: note.ID})
@@ -190,7 +196,7 @@ func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
 		t.Error("the key is given out although the balai forbids it")
 	}
 	for plain, filed := range map[string]bool{
-		string(visitTo(" siti  aminah", start)):              true,
+		string(visitTo(" siti  aminah", start)):              false, // it may be a namesake
 		string(visitTo(w.c.Number, start)):                   true,
 		string(visitTo("Siti", start)):                       false,
 		string(visitTo(w.c.Number, start.AddDate(1, 0, 0))):  false,
@@ -209,8 +215,54 @@ func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
 		}
 		tabs.Wait()
 	}
-	if notes, drafts := len(w.notes()), len(surely(w.Drafts(ctx, by))); notes != 2 || drafts != 3 {
-		t.Errorf("%d notes and %d drafts, want 2 and 3", notes, drafts)
+	if notes, drafts := len(w.notes()), len(surely(w.Drafts(ctx, by))); notes != 1 || drafts != 4 {
+		t.Errorf("%d notes and %d drafts, want 1 and 4", notes, drafts)
+	}
+}
+
+func TestALateVisitIsNotLost(t *testing.T) {
+	w := newCareTeam(t)
+	a, by, lead := w.Assistance(), w.staff[access.Companion], w.staff[casework.Worker]
+	rule := surely(a.AllowOffline(ctx, teamHead, true))
+	w.change(t, func(c *casework.Case) { c.State, c.Ended = casework.Closed, start })
+	w.at(start.AddDate(0, 0, 3))
+	filed := func(who string, at time.Time) bool {
+		return surely(a.ReceiveVisit(ctx, by, sealVisit(rule, by, visitTo(who, at)))).Filed
+	}
+	if !filed(w.c.Number, start) || filed(w.c.Number, w.now()) || filed("siti aminah", start) || filed("Karto", start) {
+		t.Error("a closed case must take the visit from before its end, and no other")
+	}
+	w.at(start.AddDate(0, 2, 0))
+	surely(w.SweepDrafts(ctx))
+	ok(t, a.PassVisit(ctx, teamHead, surely(a.OverdueVisits(ctx, teamHead))[0].ID, lead.User))
+	kept, passed := surely(w.Drafts(ctx, by)), surely(w.Drafts(ctx, lead))
+	if len(kept) != 2 || len(passed) != 1 || surely(w.Draft(ctx, by, kept[0].Form, "")).Fields == nil {
+		t.Errorf("after two months the writer has %v, and the worker %v", kept, passed)
+	}
+	ok(t, w.store.View(func(tx casework.Tx) error {
+		if erased := surely(caseload.UnfiledVisitsAbout(tx, []casework.CaseID{w.c.ID})); len(erased) != 2 {
+			t.Errorf("an erasure finds %v, want the visits by number and by name", erased)
+		}
+		return nil
+	}))
+}
+
+func TestTheTeamKnowsWhoHasComeBack(t *testing.T) {
+	w := newCareTeam(t)
+	nurse := w.staff[access.Nurse]
+	w.change(t, func(c *casework.Case) { c.State, c.Ended = casework.Closed, start })
+	w.at(start.AddDate(0, 1, 0))
+	again, _, _, err := w.Open(ctx, w.staff[casework.Worker], casework.Intake{Again: w.c.ID, Urgency: casework.NotUrgent, Basis: casework.ByPublicTask})
+	ok(t, err)
+	ok(t, w.store.Update(ctx, func(tx casework.Tx) error { // as an earlier release wrote it, without the index
+		return tx.Put(table.Teams, string(again.ID), string(nurse.User), access.TeamMember{User: nurse.User, As: "perawat"})
+	}))
+	ok(t, w.accounts.IndexOldTeams(ctx))
+	for _, want := range []string{"Siti Aminah", "Tidak dikenal"} {
+		if people := surely(w.Assistance().People(ctx, nurse)); len(people) != 1 || people[0].Name != want {
+			t.Errorf("first episode in %v: the nurse has %+v, want %s", w.c.Secrecy, people, want)
+		}
+		w.change(t, func(c *casework.Case) { c.Secrecy = []casework.Secrecy{casework.SecretHIV} })
 	}
 }
 

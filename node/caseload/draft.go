@@ -59,6 +59,9 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 			return err
 		}
 		for _, old := range mine[min(len(mine), maxDrafts-1):] {
+			if old.IsVisit() && !d.IsVisit() {
+				continue
+			}
 			if err := tx.Delete(table.Drafts, string(old.Case), draftRow(by.User, old.Form)); err != nil {
 				return err
 			}
@@ -75,7 +78,7 @@ func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id c
 			return err
 		}
 		found, err := tx.Get(table.Drafts, string(id), draftRow(by.User, form), &d)
-		if err == nil && found && casework.Since(cs.now(), d.At) > draftAge {
+		if err == nil && found && !d.IsVisit() && casework.Since(cs.now(), d.At) > draftAge {
 			d = Draft{}
 		}
 		return err
@@ -106,7 +109,7 @@ func (cs *Cases) Drafts(ctx context.Context, by casework.Actor) (mine []Draft, e
 		return nil, err
 	}
 	keep := func(d Draft) {
-		if d.By == by.User && casework.Since(now, d.At) <= draftAge {
+		if d.By == by.User && (d.IsVisit() || casework.Since(now, d.At) <= draftAge) {
 			d.Fields = nil
 			mine = append(mine, d)
 		}
@@ -142,7 +145,7 @@ func (cs *Cases) SweepDrafts(ctx context.Context) (n int, err error) {
 	var due []row
 	now := cs.now()
 	err = cs.eachDraft(func(owner, id string, d Draft) {
-		if casework.Elapsed(now, d.At) > draftAge {
+		if !d.IsVisit() && casework.Elapsed(now, d.At) > draftAge {
 			due = append(due, row{owner, id})
 		}
 	})

@@ -28,6 +28,10 @@ func (f *caseTx) tellColleague(by casework.Actor, n casework.Note) error {
 			Words: "may not read this note: choose somebody of the team of the case",
 		})
 	}
+	return f.addTaskToRead(by, n)
+}
+
+func (f *caseTx) addTaskToRead(by casework.Actor, n casework.Note) error {
 	what := "Pesan dari " + by.Name
 	if !n.Confidential {
 		what += ": " + casework.Visible(n.Text)

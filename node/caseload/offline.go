@@ -12,7 +12,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"slices"
 	"strings"
 	"time"
 
@@ -22,8 +21,9 @@ import (
 )
 
 // A telephone without network seals each visit to a public key of the node, and keeps neither a
-// key that opens it nor a list of people. So the writer names the person inside the seal, and the
-// node looks for them among the writer's people. deploy/guide/professions.md has the format.
+// key that opens it nor a list of people. So the writer names the person inside the seal. Only a case
+// number files a visit by itself: a name may be that of somebody else, whom the writer no longer or
+// not yet sees. deploy/guide/professions.md has the format.
 
 // OfflineRule says whether telephones may keep visits until they have a network.
 type OfflineRule struct {
@@ -42,10 +42,6 @@ const (
 	sealPurpose    = "serasi visit 1"
 	sealKeySize    = 65 // an uncompressed point of P-256
 )
-
-// UnfiledVisit begins the form name of a draft that holds a visit which the node could not file.
-// Its fields are "who", "day" and "text".
-const UnfiledVisit = "kunjungan/"
 
 // A VisitReceipt lets a telephone forget a visit.
 type VisitReceipt struct {
@@ -121,16 +117,13 @@ func (a Assistance) AllowOffline(ctx context.Context, by casework.Actor, allowed
 //
 // The error is Forbidden, or Invalid if it was not sealed for this node and this account.
 func (a Assistance) ReceiveVisit(ctx context.Context, by casework.Actor, sealed string) (VisitReceipt, error) {
-	var people []Assisted
 	var row offlineRow
 	entry := auditEntry{by, access.Assist, ofNotes}
 	err := a.cs.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if err := a.gate().Check(tx, by, access.Assist, &casework.Case{Lead: by.User}); err != nil {
 			return err
 		}
-		if people, err = a.people(tx, by); err == nil {
-			row, err = readOfflineRow(tx)
-		}
+		row, err = readOfflineRow(tx)
 		return err
 	})
 	if err != nil {
@@ -143,9 +136,9 @@ func (a Assistance) ReceiveVisit(ctx context.Context, by casework.Actor, sealed 
 			Words: "was not sealed for this balai and this account",
 		})
 	}
-	if people = slices.DeleteFunc(people, visit.isNotAbout); len(people) == 1 {
+	if to := a.CaseNumbered(by, visit.Who); to != "" {
 		receipt, err := a.receiveOnce(ctx, id, true, func(tx casework.Tx) error {
-			return a.fileVisit(tx, entry, people[0].Case, visit)
+			return a.fileVisit(tx, entry, to, visit)
 		})
 		if kind, _ := casework.Explain(err); err == nil || kind == casework.Internal {
 			return receipt, err
@@ -161,10 +154,30 @@ func (a Assistance) ReceiveVisit(ctx context.Context, by casework.Actor, sealed 
 	})
 }
 
-// isNotAbout asks for the whole name: a visit in the file of the wrong Siti is worse than one more click.
-func (v fieldVisit) isNotAbout(p Assisted) bool {
-	who := strings.Join(strings.Fields(v.Who), " ")
-	return !strings.EqualFold(who, p.Number) && !strings.EqualFold(who, p.Name)
+// CaseNumbered returns the case of a number if by helps with it, or did until it was closed; else "".
+func (a Assistance) CaseNumbered(by casework.Actor, number string) (found casework.CaseID) {
+	if number = strings.TrimSpace(number); number == "" || len(number) > casework.MaxValue {
+		return ""
+	}
+	ids := a.cs.cfg.Index.Find(casework.Query{Text: number, Limit: maxLimit})
+	_ = a.cs.cfg.Store.View(func(tx casework.Tx) error { // a case that cannot be read is not found
+		for _, id := range ids {
+			c, err := casework.CaseOf(tx, id)
+			if err == nil && strings.EqualFold(c.Number, number) && a.gate().CheckRead(tx, by, access.Assist, &c) == nil {
+				found = id
+			}
+		}
+		return nil
+	})
+	return found
+}
+
+// lateVisitDays is how long a closed case still takes the visits that were made before it ended.
+const lateVisitDays = 90
+
+func (f *caseTx) takesLateVisit(n OwnNote) bool {
+	return f.c.State == casework.Closed && n.Kind == "visit" && !n.At.IsZero() &&
+		f.day(n.At) <= f.day(f.c.Ended) && f.now.Before(f.c.Ended.AddDate(0, 0, lateVisitDays))
 }
 
 // receiveOnce runs keep in one transaction with the receipt, unless there is a receipt.

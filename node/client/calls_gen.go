@@ -1489,10 +1489,22 @@ func (c *Client) SetOfflineRule(ctx context.Context, in OfflineSwitch) (OfflineR
 	return call[OfflineRule](ctx, c, Request{Method: "PUT", Path: "/api/v1/offline", Body: in})
 }
 
+// ListOverdueVisits calls GET /api/v1/offline/visits.
+// Visits that nobody has filed for a week, without their content.
+func (c *Client) ListOverdueVisits(ctx context.Context) (Page[OverdueVisit], error) {
+	return call[Page[OverdueVisit]](ctx, c, Request{Method: "GET", Path: "/api/v1/offline/visits"})
+}
+
 // SendSealedVisit calls POST /api/v1/offline/visits.
 // Hand in a sealed visit; sending it again changes nothing.
 func (c *Client) SendSealedVisit(ctx context.Context, in SealedVisit) (VisitReceipt, error) {
 	return call[VisitReceipt](ctx, c, Request{Method: "POST", Path: "/api/v1/offline/visits", Body: in})
+}
+
+// PassVisit calls POST /api/v1/offline/visits/{id}/pass.
+// Give such a visit to a social worker or a supervisor.
+func (c *Client) PassVisit(ctx context.Context, id string, in VisitRecipient) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/offline/visits/" + segment(id) + "/pass", Body: in}, nil)
 }
 
 // OpenAPI calls GET /api/v1/openapi.json.

@@ -3158,6 +3158,13 @@ type OutsideNote struct {
 	Answered bool      `json:"answered"`
 }
 
+// OverdueVisit is the schema OverdueVisit of the OpenAPI document.
+type OverdueVisit struct {
+	ID     string    `json:"id"`
+	Holder string    `json:"holder"` // Name of the colleague who has it
+	Since  time.Time `json:"since"`
+}
+
 // Overview is the schema Overview of the OpenAPI document.
 type Overview struct {
 	Case          Case     `json:"case"`
@@ -4781,6 +4788,11 @@ type Visit struct {
 // VisitReceipt is the schema VisitReceipt of the OpenAPI document.
 type VisitReceipt struct {
 	Filed bool `json:"filed"` // It is in the case. Otherwise it waits on the page /lapangan for its writer to choose the person
+}
+
+// VisitRecipient is the schema VisitRecipient of the OpenAPI document.
+type VisitRecipient struct {
+	To string `json:"to"`
 }
 
 // Visitor is the schema Visitor of the OpenAPI document.

@@ -52,9 +52,18 @@ func TestAVisitIsWrittenWithoutNetwork(t *testing.T) {
 	p.visit("/lapangan")
 	await("Siap tanpa jaringan")
 
+	b.Must("head", "PUT", "/training", map[string]bool{"on": true}, nil)
+	p.visit("/latihan")
+	p.click("Mulai berlatih")
 	b.Stop()
+	p.visit("/lapangan") // the stored form is the real one
+	await("Anda sedang berlatih")
+	p.fill("who", siti.Number)
+	p.fill("text", "Hanya latihan")
+	p.press("Simpan kunjungan")
+
 	p.forget() // a session does not last through a day in the field
-	for i, visit := range [][2]string{{"siti aminah", "Atapnya bocor"}, {"Bu Siti", "Cucunya demam"}} {
+	for i, visit := range [][2]string{{siti.Number, "Atapnya bocor"}, {"siti aminah", "Cucunya demam"}} {
 		p.visit("/lapangan")
 		p.fill("who", visit[0])
 		p.fill("text", visit[1])
@@ -92,5 +101,23 @@ func TestAVisitIsWrittenWithoutNetwork(t *testing.T) {
 	if got := strings.Join(texts, "; "); got != "visit pendamping Atapnya bocor; visit pendamping Cucunya demam" || p.says("Pilih orangnya") {
 		t.Errorf("the file holds %q, and the page says:\n%s", got, p.text())
 	}
+	passOverdueVisit(t, b, p)
 	c.Check()
+}
+
+// passOverdueVisit leaves a visit unfiled, and lets the head pass it on a week later.
+func passOverdueVisit(t *testing.T, b *nodetest.Balai, p *tab) {
+	b.Must("head", "PUT", "/offline", map[string]bool{"allowed": true}, nil)
+	p.visit("/lapangan/luring")
+	p.fill("who", "Pak Karto")
+	p.fill("text", "Sumurnya kering")
+	p.press("Simpan kunjungan")
+	p.waitFor("the receipt", "document.body.innerText.includes('perlu dipilih: 1')")
+	b.SetClock(8 * 24 * time.Hour)
+	head := open(t, b)
+	head.signIn("head")
+	head.click("Kunjungan belum masuk berkas")
+	head.fill("to", string(b.Worker()))
+	head.click("Alihkan kunjungan")
+	head.see("Kunjungan dialihkan")
 }

@@ -407,6 +407,10 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 			return ofEcho(q, c, r.staff), err
 		})
 	case table.Drafts:
+		if at.owner == casework.NodeOwner && strings.Contains(at.id, " "+caseload.UnfiledVisit) {
+			t.waits, err = decodeWaits(decode, withoutError(r.ofUnfiledVisit))
+			break
+		}
 		if by, form, _ := strings.Cut(at.id, " "); at.owner == casework.NodeOwner || by == "" || strings.HasPrefix(form, "_") {
 			return nil, nil
 		}

@@ -14,7 +14,7 @@ var partFiles = map[string]string{
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
 	"map.css":      "/aset/app-map.f809fd028094.css",
-	"offline.js":   "/aset/app-offline.7683b9bb5ca2.js",
+	"offline.js":   "/aset/app-offline.e9ab55f87073.js",
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.5ffd2ff20cef.css",
 	"person.css":   "/aset/app-person.aa2d75932949.css",

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	_ "embed"
 	"io"
 	"slices"
@@ -22,6 +23,7 @@ func (s *Site) fieldVisitRoutes() {
 	s.open("GET /lapangan/pekerja.js", (*visit).offlineWorker)
 	s.page("POST /lapangan/kirim", (*visit).receiveSealedVisit)
 	s.page("POST /lapangan/izin", (*visit).allowOffline)
+	s.page("POST /lapangan/alihkan", (*visit).passVisit)
 	s.menu(58, fieldVisitPath, "offline.nav", s.forAnyOf(access.Assist, access.AllowOffline))
 }
 
@@ -29,6 +31,8 @@ func (s *Site) fieldVisitRoutes() {
 type fieldState struct {
 	ui.OfflineProps
 	unfiled []caseload.Draft
+	overdue []ui.Option // for the head: the visits that colleagues have not filed
+	workers []ui.Option // and who can take one over
 }
 
 func (v *visit) fieldState() (state fieldState, err error) {
@@ -36,11 +40,9 @@ func (v *visit) fieldState() (state fieldState, err error) {
 	if err != nil {
 		return state, err
 	}
-	state.User, state.Key = string(v.by.User), rule.Key
+	state.User, state.Key, state.TrainingCookie = string(v.by.User), rule.Key, v.trainingCookie()
 	drafts, err := v.cfg.Cases.Drafts(v.ctx, v.by)
-	state.unfiled = slices.DeleteFunc(drafts, func(d caseload.Draft) bool {
-		return !strings.HasPrefix(d.Form, caseload.UnfiledVisit)
-	})
+	state.unfiled = slices.DeleteFunc(drafts, func(d caseload.Draft) bool { return !d.IsVisit() })
 	return state, err
 }
 
@@ -57,13 +59,21 @@ func unfiledVisitPath(d caseload.Draft) string {
 	return fieldVisitPath + "?draf=" + strings.TrimPrefix(d.Form, caseload.UnfiledVisit)
 }
 
+// unfiledDraft is the name of the draft that the address names, or "".
+func (v *visit) unfiledDraft() string {
+	if !casework.IsID(v.query("draf")) {
+		return ""
+	}
+	return caseload.UnfiledVisit + v.query("draf")
+}
+
 // fieldVisitForm is a new visit, or the unfiled one that the address names.
 func (v *visit) fieldVisitForm() *ui.Form {
-	if !casework.IsID(v.query("draf")) {
+	if v.unfiledDraft() == "" {
 		return v.plain()
 	}
-	f := v.form(caseload.UnfiledVisit+v.query("draf"), "")
-	f.Action = v.r.URL.RequestURI()
+	f := v.form(v.unfiledDraft(), "")
+	f.Action, f.Draft = v.r.URL.RequestURI(), "" // saving as one types would overwrite the only copy
 	if day := f.Value("day"); day != "" {
 		f.SetDate("at", day)
 	}
@@ -78,8 +88,11 @@ func (v *visit) showFieldVisit(f *ui.Form) error {
 		return err
 	}
 	state.Keep = true
+	if err := v.addOverdueVisits(&state); err != nil {
+		return err
+	}
 	if v.may(access.AllowOffline) && !v.may(access.Assist) {
-		return v.show(ui.PageProps{Title: v.t("offline.rule")}, offlineRule(v, state.Key != ""))
+		return v.show(ui.PageProps{Title: v.t("offline.rule")}, offlineRule(v, state))
 	}
 	people, err := v.cfg.Cases.Assistance().People(v.ctx, v.by)
 	if err != nil {
@@ -92,24 +105,47 @@ func (v *visit) showFieldVisit(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("offline.title"), Form: f}, fieldVisitBody(v, f, state, options))
 }
 
-func (v *visit) addFieldVisit() error {
+func (v *visit) addFieldVisit() (err error) {
 	f, assistance := v.fieldVisitForm(), v.cfg.Cases.Assistance()
-	people, err := assistance.People(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	i := slices.IndexFunc(people, func(p caseload.Assisted) bool { return p.Number == f.Value("who") })
+	id := assistance.CaseNumbered(v.by, cmp.Or(f.Trim("number"), f.Value("who")))
 	note := caseload.OwnNote{Kind: "visit", Text: longText(f, "text")}
-	if note.At, err = v.moment(f, "at"); i < 0 {
-		err = casework.Faulty(casework.Fault{Field: "who", Words: "is missing"})
+	if note.At, err = v.moment(f, "at"); id == "" {
+		err = casework.Faulty(casework.Fault{Field: "who", Words: "is not in the list"})
 	}
 	if err == nil {
-		_, err = assistance.AddNote(v.ctx, v.by, people[i].Case, note)
+		_, err = assistance.AddNote(v.ctx, v.by, id, note)
 	}
 	if err != nil {
 		return v.showFaults(f, err, v.showFieldVisit)
 	}
+	f.Draft = v.unfiledDraft()
 	return v.done(f, fieldVisitPath, v.t("assist.saved"))
+}
+
+func (v *visit) addOverdueVisits(state *fieldState) error {
+	if !v.may(access.AllowOffline) {
+		return nil
+	}
+	visits, err := v.cfg.Cases.Assistance().OverdueVisits(v.ctx, v.by)
+	if err != nil || len(visits) == 0 {
+		return err
+	}
+	for _, x := range visits {
+		state.overdue = append(state.overdue, ui.Option{Value: x.ID, Label: words.Dotted(x.Holder, words.Time(v.ctx, x.Since))})
+	}
+	_, all := v.people()
+	if state.workers, err = v.leads(caseFile{all: all}); err == nil {
+		state.workers[0].Label = v.t("team.choose")
+	}
+	return err
+}
+
+func (v *visit) passVisit() error {
+	f := v.plain()
+	if err := v.cfg.Cases.Assistance().PassVisit(v.ctx, v.by, f.Value("visit"), casework.UserID(f.Value("to"))); err != nil {
+		return err
+	}
+	return v.done(nil, fieldVisitPath, v.t("offline.passed"))
 }
 
 // offlinePage is the form that a telephone stores. It names nobody, not even its reader.

@@ -189,6 +189,13 @@ func (v *visit) chooseTrainingRole() error {
 	if _, err := v.cfg.Training.Ground(v.ctx); err != nil {
 		return err
 	}
-	v.sendCookie(v.trainingCookie(), role)
+	// It holds no secret, and the script of the offline form must be able to read it.
+	http.SetCookie(v.w, &http.Cookie{
+		Name:     v.trainingCookie(),
+		Value:    role,
+		Path:     "/",
+		Secure:   v.cfg.Secure,
+		SameSite: http.SameSiteLaxMode,
+	})
 	return v.to("/")
 }

@@ -150,7 +150,7 @@ type Recipient struct {
 }
 
 func (s *Service) recipient(tx casework.Tx, by casework.Actor, c casework.Case) (Recipient, error) {
-	p, err := casework.PersonFor(tx, s.gate, by, c)
+	p, err := caseload.PersonForTeam(tx, s.gate, by, c)
 	r := s.anonymous(p)
 	if s.gate.MayName(tx, by, &c) {
 		r.Case, r.Number, r.Name, r.Age = c.ID, c.Number, p.Name(), casework.Card{}.Known(p, s.now()).Age

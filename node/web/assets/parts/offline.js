@@ -6,6 +6,8 @@ const home = '/lapangan', shelf = 'serasi-visits', prefix = `visit ${data.visits
 
 const bytes = text => new TextEncoder().encode(text);
 const kept = () => Object.keys(localStorage).filter(name => name.startsWith(prefix));
+// The stored form and old tabs belong to the real balai, also while this browser is in training.
+const inTraining = () => document.cookie.includes(data.cookie + '=');
 
 function say(words, withLink) {
   const line = status.firstElementChild;
@@ -33,6 +35,7 @@ async function seal(visit) {
 let sent = 0, unfiled = 0;
 
 async function sendAll() {
+  if (inTraining()) return say(data.training);
   let refusal = 0;
   for (const name of kept()) {
     const sealed = localStorage.getItem(name);
@@ -78,6 +81,7 @@ let sealing = false;
 if (data.seal && form && crypto.subtle) form.addEventListener('submit', async e => {
   e.preventDefault();
   status.scrollIntoView({block: 'center'});
+  if (inTraining()) return say(data.training);
   const who = form.elements.who.value.trim(), text = form.elements.text.value.trim();
   if (!who || !text) return say(data.missing);
   if (sealing) return;
