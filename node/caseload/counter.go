@@ -73,7 +73,7 @@ func (cs *Cases) TellWorkerIn(tx casework.Tx, by casework.Actor, id casework.Cas
 	if card, err = cs.cardFor(tx, by, c); err != nil {
 		return card, err
 	}
-	if err := cs.KeepMessage(tx, by, id, m); err != nil {
+	if err := cs.keepMessage(tx, by, by, id, m); err != nil {
 		return card, err
 	}
 	if cs.cfg.Tell != nil {
@@ -94,9 +94,15 @@ func (cs *Cases) FindCard(tx casework.Tx, by casework.Actor, id casework.CaseID)
 	return cs.cardFor(tx, by, c)
 }
 
-// KeepMessage writes the text into the case and not into the notice: there it is sealed,
-// read and erased like the rest of the file. The caller has asked the gate.
+// KeepMessage adds a note of by to a case. The caller has asked the gate. The audit line is in the
+// node's name: people read their own lines, and by need not be allowed to know of this case.
 func (cs *Cases) KeepMessage(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) error {
+	return cs.keepMessage(tx, by, casework.Actor{Via: "node"}, id, m)
+}
+
+// keepMessage writes the text into the case and not into the notice: there it is sealed,
+// read and erased like the rest of the file.
+func (cs *Cases) keepMessage(tx casework.Tx, by, auditedAs casework.Actor, id casework.CaseID, m Message) error {
 	if m.Text == "" {
 		return nil
 	}
@@ -114,5 +120,5 @@ func (cs *Cases) KeepMessage(tx casework.Tx, by casework.Actor, id casework.Case
 	if err := put(tx, table.Notes, id, string(n.ID), n); err != nil {
 		return err
 	}
-	return errors.Join(f.save(true), cs.record(tx, auditEntry{by, casework.Register, ofNotes}, id, f.c.Person))
+	return errors.Join(f.save(true), cs.record(tx, auditEntry{auditedAs, casework.Register, ofNotes}, id, f.c.Person))
 }

@@ -108,10 +108,10 @@ func (svc *Service) requestOf(tx casework.Tx, by casework.Actor, t Ticket, row v
 }
 
 // answerRequest ends the request of a visit that settled it. After any other end the request goes on
-// waiting, and so does a complaint, which needs a written answer.
+// waiting. So do a complaint, which needs a written answer, and additions, which the ticket does not show.
 func (svc *Service) answerRequest(tx casework.Tx, by casework.Actor, t Ticket, row visitorRow) error {
 	r, err := svc.requestOf(tx, by, t, row)
-	if err != nil || r.ID == "" || r.Complaint || t.State != Informed && t.State != Served {
+	if err != nil || r.ID == "" || r.Complaint || len(r.Added) > 0 || t.State != Informed && t.State != Served {
 		return err
 	}
 	return svc.cfg.Requests.CameIn(tx, by, r.ID, "")

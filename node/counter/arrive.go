@@ -57,9 +57,10 @@ func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t
 	}
 	var known casework.Card
 	var desk Desk
+	var goesOn bool
 	err = svc.view(ctx, by, func(tx casework.Tx) (err error) {
 		if desk, err = openDesk(tx, a.Desk); err == nil && a.Case != "" {
-			known, err = svc.cfg.Cases.FindCard(tx, by, a.Case)
+			known, goesOn, err = svc.knownCase(tx, by, a)
 		}
 		return err
 	})
@@ -78,7 +79,6 @@ func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t
 		Came:        svc.now(),
 	}
 	row := visitorRow{Visitor: a.Visitor, Earlier: a.Case}
-	goesOn := a.Case != "" && known.State != casework.Closed && known.State != casework.HandedOver
 	if !goesOn && (a.Urgency == casework.Within24h || len(a.Secrecy) > 0) {
 		_, err = svc.openCase(ctx, by, t, row, a.Secrecy, func(tx casework.Tx, opened casework.CaseID) error {
 			inCase, err := svc.moveIntoCase(tx, by, row, opened)
@@ -88,7 +88,7 @@ func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t
 	}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if goesOn {
-			m := caseload.Message{Text: row.noteText(a.Secrecy...), Urgency: a.Urgency, Confidential: true}
+			m := caseload.Message{Text: row.noteText(), Urgency: a.Urgency, Confidential: true}
 			if _, err := svc.cfg.Cases.TellWorkerIn(tx, by, a.Case, m); err != nil {
 				return err
 			}
@@ -97,6 +97,17 @@ func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t
 		return svc.issue(tx, by, &t, desk, row)
 	})
 	return t, svc.cfg.Deny(ctx, by.Did(access.ServeCounter, "ticket"), err)
+}
+
+// knownCase reports whether a visit can go on in a.Case. That case must be in each secrecy group of
+// the visit, because colleagues read its notes, confidential ones too, without a further grant.
+func (svc *Service) knownCase(tx casework.Tx, by casework.Actor, a Arrival) (card casework.Card, goesOn bool, err error) {
+	if card, err = svc.cfg.Cases.FindCard(tx, by, a.Case); err != nil {
+		return card, false, err
+	}
+	c, err := casework.CaseOf(tx, a.Case)
+	lacksGroup := slices.ContainsFunc(a.Secrecy, func(g casework.Secrecy) bool { return !slices.Contains(c.Secrecy, g) })
+	return card, !lacksGroup && c.State != casework.Closed && c.State != casework.HandedOver, err
 }
 
 // issue gives t the next number of a desk, and writes and counts it.

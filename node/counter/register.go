@@ -99,16 +99,12 @@ func (svc *Service) moveIntoCase(tx casework.Tx, by casework.Actor, row visitorR
 	return visitorRow{Case: c}, svc.cfg.Cases.KeepMessage(tx, by, c, caseload.Message{Text: row.noteText(), Confidential: true})
 }
 
-// noteInCase adds the end of a visit to its case. It skips a case that by may not find, because the
-// note would name that case in the audit lines of by, and a case that takes no more notes.
+// noteInCase adds the end of a visit to its case, unless that is gone or takes no more notes.
 func (svc *Service) noteInCase(tx casework.Tx, by casework.Actor, row visitorRow) error {
 	if row.Case == "" {
 		return nil
 	}
-	_, err := svc.cfg.Cases.FindCard(tx, by, row.Case)
-	if err == nil {
-		err = svc.cfg.Cases.KeepMessage(tx, by, row.Case, caseload.Message{Text: row.noteText(), Confidential: true})
-	}
+	err := svc.cfg.Cases.KeepMessage(tx, by, row.Case, caseload.Message{Text: row.noteText(), Confidential: true})
 	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Conflict) {
 		return nil
 	}

@@ -64,7 +64,7 @@ type visitorRow struct {
 }
 
 // noteText is r as a note of a case, or "" if r says nothing. Notes are Indonesian.
-func (r visitorRow) noteText(secrecy ...casework.Secrecy) string {
+func (r visitorRow) noteText() string {
 	var lines []string
 	add := func(label, value string) {
 		if value != "" {
@@ -80,7 +80,6 @@ func (r visitorRow) noteText(secrecy ...casework.Secrecy) string {
 		add("Penyandang disabilitas", "ya")
 	}
 	add("Harus segera diketahui", r.Alert)
-	add("Kerahasiaan", casework.Joined(secrecy))
 	add("Yang diberikan", r.Answer)
 	add("Dirujuk ke", r.To)
 	return strings.Join(lines, "\n")

@@ -88,3 +88,34 @@ func TestEndedVisitsAreDestroyedAfterTheNextMonth(t *testing.T) {
 	w.is(nil, errorOf(w.Ticket(w.ctx, clerk, open)))
 	w.equal(must(w.Month(w.ctx, clerk, "2026-11"))[0].Ends, "map[served:1]")
 }
+
+func TestASecretOfAKnownPersonStaysOutOfTheOrdinaryCase(t *testing.T) {
+	w := newWorld(t)
+	ordinary := must(w.Register(w.ctx, worker, w.arrive(counter.Arrival{Visitor: darmi}).ID, nil)).Case
+	a := counter.Arrival{Visitor: counter.Visitor{Need: "ARV"}, Case: ordinary.ID, Secrecy: []casework.Secrecy{casework.SecretHIV}}
+	id := w.arrive(a).ID
+	if w.store.Holds(table.Notes, "ARV") || !w.store.Holds(table.Cases, `"secrecy":["HIV"]`) {
+		t.Error("the secret is in a note of the ordinary case, or in no secret case")
+	}
+	granted := head
+	granted.Grants = a.Secrecy
+	a.Case = must(w.Ticket(w.ctx, granted, id)).Case
+	must(w.Arrive(w.ctx, granted, a))
+	w.equal(w.store.Count(table.Cases), "2") // a case in that group takes it
+}
+
+func TestTheEndOfASecretVisitReachesItsCase(t *testing.T) {
+	w := newWorld(t)
+	a := counter.Arrival{Visitor: darmi, Secrecy: []casework.Secrecy{casework.SecretTPPO}}
+	id := must(w.Arrive(w.ctx, worker, a)).ID
+	must(w.End(w.ctx, clerk, id, counter.TicketEnd{State: counter.Referred, To: "Rumah aman"}))
+	w.equal(w.store.Holds(table.Notes, "Rumah aman"), "true")
+	w.is(nil, w.store.View(func(tx casework.Tx) error {
+		for _, line := range must(casework.RowsOf[casework.Line](tx, table.Audit, casework.NodeOwner)) {
+			if line.User == clerk.User && line.Case != "" {
+				t.Errorf("the clerk's own audit lines name the case: %+v", line)
+			}
+		}
+		return nil
+	}))
+}

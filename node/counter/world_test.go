@@ -41,10 +41,9 @@ type world struct {
 	cases *caseload.Cases
 	waits *waits.Index
 	told  []string // kinds of the notices to workers
-}
 
-// noRequests is never asked here: node/web tries appointments with the real room.
-type noRequests struct{ counter.Requests }
+	requests bookedRequests
+}
 
 type noIndex struct{ caseload.Index }
 
@@ -81,7 +80,7 @@ func newWorld(t *testing.T) *world {
 	w.Service = must(counter.New(counter.Config{
 		Guard:    casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: trail},
 		Cases:    w.cases,
-		Requests: noRequests{},
+		Requests: &w.requests,
 		Shred: func(_ context.Context, owners ...string) error {
 			w.store.Drop(func(k caseworktest.Key) bool { return slices.Contains(owners, k.Owner) })
 			return nil

@@ -90,7 +90,10 @@ func (v *visit) intake() error {
 		return v.continueWithKnown(form, known)
 	}
 	if known := form.Value("sini"); known != "" {
-		return v.announce(form, casework.CaseID(known))
+		if len(caseFieldsOf(form).Case().Secrecy) == 0 || form.Trim("others") != "" {
+			return v.announce(form, casework.CaseID(known))
+		}
+		form.Values.Set("_lagi", known) // a note in the known case would be read without a grant
 	}
 	if known := form.Value("ini"); known != "" {
 		form.Values.Set("_lagi", known)

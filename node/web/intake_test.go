@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 func TestTheCounterAsksSixQuestionsAndLosesNoAnswer(t *testing.T) {
@@ -46,7 +47,7 @@ func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
 	id := string(c.ID)
 	typed := []string{
 		"sini", id, "name", "Rahmat Hidayatullah", "urgency", "24h", "need", "obat habis sejak kemarin",
-		"phone", "0812 000", "born.y", "1950", "cluster", "", "source", "", "ppks", "16",
+		"phone", "0812 000", "born.y", "1950", "cluster", "", "source", "", "ppks", "11",
 	}
 	a := w.post("/kasus/baru", append(typed, "others", "Siti; P; 7")...)
 	w.see(a, "sudah diberi tahu", "belum terdaftar", "Siti; P; 7", "obat habis sejak kemarin")
@@ -62,8 +63,28 @@ func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
 		t.Errorf("the note has not a line for each of six answers:\n%s", text)
 	}
 	w.become(ani)
-	w.see(w.get("/kasus/"+id), "Kebutuhan: obat habis sejak kemarin", "0812 000", "1950", "HIV")
+	w.see(w.get("/kasus/"+id), "Kebutuhan: obat habis sejak kemarin", "0812 000", "1950", "Gelandangan")
 	if first := between(w.get("/").body, `class="rows"`, "</li>"); !strings.Contains(first, "Darurat: 24 jam") {
 		t.Errorf("on top of the worker's page is %s", first)
 	}
+}
+
+func TestASecretTypedForAKnownPersonOpensASecretEpisode(t *testing.T) {
+	for field, value := range map[string]string{"secrecy": "HIV", "ppks": "16"} {
+		w := newStrictWorld(t, counterClerk)
+		id := string(w.open(casework.NotUrgent, named("Rahmat Hidayatullah")).ID)
+		w.post("/kasus/baru", "sini", id, "name", "Rahmat", "urgency", "normal", "basis", "consent", "need", "ARV", field, value)
+		if w.shelf.Holds(table.Notes, "ARV") || !w.shelf.Holds(table.Cases, `"secrecy":["HIV"]`) {
+			t.Errorf("with %s the secret is in a note of the ordinary case, or in no secret case", field)
+		}
+	}
+}
+
+func TestTheFullFormOfAVisitKeepsItsDraft(t *testing.T) {
+	w := newStrictWorld(t, counterClerk)
+	w.post("/loket", "name", "Darmi", "need", "tongkat")
+	page := "/kasus/baru?tiket=" + firstTicket
+	name := regexp.MustCompile(`name="_draf" value="(.*?)"`).FindStringSubmatch(w.get(page).body)[1]
+	w.post("/draf", "_draf", name, "_kasus", "", "nik", "3372")
+	w.see(w.get(page), `value="3372"`, `value="Darmi"`)
 }

@@ -33,7 +33,7 @@ func active(c casework.Card) bool {
 }
 
 // announce tells the worker of a case that its person is here. What was typed into the
-// intake goes along as a confidential note: it may hold a NIK or a secret category.
+// intake goes along as a confidential note: it may hold a NIK.
 func (v *visit) announce(form *ui.Form, id casework.CaseID) error {
 	def, err := v.intakeForm()
 	if err != nil {
@@ -85,7 +85,7 @@ func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 	f.add(v.t("intake.at"), words.Dotted(v.asWritten(form.Date("at")), form.Trim("at.t")))
 	f.add(v.t("field.cluster"), v.groups(report.ByCluster, ui.Chosen[string](form, "cluster")...))
 	f.add(v.t("field.ppks"), v.groups(report.ByPPKS, ui.Chosen[string](form, "ppks")...))
-	for _, list := range []string{"ragam", "source", "mode", "secrecy"} {
+	for _, list := range []string{"ragam", "source", "mode"} {
 		f.add(v.t("field."+list), strings.Join(v.codes(list, ui.Chosen[string](form, list)), ", "))
 	}
 	for _, s := range def.Sections {

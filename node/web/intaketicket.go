@@ -3,6 +3,7 @@ package web
 import (
 	"net/url"
 	"regexp"
+	"strings"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -20,7 +21,7 @@ func (v *visit) intakeTicket() counter.TicketID {
 // intakeDraftName gives each visit a draft of its own, so that nobody else's answers get into it.
 func (v *visit) intakeDraftName() string {
 	if id := v.intakeTicket(); id != "" {
-		return intakeDraft + " " + string(id)
+		return intakeDraft + " " + strings.ToLower(string(id)) // the name of a draft has no capitals
 	}
 	return intakeDraft
 }
