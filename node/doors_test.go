@@ -60,7 +60,7 @@ var programs = map[string]string{
 	"sheetsPage": "listSheets", "assessmentPage": "listSheets", "beginSheet": "beginSheet", "sheetPage": "getSheet", "sectionPage": "getSheet", "saveSection": "saveSection", "signSheet": "signSheet",
 	"libraryPage": "listForms", "putForm": "putForm previewForm", "downloadForm": "listForms",
 	"doublesPage": "listDoubles", "judgeDouble": "judgeDouble",
-	"relativesPage": "listRelatives", "relate": "relate unrelate searchCases", "tripsPage": "listTrips listTripsCSV", "tripPlanPage": "getTrip",
+	"relativesPage": "listRelatives listRelativesCSV", "relate": "relate unrelate searchCases", "tripsPage": "listTrips listTripsCSV", "tripPlanPage": "getTrip",
 	"saveTripPlan": "planTrip replanTrip", "tripPage": "getTrip listPeopleMet listPeopleMetCSV", "meetPerson": "meetPerson",
 	"tripReportPage": onlyForm, "closeTrip": "closeTrip", "personMetPage": "listPeopleMet", "takePersonOn": "helpPersonMet registerPersonMet",
 	"planPage": "getPlan", "savePlan": "editPlan", "approvePlan": "approvePlan", "goalPage": "getPlan", "saveGoal": "addGoal editGoal", "dropGoal": "dropGoal", "resultPage": "getPlan", "saveResult": "endGoal",

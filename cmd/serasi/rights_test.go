@@ -51,6 +51,7 @@ var asking = map[string]struct {
 	"case consent": {casework.WriteCase, "{c} --scope processing --purpose rawat --how written --given-by person"},
 
 	"family members":   {casework.ReadCase, "{c}"},
+	"family change":    {casework.ReadCase, "{c} {h}"}, // it reads the member first
 	"family add":       {casework.AddToCase, "{c} --name Wati"},
 	"family relatives": {casework.ReadCase, "{c}"},
 	"family relate":    {casework.WriteCase, "{c} {x}"},

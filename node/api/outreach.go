@@ -13,6 +13,14 @@ func (a *API) familyRoutes() {
 		noInput(func(c call) (casework.Page[caseload.Relative], error) {
 			return onePage(cases.Relatives(c, c.by, c.caseID()))
 		}))
+	r.get("/cases/{id}/members.csv", "listHouseholdMembersCSV", streams).does("The members as a table, without names",
+		withParams(func(c call, q familyView) (download, error) {
+			return c.takeAway(cases.MembersTable(c, c.by, c.caseID(), q.View, c.lang))
+		}))
+	r.get("/cases/{id}/relations.csv", "listRelativesCSV", streams).does("The relatives as a table, without names",
+		withParams(func(c call, q familyView) (download, error) {
+			return c.takeAway(cases.RelativesTable(c, c.by, c.caseID(), q.View, c.lang))
+		}))
 	r.post("/cases/{id}/relations", "relate").does("Say what the person of another case is to this one",
 		withBody(func(c call, b caseload.Relation) (noContent, error) {
 			return done(cases.Relate(c, c.by, c.caseID(), b))
@@ -57,6 +65,10 @@ func (a *API) outreachRoutes() {
 		withBody(func(c call, b registerMetInBody) (caseload.Registered, error) {
 			return trips.OpenCase(c, c.by, c.id(), b.Number, b.TripIntake)
 		}))
+}
+
+type familyView struct {
+	View string `query:"view" enum:"present,former"`
 }
 
 // TripsView narrows the list of trips.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"strings"
 	"time"
 
 	"serasi/node/access"
@@ -68,5 +69,12 @@ func everyOutreachCall(w *world, do doer) {
 	do(w, "budi", "GET", at+"/members", "", 200)
 	do(w, "budi", "POST", at+"/relations", `{"other":"`+other+`","kind":"member"}`, 204)
 	do(w, "budi", "GET", at+"/relations", "", 200)
+	for path, lines := range map[string]int{"/members.csv": 2, "/members.csv?view=former": 1, "/relations.csv?view=present": 2} {
+		text := do(w, "budi", "GET", at+path, "", 200).Body.String()
+		if strings.Count(text, "\n") != lines || strings.Contains(text, "Ani") || strings.Contains(text, "Siti") {
+			w.t.Errorf("%s: %s", path, text)
+		}
+		do(w, "desk", "GET", at+path, "", 403)
+	}
 	do(w, "budi", "DELETE", at+"/relations/"+other, "", 204)
 }

@@ -16,7 +16,7 @@ var rights = map[casework.Action]string{
 	casework.Find: `listProposals listProposalsCSV getProposal listCases searchCases findDoubles listTasks listHouses listLetters letterRegister letterRegisterCSV letterSettings
 		listPartners getPartner getPartnerScan listOutside getWorklist`,
 	casework.ReadCase: `getCase custody readiness timeline listNotes listDocuments getDocument listConsents listDoubles listTeam listSheets getSheet
-		getPlan getStays getTasks getEnding listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers listRelatives listProgrammes listVisits
+		getPlan getStays getTasks getEnding listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers listHouseholdMembersCSV listRelatives listRelativesCSV listProgrammes listVisits
 		getHandoff readHandoff getLetter letterFile letterText letterBraille getOutside listInquiries getRestriction`,
 	casework.FollowUp: "getCase custody listConsents getHandoff readHandoff getLetter letterFile letterText letterBraille getOutside getRestriction",
 	casework.WriteCase: `editCase addClaims addConsent withdrawConsent moveStage closeCase reopenCase redateCase judgeDouble editPlan addGoal editGoal dropGoal

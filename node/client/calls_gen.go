@@ -391,6 +391,12 @@ func (c *Client) AddHouseholdMember(ctx context.Context, id string, in Household
 	return call[RecordHouseholdMember](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/members", Body: in})
 }
 
+// ListHouseholdMembersCSV calls GET /api/v1/cases/{id}/members.csv.
+// The members as a table, without names.
+func (c *Client) ListHouseholdMembersCSV(ctx context.Context, id string, q ListHouseholdMembersCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/members.csv", Query: values(q)})
+}
+
 // EditHouseholdMember calls PUT /api/v1/cases/{id}/members/{row}.
 // Correct a member of the household or community.
 func (c *Client) EditHouseholdMember(ctx context.Context, id string, row string, version uint64, in HouseholdMember) (RecordHouseholdMember, error) {
@@ -515,6 +521,12 @@ func (c *Client) ListRelatives(ctx context.Context, id string) (Page[Relative], 
 // Say what the person of another case is to this one.
 func (c *Client) Relate(ctx context.Context, id string, in Relation) error {
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/relations", Body: in}, nil)
+}
+
+// ListRelativesCSV calls GET /api/v1/cases/{id}/relations.csv.
+// The relatives as a table, without names.
+func (c *Client) ListRelativesCSV(ctx context.Context, id string, q ListRelativesCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/relations.csv", Query: values(q)})
 }
 
 // Unrelate calls DELETE /api/v1/cases/{id}/relations/{other}.

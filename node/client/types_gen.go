@@ -2376,6 +2376,11 @@ type ListHandoffsQuery struct {
 	Limit  *int   `url:"limit"`
 }
 
+// ListHouseholdMembersCSVQuery is the query of [Client.ListHouseholdMembersCSV].
+type ListHouseholdMembersCSVQuery struct {
+	View string `url:"view"`
+}
+
 // ListImportRowsQuery is the query of [Client.ListImportRows].
 type ListImportRowsQuery struct {
 	State  string `url:"state"`
@@ -2478,6 +2483,11 @@ type ListPublicRequestsQuery struct {
 	Network string `url:"network"`
 	Cursor  string `url:"cursor"` // next of the page before
 	Limit   *int   `url:"limit"`
+}
+
+// ListRelativesCSVQuery is the query of [Client.ListRelativesCSV].
+type ListRelativesCSVQuery struct {
+	View string `url:"view"`
 }
 
 // ListReportsQuery is the query of [Client.ListReports].

@@ -184,6 +184,9 @@ func (v *visit) recordsPage(k careSheet) error {
 	if err != nil {
 		return err
 	}
+	if k.part == care.PartMembers {
+		return v.showHousehold(k, file)
+	}
 	all := k.rows(file.Care)
 	page, next := pageAfter(all, v.query("dari"), func(r careRow) string { return string(r.id) })
 	return v.show(ui.PageProps{Title: v.t("care." + k.name), OwnHead: true}, recordsBody(v, k, file, page, v.pageURL(next)))

@@ -93,7 +93,7 @@ func recordsBody(v *visit, k careSheet, file care.File, rows []careRow, next str
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Head(v.t("care."+k.name), v.sheetLead(k)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Head(v.t("care."+k.name), "").Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

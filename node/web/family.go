@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -8,7 +9,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // frontFamily is how many members, and how many relatives, the first page of a case shows.
@@ -34,12 +34,26 @@ var memberSheet = sheetOf("anggota", "members", care.PartMembers,
 	func(c care.Care) []care.Record[care.HouseholdMember] { return c.Members },
 )
 
-// sheetLead explains a kind of record, if it needs that.
-func (v *visit) sheetLead(k careSheet) string {
-	if !words.Has(v.ctx, "care."+k.name+".lead") {
-		return ""
+func (v *visit) showHousehold(k careSheet, file care.File) error {
+	if v.wantsTable() {
+		return v.takeAway(v.cfg.Cases.MembersTable(v.ctx, v.by, v.caseID(), v.query("lihat"), v.display.Lang))
 	}
-	return v.t("care." + k.name + ".lead")
+	rows, chips := narrowFamily(v, k.rows(file.Care), func(r careRow) casework.Day { return r.data.(care.HouseholdMember).Until })
+	slices.Reverse(rows) // in the order in which they were added
+	return v.show(ui.PageProps{Title: v.t("care.members"), OwnHead: true}, householdBody(v, k, file, rows, chips))
+}
+
+// narrowFamily returns the members or relatives of the chosen view, and the chips of all views.
+func narrowFamily[T any](v *visit, all []T, until func(T) casework.Day) (shown []T, chips []ui.NavItem) {
+	for _, view := range append([]string{""}, caseload.FamilyViews...) {
+		list := slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !caseload.InFamilyView(view, until(x), v.thisDay()) })
+		chip := v.filterChip("lihat", view, v.t("family.view."+cmp.Or(view, "all")))
+		if chip.Count = len(list); chip.Current {
+			shown = list
+		}
+		chips = append(chips, chip)
+	}
+	return shown, chips
 }
 
 // householdWords say that a case is for a family or community; "" for one person.
@@ -103,7 +117,12 @@ func (v *visit) relativeLine(f caseFile, r caseload.Relative) ui.LineProps {
 	return line
 }
 
-func (v *visit) relativesPage() error { return v.showRelatives(v.plain()) }
+func (v *visit) relativesPage() error {
+	if v.wantsTable() {
+		return v.takeAway(v.cfg.Cases.RelativesTable(v.ctx, v.by, v.caseID(), v.query("lihat"), v.display.Lang))
+	}
+	return v.showRelatives(v.plain())
+}
 
 func (v *visit) showRelatives(form *ui.Form) error {
 	f, err := v.file()
