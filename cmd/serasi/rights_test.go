@@ -63,7 +63,7 @@ var asking = map[string]struct {
 	"trip meet":        {access.Outreach, "{h}"},
 	"trip helped":      {access.Outreach, "{h} SRK-001"},
 	"trip register":    {access.Outreach, "{h} SRK-001"},
-	"trip close":       {access.Outreach, "{h}"},
+	"trip close":       {access.Outreach, "{h} --report selesai"},
 
 	"handoff offer":   {casework.Offer, "{y} --to MGL --reason sakit --wanted tempat --basis vital~interest --basis-why darurat"},
 	"handoff list":    {casework.PrepareAnswer, ""},
