@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
+	"serasi/node/directory"
 	"serasi/node/request"
 	"serasi/node/web"
 )
@@ -200,4 +201,13 @@ func TestTheModeDecidesTheSteps(t *testing.T) {
 		w.put(table.Cases, string(c.ID), string(c.ID), c)
 		w.see(w.get(page), strings.Split(want.shown, "|")[0])
 	}
+}
+
+func TestABalaiDeclaresItsModeAndSeesThatOfOthers(t *testing.T) {
+	w := newStrictWorld(t, head)
+	w.post("/direktori/balai", "_versi", "0", "name", "Sentra Uji", "mode", "SEP")
+	w.see(w.get("/layanan"), "SEP: asesmen")
+	heard := directory.Entry{Owner: "MGL", Version: 1, Body: []byte(`{"code":"MGL","name":"Antasena","mode":"SRP","version":1}`)}
+	w.put(table.Directory, casework.NodeOwner, "MGL", heard)
+	w.see(w.get("/direktori"), "SRP")
 }
