@@ -144,7 +144,9 @@ func (a *app) requestClose() *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&in.Outcome, "outcome", "closed", "served, referred, closed, spam")
 	f.StringVar(&in.Answer, "answer", "", a.t("untuk pemegang kode", "for whoever holds the code"))
-	f.BoolVar(&in.Agreed, "agreed", false, a.t("orangnya setuju hasilnya terlihat", "the person agrees that the outcome is shown"))
+	f.StringVar(&in.AgreedBy, "consent-by", "", a.t("yang setuju hasilnya terlihat: person atau guardian",
+		"who agrees that the outcome is shown: person or guardian"))
+	f.StringVar(&in.Known, "known", "", a.t("id kasus yang sudah dimiliki orangnya", "id of the case that the person has already"))
 	return cmd
 }
 

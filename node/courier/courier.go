@@ -44,6 +44,8 @@ type Message struct {
 	// Ref is an ID by which Done finds the sending room's row.
 	Ref  string `json:"ref,omitempty"`
 	Body any    `json:"-"`
+	// Replaces drops what still waits with the same To, Kind and Owner, without a call of Done.
+	Replaces bool `json:"-"`
 }
 
 // Outcome says how a message ended.

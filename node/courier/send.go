@@ -38,7 +38,10 @@ func (c *Courier) Send(tx casework.Tx, m Message) error {
 	if len(body) > MaxBody {
 		return casework.Invalid.Because("this is too much for one message to another balai")
 	}
-	row, err := nextRow(tx, m.To)
+	row, err := nextRow(tx, m.To) // first, so that it is not the row of a dropped message that is under way
+	if err == nil && m.Replaces {
+		err = dropReplaced(tx, m)
+	}
 	if err != nil {
 		return err
 	}
@@ -48,6 +51,16 @@ func (c *Courier) Send(tx casework.Tx, m Message) error {
 		tx.Put(table.CourierQueue, casework.NodeOwner, row, q),
 		tx.Put(table.CourierBodies, m.Owner, q.ID, json.RawMessage(body)),
 	)
+}
+
+func dropReplaced(tx casework.Tx, m Message) error {
+	list, err := queuedFor(tx, m.To)
+	for _, q := range list {
+		if q.Kind == m.Kind && q.Owner == m.Owner {
+			err = errors.Join(err, tx.Delete(table.CourierQueue, casework.NodeOwner, q.Row), tx.Delete(table.CourierBodies, q.Owner, q.ID))
+		}
+	}
+	return err
 }
 
 // nextRow returns an id behind all that waits for a balai. It counts, because a clock may
@@ -147,14 +160,20 @@ func (c *Courier) receivers() (list []casework.BalaiCode, err error) {
 
 func (c *Courier) queueOf(to casework.BalaiCode) (list []queued, err error) {
 	err = c.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.Each(table.CourierQueue, casework.NodeOwner, string(to)+"/", func(_ string, decode func(any) error) (bool, error) {
-			var q queued
-			if err := decode(&q); err != nil || q.To != to {
-				return false, err
-			}
-			list = append(list, q)
-			return true, nil
-		})
+		list, err = queuedFor(tx, to)
+		return err
+	})
+	return list, err
+}
+
+func queuedFor(tx casework.Tx, to casework.BalaiCode) (list []queued, err error) {
+	err = tx.Each(table.CourierQueue, casework.NodeOwner, string(to)+"/", func(_ string, decode func(any) error) (bool, error) {
+		var q queued
+		if err := decode(&q); err != nil || q.To != to {
+			return false, err
+		}
+		list = append(list, q)
+		return true, nil
 	})
 	return list, err
 }

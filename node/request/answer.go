@@ -43,6 +43,7 @@ func (s *Service) changeIn(
 	if err := step(r); err != nil {
 		return none, err
 	}
+	r.Unread = false
 	line := by.Did(access.AnswerRequests, what)
 	line.Why, line.Case = id.Number(), r.liveCase()
 	if err := cmp.Or(r.save(), s.guard.Record(tx, line)); err != nil {
@@ -97,31 +98,37 @@ func (s *Service) Reply(ctx context.Context, by casework.Actor, id ID, version u
 		if err := cmp.Or(casework.Faulty(f...), s.addReply(r, in.Text)); err != nil || a.Day == "" {
 			return err
 		}
-		return cmp.Or(r.hold(a), r.waitFrom(a.in(s.cfg.Zone)))
+		err := r.hold(a)
+		r.MeetsOfCase = r.Case != ""
+		return cmp.Or(err, r.waitFrom(a.in(s.cfg.Zone)))
 	})
 }
 
 // maxAhead is how many days an appointment may keep a request off everybody's page.
 const maxAhead = 30
 
+var errMayNotTell = casework.Conflict.Because("the holder of this code may not be told more")
+
 func (s *Service) addReply(r *record, text string) error {
 	if seen, err := s.forStaff(r); err != nil || !seen.MayReply {
-		return cmp.Or(err, error(casework.Conflict.Because("the holder of this code may not be told more")))
+		return cmp.Or(err, errMayNotTell)
 	}
+	r.Invited = r.Invited || r.Case == ""
 	if text != "" {
-		r.Replies = lastReplies(append(r.Replies, DatedText{s.now(), text}))
+		r.Replies = newestTexts(append(r.Replies, DatedText{s.now(), text, r.Case != ""}))
 	}
 	return nil
 }
 
-func lastReplies(all []DatedText) []DatedText { return all[max(len(all)-maxReplies, 0):] }
+func newestTexts(all []DatedText) []DatedText { return all[max(len(all)-maxReplies, 0):] }
 
 // A RequestEnding says how a request ended without a new case.
 type RequestEnding struct {
-	Outcome string          `json:"outcome" doc:"served, referred, closed or spam"`
-	Answer  string          `json:"answer,omitempty" doc:"For whoever holds the code; a complaint needs one"`
-	Agreed  bool            `json:"agreed,omitempty" doc:"The person agreed that the asker sees the outcome"`
-	Bidang  referral.Bidang `json:"bidang,omitempty"`
+	Outcome  string          `json:"outcome" doc:"served, referred, closed or spam"`
+	Answer   string          `json:"answer,omitempty" doc:"For whoever holds the code; a complaint needs one"`
+	AgreedBy string          `json:"agreedBy,omitempty" doc:"person or guardian, if the asker may see the outcome; else an earlier consent ends"`
+	Known    casework.CaseID `json:"known,omitempty" doc:"The case that the person has already; the request is hidden and erased with it"`
+	Bidang   referral.Bidang `json:"bidang,omitempty"`
 }
 
 // Close answers a request, or says that what the asker added or withdrew since has been seen.
@@ -132,7 +139,12 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version u
 		newComplaint := r.Complaint && !r.Counted && in.Outcome != Spam
 		f.Prose("answer", in.Answer, MaxMessage, newComplaint && !r.Withdrawn)
 		in.Bidang.Check(&f)
-		err := casework.Faulty(f...)
+		f.OneOfOrEmpty("agreedBy", in.AgreedBy, ConsentGivers...)
+		f.ID("known", string(in.Known))
+		if f != nil {
+			return casework.Faulty(f...)
+		}
+		err := cmp.Or(s.joinKnown(r, by, in.Known), s.showOutcome(r, in))
 		if in.Answer != "" {
 			err = cmp.Or(err, s.addReply(r, in.Answer))
 		}
@@ -142,16 +154,43 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version u
 			err = cmp.Or(err, report.FileAnswered(r.tx, by.User, id.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.now()))
 		case in.Outcome == Spam:
 			err = cmp.Or(err, r.hold(Appointment{}))
-		case in.Agreed && in.Outcome == Served:
-			r.Agreed = caseload.Progress{Served: s.today()}
-		case in.Agreed && in.Outcome == Referred:
-			r.Agreed = caseload.Progress{Referred: s.today()}
-		case in.Outcome != Closed:
-			r.Agreed = caseload.Progress{}
+			r.Invited = false
 		}
 		r.Bidang = cmp.Or(in.Bidang, r.Bidang)
 		return cmp.Or(err, s.finish(r, in.Outcome))
 	})
+}
+
+// joinKnown ties r to a case that by may read. Any other case is refused like one that does not exist.
+func (s *Service) joinKnown(r *record, by casework.Actor, id casework.CaseID) error {
+	switch {
+	case id == "":
+		return nil
+	case r.Complaint || r.Case != "":
+		return errNotMovable
+	}
+	if r.Case = id; r.liveCase() == "" || !s.mayRead(r.tx, by, r.Card) {
+		return ErrUnknownCase
+	}
+	return s.recall(r)
+}
+
+// ErrUnknownCase is the fault of RequestEnding.Known.
+var ErrUnknownCase = casework.Faulty(casework.Fault{Field: "known", Words: "is no case that you may read"})
+
+// showOutcome lets the code show an outcome without a case. Of a case only its own consents tell.
+func (s *Service) showOutcome(r *record, in RequestEnding) error {
+	switch r.AgreedBy = in.AgreedBy; {
+	case in.AgreedBy == "" || in.Outcome == Spam:
+		r.AgreedBy, r.Agreed = "", caseload.Progress{}
+	case r.Unnamed || r.Case != "" || r.To != "" || r.Complaint:
+		return errMayNotTell
+	case in.Outcome == Served:
+		r.Agreed = caseload.Progress{Served: cmp.Or(r.Agreed.Served, s.today())}
+	case in.Outcome == Referred:
+		r.Agreed = caseload.Progress{Referred: cmp.Or(r.Agreed.Referred, s.today())}
+	}
+	return nil
 }
 
 func (s *Service) finish(r *record, outcome string) error {

@@ -93,8 +93,12 @@ func (s *Service) SetHours(ctx context.Context, by casework.Actor, h BookingHour
 	})
 }
 
-func (s *Service) freeAppointments(tx casework.Tx) (free []Appointment, err error) {
+// freeAppointments keeps half of the places for askers to whom staff have written, so that strangers cannot take all.
+func (s *Service) freeAppointments(tx casework.Tx, invited bool) (free []Appointment, err error) {
 	hours, err1 := hoursOf(tx)
+	if !invited {
+		hours.Places -= hours.Places / 2
+	}
 	calendar, err2 := caseload.CalendarOf(tx)
 	day := s.today()
 	for range bookingDays {
@@ -136,7 +140,7 @@ func (r *record) hold(next Appointment) error {
 			return err
 		}
 	}
-	r.Appointment = next
+	r.Appointment, r.MeetsOfCase = next, false
 	return nil
 }
 
@@ -172,7 +176,7 @@ func (s *Service) AppointmentsIn(tx casework.Tx, by casework.Actor, day casework
 // the audit line.
 func (s *Service) CameIn(tx casework.Tx, by casework.Actor, id ID, opened casework.CaseID) error {
 	r, err := s.loadFor(tx, by, id)
-	if err != nil || r.Withdrawn || r.To != "" { // these go on waiting for somebody to read them
+	if err != nil || r.Withdrawn || r.Unread || r.Complaint || r.To != "" { // these go on waiting for somebody to read them
 		return err
 	}
 	r.Case = cmp.Or(r.Case, opened)

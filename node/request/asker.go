@@ -47,7 +47,7 @@ func (s *Service) Ask(ctx context.Context, address, nonce string, in Submission)
 			return cmp.Or(err, errRepeated)
 		}
 		r, err := s.begin(tx, code, in)
-		return cmp.Or(err, r.admit(hexDigest(secret, address)), r.save(), s.recordAsker(r, "public asks"))
+		return cmp.Or(err, r.admit(senderAt(secret, address)), r.save(), s.recordAsker(r, "public asks"))
 	})
 	if err != nil {
 		return "", err
@@ -87,15 +87,18 @@ func (s *Service) statusOf(r *record) (Status, error) {
 		Number:    r.ID.Number(),
 		Complaint: r.Complaint,
 		Received:  casework.DayOf(r.At.In(s.cfg.Zone)),
-		Added:     len(r.Added),
+		Added:     r.Additions,
 		Withdrawn: r.Withdrawn,
 		Confirmed: r.ComesTo.Day != "" && r.ComesTo == news.Appointment,
 	}
 	if err == nil && news.Balai == "" && !r.Complaint && !r.Withdrawn && !r.Crowded {
-		st.Free, err = s.freeAppointments(r.tx)
+		st.Free, err = s.freeAppointments(r.tx, r.Invited)
 	}
 	return st, err
 }
+
+// replyDays is how long a code shows a message. Otherwise a later erasure would show by its vanishing.
+const replyDays = 14
 
 // newsOf decides what the holder of the code may know now.
 func (s *Service) newsOf(r *record) (n News, err error) {
@@ -105,14 +108,21 @@ func (s *Service) newsOf(r *record) (n News, err error) {
 		n.Progress, err = s.cfg.Cases.ProgressFor(r.tx, r.Case, s.outsider(r))
 	case r.To != "":
 		heard := r.Heard
-		if s.now().After(r.HeardAt.Add(newsLasts)) {
-			heard.Progress = caseload.Progress{}
+		if heard.Progress != (caseload.Progress{}) && s.now().After(r.HeardAt.Add(newsLasts)) {
+			heard = News{}
 		}
 		if !r.HidesTo || heard.Progress != (caseload.Progress{}) {
 			n = heard
 			n.Balai, n.Replies = cmp.Or(heard.Balai, r.To), slices.Concat(r.Replies, heard.Replies)
 		}
 	}
+	agreed, oldest := n.Progress != (caseload.Progress{}), s.now().AddDate(0, 0, -replyDays)
+	if r.MeetsOfCase && !agreed {
+		n.Appointment = Appointment{}
+	}
+	n.Replies = slices.DeleteFunc(slices.Clone(n.Replies), func(t DatedText) bool {
+		return t.OfCase && !agreed || !r.Complaint && t.At.Before(oldest)
+	})
 	return n, err
 }
 
@@ -128,6 +138,11 @@ func (s *Service) changeByCode(ctx context.Context, code string, change func(*re
 		r, err := loadByCode(tx, code)
 		if err != nil {
 			return err
+		}
+		if r.Network == "" && r.Sender.Network != "" { // spam waits again only within the limits
+			if err := r.admit(r.Sender); err != nil {
+				return err
+			}
 		}
 		withdrawn := r.Withdrawn
 		if err := change(r); err != nil {
@@ -148,10 +163,11 @@ func (s *Service) Add(ctx context.Context, code, text string) error {
 		switch n := len(r.Added); {
 		case n > 0 && r.Added[n-1].Text == text && casework.DayOf(r.Added[n-1].At.In(s.cfg.Zone)) == s.today():
 			return errRepeated
-		case n >= maxAdded:
+		case r.Additions >= maxAdded:
 			return errTooManyChanges
 		}
-		r.Added = append(r.Added, DatedText{s.now(), text})
+		r.Added, r.Unread = append(r.Added, DatedText{At: s.now(), Text: text}), true
+		r.Additions++
 		return casework.Faulty(f...)
 	})
 }

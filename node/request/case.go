@@ -50,8 +50,8 @@ func (s *Service) OpenCase(
 			if r.Complaint || r.Case != "" {
 				return errNotMovable
 			}
-			r.Case, r.To, r.Bidang = opened[0].Case.ID, "", cmp.Or(in.Bidang, r.Bidang)
-			err := cmp.Or(s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.finish(r, BecameCase))
+			r.Case, r.AgreedBy, r.Bidang = opened[0].Case.ID, "", cmp.Or(in.Bidang, r.Bidang)
+			err := cmp.Or(s.recall(r), s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.finish(r, BecameCase))
 			if err != nil || in.Consent == (NewsConsent{}) {
 				return err
 			}

@@ -2,6 +2,7 @@ package request
 
 import (
 	"cmp"
+	"net/netip"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -35,19 +36,38 @@ func allowance(unanswered int) int {
 	return 0
 }
 
-// admit counts r against its network, or refuses it.
-func (r *record) admit(network string) error {
+// A sender is where a request came from, as keyed hashes.
+type sender struct {
+	Network  string `json:"network"`
+	Provider string `json:"provider,omitempty"` // a /32 of IPv6, whose owner has 65,536 networks
+}
+
+// networksPerProvider is how many allowances the networks of one provider share.
+const networksPerProvider = 10
+
+func senderAt(secret, address string) sender {
+	from := sender{Network: hexDigest(secret, address)}
+	if addr, _ := netip.ParseAddr(address); addr.Is6() {
+		from.Provider = hexDigest(secret, netip.PrefixFrom(addr, 32).Masked().String())
+	}
+	return from
+}
+
+// admit counts r against its sender, or refuses it.
+func (r *record) admit(from sender) error {
 	all, err1 := loadOf(r.tx, allNetworks)
-	own, err2 := loadOf(r.tx, network)
-	limit := allowance(all)
-	if r.From != "" {
-		limit = maxFromOneBalai
+	own, err2 := loadOf(r.tx, from.Network)
+	provider, err3 := loadOf(r.tx, from.Provider)
+	switch err := cmp.Or(err1, err2, err3); {
+	case err != nil:
+		return err
+	case r.From != "" && own >= maxFromOneBalai: // for good: a retry would hold back the withdrawals behind it
+		return casework.Conflict.Because("this balai does not take this message")
+	case r.From == "" && (own >= allowance(all) || provider >= networksPerProvider*allowance(all)):
+		return errTooMany
 	}
-	if err := cmp.Or(err1, err2); err != nil || own >= limit {
-		return cmp.Or(err, errTooMany)
-	}
-	r.Network, r.Crowded = network, own >= bookingsPerNetwork
-	return addLoad(r.tx, network, 1)
+	r.Sender, r.Network, r.Crowded = from, from.Network, r.Crowded || own >= bookingsPerNetwork
+	return r.addLoad(1)
 }
 
 func loadOf(tx casework.Tx, network string) (n int, err error) {
@@ -57,11 +77,12 @@ func loadOf(tx casework.Tx, network string) (n int, err error) {
 	return n, err
 }
 
-func addLoad(tx casework.Tx, network string, change int) error {
-	if network == "" {
-		return nil
-	}
-	for _, row := range []string{network, allNetworks} {
+func (r *record) addLoad(change int) error {
+	tx := r.tx
+	for _, row := range []string{r.Network, r.Sender.Provider, allNetworks} {
+		if row == "" || r.Network == "" {
+			continue
+		}
 		n, err := loadOf(tx, row)
 		if n += change; n > 0 {
 			err = cmp.Or(err, tx.Put(table.RequestLoads, casework.NodeOwner, row, n))

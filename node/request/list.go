@@ -17,13 +17,14 @@ import (
 )
 
 // mayRead reports whether a request exists for by. A complaint may be about a colleague, so only those
-// who answer complaints read it. A request that became a case is as closed as that case.
+// who answer complaints read it. A request that became a case is as closed as that case. One that
+// another balai answered may have become a secret case there, so it shows only while it waits here.
 func (s *Service) mayRead(tx casework.Tx, by casework.Actor, c Card) bool {
 	if c.Complaint {
 		return s.cfg.Gate.CheckRead(tx, by, casework.WriteReport, nil) == nil
 	}
 	if c.Case == "" {
-		return true
+		return c.Outcome != Passed || c.To == "" || c.state(s.now()) == Waiting
 	}
 	opened, err := casework.CaseOf(tx, c.Case)
 	if err != nil { // what the asker adds after an erasure still needs a reader
@@ -52,7 +53,7 @@ func (s *Service) forStaff(r *record) (PublicRequest, error) {
 		Added:     r.Added,
 		Replies:   r.Replies,
 		Confirmed: r.ComesTo.Day != "" && r.ComesTo == r.Appointment,
-		MayReply:  r.To == "" && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
+		MayReply:  r.To == "" && !r.Recalled && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
 		Alike:     max(alike-1, 0),
 	}, cmp.Or(err1, err2)
 }

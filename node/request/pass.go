@@ -31,6 +31,8 @@ type passed struct {
 	Changes   int             `json:"changes,omitempty"`
 	Withdrawn bool            `json:"withdrawn,omitempty"`
 	Unnamed   bool            `json:"unnamed,omitempty"`
+	Recalled  bool            `json:"recalled,omitempty"`
+	ComesTo   Appointment     `json:"comesTo,omitzero"`
 }
 
 // A Destination is another balai with a node.
@@ -90,7 +92,8 @@ func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version ui
 		if r.Complaint || r.Case != "" {
 			return errNotMovable
 		}
-		r.To, r.Bidang, r.Outcome, r.Heard = in.To, cmp.Or(in.Bidang, r.Bidang), "", News{}
+		err = cmp.Or(err, s.recall(r))
+		r.To, r.Bidang, r.Outcome = in.To, cmp.Or(in.Bidang, r.Bidang), ""
 		if r.HidesTo = in.To != s.balaiFor(all, r.Said.Place); !r.HidesTo {
 			err = cmp.Or(err, r.hold(Appointment{}))
 		}
@@ -99,8 +102,18 @@ func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version ui
 }
 
 func (s *Service) send(r *record) error {
-	body := passed{r.askerPart, r.ID, r.Bidang, r.Changes, r.Withdrawn, r.Unnamed || r.HidesTo}
+	body := passed{r.askerPart, r.ID, r.Bidang, r.Changes, r.Withdrawn, r.Unnamed || r.HidesTo, r.Recalled, r.ComesTo}
 	return s.cfg.Courier.Send(r.tx, courier.Message{To: r.To, Kind: kindPassed, Owner: string(r.ID), Ref: string(r.ID), Body: body})
+}
+
+// recall tells the balai that has r, if any, that it is no longer asked. It gives no reason.
+func (s *Service) recall(r *record) error {
+	m := courier.Message{To: r.To, Kind: kindPassed, Owner: string(r.ID), Body: passed{Ref: r.ID, Recalled: true}}
+	r.To, r.Heard, r.Delivered = "", News{}, time.Time{}
+	if err := s.cfg.Courier.Send(r.tx, m); !errors.Is(err, casework.Invalid) { // Invalid: no such balai
+		return err
+	}
+	return nil
 }
 
 // announceChange puts a changed request before staff, here or where it was passed. A refusal of the
@@ -117,10 +130,13 @@ func (s *Service) passDone(tx casework.Tx, m courier.Message, outcome courier.Ou
 	switch {
 	case errors.Is(err, casework.NotFound):
 		return nil
-	case err != nil || r.To != m.To || !r.Answered.IsZero():
+	case err != nil || r.To != m.To || outcome == courier.Delivered && !r.Answered.IsZero():
 		return err
 	case outcome == courier.Delivered:
-		err = r.waitFrom(s.now().Add(answeredWithin))
+		if r.Delivered.IsZero() {
+			r.Delivered = s.now()
+		}
+		err = r.waitFrom(r.Delivered.In(s.cfg.Zone).Add(answeredWithin))
 	default:
 		r.Bounced, r.To = r.To, ""
 		err = r.waitAtLatest(s.now())
@@ -129,33 +145,50 @@ func (s *Service) passDone(tx casework.Tx, m courier.Message, outcome courier.Ou
 }
 
 func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in passed) error {
-	f := slices.Concat(in.Said.check(), in.ComesTo.check(), checkTexts(in.Added, maxAdded))
+	id := ID(hexDigest(string(from), string(in.Ref))) // so that no balai can name the request of another
+	r, err := load(tx, id)
+	if in.Recalled {
+		if err != nil {
+			return err
+		}
+		r.Recalled = true
+		return cmp.Or(r.hold(Appointment{}), s.announceChange(r), r.save())
+	}
+	f := slices.Concat(in.Said.check(), in.ComesTo.check(), checkTexts(in.Added, maxReplies))
 	f.NeedID("ref", string(in.Ref))
 	in.Bidang.Check(&f)
 	if err := casework.Faulty(f...); err != nil || in.Said.Complaint {
 		return cmp.Or(err, errNotMovable)
 	}
-	id := ID(hexDigest(string(from), string(in.Ref))) // so that no balai can name the request of another
-	r, err := load(tx, id)
 	if errors.Is(err, casework.NotFound) {
 		if deleting, err := tx.Get(table.RequestCards, casework.NodeOwner, string(id), new(Card)); deleting || err != nil {
 			return cmp.Or(err, errTooMany) // its key is about to be shredded; the sender tries again
 		}
 		r = &record{tx: tx}
 		r.Card, r.Ref = Card{ID: id, At: s.now(), From: from, Bidang: in.Bidang}, in.Ref
-		err = cmp.Or(r.admit(hexDigest(string(from))), s.recordAsker(r, "public asks"))
+		err = cmp.Or(r.admit(sender{Network: hexDigest(string(from))}), s.recordAsker(r, "public asks"))
 	}
 	if err != nil {
 		return err
 	}
-	if r.Case != "" && r.Said.Need == "" { // the case was erased, and only the newest words may come back
-		in.Said, in.Added = Submission{}, in.Added[max(len(in.Added)-1, 0):]
-	}
-	r.askerPart, r.Changes, r.Withdrawn, r.Unnamed = in.askerPart, in.Changes, in.Withdrawn, in.Unnamed
-	if r.Withdrawn {
+	if r.merge(in); r.Withdrawn {
 		err = r.hold(Appointment{})
 	}
 	return cmp.Or(err, s.announceChange(r), r.save(), tx.Put(table.RelayedRequests, casework.NodeOwner, string(id), relayMark{ID: id}))
+}
+
+// merge only adds, because the sender may have been restored from a backup.
+func (r *record) merge(in passed) {
+	if r.Case != "" && r.Said.Need == "" { // the case was erased, and only the newest words may come back
+		in.Said, in.Added = Submission{}, in.Added[max(len(in.Added)-1, 0):]
+	}
+	for _, added := range in.Added {
+		if !slices.ContainsFunc(r.Added, func(t DatedText) bool { return t.Text == added.Text && t.At.Equal(added.At) }) {
+			r.Added, r.Unread = newestTexts(append(r.Added, added)), true
+		}
+	}
+	r.Said, r.ComesTo, r.Changes, r.Unnamed = in.Said, in.ComesTo, in.Changes, in.Unnamed
+	r.Withdrawn, r.Recalled = r.Withdrawn || in.Withdrawn, false
 }
 
 func checkTexts(list []DatedText, limit int) (f casework.Checker) {

@@ -22,13 +22,22 @@ type storedCard struct {
 	Unnamed  bool   `json:"unnamed,omitempty"`  // the asker does not know that this balai has it
 	HidesTo  bool   `json:"hidesTo,omitempty"`  // nor that the balai To has it
 	Deleting bool   `json:"deleting,omitempty"` // only its key remains to be shredded
+
+	// What the code shows of the asker's own acts is here, so that an erasure does not change it.
+	Additions int         `json:"additions,omitempty"`
+	ComesTo   Appointment `json:"comesTo,omitzero"`
+
+	Sender      sender    `json:"sender,omitzero"`       // kept until the answer, and for spam
+	Unread      bool      `json:"unread,omitempty"`      // the asker added words since the last step of staff
+	Invited     bool      `json:"invited,omitempty"`     // staff wrote back, so all appointments are open to it
+	MeetsOfCase bool      `json:"meetsOfCase,omitempty"` // staff gave the appointment under a consent
+	Delivered   time.Time `json:"delivered,omitzero"`    // since when the balai To owes an answer
 }
 
 // askerPart is what the asker has said. It follows a request to another balai.
 type askerPart struct {
-	Said    Submission  `json:"said"`
-	Added   []DatedText `json:"added,omitempty"`
-	ComesTo Appointment `json:"comesTo,omitzero"`
+	Said  Submission  `json:"said"`
+	Added []DatedText `json:"added,omitempty"`
 }
 
 // content is a row of table.PublicRequests. It is zero after the case of the request was erased.
@@ -93,15 +102,17 @@ func (r *record) waitAtLatest(from time.Time) error {
 }
 
 func (r *record) markAnswered(now time.Time) {
-	r.Answered, r.WaitsFrom, r.Due = now, time.Time{}, time.Time{}
+	r.Answered, r.WaitsFrom, r.Due, r.Delivered = now, time.Time{}, time.Time{}, time.Time{}
 }
 
 // takeUp frees the place that r had among the unanswered, and counts it in the month unless it is spam.
 func (r *record) takeUp(today casework.Day) error {
-	if err := addLoad(r.tx, r.Network, -1); err != nil {
+	if err := r.addLoad(-1); err != nil {
 		return err
 	}
-	r.Network, r.Bounced = "", ""
+	if r.Network, r.Bounced = "", ""; r.Outcome != Spam {
+		r.Sender = sender{}
+	}
 	if r.Counted || r.Complaint || r.Outcome == Spam {
 		return nil
 	}

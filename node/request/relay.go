@@ -74,12 +74,12 @@ func (s *Service) newsMessage(tx casework.Tx, id ID) (m courier.Message, mark re
 	}
 	body := relayed{Ref: r.Ref, Changes: r.Changes, Answered: !r.Answered.IsZero()}
 	body.News, err = s.newsOf(r)
-	body.Replies = lastReplies(body.Replies)
+	body.Replies = newestTexts(body.Replies)
 	if body.Progress != (caseload.Progress{}) {
 		body.At = s.today().In(s.cfg.Zone)
 	}
 	text, err2 := json.Marshal(body)
-	m = courier.Message{To: r.From, Kind: kindNews, Owner: string(id), Body: body}
+	m = courier.Message{To: r.From, Kind: kindNews, Owner: string(id), Body: body, Replaces: true}
 	return m, relayMark{id, hexDigest(string(text))}, cmp.Or(err, err2)
 }
 
@@ -90,6 +90,9 @@ func (s *Service) receiveNews(tx casework.Tx, from casework.BalaiCode, in relaye
 	}
 	if r.Heard, r.HeardAt = in.News, in.At; in.At.After(s.now()) {
 		r.HeardAt = s.now()
+	}
+	if in.Answered {
+		r.Outcome = Passed
 	}
 	if in.Answered && in.Changes == r.Changes && r.Answered.IsZero() {
 		r.markAnswered(s.now())

@@ -61,15 +61,16 @@ func (in Submission) check() (f casework.Checker) {
 
 // A DatedText is what the asker added, or what staff wrote back.
 type DatedText struct {
-	At   time.Time `json:"at"`
-	Text string    `json:"text"`
+	At     time.Time `json:"at"`
+	Text   string    `json:"text"`
+	OfCase bool      `json:"ofCase,omitempty" doc:"Written under a consent, and shown only while that holds"`
 }
 
 // The outcomes of a request.
 const (
 	Served     = "served"
 	Referred   = "referred"
-	Closed     = "closed" // withdrawn, not reached, or known already
+	Closed     = "closed" // withdrawn or not reached
 	Spam       = "spam"
 	BecameCase = "case"
 )
@@ -86,7 +87,9 @@ type Card struct {
 	WaitsFrom   time.Time          `json:"waitsFrom,omitzero" doc:"From when it waits for staff here"`
 	Due         time.Time          `json:"due,omitzero" doc:"From when it waits for the head too"`
 	Answered    time.Time          `json:"answered,omitzero" doc:"Absent again once the asker adds or withdraws"`
-	Outcome     string             `json:"outcome,omitempty" doc:"served, referred, closed, spam or case"`
+	Outcome     string             `json:"outcome,omitempty" doc:"served, referred, closed, spam, case, or passed if another balai answered"`
+	AgreedBy    string             `json:"agreedBy,omitempty" doc:"Who agreed that the asker sees an outcome without a case"`
+	Recalled    bool               `json:"recalled,omitempty" doc:"The balai that passed it here has taken it back"`
 	Withdrawn   bool               `json:"withdrawn,omitempty"`
 	Appointment Appointment        `json:"appointment,omitzero"`
 	Case        casework.CaseID    `json:"case,omitempty"`

@@ -65,7 +65,7 @@ func TestARequestClimbsToTheHeadAndIsDeletedOnlyAfterItsAnswer(t *testing.T) {
 	b.equal(b.errands(head), "[home withdrawn]")
 	b.is(errOf(b.Close(ctx, desk, before.ID, before.Version, request.RequestEnding{Outcome: request.Closed})), casework.Conflict)
 	b.pass(400 * day)
-	b.close(request.RequestEnding{Outcome: request.Served, Agreed: true, Bidang: "jaminan"})
+	b.close(request.RequestEnding{Outcome: request.Served, AgreedBy: "person", Bidang: "jaminan"})
 	b.equal(b.errands(head), "[]")
 	b.pass((request.KeepDays - 1) * day)
 	b.equal(must(b.Follow(code)).Progress.Served != "", true)
@@ -176,7 +176,7 @@ func TestAPassedRequestKeepsItsCode(t *testing.T) {
 	b := newWorld(t).bks
 	code := b.ask(father)
 	b.passTo("GWA")
-	r, friday := b.gwa.list(desk)[0], request.ParseAppointment("2026-11-06 10:00")
+	r := b.gwa.list(desk)[0]
 	must(b.gwa.Reply(ctx, desk, r.ID, r.Version, request.WriteBack{Appointment: friday}))
 	b.pass(2 * day)
 	b.equal([]any{b.errands(head), b.gwa.errands(desk)}, "[[] []]")

@@ -6,7 +6,9 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"runtime"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -45,13 +47,21 @@ const partnerPrefix = "/meja"
 
 // inTurns lets only a few public requests use the processor at a time, so that staff can work
 // during a rush. A request holds its turn neither while it arrives nor while its answer leaves.
-// Forms wait for the disk and partners for password hashes, so each kind has its own lane.
+// Forms wait for the disk and sign-ins for password hashes, so each kind has its own lane.
 func inTurns(next http.Handler) http.Handler {
 	newLane := func() chan struct{} { return make(chan struct{}, pagesAtOnce) }
-	pages, forms, partners, large := newLane(), newLane(), newLane(), make(chan struct{}, maxLargeBodies)
+	forms, partners, signIns, large := newLane(), newLane(), newLane(), make(chan struct{}, maxLargeBodies)
+	pages := make(chan struct{}, max(runtime.GOMAXPROCS(0)/2, 1)) // they wait for nothing, and leave half the cores
+	var uploading sync.Map                                        // the networks from which a large body is arriving
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		limit, lane := int64(maxPublicForm), pages
 		if r.URL.Path == "/v" && r.ContentLength > limit {
+			if _, busy := uploading.LoadOrStore(r.RemoteAddr, true); busy {
+				w.Header().Set("Retry-After", "60")
+				http.Error(w, http.StatusText(http.StatusTooManyRequests), http.StatusTooManyRequests)
+				return
+			}
+			defer uploading.Delete(r.RemoteAddr)
 			if !takeTurn(r, large) {
 				return
 			}
@@ -64,8 +74,11 @@ func inTurns(next http.Handler) http.Handler {
 			body, _ := io.ReadAll(limited)
 			r.Body, lane = io.NopCloser(io.MultiReader(bytes.NewReader(body), limited)), forms
 		}
-		if strings.HasPrefix(r.URL.Path, partnerPrefix) {
+		if page, ofPartners := strings.CutPrefix(r.URL.Path, partnerPrefix); ofPartners {
 			lane = partners
+			if strings.HasPrefix(page, "/masuk") || strings.HasPrefix(page, "/awal") {
+				lane = signIns
+			}
 		}
 		if !takeTurn(r, lane) {
 			return

@@ -127,6 +127,7 @@ func (v *visit) showPublicRequest(f *ui.Form) error {
 	f.Set("urgency", string(casework.NotUrgent))
 	f.Set("bidang", string(r.Bidang))
 	f.Set("closeBidang", string(r.Bidang))
+	f.Set("agreedBy", r.AgreedBy)
 	f.Set("consent.how", "spoken")
 	page := ui.PageProps{
 		Title: v.t("requests.one", "number", r.Number),
@@ -152,6 +153,7 @@ func (v *visit) publicRequestFacts(r request.PublicRequest) []ui.Fact {
 	}
 	f.add(label, v.appointmentWords(r.Appointment))
 	f.bidang(v, r.Bidang)
+	f.add(v.t("requests.agreed"), v.code("consent.givenby", r.AgreedBy))
 	f.at(v.t("requests.state.answered"), r.Answered)
 	return f
 }
@@ -202,12 +204,28 @@ func (v *visit) actOnPublicRequest() (err error) {
 	default:
 		in := ui.Read[request.RequestEnding](f)
 		step, in.Bidang = "tutup", referral.Bidang(f.Value("closeBidang"))
-		_, err = requests.Close(v.ctx, v.by, id, v.version(), in)
+		if in.Known, err = v.knownCaseOfRequest(f.Trim("known")); err == nil {
+			_, err = requests.Close(v.ctx, v.by, id, v.version(), in)
+		}
 	}
 	if err != nil {
 		return v.showRefusedStep(f, err)
 	}
 	return v.done(nil, next, v.t("requests.done."+step))
+}
+
+// knownCaseOfRequest finds a case by its whole number.
+func (v *visit) knownCaseOfRequest(number string) (casework.CaseID, error) {
+	if number == "" {
+		return "", nil
+	}
+	page, err := v.cfg.Cases.List(v.ctx, v.by, casework.Query{Text: number})
+	for _, c := range page.Items {
+		if strings.EqualFold(c.Number, number) {
+			return c.ID, nil
+		}
+	}
+	return "", cmp.Or(err, request.ErrUnknownCase)
 }
 
 // showRefusedStep shows a request that has changed together with what staff had typed.

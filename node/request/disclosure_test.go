@@ -1,0 +1,150 @@
+package request_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
+	"serasi/node/request"
+)
+
+var friday = request.ParseAppointment("2026-11-06 10:00")
+
+func (b *balai) reply(in request.WriteBack) {
+	r := b.list(worker)[0]
+	must(b.Reply(ctx, worker, r.ID, r.Version, in))
+	b.pass(0)
+}
+
+func TestMessagesAndAppointmentsEndWithTheConsent(t *testing.T) {
+	for _, line := range []error{nil, casework.Unavailable} {
+		b := newWorld(t).bks
+		code := b.ask(father)
+		b.passTo("GWA")
+		c := b.gwa.openCase(request.CaseFromRequest{Consent: agreed})
+		b.pass(0)
+		b.gwa.reply(request.WriteBack{Text: "di wisma 2", Appointment: friday})
+		b.equal(len(must(b.Follow(code)).Replies), 1)
+		b.equal(b.list(desk), "[]")
+		b.line = line
+		must(b.gwa.cases.WithdrawConsent(ctx, worker, c.ID, must(b.gwa.cases.Consents(ctx, worker, c.ID))[0].ID))
+		b.pass(2 * day)
+		b.equal(must(b.Follow(code)).News, request.News{Balai: "GWA"})
+	}
+}
+
+func TestAnOutcomeShowsOnlyWhileSomebodyAgrees(t *testing.T) {
+	b := newWorld(t).bks
+	code, served := b.ask(father), request.RequestEnding{Outcome: request.Served, AgreedBy: "guardian"}
+	b.close(served)
+	b.equal(b.list(desk)[0].AgreedBy, "guardian")
+	b.close(request.RequestEnding{Outcome: request.Closed})
+	b.equal(must(b.Follow(code)).News, request.News{})
+	b.passTo("SRK")
+	r := b.srk.list(desk)[0]
+	b.is(errOf(b.srk.Close(ctx, desk, r.ID, r.Version, served)), casework.Conflict)
+}
+
+func TestARequestAboutAKnownPersonIsHiddenAndErasedUnnoticed(t *testing.T) {
+	b := newWorld(t).bks
+	b.ask(father)
+	c := b.openCase(request.CaseFromRequest{})
+	code, known := b.ask(father), request.RequestEnding{Outcome: request.Closed, Known: c.ID}
+	b.is(b.Add(ctx, code, "halo"), nil)
+	b.is(b.Book(ctx, code, friday), nil)
+	b.reply(request.WriteBack{Text: "kami telepon"})
+	r := b.list(desk)[0]
+	b.is(errOf(b.Close(ctx, colleague, r.ID, r.Version, known)), casework.Invalid)
+	b.close(known)
+	b.equal(b.list(desk), "[]")
+	b.pass(15 * day)
+	before := must(b.Follow(code))
+	b.is(b.store.View(func(tx casework.Tx) error { return b.shred(ctx, must(request.KeysOf(tx, []casework.CaseID{c.ID}))...) }), nil)
+	b.equal(b.store.Count(table.PublicRequests), 0)
+	b.equal(must(b.Follow(code)), before)
+}
+
+func TestSpamAndManyAddressesStayWithinTheLimits(t *testing.T) {
+	b := newWorld(t).bks
+	b.put(table.RequestLoads, "all", 1000)
+	spam := b.ask(father)
+	b.close(request.RequestEnding{Outcome: request.Spam})
+	second := b.ask(father)
+	b.is(b.Add(ctx, spam, "lagi"), casework.TooMany)
+
+	b.pass(day)
+	for i := range 11 {
+		code, err := b.Ask(ctx, fmt.Sprintf("2001:db8:%d::", i), "", father)
+		b.equal([]bool{err == nil, b.Book(ctx, code, friday) == nil}, []bool{i < 10, i == 0})
+	}
+	b.reply(request.WriteBack{Text: "silakan pilih waktu"})
+	b.is(b.Book(ctx, second, friday), nil)
+}
+
+func TestAPassedRequestIsRecalledOrComesBack(t *testing.T) {
+	b := newWorld(t).bks
+	code := b.ask(father)
+	b.passTo("GWA")
+	b.pass(10 * day)
+	b.is(b.Add(ctx, code, "kapan?"), nil)
+	b.pass(0)
+	b.equal(b.errands(head), "[home passed]")
+
+	b.line = casework.Unavailable
+	b.passTo("SRK")
+	b.close(request.RequestEnding{Outcome: request.Referred})
+	b.line = casework.Invalid
+	b.pass(0)
+	b.equal(b.errands(desk), "[home request]")
+
+	b.line = nil
+	b.passTo("GWA")
+	b.openCase(request.CaseFromRequest{})
+	b.pass(0)
+	b.equal(b.gwa.list(desk)[0].Recalled, true)
+}
+
+func TestARestoredBalaiUndoesNothingAtTheOther(t *testing.T) {
+	b := newWorld(t).bks
+	code := b.ask(father)
+	b.passTo("GWA")
+	backup := b.store.Rows()
+	b.is(b.Add(ctx, code, "satu"), nil)
+	b.is(b.Withdraw(ctx, code), nil)
+	b.pass(0)
+	b.store.Drop(func(caseworktest.Key) bool { return true })
+	for k, row := range backup {
+		b.is(b.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(k.Table, k.Owner, k.ID, json.RawMessage(row)) }), nil)
+	}
+	b.is(b.Add(ctx, code, "dua"), nil)
+	b.pass(0)
+	r := b.gwa.list(desk)[0]
+	b.equal([]any{len(r.Added), r.Withdrawn}, "[2 true]")
+}
+
+func TestRequestsDoNotBlockTheCourier(t *testing.T) {
+	b := newWorld(t).bks
+	b.ask(father)
+	b.passTo("GWA")
+	b.gwa.put(table.RequestLoads, b.gwa.list(desk)[0].Network, 301)
+	b.gwa.openCase(request.CaseFromRequest{Consent: agreed})
+	b.ask(father)
+	b.passTo("GWA")
+	b.equal(b.list(desk)[0].Bounced, "GWA")
+	b.line = casework.Unavailable
+	for range 5 {
+		b.pass(day)
+	}
+	b.equal(b.gwa.store.Count(table.CourierQueue), 1)
+}
+
+func TestTheCounterClosesNothingUnread(t *testing.T) {
+	b := newWorld(t).bks
+	b.is(b.Add(ctx, b.ask(father), "jangan telepon"), nil)
+	id := b.list(desk)[0].ID
+	b.is(b.store.Update(ctx, func(tx casework.Tx) error { return b.CameIn(tx, desk, id, "") }), nil)
+	b.equal(b.errands(desk), "[home request]")
+}
