@@ -148,6 +148,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	out, stop := playDemo(t, demoFlags{dir: dir})
 	at := readDemo(t, dir)
 	lookAround(t, at)
+	openPrintedAddresses(t, out.String(), at.Password)
 	_, try, _ := strings.Cut(out.String(), "In a second terminal: ")
 	try, _, _ = strings.Cut(try, "\n")
 	var cases screen

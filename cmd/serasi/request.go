@@ -10,9 +10,12 @@ import (
 	"serasi/node/client"
 )
 
+const requestBidangHelp = "rehabilitasi, jaminan, pemberdayaan, kemiskinan"
+
 func (a *app) requestVerb() *cobra.Command {
 	return a.group("request", a.t("Permintaan dan keluhan dari rumah", "Requests and complaints from home"),
-		a.requestList(), a.requestShow(), a.requestAdd(), a.requestReply(), a.requestPass(), a.requestClose(), a.requestCase())
+		a.requestList(), a.requestShow(), a.requestAdd(), a.requestReply(), a.requestPass(), a.requestClose(), a.requestCase(),
+		a.requestConsent(), a.requestCode())
 }
 
 func (a *app) requestList() *cobra.Command {
@@ -81,14 +84,14 @@ func (a *app) requestAdd() *cobra.Command {
 	cmd := a.signedInVerb("add NEED", a.t("Catat permintaan dan tampilkan kodenya", "Take down a request and print its code"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			in.Need = args[0]
-			issued, err := c.TakeDownPublicRequest(ctx, in)
-			if err != nil {
-				return err
-			}
-			return a.facts(issued, a.t("Nomor", "Number"), issued.Number, a.t("Kode", "Code"), issued.Code)
+			return a.printIssuedCode(c.TakeDownPublicRequest(ctx, in))
 		})
 	f := cmd.Flags()
 	f.StringVar(&in.Name, "name", "", a.t("yang perlu bantuan", "who needs help"))
+	f.StringVar(&in.Age, "age", "", "child, adult, older")
+	f.StringVar(&in.Relation, "relation", "", "self, family, neighbour, volunteer")
+	f.BoolVar(&in.Complaint, "complaint", false, a.t("ini keluhan", "it is a complaint"))
+	f.StringVar(&in.Topic, "topic", "", "layanan, petugas, fasilitas, bantuan, data pribadi, lainnya")
 	f.StringVar(&in.Place, "place", "", a.t("tempat orangnya", "where the person is"))
 	f.StringVar(&in.Asker, "asker", "", a.t("yang meminta", "who asks"))
 	f.StringVar(&in.Reach, "reach", "", a.t("cara menghubunginya", "how to reach the asker"))
@@ -131,6 +134,7 @@ func (a *app) requestPass() *cobra.Command {
 		func(ctx context.Context, c *client.Client, r client.PublicRequest) error {
 			return a.printRequest(c.PassPublicRequest(ctx, r.ID, r.Version, in))
 		})
+	cmd.Flags().StringVar(&in.Bidang, "bidang", "", requestBidangHelp)
 	cmd.Flags().StringVar(&in.To, "to", "", a.t("kode balai", "code of the balai"))
 	return cmd
 }
@@ -143,6 +147,7 @@ func (a *app) requestClose() *cobra.Command {
 		})
 	f := cmd.Flags()
 	f.StringVar(&in.Outcome, "outcome", "closed", "served, referred, closed, spam")
+	f.StringVar(&in.Bidang, "bidang", "", requestBidangHelp)
 	f.StringVar(&in.Answer, "answer", "", a.t("untuk pemegang kode", "for whoever holds the code"))
 	f.StringVar(&in.AgreedBy, "consent-by", "", a.t("yang setuju hasilnya terlihat: person atau guardian",
 		"who agrees that the outcome is shown: person or guardian"))
@@ -165,9 +170,67 @@ func (a *app) requestCase() *cobra.Command {
 		})
 	f := cmd.Flags()
 	f.StringVar(&in.Urgency, "urgency", "normal", "24h, 3d, normal")
+	f.StringVar(&in.Bidang, "bidang", "", requestBidangHelp)
 	f.StringSliceVar(&in.Secrecy, "secrecy", nil, "ABH, NAPZA, HIV, TPPO")
 	f.StringVar(&in.Consent.GivenBy, "consent-by", "", a.t("yang setuju pemohon mendapat kabar: person atau guardian",
 		"who agrees that the asker gets news: person or guardian"))
+	return cmd
+}
+
+func (a *app) printIssuedCode(issued client.IssuedCode, err error) error {
+	if err != nil {
+		return err
+	}
+	return a.facts(issued, a.t("Nomor", "Number"), issued.Number, a.t("Kode", "Code"), issued.Code)
+}
+
+func newsConsentFlags(cmd *cobra.Command, givenBy, how *string) *cobra.Command {
+	cmd.Flags().StringVar(givenBy, "consent-by", "", "person, guardian")
+	cmd.Flags().StringVar(how, "how", "spoken", "written, spoken, thumbprint, guardian, video")
+	return cmd
+}
+
+func (a *app) requestConsent() *cobra.Command {
+	var in client.NewsConsent
+	cmd := a.requestStep("consent", a.t("Izinkan pemohon mengikuti kasusnya", "Let the asker follow the case"),
+		func(ctx context.Context, c *client.Client, r client.PublicRequest) error {
+			return a.printRequest(c.AgreeToNews(ctx, r.ID, r.Version, in))
+		})
+	return newsConsentFlags(cmd, &in.GivenBy, &in.How)
+}
+
+func (a *app) requestCode() *cobra.Command {
+	var in client.CodeOrder
+	cmd := a.signedInVerb("code CASE HOLDER", a.t("Buat kode untuk mengikuti kasus", "Make a code to follow a case"),
+		a.withCaseIDs(1, func(ctx context.Context, c *client.Client, args []string) error {
+			in.Holder = args[1]
+			return a.printIssuedCode(c.GiveCaseCode(ctx, args[0], in))
+		}))
+	return newsConsentFlags(cmd, &in.GivenBy, &in.How)
+}
+
+func (a *app) publicHours() (cmd *cobra.Command) {
+	var in client.BookingHours
+	cmd = a.signedInVerb("hours", a.t("Lihat atau ubah jam janji", "Show or change the booking hours"),
+		func(ctx context.Context, c *client.Client, _ []string) error {
+			hours, err := c.GetBookingHours(ctx)
+			times, places := cmd.Flags().Changed("times"), cmd.Flags().Changed("places")
+			if times {
+				hours.Times = in.Times
+			}
+			if places {
+				hours.Places = in.Places
+			}
+			if err == nil && (times || places) {
+				hours, err = c.SetBookingHours(ctx, hours)
+			}
+			if err != nil {
+				return err
+			}
+			return a.facts(hours, a.t("Jam", "Times"), strings.Join(hours.Times, " "), a.t("Tempat", "Places"), number(hours.Places))
+		})
+	cmd.Flags().StringSliceVar(&in.Times, "times", nil, a.t("mis. 09:00,14:00", "such as 09:00,14:00"))
+	cmd.Flags().IntVar(&in.Places, "places", 0, a.t("orang pada jam yang sama", "people at the same time"))
 	return cmd
 }
 
@@ -187,5 +250,6 @@ func (a *app) publicVerb() *cobra.Command {
 		a.signedInVerb("show", a.t("Terbuka atau tidak, dan di mana", "Whether it is open, and where"),
 			func(ctx context.Context, c *client.Client, _ []string) error { return show(c.GetPublicPort(ctx)) }),
 		a.signedInVerb("on", a.t("Buka (kepala balai)", "Open it (the head)"), set(true)),
-		a.signedInVerb("off", a.t("Tutup (kepala balai)", "Close it (the head)"), set(false)))
+		a.signedInVerb("off", a.t("Tutup (kepala balai)", "Close it (the head)"), set(false)),
+		a.publicHours())
 }

@@ -983,8 +983,9 @@ type DataVersions struct {
 
 // DatedText is the schema DatedText of the OpenAPI document.
 type DatedText struct {
-	At   time.Time `json:"at"`
-	Text string    `json:"text"`
+	At     time.Time `json:"at"`
+	Text   string    `json:"text"`
+	OfCase bool      `json:"ofCase,omitempty"` // Written under a consent, and shown only while that holds
 }
 
 // Day is the schema Day of the OpenAPI document.
@@ -3640,7 +3641,9 @@ type PublicRequest struct {
 	WaitsFrom   time.Time   `json:"waitsFrom,omitzero"` // From when it waits for staff here
 	Due         time.Time   `json:"due,omitzero"`       // From when it waits for the head too
 	Answered    time.Time   `json:"answered,omitzero"`  // Absent again once the asker adds or withdraws
-	Outcome     string      `json:"outcome,omitempty"`  // served, referred, closed, spam or case
+	Outcome     string      `json:"outcome,omitempty"`  // served, referred, closed, spam, case, or passed if another balai answered
+	AgreedBy    string      `json:"agreedBy,omitempty"` // Who agreed that the asker sees an outcome without a case
+	Recalled    bool        `json:"recalled,omitempty"` // The balai that passed it here has taken it back
 	Withdrawn   bool        `json:"withdrawn,omitempty"`
 	Appointment Appointment `json:"appointment,omitzero"`
 	Case        string      `json:"case,omitempty"`
@@ -4064,10 +4067,11 @@ type ReportSignature struct {
 
 // RequestEnding is the schema RequestEnding of the OpenAPI document.
 type RequestEnding struct {
-	Agreed  bool   `json:"agreed,omitempty"` // The person agreed that the asker sees the outcome
-	Answer  string `json:"answer,omitempty"` // For whoever holds the code; a complaint needs one
-	Bidang  string `json:"bidang,omitempty"`
-	Outcome string `json:"outcome"` // served, referred, closed or spam
+	AgreedBy string `json:"agreedBy,omitempty"` // person or guardian, if the asker may see the outcome; else an earlier consent ends
+	Answer   string `json:"answer,omitempty"`   // For whoever holds the code; a complaint needs one
+	Bidang   string `json:"bidang,omitempty"`
+	Known    string `json:"known,omitempty"` // The case that the person has already; the request is hidden and erased with it
+	Outcome  string `json:"outcome"`         // served, referred, closed or spam
 }
 
 // RequestPassing is the schema RequestPassing of the OpenAPI document.

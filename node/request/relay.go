@@ -105,10 +105,8 @@ func (n News) check() casework.Checker {
 	for _, day := range []casework.Day{p.Accepted, p.Served, p.Housed, p.Referred, p.Left} {
 		f.Day("progress", day)
 	}
-	for _, code := range []casework.BalaiCode{n.Balai, p.To} {
-		if code != "" {
-			f.NeedBalai("balai", code)
-		}
+	if n.Balai != "" {
+		f.NeedBalai("balai", n.Balai)
 	}
 	return f
 }

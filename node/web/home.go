@@ -185,8 +185,6 @@ func (v *visit) statusAnswer(st request.Status) (head, lead string) {
 	switch {
 	case st.Withdrawn:
 		return v.t("home.is.withdrawn"), v.t("home.withdraw.more")
-	case p.Referred != "" && p.To != "":
-		return v.t("home.is.referred.to", "balai", v.plainBalaiName(p.To)), v.day(p.Referred)
 	case p.Referred != "":
 		return v.t("home.is.referred"), v.day(p.Referred)
 	case p.Left != "":

@@ -78,3 +78,21 @@ func TestStaffAnswerRequestsOnTheirPages(t *testing.T) {
 	staff.see(staff.post("/permintaan/pengaturan", "port", "on"), "Tutup untuk umum")
 	staff.see(staff.post("/permintaan/pengaturan", "times", "13.00, 8.00", "places", "3"), "08:00 13:00")
 }
+
+func TestAnybodyAsksOrComplains(t *testing.T) {
+	staff, family := newFamily(t, nil)
+	opened := func(a answer) answer {
+		list := staff.post("/permintaan", "nomor", shownCode.FindStringSubmatch(a.body)[1])
+		return staff.get(regexp.MustCompile(`/permintaan/[0-9a-f]{32}`).FindString(list.body))
+	}
+	for relation, words := range map[string]string{"self": "orangnya sendiri", "neighbour": "tetangga", "volunteer": "relawan desa"} {
+		staff.see(opened(family.post("/minta", "need", "tongkat", "asker", "Marni", "relation", relation)), "Marni · "+words)
+	}
+	complaint := family.post("/adu", "topic", "petugas", "need", "dibentak")
+	if staff.get("/permintaan").has("dibentak") {
+		t.Error("a caseworker reads a complaint")
+	}
+	staff.become(head)
+	staff.post(opened(complaint).Request.URL.Path, "_versi", "1", "outcome", "served", "answer", "Kami minta maaf")
+	family.see(family.get("/status"), "Keluhan Anda sudah dijawab", "Kami minta maaf")
+}

@@ -1,0 +1,32 @@
+package main
+
+import (
+	"errors"
+	"net/url"
+	"regexp"
+	"testing"
+)
+
+// openPrintedAddresses visits what the demo has printed for people without an account of staff.
+func openPrintedAddresses(t *testing.T, printed, password string) {
+	t.Helper()
+	find := func(pattern string) string {
+		found := regexp.MustCompile(pattern).FindString(printed)
+		if found == "" {
+			t.Fatalf("the demo does not print %s", pattern)
+		}
+		return found
+	}
+	const host = `http://127\.0\.0\.1:\d+`
+	b, ctx := newBenchBrowsers("", 1)[0], t.Context()
+	defer b.CloseIdleConnections()
+	err := errors.Join(
+		b.open(ctx, find(host+"/minta"), nil, "Minta bantuan"),
+		b.open(ctx, find(host+"/status"), url.Values{"code": {find(`[0-9A-Z]{4}( [0-9A-Z]{4}){3}`)}}, "Kami menunggu Anda"),
+		b.open(ctx, find(host+"/layar"), nil, `class="wall`),
+		b.open(ctx, find(host+"/meja")+"/masuk", url.Values{"login": {demoPartnerLogin}, "password": {password}}, "SLRT Contoh"),
+	)
+	if err != nil {
+		t.Error(err)
+	}
+}
