@@ -1,9 +1,11 @@
 package node_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,6 +16,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/client"
 	"serasi/node/nodetest"
 )
 
@@ -138,7 +141,7 @@ func (w *bench) callDoors() (doors []sweptDoor) {
 	return doors
 }
 
-// Somebody without an account, and each profession, tries every page and call, on a case that they
+// Somebody without an account, a partner and each profession try every page and call, on a case that they
 // help with and on another. Without PROOF=1 they take the doors by turns.
 func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 	t.Parallel()
@@ -153,7 +156,7 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 		b.Claim(id, casework.ClaimMother, unseenWord, casework.Stated, "")
 		cases[relation] = id
 	}
-	people := []*person{{role: "stranger", browser: &http.Client{}}}
+	people := []*person{{role: "stranger", browser: &http.Client{}}, w.enterAsPartner()}
 	for _, role := range access.Roles[slices.Index(access.Roles, access.Psychologist):] {
 		member := access.NewTeamMember{User: b.Hire(string(role), role), As: string(role)}
 		if role == access.Secretariat {
@@ -205,7 +208,7 @@ func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id strin
 	if strings.HasPrefix(d.path, "/api/") {
 		sender, media = http.DefaultClient, "application/json" // REST refuses cookies
 	}
-	status, text := w.send(p, sender, p.sure, d.method, d.address(id), d.body, media)
+	status, text := w.send(p, sender, cmp.Or(p.sure, p.plain), d.method, d.address(id), d.body, media)
 	knowsPaimin := w.tableLets(p.role, access.InTeam, string(access.Assist))
 	leaks := strings.Contains(text, unseenWord) || !knowsPaimin && strings.Contains(text, "Paimin")
 	if leaks || !may && status < 300 || status == http.StatusInternalServerError {
@@ -233,4 +236,27 @@ func (w *bench) trailAgreesWithTable(people []*person) {
 			return
 		}
 	}
+}
+
+// enterAsPartner signs an agent in at the public port, and has them present that session at the
+// staff's port: as their own cookie, as the staff's cookie, and as a token.
+func (w *bench) enterAsPartner() *person {
+	var account client.PartnerAccount
+	public := w.b.PublicURL()
+	w.b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "Puskesos Contoh", "kind": "puskesos"}, nil)
+	owner := client.NewPartnerAccount{Login: "endah", Name: "Endah", Role: "manajer"}
+	w.b.Must("head", http.MethodPost, "/partners/M00001/accounts", owner, &account)
+	p := &person{role: "partner", browser: &http.Client{Jar: fresh(w.t)}}
+	form := url.Values{"link": {account.Link.Code}, "password": {nodetest.Password}, "again": {nodetest.Password}}
+	answer, err := p.browser.PostForm(public+"/meja/awal", form)
+	if err != nil || answer.Body.Close() != nil || answer.Request.URL.Path != "/meja" {
+		w.t.Fatalf("the partner is not signed in: %v, %v", answer, err)
+	}
+	session, err := answer.Request.Cookie("serasi-SRK-mitra")
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	p.plain = session.Value
+	p.browser.Jar.SetCookies(answer.Request.URL, []*http.Cookie{{Name: "serasi-SRK", Value: session.Value, Path: "/"}})
+	return p
 }

@@ -132,7 +132,7 @@ func (a *app) root() *cobra.Command {
 		a.offline(a.joinVerb(), true), a.approveVerb(), a.memberVerb(), a.federationVerb(), a.votersVerb(),
 		a.councilVerb(), a.switchVerb(), a.reassignVerb(),
 		a.addressVerb(), a.keysVerb(), a.leaveVerb(), a.statusVerb(), a.doctorVerb(), a.supportVerb(),
-		a.assistVerb(), a.dispatchVerb(), a.offlineVisitsVerb(), a.trainingVerb(),
+		a.teamVerb(), a.assistVerb(), a.dispatchVerb(), a.offlineVisitsVerb(), a.trainingVerb(),
 		a.firstAdminVerb(), a.signInVerb(), a.factorVerb(), a.tokenVerb(), a.userVerb(), a.secondVerb(),
 		a.requestVerb(), a.publicVerb(),
 		a.todayVerb(), a.counterVerb(), a.caseVerb(), a.familyVerb(), a.tripVerb(),

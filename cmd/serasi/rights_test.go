@@ -87,6 +87,9 @@ var asking = map[string]struct {
 	"second confirm": {casework.Confirm, ""},
 	"second refuse":  {casework.Confirm, ""},
 
+	"team list":           {casework.ReadCase, "{c}"},
+	"team add":            {casework.Assign, "{c} Uji~desk pendamping"},
+	"team drop":           {casework.Assign, "{c} Uji~desk"},
 	"assist list":         {access.Assist, ""},
 	"assist show":         {access.Assist, "{c}"},
 	"assist note":         {access.Assist, "{c} --text sehat"},
