@@ -79,11 +79,15 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 		a = ProposalAnnex{Letter: card.Number, Programme: Title(b.Programme), Secret: b.Secret}
 		for _, m := range named {
 			person, readErr := s.annexPerson(tx, by, m)
+			hidden, hiddenErr := caseload.HiddenFromOutsiders(tx, m.c)
+			if hidden && !b.Secret { // a claim does not say whether it was noted in the secret case
+				person.Address = ""
+			}
 			double := func(p AnnexPerson) bool { return p.NIK != "" && p.NIK == person.NIK && p.Name == person.Name }
 			if !slices.ContainsFunc(a.People, double) {
 				a.People = append(a.People, person)
 			}
-			err = errors.Join(err, readErr, s.recordFor(tx, line, m.c))
+			err = errors.Join(err, readErr, hiddenErr, s.recordFor(tx, line, m.c))
 		}
 		return err
 	})

@@ -145,3 +145,36 @@ func TestABalaiAddsProgrammesAndLaws(t *testing.T) {
 	travels := w.file(siti) // with codes that the first release knows
 	w.equal([]any{travels.Check(), travels.Letters, travels.Care.Programmes[0].Data.Code}, "[[] [] lainnya]")
 }
+
+func TestOtherCasesOfThePersonCountToo(t *testing.T) {
+	w, ctx := newWorld(t), t.Context()
+	first := w.open(ani, "Siti")
+	c := w.file(first).Case
+	c.State = casework.Closed
+	w.put(table.Cases, first, string(first), c)
+	secret, _, _, err := w.cases.Open(ctx, ani, casework.Intake{
+		Again:   first,
+		Claims:  []casework.Claim{{Kind: casework.ClaimAddress, Value: "Rumah aman", Standing: casework.Stated}},
+		Secrecy: []casework.Secrecy{casework.SecretHIV},
+		Urgency: casework.NotUrgent,
+		Basis:   casework.ByPublicTask,
+	})
+	w.is(err, nil)
+	unasked := programme.NewProposal{Programme: "PKH", Partner: dinsos, Basis: casework.ByPublicTask, BasisWhy: "tugas"}
+	unasked.Cases = []casework.CaseID{first}
+	err = second(w.Propose(ctx, ani, unasked))
+	w.is(err, casework.Invalid)
+	w.equal(casework.Faults(err)[0].Words, c.Number+" cannot be proposed: there is no consent for this office yet")
+
+	w.put(table.Consents, first, "1", must(w.cases.Consents(ctx, ani, w.agreed(ani, secret.ID)))[0])
+	p := w.sign(must(w.propose(ani, "PKH", first))[0])
+	printed := must(w.Annex(ctx, ani, p.ID)).People[0]
+	w.equal([]any{p.Secret, printed.Name, printed.Address}, "[false Siti ]")
+
+	w.now = w.now.AddDate(0, 0, 1)
+	w.withdrawConsent(secret.ID)
+	w.is(second(w.Annex(ctx, ani, p.ID)), casework.Conflict)
+	w.put(table.Limits, secret.ID, string(secret.ID), struct{}{})
+	w.equal(casework.Indonesian.Words(must(w.Get(ctx, ani, p.ID)).People[0].Obstacle),
+		"orang ini meminta pemakaian datanya dibatasi; tanyakan kepada kepala balai")
+}

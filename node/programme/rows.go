@@ -145,39 +145,63 @@ func isSecret(tx casework.Tx, c casework.Case) (bool, error) {
 	return c.Withheld() || len(assessed) > 0, err
 }
 
-// obstacle says why a person must not be named to the office now, or returns "". It is asked when the
-// person is proposed, when the head signs, and each time the list is printed.
-func (s *Service) obstacle(tx casework.Tx, b Batch, m member) (string, error) {
-	secret, secretErr := isSecret(tx, m.c)
-	restricted, limitErr := tx.Get(table.Limits, string(m.c.ID), string(m.c.ID), &struct{}{})
-	consents, err := casework.RowsOf[casework.Consent](tx, table.Consents, m.c.ID)
-	if err := errors.Join(secretErr, limitErr, err); err != nil {
-		return "", err
-	}
-	agreed, objected := false, false
-	for _, c := range consents {
-		if c.Balai != s.cfg.Balai { // each balai numbers its own partners
-			c.Recipient = ""
+// wishes are what cases say about naming their person to one office.
+type wishes struct {
+	secret, restricted, agreed bool
+	agreedAt, withdrawnAt      time.Time // the latest of each
+}
+
+func (s *Service) wishesIn(tx casework.Tx, b Batch, cases ...casework.Case) (w wishes, err error) {
+	for _, one := range cases {
+		secret, secretErr := isSecret(tx, one)
+		restricted, limitErr := tx.Get(table.Limits, string(one.ID), string(one.ID), &struct{}{})
+		consents, err := casework.RowsOf[casework.Consent](tx, table.Consents, one.ID)
+		if err := errors.Join(secretErr, limitErr, err); err != nil {
+			return w, err
 		}
-		agreed = agreed || c.Shares(b.Partner, b.Office, s.cfg.Clock())
-		if !c.Withdrawn.IsZero() {
+		w.secret, w.restricted = w.secret || secret, w.restricted || restricted
+		for _, c := range consents {
+			if c.Balai != s.cfg.Balai { // each balai numbers its own partners
+				c.Recipient = ""
+			}
+			if c.Shares(b.Partner, b.Office, s.cfg.Clock()) && !c.At.Before(w.agreedAt) {
+				w.agreed, w.agreedAt = true, c.At
+			}
+			withdrawn := c.Withdrawn
 			c.Withdrawn = time.Time{}
-			objected = objected || c.Shares(b.Partner, b.Office, c.At)
+			if withdrawn.After(w.withdrawnAt) && c.Shares(b.Partner, b.Office, c.At) {
+				w.withdrawnAt = withdrawn
+			}
 		}
+	}
+	return w, nil
+}
+
+// obstacle says why a person must not be named to the office now, or returns "". It is asked when the
+// person is proposed, when the head signs, and each time the list is printed. Other cases of the person
+// count too, but the words never say that one of them is secret: the reader may not know of it.
+func (s *Service) obstacle(tx casework.Tx, b Batch, m member) (string, error) {
+	others, err := caseload.OtherCasesOfPerson(tx, m.c)
+	here, hereErr := s.wishesIn(tx, b, m.c)
+	elsewhere, elsewhereErr := s.wishesIn(tx, b, others...)
+	if err := errors.Join(err, hereErr, elsewhereErr); err != nil {
+		return "", err
 	}
 	inCare := slices.Contains([]casework.State{casework.Open, casework.OnOffer, casework.Closed}, m.c.State)
 	switch {
 	case !inCare, m.c.Reason == "meninggal dunia":
 		return "the person is no longer with this balai", nil
-	case restricted:
+	case here.restricted:
 		return "the use of this case is restricted, as the person asked; lift that first", nil
-	case secret && !b.Secret:
+	case elsewhere.restricted:
+		return "the person asked to restrict the use of their data; ask the head", nil
+	case here.secret && !b.Secret:
 		return "a secret case needs a proposal of its own", nil
-	case agreed:
+	case here.agreed && !elsewhere.withdrawnAt.After(here.agreedAt):
 		return "", nil
-	case objected:
+	case !here.withdrawnAt.IsZero(), !elsewhere.withdrawnAt.IsZero():
 		return "the person withdrew the consent for this office", nil
-	case secret, m.Basis == casework.ByConsent:
+	case here.secret, elsewhere.secret, m.Basis == casework.ByConsent:
 		return "there is no consent for this office yet", nil
 	}
 	return "", nil
