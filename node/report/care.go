@@ -189,7 +189,7 @@ func (k *marker) plans() {
 }
 
 func (k *marker) provisions() {
-	for _, r := range k.care.provisions {
+	for _, r := range care.CurrentProvisions(k.care.provisions) {
 		v := r.Data
 		asked, since := monthOfDay(v.Asked), monthOfDay(v.Since)
 		underWay, goesOn := mark{kind: perPerson, code: "vocational", first: asked, last: since}, v.State == "mengikuti"
