@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 )
@@ -25,14 +26,20 @@ type Archived struct {
 // CheckArchived refuses an archive whose case is still here, was erased here, or lacks a form.
 func CheckArchived(tx casework.Tx, b Bundle) error {
 	refuse := func(words string) error { return casework.Faulty(casework.Fault{Field: "file", Words: words}) }
-	erased := func(e access.Erasure) bool { return !e.Confirmed.IsZero() && slices.Contains(e.Cases, b.Case.ID) }
+	imported := b.Case.ID // or the case that an earlier import made of it
+	if _, err := tx.Get(table.ImportedArchives, casework.NodeOwner, string(b.Case.ID), &imported); err != nil {
+		return err
+	}
+	erased := func(e access.Erasure) bool {
+		return !e.Confirmed.IsZero() && (slices.Contains(e.Cases, b.Case.ID) || slices.Contains(e.Cases, imported))
+	}
 	erasures, err := casework.RowsOf[access.Erasure](tx, table.Erasures, casework.NodeOwner)
 	switch {
 	case err != nil:
 		return err
 	case slices.ContainsFunc(erasures, erased):
 		return refuse("holds a case that was erased here; destroy this copy")
-	case !caseErased(tx, b.Case.ID):
+	case !caseErased(tx, b.Case.ID), !caseErased(tx, imported):
 		return refuse("holds a case that this balai still has")
 	}
 	for _, s := range b.Filled.Sheets {
@@ -78,6 +85,9 @@ func (cs *Cases) EnterArchived(tx casework.Tx, by casework.Actor, a Archived, in
 	if err := f.mergeArchived(b); err != nil {
 		return *c, Mark{}, err
 	}
+	if err := tx.Put(table.ImportedArchives, casework.NodeOwner, string(b.Case.ID), c.ID); err != nil {
+		return *c, Mark{}, err
+	}
 	history := Legacy{Stage: c.Stage, Ended: c.Ended, Reason: c.Reason}
 	history.Note = "Diimpor dari arsip kasus " + old.Number + ". Persetujuan berbagi data perlu diminta lagi."
 	entry := auditEntry{by, casework.Import, ofImport}
@@ -105,5 +115,19 @@ func (f *caseTx) mergeArchived(b Bundle) error {
 		}
 	})
 	b.Person.ID = casework.PersonID(f.cfg.NewID())
-	return m.bundle(b, true)
+	return m.bundle(b.withoutAccounts(), true)
+}
+
+// withoutAccounts returns b with no row that names an account as its author, signer or reader.
+func (b Bundle) withoutAccounts() Bundle {
+	out := b.ForSubject() // names no authors, but also lacks confidential notes and signatures
+	out.Notes = clearedCopy(b.Notes, func(n *casework.Note) { n.By, n.For = "", "" })
+	out.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) {
+		s.By, s.Signatures = "", clearedCopy(s.Signatures, func(g *forms.Signature) {
+			g.By, g.Name = "", cmp.Or(g.Name, string(archiveOrigin)) // a signature needs one of the two
+		})
+	})
+	out.Care.Plans = clearedCopy(out.Care.Plans, func(r *care.Record[care.Plan]) { r.Data.ApprovedBy = "" })
+	out.Care.Tasks = clearedCopy(out.Care.Tasks, func(r *care.Record[care.Task]) { r.Data.DoneBy = "" })
+	return out
 }

@@ -104,6 +104,8 @@ func TestAnArchiveComesInAgainWhole(t *testing.T) {
 	w.done(w.cases.Care().Programmes.Add(ctx, worker, c.ID, care.Programme{Code: "PKH", State: "diakui", Seen: "2026-01-01"}))
 	w.done(w.cases.AddConsent(ctx, worker, c.ID,
 		casework.Consent{Scope: casework.ForSharing, Recipient: "MGL", Purpose: "rujukan", How: "written", GivenBy: "person"}))
+	sheet.Signatures = []forms.Signature{{By: worker.User, Profession: "perawat", At: w.now, Balai: "SRK"}}
+	w.put(table.FormSheets, c.ID, string(sheet.ID), sheet)
 	w.put(table.Letters, c.ID, "1", letter.Letter{ID: letter.ID(w.id()), Balai: "SRK", State: letter.Signed, Number: "7/2026", Seal: &letter.Seal{}})
 	granted := head
 	granted.Grants = casework.Secrecies
@@ -142,9 +144,18 @@ func TestAnArchiveComesInAgainWhole(t *testing.T) {
 	if got != "[[] Siti documented vital interest 1 false isi surat 7/2026 Bertemu nenek. ARSIP map[bawaan.0.barang:[cincin]] 1 false]" {
 		t.Error(got)
 	}
-	if other.upload(pack(exchange.SubjectCopy)).Doubles != 1 || other.undo(u).Undone != 1 || other.count(table.Notes) != 0 {
-		t.Errorf("again and undone: %+v", other.wait(u))
+	if rows := fmt.Sprint(b.Person.Claims, b.Notes[0], b.Documents, b.Consents, b.Filled, b.Care); strings.Contains(rows, string(worker.User)) {
+		t.Errorf("rows of an archive pass for those of a colleague: %s", rows)
 	}
-	other.put(table.Erasures, "", "1", access.Erasure{Cases: []casework.CaseID{c.ID}, Confirmed: w.now})
-	other.refuses(whole, "erased")
+	other.refuses(pack(exchange.SubjectCopy), "still has")
+	if other.undo(u).Undone != 1 || other.count(table.Notes) != 0 {
+		t.Errorf("undone: %+v", other.wait(u))
+	}
+	if other.imported("Nama;L/P\nSiti;P\n"); other.upload(pack(exchange.SubjectCopy)).Doubles != 1 {
+		t.Error("the double of an archive is not found")
+	}
+	for _, erased := range []casework.CaseID{c.ID, id} {
+		other.put(table.Erasures, "", "1", access.Erasure{Cases: []casework.CaseID{erased}, Confirmed: w.now})
+		other.refuses(whole, "erased")
+	}
 }
