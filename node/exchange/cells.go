@@ -96,13 +96,25 @@ func isDitto(s string) bool {
 	return s == `"` || s == `-"-` || strings.EqualFold(s, "sda") || strings.EqualFold(s, "s.d.a") || strings.EqualFold(s, "idem")
 }
 
+// isApostrophe also holds for the signs that keyboards and word processors put in its place.
+func isApostrophe(r rune) bool { return strings.ContainsRune("'`´‘’ʼ", r) }
+
+func straightApostrophes(s string) string {
+	return strings.Map(func(r rune) rune {
+		if isApostrophe(r) {
+			return '\''
+		}
+		return r
+	}, s)
+}
+
 // clean returns what a cell says: nothing for the ways in which people write that there is nothing.
 func clean(s string) string {
 	s = strings.TrimSpace(strings.ReplaceAll(printable(s), "\u00a0", " "))
 	if inner, ok := strings.CutPrefix(s, `="`); ok { // how websites keep Excel from rounding
 		s = strings.TrimSuffix(inner, `"`)
 	}
-	s = strings.TrimSpace(strings.TrimLeft(s, "'`"))
+	s = strings.TrimSpace(strings.TrimLeftFunc(s, isApostrophe))
 	if len(s) > 20 {
 		return s
 	}

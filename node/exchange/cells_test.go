@@ -143,3 +143,13 @@ func FuzzReadRow(f *testing.F) {
 		}
 	})
 }
+
+func TestEachKindOfApostropheGivesTheSameName(t *testing.T) {
+	u := exchange.Upload{Targets: []exchange.Target{"name"}, Headings: []string{"Nama"}}
+	for _, sign := range "'`´‘’ʼ" {
+		l, faults, doubts := exchange.ReadPerson(u, readDay, strings.ReplaceAll("'Aisyah Nur'aini", "'", string(sign)))
+		if name := l.Intake.Claims[0].Value; name != "Aisyah Nur'aini" || len(faults)+len(doubts) > 0 {
+			t.Errorf("%c gives %q, %v, %v", sign, name, faults, doubts)
+		}
+	}
+}

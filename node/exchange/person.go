@@ -51,7 +51,7 @@ func (r *rowReader) readPerson() {
 }
 
 func (r *rowReader) claim(kind casework.ClaimKind, value string, standing casework.Standing) {
-	c := casework.Claim{Kind: kind, Value: value, Standing: standing, Source: "impor"}
+	c := casework.Claim{Kind: kind, Value: straightApostrophes(value), Standing: standing, Source: "impor"}
 	if faults := c.Check(); len(faults) > 0 {
 		r.noteAndMark("%s", faults[0].Words)
 		return
