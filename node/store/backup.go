@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"time"
 
 	"filippo.io/age"
@@ -299,6 +300,8 @@ func (b *backup) skipOrphans(v *view, files []fileFrame) error {
 		no, err := readBlobHead(file)
 		_ = file.Close() // it was only read
 		switch {
+		case isSystemFailure(err):
+			return fmt.Errorf("back up a document: %w", err)
 		case err != nil:
 			b.leaveOut(f, err)
 		case no > v.keys.Sequence()+keysMeanwhile:
@@ -316,6 +319,13 @@ func (b *backup) skipOrphans(v *view, files []fileFrame) error {
 
 // keysMeanwhile is more data keys than can be made between the view of a backup and its list of files.
 const keysMeanwhile = 1 << 16
+
+// isSystemFailure reports whether a file may be sound although it could not be read, as with too many
+// open files. A bad sector counts as damage: otherwise no backup would ever succeed on that disk.
+func isSystemFailure(err error) bool {
+	var failed *fs.PathError
+	return errors.As(err, &failed) && (failed.Op == "open" || !errors.Is(err, syscall.EIO))
+}
 
 func (b *backup) leaveOut(f fileFrame, why error) {
 	b.info.Damaged++
@@ -356,7 +366,11 @@ func (b *backup) files(ctx context.Context, files []fileFrame) error {
 			continue
 		}
 		if f.Folder == blobFolder { // Restore refuses a backup with a blob that does not open
-			if err := scrubBlob(b.db.cfg.Vault, b.box, filepath.Join(b.db.path(blobFolder), f.Name)); err != nil {
+			err := scrubBlob(b.db.cfg.Vault, b.box, filepath.Join(b.db.path(blobFolder), f.Name))
+			if isSystemFailure(err) {
+				return fmt.Errorf("back up a document: %w", err)
+			}
+			if err != nil {
 				b.leaveOut(f, err)
 				continue
 			}

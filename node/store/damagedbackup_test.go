@@ -2,9 +2,14 @@ package store_test
 
 import (
 	"bytes"
+	"errors"
+	"io"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"go.etcd.io/bbolt"
 
 	"serasi/node/casework/table"
 	"serasi/node/store"
@@ -35,5 +40,57 @@ func TestABackupWithDamagedDocumentsRestores(t *testing.T) {
 	}
 	if info, err := restore(t, config(t, t.TempDir(), rootFile(t)), out.Bytes(), identity); err != nil || info.Blobs != 1 {
 		t.Errorf("%+v, %v", info, err)
+	}
+}
+
+func TestADocumentThatCannotBeOpenedFailsTheBackup(t *testing.T) {
+	db, c := fresh(t)
+	put(t, db, table.Cases, "a", "a", "x")
+	for range 2 {
+		if _, _, _, err := db.PutBlob(t.Context(), "a", bytes.NewReader(make([]byte, 3<<20))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	recipient, _, err := store.RecoveryKey()
+	if err != nil {
+		t.Fatal(err)
+	}
+	blobs, written := filepath.Join(c.Dir, "blobs"), 0
+	info, err := db.Backup(t.Context(), writerFunc(func(p []byte) (int, error) {
+		if written += len(p); written > 100<<10 { // inside the first document
+			_ = os.Rename(blobs, blobs+".away") // succeeds once
+		}
+		return len(p), nil
+	}), recipient)
+	if !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("%+v, %v", info, err)
+	}
+	if err := os.Rename(blobs+".away", blobs); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestADamagedRowFailsTheBackup(t *testing.T) {
+	db, c := fresh(t)
+	put(t, db, table.Notes, "a", "n", "x")
+	recipient, _, err := store.RecoveryKey()
+	if err := errors.Join(err, db.Close()); err != nil {
+		t.Fatal(err)
+	}
+	withFile(t, c.Dir, func(tx *bbolt.Tx) error {
+		rows, key := tx.Bucket([]byte("rows")), store.JoinKey(table.Notes, "a", "n")
+		value := bytes.Clone(rows.Get(key))
+		value[len(value)-1] ^= 1
+		return rows.Put(key, value)
+	})
+	damaged, err := store.Open(c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := damaged.Backup(t.Context(), io.Discard, recipient); err == nil || !strings.Contains(err.Error(), "table notes") {
+		t.Errorf("the backup: %v", err)
+	}
+	if err := damaged.Close(); err != nil {
+		t.Error(err)
 	}
 }
