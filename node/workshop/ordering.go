@@ -119,9 +119,13 @@ func (s *Service) withdraw(tx casework.Tx, o care.DeviceOrder) error {
 		return nil
 	}
 	return errors.Join(
-		s.tell(tx, courier.Message{To: o.Balai, Kind: kindOrder, Body: orderMessage{Order: o.ID, Withdrawn: true}}),
+		s.tellWithdrawn(tx, o.Balai, o.ID),
 		tx.Delete(table.PlacedOrders, casework.NodeOwner, o.ID),
 	)
+}
+
+func (s *Service) tellWithdrawn(tx casework.Tx, to casework.BalaiCode, id string) error {
+	return s.tell(tx, courier.Message{To: to, Kind: kindOrder, Ref: id, Body: orderMessage{Order: id, Withdrawn: true}})
 }
 
 // tell sends news of an order, unless that balai has left the federation.
@@ -168,6 +172,12 @@ func (s *Service) orderDone(tx casework.Tx, m courier.Message, outcome courier.O
 		return nil
 	}
 	r, err := orderedDevice(tx, m.To, m.Ref)
+	// The workshop may have the order all the same, so a withdrawal that expired is sent again too.
+	if outcome == courier.Expired || r.Data.Order.State == Taken {
+		if err := s.tellWithdrawn(tx, m.To, m.Ref); err != nil {
+			return err
+		}
+	}
 	if errors.Is(err, casework.NotFound) {
 		return nil
 	}

@@ -41,6 +41,7 @@ type world struct {
 	ids      int
 	srk, mgl *balai
 	wire     string
+	cutOff   bool
 }
 
 type balai struct {
@@ -117,6 +118,9 @@ func (w *world) newBalai(self casework.BalaiCode) *balai {
 }
 
 func (b *balai) tell(ctx context.Context, to casework.BalaiCode, text []byte) error {
+	if b.cutOff {
+		return casework.Unavailable
+	}
 	b.wire += string(text)
 	there := map[casework.BalaiCode]*balai{"SRK": b.srk, "MGL": b.mgl}[to]
 	if there == nil {
