@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/follow"
 	"serasi/node/casework/table"
 )
 
@@ -24,7 +25,8 @@ type Directory struct {
 	cfg  Config
 	bell chan struct{} // rings when a question or an answer wants to leave
 
-	sources []func(*Registers) error
+	sources  []func(*Registers) error
+	promises follow.Extracts[handoffRow, bedPromise]
 }
 
 // Open returns the directory of this node. It starts nothing: see Run.

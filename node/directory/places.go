@@ -54,6 +54,11 @@ func (d *Directory) withBeds(tx casework.Tx, p Profile) (_ Profile, counted bool
 	for _, h := range houses {
 		with.Places = append(with.Places, placesOf(h, taken))
 	}
+	awaited, err := d.awaitedResidents(tx)
+	if err != nil {
+		return p, false, fmt.Errorf("read which beds are promised: %w", err)
+	}
+	holdBeds(with.Places, awaited)
 	if len(with.Check()) > 0 {
 		return p, false, nil
 	}

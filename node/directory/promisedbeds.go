@@ -1,0 +1,108 @@
+package directory
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+)
+
+// bedHeldFor is how long a bed stays promised after the person has arrived. Whoever has none by
+// then lives elsewhere, and older transfers need not be read.
+const bedHeldFor = 30 * 24 * time.Hour
+
+// handoffRow is what this room reads of table.Handoffs.
+type handoffRow struct {
+	referral.Handoff
+	Held string `json:"held"` // owner of its correspondence
+}
+
+// A bedPromise is a residential transfer that this balai has accepted.
+type bedPromise struct {
+	handoff          casework.HandoffID
+	held             string
+	caseID           casework.CaseID
+	offered, arrived time.Time
+}
+
+// promise is nil for every other handoff.
+func (h handoffRow) promise() *bedPromise {
+	accepted := slices.Contains([]string{"accepted", "departed", "cancelling", "received"}, h.Stage)
+	if !accepted || h.Box != referral.In || h.Kind != referral.Transfer || !h.Residential || !h.Aside.IsZero() {
+		return nil
+	}
+	return &bedPromise{handoff: h.ID, held: h.Held, caseID: h.Case, offered: h.Created, arrived: h.Ended}
+}
+
+// awaitedResidents returns those who were promised a bed and have none yet, always in the same order.
+func (d *Directory) awaitedResidents(tx casework.Tx) (people []referral.Summary, err error) {
+	oldest := d.now().Add(-bedHeldFor)
+	promises, err := d.promises.Select(tx, table.Handoffs, handoffRow.promise, func(p *bedPromise) bool {
+		return p != nil && (p.arrived.IsZero() || p.arrived.After(oldest))
+	})
+	slices.SortFunc(promises, func(a, b *bedPromise) int { return cmp.Compare(a.handoff, b.handoff) })
+	for _, p := range promises {
+		needed, err := d.needsBed(tx, p)
+		if err == nil && needed {
+			var offer struct {
+				Summary referral.Summary `json:"summary"`
+			}
+			_, err = tx.Get(table.Correspondence, p.held, string(p.handoff), &offer)
+			people = append(people, offer.Summary)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return people, err
+}
+
+func (d *Directory) needsBed(tx casework.Tx, p *bedPromise) (bool, error) {
+	onTheWay := p.arrived.IsZero()
+	if p.caseID == "" {
+		return onTheWay, nil
+	}
+	c, err := casework.CaseOf(tx, p.caseID)
+	if errors.Is(err, casework.NotFound) || c.State == casework.Closed || c.State == casework.HandedOver {
+		return onTheWay, nil
+	}
+	stays, staysErr := casework.RowsOf[care.Record[care.Stay]](tx, table.Stays, p.caseID)
+	housed := slices.ContainsFunc(stays, func(s care.Record[care.Stay]) bool {
+		return s.Balai == d.cfg.Self && (s.Data.Until == "" || !s.Written.Before(p.offered))
+	})
+	return !housed, cmp.Or(err, staysErr)
+}
+
+// agesOfBand are the youngest and the oldest age in each band of an offer.
+var agesOfBand = map[string][2]int{"0-5": {0, 5}, "6-17": {6, 17}, "18-59": {18, 59}, "60+": {60, 150}}
+
+// housesFor returns the houses with a free bed that a person may get, as far as the offer tells.
+func housesFor(places []Places, who referral.Summary) (houses []*Places) {
+	ages, known := agesOfBand[who.AgeBand]
+	for i, p := range places {
+		wrongSex := p.Sex != "" && p.Sex != who.Sex && (who.Sex == "L" || who.Sex == "P")
+		wrongAge := known && (ages[1] < p.AgeMin || p.AgeMax > 0 && ages[0] > p.AgeMax)
+		if p.Free > 0 && !wrongSex && !wrongAge {
+			houses = append(houses, &places[i])
+		}
+	}
+	return houses
+}
+
+// holdBeds takes one free bed for each person, in the emptiest house that fits. Whoever fits into
+// the fewest houses comes first.
+func holdBeds(places []Places, people []referral.Summary) {
+	slices.SortStableFunc(people, func(a, b referral.Summary) int {
+		return len(housesFor(places, a)) - len(housesFor(places, b))
+	})
+	for _, who := range people {
+		if houses := housesFor(places, who); len(houses) > 0 {
+			slices.MaxFunc(houses, func(a, b *Places) int { return a.Free - b.Free }).Free--
+		}
+	}
+}
