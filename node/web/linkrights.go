@@ -23,7 +23,7 @@ var routeActions = map[string][]casework.Action{
 	"GET /kasus/{id}/privasi":         {casework.ReadCase, casework.KeepPrivacy},
 	"GET /hunian":                     {casework.Find},
 	"GET /penjangkauan/{trip}":        {access.Outreach},
-	"GET /bengkel/baru":               {casework.AddToCase},
+	"GET /bengkel/baru":               {casework.AddToCase, access.Assist},
 	"GET /direktori/lokasi/periksa":   {casework.SetUp},
 	"GET /mitra/baru":                 {casework.SetUp},
 	"GET /mitra/{mitra}":              {casework.Find, casework.SetUp},

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/directory"
@@ -19,13 +20,31 @@ func (v *visit) caseInField(f *ui.Form) (casework.CaseID, error) {
 	if casework.IsID(text) {
 		return casework.CaseID(text), nil
 	}
+	if text == "" {
+		return "", casework.Faulty(casework.Fault{Field: "kasus", Words: "is missing"})
+	}
 	found, err := v.cfg.Cases.List(v.ctx, v.by, casework.Query{Text: text})
 	for _, card := range found.Items {
-		if text != "" && strings.EqualFold(card.Number, text) {
+		if strings.EqualFold(card.Number, text) {
 			return card.ID, nil
 		}
 	}
 	return "", cmp.Or(err, casework.Faulty(casework.Fault{Field: "kasus", Words: "is not the number of a case here"}))
+}
+
+// choosesFromTeam reports whether the visitor cannot look up cases, and picks one of their own people.
+func (v *visit) choosesFromTeam() bool { return v.may(access.Assist) && !v.may(casework.AddToCase) }
+
+// ownPeopleOptions is empty for whoever types a case number.
+func (v *visit) ownPeopleOptions() (options []ui.Option, err error) {
+	if !v.choosesFromTeam() {
+		return nil, nil
+	}
+	people, err := v.cfg.Cases.Assistance().People(v.ctx, v.by)
+	for _, p := range people {
+		options = append(options, ui.Option{Value: string(p.Case), Label: words.Dotted(p.Name, p.Number)})
+	}
+	return options, err
 }
 
 // workshopOptions are this balai and those that make a device, or any if device is empty.
@@ -51,8 +70,12 @@ func (v *visit) showAskDevice(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
+	people, err := v.ownPeopleOptions()
+	if err != nil {
+		return err
+	}
 	f.Set("to", string(v.cfg.Balai))
-	return v.show(ui.PageProps{Title: v.t("workshop.new"), Form: f}, askDeviceBody(v, f, places))
+	return v.show(ui.PageProps{Title: v.t("workshop.new"), Form: f}, askDeviceBody(v, f, people, places))
 }
 
 func (v *visit) askDevice() error {
