@@ -69,7 +69,7 @@ var programs = map[string]string{
 	"askDevicePage": onlyForm, "askDevice": "askDevice", "devicePage": "getDevice", "changeDevice": "changeDevice orderDevice",
 	"coursesPage": "listCourses listCoursesCSV", "coursePage": "getCourse listParticipantsCSV", "courseFormPage": onlyForm,
 	"saveCourse": "addCourse changeCourse", "setParticipant": "setParticipant", "institutionsPage": "directory",
-	"sitesPage": "ownProfile", "siteCheckPage": onlyForm, "saveSiteCheck": "checkSite", "dropSiteCheck": "dropSiteCheck",
+	"sitesPage": "ownProfile listSitesCSV", "siteCheckPage": onlyForm, "saveSiteCheck": "checkSite", "dropSiteCheck": "dropSiteCheck",
 	"stayPage": "getStays", "stayForm": "getStays", "saveStay": "admit moveBed goAway comeBack leave", "boardPage": "listHouses", "housePage": "listHouses", "saveHouse": "addHouse editHouse",
 	"calendarPage": "getCalendar", "saveCalendar": "setCalendar", "tasksPage": "listTasks", "caseTasks": "getTasks", "addTask": "addTask", "finishTask": "finishTask",
 	"endPage": "getEnding", "settlePage": onlyForm, "settle": "settleCase", "endCase": "dischargeCase",

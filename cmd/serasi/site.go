@@ -14,9 +14,24 @@ import (
 
 func (a *app) siteVerb() *cobra.Command {
 	return a.group("site", a.t("Pemeriksaan tahunan tiap lokasi", "The yearly check of each site"),
-		a.signedInVerb("list", a.t("Hasil pemeriksaan terakhir", "What the last checks found"), a.listSites),
+		a.siteList(),
 		a.siteCheck(),
 		a.signedInVerb("drop NAME", a.t("Hapus lokasi yang tidak dipakai lagi", "Remove a site that was given up"), a.dropSite))
+}
+
+func (a *app) siteList() *cobra.Command {
+	var asCSV bool
+	var q client.ListSitesCSVQuery
+	short := a.t("Hasil pemeriksaan terakhir", "What the last checks found")
+	cmd := a.signedInVerb("list", short, func(ctx context.Context, c *client.Client, _ []string) error {
+		if asCSV || q.Show != "" {
+			return a.printFile(c.ListSitesCSV(ctx, q))
+		}
+		return a.listSites(ctx, c)
+	})
+	cmd.Flags().BoolVar(&asCSV, "csv", false, a.t("seluruh daftar sebagai CSV", "the whole list as CSV"))
+	cmd.Flags().StringVar(&q.Show, "show", "", a.t("sebagian saja, sebagai CSV: ", "only a part, as CSV: ")+"periksa, perbaikan")
+	return cmd
 }
 
 func siteChecks(ctx context.Context, c *client.Client) ([]client.SiteCheck, error) {
@@ -24,7 +39,7 @@ func siteChecks(ctx context.Context, c *client.Client) ([]client.SiteCheck, erro
 	return p.Registers.SiteChecks, err
 }
 
-func (a *app) listSites(ctx context.Context, c *client.Client, _ []string) error {
+func (a *app) listSites(ctx context.Context, c *client.Client) error {
 	checks, err := siteChecks(ctx, c)
 	if err != nil {
 		return err
@@ -56,7 +71,7 @@ func (a *app) siteCheck() *cobra.Command {
 		if _, err := c.CheckSite(ctx, in); err != nil {
 			return err
 		}
-		return a.listSites(ctx, c, nil)
+		return a.listSites(ctx, c)
 	})
 	for flag, condition := range map[string]string{"good": "baik", "repair": "perlu perbaikan", "absent": "tidak ada"} {
 		cmd.Flags().Func(flag, a.t("butir, misalnya ramp,toilet", "items, such as ramp,toilet"), func(items string) error {

@@ -40,7 +40,7 @@ var rights = map[casework.Action]string{
 	casework.ManageNode: `log footprint backups backUp backup estate motion prepareMotion signMotion approveMember suspendMember revokeMember invite
 		membership relocate rotateKey metrics`,
 	casework.LeaveGroup:   "leaveFederation prepareMotion signMotion",
-	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile getPromises getCalendar listForms listColleagues getDuty getOfflineRule getTraining getPublicPort getBookingHours`,
+	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile listSitesCSV getPromises getCalendar listForms listColleagues getDuty getOfflineRule getTraining getPublicPort getBookingHours`,
 	casework.Confirm:      "listSeconds confirmSecond refuseSecond",
 	casework.Erase:        "askErasure confirmErasure dropErasure",
 	casework.GrantSecrecy: "createGrant endGrant editCase",

@@ -52,10 +52,19 @@ func (a *API) courseRoutes() {
 
 func (a *API) siteCheckRoutes() {
 	r, dir := a.chapter("directory"), a.cfg.Directory
+	r.get("/directory/own/sites.csv", "listSitesCSV", streams).does("The sites and their last checks as a table",
+		withParams(func(c call, q SiteFilter) (download, error) {
+			return c.takeAway(dir.SiteTable(c, c.by, q.Show, c.lang))
+		}))
 	r.post("/directory/own/sites", "checkSite", created).does(
 		"Keep the yearly check of a site; it stands in the registers of the profile", passBody(dir.CheckSite))
 	r.delete("/directory/own/sites/{row}", "dropSiteCheck").does("Remove the check of a site that was given up",
 		passIDNoContent(dir.DropSiteCheck))
+}
+
+// SiteFilter narrows the list of sites.
+type SiteFilter struct {
+	Show string `query:"show" maxLength:"40" doc:"periksa (never checked, or due within four weeks) or perbaikan (needs repair)"`
 }
 
 // DeviceFilter narrows the list of devices.

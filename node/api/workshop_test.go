@@ -67,5 +67,6 @@ func everyWorkshopCall(w *world, do doer) {
 	}
 	report := `{"site":"Manahan","day":"2026-03-01","findings":[` + strings.Join(findings, ",") + `]}`
 	do(w, "head", "POST", base+"/directory/own/sites", report, 201).into(&made)
+	do(w, "head", "GET", base+"/directory/own/sites.csv?show=periksa", "", 200)
 	do(w, "head", "DELETE", base+"/directory/own/sites/"+made.ID, "", 204)
 }

@@ -889,6 +889,12 @@ func (c *Client) CheckSite(ctx context.Context, in SiteReport) (SiteCheck, error
 	return call[SiteCheck](ctx, c, Request{Method: "POST", Path: "/api/v1/directory/own/sites", Body: in})
 }
 
+// ListSitesCSV calls GET /api/v1/directory/own/sites.csv.
+// The sites and their last checks as a table.
+func (c *Client) ListSitesCSV(ctx context.Context, q ListSitesCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/directory/own/sites.csv", Query: values(q)})
+}
+
 // DropSiteCheck calls DELETE /api/v1/directory/own/sites/{row}.
 // Remove the check of a site that was given up.
 func (c *Client) DropSiteCheck(ctx context.Context, row string) error {

@@ -2496,6 +2496,11 @@ type ListReportsQuery struct {
 	Last string `url:"last"` // Without it: the month that is running
 }
 
+// ListSitesCSVQuery is the query of [Client.ListSitesCSV].
+type ListSitesCSVQuery struct {
+	Show string `url:"show"` // periksa (never checked, or due within four weeks) or perbaikan (needs repair)
+}
+
 // ListStaffQuery is the query of [Client.ListStaff].
 type ListStaffQuery struct {
 	Gone string `url:"gone"` // Also those who have left

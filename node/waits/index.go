@@ -173,6 +173,7 @@ var standaloneTables = map[table.Name]bool{
 	table.HeardInquiries: true,
 	table.InquiryIndex:   true,
 	table.SiteChecks:     true,
+	table.Settings:       true,
 	table.Provisions:     false,
 	table.WorkOrders:     false,
 	table.Complaints:     true,
@@ -197,7 +198,7 @@ var standaloneTables = map[table.Name]bool{
 func (x *Index) Wrote(t table.Name, owner, id string) {
 	_, byItself := standaloneTables[t]
 	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises
-	if !byItself && !caseTables[t] && !concernsAll {
+	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id {
 		return
 	}
 	x.mu.Lock()
@@ -208,6 +209,9 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 	}
 	if byItself {
 		x.mark(row{t, owner, id})
+	}
+	if t == table.SiteChecks {
+		x.mark(profileRow)
 	}
 	if caseTables[t] && owner != casework.NodeOwner {
 		x.mark(rowOf(casework.CaseID(owner)))

@@ -1,10 +1,13 @@
 package waits
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -48,6 +51,11 @@ func (r *reader) ofWorkshopRow(t *entry, at row, decode func(any) error) ([]Wait
 	switch at.table {
 	case table.Provisions:
 		return decodeWaits(decode, func(p care.Record[care.Provision]) ([]Wait, error) { return r.ofProvision(t, p) })
+	case table.Settings:
+		if at != profileRow {
+			return nil, nil
+		}
+		return decodeWaits(decode, r.ofUncheckedSites)
 	case table.WorkOrders:
 		return decodeWaits(decode, r.ofWorkOrder)
 	}
@@ -56,7 +64,34 @@ func (r *reader) ofWorkshopRow(t *entry, at row, decode func(any) error) ([]Wait
 
 func (r *reader) ofSiteCheck(c directory.SiteCheck) []Wait {
 	e := Errand{Kind: SiteToCheck, Words: c.Site, Path: "/direktori/lokasi", Due: r.endOfDay(c.Due())}
-	return []Wait{{Errand: e, For: For{Roles: chiefs, May: casework.SetUp}, From: e.Due.Add(-4 * week)}}
+	return []Wait{{Errand: e, For: For{Roles: chiefs, May: casework.SetUp}, From: e.Due.AddDate(0, 0, -directory.SiteNoticeDays)}}
+}
+
+// profileRow is the only setting because of which something waits.
+var profileRow = row{table.Settings, casework.NodeOwner, caseload.ProfileRow}
+
+// ofUncheckedSites makes one errand, without a deadline, of all sites that were never checked. A new
+// node has more urgent work, so the errand begins three months after the first account was made.
+func (r *reader) ofUncheckedSites(p directory.Profile) (_ []Wait, err error) {
+	p.Registers.SiteChecks, err = casework.RowsOf[directory.SiteCheck](r.tx, table.SiteChecks, casework.NodeOwner)
+	var names []string
+	for _, c := range p.AllSites() {
+		if c.Day == "" {
+			names = append(names, c.Site)
+		}
+	}
+	if err != nil || len(names) == 0 {
+		return nil, err
+	}
+	users, err := casework.RowsOf[casework.User](r.tx, table.Users, casework.NodeOwner)
+	began := cmp.Or(p.Updated, r.cfg.Clock())
+	for _, u := range users {
+		if !u.Created.IsZero() && u.Created.Before(began) {
+			began = u.Created
+		}
+	}
+	e := Errand{Kind: SiteToCheck, Words: strings.Join(names, "; "), Path: "/direktori/lokasi?lihat=periksa"}
+	return []Wait{{Errand: e, For: For{Roles: chiefs, May: casework.SetUp}, From: began.AddDate(0, 3, 0)}}, err
 }
 
 func (r *reader) ofWorkOrder(o workshop.Order) ([]Wait, error) {

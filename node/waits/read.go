@@ -420,7 +420,7 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 		})
 	case table.OpenTickets:
 		t.waits, err = decodeWaits(decode, func(k counter.Ticket) ([]Wait, error) { return ofTicket(k, r.staff), nil })
-	case table.Provisions, table.WorkOrders, table.SiteChecks:
+	case table.Provisions, table.WorkOrders, table.SiteChecks, table.Settings:
 		t.waits, err = r.ofWorkshopRow(t, at, decode)
 	case table.HeardInquiries:
 		t.waits, err = decodeWaits(decode, withoutError(ofHeard))

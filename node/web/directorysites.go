@@ -10,9 +10,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-// mainSite is what the first check calls the balai itself. Checks are public, so it is Indonesian.
-const mainSite = "Gedung utama"
-
 // siteItems are the parts of a check, by the words of their headings.
 var siteItems = []struct {
 	title string
@@ -23,29 +20,24 @@ var siteItems = []struct {
 	{"site.rooms", directory.RoomItems},
 }
 
-// allSites returns the checks of a balai, and one without a day for each site that has none.
-func allSites(p directory.Profile) []directory.SiteCheck {
-	all, names := slices.Clone(p.Registers.SiteChecks), p.Sites
-	if !slices.ContainsFunc(all, func(c directory.SiteCheck) bool { return !slices.ContainsFunc(p.Sites, c.IsOf) }) {
-		names = append([]string{mainSite}, names...)
-	}
-	for _, name := range names {
-		if !slices.ContainsFunc(all, func(c directory.SiteCheck) bool { return c.IsOf(name) }) {
-			all = append(all, directory.SiteCheck{SiteReport: directory.SiteReport{Site: name}})
-		}
-	}
-	slices.SortStableFunc(all, func(a, b directory.SiteCheck) int { // the main site first
-		return slices.IndexFunc(p.Sites, a.IsOf) - slices.IndexFunc(p.Sites, b.IsOf)
-	})
-	return all
-}
-
 func (v *visit) sitesPage() error {
-	p, err := v.cfg.Directory.Profile(v.ctx, v.by)
+	if v.wantsTable() {
+		return v.takeAway(v.cfg.Directory.SiteTable(v.ctx, v.by, v.query("lihat"), v.display.Lang))
+	}
+	list, err := v.cfg.Directory.Sites(v.ctx, v.by, v.query("lihat"))
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("site.title"), Lead: v.t("site.about")}, sitesBody(v, allSites(p)))
+	var chips []ui.NavItem
+	for _, filter := range directory.SiteFilters {
+		chips = append(chips, ui.NavItem{
+			Href:    "/direktori/lokasi?lihat=" + filter,
+			Label:   v.code("site.filter", filter),
+			Count:   list.Counts[filter],
+			Current: filter == list.Show,
+		})
+	}
+	return v.show(ui.PageProps{Title: v.t("site.title"), Lead: v.t("site.about")}, sitesBody(v, list.Items, chips))
 }
 
 func (v *visit) siteLine(c directory.SiteCheck) ui.LineProps {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"serasi/node/access"
@@ -86,10 +87,43 @@ func TestThePublicSeesListsCoursesAndTheCheckOfEachSite(t *testing.T) {
 		check = append(check, item, directory.Good)
 	}
 	w.post("/direktori/lokasi/periksa", check...)
+	for filter, sites := range map[string][2]string{"periksa": {"Manahan", "Gedung utama"}, "perbaikan": {"Gedung utama", "Manahan"}} {
+		page := w.get("/direktori/lokasi?lihat=" + filter)
+		if w.see(page, sites[0], "bentuk=csv"); page.has(sites[1]) {
+			t.Errorf("%s shows %s", filter, sites[1])
+		}
+	}
 	w.see(w.get("/direktori?balai=SRK"), "7 dari 8 tempat kosong", "0 antre, 2 minggu")
 	w.newBrowser()
 	w.see(w.get("/layanan"), "Masih ada tempat", "sekitar 2 minggu", "braille, hidroterapi, kruk, vokasional: menjahit",
 		"juru bahasa isyarat", "Perlu perbaikan", "klinik", "Belum pernah diperiksa")
 	w.now = noon.AddDate(0, 3, 0)
 	w.see(w.get("/layanan"), "lebih dari setahun lalu")
+}
+
+func TestProfessionsAddDevicesAndParticipantsForTheirOwnPeople(t *testing.T) {
+	for _, role := range []casework.Role{access.Therapist, access.Instructor} {
+		w := newStrictWorld(t, ani, desks(&tray{}))
+		own, other := w.serve("Suparno", "1977"), w.serve("Dewi", "2001")
+		helper := casework.Actor{User: casework.UserID(strings.Repeat("7", 32)), Name: "Tri", Roles: []casework.Role{role}}
+		w.become(helper)
+		w.see(w.get("/bengkel"), `href="/bengkel/baru"`)
+		w.see(w.get("/bengkel/baru"), "Belum ada siapa pun")
+		w.put(table.Teams, string(own.ID), string(helper.User), access.TeamMember{User: helper.User, As: string(role), Narrow: true})
+		w.ok(w.shelf.Update(t.Context(), func(tx casework.Tx) error { return access.IndexTeam(tx, own) }))
+		forms := map[string]string{"/bengkel/baru": "AB-"}
+		if role == access.Instructor {
+			w.post("/kursus/baru", "name", "Menjahit dasar", "trade", "menjahit", "places", "8",
+				"from.y", "2026", "from.m", "1", "from.d", "1", "until.y", "2027", "until.m", "6", "until.d", "1")
+			forms[w.linkUnder("/kursus")] = "7 dari 8"
+		}
+		for path, done := range forms {
+			w.see(w.get(path), `value="`+string(own.ID))
+			w.see(w.post(path, "device", "kruk"), `href="#f-kasus"`)
+			if page := w.post(path, "kasus", string(other.ID), "device", "kruk"); page.StatusCode < 400 || w.get(path).has("Dewi") {
+				t.Errorf("%s reaches somebody outside the team at %s", role, path)
+			}
+			w.see(w.post(path, "kasus", string(own.ID), "device", "kruk"), "Suparno", done)
+		}
+	}
 }

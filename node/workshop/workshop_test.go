@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -145,6 +146,17 @@ func TestAnOrderEndsWhenNobodyWaitsForIt(t *testing.T) {
 		"cancelled":   func(b *balai, _ casework.Case, id care.ID) { b.step(id, care.Cancelled) },
 		"erased":      func(b *balai, c casework.Case, _ care.ID) { must(0, b.shred(b.ctx, string(c.ID))) },
 		"handed over": func(b *balai, c casework.Case, _ care.ID) { b.setState(c, casework.HandedOver) },
+		"new measures and then the withdrawal expire": func(b *balai, _ casework.Case, id care.ID) {
+			must(b.Order(b.ctx, worker, id, b.get(id).Version, workshop.OrderRequest{To: "SRK", Measures: new("34 cm")}))
+			b.cutOff = true
+			for range 2 {
+				b.pass(31)
+				_ = b.cfg.Courier.Deliver(b.ctx) // the line is down
+			}
+			b.want("expired", b.get(id).Order.State)
+			b.cutOff = false
+			b.pass(1)
+		},
 		"made at home": func(b *balai, _ casework.Case, id care.ID) {
 			must(b.Order(b.ctx, worker, id, b.get(id).Version, workshop.OrderRequest{To: "MGL"}))
 		},
@@ -235,4 +247,19 @@ func TestTheCheckOfASiteComesDueEachYear(t *testing.T) {
 	b.want("[]", b.errands(head))
 	b.pass(20)
 	b.want("[: site check] []", b.errands(head), b.errands(worker))
+}
+
+func TestSitesThatWereNeverCheckedWaitAsOneAfterThreeMonths(t *testing.T) {
+	b := newWorld(t).srk
+	b.put(table.Users, "", "first", casework.User{ID: "first", Created: b.now})
+	b.pass(80)
+	b.want("[]", b.errands(head))
+	b.put(table.Settings, "", caseload.ProfileRow, directory.Profile{Sites: []string{"Manahan"}, Updated: b.now})
+	b.want("[]", b.errands(head))
+	b.pass(20)
+	for _, site := range []string{"Manahan", "Gedung utama"} {
+		b.want("[: site check] []", b.errands(head), b.errands(worker))
+		b.put(table.SiteChecks, "", site, directory.SiteReport{Site: site, Day: "2026-06-01"})
+	}
+	b.want("[]", b.errands(head))
 }
