@@ -138,7 +138,7 @@ func (a *app) root() *cobra.Command {
 		a.todayVerb(), a.counterVerb(), a.caseVerb(), a.familyVerb(), a.tripVerb(),
 		a.erasureVerb(), a.handoffVerb(), a.partnerVerb(), a.letterVerb(), a.outboxVerb(),
 		a.importVerb(), a.proposalVerb(), a.ownVerb(), a.ledgerVerb(), a.auditVerb(),
-		a.deviceVerb(), a.courseVerb(), a.siteVerb(),
+		a.deviceVerb(), a.courseVerb(), a.siteVerb(), a.directoryVerb(), a.reportVerb(),
 		a.configVerb(), a.backupVerb(), a.offline(a.restoreVerb(), true),
 		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false),
 		a.demoVerb(), a.benchVerb(), a.versionVerb(),

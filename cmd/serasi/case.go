@@ -16,7 +16,7 @@ import (
 func (a *app) caseVerb() *cobra.Command {
 	return a.group("case", a.t("Kasus di balai ini", "Cases of this balai"),
 		a.caseOpen(), a.caseHere(), a.caseShow(), a.caseFind(), a.caseList(), a.caseNote(), a.caseNotes(), a.caseDocument(), a.caseConsent(), a.caseClaim(),
-		a.caseStage(), a.caseAssign(), a.caseClose(), a.caseCustody())
+		a.caseStage(), a.caseAssign(), a.caseGoal(), a.caseRefer(), a.caseSettle(), a.caseClose(), a.caseCustody())
 }
 
 // caseID finds a case by its id, its number, or the whole name of its person if nobody

@@ -107,10 +107,17 @@ func (a *app) courseChange() *cobra.Command {
 }
 
 func (a *app) courseShow() *cobra.Command {
-	return a.signedInVerb("show COURSE", a.t("Satu kursus dengan pesertanya", "One course with its participants"),
+	var asCSV bool
+	cmd := a.signedInVerb("show COURSE", a.t("Satu kursus dengan pesertanya", "One course with its participants"),
 		func(ctx context.Context, c *client.Client, args []string) error {
-			return a.showCourse(a.findCourse(ctx, c, args[0]))
+			v, err := a.findCourse(ctx, c, args[0])
+			if err == nil && asCSV {
+				return a.printFile(c.ListParticipantsCSV(ctx, v.ID))
+			}
+			return a.showCourse(v, err)
 		})
+	cmd.Flags().BoolVar(&asCSV, "csv", false, a.t("daftar peserta sebagai CSV, tanpa nama", "the class list as CSV, without names"))
+	return cmd
 }
 
 func (a *app) courseEnrol() *cobra.Command {

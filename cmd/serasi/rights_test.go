@@ -79,6 +79,15 @@ var asking = map[string]struct {
 	"course add":     {access.RunCourses, "Pijat"},
 	"site list":      {casework.ReadStatus, ""},
 	"site check":     {casework.SetUp, "Manahan"},
+	"directory list": {casework.ReadStatus, ""},
+	"directory show": {casework.ReadStatus, "MGL"},
+	"directory set":  {casework.SetUp, "--capabilities braille"},
+
+	"case goal":       {casework.WriteCase, "{c} --problem a --aim b --activity c --component K1 --base harian --from 2098-01-01 --until 2098-02-01"},
+	"case settle":     {casework.WriteCase, "{x} --given informasi --destination rumah"},
+	"case refer":      {casework.Offer, "{y} --partner M00009 --reason demam --wanted periksa"},
+	"report show":     {casework.ReadReport, "2025-01"},
+	"report register": {casework.FeedRegister, "2025-01 --persons --basis Permensos --reason diminta~oleh~pusat"},
 
 	"audit":          {casework.ReadAudit, "--case {c}"},
 	"erasure ask":    {casework.Erase, "{c} --reason masa~simpan~habis --letter B-1"},

@@ -9,30 +9,36 @@ import (
 	"serasi/node/nodetest"
 )
 
+// terminalAt returns a function that runs a command until it prints what is wanted.
+func terminalAt(t *testing.T, c *nodetest.Cluster, balai, login string) func(line, want string) string {
+	token := tokenOf(t, c.Of(balai), login)
+	return func(line, want string) (found string) {
+		t.Helper()
+		args := append([]string{"--lang", "en", "--url", c.Of(balai).URL(), "--token-file", token}, strings.Fields(line)...)
+		c.WaitFor(line+" to print "+want, func() bool {
+			var out bytes.Buffer
+			if run(t.Context(), args, strings.NewReader(""), &out, &out) != exitGood {
+				t.Fatalf("%s: %s", line, &out)
+			}
+			found = regexp.MustCompile(want).FindString(out.String())
+			return found != "" || want == ""
+		})
+		return found
+	}
+}
+
 // The order and its progress travel between real nodes. Then the case follows, and the device
 // goes on where it was.
 func TestWorkshopCoursesAndSitesByTheCommandLine(t *testing.T) {
 	inEmptyFolder(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")
-	terminal := func(balai, login string) func(line, want string) string {
-		token := tokenOf(t, c.Of(balai), login)
-		return func(line, want string) (found string) {
-			t.Helper()
-			args := append([]string{"--lang", "en", "--url", c.Of(balai).URL(), "--token-file", token}, strings.Fields(line)...)
-			c.WaitFor(line+" to print "+want, func() bool {
-				var out bytes.Buffer
-				if run(t.Context(), args, strings.NewReader(""), &out, &out) != exitGood {
-					t.Fatalf("%s: %s", line, &out)
-				}
-				found = regexp.MustCompile(want).FindString(out.String())
-				return found != "" || want == ""
-			})
-			return found
-		}
-	}
-	srk, mgl := terminal("SRK", "head"), terminal("MGL", "worker")
+	srk, mgl := terminalAt(t, c, "SRK", "head"), terminalAt(t, c, "MGL", "worker")
 	rizal := c.Of("MGL").Open("Rizal", nil)
 	srk("device promise kursi_roda --days 21", "kursi_roda +21")
+	srk("directory set --capabilities braille", "braille")
+	srk("directory set --mode OSS", "OSS")
+	mgl("directory show SRK", "(?s)OSS.*braille.*0 waiting, 21 days")
+	mgl("directory list", "SRK.*OSS")
 	ref := mgl("device ask Rizal kursi_roda", `AB-\w+`)
 	ref = mgl("device order "+ref+" SRK --measures 32cm", `AB-\w+`)
 	srk("device list", ref+" +MGL")
@@ -42,6 +48,7 @@ func TestWorkshopCoursesAndSitesByTheCommandLine(t *testing.T) {
 
 	mgl("course add Pijat --trade pijat --from 2020-01-01 --until 2099-01-01 --places 3", "3/3")
 	mgl("course enrol Pijat Rizal", "Rizal, mengikuti")
+	mgl("course show Pijat --csv", rizal.Number+".mengikuti")
 	mgl("course change Pijat --places 4", "3/4")
 
 	offer := c.Of("MGL").Offer(rizal.ID, "SRK", nil)
@@ -58,6 +65,7 @@ func TestWorkshopCoursesAndSitesByTheCommandLine(t *testing.T) {
 	srk("site check Manahan --day 2020-01-01 --repair ramp --absent parkir,energi "+
 		"--good toilet,ubin_pemandu,juru_isyarat,pegangan,sampah,air,ruang_hijau", "ramp +perlu perbaikan")
 	srk("today", "Yearly check")
+	srk("site list --csv --show perbaikan", "Manahan.*2020-01-01.*perlu perbaikan")
 	srk("site drop Manahan", "")
 	c.Check()
 }

@@ -1,0 +1,27 @@
+package main
+
+import (
+	"net/http"
+	"testing"
+
+	"serasi/node/nodetest"
+)
+
+func TestGoalsReferralsAndTheReportByTheCommandLine(t *testing.T) {
+	inEmptyFolder(t)
+	c := nodetest.Copy(t, "SRK")
+	b, head, worker := c.Of("SRK"), terminalAt(t, c, "SRK", "head"), terminalAt(t, c, "SRK", "worker")
+	b.Open("Rizal", nil)
+	const goal = "case goal Rizal --problem kaki --activity latihan --component K4a --base harian --from 2098-01-01 --until 2098-06-01"
+	worker(goal+" --aim berdiri --kind habilitasi", "berdiri +habilitasi")
+	worker(goal+" --aim berjalan", "(?s)berdiri.*berjalan")
+
+	b.Must("head", http.MethodPost, "/partners", map[string]any{"name": "RSUD", "kind": "rumah sakit"}, nil)
+	worker("case consent Rizal --scope sharing --recipient M00001 --purpose rujukan", "")
+	head("case refer Rizal --partner M00001 --reason demam --wanted periksa", "RSUD")
+
+	b.Open("Dewi", nil)
+	worker("case settle Dewi --given informasi --destination rumah", "closed")
+	head("report show 2025-01", "settled +0")
+	head("report register 2025-01 --format json", "serasi-register/1")
+}
