@@ -96,9 +96,10 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 	return out, nil
 }
 
-// Board returns the houses with their beds, to whoever may find cases. One bed without a name among
-// named ones would reveal a secret case. So whoever lacks a grant learns, among the cases that
-// they may read, only of those that they lead and of people who are away or on offer.
+// Board returns the houses with who has which bed. Whoever may find cases sees it; of a case they
+// may not find, only that the bed is taken. Whoever reads no cases at all sees only that for every
+// bed: one bed without a name among named ones would reveal a secret case. A name, and anything of
+// a secret case, is only for whoever may read the case.
 func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, error) {
 	var out []care.HouseView
 	err := k.cs.guard().Look(ctx, by, casework.Find, ofBoard, func(tx casework.Tx) error {
@@ -133,11 +134,11 @@ func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView,
 		v.Taken = false // the case was erased, and its stay with it
 		return v, nil
 	}
-	if err != nil || k.cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c) != nil {
+	if err != nil || !k.cs.readsCases(tx, by) || k.cs.cfg.Gate.Check(tx, by, casework.Find, &c) != nil {
 		return v, err
 	}
 	card, err := k.cs.cardFor(tx, by, c)
-	if err != nil {
+	if err != nil || card.Initials && len(c.Secrecy) > 0 {
 		return v, err
 	}
 	p, err := casework.PersonOf(tx, c)
@@ -148,12 +149,11 @@ func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView,
 	if _, err := tx.Get(table.Stays, string(c.ID), string(use.Stay), &r); err != nil {
 		return v, err
 	}
-	if len(by.Lacks()) > 0 && c.Lead != by.User && c.State != casework.OnOffer && r.Data.NowAway() == nil {
-		return v, nil
-	}
 	v.Case, v.Number, v.Initials, v.Since = c.ID, c.Number, p.Initials(), r.Data.From
 	v.Sex, v.Age, v.OnOffer = card.Sex, card.Age, c.State == casework.OnOffer
-	v.Name = card.Name
+	if !card.Initials {
+		v.Name = card.Name
+	}
 	if a := r.Data.NowAway(); a != nil {
 		v.Away = a.Kind
 	}

@@ -99,7 +99,7 @@ func (v *visit) bedTile(b care.BedView) (state ui.BedState, number, text, href s
 }
 
 func (v *visit) occupant(b care.BedView) string {
-	return cmp.Or(b.Name, v.t("care.bed.taken"))
+	return cmp.Or(b.Name, joinNonEmpty(b.Initials, v.sexAndYears(b.Sex, b.Age)), v.t("care.bed.taken"))
 }
 
 func occupantPath(b care.BedView) string {
