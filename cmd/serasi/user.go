@@ -34,7 +34,7 @@ func (a *app) userAdd() *cobra.Command {
 				return err
 			}
 			if len(in.Roles) == 0 {
-				return usage("--role", node.Roles())
+				return usage("--role", "%s", node.Roles())
 			}
 			c, err := a.signedIn()
 			if err != nil {
