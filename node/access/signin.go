@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Credentials are what somebody types to sign in.
@@ -147,7 +148,7 @@ func (a *Accounts) recordTry(ctx context.Context, in Credentials, act string, se
 	by, refusal := casework.Actor{Via: in.Via}, casework.Unknown.Because(wrong)
 	err := a.store.Update(context.WithoutCancel(ctx), func(tx casework.Tx) error {
 		if seen.ID == "" {
-			return a.trail.Record(tx, lineOf(by, act, casework.Denied, ""))
+			return a.recordUnknownLogin(tx, lineOf(by, act, casework.Denied, ""))
 		}
 		row, err := getAccount(tx, seen.ID)
 		if err != nil {
@@ -187,6 +188,41 @@ func (a *Accounts) recordTry(ctx context.Context, in Credentials, act string, se
 		return casework.Actor{}, refusal
 	}
 	return by, nil
+}
+
+// unknownLogins is the row of Settings that keeps strangers from filling the audit trail.
+type unknownLogins struct {
+	Hour     time.Time `json:"hour"` // since when Lines counts
+	Lines    int       `json:"lines"`
+	LastLine time.Time `json:"lastLine"`
+	Tries    int       `json:"tries"` // since the last line
+}
+
+const (
+	unknownLoginsID  = "unknown logins"
+	freeUnknownLines = 20 // in an hour; then one a minute, with the count of tries
+)
+
+// recordUnknownLogin always writes a row, so that the answer takes as long as for a login that exists.
+func (a *Accounts) recordUnknownLogin(tx casework.Tx, line casework.Line) error {
+	var u unknownLogins
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, unknownLoginsID, &u); err != nil {
+		return err
+	}
+	now := a.clock().UTC()
+	if casework.Elapsed(now, u.Hour) >= time.Hour {
+		u.Hour, u.Lines = now, 0
+	}
+	if u.Tries++; u.Tries > 1 {
+		line.Why = fmt.Sprintf("%d tries since %s", u.Tries, u.LastLine.Format(time.RFC3339))
+	}
+	if u.Lines < freeUnknownLines || casework.Elapsed(now, u.LastLine) >= time.Minute {
+		if err := a.trail.Record(tx, line); err != nil {
+			return err
+		}
+		u.Lines, u.LastLine, u.Tries = u.Lines+1, now, 0
+	}
+	return tx.Put(table.Settings, casework.NodeOwner, unknownLoginsID, u)
 }
 
 // reprove asks the owner of row for the present password once more.

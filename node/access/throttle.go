@@ -1,6 +1,8 @@
 package access
 
 import (
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -70,7 +72,7 @@ func (t *throttle) begin(now time.Time, account, source string, seed tries) time
 	if wait > 0 {
 		return wait
 	}
-	t.makeRoom(now)
+	t.makeRoom()
 	t.tries[account] = tries{a.count + 1, now}
 	if source != "" {
 		t.tries[source] = tries{s.count + 1, now}
@@ -101,23 +103,16 @@ func (t *throttle) at(key string, now time.Time) tries {
 	return tries{}
 }
 
-// makeRoom keeps the list short: first the forgotten go, then the oldest. An
-// account that exists is counted in the store as well, so to flood the list
-// frees nobody. The caller holds mu.
-func (t *throttle) makeRoom(now time.Time) {
-	if len(t.tries) < maxTries {
+// makeRoom drops the oldest tenth of a full list, so that a flood causes a scan only now and then. An
+// account that exists is counted in the store as well, so to flood the list frees nobody. The
+// caller holds mu.
+func (t *throttle) makeRoom() {
+	const keysOfOneTry = 3
+	if len(t.tries)+keysOfOneTry <= maxTries {
 		return
 	}
-	var oldest string
-	var when time.Time
-	for key, one := range t.tries {
-		if one.stale(now) {
-			delete(t.tries, key)
-		} else if oldest == "" || one.last.Before(when) {
-			oldest, when = key, one.last
-		}
-	}
-	if len(t.tries) >= maxTries {
-		delete(t.tries, oldest)
+	keys := slices.SortedFunc(maps.Keys(t.tries), func(a, b string) int { return t.tries[a].last.Compare(t.tries[b].last) })
+	for _, key := range keys[:len(keys)-maxTries*9/10] {
+		delete(t.tries, key)
 	}
 }
