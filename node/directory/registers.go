@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	maxRegisterRows = 100
+	maxRegisterRows = 500
 	// maxEntry is what gossip carries for one balai, in bytes.
 	maxEntry = 63 << 10
 )
