@@ -134,6 +134,9 @@ type Agent struct {
 	actor   casework.Actor
 }
 
+// ID names the agent's account.
+func (a Agent) ID() casework.UserID { return a.actor.User }
+
 // May reports whether the agent has a right.
 func (a Agent) May(right Right) bool {
 	return a.actor.User != "" && a.Role.May(right) && (right != MayCount || a.Partner.Kind == "lks")

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -134,18 +135,36 @@ func TestEverybodyTriesEveryPageOfPartners(t *testing.T) {
 	staff.see(staff.get("/rujukan/luar/"+string(letter.ID)), "penulis")
 }
 
+func withHiddenFields(a answer, pairs ...string) []string {
+	for _, m := range regexp.MustCompile(`type="hidden" name="(.*?)" value="(.*?)"`).FindAllStringSubmatch(a.body, -1) {
+		pairs = append(pairs, m[1], html.UnescapeString(m[2]))
+	}
+	return pairs
+}
+
 func TestAPartnersWordsOutliveTheSession(t *testing.T) {
 	staff, public := twoPorts(t)
 	w := newAgent(staff, public, "M00001", "endah", district.Facilitator)
 	w.post("/meja/keluar")
-	hidden := func(a answer, pairs ...string) []string {
-		for _, m := range regexp.MustCompile(`type="hidden" name="(.*?)" value="(.*?)"`).FindAllStringSubmatch(a.body, -1) {
-			pairs = append(pairs, m[1], html.UnescapeString(m[2]))
-		}
-		return pairs
-	}
 	asked := w.post("/meja/kirim", "need", "kursi roda")
-	again := w.post("/meja/masuk", hidden(asked, "login", "endah", "password", agentPassword)...)
+	again := w.post("/meja/masuk", withHiddenFields(asked, "login", "endah", "password", agentPassword)...)
 	w.see(again, `action="/meja/kirim"`)
-	w.see(w.post("/meja/kirim", hidden(again)...), "kursi roda", "Tersimpan")
+	w.see(w.post("/meja/kirim", withHiddenFields(again)...), "kursi roda", "Tersimpan")
+}
+
+func TestAPartnersFormIsDoneOnce(t *testing.T) {
+	staff, public := twoPorts(t)
+	w := newAgent(staff, public, "M00001", "endah", district.Facilitator)
+	form := w.get("/meja/kirim").filled(t, "need", "kursi roda")
+	send := func() answer { return w.do(w.request("/meja/kirim", form)) }
+	first := send().Request.URL.Path
+	w.now = w.now.Add(5 * time.Minute)
+	w.do(w.request("/meja/kirim", w.get("/meja/kirim").filled(t))) // any form makes the site drop old answers from memory
+	if again := send().Request.URL.Path; again != first {
+		t.Errorf("five minutes later it leads to %s, not %s", again, first)
+	}
+	w.post("/meja/keluar")
+	if again := w.post("/meja/masuk", withHiddenFields(send(), "login", "endah", "password", agentPassword)...); again.Request.URL.Path != first {
+		t.Errorf("in a new session it leads to %s, not %s", again.Request.URL.Path, first)
+	}
 }

@@ -32,8 +32,9 @@ func (s *Site) agentRoute(pattern string, right district.Right, p func(*agentVis
 		if c, missing := v.r.Cookie(v.agentCookie()); missing == nil {
 			v.token = c.Value
 		}
+		page := func(*visit) error { return p(v) }
 		if right == "" {
-			return p(v)
+			return v.onceFor("", page)
 		}
 		if v.agent, err = v.desk.Agent(v.ctx, v.token); errors.Is(err, casework.Unknown) {
 			return v.askToSignIn()
@@ -43,7 +44,7 @@ func (s *Site) agentRoute(pattern string, right district.Right, p func(*agentVis
 		if err := v.desk.Admit(v.ctx, v.agent, right); err != nil {
 			return err
 		}
-		return p(v)
+		return v.onceFor(v.agent.ID(), page)
 	}, routeKind{open: true})
 }
 
@@ -78,7 +79,6 @@ func (v *agentVisit) askToSignIn() error {
 	if v.r.Method != http.MethodPost || v.r.PostForm.Has("password") {
 		return v.to("/meja/masuk")
 	}
-	v.r.PostForm.Del(fieldNumber)
 	f := ui.NewForm(url.Values{fieldBack: {v.r.URL.Path}, fieldKept: {v.r.PostForm.Encode()}})
 	return v.showSignInForm(f, http.StatusUnauthorized)
 }
@@ -106,6 +106,10 @@ func (v *agentVisit) beginSession() (err error) {
 	v.sendCookie(v.agentCookie(), v.token)
 	v.keepCookie(v.cookieName()+browserCookie, in.Browser, year)
 	kept, _ := url.ParseQuery(f.Value(fieldKept)) // what can be read of it
+	if led := v.earlierRedirect(v.agent.ID(), kept); led != "" {
+		return v.to(led)
+	}
+	kept.Del(fieldNumber)
 	resend := ui.NewForm(kept)
 	if resend.Action = localPath(f.Value(fieldBack)); len(kept) == 0 || !strings.HasPrefix(resend.Action, "/meja/") {
 		return v.to("/meja")

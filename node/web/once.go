@@ -87,11 +87,19 @@ const (
 
 // once runs a page that writes, or tells what came of it before.
 func (v *visit) once(p func(*visit) error) error {
+	if strings.HasPrefix(v.route, "POST "+partnerPrefix) { // agentRoute calls onceFor when it knows the agent
+		return p(v)
+	}
+	return v.onceFor(v.by.User, p)
+}
+
+// onceFor is once for an account of the staff or of a partner or, if user is empty, for a stranger.
+func (v *visit) onceFor(user casework.UserID, p func(*visit) error) error {
 	number := v.r.PostForm.Get(fieldNumber)
 	if v.r.Method != http.MethodPost || number == "" || len(number) > maxFormNumber || repeatable[v.route] {
 		return p(v)
 	}
-	key, mine := string(v.by.User)+" "+number, &sending{done: make(chan struct{}), digest: v.digest(v.r.PostForm)}
+	key, mine := string(user)+" "+number, &sending{done: make(chan struct{}), digest: v.digest(v.r.PostForm)}
 	for {
 		was, busy := v.sendings.LoadOrStore(key, mine)
 		if !busy {
@@ -119,7 +127,7 @@ func (v *visit) once(p func(*visit) error) error {
 			}
 			return true
 		})
-		if kept > maxSendings && !v.signedIn() {
+		if kept > maxSendings && user == "" {
 			v.sendings.CompareAndDelete(key, mine)
 		}
 	}()
@@ -133,11 +141,11 @@ func (v *visit) once(p func(*visit) error) error {
 	}
 	defer func(ctx context.Context, r *http.Request) { v.ctx, v.r = ctx, r }(v.ctx, v.r) // an error page comes after
 	v.ctx, v.r = ctx, v.r.WithContext(ctx)
-	if !v.signedIn() { // the book records signed-in users only
+	if user == "" { // the book records signed-in users only
 		_, err := v.runAndObserve(mine, p)
 		return err
 	}
-	return v.runAndRecord(number, mine, p)
+	return v.runAndRecord(user, number, mine, p)
 }
 
 // over reports whether a sending is no longer of use.
@@ -179,12 +187,12 @@ func (v *visit) runAndObserve(s *sending, p func(*visit) error) (o once.Outcome,
 }
 
 // runAndRecord runs a page under the number of its form, which the node remembers for a day.
-func (v *visit) runAndRecord(number string, s *sending, p func(*visit) error) error {
+func (v *visit) runAndRecord(user casework.UserID, number string, s *sending, p func(*visit) error) error {
 	number = "form " + number // no program can name such a key
-	old, found, err := v.cfg.Once.Reserve(v.ctx, v.by.User, number, v.route)
+	old, found, err := v.cfg.Once.Reserve(v.ctx, user, number, v.route)
 	if found && old.State == once.Done && old.Status != http.StatusCreated && !strings.HasPrefix(old.Digest, s.digest) {
 		number += " " + s.digest // it led on, and another way was chosen after going back
-		old, found, err = v.cfg.Once.Reserve(v.ctx, v.by.User, number, v.route)
+		old, found, err = v.cfg.Once.Reserve(v.ctx, user, number, v.route)
 	}
 	if err != nil {
 		return fmt.Errorf("note that a form is being done: %w", err)
@@ -201,7 +209,7 @@ func (v *visit) runAndRecord(number string, s *sending, p func(*visit) error) er
 	o, route := once.Outcome{State: once.Unknown}, v.route
 	defer func() { // also if p panics
 		o.Route, o.Path, o.Digest = route, v.r.URL.Path, whole()
-		if err := v.cfg.Once.Settle(v.ctx, v.by.User, number, o); err != nil {
+		if err := v.cfg.Once.Settle(v.ctx, user, number, o); err != nil {
 			v.cfg.Log.Error("what came of a form was not stored", "request", v.id, "err", err)
 		}
 	}()
@@ -249,8 +257,8 @@ func (v *visit) digest(fields url.Values) string {
 }
 
 // earlierRedirect returns where a form led that was sent before the session ended, or "".
-func (v *visit) earlierRedirect(fields url.Values) string {
-	old, found, err := v.cfg.Once.Known(v.by.User, "form "+fields.Get(fieldNumber))
+func (v *visit) earlierRedirect(user casework.UserID, fields url.Values) string {
+	old, found, err := v.cfg.Once.Known(user, "form "+fields.Get(fieldNumber))
 	if err != nil || !found || old.State != once.Done || !strings.HasPrefix(old.Digest, v.digest(fields)) {
 		return ""
 	}

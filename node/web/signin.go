@@ -169,7 +169,7 @@ func (v *visit) signIn() error {
 	if v.by, _, err = v.cfg.Sessions.Session(v.ctx, v.cookie); err != nil {
 		return err
 	}
-	if led := v.earlierRedirect(kept); led != "" { // it was sent, and only the answer was lost
+	if led := v.earlierRedirect(v.by.User, kept); led != "" { // it was sent, and only the answer was lost
 		v.tell(v.t("sent.already"))
 		return v.to(led)
 	}
