@@ -57,13 +57,27 @@ func TestAnLKSAcrossTwoBalai(t *testing.T) {
 	paper := client.PaperReferral{Partner: "M00001", Number: "88/KASIH", Name: rare, Need: "tongkat"}
 	srk.Must("desk", http.MethodPost, "/inbound", paper, &sent)
 	srk.Must("worker", http.MethodPost, "/inbound/"+sent.ID+"/decision", client.ReferralDecision{Accept: true, Agrees: "person"}, &sent)
-	given(c, srk, mgl, casework.CaseID(sent.Case))
+	_, there := given(c, srk, mgl, casework.CaseID(sent.Case))
 	var found casework.Page[casework.Card]
 	if mgl.Must("head", http.MethodGet, "/cases?q=88/KASIH", nil, &found); len(found.Items) != 1 {
 		t.Errorf("the partner's number finds %d cases after the handover", len(found.Items))
 	}
-	if srk.Must("worker", http.MethodGet, "/inbound/"+sent.ID, nil, &sent); sent.Progress.To != "MGL" || sent.Owed != "news" {
+	if srk.Must("worker", http.MethodGet, "/inbound/"+sent.ID, nil, &sent); sent.Progress.Referred == "" || sent.Owed != "news" {
 		t.Errorf("after the handover: %+v", sent)
+	}
+	var arrived struct{ Case casework.Case }
+	mgl.Must("head", http.MethodGet, "/cases/"+string(there), nil, &arrived)
+	lead := nodetest.At{Version: arrived.Case.Version, Body: map[string]any{"lead": mgl.Worker()}}
+	mgl.Must("head", http.MethodPost, "/cases/"+string(there)+"/assign", lead, nil)
+	var consents casework.Page[casework.Consent]
+	mgl.Must("head", http.MethodGet, "/cases/"+string(there)+"/consents", nil, &consents)
+	news, _ := casework.First(consents.Items, func(c casework.Consent) bool { return c.Partner != "" })
+	if _, err := mgl.As("worker").WithdrawConsent(t.Context(), string(there), string(news.ID)); err != nil {
+		t.Fatal(err)
+	}
+	var tasks json.RawMessage
+	if mgl.Must("head", http.MethodGet, "/cases/"+string(there)+"/tasks", nil, &tasks); !strings.Contains(string(tasks), "Minta SRK") {
+		t.Errorf("nobody tells the first balai of the withdrawal: %s", tasks)
 	}
 	var directory json.RawMessage
 	wait.For(t, "the free places at the other balai", func() bool {

@@ -3,6 +3,8 @@ package main
 import (
 	"context"
 	"io"
+	"os"
+	"strconv"
 
 	"github.com/spf13/cobra"
 
@@ -11,7 +13,8 @@ import (
 
 func (a *app) partnerVerb() *cobra.Command {
 	return a.group("partner", a.t("Mitra: kiriman mereka, akun, tempat kosong", "Partners: what they sent, accounts, free places"),
-		a.partnerListVerb(), a.partnerSentVerb(), a.partnerEnterVerb(),
+		a.partnerListVerb(), a.partnerAddVerb(), a.partnerChangeVerb(), a.partnerInstitutionsVerb(),
+		a.partnerSentVerb(), a.partnerEnterVerb(),
 		a.signedInVerb("show ID", a.t("Satu kiriman", "One referral"),
 			func(ctx context.Context, c *client.Client, args []string) error {
 				return a.showInbound(c.GetInbound(ctx, args[0]))
@@ -26,9 +29,14 @@ func (a *app) partnerVerb() *cobra.Command {
 			func(ctx context.Context, c *client.Client, args []string) error {
 				return a.showInbound(c.WriteInbound(ctx, args[0], client.NewPartnerMessage{Message: args[1]}))
 			}),
-		a.signedInVerb("settle ID", a.t("Kabar sudah dibaca atau disampaikan", "The news was read, or told"),
+		a.partnerSettleVerb(), a.partnerScansVerb(), a.partnerAttachVerb(),
+		a.signedInVerb("scan PARTNER SCAN", a.t("Tulis isi pindaian ke keluaran standar", "Write a scan to standard output"),
 			func(ctx context.Context, c *client.Client, args []string) error {
-				return a.showInbound(c.SettleInbound(ctx, args[0]))
+				return a.printFile(c.GetPartnerScan(ctx, args[0], args[1]))
+			}),
+		a.signedInVerb("detach PARTNER SCAN", a.t("Hapus pindaian", "Remove a scan"),
+			func(ctx context.Context, c *client.Client, args []string) error {
+				return c.DropPartnerScan(ctx, args[0], args[1])
 			}),
 		a.partnerPlacesVerb(), a.partnerAccountsVerb(), a.partnerInviteVerb(),
 		a.signedInVerb("link ACCOUNT", a.t("Tautan untuk kata sandi baru", "A link for a new password"),
@@ -43,8 +51,12 @@ func (a *app) partnerVerb() *cobra.Command {
 }
 
 func (a *app) partnerListVerb() *cobra.Command {
-	return a.signedInVerb("list", a.t("Mitra dan kodenya", "Partners and their codes"),
+	var asCSV bool
+	cmd := a.signedInVerb("list", a.t("Mitra dan kodenya", "Partners and their codes"),
 		func(ctx context.Context, c *client.Client, _ []string) error {
+			if asCSV {
+				return a.printFile(c.ListPartnersCSV(ctx, client.ListPartnersCSVQuery{}))
+			}
 			page, err := c.ListPartners(ctx, client.ListPartnersQuery{})
 			if err != nil {
 				return err
@@ -55,6 +67,53 @@ func (a *app) partnerListVerb() *cobra.Command {
 			}
 			return a.show(page, a.columns("KODE|NAMA|JENIS|AKREDITASI|SAMPAI", "CODE|NAME|KIND|GRADE|UNTIL"), rows)
 		})
+	cmd.Flags().BoolVar(&asCSV, "csv", false, a.t("seluruh daftar sebagai CSV", "the whole list as CSV"))
+	return cmd
+}
+
+func (a *app) partnerScansVerb() *cobra.Command {
+	return a.signedInVerb("scans PARTNER", a.t("Pindaian perjanjian sebuah mitra", "The scans of a partner's agreements"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			p, err := c.GetPartner(ctx, args[0])
+			if err != nil {
+				return err
+			}
+			var rows [][]string
+			for _, s := range p.Scans {
+				rows = append(rows, []string{s.ID, s.Title, s.Media, when(s.At)})
+			}
+			page := client.Page[client.AgreementScan]{Items: append([]client.AgreementScan{}, p.Scans...)}
+			return a.show(page, a.columns("ID|JUDUL|JENIS|DISIMPAN", "ID|TITLE|TYPE|ADDED"), rows)
+		})
+}
+
+func (a *app) partnerAttachVerb() *cobra.Command {
+	var in client.AddPartnerScanInput
+	cmd := a.signedInVerb("attach PARTNER FILE", a.t("Simpan pindaian perjanjian", "Keep the scan of an agreement"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			file, err := os.Open(args[1])
+			if err != nil {
+				return usage("FILE", "%v", err)
+			}
+			defer func() { _ = file.Close() }() // only read
+			scan, err := c.AddPartnerScan(ctx, args[0], in, client.File{Content: file})
+			if err != nil {
+				return err
+			}
+			return a.facts(scan, "ID", scan.ID, a.t("Judul", "Title"), scan.Title)
+		})
+	cmd.Flags().StringVar(&in.Title, "title", "", a.t("judul atau nomor perjanjian", "title or number of the agreement"))
+	return cmd
+}
+
+func (a *app) partnerSettleVerb() *cobra.Command {
+	var in client.ReferralReading
+	cmd := a.signedInVerb("settle ID", a.t("Kabar sudah dibaca atau disampaikan", "The news was read, or told"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return a.showInbound(c.SettleInbound(ctx, args[0], in))
+		})
+	cmd.Flags().IntVar(&in.Seen, "seen", 0, a.t("jumlah kabar masuk menurut partner show", "the count of arrivals that partner show gave"))
+	return cmd
 }
 
 func (a *app) partnerSentVerb() *cobra.Command {
@@ -89,18 +148,28 @@ func (a *app) partnerEnterVerb() *cobra.Command {
 	cmd.Flags().StringVar(&in.Name, "name", "", a.t("nama orangnya", "name of the person"))
 	cmd.Flags().StringVar(&in.Need, "need", "", a.t("yang dibutuhkan", "what is needed"))
 	cmd.Flags().StringVar(&in.Urgency, "urgency", "", "24h, 3d, normal")
+	cmd.Flags().StringVar(&in.Bidang, "bidang", "", "rehabilitasi, jaminan, pemberdayaan, kemiskinan")
+	cmd.Flags().BoolVar(&in.Recommends, "recommends", false, a.t("ini surat rekomendasi", "it is a letter of recommendation"))
 	cmd.Flags().StringSliceVar(&in.Secrecy, "secrecy", nil, "ABH, NAPZA, HIV, TPPO")
 	return cmd
 }
 
 func (a *app) partnerDecideVerb(verb, short string) *cobra.Command {
 	in := client.ReferralDecision{Accept: verb == "accept"}
-	cmd := a.signedInVerb(verb+" ID", short, func(ctx context.Context, c *client.Client, args []string) error {
+	cmd := a.signedInVerb(verb+" ID", short, func(ctx context.Context, c *client.Client, args []string) (err error) {
+		if in.Known != "" {
+			if in.Known, err = a.caseID(ctx, c, in.Known); err != nil {
+				return err
+			}
+		}
 		return a.showInbound(c.DecideInbound(ctx, args[0], in))
 	})
+	if in.Accept {
+		cmd.Flags().StringVar(&in.Known, "known", "", a.t("kasus orang yang sama di balai ini", "a case of the same person at this balai"))
+	}
 	cmd.Flags().StringVar(&in.Text, "text", "", a.t("jawaban untuk mitra", "the answer for the partner"))
 	cmd.Flags().StringVar(&in.Agrees, "agrees", "",
-		a.t("siapa yang setuju mitra dikabari", "who agrees that the partner hears back")+": person, guardian, family")
+		a.t("siapa yang setuju mitra dikabari", "who agrees that the partner hears back")+": person, guardian")
 	return cmd
 }
 
@@ -114,7 +183,8 @@ func (a *app) showInbound(r client.InboundReferral, err error) error {
 		a.t("Nomor", "Number"), r.Number,
 		a.t("Nama", "Name"), r.Name,
 		a.t("Kebutuhan", "Need"), r.Need,
-		a.t("Keadaan", "State"), r.State,
+		a.t("Keadaan", "State"), r.State + yesNo(r.Recalled, a.t(", lalu ditarik mitra", ", then withdrawn by the partner"), ""),
+		a.t("Kabar masuk", "Arrivals"), strconv.Itoa(r.Arrivals),
 		a.t("Kasus", "Case"), r.CaseNumber,
 		a.t("Kewajiban", "Owed"), r.Owed,
 		a.t("Batas", "Due"), when(r.Due),
@@ -140,8 +210,12 @@ func (a *app) partnerPlacesVerb() *cobra.Command {
 }
 
 func (a *app) partnerAccountsVerb() *cobra.Command {
-	return a.signedInVerb("accounts PARTNER", a.t("Akun sebuah mitra", "The accounts of a partner"),
+	var asCSV bool
+	cmd := a.signedInVerb("accounts PARTNER", a.t("Akun sebuah mitra", "The accounts of a partner"),
 		func(ctx context.Context, c *client.Client, args []string) error {
+			if asCSV {
+				return a.printFile(c.ListPartnerAccountsCSV(ctx, args[0]))
+			}
 			page, err := c.ListPartnerAccounts(ctx, args[0])
 			if err != nil {
 				return err
@@ -152,6 +226,8 @@ func (a *app) partnerAccountsVerb() *cobra.Command {
 			}
 			return a.show(page, a.columns("ID|AKUN|NAMA|PERAN|KEADAAN", "ID|LOGIN|NAME|ROLE|STATE"), rows)
 		})
+	cmd.Flags().BoolVar(&asCSV, "csv", false, a.t("seluruh daftar sebagai CSV", "the whole list as CSV"))
+	return cmd
 }
 
 func (a *app) partnerInviteVerb() *cobra.Command {

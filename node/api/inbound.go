@@ -27,10 +27,12 @@ func (a *API) inboundRoutes() {
 		passIDBody(register.Consent))
 	r.post("/inbound/{id}/messages", "writeInbound").does("Tell or ask the partner something", passIDBody(register.Write))
 	r.post("/inbound/{id}/settle", "settleInbound").does("The reading or the news that was owed is done",
-		passID(register.Settle))
+		passIDBody(register.Settle))
 
 	r.get("/partners/{partner}/accounts", "listPartnerAccounts").does("Who of a partner can sign in at the public port",
 		passID(register.Accounts))
+	r.get("/partners/{partner}/accounts.csv", "listPartnerAccountsCSV", streams).does("The same as a table",
+		noInput(func(c call) (download, error) { return c.takeAway(register.AccountsTable(c, c.by, c.code(), c.lang)) }))
 	r.post("/partners/{partner}/accounts", "addPartnerAccount", created, shownOnce).does(
 		"Make such an account, with a link for its owner", passIDBody(register.AddAccount))
 	r.put("/partner-accounts/{id}", "changePartnerAccount").does("Give it another role, close it or open it again",

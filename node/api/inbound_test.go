@@ -32,6 +32,7 @@ func everyInboundCall(w *world, do doer) {
 	var made struct{ ID string }
 	lks := do(w, "head", "POST", base+"/partners", `{"name":"LKS Kasih","kind":"lks"}`, 201).Header().Get("Location")
 	do(w, "head", "PUT", lks+"/places", `{"total":20,"free":3}`, 204)
+	do(w, "budi", "GET", base+"/partners.csv?q=kasih", "", 200)
 	const scan = "--b\r\nContent-Disposition: form-data; name=title\r\n\r\n12/2026\r\n" +
 		"--b\r\nContent-Disposition: form-data; name=file; filename=a.pdf\r\n\r\n%PDF-1.4\r\n--b--\r\n"
 	do(w, "head", "POST", lks+"/scans", scan, 201, header("Content-Type", "multipart/form-data; boundary=b")).into(&made)
@@ -45,6 +46,7 @@ func everyInboundCall(w *world, do doer) {
 	do(w, "head", "POST", lks+"/accounts", `{"login":"endah","name":"Endah","role":"kepala balai"}`, 422)
 	do(w, "head", "POST", lks+"/accounts", `{"login":"endah","name":"Endah","role":"staf"}`, 201).into(&made)
 	do(w, "head", "GET", lks+"/accounts", "", 200)
+	do(w, "head", "GET", lks+"/accounts.csv", "", 200)
 	do(w, "head", "POST", base+"/partner-accounts/"+string(w.users["budi"].ID)+"/link", "", 404)
 	do(w, "head", "POST", base+"/partner-accounts/"+made.ID+"/link", "", 200)
 	do(w, "head", "PUT", base+"/partner-accounts/"+made.ID, `{"disabled":true}`, 200)
@@ -58,5 +60,5 @@ func everyInboundCall(w *world, do doer) {
 	do(w, "budi", "POST", at+"/messages", `{"message":"Dijemput Senin"}`, 409)
 	do(w, "budi", "POST", at+"/consent", `{"agrees":"person"}`, 200)
 	do(w, "budi", "POST", at+"/messages", `{"message":"Dijemput Senin"}`, 200)
-	do(w, "budi", "POST", at+"/settle", "", 200)
+	do(w, "budi", "POST", at+"/settle", `{"seen":0}`, 200)
 }

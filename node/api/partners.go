@@ -20,6 +20,10 @@ func (a *API) partnerRoutes() {
 		withParams(func(c call, q partnersQuery) ([]partner.Partner, error) {
 			return partners.Partners(c, c.by, q.Q)
 		}))
+	r.get("/partners.csv", "listPartnersCSV", streams).does("The same as a table, without contact persons",
+		withParams(func(c call, q partnersQuery) (download, error) {
+			return c.takeAway(partners.Table(c, c.by, q.Q, c.lang))
+		}))
 	r.post("/partners", "addPartner", created, partnerETag, partnerURL).does(
 		"Register one; it gets a code that consents can name",
 		withBody(func(c call, b partnerBody) (knownPartner, error) {

@@ -47,6 +47,10 @@ func (exporter) Export(tx casework.Tx, id casework.CaseID) (b caseload.Bundle, e
 	return b, err
 }
 
+func (exporter) HiddenFromOutsiders(_ casework.Tx, c casework.Case) (bool, error) {
+	return c.Withheld(), nil
+}
+
 // stored puts a case into the store, where the real rooms look.
 func (w *world) stored(lead casework.UserID) casework.CaseID {
 	w.t.Helper()

@@ -14,7 +14,7 @@ import (
 var rights = map[casework.Action]string{
 	casework.Register: "openCase register announce complain",
 	casework.Find: `listProposals listProposalsCSV getProposal listCases searchCases findDoubles listTasks listHouses listLetters letterRegister letterRegisterCSV letterSettings
-		listPartners getPartner getPartnerScan listOutside getWorklist`,
+		listPartners listPartnersCSV getPartner getPartnerScan listOutside getWorklist`,
 	casework.ReadCase: `getCase custody readiness timeline listNotes listDocuments getDocument listConsents listDoubles listTeam listSheets getSheet
 		getPlan getStays getTasks getEnding listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers listHouseholdMembersCSV listRelatives listRelativesCSV listProgrammes listVisits
 		getHandoff readHandoff getLetter letterFile letterText letterBraille getOutside listInquiries getRestriction`,
@@ -57,7 +57,7 @@ var rights = map[casework.Action]string{
 	casework.FeedRegister:  "feedRegister",
 	casework.PrepareImport: "listImports getImport listImportRows uploadTable mapImport discardImport getImportTemplate getImportCorrections",
 	casework.Import:        "runImport undoImport",
-	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar setBookingHours addHouse editHouse listPartners getPartner addPartner changePartner setPartnerPlaces addPartnerScan getPartnerScan dropPartnerScan setOwnProfile setPromises checkSite dropSiteCheck setUpLetters actOnLetter",
+	casework.SetUp:         "setOwnLists listDesks setDesk previewForm putForm setCalendar setBookingHours addHouse editHouse listPartners listPartnersCSV getPartner addPartner changePartner setPartnerPlaces addPartnerScan getPartnerScan dropPartnerScan setOwnProfile setPromises checkSite dropSiteCheck setUpLetters actOnLetter",
 
 	access.ServeCounter: `listDesks listQueues callNext getCounterMonth counterMonthTable giveTicket listTickets ticketTable getTicket
 		callTicket moveTicket endTicket registerVisitor attachVisitor listExpectedVisitors giveAppointmentTicket`,
@@ -69,7 +69,7 @@ var rights = map[casework.Action]string{
 
 	access.OpenPublicPort: "switchPublicPort",
 
-	access.KeepPartnerAccounts: "listPartnerAccounts addPartnerAccount changePartnerAccount linkPartnerAccount",
+	access.KeepPartnerAccounts: "listPartnerAccounts listPartnerAccountsCSV addPartnerAccount changePartnerAccount linkPartnerAccount",
 
 	access.RunWorkshop: "listDevices listDevicesCSV getDevice changeDevice askDevice orderDevice",
 

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -17,13 +16,15 @@ import (
 type Outsider struct {
 	Key  string // unique among all balai and no secret, because consents travel: "SRK M00001"
 	Name string // as staff read it in the list of consents
+
+	// Under, if set, is the only consent that counts. A later consent about another matter then
+	// does not reopen what the person has withdrawn.
+	Under casework.ConsentID
 }
 
 // progressPrefix begins the recipient of a consent to tell progress. Such a consent has the scope
 // "sharing", which older nodes know. The prefix keeps it from counting as a consent to share the file.
 const progressPrefix = "Kabar saja: "
-
-func (o Outsider) suffix() string { return " [" + o.Key + "]" }
 
 // Consent is the consent that lets o hear how a case goes. Record it with AddConsent or
 // AddConsentIn. GivenBy is one of casework.ConsentGivers, and how one of casework.ConsentWays.
@@ -31,7 +32,7 @@ func (o Outsider) Consent(givenBy, how string) casework.Consent {
 	name := []rune(o.Name)
 	return casework.Consent{
 		Scope:   casework.ForSharing,
-		Partner: progressPrefix + string(name[:min(len(name), 80)]) + o.suffix(),
+		Partner: progressPrefix + string(name[:min(len(name), 80)]) + " [" + o.Key + "]",
 		Purpose: "Kabar bahwa orangnya diterima, dilayani, dirujuk, atau selesai",
 		GivenBy: givenBy,
 		How:     how,
@@ -41,23 +42,29 @@ func (o Outsider) Consent(givenBy, how string) casework.Consent {
 // ProgressRecipient returns the name of whoever may hear of progress under c. It reports false for
 // every other kind of consent.
 func ProgressRecipient(c casework.Consent) (name string, ok bool) {
-	name, ok = strings.CutPrefix(c.Partner, progressPrefix)
-	if i := strings.LastIndex(name, " ["); ok && i >= 0 && c.Scope == casework.ForSharing {
-		return name[:i], true
+	o, ok := outsiderOf(c)
+	return o.Name, ok
+}
+
+func outsiderOf(c casework.Consent) (Outsider, bool) {
+	rest, begins := strings.CutPrefix(c.Partner, progressPrefix)
+	rest, ends := strings.CutSuffix(rest, "]")
+	if i := strings.LastIndex(rest, " ["); begins && ends && i >= 0 && c.Scope == casework.ForSharing {
+		return Outsider{Name: rest[:i], Key: rest[i+len(" ["):]}, true
 	}
-	return "", false
+	return Outsider{}, false
 }
 
 // Progress is all that an outsider may learn of a case. The zero value says nothing, not even
-// that there is a case.
+// that there is a case. It never says where the person went: this balai would not know if they
+// went into hiding there.
 type Progress struct {
-	Accepted  casework.Day       `json:"accepted,omitempty" doc:"The case was opened"`
-	Served    casework.Day       `json:"served,omitempty" doc:"The first service or bed"`
-	Housed    casework.Day       `json:"housed,omitempty" doc:"The person has had a bed since"`
-	Referred  casework.Day       `json:"referred,omitempty" doc:"Another balai or a partner took over"`
-	To        casework.BalaiCode `json:"to,omitempty" doc:"The balai that took over"`
-	Left      casework.Day       `json:"left,omitempty" doc:"The service ended; the reason is never told"`
-	Aftercare bool               `json:"aftercare,omitempty" doc:"Visits of after-care follow"`
+	Accepted  casework.Day `json:"accepted,omitempty" doc:"The case was opened"`
+	Served    casework.Day `json:"served,omitempty" doc:"The first service or bed"`
+	Housed    casework.Day `json:"housed,omitempty" doc:"The person has had a bed since"`
+	Referred  casework.Day `json:"referred,omitempty" doc:"Another balai or a partner took over"`
+	Left      casework.Day `json:"left,omitempty" doc:"The service ended; the reason is never told"`
+	Aftercare bool         `json:"aftercare,omitempty" doc:"Visits of after-care follow"`
 }
 
 // ProgressFor is the only way by which news of a case reaches an outsider. It returns the zero
@@ -73,27 +80,39 @@ func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (P
 	} else if err != nil {
 		return Progress{}, err
 	}
-	consents, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
-	now := cs.now()
-	if err != nil || !slices.ContainsFunc(consents, func(k casework.Consent) bool { return to.hearsUnder(k, now) }) {
+	if consent, err := cs.ProgressConsent(tx, id, to); err != nil || consent == "" {
 		return Progress{}, err
 	}
-	if hidden, err := HiddenFromOutsiders(tx, c); hidden || err != nil {
+	if hidden, err := cs.HiddenFromOutsiders(tx, c); hidden || err != nil {
 		return Progress{}, err
 	}
 	return zeroOnError(cs.progressOf(tx, c))
 }
 
-// hearsUnder does not count a consent that an officer gave in the person's place: news is never urgent.
-func (o Outsider) hearsUnder(c casework.Consent, now time.Time) bool {
-	_, ok := ProgressRecipient(c)
-	return ok && strings.HasSuffix(c.Partner, o.suffix()) && c.GivenBy != "officer" && c.Valid(now)
+// ProgressConsent returns the consent under which an outsider may hear of a case now, or "". It does
+// not count one that an officer gave in the person's place: news is never urgent.
+func (cs *Cases) ProgressConsent(tx casework.Tx, id casework.CaseID, to Outsider) (casework.ConsentID, error) {
+	consents, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
+	found, _ := casework.First(consents, func(c casework.Consent) bool {
+		o, ok := outsiderOf(c)
+		return ok && o.Key == to.Key && (to.Under == "" || to.Under == c.ID) && c.GivenBy != "officer" && c.Valid(cs.now())
+	})
+	return found.ID, err
 }
 
-// HiddenFromOutsiders reports whether any case of the person of c is secret or restricted. Otherwise
-// somebody in hiding could be traced through a second, harmless case.
-func HiddenFromOutsiders(tx casework.Tx, c casework.Case) (bool, error) {
-	for ids, i := []casework.CaseID{c.ID}, 0; i < len(ids); i++ {
+// HiddenFromOutsiders reports whether any case of the person of c, or of a likely double, is secret or
+// restricted. Otherwise somebody in hiding could be traced through a second, harmless case.
+func (cs *Cases) HiddenFromOutsiders(tx casework.Tx, c casework.Case) (bool, error) {
+	doubles, complete, err := cs.strongDoubles(tx, c)
+	if err != nil || !complete {
+		return true, err
+	}
+	return HasHiddenCase(tx, append(doubles, c.ID)...)
+}
+
+// HasHiddenCase reports whether the person of one of these cases has any case that is secret or restricted.
+func HasHiddenCase(tx casework.Tx, ids ...casework.CaseID) (bool, error) {
+	for i := 0; i < len(ids); i++ {
 		one, err := casework.CaseOf(tx, ids[i])
 		if errors.Is(err, casework.NotFound) {
 			continue
@@ -110,6 +129,37 @@ func HiddenFromOutsiders(tx casework.Tx, c casework.Case) (bool, error) {
 		ids = union(ids, more)
 	}
 	return false, nil
+}
+
+// strongDoubles returns the strong matches of the person of c, except those that staff found to be somebody else.
+// The list is not complete while a node that has just started still reads its cases into the index.
+func (cs *Cases) strongDoubles(tx casework.Tx, c casework.Case) (ids []casework.CaseID, complete bool, err error) {
+	var p casework.Person
+	_, err1 := tx.Get(table.Persons, string(home(c)), string(c.Person), &p)
+	decisions, err2 := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home(c))
+	if err := cmp.Or(err1, err2); err != nil || len(p.Claims) == 0 {
+		return nil, true, err
+	}
+	if !cs.isReady() {
+		return nil, false, nil
+	}
+	for _, m := range cs.cfg.Index.Doubles(p, 4*maxDoubles) {
+		if !m.Strong || m.Case == c.ID {
+			continue
+		}
+		other, err := casework.CaseOf(tx, m.Case)
+		if err != nil && !errors.Is(err, casework.NotFound) {
+			return nil, false, err
+		}
+		ruledOut := func(d casework.PairDecision) bool {
+			_, who := otherOfPair(d, p.ID)
+			return who == other.Person && d.Verdict == casework.Different
+		}
+		if !slices.ContainsFunc(decisions, ruledOut) {
+			ids = append(ids, m.Case)
+		}
+	}
+	return ids, true, nil
 }
 
 // casesOfSamePerson returns the episodes of the person of c, and the first case of each record joined to theirs.
@@ -145,7 +195,7 @@ func (cs *Cases) progressOf(tx casework.Tx, c casework.Case) (Progress, error) {
 		for _, s := range stubs {
 			p.Referred = max(p.Referred, cs.day(s.At))
 		}
-		p.Referred, p.To, p.Housed = cmp.Or(p.Referred, cs.day(c.Changed)), c.To, ""
+		p.Referred, p.Housed = cmp.Or(p.Referred, cs.day(c.Changed)), ""
 	case c.State == casework.Closed && c.Reason == casework.EndedReferred:
 		p.Referred = cs.day(c.Ended)
 	case c.State == casework.Closed:
@@ -159,7 +209,8 @@ func (cs *Cases) progressOf(tx casework.Tx, c casework.Case) (Progress, error) {
 
 // AddConsentIn records a consent inside the caller's transaction, with its audit line. The caller
 // has asked the gate. The errors are those of AddConsent, but a closed case takes a consent too:
-// after-care begins then.
+// after-care begins then. It ignores a second consent for one outsider, which would outlive the
+// withdrawal of the first.
 func (cs *Cases) AddConsentIn(tx casework.Tx, by casework.Actor, id casework.CaseID, c casework.Consent) error {
 	f, err := cs.loadCase(tx, id, by.User)
 	if err != nil {
@@ -169,6 +220,11 @@ func (cs *Cases) AddConsentIn(tx casework.Tx, by casework.Actor, id casework.Cas
 	c.Handoff = f.outgoingTransfer()
 	if err := cmp.Or(casework.Faulty(c.Check()...), cs.checkInCareOrClosed(f.c)); err != nil {
 		return err
+	}
+	if to, ok := outsiderOf(c); ok {
+		if first, err := cs.ProgressConsent(tx, id, to); err != nil || first != "" {
+			return err
+		}
 	}
 	return errors.Join(
 		put(tx, table.Consents, id, string(c.ID), c),

@@ -67,3 +67,34 @@ func TestOutsidersLearnOnlyWhatWasAgreed(t *testing.T) {
 		}
 	}
 }
+
+func TestADoubleOfASecretCaseIsHiddenUntilRuledOut(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	village := caseload.Outsider{Key: "SRK M00001", Name: "Puskesos Jebres"}
+	in := casework.Intake{Claims: []casework.Claim{named("Sutinah")}, Urgency: casework.NotUrgent, Basis: casework.ByPublicTask}
+	plain, _, _, err := d.Open(ctx, worker, in)
+	ok(t, err)
+	in.Secrecy = []casework.Secrecy{casework.SecretTPPO}
+	secret, _, _, err := d.Open(ctx, worker, in)
+	ok(t, err)
+	agreeAndAsk := func() (p caseload.Progress) {
+		ok(t, d.store.Update(ctx, func(tx casework.Tx) (err error) {
+			if err = d.AddConsentIn(tx, worker, plain.ID, village.Consent("person", "spoken")); err == nil {
+				p, err = d.ProgressFor(tx, plain.ID, village)
+			}
+			return err
+		}))
+		return p
+	}
+	if got := agreeAndAsk(); got != (caseload.Progress{}) {
+		t.Errorf("before anybody has judged: %+v", got)
+	}
+	_, err = d.Judge(ctx, worker, secret.ID, plain.ID, casework.Judgement{Verdict: casework.Different, Why: "ibunya lain"})
+	ok(t, err)
+	if agreeAndAsk().Accepted == "" {
+		t.Error("a namesake stays hidden")
+	}
+	if n := d.store.Count(table.Consents); n != 1 {
+		t.Errorf("%d consents: one would outlive the withdrawal of the other", n)
+	}
+}

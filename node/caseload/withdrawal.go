@@ -20,8 +20,12 @@ func (f *caseTx) tellOfWithdrawal(c casework.Consent) error {
 	if c.Scope != casework.ForSharing || to == "" {
 		return nil
 	}
-	if _, news := ProgressRecipient(c); news { // to tell of the withdrawal would itself be news
-		return nil
+	if name, news := ProgressRecipient(c); news { // to tell the outsider would itself be news
+		if c.Balai == "" || c.Balai == f.cfg.Balai {
+			return nil
+		}
+		// The balai that recorded the consent gives the news, and goes by its own copy.
+		return f.addWithdrawalTask("Minta " + string(c.Balai) + " menarik juga persetujuan kabar untuk " + name)
 	}
 	told, holds, err := f.holdsData(c.Recipient)
 	if err != nil || told || !holds && c.Partner == "" {
@@ -30,9 +34,13 @@ func (f *caseTx) tellOfWithdrawal(c casework.Consent) error {
 	if err := f.step(casework.Step{What: casework.ConsentEnded, Other: c.Recipient, Words: c.Partner}); err != nil {
 		return err
 	}
+	return f.addWithdrawalTask("Beri tahu " + to + ": persetujuan berbagi data ditarik")
+}
+
+func (f *caseTx) addWithdrawalTask(what string) error {
 	due := f.day(f.now).Plus(withdrawalDays)
 	task := newRecord(f, care.Task{
-		What: "Beri tahu " + to + ": persetujuan berbagi data ditarik",
+		What: what,
 		Kind: care.DueTask,
 		Due:  due,
 		For:  f.c.Lead,

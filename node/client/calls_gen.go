@@ -1203,8 +1203,8 @@ func (c *Client) WriteInbound(ctx context.Context, id string, in NewPartnerMessa
 
 // SettleInbound calls POST /api/v1/inbound/{id}/settle.
 // The reading or the news that was owed is done.
-func (c *Client) SettleInbound(ctx context.Context, id string) (InboundReferral, error) {
-	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound/" + segment(id) + "/settle"})
+func (c *Client) SettleInbound(ctx context.Context, id string, in ReferralReading) (InboundReferral, error) {
+	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound/" + segment(id) + "/settle", Body: in})
 }
 
 // ListIncidents calls GET /api/v1/incidents.
@@ -1615,6 +1615,12 @@ func (c *Client) AddPartner(ctx context.Context, in PartnerBody) (KnownPartner, 
 	return call[KnownPartner](ctx, c, Request{Method: "POST", Path: "/api/v1/partners", Body: in})
 }
 
+// ListPartnersCSV calls GET /api/v1/partners.csv.
+// The same as a table, without contact persons.
+func (c *Client) ListPartnersCSV(ctx context.Context, q ListPartnersCSVQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/partners.csv", Query: values(q)})
+}
+
 // GetPartner calls GET /api/v1/partners/{partner}.
 // One of them, with what speaks against it today.
 func (c *Client) GetPartner(ctx context.Context, partner string) (KnownPartner, error) {
@@ -1637,6 +1643,12 @@ func (c *Client) ListPartnerAccounts(ctx context.Context, partner string) (Page[
 // Make such an account, with a link for its owner.
 func (c *Client) AddPartnerAccount(ctx context.Context, partner string, in NewPartnerAccount) (PartnerAccount, error) {
 	return call[PartnerAccount](ctx, c, Request{Method: "POST", Path: "/api/v1/partners/" + segment(partner) + "/accounts", Body: in})
+}
+
+// ListPartnerAccountsCSV calls GET /api/v1/partners/{partner}/accounts.csv.
+// The same as a table.
+func (c *Client) ListPartnerAccountsCSV(ctx context.Context, partner string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/partners/" + segment(partner) + "/accounts.csv"})
 }
 
 // SetPartnerPlaces calls PUT /api/v1/partners/{partner}/places.

@@ -1914,7 +1914,7 @@ type InboundReferral struct {
 	Urgency     string           `json:"urgency,omitempty"`
 	Secrecy     []string         `json:"secrecy,omitempty"`
 	Recommends  bool             `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
-	Agrees      string           `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person, guardian or family
+	Agrees      string           `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person or guardian
 	Steps       []ChainStep      `json:"steps,omitempty"`
 	Messages    []PartnerMessage `json:"messages,omitempty"`
 	Answer      *ReferralAnswer  `json:"answer,omitempty"`
@@ -1923,6 +1923,8 @@ type InboundReferral struct {
 	Progress    Progress         `json:"progress,omitzero"` // What the partner may hear
 	Hears       bool             `json:"hears,omitempty"`   // The partner sees more than that it was received
 	Case        string           `json:"case,omitempty"`
+	Recalled    bool             `json:"recalled,omitempty"` // The partner withdrew it without knowing that it was answered
+	Arrivals    int              `json:"arrivals,omitempty"` // How many messages, visits and withdrawals came from the partner
 	CaseNumber  string           `json:"caseNumber,omitempty"`
 	Owed        string           `json:"owed,omitempty"` // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
 	Due         time.Time        `json:"due,omitzero"`   // By when
@@ -2437,6 +2439,11 @@ type ListOutsideQuery struct {
 	Limit   *int   `url:"limit"`
 }
 
+// ListPartnersCSVQuery is the query of [Client.ListPartnersCSV].
+type ListPartnersCSVQuery struct {
+	Q string `url:"q"` // Part of the name, kind, services, region or code
+}
+
 // ListPartnersQuery is the query of [Client.ListPartners].
 type ListPartnersQuery struct {
 	Q string `url:"q"` // Part of the name, kind, services, region or code
@@ -2858,6 +2865,7 @@ type NewPartnerAccount struct {
 type NewPartnerMessage struct {
 	Due     string `json:"due,omitempty"` // By when the partner should answer
 	Message string `json:"message"`
+	Seen    int    `json:"seen,omitempty"` // The field arrivals as you read it; what came later stays unread
 }
 
 // NewPrepared is the schema NewPrepared of the OpenAPI document.
@@ -3247,7 +3255,7 @@ type PairDecision struct {
 // PaperReferral is the schema PaperReferral of the OpenAPI document.
 type PaperReferral struct {
 	Address    string   `json:"address,omitempty"`
-	Agrees     string   `json:"agrees,omitempty"` // Who agreed, by the partner's word, that it hears back: person, guardian or family
+	Agrees     string   `json:"agrees,omitempty"` // Who agreed, by the partner's word, that it hears back: person or guardian
 	Bidang     string   `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
 	Born       string   `json:"born,omitempty"`   // 2015-08-17, 2015-08 or 2015
 	Day        string   `json:"day,omitempty"`    // When it came; without it: today
@@ -3553,7 +3561,6 @@ type Progress struct {
 	Served    string `json:"served,omitempty"`    // The first service or bed
 	Housed    string `json:"housed,omitempty"`    // The person has had a bed since
 	Referred  string `json:"referred,omitempty"`  // Another balai or a partner took over
-	To        string `json:"to,omitempty"`        // The balai that took over
 	Left      string `json:"left,omitempty"`      // The service ended; the reason is never told
 	Aftercare bool   `json:"aftercare,omitempty"` // Visits of after-care follow
 }
@@ -3929,16 +3936,22 @@ type ReferralAnswer struct {
 
 // ReferralConsent is the schema ReferralConsent of the OpenAPI document.
 type ReferralConsent struct {
-	Agrees string `json:"agrees,omitempty"` // person, guardian or family. Empty withdraws the consent to tell of a refusal
+	Agrees string `json:"agrees,omitempty"` // person or guardian. Empty withdraws the consent to tell of a refusal
 }
 
 // ReferralDecision is the schema ReferralDecision of the OpenAPI document.
 type ReferralDecision struct {
 	Accept  bool     `json:"accept"`
-	Agrees  string   `json:"agrees,omitempty"`  // Who agreed that the partner hears back: person, guardian or family. Without it the partner sees only that the referral was received
+	Agrees  string   `json:"agrees,omitempty"`  // Who agreed that the partner hears back: person or guardian. Without it the partner sees only that the referral was received
 	Known   string   `json:"known,omitempty"`   // A case of the same person here: the referral joins it or, if it has ended, begins a new episode
 	Secrecy []string `json:"secrecy,omitempty"` // Groups beside those that the partner named
+	Seen    int      `json:"seen,omitempty"`    // The field arrivals as you read it; what came later stays unread
 	Text    string   `json:"text,omitempty"`    // What happens next; a refusal needs its reason and advice
+}
+
+// ReferralReading is the schema ReferralReading of the OpenAPI document.
+type ReferralReading struct {
+	Seen int `json:"seen,omitempty"` // The field arrivals as you read it; what came later stays unread
 }
 
 // RegisterEntry is the schema RegisterEntry of the OpenAPI document.

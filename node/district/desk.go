@@ -23,14 +23,14 @@ const (
 
 // sees keeps a secret referral to its writer, those who sign, and whoever has to take its next step.
 // Only the partner's own mark counts: a secrecy that the balai added must make no difference.
-func (a Agent) sees(rec *record) bool {
+func (a Agent) sees(k Card) bool {
 	switch {
-	case rec.Partner != a.Partner.Code, rec.Shredded && rec.Sent.IsZero():
+	case k.Partner != a.Partner.Code, k.Shredded && k.Sent.IsZero():
 		return false
-	case rec.Writer == a.actor.User, a.May(MaySign):
+	case k.Writer == a.actor.User, a.May(MaySign):
 		return true
-	case rec.Discreet:
-		return rec.State != Draft && a.MayAdvance(rec.State)
+	case k.Discreet:
+		return k.State != Draft && a.MayAdvance(k.State)
 	}
 	return a.May(MaySeeAll)
 }
@@ -42,6 +42,12 @@ func (rec *record) shownToPartner() InboundReferral {
 		out.ReferralText = ReferralText{Number: out.Number, Name: out.Name}
 	}
 	switch {
+	case rec.Recalled:
+		out.State = Withdrawn
+	case out.Progress.Referred != "": // what was written may say where the person went
+		answer := *out.Answer
+		answer.Text = ""
+		out.Answer, out.Messages = &answer, nil
 	case out.Veiled && rec.State != Withdrawn:
 		out.State = Received
 	case rec.State == Sent:
@@ -55,7 +61,7 @@ func (d *Desk) visible(a Agent, rec *record) bool {
 	if rec.Writer == "" && !rec.partnerHears() { // the person may have brought the paper, and its entry would tell that they came
 		return false
 	}
-	return a.sees(rec) && (rec.partnerHears() || !d.cardIsOld(rec.Card))
+	return a.sees(rec.Card) && (rec.partnerHears() || !d.cardIsOld(rec.Card))
 }
 
 // A Day is the first page of an agent.
@@ -73,13 +79,15 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 		if err := cmp.Or(a.need(MayDraft), err); err != nil {
 			return err
 		}
-		cards = slices.DeleteFunc(cards, func(k Card) bool { return k.Partner != a.Partner.Code })
+		cards = slices.DeleteFunc(cards, func(k Card) bool { return !a.sees(k) })
 		slices.SortStableFunc(cards, func(x, y Card) int { return x.Sent.Compare(y.Sent) })
 		var all []InboundReferral
 		for _, k := range cards {
-			rec, err := d.complete(tx, k)
-			if err != nil {
-				return err
+			rec := &record{Card: k, sender: a.Partner}
+			if k.Consent != "" && !k.Shredded || rec.partnerHears() { // of the others, the card has all that is shown
+				if rec, err = d.complete(tx, k); err != nil {
+					return err
+				}
 			}
 			if !d.visible(a, rec) {
 				continue
@@ -178,18 +186,6 @@ func (d *Desk) Draft(ctx context.Context, a Agent, id ID, in ReferralText, submi
 	})
 }
 
-// checkRoom bounds what a stolen account can store. Discarded drafts count until the daily sweep removes them.
-func checkRoom(tx casework.Tx, of casework.BalaiCode) error {
-	cards, err := allCards(tx)
-	cards = slices.DeleteFunc(cards, func(k Card) bool {
-		return k.Partner != of || !k.Answered.IsZero() || k.State == Withdrawn && k.Unread.IsZero()
-	})
-	if len(cards) >= maxPending {
-		return casework.TooMany.Because("your office has too many unanswered referrals and drafts; call the balai")
-	}
-	return err
-}
-
 func (d *Desk) step(a Agent, rec *record, to State, why string) {
 	rec.file.Steps = append(rec.file.Steps, ChainStep{From: rec.State, By: a.Name, At: d.now(), Why: why})
 	rec.State = to
@@ -227,7 +223,8 @@ func (d *Desk) Return(ctx context.Context, a Agent, id ID, seen int, why string)
 	})
 }
 
-// Withdraw discards a draft, or takes back an unanswered referral. Staff read the latter before it is deleted.
+// Withdraw discards a draft, or takes back a referral whose answer the partner does not know.
+// Staff read the latter before it is deleted. The partner sees the same whether or not it was answered.
 func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 	return d.change(ctx, a, id, "withdrawal of a referral", func(_ casework.Tx, rec *record) error {
 		switch rec.shownToPartner().State {
@@ -235,8 +232,13 @@ func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 			if rec.Shredded = true; rec.Writer == a.actor.User {
 				return nil
 			}
-		case Sent:
-			rec.State, rec.Unread = Withdrawn, d.now()
+		case Sent, Received:
+			if rec.State == Sent {
+				rec.State = Withdrawn
+			} else {
+				rec.Recalled, rec.Consent = true, ""
+			}
+			rec.markUnread(d.now())
 		default:
 			return errMoved
 		}
@@ -247,7 +249,7 @@ func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 // Write sends a message to the balai.
 func (d *Desk) Write(ctx context.Context, a Agent, id ID, text string) error {
 	return d.change(ctx, a, id, ofMessage, func(tx casework.Tx, rec *record) error {
-		rec.Unread = cmp.Or(rec.Unread, d.now())
+		rec.markUnread(d.now())
 		return d.addMessage(tx, rec, "", PartnerMessage{By: a.Name, Text: text})
 	})
 }
@@ -271,7 +273,8 @@ func (d *Desk) Visit(ctx context.Context, a Agent, id ID, v care.Visit) error {
 		if v.Day.Valid() && v.Day < rec.progress.Left {
 			f.Addf("day", "is before the person left the balai")
 		}
-		rec.file.Visits, rec.Unread = append(rec.file.Visits, v), cmp.Or(rec.Unread, d.now())
+		rec.file.Visits = append(rec.file.Visits, v)
+		rec.markUnread(d.now())
 		// The record has no field for an author from outside, and older nodes must be able to read it.
 		v.Condition += fmt.Sprintf("\n(%s, %s)", a.Name, a.Partner.Name)
 		return cmp.Or(casework.Faulty(f...), d.cfg.Cases.AddOutsideVisit(tx, rec.Case, v))
@@ -293,11 +296,10 @@ func letterOf(o referral.Outside) Letter {
 
 func (d *Desk) withLetter(ctx context.Context, a Agent, line casework.Line, id casework.HandoffID, f func(casework.Tx, referral.Outside) error) error {
 	return d.audited(ctx, line, func(tx casework.Tx, line *casework.Line) error {
-		letters, err := d.cfg.Partners.OpenLettersTo(tx, a.Partner)
+		o, found, err := d.cfg.Partners.OpenLetterTo(tx, a.Partner, id)
 		if err := cmp.Or(a.need(MayReply), err); err != nil {
 			return err
 		}
-		o, found := casework.First(letters, func(o referral.Outside) bool { return o.ID == id })
 		if !found {
 			return errNoReferral
 		}

@@ -47,6 +47,7 @@ func TestTheChainOfAPartner(t *testing.T) {
 	w.waitsFor("inbound answer")
 	w.is(nil, desk.Write(ctx, volunteer, id, "ada"))
 	w.waitsFor("inbound answer", supervisor)
+	question.Seen = 1
 	must(w.Write(ctx, worker, id, question))
 	w.now = w.now.AddDate(1, 0, 0)
 	w.is(nil, w.Sweep(ctx))
@@ -82,7 +83,7 @@ func TestFromReferralToAftercare(t *testing.T) {
 		t.Errorf("the case has the visit %+v", v)
 	}
 	w.waitsFor("inbound reading", worker)
-	must(w.Settle(ctx, worker, id))
+	must(w.Settle(ctx, worker, id, district.ReferralReading{Seen: 1}))
 	w.waitsFor("inbound reading")
 
 	for _, kept := range []bool{true, false} {
@@ -125,7 +126,8 @@ func TestSilenceLooksTheSameWhateverItsCause(t *testing.T) {
 			s.then(w, r.Case)
 		}
 		seen := fmt.Sprint(must(desk.Get(ctx, a, id)), must(desk.Day(ctx, a, district.Query{})),
-			desk.Write(ctx, a, id, "halo"), desk.Visit(ctx, a, id, care.Visit{}), desk.Withdraw(ctx, w.manager, id))
+			desk.Write(ctx, a, id, "halo"), desk.Visit(ctx, a, id, care.Visit{}), desk.Withdraw(ctx, w.manager, id),
+			must(desk.Get(ctx, a, id)), must(desk.Day(ctx, a, district.Query{})), desk.Withdraw(ctx, w.manager, id))
 		if first == "" {
 			first = seen
 		}
@@ -151,11 +153,11 @@ func TestASecretReferralReachesTheHead(t *testing.T) {
 
 func TestSomebodyHearsOfEveryRefusal(t *testing.T) {
 	w := newWorld(t)
-	must(w.Decide(ctx, worker, w.send(district.ReferralText{}), district.ReferralDecision{Text: "penuh", Agrees: "family"}))
+	must(w.Decide(ctx, worker, w.send(district.ReferralText{}), district.ReferralDecision{Text: "penuh", Agrees: "guardian"}))
 	w.waitsFor("inbound refusal")
 	silent := must(w.Decide(ctx, worker, w.send(district.ReferralText{}), district.ReferralDecision{Text: "penuh"}))
 	w.waitsFor("inbound refusal", supervisor)
-	must(w.Settle(ctx, worker, silent.ID))
+	must(w.Settle(ctx, worker, silent.ID, district.ReferralReading{}))
 	w.waitsFor("inbound refusal")
 	if todo := must(w.Desk().Day(ctx, w.manager, district.Query{})).Todo; len(todo) != 1 || todo[0].ID == silent.ID {
 		t.Errorf("the partner is shown %+v", todo)
@@ -173,7 +175,7 @@ func TestASenderOnPaperIsOwedNews(t *testing.T) {
 		t.Errorf("a second referral of one person: %+v", r)
 	}
 	w.waitsFor("inbound news", worker)
-	must(w.Settle(ctx, worker, id))
+	must(w.Settle(ctx, worker, id, district.ReferralReading{}))
 	w.waitsFor("inbound news")
 	w.sendHome(known.Known)
 	w.waitsFor("inbound news", worker)
@@ -232,7 +234,26 @@ func TestAnAccountCannotFillTheDisk(t *testing.T) {
 	w.now = w.now.AddDate(0, 0, 91)
 	w.is(nil, w.Sweep(ctx))
 	w.is(nil, w.Sweep(ctx))
-	w.send(district.ReferralText{})
+	for range 201 { // an answer makes room too
+		must(w.Decide(ctx, worker, w.send(district.ReferralText{}), district.ReferralDecision{Text: "penuh"}))
+	}
+}
+
+func TestAReferralCountsInItsField(t *testing.T) {
+	w := newWorld(t)
+	w.send(district.ReferralText{Bidang: "jaminan"})
+	paper := district.ReferralText{Number: "9", Need: "tongkat"}
+	must(w.Enter(ctx, clerk, district.PaperReferral{Partner: "M00001", ReferralText: paper}))
+	must(w.Desk().Draft(ctx, w.manager, "", paper, true))
+	w.is(nil, w.store.View(func(tx casework.Tx) error {
+		counts, err := care.MonthCounts(tx, "2026-03")
+		for _, bidang := range []referral.Bidang{"jaminan", "rehabilitasi"} {
+			if counts[bidang.AskedFigure()] != 1 {
+				t.Errorf("%s: the month has %v", bidang, counts)
+			}
+		}
+		return err
+	}))
 }
 
 func TestRemindersBeforeAnEnd(t *testing.T) {

@@ -68,11 +68,11 @@ type ReferralText struct {
 	Urgency    casework.Urgency   `json:"urgency,omitempty"`
 	Secrecy    []casework.Secrecy `json:"secrecy,omitempty"`
 	Recommends bool               `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
-	Agrees     string             `json:"agrees,omitempty" doc:"Who agreed, by the partner's word, that it hears back: person, guardian or family"`
+	Agrees     string             `json:"agrees,omitempty" doc:"Who agreed, by the partner's word, that it hears back: person or guardian"`
 }
 
-// ConsentGivers are who can agree that a partner hears back.
-var ConsentGivers = []string{"person", "guardian", "family"}
+// ConsentGivers are who can agree that a partner hears back. A relative cannot: the person may be hiding from them.
+var ConsentGivers = []string{"person", "guardian"}
 
 // claims are what t says of the person. The source of each is the name of its field.
 func (t ReferralText) claims() []casework.Claim {
@@ -163,6 +163,9 @@ type Card struct {
 	Answered time.Time          `json:"answered,omitzero"`
 	Changed  time.Time          `json:"changed"`
 	Case     casework.CaseID    `json:"case,omitempty"`
+	Consent  casework.ConsentID `json:"consent,omitempty"`  // of that case, if the person agreed for this very referral
+	Recalled bool               `json:"recalled,omitempty"` // the partner withdrew it without knowing that it was answered
+	Arrivals int                `json:"arrivals,omitempty"` // how many messages, visits and withdrawals came from the partner
 	Tells    bool               `json:"tells,omitempty"`    // the person agreed that the partner hears of a refusal
 	Told     string             `json:"told,omitempty"`     // the last stage that a sender on paper was told
 	Unread   time.Time          `json:"unread,omitzero"`    // since when something of the partner waits to be read
@@ -172,7 +175,19 @@ type Card struct {
 
 // Outsider is the partner of a card as consents name it.
 func (k Card) Outsider(balai casework.BalaiCode, name string) caseload.Outsider {
-	return caseload.Outsider{Key: string(balai) + " " + string(k.Partner), Name: name}
+	return caseload.Outsider{Key: string(balai) + " " + string(k.Partner), Name: name, Under: k.Consent}
+}
+
+// MayOweNews reports whether Owed depends on the progress of the case.
+func (k Card) MayOweNews() bool { return k.Writer == "" && k.Consent != "" && !k.Shredded }
+
+func (k *Card) markUnread(now time.Time) { k.Unread, k.Arrivals = cmp.Or(k.Unread, now), k.Arrivals+1 }
+
+// markRead does nothing if more has arrived than the reader saw.
+func (k *Card) markRead(seen int) {
+	if seen == k.Arrivals {
+		k.Unread = time.Time{}
+	}
 }
 
 // stageOf is the furthest that p tells, or "".
@@ -231,6 +246,8 @@ type InboundReferral struct {
 	Progress   caseload.Progress `json:"progress,omitzero" doc:"What the partner may hear"`
 	Hears      bool              `json:"hears,omitempty" doc:"The partner sees more than that it was received"`
 	Case       casework.CaseID   `json:"case,omitempty"`
+	Recalled   bool              `json:"recalled,omitempty" doc:"The partner withdrew it without knowing that it was answered"`
+	Arrivals   int               `json:"arrivals,omitempty" doc:"How many messages, visits and withdrawals came from the partner"`
 	CaseNumber string            `json:"caseNumber,omitempty"`
 	Owed       string            `json:"owed,omitempty" doc:"What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)"`
 	Due        time.Time         `json:"due,omitzero" doc:"By when"`
@@ -253,7 +270,7 @@ func (r InboundReferral) Claims() []casework.Claim {
 
 // TakesMessages reports whether the partner and the balai can write to each other about r.
 func (r InboundReferral) TakesMessages() bool {
-	return r.Hears && (r.State == Sent || r.State == Accepted) && r.Progress.To == ""
+	return r.Hears && (r.State == Sent || r.State == Accepted) && r.Progress.Referred == ""
 }
 
 // Asked returns what the balai asked for and the partner has not answered, or nil.

@@ -38,6 +38,7 @@ func (r *Register) shownTo(tx casework.Tx, by casework.Actor, rec *record) (out 
 	out.Case, out.CaseNumber = c.ID, c.Number
 	if _, refused := casework.Sees(tx, r.cfg.Gate, by, c); rec.Case == "" || refused == nil {
 		out.Progress = rec.progress // whoever handed the case over still tells the sender
+		out.Recalled, out.Arrivals = rec.Recalled, rec.Arrivals
 		out.Owed, out.Due = rec.Owed(rec.progress, r.cfg.Zone)
 	}
 	return out, err
@@ -59,22 +60,38 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 			if q.Partner != "" && k.Partner != q.Partner {
 				continue
 			}
-			rec, err := r.complete(tx, k)
-			if err != nil {
-				return err
+			rec := &record{Card: k}
+			if q.Number != "" || k.MayOweNews() { // otherwise the card is enough to filter, count and sort
+				if rec, err = r.complete(tx, k); err != nil {
+					return err
+				}
 			}
 			if one, err := r.shownTo(tx, by, rec); err == nil {
-				// The audit trail names a case only when its referral is opened, so a list gives no more than a line.
-				one.NIK, one.Address, one.Phone, one.Messages, one.Visits, one.Steps = "", "", "", nil, nil, nil
 				all = append(all, one)
 			} else if !errors.Is(err, errNoReferral) {
 				return err
 			}
 		}
 		page, err = q.page(all, RegisterFilters)
+		for i, one := range page.Items {
+			if page.Items[i], err = r.listLine(tx, by, one.ID); err != nil {
+				break
+			}
+		}
 		return err
 	})
 	return unlessFailed(page, err)
+}
+
+// listLine leaves out the details, because the audit trail names a case only when its referral is opened.
+func (r *Register) listLine(tx casework.Tx, by casework.Actor, id ID) (InboundReferral, error) {
+	rec, err := r.load(tx, id)
+	if err != nil {
+		return InboundReferral{}, err
+	}
+	one, err := r.shownTo(tx, by, rec)
+	one.NIK, one.Address, one.Phone, one.Messages, one.Visits, one.Steps = "", "", "", nil, nil, nil
+	return one, err
 }
 
 // Get returns one referral.
@@ -160,10 +177,13 @@ func (r *Register) change(ctx context.Context, by casework.Actor, id ID, what st
 type ReferralDecision struct {
 	Accept  bool               `json:"accept"`
 	Text    string             `json:"text,omitempty" doc:"What happens next; a refusal needs its reason and advice"`
-	Agrees  string             `json:"agrees,omitempty" doc:"Who agreed that the partner hears back: person, guardian or family. Without it the partner sees only that the referral was received"`
+	Agrees  string             `json:"agrees,omitempty" doc:"Who agreed that the partner hears back: person or guardian. Without it the partner sees only that the referral was received"`
 	Known   casework.CaseID    `json:"known,omitempty" doc:"A case of the same person here: the referral joins it or, if it has ended, begins a new episode"`
 	Secrecy []casework.Secrecy `json:"secrecy,omitempty" doc:"Groups beside those that the partner named"`
+	Seen    int                `json:"seen,omitempty" doc:"The field arrivals as you read it; what came later stays unread"`
 }
+
+var errDecided = casework.Conflict.Because("this referral was answered or withdrawn already")
 
 // Decide accepts or declines a referral. To accept it opens a case with all that the partner wrote.
 func (r *Register) Decide(ctx context.Context, by casework.Actor, id ID, in ReferralDecision) (InboundReferral, error) {
@@ -176,12 +196,13 @@ func (r *Register) Decide(ctx context.Context, by casework.Actor, id ID, in Refe
 	}
 	return r.change(ctx, by, id, "answer to a partner", func(tx casework.Tx, rec *record) error {
 		if rec.State != Sent {
-			return casework.Conflict.Because("this referral was answered or withdrawn already")
+			return errDecided
 		}
 		rec.file.Secrecy = slices.Compact(slices.Sorted(slices.Values(append(rec.file.Secrecy, in.Secrecy...))))
 		number := fmt.Sprintf("J-%.6s/%s/%.4s", strings.ToUpper(r.cfg.NewID()), r.cfg.Self, r.today())
 		rec.file.Answer = &ReferralAnswer{Number: number, Text: in.Text, By: by.Name, At: r.now()}
-		rec.State, rec.Answered, rec.Unread = Declined, r.now(), time.Time{}
+		rec.State, rec.Answered = Declined, r.now()
+		rec.markRead(in.Seen)
 		if in.Accept {
 			rec.State = Accepted
 			if err := r.takeIn(tx, by, rec, in.Known); err != nil {
@@ -240,20 +261,33 @@ func (r *Register) caseToJoin(tx casework.Tx, by casework.Actor, rec *record, kn
 	return c, r.cfg.Gate.Check(tx, by, casework.WriteCase, &c)
 }
 
+// recordConsent lets the partner hear of this one referral. A case has one consent for each partner,
+// so that one withdrawal ends all news to it.
 func (r *Register) recordConsent(tx casework.Tx, by casework.Actor, rec *record, givenBy string) error {
-	tells := givenBy != "" && len(rec.file.Secrecy) == 0
-	if rec.Tells = tells && rec.State == Declined; !tells || rec.Case == "" {
+	if givenBy == "" || len(rec.file.Secrecy) > 0 {
+		rec.Tells = false
 		return nil
 	}
-	if heard, err := r.cfg.Cases.ProgressFor(tx, rec.Case, rec.Outsider(r.cfg.Self, "")); err != nil || heard.Accepted != "" {
-		return err // a second consent would outlive the withdrawal of the first
+	if rec.Case == "" { // a refusal has no case, so by must be able to write in one of their own
+		rec.Tells = true
+		return r.cfg.Gate.Check(tx, by, casework.WriteCase, &casework.Case{Lead: by.User, Unit: by.Unit})
 	}
-	return r.cfg.Cases.AddConsentIn(tx, by, rec.Case, rec.Outsider(r.cfg.Self, rec.sender.Name).Consent(givenBy, "spoken"))
+	c, err := casework.CaseOf(tx, rec.Case)
+	if err := cmp.Or(err, r.cfg.Gate.Check(tx, by, casework.WriteCase, &c)); err != nil {
+		return err
+	}
+	rec.Consent = "" // a former one may have been withdrawn
+	to := rec.Outsider(r.cfg.Self, rec.sender.Name)
+	if err := r.cfg.Cases.AddConsentIn(tx, by, c.ID, to.Consent(givenBy, "spoken")); err != nil {
+		return err
+	}
+	rec.Consent, err = r.cfg.Cases.ProgressConsent(tx, c.ID, to)
+	return err
 }
 
 // A ReferralConsent says who agrees that the partner hears back.
 type ReferralConsent struct {
-	Agrees string `json:"agrees,omitempty" doc:"person, guardian or family. Empty withdraws the consent to tell of a refusal"`
+	Agrees string `json:"agrees,omitempty" doc:"person or guardian. Empty withdraws the consent to tell of a refusal"`
 }
 
 // Consent records a consent that came after the answer. That of a case is withdrawn like its other consents.
@@ -270,11 +304,8 @@ func (r *Register) Consent(ctx context.Context, by casework.Actor, id ID, in Ref
 		if rec.Answered.IsZero() {
 			return casework.Conflict.Because("this referral has no answer yet")
 		}
-		if rec.Case != "" {
-			c, err := casework.CaseOf(tx, rec.Case)
-			if err := cmp.Or(err, r.cfg.Gate.Check(tx, by, casework.WriteCase, &c)); err != nil {
-				return err
-			}
+		if rec.Recalled {
+			return errDecided
 		}
 		return r.recordConsent(tx, by, rec, in.Agrees)
 	})
@@ -284,6 +315,7 @@ func (r *Register) Consent(ctx context.Context, by casework.Actor, id ID, in Ref
 type NewPartnerMessage struct {
 	Text string       `json:"message"`
 	Due  casework.Day `json:"due,omitempty" doc:"By when the partner should answer"`
+	Seen int          `json:"seen,omitempty" doc:"The field arrivals as you read it; what came later stays unread"`
 }
 
 // Write sends a message to the partner. The error is Conflict if the partner may hear nothing.
@@ -293,15 +325,20 @@ func (r *Register) Write(ctx context.Context, by casework.Actor, id ID, in NewPa
 		return InboundReferral{}, err
 	}
 	return r.change(ctx, by, id, ofMessage, func(tx casework.Tx, rec *record) error {
-		rec.Unread = time.Time{}
+		rec.markRead(in.Seen)
 		return r.addMessage(tx, rec, by.User, m)
 	})
 }
 
 const ofMessage = "message about a referral"
 
+// A ReferralReading says how much of a referral its reader saw.
+type ReferralReading struct {
+	Seen int `json:"seen,omitempty" doc:"The field arrivals as you read it; what came later stays unread"`
+}
+
 // Settle says that the reading or the news which the balai owed is done.
-func (r *Register) Settle(ctx context.Context, by casework.Actor, id ID) (InboundReferral, error) {
+func (r *Register) Settle(ctx context.Context, by casework.Actor, id ID, in ReferralReading) (InboundReferral, error) {
 	return r.change(ctx, by, id, ofReferral, func(_ casework.Tx, rec *record) error {
 		switch owed, _ := rec.Owed(rec.progress, r.cfg.Zone); owed {
 		case OwesAnswer:
@@ -309,7 +346,9 @@ func (r *Register) Settle(ctx context.Context, by casework.Actor, id ID) (Inboun
 		case OwesNews, OwesRefusal:
 			rec.Told, _ = rec.shown(true).Stage()
 		}
-		rec.Unread = time.Time{}
+		if rec.markRead(in.Seen); !rec.Unread.IsZero() {
+			return errMoved
+		}
 		return nil
 	})
 }

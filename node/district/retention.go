@@ -46,7 +46,7 @@ func (r *Register) Sweep(ctx context.Context) error {
 func (r *Register) Forget(ctx context.Context, marks []string) ([]string, error) {
 	return r.markShredded(ctx, func(tx casework.Tx, k *Card) (bool, error) {
 		if k.Case != "" && slices.Contains(marks, string(k.Case)) {
-			k.Case, k.Secrecy, k.Told = "", nil, ""
+			k.Case, k.Consent, k.Secrecy, k.Told = "", "", nil, ""
 			return true, nil
 		}
 		if k.State != Declined && k.State != Withdrawn {
@@ -74,7 +74,7 @@ func (r *Register) markShredded(ctx context.Context, due func(casework.Tx, *Card
 			if k.Shredded && file != "" {
 				owners = append(owners, string(k.ID))
 			} else if k.Shredded && r.cardIsOld(k) {
-				err = cmp.Or(err, tx.Delete(table.PartnerReferralCards, casework.NodeOwner, string(k.ID)))
+				err = cmp.Or(err, deleteCard(tx, k))
 			}
 		}
 		return err

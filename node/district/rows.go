@@ -72,14 +72,6 @@ type record struct {
 	progress caseload.Progress
 }
 
-func allCards(tx casework.Tx) ([]Card, error) {
-	return casework.RowsOf[Card](tx, table.PartnerReferralCards, casework.NodeOwner)
-}
-
-func putCard(tx casework.Tx, k Card) error {
-	return tx.Put(table.PartnerReferralCards, casework.NodeOwner, string(k.ID), k)
-}
-
 func (r *room) load(tx casework.Tx, id ID) (*record, error) {
 	if !casework.IsID(string(id)) {
 		return nil, errNoReferral
@@ -96,7 +88,7 @@ func (r *room) complete(tx casework.Tx, k Card) (rec *record, err error) {
 	if rec.sender, err = partner.Load(tx, k.Partner); err != nil || k.Shredded {
 		return rec, err
 	}
-	if _, err := tx.Get(table.PartnerReferrals, string(k.ID), string(k.ID), &rec.file); err != nil || len(k.Secrecy) > 0 {
+	if _, err := tx.Get(table.PartnerReferrals, string(k.ID), string(k.ID), &rec.file); err != nil || k.Consent == "" {
 		return rec, err
 	}
 	rec.progress, err = r.cfg.Cases.ProgressFor(tx, k.Case, k.Outsider(r.cfg.Self, ""))
@@ -128,6 +120,8 @@ func (r *room) send(tx casework.Tx, rec *record, at time.Time) error {
 func (rec *record) partnerHears() bool {
 	switch {
 	case rec.Shredded, rec.Discreet && !rec.State.Unsent():
+		return false
+	case rec.State == Withdrawn: // an erasure shreds it early, which would tell that the person had a case here
 		return false
 	case rec.State == Accepted:
 		return rec.progress.Accepted != ""

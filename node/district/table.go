@@ -52,3 +52,14 @@ func (r *room) table(list []InboundReferral, lang casework.Language) listing.Tab
 	}
 	return t
 }
+
+// AccountsTable is what Accounts returns, for a spreadsheet.
+func (r *Register) AccountsTable(ctx context.Context, by casework.Actor, code casework.BalaiCode, lang casework.Language) (listing.Table, error) {
+	list, err := r.Accounts(ctx, by, code)
+	t := listing.New("akun-mitra", lang, "Mitra|Akun|Nama|Peran|Ditutup|Belum dipakai", "Partner|Login|Name|Role|Closed|Not set up")
+	tick := map[bool]string{true: "x"}
+	for _, a := range list {
+		t.Rows = append(t.Rows, []string{string(code), a.Login, a.Name, string(a.Role), tick[a.Disabled], tick[a.Unclaimed]})
+	}
+	return t, err
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 	"testing"
 	"time"
@@ -46,6 +47,12 @@ type world struct {
 // index finds nothing.
 type index struct{ caseload.Index }
 
+func (index) Load(all iter.Seq[casework.Entry]) error {
+	for range all {
+	}
+	return nil
+}
+
 func (index) Put(casework.Entry) error                      { return nil }
 func (index) Find(casework.Query) []casework.CaseID         { return nil }
 func (index) Doubles(casework.Person, int) []caseload.Match { return nil }
@@ -74,6 +81,12 @@ func (w *world) is(want, err error) {
 }
 
 func newWorld(t testing.TB) *world {
+	w := newWorldWithoutIndex(t)
+	w.is(nil, w.cases.Rebuild(ctx, nil))
+	return w
+}
+
+func newWorldWithoutIndex(t testing.TB) *world {
 	w := &world{t: t, now: time.Date(2026, 3, 2, 3, 0, 0, 0, time.UTC), store: &caseworktest.Store{}}
 	clock := func() time.Time { return w.now }
 	newID := func() string { w.ids++; return fmt.Sprintf("%06x%026x", w.ids, w.ids) }

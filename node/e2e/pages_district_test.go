@@ -31,10 +31,56 @@ var districtPages = []pageRow{
 		p.becomeAgent("manajer")
 		p.visit("/meja/kirim")
 	}},
+	{name: "partner's link", at: "public", path: "/meja/awal", says: "Kode dari tautan"},
+	{name: "partner's set-up", at: "public", path: "/meja/awal", says: "Endah", do: func(p *tab) { p.openAgentLink("staf") }},
+	{name: "partner's password, wrong", at: "public", path: "/meja/masuk", says: "Ada yang perlu diperbaiki", do: func(p *tab) {
+		p.becomeAgent("staf")
+		p.visit("/meja/akun")
+		p.submit()
+	}},
+	{name: "partner's print", at: "public", path: "/meja/masuk", says: "8/RS", do: func(p *tab) {
+		p.draftAsAgent()
+		p.submit()
+		p.submit()
+		p.fill("number", "8/RS")
+		p.submit()
+		p.visit("/meja/kiriman/" + p.part(3) + "/surat")
+	}},
+	{name: "partner's visit", at: "public", path: "/meja/masuk", says: "Kirim ke balai", do: func(p *tab) {
+		sent := p.acceptPaperReferral("Karsinem")
+		p.sendHome(sent.Case)
+		p.becomeAgent("staf")
+		p.visit("/meja/kiriman/" + sent.ID + "/kunjungan")
+	}},
+	{name: "partner's reply", at: "public", path: "/meja/masuk", says: "rawat jalan", do: func(p *tab) {
+		itsCase := "/cases/" + p.acceptPaperReferral("Darmuji").Case
+		consent := client.ConsentInput{Scope: "sharing", Recipient: "M00001", Purpose: "rujukan", How: "spoken", GivenBy: "person"}
+		p.b.Must("worker", http.MethodPost, itsCase+"/consents", consent, nil)
+		var made struct{ ID string }
+		letter := map[string]string{"partner": "M00001", "reason": "batuk", "wanted": "rawat jalan"}
+		p.b.Must("head", http.MethodPost, itsCase+"/outside", letter, &made)
+		p.becomeAgent("staf")
+		p.visit("/meja/surat/" + made.ID)
+	}},
 }
 
-// becomeAgent sets up a new account of the partner M00001.
-func (p *tab) becomeAgent(role string) {
+func (p *tab) acceptPaperReferral(name string) (sent client.InboundReferral) {
+	paper := client.PaperReferral{Partner: "M00001", Number: "9/RS", Name: name, Need: "Tongkat"}
+	p.b.Must("worker", http.MethodPost, "/inbound", paper, &sent)
+	p.b.Must("worker", http.MethodPost, "/inbound/"+sent.ID+"/decision", client.ReferralDecision{Accept: true, Agrees: "person"}, &sent)
+	return sent
+}
+
+func (p *tab) sendHome(id string) {
+	p.t.Helper()
+	home := client.Discharge{Reason: "tujuan tercapai", Outcome: "tercapai", Destination: "rumah", After: "Puskesos"}
+	if _, err := p.b.As("worker").DischargeCase(p.t.Context(), id, 1, home); err != nil {
+		p.t.Fatal(err)
+	}
+}
+
+// openAgentLink opens the link of a new account of the partner M00001.
+func (p *tab) openAgentLink(role string) {
 	p.t.Helper()
 	var account client.PartnerAccount
 	owner := client.NewPartnerAccount{Login: rand.Text(), Name: "Endah", Role: role}
@@ -42,6 +88,11 @@ func (p *tab) becomeAgent(role string) {
 	p.visit("/meja/awal")
 	p.fill("link", account.Link.Code)
 	p.submit()
+}
+
+func (p *tab) becomeAgent(role string) {
+	p.t.Helper()
+	p.openAgentLink(role)
 	p.fill("password", nodetest.Password)
 	p.fill("again", nodetest.Password)
 	p.submit()
@@ -95,10 +146,7 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 	volunteer.visit("/meja")
 	volunteer.click("Sutinah")
 	volunteer.see("Jawaban atas 17/PKS/XII", "Datanglah Senin pagi.", "Nomor jawaban J-")
-	home := client.Discharge{Reason: "tujuan tercapai", Outcome: "tercapai", Destination: "rumah", After: "Puskesos"}
-	if _, err := srk.As("worker").DischargeCase(t.Context(), itsCase, 1, home); err != nil {
-		t.Fatal(err)
-	}
+	worker.sendHome(itsCase)
 	volunteer.visit("/meja")
 	volunteer.click("Tulis kunjungan")
 	volunteer.fill("condition", "Sudah berjalan ke pasar.")
@@ -107,6 +155,9 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 
 	worker.visit("/")
 	worker.see("Ada kabar dari mitra")
+	worker.visit("/kiriman/" + id)
+	worker.click("Sudah dibaca")
+	worker.see("Tersimpan")
 	worker.visit("/kasus/" + itsCase)
 	worker.click("Pascalayanan")
 	worker.see("Sudah berjalan ke pasar.")

@@ -12,6 +12,7 @@ import (
 type Cases interface {
 	// Export returns the file of a case as it would travel now.
 	Export(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error)
+	HiddenFromOutsiders(tx casework.Tx, c casework.Case) (bool, error)
 }
 
 // Letters writes the official letters, inside our transactions. letter.Service is one.

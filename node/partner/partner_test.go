@@ -48,6 +48,10 @@ func (cases) Export(tx casework.Tx, id casework.CaseID) (b caseload.Bundle, err 
 	return b, err
 }
 
+func (cases) HiddenFromOutsiders(_ casework.Tx, c casework.Case) (bool, error) {
+	return c.Withheld(), nil
+}
+
 var (
 	head   = casework.Actor{User: "h", Roles: []casework.Role{casework.Head}}
 	worker = casework.Actor{User: "w", Roles: []casework.Role{casework.Worker}}

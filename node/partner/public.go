@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
@@ -76,26 +75,47 @@ func (r *Register) FileReply(tx casework.Tx, o referral.Outside, in referral.Rep
 func (r *Register) OpenLettersTo(tx casework.Tx, p Partner) (list []referral.Outside, err error) {
 	err = tx.Each(table.OutsideIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 		var m indexRow
-		if err := decode(&m); err != nil || m.To != p.Code || !matchesState("open", referral.Outside{State: m.State}) {
+		if err := decode(&m); err != nil || !m.isOpenTo(p) {
 			return true, err
 		}
-		o, err := loadOutside(tx, m.Case, casework.HandoffID(id))
-		if errors.Is(err, casework.NotFound) { // erased
-			return true, nil
+		o, found, err := r.OpenLetterTo(tx, p, casework.HandoffID(id))
+		if found {
+			list = append(list, o)
 		}
-		readable, err2 := r.partnerMayRead(tx, o)
-		if readable {
-			list = append(list, r.withOverdue(o))
-		}
-		return true, cmp.Or(err, err2)
+		return true, err
 	})
 	slices.SortFunc(list, func(a, b referral.Outside) int { return b.At.Compare(a.At) })
 	return list, err
 }
 
+func (m indexRow) isOpenTo(p Partner) bool {
+	return m.To == p.Code && matchesState("open", referral.Outside{State: m.State})
+}
+
+// OpenLetterTo returns one of the referrals that OpenLettersTo lists.
+func (r *Register) OpenLetterTo(tx casework.Tx, p Partner, id casework.HandoffID) (none referral.Outside, found bool, err error) {
+	if !casework.IsID(string(id)) {
+		return none, false, nil
+	}
+	var m indexRow
+	if _, err := tx.Get(table.OutsideIndex, casework.NodeOwner, string(id), &m); err != nil || !m.isOpenTo(p) {
+		return none, false, err
+	}
+	o, err := loadOutside(tx, m.Case, id)
+	if errors.Is(err, casework.NotFound) { // erased
+		return none, false, nil
+	} else if err != nil {
+		return none, false, err
+	}
+	if readable, err := r.partnerMayRead(tx, o); !readable {
+		return none, false, err
+	}
+	return r.withOverdue(o), true, nil
+}
+
 func (r *Register) partnerMayRead(tx casework.Tx, o referral.Outside) (bool, error) {
 	c, err1 := casework.CaseOf(tx, o.Case)
-	hidden, err2 := caseload.HiddenFromOutsiders(tx, c)
+	hidden, err2 := r.cfg.Cases.HiddenFromOutsiders(tx, c)
 	consents, err3 := casework.RowsOf[casework.Consent](tx, table.Consents, o.Case)
 	letters, err4 := casework.RowsOf[letter.Letter](tx, table.Letters, o.Case)
 	if err := cmp.Or(err1, err2, err3, err4); err != nil || hidden || c.State == casework.HandedOver {

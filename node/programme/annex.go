@@ -79,7 +79,7 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 		a = ProposalAnnex{Letter: card.Number, Programme: Title(b.Programme), Secret: b.Secret}
 		for _, m := range named {
 			person, readErr := s.annexPerson(tx, by, m)
-			hidden, hiddenErr := caseload.HiddenFromOutsiders(tx, m.c)
+			hidden, hiddenErr := caseload.HasHiddenCase(tx, m.c.ID)
 			if hidden && !b.Secret { // a claim does not say whether it was noted in the secret case
 				person.Address = ""
 			}

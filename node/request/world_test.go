@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 	"testing"
 	"time"
@@ -60,6 +61,20 @@ type silentIndex struct{ caseload.Index }
 
 func (silentIndex) Put(casework.Entry) error { return nil }
 
+func (silentIndex) Load(all iter.Seq[casework.Entry]) error {
+	for range all {
+	}
+	return nil
+}
+
+// Doubles makes one exception: a person whom staff have registered.
+func (silentIndex) Doubles(p casework.Person, _ int) []caseload.Match {
+	if slices.ContainsFunc(p.Claims, func(c casework.Claim) bool { return c.By == "" }) {
+		panic("a search for what an asker typed")
+	}
+	return nil
+}
+
 type noTrail struct{ caseload.Trail }
 
 func (noTrail) Record(casework.Tx, casework.Line) error { return nil }
@@ -81,6 +96,7 @@ func (w *world) newBalai(self casework.BalaiCode) *balai {
 	}))
 	b.waits = waits.Over(b.cases)
 	b.store.Wrote = b.waits.Wrote
+	must(b, b.cases.Rebuild(context.Background(), nil))
 	b.post = must(courier.New(courier.Config{
 		Self: self, Store: b.store, NewID: newID, Clock: clock,
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"BKS", "GWA", "SRK"} },

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/district"
 	"serasi/node/partner"
@@ -27,14 +28,18 @@ func (r *reader) ofInbound(t *entry, k district.Card) ([]Wait, error) {
 	t.on.secrecy = k.Secrecy
 	c, err1 := r.about(t, k.Case)
 	sender, err2 := partner.Load(r.tx, k.Partner)
-	progress, err3 := r.cfg.Progress(r.tx, k.Case, k.Outsider(r.cfg.Balai, ""))
+	var progress caseload.Progress
+	var err3 error
+	if k.MayOweNews() {
+		progress, err3 = r.cfg.Progress(r.tx, k.Case, k.Outsider(r.cfg.Balai, ""))
+	}
 	if err := cmp.Or(err1, err2, err3); err != nil {
 		return nil, err
 	}
 	owed, due := k.Owed(progress, r.cfg.Zone)
 	e := Errand{Kind: OwedToPartner + owed, Case: k.Case, Words: sender.Name, Path: "/kiriman/" + string(k.ID), Due: due}
 	switch {
-	case owed == "" && c != nil && k.Writer == "":
+	case owed == "" && c != nil && k.MayOweNews():
 		// A wait that is over keeps the card in the index, which reads it again when its case has news.
 		return []Wait{{Errand: e, Until: time.Unix(1, 0)}}, nil
 	case owed == "":

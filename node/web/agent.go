@@ -116,7 +116,7 @@ func (v *agentVisit) latestNews(r district.InboundReferral) string {
 	case r.State == district.Sent:
 		return v.t("agent.promise", "day", words.ShortDate(v.ctx, r.Due))
 	case day != "":
-		return words.Dotted(v.t("agent.since", "day", v.inboundDay(day)), spokenBalai(r.Progress.To))
+		return v.t("agent.since", "day", v.inboundDay(day))
 	}
 	return v.t("agent.sent", "day", words.ShortDate(v.ctx, r.Sent))
 }

@@ -688,7 +688,7 @@ func agentReferralBody(v *agentVisit, f *ui.Form, r district.InboundReferral) te
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if r.State == district.Draft || r.State == district.Sent && v.agent.May(district.MaySign) {
+				if r.State == district.Draft || (r.State == district.Sent || r.State == district.Received) && v.agent.May(district.MaySign) {
 					templ_7745c5c3_Var31 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 						templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 						templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)

@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"serasi/node/access"
@@ -117,18 +118,21 @@ func (v *visit) showInbound(f *ui.Form) error {
 
 func (v *visit) actOnInbound() (err error) {
 	f, register := v.plain(), v.cfg.District
+	seen, _ := strconv.Atoi(f.Value("seen")) // a wrong count marks nothing as read
 	var r district.InboundReferral
 	switch do := f.Value("buat"); do {
 	case "terima", "tolak":
 		in := ui.Read[district.ReferralDecision](f)
-		in.Accept = do == "terima"
+		in.Accept, in.Seen = do == "terima", seen
 		r, err = register.Decide(v.ctx, v.by, v.inboundID(), in)
 	case "setuju":
 		r, err = register.Consent(v.ctx, v.by, v.inboundID(), ui.Read[district.ReferralConsent](f))
 	case "beres":
-		r, err = register.Settle(v.ctx, v.by, v.inboundID())
+		r, err = register.Settle(v.ctx, v.by, v.inboundID(), district.ReferralReading{Seen: seen})
 	default:
-		r, err = register.Write(v.ctx, v.by, v.inboundID(), ui.Read[district.NewPartnerMessage](f))
+		in := ui.Read[district.NewPartnerMessage](f)
+		in.Seen = seen
+		r, err = register.Write(v.ctx, v.by, v.inboundID(), in)
 	}
 	if err != nil {
 		return v.showFaults(f, err, v.showInbound)
@@ -171,7 +175,7 @@ func (v *visit) inboundStations(r district.InboundReferral) []ui.Stage {
 	p := r.Progress
 	last := ui.Stage{Name: v.t("inbound.stage.left"), Note: v.inboundDay(p.Left)}
 	if p.Referred != "" {
-		last = ui.Stage{Name: v.t("inbound.stage.referred"), Note: words.Dotted(v.inboundDay(p.Referred), spokenBalai(p.To))}
+		last = ui.Stage{Name: v.t("inbound.stage.referred"), Note: v.inboundDay(p.Referred)}
 	}
 	return []ui.Stage{
 		{Name: v.t("inbound.stage.sent"), Note: words.ShortDate(v.ctx, r.Sent)},

@@ -100,7 +100,12 @@ func (v *visit) setPartnerPlaces() error {
 	return v.done(nil, v.r.URL.Path, v.t("partner.places.saved"))
 }
 
-func (v *visit) partnerAccountsPage() error { return v.showPartnerAccounts(v.plain()) }
+func (v *visit) partnerAccountsPage() error {
+	if v.wantsTable() {
+		return v.takeAway(v.cfg.District.AccountsTable(v.ctx, v.by, v.partnerCode(), v.display.Lang))
+	}
+	return v.showPartnerAccounts(v.plain())
+}
 
 func (v *visit) showPartnerAccounts(f *ui.Form) error {
 	list, err := v.cfg.District.Accounts(v.ctx, v.by, v.partnerCode())

@@ -46,12 +46,15 @@ func (v *visit) outsideTitle(m referral.OutsideMoment) string {
 
 func (v *visit) partnersPage() error {
 	f := v.filterForm("q")
+	if v.wantsTable() {
+		return v.takeAway(v.cfg.Partners.Table(v.ctx, v.by, f.Value("q"), v.display.Lang))
+	}
 	all, err := v.cfg.Partners.Partners(v.ctx, v.by, f.Value("q"))
 	if err != nil {
 		return err
 	}
 	page, next := pageAt(all, v.query("dari"))
-	return v.show(ui.PageProps{Title: v.t("partner.title"), OwnHead: true}, partnersBody(v, f, page, next))
+	return v.show(ui.PageProps{Title: v.t("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), next))
 }
 
 func (v *visit) partnerForm(f *ui.Form, warnings []string) error {

@@ -1,0 +1,120 @@
+package district_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/district"
+)
+
+func TestAConsentOpensOnlyItsOwnReferral(t *testing.T) {
+	w := newWorld(t)
+	first, second := w.send(district.ReferralText{}), w.send(district.ReferralText{})
+	hears := func(want ...bool) {
+		t.Helper()
+		for i, id := range []district.ID{first, second} {
+			if r := must(w.Desk().Get(ctx, w.manager, id)); r.Hears != want[i] {
+				t.Errorf("referral %d shows %+v", i+1, r)
+			}
+		}
+	}
+	c := must(w.Decide(ctx, worker, first, acceptAndTell)).Case
+	must(w.Decide(ctx, worker, second, district.ReferralDecision{Accept: true, Known: c}))
+	hears(true, false)
+	must(w.cases.WithdrawConsent(ctx, worker, c, must(w.cases.Consents(ctx, worker, c))[0].ID))
+	must(w.Consent(ctx, worker, second, district.ReferralConsent{Agrees: "person"}))
+	hears(false, true)
+	must(w.Consent(ctx, worker, first, district.ReferralConsent{Agrees: "person"}))
+	hears(true, true)
+}
+
+func TestNeitherTheFrontDeskNorARelativeOpensNews(t *testing.T) {
+	w := newWorld(t)
+	id := w.send(district.ReferralText{})
+	w.is(casework.Forbidden, errorOf(w.Decide(ctx, clerk, id, acceptAndTell)))
+	w.is(casework.Forbidden, errorOf(w.Decide(ctx, clerk, id, district.ReferralDecision{Text: "penuh", Agrees: "person"})))
+	w.is(casework.Invalid, errorOf(w.Decide(ctx, worker, id, district.ReferralDecision{Accept: true, Agrees: "family"})))
+	must(w.Decide(ctx, clerk, id, district.ReferralDecision{Accept: true}))
+	must(w.Decide(ctx, supervisor, w.send(district.ReferralText{}), acceptAndTell))
+}
+
+func TestAnErasureDoesNotShowInAWithdrawnReferral(t *testing.T) {
+	const nik = "3372040101500001"
+	w := newWorld(t)
+	id := w.send(district.ReferralText{NIK: nik})
+	w.is(nil, w.Desk().Withdraw(ctx, w.manager, id))
+	look := func() string {
+		return fmt.Sprint(must(w.Desk().Get(ctx, w.manager, id)), must(w.Desk().Day(ctx, w.manager, district.Query{})))
+	}
+	before := look()
+	w.is(nil, w.shred(ctx, must(w.Forget(ctx, []string{nik}))...))
+	if after := look(); after != before || w.store.Count(table.PartnerReferrals) > 0 {
+		t.Errorf("before: %s\nafter: %s", before, after)
+	}
+}
+
+func TestAPartnerWithdrawsWithoutKnowingTheAnswer(t *testing.T) {
+	w := newWorld(t)
+	secret := w.send(district.ReferralText{Secrecy: []casework.Secrecy{casework.SecretHIV}})
+	w.is(nil, w.Desk().Withdraw(ctx, w.manager, secret))
+	w.waitsFor("inbound answer")
+	w.waitsFor("inbound reading", head)
+
+	accepted := must(w.Decide(ctx, worker, w.send(district.ReferralText{}), district.ReferralDecision{Accept: true})).ID
+	w.is(nil, w.Desk().Withdraw(ctx, w.manager, accepted))
+	w.waitsFor("inbound reading", head, worker)
+	if r := must(w.Get(ctx, worker, accepted)); !r.Recalled || r.Case == "" {
+		t.Errorf("staff see %+v", r)
+	}
+	a, b := must(w.Desk().Get(ctx, w.manager, secret)), must(w.Desk().Get(ctx, w.manager, accepted))
+	if b.ID = a.ID; fmt.Sprint(a) != fmt.Sprint(b) {
+		t.Errorf("unanswered: %+v\naccepted: %+v", a, b)
+	}
+}
+
+func TestNothingTellsWhereAPersonWent(t *testing.T) {
+	w := newWorld(t)
+	id := w.send(district.ReferralText{})
+	c := must(w.Decide(ctx, worker, id, district.ReferralDecision{Accept: true, Agrees: "person", Text: "ke Magelang"})).Case
+	must(w.Write(ctx, worker, id, district.NewPartnerMessage{Text: "besok ke Magelang"}))
+	w.is(nil, w.store.Update(ctx, func(tx casework.Tx) error { // this world has no second balai
+		gone := must(casework.CaseOf(tx, c))
+		gone.State, gone.To = casework.HandedOver, "MGL"
+		return tx.Put(table.Cases, string(c), string(c), gone)
+	}))
+	seen := string(must(json.Marshal(must(w.Desk().Get(ctx, w.manager, id)))))
+	if !strings.Contains(seen, "referred") || strings.Contains(seen, "MGL") || strings.Contains(seen, "Magelang") {
+		t.Errorf("the partner sees %s", seen)
+	}
+	must(w.cases.WithdrawConsent(ctx, worker, c, must(w.cases.Consents(ctx, worker, c))[0].ID))
+	if r := must(w.Desk().Get(ctx, w.manager, id)); r.State != district.Received {
+		t.Errorf("after the other balai told of a withdrawal, the partner sees %+v", r)
+	}
+}
+
+func TestAMessageThatStaffDidNotSeeStaysUnread(t *testing.T) {
+	w := newWorld(t)
+	id := w.send(district.ReferralText{})
+	w.is(nil, w.Desk().Write(ctx, w.manager, id, "ia jatuh lagi"))
+	must(w.Write(ctx, worker, id, district.NewPartnerMessage{Text: "sebentar"}))
+	r := must(w.Decide(ctx, worker, id, district.ReferralDecision{Text: "penuh", Agrees: "person"}))
+	w.is(casework.Conflict, errorOf(w.Settle(ctx, worker, id, district.ReferralReading{})))
+	w.waitsFor("inbound reading", supervisor)
+	must(w.Settle(ctx, worker, id, district.ReferralReading{Seen: r.Arrivals}))
+	w.waitsFor("inbound reading")
+}
+
+func TestNoNewsUntilDoublesCanBeFound(t *testing.T) {
+	w := newWorldWithoutIndex(t)
+	id := must(w.Decide(ctx, worker, w.send(district.ReferralText{}), acceptAndTell)).ID
+	for _, want := range []district.State{district.Received, district.Accepted} {
+		if got := must(w.Desk().Get(ctx, w.manager, id)).State; got != want {
+			t.Errorf("the partner sees %s, want %s", got, want)
+		}
+		w.is(nil, w.cases.Rebuild(ctx, nil))
+	}
+}
