@@ -3,6 +3,7 @@ package handoff
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -43,7 +44,11 @@ func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.H
 			Basis:       in.Basis,
 			BasisWhy:    in.BasisWhy,
 		}
-		return nil
+		came, err := loadCorrespondence(tx, rec)
+		if came.Summary != nil && slices.Contains(referral.AllBidang, came.Summary.Bidang) { // a newer node may know more fields
+			o.Bidang = came.Summary.Bidang
+		}
+		return err
 	})
 	if err != nil {
 		return referral.NewOffer{}, svc.denied(ctx, x, err)

@@ -18,7 +18,9 @@ func TestReturnInOneStep(t *testing.T) {
 	mgl, srk := w.balai["MGL"], w.balai["SRK"]
 	there := referral.NewOnward{Reason: "dikembalikan", Text: "needs a hospital first", Basis: casework.ByPublicTask, BasisWhy: "letter 7"}
 	id := mgl.open("SRK")
-	h := mgl.offer(letter("SRK", id))
+	first := letter("SRK", id)
+	first.Bidang = referral.Protection
+	h := mgl.offer(first)
 	srk.sees(h, "offered")
 	if _, err := srk.desk.SendOn(t.Context(), head, h, there); !errors.Is(err, casework.Conflict) {
 		t.Errorf("sent back before it was received: %v", err)
@@ -34,7 +36,7 @@ func TestReturnInOneStep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if back.To != "MGL" || back.Follows != h || back.Case != got.Case || srk.get(h).Next != back.ID {
+	if back.To != "MGL" || back.Follows != h || back.Case != got.Case || srk.get(h).Next != back.ID || back.Summary.Bidang != first.Bidang {
 		t.Errorf("%+v", back)
 	}
 	if _, err := srk.desk.SendOn(t.Context(), head, h, there); !errors.Is(err, casework.Conflict) {
