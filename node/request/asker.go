@@ -165,10 +165,12 @@ func (s *Service) Add(ctx context.Context, code, text string) error {
 			return errRepeated
 		case r.Additions >= maxAdded:
 			return errTooManyChanges
+		case f != nil:
+			return casework.Faulty(f...)
 		}
 		r.Added, r.Unread = append(r.Added, DatedText{At: s.now(), Text: text}), true
 		r.Additions++
-		return casework.Faulty(f...)
+		return s.fileAddition(r, text)
 	})
 }
 

@@ -3,6 +3,7 @@ package request
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -112,6 +113,22 @@ func (r *record) asNote() string {
 		add("Balasan", a.Text)
 	}
 	return strings.Join(lines, "\n")
+}
+
+// fileAddition copies what the asker added into the case of r, if there is one. If that case is erased
+// or elsewhere the words stay in the request alone, and the asker must not notice.
+func (s *Service) fileAddition(r *record, text string) error {
+	if r.Case == "" || r.Filed >= maxReplies { // another balai could send any number
+		return nil
+	}
+	err := s.cfg.Cases.AddSenderNote(r.tx, "", r.Case, "Permintaan "+r.ID.Number(), "Tambahan dari pemegang kode: "+text)
+	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Conflict) {
+		return nil
+	}
+	r.Filed++
+	line := casework.Actor{Via: "public"}.Did("public asks", r.ID.Number())
+	line.Case = r.Case
+	return cmp.Or(err, s.guard.Record(r.tx, line))
 }
 
 func (c NewsConsent) check() (f casework.Checker) {

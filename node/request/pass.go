@@ -171,24 +171,31 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 	if err != nil {
 		return err
 	}
-	if r.merge(in); r.Withdrawn {
+	for _, text := range r.merge(in) {
+		if err := s.fileAddition(r, text); err != nil {
+			return err
+		}
+	}
+	if r.Withdrawn {
 		err = r.hold(Appointment{})
 	}
 	return cmp.Or(err, s.announceChange(r), r.save(), tx.Put(table.RelayedRequests, casework.NodeOwner, string(id), relayMark{ID: id}))
 }
 
-// merge only adds, because the sender may have been restored from a backup.
-func (r *record) merge(in passed) {
+// merge only adds, because the sender may have been restored from a backup. It returns the new additions.
+func (r *record) merge(in passed) (fresh []string) {
 	if r.Case != "" && r.Said.Need == "" { // the case was erased, and only the newest words may come back
 		in.Said, in.Added = Submission{}, in.Added[max(len(in.Added)-1, 0):]
 	}
 	for _, added := range in.Added {
 		if !slices.ContainsFunc(r.Added, func(t DatedText) bool { return t.Text == added.Text && t.At.Equal(added.At) }) {
 			r.Added, r.Unread = newestTexts(append(r.Added, added)), true
+			fresh = append(fresh, added.Text)
 		}
 	}
 	r.Said, r.ComesTo, r.Changes, r.Unnamed = in.Said, in.ComesTo, in.Changes, in.Unnamed
 	r.Withdrawn, r.Recalled = r.Withdrawn || in.Withdrawn, false
+	return fresh
 }
 
 func checkTexts(list []DatedText, limit int) (f casework.Checker) {

@@ -17,6 +17,7 @@ type storedCard struct {
 	CodeHash string `json:"codeHash,omitempty"`
 	Ref      ID     `json:"ref,omitempty"`      // its ID at the balai From
 	Changes  int    `json:"changes,omitempty"`  // made by the asker
+	Filed    int    `json:"filed,omitempty"`    // additions that became notes of the case
 	Crowded  bool   `json:"crowded,omitempty"`  // its network had sent several, so only staff book for it
 	Counted  bool   `json:"counted,omitempty"`  // in the monthly report
 	Unnamed  bool   `json:"unnamed,omitempty"`  // the asker does not know that this balai has it
