@@ -67,15 +67,23 @@ func TestACertificateThatEndsIsTold(t *testing.T) {
 	if _, err := Init(t.Context(), cfg, Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
 		t.Fatal(err)
 	}
-	n, err := Open(cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if c := n.Checkup(t.Context()); !c.Has("certificate.ends") {
-		t.Errorf("it tells %v", c.Codes())
-	}
-	if err := n.Close(); err != nil {
-		t.Error(err)
+	public := cfg
+	public.Certificate, public.CertKey = "", ""
+	public.Public = Public{Listen: "127.0.0.1:0", Certificate: cfg.Certificate, CertKey: cfg.CertKey}
+	for port, cfg := range map[string]Config{"staff": cfg, "public": public} {
+		n, err := Open(cfg)
+		if err == nil {
+			err = n.public.Listen(port == "public")
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c := n.Checkup(t.Context()); !c.Has("certificate.ends") {
+			t.Errorf("of the %s port it tells %v", port, c.Codes())
+		}
+		if err := n.Close(); err != nil {
+			t.Error(err)
+		}
 	}
 }
 

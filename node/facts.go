@@ -67,6 +67,9 @@ func (m *monitor) machineFacts(peers []health.Peer) *health.Machine {
 			out.CertificateLeft = casework.Left(m.folder.Clock(), cert.Leaf.NotAfter)
 		}
 	}
+	if cert := m.public.cert.Load(); cert != nil && cert.Leaf != nil && m.public.URL() != "" {
+		out.PublicCertificateLeft = casework.Left(m.folder.Clock(), cert.Leaf.NotAfter)
+	}
 	out.Available, out.Memory = system.Memory()
 	far := slices.ContainsFunc(peers, func(p health.Peer) bool { return p.Address != "" && !folder.IsLoopback(p.Address) })
 	out.NoNetwork = far && !system.Networked()

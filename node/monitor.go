@@ -29,6 +29,7 @@ type monitor struct {
 	handoffs *handoff.Service
 	alerts   []*alert.Sender
 	people   *peoplePort
+	public   *publicPort
 	backups  *backupKeeper
 	meter    *health.Meter
 	fail     func(error)

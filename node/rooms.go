@@ -245,6 +245,7 @@ func (n *Node) openMonitor() error {
 		handoffs: n.handoffs,
 		alerts:   n.alerts,
 		people:   n.people,
+		public:   n.public,
 		meter:    health.NewMeter(),
 		fail:     n.fail,
 	}

@@ -239,12 +239,15 @@ var machineChecks = []check{
 	{
 		code:     "certificate.ends",
 		severity: Mild,
-		known:    func(f Facts) bool { return f.Machine != nil && f.Machine.CertificateLeft != 0 },
+		known:    func(f Facts) bool { return f.Machine != nil && f.Machine.hasCertificate() },
 		impact:   "From that day on browsers do not open the pages.",
 		step:     "Put a new certificate in the place of the old one, then reload the node.",
 		find: func(f Facts, _ *History) []finding {
-			left := f.Machine.CertificateLeft
-			found := findingIf(left < 30*24*time.Hour, "The certificate of the pages ends soon", fmt.Sprintf("in %s", span(max(left, 0))))
+			left, title := f.Machine.CertificateLeft, "The certificate of the pages ends soon"
+			if public := f.Machine.PublicCertificateLeft; public != 0 && (left == 0 || public < left) {
+				left, title = public, "The certificate of the public port ends soon"
+			}
+			found := findingIf(left < 30*24*time.Hour, title, fmt.Sprintf("in %s", span(max(left, 0))))
 			return graveIf(left < 48*time.Hour, found) // it needs somebody today, and a week of alarms would be overlooked by then
 		},
 	},

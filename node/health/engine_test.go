@@ -1,6 +1,7 @@
 package health_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -170,6 +171,17 @@ func TestACertificateIsGraveOnlyAtItsEnd(t *testing.T) {
 		c := (&health.History{}).Examine(f)
 		if c.Lamp != want || c.Has("certificate.ends") != (left < 30*day) {
 			t.Errorf("%v before its end: %s, %v", left, c.Lamp, c.Codes())
+		}
+	}
+}
+
+func TestTheCertificateThatEndsFirstIsNamed(t *testing.T) {
+	const day = 24 * time.Hour
+	for staff, want := range map[time.Duration]string{0: "of the public port", 90 * day: "of the public port", day: "of the pages"} {
+		f := well()
+		f.Machine.CertificateLeft, f.Machine.PublicCertificateLeft = staff, 20*day
+		if told := fmt.Sprintf("%+v", (&health.History{}).Examine(f)); !strings.Contains(told, want) {
+			t.Errorf("with %v left for staff: %s", staff, told)
 		}
 	}
 }

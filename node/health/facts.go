@@ -63,8 +63,11 @@ type Machine struct {
 	NoNetwork         bool // no interface but the loopback has an address
 	LoosePlain        bool // the root key lies in a file beside the data
 
-	CertificateLeft time.Duration // until that of the people's port ends; 0: it has none, or renews its own
+	CertificateLeft       time.Duration // until that of the people's port ends; 0: it has none, or renews its own
+	PublicCertificateLeft time.Duration // 0: the public port is closed, or uses that of the people's port
 }
+
+func (m Machine) hasCertificate() bool { return m.CertificateLeft != 0 || m.PublicCertificateLeft != 0 }
 
 // Address is where other balai dial this node.
 type Address struct {
