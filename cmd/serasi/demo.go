@@ -235,8 +235,12 @@ func quoted(path string) string {
 // stay keeps the nodes up until ctx ends, and says so if one dies.
 func (d *demo) stay(ctx context.Context) error {
 	d.tell("%s", d.t("Ctrl-C menghentikan demo; perintah yang sama meneruskannya.", "Ctrl-C stops the demo; the same command goes on with it."))
-	told := map[string]bool{}
+	told, round := map[string]bool{}, d.now().Truncate(queueRound)
 	for pause(ctx, 200*time.Millisecond) == nil {
+		if now := d.now().Truncate(queueRound); now.After(round) {
+			round = now
+			_ = d.fillQueue(ctx) // the user may have stopped that node; the next round tries again
+		}
 		for code, c := range d.children {
 			if c.ended() && !told[code] {
 				told[code] = true

@@ -2,9 +2,12 @@ package main
 
 import (
 	"context"
+	"errors"
 	"strings"
+	"time"
 
 	"serasi/node/client"
+	"serasi/node/waits"
 )
 
 // demoVisitors come to the first balai. reached is the state that each visit is taken to.
@@ -21,16 +24,19 @@ var demoVisitors = []struct {
 	{"Sugeng", "D", "Atap rumah bocor, lantai masih tanah.", "waiting", 56},
 }
 
-// fillQueue gives the first balai a queue, once on each day on which the demo starts.
+// queueRound is how often a running demo calls fillQueue.
+const queueRound = 5 * time.Minute
+
+// fillQueue gives the first balai a queue once a day, and later keeps that queue from becoming overdue.
 func (d *demo) fillQueue(ctx context.Context) error {
 	if d.program != nil { // an earlier release has no counter
 		return nil
 	}
 	c := d.as(d.state.Nodes[0].Code, desk)
 	if today, err := c.ListTickets(ctx, client.ListTicketsQuery{}); err != nil || len(today.Items) > 0 {
-		return err
+		return errors.Join(err, d.renewVisits(ctx, c, today.Items))
 	}
-	if err := endEarlierVisits(ctx, c); err != nil {
+	if err := d.endEarlierVisits(ctx, c); err != nil {
 		return err
 	}
 	for _, v := range demoVisitors {
@@ -48,10 +54,58 @@ func (d *demo) fillQueue(ctx context.Context) error {
 	return nil
 }
 
-func endEarlierVisits(ctx context.Context, c *client.Client) error {
-	errands, err := c.ListErrands(ctx, client.ListErrandsQuery{})
-	for _, e := range errands.Items {
-		if id, isVisit := strings.CutPrefix(e.Path, "/loket/nomor/"); isVisit && err == nil {
+// renewVisits restarts the wait of invented visitors before it reaches Hari ini. Visitors whom the
+// user has entered become overdue as usual.
+func (d *demo) renewVisits(ctx context.Context, c *client.Client, today []client.TicketFile) error {
+	for _, t := range today {
+		if !t.Ended.IsZero() || !isDemoVisitor(t.Visitor) {
+			continue
+		}
+		called, due := t.State == "called", t.Due
+		if called {
+			due = t.Called.Add(time.Hour)
+		}
+		if due.After(d.now().Add(queueRound + time.Minute)) {
+			continue
+		}
+		_, err := c.MoveTicket(ctx, t.ID, client.DeskChoice{Desk: t.Desk})
+		if err == nil && called {
+			_, err = c.CallTicket(ctx, t.ID)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func isDemoVisitor(who *client.Visitor) bool {
+	for _, v := range demoVisitors {
+		if who != nil && who.Name == v.name && who.Need == v.need {
+			return true
+		}
+	}
+	return false
+}
+
+// endEarlierVisits also reads yesterday's list, because just after midnight those visits are not overdue yet.
+func (d *demo) endEarlierVisits(ctx context.Context, c *client.Client) error {
+	isOpen := map[string]bool{}
+	for _, kind := range []string{waits.VisitorWaits, waits.VisitUnended} {
+		errands, err := c.ListErrands(ctx, client.ListErrandsQuery{Kind: kind})
+		if err != nil {
+			return err
+		}
+		for _, e := range errands.Items {
+			isOpen[strings.TrimPrefix(e.Path, "/loket/nomor/")] = true
+		}
+	}
+	yesterday, err := c.ListTickets(ctx, client.ListTicketsQuery{Day: d.now().In(wib).AddDate(0, 0, -1).Format(time.DateOnly)})
+	for _, t := range yesterday.Items {
+		isOpen[t.ID] = t.Ended.IsZero()
+	}
+	for id, open := range isOpen {
+		if open && err == nil {
 			_, err = c.EndTicket(ctx, id, client.TicketEnd{State: "left"})
 		}
 	}

@@ -177,6 +177,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 			t.Errorf("%q is not said:\n%s", want, &again)
 		}
 	}
+	lookAtTheQueueTomorrow(t, moved)
 }
 
 // demoFile is what a test reads of demo.json.
