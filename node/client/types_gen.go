@@ -4584,6 +4584,7 @@ type Ticket struct {
 // TicketEnd is the schema TicketEnd of the OpenAPI document.
 type TicketEnd struct {
 	Answer string `json:"answer,omitempty"` // What the visitor was told or given
+	Rating int    `json:"rating,omitempty"` // The visitor's satisfaction, 1 to 4 (best), if asked; only the month's sum is kept
 	State  string `json:"state"`            // informed, served, referred or left
 	To     string `json:"to,omitempty"`     // Where the visitor was referred
 }

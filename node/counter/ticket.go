@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/report"
 )
 
 // A TicketID is the day and the number of a ticket: 2026-11-23-A014.
@@ -123,6 +124,7 @@ type TicketEnd struct {
 	State  State  `json:"state" doc:"informed, served, referred or left"`
 	Answer string `json:"answer,omitempty" doc:"What the visitor was told or given"`
 	To     string `json:"to,omitempty" doc:"Where the visitor was referred"`
+	Rating int    `json:"rating,omitempty" doc:"The visitor's satisfaction, 1 to 4 (best), if asked; only the month's sum is kept"`
 }
 
 func (e TicketEnd) check() (f casework.Checker) {
@@ -132,6 +134,11 @@ func (e TicketEnd) check() (f casework.Checker) {
 		f.Need("to", e.To, casework.MaxValue)
 	} else if e.To != "" {
 		f.Addf("to", "is only for somebody who is referred")
+	}
+	if e.Rating < 0 || e.Rating > report.BestRating {
+		f.Addf("rating", "must be a rating from 1 to %d", report.BestRating)
+	} else if e.Rating > 0 && e.State == Left {
+		f.Addf("rating", "is only for somebody who came to the desk")
 	}
 	return f
 }
@@ -149,6 +156,11 @@ func (svc *Service) End(ctx context.Context, by casework.Actor, id TicketID, e T
 		row.Answer, row.To, row.EndedBy = e.Answer, e.To, by.User
 		if err := svc.finish(tx, t, e.State); err != nil {
 			return err
+		}
+		if e.Rating > 0 {
+			if err := report.CountRating(tx, t.Day, e.Rating); err != nil {
+				return err
+			}
 		}
 		return errors.Join(svc.noteInCase(tx, by, row), svc.answerRequest(tx, by, *t, row), saveVisitor(tx, id, row))
 	})

@@ -17,6 +17,8 @@ type tally struct {
 	values []float64 // of a median or a percentage: what each of cases adds
 	things []Thing   // what it counts that is no case
 
+	unlisted bool // only a sum is stored, so no list lies behind it
+
 	people map[casework.PersonID]bool // who is in it, of figures that count people
 }
 

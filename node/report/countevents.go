@@ -11,5 +11,6 @@ func (p period) countEvents(tx casework.Tx, t tallies) error {
 	for code, n := range counts {
 		t.of(code).value = float64(n)
 	}
+	t.satisfaction(counts)
 	return err
 }

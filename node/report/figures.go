@@ -58,7 +58,7 @@ type Indicator struct {
 	ID, EN string // what it is called
 }
 
-// ByHand is the source of an indicator that nothing in a node can count.
+// ByHand is the source of an indicator that people type. Of these, only satisfaction may be counted instead.
 const ByHand = "hand"
 
 // Text reports whether i is text and no number.

@@ -109,7 +109,7 @@ func (s *session) sum(month Month) (sum, error) {
 	}
 	for _, i := range Indicators() {
 		out.report.Figures = append(out.report.Figures, figure(i, t[i.Code], e.Values[i.Code]))
-		if f := t[i.Code]; f != nil && i.Source != fromEvents {
+		if f := t[i.Code]; f != nil && !f.unlisted && i.Source != fromEvents {
 			out.keep(i.Code, f)
 		}
 	}
@@ -126,7 +126,7 @@ func figure(i Indicator, t *tally, entered string) Figure {
 			f.Value = t.value
 		}
 	case t != nil:
-		f.Known, f.Value, f.List = true, t.value, true
+		f.Known, f.Value, f.List = true, t.value, !t.unlisted
 	case counted(i):
 		// A median of nothing is no figure, and nobody can enter one either.
 	case i.Text():

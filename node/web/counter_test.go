@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/counter"
 	"serasi/node/directory"
+	"serasi/node/report"
 	"serasi/node/request"
 	"serasi/node/web"
 )
@@ -60,6 +61,29 @@ func TestTheThreeWaysOnCountInTheMonth(t *testing.T) {
 			t.Errorf("the report has %+v", f)
 		}
 	}
+}
+
+func TestFiveRatingsReplaceTheTypedSatisfaction(t *testing.T) {
+	w := newStrictWorld(t, counterClerk)
+	_, err := w.reports.Enter(t.Context(), head, 0, report.Entries{Month: "2026-11", Values: map[string]string{"satisfaction": "90"}})
+	w.ok(err)
+	expect := func(value float64, typed bool) {
+		t.Helper()
+		month, err := w.reports.Get(t.Context(), head, "2026-11", false)
+		w.ok(err)
+		if f := month.Figure("satisfaction"); !f.Known || f.Value != value || f.ByHand != typed || f.List {
+			t.Errorf("the report has %+v, want %v", f, value)
+		}
+	}
+	newVisit := func() string { return w.post("/loket", "need", "tongkat", "state", "called").Request.URL.Path }
+	for state, rating := range map[string]string{"left": "4", "served": "5", "informed": "puas"} {
+		w.see(w.post(newVisit(), "state", state, "rating", rating), "#f-rating")
+	}
+	for _, rating := range []string{"4", "", "4", "3", "1", "3"} {
+		expect(90, true)
+		w.post(newVisit(), "state", "served", "rating", rating)
+	}
+	expect(75, false)
 }
 
 func TestTheFullFormBeginsWithWhatTheCounterHeard(t *testing.T) {
@@ -172,6 +196,8 @@ func TestADeskIsAddedOnItsPage(t *testing.T) {
 	ticket := w.post("/loket", "need", "konseling", "desk", "F")
 	w.see(ticket, "F 01", "UPTD PPA", "LKS Harapan")
 	w.seeNone(ticket, "PT Karya")
+	w.post("/mitra/baru", "name", "LKS Tanpa Bidang", "kind", "lks")
+	w.see(w.post("/loket", "need", "kursus", "desk", "C"), "PT Karya", "LKS Tanpa Bidang")
 }
 
 func TestTheModeDecidesTheSteps(t *testing.T) {

@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"serasi/node/casework"
 	"serasi/node/counter"
@@ -48,12 +49,12 @@ func (v *visit) showTicket(f *ui.Form) (err error) {
 	return v.show(ui.PageProps{Title: v.t("ticket.title", "number", t.Number), OwnHead: true, Form: f}, ticketBody(v, f, t))
 }
 
-// deskTargets are the offices that a desk refers to, and the partners in its field of the ministry.
+// deskTargets are the offices that a desk refers to, and the partners in its field of the ministry or in none.
 func (v *visit) deskTargets(d counter.Desk) (options []ui.Option, err error) {
 	partners, err := v.cfg.Partners.Partners(v.ctx, v.by, "")
 	names := slices.Clone(d.Targets)
 	for _, p := range partners {
-		if !p.Ended && p.Bidang.OrDefault() == d.Bidang {
+		if !p.Ended && (p.Bidang == "" || p.Bidang == d.Bidang) {
 			names = append(names, excerpt(joinNonEmpty(p.Name, p.Address), frontNeedLetters))
 		}
 	}
@@ -61,6 +62,15 @@ func (v *visit) deskTargets(d counter.Desk) (options []ui.Option, err error) {
 		options = append(options, ui.Option{Value: name, Label: name})
 	}
 	return withBlank(v.t("outside.choose"), options), err
+}
+
+func (v *visit) ratingOptions() []ui.Option {
+	return withBlank(v.t("ticket.rating.none"), []ui.Option{
+		{Value: "4", Label: v.t("ticket.rating.best")},
+		{Value: "3", Label: v.t("ticket.rating.good")},
+		{Value: "2", Label: v.t("ticket.rating.poor")},
+		{Value: "1", Label: v.t("ticket.rating.worst")},
+	})
 }
 
 func (v *visit) ticketAct() (err error) {
@@ -73,6 +83,9 @@ func (v *visit) ticketAct() (err error) {
 		t, err = v.cfg.Counter.Move(v.ctx, v.by, v.ticketID(), f.Value("desk"))
 	default:
 		end := counter.TicketEnd{State: state, Answer: longText(f, "answer"), To: cmp.Or(f.Trim("elsewhere"), f.Value("to"))}
+		if end.Rating, err = strconv.Atoi(cmp.Or(f.Value("rating"), "0")); err != nil {
+			end.Rating = -1 // End refuses it, together with any other fault
+		}
 		t, err = v.cfg.Counter.End(v.ctx, v.by, v.ticketID(), end)
 	}
 	switch {
