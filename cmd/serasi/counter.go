@@ -28,6 +28,11 @@ func (a *app) counterVerb() *cobra.Command {
 			func(ctx context.Context, c *client.Client, args []string) error {
 				return a.showTicket(c.MoveTicket(ctx, args[0], client.DeskChoice{Desk: args[1]}))
 			}),
+		a.signedInVerb("expected", a.t("Janji hari ini yang belum mendapat nomor", "Today's appointments without a number"), a.showExpectedVisitors),
+		a.signedInVerb("arrived REQUEST", a.t("Beri nomor kepada yang punya janji", "Give a number to whoever has an appointment"),
+			a.giveAppointmentTicket),
+		a.signedInVerb("attach ID CASE", a.t("Pengunjung sudah punya kasus: beri tahu PJ", "The visitor has a case: tell its worker"),
+			a.attachVisitor),
 		a.endTicketVerb(), a.registerVisitorVerb(), a.listTicketsVerb(), a.counterMonthVerb(), a.setDeskVerb(),
 	)
 }
@@ -89,6 +94,44 @@ func (a *app) showQueues(ctx context.Context, c *client.Client, _ []string) erro
 	return a.show(queues, a.columns("MEJA|LAYANAN|TEMPAT|DIPANGGIL|MENUNGGU", "DESK|SERVICE|PLACE|CALLED|WAITING"), rows)
 }
 
+func (a *app) showExpectedVisitors(ctx context.Context, c *client.Client, _ []string) error {
+	expected, err := c.ListExpectedVisitors(ctx)
+	if err != nil {
+		return err
+	}
+	var rows [][]string
+	for _, v := range expected.Items {
+		rows = append(rows, []string{v.Number, clock(v.At), v.Request})
+	}
+	return a.show(expected, a.columns("PERMINTAAN|JANJI|ID", "REQUEST|APPOINTMENT|ID"), rows)
+}
+
+// giveAppointmentTicket takes the id of a request, or the number on the visitor's paper.
+func (a *app) giveAppointmentTicket(ctx context.Context, c *client.Client, args []string) error {
+	if isID(args[0]) {
+		return a.showTicket(c.GiveAppointmentTicket(ctx, args[0]))
+	}
+	expected, err := c.ListExpectedVisitors(ctx)
+	if err != nil {
+		return err
+	}
+	for _, v := range expected.Items {
+		if strings.EqualFold(v.Number, args[0]) {
+			return a.showTicket(c.GiveAppointmentTicket(ctx, v.Request))
+		}
+	}
+	return usage("REQUEST", "%s", a.t("tidak ada di daftar serasi counter expected", "is not listed by serasi counter expected"))
+}
+
+func (a *app) attachVisitor(ctx context.Context, c *client.Client, args []string) error {
+	id, err := a.caseID(ctx, c, args[1])
+	if err != nil {
+		return err
+	}
+	card, err := c.AttachVisitor(ctx, args[0], client.VisitorCase{Case: id})
+	return a.showCards(client.Page[client.Card]{Items: []client.Card{card}}, err)
+}
+
 func (a *app) giveTicketVerb() (cmd *cobra.Command) {
 	var in client.Arrival
 	cmd = a.signedInVerb("ticket", a.t("Beri nomor; hanya --need yang wajib", "Give a number; only --need is required"),
@@ -122,6 +165,7 @@ func (a *app) endTicketVerb() *cobra.Command {
 		})
 	cmd.Flags().StringVar(&end.Answer, "answer", "", a.t("yang disampaikan atau diberikan", "what was said or given"))
 	cmd.Flags().StringVar(&end.To, "to", "", a.t("tujuan rujukan", "where the visitor is referred"))
+	cmd.Flags().IntVar(&end.Rating, "rating", 0, a.t("kepuasan pengunjung, 1 sampai 4 (terbaik)", "the visitor's satisfaction, 1 to 4 (best)"))
 	return cmd
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/client"
 	"serasi/node/nodetest"
 )
 
@@ -29,10 +30,24 @@ func TestTheCounterOnTheCommandLine(t *testing.T) {
 	expect("move "+id+" F", "waiting")
 	expect("queue", `Bengkel.*A 01`)
 	expect("call F", "called")
-	expect("end "+id+" referred --to Puskesmas", "referred")
+	expect("end "+id+" referred --to Puskesmas --rating 4", "referred")
 	expect("show "+id, `(?s)Darmi.*Puskesmas`)
-	expect("register "+id, `SRK-\d{4}-00001`)
+	number := expect("register "+id, `SRK-\d{4}-00001`)
 	expect("list --state referred", id)
 	expect("list --csv", `A 01.*Kruk.*referred`)
 	expect("month "+id[:7], `Kruk +1/1 +1/1`)
+	again := expect("ticket --need kontrol", `\S+-A002`)
+	expect("attach "+again+" "+number, number)
+	expect("show "+again, `[0-9a-f]{32}`)
+
+	c := b.As("supervisor")
+	asked, err := c.TakeDownPublicRequest(t.Context(), client.Submission{Need: "kursi roda"})
+	if err == nil {
+		_, err = c.ReplyToPublicRequest(t.Context(), asked.ID, 1, client.WriteBack{Appointment: client.Appointment{Day: id[:10], Time: "10:00"}})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	expect("expected", asked.Number)
+	expect("arrived "+asked.Number, "A 03")
 }

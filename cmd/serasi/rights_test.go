@@ -45,6 +45,9 @@ var asking = map[string]struct {
 	"counter move":     {access.ServeCounter, "2026-01-05-A001 B"},
 	"counter end":      {access.ServeCounter, "2026-01-05-A001 informed"},
 	"counter register": {access.ServeCounter, "2026-01-05-A001"},
+	"counter expected": {access.ServeCounter, ""},
+	"counter arrived":  {access.ServeCounter, "{h}"},
+	"counter attach":   {access.ServeCounter, "2026-01-05-A001 {c}"},
 	"counter desk":     {casework.SetUp, "A --wait-minutes 20"},
 
 	"case custody": {casework.ReadCase, "{c}"}, "case document": {casework.AddToCase, "{c} KEY --kind letter --title surat"},
