@@ -75,7 +75,7 @@ var programs = map[string]string{
 	"endPage": "getEnding", "settlePage": onlyForm, "settle": "settleCase", "endCase": "dischargeCase",
 	"handoffsPage": "listHandoffs", "handoffsBulk": "assignHandoffs readHandoff", "handoffsPrint": "getHandoff", "handoffPage": "getHandoff custody listCarers", "groupPage": "listHandoffs",
 	"driverPage": "getHandoff getCase directory",
-	"handoffAct": "actOnHandoff layAside", "stepPage": "getHandoff listCarers", "step": "actOnHandoff sendOn prepare",
+	"handoffAct": "actOnHandoff layAside", "stepPage": "getHandoff listCarers", "step": "actOnHandoff addHandoffNote sendOn prepare",
 	"referPage": "advice directory", "refer": onlyForm, "askAroundPage": "listInquiries advice", "askAround": "askAround", "heardPage": "listHeard", "heardOnePage": "listHeard", "answerHeard": "answerInquiry", "referReviewPage": onlyForm, "referReview": "offerTransfer offerReferral prepare",
 	"collectivePage": "listCases directory", "collective": "offerGroup prepare", "preparedPage": "getPrepared", "preparedAct": "changePrepared signPrepared returnPrepared dropPrepared",
 	"queuePage": "outbox", "queueDecide": "decide", "queueNow": "tryOutbox", "directoryPage": "directory", "profilePage": "ownProfile", "saveProfile": "setOwnProfile",

@@ -63,7 +63,7 @@ var floors = map[string][]string{
 	"node/partner":   {"node/casework", "node/caseload", "node/letter"},
 	"node/training":  {"node/casework", "node/access", "node/caseload", "node/partner"},
 	"node/district":  {"node/casework", "node/access", "node/caseload", "node/partner"},
-	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/partner", "replication", "replication/ledger"},
+	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/partner", "replication", "replication/ledger"},
 	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
 	"node/report":    {"node/casework", "node/access", "node/partner"},
 	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory", "node/report"},

@@ -100,6 +100,7 @@ func (n *Node) openHandoffs() (err error) {
 		Trail:      f.Trail(),
 		Files:      packetFiles{f.DB},
 		Peers:      n.member,
+		Courier:    n.courier,
 		Sign:       f.ID.SignCommand,
 		Clock:      f.Clock,
 		Zone:       f.Zone,

@@ -18,7 +18,7 @@ func (a *app) handoffVerb() *cobra.Command {
 	for _, act := range acts {
 		cmd.AddCommand(a.handoffAct(act))
 	}
-	cmd.AddCommand(a.handoffReceive())
+	cmd.AddCommand(a.handoffReceive(), a.handoffNote())
 	return cmd
 }
 
@@ -75,7 +75,8 @@ func (a *app) handoffList() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringVar(&q.Box, "box", "", a.t("in (masuk) atau out (keluar)", "in or out"))
-	f.StringVar(&q.State, "state", "", a.t("open, ended, ours (langkah berikutnya di sini), theirs, atau nama tahap", "open, ended, ours (the next step is here), theirs, or the name of a stage"))
+	f.StringVar(&q.State, "state", "", a.t("open, ended, ours (langkah berikutnya di sini), theirs, planned, arrived, unreconciled, atau nama tahap",
+		"open, ended, ours (the next step is here), theirs, planned, arrived, unreconciled, or the name of a stage"))
 	f.StringVar(&q.Balai, "balai", "", a.t("kode balai di ujung lain", "code of the balai at the other end"))
 	f.StringVar(&q.Case, "case", "", a.t("nomor atau id kasus di sini", "number or id of a case here"))
 	f.StringVar(&q.Group, "group", "", a.t("id rujukan kolektif", "id of a collective handoff"))
@@ -94,9 +95,9 @@ func (a *app) kind(h client.Handoff) string {
 // stageOf is the stage, and what waits in the outbox to change it.
 func (a *app) stageOf(h client.Handoff) string {
 	if h.Pending != "" {
-		return a.code(h.Stage) + " (" + h.Pending + " " + a.t("dalam antrean", "queued") + ")"
+		return a.notedStage(h) + " (" + h.Pending + " " + a.t("dalam antrean", "queued") + ")"
 	}
-	return a.code(h.Stage)
+	return a.notedStage(h)
 }
 
 // ticks are the four signs of delivery: queued, at the node, read, answered.
@@ -138,6 +139,9 @@ func (a *app) showHandoff(h client.Handoff, err error) error {
 	}
 	for _, r := range h.Talk {
 		facts = append(facts, "  "+when(r.At), fmt.Sprintf("%s %s: %s", r.By, r.Act, r.Text))
+	}
+	for _, n := range h.Notes {
+		facts = append(facts, "  "+when(n.At), a.handoffNoteLine(n))
 	}
 	err = a.facts(h, append(facts, a.t("Boleh sekarang", "Possible now"), strings.Join(h.Actions, ", "))...)
 	if len(h.Actions) > 0 {

@@ -171,7 +171,9 @@ var aside = map[string]string{
 	"works without a node, or on its folder": `backup~list backup~test bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~scale
 		bench~grow bench~staff bench~import bench~public bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
 		rejoin restore run version`,
-	"is for everybody, or about oneself": "today first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
+	"is for everybody, or about oneself":              "today first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
+	"is tried by TestNotesOnAHandoffBetweenRealNodes": `handoff~note`,
+
 	"is done as handoff accept is": `handoff~answer handoff~ask handoff~cancel handoff~close handoff~confirm-cancel handoff~decline handoff~depart handoff~hold
 		handoff~redirect handoff~report handoff~start handoff~wait handoff~withdraw`,
 	"is done as partner accept is":               "partner~decline partner~show partner~write partner~consent partner~settle",

@@ -41,6 +41,9 @@ func (a *API) handoffRoutes() {
 	r.post("/handoffs/{id}/onward", "sendOn", accepted, handoffURL).does(
 		"Send on somebody who was received here, back or to a third balai; 202, a new handoff",
 		passIDBody(handoffs.SendOn))
+	r.post("/handoffs/{id}/notes", "addHandoffNote", accepted, handoffURL).does(
+		"Tell the other balai of the journey, or that the paper differs; 202, stage and custody stay",
+		passIDBody(handoffs.AddNote))
 	r.post("/handoffs/{id}/lay-aside", "layAside", handoffURL).does(
 		"End a referral to a balai that has left, for this balai alone", passID(handoffs.LayAside))
 	r.post("/handoffs/assign", "assignHandoffs").does("Say who here sees to handoffs",
@@ -124,7 +127,7 @@ type group struct {
 // HandoffFilters narrow a list of handoffs.
 type HandoffFilters struct {
 	Box   string `query:"box" enum:"in,out" doc:"Without it: both"`
-	State string `query:"state" pattern:"^[a-z][a-z -]{0,29}$" patternDescription:"open, ended, ours, theirs or the name of a stage" doc:"ours: the next step is this balai's"`
+	State string `query:"state" pattern:"^[a-z][a-z -]{0,29}$" patternDescription:"open, ended, ours, theirs or the name of a stage" doc:"ours: the next step is this balai's. By notes: planned, arrived, unreconciled"`
 	Other string `query:"balai" pattern:"^[A-Z0-9]{2,8}$" patternDescription:"the code of a balai" doc:"The other side; without it: any"`
 	Case  hexID  `query:"case"`
 	Group hexID  `query:"group" doc:"Of one collective handoff"`

@@ -161,6 +161,7 @@ func everyPreparedCall(w *world, do doer) {
 	do(w, "head", "POST", base+"/handoffs/assign", `{"ids":["`+string(h.ID)+`"]}`, 204)
 	do(w, "head", "POST", base+"/handoffs/"+string(h.ID)+"/onward", `{"reason":"dikembalikan","text":"perlu rumah sakit"}`, 202)
 	do(w, "head", "POST", base+"/handoffs/"+string(h.ID)+"/lay-aside", "", 200)
+	do(w, "head", "POST", base+"/handoffs/"+string(h.ID)+"/notes", `{"kind":"differs","text":"BAST lain"}`, 202)
 }
 
 // Guessing reply codes ends soon, and a right one is refused then too.

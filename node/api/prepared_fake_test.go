@@ -102,3 +102,10 @@ func (d *fakeHandoffs) Assign(_ context.Context, _ casework.Actor, ids []casewor
 func (d *fakeHandoffs) LayAside(_ context.Context, _ casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
 	return d.find(id)
 }
+
+func (d *fakeHandoffs) AddNote(_ context.Context, _ casework.Actor, id casework.HandoffID, in referral.NewHandoffNote) (referral.Handoff, error) {
+	if err := casework.Faulty(in.Check()...); err != nil {
+		return referral.Handoff{}, err
+	}
+	return d.find(id)
+}

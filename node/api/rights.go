@@ -26,11 +26,11 @@ var rights = map[casework.Action]string{
 		addHouseholdMember editHouseholdMember addProgramme editProgramme addVisit editVisit`,
 	casework.Assign: "assignCase addMember dropMember approvePlan actOnLetter editCase",
 	casework.PrepareOffer: `proposePeople answerProposal getProposalAnnex advice askAround prepare getPrepared changePrepared returnPrepared dropPrepared layAside beginLetter editLetter actOnLetter
-		correctLetter attachScan answerOutside closeOutside recallOutside`,
-	casework.Offer: "signProposal offerTransfer offerReferral offerGroup sendOn signPrepared actOnHandoff referOutside decide actOnLetter setUpLetters addConsent",
+		addHandoffNote correctLetter attachScan answerOutside closeOutside recallOutside`,
+	casework.Offer: "signProposal offerTransfer offerReferral offerGroup sendOn signPrepared actOnHandoff addHandoffNote referOutside decide actOnLetter setUpLetters addConsent",
 	casework.PrepareAnswer: `listHandoffs assignHandoffs listCarers listPrepared prepare getPrepared changePrepared returnPrepared dropPrepared getHandoff readHandoff
-		listHeard answerInquiry beginLetter editLetter actOnLetter getLetter letterFile letterText letterBraille`,
-	casework.Answer:     "actOnHandoff signPrepared decide actOnLetter",
+		addHandoffNote listHeard answerInquiry beginLetter editLetter actOnLetter getLetter letterFile letterText letterBraille`,
+	casework.Answer:     "actOnHandoff addHandoffNote signPrepared decide actOnLetter",
 	casework.Arrive:     "actOnHandoff signPrepared decide",
 	casework.Export:     "getProposalAnnexCSV archiveCase exportBehindFigure feedRegister",
 	casework.BreakGlass: "breakGlass",

@@ -1057,6 +1057,12 @@ func (c *Client) LayAside(ctx context.Context, id string) (Handoff, error) {
 	return call[Handoff](ctx, c, Request{Method: "POST", Path: "/api/v1/handoffs/" + segment(id) + "/lay-aside"})
 }
 
+// AddHandoffNote calls POST /api/v1/handoffs/{id}/notes.
+// Tell the other balai of the journey, or that the paper differs; 202, stage and custody stay.
+func (c *Client) AddHandoffNote(ctx context.Context, id string, in NewHandoffNote) (Handoff, error) {
+	return call[Handoff](ctx, c, Request{Method: "POST", Path: "/api/v1/handoffs/" + segment(id) + "/notes", Body: in})
+}
+
 // SendOn calls POST /api/v1/handoffs/{id}/onward.
 // Send on somebody who was received here, back or to a third balai; 202, a new handoff.
 func (c *Client) SendOn(ctx context.Context, id string, in NewOnward) (Handoff, error) {

@@ -1315,7 +1315,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind
+	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, journey out, journey in, handover, reconcile, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind
 	Words   string    `json:"words,omitempty"`   // More about it, as somebody wrote it
 	Reason  string    `json:"reason,omitempty"`  // Coded reason of an offer that came to nothing
 	Case    string    `json:"case,omitempty"`    // Where it leads, if it is about a case
@@ -1696,40 +1696,56 @@ type Group struct {
 
 // Handoff is the schema Handoff of the OpenAPI document.
 type Handoff struct {
-	ID          string    `json:"id"`
-	Kind        string    `json:"kind"`
-	Box         string    `json:"box"`
-	From        string    `json:"from"`
-	To          string    `json:"to"`
-	Case        string    `json:"case,omitempty"`
-	Handle      string    `json:"handle,omitempty"`
-	Group       string    `json:"group,omitempty"`
-	Stage       string    `json:"stage"`
-	Ticks       Ticks     `json:"ticks"`
-	Deadline    time.Time `json:"deadline,omitzero"`
-	Expected    time.Time `json:"expected,omitzero"`
-	Residential bool      `json:"residential,omitempty"`
-	Conditional bool      `json:"conditional,omitempty"`
-	Reason      string    `json:"reason,omitempty"`
-	Redirect    string    `json:"redirect,omitempty"`
-	Epoch       uint64    `json:"epoch,omitempty"`
-	Packet      string    `json:"packet,omitempty"`
-	Got         int64     `json:"got,omitempty"`
-	Of          int64     `json:"of,omitempty"`
-	Pending     string    `json:"pending,omitempty"`
-	Trouble     string    `json:"trouble,omitempty"`
-	Actions     []string  `json:"actions,omitempty"`
-	Prepares    []string  `json:"prepares,omitempty"`
-	Created     time.Time `json:"created"`
-	Ended       time.Time `json:"ended,omitzero"`
-	Talk        []Remark  `json:"talk,omitempty"`
-	Summary     *Summary  `json:"summary,omitempty"`
-	Event       uint64    `json:"event,omitempty"`
-	Staff       string    `json:"staff,omitempty"`
-	Follows     string    `json:"follows,omitempty"`
-	Next        string    `json:"next,omitempty"`
-	Aside       time.Time `json:"aside,omitzero"`
-	Secret      bool      `json:"secret,omitempty"` // It needs a grant that you do not have, and that you may give: only that it is there is told
+	ID           string        `json:"id"`
+	Kind         string        `json:"kind"`
+	Box          string        `json:"box"`
+	From         string        `json:"from"`
+	To           string        `json:"to"`
+	Case         string        `json:"case,omitempty"`
+	Handle       string        `json:"handle,omitempty"`
+	Group        string        `json:"group,omitempty"`
+	Stage        string        `json:"stage"`
+	Ticks        Ticks         `json:"ticks"`
+	Deadline     time.Time     `json:"deadline,omitzero"`
+	Expected     time.Time     `json:"expected,omitzero"`
+	Residential  bool          `json:"residential,omitempty"`
+	Conditional  bool          `json:"conditional,omitempty"`
+	Reason       string        `json:"reason,omitempty"`
+	Redirect     string        `json:"redirect,omitempty"`
+	Epoch        uint64        `json:"epoch,omitempty"`
+	Packet       string        `json:"packet,omitempty"`
+	Got          int64         `json:"got,omitempty"`
+	Of           int64         `json:"of,omitempty"`
+	Pending      string        `json:"pending,omitempty"`
+	Trouble      string        `json:"trouble,omitempty"`
+	Actions      []string      `json:"actions,omitempty"`
+	Prepares     []string      `json:"prepares,omitempty"`
+	Created      time.Time     `json:"created"`
+	Ended        time.Time     `json:"ended,omitzero"`
+	Talk         []Remark      `json:"talk,omitempty"`
+	Summary      *Summary      `json:"summary,omitempty"`
+	Event        uint64        `json:"event,omitempty"`
+	Staff        string        `json:"staff,omitempty"`
+	Follows      string        `json:"follows,omitempty"`
+	Next         string        `json:"next,omitempty"`
+	Aside        time.Time     `json:"aside,omitzero"`
+	Secret       bool          `json:"secret,omitempty"`      // It needs a grant that you do not have, and that you may give: only that it is there is told
+	Notes        []HandoffNote `json:"notes,omitempty"`       // What the two ends told each other outside the ledger
+	MayNote      []string      `json:"mayNote,omitempty"`     // Kinds of notes that you may write now
+	Planned      time.Time     `json:"planned,omitzero"`      // When the person is to set out
+	Arrived      time.Time     `json:"arrived,omitzero"`      // When the person arrived; custody moves only with receive
+	Unreconciled time.Time     `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
+}
+
+// HandoffNote is the schema HandoffNote of the OpenAPI document.
+type HandoffNote struct {
+	Kind     string    `json:"kind"`             // planned, arrived, differs or reconciled
+	When     time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
+	Escort   string    `json:"escort,omitempty"` // planned: who travels with the person
+	Text     string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
+	By       string    `json:"by"`
+	At       time.Time `json:"at"`
+	Delivery string    `json:"delivery,omitempty"` // Of this balai's notes: pending, delivered, refused, expired, or unsupported if the program there is too old
 }
 
 // Head is the schema Head of the OpenAPI document.
@@ -2368,7 +2384,7 @@ type ListErrandsQuery struct {
 // ListHandoffsQuery is the query of [Client.ListHandoffs].
 type ListHandoffsQuery struct {
 	Box    string `url:"box"`   // Without it: both
-	State  string `url:"state"` // ours: the next step is this balai's
+	State  string `url:"state"` // ours: the next step is this balai's. By notes: planned, arrived, unreconciled
 	Balai  string `url:"balai"` // The other side; without it: any
 	Case   string `url:"case"`
 	Group  string `url:"group"`  // Of one collective handoff
@@ -2800,6 +2816,14 @@ type NewGrant struct {
 	Until time.Time `json:"until"` // At most a year from now
 	User  string    `json:"user"`
 	Why   string    `json:"why"` // At least 10 characters
+}
+
+// NewHandoffNote is the schema NewHandoffNote of the OpenAPI document.
+type NewHandoffNote struct {
+	Escort string    `json:"escort,omitempty"` // planned: who travels with the person
+	Kind   string    `json:"kind"`             // planned, arrived, differs or reconciled
+	Text   string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
+	When   time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
 }
 
 // NewHold is the schema NewHold of the OpenAPI document.

@@ -12,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/courier"
 	"serasi/replication/ledger"
 )
 
@@ -168,6 +169,7 @@ type Config struct {
 	Trail      Trail
 	Files      Files
 	Peers      Peers
+	Courier    *courier.Courier
 	// Sign completes a command (version, federation, actor, key) and signs it.
 	Sign  func(ledger.Command) (ledger.Signed, error)
 	Clock func() time.Time // the node's wall clock
@@ -212,6 +214,7 @@ func (c Config) Check() error {
 		"Cases":      c.Cases == nil,
 		"Gate":       c.Gate == nil,
 		"Trail":      c.Trail == nil,
+		"Courier":    c.Courier == nil,
 		"Files":      c.Files == nil,
 		"Peers":      c.Peers == nil,
 		"Sign":       c.Sign == nil,

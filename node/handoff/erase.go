@@ -36,6 +36,9 @@ func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) (about 
 	}
 	for _, r := range due {
 		about = append(about, r.ID)
+		if err := svc.withRecord(ctx, r.ID, markErased); err != nil {
+			return nil, err
+		}
 		if err := errors.Join(svc.cfg.Files.DropPacket("in-"+string(r.ID)), svc.dropPacket(ctx, r)); err != nil {
 			return nil, err
 		}
@@ -228,6 +231,9 @@ func (names nameSet) redactHandoff(tx casework.Tx, r record) error {
 	}
 	for i := range p.Talk {
 		found = names.redactRemark(&p.Talk[i].Text, p.Talk[i].Form) || found
+	}
+	for i := range p.Notes {
+		found = names.redact(&p.Notes[i].Text, &p.Notes[i].Escort) || found
 	}
 	if !found {
 		return nil

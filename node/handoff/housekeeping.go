@@ -173,6 +173,7 @@ func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.Handof
 			return fmt.Errorf("drop the correspondence: %w", err)
 		}
 		now.Held = ""
+		now.clearNoteTimes()
 		return putRecord(tx, now)
 	})
 }

@@ -21,7 +21,8 @@ type listEntry struct {
 	staff              casework.UserID
 	group, stage, turn string
 	deadline           time.Time
-	ended              bool
+	journey            referral.NoteKind
+	ended, differs     bool
 }
 
 func (r record) listEntry() *listEntry {
@@ -37,6 +38,8 @@ func (r record) listEntry() *listEntry {
 		turn:     r.Turn(),
 		deadline: r.Deadline,
 		ended:    r.ended(),
+		journey:  r.JourneyState(),
+		differs:  !r.Unreconciled.IsZero(),
 	}
 }
 
@@ -71,8 +74,10 @@ func (e *listEntry) fits(f referral.HandoffQuery, now time.Time) bool {
 		return !e.ended
 	case "ended":
 		return e.ended
+	case stateUnreconciled:
+		return e.differs
 	case referral.Ours, referral.Theirs:
 		return !e.ended && e.turn == f.State
 	}
-	return e.stage == f.State
+	return e.stage == f.State || string(e.journey) == f.State
 }

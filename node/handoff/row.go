@@ -73,6 +73,7 @@ type record struct {
 	Ready    map[string]sealedFile `json:"ready,omitempty"`    // parts sealed for the other end, by name
 	Basis    casework.Basis        `json:"basis,omitempty"`    // source: what the sending rests on
 	Worker   casework.UserID       `json:"worker,omitempty"`   // destination: who looks after the person here
+	Erased   bool                  `json:"erased,omitempty"`   // its person was erased here
 	Salt     string                `json:"salt"`               // of staff pseudonyms
 }
 
@@ -92,9 +93,10 @@ type sealedFile struct {
 
 // correspondence is a row of Correspondence: what people wrote and may read at this end.
 type correspondence struct {
-	Summary *referral.Summary  `json:"summary,omitempty"`
-	Terms   *referral.NewOffer `json:"terms,omitempty"` // source: the offer as it was made
-	Talk    []referral.Remark  `json:"talk,omitempty"`
+	Summary *referral.Summary      `json:"summary,omitempty"`
+	Terms   *referral.NewOffer     `json:"terms,omitempty"` // source: the offer as it was made
+	Talk    []referral.Remark      `json:"talk,omitempty"`
+	Notes   []referral.HandoffNote `json:"notes,omitempty"`
 }
 
 func (r record) id() ledger.ID {
@@ -161,6 +163,7 @@ func needRecord(tx casework.Tx, id casework.HandoffID) (record, error) {
 
 func putRecord(tx casework.Tx, r record) error {
 	r.Talk, r.Summary, r.Actions, r.Prepares = nil, nil, nil, nil // these have their own place
+	r.Notes, r.MayNote = nil, nil
 	if err := tx.Put(table.Handoffs, casework.NodeOwner, string(r.ID), r); err != nil {
 		return fmt.Errorf("write handoff %s: %w", r.ID, err)
 	}

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
 	"serasi/node/casework/referral"
+	"serasi/node/courier"
 	"serasi/replication/ledger"
 )
 
@@ -61,6 +62,7 @@ func Open(cfg Config) (*Service, error) {
 	}
 	d.misaligned.Store(true)
 	d.outbox = newSender(d)
+	courier.Handle(cfg.Courier, kindNote, courier.Handler[noteMessage]{Receive: d.receiveNote, Done: recordDelivery})
 	if err := d.holdRestored(); err != nil {
 		return nil, fmt.Errorf("open the handoff desk: %w", err)
 	}

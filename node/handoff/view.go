@@ -37,9 +37,13 @@ func pageSize(asked int) (int, error) {
 	return cmp.Or(asked, usualPage), nil
 }
 
+// stateUnreconciled asks a list for the handoffs whose paper differs, whatever their stage.
+const stateUnreconciled = "unreconciled"
+
 // states are what a list of handoffs may be asked for.
 func states() []string {
 	all := []string{"open", "ended", referral.Ours, referral.Theirs, stageQueued, stageRejected}
+	all = append(all, string(referral.NotePlanned), string(referral.NoteArrived), stateUnreconciled)
 	for i := range math.MaxUint8 {
 		if s := ledger.Stage(i).String(); s != "" && !slices.Contains(all, s) {
 			all = append(all, s)
@@ -286,6 +290,7 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 		return h, err
 	}
 	h.Talk, h.Summary = p.Talk, p.Summary
+	h.Notes, h.MayNote = p.Notes, svc.possibleNotes(tx, by, rec, p)
 	switch s, err := svc.visibilityOf(tx, by, rec); {
 	case err != nil && !errors.Is(err, casework.Forbidden):
 		return h, err
@@ -293,6 +298,7 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 		return h, nil
 	}
 	h.Talk = slices.DeleteFunc(slices.Clone(p.Talk), func(r referral.Remark) bool { return r.Act != ledger.Receive.String() })
+	h.Notes = slices.DeleteFunc(slices.Clone(p.Notes), func(n referral.HandoffNote) bool { return n.Kind.OfJourney() })
 	if p.Summary != nil {
 		h.Summary = p.Summary.Left()
 	}

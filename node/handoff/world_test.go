@@ -24,6 +24,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/courier"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -95,6 +96,7 @@ type balai struct {
 	desk  *handoff.Service
 	cases *caseload.Cases
 
+	post  *courier.Courier  // delivers only when a test says so
 	point func(string) bool // true: the node crashes there
 	armed atomic.Bool       // point is asked
 	stop  func()
@@ -435,11 +437,12 @@ func (b *balai) start() {
 	if b.waits > 0 {
 		backoff, most = b.waits, b.waits
 	}
+	b.post = b.newCourier(s)
 	desk, err := handoff.Open(handoff.Config{
 		Self: b.code, Federation: b.fed, Store: s, Ledger: port{b, alive}, Cases: cases, Gate: gate{}, Trail: trail{}, Files: f,
 		Peers: peers{b, alive}, Sign: b.signs, Clock: b.now, NewID: newID,
 		NewTimedID: func() ledger.ID { id, _ := ledger.ParseID(newID()); return id },
-		Shred:      b.shredded, Tell: tell,
+		Shred:      b.shredded, Tell: tell, Courier: b.post,
 		Point: func(name string) {
 			if point != nil && b.armed.Load() && alive.err() == nil && point(name) {
 				alive.dead.Store(true)

@@ -163,7 +163,7 @@ func (x *Index) Inbox(ctx context.Context, by casework.Actor) (n int, err error)
 		return 0, err
 	}
 	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool {
-		return f.Handoff == "" || !slices.Contains([]string{ToAnswer, Travels, Serves}, f.Kind)
+		return f.Handoff == "" || !slices.Contains([]string{ToAnswer, Travels, ToHandOver, Serves}, f.Kind)
 	})
 	if len(list) == 0 {
 		return 0, nil

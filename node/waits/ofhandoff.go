@@ -5,12 +5,16 @@ import (
 	"serasi/node/casework/referral"
 )
 
-// ofHandoff returns what waits for this balai in a handoff that is under way. Here
-// is the case, if there is one here.
+// The kinds of errands that notes on a handoff cause.
+const (
+	JourneyOut  = "journey out" // somebody is planned to set out from here
+	JourneyIn   = "journey in"  // or from another balai, to come here
+	ToHandOver  = "handover"    // somebody has arrived, and the handover record is missing
+	ToReconcile = "reconcile"   // paper and program disagree
+)
+
+// ofHandoff returns what waits for this balai in a handoff. Here is the case, if there is one here.
 func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wait) {
-	if !h.Ended.IsZero() || !h.Aside.IsZero() {
-		return nil
-	}
 	e := Errand{Handoff: h.ID, Balai: h.From, Due: h.Deadline, Since: h.Created}
 	if h.Box == referral.Out {
 		e.Balai = h.To
@@ -26,13 +30,31 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 		}
 	}
 	who.Users = append(who.Users, staff.active(h.Staff)...)
+	heads := For{Roles: []casework.Role{casework.Head}, May: who.May}
+	if !h.Unreconciled.IsZero() {
+		differs := e
+		differs.Kind, differs.Urgency = ToReconcile, ""
+		differs.Since, differs.Due = h.Unreconciled, h.Unreconciled.Add(within)
+		list = append(list, Wait{Errand: differs, For: heads})
+	}
+	if !h.Ended.IsZero() || !h.Aside.IsZero() {
+		return list
+	}
 	if h.Trouble != "" {
 		trouble := e
 		trouble.Kind, trouble.Due = Troubled, e.Since
-		list = append(list, Wait{Errand: trouble, For: For{Roles: []casework.Role{casework.Head}, May: who.May}})
+		list = append(list, Wait{Errand: trouble, For: heads})
 	}
 	if e.Kind = nextErrandKind(h); e.Kind != "" {
-		if e.Kind == Travels {
+		switch e.Kind {
+		case JourneyOut, JourneyIn:
+			e.Due = h.Planned
+		case ToHandOver:
+			if due := h.Arrived.Add(within); e.Due.IsZero() || due.Before(e.Due) {
+				e.Due = due
+			}
+		}
+		if e.Kind == Travels || e.Kind == ToHandOver {
 			e.Path = "/rujukan/" + string(h.ID) + "/serah-terima"
 		}
 		list = append(list, Wait{Errand: e, For: who})
@@ -43,6 +65,16 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 // nextErrandKind is what this balai has to do next in h, or "" while it is the turn of the
 // other one.
 func nextErrandKind(h referral.Handoff) string {
+	switch state, out := h.JourneyState(), h.Box == referral.Out; {
+	case state == referral.NotePlanned && out:
+		return JourneyOut
+	case state == referral.NotePlanned:
+		return JourneyIn
+	case state == referral.NoteArrived && out:
+		return ""
+	case state == referral.NoteArrived:
+		return ToHandOver
+	}
 	residential := h.Kind == referral.Transfer && h.Residential
 	if h.Box == referral.Out {
 		if h.Stage == "asked" || h.Stage == "reported" || h.Stage == "accepted" && residential { // the person has to set out

@@ -458,7 +458,7 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 }
 
 func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {
-	if !h.Ended.IsZero() {
+	if !h.Ended.IsZero() && h.Unreconciled.IsZero() {
 		t.news, err = r.newsOfHandoff(t, h)
 		return nil, err
 	}

@@ -149,6 +149,9 @@ func (v *visit) stepPage() error {
 	if err != nil {
 		return err
 	}
+	if kind, asked := v.askedNote(h); asked {
+		return v.beginHandoffNote(h, kind)
+	}
 	s, err := v.findStep(h)
 	if errors.Is(err, casework.Conflict) { // the page of the handoff shows what is possible
 		if h.Pending == "" {
@@ -203,6 +206,9 @@ func (v *visit) step() error {
 	h, err := v.cfg.Handoffs.Get(v.ctx, v.by, casework.HandoffID(v.part("id")))
 	if err != nil {
 		return err
+	}
+	if kind, asked := v.askedNote(h); asked {
+		return v.addHandoffNote(h, kind)
 	}
 	s, err := v.findStep(h)
 	if err != nil {

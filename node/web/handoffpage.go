@@ -141,6 +141,9 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	case h.Case != "" && (h.Box == referral.Out || received):
 		next = ui.GoTo(casePath, v.t("handoff.case.open"))
 	}
+	if h.mayNote(referral.NotePlanned) {
+		others = append(others, v.noteAct(h, referral.NotePlanned))
+	}
 	if needsDriver(h.Handoff) && v.may(casework.ReadCase) {
 		others = append(others, ui.GoTo("/rujukan/pengantar/"+string(h.ID), v.t("driver.title")))
 	}
@@ -160,10 +163,10 @@ func (v *visit) standing(h referral.Handoff) string {
 		return v.t(over)
 	case h.Box == referral.Out && h.Stage == "offered":
 		return v.t("handoff.awaited", "balai", townOrCode(h.To))
-	case h.Conditional && h.Stage == "accepted":
+	case h.Conditional && shownStage(h) == "accepted":
 		return v.t("handoff.fact.conditional")
 	}
-	return v.t("handoff.stage." + h.Stage)
+	return v.t("handoff.stage." + shownStage(h))
 }
 
 // standingFacts are what the reader needs beside standing.
@@ -173,6 +176,9 @@ func (v *visit) standingFacts(h referral.Handoff) (f facts) {
 	}
 	f.add(v.t("handoff.fact.redirect"), balaiWords(h.Redirect))
 	f.at(v.t("handoff.fact.expected"), h.Expected)
+	if state := h.JourneyState(); state != "" {
+		f.at(v.t("handoff.note.when."+string(state)), cmp.Or(h.Arrived, h.Planned))
+	}
 	f.at(v.t("handoff.fact.deadline"), h.Deadline)
 	if h.Box == referral.In {
 		f.add(v.t("handoff.fact.packet"), v.packetWords(h))
@@ -203,6 +209,12 @@ func (v *visit) handoffStops(h referral.Handoff) (stops []handoffStop) {
 	add(v.t("handoff.way.delivered", "balai", townOrCode(h.To)), h.Ticks.Delivered, read)
 	add(v.t("handoff.way.read"), h.Ticks.Read, read)
 	add(v.t("handoff.way.answered"), h.Ticks.Answered, false)
+	if !h.Planned.IsZero() {
+		add(v.t("handoff.note.kind.planned"), h.Planned, true)
+	}
+	if !h.Arrived.IsZero() {
+		add(v.t("handoff.note.kind.arrived"), h.Arrived, true)
+	}
 	if h.Stage == "received" {
 		add(v.t("handoff.act.receive"), h.Ended, true)
 	} else if h.Kind == referral.Transfer {

@@ -208,7 +208,8 @@ func (v *visit) deadline(at time.Time) (kind, said string) {
 // stageOfOptions are the stages that a list may be narrowed to.
 func (v *visit) stageOfOptions() []ui.Option {
 	all := []string{
-		"queued", "offered", "asked", "waitlisted", "accepted", "departed", "cancelling", "in-service", "on-hold", "reported",
+		"queued", "offered", "asked", "waitlisted", "accepted", "planned", "departed", "arrived", "cancelling",
+		"in-service", "on-hold", "reported", "unreconciled",
 		"declined", "redirected", "withdrawn", "expired", "cancelled", "lapsed", "received", "closed", "rejected",
 	}
 	return withBlank(v.t("handoff.all"), v.options("handoff.stage", all...))

@@ -16,6 +16,7 @@ func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
 	f.Set("form.time", words.Time(v.ctx, v.now()))
 	f.Set("form.place", v.cfg.Name)
 	f.Set("form.receivedBy", v.by.Name)
+	f.Set("form.condition", h.LastNote(referral.NoteArrived).Text)
 	sent := departureRecord(h)
 	for _, k := range referral.DepartureFields {
 		f.Set("form."+k, sent[k])

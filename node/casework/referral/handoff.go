@@ -75,6 +75,12 @@ type Handoff struct {
 	Next        casework.HandoffID `json:"next,omitempty"`    // the handoff that goes on from this one
 	Aside       time.Time          `json:"aside,omitzero"`    // laid aside here: the other balai is gone and will not end it, or the person stays here
 	Secret      bool               `json:"secret,omitempty" doc:"It needs a grant that you do not have, and that you may give: only that it is there is told"`
+
+	Notes        []HandoffNote `json:"notes,omitempty" doc:"What the two ends told each other outside the ledger"`
+	MayNote      []NoteKind    `json:"mayNote,omitempty" doc:"Kinds of notes that you may write now"`
+	Planned      time.Time     `json:"planned,omitzero" doc:"When the person is to set out"`
+	Arrived      time.Time     `json:"arrived,omitzero" doc:"When the person arrived; custody moves only with receive"`
+	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
 }
 
 // Turns are the words for whose turn it is.
@@ -84,7 +90,7 @@ const (
 	Nobody = "" // it has ended
 )
 
-// Turn says which side has to do the next thing, by the stage alone. The table
+// Turn says which side has to do the next thing, by stage and arrival. The table
 // of legal moves is the ledger's; this is what a list is sorted by.
 func (h Handoff) Turn() string {
 	if !h.Ended.IsZero() || !h.Aside.IsZero() {
@@ -98,7 +104,7 @@ func (h Handoff) Turn() string {
 	case "asked", "reported":
 		return source
 	case "accepted":
-		if h.Kind == Transfer && h.Residential {
+		if h.Kind == Transfer && h.Residential && h.Arrived.IsZero() {
 			return source // the person has to set out
 		}
 		return destination

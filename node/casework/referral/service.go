@@ -53,6 +53,8 @@ type Preparations interface {
 	SendOn(ctx context.Context, by casework.Actor, id casework.HandoffID, in NewOnward) (Handoff, error)
 	// Assign says who here sees to handoffs; all of them or none.
 	Assign(ctx context.Context, by casework.Actor, ids []casework.HandoffID, to casework.UserID) error
+	// AddNote tells the other balai of the journey, or that paper and program disagree.
+	AddNote(ctx context.Context, by casework.Actor, id casework.HandoffID, in NewHandoffNote) (Handoff, error)
 	// LayAside ends a referral to a balai that has left, for this balai alone.
 	LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (Handoff, error)
 }

@@ -1,0 +1,99 @@
+package referral
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// NoteKind says what a note on a handoff tells. The words travel and are stored.
+type NoteKind string
+
+// The kinds of notes.
+const (
+	NotePlanned    NoteKind = "planned"    // the source has planned the journey
+	NoteArrived    NoteKind = "arrived"    // the person is at the destination, before the handover record
+	NoteDiffers    NoteKind = "differs"    // paper and program disagree
+	NoteReconciled NoteKind = "reconciled" // a head has settled that, for their own balai
+)
+
+// NoteKinds lists the kinds of notes.
+var NoteKinds = []NoteKind{NotePlanned, NoteArrived, NoteDiffers, NoteReconciled}
+
+// OfJourney reports whether k tells of the journey, and so has a time.
+func (k NoteKind) OfJourney() bool { return k == NotePlanned || k == NoteArrived }
+
+// MaxText is the longest text of such a note. The condition on arrival must fit into the handover record.
+func (k NoteKind) MaxText() int {
+	if k == NoteArrived {
+		return casework.MaxValue
+	}
+	return MaxLetter
+}
+
+// A NewHandoffNote is what a balai tells the other end of a handoff outside the ledger.
+type NewHandoffNote struct {
+	Kind   NoteKind  `json:"kind" doc:"planned, arrived, differs or reconciled"`
+	When   time.Time `json:"when,omitzero" doc:"planned: the departure. arrived: the arrival; without it: now"`
+	Escort string    `json:"escort,omitempty" doc:"planned: who travels with the person"`
+	Text   string    `json:"text,omitempty" doc:"planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds"`
+}
+
+// Check returns what is wrong with n, whatever its handoff.
+func (n NewHandoffNote) Check() []casework.Fault {
+	var f casework.Checker
+	if f.OneOf("kind", string(n.Kind), casework.StringsOf(NoteKinds...)...); len(f) > 0 {
+		return f
+	}
+	switch {
+	case n.Kind.OfJourney() && (n.When.Year() < 2000 || n.When.Year() > 2999):
+		f.Addf("when", "needs a day and a time")
+	case !n.Kind.OfJourney() && !n.When.IsZero():
+		f.Addf("when", "does not go with %s", n.Kind)
+	}
+	if n.Kind == NotePlanned {
+		f.Need("escort", n.Escort, casework.MaxValue)
+	} else if n.Escort != "" {
+		f.Addf("escort", "does not go with %s", n.Kind)
+	}
+	f.Prose("text", n.Text, n.Kind.MaxText(), n.Kind != NotePlanned)
+	return f
+}
+
+// A HandoffNote is a note as both ends keep it. It changes neither stage nor custody.
+type HandoffNote struct {
+	NewHandoffNote
+	By       casework.BalaiCode `json:"by"`
+	At       time.Time          `json:"at"`
+	Delivery string             `json:"delivery,omitempty" doc:"Of this balai's notes: pending, delivered, refused, expired, or unsupported if the program there is too old"`
+}
+
+// NotePending is the Delivery of a note that is still on its way.
+const NotePending = "pending"
+
+// Undelivered reports whether this node has given up bringing n to the other balai.
+func (n HandoffNote) Undelivered() bool {
+	return n.Delivery != "" && n.Delivery != NotePending && n.Delivery != "delivered"
+}
+
+// LastNote returns the note of a kind that counts, which is zero if there is none.
+func (h Handoff) LastNote(kind NoteKind) HandoffNote {
+	for _, n := range slices.Backward(h.Notes) {
+		if n.Kind == kind {
+			return n
+		}
+	}
+	return HandoffNote{}
+}
+
+// JourneyState is NotePlanned or NoteArrived while that says more than the stage, and otherwise empty.
+func (h Handoff) JourneyState() NoteKind {
+	switch {
+	case !h.Arrived.IsZero() && (h.Stage == "accepted" || h.Stage == "departed"):
+		return NoteArrived
+	case !h.Planned.IsZero() && h.Stage == "accepted":
+		return NotePlanned
+	}
+	return ""
+}

@@ -1,0 +1,263 @@
+package handoff
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/courier"
+	"serasi/replication/ledger"
+)
+
+const (
+	kindNote courier.Kind = "handoff note"
+
+	maxNotes = 20 // of one kind, by one balai, on one handoff
+	// A note may overtake the ledger. It waits only so long for its handoff, because it holds
+	// back the later notes of its sender.
+	noteWaitsForHandoff = 24 * time.Hour
+)
+
+// noteMessage is a note on the wire.
+type noteMessage struct {
+	referral.NewHandoffNote
+	Handoff casework.HandoffID `json:"handoff"`
+	At      time.Time          `json:"at"`
+}
+
+var errNoteNotNow = casework.Conflict.Because("this note is not possible now: look at the handoff again")
+
+// AddNote writes a note on a handoff and queues it for the other balai. It needs no network.
+// The error is Invalid with the fields, NotFound, Forbidden, or Conflict if the note is not
+// possible now.
+func (svc *Service) AddNote(
+	ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewHandoffNote,
+) (h referral.Handoff, err error) {
+	note := referral.HandoffNote{NewHandoffNote: in, By: svc.cfg.Self, At: svc.now()}
+	if in.Kind == referral.NoteArrived && in.When.IsZero() {
+		note.When = note.At
+	}
+	x := auditEntry{by: by, what: "handoff note", handoff: id}
+	err = svc.withRecord(ctx, id, func(tx casework.Tx, rec record) (err error) {
+		x.on, x.act = rec.Case, rec.noteGate(in.Kind)
+		if err := svc.mayNote(tx, by, rec, in.Kind); err != nil {
+			return err
+		}
+		if err := svc.checkOwnNote(rec, note); err != nil {
+			return err
+		}
+		if err := svc.sendNote(tx, rec, note); err != nil {
+			return err
+		}
+		h, err = svc.view(tx, by, id)
+		return errors.Join(err, svc.audit(tx, x))
+	})
+	if err != nil {
+		return referral.Handoff{}, svc.denied(ctx, x, err)
+	}
+	return h, nil
+}
+
+// noteGate is the right that a note takes. The rights of an offer stop while the use of a case
+// is restricted; an arrival, like the handover, may be told all the same.
+func (r record) noteGate(kind referral.NoteKind) casework.Action {
+	switch {
+	case kind == referral.NoteReconciled && r.Case == "":
+		return casework.Answer
+	case kind == referral.NoteReconciled:
+		return casework.Offer
+	case kind == referral.NoteArrived || r.Case == "":
+		return casework.PrepareAnswer
+	}
+	return casework.PrepareOffer
+}
+
+func (svc *Service) mayNote(tx casework.Tx, by casework.Actor, rec record, kind referral.NoteKind) error {
+	if err := svc.mayRead(tx, by, rec); err != nil {
+		return err
+	}
+	return svc.may(tx, by, rec.noteGate(kind), rec)
+}
+
+// mayAuthor reports whether a kind of note on r can come from a balai.
+func (r record) mayAuthor(balai casework.BalaiCode, kind referral.NoteKind) bool {
+	switch kind {
+	case referral.NotePlanned:
+		return r.Kind == referral.Transfer && balai == r.From
+	case referral.NoteArrived:
+		return r.Kind == referral.Transfer && balai == r.To
+	}
+	return balai == r.From || balai == r.To
+}
+
+// noteFitsStage reports whether this balai has reason to write a kind of note now. The notes of
+// the other balai are not held to it: they may have been on their way for days.
+func (r record) noteFitsStage(kind referral.NoteKind) bool {
+	switch stage := r.asLedger().Stage; kind {
+	case referral.NotePlanned:
+		return stage == ledger.Accepted && r.Arrived.IsZero()
+	case referral.NoteArrived:
+		return stage == ledger.Accepted || stage == ledger.Departed || stage == ledger.Cancelling
+	case referral.NoteReconciled:
+		return !r.Unreconciled.IsZero()
+	}
+	return r.Stage != stageQueued && r.Stage != stageRejected
+}
+
+// keepsNotes reports whether notes on r would lie under a key that is still to be shredded, and
+// behind known secrecy groups.
+func (r record) keepsNotes(p correspondence) bool {
+	return !r.Erased && r.Held != "" && (r.Case != "" || p.Summary != nil)
+}
+
+// possibleNotes returns the kinds of notes that by may write now.
+func (svc *Service) possibleNotes(tx casework.Tx, by casework.Actor, rec record, p correspondence) []referral.NoteKind {
+	by.StepUp = true // one more proof is asked for when the note is written
+	return slices.DeleteFunc(slices.Clone(referral.NoteKinds), func(k referral.NoteKind) bool {
+		return !rec.keepsNotes(p) || !rec.mayAuthor(svc.cfg.Self, k) || !rec.noteFitsStage(k) ||
+			svc.mayNote(tx, by, rec, k) != nil
+	})
+}
+
+func (svc *Service) checkOwnNote(rec record, n referral.HandoffNote) error {
+	f := casework.Checker(n.Check())
+	dayOf := func(t time.Time) casework.Day { return casework.DayOf(t.In(svc.cfg.Zone)) }
+	switch planned, arrived := n.Kind == referral.NotePlanned, n.Kind == referral.NoteArrived; {
+	case len(f) > 0:
+	case !rec.mayAuthor(n.By, n.Kind) || !rec.noteFitsStage(n.Kind):
+		return errNoteNotNow
+	case planned && dayOf(n.When) < dayOf(n.At):
+		f.Addf("when", "is on a day that has passed")
+	case planned && !rec.Deadline.IsZero() && n.When.After(rec.Deadline):
+		f.Addf("when", "is after the deadline for the arrival")
+	case arrived && n.When.After(n.At.Add(5*time.Minute)): // a wall clock may be a little ahead
+		f.Addf("when", "is in the future")
+	case arrived && dayOf(n.When) < dayOf(rec.Created):
+		f.Addf("when", "is before the offer was made")
+	}
+	return casework.Faulty(f...)
+}
+
+func (svc *Service) sendNote(tx casework.Tx, rec record, n referral.HandoffNote) error {
+	n.Delivery = referral.NotePending
+	index, err := svc.storeNote(tx, rec, n)
+	if err != nil {
+		return err
+	}
+	m := courier.Message{
+		To:    rec.other(),
+		Kind:  kindNote,
+		Owner: rec.Held,
+		Ref:   fmt.Sprintf("%s %d", rec.ID, index),
+		Body:  noteMessage{n.NewHandoffNote, rec.ID, n.At},
+	}
+	if err = svc.cfg.Courier.Send(tx, m); errors.Is(err, casework.Invalid) { // the other balai has left
+		return recordDelivery(tx, m, courier.Refused)
+	}
+	return err
+}
+
+// storeNote appends a note to the correspondence and returns its index there.
+func (svc *Service) storeNote(tx casework.Tx, rec record, n referral.HandoffNote) (index int, err error) {
+	p, err := loadCorrespondence(tx, rec)
+	if err != nil {
+		return 0, err
+	}
+	if !rec.keepsNotes(p) {
+		return 0, errNoteNotNow
+	}
+	left := maxNotes
+	if n.Kind == referral.NoteReconciled { // one for each difference of either balai
+		left *= 2
+	}
+	for _, earlier := range p.Notes {
+		if earlier.By == n.By && earlier.Kind == n.Kind {
+			left--
+		}
+	}
+	if left <= 0 {
+		return 0, casework.Conflict.Because("this handoff has too many notes of this kind")
+	}
+	switch n.When = n.When.UTC(); {
+	case n.Kind == referral.NotePlanned:
+		rec.Planned = n.When
+	case n.Kind == referral.NoteArrived:
+		rec.Arrived = n.When
+	case n.Kind == referral.NoteDiffers && rec.Unreconciled.IsZero():
+		rec.Unreconciled = svc.now()
+	case n.Kind == referral.NoteReconciled && n.By == svc.cfg.Self: // no balai settles it for the other
+		rec.Unreconciled = time.Time{}
+	}
+	p.Notes = append(p.Notes, n)
+	return len(p.Notes) - 1, errors.Join(putCorrespondence(tx, rec, p), putRecord(tx, rec))
+}
+
+// receiveNote stores a note of the other end of a handoff.
+func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m noteMessage) error {
+	if !casework.IsID(string(m.Handoff)) || len(m.Check()) > 0 {
+		return errNoteNotNow
+	}
+	rec, found, err := loadRecord(tx, m.Handoff)
+	now := svc.now()
+	switch {
+	case err != nil:
+		return err
+	case !found && (svc.restored.Load() || m.At.Add(noteWaitsForHandoff).After(now)):
+		return casework.Unavailable.Because("there is no such handoff")
+	case !found || from != rec.other() || !rec.mayAuthor(from, m.Kind):
+		return errNoteNotNow
+	}
+	if rec.Case != "" { // an older program erased cases without marking their handoffs
+		if _, err := casework.CaseOf(tx, rec.Case); err != nil {
+			return err
+		}
+	}
+	if m.At.After(now) || m.At.Before(rec.Created) {
+		m.At = now
+	}
+	note := referral.HandoffNote{NewHandoffNote: m.NewHandoffNote, By: from, At: m.At.UTC()}
+	if _, err := svc.storeNote(tx, rec, note); err != nil {
+		return err
+	}
+	return svc.audit(tx, auditEntry{
+		by:      casework.Actor{Via: "node"},
+		act:     casework.PrepareAnswer,
+		what:    "handoff note",
+		handoff: rec.ID,
+		on:      rec.Case,
+	})
+}
+
+// recordDelivery writes beside a note of this balai how its message ended.
+func recordDelivery(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	var id casework.HandoffID
+	var index int
+	if _, err := fmt.Sscan(m.Ref, &id, &index); err != nil {
+		return fmt.Errorf("read which note was sent: %w", err)
+	}
+	rec, err := needRecord(tx, id)
+	if err != nil {
+		return err
+	}
+	p, err := loadCorrespondence(tx, rec)
+	if err != nil || index >= len(p.Notes) { // forgotten meanwhile
+		return err
+	}
+	p.Notes[index].Delivery = string(outcome)
+	return putCorrespondence(tx, rec, p)
+}
+
+// clearNoteTimes removes what notes have left in the row, which outlives them.
+func (r *record) clearNoteTimes() {
+	r.Planned, r.Arrived, r.Unreconciled = time.Time{}, time.Time{}, time.Time{}
+}
+
+func markErased(tx casework.Tx, rec record) error {
+	rec.Erased = true
+	rec.clearNoteTimes()
+	return putRecord(tx, rec)
+}
