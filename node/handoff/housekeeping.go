@@ -56,8 +56,8 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 }
 
 // dropExpired cleans up after ended handoffs. It drops the packet of a failed transfer at
-// once. After KeepSealed it drops the packet of a received one, and the correspondence about
-// people who never came here.
+// once, or after keepRevivable. After KeepSealed it drops the packet of a received one, and the
+// correspondence about people who never came here.
 func (svc *Service) dropExpired(ctx context.Context) error {
 	now, err := svc.ledgerNow()
 	if err != nil {
@@ -134,10 +134,18 @@ func (svc *Service) ledgerNow() (now time.Time, err error) {
 	return now, err
 }
 
+// keepRevivable is how long the source keeps the packet of a transfer that ended without an act of
+// the destination. A federation that is recovered from an earlier event may still complete it.
+const keepRevivable = 7 * 24 * time.Hour
+
 // droppable reports whether the sealed parts of r have expired.
 func (svc *Service) droppable(r record, now time.Time) bool {
 	if !r.ended() || r.Packed == nil && len(r.Ready) == 0 {
 		return false
+	}
+	revivable := []ledger.Stage{ledger.Withdrawn, ledger.Expired, ledger.Lapsed}
+	if r.Box == referral.Out && slices.Contains(revivable, r.asLedger().Stage) {
+		return casework.Since(now, r.Ended) > min(keepRevivable, svc.cfg.KeepSealed)
 	}
 	return r.Box == referral.Out && r.Stage != ledger.Received.String() || casework.Since(now, r.Ended) > svc.cfg.KeepSealed
 }

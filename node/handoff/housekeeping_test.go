@@ -95,6 +95,19 @@ func TestPacketsAreDropped(t *testing.T) {
 	}
 }
 
+func TestThePacketOfAWithdrawnOfferStaysForAWeek(t *testing.T) {
+	mgl, _, h := offeredTransfer(t)
+	mgl.act(h, "withdraw", referral.Said{Reason: "rencana berubah"})
+	mgl.sees(h, "withdrawn")
+	for _, want := range []string{"sealed", "gone"} {
+		mgl.pass(4 * 24 * time.Hour)
+		mgl.wantError(mgl.desk.KeepHouse(t.Context()), nil)
+		if got := mgl.get(h).Packet; got != want {
+			t.Errorf("the packet is %s, want %s", got, want)
+		}
+	}
+}
+
 // Of an erased person no sealed copy stays, whoever it was sealed to, and what was
 // written in their handoffs lies under keys that are known.
 func TestSealedCopiesGoWithTheirCase(t *testing.T) {

@@ -172,6 +172,9 @@ func TestTheSurvivorsWordStands(t *testing.T) {
 	f := w.splits("SRK", func() {
 		mgl.act(withdrawn, "withdraw", referral.Said{Reason: "rencana berubah"})
 		mgl.sees(withdrawn, "withdrawn")
+		if err := mgl.desk.KeepHouse(t.Context()); err != nil { // it must spare the packet
+			t.Fatal(err)
+		}
 		mgl.act(received, "accept", referral.Said{})
 		mgl.act(accepted, "accept", referral.Said{})
 		mgl.sees(received, "accepted")
@@ -180,6 +183,8 @@ func TestTheSurvivorsWordStands(t *testing.T) {
 	srk.act(withdrawn, "accept", referral.Said{})
 	srk.act(received, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
 	srk.act(accepted, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
+	srk.sees(withdrawn, "accepted")
+	srk.sees(received, "withdrawn")
 	srk.sees(accepted, "withdrawn")
 	for _, code := range f.away {
 		f.back(code)
