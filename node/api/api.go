@@ -23,6 +23,7 @@ type API struct {
 	methods map[string][]string // by path of the pattern
 	spec    func() ([]byte, error)
 
+	forDocument     bool
 	problemResponse *huma.Response // the same for all routes
 }
 
@@ -31,7 +32,17 @@ func New(c Config) (*API, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
-	a := &API{cfg: c.withDefaults(), mux: http.NewServeMux()}
+	return (&API{cfg: c.withDefaults()}).build(), nil
+}
+
+// document returns the OpenAPI document. The schemas of results cost half of a start and only
+// the document needs them, so it comes from a second API, which serves nobody.
+func (a *API) document() *huma.OpenAPI {
+	return (&API{cfg: a.cfg, forDocument: true}).build().huma.OpenAPI()
+}
+
+func (a *API) build() *API {
+	a.mux = http.NewServeMux()
 	a.routes, a.methods = map[string]route{}, map[string][]string{}
 	a.huma = humago.New(a.mux, a.humaConfig())
 	schemas := a.huma.OpenAPI().Components.Schemas
@@ -42,7 +53,7 @@ func New(c Config) (*API, error) {
 	delete(schemas.Map(), "ErrorModel") // huma's own errors, which this API never sends
 	delete(schemas.Map(), "ErrorDetail")
 	a.spec = sync.OnceValues(a.writeSpec)
-	return a, nil
+	return a
 }
 
 // humaConfig sets the head of the OpenAPI document and how huma reads requests.
@@ -125,7 +136,7 @@ func plainFault(d *huma.ErrorDetail) ProblemError {
 
 // writeSpec runs at the first request for the document, because it takes longer than the whole start of a node.
 func (a *API) writeSpec() ([]byte, error) {
-	spec, err := json.Marshal(a.huma.OpenAPI())
+	spec, err := json.Marshal(a.document())
 	if err != nil {
 		return nil, fmt.Errorf("write the OpenAPI document: %w", err)
 	}

@@ -23,7 +23,7 @@ import (
 // the client's users. The server's Go types add what the document cannot say: the
 // order of fields, and which of them tell "absent" from "empty".
 func (a *API) ClientSource() (map[string][]byte, error) {
-	doc := a.huma.OpenAPI()
+	doc := a.document()
 	g := &clientGenerator{
 		schemas: doc.Components.Schemas,
 		schema:  map[reflect.Type]string{},

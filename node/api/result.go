@@ -102,7 +102,7 @@ func (r route) describeResult(result reflect.Type) *huma.Response {
 	for _, h := range r.headers {
 		d.Headers[h.name] = &huma.Header{Schema: &huma.Schema{Type: huma.TypeString, Description: h.doc}}
 	}
-	if result != reflect.TypeFor[noContent]() && result != reflect.TypeFor[download]() {
+	if r.api.forDocument && result != reflect.TypeFor[noContent]() && result != reflect.TypeFor[download]() {
 		schema := r.api.huma.OpenAPI().Components.Schemas.Schema(bodyType(result), true, result.String())
 		d.Content = map[string]*huma.MediaType{jsonType: {Schema: schema}}
 	}
