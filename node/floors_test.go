@@ -57,7 +57,7 @@ var floors = map[string][]string{
 	"node/letter":    {"node/casework"},
 	"node/outreach":  {"node/casework", "node/access", "node/caseload", "node/courier"},
 	"node/caseload":  {"node/casework", "node/access", "node/letter"},
-	"node/counter":   {"node/casework", "node/access", "node/caseload", "node/request"},
+	"node/counter":   {"node/casework", "node/access", "node/caseload", "node/report", "node/request"},
 	"node/directory": {"node/casework", "node/caseload"},
 	"node/workshop":  {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory"},
 	"node/partner":   {"node/casework", "node/caseload", "node/letter"},

@@ -92,7 +92,7 @@ var rights = []right{
 		"partner": {"RSUD"}, "reason": {"demam"}, "wanted": {"periksa"}, "basis": {"vital interest"}, "basisWhy": {"darurat"},
 	}},
 	{act: access.AnswerRequests, none: true, rest: "GET /inbound", page: "/kiriman"},
-	{act: access.AnswerRequests, none: true, rest: "POST /inbound/" + nobody + "/settle", page: "/kiriman/" + nobody},
+	{act: access.AnswerRequests, none: true, rest: "POST /inbound/" + nobody + "/settle", body: `{"seen":0}`, page: "/kiriman/" + nobody},
 	{act: access.KeepPartnerAccounts, none: true, rest: "POST /partner-accounts/" + nobody + "/link", page: "/mitra/M00001/akun"},
 	{act: casework.PrepareAnswer, none: true, rest: "GET /handoffs", page: "/rujukan"},
 	{act: casework.Export, rest: "POST /cases/{c}/archive", body: `{"kind":"whole"}`, page: "/kasus/{c}/arsip", form: url.Values{"kind": {"whole"}}},

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"serasi/node/client"
-	"serasi/node/waits"
 )
 
 // demoVisitors come to the first balai. reached is the state that each visit is taken to.
@@ -91,7 +90,7 @@ func isDemoVisitor(who *client.Visitor) bool {
 // endEarlierVisits also reads yesterday's list, because just after midnight those visits are not overdue yet.
 func (d *demo) endEarlierVisits(ctx context.Context, c *client.Client) error {
 	isOpen := map[string]bool{}
-	for _, kind := range []string{waits.VisitorWaits, waits.VisitUnended} {
+	for _, kind := range []string{"visitor", "visit unended"} {
 		errands, err := c.ListErrands(ctx, client.ListErrandsQuery{Kind: kind})
 		if err != nil {
 			return err

@@ -50,7 +50,7 @@ var carePages = []pageRow{
 	{name: "services, none", as: "worker", path: "/kasus/{case}/layanan", says: "Belum ada layanan"},
 	{name: "service", as: "worker", path: "/kasus/{served}/layanan/baru", says: "Kegiatan"},
 	{name: "service, wrong", as: "worker", path: "/kasus/{served}/layanan/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
-	{name: "aids, none", as: "worker", path: "/kasus/{case}/alat", says: "Belum ada alat bantu"},
+	{name: "aids, none", as: "worker", path: "/kasus/{bare}/alat", says: "Belum ada alat bantu"},
 	{name: "conferences", as: "worker", path: "/kasus/{served}/konferensi", says: "Tiga bulan di balai"},
 	{name: "conference", as: "worker", path: "/kasus/{served}/konferensi/baru", says: "Peserta"},
 	{name: "conference, wrong", as: "worker", path: "/kasus/{served}/konferensi/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},

@@ -68,6 +68,9 @@ func (d *day) partnerThroughBothDoors() {
 		Kind:       "lks",
 		Region:     "33.72",
 		Grade:      "B",
+		Bidang:     "jaminan",
+		Village:    "33.72.04.1010",
+		Contacts:   []partner.ContactPerson{{Role: "lurah", Name: "Lurah Contoh", Phone: "0271000000"}},
 		Agreements: []partner.Memo{{Number: "1/2025", Scope: "rawat inap", From: "2025-01-02", Until: "2027-03-04"}},
 	}
 	for field, value := range reflect.ValueOf(&want).Elem().Fields() {

@@ -135,6 +135,9 @@ func (l load) assets(t testing.TB) (all float64) {
 		all += float64(f.Size()) + 680
 	}
 	if all == 0 {
+		t.Error("no request for the style was seen, so the page was not weighed")
+	}
+	if all == 0 {
 		t.Error("the page asked for no style")
 	}
 	return all

@@ -34,7 +34,7 @@ func buildWorld(t testing.TB) *world {
 	ani := w.srk.Open("Ani Contoh", map[string]any{"urgency": "24h", "need": "kursi roda"})
 	w.ids["case"] = string(ani.ID)
 	for _, name := range []string{"Budi Contoh", "Citra Contoh", "Dewi Contoh"} {
-		w.srk.Open(name, nil)
+		w.ids["bare"] = string(w.srk.Open(name, nil).ID)
 	}
 	w.fileOf(string(ani.ID))
 	w.queueVisitors()

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/nodetest/wait"
 )
 
@@ -184,7 +185,12 @@ func (b *Balai) refusedOffer(id casework.HandoffID) bool {
 func (c *Cluster) rowsEnded() {
 	c.T.Helper()
 	for _, b := range c.running() {
-		for _, row := range b.Outbox("") {
+		var rows []referral.Queued
+		c.WaitFor("a new sealing key, which a restored node draws in its own time", func() bool {
+			rows = b.Outbox("")
+			return !slices.ContainsFunc(rows, func(r referral.Queued) bool { return r.State == "pending" && r.Act == "rotate" })
+		})
+		for _, row := range rows {
 			switch {
 			case row.State == "committed", row.State == "pending" && row.Act == "anchor":
 			case row.State == "rejected" && row.Reason != "":
