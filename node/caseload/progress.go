@@ -89,6 +89,10 @@ func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (P
 	return zeroOnError(cs.progressOf(tx, c))
 }
 
+// ProgressKnown is false while a node that has just started reads its cases into the index. ProgressFor
+// then says nothing even with a consent, so callers must not send or delete anything because of that.
+func (cs *Cases) ProgressKnown() bool { return cs.isReady() }
+
 // ProgressConsent returns the consent under which an outsider may hear of a case now, or "". It does
 // not count one that an officer gave in the person's place: news is never urgent.
 func (cs *Cases) ProgressConsent(tx casework.Tx, id casework.CaseID, to Outsider) (casework.ConsentID, error) {

@@ -137,14 +137,39 @@ func (cs *Cases) AddSenderNote(tx casework.Tx, by casework.UserID, id casework.C
 	if err != nil {
 		return err
 	}
+	return cs.addOutsideNote(f, casework.Note{Place: sender, Text: text})
+}
+
+// AddStrangerNote files the words of somebody whom nobody has identified, as a confidential note of by.
+//
+// The error is Forbidden, NotFound, or Conflict if the case is restricted, closed or elsewhere.
+func (cs *Cases) AddStrangerNote(tx casework.Tx, by casework.Actor, id casework.CaseID, source, text string) error {
+	f, err := cs.loadCase(tx, id, by.User)
+	if err != nil {
+		return err
+	}
+	restricted, err := tx.Get(table.Limits, string(id), string(id), new(struct{}))
+	if err := cmp.Or(err, cs.cfg.Gate.Check(tx, by, casework.WriteCase, &f.c)); err != nil {
+		return err
+	}
+	if restricted || f.c.State == casework.Closed {
+		return casework.Conflict
+	}
+	if err := cs.addOutsideNote(f, casework.Note{Place: source, Text: text, Confidential: true}); err != nil {
+		return err
+	}
+	return cs.record(tx, auditEntry{by, casework.WriteCase, ofNotes}, id, f.c.Person)
+}
+
+func (cs *Cases) addOutsideNote(f *caseTx, n casework.Note) (err error) {
 	var how additionMode
 	if f.c.State != casework.Closed { // after-care goes on in a closed case
 		if how, err = cs.addition(f.c, true); err != nil {
 			return err
 		}
 	}
-	n := casework.Note{Kind: "progress", Place: sender, Text: text, At: f.now, Written: f.now, Version: 1}
-	n.ID, n.Case, n.By, n.Balai = casework.NoteID(cs.cfg.NewID()), id, by, cs.cfg.Balai
+	n.Kind, n.At, n.Written, n.Version = "progress", f.now, f.now, 1
+	n.ID, n.Case, n.By, n.Balai = casework.NoteID(cs.cfg.NewID()), f.c.ID, f.by, cs.cfg.Balai
 	n.Addendum, n.Handoff, n.Epoch = how.addendum, how.under, how.epoch
-	return errors.Join(casework.Faulty(n.Check()...), put(tx, table.Notes, id, string(n.ID), n), f.save(true))
+	return errors.Join(casework.Faulty(n.Check()...), put(f.tx, table.Notes, f.c.ID, string(n.ID), n), f.save(true))
 }

@@ -95,7 +95,7 @@ func (s *Service) Reply(ctx context.Context, by casework.Actor, id ID, version u
 	}
 	f.Prose("text", in.Text, MaxMessage, a == Appointment{})
 	return s.change(ctx, by, id, version, "request reply", func(r *record) error {
-		if err := cmp.Or(casework.Faulty(f...), s.addReply(r, in.Text)); err != nil || a.Day == "" {
+		if err := cmp.Or(casework.Faulty(f...), s.addReply(r, in.Text), s.fileAdditions(r, by)); err != nil || a.Day == "" {
 			return err
 		}
 		err := r.hold(a)
@@ -154,10 +154,13 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version u
 			err = cmp.Or(err, report.FileAnswered(r.tx, by.User, id.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.now()))
 		case in.Outcome == Spam:
 			err = cmp.Or(err, r.hold(Appointment{}))
-			r.Invited = false
+			r.Invited, r.Unfiled = false, 0
 		}
 		r.Bidang = cmp.Or(in.Bidang, r.Bidang)
-		return cmp.Or(err, s.finish(r, in.Outcome))
+		if err != nil {
+			return err
+		}
+		return cmp.Or(s.fileAdditions(r, by), s.finish(r, in.Outcome))
 	})
 }
 
@@ -169,10 +172,10 @@ func (s *Service) joinKnown(r *record, by casework.Actor, id casework.CaseID) er
 	case r.Complaint || r.Case != "":
 		return errNotMovable
 	}
-	if r.Case = id; r.liveCase() == "" || !s.mayRead(r.tx, by, r.Card) {
+	if r.Case = id; r.liveCase() == "" || !s.mayRead(r.tx, by, r.storedCard) {
 		return ErrUnknownCase
 	}
-	return s.recall(r)
+	return s.takeBack(r)
 }
 
 // ErrUnknownCase is the fault of RequestEnding.Known.

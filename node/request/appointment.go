@@ -161,7 +161,7 @@ func (s *Service) AppointmentsIn(tx casework.Tx, by casework.Actor, day casework
 		if err != nil {
 			return nil, err
 		}
-		if r.Answered.IsZero() && s.mayRead(tx, by, r.Card) {
+		if r.Answered.IsZero() && s.mayRead(tx, by, r.storedCard) {
 			one, err := s.forStaff(r)
 			if err != nil {
 				return nil, err

@@ -101,33 +101,45 @@ func (s *Service) statusOf(r *record) (Status, error) {
 const replyDays = 14
 
 // newsOf decides what the holder of the code may know now.
-func (s *Service) newsOf(r *record) (n News, err error) {
-	n = News{Appointment: r.Appointment, Replies: r.Replies, Progress: r.Agreed}
-	switch {
-	case r.Case != "":
-		n.Progress, err = s.cfg.Cases.ProgressFor(r.tx, r.Case, s.outsider(r))
-	case r.To != "":
+func (s *Service) newsOf(r *record) (News, error) {
+	n, err := s.ownNews(r)
+	followsCaseHere := r.Case != "" && n.Progress != (caseload.Progress{})
+	if other := cmp.Or(r.To, r.TakenFrom); other != "" && !followsCaseHere {
 		heard := r.Heard
 		if heard.Progress != (caseload.Progress{}) && s.now().After(r.HeardAt.Add(newsLasts)) {
 			heard = News{}
 		}
 		if !r.HidesTo || heard.Progress != (caseload.Progress{}) {
+			heard.Balai, heard.Replies = cmp.Or(heard.Balai, other), slices.Concat(n.Replies, heard.permittedReplies())
 			n = heard
-			n.Balai, n.Replies = cmp.Or(heard.Balai, r.To), slices.Concat(r.Replies, heard.Replies)
 		}
 	}
-	agreed, oldest := n.Progress != (caseload.Progress{}), s.now().AddDate(0, 0, -replyDays)
-	if r.MeetsOfCase && !agreed {
-		n.Appointment = Appointment{}
-	}
-	n.Replies = slices.DeleteFunc(slices.Clone(n.Replies), func(t DatedText) bool {
-		return t.OfCase && !agreed || !r.Complaint && t.At.Before(oldest)
-	})
+	oldest := s.now().AddDate(0, 0, -replyDays)
+	n.Replies = slices.DeleteFunc(n.Replies, func(t DatedText) bool { return !r.Complaint && t.At.Before(oldest) })
 	return n, err
 }
 
+// ownNews is what this balai may tell. A consent that was given at another balai does not count for it.
+func (s *Service) ownNews(r *record) (n News, err error) {
+	n = News{Appointment: r.Appointment, Replies: r.Replies, Progress: r.Agreed}
+	if r.Case != "" {
+		n.Progress, err = s.cfg.Cases.ProgressFor(r.tx, r.Case, s.outsider(r))
+	}
+	if r.MeetsOfCase && n.Progress == (caseload.Progress{}) {
+		n.Appointment = Appointment{}
+	}
+	n.Replies = n.permittedReplies()
+	return n, err
+}
+
+// permittedReplies returns a copy without the replies whose consent has ended.
+func (n News) permittedReplies() []DatedText {
+	agreed := n.Progress != (caseload.Progress{})
+	return slices.DeleteFunc(slices.Clone(n.Replies), func(t DatedText) bool { return t.OfCase && !agreed })
+}
+
 func (s *Service) outsider(r *record) caseload.Outsider {
-	return caseload.Outsider{Key: string(s.cfg.Self) + " " + r.ID.Number(), Name: cmp.Or(r.Said.Asker, "Pemegang kode")}
+	return caseload.Outsider{Key: string(s.cfg.Self) + " " + r.ID.Number(), Name: cmp.Or(r.shownToStaff().Said.Asker, "Pemegang kode")}
 }
 
 var errTooManyChanges = casework.TooMany.Because("nothing more can be added to this request; please call the balai")
@@ -168,9 +180,9 @@ func (s *Service) Add(ctx context.Context, code, text string) error {
 		case f != nil:
 			return casework.Faulty(f...)
 		}
-		r.Added, r.Unread = append(r.Added, DatedText{At: s.now(), Text: text}), true
+		r.addText(DatedText{At: s.now(), Text: text})
 		r.Additions++
-		return s.fileAddition(r, text)
+		return nil
 	})
 }
 
@@ -181,7 +193,7 @@ func (s *Service) Withdraw(ctx context.Context, code string) error {
 			return errRepeated
 		}
 		r.Withdrawn = true
-		return cmp.Or(r.hold(Appointment{}), s.recordAsker(r, "public withdraws"))
+		return cmp.Or(s.cancelAppointments(r), s.recordAsker(r, "public withdraws"))
 	})
 }
 

@@ -52,7 +52,8 @@ func (s *Service) OpenCase(
 				return errNotMovable
 			}
 			r.Case, r.AgreedBy, r.Bidang = opened[0].Case.ID, "", cmp.Or(in.Bidang, r.Bidang)
-			err := cmp.Or(s.recall(r), s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.finish(r, BecameCase))
+			r.Unfiled = 0
+			err := cmp.Or(s.takeBack(r), s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.finish(r, BecameCase))
 			if err != nil || in.Consent == (NewsConsent{}) {
 				return err
 			}
@@ -96,39 +97,42 @@ func (in Submission) PersonName() string {
 
 // asNote holds what has no field in a case, so that it travels with the file and outlives the request.
 func (r *record) asNote() string {
+	shown := r.shownToStaff()
 	lines := []string{"Permintaan " + r.ID.Number()}
 	add := func(label, text string) {
 		if text != "" {
 			lines = append(lines, label+": "+text)
 		}
 	}
-	add("Untuk", indonesianCodes[r.Said.Age])
-	add("Pemohon", r.Said.Asker)
-	add("Hubungan", indonesianCodes[r.Said.Relation])
-	add("Kontak", r.Said.Reach)
-	for _, a := range r.Added {
+	add("Untuk", indonesianCodes[shown.Said.Age])
+	add("Pemohon", shown.Said.Asker)
+	add("Hubungan", indonesianCodes[shown.Said.Relation])
+	add("Kontak", shown.Said.Reach)
+	for _, a := range shown.Added {
 		add("Tambahan", a.Text)
 	}
-	for _, a := range r.Replies {
+	for _, a := range shown.Replies {
 		add("Balasan", a.Text)
 	}
 	return strings.Join(lines, "\n")
 }
 
-// fileAddition copies what the asker added into the case of r, if there is one. If that case is erased
-// or elsewhere the words stay in the request alone, and the asker must not notice.
-func (s *Service) fileAddition(r *record, text string) error {
-	if r.Case == "" || r.Filed >= maxReplies { // another balai could send any number
+// fileAdditions copies the additions that by has just answered into the case of r. If by may not write
+// there, or the case takes no such note, they stay in the request alone.
+func (s *Service) fileAdditions(r *record, by casework.Actor) error {
+	if r.Case == "" || r.Withdrawn {
 		return nil
 	}
-	err := s.cfg.Cases.AddSenderNote(r.tx, "", r.Case, "Permintaan "+r.ID.Number(), "Tambahan dari pemegang kode: "+text)
-	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Conflict) {
-		return nil
+	for _, added := range r.lastAdded(min(r.Unfiled, r.Unanswered)) {
+		err := s.cfg.Cases.AddStrangerNote(r.tx, by, r.Case, "Permintaan "+r.ID.Number(), "Tambahan dari pemegang kode: "+added.Text)
+		if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Conflict) || errors.Is(err, casework.Forbidden) {
+			return nil
+		} else if err != nil {
+			return err
+		}
 	}
-	r.Filed++
-	line := casework.Actor{Via: "public"}.Did("public asks", r.ID.Number())
-	line.Case = r.Case
-	return cmp.Or(err, s.guard.Record(r.tx, line))
+	r.Unfiled = 0
+	return nil
 }
 
 func (c NewsConsent) check() (f casework.Checker) {

@@ -104,7 +104,9 @@ func TestAPassedRequestIsRecalledOrComesBack(t *testing.T) {
 	b.passTo("GWA")
 	b.openCase(request.CaseFromRequest{})
 	b.pass(0)
-	b.equal(b.gwa.list(desk)[0].Recalled, true)
+	r := b.gwa.list(desk)[0]
+	b.equal(r.Recalled, true)
+	b.is(errOf(b.gwa.Pass(ctx, desk, r.ID, r.Version, request.RequestPassing{To: "SRK"})), casework.Conflict)
 }
 
 func TestARestoredBalaiUndoesNothingAtTheOther(t *testing.T) {
@@ -147,4 +149,47 @@ func TestTheCounterClosesNothingUnread(t *testing.T) {
 	id := b.list(desk)[0].ID
 	b.is(b.store.Update(ctx, func(tx casework.Tx) error { return b.CameIn(tx, desk, id, "") }), nil)
 	b.equal(b.errands(desk), "[home request]")
+}
+
+func TestTakingARequestBackTellsNothingOfACase(t *testing.T) {
+	observe := func(end func(*balai, casework.CaseID)) []any {
+		b := newWorld(t).bks
+		b.ask(father)
+		known, code := b.openCase(request.CaseFromRequest{}).ID, b.ask(father)
+		b.passTo("GWA")
+		b.gwa.reply(request.WriteBack{Text: "silakan datang", Appointment: friday})
+		end(b, known)
+		look := func() request.Status {
+			b.pass(day)
+			st := must(b.Follow(code))
+			st.Code, st.Number = "", ""
+			return st
+		}
+		return []any{look(), b.Add(ctx, code, "halo"), b.Book(ctx, code, friday), look(), b.Withdraw(ctx, code), look()}
+	}
+	w, want := &world{t: t}, observe(func(b *balai, _ casework.CaseID) { b.close(seen) })
+	w.equal(observe(func(b *balai, _ casework.CaseID) { b.openCase(request.CaseFromRequest{}) }), want)
+	w.equal(observe(func(b *balai, id casework.CaseID) { b.close(request.RequestEnding{Outcome: request.Closed, Known: id}) }), want)
+}
+
+func TestABounceShowsOnlyWhatTheOtherBalaiHasNotAnswered(t *testing.T) {
+	for _, becomesCase := range []bool{false, true} {
+		b := newWorld(t).bks
+		code := b.ask(father)
+		b.is(b.Add(ctx, code, "dahulu"), nil)
+		b.passTo("GWA")
+		b.gwa.openCase(request.CaseFromRequest{})
+		b.pass(0)
+		b.line = casework.Invalid
+		b.is(b.Add(ctx, code, "baru"), nil)
+		b.pass(0)
+		r := b.list(desk)[0]
+		b.equal([]any{b.errands(desk), r.Said.Name, r.Said.Need == father.Need, r.Added[0].Text}, "[[home request]  false baru]")
+		if becomesCase {
+			b.openCase(request.CaseFromRequest{})
+		} else {
+			b.close(seen)
+		}
+		b.equal([]any{b.list(desk), b.store.Holds(table.Notes, "dahulu")}, "[[] false]")
+	}
 }

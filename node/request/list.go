@@ -19,12 +19,12 @@ import (
 // mayRead reports whether a request exists for by. A complaint may be about a colleague, so only those
 // who answer complaints read it. A request that became a case is as closed as that case. One that
 // another balai answered may have become a secret case there, so it shows only while it waits here.
-func (s *Service) mayRead(tx casework.Tx, by casework.Actor, c Card) bool {
+func (s *Service) mayRead(tx casework.Tx, by casework.Actor, c storedCard) bool {
 	if c.Complaint {
 		return s.cfg.Gate.CheckRead(tx, by, casework.WriteReport, nil) == nil
 	}
 	if c.Case == "" {
-		return c.Outcome != Passed || c.To == "" || c.state(s.now()) == Waiting
+		return c.AnsweredThere.IsZero() || c.Answered.IsZero() && c.state(s.now()) != Passed
 	}
 	opened, err := casework.CaseOf(tx, c.Case)
 	if err != nil { // what the asker adds after an erasure still needs a reader
@@ -36,22 +36,37 @@ func (s *Service) mayRead(tx casework.Tx, by casework.Actor, c Card) bool {
 
 func (s *Service) loadFor(tx casework.Tx, by casework.Actor, id ID) (*record, error) {
 	r, err := load(tx, id)
-	if err == nil && !s.mayRead(tx, by, r.Card) {
+	if err == nil && !s.mayRead(tx, by, r.storedCard) {
 		return nil, errNoRequest
 	}
 	return r, err
 }
 
+// veiledNeed is Indonesian, because it may become the need of a case.
+const veiledNeed = "Sudah dijawab balai lain. Isi sebelumnya tidak ditampilkan."
+
+// shownToStaff leaves out what another balai has answered. The rest is enough to call the asker
+// or to pass the request again.
+func (r *record) shownToStaff() content {
+	c := r.content
+	if !r.AnsweredThere.IsZero() {
+		c.Said, c.Added = Submission{Need: veiledNeed, Place: r.Said.Place, Reach: r.Said.Reach}, r.lastAdded(r.Unanswered)
+		c.Replies = slices.DeleteFunc(slices.Clone(c.Replies), func(t DatedText) bool { return t.At.Before(r.AnsweredThere) })
+	}
+	return c
+}
+
 func (s *Service) forStaff(r *record) (PublicRequest, error) {
-	news, err1 := s.newsOf(r)
+	shown := r.shownToStaff()
+	news, err1 := s.ownNews(r)
 	alike, err2 := loadOf(r.tx, r.Network)
 	return PublicRequest{
 		Card:      r.Card,
 		Number:    r.ID.Number(),
 		State:     r.state(s.now()),
-		Said:      r.Said,
-		Added:     r.Added,
-		Replies:   r.Replies,
+		Said:      shown.Said,
+		Added:     shown.Added,
+		Replies:   shown.Replies,
 		Confirmed: r.ComesTo.Day != "" && r.ComesTo == r.Appointment,
 		MayReply:  r.To == "" && !r.Recalled && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
 		Alike:     max(alike-1, 0),
@@ -151,7 +166,7 @@ func (s *Service) matches(tx casework.Tx, by casework.Actor, q Query) (places []
 	now, codeHash := s.now(), hexDigest(normalizeCode(q.Number))
 	for _, c := range cards {
 		named := strings.Contains(c.ID.Number(), strings.ToUpper(q.Number)) || c.CodeHash == codeHash
-		if !named || q.Network != "" && q.Network != c.Network || c.Deleting || !s.mayRead(tx, by, c.Card) {
+		if !named || q.Network != "" && q.Network != c.Network || c.Deleting || !s.mayRead(tx, by, c) {
 			continue
 		}
 		states := []string{c.state(now)}

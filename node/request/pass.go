@@ -32,6 +32,7 @@ type passed struct {
 	Withdrawn bool            `json:"withdrawn,omitempty"`
 	Unnamed   bool            `json:"unnamed,omitempty"`
 	Recalled  bool            `json:"recalled,omitempty"`
+	Quiet     bool            `json:"quiet,omitempty"` // the recall leaves the appointment
 	ComesTo   Appointment     `json:"comesTo,omitzero"`
 }
 
@@ -92,7 +93,11 @@ func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version ui
 		if r.Complaint || r.Case != "" {
 			return errNotMovable
 		}
-		err = cmp.Or(err, s.recall(r))
+		if r.Recalled {
+			return casework.Conflict.Because("this referral was answered or withdrawn already")
+		}
+		err = cmp.Or(err, s.sendRecall(r, r.To, false))
+		r.Heard, r.Delivered = News{}, time.Time{}
 		r.To, r.Bidang, r.Outcome = in.To, cmp.Or(in.Bidang, r.Bidang), ""
 		if r.HidesTo = in.To != s.balaiFor(all, r.Said.Place); !r.HidesTo {
 			err = cmp.Or(err, r.hold(Appointment{}))
@@ -102,14 +107,26 @@ func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version ui
 }
 
 func (s *Service) send(r *record) error {
-	body := passed{r.askerPart, r.ID, r.Bidang, r.Changes, r.Withdrawn, r.Unnamed || r.HidesTo, r.Recalled, r.ComesTo}
+	body := passed{r.askerPart, r.ID, r.Bidang, r.Changes, r.Withdrawn, r.Unnamed || r.HidesTo, r.Recalled, r.QuietRecall, r.ComesTo}
 	return s.cfg.Courier.Send(r.tx, courier.Message{To: r.To, Kind: kindPassed, Owner: string(r.ID), Ref: string(r.ID), Body: body})
 }
 
-// recall tells the balai that has r, if any, that it is no longer asked. It gives no reason.
-func (s *Service) recall(r *record) error {
-	m := courier.Message{To: r.To, Kind: kindPassed, Owner: string(r.ID), Body: passed{Ref: r.ID, Recalled: true}}
-	r.To, r.Heard, r.Delivered = "", News{}, time.Time{}
+// takeBack recalls a request that has become a case here. The code goes on showing the news of the
+// other balai, because any change would tell of the case.
+func (s *Service) takeBack(r *record) error {
+	r.TakenFrom, r.To = r.To, ""
+	return s.sendRecall(r, r.TakenFrom, true)
+}
+
+// cancelAppointments frees the appointment here, and the one that takeBack left at another balai.
+func (s *Service) cancelAppointments(r *record) error {
+	return cmp.Or(r.hold(Appointment{}), s.sendRecall(r, r.TakenFrom, false))
+}
+
+// sendRecall tells a balai, if one is named, that it is no longer asked. It gives no reason.
+func (s *Service) sendRecall(r *record, to casework.BalaiCode, quiet bool) error {
+	body := passed{Ref: r.ID, Recalled: true, Quiet: quiet}
+	m := courier.Message{To: to, Kind: kindPassed, Owner: string(r.ID), Body: body}
 	if err := s.cfg.Courier.Send(r.tx, m); !errors.Is(err, casework.Invalid) { // Invalid: no such balai
 		return err
 	}
@@ -130,6 +147,8 @@ func (s *Service) passDone(tx casework.Tx, m courier.Message, outcome courier.Ou
 	switch {
 	case errors.Is(err, casework.NotFound):
 		return nil
+	case err == nil && r.TakenFrom == m.To && outcome != courier.Delivered:
+		r.TakenFrom = "" // the code stops naming that balai, as it does without a case
 	case err != nil || r.To != m.To || outcome == courier.Delivered && !r.Answered.IsZero():
 		return err
 	case outcome == courier.Delivered:
@@ -151,8 +170,10 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 		if err != nil {
 			return err
 		}
-		r.Recalled = true
-		return cmp.Or(r.hold(Appointment{}), s.announceChange(r), r.save())
+		if r.Recalled, r.QuietRecall = true, in.Quiet; !in.Quiet {
+			err = s.cancelAppointments(r)
+		}
+		return cmp.Or(err, s.announceChange(r), r.save())
 	}
 	f := slices.Concat(in.Said.check(), in.ComesTo.check(), checkTexts(in.Added, maxReplies))
 	f.NeedID("ref", string(in.Ref))
@@ -171,31 +192,24 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 	if err != nil {
 		return err
 	}
-	for _, text := range r.merge(in) {
-		if err := s.fileAddition(r, text); err != nil {
-			return err
-		}
-	}
-	if r.Withdrawn {
-		err = r.hold(Appointment{})
+	if r.merge(in); r.Withdrawn {
+		err = s.cancelAppointments(r)
 	}
 	return cmp.Or(err, s.announceChange(r), r.save(), tx.Put(table.RelayedRequests, casework.NodeOwner, string(id), relayMark{ID: id}))
 }
 
-// merge only adds, because the sender may have been restored from a backup. It returns the new additions.
-func (r *record) merge(in passed) (fresh []string) {
+// merge only adds, because the sender may have been restored from a backup.
+func (r *record) merge(in passed) {
 	if r.Case != "" && r.Said.Need == "" { // the case was erased, and only the newest words may come back
 		in.Said, in.Added = Submission{}, in.Added[max(len(in.Added)-1, 0):]
 	}
 	for _, added := range in.Added {
 		if !slices.ContainsFunc(r.Added, func(t DatedText) bool { return t.Text == added.Text && t.At.Equal(added.At) }) {
-			r.Added, r.Unread = newestTexts(append(r.Added, added)), true
-			fresh = append(fresh, added.Text)
+			r.addText(added)
 		}
 	}
 	r.Said, r.ComesTo, r.Changes, r.Unnamed = in.Said, in.ComesTo, in.Changes, in.Unnamed
 	r.Withdrawn, r.Recalled = r.Withdrawn || in.Withdrawn, false
-	return fresh
 }
 
 func checkTexts(list []DatedText, limit int) (f casework.Checker) {

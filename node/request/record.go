@@ -17,7 +17,6 @@ type storedCard struct {
 	CodeHash string `json:"codeHash,omitempty"`
 	Ref      ID     `json:"ref,omitempty"`      // its ID at the balai From
 	Changes  int    `json:"changes,omitempty"`  // made by the asker
-	Filed    int    `json:"filed,omitempty"`    // additions that became notes of the case
 	Crowded  bool   `json:"crowded,omitempty"`  // its network had sent several, so only staff book for it
 	Counted  bool   `json:"counted,omitempty"`  // in the monthly report
 	Unnamed  bool   `json:"unnamed,omitempty"`  // the asker does not know that this balai has it
@@ -33,6 +32,10 @@ type storedCard struct {
 	Invited     bool      `json:"invited,omitempty"`     // staff wrote back, so all appointments are open to it
 	MeetsOfCase bool      `json:"meetsOfCase,omitempty"` // staff gave the appointment under a consent
 	Delivered   time.Time `json:"delivered,omitzero"`    // since when the balai To owes an answer
+
+	AnsweredThere time.Time          `json:"answeredThere,omitzero"` // when another balai first answered; never cleared
+	TakenFrom     casework.BalaiCode `json:"takenFrom,omitempty"`    // had it until it became a case here; the code still shows its news
+	QuietRecall   bool               `json:"quietRecall,omitempty"`  // the asker must not notice that the balai From took it back
 }
 
 // askerPart is what the asker has said. It follows a request to another balai.
@@ -48,6 +51,10 @@ type content struct {
 	Agreed  caseload.Progress `json:"agreed,omitzero"` // an outcome without a case, which the asker may hear
 	Heard   News              `json:"heard,omitzero"`  // from the balai To
 	HeardAt time.Time         `json:"heardAt,omitzero"`
+
+	// These count from the end of Added.
+	Unfiled    int `json:"unfiled,omitempty"`    // not copied into a case
+	Unanswered int `json:"unanswered,omitempty"` // not answered by another balai
 }
 
 // A record is a request inside one transaction.
@@ -82,6 +89,14 @@ func (r *record) save() error {
 		r.tx.Put(table.PublicRequests, string(r.ID), string(r.ID), r.content),
 	)
 }
+
+func (r *record) addText(t DatedText) {
+	r.Added, r.Unread = newestTexts(append(r.Added, t)), true
+	r.Unfiled++
+	r.Unanswered++
+}
+
+func (r *record) lastAdded(n int) []DatedText { return r.Added[max(len(r.Added)-n, 0):] }
 
 // closingHour ends the working day by which staff should have answered.
 const closingHour = 16 * time.Hour

@@ -41,6 +41,9 @@ type relayMark struct {
 // Relay sends the news that has changed. It looks instead of being told, because a bed, a consent
 // or a secrecy group changes in other rooms.
 func (s *Service) Relay(ctx context.Context) error {
+	if !s.cfg.Cases.ProgressKnown() {
+		return nil
+	}
 	var changed []ID
 	err := s.cfg.Store.View(func(tx casework.Tx) error {
 		marks, failed := casework.RowsOf[relayMark](tx, table.RelayedRequests, casework.NodeOwner)
@@ -85,16 +88,23 @@ func (s *Service) newsMessage(tx casework.Tx, id ID) (m courier.Message, mark re
 
 func (s *Service) receiveNews(tx casework.Tx, from casework.BalaiCode, in relayed) error {
 	r, err := load(tx, in.Ref)
-	if err := cmp.Or(err, casework.Faulty(in.check()...)); err != nil || r.To != from {
+	if err := cmp.Or(err, casework.Faulty(in.check()...)); err != nil || cmp.Or(r.To, r.TakenFrom) != from {
 		return cmp.Or(err, errNoRequest)
+	}
+	if r.Case != "" && r.liveCase() == "" { // news must not bring back what was erased
+		return nil
 	}
 	if r.Heard, r.HeardAt = in.News, in.At; in.At.After(s.now()) {
 		r.HeardAt = s.now()
 	}
-	if in.Answered {
-		r.Outcome = Passed
+	if !in.Answered || r.To == "" {
+		return r.save()
 	}
-	if in.Answered && in.Changes == r.Changes && r.Answered.IsZero() {
+	r.Outcome, r.AnsweredThere = Passed, cmp.Or(r.AnsweredThere, s.now())
+	if behind := r.Changes - in.Changes; behind >= 0 { // below zero after this node was restored
+		r.Unanswered = min(r.Unanswered, behind)
+	}
+	if in.Changes == r.Changes && r.Answered.IsZero() {
 		r.markAnswered(s.now())
 	}
 	return r.save()

@@ -28,6 +28,10 @@ func (s *Service) Run(ctx context.Context) {
 		case <-poll.C:
 			err = s.Relay(ctx)
 		case <-daily.C:
+			if !s.cfg.Cases.ProgressKnown() {
+				daily.Reset(time.Minute)
+				continue
+			}
 			err = s.Sweep(ctx)
 			const night = 2 * time.Hour // shredding holds up other writes
 			daily.Reset(casework.Left(s.now(), s.today().Plus(1).In(s.cfg.Zone).Add(night)))
@@ -40,17 +44,20 @@ func (s *Service) Run(ctx context.Context) {
 
 // Sweep shreds the requests whose time is over. A card goes last, so that a crash leaves no key behind.
 func (s *Service) Sweep(ctx context.Context) error {
+	expired, err := s.expiredCards()
+	if err != nil || expired == nil {
+		return err
+	}
 	var owners []string
-	err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		cards, err := allCards(tx)
-		for _, c := range cards {
-			if gone, err := s.retire(tx, c); err != nil {
+	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		for _, c := range expired {
+			if gone, err := retire(tx, c); err != nil {
 				return err
 			} else if gone {
 				owners = append(owners, string(c.ID))
 			}
 		}
-		return err
+		return nil
 	})
 	if err != nil || owners == nil {
 		return err
@@ -66,9 +73,28 @@ func (s *Service) Sweep(ctx context.Context) error {
 	})
 }
 
-// retire makes a request unreachable if its time is over. A code that follows a case with consent
+// expiredCards searches the index for each old request with a consent, so it does not hold the store's one writer.
+func (s *Service) expiredCards() (expired []storedCard, err error) {
+	if !s.cfg.Cases.ProgressKnown() {
+		return nil, nil
+	}
+	err = s.cfg.Store.View(func(tx casework.Tx) error {
+		cards, err := allCards(tx)
+		for _, c := range cards {
+			if over, err := s.isExpired(tx, c); err != nil {
+				return err
+			} else if over {
+				expired = append(expired, c)
+			}
+		}
+		return err
+	})
+	return expired, err
+}
+
+// isExpired reports whether the time of a request is over. A code that follows a case with consent
 // stays until that case has ended as long ago.
-func (s *Service) retire(tx casework.Tx, c storedCard) (bool, error) {
+func (s *Service) isExpired(tx casework.Tx, c storedCard) (bool, error) {
 	oldest := s.today().Plus(-KeepDays)
 	if c.Deleting || c.Answered.IsZero() || casework.DayOf(c.Answered.In(s.cfg.Zone)) > oldest {
 		return c.Deleting, nil
@@ -79,10 +105,19 @@ func (s *Service) retire(tx casework.Tx, c storedCard) (bool, error) {
 	}
 	news, err := s.newsOf(r)
 	p := news.Progress
-	if r.To != "" && r.HeardAt.After(oldest.In(s.cfg.Zone)) { // a line that is down must not end the code
+	if cmp.Or(r.To, r.TakenFrom) != "" && (r.Case == "" || p.Accepted == "") &&
+		r.HeardAt.After(oldest.In(s.cfg.Zone)) { // a line that is down must not end the code
 		p = r.Heard.Progress
 	}
-	if err != nil || p.Accepted != "" && cmp.Or(p.Left, p.Referred, s.today()) > oldest {
+	return p.Accepted == "" || cmp.Or(p.Left, p.Referred, s.today()) <= oldest, err
+}
+
+// retire makes a request unreachable, unless it has changed since c was read.
+func retire(tx casework.Tx, c storedCard) (bool, error) {
+	r, err := load(tx, c.ID)
+	if errors.Is(err, casework.NotFound) { // an earlier sweep retired it
+		return true, nil
+	} else if err != nil || r.Version != c.Version {
 		return false, err
 	}
 	if r.Deleting = true; r.CodeHash != "" {

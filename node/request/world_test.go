@@ -87,6 +87,13 @@ func newWorld(t testing.TB) *world {
 
 func (w *world) newBalai(self casework.BalaiCode) *balai {
 	b := &balai{world: w, store: &caseworktest.Store{}}
+	b.startWithoutIndex(self)
+	must(b, b.cases.Rebuild(ctx, nil))
+	return b
+}
+
+func (b *balai) startWithoutIndex(self casework.BalaiCode) {
+	w := b.world
 	clock := func() time.Time { return w.now }
 	newID := func() string { w.ids++; return fmt.Sprintf("%032x", w.ids) }
 	gate := access.Gate{Clock: clock}
@@ -96,7 +103,6 @@ func (w *world) newBalai(self casework.BalaiCode) *balai {
 	}))
 	b.waits = waits.Over(b.cases)
 	b.store.Wrote = b.waits.Wrote
-	must(b, b.cases.Rebuild(context.Background(), nil))
 	b.post = must(courier.New(courier.Config{
 		Self: self, Store: b.store, NewID: newID, Clock: clock,
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"BKS", "GWA", "SRK"} },
@@ -120,7 +126,6 @@ func (w *world) newBalai(self casework.BalaiCode) *balai {
 	for _, a := range []casework.Actor{worker, colleague, desk, supervisor, head} {
 		b.put(table.Users, string(a.User), map[string]any{"id": a.User, "roles": a.Roles, "password": "x"})
 	}
-	return b
 }
 
 func (b *balai) shred(_ context.Context, owners ...string) error {
