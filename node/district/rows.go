@@ -99,6 +99,11 @@ func (r *room) save(tx casework.Tx, rec *record) error {
 	if max(len(rec.file.Steps), len(rec.file.Messages), len(rec.file.Visits)) > maxEntries {
 		return casework.Conflict.Because("this referral holds as many entries as it can; use the telephone")
 	}
+	// Just after a start an accepted referral looks unanswered, and a withdrawal would end its news for good.
+	// Every withdrawal waits, so that the refusal tells nothing.
+	if !r.cfg.Cases.ProgressKnown() && (rec.Recalled || rec.State == Withdrawn) {
+		return casework.Unavailable.Because("this node is not ready yet")
+	}
 	rec.Changed = r.now()
 	if rec.Shredded {
 		return putCard(tx, rec.Card)
