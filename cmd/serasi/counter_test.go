@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -13,6 +14,7 @@ import (
 func TestTheCounterOnTheCommandLine(t *testing.T) {
 	inEmptyFolder(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
+	nodetest.AvoidMidnight(30 * time.Second)
 	common := []string{"--no-input", "--lang", "en", "--url", b.URL(), "--token-file", tokenOf(t, b, "supervisor"), "counter"}
 	expect := func(line, pattern string) string {
 		t.Helper()

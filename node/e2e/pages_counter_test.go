@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"testing"
+	"time"
 
 	"serasi/node/nodetest"
 )
@@ -31,6 +32,7 @@ func TestAnOlderPersonWalksIn(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
+	nodetest.AvoidMidnight(90 * time.Second)
 	b.Must("desk", "POST", "/tickets", map[string]any{"age": 30, "need": "kursus"}, nil)
 	screen := open(t, b)
 	screen.visit("/layar")
