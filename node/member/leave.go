@@ -2,6 +2,7 @@ package member
 
 import (
 	"context"
+	"errors"
 
 	"serasi/node/casework"
 	"serasi/node/folder"
@@ -121,8 +122,15 @@ func (m *Member) Leave(ctx context.Context, by casework.Actor, code casework.Bal
 	if err := m.record(ctx, by, "leave"); err != nil {
 		return out, err
 	}
-	if err := c.announce(ctx, m.id.Code, ledger.Leave, &ledger.LeaveBody{}); err != nil {
+	leader := string(c.ledger.Status().Leader)
+	welcome := leader != "" && !c.port.Refuses(leader)
+	err = c.announce(ctx, m.id.Code, ledger.Leave, &ledger.LeaveBody{})
+	// The leader cuts off whoever has left, sometimes before its answer is on the line.
+	cutOff := errors.Is(err, casework.Unavailable) && welcome && c.port.Refuses(leader)
+	if err != nil && !cutOff {
 		return out, err
 	}
-	return c.membership()
+	out, err = c.membership()
+	out.Standing, out.Voter = ledger.Left.String(), false // the ledger here may never hear it
+	return out, err
 }
