@@ -423,7 +423,7 @@ func publicRequestBody(v *visit, f *ui.Form, r request.PublicRequest, others []r
 					return templ_7745c5c3_Err
 				}
 				if r.Case == "" && !r.Complaint {
-					templ_7745c5c3_Err = requestToCaseOrBalai(v, f, others).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = requestToCaseOrBalai(v, f, others, r.Recalled).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -672,7 +672,7 @@ func requestStep(v *visit, f *ui.Form, step string) templ.Component {
 }
 
 //go:noinline
-func requestToCaseOrBalai(v *visit, f *ui.Form, others []request.Destination) templ.Component {
+func requestToCaseOrBalai(v *visit, f *ui.Form, others []request.Destination, recalled bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -729,7 +729,7 @@ func requestToCaseOrBalai(v *visit, f *ui.Form, others []request.Destination) te
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if len(others) > 0 {
+		if len(others) > 0 && !recalled {
 			templ_7745c5c3_Var28 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
