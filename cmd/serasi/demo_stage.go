@@ -241,6 +241,9 @@ func (s *stage) assess(balai, key, id string) {
 // offer offers to transfer a case, and keeps the handoff under name.
 func (s *stage) offer(balai, id, name string, terms client.Terms) {
 	h, err := s.writer(balai, head).OfferTransfer(s.ctx, id, terms)
+	if client.IsStatus(err, http.StatusConflict) { // the addenda of its last journey came while it was packed
+		h, err = s.writer(balai, head).OfferTransfer(s.ctx, id, terms)
+	}
 	s.fail(err)
 	s.r.Handoffs[name] = h.ID
 }
