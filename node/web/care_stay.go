@@ -204,6 +204,9 @@ func (v *visit) bedOptions() []ui.Option {
 			}
 		}
 	}
+	if len(out) == 1 && err == nil {
+		out[0].Label = v.t("care.bed.nonefree")
+	}
 	return out
 }
 
