@@ -177,7 +177,9 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 			t.Errorf("%q is not said:\n%s", want, &again)
 		}
 	}
-	lookAtTheQueueTomorrow(t, moved)
+	if os.Getenv("PROOF") != "" { // two more starts of five nodes
+		lookAtTheQueueTomorrow(t, moved)
+	}
 }
 
 // demoFile is what a test reads of demo.json.

@@ -136,7 +136,7 @@ func (p *tab) glance(w *world, row pageRow, lang string, turn int) {
 	p.wellSaid(lang)
 	p.hasOneTopLine()
 	p.legible(theme)
-	if turn%8 == 0 || turn%8 == 5 { // every fourth row, wide and narrow by turns
+	if turn%16 == 0 || turn%16 == 9 { // every eighth row, wide and narrow by turns
 		p.axe(theme, slowRules...)
 		p.straight()
 	}

@@ -5,7 +5,7 @@ var familyPages = []pageRow{
 	{name: "member, new", as: "worker", path: "/kasus/{case}/anggota/baru", says: "Tahun lahir"},
 	{name: "relatives", as: "worker", path: "/kasus/{case}/kerabat", says: "Simpan hubungan", do: func(p *tab) {
 		p.fill("q", "Budi")
-		p.click("Cari")
+		p.leave(func() { p.hit(`document.querySelector('[name=q]').form.querySelector('button')`, "the search") })
 	}},
 	{name: "trips", as: "worker", path: "/penjangkauan", says: "Selo"},
 	{name: "trip, new", as: "worker", path: "/penjangkauan/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
