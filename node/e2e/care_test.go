@@ -61,7 +61,7 @@ var carePages = []pageRow{
 	{name: "tasks of a case", as: "worker", path: "/kasus/{served}/tugas", says: "Telepon Dinsos"},
 	{name: "task, wrong", as: "worker", path: "/kasus/{served}/tugas", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "tasks", as: "worker", path: "/tugas", says: "Telepon Dinsos"},
-	{name: "tasks, none", as: "head", path: "/tugas?milik=unit&jenis=aftercare", says: "Tidak ada tugas yang menunggu"},
+	{name: "tasks, none", as: "head", path: "/tugas?milik=mine&jenis=aftercare", says: "Tidak ada tugas yang menunggu"},
 	{name: "stay", as: "worker", path: "/kasus/{served}/hunian", says: "Melati, A, 1"},
 	{name: "stay, none", as: "worker", path: "/kasus/{case}/hunian", says: "Belum tinggal di balai"},
 	{name: "bed", as: "worker", path: "/kasus/{case}/hunian/masuk", says: "Tempat tidur"},

@@ -62,7 +62,7 @@ func (p *tab) inIndonesian() {
 		const skip = '[lang=en], #laporan, textarea, kbd, code, .hint, .who, nav';
 		const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), said = [];
 		while (walk.nextNode()) if (!walk.currentNode.parentElement.closest(skip + ', script, style')) said.push(walk.currentNode.data);
-		return said.join('\n').replace(/Uji \w+|\b(worker|desk|head|dpo|admin)\b/g, ''); })()`, &text)
+		return said.join('\n').replace(/Uji \w+|\b(worker|desk|head|dpo|admin|nurse)\b/g, ''); })()`, &text)
 	for line := range strings.Lines(text) {
 		if raw := rawValue.FindString(fileName.ReplaceAllString(line, "")); raw != "" {
 			p.t.Errorf("%s says %q in %q", p.where(), raw, strings.TrimSpace(line))
