@@ -45,7 +45,7 @@ type needle struct {
 func inBase64(word string) (all []needle) {
 	for shift := range 3 {
 		text := base64.RawStdEncoding.EncodeToString(append(make([]byte, shift), word...))
-		all = append(all, needle{[]byte(text[4 : len(text)-2]), word})
+		all = append(all, needle{[]byte(text[(8*shift+5)/6 : 8*(shift+len(word))/6]), word})
 	}
 	return all
 }
