@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"runtime/debug"
 	"time"
 )
 
@@ -18,6 +19,7 @@ func (h housekeeper) prepareReports(ctx context.Context) {
 			if err := h.reports.Prepare(ctx); err != nil && ctx.Err() == nil {
 				h.folder.Log.Error("the months could not be counted", "err", err)
 			}
+			debug.FreeOSMemory() // decoding the cases took as much as is kept of them
 		}
 		select {
 		case <-ctx.Done():
