@@ -41,11 +41,9 @@ DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
 QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node $(DOORS)))
 ## Three packages run at a time: while one waits for a timer, another works. The doors
 ## come afterwards: their many processes would starve the one that holds all whole nodes.
-## They are compiled meanwhile, whenever a processor is idle.
 test: bin/$(SUM)-$(SUM_VER)
-	@GOGC=400 nice -n 19 $(GO) list -export -test -deps -p 1 $(DOORS) >/dev/null 2>&1 & \
-	$(SUMMED) "serasi/node $(QUICK)" -- $(TESTFLAGS) -p 3; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
-	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; wait; $(UNTRIED); exit $$((rooms + doors))
+	@$(SUMMED) "serasi/node $(QUICK)" -- $(TESTFLAGS) -p 3; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):
 	mkdir -p bin
