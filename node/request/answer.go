@@ -45,7 +45,7 @@ func (s *Service) changeIn(
 	}
 	r.Unread = false
 	line := by.Did(access.AnswerRequests, what)
-	line.Why, line.Case = id.Number(), r.liveCase()
+	line.Why, line.Case = id.Number(), r.Case
 	if err := cmp.Or(r.save(), s.guard.Record(tx, line)); err != nil {
 		return none, err
 	}
@@ -95,7 +95,7 @@ func (s *Service) Reply(ctx context.Context, by casework.Actor, id ID, version u
 	}
 	f.Prose("text", in.Text, MaxMessage, a == Appointment{})
 	return s.change(ctx, by, id, version, "request reply", func(r *record) error {
-		if err := cmp.Or(casework.Faulty(f...), s.addReply(r, in.Text), s.fileAdditions(r, by)); err != nil || a.Day == "" {
+		if err := cmp.Or(casework.Faulty(f...), s.addReply(r, in.Text), s.fileInCase(r, by)); err != nil || a.Day == "" {
 			return err
 		}
 		err := r.hold(a)
@@ -115,12 +115,15 @@ func (s *Service) addReply(r *record, text string) error {
 	}
 	r.Invited = r.Invited || r.Case == ""
 	if text != "" {
-		r.Replies = newestTexts(append(r.Replies, DatedText{s.now(), text, r.Case != ""}))
+		r.Replies = newest(append(r.Replies, DatedText{s.now(), text, r.Case != ""}))
+	}
+	if r.Case == "" { // after an erasure the code may still show the appointments of another balai
+		return s.releaseTakenFrom(r)
 	}
 	return nil
 }
 
-func newestTexts(all []DatedText) []DatedText { return all[max(len(all)-maxReplies, 0):] }
+func newest[T any](all []T) []T { return all[max(len(all)-maxReplies, 0):] }
 
 // A RequestEnding says how a request ended without a new case.
 type RequestEnding struct {
@@ -154,13 +157,16 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version u
 			err = cmp.Or(err, report.FileAnswered(r.tx, by.User, id.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.now()))
 		case in.Outcome == Spam:
 			err = cmp.Or(err, r.hold(Appointment{}))
-			r.Invited, r.Unfiled = false, 0
+			r.Invited, r.Unfiled, r.SaidUnfiled = false, 0, false
 		}
 		r.Bidang = cmp.Or(in.Bidang, r.Bidang)
 		if err != nil {
 			return err
 		}
-		return cmp.Or(s.fileAdditions(r, by), s.finish(r, in.Outcome))
+		if err := cmp.Or(s.fileInCase(r, by), s.finish(r, in.Outcome)); err != nil || in.Known == "" || in.Outcome == Spam {
+			return err
+		}
+		return s.waitForLead(r, by)
 	})
 }
 
@@ -172,10 +178,21 @@ func (s *Service) joinKnown(r *record, by casework.Actor, id casework.CaseID) er
 	case r.Complaint || r.Case != "":
 		return errNotMovable
 	}
-	if r.Case = id; r.liveCase() == "" || !s.mayRead(r.tx, by, r.storedCard) {
+	r.Case, r.SaidUnfiled = id, true
+	if _, err := casework.CaseOf(r.tx, id); err != nil || !s.mayRead(r.tx, by, r.storedCard) {
 		return ErrUnknownCase
 	}
 	return s.takeBack(r)
+}
+
+// waitForLead puts r before the lead of its case, unless that is by. A note alone tells nobody.
+func (s *Service) waitForLead(r *record, by casework.Actor) error {
+	c, err := casework.CaseOf(r.tx, r.Case)
+	if err != nil || c.Lead == by.User {
+		return err
+	}
+	r.ForLead = true
+	return r.waitFrom(s.now())
 }
 
 // ErrUnknownCase is the fault of RequestEnding.Known.
@@ -200,6 +217,7 @@ func (s *Service) finish(r *record, outcome string) error {
 	if r.Outcome = outcome; r.Case != "" {
 		r.Outcome = BecameCase
 	}
+	r.ForLead = false
 	r.markAnswered(s.now())
 	return r.takeUp(s.today())
 }

@@ -145,7 +145,7 @@ func (r *record) hold(next Appointment) error {
 }
 
 // AppointmentsIn returns the unanswered requests with an appointment on a day that by may read, the
-// earliest first. The caller writes the audit line.
+// earliest first. The answer of another balai ends no appointment here. The caller writes the audit line.
 func (s *Service) AppointmentsIn(tx casework.Tx, by casework.Actor, day casework.Day) (list []PublicRequest, err error) {
 	var all []ID
 	err = tx.Each(table.Appointments, casework.NodeOwner, string(day), func(key string, decode func(any) error) (bool, error) {
@@ -161,7 +161,7 @@ func (s *Service) AppointmentsIn(tx casework.Tx, by casework.Actor, day casework
 		if err != nil {
 			return nil, err
 		}
-		if r.Answered.IsZero() && s.mayRead(tx, by, r.storedCard) {
+		if (r.Answered.IsZero() || r.To != "") && s.mayRead(tx, by, r.storedCard) {
 			one, err := s.forStaff(r)
 			if err != nil {
 				return nil, err
@@ -176,7 +176,7 @@ func (s *Service) AppointmentsIn(tx casework.Tx, by casework.Actor, day casework
 // the audit line.
 func (s *Service) CameIn(tx casework.Tx, by casework.Actor, id ID, opened casework.CaseID) error {
 	r, err := s.loadFor(tx, by, id)
-	if err != nil || r.Withdrawn || r.Unread || r.Complaint || r.To != "" { // these go on waiting for somebody to read them
+	if err != nil || r.Withdrawn || r.Unread || r.ForLead || r.Complaint || r.To != "" { // these go on waiting for somebody to read them
 		return err
 	}
 	r.Case = cmp.Or(r.Case, opened)

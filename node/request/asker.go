@@ -139,7 +139,7 @@ func (n News) permittedReplies() []DatedText {
 }
 
 func (s *Service) outsider(r *record) caseload.Outsider {
-	return caseload.Outsider{Key: string(s.cfg.Self) + " " + r.ID.Number(), Name: cmp.Or(r.shownToStaff().Said.Asker, "Pemegang kode")}
+	return caseload.Outsider{Key: string(s.cfg.Self) + " " + r.ID.Number(), Name: cmp.Or(r.usableContent().Said.Asker, "Pemegang kode")}
 }
 
 var errTooManyChanges = casework.TooMany.Because("nothing more can be added to this request; please call the balai")

@@ -52,7 +52,7 @@ func (s *Service) OpenCase(
 				return errNotMovable
 			}
 			r.Case, r.AgreedBy, r.Bidang = opened[0].Case.ID, "", cmp.Or(in.Bidang, r.Bidang)
-			r.Unfiled = 0
+			r.Unfiled, r.SaidUnfiled = 0, false
 			err := cmp.Or(s.takeBack(r), s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.finish(r, BecameCase))
 			if err != nil || in.Consent == (NewsConsent{}) {
 				return err
@@ -97,12 +97,17 @@ func (in Submission) PersonName() string {
 
 // asNote holds what has no field in a case, so that it travels with the file and outlives the request.
 func (r *record) asNote() string {
-	shown := r.shownToStaff()
+	shown := r.usableContent()
 	lines := []string{"Permintaan " + r.ID.Number()}
 	add := func(label, text string) {
 		if text != "" {
 			lines = append(lines, label+": "+text)
 		}
+	}
+	if r.SaidUnfiled { // only a new case takes these into its fields
+		add("Kebutuhan", shown.Said.Need)
+		add("Nama", shown.Said.Name)
+		add("Tempat", shown.Said.Place)
 	}
 	add("Untuk", indonesianCodes[shown.Said.Age])
 	add("Pemohon", shown.Said.Asker)
@@ -117,21 +122,32 @@ func (r *record) asNote() string {
 	return strings.Join(lines, "\n")
 }
 
-// fileAdditions copies the additions that by has just answered into the case of r. If by may not write
+// unfiledNotes returns the notes that the case of r still lacks.
+func (r *record) unfiledNotes() (notes []string) {
+	if r.SaidUnfiled {
+		return []string{r.asNote()}
+	}
+	for _, added := range r.unfiledAdditions() {
+		notes = append(notes, "Tambahan dari pemegang kode: "+added.Text)
+	}
+	return notes
+}
+
+// fileInCase copies the words that by has just answered into the case of r. If by may not write
 // there, or the case takes no such note, they stay in the request alone.
-func (s *Service) fileAdditions(r *record, by casework.Actor) error {
+func (s *Service) fileInCase(r *record, by casework.Actor) error {
 	if r.Case == "" || r.Withdrawn {
 		return nil
 	}
-	for _, added := range r.lastAdded(min(r.Unfiled, r.Unanswered)) {
-		err := s.cfg.Cases.AddStrangerNote(r.tx, by, r.Case, "Permintaan "+r.ID.Number(), "Tambahan dari pemegang kode: "+added.Text)
+	for _, note := range r.unfiledNotes() {
+		err := s.cfg.Cases.AddStrangerNote(r.tx, by, r.Case, "Permintaan "+r.ID.Number(), note)
 		if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Conflict) || errors.Is(err, casework.Forbidden) {
 			return nil
 		} else if err != nil {
 			return err
 		}
 	}
-	r.Unfiled = 0
+	r.Unfiled, r.SaidUnfiled = 0, false
 	return nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/request"
@@ -85,4 +86,64 @@ func TestANodeThatHasJustStartedEndsNoNews(t *testing.T) {
 	b.gwa.startWithoutIndex("GWA")
 	b.pass(0)
 	b.equal([]any{must(b.Follow(code)).Progress.Accepted, b.gwa.store.Count(table.PublicRequests)}, "[2026-11-02 1]")
+}
+
+func (b *balai) addColleague(id casework.CaseID, as string) {
+	m := access.TeamMember{User: colleague.User, As: as}
+	b.is(b.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Teams, string(id), string(m.User), m) }), nil)
+}
+
+func TestARequestAboutAKnownPersonReachesTheCaseAndItsLead(t *testing.T) {
+	for _, by := range []casework.Actor{worker, colleague, head} {
+		b := newWorld(t).bks
+		gwa := b.gwa
+		gwa.ask(father)
+		c := gwa.openCase(request.CaseFromRequest{})
+		gwa.addColleague(c.ID, "pekerja sosial")
+		b.is(b.Add(ctx, b.ask(request.Submission{Need: "dipukul lagi", Name: "Rewa kecil", Reach: "pos ronda"}), "semalam"), nil)
+		b.passTo("GWA")
+		r := gwa.list(desk)[0]
+		must(gwa.Close(ctx, by, r.ID, r.Version, request.RequestEnding{Outcome: request.Closed, Known: c.ID}))
+		b.pass(0)
+		b.equal([]any{b.list(desk), gwa.list(desk)}, "[[] []]")
+		if by.User != worker.User {
+			b.equal(gwa.errands(worker), "[home request]")
+			gwa.close(seen)
+		}
+		for _, text := range []string{"dipukul lagi", "Rewa kecil", "pos ronda", "semalam"} {
+			b.equal([]any{text, gwa.store.Holds(table.Notes, text)}, []any{text, true})
+		}
+		b.equal([]any{gwa.errands(worker), gwa.store.Count(table.Notes)}, "[[] 2]")
+	}
+}
+
+func TestARequestIsAsClosedAsItsConfidentialNotes(t *testing.T) {
+	b := newWorld(t).bks
+	b.ask(father)
+	id := b.openCase(request.CaseFromRequest{}).ID
+	for as, want := range map[string]int{"pengasuh": 0, "pekerja sosial": 1} {
+		b.addColleague(id, as)
+		b.equal(len(b.list(colleague)), want)
+	}
+}
+
+func TestAHandoverSealsTheRequestToo(t *testing.T) {
+	b := newWorld(t).bks
+	code := b.ask(father)
+	b.is(b.Add(ctx, code, "dahulu"), nil)
+	b.reply(request.WriteBack{Text: "bawa obatnya"})
+	c := b.openCase(request.CaseFromRequest{})
+	c.State = casework.HandedOver
+	b.is(b.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Cases, string(c.ID), string(c.ID), c) }), nil)
+	r := b.list(head)[0]
+	b.equal([]any{r.Said.Name + r.Said.Reach, r.Said.Need == father.Need, r.Added, r.Replies}, "[ false [] []]")
+	b.is(b.Add(ctx, code, "baru"), nil)
+	r = b.list(head)[0]
+	b.equal([]string{r.Said.Name, r.Said.Reach, r.Added[0].Text}, []string{"", father.Reach, "baru"})
+	b.close(seen)
+
+	b.ask(father) // the sealed file lacks this one, so the former lead must be able to read it
+	r = b.list(desk)[0]
+	must(b.Close(ctx, head, r.ID, r.Version, request.RequestEnding{Outcome: request.Closed, Known: c.ID}))
+	b.equal(must(b.Get(ctx, worker, r.ID)).Said, father)
 }

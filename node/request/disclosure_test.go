@@ -1,12 +1,10 @@
 package request_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"testing"
 
 	"serasi/node/casework"
-	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
 	"serasi/node/request"
 )
@@ -62,7 +60,7 @@ func TestARequestAboutAKnownPersonIsHiddenAndErasedUnnoticed(t *testing.T) {
 	b.equal(b.list(desk), "[]")
 	b.pass(15 * day)
 	before := must(b.Follow(code))
-	b.is(b.store.View(func(tx casework.Tx) error { return b.shred(ctx, must(request.KeysOf(tx, []casework.CaseID{c.ID}))...) }), nil)
+	b.erase(c.ID)
 	b.equal(b.store.Count(table.PublicRequests), 0)
 	b.equal(must(b.Follow(code)), before)
 }
@@ -117,10 +115,7 @@ func TestARestoredBalaiUndoesNothingAtTheOther(t *testing.T) {
 	b.is(b.Add(ctx, code, "satu"), nil)
 	b.is(b.Withdraw(ctx, code), nil)
 	b.pass(0)
-	b.store.Drop(func(caseworktest.Key) bool { return true })
-	for k, row := range backup {
-		b.is(b.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(k.Table, k.Owner, k.ID, json.RawMessage(row)) }), nil)
-	}
+	b.restore(backup)
 	b.is(b.Add(ctx, code, "dua"), nil)
 	b.pass(0)
 	r := b.gwa.list(desk)[0]
@@ -192,4 +187,16 @@ func TestABounceShowsOnlyWhatTheOtherBalaiHasNotAnswered(t *testing.T) {
 		}
 		b.equal([]any{b.list(desk), b.store.Holds(table.Notes, "dahulu")}, "[[] false]")
 	}
+}
+
+func TestNothingTiesAComplaintToARequest(t *testing.T) {
+	b, complaint := newWorld(t).bks, request.Submission{Complaint: true, Need: "dibentak di loket"}
+	for range 29 {
+		b.ask(complaint)
+	}
+	code := b.ask(father)
+	r := b.list(desk)[0]
+	b.equal([]any{r.Alike, len(must(b.Follow(code)).Free) > 0}, "[0 true]")
+	b.equal(len(must(b.List(ctx, supervisor, request.Query{Network: r.Network})).Items), 1)
+	b.is(errOf(b.Ask(ctx, "192.0.2.1", "", complaint)), casework.TooMany) // both kinds share one allowance
 }

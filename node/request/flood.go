@@ -3,6 +3,8 @@ package request
 import (
 	"cmp"
 	"net/netip"
+	"slices"
+	"strconv"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -66,8 +68,13 @@ func (r *record) admit(from sender) error {
 	case r.From == "" && (own >= allowance(all) || provider >= networksPerProvider*allowance(all)):
 		return errTooMany
 	}
-	r.Sender, r.Network, r.Crowded = from, from.Network, r.Crowded || own >= bookingsPerNetwork
-	return r.addLoad(1)
+	if r.Sender, r.Network = from, from.Network; r.From == "" {
+		// Staff see Network. It must not lead from a complaint to a request of the same family.
+		r.Network = hexDigest(from.Network, strconv.FormatBool(r.Complaint))
+	}
+	alike, err := loadOf(r.tx, r.Network)
+	r.Crowded = r.Crowded || alike >= bookingsPerNetwork
+	return cmp.Or(err, r.addLoad(1))
 }
 
 func loadOf(tx casework.Tx, network string) (n int, err error) {
@@ -79,7 +86,7 @@ func loadOf(tx casework.Tx, network string) (n int, err error) {
 
 func (r *record) addLoad(change int) error {
 	tx := r.tx
-	for _, row := range []string{r.Network, r.Sender.Provider, allNetworks} {
+	for _, row := range slices.Compact([]string{r.Network, r.Sender.Network, r.Sender.Provider, allNetworks}) {
 		if row == "" || r.Network == "" {
 			continue
 		}

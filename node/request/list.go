@@ -3,7 +3,6 @@ package request
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -16,50 +15,10 @@ import (
 	"serasi/node/casework/listing"
 )
 
-// mayRead reports whether a request exists for by. A complaint may be about a colleague, so only those
-// who answer complaints read it. A request that became a case is as closed as that case. One that
-// another balai answered may have become a secret case there, so it shows only while it waits here.
-func (s *Service) mayRead(tx casework.Tx, by casework.Actor, c storedCard) bool {
-	if c.Complaint {
-		return s.cfg.Gate.CheckRead(tx, by, casework.WriteReport, nil) == nil
-	}
-	if c.Case == "" {
-		return c.AnsweredThere.IsZero() || c.Answered.IsZero() && c.state(s.now()) != Passed
-	}
-	opened, err := casework.CaseOf(tx, c.Case)
-	if err != nil { // what the asker adds after an erasure still needs a reader
-		return errors.Is(err, casework.NotFound) && c.Answered.IsZero()
-	}
-	_, err = casework.Sees(tx, s.cfg.Gate, by, opened)
-	return err == nil
-}
-
-func (s *Service) loadFor(tx casework.Tx, by casework.Actor, id ID) (*record, error) {
-	r, err := load(tx, id)
-	if err == nil && !s.mayRead(tx, by, r.storedCard) {
-		return nil, errNoRequest
-	}
-	return r, err
-}
-
-// veiledNeed is Indonesian, because it may become the need of a case.
-const veiledNeed = "Sudah dijawab balai lain. Isi sebelumnya tidak ditampilkan."
-
-// shownToStaff leaves out what another balai has answered. The rest is enough to call the asker
-// or to pass the request again.
-func (r *record) shownToStaff() content {
-	c := r.content
-	if !r.AnsweredThere.IsZero() {
-		c.Said, c.Added = Submission{Need: veiledNeed, Place: r.Said.Place, Reach: r.Said.Reach}, r.lastAdded(r.Unanswered)
-		c.Replies = slices.DeleteFunc(slices.Clone(c.Replies), func(t DatedText) bool { return t.At.Before(r.AnsweredThere) })
-	}
-	return c
-}
-
 func (s *Service) forStaff(r *record) (PublicRequest, error) {
-	shown := r.shownToStaff()
-	news, err1 := s.ownNews(r)
-	alike, err2 := loadOf(r.tx, r.Network)
+	shown, err1 := r.shownToStaff()
+	news, err2 := s.ownNews(r)
+	alike, err3 := loadOf(r.tx, r.Network)
 	return PublicRequest{
 		Card:      r.Card,
 		Number:    r.ID.Number(),
@@ -70,7 +29,7 @@ func (s *Service) forStaff(r *record) (PublicRequest, error) {
 		Confirmed: r.ComesTo.Day != "" && r.ComesTo == r.Appointment,
 		MayReply:  r.To == "" && !r.Recalled && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
 		Alike:     max(alike-1, 0),
-	}, cmp.Or(err1, err2)
+	}, cmp.Or(err1, err2, err3)
 }
 
 // look runs read for whoever answers requests, and records line before it returns.
@@ -93,7 +52,7 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id ID) (out Public
 	err = s.look(ctx, by, &line, func(tx casework.Tx) error {
 		r, err := s.loadFor(tx, by, id)
 		if err == nil {
-			line.Why, line.Case = id.Number(), r.liveCase()
+			line.Why, line.Case = id.Number(), r.Case
 			out, err = s.forStaff(r)
 		}
 		return err
@@ -102,15 +61,6 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id ID) (out Public
 		return PublicRequest{}, err
 	}
 	return out, nil
-}
-
-// liveCase is the case of r unless that was erased: an audit line would give it a key again.
-func (r *record) liveCase() casework.CaseID {
-	if r.Case == "" {
-		return ""
-	}
-	c, _ := casework.CaseOf(r.tx, r.Case)
-	return c.ID
 }
 
 // A Query asks for a page of requests. An empty field does not filter.

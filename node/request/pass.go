@@ -23,7 +23,7 @@ const (
 	answeredWithin = 7 * 24 * time.Hour
 )
 
-// passed is the whole request as the asker has left it. Each change sends it again.
+// passed is the request without what another balai has answered. Each change sends it again.
 type passed struct {
 	askerPart
 	Ref       ID              `json:"ref"`
@@ -96,8 +96,11 @@ func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version ui
 		if r.Recalled {
 			return casework.Conflict.Because("this referral was answered or withdrawn already")
 		}
-		err = cmp.Or(err, s.sendRecall(r, r.To, false))
-		r.Heard, r.Delivered = News{}, time.Time{}
+		if in.To != r.To { // else it is a reminder, which leaves the appointment there
+			err = cmp.Or(err, s.sendRecall(r, r.To, false), s.releaseTakenFrom(r))
+			r.Heard = News{}
+		}
+		r.Delivered = time.Time{}
 		r.To, r.Bidang, r.Outcome = in.To, cmp.Or(in.Bidang, r.Bidang), ""
 		if r.HidesTo = in.To != s.balaiFor(all, r.Said.Place); !r.HidesTo {
 			err = cmp.Or(err, r.hold(Appointment{}))
@@ -107,15 +110,35 @@ func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version ui
 }
 
 func (s *Service) send(r *record) error {
-	body := passed{r.askerPart, r.ID, r.Bidang, r.Changes, r.Withdrawn, r.Unnamed || r.HidesTo, r.Recalled, r.QuietRecall, r.ComesTo}
+	body := passed{
+		askerPart: r.usableContent().askerPart,
+		Ref:       r.ID,
+		Bidang:    r.Bidang,
+		Changes:   r.Changes,
+		Withdrawn: r.Withdrawn,
+		Unnamed:   r.Unnamed || r.HidesTo,
+		Recalled:  r.Recalled,
+		Quiet:     r.QuietRecall,
+		ComesTo:   r.ComesTo,
+	}
 	return s.cfg.Courier.Send(r.tx, courier.Message{To: r.To, Kind: kindPassed, Owner: string(r.ID), Ref: string(r.ID), Body: body})
 }
 
 // takeBack recalls a request that has become a case here. The code goes on showing the news of the
 // other balai, because any change would tell of the case.
 func (s *Service) takeBack(r *record) error {
+	if r.To == "" {
+		return nil
+	}
 	r.TakenFrom, r.To = r.To, ""
 	return s.sendRecall(r, r.TakenFrom, true)
+}
+
+// releaseTakenFrom ends what takeBack left: the other balai's appointment, and its name on the code.
+func (s *Service) releaseTakenFrom(r *record) error {
+	other := r.TakenFrom
+	r.TakenFrom = ""
+	return s.sendRecall(r, other, false)
 }
 
 // cancelAppointments frees the appointment here, and the one that takeBack left at another balai.
@@ -136,6 +159,7 @@ func (s *Service) sendRecall(r *record, to casework.BalaiCode, quiet bool) error
 // announceChange puts a changed request before staff, here or where it was passed. A refusal of the
 // courier must not reach the asker, who may not know that the request was passed.
 func (s *Service) announceChange(r *record) error {
+	r.ForLead = false
 	if r.To != "" && s.send(r) == nil {
 		return r.waitAtLatest(s.now().Add(storedWithin))
 	}
@@ -186,7 +210,7 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 			return cmp.Or(err, errTooMany) // its key is about to be shredded; the sender tries again
 		}
 		r = &record{tx: tx}
-		r.Card, r.Ref = Card{ID: id, At: s.now(), From: from, Bidang: in.Bidang}, in.Ref
+		r.Card, r.Ref, r.Said = Card{ID: id, At: s.now(), From: from, Bidang: in.Bidang}, in.Ref, in.Said
 		err = cmp.Or(r.admit(sender{Network: hexDigest(string(from))}), s.recordAsker(r, "public asks"))
 	}
 	if err != nil {
@@ -198,17 +222,18 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 	return cmp.Or(err, s.announceChange(r), r.save(), tx.Put(table.RelayedRequests, casework.NodeOwner, string(id), relayMark{ID: id}))
 }
 
-// merge only adds, because the sender may have been restored from a backup.
+// merge only adds, because the sender may have been restored from a backup. It never takes Said
+// or an addition a second time, because that would undo an erasure.
 func (r *record) merge(in passed) {
-	if r.Case != "" && r.Said.Need == "" { // the case was erased, and only the newest words may come back
-		in.Said, in.Added = Submission{}, in.Added[max(len(in.Added)-1, 0):]
+	if r.Erased {
+		in.Added = slices.DeleteFunc(in.Added, func(t DatedText) bool { return slices.ContainsFunc(r.AddedAt, t.At.Equal) })
 	}
 	for _, added := range in.Added {
 		if !slices.ContainsFunc(r.Added, func(t DatedText) bool { return t.Text == added.Text && t.At.Equal(added.At) }) {
 			r.addText(added)
 		}
 	}
-	r.Said, r.ComesTo, r.Changes, r.Unnamed = in.Said, in.ComesTo, in.Changes, in.Unnamed
+	r.ComesTo, r.Changes, r.Unnamed = in.ComesTo, in.Changes, in.Unnamed
 	r.Withdrawn, r.Recalled = r.Withdrawn || in.Withdrawn, false
 }
 

@@ -36,6 +36,10 @@ type storedCard struct {
 	AnsweredThere time.Time          `json:"answeredThere,omitzero"` // when another balai first answered; never cleared
 	TakenFrom     casework.BalaiCode `json:"takenFrom,omitempty"`    // had it until it became a case here; the code still shows its news
 	QuietRecall   bool               `json:"quietRecall,omitempty"`  // the asker must not notice that the balai From took it back
+
+	ForLead bool        `json:"forLead,omitempty"` // finished with a known case, and waits only so that its lead reads it
+	Erased  bool        `json:"erased,omitempty"`  // it had a case that is gone; never cleared
+	AddedAt []time.Time `json:"addedAt,omitempty"` // of the additions, so that merge knows them after an erasure
 }
 
 // askerPart is what the asker has said. It follows a request to another balai.
@@ -44,13 +48,15 @@ type askerPart struct {
 	Added []DatedText `json:"added,omitempty"`
 }
 
-// content is a row of table.PublicRequests. It is zero after the case of the request was erased.
+// content is a row of table.PublicRequests. An erasure of its case destroys it.
 type content struct {
 	askerPart
 	Replies []DatedText       `json:"replies,omitempty"`
 	Agreed  caseload.Progress `json:"agreed,omitzero"` // an outcome without a case, which the asker may hear
 	Heard   News              `json:"heard,omitzero"`  // from the balai To
 	HeardAt time.Time         `json:"heardAt,omitzero"`
+
+	SaidUnfiled bool `json:"saidUnfiled,omitempty"` // its case existed before, and has no note of it yet
 
 	// These count from the end of Added.
 	Unfiled    int `json:"unfiled,omitempty"`    // not copied into a case
@@ -74,8 +80,25 @@ func load(tx casework.Tx, id ID) (*record, error) {
 	if found, err := tx.Get(table.RequestCards, casework.NodeOwner, string(id), &r.storedCard); !found || err != nil || r.Deleting {
 		return nil, cmp.Or(err, errNoRequest)
 	}
-	_, err := tx.Get(table.PublicRequests, string(id), string(id), &r.content)
-	return r, err
+	if _, err := tx.Get(table.PublicRequests, string(id), string(id), &r.content); err != nil || r.Case == "" {
+		return r, err
+	}
+	if _, err := casework.CaseOf(tx, r.Case); !errors.Is(err, casework.NotFound) {
+		return r, err
+	}
+	r.forgetCase()
+	return r, nil
+}
+
+// forgetCase makes r a plain request again, so that staff can answer new words and no audit line gives
+// the erased case a key. An import that is undone removes a case but leaves the content of its requests.
+// The front desk must not read the part of it that was in the case.
+func (r *record) forgetCase() {
+	r.Case, r.Outcome, r.Erased = "", "", true
+	if !r.SaidUnfiled {
+		added := r.unfiledAdditions()
+		r.content = content{askerPart: askerPart{Submission{Need: hiddenNeed}, added}, Unfiled: len(added), Unanswered: len(added)}
+	}
 }
 
 func allCards(tx casework.Tx) ([]storedCard, error) {
@@ -91,12 +114,15 @@ func (r *record) save() error {
 }
 
 func (r *record) addText(t DatedText) {
-	r.Added, r.Unread = newestTexts(append(r.Added, t)), true
+	r.Added, r.Unread = newest(append(r.Added, t)), true
+	r.AddedAt = newest(append(r.AddedAt, t.At))
 	r.Unfiled++
 	r.Unanswered++
 }
 
 func (r *record) lastAdded(n int) []DatedText { return r.Added[max(len(r.Added)-n, 0):] }
+
+func (r *record) unfiledAdditions() []DatedText { return r.lastAdded(min(r.Unfiled, r.Unanswered)) }
 
 // closingHour ends the working day by which staff should have answered.
 const closingHour = 16 * time.Hour

@@ -75,9 +75,9 @@ func (s *Service) newsMessage(tx casework.Tx, id ID) (m courier.Message, mark re
 	if err != nil {
 		return m, mark, err
 	}
-	body := relayed{Ref: r.Ref, Changes: r.Changes, Answered: !r.Answered.IsZero()}
+	body := relayed{Ref: r.Ref, Changes: r.Changes, Answered: !r.Answered.IsZero() || r.ForLead}
 	body.News, err = s.newsOf(r)
-	body.Replies = newestTexts(body.Replies)
+	body.Replies = newest(body.Replies)
 	if body.Progress != (caseload.Progress{}) {
 		body.At = s.today().In(s.cfg.Zone)
 	}
@@ -91,7 +91,7 @@ func (s *Service) receiveNews(tx casework.Tx, from casework.BalaiCode, in relaye
 	if err := cmp.Or(err, casework.Faulty(in.check()...)); err != nil || cmp.Or(r.To, r.TakenFrom) != from {
 		return cmp.Or(err, errNoRequest)
 	}
-	if r.Case != "" && r.liveCase() == "" { // news must not bring back what was erased
+	if r.Erased && r.To == "" { // news must not bring back what was erased
 		return nil
 	}
 	if r.Heard, r.HeardAt = in.News, in.At; in.At.After(s.now()) {

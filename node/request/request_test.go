@@ -36,10 +36,7 @@ func TestWithoutConsentACodeShowsOnlyReceived(t *testing.T) {
 			must(b.cases.WithdrawConsent(ctx, worker, c.ID, must(b.cases.Consents(ctx, worker, c.ID))[0].ID))
 		},
 		"erased": func(b *balai) {
-			c := b.openCase(request.CaseFromRequest{Consent: agreed})
-			b.is(b.store.View(func(tx casework.Tx) error {
-				return b.shred(ctx, append(must(request.KeysOf(tx, []casework.CaseID{c.ID})), string(c.ID))...)
-			}), nil)
+			b.erase(b.openCase(request.CaseFromRequest{Consent: agreed}).ID)
 			b.equal(b.store.Count(table.PublicRequests), 0)
 		},
 		"passed to where the person really is": func(b *balai) {

@@ -2,6 +2,7 @@ package request_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"iter"
@@ -131,6 +132,19 @@ func (b *balai) startWithoutIndex(self casework.BalaiCode) {
 func (b *balai) shred(_ context.Context, owners ...string) error {
 	b.store.Drop(func(k caseworktest.Key) bool { return slices.Contains(owners, k.Owner) })
 	return nil
+}
+
+func (b *balai) erase(id casework.CaseID) {
+	b.is(b.store.View(func(tx casework.Tx) error {
+		return b.shred(ctx, append(must(request.KeysOf(tx, []casework.CaseID{id})), string(id))...)
+	}), nil)
+}
+
+func (b *balai) restore(backup map[caseworktest.Key][]byte) {
+	b.store.Drop(func(caseworktest.Key) bool { return true })
+	for k, row := range backup {
+		b.is(b.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(k.Table, k.Owner, k.ID, json.RawMessage(row)) }), nil)
+	}
 }
 
 func (b *balai) put(t table.Name, id string, row any) {

@@ -1,0 +1,73 @@
+package request_test
+
+import (
+	"testing"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/request"
+)
+
+func TestAnotherBalaiBringsNoErasedWordsBack(t *testing.T) {
+	for _, restored := range []bool{false, true} {
+		b := newWorld(t).bks
+		code := b.ask(father)
+		b.is(b.Add(ctx, code, "ARV habis"), nil)
+		b.passTo("GWA")
+		backup := b.store.Rows()
+		b.gwa.erase(b.gwa.openCase(request.CaseFromRequest{}).ID)
+		if b.pass(time.Minute); restored {
+			b.restore(backup)
+		}
+		b.is(b.Withdraw(ctx, code), nil)
+		b.pass(-time.Hour) // a clock that was set back must not make new words look old
+		b.is(b.Add(ctx, code, "kabar baru"), nil)
+		b.pass(2 * time.Hour)
+		for text, want := range map[string]bool{"ARV habis": false, father.Name: false, father.Place: false, "kabar baru": true} {
+			b.equal([]any{text, b.gwa.store.Holds(table.PublicRequests, text)}, []any{text, want})
+		}
+	}
+}
+
+func TestWordsAfterAnErasureCanBeAnswered(t *testing.T) {
+	for _, way := range []string{"asked here", "passed here", "taken back"} {
+		t.Run(way, func(t *testing.T) {
+			b := newWorld(t).bks
+			code, holder := b.ask(father), b
+			if way != "asked here" {
+				b.passTo("GWA")
+			}
+			if way == "passed here" {
+				holder = b.gwa
+			}
+			c := holder.openCase(request.CaseFromRequest{})
+			b.pass(day)
+			holder.erase(c.ID)
+			b.equal(holder.list(desk), "[]")
+			b.is(b.Add(ctx, code, "tolong lagi"), nil)
+			b.pass(0)
+			r := holder.list(desk)[0]
+			b.equal([]string{string(r.Case), r.Outcome, r.Said.Reach}, []string{"", "", ""})
+			holder.reply(request.WriteBack{Text: "silakan datang", Appointment: friday})
+			b.equal(must(b.Follow(code)).Appointment, friday)
+			holder.passTo("SRK")
+			b.equal(b.srk.list(desk)[0].Added[0].Text, "tolong lagi")
+			c = holder.openCase(request.CaseFromRequest{})
+			b.equal(holder.store.Holds(table.Notes, "tolong lagi"), true)
+			holder.erase(c.ID)
+			b.equal(holder.store.Count(table.PublicRequests), 0)
+		})
+	}
+}
+
+func TestARequestThatOutlivesItsCaseShowsOnlyWhatWaits(t *testing.T) {
+	b := newWorld(t).bks
+	code := b.ask(father)
+	b.is(b.Add(ctx, code, "dahulu"), nil)
+	c := b.openCase(request.CaseFromRequest{Secrecy: []casework.Secrecy{casework.SecretHIV}})
+	b.is(b.Add(ctx, code, "baru"), nil)
+	b.is(b.shred(ctx, string(c.ID)), nil)
+	r := b.list(desk)[0]
+	b.equal([]any{r.Case, r.Said.Name, r.Added[0].Text}, []any{"", "", "baru"})
+}

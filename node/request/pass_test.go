@@ -1,0 +1,64 @@
+package request_test
+
+import (
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/request"
+)
+
+func TestWhatAnotherBalaiAnsweredIsNotSentAgain(t *testing.T) {
+	b := newWorld(t).bks
+	code := b.ask(father)
+	b.passTo("GWA")
+	b.gwa.openCase(request.CaseFromRequest{Secrecy: []casework.Secrecy{casework.SecretHIV}})
+	b.pass(0)
+	b.is(b.Add(ctx, code, "dahulu"), nil)
+	b.pass(0)
+	b.equal(b.gwa.list(worker)[0].Said, father)
+	b.gwa.close(seen)
+	b.pass(0)
+
+	b.pass((request.KeepDays - 1) * day)
+	b.line = casework.Unavailable
+	b.is(b.Add(ctx, code, "halo"), nil)
+	b.pass(day) // GWA destroys its copy
+	b.line = nil
+	b.pass(0)
+	b.pass(8 * day)
+	b.passTo("SRK")
+	for _, other := range []*balai{b.gwa, b.srk} {
+		b.equal([]any{other.store.Holds(table.PublicRequests, father.Name), other.list(desk)[0].Added[0].Text}, "[false halo]")
+	}
+}
+
+func TestWhoeverBookedHereIsExpectedHere(t *testing.T) {
+	b := newWorld(t).bks
+	code := b.ask(father)
+	b.passTo("SRK")
+	b.is(b.Book(ctx, code, friday), nil)
+	b.pass(0)
+	b.srk.openCase(request.CaseFromRequest{})
+	b.pass(4 * day)
+	b.equal(len(must(b.List(ctx, desk, request.Query{Number: code})).Items), 1)
+	b.is(b.store.View(func(tx casework.Tx) error {
+		list, err := b.AppointmentsIn(tx, desk, friday.Day)
+		b.equal(len(list) == 1 && list[0].Said.Name == "", true)
+		return err
+	}), nil)
+	b.pass(day)
+	b.equal(b.list(desk), "[]")
+}
+
+func TestAReminderKeepsTheAppointment(t *testing.T) {
+	b, later := newWorld(t).bks, request.ParseAppointment("2026-11-20 10:00")
+	code := b.ask(father)
+	b.passTo("GWA")
+	b.gwa.reply(request.WriteBack{Appointment: later})
+	b.pass(8 * day)
+	b.passTo("GWA")
+	b.equal([]any{must(b.Follow(code)).Appointment, b.gwa.errands(desk)}, []any{later, "[home request]"})
+	b.passTo("SRK")
+	b.equal(b.gwa.list(desk)[0].Appointment, request.Appointment{})
+}

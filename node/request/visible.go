@@ -1,0 +1,72 @@
+package request
+
+import (
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+)
+
+// mayRead reports whether a request exists for by. A complaint may be about a colleague, so only those
+// who answer complaints read it. A request that became a case is as closed as the confidential notes of
+// that case. One that another balai answered may have become a secret case there, so it shows only
+// while staff here have something to do. So does one whose case was erased.
+func (s *Service) mayRead(tx casework.Tx, by casework.Actor, c storedCard) bool {
+	open := c.Answered.IsZero()
+	switch {
+	case c.Complaint:
+		return s.cfg.Gate.CheckRead(tx, by, casework.WriteReport, nil) == nil
+	case c.Case != "":
+		opened, err := casework.CaseOf(tx, c.Case)
+		if err != nil {
+			return errors.Is(err, casework.NotFound) && open
+		}
+		_, err = casework.Sees(tx, s.cfg.Gate, by, opened)
+		return err == nil && s.cfg.Gate.MaySee(tx, by, opened, casework.Secret, "") == nil
+	case c.Erased && !open:
+		return false
+	}
+	return c.AnsweredThere.IsZero() || open && c.state(s.now()) != Passed || c.Appointment.Day >= s.today()
+}
+
+func (s *Service) loadFor(tx casework.Tx, by casework.Actor, id ID) (*record, error) {
+	r, err := load(tx, id)
+	if err == nil && !s.mayRead(tx, by, r.storedCard) {
+		return nil, errNoRequest
+	}
+	return r, err
+}
+
+// These replace a need that staff may not read. They are Indonesian, because they may become the need of a case.
+const (
+	hiddenNeed     = "Isi sebelumnya tidak ditampilkan."
+	answeredNeed   = "Sudah dijawab balai lain. " + hiddenNeed
+	handedOverNeed = "Kasusnya sudah diserahkan. " + hiddenNeed
+)
+
+// usableContent is all that may go to a page, a case or another balai. It leaves out what another balai
+// has answered. The rest is enough to call the asker or to pass the request again.
+func (r *record) usableContent() content {
+	c := r.content
+	if !r.AnsweredThere.IsZero() {
+		c.Said, c.Added = Submission{Need: answeredNeed, Place: r.Said.Place, Reach: r.Said.Reach}, r.lastAdded(r.Unanswered)
+		c.Replies = slices.DeleteFunc(slices.Clone(c.Replies), func(t DatedText) bool { return t.At.Before(r.AnsweredThere) })
+	}
+	return c
+}
+
+// shownToStaff also leaves out what a handover has sealed. Words that the file lacks still need a reader.
+func (r *record) shownToStaff() (shown content, _ error) {
+	if r.Case == "" || r.SaidUnfiled {
+		return r.usableContent(), nil
+	}
+	c, err := casework.CaseOf(r.tx, r.Case)
+	if err == nil && c.State != casework.HandedOver {
+		return r.usableContent(), nil
+	}
+	shown.Said.Need, shown.Added = handedOverNeed, r.unfiledAdditions()
+	if r.Answered.IsZero() {
+		shown.Said.Reach = r.Said.Reach
+	}
+	return shown, err
+}
