@@ -32,27 +32,25 @@ func (s *Site) homeRoutes() {
 }
 
 // A code stays in a cookie for a short time, and never in an address: the history of a shared
-// telephone must not open a request. noCode only shows that the browser keeps cookies.
-const (
-	codeCookieAge = 20 * time.Minute
-	noCode        = "-"
-)
+// telephone must not open a request.
+const codeCookieAge = 20 * time.Minute
 
 func (v *visit) codeCookie() string { return v.cookieName() + "-kode" }
 
-// keptCode returns the code in the cookie, and whether the browser sent that cookie.
-func (v *visit) keptCode() (code string, sent bool) {
-	c, err := v.r.Cookie(v.codeCookie())
+// probeCookies reports whether the browser has shown that it keeps cookies. The probe is a cookie
+// of its own, because a page can stay open for longer than the code's cookie lasts.
+func (v *visit) probeCookies() bool {
+	name := v.cookieName() + "-ada"
+	_, err := v.r.Cookie(name)
 	if err != nil {
-		v.sendCookie(v.codeCookie(), noCode)
-		return "", false
+		v.sendCookie(name, "1")
 	}
-	return strings.TrimPrefix(c.Value, noCode), true
+	return err == nil
 }
 
 // leavePublic is the quick exit. It also lets a volunteer go on to the next code.
 func (v *visit) leavePublic() error {
-	v.sendCookie(v.codeCookie(), noCode)
+	v.sendCookie(v.codeCookie(), "")
 	if v.plain().Value("buat") == "lain" {
 		return v.to(statusPath)
 	}
@@ -60,7 +58,7 @@ func (v *visit) leavePublic() error {
 }
 
 func (v *visit) askFromHomePage() error {
-	v.keptCode()
+	v.probeCookies()
 	return v.showAskFromHome(v.plain(), http.StatusOK)
 }
 
@@ -104,7 +102,7 @@ func (v *visit) refuseInForm(f *ui.Form, err error) int {
 
 // leadToStatus answers in place if the browser keeps no cookies, because a redirect would lose the code.
 func (v *visit) leadToStatus(code string) error {
-	if _, sent := v.keptCode(); !sent {
+	if !v.probeCookies() {
 		return v.showStatus(ui.NewForm(nil), code, http.StatusOK)
 	}
 	v.keepCookie(v.codeCookie(), strings.ToUpper(strings.ReplaceAll(code, " ", "")), codeCookieAge)
@@ -112,7 +110,11 @@ func (v *visit) leadToStatus(code string) error {
 }
 
 func (v *visit) followPage() error {
-	code, _ := v.keptCode()
+	v.probeCookies()
+	var code string
+	if c, err := v.r.Cookie(v.codeCookie()); err == nil {
+		code = c.Value
+	}
 	return v.showStatus(v.plain(), code, http.StatusOK)
 }
 

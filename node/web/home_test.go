@@ -53,6 +53,22 @@ func TestACodeStandsInNoAddressAndNoLog(t *testing.T) {
 	}
 }
 
+func TestALateFormLeavesNoCodeInTheHistory(t *testing.T) {
+	_, family := newFamily(t, nil)
+	family.get("/minta")
+	a := family.post("/minta", "need", "kursi roda")
+	code := shownCode.FindStringSubmatch(a.body)[1]
+	for _, c := range family.http.Jar.Cookies(a.Request.URL) {
+		if c.Value == strings.ReplaceAll(code, " ", "") { // it expires
+			family.http.Jar.SetCookies(a.Request.URL, []*http.Cookie{{Name: c.Name, Path: "/", MaxAge: -1}})
+		}
+	}
+	a = family.post("/status", "code", code, "buat", "tambah", "text", "segera")
+	if family.see(a, "1 tambahan"); a.Request.Method != http.MethodGet {
+		t.Error("the form with the code stays in the history")
+	}
+}
+
 func TestStaffAnswerRequestsOnTheirPages(t *testing.T) {
 	staff, family := newFamily(t, nil)
 	family.get("/minta")
