@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"strings"
@@ -40,6 +41,9 @@ func (a *app) requestList() *cobra.Command {
 // findRequest takes an ID, or as much of a number as tells it from all others.
 func (a *app) findRequest(ctx context.Context, c *client.Client, name string) (none client.PublicRequest, _ error) {
 	if len(name) != 32 {
+		if name == "" || len(name) > len("P-4A7C21") { // a code must not get into an address, which a proxy may log
+			return none, usage("NUMBER", "%s", a.t("sebut nomor seperti P-4A7C21, bukan kodenya", "give a number such as P-4A7C21, not the code"))
+		}
 		page, err := c.ListPublicRequests(ctx, client.ListPublicRequestsQuery{Number: name})
 		if err != nil {
 			return none, err
@@ -60,6 +64,9 @@ func (a *app) printRequest(r client.PublicRequest, err error) error {
 		a.t("Nomor", "Number"), r.Number,
 		a.t("Keadaan", "State"), strings.TrimSpace(r.State + " " + r.Outcome + " " + r.To),
 		a.t("Ditarik", "Withdrawn"), yesNo(r.Withdrawn, a.t("ya", "yes"), ""),
+		a.t("Diambil kembali oleh", "Taken back by"), yesNo(r.Recalled, r.From, ""),
+		a.t("Tidak sampai ke", "Did not reach"), r.Bounced,
+		a.t("Keluhan", "Complaint"), yesNo(r.Complaint, cmp.Or(r.Said.Topic, a.t("ya", "yes")), ""),
 		a.t("Kebutuhan", "Need"), r.Said.Need,
 		a.t("Nama", "Name"), r.Said.Name,
 		a.t("Tempat", "Place"), r.Said.Place,
@@ -68,6 +75,9 @@ func (a *app) printRequest(r client.PublicRequest, err error) error {
 	}
 	for _, added := range r.Added {
 		pairs = append(pairs, a.t("Tambahan", "Added"), added.Text)
+	}
+	for _, reply := range r.Replies {
+		pairs = append(pairs, a.t("Balasan", "Reply"), reply.Text)
 	}
 	return a.facts(r, append(pairs, a.t("Versi", "Version"), number(r.Version))...)
 }
@@ -98,7 +108,7 @@ func (a *app) requestAdd() *cobra.Command {
 	return cmd
 }
 
-// requestStep makes a verb that changes a request. What the asker added or withdrew must have been read.
+// requestStep makes a verb that changes a request. Its user must have read any addition, withdrawal or recall.
 func (a *app) requestStep(verb, short string, do action[client.PublicRequest]) *cobra.Command {
 	var seen uint64
 	cmd := a.signedInVerb(verb+" NUMBER", short, func(ctx context.Context, c *client.Client, args []string) error {
@@ -106,9 +116,9 @@ func (a *app) requestStep(verb, short string, do action[client.PublicRequest]) *
 		if err != nil {
 			return err
 		}
-		if (r.Withdrawn || len(r.Added) > 0) && seen != r.Version {
-			return usage("--seen", "%s", a.t("pemohon mengubah permintaannya; baca dengan request show, lalu sebut versinya",
-				"the asker has changed the request; read it with request show, then give its version"))
+		if (seen != 0 || r.Withdrawn || r.Recalled || len(r.Added) > 0) && seen != r.Version {
+			return usage("--seen", "%s", a.t("permintaan ini berubah; baca dengan request show, lalu sebut versinya",
+				"the request has changed; read it with request show, then give its version"))
 		}
 		return do(ctx, c, r)
 	})
@@ -164,7 +174,7 @@ func (a *app) requestCase() *cobra.Command {
 				return err
 			}
 			for _, w := range opened.Warnings {
-				a.tell("%s", w.Words)
+				a.tell("%s", plainText(w.Words))
 			}
 			return a.facts(opened, a.t("Kasus", "Case"), opened.Case.Number)
 		})
