@@ -39,7 +39,8 @@ type Config struct {
 type Index struct {
 	cfg Config
 
-	reading sync.Mutex // held by the one who reads the store
+	reading  sync.Mutex          // held by the one who reads the store
+	listener func(casework.Case) // see ShareCases; reading guards it
 
 	mu     sync.Mutex // guards those below
 	known  bool       // everything was read once
@@ -82,7 +83,8 @@ type entry struct {
 	// Of an open case, for lists and counts.
 	urgency  casework.Urgency // see listedUrgency
 	bed      care.ID
-	firstDue deadline
+	firstDue deadline // of its own waits and tasks
+	nextDue  deadline // see nextDueOf; Index.mu guards it
 }
 
 // subject is what the gate asks of a case, and nothing else of it.
@@ -143,6 +145,13 @@ func Over(cases *caseload.Cases) *Index {
 		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares, Cards: cases.Cards, Progress: cases.ProgressFor,
 	}
 	return x
+}
+
+// ShareCases makes the index call f, from several goroutines, with each case whenever it reads all of them.
+func (x *Index) ShareCases(f func(casework.Case)) {
+	x.reading.Lock()
+	defer x.reading.Unlock()
+	x.listener = f
 }
 
 // caseTables are the tables whose rows say what waits in the case that owns them.
@@ -266,7 +275,9 @@ func (x *Index) put(r row, t *entry) {
 	if old := x.things[r]; old != nil {
 		delete(x.things, r)
 		delete(x.unclassed, old)
-		x.tally.remove(old)
+		if old.isOpenCase() {
+			x.tally.remove(old)
+		}
 		old.each(func(w addressee) {
 			if delete(x.whom[w], old); len(x.whom[w]) == 0 {
 				delete(x.whom, w)
@@ -276,13 +287,17 @@ func (x *Index) put(r row, t *entry) {
 			if delete(more, r); len(more) == 0 {
 				delete(x.about, old.on.id)
 			}
+			x.reorderCase(old.on.id)
 		}
 	}
 	if t == nil {
 		return
 	}
 	t.at, x.things[r] = r, t
-	x.tally.add(t)
+	if t.isOpenCase() {
+		t.nextDue = x.nextDueOf(t)
+		x.tally.add(t)
+	}
 	if t.unclassed {
 		x.unclassed[t] = struct{}{}
 	}
@@ -297,6 +312,7 @@ func (x *Index) put(r row, t *entry) {
 			x.about[t.on.id] = map[row]struct{}{}
 		}
 		x.about[t.on.id][r] = struct{}{}
+		x.reorderCase(t.on.id)
 	}
 }
 

@@ -101,6 +101,9 @@ func (x *Index) readAll(ctx context.Context) error {
 			if err == nil {
 				t, err = read.ofCase(c)
 			}
+			if err == nil && x.listener != nil {
+				x.listener(c)
+			}
 			return true, keep(rowOf(casework.CaseID(owner)), t, err)
 		})
 	})
@@ -111,10 +114,11 @@ func (x *Index) readAll(ctx context.Context) error {
 	defer x.mu.Unlock()
 	x.things, x.whom, x.about = make(map[row]*entry, len(found)), map[addressee]map[*entry]struct{}{}, map[casework.CaseID]map[row]struct{}{}
 	x.unclassed = map[*entry]struct{}{}
-	x.tally = tally{cases: map[caseKind]map[*entry]struct{}{}, beds: map[care.ID]int{}}
+	x.tally = tally{cases: map[caseKind]map[caseTraits]*caseGroup{}, beds: map[care.ID]int{}}
 	for r, t := range found {
 		x.put(r, t)
 	}
+	x.sortCases()
 	x.staff, x.lost = staff, lost
 	return nil
 }

@@ -4,16 +4,20 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
 )
 
-// A tally counts the open cases as they change, so that the head's day reads none of them.
+// A tally counts and sorts the open cases as they change, so that no page passes all of them.
 type tally struct {
-	cases map[caseKind]map[*entry]struct{}
+	cases map[caseKind]map[caseTraits]*caseGroup
 	beds  map[care.ID]int
+
+	sorted      bool      // false while all cases are being loaded
+	asOf, until time.Time // when the order holds; a zero until: no wait has yet to begin
 }
 
 // A caseKind holds all that the roles and grants of a reader are compared with. The gate gives one
@@ -43,23 +47,34 @@ func (x *Index) allows(by casework.Actor, act casework.Action, k caseKind) bool 
 	return x.cfg.Gate.Check(nil, by, act, &c) == nil
 }
 
-func (t tally) add(e *entry) {
-	if !e.isOpenCase() {
-		return
+func (t *tally) groupOf(e *entry) *caseGroup {
+	kind, traits := e.on.kind(), e.traits()
+	if t.cases[kind] == nil {
+		t.cases[kind] = map[caseTraits]*caseGroup{}
 	}
-	k := e.on.kind()
-	if t.cases[k] == nil {
-		t.cases[k] = map[*entry]struct{}{}
+	groups := t.cases[kind]
+	if groups[traits] == nil {
+		groups[traits] = &caseGroup{forReaders: caseOrder{byDeadline: true}}
 	}
-	t.cases[k][e] = struct{}{}
+	return groups[traits]
+}
+
+func (t *tally) add(e *entry) {
+	for _, o := range t.groupOf(e).orders() {
+		if t.sorted {
+			o.insert(e)
+		} else {
+			o.cases = append(o.cases, e)
+		}
+	}
 	t.beds[e.bed]++
 }
 
-func (t tally) remove(e *entry) {
-	if e.isOpenCase() {
-		delete(t.cases[e.on.kind()], e)
-		t.beds[e.bed]--
+func (t *tally) remove(e *entry) {
+	for _, o := range t.groupOf(e).orders() {
+		o.remove(e)
 	}
+	t.beds[e.bed]--
 }
 
 func (t *entry) isOpenCase() bool {
@@ -70,9 +85,11 @@ func (t *entry) isOpenCase() bool {
 // secret ones. The caller holds x.mu.
 func (x *Index) casesByLead(by casework.Actor) map[casework.UserID]int {
 	led := map[casework.UserID]int{}
-	for k, cases := range x.tally.cases {
+	for k, groups := range x.tally.cases {
 		if x.allows(by, casework.Find, k) {
-			led[k.lead] += len(cases)
+			for _, g := range groups {
+				led[k.lead] += len(g.forReaders.cases)
+			}
 		}
 	}
 	return led

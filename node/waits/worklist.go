@@ -57,15 +57,15 @@ var caseFilters = []struct {
 	{"urgent", func(s sighting) bool { return s.urgency != "" }},
 	{"unassigned", func(s sighting) bool { return s.unassigned }},
 	{"late", func(s sighting) bool { return s.late }},
-	{"offered", func(s sighting) bool { return s.on.state == casework.OnOffer }},
-	{"resident", func(s sighting) bool { return s.reads && s.bed != "" }},
-	{"children", func(s sighting) bool { return s.reads && s.on.cluster == "anak" }},
-	{"elderly", func(s sighting) bool { return s.reads && s.on.cluster == "lansia" }},
+	{"offered", func(s sighting) bool { return s.offered }},
+	{"resident", func(s sighting) bool { return s.reads && s.resident }},
+	{"children", func(s sighting) bool { return s.reads && s.child }},
+	{"elderly", func(s sighting) bool { return s.reads && s.elderly }},
 }
 
-// A sighting is an open case as one reader sees it.
+// A sighting is what one reader sees of open cases that all filters treat alike.
 type sighting struct {
-	*entry
+	caseTraits
 	reads, mine, unassigned, late bool
 }
 
@@ -110,17 +110,22 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 		return Worklist{}, err
 	}
 	var page []listPlace
-	x.eachOpenCase(by, func(s sighting, at listPlace) {
+	x.eachSighting(by, func(s sighting, order caseOrder) {
 		for i, f := range caseFilters {
 			if f.passes(s) {
-				list.Filters[i].Count++
+				list.Filters[i].Count += len(order.cases)
 			}
 		}
-		switch {
-		case !caseFilters[chosen].passes(s):
-		case at.compare(after) <= 0:
-			list.Before++
-		case len(page) < worklistLines || at.compare(page[worklistLines-1]) < 0:
+		if !caseFilters[chosen].passes(s) {
+			return
+		}
+		before := order.countUpTo(after)
+		list.Before += before
+		for _, t := range order.cases[before:] {
+			at := order.place(t)
+			if len(page) == worklistLines && at.compare(page[worklistLines-1]) > 0 {
+				break
+			}
 			i, _ := slices.BinarySearchFunc(page, at, listPlace.compare)
 			page = slices.Insert(page[:min(len(page), worklistLines-1)], i, at)
 		}
@@ -142,26 +147,27 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 	return list, err
 }
 
-// eachOpenCase calls f, with x.mu held, for each open case that by may find.
-func (x *Index) eachOpenCase(by casework.Actor, f func(sighting, listPlace)) {
+// eachSighting calls f, with x.mu held, for sorted lists that together hold the open cases that by may find.
+func (x *Index) eachSighting(by casework.Actor, f func(sighting, caseOrder)) {
 	now := x.cfg.Clock()
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for k, cases := range x.tally.cases {
+	x.reorderAt(now)
+	for k, groups := range x.tally.cases {
 		if !x.allows(by, casework.Find, k) {
 			continue
 		}
 		s := sighting{reads: x.allows(by, casework.ReadCase, k), mine: k.lead == by.User, unassigned: !x.staff.Works(k.lead)}
-		for t := range cases {
-			at := listPlace{rank: t.urgency.Rank(), next: noDeadline, changed: t.on.changed.Unix(), id: t.on.id}
-			if s.reads {
-				at.next = t.firstDue
-				for r := range x.about[t.on.id] {
-					at.next = firstDeadline(at.next, x.things[r].waits, now)
-				}
+		for traits, g := range groups {
+			s.caseTraits, s.late = traits, false
+			if !s.reads {
+				f(s, g.forOthers)
+				continue
 			}
-			s.entry, s.late = t, at.next.due < now.Unix()
-			f(s, at)
+			late := g.forReaders.countLate(now)
+			f(s, caseOrder{cases: g.forReaders.cases[late:], byDeadline: true})
+			s.late = true
+			f(s, caseOrder{cases: g.forReaders.cases[:late], byDeadline: true})
 		}
 	}
 }

@@ -1,0 +1,120 @@
+package waits
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// caseTraits are what the filters of a Worklist ask of a case, apart from its kind and its deadline.
+type caseTraits struct {
+	urgency                           casework.Urgency
+	offered, resident, child, elderly bool
+}
+
+func (t *entry) traits() caseTraits {
+	return caseTraits{
+		urgency:  t.urgency,
+		offered:  t.on.state == casework.OnOffer,
+		resident: t.bed != "",
+		child:    t.on.cluster == "anak",
+		elderly:  t.on.cluster == "lansia",
+	}
+}
+
+// A caseGroup holds the open cases of one kind with the same traits. A filter passes all of them,
+// none, or the late ones, which come first. So a list costs a few searches in each group, however
+// many cases the group has.
+type caseGroup struct {
+	forReaders caseOrder
+	forOthers  caseOrder // without deadlines, which a card does not show
+}
+
+func (g *caseGroup) orders() [2]*caseOrder { return [2]*caseOrder{&g.forReaders, &g.forOthers} }
+
+// A caseOrder is a list of cases, sorted by their place.
+type caseOrder struct {
+	cases      []*entry
+	byDeadline bool
+}
+
+func (o caseOrder) place(t *entry) listPlace {
+	at := listPlace{rank: t.urgency.Rank(), next: noDeadline, changed: t.on.changed.Unix(), id: t.on.id}
+	if o.byDeadline {
+		at.next = t.nextDue
+	}
+	return at
+}
+
+// countUpTo returns how many cases stand at or before a place.
+func (o caseOrder) countUpTo(at listPlace) int {
+	return sort.Search(len(o.cases), func(i int) bool { return o.place(o.cases[i]).compare(at) > 0 })
+}
+
+func (o caseOrder) countLate(now time.Time) int {
+	return sort.Search(len(o.cases), func(i int) bool { return o.place(o.cases[i]).next.due >= now.Unix() })
+}
+
+func (o *caseOrder) insert(t *entry) { o.cases = slices.Insert(o.cases, o.countUpTo(o.place(t)), t) }
+
+func (o *caseOrder) remove(t *entry) {
+	n := o.countUpTo(o.place(t))
+	o.cases = slices.Delete(o.cases, n-1, n)
+}
+
+// sortCases ends the loading of the tally. The caller holds x.mu, here and in the methods below.
+func (x *Index) sortCases() {
+	for _, groups := range x.tally.cases {
+		for _, g := range groups {
+			for _, o := range g.orders() {
+				slices.SortFunc(o.cases, func(a, b *entry) int { return o.place(a).compare(o.place(b)) })
+			}
+		}
+	}
+	x.tally.sorted = true
+}
+
+// nextDueOf returns the first deadline of a case and of all that waits about it, at tally.asOf.
+func (x *Index) nextDueOf(t *entry) deadline {
+	next := t.firstDue
+	for r := range x.about[t.on.id] {
+		list := x.things[r].waits
+		next = firstDeadline(next, list, x.tally.asOf)
+		for _, w := range list {
+			if w.From.After(x.tally.asOf) && (x.tally.until.IsZero() || w.From.Before(x.tally.until)) {
+				x.tally.until = w.From
+			}
+		}
+	}
+	return next
+}
+
+// reorderCase moves an open case to its place after something about it has changed.
+func (x *Index) reorderCase(id casework.CaseID) {
+	t := x.things[rowOf(id)]
+	if t == nil || !t.isOpenCase() {
+		return
+	}
+	switch next := x.nextDueOf(t); {
+	case !x.tally.sorted:
+		t.nextDue = next
+	case next != t.nextDue:
+		order := &x.tally.groupOf(t).forReaders
+		order.remove(t)
+		t.nextDue = next
+		order.insert(t)
+	}
+}
+
+// reorderAt corrects the order if a wait has begun since it was made, or if the clock was set back.
+func (x *Index) reorderAt(now time.Time) {
+	if !now.Before(x.tally.asOf) && (x.tally.until.IsZero() || now.Before(x.tally.until)) {
+		return
+	}
+	x.tally.asOf, x.tally.until = now.Round(0), time.Time{} // a monotonic reading would hide a clock set back
+	for id := range x.about {
+		x.reorderCase(id)
+	}
+}
