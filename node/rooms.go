@@ -146,6 +146,11 @@ func (n *Node) openReports() (err error) {
 		return fmt.Errorf("reports: %w", err)
 	}
 	f.DB.AfterShred(n.reports.Forget)
+	listener, err := n.reports.CaseListener()
+	if err != nil {
+		return fmt.Errorf("reports: %w", err)
+	}
+	n.waits.ShareCases(listener)
 	n.exchange, err = exchange.New(exchange.Config{
 		Guard:   f.Guard(),
 		Cases:   n.cases,

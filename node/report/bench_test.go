@@ -32,6 +32,14 @@ func BenchmarkMonth(b *testing.B) {
 			})
 		}
 		measure("first", func() { w.desk = w.newService(w.db); w.get("2026-11") })
+		b.Run(fmt.Sprintf("%d days/first after a start", days), func(b *testing.B) {
+			for b.Loop() {
+				b.StopTimer()
+				w.desk = w.startedService(w.db)
+				b.StartTimer()
+				w.get("2026-11")
+			}
+		})
 		measure("one", func() { w.get("2026-10") })
 		measure("thirteen", func() { w.must(w.desk.Prepare(b.Context())) })
 	}

@@ -37,7 +37,7 @@ func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 	k := marker{caseFacts: &caseFacts{c: c}, zone: m.zone, calendar: m.calendar, last: forEver}
 	k.first = max(k.month(c.Opened), m.horizon)
 	k.aftercareDue()
-	if (c.State == casework.Closed || c.State == casework.HandedOver) && !c.Ended.IsZero() {
+	if hasEnded(c) {
 		k.last = max(k.month(c.Ended), k.month(c.Changed))
 	}
 	switch {

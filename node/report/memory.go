@@ -26,6 +26,7 @@ var caseTables = append([]table.Name{table.Cases, table.Persons, table.Steps, ta
 type memory struct {
 	zone  *time.Location
 	balai casework.BalaiCode
+	ended endedCases
 
 	mu       sync.Mutex    // guards all below
 	moment   follow.Moment // up to which cases is current; zero before the first reading
@@ -48,6 +49,11 @@ const keptMonths = MaxMonths + TrendMonths
 
 func (svc *Service) newMemory() *memory { return &memory{zone: svc.cfg.Zone, balai: svc.cfg.Balai} }
 
+// usualHorizon is the first month that memory covers until somebody asks for an earlier one.
+func (svc *Service) usualHorizon() monthNumber {
+	return numberOfMonth(svc.now().In(svc.cfg.Zone)) - keptMonths
+}
+
 // counting runs f with a session that can count earliest and all later months, as tx shows them or newer.
 func (svc *Service) counting(ctx context.Context, tx casework.Tx, earliest Month, f func(*session) error) error {
 	calendar, err := svc.cfg.Calendar(tx)
@@ -59,7 +65,7 @@ func (svc *Service) counting(ctx context.Context, tx casework.Tx, earliest Month
 		m = svc.newMemory()
 	}
 	from, _ := earliest.Bounds(svc.cfg.Zone)
-	horizon := min(numberOfMonth(from), numberOfMonth(svc.now().In(svc.cfg.Zone))-keptMonths)
+	horizon := min(numberOfMonth(from), svc.usualHorizon())
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if err := m.catchUp(ctx, tx, horizon, calendar); err != nil {
@@ -90,6 +96,7 @@ func (svc *Service) Forget() {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		if m.moment == 0 {
+			m.ended.take(tx) // it may name an erased case
 			return nil
 		}
 		err := m.catchUp(context.Background(), tx, m.horizon, m.calendar)
@@ -134,7 +141,11 @@ func (m *memory) catchUp(ctx context.Context, tx casework.Tx, horizon monthNumbe
 }
 
 func (m *memory) readAll(ctx context.Context, tx casework.Tx) error {
-	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	ended := m.ended.take(tx)
+	err := tx.All(table.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
+		if last, noted := ended[casework.CaseID(owner)]; noted && last < m.horizon {
+			return true, nil
+		}
 		var c casework.Case
 		if err := cmp.Or(ctx.Err(), decode(&c)); err != nil {
 			return false, err

@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/report"
+	"serasi/node/waits"
 )
 
 // shown is what a service says about the year 2026.
@@ -122,10 +123,10 @@ func (s *scribbler) write(tx casework.Tx, c casework.Case, kind int) error {
 	return tx.Put(row.table, row.owner, row.id, row.value)
 }
 
-// countingStore counts how often the row of a person is read, and how often a month is counted.
+// countingStore counts how often the row of a case or a person is read, and how often a month is counted.
 type countingStore struct {
 	casework.Store
-	persons, months atomic.Int64
+	cases, persons, months atomic.Int64
 }
 
 type countingView struct {
@@ -146,6 +147,57 @@ func (v countingView) Get(t table.Name, owner, id string, into any) (bool, error
 		v.store.months.Add(1)
 	}
 	return v.Tx.Get(t, owner, id, into)
+}
+
+func (v countingView) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
+	return v.Tx.All(t, func(owner, id string, decode func(any) error) (bool, error) {
+		return f(owner, id, func(into any) error {
+			if t == table.Cases {
+				v.store.cases.Add(1)
+			}
+			return decode(into)
+		})
+	})
+}
+
+// startedService is newService after the index of waits has read all cases, as it does at a start.
+func (w *world) startedService(store casework.Store) *report.Service {
+	svc, index := w.newService(store), waits.Over(w.cases)
+	listener, err := svc.CaseListener()
+	index.ShareCases(listener)
+	w.must(errors.Join(err, index.Refresh(w.Context())))
+	return svc
+}
+
+func TestTheFirstCountSkipsCasesThatEndedLongAgo(t *testing.T) {
+	w := newWorld(t)
+	var ended []casework.Case
+	for _, day := range []string{"2021-01-05", "2021-01-06", "2023-12-05"} { // the last has a visit due in 2024-06
+		w.at(day + " 09:00")
+		c := w.serve(w.open("P", "1950", casework.Intake{}))
+		w.close(c, "reunifikasi")
+		ended = append(ended, c)
+	}
+	w.at("2026-01-05 09:00")
+	w.serve(w.open("P", "1960", casework.Intake{}))
+	for _, tt := range []struct {
+		month  report.Month
+		reopen bool // after the start has read the cases
+		reads  int64
+	}{{"2026-01", false, 2}, {"2024-06", false, 2}, {"2021-01", false, 4}, {"2026-01", true, 3}} {
+		store := &countingStore{Store: w.db}
+		started := w.startedService(store)
+		if c := ended[0]; tt.reopen {
+			w.put(func(tx casework.Tx) error { return tx.Put(table.Cases, string(c.ID), string(c.ID), c) })
+		}
+		got, err := started.Get(w.Context(), head, tt.month, false)
+		if w.must(err); store.cases.Load() != tt.reads {
+			t.Errorf("%+v: %d cases were read", tt, store.cases.Load())
+		}
+		if want := w.get(tt.month); !reflect.DeepEqual(got, want) {
+			t.Errorf("%+v:\ngot  %+v\nwant %+v", tt, got, want)
+		}
+	}
 }
 
 func TestAMonthIsCountedOnceForAllWhoAsk(t *testing.T) {
