@@ -9,7 +9,6 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -144,7 +143,7 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 	if rec.Handle == "" {
 		return rec, nil
 	}
-	if rec.Case, err = svc.caseOf(tx, rec.Handle); err != nil || rec.Case == "" {
+	if rec.Case, err = svc.confirmCase(tx, rec.Handle, s.caseSeen); err != nil || rec.Case == "" {
 		return rec, err
 	}
 	rec.Held = string(rec.Case)
@@ -164,26 +163,6 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 		svc.misaligned.Store(true) // it may have left more than once since
 	}
 	return rec, nil
-}
-
-// caseOf finds the case here that has a handle, also one that this node does not
-// know to have travelled.
-func (svc *Service) caseOf(tx casework.Tx, handle string) (casework.CaseID, error) {
-	id, known, err := svc.cfg.Cases.Place(tx, handle)
-	if err != nil || known {
-		return id, err
-	}
-	err = tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
-		var c casework.Case
-		if err := decode(&c); err != nil {
-			return false, err
-		}
-		if c.Handle == handle {
-			id = c.ID
-		}
-		return id == "", nil
-	})
-	return id, err
 }
 
 // copyLedgerState copies into rec what the event and the ledger say.
@@ -389,7 +368,7 @@ func (svc *Service) queueReceipt(tx casework.Tx, rec record, act ledger.Act) err
 // silent beyond its lease. If it was ours it is not any more: what is here is
 // kept, read-only.
 func (svc *Service) applyReassignment(tx casework.Tx, s pulledEvent) error {
-	id, err := svc.caseOf(tx, s.Subject.ID().String())
+	id, err := svc.confirmCase(tx, s.Subject.ID().String(), s.caseSeen)
 	if err != nil || id == "" {
 		return err
 	}

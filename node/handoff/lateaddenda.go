@@ -47,7 +47,7 @@ type lateNotice struct {
 // forwardAddenda sends new addenda of a case that has left to its current owner. If this node
 // had forgotten the transfer, at is the time of that transfer.
 func (svc *Service) forwardAddenda(tx casework.Tx, c casework.Case, at time.Time) error {
-	known, found, err := svc.lastTransfer(tx, c.Handle)
+	known, found, err := transferOf(tx, c)
 	if err != nil || !found {
 		return err
 	}
@@ -91,10 +91,15 @@ func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 	return owner
 }
 
-// lastTransfer returns the last transfer of a case that this balai took part in.
-func (svc *Service) lastTransfer(tx casework.Tx, handle string) (last record, found bool, err error) {
+// transferOf returns a transfer that proves to others that this balai had a case: the one that took
+// the case away. Only after a restore or a reassignment does it search all handoffs, for the last one.
+func transferOf(tx casework.Tx, c casework.Case) (last record, found bool, err error) {
+	took, _, err := loadRecord(tx, c.Handoff)
+	if err != nil || took.Box == referral.Out && took.Stage == ledger.Received.String() && !took.Forgot {
+		return took, err == nil, err
+	}
 	err = eachRecord(tx, func(r record) (bool, error) {
-		if r.Handle == handle && r.Kind == referral.Transfer && r.Event > 0 && (r.Box == referral.Out || r.Accepted) && (!found || r.Event > last.Event) {
+		if r.Handle == c.Handle && r.Kind == referral.Transfer && r.Event > 0 && (r.Box == referral.Out || r.Accepted) && (!found || r.Event > last.Event) {
 			last, found = r, true
 		}
 		return true, nil
@@ -177,14 +182,14 @@ func (svc *Service) Hear(ctx context.Context, from casework.BalaiCode, text []by
 	if !heldFile(h, ledger.NodeID(from)) {
 		return true, casework.NotFound.Because("there is no such handoff of this balai")
 	}
+	here, err := svc.caseNow(h.Case.String()) // takeLate looks again before it adds anything
+	if err == nil && here == "" {
+		err = casework.Unavailable.Because("the file of this case is not here yet")
+	}
+	if err != nil {
+		return true, err
+	}
 	return true, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		here, err := svc.caseOf(tx, h.Case.String())
-		if err == nil && here == "" {
-			err = casework.Unavailable.Because("the file of this case is not here yet")
-		}
-		if err != nil {
-			return err
-		}
 		return svc.requestPart(tx, partRequest{From: from, Handoff: b.Late, Handle: h.Case.String(), Part: partLate})
 	})
 }

@@ -128,11 +128,7 @@ func (svc *Service) linkRebuiltCase(tx casework.Tx, rec record, id casework.Case
 
 // takeLate adds what was written elsewhere of a case that is here, or was.
 func (svc *Service) takeLate(ctx context.Context, a partRequest, plain io.Reader) error {
-	var owner casework.CaseID
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		owner, err = svc.caseOf(tx, a.Handle)
-		return err
-	})
+	owner, err := svc.caseNow(a.Handle)
 	if err != nil || owner == "" {
 		return err
 	}

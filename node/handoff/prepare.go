@@ -33,12 +33,26 @@ type preparedPlace struct {
 // step is not possible now.
 func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in referral.NewPrepared) (referral.Prepared, error) {
 	p := referral.Prepared{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.now()}
-	return svc.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
-		waiting, err := openPreparedIDs(tx)
-		if err == nil && len(waiting) >= maxPrepared {
-			err = casework.TooMany.Because("too much waits for the head already; have some of it decided first")
+	var waiting []string
+	var before int
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if waiting, err = openPreparedIDs(tx); err == nil {
+			_, err = tx.Get(table.Settings, casework.NodeOwner, preparedRow, &before)
 		}
 		return err
+	})
+	if err != nil {
+		return referral.Prepared{}, err
+	}
+	return svc.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
+		var made int
+		if _, err := tx.Get(table.Settings, casework.NodeOwner, preparedRow, &made); err != nil {
+			return err
+		}
+		if len(waiting)+made-before >= maxPrepared { // what others prepared since the view counts, too
+			return casework.TooMany.Because("too much waits for the head already; have some of it decided first")
+		}
+		return tx.Put(table.Settings, casework.NodeOwner, preparedRow, made+1)
 	})
 }
 

@@ -106,11 +106,16 @@ type pulledEvent struct {
 	message *message
 	digest  ledger.Hash // of the text of message
 	closed  bool        // the payload did not open
+
+	caseSeen casework.CaseID // see findCases
 }
 
 func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Event) error {
 	ours, err := svc.relevantEvents(events)
 	if err != nil {
+		return err
+	}
+	if err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.findCases(tx, ours) }); err != nil {
 		return err
 	}
 	keys := svc.keys()

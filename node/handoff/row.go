@@ -17,6 +17,7 @@ const (
 	cursorRow   = "handoff cursor"
 	keysRow     = "sealing keys"
 	counterRow  = "outbox counter"
+	preparedRow = "prepared counter"
 	anchorRow   = "anchored"
 	restoredRow = "restored"   // written by a restore; gone once it is reconciled
 	doneRow     = "reconciled" // what came of the last one

@@ -22,6 +22,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
@@ -74,6 +75,8 @@ type faults struct{ lost, unanswered, twice int }
 // balai is one node: its disks, its place in the log, and its incarnation.
 type balai struct {
 	*world
+	noScans []table.Name // that no update may list, from the next start on
+
 	code     casework.BalaiCode
 	sign     ed25519.PrivateKey
 	disk     *memory
@@ -417,7 +420,8 @@ func newID() string {
 func (b *balai) start() {
 	b.t.Helper()
 	alive := &life{}
-	s, f := store{b.disk, alive}, files{b.drawer, alive}
+	s := caseworktest.NoScans(store{b.disk, alive}, append(b.noScans, table.PreparedIndex)...)
+	f := files{b.drawer, alive}
 	cases, err := caseload.New(caseload.Config{
 		Store: s, Gate: gate{}, Trail: trail{}, Index: index{}, Blobs: f, Clock: b.now, NewID: newID, Balai: b.code, Zone: time.UTC,
 		Lets: func(c casework.Case) error {
