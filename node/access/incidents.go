@@ -24,14 +24,20 @@ func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in NewBre
 	}
 	in.Known, in.From, in.To = in.Known.UTC(), in.From.UTC(), in.To.UTC()
 	i := Breach{ID: sortableID(now), NewBreach: in, By: by.User, Due: in.Known.Add(SubjectTime), Version: 1}
-	err := p.guard().Change(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
-		copies, err := copiesOf(tx, in.Digest)
-		if err == nil && in.Digest != "" && len(copies) == 0 {
-			err = casework.Faulty(casework.Fault{Field: "digest", Words: "is of no document here"})
+	var copies map[casework.CaseID][]casework.DocumentID
+	err := p.guard().Store.View(func(tx casework.Tx) (err error) {
+		if err = p.guard().Gate.Check(tx, by, casework.KeepPrivacy, nil); err == nil {
+			copies, err = copiesOf(tx, in.Digest)
 		}
-		if err != nil {
-			return err
-		}
+		return err
+	})
+	if err != nil {
+		return Breach{}, p.guard().Deny(ctx, by.Did(casework.KeepPrivacy, "incident"), err)
+	}
+	if in.Digest != "" && len(copies) == 0 {
+		return Breach{}, casework.Faulty(casework.Fault{Field: "digest", Words: "is of no document here"})
+	}
+	err = p.guard().Change(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
 		if err := putIncident(tx, i); err != nil {
 			return err
 		}

@@ -145,14 +145,14 @@ func (d *Directory) storedEntries() (kept map[casework.BalaiCode]Entry, err erro
 // filled it in.
 func (d *Directory) ownProfile() (p Profile, err error) {
 	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
-		p, err = d.loadOwnProfile(tx)
+		p, err = d.loadOwnProfile(tx, d.awaitedResidents)
 		return err
 	})
 	p.Registers = d.ownRegisters()
 	return p, err
 }
 
-func (d *Directory) loadOwnProfile(tx casework.Tx) (p Profile, err error) {
+func (d *Directory) loadOwnProfile(tx casework.Tx, readAwaited awaitedReader) (p Profile, err error) {
 	found, err := tx.Get(table.Settings, casework.NodeOwner, profileRow, &p)
 	if err != nil {
 		return p, fmt.Errorf("read the own profile: %w", err)
@@ -163,7 +163,7 @@ func (d *Directory) loadOwnProfile(tx casework.Tx) (p Profile, err error) {
 			p.Region = s.Region
 		}
 	}
-	p, _, err = d.withBeds(tx, p)
+	p, _, err = d.withBeds(tx, p, readAwaited)
 	return p, err
 }
 
@@ -185,15 +185,16 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 	if err := casework.Faulty(p.Check()...); err != nil {
 		return Profile{}, err
 	}
+	readAwaited := d.awaitedBeforeUpdate()
 	err := d.cfg.Change(ctx, by, casework.SetUp, "profile of the balai", func(tx casework.Tx) error {
-		now, err := d.loadOwnProfile(tx)
+		now, err := d.loadOwnProfile(tx, readAwaited)
 		if err != nil {
 			return err
 		}
 		if now.Version != version {
 			return casework.Stale(now, p)
 		}
-		if p, _, err = d.withBeds(tx, p); err != nil {
+		if p, _, err = d.withBeds(tx, p, readAwaited); err != nil {
 			return err
 		}
 		if p.PlacesAt.IsZero() && slices.Equal(p.Places, now.Places) {

@@ -98,7 +98,8 @@ func open(t *testing.T, s *street, self casework.BalaiCode) *balai {
 	t.Helper()
 	b := &balai{store: &caseworktest.Store{}, lines: &[]casework.Line{}, now: start}
 	d, err := directory.Open(directory.Config{
-		Self: self, Guard: casework.Guard{Store: b.store, Gate: gate{}, Trail: trail{b.lines}}, Files: files{}, Gossip: func() directory.Gossip { return ear{s, self} },
+		Guard: casework.Guard{Store: caseworktest.NoScans(b.store, table.Handoffs), Gate: gate{}, Trail: trail{b.lines}},
+		Self:  self, Files: files{}, Gossip: func() directory.Gossip { return ear{s, self} },
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "QQQ"} },
 		Clock:   func() time.Time { return b.now },
 		Tell: func(ctx context.Context, to casework.BalaiCode, text []byte) error {

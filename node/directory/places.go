@@ -16,7 +16,7 @@ import (
 // beds. Then places that somebody typed are not used.
 func (d *Directory) CountsBeds() (counts bool, err error) {
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		_, counts, err = d.withBeds(tx, Profile{Code: d.cfg.Self, Name: nameOf(d.cfg.Self)})
+		_, counts, err = d.withBeds(tx, Profile{Code: d.cfg.Self, Name: nameOf(d.cfg.Self)}, d.awaitedResidents)
 		return err
 	})
 	return counts, err
@@ -24,7 +24,7 @@ func (d *Directory) CountsBeds() (counts bool, err error) {
 
 // withBeds returns p with the places of the register of beds, if the balai keeps one and a
 // profile has room for its houses.
-func (d *Directory) withBeds(tx casework.Tx, p Profile) (_ Profile, counted bool, err error) {
+func (d *Directory) withBeds(tx casework.Tx, p Profile, readAwaited awaitedReader) (_ Profile, counted bool, err error) {
 	houses, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
 	if err != nil || len(houses) == 0 {
 		return p, false, err
@@ -54,7 +54,7 @@ func (d *Directory) withBeds(tx casework.Tx, p Profile) (_ Profile, counted bool
 	for _, h := range houses {
 		with.Places = append(with.Places, placesOf(h, taken))
 	}
-	awaited, err := d.awaitedResidents(tx)
+	awaited, err := readAwaited(tx)
 	if err != nil {
 		return p, false, fmt.Errorf("read which beds are promised: %w", err)
 	}

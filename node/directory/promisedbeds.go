@@ -62,6 +62,19 @@ func (d *Directory) awaitedResidents(tx casework.Tx) (people []referral.Summary,
 	return people, err
 }
 
+type awaitedReader func(casework.Tx) ([]referral.Summary, error)
+
+// awaitedBeforeUpdate reads now what an update could only learn from all handoffs. A promise that is made
+// in between is not lost, because each reading of the profile counts the free places anew.
+func (d *Directory) awaitedBeforeUpdate() awaitedReader {
+	var people []referral.Summary
+	err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
+		people, err = d.awaitedResidents(tx)
+		return err
+	})
+	return func(casework.Tx) ([]referral.Summary, error) { return people, err }
+}
+
 func (d *Directory) needsBed(tx casework.Tx, p *bedPromise) (bool, error) {
 	onTheWay := p.arrived.IsZero()
 	if p.caseID == "" {

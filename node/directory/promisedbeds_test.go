@@ -49,6 +49,9 @@ func TestAPromisedBedIsNotFreeForOtherBalai(t *testing.T) {
 	wantInMelati("erased", 2)
 	put(table.Cases, id, id, casework.Case{ID: casework.CaseID(id), State: casework.Open})
 	wantInMelati("arrived", 1)
+	if saved, err := srk.SetProfile(ctx, head, 1, profile("Soeharso", 3)); err != nil || saved.Places[2].Free != 1 {
+		t.Errorf("saved: %v, %v", saved.Places, err)
+	}
 	h["ended"] = start.AddDate(0, 0, -31)
 	wantInMelati("arrived long ago", 2)
 	h["ended"] = start

@@ -8,6 +8,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/district"
@@ -86,6 +87,8 @@ func TestFromReferralToAftercare(t *testing.T) {
 	must(w.Settle(ctx, worker, id, district.ReferralReading{Seen: 1}))
 	w.waitsFor("inbound reading")
 
+	w.cfg.Store = caseworktest.NoScans(w.store, table.PartnerReferralCards)
+	w.Register = must(district.Open(w.cfg))
 	for _, kept := range []bool{true, false} {
 		if w.is(nil, w.Sweep(ctx)); w.store.Holds(table.PartnerReferrals, "Wagiman") != kept {
 			t.Errorf("on %s the file is kept: %t", w.now, !kept)

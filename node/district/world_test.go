@@ -36,6 +36,7 @@ type world struct {
 	t        testing.TB
 	now      time.Time
 	ids      int
+	cfg      district.Config
 	store    *caseworktest.Store
 	accounts *access.Accounts
 	cases    *caseload.Cases
@@ -102,10 +103,11 @@ func newWorldWithoutIndex(t testing.TB) *world {
 	w.partners = must(partner.Open(partner.Config{
 		Self: "SRK", Guard: guard, Cases: w.cases, Clock: clock, Zone: time.UTC, NewID: newID,
 	}))
-	w.Register = must(district.Open(district.Config{
+	w.cfg = district.Config{
 		Self: "SRK", Guard: guard, Accounts: w.accounts, Cases: w.cases, Partners: w.partners, Shred: w.shred,
 		Clock: clock, Zone: time.UTC, NewID: newID,
-	}))
+	}
+	w.Register = must(district.Open(w.cfg))
 	for _, a := range []casework.Actor{worker, supervisor, head} {
 		row := map[string]any{"id": a.User, "roles": a.Roles, "unit": a.Unit, "password": "x"}
 		w.is(nil, w.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Users, "", string(a.User), row) }))

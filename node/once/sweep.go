@@ -31,38 +31,47 @@ func (b *Book) sweepIfDue(ctx context.Context) error {
 // once an hour; a node calls it in its housekeeping, so that it is done on a quiet day too.
 func (b *Book) Sweep(ctx context.Context) (int, error) {
 	n := 0
-	err := b.store.Update(ctx, func(tx casework.Tx) error {
-		var old []string
+	old, err := b.expiredRows()
+	if err != nil {
+		return 0, fmt.Errorf("find old answers: %w", err)
+	}
+	err = b.store.Update(ctx, func(tx casework.Tx) error {
 		lived, err := b.runningSeconds(tx)
 		if err != nil {
 			return err
 		}
-		if err := tx.Put(table.Settings, casework.NodeOwner, livedRow, lived); err != nil {
-			return err
-		}
-		err = tx.Each(table.Replays, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-			var o Outcome
-			if err := decode(&o); err != nil {
-				return false, err
-			}
-			if o.expired(lived) {
-				old = append(old, id)
-			}
-			return true, nil
-		})
-		if err != nil {
-			return err
-		}
 		for _, id := range old {
-			if err := tx.Delete(table.Replays, casework.NodeOwner, id); err != nil {
+			var o Outcome
+			found, err := tx.Get(table.Replays, casework.NodeOwner, id, &o)
+			if err == nil && found && o.expired(lived) { // else its number was taken anew meanwhile
+				n, err = n+1, tx.Delete(table.Replays, casework.NodeOwner, id)
+			}
+			if err != nil {
 				return err
 			}
 		}
-		n = len(old)
-		return nil
+		return tx.Put(table.Settings, casework.NodeOwner, livedRow, lived)
 	})
 	if err != nil {
 		return 0, fmt.Errorf("sweep kept answers: %w", err)
 	}
 	return n, nil
+}
+
+func (b *Book) expiredRows() (old []string, err error) {
+	err = b.store.View(func(tx casework.Tx) error {
+		lived, err := b.runningSeconds(tx)
+		if err != nil {
+			return err
+		}
+		return tx.Each(table.Replays, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+			var o Outcome
+			err := decode(&o)
+			if o.expired(lived) {
+				old = append(old, id)
+			}
+			return true, err
+		})
+	})
+	return old, err
 }

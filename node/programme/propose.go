@@ -85,13 +85,11 @@ func (s *Service) nominateAll(tx casework.Tx, by casework.Actor, in NewProposal)
 	if err != nil {
 		return nil, err
 	}
-	batches, err := casework.RowsOf[*Batch](tx, table.Proposals, casework.NodeOwner)
+	batches, err := sharedDrafts(tx, in)
 	if err != nil {
 		return nil, err
 	}
-	hasRoom := func(b *Batch) bool {
-		return b.State == Draft && !b.Secret && b.Programme == in.Programme && b.Partner == in.Partner && len(b.Cases) < MaxPeople
-	}
+	hasRoom := func(b *Batch) bool { return !b.Secret && b.Programme == in.Programme && len(b.Cases) < MaxPeople }
 	var faults casework.Checker
 	for _, id := range in.Cases {
 		c, err := casework.CaseOf(tx, id)
@@ -124,7 +122,37 @@ func (s *Service) nominateAll(tx casework.Tx, by casework.Actor, in NewProposal)
 			used = append(used, b)
 		}
 	}
-	return used, casework.Faulty(faults...)
+	return used, cmp.Or(casework.Faulty(faults...), putSharedDrafts(tx, in, batches))
+}
+
+// draftsRow is the row of Settings that names the drafts which people can join, so that Propose
+// need not read every proposal that was ever made.
+func (in NewProposal) draftsRow() string { return "proposal drafts for " + string(in.Partner) }
+
+// sharedDrafts returns the drafts for an office that are not secret.
+func sharedDrafts(tx casework.Tx, in NewProposal) (drafts []*Batch, err error) {
+	var ids []string
+	_, err = tx.Get(table.Settings, casework.NodeOwner, in.draftsRow(), &ids)
+	for _, id := range ids {
+		b := new(Batch)
+		if _, err := tx.Get(table.Proposals, casework.NodeOwner, id, b); err != nil {
+			return nil, err
+		}
+		if b.State == Draft {
+			drafts = append(drafts, b)
+		}
+	}
+	return drafts, err
+}
+
+func putSharedDrafts(tx casework.Tx, in NewProposal, drafts []*Batch) error {
+	ids := []string{}
+	for _, b := range drafts {
+		if !b.Secret {
+			ids = append(ids, b.ID)
+		}
+	}
+	return tx.Put(table.Settings, casework.NodeOwner, in.draftsRow(), ids)
 }
 
 func (s *Service) nominate(

@@ -65,7 +65,7 @@ func newWorld(t *testing.T) *world {
 		return fmt.Sprintf("%08x%024x", ids, ids)
 	}
 	trail, key := access.Trail{Clock: clock}, ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
-	guard := casework.Guard{Store: w.store, Gate: access.Gate{Clock: clock}, Trail: trail}
+	guard := casework.Guard{Store: caseworktest.NoScans(w.store, table.Proposals), Gate: access.Gate{Clock: clock}, Trail: trail}
 	w.cases = must(caseload.New(caseload.Config{
 		Store: w.store,
 		Gate:  access.Gate{Clock: clock},

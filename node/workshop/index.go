@@ -43,7 +43,8 @@ func (s *Service) Wrote(t table.Name, owner, id string) {
 	}
 }
 
-// loadIndex finds the provisions that were written before the node started.
+// loadIndex finds the provisions that were written before the node started. It passes every case,
+// so a use case that writes calls it in a view first.
 func (s *Service) loadIndex(tx casework.Tx) error {
 	if s.index.loaded.Load() {
 		return nil

@@ -52,6 +52,9 @@ type OrderRequest struct {
 
 // Order asks the workshop of another balai to make a device, and withdraws an order elsewhere.
 func (s *Service) Order(ctx context.Context, by casework.Actor, id care.ID, version uint64, in OrderRequest) (d Device, err error) {
+	if err := s.cfg.Store.View(s.loadIndex); err != nil {
+		return d, err
+	}
 	err = s.write(ctx, by, access.RunWorkshop, func(tx casework.Tx, line *casework.Line) error {
 		j, err := s.jobToChange(tx, by, id, version)
 		switch {

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -110,16 +111,9 @@ func (s *Service) newOrder(tx casework.Tx, from casework.BalaiCode, m orderMessa
 	if err != nil {
 		return o, err
 	}
-	kept := 0
-	err = tx.All(table.WorkOrders, func(_, balai string, _ func(any) error) (bool, error) {
-		if balai == string(from) {
-			kept++
-		}
-		return true, nil
-	})
 	days, today := promises.DaysFor(m.Device), s.today()
-	if err == nil && (days == 0 || kept >= maxOrders) {
-		err = casework.Conflict.Because("this balai does not take this message")
+	if days == 0 {
+		return o, errOrderRefused
 	}
 	o.ID, o.Balai, o.Written, o.AgeBand, o.Sex = orderID(from, m.Order), from, s.now().UTC(), m.AgeBand, m.Sex
 	o.Data = care.Provision{
@@ -130,7 +124,29 @@ func (s *Service) newOrder(tx casework.Tx, from casework.BalaiCode, m orderMessa
 		Work:  care.Work{Measured: min(m.Measured, today), Promised: today.Plus(days)},
 		Order: care.DeviceOrder{ID: m.Order},
 	}
-	return o, err
+	return o, countOrder(tx, o)
+}
+
+var errOrderRefused = casework.Conflict.Because("this balai does not take this message")
+
+// countOrder refuses a new order if its balai has maxOrders here. Their IDs stand in a row of
+// their own, because a walk through WorkOrders passes every case.
+func countOrder(tx casework.Tx, o Order) error {
+	row := "work orders of " + string(o.Balai)
+	var kept []care.ID
+	_, err := tx.Get(table.Settings, casework.NodeOwner, row, &kept)
+	kept = slices.DeleteFunc(kept, func(id care.ID) bool {
+		last, readErr := tx.Last(table.WorkOrders, string(id))
+		err = errors.Join(err, readErr)
+		return last == "" // shredded since
+	})
+	switch {
+	case err != nil:
+		return err
+	case len(kept) >= maxOrders:
+		return errOrderRefused
+	}
+	return tx.Put(table.Settings, casework.NodeOwner, row, append(kept, o.ID))
 }
 
 // Run calls Tidy every five minutes until ctx ends.

@@ -105,6 +105,9 @@ func (s *Service) apply(p care.Provision, in DeviceChange) (_ care.Provision, f 
 // Change records what became of a device that by saw at version. If another balai ordered
 // it, that balai hears of it.
 func (s *Service) Change(ctx context.Context, by casework.Actor, id care.ID, version uint64, in DeviceChange) (d Device, err error) {
+	if err := s.cfg.Store.View(s.loadIndex); err != nil {
+		return d, err
+	}
 	err = s.write(ctx, by, access.RunWorkshop, func(tx casework.Tx, line *casework.Line) error {
 		j, err := s.jobToChange(tx, by, id, version)
 		if err != nil {

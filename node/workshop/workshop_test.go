@@ -263,3 +263,10 @@ func TestSitesThatWereNeverCheckedWaitAsOneAfterThreeMonths(t *testing.T) {
 	}
 	b.want("[]", b.errands(head))
 }
+
+func TestTheFirstWriteAfterAStartListsNothing(t *testing.T) {
+	w := newWorld(t)
+	id := care.ID(w.newID())
+	w.want("not found", refusal(w.srk.Change(w.ctx, therapist, id, 1, workshop.DeviceChange{})))
+	w.want("not found", refusal(w.mgl.Order(w.ctx, therapist, id, 1, workshop.OrderRequest{})))
+}

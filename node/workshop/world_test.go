@@ -86,7 +86,8 @@ func (w *world) newID() string {
 func (w *world) newBalai(self casework.BalaiCode) *balai {
 	b, gate := &balai{world: w}, access.Gate{Clock: w.clock}
 	b.cfg = workshop.Config{Self: self, NewID: w.newID, Clock: w.clock, Zone: time.UTC, Shred: b.shred}
-	b.cfg.Guard = casework.Guard{Store: &b.store, Gate: gate, Trail: trail{}}
+	store := caseworktest.NoScans(&b.store, table.WorkOrders, table.Provisions)
+	b.cfg.Guard = casework.Guard{Store: store, Gate: gate, Trail: trail{}}
 	b.cfg.Cases = must(caseload.New(caseload.Config{
 		Store: &b.store,
 		Gate:  gate,
@@ -100,7 +101,7 @@ func (w *world) newBalai(self casework.BalaiCode) *balai {
 	}))
 	b.cfg.Courier = must(courier.New(courier.Config{
 		Self:    self,
-		Store:   &b.store,
+		Store:   store,
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "OLD"} },
 		Tell:    b.tell,
 		NewID:   w.newID,
