@@ -312,11 +312,12 @@ func TestVersionsAreAskedFor(t *testing.T) {
 		match  []option
 		status int
 	}{
-		"missing":   {nil, http.StatusPreconditionRequired},
-		"a star":    {[]option{ifMatch("*")}, 422},
-		"two":       {[]option{ifMatch(`"1", "2"`)}, 422},
-		"unquoted":  {[]option{ifMatch(`1`)}, 422},
-		"no number": {[]option{ifMatch(`"x"`)}, 422},
+		"missing":        {nil, http.StatusPreconditionRequired},
+		"a star":         {[]option{ifMatch("*")}, http.StatusPreconditionRequired},
+		"no comma":       {[]option{ifMatch(`"1" "2"`)}, 422},
+		"star in a list": {[]option{ifMatch(`"1", *`)}, 422},
+		"unquoted":       {[]option{ifMatch(`1`)}, 422},
+		"no number":      {[]option{ifMatch(`"x"`)}, 422},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := w.in(t)
@@ -325,6 +326,16 @@ func TestVersionsAreAskedFor(t *testing.T) {
 			w.do("sari", "PATCH", base+"/users/"+string(w.users["budi"].ID), `{"unit":"x"}`, tt.match...).want(tt.status).fault("header.If-Match")
 		})
 	}
+}
+
+func TestIfMatchTakesAList(t *testing.T) {
+	w := newWorld(t)
+	at := w.open()
+	secondLine := func(r *http.Request) { r.Header.Add("If-Match", `"3"`) }
+	w.do("budi", "PATCH", at, `{"need":"a"}`, ifMatch(`"x,y", W/"1"`)).want(200)
+	w.do("budi", "PATCH", at, `{"need":"b"}`, ifMatch(`, "2" ,,"1",`)).want(200)
+	w.do("budi", "PATCH", at, `{"need":"c"}`, ifMatch(`"1", "2"`)).want(409)
+	w.do("budi", "PATCH", at, `{"need":"c"}`, ifMatch(`"2"`), secondLine).want(200)
 }
 
 func TestTheOrderOfRefusals(t *testing.T) {

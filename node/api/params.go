@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -87,7 +88,7 @@ var keyParam = &huma.Param{
 		"The same request with the same key within a day is done once and answered alike.",
 }
 
-const ifMatchDoc = `The ETag you saw, such as "7"; required`
+const ifMatchDoc = `The ETag you saw, such as "7"; required. Of a list the newest counts; * is refused`
 
 var ifMatchParam = &huma.Param{
 	Name:        "If-Match",
@@ -96,18 +97,39 @@ var ifMatchParam = &huma.Param{
 	Description: ifMatchDoc,
 }
 
-func parseIfMatch(header string) (version uint64, err error) {
-	if header == "" {
+// firstETag matches the first entry of a list of entity tags (RFC 9110, 5.6.1 and 8.8.3). It takes a
+// weak tag like a strong one, because a proxy that compresses an answer makes its tag weak.
+var firstETag = regexp.MustCompile(`^[ \t,]*(?:W/)?"([^\x00-\x20"\x7f]*)"[ \t]*(?:,[ \t,]*|$)`)
+
+// ifMatchOf joins the lines of the header, which together are one list.
+func ifMatchOf(ctx huma.Context) string {
+	var lines []string
+	ctx.EachHeader(func(name, value string) {
+		if strings.EqualFold(name, ifMatchParam.Name) {
+			lines = append(lines, value)
+		}
+	})
+	return strings.TrimSpace(strings.Join(lines, ","))
+}
+
+// parseIfMatch returns the highest version in a list: versions only grow, so no other one that the caller
+// has seen can be current. It refuses "*", with which a caller could overwrite or sign what nobody has read.
+func parseIfMatch(header string) (uint64, error) {
+	if header == "" || header == "*" {
 		return 0, httpProblem(http.StatusPreconditionRequired, "say which version you saw: send its ETag in If-Match",
 			ProblemError{"header.If-Match", "is missing"})
 	}
-	// A proxy that compresses an answer makes its tag a weak one (RFC 9110, 8.8.1).
-	text, found := strings.CutPrefix(strings.TrimPrefix(strings.TrimSpace(header), "W/"), `"`)
-	text, closed := strings.CutSuffix(text, `"`)
-	if version, err = strconv.ParseUint(text, 10, 64); !found || !closed || err != nil {
+	var versions []uint64
+	for tag := firstETag.FindStringSubmatch(header); tag != nil; tag = firstETag.FindStringSubmatch(header) {
+		if version, err := strconv.ParseUint(tag[1], 10, 64); err == nil { // any other tag matches nothing
+			versions = append(versions, version)
+		}
+		header = header[len(tag[0]):]
+	}
+	if header != "" || len(versions) == 0 {
 		return 0, fault("header.If-Match", `must be one ETag as this node gave it, such as "7"`)
 	}
-	return version, nil
+	return slices.Max(versions), nil
 }
 
 // daysOf reads the query parameter "within". It returns 0 if the caller left it out.

@@ -151,7 +151,7 @@ func (r route) run(c call, h handler, in any) (_ *huma.StreamResponse, err error
 		return nil, invalid(c.pathFaults...)
 	}
 	if r.ifMatch {
-		if c.version, err = parseIfMatch(c.huma.Header(ifMatchParam.Name)); err != nil {
+		if c.version, err = parseIfMatch(ifMatchOf(c.huma)); err != nil {
 			return nil, err
 		}
 	}
