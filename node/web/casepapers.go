@@ -124,9 +124,10 @@ func (v *visit) thumbnailPath(d casework.Document) string {
 	return v.casePath("dokumen", string(d.ID)) + "?kecil=1"
 }
 
+// canBeHeard includes films: a voice recording in 3GP, WebM or MP4 begins with the same bytes as a film.
 func canBeHeard(d casework.Document) bool {
 	m, _ := casework.MediumOf(d.Media)
-	return m.Page && strings.HasPrefix(m.Type, "audio/")
+	return m.Page && (strings.HasPrefix(m.Type, "audio/") || strings.HasPrefix(m.Type, "video/"))
 }
 
 func documentFormat(d casework.Document) string {
