@@ -10,6 +10,7 @@ import (
 	"net/http/cookiejar"
 	"net/url"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -155,6 +156,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	if code := run(t.Context(), strings.Fields(try)[1:], strings.NewReader(""), &cases, &cases); code != 0 || !strings.Contains(cases.String(), "Paimin") {
 		t.Errorf("%s: code %d, %s", try, code, &cases)
 	}
+	typeTour(t, dir)
 	stop()
 
 	moved := filepath.Join(t.TempDir(), "elsewhere")
@@ -179,6 +181,21 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	}
 	if os.Getenv("PROOF") != "" { // two more starts of five nodes
 		lookAtTheQueueTomorrow(t, moved)
+	}
+}
+
+// typeTour gives the README's tour to a shell. Each line must succeed, unless its comment says "refused".
+func typeTour(t *testing.T, dir string) {
+	t.Helper()
+	readme, err := os.ReadFile("../../README.md")
+	block := regexp.MustCompile("(?s)## A tour of five minutes.*?```\\w*\n(.*?)```").FindSubmatch(readme)
+	if err != nil || block == nil {
+		t.Fatalf("the README has no tour: %v", err)
+	}
+	tour := strings.ReplaceAll(string(block[1]), "demo-data", dir)
+	tour = regexp.MustCompile(`# refused.*`).ReplaceAllString(tour, "&& exit 1")
+	if said, err := exec.CommandContext(t.Context(), "sh", "-exc", tour).CombinedOutput(); err != nil {
+		t.Errorf("the tour: %v\n%s", err, said)
 	}
 }
 

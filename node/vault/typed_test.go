@@ -41,3 +41,17 @@ func TestCheckTakesAPassphraseAsTyped(t *testing.T) {
 		t.Errorf("a wrong passphrase: %v", err)
 	}
 }
+
+func TestAPassphraseIsTheSameOnEveryKeyboard(t *testing.T) {
+	const decomposed, composed = "kursi roda di kafe\u0301", "kursi roda di kaf\u00e9"
+	dir, saltFile := t.TempDir(), filepath.Join(t.TempDir(), "salt")
+	source := func(words string) vault.Source {
+		return vault.Passphrase(saltFile, func() ([]byte, error) { return []byte(words), nil })
+	}
+	locked, err1 := vault.Lock([]byte(decomposed), make([]byte, 32))
+	_, err2 := vault.Unlock([]byte(composed), locked)
+	_, err3 := vault.Open(dir, source(decomposed))
+	if err := errors.Join(err1, err2, err3, vault.Check(dir, source(composed))); err != nil {
+		t.Error(err)
+	}
+}
