@@ -11,7 +11,7 @@ import (
 // The test leaves bin/serasi alone, because a demo may be running from it.
 func TestMakeInstall(t *testing.T) {
 	if os.Getenv("PROOF") == "" {
-		t.Skip("make proof tries it with the other packages")
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
 	}
 	built, root := filepath.Join(t.TempDir(), "serasi"), t.TempDir()
 	program := filepath.Join(root, "usr/local/bin/serasi")

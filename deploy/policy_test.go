@@ -12,7 +12,7 @@ import (
 
 func TestPackageFollowsDebianPolicy(t *testing.T) {
 	if !wait.Proof() {
-		t.Skip("only in a proof")
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
 	}
 	program := filepath.Join(t.TempDir(), "serasi")
 	tool(t, "..", "env", "CGO_ENABLED=0", "GOARCH=amd64", "go", "build", "-ldflags=-s -w", "-o", program, "./cmd/serasi")
@@ -23,7 +23,7 @@ func TestPackageFollowsDebianPolicy(t *testing.T) {
 
 func TestKubernetesSchemas(t *testing.T) {
 	if !wait.Proof() {
-		t.Skip("only in a proof")
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
 	}
 	if exec.CommandContext(t.Context(), "go", "-C", "kubernetes/testdata", "mod", "download").Run() != nil {
 		t.Skip("not tried, for want of k8s.io/api: " + t.Name())

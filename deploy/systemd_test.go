@@ -117,7 +117,7 @@ func (m *machine) up() string {
 // DEBIAN_TREE names a folder with a Debian in it, as debootstrap makes it.
 func TestUnitRuns(t *testing.T) {
 	if os.Getenv("PROOF") == "" {
-		t.Skip("make proof boots a Debian for this")
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
 	}
 	tree := os.Getenv("DEBIAN_TREE")
 	if _, err := exec.LookPath("systemd-nspawn"); err != nil || tree == "" || os.Getuid() != 0 || runtime.GOARCH != "amd64" {

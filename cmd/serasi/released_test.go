@@ -80,7 +80,7 @@ func TestFolderOfEachRelease(t *testing.T) {
 func TestReleasesSideBySide(t *testing.T) {
 	t.Parallel()
 	if !wait.Proof() {
-		t.Skip("make proof builds the program of each release for this")
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
 	}
 	kept, err := filepath.Glob(filepath.Join(releases, "*.tar.gz"))
 	if err != nil || len(kept) == 0 {
