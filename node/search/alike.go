@@ -31,10 +31,11 @@ const (
 	otherName  = 1.9 // at most, if each name has a word that the other has not
 )
 
-// A word is one word of a name, as written and as it sounds.
+// A word is one word of a name, as written and as it sounds. weighWords fills in all but the text.
 type word struct {
 	text, key string
-	sound     *sounding // of key in the dictionary; nil if nobody has looked it up
+	traits
+	weight float32
 }
 
 // A comparableName is a name ready to be compared.
@@ -52,7 +53,7 @@ func comparableOf(n name) comparableName {
 func wordsAs(texts []string) []word {
 	out := make([]word, len(texts))
 	for i, w := range texts {
-		out[i] = word{text: w, key: keyOf(w)}
+		out[i] = word{text: w}
 	}
 	return out
 }
@@ -62,20 +63,20 @@ func wordsAs(texts []string) []word {
 // contradicts another, and no more is left out than papers do. It gives none if
 // they are of two people for certain, as baby and mother, the sons of two
 // fathers, or two children by order of birth.
-func (x *Index) compareNames(a, b comparableName) (points float32, same bool) {
+func compareNames(a, b comparableName) (points float32, same bool) {
 	if a.baby != b.baby || unnamed(a.own) || unnamed(b.own) || siblings(a.own, b.own) {
 		return 0, false
 	}
 	if cmp.Or(slices.CompareFunc(a.own, b.own, byText), slices.CompareFunc(a.father, b.father, byText)) > 0 {
 		a, b = b, a // so that the answer is the same both ways
 	}
-	m := x.match(a.own, b.own)
+	m := matchWords(a.own, b.own)
 	if m.words == 0 {
 		return 0, false
 	}
 	switch {
 	case len(a.father) > 0 && len(b.father) > 0:
-		fathers := x.match(a.father, b.father)
+		fathers := matchWords(a.father, b.father)
 		if fathers.words == 0 {
 			return 0, false
 		}
@@ -83,31 +84,40 @@ func (x *Index) compareNames(a, b comparableName) (points float32, same bool) {
 		m.words += fathers.words
 		m.doubtful = m.doubtful || fathers.doubtful
 	case len(a.father) > 0: // the identity card says Hasan Ali, not Hasan bin Ali
-		m.add(x.match(a.father, m.restB), &m.restB)
+		m.add(matchWords(a.father, m.restB), &m.restB)
 	case len(b.father) > 0:
-		m.add(x.match(b.father, m.restA), &m.restA)
+		m.add(matchWords(b.father, m.restA), &m.restA)
 	}
-	return x.verdictOn(&m)
+	return verdictOn(&m)
 }
 
 // verdictOn weighs what agrees against what is left over.
-func (x *Index) verdictOn(m *matching) (points float32, same bool) {
-	left := x.weigh(m.restA) + x.weigh(m.restB)
-	points = fullName * min(m.weight/enough, 1) * m.weight / (m.weight + left/2)
+func verdictOn(m *matching) (points float32, same bool) {
+	left := weightOf(m.restA) + weightOf(m.restB)
+	points = namePoints(m.weight, left)
 	switch {
 	case m.doubtful && m.weight < sureOfRest, len(m.restA) > 0 && len(m.restB) > 0:
 		return min(points, otherName), false
-	case left == 0, m.weight >= alikeWord && x.mayLack(m.restA) && x.mayLack(m.restB), m.words > 1 && m.weight >= 1:
+	case sameName(m.weight, m.words, left, mayLack(m.restA) && mayLack(m.restB)):
 		return points, true
 	default:
 		return min(points, partOfName), false
 	}
 }
 
-// mayLack reports whether papers leave all these words out: first names that
-// everybody bears, and the name of the clan.
-func (x *Index) mayLack(words []word) bool {
-	return !slices.ContainsFunc(words, func(w word) bool { return !common[w.key] && !clans()[w.key] })
+// sameName reports whether a name is the same as another that has further words of some weight.
+func sameName(agree float32, words int, left float32, optional bool) bool {
+	return left == 0 || agree >= alikeWord && optional || words > 1 && agree >= 1
+}
+
+// namePoints weighs the words that agree against those that are left over.
+func namePoints(agree, left float32) float32 {
+	return fullName * min(agree/enough, 1) * (agree / (agree + left/2)) // exactly fullName if all agree
+}
+
+// mayLack reports whether papers leave all these words out.
+func mayLack(words []word) bool {
+	return !slices.ContainsFunc(words, func(w word) bool { return !w.optional })
 }
 
 // unnamed reports whether words tell nobody's name: Mr. X of the bus station.
@@ -129,9 +139,9 @@ func (m *matching) add(more matching, rest *[]word) {
 	*rest = more.restB
 }
 
-// match pairs the words of two names, the most similar first, and then one word with
+// matchWords pairs the words of two names, the most similar first, and then one word with
 // several: Nuraida with Nur Aida.
-func (x *Index) match(a, b []word) (m matching) {
+func matchWords(a, b []word) (m matching) {
 	both := append(append(make([]word, 0, len(a)+len(b)), a...), b...)
 	m.restA, m.restB = both[:len(a):len(a)], both[len(a):]
 	beside, most := len(a) > 1 && len(b) > 1, float32(0)
@@ -147,7 +157,7 @@ func (x *Index) match(a, b []word) (m matching) {
 		for i := 0; i < len(m.restA); i++ {
 			for j := range m.restB {
 				if like := alikeness(m.restA[i], m.restB[j], beside); like >= least {
-					m.weight += like * (x.weight(m.restA[i]) + x.weight(m.restB[j])) / 2
+					m.weight += like * (m.restA[i].weight + m.restB[j].weight) / 2
 					m.words++
 					m.doubtful = m.doubtful || like == nearWord
 					m.restA, m.restB = slices.Delete(m.restA, i, i+1), slices.Delete(m.restB, j, j+1)
@@ -157,25 +167,25 @@ func (x *Index) match(a, b []word) (m matching) {
 			}
 		}
 	}
-	x.joined(&m, &m.restA, &m.restB)
-	x.joined(&m, &m.restB, &m.restA)
+	matchJoined(&m, &m.restA, &m.restB)
+	matchJoined(&m, &m.restB, &m.restA)
 	if len(m.restA) > 1 && len(m.restB) > 1 && oneSpelt(m.restA, m.restB) { // Sri Wahyuningsih, Sriwahyu Ningsih
-		m.weight += (x.weigh(m.restA) + x.weigh(m.restB)) / 2
+		m.weight += (weightOf(m.restA) + weightOf(m.restB)) / 2
 		m.words += len(m.restA)
 		m.restA, m.restB = nil, nil
 	}
 	return m
 }
 
-// joined matches each word of ones with several neighbours of parts.
-func (x *Index) joined(m *matching, ones, parts *[]word) {
+// matchJoined matches each word of ones with several neighbours of parts.
+func matchJoined(m *matching, ones, parts *[]word) {
 	for i := 0; i < len(*ones); i++ {
 		one := (*ones)[i : i+1]
 		from, to := findJoinedRun(one, *parts)
 		if to == 0 {
 			continue
 		}
-		m.weight += (x.weight(one[0]) + min(x.weigh((*parts)[from:to]), 1)) / 2
+		m.weight += (one[0].weight + min(weightOf((*parts)[from:to]), 1)) / 2
 		m.words += to - from
 		*ones, *parts = slices.Delete(*ones, i, i+1), slices.Delete(*parts, from, to)
 		i--
@@ -196,7 +206,10 @@ func findJoinedRun(one, parts []word) (from, to int) {
 
 // oneSpelt reports whether two lists of words are the same written as one.
 func oneSpelt(a, b []word) bool {
-	if apart := letterCount(a) - letterCount(b); apart < -3 || apart > 3 || levelOf(a[0].key[0]) != levelOf(b[0].key[0]) {
+	if !(len(a) > 1 && a[0].start.begins(b[0].start) || len(b) > 1 && b[0].start.begins(a[0].start)) {
+		return false
+	}
+	if apart := letterCount(a) - letterCount(b); apart < -3 || apart > 3 {
 		return false
 	}
 	p, q := keyOf(together(a)), keyOf(together(b))
@@ -218,10 +231,10 @@ func letterCount(words []word) (n int) {
 	return n
 }
 
-func (x *Index) weigh(words []word) float32 {
+func weightOf(words []word) float32 {
 	sum := float32(0)
 	for _, w := range words {
-		sum += x.weight(w)
+		sum += w.weight
 	}
 	return sum
 }
@@ -231,19 +244,14 @@ func (x *Index) weigh(words []word) float32 {
 const fewPeople = 1000
 
 // weight is how much a word says about who someone is, 0 to 1.
-func (x *Index) weight(w word) float32 {
-	if common[w.key] {
+func (x *Index) weight(w traits) float32 {
+	if w.common {
 		return commonWord
 	}
-	if w.sound == nil {
-		if id, ok := x.dict.keyOf[w.key]; ok {
-			w.sound = &x.dict.keys[id]
-		}
-	}
-	if w.sound == nil || x.live < fewPeople {
+	if w.sound == noKey || x.live < fewPeople {
 		return 1
 	}
-	bearers := float64(w.sound.people.len())
+	bearers := float64(x.dict.keys[w.sound].people.len())
 	// One in a thousand is rare enough to weigh 1; one in four weighs as a common word.
 	return float32(min(max(math.Log2(float64(x.live)/(bearers+1))/10, commonWord), 1))
 }

@@ -1,6 +1,7 @@
 package search_test
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"runtime"
 	"slices"
@@ -80,5 +81,31 @@ func BenchmarkFind(b *testing.B) {
 			}
 			runtime.KeepAlive(x)
 		})
+	}
+}
+
+// BenchmarkDoubles asks for people who are new, with little and with much known about them.
+func BenchmarkDoubles(b *testing.B) {
+	asked := slices.Collect(search.Invented(2, 20_000))
+	for _, people := range []int{20_000, 200_000} {
+		x := search.New()
+		if err := x.Load(search.Invented(1, people)); err != nil {
+			b.Fatal(err)
+		}
+		for _, known := range []string{"name", "birth", "mother"} {
+			b.Run(fmt.Sprint(people, "/", known), func(b *testing.B) {
+				for i := 0; b.Loop(); i++ {
+					e := asked[i%len(asked)]
+					c := search.Candidate{Names: e.Names}
+					if known != "name" {
+						c.Born, c.Sex = e.Born, e.Sex
+					}
+					if known == "mother" {
+						c.Mother, c.Region = e.Mother, e.Region
+					}
+					x.Doubles(c, nil, 20)
+				}
+			})
+		}
 	}
 }

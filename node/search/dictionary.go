@@ -30,8 +30,9 @@ type dictionary struct {
 	keys   []sounding
 	sized  [maxLetters + 1]keyBucket // the keys by their length
 
-	soundOf []keyID                                            // words[i].key once more, dense enough to stay in the processor's cache
-	recent  *[keptNeighbourhoods]atomic.Pointer[neighbourhood] // by the low bits of the key; readers write here
+	traits []traits                                           // of words, dense enough to stay in the processor's cache
+	halves halves                                             // of all words and all keys
+	recent *[keptNeighbourhoods]atomic.Pointer[neighbourhood] // by the low bits of the key; readers write here
 }
 
 type spelling struct {
@@ -57,6 +58,7 @@ func newDictionary() dictionary {
 	return dictionary{
 		wordOf: map[string]wordID{},
 		keyOf:  map[string]keyID{},
+		halves: halves{},
 		recent: new([keptNeighbourhoods]atomic.Pointer[neighbourhood]),
 	}
 }
@@ -80,8 +82,32 @@ func (d *dictionary) enter(word string) wordID {
 	}
 	id := firstWord + wordID(len(d.words))
 	d.wordOf[word] = id
-	d.words, d.soundOf = append(d.words, spelling{word, key}), append(d.soundOf, key)
+	d.words, d.traits = append(d.words, spelling{word, key}), append(d.traits, traitsOf(word, text, key))
+	if !ok {
+		d.halves.add(text, key)
+	}
+	if word != text {
+		d.halves.add(word, key)
+	}
 	return id
+}
+
+// splits calls f with the first two sounds of each way to write text as several words of the
+// dictionary: at most so many, each of at least shortest letters.
+func (d *dictionary) splits(text string, most, shortest int, f func(a, b keyID)) {
+	var room [maxLetters]byte
+	for at := shortest; at <= len(text)-shortest && len(text) <= maxLetters; at++ {
+		a, ok := d.keyOf[string(spellKey(room[:0], text[:at]))]
+		if !ok {
+			continue
+		}
+		if b, ok := d.keyOf[string(spellKey(room[:0], text[at:]))]; ok {
+			f(a, b)
+		}
+		if most > 2 {
+			d.splits(text[at:], most-1, shortest+1, func(b, _ keyID) { f(a, b) })
+		}
+	}
 }
 
 // near calls f with every key, from an id on, that is at most limit typing errors away from key.

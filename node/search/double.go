@@ -3,7 +3,6 @@ package search
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"serasi/node/casework"
 )
@@ -42,108 +41,89 @@ type Double struct {
 	Secret  bool // the case is in a secrecy group
 }
 
-// Doubles returns who in the index may be c, at most limit, the most similar first,
-// and nobody from a case that hide keeps secret. Only Weak and Strong are
+// Doubles returns who in the index may be c, at most limit, the most similar first and of equally
+// similar ones the newest, and nobody from a case that hide keeps secret. Only Weak and Strong are
 // returned.
 func (x *Index) Doubles(c Candidate, hide []casework.Secrecy, limit int) []Double {
 	me := subjectOf(c)
+	s := x.sieves.Get().(*sieve)
+	defer x.sieves.Put(s)
 	x.mu.RLock()
 	defer x.mu.RUnlock()
+	x.weighWords(&me)
 	type ranked struct {
 		verdict
 		at uint32
 	}
 	var out []ranked
-	for _, f := range x.alike(c, hide) {
-		if !f.nik && x.ruledOut(&me, x.rows.at(f.at)) {
+	filter, sameNIK := x.compileFilter(Filter{Hide: hide}), x.withNIK(c.NIK)
+	places := append(x.suspects(s, &me), sameNIK...)
+	slices.Sort(places)
+	for _, at := range slices.Compact(places) {
+		if !filter.fits(x.rows.at(at)) {
 			continue
 		}
-		if v := x.judge(me, x.subject(f.at, f.nik)); v.band() != No {
-			out = append(out, ranked{v, f.at})
+		_, nik := slices.BinarySearch(sameNIK, at)
+		if v := judge(&me, x.readBack(s, at), nik); v.band != No {
+			out = append(out, ranked{v, at})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b ranked) int { return cmp.Compare(b.points, a.points) })
+	slices.SortFunc(out, func(a, b ranked) int {
+		return cmp.Or(cmp.Compare(b.points, a.points), cmp.Compare(b.name, a.name),
+			cmp.Compare(x.rows.at(b.at).changed, x.rows.at(a.at).changed), cmp.Compare(a.at, b.at))
+	})
 	doubles := make([]Double, min(limit, len(out)))
 	for i, r := range out[:len(doubles)] {
-		doubles[i] = Double{x.ref(r.at), r.band(), r.reasons, x.rows.at(r.at).secrecy != 0}
+		doubles[i] = Double{x.ref(r.at), r.band, r.reasons.codes(), x.rows.at(r.at).secrecy != 0}
 	}
 	return doubles
 }
 
-// ruledOut reports whether birth and sex speak so strongly against a row that judge would refuse it
-// even with the same name, mother and region. It saves comparing the names.
-func (x *Index) ruledOut(me *subject, r *row) bool {
-	v := verdict{atMost: Strong, points: fullName + regionPoints}
-	if len(me.mother) > 0 && slices.Contains(x.records.of(r), markMother) {
-		v.points += motherPoints
+// withNIK returns the places of the cases that have this number, sorted.
+func (x *Index) withNIK(text string) (places []uint32) {
+	nik, err := casework.ParseNIK(text)
+	if err != nil || nik == "" {
+		return nil
 	}
-	if me.sex != 0 && r.sex != 0 && me.sex != r.sex {
-		v.points += otherSexPoints
-	}
-	v.born(*me, subject{first: r.bornFirst, last: r.bornLast})
-	return v.band() == No
+	x.numbers.find(numeral{digits: string(nik)}, false, func(at uint32, round uint16, _ bool) bool {
+		if x.rows.at(at).round == round {
+			places = append(places, at)
+		}
+		return true
+	})
+	slices.Sort(places)
+	return places
 }
 
 // Score compares two candidates by the weights of this node: words many people
 // here bear weigh little.
 func (x *Index) Score(a, b Candidate) (Band, []string) {
-	p, q := subjectOf(a), subjectOf(b)
+	p, q, sameNIK := subjectOf(a), subjectOf(b), false
 	if n, err := casework.ParseNIK(a.NIK); err == nil && n != "" {
 		other, err := casework.ParseNIK(b.NIK)
-		q.sameNIK = err == nil && n == other
+		sameNIK = err == nil && n == other
 	}
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	v := x.judge(p, q)
-	return v.band(), v.reasons
-}
-
-// A lead is a case worth comparing.
-type lead struct {
-	at  uint32
-	nik bool // it has the same NIK
-}
-
-// alike collects cases worth comparing: those with the NIK of c, and those with
-// a name like its names.
-func (x *Index) alike(c Candidate, hide []casework.Secrecy) []lead {
-	out, filter := make([]lead, 0, MaxPage), x.compileFilter(Filter{Hide: hide})
-	add := func(text string, nik bool) {
-		earlier := out
-		for _, f := range x.find(parseQuery(text), &filter, MaxPage) {
-			if (!nik || f.likeness >= 1) && !slices.ContainsFunc(earlier, func(l lead) bool { return l.at == f.at }) {
-				out = append(out, lead{f.at, nik})
-			}
-		}
-	}
-	if n, err := casework.ParseNIK(c.NIK); err == nil && n != "" {
-		add(string(n), true)
-	}
-	year := ""
-	if !c.Born.First.IsZero() && c.Born.First.Year() == c.Born.Last.Year() {
-		year = " " + c.Born.First.Format("2006")
-	}
-	for _, n := range c.Names {
-		add(n+year+" ", false)
-	}
-	return out
+	x.weighWords(&p)
+	x.weighWords(&q)
+	v := judge(&p, &q, sameNIK)
+	return v.band, v.reasons.codes()
 }
 
 // A subject is one side of a comparison.
 type subject struct {
-	names       []comparableName
-	mother      []comparableName
-	first, last int32 // birth, days since 1970
-	sex         byte
-	region      string
-	sameNIK     bool
+	names  []comparableName
+	mother []comparableName
+	born   birth
+	sex    byte
+	region string
 }
 
 func subjectOf(c Candidate) subject {
 	s := subject{
 		mother: comparableNames(c.Mother),
-		first:  days(c.Born.First),
-		last:   days(c.Born.Last),
+		born:   birthOf(c.Born),
 		sex:    sexOf(c.Sex),
 		region: c.Region,
 	}
@@ -160,159 +140,74 @@ func comparableNames(text string) (out []comparableName) {
 	return out
 }
 
-// subject reads a row back.
-func (x *Index) subject(at uint32, nik bool) subject {
-	r := x.rows.at(at)
-	s := subject{first: r.bornFirst, last: r.bornLast, sex: r.sex, region: x.names.words[r.region], sameNIK: nik}
-	into, words := &s.names, (*[]word)(nil)
-	next := func() {
-		*into = append(*into, comparableName{own: make([]word, 0, min(r.size, 4))})
-		words = &(*into)[len(*into)-1].own
-	}
-	for i, w := range x.records.of(r) {
-		switch {
-		case w == markMother:
-			into = &s.mother
-			next()
-		case w == markName, i == 0:
-			next()
-		}
-		switch {
-		case w == markBaby:
-			(*into)[len(*into)-1].baby = true
-		case w == markFather:
-			words = &(*into)[len(*into)-1].father
-		case w >= firstWord:
-			known := x.dict.word(w)
-			sound := &x.dict.keys[known.key]
-			*words = append(*words, word{known.text, sound.text, sound})
+// weighWords looks up the words of somebody who need not be in the index.
+func (x *Index) weighWords(s *subject) {
+	weigh := func(words []word) {
+		for i := range words {
+			w := &words[i]
+			if id, ok := x.dict.wordOf[w.text]; ok {
+				*w = x.knownWord(id)
+				continue
+			}
+			w.key = keyOf(w.text)
+			sound, ok := x.dict.keyOf[w.key]
+			if !ok {
+				sound = noKey
+			}
+			w.traits = traitsOf(w.text, w.key, sound)
+			w.weight = x.weight(w.traits)
 		}
 	}
-	return s
-}
-
-// A verdict is the sum of all evidence.
-type verdict struct {
-	points  float32
-	atMost  Band
-	reasons []string
-	digit   bool // the births differ in one digit: that makes a hint of a name, and never more
-}
-
-const (
-	strongPoints = 6
-	weakPoints   = 3
-	hintPoints   = 1.5 // of two names, if the births differ in one digit
-
-	motherPoints   = 3
-	regionPoints   = 0.5
-	otherSexPoints = -3
-)
-
-func (v verdict) band() Band {
-	switch {
-	case v.points >= strongPoints:
-		return min(Strong, v.atMost)
-	case v.points >= weakPoints, v.digit && v.points >= hintPoints:
-		return min(Weak, v.atMost)
-	default:
-		return No
-	}
-}
-
-func (v *verdict) add(points float32, reason string) {
-	v.points += points
-	if points > 0 && reason != "" {
-		v.reasons = append(v.reasons, reason)
-	}
-}
-
-// judge weighs two subjects. Of several names the most similar two count. Without a
-// name in common, or a NIK, nothing else says that two are one.
-func (x *Index) judge(a, b subject) verdict {
-	v := verdict{atMost: Strong}
-	nik := a.sameNIK || b.sameNIK
-	if nik {
-		v.add(10, "nik") // a double, or a typing error: either way somebody must look
-	}
-	best, same := float32(0), false
-	for _, p := range a.names {
-		for _, q := range b.names {
-			points, one := x.compareNames(p, q)
-			best, same = max(best, points), same || one
+	for _, names := range [][]comparableName{s.names, s.mother} {
+		for _, n := range names {
+			weigh(n.own)
+			weigh(n.father)
 		}
 	}
-	if best == 0 && !nik {
-		return verdict{}
-	}
-	if best <= otherName && !same && !nik {
-		v.atMost = Weak // twins share all but the name
-	}
-	v.add(best, "name")
-	before := v.points
-	v.born(a, b)
-	if len(a.mother) > 0 && len(b.mother) > 0 {
-		switch points, _ := x.compareNames(a.mother[0], b.mother[0]); {
-		case points >= 2:
-			v.add(motherPoints, "mother")
-		case points == 0:
-			v.add(-2, "")
-		}
-	}
-	if a.region != "" && a.region == b.region {
-		v.add(regionPoints, "region")
-	}
-	if a.sex != 0 && b.sex != 0 && a.sex != b.sex {
-		v.add(otherSexPoints, "")
-		if !nik {
-			v.atMost = Weak
-		}
-	}
-	if same && v.points >= before {
-		v.points = max(v.points, weakPoints) // the same name is worth a look, however many bear it
-	}
-	return v
 }
 
-// born weighs the dates of birth by how exactly they are known.
-func (v *verdict) born(a, b subject) {
-	const year = 366
-	if a.first == unknownDay || b.first == unknownDay {
-		return
-	}
-	apart := max(a.first-b.last, b.first-a.last)
-	exact := a.first == a.last && b.first == b.last
-	switch {
-	case exact && apart == 0:
-		v.add(3, "born")
-	case apart <= 0 && a.last-a.first <= year && b.last-b.first <= year:
-		v.add(1.5, "year")
-	case apart <= year && !exact || apart <= 0:
-		v.add(0.7, "year")
-	case yearOf(a.first) == yearOf(b.first):
-		v.add(1, "year") // day and month are often made up
-	case exact && oneDigit(a.first, b.first): // the commonest typing error
-		v.digit, v.reasons = true, append(v.reasons, "digit")
-	case apart > 5*year:
-		v.add(-3, "")
-	case apart > 2*year:
-		v.add(-1, "")
-	}
+func (x *Index) knownWord(id wordID) word {
+	t := x.dict.traits[id-firstWord]
+	return word{x.dict.word(id).text, x.dict.keys[t.sound].text, t, x.weight(t)}
 }
 
-// oneDigit reports whether two days, as they are typed, differ in one digit.
-func oneDigit(a, b int32) bool {
-	typed := func(days int32) int {
-		year, month, day := time.Unix(int64(days)*86400, 0).UTC().Date()
-		return year*10_000 + int(month)*100 + day
-	}
-	others := 0
-	for p, q := typed(a), typed(b); p != q; p, q = p/10, q/10 {
-		if p%10 != q%10 {
-			others++
+// readBack makes a subject of a row. It is part of s, and good until the next call.
+func (x *Index) readBack(s *sieve, at uint32) *subject {
+	r, other := x.rows.at(at), &s.other
+	*other = subject{other.names[:0], other.mother[:0], x.births[at], r.sex, x.names.words[r.region]}
+	s.words = slices.Grow(s.words[:0], int(r.size))
+	read := func(one []wordID) (n comparableName) {
+		into, from := &n.own, len(s.words)
+		for _, id := range one {
+			switch id {
+			case markBaby:
+				n.baby = true
+			case markFather:
+				into, from = &n.father, len(s.words)
+			default:
+				s.words = append(s.words, x.knownWord(id))
+				*into = s.words[from:]
+			}
 		}
+		return n
 	}
-	return others == 1
+	for rest := x.records.of(r); len(rest) > 0; {
+		var one []wordID
+		one, rest = nextName(rest)
+		other.names = append(other.names, read(one))
+	}
+	if one, ok := motherIn(x.records.of(r)); ok {
+		other.mother = append(other.mother, read(one))
+	}
+	return other
 }
 
-func yearOf(day int32) int { return time.Unix(int64(day)*86400, 0).UTC().Year() }
+// motherIn returns the first name that a record has for the mother.
+func motherIn(record []wordID) (one []wordID, ok bool) {
+	i := slices.Index(record, markMother)
+	if i < 0 {
+		return nil, false
+	}
+	one, _ = nextName(record[i+1:])
+	return one, true
+}

@@ -13,11 +13,19 @@ import (
 // Cahyana and Cahyono. The key only finds candidates; the spelling itself
 // decides about their rank.
 func keyOf(word string) string {
-	k := vowels(consonants(word))
-	if len(k) == 0 {
-		return word
+	var room [maxLetters]byte
+	if k := spellKey(room[:0], word); string(k) != word {
+		return string(k)
 	}
-	return string(k)
+	return word
+}
+
+// spellKey is keyOf with an empty buffer to write into.
+func spellKey(room []byte, word string) []byte {
+	if k := vowels(consonants(room, word)); len(k) > 0 {
+		return k
+	}
+	return append(room, word...)
 }
 
 func isVowel(c byte) bool {
@@ -54,11 +62,12 @@ var single = [256]string{'f': "p", 'v': "p", 'q': "k", 'x': "ks"}
 
 // consonants unites what is one consonant in several spellings. In its result
 // j stands for j, dj, dz and z before a vowel.
-func consonants(w string) []byte {
-	out := make([]byte, 0, len(w)+2)
+func consonants(out []byte, w string) []byte {
 	for i := 0; i < len(w); {
 		s, n := sound(w, i)
-		out = append(out, s...)
+		for j := range len(s) {
+			out = append(out, s[j])
+		}
 		i += n
 	}
 	return out
@@ -116,9 +125,9 @@ func sound(w string, i int) (string, int) {
 }
 
 // vowels unites i, y and iy, drops what is written twice and a final h, and
-// levels the open a and o at the end of a Javanese word.
+// levels the open a and o at the end of a Javanese word. It writes over w.
 func vowels(w []byte) []byte {
-	out := make([]byte, 0, len(w))
+	out := w[:0]
 	for i, c := range w {
 		next := at(w, i+1)
 		switch {

@@ -17,6 +17,7 @@ import (
 type Index struct {
 	seed    maphash.Seed
 	scratch sync.Pool // *scratch
+	sieves  sync.Pool // *sieve
 
 	mu      sync.RWMutex // guards all below
 	dict    dictionary
@@ -24,6 +25,7 @@ type Index struct {
 	rows    rows
 	records records
 	lengths []uint8 // number of words of the names of each row, for the first pass over scores
+	births  []birth // of each row, for the first pass over possible doubles
 	places  places
 	names   interner // regions, leads, units
 	stages  map[casework.Stage]*posting
@@ -42,6 +44,7 @@ func New() *Index {
 		leads: map[uint32]*posting{}, units: map[uint32]*posting{},
 	}
 	x.scratch.New = func() any { return new(scratch) }
+	x.sieves.New = func() any { return new(sieve) }
 	return x
 }
 
@@ -131,7 +134,7 @@ func (x *Index) Remove(id casework.CaseID) {
 	x.facets(at, r, false)
 	x.records.wipe(r)
 	x.places.drop(&x.rows, raw)
-	x.lengths[at] = 0
+	x.lengths[at], x.births[at] = 0, birth{}
 	*r = row{id: r.id, changed: r.changed, round: r.round + 1, gone: true} // order still sorts by id and time
 	x.live--
 }
@@ -179,7 +182,7 @@ func (x *Index) put(d draft) (moment, bool) {
 	at, known := x.places.find(&x.rows, d.id)
 	if !known {
 		at = x.rows.grow()
-		x.lengths = append(x.lengths, 0)
+		x.lengths, x.births = append(x.lengths, 0), append(x.births, birth{})
 		x.live++
 	}
 	r := x.rows.at(at)
@@ -217,7 +220,7 @@ func (x *Index) write(at uint32, r *row, d draft, known bool) {
 	}
 	r.id, r.person, r.changed = d.id, d.person, d.e.Changed.UnixNano()
 	r.lead, r.unit, r.region = x.names.id(string(d.e.Lead)), x.names.id(d.e.Unit), x.names.id(d.e.Region)
-	r.bornFirst, r.bornLast = days(d.e.Born.First), days(d.e.Born.Last)
+	x.births[at] = birthOf(d.e.Born)
 	r.stage, r.state, r.sex, r.secrecy = d.e.Stage, d.e.State, sexOf(d.e.Sex), secrets(d.e.Secrecy)
 }
 

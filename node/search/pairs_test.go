@@ -4,7 +4,6 @@ import (
 	"encoding/csv"
 	"fmt"
 	"os"
-	"slices"
 	"sync"
 	"testing"
 
@@ -118,17 +117,6 @@ func BenchmarkPairs(b *testing.B) {
 	b.ReportMetric(float64(len(all)), "pairs")
 	for _, w := range c.wrong {
 		b.Log(w)
-	}
-}
-
-// BenchmarkDoubles measures the look for doubles at the intake desk, among
-// 20,000 people, by misspelt names.
-func BenchmarkDoubles(b *testing.B) {
-	x, people := crowd(), slices.Collect(search.Invented(1, 20_000))
-	b.ResetTimer()
-	for i := range b.N {
-		p := people[i*7919%len(people)]
-		x.Doubles(search.Candidate{Names: []string{search.Misspell(p.Names[0], uint64(i))}, Born: p.Born, Sex: p.Sex, Mother: p.Mother}, nil, 5)
 	}
 }
 

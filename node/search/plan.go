@@ -124,7 +124,7 @@ func (x *Index) withBeginners(stem string, sounds []neighbour) []neighbour {
 
 // stemOf spells the beginning of a word as it sounds, its end left open.
 func stemOf(word string) []byte {
-	k := consonants(word)
+	k := consonants(nil, word)
 	if n := len(k); n > 1 && word[len(word)-1] == 'z' {
 		k[n-1] = 'j'
 	}
@@ -184,16 +184,9 @@ func (x *Index) rarity(t term) float32 {
 // split adds the ways in which term i is two words of a person: Nuraida for Nur
 // Aida.
 func (x *Index) split(p *plan, i int) {
-	text := p.terms[i].text
-	for at := 3; at <= len(text)-3; at++ {
-		a, ok := x.dict.keyOf[keyOf(text[:at])]
-		if !ok {
-			continue
-		}
-		if b, ok := x.dict.keyOf[keyOf(text[at:])]; ok {
-			p.compounds = append(p.compounds, way{i, i, [2]keyID{a, b}, 2, joined})
-		}
-	}
+	x.dict.splits(p.terms[i].text, 2, 3, func(a, b keyID) {
+		p.compounds = append(p.compounds, way{i, i, [2]keyID{a, b}, 2, joined})
+	})
 }
 
 // join adds the ways in which terms i and i+1 are one word of a person, with at

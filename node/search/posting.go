@@ -67,6 +67,16 @@ func (p *posting) each(buf []uint32, f func([]uint32)) {
 	}
 }
 
+func (p *posting) appendTo(places []uint32) []uint32 {
+	if p.bits == nil {
+		return append(places, p.list...)
+	}
+	had, more := len(places), p.len()
+	places = slices.Grow(places, more)[:had+more]
+	p.bits.ManyIterator().NextMany(places[had:])
+	return places
+}
+
 // both calls f with each entry that is in p and in q.
 func (p *posting) both(q *posting, f func(uint32)) {
 	if p.bits != nil && q.bits != nil {
@@ -76,7 +86,7 @@ func (p *posting) both(q *posting, f func(uint32)) {
 		}
 		return
 	}
-	if p.bits != nil {
+	if p.bits != nil || q.bits == nil && len(q.list) < len(p.list) {
 		p, q = q, p
 	}
 	for _, at := range p.list {

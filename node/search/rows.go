@@ -20,8 +20,6 @@ type row struct {
 	lead       uint32
 	unit       uint32
 	region     uint32
-	bornFirst  int32 // days since 1970, unknownDay if not known
-	bornLast   int32
 	round      uint16 // grows when the numbers change: numbers of an older round are stale
 	size       uint8  // length of the record
 	stage      casework.Stage
@@ -39,6 +37,8 @@ func days(t time.Time) int32 {
 	}
 	return int32(t.Unix() / 86400)
 }
+
+func birthOf(b casework.Born) birth { return birth{days(b.First), days(b.Last)} }
 
 func sexOf(s string) byte {
 	if s == "L" || s == "P" {

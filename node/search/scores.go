@@ -127,10 +127,10 @@ const (
 
 // A rowCopy is what an exact score needs of a row.
 type rowCopy struct {
-	record              []wordID
-	changed             int64
-	bornFirst, bornLast int32
-	first               wordID // of record; reading it brings the record into the processor's cache
+	record  []wordID
+	changed int64
+	born    birth
+	first   wordID // of record; reading it brings the record into the processor's cache
 }
 
 // scoreExactly fills s.scores. The rows lie all over the memory: in short loops of their own the
@@ -139,7 +139,7 @@ func (x *Index) scoreExactly(s *scratch, places []uint32) {
 	s.copies = slices.Grow(s.copies[:0], len(places))[:len(places)]
 	for i, at := range places {
 		r, c := x.rows.at(at), &s.copies[i]
-		c.record, c.changed, c.bornFirst, c.bornLast = x.records.of(r), r.changed, r.bornFirst, r.bornLast
+		c.record, c.changed, c.born = x.records.of(r), r.changed, x.births[at]
 	}
 	for i := range s.copies {
 		s.copies[i].first = s.copies[i].record[0]
@@ -164,7 +164,7 @@ func (x *Index) likeness(p *plan, at uint32, r *rowCopy) score {
 			}
 		}
 	}
-	if p.year != 0 && (r.bornFirst == unknownDay || r.bornFirst > p.yearEnds || r.bornLast < p.yearBegins) {
+	if p.year != 0 && (r.born.first == unknownDay || r.born.first > p.yearEnds || r.born.last < p.yearBegins) {
 		best.like -= otherYear
 	}
 	best.like = min(max(best.like, 0), 1)
@@ -203,7 +203,7 @@ func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
 			continue
 		}
 		words++
-		if !p.mayMean(x.dict.soundOf[id-firstWord]) {
+		if !p.mayMean(x.dict.traits[id-firstWord].sound) {
 			continue
 		}
 		known := &p.judged[id%wordID(len(p.judged))]
@@ -265,7 +265,7 @@ func (x *Index) judgeWord(p *plan, id wordID) judgedWord {
 // holds reports whether a name has all sounds.
 func (x *Index) holds(one []wordID, keys []keyID) bool {
 	for _, k := range keys {
-		if !slices.ContainsFunc(one, func(id wordID) bool { return id >= firstWord && x.dict.soundOf[id-firstWord] == k }) {
+		if !slices.ContainsFunc(one, func(id wordID) bool { return id >= firstWord && x.dict.traits[id-firstWord].sound == k }) {
 			return false
 		}
 	}

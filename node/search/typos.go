@@ -1,6 +1,7 @@
 package search
 
 import (
+	"slices"
 	"strings"
 )
 
@@ -12,32 +13,32 @@ var birthOrder = []map[string]int{
 	{"satu": 1, "dua": 2, "tiga": 3, "empat": 4},
 }
 
-// longestOfOrder is the length of the longest word in birthOrder.
-const longestOfOrder = 6
+// placeAmongChildren returns what birthOrder says of a word: four bits for each of its ways to count.
+func placeAmongChildren(text string) (set uint16) {
+	for i, order := range birthOrder {
+		if n := order[text]; n != 0 {
+			set |= 1 << (4*i + n - 1)
+		}
+	}
+	return set
+}
+
+const balineseOrder = 0b1111
 
 // siblings reports whether two names tell different places among the children.
 func siblings(a, b []word) bool {
-	for _, order := range birthOrder {
-		p := placesIn(a, order)
-		if p == 0 {
-			continue
-		}
-		if q := placesIn(b, order); q != 0 && p&q == 0 {
+	p, q := placesIn(a), placesIn(b)
+	for i := range birthOrder {
+		if way := uint16(0b1111) << (4 * i); p&way != 0 && q&way != 0 && p&q&way == 0 {
 			return true
 		}
 	}
 	return false
 }
 
-// placesIn is the set of places that words tell, as bits.
-func placesIn(words []word, order map[string]int) (set int) {
-	for _, w := range words {
-		if len(w.text) > longestOfOrder {
-			continue
-		}
-		if n := order[w.text]; n != 0 {
-			set |= 1 << n
-		}
+func placesIn(words []word) (set uint16) {
+	for i := range words {
+		set |= words[i].order
 	}
 	return set
 }
@@ -56,9 +57,9 @@ func alikeness(a, b word, beside bool) (like float32) {
 	switch {
 	case a.text == b.text:
 		return 1
-	case unlikeAtBothEnds(a.text, b.text) && unlikeAtBothEnds(a.key, b.key) && !sameBirth(a.text, b.text):
+	case unlikeAtBothEnds(a.text, b.text) && unlikeAtBothEnds(a.key, b.key) && !sameBirth(a, b):
 		return 0
-	case a.key == b.key, sameBirth(a.text, b.text), sameButVowels(a.key, b.key), shortened(a.text, b.text), shortened(b.text, a.text):
+	case a.key == b.key, sameBirth(a, b), sameButVowels(a.key, b.key), shortened(a.text, b.text), shortened(b.text, a.text):
 		like = 1
 	case slip(a, b, beside):
 		like = alikeWord
@@ -83,13 +84,7 @@ func oneLetterApart(a, b string) bool {
 }
 
 // sameBirth reports whether both words tell the same place: Made is Kadek.
-func sameBirth(a, b string) bool {
-	if max(len(a), len(b)) > longestOfOrder {
-		return false
-	}
-	n := birthOrder[0][a]
-	return n != 0 && n == birthOrder[0][b]
-}
+func sameBirth(a, b word) bool { return a.order&b.order&balineseOrder != 0 }
 
 // tellApart reports whether two words differ in nothing but endings that tell
 // two names apart. Old o and new a at the end of one Javanese word do not, but
@@ -151,8 +146,13 @@ func levelOf(c byte) byte {
 // Yakob, Anton, Frans.
 func shortened(short, long string) bool {
 	end, ok := strings.CutPrefix(long, short)
-	return ok && len(short) >= 4 && !isVowel(short[len(short)-1]) && (end == "us" || end == "ius" || end == "iskus")
+	return ok && len(short) >= 4 && !isVowel(short[len(short)-1]) && slices.Contains(latinEnds, end)
 }
+
+var latinEnds = []string{"us", "ius", "iskus"}
+
+// shortestSlip is the fewest letters of a word in which a slip is believed.
+const shortestSlip = 4
 
 // slip reports whether a and b are one word with one slip of the fingers. Two
 // names can differ in one letter too, so it asks what kind of slip it was, and
@@ -163,7 +163,7 @@ func slip(a, b word, beside bool) bool {
 		d, ok = difference(a.key, b.key)
 	}
 	switch {
-	case !ok || min(len(a.text), len(b.text)) < 4:
+	case !ok || min(len(a.text), len(b.text)) < shortestSlip:
 		return false
 	case d.silent():
 		return true

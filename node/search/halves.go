@@ -1,0 +1,94 @@
+package search
+
+import "math/bits"
+
+// halves finds the sounds of the words that are one slip away from another, without passing all of
+// them. One slip leaves either the letters before the middle one or those behind it as they are, so
+// each word is filed under both halves. There, vowels that differ by region count as one letter.
+type halves map[uint32][]filedWord
+
+// A filedWord has all that a search asks of it, so that passing a shelf follows no pointer.
+type filedWord struct {
+	letters packed
+	level   uint32 // see levelHash
+	sound   keyID
+}
+
+// packed holds the first letters of a word, the first in the lowest bits.
+type packed uint64
+
+const (
+	letterBits    = 5
+	letterMask    = 1<<letterBits - 1
+	packedLetters = 12
+)
+
+func pack(text string) (p packed) {
+	for i := range min(len(text), packedLetters) {
+		p |= packed(text[i]-'a'+1) << (i * letterBits)
+	}
+	return p
+}
+
+// oneSlip reports whether one slip at most makes b of a, as far as their packed letters tell. The
+// word of b is longer by more letters: -1, 0 or 1.
+func oneSlip(a, b packed, more int) bool {
+	same := bits.TrailingZeros64(uint64(a^b)) / letterBits * letterBits
+	known := packed(1<<((packedLetters-1)*letterBits)-1) >> same
+	a, b = a>>same, b>>same
+	restA, restB := a>>letterBits, b>>letterBits
+	switch more {
+	case -1:
+		return restA == b&known
+	case 1:
+		return restB == a&known
+	}
+	swapped := (a^restB)&letterMask == 0 && (b^restA)&letterMask == 0
+	return restA == restB || swapped && restA>>letterBits == restB>>letterBits
+}
+
+// levelHash is the same for texts that differ in regional vowels only. Others that share it cost a
+// comparison, and change no answer.
+func levelHash(seed int, text string) uint32 {
+	const prime = 16777619 // of FNV
+	h := uint32(seed) * prime
+	for i := range len(text) {
+		h = (h ^ uint32(levelOf(text[i]))) * prime
+	}
+	return h
+}
+
+// shelves returns the places of the words of a length that begin, or end, as text does.
+func shelves(text string, length int) [2]uint32 {
+	return [2]uint32{levelHash(2*length, text[:length/2]), levelHash(2*length+1, text[len(text)-(length-1)/2:])}
+}
+
+func (h halves) add(text string, sound keyID) {
+	for _, shelf := range shelves(text, len(text)) {
+		h[shelf] = append(h[shelf], filedWord{pack(text), levelHash(0, text), sound})
+	}
+}
+
+// near calls f for every text that is at most one slip from this one, for some twice.
+func (h halves) near(text string, f func(keyID)) {
+	letters := pack(text)
+	for n := max(len(text)-1, 1); n <= len(text)+1; n++ {
+		for _, shelf := range shelves(text, n) {
+			for _, w := range h[shelf] {
+				if oneSlip(letters, w.letters, n-len(text)) {
+					f(w.sound)
+				}
+			}
+		}
+	}
+}
+
+// level calls f for every text that differs from this one in regional vowels at most.
+func (h halves) level(text string, f func(keyID)) {
+	level := levelHash(0, text)
+	for _, w := range h[shelves(text, len(text))[0]] {
+		if w.level == level {
+			f(w.sound)
+		}
+	}
+}
