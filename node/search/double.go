@@ -48,7 +48,7 @@ func (x *Index) Doubles(c Candidate, hide []casework.Secrecy, limit int) []Doubl
 	me := subjectOf(c)
 	s := x.sieves.Get().(*sieve)
 	defer x.sieves.Put(s)
-	x.mu.RLock()
+	x.lockToRead()
 	defer x.mu.RUnlock()
 	x.weighWords(&me)
 	type ranked struct {
@@ -103,7 +103,7 @@ func (x *Index) Score(a, b Candidate) (Band, []string) {
 		other, err := casework.ParseNIK(b.NIK)
 		sameNIK = err == nil && n == other
 	}
-	x.mu.RLock()
+	x.lockToRead()
 	defer x.mu.RUnlock()
 	x.weighWords(&p)
 	x.weighWords(&q)

@@ -28,7 +28,7 @@ func (x *Index) Find(q Query) []Hit {
 	}
 	q.Limit = min(q.Limit, MaxPage)
 	a := parseQuery(q.Text)
-	x.mu.RLock()
+	x.lockToRead()
 	defer x.mu.RUnlock()
 	w := x.compileFilter(q.Filter)
 	var hits []Hit
@@ -108,7 +108,7 @@ func (x *Index) ByNumber(text string, limit int) []Ref {
 	if !ok {
 		return nil
 	}
-	x.mu.RLock()
+	x.lockToRead()
 	defer x.mu.RUnlock()
 	var refs []Ref
 	x.numbers.find(n, false, func(at uint32, round uint16, _ bool) bool {

@@ -3,14 +3,14 @@ package search
 import "math/bits"
 
 // halves finds the sounds of the words that are one slip away from another, without passing all of
-// them. One slip leaves either the letters before the middle one or those behind it as they are, so
-// each word is filed under both halves. There, vowels that differ by region count as one letter.
+// them. One slip leaves either the letters before one near the middle or those behind it as they are,
+// so each word is filed under both halves. There, regional vowels count as one letter.
 type halves map[uint32][]filedWord
 
 // A filedWord has all that a search asks of it, so that passing a shelf follows no pointer.
 type filedWord struct {
 	letters packed
-	level   uint32 // see levelHash
+	set     uint32 // see levelSet
 	sound   keyID
 }
 
@@ -47,6 +47,15 @@ func oneSlip(a, b packed, more int) bool {
 	return restA == restB || swapped && restA>>letterBits == restB>>letterBits
 }
 
+// levelSet has a bit for each letter that text holds an odd number of times, regional vowels
+// levelled. One slip changes two bits at most, which tells most words apart without a branch.
+func levelSet(text string) (set uint32) {
+	for i := range len(text) {
+		set ^= 1 << (levelOf(text[i]) - 'a')
+	}
+	return set
+}
+
 // levelHash is the same for texts that differ in regional vowels only. Others that share it cost a
 // comparison, and change no answer.
 func levelHash(seed int, text string) uint32 {
@@ -60,22 +69,24 @@ func levelHash(seed int, text string) uint32 {
 
 // shelves returns the places of the words of a length that begin, or end, as text does.
 func shelves(text string, length int) [2]uint32 {
-	return [2]uint32{levelHash(2*length, text[:length/2]), levelHash(2*length+1, text[len(text)-(length-1)/2:])}
+	front := length * 3 / 7 // names have fewer endings than beginnings
+	back := length - front - 1
+	return [2]uint32{levelHash(2*length, text[:front]), levelHash(2*length+1, text[len(text)-back:])}
 }
 
 func (h halves) add(text string, sound keyID) {
 	for _, shelf := range shelves(text, len(text)) {
-		h[shelf] = append(h[shelf], filedWord{pack(text), levelHash(0, text), sound})
+		h[shelf] = append(h[shelf], filedWord{pack(text), levelSet(text), sound})
 	}
 }
 
 // near calls f for every text that is at most one slip from this one, for some twice.
 func (h halves) near(text string, f func(keyID)) {
-	letters := pack(text)
+	letters, set := pack(text), levelSet(text)
 	for n := max(len(text)-1, 1); n <= len(text)+1; n++ {
 		for _, shelf := range shelves(text, n) {
 			for _, w := range h[shelf] {
-				if oneSlip(letters, w.letters, n-len(text)) {
+				if bits.OnesCount32(set^w.set) <= 2 && oneSlip(letters, w.letters, n-len(text)) {
 					f(w.sound)
 				}
 			}
@@ -83,11 +94,12 @@ func (h halves) near(text string, f func(keyID)) {
 	}
 }
 
-// level calls f for every text that differs from this one in regional vowels at most.
+// level calls f for every text that differs from this one in regional vowels at most, and for a few
+// others with the same first half.
 func (h halves) level(text string, f func(keyID)) {
-	level := levelHash(0, text)
+	set := levelSet(text)
 	for _, w := range h[shelves(text, len(text))[0]] {
-		if w.level == level {
+		if w.set == set {
 			f(w.sound)
 		}
 	}

@@ -18,6 +18,7 @@ type Index struct {
 	seed    maphash.Seed
 	scratch sync.Pool // *scratch
 	sieves  sync.Pool // *sieve
+	backlog backlog
 
 	mu      sync.RWMutex // guards all below
 	dict    dictionary
@@ -50,7 +51,7 @@ func New() *Index {
 
 // Len returns the number of entries.
 func (x *Index) Len() int {
-	x.mu.RLock()
+	x.lockToRead()
 	defer x.mu.RUnlock()
 	return x.live
 }
@@ -62,10 +63,9 @@ func (x *Index) Add(e Entry) error {
 	if err != nil {
 		return err
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if m, moved := x.put(d); moved {
-		x.arrange(m)
+	if x.backlog.add(&d) >= loadBatch {
+		x.lockToWrite()
+		x.mu.Unlock()
 	}
 	return nil
 }
@@ -96,7 +96,7 @@ func (x *Index) Load(entries iter.Seq[Entry]) error {
 	drafts <- batch
 	close(drafts)
 	moments := <-done
-	x.mu.Lock()
+	x.lockToWrite()
 	defer x.mu.Unlock()
 	x.order = append(x.order, moments...)
 	x.tidy()
@@ -107,7 +107,7 @@ func (x *Index) Load(entries iter.Seq[Entry]) error {
 const loadBatch = 256
 
 func (x *Index) putAll(batch []draft, moments []moment) []moment {
-	x.mu.Lock()
+	x.lockToWrite()
 	defer x.mu.Unlock()
 	for _, d := range batch {
 		if m, moved := x.put(d); moved {
@@ -123,7 +123,7 @@ func (x *Index) Remove(id casework.CaseID) {
 	if !ok {
 		return
 	}
-	x.mu.Lock()
+	x.lockToWrite()
 	defer x.mu.Unlock()
 	at, ok := x.places.find(&x.rows, raw)
 	if !ok {
@@ -141,7 +141,8 @@ func (x *Index) Remove(id casework.CaseID) {
 
 // A draft is an entry read and folded, before the lock is taken.
 type draft struct {
-	e       Entry
+	e       Entry // its lists are the caller's again once the draft is made
+	secrecy uint8
 	id      [16]byte
 	person  [16]byte
 	names   []name
@@ -151,7 +152,7 @@ type draft struct {
 }
 
 func (x *Index) draft(e Entry) (draft, error) {
-	d := draft{e: e}
+	d := draft{e: e, secrecy: secrets(e.Secrecy)}
 	var ok bool
 	if d.id, ok = rawID(string(e.ID)); !ok {
 		return d, casework.Invalid.Because("the id of a case has 32 hex digits")
@@ -221,7 +222,7 @@ func (x *Index) write(at uint32, r *row, d draft, known bool) {
 	r.id, r.person, r.changed = d.id, d.person, d.e.Changed.UnixNano()
 	r.lead, r.unit, r.region = x.names.id(string(d.e.Lead)), x.names.id(d.e.Unit), x.names.id(d.e.Region)
 	x.births[at] = birthOf(d.e.Born)
-	r.stage, r.state, r.sex, r.secrecy = d.e.Stage, d.e.State, sexOf(d.e.Sex), secrets(d.e.Secrecy)
+	r.stage, r.state, r.sex, r.secrecy = d.e.Stage, d.e.State, sexOf(d.e.Sex), d.secrecy
 }
 
 // record writes the names of d as word ids and marks, and counts the words that

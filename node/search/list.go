@@ -45,7 +45,7 @@ func (x *Index) List(f Filter, cursor string, limit int) ([]Ref, string, error) 
 	if limit <= 0 || limit > MaxPage {
 		limit = MaxPage
 	}
-	x.mu.RLock()
+	x.lockToRead()
 	defer x.mu.RUnlock()
 	w := x.compileFilter(f)
 	if w.none {
@@ -71,7 +71,7 @@ func (x *Index) List(f Filter, cursor string, limit int) ([]Ref, string, error) 
 
 // Counts returns how many cases there are in each state.
 func (x *Index) Counts() map[casework.State]int {
-	x.mu.RLock()
+	x.lockToRead()
 	defer x.mu.RUnlock()
 	out := map[casework.State]int{}
 	for s, p := range x.states {
@@ -163,9 +163,12 @@ func (x *Index) compareMoments(a, b moment) int {
 
 // arrange puts m where it belongs in the order, nearly always at the end.
 func (x *Index) arrange(m moment) {
-	i, found := slices.BinarySearchFunc(x.order, m, x.compareMoments)
-	if !found {
-		x.order = slices.Insert(x.order, i, m)
+	from := max(len(x.order)-loadBatch, 0)
+	if from > 0 && m.changed <= x.order[from].changed {
+		from = 0
+	}
+	if i, found := slices.BinarySearchFunc(x.order[from:], m, x.compareMoments); !found {
+		x.order = slices.Insert(x.order, from+i, m)
 	}
 	if len(x.order) > 2*x.live+1024 {
 		x.tidy()

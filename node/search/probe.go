@@ -8,6 +8,7 @@ import "strings"
 type probe struct {
 	words    []word // the own words, then those of the father
 	own      int
+	initials uint32 // a bit for the first letter of each word
 	partners []partner
 	placeOf  []uint32 // by keyID: its place in partners + 1, or 0
 }
@@ -26,6 +27,7 @@ func (p *probe) aim(d *dictionary, n comparableName) {
 	}
 	p.words, p.own = append(append(p.words, n.own...), n.father...), len(n.own)
 	for i, w := range p.words {
+		p.initials |= w.start.initial()
 		if w.sound != noKey {
 			p.pair(i, w.sound, w.weight)
 		}
@@ -53,7 +55,7 @@ func (p *probe) wipe() {
 	}
 	clear(p.words)
 	clear(p.partners)
-	p.words, p.partners = p.words[:0], p.partners[:0]
+	p.words, p.partners, p.initials = p.words[:0], p.partners[:0], 0
 }
 
 // variants calls f with the sounds that alikeness may accept for w, and with the most that it
@@ -119,6 +121,9 @@ func (p *probe) atMost(d *dictionary, name []wordID) (points float32, same bool)
 		} else if !father {
 			theirs.add(commonWord, w.optional)
 		}
+		if p.initials&w.start.initial() == 0 {
+			continue
+		}
 		for i := range p.words {
 			if v := p.words[i].start; v.begins(w.start) && i+1 < len(p.words) || w.start.begins(v) && j+1 < len(name) {
 				return fullName, true // they may be written as one word here and as two there
@@ -128,8 +133,8 @@ func (p *probe) atMost(d *dictionary, name []wordID) (points float32, same bool)
 	if pairs == 0 {
 		return 0, false
 	}
-	for i, w := range p.words[:p.own] {
-		if paired&(1<<i) == 0 {
+	for i := range p.own {
+		if w := &p.words[i]; paired&(1<<i) == 0 {
 			mine.add(w.weight, w.optional)
 		}
 	}

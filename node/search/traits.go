@@ -38,3 +38,5 @@ func (s start) begins(long start) bool {
 	kept := min(max(length, 2)-1, startLetters)
 	return (s^long)&(1<<(kept*letterBits)-1) == 0 && length < long>>lengthShift
 }
+
+func (s start) initial() uint32 { return 1 << (s & letterMask) }

@@ -26,9 +26,13 @@ const (
 // parse reads the names in text: one, or several if it holds an alias. It never
 // fails; text without a name gives none.
 func parse(text string) []name {
+	if text == "" {
+		return nil
+	}
 	var out []name
-	for i, part := range strings.Split(plain(text), "@") {
-		out = append(out, parsePart(strings.Fields(part), i > 0)...)
+	another := false
+	for part := range strings.SplitSeq(plain(text), "@") {
+		out, another = appendNames(out, strings.Fields(part), another), true
 	}
 	return out
 }
@@ -42,6 +46,8 @@ func plain(text string) string {
 		text = norm.NFD.String(strings.ToValidUTF8(text, " "))
 	}
 	var b strings.Builder
+	b.Grow(len(text) + 8)
+	b.WriteByte(' ')
 	number := false
 	for _, r := range text {
 		r = unicode.ToLower(r)
@@ -61,7 +67,8 @@ func plain(text string) string {
 			b.WriteByte(' ')
 		}
 	}
-	s := " " + b.String() + " "
+	b.WriteByte(' ')
+	s := b.String()
 	if strings.Contains(s, "/") {
 		s = slashes(childOf.Replace(s))
 	}
@@ -98,13 +105,12 @@ func slashes(s string) string {
 	return s
 }
 
-// parsePart reads the words of one or more names. What is in brackets may be
+// appendNames reads the words of one or more names. What is in brackets may be
 // another name, or say whose wife somebody is, or how old.
-func parsePart(fields []string, another bool) []name {
+func appendNames(out []name, fields []string, another bool) []name {
 	if another && len(fields) > 0 && (relations[fields[0]] || isNumber(fields[0])) {
-		return nil
+		return out
 	}
-	var out []name
 	r := nameParser{another: another}
 	for i, f := range fields {
 		next := ""
@@ -204,6 +210,9 @@ func (r *nameParser) keep(w string) {
 	if r.inBin {
 		r.father = append(r.father, w)
 		return
+	}
+	if r.own == nil {
+		r.own = make([]string, 0, 4)
 	}
 	r.own = append(r.own, w)
 }
