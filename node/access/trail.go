@@ -2,6 +2,7 @@ package access
 
 import (
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
@@ -57,6 +58,9 @@ func (t Trail) Record(tx casework.Tx, line casework.Line) error {
 	return wrapError("audit head", tx.Put(table.Settings, casework.NodeOwner, trailHeadID, head))
 }
 
+// CopyOfRow lets the store keep the head decoded: nearly every update reads it.
+func (h trailHead) CopyOfRow() any { return h }
+
 // index files a line under its case. A denied line may name a case that never
 // was; it is not filed, because the first row of an owner makes a key for it,
 // and guessing ids must not make keys.
@@ -98,7 +102,11 @@ func lineOf(by casework.Actor, act, outcome, why string) casework.Line {
 }
 
 // lineID is the row of line seq: sixteen hex digits sort as numbers do.
-func lineID(seq uint64) string { return fmt.Sprintf("%016x", seq) }
+func lineID(seq uint64) string {
+	var raw [8]byte
+	binary.BigEndian.PutUint64(raw[:], seq)
+	return hex.EncodeToString(raw[:])
+}
 
 // digest is the hash of a line: SHA-256 over the hash before it and the line's
 // JSON with an empty hash. Fields of a line may be added later only with
@@ -121,8 +129,8 @@ func digest(line casework.Line) (string, error) {
 func tidy(line casework.Line) casework.Line {
 	line.At = line.At.UTC().Round(0)
 	fields := reflect.ValueOf(&line).Elem()
-	for _, f := range fields.Fields() {
-		if f.Kind() == reflect.String {
+	for i := range fields.NumField() {
+		if f := fields.Field(i); f.Kind() == reflect.String {
 			f.SetString(strings.ToValidUTF8(f.String(), "\uFFFD"))
 		}
 	}

@@ -67,7 +67,7 @@ func home(c casework.Case) casework.CaseID { return cmp.Or(c.Home, c.ID) }
 // putPerson writes the person of the case, and keeps it for the index entry.
 func (f *caseTx) putPerson(p casework.Person) error {
 	f.p = &p
-	return put(f.tx, table.Persons, home(f.c), string(p.ID), p)
+	return put(f.tx, table.Persons, home(f.c), string(p.ID), f.p)
 }
 
 func put(tx casework.Tx, t table.Name, owner casework.CaseID, id string, v any) error {
@@ -89,7 +89,7 @@ func count(tx casework.Tx, t table.Name, owner casework.CaseID) (int, error) {
 // save writes the case if anything about it changed. Version grows with the
 // case's own fields; touched says that something beside them has changed.
 func (f *caseTx) save(touched bool) error {
-	changed := !reflect.DeepEqual(f.was, f.c)
+	changed := !reflect.DeepEqual(&f.was, &f.c)
 	if !changed && !touched {
 		return nil
 	}
@@ -112,7 +112,7 @@ func (f *caseTx) save(touched bool) error {
 	if err := f.writeCounters(); err != nil {
 		return err
 	}
-	if err := put(f.tx, table.Cases, f.c.ID, string(f.c.ID), f.c); err != nil {
+	if err := put(f.tx, table.Cases, f.c.ID, string(f.c.ID), &f.c); err != nil {
 		return err
 	}
 	f.was = f.c

@@ -3,6 +3,7 @@ package caseload
 import (
 	"context"
 	"fmt"
+	"maps"
 	"strconv"
 	"time"
 
@@ -28,6 +29,11 @@ type registerRow struct {
 	Case      casework.CaseID `json:"case,omitempty"`
 	At        time.Time       `json:"at"`
 	Cancelled string          `json:"cancelled,omitempty"`
+}
+
+// CopyOfRow lets the store keep the counters decoded.
+func (n counters) CopyOfRow() any {
+	return counters{maps.Clone(n.Numbers), maps.Clone(n.Registers), maps.Clone(n.States)}
 }
 
 func readCounters(tx casework.Tx) (counters, error) {

@@ -35,16 +35,14 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 		return casework.Case{}, casework.Person{}, nil, err
 	}
 	doubles, unseen := cs.doubleWarnings(by, in)
-	var (
-		f *caseTx
-		p casework.Person
-	)
+	var p casework.Person
+	f := &caseTx{Cases: cs, by: by.User, c: cs.newCase(by, in), now: now}
 	d := auditEntry{by, casework.Register, ofCase}
 	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
 			return err
 		}
-		f = &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: now}
+		f.tx = tx
 		var err error
 		if p, err = f.enrol(by, in); err != nil {
 			return err
@@ -286,6 +284,9 @@ func (cs *Cases) doubleWarnings(by casework.Actor, in casework.Intake) (told []c
 	}
 	// Ask for more than maxDoubles, because by may not find some of them.
 	matches := cs.cfg.Index.Doubles(casework.Person{Claims: in.Claims}, 4*maxDoubles)
+	if len(matches) == 0 {
+		return nil, nil
+	}
 	var may []casework.CaseID
 	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if may, err = cs.findableMatches(tx, by, matches); err != nil {

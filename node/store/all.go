@@ -33,9 +33,9 @@ func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, 
 
 // onlyInMemory lists the rows of t that the file does not have at all.
 func (v *view) onlyInMemory(t table.Name) (fresh []*item) {
-	v.mem.AscendGreaterOrEqual(&item{key: string(rune(inRows))}, func(it *item) bool {
+	v.mem.AscendGreaterOrEqual(slotOf(&item{key: string(rune(inRows))}), func(it slot) bool {
 		if rt, _, _ := partsOfKey(it.key[1:]); rt == t && !it.deletes() && v.rows.Get([]byte(it.key[1:])) == nil {
-			fresh = append(fresh, it)
+			fresh = append(fresh, it.item)
 		}
 		return true
 	})
@@ -72,7 +72,7 @@ func (v *view) walk(t table.Name, f func(c cell, owner, id string) (bool, error)
 		}
 		missed = 0
 		c := cell{key: key, value: value, listed: true}
-		it := find(v.mem, inBucket(inRows, key))
+		it := v.find(inBucket(inRows, key))
 		if it != nil {
 			c = cellOf(it)
 		}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"go.etcd.io/bbolt"
 
@@ -23,6 +24,8 @@ type journals struct {
 	moving  chan error // result of the checkpoint under way; nil if none
 	movedTo uint64     // commits up to this are in node.db
 	goal    uint64     // of the checkpoint under way, or of one that failed for lack of room
+
+	syncTook time.Duration // of the last commit
 }
 
 var journalNames = [2]string{"journal-a", "journal-b"}
@@ -122,10 +125,18 @@ func apply(s *seal, tx *bbolt.Tx, items []*item, seq uint64) error {
 	keys := tx.Bucket(keysBucket)
 	keys.FillPercent = 0.95 // numbers count up: nothing comes between
 	made := keys.Sequence()
-	for _, it := range items {
-		b, key := tx.Bucket(buckets[it.key[0]]), []byte(it.key[1:])
+	var (
+		b   *bbolt.Bucket
+		key []byte // bbolt copies it
+	)
+	rows := tx.Bucket(rowsBucket).Cursor()
+	for i, it := range items {
+		if i == 0 || it.key[0] != items[i-1].key[0] {
+			b = tx.Bucket(buckets[it.key[0]])
+		}
+		key = append(key[:0], it.key[1:]...)
 		if m != nil && it.key[0] == inRows {
-			m.row(key, b.Get(key))
+			m.row(key, valueAt(rows, key))
 			m.row(key, it.value)
 		}
 		var err error
@@ -206,9 +217,9 @@ func (db *DB) checkpointAll() error {
 // meanwhile, and collects the result with awaitCheckpoint or pollCheckpoint.
 func (db *DB) startCheckpoint() {
 	goal := db.journals.seq
-	var items []*item
-	db.memory.Ascend(func(it *item) bool {
-		items = append(items, it)
+	items := make([]*item, 0, db.memory.Len())
+	db.memory.Ascend(func(it slot) bool {
+		items = append(items, it.item)
 		return true
 	})
 	done := make(chan error, 1)
@@ -248,7 +259,7 @@ func (db *DB) endCheckpoint(err error) error {
 	}
 	db.journals.movedTo = db.journals.goal
 	rest := newMemory() // most of it goes: what stays is less work than what leaves
-	db.memory.Ascend(func(it *item) bool {
+	db.memory.Ascend(func(it slot) bool {
 		if it.seq > db.journals.goal {
 			rest.ReplaceOrInsert(it)
 		}

@@ -67,6 +67,7 @@ func openSeal(v Vault, tx *bbolt.Tx) (*seal, error) {
 
 // marking is marks while rows change.
 type marking struct {
+	buf []byte
 	marks
 	mac hash.Hash
 }
@@ -79,17 +80,14 @@ func (m *marking) row(key, value []byte) {
 		return
 	}
 	m.mac.Reset()
-	var size [8]byte
-	binary.BigEndian.PutUint32(size[:], uint32(len(key)))    //nolint:gosec // checkName bounds keys
-	binary.BigEndian.PutUint32(size[4:], uint32(len(value))) //nolint:gosec // maxRow bounds values
+	b := binary.BigEndian.AppendUint32(m.buf[:0], uint32(len(key))) //nolint:gosec // checkName bounds keys
+	b = binary.BigEndian.AppendUint32(b, uint32(len(value)))        //nolint:gosec // maxRow bounds values
 	// Head, nonce and tag of a sealed row are those of no other.
-	m.mac.Write(size[:])
-	m.mac.Write(key)
-	m.mac.Write(value[:min(len(value), 24)])
-	m.mac.Write(value[max(0, len(value)-16):])
-	var sum [sha256.Size]byte
+	b = append(append(b, key...), value[:min(len(value), 24)]...)
+	m.buf = append(b, value[max(0, len(value)-16):]...)
+	m.mac.Write(m.buf)
 	group := &m.marks[groupOf(key)]
-	subtle.XORBytes(group[:], group[:], m.mac.Sum(sum[:0]))
+	subtle.XORBytes(group[:], group[:], m.mac.Sum(m.buf[:0]))
 }
 
 // groupOf is the group of the owner of a row.

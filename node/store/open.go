@@ -63,10 +63,11 @@ type DB struct {
 	memory *memory      // what only the journal has; never changed once it is here
 	moment uint64       // grows whenever memory is published
 
-	seal     *seal    // the store's own key; not changed once the store is open
-	journals journals // of the writer
-	nextKey  uint64   // of the writer: number of the next data key
-	capture  *capture // of the writer: what a running compaction must catch up with
+	seal      *seal    // the store's own key; not changed once the store is open
+	journals  journals // of the writer
+	nextKey   uint64   // of the writer: number of the next data key
+	lastGroup int      // how many updates shared the last commit
+	capture   *capture // of the writer: what a running compaction must catch up with
 
 	ctx     context.Context // ends with Close, for the janitor
 	cancel  context.CancelFunc

@@ -92,8 +92,8 @@ func (q *queue) len() (n int, closed bool) {
 //
 // After a commit its callers come back one by one. So take lingers a moment for
 // as many as came last time: without that, commits would take turns between a
-// few callers and nearly all.
-func (q *queue) take(expect, most int, linger time.Duration) []*job {
+// few callers and nearly all. On a quick disk a sync more costs less than the wait.
+func (q *queue) take(expect, most int, syncTook time.Duration) []*job {
 	for {
 		n, closed := q.len()
 		if n > 0 {
@@ -104,15 +104,31 @@ func (q *queue) take(expect, most int, linger time.Duration) []*job {
 		}
 		<-q.bell
 	}
-	if expect > 1 && linger > 0 {
-		q.linger(min(expect, most), linger)
+	if expect > 1 && syncTook > quickSync {
+		q.linger(min(expect, most), min(syncTook/4, time.Millisecond))
+	}
+	if jobs := q.updates(most); len(jobs) > 0 {
+		return jobs
 	}
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	return q.cut(1)
+}
+
+const quickSync = time.Millisecond
+
+// updates takes at most most jobs, up to the first that runs alone. It does not wait.
+func (q *queue) updates(most int) []*job {
+	q.mu.Lock()
+	defer q.mu.Unlock()
 	n := 0
-	for n < len(q.jobs) && n < most && (n == 0 || q.jobs[n].alone == nil && q.jobs[0].alone == nil) {
+	for n < min(len(q.jobs), most) && q.jobs[n].alone == nil {
 		n++
 	}
+	return q.cut(n)
+}
+
+func (q *queue) cut(n int) []*job {
 	taken := q.jobs[:n:n]
 	q.jobs = q.jobs[n:]
 	if len(q.jobs) == 0 {

@@ -49,7 +49,11 @@ func ownerKey(owner string) []byte {
 func tablePrefix(t table.Name, owner string) []byte { return rowKey(t, owner, "") }
 
 func rowKey(t table.Name, owner, id string) []byte {
-	b := append(make([]byte, 0, 3+len(owner)+len(t)+len(id)), byte(len(owner)))
+	return appendRowKey(make([]byte, 0, 3+len(owner)+len(t)+len(id)), t, owner, id)
+}
+
+func appendRowKey(b []byte, t table.Name, owner, id string) []byte {
+	b = append(b, byte(len(owner)))
 	b = append(append(b, owner...), byte(len(t)))
 	return append(append(b, t...), id...)
 }
@@ -163,7 +167,9 @@ func cutHead(value []byte) (h rowHead, sealed []byte, err error) {
 func sealRow(p *packer, box cipher.AEAD, h rowHead, key, text, scratch []byte) (value, used []byte) {
 	used = p.pack(scratch[:0], text)
 	value = h.append(make([]byte, 0, 11+len(used)+box.Overhead()))
-	return box.Seal(value, nil, used, rowPlace(key, h.version)), used
+	packed := len(used)
+	used = appendRowPlace(used, key, h.version)
+	return box.Seal(value, nil, used[:packed], used[packed:]), used
 }
 
 // openRow undoes sealRow.
@@ -176,7 +182,11 @@ func openRow(p *packer, box cipher.AEAD, h rowHead, key, sealed, scratch []byte)
 }
 
 func rowPlace(key []byte, version byte) []byte {
-	b := append(make([]byte, 0, 15+len(key)), "serasi row v1\x00"...)
+	return appendRowPlace(make([]byte, 0, 15+len(key)), key, version)
+}
+
+func appendRowPlace(b, key []byte, version byte) []byte {
+	b = append(b, "serasi row v1\x00"...)
 	return append(append(b, key...), version)
 }
 

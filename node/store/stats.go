@@ -51,7 +51,7 @@ func (f *figures) begin() {
 	f.begun = time.Now()
 }
 
-func (f *figures) commit(updates int) (took time.Duration) {
+func (f *figures) commit(updates int) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	took, now := time.Since(f.begun), time.Now()
@@ -61,7 +61,6 @@ func (f *figures) commit(updates int) (took time.Duration) {
 	f.stats.Commits++
 	f.stats.Updates += uint64(updates)
 	f.stats.LastCommit = took
-	return took
 }
 
 // disk notes the free room and reports whether low changed.

@@ -44,9 +44,9 @@ type undo struct{ now, before *item }
 func (u *update) rollBack() {
 	for _, step := range slices.Backward(u.undo) {
 		if step.before != nil {
-			u.mem.ReplaceOrInsert(step.before)
+			u.mem.ReplaceOrInsert(slotOf(step.before))
 		} else {
-			u.mem.Delete(step.now)
+			u.mem.Delete(slotOf(step.now))
 		}
 	}
 	for _, owner := range u.made {
@@ -58,6 +58,9 @@ func (u *update) rollBack() {
 func (u *update) keep() {
 	for _, step := range u.undo {
 		u.group.items = append(u.group.items, step.now)
+		if step.before != nil && step.before.seq == 0 {
+			step.before.replaced = true
+		}
 	}
 	u.group.size += u.size
 }
@@ -65,8 +68,8 @@ func (u *update) keep() {
 func (u *update) After(f func()) { u.hooks = append(u.hooks, f) }
 
 func (u *update) set(it *item) {
-	before, _ := u.mem.ReplaceOrInsert(it)
-	u.undo = append(u.undo, undo{it, before})
+	before, _ := u.mem.ReplaceOrInsert(slotOf(it))
+	u.undo = append(u.undo, undo{it, before.item})
 	u.size += len(it.key) + len(it.value) + len(it.text)
 }
 
@@ -118,21 +121,23 @@ func (u *update) Put(t table.Name, owner, id string, value any) error {
 		u.lack = errFull()
 		return u.lack
 	}
-	text, err := json.Marshal(value)
-	if err != nil {
+	it := &item{key: itemKey(t, owner, id), ver: u.db.cfg.schema(t)}
+	var err error
+	if hot, ok := value.(hotRow); ok {
+		it.decoded = hot
+	} else if it.text, err = json.Marshal(value); err != nil {
 		return fmt.Errorf("store: write a row of table %s: %T does not become JSON", t, value)
 	}
-	if len(text) > maxRow || u.size > updateSize {
+	if len(it.text) > maxRow || u.size > updateSize {
 		return casework.Invalid.Because("this is too large to be stored at once")
 	}
-	key, err := u.ownerKey(owner)
-	if err != nil {
+	if it.box, err = u.ownerKey(owner); err != nil {
 		return err
 	}
-	if owner != casework.NodeOwner && !u.db.hasOwned(t) && find(u.mem, inBucket(inMeta, ownedKey(t))) == nil {
+	if owner != casework.NodeOwner && !u.db.hasOwned(t) && u.find(inBucket(inMeta, ownedKey(t))) == nil {
 		u.set(&item{key: inBucket(inMeta, ownedKey(t)), value: []byte{1}})
 	}
-	u.set(&item{key: inBucket(inRows, rowKey(t, owner, id)), text: text, box: key, ver: u.db.cfg.schema(t)})
+	u.set(it)
 	u.notifyWatcher(t, owner, id)
 	return nil
 }
@@ -141,7 +146,7 @@ func (u *update) Delete(t table.Name, owner, id string) error {
 	if err := u.check(t, owner, id); err != nil {
 		return err
 	}
-	u.set(&item{key: inBucket(inRows, rowKey(t, owner, id))})
+	u.set(&item{key: itemKey(t, owner, id)})
 	u.notifyWatcher(t, owner, id)
 	return nil
 }

@@ -27,12 +27,37 @@ type view struct {
 	ended      bool
 	moment     uint64 // see Moment
 
+	seeker *seeker
+
 	lastNo  uint64 // the key used last: rows of an owner come together
 	lastBox cipher.AEAD
 }
 
 func (db *DB) newView(tx *bbolt.Tx, mem *memory) *view {
-	return &view{db: db, rows: tx.Bucket(rowsBucket), keys: tx.Bucket(keysBucket), mem: mem}
+	rows := tx.Bucket(rowsBucket)
+	return &view{db: db, rows: rows, keys: tx.Bucket(keysBucket), mem: mem, seeker: &seeker{rows: rows.Cursor()}}
+}
+
+// A seeker is what one lookup after the other can use again.
+type seeker struct {
+	rows   *bbolt.Cursor
+	key    []byte
+	wanted item
+}
+
+// find returns what memory says of a key, nil if nothing.
+func (v *view) find(key string) *item {
+	v.seeker.wanted.key = key
+	found, _ := v.mem.Get(slotOf(&v.seeker.wanted))
+	return found.item
+}
+
+// valueAt is Bucket.Get, which makes a new cursor each time.
+func valueAt(c *bbolt.Cursor, key []byte) []byte {
+	if found, value := c.Seek(key); bytes.Equal(found, key) {
+		return value
+	}
+	return nil
 }
 
 // View runs f on what was durable when it began. Views inside views, and
@@ -96,29 +121,30 @@ func (db *DB) settled(ctx context.Context) (tx *bbolt.Tx, err error) {
 // cell is one row found: as stored, or, inside the commit that writes it, as
 // JSON.
 type cell struct {
-	key    []byte // of the bucket rows
-	value  []byte
-	text   []byte
-	ver    byte
-	listed bool // met in a walk over all rows: its key is not kept ready
+	key     []byte // of the bucket rows
+	value   []byte
+	text    []byte
+	decoded hotRow
+	ver     byte
+	listed  bool // met in a walk over all rows: its key is not kept ready
 }
 
 func cellOf(it *item) cell {
-	return cell{key: []byte(it.key[1:]), value: it.value, text: it.text, ver: it.ver}
+	return cell{key: []byte(it.key[1:]), value: it.value, text: it.text, decoded: it.decoded, ver: it.ver}
 }
 
-func (it *item) deletes() bool { return it.value == nil && it.text == nil }
+func (it *item) deletes() bool { return it.value == nil && it.text == nil && it.decoded == nil }
 
 // stored returns the value of a key that is sealed elsewhere or not at all; nil
 // if there is none.
 func (v *view) stored(letter byte, key []byte) []byte {
-	if it := find(v.mem, inBucket(letter, key)); it != nil {
+	if it := v.find(inBucket(letter, key)); it != nil {
 		return it.value
 	}
 	if letter == inKeys {
 		return v.keys.Get(key)
 	}
-	return v.rows.Get(key)
+	return valueAt(v.seeker.rows, key)
 }
 
 // box returns the cipher of the data key with number no. Keep says whether to
@@ -145,6 +171,10 @@ func (v *view) box(no uint64, keep bool) (cipher.AEAD, error) {
 func (v *view) open(c cell) (version byte, text []byte, err error) {
 	if c.text != nil {
 		return c.ver, c.text, nil
+	}
+	if c.value == nil && c.decoded != nil {
+		text, err = encodeHot(c.decoded)
+		return c.ver, text, err
 	}
 	h, sealed, err := cutHead(c.value)
 	if err != nil {
@@ -180,17 +210,20 @@ func (v *view) Get(t table.Name, owner, id string, into any) (bool, error) {
 	if err := v.check(t, owner, id); err != nil {
 		return false, err
 	}
-	key := rowKey(t, owner, id)
-	it := find(v.mem, inBucket(inRows, key))
+	v.seeker.key = appendRowKey(v.seeker.key[:0], t, owner, id)
+	key := v.seeker.key
+	it := v.find(inBucket(inRows, key))
 	switch {
 	case it == nil:
-		value := v.rows.Get(key)
+		value := valueAt(v.seeker.rows, key)
 		if value == nil {
 			return false, nil
 		}
 		return true, v.decode(t, cell{key: key, value: value}, into)
 	case it.deletes():
 		return false, nil
+	case it.copyDecoded(into):
+		return true, nil
 	default:
 		return true, v.decode(t, cellOf(it), into)
 	}
@@ -238,11 +271,12 @@ func (v *view) scan(prefix, from []byte, f func(cell) (bool, error)) (err error)
 		}
 		return true
 	}
-	v.mem.AscendGreaterOrEqual(&item{key: inBucket(inRows, from)}, func(it *item) bool {
-		if !strings.HasPrefix(it.key, inBucket(inRows, prefix)) {
+	inMemory := inBucket(inRows, prefix)
+	v.mem.AscendGreaterOrEqual(slotOf(&item{key: inBucket(inRows, from)}), func(it slot) bool {
+		if !strings.HasPrefix(it.key, inMemory) {
 			return false
 		}
-		c := cellOf(it)
+		c := cellOf(it.item)
 		if !upTo(c.key) {
 			return false
 		}
@@ -265,7 +299,7 @@ func (v *view) Last(t table.Name, owner string) (string, error) {
 	end := prefixEnd(prefix)
 	last := ""
 	inMemory := inBucket(inRows, prefix)
-	v.mem.DescendLessOrEqual(&item{key: inBucket(inRows, end)}, func(it *item) bool {
+	v.mem.DescendLessOrEqual(slotOf(&item{key: inBucket(inRows, end)}), func(it slot) bool {
 		if !strings.HasPrefix(it.key, inMemory) {
 			return false
 		}
@@ -282,7 +316,7 @@ func (v *view) Last(t table.Name, owner string) (string, error) {
 		key, _ = cur.Prev()
 	}
 	for ; bytes.HasPrefix(key, prefix); key, _ = cur.Prev() {
-		if it := find(v.mem, inBucket(inRows, key)); it == nil || !it.deletes() {
+		if it := v.find(inBucket(inRows, key)); it == nil || !it.deletes() {
 			return max(last, string(key[len(prefix):])), nil
 		}
 	}

@@ -34,9 +34,8 @@ func (db *DB) runWriter() {
 			}
 		}
 	}()
-	expect, linger := 1, time.Duration(0)
 	for {
-		jobs = db.queue.take(expect, db.cfg.MaxGroup, linger)
+		jobs = db.queue.take(db.lastGroup, db.cfg.MaxGroup, db.journals.syncTook)
 		if jobs == nil {
 			break
 		}
@@ -45,12 +44,11 @@ func (db *DB) runWriter() {
 			continue
 		}
 		db.figures.begin()
-		expect = len(jobs)
-		for rest := jobs; len(rest) > 0; {
-			rest = db.commit(rest)
+		for next := 0; next < len(jobs); {
+			next = db.commit(&jobs, next)
 		}
-		took := db.figures.commit(expect)
-		linger = min(took/4, time.Millisecond)
+		db.lastGroup = len(jobs)
+		db.figures.commit(len(jobs))
 	}
 	if db.broken() == nil {
 		_ = db.checkpointAll() // what fails here is taken from the journal at the next start
@@ -69,21 +67,21 @@ func (db *DB) runAlone(j *job) {
 	j.answer(err)
 }
 
-// commit runs the functions of jobs one after the other and makes all that
-// succeeded durable together. It returns the jobs that did not fit.
-func (db *DB) commit(jobs []*job) (rest []*job) {
+// commit runs the functions of jobs one after the other, from an index on, and makes all that
+// succeeded durable together. It returns the index of the first that did not fit.
+func (db *DB) commit(jobs *[]*job, from int) (next int) {
 	low, err := db.low()
 	if err := errors.Join(db.broken(), err); err != nil {
-		refuse(jobs, err)
-		return nil
+		refuse(*jobs, err)
+		return len(*jobs)
 	}
 	db.refill()
 	if err := db.ensureJournalRoom(); err != nil {
-		refuse(jobs, err)
-		return nil
+		refuse(*jobs, err)
+		return len(*jobs)
 	}
 	g := &group{mem: db.memory.Clone(), nextKey: db.nextKey, keys: map[string]dataKey{}, low: low}
-	kept, rest, err := db.runAll(g, jobs)
+	kept, next, err := db.runAll(g, jobs, from)
 	db.nextKey = g.nextKey
 	if err == nil {
 		err = db.flush(g)
@@ -92,9 +90,11 @@ func (db *DB) commit(jobs []*job) (rest []*job) {
 		if err == nil {
 			db.runHooks(j)
 		}
+	}
+	for _, j := range kept {
 		j.answer(err)
 	}
-	return rest
+	return next
 }
 
 func refuse(jobs []*job, err error) {
@@ -105,24 +105,36 @@ func refuse(jobs []*job, err error) {
 	}
 }
 
+// joinFor is how long a commit takes further updates in, while the first ones wait for their answer.
+const joinFor = 2 * time.Millisecond
+
 // runAll runs jobs on what is durable and the growing group. It answers those
-// that fail, and returns those that wait for the commit and those it left.
-func (db *DB) runAll(g *group, jobs []*job) (kept, rest []*job, err error) {
+// that fail, and returns those that wait for the commit. Updates that are queued
+// meanwhile join jobs, and share the sync.
+func (db *DB) runAll(g *group, jobs *[]*job, from int) (kept []*job, next int, err error) {
 	tx, _, err := db.begin()
 	if err != nil {
-		refuse(jobs, err)
-		return nil, nil, err
+		refuse(*jobs, err)
+		return nil, len(*jobs), err
 	}
 	defer func() { _ = tx.Rollback() }()
-	base := db.newView(tx, g.mem)
-	for i, j := range jobs {
-		if g.size > groupSize {
-			return kept, jobs[i:], nil
+	const usualRows = 8 // of one update
+	base, steps := db.newView(tx, g.mem), make([]undo, 0, 2*usualRows)
+	for next = from; g.size <= groupSize; next++ {
+		if next == len(*jobs) && db.figures.hanging() < joinFor {
+			if n, _ := db.queue.len(); n == 0 && max(next, db.lastGroup) > 1 {
+				runtime.Gosched() // the callers of the last commit may be about to come back
+			}
+			*jobs = append(*jobs, db.queue.updates(db.cfg.MaxGroup-next)...)
 		}
+		if next == len(*jobs) {
+			break
+		}
+		j := (*jobs)[next]
 		if !j.state.CompareAndSwap(queued, running) {
 			continue
 		}
-		u := &update{view: *base, group: g}
+		u := &update{view: *base, group: g, undo: steps[:0], hooks: make([]func(), 0, usualRows)}
 		if err := db.run(j, u); err != nil {
 			u.rollBack()
 			j.answer(err)
@@ -133,7 +145,7 @@ func (db *DB) runAll(g *group, jobs []*job) (kept, rest []*job, err error) {
 		base.scratch = u.scratch
 		kept = append(kept, j)
 	}
-	return kept, nil, nil
+	return kept, next, nil
 }
 
 func (db *DB) run(j *job, u *update) (err error) {
@@ -172,6 +184,14 @@ func (db *DB) flush(g *group) error {
 	if len(items) == 0 {
 		return nil
 	}
+	for _, it := range items {
+		if it.decoded != nil {
+			var err error
+			if it.text, err = encodeHot(it.decoded); err != nil {
+				return err
+			}
+		}
+	}
 	db.sealAll(items)
 	seq := db.journals.seq + 1
 	for _, it := range items {
@@ -180,10 +200,11 @@ func (db *DB) flush(g *group) error {
 			db.owned.Store(table.Name(it.key[1+len(ownedStart):]), true)
 		}
 	}
+	began := time.Now()
 	if err := db.journals.pair[db.journals.active].add(seq, items); err != nil {
 		return db.fail(err)
 	}
-	db.journals.seq = seq
+	db.journals.seq, db.journals.syncTook = seq, time.Since(began)
 	db.history.noteCommit(db.moment+1, items)
 	db.publish(g.mem)
 	return nil
@@ -191,7 +212,7 @@ func (db *DB) flush(g *group) error {
 
 // living returns the items that no later one of the group replaced.
 func (g *group) living() []*item {
-	return slices.DeleteFunc(g.items, func(it *item) bool { return find(g.mem, it.key) != it })
+	return slices.DeleteFunc(g.items, func(it *item) bool { return it.replaced })
 }
 
 // sealAll seals the rows among items, on all processors if there are many.
