@@ -22,16 +22,22 @@ func ParseBorn(s string) (Born, error) {
 		}
 		return Born{day(a, 1, 1), day(b, 12, 31)}, nil
 	}
-	for form, last := range map[string]func(time.Time) time.Time{
-		time.DateOnly: func(t time.Time) time.Time { return t },
-		"2006-01":     func(t time.Time) time.Time { return t.AddDate(0, 1, -1) },
-		"2006":        func(t time.Time) time.Time { return t.AddDate(1, 0, -1) },
-	} {
-		if t, err := time.Parse(form, s); err == nil && BirthYear(s[:4]) != 0 {
-			return Born{t, last(t)}, nil
-		}
+	years, months, days := 0, 0, -1
+	switch len(s) {
+	case len("2006"):
+		years = 1
+	case len("2006-01"):
+		months = 1
+	case len(time.DateOnly):
+		days = 0
+	default:
+		return Born{}, badBorn
 	}
-	return Born{}, badBorn
+	t, err := time.Parse(time.DateOnly[:len(s)], s)
+	if err != nil || BirthYear(s[:4]) == 0 {
+		return Born{}, badBorn
+	}
+	return Born{t, t.AddDate(years, months, days)}, nil
 }
 
 var badBorn = Invalid.Because("write a birth date as 2015-08-17, 2015-08, 2015 or 2013..2017")

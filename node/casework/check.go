@@ -24,7 +24,6 @@ const (
 var shape = map[string]*regexp.Regexp{
 	ListPPKS:    regexp.MustCompile(`^[0-9]{2}[a-z]?$`),
 	ListCluster: regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9 /_-]{0,39}$`),
-	"id":        regexp.MustCompile(`^[0-9a-f]{32}$`),
 	"balai":     regexp.MustCompile(`^[A-Z0-9]{2,8}$`),
 	"digest":    regexp.MustCompile(`^[0-9a-f]{64}$`),
 	"region":    regexp.MustCompile(`^[0-9]{2}(\.[0-9]{2}(\.[0-9]{2}(\.[0-9]{4})?)?)?$`),
@@ -32,7 +31,7 @@ var shape = map[string]*regexp.Regexp{
 }
 
 // IsID reports whether s has the shape of an ID: 32 lower-case hex digits.
-func IsID(s string) bool { return shape["id"].MatchString(s) }
+func IsID(s string) bool { return len(s) == 32 && strings.Trim(s, "0123456789abcdef") == "" }
 
 // IsBalai reports whether c has the shape of a balai's code: two to eight
 // capital letters or digits.
@@ -151,6 +150,13 @@ func (f *Checker) Codes(field string, codes []string, ok func(string) bool) {
 		case slices.Contains(codes[:i], c):
 			f.Addf(at, "is there twice")
 		}
+	}
+}
+
+// oneCodeOf is OneOf for typed codes.
+func oneCodeOf[S ~string](f *Checker, field string, code S, all ...S) {
+	if !slices.Contains(all, code) {
+		f.OneOf(field, string(code), StringsOf(all...)...)
 	}
 }
 

@@ -17,8 +17,8 @@ var standings = []Standing{Verified, Documented, Stated, Estimated, Recording, N
 // with what they have.
 func (c Claim) Check() []Fault {
 	var f Checker
-	f.OneOf("kind", string(c.Kind), StringsOf(claimKinds...)...)
-	f.OneOf("standing", string(c.Standing), StringsOf(standings...)...)
+	oneCodeOf(&f, "kind", c.Kind, claimKinds...)
+	oneCodeOf(&f, "standing", c.Standing, standings...)
 	f.Text("source", c.Source, MaxValue)
 	f.ID("by", string(c.By))
 	if c.Balai != "" && !IsBalai(c.Balai) {

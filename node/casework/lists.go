@@ -49,12 +49,14 @@ func CategoryOf(code string) (Category, bool) {
 	return First(categories(), func(c Category) bool { return c.Code == code })
 }
 
+func (c Cluster) inForce(day string) bool { return c.From <= day && (c.Until == "" || day <= c.Until) }
+
 // Clusters returns the clusters in force on the day of at.
 func Clusters(at time.Time) []Cluster {
 	day := at.Format(time.DateOnly)
 	var out []Cluster
 	for _, c := range clusters() {
-		if c.From <= day && (c.Until == "" || day <= c.Until) {
+		if c.inForce(day) {
 			out = append(out, c)
 		}
 	}
@@ -78,7 +80,8 @@ func Listed(at time.Time) Known {
 			_, ok := CategoryOf(code)
 			return ok
 		case ListCluster:
-			return slices.ContainsFunc(Clusters(at), func(c Cluster) bool { return c.Code == code })
+			day := at.Format(time.DateOnly)
+			return slices.ContainsFunc(clusters(), func(c Cluster) bool { return c.Code == code && c.inForce(day) })
 		default:
 			return false
 		}
