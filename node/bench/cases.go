@@ -16,6 +16,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/folder"
 	"serasi/node/search"
 	"serasi/node/vault"
@@ -27,41 +28,62 @@ const casesBefore = 20_000
 
 // Cases measures opening cases as a running node does: the search for doubles, permission, number
 // and register number, encryption under a new key, the audit line in its chain, one durable commit,
-// and the search index.
+// and the search index. Each number of writers gets a balai of its own, because a run adds thousands.
 func (b Bench) Cases(ctx context.Context, writers []int) error {
-	return b.inScratch(func(dir string) error {
-		cases, f, err := openCases(dir)
-		if err != nil {
-			return err
-		}
-		by, people := newWorker(), inventPeople(150_000)
-		err = inParallel(casesBefore, func(i int) error {
-			_, _, _, err := cases.Open(ctx, by, intakeOf(people[i]))
-			return err
-		})
-		if err == nil {
-			err = cases.Rebuild(ctx, nil) // until then, nobody looks for doubles
-		}
-		if err != nil {
-			return errors.Join(err, f.Close())
-		}
-		var next atomic.Int64
-		next.Store(casesBefore)
-		open := func(ctx context.Context, _, _ int) error {
-			n := next.Add(1)
-			_, _, _, err := cases.Open(context.WithoutCancel(ctx), by, intakeOf(people[n%int64(len(people))]))
-			return err
-		}
-		for _, w := range writers {
-			if err := b.measure(ctx, "open a case, doubles looked for", w, open); err != nil {
-				return errors.Join(err, f.Close())
+	people := inventPeople(150_000)
+	for i, w := range writers {
+		err := b.inScratch(func(dir string) error {
+			cases, f, err := openCases(dir)
+			if err != nil {
+				return err
 			}
-		}
-		if err := f.Close(); err != nil {
+			opened, err := b.opening(ctx, cases, f, people, w)
+			if err = errors.Join(err, f.Close()); err != nil || i < len(writers)-1 {
+				return err
+			}
+			return b.start(ctx, dir, opened)
+		})
+		if err != nil {
 			return err
 		}
-		return b.start(ctx, dir, int(next.Load()))
+	}
+	return nil
+}
+
+// opening fills an empty balai and measures it. It returns how many cases there are in the end.
+func (b Bench) opening(ctx context.Context, cases *caseload.Cases, f *folder.Folder, people []person, writers int) (int, error) {
+	by := newWorker()
+	err := f.DB.Update(ctx, func(tx casework.Tx) error {
+		return tx.Put(table.Users, casework.NodeOwner, string(by.User), casework.User{ID: by.User, Roles: by.Roles})
 	})
+	if err != nil {
+		return 0, err
+	}
+	err = inParallel(casesBefore, func(i int) error {
+		_, _, _, err := cases.Open(ctx, by, intakeOf(people[i]))
+		return err
+	})
+	if err != nil {
+		return 0, err
+	}
+	if err := cases.Rebuild(ctx, nil); err != nil { // until then, nobody looks for doubles
+		return 0, err
+	}
+	var opened, doubles atomic.Int64
+	out := b.Out
+	b.Out = func(f Figure) {
+		f.Note = fmt.Sprintf("%d of %d with possible doubles", doubles.Load(), f.Ops)
+		out(f)
+	}
+	err = b.measure(ctx, "open a case, doubles looked for", writers, func(ctx context.Context, _, _ int) error {
+		who := people[(casesBefore+int(opened.Add(1)))%len(people)]
+		_, _, warnings, err := cases.Open(context.WithoutCancel(ctx), by, intakeOf(who))
+		if slices.ContainsFunc(warnings, func(w casework.Warning) bool { return len(w.Cases) > 0 }) {
+			doubles.Add(1)
+		}
+		return err
+	})
+	return casesBefore + int(opened.Load()), err
 }
 
 // start measures the start of a node that holds many cases: until it can serve
@@ -152,12 +174,24 @@ func newWorker() casework.Actor {
 	return casework.Actor{User: casework.UserID(folder.NewID()), Roles: []casework.Role{casework.Worker}, Via: "bench"}
 }
 
-// inventPeople runs before a measurement, so that its time does not count.
-func inventPeople(n int) []search.Entry { return slices.Collect(search.Invented(7, n)) }
+type person struct{ name, sex, year string }
 
-func intakeOf(e search.Entry) casework.Intake {
-	in := casework.Intake{
-		Claims:  []casework.Claim{{Kind: casework.ClaimSex, Value: e.Sex, Standing: casework.Stated}},
+// inventPeople runs before a measurement, so that its time does not count.
+func inventPeople(n int) []person {
+	people := make([]person, 0, n)
+	for e := range search.Invented(7, n) {
+		people = append(people, person{e.Names[0], e.Sex, strconv.Itoa(e.Born.First.Year())})
+	}
+	return people
+}
+
+func intakeOf(p person) casework.Intake {
+	return casework.Intake{
+		Claims: []casework.Claim{
+			{Kind: casework.ClaimSex, Value: p.sex, Standing: casework.Stated},
+			{Kind: casework.ClaimName, Value: p.name, Standing: casework.Stated, Source: "PM"},
+			{Kind: casework.ClaimBorn, Value: p.year, Standing: casework.Estimated},
+		},
 		Mode:    casework.SEP,
 		Cluster: "disabilitas",
 		PPKS:    []string{"09"},
@@ -167,22 +201,6 @@ func intakeOf(e search.Entry) casework.Intake {
 		Source:  "datang sendiri",
 		Need:    "Kursi roda dan fisioterapi setelah kecelakaan kerja.",
 	}
-	if len(e.Names) > 0 {
-		in.Claims = append(in.Claims, casework.Claim{
-			Kind:     casework.ClaimName,
-			Value:    e.Names[0],
-			Standing: casework.Stated,
-			Source:   "PM",
-		})
-	}
-	if !e.Born.First.IsZero() {
-		in.Claims = append(in.Claims, casework.Claim{
-			Kind:     casework.ClaimBorn,
-			Value:    strconv.Itoa(e.Born.First.Year()),
-			Standing: casework.Estimated,
-		})
-	}
-	return in
 }
 
 // Search measures finding misspelt names among invented people, how many of

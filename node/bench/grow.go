@@ -28,15 +28,13 @@ func (Bench) FillServed(ctx context.Context, cfg folder.Config, n int, leadOf fu
 	}
 	people, now := inventPeople(n), f.Clock().In(f.Zone)
 	for i, p := range people[:min(n, 1000)] {
-		if len(p.Names) > 0 {
-			typed = append(typed, search.Misspell(p.Names[0], uint64(i)))
-		}
+		typed = append(typed, search.Misspell(p.name, uint64(i)))
 	}
 	return typed, inParallel(n, func(i int) error {
 		by, in := newWorker(), intakeOf(people[i])
 		user, unit := leadOf(i)
 		by.User, by.Unit, in.At = casework.UserID(user), unit, now.AddDate(0, 0, -i%730)
-		if in.At.Year() <= people[i].Born.First.Year() {
+		if in.At.Format("2006") <= people[i].year {
 			in.At = now
 		}
 		c, _, _, err := cases.Open(ctx, by, in)
