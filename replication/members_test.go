@@ -141,7 +141,9 @@ func TestLateMemberLearnsNewVoters(t *testing.T) {
 	first = g.open("AAA")
 	g.leader()
 	g.join(first, "CCC")
-	wait.For(t, "three voters", func() bool { return len(voters(first)) == 3 })
+	for _, code := range []ledger.NodeID{"AAA", "CCC", "EEE"} { // until the others have it, the leader is one of two voters
+		wait.For(t, "three voters", func() bool { return len(voters(g.nodes[code])) == 3 })
+	}
 	g.mesh.set("BBB", true)
 	g.open("BBB")
 	g.close("AAA")
