@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -65,7 +67,17 @@ func (a *app) withFleet(
 	for i := range n {
 		f.state.Nodes = append(f.state.Nodes, &demoNode{Code: fmt.Sprintf("N%02d", i+1), Zone: "WIB"})
 	}
-	defer func() { err = errors.Join(err, f.stopAll(), os.RemoveAll(dir)) }()
+	defer func() {
+		children := slices.Collect(maps.Values(f.children))
+		failed := err != nil && ctx.Err() == nil
+		err = errors.Join(err, f.stopAll())
+		for _, c := range children {
+			if failed && (c.err != nil || len(children) == 1) { // its log goes with the folder
+				a.tell("%v", c.exitReport())
+			}
+		}
+		err = errors.Join(err, os.RemoveAll(dir))
+	}()
 	if err = f.choosePorts(); err != nil {
 		return nil, err
 	}
