@@ -116,7 +116,10 @@ func (f *fleet) federate(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(f.startWithAdmin(ctx, first, made), f.waiveSecondFactor(ctx, first)); err != nil {
+	if err := f.startWithAdmin(ctx, first, made); err != nil {
+		return err
+	}
+	if err := f.waiveSecondFactor(ctx, first); err != nil {
 		return err
 	}
 	for _, n := range f.state.Nodes[1:] {

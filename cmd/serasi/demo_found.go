@@ -44,7 +44,10 @@ func (d *demo) found(ctx context.Context) (err error) {
 		return err
 	}
 	d.scene(first.Code, admin, d.t("mendirikan federasi %.8s", "founds the federation %.8s"), made.Federation)
-	if err := errors.Join(d.startWithAdmin(ctx, first, made), d.accounts(ctx, first)); err != nil {
+	if err := d.startWithAdmin(ctx, first, made); err != nil {
+		return err
+	}
+	if err := d.accounts(ctx, first); err != nil {
 		return err
 	}
 	if err := d.playPast(ctx); err != nil {

@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -250,13 +251,24 @@ func freeAt(addr string) bool {
 	return err == nil && ln.Close() == nil
 }
 
+// reservedPorts holds the UDP port of each number that anyPort gave, until the program ends. No node
+// uses it; it keeps this and other runs from giving the number again while its node is stopped.
+var reservedPorts sync.Map
+
 // anyPort finds a free port below those that systems give to outgoing
 // connections: a node may open it only much later.
 func anyPort() (string, error) {
 	for range 100 {
-		if port := 10_000 + rand.IntN(20_000); free(port) {
-			return loopback(port), nil
+		addr := loopback(10_000 + rand.IntN(20_000))
+		reservation, err := net.ListenPacket("udp", addr)
+		if err != nil {
+			continue
 		}
+		if freeAt(addr) {
+			reservedPorts.Store(addr, reservation)
+			return addr, nil
+		}
+		_ = reservation.Close()
 	}
 	return "", errors.New("no free port between 10000 and 30000")
 }

@@ -418,3 +418,15 @@ func TestLanguage(t *testing.T) {
 		})
 	}
 }
+
+// Of 500 numbers drawn from 20,000, two are nearly always the same.
+func TestNoPortIsGivenTwice(t *testing.T) {
+	seen := map[string]bool{}
+	for range 500 {
+		addr, err := anyPort()
+		if err != nil || seen[addr] {
+			t.Fatalf("port %s after %d others: %v", addr, len(seen), err)
+		}
+		seen[addr] = true
+	}
+}
