@@ -46,10 +46,11 @@ type Double struct {
 // returned.
 func (x *Index) Doubles(c Candidate, hide []casework.Secrecy, limit int) []Double {
 	me := subjectOf(c)
-	s := x.sieves.Get().(*sieve)
-	defer x.sieves.Put(s)
 	x.lockToRead()
 	defer x.mu.RUnlock()
+	s := x.sieves.Get().(*sieve)
+	defer x.sieves.Put(s)
+	defer s.forgetSuspect()
 	x.weighWords(&me)
 	type ranked struct {
 		verdict

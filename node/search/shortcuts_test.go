@@ -91,6 +91,21 @@ func TestDoublesLeavesOutNobodyWhomScoreAccepts(t *testing.T) {
 	}
 }
 
+func TestDoublesWithASpaceInAnotherPlace(t *testing.T) {
+	for _, names := range [][2]string{
+		{"Rahmatul Haq", "Rahmat Ulhaq"}, {"Sri Wahyuningsih", "Sriwahyu Ningsih"}, {"Fauzi Yah", "Fauziyah"},
+		{"Puji Ah", "Pujiah"}, {"La Ode", "Laode"}, {"Nur Cahya Ningrum", "Nurcahyaningrum"},
+	} {
+		for i, known := range names {
+			x := search.New()
+			add(t, x, search.Entry{ID: caseID(1), Names: []string{known}})
+			if got := x.Doubles(search.Candidate{Names: []string{names[1-i]}}, nil, 5); len(got) != 1 {
+				t.Errorf("%s does not find %s", names[1-i], known)
+			}
+		}
+	}
+}
+
 func TestNamesakesDoNotCrowdOutADouble(t *testing.T) {
 	x, day := search.New(), born(t, "1974-08-17")
 	for i := range 1000 {

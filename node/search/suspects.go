@@ -13,6 +13,14 @@ type sieve struct {
 	fetched      keyID   // keeps the compiler from dropping fetch
 }
 
+// forgetSuspect wipes the person who was judged last, and may be erased next.
+func (s *sieve) forgetSuspect() {
+	clear(s.words[:cap(s.words)])
+	clear(s.other.names[:cap(s.other.names)])
+	clear(s.other.mother[:cap(s.other.mother)])
+	s.other = subject{names: s.other.names[:0], mother: s.other.mother[:0]}
+}
+
 // suspects returns the places of the cases whose names are worth comparing with those of me. The
 // list is part of s, and may name one twice.
 func (x *Index) suspects(s *sieve, me *subject) []uint32 {
@@ -46,7 +54,8 @@ func (x *Index) suspects(s *sieve, me *subject) []uint32 {
 	return s.suspects
 }
 
-// addJoinedAndSplit adds the people who write two or three of these words as one, or one as several.
+// addJoinedAndSplit adds the people who write two or three of these words as one, one as
+// several, or two with the space in another place.
 func (x *Index) addJoinedAndSplit(s *sieve, words []word) {
 	d := &x.dict
 	for i, w := range words {
@@ -55,9 +64,15 @@ func (x *Index) addJoinedAndSplit(s *sieve, words []word) {
 				s.bearers = d.keys[key].people.appendTo(s.bearers)
 			})
 		}
-		d.splits(w.text, 3, 2, func(a, b keyID) {
-			d.keys[a].people.both(&d.keys[b].people, func(at uint32) { s.bearers = append(s.bearers, at) })
-		})
+		both := func(a, b keyID) {
+			if a != w.sound { // its bearers are there already
+				d.keys[a].people.both(&d.keys[b].people, func(at uint32) { s.bearers = append(s.bearers, at) })
+			}
+		}
+		d.splits(w.text, 3, 2, both)
+		if i+1 < len(words) {
+			d.splits(w.text+words[i+1].text, 2, 3, both)
+		}
 	}
 }
 

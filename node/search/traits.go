@@ -1,5 +1,7 @@
 package search
 
+import "strings"
+
 // traits is what comparisons ask of a word again and again. The dictionary works it out once.
 type traits struct {
 	sound    keyID // noKey if nobody in the index bears it
@@ -24,7 +26,11 @@ const (
 )
 
 func startOf(key string) start {
-	s := start(min(len(key), maxLetters)) << lengthShift
+	length := min(len(key), maxLetters)
+	if strings.HasSuffix(key, "ji") {
+		length-- // before a vowel the two become one: Puji Ah is Pujiah
+	}
+	s := start(length) << lengthShift
 	for i := range min(len(key), startLetters) {
 		s |= start(levelOf(key[i])-'a'+1) << (i * letterBits)
 	}
