@@ -46,7 +46,13 @@ func Categories() []Category { return slices.Clone(categories()) }
 // CategoryOf returns the category with a code. An unknown code is no error of
 // a person: a newer list may know it.
 func CategoryOf(code string) (Category, bool) {
-	return First(categories(), func(c Category) bool { return c.Code == code })
+	all := categories()
+	for i := range all {
+		if all[i].Code == code {
+			return all[i], true
+		}
+	}
+	return Category{}, false
 }
 
 func (c Cluster) inForce(day string) bool { return c.From <= day && (c.Until == "" || day <= c.Until) }

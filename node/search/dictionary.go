@@ -31,7 +31,7 @@ type dictionary struct {
 	sized  [maxLetters + 1]keyBucket // the keys by their length
 
 	traits []traits                                           // of words, dense enough to stay in the processor's cache
-	halves halves                                             // of all words and all keys
+	halves *halves                                            // of all words and all keys
 	recent *[keptNeighbourhoods]atomic.Pointer[neighbourhood] // by the low bits of the key; readers write here
 }
 
@@ -58,7 +58,7 @@ func newDictionary() dictionary {
 	return dictionary{
 		wordOf: map[string]wordID{},
 		keyOf:  map[string]keyID{},
-		halves: halves{},
+		halves: new(halves),
 		recent: new([keptNeighbourhoods]atomic.Pointer[neighbourhood]),
 	}
 }

@@ -5,7 +5,10 @@ import "math/bits"
 // halves finds the sounds of the words that are one slip away from another, without passing all of
 // them. One slip leaves either the letters before one near the middle or those behind it as they are,
 // so each word is filed under both halves. There, regional vowels count as one letter.
-type halves map[uint32][]filedWord
+type halves [shelfCount][]filedWord
+
+// shelfCount is about as many halves as 20,000 people have. More of them share shelves.
+const shelfCount = 1 << 14
 
 // A filedWord has all that a search asks of it, so that passing a shelf follows no pointer.
 type filedWord struct {
@@ -56,47 +59,61 @@ func levelSet(text string) (set uint32) {
 	return set
 }
 
-// levelHash is the same for texts that differ in regional vowels only. Others that share it cost a
-// comparison, and change no answer.
-func levelHash(seed int, text string) uint32 {
+// shelfOf is the same for texts that differ in regional vowels only.
+func shelfOf(seed int, text string) uint32 {
 	const prime = 16777619 // of FNV
 	h := uint32(seed) * prime
 	for i := range len(text) {
 		h = (h ^ uint32(levelOf(text[i]))) * prime
 	}
-	return h
+	return (h ^ h>>16) % shelfCount
 }
 
 // shelves returns the places of the words of a length that begin, or end, as text does.
 func shelves(text string, length int) [2]uint32 {
 	front := length * 3 / 7 // names have fewer endings than beginnings
 	back := length - front - 1
-	return [2]uint32{levelHash(2*length, text[:front]), levelHash(2*length+1, text[len(text)-back:])}
+	return [2]uint32{shelfOf(2*length, text[:front]), shelfOf(2*length+1, text[len(text)-back:])}
 }
 
-func (h halves) add(text string, sound keyID) {
+func (h *halves) add(text string, sound keyID) {
 	for _, shelf := range shelves(text, len(text)) {
 		h[shelf] = append(h[shelf], filedWord{pack(text), levelSet(text), sound})
 	}
 }
 
 // near calls f for every text that is at most one slip from this one, for some twice.
-func (h halves) near(text string, f func(keyID)) {
+func (h *halves) near(text string, f func(keyID)) {
 	letters, set := pack(text), levelSet(text)
-	for n := max(len(text)-1, 1); n <= len(text)+1; n++ {
-		for _, shelf := range shelves(text, n) {
-			for _, w := range h[shelf] {
-				if bits.OnesCount32(set^w.set) <= 2 && oneSlip(letters, w.letters, n-len(text)) {
-					f(w.sound)
-				}
+	var found [6][]filedWord // two for each length; all are fetched at once
+	for more := -1; more <= 1; more++ {
+		for i, shelf := range shelves(text, max(len(text)+more, 1)) {
+			found[2*(more+1)+i] = h[shelf]
+		}
+	}
+	for i, shelf := range found {
+		for j := nextWithin(shelf, 0, set); j < len(shelf); j = nextWithin(shelf, j+1, set) {
+			if oneSlip(letters, shelf[j].letters, i/2-1) {
+				f(shelf[j].sound)
 			}
 		}
 	}
 }
 
+// nextWithin returns the next word whose set differs from this one in two bits at most.
+func nextWithin(shelf []filedWord, from int, set uint32) int {
+	for i := from; i < len(shelf); i++ {
+		other := shelf[i].set ^ set
+		if other &= other - 1; other&(other-1) == 0 {
+			return i
+		}
+	}
+	return len(shelf)
+}
+
 // level calls f for every text that differs from this one in regional vowels at most, and for a few
 // others with the same first half.
-func (h halves) level(text string, f func(keyID)) {
+func (h *halves) level(text string, f func(keyID)) {
 	set := levelSet(text)
 	for _, w := range h[shelves(text, len(text))[0]] {
 		if w.set == set {
