@@ -1,6 +1,9 @@
-package replication_test
+package replication
 
 import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/sha256"
 	"fmt"
 	"io"
 	"sync"
@@ -19,17 +22,51 @@ import (
 // libraries on the same disk with a state machine that does nothing, no
 // signatures and no guards.
 func BenchmarkBareRaft(b *testing.B) {
+	data := make([]byte, 1500)
+	measureRaft(b, func() []byte { return data }, func() raft.FSM { return noState{} })
+}
+
+// BenchmarkSignedRaft shows what the libraries and the signatures leave for a ledger: each entry is
+// signed once and checked on each node, and then thrown away.
+func BenchmarkSignedRaft(b *testing.B) {
+	pub, key, err := ed25519.GenerateKey(nil)
+	if err != nil {
+		b.Fatal(err)
+	}
+	measureRaft(b, func() []byte {
+		data := make([]byte, 1500)
+		_, _ = rand.Read(data[ed25519.SignatureSize:][:16])
+		digest := sha256.Sum256(data[ed25519.SignatureSize:])
+		copy(data, ed25519.Sign(key, digest[:]))
+		return data
+	}, func() raft.FSM { return &onlyChecks{pub: pub} })
+}
+
+type onlyChecks struct {
+	noState
+	pub      ed25519.PublicKey
+	verifier verifier
+}
+
+func (c *onlyChecks) Apply(e *raft.Log) any {
+	digest := sha256.Sum256(e.Data[ed25519.SignatureSize:])
+	if !c.verifier.verify(c.pub, digest[:], e.Data[:ed25519.SignatureSize]) {
+		panic("a signature of the benchmark is bad")
+	}
+	return nil
+}
+
+func measureRaft(b *testing.B, entry func() []byte, state func() raft.FSM) {
 	for _, proposers := range []int{1, 16, 64, 256} {
 		b.Run(fmt.Sprint(proposers), func(b *testing.B) {
-			leader := bareGroup(b, 5)
-			data := make([]byte, 1500)
+			leader := bareGroup(b, 5, state)
 			b.ResetTimer()
 			var next atomic.Int64
 			var wg sync.WaitGroup
 			for range proposers {
 				wg.Go(func() {
 					for next.Add(1) <= int64(b.N) {
-						if err := leader.Apply(data, 10*time.Second).Error(); err != nil {
+						if err := leader.Apply(entry(), 10*time.Second).Error(); err != nil {
 							b.Error(err)
 						}
 					}
@@ -47,7 +84,7 @@ func (noState) Apply(*raft.Log) any                 { return nil }
 func (noState) Snapshot() (raft.FSMSnapshot, error) { return nil, io.EOF }
 func (noState) Restore(io.ReadCloser) error         { return io.EOF }
 
-func bareGroup(b *testing.B, n int) *raft.Raft {
+func bareGroup(b *testing.B, n int, state func() raft.FSM) *raft.Raft {
 	b.Helper()
 	var conf raft.Configuration
 	var nets []*raft.NetworkTransport
@@ -76,7 +113,7 @@ func bareGroup(b *testing.B, n int) *raft.Raft {
 		if err := raft.BootstrapCluster(c, cache, log, snaps, net, conf); err != nil {
 			b.Fatal(err)
 		}
-		r, err := raft.NewRaft(c, noState{}, cache, log, snaps, net)
+		r, err := raft.NewRaft(c, state(), cache, log, snaps, net)
 		if err != nil {
 			b.Fatal(err)
 		}
