@@ -76,6 +76,8 @@ DAYS ?= 2026-12-31T23:50+07:00 2028-02-29
 prove-days:
 	@set -e; for day in $(DAYS); do echo "as on $$day:"; \
 	  $(GO) run ./cmd/otherday $$day env $(SUMMED) "$(QUICK)" -- $(TESTFLAGS) -p 4; done
+	@echo "the demo on a Sunday that begins a month:"
+	$(GO) run ./cmd/otherday 2027-08-01 env $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '^TestDemoIsABalaiAtWork$$'
 
 prove-packages: bin/nfpm-$(NFPM_VER)
 	$(MAKE) -s dist ARCHES=amd64
