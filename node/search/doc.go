@@ -10,6 +10,10 @@
 // works on the dictionary of distinct words, some ten thousands of them, and
 // never on the people, so that it stays quick with millions of people.
 //
+// Doubles does not go through Find, whose best hits may all be namesakes. It passes everybody who
+// shares a word with the candidate (suspects.go), bounds their points by word ids alone (probe.go),
+// and compares the names of the few who are left (alike.go, verdict.go).
+//
 // The package does not know who asks. Its caller says which secrecy groups to
 // leave out (Filter.Hide), checks permissions, and writes the audit line. It
 // knows nothing of the store: entries come in through Add, Load and Remove.
