@@ -118,7 +118,10 @@ func bareGroup(b *testing.B, n int, state func() raft.FSM) *raft.Raft {
 			b.Fatal(err)
 		}
 		all = append(all, r)
-		b.Cleanup(func() { _, _, _ = r.Shutdown().Error(), log.Close(), meta.Close() })
+		b.Cleanup(func() {
+			_, _, _ = r.Shutdown().Error(), log.Close(), meta.Close()
+			net.CloseStreams()
+		})
 	}
 	var leader *raft.Raft
 	wait.For(b, "a leader", func() bool {
