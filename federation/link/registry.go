@@ -55,7 +55,7 @@ func NewRegistry() *Registry {
 // that an earlier code holds already; the error names all of them. The others
 // take effect all the same.
 func (r *Registry) Set(peers []Peer) error {
-	byID, byKey, pool, err := index(peers)
+	byID, byKey, pool, err := index(peers, r.checkedCarrier)
 
 	r.mu.Lock()
 	r.byID, r.byKey, r.pool = byID, byKey, pool
@@ -76,9 +76,22 @@ func (r *Registry) Set(peers []Peer) error {
 	return err
 }
 
+// checkedCarrier is parseCarrier, but does not check again what the registry holds for this member.
+func (r *Registry) checkedCarrier(id string, der []byte) (*x509.Certificate, error) {
+	r.mu.Lock()
+	held := slices.ContainsFunc(r.byID[id].Certs, func(c []byte) bool { return bytes.Equal(c, der) })
+	r.mu.Unlock()
+	if held {
+		return x509.ParseCertificate(der)
+	}
+	return parseCarrier(id, der)
+}
+
 // index checks peers line by line, in the order of their codes so that every
 // node decides alike.
-func index(peers []Peer) (byID map[string]Peer, byKey map[Key]string, pool *x509.CertPool, err error) {
+func index(
+	peers []Peer, parse func(id string, der []byte) (*x509.Certificate, error),
+) (byID map[string]Peer, byKey map[Key]string, pool *x509.CertPool, err error) {
 	byID, byKey, pool = map[string]Peer{}, map[Key]string{}, x509.NewCertPool()
 	peers = slices.Clone(peers)
 	slices.SortStableFunc(peers, func(a, b Peer) int { return cmp.Compare(a.ID, b.ID) })
@@ -95,7 +108,7 @@ func index(peers []Peer) (byID map[string]Peer, byKey map[Key]string, pool *x509
 		certs := p.Certs
 		p.Certs = nil
 		for _, der := range certs {
-			leaf, err := parseCarrier(p.ID, der)
+			leaf, err := parse(p.ID, der)
 			if err != nil {
 				faults = append(faults, err)
 				continue
