@@ -31,7 +31,7 @@ export RAPID_SEED ?= 1
 SUM     := gotestsum
 SUM_VER := v1.13.0
 SUMMED   = GOGC=400 bin/$(SUM)-$(SUM_VER) --format pkgname --hide-summary skipped --jsonfile bin/$@.json $(AGAIN) --packages
-UNTRIED  = grep -oh 'not tried, for want of [^"\\]*' bin/$@*.json | sort -u
+UNTRIED  = grep -oh 'not tried, for want of [^"\\]*' bin/$@*.json | sed "s/'$$//" | sort -u
 ## A test that fails is tried once more by itself, for a browser may crash; the last
 ## lines tell of both tries. A data race is never tried again.
 AGAIN   := --rerun-fails=1 --rerun-fails-run-root-test --rerun-fails-abort-on-data-race
@@ -39,10 +39,10 @@ AGAIN   := --rerun-fails=1 --rerun-fails-run-root-test --rerun-fails-abort-on-da
 TESTFLAGS := -vet=off -count=1 -timeout 20m
 DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
 QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node $(DOORS)))
-## Three packages run at a time: while one waits for a timer, another works. The doors
+## The quick packages run one by one beside the whole nodes, the longest first. The doors
 ## come afterwards: their many processes would starve the one that holds all whole nodes.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(SUMMED) "serasi/node $(QUICK)" -- $(TESTFLAGS) -p 3; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	@$(SUMMED) "serasi/node serasi/replication $(QUICK)" -- $(TESTFLAGS) -p 2; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
 	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):

@@ -375,18 +375,20 @@ func (s *shift) counted() {
 // test kills at the first pass, and under PROOF also at the second and the fifth.
 func TestCrashAtEachPoint(t *testing.T) {
 	t.Parallel()
+	var names []string
 	for _, dying := range shifts {
-		t.Run(strings.Join(dying, "+"), func(t *testing.T) {
-			t.Parallel()
-			s := newShift(t)
-			var traps []*nodetest.Trap
-			for _, part := range dying {
-				traps = append(traps, s.trap(part)...)
-			}
-			s.work(traps, func() { s.stir(dying[0]) })
-			t.Logf("%d rounds of handoffs; passed %v", s.rounds, s.Passed())
-		})
+		names = append(names, strings.Join(dying, "+"))
 	}
+	wait.SideBySide(t, names, func(t *testing.T, name string) {
+		dying := strings.Split(name, "+")
+		s := newShift(t)
+		var traps []*nodetest.Trap
+		for _, part := range dying {
+			traps = append(traps, s.trap(part)...)
+		}
+		s.work(traps, func() { s.stir(dying[0]) })
+		t.Logf("%d rounds of handoffs; passed %v", s.rounds, s.Passed())
+	})
 }
 
 // stir causes what a quiet federation never does: the leader changes the group, and the

@@ -35,17 +35,24 @@ const cheapHashes = "TEST_CHEAP_HASHES"
 // scriptedMain is the program as the scripts run it. They unlock officers' keys about a
 // hundred times, and argon2 is slow on purpose.
 func scriptedMain() {
+	cheapenHashes()
+	main()
+}
+
+func cheapenHashes() {
 	if os.Getenv(cheapHashes) != "" {
 		vault.LockMemory, access.DefaultCost.Memory = 64, 64
 	}
-	main()
 }
 
 // parallelSuite reads the flags of tests only if this process runs tests, and not serasi.
 type parallelSuite struct{ *testing.M }
 
 func (s parallelSuite) Run() int {
-	wait.Parallel(32) // TestScripts has its own limit
+	wait.Parallel(32)                                        // TestScripts has its own limit
+	if !wait.Proof() && os.Setenv(cheapHashes, "1") == nil { // the demo's nodes inherit it; scripts do not
+		cheapenHashes()
+	}
 	return s.M.Run()
 }
 

@@ -4,12 +4,12 @@ import (
 	_ "embed"
 	"fmt"
 	"os"
-	"sync"
 	"testing"
 
 	"github.com/chromedp/cdproto/page"
 
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/wait"
 )
 
 //go:embed testdata/axe.min.js
@@ -26,12 +26,7 @@ var thorough = os.Getenv("AXE") != ""
 // with the account.
 func TestEveryPage(t *testing.T) {
 	t.Parallel()
-	// Parallel subtests would queue behind all other tests, and these two take longest.
-	var both sync.WaitGroup
-	for _, lang := range []string{"id", "en"} {
-		both.Go(func() { t.Run(lang, func(t *testing.T) { lookAtEveryPage(t, lang) }) })
-	}
-	both.Wait()
+	wait.SideBySide(t, []string{"id", "en"}, lookAtEveryPage)
 }
 
 func lookAtEveryPage(t *testing.T, lang string) {

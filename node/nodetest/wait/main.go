@@ -3,6 +3,7 @@ package wait
 import (
 	"flag"
 	"strconv"
+	"sync"
 	"testing"
 	"time"
 
@@ -37,4 +38,14 @@ func Main(m *testing.M, end ...func() error) {
 	if left != nil && !failed {
 		panic(left)
 	}
+}
+
+// SideBySide runs one subtest for each name, all at once. Parallel subtests would queue behind all
+// other tests, and long ones would keep the package waiting at its end.
+func SideBySide(t *testing.T, names []string, test func(t *testing.T, name string)) {
+	var all sync.WaitGroup
+	for _, name := range names {
+		all.Go(func() { t.Run(name, func(t *testing.T) { test(t, name) }) })
+	}
+	all.Wait()
 }
