@@ -121,7 +121,8 @@ func (db *DB) runAll(g *group, jobs *[]*job, from int) (kept []*job, next int, e
 	const usualRows = 8 // of one update
 	base, steps := db.newView(tx, g.mem), make([]undo, 0, 2*usualRows)
 	for next = from; g.size <= groupSize; next++ {
-		if next == len(*jobs) && db.figures.hanging() < joinFor {
+		// A caller who was refused may come back, and must be judged by the disk as it is then.
+		if next == len(*jobs) && len(kept) == next && db.figures.hanging() < joinFor {
 			if n, _ := db.queue.len(); n == 0 && max(next, db.lastGroup) > 1 {
 				runtime.Gosched() // the callers of the last commit may be about to come back
 			}
