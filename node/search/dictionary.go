@@ -92,6 +92,19 @@ func (d *dictionary) enter(word string) wordID {
 	return id
 }
 
+// startsOf returns how the words of a record begin, the mother's apart.
+func (d *dictionary) startsOf(record []wordID) (set startSet) {
+	for _, id := range record {
+		if id == markMother {
+			break
+		}
+		if id >= firstWord {
+			set |= d.traits[id-firstWord].start.set()
+		}
+	}
+	return set
+}
+
 // splits calls f with the first two sounds of each way to write text as several words of the
 // dictionary: at most so many, each of at least shortest letters.
 func (d *dictionary) splits(text string, most, shortest int, f func(a, b keyID)) {

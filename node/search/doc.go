@@ -11,8 +11,9 @@
 // never on the people, so that it stays quick with millions of people.
 //
 // Doubles does not go through Find, whose best hits may all be namesakes. It passes everybody who
-// shares a word with the candidate (suspects.go), bounds their points by word ids alone (probe.go),
-// and compares the names of the few who are left (alike.go, verdict.go).
+// shares a word with the candidate (suspects.go), drops those whom one word cannot make a double,
+// bounds the points of the others by word ids alone (probe.go), and compares the names of the few who
+// are left (alike.go, verdict.go).
 //
 // The package does not know who asks. Its caller says which secrecy groups to
 // leave out (Filter.Hide), checks permissions, and writes the audit line. It

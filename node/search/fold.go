@@ -28,9 +28,9 @@ func spellKey(room []byte, word string) []byte {
 	return append(room, word...)
 }
 
-func isVowel(c byte) bool {
-	return c == 'a' || c == 'e' || c == 'i' || c == 'o' || c == 'u'
-}
+func isVowel(c byte) bool { return vowelTable[c] }
+
+var vowelTable = [256]bool{'a': true, 'e': true, 'i': true, 'o': true, 'u': true}
 
 // at returns the letter at i, 0 beyond the end.
 func at[T string | []byte](w T, i int) byte {
@@ -64,6 +64,10 @@ var single = [256]string{'f': "p", 'v': "p", 'q': "k", 'x': "ks"}
 // j stands for j, dj, dz and z before a vowel.
 func consonants(out []byte, w string) []byte {
 	for i := 0; i < len(w); {
+		if c := w[i]; isVowel(c) != isVowel(at(w, i+1)) && single[c] == "" && c != 'z' {
+			out, i = append(out, c), i+1 // most letters: a vowel and a consonant never make one sound
+			continue
+		}
 		s, n := sound(w, i)
 		for j := range len(s) {
 			out = append(out, s[j])

@@ -25,8 +25,9 @@ type Index struct {
 	numbers numbers
 	rows    rows
 	records records
-	lengths []uint8 // number of words of the names of each row, for the first pass over scores
-	births  []birth // of each row, for the first pass over possible doubles
+	lengths []uint8    // number of words of the names of each row, for the first pass over scores
+	births  []birth    // of each row, for the first pass over possible doubles
+	starts  []startSet // of each row, for the second
 	places  places
 	names   interner // regions, leads, units
 	stages  map[casework.Stage]*posting
@@ -134,7 +135,7 @@ func (x *Index) Remove(id casework.CaseID) {
 	x.facets(at, r, false)
 	x.records.wipe(r)
 	x.places.drop(&x.rows, raw)
-	x.lengths[at], x.births[at] = 0, birth{}
+	x.lengths[at], x.births[at], x.starts[at] = 0, birth{}, 0
 	*r = row{id: r.id, changed: r.changed, round: r.round + 1, gone: true} // order still sorts by id and time
 	x.live--
 }
@@ -183,7 +184,7 @@ func (x *Index) put(d draft) (moment, bool) {
 	at, known := x.places.find(&x.rows, d.id)
 	if !known {
 		at = x.rows.grow()
-		x.lengths, x.births = append(x.lengths, 0), append(x.births, birth{})
+		x.lengths, x.births, x.starts = append(x.lengths, 0), append(x.births, birth{}), append(x.starts, 0)
 		x.live++
 	}
 	r := x.rows.at(at)
@@ -210,7 +211,7 @@ func (x *Index) write(at uint32, r *row, d draft, known bool) {
 		r.record = x.records.keep(record)
 		r.size = uint8(len(record))
 		x.post(at, record, (*posting).add)
-		x.lengths[at] = uint8(min(words, 255))
+		x.lengths[at], x.starts[at] = uint8(min(words, 255)), x.dict.startsOf(record)
 	}
 	if !known || r.digest != d.digest {
 		r.round++

@@ -48,6 +48,16 @@ func (p *probe) pair(word int, key keyID, weight float32) {
 	known.words, known.weight = known.words|1<<word, max(known.weight, weight)
 }
 
+// startsBeside returns how the words of the probe begin, but for these.
+func (p *probe) startsBeside(words uint32) (set startSet) {
+	for i := range p.words {
+		if words&(1<<i) == 0 {
+			set |= p.words[i].start.set()
+		}
+	}
+	return set
+}
+
 // wipe forgets the name.
 func (p *probe) wipe() {
 	for _, known := range p.partners {
@@ -104,11 +114,11 @@ func (l *leftover) add(weight float32, optional bool) {
 // atMost returns the most that compareNames can say of the probe and one name of a record.
 func (p *probe) atMost(d *dictionary, name []wordID) (points float32, same bool) {
 	var (
-		weight       float32
-		pairs        int
-		paired       uint32
-		mine, theirs leftover
-		father       bool
+		weight float32
+		pairs  int
+		paired uint32
+		theirs leftover
+		father bool
 	)
 	for j, id := range name {
 		if id < firstWord {
@@ -133,6 +143,12 @@ func (p *probe) atMost(d *dictionary, name []wordID) (points float32, same bool)
 	if pairs == 0 {
 		return 0, false
 	}
+	return p.pointsFor(paired, pairs, weight, theirs)
+}
+
+// pointsFor returns the most that a name can get, if it pairs with just these words of the probe.
+func (p *probe) pointsFor(paired uint32, pairs int, weight float32, theirs leftover) (points float32, same bool) {
+	var mine leftover
 	for i := range p.own {
 		if w := &p.words[i]; paired&(1<<i) == 0 {
 			mine.add(w.weight, w.optional)

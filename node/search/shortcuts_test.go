@@ -95,6 +95,7 @@ func TestDoublesWithASpaceInAnotherPlace(t *testing.T) {
 	for _, names := range [][2]string{
 		{"Rahmatul Haq", "Rahmat Ulhaq"}, {"Sri Wahyuningsih", "Sriwahyu Ningsih"}, {"Fauzi Yah", "Fauziyah"},
 		{"Puji Ah", "Pujiah"}, {"La Ode", "Laode"}, {"Nur Cahya Ningrum", "Nurcahyaningrum"},
+		{"Siti Yohanis Marta", "Siti Yohanesmarta"}, {"Siti Nur Cahya Ning Rum", "Siti Nurcahyaningrum"}, // only Siti leads to them
 	} {
 		for i, known := range names {
 			x := search.New()

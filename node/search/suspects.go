@@ -1,12 +1,17 @@
 package search
 
-import "slices"
+import (
+	"math/bits"
+	"slices"
+)
 
 // A sieve picks from all who share a word with a candidate the few whom judge may accept. Searches
 // reuse its memory.
 type sieve struct {
 	name, mother probe
-	bearers      []uint32 // of a word like one of name; some twice
+	sharing      []uint32 // the rows with a word like one of name
+	met          []uint64 // a bit for each row, set while it is in sharing
+	bearers      []uint32 // those of them that are worth a look; some twice
 	suspects     []uint32
 	other        subject // the suspect who is being judged
 	words        []word  // of other
@@ -35,13 +40,10 @@ func (x *Index) suspects(s *sieve, me *subject) []uint32 {
 		}
 		s.name.aim(&x.dict, n)
 		s.bearers = s.bearers[:0]
-		for _, p := range s.name.partners {
-			if p.words&(1<<len(n.own)-1) != 0 { // a father's name alone says nothing
-				s.bearers = x.dict.keys[p.key].people.appendTo(s.bearers)
-			}
-		}
 		x.addJoinedAndSplit(s, n.own)
-		for some := range slices.Chunk(x.nearInBirth(me, s.bearers), fetchedTogether) {
+		s.bearers = x.nearInBirth(me, s.bearers)
+		x.addBearers(s, me)
+		for some := range slices.Chunk(s.bearers, fetchedTogether) {
 			s.fetched = x.fetch(some)
 			for _, at := range some {
 				if x.mayBe(s, me, at) {
@@ -52,6 +54,36 @@ func (x *Index) suspects(s *sieve, me *subject) []uint32 {
 		s.name.wipe()
 	}
 	return s.suspects
+}
+
+// addBearers adds the people who bear a word like one of the name. Most of them bear just one, and that
+// is seldom enough: they are left out without a look at their rows.
+func (x *Index) addBearers(s *sieve, me *subject) {
+	if size := int(x.rows.n)/64 + 1; len(s.met) < size {
+		s.met = make([]uint64, size+size/8)
+	}
+	s.sharing = s.sharing[:0]
+	for _, p := range s.name.partners {
+		from := len(s.sharing)
+		s.sharing = x.dict.keys[p.key].people.appendTo(s.sharing)
+		s.sharing = s.sharing[:from+len(x.nearInBirth(me, s.sharing[from:]))]
+		if len(s.sharing) == from {
+			continue
+		}
+		alone := evidence{sameRegion: me.region != "", mothers: len(me.mother) > 0, mother: fullName}
+		alone.name, alone.sameName = s.name.pointsFor(p.words, bits.OnesCount32(p.words), p.weight*float32(bits.OnesCount32(p.words)), leftover{})
+		joins := s.name.startsBeside(p.words)
+		for _, at := range s.sharing[from:] {
+			met, bit := &s.met[at/64], uint64(1)<<(at%64)
+			if *met&bit != 0 || x.starts[at]&joins != 0 || alone.acceptedWith(me.born, x.births[at]) {
+				s.bearers = append(s.bearers, at)
+			}
+			*met |= bit
+		}
+	}
+	for _, at := range s.sharing {
+		s.met[at/64] = 0
+	}
 }
 
 // addJoinedAndSplit adds the people who write two or three of these words as one, one as
@@ -65,7 +97,7 @@ func (x *Index) addJoinedAndSplit(s *sieve, words []word) {
 			})
 		}
 		both := func(a, b keyID) {
-			if a != w.sound { // its bearers are there already
+			if a != w.sound || i+1 == len(words) || b != words[i+1].sound { // else they bear two of the words
 				d.keys[a].people.both(&d.keys[b].people, func(at uint32) { s.bearers = append(s.bearers, at) })
 			}
 		}

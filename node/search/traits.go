@@ -45,4 +45,14 @@ func (s start) begins(long start) bool {
 	return (s^long)&(1<<(kept*letterBits)-1) == 0 && length < long>>lengthShift
 }
 
+// A startSet has a bit for how each word of a name begins. If one word begins another, their sets meet.
+type startSet uint32
+
+func (s start) set() startSet {
+	if s>>lengthShift <= 2 { // only its first letter is sure to stay
+		return ^startSet(0)
+	}
+	return 1 << ((s&letterMask*7 + s>>letterBits&letterMask) % 32)
+}
+
 func (s start) initial() uint32 { return 1 << (s & letterMask) }

@@ -131,16 +131,10 @@ func sameButVowels(a, b string) bool {
 	return true
 }
 
-func levelOf(c byte) byte {
-	switch c {
-	case 'o':
-		return 'a'
-	case 'e', 'j':
-		return 'i'
-	default:
-		return c
-	}
-}
+// levelOf makes one letter of the vowels that regions exchange.
+func levelOf(c byte) byte { return c + levelSteps[c] }
+
+var levelSteps = [256]byte{'o': 256 + 'a' - 'o', 'e': 'i' - 'e', 'j': 256 + 'i' - 'j'}
 
 // shortened reports whether short is a saint's name without its Latin end:
 // Yakob, Anton, Frans.

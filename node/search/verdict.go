@@ -109,6 +109,12 @@ func (e *evidence) verdict() verdict {
 	return v
 }
 
+// acceptedWith reports whether e would make a double of two people with these births.
+func (e *evidence) acceptedWith(a, b birth) bool {
+	e.born, e.bornReason = a.compare(b)
+	return e.verdict().band != No
+}
+
 func (v *verdict) count(applies bool, points float32, why reasons) {
 	if applies {
 		v.points, v.reasons = v.points+points, v.reasons|why
