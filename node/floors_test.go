@@ -115,6 +115,7 @@ var caseworkParts = []string{
 // fences gives a library the only rooms it may be used in, so that replacing it
 // touches those rooms only. A path stands for itself and all below it.
 var fences = map[string][]string{
+	"github.com/go-json-experiment/json":  {"node/store"},
 	"go.etcd.io/bbolt":                    {"node/store", "replication"},
 	"github.com/hashicorp/raft":           {"replication", "node/nodetest"}, // there to attack it
 	"github.com/hashicorp/raft-wal":       {"replication"},

@@ -3,10 +3,10 @@ package store
 import (
 	"crypto/cipher"
 	"encoding/binary"
-	"encoding/json"
 	"errors"
 	"fmt"
 
+	json "github.com/go-json-experiment/json/v1"
 	"github.com/klauspost/compress/zstd"
 
 	"serasi/node/casework"
@@ -193,7 +193,8 @@ func appendRowPlace(b, key []byte, version byte) []byte {
 // schema is the schema version of t.
 func (c *Config) schema(t table.Name) byte { return byte(1 + len(c.Migrate[t])) }
 
-// decode reads text, written at a schema version, into a value.
+// decode reads text, written at a schema version, into a value. The library is encoding/json as
+// Go 1.27 has it: the same rules in less than half the time.
 func (c *Config) decode(t table.Name, version byte, text []byte, into any) error {
 	steps := c.Migrate[t]
 	if int(version) > 1+len(steps) {
