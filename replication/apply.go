@@ -75,14 +75,16 @@ func (b *book) stack() (*stack, func()) {
 	if b.flushing != nil {
 		s.layers = append(s.layers, b.flushing)
 	}
-	s.base = func() *bbolt.Bucket {
+	var rows reader
+	s.base = func() reader {
 		if tx == nil {
 			var err error
 			if tx, err = b.begin(); err != nil {
 				panic(err)
 			}
+			rows = b.rowsOf(tx)
 		}
-		return tx.Bucket(rowsBucket)
+		return rows
 	}
 	return s, func() {
 		if tx != nil {

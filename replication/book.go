@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -18,10 +19,11 @@ import (
 
 // Buckets and keys of ledger.db. They are stored: only ever add.
 var (
-	rowsBucket = []byte("rows") // the state of the ledger
-	metaBucket = []byte("meta")
-	runsBucket = []byte("runs") // first index -> last index, term
-	seenBucket = []byte("seen") // raft id -> highest position it ever claimed
+	rowsBucket    = []byte("rows")    // the state of the ledger
+	custodyBucket = []byte("custody") // but for these rows, see custodyRows
+	metaBucket    = []byte("meta")
+	runsBucket    = []byte("runs") // first index -> last index, term
+	seenBucket    = []byte("seen") // raft id -> highest position it ever claimed
 
 	formatKey  = []byte("format")
 	ownerKey   = []byte("owner")   // federation, raft id
@@ -29,7 +31,20 @@ var (
 	genesisKey = []byte("genesis") // of a founder: signature, command
 )
 
-const bookFormat = 1
+// bookFormat is the format that is written. Format 1 has no bucket of custody.
+const bookFormat = 2
+
+// checkFormat refuses a file that this program cannot read.
+func checkFormat(tx *bbolt.Tx) error {
+	meta, want := tx.Bucket(metaBucket), byte(bookFormat)
+	if tx.Bucket(custodyBucket) == nil {
+		want = 1
+	}
+	if meta == nil || tx.Bucket(rowsBucket) == nil || !bytes.Equal(meta.Get(formatKey), []byte{want}) {
+		return errors.New("ledger.db: unknown format; a later release of SERASI may have written it")
+	}
+	return nil
+}
 
 // book is ledger.db, with what was applied and is not written yet on top.
 //
@@ -48,7 +63,8 @@ type book struct {
 	rang  func()      // called after each flush
 
 	db       atomic.Pointer[bbolt.DB]
-	retired  sync.WaitGroup // files that a snapshot took the place of, until their last reader is done
+	slots    atomic.Pointer[fileSlots] // of db
+	retired  sync.WaitGroup            // files that a snapshot took the place of, until their last reader is done
 	roster   atomic.Pointer[roster]
 	applied  atomic.Uint64 // index applied in memory
 	flushed  atomic.Pointer[mark]
@@ -113,7 +129,7 @@ func createBook(path string, owner []byte, more func(*bbolt.Tx) error) error {
 }
 
 func layOut(tx *bbolt.Tx, owner []byte) error {
-	for _, name := range [][]byte{rowsBucket, metaBucket, runsBucket, seenBucket} {
+	for _, name := range [][]byte{rowsBucket, custodyBucket, metaBucket, runsBucket, seenBucket} {
 		if _, err := tx.CreateBucket(name); err != nil {
 			return err
 		}
@@ -164,17 +180,19 @@ func (b *book) load(db *bbolt.DB) error {
 	seen := map[ledger.RaftID]position{}
 	var at mark
 	var runs []run
+	slots := &fileSlots{of: db}
 	err := db.View(func(tx *bbolt.Tx) error {
-		meta := tx.Bucket(metaBucket)
-		if meta == nil || tx.Bucket(rowsBucket) == nil || len(meta.Get(formatKey)) != 1 || meta.Get(formatKey)[0] != bookFormat {
-			return fmt.Errorf("ledger.db: unknown format")
+		if err := checkFormat(tx); err != nil {
+			return err
 		}
-		if string(meta.Get(ownerKey)) != string(b.owner) {
+		if string(tx.Bucket(metaBucket).Get(ownerKey)) != string(b.owner) {
 			return fmt.Errorf("ledger.db: %w", ErrForeign)
 		}
 		at = readMark(tx)
 		runs = readRuns(tx)
-		hot = readHot(reader{tx.Bucket(rowsBucket)})
+		rows := readerOn(tx, &slots.custodySlots)
+		rows.custody.learnSlots()
+		hot = readHot(rows)
 		return tx.Bucket(seenBucket).ForEach(func(k, v []byte) error {
 			if len(k) == 8 && len(v) == 16 {
 				seen[ledger.RaftID(k)] = position{
@@ -196,6 +214,7 @@ func (b *book) load(db *bbolt.DB) error {
 	b.roster.Store(newRoster(hot, at.event))
 	b.applied.Store(at.index)
 	b.flushed.Store(&at)
+	b.slots.Store(slots)
 	b.db.Store(db)
 	return nil
 }
@@ -204,9 +223,29 @@ func readMark(tx *bbolt.Tx) (at mark) {
 	if v := tx.Bucket(metaBucket).Get(appliedKey); len(v) == 16 {
 		at.index, at.term = binary.BigEndian.Uint64(v), binary.BigEndian.Uint64(v[8:])
 	}
-	at.event, at.head, at.time = ledger.On(reader{tx.Bucket(rowsBucket)}).Head()
+	at.event, at.head, at.time = viewOnce(tx).Head()
 	return at
 }
+
+// fileSlots are slots with the file that they belong to.
+type fileSlots struct {
+	of *bbolt.DB
+	custodySlots
+}
+
+// slotsOf returns the slots for tx, which may be of a file that a snapshot has replaced since.
+func (b *book) slotsOf(tx *bbolt.Tx) *custodySlots {
+	if s := b.slots.Load(); s.of == tx.DB() {
+		return &s.custodySlots
+	}
+	return new(custodySlots)
+}
+
+func (b *book) rowsOf(tx *bbolt.Tx) reader { return readerOn(tx, b.slotsOf(tx)) }
+
+// viewOnce returns the ledger in tx for whoever keeps nothing between transactions. The first custody
+// that is asked of it takes as long as reading all.
+func viewOnce(tx *bbolt.Tx) ledger.View { return ledger.On(readerOn(tx, new(custodySlots))) }
 
 // view calls f in a read transaction. The file may be exchanged by a snapshot
 // between two calls.

@@ -19,16 +19,12 @@ const (
 	flushLimit = 250 * time.Millisecond
 )
 
-// The custody of cases lies at random keys, so in a long history each offer changes a page
-// of its own. During a flood of commands a longer pause lets more of them share a page.
+// During a flood of commands the pause may be longer: each flush rewrites the last page of every
+// kind of row and the pages above it, and holds up the syncs of the log.
 const (
 	floodRows  = 500
 	floodLimit = time.Second
 )
-
-// pageFill is how full bbolt leaves a page that it splits. Most rows are added behind the
-// last of their kind, where the default would leave half of each page empty for ever.
-const pageFill = 0.9
 
 // runFlusher flushes whenever there is something, until ctx ends.
 func (b *book) runFlusher(ctx context.Context) {
@@ -116,7 +112,10 @@ func (b *book) write(h flushBatch) (at mark, err error) {
 		return at, err
 	}
 	err = b.db.Load().Update(func(tx *bbolt.Tx) error {
-		kv := rowsToWrite(tx)
+		kv, err := rowsToWrite(tx, b.slotsOf(tx))
+		if err != nil {
+			return err
+		}
 		h.rows.writeTo(kv)
 		if kv.err != nil {
 			return kv.err

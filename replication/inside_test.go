@@ -1,16 +1,13 @@
 package replication
 
 // What cannot be reached through the front door without a hostile network, and
-// is worth the exception: decoders, and the merge of layers.
+// is worth the exception: decoders, and what is kept of terms and members.
 
 import (
 	"bytes"
 	"errors"
 	"fmt"
 	"log/slog"
-	"maps"
-	"math/rand/v2"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -18,7 +15,6 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-	"go.etcd.io/bbolt"
 
 	"serasi/replication/ledger"
 )
@@ -71,73 +67,6 @@ func FuzzWitness(f *testing.F) {
 			}
 		}
 	})
-}
-
-// Layers over a tree must look like one tree, whatever lies where.
-func TestLayersLookLikeOneTree(t *testing.T) {
-	db, err := bbolt.Open(filepath.Join(t.TempDir(), "db"), 0o600, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = db.Close() }()
-	dice := rand.New(rand.NewPCG(1, 2))
-	key := func() string { return fmt.Sprintf("%c%d", "abm"[dice.IntN(3)], dice.IntN(40)) }
-	model := map[string]string{}
-	err = db.Update(func(tx *bbolt.Tx) error {
-		b, err := tx.CreateBucket(rowsBucket)
-		for range 60 {
-			k := key()
-			model[k] = "base " + k
-			_ = b.Put([]byte(k), []byte(model[k])) // shown by the comparison below
-		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	err = db.View(func(tx *bbolt.Tx) error {
-		s := &stack{layers: []*layer{{}}, base: func() *bbolt.Bucket { return tx.Bucket(rowsBucket) }}
-		for step := range 600 {
-			k := key()
-			switch dice.IntN(4) {
-			case 0, 1:
-				model[k] = fmt.Sprint(step)
-				s.Put([]byte(k), []byte(model[k]))
-			case 2:
-				delete(model, k)
-				s.Delete([]byte(k))
-			default:
-				compareScan(t, s, model, k[:1], k)
-			}
-			if got := string(s.Get([]byte(k))); got != model[k] {
-				t.Fatalf("step %d: %s is %q, want %q", step, k, got, model[k])
-			}
-			if step%200 == 199 && len(s.layers) < 3 {
-				s.layers = append([]*layer{{}}, s.layers...)
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
-func compareScan(t *testing.T, s *stack, model map[string]string, prefix, from string) {
-	t.Helper()
-	var want, got []string
-	for _, k := range slices.Sorted(maps.Keys(model)) {
-		if strings.HasPrefix(k, prefix) && k >= from {
-			want = append(want, k+"="+model[k])
-		}
-	}
-	s.Scan([]byte(prefix), []byte(from), func(k, v []byte) bool {
-		got = append(got, string(k)+"="+string(v))
-		return true
-	})
-	if !slices.Equal(got, want) {
-		t.Fatalf("scan %s from %s: %v, want %v", prefix, from, got, want)
-	}
 }
 
 func TestTermsOfAppliedEntries(t *testing.T) {

@@ -268,8 +268,8 @@ func headsOf(v ledger.View) map[ledger.Hash]bool {
 // withStateCopy calls f with a copy of the state on disk, with rows on top.
 func (l *Log) withStateCopy(rows *layer, f func(mark, *stack) error) error {
 	return l.book.view(func(tx *bbolt.Tx) error {
-		base := tx.Bucket(rowsBucket)
-		return f(readMark(tx), &stack{layers: []*layer{rows}, base: func() *bbolt.Bucket { return base }})
+		base := l.book.rowsOf(tx)
+		return f(readMark(tx), &stack{layers: []*layer{rows}, base: func() reader { return base }})
 	})
 }
 

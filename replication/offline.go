@@ -105,7 +105,7 @@ func verifyFile(path, scratch string, look func(ledger.View) error) (h ledger.Sn
 	if h, err = replayed(from, into); err != nil {
 		return h, err
 	}
-	return h, into.View(func(tx *bbolt.Tx) error { return look(ledger.On(reader{tx.Bucket(rowsBucket)})) })
+	return h, into.View(func(tx *bbolt.Tx) error { return look(viewOnce(tx)) })
 }
 
 // replayed reads one book into another, as if it came from a stranger.
@@ -120,12 +120,8 @@ func replayed(from, into *bbolt.DB) (h ledger.SnapshotHeader, err error) {
 		_ = out.Close()
 		<-done
 	}()
-	r := ledger.Replay{Each: onAllCores, Update: func(f func(ledger.KV) error) error {
-		return into.Update(func(tx *bbolt.Tx) error {
-			kv := &bucketKV{reader: reader{tx.Bucket(rowsBucket)}}
-			return errors.Join(f(kv), kv.err)
-		})
-	}}
+	slots := new(custodySlots)
+	r := ledger.Replay{Each: onAllCores, Update: func(f func(ledger.KV) error) error { return writeRows(into, slots, f) }}
 	return r.Read(out)
 }
 
@@ -137,12 +133,11 @@ func writeHistory(from *bbolt.DB, w io.Writer) (err error) {
 		}
 	}()
 	return from.View(func(tx *bbolt.Tx) error {
-		rows := tx.Bucket(rowsBucket)
-		if rows == nil || tx.Bucket(metaBucket) == nil {
-			return errors.New("ledger.db: unknown format")
+		if err := checkFormat(tx); err != nil {
+			return err
 		}
 		at := readMark(tx)
-		return ledger.WriteSnapshot(w, ledger.On(reader{rows}), at.index, at.term)
+		return ledger.WriteSnapshot(w, viewOnce(tx), at.index, at.term)
 	})
 }
 
@@ -164,10 +159,9 @@ func Peek(dir string, look func(ledger.View) error) (err error) {
 		err = errors.Join(err, db.Close())
 	}()
 	return db.View(func(tx *bbolt.Tx) error {
-		rows := tx.Bucket(rowsBucket)
-		if rows == nil {
-			return errors.New("ledger.db: unknown format")
+		if err := checkFormat(tx); err != nil {
+			return err
 		}
-		return look(ledger.On(reader{rows}))
+		return look(viewOnce(tx))
 	})
 }

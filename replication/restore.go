@@ -57,12 +57,9 @@ func (b *book) replay(db *bbolt.DB, in io.Reader, witness mark, accept func(ledg
 		Witness:     witness.event,
 		WitnessHash: witness.head,
 	}
-	synced := int64(0)
+	synced, slots := int64(0), new(custodySlots)
 	r.Update = func(f func(ledger.KV) error) error {
-		err := db.Update(func(tx *bbolt.Tx) error {
-			kv := rowsToWrite(tx)
-			return errors.Join(f(kv), kv.err)
-		})
+		err := writeRows(db, slots, f)
 		stats := db.Stats()
 		if wrote := stats.TxStats.GetPageAlloc(); err == nil && wrote-synced > syncEvery {
 			synced, err = wrote, b.syncRebuilt(db)
@@ -75,7 +72,7 @@ func (b *book) replay(db *bbolt.DB, in io.Reader, witness mark, accept func(ledg
 	}
 	var members *roster
 	err = db.View(func(tx *bbolt.Tx) error {
-		members = newRoster(readHot(reader{tx.Bucket(rowsBucket)}), h.Events)
+		members = newRoster(readHot(readerOn(tx, slots)), h.Events)
 		return nil
 	})
 	if err = errors.Join(err, accept(h, members)); err != nil {

@@ -75,7 +75,7 @@ func (t *table) order() []string {
 // first. It writes to the first layer only.
 type stack struct {
 	layers []*layer
-	base   func() *bbolt.Bucket // begun when first needed; nil if nothing lies below
+	base   func() reader // begun when first needed; nil if nothing lies below
 	lookup *bbolt.Cursor
 	hot    map[string][]byte // complete copy of the hot rows, or nil
 	dirty  bool              // a hot row changed
@@ -109,6 +109,9 @@ func (s *stack) Get(key []byte) []byte {
 	if s.base == nil {
 		return nil
 	}
+	if key[0] == custodyKind {
+		return s.base().Get(key)
+	}
 	if k, v := s.cursor().Seek(key); bytes.Equal(k, key) {
 		return v
 	}
@@ -118,7 +121,7 @@ func (s *stack) Get(key []byte) []byte {
 // cursor is the one cursor of all lookups in the base; Bucket.Get would allocate one for each.
 func (s *stack) cursor() *bbolt.Cursor {
 	if s.lookup == nil {
-		s.lookup = s.base().Cursor()
+		s.lookup = s.base().rows.Cursor()
 	}
 	return s.lookup
 }
@@ -158,11 +161,18 @@ func (s *stack) Scan(prefix, from []byte, f func(k, v []byte) bool) {
 			walks = append(walks, walk{keys: keys[i:], rows: t.rows, prefix: string(prefix)})
 		}
 	}
-	var c *bbolt.Cursor
+	var c cursor
 	var bk, bv []byte
-	if s.base != nil {
-		c, s.lookup = s.cursor(), nil // f may look rows up
-		defer func() { s.lookup = c }()
+	switch {
+	case s.base == nil:
+	case s.base().keptApart(prefix):
+		c = s.base().custody.sorted()
+	default:
+		ours := s.cursor()
+		c, s.lookup = ours, nil // f may look rows up
+		defer func() { s.lookup = ours }()
+	}
+	if c != nil {
 		bk, bv = c.Seek(from)
 	}
 	for {
@@ -217,44 +227,4 @@ func (w *walk) skip(key string) {
 	}
 }
 
-// reader is a ledger.KV on one bucket.
-type reader struct{ *bbolt.Bucket }
-
-func (r reader) Scan(prefix, from []byte, f func(k, v []byte) bool) {
-	if bytes.Compare(from, prefix) < 0 {
-		from = prefix
-	}
-	c := r.Cursor()
-	for k, v := c.Seek(from); k != nil && bytes.HasPrefix(k, prefix); k, v = c.Next() {
-		if !f(k, v) {
-			return
-		}
-	}
-}
-
-// bucketKV writes to a bucket and keeps the first fault, which its user must
-// look at: the interface of the ledger has no room for one.
-type bucketKV struct {
-	reader
-	err error
-}
-
-func rowsToWrite(tx *bbolt.Tx) *bucketKV {
-	rows := tx.Bucket(rowsBucket)
-	rows.FillPercent = pageFill
-	return &bucketKV{reader: reader{rows}}
-}
-
-func (b *bucketKV) Put(key, value []byte) { b.keep(b.Bucket.Put(key, value)) }
-func (b *bucketKV) Delete(key []byte)     { b.keep(b.Bucket.Delete(key)) }
-
-func (b *bucketKV) keep(err error) {
-	if b.err == nil {
-		b.err = err
-	}
-}
-
-var (
-	_ ledger.KV = (*stack)(nil)
-	_ ledger.KV = (*bucketKV)(nil)
-)
+var _ ledger.KV = (*stack)(nil)

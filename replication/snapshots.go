@@ -135,7 +135,7 @@ func (c capture) Persist(to raft.SnapshotSink) error {
 		at.index, at.term = k.index, k.term
 		c.book.raise(k.index, k.term)
 	}
-	if err := ledger.WriteSnapshot(k, ledger.On(reader{c.tx.Bucket(rowsBucket)}), at.index, at.term); err != nil {
+	if err := ledger.WriteSnapshot(k, viewOnce(c.tx), at.index, at.term); err != nil {
 		return err
 	}
 	return c.book.point("snapshot.written")

@@ -1,0 +1,199 @@
+package replication_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"go.etcd.io/bbolt"
+
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// Folders that older programs wrote must open for ever, so each is written once.
+var keepFormat = flag.Int("keep-format", 0, "keep the folders of three voters as the golden ones of this format of ledger.db")
+
+const (
+	newestFormat = 2
+	goldenCases  = 50 // more than a page
+)
+
+var goldenVoters = []ledger.NodeID{"SRK", "MGL", "KDI"}
+
+func goldenFile(format int) string { return fmt.Sprintf("../testdata/golden/book-%d.zip", format) }
+
+func goldenCase(i int) ledger.ID {
+	sum := sha256.Sum256(fmt.Append(nil, "case ", i))
+	return ledger.ID(sum[:16])
+}
+
+// offerOf is the first offer of a case, by SRK to MGL.
+func offerOf(g *group, id ledger.ID) ledger.Proposal {
+	p := g.fed.offer(g.t, "SRK", "MGL", 1)
+	c, err := ledger.DecodeCommand(p.Bytes)
+	if err != nil {
+		g.t.Fatal(err)
+	}
+	c.Body.(*ledger.OfferBody).Case = id
+	p.Signed = g.fed.sign(g.t, "SRK", c)
+	return p
+}
+
+func goldenGroup(t *testing.T, dir string) *group {
+	g := newGroup(t, goldenVoters...)
+	g.tune = func(c *replication.Config) {
+		c.Dir, c.WALSegment = filepath.Join(dir, string(c.Self)), 256<<10
+		c.Clock = func() time.Time { return time.Date(2026, 1, 5, 8, 0, 0, 0, time.UTC) }
+	}
+	return g
+}
+
+func keepGolden(t *testing.T, path string) {
+	dir := t.TempDir()
+	g := goldenGroup(t, dir)
+	for _, code := range goldenVoters {
+		if err := replication.Found(g.config(code), g.fed.genesis); err != nil {
+			t.Fatal(err)
+		}
+		g.open(code)
+	}
+	g.settled(1)
+	for i := range goldenCases {
+		g.must(g.leader(), offerOf(g, goldenCase(i)))
+	}
+	g.settled(1 + goldenCases)
+	for _, code := range goldenVoters {
+		g.close(code)
+	}
+	var b bytes.Buffer
+	w := zip.NewWriter(&b)
+	if err := errors.Join(w.AddFS(os.DirFS(dir)), w.Close(), os.WriteFile(path, b.Bytes(), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func unpackGolden(t *testing.T, format int) (dir string) {
+	t.Helper()
+	files, err := zip.OpenReader(goldenFile(format))
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir = t.TempDir()
+	if err := errors.Join(os.CopyFS(dir, files), files.Close()); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+// exchangeFormat returns the format that a ledger.db names, and makes it name another unless that is 0.
+func exchangeFormat(t *testing.T, dir string, other byte) (format int) {
+	t.Helper()
+	db, err := bbolt.Open(filepath.Join(dir, "ledger.db"), 0o600, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = db.Update(func(tx *bbolt.Tx) error {
+		meta := tx.Bucket([]byte("meta"))
+		if format = int(meta.Get([]byte("format"))[0]); other == 0 {
+			return nil
+		}
+		return meta.Put([]byte("format"), []byte{other})
+	})
+	if err = errors.Join(err, db.Close()); err != nil {
+		t.Fatal(err)
+	}
+	return format
+}
+
+// holdsCases checks that a ledger knows the custody of just the first n golden cases, listed and one by one.
+func holdsCases(n int) func(ledger.View) error {
+	return func(v ledger.View) error {
+		var want, listed []ledger.ID
+		for i := range n {
+			if c, _ := v.Custody(goldenCase(i)); c.Owner != "SRK" || c.Case != goldenCase(i) || c.Open.IsZero() {
+				return fmt.Errorf("case %d: %+v", i, c)
+			}
+			want = append(want, goldenCase(i))
+		}
+		slices.SortFunc(want, func(a, b ledger.ID) int { return bytes.Compare(a[:], b[:]) })
+		v.Custodies(func(c ledger.Custody) bool {
+			listed = append(listed, c.Case)
+			return true
+		})
+		if !slices.Equal(listed, want) {
+			return fmt.Errorf("%d cases are listed, want these %d in order", len(listed), n)
+		}
+		return nil
+	}
+}
+
+func TestLedgerFilesOfEachFormat(t *testing.T) {
+	t.Parallel()
+	if *keepFormat != 0 {
+		keepGolden(t, goldenFile(*keepFormat))
+	}
+	for format := 1; format <= newestFormat; format++ {
+		t.Run(fmt.Sprint(format), func(t *testing.T) {
+			t.Parallel()
+			dir := unpackGolden(t, format)
+			srk := filepath.Join(dir, "SRK")
+			stoppedHolds := func(format, cases int) {
+				t.Helper()
+				h, err := replication.Verify(srk)
+				if err = errors.Join(err, replication.Peek(srk, holdsCases(cases))); err != nil || h.Events <= uint64(cases) {
+					t.Fatalf("%d events: %v", h.Events, err)
+				}
+				if is := exchangeFormat(t, srk, 0); is != format {
+					t.Fatalf("format %d, want %d", is, format)
+				}
+			}
+			stoppedHolds(format, goldenCases)
+
+			g := goldenGroup(t, dir)
+			if err := g.open("SRK").View(holdsCases(goldenCases)); err != nil {
+				t.Fatal(err)
+			}
+			g.open("MGL")
+			g.open("KDI")
+			g.settled(g.must(g.leader(), offerOf(g, goldenCase(goldenCases))).Event)
+			g.refused(g.leader(), offerOf(g, goldenCase(7)), ledger.CaseMoved)
+			for _, n := range g.running() {
+				if err := n.View(holdsCases(goldenCases + 1)); err != nil {
+					t.Errorf("%s: %v", n.conf.Self, err)
+				}
+				g.close(n.conf.Self)
+			}
+			stoppedHolds(newestFormat, goldenCases+1)
+		})
+	}
+}
+
+func TestALedgerFileOfALaterFormatIsRefused(t *testing.T) {
+	t.Parallel()
+	dir := unpackGolden(t, newestFormat)
+	srk := filepath.Join(dir, "SRK")
+	exchangeFormat(t, srk, newestFormat+1)
+	_, verified := replication.Verify(srk)
+	for door, err := range map[string]error{
+		"Open":   goldenGroup(t, dir).tryOpen("SRK"),
+		"Peek":   replication.Peek(srk, holdsCases(goldenCases)),
+		"Verify": verified,
+	} {
+		if err == nil || door != "Verify" && !strings.Contains(err.Error(), "a later release") {
+			t.Errorf("%s: %v", door, err)
+		}
+	}
+	if is := exchangeFormat(t, srk, 0); is != newestFormat+1 {
+		t.Errorf("the file was replaced by one of format %d", is)
+	}
+}
