@@ -40,9 +40,9 @@ func (a *app) benchGrow() *cobra.Command {
 		}
 		slices.SortStableFunc(all, func(x, y finding) int { return cmp.Compare(x.Name, y.Name) })
 		if len(handoffs) > 0 {
-			err = node.Bench{Dir: in, Each: time.Duration(rounds) * 250 * time.Millisecond, Out: func(f node.Figure) {
-				all = append(all, finding{f.Name, f.PerSec, "/s", fmt.Sprintf("5 nodes, %d at once", f.Workers)})
-			}}.LedgerAt(ctx, handoffs)
+			err = node.Bench{Dir: in, Each: min(time.Duration(rounds)*250*time.Millisecond, 3*time.Second), Out: func(f node.Figure) {
+				all = append(all, finding{f.Name, f.PerSec, "/s", cmp.Or(f.Note, fmt.Sprintf("5 nodes, %d at once", f.Workers))})
+			}}.LedgerAt(ctx, handoffs, rounds)
 		}
 		return all, err
 	})

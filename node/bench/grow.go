@@ -1,9 +1,15 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -45,18 +51,107 @@ func (Bench) FillServed(ctx context.Context, cfg folder.Config, n int, leadOf fu
 	})
 }
 
-// LedgerAt measures what Ledger does, with 16 proposers, each time that the ledger has reached one of
-// the rising numbers of handoffs.
-func (b Bench) LedgerAt(ctx context.Context, handoffs []int) error {
-	return b.inGroup(ctx, func(*replication.Config) {}, func(g *group) error {
-		for _, n := range handoffs {
-			if err := inParallel(n-int(g.leader.Status().Event), func(int) error { return g.commit(ctx, 0, 0) }); err != nil {
-				return err
+// LedgerAt measures what Ledger does, with 16 proposers, in ledgers of these rising numbers of
+// handoffs. They take turns, so that all meet the machine in the same state. A figure is the median
+// turn, and its note the median ratio to the first ledger.
+func (b Bench) LedgerAt(ctx context.Context, handoffs []int, turns int) error {
+	return b.inScratch(func(dir string) (err error) {
+		ledgers := make([]grownLedger, len(handoffs))
+		defer func() {
+			for _, l := range ledgers {
+				err = errors.Join(err, l.discard())
 			}
-			if err := b.measure(ctx, fmt.Sprintf("ledger with %d handoffs", n), 16, g.commit); err != nil {
-				return err
+		}()
+		for range turns {
+			for i, n := range handoffs {
+				if err := ledgers[i].prepare(ctx, filepath.Join(dir, strconv.Itoa(i)), n); err != nil {
+					return err
+				}
 			}
+			for i, n := range handoffs {
+				if err := ledgers[i].takeTurn(ctx, b.Each, fmt.Sprintf("ledger with %d handoffs", n)); err != nil {
+					return err
+				}
+			}
+		}
+		for i, l := range ledgers {
+			f := slices.SortedFunc(slices.Values(l.turns), func(x, y Figure) int { return cmp.Compare(x.PerSec, y.PerSec) })[turns/2]
+			if ratios := l.ratiosTo(ledgers[0]); i > 0 {
+				f.Note = fmt.Sprintf("%.2f of that with %d (%.2f to %.2f)", ratios[turns/2], handoffs[0], ratios[0], ratios[turns-1])
+			}
+			b.Out(f)
 		}
 		return nil
 	})
+}
+
+// A grownLedger is a group with about so many handoffs, and what was measured in it.
+type grownLedger struct {
+	*group
+	dir   string
+	turns []Figure
+}
+
+// prepare fills the ledger. It begins a new one if the turns so far have added more than a quarter.
+func (l *grownLedger) prepare(ctx context.Context, dir string, handoffs int) (err error) {
+	if l.group != nil && int(l.leader.Status().Event) <= handoffs+handoffs/4 {
+		return nil
+	}
+	if err := l.discard(); err != nil {
+		return err
+	}
+	l.dir = dir
+	if l.group, err = newGroup(dir, 5, func(*replication.Config) {}); err != nil {
+		return err
+	}
+	if err := l.awaitLeader(ctx); err != nil {
+		return err
+	}
+	if err := inParallel(handoffs, func(int) error { return l.commit(ctx, 0, 0) }); err != nil {
+		return err
+	}
+	return l.awaitFlushed(ctx)
+}
+
+// takeTurn measures once. The load begins earlier, so that the turn pays for as many flushes as it causes.
+func (l *grownLedger) takeTurn(ctx context.Context, each time.Duration, name string) error {
+	const proposers = 16
+	warm := Bench{Each: each / 3, Out: func(Figure) {}}
+	if err := warm.measure(ctx, name, proposers, l.commit); err != nil {
+		return err
+	}
+	turn := Bench{Each: each, Out: func(f Figure) { l.turns = append(l.turns, f) }}
+	if err := turn.measure(ctx, name, proposers, l.commit); err != nil {
+		return err
+	}
+	return l.awaitFlushed(ctx)
+}
+
+// awaitFlushed waits until no node has work left that would fall into the turn of another ledger.
+func (l *grownLedger) awaitFlushed(ctx context.Context) error {
+	last, err := l.leader.Fresh(ctx)
+	if err != nil {
+		return err
+	}
+	return until(ctx, "all nodes to write their ledger", func() bool {
+		return !slices.ContainsFunc(l.logs, func(log *replication.Log) bool { return log.Status().Event < last })
+	})
+}
+
+// ratiosTo returns how quick l was beside another in each turn, the least first.
+func (l *grownLedger) ratiosTo(other grownLedger) (ratios []float64) {
+	for i, f := range l.turns {
+		ratios = append(ratios, f.PerSec/other.turns[i].PerSec)
+	}
+	slices.Sort(ratios)
+	return ratios
+}
+
+func (l *grownLedger) discard() error {
+	if l.group == nil {
+		return nil
+	}
+	err := l.close()
+	l.group = nil
+	return errors.Join(err, os.RemoveAll(l.dir))
 }
