@@ -138,7 +138,6 @@ func (u *update) Put(t table.Name, owner, id string, value any) error {
 		u.set(&item{key: inBucket(inMeta, ownedKey(t)), value: []byte{1}})
 	}
 	u.set(it)
-	u.notifyWatcher(t, owner, id)
 	return nil
 }
 
@@ -147,14 +146,18 @@ func (u *update) Delete(t table.Name, owner, id string) error {
 		return err
 	}
 	u.set(&item{key: itemKey(t, owner, id)})
-	u.notifyWatcher(t, owner, id)
 	return nil
 }
 
-// notifyWatcher lets whoever watches know of a row, once it is durable.
-func (u *update) notifyWatcher(t table.Name, owner, id string) {
-	if f := u.db.watcher.Load(); f != nil {
-		u.After(func() { (*f)(t, owner, id) })
+// tellWatcher lets whoever watches know of the rows of a commit that is durable.
+func (db *DB) tellWatcher(items []*item) {
+	f := db.watcher.Load()
+	for _, it := range items {
+		if f != nil && it.key[0] == inRows {
+			if t, owner, id := partsOfKey(it.key[1:]); t != "" {
+				db.runHook(func() { (*f)(t, owner, id) })
+			}
+		}
 	}
 }
 

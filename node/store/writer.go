@@ -87,11 +87,11 @@ func (db *DB) commit(jobs *[]*job, from int) (next int) {
 		err = db.flush(g)
 	}
 	for _, j := range kept {
-		if err == nil {
-			db.runHooks(j)
+		for _, hook := range j.hooks {
+			if err == nil {
+				db.runHook(hook)
+			}
 		}
-	}
-	for _, j := range kept {
 		j.answer(err)
 	}
 	return next
@@ -135,7 +135,7 @@ func (db *DB) runAll(g *group, jobs *[]*job, from int) (kept []*job, next int, e
 		if !j.state.CompareAndSwap(queued, running) {
 			continue
 		}
-		u := &update{view: *base, group: g, undo: steps[:0], hooks: make([]func(), 0, usualRows)}
+		u := &update{view: *base, group: g, undo: steps[:0]}
 		if err := db.run(j, u); err != nil {
 			u.rollBack()
 			j.answer(err)
@@ -164,17 +164,13 @@ func (db *DB) run(j *job, u *update) (err error) {
 	return u.lack
 }
 
-func (db *DB) runHooks(j *job) {
-	for _, hook := range j.hooks {
-		func() {
-			defer func() {
-				if p := recover(); p != nil {
-					db.cfg.Log.Error("what follows a transaction panicked", "type", fmt.Sprintf("%T", p), "stack", string(debug.Stack()))
-				}
-			}()
-			hook()
-		}()
-	}
+func (db *DB) runHook(hook func()) {
+	defer func() {
+		if p := recover(); p != nil {
+			db.cfg.Log.Error("what follows a transaction panicked", "type", fmt.Sprintf("%T", p), "stack", string(debug.Stack()))
+		}
+	}()
+	hook()
 }
 
 // flush seals what the group wrote and makes it durable with one record of the
@@ -208,6 +204,7 @@ func (db *DB) flush(g *group) error {
 	db.journals.seq, db.journals.syncTook = seq, time.Since(began)
 	db.history.noteCommit(db.moment+1, items)
 	db.publish(g.mem)
+	db.tellWatcher(items)
 	return nil
 }
 
