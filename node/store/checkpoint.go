@@ -1,6 +1,7 @@
 package store
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -129,14 +130,15 @@ func apply(s *seal, tx *bbolt.Tx, items []*item, seq uint64) error {
 		b   *bbolt.Bucket
 		key []byte // bbolt copies it
 	)
-	rows := tx.Bucket(rowsBucket).Cursor()
+	tx.Bucket(rowsBucket).FillPercent = rowFill
+	rows := oldRows{cursor: tx.Bucket(rowsBucket).Cursor()}
 	for i, it := range items {
 		if i == 0 || it.key[0] != items[i-1].key[0] {
 			b = tx.Bucket(buckets[it.key[0]])
 		}
 		key = append(key[:0], it.key[1:]...)
 		if m != nil && it.key[0] == inRows {
-			m.row(key, valueAt(rows, key))
+			m.row(key, rows.at(key))
 			m.row(key, it.value)
 		}
 		var err error
@@ -161,6 +163,29 @@ func apply(s *seal, tx *bbolt.Tx, items []*item, seq uint64) error {
 		err = s.write(tx, m)
 	}
 	return err
+}
+
+// rowFill is how full bbolt leaves a page that it splits. With its default, a half, a page that
+// a new case overfills often becomes three.
+const rowFill = 0.65
+
+// oldRows tells what rows were before they are written. Keys mostly come in order and are new, so it
+// remembers how far the file has nothing.
+type oldRows struct {
+	cursor      *bbolt.Cursor
+	after, till []byte // there is no row between the two
+}
+
+// at returns the value of a key, nil if there is none. Since the last call, only its key may have been written.
+func (o *oldRows) at(key []byte) (value []byte) {
+	if bytes.Compare(o.after, key) >= 0 || bytes.Compare(key, o.till) >= 0 {
+		o.till, value = o.cursor.Seek(key)
+		if !bytes.Equal(o.till, key) {
+			value = nil
+		}
+	}
+	o.after = append(o.after[:0], key...)
+	return value
 }
 
 func readSeq(tx *bbolt.Tx) (uint64, error) {

@@ -2,6 +2,9 @@ package store_test
 
 import (
 	"bytes"
+	"errors"
+	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"testing"
@@ -136,5 +139,30 @@ func withFile(t *testing.T, dir string, f func(*bbolt.Tx) error) {
 	}
 	if err := file.Close(); err != nil {
 		t.Fatal(err)
+	}
+}
+
+// The journal is replayed in the order of its commits, and a checkpoint goes in the order of keys.
+func TestMarksFollowRowsInAnyOrder(t *testing.T) {
+	c := config(t, t.TempDir(), rootFile(t))
+	c.Journal = 1 << 20 // no checkpoint runs while the folder is copied
+	db := open(t, c)
+	dice := rand.New(rand.NewPCG(1, 2))
+	for range 4 {
+		for range 12 {
+			update(t, db, func(tx casework.Tx) (err error) {
+				for range 8 {
+					owner, id := fmt.Sprint("c", dice.IntN(5)), fmt.Sprint(dice.IntN(12))
+					if dice.IntN(3) == 0 {
+						err = errors.Join(err, tx.Delete("notes", owner, id))
+					} else {
+						err = errors.Join(err, tx.Put("notes", owner, id, dice.Int()))
+					}
+				}
+				return err
+			})
+		}
+		mustBeSound(t, open(t, config(t, copyDir(t, c.Dir), root(c))))
+		mustBeSound(t, db)
 	}
 }

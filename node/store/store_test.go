@@ -81,6 +81,9 @@ func mustBeSound(t testing.TB, db *store.DB) {
 	if err != nil || !r.Sound() {
 		t.Errorf("check: %v, %v", err, r.Faults)
 	}
+	if places, err := db.Altered(); err != nil || places > 0 {
+		t.Errorf("the marks do not fit in %d places: %v", places, err)
+	}
 }
 
 func fresh(t testing.TB) (*store.DB, store.Config) {
