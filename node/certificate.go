@@ -17,9 +17,8 @@ import (
 	"time"
 )
 
-// Apple's telephones and computers refuse a certificate that is valid for more than
-// 825 days.
 const (
+	certificateMost  = 825 * 24 * time.Hour // Apple's telephones and computers refuse a longer one
 	certificateFor   = 800 * 24 * time.Hour
 	certificateSpare = 30 * 24 * time.Hour // the node renews its own this long before the end
 )
@@ -48,7 +47,8 @@ func certificate(cfg Config, now time.Time) (tls.Certificate, error) {
 	return cert, nil
 }
 
-// lasts reports whether a certificate need not be renewed yet.
+// lasts reports whether a certificate need not be renewed yet. One that is too long, or not valid yet, is
+// left to the operator, who is reminded: programs may trust just this one, and the clock may be wrong.
 func lasts(c *x509.Certificate, now time.Time) bool {
 	return c != nil && now.Add(certificateSpare).Before(c.NotAfter)
 }

@@ -1,10 +1,17 @@
 package node
 
 import (
+	"crypto/rand"
+	"crypto/sha256"
 	"crypto/tls"
+	"crypto/x509"
+	"encoding/pem"
 	"errors"
+	"fmt"
 	"net"
+	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -45,9 +52,9 @@ func TestOwnCertificate(t *testing.T) {
 	}
 }
 
-// The node warns whoever installed a certificate before browsers refuse it.
-func TestACertificateThatEndsIsTold(t *testing.T) {
-	t.Parallel()
+// foundedAlone returns the settings of a node that has not run yet.
+func foundedAlone(t *testing.T) Config {
+	t.Helper()
 	free, err := net.Listen("tcp", "127.0.0.1:0")
 	if err = errors.Join(err, free.Close()); err != nil {
 		t.Fatal(err)
@@ -55,16 +62,90 @@ func TestACertificateThatEndsIsTold(t *testing.T) {
 	home := t.TempDir()
 	cfg := Config{
 		Dir: filepath.Join(home, "data"), Key: "file:" + filepath.Join(home, "root"), Listen: free.Addr().String(), People: "127.0.0.1:0", Profile: replication.LAN,
-		Certificate: filepath.Join(home, "crt"), CertKey: filepath.Join(home, "key"), Version: "test", Tuning: Tuning{MinFree: 1, LetAnybodyKey: true},
+		Version: "test", Tuning: Tuning{MinFree: 1, LetAnybodyKey: true},
 	}
 	officer, err := NewOfficerKey()
-	if err == nil {
-		err = errors.Join(vault.NewFile(filepath.Join(home, "root")), makeCertificate(cfg.Certificate, cfg.CertKey, cfg, time.Now().AddDate(0, 0, -780)))
-	}
-	if err != nil {
+	if err = errors.Join(err, vault.NewFile(filepath.Join(home, "root"))); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := Init(t.Context(), cfg, Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
+		t.Fatal(err)
+	}
+	return cfg
+}
+
+// keepOwnCertificate leaves a node with a certificate of its own that is for these days from now.
+func keepOwnCertificate(t *testing.T, cfg Config, from, until int) *x509.Certificate {
+	t.Helper()
+	own, err := certificate(cfg, time.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	own.Leaf.NotBefore, own.Leaf.NotAfter = time.Now().AddDate(0, 0, from), time.Now().AddDate(0, 0, until)
+	der, err := x509.CreateCertificate(rand.Reader, own.Leaf, own.Leaf, own.Leaf.PublicKey, own.PrivateKey)
+	if err = errors.Join(err, os.WriteFile(filepath.Join(cfg.Dir, "people.crt"), pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	return &x509.Certificate{Raw: der}
+}
+
+func TestAnUnfitCertificateStaysAndIsTold(t *testing.T) {
+	t.Parallel()
+	cfg := foundedAlone(t)
+	for name, tt := range map[string]struct {
+		from, until int
+		why         string
+	}{
+		"fit":                       {-1, 799, ""},
+		"of release 0.1.0":          {-1, 3650, "825 days"},
+		"of a clock that ran ahead": {300, 1100, "not valid yet"},
+	} {
+		kept := keepOwnCertificate(t, cfg, tt.from, tt.until)
+		n, err := Open(cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		told := ""
+		for _, r := range n.Checkup(t.Context()).Reminders {
+			if r.Code == "certificate.unfit" {
+				told = fmt.Sprint(r)
+			}
+		}
+		if !strings.Contains(told, tt.why) || tt.why == "" && told != "" || !n.people.cert.Load().Leaf.Equal(kept) {
+			t.Errorf("%s: it is replaced, or the reminder is %q", name, told)
+		}
+		if err := n.Close(); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestAnOpenPortRenewsItsCertificate(t *testing.T) {
+	t.Parallel()
+	n, err := Open(foundedAlone(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = n.Close() }()
+	for _, days := range []int{0, 700, 790} {
+		then, before := time.Now().AddDate(0, 0, days), n.people.cert.Load()
+		if err := n.people.renew(then); err != nil {
+			t.Fatal(err)
+		}
+		served := n.people.cert.Load()
+		forCommands, err := os.ReadFile(n.people.file)
+		if err != nil || (served != before) != (days == 790) || !lasts(served.Leaf, then) || !strings.Contains(string(forCommands), fmt.Sprintf("%x", sha256.Sum256(served.Leaf.Raw))) {
+			t.Errorf("after %d days it is good until %v, and commands are told %q; %v", days, served.Leaf.NotAfter, forCommands, err)
+		}
+	}
+}
+
+// The node warns whoever installed a certificate before browsers refuse it.
+func TestACertificateThatEndsIsTold(t *testing.T) {
+	t.Parallel()
+	cfg, home := foundedAlone(t), t.TempDir()
+	cfg.Certificate, cfg.CertKey = filepath.Join(home, "crt"), filepath.Join(home, "key")
+	if err := makeCertificate(cfg.Certificate, cfg.CertKey, cfg, time.Now().AddDate(0, 0, -780)); err != nil {
 		t.Fatal(err)
 	}
 	public := cfg

@@ -62,10 +62,13 @@ func (m *monitor) machineFacts(peers []health.Peer) *health.Machine {
 		Starts:     m.folder.StartsSince(m.folder.Clock().Add(-time.Hour)),
 		LoosePlain: m.folder.Vault.Source() == vault.KindFile && !m.folder.Config.Tuning.LetAnybodyKey,
 	}
-	if m.people.own.Load() == nil {
-		if cert := m.people.cert.Load(); cert != nil && cert.Leaf != nil {
-			out.CertificateLeft = casework.Left(m.folder.Clock(), cert.Leaf.NotAfter)
-		}
+	switch cert, now := m.people.cert.Load(), m.folder.Clock(); {
+	case cert == nil || cert.Leaf == nil:
+	case m.people.own.Load() == nil:
+		out.CertificateLeft = casework.Left(now, cert.Leaf.NotAfter)
+	default:
+		out.CertificateTooLong = cert.Leaf.NotAfter.After(cert.Leaf.NotBefore.Add(certificateMost))
+		out.CertificateEarly = now.Before(cert.Leaf.NotBefore)
 	}
 	if cert := m.public.cert.Load(); cert != nil && cert.Leaf != nil && m.public.URL() != "" {
 		out.PublicCertificateLeft = casework.Left(m.folder.Clock(), cert.Leaf.NotAfter)

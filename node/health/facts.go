@@ -65,6 +65,8 @@ type Machine struct {
 
 	CertificateLeft       time.Duration // until that of the people's port ends; 0: it has none, or renews its own
 	PublicCertificateLeft time.Duration // 0: the public port is closed, or uses that of the people's port
+	CertificateTooLong    bool          // the node's own is for more days than Apple's devices accept
+	CertificateEarly      bool          // the node's own is not valid yet
 }
 
 func (m Machine) hasCertificate() bool { return m.CertificateLeft != 0 || m.PublicCertificateLeft != 0 }

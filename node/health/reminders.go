@@ -17,6 +17,20 @@ var reminders = []check{
 			return findingIf(year != 0, fmt.Sprintf("The holidays of %d are not entered yet", year), fmt.Sprintf("the calendar of this balai has no list for %d", year))
 		},
 	},
+	{
+		code:     "certificate.unfit",
+		severity: Mild,
+		known:    func(f Facts) bool { return f.Machine != nil },
+		impact:   "Some browsers do not open the pages, even if they were told to trust it.",
+		step:     "Delete people.crt and people.key in the data folder and restart the node. Browsers and programs must then trust its new certificate.",
+		find: func(f Facts, _ *History) []finding {
+			const title = "The node's own certificate should be replaced"
+			if f.Machine.CertificateEarly {
+				return findingIf(true, title, "it is not valid yet; see first whether the clock is right")
+			}
+			return findingIf(f.Machine.CertificateTooLong, title, "it is for more than 825 days, which iPhones and Macs refuse")
+		},
+	},
 }
 
 // remind returns what is due.
