@@ -37,8 +37,8 @@ type Deadlines struct {
 }
 
 // A Calendar is when a balai works and how fast. It belongs to the balai and
-// is kept by it; the list of holidays is decided anew each year. In a year whose
-// list is not entered yet the days that never move are holidays all the same.
+// is kept by it; the list of holidays is decided anew each year. The days that never
+// move are holidays whether or not the list names them.
 type Calendar struct {
 	Holidays  []Holiday `json:"holidays"`
 	Deadlines Deadlines `json:"deadlines"`
@@ -67,7 +67,10 @@ func yearlyOn(d casework.Day) (Holiday, bool) {
 		return Holiday{}, false
 	}
 	name, there := yearly[string(d[len("2006-"):])]
-	return Holiday{Day: d, Name: name, Kind: national}, there
+	if !there {
+		return Holiday{}, false
+	}
+	return Holiday{Day: d, Name: name, Kind: national}, true
 }
 
 var holidays = lists.Of("holidays", func(r lists.Row) Holiday {
@@ -113,17 +116,12 @@ func (c Calendar) Sorted() Calendar {
 	return c
 }
 
-// Holiday returns the holiday on d, if it is one. A year whose list is entered
-// has the holidays of its list and no others.
+// Holiday returns the holiday on d, if it is one.
 func (c Calendar) Holiday(d casework.Day) (Holiday, bool) {
 	if h, there := casework.First(c.Holidays, func(h Holiday) bool { return h.Day == d }); there {
 		return h, true
 	}
-	h, there := yearlyOn(d)
-	if !there || c.Knows(d.In(time.UTC).Year()) {
-		return Holiday{}, false
-	}
-	return h, true
+	return yearlyOn(d)
 }
 
 // Works reports whether d is a working day.

@@ -84,16 +84,15 @@ func TestTheListOfAYear(t *testing.T) {
 		entered []care.Holiday
 		today   casework.Day
 		missing int
-		mayDay  bool // whether 1 May 2027 is a holiday
 	}{
-		"nothing, in October":             {nil, "2026-10-31", 0, true},
-		"nothing, in November":            {nil, "2026-11-01", 2027, true},
-		"nothing, on New Year's Eve":      {nil, "2026-12-31", 2027, true},
-		"nothing, on New Year's Day":      {nil, "2027-01-01", 2027, true},
-		"nothing, the year after":         {nil, "2027-12-01", 2027, true},
-		"an anniversary only":             {[]care.Holiday{{Day: "2027-03-03", Name: "Hari jadi", Kind: balai}}, "2026-12-01", 2027, true},
-		"New Year only":                   {[]care.Holiday{{Day: "2027-01-01", Name: "Tahun Baru", Kind: moving}}, "2026-12-01", 2027, true},
-		"a list without the first of May": {[]care.Holiday{{Day: "2027-03-11", Name: "Hari raya", Kind: moving}}, "2026-12-01", 0, false},
+		"nothing, in October":             {nil, "2026-10-31", 0},
+		"nothing, in November":            {nil, "2026-11-01", 2027},
+		"nothing, on New Year's Eve":      {nil, "2026-12-31", 2027},
+		"nothing, on New Year's Day":      {nil, "2027-01-01", 2027},
+		"nothing, the year after":         {nil, "2027-12-01", 2027},
+		"an anniversary only":             {[]care.Holiday{{Day: "2027-03-03", Name: "Hari jadi", Kind: balai}}, "2026-12-01", 2027},
+		"New Year only":                   {[]care.Holiday{{Day: "2027-01-01", Name: "Tahun Baru", Kind: moving}}, "2026-12-01", 2027},
+		"a list without the first of May": {[]care.Holiday{{Day: "2027-03-11", Name: "Hari raya", Kind: moving}}, "2026-12-01", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := care.DefaultCalendar()
@@ -102,8 +101,8 @@ func TestTheListOfAYear(t *testing.T) {
 				t.Errorf("on %s the list of %d is missing, want %d", tt.today, got, tt.missing)
 			}
 			h, free := c.Holiday("2027-05-01")
-			if free != tt.mayDay || free && h.Name == "" {
-				t.Errorf("1 May is a holiday: %v %+v", free, h)
+			if !free || h.Name == "" {
+				t.Errorf("1 May is no holiday: %+v", h)
 			}
 		})
 	}
