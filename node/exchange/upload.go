@@ -162,20 +162,36 @@ func (u Upload) expires() bool {
 
 // sweep throws away what was uploaded long ago and never run.
 func (svc *Service) sweep(ctx context.Context) error {
+	var all []Upload
+	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		all, err = svc.allUploads(tx)
+		return err
+	})
+	now := svc.now()
+	ahead := func(u Upload) bool { return casework.Elapsed(now, u.Changed) > uploadKeptFor && u.Changed.After(now) }
+	expired := func(u Upload) bool { return casework.Since(now, u.Changed) > uploadKeptFor && u.expires() }
+	if all = slices.DeleteFunc(all, func(u Upload) bool { return !ahead(u) && !expired(u) }); err != nil || len(all) == 0 {
+		return err
+	}
 	var old []string
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		all, err := svc.allUploads(tx)
-		for _, u := range all {
-			if now := svc.now(); casework.Elapsed(now, u.Changed) > uploadKeptFor && u.Changed.After(now) { // by a clock that was ahead: its time begins now
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		for _, seen := range all {
+			var u Upload
+			id := string(seen.ID)
+			found, err := tx.Get(table.Imports, casework.NodeOwner, id, &u)
+			switch {
+			case err != nil || !found:
+			case ahead(u): // by a clock that was ahead: its time begins now
 				u.Changed = now
-				err = errors.Join(err, tx.Put(table.Imports, casework.NodeOwner, string(u.ID), u))
+				err = tx.Put(table.Imports, casework.NodeOwner, id, u)
+			case expired(u):
+				old, err = append(old, id), tx.Delete(table.Imports, casework.NodeOwner, id)
 			}
-			if casework.Since(svc.now(), u.Changed) > uploadKeptFor && u.expires() {
-				old = append(old, string(u.ID))
-				err = errors.Join(err, tx.Delete(table.Imports, casework.NodeOwner, string(u.ID)))
+			if err != nil {
+				return err
 			}
 		}
-		return err
+		return nil
 	})
 	if err != nil || len(old) == 0 {
 		return err

@@ -16,6 +16,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
 	"serasi/node/exchange"
 	"serasi/node/report"
@@ -70,7 +71,7 @@ func newWorld(t *testing.T) *world {
 	w.must(err)
 	w.must(w.cases.Rebuild(t.Context(), nil))
 	w.conf = exchange.Config{
-		Guard: casework.Guard{Store: w.db, Gate: access.Gate{}, Trail: trail}, Cases: w.cases, Files: w.db, Doubles: w.index.Doubles, Forget: w.index.forget, Shred: w.db.Shred,
+		Guard: casework.Guard{Store: caseworktest.NoScans(w.db, table.Imports), Gate: access.Gate{}, Trail: trail}, Cases: w.cases, Files: w.db, Doubles: w.index.Doubles, Forget: w.index.forget, Shred: w.db.Shred,
 		Report: func(_ context.Context, _ casework.Actor, _ report.Month, outside bool) (report.Report, error) {
 			if !outside {
 				return report.Report{}, errors.New("what leaves the balai hides nothing")

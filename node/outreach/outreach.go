@@ -8,6 +8,7 @@ package outreach
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"serasi/node/access"
@@ -78,18 +79,34 @@ func (s *Service) today() casework.Day { return casework.DayOf(s.cfg.Clock().In(
 
 // Sweep destroys the lists that were kept for KeepDays. Plans, reports and counts stay.
 func (s *Service) Sweep(ctx context.Context) error {
-	var due []tripRow
+	var all, due []tripRow
 	var keys []string
+	isDue := func(t tripRow) bool {
+		return t.Key != "" && t.Closed != "" && t.Waiting == 0 && t.Closed.Plus(KeepDays) <= s.today()
+	}
+	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {
+		all, err = casework.RowsOf[tripRow](tx, table.Trips, casework.NodeOwner)
+		return err
+	})
+	if err != nil || !slices.ContainsFunc(all, isDue) {
+		return err
+	}
 	// Nothing is written under the key of a trip that is marked, so marking comes first.
-	err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		all, err := casework.RowsOf[tripRow](tx, table.Trips, casework.NodeOwner)
-		for _, t := range all {
-			if t.Key != "" && t.Closed != "" && t.Waiting == 0 && t.Closed.Plus(KeepDays) <= s.today() {
+	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		for _, seen := range all {
+			if !isDue(seen) {
+				continue
+			}
+			t, err := loadTrip(tx, seen.ID)
+			if err == nil && isDue(t) {
 				t.Erased = true
-				due, keys, err = append(due, t), append(keys, t.Key), errors.Join(err, t.put(tx))
+				due, keys, err = append(due, t), append(keys, t.Key), t.put(tx)
+			}
+			if err != nil {
+				return err
 			}
 		}
-		return err
+		return nil
 	})
 	if err != nil || len(due) == 0 {
 		return err
