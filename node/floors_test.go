@@ -125,7 +125,7 @@ var fences = map[string][]string{
 	"github.com/danielgtaylor/huma/v2":    {"node/api"},
 	"github.com/prometheus/client_golang": {"node/health"},
 	"github.com/hashicorp/go-metrics":     {"node/health"},
-	"github.com/pquerna/otp":              {"node/access"},
+	"github.com/pquerna/otp":              {}, // tests use it as the app
 	"golang.org/x/crypto/argon2":          {"node/access", "node/vault"},
 	"github.com/RoaringBitmap/roaring/v2": {"node/search"},
 	"github.com/a-h/templ":                {"node/web", "node/web/ui"},
@@ -140,7 +140,6 @@ var fences = map[string][]string{
 	"go.opentelemetry.io/otel":            {"node/trace"},
 	"crypto/hpke":                         {"node/handoff"},
 	"github.com/spf13/cobra":              {"cmd/serasi"},
-	"github.com/schollz/progressbar/v3":   {"cmd/serasi"},
 	"golang.org/x/term":                   {"cmd/serasi"},
 	"go.yaml.in/yaml/v3":                  {"node/settings"},
 	"go.etcd.io/etcd":                     {},

@@ -2,10 +2,10 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"os"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
 	"serasi/node"
@@ -65,7 +65,9 @@ func (a *app) download(r io.Reader, path string) (n int64, err error) {
 	}
 	var out io.Writer = f
 	if a.colour && !a.plain && a.output == "table" {
-		out = io.MultiWriter(f, progressbar.DefaultBytes(-1, a.t("mencadangkan", "backing up")))
+		shown := &progressLine{to: a.stderr, what: a.t("mencadangkan", "backing up")}
+		defer shown.erase()
+		out = io.MultiWriter(f, shown)
 	}
 	n, err = io.Copy(out, r)
 	if err == nil {
@@ -76,6 +78,25 @@ func (a *app) download(r io.Reader, path string) (n int64, err error) {
 	}
 	return n, os.Rename(tmp, path)
 }
+
+// A progressLine shows on a terminal how much was written to it.
+type progressLine struct {
+	to    io.Writer
+	what  string
+	bytes int64
+	shown string
+}
+
+func (p *progressLine) Write(b []byte) (int, error) {
+	p.bytes += int64(len(b))
+	if line := fmt.Sprintf("\r%s: %.1f MB", p.what, float64(p.bytes)/1e6); line != p.shown {
+		p.shown = line
+		_, _ = io.WriteString(p.to, line) // the backup counts, not the terminal
+	}
+	return len(b), nil
+}
+
+func (p *progressLine) erase() { _, _ = io.WriteString(p.to, "\r\x1b[K") }
 
 func (a *app) restoreVerb() *cobra.Command {
 	var recovery string

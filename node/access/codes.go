@@ -2,13 +2,15 @@ package access
 
 import (
 	"context"
+	"crypto/hmac"
+	"crypto/sha1" //nolint:gosec // authenticator apps compute their codes with it
 	"crypto/subtle"
 	"encoding/base32"
+	"encoding/binary"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/pquerna/otp/totp"
 
 	"serasi/node/casework"
 )
@@ -136,13 +138,25 @@ func (row *account) takeCode(code string, now time.Time) (good, spent bool) {
 // it for clocks that are a little off.
 func codeStep(secret, code string, now time.Time) (step int64, ok bool) {
 	code = strings.ReplaceAll(strings.TrimSpace(code), " ", "")
+	key, err := base32.StdEncoding.DecodeString(secret)
+	if err != nil || len(key) == 0 {
+		return 0, false
+	}
 	for s := now.Unix()/period - 1; s <= now.Unix()/period+1; s++ {
-		want, err := totp.GenerateCode(secret, time.Unix(s*period, 0))
-		if err == nil && subtle.ConstantTimeCompare([]byte(want), []byte(code)) == 1 {
+		if subtle.ConstantTimeCompare([]byte(oneTimeCode(key, s)), []byte(code)) == 1 {
 			step, ok = s, true
 		}
 	}
 	return step, ok
+}
+
+// oneTimeCode is the code of a time step (RFC 6238, with the truncation of RFC 4226, 5.3).
+func oneTimeCode(key []byte, step int64) string {
+	mac := hmac.New(sha1.New, key)
+	mac.Write(binary.BigEndian.AppendUint64(nil, uint64(step)))
+	sum := mac.Sum(nil)
+	from := sum[len(sum)-1] & 0x0f
+	return fmt.Sprintf("%06d", (binary.BigEndian.Uint32(sum[from:])&0x7fffffff)%1_000_000)
 }
 
 // newCode returns 80 random bits as a person can copy them: ABCD-EFGH-IJKL-MNOP.
