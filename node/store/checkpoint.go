@@ -241,15 +241,15 @@ func (db *DB) checkpointAll() error {
 // startCheckpoint writes all commits so far into node.db. The writer goes on
 // meanwhile, and collects the result with awaitCheckpoint or pollCheckpoint.
 func (db *DB) startCheckpoint() {
-	goal := db.journals.seq
-	items := make([]*item, 0, db.memory.Len())
-	db.memory.Ascend(func(it slot) bool {
-		items = append(items, it.item)
-		return true
-	})
+	goal, all := db.journals.seq, db.memory
 	done := make(chan error, 1)
 	db.journals.moving, db.journals.goal = done, goal
 	go func() {
+		items := make([]*item, 0, all.Len())
+		all.Ascend(func(it slot) bool {
+			items = append(items, it.item)
+			return true
+		})
 		err := db.change(func(tx *bbolt.Tx) error { return apply(db.seal, tx, items, goal) })
 		if err == nil && db.capture != nil {
 			db.capture.add(items)
