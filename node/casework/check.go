@@ -24,7 +24,6 @@ const (
 var shape = map[string]*regexp.Regexp{
 	ListPPKS:    regexp.MustCompile(`^[0-9]{2}[a-z]?$`),
 	ListCluster: regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9 /_-]{0,39}$`),
-	"balai":     regexp.MustCompile(`^[A-Z0-9]{2,8}$`),
 	"digest":    regexp.MustCompile(`^[0-9a-f]{64}$`),
 	"region":    regexp.MustCompile(`^[0-9]{2}(\.[0-9]{2}(\.[0-9]{2}(\.[0-9]{4})?)?)?$`),
 	"phone":     regexp.MustCompile(`^\+?[0-9][0-9 ()-]{2,30}$`),
@@ -35,7 +34,9 @@ func IsID(s string) bool { return len(s) == 32 && strings.Trim(s, "0123456789abc
 
 // IsBalai reports whether c has the shape of a balai's code: two to eight
 // capital letters or digits.
-func IsBalai(c BalaiCode) bool { return shape["balai"].MatchString(string(c)) }
+func IsBalai(c BalaiCode) bool {
+	return len(c) >= 2 && len(c) <= 8 && strings.Trim(string(c), "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789") == ""
+}
 
 // IsRegion reports whether s has the shape of a region's code, such as 33.72.
 func IsRegion(s string) bool { return shape["region"].MatchString(s) }
