@@ -48,11 +48,14 @@ func (p *probe) pair(word int, key keyID, weight float32) {
 	known.words, known.weight = known.words|1<<word, max(known.weight, weight)
 }
 
-// startsBeside returns how the words of the probe begin, but for these.
-func (p *probe) startsBeside(words uint32) (set startSet) {
+// startsBeside returns how the words of the probe begin that the bearer of a partner may still write
+// together with others. The one word that it stands for is not among them, unless one begins the other:
+// Herlina Ningsih, Herlin Anengsih.
+func (p *probe) startsBeside(d *dictionary, borne partner) (set startSet) {
+	theirs := startOf(d.keys[borne.key].text)
 	for i := range p.words {
-		if words&(1<<i) == 0 {
-			set |= p.words[i].start.set()
+		if mine := p.words[i].start; borne.words != 1<<i || mine.begins(theirs) || theirs.begins(mine) {
+			set |= mine.set()
 		}
 	}
 	return set

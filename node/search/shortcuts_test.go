@@ -96,6 +96,7 @@ func TestDoublesWithASpaceInAnotherPlace(t *testing.T) {
 		{"Rahmatul Haq", "Rahmat Ulhaq"}, {"Sri Wahyuningsih", "Sriwahyu Ningsih"}, {"Fauzi Yah", "Fauziyah"},
 		{"Puji Ah", "Pujiah"}, {"La Ode", "Laode"}, {"Nur Cahya Ningrum", "Nurcahyaningrum"},
 		{"Siti Yohanis Marta", "Siti Yohanesmarta"}, {"Siti Nur Cahya Ning Rum", "Siti Nurcahyaningrum"}, // only Siti leads to them
+		{"Herlina Ningsih", "Herlin Anengsih"}, {"Nur Nurcahyaningrum", "Nur Nur Cahya Ning Rum"}, // the words that lead to them do not pair
 	} {
 		for i, known := range names {
 			x := search.New()

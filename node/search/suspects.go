@@ -71,8 +71,9 @@ func (x *Index) addBearers(s *sieve, me *subject) {
 			continue
 		}
 		alone := evidence{sameRegion: me.region != "", mothers: len(me.mother) > 0, mother: fullName}
-		alone.name, alone.sameName = s.name.pointsFor(p.words, bits.OnesCount32(p.words), p.weight*float32(bits.OnesCount32(p.words)), leftover{})
-		joins := s.name.startsBeside(p.words)
+		pairs := bits.OnesCount32(p.words)
+		alone.name, alone.sameName = s.name.pointsFor(p.words, pairs, p.weight*float32(pairs), leftover{})
+		joins := s.name.startsBeside(&x.dict, p)
 		for _, at := range s.sharing[from:] {
 			met, bit := &s.met[at/64], uint64(1)<<(at%64)
 			if *met&bit != 0 || x.starts[at]&joins != 0 || alone.acceptedWith(me.born, x.births[at]) {
