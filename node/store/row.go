@@ -217,7 +217,7 @@ func (c *Config) decode(t table.Name, version byte, text []byte, into any) error
 func hideJSON(err error) error {
 	var wrong *json.UnmarshalTypeError
 	if errors.As(err, &wrong) {
-		return fmt.Errorf("field %s is no %s", wrong.Field, wrong.Type)
+		return fmt.Errorf("the value near byte %d is no %s", wrong.Offset, wrong.Type) // Field holds the keys of maps
 	}
 	if kind, words := casework.Explain(err); kind != casework.Internal {
 		return kind.Because("%s", words)

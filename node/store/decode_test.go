@@ -1,0 +1,21 @@
+package store_test
+
+import (
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+)
+
+func TestARowThatDoesNotFitIsToldWithoutItsText(t *testing.T) {
+	db, _ := fresh(t)
+	put(t, db, "notes", "c1", "n1", map[string]any{"codes": map[string]string{"Paimin": "Sukinah"}})
+	err := db.View(func(tx casework.Tx) error {
+		var into struct{ Codes map[string]int }
+		_, err := tx.Get("notes", "c1", "n1", &into)
+		return err
+	})
+	if err == nil || !strings.Contains(err.Error(), "is no int") || strings.Contains(err.Error(), "Paimin") || strings.Contains(err.Error(), "Sukinah") {
+		t.Errorf("the error is %v", err)
+	}
+}
