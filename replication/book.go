@@ -191,7 +191,7 @@ func (b *book) load(db *bbolt.DB) error {
 		at = readMark(tx)
 		runs = readRuns(tx)
 		rows := readerOn(tx, &slots.custodySlots)
-		rows.custody.learnSlots()
+		rows.loadCustody()
 		hot = readHot(rows)
 		return tx.Bucket(seenBucket).ForEach(func(k, v []byte) error {
 			if len(k) == 8 && len(v) == 16 {

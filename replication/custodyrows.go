@@ -34,7 +34,8 @@ type custodySlots struct {
 	last   uint64 // all slots up to it are known
 }
 
-// learn reads the slots that b has beyond those known. s.mu must be held.
+// learn reads the slots that b has beyond those known. s.mu must be held. Like the ledger and bbolt,
+// it reports damage by a panic.
 func (s *custodySlots) learn(b *bbolt.Bucket) {
 	if s.ofCase == nil {
 		s.ofCase = make(map[ledger.ID]uint64)
@@ -43,8 +44,11 @@ func (s *custodySlots) learn(b *bbolt.Bucket) {
 		return
 	}
 	c := b.Cursor()
-	for slot, row := c.Seek(be(s.last + 1)); slot != nil; slot, row = c.Next() {
-		s.last = binary.BigEndian.Uint64(slot)
+	for slot, row := c.Seek(be(s.last + 1)); slot != nil || s.last != b.Sequence(); slot, row = c.Next() {
+		if len(slot) != 8 || binary.BigEndian.Uint64(slot) != s.last+1 || len(row) < custodyKeySize {
+			panic("the slots of custody are damaged")
+		}
+		s.last++
 		s.ofCase[ledger.ID(row[1:custodyKeySize])] = s.last
 	}
 }
@@ -55,13 +59,6 @@ func (c custodyRows) slotOf(key []byte) uint64 {
 	defer c.slots.mu.Unlock()
 	c.slots.learn(c.bucket)
 	return c.slots.ofCase[ledger.ID(key[1:])]
-}
-
-// learnSlots saves the first lookup from reading all rows.
-func (c custodyRows) learnSlots() {
-	if c.bucket != nil {
-		c.slotOf(make([]byte, custodyKeySize))
-	}
 }
 
 func (c custodyRows) get(key []byte) []byte {

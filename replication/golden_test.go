@@ -95,23 +95,23 @@ func unpackGolden(t *testing.T, format int) (dir string) {
 	return dir
 }
 
-// exchangeFormat returns the format that a ledger.db names, and makes it name another unless that is 0.
-func exchangeFormat(t *testing.T, dir string, other byte) (format int) {
+func changeBook(t *testing.T, dir string, change func(*bbolt.Tx) error) {
 	t.Helper()
 	db, err := bbolt.Open(filepath.Join(dir, "ledger.db"), 0o600, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = db.Update(func(tx *bbolt.Tx) error {
-		meta := tx.Bucket([]byte("meta"))
-		if format = int(meta.Get([]byte("format"))[0]); other == 0 {
-			return nil
-		}
-		return meta.Put([]byte("format"), []byte{other})
-	})
-	if err = errors.Join(err, db.Close()); err != nil {
+	if err := errors.Join(db.Update(change), db.Close()); err != nil {
 		t.Fatal(err)
 	}
+}
+
+func formatOf(t *testing.T, dir string) (format int) {
+	t.Helper()
+	changeBook(t, dir, func(tx *bbolt.Tx) error {
+		format = int(tx.Bucket([]byte("meta")).Get([]byte("format"))[0])
+		return nil
+	})
 	return format
 }
 
@@ -153,7 +153,7 @@ func TestLedgerFilesOfEachFormat(t *testing.T) {
 				if err = errors.Join(err, replication.Peek(srk, holdsCases(cases))); err != nil || h.Events <= uint64(cases) {
 					t.Fatalf("%d events: %v", h.Events, err)
 				}
-				if is := exchangeFormat(t, srk, 0); is != format {
+				if is := formatOf(t, srk); is != format {
 					t.Fatalf("format %d, want %d", is, format)
 				}
 			}
@@ -182,7 +182,9 @@ func TestALedgerFileOfALaterFormatIsRefused(t *testing.T) {
 	t.Parallel()
 	dir := unpackGolden(t, newestFormat)
 	srk := filepath.Join(dir, "SRK")
-	exchangeFormat(t, srk, newestFormat+1)
+	changeBook(t, srk, func(tx *bbolt.Tx) error {
+		return tx.Bucket([]byte("meta")).Put([]byte("format"), []byte{newestFormat + 1})
+	})
 	_, verified := replication.Verify(srk)
 	for door, err := range map[string]error{
 		"Open":   goldenGroup(t, dir).tryOpen("SRK"),
@@ -193,7 +195,37 @@ func TestALedgerFileOfALaterFormatIsRefused(t *testing.T) {
 			t.Errorf("%s: %v", door, err)
 		}
 	}
-	if is := exchangeFormat(t, srk, 0); is != newestFormat+1 {
+	if is := formatOf(t, srk); is != newestFormat+1 {
 		t.Errorf("the file was replaced by one of format %d", is)
+	}
+}
+
+// bbolt notices no changed byte, and custody that is missing or of another case would fork the ledger.
+func TestDamagedCustodyIsMadeAnew(t *testing.T) {
+	t.Parallel()
+	for name, tt := range map[string]struct {
+		format int
+		damage func(*bbolt.Tx) error
+	}{
+		"a short key":       {1, func(tx *bbolt.Tx) error { return tx.Bucket([]byte("rows")).Put([]byte("cut"), []byte{1}) }},
+		"a lower count":     {2, func(tx *bbolt.Tx) error { return tx.Bucket([]byte("custody")).SetSequence(7) }},
+		"a slot is missing": {2, func(tx *bbolt.Tx) error { return tx.Bucket([]byte("custody")).Delete([]byte{7: 9}) }},
+		"a slot far beyond": {2, func(tx *bbolt.Tx) error { return tx.Bucket([]byte("custody")).Put([]byte{1, 7: 0}, make([]byte, 99)) }},
+		"a short row":       {2, func(tx *bbolt.Tx) error { return tx.Bucket([]byte("custody")).Put([]byte{7: 9}, []byte("cut")) }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir := unpackGolden(t, tt.format)
+			changeBook(t, filepath.Join(dir, "SRK"), tt.damage)
+			g := goldenGroup(t, dir)
+			for _, code := range goldenVoters {
+				g.open(code)
+			}
+			g.settled(1 + goldenCases)
+			_, err := os.Stat(filepath.Join(dir, "SRK", "ledger.db.damaged"))
+			if err = errors.Join(err, g.nodes["SRK"].View(holdsCases(goldenCases))); err != nil {
+				t.Error(err)
+			}
+		})
 	}
 }

@@ -23,6 +23,20 @@ func readerOn(tx *bbolt.Tx, slots *custodySlots) reader {
 // keptApart reports whether rows like key lie in the bucket of custody.
 func (r reader) keptApart(key []byte) bool { return key[0] == custodyKind && r.custody.bucket != nil }
 
+// loadCustody passes all rows of custody, so that damage is found at the start, when the file can be made anew.
+func (r reader) loadCustody() {
+	if r.custody.bucket != nil {
+		r.custody.slotOf(make([]byte, custodyKeySize))
+		return
+	}
+	r.Scan([]byte{custodyKind}, nil, func(key, _ []byte) bool {
+		if len(key) != custodyKeySize {
+			panic("a key of custody is damaged")
+		}
+		return true
+	})
+}
+
 func (r reader) Get(key []byte) []byte {
 	if r.keptApart(key) {
 		return r.custody.get(key)
