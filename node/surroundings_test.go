@@ -47,6 +47,29 @@ func TestBalaiMeetOverIPv6(t *testing.T) {
 	c.Check()
 }
 
+// Browsers do not keep cookies apart by port.
+func TestOneBrowserIsSignedInAtTwoBalaiOfOneHost(t *testing.T) {
+	t.Parallel()
+	c, browser := nodetest.Shared(t), &http.Client{Jar: fresh(t)}
+	endsAt := func(resp *http.Response, err error) string {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+		_ = resp.Body.Close()
+		return resp.Request.URL.Path
+	}
+	both := []string{c.Of("SRK").URL(), c.Of("MGL").URL()}
+	for _, balai := range both {
+		endsAt(browser.PostForm(balai+"/masuk", url.Values{"login": {"worker"}, "password": {nodetest.Password}}))
+	}
+	for _, balai := range both {
+		if page := endsAt(browser.Get(balai + "/tugas")); page != "/tugas" {
+			t.Errorf("%s leads to %s", balai, page)
+		}
+	}
+}
+
 func TestAProxyInFront(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, func(c *node.Config) { c.PeopleProxy, c.PeopleURL = "127.0.0.1", "https://serasi.balai.test" }, "SRK")
