@@ -24,11 +24,10 @@ var reminders = []check{
 		impact:   "Some browsers do not open the pages, even if they were told to trust it.",
 		step:     "Delete people.crt and people.key in the data folder and restart the node. Browsers and programs must then trust its new certificate.",
 		find: func(f Facts, _ *History) []finding {
-			const title = "The node's own certificate should be replaced"
 			if f.Machine.CertificateEarly {
-				return findingIf(true, title, "it is not valid yet; see first whether the clock is right")
+				return findingIf(true, "The node's own certificate is not valid yet, or the clock is wrong", "it begins in the future")
 			}
-			return findingIf(f.Machine.CertificateTooLong, title, "it is for more than 825 days, which iPhones and Macs refuse")
+			return findingIf(f.Machine.CertificateTooLong, "iPhones and Macs refuse the node's own certificate", "it is for more than 825 days")
 		},
 	},
 }
