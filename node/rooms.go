@@ -1,6 +1,7 @@
 package node
 
 import (
+	"encoding/hex"
 	"fmt"
 
 	"serasi/node/access"
@@ -36,15 +37,24 @@ func (n *Node) openTracer() (err error) {
 
 func (n *Node) openCourier() (err error) {
 	f := n.folder
+	birthmark := f.Config.Tuning.System.Disk
+	if birthmark == nil {
+		birthmark = f.DB.Birthmark
+	}
+	disk, _ := birthmark() // NoticeCopy has warned if the disk does not say
 	n.courier, err = courier.New(courier.Config{
-		Self:    f.ID.Balai(),
-		Store:   f.DB,
-		Members: n.member.Codes,
-		Tell:    n.member.Tell,
-		NewID:   folder.NewID,
-		Clock:   f.Clock,
-		Log:     f.Log,
-		Poll:    5 * f.Config.Tuning.GossipInterval,
+		Self:         f.ID.Balai(),
+		Store:        f.DB,
+		Members:      n.member.Codes,
+		Incarnations: n.member.Incarnations,
+		Life:         courier.Life{Incarnation: hex.EncodeToString(f.ID.Raft[:]), Disk: disk},
+		Returned:     f.ID.Incarnation > 1,
+		Tell:         n.member.Tell,
+		NewID:        folder.NewID,
+		Clock:        f.Clock,
+		Log:          f.Log,
+		Poll:         5 * f.Config.Tuning.GossipInterval,
+		Stall:        5 * f.Config.Tuning.GossipInterval,
 	})
 	return err
 }

@@ -92,11 +92,11 @@ type peopleMetQuery struct {
 }
 
 type helpMetInBody struct {
-	Number string `json:"number" pattern:"^[A-Z0-9]{2,8}-[0-9]{3}$"`
+	Number string `json:"number" pattern:"^[A-Z0-9]{2,8}-[0-9]{3}(-[0-9A-F]{4})?$"`
 	Undo   bool   `json:"undo,omitempty"`
 }
 
 type registerMetInBody struct {
-	Number string `json:"number" pattern:"^[A-Z0-9]{2,8}-[0-9]{3}$"`
+	Number string `json:"number" pattern:"^[A-Z0-9]{2,8}-[0-9]{3}(-[0-9A-F]{4})?$"`
 	outreach.TripIntake
 }

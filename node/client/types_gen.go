@@ -1128,6 +1128,7 @@ type Device struct {
 	Order       DeviceOrder `json:"order,omitzero"`    // If it was ordered from another balai
 	For         string      `json:"for,omitempty"`     // The balai that ordered it here
 	Unheard     bool        `json:"unheard,omitempty"` // That balai did not get the last news
+	Stopped     string      `json:"stopped,omitempty"` // Why its order ended by itself: gone if that balai is no member any more, forgotten if it no longer has the order
 }
 
 // DeviceChange is the schema DeviceChange of the OpenAPI document.
@@ -3417,7 +3418,7 @@ type Person struct {
 
 // PersonMet is the schema PersonMet of the OpenAPI document.
 type PersonMet struct {
-	Number     string    `json:"number"` // The balai that wrote the line and its count: SRK-012
+	Number     string    `json:"number"` // The balai that wrote the line and its count: SRK-012. After a restore of that balai with a tag: SRK-612-3F9C
 	Need       string    `json:"need"`
 	Sex        string    `json:"sex,omitempty"`    // L or P
 	Age        string    `json:"age,omitempty"`    // In years, roughly
@@ -3686,6 +3687,8 @@ type PublicRequest struct {
 	From        string      `json:"from,omitempty"`    // The balai that passed it here
 	To          string      `json:"to,omitempty"`      // The balai that it was passed to
 	Bounced     string      `json:"bounced,omitempty"` // The balai whose node did not take it
+	Gone        bool        `json:"gone,omitempty"`    // The balai in bounced is no member any more
+	Unheard     bool        `json:"unheard,omitempty"` // The balai that passed it here has lost it, or is no member any more: the code shows nothing from here
 	Network     string      `json:"network,omitempty"` // Equal for unanswered requests from one network
 	Version     uint64      `json:"version"`
 	Number      string      `json:"number"`
@@ -4732,7 +4735,7 @@ type TripReport struct {
 // TripShare is the schema TripShare of the OpenAPI document.
 type TripShare struct {
 	Balai   string `json:"balai"`
-	State   string `json:"state,omitempty"` // sending, refused, unsupported or expired; empty: it knows all
+	State   string `json:"state,omitempty"` // sending, stalled, refused, unsupported, expired, or gone if it is no member any more; empty: it knows all
 	Sent    uint64 `json:"sent"`            // Changes that were sent
 	Arrived uint64 `json:"arrived"`         // Changes that have arrived
 }

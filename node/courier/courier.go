@@ -2,11 +2,13 @@
 //
 // A room queues a message inside its own transaction. The courier tries until the other
 // node has stored it, and the room there receives it once, with a sender that the link has
-// proven. Messages of one kind to one balai keep their order. The sending room learns how
-// each ended.
+// proven. Messages about one thing keep their order. The sending room learns how each ended.
 //
-// The courier reads no body and checks no permission. Custody never depends on it: a node
-// that is restored from a backup has lost what it received since.
+// Delivered is not for ever: a node that is restored has lost what it received since, and has
+// forgotten what it sent. So each Room says what it has open. When either end has begun anew,
+// all of it is said again; when the other balai is no member any more, all of it ends.
+//
+// The courier reads no body and checks no permission. Custody never depends on it.
 package courier
 
 import (
@@ -26,6 +28,7 @@ const (
 	maxQueued = 1000 // messages that wait for one balai
 	maxPerDay = 5000 // messages that one balai may bring in a day
 
+	// Both count time that was seen to pass.
 	giveUpAfter = 30 * 24 * time.Hour
 	// A receipt must outlast every retry, also that of a sender whose clock is wrong.
 	keepReceipts = 3 * giveUpAfter
@@ -38,13 +41,18 @@ type Kind string
 type Message struct {
 	To   casework.BalaiCode `json:"to"`
 	Kind Kind               `json:"kind"`
+	// About is the ID of the thing that it tells of. It waits only for earlier messages about the same.
+	About string `json:"about,omitempty"`
 	// Owner is whose key seals the body while it waits: a case, for example. If that key
 	// is shredded, the message is dropped without a call of Done. Empty: the node.
 	Owner string `json:"owner,omitempty"`
 	// Ref is an ID by which Done finds the sending room's row.
 	Ref  string `json:"ref,omitempty"`
 	Body any    `json:"-"`
-	// Replaces drops what still waits with the same To, Kind and Owner, without a call of Done.
+	// ID makes a message that is sent again count once even at an older node, as long as that keeps
+	// its receipt. It must be an ID that no other message has. Empty: a new one.
+	ID string `json:"-"`
+	// Replaces drops what still waits with the same To, Kind and About, without a call of Done.
 	Replaces bool `json:"-"`
 }
 
@@ -57,27 +65,43 @@ const (
 	Refused     Outcome = "refused"     // the room there did not take it
 	Unsupported Outcome = "unsupported" // the program there is too old for this kind
 	Expired     Outcome = "expired"     // no answer in 30 days, so it may or may not have arrived
+	Gone        Outcome = "gone"        // that balai is no member any more
 )
 
-// Config is what a Courier needs. All but Log and Poll is required.
+// Config is what a Courier needs. What has no default in its comment is required.
 type Config struct {
 	Self  casework.BalaiCode
 	Store casework.Store
 	// Members returns the balai that have a node. It is called inside transactions.
 	Members func() []casework.BalaiCode
+	// Incarnations names the incarnation of each balai that is a member or invited to be one, and
+	// returns nil while that is not known for sure. nil: it never is.
+	Incarnations func() map[casework.BalaiCode]string
+	Life         Life // zero: it never changes
+	Returned     bool // this is not the first incarnation of this node
 	// Tell gives text to Hear of another node, and returns the kind of its error.
 	Tell  func(ctx context.Context, to casework.BalaiCode, text []byte) error
 	NewID func() string
 	Clock func() time.Time
 	Log   *slog.Logger  // nil: discard
 	Poll  time.Duration // between two tries; 0: 15 s
+	Stall time.Duration // of "not yet", before the room is told; 0: 15 min
+	// Running returns how long this node has run, by a clock that nobody sets; nil: by that of the process.
+	Running func() time.Duration
 }
 
 // A Courier sends and receives the messages of one node.
 type Courier struct {
 	cfg      Config
 	handlers map[Kind]Handler[json.RawMessage]
-	wake     chan struct{}
+	posts    []*Post
+	wake     chan struct{} // something is queued
+	look     chan struct{} // another balai asks to hear all again
+	seen     seenTime
+
+	// Only Watch uses these.
+	lifeNoted bool
+	rounds    map[casework.BalaiCode]*round
 }
 
 // New returns a courier. Nothing leaves before Run or Deliver.
@@ -96,32 +120,22 @@ func New(cfg Config) (*Courier, error) {
 	}
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	cfg.Poll = cmp.Or(cfg.Poll, 15*time.Second)
-	return &Courier{cfg, map[Kind]Handler[json.RawMessage]{}, make(chan struct{}, 1)}, nil
-}
-
-// A Handler is a room's part in one kind of message, whose body is a T.
-type Handler[T any] struct {
-	// Receive checks and stores what another balai sent. An error that is Invalid,
-	// Forbidden, NotFound or Conflict refuses the message for good. After any other,
-	// such as TooMany, the sender tries again.
-	Receive func(tx casework.Tx, from casework.BalaiCode, body T) error
-	// Done learns how a message of this node ended; m has no Body. It may be nil.
-	Done func(tx casework.Tx, m Message, outcome Outcome) error
-}
-
-// Handle registers the handler of a kind. Rooms call it while the node is wired, before
-// the courier is used.
-func Handle[T any](c *Courier, kind Kind, h Handler[T]) {
-	c.handlers[kind] = Handler[json.RawMessage]{
-		Done: h.Done,
-		Receive: func(tx casework.Tx, from casework.BalaiCode, text json.RawMessage) error {
-			var body T
-			if json.Unmarshal(text, &body) != nil {
-				return errRefused
-			}
-			return h.Receive(tx, from, body)
-		},
+	cfg.Stall = cmp.Or(cfg.Stall, 15*time.Minute)
+	if began := time.Now(); cfg.Running == nil {
+		cfg.Running = func() time.Duration { return time.Since(began) }
 	}
+	if cfg.Incarnations == nil {
+		cfg.Incarnations = func() map[casework.BalaiCode]string { return nil }
+	}
+	c := &Courier{
+		cfg:      cfg,
+		handlers: map[Kind]Handler[json.RawMessage]{},
+		wake:     make(chan struct{}, 1),
+		look:     make(chan struct{}, 1),
+		rounds:   map[casework.BalaiCode]*round{},
+	}
+	Handle(&Post{courier: c}, kindAgain, Handler[struct{}]{Receive: c.receiveAgain})
+	return c, nil
 }
 
 // An envelope is a message on the wire. It shares the channel with the questions of the

@@ -19,6 +19,7 @@ import (
 type pair struct {
 	testing.TB
 	mgl, srk     *courier.Courier
+	post         *courier.Post // of MGL
 	sent, stored caseworktest.Store
 	now          time.Time
 	line         func(ctx context.Context, to casework.BalaiCode, text []byte) error
@@ -33,7 +34,7 @@ func newPair(t testing.TB) *pair {
 }
 
 func (p *pair) open(self casework.BalaiCode, store casework.Store) *courier.Courier {
-	ids := 0
+	ids, began := 0, p.now
 	c, err := courier.New(courier.Config{
 		Self:    self,
 		Store:   store,
@@ -41,10 +42,15 @@ func (p *pair) open(self casework.BalaiCode, store casework.Store) *courier.Cour
 		Tell:    func(ctx context.Context, to casework.BalaiCode, text []byte) error { return p.line(ctx, to, text) },
 		NewID:   func() string { ids++; return fmt.Sprintf("%032x", ids) },
 		Clock:   func() time.Time { return p.now },
+		Running: func() time.Duration { return p.now.Sub(began) },
 	})
 	p.must(err)
+	post := c.Join("things", struct{ courier.Room }{})
+	if self == "MGL" {
+		p.post = post
+	}
 	for _, kind := range []courier.Kind{"order", "list", courier.Kind("only " + self)} {
-		courier.Handle(c, kind, courier.Handler[string]{
+		courier.Handle(post, kind, courier.Handler[string]{
 			Receive: func(_ casework.Tx, from casework.BalaiCode, body string) error {
 				if kind := casework.Kind(body); kind.HTTPStatus() != 0 {
 					return kind.Because("no")
@@ -76,7 +82,7 @@ func (p *pair) must(err error) {
 func (p *pair) send(to casework.BalaiCode, kind courier.Kind, bodies ...string) error {
 	return p.sent.Update(p.Context(), func(tx casework.Tx) (err error) {
 		for _, body := range bodies {
-			err = errors.Join(err, p.mgl.Send(tx, courier.Message{To: to, Kind: kind, Owner: body, Ref: body, Body: body}))
+			err = errors.Join(err, p.post.Send(tx, courier.Message{To: to, Kind: kind, About: string(kind), Owner: body, Ref: body, Body: body}))
 		}
 		return err
 	})
@@ -103,7 +109,7 @@ func TestMessagesArriveOnceAndInOrderThroughLostAnswersAndARestart(t *testing.T)
 	p.deliver("MGL:b", "a:delivered b:delivered")
 	p.now = p.now.AddDate(0, 0, 91)
 	p.must(p.srk.Sweep(t.Context()))
-	if left := len(p.sent.Rows()) + p.stored.Count(table.CourierReceipts); left != 0 {
+	if left := p.sent.Count(table.CourierQueue) + p.sent.Count(table.CourierBodies) + p.stored.Count(table.CourierReceipts); left != 0 {
 		t.Errorf("%d rows are left", left)
 	}
 }

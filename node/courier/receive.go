@@ -18,6 +18,9 @@ var (
 	errRefused     = casework.NotFound.Because("this balai does not take this message")
 )
 
+// errNotYet tells the sender that the line works, so that it goes on with other things.
+var errNotYet = casework.TooMany.Because("this balai does not take this message")
+
 // Hear gives a message of the proven balai from to its room, once however often it comes.
 // taken is false if text is not meant for the courier.
 func (c *Courier) Hear(ctx context.Context, from casework.BalaiCode, text []byte) (taken bool, err error) {
@@ -32,12 +35,16 @@ func (c *Courier) Hear(ctx context.Context, from casework.BalaiCode, text []byte
 	if !casework.IsID(e.ID) || len(e.Body) > MaxBody {
 		return true, errRefused
 	}
-	receipt, now := string(from)+"/"+e.ID, c.cfg.Clock().UTC()
+	receipt := string(from) + "/" + e.ID
 	err = c.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if seen, err := tx.Get(table.CourierReceipts, casework.NodeOwner, receipt, new(time.Time)); err != nil || seen {
 			return err
 		}
-		if err := countArrival(tx, from, now); err != nil {
+		now, err := c.keepTime(tx)
+		if err == nil {
+			err = countArrival(tx, from, now)
+		}
+		if err != nil {
 			return err
 		}
 		if err := handler.Receive(tx, from, e.Body); err != nil {
@@ -49,6 +56,8 @@ func (c *Courier) Hear(ctx context.Context, from casework.BalaiCode, text []byte
 	case casework.Invalid, casework.Forbidden, casework.NotFound, casework.Conflict:
 		c.cfg.Log.Info("a message of another balai was refused", "balai", from, "kind", e.Kind, "why", kind)
 		return true, errRefused
+	case casework.Unavailable, casework.Frozen:
+		return true, errNotYet
 	}
 	return true, err
 }
@@ -74,8 +83,12 @@ func countArrival(tx casework.Tx, from casework.BalaiCode, now time.Time) error 
 // Sweep forgets the receipts of messages that cannot come again. Run calls it daily.
 func (c *Courier) Sweep(ctx context.Context) error {
 	var old []string
-	limit := c.cfg.Clock().Add(-keepReceipts)
 	err := c.cfg.Store.View(func(tx casework.Tx) error {
+		now, err := c.seenNow(tx)
+		if err != nil {
+			return err
+		}
+		limit := now.Add(-keepReceipts)
 		return tx.Each(table.CourierReceipts, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 			var at time.Time
 			err := decode(&at)

@@ -1,6 +1,7 @@
 package courier
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -20,16 +21,31 @@ type queued struct {
 	Message
 	Row string    `json:"row"` // its own id in the table
 	ID  string    `json:"id"`
-	At  time.Time `json:"at"`
+	At  time.Time `json:"at"` // by seenTime, as Deferred is
+
+	Wire     string    `json:"wire,omitempty"`    // Message.ID
+	Deferred time.Time `json:"deferred,omitzero"` // when the other node first said "not yet"
+	Stalled  bool      `json:"stalled,omitempty"` // the room was told of that
+}
+
+// thing is About. The rooms of earlier releases began Ref with it, or had it as Owner.
+func (q queued) thing() string {
+	first, _, _ := strings.Cut(q.Ref, " ")
+	return cmp.Or(q.About, first, q.Owner)
 }
 
 // Send queues a message, which leaves once tx is durable.
 //
 // The error is Invalid if m.To is no other balai with a node (field "to") or the body is
 // too large, and TooMany if too much waits for that balai.
-func (c *Courier) Send(tx casework.Tx, m Message) error {
-	if m.To == c.cfg.Self || !slices.Contains(c.cfg.Members(), m.To) {
-		return casework.Faulty(casework.Fault{Field: "to", Words: "is not another balai with a node"})
+func (p *Post) Send(tx casework.Tx, m Message) error { return p.courier.send(tx, m) }
+
+func (c *Courier) send(tx casework.Tx, m Message) error {
+	if known, err := c.mayAddress(tx, m.To); !known {
+		return cmp.Or(err, casework.Faulty(casework.Fault{Field: "to", Words: "is not another balai with a node"}))
+	}
+	if m.About == "" {
+		return fmt.Errorf("a message of kind %s does not say what it is about", m.Kind)
 	}
 	body, err := json.Marshal(m.Body)
 	if err != nil {
@@ -45,9 +61,11 @@ func (c *Courier) Send(tx casework.Tx, m Message) error {
 	if err != nil {
 		return err
 	}
-	q := queued{Message: m, Row: row, ID: c.cfg.NewID(), At: c.cfg.Clock().UTC()}
-	tx.After(c.wakeUp)
+	q := queued{Message: m, Row: row, ID: c.cfg.NewID(), Wire: m.ID}
+	q.At, err = c.keepTime(tx)
+	tx.After(func() { ring(c.wake) })
 	return errors.Join(
+		err,
 		tx.Put(table.CourierQueue, casework.NodeOwner, row, q),
 		tx.Put(table.CourierBodies, m.Owner, q.ID, json.RawMessage(body)),
 	)
@@ -56,7 +74,7 @@ func (c *Courier) Send(tx casework.Tx, m Message) error {
 func dropReplaced(tx casework.Tx, m Message) error {
 	list, err := queuedFor(tx, m.To)
 	for _, q := range list {
-		if q.Kind == m.Kind && q.Owner == m.Owner {
+		if q.Kind == m.Kind && q.thing() == m.About {
 			err = errors.Join(err, tx.Delete(table.CourierQueue, casework.NodeOwner, q.Row), tx.Delete(table.CourierBodies, q.Owner, q.ID))
 		}
 	}
@@ -82,9 +100,9 @@ func nextRow(tx casework.Tx, to casework.BalaiCode) (string, error) {
 	return fmt.Sprintf("%s%016x", prefix, last+1), err
 }
 
-func (c *Courier) wakeUp() {
+func ring(bell chan struct{}) {
 	select {
-	case c.wake <- struct{}{}:
+	case bell <- struct{}{}:
 	default:
 	}
 }
@@ -103,6 +121,7 @@ func (c *Courier) Run(ctx context.Context) {
 			c.cfg.Log.Warn("messages to other balai could not be handled", "err", err)
 		}
 	}
+	lanes.Go(func() { c.watchLoop(ctx, warn) })
 	wakes := map[casework.BalaiCode]chan struct{}{}
 	for {
 		receivers, err := c.receivers()
@@ -117,10 +136,7 @@ func (c *Courier) Run(ctx context.Context) {
 					}
 				})
 			}
-			select {
-			case wakes[to] <- struct{}{}:
-			default:
-			}
+			ring(wakes[to])
 		}
 		select {
 		case <-ctx.Done():
@@ -133,6 +149,27 @@ func (c *Courier) Run(ctx context.Context) {
 			daily.Reset(24 * time.Hour)
 		case <-poll.C:
 		case <-c.wake:
+		}
+	}
+}
+
+// watchLoop calls Watch, and stores now and then how much time was seen to pass.
+func (c *Courier) watchLoop(ctx context.Context, warn func(error)) {
+	poll, keep := time.NewTicker(c.cfg.Poll/5), time.NewTicker(10*time.Minute)
+	defer poll.Stop()
+	defer keep.Stop()
+	for said := ""; ; {
+		if err := c.Watch(ctx); fmt.Sprint(err) != said {
+			said = fmt.Sprint(err)
+			warn(err)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-keep.C:
+			warn(c.cfg.Store.Update(ctx, func(tx casework.Tx) error { _, err := c.keepTime(tx); return err }))
+		case <-poll.C:
+		case <-c.look:
 		}
 	}
 }
@@ -178,35 +215,50 @@ func queuedFor(tx casework.Tx, to casework.BalaiCode) (list []queued, err error)
 	return list, err
 }
 
-// deliverTo tries what waits for one balai. A message that stays holds back those of its
-// kind only.
+// maxUnanswered is how many messages of one kind may get no answer before the line counts as
+// down until the next try. One is too few: it may be that message which takes too long.
+const maxUnanswered = 3
+
+// deferred is no end: the other node has said "not yet".
+const deferred Outcome = "deferred"
+
+// deliverTo tries what waits for one balai. A message that stays holds back only those about the
+// same thing.
 func (c *Courier) deliverTo(ctx context.Context, to casework.BalaiCode) error {
 	list, failed := c.queueOf(to)
-	held := map[Kind]bool{}
+	held, unanswered := map[string]bool{}, map[Kind]int{}
 	for _, q := range list {
-		if held[q.Kind] {
+		if held[q.thing()] || unanswered[q.Kind] >= maxUnanswered {
+			held[q.thing()] = true
 			continue
 		}
 		outcome, err := c.try(ctx, q)
-		if outcome != "" {
+		switch outcome {
+		case "":
+			unanswered[q.Kind]++
+		case deferred:
+			err = c.noteDeferred(ctx, q)
+		default:
 			err = c.finish(ctx, q, outcome)
 		}
-		held[q.Kind], failed = outcome == "" || err != nil, errors.Join(failed, err)
+		held[q.thing()], failed = outcome == "" || outcome == deferred || err != nil, errors.Join(failed, err)
 	}
 	return failed
 }
 
 // try sends a message once. Without an outcome it must be sent again.
 func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
-	e := envelope{ID: q.ID, Kind: q.Kind}
-	err := c.cfg.Store.View(func(tx casework.Tx) error {
-		_, err := tx.Get(table.CourierBodies, q.Owner, q.ID, &e.Body)
+	e, now := envelope{ID: cmp.Or(q.Wire, q.ID), Kind: q.Kind}, time.Time{}
+	err := c.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if now, err = c.seenNow(tx); err == nil {
+			_, err = tx.Get(table.CourierBodies, q.Owner, q.ID, &e.Body)
+		}
 		return err
 	})
 	if err != nil {
 		return "", err
 	}
-	if e.Body == nil || c.cfg.Clock().After(q.At.Add(giveUpAfter)) {
+	if e.Body == nil || now.After(q.At.Add(giveUpAfter)) {
 		return Expired, nil
 	}
 	text, err := json.Marshal(e)
@@ -223,14 +275,52 @@ func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
 		return Unsupported, nil
 	case errors.Is(err, casework.NotFound):
 		return Refused, nil
+	case errors.Is(err, casework.TooMany):
+		return deferred, nil
 	}
 	c.cfg.Log.Debug("a balai does not take a message now", "balai", q.To, "kind", q.Kind, "err", err)
 	return "", nil
 }
 
+// isQueued reports whether q still waits. Its row may belong to a later message by now.
+func isQueued(tx casework.Tx, q queued) (bool, error) {
+	var there queued
+	_, err := tx.Get(table.CourierQueue, casework.NodeOwner, q.Row, &there)
+	return err == nil && there.ID == q.ID, err
+}
+
+// noteDeferred tells the room of a message that the other node has put off for long.
+func (c *Courier) noteDeferred(ctx context.Context, q queued) error {
+	var now time.Time
+	err := c.cfg.Store.View(func(tx casework.Tx) (err error) {
+		now, err = c.seenNow(tx)
+		return err
+	})
+	if err != nil || q.Stalled || !q.Deferred.IsZero() && now.Sub(q.Deferred) < c.cfg.Stall {
+		return err
+	}
+	return c.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+		if waits, err := isQueued(tx, q); !waits {
+			return err
+		}
+		if q.Stalled = !q.Deferred.IsZero(); !q.Stalled {
+			q.Deferred, err = c.keepTime(tx)
+		} else {
+			c.cfg.Log.Warn("another balai keeps putting a message off", "balai", q.To, "kind", q.Kind)
+			if stalled := c.handlers[q.Kind].Stalled; stalled != nil {
+				err = stalled(tx, q.Message)
+			}
+		}
+		return errors.Join(err, tx.Put(table.CourierQueue, casework.NodeOwner, q.Row, q))
+	})
+}
+
 // finish removes a message and tells its room, unless its owner was erased meanwhile.
 func (c *Courier) finish(ctx context.Context, q queued, outcome Outcome) error {
 	return c.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if waits, err := isQueued(tx, q); !waits {
+			return err
+		}
 		if err := tx.Delete(table.CourierQueue, casework.NodeOwner, q.Row); err != nil {
 			return err
 		}

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/courier"
 	"serasi/replication/ledger"
 )
 
@@ -147,6 +148,44 @@ func (svc *Service) tellLate(ctx context.Context, handle string) (to casework.Ba
 	})
 }
 
+// openAddenda are the late addenda that are still kept here. They are open with the balai that was
+// told of them, which may not have passed them on, and with the one that has the case now.
+type openAddenda struct{ *Service }
+
+func (svc openAddenda) Open(tx casework.Tx) (open []courier.Thing, err error) {
+	err = tx.Each(table.LateAddenda, casework.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
+		var row lateAddenda
+		known, err := svc.custodies(handle)
+		if err = errors.Join(err, decode(&row)); err != nil {
+			return false, err
+		}
+		_, erased := casework.CaseOf(tx, row.Case)
+		if errors.Is(erased, casework.NotFound) {
+			return true, nil
+		}
+		owner := casework.BalaiCode(known[handle].Owner)
+		open = append(open, courier.Thing{With: owner, ID: handle, Awaited: row.To == ""})
+		if row.To != "" && row.To != owner {
+			open = append(open, courier.Thing{With: row.To, ID: handle})
+		}
+		return true, nil
+	})
+	return open, err
+}
+
+func (svc openAddenda) Repeat(tx casework.Tx, t courier.Thing) error {
+	var row lateAddenda
+	if found, err := tx.Get(table.LateAddenda, casework.NodeOwner, t.ID, &row); !found {
+		return err
+	}
+	row.To, row.At = "", row.At.Add(time.Nanosecond) // a telling that is under way does not count
+	svc.scheduleFetch(tx, casework.HandoffID(tellErrand+t.ID))
+	return tx.Put(table.LateAddenda, casework.NodeOwner, t.ID, row)
+}
+
+// End gives nothing up: the words belong to the case, and go to the balai that the officers give it to.
+func (svc openAddenda) End(tx casework.Tx, t courier.Thing) error { return svc.Repeat(tx, t) }
+
 // followedPacket reports whether a balai has fetched with the addenda of its transfer
 // what was written here.
 func (svc *Service) followedPacket(row lateAddenda, to casework.BalaiCode) (did bool) {
@@ -184,6 +223,10 @@ func (svc *Service) Hear(ctx context.Context, from casework.BalaiCode, text []by
 	}
 	here, err := svc.caseNow(h.Case.String()) // takeLate looks again before it adds anything
 	if err == nil && here == "" {
+		erased, also := svc.recordsNow(func(r record) bool { return r.Erased && r.Handle == h.Case.String() })
+		if also != nil || len(erased) > 0 { // nothing is fetched, and the other balai does not learn why
+			return true, also
+		}
 		err = casework.Unavailable.Because("the file of this case is not here yet")
 	}
 	if err != nil {

@@ -17,9 +17,6 @@ const (
 	kindNote courier.Kind = "handoff note"
 
 	maxNotes = 20 // of one kind, by one balai, on one handoff
-	// A note may overtake the ledger. It waits only so long for its handoff, because it holds
-	// back the later notes of its sender.
-	noteWaitsForHandoff = 24 * time.Hour
 )
 
 // noteMessage is a note on the wire.
@@ -27,6 +24,7 @@ type noteMessage struct {
 	referral.NewHandoffNote
 	Handoff casework.HandoffID `json:"handoff"`
 	At      time.Time          `json:"at"`
+	ID      string             `json:"id,omitempty"` // earlier releases give none
 }
 
 var errNoteNotNow = casework.Conflict.Because("this note is not possible now: look at the handoff again")
@@ -144,25 +142,40 @@ func (svc *Service) checkOwnNote(rec record, n referral.HandoffNote) error {
 
 func (svc *Service) sendNote(tx casework.Tx, rec record, n referral.HandoffNote) error {
 	n.Delivery = referral.NotePending
-	index, err := svc.storeNote(tx, rec, n)
+	id := svc.cfg.NewID()
+	index, err := svc.storeNote(tx, rec, n, id)
 	if err != nil {
 		return err
 	}
-	m := courier.Message{
-		To:    rec.other(),
-		Kind:  kindNote,
-		Owner: rec.Held,
-		Ref:   fmt.Sprintf("%s %d", rec.ID, index),
-		Body:  noteMessage{n.NewHandoffNote, rec.ID, n.At},
-	}
-	if err = svc.cfg.Courier.Send(tx, m); errors.Is(err, casework.Invalid) { // the other balai has left
-		return recordDelivery(tx, m, courier.Refused)
+	m := noteLetter(rec, index, noteMessage{n.NewHandoffNote, rec.ID, n.At, id})
+	if err = svc.post.Send(tx, m); errors.Is(err, casework.Invalid) {
+		return svc.recordDelivery(tx, m, courier.Gone)
 	}
 	return err
 }
 
+// noteLetter is the message of the note with an index in the correspondence.
+func noteLetter(rec record, index int, m noteMessage) courier.Message {
+	return courier.Message{
+		To:    rec.other(),
+		Kind:  kindNote,
+		About: string(rec.ID),
+		Owner: rec.Held,
+		Ref:   fmt.Sprintf("%s %d", rec.ID, index),
+		ID:    m.ID,
+		Body:  m,
+	}
+}
+
+func noteOf(m courier.Message) (id casework.HandoffID, index int, err error) {
+	if _, err := fmt.Sscan(m.Ref, &id, &index); err != nil {
+		return id, 0, fmt.Errorf("read which note was sent: %w", err)
+	}
+	return id, index, nil
+}
+
 // storeNote appends a note to the correspondence and returns its index there.
-func (svc *Service) storeNote(tx casework.Tx, rec record, n referral.HandoffNote) (index int, err error) {
+func (svc *Service) storeNote(tx casework.Tx, rec record, n referral.HandoffNote, id string) (index int, err error) {
 	p, err := loadCorrespondence(tx, rec)
 	if err != nil {
 		return 0, err
@@ -193,12 +206,13 @@ func (svc *Service) storeNote(tx casework.Tx, rec record, n referral.HandoffNote
 		rec.Unreconciled = time.Time{}
 	}
 	p.Notes = append(p.Notes, n)
+	p.setNoteID(len(p.Notes)-1, id)
 	return len(p.Notes) - 1, errors.Join(putCorrespondence(tx, rec, p), putRecord(tx, rec))
 }
 
 // receiveNote stores a note of the other end of a handoff.
 func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m noteMessage) error {
-	if !casework.IsID(string(m.Handoff)) || len(m.Check()) > 0 {
+	if !casework.IsID(string(m.Handoff)) || len(m.Check()) > 0 || m.ID != "" && !casework.IsID(m.ID) {
 		return errNoteNotNow
 	}
 	rec, found, err := loadRecord(tx, m.Handoff)
@@ -206,9 +220,9 @@ func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m noteM
 	switch {
 	case err != nil:
 		return err
-	case !found && (svc.restored.Load() || m.At.Add(noteWaitsForHandoff).After(now)):
+	case !found: // a note may overtake the ledger
 		return casework.Unavailable.Because("there is no such handoff")
-	case !found || from != rec.other() || !rec.mayAuthor(from, m.Kind):
+	case from != rec.other() || !rec.mayAuthor(from, m.Kind):
 		return errNoteNotNow
 	}
 	if rec.Case != "" { // an older program erased cases without marking their handoffs
@@ -216,11 +230,14 @@ func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m noteM
 			return err
 		}
 	}
+	if p, err := loadCorrespondence(tx, rec); err != nil || p.indexOf(from, m) >= 0 {
+		return err
+	}
 	if m.At.After(now) || m.At.Before(rec.Created) {
 		m.At = now
 	}
 	note := referral.HandoffNote{NewHandoffNote: m.NewHandoffNote, By: from, At: m.At.UTC()}
-	if _, err := svc.storeNote(tx, rec, note); err != nil {
+	if _, err := svc.storeNote(tx, rec, note, m.ID); err != nil {
 		return err
 	}
 	return svc.audit(tx, auditEntry{
@@ -233,11 +250,10 @@ func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m noteM
 }
 
 // recordDelivery writes beside a note of this balai how its message ended.
-func recordDelivery(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
-	var id casework.HandoffID
-	var index int
-	if _, err := fmt.Sscan(m.Ref, &id, &index); err != nil {
-		return fmt.Errorf("read which note was sent: %w", err)
+func (svc *Service) recordDelivery(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	id, index, err := noteOf(m)
+	if err != nil {
+		return err
 	}
 	rec, err := needRecord(tx, id)
 	if err != nil {
@@ -247,13 +263,33 @@ func recordDelivery(tx casework.Tx, m courier.Message, outcome courier.Outcome) 
 	if err != nil || index >= len(p.Notes) { // forgotten meanwhile
 		return err
 	}
+	if p.Notes[index].Delivery == string(courier.Delivered) { // a refusal to hear it again would tell of an erasure
+		return nil
+	}
 	p.Notes[index].Delivery = string(outcome)
-	return putCorrespondence(tx, rec, p)
+	return svc.putDeliveries(tx, rec, p)
+}
+
+// putDeliveries stores p, and notes in the row whether people must call the other balai.
+func (svc *Service) putDeliveries(tx casework.Tx, rec record, p correspondence) error {
+	unheard := false
+	for _, n := range p.Notes {
+		if n.By == svc.cfg.Self && n.Delivery != referral.NotePending {
+			unheard = n.Undelivered()
+		}
+	}
+	if rec.Unheard.IsZero() != unheard {
+		return putCorrespondence(tx, rec, p)
+	}
+	if rec.Unheard = (time.Time{}); unheard {
+		rec.Unheard = svc.now()
+	}
+	return errors.Join(putCorrespondence(tx, rec, p), putRecord(tx, rec))
 }
 
 // clearNoteTimes removes what notes have left in the row, which outlives them.
 func (r *record) clearNoteTimes() {
-	r.Planned, r.Arrived, r.Unreconciled = time.Time{}, time.Time{}, time.Time{}
+	r.Planned, r.Arrived, r.Unreconciled, r.Unheard = time.Time{}, time.Time{}, time.Time{}, time.Time{}
 }
 
 func markErased(tx casework.Tx, rec record) error {

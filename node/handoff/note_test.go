@@ -129,9 +129,7 @@ func TestOnlyTheOtherEndWritesNotes(t *testing.T) {
 	}
 	srk.wantError(srk.hearNote("MGL", h, differs), casework.NotFound)
 	unknown := casework.HandoffID(newID())
-	srk.wantError(srk.hearNote("MGL", unknown, differs), casework.Unavailable)
-	srk.pass(25 * time.Hour)
-	srk.wantError(srk.hearNote("MGL", unknown, differs), casework.NotFound)
+	srk.wantError(srk.hearNote("MGL", unknown, differs), casework.TooMany) // not yet
 }
 
 func TestTheSenderLearnsThatANodeKnowsNoNotes(t *testing.T) {

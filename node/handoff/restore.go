@@ -168,6 +168,21 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 	return nil
 }
 
+// Level reports whether the cases and the ledger here are no older than they have been: they are
+// after a restore, and while the ledger is read anew.
+func (svc *Service) Level() bool {
+	if svc.restored.Load() || svc.diverged.Load() {
+		return false
+	}
+	at, err := svc.cursorNow()
+	var head uint64
+	also := svc.cfg.Ledger.View(func(v ledger.View) error {
+		head, _, _ = v.Head()
+		return nil
+	})
+	return err == nil && also == nil && head >= at.N
+}
+
 // allCustodies copies the custody of all cases that the ledger knows.
 func (svc *Service) allCustodies() (map[string]ledger.Custody, error) {
 	all := map[string]ledger.Custody{}

@@ -76,6 +76,8 @@ type record struct {
 	Worker   casework.UserID       `json:"worker,omitempty"`   // destination: who looks after the person here
 	Erased   bool                  `json:"erased,omitempty"`   // its person was erased here
 	Salt     string                `json:"salt"`               // of staff pseudonyms
+
+	Unheard time.Time `json:"unheard,omitzero"` // since when the newest note of this balai is known not to have arrived
 }
 
 // Words of record.Follow.
@@ -98,6 +100,7 @@ type correspondence struct {
 	Terms   *referral.NewOffer     `json:"terms,omitempty"` // source: the offer as it was made
 	Talk    []referral.Remark      `json:"talk,omitempty"`
 	Notes   []referral.HandoffNote `json:"notes,omitempty"`
+	NoteIDs []string               `json:"noteIds,omitempty"` // by the index in Notes: see noteID
 }
 
 func (r record) id() ledger.ID {

@@ -26,6 +26,7 @@ const Lease = ledger.Lease - 24*time.Hour
 type Service struct {
 	cfg    Config
 	outbox *sender
+	post   *courier.Post
 	listed follow.Extracts[record, listEntry]
 
 	arrivals     chan struct{} // rings when there may be a packet to fetch
@@ -62,7 +63,7 @@ func Open(cfg Config) (*Service, error) {
 	}
 	d.misaligned.Store(true)
 	d.outbox = newSender(d)
-	courier.Handle(cfg.Courier, kindNote, courier.Handler[noteMessage]{Receive: d.receiveNote, Done: recordDelivery})
+	d.joinCourier()
 	if err := d.holdRestored(); err != nil {
 		return nil, fmt.Errorf("open the handoff desk: %w", err)
 	}

@@ -39,6 +39,10 @@ func (c *Connection) membership() (out membership.Membership, err error) {
 		return out, err
 	}
 	out.Waiting = handoffs.Pending
+	unfinished, err := c.rooms.Courier.Unfinished()
+	if err != nil {
+		return out, err
+	}
 	err = c.ledger.View(func(v ledger.View) error {
 		realm, _ := v.Realm()
 		m, known := v.Member(id.Code)
@@ -65,6 +69,7 @@ func (c *Connection) membership() (out membership.Membership, err error) {
 		}
 		return nil
 	})
+	out.Stays = append(out.Stays, unfinished...)
 	return out, err
 }
 
@@ -116,8 +121,10 @@ func (m *Member) Leave(ctx context.Context, by casework.Actor, code casework.Bal
 		return out, casework.Conflict.Because("this balai still answers for cases or handoffs; hand them on first")
 	case len(out.Stays) > 0 && out.Stays[0] == "voter":
 		return out, casework.Conflict.Because("this balai is the only voter: the ledger would end with it")
-	case len(out.Stays) > 0:
+	case len(out.Stays) > 0 && out.Stays[0] == "version":
 		return out, refusal(ledger.NotInForce)
+	case len(out.Stays) > 0:
+		return out, casework.Conflict.Because("orders, requests, lists or messages with other balai are still open; end them first")
 	}
 	if err := m.record(ctx, by, "leave"); err != nil {
 		return out, err

@@ -23,12 +23,22 @@ func Forget(tx casework.Tx, cases []casework.CaseID) error {
 			if !erased(p.Case) && !slices.ContainsFunc(p.Earlier, erased) {
 				return p.Name != "" && names[plainName(p.Name)]
 			}
-			p.Initials, p.SharedFacts = casework.Person{}.Initials(), SharedFacts{Need: "other"}
+			p.Initials, p.SharedFacts = erasedInitials, erasedFacts
 			p.Case, p.Earlier = "", nil
 			return true
 		}))
 	}
 	return err
+}
+
+// What remains of the line of an erased case.
+var (
+	erasedInitials = casework.Person{}.Initials()
+	erasedFacts    = SharedFacts{Need: "other"}
+)
+
+func looksErased(initials string, facts SharedFacts) bool {
+	return initials == erasedInitials && facts == erasedFacts
 }
 
 func plainName(name string) string { return strings.ToLower(casework.Visible(name)) }

@@ -39,6 +39,7 @@ type Config struct {
 // A Service holds the use cases of outreach. All methods may be called concurrently.
 type Service struct {
 	cfg           Config
+	post          *courier.Post
 	writes, reads casework.Guard
 }
 
@@ -64,7 +65,9 @@ func New(cfg Config) (*Service, error) {
 		writes: casework.Guard{Store: cfg.Store, Gate: cfg.Gate, Trail: cfg.Trail},
 		reads:  casework.Guard{Store: cfg.Store, Gate: readGate{cfg.Gate}, Trail: cfg.Trail},
 	}
-	courier.Handle(cfg.Courier, listKind, courier.Handler[listUpdate]{Receive: s.receive, Done: s.delivered})
+	s.post = cfg.Courier.Join("lists", openLists{s})
+	courier.Handle(s.post, listKind, courier.Handler[listUpdate]{Receive: s.receive, Done: s.delivered, Stalled: s.stalled})
+	courier.Handle(s.post, returnKind, courier.Handler[listReturn]{Receive: s.receiveReturn})
 	return s, nil
 }
 

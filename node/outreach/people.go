@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,8 +24,6 @@ const (
 	maxAge     = 130
 	maxWhere   = 80
 )
-
-var listNumber = regexp.MustCompile(`^[A-Z0-9]{2,8}-[0-9]{3}$`)
 
 // SharedFacts are what all balai on a list know of somebody, beside the initials.
 type SharedFacts struct {
@@ -58,7 +55,7 @@ type Meeting struct {
 
 // A PersonMet is one line of a list.
 type PersonMet struct {
-	Number string `json:"number" doc:"The balai that wrote the line and its count: SRK-012"`
+	Number string `json:"number" doc:"The balai that wrote the line and its count: SRK-012. After a restore of that balai with a tag: SRK-612-3F9C"`
 	SharedFacts
 	Initials   string               `json:"initials"`
 	Name       string               `json:"name,omitempty" doc:"Only while they wait, at the balai that wrote the line"`
@@ -91,6 +88,36 @@ type personRow struct {
 	Change uint64 `json:"change"` // tripRow.Changes when this balai last changed it
 
 	Earlier []casework.CaseID `json:"earlier,omitempty"` // opened from this line before Case
+
+	// Marked is when each balai last said whether it has taken the person on: see laterThan.
+	Marked map[casework.BalaiCode]time.Time `json:"marked,omitempty"`
+	// Displaced is true if its writer has lost it and given its number again. Only this balai knows
+	// the number that it has now.
+	Displaced bool `json:"displaced,omitempty"`
+}
+
+// mark takes what a balai said at a time, unless it has said something since. Earlier releases
+// name no time.
+func (p *personRow) mark(by casework.BalaiCode, taken bool, at time.Time) {
+	if !at.IsZero() && at.Before(p.Marked[by]) {
+		return
+	}
+	if p.setTaken(by, taken); at.IsZero() {
+		return
+	}
+	if p.Marked == nil {
+		p.Marked = map[casework.BalaiCode]time.Time{}
+	}
+	p.Marked[by] = at
+}
+
+// laterThan returns the time of a change. Unlike a count it does not go back with a restore, so
+// what a restored balai says again replaces nothing that it said later.
+func (s *Service) laterThan(before time.Time) time.Time {
+	if now := s.cfg.Clock().UTC().Round(0); now.After(before) {
+		return now
+	}
+	return before.Add(time.Nanosecond)
 }
 
 func (t tripRow) people(tx casework.Tx) ([]personRow, error) {
@@ -112,7 +139,7 @@ func (t tripRow) person(tx casework.Tx, number string) (p personRow, err error) 
 }
 
 func (s *Service) putPerson(tx casework.Tx, t *tripRow, p personRow, taken bool) error {
-	if p.setTaken(s.cfg.Self, taken); taken && t.Closed != "" {
+	if p.mark(s.cfg.Self, taken, s.laterThan(p.Marked[s.cfg.Self])); taken && t.Closed != "" {
 		p.Name, p.Note = "", ""
 	}
 	t.noteChange()
@@ -135,15 +162,13 @@ func (s *Service) Meet(ctx context.Context, by casework.Actor, id string, m Meet
 	}
 	named := casework.Person{Claims: []casework.Claim{{Kind: casework.ClaimName, Value: m.Name}}}
 	p := PersonMet{SharedFacts: m.SharedFacts, Initials: named.Initials(), Name: m.Name, Note: m.Note, At: s.cfg.Clock().UTC()}
-	_, err := s.change(ctx, by, id, "person met", func(tx casework.Tx, t *tripRow) error {
-		switch {
-		case t.Closed != "":
+	_, err := s.change(ctx, by, id, "person met", func(tx casework.Tx, t *tripRow) (err error) {
+		if t.Closed != "" {
 			return errClosed
-		case t.Written >= maxWritten:
-			return casework.Conflict.Because("this list is full; plan another trip")
 		}
-		t.Written++
-		p.Number = fmt.Sprintf("%s-%03d", s.cfg.Self, t.Written)
+		if p.Number, err = s.nextNumber(tx, t); err != nil {
+			return err
+		}
 		return cmp.Or(s.countInMonth(t, 1), s.putPerson(tx, t, personRow{PersonMet: p}, m.Helped))
 	})
 	if err != nil {

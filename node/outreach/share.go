@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -21,21 +22,32 @@ const (
 	maxInitials    = 12
 )
 
-// Sending is the state of a TripShare while a message is under way.
-const Sending = "sending"
+// The states of a TripShare while a message is under way. The others are outcomes of the courier.
+const (
+	Sending = "sending"
+	Stalled = "stalled" // the other node keeps saying "not yet"
+)
 
 // A TripShare says how far another balai has heard of this balai's part of the list.
 type TripShare struct {
 	Balai   casework.BalaiCode `json:"balai"`
-	State   string             `json:"state,omitempty" doc:"sending, refused, unsupported or expired; empty: it knows all"`
+	State   string             `json:"state,omitempty" doc:"sending, stalled, refused, unsupported, expired, or gone if it is no member any more; empty: it knows all"`
 	Sent    uint64             `json:"sent" doc:"Changes that were sent"`
 	Arrived uint64             `json:"arrived" doc:"Changes that have arrived"`
 }
+
+func (x TripShare) isUnderWay() bool { return x.State == Sending || x.State == Stalled }
+
+// Failed reports whether people should call that balai instead of counting on the list.
+func (x TripShare) Failed() bool { return x.State != "" && x.State != Sending }
 
 type listUpdate struct {
 	Trip  string       `json:"trip"`
 	Plan  *TripPlan    `json:"plan,omitempty"` // from the host
 	Lines []lineUpdate `json:"lines,omitempty"`
+
+	Planned time.Time `json:"planned,omitzero"`
+	Tags    bool      `json:"tags,omitempty"` // the sender knows that a number may have one
 }
 
 type lineUpdate struct {
@@ -43,6 +55,19 @@ type lineUpdate struct {
 	Initials string       `json:"initials,omitempty"`
 	Facts    *SharedFacts `json:"facts,omitempty"` // from the balai that wrote the line
 	Taken    bool         `json:"taken,omitempty"` // by the sender
+
+	Tag    string    `json:"tag,omitempty"`   // of Number
+	Marked time.Time `json:"marked,omitzero"` // when Taken was said
+	At     time.Time `json:"at,omitzero"`     // of a line that goes back to its writer
+}
+
+// lineOf is the part that one balai has in a line.
+func lineOf(p personRow, by casework.BalaiCode) lineUpdate {
+	line := lineUpdate{Taken: slices.Contains(p.TakenBy, by), Marked: p.Marked[by]}
+	if line.Number, line.Tag = splitNumber(p.Number); p.writer() == by {
+		line.Initials, line.Facts = p.Initials, &p.SharedFacts
+	}
+	return line
 }
 
 func (t Trip) allBalai() []casework.BalaiCode { return append(slices.Clone(t.Invited), t.Host) }
@@ -51,7 +76,7 @@ func (t Trip) allBalai() []casework.BalaiCode { return append(slices.Clone(t.Inv
 func (t *tripRow) noteChange() {
 	t.Changes++
 	for i, share := range t.Shares {
-		if share.State != Sending {
+		if !share.isUnderWay() {
 			t.Shares[i].State = ""
 		}
 	}
@@ -70,9 +95,12 @@ func (s *Service) share(tx casework.Tx, t *tripRow, people []personRow) error {
 			continue
 		}
 		update, upTo := s.updateSince(*t, people, to.Arrived)
-		switch err := s.cfg.Courier.Send(tx, courier.Message{To: to.Balai, Kind: listKind, Owner: t.Key, Ref: t.ID, Body: update}); {
+		m := courier.Message{To: to.Balai, Kind: listKind, About: t.ID, Owner: t.Key, Ref: t.ID, Body: update}
+		switch err := s.post.Send(tx, m); {
 		case err == nil:
 			to.State, to.Sent = Sending, upTo
+		case errors.Is(err, casework.Invalid) && !slices.Contains(s.cfg.Members(), to.Balai):
+			to.State = string(courier.Gone)
 		case errors.Is(err, casework.Invalid), errors.Is(err, casework.TooMany): // work here goes on without that balai
 			to.State = string(courier.Refused)
 		default:
@@ -84,41 +112,46 @@ func (s *Service) share(tx casework.Tx, t *tripRow, people []personRow) error {
 
 // updateSince needs people in the order of their changes.
 func (s *Service) updateSince(t tripRow, people []personRow, known uint64) (u listUpdate, upTo uint64) {
-	u.Trip = t.ID
+	u.Trip, u.Tags = t.ID, true
 	if t.Host == s.cfg.Self {
 		t.Team = nil
-		u.Plan = &t.TripPlan
+		u.Plan, u.Planned = &t.TripPlan, t.Planned
 	}
 	for _, p := range people {
-		if p.Change <= known {
+		if p.Change <= known || p.Displaced {
 			continue
 		}
-		line := lineUpdate{Number: p.Number, Taken: slices.Contains(p.TakenBy, s.cfg.Self)}
-		if p.writer() == s.cfg.Self {
-			line.Initials, line.Facts = p.Initials, &p.SharedFacts
-		}
-		if u.Lines = append(u.Lines, line); len(u.Lines) == linesPerUpdate {
+		if u.Lines = append(u.Lines, lineOf(p, s.cfg.Self)); len(u.Lines) == linesPerUpdate {
 			return u, p.Change
 		}
 	}
 	return u, t.Changes
 }
 
-func (s *Service) delivered(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
-	t, err := loadTrip(tx, m.Ref)
+// changeShare runs f on what one balai has heard of a list that is still kept.
+func (s *Service) changeShare(tx casework.Tx, id string, with casework.BalaiCode, f func(*TripShare)) error {
+	t, err := loadTrip(tx, id)
 	if err != nil || t.Erased {
 		return err
 	}
 	for i := range t.Shares {
-		switch to := &t.Shares[i]; {
-		case to.Balai != m.To:
-		case outcome == courier.Delivered:
-			to.State, to.Arrived = "", to.Sent
-		default:
-			to.State = string(outcome)
+		if t.Shares[i].Balai == with {
+			f(&t.Shares[i])
 		}
 	}
 	return s.save(tx, &t)
+}
+
+func (s *Service) delivered(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	return s.changeShare(tx, m.Ref, m.To, func(to *TripShare) {
+		if to.State = string(outcome); outcome == courier.Delivered {
+			to.State, to.Arrived = "", to.Sent
+		}
+	})
+}
+
+func (s *Service) stalled(tx casework.Tx, m courier.Message) error {
+	return s.changeShare(tx, m.Ref, m.To, func(to *TripShare) { to.State = Stalled })
 }
 
 var (
@@ -128,35 +161,72 @@ var (
 )
 
 func (s *Service) receive(tx casework.Tx, from casework.BalaiCode, u listUpdate) error {
-	if !casework.IsID(u.Trip) || len(u.Lines) > linesPerUpdate {
-		return errBadUpdate
-	}
-	t, err := loadTrip(tx, u.Trip)
-	if errors.Is(err, casework.NotFound) {
-		if u.Plan == nil {
-			return errNotYet
-		}
-		t, err = tripRow{Trip: Trip{ID: u.Trip, Host: from, Version: 1}, Key: s.cfg.NewID()}, checkRoomForHost(tx, from)
-	}
+	t, err := s.tripOf(tx, u, from)
 	if err != nil || t.Erased {
 		return err
 	}
-	if p := u.Plan; p != nil {
-		if from != t.Host || len(p.check(from)) > 0 || !slices.Contains(p.Invited, s.cfg.Self) || !containsAll(p.Invited, t.Invited) {
+	if u.Plan != nil {
+		if from != t.Host || !slices.Contains(u.Plan.Invited, s.cfg.Self) {
 			return errBadUpdate
 		}
-		p.Team = t.Team
-		t.TripPlan = *p
+		if err := t.takePlan(u); err != nil {
+			return err
+		}
 	}
 	if !slices.Contains(t.allBalai(), from) {
 		return errNotYet
 	}
 	for _, line := range u.Lines {
-		if err := s.receiveLine(tx, t, from, line); err != nil {
+		if err := s.receiveLine(tx, t, from, line, u.Tags); err != nil {
 			return err
 		}
 	}
 	return s.save(tx, &t)
+}
+
+// tripOf returns the trip of an update. One that is not here begins with the plan of its host.
+func (s *Service) tripOf(tx casework.Tx, u listUpdate, host casework.BalaiCode) (tripRow, error) {
+	if !casework.IsID(u.Trip) || len(u.Lines) > linesPerUpdate {
+		return tripRow{}, errBadUpdate
+	}
+	t, err := loadTrip(tx, u.Trip)
+	switch {
+	case !errors.Is(err, casework.NotFound):
+		return t, err
+	case u.Plan == nil:
+		return t, errNotYet
+	}
+	t = tripRow{Trip: Trip{ID: u.Trip, Host: host, Version: 1}, Key: s.cfg.NewID()}
+	life, err := s.post.Restored(tx)
+	if casework.DayOf(life).Plus(2) < u.Plan.Day { // nobody can have been met on it in an earlier life
+		t.Series.Life = life
+	}
+	return t, cmp.Or(err, checkRoomForHost(tx, host))
+}
+
+// takePlan keeps the later of two plans, and every balai that either has invited: a host that was
+// restored may have forgotten one.
+func (t *tripRow) takePlan(u listUpdate) error {
+	p := *u.Plan
+	if len(p.check(t.Host)) > 0 || u.Planned.Year() > 2999 {
+		return errBadUpdate
+	}
+	invited := slices.Clone(p.Invited)
+	for _, code := range t.Invited {
+		if !slices.Contains(invited, code) {
+			invited = append(invited, code)
+		}
+	}
+	if len(invited) > maxInvited {
+		return errBadUpdate
+	}
+	if p.Team = t.Team; u.Planned.IsZero() || u.Planned.After(t.Planned) {
+		t.TripPlan, t.Planned = p, u.Planned
+	}
+	if !containsAll(t.Invited, invited) {
+		t.Invited = invited
+	}
+	return nil
 }
 
 func checkRoomForHost(tx casework.Tx, host casework.BalaiCode) error {
@@ -167,24 +237,51 @@ func checkRoomForHost(tx casework.Tx, host casework.BalaiCode) error {
 	return err
 }
 
-func (s *Service) receiveLine(tx casework.Tx, t tripRow, from casework.BalaiCode, line lineUpdate) error {
-	p := personRow{PersonMet: PersonMet{Number: line.Number, At: s.cfg.Clock().UTC()}}
+// rowFor checks a line that is the word of one balai, and returns its row here, which may be empty.
+func (s *Service) rowFor(tx casework.Tx, t tripRow, by casework.BalaiCode, line lineUpdate) (personRow, error) {
+	p := personRow{PersonMet: PersonMet{Number: joinNumber(line.Number, line.Tag), At: s.cfg.Clock().UTC()}}
 	switch {
-	case !listNumber.MatchString(line.Number):
-		return errBadUpdate
+	case !listNumber.MatchString(p.Number) || line.Marked.Year() > 2999:
+		return p, errBadUpdate
 	case !slices.Contains(t.allBalai(), p.writer()):
-		return errNotYet
-	}
-	if _, err := tx.Get(table.TripPeople, t.Key, line.Number, &p); err != nil {
-		return err
+		return p, errNotYet
 	}
 	if line.Facts != nil {
 		f := line.Facts.check()
-		if f.Need("initials", line.Initials, maxInitials); len(f) > 0 || p.writer() != from {
-			return errBadUpdate
+		if f.Need("initials", line.Initials, maxInitials); len(f) > 0 || p.writer() != by {
+			return p, errBadUpdate
 		}
-		p.Initials, p.SharedFacts = line.Initials, *line.Facts
 	}
-	p.setTaken(from, line.Taken)
+	_, err := tx.Get(table.TripPeople, t.Key, p.Number, &p)
+	return p, err
+}
+
+func (s *Service) receiveLine(tx casework.Tx, t tripRow, from casework.BalaiCode, line lineUpdate, knowsTags bool) error {
+	if !knowsTags && line.Facts == nil {
+		numbers, err := t.linesCounted(tx, line.Number)
+		if err != nil {
+			return err
+		}
+		if len(numbers) == 1 {
+			line.Number, line.Tag = splitNumber(numbers[0])
+		}
+	}
+	p, err := s.rowFor(tx, t, from, line)
+	if err != nil {
+		return err
+	}
+	// Facts are never edited. So they are not written twice, and what was erased here stays erased.
+	switch facts := line.Facts; {
+	case facts == nil:
+	case p.Need == "":
+		p.Initials, p.SharedFacts = line.Initials, *facts
+	case looksErased(p.Initials, p.SharedFacts), looksErased(line.Initials, *facts):
+	case p.Initials != line.Initials || p.SharedFacts != *facts:
+		other := PersonMet{Number: p.Number, Initials: line.Initials, SharedFacts: *facts, At: s.cfg.Clock().UTC()}
+		if p, err = t.displace(tx, p, personRow{PersonMet: other}); err != nil {
+			return err
+		}
+	}
+	p.mark(from, line.Taken, line.Marked)
 	return tx.Put(table.TripPeople, t.Key, p.Number, p)
 }

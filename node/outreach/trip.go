@@ -95,6 +95,9 @@ type tripRow struct {
 	Written int    `json:"written"` // people whom this balai wrote down
 	Changes uint64 `json:"changes"` // counts what other balai must hear
 
+	Planned time.Time `json:"planned,omitzero"` // when the host last changed the plan: see laterThan
+	Series  series    `json:"series,omitzero"`
+
 	// Package report reads these two.
 	Began casework.Day         `json:"began,omitempty"` // empty until it is known that the team went
 	MetOn map[casework.Day]int `json:"metOn,omitempty"` // Written, by day
@@ -161,6 +164,9 @@ func (s *Service) save(tx casework.Tx, t *tripRow) error {
 	for _, p := range people {
 		if p.writer() == s.cfg.Self && p.Waits() {
 			t.Waiting, t.Urgent, t.Since = t.Waiting+1, t.Urgent || p.Urgent, cmp.Or(t.Since, p.At)
+			if p.At.Before(t.Since) {
+				t.Since = p.At
+			}
 		}
 	}
 	if err := s.share(tx, t, people); err != nil {
@@ -173,7 +179,9 @@ func (s *Service) save(tx casework.Tx, t *tripRow) error {
 func (s *Service) Plan(ctx context.Context, by casework.Actor, p TripPlan) (Trip, error) {
 	t := tripRow{Trip: Trip{ID: s.cfg.NewID(), Host: s.cfg.Self, By: by.User}, Key: s.cfg.NewID()}
 	err := s.writes.Change(ctx, by, access.Outreach, auditWords("trip", t.ID), func(tx casework.Tx) error {
-		if err := s.setPlan(tx, by, &t, p); err != nil {
+		restored, err := s.post.Restored(tx)
+		t.Series.Life = restored
+		if err := cmp.Or(err, s.setPlan(tx, by, &t, p)); err != nil {
 			return err
 		}
 		return s.save(tx, &t)
@@ -228,7 +236,9 @@ func (s *Service) setPlan(tx casework.Tx, by casework.Actor, t *tripRow, p TripP
 	if !containsAll(append(s.OtherBalai(), t.Invited...), p.Invited) {
 		f.Addf("invited", "is not another balai with a node")
 	}
-	t.TripPlan = p
+	if t.TripPlan = p; t.Host == s.cfg.Self {
+		t.Planned = s.laterThan(t.Planned)
+	}
 	t.Version++
 	t.noteChange()
 	return casework.Faulty(f...)
@@ -277,10 +287,14 @@ func (s *Service) countInMonth(t *tripRow, people int) error {
 	if s.today() < first {
 		return casework.Conflict.Because("this trip has not begun; change its day first")
 	}
+	t.countMet(s.today(), people)
+	return nil
+}
+
+func (t *tripRow) countMet(day casework.Day, people int) {
 	if t.MetOn == nil {
 		t.MetOn = map[casework.Day]int{}
 	}
 	t.Began = cmp.Or(t.Began, t.Day)
-	t.MetOn[min(s.today(), t.LastDay())] += people
-	return nil
+	t.MetOn[min(day, t.LastDay())] += people
 }

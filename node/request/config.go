@@ -33,6 +33,7 @@ type Config struct {
 // Service holds the requests of one balai.
 type Service struct {
 	cfg       Config
+	post      *courier.Post
 	guard     casework.Guard
 	switching sync.Mutex // keeps the port and its stored switch in step
 }
@@ -55,8 +56,10 @@ func New(cfg Config) (*Service, error) {
 		return nil, err
 	}
 	s := &Service{cfg: cfg, guard: casework.Guard{Store: cfg.Store, Gate: cfg.Gate, Trail: cfg.Trail}}
-	courier.Handle(cfg.Courier, kindPassed, courier.Handler[passed]{Receive: s.receivePassed, Done: s.passDone})
-	courier.Handle(cfg.Courier, kindNews, courier.Handler[relayed]{Receive: s.receiveNews})
+	s.post = cfg.Courier.Join("requests", openRequests{s})
+	courier.Handle(s.post, kindPassed, courier.Handler[passed]{Receive: s.receivePassed, Done: s.passDone})
+	courier.Handle(s.post, kindCheck, courier.Handler[check]{Receive: s.receiveCheck, Done: s.checkDone})
+	courier.Handle(s.post, kindNews, courier.Handler[relayed]{Receive: s.receiveNews})
 	return s, nil
 }
 

@@ -27,7 +27,7 @@ func (s *Service) forStaff(r *record) (PublicRequest, error) {
 		Added:     shown.Added,
 		Replies:   shown.Replies,
 		Confirmed: r.ComesTo.Day != "" && r.ComesTo == r.Appointment,
-		MayReply:  r.To == "" && !r.Recalled && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
+		MayReply:  r.To == "" && !r.Recalled && !r.Unheard && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
 		Alike:     max(alike-1, 0),
 	}, cmp.Or(err1, err2, err3)
 }

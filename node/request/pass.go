@@ -34,6 +34,7 @@ type passed struct {
 	Recalled  bool            `json:"recalled,omitempty"`
 	Quiet     bool            `json:"quiet,omitempty"` // the recall leaves the appointment
 	ComesTo   Appointment     `json:"comesTo,omitzero"`
+	Again     bool            `json:"again,omitempty"` // no change and no reminder: either balai may have lost it
 }
 
 // A Destination is another balai with a node.
@@ -105,11 +106,11 @@ func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version ui
 		if r.HidesTo = in.To != s.balaiFor(all, r.Said.Place); !r.HidesTo {
 			err = cmp.Or(err, r.hold(Appointment{}))
 		}
-		return cmp.Or(err, casework.Faulty(f...), s.send(r), r.takeUp(s.today()), r.waitFrom(s.now().Add(storedWithin)))
+		return cmp.Or(err, casework.Faulty(f...), s.send(r, false), r.takeUp(s.today()), r.waitFrom(s.now().Add(storedWithin)))
 	})
 }
 
-func (s *Service) send(r *record) error {
+func (s *Service) send(r *record, again bool) error {
 	body := passed{
 		askerPart: r.usableContent().askerPart,
 		Ref:       r.ID,
@@ -120,8 +121,10 @@ func (s *Service) send(r *record) error {
 		Recalled:  r.Recalled,
 		Quiet:     r.QuietRecall,
 		ComesTo:   r.ComesTo,
+		Again:     again,
 	}
-	return s.cfg.Courier.Send(r.tx, courier.Message{To: r.To, Kind: kindPassed, Owner: string(r.ID), Ref: string(r.ID), Body: body})
+	id := string(r.ID)
+	return s.post.Send(r.tx, courier.Message{To: r.To, Kind: kindPassed, About: id, Owner: id, Ref: id, Body: body})
 }
 
 // takeBack recalls a request that has become a case here. The code goes on showing the news of the
@@ -149,8 +152,8 @@ func (s *Service) cancelAppointments(r *record) error {
 // sendRecall tells a balai, if one is named, that it is no longer asked. It gives no reason.
 func (s *Service) sendRecall(r *record, to casework.BalaiCode, quiet bool) error {
 	body := passed{Ref: r.ID, Recalled: true, Quiet: quiet}
-	m := courier.Message{To: to, Kind: kindPassed, Owner: string(r.ID), Body: body}
-	if err := s.cfg.Courier.Send(r.tx, m); !errors.Is(err, casework.Invalid) { // Invalid: no such balai
+	m := courier.Message{To: to, Kind: kindPassed, About: string(r.ID), Owner: string(r.ID), Body: body}
+	if err := s.post.Send(r.tx, m); !errors.Is(err, casework.Invalid) { // Invalid: no such balai
 		return err
 	}
 	return nil
@@ -160,7 +163,7 @@ func (s *Service) sendRecall(r *record, to casework.BalaiCode, quiet bool) error
 // courier must not reach the asker, who may not know that the request was passed.
 func (s *Service) announceChange(r *record) error {
 	r.ForLead = false
-	if r.To != "" && s.send(r) == nil {
+	if r.To != "" && s.send(r, false) == nil {
 		return r.waitAtLatest(s.now().Add(storedWithin))
 	}
 	return r.waitAtLatest(s.now())
@@ -181,7 +184,7 @@ func (s *Service) passDone(tx casework.Tx, m courier.Message, outcome courier.Ou
 		}
 		err = r.waitFrom(r.Delivered.In(s.cfg.Zone).Add(answeredWithin))
 	default:
-		r.Bounced, r.To = r.To, ""
+		r.Bounced, r.To, r.Gone = r.To, "", outcome == courier.Gone
 		err = r.waitAtLatest(s.now())
 	}
 	return cmp.Or(err, r.save())
@@ -194,7 +197,7 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 		if err != nil {
 			return err
 		}
-		if r.Recalled, r.QuietRecall = true, in.Quiet; !in.Quiet {
+		if r.Recalled, r.QuietRecall, r.Unheard = true, in.Quiet, false; !in.Quiet {
 			err = s.cancelAppointments(r)
 		}
 		return cmp.Or(err, s.announceChange(r), r.save())
@@ -204,6 +207,12 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 	in.Bidang.Check(&f)
 	if err := casework.Faulty(f...); err != nil || in.Said.Complaint {
 		return cmp.Or(err, errNotMovable)
+	}
+	if in.Again && (err == nil && r.Recalled || errors.Is(err, casework.NotFound) && in.Withdrawn) {
+		return errNoRequest // it waits at the sender again, where staff see what became of it
+	}
+	if in.Again && err == nil {
+		return s.receiveAgain(r, in)
 	}
 	if errors.Is(err, casework.NotFound) {
 		if deleting, err := tx.Get(table.RequestCards, casework.NodeOwner, string(id), new(Card)); deleting || err != nil {
@@ -234,7 +243,7 @@ func (r *record) merge(in passed) {
 		}
 	}
 	r.ComesTo, r.Changes, r.Unnamed = in.ComesTo, in.Changes, in.Unnamed
-	r.Withdrawn, r.Recalled = r.Withdrawn || in.Withdrawn, false
+	r.Withdrawn, r.Recalled, r.Unheard = r.Withdrawn || in.Withdrawn, false, false
 }
 
 func checkTexts(list []DatedText, limit int) (f casework.Checker) {

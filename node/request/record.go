@@ -152,7 +152,7 @@ func (r *record) takeUp(today casework.Day) error {
 	if err := r.addLoad(-1); err != nil {
 		return err
 	}
-	if r.Network, r.Bounced = "", ""; r.Outcome != Spam {
+	if r.Network, r.Bounced, r.Gone = "", "", false; r.Outcome != Spam {
 		r.Sender = sender{}
 	}
 	if r.Counted || r.Complaint || r.Outcome == Spam {

@@ -61,7 +61,7 @@ func (s *Service) Relay(ctx context.Context) error {
 			if err != nil {
 				return err
 			}
-			if err := s.cfg.Courier.Send(tx, m); err != nil && !errors.Is(err, casework.Invalid) { // Invalid: that balai has left
+			if err := s.post.Send(tx, m); err != nil && !errors.Is(err, casework.Invalid) { // Invalid: that balai has left
 				return err
 			}
 			return tx.Put(table.RelayedRequests, casework.NodeOwner, string(id), mark)
@@ -82,7 +82,7 @@ func (s *Service) newsMessage(tx casework.Tx, id ID) (m courier.Message, mark re
 		body.At = s.today().In(s.cfg.Zone)
 	}
 	text, err2 := json.Marshal(body)
-	m = courier.Message{To: r.From, Kind: kindNews, Owner: string(id), Body: body, Replaces: true}
+	m = courier.Message{To: r.From, Kind: kindNews, About: string(id), Owner: string(id), Body: body, Replaces: true}
 	return m, relayMark{id, hexDigest(string(text))}, cmp.Or(err, err2)
 }
 

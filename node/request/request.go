@@ -96,6 +96,8 @@ type Card struct {
 	From        casework.BalaiCode `json:"from,omitempty" doc:"The balai that passed it here"`
 	To          casework.BalaiCode `json:"to,omitempty" doc:"The balai that it was passed to"`
 	Bounced     casework.BalaiCode `json:"bounced,omitempty" doc:"The balai whose node did not take it"`
+	Gone        bool               `json:"gone,omitempty" doc:"The balai in bounced is no member any more"`
+	Unheard     bool               `json:"unheard,omitempty" doc:"The balai that passed it here has lost it, or is no member any more: the code shows nothing from here"`
 	Network     string             `json:"network,omitempty" doc:"Equal for unanswered requests from one network"`
 	Version     uint64             `json:"version"`
 }

@@ -10,10 +10,11 @@ import (
 
 // The kinds of errand about a trip.
 const (
-	TripAhead  = "trip"        // it begins within a week, or is under way
-	TripTeam   = "trip team"   // another balai has invited this one after a disaster
-	TripPeople = "trip people" // somebody who was met has not been taken on
-	TripReport = "trip report" // it is over and not closed
+	TripAhead   = "trip"         // it begins within a week, or is under way
+	TripTeam    = "trip team"    // another balai has invited this one after a disaster
+	TripPeople  = "trip people"  // somebody who was met has not been taken on
+	TripReport  = "trip report"  // it is over and not closed
+	TripUnheard = "trip unheard" // another balai on its list does not get what this one writes
 )
 
 // ofTrip returns what a trip waits for. What the team leaves undone also goes to the chiefs.
@@ -24,6 +25,15 @@ func ofTrip(t outreach.Trip, zone *time.Location, staff Staff) []Wait {
 		team = all
 	}
 	e := Errand{Words: t.Place, Path: "/penjangkauan/" + t.ID}
+	list := ofTripWork(t, e, zone, team, all)
+	if share, failed := casework.First(t.Shares, outreach.TripShare.Failed); failed && t.Closed == "" {
+		e.Kind, e.Balai = TripUnheard, share.Balai
+		list = append(list, Wait{Errand: e, For: team})
+	}
+	return list
+}
+
+func ofTripWork(t outreach.Trip, e Errand, zone *time.Location, team, all For) []Wait {
 	switch {
 	case t.Waiting > 0:
 		e.Kind, e.Since, e.Due = TripPeople, t.Since, t.Since.Add(week)

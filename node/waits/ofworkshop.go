@@ -22,6 +22,7 @@ const (
 	DeviceAppointment = "device appointment" // somebody comes to be measured or fitted
 	DeviceSent        = "device sent"        // another balai has made it, and the person does not have it yet
 	DeviceUnplaced    = "device unplaced"    // its order came to nothing
+	DeviceStopped     = "device stopped"     // the balai that ordered it here is gone, or has lost the order
 	CourseResult      = "course result"      // a course is over, and a participant has no result
 	SiteToCheck       = "site check"         // the yearly check is due
 )
@@ -95,7 +96,7 @@ func (r *reader) ofUncheckedSites(p directory.Profile) (_ []Wait, err error) {
 }
 
 func (r *reader) ofWorkOrder(o workshop.Order) ([]Wait, error) {
-	if !o.Data.IsAwaited() {
+	if !o.Data.IsAwaited() && o.Stopped == "" {
 		return nil, nil
 	}
 	who, e := For{Roles: r.staff.makers(), May: access.RunWorkshop}, r.deviceErrand(o.Record)
@@ -104,6 +105,10 @@ func (r *reader) ofWorkOrder(o workshop.Order) ([]Wait, error) {
 		if r.staff.hasRole(casework.Supervisor) {
 			who.Roles = []casework.Role{casework.Supervisor}
 		}
+	}
+	if o.Stopped != "" {
+		e.Kind = DeviceStopped
+		return []Wait{{Errand: e, For: who, Until: e.Since.Add(2 * week)}}, nil
 	}
 	return r.ofDevice(e, o.Data, who, o.By == "" || isUntouched(o.Data))
 }

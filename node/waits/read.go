@@ -374,7 +374,7 @@ func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
 	t, err := &entry{}, error(nil)
 	switch at.table {
 	case table.Handoffs:
-		t.waits, err = decodeWaits(decode, func(h referral.Handoff) ([]Wait, error) { return r.ofHandoff(t, h) })
+		t.waits, err = decodeWaits(decode, func(h notedHandoff) ([]Wait, error) { return r.ofNotedHandoff(t, h) })
 	case table.Prepared:
 		t.waits, err = decodeWaits(decode, func(p referral.Prepared) ([]Wait, error) {
 			c, err := r.about(t, p.Case)

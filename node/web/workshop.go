@@ -134,6 +134,8 @@ func (v *visit) deviceAbout(d workshop.Device) string {
 // orderWords says how an order stands, at either end. It is empty without one.
 func (v *visit) orderWords(d workshop.Device) string {
 	switch {
+	case d.Stopped != "":
+		return v.t("workshop.stopped."+d.Stopped, "balai", townOrCode(d.For))
 	case d.Unheard:
 		return v.t("workshop.unheard", "balai", townOrCode(d.For))
 	case d.For != "":

@@ -30,6 +30,7 @@ type Device struct {
 	Order   care.DeviceOrder   `json:"order,omitzero" doc:"If it was ordered from another balai"`
 	For     casework.BalaiCode `json:"for,omitempty" doc:"The balai that ordered it here"`
 	Unheard bool               `json:"unheard,omitempty" doc:"That balai did not get the last news"`
+	Stopped string             `json:"stopped,omitempty" doc:"Why its order ended by itself: gone if that balai is no member any more, forgotten if it no longer has the order"`
 }
 
 // Reference is the short name of a device, which says nothing of its case.
@@ -63,6 +64,7 @@ func (s *Service) device(tx casework.Tx, by casework.Actor, j job, promises Prom
 	}
 	if j.of == nil {
 		d.For, d.Age, d.Sex, d.Unheard = j.Balai, j.order.AgeBand, j.order.Sex, j.order.Unheard
+		d.Stopped = j.order.Stopped
 		return d, nil
 	}
 	d.Lead, d.Order = j.of.Lead, p.Order

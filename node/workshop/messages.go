@@ -2,6 +2,7 @@ package workshop
 
 import (
 	"regexp"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -24,6 +25,13 @@ type orderMessage struct {
 	Asked     casework.Day `json:"asked,omitempty"`
 	Measured  casework.Day `json:"measured,omitempty"`
 	Measures  string       `json:"measures,omitempty"`
+
+	// Again marks an order that is said again, with the last progress that was heard of it.
+	Again   bool      `json:"again,omitempty"`
+	Heard   care.Work `json:"heard,omitzero"`
+	HeardOf time.Time `json:"heardOf,omitzero"` // progress.Changed
+	// Unknown marks a withdrawal that answers progress which was said again: nobody here waits for it.
+	Unknown bool `json:"unknown,omitempty"`
 }
 
 var ageBand = regexp.MustCompile(`^(\d\d?(-\d\d?|\+))?$`)
@@ -31,9 +39,13 @@ var ageBand = regexp.MustCompile(`^(\d\d?(-\d\d?|\+))?$`)
 func (m orderMessage) check() error {
 	f := casework.Checker(care.Work{Measured: m.Measured, Measures: m.Measures}.Check())
 	f.NeedID("order", m.Order)
+	f.Within("heard", m.Heard.Check())
 	f.OneOfOrEmpty("sex", m.Sex, "L", "P")
 	if !m.Withdrawn {
 		f.NeedDay("asked", m.Asked)
+	}
+	if m.HeardOf.Year() > 2999 {
+		f.Addf("heardOf", "is in the future")
 	}
 	if !ageBand.MatchString(m.AgeBand) {
 		f.Addf("ageBand", "is not an age band")
@@ -46,6 +58,9 @@ type progress struct {
 	Order string    `json:"order"`
 	State string    `json:"state"`
 	Work  care.Work `json:"work"`
+
+	Changed time.Time `json:"changed,omitzero"` // Order.Changed
+	Again   bool      `json:"again,omitempty"`
 }
 
 func (m progress) check() error {

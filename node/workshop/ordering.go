@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -12,7 +13,7 @@ import (
 	"serasi/node/courier"
 )
 
-// The states of a care.DeviceOrder, beside courier.Unsupported and courier.Expired.
+// The states of a care.DeviceOrder, beside courier.Unsupported, courier.Expired and courier.Gone.
 const (
 	Queued    = "queued"
 	Taken     = "taken"
@@ -42,6 +43,7 @@ type placedOrder struct {
 	Order care.DeviceOrder `json:"order"`
 	Case  casework.CaseID  `json:"case"`
 	Row   care.ID          `json:"row"`
+	Heard time.Time        `json:"heard,omitzero"` // Changed of the last progress
 }
 
 // An OrderRequest says where a device is to be made.
@@ -96,24 +98,45 @@ func (s *Service) placeOrder(tx casework.Tx, by casework.Actor, j job, to casewo
 	if err != nil {
 		return Device{}, err
 	}
-	who := s.anonymous(person)
-	err = s.cfg.Courier.Send(tx, courier.Message{To: to, Kind: kindOrder, Owner: string(j.Case), Ref: order.ID, Body: orderMessage{
-		Order:    order.ID,
-		Device:   j.Data.Device(),
-		AgeBand:  who.Age,
-		Sex:      who.Sex,
-		Asked:    j.Data.DayOf(care.Asked),
-		Measured: work.Measured,
-		Measures: work.Measures,
-	}})
-	if err != nil {
+	if err := s.sendOrder(tx, j.provision, s.orderMessageOf(j.provision, person)); err != nil {
 		return Device{}, err
 	}
 	d, err := s.save(tx, by, &j)
 	if err != nil {
 		return d, err
 	}
-	return d, tx.Put(table.PlacedOrders, casework.NodeOwner, order.ID, placedOrder{*order, j.Case, j.ID})
+	placed, err := loadPlaced(tx, order.ID)
+	placed.Order, placed.Case, placed.Row = *order, j.Case, j.ID
+	return d, errors.Join(err, tx.Put(table.PlacedOrders, casework.NodeOwner, order.ID, placed))
+}
+
+func loadPlaced(tx casework.Tx, id string) (placed placedOrder, err error) {
+	_, err = tx.Get(table.PlacedOrders, casework.NodeOwner, id, &placed)
+	return placed, err
+}
+
+func (s *Service) orderMessageOf(r provision, person casework.Person) orderMessage {
+	who := s.anonymous(person)
+	return orderMessage{
+		Order:    r.Data.Order.ID,
+		Device:   r.Data.Device(),
+		AgeBand:  who.Age,
+		Sex:      who.Sex,
+		Asked:    r.Data.DayOf(care.Asked),
+		Measured: r.Data.Work.Measured,
+		Measures: r.Data.Work.Measures,
+	}
+}
+
+func (s *Service) sendOrder(tx casework.Tx, r provision, m orderMessage) error {
+	return s.post.Send(tx, courier.Message{
+		To:    r.Data.Order.Balai,
+		Kind:  kindOrder,
+		About: m.Order,
+		Owner: string(r.Case),
+		Ref:   m.Order,
+		Body:  m,
+	})
 }
 
 // withdraw tells a workshop that an open order has ended, and not why.
@@ -128,12 +151,12 @@ func (s *Service) withdraw(tx casework.Tx, o care.DeviceOrder) error {
 }
 
 func (s *Service) tellWithdrawn(tx casework.Tx, to casework.BalaiCode, id string) error {
-	return s.tell(tx, courier.Message{To: to, Kind: kindOrder, Ref: id, Body: orderMessage{Order: id, Withdrawn: true}})
+	return s.tell(tx, courier.Message{To: to, Kind: kindOrder, About: id, Ref: id, Body: orderMessage{Order: id, Withdrawn: true}})
 }
 
 // tell sends news of an order, unless that balai has left the federation.
 func (s *Service) tell(tx casework.Tx, m courier.Message) error {
-	if err := s.cfg.Courier.Send(tx, m); !errors.Is(err, casework.Invalid) {
+	if err := s.post.Send(tx, m); !errors.Is(err, casework.Invalid) {
 		return err
 	}
 	return nil
@@ -142,8 +165,8 @@ func (s *Service) tell(tx casework.Tx, m courier.Message) error {
 // orderedDevice returns the device of an order at a balai. The error is NotFound if nobody
 // here waits for it any more.
 func orderedDevice(tx casework.Tx, at casework.BalaiCode, id string) (provision, error) {
-	var placed placedOrder
-	if _, err := tx.Get(table.PlacedOrders, casework.NodeOwner, id, &placed); err != nil || placed.Order.Balai != at {
+	placed, err := loadPlaced(tx, id)
+	if err != nil || placed.Order.Balai != at {
 		return provision{}, cmp.Or(err, errNoRecord)
 	}
 	_, r, err := provisionOf(tx, placed.Case, placed.Row)
@@ -200,7 +223,19 @@ func (s *Service) receiveProgress(tx casework.Tx, from casework.BalaiCode, m pro
 		return err
 	}
 	r, err := orderedDevice(tx, from, m.Order)
-	if err != nil {
+	if m.Again && errors.Is(err, casework.NotFound) {
+		body := orderMessage{Order: m.Order, Withdrawn: true, Unknown: true}
+		return s.tell(tx, courier.Message{To: from, Kind: kindOrder, About: m.Order, Body: body})
+	}
+	placed, also := loadPlaced(tx, m.Order)
+	if err = cmp.Or(err, also); err != nil {
+		return err
+	}
+	if m.Again && !placed.Heard.IsZero() && !m.Changed.After(placed.Heard) {
+		return nil // nothing new; a workshop that was restored learns the rest from the order
+	}
+	placed.Heard = m.Changed
+	if err := tx.Put(table.PlacedOrders, casework.NodeOwner, m.Order, placed); err != nil {
 		return err
 	}
 	p := &r.Data
@@ -211,8 +246,13 @@ func (s *Service) receiveProgress(tx casework.Tx, from casework.BalaiCode, m pro
 	case care.Cancelled:
 		p.Order.State, p.Work.Made, p.Work.Fitted, p.Work.Promised = Declined, "", "", ""
 	}
+	s.followWork(p)
+	return s.saveNews(tx, r)
+}
+
+// followWork gives a device that is awaited the state that its work shows.
+func (s *Service) followWork(p *care.Provision) {
 	if p.State, p.Since = care.Asked, p.Asked; p.Work.Made != "" {
 		p.State, p.Since = care.Made, min(p.Work.Made, s.today())
 	}
-	return s.saveNews(tx, r)
 }

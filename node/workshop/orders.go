@@ -24,6 +24,10 @@ type Order struct {
 	AgeBand string `json:"ageBand,omitempty"`
 	Sex     string `json:"sex,omitempty"`
 	Unheard bool   `json:"unheard,omitempty"`
+	// Stopped says why it ended although nobody cancelled it: courier.Gone or Forgotten.
+	Stopped string `json:"stopped,omitempty"`
+	// Changed only grows, also across a restore, so it tells which of two states is the later one.
+	Changed time.Time `json:"changed,omitzero"`
 }
 
 func (o Order) job() job { return job{provision: o.Record, order: o} }
@@ -58,14 +62,26 @@ func eachOrder(tx casework.Tx, f func(Order)) error {
 	})
 }
 
-// saveOrder stores an order and tells its balai how far it is.
+// saveOrder stores a change of an order and tells its balai how far it is.
 func (s *Service) saveOrder(tx casework.Tx, o Order) error {
-	return errors.Join(putOrder(tx, o), s.tell(tx, courier.Message{
+	if o.Changed = o.Changed.Add(time.Nanosecond); o.Changed.Before(s.now()) {
+		o.Changed = s.now().UTC()
+	}
+	return errors.Join(putOrder(tx, o), s.tellProgress(tx, o, false))
+}
+
+func (s *Service) tellProgress(tx casework.Tx, o Order, again bool) error {
+	return s.tell(tx, courier.Message{
 		To:    o.Balai,
 		Kind:  kindProgress,
+		About: string(o.ID),
 		Owner: string(o.ID),
-		Body:  progress{Order: o.Data.Order.ID, State: o.Data.State, Work: o.Data.Work},
-	}))
+		Body:  progress{Order: o.Data.Order.ID, State: o.Data.State, Work: o.Data.Work, Changed: o.Changed, Again: again},
+	})
+}
+
+func progressStalled(tx casework.Tx, m courier.Message) error {
+	return progressDone(tx, m, courier.Expired)
 }
 
 func progressDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
@@ -91,20 +107,35 @@ func (s *Service) receiveOrder(tx casework.Tx, from casework.BalaiCode, m orderM
 	if !o.Data.IsAwaited() { // its balai has missed the end
 		return s.saveOrder(tx, o)
 	}
+	lostHere := m.Again && m.HeardOf.After(o.Changed)
+	switch {
+	case m.Withdrawn && m.Unknown:
+		return s.stopForgotten(tx, o)
+	case m.Again && found && !lostHere: // its balai may have lost what came of it
+		return s.tellProgress(tx, o, true)
+	}
 	if err := s.cfg.Record(tx, nodeLine()); err != nil {
 		return err
 	}
 	o.Version++
-	if m.Withdrawn { // the case may have been erased, so nothing of the person stays in sight
+	if m.Withdrawn {
 		o.Data = o.Data.AtStep(care.Cancelled, s.today())
-		o.AgeBand, o.Sex, o.Data.Work = "", "", care.Work{Note: "Ditarik oleh " + string(from)}
+		o.forgetPerson()
+		o.Data.Work.Note = "Ditarik oleh " + string(from)
 		return putOrder(tx, o)
+	}
+	if lostHere {
+		o.Changed, o.By, o.Data.Asked, o.Data.Work = m.HeardOf, "", o.Data.DayOf(care.Asked), m.Heard
+		s.followWork(&o.Data)
 	}
 	if o.Data.Work.Measures != m.Measures {
 		o.Data.Work.Measures, o.By = m.Measures, ""
 	}
 	return s.saveOrder(tx, o)
 }
+
+// forgetPerson is for an order whose case may have been erased: nothing of the person stays in sight.
+func (o *Order) forgetPerson() { o.AgeBand, o.Sex, o.Data.Work = "", "", care.Work{} }
 
 func (s *Service) newOrder(tx casework.Tx, from casework.BalaiCode, m orderMessage) (o Order, err error) {
 	promises, err := PromisesOf(tx)

@@ -39,6 +39,7 @@ type Config struct {
 // concurrently. The store must tell it of each row that is written: see Wrote.
 type Service struct {
 	cfg       Config
+	post      *courier.Post
 	gate      access.Gate
 	index     deviceIndex
 	changes   atomic.Uint64
@@ -64,8 +65,9 @@ func New(cfg Config) (*Service, error) {
 	s := &Service{cfg: cfg, gate: access.Gate{Clock: cfg.Clock}}
 	s.index.cases = map[care.ID]casework.CaseID{}
 	s.index.owners, s.index.listed = map[casework.CaseID]bool{}, map[casework.CaseID]uint64{}
-	courier.Handle(cfg.Courier, kindOrder, courier.Handler[orderMessage]{Receive: s.receiveOrder, Done: s.orderDone})
-	courier.Handle(cfg.Courier, kindProgress, courier.Handler[progress]{Receive: s.receiveProgress, Done: progressDone})
+	s.post = cfg.Courier.Join("orders", openOrders{s})
+	courier.Handle(s.post, kindOrder, courier.Handler[orderMessage]{Receive: s.receiveOrder, Done: s.orderDone})
+	courier.Handle(s.post, kindProgress, courier.Handler[progress]{Receive: s.receiveProgress, Done: progressDone, Stalled: progressStalled})
 	return s, nil
 }
 

@@ -104,6 +104,7 @@ func (w *world) newBalai(self casework.BalaiCode) *balai {
 		Store:   store,
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "OLD"} },
 		Tell:    b.tell,
+		Running: func() time.Duration { return time.Duration(w.now.UnixNano()) },
 		NewID:   w.newID,
 		Clock:   w.clock,
 	}))

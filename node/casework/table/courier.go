@@ -6,4 +6,5 @@ const (
 	CourierBodies   Name = "courier bodies"   // owner: chosen by the sending room; id: of the message
 	CourierReceipts Name = "courier receipts" // owner: NodeOwner; id: sender/message; when it came
 	CourierCounts   Name = "courier counts"   // owner: NodeOwner; id: sender; how many messages came today
+	CourierPeers    Name = "courier peers"    // owner: NodeOwner; id: another balai; between which incarnations all was said
 )

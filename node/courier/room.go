@@ -1,0 +1,96 @@
+package courier
+
+import (
+	"encoding/json"
+
+	"serasi/node/casework"
+)
+
+// A Room says what it has open with other balai. Either end can lose its disk or leave the
+// federation, so nothing is sent without one.
+type Room interface {
+	// Open lists all that this balai and another must both know of. It runs in a view.
+	Open(tx casework.Tx) ([]Thing, error)
+	// Repeat says a thing again, as it stands now: either end may have lost it. It may be called
+	// twice, and after the thing has ended. What it sends must count once at the other end,
+	// and must not replace anything newer there.
+	Repeat(tx casework.Tx, t Thing) error
+	// End gives up a thing whose other balai is no member any more, and tells whoever waits for it.
+	End(tx casework.Tx, t Thing) error
+}
+
+// A Thing is an order, a request, a list or the like, that a room has open with another balai.
+type Thing struct {
+	With casework.BalaiCode
+	ID   string // the room's own
+	// Awaited is true if somebody waits for its end, so that this balai cannot leave.
+	Awaited bool
+}
+
+// A Post is the counter at which one room hands in its messages and gets those of others.
+type Post struct {
+	courier *Courier
+	name    string
+	room    Room
+}
+
+// Join gives a room its post. Rooms call it while the node is wired, before the courier is used.
+// The name says in one word what the room has open, such as "orders".
+func (c *Courier) Join(name string, room Room) *Post {
+	p := &Post{c, name, room}
+	c.posts = append(c.posts, p)
+	return p
+}
+
+// A Handler is a room's part in one kind of message, whose body is a T.
+type Handler[T any] struct {
+	// Receive checks and stores what another balai sent. An error that is Invalid,
+	// Forbidden, NotFound or Conflict refuses the message for good. Any other, such
+	// as TooMany, means "not yet": the sender tries again.
+	Receive func(tx casework.Tx, from casework.BalaiCode, body T) error
+	// Done learns how a message of this node ended; m has no Body. It may be nil.
+	Done func(tx casework.Tx, m Message, outcome Outcome) error
+	// Stalled learns, once, that the other node has said "not yet" for long. The courier
+	// goes on trying. It may be nil if people see anyway that the thing waits.
+	Stalled func(tx casework.Tx, m Message) error
+}
+
+// Handle registers the handler of a kind, while the node is wired.
+func Handle[T any](p *Post, kind Kind, h Handler[T]) {
+	p.courier.handlers[kind] = Handler[json.RawMessage]{
+		Done:    h.Done,
+		Stalled: h.Stalled,
+		Receive: func(tx casework.Tx, from casework.BalaiCode, text json.RawMessage) error {
+			var body T
+			if json.Unmarshal(text, &body) != nil {
+				return errRefused
+			}
+			return h.Receive(tx, from, body)
+		},
+	}
+}
+
+// Unfinished names the rooms in which somebody waits for another member, and "messages" if the
+// queue holds any.
+func (c *Courier) Unfinished() (names []string, err error) {
+	err = c.cfg.Store.View(func(tx casework.Tx) error {
+		for _, p := range c.posts {
+			things, err := p.room.Open(tx)
+			if err != nil {
+				return err
+			}
+			if _, found := casework.First(things, func(t Thing) bool { return t.Awaited && c.isMember(t.With) }); found {
+				names = append(names, p.name)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	receivers, err := c.receivers()
+	if _, found := casework.First(receivers, c.isMember); found {
+		names = append(names, "messages")
+	}
+	return names, err
+}

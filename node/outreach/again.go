@@ -1,0 +1,138 @@
+package outreach
+
+import (
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+)
+
+const returnKind courier.Kind = "disaster list returned"
+
+// A listReturn gives a balai back what it has said itself: its lines, its marks, and its plan if it
+// is the host. Names and notes never left it, so they do not come back.
+type listReturn listUpdate
+
+// openLists are the shared lists that are still kept. Whoever has closed a trip can still help
+// a balai that has lost it.
+type openLists struct{ *Service }
+
+func (s openLists) Open(tx casework.Tx) (open []courier.Thing, err error) {
+	all, err := casework.RowsOf[Trip](tx, table.Trips, casework.NodeOwner)
+	for _, t := range slices.DeleteFunc(all, func(t Trip) bool { return t.Erased }) {
+		for _, share := range t.Shares {
+			open = append(open, courier.Thing{With: share.Balai, ID: t.ID, Awaited: t.Closed == ""})
+		}
+	}
+	return open, err
+}
+
+func (s openLists) Repeat(tx casework.Tx, x courier.Thing) error {
+	if err := s.giveBack(tx, x.ID, x.With); err != nil {
+		return err
+	}
+	return s.changeShare(tx, x.ID, x.With, func(to *TripShare) {
+		if to.Sent, to.Arrived = 0, 0; !to.isUnderWay() {
+			to.State = ""
+		}
+	})
+}
+
+func (s openLists) End(tx casework.Tx, x courier.Thing) error {
+	return s.changeShare(tx, x.ID, x.With, func(to *TripShare) { to.State = string(courier.Gone) })
+}
+
+func (s *Service) giveBack(tx casework.Tx, id string, to casework.BalaiCode) error {
+	t, err := loadTrip(tx, id)
+	if err != nil || t.Erased {
+		return err
+	}
+	people, err := t.people(tx)
+	if err != nil {
+		return err
+	}
+	var lines []lineUpdate
+	for _, p := range people {
+		if line := lineOf(p, to); !p.Displaced && (line.Facts != nil || line.Taken || !line.Marked.IsZero()) {
+			line.At = p.At
+			lines = append(lines, line)
+		}
+	}
+	back := listReturn{Trip: id}
+	if t.Team = nil; t.Host == to {
+		back.Plan, back.Planned = &t.TripPlan, t.Planned
+	}
+	for back.Plan != nil || len(lines) > 0 {
+		n := min(len(lines), linesPerUpdate)
+		back.Lines, lines = lines[:n], lines[n:]
+		// It must not wait behind an update, which a host that has lost the plan cannot take.
+		m := courier.Message{To: to, Kind: returnKind, About: "return of " + id, Owner: t.Key, Body: back}
+		if err := s.post.Send(tx, m); err != nil {
+			return err
+		}
+		back.Plan = nil
+	}
+	return nil
+}
+
+// receiveReturn only adds what is missing here, or was said later. A balai that was never
+// restored lets nobody speak in its name.
+func (s *Service) receiveReturn(tx casework.Tx, from casework.BalaiCode, back listReturn) error {
+	if restored, err := s.post.Restored(tx); err != nil || restored.IsZero() {
+		return err
+	}
+	t, err := s.tripOf(tx, listUpdate(back), s.cfg.Self)
+	if err != nil || t.Erased {
+		return err
+	}
+	if back.Plan != nil {
+		if err := s.takeOwnPlan(&t, from, listUpdate(back)); err != nil {
+			return err
+		}
+	}
+	if !slices.Contains(t.allBalai(), from) {
+		return errNotYet
+	}
+	for _, line := range back.Lines {
+		if err := s.takeOwnLine(tx, &t, line); err != nil {
+			return err
+		}
+	}
+	return s.save(tx, &t)
+}
+
+func (s *Service) takeOwnPlan(t *tripRow, from casework.BalaiCode, u listUpdate) error {
+	if t.Host != s.cfg.Self || !slices.Contains(u.Plan.Invited, from) {
+		return errBadUpdate
+	}
+	if t.Kind != "" && !u.Planned.After(t.Planned) && containsAll(t.Invited, u.Plan.Invited) {
+		return nil
+	}
+	t.Version++
+	t.noteChange()
+	return t.takePlan(u)
+}
+
+// takeOwnLine counts as a change, because a third balai may not have heard of the line.
+func (s *Service) takeOwnLine(tx casework.Tx, t *tripRow, line lineUpdate) error {
+	self := s.cfg.Self
+	p, err := s.rowFor(tx, *t, self, line)
+	lost := p.Need == "" && line.Facts != nil
+	later := line.Marked.After(p.Marked[self]) || line.Taken && p.Change == 0
+	another := line.Facts != nil && !lost && *line.Facts != p.SharedFacts && !looksErased(line.Initials, *line.Facts)
+	if err != nil || another || !lost && !later {
+		return err
+	}
+	if lost {
+		if p.Initials, p.SharedFacts = line.Initials, *line.Facts; !line.At.IsZero() && line.At.Before(p.At) {
+			p.At = line.At.UTC()
+		}
+		t.Written++
+		t.countMet(casework.DayOf(p.At.In(s.cfg.Zone)), 1)
+	}
+	p.mark(self, line.Taken, line.Marked)
+	t.noteChange()
+	p.Change = t.Changes
+	return tx.Put(table.TripPeople, t.Key, p.Number, p)
+}

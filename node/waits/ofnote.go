@@ -1,0 +1,38 @@
+package waits
+
+import (
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+)
+
+// NoteUnheard is the kind of errand for a note on a handoff that has not reached the other balai.
+const NoteUnheard = "note unheard"
+
+// notedHandoff is a row of Handoffs.
+type notedHandoff struct {
+	referral.Handoff
+	Unheard time.Time `json:"unheard"`
+}
+
+// ofNotedHandoff adds to what waits in a handoff that somebody should telephone. That stays for a
+// week, because nobody tells the node of the call.
+func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
+	list, err := r.ofHandoff(t, h.Handoff)
+	if err != nil || h.Unheard.IsZero() {
+		return list, err
+	}
+	e := Errand{Kind: NoteUnheard, Handoff: h.ID, Balai: h.From, Since: h.Unheard}
+	if h.Box == referral.Out {
+		e.Balai = h.To
+	}
+	who := For{Roles: chiefs, May: casework.PrepareAnswer}
+	c, err := r.about(t, h.Case)
+	if c != nil {
+		who.Users, who.May = r.staff.active(c.Lead), casework.ReadCase
+	} else if err == nil {
+		err = r.applyHandoffSecrecy(t, h.ID)
+	}
+	return append(list, Wait{Errand: e, For: who, Until: h.Unheard.Add(week)}), err
+}

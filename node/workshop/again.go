@@ -1,0 +1,88 @@
+package workshop
+
+import (
+	"errors"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+)
+
+// Forgotten is Order.Stopped if the balai that ordered no longer knows of the order.
+const Forgotten = "forgotten"
+
+// openOrders are the orders that this balai has placed, and those that its workshop has in hand.
+type openOrders struct{ *Service }
+
+func (openOrders) Open(tx casework.Tx) (open []courier.Thing, err error) {
+	placed, err := casework.RowsOf[placedOrder](tx, table.PlacedOrders, casework.NodeOwner)
+	for _, p := range placed {
+		open = append(open, courier.Thing{With: p.Order.Balai, ID: p.Order.ID, Awaited: true})
+	}
+	err = errors.Join(err, eachOrder(tx, func(o Order) {
+		if o.Data.IsAwaited() {
+			open = append(open, courier.Thing{With: o.Balai, ID: string(o.ID), Awaited: true})
+		}
+	}))
+	return open, err
+}
+
+// atEitherEnd calls the function that fits t, and none if nobody waits for it any more.
+func atEitherEnd(tx casework.Tx, t courier.Thing, placed func(provision) error, inHand func(Order) error) error {
+	if r, err := orderedDevice(tx, t.With, t.ID); err == nil {
+		return placed(r)
+	} else if !errors.Is(err, casework.NotFound) {
+		return err
+	}
+	o, found, err := loadOrder(tx, care.ID(t.ID))
+	if err != nil || !found || !o.Data.IsAwaited() {
+		return err
+	}
+	return inHand(o)
+}
+
+func (s openOrders) Repeat(tx casework.Tx, t courier.Thing) error {
+	return atEitherEnd(tx, t,
+		func(r provision) error { return s.repeatOrder(tx, r) },
+		func(o Order) error { return s.tellProgress(tx, o, true) })
+}
+
+func (s *Service) repeatOrder(tx casework.Tx, r provision) error {
+	c, err := casework.CaseOf(tx, r.Case)
+	if err != nil {
+		return err
+	}
+	person, err := casework.PersonOf(tx, c)
+	placed, also := loadPlaced(tx, r.Data.Order.ID)
+	if err = errors.Join(err, also); err != nil {
+		return err
+	}
+	m := s.orderMessageOf(r, person)
+	m.Again, m.Heard, m.HeardOf = true, r.Data.Work, placed.Heard
+	return s.sendOrder(tx, r, m)
+}
+
+func (s openOrders) End(tx casework.Tx, t courier.Thing) error {
+	return atEitherEnd(tx, t,
+		func(r provision) error {
+			r.Data.Order.State = string(courier.Gone)
+			return s.saveNews(tx, r)
+		},
+		func(o Order) error { return s.stop(tx, o, string(courier.Gone)) })
+}
+
+// stopForgotten keeps the measures for whoever calls the other balai, unless it is this workshop
+// that may have lost a withdrawal.
+func (s *Service) stopForgotten(tx casework.Tx, o Order) error {
+	restored, err := s.post.Restored(tx)
+	if restored.After(o.Written) {
+		o.forgetPerson()
+	}
+	return errors.Join(err, s.stop(tx, o, Forgotten))
+}
+
+func (s *Service) stop(tx casework.Tx, o Order, why string) error {
+	o.Data, o.Stopped, o.Version = o.Data.AtStep(care.Cancelled, s.today()), why, o.Version+1
+	return errors.Join(putOrder(tx, o), s.cfg.Record(tx, nodeLine()))
+}
