@@ -99,6 +99,8 @@ func (h *history) unfold(n int, told map[string]int) {
 	for _, p := range h.people {
 		working.Go(func() { p.work(stop) })
 	}
+	post := newPostman(h)
+	working.Go(func() { post.work(stop) })
 	end := sync.OnceFunc(func() { close(stop); working.Wait() })
 	defer end()
 	h.t.Logf("only the disk of %s is ever lost", h.unlucky.Code)
@@ -126,6 +128,7 @@ func (h *history) unfold(n int, told map[string]int) {
 	quiet := time.Now()
 	h.settle()
 	settled := time.Now()
+	post.check(all)
 	h.WaitLate()
 	h.t.Logf("handoffs ended after %.1f s, late words arrived after %.1f s", settled.Sub(quiet).Seconds(), time.Since(quiet).Seconds())
 	h.Check()
