@@ -228,7 +228,7 @@ func (f *caseTx) changePerson(p casework.Person) error {
 }
 
 // MoveStage takes a case to another of the seven stages. What a stage must have before it is left
-// is in forms.Missing. why is kept with the step; it stands in for what can be impossible, such as
+// is in casework.Missing. why is kept with the step; it stands in for what can be impossible, such as
 // the agreement of somebody who cannot be reached. It happened on day; "" is today, here and
 // below.
 //
@@ -250,8 +250,8 @@ func (cs *Cases) MoveStage(ctx context.Context, by casework.Actor, id casework.C
 		if err != nil {
 			return err
 		}
-		missing := forms.Missing(f.c, to, func(m forms.Milestone) bool { return reached[m] })
-		if err := forms.Unready(missing, why); err != nil {
+		missing := casework.Missing(f.c, to, func(m casework.Milestone) bool { return reached[m] })
+		if err := casework.Unready(missing, why); err != nil {
 			return err
 		}
 		if next.Stage == f.c.Stage {

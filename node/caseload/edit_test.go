@@ -94,7 +94,7 @@ func TestStages(t *testing.T) {
 	kind(t, err, casework.Invalid)
 	_, err = d.MoveStage(ctx, worker, c.ID, c.Version, casework.Agreement, "", "")
 	kind(t, err, casework.Conflict) // no rapid assessment
-	if lacks := forms.LacksOf(err); len(lacks) != 1 || lacks[0].Of != forms.RapidAssessed {
+	if lacks := forms.LacksOf(err); len(lacks) != 1 || lacks[0].Of != casework.RapidAssessed {
 		t.Fatalf("lacks %v", lacks)
 	}
 	_, err = d.AddNote(ctx, worker, c.ID, casework.Note{Kind: "rapid assessment", Text: "aman"})

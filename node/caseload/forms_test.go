@@ -254,7 +254,7 @@ func TestReadiness(t *testing.T) {
 		t.Fatalf("a new case: %+v", r)
 	}
 	complete(t, d, c.ID, forms.Rapid)
-	if r = ready(); len(r.Ways[0].Missing) != 0 || !slices.Contains(r.Reached, forms.RapidAssessed) {
+	if r = ready(); len(r.Ways[0].Missing) != 0 || !slices.Contains(r.Reached, casework.RapidAssessed) {
 		t.Fatalf("after the rapid assessment: %+v", r)
 	}
 	// The decision is not to serve: a new rapid assessment says so.
@@ -263,7 +263,7 @@ func TestReadiness(t *testing.T) {
 	ok(t, err)
 	_, err = library.Save(ctx, worker, c.ID, s.ID, "kesimpulan", 1, forms.Values{"simpulan": {"aman"}, "putusan": {"informasi"}})
 	ok(t, err)
-	if r = ready(); len(r.Ways[0].Missing) != 1 || r.Ways[0].Missing[0].Of != forms.ToBeServed {
+	if r = ready(); len(r.Ways[0].Missing) != 1 || r.Ways[0].Missing[0].Of != casework.ToBeServed {
 		t.Fatalf("after a decision not to serve: %+v", r)
 	}
 }

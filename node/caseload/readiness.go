@@ -19,14 +19,14 @@ func (fs *Forms) Readiness(ctx context.Context, by casework.Actor, id casework.C
 		if err != nil {
 			return err
 		}
-		out = forms.Readiness{Stage: c.Stage, Version: c.Version, Agreed: reached[forms.Agreed]}
+		out = forms.Readiness{Stage: c.Stage, Version: c.Version, Agreed: reached[casework.Agreed]}
 		for _, m := range forms.Milestones {
 			if reached[m] {
 				out.Reached = append(out.Reached, m)
 			}
 		}
 		for _, to := range c.Stage.Next() {
-			missing := forms.Missing(c, to, func(m forms.Milestone) bool { return reached[m] })
+			missing := casework.Missing(c, to, func(m casework.Milestone) bool { return reached[m] })
 			out.Ways = append(out.Ways, forms.ReadinessTo{Stage: to, Missing: missing})
 		}
 		return nil
@@ -35,10 +35,10 @@ func (fs *Forms) Readiness(ctx context.Context, by casework.Actor, id casework.C
 }
 
 // milestones finds out what a case has reached.
-func (cs *Cases) milestones(tx casework.Tx, c casework.Case) (map[forms.Milestone]bool, error) {
-	m := map[forms.Milestone]bool{forms.ToBeServed: true}
+func (cs *Cases) milestones(tx casework.Tx, c casework.Case) (map[casework.Milestone]bool, error) {
+	m := map[casework.Milestone]bool{casework.ToBeServed: true}
 	var err error
-	if m[forms.Agreed], err = agreed(tx, c.ID, cs.now()); err != nil {
+	if m[casework.Agreed], err = agreed(tx, c.ID, cs.now()); err != nil {
 		return nil, err
 	}
 	notes, err := casework.RowsOf[casework.Note](tx, table.Notes, c.ID)
@@ -48,14 +48,14 @@ func (cs *Cases) milestones(tx casework.Tx, c casework.Case) (map[forms.Mileston
 	for _, n := range notes {
 		switch n.Kind {
 		case "rapid assessment":
-			m[forms.RapidAssessed] = true
+			m[casework.RapidAssessed] = true
 		case "conference":
-			m[forms.Conferred] = true
+			m[casework.Conferred] = true
 		case "progress", "visit":
-			m[forms.Served] = true
+			m[casework.Served] = true
 		}
 		if n.Profession != "" && n.Profession != forms.SocialWorker {
-			m[forms.TeamHeard] = true
+			m[casework.TeamHeard] = true
 		}
 	}
 	if err := milestonesOfForms(tx, c.ID, m); err != nil {
@@ -66,7 +66,7 @@ func (cs *Cases) milestones(tx casework.Tx, c casework.Case) (map[forms.Mileston
 
 // milestonesOfForms looks at what was answered: the newest sheet of a form
 // counts, and its decision.
-func milestonesOfForms(tx casework.Tx, id casework.CaseID, m map[forms.Milestone]bool) error {
+func milestonesOfForms(tx casework.Tx, id casework.CaseID, m map[casework.Milestone]bool) error {
 	sheets, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, id)
 	if err != nil || len(sheets) == 0 {
 		return err
@@ -80,35 +80,35 @@ func milestonesOfForms(tx casework.Tx, id casework.CaseID, m map[forms.Milestone
 		code, _, _, _ := s.Form.Split()
 		latest := forms.Latest(answers, s.ID)
 		if decided, ok := forms.DecidedToServe(code, latest); ok {
-			m[forms.ToBeServed] = decided
+			m[casework.ToBeServed] = decided
 		}
 		signed := !s.Ended().IsZero()
 		switch code {
 		case forms.Rapid:
-			m[forms.RapidAssessed] = m[forms.RapidAssessed] || signed
+			m[casework.RapidAssessed] = m[casework.RapidAssessed] || signed
 		case forms.Assessment:
 			form, err := forms.OfCase(tx, id, s.Form)
 			if err != nil {
 				return err
 			}
-			m[forms.Assessed] = m[forms.Assessed] || signed
-			m[forms.FourDomains] = m[forms.FourDomains] || form.DomainsOf(latest) >= 4
-			m[forms.TeamHeard] = m[forms.TeamHeard] || len(s.Signatures) > 1 || len(s.Signatures) == 1 && !signed
+			m[casework.Assessed] = m[casework.Assessed] || signed
+			m[casework.FourDomains] = m[casework.FourDomains] || form.DomainsOf(latest) >= 4
+			m[casework.TeamHeard] = m[casework.TeamHeard] || len(s.Signatures) > 1 || len(s.Signatures) == 1 && !signed
 		}
 	}
 	return nil
 }
 
 // milestonesOfCare looks at the plan and what came of it.
-func milestonesOfCare(tx casework.Tx, id casework.CaseID, m map[forms.Milestone]bool) error {
+func milestonesOfCare(tx casework.Tx, id casework.CaseID, m map[casework.Milestone]bool) error {
 	records, err := careOf(tx, id)
 	if err != nil {
 		return err
 	}
-	m[forms.Conferred] = m[forms.Conferred] || len(records.Conferences) > 0
-	m[forms.Served] = m[forms.Served] || len(records.Services) > 0
+	m[casework.Conferred] = m[casework.Conferred] || len(records.Conferences) > 0
+	m[casework.Served] = m[casework.Served] || len(records.Services) > 0
 	plan := care.PlanOf(records.Plans)
-	m[forms.PlanApproved] = plan.Current != nil
-	m[forms.Planned] = plan.Current != nil || plan.Draft != nil && len(plan.Draft.Data.Goals) > 0
+	m[casework.PlanApproved] = plan.Current != nil
+	m[casework.Planned] = plan.Current != nil || plan.Draft != nil && len(plan.Draft.Data.Goals) > 0
 	return nil
 }

@@ -15,7 +15,7 @@ import (
 // A Situation gathers what somebody needs to take up a case. Other use cases give each
 // part by itself; this one needs a single transaction and a single audit line.
 type Situation struct {
-	Reached  map[forms.Milestone]bool
+	Reached  map[casework.Milestone]bool
 	Moments  []Moment   // the whole history, newest first
 	Dues     []care.Due // the soonest first
 	Bed      string     // house, room and bed in words

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"serasi/node/casework"
-	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
 )
 
@@ -31,7 +30,7 @@ var shortPaths = map[casework.Mode]*shortPath{
 // shortPathOf is nil for a case that shows all seven stages. A mode never hides work that has begun.
 func (v *visit) shortPathOf(f caseFile) (*shortPath, error) {
 	c := f.Case
-	if c.Stage != casework.Access && (c.Stage != casework.Termination || f.Beneficiary) || f.Reached[forms.Planned] {
+	if c.Stage != casework.Access && (c.Stage != casework.Termination || f.Beneficiary) || f.Reached[casework.Planned] {
 		return nil, nil
 	}
 	ofBalai, err := v.cfg.Cases.BalaiMode()
@@ -49,7 +48,7 @@ func (p *shortPath) hides(part string) bool { return p != nil && slices.Contains
 
 // refersNext reports whether all that the mode does before a referral is done.
 func (f caseFile) refersNext() bool {
-	return f.short != nil && (!f.short.assesses || f.Reached[forms.RapidAssessed])
+	return f.short != nil && (!f.short.assesses || f.Reached[casework.RapidAssessed])
 }
 
 // caseSteps are the arguments of ui.Stages.

@@ -19,7 +19,7 @@ type caseTodo struct {
 	day          string
 	tagKind, tag string // how the deadline stands
 	href, button string // no href if the reader cannot do it
-	needs        []forms.Need
+	needs        []casework.Need
 }
 
 func (t caseTodo) act() ui.Act {
@@ -116,9 +116,9 @@ func (v *visit) stageTodo(f caseFile) caseTodo {
 	}
 	stage := f.Case.Stage
 	// The decision to serve is assumed, so it is listed only where somebody decided otherwise.
-	assumed := func(m forms.Milestone) bool { return m == forms.ToBeServed && f.Reached[m] }
-	todo := caseTodo{needs: forms.Missing(f.Case, stage+1, assumed)}
-	switch i := slices.IndexFunc(todo.needs, func(n forms.Need) bool { return !f.Reached[n.Of] }); {
+	assumed := func(m casework.Milestone) bool { return m == casework.ToBeServed && f.Reached[m] }
+	todo := caseTodo{needs: casework.Missing(f.Case, stage+1, assumed)}
+	switch i := slices.IndexFunc(todo.needs, func(n casework.Need) bool { return !f.Reached[n.Of] }); {
 	case i >= 0:
 		need := todo.needs[i]
 		todo.what, todo.href = v.t("front.do."+string(need.Of)), v.needHref(need)

@@ -307,7 +307,7 @@ func handoffLink(v *visit, f caseFile) templ.Component {
 }
 
 //go:noinline
-func needList(v *visit, needs []forms.Need) templ.Component {
+func needList(v *visit, needs []casework.Need) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -65,7 +65,7 @@ func (v *visit) stageWays(ready forms.Readiness) (out []ui.Option) {
 func (v *visit) stageName(s casework.Stage) string { return v.t("stage." + strconv.Itoa(int(s))) }
 
 // needHref is where a need of a case is met, if that page is there.
-func (v *visit) needHref(n forms.Need) string {
+func (v *visit) needHref(n casework.Need) string {
 	if path := v.casePath(n.Page); v.patternOf(path) != "" {
 		return path
 	}

@@ -800,7 +800,7 @@ func afterSheet(v *visit, s foldedSheet) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					for _, need := range v.stageTodo(s.file).needs {
-						if !s.file.Reached[need.Of] && (need.Of == forms.TeamHeard || need.Of == forms.Conferred) {
+						if !s.file.Reached[need.Of] && (need.Of == casework.TeamHeard || need.Of == casework.Conferred) {
 							templ_7745c5c3_Err = ui.Stop(ui.Later, v.t("front.do."+string(need.Of)), "").Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err

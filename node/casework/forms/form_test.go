@@ -237,11 +237,11 @@ func TestBrokenForms(t *testing.T) {
 
 func TestWhatAStageNeeds(t *testing.T) {
 	c := casework.Case{Stage: casework.Access, Number: "SRK-2026-00001"}
-	none := func(forms.Milestone) bool { return false }
-	all := func(forms.Milestone) bool { return true }
+	none := func(casework.Milestone) bool { return false }
+	all := func(casework.Milestone) bool { return true }
 	tests := map[string]struct {
 		from, to casework.Stage
-		reached  func(forms.Milestone) bool
+		reached  func(casework.Milestone) bool
 		want     int
 	}{
 		"from akses with nothing":       {casework.Access, casework.Agreement, none, 2},
@@ -256,18 +256,18 @@ func TestWhatAStageNeeds(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			c.Stage = tt.from
-			if got := forms.Missing(c, tt.to, tt.reached); len(got) != tt.want {
+			if got := casework.Missing(c, tt.to, tt.reached); len(got) != tt.want {
 				t.Errorf("missing %v", got)
 			}
 		})
 	}
 	c.Stage = casework.Assessment
-	err := forms.Unready(forms.Missing(c, casework.Planning, none), "tim belum ada")
+	err := casework.Unready(casework.Missing(c, casework.Planning, none), "tim belum ada")
 	kind, _ := casework.Explain(err)
 	if kind != casework.Conflict || len(casework.Faults(err)) != 2 || len(forms.LacksOf(err)) != 4 {
 		t.Errorf("a reason stands in for a signature: %v, %v", err, casework.Faults(err))
 	}
-	if err := forms.Unready(nil, ""); err != nil {
+	if err := casework.Unready(nil, ""); err != nil {
 		t.Error(err)
 	}
 }
