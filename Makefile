@@ -30,11 +30,10 @@ demo: build
 export RAPID_SEED ?= 1
 SUM     := gotestsum
 SUM_VER := v1.13.0
-SUMMED   = GOGC=400 bin/$(SUM)-$(SUM_VER) --format pkgname --hide-summary skipped --jsonfile bin/$@.json $(AGAIN) --packages
+SUMMED   = GOGC=400 bin/$(SUM)-$(SUM_VER) --format pkgname --hide-summary skipped --jsonfile bin/$@.json --packages
 UNTRIED  = grep -oh 'not tried, for want of [^"\\]*' bin/$@*.json | sed "s/'$$//" | sort -u
-## A test that fails is tried once more by itself, for a browser may crash; the last
-## lines tell of both tries. A data race is never tried again.
-AGAIN   := --rerun-fails=1 --rerun-fails-run-root-test --rerun-fails-abort-on-data-race
+## A test that fails gets no second try. node/e2e starts a browser again that crashed, and says so.
+CRASHES  = echo "tests that needed a new browser after a crash: $$(grep -c 'the browser crashed, and was started again' bin/$@.json)"
 ## To cache a result, go would log and examine each file that hundreds of nodes open.
 TESTFLAGS := -vet=off -count=1 -timeout 20m
 DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
@@ -43,7 +42,7 @@ QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node $(DOORS))
 ## come afterwards: their many processes would starve the one that holds all whole nodes.
 test: bin/$(SUM)-$(SUM_VER)
 	@$(SUMMED) "serasi/node serasi/replication $(QUICK)" -- $(TESTFLAGS) -p 2; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
-	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); exit $$((rooms + doors))
+	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):
 	mkdir -p bin
@@ -70,7 +69,7 @@ prove-deaths:
 ## prove-doors: other programs do most of the work here: a browser, nodes, a Debian
 prove-doors: export PROOF = 1
 prove-doors:
-	@$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; code=$$?; $(UNTRIED); exit $$code
+	@$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; code=$$?; $(UNTRIED); $(CRASHES); exit $$code
 
 DAYS ?= 2026-12-31T23:50+07:00 2028-02-29
 prove-days:
@@ -148,9 +147,11 @@ fuzz:
 	      -test.fuzzcachedir "$$($(GO) env GOCACHE)/fuzz/$$pkg"); \
 	  done; done
 
-## golden: keep a folder that this program wrote, which every later one must open
+## golden: keep a folder that this program wrote, which every later one must open, and the
+## names of the promised packages, which every later one must have
 golden: build
 	$(GO) test -count 1 -run '^TestFolderOfEachRelease$$' ./cmd/serasi -release $(VERSION)=$(abspath $(PROGRAM))
+	$(GO) test -count 1 -run '^TestPromisedNamesStay$$' ./node/nodetest/release -release $(VERSION)
 
 ## generate: write generated code anew
 generate:

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"github.com/chromedp/cdproto/css"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/inspector"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
@@ -73,19 +75,28 @@ func withBrowser(m *testing.M) {
 		chromedp.Flag("disable-gpu", true), chromedp.Flag("disable-gpu-rasterization", true))...)
 	defer stop()
 	chromium.alloc = alloc
-	m.Run()
+	runTests(m)
 }
 
-// browser is the one that runs. One that crashed takes only the tests with it that
-// had a page open: the next one finds another.
+// browser is the one that runs. One that crashed cuts off only the tests that had a page
+// open: the next one finds another.
 func browser() (context.Context, error) {
 	chromium.Lock()
 	defer chromium.Unlock()
-	if chromium.broken != nil || chromium.ctx == nil || chromium.ctx.Err() != nil {
+	if chromium.broken != nil || chromium.ctx == nil || lost(chromedp.FromContext(chromium.ctx).Browser) {
 		chromium.ctx, _ = chromedp.NewContext(chromium.alloc) // ends with the allocator
 		chromium.broken = chromedp.Do(chromium.ctx)
 	}
 	return chromium.ctx, chromium.broken
+}
+
+func lost(b *chromedp.Browser) bool {
+	select {
+	case <-b.LostConnection:
+		return true
+	default:
+		return false
+	}
 }
 
 // tab is one person at one balai, with cookies of their own.
@@ -96,6 +107,10 @@ type tab struct {
 	b      *nodetest.Balai
 	ctx    context.Context
 	clicks int // since the last count
+
+	whole   *chromedp.Browser
+	crashed atomic.Bool        // the browser's process for this tab has died
+	close   context.CancelFunc // ends whatever waits for an answer of the tab
 
 	checker bool // axe-core comes with every page
 
@@ -126,16 +141,24 @@ func needBrowser(t testing.TB) context.Context {
 // open opens a window at a balai.
 func open(t testing.TB, b *nodetest.Balai) *tab {
 	t.Helper()
+	p := openAt(t, b.URL())
+	p.b = b
+	return p
+}
+
+func openAt(t testing.TB, origin string) *tab {
+	t.Helper()
 	running := needBrowser(t)
-	p := &tab{t: t, b: b, origin: b.URL()}
+	p := &tab{t: t, origin: origin, whole: chromedp.FromContext(running).Browser}
 	place := chromedp.WithNewBrowserContext()
 	if os.Getenv("SCREENSHOTS") == "" { // only a window can be pictured
-		place = chromedp.WithTargetID(blank(t, running))
+		place = chromedp.WithTargetID(p.blank(running))
 	}
 	ctx, cancel := chromedp.NewContext(running, place, chromedp.WithListener(p.listen))
 	t.Cleanup(cancel)
-	p.ctx = ctx
+	p.ctx, p.close = context.WithCancel(ctx)
 	if err := chromedp.Do(ctx); err != nil {
+		p.endIfCrashed()
 		t.Fatal(err)
 	}
 	ask(p, css.Disable, cdp.Empty{}) // the inspector would parse the style of each page again
@@ -148,20 +171,21 @@ func open(t testing.TB, b *nodetest.Balai) *tab {
 
 // blank makes an empty page with cookies of its own. It has no window: the buttons
 // of one are pages too, and cost more than ours.
-func blank(t testing.TB, running context.Context) target.ID {
-	t.Helper()
+func (p *tab) blank(running context.Context) target.ID {
+	p.t.Helper()
 	ctx, cancel := context.WithTimeout(running, patience)
 	defer cancel()
-	whole := chromedp.FromContext(running).Browser
-	own, err := cdp.Call(ctx, whole, target.CreateBrowserContext, target.CreateBrowserContextParams{DisposeOnDetach: new(true)})
+	own, err := cdp.Call(ctx, p.whole, target.CreateBrowserContext, target.CreateBrowserContextParams{DisposeOnDetach: new(true)})
 	if err != nil {
-		t.Fatal(err)
+		p.endIfCrashed()
+		p.t.Fatal(err)
 	}
-	made, err := cdp.Call(ctx, whole, target.CreateTarget, target.CreateTargetParams{
+	made, err := cdp.Call(ctx, p.whole, target.CreateTarget, target.CreateTargetParams{
 		URL: "about:blank", BrowserContextID: own.BrowserContextID, Hidden: new(true),
 	})
 	if err != nil {
-		t.Fatal(err)
+		p.endIfCrashed()
+		p.t.Fatal(err)
 	}
 	return made.TargetID
 }
@@ -173,6 +197,7 @@ func ask[P, R any](p *tab, cmd cdp.Command[P, R], params P) (r R) {
 	defer cancel()
 	r, err := chromedp.Call(ctx, cmd, params)
 	if err != nil {
+		p.endIfCrashed()
 		p.t.Fatalf("%s: %v", cmd.Method, err)
 	}
 	return r
@@ -184,6 +209,9 @@ func (p *tab) listen(ev any) {
 	defer p.mu.Unlock()
 	p.load.note(ev)
 	switch ev := ev.(type) {
+	case *inspector.EventTargetCrashed:
+		p.crashed.Store(true)
+		p.close()
 	case *runtime.EventExceptionThrown:
 		p.wrong = append(p.wrong, ev.ExceptionDetails.Text)
 	case *log.EventEntryAdded:
@@ -209,6 +237,7 @@ func (p *tab) do(actions ...chromedp.Action[chromedp.Void]) {
 	ctx, cancel := context.WithTimeout(p.ctx, patience)
 	defer cancel()
 	if err := chromedp.Do(ctx, actions...); err != nil {
+		p.endIfCrashed()
 		p.t.Fatalf("%s: %v", p.where(), err)
 	}
 }
@@ -218,6 +247,9 @@ func (p *tab) js(expr string, into any) error {
 	ctx, cancel := context.WithTimeout(p.ctx, patience)
 	defer cancel()
 	raw, err := chromedp.Run(ctx, chromedp.Evaluate[any]("(async () => JSON.stringify(await ("+expr+")))()", chromedp.EvalAwaitPromise))
+	if err != nil {
+		p.endIfCrashed()
+	}
 	if err != nil || into == nil {
 		return err
 	}
@@ -270,6 +302,7 @@ func (p *tab) visit(path string) {
 			err = errors.New(r.ErrorText)
 		}
 		if err != nil {
+			p.endIfCrashed()
 			p.t.Fatalf("go to %s: %v", path, err)
 		}
 	})

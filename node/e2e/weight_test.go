@@ -5,10 +5,12 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 
 	"serasi/node/nodetest"
@@ -17,7 +19,8 @@ import (
 // A load is what the browser asked for since it last left a page.
 type load struct {
 	document network.RequestID
-	policy   string // Content-Security-Policy of the document
+	loader   cdp.LoaderID // of the document, and of all that it asks for
+	policy   string       // Content-Security-Policy of the document
 	asked    map[network.RequestID]string
 	bytes    float64 // of what has come to its end, without style and script
 	came     float64 // of all
@@ -32,9 +35,12 @@ func (l *load) note(ev any) {
 			return
 		}
 		if ev.Type == network.ResourceTypeDocument && ev.RedirectResponse == nil {
-			*l = load{document: ev.RequestID, asked: map[network.RequestID]string{}}
+			*l = load{document: ev.RequestID, loader: ev.LoaderID, asked: map[network.RequestID]string{}}
 		}
-		if l.asked != nil {
+		// The page that is being left may still ask. And a style or script comes over the line once,
+		// however often the browser tells of it: it is kept for a year.
+		again := strings.Contains(ev.Request.URL, "/aset/app") && slices.Contains(slices.Collect(maps.Values(l.asked)), ev.Request.URL)
+		if l.asked != nil && ev.LoaderID == l.loader && !again {
 			l.asked[ev.RequestID] = ev.Request.URL
 		}
 	case *network.EventResponseReceived:
@@ -97,7 +103,7 @@ func (p *tab) lean() {
 	l := p.loaded()
 	next, first := float64(nextPage), float64(firstLoad)
 	if l.bytes > next || l.bytes+l.assets(p.t) > first {
-		p.t.Errorf("%s: %.0f bytes, and %.0f with style and script; at most %.0f and %.0f", p.where(), l.bytes, l.bytes+l.assets(p.t), next, first)
+		p.t.Errorf("%s: %.0f bytes, and %.0f with style and script; at most %.0f and %.0f: %v", p.where(), l.bytes, l.bytes+l.assets(p.t), next, first, l.asked)
 	}
 	if len(l.asked) > mostRequests {
 		p.t.Errorf("%s asks %d times: %v", p.where(), len(l.asked), l.asked)
@@ -137,10 +143,21 @@ func (l load) assets(t testing.TB) (all float64) {
 	if all == 0 {
 		t.Error("no request for the style was seen, so the page was not weighed")
 	}
-	if all == 0 {
-		t.Error("the page asked for no style")
-	}
 	return all
+}
+
+func TestAPageIsWeighedOnce(t *testing.T) {
+	var l load
+	for i, one := range [][2]string{{"new", "/"}, {"old", "/aset/font.woff2"}, {"new", "/aset/app.css"}, {"new", "/aset/app.css"}} {
+		ev := &network.EventRequestWillBeSent{RequestID: network.RequestID(fmt.Sprint(i)), LoaderID: cdp.LoaderID(one[0]), Request: &network.Request{URL: one[1]}}
+		if i == 0 {
+			ev.Type = network.ResourceTypeDocument
+		}
+		l.note(ev)
+	}
+	if len(l.asked) != 2 {
+		t.Errorf("it counts %v", l.asked)
+	}
 }
 
 // TestBudgets loads pages of a day with an empty cache, and then as the next
