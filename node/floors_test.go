@@ -25,6 +25,7 @@ var floors = map[string][]string{
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},
+	"node/nodetest/release":   {},
 	"node/nodetest/wait":      {},
 	"node/api":                forDoors,
 	"node/membership":         {"node/casework"},

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"reflect"
 	"slices"
@@ -17,14 +16,13 @@ import (
 	"time"
 
 	"serasi/node/client"
+	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
 )
 
-// release names a program whose folder is to be kept, as make golden does for a new
+// newRelease names a program whose folder is to be kept, as make golden does for a new
 // release. Those of older ones are never written anew: they must open for ever.
-var release = flag.String("release", "", "keep a folder that this program wrote, as RELEASE=PROGRAM")
-
-const releases = "../../testdata/golden/releases"
+var newRelease = flag.String("release", "", "keep a folder that this program wrote, as RELEASE=PROGRAM")
 
 // Each release left a folder: the five balai of the demo with eleven weeks of work,
 // all written by its own program, and what that program said about it. Today's
@@ -32,17 +30,13 @@ const releases = "../../testdata/golden/releases"
 // backup.
 func TestFolderOfEachRelease(t *testing.T) {
 	t.Parallel()
-	if name, program, ok := strings.Cut(*release, "="); ok {
-		keepFolder(t, filepath.Join(releases, name+".tar.gz"), program)
+	if name, program, ok := strings.Cut(*newRelease, "="); ok {
+		keepFolder(t, release.Kept(t, name, ".tar.gz"), program)
 	}
-	kept, err := filepath.Glob(filepath.Join(releases, "*.tar.gz"))
-	if err != nil || len(kept) == 0 {
-		t.Fatalf("no folder of a release: %v", err)
-	}
-	for _, from := range kept {
-		t.Run(strings.TrimSuffix(filepath.Base(from), ".tar.gz"), func(t *testing.T) {
+	for _, name := range release.All(t) {
+		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			unpack(t, from, dir)
+			unpack(t, release.Kept(t, name, ".tar.gz"), dir)
 			var was testimony
 			b, err := os.ReadFile(filepath.Join(dir, "answers.json"))
 			if err = errors.Join(err, json.Unmarshal(b, &was)); err != nil {
@@ -54,6 +48,7 @@ func TestFolderOfEachRelease(t *testing.T) {
 			}
 			delete(was, "now")
 			was.forgetLeft()
+			was.forgetPrograms()
 			_, stop := playDemo(t, demoFlags{dir: dir, again: true, day: written}) // terms that ran out since are no loss
 			is := inquire(t, readDemo(t, dir))
 			stop()
@@ -82,20 +77,15 @@ func TestReleasesSideBySide(t *testing.T) {
 	if !wait.Proof() {
 		t.Skip("not tried, for want of PROOF=1: " + t.Name())
 	}
-	kept, err := filepath.Glob(filepath.Join(releases, "*.tar.gz"))
-	if err != nil || len(kept) == 0 {
-		t.Fatalf("no folder of a release: %v", err)
-	}
 	today, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, from := range kept {
-		commit := strings.TrimSuffix(filepath.Base(from), ".tar.gz")
+	for _, commit := range release.All(t) {
 		t.Run(commit, func(t *testing.T) {
-			before := buildCommit(t, commit)
+			before := release.Program(t, commit)
 			dir := t.TempDir()
-			unpack(t, from, dir)
+			unpack(t, release.Kept(t, commit, ".tar.gz"), dir)
 			for _, upgraded := range []string{"SRK BKS", "SRK BKS GWA BTR"} {
 				_, stop := playDemo(t, demoFlags{dir: dir, once: true, keep: true, again: true, program: func(balai string) string {
 					if strings.Contains(upgraded, balai) {
@@ -107,22 +97,6 @@ func TestReleasesSideBySide(t *testing.T) {
 			}
 		})
 	}
-}
-
-// buildCommit builds the program as it was at a commit.
-func buildCommit(t *testing.T, commit string) string {
-	t.Helper()
-	dir := t.TempDir()
-	fetch := exec.CommandContext(t.Context(), "sh", "-c", `git -C ../.. archive "$1" | tar -x -C "$2"`, "sh", commit, dir)
-	if out, err := fetch.CombinedOutput(); err != nil {
-		t.Skipf("not tried, for want of the history of the project: nodes of %s beside today's (%s)", commit, out)
-	}
-	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-o", "serasi", "./cmd/serasi")
-	build.Dir, build.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("build %s: %v\n%s", commit, err, out)
-	}
-	return filepath.Join(dir, "serasi")
 }
 
 // forgetLeft drops what was said about cases that a balai had handed over, and about
@@ -149,6 +123,17 @@ func (t testimony) forgetLeft() {
 			t[question] = slices.DeleteFunc(list, about)
 		} else if left[balai+" "+file] || about(answer) {
 			delete(t, question)
+		}
+	}
+}
+
+// forgetPrograms drops which program each member ran.
+func (t testimony) forgetPrograms() {
+	for question, answer := range t {
+		if members, _ := answer.([]any); strings.HasSuffix(question, " /members") {
+			for _, m := range members {
+				delete(m.(map[string]any), "version")
+			}
 		}
 	}
 }
@@ -201,6 +186,8 @@ func counterpart(v any, i int, list []any) any {
 // changes are the fields that say how things are at this moment.
 var changes = map[string]bool{
 	".asOf": true, "[].applied": true, "[].leader": true, "[].heard": true, "[].in": true, "[].out": true, "[].closing": true, ".dues": true,
+	".packet": true, "[].packet": true, // a start tidies packets that are no longer needed
+	"[].corrections": true, // figures of a signed month that differ by now
 }
 
 // playDemo goes on with the demo in a folder until stop is called.
