@@ -59,7 +59,7 @@ func (f *caseTx) changedAlert() string {
 	if f.c.Alert == f.was.Alert {
 		return ""
 	}
-	return alertLabel + ": " + cmp.Or(f.c.Alert, "-")
+	return alertLine(f.c.Alert)
 }
 
 // withChanges returns the row of a step, with the fields that somebody changed by it.

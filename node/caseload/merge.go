@@ -39,6 +39,9 @@ func (m *merger) addIfMissing(t table.Name, id string, v any) error {
 
 func (m *merger) notes(list []casework.Note) error {
 	for _, n := range list {
+		if err := m.correctionFromWords(&n, list); err != nil {
+			return err
+		}
 		n.Case, n.Balai, n.Went, n.Corrected = m.c.ID, m.origin(n.Balai), "", ""
 		if err := m.addIfMissing(table.Notes, string(n.ID), n); err != nil {
 			return err

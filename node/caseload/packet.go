@@ -59,6 +59,7 @@ func (cs *Cases) Addenda(tx casework.Tx, id casework.CaseID, of Owed) (Addenda, 
 	if err != nil {
 		return a, err
 	}
+	b.Notes = correctionsInWords(b.Notes)
 	a.Notes, a.Consents, a.Filled, a.Care = b.Notes, b.Consents, b.Filled, b.Care
 	if of.Since.IsZero() {
 		a.Notes = slices.DeleteFunc(b.Notes, func(n casework.Note) bool { return n.Handoff == "" })

@@ -5,31 +5,8 @@ import (
 	"testing"
 
 	"serasi/node/caseload"
-	"serasi/node/casework"
 	"serasi/node/casework/forms"
 )
-
-func TestAnAlertTravelsAndSurvivesAnOlderProgram(t *testing.T) {
-	alert := "Kejang bila demam"
-	for keeps, want := range map[bool]string{true: "", false: alert} {
-		mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
-		c := opened(t, mgl, named("Rizal"))
-		_, err := mgl.Edit(ctx, worker, c.ID, c.Version, casework.Patch{Alert: &alert})
-		ok(t, err)
-		b := offered(t, mgl, c.ID, h1, "SRK")
-		there := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
-		if there.Alert != alert || there.Outline().Alert != "" {
-			t.Fatalf("arrived with %q, in outline %q", there.Alert, there.Outline().Alert)
-		}
-		srk.apply(t, srk.takeOver(there.ID, h1, 2))
-		mgl.apply(t, mgl.handOver(c.ID, h1, "SRK", 2))
-		b = offered(t, srk, there.ID, h2, "MGL")
-		b.Case.Alert, b.KeepsAlert = "", keeps
-		if back := mgl.apply(t, mgl.adopt(b, mgl.arrival(t, srk, b, h2))); back.Alert != want {
-			t.Errorf("sender keeps alerts: %v; came back with %q, want %q", keeps, back.Alert, want)
-		}
-	}
-}
 
 func TestContactsRespectWhatPeopleAskedFor(t *testing.T) {
 	d := newDesk(t, "SRK", wib)

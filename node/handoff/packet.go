@@ -179,11 +179,11 @@ func (svc *Service) pack(ctx context.Context, owner casework.CaseID, line string
 	return p, nil
 }
 
-// travelling is b without what only this node can use. Documents are in the
-// order in which their contents follow.
+// travelling is b without what only this node can use, and with words for what an older one
+// drops. Documents are in the order in which their contents follow.
 func travelling(b caseload.Bundle) caseload.Bundle {
 	b.Documents = withoutBlobs(b.Documents)
-	return b
+	return b.InWords()
 }
 
 func withoutBlobs(docs []casework.Document) []casework.Document {

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"serasi/node/client"
+	"serasi/node/nodetest/release"
+	"serasi/node/nodetest/wait"
+)
+
+// An allergy and a corrected dose go through a node of 0.1.0 to a new one, and by the same way home.
+func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
+	t.Parallel()
+	if !wait.Proof() {
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
+	}
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	today, err := os.Executable()
+	must(err)
+	old, dir, ctx := release.Program(t, release.First), t.TempDir(), t.Context()
+	unpack(t, release.Kept(t, release.First, ".tar.gz"), dir)
+	_, stop := playDemo(t, demoFlags{dir: dir, again: true, program: func(balai string) string {
+		if balai == "MGL" {
+			return old
+		}
+		return today
+	}})
+	defer stop()
+	heads := map[string]*client.Client{}
+	for _, n := range readDemo(t, dir).Nodes {
+		heads[n.Balai] = (&app{lang: "en"}).newClient(n.URL, keptConnections)
+		heads[n.Balai].Token = n.Tokens[head]
+		defer heads[n.Balai].HTTP.CloseIdleConnections()
+	}
+
+	const allergy = "Alergi penisilin"
+	opened, err := heads["SRK"].OpenCase(ctx, client.IntakeInput{
+		Urgency: "normal", Basis: "vital interest", Alert: allergy, Claims: []client.ClaimInput{{Kind: "name", Value: "Zulkarnain Wirapati"}},
+	})
+	must(err)
+	id, from := opened.Case.ID, "SRK"
+	wrong, err := heads[from].AddNote(ctx, id, client.NoteInput{Kind: "progress", Text: "100 mg"})
+	must(err)
+	_, err = heads[from].AddNote(ctx, id, client.NoteInput{Kind: "progress", Text: "10 mg", Corrects: wrong.ID})
+	must(err)
+
+	for _, to := range []string{"MGL", "BKS", "MGL", "SRK"} {
+		var h client.Handoff
+		wait.For(t, "the offer to "+to, func() bool { // refused until this end knows that it has the case
+			h, err = heads[from].OfferTransfer(ctx, id, client.Terms{To: to, Reason: "uji", Wanted: "asrama", Basis: "vital interest", BasisWhy: "darurat"})
+			return err == nil
+		})
+		for _, step := range [][2]string{{"offered", "accept"}, {"accepted", "receive"}, {"received", ""}} {
+			wait.For(t, fmt.Sprint(to, step), func() bool {
+				there, _ := heads[to].GetHandoff(ctx, h.ID)
+				id = there.Case
+				return there.Stage == step[0] && (step[0] == "offered" || id != "")
+			})
+			if step[1] != "" {
+				_, err = heads[to].ActOnHandoff(ctx, h.ID, step[1], client.Said{})
+				must(err)
+			}
+		}
+		from = to
+		file, err := heads[to].GetCase(ctx, id)
+		must(err)
+		notes, err := heads[to].ListNotes(ctx, id, client.ListNotesQuery{})
+		must(err)
+		corrected := 0
+		for _, n := range notes.Items {
+			if to == "MGL" && strings.HasPrefix(n.Text, "[Ralat: ") || to != "MGL" && n.Text == "10 mg" && n.Corrects == wrong.ID {
+				corrected++
+			}
+		}
+		if len(notes.Items) != 2 || corrected != 1 || (file.Case.Alert == allergy) == (to == "MGL") {
+			t.Errorf("at %s the alert is %q, and the notes are %+v", to, file.Case.Alert, notes.Items)
+		}
+	}
+}

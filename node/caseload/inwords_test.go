@@ -1,0 +1,111 @@
+package caseload_test
+
+import (
+	"encoding"
+	"maps"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+)
+
+// dropped says what becomes of each part of a file that a node of 0.1.0 does not know.
+var dropped = map[string]string{
+	"case.alert":     "in words",
+	"notes.corrects": "in words",
+
+	"keepsAlert":      "about the packet, not the person",
+	"notes.corrected": "never stored",
+	"notes.went":      "never stored",
+	"notes.for":       "names an account, which means nothing at another balai",
+	"case.clock":      "never taken over: each balai opens the case on its own day",
+	"case.cleared":    "lost: a later node puts the case into its secrecy group again, which is the safe side",
+	"claims":          "lost: only in late words",
+	"steps.clock":     "lost",
+	"steps.written":   "lost",
+
+	"care.members":                   "lost",
+	"care.discharges.data.day":       "lost",
+	"care.plans.data.goals.kind":     "lost",
+	"care.programmes.data.name":      "lost",
+	"care.provisions.data.continues": "lost",
+	"care.provisions.data.course":    "lost",
+	"care.provisions.data.order":     "lost",
+	"care.provisions.data.workshop":  "lost",
+	"care.tasks.data.at":             "lost",
+	"care.tasks.data.place":          "lost",
+}
+
+func TestEveryTravellingFieldIsDecided(t *testing.T) {
+	kept, err := os.ReadFile("../../testdata/golden/releases/df4a718.fields")
+	ok(t, err)
+	known, unused := strings.Fields(string(kept)), maps.Clone(dropped)
+	for _, path := range append(fieldsOf(reflect.TypeFor[caseload.Bundle](), "file", nil), fieldsOf(reflect.TypeFor[caseload.Addenda](), "addenda", nil)...) {
+		decided := slices.Contains(known, path)
+		_, field, _ := strings.Cut(path, ".")
+		for part := range dropped {
+			if !slices.Contains(known, path) && strings.HasPrefix(field+".", part+".") {
+				decided = true
+				delete(unused, part)
+			}
+		}
+		if !decided {
+			t.Errorf("an older node drops %s: let it travel as words (inwords.go), or say here what becomes of it", path)
+		}
+	}
+	if len(unused) > 0 {
+		t.Errorf("no such new fields: %v", unused)
+	}
+}
+
+// fieldsOf lists the paths of all values in the JSON of a type.
+func fieldsOf(t reflect.Type, path string, within []reflect.Type) (all []string) {
+	switch kind := t.Kind(); {
+	case t.Implements(reflect.TypeFor[encoding.TextMarshaler]()):
+	case kind == reflect.Pointer, kind == reflect.Slice, kind == reflect.Map, kind == reflect.Array:
+		return fieldsOf(t.Elem(), path, within)
+	case slices.Contains(within, t): // the fields of a form have fields
+		return nil
+	case kind == reflect.Struct:
+		for f := range t.Fields() {
+			switch name, _, _ := strings.Cut(f.Tag.Get("json"), ","); {
+			case f.Anonymous && name == "":
+				all = append(all, fieldsOf(f.Type, path, append(within, t))...)
+			case name == "" && f.IsExported():
+				all = append(all, fieldsOf(f.Type, path+"."+f.Name, append(within, t))...)
+			case name != "-" && f.IsExported():
+				all = append(all, fieldsOf(f.Type, path+"."+name, append(within, t))...)
+			}
+		}
+		return all
+	}
+	return []string{path}
+}
+
+func TestAnAlertTravelsAndSurvivesAnOlderProgram(t *testing.T) {
+	for _, want := range []string{"Kejang bila demam", "Alergi penisilin", ""} {
+		mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
+		c := opened(t, mgl, named("Rizal"))
+		_, err := mgl.Edit(ctx, worker, c.ID, c.Version, casework.Patch{Alert: new("Kejang bila demam")})
+		ok(t, err)
+		b := offered(t, mgl, c.ID, h1, "SRK").InWords()
+		b.Case.Alert, b.KeepsAlert = "", false
+		there := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
+		if there.Alert != "Kejang bila demam" || there.Outline().Alert != "" {
+			t.Fatalf("arrived with %q, in outline %q", there.Alert, there.Outline().Alert)
+		}
+		srk.apply(t, srk.takeOver(there.ID, h1, 2))
+		mgl.apply(t, mgl.handOver(c.ID, h1, "SRK", 2))
+		b = offered(t, srk, there.ID, h2, "MGL")
+		b.Case.Alert = want
+		b = b.InWords()
+		b.Case.Alert, b.KeepsAlert = "", false
+		if back := mgl.apply(t, mgl.adopt(b, mgl.arrival(t, srk, b, h2))); back.Alert != want {
+			t.Errorf("came back with %q, want %q", back.Alert, want)
+		}
+	}
+}
