@@ -1,6 +1,8 @@
 package waits
 
 import (
+	"time"
+
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 )
@@ -12,6 +14,11 @@ const (
 	ToHandOver  = "handover"    // somebody has arrived, and the handover record is missing
 	ToReconcile = "reconcile"   // paper and program disagree
 )
+
+// ToTelephone is an emergency offer that has not reached the other balai after telephoneAfter.
+const ToTelephone = "telephone"
+
+const telephoneAfter = 15 * time.Minute
 
 // ofHandoff returns what waits for this balai in a handoff. Here is the case, if there is one here.
 func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wait) {
@@ -45,6 +52,11 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 		trouble.Kind, trouble.Due = Troubled, e.Since
 		list = append(list, Wait{Errand: trouble, For: heads})
 	}
+	if e.Urgency == casework.Within24h && undelivered(h) {
+		call := e
+		call.Kind, call.Due = ToTelephone, h.Created.Add(telephoneAfter)
+		list = append(list, Wait{Errand: call, For: who, From: call.Due})
+	}
 	if e.Kind = nextErrandKind(h); e.Kind != "" {
 		switch e.Kind {
 		case JourneyOut, JourneyIn:
@@ -60,6 +72,13 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 		list = append(list, Wait{Errand: e, For: who})
 	}
 	return list
+}
+
+// undelivered reports whether an offer is still in the outbox here, or in the ledger without a
+// sign that the other balai has it.
+func undelivered(h referral.Handoff) bool {
+	t := h.Ticks
+	return h.Box == referral.Out && (h.Stage == "queued" || h.Stage == "offered") && t.Delivered.IsZero() && t.Read.IsZero() && t.Answered.IsZero()
 }
 
 // nextErrandKind is what this balai has to do next in h, or "" while it is the turn of the

@@ -94,6 +94,12 @@ func (v *visit) errandDetail(e waits.Errand) string {
 	case strings.HasPrefix(e.Kind, waits.ToKnow) && e.Words != "":
 		detail = v.t("today.by", "who", e.Words)
 	}
+	if e.Kind == waits.ToTelephone && e.Balai != "" {
+		if phone := v.cfg.Directory.Phone(e.Balai); phone != "" {
+			return words.Dotted(detail, v.t("today.telephone", "phone", phone))
+		}
+		return words.Dotted(detail, v.t("today.telephone.none"))
+	}
 	return words.Dotted(detail, words.Advice(v.ctx, e.Kind))
 }
 
