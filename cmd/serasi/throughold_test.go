@@ -35,21 +35,26 @@ func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
 	}})
 	defer stop()
 	heads := map[string]*client.Client{}
+	var writer client.Client
 	for _, n := range readDemo(t, dir).Nodes {
 		heads[n.Balai] = (&app{lang: "en"}).newClient(n.URL, keptConnections)
 		heads[n.Balai].Token = n.Tokens[head]
 		defer heads[n.Balai].HTTP.CloseIdleConnections()
+		if n.Balai == "SRK" {
+			writer = *heads[n.Balai]
+			writer.Token = n.Tokens[worker]
+		}
 	}
 
 	const allergy = "Alergi penisilin"
-	opened, err := heads["SRK"].OpenCase(ctx, client.IntakeInput{
+	opened, err := writer.OpenCase(ctx, client.IntakeInput{
 		Urgency: "normal", Basis: "vital interest", Alert: allergy, Claims: []client.ClaimInput{{Kind: "name", Value: "Zulkarnain Wirapati"}},
 	})
 	must(err)
 	id, from := opened.Case.ID, "SRK"
-	wrong, err := heads[from].AddNote(ctx, id, client.NoteInput{Kind: "progress", Text: "100 mg"})
+	wrong, err := writer.AddNote(ctx, id, client.NoteInput{Kind: "progress", Text: "100 mg"})
 	must(err)
-	_, err = heads[from].AddNote(ctx, id, client.NoteInput{Kind: "progress", Text: "10 mg", Corrects: wrong.ID})
+	_, err = writer.AddNote(ctx, id, client.NoteInput{Kind: "progress", Text: "10 mg", Corrects: wrong.ID})
 	must(err)
 
 	for _, to := range []string{"MGL", "BKS", "MGL", "SRK"} {
