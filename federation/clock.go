@@ -130,3 +130,18 @@ func (g *Gossip) askClock(id string) {
 		s.clock.noteAnswer(wall, before, v.lookedWall)
 	}
 }
+
+// ForemostClock is how far the foremost clock of another voter is at least ahead of ours:
+// less than zero if none is proven to be as far on. It reports false while none is known.
+func (g *Gossip) ForemostClock() (ahead time.Duration, known bool) {
+	v := g.view
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	v.resetClocksIfStepped()
+	for _, m := range v.registry.Peers() {
+		if s := v.known[m.ID]; m.Voter && m.ID != g.self && s != nil && s.clock.known && (!known || s.clock.least > ahead) {
+			ahead, known = s.clock.least, true
+		}
+	}
+	return ahead, known
+}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/api"
@@ -46,7 +47,7 @@ func (c console) Invite(ctx context.Context, by casework.Actor, code casework.Ba
 }
 
 func (c console) Motion(ctx context.Context, by casework.Actor, m membership.Matter) (membership.Motion, error) {
-	if err := cmp.Or(c.folder.Allow(ctx, by, casework.ManageNode), checkSanction(m)); err != nil {
+	if err := cmp.Or(c.folder.Allow(ctx, by, casework.ManageNode), checkOffered(m)); err != nil {
 		return membership.Motion{}, err
 	}
 	return c.member.Motion(ctx, m)
@@ -66,15 +67,23 @@ func (c console) Sign(
 	if json.Unmarshal([]byte(signature), &s) != nil {
 		faults = append(faults, casework.Fault{Field: "signature", Words: "is not a signature"})
 	}
-	if err := cmp.Or(casework.Faulty(faults...), checkSanction(m)); err != nil {
+	if err := cmp.Or(casework.Faulty(faults...), checkOffered(m)); err != nil {
 		return membership.Decision{}, err
 	}
 	return c.member.Sign(ctx, by, m, s)
 }
 
-// checkSanction refuses the acts that the pages do not offer.
-func checkSanction(m membership.Matter) error {
-	if !slices.Contains(membership.Sanctions, m.Act) {
+func (c console) LedgerTime(ctx context.Context, by casework.Actor) (membership.LedgerTime, error) {
+	return c.member.LedgerTime(ctx, by)
+}
+
+func (c console) ConfirmTime(ctx context.Context, by casework.Actor, now time.Time) (membership.LedgerTime, error) {
+	return c.member.ConfirmTime(ctx, by, now)
+}
+
+// checkOffered refuses the acts that the pages do not offer.
+func checkOffered(m membership.Matter) error {
+	if !slices.Contains(membership.Sanctions, m.Act) && m != (membership.Matter{Act: membership.SetBack}) {
 		return casework.NotFound.Because("officers do not decide that")
 	}
 	return nil

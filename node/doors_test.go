@@ -105,6 +105,7 @@ var programs = map[string]string{
 	"askErasure": "askErasure", "hold": "holdCase endHold getHold", "erasurePage": "listErasures", "decideErasure": "confirmErasure dropErasure",
 	"newIncidentPage": onlyForm, "newIncident": "noteIncident", "incidentPage": "listIncidents listAffected", "changeIncident": "changeIncident", "affectedList": "listAffected",
 	"statePage": "health nodeStatus", "contactPage": "health", "consensusPage": "health", "membersPage": "listMembers", "verdictPage": "prepareMotion", "verdictFile": "prepareMotion", "judge": "signMotion", "invite": "invite", "trailPage": "audit health", "verifyTrail": "verifyAudit",
+	"timePage": "ledgerTime", "confirmTime": "confirmTime", "setBackFile": "prepareMotion", "setBack": "signMotion",
 	"backupsPage": "backups", "backUp": "backUp", "greenPage": "footprint",
 	"reportsPage": "listReports", "reportPage": "getReport", "breakdownPage": "getReport", "behindPage": "listBehindFigure", "takePeople": "exportBehindFigure", "entriesPage": "getReportEntries", "saveEntries": "editReportEntries",
 	"staffPage": "listStaff", "newStaffPage": onlyForm, "addStaff": "addStaff", "oneOfStaffPage": "getStaff", "changeStaff": "changeStaff",

@@ -101,6 +101,9 @@ func (s *scene) clocks(by time.Duration, codes ...string) {
 			b.SetClock(by)
 		}
 	}
+	if len(s.Balai) == 1 {
+		s.at.ConfirmTime()
+	}
 }
 
 // later runs f when the incident is over, in the order of defer.
@@ -547,11 +550,13 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 		covered = append(append(covered, i.told...), i.hides...)
 	}
 	covered = append(covered, "peer.silent", "peer.torn", "peer.odd", "disk.stalled", "ledger.behind", "ledger.halted", "approvals.pending")
-	covered = append(covered, "address.refused", "address.lost") // in address_test.go
-	covered = append(covered, "certificate.ends")                // in certificate_internal_test.go
-	covered = append(covered, "ledger.replaced")                 // in putback_test.go
-	covered = append(covered, "backup.incomplete")               // in surroundings_test.go
-	covered = append(covered, "alert.unsent")                    // in alerts_test.go
+	covered = append(covered, "address.refused", "address.lost")                             // in address_test.go
+	covered = append(covered, "certificate.ends")                                            // in certificate_internal_test.go
+	covered = append(covered, "ledger.replaced")                                             // in putback_test.go
+	covered = append(covered, "backup.incomplete")                                           // in surroundings_test.go
+	covered = append(covered, "alert.unsent")                                                // in alerts_test.go
+	covered = append(covered, "clock.apart", "time.unconfirmed", "time.ahead", "time.stuck") // in time_test.go
+	covered = append(covered, "group.stalled")                                               // in clock_test.go of package replication
 	for name := range strandings {
 		code, _, _ := strings.Cut(name, ", ")
 		covered = append(covered, code)

@@ -53,7 +53,7 @@ func (l *Log) Compare(code string, n uint64, hash [8]byte) {
 
 // behindMostVoters reports whether most voters say that they have events this node lacks.
 func (l *Log) behindMostVoters() bool {
-	here, voters := l.book.flushed.Load().event, l.book.roster.Load().voters()
+	here, voters := l.book.flushed.Load().event, l.present().voters()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	beyond := 0

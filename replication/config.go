@@ -103,7 +103,7 @@ func (b Budget) filled() Budget {
 // Config says how a node takes part. Zero values are defaults where a default
 // is named.
 type Config struct {
-	Dir        string // holds raft/, ledger.db and witness; nobody else's. Mode 0700
+	Dir        string // holds raft/, ledger.db, witness and time; nobody else's. Mode 0700
 	Self       ledger.NodeID
 	Federation ledger.Hash
 	Raft       ledger.RaftID // random, one for each incarnation
@@ -122,6 +122,9 @@ type Config struct {
 	// clock from the median of the voters, false if unknown; nil never knows.
 	Clock func() time.Time
 	Skew  func() (time.Duration, bool)
+	// Foremost is how far the foremost clock of another voter is at least ahead of this
+	// one, false if none is known. With nil only the followers judge a leader's stamps.
+	Foremost func() (time.Duration, bool)
 
 	Budget            Budget
 	SnapshotThreshold uint64 // entries between two snapshots; default 20,000

@@ -15,6 +15,7 @@ type contacts struct {
 type contact struct {
 	at      time.Time // last heard
 	match   uint64    // last entry it has for certain, as told to us as leader
+	took    time.Time // when it last took entries or a part of a snapshot from us
 	commit  uint64    // up to here we told it as leader that entries are committed
 	obeyed  time.Time // when we made the last call in which it followed us as leader,
 	term    uint64    // of this term
@@ -44,6 +45,9 @@ func (c *contacts) get(code string) contact {
 func (c *contacts) heard(code string, match uint64) {
 	c.update(code, func(k *contact) { k.at, k.match = time.Now(), max(k.match, match) })
 }
+
+// took notes that a peer has more of the log than before.
+func (c *contacts) took(code string) { c.update(code, func(k *contact) { k.took = time.Now() }) }
 
 // follows notes that a peer answered a call, made at a moment, as a follower of
 // ours in a term. Calls overtake each other.

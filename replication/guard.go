@@ -173,7 +173,7 @@ func (g *guard) entries(req *raft.AppendEntriesRequest) error {
 			return fmt.Errorf("entry %d is out of order", e.Index)
 		}
 		before = e.Term
-		if err := errors.Join(g.committed(e), g.refuseFutureStamp(e, req.LeaderCommitIndex)); err != nil {
+		if err := errors.Join(g.committed(e), g.refuseWrongStamp(e, req, conf)); err != nil {
 			return fmt.Errorf("entry %d: %w", e.Index, err)
 		}
 		if e.Type != raft.LogConfiguration {
@@ -225,30 +225,26 @@ func (g *guard) committed(e *raft.Log) error {
 	return nil // compacted: raft looks no further than that either
 }
 
-// refuseFutureStamp refuses a stamp from the future, by which a lying leader could let all
-// that waits for an answer expire at once: it needs our vote for the entry. That
-// others gave theirs counts only if they say so themselves. A node that does not
-// know how far its own clock is off has nothing to judge by.
-func (g *guard) refuseFutureStamp(e *raft.Log, committed uint64) error {
-	if g.premature(e) && !(e.Index <= committed && g.behindMostVoters()) {
+// refuseWrongStamp refuses a stamp from the future, by which a leader could let all that
+// waits for an answer expire at once: it needs our vote for the entry. That others gave
+// theirs counts only if they say so themselves. The only voter needs no vote of ours, and
+// of two clocks nobody knows which is right.
+//
+// A stamp from the past moves nothing, but for the one that sets the time back. That is
+// judged while it is new: later it is old by right.
+func (g *guard) refuseWrongStamp(e *raft.Log, req *raft.AppendEntriesRequest, conf raft.Configuration) error {
+	n, ok := commandIn(e)
+	if !ok || e.Index <= g.book.applied.Load() || loneVoter(conf) {
+		return nil
+	}
+	now, committed := g.votersTime(), e.Index <= req.LeaderCommitIndex
+	switch {
+	case n.Stamp > now.Add(maxAhead) && !(committed && g.behindMostVoters()):
 		return errors.New("its time has not come")
+	case n.Stamp < now.Add(-maxAhead) && !committed && e.Term == req.Term && setsBack(n.Signed):
+		return errors.New("it sets the time back beyond the voters' clocks")
 	}
 	return nil
-}
-
-// premature reports whether an entry is stamped with the future, if this node can tell.
-func (l *Log) premature(e *raft.Log) bool {
-	if e.Type != raft.LogCommand {
-		return false
-	}
-	n, err := ledger.DecodeEntry(e.Data)
-	return err == nil && l.ahead(n.Stamp)
-}
-
-// ahead reports whether a stamp is from the future, if this node can tell.
-func (l *Log) ahead(stamp ledger.Time) bool {
-	off, known := l.conf.Skew()
-	return known && stamp > ledger.At(l.conf.Clock().Add(maxAhead-off))
 }
 
 // configures reports why a configuration must not follow the one before it.

@@ -9,18 +9,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"serasi/replication/ledger"
 )
 
-// Clock bounds. A wrong clock costs convenience and no custody: nothing but
-// warnings and expiries rests on it.
-const (
-	maxSkew      = time.Minute     // beyond it a node neither leads nor stands
-	maxAhead     = 5 * time.Minute // no vote for a stamp further beyond the voters' median
-	witnessEvery = time.Minute
-)
+const witnessEvery = time.Minute
 
 // housekeeping is what housekeeping remembers between two rounds. Only its goroutine
 // uses it.
@@ -31,6 +23,8 @@ type housekeeping struct {
 	witnessed time.Time
 	member    bool      // this incarnation was seen in the ledger
 	asked     time.Time // whether there is another group
+	ticked    time.Time
+	standing  standing
 }
 
 // runHousekeeping does the periodic work until the log ends.
@@ -63,8 +57,8 @@ func (l *Log) housekeepAsMember() {
 	}
 	if now := time.Now(); now.Sub(l.housekeeping.witnessed) > witnessEvery {
 		l.housekeeping.witnessed = now
-		if err := l.writeWitness(); err != nil {
-			l.log.Warn("writing the witness", "err", err)
+		if err := errors.Join(l.writeWitness(), l.writeSeenTime()); err != nil {
+			l.log.Warn("writing the witness and the time", "err", err)
 		}
 		if err := l.trans.arriving.tidy(); err != nil {
 			l.log.Warn("dropping what came of a snapshot", "err", err)
@@ -77,7 +71,7 @@ func (l *Log) housekeepAsMember() {
 	if l.haltedBy() == "" && l.notInRoster() {
 		l.Learn()
 	}
-	l.checkFutureEntries()
+	l.reviewStanding()
 	self, known := l.book.roster.Load().members[l.conf.Self]
 	if !known { // yet
 		return
@@ -121,11 +115,15 @@ func (l *Log) housekeepAsLeader(ctx context.Context) error {
 		_, err := l.decide(ctx, string(l.conf.Self), ledger.Proposal{Signed: *l.genesis})
 		return err
 	}
+	if _, err := l.stampFor(ledger.Proposal{}); err != nil { // Status says so, once and not in every round
+		return l.reconcile(ctx)
+	}
 	return errors.Join(l.tick(ctx), l.reconcile(ctx), l.seat(ctx))
 }
 
 // tick lets ledger time pass when something is due or nothing has happened for
-// long.
+// long. A ledger whose time has leapt ahead gets its ticks too: by them the members know
+// that they still follow it.
 func (l *Log) tick(ctx context.Context) error {
 	var due, last ledger.Time
 	var prev ledger.Hash
@@ -136,9 +134,12 @@ func (l *Log) tick(ctx context.Context) error {
 		return nil
 	})
 	now := l.stamp()
-	if err != nil || (due == 0 || due > now) && now < last.Add(l.conf.Timing.TickEvery) || !l.book.roster.Load().members[l.conf.Self].Voter {
+	every := l.conf.Timing.TickEvery
+	quiet := now >= last.Add(every) || last > now.Add(every) && time.Since(l.housekeeping.ticked) >= every
+	if err != nil || (due == 0 || due > now) && !quiet || !l.book.roster.Load().members[l.conf.Self].Voter {
 		return err
 	}
+	l.housekeeping.ticked = time.Now()
 	return l.propose(ctx, ledger.Command{
 		Act:     ledger.Tick,
 		Subject: ledger.Federation(),
@@ -168,35 +169,6 @@ type refusal struct {
 func (r refusal) Unwrap() error { return ErrRefused }
 
 func (r refusal) Error() string { return fmt.Sprintf("replication: %v refused: %v", r.act, r.why) }
-
-// stamp is the time the leader gives an entry. A wrong one gets no votes: see
-// guard.refuseFutureStamp.
-func (l *Log) stamp() ledger.Time { return ledger.At(l.conf.Clock()) }
-
-func (l *Log) skewed() bool {
-	off, known := l.conf.Skew()
-	return known && off.Abs() > maxSkew
-}
-
-// checkFutureEntries notes whether the log holds an entry stamped in the future, which the
-// others refuse until that time: a clock ran ahead when this node led, and was set right.
-// Whoever leads with such an entry decides nothing more until then, and only another
-// leader can replace it. Raft sends entries together, and one that is refused takes the
-// others along.
-func (l *Log) checkFutureEntries() {
-	next := l.raft.CommitIndex() + 1
-	found := false
-	for i := next; i <= l.raft.LastIndex() && i < next+maxAppend && !found; i++ {
-		var e raft.Log
-		if l.stores.logs.GetLog(i, &e) != nil {
-			break // it was replaced a moment ago
-		}
-		found = l.premature(&e)
-	}
-	if !l.untimely.Swap(found) && found {
-		l.log.Warn("the log holds an entry of the future: another node has to lead")
-	}
-}
 
 // mustNotVote reports whether this node must not vote yet.
 func (l *Log) mustNotVote() bool { return l.hearing.Load() }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -240,10 +241,10 @@ func (l *Log) tryOut(s *stack, entry []byte) (news bool, err error) {
 		return false, nil
 	}
 	n, err := ledger.DecodeEntry(entry)
-	if err != nil || l.ahead(n.Stamp) { // a later time would end a suspension
+	state := ledger.New(s, l.verified.check)
+	if err != nil || l.endsSuspensionEarly(state.View, n.Stamp) {
 		return false, errFalseLesson
 	}
-	state := ledger.New(s, l.verified.check)
 	before, _, _ := state.Head()
 	r, err := state.Apply(entry)
 	if err != nil {
@@ -253,6 +254,13 @@ func (l *Log) tryOut(s *stack, entry []byte) (news bool, err error) {
 		return false, errFalseLesson
 	}
 	return r.Event > before, nil
+}
+
+// endsSuspensionEarly reports whether a stamp would end a suspension that the clocks have
+// not ended. Else one from the future does no harm in a lesson, and a true history has such
+// stamps if its time has leapt.
+func (l *Log) endsSuspensionEarly(v ledger.View, stamp ledger.Time) bool {
+	return l.ahead(stamp) && slices.ContainsFunc(v.Members(), func(m ledger.Member) bool { return m.Until <= stamp && l.ahead(m.Until) })
 }
 
 // headsOf are the last changes of all members and of the council and the voters.

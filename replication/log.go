@@ -33,13 +33,15 @@ type Log struct {
 	leadership   atomic.Pointer[leadership]
 	budgets      budgets
 	latency      durations
+	seen         seenTime
 	housekeeping housekeeping
 	remembered   *mark // the witness, until the ledger has passed it
 	unsure       bool  // there was a witness, and it is damaged
 
 	started  atomic.Bool   // raft is set
 	hearing  atomic.Bool   // a node with a past has not heard a majority yet
-	untimely atomic.Bool   // the log holds an entry of the future
+	untimely atomic.Bool   // it stands back for a while: see reviewStanding
+	stalled  atomic.Bool   // it gave up leading, and nothing was committed since
 	settled  atomic.Uint64 // term in which a barrier passed, at the leader
 	lacking  chan struct{} // has a token when we met a leader we do not know
 	doubt    atomic.Bool   // perhaps there is another group now
@@ -175,7 +177,7 @@ func (l *Log) Close() error {
 	l.wg.Wait()
 	if fault == nil {
 		l.book.flush()
-		err = errors.Join(err, l.writeWitness())
+		err = errors.Join(err, l.writeWitness(), l.writeSeenTime())
 	}
 	return errors.Join(err, l.book.shut(), l.stores.close())
 }

@@ -31,7 +31,9 @@ type partialSnapshot struct {
 	path string
 	book *book
 
-	mu sync.Mutex // guards the file
+	mu      sync.Mutex // guards the file, and what follows
+	written time.Time  // when it was last written, as the file said at the last look,
+	noticed time.Time  // and since when it has said so
 }
 
 // takePart answers a call with a part of a snapshot. Raft has no share in it.
@@ -200,13 +202,19 @@ func (a *partialSnapshot) drop() {
 }
 
 // tidy drops a snapshot that nobody goes on with, because the entries came
-// instead.
+// instead: after a day, of which an hour must have been seen to pass.
 func (a *partialSnapshot) tidy() error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	s, err := os.Stat(a.path)
-	if errors.Is(err, os.ErrNotExist) || err == nil && time.Since(s.ModTime()) < 24*time.Hour {
+	if err != nil {
+		return ignore(err, os.ErrNotExist)
+	}
+	if !s.ModTime().Equal(a.written) {
+		a.written, a.noticed = s.ModTime(), time.Now()
+	}
+	if time.Since(a.noticed) < time.Hour || time.Since(a.written).Abs() < 24*time.Hour {
 		return nil
 	}
-	return errors.Join(err, os.Remove(a.path))
+	return os.Remove(a.path)
 }

@@ -157,6 +157,7 @@ func (s snapshotSender) carry(at uint64, rest io.Reader) error {
 				return err
 			}
 			at, failed = there.LastLog, 0
+			s.t.peers.took(to)
 			continue
 		}
 		if failed++; failed == tries || strings.HasPrefix(err.Error(), refused) || !s.t.leads() || s.t.ctx.Err() != nil {

@@ -91,11 +91,15 @@ func (l *Log) Receive(ctx context.Context, from string, proposal []byte) ([]byte
 // decide orders p as the leader. What it refuses by itself rests on facts that
 // every node's Apply would find too.
 func (l *Log) decide(ctx context.Context, from string, p ledger.Proposal) (ledger.Result, error) {
+	stamp, err := l.stampFor(p)
+	if err != nil {
+		return ledger.Result{}, err
+	}
 	if !l.budgets.spend(from) {
 		return ledger.Result{Refused: ledger.OverBudget}, nil
 	}
 	start := time.Now()
-	entry := ledger.Entry{Stamp: l.stamp(), Proposal: p}.Encode()
+	entry := ledger.Entry{Stamp: stamp, Proposal: p}.Encode()
 	if why := l.screen(entry); why != ledger.NotRefused {
 		return ledger.Result{Refused: why}, nil
 	}

@@ -124,6 +124,7 @@ func (l *Log) openFiles() error {
 		return errors.Join(err, l.book.shut())
 	}
 	l.stores = s
+	l.readSeenTime()
 	err = errors.Join(l.readGenesis(), l.readWitness())
 	if err != nil {
 		err = errors.Join(err, s.close(), l.book.shut())
@@ -186,6 +187,7 @@ func (l *Log) startRaft() error {
 	l.down.Store(false)
 	l.shutdown = sync.OnceValue(func() raft.Future { l.down.Store(true); return l.raft.Shutdown() })
 	l.hearing.Store(past || l.unsure)
+	l.reviewStanding()
 	l.started.Store(true)
 	return nil
 }
@@ -193,17 +195,7 @@ func (l *Log) startRaft() error {
 // leadIfOnlyVoter lets a voter that has no other beside it lead at once. Raft would wait for
 // a leader first, in profile wan for more than ten seconds.
 func (l *Log) leadIfOnlyVoter() {
-	c := l.raft.GetConfiguration()
-	if c.Error() != nil {
-		return
-	}
-	voters, votes := 0, false
-	for _, s := range c.Configuration().Servers {
-		if s.Suffrage == raft.Voter {
-			voters, votes = voters+1, votes || s.ID == serverID(l.conf.Raft)
-		}
-	}
-	if voters != 1 || !votes {
+	if !l.onlyVoter() {
 		return
 	}
 	stand := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}

@@ -57,6 +57,11 @@ type Status struct {
 	Odd     []string // codes of peers whose history differs from ours
 	Regress []string // codes of peers that remember more of us than we do
 	Newer   bool     // the version in force is above ours: upgrade
+	Stalled bool     // it gave up leading because it could decide nothing, and nobody has decided since
+
+	// Leap is how far the clock of the only voter lies beyond what it saw pass, while it
+	// waits for ConfirmTime; zero else.
+	Leap time.Duration
 
 	SnapshotIndex uint64
 	Fsync         Spread        // appending to the log on disk
@@ -97,6 +102,8 @@ func (l *Log) Status() Status {
 		LastContact:   -1,
 		Halted:        l.haltedBy(),
 		Skewed:        l.skewed(),
+		Stalled:       l.stalled.Load(),
+		Leap:          l.unconfirmed(),
 		Diverge:       l.Diverged(),
 		Odd:           l.divergentPeers(),
 		Regress:       l.trans.peers.regressing(),

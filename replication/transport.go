@@ -130,6 +130,9 @@ func (t *transport) append(id raft.ServerID, to raft.ServerAddress, req *raft.Ap
 	case resp.Success && !heartbeat:
 		match := req.PrevLogEntry + uint64(len(req.Entries))
 		t.peers.heard(string(to), match)
+		if len(req.Entries) > 0 {
+			t.peers.took(string(to))
+		}
 		t.peers.noteCommit(string(to), min(match, req.LeaderCommitIndex))
 	default:
 		t.peers.heard(string(to), 0)

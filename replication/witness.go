@@ -25,12 +25,16 @@ func (l *Log) writeWitness() error {
 
 // writeMark writes a point of history into a file, whole or not at all.
 func writeMark(path string, event uint64, head ledger.Hash) error {
+	return writeWhole(path, fmt.Sprintf("%d %s\n", event, head))
+}
+
+func writeWhole(path, text string) error {
 	tmp := path + ".tmp"
 	f, err := os.OpenFile(tmp, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(f, "%d %s\n", event, head)
+	_, err = f.WriteString(text)
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return err
 	}

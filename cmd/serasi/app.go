@@ -130,7 +130,7 @@ func (a *app) root() *cobra.Command {
 	root.AddCommand(
 		a.offline(a.initVerb(), true), a.officerVerb(), a.recoveryVerb(), a.runVerb(), a.inviteVerb(),
 		a.offline(a.joinVerb(), true), a.approveVerb(), a.memberVerb(), a.federationVerb(), a.votersVerb(),
-		a.councilVerb(), a.switchVerb(), a.reassignVerb(),
+		a.councilVerb(), a.switchVerb(), a.reassignVerb(), a.timeVerb(),
 		a.addressVerb(), a.keysVerb(), a.leaveVerb(), a.statusVerb(), a.doctorVerb(), a.supportVerb(),
 		a.teamVerb(), a.assistVerb(), a.dispatchVerb(), a.offlineVisitsVerb(), a.trainingVerb(),
 		a.firstAdminVerb(), a.signInVerb(), a.factorVerb(), a.tokenVerb(), a.userVerb(), a.secondVerb(),

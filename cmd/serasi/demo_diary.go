@@ -98,6 +98,9 @@ func (d *demo) playPast(ctx context.Context) error {
 		if err := moveClock(first.clock, time.Until(s.now)); err != nil {
 			return err
 		}
+		if err := d.confirmTime(ctx, first); err != nil {
+			return err
+		}
 		if err := s.play(page.Threads); err != nil {
 			return fmt.Errorf("day %d: %w", page.Day, err)
 		}
@@ -107,7 +110,20 @@ func (d *demo) playPast(ctx context.Context) error {
 			d.state.Cases[key] = id.(string)
 		}
 	}
-	return os.Remove(first.clock)
+	if err := os.Remove(first.clock); err != nil {
+		return err
+	}
+	return d.confirmTime(ctx, first)
+}
+
+// confirmTime tells a node that is alone that the days it has skipped did pass.
+func (d *demo) confirmTime(ctx context.Context, n *demoNode) error {
+	c := d.as(n.Code, admin)
+	t, err := c.LedgerTime(ctx)
+	if err == nil && t.LeapSeconds > 0 {
+		_, err = c.ConfirmTime(ctx, client.ConfirmTimeInput{Now: t.Clock})
+	}
+	return err
 }
 
 // moveClock makes a node with such a file read the time of another day.

@@ -158,6 +158,8 @@ var asking = map[string]struct {
 	"address":        {casework.ManageNode, ""},
 	"keys list":      {casework.ManageNode, ""},
 	"keys rotate":    {casework.ManageNode, "seal"},
+	"time show":      {casework.ManageNode, ""},
+	"time confirm":   {casework.ManageNode, ""},
 	"leave":          {casework.LeaveGroup, ""},
 	"member suspend": {casework.ManageNode, "MGL --officer o.key --passphrase-file KEY"},
 
@@ -181,7 +183,7 @@ var aside = map[string]string{
 	"reads the directory of all balai":           "partner~lks",
 	"is done as partner invite is":               "partner~link partner~disable",
 	"takes either of two rights":                 "partner~list partner~scans partner~scan",
-	"is done as member suspend is":               "approve council member~revoke member~successor reassign switch voters",
+	"is done as member suspend is":               "approve council member~revoke member~successor reassign switch time~set-back voters",
 	"see TestProposalFromTheCommandLine":         "proposal~add proposal~annex proposal~answer proposal~show proposal~sign own~form",
 	"looks its record up in the list first":      "device~show device~change device~order course~change course~show course~enrol site~drop",
 	"reads an import first, as import list does": "import~corrections import~discard import~show import~undo",

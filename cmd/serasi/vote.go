@@ -172,6 +172,8 @@ func (a *app) warning(m node.Motion) string {
 		return a.t("Sejak itu hanya petugas ini yang memutuskan; tanda tangan yang terkumpul untuk hal lain batal.", "From then on only these officers decide; signatures gathered for other matters are void.")
 	case "switch":
 		return a.t("Versi tidak pernah mundur; simpul yang belum dimutakhirkan berhenti mengikuti buku besar.", "A version never goes back; nodes that were not upgraded stop following the ledger.")
+	case "set-back":
+		return a.t("Waktu buku besar kembali ke jam para pemilih; yang sudah berakhir tetap berakhir.", "The ledger's time returns to the voters' clocks; what has ended stays ended.")
 	case "reassign":
 		return fmt.Sprintf(a.t("Sejak itu %s yang bertanggung jawab.", "From then on %s is responsible."), m.Terms.To)
 	default:

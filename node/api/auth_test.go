@@ -70,6 +70,8 @@ func TestWhoMay(t *testing.T) {
 		"the federation":   {"GET", base + "/federation", "", 200, "budi head desk audit sari"},
 		"any motion":       {"POST", base + "/motions", `{"act":"seat","terms":{"voters":["SRK"]}}`, 200, "sari"},
 		"sign any motion":  {"POST", base + "/motions/signatures", `{"act":"seat","terms":{"voters":["SRK"]},"signature":{"officer":"0123456789abcdef","signature":"` + strings.Repeat("0", 128) + `"}}`, 202, "sari"},
+		"the time":         {"GET", base + "/ledger/time", "", 200, "sari"},
+		"our clock":        {"POST", base + "/ledger/time/confirm", `{"now":"2026-03-02T08:00:00Z"}`, 200, "sari"},
 		"our membership":   {"GET", base + "/membership", "", 200, "sari"},
 		"our address":      {"PUT", base + "/membership/address", `{"address":"a:1"}`, 200, "sari"},
 		"our keys":         {"POST", base + "/membership/keys", `{"use":"tls"}`, 202, "sari"},

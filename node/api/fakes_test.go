@@ -333,6 +333,16 @@ func (o fakeOwn) Leave(ctx context.Context, by casework.Actor, code casework.Bal
 	return o.did(ctx, by, code != "SRK", "code")
 }
 
+func (o fakeOwn) LedgerTime(ctx context.Context, by casework.Actor) (membership.LedgerTime, error) {
+	_, err := o.Membership(ctx, by)
+	return membership.LedgerTime{}, err
+}
+
+func (o fakeOwn) ConfirmTime(ctx context.Context, by casework.Actor, now time.Time) (membership.LedgerTime, error) {
+	_, err := o.did(ctx, by, now.Year() < 2000, "now")
+	return membership.LedgerTime{Clock: now}, err
+}
+
 func (s *fakeNode) Status(context.Context) (api.Status, error) {
 	return api.Status{Balai: "SRK", Ready: true}, nil
 }

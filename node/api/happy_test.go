@@ -373,6 +373,8 @@ func everyMachineCall(w *world, do doer) {
 	do(w, "budi", "GET", base+"/federation", "", 200)
 	do(w, "sari", "POST", base+"/motions", `{"act":"succeed","code":"BKS","terms":{"successor":"SRK"}}`, 200)
 	do(w, "sari", "POST", base+"/motions/signatures", `{"act":"switch","terms":{"version":2},"signature":`+signature+`}`, 202)
+	do(w, "sari", "GET", base+"/ledger/time", "", 200)
+	do(w, "sari", "POST", base+"/ledger/time/confirm", `{"now":"2026-03-02T08:00:00+07:00"}`, 200)
 	do(w, "sari", "GET", base+"/membership", "", 200)
 	do(w, "sari", "PUT", base+"/membership/address", `{"address":"srk.example.go.id:7400"}`, 200)
 	do(w, "sari", "POST", base+"/membership/keys", `{"use":"sign"}`, 202)

@@ -2,6 +2,7 @@ package api
 
 import (
 	"strconv"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/membership"
@@ -79,6 +80,12 @@ func (a *API) memberRoutes() {
 			}
 			return events{Items: list, Next: list[len(list)-1].Index + 1}, err
 		}))
+	r.get("/ledger/time", "ledgerTime").does("The ledger's time beside the clocks",
+		noInput(func(c call) (membership.LedgerTime, error) { return own.LedgerTime(c, c.by) }))
+	r.post("/ledger/time/confirm", "confirmTime").does("Confirm the clock of the only voter after a leap of more than a day",
+		withBody(func(c call, b confirmTimeInBody) (membership.LedgerTime, error) {
+			return own.ConfirmTime(c, c.by, b.Now)
+		}))
 	r.get("/ledger/head", "ledgerHead", needs(casework.ReadStatus)).does("How far this node has followed the ledger",
 		noInput(func(c call) (membership.Head, error) { return a.cfg.Ledger.Head(c) }))
 }
@@ -119,6 +126,10 @@ type rotateInBody struct {
 
 type leaveFederationInBody struct {
 	Code string `json:"code" maxLength:"8" doc:"Of this balai: whoever types another one is at another node"`
+}
+
+type confirmTimeInBody struct {
+	Now time.Time `json:"now" doc:"The time that a person knows it to be; within 15 minutes of the node's clock"`
 }
 
 type eventsQuery struct {

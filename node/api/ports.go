@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"io"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -102,6 +103,10 @@ type Own interface {
 	// Leave ends the membership for good. The error is Conflict while this balai
 	// answers for something, Invalid unless code is its own.
 	Leave(ctx context.Context, by casework.Actor, code casework.BalaiCode) (membership.Membership, error)
+	LedgerTime(ctx context.Context, by casework.Actor) (membership.LedgerTime, error)
+	// ConfirmTime lets the only voter go on after a leap of its clock. The error is
+	// Invalid unless that clock shows about now.
+	ConfirmTime(ctx context.Context, by casework.Actor, now time.Time) (membership.LedgerTime, error)
 }
 
 // Node is the machine itself.

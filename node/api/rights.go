@@ -38,7 +38,7 @@ var rights = map[casework.Action]string{
 	casework.ManageUsers: `listUsers createUser changeUser setPassword linkUser dropSecondFactor getFactorPolicy setFactorPolicy listLogins endLogin endLogins
 		listTokens revokeToken`,
 	casework.ManageNode: `log footprint backups backUp backup estate motion prepareMotion signMotion approveMember suspendMember revokeMember invite
-		membership relocate rotateKey metrics`,
+		membership relocate rotateKey ledgerTime confirmTime metrics`,
 	casework.LeaveGroup:   "leaveFederation prepareMotion signMotion",
 	casework.ReadStatus:   `getOwnLists listAnnouncements nodeStatus health federation ledgerHead ledgerEvents listMembers outbox tryOutbox directory ownProfile listSitesCSV getPromises getCalendar listForms listColleagues getDuty getOfflineRule getTraining getPublicPort getBookingHours`,
 	casework.Confirm:      "listSeconds confirmSecond refuseSecond",

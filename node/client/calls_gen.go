@@ -1267,6 +1267,18 @@ func (c *Client) LedgerHead(ctx context.Context) (Head, error) {
 	return call[Head](ctx, c, Request{Method: "GET", Path: "/api/v1/ledger/head"})
 }
 
+// LedgerTime calls GET /api/v1/ledger/time.
+// The ledger's time beside the clocks.
+func (c *Client) LedgerTime(ctx context.Context) (LedgerTime, error) {
+	return call[LedgerTime](ctx, c, Request{Method: "GET", Path: "/api/v1/ledger/time"})
+}
+
+// ConfirmTime calls POST /api/v1/ledger/time/confirm.
+// Confirm the clock of the only voter after a leap of more than a day.
+func (c *Client) ConfirmTime(ctx context.Context, in ConfirmTimeInput) (LedgerTime, error) {
+	return call[LedgerTime](ctx, c, Request{Method: "POST", Path: "/api/v1/ledger/time/confirm", Body: in})
+}
+
 // ListLetters calls GET /api/v1/letters.
 // Letters, newest change first; nothing of a person stands there.
 func (c *Client) ListLetters(ctx context.Context, q ListLettersQuery) (Page[LetterCard], error) {

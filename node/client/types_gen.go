@@ -791,6 +791,11 @@ type ConfirmSecondFactorInput struct {
 	StepUp   bool   `json:"stepUp,omitempty"` // The token counts as having proved again who you are
 }
 
+// ConfirmTimeInput is the schema ConfirmTimeInBody of the OpenAPI document.
+type ConfirmTimeInput struct {
+	Now time.Time `json:"now"` // The time that a person knows it to be; within 15 minutes of the node's clock
+}
+
 // Consent is the schema Consent of the OpenAPI document.
 type Consent struct {
 	ID        string    `json:"id"`
@@ -2098,6 +2103,16 @@ type LeaveInput struct {
 type LedgerEventsQuery struct {
 	From  *uint64 `url:"from"` // First index
 	Limit *int    `url:"limit"`
+}
+
+// LedgerTime is the schema LedgerTime of the OpenAPI document.
+type LedgerTime struct {
+	Ledger       time.Time `json:"ledger,omitzero"` // Of the last event
+	Clock        time.Time `json:"clock"`           // Of this node
+	Voters       time.Time `json:"voters"`          // Median of the voters' clocks; this node's while fewer than three are known
+	AheadSeconds int64     `json:"aheadSeconds"`    // How far the ledger's time has leapt ahead of the voters' clocks; 0: it has not
+	CanSetBack   bool      `json:"canSetBack"`      // A version of the ledger is in force in which officers can set its time back
+	LeapSeconds  int64     `json:"leapSeconds"`     // How far the clock of the only voter lies beyond what it saw pass, until a person confirms it; 0: nobody is asked
 }
 
 // Letter is the schema Letter of the OpenAPI document.

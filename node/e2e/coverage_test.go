@@ -22,6 +22,7 @@ var unseen = map[string]string{
 	"/surat/{surat}/berkas":   "a download",
 	"/laporan/{bulan}/unduh":  "a download",
 	"/anggota/{balai}/berkas": "a download",
+	"/konsensus/waktu/berkas": "a download",
 
 	"/formulir/{code}/{version}":         "a download",
 	"/mitra/{mitra}/berkas/{scan}":       "a download",

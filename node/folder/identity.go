@@ -83,8 +83,8 @@ func (id Identity) SignBytes(message []byte) []byte { return ed25519.Sign(id.Pri
 // SignCommand completes a command in the node's name and signs it.
 func (id Identity) SignCommand(c ledger.Command) (ledger.Signed, error) {
 	c.Version, c.Federation, c.Actor = ledger.Least(c.Act, c.Subject.Kind), id.Federation, id.Code
-	if c.Act == ledger.Genesis { // a new federation begins with all that this program knows
-		c.Version = ledger.Version
+	if c.Act == ledger.Genesis {
+		c.Version = ledger.Initial
 	}
 	if c.ID.IsZero() {
 		c.ID = NewTimedID()

@@ -25,6 +25,9 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 	if s.Act == ledger.Approve { // one officer's signature: nothing is decided by it
 		return nil
 	}
+	if s.Act == ledger.SetBack {
+		return svc.followSetBack(tx, s.Time)
+	}
 	switch s.Subject.Kind {
 	case ledger.OfHandoff:
 	case ledger.OfCase:
@@ -176,11 +179,7 @@ func (svc *Service) copyLedgerState(rec *record, s pulledEvent) {
 		}
 	}
 	h := s.h
-	rec.Ticks.Committed, rec.Ticks.Delivered, rec.Ticks.Read, rec.Ticks.Answered = wallTime(h.Offered), wallTime(h.Delivered), wallTime(h.Read), wallTime(h.Answered)
-	rec.Deadline, rec.Expected, rec.Ended = wallTime(h.Deadline), wallTime(h.Expected), wallTime(h.Ended)
-	if h.Stage.Ended() {
-		rec.Deadline = wallTime(0) // what is left is the time until the ledger drops the last message
-	}
+	rec.copyTimes(h)
 	rec.Conditional, rec.Redirect, rec.Epoch = h.Conditional, casework.BalaiCode(h.Redirect), max(rec.Epoch, s.Outcome.Epoch)
 }
 

@@ -72,7 +72,8 @@ func (svc *Service) mayHaveLeft(c casework.Case) bool {
 }
 
 // silence is how long this node has not heard of the ledger. A clock that was set
-// back makes it no shorter than what this process saw pass.
+// back makes it no shorter than what this process saw pass. Time that was not seen
+// counts here, because the officers count it too; and nothing ends by it.
 func (svc *Service) silence() time.Duration {
 	heard := ledger.Time(svc.heard.Load())
 	if heard == 0 {
@@ -81,11 +82,18 @@ func (svc *Service) silence() time.Duration {
 	return max(casework.Since(svc.now(), heard.Time()), time.Duration(time.Since(svc.opened).Nanoseconds()-svc.heardAt.Load()))
 }
 
-// noteLedgerTime notes the time of the last event.
-func (svc *Service) noteLedgerTime(last ledger.Time) {
-	if svc.heard.Swap(int64(last)) != int64(last) {
-		svc.heardAt.Store(time.Since(svc.opened).Nanoseconds())
+// noteNews notes the last event. It is no younger than its arrival here, whatever the ledger
+// says: with a time that has leapt ahead a node that is cut off would else edit on, from one
+// start to the next, while the officers set the time back and give its cases to others.
+func (svc *Service) noteNews(at cursor, head uint64, last ledger.Time) {
+	if svc.heardEvent.Swap(head) == head {
+		return
 	}
+	if at.N == head && at.Pulled != 0 { // it came before this start
+		last = min(last, at.Pulled)
+	}
+	svc.heard.Store(int64(last))
+	svc.heardAt.Store(time.Since(svc.opened).Nanoseconds())
 }
 
 // custodyOf returns the custody of a case, and whether Pull has applied all events about it.

@@ -73,18 +73,18 @@ func (svc *Service) dropExpired(ctx context.Context) error {
 			errs = append(errs, svc.dropPacket(ctx, r))
 		}
 	}
-	errs = append(errs, svc.forgetLate(ctx))
+	errs = append(errs, svc.forgetLate(ctx, now))
 	return errors.Join(append(errs, svc.forgetStrangers(ctx, slices.DeleteFunc(due, func(r record) bool { return !svc.forgettable(r, now) })))...)
 }
 
 // forgetLate drops the rows of late addenda that were forwarded long ago.
-func (svc *Service) forgetLate(ctx context.Context) error {
+func (svc *Service) forgetLate(ctx context.Context, now time.Time) error {
 	var old []string
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		return tx.Each(table.LateAddenda, casework.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
 			var row lateAddenda
 			err := decode(&row)
-			if row.To != "" && casework.Since(svc.now(), row.At) > svc.cfg.KeepSealed {
+			if row.To != "" && casework.Since(now, row.At) > svc.cfg.KeepSealed {
 				old = append(old, handle)
 			}
 			return true, err
@@ -123,12 +123,13 @@ func (svc *Service) forgetStrangers(ctx context.Context, due []record) error {
 	return errors.Join(errs...)
 }
 
-// ledgerNow is the time of the last event. Retention is measured by it, so that a wrong local
-// clock cannot shorten it.
+// ledgerNow is the time of the last event, or of this node's clock if that is earlier.
+// Retention is measured by it, so that neither a wrong clock nor a leap of the ledger can
+// shorten it.
 func (svc *Service) ledgerNow() (now time.Time, err error) {
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		_, _, last := v.Head()
-		now = last.Time()
+		now = min(last, ledger.At(svc.now())).Time()
 		return nil
 	})
 	return now, err

@@ -75,7 +75,7 @@ func (svc *Service) sameHistory(at cursor) error {
 	err := svc.cfg.Ledger.View(func(v ledger.View) error {
 		var last ledger.Time
 		head, _, last = v.Head()
-		svc.noteLedgerTime(last)
+		svc.noteNews(at, head, last)
 		hash, known = v.HashAt(at.N)
 		return nil
 	})
@@ -142,7 +142,7 @@ func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Ev
 				return fmt.Errorf("event %d, %s: %w", s.N, s.Act, err)
 			}
 		}
-		return tx.Put(table.Settings, casework.NodeOwner, cursorRow, cursor{N: last.N, Hash: last.Hash})
+		return tx.Put(table.Settings, casework.NodeOwner, cursorRow, cursor{N: last.N, Hash: last.Hash, Pulled: ledger.At(svc.now())})
 	})
 	for _, end := range ends {
 		end(err)
@@ -176,7 +176,7 @@ func (svc *Service) relevantEvents(events []ledger.Event) (ours []pulledEvent, e
 				}
 			case ledger.OfCase:
 			default:
-				if e.Actor != self {
+				if e.Actor != self && e.Act != ledger.SetBack {
 					continue
 				}
 			}

@@ -36,6 +36,8 @@ type restoration struct {
 type cursor struct {
 	N    uint64      `json:"n"`
 	Hash ledger.Hash `json:"hash"`
+
+	Pulled ledger.Time `json:"pulled,omitempty"` // when, by this node's clock; earlier programs did not note it
 }
 
 // Words of Handoff.Packet.

@@ -203,6 +203,9 @@ func (s *sender) postpone(r outRow, waits string, err error) {
 		a.waits = "there is no answer from the ledger yet"
 		s.cfg.Log.Debug("a command waits", "row", r.ID, "act", r.Act, "tries", a.n, "err", err)
 	}
+	if errors.Is(err, replication.ErrLeap) {
+		a.waits = "it waits until the administrator has confirmed the date of this node"
+	}
 	a.next = s.nextTry(a.n)
 	s.note(r.ID, a)
 }

@@ -343,7 +343,7 @@ var groupChecks = []check{
 	{
 		code:     "ledger.lease",
 		severity: Mild,
-		causes:   append([]string{"clock.off", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, connectionFaults...),
+		causes:   append([]string{"clock.off", "time.unconfirmed", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, connectionFaults...),
 		known:    grouped,
 		impact:   "After 14 days without news only addenda are possible on cases that the ledger knows.",
 		step:     "Get the line to the other balai back.",

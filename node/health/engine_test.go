@@ -102,6 +102,11 @@ var faulty = map[string]func(*health.Facts){
 		f.Work.Unsent = []health.UnsentAlert{{Setting: "mail-relay", Cause: "the server refused with status 550"}}
 	},
 	"approvals.pending": func(f *health.Facts) { f.Work.Approvals = 1 },
+	"clock.apart":       func(f *health.Facts) { f.Clock.Known, f.Peers[0].Clock = false, time.Hour },
+	"time.unconfirmed":  func(f *health.Facts) { f.Time = &health.LedgerTime{Leap: 72 * time.Hour} },
+	"time.ahead":        func(f *health.Facts) { f.Time = &health.LedgerTime{Ahead: 65 * time.Hour, CanSetBack: true} },
+	"time.stuck":        func(f *health.Facts) { f.Time = &health.LedgerTime{Ahead: 65 * time.Hour} },
+	"group.stalled":     func(f *health.Facts) { f.Time = &health.LedgerTime{Stalled: true} },
 	"backup.old":        func(f *health.Facts) { f.Backup.Age = 30 * time.Hour },
 	"backup.failed":     func(f *health.Facts) { f.Backup.Failed = true },
 	"backup.incomplete": func(f *health.Facts) { f.Backup.Damaged = 2 },

@@ -21,6 +21,7 @@ type Facts struct {
 	Disk     *Disk
 	Store    *Store
 	Clock    *Clock
+	Time     *LedgerTime
 	Machine  *Machine
 	Peers    []Peer // all other active members; nil before admission
 	Address  *Address

@@ -107,7 +107,8 @@ func listen(f *folder.Folder, id folder.Identity, registry *link.Registry) (*lin
 func (c *Connection) openLedger() (err error) {
 	conf := ledgerConfig(c.folder, c.id)
 	conf.Network, conf.Forward = RaftNetwork{c.port}, forwarder{c.client}
-	conf.Skew, conf.Fatal, conf.Log = c.ClockSkew, c.rooms.LedgerFailed, c.log
+	conf.Skew, conf.Foremost = c.ClockSkew, c.foremostClock
+	conf.Fatal, conf.Log = c.rooms.LedgerFailed, c.log
 	c.ledger, err = replication.Open(conf)
 	if errors.Is(err, replication.ErrForeign) && c.id.Renew { // reincarnate crashed before it removed the old files
 		if err = replication.Wipe(c.cfg.Dir); err == nil {

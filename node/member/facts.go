@@ -19,6 +19,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 	f.Disk.AppendP99, f.Disk.Hanging = st.Fsync.P99, max(f.Disk.Hanging, st.Hanging)
 	ahead, known := c.ClockSkew()
 	f.Clock.Ahead, f.Clock.Known, f.Clock.Refuses = ahead, known, st.Skewed
+	f.Time = c.timeFacts(st)
 	g := &health.Group{
 		Halted:     st.Halted,
 		Superseded: st.Halted == replication.ErrSuperseded.Error(),

@@ -94,7 +94,7 @@ func (c *Connection) position() federation.Position {
 	if handoffs, err := c.rooms.Handoffs.Status(); err != nil || handoffs.Restoring {
 		p.Flags |= federation.Restored
 	}
-	if st.Halted != "" || st.Diverge || st.Skewed || c.rooms.CannotStore() {
+	if st.Halted != "" || st.Diverge || st.Skewed || st.Leap > 0 || c.rooms.CannotStore() {
 		p.Flags |= federation.Degraded
 	}
 	return p

@@ -138,7 +138,7 @@ func (m *Member) decision(x motion, done bool) (membership.Decision, error) {
 }
 
 // officerActs are what officers decide.
-var officerActs = []string{"activate", "suspend", "revoke", "succeed", "seat", "council", "switch", "reassign"}
+var officerActs = []string{"activate", "suspend", "revoke", "succeed", "seat", "council", "switch", "reassign", membership.SetBack}
 
 // prepare turns a matter into a motion. It refuses one that the ledger could not
 // carry out, so that nobody asks the officers in vain.
@@ -167,9 +167,14 @@ func (m *Member) prepare(matter membership.Matter) (out motion, err error) {
 				return err
 			}
 			out.matter.Terms = nil
+		case ledger.SetBack:
+			subject, out.body, out.matter = ledger.Federation(), &ledger.SetBackBody{}, membership.Matter{Act: matter.Act}
+			if err := maySetBack(v, realm, c.votersTime()); err != nil {
+				return err
+			}
 		default:
 			var err error
-			if subject, err = out.withTerms(v, realm, act, heard, ledger.At(m.clock())); err != nil {
+			if subject, err = out.withTerms(v, realm, act, heard, ledger.At(c.votersTime())); err != nil {
 				return err
 			}
 		}

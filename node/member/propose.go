@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/replication"
 	"serasi/replication/ledger"
 )
 
@@ -55,6 +56,9 @@ func (c *Connection) sendUntilAnswered(ctx context.Context, p ledger.Proposal) (
 		}
 		if err == nil && res.Refused.Final() {
 			return res, nil
+		}
+		if errors.Is(err, replication.ErrLeap) {
+			return res, casework.Unavailable.Because("the date of this node must be confirmed first: serasi time confirm")
 		}
 		if pause(ctx, wait) {
 			continue

@@ -47,6 +47,10 @@ func claimed(m membership.Motion) (claim ledger.Motion, err error) {
 		claim.Subject = ledger.MemberOf(ledger.NodeID(m.Code))
 		return claim, nil
 	}
+	if act == ledger.SetBack {
+		claim.Subject = ledger.Federation()
+		return claim, nil
+	}
 	if m.Terms == nil {
 		return claim, errors.New("no terms")
 	}

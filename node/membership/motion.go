@@ -50,7 +50,7 @@ func Fingerprint(digest [sha256.Size]byte) string {
 
 // A Matter is what officers are asked to decide.
 type Matter struct {
-	Act   string             `json:"act" enum:"activate,suspend,revoke,succeed,seat,council,switch,reassign"`
+	Act   string             `json:"act" enum:"activate,suspend,revoke,succeed,seat,council,switch,reassign,set-back"`
 	Code  casework.BalaiCode `json:"code,omitempty" pattern:"^[A-Z][A-Z0-9]{2,7}$" patternDescription:"the code of a balai: 3 to 8 capital letters and digits" doc:"activate, suspend, revoke, succeed: about whom"`
 	Terms *MotionTerms       `json:"terms,omitempty" doc:"seat, council, switch, succeed, reassign: what it would bring"`
 }

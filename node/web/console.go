@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"strings"
+	"time"
 
 	"github.com/a-h/templ"
 
@@ -21,13 +22,17 @@ type Console interface {
 	// Invite lets a balai ask to join; the text is shown once. The error is
 	// Invalid for a malformed code.
 	Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode) (membership.Invitation, error)
-	// Motion returns what officers sign to suspend or revoke a balai. The error is
-	// NotFound, or Conflict if there is nothing to decide.
+	// Motion returns what officers sign to suspend or revoke a balai, or to set the
+	// ledger's time back. The error is NotFound, or Conflict if there is nothing to decide.
 	Motion(ctx context.Context, by casework.Actor, m membership.Matter) (membership.Motion, error)
 	// Sign hands in what serasi officer sign wrote. The user must have signed in
 	// again and typed the code of the balai. The error is Invalid if code or
 	// signature do not fit.
 	Sign(ctx context.Context, by casework.Actor, m membership.Matter, typed, signature string) (membership.Decision, error)
+	LedgerTime(ctx context.Context, by casework.Actor) (membership.LedgerTime, error)
+	// ConfirmTime lets the only voter go on after a leap of its clock. The error is
+	// Invalid unless that clock shows about now.
+	ConfirmTime(ctx context.Context, by casework.Actor, now time.Time) (membership.LedgerTime, error)
 	// VerifyTrail recomputes the chain of the audit trail and records that it
 	// was done.
 	VerifyTrail(ctx context.Context, by casework.Actor) (lines uint64, head string, err error)
@@ -46,6 +51,10 @@ func (s *Site) consoleRoutes() {
 	s.page("GET /anggota/{balai}/berkas", (*visit).verdictFile)
 	s.page("POST /anggota/{balai}", (*visit).judge)
 	s.page("GET /konsensus", (*visit).consensusPage)
+	s.page("GET /konsensus/waktu", (*visit).timePage)
+	s.page("POST /konsensus/waktu", (*visit).confirmTime)
+	s.page("GET /konsensus/waktu/berkas", (*visit).setBackFile)
+	s.page("POST /konsensus/waktu/putusan", (*visit).setBack)
 	s.page("GET /jejak", (*visit).trailPage)
 	s.page("POST /jejak", (*visit).verifyTrail)
 	s.page("GET /cadangan", (*visit).backupsPage)

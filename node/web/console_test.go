@@ -21,6 +21,7 @@ type console struct {
 	backups health.Backups
 	err     error
 	signed  int // on a verdict
+	time    membership.LedgerTime
 }
 
 func newConsole() *console {
@@ -47,7 +48,7 @@ func (c *console) Checkup(context.Context, casework.Actor) (health.Checkup, erro
 }
 
 func (c *console) Motion(_ context.Context, _ casework.Actor, m membership.Matter) (membership.Motion, error) {
-	if m.Code != "BKS" {
+	if m.Code != "BKS" && m.Act != membership.SetBack {
 		return membership.Motion{}, casework.NotFound.Because("there is no such balai")
 	}
 	effect := &membership.Effect{Cases: 7, After: membership.Quorum{Voters: 2, Needed: 2, Heard: 1}}

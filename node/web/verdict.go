@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"encoding/json"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/membership"
@@ -39,11 +40,19 @@ func (v *visit) verdictFile() error {
 	if err != nil {
 		return err
 	}
+	return v.downloadMotion(x)
+}
+
+func (v *visit) downloadMotion(x membership.Motion) error {
 	file, err := json.MarshalIndent(x, "", "  ")
 	if err != nil {
 		return err
 	}
-	return v.download("application/json", x.Act+"-"+string(x.Code)+".json", file)
+	return v.download("application/json", motionFileName(x), file)
+}
+
+func motionFileName(x membership.Motion) string {
+	return strings.TrimSuffix(x.Act+"-"+string(x.Code), "-") + ".json"
 }
 
 func (v *visit) judge() error {

@@ -25,6 +25,7 @@ const (
 	Reassign Act = 18 // k officers: custody of a case whose balai is silent beyond its lease
 	Recover  Act = 19 // k officers: most voters are lost, and one survivor begins a new group
 	Leave    Act = 20 // the member: it goes, and answers for nothing any more. Version 2
+	SetBack  Act = 21 // k officers: a time that has leapt ahead returns to the voters' clocks. Version 3
 )
 
 // The acts on handoffs, that is transfers and referrals.
@@ -53,7 +54,7 @@ const (
 )
 
 // since is the version that brought an act; the others were always there.
-var since = map[Act]uint16{Leave: 2}
+var since = map[Act]uint16{Leave: 2, SetBack: 3}
 
 // Least is the lowest version of commands that has an act on a kind of subject. Members
 // that were not upgraded yet understand a command signed with it.
@@ -68,7 +69,7 @@ var actNames = map[Act]string{
 	Genesis: "genesis", Invite: "invite", Request: "request", Approve: "approve", Activate: "activate", Rotate: "rotate",
 	Suspend: "suspend", Revoke: "revoke", Relocate: "relocate", Succeed: "succeed", Renew: "renew", Anchor: "anchor",
 	Seat: "seat", Council: "council", Switch: "switch", Tick: "tick", Resume: "resume", Reassign: "reassign", Recover: "recover", Leave: "leave",
-	Offer: "offer", Accept: "accept", Wait: "wait", Ask: "ask", Answer: "answer", Decline: "decline", Redirect: "redirect",
+	SetBack: "set-back", Offer: "offer", Accept: "accept", Wait: "wait", Ask: "ask", Answer: "answer", Decline: "decline", Redirect: "redirect",
 	Withdraw: "withdraw", Expire: "expire", Depart: "depart", Cancel: "cancel", ConfirmCancel: "confirm-cancel",
 	Lapse: "lapse", Receive: "receive", Start: "start", Hold: "hold", Report: "report", Close: "close",
 	Deliver: "deliver", Read: "read", Fade: "fade",

@@ -73,16 +73,16 @@ func (s *State) Apply(entry []byte) (Result, error) {
 		return Result{Refused: Malformed}, nil
 	}
 	_, _, last := s.Head()
-	now := max(last, n.Stamp)
-	for s.deriveNext(now) {
+	for s.deriveNext(max(last, n.Stamp)) {
 	}
-	return s.command(now, n.Proposal), nil
+	return s.command(n.Stamp, n.Proposal), nil
 }
 
 // turn is what a rule needs of the command it judges.
 type turn struct {
 	*State
-	now     Time
+	stamp   Time   // of the entry
+	now     Time   // the stamp, or the time of the last event if that is later
 	n       uint64 // number the event will have
 	cmd     Command
 	signed  Signed
@@ -133,6 +133,8 @@ func ruleFor(a Act) rule {
 		return (*turn).recover
 	case Leave:
 		return (*turn).leave
+	case SetBack:
+		return (*turn).setBack
 	case Offer:
 		return (*turn).offer
 	case Deliver, Read:
@@ -142,21 +144,22 @@ func ruleFor(a Act) rule {
 	}
 }
 
-// command judges one command at ledger time now.
-func (s *State) command(now Time, p Proposal) Result {
+// command judges one command that came with that stamp.
+func (s *State) command(stamp Time, p Proposal) Result {
 	cmd, err := decodeCommand(p.Bytes, s.upto())
 	if err != nil {
 		return Result{Refused: Malformed}
 	}
-	return s.judge(now, cmd, p, false)
+	return s.judge(stamp, cmd, p, false)
 }
 
 // judge judges a command that was decoded from the proposal.
-func (s *State) judge(now Time, cmd Command, p Proposal, replay bool) Result {
-	last, _, _ := s.Head()
+func (s *State) judge(stamp Time, cmd Command, p Proposal, replay bool) Result {
+	last, _, then := s.Head()
 	x := &turn{
 		State:   s,
-		now:     now,
+		stamp:   stamp,
+		now:     max(then, stamp),
 		n:       last + 1,
 		cmd:     cmd,
 		signed:  p.Signed,

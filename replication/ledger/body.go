@@ -46,6 +46,8 @@ func newBody(a Act) Body {
 		return &TickBody{}
 	case Leave:
 		return &LeaveBody{}
+	case SetBack:
+		return &SetBackBody{}
 	case Reassign:
 		return &ReassignBody{}
 	case Recover:
@@ -357,6 +359,12 @@ type LeaveBody struct{}
 
 func (b *LeaveBody) encode(*encoder) {}
 func (b *LeaveBody) decode(*decoder) {}
+
+// SetBackBody names no time: the ledger returns to the stamp of the entry.
+type SetBackBody struct{ Approvals []Approval }
+
+func (b *SetBackBody) encode(e *encoder) { approvals(b.Approvals).encode(e) }
+func (b *SetBackBody) decode(d *decoder) { (*approvals)(&b.Approvals).decode(d) }
 
 // ReassignBody gives custody of a case to another balai, or ends a service
 // referral, whose case stays with its sender: To.

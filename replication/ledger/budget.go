@@ -50,8 +50,12 @@ func (r Realm) daily() uint64 {
 	return uint64(r.Daily)
 }
 
-// affords reports whether the actor has budget left for this command.
+// affords reports whether the actor has budget left for this command. A budget does not
+// fill while the time stands still, and must not bar the way back.
 func (x *turn) affords() bool {
+	if x.cmd.setsBack() && x.realm.Version >= since[SetBack] {
+		return true
+	}
 	return x.debt()+x.cmd.price() <= x.realm.daily()*dayMillis
 }
 

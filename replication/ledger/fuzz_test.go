@@ -13,7 +13,7 @@ import (
 
 // goldenCommands are the commands of the golden files, one of each act.
 func goldenCommands(f *testing.F) (all [][]byte) {
-	for _, e := range unlines(f, golden(f, "entries.txt")) {
+	for _, e := range append(unlines(f, golden(f, "entries.txt")), unlines(f, golden(f, "setback-entries.txt"))...) {
 		n, err := ledger.DecodeEntry(e)
 		if err != nil {
 			f.Fatal(err)
@@ -61,8 +61,16 @@ func FuzzDecodeCommand(f *testing.F) {
 // list of entries, each after its length; between them stand the true ones, so
 // that the noise meets a ledger that lives.
 func FuzzApply(f *testing.F) {
-	entries := unlines(f, golden(f, "entries.txt"))
-	for i := 0; i < len(entries); i += 3 {
+	fuzzApply(f, unlines(f, golden(f, "entries.txt")))
+}
+
+// The same around a leap of the time, and the way back.
+func FuzzApplyAroundALeap(f *testing.F) {
+	fuzzApply(f, unlines(f, golden(f, "setback-entries.txt")))
+}
+
+func fuzzApply(f *testing.F, entries [][]byte) {
+	for i := len(entries) - 1; i >= 0; i -= 3 {
 		f.Add(append(binary.BigEndian.AppendUint32(nil, uint32(len(entries[i]))), entries[i]...), uint8(i))
 	}
 	trust := func(ed25519.PublicKey, []byte, []byte) bool { return true } // lets noise through to the rules
@@ -101,6 +109,7 @@ func FuzzReadSnapshot(f *testing.F) {
 	whole := golden(f, "snapshot.bin")
 	f.Add(whole)
 	f.Add(whole[:len(whole)/2])
+	f.Add(leaptAndSetBack(f).snapshot())
 	p := apart(f, whole)
 	for _, n := range []int{0, 1, 2, 5, 20} {
 		f.Add(pages{header: p.header, events: p.events[:n]}.together())

@@ -205,6 +205,10 @@ func TestGolden(t *testing.T) {
 	files["recovered-commands.txt"] = recoveries(after)
 	files["recovered-entries.txt"] = lines(after.entries)
 	files["recovered-state.txt"] = table(after.state.View)
+	back := leaptAndSetBack(t)
+	files["commands3.txt"] = fmt.Appendf(nil, "%d %v %x\n", ledger.SetBack, ledger.SetBack, back.state.Since(back.head()-2, 1)[0].Signed.Bytes)
+	files["setback-entries.txt"] = lines(back.entries)
+	files["setback-state.txt"] = table(back.state.View)
 	for name, got := range files {
 		if *update {
 			if err := os.MkdirAll(goldenDir, 0o755); err != nil {
@@ -242,21 +246,27 @@ func TestGoldenReplays(t *testing.T) {
 		}
 	}
 	restored.same(t, applied)
-	after := newRows()
-	for i, e := range unlines(t, golden(t, "recovered-entries.txt")) {
-		if r, err := ledger.New(after, nil).Apply(e); err != nil || r.Refused != 0 {
-			t.Fatalf("entry %d of the recovery: %v, %v", i, r.Refused, err)
+	for _, story := range []string{"recovered", "setback"} {
+		after := newRows()
+		for i, e := range unlines(t, golden(t, story+"-entries.txt")) {
+			if r, err := ledger.New(after, nil).Apply(e); err != nil || r.Refused != 0 {
+				t.Fatalf("%s, entry %d: %v, %v", story, i, r.Refused, err)
+			}
 		}
-	}
-	if got := table(ledger.On(after)); !bytes.Equal(got, golden(t, "recovered-state.txt")) {
-		t.Errorf("the recovery leads to another state:\n%s", got)
+		if got := table(ledger.On(after)); !bytes.Equal(got, golden(t, story+"-state.txt")) {
+			t.Errorf("%s leads to another state:\n%s", story, got)
+		}
 	}
 }
 
 // Every act that this version knows stands in the files, and decodes.
 func TestGoldenIsWhole(t *testing.T) {
 	have := map[string]bool{}
-	for line := range strings.Lines(string(golden(t, "commands.txt")) + string(golden(t, "commands2.txt")) + string(golden(t, "recovered-commands.txt"))) {
+	var all []byte
+	for _, name := range []string{"commands.txt", "commands2.txt", "commands3.txt", "recovered-commands.txt"} {
+		all = append(all, golden(t, name)...)
+	}
+	for line := range strings.Lines(string(all)) {
 		f := strings.Fields(line)
 		have[f[1]] = true
 		if len(f) < 3 {

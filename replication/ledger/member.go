@@ -156,14 +156,21 @@ func (x *turn) invite() (Outcome, Reason) {
 		m = Member{Code: NodeID(x.cmd.Subject.Name), Standing: Invited}
 		x.putMember(m)
 	}
-	var e encoder
-	e.string(string(m.Code))
-	e.time(b.Expires)
-	x.kv.Put(row(rowInvite, b.Key[:]), e.b)
+	x.putInvitation(b.Key[:], m.Code, b.Expires)
 	open = append(append(open, b.Key[:]...), be(uint64(b.Expires))...)
 	x.kv.Put(row(rowHost, []byte(x.cmd.Actor)), open)
 	return Outcome{Status: m.Standing, Head: m.Head}, NotRefused
 }
+
+func (s *State) putInvitation(key []byte, code NodeID, expires Time) {
+	var e encoder
+	e.string(string(code))
+	e.time(expires)
+	s.kv.Put(row(rowInvite, key), e.b)
+}
+
+// useInvitation leaves a row that neither decodes nor may be made anew.
+func (s *State) useInvitation(key []byte) { s.kv.Put(row(rowInvite, key), []byte{0}) }
 
 const (
 	invitationsAMember = 8
@@ -195,7 +202,7 @@ func (x *turn) request() (Outcome, Reason) {
 	if !x.fresh(b.Entry) {
 		return Outcome{}, BadTerms
 	}
-	x.kv.Put(row(rowInvite, b.Key[:]), []byte{0}) // used: it neither decodes nor may be made anew
+	x.useInvitation(b.Key[:])
 	m.Pending = &b.Entry
 	if m.Standing == Invited {
 		m.Standing = Requested

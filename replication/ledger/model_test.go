@@ -19,6 +19,8 @@ type play struct {
 	twins  *rows
 	past   []saying
 	owners map[ledger.ID]ledger.Custody
+	ended  map[ledger.ID]ledger.Stage
+	heard  map[ledger.NodeID]ledger.Time
 }
 
 type saying struct {
@@ -36,8 +38,12 @@ func TestLedgerHoldsWhateverIsSaid(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := found(rt, "MGL", "SRK", "GWA")
 		w.keys["BTR"] = signKey("BTR", 1)
+		if rapid.Bool().Draw(rt, "upgraded") {
+			w.switchTo(ledger.Version)
+		}
 		twins := newRows()
 		p := &play{world: w, rt: rt, twins: twins, twin: ledger.New(twins, nil), owners: map[ledger.ID]ledger.Custody{}}
+		p.ended, p.heard = map[ledger.ID]ledger.Stage{}, map[ledger.NodeID]ledger.Time{}
 		for _, e := range w.entries {
 			if _, err := p.twin.Apply(e); err != nil {
 				rt.Fatal(err)
@@ -55,7 +61,7 @@ func TestLedgerHoldsWhateverIsSaid(t *testing.T) {
 
 func (p *play) wait() {
 	p.now = p.now.Add(rapid.SampledFrom([]time.Duration{
-		0, time.Millisecond, time.Minute, time.Hour, time.Hour - time.Millisecond, 2 * time.Hour, ledger.SuspendedFor, ledger.Lease, -time.Hour,
+		0, time.Millisecond, time.Minute, time.Hour, time.Hour - time.Millisecond, 2 * time.Hour, ledger.SuspendedFor, ledger.Lease, -time.Hour, -ledger.Lease,
 	}).Draw(p.rt, "wait"))
 }
 
@@ -91,7 +97,7 @@ func (p *play) speak() {
 func (p *play) draw() saying {
 	rt := p.rt
 	actor := rapid.SampledFrom(players).Draw(rt, "actor")
-	switch what := rapid.IntRange(0, 19).Draw(rt, "what"); {
+	switch what := rapid.IntRange(0, 21).Draw(rt, "what"); {
 	case what < 3 && len(p.past) > 0:
 		return rapid.SampledFrom(p.past).Draw(rt, "again")
 	case what < 13:
@@ -105,6 +111,8 @@ func (p *play) draw() saying {
 	case what == 18:
 		to := rapid.SampledFrom(players).Draw(rt, "to")
 		return saying{signed: p.reassign(actor, p.drawCase(), to, p.officers[:rapid.IntRange(1, 3).Draw(rt, "officers")]...)}
+	case what > 19:
+		return saying{signed: p.setBack(actor, p.officers[:rapid.IntRange(1, 3).Draw(rt, "officers")]...)}
 	default:
 		return saying{signed: p.sign(actor, ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})}
 	}
@@ -186,6 +194,7 @@ func (p *play) drawVerdict(actor ledger.NodeID) ledger.Signed {
 // event that says so, with the epoch one higher each time.
 func (p *play) check() {
 	p.invariants()
+	p.checkTime()
 	p.state.Custodies(func(c ledger.Custody) bool {
 		before, known := p.owners[c.Case]
 		p.owners[c.Case] = c
@@ -205,4 +214,32 @@ func (p *play) check() {
 		}
 		return true
 	})
+}
+
+// checkTime holds whatever the time did: nothing that has ended revives, no row tells of a
+// moment that has not come, and a lease never counts from before its balai was heard.
+func (p *play) checkTime() {
+	_, _, now := p.state.Head()
+	if due := p.state.Due(); due != 0 && due <= now {
+		p.rt.Errorf("something is due at %d, and it is %d", due, now)
+	}
+	p.state.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
+		if was, over := p.ended[h.ID]; over && h.Stage != was {
+			p.rt.Errorf("handoff %s was %v and is %v", h.ID, was, h.Stage)
+		}
+		if h.Stage.Ended() {
+			p.ended[h.ID] = h.Stage
+		}
+		if max(h.Offered, h.Delivered, h.Read, h.Answered, h.SourceRead, h.Ended) > now {
+			p.rt.Errorf("at %d a handoff is ahead: %+v", now, h)
+		}
+		return true
+	})
+	for _, m := range p.state.Members() {
+		heard := p.state.Heard(m.Code)
+		if heard > now || heard < min(p.heard[m.Code], now) || m.Until > now.Add(ledger.SuspendedFor) {
+			p.rt.Errorf("at %d %s was heard at %d, before at %d, and is suspended until %d", now, m.Code, heard, p.heard[m.Code], m.Until)
+		}
+		p.heard[m.Code] = heard
+	}
 }

@@ -67,7 +67,7 @@ func ContentOf(b Body) Hash {
 		(&ReassignBody{To: b.To}).encode(&e)
 	case *RecoverBody:
 		(&RecoverBody{Survivor: b.Survivor, Base: b.Base, BaseHash: b.BaseHash}).encode(&e)
-	case *VerdictBody:
+	case *VerdictBody, *SetBackBody:
 		return Hash{}
 	}
 	return sha256.Sum256(e.b)
@@ -92,6 +92,8 @@ func Approved(b Body, by []Approval) {
 	case *VerdictBody:
 		b.Approvals = by
 	case *RecoverBody:
+		b.Approvals = by
+	case *SetBackBody:
 		b.Approvals = by
 	}
 }
@@ -154,6 +156,7 @@ var byCouncil = map[Act]bool{
 	Switch:   true,
 	Reassign: true,
 	Recover:  true,
+	SetBack:  true,
 }
 
 // motionsAnOfficer is how many live motions one officer may have signed.
@@ -170,7 +173,7 @@ func (x *turn) approve() (Outcome, Reason) {
 	b := x.cmd.Body.(*ApproveBody)
 	m, hash := b.Motion, b.Motion.Hash()
 	switch {
-	case !byCouncil[m.Act]:
+	case !byCouncil[m.Act] || x.realm.Version < since[m.Act]: // as a program says that lacks the act
 		return Outcome{}, BadTerms
 	case m.Subject != x.cmd.Subject || !x.live(m):
 		return Outcome{}, MovedOn

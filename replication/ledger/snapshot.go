@@ -229,7 +229,7 @@ func (s *State) replay(e decoded) error {
 	if realm, ok := s.Realm(); ok && realm.Version > Version {
 		return ErrNewer
 	}
-	if e.Time < last || e.Time > MaxStamp {
+	if e.Time < last && e.cmd.Act != SetBack || e.Time > MaxStamp {
 		return fmt.Errorf("%w: time runs backwards at event %d", ErrSnapshot, e.N)
 	}
 	if due := s.Due(); !e.Derived() && due != 0 && due <= e.Time {

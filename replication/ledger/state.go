@@ -243,10 +243,14 @@ func (v View) HeadFor(act Act, s Subject) Hash {
 	switch s.Kind {
 	case OfFederation:
 		r, _ := v.Realm()
-		if act == Seat {
+		switch act {
+		case Seat:
 			return r.SeatHead
+		case SetBack:
+			return v.lastSetBack()
+		default:
+			return r.Head
 		}
-		return r.Head
 	case OfMember:
 		m, _ := v.Member(NodeID(s.Name))
 		if byCouncil[act] || act == Approve || act == Invite || act == Request {

@@ -1,0 +1,210 @@
+package replication
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"serasi/replication/ledger"
+)
+
+// The ledger's time is the latest stamp, and what a later time has ended never revives. So
+// no single clock may move it. A leader stamps only what a second voter's clock bears out,
+// each follower judges the stamp again, and a voter that has no other beside it asks a
+// person.
+
+// Clock bounds.
+const (
+	maxSkew  = time.Minute     // beyond it a node neither leads nor stands
+	maxAhead = 5 * time.Minute // no vote for a stamp further beyond the voters' clocks
+	maxLeap  = 24 * time.Hour  // beyond what it saw pass, the only voter asks a person
+)
+
+// ErrLeap means that the only voter decides nothing until a person has confirmed its clock:
+// see ConfirmTime. It comes with ErrUnknown.
+var ErrLeap = errors.New("replication: the clock of the only voter has leapt, and nobody has confirmed it")
+
+// seenTime is how late it is for all that this node has seen. It follows the clock through
+// small steps, and runs on by itself through a leap.
+type seenTime struct {
+	mu      sync.Mutex // guards what follows
+	wall    time.Time  // zero: this folder has no note of it
+	at      time.Time  // the same moment, for durations
+	unheard time.Time  // since then no other voter's clock is known
+
+	writing sync.Mutex // guards the file
+}
+
+// stamp is the time the leader gives an entry.
+func (l *Log) stamp() ledger.Time { return ledger.At(l.conf.Clock()) }
+
+func (l *Log) skewed() bool {
+	off, known := l.conf.Skew()
+	return known && off.Abs() > maxSkew
+}
+
+// votersTime is what the voters' clocks show: their median, and this clock while too few
+// are known for one.
+func (l *Log) votersTime() ledger.Time {
+	now := l.conf.Clock()
+	if off, known := l.conf.Skew(); known {
+		now = now.Add(-off)
+	}
+	return ledger.At(now)
+}
+
+// ahead reports whether a stamp is from the future.
+func (l *Log) ahead(stamp ledger.Time) bool { return stamp > l.votersTime().Add(maxAhead) }
+
+// premature reports whether an entry is stamped with the future.
+func (l *Log) premature(e *raft.Log) bool {
+	n, ok := commandIn(e)
+	return ok && l.ahead(n.Stamp)
+}
+
+func commandIn(e *raft.Log) (n ledger.Entry, ok bool) {
+	if e.Type != raft.LogCommand {
+		return n, false
+	}
+	n, err := ledger.DecodeEntry(e.Data)
+	return n, err == nil
+}
+
+func setsBack(s ledger.Signed) bool {
+	c, err := ledger.DecodeCommand(s.Bytes)
+	return err == nil && c.Act == ledger.SetBack
+}
+
+// loneVoter reports whether a configuration has one voter only.
+func loneVoter(c raft.Configuration) bool {
+	voters := 0
+	for _, s := range c.Servers {
+		if s.Suffrage == raft.Voter {
+			voters++
+		}
+	}
+	return voters == 1
+}
+
+// onlyVoter reports whether this node votes, and no other.
+func (l *Log) onlyVoter() bool {
+	return loneVoter(l.configuration()) && (&guard{l}).votesHere(string(serverID(l.conf.Raft)), string(l.conf.Self))
+}
+
+// stampFor returns the stamp of a proposal, or why this leader holds it back. An entry that
+// the others refuse would stay in its log, and with one voter of three away nobody could
+// lead who lacks it.
+func (l *Log) stampFor(p ledger.Proposal) (ledger.Time, error) {
+	now := l.conf.Clock() // first: what is known of other clocks is dropped when this one is set
+	switch {
+	case loneVoter(l.configuration()):
+		if l.leap(now) > 0 {
+			return 0, fmt.Errorf("%w: %w", ErrUnknown, ErrLeap)
+		}
+	case !l.seconded(), !l.agreed() && setsBack(p.Signed):
+		return 0, NotLeader{}
+	}
+	return ledger.At(now), nil
+}
+
+// seconded reports whether another voter's clock is as far on as this one. Where none is
+// known it waits for one; in the end it leaves the matter to the followers, so that the
+// ledger does not depend on gossip.
+func (l *Log) seconded() bool {
+	if l.conf.Foremost == nil {
+		return true
+	}
+	ahead, known := l.conf.Foremost()
+	s := &l.seen
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if known {
+		s.unheard = time.Time{}
+		return ahead >= -maxAhead
+	}
+	if s.unheard.IsZero() {
+		s.unheard = time.Now()
+	}
+	return time.Since(s.unheard) > 3*l.conf.Timing.Heartbeat
+}
+
+// agreed reports whether this clock is known to be neither ahead of the voters' nor behind.
+func (l *Log) agreed() bool {
+	if off, known := l.conf.Skew(); known || l.conf.Foremost == nil {
+		return off.Abs() <= maxSkew
+	}
+	ahead, known := l.conf.Foremost()
+	return known && ahead.Abs() <= maxAhead
+}
+
+// leap is how far a reading of the clock lies beyond what this node saw pass, or zero if
+// that is no more than maxLeap.
+func (l *Log) leap(now time.Time) time.Duration {
+	now = now.Round(0)
+	last, s := l.book.flushed.Load().time, &l.seen
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.wall.IsZero() {
+		s.wall, s.at = now, time.Now()
+		if last != 0 { // a ledger that is followed is never quiet for longer
+			s.wall = last.Time().Add(l.conf.Timing.TickEvery)
+		}
+	}
+	s.wall, s.at = s.wall.Add(time.Since(s.at)), time.Now()
+	if by := min(now.Sub(s.wall), now.Sub(last.Time())); by > maxLeap {
+		return by
+	}
+	if ledger.At(now) >= last { // else it may be a clock without a battery, which is set in a moment
+		s.wall = now
+	}
+	return 0
+}
+
+// unconfirmed is the leap about which this node asks a person, or zero.
+func (l *Log) unconfirmed() time.Duration {
+	if !l.onlyVoter() {
+		return 0
+	}
+	return l.leap(l.conf.Clock())
+}
+
+// ConfirmTime takes a person's word that it is now that late. The only voter then goes on,
+// as long as its clock is not a day beyond it.
+func (l *Log) ConfirmTime(now time.Time) error {
+	l.seen.mu.Lock()
+	l.seen.wall, l.seen.at = now.Round(0), time.Now()
+	l.seen.mu.Unlock()
+	return l.writeSeenTime()
+}
+
+func (l *Log) seenTimePath() string { return filepath.Join(l.conf.Dir, "time") }
+
+// writeSeenTime notes how late it is, so that after a start only the time without power
+// counts as not seen.
+func (l *Log) writeSeenTime() error {
+	s := &l.seen
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	l.leap(l.conf.Clock())
+	s.mu.Lock()
+	wall := s.wall
+	s.mu.Unlock()
+	return writeWhole(l.seenTimePath(), wall.UTC().Format(time.RFC3339)+"\n")
+}
+
+// readSeenTime reads that note. One that cannot be read is none: the ledger's own time
+// serves then.
+func (l *Log) readSeenTime() {
+	b, err := os.ReadFile(l.seenTimePath())
+	if err != nil || len(b) == 0 {
+		return
+	}
+	if wall, err := time.Parse(time.RFC3339, string(b[:len(b)-1])); err == nil {
+		l.seen.wall, l.seen.at = wall, time.Now()
+	}
+}
