@@ -103,6 +103,10 @@ type Config struct {
 	// now, and for how long. Gossip tells the other members. It may be nil.
 	Missing func() map[string]time.Duration
 
+	// Statements names the topics under which this node keeps a signed statement of each
+	// member, with those that it kept before a restart. WayTopic is always kept.
+	Statements map[string][]Entry
+
 	Known []Entry          // directory from before a restart; may be empty
 	Now   func() time.Time // the node's wall clock; nil means time.Now
 	Log   *slog.Logger     // nil means none

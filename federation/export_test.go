@@ -68,7 +68,7 @@ func RecodeEntry(b []byte) ([]byte, error) {
 
 // SignEntry signs e as its owner would.
 func SignEntry(e Entry, sign func([]byte) []byte) Entry {
-	e.Sig = sign(e.signed())
+	e.Sig = sign(e.signed(directoryTopic))
 	return e
 }
 

@@ -42,6 +42,13 @@ type Peer struct {
 	// Missed says how long voters that normally hear it all the time have not heard it, by
 	// their codes.
 	Missed map[string]time.Duration
+
+	// What it says of how it is reached; all zero if it has said nothing.
+	Closed   bool     // nobody can dial it
+	Carriers []string // members to which it holds a line
+	Carries  bool     // it can be dialled, and carries for others
+	NoCases  bool     // it only carries and votes
+	Older    bool     // its program is of a release without carriers
 }
 
 // Gossip is this node's part in the federation's gossip. Use it from any
@@ -54,7 +61,9 @@ type Gossip struct {
 	list   *memberlist.Memberlist
 	view   *view
 	wire   *transport
-	dir    *directory
+	dir    *board
+	boards *statements
+	way    ownWay
 	at     atomic.Pointer[Position] // where this node last was
 
 	ctx  context.Context // ends with Close
@@ -81,12 +90,14 @@ func Open(c Config) (*Gossip, error) {
 		g.stop()
 		return nil, fmt.Errorf("gossip: %w", err)
 	}
-	g.dir = newDirectory(c, g.view.ring)
-	g.wire = newTransport(g.ctx, c, g.view, g.dir)
+	g.way.doubts = make(chan struct{}, 1)
+	g.boards = newStatements(c, g.view)
+	g.dir = g.boards.boards[directoryTopic]
+	g.wire = newTransport(g.ctx, c, g.view, g.boards)
 	g.wire.fresh = g.freshMeta
 
 	conf := c.memberlistConfig()
-	conf.Transport, conf.Delegate, conf.Alive, conf.Events = g.wire, delegate{g.view, g.dir}, g.view, g.view
+	conf.Transport, conf.Delegate, conf.Alive, conf.Events = g.wire, delegate{g.view, g.dir, g.hear}, g.view, g.view
 	conf.Ping = g.view
 	conf.LogOutput = logWriter{c.Log}
 	list, err := memberlist.Create(conf)
@@ -96,7 +107,10 @@ func Open(c Config) (*Gossip, error) {
 	}
 	g.list = list
 	c.Port.SetHint(g.view.addrOf)
+	c.Port.SetGuide(guide{g})
 	g.wg.Go(g.spread)
+	g.wg.Go(g.spreadStatements)
+	g.wg.Go(g.compareStatements)
 	g.wg.Go(g.rejoin)
 	g.wg.Go(g.runClockChecks)
 	g.wg.Go(g.tellMissing)
@@ -120,7 +134,11 @@ func (g *Gossip) Peers() []Peer {
 	var all []Peer
 	for _, m := range g.conf.Port.Registry().Peers() {
 		if m.ID != g.self {
-			all = append(all, g.view.peer(m.ID))
+			p := g.view.peer(m.ID)
+			if w, said := g.wayOf(m.ID); said {
+				p.Closed, p.Carriers, p.Carries, p.NoCases, p.Older = w.Closed, w.Carriers, w.Carries, w.NoCases, false
+			}
+			all = append(all, p)
 		}
 	}
 	return all
@@ -165,6 +183,24 @@ func (g *Gossip) Publish(body []byte) error { return g.dir.publish(body) }
 // their codes. Store them if they should outlive a restart; Config.Known takes
 // them back.
 func (g *Gossip) Directory() []Entry { return g.dir.all() }
+
+// hear takes a message that came beside memberlist's own. One of an unknown kind is passed over.
+func (g *Gossip) hear(b []byte) {
+	switch {
+	case len(b) == 0:
+	case b[0] == newsMissing:
+		_ = g.view.hearMissing(b)
+	case b[0] == newsStatement:
+		g.boards.hear(b[1:])
+	case b[0] == newsDoubt:
+		g.way.doubt()
+	}
+}
+
+// tell sends such a message to one member, as a packet: it may be lost.
+func (g *Gossip) tell(id string, b []byte) {
+	_ = g.list.SendToAddress(memberlist.Address{Addr: g.wire.placeholder(), Name: nodeName(id, 0)}, b)
+}
 
 // renew signs a meta of this node with where it is now.
 func (g *Gossip) renew() error {

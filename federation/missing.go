@@ -8,8 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/hashicorp/memberlist"
-
 	"serasi/federation/link"
 )
 
@@ -109,7 +107,7 @@ func (v *view) keepMissing(m missingVoters, raw []byte) {
 	v.mu.Lock()
 	v.reports[m.by] = r
 	v.mu.Unlock()
-	v.news.QueueBroadcast(&missingNews{m.by, bytes.Clone(raw)})
+	v.news.QueueBroadcast(&rumour{"missed by " + m.by, bytes.Clone(raw)})
 	v.ring()
 }
 
@@ -163,21 +161,3 @@ func (g *Gossip) tellMissing() {
 		told, rounds = codes, 0
 	}
 }
-
-// missingNews is such a message on its way through the federation.
-type missingNews struct {
-	by  string
-	raw []byte
-}
-
-// Invalidates implements memberlist.Broadcast: the newest of each voter goes on.
-func (n *missingNews) Invalidates(other memberlist.Broadcast) bool {
-	old, ok := other.(*missingNews)
-	return ok && old.by == n.by
-}
-
-// Message implements memberlist.Broadcast.
-func (n *missingNews) Message() []byte { return n.raw }
-
-// Finished implements memberlist.Broadcast.
-func (n *missingNews) Finished() {}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -20,7 +21,10 @@ const (
 const (
 	reachFound   byte = 1 // the asker is there
 	reachNot     byte = 2 // it is not
-	reachNothing byte = 3 // nothing can be said: a person told this member to dial elsewhere, or it has too much to do
+	reachNothing byte = 3 // nothing can be said: this member has too much to do
+	// A person told this member to dial elsewhere, and the asker is there. Earlier releases
+	// say reachNothing, and take this for it.
+	reachElsewhere byte = 4
 )
 
 // ErrNoAnswer means that a member could not say whether an address leads to us. A
@@ -35,7 +39,8 @@ func (g *Gossip) Reach(ctx context.Context, id, addr string) (found bool, seen s
 	if err := link.CheckAddr(addr); err != nil {
 		return false, "", err
 	}
-	return g.wire.reach(ctx, id, addr)
+	a, err := g.wire.reach(ctx, id, addr)
+	return a.said == reachFound, a.seen, err
 }
 
 // Speak tells all members what this node says of itself now, in place of waiting for
@@ -51,10 +56,17 @@ func (g *Gossip) Speak() {
 	_ = g.list.UpdateNode(g.timing.Gossip)
 }
 
-func (t *transport) reach(ctx context.Context, id, addr string) (found bool, seen string, err error) {
+// reached is the answer of a member that was asked to dial an address.
+type reached struct {
+	said    byte
+	seen    string
+	carried bool // the question went through a carrier
+}
+
+func (t *transport) reach(ctx context.Context, id, addr string) (a reached, err error) {
 	c, err := t.dial(ctx, id, kindReach, t.timing.Patience)
 	if err != nil {
-		return false, "", err
+		return a, err
 	}
 	h := closeWithContext(ctx, c)
 	defer func() { _ = h.Close() }()
@@ -64,16 +76,19 @@ func (t *transport) reach(ctx context.Context, id, addr string) (found bool, see
 		_, b, err = readFrame(c, reachLimit)
 	}
 	if err != nil { // it does not know the question and hung up, maybe before it was all said
-		return false, "", errors.Join(ErrNoAnswer, err)
+		return a, errors.Join(ErrNoAnswer, err)
 	}
 	r := link.Message{Rest: b}
-	version, said := r.Byte(), r.Byte()
-	seen = r.Short()
-	if r.Fault || version != reachVersion || said != reachFound && said != reachNot {
-		return false, seen, ErrNoAnswer
+	version := r.Byte()
+	a = reached{said: r.Byte(), seen: r.Short(), carried: c.Via() != ""}
+	if r.Fault || version != reachVersion {
+		return reached{}, ErrNoAnswer
+	}
+	if a.said != reachFound && a.said != reachNot {
+		return a, ErrNoAnswer
 	}
 	t.view.heard(id)
-	return said == reachFound, seen, nil
+	return a, nil
 }
 
 // answerReach dials an address for the member at the other end of c, which says that it is
@@ -99,6 +114,9 @@ func (t *transport) answerReach(c *link.Conn) error {
 	default:
 	}
 	seen, _, _ := net.SplitHostPort(c.RemoteAddr().String())
+	if c.Via() != "" {
+		seen = ""
+	}
 	_ = c.SetDeadline(time.Now().Add(t.timing.Patience))
 	return writeFrame(c, kindReach, append([]byte{reachVersion, said, byte(len(seen))}, seen...))
 }
@@ -109,7 +127,9 @@ func (t *transport) try(id, addr string) byte {
 	switch err := t.port.Try(ctx, id, addr, link.Gossip); {
 	case err == nil:
 		return reachFound
-	case errors.Is(err, link.ErrElsewhere) || t.ctx.Err() != nil:
+	case errors.Is(err, link.ErrElsewhere):
+		return reachElsewhere
+	case t.ctx.Err() != nil:
 		return reachNothing
 	}
 	return reachNot
@@ -123,23 +143,33 @@ type Trial struct {
 	Away    int      // members that could not be asked
 	Seen    []string // hosts that we seem to come from
 	Members int      // all others
+	// Elsewhere counts those of the silent who reach this node at an address that a person
+	// gave them.
+	Elsewhere int
 }
 
 // Try asks some members, voters first, whether addr leads to this node. It ends as
 // soon as one has found it.
-func (g *Gossip) Try(ctx context.Context, addr string) (t Trial) {
+func (g *Gossip) Try(ctx context.Context, addr string) Trial { return g.try(ctx, addr, false) }
+
+// Survey is Try that hears all who are asked.
+func (g *Gossip) Survey(ctx context.Context, addr string) Trial { return g.try(ctx, addr, true) }
+
+func (g *Gossip) try(ctx context.Context, addr string, toTheEnd bool) (t Trial) {
 	const atMost = 8
-	var first, rest []string
+	var first, rest, last []string
 	for _, m := range g.conf.Port.Registry().Peers() {
 		switch {
 		case m.ID == g.self:
+		case g.Closed(m.ID):
+			last = append(last, m.ID)
 		case m.Voter:
 			first = append(first, m.ID)
 		default:
 			rest = append(rest, m.ID)
 		}
 	}
-	all := append(first, rest...)
+	all := slices.Concat(first, rest, last)
 	t.Members = len(all)
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -147,20 +177,23 @@ func (g *Gossip) Try(ctx context.Context, addr string) (t Trial) {
 	var wg sync.WaitGroup
 	for _, id := range all[:min(len(all), atMost)] {
 		wg.Go(func() {
-			found, seen, err := g.Reach(ctx, id, addr)
+			a, err := g.wire.reach(ctx, id, addr)
 			mu.Lock()
 			defer mu.Unlock()
-			if seen != "" {
-				t.Seen = append(t.Seen, seen)
+			if a.seen != "" {
+				t.Seen = append(t.Seen, a.seen)
 			}
 			switch {
-			case err == nil && found:
-				t.Found = append(t.Found, id)
-				cancel()
-			case err == nil:
+			case a.said == reachFound:
+				if t.Found = append(t.Found, id); !toTheEnd {
+					cancel()
+				}
+			case a.said == reachNot && !a.carried: // a carried member's own line may let little out
 				t.Lost = append(t.Lost, id)
-			case errors.Is(err, ErrNoAnswer):
-				t.Silent++
+			case err == nil || errors.Is(err, ErrNoAnswer):
+				if t.Silent++; a.said == reachElsewhere {
+					t.Elsewhere++
+				}
 			default:
 				t.Away++
 			}

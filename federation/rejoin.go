@@ -18,7 +18,7 @@ func (g *Gossip) rejoin() {
 	for {
 		changed := g.conf.Port.Registry().Changed()
 		g.view.prune()
-		g.dir.prune()
+		g.boards.prune()
 		g.wire.prune()
 		g.joinDue(tries)
 		select {

@@ -27,7 +27,8 @@ type transport struct {
 	port   *link.Port
 	ln     net.Listener
 	view   *view
-	dir    *directory
+	dir    *board
+	boards *statements
 	timing Timing
 	log    *slog.Logger
 	fresh  func() []byte // the meta of this node, signed now
@@ -46,9 +47,9 @@ type transport struct {
 	closed bool
 }
 
-func newTransport(outward context.Context, c Config, v *view, d *directory) *transport {
+func newTransport(outward context.Context, c Config, v *view, s *statements) *transport {
 	t := &transport{
-		port: c.Port, ln: c.Port.Listener(link.Gossip), view: v, dir: d, timing: c.timing(), log: c.Log,
+		port: c.Port, ln: c.Port.Listener(link.Gossip), view: v, dir: s.boards[directoryTopic], boards: s, timing: c.timing(), log: c.Log,
 		packets: make(chan *memberlist.Packet, packetsWaiting), streams: make(chan net.Conn, streamsWaiting),
 		outward: outward, boxes: map[string]*peerOutbox{}, tries: make(chan struct{}, triesAtOnce),
 	}
@@ -118,6 +119,8 @@ func (t *transport) serve(c *link.Conn) {
 		err = t.answerDirectory(c)
 	case kindReach:
 		err = t.answerReach(c)
+	case kindStatements:
+		err = t.boards.compare(c, t.timing.Patience, false)
 	default:
 		err = fmt.Errorf("unknown kind of connection %#x", kind[0])
 	}
@@ -135,6 +138,9 @@ func (t *transport) readPackets(c *link.Conn) error {
 			return err
 		}
 		t.view.heard(c.Peer())
+		if now := time.Now(); c.Via() == "" {
+			t.view.directly.Store(&now)
+		}
 		switch kind {
 		case framePacket:
 			select {

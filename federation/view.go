@@ -33,7 +33,8 @@ type view struct {
 	doubts   chan struct{} // holds at most one token: a clock must be asked for
 	news     *memberlist.TransmitLimitedQueue
 
-	members atomic.Int32 // of the federation, this node included
+	members  atomic.Int32              // of the federation, this node included
+	directly atomic.Pointer[time.Time] // when a packet last came without a carrier
 
 	mu         sync.Mutex // guards all below, never held while verifying
 	own        []byte     // signed meta of this node
@@ -54,6 +55,7 @@ type sighting struct {
 	beaten time.Time       // when the last beat came, for durations
 	rtt    time.Duration
 	clock  clock
+	older  bool // it hung up at a comparison of statements
 }
 
 func newView(c Config, name string) *view {
@@ -253,7 +255,7 @@ func (v *view) peer(id string) Peer {
 	}
 	p := Peer{
 		ID: id, Incarnation: s.meta.incarnation, Addr: s.meta.addr, State: Away,
-		LastHeard: s.heard, RoundTrip: s.rtt, Position: s.meta.at,
+		LastHeard: s.heard, RoundTrip: s.rtt, Position: s.meta.at, Older: s.older,
 	}
 	if !s.since.IsZero() {
 		p.Quiet = time.Since(s.since)
@@ -347,7 +349,8 @@ func (v *view) NotifyPingComplete(n *memberlist.Node, rtt time.Duration, _ []byt
 // delegate gives memberlist our meta and the digest of the directory.
 type delegate struct {
 	view *view
-	dir  *directory
+	dir  *board
+	hear func([]byte)
 }
 
 // NodeMeta implements memberlist.Delegate.
@@ -355,7 +358,7 @@ func (d delegate) NodeMeta(int) []byte { return d.view.ownMeta() }
 
 // NotifyMsg implements memberlist.Delegate. Released nodes of this version pass
 // over such messages, so one that is not understood here is passed over, too.
-func (d delegate) NotifyMsg(b []byte) { _ = d.view.hearMissing(bytes.Clone(b)) }
+func (d delegate) NotifyMsg(b []byte) { d.hear(bytes.Clone(b)) }
 
 // GetBroadcasts implements memberlist.Delegate.
 func (d delegate) GetBroadcasts(overhead, limit int) [][]byte {

@@ -32,16 +32,24 @@ func splitName(name string) (id string, incarnation uint32, err error) {
 
 // The first byte of a gossip connection says what it carries.
 const (
-	kindPackets   byte = 'p' // frames from the dialler, until one side closes
-	kindStream    byte = 's' // one exchange of memberlist
-	kindDirectory byte = 'd' // one question for entries of the directory
-	kindReach     byte = 'r' // one question whether an address leads to the dialler
+	kindPackets    byte = 'p' // frames from the dialler, until one side closes
+	kindStream     byte = 's' // one exchange of memberlist
+	kindDirectory  byte = 'd' // one question for entries of the directory
+	kindReach      byte = 'r' // one question whether an address leads to the dialler
+	kindStatements byte = 't' // one comparison of all statements; earlier releases hang up
 )
 
 // The first byte of a frame says what is in it.
 const (
 	framePacket byte = 'm' // a packet of memberlist
 	frameBeat   byte = 'b' // the sender's meta, fresh
+)
+
+// The first byte of a message beside memberlist's own says what it is.
+const (
+	newsMissing   byte = missingVersion
+	newsStatement byte = 's'
+	newsDoubt     byte = '?' // somebody could not dial the receiver
 )
 
 const maxFrame = 64 << 10 // bytes; memberlist sends about 1,400

@@ -65,11 +65,11 @@ func TestAddressIsTriedBeforeItCounts(t *testing.T) {
 		t.Errorf("others dial %s, want %s", at, other)
 	}
 
-	// The node now listens where nobody would look for it, and reports that nobody finds it.
+	// The node now listens where nobody would look for it, and is carried.
 	mgl.Stop()
 	mgl.Adjust(func(cfg *node.Config) { cfg.Listen = net.JoinHostPort("127.0.0.2", port) })
 	mgl.Start()
-	c.WaitFor("the node to be lost", func() bool { return slices.Contains(mgl.Checkup().Codes(), "address.lost") })
+	c.WaitFor("the node to be carried", func() bool { m := c.Of("SRK").Member("MGL"); return m.Carried && len(m.Carriers) == 2 })
 
 	// The machine moves while the node is off: the node finds its new address.
 	mgl.Stop()
@@ -78,6 +78,7 @@ func TestAddressIsTriedBeforeItCounts(t *testing.T) {
 	mgl.Start()
 	c.WaitFor("the others to know where it went", func() bool { return address("SRK") == moved && address("BKS") == moved })
 	mgl.WaitLevel()
+	c.WaitFor("the node to be dialled again", func() bool { return !c.Of("SRK").Member("MGL").Carried })
 	if found := mgl.Checkup(); found.Has("address.lost") {
 		t.Errorf("it is found, and says %v", found.Codes())
 	}

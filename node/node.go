@@ -201,7 +201,7 @@ func withRemedy(err error) error {
 }
 
 // Adjust gives a running node what it can take of new settings: the budget of
-// proposals, the room to keep free on the disk, and the certificates for staff and
+// proposals, what it carries for others, the room to keep free on the disk, and the certificates for staff and
 // public, which it reads again even if the names are the old ones. It ignores the rest of
 // cfg. With an error nothing changes; the error is Invalid if the certificate is.
 func (n *Node) Adjust(cfg Config) error {
@@ -217,6 +217,7 @@ func (n *Node) Adjust(cfg Config) error {
 	}
 	if conn := n.member.Connection(); conn != nil {
 		conn.Ledger().SetBudget(cfg.Tuning.Budget)
+		conn.SetCarrying(cfg)
 	}
 	n.folder.DB.SetMinFree(cfg.Tuning.MinFree)
 	return nil

@@ -76,6 +76,7 @@ func (n *Node) openCases() (err error) {
 	}
 	n.index = search.New()
 	conf := f.CaseConfig(n.index)
+	conf.NoCases = f.Config.NoCases
 	conf.Tell, conf.Off = n.accounts.TellLead, n.member.ClockIsOff
 	// Cases and handoffs call each other, and n.handoffs does not exist yet.
 	conf.Lets = func(c casework.Case) error { return n.handoffs.Editable(c) }
@@ -110,6 +111,7 @@ func (n *Node) openHandoffs() (err error) {
 		Trail:      f.Trail(),
 		Files:      packetFiles{f.DB},
 		Peers:      n.member,
+		NoCases:    n.member.HoldsNoCases,
 		Courier:    n.courier,
 		Sign:       f.ID.SignCommand,
 		Clock:      f.Clock,

@@ -126,6 +126,11 @@ type Config struct {
 	// one, false if none is known. With nil only the followers judge a leader's stamps.
 	Foremost func() (time.Duration, bool)
 
+	// Closed reports whether nobody can dial a member, this one included, so that it is
+	// reached through others at best. Such a member gives way to those that can be
+	// dialled, as leader and as voter. It must not block; nil means that all can.
+	Closed func(ledger.NodeID) bool
+
 	Budget            Budget
 	SnapshotThreshold uint64 // entries between two snapshots; default 20,000
 	TrailingLogs      uint64 // entries kept behind a snapshot; default 50,000, a week of absence
@@ -193,6 +198,9 @@ func (c Config) filled() Config {
 	}
 	if c.Skew == nil {
 		c.Skew = func() (time.Duration, bool) { return 0, false }
+	}
+	if c.Closed == nil {
+		c.Closed = func(ledger.NodeID) bool { return false }
 	}
 	c.Budget = c.Budget.filled()
 	c.SnapshotThreshold = cmp.Or(c.SnapshotThreshold, 20_000)

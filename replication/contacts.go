@@ -20,6 +20,8 @@ type contact struct {
 	obeyed  time.Time // when we made the last call in which it followed us as leader,
 	term    uint64    // of this term
 	since   time.Time // reachable and caught up without a break since then
+	kept    time.Time // when it last had all that was committed, or more than before,
+	had     uint64    // and its match then
 	verdict verdict   // on us
 	greeted bool      // verdict is known
 }

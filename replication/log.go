@@ -32,6 +32,7 @@ type Log struct {
 	course       learningState
 	leadership   atomic.Pointer[leadership]
 	budgets      budgets
+	ways         ways
 	latency      durations
 	seen         seenTime
 	housekeeping housekeeping
@@ -97,6 +98,7 @@ func Open(c Config) (*Log, error) {
 	l.wg.Go(l.runHousekeeping)
 	l.wg.Go(func() { l.confirmPosition(); l.leadIfOnlyVoter() })
 	l.wg.Go(l.runLearner)
+	l.wg.Go(l.watchWays)
 	l.wg.Go(l.watchLeader)
 	return l, nil
 }
@@ -268,7 +270,7 @@ func (l *Log) leader() string {
 
 // mustNotLead reports whether this node must neither lead nor stand for election.
 func (l *Log) mustNotLead() bool {
-	return !l.started.Load() || l.hearing.Load() || l.skewed() || l.untimely.Load()
+	return !l.started.Load() || l.hearing.Load() || l.ways.yields.Load() || l.skewed() || l.untimely.Load()
 }
 
 func (l *Log) configuration() raft.Configuration {

@@ -107,11 +107,11 @@ func (l *Log) changeOnce(ctx context.Context) error {
 func (l *Log) caughtUp(code string) bool {
 	const lag = 256
 	k := l.trans.peers.get(code)
-	return time.Since(k.at) < 3*l.conf.Timing.Heartbeat && k.match > 0 && k.match+lag >= l.raft.CommitIndex()
+	return time.Since(k.obeyed) < 3*l.conf.Timing.Heartbeat && k.match > 0 && k.match+lag >= l.raft.CommitIndex()
 }
 
-// candidates are the members that have been well for PromoteAfter, the longest
-// first.
+// candidates are the members that have been well for PromoteAfter: those that can be
+// dialled first, and among them the longest.
 func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
 	type steady struct {
 		code  ledger.NodeID
@@ -129,10 +129,15 @@ func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
 	slices.SortFunc(all, func(a, b steady) int {
 		return cmp.Or(a.since.Compare(b.since), cmp.Compare(a.code, b.code))
 	})
+	var closed []ledger.NodeID
 	for _, s := range all {
-		codes = append(codes, s.code)
+		if l.conf.Closed(s.code) {
+			closed = append(closed, s.code)
+		} else {
+			codes = append(codes, s.code)
+		}
 	}
-	return codes
+	return append(codes, closed...)
 }
 
 // seat proposes who votes: more, while seats are free and there are always an
@@ -173,19 +178,20 @@ func grown(voters, free []ledger.NodeID, seats int) []ledger.NodeID {
 	return append(slices.Clone(voters), free[:n-len(voters)]...)
 }
 
-// exchanged returns the voters with by in place of one that has long been away, or nil.
+// exchanged returns the voters with by in place of one that has long not followed, or
+// else of one that has long been closed while by is not; or nil.
 func (l *Log) exchanged(voters []ledger.NodeID, by ledger.NodeID) []ledger.NodeID {
-	for i, code := range voters {
-		k := l.trans.peers.get(string(code))
-		last := k.at
-		if last.Before(l.housekeeping.since) {
-			last = l.housekeeping.since
-		}
-		if code != l.conf.Self && time.Since(last) > l.conf.Timing.AwayAfter {
-			next := slices.Clone(voters)
-			next[i] = by
-			return next
-		}
+	after := l.conf.Timing.AwayAfter
+	at := slices.IndexFunc(voters, func(code ledger.NodeID) bool {
+		return code != l.conf.Self && l.astray(l.trans.peers.get(string(code))) > after
+	})
+	if at < 0 && !l.conf.Closed(by) {
+		at = slices.IndexFunc(voters, func(code ledger.NodeID) bool { return l.ways.closedFor(code) > after })
 	}
-	return nil
+	if at < 0 {
+		return nil
+	}
+	next := slices.Clone(voters)
+	next[at] = by
+	return next
 }

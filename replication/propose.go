@@ -53,9 +53,11 @@ func (l *Log) attempt(ctx context.Context, p ledger.Proposal) (ledger.Result, er
 	if leader == "" || leader == string(l.conf.Self) || l.conf.Forward == nil {
 		return ledger.Result{}, NotLeader{}
 	}
+	asked := l.leadership.Load()
 	ctx, end := l.whileLeads(ctx, leader)
 	b, err := l.conf.Forward.Propose(ctx, leader, p.Encode())
 	deposed := end()
+	l.ways.noteAnswer(asked, err)
 	if none := (NotLeader{}); errors.As(err, &none) || err != nil && deposed {
 		return ledger.Result{}, none // the same bytes go to the next one
 	}

@@ -51,8 +51,11 @@ type Status struct {
 	LastContact time.Duration
 	Peers       []Peer // all other members in the raft group, by code
 
-	Halted  string   // why the ledger is not followed any more; empty if it is
-	Skewed  bool     // this clock is off: the node neither leads nor stands
+	Halted string // why the ledger is not followed any more; empty if it is
+	Skewed bool   // this clock is off: the node neither leads nor stands
+	// Unanswered says that the last command for the present leader got no answer.
+	Unanswered bool
+
 	Diverge bool     // most voters tell another history
 	Odd     []string // codes of peers whose history differs from ours
 	Regress []string // codes of peers that remember more of us than we do
@@ -77,6 +80,9 @@ type Peer struct {
 	Voter bool          // in the raft configuration
 	Age   time.Duration // since its last answer to us, or its last call; negative if never
 	Match uint64        // at the leader: last entry it has for certain
+	// Astray says at the leader for how long it has not followed: it gave no answer, or is
+	// behind and got no further.
+	Astray time.Duration
 }
 
 // Spread is the middle and the bad end of recent durations.
@@ -104,6 +110,7 @@ func (l *Log) Status() Status {
 		Skewed:        l.skewed(),
 		Stalled:       l.stalled.Load(),
 		Leap:          l.unconfirmed(),
+		Unanswered:    l.ways.unanswered.Load() == l.leadership.Load(),
 		Diverge:       l.Diverged(),
 		Odd:           l.divergentPeers(),
 		Regress:       l.trans.peers.regressing(),
@@ -162,7 +169,7 @@ func (l *Log) peer(srv raft.Server) Peer {
 		p.Age = time.Since(k.at)
 	}
 	if l.leads() {
-		p.Match = k.match
+		p.Match, p.Astray = k.match, l.astray(k)
 	}
 	return p
 }

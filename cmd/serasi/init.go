@@ -261,12 +261,21 @@ func (a *app) showMade(made node.Made) error {
 		Fingerprint string `json:"fingerprint,omitempty"`
 		FirstCode   string `json:"firstCode,omitempty"`
 		Address     string `json:"address,omitempty"`
+		Way         string `json:"way,omitempty"`
 	}(made)
+	reached := map[string]string{
+		"direct":  a.t("langsung: balai lain sudah mencoba alamat ini", "directly: another balai has tried this address"),
+		"carried": a.t("lewat balai lain, karena dari luar tidak ada jalan masuk; tidak ada yang perlu disetel", "through other balai, because there is no way in from outside; nothing has to be set up"),
+	}[made.Way]
+	if made.Way == "carried" {
+		made.Address = "" // nobody can dial it
+	}
 	err := a.facts(v,
 		a.t("Balai", "Balai"), made.Code,
 		a.t("Federasi", "Federation"), made.Federation,
 		a.t("Sidik (bacakan lewat telepon)", "Fingerprint (read it out on the telephone)"), made.Fingerprint,
 		a.t("Alamat bagi balai lain", "Address for other balai"), made.Address,
+		a.t("Dihubungi", "Reached"), reached,
 		a.t("Kode akun pertama", "Code of the first account"), made.FirstCode,
 	)
 	if a.dry {

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -37,7 +38,7 @@ func (a *app) memberList() *cobra.Command {
 			for _, m := range l.Items {
 				rows = append(rows, []string{
 					m.Code, a.code(m.Standing), a.raftRole(m), yesNo(m.Reachable, a.t("terhubung", "connected"), a.t("tak terdengar", "not heard")),
-					ifPositive(m.Applied), m.Address, yesNo(m.Needed > 0, fmt.Sprintf("%d/%d", m.Approvals, m.Needed), ""), m.Version,
+					ifPositive(m.Applied), a.wayTo(m), yesNo(m.Needed > 0, fmt.Sprintf("%d/%d", m.Approvals, m.Needed), ""), m.Version,
 				})
 			}
 			columns := a.columns(
@@ -53,6 +54,17 @@ func (a *app) memberList() *cobra.Command {
 			return nil
 		}),
 	}
+}
+
+// wayTo is the address of a member, or who carries it if nobody can dial it.
+func (a *app) wayTo(m client.Member) string {
+	switch {
+	case !m.Carried:
+		return m.Address
+	case len(m.Carriers) == 0:
+		return a.t("tak ada jalan masuk", "no way in")
+	}
+	return a.t("lewat ", "through ") + strings.Join(m.Carriers, ", ")
 }
 
 func (a *app) raftRole(m client.Member) string {
@@ -79,7 +91,7 @@ func (a *app) memberShow() *cobra.Command {
 				all = append(all, m.Code)
 				if m.Code == args[0] {
 					return a.facts(m, "Balai", m.Code, a.t("Keadaan", "Standing"), a.code(m.Standing), a.t("Peran", "Part"), a.raftRole(m),
-						a.t("Alamat", "Address"), m.Address, a.t("Versi program", "Program version"), m.Version, a.t("Sejak", "Since"), when(m.Since), a.t("Sampai", "Until"), when(m.Until),
+						a.t("Alamat", "Address"), a.wayTo(m), a.t("Versi program", "Program version"), m.Version, a.t("Sejak", "Since"), when(m.Since), a.t("Sampai", "Until"), when(m.Until),
 						a.t("Terakhir terdengar", "Last heard"), when(m.Heard), a.t("Kunci", "Key"), m.Key)
 				}
 			}

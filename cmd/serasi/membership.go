@@ -208,6 +208,11 @@ func (a *app) reasonsToStay(why []string) string {
 		"files":    a.t("ada kasus terbuka di sini: serahkan atau akhiri (serasi case list --state open)", "cases are open here: hand them on or end them (serasi case list --state open)"),
 		"handoffs": a.t("ada rujukan yang belum selesai (serasi handoff list)", "handoffs are not over (serasi handoff list)"),
 		"outbox":   a.t("ada yang menunggu di antrean (serasi outbox)", "the outbox holds something (serasi outbox)"),
+		"orders":   a.t("ada pesanan alat bantu yang masih berjalan (serasi device list)", "orders of devices are open (serasi device list)"),
+		"requests": a.t("ada permintaan yang diteruskan dan belum dijawab (serasi request list)", "passed requests have no answer (serasi request list)"),
+		"lists":    a.t("ada daftar bencana yang belum ditutup (serasi trip list)", "a disaster list is not closed (serasi trip list)"),
+		"addenda":  a.t("ada adendum yang belum sampai ke balai pemegang kasus", "addenda have not reached the balai that has their case"),
+		"messages": a.t("ada pesan yang belum sampai ke balai lain", "messages have not reached another balai"),
 		"voter":    a.t("ia satu-satunya pemilih (serasi voters)", "it is the only voter (serasi voters)"),
 		"version":  a.t("versi 2 belum berlaku (serasi switch 2)", "version 2 is not in force (serasi switch 2)"),
 	}

@@ -52,6 +52,7 @@ func (r *runner) reload(n *node.Node, cfg *node.Config) {
 	live, restart := r.now.Changed(next.Reading)
 	r.level.Set(levelOf(next.LogLevel))
 	cfg.Tuning.Budget, cfg.Tuning.MinFree, cfg.Certificate, cfg.CertKey = fresh.Tuning.Budget, fresh.Tuning.MinFree, fresh.Certificate, fresh.CertKey
+	cfg.NoCarry, cfg.CarryPerDay = fresh.NoCarry, fresh.CarryPerDay
 	if len(live) > 0 {
 		r.tell(r.t("Setelan baru berlaku: %s", "New settings are in force: %s"), strings.Join(live, ", "))
 	}
@@ -63,5 +64,6 @@ func (r *runner) reload(n *node.Node, cfg *node.Config) {
 	}
 	// r.now keeps the old values of settings that need a restart, so the next reload names them again.
 	r.now.PerSecond, r.now.Burst, r.now.MinFree, r.now.LogLevel = next.PerSecond, next.Burst, next.MinFree, next.LogLevel
+	r.now.Carry, r.now.CarryPerDay = next.Carry, next.CarryPerDay
 	r.now.Certificate, r.now.CertificateKey = next.Certificate, next.CertificateKey
 }

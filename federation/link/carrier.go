@@ -1,133 +1,376 @@
 package link
 
 import (
-	"bytes"
-	"crypto/ed25519"
-	"crypto/sha256"
-	"crypto/x509"
-	"crypto/x509/pkix"
+	"context"
+	"encoding/binary"
 	"errors"
-	"fmt"
-	"math/big"
-	"slices"
-	"strings"
+	"io"
+	"net"
+	"sync"
 	"time"
 )
 
 const (
-	maxID      = 32   // bytes of a balai code
-	maxCarrier = 1024 // bytes of a certificate; ours have about 350
-	domain     = ".node.serasi.internal"
+	linesAtMost = 64 // members that one carrier carries
+	ringTimeout = 8 * time.Second
 )
 
-// A carrier is the self-signed certificate that carries a node's key. It is valid from the
-// first to the last moment that X.509 can say, and TLS is told that it is always the same
-// day: only the registry ends a key. A node whose clock battery is dead still reaches its
-// peers.
-var (
-	firstDay = time.Date(1970, 1, 1, 0, 0, 0, 0, time.UTC)
-	lastDay  = time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
-	anyDay   = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-)
+// carrier is this port in the middle: it holds the lines of members that nobody can dial,
+// and joins the connection of a caller to one that the called member makes.
+type carrier struct {
+	accounts accounts
 
-// CheckID says whether id can be a balai code on the port: 1 to 32 letters,
-// digits and inner hyphens.
-func CheckID(id string) error {
-	ok := id != "" && len(id) <= maxID && !strings.HasPrefix(id, "-") && !strings.HasSuffix(id, "-")
-	for _, c := range []byte(id) {
-		ok = ok && (c == '-' || '0' <= c && c <= '9' || 'A' <= c && c <= 'Z' || 'a' <= c && c <= 'z')
-	}
-	if !ok {
-		return errors.New("a balai code has 1 to 32 letters, digits and inner hyphens")
-	}
-	return nil
+	mu      sync.Mutex // guards what follows
+	offer   Offer
+	hosts   Hosts
+	lines   map[string]*line
+	rings   map[uint64]ring
+	tickets uint64
+	calls   map[*call]struct{}
 }
 
-func serverName(id string) string { return strings.ToLower(id) + domain }
-
-// newCarrier signs the certificate of key. It draws no random number and reads
-// no clock.
-func newCarrier(id string, key ed25519.PrivateKey) ([]byte, error) {
-	if err := CheckID(id); err != nil {
-		return nil, err
-	}
-	public := key.Public().(ed25519.PublicKey)
-	serial := sha256.Sum256(public)
-	template := &x509.Certificate{
-		SerialNumber:          new(big.Int).SetBytes(serial[:16]),
-		Subject:               pkix.Name{CommonName: id},
-		DNSNames:              []string{serverName(id)},
-		NotBefore:             firstDay,
-		NotAfter:              lastDay,
-		BasicConstraintsValid: true,
-		KeyUsage:              x509.KeyUsageDigitalSignature,
-		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
-	}
-	der, err := x509.CreateCertificate(nil, template, template, public, key)
-	if err != nil {
-		return nil, fmt.Errorf("sign the carrier of %s: %w", id, err)
-	}
-	return der, nil
+// An Offer is what a port does for others. The zero value does nothing.
+type Offer struct {
+	Calls  bool   // it connects callers to members that it reaches
+	Lines  bool   // it holds lines, which is of use only if it can be dialled
+	PerDay uint64 // bytes that the calls of one member may move in a day
 }
 
-// CheckCertificate returns the key that der carries for the balai called id, or
-// why der is no such carrier. Use it before an entry goes to the ledger.
-func CheckCertificate(id string, der []byte) (Key, error) {
-	leaf, err := parseCarrier(id, der)
-	if err != nil {
-		return Key{}, err
-	}
-	return keyOf(leaf), nil
+// A line is what a carried member holds open to its carrier.
+type line struct {
+	conn *Conn
+	over chan struct{} // closed when it has ended
 }
 
-// parseCarrier is strict: a certificate that newCarrier would not have made is refused, so
-// that a key has one certificate per name.
-func parseCarrier(id string, der []byte) (*x509.Certificate, error) {
-	if err := CheckID(id); err != nil {
-		return nil, err
-	}
-	if len(der) > maxCarrier {
-		return nil, fmt.Errorf("certificate of %s: over %d bytes", id, maxCarrier)
-	}
-	leaf, err := x509.ParseCertificate(der)
-	if err != nil {
-		return nil, fmt.Errorf("certificate of %s: %w", id, err)
-	}
-	if err := checkCarrier(id, leaf); err != nil {
-		return nil, fmt.Errorf("certificate of %s: %w", id, err)
-	}
-	return leaf, nil
+// A ring waits for a carried member to dial.
+type ring struct {
+	line     *line
+	answered chan net.Conn // has room for the one answer
 }
 
-func checkCarrier(id string, c *x509.Certificate) error {
-	_, isEd25519 := c.PublicKey.(ed25519.PublicKey)
+// A call is two connections that are joined.
+type call struct {
+	from, to string
+	guest    bool
+	end      context.CancelFunc
+}
+
+// SetOffer says what the port does for others from now on, and ends what goes beyond it.
+func (p *Port) SetOffer(o Offer) {
+	k := &p.carrier
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.offer = o
+	k.accounts.setLimit(o.PerDay)
+	for _, l := range k.lines {
+		if !o.Lines {
+			l.conn.cut()
+		}
+	}
+	for c := range k.calls {
+		if !o.Calls {
+			c.end()
+		}
+	}
+}
+
+func (k *carrier) lineOf(id string) *line {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	return k.lines[id]
+}
+
+// servePlea answers a connection of Carry or Guest, until all that follows from it has ended.
+func (p *Port) servePlea(c *Conn) {
+	ctx, cancel := context.WithTimeout(p.ctx, handshakeTimeout)
+	defer cancel()
+	var asked plea
+	if within(ctx, c, func() (err error) { asked, err = readPlea(c); return err }) != nil {
+		return
+	}
+	var err error
 	switch {
-	case !isEd25519 || c.SignatureAlgorithm != x509.PureEd25519:
-		return errors.New("the key is not Ed25519")
-	case c.IsCA || c.KeyUsage != x509.KeyUsageDigitalSignature:
-		return errors.New("it may sign more than a handshake")
-	case !slices.Equal(c.DNSNames, []string{serverName(id)}) || c.Subject.CommonName != id:
-		return errors.New("it names another node")
-	case len(c.IPAddresses)+len(c.EmailAddresses)+len(c.URIs)+len(c.UnhandledCriticalExtensions) != 0:
-		return errors.New("it says more than its name")
-	case !bytes.Equal(c.RawIssuer, c.RawSubject):
-		return errors.New("it names an issuer")
-	case !c.NotBefore.Equal(firstDay) || !c.NotAfter.Equal(lastDay):
-		return errors.New("it has dates of its own")
+	case c.proto == Guest:
+		err = p.serveGuest(c, asked)
+	case asked.want == wantLine:
+		err = p.serveLine(c)
+	case asked.want == wantAnswer:
+		err = p.carrier.takeAnswer(c, asked.ticket)
+	case asked.want == wantCall && asked.to == p.Self():
+		if err = writeLine(c, granted); err == nil {
+			p.take(c.bare(), c.peer)
+		}
+	case asked.want == wantCall:
+		err = p.serveCall(c, &call{from: c.peer, to: asked.to}, asked.onward)
+	default:
+		err = ErrNotCarrying
 	}
-	if err := c.CheckSignature(c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature); err != nil {
-		return fmt.Errorf("it is not signed by its own key: %w", err)
+	if err == nil {
+		return
 	}
+	if no := Refusal(0); errors.As(err, &no) {
+		_ = writeLine(c, byte(no))
+	}
+	p.log.Debug("not carried", "for", c.peer, "to", asked.to, "err", err)
+	_ = c.Close()
+}
+
+// serveLine holds the line of a member until it ends. A new line of the same member ends the
+// old one: its router may have another address now.
+func (p *Port) serveLine(c *Conn) error {
+	k, l := &p.carrier, &line{conn: c, over: make(chan struct{})}
+	k.mu.Lock()
+	old := k.lines[c.peer]
+	var err error
+	switch {
+	case !k.offer.Lines:
+		err = ErrNotCarrying
+	case old == nil && len(k.lines) >= linesAtMost:
+		err = ErrOverLimit
+	default:
+		err = writeLine(c, granted) // before any ring; one byte on a new connection does not wait
+	}
+	if err != nil {
+		k.mu.Unlock()
+		return err
+	}
+	if k.lines == nil {
+		k.lines = map[string]*line{}
+	}
+	k.lines[c.peer] = l
+	k.mu.Unlock()
+	if old != nil {
+		old.conn.cut()
+	}
+	defer context.AfterFunc(p.ctx, c.cut)()
+	for b := make([]byte, 1); err == nil; {
+		_ = c.SetReadDeadline(time.Now().Add(lineSilence))
+		if _, err = io.ReadFull(c, b); err == nil {
+			err = writeLine(c, linePulse)
+		}
+	}
+	c.cut()
+	k.mu.Lock()
+	if k.lines[c.peer] == l {
+		delete(k.lines, c.peer)
+	}
+	k.mu.Unlock()
+	close(l.over)
+	return err
+}
+
+// ring has a carried member dial this port, and returns that connection. It is closed when the
+// member's line ends, which is how a connection to an address that is gone ends in time.
+func (p *Port) ring(ctx context.Context, id string) (net.Conn, error) {
+	k := &p.carrier
+	k.mu.Lock()
+	r := ring{line: k.lines[id], answered: make(chan net.Conn, 1)}
+	if r.line == nil {
+		k.mu.Unlock()
+		return nil, ErrNoWay
+	}
+	if k.rings == nil {
+		k.rings = map[uint64]ring{}
+	}
+	k.tickets++
+	ticket := k.tickets
+	k.rings[ticket] = r
+	k.mu.Unlock()
+
+	ctx, cancel := context.WithTimeout(ctx, ringTimeout)
+	defer cancel()
+	if writeLine(r.line.conn, binary.BigEndian.AppendUint64([]byte{lineRing}, ticket)...) == nil {
+		select {
+		case c := <-r.answered:
+			return endingWith(c, r.line.over), nil
+		case <-r.line.over:
+		case <-ctx.Done():
+		}
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	delete(k.rings, ticket)
+	if len(r.answered) > 0 { // a moment too late
+		_ = (<-r.answered).Close()
+	}
+	return nil, ErrNoWay
+}
+
+// takeAnswer gives a connection to the ring that waits for it. Only the member that was rung
+// can answer.
+func (k *carrier) takeAnswer(c *Conn, ticket uint64) error {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	r, waits := k.rings[ticket]
+	if !waits || r.line.conn.peer != c.peer {
+		return errors.New("nobody waits for this answer")
+	}
+	delete(k.rings, ticket)
+	r.answered <- c.bare()
 	return nil
 }
 
-// keyOf returns the Ed25519 key of c. Callers have checked that it is one.
-func keyOf(c *x509.Certificate) (k Key) {
-	if c == nil {
-		return k
+// lineConn is a connection that does not outlive a line.
+type lineConn struct {
+	net.Conn
+	closed func()
+}
+
+func endingWith(c net.Conn, over <-chan struct{}) net.Conn {
+	closed := make(chan struct{})
+	go func() { // ends with the line at the latest, and so with the port
+		select {
+		case <-over:
+			_ = c.Close()
+		case <-closed:
+		}
+	}()
+	return &lineConn{c, sync.OnceFunc(func() { close(closed) })}
+}
+
+func (c *lineConn) Close() error {
+	c.closed()
+	return c.Conn.Close()
+}
+
+// serveCall connects the caller at c to a member, and copies bytes until either hangs up.
+func (p *Port) serveCall(c *Conn, one *call, onward bool) error {
+	ctx, cancel := context.WithCancel(p.ctx)
+	defer cancel()
+	one.end = cancel
+	if err := p.carrier.begin(one); err != nil {
+		return err
 	}
-	if public, ok := c.PublicKey.(ed25519.PublicKey); ok {
-		copy(k[:], public)
+	defer p.carrier.finish(one)
+	p.registry.forget(c) // calls have a limit of their own
+	far, err := p.reach(ctx, one.to, onward)
+	if err != nil {
+		p.guided().Missed(one.to)
+		return errors.Join(ErrNoWay, err)
 	}
-	return k
+	if err := writeLine(c, granted); err != nil {
+		return errors.Join(err, far.Close())
+	}
+	near := c.bare()
+	if one.guest {
+		defer time.AfterFunc(guestCall, cancel).Stop()
+	}
+	var both sync.WaitGroup
+	for _, pair := range [][2]net.Conn{{near, far}, {far, near}} {
+		both.Go(func() {
+			defer cancel()
+			p.pass(one, pair[0], pair[1])
+		})
+	}
+	<-ctx.Done()
+	_, _ = near.Close(), far.Close()
+	both.Wait()
+	return nil
+}
+
+// reach returns a bare connection to a member: by its line, by its address, or by its carriers.
+// Whoever is dialled proves its key first, so that no member can have a carrier open a way to
+// another machine by naming that as its address.
+func (p *Port) reach(ctx context.Context, id string, onward bool) (net.Conn, error) {
+	if p.carrier.lineOf(id) != nil {
+		return p.ring(ctx, id)
+	}
+	ctx, cancel := context.WithTimeout(ctx, ringTimeout)
+	defer cancel()
+	told := p.guided().WayTo(id)
+	var through []string
+	if !told.Closed {
+		through = append(through, id)
+	}
+	if onward {
+		through = append(through, told.Carriers...)
+	}
+	err := error(ErrNoWay)
+	for i, code := range through {
+		if code == p.Self() {
+			continue
+		}
+		deadline, _ := ctx.Deadline()
+		ctx, cancel := context.WithTimeout(ctx, time.Until(deadline)/time.Duration(len(through)-i))
+		var c net.Conn
+		c, err = p.callThrough(ctx, code, plea{want: wantCall, to: id}, func() {})
+		cancel()
+		if err == nil {
+			return c, nil
+		}
+	}
+	return nil, err
+}
+
+// pass copies one direction of a call, as long as the caller's limit allows.
+func (p *Port) pass(one *call, to, from net.Conn) {
+	counted := p.counters.bytes[Carry]
+	for b := make([]byte, 16<<10); ; {
+		n, err := from.Read(b)
+		if n > 0 {
+			counted.in.Add(uint64(n))
+			if !p.carrier.accounts.charge(one, uint64(n)) {
+				return
+			}
+			if _, err := to.Write(b[:n]); err != nil {
+				return
+			}
+			counted.out.Add(uint64(n))
+		}
+		if err != nil {
+			return
+		}
+	}
+}
+
+// begin enters a call, if the limits allow it.
+func (k *carrier) begin(one *call) error {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	open, limit := 0, callsAMember
+	if one.guest {
+		limit = callsAGuest
+	}
+	for other := range k.calls {
+		if other.from == one.from && other.guest == one.guest {
+			open++
+		}
+	}
+	switch {
+	case !k.offer.Calls:
+		return ErrNotCarrying
+	case open >= limit || !k.accounts.charge(one, 0):
+		return ErrOverLimit
+	}
+	if k.calls == nil {
+		k.calls = map[*call]struct{}{}
+	}
+	k.calls[one] = struct{}{}
+	return nil
+}
+
+func (k *carrier) finish(one *call) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	delete(k.calls, one)
+}
+
+// dropStrangers ends the calls of those who stop being members, until the port closes.
+func (p *Port) dropStrangers() {
+	for k := &p.carrier; ; {
+		changed := p.registry.Changed()
+		k.mu.Lock()
+		for one := range k.calls {
+			_, from := p.registry.Find(one.from)
+			if _, to := p.registry.Find(one.to); !to || !from && !one.guest {
+				one.end()
+			}
+		}
+		k.mu.Unlock()
+		select {
+		case <-p.ctx.Done():
+			return
+		case <-changed:
+		}
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net"
 	"sync/atomic"
+	"time"
 )
 
 // A Conn is a connection whose other end is known. It is cut when the other end
@@ -15,6 +16,7 @@ type Conn struct {
 	wire    *metered
 	port    *Port // nil if the connection belongs to no port
 	inbound bool
+	via     string      // the carrier next to this end, or empty
 	taken   atomic.Bool // the other end has answered, and so takes our key
 
 	// Set by Registry.admit, never changed afterwards.
@@ -26,6 +28,10 @@ type Conn struct {
 // Peer is the balai code of the other end, proven by its key. It is empty for
 // the Join protocol.
 func (c *Conn) Peer() string { return c.peer }
+
+// Via is the code of the carrier through which the connection goes, or empty if it is
+// direct. RemoteAddr is then that carrier's.
+func (c *Conn) Via() string { return c.via }
 
 // Protocol is the protocol that the connection speaks.
 func (c *Conn) Protocol() string { return c.proto }
@@ -72,6 +78,16 @@ func (c *Conn) Close() error {
 // cut ends the connection without a TLS close alert, which may wait five seconds for a
 // peer that does not read.
 func (c *Conn) cut() { _ = c.wire.Close() }
+
+// bare leaves the TLS of c behind and returns the TCP connection below it. Neither end
+// may have anything under way: what TLS has read ahead would be lost.
+func (c *Conn) bare() net.Conn {
+	if c.port != nil {
+		c.port.registry.forget(c)
+	}
+	_ = c.wire.SetDeadline(time.Time{})
+	return c.wire.Conn
+}
 
 // metered counts what goes over the wire, handshake and TLS overhead included.
 type metered struct {

@@ -2,6 +2,7 @@ package link
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -17,9 +18,8 @@ import (
 )
 
 const (
-	dialTimeout  = 10 * time.Second // for one address, if the caller is more patient
+	dialTimeout  = 10 * time.Second // for one way, if the caller is more patient
 	maxOverrides = 1 << 20          // bytes of the file of overrides
-	nextAddress  = time.Second      // until the next address of a peer is tried beside the last
 	maxAddr      = 64               // bytes of an address; gossip has room for no more
 )
 
@@ -44,9 +44,10 @@ func space(r rune) bool { return r <= ' ' || r == 0x7f }
 // answer, and returns "" if it does not know. It must not block.
 func (p *Port) SetHint(hint func(id string) string) { p.hint.Store(&hint) }
 
-// Dial connects to the active member called id, over one protocol of members.
-// It looks for the address in the overrides, else in the registry, and then in
-// the hint. Whoever answers must hold a key of that member.
+// Dial connects to the active member called id, over one protocol of members. It
+// looks for the address in the overrides, else in the registry, and then in the hint;
+// where that leads nowhere it goes through a carrier. Whoever answers must hold a key of
+// that member.
 //
 // The error is ErrStranger if there is no such member. A member that does not
 // know us yet lets the handshake pass and then closes: the first Read says so.
@@ -55,16 +56,15 @@ func (p *Port) Dial(ctx context.Context, id, proto string) (*Conn, error) {
 	if !ok {
 		return nil, fmt.Errorf("dial %s: %w", id, ErrStranger)
 	}
-	all := p.addresses(peer)
-	if len(all) == 0 {
-		return nil, fmt.Errorf("dial %s: no address is known", id)
-	}
-	c, err := p.dialFirst(ctx, id, proto, all)
+	told := p.guided().WayTo(id)
+	carried := p.carriedWays(id, told)
+	c, won, err := p.dialFirst(ctx, id, proto, append(p.directWays(p.addresses(peer)...), carried...))
+	p.noteOutcome(ctx, id, won, len(carried) > 0, err)
 	if err == nil {
 		p.deserted.Delete(id)
 		return c, nil
 	}
-	if errors.Is(err, syscall.ECONNREFUSED) {
+	if errors.Is(err, syscall.ECONNREFUSED) && !told.Closed { // the address of a carried member may be anybody's
 		p.deserted.Store(id, true)
 	} else if ctx.Err() == nil {
 		p.deserted.Delete(id)
@@ -72,61 +72,36 @@ func (p *Port) Dial(ctx context.Context, id, proto string) (*Conn, error) {
 	return nil, fmt.Errorf("dial %s: %w", id, err)
 }
 
-// dialFirst tries addresses of one peer, the next one as soon as the last has failed or is
-// slow: at the old address of a node that moved, nobody may ever answer. The first
-// connection on which the peer proves itself is kept.
-func (p *Port) dialFirst(ctx context.Context, id, proto string, addrs []string) (*Conn, error) {
-	type try struct {
-		c   *Conn
-		err error
+// dialDirect is Dial without carriers.
+func (p *Port) dialDirect(ctx context.Context, id, proto string) (*Conn, error) {
+	peer, ok := p.registry.Find(id)
+	if !ok {
+		return nil, ErrStranger
 	}
+	c, won, err := p.dialFirst(ctx, id, proto, p.directWays(p.addresses(peer)...))
+	if err == nil {
+		p.noteOutcome(ctx, id, won, false, nil)
+	}
+	return c, err
+}
+
+// dialFirst keeps the first connection on which the member proves itself. The way that
+// did so last time is tried at once.
+func (p *Port) dialFirst(ctx context.Context, id, proto string, ways []way) (*Conn, way, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	tries := make(chan try)
-	running, next := 0, 0
-	start := func() {
-		if next == len(addrs) {
-			return
+	defer context.AfterFunc(p.ctx, cancel)()
+	return race(ctx, preferring(ways, p.routes.get(id).last), func(ctx context.Context, raw net.Conn, via string) (*Conn, error) {
+		wire := meter(raw, p.counters.bytes[Handshakes])
+		c := &Conn{Conn: tls.Client(wire, clientConfig(p.registry, *p.self.Load(), id, proto)), wire: wire, port: p, via: via}
+		if err := p.finishHandshake(ctx, c, dialTimeout); err != nil {
+			return nil, err
 		}
-		addr := addrs[next]
-		next++
-		running++
-		go func() {
-			c, err := p.dial(ctx, id, addr, proto)
-			tries <- try{c, err}
-		}()
-	}
-	start()
-	wait := time.NewTicker(nextAddress)
-	defer wait.Stop()
-	var errs []error
-	var won *Conn
-	for running > 0 {
-		select {
-		case <-wait.C:
-			if won == nil {
-				start()
-			}
-		case t := <-tries:
-			running--
-			switch {
-			case t.err != nil:
-				errs = append(errs, t.err)
-				if won == nil {
-					start()
-				}
-			case won == nil:
-				won = t.c
-				cancel() // the others come back at once
-			default:
-				_ = t.c.Close()
-			}
+		if p.ctx.Err() != nil { // Close may have passed before c was known to it
+			return nil, errors.Join(net.ErrClosed, c.Close())
 		}
-	}
-	if won != nil {
-		return won, nil
-	}
-	return nil, errors.Join(errs...)
+		return c, nil
+	})
 }
 
 // addresses lists where peer may be, best first.
@@ -179,64 +154,23 @@ func (p *Port) override(id string) string {
 	return found
 }
 
-// ErrElsewhere means that a person told this node to dial a peer at another address.
+// ErrElsewhere means that a person told this node to dial a peer at another address, and
+// that the peer is there.
 var ErrElsewhere = errors.New("this node dials that member elsewhere")
 
-// Try dials the member called id at one address and hangs up. The error is nil if it
-// is there, and ErrElsewhere if that says nothing, for this node would not dial it.
+// Try dials the member called id at one address, without a carrier, and hangs up. The
+// error is nil if it is there. Where a person named another address for it, that one is
+// tried instead: ErrElsewhere says that it is there.
 func (p *Port) Try(ctx context.Context, id, addr, proto string) error {
-	if p.override(id) != "" {
-		return fmt.Errorf("try an address of %s: %w", id, ErrElsewhere)
+	other := p.override(id)
+	c, _, err := p.dialFirst(ctx, id, proto, p.directWays(cmp.Or(other, addr)))
+	if err == nil {
+		if err = c.Close(); other != "" {
+			err = ErrElsewhere
+		}
 	}
-	c, err := p.dial(ctx, id, addr, proto)
 	if err != nil {
 		return fmt.Errorf("try an address of %s: %w", id, err)
 	}
-	return c.Close()
-}
-
-func (p *Port) dial(ctx context.Context, id, addr, proto string) (*Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
-	defer cancel()
-	defer context.AfterFunc(p.ctx, cancel)()
-
-	raw, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
-	if err != nil {
-		return nil, err
-	}
-	wire := meter(raw, p.counters.bytes[Handshakes])
-	c := &Conn{Conn: tls.Client(wire, clientConfig(p.registry, *p.self.Load(), id, proto)), wire: wire, port: p}
-	if err := p.finishHandshake(ctx, c, dialTimeout); err != nil {
-		return nil, err
-	}
-	if p.ctx.Err() != nil { // Close may have passed before c was known to it
-		return nil, errors.Join(net.ErrClosed, c.Close())
-	}
-	return c, nil
-}
-
-// DialJoin connects a newcomer to the balai called id at addr, which must prove
-// that it holds the key pin. It needs no port: newcomers have none. self may be
-// any identity; the key in it is what the newcomer will be known by.
-func DialJoin(ctx context.Context, self Identity, id, addr string, pin Key) (*Conn, error) {
-	if self.leaf == nil {
-		return nil, errors.New("join: identity is empty")
-	}
-	conf, err := joinConfig(self, id, pin)
-	if err != nil {
-		return nil, fmt.Errorf("join through %s: %w", id, err)
-	}
-	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
-	defer cancel()
-	raw, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
-	if err != nil {
-		return nil, fmt.Errorf("join through %s: %w", id, err)
-	}
-	wire := meter(raw, &traffic{})
-	c := &Conn{Conn: tls.Client(wire, conf), wire: wire, proto: Join}
-	if err := c.HandshakeContext(ctx); err != nil {
-		c.cut()
-		return nil, fmt.Errorf("join through %s: %w", id, err)
-	}
-	return c, nil
+	return nil
 }

@@ -8,6 +8,11 @@
 // ledger, and what it takes away ends at once: handshakes fail and open connections are
 // cut.
 //
+// A member that nobody can dial holds lines to two members that can be dialled, its
+// carriers. A carrier joins two TCP connections into one, and the usual handshake runs
+// through it from end to end: ways.go chooses the way, lines.go is the carried end, and
+// carrier.go the one in the middle.
+//
 // The room knows nothing of gRPC, raft, gossip or the ledger. It does not
 // decide who may do what, only who is calling.
 package link
@@ -21,6 +26,14 @@ const (
 	// Join is for those who are not members yet. Any key gets in, and reaches
 	// nothing else.
 	Join = "serasi-join/1"
+
+	// Carry and Guest ask something of a carrier, for a member and for a newcomer. The
+	// port answers them itself. Releases that do not carry refuse both.
+	Carry = "serasi-carry/1"
+	Guest = "serasi-guest/1"
 )
 
-var protocols = []string{GRPC, Raft, Gossip, Join}
+var protocols = []string{GRPC, Raft, Gossip, Join, Carry, Guest}
+
+// forStrangers reports whether any key gets in by a protocol.
+func forStrangers(proto string) bool { return proto == Join || proto == Guest }

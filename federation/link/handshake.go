@@ -39,7 +39,7 @@ func serverConfig(r *Registry, self func() Identity) *tls.Config {
 		}
 		conf := tlsConfig(self())
 		conf.NextProtos = hello.SupportedProtos
-		if conf.NextProtos[0] == Join {
+		if forStrangers(conf.NextProtos[0]) {
 			conf.ClientAuth = tls.RequireAnyClientCert
 			return conf, nil
 		}
@@ -77,17 +77,17 @@ func clientConfig(r *Registry, self Identity, id, proto string) *tls.Config {
 // The root it trusts is a throwaway one that names the peer and holds the pinned
 // key, so the usual check of the chain asks the pinned key whether it signed the
 // certificate that was shown. Nothing is skipped.
-func joinConfig(self Identity, id string, pin Key) (*tls.Config, error) {
+func joinConfig(self Identity, id string, pin Key, proto string) (*tls.Config, error) {
 	root, err := pinned(id, pin)
 	if err != nil {
 		return nil, err
 	}
 	conf := tlsConfig(self)
-	conf.NextProtos, conf.ServerName, conf.RootCAs = []string{Join}, serverName(id), x509.NewCertPool()
+	conf.NextProtos, conf.ServerName, conf.RootCAs = []string{proto}, serverName(id), x509.NewCertPool()
 	conf.RootCAs.AddCert(root)
 	conf.VerifyConnection = func(cs tls.ConnectionState) error {
 		switch {
-		case cs.NegotiatedProtocol != Join:
+		case cs.NegotiatedProtocol != proto:
 			return errProtocol
 		case len(cs.PeerCertificates) != 1 || keyOf(cs.PeerCertificates[0]) != pin:
 			return errors.New("the peer does not hold the key of the invitation")

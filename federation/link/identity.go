@@ -31,8 +31,8 @@ type Identity struct {
 	leaf *x509.Certificate
 }
 
-// NewIdentity makes a key for the balai called id and signs its carrier. A nil
-// random means crypto/rand. The carrier depends on id and key alone, so the
+// NewIdentity makes a key for the balai called id and signs its certificate. A nil
+// random means crypto/rand. The certificate depends on id and key alone, so the
 // same 32 random bytes give the same identity.
 //
 // The error says that id is not usable (see CheckID) or random ran dry.
@@ -45,7 +45,7 @@ func NewIdentity(id string, random io.Reader) (Identity, error) {
 		return Identity{}, fmt.Errorf("draw a TLS key: %w", err)
 	}
 	key := ed25519.NewKeyFromSeed(seed)
-	der, err := newCarrier(id, key)
+	der, err := newCertificate(id, key)
 	if err != nil {
 		return Identity{}, err
 	}
@@ -53,7 +53,7 @@ func NewIdentity(id string, random io.Reader) (Identity, error) {
 }
 
 func newIdentity(id string, key ed25519.PrivateKey, der []byte) (Identity, error) {
-	leaf, err := parseCarrier(id, der)
+	leaf, err := parseCertificate(id, der)
 	if err != nil {
 		return Identity{}, err
 	}
@@ -88,7 +88,7 @@ func ParseIdentity(id string, b []byte) (Identity, error) {
 	return i, nil
 }
 
-// Marshal writes the private key and its carrier as PEM. Whoever holds the
+// Marshal writes the private key and its certificate as PEM. Whoever holds the
 // result is this node: it belongs under encryption at rest.
 func (i Identity) Marshal() ([]byte, error) {
 	if i.leaf == nil {
@@ -105,7 +105,7 @@ func (i Identity) Marshal() ([]byte, error) {
 // ID is the balai code that the certificate names.
 func (i Identity) ID() string { return i.id }
 
-// Certificate is the carrier in DER, as the registry lists it.
+// Certificate is the certificate in DER, as the registry lists it.
 func (i Identity) Certificate() []byte {
 	if i.leaf == nil {
 		return nil

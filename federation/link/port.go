@@ -35,6 +35,11 @@ type Config struct {
 	// never who must be at the other end. Empty means none.
 	Overrides string
 
+	Proxy Proxy // nil means none
+	// Shut makes the port hang up on whoever dials it, as a router does that lets
+	// nothing in. It is still reached through carriers.
+	Shut bool
+
 	Log *slog.Logger // nil means none
 }
 
@@ -64,9 +69,16 @@ type Port struct {
 	advertise atomic.Pointer[string]
 	registry  *Registry
 	overrides string
+	proxy     Proxy
+	shut      bool
 	log       *slog.Logger
 	self      atomic.Pointer[Identity]
 	hint      atomic.Pointer[func(id string) string]
+	guide     atomic.Pointer[Guide]
+	routes    routes
+	lines     lines
+	carrier   carrier
+	dialled   atomic.Pointer[time.Time] // when a member last dialled this port directly
 	counters  *counters
 	protos    map[string]*protocolListener // never written after Listen
 	knock     chan struct{}                // holds at most one token
@@ -93,7 +105,7 @@ func Listen(c Config) (*Port, error) {
 		return nil, fmt.Errorf("port between balai: %w", err)
 	}
 	p := &Port{
-		ln: ln, registry: c.Registry, overrides: c.Overrides, log: c.Log,
+		ln: ln, registry: c.Registry, overrides: c.Overrides, proxy: c.Proxy, shut: c.Shut, log: c.Log,
 		counters: newCounters(), protos: map[string]*protocolListener{}, knock: make(chan struct{}, 1),
 		handshakesBySource: map[netip.Addr]int{},
 	}
@@ -103,11 +115,15 @@ func Listen(c Config) (*Port, error) {
 	c.Advertise = cmp.Or(c.Advertise, ln.Addr().String())
 	p.advertise.Store(&c.Advertise)
 	p.self.Store(&c.Identity)
-	for _, proto := range protocols {
+	for _, proto := range []string{GRPC, Raft, Gossip, Join} {
 		p.protos[proto] = newProtocolListener(ln.Addr())
 	}
 	p.ctx, p.stop = context.WithCancel(context.Background())
+	p.SetGuide(noGuide{})
+	p.lines.wake = make(chan struct{}, 1)
 	p.wg.Go(p.accept)
+	p.wg.Go(p.keepLines)
+	p.wg.Go(p.dropStrangers)
 	return p, nil
 }
 
@@ -203,17 +219,44 @@ func (p *Port) accept() {
 			}
 			continue
 		}
-		from := sourceOf(c)
-		if !p.enter(from) {
-			p.counters.refuse(RefusedShed)
+		if p.shut {
 			_ = c.Close()
 			continue
 		}
-		p.wg.Go(func() {
-			defer p.leave(from)
-			p.shakeHands(c)
-		})
+		p.take(c, "")
 	}
+}
+
+// take begins the handshake of a connection that came in, directly or through the
+// carrier via. Only goroutines that Close waits for call it.
+func (p *Port) take(raw net.Conn, via string) {
+	from := sourceOf(raw)
+	if !p.enter(from) {
+		p.counters.refuse(RefusedShed)
+		_ = raw.Close()
+		return
+	}
+	p.wg.Go(func() {
+		c := p.shakeHands(raw, via)
+		p.leave(from)
+		switch {
+		case c == nil:
+		case c.proto != Carry && c.proto != Guest:
+			p.protos[c.proto].hand(c)
+		case via != "": // it could go round in circles
+			_ = c.Close()
+		default:
+			p.servePlea(c)
+		}
+	})
+}
+
+// Dialled is when a member last dialled this port directly; zero if none has.
+func (p *Port) Dialled() time.Time {
+	if at := p.dialled.Load(); at != nil {
+		return *at
+	}
+	return time.Time{}
 }
 
 // enter takes a place for one handshake, if there is one.
@@ -245,12 +288,12 @@ func sourceOf(c net.Conn) netip.Addr {
 	return a.AddrPort().Addr().Unmap()
 }
 
-// shakeHands hands a connection on, or closes it and counts why.
-func (p *Port) shakeHands(raw net.Conn) {
+// shakeHands returns a connection whose other end is known, or closes it and counts why.
+func (p *Port) shakeHands(raw net.Conn, via string) *Conn {
 	wire := meter(raw, p.counters.bytes[Handshakes])
 	c := &Conn{
 		Conn: tls.Server(wire, serverConfig(p.registry, func() Identity { return *p.self.Load() })),
-		wire: wire, port: p, inbound: true,
+		wire: wire, port: p, inbound: true, via: via,
 	}
 	if err := p.finishHandshake(p.ctx, c, handshakeTimeout); err != nil {
 		reason := reasonOf(err)
@@ -262,9 +305,13 @@ func (p *Port) shakeHands(raw net.Conn) {
 			default: // a token is waiting; one is enough
 			}
 		}
-		return
+		return nil
 	}
-	p.protos[c.proto].hand(c)
+	if now := time.Now(); via == "" && c.peer != "" {
+		p.dialled.Store(&now)
+	}
+	p.Expect(c.peer)
+	return c
 }
 
 // finishHandshake does the handshake of c and enters it in the registry. On an error c

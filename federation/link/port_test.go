@@ -269,7 +269,7 @@ func TestJoinPinsTheInviter(t *testing.T) {
 	echo(t, nodes[0], link.Join)
 	addr := nodes[0].port.Advertised()
 
-	c, err := link.DialJoin(t.Context(), newcomer, "SOE", addr, nodes[0].self.Key())
+	c, err := (link.Newcomer{Self: newcomer}).Join(t.Context(), link.Host{ID: "SOE", Addrs: []string{addr}, Pin: nodes[0].self.Key()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -288,7 +288,7 @@ func TestJoinPinsTheInviter(t *testing.T) {
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			if c, err := link.DialJoin(t.Context(), newcomer, tt.id, addr, tt.pin); err == nil {
+			if c, err := (link.Newcomer{Self: newcomer}).Join(t.Context(), link.Host{ID: tt.id, Addrs: []string{addr}, Pin: tt.pin}); err == nil {
 				_ = c.Close()
 				t.Error("connected")
 			}
@@ -300,7 +300,7 @@ func TestJoinPinsTheInviter(t *testing.T) {
 func TestGuestHasNoName(t *testing.T) {
 	n := start(t, "SOE")[0]
 	guest := identity(t, "SOE")
-	c, err := link.DialJoin(t.Context(), guest, "SOE", n.port.Advertised(), n.self.Key())
+	c, err := (link.Newcomer{Self: guest}).Join(t.Context(), link.Host{ID: "SOE", Addrs: []string{n.port.Advertised()}, Pin: n.self.Key()})
 	if err != nil {
 		t.Fatal(err)
 	}

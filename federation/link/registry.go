@@ -22,7 +22,7 @@ const connsPerPeer = 64
 // A Peer is one line of the registry.
 type Peer struct {
 	ID     string   // balai code
-	Certs  [][]byte // DER carriers of its TLS keys; two while a key is replaced
+	Certs  [][]byte // DER certificates of its TLS keys; two while a key is replaced
 	Addr   string   // host:port where others dial it; may be empty
 	Active bool     // false: suspended or revoked
 	Voter  bool     // may lead the ledger
@@ -55,13 +55,13 @@ func NewRegistry() *Registry {
 // that an earlier code holds already; the error names all of them. The others
 // take effect all the same.
 func (r *Registry) Set(peers []Peer) error {
-	byID, byKey, pool, err := index(peers, r.checkedCarrier)
+	byID, byKey, pool, err := index(peers, r.checkedCertificate)
 
 	r.mu.Lock()
 	r.byID, r.byKey, r.pool = byID, byKey, pool
 	var cut []*Conn
 	for c := range r.conns {
-		if c.proto != Join && byKey[c.key] != c.peer {
+		if !forStrangers(c.proto) && byKey[c.key] != c.peer || c.via != "" && !byID[c.via].Active {
 			cut = append(cut, c)
 			delete(r.conns, c)
 		}
@@ -76,15 +76,15 @@ func (r *Registry) Set(peers []Peer) error {
 	return err
 }
 
-// checkedCarrier is parseCarrier, but does not check again what the registry holds for this member.
-func (r *Registry) checkedCarrier(id string, der []byte) (*x509.Certificate, error) {
+// checkedCertificate is parseCertificate, but does not check again what the registry holds for this member.
+func (r *Registry) checkedCertificate(id string, der []byte) (*x509.Certificate, error) {
 	r.mu.Lock()
 	held := slices.ContainsFunc(r.byID[id].Certs, func(c []byte) bool { return bytes.Equal(c, der) })
 	r.mu.Unlock()
 	if held {
 		return x509.ParseCertificate(der)
 	}
-	return parseCarrier(id, der)
+	return parseCertificate(id, der)
 }
 
 // index checks peers line by line, in the order of their codes so that every
@@ -170,7 +170,7 @@ func (r *Registry) Identify(cs tls.ConnectionState) (Peer, error) {
 
 func (r *Registry) identify(cs tls.ConnectionState) (Peer, error) {
 	switch cs.NegotiatedProtocol {
-	case GRPC, Raft, Gossip:
+	case GRPC, Raft, Gossip, Carry:
 	default:
 		return Peer{}, fmt.Errorf("protocol %q is not for members: %w", cs.NegotiatedProtocol, ErrStranger)
 	}
@@ -198,7 +198,7 @@ func (r *Registry) admit(c *Conn) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	c.proto = cs.NegotiatedProtocol
-	if c.proto != Join {
+	if !forStrangers(c.proto) {
 		p, err := r.identify(cs)
 		if err != nil {
 			return err

@@ -19,9 +19,11 @@ import (
 const (
 	invitationPrefix  = "serasi-inv-"
 	invitationVersion = 1
+	withCarriers      = 2 // the version of one that names carriers; earlier releases do not read it
+	maxCarriers       = 3
 	invitationCheck   = 4 // bytes of SHA-256 that detect a typo
 	maxEndpoints      = 8
-	maxInvitation     = 1200 // characters
+	maxInvitation     = 1800 // characters
 )
 
 // An Invitation is the right to ask to join, handed over on paper, by message
@@ -35,6 +37,13 @@ type Invitation struct {
 	Seed       [16]byte  // secret that the one-time key grows from
 	Code       string    // balai code of the newcomer
 	Expires    time.Time // to the minute
+	Carriers   []Carrier // through which the inviter can be reached, 0 to 3
+}
+
+// A Carrier is a member that connects a newcomer to its inviter.
+type Carrier struct {
+	Code, Addr string
+	Pin        link.Key
 }
 
 // NewSeed draws the secret of an invitation.
@@ -65,6 +74,14 @@ func (i Invitation) Check() error {
 			errs = append(errs, fmt.Errorf("endpoint: %w", err))
 		}
 	}
+	if len(i.Carriers) > maxCarriers {
+		errs = append(errs, fmt.Errorf("an invitation has at most %d carriers", maxCarriers))
+	}
+	for _, c := range i.Carriers {
+		if err := errors.Join(link.CheckID(c.Code), link.CheckAddr(c.Addr)); err != nil {
+			errs = append(errs, fmt.Errorf("carrier: %w", err))
+		}
+	}
 	if m := i.Expires.Unix() / 60; m <= 0 || m > math.MaxUint32 {
 		errs = append(errs, errors.New("expiry is missing"))
 	}
@@ -86,6 +103,13 @@ func (i Invitation) Encode() (string, error) {
 	b = append(append(b, i.Pin[:]...), i.Seed[:]...)
 	b = putShort(b, i.Code)
 	b = binary.BigEndian.AppendUint32(b, uint32(i.Expires.Unix()/60))
+	if len(i.Carriers) > 0 {
+		b[0] = withCarriers
+		b = append(b, byte(len(i.Carriers)))
+		for _, c := range i.Carriers {
+			b = append(putShort(putShort(b, c.Code), c.Addr), c.Pin[:]...)
+		}
+	}
 	sum := sha256.Sum256(b)
 	return invitationPrefix + base64.RawURLEncoding.EncodeToString(append(b, sum[:invitationCheck]...)), nil
 }
@@ -107,7 +131,8 @@ func ParseInvitation(text string) (Invitation, error) {
 	}
 	r := link.Message{Rest: body}
 	var i Invitation
-	if r.Byte() != invitationVersion {
+	version := r.Byte()
+	if version != invitationVersion && version != withCarriers {
 		return Invitation{}, Invalid.Because("the invitation is of another version")
 	}
 	copy(i.Federation[:], r.Take(len(i.Federation)))
@@ -119,7 +144,14 @@ func ParseInvitation(text string) (Invitation, error) {
 	copy(i.Seed[:], r.Take(len(i.Seed)))
 	i.Code = r.Short()
 	i.Expires = time.Unix(int64(r.Uint32())*60, 0).UTC()
-	if !r.Done() || i.Check() != nil {
+	if version == withCarriers {
+		for range min(r.Byte(), maxCarriers+1) {
+			c := Carrier{Code: r.Short(), Addr: r.Short()}
+			copy(c.Pin[:], r.Take(len(c.Pin)))
+			i.Carriers = append(i.Carriers, c)
+		}
+	}
+	if !r.Done() || i.Check() != nil || (version == withCarriers) != (len(i.Carriers) > 0) {
 		return Invitation{}, Invalid.Because("the invitation makes no sense")
 	}
 	return i, nil

@@ -104,7 +104,7 @@ func TestNewcomerIsAdmitted(t *testing.T) {
 	if inv, err = rpc.ParseInvitation(text); err != nil {
 		t.Fatal(err)
 	}
-	got, err := rpc.AskToJoin(within(t), self, inv, []byte("entry of BUD"))
+	got, err := (rpc.Newcomer{Self: self, Invitation: inv}).Ask(within(t), []byte("entry of BUD"))
 	if err != nil || got.State != rpc.JoinWaiting || got.Needed != 3 {
 		t.Fatalf("asked: %+v, %v", got, err)
 	}
@@ -115,7 +115,7 @@ func TestNewcomerIsAdmitted(t *testing.T) {
 		g.mu.Lock()
 		g.approved = approved
 		g.mu.Unlock()
-		if got, err = rpc.JoinProgress(within(t), self, inv); err != nil || got.Approved != approved {
+		if got, err = (rpc.Newcomer{Self: self, Invitation: inv}).Progress(within(t)); err != nil || got.Approved != approved {
 			t.Fatalf("after %d approvals: %+v, %v", approved, got, err)
 		}
 	}
@@ -145,7 +145,7 @@ func TestEveryRefusalIsAlike(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g, inv := inviter(t, 0)
 			spoil(g, &inv)
-			_, err := rpc.AskToJoin(within(t), newcomer(t, inv.Code), inv, []byte("entry"))
+			_, err := (rpc.Newcomer{Self: newcomer(t, inv.Code), Invitation: inv}).Ask(within(t), []byte("entry"))
 			if !errors.Is(err, rpc.Forbidden) {
 				t.Fatalf("%v, want Forbidden", err)
 			}
@@ -160,7 +160,7 @@ func TestEveryRefusalIsAlike(t *testing.T) {
 func TestInviterIsPinned(t *testing.T) {
 	_, inv := inviter(t, 0)
 	inv.Pin[0] ^= 1
-	if _, err := rpc.AskToJoin(within(t), newcomer(t, "BUD"), inv, []byte("entry")); !errors.Is(err, rpc.Unavailable) {
+	if _, err := (rpc.Newcomer{Self: newcomer(t, "BUD"), Invitation: inv}).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.Unavailable) {
 		t.Errorf("asked somebody who is not the inviter: %v", err)
 	}
 }
@@ -169,7 +169,7 @@ func TestInviterIsPinned(t *testing.T) {
 func TestDeadEndpointIsPassedOver(t *testing.T) {
 	_, inv := inviter(t, 0)
 	inv.Endpoints = append([]string{"127.0.0.1:1"}, inv.Endpoints...)
-	if _, err := rpc.AskToJoin(within(t), newcomer(t, "BUD"), inv, []byte("entry")); err != nil {
+	if _, err := (rpc.Newcomer{Self: newcomer(t, "BUD"), Invitation: inv}).Ask(within(t), []byte("entry")); err != nil {
 		t.Error(err)
 	}
 }
@@ -181,7 +181,7 @@ func TestRequestIsBoundToItsConnection(t *testing.T) {
 	self := newcomer(t, "BUD")
 	for name, honest := range map[string]bool{"carried over": false, "the control": true} {
 		t.Run(name, func(t *testing.T) {
-			c, err := link.DialJoin(within(t), self, inv.Inviter, inv.Endpoints[0], inv.Pin)
+			c, err := link.Newcomer{Self: self}.Join(within(t), link.Host{ID: inv.Inviter, Addrs: inv.Endpoints, Pin: inv.Pin})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -238,15 +238,15 @@ func TestTriesAreCounted(t *testing.T) {
 	for i := range 5 {
 		// Good ones in between cost nothing: more balai may come from this address.
 		for range 2 {
-			if _, err := rpc.AskToJoin(within(t), self, inv, []byte("entry")); err != nil {
+			if _, err := (rpc.Newcomer{Self: self, Invitation: inv}).Ask(within(t), []byte("entry")); err != nil {
 				t.Fatalf("a good try after %d bad ones: %v", i, err)
 			}
 		}
-		if _, err := rpc.AskToJoin(within(t), self, wrong, []byte("entry")); !errors.Is(err, rpc.Forbidden) {
+		if _, err := (rpc.Newcomer{Self: self, Invitation: wrong}).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.Forbidden) {
 			t.Fatalf("bad try %d: %v", i+1, err)
 		}
 	}
-	if _, err := rpc.AskToJoin(within(t), self, inv, []byte("entry")); !errors.Is(err, rpc.TooMany) {
+	if _, err := (rpc.Newcomer{Self: self, Invitation: inv}).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.TooMany) {
 		t.Errorf("after five bad ones: %v, want TooMany", err)
 	}
 	if g.filed.Entry == nil {
@@ -258,19 +258,19 @@ func TestTriesAreCounted(t *testing.T) {
 func TestProgressIsFree(t *testing.T) {
 	_, inv := inviter(t, 1)
 	self := newcomer(t, "BUD")
-	if _, err := rpc.AskToJoin(within(t), self, inv, []byte("entry")); err != nil {
+	if _, err := (rpc.Newcomer{Self: self, Invitation: inv}).Ask(within(t), []byte("entry")); err != nil {
 		t.Fatal(err)
 	}
 	for i := range 10 {
-		if _, err := rpc.JoinProgress(within(t), self, inv); err != nil {
+		if _, err := (rpc.Newcomer{Self: self, Invitation: inv}).Progress(within(t)); err != nil {
 			t.Fatalf("question %d: %v", i+1, err)
 		}
 	}
 	// But a guess does.
 	wrong := inv
 	wrong.Seed = rpc.NewSeed()
-	_, first := rpc.JoinProgress(within(t), self, wrong)
-	_, second := rpc.JoinProgress(within(t), self, wrong)
+	_, first := (rpc.Newcomer{Self: self, Invitation: wrong}).Progress(within(t))
+	_, second := (rpc.Newcomer{Self: self, Invitation: wrong}).Progress(within(t))
 	if !errors.Is(first, rpc.Forbidden) || !errors.Is(second, rpc.TooMany) {
 		t.Errorf("guesses: %v, then %v", first, second)
 	}
@@ -279,7 +279,7 @@ func TestProgressIsFree(t *testing.T) {
 func TestFaultOfOursIsNoRefusal(t *testing.T) {
 	g, inv := inviter(t, 0)
 	g.broken = true
-	_, err := rpc.AskToJoin(within(t), newcomer(t, "BUD"), inv, []byte("entry"))
+	_, err := (rpc.Newcomer{Self: newcomer(t, "BUD"), Invitation: inv}).Ask(within(t), []byte("entry"))
 	if !errors.Is(err, rpc.Unavailable) || strings.Contains(err.Error(), "secret") {
 		t.Errorf("%v, want Unavailable and no details", err)
 	}
@@ -287,10 +287,10 @@ func TestFaultOfOursIsNoRefusal(t *testing.T) {
 
 func TestWrongNewcomerDoesNotAsk(t *testing.T) {
 	_, inv := inviter(t, 0)
-	if _, err := rpc.AskToJoin(within(t), newcomer(t, "GAU"), inv, []byte("entry")); !errors.Is(err, rpc.Invalid) {
+	if _, err := (rpc.Newcomer{Self: newcomer(t, "GAU"), Invitation: inv}).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.Invalid) {
 		t.Errorf("asked with the invitation of another: %v", err)
 	}
-	if _, err := rpc.AskToJoin(within(t), newcomer(t, "BUD"), inv, nil); !errors.Is(err, rpc.Invalid) {
+	if _, err := (rpc.Newcomer{Self: newcomer(t, "BUD"), Invitation: inv}).Ask(within(t), nil); !errors.Is(err, rpc.Invalid) {
 		t.Errorf("asked without an entry: %v", err)
 	}
 }

@@ -9,46 +9,87 @@ import (
 	"serasi/federation/link"
 )
 
-// AskToJoin sends the registry entry of a newcomer to its inviter. self is the identity
-// that the entry names; the inviter must prove the key in the invitation. Asking twice is
-// harmless.
+// A Newcomer speaks to its inviter, who must prove the key in the invitation.
+type Newcomer struct {
+	Self       link.Identity // that its entry names
+	Invitation Invitation
+	Proxy      link.Proxy // nil means none
+}
+
+// ErrSilent is part of the error of a newcomer to which nobody answered.
+var ErrSilent = errors.New("nobody answered")
+
+// Ask sends the registry entry of the newcomer. Asking twice is harmless.
 //
 // The kinds are Forbidden (the invitation does not hold, and nobody says why),
-// TooMany (wait an hour) and Unavailable (try again later, or no endpoint
-// answers).
-func AskToJoin(ctx context.Context, self link.Identity, inv Invitation, entry []byte) (JoinReply, error) {
-	if n := len(entry); n == 0 || n > maxJoinEntry {
+// TooMany (wait an hour) and Unavailable (try again later; with ErrSilent if no
+// address of the invitation answers).
+func (n Newcomer) Ask(ctx context.Context, entry []byte) (JoinReply, error) {
+	if size := len(entry); size == 0 || size > maxJoinEntry {
 		return JoinReply{}, Invalid.Because("an entry has 1 to %d bytes", maxJoinEntry)
 	}
-	return exchange(ctx, self, inv, wantAsk, entry)
+	return n.exchange(ctx, wantAsk, entry)
 }
 
-// JoinProgress asks how a request stands. The errors are those of AskToJoin.
-func JoinProgress(ctx context.Context, self link.Identity, inv Invitation) (JoinReply, error) {
-	return exchange(ctx, self, inv, wantProgress, nil)
+// Progress asks how the request stands. The errors are those of Ask.
+func (n Newcomer) Progress(ctx context.Context) (JoinReply, error) {
+	return n.exchange(ctx, wantProgress, nil)
 }
 
-// exchange tries one endpoint after another until one answers.
-func exchange(ctx context.Context, self link.Identity, inv Invitation, want byte, entry []byte) (JoinReply, error) {
+// Trial has a member of the invitation dial the newcomer: see link.Newcomer.Trial. A member
+// of an earlier release cannot.
+func (n Newcomer) Trial(ctx context.Context, listen string, shut bool) (found string, err error) {
+	inviter, carriers := n.hosts()
+	for _, by := range append(carriers, inviter) {
+		if found, err = n.dialler().Trial(ctx, by, listen, shut); err == nil {
+			break
+		}
+	}
+	return found, err
+}
+
+func (n Newcomer) hosts() (inviter link.Host, carriers []link.Host) {
+	inv := n.Invitation
+	for _, c := range inv.Carriers {
+		carriers = append(carriers, link.Host{ID: c.Code, Addrs: []string{c.Addr}, Pin: c.Pin})
+	}
+	return link.Host{ID: inv.Inviter, Addrs: inv.Endpoints, Pin: inv.Pin}, carriers
+}
+
+// dialler proves the invitation to a carrier by a question for progress.
+func (n Newcomer) dialler() link.Newcomer {
+	return link.Newcomer{Self: n.Self, Proxy: n.Proxy, Prove: func(c *link.Conn) ([]byte, error) {
+		return n.message(c, guestLabel, wantProgress, nil)
+	}}
+}
+
+// message is signed for one connection and one purpose, and of no use elsewhere.
+func (n Newcomer) message(c *link.Conn, label string, want byte, entry []byte) ([]byte, error) {
+	exporter, err := c.Exporter(label)
+	inv := n.Invitation
+	m := joinMessage{want: want, federation: inv.Federation, invitation: inv.Key(), code: inv.Code, entry: entry}
+	m.signature = ed25519.Sign(inv.oneTimeKey(), joinSigned(exporter, m.body()))
+	return m.encode(), err
+}
+
+func (n Newcomer) exchange(ctx context.Context, want byte, entry []byte) (JoinReply, error) {
+	inv := n.Invitation
 	if err := inv.Check(); err != nil {
 		return JoinReply{}, fmt.Errorf("invitation: %w", err)
 	}
-	if self.ID() != inv.Code {
+	if n.Self.ID() != inv.Code {
 		return JoinReply{}, Invalid.Because("the invitation is for %s", inv.Code)
 	}
-	var errs []error
-	for _, addr := range inv.Endpoints {
-		reply, err := ask(ctx, self, inv, addr, want, entry)
-		if err == nil {
-			return outcome(inv, reply)
-		}
-		errs = append(errs, err)
+	reply, err := n.ask(ctx, want, entry)
+	if err != nil {
+		return JoinReply{}, fmt.Errorf("%w: %w: %w", Unavailable.Because("%s does not answer", inv.Inviter), ErrSilent, err)
 	}
-	return JoinReply{}, fmt.Errorf("%w: %w", Unavailable.Because("%s does not answer", inv.Inviter), errors.Join(errs...))
+	return outcome(inv, reply)
 }
 
-func ask(ctx context.Context, self link.Identity, inv Invitation, addr string, want byte, entry []byte) (JoinReply, error) {
-	c, err := link.DialJoin(ctx, self, inv.Inviter, addr, inv.Pin)
+func (n Newcomer) ask(ctx context.Context, want byte, entry []byte) (JoinReply, error) {
+	inviter, carriers := n.hosts()
+	c, err := n.dialler().Join(ctx, inviter, carriers...)
 	if err != nil {
 		return JoinReply{}, err
 	}
@@ -57,13 +98,11 @@ func ask(ctx context.Context, self link.Identity, inv Invitation, addr string, w
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
 
-	exporter, err := c.Exporter(joinLabel)
-	if err != nil {
-		return JoinReply{}, err
+	m, err := n.message(c, joinLabel, want, entry)
+	if err == nil {
+		err = writeFrame(c, m)
 	}
-	m := joinMessage{want: want, federation: inv.Federation, invitation: inv.Key(), code: inv.Code, entry: entry}
-	m.signature = ed25519.Sign(inv.oneTimeKey(), joinSigned(exporter, m.body()))
-	if err := writeFrame(c, m.encode()); err != nil {
+	if err != nil {
 		return JoinReply{}, err
 	}
 	b, err := readFrame(c, maxJoinReply)

@@ -49,11 +49,14 @@ type Gate interface {
 
 // JoinConfig says how requests to join are taken. Port and Gate are needed.
 type JoinConfig struct {
-	Port  *link.Port
-	Gate  Gate
-	Tries int              // refusals that one source has in an hour; 0 means 5
-	Now   func() time.Time // nil means time.Now
-	Log   *slog.Logger     // nil means none
+	Port *link.Port
+	Gate Gate
+	// Invited says whether a newcomer, of this balai or of another, may be carried and dialled
+	// as a trial, and which address its request names if that is filed. Nil means nobody.
+	Invited func(JoinRequest) (addr string, ok bool)
+	Tries   int              // refusals that one source has in an hour; 0 means 5
+	Now     func() time.Time // nil means time.Now
+	Log     *slog.Logger     // nil means none
 }
 
 // Check returns all that is wrong with c.
@@ -101,8 +104,24 @@ func ServeJoin(c JoinConfig) (*JoinServer, error) {
 		tries: newTries(c.Tries, joinWindow, c.Now), room: make(chan struct{}, joinsAtOnce),
 	}
 	s.ctx, s.stop = context.WithCancel(context.Background())
+	if c.Invited != nil {
+		c.Port.SetHosts(hosts(c.Invited))
+	}
 	s.wg.Go(s.accept)
 	return s, nil
+}
+
+// hosts checks the proof that a newcomer gives to a carrier.
+func hosts(invited func(JoinRequest) (string, bool)) link.Hosts {
+	return func(c *link.Conn, proof []byte) (code, addr string, ok bool) {
+		m, err := decodeJoin(proof)
+		exporter, noExporter := c.Exporter(guestLabel)
+		if err != nil || noExporter != nil || !m.verify(exporter) {
+			return "", "", false
+		}
+		addr, ok = invited(JoinRequest{Federation: m.federation, Invitation: m.invitation, Code: m.code, Certificate: c.PeerCertificate()})
+		return m.code, addr, ok
+	}
 }
 
 // Close refuses newcomers from now on and returns when all is quiet.

@@ -10,7 +10,8 @@ import (
 
 const (
 	joinVersion     = 1
-	joinLabel       = "EXPORTER-SERASI-join-v1" // of the TLS exporter
+	joinLabel       = "EXPORTER-SERASI-join-v1"  // of the TLS exporter
+	guestLabel      = "EXPORTER-SERASI-guest-v1" // the same, towards a carrier
 	joinDomain      = "SERASI join v1\x00"
 	maxJoinEntry    = 64 << 10 // bytes
 	maxJoinRequest  = maxJoinEntry + 1<<10

@@ -88,6 +88,8 @@ type Config struct {
 	// and people correct it. It must be quick. nil: nobody knows.
 	Off func() bool
 
+	NoCases bool // this node only carries and votes: it writes no case
+
 	// Went returns the balai that has received what was written of a case after it was offered, or ""
 	// while that is on its way. nil: nobody knows.
 	Went func(tx casework.Tx, c casework.Case) casework.BalaiCode

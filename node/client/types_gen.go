@@ -1158,7 +1158,7 @@ type DeviceList struct {
 type DeviceOrder struct {
 	ID    string `json:"id"`
 	Balai string `json:"balai"`
-	State string `json:"state"` // queued, taken, sent, declined, unsupported, expired or withdrawn
+	State string `json:"state"` // queued, taken, sent, declined, unsupported, expired, withdrawn or gone
 }
 
 // DeviceRequest is the schema DeviceRequest of the OpenAPI document.
@@ -1751,7 +1751,7 @@ type HandoffNote struct {
 	Text     string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
 	By       string    `json:"by"`
 	At       time.Time `json:"at"`
-	Delivery string    `json:"delivery,omitempty"` // Of this balai's notes: pending, delivered, refused, expired, or unsupported if the program there is too old
+	Delivery string    `json:"delivery,omitempty"` // Of this balai's notes: pending, stalled, delivered, refused, expired, gone, or unsupported if the program there is too old
 }
 
 // Head is the schema Head of the OpenAPI document.
@@ -2673,6 +2673,9 @@ type Member struct {
 	Successor string    `json:"successor,omitempty"`
 	Approvals int       `json:"approvals,omitempty"` // Signatures in the ledger on the request to join
 	Needed    int       `json:"needed,omitempty"`    // Signatures that decide
+	Carried   bool      `json:"carried,omitempty"`   // Nobody can dial it: it is reached through its carriers
+	Carriers  []string  `json:"carriers,omitempty"`  // Members to which it holds a line
+	NoCases   bool      `json:"noCases,omitempty"`   // It only carries and votes
 }
 
 // MemberKey is the schema MemberKey of the OpenAPI document.
@@ -2695,7 +2698,7 @@ type Membership struct {
 	Handoffs  int         `json:"handoffs"` // Handoffs with it that are not over
 	Waiting   int         `json:"waiting"`  // Commands that wait in its outbox
 	Files     int         `json:"files"`    // Cases that are open here
-	Stays     []string    `json:"stays"`    // Why it cannot leave now: cases, files (open here), handoffs, outbox, voter, version; empty if it can
+	Stays     []string    `json:"stays"`    // Why it cannot leave now: cases, files (open here), handoffs, outbox, orders, requests, lists, addenda, messages, voter, version; empty if it can
 }
 
 // Memo is the schema Memo of the OpenAPI document.

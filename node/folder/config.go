@@ -35,6 +35,12 @@ type Config struct {
 	Peers     string // file of lines "CODE host:port": dial these peers elsewhere; empty for none
 	Clock     string // file with a duration, re-read while running, added to the wall clock; empty for none
 
+	DialProxy   string // URL of a web proxy through which other balai are dialled; empty: HTTPS_PROXY, if any
+	RefuseDials bool   // hang up on whoever dials Listen, as a router does that lets nothing in
+	NoCarry     bool   // pass nothing on between other balai
+	CarryPerDay uint64 // bytes that are passed on for the calls of one balai in a day; 0: the default
+	NoCases     bool   // this member only carries and votes
+
 	People       string // host:port of the people's port
 	Certificate  string // PEM files for the people's port; empty: a local one is made
 	CertKey      string
@@ -111,6 +117,9 @@ func (c Config) Check() error {
 		if err := link.CheckAddr(c.Advertise); err != nil {
 			fault("advertise", "%v, and other balai cannot dial it", err)
 		}
+	}
+	if _, err := link.ParseProxy(c.DialProxy); err != nil && c.DialProxy != "" {
+		fault("dial-proxy", "must be http://[user:password@]host:port")
 	}
 	if (c.Certificate == "") != (c.CertKey == "") {
 		fault("certificate", "goes together with the certificate's other half")

@@ -41,6 +41,7 @@ type Identity struct {
 	TLSSince    time.Time     `json:"tlsSince,omitzero"`   // zero: since it was created
 	Overruled   string        `json:"overruled,omitempty"` // the setting that the operator overruled with another address
 	Given       string        `json:"given,omitempty"`     // the operator's address, while it fails and a guessed one is in force
+	Closed      bool          `json:"closed,omitempty"`    // nobody could dial it when that was last tried
 }
 
 // NextKeys replace the current keys as soon as the ledger has them.

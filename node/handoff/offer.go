@@ -151,6 +151,9 @@ func (svc *Service) checkDestination(to casework.BalaiCode) error {
 			Words: "is not a balai of this federation; the members stand on the page /simpul and in serasi member list",
 		})
 	}
+	if svc.cfg.NoCases != nil && svc.cfg.NoCases(to) {
+		return casework.Faulty(casework.Fault{Field: "to", Words: "is a server that only carries and votes; it takes no cases"})
+	}
 	if m.Standing.Out() || m.Standing == ledger.Merged {
 		return casework.Faulty(casework.Fault{Field: "to", Words: "takes part no more; it was " + m.Standing.String()})
 	}

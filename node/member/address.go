@@ -33,12 +33,10 @@ func (m *Member) Relocate(ctx context.Context, by casework.Actor, address string
 		})
 	}
 	c, err := m.connected()
-	if err == nil {
-		out, err = c.membership()
-	}
 	if err != nil {
 		return out, err
 	}
+	out = c.membershipSoFar()
 	if out.Address == address && c.port.Advertised() == address {
 		return out, casework.Conflict.Because("the federation has this address already")
 	}
@@ -57,7 +55,17 @@ func (m *Member) Relocate(ctx context.Context, by casework.Actor, address string
 		return out, err
 	}
 	c.reopen("others dial it at another address now") // keepAddress then tells the ledger, if need be
-	return c.membership()
+	return c.membershipSoFar(), nil
+}
+
+// membershipSoFar is membership that also serves a node which has not got the ledger, as one
+// at a wrong address has not.
+func (c *Connection) membershipSoFar() membership.Membership {
+	out, err := c.membership()
+	if err != nil {
+		return membership.Membership{Code: c.id.Balai(), Standing: ledger.Active.String(), Advertise: c.port.Advertised()}
+	}
+	return out
 }
 
 // checkAddress asks other balai whether an address leads to this node, before it counts.
@@ -85,7 +93,8 @@ func (c *Connection) checkAddress(ctx context.Context, address string) error {
 
 // addressState is what other balai found when they dialled this node as a trial.
 type addressState struct {
-	telling sync.Mutex // held by tellAddress, so that an older address cannot overtake a newer one
+	telling  sync.Mutex  // held by tellAddress, so that an older address cannot overtake a newer one
+	stranded func() bool // nobody can dial the node, and no carrier holds it
 
 	mu      sync.Mutex // guards what follows
 	lost    []string   // balai that did not find the node at its current address
@@ -107,7 +116,11 @@ func (a *addressState) refuse(addr string) {
 func (a *addressState) facts(at string) *health.Address {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return &health.Address{At: at, Lost: len(a.lost), Refused: a.refused}
+	facts := &health.Address{At: at, Refused: a.refused}
+	if a.stranded != nil && a.stranded() {
+		facts.Lost = len(a.lost)
+	}
+	return facts
 }
 
 // keepAddress makes sure that other balai find this node while it runs. An address
@@ -129,6 +142,8 @@ func (c *Connection) keepAddress() {
 			wait = c.retryInterval()
 		case c.ledger.Status().Leader == "":
 			wait = 6 * c.retryInterval()
+		case c.way.partly:
+			wait = 120 * c.retryInterval()
 		}
 		if !c.awaitNextTrial(wait) {
 			return
@@ -136,12 +151,17 @@ func (c *Connection) keepAddress() {
 	}
 }
 
-// awaitNextTrial waits, but ends early if the node loses its leader or the members
-// change: both are reasons to try again. It returns false when the connection ends.
+// awaitNextTrial waits, but ends early if the node loses its leader, the members change, or
+// something speaks against the last trial. It returns false when the connection ends.
 func (c *Connection) awaitNextTrial(wait time.Duration) bool {
-	members := len(c.port.Registry().Peers())
-	for end := time.Now().Add(wait); pause(c.done, min(wait, 6*c.retryInterval())); {
-		if !time.Now().Before(end) || c.ledger.Status().Leader == "" || len(c.port.Registry().Peers()) != members {
+	members, gossip := len(c.port.Registry().Peers()), c.gossip.Load()
+	for round, end := 1, time.Now().Add(wait); pause(c.done, min(wait, 2*c.retryInterval())); round++ {
+		doubt := gossip.Doubted()
+		if c.closed() {
+			doubt = c.port.Dialled().After(c.way.surveyed)
+		}
+		changed := round%3 == 0 && (c.ledger.Status().Leader == "" || len(c.port.Registry().Peers()) != members)
+		if doubt || changed || !time.Now().Before(end) {
 			return true
 		}
 	}
@@ -149,7 +169,7 @@ func (c *Connection) awaitNextTrial(wait time.Duration) bool {
 }
 
 // settleAddress tries the address that the operator wants, then the current one, then
-// guesses. It reports whether one works.
+// guesses. It reports whether the node is reached: at one of them, or through a carrier.
 func (c *Connection) settleAddress() bool {
 	gossip := c.gossip.Load()
 	id, err := c.folder.Identity()
@@ -179,26 +199,30 @@ func (c *Connection) settleAddress() bool {
 			c.address.refuse(want)
 		}
 	}
-	t := gossip.Try(c.done, now)
-	if reachesUs(t) {
-		c.address.note(nil)
-		return true
+	t := gossip.Survey(c.done, now)
+	if c.done.Err() != nil {
+		return false
 	}
-	if len(t.Lost) == 0 {
+	c.noteSurvey(t)
+	if len(t.Lost) == 0 && !reachesUs(t) {
 		return false // nobody could be asked
 	}
+	c.address.note(t.Lost)
+	if !c.way.failed || len(t.Lost) == 0 {
+		return true
+	}
 	for _, guess := range c.guesses(now, t.Seen) {
-		if len(gossip.Try(c.done, guess).Found) > 0 {
+		if len(gossip.Try(c.done, guess).Found) > len(t.Found) {
 			c.log.Warn("nobody found this node at its address, so it has another one now", "before", now, "now", guess)
-			return c.useAddress(guess, func(id *folder.Identity) {
+			c.useAddress(guess, func(id *folder.Identity) {
 				if id.Given == "" {
 					id.Given = now
 				}
 			})
+			return false // the next survey ends the search for carriers
 		}
 	}
-	c.address.note(t.Lost)
-	return false
+	return c.closed() && len(c.port.Carriers()) > 0
 }
 
 // reachesUs reports whether a trial speaks for an address. If no other balai exists or

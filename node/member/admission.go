@@ -1,6 +1,7 @@
 package member
 
 import (
+	"bytes"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -29,6 +30,9 @@ func (m *Member) Invite(
 			Words: "must be 3 to 8 capital letters and digits, a letter first",
 		})
 	}
+	if c.address.stranded() {
+		return membership.Invitation{}, casework.Unavailable.Because("nobody can dial this node and no balai carries it, so a newcomer would not reach it: invite at another balai")
+	}
 	expires := m.clock().Add(time.Duration(hours) * time.Hour).Truncate(time.Minute)
 	self, err := m.id.TLSKey()
 	if err != nil {
@@ -42,6 +46,7 @@ func (m *Member) Invite(
 		Seed:       rpc.NewSeed(),
 		Code:       string(code),
 		Expires:    expires,
+		Carriers:   c.carriersToName(),
 	}
 	text, err := inv.Encode()
 	if err != nil {
@@ -142,6 +147,25 @@ func (s joinService) Progress(_ context.Context, r rpc.JoinRequest) (rpc.JoinRep
 	return reply, err
 }
 
+// invited says whether a newcomer holds an invitation that is still good, or has used one; and
+// the address that it has filed.
+func (s joinService) invited(r rpc.JoinRequest) (addr string, ok bool) {
+	_ = s.ledger.View(func(v ledger.View) error { // nothing in it fails
+		m, _ := v.Member(ledger.NodeID(r.Code))
+		_, _, now := v.Head()
+		switch code, expires, open := v.Invitation(r.Invitation[:]); {
+		case m.Pending != nil && bytes.Equal(m.Pending.TLS, r.Certificate):
+			addr, ok = m.Pending.Addr, true
+		case m.Standing == ledger.Active && len(m.TLS) > 0 && bytes.Equal(m.TLS[0], r.Certificate):
+			addr, ok = m.Addr, true
+		default:
+			ok = open && string(code) == r.Code && expires > now
+		}
+		return nil
+	})
+	return addr, ok
+}
+
 // standing says how the request of one newcomer stands, and whether it is filed.
 func (s joinService) standing(code ledger.NodeID, entry ledger.Founding) (reply rpc.JoinReply, filed bool, err error) {
 	err = s.ledger.View(func(v ledger.View) error {
@@ -186,7 +210,7 @@ func (m *Member) AwaitAdmission(ctx context.Context) error {
 		return err
 	}
 	for {
-		reply, err := rpc.JoinProgress(ctx, self, inv)
+		reply, err := rpc.Newcomer{Self: self, Invitation: inv, Proxy: proxyOf(m.cfg)}.Progress(ctx)
 		switch {
 		case err != nil && ctx.Err() == nil:
 			m.log.Info("the inviting balai cannot be asked", "err", err)

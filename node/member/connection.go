@@ -36,6 +36,7 @@ type Connection struct {
 
 	keys      atomic.Pointer[map[string]ed25519.PublicKey] // signing keys of active members, for gossip
 	address   addressState
+	way       wayState
 	versions  sync.Map    // code -> version of its program, as it last said
 	asked     sync.Map    // code -> when refreshVersions last asked it
 	reopening atomic.Bool // the node is about to open again
@@ -80,6 +81,11 @@ func (c *Connection) openPort() (err error) {
 	if c.port, err = listen(c.folder, c.id, registry); err != nil {
 		return err
 	}
+	c.address.stranded = func() bool { return c.closed() && len(c.port.Carriers()) == 0 }
+	c.way.closed.Store(c.id.Closed)
+	c.way.surveyed = time.Now()
+	c.SetCarrying(c.cfg)
+	c.port.SeekCarriers(c.id.Closed)
 	c.public, c.cert, c.client = c.id.PublicKey(), certificateOf(c.id.Code, c.id.TLS), rpc.NewClient(c.port)
 	return nil
 }
@@ -96,6 +102,8 @@ func listen(f *folder.Folder, id folder.Identity, registry *link.Registry) (*lin
 		Identity:  self,
 		Registry:  registry,
 		Overrides: f.Config.Peers,
+		Proxy:     proxyOf(f.Config),
+		Shut:      f.Config.RefuseDials,
 		Log:       f.Log,
 	})
 	if err != nil {
@@ -107,7 +115,7 @@ func listen(f *folder.Folder, id folder.Identity, registry *link.Registry) (*lin
 func (c *Connection) openLedger() (err error) {
 	conf := ledgerConfig(c.folder, c.id)
 	conf.Network, conf.Forward = RaftNetwork{c.port}, forwarder{c.client}
-	conf.Skew, conf.Foremost = c.ClockSkew, c.foremostClock
+	conf.Skew, conf.Foremost, conf.Closed = c.ClockSkew, c.foremostClock, c.isClosed
 	conf.Fatal, conf.Log = c.rooms.LedgerFailed, c.log
 	c.ledger, err = replication.Open(conf)
 	if errors.Is(err, replication.ErrForeign) && c.id.Renew { // reincarnate crashed before it removed the old files
@@ -176,11 +184,13 @@ func (c *Connection) serve() (err error) {
 	if err != nil {
 		return fmt.Errorf("serve other balai: %w", err)
 	}
+	gate := joinService{c.ledger, c.propose}
 	c.join, err = rpc.ServeJoin(rpc.JoinConfig{
-		Port: c.port,
-		Gate: joinService{c.ledger, c.propose},
-		Now:  c.clock,
-		Log:  c.log,
+		Port:    c.port,
+		Gate:    gate,
+		Invited: gate.invited,
+		Now:     c.clock,
+		Log:     c.log,
 	})
 	if err != nil {
 		return fmt.Errorf("serve newcomers: %w", err)

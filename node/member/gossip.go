@@ -25,6 +25,7 @@ func (c *Connection) startGossip() error {
 		Now:         c.clock,
 		Clock:       c.askClock,
 		Missing:     c.missingVoters,
+		Statements:  keptStatements(c.folder),
 		Log:         c.log,
 	}
 	if every := c.cfg.Tuning.GossipInterval; every > 0 {
@@ -47,6 +48,8 @@ func (c *Connection) startGossip() error {
 		return fmt.Errorf("start the gossip: %w", err)
 	}
 	c.gossip.Store(gossip)
+	c.stateWay(gossip)
+	c.workers.Go(func() { c.keepStatements(gossip, conf.Statements) })
 	c.workers.Go(func() { c.followGossip(gossip) })
 	c.workers.Go(c.askVersionsDaily)
 	return nil
@@ -94,7 +97,7 @@ func (c *Connection) position() federation.Position {
 	if handoffs, err := c.rooms.Handoffs.Status(); err != nil || handoffs.Restoring {
 		p.Flags |= federation.Restored
 	}
-	if st.Halted != "" || st.Diverge || st.Skewed || st.Leap > 0 || c.rooms.CannotStore() {
+	if st.Halted != "" || st.Diverge || st.Skewed || st.Leap > 0 || c.rooms.CannotStore() || c.address.stranded() {
 		p.Flags |= federation.Degraded
 	}
 	return p
@@ -239,6 +242,9 @@ type directoryGossip struct{ *federation.Gossip }
 
 func (g directoryGossip) Entries() (list []directory.Entry) {
 	for _, e := range g.Directory() {
+		if g.NoCases(e.Owner) {
+			continue
+		}
 		list = append(list, directory.Entry{
 			Owner:   casework.BalaiCode(e.Owner),
 			Version: e.Version,

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/federation/link"
@@ -69,7 +70,14 @@ type Made struct {
 	Fingerprint string // of what officers approve, to be read out on the telephone; joiners only
 	FirstCode   string // one-time code that makes the first account
 	Address     string // that other balai dial
+	Way         string // Direct or Carried, as a member found it; empty if none could try
 }
+
+// How a node is reached.
+const (
+	Direct  = "direct"
+	Carried = "carried"
+)
 
 // NewIdentity draws the signing key, the TLS key and the raft id of a node.
 func NewIdentity(code ledger.NodeID, zone, advertise string, now time.Time) (id folder.Identity, err error) {
@@ -112,8 +120,8 @@ func Init(ctx context.Context, cfg folder.Config, founding Founding) (Made, erro
 	if founding.Backup != nil {
 		return initFromBackup(ctx, cfg, founding)
 	}
-	return create(ctx, cfg, founding.Code, founding.Zone, func(f *folder.Folder, id *folder.Identity) (string, error) {
-		return "", foundLedger(ctx, f, id, founding)
+	return create(ctx, cfg, founding.Code, founding.Zone, func(f *folder.Folder, id *folder.Identity) (Made, error) {
+		return Made{}, foundLedger(ctx, f, id, founding)
 	})
 }
 
@@ -124,7 +132,7 @@ func Join(ctx context.Context, cfg folder.Config, zone, invitation string) (Made
 	if err := cmp.Or(err, badZone, cfg.Check()); err != nil {
 		return Made{}, err
 	}
-	return create(ctx, cfg, inv.Code, zone, func(f *folder.Folder, id *folder.Identity) (string, error) {
+	return create(ctx, cfg, inv.Code, zone, func(f *folder.Folder, id *folder.Identity) (Made, error) {
 		return askToJoin(ctx, f, id, invitation, inv)
 	})
 }
@@ -133,7 +141,7 @@ func Join(ctx context.Context, cfg folder.Config, zone, invitation string) (Made
 // has brought it to a federation, so that the operator can repeat a failed attempt.
 func create(
 	ctx context.Context, cfg folder.Config, code, zone string,
-	enter func(*folder.Folder, *folder.Identity) (fingerprint string, err error),
+	enter func(*folder.Folder, *folder.Identity) (Made, error),
 ) (_ Made, err error) {
 	f, err := folder.Create(cfg)
 	if err != nil {
@@ -144,7 +152,7 @@ func create(
 	if err != nil {
 		return Made{}, err
 	}
-	fingerprint, err := enter(f, &id)
+	made, err := enter(f, &id)
 	if err != nil {
 		return Made{}, err
 	}
@@ -155,14 +163,9 @@ func create(
 	if err != nil {
 		return Made{}, err
 	}
-	first, err := accounts.FirstCode(ctx)
-	return Made{
-		Code:        code,
-		Federation:  id.Federation.String(),
-		Fingerprint: fingerprint,
-		FirstCode:   first,
-		Address:     id.Advertise,
-	}, err
+	made.Code, made.Federation, made.Address = code, id.Federation.String(), cmp.Or(made.Address, id.Advertise)
+	made.FirstCode, err = accounts.FirstCode(ctx)
+	return made, err
 }
 
 // newEntry draws a sealing key and returns what the ledger will list of the node.
@@ -204,24 +207,54 @@ func foundLedger(ctx context.Context, f *folder.Folder, id *folder.Identity, fou
 	return nil
 }
 
-// askToJoin files the request of an invited node, and returns the fingerprint that
-// the officers compare with it.
+// askToJoin files the request of an invited node, and has it dialled as a trial. It returns
+// the fingerprint that the officers compare, and how the node is reached.
 func askToJoin(
 	ctx context.Context, f *folder.Folder, id *folder.Identity, invitation string, inv rpc.Invitation,
-) (fingerprint string, err error) {
+) (Made, error) {
 	id.Federation, id.Invitation = inv.Federation, invitation
 	entry, err := newEntry(ctx, f, *id)
 	if err != nil {
-		return "", err
+		return Made{}, err
 	}
 	self, err := id.TLSKey()
 	if err != nil {
-		return "", err
+		return Made{}, err
 	}
-	if _, err := rpc.AskToJoin(ctx, self, inv, joinEntry(inv, entry)); err != nil {
-		return "", fromPeer(err)
+	newcomer := rpc.Newcomer{Self: self, Invitation: inv, Proxy: proxyOf(f.Config)}
+	if _, err := newcomer.Ask(ctx, joinEntry(inv, entry)); errors.Is(err, rpc.ErrSilent) {
+		return Made{}, errors.Join(unanswered(inv, err), err)
+	} else if err != nil {
+		return Made{}, fromPeer(err)
 	}
-	return Fingerprint(entry), nil
+	made := Made{Fingerprint: Fingerprint(entry)}
+	switch found, err := newcomer.Trial(ctx, f.Config.Listen, f.Config.RefuseDials); {
+	case err != nil:
+		f.Log.Info("how this node is reached is found out after its admission", "err", err)
+	case found == "":
+		made.Way, id.Closed = Carried, true
+	default:
+		made.Way, made.Address = Direct, found
+	}
+	return made, nil
+}
+
+// unanswered says whom a newcomer tried in vain, and what may help.
+func unanswered(inv rpc.Invitation, cause error) error {
+	var proxy *link.ProxyRefusal
+	var refusal link.Refusal
+	addrs := slices.Clone(inv.Endpoints)
+	for _, c := range inv.Carriers {
+		addrs = append(addrs, c.Addr)
+	}
+	tried := strings.Join(addrs, ", ")
+	switch {
+	case errors.As(cause, &refusal):
+		return casework.Unavailable.Because("the balai that carry for %s did not connect to it; try again, or ask for a new invitation", inv.Inviter)
+	case errors.As(cause, &proxy):
+		return casework.Unavailable.Because("the proxy %s refused to connect to %s (status %d); many allow port 443 only: ask for an invitation from a balai that listens there", proxy.Proxy, tried, proxy.Status)
+	}
+	return casework.Unavailable.Because("no node of the invitation answered at %s. Is it on, and does this line let that port out? If only 443 may go out, ask for an invitation from a balai that listens there; for a proxy set HTTPS_PROXY", tried)
 }
 
 // Fingerprint covers all keys and the address of a newcomer.

@@ -58,7 +58,9 @@ var peerKinds = map[rpc.Kind]casework.Kind{
 // stays as it is: the outcome is unknown, and the caller tries again.
 func fromPeer(err error) error {
 	for theirs, ours := range peerKinds {
-		if errors.Is(err, theirs) {
+		if errors.Is(err, theirs) && theirs == rpc.Unavailable { // also the kind of a line that is down
+			return errors.Join(ours.Because("the other balai's node cannot be reached, or cannot answer now"), err)
+		} else if errors.Is(err, theirs) {
 			return errors.Join(ours.Because("the other balai's node answered: %s", theirs), err)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"serasi/federation"
 	"serasi/federation/link"
 	"serasi/federation/rpc"
 	"serasi/node/casework"
@@ -195,13 +196,24 @@ func pingMembers(ctx context.Context, f *folder.Folder, members []ledger.Member)
 	if err != nil {
 		return nil, err
 	}
+	ways := survivorsGuide{closed: map[string]bool{}, registry: registry}
+	for _, e := range keptStatements(f)[federation.WayTopic] {
+		way, _ := federation.ParseWay(e.Body)
+		ways.closed[e.Owner] = way.Closed
+	}
+	port.SetGuide(ways)
+	port.SetOffer(offerOf(f.Config)) // this may be the only survivor that they can dial
 	client := rpc.NewClient(port)
 	ctx, cancel := context.WithTimeout(ctx, 8*time.Second)
 	defer cancel()
 	var asking sync.WaitGroup
 	for i := range all {
 		asking.Go(func() {
-			if at, err := client.Ping(ctx, all[i].Code); err == nil {
+			at, err := client.Ping(ctx, all[i].Code)
+			for err != nil && ways.closed[all[i].Code] && pause(ctx, time.Second/2) { // it may be looking for a carrier
+				at, err = client.Ping(ctx, all[i].Code)
+			}
+			if err == nil {
 				all[i].Answers, all[i].Event, all[i].Term, all[i].Entry = true, at.Event, at.Term, at.Entry
 			}
 		})
@@ -209,3 +221,23 @@ func pingMembers(ctx context.Context, f *folder.Folder, members []ledger.Member)
 	asking.Wait()
 	return all, errors.Join(client.Close(), port.Close())
 }
+
+// survivorsGuide leads a stopped node to members that nobody can dial. Their carriers may be
+// among the lost, so any other member is asked.
+type survivorsGuide struct {
+	closed   map[string]bool
+	registry *link.Registry
+}
+
+func (g survivorsGuide) WayTo(id string) (way link.Way) {
+	way.Closed = g.closed[id]
+	for _, p := range g.registry.Peers() {
+		if way.Closed && !g.closed[p.ID] {
+			way.Carriers = append(way.Carriers, p.ID)
+		}
+	}
+	return way
+}
+
+func (survivorsGuide) Carriers() []string { return nil }
+func (survivorsGuide) Missed(string)      {}

@@ -89,10 +89,9 @@ func initFromBackup(ctx context.Context, cfg folder.Config, founding Founding) (
 func reincarnate(
 	ctx context.Context, f *folder.Folder, id folder.Identity, known []folder.Peer, invitation string,
 ) (made Made, err error) {
-	made = Made{Code: string(id.Code), Federation: id.Federation.String()}
 	applyAddress(&id, f.Config.Advertise)
 	if invitation != "" {
-		id, made.Fingerprint, err = askWithNewKeys(ctx, f, id, invitation)
+		id, made, err = askWithNewKeys(ctx, f, id, invitation)
 	} else {
 		_, _ = rand.Read(id.Raft[:])
 		id.Renew = true
@@ -101,6 +100,7 @@ func reincarnate(
 	if err != nil {
 		return made, err
 	}
+	made.Code, made.Federation = string(id.Code), id.Federation.String()
 	id.Incarnation++
 	if len(known) > 0 {
 		id.Introduced = known
@@ -114,24 +114,24 @@ func reincarnate(
 // askWithNewKeys gives a former member new keys, and asks the officers to admit them.
 func askWithNewKeys(
 	ctx context.Context, f *folder.Folder, id folder.Identity, invitation string,
-) (next folder.Identity, fingerprint string, err error) {
+) (next folder.Identity, made Made, err error) {
 	inv, err := ParseInvitation(invitation)
 	if err != nil {
-		return id, "", err
+		return id, made, err
 	}
 	if inv.Code != string(id.Code) || inv.Federation != id.Federation {
-		return id, "", casework.Faulty(casework.Fault{
+		return id, made, casework.Faulty(casework.Fault{
 			Field: "invitation",
 			Words: fmt.Sprintf("is not for %s in its federation", id.Code),
 		})
 	}
 	next, err = NewIdentity(id.Code, id.Zone, id.Advertise, id.Created)
 	if err != nil {
-		return id, "", err
+		return id, made, err
 	}
 	next.Incarnation, next.Overruled = id.Incarnation, id.Overruled
-	fingerprint, err = askToJoin(ctx, f, &next, invitation, inv)
-	return next, fingerprint, err
+	made, err = askToJoin(ctx, f, &next, invitation, inv)
+	return next, made, err
 }
 
 // recordOffline writes the audit line of a command on a stopped node, which has no user.

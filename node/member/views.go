@@ -27,7 +27,14 @@ func (m *Member) List(ctx context.Context) ([]membership.Member, error) {
 		realm, _ := v.Realm()
 		for _, x := range v.Members() {
 			one := describeMember(v, realm, x, heard[x.Code], leader, m.id.Code)
-			one.Version = c.versionOf(x.Code)
+			one.Version, one.Carried, one.NoCases = c.versionOf(x.Code), c.isClosed(x.Code), m.HoldsNoCases(one.Code)
+			carriers := heard[x.Code].Carriers
+			if x.Code == m.id.Code {
+				carriers = c.port.Carriers()
+			}
+			for _, code := range carriers {
+				one.Carriers = append(one.Carriers, casework.BalaiCode(code))
+			}
 			all = append(all, one)
 		}
 		return nil
@@ -70,7 +77,7 @@ func timeOrZero(t ledger.Time) time.Time {
 	return t.Time()
 }
 
-// Codes are the balai that have a node now.
+// Codes are the balai that have a node now, without the members that hold no cases.
 func (m *Member) Codes() (codes []casework.BalaiCode) {
 	err := m.ledger.View(func(v ledger.View) error {
 		for _, balai := range v.Members() {
@@ -83,7 +90,7 @@ func (m *Member) Codes() (codes []casework.BalaiCode) {
 	if err != nil {
 		m.log.Debug("the members cannot be read", "err", err)
 	}
-	return codes
+	return slices.DeleteFunc(codes, m.HoldsNoCases)
 }
 
 // Realm describes the federation as a whole.

@@ -28,6 +28,10 @@ type Member struct {
 	Successor casework.BalaiCode `json:"successor,omitempty"`
 	Approvals int                `json:"approvals,omitempty" doc:"Signatures in the ledger on the request to join"`
 	Needed    int                `json:"needed,omitempty" doc:"Signatures that decide"`
+
+	Carried  bool                 `json:"carried,omitempty" doc:"Nobody can dial it: it is reached through its carriers"`
+	Carriers []casework.BalaiCode `json:"carriers,omitempty" doc:"Members to which it holds a line"`
+	NoCases  bool                 `json:"noCases,omitempty" doc:"It only carries and votes"`
 }
 
 // An Invitation lets one balai ask to join.
@@ -49,7 +53,7 @@ type Membership struct {
 	Handoffs  int                `json:"handoffs" doc:"Handoffs with it that are not over"`
 	Waiting   int                `json:"waiting" doc:"Commands that wait in its outbox"`
 	Files     int                `json:"files" doc:"Cases that are open here"`
-	Stays     []string           `json:"stays" doc:"Why it cannot leave now: cases, files (open here), handoffs, outbox, voter, version; empty if it can"`
+	Stays     []string           `json:"stays" doc:"Why it cannot leave now: cases, files (open here), handoffs, outbox, orders, requests, lists, addenda, messages, voter, version; empty if it can"`
 }
 
 // A MemberKey is one of the keys of a node.

@@ -29,6 +29,7 @@ type Balai struct {
 type balaiState struct {
 	Code string
 	Dir  string
+	Way  string // how it is reached, as it was told when it joined
 
 	config node.Config
 	first  string // code for the first account
@@ -102,6 +103,16 @@ func (b *Balai) members() (all []membership.Member) {
 		return nil
 	}
 	return list
+}
+
+// Member is what this balai knows of a member; a zero one if nothing.
+func (b *Balai) Member(code string) (m membership.Member) {
+	for _, one := range b.members() {
+		if string(one.Code) == code {
+			return one
+		}
+	}
+	return m
 }
 
 func (b *Balai) activeMembers() (n int) {
@@ -205,6 +216,12 @@ func (b *Balai) Handoff(id casework.HandoffID) (h referral.Handoff) {
 func (b *Balai) WaitStage(id casework.HandoffID, stage string) {
 	b.c.T.Helper()
 	b.c.WaitFor(fmt.Sprintf("%s to see the handoff %s", b.Code, stage), func() bool { return b.Handoff(id).Stage == stage })
+}
+
+// WaitPacket waits until the whole file of a handoff is here.
+func (b *Balai) WaitPacket(id casework.HandoffID) {
+	b.c.T.Helper()
+	b.c.WaitFor(b.Code+" to have the file", func() bool { return b.Handoff(id).Packet == "here" })
 }
 
 // SetClock moves the node's wall clock.

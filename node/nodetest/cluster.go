@@ -166,6 +166,17 @@ func (c *Cluster) isolate(code string, cut bool) {
 // CutOneWay cuts the line on which from dials to; the other direction stays.
 func (c *Cluster) CutOneWay(from, to string) { c.lines[[2]string{from, to}].Cut(true) }
 
+// Shut cuts the lines on which others dial a balai, as a router does that stops forwarding.
+// Heal ends that.
+func (c *Cluster) Shut(code string) {
+	c.harms("cut a line")
+	for _, b := range c.Balai {
+		if b.Code != code {
+			c.CutOneWay(b.Code, code)
+		}
+	}
+}
+
 // Slow makes every line between two balai one of that quality, for connections
 // that are made from now on.
 func (c *Cluster) Slow(q cable.Quality) {
@@ -269,10 +280,16 @@ func (b *Balai) joinThrough(inviter *Balai) {
 // Join adds a balai to the federation, with the usual accounts.
 func (c *Cluster) Join(code string) *Balai {
 	c.T.Helper()
+	return c.JoinThrough(c.Balai[0], code)
+}
+
+// JoinThrough is Join by the invitation of a certain balai.
+func (c *Cluster) JoinThrough(inviter *Balai, code string) *Balai {
+	c.T.Helper()
 	c.harms("admit a member")
 	b := c.newBalai(code)
 	c.Balai = append(c.Balai, b)
-	b.joinThrough(c.Balai[0])
+	b.joinThrough(inviter)
 	return b
 }
 
@@ -299,7 +316,7 @@ func (b *Balai) ask(inviter *Balai) (print string) {
 		}
 		return err == nil
 	})
-	b.first = made.FirstCode
+	b.first, b.Way = made.FirstCode, made.Way
 	b.Start()
 	return made.Fingerprint
 }

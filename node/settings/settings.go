@@ -28,6 +28,10 @@ type Settings struct {
 	PerSecond, Burst            int    // proposals of one member at the leader
 	MinFree                     uint64 // bytes of free disk below which nothing is written; 0: the default
 
+	DialProxy                   string
+	Carry, NoCases, RefuseDials bool
+	CarryPerDay                 uint64 // bytes; 0: the default
+
 	MailRelay, MailFrom, MailPasswordFile string
 	CallGateway, CallTokenFile, SignInURL string
 
@@ -76,6 +80,7 @@ func Defaults() Settings {
 		LogFormat: "text",
 		PerSecond: 500,
 		Burst:     5000,
+		Carry:     true,
 	}
 }
 
@@ -105,6 +110,39 @@ var keys = []Key{
 		ID:   "berkas KODE host:port bila balai dihubungi lewat alamat lain; dibaca ulang setiap kali menghubungi",
 		EN:   "file of CODE host:port to dial balai elsewhere; read again at each dial",
 		at:   func(s *Settings) value { return text{&s.Peers} },
+	},
+	{
+		Name:    "dial-proxy",
+		ID:      "proksi web untuk menghubungi balai lain, http://host:port; kosong: HTTPS_PROXY, bila ada",
+		EN:      "web proxy to dial other balai through, http://host:port; empty: HTTPS_PROXY, if any",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.DialProxy} },
+	},
+	{
+		Name: "carry",
+		ID:   "teruskan sambungan bagi balai yang tidak dapat dihubungi langsung",
+		EN:   "pass connections on for balai that nobody can dial",
+		Live: true,
+		at:   func(s *Settings) value { return boolValue{&s.Carry} },
+	},
+	{
+		Name: "carry-per-day",
+		ID:   "paling banyak yang diteruskan bagi satu balai dalam sehari, mis. 500MiB; 0: 2GiB",
+		EN:   "the most that is passed on for one balai in a day, such as 500MiB; 0: 2GiB",
+		Live: true,
+		at:   func(s *Settings) value { return size{&s.CarryPerDay} },
+	},
+	{
+		Name: "no-cases",
+		ID:   "anggota tanpa kasus: hanya meneruskan dan memilih, dan tidak ada di direktori",
+		EN:   "a member without cases: it only carries and votes, and is in no directory",
+		at:   func(s *Settings) value { return boolValue{&s.NoCases} },
+	},
+	{
+		Name: "refuse-dials",
+		ID:   "tolak semua sambungan langsung dari balai lain, seperti di balik router",
+		EN:   "hang up on other balai that dial this node, as behind a router",
+		at:   func(s *Settings) value { return boolValue{&s.RefuseDials} },
 	},
 	{Name: "clock", ID: "berkas geseran jam, untuk latihan", EN: "file with a clock offset, for rehearsals",
 		at: func(s *Settings) value { return text{&s.Clock} }},

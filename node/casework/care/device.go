@@ -69,7 +69,7 @@ func (w Work) Check() []casework.Fault {
 type DeviceOrder struct {
 	ID    string             `json:"id"`
 	Balai casework.BalaiCode `json:"balai"`
-	State string             `json:"state" doc:"queued, taken, sent, declined, unsupported, expired or withdrawn"`
+	State string             `json:"state" doc:"queued, taken, sent, declined, unsupported, expired, withdrawn or gone"`
 }
 
 // checkKept checks the fields that the node keeps, for a file from another balai.

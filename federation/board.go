@@ -22,14 +22,15 @@ const (
 	MaxEntry = 63 << 10
 
 	directoryDomain  = "SERASI directory entry v1\x00"
+	statementDomain  = "SERASI statement v1\x00"
 	directoryVersion = 1
 	maxEncodedEntry  = MaxEntry + 256
 	maxOwners        = 4096 // entries of one digest
 	digestsWaiting   = 16
 )
 
-// An Entry is what one balai says about itself: services, capacity, opening,
-// partners. Body is for the node to understand.
+// An Entry is what one balai says about itself under one topic: in the directory its
+// services, capacity, opening and partners. Body is for the node to understand.
 type Entry struct {
 	Owner   string
 	Version uint64 // the highest wins
@@ -37,8 +38,13 @@ type Entry struct {
 	Sig     []byte // by the owner's sign key
 }
 
-func (e Entry) signed() []byte {
-	b := append([]byte(directoryDomain), byte(len(e.Owner)))
+// signed is what the owner signs, so that an entry counts under its own topic alone.
+func (e Entry) signed(topic string) []byte {
+	domain := directoryDomain
+	if topic != directoryTopic {
+		domain = statementDomain + topic + "\x00"
+	}
+	b := append([]byte(domain), byte(len(e.Owner)))
 	b = append(b, e.Owner...)
 	b = binary.BigEndian.AppendUint64(b, e.Version)
 	return append(b, e.Body...)
@@ -99,37 +105,38 @@ func parseDigest(b []byte) (digest, error) {
 	return d, nil
 }
 
-// directory keeps the newest entry of each member. Members exchange digests
-// with memberlist's full exchanges and fetch what they lack, so that kilobytes
-// do not travel again and again.
-type directory struct {
+// A board keeps the newest entry of each member under one topic. Members exchange digests
+// and fetch what they lack, so that kilobytes do not travel again and again.
+type board struct {
+	topic    string
 	self     string
 	registry *link.Registry
 	sign     func([]byte) []byte
 	verify   func(node string, msg, sig []byte) bool
 	now      func() time.Time
 	log      *slog.Logger
-	ring     func()
+	ring     func(Entry) // told of each entry that is news
 	heard    chan []byte // digests that wait to be compared
 
 	mu      sync.Mutex // guards entries
 	entries map[string]Entry
 }
 
-func newDirectory(c Config, ring func()) *directory {
-	d := &directory{
-		self: c.Port.Self(), registry: c.Port.Registry(), sign: c.Sign, verify: c.Verify, now: c.Now, log: c.Log,
-		ring: ring, heard: make(chan []byte, digestsWaiting), entries: map[string]Entry{},
+func newBoard(c Config, topic string, known []Entry, ring func(Entry)) *board {
+	d := &board{
+		topic: topic, self: c.Port.Self(), registry: c.Port.Registry(), sign: c.Sign, verify: c.Verify, now: c.Now, log: c.Log,
+		ring: func(Entry) {}, heard: make(chan []byte, digestsWaiting), entries: map[string]Entry{},
 	}
-	for _, e := range c.Known {
+	for _, e := range known {
 		if err := d.merge(e); err != nil {
 			d.log.Warn("stored directory entry is left out", "owner", e.Owner, "err", err)
 		}
 	}
+	d.ring = ring
 	return d
 }
 
-func (d *directory) publish(body []byte) error {
+func (d *board) publish(body []byte) error {
 	if len(body) > MaxEntry {
 		return fmt.Errorf("a directory entry has at most %d bytes", MaxEntry)
 	}
@@ -141,7 +148,7 @@ func (d *directory) publish(body []byte) error {
 // returns, and above the entry it stands in for. If that one changed while this was
 // signed, say is asked again: this node's latest entry must not lose to one from before a
 // restore. A version of 0 leaves all as it is.
-func (d *directory) put(say func(last Entry) (body []byte, version uint64)) error {
+func (d *board) put(say func(last Entry) (body []byte, version uint64)) error {
 	for {
 		d.mu.Lock()
 		last := d.entries[d.self]
@@ -151,18 +158,18 @@ func (d *directory) put(say func(last Entry) (body []byte, version uint64)) erro
 			return nil
 		}
 		e := Entry{Owner: d.self, Version: max(version, last.Version+1), Body: bytes.Clone(body)}
-		if e.Sig = d.sign(e.signed()); len(e.Sig) != sigSize {
+		if e.Sig = d.sign(e.signed(d.topic)); len(e.Sig) != sigSize {
 			return fmt.Errorf("sign directory entry: a signature of %d bytes", len(e.Sig))
 		}
 		if d.replace(last.Version, e) {
-			d.ring()
+			d.ring(e)
 			return nil
 		}
 	}
 }
 
 // replace stores e if this node's entry still has the version that it had.
-func (d *directory) replace(was uint64, e Entry) bool {
+func (d *board) replace(was uint64, e Entry) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.entries[d.self].Version != was {
@@ -172,7 +179,15 @@ func (d *directory) replace(was uint64, e Entry) bool {
 	return true
 }
 
-func (d *directory) all() (all []Entry) {
+// of returns the entry of one member, which must not be changed.
+func (d *board) of(owner string) (Entry, bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	e, have := d.entries[owner]
+	return e, have
+}
+
+func (d *board) all() (all []Entry) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, e := range d.entries {
@@ -185,7 +200,7 @@ func (d *directory) all() (all []Entry) {
 	return all
 }
 
-func (d *directory) prune() {
+func (d *board) prune() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for owner := range d.entries {
@@ -195,7 +210,7 @@ func (d *directory) prune() {
 	}
 }
 
-func (d *directory) digest() []byte {
+func (d *board) digest() []byte {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	mine := digest{from: d.self, have: map[string]uint64{}}
@@ -206,7 +221,7 @@ func (d *directory) digest() []byte {
 }
 
 // hear takes the digest of another node, or drops it when many wait.
-func (d *directory) hear(b []byte) {
+func (d *board) hear(b []byte) {
 	select {
 	case d.heard <- bytes.Clone(b):
 	default:
@@ -214,7 +229,7 @@ func (d *directory) hear(b []byte) {
 }
 
 // fetch asks for what heard digests show to be newer, until ctx ends.
-func (d *directory) fetch(ctx context.Context, from *transport) {
+func (d *board) fetch(ctx context.Context, from *transport) {
 	for {
 		var b []byte
 		select {
@@ -239,7 +254,7 @@ func (d *directory) fetch(ctx context.Context, from *transport) {
 	}
 }
 
-func (d *directory) lacking(theirs digest) (owners []string) {
+func (d *board) lacking(theirs digest) (owners []string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for owner, version := range theirs.have {
@@ -253,32 +268,29 @@ func (d *directory) lacking(theirs digest) (owners []string) {
 
 // mergeAll takes entries one by one: a bad one is reported, and the others
 // count.
-func (d *directory) mergeAll(from string, found [][]byte) {
-	changed := false
+func (d *board) mergeAll(from string, found [][]byte) {
 	for _, b := range found {
 		e, err := parseEntry(b)
 		if err == nil {
 			err = d.merge(e)
 		}
 		if err != nil {
-			d.log.Warn("directory entry is left out", "from", from, "err", err)
-			continue
+			d.log.Warn("an entry is left out", "topic", d.topic, "from", from, "err", err)
 		}
-		changed = true
-	}
-	if changed {
-		d.ring()
 	}
 }
 
 // merge keeps e if its owner signed it and it is newer. An entry of this node that is
 // newer than ours dates from before a restore: if the node has published since, merge
 // publishes that again with a higher version.
-func (d *directory) merge(e Entry) error {
+func (d *board) merge(e Entry) error {
 	if _, ok := d.registry.Find(e.Owner); !ok {
 		return fmt.Errorf("%s: %w", e.Owner, link.ErrStranger)
 	}
-	if len(e.Body) > MaxEntry || !d.verify(e.Owner, e.signed(), e.Sig) {
+	if ours, have := d.of(e.Owner); have && ours.Version == e.Version && bytes.Equal(ours.Sig, e.Sig) {
+		return nil // gossip brings the same many times
+	}
+	if len(e.Body) > MaxEntry || !d.verify(e.Owner, e.signed(d.topic), e.Sig) {
 		return fmt.Errorf("the entry is not signed by %s", e.Owner)
 	}
 	d.mu.Lock()
@@ -290,6 +302,9 @@ func (d *directory) merge(e Entry) error {
 		d.entries[e.Owner] = e
 	}
 	d.mu.Unlock()
+	if newer && !republish {
+		d.ring(e)
+	}
 	if !republish {
 		return nil
 	}
@@ -302,7 +317,7 @@ func (d *directory) merge(e Entry) error {
 }
 
 // pick returns the encoded entries of owners that are known here.
-func (d *directory) pick(owners []string) (found [][]byte) {
+func (d *board) pick(owners []string) (found [][]byte) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, owner := range owners {

@@ -1,0 +1,99 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+	"time"
+)
+
+// The limits of a carrier. They bind the caller, so that nobody can use up what another
+// member may receive.
+const (
+	callsAMember = 256 // at once; a leader keeps about five to each member
+	callsAGuest  = 4
+	guestCall    = time.Minute
+	guestPerDay  = 256 << 20 // bytes; a newcomer asks every few seconds until it is admitted
+)
+
+// accounts count what a carrier moves for each balai.
+type accounts struct {
+	mu     sync.Mutex // guards all
+	perDay uint64
+	all    map[string]*account
+}
+
+type account struct {
+	bytes uint64    // of calls in which it took part, since the port was opened
+	spent uint64    // by its own calls, since day
+	day   time.Time // for durations
+}
+
+func (a *accounts) setLimit(perDay uint64) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.perDay = perDay
+}
+
+// of returns the account of a balai as of today. Callers hold mu.
+func (a *accounts) of(id string) *account {
+	if a.all == nil {
+		a.all = map[string]*account{}
+	}
+	one := a.all[id]
+	if one == nil {
+		one = &account{}
+		a.all[id] = one
+	}
+	if time.Since(one.day) >= 24*time.Hour {
+		one.day, one.spent = time.Now(), 0
+	}
+	return one
+}
+
+// charge counts n more bytes of a call, unless its caller has used up the day.
+func (a *accounts) charge(c *call, n uint64) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	from, limit := a.of(c.from), a.perDay
+	if c.guest {
+		limit = min(limit, guestPerDay)
+	}
+	if from.spent >= limit {
+		return false
+	}
+	from.spent += n
+	from.bytes += n
+	if n > 0 { // else any code that is asked for would get an account
+		a.of(c.to).bytes += n
+	}
+	return true
+}
+
+// A Load is what a carrier does for one balai.
+type Load struct {
+	ID    string
+	Line  bool   // that balai holds a line to this port
+	Bytes uint64 // passed on to it and from it since the port was opened
+	Spent bool   // its calls have moved all that a day allows
+}
+
+// Loads returns what this port carries, in the order of the codes.
+func (p *Port) Loads() (all []Load) {
+	k := &p.carrier
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	a := &k.accounts
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for id := range k.lines {
+		a.of(id)
+	}
+	for id := range a.all {
+		if one, line := a.of(id), k.lines[id] != nil; line || one.bytes > 0 {
+			all = append(all, Load{ID: id, Line: line, Bytes: one.bytes, Spent: one.spent > 0 && one.spent >= a.perDay})
+		}
+	}
+	slices.SortFunc(all, func(x, y Load) int { return cmp.Compare(x.ID, y.ID) })
+	return all
+}

@@ -1,0 +1,174 @@
+package link
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"strconv"
+	"sync"
+	"time"
+)
+
+// trialTimeout is how long a member dials a newcomer. The person who typed join waits so
+// long where a router lets nothing in.
+const trialTimeout = 4 * time.Second
+
+// A Host is a member as an invitation names it.
+type Host struct {
+	ID    string
+	Addrs []string
+	Pin   Key // which it must prove
+}
+
+// A Newcomer dials members before it is one. It needs no port. Self may be any identity;
+// the key in it is what the newcomer will be known by.
+type Newcomer struct {
+	Self  Identity
+	Proxy Proxy // nil means none
+	// Prove returns what shows a carrier, on this connection alone, that the newcomer was invited.
+	Prove func(*Conn) ([]byte, error)
+}
+
+// Join connects to an inviter over the Join protocol: at its addresses, or through carriers.
+func (n Newcomer) Join(ctx context.Context, inviter Host, carriers ...Host) (*Conn, error) {
+	ways := addressWays(n.Proxy, false, inviter.Addrs)
+	for _, carrier := range carriers {
+		ways = append(ways, way{via: carrier.ID, open: func(ctx context.Context, answered func()) (net.Conn, error) {
+			c, err := n.plead(ctx, carrier, plea{want: wantCall, to: inviter.ID}, answered)
+			if err != nil {
+				return nil, fmt.Errorf("carrier %s: %w", carrier.ID, err)
+			}
+			return c.bare(), nil
+		}})
+	}
+	c, err := n.dial(ctx, inviter, Join, ways)
+	if err != nil {
+		return nil, fmt.Errorf("join through %s: %w", inviter.ID, err)
+	}
+	return c, nil
+}
+
+// Trial has a member dial the newcomer, which listens at listen meanwhile, and returns the
+// address at which it was found: the one in its request, or the one that it calls from. It
+// is empty if it was found at neither. After an error nothing is known.
+func (n Newcomer) Trial(ctx context.Context, by Host, listen string, shut bool) (found string, err error) {
+	port, err := Listen(Config{Listen: listen, Identity: n.Self, Registry: NewRegistry(), Shut: shut})
+	if err != nil {
+		return "", err
+	}
+	defer func() { _ = port.Close() }()
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout+trialTimeout)
+	defer cancel()
+	c, err := n.plead(ctx, by, plea{want: wantTrial, port: port.Addr().(*net.TCPAddr).AddrPort().Port()}, func() {})
+	if err != nil {
+		return "", fmt.Errorf("trial by %s: %w", by.ID, err)
+	}
+	defer func() { _ = c.Close() }()
+	err = within(ctx, c, func() error {
+		b, err := io.ReadAll(io.LimitReader(c, maxAddr))
+		if found = string(b); err == nil && found != "" {
+			err = CheckAddr(found)
+		}
+		return err
+	})
+	return found, err
+}
+
+// plead asks a member something as its guest.
+func (n Newcomer) plead(ctx context.Context, of Host, p plea, answered func()) (*Conn, error) {
+	c, err := n.dial(ctx, of, Guest, addressWays(n.Proxy, false, of.Addrs))
+	if err != nil {
+		return nil, err
+	}
+	answered()
+	if p.proof, err = n.Prove(c); err != nil {
+		return nil, errors.Join(err, c.Close())
+	}
+	return c, ask(ctx, c, p)
+}
+
+func (n Newcomer) dial(ctx context.Context, to Host, proto string, ways []way) (*Conn, error) {
+	if n.Self.leaf == nil {
+		return nil, errors.New("identity is empty")
+	}
+	conf, err := joinConfig(n.Self, to.ID, to.Pin, proto)
+	if err != nil {
+		return nil, err
+	}
+	c, _, err := race(ctx, ways, func(ctx context.Context, raw net.Conn, via string) (*Conn, error) {
+		wire := meter(raw, &traffic{})
+		c := &Conn{Conn: tls.Client(wire, conf), wire: wire, proto: proto, via: via}
+		if err := c.HandshakeContext(ctx); err != nil {
+			c.cut()
+			return nil, err
+		}
+		return c, nil
+	})
+	return c, err
+}
+
+// Hosts judges the proof that a newcomer gave on c. It returns the code of the invited
+// balai, and the address in its request to join if that is filed.
+type Hosts func(c *Conn, proof []byte) (code, addr string, invited bool)
+
+// SetHosts says who is a guest; without it nobody is.
+func (p *Port) SetHosts(h Hosts) {
+	p.carrier.mu.Lock()
+	defer p.carrier.mu.Unlock()
+	p.carrier.hosts = h
+}
+
+// serveGuest answers a newcomer, if it was invited.
+func (p *Port) serveGuest(c *Conn, asked plea) error {
+	p.carrier.mu.Lock()
+	hosts := p.carrier.hosts
+	p.carrier.mu.Unlock()
+	if hosts == nil {
+		return ErrNotInvited
+	}
+	code, addr, invited := hosts(c, asked.proof)
+	switch {
+	case !invited:
+		return ErrNotInvited
+	case asked.want == wantCall:
+		return p.serveCall(c, &call{from: code, to: asked.to, guest: true}, true)
+	case asked.want == wantTrial:
+		return p.serveTrial(c, code, addr, asked.port)
+	}
+	return ErrNotCarrying
+}
+
+// serveTrial dials a newcomer. It sends nothing but a handshake, only the newcomer's key
+// counts, and all members will dial the address of its request anyway.
+func (p *Port) serveTrial(c *Conn, code, filed string, port uint16) error {
+	pin, err := CheckCertificate(code, c.PeerCertificate())
+	if err != nil {
+		return err
+	}
+	addrs := []string{net.JoinHostPort(sourceOf(c).String(), strconv.Itoa(int(port)))}
+	if CheckAddr(filed) == nil && filed != addrs[0] {
+		addrs = []string{filed, addrs[0]}
+	}
+	ctx, cancel := context.WithTimeout(p.ctx, trialTimeout)
+	defer cancel()
+	self, found := Newcomer{Self: *p.self.Load(), Proxy: p.proxy}, make([]string, len(addrs))
+	var trying sync.WaitGroup
+	for i, addr := range addrs {
+		trying.Go(func() {
+			if there, err := self.Join(ctx, Host{ID: code, Addrs: []string{addr}, Pin: pin}); err == nil {
+				found[i] = addr
+				there.cut()
+				time.AfterFunc(nextWay/4, cancel) // the better address has a moment more
+			}
+		})
+	}
+	trying.Wait()
+	if err := writeLine(c, append([]byte{granted}, cmp.Or(found...)...)...); err != nil {
+		return err
+	}
+	return c.Close()
+}

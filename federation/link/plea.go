@@ -1,0 +1,129 @@
+package link
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+)
+
+// A plea is the one thing that a connection of Carry or Guest asks. Where it is granted
+// a bare connection, both ends leave their TLS behind, and each is silent until the other
+// has read all: see Conn.bare.
+type plea struct {
+	want   byte
+	to     string // wantCall: the member that is wanted
+	onward bool   // wantCall: the carrier may ask the carriers of that member
+	ticket uint64 // wantAnswer: of the ring
+	port   uint16 // wantTrial: at which the newcomer listens
+	proof  []byte // of a newcomer: that it was invited
+}
+
+const (
+	pleaVersion = 1
+	maxPlea     = 512 // bytes
+)
+
+// What is asked. The numbers are on the wire.
+const (
+	wantLine   byte = 1 // keep this connection, and ring on it when somebody wants me
+	wantCall   byte = 2 // connect me to a member, which may be you
+	wantAnswer byte = 3 // you rang; there is no verdict
+	wantTrial  byte = 4 // dial me, and say where you found me
+)
+
+func (p plea) encode() []byte {
+	b := []byte{pleaVersion, p.want, 0, byte(len(p.to))}
+	if p.onward {
+		b[2] = 1
+	}
+	b = binary.BigEndian.AppendUint64(append(b, p.to...), p.ticket)
+	b = binary.BigEndian.AppendUint16(b, p.port)
+	return append(binary.BigEndian.AppendUint32(b, uint32(len(p.proof))), p.proof...)
+}
+
+// parsePlea reads what encode wrote, and nothing else.
+func parsePlea(b []byte) (plea, error) {
+	r := Message{Rest: b}
+	version, want, onward := r.Byte(), r.Byte(), r.Byte()
+	p := plea{want: want, onward: onward == 1, to: r.Short(), ticket: r.Uint64(), port: r.Uint16(), proof: r.Long()}
+	if !r.Done() || version != pleaVersion || want < wantLine || want > wantTrial || onward > 1 || want == wantCall && CheckID(p.to) != nil {
+		return plea{}, errors.New("the plea to a carrier is malformed")
+	}
+	return p, nil
+}
+
+func writePlea(w io.Writer, p plea) error {
+	b := p.encode()
+	_, err := w.Write(append(binary.BigEndian.AppendUint16(nil, uint16(len(b))), b...))
+	return err
+}
+
+func readPlea(r io.Reader) (plea, error) {
+	var size [2]byte
+	if _, err := io.ReadFull(r, size[:]); err != nil {
+		return plea{}, err
+	}
+	b := make([]byte, min(binary.BigEndian.Uint16(size[:]), maxPlea))
+	if _, err := io.ReadFull(r, b); err != nil {
+		return plea{}, err
+	}
+	return parsePlea(b)
+}
+
+// A Refusal is why a carrier does not do what it was asked. The numbers are on the wire.
+type Refusal byte
+
+const granted = 0
+
+// The refusals.
+const (
+	ErrNotCarrying Refusal = 1 // its operator said no, or nobody can dial it either
+	ErrOverLimit   Refusal = 2
+	ErrNoWay       Refusal = 3 // it does not reach that member
+	ErrNotInvited  Refusal = 4
+)
+
+func (r Refusal) Error() string {
+	switch r {
+	case ErrNotCarrying:
+		return "it does not carry"
+	case ErrOverLimit:
+		return "it has carried all that its limits allow"
+	case ErrNoWay:
+		return "it does not reach that balai either"
+	case ErrNotInvited:
+		return "it does not know the invitation"
+	}
+	return fmt.Sprintf("it refuses, for reason %d", byte(r))
+}
+
+// ask says a plea on c and waits for the verdict. After an error c is closed.
+func ask(ctx context.Context, c *Conn, p plea) error {
+	return within(ctx, c, func() error {
+		var verdict [1]byte
+		if err := writePlea(c, p); err != nil {
+			return err
+		}
+		if _, err := io.ReadFull(c, verdict[:]); err != nil || verdict[0] == granted {
+			return err
+		}
+		return Refusal(verdict[0])
+	})
+}
+
+// callThrough returns a bare connection to the member that a plea names, from a carrier.
+func (p *Port) callThrough(ctx context.Context, carrier string, call plea, answered func()) (net.Conn, error) {
+	c, err := p.dialDirect(ctx, carrier, Carry)
+	if err != nil {
+		// Not wrapped: a carrier's machine that refuses says nothing of the member's.
+		return nil, errors.New("reach the carrier " + carrier + ": " + err.Error())
+	}
+	answered()
+	if err := ask(ctx, c, call); err != nil {
+		return nil, fmt.Errorf("carrier %s: %w", carrier, err)
+	}
+	return c.bare(), nil
+}

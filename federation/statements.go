@@ -1,0 +1,281 @@
+package federation
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"github.com/hashicorp/memberlist"
+
+	"serasi/federation/link"
+)
+
+// directoryTopic is the directory's. Earlier releases know no other, and fetch it by the
+// digests in memberlist's full exchanges.
+const directoryTopic = "directory"
+
+const (
+	maxRumour      = 1000 // bytes of a statement that others pass on; a longer one is fetched
+	comparesAtOnce = 2
+)
+
+// The frames of a comparison. The numbers are on the wire.
+const (
+	frameDigest    byte = 'g' // a topic, and who has stated which version under it
+	frameStatement byte = 'e' // a topic and an entry
+	frameOver      byte = '.' // the other side's turn
+)
+
+// statements are the boards of all topics that this node keeps. A new statement goes from its
+// owner to every member, and each passes a short one on; what is lost that way is found when
+// two members compare.
+type statements struct {
+	self   string
+	view   *view
+	boards map[string]*board // never written after newStatements
+	wake   chan struct{}     // holds at most one token: see unsent
+	urgent atomic.Bool       // compare soon: this node may be known to nobody
+
+	mu     sync.Mutex      // guards unsent
+	unsent map[string]bool // topics under which this node has said something new
+}
+
+func newStatements(c Config, v *view) *statements {
+	s := &statements{self: c.Port.Self(), view: v, boards: map[string]*board{}, wake: make(chan struct{}, 1), unsent: map[string]bool{}}
+	known := map[string][]Entry{WayTopic: nil}
+	maps.Copy(known, c.Statements)
+	known[directoryTopic] = c.Known
+	for topic, entries := range known {
+		s.boards[topic] = newBoard(c, topic, entries, func(e Entry) {
+			if s.news(topic, e); topic == WayTopic {
+				c.Port.Expect(e.Owner)
+			}
+		})
+	}
+	return s
+}
+
+// State signs body as this node's statement under a topic of Config.Statements, and spreads
+// it in place of the one before. It has at most MaxEntry bytes, and every member can read it.
+func (g *Gossip) State(topic string, body []byte) error {
+	if b := g.boards.boards[topic]; b != nil {
+		return b.publish(body)
+	}
+	return fmt.Errorf("this node keeps no statements about %q", topic)
+}
+
+// Statements returns the newest known statement of each active member under a topic, in the
+// order of their codes. Config.Statements takes them back after a restart.
+func (g *Gossip) Statements(topic string) []Entry {
+	if b := g.boards.boards[topic]; b != nil {
+		return b.all()
+	}
+	return nil
+}
+
+func (s *statements) prune() {
+	for _, b := range s.boards {
+		b.prune()
+	}
+}
+
+func withTopic(topic string, b []byte) []byte {
+	return append(append([]byte{byte(len(topic))}, topic...), b...)
+}
+
+// boardOf takes the topic off a message. The board is nil if this node does not keep it.
+func (s *statements) boardOf(b []byte) (*board, []byte) {
+	r := link.Message{Rest: b}
+	return s.boards[r.Short()], r.Rest
+}
+
+// news passes on a statement that this node did not have.
+func (s *statements) news(topic string, e Entry) {
+	if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(raw) <= maxRumour {
+		s.view.news.QueueBroadcast(&rumour{topic + " " + e.Owner, raw})
+	}
+	s.view.ring()
+	if e.Owner != s.self {
+		return
+	}
+	s.mu.Lock()
+	s.unsent[topic] = true
+	s.mu.Unlock()
+	select {
+	case s.wake <- struct{}{}:
+	default: // a token is waiting; one is enough
+	}
+}
+
+// hear takes a statement from whoever passes it on.
+func (s *statements) hear(b []byte) {
+	if board, rest := s.boardOf(b); board != nil {
+		if e, err := parseEntry(rest); err == nil {
+			_ = board.merge(e) // a newcomer cannot check it yet, and compares later
+		}
+	}
+}
+
+// A rumour is a message on its way through the federation.
+type rumour struct {
+	about string // the newest about each thing goes on
+	raw   []byte
+}
+
+// Invalidates implements memberlist.Broadcast.
+func (r *rumour) Invalidates(other memberlist.Broadcast) bool {
+	old, ok := other.(*rumour)
+	return ok && old.about == r.about
+}
+
+// Message implements memberlist.Broadcast.
+func (r *rumour) Message() []byte { return r.raw }
+
+// Finished implements memberlist.Broadcast.
+func (r *rumour) Finished() {}
+
+// spreadStatements gives each new statement of this node to all members itself: memberlist
+// speaks only to those that it holds for alive, and a node that cannot be reached has none.
+func (g *Gossip) spreadStatements() {
+	for s := g.boards; ; {
+		select {
+		case <-g.ctx.Done():
+			return
+		case <-s.wake:
+		}
+		s.mu.Lock()
+		topics := slices.Collect(maps.Keys(s.unsent))
+		clear(s.unsent)
+		s.mu.Unlock()
+		for _, topic := range topics {
+			if e, have := s.boards[topic].of(g.self); have && len(e.Body) <= maxRumour {
+				raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...)
+				for _, p := range g.Peers() {
+					g.tell(p.ID, raw)
+				}
+			}
+		}
+	}
+}
+
+// compareStatements compares with members that have come back or of which nothing is known,
+// a few at a time, and now and then with any.
+func (g *Gossip) compareStatements() {
+	alive, compared, last := map[string]bool{}, map[string]time.Time{}, time.Now()
+	for wait := min(g.timing.Rejoin, g.timing.Probe/5); ; wait = jitter(g.timing.Probe) {
+		select {
+		case <-g.ctx.Done():
+			return
+		case <-time.After(wait):
+		}
+		peers := g.Peers()
+		rand.Shuffle(len(peers), func(i, j int) { peers[i], peers[j] = peers[j], peers[i] })
+		anyone, alone := time.Since(last) >= g.timing.PushPull, !slices.ContainsFunc(peers, func(p Peer) bool { return p.State != Away })
+		anyone = anyone || alone && (g.boards.urgent.Swap(false) || time.Since(last) >= 2*g.timing.Rejoin)
+		var comparing sync.WaitGroup
+		n := 0
+		for _, p := range peers {
+			_, known := g.wayOf(p.ID)
+			is, again := p.State != Away, g.timing.RejoinMin
+			if p.Older || !is {
+				again = g.timing.PushPull
+			}
+			due := is && !alive[p.ID] || !known && time.Since(compared[p.ID]) >= again || anyone && (is || alone)
+			if alive[p.ID] = is; due && n < comparesAtOnce {
+				n++
+				compared[p.ID], last, anyone = time.Now(), time.Now(), anyone && alone
+				comparing.Go(func() { g.compareWith(p.ID) })
+			}
+		}
+		comparing.Wait()
+	}
+}
+
+// compareWith gives a member the statements that it lacks, and takes those that we lack.
+func (g *Gossip) compareWith(id string) {
+	c, err := g.wire.dial(g.ctx, id, kindStatements, g.timing.Patience)
+	if err != nil {
+		return
+	}
+	defer context.AfterFunc(g.ctx, func() { _ = c.Close() })()
+	defer func() { _ = c.Close() }()
+	err = g.boards.compare(c, g.timing.Patience, true)
+	hungUp := errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE)
+	if _, known := g.wayOf(id); err == nil || hungUp && !known {
+		g.view.mu.Lock()
+		g.view.sightingOf(id).older = hungUp && !g.conf.Port.Refuses(id)
+		g.view.mu.Unlock()
+	}
+}
+
+// compare takes turns: the dialler's digests; the other's, and what the dialler lacks; what
+// the other lacks.
+func (s *statements) compare(c *link.Conn, patience time.Duration, dialler bool) error {
+	if dialler {
+		if err := s.say(c, patience, true, nil); err != nil {
+			return err
+		}
+	}
+	theirs, err := s.listen(c, patience)
+	if err == nil {
+		err = s.say(c, patience, !dialler, theirs)
+	}
+	if err == nil && !dialler {
+		_, err = s.listen(c, patience)
+	}
+	return err
+}
+
+// say sends one turn: our digests if they are wanted, and what is newer than in theirs.
+func (s *statements) say(c *link.Conn, patience time.Duration, digests bool, theirs map[*board]digest) (err error) {
+	send := func(kind byte, b []byte) {
+		if err == nil {
+			_ = c.SetDeadline(time.Now().Add(patience))
+			err = writeFrame(c, kind, b)
+		}
+	}
+	for topic, b := range s.boards {
+		if digests {
+			send(frameDigest, withTopic(topic, b.digest()))
+		}
+		if d, keeps := theirs[b]; keeps {
+			for _, e := range b.all() {
+				if e.Version > d.have[e.Owner] {
+					send(frameStatement, withTopic(topic, e.encode()))
+				}
+			}
+		}
+	}
+	send(frameOver, nil)
+	return err
+}
+
+// listen reads one turn, keeps its statements and returns its digests.
+func (s *statements) listen(c *link.Conn, patience time.Duration) (map[*board]digest, error) {
+	theirs := map[*board]digest{}
+	for range maxOwners {
+		_ = c.SetDeadline(time.Now().Add(patience))
+		kind, b, err := readFrame(c, maxFrame)
+		if err != nil || kind == frameOver {
+			return theirs, err
+		}
+		switch board, rest := s.boardOf(b); {
+		case board == nil: // a later release keeps more
+		case kind == frameStatement:
+			s.hear(b)
+		case kind == frameDigest:
+			if theirs[board], err = parseDigest(rest); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return nil, errors.New("a comparison of statements does not end")
+}

@@ -1,0 +1,154 @@
+package federation
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"hash/fnv"
+	"slices"
+	"sync"
+	"time"
+
+	"serasi/federation/link"
+)
+
+// WayTopic is the topic under which members state how they are reached.
+const WayTopic = "way"
+
+const (
+	wayVersion     = 1
+	maxWayCarriers = 4
+	quietProbes    = 4 // without a packet that came directly, until a node doubts that it can be dialled
+)
+
+// A Way is what a member states of how it is reached, and of what it does for others.
+type Way struct {
+	Closed   bool     // nobody can dial it
+	Carries  bool     // it can be dialled, and carries for others
+	NoCases  bool     // it only carries and votes
+	Carriers []string // members to which it holds a line
+}
+
+func (w Way) encode() []byte {
+	b := []byte{wayVersion, 0, byte(len(w.Carriers))}
+	for bit, set := range []bool{w.Closed, w.Carries, w.NoCases} {
+		if set {
+			b[1] |= 1 << bit
+		}
+	}
+	for _, code := range w.Carriers {
+		b = append(append(b, byte(len(code))), code...)
+	}
+	return b
+}
+
+// ParseWay reads the body of a statement under WayTopic. It passes over what later releases
+// add: further flags, and whatever follows.
+func ParseWay(b []byte) (Way, error) {
+	r := link.Message{Rest: b}
+	version, flags, n := r.Byte(), r.Byte(), r.Byte()
+	w := Way{Closed: flags&1 != 0, Carries: flags&2 != 0, NoCases: flags&4 != 0}
+	for range min(n, maxWayCarriers) {
+		w.Carriers = append(w.Carriers, r.Short())
+	}
+	if r.Fault || version != wayVersion || slices.ContainsFunc(w.Carriers, func(code string) bool { return link.CheckID(code) != nil }) {
+		return Way{}, errors.New("the statement of a way is malformed")
+	}
+	return w, nil
+}
+
+// StateWay tells all members how this node is reached, unless they have that already.
+func (g *Gossip) StateWay(w Way) error {
+	b, body := g.boards.boards[WayTopic], w.encode()
+	if last, _ := b.of(g.self); bytes.Equal(last.Body, body) {
+		return nil
+	}
+	g.boards.urgent.Store(true)
+	return b.publish(body)
+}
+
+func (g *Gossip) wayOf(id string) (w Way, said bool) {
+	e, have := g.boards.boards[WayTopic].of(id)
+	if !have {
+		return w, false
+	}
+	w, err := ParseWay(e.Body)
+	return w, err == nil
+}
+
+// Closed reports whether a member states that nobody can dial it.
+func (g *Gossip) Closed(id string) bool {
+	w, _ := g.wayOf(id)
+	return w.Closed
+}
+
+// NoCases reports whether a member states that it only carries and votes.
+func (g *Gossip) NoCases(id string) bool {
+	w, _ := g.wayOf(id)
+	return w.NoCases
+}
+
+// Carriers returns the members that offer to carry: those that are alive first, and for each
+// node in an order of its own, so that not all ask the same two.
+func (g *Gossip) Carriers() (codes []string) {
+	rank := func(p Peer) uint64 {
+		h := fnv.New32a()
+		_, _ = h.Write([]byte(p.ID + " " + g.self))
+		if p.State == Away {
+			return 1<<32 + uint64(h.Sum32())
+		}
+		return uint64(h.Sum32())
+	}
+	all := slices.DeleteFunc(g.Peers(), func(p Peer) bool { return !p.Carries })
+	slices.SortFunc(all, func(a, b Peer) int { return cmp.Compare(rank(a), rank(b)) })
+	for _, p := range all {
+		codes = append(codes, p.ID)
+	}
+	return codes
+}
+
+// Doubted reports whether there was a reason since the last call to doubt that this node can
+// be dialled: a member could not, or nothing has come in directly for a while.
+func (g *Gossip) Doubted() bool {
+	select {
+	case <-g.way.doubts:
+		return true
+	default:
+		at := g.view.directly.Load()
+		return at == nil || time.Since(*at) > quietProbes*g.timing.Probe
+	}
+}
+
+// ownWay holds the doubts about this node's way, and those that it has of others.
+type ownWay struct {
+	doubts chan struct{} // holds at most one token
+	told   sync.Map      // code -> when it was last told of a doubt
+}
+
+func (w *ownWay) doubt() {
+	select {
+	case w.doubts <- struct{}{}:
+	default: // a token is waiting; one is enough
+	}
+}
+
+// guide tells the port how members are reached.
+type guide struct{ *Gossip }
+
+// WayTo implements link.Guide.
+func (g guide) WayTo(id string) link.Way {
+	w, _ := g.wayOf(id)
+	return link.Way{Closed: w.Closed, Carriers: w.Carriers, Alive: g.view.isAlive(id)}
+}
+
+// Missed implements link.Guide. A router that stops forwarding may keep the connections that
+// it has, and then nothing but this word over an old one shows it to the node behind.
+func (g guide) Missed(id string) {
+	if way := g.WayTo(id); way.Closed || !way.Alive || g.ctx.Err() != nil {
+		return
+	}
+	if at, told := g.way.told.Load(id); !told || time.Since(at.(time.Time)) > 2*g.timing.RejoinMin {
+		g.way.told.Store(id, time.Now())
+		g.tell(id, []byte{newsDoubt})
+	}
+}

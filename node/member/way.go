@@ -1,0 +1,135 @@
+package member
+
+import (
+	"cmp"
+	"context"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"serasi/federation"
+	"serasi/federation/link"
+	"serasi/federation/rpc"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/replication/ledger"
+)
+
+// carryPerDay is what a carrier passes on for the calls of one member in a day, unless its
+// operator says otherwise: some eighty documents of the largest size.
+const carryPerDay = 2 << 30
+
+// wayState is how this node is reached, and what it does for others.
+type wayState struct {
+	closed atomic.Bool // nobody can dial it
+	offer  atomic.Pointer[link.Offer]
+
+	// Only keepAddress uses these.
+	failed   bool      // most who were asked in the last survey did not reach it
+	partly   bool      // somebody did not
+	surveyed time.Time // when that survey ended, for durations
+}
+
+// closed reports whether nobody can dial this node.
+func (c *Connection) closed() bool { return c.way.closed.Load() }
+
+// isClosed is closed for any member.
+func (c *Connection) isClosed(code ledger.NodeID) bool {
+	if code == c.id.Code {
+		return c.closed()
+	}
+	gossip := c.gossip.Load()
+	return gossip != nil && gossip.Closed(string(code))
+}
+
+// SetCarrying takes from cfg whether this node carries for others, and how much.
+func (c *Connection) SetCarrying(cfg folder.Config) {
+	offer := offerOf(cfg)
+	c.way.offer.Store(&offer)
+}
+
+func offerOf(cfg folder.Config) link.Offer {
+	return link.Offer{Calls: !cfg.NoCarry, Lines: !cfg.NoCarry, PerDay: cmp.Or(cfg.CarryPerDay, carryPerDay)}
+}
+
+// noteSurvey draws the conclusions from what others found when they dialled this node. If one
+// of them fails, it seeks carriers at once; it calls itself closed, which costs it the lead
+// and its seat, only when most have failed twice in a row.
+func (c *Connection) noteSurvey(t federation.Trial) {
+	w := &c.way
+	reached, lost := len(t.Found)+t.Elsewhere, len(t.Lost)
+	dialled := c.port.Dialled().After(w.surveyed)
+	w.surveyed = time.Now()
+	if reached+lost == 0 && !dialled && t.Members > 0 {
+		return // nobody could say
+	}
+	closed := lost > reached && (w.failed || c.closed())
+	w.failed, w.partly = lost > reached, lost > 0
+	c.port.SeekCarriers(w.partly)
+	if w.closed.Swap(closed) == closed {
+		return
+	}
+	c.log.Info("the way to this node has changed", "dialled directly", !closed)
+	if err := c.folder.ChangeIdentity(context.WithoutCancel(c.done), func(id *folder.Identity) { id.Closed = closed }); err != nil {
+		c.log.Warn("the next start has to find out again how this node is reached", "err", err)
+	}
+}
+
+// stateWay keeps what the port does for others, and what this node states of that, in step
+// with how it is reached.
+func (c *Connection) stateWay(gossip *federation.Gossip) {
+	offer := *c.way.offer.Load()
+	offer.Lines = offer.Lines && !c.closed()
+	c.port.SetOffer(offer)
+	way := federation.Way{Closed: c.closed(), Carries: offer.Lines, NoCases: c.cfg.NoCases, Carriers: c.port.Carriers()}
+	if err := gossip.StateWay(way); err != nil {
+		c.log.Error("the others are not told how this node is reached", "err", err)
+	}
+}
+
+// HoldsNoCases reports whether a member only carries and votes.
+func (m *Member) HoldsNoCases(code casework.BalaiCode) bool {
+	if code == m.id.Balai() {
+		return m.cfg.NoCases
+	}
+	c := m.Connection()
+	return c != nil && c.gossip.Load().NoCases(string(code))
+}
+
+// carriersToName are the members through which a newcomer reaches this node: its own carriers,
+// and one on port 443, for lines that let nothing else out. Without any an invitation keeps
+// the form that earlier releases read.
+func (c *Connection) carriersToName() (named []rpc.Carrier) {
+	on443 := func(addr string) bool { _, port, _ := net.SplitHostPort(addr); return port == "443" }
+	own, has443 := c.port.Carriers(), on443(c.port.Advertised()) && !c.closed()
+	for _, code := range slices.Concat(own, c.gossip.Load().Carriers()) {
+		p, member := c.port.Registry().Find(code)
+		again := slices.ContainsFunc(named, func(n rpc.Carrier) bool { return n.Code == code })
+		if !member || again || len(p.Certs) == 0 || !slices.Contains(own, code) && (has443 || !on443(p.Addr)) {
+			continue
+		}
+		if pin, err := link.CheckCertificate(code, p.Certs[0]); err == nil && link.CheckAddr(p.Addr) == nil {
+			named, has443 = append(named, rpc.Carrier{Code: code, Addr: p.Addr, Pin: pin}), has443 || on443(p.Addr)
+		}
+	}
+	return named
+}
+
+// proxyOf returns the proxy of the settings, or else that of the environment (HTTPS_PROXY,
+// NO_PROXY). Config.Check has passed.
+func proxyOf(cfg folder.Config) link.Proxy {
+	named, _ := link.ParseProxy(cfg.DialProxy)
+	return func(addr string) *url.URL {
+		if named != nil {
+			return named
+		}
+		at, err := http.ProxyFromEnvironment(&http.Request{URL: &url.URL{Scheme: "https", Host: addr}})
+		if err != nil || at == nil || at.Scheme != "http" && at.Scheme != "https" {
+			return nil
+		}
+		return at
+	}
+}

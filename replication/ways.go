@@ -1,0 +1,132 @@
+package replication
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"serasi/replication/ledger"
+)
+
+// ways is who can be dialled and who follows, over time. Being heard is neither: a node
+// that lets nothing in still calls out.
+type ways struct {
+	yields     atomic.Bool                // this node leaves the lead to a voter that can be dialled
+	leadsSince atomic.Pointer[time.Time]  // nil while it does not lead
+	unanswered atomic.Pointer[leadership] // in which the last forwarded command got no answer
+
+	mu     sync.Mutex // guards closed
+	closed map[ledger.NodeID]time.Time
+}
+
+// standInAfter is how many election time-outs a voter that nobody can dial waits for another
+// to lead. Then it stands after all, for it may be the only one with the whole log.
+const standInAfter = 6
+
+func (s *ways) noteAnswer(asked *leadership, err error) {
+	switch {
+	case err == nil:
+		s.unanswered.Store(nil)
+	case !errors.Is(err, context.Canceled):
+		s.unanswered.Store(asked)
+	}
+}
+
+// closedFor says for how long nobody could dial a voter; zero if somebody can.
+func (s *ways) closedFor(code ledger.NodeID) time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if since, is := s.closed[code]; is {
+		return time.Since(since)
+	}
+	return 0
+}
+
+// noteClosed returns the voters that can be dialled, and remembers since when the others cannot.
+func (l *Log) noteClosed() (open []ledger.NodeID) {
+	closed := map[ledger.NodeID]time.Time{}
+	for _, code := range l.book.roster.Load().voters() {
+		if l.conf.Closed(code) {
+			closed[code] = time.Now().Add(-l.ways.closedFor(code))
+		} else if code != l.conf.Self {
+			open = append(open, code)
+		}
+	}
+	l.ways.mu.Lock()
+	defer l.ways.mu.Unlock()
+	l.ways.closed = closed
+	return open
+}
+
+// noteFollowers notes at the leader who has all that is committed, or has got further.
+func (l *Log) noteFollowers() {
+	commit := l.raft.CommitIndex()
+	for code := range l.book.roster.Load().members {
+		l.trans.peers.update(string(code), func(k *contact) {
+			if k.kept.IsZero() || k.match >= commit || k.match > k.had {
+				k.kept = time.Now()
+			}
+			k.had = k.match
+		})
+	}
+}
+
+// astray says at the leader for how long a peer has not followed, within this leadership.
+func (l *Log) astray(k contact) time.Duration {
+	since := l.ways.leadsSince.Load()
+	if since == nil || k.kept.IsZero() {
+		return 0
+	}
+	return min(time.Since(*since), max(time.Since(k.obeyed), time.Since(k.kept)))
+}
+
+// watchWays keeps ways until the log ends. A node that nobody can dial does not
+// stand for election, and a leader that becomes one lets its lease run out as soon as a
+// voter that can be dialled has the log. Each time that nobody takes over, it stays twice as long.
+func (l *Log) watchWays() {
+	tick := time.NewTicker(min(l.conf.Timing.Housekeeping, time.Second))
+	defer tick.Stop()
+	s, ledAt, stay := &l.ways, time.Now(), time.Duration(0)
+	for {
+		open, since := l.noteClosed(), s.leadsSince.Load()
+		closed := s.closedFor(l.conf.Self) > 0 && len(open) > 0
+		switch now := time.Now(); {
+		case l.role() == Leader:
+			if ledAt = now; since == nil {
+				since = &now
+				s.leadsSince.Store(since)
+			}
+			l.noteFollowers()
+			if !closed {
+				s.yields.Store(false)
+			} else if now.Sub(*since) >= stay && !s.yields.Load() && l.anyCaughtUp(open) {
+				l.log.Warn("nobody can dial this node: it leaves the lead to another")
+				s.yields.Store(true)
+				stay = min(max(2*stay, l.conf.Timing.Election), l.conf.Timing.AwayAfter)
+			}
+		case l.leader() != "":
+			s.leadsSince.Store(nil)
+			ledAt, stay = now, 0
+			s.yields.Store(closed)
+		default:
+			s.leadsSince.Store(nil)
+			s.yields.Store(closed && now.Sub(ledAt) < standInAfter*l.conf.Timing.Election)
+		}
+		select {
+		case <-l.ctx.Done():
+			return
+		case <-tick.C:
+		}
+	}
+}
+
+func (l *Log) anyCaughtUp(codes []ledger.NodeID) bool {
+	for _, code := range codes {
+		if l.caughtUp(string(code)) {
+			return true
+		}
+	}
+	return false
+}
