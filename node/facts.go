@@ -24,6 +24,7 @@ func (m *monitor) gather() health.Facts {
 		Local:   m.folder.Config.Profile == replication.LAN,
 		Silence: m.folder.Config.Tuning.Silence,
 		Behind:  m.folder.Config.Tuning.Behind,
+		NoCases: m.folder.Config.NoCases,
 		Clock:   &health.Clock{},
 		Store:   &health.Store{},
 	}

@@ -539,9 +539,9 @@ func TestIncidentsOfMembers(t *testing.T) {
 	quick.Wait()
 }
 
-// upgrades are left out: two programs take part in them, in the script upgrade of
+// upgrades are left out: two programs take part in them, as in the script upgrade of
 // cmd/serasi.
-var upgrades = []string{"version.old"}
+var upgrades = []string{"version.old", "peer.older"}
 
 // Whoever adds a health check must add an incident that it reports.
 func TestEveryCheckHasAnIncident(t *testing.T) {
@@ -557,6 +557,8 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "alert.unsent")                                                // in alerts_test.go
 	covered = append(covered, "clock.apart", "time.unconfirmed", "time.ahead", "time.stuck") // in time_test.go
 	covered = append(covered, "group.stalled")                                               // in clock_test.go of package replication
+
+	covered = append(covered, "peer.ill", "peer.unreached", "group.unanswered", "carry.spent") // in well_test.go
 	for name := range strandings {
 		code, _, _ := strings.Cut(name, ", ")
 		covered = append(covered, code)

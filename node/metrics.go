@@ -34,8 +34,10 @@ func (m *monitor) reading() health.Reading {
 	set(health.DiskWritten, float64(folder.BytesWritten()))
 	set(health.Starts, float64(facts.Machine.Starts))
 	set(health.Indexed, float64(m.index.Len()))
-	set(health.BackupAge, max(-1, facts.Backup.Age.Seconds()))
-	set(health.BackupProven, max(-1, facts.Backup.Proven.Seconds()))
+	if !facts.NoCases { // or the rules would ask for its backups
+		set(health.BackupAge, max(-1, facts.Backup.Age.Seconds()))
+		set(health.BackupProven, max(-1, facts.Backup.Proven.Seconds()))
+	}
 	if states, err := m.cases.States(); err == nil {
 		for state, count := range states {
 			r.Cases[state.String()] = count

@@ -75,8 +75,10 @@ func (m *monitor) run(ctx context.Context) {
 	tick := time.NewTicker(watchEvery)
 	defer tick.Stop()
 	var known []string
+	var told toldHealth
 	for {
 		facts, c := m.examine()
+		m.tell(&told, facts, c)
 		codes := c.Codes()
 		for _, a := range c.Ailments {
 			if !slices.Contains(known, a.Code) {
@@ -99,6 +101,32 @@ func (m *monitor) run(ctx context.Context) {
 		case <-tick.C:
 		}
 	}
+}
+
+// toldHealth is the last statement of health, and the connection over which it went.
+type toldHealth struct {
+	health.Statement
+	conn *member.Connection
+	when time.Time
+}
+
+// tell signs how the node is for all others, when that changes and hourly.
+func (m *monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
+	conn := m.member.Connection()
+	if conn == nil {
+		return
+	}
+	m.mu.Lock()
+	s := m.history.Statement(facts, c)
+	m.mu.Unlock()
+	if conn == told.conn && s.Same(told.Statement) && time.Since(told.when) < time.Hour {
+		return
+	}
+	if err := conn.TellHealth(s); err != nil {
+		m.folder.Log.Warn("the others are not told yet how this node is", "err", err)
+		return
+	}
+	*told = toldHealth{s, conn, time.Now()}
 }
 
 // cannotStore reports whether the node could store nothing when it last looked.

@@ -48,6 +48,9 @@ func (m *monitor) Status(ctx context.Context) (api.Status, error) {
 	facts, checkup := m.examine()
 	m.raftStatus(facts, &s)
 	s.Disk = api.DiskStatus{Free: facts.Disk.Free, Total: facts.Disk.Total, Node: uint64(m.folder.DB.Stats().FileBytes)}
+	if checkup.WayIn != nil {
+		s.Reached = checkup.WayIn.Words
+	}
 	s.Lamp, s.Degraded, s.Codes, s.Ready = checkup.Lamp, checkup.Titles(), checkup.Codes(), facts.Ready()
 	return s, nil
 }

@@ -129,6 +129,13 @@ func (a *app) showCheckup(c node.Checkup) error {
 		line("  %s", plainText(x.Impact))
 		line("  %s %s", a.t("Langkah pertama:", "First step:"), plainText(x.Step))
 	}
+	if c.WayIn != nil {
+		line("")
+		line("%s", plainText(c.WayIn.Words))
+	}
+	for _, x := range c.Carried {
+		line(a.t("Diteruskan untuk %s sejak simpul ini hidup: %.1f MB", "Carried for %s since this node started: %.1f MB"), plainText(string(x.Balai)), float64(x.Bytes)/1e6)
+	}
 	if c.Alone.Limit != "" && c.Balai != "" {
 		line("")
 		line(a.t("Simpul ini dapat bekerja sendiri %d hari; batasnya: %s.", "This node can work alone for %d days; limit: %s."), c.Alone.Days, c.Alone.Limit)

@@ -100,6 +100,7 @@ func (a *app) showStatus(s client.Status) error {
 		"Balai", s.Balai, a.t("Versi", "Version"), s.Version, a.t("Federasi", "Federation"), s.Federation,
 		a.t("Melayani orang", "Serves people"), fmt.Sprint(s.Indexed), a.t("Peran", "Role"), a.code(s.Raft.Role), a.t("Pemimpin", "Leader"), s.Raft.Leader,
 		a.t("Pemilih terjangkau", "Voters reachable"), fmt.Sprintf("%d / %d", s.Raft.Reachable, s.Raft.Voters),
+		a.t("Jalan masuk", "Way in"), s.Reached,
 		a.t("Buku besar", "Ledger"), fmt.Sprintf("%d  %.16s", s.Ledger.Index, s.Ledger.Hash),
 		a.t("Tertinggal", "Lag"), ifPositive(s.Raft.Lag),
 		a.t("Kotak keluar", "Outbox"), number(s.Outbox.Pending), a.t("Kasus", "Cases"), strings.Join(cases, ", "),

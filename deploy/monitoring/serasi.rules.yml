@@ -54,6 +54,16 @@ groups:
           ringkasan: 'Pemeriksaan {{ $labels.code }} menemukan sebab selama setengah jam'
           langkah: 'serasi doctor menyebut langkah pertama; tidak perlu malam ini.'
           runbook: 'serasi doctor names the first step; it can wait until morning.'
+      - alert: SerasiPeerIll
+        expr: 'serasi_peer_finding == 1'
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.balai }} reports a grave cause: {{ $labels.code }}'
+          ringkasan: '{{ $labels.balai }} melaporkan sebab gawat: {{ $labels.code }}'
+          langkah: 'Telepon balai itu; serasi doctor di sana menyebut langkah pertama.'
+          runbook: 'Telephone that balai; serasi doctor there names the first step.'
       - alert: SerasiNoLeader
         expr: 'serasi_raft_has_leader == 0'
         for: 2m

@@ -110,6 +110,34 @@ tests:
       - eval_time: 45m
         alertname: SerasiHealthWarning
         exp_alerts: []
+  - name: 'SerasiPeerIll fires'
+    interval: 1m
+    input_series:
+      - series: 'serasi_peer_finding{instance="a",balai="BKS",code="disk.full"}'
+        values: '1x20'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SerasiPeerIll
+        exp_alerts:
+          - exp_labels:
+              balai: 'BKS'
+              code: 'disk.full'
+              instance: 'a'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'BKS reports a grave cause: disk.full'
+              ringkasan: 'BKS melaporkan sebab gawat: disk.full'
+              langkah: 'Telepon balai itu; serasi doctor di sana menyebut langkah pertama.'
+              runbook: 'Telephone that balai; serasi doctor there names the first step.'
+  - name: 'SerasiPeerIll is silent'
+    interval: 1m
+    input_series:
+      - series: 'serasi_peer_finding{instance="a",balai="BKS"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SerasiPeerIll
+        exp_alerts: []
   - name: 'SerasiNoLeader fires'
     interval: 1m
     input_series:

@@ -15,7 +15,7 @@ func (a *API) nodeRoutes() {
 	r.get("/node/status", "nodeStatus", folderToken, needs(casework.ReadStatus)).does("How this node is",
 		withParams(func(c call, _ AcceptLanguage) (Status, error) {
 			s, err := node.Status(c)
-			s.Degraded = translateAll(c.lang, s.Degraded)
+			s.Degraded, s.Reached = translateAll(c.lang, s.Degraded), c.lang.Words(s.Reached)
 			return s, err
 		}))
 	r.get("/health", "health", folderToken, needs(casework.ReadStatus)).does(

@@ -26,6 +26,7 @@ type Status struct {
 	Lamp       health.Lamp        `json:"lamp" enum:"healthy,not sure,cut off" doc:"How the node finds itself"`
 	Degraded   []string           `json:"degraded" doc:"What is not as it should be, in words; empty if all is well"`
 	Codes      []string           `json:"codes,omitempty" doc:"The same by the codes of the checks"`
+	Reached    string             `json:"reached,omitempty" doc:"How other balai reach this node, in one sentence"`
 }
 
 // RaftStatus is the node's part in the replication of the ledger.

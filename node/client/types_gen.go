@@ -525,6 +525,14 @@ type Carer struct {
 	Knows bool   `json:"knows,omitempty"` // Had this person before, or was chosen when the offer was accepted
 }
 
+// Carried is the schema Carried of the OpenAPI document.
+type Carried struct {
+	Balai string `json:"balai"`
+	Line  bool   `json:"line"`            // It holds a line to this node now
+	Bytes uint64 `json:"bytes"`           // Passed on to it and from it since this node started
+	Spent bool   `json:"spent,omitempty"` // It has moved all that a day allows
+}
+
 // Case is the schema Case of the OpenAPI document.
 type Case struct {
 	ID          string    `json:"id"`
@@ -631,6 +639,8 @@ type Checkup struct {
 	Group      *Following           `json:"group,omitempty"`      // The node's part in the ledger; absent before admission
 	Checked    []string             `json:"checked"`              // Codes of all checks that were made
 	Data       *DataVersions        `json:"data,omitempty"`       // Versions of the ledger and of the store
+	WayIn      *WayIn               `json:"wayIn,omitempty"`      // How this node is reached; absent before admission
+	Carried    []Carried            `json:"carried,omitempty"`    // For whom this node carries, by code
 	RoundTrips map[string][]float64 `json:"roundTrips,omitempty"` // Seconds, one figure an hour for a day, oldest first; 0: not measured
 }
 
@@ -840,20 +850,23 @@ type ConsentInput struct {
 
 // Contact is the schema Contact of the OpenAPI document.
 type Contact struct {
-	Balai     string    `json:"balai"`
-	Lamp      string    `json:"lamp"`
-	Voter     bool      `json:"voter"`
-	Leads     bool      `json:"leads,omitempty"`
-	Heard     time.Time `json:"heard,omitzero"`      // When it was last heard at first hand
-	By        string    `json:"by"`                  // Who heard it
-	Way       string    `json:"way,omitempty"`       // How it was heard: ledger or gossip
-	RoundTrip float64   `json:"roundTrip,omitempty"` // Seconds to its node and back
-	Clock     float64   `json:"clock,omitempty"`     // Seconds that its clock is ahead of ours
-	Event     uint64    `json:"event,omitempty"`     // Last event of the ledger that it says it has
-	Match     uint64    `json:"match,omitempty"`     // Last entry it has for certain; known to the leader only
-	Degraded  bool      `json:"degraded,omitempty"`  // It says itself that not everything works
-	Address   string    `json:"address,omitempty"`   // Where it says it can be dialled
-	Version   string    `json:"version,omitempty"`   // Of its program, as it last said
+	Balai     string     `json:"balai"`
+	Lamp      string     `json:"lamp"`
+	Voter     bool       `json:"voter"`
+	Leads     bool       `json:"leads,omitempty"`
+	Heard     time.Time  `json:"heard,omitzero"`      // When it was last heard at first hand
+	By        string     `json:"by"`                  // Who heard it
+	Way       string     `json:"way,omitempty"`       // How it was heard: ledger or gossip
+	RoundTrip float64    `json:"roundTrip,omitempty"` // Seconds to its node and back
+	Clock     float64    `json:"clock,omitempty"`     // Seconds that its clock is ahead of ours
+	Event     uint64     `json:"event,omitempty"`     // Last event of the ledger that it says it has
+	Match     uint64     `json:"match,omitempty"`     // Last entry it has for certain; known to the leader only
+	Degraded  bool       `json:"degraded,omitempty"`  // It says itself that not everything works
+	Address   string     `json:"address,omitempty"`   // Where it says it can be dialled
+	Version   string     `json:"version,omitempty"`   // Of its program, as it last said
+	Astray    bool       `json:"astray,omitempty"`    // The leader finds that it does not follow the ledger
+	WayIn     *WayIn     `json:"wayIn,omitempty"`     // How it is reached; absent if it is dialled at its address
+	Said      *Statement `json:"said,omitempty"`      // What it last signed about its health; absent while it is silent
 }
 
 // ContactPerson is the schema ContactPerson of the OpenAPI document.
@@ -1686,6 +1699,13 @@ type Grant struct {
 	By      string    `json:"by"`
 	Ended   time.Time `json:"ended,omitzero"`
 	EndedBy string    `json:"endedBy,omitempty"`
+}
+
+// GraveFinding is the schema GraveFinding of the OpenAPI document.
+type GraveFinding struct {
+	Code  string `json:"code"`            // Of the check; a later program may have more
+	About string `json:"about,omitempty"` // Whom it is about, if not that node
+	Title string `json:"title"`           // In the words of that node
 }
 
 // Ground is the schema Ground of the OpenAPI document.
@@ -4433,6 +4453,14 @@ type StartSecondFactorInput struct {
 	Password string `json:"password"`
 }
 
+// Statement is the schema Statement of the OpenAPI document.
+type Statement struct {
+	At     time.Time      `json:"at"`               // When it was made, by the clock of that node
+	Grave  []GraveFinding `json:"grave,omitempty"`  // What that node finds grave
+	Term   uint64         `json:"term,omitempty"`   // In which that node leads and finds members astray
+	Astray []string       `json:"astray,omitempty"` // Members that do not follow the ledger, as the leader finds
+}
+
 // Status is the schema Status of the OpenAPI document.
 type Status struct {
 	Balai      string         `json:"balai"`
@@ -4448,9 +4476,10 @@ type Status struct {
 	Cases      map[string]int `json:"cases"`   // How many cases are in each state
 	Indexed    bool           `json:"indexed"` // The search index is complete
 	Ready      bool           `json:"ready"`
-	Lamp       string         `json:"lamp"`            // How the node finds itself
-	Degraded   []string       `json:"degraded"`        // What is not as it should be, in words; empty if all is well
-	Codes      []string       `json:"codes,omitempty"` // The same by the codes of the checks
+	Lamp       string         `json:"lamp"`              // How the node finds itself
+	Degraded   []string       `json:"degraded"`          // What is not as it should be, in words; empty if all is well
+	Codes      []string       `json:"codes,omitempty"`   // The same by the codes of the checks
+	Reached    string         `json:"reached,omitempty"` // How other balai reach this node, in one sentence
 }
 
 // Stay is the schema Stay of the OpenAPI document.
@@ -4900,6 +4929,13 @@ type Warning struct {
 	Code  string   `json:"code"`
 	Words string   `json:"words"`
 	Cases []string `json:"cases,omitempty"`
+}
+
+// WayIn is the schema WayIn of the OpenAPI document.
+type WayIn struct {
+	Words    string   `json:"words"`              // In one sentence
+	Closed   bool     `json:"closed,omitempty"`   // Nobody can dial it
+	Carriers []string `json:"carriers,omitempty"` // Members that pass on its connections, and can read none
 }
 
 // When is the schema When of the OpenAPI document.

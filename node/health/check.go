@@ -30,6 +30,8 @@ type finding struct {
 	title    string
 	evidence string
 	severity Severity // instead of the check's
+	step     string   // instead of the check's
+	repeats  subject  // the finding of another node that this one passes on
 }
 
 // findingIf returns one finding if bad is true, and none otherwise.
@@ -63,11 +65,14 @@ type History struct {
 	tripsAt time.Time
 }
 
-// key names a fault across examinations.
-type key struct {
+// subject is a check and the balai that its finding is about.
+type subject struct {
 	code  string
 	about casework.BalaiCode
 }
+
+// key names a fault across examinations.
+type key struct{ own, repeats subject }
 
 type sample struct {
 	at time.Time
@@ -94,6 +99,9 @@ func (h *History) Examine(f Facts) Checkup {
 		Balais:   contacts(f),
 		Alone:    alone(f, h),
 	}
+	if a := f.Address; a != nil {
+		c.WayIn, c.Carried = a.wayIn(), a.Carried
+	}
 	if g := f.Group; g != nil {
 		c.Group = &Following{
 			Leader:    g.Leader,
@@ -117,6 +125,7 @@ func (h *History) Examine(f Facts) Checkup {
 			all = append(all, &fault{finding: found, check: k})
 		}
 	}
+	all = withoutEchoes(all)
 	h.recordOnset(all, f.Now)
 	for _, x := range all {
 		x.told = casework.Elapsed(f.Now, x.since) >= h.patience(x.check)
@@ -153,7 +162,7 @@ func (h *History) Examine(f Facts) Checkup {
 func (h *History) recordOnset(all []*fault, now time.Time) {
 	next := map[key]time.Time{}
 	for _, x := range all {
-		k := key{x.check.code, x.about}
+		k := key{subject{x.check.code, x.about}, x.repeats}
 		x.since = now
 		if t, ok := h.since[k]; ok && t.Before(now) {
 			x.since = t
@@ -215,7 +224,7 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 		By:       f.Balai,
 		At:       f.Now,
 		Since:    x.since,
-		Step:     k.step,
+		Step:     cmp.Or(x.step, k.step),
 		Page:     k.page,
 		Explains: slices.Compact(explains),
 	}

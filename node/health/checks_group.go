@@ -61,7 +61,7 @@ func (f Facts) majorityLost() bool {
 // spareVoters is how many more voters may fail before nothing is decided.
 func spareVoters(f Facts) (failed, left int) {
 	for _, p := range f.Peers {
-		if p.Voter && (p.Degraded || p.off(f)) {
+		if p.Voter && (p.Degraded || p.off(f) || p.Astray(f)) {
 			failed++
 		}
 	}
@@ -106,11 +106,8 @@ var groupChecks = []check{
 		causes:   []string{"network.down", "member.out"},
 		known:    addressed,
 		impact:   "Other balai cannot begin to speak with this node: handoffs to it wait, and it may not follow the ledger.",
-		step:     "Give the address at which other balai find this machine; another balai tries it before it counts.",
-		command:  "address HOST:PORT",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Address.Lost > 0, fmt.Sprintf("Nobody reaches this node at %s", f.Address.At), fmt.Sprintf("%d balai dialled it and did not find this node", f.Address.Lost))
-		},
+		step:     "Forward the port of this node at the router, or have a balai that can be dialled carry for it.",
+		find:     lostAddress,
 	},
 	{
 		code: "address.refused", severity: Mild, causes: []string{"network.down", "address.lost"}, known: addressed,
@@ -159,18 +156,28 @@ var groupChecks = []check{
 		find:     silentPeers(false),
 	},
 	{
+		code:     peerIll,
+		severity: Mild,
+		after:    20 * time.Second, // what all find ends at each a little apart
+		known:    peered,
+		call:     true,
+		impact:   "Work at that balai is hindered; handoffs with it may wait.",
+		step:     "Telephone that balai: its own node says what is wrong.",
+		page:     "/simpul",
+		find:     eachPeer(reported),
+	},
+	{
 		code:     "peer.torn",
 		severity: Mild,
-		after:    5 * time.Minute,
+		after:    30 * time.Second,
 		causes:   append([]string{"peer.unwell"}, connectionFaults...),
 		known:    peered,
-		impact:   "Handoffs may take longer.",
-		step:     "Look whether a firewall lets long connections of the port between balai through.",
+		call:     true,
+		impact:   "That balai learns of no handoff; if it votes, one voter fewer can be counted on.",
+		step:     "Telephone that balai: is its node on? If so, serasi doctor there says what is wrong.",
 		page:     "/simpul",
-		find: eachPeer(func(f Facts, p Peer) []finding { // only the leader hears all voters by the ledger
-			return findingIf(p.Voter && f.Group.Leader == f.Balai && p.Ledger > f.silence() && p.Gossip >= 0 && p.Gossip < f.silence(),
-				fmt.Sprintf("%s is heard by gossip and not by the ledger", p.Code),
-				fmt.Sprintf("last heard by the ledger %s ago", span(p.Ledger)))
+		find: eachPeer(func(f Facts, p Peer) []finding {
+			return findingIf(p.Astray(f) && !p.Silent(f), fmt.Sprintf("%s does not follow the ledger", p.Code), astrayEvidence(f))
 		}),
 	},
 	{
@@ -219,7 +226,7 @@ var groupChecks = []check{
 		code:     "quorum.thin",
 		severity: Mild,
 		after:    time.Minute,
-		causes:   append([]string{"voter.silent", "peer.unwell", "quorum.lost"}, connectionFaults...),
+		causes:   append([]string{"voter.silent", "peer.unwell", "peer.torn", "quorum.lost"}, connectionFaults...),
 		known:    peered,
 		impact:   nothingYet,
 		step:     "Get those voters back before another one fails.",
@@ -336,6 +343,9 @@ var groupChecks = []check{
 			behind := f.Group.Lag
 			if f.Group.Newest > f.Group.Event {
 				behind = max(behind, f.Group.Newest-f.Group.Event)
+			}
+			if f.foundAstray(f.Balai) {
+				return findingIf(true, "This node is behind the ledger", astrayEvidence(f))
 			}
 			return findingIf(behind > cmp.Or(f.Behind, 1000), "This node is behind the ledger", fmt.Sprintf("%d entries are missing here", behind))
 		},

@@ -9,9 +9,9 @@ import (
 )
 
 func working(f Facts) bool  { return f.Work != nil }
-func backedUp(f Facts) bool { return f.Backup != nil }
+func backedUp(f Facts) bool { return f.Backup != nil && !f.NoCases }
 func noLedger() []string { // a wrong clock makes everything old
-	return []string{"clock.off", "time.unconfirmed", "node.waiting", "ledger.halted", "version.old", "quorum.lost", "group.leaderless", "network.down", "wan.cut"}
+	return []string{"clock.off", "time.unconfirmed", "node.waiting", "ledger.halted", "version.old", "quorum.lost", "group.leaderless", "group.unanswered", "network.down", "wan.cut"}
 }
 func noPeer() []string { return append([]string{"voter.silent", "peer.silent"}, noLedger()...) }
 

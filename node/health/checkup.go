@@ -76,6 +76,9 @@ type Contact struct {
 	Degraded  bool               `json:"degraded,omitempty" doc:"It says itself that not everything works"`
 	Address   string             `json:"address,omitempty" doc:"Where it says it can be dialled"`
 	Version   string             `json:"version,omitempty" doc:"Of its program, as it last said"`
+	Astray    bool               `json:"astray,omitempty" doc:"The leader finds that it does not follow the ledger"`
+	WayIn     *WayIn             `json:"wayIn,omitempty" doc:"How it is reached; absent if it is dialled at its address"`
+	Said      *Statement         `json:"said,omitempty" doc:"What it last signed about its health; absent while it is silent"`
 }
 
 // Alone says how long a node can work without all others, and what ends it.
@@ -155,6 +158,8 @@ type Checkup struct {
 	Group     *Following    `json:"group,omitempty" doc:"The node's part in the ledger; absent before admission"`
 	Checked   []string      `json:"checked" doc:"Codes of all checks that were made"`
 	Data      *DataVersions `json:"data,omitempty" doc:"Versions of the ledger and of the store"`
+	WayIn     *WayIn        `json:"wayIn,omitempty" doc:"How this node is reached; absent before admission"`
+	Carried   []Carried     `json:"carried,omitempty" doc:"For whom this node carries, by code"`
 
 	RoundTrips map[casework.BalaiCode][]float64 `json:"roundTrips,omitempty" doc:"Seconds, one figure an hour for a day, oldest first; 0: not measured"`
 }
@@ -163,6 +168,11 @@ type Checkup struct {
 func (c Checkup) In(l casework.Language) Checkup {
 	c.Title = l.Words(c.Title)
 	c.Alone.Limit = l.Words(c.Alone.Limit)
+	c.WayIn = c.WayIn.in(l)
+	c.Balais = slices.Clone(c.Balais)
+	for i, b := range c.Balais {
+		c.Balais[i].WayIn, c.Balais[i].Said = b.WayIn.in(l), b.Said.in(l)
+	}
 	c.Ailments = slices.Clone(c.Ailments)
 	for i, a := range c.Ailments {
 		c.Ailments[i] = a.In(l)
@@ -217,6 +227,9 @@ func (c Checkup) Report(l casework.Language, zone *time.Location) string {
 	line := func(parts ...string) { b.WriteString(strings.Join(parts, "") + "\n") }
 	line("SERASI ", string(c.Balai), " ", c.Version, " · ", stamp(c.At))
 	line(said.Title)
+	if c.WayIn != nil && c.WayIn.Closed {
+		line(said.WayIn.Words)
+	}
 	for _, a := range said.Ailments {
 		line("")
 		line("[", string(a.Severity), "] ", a.Title, " (", a.Code, ")")

@@ -73,12 +73,19 @@ var faulty = map[string]func(*health.Facts){
 			f.Peers[i].Refuses = true
 		}
 	},
-	"address.lost":      func(f *health.Facts) { f.Address = &health.Address{At: "srk.test:7000", Lost: 2} },
-	"address.refused":   func(f *health.Facts) { f.Address = &health.Address{At: "srk.test:7000", Refused: "x.test:1"} },
-	"wan.cut":           func(f *health.Facts) { hush(f); f.Group.Leader = ""; f.Group.Reachable = 1 },
-	"voter.silent":      func(f *health.Facts) { hush(f, "BKS") },
-	"peer.silent":       func(f *health.Facts) { hush(f, "LMP") },
-	"peer.torn":         func(f *health.Facts) { f.Group.Leader = "SRK"; f.Peers[1].Ledger = time.Hour },
+	"address.lost":     func(f *health.Facts) { f.Address = &health.Address{At: "srk.test:7000", Lost: 2} },
+	"address.refused":  func(f *health.Facts) { f.Address = &health.Address{At: "srk.test:7000", Refused: "x.test:1"} },
+	"wan.cut":          func(f *health.Facts) { hush(f); f.Group.Leader = ""; f.Group.Reachable = 1 },
+	"voter.silent":     func(f *health.Facts) { hush(f, "BKS") },
+	"peer.silent":      func(f *health.Facts) { hush(f, "LMP") },
+	"peer.torn":        func(f *health.Facts) { f.Group.Leader = "SRK"; f.Peers[1].Straying = time.Hour },
+	"peer.ill":         func(f *health.Facts) { f.Peers[4].Said = says("disk.stalled", "", "The disk does not answer") },
+	"peer.unreached":   func(f *health.Facts) { f.Peers[4].Unreached = time.Hour },
+	"peer.older":       func(f *health.Facts) { f.Address, f.Peers[4].Older = carriedBy("MGL"), true },
+	"group.unanswered": func(f *health.Facts) { f.Group.Unanswered, f.Work.Oldest["GWA"] = true, time.Minute },
+	"carry.spent": func(f *health.Facts) {
+		f.Address = &health.Address{At: "srk.test:7000", Carried: []health.Carried{{Balai: "LMP", Bytes: 2e9, Spent: true}}}
+	},
 	"peer.unwell":       func(f *health.Facts) { f.Peers[4].Degraded = true },
 	"quorum.lost":       func(f *health.Facts) { f.Group.Leader, f.Group.Reachable = "", 2 },
 	"group.leaderless":  func(f *health.Facts) { f.Group.Leader = "" },

@@ -18,6 +18,7 @@ type Facts struct {
 	Local    bool          // profile of one site: less patience with silence
 	Silence  time.Duration // how long a balai may say nothing; 0: as the profile says
 	Behind   uint64        // entries that may be missing here; 0: 1,000
+	NoCases  bool          // the member keeps no cases, so it needs no backups
 	Disk     *Disk
 	Store    *Store
 	Clock    *Clock
@@ -77,6 +78,12 @@ type Address struct {
 	At      string
 	Lost    int    // balai that dialled it and did not find this node; 0: it is there, or nobody could say
 	Refused string // address that the settings name and that does not lead here; it does not count
+
+	Closed   bool                 // nobody can dial this node
+	Carriers []casework.BalaiCode // that carry for it now
+	Declined []casework.BalaiCode // that were asked to, and said no
+	Carries  bool                 // it can be dialled, and offers to carry
+	Carried  []Carried
 }
 
 // Peer is another active member as this node knows it.
@@ -101,6 +108,14 @@ type Peer struct {
 	Address   string
 	Version   string // of its program, when last asked; empty: unknown
 	Phone     string // by the directory; empty: unknown
+
+	Straying  time.Duration // how long it has not followed the ledger; known to the leader only
+	Unreached time.Duration // how long every dial from here has failed
+	Said      *Statement    // nil: nothing
+	Closed    bool          // nobody can dial it
+	Carriers  []casework.BalaiCode
+	Carries   bool // it can be dialled, and offers to carry
+	Older     bool // its program knows no carriers
 }
 
 // Group is the node's part in the replicated ledger.
@@ -114,7 +129,7 @@ type Group struct {
 	Term       uint64
 	Voters     int
 	Votes      bool   // this node
-	Reachable  int    // voters that are not silent, this node included if it votes
+	Reachable  int    // voters that are neither silent nor astray, this node included if it votes
 	Lag        uint64 // entries committed and not applied here
 	Event      uint64
 	Applied    time.Duration // since the ledger time of the last event; negative: none
@@ -122,6 +137,7 @@ type Group struct {
 	Restoring  bool
 	Foreign    bool // the ledger is not the one these cases come from
 	Keyless    bool // the ledger names another signing key of this balai, which is not here
+	Unanswered bool // the last command for the leader got no answer
 }
 
 // Work is what waits between this node and others.

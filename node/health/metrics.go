@@ -220,6 +220,9 @@ var (
 	peerAge  = prometheus.NewDesc("serasi_peer_heard_seconds", "Since a balai was last heard; -1 if never.", []string{"balai", "voter"}, nil)
 	peerLamp = prometheus.NewDesc("serasi_peer_state", "1 for the state in which this node holds a balai.", []string{"balai", "state"}, nil)
 	peerTrip = prometheus.NewDesc("serasi_peer_round_trip_seconds", "To a balai's node and back; absent while unknown.", []string{"balai"}, nil)
+	peerSays = prometheus.NewDesc("serasi_peer_finding", "1 for each check by which a balai reports a grave cause; 0, without a code, if it reports none.", []string{"balai", "code"}, nil)
+	carried  = prometheus.NewDesc("serasi_carried_bytes_total", "Bytes that this node passed on to and from a balai as a carrier.", []string{"balai"}, nil)
+	carriers = prometheus.NewDesc("serasi_carriers", "Members that carry for this node; 0 if it is dialled, or nobody does.", nil, nil)
 	cases    = prometheus.NewDesc("serasi_cases", "Cases by state.", []string{"state"}, nil)
 	handoffs = prometheus.NewDesc("serasi_handoffs_open", "Open handoffs of this balai, by box (in or out) and stage.", []string{"box", "stage"}, nil)
 	bytes    = prometheus.NewDesc("serasi_port_bytes_total", "Bytes between balai.", []string{"protocol", "direction"}, nil)
@@ -248,6 +251,7 @@ func (r reader) Collect(out chan<- prometheus.Metric) {
 		}
 	}
 	collectHealth(now.Checkup, gauge)
+	collectCarrying(now.Checkup, gauge, count)
 	for state, n := range now.Cases {
 		gauge(cases, float64(n), state)
 	}
@@ -281,9 +285,37 @@ func collectHealth(c Checkup, gauge func(*prometheus.Desc, float64, ...string)) 
 		for _, l := range lamps {
 			gauge(peerLamp, flag(p.Lamp == l), string(p.Balai), string(l))
 		}
+		for code, v := range reportedCodes(p.Said) {
+			gauge(peerSays, v, string(p.Balai), code)
+		}
 		if p.RoundTrip > 0 {
 			gauge(peerTrip, p.RoundTrip, string(p.Balai))
 		}
+	}
+}
+
+// reportedCodes has each code once: a check may find something about several balai.
+func reportedCodes(s *Statement) map[string]float64 {
+	if s == nil || len(s.Grave) == 0 {
+		return map[string]float64{"": 0}
+	}
+	codes := map[string]float64{}
+	for _, g := range s.Grave {
+		codes[g.Code] = 1
+	}
+	return codes
+}
+
+func collectCarrying(c Checkup, gauge, count func(*prometheus.Desc, float64, ...string)) {
+	if c.WayIn != nil {
+		gauge(carriers, float64(len(c.WayIn.Carriers)))
+	}
+	moved := map[casework.BalaiCode]uint64{}
+	for _, x := range c.Carried {
+		moved[x.Balai] = x.Bytes
+	}
+	for _, p := range c.Balais {
+		count(carried, float64(moved[p.Balai]), string(p.Balai))
 	}
 }
 

@@ -18,6 +18,14 @@ var reminders = []check{
 		},
 	},
 	{
+		code:     "carriers.few",
+		severity: Mild,
+		known:    addressed,
+		impact:   "While no member that carries is on, the balai that nobody can dial hand nothing over.",
+		step:     "Forward the port at the router of one more balai, or add a small rented server as a member without cases (the setting no-cases).",
+		find:     fewCarriers,
+	},
+	{
 		code:     "certificate.unfit",
 		severity: Mild,
 		known:    func(f Facts) bool { return f.Machine != nil },

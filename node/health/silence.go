@@ -63,8 +63,7 @@ func (p Peer) quiet(f Facts) time.Duration {
 // off reports whether nobody reaches p: neither this node nor, as far as it knows,
 // another.
 func (p Peer) off(f Facts) bool {
-	looked := f.Group != nil && f.Group.Leader == f.Balai && f.Balai != "" // the leader hears all voters
-	if p.Voter && (looked || p.Missed > 0 || !p.Alive) && p.quiet(f) > f.VoterSilence() {
+	if p.Voter && (f.leads() || p.Missed > 0 || !p.Alive) && p.quiet(f) > f.VoterSilence() { // the leader hears all voters
 		return true
 	}
 	return !p.Alive && p.quiet(f) > f.silence()
@@ -76,6 +75,45 @@ func (p Peer) off(f Facts) bool {
 func (p Peer) Silent(f Facts) bool {
 	age, _ := p.heard()
 	return p.off(f) || age > f.silence()
+}
+
+func (f Facts) leads() bool { return f.Group != nil && f.Group.Leader == f.Balai && f.Balai != "" }
+
+// Astray reports whether p does not follow the ledger, however well it is heard. Only the
+// leader can know, so all others go by its statement.
+func (p Peer) Astray(f Facts) bool {
+	if f.leads() {
+		return p.Straying > f.VoterSilence()
+	}
+	return f.foundAstray(p.Code)
+}
+
+// foundAstray reports whether another node leads, and has said so of a balai in this term.
+func (f Facts) foundAstray(code casework.BalaiCode) bool {
+	return f.Group != nil && slices.ContainsFunc(f.Peers, func(p Peer) bool {
+		return p.Code == f.Group.Leader && p.Said != nil && p.Said.Term == f.Group.Term && slices.Contains(p.Said.Astray, code)
+	})
+}
+
+func astrayEvidence(f Facts) string {
+	return fmt.Sprintf("%s, which leads, has got nothing through to it for more than %s", f.Group.Leader, span(f.VoterSilence()))
+}
+
+// Lately is how long a failed dial counts if no other follows it.
+func (f Facts) Lately() time.Duration { return f.VoterSilence() * 3 / 2 }
+
+func (p Peer) unreached(f Facts) bool { return p.Unreached > f.VoterSilence() }
+
+// well reports whether p follows the ledger, can be reached and finds nothing grave with
+// itself. To have heard of it is not enough.
+func (p Peer) well(f Facts) bool {
+	age, _ := p.heard()
+	return age >= 0 && !p.Silent(f) && !p.Degraded && !p.Astray(f) && !p.unreached(f) && !p.ill(f)
+}
+
+// MayBeCalled reports whether a finding may tell people to telephone p, so that its number is needed.
+func (p Peer) MayBeCalled(f Facts) bool {
+	return !p.well(f) || len(p.grave(f)) > 0 || p.Older || p.Leads && f.Group.Unanswered
 }
 
 // evidence says how it is known that p is silent.
@@ -94,7 +132,7 @@ func (p Peer) evidence() string {
 func contacts(f Facts) []Contact {
 	out := []Contact{}
 	for _, p := range f.Peers {
-		age, way := p.heard()
+		_, way := p.heard()
 		c := Contact{
 			Balai:     p.Code,
 			Voter:     p.Voter,
@@ -110,11 +148,16 @@ func contacts(f Facts) []Contact {
 			Version:   p.Version,
 			Lamp:      Unsure,
 			Heard:     p.lastHeard(f),
+			WayIn:     p.wayIn(),
+			Astray:    p.Astray(f),
+		}
+		if !p.Silent(f) {
+			c.Said = p.Said
 		}
 		switch {
 		case p.off(f):
 			c.Lamp = CutOff
-		case age >= 0 && !p.Silent(f) && !p.Degraded:
+		case p.well(f):
 			c.Lamp = Healthy
 		}
 		out = append(out, c)

@@ -33,6 +33,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		Applied:    -1,
 		Restoring:  handoffs.Restoring,
 		Foreign:    handoffs.Diverged,
+		Unanswered: st.Unanswered,
 	}
 	if st.Time != 0 {
 		g.Applied = casework.Since(f.Now, st.Time.Time())
@@ -41,6 +42,8 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		g.Lag = st.Commit - st.Applied
 	}
 	f.Group, f.Peers, f.Up, f.Address = g, []health.Peer{}, time.Since(c.since), c.address.facts(c.port.Advertised())
+	c.addCarrying(f.Address)
+	said := c.healthOfOthers()
 	raft := map[ledger.NodeID]replication.Peer{}
 	for _, p := range st.Peers {
 		raft[p.Code] = p
@@ -62,13 +65,21 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 			Refuses:   c.port.Refuses(p.ID),
 			Deserted:  c.port.Deserted(p.ID),
 			Version:   c.versionOf(ledger.NodeID(p.ID)),
+			Unreached: c.port.Unreached(p.ID, f.Lately()),
+			Closed:    p.Closed,
+			Carriers:  balaiCodes(p.Carriers),
+			Carries:   p.Carries,
+			Older:     p.Older,
+		}
+		if !p.Older { // a node that went back to an earlier release cannot take its word back
+			x.Said = said[p.ID]
 		}
 		if !p.LastHeard.IsZero() {
 			x.Gossip = p.Quiet
 		}
 		x.MissedBy, x.Missed = missedBy(p, st)
 		if r, in := raft[ledger.NodeID(p.ID)]; in {
-			x.Voter, x.Ledger, x.Match = r.Voter, r.Age, r.Match
+			x.Voter, x.Ledger, x.Match, x.Straying = r.Voter, r.Age, r.Match, r.Astray
 		}
 		if x.Leads && st.LastContact >= 0 {
 			x.Ledger = st.LastContact
@@ -99,13 +110,13 @@ func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
 	}
 	for i := range f.Peers {
 		p := &f.Peers[i]
-		silent := p.Silent(*f)
-		if silent || p.Degraded {
+		lost := p.Silent(*f) || p.Astray(*f)
+		if p.MayBeCalled(*f) {
 			p.Phone = c.rooms.Directory.Phone(p.Code)
 		}
 		if p.Voter {
 			f.Group.Voters++
-			if !silent {
+			if !lost {
 				f.Group.Reachable++
 			}
 		}

@@ -74,7 +74,7 @@ func (v *visit) networkView() (networkView, error) {
 	n := networkView{Checkup: c.In(v.display.Lang), sites: v.balaiSites(), report: c.Report(v.display.Lang, v.cfg.Zone)}
 	n.figures = v.figures(n.Checkup)
 	order := []health.Lamp{health.CutOff, health.Unsure, health.Healthy}
-	n.Balais = slices.SortedStableFunc(slices.Values(c.Balais), func(a, b health.Contact) int {
+	n.Balais = slices.SortedStableFunc(slices.Values(n.Balais), func(a, b health.Contact) int {
 		return slices.Index(order, a.Lamp) - slices.Index(order, b.Lamp)
 	})
 	return n, nil
