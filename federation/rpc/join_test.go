@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -366,5 +367,18 @@ func TestInvitationIsChecked(t *testing.T) {
 				t.Error("written all the same")
 			}
 		})
+	}
+}
+
+// Only an invitation that names carriers has the form that earlier releases do not read.
+func TestAnInvitationNamesCarriers(t *testing.T) {
+	_, inv := inviter(t, 0)
+	for version, carriers := range map[string][]rpc.Carrier{"AQ": nil, "Ag": {{Code: "ANT", Addr: "ant.balai.test:443", Pin: link.Key{7}}}} {
+		inv.Carriers = carriers
+		text, err := inv.Encode()
+		got, err2 := rpc.ParseInvitation(text)
+		if err != nil || err2 != nil || !slices.Equal(got.Carriers, carriers) || !strings.HasPrefix(text, "serasi-inv-"+version) {
+			t.Errorf("%.14s is read with %v: %v, %v", text, got.Carriers, err, err2)
+		}
 	}
 }

@@ -1,0 +1,186 @@
+package link_test
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"slices"
+	"sync/atomic"
+	"testing"
+
+	"serasi/federation/link"
+	"serasi/node/nodetest/wait"
+)
+
+var generous = link.Offer{Calls: true, Lines: true, PerDay: 1 << 30}
+
+// says is a guide that knows the ways of some members.
+type says map[string]link.Way
+
+func (s says) WayTo(id string) link.Way { return s[id] }
+func (says) Carriers() []string         { return nil }
+func (says) Missed(string)              {}
+
+// carried opens a caller, a carrier, and a member that is reached through that one alone.
+func carried(t *testing.T) (caller, carrier, shut *node, all []*node) {
+	t.Helper()
+	all = start(t, "ANT", "SOE", "GAU")
+	caller, carrier, shut = all[0], all[1], all[2]
+	shut.reopen(t, link.Config{Shut: true})
+	for _, n := range all {
+		set(t, n, peers(all))
+	}
+	carrier.port.SetOffer(generous)
+	caller.port.SetGuide(says{"GAU": {Closed: true, Carriers: []string{"SOE"}}})
+	shut.port.SeekCarriers(true)
+	wait.For(t, "a line", func() bool { return slices.Equal(shut.port.Carriers(), []string{"SOE"}) })
+	echo(t, shut, link.GRPC)
+	return caller, carrier, shut, all
+}
+
+func (n *node) reopen(t *testing.T, c link.Config) {
+	t.Helper()
+	c.Listen, c.Identity, c.Registry = "127.0.0.1:0", n.self, n.reg
+	port, err := link.Listen(c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	n.port = port
+	t.Cleanup(func() { _ = port.Close() })
+}
+
+// The two ends prove their own keys to each other, and the carrier counts what it passes on.
+func TestACarrierJoinsTwoEnds(t *testing.T) {
+	caller, carrier, shut, _ := carried(t)
+	c := dial(t, caller, "GAU", link.GRPC)
+	roundTrip(t, c)
+	if c.Peer() != "GAU" || c.Via() != "SOE" || !bytes.Equal(c.PeerCertificate(), shut.self.Certificate()) {
+		t.Errorf("met %s through %q", c.Peer(), c.Via())
+	}
+	loads := carrier.port.Loads()
+	if len(loads) != 2 || loads[0].Line || !loads[1].Line || loads[1].ID != "GAU" || loads[1].Bytes == 0 {
+		t.Errorf("the carrier shows %+v", loads)
+	}
+	wait.For(t, "ANT to say no", func() bool { return slices.Equal(shut.port.Declined(), []string{"ANT"}) })
+}
+
+// A carrier that answers in the place of the member that was wanted is found out.
+func TestACarrierSpeaksForNobody(t *testing.T) {
+	caller, carrier, _, all := carried(t)
+	echo(t, carrier, link.GRPC)
+	forged := peers(all)
+	forged[2].Certs = [][]byte{identity(t, "GAU").Certificate()} // so the one that the carrier rings is not GAU
+	set(t, caller, forged)
+	if _, err := caller.port.Dial(t.Context(), "GAU", link.GRPC); err == nil {
+		t.Error("another key passed for GAU's")
+	}
+}
+
+func TestACarrierHasLimits(t *testing.T) {
+	for name, tt := range map[string]struct {
+		change func(t *testing.T, carrier *node, all []*node)
+		want   error
+	}{
+		"the operator says no": {func(_ *testing.T, k *node, _ []*node) { k.port.SetOffer(link.Offer{}) }, link.ErrNotCarrying},
+		"the day is used up": {func(_ *testing.T, k *node, _ []*node) {
+			k.port.SetOffer(link.Offer{Calls: true, Lines: true, PerDay: 100})
+		}, link.ErrOverLimit},
+		"the caller is revoked": {func(t *testing.T, k *node, all []*node) { set(t, k, peers(all[1:])) }, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			caller, carrier, _, all := carried(t)
+			c := dial(t, caller, "GAU", link.GRPC)
+			roundTrip(t, c)
+			tt.change(t, carrier, all)
+			wait.For(t, "the call to end", func() bool { return tryRoundTrip(c) != nil })
+			if _, err := caller.port.Dial(t.Context(), "GAU", link.GRPC); err == nil || tt.want != nil && !errors.Is(err, tt.want) {
+				t.Errorf("the next call: %v", err)
+			}
+		})
+	}
+}
+
+// Whoever names another machine as its address gets no connection to it from a carrier.
+func TestACarrierOpensNoWayElsewhere(t *testing.T) {
+	all := start(t, "ANT", "SOE", "GAU")
+	printer := httptest.NewServer(http.NotFoundHandler())
+	defer printer.Close()
+	named := peers(all)
+	named[2].Addr = printer.Listener.Addr().String()
+	for _, n := range all {
+		set(t, n, named)
+	}
+	all[1].port.SetOffer(generous)
+	all[0].port.SetGuide(says{"GAU": {Carriers: []string{"SOE"}}})
+	if _, err := all[0].port.Dial(t.Context(), "GAU", link.GRPC); !errors.Is(err, link.ErrNoWay) {
+		t.Errorf("the carrier said %v", err)
+	}
+}
+
+func TestOnlyInvitedNewcomersAreCarried(t *testing.T) {
+	_, carrier, shut, _ := carried(t)
+	echo(t, shut, link.Join)
+	carrier.port.SetHosts(func(_ *link.Conn, proof []byte) (string, string, bool) { return "BUD", "", string(proof) == "undangan" })
+	host := func(n *node) link.Host {
+		return link.Host{ID: n.id, Addrs: []string{n.port.Advertised()}, Pin: n.self.Key()}
+	}
+	showing := func(proof string) link.Newcomer {
+		return link.Newcomer{Self: identity(t, "BUD"), Prove: func(*link.Conn) ([]byte, error) { return []byte(proof), nil }}
+	}
+	if _, err := showing("tebakan").Join(t.Context(), host(shut), host(carrier)); !errors.Is(err, link.ErrNotInvited) {
+		t.Errorf("a stranger: %v", err)
+	}
+	c, err := showing("undangan").Join(t.Context(), host(shut), host(carrier))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	roundTrip(t, c)
+	for _, closed := range []bool{true, false} {
+		if at, err := showing("undangan").Trial(t.Context(), host(carrier), "127.0.0.1:0", closed); err != nil || (at == "") != closed {
+			t.Errorf("a port that is shut (%v) was found at %q: %v", closed, at, err)
+		}
+	}
+}
+
+// An address that only the proxy can dial is reached through it, with the proxy's password.
+func TestDialThroughAProxy(t *testing.T) {
+	all := start(t, "ANT", "SOE")
+	echo(t, all[1], link.GRPC)
+	var open atomic.Bool
+	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodConnect || r.Header.Get("Proxy-Authorization") != "Basic YW5pOnNhbmRp" || !open.Load() {
+			w.WriteHeader(http.StatusForbidden)
+			return
+		}
+		far, err := net.Dial("tcp", all[1].port.Advertised())
+		near, _, err2 := http.NewResponseController(w).Hijack()
+		if err := errors.Join(err, err2); err != nil {
+			t.Error(err)
+			return
+		}
+		io.WriteString(near, "HTTP/1.0 200 Connection established\r\n\r\n")
+		go func() { io.Copy(far, near); far.Close() }()
+		io.Copy(near, far)
+		near.Close()
+	}))
+	defer proxy.Close()
+	at, err := link.ParseProxy("http://ani:sandi@" + proxy.Listener.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	all[0].reopen(t, link.Config{Proxy: func(string) *url.URL { return at }})
+	known := peers(all)
+	known[1].Addr = all[0].port.Advertised() // whoever dials this directly meets the wrong key
+	set(t, all[0], known)
+	var no *link.ProxyRefusal
+	if _, err := all[0].port.Dial(t.Context(), "SOE", link.GRPC); !errors.As(err, &no) || no.Status != http.StatusForbidden {
+		t.Errorf("a proxy that refuses: %v", err)
+	}
+	open.Store(true)
+	roundTrip(t, dial(t, all[0], "SOE", link.GRPC))
+}

@@ -1,0 +1,79 @@
+package federation_test
+
+import (
+	"slices"
+	"testing"
+
+	"serasi/federation"
+	"serasi/federation/link"
+	"serasi/node/nodetest/wait"
+)
+
+func keeping(t *testing.T, n *node, known ...federation.Entry) {
+	t.Helper()
+	c := n.config()
+	c.Statements = map[string][]federation.Entry{"weather": known}
+	n.open(t, c)
+}
+
+func (n *node) hasStatement(owner, body string) bool {
+	return slices.ContainsFunc(n.gossip.Statements("weather"), func(e federation.Entry) bool { return e.Owner == owner && string(e.Body) == body })
+}
+
+// A statement reaches all, also a member that comes when its owner has gone; a long one too.
+func TestStatementsAreKeptByAll(t *testing.T) {
+	all := ports(t, "SOE", "ANT", "GAU")
+	keeping(t, all[0])
+	keeping(t, all[1])
+	long := string(make([]byte, federation.MaxEntry))
+	for _, body := range []string{"rain", long, "sun"} {
+		if err := all[0].gossip.State("weather", []byte(body)); err != nil {
+			t.Fatal(err)
+		}
+		wait.For(t, "ANT to have it", func() bool { return all[1].hasStatement("SOE", body) })
+	}
+	if err := all[0].port.Close(); err != nil {
+		t.Fatal(err)
+	}
+	keeping(t, all[2])
+	wait.For(t, "GAU to have it from ANT", func() bool { return all[2].hasStatement("SOE", "sun") })
+	if all[2].gossip.State("sport", nil) == nil {
+		t.Error("a topic that nobody keeps was stated")
+	}
+}
+
+// What a member signed for the directory is no statement under another topic.
+func TestAStatementCountsUnderItsOwnTopic(t *testing.T) {
+	all := ports(t, "SOE", "ANT")
+	keeping(t, all[0], federation.SignEntry(federation.Entry{Owner: "ANT", Version: 1, Body: []byte("rain")}, all[1].sign))
+	if got := all[0].gossip.Statements("weather"); len(got) > 0 {
+		t.Errorf("it keeps %v", got)
+	}
+}
+
+// Earlier releases hang up at a comparison, and are known by that.
+func TestAnEarlierReleaseIsKnown(t *testing.T) {
+	all := ports(t, "SOE", "ANT")
+	keeping(t, all[0])
+	ln, done := all[1].port.Listener(link.Gossip), make(chan struct{})
+	go func() {
+		defer close(done)
+		for c, err := ln.Accept(); err == nil; c, err = ln.Accept() {
+			_ = c.Close()
+		}
+	}()
+	t.Cleanup(func() { _ = ln.Close(); <-done })
+	wait.For(t, "SOE to know that ANT is older", func() bool { return all[0].sees("ANT").Older })
+}
+
+func FuzzWay(f *testing.F) {
+	f.Add([]byte("\x01\x05\x02\x03SOE\x03ANT"))
+	f.Fuzz(func(t *testing.T, b []byte) {
+		w, err := federation.ParseWay(b)
+		for _, code := range w.Carriers {
+			if err != nil || link.CheckID(code) != nil {
+				t.Errorf("%x names the carrier %q: %v", b, code, err)
+			}
+		}
+	})
+}
