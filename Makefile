@@ -16,7 +16,7 @@ export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(B
 export CGO_ENABLED := 0
 INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 
-.PHONY: dist install release nfpm linter demo test proof prove-races prove-deaths prove-doors prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
+.PHONY: dist install release nfpm linter demo test proof prove-races prove-deaths prove-histories prove-doors prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
 
 ## demo: five balai on this machine, invented people, a real handoff; stays up until Ctrl-C
 demo: build
@@ -51,11 +51,11 @@ bin/$(SUM)-$(SUM_VER):
 
 ## proof: what a change must pass before it lands, after lint and test: deploy/guide/testing.md
 ## says what each part proves. PROOF=1 tells a test to look as widely as it can.
-proof: prove-races prove-deaths prove-doors prove-days prove-packages
+proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
 	$(MAKE) fuzz FUZZTIME=500x
 
 SWEEPS := ^(TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks)$$
-prove-races prove-deaths prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
+prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
 prove-races: export PROOF = 1
 prove-races:
 	CGO_ENABLED=1 $(SUMMED) "$(QUICK)" -- -race $(TESTFLAGS) -p 3
@@ -65,6 +65,11 @@ prove-races:
 prove-deaths: export PROOF = 1
 prove-deaths:
 	$(SUMMED) serasi/node -- $(TESTFLAGS) -parallel 4 -run '$(SWEEPS)'
+
+## prove-histories: whole random histories with five, three and one voter
+SEEDS ?= 980024787 4 5
+prove-histories:
+	SEED='$(SEEDS)' HISTORY=0s $(SUMMED) serasi/node -- $(TESTFLAGS) -run '^TestHistories$$'
 
 ## prove-doors: other programs do most of the work here: a browser, nodes, a Debian
 prove-doors: export PROOF = 1

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"serasi/node/casework"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/cable"
 	"serasi/node/nodetest/wait"
@@ -26,6 +27,24 @@ var fates = []fate{
 		from := h.any()
 		h.CutOneWay(from.Code, h.any().Code)
 		return func() { h.Heal(from.Code) }
+	}},
+	{"a router stops forwarding", false, false, func(h *history) func() { return h.shut(h.any()) }},
+	{"the leader's router stops forwarding", true, false, func(h *history) func() { return h.shut(h.Leader()) }},
+	{"the carriers die", true, false, func(h *history) func() {
+		return h.kill(casework.StringsOf(h.Of("BKS").Member("BKS").Carriers...)...)
+	}},
+	{"a node starts with a wrong clock", true, false, func(h *history) func() {
+		b := h.any()
+		h.Kill(b.Code)
+		b.SetClock(h.leap())
+		h.start(b)
+		return func() { b.SetClock(0) }
+	}},
+	{"the power returns, and one clock is wrong", true, false, func(h *history) func() {
+		b, back := h.any(), h.kill("SRK", "MGL", "GWA", "BTR", "BKS")
+		b.SetClock(h.leap())
+		back()
+		return func() { b.SetClock(0) }
 	}},
 	{"all lines are poor", false, false, func(h *history) func() {
 		h.Slow(cable.Quality{Delay: 80 * time.Millisecond, Rate: 64_000})
@@ -61,7 +80,7 @@ var fates = []fate{
 		return nil
 	}},
 	{"the raft files are lost", true, false, func(h *history) func() {
-		b := h.any()
+		b := h.dispensable()
 		b.Stop()
 		if err := os.RemoveAll(filepath.Join(b.Dir, "raft")); err != nil {
 			h.t.Fatal(err)
@@ -79,7 +98,7 @@ var fates = []fate{
 		b.Start()
 		return nil
 	}},
-	{"a clock runs ahead", false, false, func(h *history) func() { return h.clock(time.Duration(1+h.dice.IntN(72)) * time.Hour) }},
+	{"a clock runs ahead", false, false, func(h *history) func() { return h.clock(h.leap()) }},
 	{"a clock runs behind", false, false, func(h *history) func() { return h.clock(-time.Duration(1+h.dice.IntN(72)) * time.Hour) }},
 	{"a disk is slow", false, false, func(h *history) func() {
 		b := h.any()
@@ -98,6 +117,20 @@ var fates = []fate{
 func (h *history) cut(b *nodetest.Balai) func() {
 	h.Cut(b.Code)
 	return func() { h.Heal(b.Code) }
+}
+
+func (h *history) shut(b *nodetest.Balai) func() {
+	h.Shut(b.Code)
+	return func() { h.Heal(b.Code) }
+}
+
+// leap is how far a wrong clock is ahead. The only voter is believed for up to a day.
+func (h *history) leap() time.Duration {
+	least := 1
+	if h.voters == 1 {
+		least = 25
+	}
+	return time.Duration(least+h.dice.IntN(72)) * time.Hour
 }
 
 func (h *history) kill(codes ...string) func() {

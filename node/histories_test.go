@@ -35,23 +35,29 @@ type history struct {
 	images    []nodetest.Image
 	open      []func()          // ends the failures that still last
 	troubled  []*nodetest.Balai // by a failure that still lasts
+	voters    int
+	lamps     lamps
 }
 
 // TestHistories checks after a random history that every acknowledged write is there, and that
-// each case had one custodian at every index. SEED repeats a history; HISTORY=1h runs one
+// each case had one custodian at every index. SEED repeats one or several; HISTORY=1h runs one
 // after another for that long, as make histories does.
 func TestHistories(t *testing.T) {
 	t.Parallel()
-	seed, misfortunes := uint64(1), 4 // make test must be repeatable, and has no time for lost disks
+	seed, misfortunes := uint64(3), 4 // make test must be repeatable, and has no time for lost disks
 	long, err := time.ParseDuration(os.Getenv("HISTORY"))
 	if err == nil {
 		seed, misfortunes = uint64(time.Now().UnixNano())%1e9, len(fates)
 	}
-	if again, err := strconv.ParseUint(os.Getenv("SEED"), 10, 64); err == nil {
-		seed = again
-	}
+	seeds := strings.Fields(os.Getenv("SEED"))
 	told, acts, begun := map[string]int{}, int64(0), time.Now()
-	for first := true; first || time.Since(begun) < long && !t.Failed(); first = false {
+	for first := true; (first || len(seeds) > 0 || time.Since(begun) < long) && !t.Failed(); first = false {
+		if len(seeds) > 0 {
+			if seed, err = strconv.ParseUint(seeds[0], 10, 64); err != nil {
+				t.Fatal(err)
+			}
+			seeds = seeds[1:]
+		}
 		t.Run("SEED="+strconv.FormatUint(seed, 10), func(t *testing.T) {
 			h := newHistory(t, seed)
 			defer func() { acts += h.done.Load() }()
@@ -69,12 +75,16 @@ func TestHistories(t *testing.T) {
 func newHistory(t *testing.T, seed uint64) *history {
 	t.Helper()
 	h := &history{t: t, begun: time.Now(), seed: seed, dice: rand.New(rand.NewPCG(seed, 0)), computers: map[string]*computer{}}
-	h.Cluster = nodetest.Start(t, func(c *node.Config) {
+	h.voters = []int{5, 3, 1}[seed%3]
+	t.Logf("%d of the five vote, and nobody can dial BKS", h.voters)
+	h.Cluster = nodetest.StartWithSeats(t, h.voters, func(c *node.Config) {
 		eager(c)
+		behindRouters("BKS")(c)
+		c.Tuning.Patience = 5 * time.Second
 		own := &computer{free: 50e9, disk: 100e9, available: 4e9, plugged: true, goroutines: 100}
 		h.computers[filepath.Base(c.Dir)], c.Tuning.System = own, own.system()
 	}, "SRK", "MGL", "GWA", "BTR", "BKS")
-	h.unlucky = h.Balai[h.dice.IntN(len(h.Balai))]
+	h.unlucky = h.dispensable()
 	for i, b := range h.Balai {
 		h.people = append(h.people, &colleague{h: h, at: b, dice: rand.New(rand.NewPCG(seed, uint64(i+1)))})
 	}
@@ -89,6 +99,15 @@ func (h *history) any() *nodetest.Balai {
 			return b
 		}
 	}
+}
+
+// dispensable chooses a balai that may lose its ledger. The only voter may not: then the
+// officers recover the federation, which other tests do.
+func (h *history) dispensable() *nodetest.Balai {
+	if h.voters == 1 {
+		return h.Balai[1+h.dice.IntN(len(h.Balai)-1)]
+	}
+	return h.Balai[h.dice.IntN(len(h.Balai))]
 }
 
 // unfold causes n failures while people work, and then ends them all.
@@ -132,6 +151,7 @@ func (h *history) unfold(n int, told map[string]int) {
 	h.WaitLate()
 	h.t.Logf("handoffs ended after %.1f s, late words arrived after %.1f s", settled.Sub(quiet).Seconds(), time.Since(quiet).Seconds())
 	h.Check()
+	h.checkLampsAndTime()
 	if h.t.Failed() {
 		h.tell()
 	}
@@ -224,6 +244,7 @@ func (h *history) meanwhile(acts int64) {
 		}
 		<-tick.C
 		h.Revive()
+		h.watchLamps()
 	}
 }
 
@@ -234,6 +255,7 @@ func (h *history) settle() {
 		asked := time.Now()
 		h.Revive()
 		h.readmit()
+		h.watchLamps()
 		var all []string
 		for _, p := range h.people {
 			all = append(all, p.finish()...)

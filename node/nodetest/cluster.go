@@ -6,6 +6,7 @@
 package nodetest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,6 +40,7 @@ type clusterState struct {
 	officer  node.OfficerKey
 	lines    map[[2]string]*cable.Cable
 	dir      string
+	seats    int                // 0: as a federation has by default
 	quick    func(*node.Config) // the test's changes to the settings
 	lineMu   sync.Mutex         // held while lines are cut or healed
 	dying    sync.WaitGroup     // copies of what killed nodes left behind
@@ -60,7 +62,13 @@ type clusterState struct {
 // A test that harms nobody is quicker with Shared.
 func Start(t testing.TB, adjust func(*node.Config), codes ...string) *Cluster {
 	t.Helper()
-	c := &Cluster{T: t, clusterState: &clusterState{dir: t.TempDir(), quick: adjust}}
+	return StartWithSeats(t, 0, adjust, codes...)
+}
+
+// StartWithSeats is Start for a federation that grows to so many voters; 0 means five.
+func StartWithSeats(t testing.TB, seats int, adjust func(*node.Config), codes ...string) *Cluster {
+	t.Helper()
+	c := &Cluster{T: t, clusterState: &clusterState{dir: t.TempDir(), quick: adjust, seats: seats}}
 	t.Cleanup(c.stop)
 	c.begin(codes)
 	return c
@@ -79,7 +87,7 @@ func (c *Cluster) begin(codes []string) {
 	for _, code := range codes {
 		c.Balai = append(c.Balai, c.newBalai(code))
 	}
-	first, seats := c.Balai[0], min(5, len(codes)-(len(codes)+1)%2)
+	first, seats := c.Balai[0], min(cmp.Or(c.seats, 5), len(codes)-(len(codes)+1)%2)
 	first.found()
 	for _, some := range [][]*Balai{c.Balai[1:seats], c.Balai[seats:]} {
 		c.sideBySide(some, func(b *Balai) { b.joinThrough(first) })
@@ -259,7 +267,7 @@ func (c *Cluster) tie(from, to *Balai) {
 func (b *Balai) found() {
 	b.c.T.Helper()
 	made, err := node.Init(b.c.T.Context(), b.config, node.Founding{
-		Code: b.Code, Zone: "WIB", Officers: [][]byte{b.c.officer.Public()}, K: 1,
+		Code: b.Code, Zone: "WIB", Officers: [][]byte{b.c.officer.Public()}, K: 1, Seats: b.c.seats,
 	})
 	if err != nil {
 		b.c.T.Fatal(err)
