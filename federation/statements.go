@@ -43,6 +43,7 @@ type statements struct {
 	boards map[string]*board // never written after newStatements
 	wake   chan struct{}     // holds at most one token: see unsent
 	urgent atomic.Bool       // compare soon: this node may be known to nobody
+	long   atomic.Bool       // compare soon: there is a new statement that no packet takes
 
 	mu     sync.Mutex      // guards unsent
 	unsent map[string]bool // topics under which this node has said something new
@@ -101,6 +102,8 @@ func (s *statements) boardOf(b []byte) (*board, []byte) {
 func (s *statements) news(topic string, e Entry) {
 	if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(raw) <= maxRumour {
 		s.view.news.QueueBroadcast(&rumour{topic + " " + e.Owner, raw})
+	} else if topic != directoryTopic { // which has its own way
+		s.long.Store(true)
 	}
 	s.view.ring()
 	if e.Owner != s.self {
@@ -178,8 +181,9 @@ func (g *Gossip) compareStatements() {
 		}
 		peers := g.Peers()
 		rand.Shuffle(len(peers), func(i, j int) { peers[i], peers[j] = peers[j], peers[i] })
-		anyone, alone := time.Since(last) >= g.timing.PushPull, !slices.ContainsFunc(peers, func(p Peer) bool { return p.State != Away })
-		anyone = anyone || alone && (g.boards.urgent.Swap(false) || time.Since(last) >= 2*g.timing.Rejoin)
+		anyone, alone := time.Since(last) >= max(g.timing.PushPull, 30*g.timing.Probe), !slices.ContainsFunc(peers, func(p Peer) bool { return p.State != Away })
+		way, long := g.boards.urgent.Swap(false), g.boards.long.Swap(false)
+		anyone = anyone || long || alone && (way || time.Since(last) >= 4*g.timing.Rejoin)
 		var comparing sync.WaitGroup
 		n := 0
 		for _, p := range peers {

@@ -3,9 +3,12 @@ package replication
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/hashicorp/raft"
 
 	"serasi/replication/ledger"
 )
@@ -46,11 +49,14 @@ func (s *ways) closedFor(code ledger.NodeID) time.Duration {
 
 // noteClosed returns the voters that can be dialled, and remembers since when the others cannot.
 func (l *Log) noteClosed() (open []ledger.NodeID) {
-	closed := map[ledger.NodeID]time.Time{}
+	closed, group := map[ledger.NodeID]time.Time{}, l.configuration().Servers
+	canLead := func(code ledger.NodeID) bool { // a seat in the ledger is no vote yet: a leader has to give it
+		return slices.ContainsFunc(group, func(s raft.Server) bool { return string(s.Address) == string(code) && s.Suffrage == raft.Voter })
+	}
 	for _, code := range l.book.roster.Load().voters() {
 		if l.conf.Closed(code) {
 			closed[code] = time.Now().Add(-l.ways.closedFor(code))
-		} else if code != l.conf.Self {
+		} else if code != l.conf.Self && canLead(code) {
 			open = append(open, code)
 		}
 	}

@@ -156,10 +156,7 @@ func (c *Connection) keepAddress() {
 func (c *Connection) awaitNextTrial(wait time.Duration) bool {
 	members, gossip := len(c.port.Registry().Peers()), c.gossip.Load()
 	for round, end := 1, time.Now().Add(wait); pause(c.done, min(wait, 2*c.retryInterval())); round++ {
-		doubt := gossip.Doubted()
-		if c.closed() {
-			doubt = c.port.Dialled().After(c.way.surveyed)
-		}
+		doubt := c.doubtsItsWay(gossip)
 		changed := round%3 == 0 && (c.ledger.Status().Leader == "" || len(c.port.Registry().Peers()) != members)
 		if doubt || changed || !time.Now().Before(end) {
 			return true

@@ -28,9 +28,10 @@ type wayState struct {
 	offer  atomic.Pointer[link.Offer]
 
 	// Only keepAddress uses these.
-	failed   bool      // most who were asked in the last survey did not reach it
-	partly   bool      // somebody did not
-	surveyed time.Time // when that survey ended, for durations
+	failed   bool          // most who were asked in the last survey did not reach it
+	partly   bool          // somebody did not
+	surveyed time.Time     // when that survey ended, for durations
+	rest     time.Duration // after it, in which doubts wait
 }
 
 // closed reports whether nobody can dial this node.
@@ -76,6 +77,24 @@ func (c *Connection) noteSurvey(t federation.Trial) {
 	if err := c.folder.ChangeIdentity(context.WithoutCancel(c.done), func(id *folder.Identity) { id.Closed = closed }); err != nil {
 		c.log.Warn("the next start has to find out again how this node is reached", "err", err)
 	}
+}
+
+// doubtsItsWay reports whether something speaks against the last survey. Doubts that go on are
+// heeded less and less often: a survey costs each member two handshakes, and on lines that are
+// too full for gossip it would only make things worse.
+func (c *Connection) doubtsItsWay(gossip *federation.Gossip) bool {
+	w := &c.way
+	if time.Since(w.surveyed) < w.rest {
+		return false
+	}
+	doubt := gossip.Doubted()
+	if c.closed() {
+		doubt = c.port.Dialled().After(w.surveyed)
+	}
+	if w.rest = min(max(2*w.rest, 4*c.retryInterval()), 24*c.retryInterval()); !doubt {
+		w.rest = 0
+	}
+	return doubt
 }
 
 // stateWay keeps what the port does for others, and what this node states of that, in step
