@@ -32,7 +32,7 @@ func TestThePageOfTheNodeShowsAllVersions(t *testing.T) {
 	}
 	for _, want := range []string{
 		"Simpul ini menjalankan versi " + versions["SRK"],
-		fmt.Sprintf("Buku besar: versi %[1]d berlaku, program ini mengenal sampai %[1]d.", ledger.Version),
+		fmt.Sprintf("Buku besar: versi %d berlaku, program ini mengenal sampai %d.", ledger.Initial, ledger.Version),
 		fmt.Sprintf("Format data: %d.", store.Format),
 	} {
 		if !strings.Contains(page, want) {
