@@ -113,6 +113,14 @@ func notesToRepeat(tx casework.Tx, id casework.HandoffID) (rec record, p corresp
 	return rec, p, err
 }
 
+// isHeldBack reports whether the case is restricted, and the gate would therefore stop a new note of this kind.
+func (r record) isHeldBack(tx casework.Tx, kind referral.NoteKind) (bool, error) {
+	if r.Case == "" || r.noteGate(kind) == casework.PrepareAnswer {
+		return false, nil
+	}
+	return tx.Get(table.Limits, string(r.Case), string(r.Case), new(struct{}))
+}
+
 func (p correspondence) noteMessage(rec record, index int) noteMessage {
 	n := p.Notes[index]
 	return noteMessage{n.NewHandoffNote, rec.ID, n.At, p.noteID(index)}
@@ -121,7 +129,8 @@ func (p correspondence) noteMessage(rec record, index int) noteMessage {
 func (svc openNotes) Repeat(tx casework.Tx, t courier.Thing) error {
 	rec, p, err := notesToRepeat(tx, casework.HandoffID(t.ID))
 	for i, n := range p.Notes {
-		if n.By != svc.cfg.Self {
+		held, also := rec.isHeldBack(tx, n.Kind)
+		if err = errors.Join(err, also); also != nil || held || n.By != svc.cfg.Self {
 			continue
 		}
 		again := noteAgain{noteMessage: p.noteMessage(rec, i)}
@@ -155,6 +164,9 @@ func (svc *Service) noteAgainDone(tx casework.Tx, m courier.Message, outcome cou
 	}
 	rec, p, err := notesToRepeat(tx, id)
 	if err != nil || p.noteID(index) == "" || casework.Elapsed(svc.now(), p.Notes[index].At) > receiptLasts {
+		return err
+	}
+	if held, err := rec.isHeldBack(tx, p.Notes[index].Kind); err != nil || held {
 		return err
 	}
 	if err := svc.post.Send(tx, noteLetter(rec, index, p.noteMessage(rec, index))); !errors.Is(err, casework.Invalid) {

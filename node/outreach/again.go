@@ -1,6 +1,7 @@
 package outreach
 
 import (
+	"errors"
 	"slices"
 
 	"serasi/node/casework"
@@ -8,7 +9,13 @@ import (
 	"serasi/node/courier"
 )
 
-const returnKind courier.Kind = "disaster list returned"
+const (
+	returnKind courier.Kind = "disaster list returned"
+
+	// probeKind goes before a list that is said again, and says nothing. An earlier release, which
+	// would write the lines over those that it has erased, does not know the kind.
+	probeKind courier.Kind = "disaster list probe"
+)
 
 // A listReturn gives a balai back what it has said itself: its lines, its marks, and its plan if it
 // is the host. Names and notes never left it, so they do not come back.
@@ -32,11 +39,35 @@ func (s openLists) Repeat(tx casework.Tx, x courier.Thing) error {
 	if err := s.giveBack(tx, x.ID, x.With); err != nil {
 		return err
 	}
-	return s.changeShare(tx, x.ID, x.With, func(to *TripShare) {
-		if to.Sent, to.Arrived = 0, 0; !to.isUnderWay() {
-			to.State = ""
+	t, err := loadTrip(tx, x.ID)
+	if err != nil || t.Erased {
+		return err
+	}
+	m := courier.Message{To: x.With, Kind: probeKind, About: "probe of " + t.ID, Owner: t.Key, Ref: t.ID}
+	return errors.Join(s.probe(tx, m), s.changeShare(tx, x.ID, x.With, (*TripShare).tryAgain))
+}
+
+func (s *Service) probe(tx casework.Tx, m courier.Message) error {
+	m.Body = struct{}{}
+	return s.post.Send(tx, m)
+}
+
+func receiveProbe(casework.Tx, casework.BalaiCode, struct{}) error { return nil }
+
+// probeDone says a list again from its beginning, if the other balai can bear that.
+func (s *Service) probeDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	switch outcome {
+	case courier.Delivered:
+		return s.changeShare(tx, m.Ref, m.To, func(to *TripShare) {
+			to.Sent, to.Arrived = 0, 0
+			to.tryAgain()
+		})
+	case courier.Expired:
+		if err := s.probe(tx, m); !errors.Is(err, casework.Invalid) { // Invalid: that balai has left
+			return err
 		}
-	})
+	}
+	return nil
 }
 
 func (s openLists) End(tx casework.Tx, x courier.Thing) error {

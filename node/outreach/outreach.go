@@ -68,6 +68,7 @@ func New(cfg Config) (*Service, error) {
 	s.post = cfg.Courier.Join("lists", openLists{s})
 	courier.Handle(s.post, listKind, courier.Handler[listUpdate]{Receive: s.receive, Done: s.delivered, Stalled: s.stalled})
 	courier.Handle(s.post, returnKind, courier.Handler[listReturn]{Receive: s.receiveReturn})
+	courier.Handle(s.post, probeKind, courier.Handler[struct{}]{Receive: receiveProbe, Done: s.probeDone})
 	return s, nil
 }
 

@@ -35,11 +35,13 @@ var (
 type disaster struct {
 	testing.TB
 	outreach.Trip
-	at  map[code]*balai
-	now time.Time
-	cut code
-	ids atomic.Int64
-	mu  sync.Mutex // one message at a time
+	at   map[code]*balai
+	now  time.Time
+	cut  code
+	old  code   // knows only the first kind of message
+	wire string // all that has travelled
+	ids  atomic.Int64
+	mu   sync.Mutex // one message at a time
 }
 
 type balai struct {
@@ -74,11 +76,17 @@ func (d *disaster) newBalai(self code) *balai {
 		if d.cut == self || d.cut == to {
 			return errors.New("no line")
 		}
+		if d.wire += string(text); d.old == to && !strings.Contains(string(text), `"kind":"disaster list"`) {
+			return casework.Invalid
+		}
 		_, err := d.at[to].courier.Hear(ctx, self, text)
 		return err
 	}
 	var err error
-	b.courier, err = courier.New(courier.Config{Self: self, Store: &b.store, Members: members, Tell: tell, NewID: d.newID, Clock: clock})
+	b.courier, err = courier.New(courier.Config{
+		Self: self, Store: &b.store, Members: members, Tell: tell, NewID: d.newID, Clock: clock,
+		Incarnations: func() map[code]string { return map[code]string{"SRK": "1", "MGL": "1"} },
+	})
 	d.is(err, nil)
 	b.Service, err = outreach.New(outreach.Config{
 		Self:    self,

@@ -38,6 +38,12 @@ type TripShare struct {
 
 func (x TripShare) isUnderWay() bool { return x.State == Sending || x.State == Stalled }
 
+func (x *TripShare) tryAgain() {
+	if !x.isUnderWay() {
+		x.State = ""
+	}
+}
+
 // Failed reports whether people should call that balai instead of counting on the list.
 func (x TripShare) Failed() bool { return x.State != "" && x.State != Sending }
 
@@ -75,10 +81,8 @@ func (t Trip) allBalai() []casework.BalaiCode { return append(slices.Clone(t.Inv
 // noteChange also gives another try to the balai that did not take the last message.
 func (t *tripRow) noteChange() {
 	t.Changes++
-	for i, share := range t.Shares {
-		if !share.isUnderWay() {
-			t.Shares[i].State = ""
-		}
+	for i := range t.Shares {
+		t.Shares[i].tryAgain()
 	}
 }
 

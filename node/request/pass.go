@@ -21,6 +21,9 @@ const (
 	// A passed request waits here again if the other balai has not stored or answered it by then.
 	storedWithin   = 24 * time.Hour
 	answeredWithin = 7 * 24 * time.Hour
+
+	// endedNeed stands for the asker's words, because no balai takes a request without a need.
+	endedNeed = "Permintaan sudah ditarik. " + hiddenNeed
 )
 
 // passed is the request without what another balai has answered. Each change sends it again.
@@ -122,6 +125,9 @@ func (s *Service) send(r *record, again bool) error {
 		Quiet:     r.QuietRecall,
 		ComesTo:   r.ComesTo,
 		Again:     again,
+	}
+	if again && (r.Withdrawn || r.Recalled) { // only the end is said again: a balai that has lost the words needs them no more
+		body.askerPart, body.Bidang = askerPart{Said: Submission{Need: endedNeed}}, ""
 	}
 	id := string(r.ID)
 	return s.post.Send(r.tx, courier.Message{To: r.To, Kind: kindPassed, About: id, Owner: id, Ref: id, Body: body})

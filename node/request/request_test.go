@@ -210,6 +210,7 @@ func TestAPassedRequestIsNeverLost(t *testing.T) {
 // A balai that was not given a request changes nothing of it, whatever it sends.
 func FuzzMessagesOfAnotherBalai(f *testing.F) {
 	f.Add(`{"ref":"ID","said":{"need":"x"},"withdrawn":true}`)
+	f.Add(`{"ref":"ID","said":{"need":"x"},"again":true,"changes":-1}`)
 	f.Add(`{"ref":"ID","answered":true,"progress":{"served":"2026-11-02"}}`)
 	f.Fuzz(func(t *testing.T, body string) {
 		b := newWorld(t).bks
@@ -217,7 +218,7 @@ func FuzzMessagesOfAnotherBalai(f *testing.F) {
 		b.passTo("GWA")
 		before := must(b.Follow(code))
 		body = strings.ReplaceAll(body, "ID", string(b.list(desk)[0].ID))
-		for i, kind := range []string{"public request", "public request news"} {
+		for i, kind := range []string{"public request", "public request news", "public request check"} {
 			text, _ := json.Marshal(map[string]any{"courier": fmt.Sprintf("%032d", i), "kind": kind, "body": json.RawMessage(body)})
 			_, _ = b.post.Hear(ctx, "SRK", text)
 		}

@@ -44,7 +44,8 @@ type world struct {
 	t             testing.TB
 	now           time.Time
 	ids           int
-	line          error // the answer to every message, if it is not nil
+	line          error  // the answer to every message, if it is not nil
+	wire          string // all that has travelled
 	bks, gwa, srk *balai
 }
 
@@ -107,10 +108,14 @@ func (b *balai) startWithoutIndex(self casework.BalaiCode) {
 	b.post = must(courier.New(courier.Config{
 		Self: self, Store: b.store, NewID: newID, Clock: clock,
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"BKS", "GWA", "SRK"} },
+		Incarnations: func() map[casework.BalaiCode]string {
+			return map[casework.BalaiCode]string{"BKS": "1", "GWA": "1", "SRK": "1"}
+		},
 		Tell: func(ctx context.Context, to casework.BalaiCode, text []byte) error {
 			if w.line != nil {
 				return w.line
 			}
+			w.wire += string(text)
 			return errOf(map[casework.BalaiCode]*balai{"BKS": w.bks, "GWA": w.gwa, "SRK": w.srk}[to].post.Hear(ctx, self, text))
 		},
 	}))

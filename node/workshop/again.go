@@ -3,6 +3,7 @@ package workshop
 import (
 	"errors"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -58,9 +59,45 @@ func (s *Service) repeatOrder(tx casework.Tx, r provision) error {
 	if err = errors.Join(err, also); err != nil {
 		return err
 	}
+	// What is secret or restricted leaves only through the gate of placeOrder, and nobody stands there now.
+	if hidden, err := caseload.HasHiddenCase(tx, r.Case); err != nil {
+		return err
+	} else if hidden {
+		id := r.Data.Order.ID
+		body := orderCheck{Order: id, HeardOf: placed.Heard}
+		return s.post.Send(tx, courier.Message{To: r.Data.Order.Balai, Kind: kindCheck, About: id, Ref: id, Body: body})
+	}
 	m := s.orderMessageOf(r, person)
 	m.Again, m.Heard, m.HeardOf = true, r.Data.Work, placed.Heard
 	return s.sendOrder(tx, r, m)
+}
+
+func (s *Service) receiveCheck(tx casework.Tx, from casework.BalaiCode, m orderCheck) error {
+	o, found, err := loadOrder(tx, orderID(from, m.Order))
+	switch {
+	case err != nil:
+		return err
+	case found && !o.Data.IsAwaited(): // its balai has missed the end
+		return s.saveOrder(tx, o)
+	case !found || m.HeardOf.After(o.Changed): // its measures may be old ones
+		return errOrderRefused
+	}
+	return s.tellProgress(tx, o, true)
+}
+
+// checkDone withdraws an order that the workshop has lost, so that the social worker is asked to place it anew.
+func (s *Service) checkDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	if outcome != courier.Refused {
+		return nil
+	}
+	r, err := orderedDevice(tx, m.To, m.Ref)
+	if errors.Is(err, casework.NotFound) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	r.Data.Order.State = Withdrawn
+	return errors.Join(s.tellWithdrawn(tx, m.To, m.Ref), s.saveNews(tx, r))
 }
 
 func (s openOrders) End(tx casework.Tx, t courier.Thing) error {

@@ -12,6 +12,7 @@ import (
 const (
 	kindOrder    courier.Kind = "workshop order"
 	kindProgress courier.Kind = "workshop progress"
+	kindCheck    courier.Kind = "workshop check"
 )
 
 // An orderMessage is all that a workshop learns. It comes again with new measures, or to
@@ -51,6 +52,13 @@ func (m orderMessage) check() error {
 		f.Addf("ageBand", "is not an age band")
 	}
 	return casework.Faulty(f...)
+}
+
+// An orderCheck takes the place of an order that may not be said again, and tells nothing of the
+// person. It is refused if the workshop has lost the order, or a change of it.
+type orderCheck struct {
+	Order   string    `json:"order"`
+	HeardOf time.Time `json:"heardOf,omitzero"` // progress.Changed
 }
 
 // progress is the whole state of an order at its workshop.

@@ -101,16 +101,18 @@ func (s *Service) receiveOrder(tx casework.Tx, from casework.BalaiCode, m orderM
 	if err == nil && !found && !m.Withdrawn {
 		o, err = s.newOrder(tx, from, m)
 	}
-	if err != nil || m.Withdrawn && !o.Data.IsAwaited() {
-		return err
-	}
-	if !o.Data.IsAwaited() { // its balai has missed the end
-		return s.saveOrder(tx, o)
-	}
 	lostHere := m.Again && m.HeardOf.After(o.Changed)
 	switch {
-	case m.Withdrawn && m.Unknown:
+	case err != nil:
+		return err
+	case m.Withdrawn && m.Unknown && o.Data.IsAwaited():
 		return s.stopForgotten(tx, o)
+	case m.Withdrawn && (m.Unknown || !found):
+		return nil
+	case m.Withdrawn:
+		return s.takeWithdrawal(tx, o)
+	case !o.Data.IsAwaited(): // its balai has missed the end
+		return s.saveOrder(tx, o)
 	case m.Again && found && !lostHere: // its balai may have lost what came of it
 		return s.tellProgress(tx, o, true)
 	}
@@ -118,12 +120,6 @@ func (s *Service) receiveOrder(tx casework.Tx, from casework.BalaiCode, m orderM
 		return err
 	}
 	o.Version++
-	if m.Withdrawn {
-		o.Data = o.Data.AtStep(care.Cancelled, s.today())
-		o.forgetPerson()
-		o.Data.Work.Note = "Ditarik oleh " + string(from)
-		return putOrder(tx, o)
-	}
 	if lostHere {
 		o.Changed, o.By, o.Data.Asked, o.Data.Work = m.HeardOf, "", o.Data.DayOf(care.Asked), m.Heard
 		s.followWork(&o.Data)
@@ -132,6 +128,16 @@ func (s *Service) receiveOrder(tx casework.Tx, from casework.BalaiCode, m orderM
 		o.Data.Work.Measures, o.By = m.Measures, ""
 	}
 	return s.saveOrder(tx, o)
+}
+
+// takeWithdrawal forgets the person even if the order has ended here: the case may have been erased.
+func (s *Service) takeWithdrawal(tx casework.Tx, o Order) error {
+	if o.Data.IsAwaited() {
+		o.Data = o.Data.AtStep(care.Cancelled, s.today())
+	}
+	o.forgetPerson()
+	o.Data.Work.Note, o.Stopped, o.Version = "Ditarik oleh "+string(o.Balai), "", o.Version+1
+	return errors.Join(putOrder(tx, o), s.cfg.Record(tx, nodeLine()))
 }
 
 // forgetPerson is for an order whose case may have been erased: nothing of the person stays in sight.

@@ -66,6 +66,7 @@ func New(cfg Config) (*Service, error) {
 	s.index.cases = map[care.ID]casework.CaseID{}
 	s.index.owners, s.index.listed = map[casework.CaseID]bool{}, map[casework.CaseID]uint64{}
 	s.post = cfg.Courier.Join("orders", openOrders{s})
+	courier.Handle(s.post, kindCheck, courier.Handler[orderCheck]{Receive: s.receiveCheck, Done: s.checkDone})
 	courier.Handle(s.post, kindOrder, courier.Handler[orderMessage]{Receive: s.receiveOrder, Done: s.orderDone})
 	courier.Handle(s.post, kindProgress, courier.Handler[progress]{Receive: s.receiveProgress, Done: progressDone, Stalled: progressStalled})
 	return s, nil

@@ -199,6 +199,7 @@ func TestABalaiCanTouchOnlyItsOwnOrders(t *testing.T) {
 func FuzzMessages(f *testing.F) {
 	f.Add(`{"order":"ORDER","state":"diserahkan","work":{"made":"9999-01-01"},"device":"kursi_roda","asked":"0001-01-01"}`)
 	f.Add(`{"order":"ORDER","state":"lulus","withdrawn":true,"ageBand":"Rizal"}`)
+	f.Add(`{"order":"ORDER","again":true,"device":"kursi_roda","asked":"2026-03-01","heardOf":"2999-12-31T23:59:59Z"}`)
 	f.Fuzz(func(t *testing.T, body string) {
 		w := newWorld(t)
 		id := w.mgl.ask(w.mgl.open("Rizal"), "SRK")
@@ -207,6 +208,7 @@ func FuzzMessages(f *testing.F) {
 		for _, err := range []error{
 			w.mgl.tell(w.ctx, "SRK", fmt.Appendf(nil, text, w.newID(), "order", body)),
 			w.srk.tell(w.ctx, "MGL", fmt.Appendf(nil, text, w.newID(), "progress", body)),
+			w.mgl.tell(w.ctx, "SRK", fmt.Appendf(nil, text, w.newID(), "check", body)),
 		} {
 			if refusal(nil, err) == "internal" {
 				t.Error(err)

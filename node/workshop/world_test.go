@@ -104,6 +104,9 @@ func (w *world) newBalai(self casework.BalaiCode) *balai {
 		Store:   store,
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "OLD"} },
 		Tell:    b.tell,
+		Incarnations: func() map[casework.BalaiCode]string {
+			return map[casework.BalaiCode]string{"SRK": "1", "MGL": "1", "OLD": "1"}
+		},
 		Running: func() time.Duration { return time.Duration(w.now.UnixNano()) },
 		NewID:   w.newID,
 		Clock:   w.clock,
