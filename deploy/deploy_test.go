@@ -215,6 +215,11 @@ func TestUnit(t *testing.T) {
 	if !strings.Contains(unit, "run --config /etc/serasi/serasi.yaml") || !strings.Contains(string(read(t, "debian/nfpm.yaml")), "dst: /etc/serasi/serasi.yaml") {
 		t.Error("unit and package disagree about the settings")
 	}
+	for _, list := range []string{"CapabilityBoundingSet", "AmbientCapabilities"} {
+		if !strings.Contains(unit, "\n"+list+"=CAP_NET_BIND_SERVICE\n") || strings.Contains(unit, "\nPrivateUsers=") {
+			t.Errorf("%s must allow port 443 and nothing else, in the machine's own user namespace", list)
+		}
+	}
 	out, there := tool(t, ".", "systemd-analyze", "security", "--offline=true", "systemd/serasi.service")
 	if !there {
 		return

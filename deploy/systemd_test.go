@@ -176,6 +176,10 @@ func TestUnitRuns(t *testing.T) {
 		t.Errorf("the data is %s", who)
 	}
 	m.sh("serasi member list | grep SRK") // signed in as before
+	m.sh("sed -i '/^listen:/d' /etc/serasi/serasi.yaml; echo 'listen: 0.0.0.0:443' >>/etc/serasi/serasi.yaml")
+	m.sh("systemctl restart serasi")
+	m.up()
+	m.sh("grep -q ':01BB 0*:0000 0A' /proc/net/tcp /proc/net/tcp6") // it listens on 443
 	m.sh("apt-get purge -y serasi")
 	m.sh("test -s /var/lib/serasi/node.db && test -s /etc/credstore.encrypted/serasi-root && ! test -e /usr/bin/serasi")
 }
