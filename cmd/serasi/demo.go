@@ -127,7 +127,7 @@ func (d *demo) perform(ctx context.Context, w demoFlags) error {
 	if err := d.check(ctx); err != nil {
 		return err
 	}
-	if err := d.welcome(); err != nil {
+	if err := d.welcome(ctx); err != nil {
 		return err
 	}
 	if w.once && !w.keep {
@@ -170,7 +170,11 @@ func (d *demo) bringUp(ctx context.Context) error {
 }
 
 // welcome prints where everything is, how to sign in, and what to do first.
-func (d *demo) welcome() error {
+func (d *demo) welcome(ctx context.Context) error {
+	carried, err := d.carriedMembers(ctx)
+	if err != nil {
+		return err
+	}
 	var rows [][]string
 	for _, n := range d.state.Nodes {
 		rows = append(rows, []string{n.Code, d.children[n.Code].url, n.Name})
@@ -180,6 +184,10 @@ func (d *demo) welcome() error {
 	d.tell("")
 	if err := d.table([]string{"BALAI", d.t("ALAMAT", "ADDRESS"), d.t("NAMA", "NAME")}, rows); err != nil {
 		return err
+	}
+	for _, m := range carried {
+		d.tell(d.t("%s tidak dapat dihubungi langsung, seperti di balik router kantor: sambungannya dibawa oleh %s.",
+			"Nobody can dial %s, as behind an office router: it is carried by %s."), m.Code, strings.Join(m.Carriers, d.t(" dan ", " and ")))
 	}
 	rows = nil
 	for _, p := range cast {

@@ -170,6 +170,7 @@ func (d *demo) prepare(n *demoNode) (node.Config, error) {
 	c.Listen, c.People, c.Key, c.Profile = n.Listen, n.People, "file:"+d.folder(n.Code)+".key", cmp.Or(d.profile, "lan")
 	c.Public = d.publicAddress(n)
 	c.InsecureHTTP, c.Rehearsal, c.Peers = true, !d.real, n.peers
+	c.RefuseDials, c.Carry = n.Closed, !n.declines
 	if err := errors.Join(os.MkdirAll(d.folder(n.Code), 0o700), node.NewRootKey(d.folder(n.Code)+".key")); err != nil {
 		return node.Config{}, err
 	}
@@ -357,4 +358,17 @@ func (d *demo) settle(ctx context.Context) error {
 		}
 		return true, nil
 	})
+}
+
+// carriedMembers waits until the first node lists each closed one with a carrier, and
+// returns all that it lists so.
+func (d *demo) carriedMembers(ctx context.Context) (carried []client.Member, err error) {
+	err = waitFor(ctx, d.t("pembawa bagi balai di balik router", "a carrier for each balai behind a router"), func() (bool, error) {
+		all, err := d.as(d.state.Nodes[0].Code, admin).ListMembers(ctx)
+		carried = slices.DeleteFunc(all.Items, func(m client.Member) bool { return !m.Carried || len(m.Carriers) == 0 })
+		return !slices.ContainsFunc(d.state.Nodes, func(n *demoNode) bool {
+			return n.Closed && !slices.ContainsFunc(carried, func(m client.Member) bool { return m.Code == n.Code })
+		}), err
+	})
+	return carried, err
 }

@@ -30,11 +30,14 @@ type demoNode struct {
 	Zone   string            `json:"zone"`
 	Listen string            `json:"listen"`
 	People string            `json:"people"`
-	Tokens map[string]string `json:"tokens"` // by role
-	Users  map[string]string `json:"users"`  // id of an account by role
+	Tokens map[string]string `json:"tokens"`           // by role
+	Users  map[string]string `json:"users"`            // id of an account by role
+	Closed bool              `json:"closed,omitempty"` // it hangs up on whoever dials it, as behind a router
 
 	clock string // file that moves its clock while it is founded
 	peers string // file that says where to dial the others, if not where they are
+
+	declines bool // to carry for others
 
 	public string // address of its public pages
 }
@@ -79,6 +82,9 @@ const (
 
 const stateFile = "state.json"
 
+// behindRouter is the balai of the demo that nobody can dial.
+const behindRouter = "BKS"
+
 // open reads the state of the folder, or begins one.
 func (d *demo) open() error {
 	if err := openFolder(d.dir); err != nil {
@@ -109,6 +115,7 @@ func (d *demo) begin() error {
 	if err := readTestdata("pilots.json", &d.state.Nodes); err != nil {
 		return err
 	}
+	d.at(behindRouter).Closed = d.program == nil // earlier releases neither carry nor are carried
 	for _, n := range d.state.Nodes {
 		for _, p := range []string{d.folder(n.Code), d.folder(n.Code) + ".key", d.folder(n.Code) + ".log", d.clockOf(n.Code)} {
 			if err := os.RemoveAll(p); err != nil {

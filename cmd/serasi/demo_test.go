@@ -148,6 +148,10 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "demo")
 	out, stop := playDemo(t, demoFlags{dir: dir})
 	at := readDemo(t, dir)
+	carried := regexp.MustCompile(`Nobody can dial (\w+), .* carried by (SRK|MGL|GWA|BTR)`).FindAllStringSubmatch(out.String(), -1)
+	if len(carried) != 1 || carried[0][1] != "BKS" {
+		t.Errorf("BKS alone is carried, and the demo says %q", carried)
+	}
 	lookAround(t, at)
 	openPrintedAddresses(t, out.String(), at.Password)
 	_, try, _ := strings.Cut(out.String(), "In a second terminal: ")
@@ -174,7 +178,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	if code := run(t.Context(), []string{"demo", "--dir", moved, "--once", "--lang", "en"}, strings.NewReader(""), &again, &again); code != 0 {
 		t.Fatalf("code %d:\n%s", code, &again)
 	}
-	for _, want := range []string{"is taken; SRK uses", "is taken; MGL uses", "played already", "Checked on all five nodes: 12 cases"} {
+	for _, want := range []string{"is taken; SRK uses", "is taken; MGL uses", "played already", "Nobody can dial BKS", "Checked on all five nodes: 12 cases"} {
 		if !strings.Contains(again.String(), want) {
 			t.Errorf("%q is not said:\n%s", want, &again)
 		}
