@@ -31,6 +31,7 @@ type finding struct {
 // it, in a folder that is removed afterwards.
 type fleet struct {
 	*demo
+	seats    int           // voters at most
 	founding time.Duration // from the first node's charter to the last one's approval
 	news     func(finding) // called with each figure as soon as it is measured
 }
@@ -49,8 +50,13 @@ const patience = 10 * time.Minute
 
 // withFleet founds a fleet, measures it, and removes it. Its nodes rehearse: a newcomer
 // votes after two seconds and not after ten minutes.
-func (a *app) withFleet(
-	ctx context.Context, in string, n int, profile string, measure func(*fleet) ([]finding, error),
+func (a *app) withFleet(ctx context.Context, in string, n int, profile string, measure func(*fleet) ([]finding, error)) ([]finding, error) {
+	return a.withSeats(ctx, in, n, 5, profile, measure)
+}
+
+// withSeats is withFleet for a federation with that many seats.
+func (a *app) withSeats(
+	ctx context.Context, in string, n, seats int, profile string, measure func(*fleet) ([]finding, error),
 ) (_ []finding, err error) {
 	if in, err = filepath.Abs(in); err != nil { // each node has a working folder of its own
 		return nil, err
@@ -61,7 +67,7 @@ func (a *app) withFleet(
 	}
 	quiet := *a
 	quiet.stderr = io.Discard
-	f := &fleet{demo: &demo{app: &quiet, dir: dir, profile: profile, children: map[string]*child{}}}
+	f := &fleet{seats: seats, demo: &demo{app: &quiet, dir: dir, profile: profile, children: map[string]*child{}}}
 	f.news = func(n finding) { a.tell("%s: %.2f %s", n.Name, n.N, n.Unit) }
 	f.state = &demoState{Password: newPassword(), Cases: map[string]string{}}
 	for i := range n {
@@ -111,6 +117,7 @@ func (f *fleet) federate(ctx context.Context) error {
 		Code:     first.Code,
 		Zone:     first.Zone,
 		K:        1,
+		Seats:    f.seats,
 		Officers: [][]byte{officers[0].Public()},
 	})
 	if err != nil {
@@ -153,7 +160,7 @@ func (f *fleet) waiveSecondFactor(ctx context.Context, n *demoNode) error {
 
 // waitForVoters waits until all seats are taken, and every node follows a leader.
 func (f *fleet) waitForVoters(ctx context.Context) error {
-	voters := min(len(f.state.Nodes)-(1-len(f.state.Nodes)%2), 5)
+	voters := min(len(f.state.Nodes)-(1-len(f.state.Nodes)%2), f.seats)
 	return waitUpTo(ctx, patience, fmt.Sprintf("%d voters", voters), func() (bool, error) {
 		for _, n := range f.state.Nodes {
 			s, err := f.status(ctx, n.Code)

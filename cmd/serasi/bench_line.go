@@ -121,11 +121,7 @@ func (f *fleet) line(ctx context.Context, profile string, p cable.Poor, handoffs
 func (l *load) attach(ctx context.Context, size int) error {
 	for range len(l.ready) {
 		s := <-l.ready
-		content := make([]byte, size)
-		_, _ = rand.Read(content)
-		copy(content, "\x89PNG\r\n\x1a\n")
-		in := client.AddDocumentInput{Kind: "medical", Title: "Lampiran"}
-		if _, err := l.as(s.from, worker).AddDocument(ctx, s.id, in, documentFile("lampiran.png", content)); err != nil {
+		if _, err := l.attachTo(ctx, s, size); err != nil {
 			return err
 		}
 		l.ready <- s
@@ -133,9 +129,18 @@ func (l *load) attach(ctx context.Context, size int) error {
 	return nil
 }
 
+func (f *fleet) attachTo(ctx context.Context, s sending, size int) (client.Document, error) {
+	content := make([]byte, size)
+	_, _ = rand.Read(content)
+	copy(content, "\x89PNG\r\n\x1a\n")
+	in := client.AddDocumentInput{Kind: "medical", Title: "Lampiran"}
+	return f.as(s.from, worker).AddDocument(ctx, s.id, in, documentFile("lampiran.png", content))
+}
+
 // network is the poor lines between all nodes, and the goroutines that cut them.
 type network struct {
 	pairs [][2]*cable.Cable
+	of    map[string][]*cable.Cable // by node: those from it and to it
 	cuts  atomic.Int64
 	stop  context.CancelFunc
 	all   sync.WaitGroup
@@ -143,7 +148,7 @@ type network struct {
 
 // layCables makes the lines and tells the nodes of them. Nobody cuts yet.
 func (f *fleet) layCables(p cable.Poor) (*network, error) {
-	w := &network{stop: func() {}}
+	w := &network{stop: func() {}, of: map[string][]*cable.Cable{}}
 	files := map[string]*strings.Builder{}
 	for _, n := range f.state.Nodes {
 		files[n.Code] = &strings.Builder{}
@@ -161,6 +166,9 @@ func (f *fleet) layCables(p cable.Poor) (*network, error) {
 			}
 			w.pairs = append(w.pairs, [2]*cable.Cable{there, back})
 			cable.Slow(p.Quality, there, back)
+			w.of[a.Code], w.of[b.Code] = append(w.of[a.Code], there, back), append(w.of[b.Code], there, back)
+			there.Cut(b.Closed) // a router lets no byte in
+			back.Cut(a.Closed)
 			there.Lead(b.Listen)
 			back.Lead(a.Listen)
 			_, _ = fmt.Fprintln(files[a.Code], b.Code, there.Addr())

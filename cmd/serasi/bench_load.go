@@ -41,17 +41,23 @@ func (f *fleet) newLoad(ctx context.Context, senders, n int) (*load, error) {
 		if to == from {
 			to = all[(i+1)%len(all)]
 		}
-		o, err := f.as(from.Code, worker).OpenCase(ctx, client.IntakeInput{
-			Urgency: "normal",
-			Basis:   "vital interest",
-			Claims:  []client.ClaimInput{{Kind: "name", Value: fmt.Sprintf("Orang Karangan %d", i), Standing: "stated"}},
-		})
+		s, err := f.newSending(ctx, from.Code, to.Code, i)
 		if err != nil {
 			return nil, err
 		}
-		l.ready <- sending{from.Code, to.Code, o.Case.ID}
+		l.ready <- s
 	}
 	return l, nil
+}
+
+// newSending opens the case of the i-th invented person.
+func (f *fleet) newSending(ctx context.Context, from, to string, i int) (sending, error) {
+	o, err := f.as(from, worker).OpenCase(ctx, client.IntakeInput{
+		Urgency: "normal",
+		Basis:   "vital interest",
+		Claims:  []client.ClaimInput{{Kind: "name", Value: fmt.Sprintf("Orang Karangan %d", i), Standing: "stated"}},
+	})
+	return sending{from, to, o.Case.ID}, err
 }
 
 // until asks for a handoff as the head of a balai until it is as wanted.
