@@ -60,7 +60,7 @@ func newServer(t *testing.T) (server *typist, pid string) {
 		t.Fatal(err)
 	}
 	if err := keeper.Start(); err != nil {
-		t.Skipf("not tried, for want of network namespaces (root): the README's federation on two servers\n%v", err)
+		t.Skipf("not tried, for want of network namespaces (root): %s\n%v", t.Name(), err)
 	}
 	t.Cleanup(func() {
 		_ = input.Close()

@@ -1,0 +1,391 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"serasi/node"
+	"serasi/node/client"
+	"serasi/node/nodetest/wait"
+)
+
+// Two balai whose routers forward no port join with no setting, and work with each other.
+func TestRoutersNeedNoSetting(t *testing.T) {
+	w := newInternet(t, 7400)
+	w.join("MGL", w.office(letAllOut), "SRK", "carried")
+	w.join("GWA", w.office(letAllOut), "MGL", "carried") // a carried balai invites
+	w.workTogether("MGL", "GWA")
+}
+
+// One office lets only port 443 out, and the other nothing but what its proxy fetches.
+func TestRoutersThatLetLittleOut(t *testing.T) {
+	w := newInternet(t, 443, "tinyproxy")
+	w.join("MGL", w.office("tcp dport 443 accept"), "SRK", "carried")
+	strict := w.office("drop")
+	strict.proxy = w.startProxy(strict.router)
+	w.join("GWA", strict, "SRK", "carried")
+	w.workTogether("MGL", "GWA")
+}
+
+// The largest document arrives although the receiver's router gets another address and the
+// carrier loses its power. Neither is announced: connections just fall silent.
+func TestRoutersAndCarriersFail(t *testing.T) {
+	const size, underWay = 25 << 20, 512 << 10
+	w := newInternet(t, 7400, "tc")
+	ctx := t.Context()
+	w.join("BTR", w.server(), "SRK", "direct")
+	w.join("MGL", w.office(letAllOut), "SRK", "carried")
+	w.join("GWA", w.office(letAllOut), "SRK", "carried")
+	w.must(w.waitForVoters(ctx))
+	wait.For(t, "two carriers each", func() bool {
+		all, err := w.carriedMembers(ctx)
+		return err == nil && !slices.ContainsFunc(all, func(m client.Member) bool { return len(m.Carriers) != 2 })
+	})
+	w.sh(w.sites["MGL"].router, "tc qdisc add dev wan root tbf rate 16mbit burst 64k latency 100ms")
+
+	s, err := w.newSending(ctx, "MGL", "GWA", 0)
+	w.must(err)
+	sent, err := w.attachTo(ctx, s, size)
+	w.must(err)
+	h, err := w.sendOne(ctx, s)
+	w.must(err)
+	before := w.cameOverGRPC("GWA")
+	_, err = w.act(ctx, "GWA", h.ID, "accept")
+	w.must(err)
+	reach := func(got int64) {
+		h = w.await("GWA", h.ID, func(h client.Handoff) bool { return h.Got >= got || h.Packet == "here" })
+		if h.Packet == "here" {
+			t.Fatal("the packet came before anything failed")
+		}
+		t.Logf("%d bytes after %v", h.Got, time.Since(h.Created).Round(time.Second))
+	}
+
+	reach(size / 5)
+	w.sh(w.sites["GWA"].router, "ip address flush dev wan; ip address add %s/24 dev wan", w.nextAddress())
+	reach(h.Got + size/5)
+	passedOn := func(code string) float64 {
+		n, err := w.passedOn(ctx, code)
+		w.must(err)
+		return n
+	}
+	srk, btr := passedOn("SRK"), passedOn("BTR")
+	reach(h.Got + size/10)
+	carrier := "SRK"
+	if passedOn("BTR")-btr > passedOn("SRK")-srk {
+		carrier = "BTR"
+	}
+	w.sh(w.sites[carrier].host, "ip link set wan down")
+	w.must(w.children[carrier].cmd.Process.Kill())
+
+	h = w.await("GWA", h.ID, func(h client.Handoff) bool { return h.Packet == "here" })
+	came := w.cameOverGRPC("GWA") - before
+	t.Logf("%.0f bytes more than the document came, in %v; %s died", came-size, time.Since(h.Created).Round(time.Second), carrier)
+	if came < size || came > size+2*underWay {
+		t.Errorf("%.0f bytes came for a document of %d", came, size)
+	}
+	_, err = w.act(ctx, "GWA", h.ID, "receive")
+	w.must(err)
+	w.await("MGL", h.ID, func(h client.Handoff) bool { return h.Stage == "received" })
+	h = w.await("GWA", h.ID, func(h client.Handoff) bool { return h.Stage == "received" && h.Case != "" })
+	documents, err := w.as("GWA", head).ListDocuments(ctx, h.Case, client.ListDocumentsQuery{})
+	w.must(err)
+	if !slices.ContainsFunc(documents.Items, func(d client.Document) bool { return d.Digest == sent.Digest && d.Size == size }) {
+		t.Errorf("the document is not among %+v", documents.Items)
+	}
+}
+
+// internet is network namespaces that are joined by a bridge and lead nowhere else, with a
+// federation on them. Its first balai is SRK, which can be dialled.
+type internet struct {
+	*load
+	t         *testing.T
+	bridge    namespace
+	addresses int // that were given out
+	sites     map[string]site
+	officer   node.OfficerKey
+}
+
+// A site is where a node stands.
+type site struct {
+	host, router namespace // no router: it can be dialled
+	proxy        string
+}
+
+// A namespace is named by the id of the process that keeps it.
+type namespace string
+
+// inside calls do on a thread in the namespace. Sockets and processes that it makes stay there.
+func (ns namespace) inside(do func() error) error {
+	done := make(chan error)
+	go func() {
+		runtime.LockOSThread() // for good, so that the thread ends with this goroutine
+		f, err := os.Open("/proc/" + string(ns) + "/ns/net")
+		if err == nil {
+			err = errors.Join(unix.Setns(int(f.Fd()), unix.CLONE_NEWNET), f.Close())
+		}
+		if err == nil {
+			err = do()
+		}
+		done <- err
+	}()
+	return <-done
+}
+
+func newInternet(t *testing.T, port int, tools ...string) *internet {
+	t.Helper()
+	if !wait.Proof() {
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
+	}
+	for _, tool := range append(tools, "ip", "nft") {
+		if _, err := exec.LookPath(tool); err != nil {
+			t.Skipf("not tried, for want of %s: %s", tool, t.Name())
+		}
+	}
+	t.Parallel()
+	d := &demo{app: &app{lang: "en", stderr: io.Discard}, dir: t.TempDir(), children: map[string]*child{}}
+	d.state = &demoState{Password: newPassword()}
+	w := &internet{load: &load{fleet: &fleet{demo: d, seats: 5}}, t: t, sites: map[string]site{}}
+	w.bridge = w.namespace()
+	if err := w.try(w.namespace(), `ip link add name one type veth peer name two; ip link add name three type bridge
+		nft 'add table ip t; add chain ip t c { type nat hook postrouting priority 100; }; add rule ip t c masquerade'
+		echo 1 >/proc/sys/net/ipv4/ip_forward`); err != nil {
+		t.Skipf("not tried, for want of a kernel that lets the test be a router: %s\n%v", t.Name(), err)
+	}
+	w.sh(w.bridge, "ip link add name internet type bridge; ip link set internet up")
+	t.Cleanup(w.end)
+
+	officers, kept, err := w.newOfficers()
+	w.must(err)
+	w.must(kept())
+	w.officer = officers[0]
+	srk := w.place("SRK", w.server())
+	srk.Listen = fmt.Sprintf("198.51.100.%d:%d", w.addresses, port)
+	cfg, err := w.prepare(srk)
+	w.must(err)
+	w.must(w.sites["SRK"].host.inside(func() error {
+		made, err := node.Init(t.Context(), cfg, node.Founding{Code: "SRK", Zone: "WIB", K: 1, Officers: [][]byte{w.officer.Public()}})
+		if err != nil {
+			return err
+		}
+		return w.startWithAdmin(t.Context(), srk, made)
+	}))
+	return w
+}
+
+// end stops the nodes, and shows the end of their logs if the test has failed.
+func (w *internet) end() {
+	if err := w.stopAll(); err != nil {
+		w.t.Error(err)
+	}
+	for _, n := range w.state.Nodes {
+		if log, err := os.ReadFile(w.folder(n.Code) + ".log"); err == nil && w.t.Failed() {
+			w.t.Logf("%s:\n%s", n.Code, log[max(0, len(log)-6000):])
+		}
+	}
+}
+
+func (w *internet) must(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func (w *internet) try(ns namespace, script string) error {
+	return ns.inside(func() error {
+		if out, err := exec.Command("sh", "-ec", script).CombinedOutput(); err != nil {
+			return fmt.Errorf("%s: %w\n%s", script, err, out)
+		}
+		return nil
+	})
+}
+
+func (w *internet) sh(ns namespace, format string, args ...any) {
+	w.t.Helper()
+	w.must(w.try(ns, fmt.Sprintf(format, args...)))
+}
+
+func (w *internet) namespace() namespace {
+	_, pid := newServer(w.t)
+	return namespace(pid)
+}
+
+func (w *internet) nextAddress() string {
+	w.addresses++
+	return fmt.Sprint("198.51.100.", w.addresses)
+}
+
+// server is a machine with an address of its own on the internet.
+func (w *internet) server() site {
+	ns, address := w.namespace(), w.nextAddress()
+	w.sh(w.bridge, "ip link add name to%[1]d type veth peer name wan netns %[2]s; ip link set to%[1]d master internet up", w.addresses, ns)
+	w.sh(ns, "ip link set lo up; ip address add %s/24 dev wan; ip link set wan up", address)
+	return site{host: ns}
+}
+
+const letAllOut = "accept"
+
+// office is a machine behind a router that lets nobody in, and lets out what the rule says.
+// The router forgets a connection after a silent minute, and drops what belongs to none.
+// All offices have the same private addresses.
+func (w *internet) office(rule string) site {
+	s := site{host: w.namespace(), router: w.server().host}
+	w.sh(s.router, `ip link add name lan type veth peer name eth0 netns %s
+		ip address add 192.168.1.1/24 dev lan; ip link set lan up
+		echo 'table ip router {
+			chain hide { type nat hook postrouting priority 100; oifname "wan" masquerade; }
+			chain own { type filter hook input priority 0; iifname "wan" ct state != established drop; }
+			chain through {
+				type filter hook forward priority 0; policy drop
+				ct state established accept
+				iifname "lan" ct state new %s
+			}
+		}' | nft -f -
+		cd /proc/sys/net; echo 1 >ipv4/ip_forward
+		echo 60 >netfilter/nf_conntrack_tcp_timeout_established; echo 0 >netfilter/nf_conntrack_tcp_loose`, s.host, rule)
+	w.sh(s.host, "ip link set lo up; ip address add 192.168.1.2/24 dev eth0; ip link set eth0 up; ip route add default via 192.168.1.1")
+	return s
+}
+
+// startProxy runs a web proxy on a router, which connects to port 443 only.
+func (w *internet) startProxy(router namespace) (url string) {
+	const address = "192.168.1.1:8888"
+	conf := filepath.Join(w.dir, "tinyproxy.conf")
+	w.must(os.WriteFile(conf, []byte("Listen 192.168.1.1\nPort 8888\nConnectPort 443\nTimeout 60\nMaxClients 100\n"), 0o600))
+	proxy := exec.CommandContext(w.t.Context(), "tinyproxy", "-d", "-c", conf)
+	w.must(router.inside(proxy.Start))
+	w.t.Cleanup(func() { _ = proxy.Wait() }) // killed by its context
+	wait.For(w.t, "the proxy", func() bool {
+		c, err := router.dial(address)
+		return err == nil && c.Close() == nil
+	})
+	return "http://" + address
+}
+
+func (ns namespace) dial(address string) (c net.Conn, err error) {
+	err = ns.inside(func() (err error) {
+		c, err = net.Dial("tcp", address)
+		return err
+	})
+	return c, err
+}
+
+// place puts a balai at a site, where the next process starts. The test reaches its port
+// for people as if it sat there.
+func (w *internet) place(code string, s site) *demoNode {
+	door, err := net.Listen("tcp", "127.0.0.1:0")
+	w.must(err)
+	w.t.Cleanup(func() { _ = door.Close() })
+	n := &demoNode{Code: code, Zone: "WIB", People: door.Addr().String(), Closed: s.router != ""}
+	go func() {
+		for near, err := door.Accept(); err == nil; near, err = door.Accept() {
+			go s.host.forward(near, n.People)
+		}
+	}()
+	w.sites[code], w.state.Nodes = s, append(w.state.Nodes, n)
+	w.env = []string{"HTTPS_PROXY=" + s.proxy, "https_proxy=", "NO_PROXY=", "no_proxy="}
+	return n
+}
+
+func (ns namespace) forward(near net.Conn, address string) {
+	defer func() { _ = near.Close() }()
+	far, err := ns.dial(address)
+	if err != nil {
+		return
+	}
+	go func() {
+		_, _ = io.Copy(far, near)
+		_ = far.Close()
+	}()
+	_, _ = io.Copy(near, far)
+}
+
+// join types serasi join at a site, with no word about the network, and expects to be told the way.
+func (w *internet) join(code string, s site, host, way string) {
+	w.t.Helper()
+	ctx, c := w.t.Context(), w.as(host, admin)
+	invitation, err := retryUnavailable(ctx, func() (client.Invitation, error) {
+		return c.Invite(ctx, client.InviteInput{Code: code, Hours: 24})
+	})
+	w.must(err)
+	n := w.place(code, s)
+	cmd := exec.CommandContext(ctx, "serasi", "--dir", w.folder(code), "--lang", "en", "-o", "json", "join", invitation.Text,
+		"--zone", "WIB", "--rehearsal", "--profile", "lan", "--people", n.People, "--insecure-http")
+	var out, said strings.Builder
+	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), w.env...), &out, &said
+	var made struct{ Fingerprint, FirstCode, Way string }
+	if err := errors.Join(s.host.inside(cmd.Run), json.Unmarshal([]byte(out.String()), &made)); err != nil || made.Way != way {
+		w.t.Fatalf("%s joins, and should be %s: %v\n%s%s", code, way, err, &out, &said)
+	}
+	w.must(w.approve(ctx, c, n, node.Made{Fingerprint: made.Fingerprint}, w.officer))
+	w.must(s.host.inside(func() error { return w.startWithAdmin(ctx, n, node.Made{FirstCode: made.FirstCode}) }))
+	w.must(w.accounts(ctx, n))
+	_, err = w.carriedMembers(ctx)
+	w.must(err)
+	w.follow()
+}
+
+// follow waits until all have the same ledger and leader, and hear each other.
+func (w *internet) follow() {
+	w.t.Helper()
+	ctx, cancel := context.WithTimeout(w.t.Context(), 2*wait.Minute())
+	defer cancel()
+	_, err := w.agree(ctx)
+	w.must(err)
+}
+
+func (w *internet) await(balai, id string, yes func(client.Handoff) bool) client.Handoff {
+	w.t.Helper()
+	ctx, cancel := context.WithTimeout(w.t.Context(), 2*wait.Minute())
+	defer cancel()
+	var last client.Handoff
+	if _, err := w.until(ctx, balai, id, "the handoff", func(h client.Handoff) bool { last = h; return yes(h) }); err != nil {
+		w.t.Fatalf("%s: %v: %s, packet %s, %d of %d, trouble %q", balai, err, last.Stage, last.Packet, last.Got, last.Of, last.Trouble)
+	}
+	return last
+}
+
+func (w *internet) cameOverGRPC(balai string) float64 {
+	m, err := w.scrape(w.t.Context(), balai)
+	w.must(err)
+	return m[`serasi_port_bytes_total{direction="in",protocol="h2"}`]
+}
+
+// workTogether has each of two balai hand a case to the other, and pass it a request.
+func (w *internet) workTogether(one, other string) {
+	w.t.Helper()
+	ctx, cancel := context.WithTimeout(w.t.Context(), 3*wait.Minute())
+	defer cancel()
+	for i, way := range [][2]string{{one, other}, {other, one}} {
+		from, to := way[0], way[1]
+		s, err := w.newSending(ctx, from, to, i)
+		w.must(err)
+		_, err = w.journey(ctx, s)
+		w.must(err)
+
+		need := "kursi roda dari " + from
+		request, err := w.as(from, head).TakeDownPublicRequest(ctx, client.Submission{Need: need})
+		w.must(err)
+		_, err = w.as(from, head).PassPublicRequest(ctx, request.ID, 1, client.RequestPassing{To: to})
+		w.must(err)
+		wait.For(w.t, "the request at "+to, func() bool {
+			all, err := w.as(to, head).ListPublicRequests(ctx, client.ListPublicRequestsQuery{})
+			return err == nil && slices.ContainsFunc(all.Items, func(r client.PublicRequest) bool { return r.Said.Need == need })
+		})
+	}
+	w.follow()
+}
