@@ -143,6 +143,7 @@ func TestUnitRuns(t *testing.T) {
 	}
 	m.sh("apt-get install -y /in/serasi_1.0_amd64.deb")
 	m.sh("echo 'rehearsal: true' >>/etc/serasi/serasi.yaml") // else its people need an authenticator app
+	m.sh("sed -i '/^listen:/d' /etc/serasi/serasi.yaml; echo 'listen: 0.0.0.0:443' >>/etc/serasi/serasi.yaml")
 	m.sh("serasi config check")
 	m.sh("echo sandi untuk uji coba >pass; serasi officer new --out A.key --passphrase-file pass")
 	var made struct{ FirstCode string }
@@ -150,7 +151,8 @@ func TestUnitRuns(t *testing.T) {
 	if err := json.Unmarshal([]byte(founded), &made); err != nil || made.FirstCode == "" {
 		t.Fatalf("%v: %s", err, founded)
 	}
-	first := m.up() // and that was all
+	first := m.up()                                                 // and that was all
+	m.sh("grep -q ':01BB 0*:0000 0A' /proc/net/tcp /proc/net/tcp6") // it listens on 443
 	m.sh("serasi first-admin --code " + made.FirstCode + " --login admin --password-file pass")
 	m.sh("serasi sign-in --login admin --password-file pass")
 	m.sh("systemctl reload serasi")
@@ -176,10 +178,6 @@ func TestUnitRuns(t *testing.T) {
 		t.Errorf("the data is %s", who)
 	}
 	m.sh("serasi member list | grep SRK") // signed in as before
-	m.sh("sed -i '/^listen:/d' /etc/serasi/serasi.yaml; echo 'listen: 0.0.0.0:443' >>/etc/serasi/serasi.yaml")
-	m.sh("systemctl restart serasi")
-	m.up()
-	m.sh("grep -q ':01BB 0*:0000 0A' /proc/net/tcp /proc/net/tcp6") // it listens on 443
 	m.sh("apt-get purge -y serasi")
 	m.sh("test -s /var/lib/serasi/node.db && test -s /etc/credstore.encrypted/serasi-root && ! test -e /usr/bin/serasi")
 }

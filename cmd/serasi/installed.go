@@ -184,7 +184,7 @@ func (a *app) asUnit(name string) error {
 	line := []string{run, "--quiet", "--wait", "--collect", "--pty", "--pipe"}
 	for _, p := range []string{
 		"User=serasi", "StateDirectory=serasi", "StateDirectoryMode=0700", "UMask=0077", "LoadCredentialEncrypted=" + name,
-		"AmbientCapabilities=CAP_DAC_OVERRIDE", "CapabilityBoundingSet=CAP_DAC_OVERRIDE",
+		"AmbientCapabilities=CAP_DAC_OVERRIDE CAP_NET_BIND_SERVICE", "CapabilityBoundingSet=CAP_DAC_OVERRIDE CAP_NET_BIND_SERVICE",
 	} {
 		line = append(line, "--property="+p)
 	}
