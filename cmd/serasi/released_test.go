@@ -127,12 +127,13 @@ func (t testimony) forgetLeft() {
 	}
 }
 
-// forgetPrograms drops which program each member ran.
+// forgetPrograms drops which program each member ran, and whether it was heard at that moment.
 func (t testimony) forgetPrograms() {
 	for question, answer := range t {
 		if members, _ := answer.([]any); strings.HasSuffix(question, " /members") {
 			for _, m := range members {
 				delete(m.(map[string]any), "version")
+				delete(m.(map[string]any), "reachable")
 			}
 		}
 	}

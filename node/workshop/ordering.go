@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"reflect"
 	"time"
 
 	"serasi/node/access"
@@ -238,7 +239,7 @@ func (s *Service) receiveProgress(tx casework.Tx, from casework.BalaiCode, m pro
 	if err := tx.Put(table.PlacedOrders, casework.NodeOwner, m.Order, placed); err != nil {
 		return err
 	}
-	p := &r.Data
+	p, before := &r.Data, r.Data
 	p.Asked, p.Work, p.Order.State = p.DayOf(care.Asked), m.Work, Taken
 	switch m.State {
 	case care.HandedOver:
@@ -246,7 +247,9 @@ func (s *Service) receiveProgress(tx casework.Tx, from casework.BalaiCode, m pro
 	case care.Cancelled:
 		p.Order.State, p.Work.Made, p.Work.Fitted, p.Work.Promised = Declined, "", "", ""
 	}
-	s.followWork(p)
+	if s.followWork(p); m.Again && reflect.DeepEqual(*p, before) {
+		return nil // a new version would refuse whoever is editing the device
+	}
 	return s.saveNews(tx, r)
 }
 
