@@ -21,7 +21,7 @@ const (
 const (
 	reachFound   byte = 1 // the asker is there
 	reachNot     byte = 2 // it is not
-	reachNothing byte = 3 // nothing can be said: this member has too much to do
+	reachNothing byte = 3 // nothing can be said: this member or the line has too much to do
 	// A person told this member to dial elsewhere, and the asker is there. Earlier releases
 	// say reachNothing, and take this for it.
 	reachElsewhere byte = 4
@@ -129,7 +129,7 @@ func (t *transport) try(id, addr string) byte {
 		return reachFound
 	case errors.Is(err, link.ErrElsewhere):
 		return reachElsewhere
-	case t.ctx.Err() != nil:
+	case errors.Is(err, link.ErrUnsure) || t.ctx.Err() != nil:
 		return reachNothing
 	}
 	return reachNot

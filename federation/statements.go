@@ -188,12 +188,12 @@ func (g *Gossip) compareStatements() {
 		n := 0
 		for _, p := range peers {
 			_, known := g.wayOf(p.ID)
-			is, again := p.State != Away, g.timing.RejoinMin
+			is, again := p.State != Away, 6*g.timing.Probe
 			if p.Older || !is {
-				again = g.timing.PushPull
+				again = max(g.timing.PushPull, 30*g.timing.Probe)
 			}
-			due := is && !alive[p.ID] || !known && time.Since(compared[p.ID]) >= again || anyone && (is || alone)
-			if alive[p.ID] = is; due && n < comparesAtOnce {
+			due := (is && !alive[p.ID] || !known) && time.Since(compared[p.ID]) >= again || anyone && (is || alone)
+			if alive[p.ID] = is && (alive[p.ID] || due); due && n < comparesAtOnce {
 				n++
 				compared[p.ID], last, anyone = time.Now(), time.Now(), anyone && alone
 				comparing.Go(func() { g.compareWith(p.ID) })

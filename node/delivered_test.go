@@ -253,6 +253,8 @@ func TestALostListHoldsBackNoOther(t *testing.T) {
 	}
 	p.mgl.Stop()
 	p.mgl.Restore(saved)
+	p.srk.StopCarrying()
+	gwa.StopCarrying()
 	p.CutOneWay("GWA", "MGL") // the host cannot send its plan again
 	p.mgl.Start()
 	p.meet(lost.ID, "tenda A")

@@ -158,6 +158,10 @@ func (p *Port) override(id string) string {
 // that the peer is there.
 var ErrElsewhere = errors.New("this node dials that member elsewhere")
 
+// ErrUnsure means that somebody took the connection at the address in force, and was too slow
+// to prove who it is.
+var ErrUnsure = errors.New("whoever is at that address is slow")
+
 // Try dials the member called id at one address, without a carrier, and hangs up. The
 // error is nil if it is there. Where a person named another address for it, that one is
 // tried instead: ErrElsewhere says that it is there.
@@ -168,6 +172,9 @@ func (p *Port) Try(ctx context.Context, id, addr, proto string) error {
 		if err = c.Close(); other != "" {
 			err = ErrElsewhere
 		}
+	}
+	if peer, _ := p.registry.Find(id); errors.Is(err, errSlow) && (other != "" || addr == peer.Addr) {
+		err = ErrUnsure
 	}
 	if err != nil {
 		return fmt.Errorf("try an address of %s: %w", id, err)

@@ -139,6 +139,10 @@ func preferring(ways []way, last string) []way {
 	return append(first, rest...)
 }
 
+// errSlow means that a connection was taken, and its handshake outlasted the caller's patience.
+// That is a full line or a busy machine, and no sign that the way is closed.
+var errSlow = errors.New("the other end is slow")
+
 // race tries ways to one member, the next as soon as the last has failed or is slow: at the
 // old address of a node that moved, nobody may ever answer. No further carrier is troubled
 // while somebody has answered, for on a poor line a handshake takes seconds.
@@ -169,7 +173,9 @@ func race(
 			raw, err := w.open(ctx, answered)
 			answered()
 			if t.err = err; err == nil {
-				t.c, t.err = prove(ctx, raw, w.via)
+				if t.c, t.err = prove(ctx, raw, w.via); errors.Is(t.err, context.DeadlineExceeded) {
+					t.err = errors.Join(errSlow, t.err)
+				}
 			}
 			talking.Add(-1)
 			tries <- t
@@ -265,7 +271,9 @@ func (p *Port) noteOutcome(ctx context.Context, id string, won way, askedCarrier
 			r.failures++
 		}
 	})
-	p.guided().Missed(id)
+	if !errors.Is(err, errSlow) {
+		p.guided().Missed(id)
+	}
 }
 
 // Expect makes the next dial of a member ask its carriers, however often that has failed:

@@ -94,6 +94,14 @@ func (b *Balai) Checkup() health.Checkup { return b.node.Checkup(context.Backgro
 // Adjust changes the settings of a balai that has stopped.
 func (b *Balai) Adjust(f func(*node.Config)) { f(&b.config) }
 
+// StopCarrying makes a running balai pass nothing on, so that a line which is cut stays so.
+func (b *Balai) StopCarrying() {
+	b.c.T.Helper()
+	b.c.harms("change a setting")
+	b.config.NoCarry = true
+	b.require("stop carrying", b.node.Adjust(b.config))
+}
+
 func (b *Balai) members() (all []membership.Member) {
 	if out, err := convert[client.Page[membership.Member]](b.As("admin").ListMembers(background)); err == nil {
 		return out.Items
