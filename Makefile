@@ -41,7 +41,7 @@ QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node $(DOORS))
 ## The quick packages run one by one beside the whole nodes, the longest first. The doors
 ## come afterwards: their many processes would starve the one that holds all whole nodes.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(SUMMED) "serasi/node serasi/replication $(QUICK)" -- $(TESTFLAGS) -p 2; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	@$(SUMMED) "serasi/node serasi/replication $(QUICK)" -- $(TESTFLAGS) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
 	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):
