@@ -296,7 +296,7 @@ func (c *Courier) noteDeferred(ctx context.Context, q queued) error {
 		now, err = c.seenNow(tx)
 		return err
 	})
-	if err != nil || q.Stalled || !q.Deferred.IsZero() && now.Sub(q.Deferred) < c.cfg.Stall {
+	if err != nil || q.Stalled || !q.Deferred.IsZero() && casework.Since(now, q.Deferred) < c.cfg.Stall {
 		return err
 	}
 	return c.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {

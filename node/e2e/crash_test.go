@@ -33,7 +33,7 @@ func runTests(m *testing.M) {
 	}
 	names := slices.Sorted(maps.Keys(cutOff.tests))
 	for _, name := range names {
-		fmt.Printf("the browser crashed, and was started again for %s\n", name) // the Makefile counts these lines
+		fmt.Fprintf(os.Stdout, "the browser crashed, and was started again for %s\n", name) // the Makefile counts these lines
 	}
 	cutOff.last = true
 	if err := flag.Set("test.run", "^("+strings.Join(names, "|")+")$"); err != nil {
@@ -72,7 +72,7 @@ func TestMishap(t *testing.T) {
 	if tries++; tries > len(mishaps) {
 		return
 	}
-	fmt.Println("a try")
+	fmt.Fprintln(os.Stdout, "a try")
 	p := openAt(t, "")
 	for what := range strings.SplitSeq(mishaps[tries-1], ",") {
 		switch what {
