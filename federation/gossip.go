@@ -66,6 +66,8 @@ type Gossip struct {
 	way    ownWay
 	at     atomic.Pointer[Position] // where this node last was
 
+	updating sync.Mutex // two calls of memberlist's UpdateNode race with each other
+
 	ctx  context.Context // ends with Close
 	stop context.CancelFunc
 	wg   sync.WaitGroup
@@ -252,10 +254,17 @@ func (g *Gossip) spread() {
 		}
 		if time.Since(last) >= g.view.pace(g.timing.Spread) {
 			last = time.Now()
-			// The error says that nobody has taken it yet; gossip goes on trying.
-			_ = g.list.UpdateNode(g.timing.Gossip)
+			g.updateMeta()
 		}
 	}
+}
+
+// updateMeta has memberlist spread the meta of this node.
+func (g *Gossip) updateMeta() {
+	g.updating.Lock()
+	defer g.updating.Unlock()
+	// The error says that nobody has taken it yet; gossip goes on trying.
+	_ = g.list.UpdateNode(g.timing.Gossip)
 }
 
 // logWriter passes memberlist's log on. It speaks of nodes and addresses only.

@@ -52,8 +52,7 @@ func (g *Gossip) Speak() {
 			g.wire.post(m.ID, nil)
 		}
 	}
-	// The error says that nobody has taken it yet; gossip goes on trying.
-	_ = g.list.UpdateNode(g.timing.Gossip)
+	g.updateMeta()
 }
 
 // reached is the answer of a member that was asked to dial an address.

@@ -23,9 +23,10 @@ func (k *clocks) set(by time.Duration, codes ...ledger.NodeID) {
 }
 
 func (k *clocks) tune(c *replication.Config) {
-	k.set(0, c.Self)
+	self := c.Self
+	k.set(0, self)
 	c.Clock = func() time.Time {
-		by, _ := k.off.Load(c.Self)
+		by, _ := k.off.Load(self)
 		return time.Now().Add(by.(time.Duration))
 	}
 }

@@ -217,7 +217,8 @@ func TestStampsFromTheFutureAreRefused(t *testing.T) {
 	var aware atomic.Bool
 	astray.Store(ledger.NodeID(""))
 	g := start(t, func(c *replication.Config) {
-		off := func() bool { return astray.Load() == c.Self }
+		self := c.Self
+		off := func() bool { return astray.Load() == self }
 		c.Clock = func() time.Time {
 			if off() {
 				return time.Now().Add(time.Hour)
@@ -261,8 +262,9 @@ func TestAClockIsMendedInTime(t *testing.T) {
 	var astray atomic.Value
 	astray.Store(ledger.NodeID(""))
 	g := start(t, func(c *replication.Config) {
+		self := c.Self
 		c.Clock = func() time.Time {
-			if astray.Load() == c.Self {
+			if astray.Load() == self {
 				return time.Now().Add(24 * time.Hour)
 			}
 			return time.Now()
