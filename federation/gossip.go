@@ -216,7 +216,10 @@ func (g *Gossip) renew() error {
 func (g *Gossip) sign() error {
 	m := meta{
 		id: g.self, incarnation: g.conf.Incarnation, addr: g.conf.Port.Advertised(),
-		at: *g.at.Load(), wall: g.conf.Now(),
+		at: *g.at.Load(), wall: time.Unix(g.conf.Now().Unix(), 0),
+	}
+	if last, _, _, err := parseMeta(g.view.ownMeta()); err == nil && last == m { // the beats to all members come in one second
+		return nil
 	}
 	b, err := m.sign(g.conf.Sign)
 	if err != nil {

@@ -49,6 +49,7 @@ type view struct {
 type sighting struct {
 	raw    []byte // the meta below, as it was signed
 	meta   meta
+	passed []byte          // the last one that gossip passed on: it comes again from every member
 	alive  map[string]bool // names of its living incarnations
 	heard  time.Time       // by our wall clock
 	since  time.Time       // the same moment, for durations
@@ -130,12 +131,12 @@ func (v *view) check(name string, raw []byte) (meta, error) {
 	return m, nil
 }
 
-// knows says whether raw is what is kept already: its signature was checked.
+// knows says whether the signature of raw was checked already.
 func (v *view) knows(id string, raw []byte) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	s := v.known[id]
-	return s != nil && bytes.Equal(s.raw, raw)
+	return s != nil && (bytes.Equal(s.raw, raw) || bytes.Equal(s.passed, raw))
 }
 
 // learn keeps the newest meta of a node. One that comes from the node itself is
@@ -150,6 +151,9 @@ func (v *view) learn(m meta, raw []byte, direct bool) {
 	moved := newer && m.at != s.meta.at
 	if newer {
 		s.meta, s.raw = m, bytes.Clone(raw)
+	}
+	if !direct {
+		s.passed = append(s.passed[:0], raw...)
 	}
 	if direct {
 		s.beaten = time.Now()
