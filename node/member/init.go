@@ -222,7 +222,7 @@ func askToJoin(
 		return Made{}, err
 	}
 	newcomer := rpc.Newcomer{Self: self, Invitation: inv, Proxy: proxyOf(f.Config)}
-	if _, err := newcomer.Ask(ctx, joinEntry(inv, entry)); errors.Is(err, rpc.ErrSilent) {
+	if err := askPatiently(ctx, newcomer, joinEntry(inv, entry)); errors.Is(err, rpc.ErrSilent) {
 		return Made{}, errors.Join(unanswered(inv, err), err)
 	} else if err != nil {
 		return Made{}, fromPeer(err)
@@ -237,6 +237,17 @@ func askToJoin(
 		made.Way, made.Address = Direct, found
 	}
 	return made, nil
+}
+
+// askPatiently repeats a request that the inviter could not decide in time. The ledger may have taken
+// it all the same, and would then refuse the new keys of a second join: an invitation serves once.
+func askPatiently(ctx context.Context, newcomer rpc.Newcomer, entry []byte) error {
+	for left := 3; ; left-- {
+		_, err := newcomer.Ask(ctx, entry)
+		if left == 0 || !errors.Is(err, rpc.Unavailable) || errors.Is(err, rpc.ErrSilent) || !pause(ctx, time.Second) {
+			return err
+		}
+	}
 }
 
 // unanswered says whom a newcomer tried in vain, and what may help.
