@@ -127,7 +127,7 @@ func (a *addressState) facts(at string) *health.Address {
 // counts once another balai has reached the node there. If that fails, the machine has
 // moved or somebody mistyped, and the node tries the addresses it seems to have now.
 func (c *Connection) keepAddress() {
-	for {
+	for unsure := 0; ; {
 		sure := c.settleAddress()
 		told, err := c.tellAddress(c.done)
 		if err != nil && c.done.Err() == nil {
@@ -137,9 +137,12 @@ func (c *Connection) keepAddress() {
 			return
 		}
 		wait := 720 * c.retryInterval() // an hour
+		if unsure++; sure && told {
+			unsure = 0
+		}
 		switch {
-		case !sure || !told:
-			wait = c.retryInterval()
+		case unsure > 0: // less and less often: on a line that is too full, trials only make it worse
+			wait = min(time.Duration(unsure), 6) * c.retryInterval()
 		case c.ledger.Status().Leader == "":
 			wait = 6 * c.retryInterval()
 		case c.way.partly:
