@@ -159,7 +159,7 @@ func (s *scene) run(all []incident) {
 			outer, begun := s.t, time.Now()
 			s.t, s.T, s.undo = t, t, nil
 			defer func() {
-				if t.Failed() {
+				if t.Failed() && s.at.Alive() {
 					t.Logf("%s tells: %+v", s.at.Code, s.at.Checkup())
 				}
 			}()

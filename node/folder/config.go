@@ -88,6 +88,8 @@ type Tuning struct {
 	Silence        time.Duration // how long a balai may be silent before the node reports it; 0: as the profile says
 	Behind         uint64        // ledger entries that may be missing before the node reports it; 0: the default
 	System         System
+
+	ClockOffset func() time.Duration // in place of the file Config.Clock, which is slow to read
 }
 
 // Check returns all that is wrong with c, so that wrong settings cost one
@@ -170,7 +172,7 @@ func KeySource(c Config) (vault.Source, error) {
 
 // clock returns the wall clock of the node, moved by ClockOffset.
 func (c Config) clock() func() time.Time {
-	if c.Clock == "" {
+	if c.Clock == "" && c.Tuning.ClockOffset == nil {
 		return time.Now
 	}
 	return func() time.Time { return time.Now().Add(ClockOffset(c)).Round(0) }
@@ -179,6 +181,9 @@ func (c Config) clock() func() time.Time {
 // ClockOffset reads the file c.Clock anew, because tests and rehearsals change it
 // while the node runs. Without a readable file the offset is zero.
 func ClockOffset(c Config) time.Duration {
+	if c.Tuning.ClockOffset != nil {
+		return c.Tuning.ClockOffset()
+	}
 	b, err := os.ReadFile(c.Clock)
 	if err != nil {
 		return 0

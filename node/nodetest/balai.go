@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"os"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -40,6 +40,8 @@ type balaiState struct {
 	ended  chan error
 	http   http.Client
 	tokens sync.Map // role or login -> bearer
+
+	clockOffset atomic.Int64 // a time.Duration
 
 	moments map[string]func() // point -> what happens there; guarded by Cluster.trapMu
 }
@@ -132,13 +134,18 @@ func (b *Balai) activeMembers() (n int) {
 	return n
 }
 
-func (b *Balai) voters() (n int) {
+// seated reports whether so many vote, by the ledger and by raft, which follows a moment later.
+func (b *Balai) seated(seats int) bool {
+	var voters []*Balai
 	for _, m := range b.members() {
 		if m.Voter {
-			n++
+			voters = append(voters, b.c.Of(string(m.Code)))
 		}
 	}
-	return n
+	return len(voters) == seats && !slices.ContainsFunc(voters, func(v *Balai) bool {
+		s, err := v.Status()
+		return err != nil || s.Raft.Voters != seats
+	})
 }
 
 func usualIntake(name string) client.IntakeInput {
@@ -235,7 +242,5 @@ func (b *Balai) WaitPacket(id casework.HandoffID) {
 // SetClock moves the node's wall clock.
 func (b *Balai) SetClock(by time.Duration) {
 	b.c.harms("move a clock")
-	if err := os.WriteFile(b.config.Clock, []byte(by.String()), 0o600); err != nil {
-		b.c.T.Fatal(err)
-	}
+	b.clockOffset.Store(int64(by))
 }

@@ -78,6 +78,9 @@ func StartWithSeats(t testing.TB, seats int, adjust func(*node.Config), codes ..
 // that the seats go to the codes that the test named first.
 func (c *Cluster) begin(codes []string) {
 	c.T.Helper()
+	if len(codes) > 1 {
+		wait.Turn()
+	}
 	begun := time.Now()
 	c.lines, c.passed = map[[2]string]*cable.Cable{}, map[string]int{}
 	var err error
@@ -91,7 +94,7 @@ func (c *Cluster) begin(codes []string) {
 	first.found()
 	for _, some := range [][]*Balai{c.Balai[1:seats], c.Balai[seats:]} {
 		c.sideBySide(some, func(b *Balai) { b.joinThrough(first) })
-		c.WaitFor("all seats to be taken", func() bool { return first.voters() == seats })
+		c.WaitFor("all seats to be taken", func() bool { return first.seated(seats) })
 	}
 	for _, b := range c.Balai {
 		c.WaitFor(b.Code+" to see all members", func() bool { return b.activeMembers() == len(codes) })
@@ -221,8 +224,7 @@ func (c *Cluster) newBalai(code string) *Balai {
 	beat := wait.Stretch(1200 * time.Millisecond)
 	b.config = node.Config{
 		Dir: b.Dir, Key: "file:" + root, Listen: listen, People: people, InsecureHTTP: true, Profile: replication.LAN, Version: "test",
-		Peers: filepath.Join(c.dir, code+".peers"), Clock: filepath.Join(c.dir, code+".clock"),
-		Public: node.Public{Listen: "127.0.0.1:0"},
+		Peers: filepath.Join(c.dir, code+".peers"), Public: node.Public{Listen: "127.0.0.1:0"},
 		Tuning: node.Tuning{
 			// A call may take longer than an election, so that a slow machine keeps
 			// the connections it has just made, and elects somebody in the end.
@@ -232,8 +234,8 @@ func (c *Cluster) newBalai(code string) *Balai {
 			},
 			PromoteAfter: 100 * time.Millisecond, SwapAfter: time.Hour, WALSegment: 1 << 20, MinFree: 1, LetAnybodyKey: true, NoSecondFactor: true,
 			Password: access.Cost{Time: 1, Memory: 64, Threads: 1}, GossipInterval: 500 * time.Millisecond,
-			RetryAtMost: 500 * time.Millisecond,
-			System:      node.System{Disk: func() (string, error) { return "of " + code, nil }}, // Kill copies the folder, and the node must not notice
+			RetryAtMost: 500 * time.Millisecond, ClockOffset: func() time.Duration { return time.Duration(b.clockOffset.Load()) },
+			System: node.System{Disk: func() (string, error) { return "of " + code, nil }}, // Kill copies the folder, and the node must not notice
 		},
 	}
 	for _, other := range c.Balai {
@@ -315,18 +317,25 @@ func (c *Cluster) Newcomer(code string) (b *Balai, admit func()) {
 // ask lets a newcomer ask to join, and returns the fingerprint that it says.
 func (b *Balai) ask(inviter *Balai) (print string) {
 	b.c.T.Helper()
-	var made node.Made
-	b.c.WaitFor(b.Code+" to be heard", func() bool {
-		var err error
-		made, err = node.Join(b.c.T.Context(), b.config, b.zone(), b.invitation(inviter))
-		if err != nil && !errors.Is(err, casework.Unavailable) {
-			b.c.T.Fatalf("%s joins: %v", b.Code, err)
-		}
-		return err == nil
+	made := b.enter(inviter, func(invitation string) (node.Made, error) {
+		return node.Join(b.c.T.Context(), b.config, b.zone(), invitation)
 	})
 	b.first, b.Way = made.FirstCode, made.Way
 	b.Start()
 	return made.Fingerprint
+}
+
+// enter uses one invitation after the other until the inviter has answered.
+func (b *Balai) enter(inviter *Balai, with func(invitation string) (node.Made, error)) (made node.Made) {
+	b.c.T.Helper()
+	b.c.WaitFor(b.Code+" to be heard", func() bool {
+		var err error
+		if made, err = with(b.invitation(inviter)); err != nil && !errors.Is(err, casework.Unavailable) {
+			b.c.T.Fatalf("%s uses an invitation: %v", b.Code, err)
+		}
+		return err == nil
+	})
+	return made
 }
 
 func (b *Balai) invitation(inviter *Balai) string {

@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/membership"
 	"serasi/node/nodetest/cable"
+	"serasi/node/nodetest/wait"
 )
 
 // Copy runs a copy of a federation that is founded once for all tests that name the same
@@ -91,6 +92,7 @@ func (f templateFile) write(dir string) error {
 // ledger its new address, as a node does that has moved.
 func (c *Cluster) startCopy(tpl *template) {
 	c.T.Helper()
+	wait.Turn()
 	begun := time.Now()
 	c.officer = tpl.stopped.officer
 	for _, original := range tpl.stopped.Balai {

@@ -131,10 +131,7 @@ func (b *Balai) Rejoin() {
 // approved.
 func (b *Balai) Readmit(inviter *Balai) {
 	b.c.T.Helper()
-	made, err := node.Rejoin(b.c.T.Context(), b.config, b.invitation(inviter))
-	if err != nil {
-		b.c.T.Fatalf("%s returns by an invitation: %v", b.Code, err)
-	}
+	made := b.enter(inviter, func(invitation string) (node.Made, error) { return node.Rejoin(b.c.T.Context(), b.config, invitation) })
 	b.Start()
 	b.admit(inviter, made.Fingerprint)
 }
