@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -100,6 +101,27 @@ func TestAStampOfTheFutureAfterAPowerCut(t *testing.T) {
 	g.timeIsRight()
 }
 
+func TestARecoveryLeavesOutAStampOfTheFuture(t *testing.T) {
+	t.Parallel()
+	var k clocks
+	g := start(t, k.tune, five[:3]...)
+	g.settled(g.must(g.leader(), g.anchor(g.leader(), 1)).Event)
+	g.close(g.follower().conf.Self)
+	n := stampTheFuture(g, &k)
+	for _, other := range g.running() {
+		g.close(other.conf.Self)
+	}
+	err := replication.Recover(n.conf, func(at replication.Remains, v ledger.View) (*ledger.Signed, error) {
+		return g.recovery(n.conf.Self, at, v), nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	g.open(n.conf.Self)
+	g.settled(g.must(g.leader(), g.anchor(n, 1001)).Event)
+	g.timeIsRight()
+}
+
 // setBack switches to the version that has the act, and returns it, signed by the officers.
 func (g *group) setBack(n *node) ledger.Proposal {
 	g.t.Helper()
@@ -128,12 +150,18 @@ func TestTheTimeIsSetBackToTheVotersClocksOnly(t *testing.T) {
 	t.Parallel()
 	var k clocks
 	g := start(t, k.tune, five[:3]...)
-	n := g.leader()
 	k.set(9600*time.Hour, five[:3]...)
-	g.settled(g.must(n, g.anchor(n, 1)).Event)
+	// Whoever lacks an entry of that time would take it later only on the word of gossip, and here is none.
+	wait.For(t, "a tick of that time, and the same log everywhere", func() bool {
+		last := g.leader().Status().Last
+		return !slices.ContainsFunc(g.running(), func(n *node) bool {
+			s := n.Status()
+			return time.Until(s.Time.Time()) < time.Hour || s.Last != last || s.Applied != last
+		})
+	})
 	k.set(0, five[:3]...)
-	p := g.setBack(n)
-	n = g.leader()
+	p := g.setBack(g.leader())
+	n := g.leader()
 	k.set(-720*time.Hour, n.conf.Self)
 	ctx, cancel := context.WithTimeout(t.Context(), 2*quick.Election)
 	defer cancel()

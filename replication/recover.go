@@ -23,7 +23,8 @@ type Remains struct {
 
 // Recover begins a new group of voters on what is left in c.Dir, where no node
 // may run. look is shown the ledger with every entry of the log applied, also
-// those whose fate was open: they count from now on. If it returns a command, a
+// those whose fate was open: they count from now on, up to the first that is
+// stamped with the future. If it returns a command, a
 // ledger.Recover of this member that k officers signed, the command and a
 // configuration with this member as the only voter become the last entries of
 // the log, both or neither; the next Open leads alone and takes the others in
@@ -87,16 +88,32 @@ func (l *Log) lastEntry() (last raft.Log, err error) {
 	return last, nil
 }
 
-func (l *Log) beginGroup(last raft.Log, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
-	flushed := *l.book.flushed.Load()
-	for i := flushed.index + 1; i <= last.Index; i++ {
+// applyTail applies the log up to its end, and returns the last entry that counts. No other voter
+// has taken a stamp of the future, or anything behind it, so that was never decided. A clock that
+// is behind the ledger's own time cannot judge that.
+func (l *Log) applyTail(flushed mark, end raft.Log) (last raft.Log, err error) {
+	last = raft.Log{Index: flushed.index, Term: flushed.term}
+	for i := flushed.index + 1; i <= end.Index; i++ {
 		var e raft.Log
 		if err := l.stores.disk.GetLog(i, &e); err != nil {
-			return fmt.Errorf("entry %d: %w", i, err)
+			return last, fmt.Errorf("entry %d: %w", i, err)
+		}
+		if !l.ahead(flushed.time) && l.premature(&e) {
+			return last, nil
 		}
 		if _, err := l.book.apply([]*raft.Log{&e}); err != nil {
-			return fmt.Errorf("entry %d: %w", i, err)
+			return last, fmt.Errorf("entry %d: %w", i, err)
 		}
+		last = e
+	}
+	return end, nil
+}
+
+func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
+	flushed := *l.book.flushed.Load()
+	last, err := l.applyTail(flushed, end)
+	if err != nil {
+		return err
 	}
 	signed, at, err := l.showRemains(last, flushed, look)
 	if err != nil || signed == nil {
@@ -128,6 +145,11 @@ func (l *Log) beginGroup(last raft.Log, look func(Remains, ledger.View) (*ledger
 	}
 	if err := l.stores.disk.SetUint64([]byte("CurrentTerm"), term); err != nil {
 		return err
+	}
+	if last.Index < end.Index {
+		if err := l.stores.disk.DeleteRange(last.Index+1, end.Index); err != nil {
+			return err
+		}
 	}
 	return l.stores.disk.StoreLogs(entries)
 }
