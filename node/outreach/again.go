@@ -159,11 +159,10 @@ func (s *Service) takeOwnLine(tx casework.Tx, t *tripRow, line lineUpdate) error
 		if p.Initials, p.SharedFacts = line.Initials, *line.Facts; !line.At.IsZero() && line.At.Before(p.At) {
 			p.At = line.At.UTC()
 		}
+		p.First, p.Change = 0, 0
 		t.Written++
 		t.countMet(casework.DayOf(p.At.In(s.cfg.Zone)), 1)
 	}
 	p.mark(self, line.Taken, line.Marked)
-	t.noteChange()
-	p.Change = t.Changes
-	return tx.Put(table.TripPeople, t.Key, p.Number, p)
+	return t.putChanged(tx, p)
 }

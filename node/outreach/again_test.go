@@ -25,7 +25,13 @@ func TestAnEarlierReleaseGetsNoLineTwice(t *testing.T) {
 	}
 	d.meet("SRK")
 	d.deliver()
-	d.wantList("MGL", "SRK-001 K.[], SRK-002 K.[]")
+	d.wire = ""
+	d.is(d.at["SRK"].SetHelped(t.Context(), head, d.ID, "SRK-001", true), nil)
+	d.deliver()
+	if strings.Contains(d.wire, "device") {
+		t.Errorf("the facts have travelled with the mark: %s", d.wire)
+	}
+	d.wantList("MGL", "SRK-002 K.[], SRK-001 K.[SRK]")
 }
 
 func TestALostListComesAgain(t *testing.T) {

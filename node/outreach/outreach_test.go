@@ -173,6 +173,8 @@ func TestALongListWaitsAsOneMessage(t *testing.T) {
 	for range 205 {
 		d.meet("SRK")
 	}
+	d.is(d.at["SRK"].SetHelped(t.Context(), head, d.ID, "SRK-002", true), nil) // its facts are due before its mark
+	d.is(d.at["SRK"].SetHelped(t.Context(), head, d.ID, "SRK-002", false), nil)
 	if n := d.at["SRK"].store.Count(table.CourierQueue); n != 2 {
 		t.Errorf("%d messages wait for two balai", n)
 	}

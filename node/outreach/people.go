@@ -85,7 +85,8 @@ func (p *PersonMet) setTaken(by casework.BalaiCode, taken bool) {
 // personRow is a line as it is stored. It has no Need as long as only a third balai has told of it.
 type personRow struct {
 	PersonMet
-	Change uint64 `json:"change"` // tripRow.Changes when this balai last changed it
+	Change uint64 `json:"change"`          // tripRow.Changes when this balai last changed it
+	First  uint64 `json:"first,omitempty"` // and when it first did; 0: the same
 
 	Earlier []casework.CaseID `json:"earlier,omitempty"` // opened from this line before Case
 
@@ -142,8 +143,13 @@ func (s *Service) putPerson(tx casework.Tx, t *tripRow, p personRow, taken bool)
 	if p.mark(s.cfg.Self, taken, s.laterThan(p.Marked[s.cfg.Self])); taken && t.Closed != "" {
 		p.Name, p.Note = "", ""
 	}
+	return t.putChanged(tx, p)
+}
+
+// putChanged stores a line of which the other balai must hear.
+func (t *tripRow) putChanged(tx casework.Tx, p personRow) error {
 	t.noteChange()
-	p.Change = t.Changes
+	p.First, p.Change = cmp.Or(p.First, p.Change), t.Changes
 	return tx.Put(table.TripPeople, t.Key, p.Number, p)
 }
 

@@ -92,7 +92,6 @@ func (s *Service) share(tx casework.Tx, t *tripRow, people []personRow) error {
 			t.Shares = append(t.Shares, TripShare{Balai: code})
 		}
 	}
-	slices.SortFunc(people, func(a, b personRow) int { return cmp.Compare(a.Change, b.Change) })
 	for i := range t.Shares {
 		to := &t.Shares[i]
 		if to.State != "" || to.Arrived == t.Changes {
@@ -114,19 +113,29 @@ func (s *Service) share(tx casework.Tx, t *tripRow, people []personRow) error {
 	return nil
 }
 
-// updateSince needs people in the order of their changes.
+// updateSince gives a balai the facts of a line once, and later only the mark: an earlier release
+// would write them over what it has erased.
 func (s *Service) updateSince(t tripRow, people []personRow, known uint64) (u listUpdate, upTo uint64) {
 	u.Trip, u.Tags = t.ID, true
 	if t.Host == s.cfg.Self {
 		t.Team = nil
 		u.Plan, u.Planned = &t.TripPlan, t.Planned
 	}
-	for _, p := range people {
-		if p.Change <= known || p.Displaced {
-			continue
+	due := func(p personRow) uint64 {
+		if p.First > known {
+			return p.First
 		}
-		if u.Lines = append(u.Lines, lineOf(p, s.cfg.Self)); len(u.Lines) == linesPerUpdate {
-			return u, p.Change
+		return p.Change
+	}
+	news := slices.DeleteFunc(slices.Clone(people), func(p personRow) bool { return p.Change <= known || p.Displaced })
+	slices.SortFunc(news, func(a, b personRow) int { return cmp.Compare(due(a), due(b)) })
+	for _, p := range news {
+		line := lineOf(p, s.cfg.Self)
+		if p.First != 0 && p.First <= known {
+			line.Initials, line.Facts = "", nil
+		}
+		if u.Lines = append(u.Lines, line); len(u.Lines) == linesPerUpdate {
+			return u, due(p)
 		}
 	}
 	return u, t.Changes
