@@ -51,7 +51,7 @@ bin/$(SUM)-$(SUM_VER):
 
 ## proof: what a change must pass before it lands, after lint and test: deploy/guide/testing.md
 ## says what each part proves. PROOF=1 tells a test to look as widely as it can.
-proof: prove-races prove-deaths prove-doors prove-days prove-packages
+proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
 	$(MAKE) fuzz FUZZTIME=500x
 
 SWEEPS := ^(TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks)$$
@@ -66,8 +66,7 @@ prove-deaths: export PROOF = 1
 prove-deaths:
 	$(SUMMED) serasi/node -- $(TESTFLAGS) -parallel 4 -run '$(SWEEPS)'
 
-## prove-histories: whole random histories with five, three and one voter. It is no part of
-## proof while it fails: see deploy/guide/testing.md
+## prove-histories: whole random histories with five, three and one voter, side by side
 SEEDS ?= 980024787 4 5
 prove-histories:
 	SEED='$(SEEDS)' HISTORY=0s $(SUMMED) serasi/node -- $(TESTFLAGS) -run '^TestHistories$$'

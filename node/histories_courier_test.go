@@ -44,7 +44,8 @@ func (p *postman) work(stop <-chan struct{}) {
 	for n := 0; ; n++ {
 		at, to := p.dice.IntN(len(p.h.Balai)), p.h.Balai[p.dice.IntN(len(p.h.Balai))]
 		if who := p.h.people[at]; who.at != to {
-			who.heard(p.send(who, to.Code, fmt.Sprintf("pos %d", n)))
+			kind := []string{"order", "request", "note", "line"}[p.dice.IntN(4)]
+			who.heard(p.send(who, kind, to.Code, fmt.Sprintf("%s %s %d", kind, who.at.Code, n)))
 		}
 		select {
 		case <-stop:
@@ -54,25 +55,26 @@ func (p *postman) work(stop <-chan struct{}) {
 	}
 }
 
-func (p *postman) send(who *colleague, to, words string) error {
+func (p *postman) send(who *colleague, kind, to, words string) error {
 	ctx, head := p.h.t.Context(), who.at.As("head")
-	switch p.dice.IntN(4) {
-	case 0:
+	switch kind {
+	case "order":
 		c, err := who.at.TryOpen(strings.ReplaceAll(words, " ", "-"), "Pemesan")
 		if err != nil {
 			return err
 		}
 		return errOf(who.at.As("worker").AskDevice(ctx, string(c.ID), client.DeviceRequest{Device: "kruk", Measures: words, To: to}))
-	case 1:
+	case "request":
 		code, err := head.TakeDownPublicRequest(ctx, client.Submission{Need: words})
 		if err != nil {
 			return err
 		}
 		return errOf(head.PassPublicRequest(ctx, code.ID, 1, client.RequestPassing{To: to}))
-	case 2:
+	case "note":
 		if open := who.handoffs(); len(open) > 0 {
 			return errOf(head.AddHandoffNote(ctx, string(open[p.dice.IntN(len(open))].ID), client.NewHandoffNote{Kind: "differs", Text: words}))
 		}
+		words = strings.Replace(words, "note", "line", 1)
 	}
 	return errOf(head.MeetPerson(ctx, p.trip, client.Meeting{Need: "basic", Where: words}))
 }
@@ -128,11 +130,21 @@ func (p *postman) look(b *nodetest.Balai, sent map[parcel]bool, got map[parcel]i
 			other := map[referral.Box]string{referral.In: string(x.From), referral.Out: string(x.To)}[x.Box]
 			if string(n.By) != b.Code {
 				got[parcel{n.Text, b.Code}]++
-			} else if n.Delivery != "refused" {
+			} else if n.Delivery != "refused" && p.keepsNotes(other, x) {
 				sent[parcel{n.Text, other}] = true
 			}
 		}
 	}
+}
+
+// keepsNotes is false where letter and case were lost with a disk: nobody there knows any more whom
+// a note is about, or who may read it.
+func (p *postman) keepsNotes(at string, x referral.Handoff) bool {
+	if at != p.h.unlucky.Code {
+		return true
+	}
+	there := p.h.unlucky.Handoff(x.ID)
+	return there.Case != "" || there.Summary != nil
 }
 
 // check waits until all that is open at one end is, once, at the other. A machine that was put back
@@ -145,7 +157,7 @@ func (p *postman) check(putBack bool) {
 		b.Start()
 		b.WaitLevel()
 	}
-	for patience := wait.Patience(time.Minute); ; {
+	for patience := wait.Patience(30 * time.Second); ; {
 		asked, sent, got := time.Now(), map[parcel]bool{}, map[parcel]int{}
 		for _, b := range p.h.Balai {
 			p.look(b, sent, got)

@@ -40,36 +40,35 @@ type history struct {
 }
 
 // TestHistories checks after a random history that every acknowledged write is there, and that
-// each case had one custodian at every index. SEED repeats one or several; HISTORY=1h runs one
-// after another for that long, as make histories does.
+// each case had one custodian at every index. SEED repeats one, or several side by side; HISTORY=1h
+// runs one after another for that long, as make histories does.
 func TestHistories(t *testing.T) {
 	t.Parallel()
-	seed, misfortunes := uint64(3), 4 // make test must be repeatable, and has no time for lost disks
+	next, misfortunes := uint64(3), 4 // make test must be repeatable, and has no time for lost disks
 	long, err := time.ParseDuration(os.Getenv("HISTORY"))
 	if err == nil {
-		seed, misfortunes = uint64(time.Now().UnixNano())%1e9, len(fates)
+		next, misfortunes = uint64(time.Now().UnixNano())%1e9, len(fates)
 	}
-	seeds := strings.Fields(os.Getenv("SEED"))
-	told, acts, begun := map[string]int{}, int64(0), time.Now()
-	for first := true; (first || len(seeds) > 0 || time.Since(begun) < long) && !t.Failed(); first = false {
-		if len(seeds) > 0 {
-			if seed, err = strconv.ParseUint(seeds[0], 10, 64); err != nil {
-				t.Fatal(err)
-			}
-			seeds = seeds[1:]
+	var acts, happened atomic.Int64
+	run := func(t *testing.T, name string) {
+		seed, err := strconv.ParseUint(strings.TrimPrefix(name, "SEED="), 10, 64)
+		if err != nil {
+			t.Fatal(err)
 		}
-		t.Run("SEED="+strconv.FormatUint(seed, 10), func(t *testing.T) {
-			h := newHistory(t, seed)
-			defer func() { acts += h.done.Load() }()
-			h.unfold(misfortunes, told)
-		})
-		seed++
+		h := newHistory(t, seed)
+		defer func() { acts.Add(h.done.Load()); happened.Add(int64(misfortunes)) }()
+		h.unfold(misfortunes)
 	}
-	n := 0
-	for _, times := range told {
-		n += times
+	var names []string
+	for seed := range strings.FieldsSeq(os.Getenv("SEED")) {
+		names = append(names, "SEED="+seed)
 	}
-	t.Logf("%d acts acknowledged, %d misfortunes of %d kinds: %v", acts, n, len(told), told)
+	begun := time.Now()
+	wait.SideBySide(t, names, run)
+	for first := len(names) == 0; (first || time.Since(begun) < long) && !t.Failed(); first, next = false, next+1 {
+		wait.SideBySide(t, []string{"SEED=" + strconv.FormatUint(next, 10)}, run)
+	}
+	t.Logf("%d acts acknowledged, %d misfortunes", acts.Load(), happened.Load())
 }
 
 func newHistory(t *testing.T, seed uint64) *history {
@@ -111,7 +110,7 @@ func (h *history) dispensable() *nodetest.Balai {
 }
 
 // unfold causes n failures while people work, and then ends them all.
-func (h *history) unfold(n int, told map[string]int) {
+func (h *history) unfold(n int) {
 	h.t.Helper()
 	stop := make(chan struct{})
 	var working sync.WaitGroup
@@ -131,7 +130,6 @@ func (h *history) unfold(n int, told map[string]int) {
 			continue
 		}
 		n--
-		told[f.name]++
 		if f.alone || crowded || h.dice.IntN(2) == 0 {
 			h.mend()
 		}
