@@ -124,16 +124,17 @@ func keyFault(cfg Config) string {
 	return ""
 }
 
-// takenPorts says which of the addresses another program holds.
+// takenPorts says which of the addresses another program holds. Whether the service may open a
+// low port, such as 443, cannot be told from here: its unit has a right that a shell lacks.
 func takenPorts(addrs ...string) string {
 	var taken []string
 	for _, addr := range addrs {
 		ln, err := net.Listen("tcp", addr)
-		if err != nil {
+		if err == nil {
+			_ = ln.Close()
+		} else if !errors.Is(err, os.ErrPermission) {
 			taken = append(taken, addr)
-			continue
 		}
-		_ = ln.Close()
 	}
 	if len(taken) == 0 {
 		return ""
