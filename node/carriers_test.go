@@ -117,6 +117,12 @@ func TestALeaderLosesItsWayIn(t *testing.T) {
 		t.Errorf("the member without cases is %+v", m)
 	}
 	c.Check()
+
+	rest[0].Stop()
+	rest[0].Adjust(func(cfg *node.Config) { cfg.NoCases = true })
+	if err := rest[0].TryStart(); err == nil || !strings.Contains(err.Error(), "this folder holds some") {
+		t.Errorf("a balai with cases starts with no-cases: %v", err)
+	}
 }
 
 // A balai whose line lets it dial only one member reaches all others through that one.

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"serasi/node"
@@ -58,7 +59,12 @@ func TestRestoredFromAnOldBackup(t *testing.T) {
 	lost := mgl.Open("Dibuka sesudah cadangan", nil)
 	mgl.Stop()
 	mgl.Restore(saved)
+	c.Cut("MGL")
 	mgl.Start()
+	if over, err := mgl.Case(gone.ID); err != nil || !strings.Contains(over.Held, "has not heard yet who has this case") {
+		t.Errorf("before the ledger is back, a case that has left says %q: %v", over.Held, err)
+	}
+	c.Heal("MGL")
 	mgl.WaitLevel()
 
 	if now := status(t, mgl).Raft.ID; now == raft {

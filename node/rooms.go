@@ -8,6 +8,7 @@ import (
 	"serasi/node/alert"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/exchange"
@@ -74,6 +75,9 @@ func (n *Node) openCases() (err error) {
 	if err != nil {
 		return fmt.Errorf("accounts: %w", err)
 	}
+	if err := refuseCases(f); err != nil {
+		return err
+	}
 	n.index = search.New()
 	conf := f.CaseConfig(n.index)
 	conf.NoCases = f.Config.NoCases
@@ -87,6 +91,19 @@ func (n *Node) openCases() (err error) {
 	n.waits = waits.Over(n.cases)
 	f.DB.Watch(n.waits.Wrote)
 	return nil
+}
+
+// refuseCases keeps a balai from starting with no-cases: nobody could work on its cases, or be
+// told that they have no backup.
+func refuseCases(f *folder.Folder) error {
+	if !f.Config.NoCases {
+		return nil
+	}
+	return f.DB.View(func(tx casework.Tx) error {
+		return tx.All(table.Cases, func(string, string, func(any) error) (bool, error) {
+			return false, casework.Faulty(casework.Fault{Field: "no-cases", Words: "is for a server without cases, and this folder holds some: take the setting out"})
+		})
+	})
 }
 
 // secondFactorRoles are the roles that must have a second factor on the pages: those
@@ -192,6 +209,7 @@ func (n *Node) openDirectory() (err error) {
 		Files:   n.cases,
 		Gossip:  n.member.Gossip,
 		Members: n.member.Codes,
+		Older:   n.member.RunsEarlierRelease,
 		Tell:    n.member.Tell,
 		NewID:   folder.NewID,
 		Clock:   f.Clock,

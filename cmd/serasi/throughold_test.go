@@ -3,8 +3,10 @@ package main
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/client"
 	"serasi/node/nodetest/release"
@@ -56,6 +58,15 @@ func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
 	must(err)
 	_, err = writer.AddNote(ctx, id, client.NoteInput{Kind: "progress", Text: "10 mg", Corrects: wrong.ID})
 	must(err)
+
+	_, err = writer.AddTask(ctx, id, client.AddTaskInput{What: "Kontrol", Due: time.Now().AddDate(0, 0, 9).Format(time.DateOnly), At: "09:30"})
+	must(err)
+	wait.For(t, "the offer to say what the old node drops, and only that one", func() bool {
+		advice, err := heads[from].Advice(ctx, id)
+		must(err)
+		told := slices.DeleteFunc(advice.Choices, func(c client.Choice) bool { return len(c.Drops) == 0 })
+		return len(told) == 1 && told[0].Code == "MGL" && slices.Equal(told[0].Drops, []string{"tasks"})
+	})
 
 	for _, to := range []string{"MGL", "BKS", "MGL", "SRK"} {
 		var h client.Handoff

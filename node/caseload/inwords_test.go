@@ -13,7 +13,8 @@ import (
 	"serasi/node/casework"
 )
 
-// dropped says what becomes of each part of a file that a node of 0.1.0 does not know.
+// dropped says what becomes of each part of a file that a node of 0.1.0 does not know, unless
+// the offer tells of it.
 var dropped = map[string]string{
 	"case.alert":     "in words",
 	"notes.corrects": "in words",
@@ -27,22 +28,13 @@ var dropped = map[string]string{
 	"claims":          "lost: only in late words",
 	"steps.clock":     "lost",
 	"steps.written":   "lost",
-
-	"care.members":                   "lost",
-	"care.discharges.data.day":       "lost",
-	"care.plans.data.goals.kind":     "lost",
-	"care.programmes.data.name":      "lost",
-	"care.provisions.data.continues": "lost",
-	"care.provisions.data.course":    "lost",
-	"care.provisions.data.order":     "lost",
-	"care.provisions.data.workshop":  "lost",
-	"care.tasks.data.at":             "lost",
-	"care.tasks.data.place":          "lost",
 }
 
 func TestEveryTravellingFieldIsDecided(t *testing.T) {
 	kept, err := os.ReadFile("../../testdata/golden/releases/df4a718.fields")
 	ok(t, err)
+	dropped := maps.Clone(dropped)
+	maps.Copy(dropped, caseload.DroppedParts)
 	known, unused := strings.Fields(string(kept)), maps.Clone(dropped)
 	for _, path := range append(fieldsOf(reflect.TypeFor[caseload.Bundle](), "file", nil), fieldsOf(reflect.TypeFor[caseload.Addenda](), "addenda", nil)...) {
 		decided := slices.Contains(known, path)
@@ -54,7 +46,7 @@ func TestEveryTravellingFieldIsDecided(t *testing.T) {
 			}
 		}
 		if !decided {
-			t.Errorf("an older node drops %s: let it travel as words (inwords.go), or say here what becomes of it", path)
+			t.Errorf("an older node drops %s: let it travel as words (inwords.go), or let the offer tell of it (dropped.go)", path)
 		}
 	}
 	if len(unused) > 0 {

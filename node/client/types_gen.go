@@ -663,6 +663,7 @@ type Choice struct {
 	Opening   string          `json:"opening,omitempty"`
 	Asks      string          `json:"asks,omitempty"`
 	Workshop  []WorkshopQueue `json:"workshop,omitempty"` // Its lists for what the person waits for, or else all its lists
+	Drops     []string        `json:"drops,omitempty"`    // Its node runs an earlier release; if that is 0.1.0, these parts of the file do not arrive: discharge, goals, household, programmes, tasks, workshop
 	Courses   []OpenCourse    `json:"courses,omitempty"`  // Those with a free place, if the plan asks for training
 }
 

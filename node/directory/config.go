@@ -37,7 +37,7 @@ type Files interface {
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Zone, Log and Poll is required.
+// Config is what a Directory needs. All but Older, Zone, Log and Poll is required.
 type Config struct {
 	Self casework.BalaiCode
 	casework.Guard
@@ -46,6 +46,8 @@ type Config struct {
 	Gossip func() Gossip
 	// Members returns the balai that have a node, by code.
 	Members func() []casework.BalaiCode
+	// Older reports whether the node of a balai runs an earlier release.
+	Older func(casework.BalaiCode) bool
 	// Tell gives another balai's node a question or an answer, over a connection
 	// that only the two can read. An error means: try again.
 	Tell  func(ctx context.Context, to casework.BalaiCode, text []byte) error

@@ -118,6 +118,12 @@ func (m *Member) HoldsNoCases(code casework.BalaiCode) bool {
 	return c != nil && c.gossip.Load().NoCases(string(code))
 }
 
+// RunsEarlierRelease reports whether the program of a member is of a release without statements.
+func (m *Member) RunsEarlierRelease(code casework.BalaiCode) bool {
+	c := m.Connection()
+	return c != nil && c.peersByCode()[ledger.NodeID(code)].Older
+}
+
 // carriersToName are the members through which a newcomer reaches this node: its own carriers,
 // and one on port 443, for lines that let nothing else out. Without any an invitation keeps
 // the form that earlier releases read.

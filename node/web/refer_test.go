@@ -3,6 +3,7 @@ package web_test
 import (
 	"context"
 	"net/http"
+	"strings"
 	"testing"
 
 	"serasi/node/casework"
@@ -25,6 +26,20 @@ func (d *tray) Offer(_ context.Context, _ casework.Actor, o referral.NewOffer) (
 		return nil, err
 	}
 	return []referral.Handoff{{ID: hid, Group: group}}, nil
+}
+
+func TestAnOfferSaysWhatAnOldNodeDrops(t *testing.T) {
+	w := newWorld(t, desks(&tray{}))
+	w.signIn()
+	c := w.open(casework.NotUrgent, named("Paimin"))
+	at := "/kasus/" + string(c.ID) + "/rujuk"
+	if a := w.get(at); a.has("rilis lama") {
+		t.Errorf("a file of which nothing is dropped:\n%s", a.body)
+	}
+	w.put(table.Tasks, string(c.ID), hid, care.Record[care.Task]{ID: hid, Case: c.ID, Data: care.Task{Place: "RSUD"}})
+	if a := w.get(at); strings.Count(a.body, "tidak ikut sampai: jam dan tempat tugas.") != 1 {
+		t.Errorf("one of three balai has an old node:\n%s", a.body)
+	}
 }
 
 // A letter that another balai redirected is begun again for the one it advised,

@@ -86,6 +86,11 @@ func (v *visit) reasonSubjects(codes string) string {
 	return strings.Join(names, ", ")
 }
 
+// dropsWarning says what of the file may not arrive at a balai.
+func (v *visit) dropsWarning(c directory.Choice) string {
+	return v.t("refer.drops", "parts", strings.Join(v.codes("refer.dropped", c.Drops), ", "))
+}
+
 // letterGist is the text of the letter for whoever signs it here, or "" if it takes over two lines.
 func letterGist(f *ui.Form) string {
 	const twoLines = 200

@@ -79,6 +79,7 @@ func newRooms(t *testing.T) *rooms {
 		Files:   r.load,
 		Gossip:  func() directory.Gossip { return nil },
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "BKS"} },
+		Older:   func(code casework.BalaiCode) bool { return code == "GWA" },
 		Tell:    func(context.Context, casework.BalaiCode, []byte) error { return nil },
 		NewID:   r.newID,
 		Clock:   r.clock,
