@@ -2,7 +2,9 @@ package caseload
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -29,6 +31,7 @@ var correctionPattern = regexp.MustCompile(`^\[Ralat: menggantikan catatan [^,\n
 // which note it replaces.
 func (b Bundle) InWords() Bundle {
 	b.Notes = correctionsInWords(b.Notes)
+	b.Case.Alert = cmp.Or(b.Case.Alert, alertStillSaid(b.Steps))
 	if said, since, _ := alertInWords(b.Steps); said != b.Case.Alert {
 		at := b.Case.Changed
 		if !at.After(since) { // the newest line counts, whatever the clocks of other balai showed
@@ -62,6 +65,63 @@ func alertInWords(steps []casework.Step) (alert string, at time.Time, found bool
 	}
 	letters := []rune(alert) // the reason of an edit may follow it
 	return string(letters[:min(len(letters), casework.MaxValue)]), at, found
+}
+
+// alertStillSaid is the alert of a case whose field is empty. Whoever takes an alert away leaves a
+// line with "-", so any other came while this node ran 0.1.0.
+func alertStillSaid(steps []casework.Step) string {
+	if said, _, _ := alertInWords(steps); !strings.HasPrefix(said, "- ") {
+		return said
+	}
+	return ""
+}
+
+// TakeAlertsFromWords gives their alert to the cases that arrived while this node ran 0.1.0. It
+// reads the cases once, at the first start after an upgrade.
+func (cs *Cases) TakeAlertsFromWords(ctx context.Context) error {
+	const doneRow = "alerts from words" // in Settings
+	var done bool
+	var ids []casework.CaseID
+	err := cs.cfg.Store.View(func(tx casework.Tx) error {
+		if _, err := tx.Get(table.Settings, casework.NodeOwner, doneRow, &done); done || err != nil {
+			return err
+		}
+		return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+			var c casework.Case
+			if decode(&c) == nil && c.From != "" && c.Alert == "" && c.State != casework.HandedOver { // doctor tells of damage
+				ids = append(ids, c.ID)
+			}
+			return true, ctx.Err()
+		})
+	})
+	if done || err != nil {
+		return err
+	}
+	for some := range slices.Chunk(ids, 100) {
+		err = errors.Join(err, cs.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+			for _, id := range some {
+				err = errors.Join(err, takeAlertFromWords(tx, id))
+			}
+			return err
+		}))
+	}
+	if err != nil {
+		return err
+	}
+	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Settings, casework.NodeOwner, doneRow, true) })
+}
+
+// takeAlertFromWords leaves the revision: the file says nothing new, and may be on offer.
+func takeAlertFromWords(tx casework.Tx, id casework.CaseID) error {
+	c, err := casework.CaseOf(tx, id)
+	if errors.Is(err, casework.NotFound) || c.Alert != "" { // erased or edited meanwhile
+		return nil
+	}
+	steps, also := casework.RowsOf[casework.Step](tx, table.Steps, id)
+	if c.Alert = alertStillSaid(steps); err != nil || also != nil || c.Alert == "" {
+		return errors.Join(err, also)
+	}
+	return put(tx, table.Cases, id, string(id), &c)
 }
 
 // alert returns the alert of the case, and whether b says anything about it.

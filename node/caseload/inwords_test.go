@@ -8,9 +8,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // dropped says what becomes of each part of a file that a node of 0.1.0 does not know, unless
@@ -92,12 +94,48 @@ func TestAnAlertTravelsAndSurvivesAnOlderProgram(t *testing.T) {
 		}
 		srk.apply(t, srk.takeOver(there.ID, h1, 2))
 		mgl.apply(t, mgl.handOver(c.ID, h1, "SRK", 2))
-		b = offered(t, srk, there.ID, h2, "MGL")
-		b.Case.Alert = want
-		b = b.InWords()
+		srk.at(srk.now().Add(time.Hour))
+		_, err = srk.Edit(ctx, worker, there.ID, srk.export(t, there.ID).Case.Version, casework.Patch{Alert: &want})
+		ok(t, err)
+		b = offered(t, srk, there.ID, h2, "MGL").InWords()
 		b.Case.Alert, b.KeepsAlert = "", false
 		if back := mgl.apply(t, mgl.adopt(b, mgl.arrival(t, srk, b, h2))); back.Alert != want {
 			t.Errorf("came back with %q, want %q", back.Alert, want)
 		}
 	}
+}
+
+// The case arrived while its balai ran 0.1.0, which kept the line and not the field.
+func TestAnAlertOutlivesAnUpgrade(t *testing.T) {
+	const allergy = "Alergi penisilin"
+	mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
+	c := opened(t, mgl, named("Rizal"))
+	b := offered(t, mgl, c.ID, h1, "SRK")
+	b.Case.Alert = allergy
+	b = b.InWords()
+	there := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
+	there = srk.apply(t, srk.takeOver(there.ID, h1, 2))
+	there.Alert = ""
+	ok(t, srk.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Cases, string(there.ID), string(there.ID), there) }))
+	if got := srk.export(t, there.ID).InWords().Case.Alert; got != allergy {
+		t.Errorf("it travels on with %q", got)
+	}
+	ok(t, srk.TakeAlertsFromWords(ctx))
+	if got := srk.export(t, there.ID).Case.Alert; got != allergy {
+		t.Errorf("after the upgrade it has %q", got)
+	}
+}
+
+// Another balai may send any words. What is read of them fits the field, and a second look adds nothing.
+func FuzzInWords(f *testing.F) {
+	f.Add("Harus segera diketahui: - keliru", "[Ralat: menggantikan catatan x, "+strings.Repeat("0", 32)+"]\n10 mg")
+	f.Fuzz(func(t *testing.T, line, text string) {
+		b := caseload.Bundle{
+			Steps: []casework.Step{{What: casework.WasEdited, Words: line}},
+			Notes: []casework.Note{{Text: text, Corrects: casework.NoteID(strings.Repeat("1", 32))}},
+		}.InWords()
+		if again := b.InWords(); len([]rune(b.Case.Alert)) > casework.MaxValue || !reflect.DeepEqual(again, b) {
+			t.Errorf("%+v became %+v", b, again)
+		}
+	})
 }
