@@ -124,8 +124,15 @@ func (s *Service) receiveCheck(tx casework.Tx, from casework.BalaiCode, in check
 	switch {
 	case err != nil:
 		return err
+	case r.To != from && r.TakenFrom != from:
+		// After a restore this balai may have forgotten that it passed the request on. A recall would
+		// cancel an appointment there; the refusal only tells them that the code leads here again.
+		if restored, err := s.post.Restored(tx); err != nil || restored.After(r.At) {
+			return cmp.Or(err, errNoRequest)
+		}
+		return s.sendRecall(r, from, false)
 	case r.To != from:
-		return s.sendRecall(r, from, r.TakenFrom == from)
+		return s.sendRecall(r, from, true)
 	case in.Changes < r.Changes:
 		return s.send(r, true)
 	}
