@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -264,4 +265,85 @@ func TestALostListHoldsBackNoOther(t *testing.T) {
 	p.tells(p.srk, "head", "trip unheard")
 	p.Heal("GWA")
 	p.shows(p.mgl, lost.ID, "tenda A")
+}
+
+// What was done after the sender's backup goes on at the other balai.
+func TestARestoredSenderRecallsNothing(t *testing.T) {
+	t.Parallel()
+	p := newPostRound(t)
+	head := p.srk.As("head")
+	asked, err := head.TakeDownPublicRequest(t.Context(), client.Submission{Need: "kursi"})
+	p.ok(err)
+	saved := p.srk.Backup()
+	p.ok(errOf(head.PassPublicRequest(t.Context(), asked.ID, 1, client.RequestPassing{To: "MGL"})))
+	p.shows(p.mgl, "none", "kursi waiting")
+	p.srk.Stop()
+	p.srk.Restore(saved)
+	p.srk.Start()
+	p.shows(p.mgl, "none", "kursi waiting unheard")
+	p.shows(p.srk, "none", "kursi waiting")
+}
+
+// The workshop goes on with the old measures before it hears the corrected ones again.
+func TestARestoredWorkshopOverwritesNoMeasures(t *testing.T) {
+	t.Parallel()
+	p := newPostRound(t)
+	ctx := t.Context()
+	device := func(b *nodetest.Balai) client.Device {
+		all, err := b.As("head").ListDevices(ctx, client.ListDevicesQuery{})
+		p.ok(err)
+		return all.Items[0]
+	}
+	p.order("90 cm")
+	p.shows(p.srk, "none", "90 cm taken")
+	saved := p.mgl.Backup()
+	d := device(p.srk)
+	p.ok(errOf(p.srk.As("head").OrderDevice(ctx, d.ID, d.Version, client.OrderRequest{To: "MGL", Measures: new("95 cm")})))
+	p.shows(p.mgl, "none", "95 cm")
+	p.mgl.Stop()
+	p.mgl.Restore(saved)
+	p.Cut("MGL")
+	p.mgl.Start()
+	d = device(p.mgl)
+	p.ok(errOf(p.mgl.As("head").ChangeDevice(ctx, d.ID, d.Version, client.DeviceChange{Note: new("kayu dipesan")})))
+	p.Heal("MGL")
+	p.WaitFor("the note of the workshop", func() bool { return device(p.srk).Note == "kayu dipesan" })
+	p.shows(p.mgl, "none", "95 cm")
+	p.shows(p.srk, "none", "95 cm taken")
+}
+
+// The ledger tells of no new incarnation here, so the node itself asks the others.
+func TestACopiedFolderHearsAllAgain(t *testing.T) {
+	t.Parallel()
+	p := newPostRound(t)
+	p.order("90 cm")
+	p.shows(p.srk, "none", "90 cm taken")
+	p.mgl.Stop()
+	copied := p.mgl.Image()
+	p.mgl.Start()
+	p.pass("kursi")
+	p.shows(p.mgl, "none", "90 cm", "kursi waiting")
+	p.mgl.Stop()
+	p.mgl.PutBack(copied)
+	p.mgl.Adjust(func(cfg *node.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
+	p.mgl.Start()
+	p.shows(p.mgl, "none", "90 cm", "kursi waiting")
+}
+
+// A start in the wrong year ends no message that waits, and destroys nothing for its age.
+func TestAStartInTheWrongYearDestroysNothing(t *testing.T) {
+	t.Parallel()
+	p := newPostRound(t)
+	head, trip := p.srk.As("head"), p.plan()
+	p.ok(head.HelpPersonMet(t.Context(), trip, client.HelpPersonMetInput{Number: p.meet(trip, "tenda A")}))
+	p.ok(errOf(head.CloseTrip(t.Context(), trip, client.TripReport{Report: "Selesai."})))
+	p.Cut("SRK")
+	p.order("90 cm")
+	p.srk.Stop()
+	p.srk.SetClock(farAhead)
+	p.srk.Start()
+	p.Heal("SRK")
+	p.shows(p.mgl, trip, "90 cm", "tenda A SRK")
+	p.srk.SetClock(0)
+	p.shows(p.srk, trip, "90 cm taken", "tenda A SRK")
 }

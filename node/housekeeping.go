@@ -66,40 +66,20 @@ func (h housekeeper) buildIndex(ctx context.Context) {
 	h.prepareReports(ctx)
 }
 
-// run removes orphaned files and old drafts once a day, and replaces an old TLS key.
-// Once a week, and after a crash, it reads the whole database.
+// run finishes what an earlier start or release left, and replaces an old TLS key. Once a week, and
+// after a crash, it reads the whole database.
 func (h housekeeper) run(ctx context.Context) {
 	scrubbed := time.Now()
-	if err := h.privacy.FinishErasures(ctx); err != nil && ctx.Err() == nil {
-		h.folder.Log.Error("an erasure could not be finished", "err", err)
-	}
-	if err := h.privacy.IndexOldTeams(ctx); err != nil && ctx.Err() == nil {
-		h.folder.Log.Error("not every member of a team finds their cases", "err", err)
-	}
+	h.report(ctx, "an erasure could not be finished", h.privacy.FinishErasures(ctx))
+	h.report(ctx, "not every member of a team finds their cases", h.privacy.IndexOldTeams(ctx))
+	h.report(ctx, "an alert may stand in the history of its case only", h.cases.TakeAlertsFromWords(ctx))
 	if h.folder.DB.Stats().Unclean {
 		h.scrub(ctx)
 	} else {
 		h.checkAltered()
 	}
 	for every := time.NewTicker(orphanAge); ; {
-		if err := h.sweep(); err != nil && ctx.Err() == nil {
-			h.folder.Log.Error("orphaned files could not be swept", "err", err)
-		}
-		if err := h.counter.Sweep(ctx); err != nil && ctx.Err() == nil {
-			h.folder.Log.Error("old visits to the counter could not be destroyed", "err", err)
-		}
-		if _, err := h.cases.SweepDrafts(ctx); err != nil && ctx.Err() == nil {
-			h.folder.Log.Error("old drafts could not be swept", "err", err)
-		}
-		if err := h.member.RotateIfOld(ctx); err != nil && ctx.Err() == nil {
-			h.folder.Log.Error("an old key could not be replaced", "err", err)
-		}
-		if err := h.outreach.Sweep(ctx); err != nil && ctx.Err() == nil {
-			h.folder.Log.Error("old lists of trips could not be erased", "err", err)
-		}
-		if err := h.district.Sweep(ctx); err != nil && ctx.Err() == nil {
-			h.folder.Log.Error("old referrals of partners could not be swept", "err", err)
-		}
+		h.report(ctx, "an old key could not be replaced", h.member.RotateIfOld(ctx))
 		if time.Since(scrubbed) > scrubEvery {
 			h.scrub(ctx)
 			scrubbed = time.Now()
@@ -110,6 +90,34 @@ func (h housekeeper) run(ctx context.Context) {
 			return
 		case <-every.C:
 		}
+	}
+}
+
+// destroyOld removes once a day what has been kept long enough. It waits while the clock may be
+// wrong, or a start in the wrong year would destroy what was written yesterday.
+func (h housekeeper) destroyOld(ctx context.Context) {
+	for {
+		rest := 10 * time.Second
+		if h.member.LedgerBearsClockOut() {
+			rest = orphanAge
+			h.report(ctx, "orphaned files could not be swept", h.sweep())
+			h.report(ctx, "old visits to the counter could not be destroyed", h.counter.Sweep(ctx))
+			_, err := h.cases.SweepDrafts(ctx)
+			h.report(ctx, "old drafts could not be swept", err)
+			h.report(ctx, "old lists of trips could not be erased", h.outreach.Sweep(ctx))
+			h.report(ctx, "old referrals of partners could not be swept", h.district.Sweep(ctx))
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(rest):
+		}
+	}
+}
+
+func (h housekeeper) report(ctx context.Context, what string, err error) {
+	if err != nil && ctx.Err() == nil {
+		h.folder.Log.Error(what, "err", err)
 	}
 }
 

@@ -152,6 +152,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.public.run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { n.requests.Run(ctx) })
 	all.Go(func() { house.run(ctx) })
+	all.Go(func() { house.destroyOld(ctx) })
 	all.Go(func() { n.backups.run(ctx) })
 	all.Go(func() { n.monitor.run(ctx) })
 	all.Go(func() { n.monitor.probeDisk(ctx) })

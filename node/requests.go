@@ -19,6 +19,8 @@ func (n *Node) openRequests() (err error) {
 		Zone:    f.Zone,
 		Log:     f.Log,
 		Poll:    2 * f.Config.Tuning.GossipInterval,
+
+		ClockHolds: n.member.LedgerBearsClockOut,
 	})
 	return inRoom("requests", err)
 }

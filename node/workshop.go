@@ -17,6 +17,8 @@ func (n *Node) openWorkshop() (err error) {
 		Clock:   f.Clock,
 		Zone:    f.Zone,
 		Log:     f.Log,
+
+		ClockHolds: n.member.LedgerBearsClockOut,
 	})
 	if err != nil {
 		return err

@@ -50,6 +50,13 @@ func (m *Member) LedgerTime(ctx context.Context, by casework.Actor) (membership.
 	return c.ledgerTime(), nil
 }
 
+// LedgerBearsClockOut reports whether this node's clock is at most a day beyond the ledger's time, which no
+// single clock moves. Only then may anything be destroyed for its age.
+func (m *Member) LedgerBearsClockOut() bool {
+	c := m.Connection()
+	return c != nil && m.clock().Sub(c.ledger.Status().Time.Time()) < 24*time.Hour
+}
+
 func (c *Connection) ledgerTime() membership.LedgerTime {
 	st := c.ledger.Status()
 	facts := c.timeFacts(st)

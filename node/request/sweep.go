@@ -28,7 +28,7 @@ func (s *Service) Run(ctx context.Context) {
 		case <-poll.C:
 			err = s.Relay(ctx)
 		case <-daily.C:
-			if !s.cfg.Cases.ProgressKnown() {
+			if !s.cfg.Cases.ProgressKnown() || s.cfg.ClockHolds != nil && !s.cfg.ClockHolds() {
 				daily.Reset(time.Minute)
 				continue
 			}

@@ -64,10 +64,10 @@ func (s *Service) repeatOrder(tx casework.Tx, r provision) error {
 		return err
 	} else if hidden {
 		id := r.Data.Order.ID
-		body := orderCheck{Order: id, HeardOf: placed.Heard}
+		body := orderCheck{Order: id, HeardOf: placed.Heard, MeasuresAt: placed.MeasuresAt}
 		return s.post.Send(tx, courier.Message{To: r.Data.Order.Balai, Kind: kindCheck, About: id, Ref: id, Body: body})
 	}
-	m := s.orderMessageOf(r, person)
+	m := s.orderMessageOf(r, person, placed)
 	m.Again, m.Heard, m.HeardOf = true, r.Data.Work, placed.Heard
 	return s.sendOrder(tx, r, m)
 }
@@ -79,7 +79,7 @@ func (s *Service) receiveCheck(tx casework.Tx, from casework.BalaiCode, m orderC
 		return err
 	case found && !o.Data.IsAwaited(): // its balai has missed the end
 		return s.saveOrder(tx, o)
-	case !found || m.HeardOf.After(o.Changed): // its measures may be old ones
+	case !found || m.HeardOf.After(o.Changed) || isOutdated(o.MeasuresAt, m.MeasuresAt): // its measures may be old ones
 		return errOrderRefused
 	}
 	return s.tellProgress(tx, o, true)

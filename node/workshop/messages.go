@@ -27,6 +27,8 @@ type orderMessage struct {
 	Measured  casework.Day `json:"measured,omitempty"`
 	Measures  string       `json:"measures,omitempty"`
 
+	MeasuresAt time.Time `json:"measuresAt,omitzero"` // Order.MeasuresAt
+
 	// Again marks an order that is said again, with the last progress that was heard of it.
 	Again   bool      `json:"again,omitempty"`
 	Heard   care.Work `json:"heard,omitzero"`
@@ -45,7 +47,7 @@ func (m orderMessage) check() error {
 	if !m.Withdrawn {
 		f.NeedDay("asked", m.Asked)
 	}
-	if m.HeardOf.Year() > 2999 {
+	if max(m.HeardOf.Year(), m.MeasuresAt.Year()) > 2999 {
 		f.Addf("heardOf", "is in the future")
 	}
 	if !ageBand.MatchString(m.AgeBand) {
@@ -59,6 +61,8 @@ func (m orderMessage) check() error {
 type orderCheck struct {
 	Order   string    `json:"order"`
 	HeardOf time.Time `json:"heardOf,omitzero"` // progress.Changed
+
+	MeasuresAt time.Time `json:"measuresAt,omitzero"`
 }
 
 // progress is the whole state of an order at its workshop.
@@ -67,12 +71,16 @@ type progress struct {
 	State string    `json:"state"`
 	Work  care.Work `json:"work"`
 
-	Changed time.Time `json:"changed,omitzero"` // Order.Changed
-	Again   bool      `json:"again,omitempty"`
+	Changed    time.Time `json:"changed,omitzero"` // Order.Changed
+	MeasuresAt time.Time `json:"measuresAt,omitzero"`
+	Again      bool      `json:"again,omitempty"`
 }
 
 func (m progress) check() error {
 	f := casework.Checker(m.Work.Check())
+	if m.MeasuresAt.Year() > 2999 {
+		f.Addf("measuresAt", "is in the future")
+	}
 	f.NeedID("order", m.Order)
 	f.OneOf("state", m.State, care.ProvisionStates(care.ProvisionAid)...)
 	return casework.Faulty(f...)

@@ -45,6 +45,8 @@ type placedOrder struct {
 	Case  casework.CaseID  `json:"case"`
 	Row   care.ID          `json:"row"`
 	Heard time.Time        `json:"heard,omitzero"` // Changed of the last progress
+
+	MeasuresAt time.Time `json:"measuresAt,omitzero"` // Order.MeasuresAt of the measures in the case
 }
 
 // An OrderRequest says where a device is to be made.
@@ -96,19 +98,20 @@ func (s *Service) placeOrder(tx casework.Tx, by casework.Actor, j job, to casewo
 		return s.save(tx, by, &j)
 	}
 	person, err := casework.PersonFor(tx, s.gate, by, *j.of)
-	if err != nil {
+	placed, also := loadPlaced(tx, order.ID)
+	if err = cmp.Or(err, also); err != nil {
 		return Device{}, err
 	}
-	if err := s.sendOrder(tx, j.provision, s.orderMessageOf(j.provision, person)); err != nil {
+	placed.MeasuresAt = s.after(placed.MeasuresAt)
+	if err := s.sendOrder(tx, j.provision, s.orderMessageOf(j.provision, person, placed)); err != nil {
 		return Device{}, err
 	}
 	d, err := s.save(tx, by, &j)
 	if err != nil {
 		return d, err
 	}
-	placed, err := loadPlaced(tx, order.ID)
 	placed.Order, placed.Case, placed.Row = *order, j.Case, j.ID
-	return d, errors.Join(err, tx.Put(table.PlacedOrders, casework.NodeOwner, order.ID, placed))
+	return d, tx.Put(table.PlacedOrders, casework.NodeOwner, order.ID, placed)
 }
 
 func loadPlaced(tx casework.Tx, id string) (placed placedOrder, err error) {
@@ -116,7 +119,7 @@ func loadPlaced(tx casework.Tx, id string) (placed placedOrder, err error) {
 	return placed, err
 }
 
-func (s *Service) orderMessageOf(r provision, person casework.Person) orderMessage {
+func (s *Service) orderMessageOf(r provision, person casework.Person, placed placedOrder) orderMessage {
 	who := s.anonymous(person)
 	return orderMessage{
 		Order:    r.Data.Order.ID,
@@ -126,6 +129,8 @@ func (s *Service) orderMessageOf(r provision, person casework.Person) orderMessa
 		Asked:    r.Data.DayOf(care.Asked),
 		Measured: r.Data.Work.Measured,
 		Measures: r.Data.Work.Measures,
+
+		MeasuresAt: placed.MeasuresAt,
 	}
 }
 
@@ -235,7 +240,11 @@ func (s *Service) receiveProgress(tx casework.Tx, from casework.BalaiCode, m pro
 	if m.Again && !placed.Heard.IsZero() && !m.Changed.After(placed.Heard) {
 		return nil // nothing new; a workshop that was restored learns the rest from the order
 	}
-	placed.Heard = m.Changed
+	if placed.Heard = m.Changed; isOutdated(m.MeasuresAt, placed.MeasuresAt) {
+		m.Work.Measures = r.Data.Work.Measures
+	} else if !m.MeasuresAt.IsZero() {
+		placed.MeasuresAt = m.MeasuresAt
+	}
 	if err := tx.Put(table.PlacedOrders, casework.NodeOwner, m.Order, placed); err != nil {
 		return err
 	}

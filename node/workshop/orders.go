@@ -28,7 +28,20 @@ type Order struct {
 	Stopped string `json:"stopped,omitempty"`
 	// Changed only grows, also across a restore, so it tells which of two states is the later one.
 	Changed time.Time `json:"changed,omitzero"`
+	// MeasuresAt is the same for the measures alone, which either balai may correct.
+	MeasuresAt time.Time `json:"measuresAt,omitzero"`
 }
+
+// after returns the time of a change: now, and in any case later than the last one.
+func (s *Service) after(last time.Time) time.Time {
+	if now := s.now().UTC(); now.After(last) {
+		return now
+	}
+	return last.Add(time.Nanosecond)
+}
+
+// isOutdated compares the times of two measures. An earlier release names none, and its word counts.
+func isOutdated(theirs, ours time.Time) bool { return !theirs.IsZero() && theirs.Before(ours) }
 
 func (o Order) job() job { return job{provision: o.Record, order: o} }
 
@@ -64,9 +77,7 @@ func eachOrder(tx casework.Tx, f func(Order)) error {
 
 // saveOrder stores a change of an order and tells its balai how far it is.
 func (s *Service) saveOrder(tx casework.Tx, o Order) error {
-	if o.Changed = o.Changed.Add(time.Nanosecond); o.Changed.Before(s.now()) {
-		o.Changed = s.now().UTC()
-	}
+	o.Changed = s.after(o.Changed)
 	return errors.Join(putOrder(tx, o), s.tellProgress(tx, o, false))
 }
 
@@ -76,7 +87,7 @@ func (s *Service) tellProgress(tx casework.Tx, o Order, again bool) error {
 		Kind:  kindProgress,
 		About: string(o.ID),
 		Owner: string(o.ID),
-		Body:  progress{Order: o.Data.Order.ID, State: o.Data.State, Work: o.Data.Work, Changed: o.Changed, Again: again},
+		Body:  progress{Order: o.Data.Order.ID, State: o.Data.State, Work: o.Data.Work, Changed: o.Changed, MeasuresAt: o.MeasuresAt, Again: again},
 	})
 }
 
@@ -113,7 +124,7 @@ func (s *Service) receiveOrder(tx casework.Tx, from casework.BalaiCode, m orderM
 		return s.takeWithdrawal(tx, o)
 	case !o.Data.IsAwaited(): // its balai has missed the end
 		return s.saveOrder(tx, o)
-	case m.Again && found && !lostHere: // its balai may have lost what came of it
+	case m.Again && found && !lostHere && !m.MeasuresAt.After(o.MeasuresAt): // its balai may have lost what came of it
 		return s.tellProgress(tx, o, true)
 	}
 	if err := s.cfg.Record(tx, nodeLine()); err != nil {
@@ -124,7 +135,10 @@ func (s *Service) receiveOrder(tx casework.Tx, from casework.BalaiCode, m orderM
 		o.Changed, o.By, o.Data.Asked, o.Data.Work = m.HeardOf, "", o.Data.DayOf(care.Asked), m.Heard
 		s.followWork(&o.Data)
 	}
-	if o.Data.Work.Measures != m.Measures {
+	if isOutdated(m.MeasuresAt, o.MeasuresAt) {
+		return s.saveOrder(tx, o)
+	}
+	if o.MeasuresAt = m.MeasuresAt; o.Data.Work.Measures != m.Measures {
 		o.Data.Work.Measures, o.By = m.Measures, ""
 	}
 	return s.saveOrder(tx, o)
@@ -222,6 +236,9 @@ func (s *Service) Tidy(ctx context.Context) error {
 	})
 	for _, p := range unwanted {
 		err = errors.Join(err, s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return s.withdrawUnwanted(tx, p) }))
+	}
+	if s.cfg.ClockHolds != nil && !s.cfg.ClockHolds() {
+		return err
 	}
 	return errors.Join(err, s.cfg.Shred(ctx, old...))
 }

@@ -157,6 +157,9 @@ func (s *Service) save(tx casework.Tx, by casework.Actor, j *job) (Device, error
 		err = s.cfg.Cases.SaveProvision(tx, by.User, &j.provision)
 	default:
 		j.Version, j.By = j.Version+1, by.User
+		if j.order.Data.Work.Measures != j.Data.Work.Measures {
+			j.order.MeasuresAt = s.after(j.order.MeasuresAt)
+		}
 		j.order.Record = j.provision
 		err = s.saveOrder(tx, j.order)
 	}
