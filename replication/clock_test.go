@@ -112,6 +112,9 @@ func TestARecoveryLeavesOutAStampOfTheFuture(t *testing.T) {
 		g.close(other.conf.Self)
 	}
 	err := replication.Recover(n.conf, func(at replication.Remains, v ledger.View) (*ledger.Signed, error) {
+		if at.Future == 0 {
+			t.Error("the officers are not told that something is left out")
+		}
 		return g.recovery(n.conf.Self, at, v), nil
 	})
 	if err != nil {

@@ -19,6 +19,8 @@ type Remains struct {
 	Head  ledger.Hash
 	Time  ledger.Time
 	Tail  uint64 // events at the end of which this node never heard that they were decided
+
+	Future uint64 // entries behind Last that do not count, because the first is stamped with the future
 }
 
 // Recover begins a new group of voters on what is left in c.Dir, where no node
@@ -115,7 +117,7 @@ func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.
 	if err != nil {
 		return err
 	}
-	signed, at, err := l.showRemains(last, flushed, look)
+	signed, at, err := l.showRemains(Remains{Term: last.Term, Last: last.Index, Future: end.Index - last.Index}, flushed, look)
 	if err != nil || signed == nil {
 		return err
 	}
@@ -155,13 +157,12 @@ func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.
 }
 
 // showRemains lets look see the state in memory.
-func (l *Log) showRemains(last raft.Log, flushed mark, look func(Remains, ledger.View) (*ledger.Signed, error)) (signed *ledger.Signed, at Remains, err error) {
+func (l *Log) showRemains(at Remains, flushed mark, look func(Remains, ledger.View) (*ledger.Signed, error)) (signed *ledger.Signed, _ Remains, err error) {
 	l.book.mu.Lock()
 	defer l.book.mu.Unlock()
 	s, end := l.book.stack()
 	defer end()
 	v := ledger.On(s)
-	at = Remains{Term: last.Term, Last: last.Index}
 	at.Event, at.Head, at.Time = v.Head()
 	at.Tail = at.Event - flushed.event
 	signed, err = look(at, v)

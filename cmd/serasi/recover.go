@@ -128,6 +128,7 @@ func (a *app) showRecovery(p node.Recovery) error {
 		"Balai", string(p.Code), a.t("Term", "Term"), number(p.Term), a.t("Entri", "Entry"), number(p.Last),
 		a.t("Peristiwa", "Event"), number(p.Event), a.t("Waktu", "Time"), when(p.Time),
 		a.t("Belum pernah pasti", "Never decided"), ifPositive(p.Unheard),
+		a.t("Dibuang karena dari masa depan (benarkah jam di sini?)", "Left out as from the future (is this clock right?)"), ifPositive(p.Future),
 		a.t("Petugas yang harus menandatangani", "Officers who must sign"), number(p.Need))
 	if err != nil {
 		return err

@@ -27,7 +27,8 @@ type Recovery struct {
 	Last     uint64     `json:"last"`  // the last entry; of all survivors the highest term, then the highest entry, goes first
 	Event    uint64     `json:"event"` // the last event here
 	Unheard  uint64     `json:"unheard,omitempty"`
-	Time     time.Time  `json:"time"` // of that event
+	Future   uint64     `json:"future,omitempty"` // entries that are left out, because this clock says that their time has not come
+	Time     time.Time  `json:"time"`             // of that event
 	Members  []Survivor `json:"members"`
 	Handoffs []Affected `json:"handoffs"`
 }
@@ -128,6 +129,7 @@ func survey(
 		Last:     at.Last,
 		Event:    at.Event,
 		Unheard:  at.Tail,
+		Future:   at.Future,
 		Time:     at.Time.Time(),
 		Handoffs: []Affected{},
 	}
