@@ -108,7 +108,9 @@ func (p *postman) look(b *nodetest.Balai, sent map[parcel]bool, got map[parcel]i
 	})
 	for r, err := range requests {
 		must(err)
-		if r.From != "" {
+		if r.Recalled {
+			sent[parcel{r.Said.Need + ", which nobody recalled,", b.Code}] = true
+		} else if r.From != "" {
 			got[parcel{r.Said.Need, b.Code}]++
 		} else if r.To != "" {
 			sent[parcel{r.Said.Need, r.To}] = true
@@ -149,9 +151,9 @@ func (p *postman) keepsNotes(at string, x referral.Handoff) bool {
 
 // check waits until all that is open at one end is, once, at the other. A machine that was put back
 // does not notice that here, so its operator has it rejoin first.
-func (p *postman) check(putBack bool) {
+func (p *postman) check() {
 	p.h.t.Helper()
-	if b := p.h.unlucky; putBack {
+	if b := p.h.unlucky; p.h.putBack {
 		b.Stop()
 		b.Rejoin()
 		b.Start()

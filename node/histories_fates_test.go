@@ -68,6 +68,7 @@ var fates = []fate{
 	{"a disk is lost", true, true, func(h *history) func() {
 		h.unlucky.Stop()
 		h.unlucky.Restore(h.backups[h.dice.IntN(len(h.backups))])
+		h.putBack = false
 		h.unlucky.Start()
 		return nil
 	}},
@@ -75,6 +76,7 @@ var fates = []fate{
 		i := h.dice.IntN(len(h.images))
 		h.unlucky.Stop()
 		h.unlucky.PutBack(h.images[i])
+		h.putBack = true
 		h.images = append(h.images[:i:i], h.images[i+1:]...)
 		h.start(h.unlucky)
 		return nil

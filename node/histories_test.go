@@ -35,6 +35,7 @@ type history struct {
 	images    []nodetest.Image
 	open      []func()          // ends the failures that still last
 	troubled  []*nodetest.Balai // by a failure that still lasts
+	putBack   bool              // the last disk of the unlucky one is an image, which nothing tells from the real one
 	voters    int
 	lamps     lamps
 }
@@ -145,7 +146,7 @@ func (h *history) unfold(n int) {
 	quiet := time.Now()
 	h.settle()
 	settled := time.Now()
-	post.check(all)
+	post.check()
 	h.WaitLate()
 	h.t.Logf("handoffs ended after %.1f s, late words arrived after %.1f s", settled.Sub(quiet).Seconds(), time.Since(quiet).Seconds())
 	h.Check()
