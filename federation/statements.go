@@ -159,14 +159,29 @@ func (g *Gossip) spreadStatements() {
 		clear(s.unsent)
 		s.mu.Unlock()
 		for _, topic := range topics {
-			if e, have := s.boards[topic].of(g.self); have && len(e.Body) <= maxRumour {
-				raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...)
+			e, _ := s.boards[topic].of(g.self)
+			if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(e.Body) <= maxRumour {
 				for _, p := range g.Peers() {
 					g.tell(p.ID, raw)
 				}
+			} else if topic != directoryTopic {
+				g.compareWithAll()
 			}
 		}
 	}
+}
+
+// compareWithAll brings every member a statement that no packet takes.
+func (g *Gossip) compareWithAll() {
+	var comparing sync.WaitGroup
+	room := make(chan struct{}, joinsAtOnce)
+	for _, p := range g.Peers() {
+		if p.State != Away && !p.Older {
+			room <- struct{}{}
+			comparing.Go(func() { g.compareWith(p.ID); <-room })
+		}
+	}
+	comparing.Wait()
 }
 
 // compareStatements compares with members that have come back or of which nothing is known,
