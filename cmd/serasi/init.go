@@ -267,6 +267,9 @@ func (a *app) showMade(made node.Made) error {
 		"direct":  a.t("langsung: balai lain sudah mencoba alamat ini", "directly: another balai has tried this address"),
 		"carried": a.t("lewat balai lain, karena dari luar tidak ada jalan masuk; tidak ada yang perlu disetel", "through other balai, because there is no way in from outside; nothing has to be set up"),
 	}[made.Way]
+	if made.Way == "" && made.Fingerprint != "" && !a.dry {
+		reached = a.t("belum diketahui; serasi doctor menyebutkannya setelah balai ini diterima", "not known yet; serasi doctor says it once this balai is admitted")
+	}
 	if made.Way == "carried" {
 		made.Address = "" // nobody can dial it
 	}

@@ -80,20 +80,20 @@ func (n Newcomer) exchange(ctx context.Context, want byte, entry []byte) (JoinRe
 	if n.Self.ID() != inv.Code {
 		return JoinReply{}, Invalid.Because("the invitation is for %s", inv.Code)
 	}
-	reply, err := n.ask(ctx, want, entry)
+	inviter, carriers := n.hosts()
+	c, err := n.dialler().Join(ctx, inviter, carriers...)
 	if err != nil {
 		return JoinReply{}, fmt.Errorf("%w: %w: %w", Unavailable.Because("%s does not answer", inv.Inviter), ErrSilent, err)
+	}
+	defer func() { _ = c.Close() }()
+	reply, err := n.ask(ctx, c, want, entry)
+	if err != nil { // it may have taken the request
+		return JoinReply{}, fmt.Errorf("%w: %w", Unavailable.Because("the answer of %s did not come", inv.Inviter), err)
 	}
 	return outcome(inv, reply)
 }
 
-func (n Newcomer) ask(ctx context.Context, want byte, entry []byte) (JoinReply, error) {
-	inviter, carriers := n.hosts()
-	c, err := n.dialler().Join(ctx, inviter, carriers...)
-	if err != nil {
-		return JoinReply{}, err
-	}
-	defer func() { _ = c.Close() }()
+func (n Newcomer) ask(ctx context.Context, c *link.Conn, want byte, entry []byte) (JoinReply, error) {
 	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()

@@ -86,6 +86,9 @@ func lostAddress(f Facts, _ *History) []finding {
 		evidence: fmt.Sprintf("%d balai dialled it and did not find this node", a.Lost),
 		step:     fmt.Sprintf("Forward TCP port %s at the router to this machine, or have a balai that can be dialled carry for this one (its setting carry). If only the address is wrong, mend the setting advertise and restart the node.", a.port()),
 	}
+	if slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Older }) {
+		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or have the other balai upgraded: an earlier release carries for nobody.", a.port())
+	}
 	if len(a.Declined) > 0 {
 		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or telephone a balai that declined to carry for this one (its setting carry): %s.", a.port(), codeList(a.Declined))
 	}
@@ -98,7 +101,7 @@ func fewCarriers(f Facts, _ *History) []finding {
 	for _, p := range append([]Peer{{Code: f.Balai, Closed: f.Address.Closed, Carries: f.Address.Carries}}, f.Peers...) {
 		if p.Closed {
 			closed = append(closed, p.Code)
-		} else if p.Carries {
+		} else if p.Carries && (p.Code == f.Balai || !p.Silent(f)) {
 			carry = append(carry, p.Code)
 		}
 	}
@@ -119,7 +122,8 @@ var reachChecks = []check{
 		impact:   "Handoffs between the two balai wait; while that one leads, this node does not follow the ledger.",
 		step:     "Have that node upgraded, or forward the port of this node at the router.",
 		find: eachPeer(func(f Facts, p Peer) []finding {
-			return graveIf(p.Leads, findingIf(p.Older && f.Address.carried(),
+			mayLead := p.Leads || p.Voter && f.Group != nil && f.Group.Leader == "" // a leader that cannot reach this node never tells it
+			return graveIf(mayLead, findingIf(p.Older && f.Address.Closed,
 				fmt.Sprintf("%s cannot reach this node", p.Code), "its program is an earlier release, which knows no carriers"))
 		}),
 	},

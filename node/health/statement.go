@@ -143,12 +143,15 @@ func reported(f Facts, p Peer) (out []finding) {
 	return out
 }
 
+// ofTheFederation are the checks whose finding is the same thing at every node. A full disk is not.
+var ofTheFederation = []string{"quorum.lost", "quorum.thin", "group.leaderless", "group.elections", "time.ahead", "time.stuck"}
+
 // withoutEchoes drops what others report and this node finds itself. What several report
 // about a third balai stays once.
 func withoutEchoes(all []*fault) []*fault {
 	known := map[subject]bool{}
 	for _, x := range all {
-		known[subject{x.check.code, x.about}] = x.about != "" || x.worst() == Grave // a disk that is low here hides none that is all but full
+		known[subject{x.check.code, x.about}] = x.about != "" || slices.Contains(ofTheFederation, x.check.code) && x.worst() == Grave
 	}
 	return slices.DeleteFunc(all, func(x *fault) bool {
 		echo := known[x.repeats]

@@ -86,6 +86,7 @@ func TestWhatOthersReportIsToldOnce(t *testing.T) {
 			f.Peers[3].Said, f.Peers[4].Said = says("peer.odd", "BKS", "a"), says("peer.odd", "BKS", "a")
 		}, []string{"peer.ill"}},
 		"found here too": {func(f *health.Facts) { hush(f, "BKS"); f.Peers[4].Said = says("voter.silent", "BKS", "a") }, []string{"voter.silent"}},
+		"the same here":  {func(f *health.Facts) { faulty["disk.full"](f); f.Peers[4].Said = says("disk.full", "", "a") }, []string{"disk.full", "peer.ill"}},
 		"silent since":   {func(f *health.Facts) { hush(f, "LMP"); f.Peers[4].Said = says("disk.full", "", "a") }, []string{"peer.silent"}},
 	} {
 		f := well()
@@ -173,6 +174,11 @@ func TestHowANodeIsReached(t *testing.T) {
 	if c, _ = lasting(t, f, time.Hour); len(c.Reminders) > 0 || c.Worst() != health.Grave || c.Title != "MGL cannot reach this node" {
 		t.Errorf("three carry, and the leader is older: %s, %s, %v", c.Title, c.Worst(), titles(c.Reminders))
 	}
+	f.Group.Leader, f.Peers[0].Leads = "", false
+	if c, _ = lasting(t, f, time.Minute); c.Worst() != health.Grave || c.Title != "MGL cannot reach this node" {
+		t.Errorf("a voter is older, and no leader is known: %s, %s", c.Title, c.Worst())
+	}
+	f = well()
 	f.Address = &health.Address{At: "srk.test:7000", Closed: true, Lost: 2, Declined: []casework.BalaiCode{"GWA"}}
 	c, _ = lasting(t, f, time.Hour)
 	told(t, c.Ailments[0])

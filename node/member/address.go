@@ -204,10 +204,10 @@ func (c *Connection) settleAddress() bool {
 		return false
 	}
 	c.noteSurvey(t)
-	if len(t.Lost) == 0 && !reachesUs(t) {
-		return false // nobody could be asked
-	}
 	c.address.note(t.Lost)
+	if len(t.Lost) == 0 && !reachesUs(t) {
+		return false // nobody could be asked: it is the line, and not the router
+	}
 	if !c.way.failed || len(t.Lost) == 0 {
 		return true
 	}

@@ -71,8 +71,9 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 			Carries:   p.Carries,
 			Older:     p.Older,
 		}
-		if !p.Older { // a node that went back to an earlier release cannot take its word back
-			x.Said = said[p.ID]
+		// Both times are of its own clock. A node that went back to an earlier release cannot take its word back.
+		if s := said[p.ID]; s != nil && p.Signed.Sub(s.At) < 3*time.Hour {
+			x.Said = s
 		}
 		if !p.LastHeard.IsZero() {
 			x.Gossip = p.Quiet

@@ -265,7 +265,7 @@ func unanswered(inv rpc.Invitation, cause error) error {
 	case errors.As(cause, &proxy):
 		return casework.Unavailable.Because("the proxy %s refused to connect to %s (status %d); many allow port 443 only: ask for an invitation from a balai that listens there", proxy.Proxy, tried, proxy.Status)
 	}
-	return casework.Unavailable.Because("no node of the invitation answered at %s. Is it on, and does this line let that port out? If only 443 may go out, ask for an invitation from a balai that listens there; for a proxy set HTTPS_PROXY", tried)
+	return casework.Unavailable.Because("no node of the invitation answered at %s. Is it on, and does this line let that port out? If only 443 may go out, ask for an invitation from a balai that listens there; for a proxy add --dial-proxy", tried)
 }
 
 // Fingerprint covers all keys and the address of a newcomer.

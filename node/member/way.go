@@ -118,10 +118,16 @@ func (m *Member) HoldsNoCases(code casework.BalaiCode) bool {
 	return c != nil && c.gossip.Load().NoCases(string(code))
 }
 
-// RunsEarlierRelease reports whether the program of a member is of a release without statements.
+// RunsEarlierRelease reports whether a member has never stated how it is reached, as every later
+// release does at its start. That is known also while the member is off.
 func (m *Member) RunsEarlierRelease(code casework.BalaiCode) bool {
 	c := m.Connection()
-	return c != nil && c.peersByCode()[ledger.NodeID(code)].Older
+	if c == nil {
+		return false
+	}
+	_, member := c.port.Registry().Find(string(code))
+	stated := c.gossip.Load().Statements(federation.WayTopic)
+	return member && !slices.ContainsFunc(stated, func(e federation.Entry) bool { return e.Owner == string(code) })
 }
 
 // carriersToName are the members through which a newcomer reaches this node: its own carriers,
