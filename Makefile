@@ -54,7 +54,7 @@ bin/$(SUM)-$(SUM_VER):
 proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
 	$(MAKE) fuzz FUZZTIME=500x
 
-SWEEPS := ^(TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks)$$
+SWEEPS := ^(TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks|TestIllnessSpreadsAtTheCountrysPace)$$
 prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
 prove-races: export PROOF = 1
 prove-races:

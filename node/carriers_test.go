@@ -134,3 +134,24 @@ func TestALineThatLetsLittleOut(t *testing.T) {
 	handOver(c.Of("SRK"), c.Of("GWA"), c.Of("SRK").Open("Paimin", nil).ID)
 	c.Check()
 }
+
+// The only voter is lost for good, and the survivor that the officers choose cannot be dialled.
+func TestACarriedSurvivorRecoversTheFederation(t *testing.T) {
+	t.Parallel()
+	c := nodetest.StartWithSeats(t, 1, behindRouters("MGL"), "SRK", "MGL", "BTR")
+	srk, mgl, btr := c.Of("SRK"), c.Of("MGL"), c.Of("BTR")
+	waitCarriedBy(c, mgl, "MGL", "BTR", "SRK")
+	for _, b := range c.Balai {
+		b.WaitLevel()
+	}
+	srk.Stop()
+	mgl.Stop()
+	mgl.Recover()
+	mgl.Start()
+	c.WaitFor("BTR to hear of it", func() bool { return btr.Checkup().Has("ledger.superseded") })
+	btr.Stop()
+	btr.Rejoin()
+	btr.Start()
+	btr.WaitLevel()
+	handOver(btr, mgl, btr.Open("Paimin", nil).ID)
+}

@@ -12,6 +12,8 @@ import (
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/wait"
+	"serasi/replication"
 )
 
 // impatient makes a node report faults at once.
@@ -124,6 +126,13 @@ func TestWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 		t.Error("the carrier counts no bytes")
 	}
 
+	c.Cut("BKS")
+	c.WaitFor("advice that names the line, and not the router", func() bool {
+		found := bks.Checkup()
+		return found.Has("wan.cut") && !found.Has("address.lost")
+	})
+	c.Heal("BKS")
+
 	srk.Stop()
 	srk.Adjust(func(cfg *node.Config) { cfg.CarryPerDay = 1 })
 	srk.Start()
@@ -144,4 +153,38 @@ func TestALeaderThatTakesNothingIsGrave(t *testing.T) {
 	c.Heal("MGL")
 	mgl.WaitStage(h.ID, "offered")
 	c.WaitFor("MGL to say so no more", func() bool { return !mgl.Checkup().Has("group.unanswered") })
+}
+
+// Nothing is tuned here, so the log has the figure of deploy/guide/figures.md.
+func TestIllnessSpreadsAtTheCountrysPace(t *testing.T) {
+	t.Parallel()
+	if !wait.Proof() {
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
+	}
+	c := nodetest.Start(t, func(cfg *node.Config) { cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
+	for _, b := range c.Balai {
+		b.Stop()
+		b.Adjust(func(cfg *node.Config) {
+			cfg.Profile, cfg.Tuning.Raft, cfg.Tuning.GossipInterval, cfg.Tuning.RetryAtMost = replication.WAN, replication.Timing{}, 0, 0
+		})
+	}
+	for _, b := range c.Balai {
+		b.Start()
+	}
+	others := c.Balai[:3]
+	allSee := func(well bool) func() bool {
+		return func() bool {
+			return !slices.ContainsFunc(others, func(b *nodetest.Balai) bool {
+				found := b.Checkup()
+				return (contactOf(found, "BKS").Lamp == health.Healthy) != well || !well && !contactOf(found, "BKS").Astray
+			})
+		}
+	}
+	c.Leader()
+	c.WaitFor("BKS to be well", allSee(true))
+	c.Shut("BKS")
+	shut := time.Now()
+	c.Of("SRK").Offer(c.Of("SRK").Open("Paimin", nil).ID, "MGL", nil) // for BKS to miss
+	c.WaitFor("all others to find that BKS does not follow", allSee(false))
+	t.Logf("after %.0f s all others show that a balai which they still hear does not follow the ledger", time.Since(shut).Seconds())
 }

@@ -29,6 +29,8 @@ func TestRoutersNeedNoSetting(t *testing.T) {
 	w.join("MGL", w.office(letAllOut), "SRK", "carried")
 	w.join("GWA", w.office(letAllOut), "MGL", "carried") // a carried balai invites
 	w.workTogether("MGL", "GWA")
+	<-time.After(routerForgets + 10*time.Second) // whatever was silent meanwhile leads nowhere now
+	w.workTogether("MGL", "GWA")
 }
 
 // One office lets only port 443 out, and the other nothing but what its proxy fetches.
@@ -115,6 +117,7 @@ type internet struct {
 	t         *testing.T
 	bridge    namespace
 	addresses int // that were given out
+	journeys  int // that were begun
 	sites     map[string]site
 	officer   node.OfficerKey
 }
@@ -237,7 +240,10 @@ func (w *internet) server() site {
 	return site{host: ns}
 }
 
-const letAllOut = "accept"
+const (
+	letAllOut     = "accept"
+	routerForgets = time.Minute
+)
 
 // office is a machine behind a router that lets nobody in, and lets out what the rule says.
 // The router forgets a connection after a silent minute, and drops what belongs to none.
@@ -256,7 +262,7 @@ func (w *internet) office(rule string) site {
 			}
 		}' | nft -f -
 		cd /proc/sys/net; echo 1 >ipv4/ip_forward
-		echo 60 >netfilter/nf_conntrack_tcp_timeout_established; echo 0 >netfilter/nf_conntrack_tcp_loose`, s.host, rule)
+		echo %.0f >netfilter/nf_conntrack_tcp_timeout_established; echo 0 >netfilter/nf_conntrack_tcp_loose`, s.host, rule, routerForgets.Seconds())
 	w.sh(s.host, "ip link set lo up; ip address add 192.168.1.2/24 dev eth0; ip link set eth0 up; ip route add default via 192.168.1.1")
 	return s
 }
@@ -370,14 +376,15 @@ func (w *internet) workTogether(one, other string) {
 	w.t.Helper()
 	ctx, cancel := context.WithTimeout(w.t.Context(), 3*wait.Minute())
 	defer cancel()
-	for i, way := range [][2]string{{one, other}, {other, one}} {
+	for _, way := range [][2]string{{one, other}, {other, one}} {
 		from, to := way[0], way[1]
-		s, err := w.newSending(ctx, from, to, i)
+		w.journeys++
+		s, err := w.newSending(ctx, from, to, w.journeys)
 		w.must(err)
 		_, err = w.journey(ctx, s)
 		w.must(err)
 
-		need := "kursi roda dari " + from
+		need := fmt.Sprint("kursi roda ", w.journeys)
 		request, err := w.as(from, head).TakeDownPublicRequest(ctx, client.Submission{Need: need})
 		w.must(err)
 		_, err = w.as(from, head).PassPublicRequest(ctx, request.ID, 1, client.RequestPassing{To: to})
