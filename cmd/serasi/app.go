@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
@@ -97,13 +96,6 @@ func (a *app) t(id, en string) string {
 // code translates a coded value, such as offered, for people.
 func (a *app) code(word string) string { return node.Language(a.lang).Words(word) }
 
-// usageTemplate lists a switch as people type it; pflag would print --yes[=true|false].
-var usageTemplate = sync.OnceValue(func() string {
-	const values = "[=true|false]"
-	cobra.AddTemplateFunc("bareSwitches", strings.NewReplacer(values, strings.Repeat(" ", len(values))).Replace)
-	return strings.ReplaceAll(new(cobra.Command).UsageTemplate(), "FlagUsages |", "FlagUsages | bareSwitches |")
-})
-
 // root is the whole tree of commands.
 func (a *app) root() *cobra.Command {
 	root := &cobra.Command{
@@ -115,7 +107,7 @@ func (a *app) root() *cobra.Command {
 		SilenceErrors: true, SilenceUsage: true,
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return a.begin(cmd) },
 	}
-	root.SetUsageTemplate(usageTemplate())
+	root.SetUsageTemplate(a.usageTemplate())
 	root.SetOut(a.stdout)
 	root.SetErr(a.stderr)
 	f := root.PersistentFlags()
@@ -127,26 +119,46 @@ func (a *app) root() *cobra.Command {
 	f.BoolVar(&a.plain, "plain", false, a.t("tanpa warna, kolom dipisah tab", "no colour, columns separated by tabs"))
 	f.BoolVar(&a.noInput, "no-input", false, a.t("jangan pernah bertanya", "never ask"))
 	f.BoolVar(&a.yes, "yes", false, a.t("jawab ya untuk semua konfirmasi", "confirm everything"))
-	root.AddCommand(
-		a.offline(a.initVerb(), true), a.officerVerb(), a.recoveryVerb(), a.runVerb(), a.inviteVerb(),
-		a.offline(a.joinVerb(), true), a.approveVerb(), a.memberVerb(), a.federationVerb(), a.votersVerb(),
-		a.councilVerb(), a.switchVerb(), a.reassignVerb(), a.timeVerb(),
-		a.addressVerb(), a.keysVerb(), a.leaveVerb(), a.statusVerb(), a.doctorVerb(), a.supportVerb(),
-		a.teamVerb(), a.assistVerb(), a.dispatchVerb(), a.offlineVisitsVerb(), a.trainingVerb(),
-		a.firstAdminVerb(), a.signInVerb(), a.factorVerb(), a.tokenVerb(), a.userVerb(), a.secondVerb(),
-		a.requestVerb(), a.publicVerb(),
-		a.todayVerb(), a.counterVerb(), a.caseVerb(), a.familyVerb(), a.tripVerb(),
-		a.erasureVerb(), a.handoffVerb(), a.partnerVerb(), a.letterVerb(), a.outboxVerb(),
-		a.importVerb(), a.proposalVerb(), a.ownVerb(), a.ledgerVerb(), a.auditVerb(),
-		a.deviceVerb(), a.courseVerb(), a.siteVerb(), a.directoryVerb(), a.reportVerb(),
-		a.configVerb(), a.backupVerb(), a.offline(a.restoreVerb(), true),
-		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false),
-		a.demoVerb(), a.benchVerb(), a.versionVerb(),
-	)
+	a.addVerbs(root)
 	root.InitDefaultHelpFlag() // before a verb is looked for: --help takes no value
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return a.misused(cmd, err.Error()) })
 	a.explainArgErrors(root)
 	return root
+}
+
+// addVerbs adds every verb, under the heading by which the help lists it.
+func (a *app) addVerbs(root *cobra.Command) {
+	under := func(id, title string, verbs ...*cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: id, Title: title})
+		for _, verb := range verbs {
+			verb.GroupID = id
+		}
+		root.AddCommand(verbs...)
+	}
+	under("casework", a.t("Penanganan kasus:", "Casework:"),
+		a.signInVerb(), a.factorVerb(), a.todayVerb(), a.counterVerb(), a.requestVerb(),
+		a.caseVerb(), a.familyVerb(), a.teamVerb(), a.assistVerb(), a.tripVerb(),
+		a.handoffVerb(), a.directoryVerb(), a.partnerVerb(), a.letterVerb(), a.dispatchVerb(),
+		a.proposalVerb(), a.deviceVerb(), a.courseVerb(), a.siteVerb(), a.ownVerb(),
+		a.importVerb(), a.reportVerb(), a.auditVerb(), a.erasureVerb(),
+	)
+	under("node", a.t("Menjalankan simpul:", "Running a node:"),
+		a.offline(a.initVerb(), true), a.runVerb(), a.configVerb(), a.statusVerb(), a.outboxVerb(),
+		a.firstAdminVerb(), a.userVerb(), a.secondVerb(), a.tokenVerb(),
+		a.publicVerb(), a.offlineVisitsVerb(), a.trainingVerb(), a.recoveryVerb(), a.backupVerb(),
+	)
+	under("federation", a.t("Federasi:", "The federation:"),
+		a.inviteVerb(), a.offline(a.joinVerb(), true), a.approveVerb(), a.memberVerb(), a.leaveVerb(),
+		a.federationVerb(), a.officerVerb(), a.votersVerb(), a.councilVerb(), a.switchVerb(),
+		a.addressVerb(), a.keysVerb(), a.ledgerVerb(),
+	)
+	under("disasters", a.t("Gangguan dan pemulihan:", "Disasters and recovery:"),
+		a.doctorVerb(), a.supportVerb(), a.offline(a.restoreVerb(), true),
+		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false), a.reassignVerb(), a.timeVerb(),
+	)
+	under("program", a.t("Program ini:", "This program:"), a.demoVerb(), a.benchVerb(), a.versionVerb())
+	root.SetHelpCommandGroupID("program")
+	root.SetCompletionCommandGroupID("program")
 }
 
 // explainArgErrors makes each verb name its arguments when it gets the wrong number of them.

@@ -1,0 +1,73 @@
+package main
+
+import (
+	"bytes"
+	"io"
+	"strings"
+	"testing"
+)
+
+func helpOf(t *testing.T, args ...string) string {
+	t.Helper()
+	var out, said bytes.Buffer
+	if code := run(t.Context(), append(args, "--help"), strings.NewReader(""), &out, &said); code != exitGood {
+		t.Fatalf("%v: exit code %d: %s", args, code, &said)
+	}
+	return out.String()
+}
+
+// headingsOfVerbs reads from a help under which heading each first word of a line stands.
+func headingsOfVerbs(help string) map[string]string {
+	under, heading := map[string]string{}, ""
+	for line := range strings.Lines(help) {
+		if words := strings.Fields(line); strings.HasPrefix(line, "  ") && len(words) > 0 {
+			under[words[0]] = heading
+		} else {
+			heading = strings.TrimSpace(line)
+		}
+	}
+	return under
+}
+
+func TestEveryVerbIsInAGroup(t *testing.T) {
+	for lang, examples := range map[string]map[string]string{
+		"id": {"case": "Penanganan kasus:", "run": "Menjalankan simpul:", "invite": "Federasi:", "restore": "Gangguan dan pemulihan:"},
+		"en": {"case": "Casework:", "run": "Running a node:", "invite": "The federation:", "restore": "Disasters and recovery:"},
+	} {
+		under := headingsOfVerbs(helpOf(t, "--lang", lang))
+		for verb, want := range examples {
+			if under[verb] != want {
+				t.Errorf("%s: %s stands under %q, want %q", lang, verb, under[verb], want)
+			}
+		}
+		root := newApp([]string{"--lang", lang}, nil, io.Discard, io.Discard).root()
+		root.InitDefaultHelpCmd()
+		root.InitDefaultCompletionCmd()
+		groups := map[string]bool{}
+		for _, group := range root.Groups() {
+			groups[group.Title] = true
+		}
+		for _, verb := range root.Commands() {
+			if !groups[under[verb.Name()]] {
+				t.Errorf("%s: serasi %s is in no group of the help: add it in addVerbs", lang, verb.Name())
+			}
+		}
+	}
+}
+
+// The translation replaces cobra's own words, so it would end in silence if cobra changed them.
+func TestHelpIsIndonesianThroughout(t *testing.T) {
+	var id, en string
+	for _, verb := range [][]string{nil, {"case"}, {"doctor"}} {
+		id += helpOf(t, append(verb, "--lang", "id")...)
+		en += helpOf(t, append(verb, "--lang", "en")...)
+	}
+	for _, words := range []string{
+		"Usage:", "Aliases:", "Available Commands:", "Global Flags:", "\nFlags:", "[command]", "[flags]", "more information",
+		"Help about", "autocompletion", "help for", "(default ",
+	} {
+		if strings.Contains(id, words) || !strings.Contains(en, words) {
+			t.Errorf("%q must be in the English help, and only there", words)
+		}
+	}
+}
