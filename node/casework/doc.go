@@ -47,4 +47,26 @@
 //	ABH, NAPZA    secrecy groups, like HIV: children in contact with the law; drug abuse
 //	TPPO          the secrecy group for human trafficking and sexual violence
 //	UU, Permensos a law; a regulation of the Minister of Social Affairs
+//
+// # Words of two meanings
+//
+// The package tells which one is meant.
+//
+//	visit     web: one HTTP request. counter: somebody's call at the front desk. caseload: a
+//	          home visit, kept as a note. care: a contact in after-care. outreach: a kind of trip
+//	line      Line: an entry of the audit trail. In lists: a row. Between balai: the network;
+//	          in federation/link, the connection that a carried member holds open
+//	words     any text for people. Language.Words translates it; web/words is the pages' catalogue
+//	Card      the short form that a list shows: of a case (here), a form (forms), a letter
+//	          (letter), a partner's referral (district) or a request from home (request)
+//	Book      sheet: an uploaded workbook. once: the writes already done. words: one language
+//	Second    access: an act that a second person must confirm. SecondFactor is the
+//	          authenticator app, and has nothing to do with it
+//	Echo      waits: who has answered a question of this balai since the asker last looked
+//	Lamp      health: how a node is, in a word: healthy, not sure or cut off
+//	Ailment   health: one thing that is wrong with a node, never with a person; a "finding"
+//	Estate    membership: what the ledger says a balai answers for
+//	exchange  the package of imports and exports; what moves between balai is in handoff
+//	district  the package of referrals that partners send; the partners themselves are in partner
+//	request   the package of what people ask from home, not of HTTP; some files import it as asking
 package casework
