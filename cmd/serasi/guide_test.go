@@ -83,6 +83,25 @@ func TestEveryPrintedCommandExists(t *testing.T) {
 	}
 }
 
+// The guide's first command in a container makes a node. Here /data is a folder of the test.
+func TestTheGuidesContainerCommandMakesANode(t *testing.T) {
+	guide, err := os.ReadFile("../../deploy/guide/guide.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	m := regexp.MustCompile(`(?m)^docker compose .* run --rm srk (init .*)$`).FindSubmatch(guide)
+	if m == nil {
+		t.Fatal("the guide makes no node in a container")
+	}
+	inEmptyFolder(t)
+	line := strings.ReplaceAll(string(m[1]), "/data/", "")
+	args := strings.Fields(line + " --dir srk --listen 127.0.0.1:0 --people 127.0.0.1:0 --officer KEY --no-input")
+	var said bytes.Buffer
+	if code := run(t.Context(), args, strings.NewReader(""), &said, &said); code != exitGood {
+		t.Errorf("serasi %s: exit code %d: %s", m[1], code, &said)
+	}
+}
+
 // The two guides are one: the same commands in the same order, and every
 // setting is explained by a name that exists.
 func TestGuidesSayTheSame(t *testing.T) {

@@ -1,10 +1,8 @@
 # The five pilots as containers, each with its people on a network of its own;
 # only the ports between balai share one, as the internet would be. For trials:
-# the root keys lie in the volumes. Build the image first (Containerfile), then
-#   docker compose -f deploy/container/compose.yaml run --rm srk init --code SRK --zone WIB --key file:/data/root.key --rehearsal
-# and go on as the guide says, with "docker compose run --rm NAME" before each
-# command for a node that does not run, and "docker compose exec NAME /serasi"
-# for one that does.
+# the root keys lie in the volumes. Begin as the guide says under "Containers",
+# and go on with "docker compose run --rm NAME" before each command for a node
+# that does not run, and "docker compose exec NAME /serasi" for one that does.
 x-node: &node
   image: serasi
   restart: unless-stopped
