@@ -56,10 +56,11 @@ proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-pac
 
 SWEEPS := ^(TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks|TestIllnessSpreadsAtTheCountrysPace)$$
 prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
+## TestPromisedNamesStay only reads source, which takes minutes with the race detector.
 prove-races: export PROOF = 1
 prove-races:
-	CGO_ENABLED=1 $(SUMMED) "$(QUICK)" -- -race $(TESTFLAGS) -p 3
-	CGO_ENABLED=1 $(SUMMED) serasi/node -- -race $(TESTFLAGS) -parallel 3 -skip '$(SWEEPS)|^TestHistories$$'
+	CGO_ENABLED=1 $(SUMMED) "$(QUICK)" -- -race $(TESTFLAGS) -p 3 -skip '^TestPromisedNamesStay$$'
+	CGO_ENABLED=1 $(SUMMED) serasi/node -- -race $(TESTFLAGS) -timeout 30m -parallel 6 -skip '$(SWEEPS)|^TestHistories$$'
 
 ## prove-deaths: without the race detector, for they are many; node/handoff dies them with it
 prove-deaths: export PROOF = 1

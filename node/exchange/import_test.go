@@ -150,7 +150,8 @@ func (w *world) interrupted(u exchange.Upload, stops *int) exchange.Upload {
 		var all sync.WaitGroup
 		all.Go(func() { w.desk.Run(ctx) })
 		was := u.Version
-		for u.Version == was && u.Working() {
+		// A dry run begins anew after a stop, so the second must come to its end.
+		for u.Version == was && u.Working() || u.State == exchange.ImportChecking && *stops > 0 {
 			u, err = w.desk.Get(w.Context(), chief, u.ID, 20*time.Millisecond)
 			w.must(err)
 		}
