@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"errors"
 	"net/http"
 	"net/url"
@@ -27,8 +28,14 @@ func (v *visit) fail(err error) {
 		return
 	}
 	kind, _ := casework.Explain(err)
-	if errors.Is(err, v.ctx.Err()) && v.ctx.Err() != nil {
-		kind = casework.Unavailable
+	if over := v.ctx.Err(); over != nil {
+		if errors.Is(err, over) {
+			kind = casework.Unavailable
+		}
+		// Neither can a page be drawn when its time is over, nor what was typed be kept.
+		var cancel func()
+		v.ctx, cancel = context.WithTimeout(context.WithoutCancel(v.ctx), pageTime)
+		defer cancel()
 	}
 	status := kind.HTTPStatus()
 	if status == 0 {

@@ -1,0 +1,20 @@
+package web_test
+
+import (
+	"context"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+)
+
+func TestAPageThatRunsOutOfTimeSaysSo(t *testing.T) {
+	w := newWorld(t)
+	over, cancel := context.WithTimeout(t.Context(), 0)
+	defer cancel()
+	answer := httptest.NewRecorder()
+	w.srv.Config.Handler.ServeHTTP(answer, httptest.NewRequestWithContext(over, http.MethodGet, "/masuk", nil))
+	if answer.Code != http.StatusServiceUnavailable || !strings.Contains(answer.Body.String(), "Belum bisa sekarang") {
+		t.Errorf("%d: %s", answer.Code, answer.Body)
+	}
+}
