@@ -16,7 +16,7 @@ export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(B
 export CGO_ENABLED := 0
 INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 
-.PHONY: dist install release nfpm linter demo test proof prove-races prove-deaths prove-histories prove-doors prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
+.PHONY: dist install release nfpm linter demo test proof gate prove-races prove-deaths prove-histories prove-doors prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
 
 ## demo: five balai on this machine, invented people, a real handoff; stays up until Ctrl-C
 demo: build
@@ -49,10 +49,18 @@ bin/$(SUM)-$(SUM_VER):
 	$(INSTALL) gotest.tools/gotestsum@$(SUM_VER)
 	mv bin/$(SUM) $@
 
-## proof: what a change must pass before it lands, after lint and test: deploy/guide/testing.md
-## says what each part proves. PROOF=1 tells a test to look as widely as it can.
+## proof: all that can be proved, before a release: deploy/guide/testing.md says what each part
+## proves. PROOF=1 tells a test to look as widely as it can.
 proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
 	$(MAKE) fuzz FUZZTIME=500x
+
+## gate: the part of the proof that every change must pass after lint and test, chosen so that
+## two slow cores do all three in 45 minutes
+GATE_DOORS := ^(TestReleasesSideBySide|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$
+GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff
+gate: prove-deaths prove-histories
+	@PROOF=1 $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '$(GATE_DOORS)'; code=$$?; $(UNTRIED); exit $$code
+	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
 
 SWEEPS := ^(TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks|TestIllnessSpreadsAtTheCountrysPace)$$
 prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
@@ -72,10 +80,11 @@ SEEDS ?= 980024787 4 5
 prove-histories:
 	SEED='$(SEEDS)' HISTORY=0s $(SUMMED) serasi/node -- $(TESTFLAGS) -run '^TestHistories$$'
 
-## prove-doors: other programs do most of the work here: a browser, nodes, a Debian
+## prove-doors: other programs do most of the work here: a browser, nodes, a Debian. Side by
+## side they would starve each other.
 prove-doors: export PROOF = 1
 prove-doors:
-	@$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; code=$$?; $(UNTRIED); $(CRASHES); exit $$code
+	@$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -timeout 40m -p 1; code=$$?; $(UNTRIED); $(CRASHES); exit $$code
 
 DAYS ?= 2026-12-31T23:50+07:00 2028-02-29
 prove-days:
