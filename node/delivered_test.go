@@ -347,3 +347,28 @@ func TestAStartInTheWrongYearDestroysNothing(t *testing.T) {
 	p.srk.SetClock(0)
 	p.shows(p.srk, trip, "90 cm taken", "tenda A SRK")
 }
+
+// The letter was sealed to a key that is lost with the disk, so the note has no place until the file is back.
+func TestANoteWaitsForItsFile(t *testing.T) {
+	t.Parallel()
+	p := newPostRound(t)
+	saved := p.mgl.Backup()
+	restore := func() {
+		p.mgl.Stop()
+		p.mgl.Restore(saved)
+		p.mgl.Start()
+	}
+	restore() // draws a sealing key that the backup lacks
+	p.mgl.WaitLevel()
+	p.srk.WaitLevel()
+	h := p.offer()
+	p.note(h, "satu")
+	p.mgl.Act(h, "accept", nil)
+	p.mgl.WaitPacket(h)
+	p.mgl.Act(h, "receive", nil)
+	p.srk.WaitStage(h, "received")
+	restore()
+	p.mgl.At("fetch.unpacked", func() { <-time.After(3 * time.Second) }) // the note is quicker
+	p.mgl.WaitLevel()
+	p.WaitFor("the note", func() bool { return len(p.mgl.Handoff(h).Notes) == 1 })
+}

@@ -230,8 +230,12 @@ func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m noteM
 			return err
 		}
 	}
-	if p, err := loadCorrespondence(tx, rec); err != nil || p.indexOf(from, m) >= 0 {
+	p, err := loadCorrespondence(tx, rec)
+	if err != nil || p.indexOf(from, m) >= 0 {
 		return err
+	}
+	if !rec.Erased && !rec.keepsNotes(p) && (svc.restored.Load() || rec.wantsPacket() || !rec.ended()) {
+		return casework.Unavailable.Because("there is no such handoff") // its letter was lost with a disk, and its file may still come
 	}
 	if m.At.After(now) || m.At.Before(rec.Created) {
 		m.At = now
