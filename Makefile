@@ -37,11 +37,12 @@ CRASHES  = echo "tests that needed a new browser after a crash: $$(grep -c 'the 
 ## To cache a result, go would log and examine each file that hundreds of nodes open.
 TESTFLAGS := -vet=off -count=1 -timeout 20m
 DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
-QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node $(DOORS)))
+LEAKS   := serasi/node/leaktest
+QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node $(LEAKS) $(DOORS)))
 ## The quick packages run one by one beside the whole nodes, the longest first. The doors
 ## come afterwards: their many processes would starve the one that holds all whole nodes.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(SUMMED) "serasi/node serasi/replication $(QUICK)" -- $(TESTFLAGS) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	@$(SUMMED) "serasi/node serasi/replication $(LEAKS) $(QUICK)" -- $(TESTFLAGS) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
 	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):
@@ -74,6 +75,7 @@ prove-races:
 prove-deaths: export PROOF = 1
 prove-deaths:
 	$(SUMMED) serasi/node -- $(TESTFLAGS) -parallel 4 -run '$(SWEEPS)'
+	$(SUMMED) $(LEAKS) -- $(TESTFLAGS)
 
 ## prove-histories: whole random histories with five, three and one voter, side by side
 SEEDS ?= 980024787 4 5

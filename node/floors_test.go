@@ -37,6 +37,7 @@ var floors = map[string][]string{
 	"node/web/gen/outline":    {},
 	"node/exchange/sheet":     {},
 	"node/e2e":                {},
+	"node/leaktest":           {},
 	"node/client":             {},
 	"node/health":             {"node/casework"},
 	"node/settings":           {"node/casework"},
