@@ -15,10 +15,10 @@ func TestNoMarkerGetsOut(t *testing.T) {
 		for turn, withNIK := range []bool{false, true} {
 			if proof() || i%2 == turn {
 				w.bring(f, withNIK)
+				w.stopIfFailed()
 			}
 		}
 	}
-	w.stopIfFailed()
 
 	// What the erasure and the new secrecy take off the lists is looked up before, and asked for all the same.
 	here, there := w.staffAtlas(), w.staffAtlas()
@@ -41,6 +41,7 @@ func TestNoMarkerGetsOut(t *testing.T) {
 	w.explore(srk, here)
 	now.readAll(append(w.readers[home], w.dismissed), here)
 	now.readAtPublicPort(srk)
+	now.showCodes(srk)
 	now.undoHelp(w.reader("supervisor"))
 	w.readWithGrant(here)
 

@@ -111,7 +111,8 @@ func (r round) open(by *account, a *atlas, at address) (got answer) {
 var nearTheCases = patternsOf("worker*, supervisor*, head*, desk*, dpo*, auditor*")
 
 // hasTurn shares out the addresses, by nothing that differs from run to run. PROOF=1 only adds to a
-// reader's share: every list, and for a role near the cases the single things of every fate, with or without NIK.
+// reader's share. Then every role opens every list and all of one secret person, and a role near the
+// cases the single things of every fate, with or without NIK.
 func hasTurn(by *account, at address) bool {
 	near, wholeList, ofAFate := nearTheCases.match(by.name), at.isList() && at.isPlain(), at.of != nil && at.of.fate != nil
 	key := by.name + at.route
@@ -137,8 +138,10 @@ func hasTurn(by *account, at address) bool {
 		return false
 	case near && ofAFate:
 		return byLot("NIK "+key+at.of.fate.name, 2) == (at.of.knows["nik"] == "")
+	case ofAFate:
+		return at.of.fate.name == "secret" && at.of.knows["nik"] != ""
 	}
-	return near || wholeList || byLot(lot, 8)
+	return near || wholeList || !at.isList() || byLot(lot, 8)
 }
 
 var aDayWithin = regexp.MustCompile(`\d{4}[-\d]*`)
@@ -245,7 +248,7 @@ func (r round) undoHelp(by *account) {
 	}
 }
 
-// readAtPublicPort lets a stranger, a partner's agent and whoever holds a code read there.
+// readAtPublicPort lets a stranger and a partner's agent read there.
 func (r round) readAtPublicPort(b *nodetest.Balai) {
 	w, agent := r.w, r.w.writers["partner"]
 	for _, by := range []*account{visitor(w.t, "stranger@public", b, agent.origin), agent} {
@@ -257,8 +260,14 @@ func (r round) readAtPublicPort(b *nodetest.Balai) {
 			r.open(by, a, a.addresses[i])
 		}
 	}
+}
+
+// showCodes has whoever holds a code of a person show it at the public port. That port slows
+// down who shows many, so each is shown once.
+func (r round) showCodes(b *nodetest.Balai) {
+	w := r.w
 	for _, p := range w.people {
-		holder := visitor(w.t, "code@public", b, agent.origin)
+		holder := visitor(w.t, "code@public", b, w.writers["partner"].origin)
 		for _, code := range p.codes {
 			r.note(holder, "/status", holder.submit("/status", url.Values{"code": {code}}))
 			r.note(holder, "/status", holder.get("/status"))

@@ -77,6 +77,7 @@ func newWorld(t *testing.T) *world {
 	w.common.knows["dismissed"] = string(w.cluster.Of(home).Hire("dismissed", casework.Supervisor))
 	w.dismissed = signIn(t, "dismissed", w.cluster.Of(home), "dismissed")
 	w.tell(w.common, "the balai")
+	w.stopIfFailed()
 	w.writers["partner"] = visitor(t, "partner@public", w.cluster.Of(home), w.cluster.Of(home).PublicURL())
 	w.writers["partner"].submit("/meja/awal", url.Values{"link": {w.common.knows["link"]}, "password": {nodetest.Password}, "again": {nodetest.Password}})
 	return w
