@@ -72,7 +72,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 			Older:     p.Older,
 		}
 		// Both times are of its own clock. A node that went back to an earlier release cannot take its word back.
-		if s := said[p.ID]; s != nil && p.Signed.Sub(s.At) < 3*time.Hour {
+		if s := said[p.ID]; s != nil && casework.Since(p.Signed, s.At) < 3*time.Hour {
 			x.Said = s
 		}
 		if !p.LastHeard.IsZero() {

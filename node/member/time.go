@@ -54,7 +54,7 @@ func (m *Member) LedgerTime(ctx context.Context, by casework.Actor) (membership.
 // single clock moves. Only then may anything be destroyed for its age.
 func (m *Member) LedgerBearsClockOut() bool {
 	c := m.Connection()
-	return c != nil && m.clock().Sub(c.ledger.Status().Time.Time()) < 24*time.Hour
+	return c != nil && casework.Since(m.clock(), c.ledger.Status().Time.Time()) < 24*time.Hour
 }
 
 func (c *Connection) ledgerTime() membership.LedgerTime {
