@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -175,7 +176,12 @@ func (b *Balai) Case(id casework.CaseID) (caseload.Overview, error) {
 // Offer offers a case to another balai. more is nil, a client.Terms or a map, as for Open.
 func (b *Balai) Offer(id casework.CaseID, to string, more any) referral.Handoff {
 	b.c.T.Helper()
-	h, err := b.TryOffer(id, to, more)
+	var h referral.Handoff
+	var err error
+	b.c.WaitFor("a file that stays as it was packed", func() bool { // letters and late words follow a case that has just come
+		h, err = b.TryOffer(id, to, more)
+		return err == nil || !strings.Contains(err.Error(), "offer it again")
+	})
 	if err != nil {
 		b.c.T.Fatalf("%s offers to %s: %v", b.Code, to, err)
 	}
