@@ -167,12 +167,9 @@ func TestARebuiltLedgerIsSyncedOnTheWay(t *testing.T) {
 	}, five[:3]...)
 	g.close("CCC")
 	n := g.leader()
-	var all sync.WaitGroup
-	for range 100 {
-		p := g.fed.offer(t, n.conf.Self, "CCC", 64<<10)
-		all.Go(func() { g.settle(n, p) })
+	for range 100 { // one by one: on a slow machine megabytes at once outlast a call, and are all sent again
+		g.settle(n, g.fed.offer(t, n.conf.Self, "CCC", 64<<10))
 	}
-	all.Wait()
 	wait.For(t, "a snapshot", func() bool { return n.Status().SnapshotIndex > 80 })
 	g.open("CCC")
 	g.settled(101)
