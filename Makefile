@@ -38,11 +38,11 @@ CRASHES  = echo "tests that needed a new browser after a crash: $$(grep -c 'the 
 TESTFLAGS := -vet=off -count=1 -timeout 20m
 DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
 LEAKS   := serasi/node/leaktest
-QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node $(LEAKS) $(DOORS)))
+QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest $(LEAKS) $(DOORS)))
 ## The quick packages run one by one beside the whole nodes, the longest first. The doors
 ## come afterwards: their many processes would starve the one that holds all whole nodes.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(SUMMED) "serasi/node serasi/replication $(LEAKS) $(QUICK)" -- $(TESTFLAGS) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	@$(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(QUICK)" -- $(TESTFLAGS) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
 	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):
@@ -69,18 +69,18 @@ prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SU
 prove-races: export PROOF = 1
 prove-races:
 	CGO_ENABLED=1 $(SUMMED) "$(QUICK)" -- -race $(TESTFLAGS) -p 3 -skip '^TestPromisedNamesStay$$'
-	CGO_ENABLED=1 $(SUMMED) serasi/node -- -race $(TESTFLAGS) -timeout 30m -parallel 6 -skip '$(SWEEPS)|^TestHistories$$'
+	CGO_ENABLED=1 $(SUMMED) serasi/node/wholetest -- -race $(TESTFLAGS) -timeout 30m -parallel 6 -skip '$(SWEEPS)|^TestHistories$$'
 
 ## prove-deaths: without the race detector, for they are many; node/handoff dies them with it
 prove-deaths: export PROOF = 1
 prove-deaths:
-	$(SUMMED) serasi/node -- $(TESTFLAGS) -parallel 4 -run '$(SWEEPS)'
+	$(SUMMED) serasi/node/wholetest -- $(TESTFLAGS) -parallel 4 -run '$(SWEEPS)'
 	$(SUMMED) $(LEAKS) -- $(TESTFLAGS)
 
 ## prove-histories: whole random histories with five, three and one voter, side by side
 SEEDS ?= 980024787 4 5
 prove-histories:
-	SEED='$(SEEDS)' HISTORY=0s $(SUMMED) serasi/node -- $(TESTFLAGS) -run '^TestHistories$$'
+	SEED='$(SEEDS)' HISTORY=0s $(SUMMED) serasi/node/wholetest -- $(TESTFLAGS) -run '^TestHistories$$'
 
 ## prove-doors: other programs do most of the work here: a browser, nodes, a Debian. Side by
 ## side they would starve each other.
@@ -148,7 +148,7 @@ bin/$(LINT)-$(LINT_VER):
 ## repeats one
 HISTORY ?= 1h
 histories:
-	HISTORY=$(HISTORY) $(GO) test -count 1 -timeout 25h -v -run '^TestHistories$$' ./node
+	HISTORY=$(HISTORY) $(GO) test -count 1 -timeout 25h -v -run '^TestHistories$$' ./node/wholetest
 
 ## fuzz: every fuzz target for FUZZTIME each; a package is linked once for all its targets
 FUZZTIME ?= 10s

@@ -1,0 +1,79 @@
+package wholetest_test
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	"serasi/node"
+	"serasi/node/nodetest"
+	"serasi/node/nodetest/wait"
+)
+
+// A machine is put back to a day before its balai had a new key. It notices that the
+// others use a key that it does not have, and makes another.
+func TestPutBackBeforeANewKey(t *testing.T) {
+	t.Parallel()
+	wait.SideBySide(t, []string{"seal", "sign", "tls"}, func(t *testing.T, use string) {
+		c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+		srk, gwa := c.Of("SRK"), c.Of("GWA")
+		gwa.Stop()
+		before := gwa.Image()
+		gwa.Start()
+		gwa.WaitLevel()
+		gwa.Must("admin", http.MethodPost, "/membership/keys", map[string]any{"use": use}, nil)
+		if use != "seal" {
+			c.WaitFor("it to open again with its new key", func() bool { return c.Revive() > 0 })
+		}
+		given(c, srk, gwa, srk.Open("Dengan kunci baru", nil).ID)
+		gwa.Stop()
+		gwa.PutBack(before)
+		if gwa.TryStart() != nil {
+			gwa.Rejoin()
+		}
+		gwa.Start()
+		c.WaitFor("it to be level again", func() bool { c.Revive(); return status(t, gwa).Ready })
+		if use == "sign" { // which only officers can put right
+			c.WaitFor("it to say so", func() bool { return gwa.Checkup().Has("member.out") })
+			gwa.Stop()
+			gwa.Readmit(srk)
+			gwa.WaitLevel()
+		}
+		given(c, srk, gwa, srk.Open("Sesudah kembali ke hari lama", nil).ID)
+		c.WaitLate()
+		c.Check()
+	})
+}
+
+// A machine that is cut off is put back to a day before its balai rejoined. When the line
+// returns, the node learns that the others no longer accept it, and says what to do.
+func TestPutBackBeforeItBeganAnew(t *testing.T) {
+	t.Parallel()
+	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+	srk, gwa := c.Of("SRK"), c.Of("GWA")
+	gwa.Stop()
+	before := gwa.Image()
+	gwa.Rejoin()
+	gwa.Start()
+	gwa.WaitLevel()
+	given(c, srk, gwa, srk.Open("Sesudah mulai lagi", nil).ID)
+	gwa.Stop()
+	gwa.PutBack(before)
+	// The leader's entries must be able to arrive before the first round of housekeeping.
+	var usual time.Duration
+	gwa.Adjust(func(cfg *node.Config) {
+		usual, cfg.Tuning.Raft.Housekeeping = cfg.Tuning.Raft.Housekeeping, 3*time.Second
+	})
+	c.Cut("GWA")
+	gwa.Start()
+	c.Heal("GWA")
+	c.WaitFor("it to say that it comes from an earlier day", func() bool { return gwa.Checkup().Has("ledger.replaced") })
+	gwa.Stop()
+	gwa.Adjust(func(cfg *node.Config) { cfg.Tuning.Raft.Housekeeping = usual })
+	gwa.Rejoin()
+	gwa.Start()
+	gwa.WaitLevel()
+	given(c, srk, gwa, srk.Open("Sesudah kembali ke hari lama", nil).ID)
+	c.WaitLate()
+	c.Check()
+}

@@ -1,0 +1,262 @@
+package wholetest_test
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/client"
+	"serasi/node/nodetest"
+)
+
+// A sweptDoor is one page or call of the staff's port.
+type sweptDoor struct {
+	method, path, body string
+	rights             []string // one of them opens it; "" stands for everybody with an account
+	public             bool
+}
+
+var (
+	pageDeclaration = regexp.MustCompile(`s\.(page|open|upload)\("(\w+) (/[^"]*)", (?:\(\*visit\)\.|func.* return v\.)(\w+)`)
+	pathPart        = regexp.MustCompile(`\{\w+\}`)
+)
+
+func (d sweptDoor) address(caseID string) string {
+	month := time.Now().Format("2006-01")
+	fill := strings.NewReplacer("{id}", caseID, "{case}", caseID, "{$}", "", "{month}", month, "{bulan}", month, "{balai}", "SRK")
+	return pathPart.ReplaceAllString(fill.Replace(d.path), nobody)
+}
+
+// pageDoors reads the routes from the source. A page needs the rights of the calls that do the same.
+func pageDoors(t *testing.T) (doors []sweptDoor) {
+	calls := callRights(t)
+	files, _ := filepath.Glob(filepath.Join("..", "web", "*.go")) // the pattern is well formed
+	for _, file := range files {
+		src, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range pageDeclaration.FindAllStringSubmatch(string(src), -1) {
+			d := sweptDoor{method: m[2], path: m[3], public: m[1] == "open"}
+			for _, call := range strings.Fields(programs[m[4]]) {
+				d.rights = append(d.rights, calls[call]...)
+			}
+			if strings.HasPrefix(programs[m[4]], "- ") { // an empty form
+				d.rights = []string{""}
+			}
+			doors = append(doors, d)
+		}
+	}
+	return doors
+}
+
+// linkedDoors finds the pages of a case whose routes the source puts together from parts.
+func (w *bench) linkedDoors(reader *person, id string, known []sweptDoor) (doors []sweptDoor) {
+	link := regexp.MustCompile(`"/kasus/` + id + `(/[a-z/-]+)"`)
+	for queue := []string{""}; len(queue) > 0; queue = queue[1:] {
+		_, text := w.send(reader, reader.browser, "", http.MethodGet, "/kasus/"+id+queue[0], "", "")
+		for _, m := range link.FindAllStringSubmatch(text, -1) {
+			path := "/kasus/{id}" + m[1]
+			if !slices.ContainsFunc(slices.Concat(known, doors), func(d sweptDoor) bool { return d.path == path }) {
+				doors = append(doors, sweptDoor{method: "GET", path: path}, sweptDoor{method: "POST", path: path})
+				queue = append(queue, m[1])
+			}
+		}
+	}
+	return doors
+}
+
+type bodySchema struct {
+	Ref        string `json:"$ref"`
+	Type       any
+	Format     string
+	Enum       []any
+	Required   []string
+	Properties map[string]bodySchema
+}
+
+// least is the smallest value of the right shape, so that a request gets as far as its use case.
+func (s bodySchema) least(all map[string]bodySchema) any {
+	switch {
+	case s.Ref != "":
+		return all[filepath.Base(s.Ref)].least(all)
+	case len(s.Enum) > 0:
+		return s.Enum[0]
+	case s.Format == "date-time":
+		return time.Now()
+	case s.Type == "string":
+		return nobody
+	case s.Type == "boolean":
+		return true
+	case s.Type == "integer":
+		return 1
+	case s.Type != "object":
+		return []any{}
+	}
+	fields := map[string]any{}
+	for _, name := range s.Required {
+		fields[name] = s.Properties[name].least(all)
+	}
+	return fields
+}
+
+func (w *bench) callDoors() (doors []sweptDoor) {
+	var document struct {
+		Components struct{ Schemas map[string]bodySchema }
+		Paths      map[string]map[string]struct {
+			Rights      []string `json:"x-right"`
+			Security    []map[string]any
+			RequestBody struct {
+				Content map[string]struct{ Schema bodySchema }
+			}
+		}
+	}
+	if err := json.Unmarshal(w.b.Page("/api/v1/openapi.json"), &document); err != nil {
+		w.t.Fatal(err)
+	}
+	for _, path := range slices.Sorted(maps.Keys(document.Paths)) {
+		for _, method := range slices.Sorted(maps.Keys(document.Paths[path])) {
+			op := document.Paths[path][method]
+			d := sweptDoor{method: strings.ToUpper(method), path: path, rights: op.Rights}
+			d.public = len(op.Security) == 0 && slices.Contains(op.Rights, "") ||
+				path == "/metrics" // open to the machine itself, where this test runs
+			if content, found := op.RequestBody.Content["application/json"]; found {
+				body, _ := json.Marshal(content.Schema.least(document.Components.Schemas)) // plain values
+				d.body = string(body)
+			}
+			doors = append(doors, d)
+		}
+	}
+	return doors
+}
+
+// Somebody without an account, a partner and each profession try every page and call, on a case that they
+// help with and on another. Without PROOF=1 they take the doors by turns.
+func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
+	t.Parallel()
+	c := nodetest.Start(t, nil, "SRK")
+	b := c.Of("SRK")
+	w := &bench{t: t, b: b, truth: truthOf(t)}
+	cases := map[access.Relation]casework.CaseID{}
+	for relation, name := range map[access.Relation]string{access.InTeam: "Paimin", access.SameBalai: "Wagiman " + unseenWord} {
+		id := b.Open(name, map[string]any{"need": unseenWord}).ID
+		b.Note(id, "progress", unseenWord)
+		b.Document(id, "medical", unseenWord, unseenWord)
+		b.Claim(id, casework.ClaimMother, unseenWord, casework.Stated, "")
+		cases[relation] = id
+	}
+	people := []*person{{role: "stranger", browser: &http.Client{}}, w.enterAsPartner()}
+	for _, role := range access.Roles[slices.Index(access.Roles, access.Psychologist):] {
+		member := access.NewTeamMember{User: b.Hire(string(role), role), As: string(role)}
+		if role == access.Secretariat {
+			member.As = "pekerja sosial" // a supervisor's mistake opens nothing
+		}
+		b.Must("head", http.MethodPost, "/cases/"+string(cases[access.InTeam])+"/team", member, nil)
+		people = append(people, w.enter(string(role), role, ""))
+	}
+	doors := slices.Concat(w.callDoors(), pageDoors(t))
+	doors = append(doors, w.linkedDoors(w.enter("worker", casework.Worker, ""), string(cases[access.InTeam]), doors)...)
+	statuses := map[int]int{}
+	for i, p := range people {
+		p.browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+		for n, d := range doors {
+			signsOut := d.method == http.MethodPost && slices.Contains([]string{"/keluar", "/akun/sesi", "/layar"}, d.path)
+			for relation, id := range cases {
+				if !signsOut && (os.Getenv("PROOF") != "" || n%len(people) == i) {
+					statuses[w.sweep(p, d, relation, string(id))]++
+				}
+			}
+		}
+		if status, _ := w.send(p, p.browser, "", http.MethodGet, "/", "", ""); p.sure != "" && status != http.StatusOK {
+			t.Errorf("the %s gets %d for the first page, so the refusals prove nothing", p.role, status)
+		}
+	}
+	if t.Logf("%d doors; answers by status: %v", len(doors), statuses); len(doors) < 500 || statuses[403] < 2*(statuses[400]+statuses[422]) {
+		t.Error("too few requests got as far as the permission table")
+	}
+	w.trailAgreesWithTable(people)
+	c.Check()
+}
+
+// unseenWord stands in all that no profession may see.
+const unseenWord = "Terlarangsekali"
+
+func (w *bench) tableLets(role casework.Role, relation access.Relation, act string) bool {
+	return w.truth[act+"|"+string(relation)+"|true|"+string(role)]
+}
+
+func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id string) int {
+	w.t.Helper()
+	if !strings.Contains(d.path, "{id}") {
+		relation = access.InTeam // lists show the cases that one helps with
+	}
+	may := d.public || p.sure != "" && slices.ContainsFunc(d.rights, func(act string) bool {
+		return act == "" || w.tableLets(p.role, relation, act)
+	})
+	sender, media := p.browser, "application/x-www-form-urlencoded"
+	if strings.HasPrefix(d.path, "/api/") {
+		sender, media = http.DefaultClient, "application/json" // REST refuses cookies
+	}
+	status, text := w.send(p, sender, cmp.Or(p.sure, p.plain), d.method, d.address(id), d.body, media)
+	knowsPaimin := w.tableLets(p.role, access.InTeam, string(access.Assist))
+	leaks := strings.Contains(text, unseenWord) || !knowsPaimin && strings.Contains(text, "Paimin")
+	if leaks || !may && status < 300 || status == http.StatusInternalServerError {
+		w.t.Errorf("%s %s by the %s: status %d; the table lets them: %v; leaks: %v", d.method, d.path, p.role, status, may, leaks)
+	}
+	return status
+}
+
+// trailAgreesWithTable finds what was done although its answer, a redirect, did not say so.
+func (w *bench) trailAgreesWithTable(people []*person) {
+	acts := meanings(w.t)
+	for query := ""; ; {
+		var page casework.Page[casework.Line]
+		w.b.Must("dpo", http.MethodGet, "/audit?limit=100"+query, nil, &page)
+		for _, line := range page.Items {
+			swept := slices.ContainsFunc(people, func(p *person) bool { return p.role == line.Role })
+			// Whoever sees a list may take it away without names; the trail calls that an export too.
+			takeAway := line.Act == string(casework.Export) && strings.HasPrefix(line.What, "list ")
+			ownDay := line.What == "errands" // recorded as "find" for every role
+			if swept && !takeAway && !ownDay && line.Outcome == casework.Done && acts[line.Act] != "" && !w.tableLets(line.Role, access.InTeam, line.Act) {
+				w.t.Errorf("the %s did %q (%s)", line.Role, line.Act, line.What)
+			}
+		}
+		if query = "&cursor=" + page.Next; page.Next == "" {
+			return
+		}
+	}
+}
+
+// enterAsPartner signs an agent in at the public port, and has them present that session at the
+// staff's port: as their own cookie, as the staff's cookie, and as a token.
+func (w *bench) enterAsPartner() *person {
+	var account client.PartnerAccount
+	public := w.b.PublicURL()
+	w.b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "Puskesos Contoh", "kind": "puskesos"}, nil)
+	owner := client.NewPartnerAccount{Login: "endah", Name: "Endah", Role: "manajer"}
+	w.b.Must("head", http.MethodPost, "/partners/M00001/accounts", owner, &account)
+	p := &person{role: "partner", browser: &http.Client{Jar: fresh(w.t)}}
+	form := url.Values{"link": {account.Link.Code}, "password": {nodetest.Password}, "again": {nodetest.Password}}
+	answer, err := p.browser.PostForm(public+"/meja/awal", form)
+	if err != nil || answer.Body.Close() != nil || answer.Request.URL.Path != "/meja" {
+		w.t.Fatalf("the partner is not signed in: %v, %v", answer, err)
+	}
+	session, err := answer.Request.Cookie("serasi-SRK-mitra")
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	p.plain = session.Value
+	p.browser.Jar.SetCookies(answer.Request.URL, []*http.Cookie{{Name: "serasi-SRK", Value: session.Value, Path: "/"}})
+	return p
+}
