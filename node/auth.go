@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/port"
 )
 
 // auth adapts the accounts to REST. It adds the status token, calls that carry a
@@ -17,7 +18,7 @@ type auth struct {
 	*access.Accounts
 	folder *folder.Folder
 	meter  *health.Meter
-	people *peoplePort
+	people *port.Staff
 }
 
 func (a auth) Authenticate(ctx context.Context, bearer string) (casework.Actor, error) {
@@ -93,11 +94,11 @@ func (a auth) FirstLink(ctx context.Context, token string) (access.AccountLink, 
 	if !a.folder.IsToken(token) { // whoever may read the folder may make the first account
 		return access.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")
 	}
-	return a.people.addressed(a.Accounts.FirstLink(ctx))
+	return a.people.Addressed(a.Accounts.FirstLink(ctx))
 }
 
 func (a auth) LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (access.AccountLink, error) {
-	return a.people.addressed(a.Accounts.LinkFor(ctx, by, id))
+	return a.people.Addressed(a.Accounts.LinkFor(ctx, by, id))
 }
 
 func (a auth) ClaimLink(

@@ -5,15 +5,18 @@ import (
 	"fmt"
 	"io"
 
+	"serasi/node/backup"
 	"serasi/node/bench"
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/member"
+	"serasi/node/monitor"
+	"serasi/node/store"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
 
-// The commands on a stopped node. Package member carries them out.
+// The commands on a stopped node. Packages member, backup and monitor carry them out.
 
 // Init makes the data folder of the first node of a new federation: its keys,
 // the charter, the first lines of the ledger. The error is Conflict if the
@@ -57,6 +60,29 @@ func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery, invita
 func Move(ctx context.Context, cfg Config, backup io.Reader, recovery, invitation string) (Made, error) {
 	return member.Move(ctx, cfg, backup, recovery, invitation)
 }
+
+// Backups lists the backups that the node in dir keeps, the newest first.
+func Backups(dir string) ([]KeptBackup, error) { return backup.List(dir) }
+
+// TestBackup restores a backup into a scratch folder beside it, opens every row and file of it, and
+// throws it away. The error is Invalid if the file does not restore with that recovery key.
+func TestBackup(ctx context.Context, cfg Config, path, recovery string) (KeptBackup, error) {
+	return backup.Try(ctx, cfg, path, recovery)
+}
+
+// NewRecoveryKey draws the key that opens backups: the recipient they are made
+// for, and the identity that belongs on paper in the safe.
+func NewRecoveryKey() (recipient, identity string, err error) { return store.RecoveryKey() }
+
+// RecoveryRecipient returns the recipient of a recovery key, whichever half is given.
+func RecoveryRecipient(key string) (string, error) { return store.RecipientOf(key) }
+
+// KeyFingerprint tells recovery keys apart for people: it is made of the public half.
+func KeyFingerprint(recipient string) string { return backup.KeyFingerprint(recipient) }
+
+// Diagnose examines the folder and the machine of a node that does not answer, and starts nothing.
+// wrong says why the settings were refused, if they were.
+func Diagnose(cfg Config, wrong string) Checkup { return monitor.Diagnose(cfg, wrong) }
 
 // PlanReturn looks at the node in cfg.Dir, which must not run, and changes
 // nothing. A node that was never admitted can only return by an invitation.

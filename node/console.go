@@ -28,7 +28,7 @@ func (c console) Checkup(ctx context.Context, by casework.Actor) (health.Checkup
 	if err := c.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return health.Checkup{}, err
 	}
-	return c.monitor.Checkup(ctx), nil
+	return c.Monitor.Checkup(ctx), nil
 }
 
 func (c console) Members(ctx context.Context, by casework.Actor) ([]membership.Member, error) {

@@ -1,14 +1,21 @@
 package node
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"strings"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/api"
+	"serasi/node/backup"
+	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/monitor"
 	"serasi/node/once"
+	"serasi/node/store"
+	"serasi/node/waits"
 	"serasi/node/web"
 )
 
@@ -29,16 +36,16 @@ func (n *Node) openDoors() error {
 		n.ground.pages = pages
 		return nil
 	}
-	count := n.monitor.meter.CountRequests
-	n.public.pages = count("public", pages.PublicHandler())
-	return n.people.open(n.folder, book, route(count("api", rest.Handler()), pages.WithTraining(count("pages", pages.Handler()))), pages.Stop)
+	count := n.monitor.Meter.CountRequests
+	n.public.Pages = count("public", pages.PublicHandler())
+	return n.people.Open(n.folder, book, route(count("api", rest.Handler()), pages.WithTraining(count("pages", pages.Handler()))), pages.Stop)
 }
 
 // operations is what both doors offer to whoever runs the node.
 type operations struct {
-	*monitor
-	*backupKeeper
-	*logTail
+	*monitor.Monitor
+	*backup.Keeper
+	*monitor.LogTail
 	auditTrail
 }
 
@@ -55,7 +62,7 @@ func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
 		Directory: n.directory,
 		Partners:  n.partners,
 		District:  n.district,
-		Access:    auth{n.accounts, f, n.monitor.meter, n.people},
+		Access:    auth{n.accounts, f, n.monitor.Meter, n.people},
 		People:    n.privacy,
 		Logins:    n.accounts.Sessions(),
 		Privacy:   n.privacy,
@@ -72,7 +79,7 @@ func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
 		Waits:     n.waits,
 		Training:  n.training,
 		Replays:   book,
-		Metrics:   n.monitor.meter.Handler(n.monitor.reading),
+		Metrics:   n.monitor.Meter.Handler(n.monitor.Reading),
 		Version:   f.Config.Version,
 		Log:       f.Log,
 		Clock:     f.Clock,
@@ -129,4 +136,40 @@ func route(rest, pages http.Handler) http.Handler {
 			pages.ServeHTTP(w, r)
 		}
 	})
+}
+
+// inboxNews tells open pages when the number of waiting handoffs changes.
+type inboxNews struct {
+	db    *store.DB
+	waits *waits.Index
+}
+
+// newsEvery is how often Watch counts.
+const newsEvery = 3 * time.Second
+
+// Now returns the number of waiting handoffs. Its mark is that number plus one, so
+// that an empty inbox differs from no mark.
+func (n inboxNews) Now(ctx context.Context, by casework.Actor) (waits.News, error) {
+	inbox, err := n.waits.Inbox(ctx, by)
+	return waits.News{Mark: uint64(inbox) + 1, Inbox: inbox}, err
+}
+
+// Watch waits until the mark differs from after.
+func (n inboxNews) Watch(ctx context.Context, by casework.Actor, after uint64) (waits.News, error) {
+	tick := time.NewTicker(newsEvery)
+	defer tick.Stop()
+	for looked, first := uint64(0), true; ; first = false {
+		// The number cannot change without a write.
+		if updates := n.db.Stats().Updates; first || updates != looked {
+			looked = updates
+			if news, err := n.Now(ctx, by); err != nil || news.Mark != after {
+				return news, err
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return waits.News{}, ctx.Err()
+		case <-tick.C:
+		}
+	}
 }

@@ -10,15 +10,18 @@ import (
 	"serasi/node/access"
 	"serasi/node/alert"
 	"serasi/node/api"
+	"serasi/node/backup"
 	"serasi/node/bench"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/health"
 	"serasi/node/member"
 	"serasi/node/membership"
+	"serasi/node/programme"
 	"serasi/node/store"
 	"serasi/node/waits"
 	"serasi/node/web/words"
@@ -30,6 +33,7 @@ type (
 	Config = folder.Config
 	Tuning = folder.Tuning
 	System = folder.System
+	Public = folder.Public
 	Alerts = alert.Settings
 )
 
@@ -43,6 +47,8 @@ type (
 	Affected = member.Affected
 	Bench    = bench.Bench
 	Figure   = bench.Figure
+
+	KeptBackup = backup.File
 )
 
 // The types of REST, for programs that call it and need not know the rooms behind it.
@@ -93,6 +99,8 @@ type (
 	Second      = access.Second
 	Errand      = waits.Errand
 	Errands     = waits.Errands
+	Import      = exchange.Upload
+	ImportRow   = exchange.ImportRow
 )
 
 // A Page is one page of a list.
@@ -126,6 +134,12 @@ func ActReasons(act string) string { return casework.Joined(referral.ActReasons(
 
 // Place names the region of a code.
 func Place(code string) string { return casework.Place(code) }
+
+// ProposalState returns what people call the state of a proposal, in the language id or en.
+func ProposalState(state, lang string) string { return programme.StateName(state, Language(lang)) }
+
+// ReadForm reads the JSON of a balai's own form. Its error names the line of a mistake.
+func ReadForm(raw []byte) (forms.Form, error) { return forms.Read(raw) }
 
 // ErrandWords say what waits and what it is about, as the pages do.
 func ErrandWords(l Language, e Errand) (what, about string) {

@@ -6,8 +6,8 @@
 // stands in Config; there are no globals, so many nodes live in one process.
 //
 // This file shows the order, and rooms.go and doors.go the wiring. The data folder is
-// in package folder, and all about keys and the federation in package member. What
-// needs several rooms at once stays here: health, backups, housekeeping and erasure.
+// in package folder, all about keys and the federation in package member, and the ports,
+// the backups and the monitor have packages of those names.
 package node
 
 import (
@@ -18,6 +18,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/alert"
+	"serasi/node/backup"
 	"serasi/node/caseload"
 	"serasi/node/counter"
 	"serasi/node/courier"
@@ -28,8 +29,10 @@ import (
 	"serasi/node/handoff"
 	"serasi/node/letter"
 	"serasi/node/member"
+	"serasi/node/monitor"
 	"serasi/node/outreach"
 	"serasi/node/partner"
+	"serasi/node/port"
 	"serasi/node/programme"
 	"serasi/node/report"
 	"serasi/node/request"
@@ -67,11 +70,12 @@ type Node struct {
 	privacy   *access.Privacy
 	alerts    []*alert.Sender
 
-	backups *backupKeeper
-	monitor *monitor
-	people  *peoplePort
-	public  *publicPort
-	tail    *logTail
+	backups *backup.Keeper
+	monitor *monitor.Monitor
+	people  *port.Staff
+	public  *port.Public
+	tail    *monitor.LogTail
+	found   findings
 	dead    chan error // why the node cannot go on; holds one
 
 	training *training.Mode
@@ -96,14 +100,14 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 	if err := cfg.Check(); err != nil {
 		return nil, fmt.Errorf("settings: %w", err)
 	}
-	n = &Node{people: &peoplePort{}, tail: &logTail{}, dead: make(chan error, 1)}
+	n = &Node{people: &port.Staff{}, tail: &monitor.LogTail{}, dead: make(chan error, 1)}
 	n.ground = ground
-	cfg.Log = n.tail.attach(cfg.Log)
+	cfg.Log = n.tail.Attach(cfg.Log)
 	if n.folder, err = folder.Open(cfg, n.fail); err != nil {
 		return nil, err
 	}
 	n.member = member.New(n.folder)
-	n.public = &publicPort{folder: n.folder, staff: n.people}
+	n.public = port.NewPublic(n.folder, n.people)
 	for _, step := range []func() error{
 		n.folder.NoticeCopy, // before any room writes
 		n.openTracer,
@@ -148,14 +152,14 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.workshop.Run(ctx) })
 	all.Go(func() { n.exchange.Run(ctx) })
 	all.Go(func() { n.directory.Run(ctx) })
-	all.Go(func() { n.people.run(ctx, n.fail) })
-	all.Go(func() { n.public.run(ctx, n.requests.ApplySwitch) })
+	all.Go(func() { n.people.Run(ctx, n.fail) })
+	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { n.requests.Run(ctx) })
 	all.Go(func() { house.run(ctx) })
 	all.Go(func() { house.destroyOld(ctx) })
-	all.Go(func() { n.backups.run(ctx) })
-	all.Go(func() { n.monitor.run(ctx) })
-	all.Go(func() { n.monitor.probeDisk(ctx) })
+	all.Go(func() { n.backups.Run(ctx) })
+	all.Go(func() { n.monitor.Run(ctx) })
+	all.Go(func() { n.monitor.ProbeDisk(ctx) })
 	all.Go(func() { n.runTraining(ctx) })
 	for _, sender := range n.alerts {
 		all.Go(func() { sender.Run(ctx) })
@@ -178,7 +182,7 @@ func (n *Node) Run(ctx context.Context) error {
 // on the way. Run must have returned, if it was called.
 func (n *Node) Close() error {
 	defer n.tracer.Close()
-	return errors.Join(n.folder.RemoveToken(), n.people.close(), n.public.Listen(false), n.member.Close(), n.folder.Close())
+	return errors.Join(n.folder.RemoveToken(), n.people.Close(), n.public.Listen(false), n.member.Close(), n.folder.Close())
 }
 
 // fail keeps the first reason why the node cannot go on.
@@ -207,14 +211,14 @@ func withRemedy(err error) error {
 // cfg. With an error nothing changes; the error is Invalid if the certificate is.
 func (n *Node) Adjust(cfg Config) error {
 	if !n.folder.Config.InsecureHTTP {
-		public, err := publicCertificate(cfg.Public)
+		public, err := port.PublicCertificate(cfg.Public)
 		if err != nil {
 			return unusable("public-certificate", err)
 		}
-		if err := n.people.certify(cfg, n.folder.Clock()); err != nil {
+		if err := n.people.Certify(cfg, n.folder.Clock()); err != nil {
 			return unusable("certificate", err)
 		}
-		n.public.cert.Store(public)
+		n.public.Use(public)
 	}
 	if conn := n.member.Connection(); conn != nil {
 		conn.Ledger().SetBudget(cfg.Tuning.Budget)
@@ -228,7 +232,7 @@ func (n *Node) Adjust(cfg Config) error {
 func (n *Node) Code() string { return string(n.folder.ID.Code) }
 
 // URL is the address of the people's port.
-func (n *Node) URL() string { return n.people.url }
+func (n *Node) URL() string { return n.people.URL() }
 
 // Addr is the address of the port between balai, or "" if the node is not a
 // member yet.
@@ -254,5 +258,5 @@ func (n *Node) HasAccount() bool { return n.accounts.Any() }
 // FirstLink returns a link that makes the first account, to be shown on the terminal
 // of the machine and nowhere else. The error is Conflict if there is an account.
 func (n *Node) FirstLink(ctx context.Context) (AccountLink, error) {
-	return n.people.addressed(n.accounts.FirstLink(ctx))
+	return n.people.Addressed(n.accounts.FirstLink(ctx))
 }

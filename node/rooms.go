@@ -6,23 +6,31 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/alert"
+	"serasi/node/backup"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/counter"
 	"serasi/node/courier"
 	"serasi/node/directory"
+	"serasi/node/district"
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
 	"serasi/node/letter"
 	"serasi/node/member"
+	"serasi/node/monitor"
+	"serasi/node/outreach"
 	"serasi/node/partner"
+	"serasi/node/programme"
 	"serasi/node/report"
+	"serasi/node/request"
 	"serasi/node/search"
 	"serasi/node/store"
 	"serasi/node/trace"
 	"serasi/node/waits"
+	"serasi/node/workshop"
 )
 
 func (n *Node) openTracer() (err error) {
@@ -249,6 +257,132 @@ func (n *Node) openPrivacy() (err error) {
 	return inRoom("privacy", err)
 }
 
+func (n *Node) openProposals() (err error) {
+	n.proposals, err = programme.New(programme.Config{
+		Guard:   n.folder.Guard(),
+		Cases:   n.cases,
+		Letters: n.letters,
+		Balai:   n.folder.ID.Balai(),
+		Clock:   n.folder.Clock,
+		Zone:    n.folder.Zone,
+		NewID:   folder.NewID,
+	})
+	return inRoom("programmes", err)
+}
+
+func (n *Node) openOutreach() (err error) {
+	f := n.folder
+	n.outreach, err = outreach.New(outreach.Config{
+		Self:    f.ID.Balai(),
+		Store:   f.DB,
+		Gate:    f.Gate(),
+		Trail:   f.Trail(),
+		Cases:   n.cases,
+		Courier: n.courier,
+		Members: n.member.Codes,
+		Shred:   f.DB.Shred,
+		Clock:   f.Clock,
+		Zone:    f.Zone,
+		NewID:   folder.NewID,
+	})
+	return inRoom("outreach", err)
+}
+
+func (n *Node) openWorkshop() (err error) {
+	f := n.folder
+	n.workshop, err = workshop.New(workshop.Config{
+		Self:    f.ID.Balai(),
+		Guard:   f.Guard(),
+		Cases:   n.cases,
+		Courier: n.courier,
+		Shred:   f.DB.Shred,
+		NewID:   folder.NewID,
+		Clock:   f.Clock,
+		Zone:    f.Zone,
+		Log:     f.Log,
+
+		ClockHolds: n.member.LedgerBearsClockOut,
+	})
+	if err != nil {
+		return err
+	}
+	f.DB.Watch(n.workshop.Wrote)
+	n.directory.AddSource(n.workshop.Describe)
+	return nil
+}
+
+// openDistrict builds the register of what partners send, and shows our LKS to all balai.
+func (n *Node) openDistrict() (err error) {
+	n.directory.AddSource(n.listInstitutions)
+	f := n.folder
+	n.district, err = district.Open(district.Config{
+		Self:     f.ID.Balai(),
+		Guard:    f.Guard(),
+		Accounts: n.accounts,
+		Cases:    n.cases,
+		Partners: n.partners,
+		Shred:    f.DB.Shred,
+		Clock:    f.Clock,
+		Zone:     f.Zone,
+		NewID:    folder.NewID,
+	})
+	return inRoom("district", err)
+}
+
+// listInstitutions leaves out contact persons: they are known to this balai only.
+func (n *Node) listInstitutions(r *directory.Registers) error {
+	list, err := n.partners.Institutions()
+	for _, p := range list {
+		r.Institutions = append(r.Institutions, directory.Institution{
+			Name:       p.Name,
+			Region:     p.Region,
+			Services:   p.Services,
+			Grade:      p.Grade,
+			GradeUntil: p.GradeUntil,
+			Total:      p.Places.Total,
+			Free:       p.Places.Free,
+			Counted:    p.Places.Day,
+		})
+	}
+	return err
+}
+
+// openRequests builds the requests from the public, and the port by which they come.
+func (n *Node) openRequests() (err error) {
+	f := n.folder
+	n.requests, err = request.New(request.Config{
+		Store:   f.DB,
+		Gate:    f.Gate(),
+		Trail:   f.Trail(),
+		Port:    n.public,
+		Self:    f.ID.Balai(),
+		Cases:   n.cases,
+		Courier: n.courier,
+		Balai:   n.directory.All,
+		Shred:   f.DB.Shred,
+		Clock:   f.Clock,
+		Zone:    f.Zone,
+		Log:     f.Log,
+		Poll:    2 * f.Config.Tuning.GossipInterval,
+
+		ClockHolds: n.member.LedgerBearsClockOut,
+	})
+	return inRoom("requests", err)
+}
+
+func (n *Node) openCounter() (err error) {
+	f := n.folder
+	n.counter, err = counter.New(counter.Config{
+		Guard:    f.Guard(),
+		Cases:    n.cases,
+		Requests: n.requests,
+		Shred:    f.DB.Shred,
+		Clock:    f.Clock,
+		Zone:     f.Zone,
+	})
+	return inRoom("counter", err)
+}
+
 func (n *Node) openAlerts() (err error) {
 	n.alerts, err = alert.Senders(alert.Config{
 		Settings:   n.folder.Config.Alerts,
@@ -264,26 +398,21 @@ func (n *Node) openAlerts() (err error) {
 
 // openMonitor builds the backups, and the monitor that watches them with all else.
 func (n *Node) openMonitor() error {
-	n.backups = &backupKeeper{
-		folder:   n.folder,
-		member:   n.member,
-		accounts: n.accounts,
-		handoffs: n.handoffs,
-		turn:     make(chan struct{}, 1),
-		bell:     make(chan struct{}, 1),
-	}
-	n.monitor = &monitor{
-		backups:  n.backups,
-		folder:   n.folder,
-		member:   n.member,
-		index:    n.index,
-		cases:    n.cases,
-		handoffs: n.handoffs,
-		alerts:   n.alerts,
-		people:   n.people,
-		public:   n.public,
-		meter:    health.NewMeter(),
-		fail:     n.fail,
+	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
+	n.monitor = &monitor.Monitor{
+		Folder:   n.folder,
+		Member:   n.member,
+		Index:    n.index,
+		Cases:    n.cases,
+		Handoffs: n.handoffs,
+		Alerts:   n.alerts,
+		Staff:    n.people,
+		Public:   n.public,
+		Keeper:   n.backups,
+		Meter:    health.NewMeter(),
+		Indexed:  n.found.indexed.Load,
+		Damage:   n.found.damage.Load,
+		Fail:     n.fail,
 	}
 	return nil
 }
@@ -295,16 +424,13 @@ func (n *Node) openMember() error {
 		Courier:      n.courier,
 		Tracer:       n.tracer,
 		CaseStates:   n.cases.States,
-		CannotStore:  n.monitor.cannotStore,
-		LedgerFailed: n.monitor.ledgerFailed,
+		CannotStore:  n.monitor.CannotStore,
+		LedgerFailed: n.monitor.LedgerFailed,
 		Fail:         n.fail,
 	})
 }
 
-func (n *Node) noteStart() error {
-	n.monitor.started = n.folder.Clock()
-	return n.folder.NoteStart(n.monitor.started)
-}
+func (n *Node) noteStart() error { return n.monitor.NoteStart() }
 
 func (n *Node) housekeeper() housekeeper {
 	return housekeeper{
@@ -318,7 +444,7 @@ func (n *Node) housekeeper() housekeeper {
 		cases:    n.cases,
 		handoffs: n.handoffs,
 		privacy:  n.privacy,
-		found:    &n.monitor.found,
+		found:    &n.found,
 	}
 }
 

@@ -6,12 +6,14 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"time"
 
 	"serasi/node/access"
 	"serasi/node/alert"
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/port"
 	"serasi/node/store"
 	"serasi/node/vault"
 	"serasi/replication"
@@ -71,7 +73,7 @@ func CheckFiles(cfg Config) error {
 	}
 	_, err := alert.ReadSecret(cfg.Alerts.PasswordFile)
 	add("mail-password-file", err)
-	_, err = publicCertificate(cfg.Public)
+	_, err = port.PublicCertificate(cfg.Public)
 	add("public-certificate", err)
 	_, err = alert.ReadSecret(cfg.Alerts.TokenFile)
 	add("call-token-file", err)
@@ -110,4 +112,13 @@ func SmallDisk(cfg Config) (free, reserve uint64, small bool) {
 	free, _, err := folder.SystemOf(cfg).Room(dir)
 	reserve = store.Reserve(cfg.Tuning.MinFree)
 	return free, reserve, err == nil && free < reserve+roomToStart
+}
+
+// KeepWithinMemory has the garbage collector work harder before the process reaches the memory limit
+// of its container, service or machine. It holds for the whole process, so the program calls it and
+// no node does. GOMEMLIMIT takes precedence.
+func KeepWithinMemory() {
+	if _, total := folder.MemoryUnder("/"); total > 0 && os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetMemoryLimit(int64(total / 10 * 9))
+	}
 }

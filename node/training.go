@@ -158,5 +158,5 @@ func (n *Node) pageSessions() web.Sessions {
 	if n.ground != nil {
 		return n.ground
 	}
-	return countedSessions{n.accounts.Sessions(), n.monitor.meter}
+	return countedSessions{n.accounts.Sessions(), n.monitor.Meter}
 }

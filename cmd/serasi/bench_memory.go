@@ -50,7 +50,7 @@ func (f *fleet) memory(ctx context.Context, cases int) ([]finding, error) {
 	served := time.Since(began)
 	err = waitFor(ctx, "the index", func() (bool, error) {
 		s, err := f.status(ctx, only.Code)
-		return err == nil && s.Indexed && s.Cases["open"] >= cases, nil
+		return err == nil && s.Indexed, nil
 	})
 	if err != nil {
 		return nil, err

@@ -96,6 +96,12 @@ var floors = map[string][]string{
 		"node/access", "node/casework", "node/directory", "node/folder", "node/handoff", "node/health", "node/membership",
 		"node/courier", "node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
 	},
+	"node/port":   {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once"},
+	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership", "node/store", "replication/ledger"},
+	"node/monitor": {
+		"node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/folder", "node/handoff", "node/health", "node/member",
+		"node/port", "node/search", "node/store", "node/vault", "federation/link", "replication", "replication/ledger",
+	},
 	"node/folder": {
 		"node/access", "node/caseload", "node/casework", "node/directory", "node/handoff", "node/letter", "node/search",
 		"node/alert", "node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",

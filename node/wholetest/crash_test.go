@@ -53,7 +53,7 @@ var isPoint = regexp.MustCompile(`(?:[pP]oint\(|g\.write\("[a-z ]+", )"([a-z]+\.
 // the code, and every part has its shift.
 func TestEveryPointIsCrashed(t *testing.T) {
 	inCode := map[string]bool{}
-	for _, room := range []string{"handoff", "../replication", "store", "folder", "member", "."} {
+	for _, room := range []string{"handoff", "../replication", "store", "folder", "member", "backup", "."} {
 		files, err := filepath.Glob(filepath.Join("..", room, "*.go"))
 		if err != nil {
 			t.Fatal(err)

@@ -551,7 +551,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	}
 	covered = append(covered, "peer.silent", "peer.torn", "peer.odd", "disk.stalled", "ledger.behind", "ledger.halted", "approvals.pending")
 	covered = append(covered, "address.refused", "address.lost")                             // in address_test.go
-	covered = append(covered, "certificate.ends")                                            // in certificate_internal_test.go
+	covered = append(covered, "certificate.ends")                                            // in certificate_test.go
 	covered = append(covered, "ledger.replaced")                                             // in putback_test.go
 	covered = append(covered, "backup.incomplete")                                           // in surroundings_test.go
 	covered = append(covered, "alert.unsent")                                                // in alerts_test.go

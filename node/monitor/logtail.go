@@ -1,4 +1,4 @@
-package node
+package monitor
 
 import (
 	"bytes"
@@ -14,19 +14,19 @@ import (
 // for help. Like all of the log, they name no person.
 const tailLines = 300
 
-// logTail keeps the last lines of the log.
-type logTail struct {
+// LogTail keeps the last lines of the log.
+type LogTail struct {
 	mu    sync.Mutex // guards lines
 	lines []string
 }
 
-// attach returns a log that writes to log, which may be nil, and from info up to t.
-func (t *logTail) attach(log *slog.Logger) *slog.Logger {
+// Attach returns a log that writes to log, which may be nil, and from info up to t.
+func (t *LogTail) Attach(log *slog.Logger) *slog.Logger {
 	out := cmp.Or(log, slog.New(slog.DiscardHandler)).Handler()
 	return slog.New(slog.NewMultiHandler(slog.NewJSONHandler(t, nil), out))
 }
 
-func (t *logTail) Write(b []byte) (int, error) {
+func (t *LogTail) Write(b []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if len(t.lines) == tailLines {
@@ -37,7 +37,7 @@ func (t *logTail) Write(b []byte) (int, error) {
 }
 
 // Tail returns the lines as JSON, the oldest first.
-func (t *logTail) Tail(context.Context) []string {
+func (t *LogTail) Tail(context.Context) []string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return slices.Clone(t.lines)

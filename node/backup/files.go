@@ -1,4 +1,4 @@
-package node
+package backup
 
 import (
 	"context"
@@ -13,23 +13,22 @@ import (
 
 	"serasi/node/folder"
 	"serasi/node/membership"
-	"serasi/node/store"
 )
 
 const (
 	backupName    = "20060102T150405Z" // the time in the name of a backup
-	scratchPrefix = ".test-"           // of the folder in which TestBackup restores
+	scratchPrefix = ".test-"           // of the folder in which Try restores
 )
 
-// A KeptBackup is one file in the folder of backups.
-type KeptBackup struct {
+// A File is one file in the folder of backups.
+type File struct {
 	File  string    `json:"file"`
 	Made  time.Time `json:"made"`
 	Bytes int64     `json:"bytes"`
 }
 
-// Backups lists the backups that the node in dir keeps, the newest first.
-func Backups(dir string) ([]KeptBackup, error) {
+// List returns the backups that the node in dir keeps, the newest first.
+func List(dir string) ([]File, error) {
 	dir = filepath.Join(dir, "backups")
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, os.ErrNotExist) {
@@ -38,7 +37,7 @@ func Backups(dir string) ([]KeptBackup, error) {
 	if err != nil {
 		return nil, err
 	}
-	var all []KeptBackup
+	var all []File
 	for _, e := range entries {
 		stem, ok := strings.CutSuffix(e.Name(), ".age")
 		made, err := time.Parse(backupName, stem[strings.LastIndexByte(stem, '-')+1:])
@@ -49,41 +48,34 @@ func Backups(dir string) ([]KeptBackup, error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, KeptBackup{File: filepath.Join(dir, e.Name()), Made: made, Bytes: info.Size()})
+		all = append(all, File{File: filepath.Join(dir, e.Name()), Made: made, Bytes: info.Size()})
 	}
-	slices.SortFunc(all, func(a, b KeptBackup) int { return b.Made.Compare(a.Made) })
+	slices.SortFunc(all, func(a, b File) int { return b.Made.Compare(a.Made) })
 	return all, nil
 }
 
-// TestBackup restores a backup into a scratch folder beside it, opens every row
+// Try restores a backup into a scratch folder beside it, opens every row
 // and file of it, and throws it away. The keys of the copy are only in memory.
 // The error is Invalid if the file does not restore with that recovery key.
-func TestBackup(ctx context.Context, cfg Config, path, recovery string) (_ KeptBackup, err error) {
+func Try(ctx context.Context, cfg folder.Config, path, recovery string) (_ File, err error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return KeptBackup{}, err
+		return File{}, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	dir, err := os.MkdirTemp(filepath.Dir(path), scratchPrefix)
 	if err != nil {
-		return KeptBackup{}, err
+		return File{}, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	cfg.Dir = dir
 	made, err := folder.TryRestore(ctx, cfg, f, recovery)
 	if err != nil {
-		return KeptBackup{}, err
+		return File{}, err
 	}
 	size, err := f.Seek(0, io.SeekEnd)
-	return KeptBackup{File: path, Made: made, Bytes: size}, err
+	return File{File: path, Made: made, Bytes: size}, err
 }
-
-// NewRecoveryKey draws the key that opens backups: the recipient they are made
-// for, and the identity that belongs on paper in the safe.
-func NewRecoveryKey() (recipient, identity string, err error) { return store.RecoveryKey() }
-
-// RecoveryRecipient returns the recipient of a recovery key, whichever half is given.
-func RecoveryRecipient(key string) (string, error) { return store.RecipientOf(key) }
 
 // KeyFingerprint tells recovery keys apart for people: it is made of the public half.
 func KeyFingerprint(recipient string) string {

@@ -1,4 +1,6 @@
-package node
+// Package backup decides when a node is backed up and for which key, keeps the files, and tests that
+// they restore. What is in a backup is the matter of package store.
+package backup
 
 import (
 	"cmp"
@@ -36,10 +38,10 @@ const (
 	damagedID   = "backup lacks"     // row of Settings: how many damaged documents the last backup left out
 )
 
-// backupKeeper backs the node up every day, once it knows the recovery key, into the
+// Keeper backs the node up every day, once it knows the recovery key, into the
 // folder "backups", which the operator copies to another disk. Once a week it restores
 // the new backup as a test, with a second key that exists only in memory.
-type backupKeeper struct {
+type Keeper struct {
 	folder   *folder.Folder
 	member   *member.Member
 	accounts *access.Accounts
@@ -49,8 +51,13 @@ type backupKeeper struct {
 	failure  atomic.Pointer[error] // of the last try in the node's folder
 }
 
-// run makes a backup whenever one is due, until ctx ends.
-func (k *backupKeeper) run(ctx context.Context) {
+// NewKeeper returns a keeper that makes no backup by itself before Run.
+func NewKeeper(f *folder.Folder, m *member.Member, accounts *access.Accounts, handoffs *handoff.Service) *Keeper {
+	return &Keeper{folder: f, member: m, accounts: accounts, handoffs: handoffs, turn: make(chan struct{}, 1), bell: make(chan struct{}, 1)}
+}
+
+// Run makes a backup whenever one is due, until ctx ends.
+func (k *Keeper) Run(ctx context.Context) {
 	if left, err := filepath.Glob(filepath.Join(k.folder.Config.Dir, "backups", scratchPrefix+"*")); err == nil {
 		for _, path := range left { // of a test that a crash ended
 			_ = os.RemoveAll(path)
@@ -73,7 +80,7 @@ func (k *backupKeeper) run(ctx context.Context) {
 }
 
 // Backups lists what the node keeps, and when it last made and tested a backup.
-func (k *backupKeeper) Backups(ctx context.Context, by casework.Actor) (b health.Backups, err error) {
+func (k *Keeper) Backups(ctx context.Context, by casework.Actor) (b health.Backups, err error) {
 	if err := k.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return b, err
 	}
@@ -83,7 +90,7 @@ func (k *backupKeeper) Backups(ctx context.Context, by casework.Actor) (b health
 		return b, err
 	}
 	b.Keyed, b.Kept = to != "", []health.BackupOnDisk{}
-	kept, err := Backups(k.folder.Config.Dir)
+	kept, err := List(k.folder.Config.Dir)
 	for _, file := range kept {
 		b.Kept = append(b.Kept, health.BackupOnDisk{
 			Name:  filepath.Base(file.File),
@@ -101,7 +108,7 @@ func (k *backupKeeper) Backups(ctx context.Context, by casework.Actor) (b health
 
 // BackUp makes one more backup in the node's folder. The error is Conflict
 // while the node has no recovery key.
-func (k *backupKeeper) BackUp(ctx context.Context, by casework.Actor) error {
+func (k *Keeper) BackUp(ctx context.Context, by casework.Actor) error {
 	if err := k.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return err
 	}
@@ -117,7 +124,7 @@ func (k *backupKeeper) BackUp(ctx context.Context, by casework.Actor) error {
 	return err
 }
 
-func (k *backupKeeper) noteOutcome(ctx context.Context, err error) {
+func (k *Keeper) noteOutcome(ctx context.Context, err error) {
 	switch {
 	case err == nil:
 		k.failure.Store(nil)
@@ -127,18 +134,27 @@ func (k *backupKeeper) noteOutcome(ctx context.Context, err error) {
 	}
 }
 
-// addFacts says how the last backup went.
-func (k *backupKeeper) addFacts(b *health.Backup) {
+// Facts says how the last backup went, and how old it and the last tested restore are.
+func (k *Keeper) Facts(now time.Time) *health.Backup {
+	b := &health.Backup{Age: -1, Proven: -1, Lived: casework.Since(now, k.folder.ID.Created)}
 	if err := k.failure.Load(); err != nil {
 		b.Failed, b.NoRoom = true, store.Full(*err)
 	}
 	_ = k.folder.Setting(damagedID, &b.Damaged) // an unreadable store has a check of its own
+	made, proven := lastBackups(k.folder)
+	if !made.IsZero() {
+		b.Age = casework.Since(now, made)
+	}
+	if !proven.IsZero() {
+		b.Proven = casework.Since(now, proven)
+	}
+	return b
 }
 
 // Backup writes an encrypted copy of the node for an age recipient, and
 // remembers the recipient: without one, the next backup is for the same. A second
 // person must confirm a new recipient, because its key opens every case.
-func (k *backupKeeper) Backup(ctx context.Context, by casework.Actor, recipient string, w io.Writer) error {
+func (k *Keeper) Backup(ctx context.Context, by casework.Actor, recipient string, w io.Writer) error {
 	kept, err := k.recipient()
 	if err != nil {
 		return err
@@ -176,7 +192,7 @@ func (k *backupKeeper) Backup(ctx context.Context, by casework.Actor, recipient 
 }
 
 // chooseKey sets the recovery key of all later backups.
-func (k *backupKeeper) chooseKey(ctx context.Context, by casework.Actor, recipient string) error {
+func (k *Keeper) chooseKey(ctx context.Context, by casework.Actor, recipient string) error {
 	if err := store.CheckRecipients(recipient); err != nil {
 		return err
 	}
@@ -194,7 +210,7 @@ func (k *backupKeeper) chooseKey(ctx context.Context, by casework.Actor, recipie
 
 // askAboutKey asks the head once about a key that admin IT chose alone. The node uses
 // the key until somebody replaces it, because having no backup is worse.
-func (k *backupKeeper) askAboutKey(ctx context.Context) error {
+func (k *Keeper) askAboutKey(ctx context.Context) error {
 	to, err := k.recipient()
 	if err != nil || to == "" {
 		return err
@@ -207,7 +223,7 @@ func (k *backupKeeper) askAboutKey(ctx context.Context) error {
 }
 
 // recipient returns the public half of the recovery key, or "" if none is set.
-func (k *backupKeeper) recipient() (to string, err error) {
+func (k *Keeper) recipient() (to string, err error) {
 	err = k.folder.Setting(recipientID, &to)
 	return to, err
 }
@@ -219,9 +235,9 @@ func lastBackups(f *folder.Folder) (made, proven time.Time) {
 	return made, proven
 }
 
-func (k *backupKeeper) backUpIfDue(ctx context.Context) error {
-	kept, err := Backups(k.folder.Config.Dir)
-	fresh := func(file KeptBackup) bool { return casework.Elapsed(k.folder.Clock(), file.Made) < backupEvery }
+func (k *Keeper) backUpIfDue(ctx context.Context) error {
+	kept, err := List(k.folder.Config.Dir)
+	fresh := func(file File) bool { return casework.Elapsed(k.folder.Clock(), file.Made) < backupEvery }
 	if err != nil || slices.ContainsFunc(kept, fresh) {
 		return err
 	}
@@ -237,7 +253,7 @@ func (k *backupKeeper) backUpIfDue(ctx context.Context) error {
 	}); err != nil {
 		return err
 	}
-	kept, err = Backups(k.folder.Config.Dir)
+	kept, err = List(k.folder.Config.Dir)
 	if err != nil {
 		return err
 	}
@@ -252,7 +268,7 @@ func (k *backupKeeper) backUpIfDue(ctx context.Context) error {
 }
 
 // backUp makes one backup, and tests it if a test is due. One is made at a time.
-func (k *backupKeeper) backUp(ctx context.Context, recipient string, line casework.Line) error {
+func (k *Keeper) backUp(ctx context.Context, recipient string, line casework.Line) error {
 	select {
 	case k.turn <- struct{}{}:
 		defer func() { <-k.turn }()
@@ -280,7 +296,7 @@ func (k *backupKeeper) backUp(ctx context.Context, recipient string, line casewo
 		return errors.Join(err, os.RemoveAll(path+".part"))
 	}
 	if key != "" {
-		if _, err := TestBackup(ctx, k.folder.Config, path, key); err != nil {
+		if _, err := Try(ctx, k.folder.Config, path, key); err != nil {
 			return fmt.Errorf("the new backup does not restore: %w", errors.Join(err, os.Remove(path)))
 		}
 	}
@@ -295,7 +311,7 @@ func (k *backupKeeper) backUp(ctx context.Context, recipient string, line casewo
 }
 
 // writeBackup leaves a whole file under path, or none.
-func (k *backupKeeper) writeBackup(ctx context.Context, path, recipients string) error {
+func (k *Keeper) writeBackup(ctx context.Context, path, recipients string) error {
 	f, err := os.OpenFile(path+".part", os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
@@ -312,7 +328,7 @@ func (k *backupKeeper) writeBackup(ctx context.Context, path, recipients string)
 
 // save writes a backup that records the history of the ledger, because the federation
 // may be recovered without this node before somebody restores it.
-func (k *backupKeeper) save(ctx context.Context, w io.Writer, recipients string) error {
+func (k *Keeper) save(ctx context.Context, w io.Writer, recipients string) error {
 	handoffs, err := k.handoffs.Status()
 	conn := k.member.Connection()
 	if conn != nil && err == nil && !handoffs.Restoring { // a returning node keeps its earlier record

@@ -1,4 +1,4 @@
-package node
+package port
 
 import (
 	"cmp"
@@ -17,14 +17,12 @@ import (
 	"serasi/node/folder"
 )
 
-// Public holds the settings of the port for families and partners.
-type Public = folder.Public
+// Public serves families and partners. While it is off, nothing listens.
+type Public struct {
+	Pages http.Handler // must be set before the port opens
 
-// publicPort serves families and partners. While it is off, nothing listens.
-type publicPort struct {
 	folder *folder.Folder
-	staff  *peoplePort
-	pages  http.Handler
+	staff  *Staff
 	cert   atomic.Pointer[tls.Certificate] // nil: that of the staff's port
 	url    atomic.Pointer[string]          // nil while closed
 
@@ -32,11 +30,20 @@ type publicPort struct {
 	stop func()     // nil while closed
 }
 
-func (p *publicPort) Configured() bool { return p.folder.Config.Public.Listen != "" }
+// NewPublic returns a closed port. Without a certificate of its own it shows that of staff.
+func NewPublic(f *folder.Folder, staff *Staff) *Public { return &Public{folder: f, staff: staff} }
 
-func (p *publicPort) URL() string { return *cmp.Or(p.url.Load(), new(string)) }
+// Use takes a result of PublicCertificate into use.
+func (p *Public) Use(cert *tls.Certificate) { p.cert.Store(cert) }
 
-func (p *publicPort) Listen(on bool) error {
+// Configured reports whether the settings name an address for the port.
+func (p *Public) Configured() bool { return p.folder.Config.Public.Listen != "" }
+
+// URL is where the public finds the port, or "" while it is closed.
+func (p *Public) URL() string { return *cmp.Or(p.url.Load(), new(string)) }
+
+// Listen opens or closes the port.
+func (p *Public) Listen(on bool) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
@@ -50,10 +57,10 @@ func (p *publicPort) Listen(on bool) error {
 	return nil
 }
 
-func (p *publicPort) open() error {
+func (p *Public) open() error {
 	cfg, log := p.folder.Config, p.folder.Log
 	if p.cert.Load() == nil {
-		cert, err := publicCertificate(cfg.Public)
+		cert, err := PublicCertificate(cfg.Public)
 		if err != nil {
 			return fmt.Errorf("certificate of the public port: %w", err)
 		}
@@ -70,7 +77,7 @@ func (p *publicPort) open() error {
 	proxies, _ := cfg.Public.TrustedProxies() // Config.Check has read them
 	unused, crowd := &unusedConns{}, newCrowd(maxPublicConns)
 	server := &http.Server{
-		Handler:           withClientAddress(proxies, p.pages),
+		Handler:           withClientAddress(proxies, p.Pages),
 		ReadHeaderTimeout: 15 * time.Second,
 		ReadTimeout:       standstill,
 		WriteTimeout:      2 * standstill,
@@ -102,7 +109,7 @@ func (p *publicPort) open() error {
 }
 
 // tlsConfig leaves out HTTP/2, so that the bound on connections also bounds the requests.
-func (p *publicPort) tlsConfig() *tls.Config {
+func (p *Public) tlsConfig() *tls.Config {
 	conf := p.staff.tlsConfig()
 	conf.NextProtos = []string{"http/1.1"}
 	conf.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
@@ -111,8 +118,8 @@ func (p *publicPort) tlsConfig() *tls.Config {
 	return conf
 }
 
-// publicCertificate returns nil if the settings name none.
-func publicCertificate(p Public) (*tls.Certificate, error) {
+// PublicCertificate returns nil if the settings name none.
+func PublicCertificate(p folder.Public) (*tls.Certificate, error) {
 	if p.Certificate == "" {
 		return nil, nil
 	}
@@ -120,9 +127,9 @@ func publicCertificate(p Public) (*tls.Certificate, error) {
 	return &cert, err
 }
 
-// run tries each minute to open a port that should be open. A fault here must not keep staff
+// Run tries each minute to open a port that should be open. A fault here must not keep staff
 // from their cases, so it is only logged.
-func (p *publicPort) run(ctx context.Context, applySwitch func() error) {
+func (p *Public) Run(ctx context.Context, applySwitch func() error) {
 	every := time.NewTicker(time.Minute)
 	defer every.Stop()
 	for ctx.Err() == nil {

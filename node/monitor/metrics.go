@@ -1,4 +1,4 @@
-package node
+package monitor
 
 import (
 	"maps"
@@ -11,11 +11,13 @@ import (
 	"serasi/replication"
 )
 
-// reading returns the metrics for Prometheus.
-func (m *monitor) reading() health.Reading {
+// Reading returns the metrics for Prometheus.
+func (m *Monitor) Reading() health.Reading {
 	facts, checkup := m.examine()
-	r := health.Reading{Checkup: checkup, Values: map[health.Metric]float64{}, Cases: map[string]int{}}
-	st := m.folder.DB.Stats()
+	r := health.Reading{Checkup: checkup, Values: map[health.Metric]float64{}}
+	cases, total := m.ordinaryCases()
+	r.Cases = cases
+	st := m.Folder.DB.Stats()
 	set := func(name health.Metric, v float64) { r.Values[name] = v }
 	set(health.Ready, one(facts.Ready()))
 	set(health.AloneDays, float64(checkup.Alone.Days))
@@ -33,23 +35,18 @@ func (m *monitor) reading() health.Reading {
 	set(health.DiskTotal, float64(facts.Disk.Total))
 	set(health.DiskWritten, float64(folder.BytesWritten()))
 	set(health.Starts, float64(facts.Machine.Starts))
-	set(health.Indexed, float64(m.index.Len()))
+	set(health.Indexed, float64(total))
 	if !facts.NoCases { // or the rules would ask for its backups
 		set(health.BackupAge, max(-1, facts.Backup.Age.Seconds()))
 		set(health.BackupProven, max(-1, facts.Backup.Proven.Seconds()))
 	}
-	if states, err := m.cases.States(); err == nil {
-		for state, count := range states {
-			r.Cases[state.String()] = count
-		}
-	}
-	_ = m.folder.DB.View(func(tx casework.Tx) error { // what cannot be read is absent
-		lines, _, err := m.folder.Trail().Head(tx)
+	_ = m.Folder.DB.View(func(tx casework.Tx) error { // what cannot be read is absent
+		lines, _, err := m.Folder.Trail().Head(tx)
 		set(health.AuditLines, float64(lines))
 		return err
 	})
 	m.readHandoffs(facts, &r)
-	if conn := m.member.Connection(); conn != nil && facts.Group != nil {
+	if conn := m.Member.Connection(); conn != nil && facts.Group != nil {
 		m.readFederation(conn, facts, &r)
 	}
 	return r
@@ -63,8 +60,8 @@ func one(b bool) float64 {
 }
 
 // readHandoffs adds the metrics of what waits.
-func (m *monitor) readHandoffs(facts health.Facts, r *health.Reading) {
-	handoffs, err := m.handoffs.Status()
+func (m *Monitor) readHandoffs(facts health.Facts, r *health.Reading) {
+	handoffs, err := m.Handoffs.Status()
 	if err != nil || facts.Work == nil {
 		return
 	}
@@ -87,7 +84,7 @@ func (m *monitor) readHandoffs(facts health.Facts, r *health.Reading) {
 }
 
 // readFederation adds the metrics of the node's part in the federation.
-func (m *monitor) readFederation(conn *member.Connection, facts health.Facts, r *health.Reading) {
+func (m *Monitor) readFederation(conn *member.Connection, facts health.Facts, r *health.Reading) {
 	st, g := conn.Ledger().Status(), facts.Group
 	contact := st.LastContact.Seconds()
 	if st.LastContact < 0 {

@@ -1,4 +1,4 @@
-package node
+package monitor
 
 import (
 	"cmp"
@@ -19,7 +19,7 @@ import (
 // Diagnose examines the folder and the machine of a node that does not answer, by the
 // same checks as a running node. wrong says why the settings were refused, if they
 // were. It starts nothing; to time the disk it writes one small file and removes it.
-func Diagnose(cfg Config, wrong string) health.Checkup {
+func Diagnose(cfg folder.Config, wrong string) health.Checkup {
 	f := health.Facts{
 		Now:      time.Now(),
 		Version:  cfg.Version,
@@ -102,7 +102,7 @@ func writeSmall(dir string) (took time.Duration, fault string) {
 }
 
 // keyFault says why the root key opens nothing. A passphrase is not asked for.
-func keyFault(cfg Config) string {
+func keyFault(cfg folder.Config) string {
 	kind, rest, _ := strings.Cut(cfg.Key, ":")
 	if kind != vault.KindFile {
 		return ""

@@ -1,4 +1,4 @@
-package node
+package monitor
 
 import (
 	"sync"
@@ -43,8 +43,8 @@ const (
 // answerWithin is how many working days an offer may wait for its answer.
 const answerWithin = 2
 
-func (m *monitor) countLedger(now time.Time) counted {
-	conn := m.member.Connection()
+func (m *Monitor) countLedger(now time.Time) counted {
+	conn := m.Member.Connection()
 	if conn == nil {
 		return counted{}
 	}
@@ -63,26 +63,26 @@ func (m *monitor) countLedger(now time.Time) counted {
 	return found
 }
 
-func (m *monitor) recount(conn *member.Connection, now time.Time) counted {
+func (m *Monitor) recount(conn *member.Connection, now time.Time) counted {
 	c := counted{stuck: map[string]int{}, open: map[health.HandoffPart]int{}}
 	calendar := care.DefaultCalendar()
-	_ = m.folder.DB.View(func(tx casework.Tx) error {
+	_ = m.Folder.DB.View(func(tx casework.Tx) error {
 		own, err := caseload.CalendarOf(tx)
 		if err == nil {
 			calendar = own
 		}
 		return err
 	})
-	c.holidays = calendar.Missing(casework.DayOf(now.In(m.folder.Zone)))
+	c.holidays = calendar.Missing(casework.DayOf(now.In(m.Folder.Zone)))
 	_ = conn.Ledger().View(func(v ledger.View) error { // nothing in it fails
 		v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
-			c.handoff(h, m.folder.ID.Code, now, func(t time.Time) bool {
-				return calendar.Between(casework.DayOf(t.In(m.folder.Zone)), casework.DayOf(now.In(m.folder.Zone))) > answerWithin
+			c.handoff(h, m.Folder.ID.Code, now, func(t time.Time) bool {
+				return calendar.Between(casework.DayOf(t.In(m.Folder.Zone)), casework.DayOf(now.In(m.Folder.Zone))) > answerWithin
 			})
 			return true
 		})
 		v.Custodies(func(x ledger.Custody) bool {
-			if x.Owner == m.folder.ID.Code {
+			if x.Owner == m.Folder.ID.Code {
 				c.custody++
 			}
 			return true

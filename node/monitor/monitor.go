@@ -1,4 +1,6 @@
-package node
+// Package monitor watches a node. It gathers from all rooms the facts that package health judges,
+// and makes the status, the metrics and the diagnosis of a node that does not start.
+package monitor
 
 import (
 	"context"
@@ -10,33 +12,37 @@ import (
 	"time"
 
 	"serasi/node/alert"
+	"serasi/node/backup"
 	"serasi/node/caseload"
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
 	"serasi/node/member"
+	"serasi/node/port"
 	"serasi/node/search"
 	"serasi/node/store"
 	"serasi/replication"
 )
 
-// monitor gathers the facts that package health judges, and keeps the last result.
-type monitor struct {
-	folder   *folder.Folder
-	member   *member.Member
-	index    *search.Index
-	cases    *caseload.Cases
-	handoffs *handoff.Service
-	alerts   []*alert.Sender
-	people   *peoplePort
-	public   *publicPort
-	backups  *backupKeeper
-	meter    *health.Meter
-	fail     func(error)
+// A Monitor gathers the facts that package health judges, and keeps the last result. All its
+// exported fields are required.
+type Monitor struct {
+	Folder   *folder.Folder
+	Member   *member.Member
+	Index    *search.Index
+	Cases    *caseload.Cases
+	Handoffs *handoff.Service
+	Alerts   []*alert.Sender
+	Staff    *port.Staff
+	Public   *port.Public
+	Keeper   *backup.Keeper
+	Meter    *health.Meter
+	Indexed  func() bool  // every readable case can be found
+	Damage   func() int64 // faults that the last reading of the database found
+	Fail     func(error)  // ends the node
 
 	started    time.Time
 	census     census
-	found      findings
 	ledgerDown atomic.Bool // the ledger stopped because the disk hangs or is full
 
 	mu      sync.Mutex // guards what follows
@@ -54,7 +60,7 @@ const (
 )
 
 // examine looks at the node, unless somebody just did.
-func (m *monitor) examine() (health.Facts, health.Checkup) {
+func (m *Monitor) examine() (health.Facts, health.Checkup) {
 	m.mu.Lock()
 	if !m.at.IsZero() && time.Since(m.at) < watchRest {
 		defer m.mu.Unlock()
@@ -64,14 +70,20 @@ func (m *monitor) examine() (health.Facts, health.Checkup) {
 	facts, data := m.gather(), m.dataVersions()
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.history.Patience = m.folder.Config.Tuning.Patience
+	m.history.Patience = m.Folder.Config.Tuning.Patience
 	m.facts, m.last, m.at = facts, m.history.Examine(facts), time.Now()
 	m.last.Data = data
 	return m.facts, m.last
 }
 
-// run looks at the node until ctx ends, and logs what comes and goes.
-func (m *monitor) run(ctx context.Context) {
+// NoteStart records that the node starts now, so that one which starts again and again is noticed.
+func (m *Monitor) NoteStart() error {
+	m.started = m.Folder.Clock()
+	return m.Folder.NoteStart(m.started)
+}
+
+// Run looks at the node until ctx ends, and logs what comes and goes.
+func (m *Monitor) Run(ctx context.Context) {
 	tick := time.NewTicker(watchEvery)
 	defer tick.Stop()
 	var known []string
@@ -82,18 +94,18 @@ func (m *monitor) run(ctx context.Context) {
 		codes := c.Codes()
 		for _, a := range c.Ailments {
 			if !slices.Contains(known, a.Code) {
-				m.folder.Log.Warn("health", "code", a.Code, "severity", a.Severity, "about", a.Balai, "title", a.Title)
+				m.Folder.Log.Warn("health", "code", a.Code, "severity", a.Severity, "about", a.Balai, "title", a.Title)
 			}
 		}
 		for _, code := range known {
 			if !slices.Contains(codes, code) {
-				m.folder.Log.Info("health: gone", "code", code)
+				m.Folder.Log.Info("health: gone", "code", code)
 			}
 		}
 		known = codes
 		if m.ledgerDown.Load() && !m.hangs() && !facts.Unable() {
-			m.folder.ForgetStart()
-			m.fail(fmt.Errorf("the disk can be written again: %w", ErrAgain))
+			m.Folder.ForgetStart()
+			m.Fail(fmt.Errorf("the disk can be written again: %w", member.ErrAgain))
 		}
 		select {
 		case <-ctx.Done():
@@ -111,8 +123,8 @@ type toldHealth struct {
 }
 
 // tell signs how the node is for all others, when that changes and hourly.
-func (m *monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
-	conn := m.member.Connection()
+func (m *Monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
+	conn := m.Member.Connection()
 	if conn == nil {
 		return
 	}
@@ -123,46 +135,46 @@ func (m *monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
 		return
 	}
 	if err := conn.TellHealth(s); err != nil {
-		m.folder.Log.Warn("the others are not told yet how this node is", "err", err)
+		m.Folder.Log.Warn("the others are not told yet how this node is", "err", err)
 		return
 	}
 	*told = toldHealth{s, conn, time.Now()}
 }
 
-// cannotStore reports whether the node could store nothing when it last looked.
-func (m *monitor) cannotStore() bool {
+// CannotStore reports whether the node could store nothing when it last looked.
+func (m *Monitor) CannotStore() bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return !m.at.IsZero() && m.facts.Unable()
 }
 
-// ledgerFailed learns why the replicated log stopped for good. A disk that hangs or is
+// LedgerFailed learns why the replicated log stopped for good. A disk that hangs or is
 // full is no reason to take the pages away: the node stays, says what is wrong, and
 // opens again when the disk is back.
-func (m *monitor) ledgerFailed(err error) {
+func (m *Monitor) LedgerFailed(err error) {
 	if errors.Is(err, replication.ErrStalled) || store.Full(err) {
 		m.ledgerDown.Store(true)
 		return
 	}
-	m.fail(err)
+	m.Fail(err)
 }
 
 // hangs reports whether a write to the disk has not come back.
-func (m *monitor) hangs() bool {
-	conn := m.member.Connection()
-	return m.folder.DB.Stats().Hanging > watchRest || conn != nil && conn.Ledger().Status().Hanging > 0
+func (m *Monitor) hangs() bool {
+	conn := m.Member.Connection()
+	return m.Folder.DB.Stats().Hanging > watchRest || conn != nil && conn.Ledger().Status().Hanging > 0
 }
 
 // elections are the changes of term of the last hour that this node saw.
-func (m *monitor) elections() int {
+func (m *Monitor) elections() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.history.Elections()
 }
 
-// probeDisk writes a row twice a minute, so that a hanging disk shows before somebody
+// ProbeDisk writes a row twice a minute, so that a hanging disk shows before somebody
 // saves.
-func (m *monitor) probeDisk(ctx context.Context) {
+func (m *Monitor) ProbeDisk(ctx context.Context) {
 	tick := time.NewTicker(30 * time.Second)
 	defer tick.Stop()
 	for {
@@ -171,6 +183,6 @@ func (m *monitor) probeDisk(ctx context.Context) {
 			return
 		case <-tick.C:
 		}
-		_ = m.folder.SaveSetting(ctx, "pulse", m.folder.Clock().UTC()) // the store's own figures report a failure
+		_ = m.Folder.SaveSetting(ctx, "pulse", m.Folder.Clock().UTC()) // the store's own figures report a failure
 	}
 }

@@ -1,4 +1,6 @@
-package node
+// Package port holds the two ports at which people reach a node: that of the staff and that of the
+// public, with their certificates, deadlines and proxies. What is served there, it does not know.
+package port
 
 import (
 	"cmp"
@@ -23,8 +25,8 @@ import (
 	"serasi/node/once"
 )
 
-// peoplePort serves the pages of staff and REST over HTTPS.
-type peoplePort struct {
+// Staff serves the pages of staff and REST over HTTPS. Its zero value is a closed port.
+type Staff struct {
 	ln     net.Listener
 	http   *http.Server
 	url    string
@@ -34,13 +36,13 @@ type peoplePort struct {
 	log    *slog.Logger
 	unused unusedConns
 	cert   atomic.Pointer[tls.Certificate] // in force; nil without HTTPS
-	own    atomic.Pointer[Config]          // with which the certificate in force was made; nil if it is not ours
+	own    atomic.Pointer[folder.Config]   // with which the certificate in force was made; nil if it is not ours
 	// once remembers what was done, for whoever sends it again.
 	once *once.Book
 }
 
-// open binds the port, which takes connections from now on; run answers them.
-func (p *peoplePort) open(f *folder.Folder, book *once.Book, doors http.Handler, onShutdown func()) error {
+// Open binds the port, which takes connections from now on; Run answers them.
+func (p *Staff) Open(f *folder.Folder, book *once.Book, doors http.Handler, onShutdown func()) error {
 	ln, err := net.Listen("tcp", f.Config.People)
 	if err != nil {
 		return fmt.Errorf("open the people's port: %w", err)
@@ -52,7 +54,7 @@ func (p *peoplePort) open(f *folder.Folder, book *once.Book, doors http.Handler,
 		err = p.use(nil)
 	} else {
 		p.ln, p.url = tls.NewListener(ln, p.tlsConfig()), "https://"+localAddress(ln.Addr())
-		err = p.certify(f.Config, f.Clock())
+		err = p.Certify(f.Config, f.Clock())
 	}
 	if err != nil {
 		return errors.Join(err, p.ln.Close())
@@ -71,7 +73,7 @@ func (p *peoplePort) open(f *folder.Folder, book *once.Book, doors http.Handler,
 
 // tlsConfig allows only the suites of TLS 1.2 with authenticated encryption, which
 // all suites of TLS 1.3 have.
-func (p *peoplePort) tlsConfig() *tls.Config {
+func (p *Staff) tlsConfig() *tls.Config {
 	return &tls.Config{
 		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return p.cert.Load(), nil },
 		MinVersion:     tls.VersionTLS12,
@@ -84,8 +86,8 @@ func (p *peoplePort) tlsConfig() *tls.Config {
 	}
 }
 
-// certify takes the certificate that cfg names into use, or the node's own.
-func (p *peoplePort) certify(cfg Config, now time.Time) error {
+// Certify takes the certificate that cfg names into use, or the node's own.
+func (p *Staff) Certify(cfg folder.Config, now time.Time) error {
 	cert, err := certificate(cfg, now)
 	if err != nil {
 		return err
@@ -102,12 +104,12 @@ func (p *peoplePort) certify(cfg Config, now time.Time) error {
 }
 
 // renew replaces a certificate of the node's own in time.
-func (p *peoplePort) renew(now time.Time) error {
+func (p *Staff) renew(now time.Time) error {
 	cfg, cert := p.own.Load(), p.cert.Load()
 	if cfg == nil || cert == nil || lasts(cert.Leaf, now) {
 		return nil
 	}
-	return p.certify(*cfg, now)
+	return p.Certify(*cfg, now)
 }
 
 // localAddress is where this machine dials a listener, also one on every address.
@@ -126,8 +128,8 @@ func networkAddress(addr net.Addr) string {
 	return addr.String()
 }
 
-// addressed adds the address at which a link opens.
-func (p *peoplePort) addressed(l AccountLink, err error) (AccountLink, error) {
+// Addressed adds the address at which a link opens.
+func (p *Staff) Addressed(l access.AccountLink, err error) (access.AccountLink, error) {
 	if err != nil {
 		return l, err
 	}
@@ -139,7 +141,7 @@ func (p *peoplePort) addressed(l AccountLink, err error) (AccountLink, error) {
 // use takes a certificate into use, or none. Commands on this machine find the
 // door and the fingerprint of its certificate in a file: the certificate is made
 // out to the name that people type, so that its names would tell them nothing.
-func (p *peoplePort) use(cert *tls.Certificate) error {
+func (p *Staff) use(cert *tls.Certificate) error {
 	text := p.url + "\n"
 	if cert != nil {
 		text += fmt.Sprintf("%x\n", sha256.Sum256(cert.Certificate[0]))
@@ -151,8 +153,8 @@ func (p *peoplePort) use(cert *tls.Certificate) error {
 	return nil
 }
 
-// run answers until ctx ends, and gives requests under way ten seconds.
-func (p *peoplePort) run(ctx context.Context, fail func(error)) {
+// Run answers until ctx ends, and gives requests under way ten seconds.
+func (p *Staff) Run(ctx context.Context, fail func(error)) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
@@ -183,7 +185,11 @@ func (p *peoplePort) run(ctx context.Context, fail func(error)) {
 	<-done
 }
 
-func (p *peoplePort) close() error {
+// URL is where this machine finds the port.
+func (p *Staff) URL() string { return p.url }
+
+// Close closes the port. Run must have returned, if it was called.
+func (p *Staff) Close() error {
 	if p.http == nil { // never opened
 		return nil
 	}
@@ -192,4 +198,18 @@ func (p *peoplePort) close() error {
 		err = errors.Join(err, lnErr)
 	}
 	return errors.Join(err, os.Remove(p.file))
+}
+
+// behindStaffProxy lets wrong passwords count against the computer that sent them. Behind a proxy all
+// staff would else share one address, and one person who guesses would slow everybody down.
+func behindStaffProxy(cfg folder.Config, doors http.Handler) http.Handler {
+	proxies, _ := cfg.PeopleProxies() // checked with the settings
+	forwarded := withClientAddress(proxies, doors)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if len(proxies) > 0 && r.Header.Get("X-Forwarded-For") != "" {
+			forwarded.ServeHTTP(w, r)
+		} else {
+			doors.ServeHTTP(w, r)
+		}
+	})
 }

@@ -1,4 +1,4 @@
-package node
+package port
 
 import (
 	"crypto/tls"
@@ -24,7 +24,7 @@ func TestOnlyATrustedProxyNamesTheVisitor(t *testing.T) {
 		{"192.0.2.1", "192.0.2.1:5", "198.51.100.7, unknown", "192.0.2.1:0"},
 		{"", "[2001:db8:1:2::3]:5", "", "[2001:db8:1::]:0"},
 	} {
-		proxies, _ := Public{Proxies: tt.proxies}.TrustedProxies()
+		proxies, _ := folder.Public{Proxies: tt.proxies}.TrustedProxies()
 		r := httptest.NewRequest(http.MethodGet, "/", nil)
 		r.RemoteAddr = tt.remote
 		r.Header.Set("X-Forwarded-For", tt.forwarded)
@@ -68,8 +68,8 @@ func TestWhoeverHoldsManyConnectionsLosesTheirOwn(t *testing.T) {
 
 func TestThePublicPortSpeaksTLSWithItsOwnCertificate(t *testing.T) {
 	dir := t.TempDir()
-	settings := Public{Listen: "127.0.0.1:0", Certificate: filepath.Join(dir, "crt"), CertKey: filepath.Join(dir, "key")}
-	p := &publicPort{folder: &folder.Folder{Config: Config{Public: settings}}, staff: &peoplePort{}, pages: http.NotFoundHandler()}
+	settings := folder.Public{Listen: "127.0.0.1:0", Certificate: filepath.Join(dir, "crt"), CertKey: filepath.Join(dir, "key")}
+	p := &Public{folder: &folder.Folder{Config: folder.Config{Public: settings}}, staff: &Staff{}, Pages: http.NotFoundHandler()}
 	if p.Listen(true) == nil {
 		t.Fatal("it opened without its certificate")
 	}

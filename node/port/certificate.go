@@ -1,4 +1,4 @@
-package node
+package port
 
 import (
 	"crypto/ecdsa"
@@ -15,6 +15,10 @@ import (
 	"path/filepath"
 	"slices"
 	"time"
+
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/health"
 )
 
 const (
@@ -25,7 +29,7 @@ const (
 
 // certificate is the one that was configured, or one that the node makes itself: people
 // in the balai's network then compare its fingerprint instead of a name.
-func certificate(cfg Config, now time.Time) (tls.Certificate, error) {
+func certificate(cfg folder.Config, now time.Time) (tls.Certificate, error) {
 	if cfg.Certificate != "" {
 		cert, err := tls.LoadX509KeyPair(cfg.Certificate, cfg.CertKey)
 		if err != nil {
@@ -53,7 +57,22 @@ func lasts(c *x509.Certificate, now time.Time) bool {
 	return c != nil && now.Add(certificateSpare).Before(c.NotAfter)
 }
 
-func makeCertificate(certFile, keyFile string, cfg Config, now time.Time) error {
+// AddFacts says what the operator must know about the certificates in force.
+func AddFacts(out *health.Machine, staff *Staff, public *Public, now time.Time) {
+	switch cert := staff.cert.Load(); {
+	case cert == nil || cert.Leaf == nil:
+	case staff.own.Load() == nil:
+		out.CertificateLeft = casework.Left(now, cert.Leaf.NotAfter)
+	default:
+		out.CertificateTooLong = cert.Leaf.NotAfter.After(cert.Leaf.NotBefore.Add(certificateMost))
+		out.CertificateEarly = now.Before(cert.Leaf.NotBefore)
+	}
+	if cert := public.cert.Load(); cert != nil && cert.Leaf != nil && public.URL() != "" {
+		out.PublicCertificateLeft = casework.Left(now, cert.Leaf.NotAfter)
+	}
+}
+
+func makeCertificate(certFile, keyFile string, cfg folder.Config, now time.Time) error {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
-package node
+package monitor
 
 import (
 	"context"
@@ -15,39 +15,38 @@ import (
 )
 
 // Status is the node as an operator sees it.
-func (m *monitor) Status(ctx context.Context) (api.Status, error) {
+func (m *Monitor) Status(ctx context.Context) (api.Status, error) {
 	s := api.Status{
-		Balai:      m.folder.ID.Balai(),
-		Version:    m.folder.Config.Version,
-		Federation: m.folder.ID.Federation.String(),
+		Balai:      m.Folder.ID.Balai(),
+		Version:    m.Folder.Config.Version,
+		Federation: m.Folder.ID.Federation.String(),
 		Started:    m.started,
-		Now:        m.folder.Clock(),
-		Cases:      map[string]int{},
+		Now:        m.Folder.Clock(),
 		Degraded:   []string{},
 	}
-	head, err := m.member.Head(ctx)
+	head, err := m.Member.Head(ctx)
 	if err != nil {
 		return s, err
 	}
 	s.Ledger = head
-	handoffs, err := m.handoffs.Status()
+	handoffs, err := m.Handoffs.Status()
 	if err != nil {
 		return s, fmt.Errorf("status of the handoffs: %w", err)
 	}
 	s.Outbox = api.OutboxStatus{Pending: handoffs.Pending, Oldest: handoffs.Oldest}
-	states, err := m.cases.States()
+	states, err := m.Cases.States()
 	if err != nil {
 		return s, fmt.Errorf("count the cases: %w", err)
 	}
 	total := 0
-	for state, count := range states {
-		s.Cases[state.String()] = count
+	for _, count := range states {
 		total += count
 	}
-	s.Indexed = m.index.Len() >= total
+	s.Cases, _ = m.ordinaryCases()
+	s.Indexed = m.Index.Len() >= total
 	facts, checkup := m.examine()
 	m.raftStatus(facts, &s)
-	s.Disk = api.DiskStatus{Free: facts.Disk.Free, Total: facts.Disk.Total, Node: uint64(m.folder.DB.Stats().FileBytes)}
+	s.Disk = api.DiskStatus{Free: facts.Disk.Free, Total: facts.Disk.Total, Node: uint64(m.Folder.DB.Stats().FileBytes)}
 	if checkup.WayIn != nil {
 		s.Reached = checkup.WayIn.Words
 	}
@@ -55,8 +54,19 @@ func (m *monitor) Status(ctx context.Context) (api.Status, error) {
 	return s, nil
 }
 
-func (m *monitor) raftStatus(facts health.Facts, s *api.Status) {
-	conn := m.member.Connection()
+// ordinaryCases counts the cases in no secrecy group, by state and in all. Every account may read
+// these figures, so one that rose with a secret case would tell when such a person came.
+func (m *Monitor) ordinaryCases() (byState map[string]int, total int) {
+	byState = map[string]int{casework.Open.String(): 0} // so that the metric is never absent
+	for state, count := range m.Index.OrdinaryCounts() {
+		byState[state.String()] = count
+		total += count
+	}
+	return byState, total
+}
+
+func (m *Monitor) raftStatus(facts health.Facts, s *api.Status) {
+	conn := m.Member.Connection()
 	if conn == nil {
 		s.Raft.Role = "waiting"
 		return
@@ -88,12 +98,12 @@ func (m *monitor) raftStatus(facts health.Facts, s *api.Status) {
 
 // Health is for load balancers and those who have no account: whether people can
 // be served, and what is not as it should be in a few words.
-func (m *monitor) Health(context.Context) api.Health {
+func (m *Monitor) Health(context.Context) api.Health {
 	facts, checkup := m.examine()
 	// A node that is cut off, or not yet admitted, still serves its own people; so
 	// does one that cannot find a case because its row is damaged.
 	return api.Health{
-		Ready: m.found.indexed.Load() && !facts.Store.Stopped,
+		Ready: m.Indexed() && !facts.Store.Stopped,
 		Lamp:  checkup.Lamp,
 		Flags: checkup.Titles(),
 		Codes: checkup.Codes(),
@@ -101,22 +111,22 @@ func (m *monitor) Health(context.Context) api.Health {
 }
 
 // Checkup is how the node finds itself and the others.
-func (m *monitor) Checkup(context.Context) health.Checkup {
+func (m *Monitor) Checkup(context.Context) health.Checkup {
 	_, checkup := m.examine()
 	return checkup
 }
 
 // Footprint is what the node has used since it started.
-func (m *monitor) Footprint(ctx context.Context, by casework.Actor) (f health.Footprint, err error) {
-	if err := m.folder.Allow(ctx, by, casework.ManageNode); err != nil {
+func (m *Monitor) Footprint(ctx context.Context, by casework.Actor) (f health.Footprint, err error) {
+	if err := m.Folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return f, err
 	}
-	f = health.Footprint{Since: m.started, Written: folder.BytesWritten(), Served: m.meter.Served()}
+	f = health.Footprint{Since: m.started, Written: folder.BytesWritten(), Served: m.Meter.Served()}
 	var use unix.Rusage
 	if unix.Getrusage(unix.RUSAGE_SELF, &use) == nil {
 		f.CPU = (time.Duration(use.Utime.Nano()) + time.Duration(use.Stime.Nano())).Seconds()
 	}
-	if conn := m.member.Connection(); conn != nil {
+	if conn := m.Member.Connection(); conn != nil {
 		port := conn.Port().Stats()
 		for _, n := range port.In {
 			f.Between += n
