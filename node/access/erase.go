@@ -1,7 +1,6 @@
 package access
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,67 +54,24 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 // casesWith returns all cases of the person of c, if by may erase them all, nobody
 // works with one, and no court needs one.
 func (p *Privacy) casesWith(tx casework.Tx, by casework.Actor, c casework.Case) ([]casework.Case, error) {
-	ids, err := casesOf(tx, c)
+	all, err := casework.CasesWithSecret(tx, c)
 	if err != nil {
 		return nil, err
 	}
-	var all []casework.Case
-	for _, id := range ids {
-		one, err := casework.CaseOf(tx, id)
-		if errors.Is(err, casework.NotFound) {
-			continue // erased before
-		}
-		if err != nil {
-			return nil, err
-		}
+	for _, one := range all {
 		if err := p.gate.Check(tx, by, casework.Erase, &one); err != nil {
 			return nil, err
 		}
 		if one.State != casework.Closed && one.State != casework.HandedOver {
 			return nil, casework.Conflict.Because("case %s is %s; only what is closed or handed over can be erased", one.Number, one.State)
 		}
-		if h, held, err := holdOf(tx, id); err != nil {
+		if h, held, err := holdOf(tx, one.ID); err != nil {
 			return nil, err
 		} else if held {
 			return nil, casework.Conflict.Because("case %s is still needed, by letter %s: %s", one.Number, h.Paper, h.Needed)
 		}
-		all = append(all, one)
 	}
 	return all, nil
-}
-
-// casesOf returns the cases of the person of c, with those of records that were
-// joined to theirs: a person is erased whole.
-func casesOf(tx casework.Tx, c casework.Case) (ids []casework.CaseID, err error) {
-	type record struct {
-		home casework.CaseID
-		id   casework.PersonID
-	}
-	first := record{cmp.Or(c.Home, c.ID), c.Person}
-	all, ids := []record{first}, []casework.CaseID{c.ID}
-	for i := 0; i < len(all); i++ {
-		var person casework.Person
-		if _, err := tx.Get(table.Persons, string(all[i].home), string(all[i].id), &person); err != nil {
-			return nil, fmt.Errorf("person of the case: %w", err)
-		}
-		for _, id := range person.Cases {
-			if !slices.Contains(ids, id) {
-				ids = append(ids, id)
-			}
-		}
-		joined, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, all[i].home)
-		if err != nil {
-			return nil, err
-		}
-		for _, d := range joined {
-			for j, id := range d.Persons {
-				if other := (record{d.Cases[j], id}); d.Verdict == casework.SameOne && slices.Contains(d.Persons[:], all[i].id) && !slices.Contains(all, other) {
-					all = append(all, other)
-				}
-			}
-		}
-	}
-	return ids, nil
 }
 
 func erasures(tx casework.Tx) (list []Erasure, err error) {

@@ -18,7 +18,6 @@ func TestErasureTakesTwo(t *testing.T) {
 	open, closed := o.c, o.c
 	closed.ID, closed.Number, closed.State = "000000000000000000000000000000c2", "SRK-2025-00007", casework.Closed
 	o.put(closed, closed.ID, open.ID)
-	open.Home = closed.ID
 	o.put(open, closed.ID, open.ID)
 	_, err := o.AskErasure(ctx, o.head, closed.ID, erase)
 	wants(t, "while another case is open", err, casework.Conflict)
@@ -117,7 +116,7 @@ func TestAPersonIsErasedWhole(t *testing.T) {
 		return errors.Join(
 			tx.Put(table.Cases, string(other), string(other), c),
 			tx.Put(table.Persons, string(other), "q", casework.Person{ID: "q", Cases: []casework.CaseID{other}}),
-			tx.Put(table.Decisions, string(wardCase), "q", d), tx.Put(table.Decisions, string(other), "p", d),
+			tx.Put(table.Decisions, string(wardCase), string(other), d), tx.Put(table.Decisions, string(other), string(wardCase), d),
 		)
 	})
 	if err != nil {

@@ -1,7 +1,6 @@
 package access
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -173,11 +172,11 @@ func (p *Privacy) describeAffected(tx casework.Tx, by casework.Actor, a *Affecte
 	if err != nil {
 		return err
 	}
-	home := cmp.Or(c.Home, c.ID)
-	var who casework.Person
-	if _, err := tx.Get(table.Persons, string(home), string(c.Person), &who); err != nil {
-		return fmt.Errorf("person of the case: %w", err)
+	all, err := casework.EpisodesWithSecret(tx, c)
+	if err != nil {
+		return err
 	}
+	who := all.PersonOf(c.ID)
 	a.Number, a.Unit, a.Lead = c.Number, c.Unit, c.Lead
 	if a.Name = who.Initials(); p.gate.Check(tx, by, casework.ReadCase, &c) == nil {
 		a.Name = who.Name()

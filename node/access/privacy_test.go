@@ -65,15 +65,10 @@ func (o *office) shred(_ context.Context, owners ...string) error {
 func (o *office) put(c casework.Case, cases ...casework.CaseID) {
 	o.t.Helper()
 	c.Person = "p"
-	if len(cases) > 0 && cases[0] != c.ID {
-		c.Home = cases[0]
-	}
 	who := casework.Person{ID: "p", Cases: cases, Claims: []casework.Claim{{Kind: casework.ClaimName, Value: "Sri Rahayu"}}}
 	err := o.store.Update(o.t.Context(), func(tx casework.Tx) error {
-		if c.Home == "" {
-			if err := tx.Put(table.Persons, string(c.ID), "p", who); err != nil {
-				return err
-			}
+		if err := tx.Put(table.Persons, string(c.ID), "p", who); err != nil {
+			return err
 		}
 		return tx.Put(table.Cases, string(c.ID), string(c.ID), c)
 	})

@@ -92,7 +92,7 @@ func (cs *Cases) EnterArchived(tx casework.Tx, by casework.Actor, a Archived, in
 	history.Note = "Diimpor dari arsip kasus " + old.Number + ". Persetujuan berbagi data perlu diminta lagi."
 	entry := auditEntry{by, casework.Import, ofImport}
 	err := cmp.Or(f.writeLegacyHistory(history, c.Opened), f.saveNew(), cs.record(tx, entry, c.ID, c.Person))
-	return *c, Mark{Case: c.Revision, Person: f.p.Version}, err
+	return *c, Mark{Case: c.Revision, Person: f.own.Version}, err
 }
 
 func (f *caseTx) mergeArchived(b Bundle) error {

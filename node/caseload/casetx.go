@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"reflect"
@@ -50,7 +49,7 @@ type caseTx struct {
 	now time.Time
 	at  time.Time        // when the recorded event happened; zero: now
 	n   *counters        // as they shall be; nil: not looked at
-	p   *casework.Person // as written in this transaction; nil: as stored
+	own *casework.Person // the row under the case as written in this transaction; nil: as stored
 }
 
 func (cs *Cases) loadCase(tx casework.Tx, id casework.CaseID, by casework.UserID) (*caseTx, error) {
@@ -59,15 +58,6 @@ func (cs *Cases) loadCase(tx casework.Tx, id casework.CaseID, by casework.UserID
 		return nil, err
 	}
 	return &caseTx{Cases: cs, tx: tx, by: by, was: c, c: c, now: cs.now()}, nil
-}
-
-// home is the case that the person of c is stored with.
-func home(c casework.Case) casework.CaseID { return cmp.Or(c.Home, c.ID) }
-
-// putPerson writes the person of the case, and keeps it for the index entry.
-func (f *caseTx) putPerson(p casework.Person) error {
-	f.p = &p
-	return put(f.tx, table.Persons, home(f.c), string(p.ID), f.p)
 }
 
 func put(tx casework.Tx, t table.Name, owner casework.CaseID, id string, v any) error {
@@ -119,15 +109,11 @@ func (f *caseTx) save(touched bool) error {
 		return err
 	}
 	f.was = f.c
-	if f.p == nil {
-		p, err := casework.PersonOf(f.tx, f.c)
-		if err != nil {
-			return err
-		}
-		f.p = &p
+	all, err := f.episodes()
+	for _, e := range all { // the others gain or lose the claims of this one
+		f.indexAfterCommit(casework.EntryOf(e.Case, all.PersonOf(e.Case.ID)))
 	}
-	f.indexAfterCommit(casework.EntryOf(f.c, *f.p))
-	return nil
+	return err
 }
 
 // indexAfterCommit tells the index, once the transaction is durable.

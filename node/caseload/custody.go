@@ -142,7 +142,7 @@ func (cs *Cases) indexForTravel(tx casework.Tx, c casework.Case) error {
 	if err := put(tx, table.Handles, casework.NodeOwner, c.Handle, c.ID); err != nil {
 		return err
 	}
-	return put(tx, table.Travellers, casework.NodeOwner, string(c.Person), home(c))
+	return put(tx, table.Travellers, casework.NodeOwner, string(c.Person), c.ID)
 }
 
 // Thaw makes a case editable again whose offer ended without a move: declined,

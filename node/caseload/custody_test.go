@@ -454,7 +454,7 @@ func TestAPersonWhoTravelledIsKnownAgain(t *testing.T) {
 	ok(t, err)
 	b = offered(t, mgl, second.ID, h2, "SRK")
 	two := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h2)))
-	if two.ID == one.ID || two.Person != one.Person || two.Home != one.ID {
+	if two.ID == one.ID || two.Person != one.Person {
 		t.Fatalf("the second case is %+v", two)
 	}
 	o, err := srk.Get(ctx, worker, two.ID)

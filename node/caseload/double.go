@@ -117,17 +117,14 @@ func (cs *Cases) Doubles(ctx context.Context, by casework.Actor, id casework.Cas
 }
 
 func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]Double, error) {
-	p, err := casework.PersonOf(tx, c)
+	all, decisions, err := cs.decisionsFor(tx, by, c)
 	if err != nil {
 		return nil, err
 	}
-	decisions, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home(c))
-	if err != nil {
-		return nil, err
-	}
+	p := all.PersonOf(c.ID)
 	matches := cs.cfg.Index.Doubles(p, 4*maxDoubles)
 	for _, d := range decisions { // a name may have changed since
-		at, _ := otherOfPair(d, p.ID)
+		at, _ := d.Other(p.ID)
 		if !slices.ContainsFunc(matches, func(m Match) bool { return m.Case == at }) {
 			matches = append(matches, Match{Case: at})
 		}
@@ -146,7 +143,7 @@ func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) (
 			continue
 		}
 		for _, d := range decisions {
-			if _, who := otherOfPair(d, p.ID); who == other.Person {
+			if _, who := d.Other(p.ID); who == other.Person {
 				f.Verdict, f.Decision = d.Verdict, d
 			}
 		}
@@ -156,6 +153,19 @@ func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) (
 	return out, nil
 }
 
+// decisionsFor returns the episodes of the person of c, secret ones too, and the verdicts about them
+// that were said of two cases that by may find.
+func (cs *Cases) decisionsFor(tx casework.Tx, by casework.Actor, c casework.Case) (casework.Episodes, []casework.PairDecision, error) {
+	all, err := casework.EpisodesWithSecret(tx, c)
+	if err != nil {
+		return nil, nil, err
+	}
+	decisions, err := all.Decisions(tx, func(one casework.Case) bool {
+		return one.ID == c.ID || cs.cfg.Gate.Check(tx, by, casework.Find, &one) == nil
+	})
+	return all, decisions, err
+}
+
 // likelyDoubles returns the cases that are likely of the person of c, and that nobody has decided about.
 // It looks only at a case that another balai sent: whoever opened a case here saw the possible
 // doubles then.
@@ -163,12 +173,12 @@ func (cs *Cases) likelyDoubles(tx casework.Tx, c casework.Case) ([]Match, error)
 	if c.From == "" || c.State != casework.Arriving && c.State != casework.Open {
 		return nil, nil
 	}
-	p, err := casework.PersonOf(tx, c)
+	all, err := casework.EpisodesWithSecret(tx, c)
 	if err != nil {
 		return nil, err
 	}
 	var out []Match
-	for _, m := range cs.cfg.Index.Doubles(p, 4*maxDoubles) {
+	for _, m := range cs.cfg.Index.Doubles(all.PersonOf(c.ID), 4*maxDoubles) {
 		if !m.Strong {
 			continue
 		}
@@ -179,11 +189,16 @@ func (cs *Cases) likelyDoubles(tx casework.Tx, c casework.Case) ([]Match, error)
 		if err != nil {
 			return nil, fmt.Errorf("read a possible double: %w", err)
 		}
-		var d casework.PairDecision
-		if _, err := tx.Get(table.Decisions, string(home(c)), string(other.Person), &d); err != nil {
-			return nil, fmt.Errorf("read a decision: %w", err)
+		decisions, err := all.Decisions(tx, func(one casework.Case) bool {
+			return c.Covers(one) || other.Covers(one) || one.ID == c.ID || one.ID == other.ID
+		})
+		if err != nil {
+			return nil, err
 		}
-		if other.Person != c.Person && (d.Verdict == "" || d.Verdict == casework.Undecided) {
+		decided := func(d casework.PairDecision) bool {
+			return slices.Contains(d.Persons[:], other.Person) && d.Verdict != casework.Undecided
+		}
+		if other.Person != c.Person && !slices.ContainsFunc(decisions, decided) {
 			out = append(out, m)
 		}
 	}
@@ -202,14 +217,6 @@ func (cs *Cases) countLikelyDoubles(tx casework.Tx, by casework.Actor, c casewor
 }
 
 var verdictRank = map[casework.Verdict]int{casework.SameOne: 0, casework.Undecided: 1, casework.Different: 2}
-
-// otherOfPair returns the other of the two that d is about, with its home case.
-func otherOfPair(d casework.PairDecision, me casework.PersonID) (casework.CaseID, casework.PersonID) {
-	if d.Persons[0] == me {
-		return d.Cases[1], d.Persons[1]
-	}
-	return d.Cases[0], d.Persons[0]
-}
 
 // Judge stores what a person says about the persons of two cases: that they are
 // one, that they are not, or that it is open again. Nothing is moved, so a
@@ -241,51 +248,49 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 		if second.Person == f.c.Person {
 			return casework.Conflict.Because("both cases are of one person record already")
 		}
-		if _, err := f.tx.Get(table.Decisions, string(home(f.c)), string(second.Person), &out); err != nil {
-			return fmt.Errorf("read a decision: %w", err)
-		}
-		out.Cases, out.Persons = pairOf(f.c, second)
-		out = out.Judged(j)
-		if err := put(f.tx, table.Decisions, home(f.c), string(second.Person), out); err != nil {
-			return err
-		}
 		f.tx.After(func() { cs.waits.Changed(id); cs.waits.Changed(other) }) // it may have been due
-		return put(f.tx, table.Decisions, home(second), string(f.c.Person), out)
+		out, err = f.judge(second, j)
+		return err
 	})
 	return zeroOnError(out, err)
 }
 
-func pairOf(a, b casework.Case) ([2]casework.CaseID, [2]casework.PersonID) {
+// judge stores a verdict under the case and under the other one.
+func (f *caseTx) judge(other casework.Case, j casework.Judgement) (d casework.PairDecision, err error) {
+	if _, err := f.tx.Get(table.Decisions, string(f.c.ID), string(other.ID), &d); err != nil {
+		return d, fmt.Errorf("read a decision: %w", err)
+	}
+	a, b := f.c, other
 	if b.Person < a.Person {
 		a, b = b, a
 	}
-	return [2]casework.CaseID{home(a), home(b)}, [2]casework.PersonID{a.Person, b.Person}
+	d.Cases, d.Persons = [2]casework.CaseID{a.ID, b.ID}, [2]casework.PersonID{a.Person, b.Person}
+	d = d.Judged(j)
+	return d, errors.Join(put(f.tx, table.Decisions, a.ID, string(b.ID), d), put(f.tx, table.Decisions, b.ID, string(a.ID), d))
 }
 
 // relatedCards returns the cards of all other cases of the person of c: those of the
 // same record, and those of persons joined to it, as far as by may find them.
-func (cs *Cases) relatedCards(tx casework.Tx, by casework.Actor, c casework.Case, p casework.Person) ([]casework.Card, error) {
-	decisions, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home(c))
+func (cs *Cases) relatedCards(tx casework.Tx, by casework.Actor, c casework.Case) ([]casework.Card, error) {
+	all, decisions, err := cs.decisionsFor(tx, by, c)
 	if err != nil {
 		return nil, err
 	}
-	ids := slices.Clone(p.Cases)
 	for _, d := range decisions {
 		if d.Verdict != casework.SameOne {
 			continue
 		}
-		at, who := otherOfPair(d, p.ID)
-		var joined casework.Person
-		if found, err := tx.Get(table.Persons, string(at), string(who), &joined); err != nil {
-			return nil, fmt.Errorf("read a joined person: %w", err)
-		} else if found {
-			ids = append(ids, joined.Cases...)
+		id, who := d.Other(c.Person)
+		joined, err := casework.EpisodesWithSecret(tx, casework.Case{ID: id, Person: who})
+		if err != nil {
+			return nil, err
 		}
+		all = append(all, joined...)
 	}
 	var matches []Match
-	for _, id := range ids {
-		if id != c.ID {
-			matches = append(matches, Match{Case: id})
+	for _, e := range all {
+		if e.Case.ID != c.ID {
+			matches = append(matches, Match{Case: e.Case.ID})
 		}
 	}
 	doubles, err := cs.visibleDoubles(tx, by, matches)

@@ -191,11 +191,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 		if err := cs.editable(f.c); err != nil {
 			return err
 		}
-		if p, err = casework.PersonOf(f.tx, f.c); err != nil {
-			return err
-		}
-		p.Claims = append(p.Claims, claims...)
-		if err := f.changePerson(p); err != nil {
+		if err := errors.Join(f.addClaims(claims), f.save(true)); err != nil {
 			return err
 		}
 		c = f.c
@@ -206,25 +202,6 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 		return casework.Person{}, nil, err
 	}
 	return p, casework.Doubts(c, p, cs.now().In(cs.cfg.Zone)), nil
-}
-
-// changePerson stores p and tells the index about all cases of p.
-func (f *caseTx) changePerson(p casework.Person) error {
-	p.Version++
-	if err := f.putPerson(p); err != nil {
-		return err
-	}
-	for _, id := range p.Cases {
-		if id == f.c.ID {
-			continue // save does it
-		}
-		c, err := casework.CaseOf(f.tx, id)
-		if err != nil {
-			return fmt.Errorf("read another case of the person: %w", err)
-		}
-		f.indexAfterCommit(casework.EntryOf(c, p))
-	}
-	return f.save(true)
 }
 
 // MoveStage takes a case to another of the seven stages. What a stage must have before it is left

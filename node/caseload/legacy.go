@@ -134,16 +134,16 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	if err != nil || !found {
 		return "", err // erased already: there is nothing to take back
 	}
-	p, err := casework.PersonOf(tx, c)
+	all, err := casework.EpisodesWithSecret(tx, c)
 	if err != nil {
 		return "", err
 	}
-	switch {
+	switch p := all.PersonOf(id); {
 	case c.State != casework.Open && !(c.State == casework.Closed && mark.Case == c.Revision), c.Epoch > 0, c.Handoff != "":
 		return keptMoved, nil
 	case len(p.Cases) != 1:
 		return keptKnown, nil
-	case mark != Mark{Case: c.Revision, Person: p.Version}:
+	case len(all) > 1, mark != Mark{Case: c.Revision, Person: p.Version}: // a secret episode rests on its claims, and is not told of
 		return keptChanged, nil
 	}
 	f := &caseTx{Cases: cs, tx: tx, by: by.User, was: c, c: c, now: cs.now()}

@@ -32,7 +32,7 @@ func (f *caseTx) admitToHouse(id care.ID) (note string, err error) {
 		return "", err
 	}
 	vacant, err := VacantBeds(f.tx, h)
-	if err != nil || len(vacant) == 0 || len(h.Suits(*f.p, f.now.In(f.cfg.Zone))) > 0 {
+	if err != nil || len(vacant) == 0 || len(h.Suits(*f.own, f.now.In(f.cfg.Zone))) > 0 {
 		return "Perlu dilihat: di wismanya tidak ada lagi tempat tidur yang sesuai.", err
 	}
 	_, err = f.admit(care.Admission{Bed: vacant[0], From: f.day(f.c.Opened)})

@@ -1,8 +1,8 @@
 package caseload
 
 import (
+	"errors"
 	"fmt"
-	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -156,60 +156,36 @@ func (m *merger) bundle(b Bundle, fresh bool) error {
 // person finds who the bundle is about: the person of the case that comes
 // back, one who travelled before, or somebody new.
 func (m *merger) person(theirs casework.Person, fresh bool) error {
-	p := casework.Person{ID: theirs.ID, Unborn: theirs.Unborn, Created: m.now}
-	if !fresh {
-		have, err := casework.PersonOf(m.tx, m.c)
+	claims := clearedCopy(theirs.Claims, func(c *casework.Claim) { c.Balai = m.origin(c.Balai) })
+	if fresh { // all that came is its file, whatever another episode here has or hides
+		own := m.newPerson(theirs.ID, claims)
+		own.Unborn, m.added = theirs.Unborn, true
+		earlier, err := m.traveller(theirs.ID)
 		if err != nil {
 			return err
 		}
-		p = have
-	} else {
-		have, known, err := m.traveller(theirs.ID)
-		if err != nil {
-			return err
-		}
-		if known {
-			p = have
-		}
-		m.c.Person = p.ID
-		p.Cases = append(p.Cases, m.c.ID)
-		m.added = true
+		return errors.Join(m.putEpisode(own, earlier), m.indexForTravel(m.tx, m.c))
 	}
-	before := len(p.Claims)
-	for _, c := range theirs.Claims {
-		theirs := c
-		theirs.Balai = m.origin(c.Balai)
-		if !slices.ContainsFunc(p.Claims, func(have casework.Claim) bool { return sameClaim(have, c) || sameClaim(have, theirs) }) {
-			p.Claims = append(p.Claims, theirs)
-		}
-	}
-	if len(p.Claims) == before && !fresh {
-		return nil
-	}
-	m.added = true
-	p.Version++
-	if err := m.putPerson(p); err != nil {
+	all, err := m.episodes()
+	// What left with the case and lies under another episode stays there: that may be secret by now.
+	if claims = all.PersonWithSecrets().Lacks(claims); err != nil || len(claims) == 0 {
 		return err
 	}
-	return m.indexForTravel(m.tx, m.c)
+	m.added = true
+	return errors.Join(m.addClaims(claims), m.indexForTravel(m.tx, m.c))
 }
 
-// traveller returns the person here who left or came under an id before.
-func (m *merger) traveller(id casework.PersonID) (casework.Person, bool, error) {
-	var (
-		at casework.CaseID
-		p  casework.Person
-	)
+// traveller returns the episodes of the person here who left or came under an id before.
+func (m *merger) traveller(id casework.PersonID) (casework.Episodes, error) {
+	var at casework.CaseID
 	if found, err := m.tx.Get(table.Travellers, casework.NodeOwner, string(id), &at); err != nil || !found {
-		return p, false, err
+		return nil, err
 	}
-	found, err := m.tx.Get(table.Persons, string(at), string(id), &p)
-	if found {
-		m.c.Home = at
+	c, err := casework.CaseOf(m.tx, at)
+	if errors.Is(err, casework.NotFound) {
+		return nil, nil // erased since
+	} else if err != nil {
+		return nil, err
 	}
-	return p, found, err
-}
-
-func sameClaim(a, b casework.Claim) bool {
-	return a.Kind == b.Kind && a.Value == b.Value && a.Standing == b.Standing && a.Source == b.Source && a.At.Equal(b.At) && a.Balai == b.Balai
+	return casework.EpisodesWithSecret(m.tx, c)
 }

@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/casework/table"
 )
 
 // maxDoubles is the most possible doubles that one intake reports.
@@ -91,14 +90,8 @@ func (f *caseTx) enrol(by casework.Actor, in casework.Intake) (casework.Person, 
 	if in.Again != "" {
 		return f.enrolAgain(by, in)
 	}
-	p := casework.Person{
-		ID:      casework.PersonID(f.cfg.NewID()),
-		Claims:  in.Claims,
-		Unborn:  in.Unborn,
-		Cases:   []casework.CaseID{f.c.ID},
-		Version: 1,
-		Created: f.now,
-	}
+	p := f.newPerson(casework.PersonID(f.cfg.NewID()), in.Claims)
+	p.Unborn = in.Unborn
 	if in.Mother != "" {
 		mother, err := f.findableCase(f.tx, by, in.Mother)
 		if err != nil {
@@ -109,14 +102,16 @@ func (f *caseTx) enrol(by casework.Actor, in casework.Intake) (casework.Person, 
 			return p, err
 		}
 	}
-	f.c.Person = p.ID
 	return p, f.putPerson(p)
 }
 
 // enrolAgain adds the case to the person of a former one, if by may read that, or if
 // the same colleague leads both. Else the person is somebody new, known by what was
 // typed; the two records are joined, as by says they are one, and nothing of the one
-// shows in the other. Whoever leads the former case is told either way.
+// shows in the other. Whoever leads the former case is told, unless the new one is more secret.
+//
+// A secret case shares no claims. It gives name, sex, birth and NIK to a new episode that is as
+// secret; any other needs a name of its own.
 func (f *caseTx) enrolAgain(by casework.Actor, in casework.Intake) (casework.Person, error) {
 	former, err := f.findableCase(f.tx, by, in.Again)
 	if err != nil {
@@ -131,50 +126,44 @@ func (f *caseTx) enrolAgain(by casework.Actor, in casework.Intake) (casework.Per
 	case err != nil && !errors.Is(err, casework.Forbidden):
 		return casework.Person{}, err
 	}
-	p, err := casework.PersonOf(f.tx, former)
+	typed := f.newPerson(former.Person, in.Claims)
+	earlier, err := casework.EpisodesWithSecret(f.tx, former)
 	if err != nil {
-		return p, err
+		return typed, err
 	}
-	f.c.Person, f.c.Home = p.ID, home(former)
-	p.Cases = append(p.Cases, f.c.ID)
-	p.Claims = append(p.Claims, in.Claims...)
-	p.Version++
-	if err := f.putPerson(p); err != nil {
-		return p, err
+	p, known := append(slices.Clip(earlier), casework.Episodes{{Case: f.c, Own: typed}}...).PersonOf(f.c.ID), earlier.PersonOf(former.ID)
+	own := typed
+	if f.c.Covers(former) {
+		own.Claims = slices.Concat(identityFor(f.c, p, known), in.Claims)
+	} else if hasName(known) && !hasName(p) {
+		return typed, casework.Faulty(casework.Fault{Field: "claims", Words: "needs a name: a new episode takes none from a secret case"})
+	}
+	if err := f.putEpisode(own, earlier); err != nil {
+		return typed, err
 	}
 	if err := f.cfg.Gate.Check(f.tx, by, casework.ReadCase, &f.c); errors.Is(err, casework.Forbidden) {
 		// Whoever may open a case but not read it is shown what was typed, and not what others have learnt
 		// about the person.
-		p.Claims = in.Claims
-		return p, nil
+		return typed, nil
 	} else if err != nil {
-		return p, err
+		return typed, err
 	}
 	return casework.PersonFor(f.tx, f.cfg.Gate, by, f.c)
 }
 
 // enrolBeside makes a record of its own for a person who is registered here.
 func (f *caseTx) enrolBeside(in casework.Intake, former casework.Case) (casework.Person, error) {
-	p := casework.Person{
-		ID:      casework.PersonID(f.cfg.NewID()),
-		Claims:  in.Claims,
-		Cases:   []casework.CaseID{f.c.ID},
-		Version: 1,
-		Created: f.now,
-	}
-	f.c.Person = p.ID
-	var d casework.PairDecision
-	d.Cases, d.Persons = pairOf(f.c, former)
-	d = d.Judged(casework.Judgement{Verdict: casework.SameOne, Why: "episode baru", By: f.by, At: f.now})
-	return p, errors.Join(
-		f.putPerson(p),
-		put(f.tx, table.Decisions, home(f.c), string(former.Person), d),
-		put(f.tx, table.Decisions, home(former), string(p.ID), d),
-	)
+	p := f.newPerson(casework.PersonID(f.cfg.NewID()), in.Claims)
+	_, err := f.judge(former, casework.Judgement{Verdict: casework.SameOne, Why: "episode baru", By: f.by, At: f.now})
+	return p, errors.Join(err, f.putPerson(p))
 }
 
-// tellAgain leaves a line in the trail of a former case, and notifies its lead.
+// tellAgain leaves a line in the trail of a former case, and notifies its lead. Of an episode
+// that is more secret it tells nothing.
 func (f *caseTx) tellAgain(by casework.Actor, former casework.Case) error {
+	if !former.Covers(f.c) {
+		return nil
+	}
 	if err := f.record(f.tx, auditEntry{by, casework.Register, ofEpisode}, former.ID, former.Person); err != nil || f.cfg.Tell == nil {
 		return err
 	}
@@ -254,7 +243,8 @@ func (cs *Cases) GiveWorker(ctx context.Context, by casework.Actor, id casework.
 
 // saveNew gives a new case its numbers and writes it.
 func (f *caseTx) saveNew() error {
-	if err := casework.Faulty(beforeBirthFaults("at", f.day(f.c.Opened), *f.p)...); err != nil {
+	all, err := f.episodes()
+	if err := cmp.Or(err, casework.Faulty(beforeBirthFaults("at", f.day(f.c.Opened), all.PersonOf(f.c.ID))...)); err != nil {
 		return err
 	}
 	f.c.Clock = f.c.Opened.Equal(f.now) && f.clockIsWrong()

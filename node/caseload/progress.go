@@ -116,21 +116,22 @@ func (cs *Cases) HiddenFromOutsiders(tx casework.Tx, c casework.Case) (bool, err
 
 // HasHiddenCase reports whether the person of one of these cases has any case that is secret or restricted.
 func HasHiddenCase(tx casework.Tx, ids ...casework.CaseID) (bool, error) {
-	for i := 0; i < len(ids); i++ {
-		one, err := casework.CaseOf(tx, ids[i])
+	for _, id := range ids {
+		c, err := casework.CaseOf(tx, id)
 		if errors.Is(err, casework.NotFound) {
 			continue
 		}
-		assessed, err2 := forms.AssessedGroups(tx, ids[i])
-		restricted, err3 := tx.Get(table.Limits, string(ids[i]), string(ids[i]), new(struct{}))
-		if err := cmp.Or(err, err2, err3); err != nil || restricted || one.Withheld() || len(assessed) > 0 {
+		all, err2 := casework.CasesWithSecret(tx, c)
+		if err := cmp.Or(err, err2); err != nil {
 			return true, err
 		}
-		more, err := casesOfSamePerson(tx, one)
-		if err != nil {
-			return true, err
+		for _, one := range all {
+			assessed, err := forms.AssessedGroups(tx, one.ID)
+			restricted, err2 := tx.Get(table.Limits, string(one.ID), string(one.ID), new(struct{}))
+			if err := cmp.Or(err, err2); err != nil || restricted || one.Withheld() || len(assessed) > 0 {
+				return true, err
+			}
 		}
-		ids = union(ids, more)
 	}
 	return false, nil
 }
@@ -138,9 +139,9 @@ func HasHiddenCase(tx casework.Tx, ids ...casework.CaseID) (bool, error) {
 // strongDoubles returns the strong matches of the person of c, except those that staff found to be somebody else.
 // The list is not complete while a node that has just started still reads its cases into the index.
 func (cs *Cases) strongDoubles(tx casework.Tx, c casework.Case) (ids []casework.CaseID, complete bool, err error) {
-	var p casework.Person
-	_, err1 := tx.Get(table.Persons, string(home(c)), string(c.Person), &p)
-	decisions, err2 := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home(c))
+	all, err1 := casework.EpisodesWithSecret(tx, c)
+	decisions, err2 := all.Decisions(tx, nil)
+	p := all.PersonWithSecrets()
 	if err := cmp.Or(err1, err2); err != nil || len(p.Claims) == 0 {
 		return nil, true, err
 	}
@@ -156,7 +157,7 @@ func (cs *Cases) strongDoubles(tx casework.Tx, c casework.Case) (ids []casework.
 			return nil, false, err
 		}
 		ruledOut := func(d casework.PairDecision) bool {
-			_, who := otherOfPair(d, p.ID)
+			_, who := d.Other(p.ID)
 			return who == other.Person && d.Verdict == casework.Different
 		}
 		if !slices.ContainsFunc(decisions, ruledOut) {
@@ -164,19 +165,6 @@ func (cs *Cases) strongDoubles(tx casework.Tx, c casework.Case) (ids []casework.
 		}
 	}
 	return ids, true, nil
-}
-
-// casesOfSamePerson returns the episodes of the person of c, and the first case of each record joined to theirs.
-func casesOfSamePerson(tx casework.Tx, c casework.Case) ([]casework.CaseID, error) {
-	var p casework.Person
-	_, err := tx.Get(table.Persons, string(home(c)), string(c.Person), &p)
-	decisions, err2 := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home(c))
-	for _, d := range decisions {
-		if d.Verdict == casework.SameOne {
-			p.Cases = append(p.Cases, d.Cases[:]...)
-		}
-	}
-	return p.Cases, cmp.Or(err, err2)
 }
 
 func (cs *Cases) progressOf(tx casework.Tx, c casework.Case) (Progress, error) {

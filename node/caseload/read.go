@@ -65,7 +65,7 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 		if o.Person, err = casework.PersonFor(tx, cs.cfg.Gate, by, c); err != nil {
 			return err
 		}
-		if o.Also, err = cs.relatedCards(tx, by, c, o.Person); err != nil {
+		if o.Also, err = cs.relatedCards(tx, by, c); err != nil {
 			return err
 		}
 		if o.SenderNumbers, err = senderNumbersOf(tx, id); err != nil {

@@ -126,11 +126,7 @@ func (cs *Cases) Relatives(ctx context.Context, by casework.Actor, id casework.C
 }
 
 func (cs *Cases) relatives(tx casework.Tx, by casework.Actor, c casework.Case) (list []Relative, err error) {
-	p, err := casework.PersonOf(tx, c)
-	if err != nil {
-		return nil, err
-	}
-	episodes, err := cs.relatedCards(tx, by, c, p)
+	episodes, err := cs.relatedCards(tx, by, c)
 	if err != nil {
 		return nil, err
 	}

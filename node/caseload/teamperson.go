@@ -2,7 +2,6 @@ package caseload
 
 import (
 	"cmp"
-	"slices"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -10,7 +9,7 @@ import (
 
 // PersonForTeam is casework.PersonFor for views that show only a few facts. Whoever assists reads no
 // earlier episode, and would not even know the name of somebody who has come back. They know the
-// person as the lead of this case does, without the secret episodes that they have no grant for.
+// person as the lead of this case does.
 func PersonForTeam(tx casework.Tx, gate access.Gate, by casework.Actor, c casework.Case) (casework.Person, error) {
 	if gate.Check(tx, by, casework.ReadCase, &c) == nil || !gate.MayName(tx, by, &c) {
 		return casework.PersonFor(tx, gate, by, c)
@@ -28,8 +27,7 @@ type gateOfLead struct {
 }
 
 func (g gateOfLead) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	lacks := func(group casework.Secrecy) bool { return !slices.Contains(by.Grants, group) }
-	if g.lead.ID == "" || slices.ContainsFunc(slices.Concat(c.Secrecy, c.Undecided()), lacks) {
+	if g.lead.ID == "" {
 		return casework.Forbidden
 	}
 	return g.gate.Check(tx, casework.Actor{User: g.lead.ID, Roles: g.lead.Roles, Unit: g.lead.Unit, Grants: by.Grants}, act, c)

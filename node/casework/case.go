@@ -142,7 +142,7 @@ type Case struct {
 	Register    string    `json:"register,omitempty"`    // YYYY/nnnnn in this balai's register, without gaps; given when the person is taken in
 	NumberThere string    `json:"numberThere,omitempty"` // its number at the balai it came from
 	Person      PersonID  `json:"person"`
-	Home        CaseID    `json:"home,omitempty"` // case the person's row lies under, if another one
+	Home        CaseID    `json:"home,omitempty"` // always empty since store format 3: it could name a secret case
 	State       State     `json:"state"`
 	Stage       Stage     `json:"stage"`
 	Mode        Mode      `json:"mode,omitempty"`

@@ -15,10 +15,10 @@ const (
 )
 
 // A PairDecision is one verdict about two persons, and those before it. It is
-// stored with each of the two.
+// stored under each of the two cases that it was said of.
 type PairDecision struct {
-	Cases   [2]CaseID   `json:"cases"`   // the home cases of the two persons, in order of id
-	Persons [2]PersonID `json:"persons"` // in the same order
+	Cases   [2]CaseID   `json:"cases"`   // that it was said of
+	Persons [2]PersonID `json:"persons"` // of these cases, in order of id
 	Verdict Verdict     `json:"verdict"`
 	Why     string      `json:"why,omitempty"`
 	By      UserID      `json:"by"`
@@ -40,6 +40,14 @@ func (j Judgement) Check() []Fault {
 	f.OneOf("verdict", string(j.Verdict), string(Undecided), string(SameOne), string(Different))
 	f.Text("why", j.Why, MaxText)
 	return f
+}
+
+// Other returns the one of the two that is not me, and their case.
+func (d PairDecision) Other(me PersonID) (CaseID, PersonID) {
+	if d.Persons[0] == me {
+		return d.Cases[1], d.Persons[1]
+	}
+	return d.Cases[0], d.Persons[0]
 }
 
 // Judged returns d after j; what was said before is kept.

@@ -68,14 +68,15 @@ type Claim struct {
 	Balai    BalaiCode `json:"balai,omitempty"`  // where it was written down; set by the node
 }
 
-// A Person is known by claims, not by columns.
+// A Person is known by claims, not by columns. Each claim lies under the case that it was written
+// down with; PersonOf puts them together.
 type Person struct {
 	ID      PersonID  `json:"id"`
 	Claims  []Claim   `json:"claims"`
 	Unborn  bool      `json:"unborn,omitempty"` // a child not yet born ("janin"), registered through the mother
 	Mother  PersonID  `json:"mother,omitempty"` // of an unborn or newborn child, if she is registered here
-	Cases   []CaseID  `json:"cases,omitempty"`  // this person's cases here, oldest first; the row lies under the first
-	Version uint64    `json:"version"`          // grows by one with each change
+	Cases   []CaseID  `json:"cases,omitempty"`  // this person's cases here, oldest first, but no other secret one
+	Version uint64    `json:"version"`          // changes with the claims
 	Created time.Time `json:"created"`
 }
 

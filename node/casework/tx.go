@@ -1,7 +1,6 @@
 package casework
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 
@@ -58,19 +57,6 @@ func CaseOf(tx Tx, id CaseID) (c Case, err error) {
 		return c, NotFound.Because("there is no such case")
 	}
 	return c, nil
-}
-
-// PersonOf reads the person of a case.
-func PersonOf(tx Tx, c Case) (p Person, err error) {
-	home := cmp.Or(c.Home, c.ID)
-	found, err := tx.Get(table.Persons, string(home), string(c.Person), &p)
-	if err != nil {
-		return p, fmt.Errorf("read the person of case %s: %w", c.ID, err)
-	}
-	if !found {
-		return p, fmt.Errorf("case %s has no person", c.ID)
-	}
-	return p, nil
 }
 
 // Store runs transactions. It is implemented by node/store.

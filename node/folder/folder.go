@@ -17,6 +17,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/handoff"
@@ -114,10 +115,21 @@ func (f *Folder) open(fatal func(error), first func() error) (_ *Folder, err err
 	if f.DB, err = store.Open(f.storeConfig(fatal)); err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
 	}
-	if err := first(); err != nil {
+	if err = first(); err == nil {
+		err = f.upgradeRows()
+	}
+	if err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
 	return f, nil
+}
+
+// upgradeRows brings the rows of an older folder or backup to today's store format. It takes the
+// room that is otherwise kept free: a nearly full disk is no reason to keep people from their files.
+func (f *Folder) upgradeRows() error {
+	f.DB.SetMinFree(1)
+	defer f.DB.SetMinFree(f.Config.Tuning.MinFree)
+	return caseload.SplitSharedPersons(context.Background(), f.DB, f.ID.Balai())
 }
 
 func (f *Folder) identify() (err error) {

@@ -181,10 +181,13 @@ func (s *Service) wishesIn(tx casework.Tx, b Batch, cases ...casework.Case) (w w
 // person is proposed, when the head signs, and each time the list is printed. Other cases of the person
 // count too, but the words never say that one of them is secret: the reader may not know of it.
 func (s *Service) obstacle(tx casework.Tx, b Batch, m member) (string, error) {
-	others, err := caseload.OtherCasesOfPerson(tx, m.c)
+	all, err := casework.CasesWithSecret(tx, m.c)
+	if err != nil {
+		return "", err
+	}
 	here, hereErr := s.wishesIn(tx, b, m.c)
-	elsewhere, elsewhereErr := s.wishesIn(tx, b, others...)
-	if err := errors.Join(err, hereErr, elsewhereErr); err != nil {
+	elsewhere, elsewhereErr := s.wishesIn(tx, b, all[1:]...)
+	if err := errors.Join(hereErr, elsewhereErr); err != nil {
 		return "", err
 	}
 	inCare := slices.Contains([]casework.State{casework.Open, casework.OnOffer, casework.Closed}, m.c.State)

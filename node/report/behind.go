@@ -1,16 +1,13 @@
 package report
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"serasi/node/casework"
-	"serasi/node/casework/table"
 )
 
 // pageSize is how many cases one page of a list behind a figure holds.
@@ -140,11 +137,8 @@ func caseOf(tx casework.Tx, id casework.CaseID) (c casework.Case, p casework.Per
 	if c, err = casework.CaseOf(tx, id); err != nil {
 		return c, p, err
 	}
-	home := cmp.Or(c.Home, c.ID)
-	if _, err := tx.Get(table.Persons, string(home), string(c.Person), &p); err != nil {
-		return c, p, fmt.Errorf("read the person of case %s: %w", id, err)
-	}
-	return c, p, nil
+	p, err = casework.PersonOf(tx, c)
+	return c, p, err
 }
 
 // card returns the card of a case as by may see it.

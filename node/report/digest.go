@@ -10,10 +10,11 @@ import (
 // A digest is all that any month counts of one case. It holds no name, no number of a person and no
 // free text, and is not changed once it is made.
 type digest struct {
-	id, home casework.CaseID
-	person   casework.PersonID
-	marks    []mark
-	served   *servedPerson // nil: the person never was a beneficiary in this case
+	id     casework.CaseID
+	others []casework.CaseID // the episodes whose claims count too, or may come to
+	person casework.PersonID
+	marks  []mark
+	served *servedPerson // nil: the person never was a beneficiary in this case
 }
 
 // A servedPerson is what the four columns and their breakdowns need.
@@ -52,7 +53,7 @@ func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 	k.markCasework()
 	k.markCare()
 	k.markWork()
-	d := &digest{id: c.ID, home: c.Home, person: k.p.ID, marks: slices.Clone(k.marks)}
+	d := &digest{id: c.ID, others: k.others, person: k.p.ID, marks: slices.Clone(k.marks)}
 	if len(k.spans) > 0 {
 		d.served = k.servedPerson()
 	}

@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -19,7 +18,8 @@ type caseFacts struct {
 	spans []span
 	care  careRecords
 
-	functioning []measure // social functioning as assessed, oldest first
+	others      []casework.CaseID // the other episodes of the person
+	functioning []measure         // social functioning as assessed, oldest first
 }
 
 // A span is a time in which the person was a beneficiary here in this case.
@@ -31,11 +31,22 @@ type span struct {
 
 // fill reads the other rows of the case.
 func (f *caseFacts) fill(tx casework.Tx, keeps map[table.Name]bool, self casework.BalaiCode) error {
-	home := cmp.Or(f.c.Home, f.c.ID)
-	if _, err := tx.Get(table.Persons, string(home), string(f.c.Person), &f.p); err != nil {
-		return fmt.Errorf("read the person of case %s: %w", f.c.ID, err)
+	all, err := casework.EpisodesWithSecret(tx, f.c)
+	if err != nil {
+		return err
 	}
-	var err error
+	f.p = all.PersonOf(f.c.ID)
+	// An earlier episode that is more secret does not count: the list behind the figure would tell of it.
+	known := func(c casework.Case) bool { return c.ID == f.c.ID || f.c.Covers(c) }
+	var first casework.CaseID
+	for _, e := range all {
+		if e.Case.ID != f.c.ID {
+			f.others = append(f.others, e.Case.ID)
+		}
+		if first == "" && known(e.Case) {
+			first = e.Case.ID
+		}
+	}
 	if f.steps, err = casework.RowsOf[casework.Step](tx, table.Steps, f.c.ID); err != nil {
 		return err
 	}
@@ -45,9 +56,9 @@ func (f *caseFacts) fill(tx casework.Tx, keeps map[table.Name]bool, self casewor
 	corrected := casework.Corrections(f.notes)
 	f.notes = slices.DeleteFunc(f.notes, func(n casework.Note) bool { return corrected[n.ID] != "" })
 	slices.SortStableFunc(f.steps, func(a, b casework.Step) int { return a.At.Compare(b.At) })
-	again := len(f.p.Cases) > 0 && f.p.Cases[0] != f.c.ID
+	again := first != f.c.ID
 	if !again && keeps[table.Decisions] {
-		if again, err = bornJoined(tx, home, f.p); err != nil {
+		if again, err = bornJoined(tx, all, known, f.p); err != nil {
 			return err
 		}
 	}
@@ -72,8 +83,8 @@ var endings = map[string]string{
 
 // bornJoined reports whether the record of a person was joined to an earlier one as it was made: a
 // new episode, opened by somebody who may not read the earlier one.
-func bornJoined(tx casework.Tx, home casework.CaseID, p casework.Person) (bool, error) {
-	list, err := casework.RowsOf[casework.PairDecision](tx, table.Decisions, home)
+func bornJoined(tx casework.Tx, all casework.Episodes, known func(casework.Case) bool, p casework.Person) (bool, error) {
+	list, err := all.Decisions(tx, known)
 	return slices.ContainsFunc(list, func(d casework.PairDecision) bool {
 		return d.Verdict == casework.SameOne && d.At.Equal(p.Created) && slices.Contains(d.Persons[:], p.ID)
 	}), err

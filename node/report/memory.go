@@ -165,7 +165,7 @@ func (m *memory) readChanged(tx casework.Tx, changed map[casework.CaseID]bool) e
 		return nil
 	}
 	for _, d := range m.cases {
-		if d.home != "" && changed[d.home] { // the row of the person lies there
+		if slices.ContainsFunc(d.others, func(id casework.CaseID) bool { return changed[id] }) {
 			changed[d.id] = true
 		}
 	}

@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -193,8 +194,9 @@ func TestFiguresFromRecords(t *testing.T) {
 	service(first, "2026-01-11", "penelusuran keluarga")
 	service(second, "2026-01-12", "mediasi")
 	w.put(func(tx casework.Tx) error { // both cases are of one person
-		second.Person, second.Home = first.Person, first.ID
-		return tx.Put(table.Cases, string(second.ID), string(second.ID), second)
+		second.Person = first.Person
+		own := casework.Person{ID: first.Person, Cases: []casework.CaseID{first.ID, second.ID}}
+		return errors.Join(tx.Put(table.Persons, string(second.ID), string(own.ID), own), tx.Put(table.Cases, string(second.ID), string(second.ID), second))
 	})
 	assess(w, first, "2026-01-13 09:00", "1")
 	assess(w, second, "2026-01-13 10:00", "3")

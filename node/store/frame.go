@@ -28,7 +28,8 @@ const (
 )
 
 const (
-	backupMagic = "SERASI backup 1\n"
+	backupMagic = "SERASI backup 2\n" // the frames of 1, with rows of store format 3
+	olderMagic  = "SERASI backup 1\n"
 	maxFrame    = maxRow + maxRow/8 + 4<<10 // a row that did not pack, and its key
 	dataFrame   = 256 << 10                 // bytes of a file in one frame
 )
@@ -94,7 +95,7 @@ func newFrameReader(r io.Reader) (*frameReader, error) {
 	if err := fr.read(magic[:]); err != nil {
 		return nil, err
 	}
-	if string(magic[:]) != backupMagic {
+	if string(magic[:]) != backupMagic && string(magic[:]) != olderMagic {
 		return nil, casework.Invalid.Because("this is no backup of this program, or one of a newer version")
 	}
 	return fr, nil

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"go.etcd.io/bbolt"
+
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/store"
@@ -37,6 +39,29 @@ func TestGolden(t *testing.T) {
 	}
 	for format := range store.Format {
 		t.Run(fmt.Sprint(format+1), func(t *testing.T) { goldenOpens(t, fmt.Sprint("testdata/golden/store-", format+1)) })
+	}
+}
+
+// A program refuses a file whose format is above its own. So the first start must raise the format,
+// before a row is written in a way that an older program would misread.
+func TestAnOlderFileTakesTodaysFormat(t *testing.T) {
+	for format := 1; format < store.Format; format++ {
+		dir := copyDir(t, fmt.Sprint("testdata/golden/store-", format))
+		db := open(t, goldenConfig(t, dir))
+		mustBeSound(t, db)
+		if err := db.Close(); err != nil {
+			t.Fatal(err)
+		}
+		withFile(t, dir, func(tx *bbolt.Tx) error {
+			meta := tx.Bucket([]byte("meta"))
+			if is := meta.Get([]byte("format")); !bytes.Equal(is, []byte{store.Format}) {
+				t.Errorf("a file of format %d now has %v", format, is)
+			}
+			return meta.Put([]byte("format"), []byte{store.Format + 1})
+		})
+		if _, err := store.Open(goldenConfig(t, dir)); !errors.Is(err, casework.Conflict) {
+			t.Errorf("a file of the next format: %v", err)
+		}
 	}
 }
 

@@ -55,7 +55,7 @@ func readKeyNo(b []byte) (uint64, error) {
 	return binary.BigEndian.Uint64(b), nil
 }
 
-// keyPlace binds a wrapped data key to its number and to the format of the file.
+// keyPlace binds a wrapped data key to its number and to a file that has marks.
 func keyPlace(no uint64) []byte {
 	return binary.BigEndian.AppendUint64([]byte("serasi data key 2\x00"), no)
 }

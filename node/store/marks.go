@@ -176,10 +176,14 @@ func (db *DB) Altered() (places int, err error) {
 	return was.differ(&db.seal.count(tx).marks), nil
 }
 
-// upgrade turns a file of format 1 into one of this format: its keys are bound to that,
-// so that nobody gets around the marks by calling the file an old one.
+// upgrade turns an older file into one of this program. One of format 1 gets marks, and its keys
+// are bound to that, so that nobody gets around the marks by calling the file an old one.
 func (db *DB) upgrade(tx *bbolt.Tx) error {
 	keys, meta := tx.Bucket(keysBucket), tx.Bucket(metaBucket)
+	marked := meta.Get(formatKey)[0] > 1
+	if err := errors.Join(meta.Put(formatKey, []byte{Format}), raiseSchemas(&db.cfg, meta)); err != nil || marked {
+		return err
+	}
 	type renewal struct{ key, value []byte }
 	var renewed []renewal
 	err := keys.ForEach(func(k, wrapped []byte) error {
@@ -209,7 +213,7 @@ func (db *DB) upgrade(tx *bbolt.Tx) error {
 		}
 	}
 	db.seal = s
-	return errors.Join(s.write(tx, s.count(tx)), meta.Put(formatKey, []byte{Format}))
+	return s.write(tx, s.count(tx))
 }
 
 // inSign is the letter of the last entry of a record: its signature.

@@ -43,7 +43,7 @@ func (db *DB) readMeta() error {
 	if _, err := db.cfg.Vault.Settle(epoch); err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
-	if format == Format {
+	if format > 1 {
 		err := db.file.View(func(tx *bbolt.Tx) (err error) {
 			if db.seal, err = openSeal(db.cfg.Vault, tx); err == nil {
 				_, err = db.seal.read(tx)
@@ -55,10 +55,8 @@ func (db *DB) readMeta() error {
 		}
 	}
 	db.figures.note(func(s *Stats) { s.KeyEpoch = epoch })
-	if !stale {
-		return nil
-	}
-	return db.change(func(tx *bbolt.Tx) error { return raiseSchemas(&db.cfg, tx.Bucket(metaBucket)) })
+	db.outdated = stale || format < Format
+	return nil
 }
 
 // checkMeta refuses what a newer program wrote. It reports whether this program

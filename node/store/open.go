@@ -64,6 +64,7 @@ type DB struct {
 	moment uint64       // grows whenever memory is published
 
 	seal      *seal    // the store's own key; not changed once the store is open
+	outdated  bool     // an older program wrote the file last
 	journals  journals // of the writer
 	nextKey   uint64   // of the writer: number of the next data key
 	lastGroup int      // how many updates shared the last commit
@@ -213,7 +214,7 @@ func (db *DB) load() error {
 	if err := db.openJournals(); err != nil {
 		return err
 	}
-	if db.seal == nil {
+	if db.outdated {
 		err := db.change(db.upgrade)
 		if err != nil && db.spent.Load() { // on a full disk a node starts with the room of the ballast
 			err = db.change(db.upgrade)
@@ -357,8 +358,9 @@ var (
 	ownedStart  = []byte("of-case/") // tables that have rows of cases
 )
 
-// Format is the version of the whole file. Format 1 had no marks.
-const Format = 2
+// Format is the version of the whole file. Format 1 had no marks. Formats 2 and 3 have the same
+// bytes, but up to 2 the episodes of a person shared one row, where an older program would look.
+const Format = 3
 
 func ownedKey(t table.Name) []byte { return append(append([]byte{}, ownedStart...), t...) }
 

@@ -329,6 +329,8 @@ func (v *visit) renameFaults(form *ui.Form) {
 			form.Faults[i].Field = v.claimField(form, field)
 		case strings.HasPrefix(field, "people."):
 			form.Faults[i].Field = "others"
+		case field == "claims":
+			form.Faults[i].Field = string(casework.ClaimName)
 		}
 	}
 }

@@ -11,7 +11,7 @@ type Name string
 // the owner NodeOwner.
 const (
 	Cases          Name = "cases"     // owner: case; id: the CaseID again
-	Persons        Name = "persons"   // owner: the case a person was first registered with; id: PersonID
+	Persons        Name = "persons"   // owner: case; id: PersonID; the claims that were written down with this case
 	Notes          Name = "notes"     // owner: case
 	Documents      Name = "documents" // owner: case; the content lies in a blob
 	Consents       Name = "consents"  // owner: case
@@ -72,7 +72,7 @@ const (
 
 	AuditByCase  Name = "audit by case" // owner: case; id: that of the line in Audit
 	Steps        Name = "steps"         // owner: case; what became of it, and when
-	Decisions    Name = "decisions"     // owner: home case of a person; id: PersonID of another that may be the same
+	Decisions    Name = "decisions"     // owner: case; id: CaseID of another that may be of the same person
 	CaseHandoffs Name = "case handoffs" // owner: case; id: HandoffID; how far it is with this case
 	Handles      Name = "handles"       // owner: NodeOwner; id: handle of a case that travels or travelled
 	Travellers   Name = "travellers"    // owner: NodeOwner; id: PersonID of one who travels or travelled
