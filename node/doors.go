@@ -19,6 +19,14 @@ import (
 	"serasi/node/web"
 )
 
+// doors is what a node keeps of REST and the pages.
+type doors struct {
+	site *web.Site
+}
+
+// Routes are the pages that the node serves, at both ports.
+func (n *Node) Routes() []web.Route { return n.doors.site.Routes() }
+
 // openDoors puts REST and the pages on the staff's port, and the public pages on theirs.
 func (n *Node) openDoors() error {
 	n.folder.WriteToken()
@@ -32,6 +40,7 @@ func (n *Node) openDoors() error {
 	if err != nil {
 		return fmt.Errorf("the people's port: pages: %w", err)
 	}
+	n.doors.site = pages
 	if n.ground != nil { // the real node passes requests on to it
 		n.ground.pages = pages
 		return nil

@@ -70,6 +70,7 @@ type Node struct {
 	privacy   *access.Privacy
 	alerts    []*alert.Sender
 
+	doors   doors
 	backups *backup.Keeper
 	monitor *monitor.Monitor
 	people  *port.Staff

@@ -150,7 +150,7 @@ func (Gate) Rule(by casework.Actor, act casework.Action, rel Relation) error {
 // Pages use it to hide what by can never do. It is no permission.
 func (g Gate) Ever(by casework.Actor, act casework.Action) bool {
 	by.StepUp = true
-	for _, rel := range []Relation{NoRelation, SameBalai, Assigned, Own} {
+	for _, rel := range []Relation{NoRelation, SameBalai, OnDuty, Assigned, Own} {
 		if g.Rule(by, act, rel) == nil {
 			return true
 		}

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/letter"
@@ -9,47 +10,47 @@ import (
 
 func (a *API) assistRoutes() {
 	r, assistance, letters := a.chapter("professions"), a.cfg.Cases.Assistance(), a.cfg.Letters
-	r.get("/assisted", "listAssisted").does("The people whom the caller helps, with the caller's tasks",
+	r.get("/assisted", "listAssisted", access.Assist).does("The people whom the caller helps, with the caller's tasks",
 		passActor(assistance.People))
-	r.get("/assisted.csv", "listAssistedCSV", streams).does("The same as a table, without names",
+	r.get("/assisted.csv", "listAssistedCSV", access.Assist, streams).does("The same as a table, without names",
 		noInput(func(c call) (download, error) {
 			people, err := assistance.People(c, c.by)
 			return c.takeAway(caseload.AssistedTable(people, c.lang), err)
 		}))
-	r.get("/assisted/{id}", "getBrief").does("What the caller's profession needs of a case",
+	r.get("/assisted/{id}", "getBrief", access.Assist).does("What the caller's profession needs of a case",
 		withParams(func(c call, q briefQuery) (caseload.Brief, error) {
 			return assistance.Brief(c, c.by, c.caseID(), c.lang, string(q.Cursor))
 		}))
-	r.post("/assisted/{id}/notes", "addOwnNote", created).does("Write a note under one's own profession",
+	r.post("/assisted/{id}/notes", "addOwnNote", access.Assist, created).does("Write a note under one's own profession",
 		passIDBody(assistance.AddNote))
-	r.post("/assisted/{id}/tasks/{row}/done", "finishOwnTask").does("Say that a task of one's own is done",
+	r.post("/assisted/{id}/tasks/{row}/done", "finishOwnTask", access.Assist).does("Say that a task of one's own is done",
 		noInput(func(c call) (noContent, error) { return done(assistance.FinishTask(c, c.by, c.caseID(), c.row())) }))
 
-	r.get("/offline", "getOfflineRule").does("Whether telephones may keep visits, and the key to seal them to",
+	r.get("/offline", "getOfflineRule", casework.ReadStatus).does("Whether telephones may keep visits, and the key to seal them to",
 		passActor(assistance.Offline))
-	r.put("/offline", "setOfflineRule").does("Allow or forbid that telephones keep visits",
+	r.put("/offline", "setOfflineRule", access.AllowOffline).does("Allow or forbid that telephones keep visits",
 		withBody(func(c call, b offlineSwitch) (caseload.OfflineRule, error) {
 			return assistance.AllowOffline(c, c.by, b.Allowed)
 		}))
-	r.post("/offline/visits", "sendSealedVisit").does("Hand in a sealed visit; sending it again changes nothing",
+	r.post("/offline/visits", "sendSealedVisit", access.Assist).does("Hand in a sealed visit; sending it again changes nothing",
 		withBody(func(c call, b sealedVisit) (caseload.VisitReceipt, error) {
 			return assistance.ReceiveVisit(c, c.by, b.Sealed)
 		}))
-	r.get("/offline/visits", "listOverdueVisits").does("Visits that nobody has filed for a week, without their content",
+	r.get("/offline/visits", "listOverdueVisits", access.AllowOffline).does("Visits that nobody has filed for a week, without their content",
 		passActor(assistance.OverdueVisits))
-	r.post("/offline/visits/{id}/pass", "passVisit").does("Give such a visit to a social worker or a supervisor",
+	r.post("/offline/visits/{id}/pass", "passVisit", access.AllowOffline).does("Give such a visit to a social worker or a supervisor",
 		withBody(func(c call, b visitRecipient) (noContent, error) {
 			return done(assistance.PassVisit(c, c.by, c.id(), b.To))
 		}))
 
-	r.get("/dispatches", "listDispatches").does("Signed letters that wait to be sent, or were sent in the last 90 days",
+	r.get("/dispatches", "listDispatches", casework.KeepLetters).does("Signed letters that wait to be sent, or were sent in the last 90 days",
 		passActor(letters.Dispatches))
-	r.get("/dispatches.csv", "listDispatchesCSV", streams).does("The same as a table",
+	r.get("/dispatches.csv", "listDispatchesCSV", casework.KeepLetters, streams).does("The same as a table",
 		noInput(func(c call) (download, error) {
 			list, err := letters.Dispatches(c, c.by)
 			return c.takeAway(letter.DispatchTable(list, c.lang), err)
 		}))
-	r.post("/dispatches/{id}", "noteDispatch").does("Note how a letter was sent",
+	r.post("/dispatches/{id}", "noteDispatch", casework.KeepLetters).does("Note how a letter was sent",
 		withBody(func(c call, b dispatchNote) (letter.Dispatch, error) {
 			return letters.NoteDispatch(c, c.by, c.letterID(), b.Note)
 		}))
@@ -57,17 +58,17 @@ func (a *API) assistRoutes() {
 
 func (a *API) trainingRoutes() {
 	r, mode := a.chapter("training"), a.cfg.Training
-	r.get("/training", "getTraining").does("Whether staff can practise on invented people",
+	r.get("/training", "getTraining", casework.ReadStatus).does("Whether staff can practise on invented people",
 		noInput(func(c call) (trainingSetting, error) {
 			s, err := mode.Setting(c, c.by)
 			return trainingSetting(s), err
 		}))
-	r.put("/training", "switchTraining").does("Switch the training mode; off destroys what was practised",
+	r.put("/training", "switchTraining", access.RunTraining).does("Switch the training mode; off destroys what was practised",
 		withBody(func(c call, b trainingSetting) (trainingSetting, error) {
 			s, err := mode.Switch(c, c.by, training.Setting(b))
 			return trainingSetting(s), err
 		}))
-	r.post("/training/reset", "resetTraining").does("Begin again with the invented people",
+	r.post("/training/reset", "resetTraining", access.RunTraining).does("Begin again with the invented people",
 		noInput(func(c call) (noContent, error) { return done(mode.Reset(c, c.by)) }))
 }
 

@@ -12,14 +12,14 @@ type planRecord = care.Record[care.Plan]
 func (a *API) careRoutes() {
 	r, records := a.chapter("plan and services"), a.cfg.Care
 	sheets := records.Kept()
-	recordRoutes(r, sheets.Conferences, "conferences", "Conference", "a case conference (pembahasan kasus)")
-	recordRoutes(r, sheets.Services, "services", "Service",
+	recordRoutes(r, sheets.Conferences, "conferences", "Conference", casework.WriteCase, "a case conference (pembahasan kasus)")
+	recordRoutes(r, sheets.Services, "services", "Service", casework.AddToCase,
 		"a service that was given; before a plan is approved only K1")
-	recordRoutes(r, sheets.Provisions, "provisions", "Provision", "an assistive device or a training on its way")
-	recordRoutes(r, sheets.Incidents, "incidents", "CaseIncident", "something out of the ordinary (kejadian khusus)")
-	recordRoutes(r, sheets.Civil, "civil-papers", "CivilPaper", "a paper of the civil registry (adminduk)")
-	recordRoutes(r, sheets.Programmes, "programmes", "Programme", "what is known of the part in a social programme")
-	recordRoutes(r, sheets.Visits, "visits", "Visit", "a visit or call after the end of the service (form F11)")
+	recordRoutes(r, sheets.Provisions, "provisions", "Provision", casework.AddToCase, "an assistive device or a training on its way")
+	recordRoutes(r, sheets.Incidents, "incidents", "CaseIncident", casework.AddToCase, "something out of the ordinary (kejadian khusus)")
+	recordRoutes(r, sheets.Civil, "civil-papers", "CivilPaper", casework.AddToCase, "a paper of the civil registry (adminduk)")
+	recordRoutes(r, sheets.Programmes, "programmes", "Programme", casework.AddToCase, "what is known of the part in a social programme")
+	recordRoutes(r, sheets.Visits, "visits", "Visit", casework.AddToCase, "a visit or call after the end of the service (form F11)")
 
 	planETag := recordETag[care.Plan]()
 	putGoal := withBody(func(c call, b planGoal) (planRecord, error) {
@@ -27,43 +27,43 @@ func (a *API) careRoutes() {
 		goal.ID = c.row() // empty for a new goal
 		return records.PutGoal(c, c.by, c.caseID(), c.version, goal)
 	})
-	r.get("/cases/{id}/plan", "getPlan", etag(planVersion)).does(
+	r.get("/cases/{id}/plan", "getPlan", casework.ReadCase, etag(planVersion)).does(
 		"The plan in force, the draft, and older versions; the ETag is what an edit names",
 		a.carePart(care.PartPlan))
-	r.put("/cases/{id}/plan", "editPlan", ifMatch, planETag).does("What the draft says beside its goals",
+	r.put("/cases/{id}/plan", "editPlan", casework.WriteCase, ifMatch, planETag).does("What the draft says beside its goals",
 		passIDVersionBody(records.EditPlan))
-	r.post("/cases/{id}/plan/goals", "addGoal", created, ifMatch, planETag).does(
+	r.post("/cases/{id}/plan/goals", "addGoal", casework.WriteCase, created, ifMatch, planETag).does(
 		"Add a goal to the draft (form F5); after an approval this begins the next version", putGoal)
-	r.put("/cases/{id}/plan/goals/{row}", "editGoal", ifMatch, planETag).does("Change a goal of the draft", putGoal)
-	r.delete("/cases/{id}/plan/goals/{row}", "dropGoal", ifMatch, planETag).does("Take a goal out of the draft",
+	r.put("/cases/{id}/plan/goals/{row}", "editGoal", casework.WriteCase, ifMatch, planETag).does("Change a goal of the draft", putGoal)
+	r.delete("/cases/{id}/plan/goals/{row}", "dropGoal", casework.WriteCase, ifMatch, planETag).does("Take a goal out of the draft",
 		noInput(func(c call) (planRecord, error) { return records.DropGoal(c, c.by, c.caseID(), c.version, c.row()) }))
-	r.post("/cases/{id}/plan/goals/{row}/result", "endGoal", ifMatch, planETag).does(
+	r.post("/cases/{id}/plan/goals/{row}/result", "endGoal", casework.WriteCase, ifMatch, planETag).does(
 		"How far a goal of the plan in force was reached; the ETag is that of this plan",
 		withBody(func(c call, b care.GoalResult) (planRecord, error) {
 			return records.EndGoal(c, c.by, c.caseID(), c.version, c.row(), b)
 		}))
-	r.post("/cases/{id}/plan/approve", "approvePlan", ifMatch, planETag).does(
+	r.post("/cases/{id}/plan/approve", "approvePlan", casework.Assign, ifMatch, planETag).does(
 		"Put the draft into force (supervisor or head)", passIDVersion(records.ApprovePlan))
 
 	r = a.chapter("cases")
-	r.post("/cases/{id}/discharge", "dischargeCase", ifMatch, caseETag).does(
+	r.post("/cases/{id}/discharge", "dischargeCase", casework.WriteCase, ifMatch, caseETag).does(
 		"End a case with its record of termination (form F10)", passIDVersionBody(records.Discharge))
-	r.post("/cases/{id}/settle", "settleCase", ifMatch, caseETag).does(
+	r.post("/cases/{id}/settle", "settleCase", casework.WriteCase, ifMatch, caseETag).does(
 		"End a case on the spot: with information, or with a service given at once", passIDVersionBody(records.Settle))
-	r.get("/cases/{id}/ending", "getEnding", etag(caseVersion)).does("How a case ended, and the visits since",
+	r.get("/cases/{id}/ending", "getEnding", casework.ReadCase, etag(caseVersion)).does("How a case ended, and the visits since",
 		a.carePart(care.PartEnding))
 }
 
 // recordRoutes adds the three calls that each kind of record has.
-func recordRoutes[T care.Checked](r chapter, sheet care.Sheet[T], path, name, what string) {
+func recordRoutes[T care.Checked](r chapter, sheet care.Sheet[T], path, name string, write casework.Action, what string) {
 	path = "/cases/{id}/" + path
-	r.post(path, "add"+name, created, recordETag[T]()).does("Add "+what,
+	r.post(path, "add"+name, write, created, recordETag[T]()).does("Add "+what,
 		withBody(func(c call, b T) (care.Record[T], error) { return sheet.Add(c, c.by, c.caseID(), b) }))
-	r.get(path, "list"+name+"s").does("List: "+what+"; newest first",
+	r.get(path, "list"+name+"s", casework.ReadCase).does("List: "+what+"; newest first",
 		noInput(func(c call) (casework.Page[care.Record[T]], error) {
 			return onePage(sheet.List(c, c.by, c.caseID()))
 		}))
-	r.put(path+"/{row}", "edit"+name, ifMatch, recordETag[T]()).does("Correct "+what,
+	r.put(path+"/{row}", "edit"+name, write, ifMatch, recordETag[T]()).does("Correct "+what,
 		withBody(func(c call, b T) (care.Record[T], error) {
 			return sheet.Edit(c, c.by, c.caseID(), c.row(), c.version, b)
 		}))

@@ -14,22 +14,22 @@ func (a *API) caseRoutes() {
 	openedETag := etag(func(o openedCase) uint64 { return o.Case.Version })
 	openedURL := location(func(o openedCase) string { return "/cases/" + string(o.Case.ID) })
 	overviewETag := etag(func(o caseload.Overview) uint64 { return o.Case.Version })
-	r.post("/cases", "openCase", created, openedETag, openedURL).does(
+	r.post("/cases", "openCase", casework.Register, created, openedETag, openedURL).does(
 		"Open a case (form F1); only urgency and basis are required", withBody(a.openCase))
-	r.get("/cases", "listCases").does(
+	r.get("/cases", "listCases", casework.Find).does(
 		"Cases, newest change first; q finds by number (names belong in POST /cases/search)",
 		withParams(func(c call, q listCasesQuery) (casework.Page[casework.Card], error) {
 			return a.findCases(c, q.Filters, casework.Query{Text: q.Q, Cursor: q.Cursor, Limit: q.Limit})
 		}))
-	r.post("/cases/search", "searchCases", readOnly).does(
+	r.post("/cases/search", "searchCases", casework.Find, readOnly).does(
 		"Cases by name or number, best first; nothing searched for stands in an address",
 		withBody(func(c call, b searchInput) (casework.Page[casework.Card], error) {
 			return a.findCases(c, b.Filters, casework.Query{Text: b.Q, Limit: b.Limit})
 		}))
-	r.get("/cases/{id}", "getCase", overviewETag).does("One case", passID(cases.Get))
-	r.patch("/cases/{id}", "editCase", ifMatch, caseETag).does("Edit a case; fields that are left out stay",
+	r.get("/cases/{id}", "getCase", casework.ReadCase, or(casework.FollowUp), overviewETag).does("One case", passID(cases.Get))
+	r.patch("/cases/{id}", "editCase", casework.WriteCase, or(casework.Assign, casework.GrantSecrecy), ifMatch, caseETag).does("Edit a case; fields that are left out stay",
 		passIDVersionBody(cases.Edit))
-	r.post("/cases/{id}/assign", "assignCase", ifMatch, caseETag).does(
+	r.post("/cases/{id}/assign", "assignCase", casework.Assign, ifMatch, caseETag).does(
 		"Say who has the case; possible while it is on its way",
 		withBody(func(c call, b assignInBody) (casework.Case, error) {
 			if b.Lead == nil && b.Unit == nil {
@@ -37,54 +37,54 @@ func (a *API) caseRoutes() {
 			}
 			return cases.Edit(c, c.by, c.caseID(), c.version, into[casework.Patch](b))
 		}))
-	r.post("/cases/{id}/worker", "giveWorker").does(
+	r.post("/cases/{id}/worker", "giveWorker", casework.Entrust).does(
 		"Give a worker to a case that nobody looks after; "+
 			"the kepala balai and whoever is on duty, without seeing the case",
 		withBody(func(c call, b workerInBody) (noContent, error) {
 			return done(cases.GiveWorker(c, c.by, c.caseID(), casework.UserID(b.Worker)))
 		}))
-	r.post("/cases/{id}/claims", "addClaims", created).does(
+	r.post("/cases/{id}/claims", "addClaims", casework.WriteCase, created).does(
 		"Add what somebody said or showed about the person; nothing is overwritten",
 		withBody(func(c call, b claimsInBody) (claimed, error) {
 			person, warnings, err := cases.AddClaims(c, c.by, c.caseID(), into[[]casework.Claim](b.Claims))
 			return claimed{person, orEmpty(warnings)}, err
 		}))
 
-	r.post("/cases/{id}/stage", "moveStage", ifMatch, caseETag).does("Take a case to another of the seven stages",
+	r.post("/cases/{id}/stage", "moveStage", casework.WriteCase, ifMatch, caseETag).does("Take a case to another of the seven stages",
 		withBody(func(c call, b stageInBody) (casework.Case, error) {
 			return cases.MoveStage(c, c.by, c.caseID(), c.version, casework.Stage(b.Stage), b.Why, b.Day)
 		}))
-	r.post("/cases/{id}/close", "closeCase", ifMatch, caseETag).does("End a case",
+	r.post("/cases/{id}/close", "closeCase", casework.WriteCase, ifMatch, caseETag).does("End a case",
 		withBody(func(c call, b closeInBody) (casework.Case, error) {
 			return cases.Close(c, c.by, c.caseID(), c.version, b.Reason, b.Day)
 		}))
-	r.post("/cases/{id}/reopen", "reopenCase", ifMatch, caseETag).does("Open a closed case again",
+	r.post("/cases/{id}/reopen", "reopenCase", casework.WriteCase, ifMatch, caseETag).does("Open a closed case again",
 		withBody(func(c call, b *OnDay) (casework.Case, error) {
 			return cases.Reopen(c, c.by, c.caseID(), c.version, orZero(b).Day)
 		}))
-	r.post("/cases/{id}/dates", "redateCase", ifMatch, caseETag).does(
+	r.post("/cases/{id}/dates", "redateCase", casework.WriteCase, ifMatch, caseETag).does(
 		"Correct the day on which a step of a case happened, or on which the person came",
 		withBody(func(c call, b redateInBody) (casework.Case, error) {
 			return cases.Redate(c, c.by, c.caseID(), c.version, string(b.Step), b.Day)
 		}))
-	r.get("/cases/{id}/timeline", "timeline").does("All that happened in a case, newest first",
+	r.get("/cases/{id}/timeline", "timeline", casework.ReadCase).does("All that happened in a case, newest first",
 		withParams(func(c call, q timelineQuery) (casework.Page[caseload.Moment], error) {
 			return cases.History(c, c.by, c.caseID(), q.Kind, q.Cursor, q.Limit)
 		}))
 
-	r.post("/doubles", "findDoubles", readOnly).does(
+	r.post("/doubles", "findDoubles", casework.Find, readOnly).does(
 		"Who may be registered already as the person these claims describe; ask before you open a case",
 		withBody(func(c call, b suspectsInBody) ([]caseload.Double, error) {
 			return cases.Suspects(c, c.by, into[[]casework.Claim](b.Claims))
 		}))
-	r.post("/cases/{id}/here", "announce").does(
+	r.post("/cases/{id}/here", "announce", casework.Register).does(
 		"Tell who looks after a case that its person is at the counter; it takes no more than finding the case",
 		withBody(func(c call, b *caseload.Message) (casework.Card, error) {
 			return cases.TellWorker(c, c.by, c.caseID(), orZero(b))
 		}))
-	r.get("/cases/{id}/doubles", "listDoubles").does(
+	r.get("/cases/{id}/doubles", "listDoubles", casework.ReadCase).does(
 		"Cases that may be of the same person, with what was decided about each", passID(cases.Doubles))
-	r.put("/cases/{id}/doubles/{other}", "judgeDouble").does(
+	r.put("/cases/{id}/doubles/{other}", "judgeDouble", casework.WriteCase).does(
 		"Say that two cases are of one person, that they are not, or take that back",
 		withBody(func(c call, b judgeInBody) (casework.PairDecision, error) {
 			return cases.Judge(c, c.by, c.caseID(), casework.CaseID(c.param("other")), into[casework.Judgement](b))

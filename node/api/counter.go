@@ -1,6 +1,7 @@
 package api
 
 import (
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/counter"
 )
@@ -10,51 +11,51 @@ var ticketSchema = matching(counter.TicketPattern, "a day and a number, such as 
 func (a *API) counterRoutes() {
 	r, desks := a.chapter("counter"), a.cfg.Counter
 	desksETag := etag(func(l counter.DeskList) uint64 { return l.Version })
-	r.get("/counter/desks", "listDesks", desksETag).does("The desks and their service standards", passActor(desks.Desks))
-	r.post("/counter/desks", "setDesk", ifMatch, desksETag).does("Add a desk, or replace the one with its letter",
+	r.get("/counter/desks", "listDesks", casework.SetUp, or(access.ServeCounter), desksETag).does("The desks and their service standards", passActor(desks.Desks))
+	r.post("/counter/desks", "setDesk", casework.SetUp, ifMatch, desksETag).does("Add a desk, or replace the one with its letter",
 		withBody(func(c call, d counter.Desk) (counter.DeskList, error) { return desks.SetDesk(c, c.by, c.version, d) }))
-	r.get("/counter/queues", "listQueues").does("Who is at each desk today, and who waits", passActor(desks.Queues))
-	r.post("/counter/calls", "callNext").does("Call whoever is first at a desk",
+	r.get("/counter/queues", "listQueues", access.ServeCounter).does("Who is at each desk today, and who waits", passActor(desks.Queues))
+	r.post("/counter/calls", "callNext", access.ServeCounter).does("Call whoever is first at a desk",
 		withBody(func(c call, b deskChoice) (counter.Ticket, error) { return desks.CallNext(c, c.by, b.Desk) }))
-	r.get("/counter/calls", "listAnnouncements", needs(casework.ReadStatus)).does("What the call screen shows: numbers and places",
+	r.get("/counter/calls", "listAnnouncements", casework.ReadStatus, checkedHere).does("What the call screen shows: numbers and places",
 		noInput(func(call) ([]counter.Announcement, error) {
 			list, _, err := desks.Announcements()
 			return list, err
 		}))
-	r.get("/counter/months/{month}", "getCounterMonth").does("Visits and times of each desk against its standard",
+	r.get("/counter/months/{month}", "getCounterMonth", casework.ReadReport, or(access.ServeCounter)).does("Visits and times of each desk against its standard",
 		passID(desks.Month))
-	r.get("/counter/months/{month}/table", "counterMonthTable", streams).does("The same as CSV",
+	r.get("/counter/months/{month}/table", "counterMonthTable", casework.ReadReport, or(access.ServeCounter), streams).does("The same as CSV",
 		withParams(func(c call, _ AcceptLanguage) (download, error) {
 			return c.takeAway(desks.MonthTable(c, c.by, c.id(), c.lang))
 		}))
 
 	ticketURL := location(func(t counter.Ticket) string { return "/tickets/" + string(t.ID) })
-	r.post("/tickets", "giveTicket", created, ticketURL).does("Give a visitor a number; only the need is required",
+	r.post("/tickets", "giveTicket", access.ServeCounter, created, ticketURL).does("Give a visitor a number; only the need is required",
 		passBody(desks.Arrive))
-	r.get("/counter/appointments", "listExpectedVisitors").does("Today's appointments that have no number yet",
+	r.get("/counter/appointments", "listExpectedVisitors", access.ServeCounter).does("Today's appointments that have no number yet",
 		passActor(desks.Expected))
-	r.post("/counter/appointments/{id}/ticket", "giveAppointmentTicket", created, ticketURL).does(
+	r.post("/counter/appointments/{id}/ticket", "giveAppointmentTicket", access.ServeCounter, created, ticketURL).does(
 		"Whoever booked with this request has come", passID(desks.ArriveByAppointment))
-	r.get("/tickets", "listTickets").does("The visits of a day",
+	r.get("/tickets", "listTickets", access.ServeCounter).does("The visits of a day",
 		withParams(func(c call, q ticketsQuery) (casework.Page[counter.TicketFile], error) {
 			page, _, err := desks.Tickets(c, c.by, into[counter.Query](q))
 			return page, err
 		}))
-	r.get("/tickets.csv", "ticketTable", streams).does("The same as CSV, without names and needs",
+	r.get("/tickets.csv", "ticketTable", access.ServeCounter, streams).does("The same as CSV, without names and needs",
 		withParams(func(c call, q TicketFilters) (download, error) {
 			return c.takeAway(desks.TicketTable(c, c.by, into[counter.Query](q), c.lang))
 		}))
-	r.get("/tickets/{ticket}", "getTicket").does("One visit, with what the visitor said", passID(desks.Ticket))
-	r.post("/tickets/{ticket}/call", "callTicket").does("Call a number out of turn, or once more", passID(desks.Call))
-	r.post("/tickets/{ticket}/move", "moveTicket").does("Let the visitor wait at another desk",
+	r.get("/tickets/{ticket}", "getTicket", access.ServeCounter).does("One visit, with what the visitor said", passID(desks.Ticket))
+	r.post("/tickets/{ticket}/call", "callTicket", access.ServeCounter).does("Call a number out of turn, or once more", passID(desks.Call))
+	r.post("/tickets/{ticket}/move", "moveTicket", access.ServeCounter).does("Let the visitor wait at another desk",
 		withBody(func(c call, b deskChoice) (counter.Ticket, error) { return desks.Move(c, c.by, c.ticketID(), b.Desk) }))
-	r.post("/tickets/{ticket}/end", "endTicket").does("Say how the visit ended", passIDBody(desks.End))
-	r.post("/tickets/{ticket}/register", "registerVisitor", created).does("Open a case from all that the visitor said",
+	r.post("/tickets/{ticket}/end", "endTicket", access.ServeCounter).does("Say how the visit ended", passIDBody(desks.End))
+	r.post("/tickets/{ticket}/register", "registerVisitor", access.ServeCounter, created).does("Open a case from all that the visitor said",
 		withBody(func(c call, b visitorSecrecy) (openedCase, error) {
 			opened, err := desks.Register(c, c.by, c.ticketID(), b.Secrecy)
 			return openedCase(opened), err
 		}))
-	r.post("/tickets/{ticket}/attach", "attachVisitor").does("The visitor has a case already: tell its worker",
+	r.post("/tickets/{ticket}/attach", "attachVisitor", access.ServeCounter).does("The visitor has a case already: tell its worker",
 		withBody(func(c call, b visitorCase) (casework.Card, error) {
 			return desks.Attach(c, c.by, c.ticketID(), casework.CaseID(b.Case), "")
 		}))

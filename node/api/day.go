@@ -1,12 +1,15 @@
 package api
 
-import "serasi/node/waits"
+import (
+	"serasi/node/casework"
+	"serasi/node/waits"
+)
 
 func (a *API) dayRoutes() {
 	r := a.chapter("cases")
-	r.get("/day", "getDay").does("Your first page: what waits in sections, the schedule of today, and news",
+	r.get("/day", "getDay", noRight).does("Your first page: what waits in sections, the schedule of today, and news",
 		passActor(a.cfg.Waits.Day))
-	r.get("/worklist", "getWorklist").does("Open cases, the most urgent first, and how many each filter shows",
+	r.get("/worklist", "getWorklist", casework.Find).does("Open cases, the most urgent first, and how many each filter shows",
 		withParams(func(c call, q worklistQuery) (waits.Worklist, error) {
 			return a.cfg.Waits.Worklist(c, c.by, into[waits.WorklistQuery](q))
 		}))

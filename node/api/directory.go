@@ -8,25 +8,25 @@ import (
 func (a *API) directoryRoutes() {
 	r, dir := a.chapter("directory"), a.cfg.Directory
 	profileETag := etag(func(p directory.Profile) uint64 { return p.Version })
-	r.get("/directory", "directory").does("All balai, with what they say of themselves; places are as of placesAt",
+	r.get("/directory", "directory", casework.ReadStatus).does("All balai, with what they say of themselves; places are as of placesAt",
 		withParams(a.listBalai))
-	r.get("/directory/own", "ownProfile", profileETag).does("What this balai says of itself", passActor(dir.Profile))
-	r.put("/directory/own", "setOwnProfile", ifMatch, profileETag).does(
+	r.get("/directory/own", "ownProfile", casework.ReadStatus, profileETag).does("What this balai says of itself", passActor(dir.Profile))
+	r.put("/directory/own", "setOwnProfile", casework.SetUp, ifMatch, profileETag).does(
 		"Say it anew; the others hear of it by themselves",
 		withBody(func(c call, b directory.Profile) (directory.Profile, error) {
 			return dir.SetProfile(c, c.by, c.version, b)
 		}))
-	r.get("/cases/{id}/advice", "advice").does(
+	r.get("/cases/{id}/advice", "advice", casework.PrepareOffer).does(
 		"Where a case could go, best first, with the reasons, and what the letter may begin with", passID(dir.Suggest))
 
-	r.post("/cases/{id}/inquiries", "askAround", created).does("Ask several balai for a place, without saying for whom",
+	r.post("/cases/{id}/inquiries", "askAround", casework.PrepareOffer, created).does("Ask several balai for a place, without saying for whom",
 		withBody(func(c call, b askAroundInBody) (directory.Inquiry, error) {
 			return dir.AskAround(c, c.by, c.caseID(), b.To)
 		}))
-	r.get("/cases/{id}/inquiries", "listInquiries").does("What was asked about a case without a name, and the answers",
+	r.get("/cases/{id}/inquiries", "listInquiries", casework.ReadCase).does("What was asked about a case without a name, and the answers",
 		passID(dir.Inquiries))
-	r.get("/inquiries", "listHeard").does("What other balai ask, those without an answer first", passActor(dir.Heard))
-	r.put("/inquiries/{inquiry}/answer", "answerInquiry").does("Say whether there is a place; it promises nothing",
+	r.get("/inquiries", "listHeard", casework.PrepareAnswer).does("What other balai ask, those without an answer first", passActor(dir.Heard))
+	r.put("/inquiries/{inquiry}/answer", "answerInquiry", casework.PrepareAnswer).does("Say whether there is a place; it promises nothing",
 		withBody(func(c call, b answerInquiryInBody) (directory.HeardInquiry, error) {
 			return dir.AnswerInquiry(c, c.by, c.id(), into[directory.PlaceAnswer](b))
 		}))

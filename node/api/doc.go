@@ -2,12 +2,12 @@
 // /metrics. It reads a request strictly, finds out who is asking, calls a use case, and turns the result or the
 // error into HTTP. It decides nothing about cases, handoffs or permissions, and does not know how they are stored.
 //
-// Each call is one row in the file of its subject: path, operation id, options (routes.go, result.go), summary
+// Each call is one row in the file of its subject: path, operation id, right, options (routes.go, result.go), summary
 // and handler (handler.go).
 //
-//	r.post("/cases/{id}/stays/move", "moveBed", ifMatch, stayETag).does("Another bed from a day on",
-//		passIDVersionBody(care.MoveBed))
+//	r.post("/cases/{id}/stays/move", "moveBed", casework.AddToCase, ifMatch, stayETag).does(
+//		"Another bed from a day on", passIDVersionBody(care.MoveBed))
 //
-// A new call also needs its name in rights.go and a request in TestEveryCall. The names of body and result types
+// A new call also needs a request in TestEveryCall. The names of body and result types
 // are published as the names of schemas: see schemas.go before renaming one.
 package api

@@ -12,48 +12,48 @@ func (a *API) formRoutes() {
 	r, library := a.chapter("forms"), a.cfg.Forms
 	sheetID := func(c call) forms.SheetID { return forms.SheetID(c.param("sheet")) }
 	answerETag := etag(func(f forms.Answer) uint64 { return f.Version })
-	r.get("/forms", "listForms").does("Every form this node knows, with all its versions and questions",
+	r.get("/forms", "listForms", casework.ReadStatus).does("Every form this node knows, with all its versions and questions",
 		passActor(library.Library))
-	r.post("/forms", "putForm", created).does(
+	r.post("/forms", "putForm", casework.SetUp, created).does(
 		"Put the next version of a form of this balai into use; what was answered keeps its version",
 		passBody(library.PutForm))
-	r.post("/forms/preview", "previewForm", readOnly).does(
+	r.post("/forms/preview", "previewForm", casework.SetUp, readOnly).does(
 		"What a version of a form would change, refused as putting it would be; nothing is kept",
 		withBody(func(c call, b forms.Form) (forms.Preview, error) {
 			p, err := library.Preview(c, c.by, b)
 			p.Changes = orEmpty(p.Changes)
 			return p, err
 		}))
-	r.get("/cases/{id}/forms", "listSheets").does("The forms of a case, newest first, and which may be begun",
+	r.get("/cases/{id}/forms", "listSheets", casework.ReadCase).does("The forms of a case, newest first, and which may be begun",
 		noInput(func(c call) (forms.CaseForms, error) {
 			f, err := library.Sheets(c, c.by, c.caseID())
 			f.Sheets = orEmpty(f.Sheets)
 			return f, err
 		}))
-	r.post("/cases/{id}/forms", "beginSheet", created).does(
+	r.post("/cases/{id}/forms", "beginSheet", casework.AddToCase, created).does(
 		"Begin a form; one of that code that is open already is that one",
 		withBody(func(c call, b beginInBody) (forms.Sheet, error) {
 			return library.Begin(c, c.by, c.caseID(), b.Form)
 		}))
-	r.get("/cases/{id}/forms/{sheet}", "getSheet").does("A form as it was filled in, with its questions and scores",
+	r.get("/cases/{id}/forms/{sheet}", "getSheet", casework.ReadCase).does("A form as it was filled in, with its questions and scores",
 		noInput(func(c call) (forms.SheetView, error) {
 			v, err := library.Sheet(c, c.by, c.caseID(), sheetID(c))
 			v.Sections = orEmpty(v.Sections)
 			return v, err
 		}))
-	r.put("/cases/{id}/forms/{sheet}/sections/{section}", "saveSection", ifMatch, answerETag).does(
+	r.put("/cases/{id}/forms/{sheet}/sections/{section}", "saveSection", casework.AddToCase, ifMatch, answerETag).does(
 		`Answer one section; If-Match is the version of its answer, "0" for none yet`,
 		withParams(func(c call, in sectionIn) (forms.Answer, error) {
 			return library.Save(c, c.by, c.caseID(), sheetID(c), in.Section, c.version, in.Body.Values)
 		}))
-	r.post("/cases/{id}/forms/{sheet}/signatures", "signSheet", created).does(
+	r.post("/cases/{id}/forms/{sheet}/signatures", "signSheet", casework.AddToCase, created).does(
 		"Sign a form; the social worker's signature ends it",
 		withBody(func(c call, b sheetSignatureBody) (forms.Sheet, error) {
 			return library.Sign(c, c.by, c.caseID(), sheetID(c), into[forms.Signature](b))
 		}))
 
 	r = a.chapter("cases")
-	r.post("/registrations", "register", created).does(
+	r.post("/registrations", "register", casework.Register, created).does(
 		"Open a case for each of those who came, with the answers to form F1; all or none",
 		withBody(func(c call, b registrationInput) ([]caseload.Registered, error) {
 			list, err := library.Register(c, c.by, into[caseload.Registration](b))
@@ -62,7 +62,7 @@ func (a *API) formRoutes() {
 			}
 			return list, sharedFaults(err)
 		}))
-	r.get("/cases/{id}/readiness", "readiness").does("What the case lacks before each stage that may follow",
+	r.get("/cases/{id}/readiness", "readiness", casework.ReadCase).does("What the case lacks before each stage that may follow",
 		noInput(func(c call) (forms.Readiness, error) {
 			ready, err := library.Readiness(c, c.by, c.caseID())
 			ready.Reached, ready.Ways = orEmpty(ready.Reached), orEmpty(ready.Ways)

@@ -11,11 +11,11 @@ import (
 func (a *API) handoffRoutes() {
 	r, handoffs := a.chapter("handoffs"), a.cfg.Handoffs
 	handoffURL := location(func(h referral.Handoff) string { return "/handoffs/" + string(h.ID) })
-	r.post("/cases/{id}/transfers", "offerTransfer", accepted, handoffURL).does(
+	r.post("/cases/{id}/transfers", "offerTransfer", casework.Offer, accepted, handoffURL).does(
 		"Offer a case to another balai; 202, it waits in the outbox", a.offerOne(referral.Transfer))
-	r.post("/cases/{id}/referrals", "offerReferral", accepted, handoffURL).does(
+	r.post("/cases/{id}/referrals", "offerReferral", casework.Offer, accepted, handoffURL).does(
 		"Ask another balai for a service; responsibility stays here", a.offerOne(referral.Referral))
-	r.post("/groups", "offerGroup", accepted).does("Offer several cases at once: one letter, one handoff each",
+	r.post("/groups", "offerGroup", casework.Offer, accepted).does("Offer several cases at once: one letter, one handoff each",
 		withBody(func(c call, b groupInBody) (group, error) {
 			made, err := handoffs.Offer(c, c.by, offerOf(b))
 			if err != nil {
@@ -23,10 +23,10 @@ func (a *API) handoffRoutes() {
 			}
 			return group{made[0].Group, made}, nil
 		}))
-	r.get("/handoffs", "listHandoffs").does("Handoffs, newest first", withParams(a.listHandoffs))
-	r.get("/handoffs/{id}", "getHandoff").does(
+	r.get("/handoffs", "listHandoffs", casework.PrepareAnswer).does("Handoffs, newest first", withParams(a.listHandoffs))
+	r.get("/handoffs/{id}", "getHandoff", casework.ReadCase, or(casework.FollowUp, casework.PrepareAnswer)).does(
 		"One handoff: stage, ticks, what was said, and the acts you may take now", passID(handoffs.Get))
-	r.post("/handoffs/{id}/{act}", "actOnHandoff", accepted, handoffURL).does(
+	r.post("/handoffs/{id}/{act}", "actOnHandoff", casework.Offer, or(casework.Answer, casework.Arrive), accepted, handoffURL).does(
 		"Take a step; 202, it takes effect when the ledger has it",
 		withParams(func(c call, in actIn) (referral.Handoff, error) {
 			h, err := handoffs.Act(c, c.by, c.handoffID(), in.Act, orZero(in.Body))
@@ -36,36 +36,36 @@ func (a *API) handoffRoutes() {
 			}
 			return h, err
 		}))
-	r.post("/handoffs/{id}/read", "readHandoff", handoffURL).does(
+	r.post("/handoffs/{id}/read", "readHandoff", casework.ReadCase, or(casework.FollowUp, casework.PrepareAnswer), handoffURL).does(
 		"Say that a person here has read the last word of the other side", passID(handoffs.Read))
-	r.post("/handoffs/{id}/onward", "sendOn", accepted, handoffURL).does(
+	r.post("/handoffs/{id}/onward", "sendOn", casework.Offer, accepted, handoffURL).does(
 		"Send on somebody who was received here, back or to a third balai; 202, a new handoff",
 		passIDBody(handoffs.SendOn))
-	r.post("/handoffs/{id}/notes", "addHandoffNote", accepted, handoffURL).does(
+	r.post("/handoffs/{id}/notes", "addHandoffNote", casework.PrepareOffer, or(casework.Offer, casework.PrepareAnswer, casework.Answer), accepted, handoffURL).does(
 		"Tell the other balai of the journey, or that the paper differs; 202, stage and custody stay",
 		passIDBody(handoffs.AddNote))
-	r.post("/handoffs/{id}/lay-aside", "layAside", handoffURL).does(
+	r.post("/handoffs/{id}/lay-aside", "layAside", casework.PrepareOffer, handoffURL).does(
 		"End a referral to a balai that has left, for this balai alone", passID(handoffs.LayAside))
-	r.post("/handoffs/assign", "assignHandoffs").does("Say who here sees to handoffs",
+	r.post("/handoffs/assign", "assignHandoffs", casework.PrepareAnswer).does("Say who here sees to handoffs",
 		withBody(func(c call, b assignHandoffsInBody) (noContent, error) {
 			return done(handoffs.Assign(c, c.by, b.IDs, b.To))
 		}))
-	r.get("/handoffs/{id}/carers", "listCarers").does(
+	r.get("/handoffs/{id}/carers", "listCarers", casework.PrepareAnswer).does(
 		"Who here could look after the person, the best first; worker of accept and receive takes one",
 		passID(a.cfg.Waits.Carers))
-	r.get("/cases/{id}/custody", "custody").does("Which balai is responsible; strong asks a majority",
+	r.get("/cases/{id}/custody", "custody", casework.ReadCase, or(casework.FollowUp)).does("Which balai is responsible; strong asks a majority",
 		withParams(func(c call, q custodyQuery) (referral.Custody, error) {
 			return handoffs.Custody(c, c.by, c.caseID(), q.Consistency == "strong")
 		}))
 
-	r.get("/outbox", "outbox").does("Commands on their way to the ledger, newest first",
+	r.get("/outbox", "outbox", casework.ReadStatus).does("Commands on their way to the ledger, newest first",
 		withParams(func(c call, q outboxQuery) (casework.Page[referral.Queued], error) {
 			return handoffs.Outbox(c, c.by, q.State, q.Cursor, q.Limit)
 		}))
-	r.post("/outbox/try", "tryOutbox").does(
+	r.post("/outbox/try", "tryOutbox", casework.ReadStatus).does(
 		"Try now what waits for its next try: commands to the ledger, and packets on their way here",
 		noInput(func(c call) (noContent, error) { return done(handoffs.TryNow(c, c.by)) }))
-	r.post("/outbox/{command}/decide", "decide").does(
+	r.post("/outbox/{command}/decide", "decide", casework.Offer, or(casework.Answer, casework.Arrive)).does(
 		"Send or drop a command that waited in the backup this node came from",
 		withBody(func(c call, b decideInBody) (noContent, error) {
 			return done(handoffs.Decide(c, c.by, c.id(), b.Send))

@@ -23,36 +23,36 @@ func (a *API) importRoutes() {
 		"kind": {Type: huma.TypeString, Description: "people (if left out), partners, staff, houses, plans, documents or programmes"},
 		"file": {Type: huma.TypeString, Format: "binary"},
 	}, "file")
-	r.post("/imports", "uploadTable", created, streams, tableForm, importETag).does(
+	r.post("/imports", "uploadTable", casework.PrepareImport, created, streams, tableForm, importETag).does(
 		"Upload a table (XLSX, ODS, CSV, HTML; for documents a ZIP) of at most 25 MiB; a form with kind, then file. Nothing is opened yet",
 		noInput(a.uploadTable))
-	r.get("/imports", "listImports").does("All imports, newest first", passActor(imports.Uploads))
-	r.get("/imports/{import}", "getImport", importETag).does("One import; waits a moment for work under way",
+	r.get("/imports", "listImports", casework.PrepareImport).does("All imports, newest first", passActor(imports.Uploads))
+	r.get("/imports/{import}", "getImport", casework.PrepareImport, importETag).does("One import; waits a moment for work under way",
 		noInput(func(c call) (exchange.Upload, error) { return imports.Get(c, c.by, c.importID(), importWait) }))
-	r.get("/imports/{import}/rows", "listImportRows").does("Its rows, with what was understood and what is wrong",
+	r.get("/imports/{import}/rows", "listImportRows", casework.PrepareImport).does("Its rows, with what was understood and what is wrong",
 		withParams(func(c call, q importRowsQuery) (casework.Page[exchange.ImportRow], error) {
 			return imports.Rows(c, c.by, c.importID(), q.State, q.Cursor, q.Limit)
 		}))
-	r.get("/import-template", "getImportTemplate", streams).does("An empty workbook for a kind of import",
+	r.get("/import-template", "getImportTemplate", casework.PrepareImport, streams).does("An empty workbook for a kind of import",
 		withParams(func(c call, q importTemplateQuery) (download, error) {
 			return sendFile(imports.Template(c, c.by, q.Kind, c.lang))
 		}))
-	r.get("/imports/{import}/corrections", "getImportCorrections", streams).does(
+	r.get("/imports/{import}/corrections", "getImportCorrections", casework.PrepareImport, streams).does(
 		"The refused and marked rows that were not imported, as a file to correct and upload again",
 		noInput(func(c call) (download, error) { return sendFile(imports.Corrections(c, c.by, c.importID(), c.lang)) }))
-	r.post("/imports/{import}/mapping", "mapImport", ifMatch, importETag).does(
+	r.post("/imports/{import}/mapping", "mapImport", casework.PrepareImport, ifMatch, importETag).does(
 		"Say what the columns are; a dry run of every row begins and writes nothing",
 		withBody(func(c call, b mapImportInBody) (exchange.Upload, error) {
 			return imports.Map(c, c.by, c.importID(), c.version, b.mapping())
 		}))
-	r.post("/imports/{import}/run", "runImport", ifMatch, importETag).does(
+	r.post("/imports/{import}/run", "runImport", casework.Import, ifMatch, importETag).does(
 		"Open a case for each good row; goes on by itself, also after a restart",
 		withBody(func(c call, b runImportInBody) (exchange.Upload, error) {
 			return imports.Start(c, c.by, c.importID(), c.version, exchange.RunChoice(b))
 		}))
-	r.post("/imports/{import}/undo", "undoImport", ifMatch, importETag).does(
+	r.post("/imports/{import}/undo", "undoImport", casework.Import, ifMatch, importETag).does(
 		"Take back the cases that nobody has touched since; the others stay, with why", passIDVersion(imports.Undo))
-	r.delete("/imports/{import}", "discardImport", ifMatch).does("Throw the upload away; cases it opened stay",
+	r.delete("/imports/{import}", "discardImport", casework.PrepareImport, ifMatch).does("Throw the upload away; cases it opened stay",
 		noInput(func(c call) (noContent, error) { return done(imports.Discard(c, c.by, c.importID(), c.version)) }))
 }
 

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 
+	"serasi/node/access"
 	"serasi/node/district"
 )
 
@@ -10,34 +11,34 @@ import (
 func (a *API) inboundRoutes() {
 	r, register := a.chapter("partners"), a.cfg.District
 	url := location(func(in district.InboundReferral) string { return "/inbound/" + string(in.ID) })
-	r.get("/inbound", "listInbound").does("What partners sent: first what the balai owes them, by its date",
+	r.get("/inbound", "listInbound", access.AnswerRequests).does("What partners sent: first what the balai owes them, by its date",
 		withParams(func(c call, q inboundQuery) (district.InboundReferrals, error) {
 			q.Limit = cmp.Or(q.Limit, 50)
 			return register.List(c, c.by, into[district.Query](q))
 		}))
-	r.get("/inbound.csv", "listInboundCSV", streams).does("The whole register, without names",
+	r.get("/inbound.csv", "listInboundCSV", access.AnswerRequests, streams).does("The whole register, without names",
 		withParams(func(c call, q InboundFilter) (download, error) {
 			return c.takeAway(register.Table(c, c.by, into[district.Query](q), c.lang))
 		}))
-	r.post("/inbound", "enterInbound", created, url).does("Enter what a partner sent on paper", passBody(register.Enter))
-	r.get("/inbound/{id}", "getInbound").does("One referral of a partner", passID(register.Get))
-	r.post("/inbound/{id}/decision", "decideInbound").does("Decline it, or accept it and open its case",
+	r.post("/inbound", "enterInbound", access.AnswerRequests, created, url).does("Enter what a partner sent on paper", passBody(register.Enter))
+	r.get("/inbound/{id}", "getInbound", access.AnswerRequests).does("One referral of a partner", passID(register.Get))
+	r.post("/inbound/{id}/decision", "decideInbound", access.AnswerRequests).does("Decline it, or accept it and open its case",
 		passIDBody(register.Decide))
-	r.post("/inbound/{id}/consent", "consentInbound").does("The person agrees now that the partner hears back",
+	r.post("/inbound/{id}/consent", "consentInbound", access.AnswerRequests).does("The person agrees now that the partner hears back",
 		passIDBody(register.Consent))
-	r.post("/inbound/{id}/messages", "writeInbound").does("Tell or ask the partner something", passIDBody(register.Write))
-	r.post("/inbound/{id}/settle", "settleInbound").does("The reading or the news that was owed is done",
+	r.post("/inbound/{id}/messages", "writeInbound", access.AnswerRequests).does("Tell or ask the partner something", passIDBody(register.Write))
+	r.post("/inbound/{id}/settle", "settleInbound", access.AnswerRequests).does("The reading or the news that was owed is done",
 		passIDBody(register.Settle))
 
-	r.get("/partners/{partner}/accounts", "listPartnerAccounts").does("Who of a partner can sign in at the public port",
+	r.get("/partners/{partner}/accounts", "listPartnerAccounts", access.KeepPartnerAccounts).does("Who of a partner can sign in at the public port",
 		passID(register.Accounts))
-	r.get("/partners/{partner}/accounts.csv", "listPartnerAccountsCSV", streams).does("The same as a table",
+	r.get("/partners/{partner}/accounts.csv", "listPartnerAccountsCSV", access.KeepPartnerAccounts, streams).does("The same as a table",
 		noInput(func(c call) (download, error) { return c.takeAway(register.AccountsTable(c, c.by, c.code(), c.lang)) }))
-	r.post("/partners/{partner}/accounts", "addPartnerAccount", created, shownOnce).does(
+	r.post("/partners/{partner}/accounts", "addPartnerAccount", access.KeepPartnerAccounts, created, shownOnce).does(
 		"Make such an account, with a link for its owner", passIDBody(register.AddAccount))
-	r.put("/partner-accounts/{id}", "changePartnerAccount").does("Give it another role, close it or open it again",
+	r.put("/partner-accounts/{id}", "changePartnerAccount", access.KeepPartnerAccounts).does("Give it another role, close it or open it again",
 		passIDBody(register.ChangeAccount))
-	r.post("/partner-accounts/{id}/link", "linkPartnerAccount", shownOnce).does("A link to choose a new password",
+	r.post("/partner-accounts/{id}/link", "linkPartnerAccount", access.KeepPartnerAccounts, shownOnce).does("A link to choose a new password",
 		passID(register.LinkAccount))
 }
 

@@ -11,40 +11,40 @@ func (a *API) letterRoutes() {
 	r, letters := a.chapter("letters"), a.cfg.Letters
 	letterETag := etag(func(v letter.View) uint64 { return v.Letter.Version })
 	letterURL := location(func(v letter.View) string { return "/letters/" + string(v.Letter.ID) })
-	r.post("/letters", "beginLetter", created, letterETag, letterURL).does(
+	r.post("/letters", "beginLetter", casework.PrepareOffer, or(casework.PrepareAnswer), created, letterETag, letterURL).does(
 		"Draft a letter, filled with what is known; of a handoff there is one of each kind",
 		withBody(func(c call, b beginLetterInBody) (letter.View, error) {
 			return letters.Begin(c, c.by, into[letter.NewLetter](b))
 		}))
-	r.get("/letters", "listLetters").does("Letters, newest change first; nothing of a person stands there",
+	r.get("/letters", "listLetters", casework.Find).does("Letters, newest change first; nothing of a person stands there",
 		withParams(func(c call, q listLettersQuery) (casework.Page[letter.Card], error) {
 			return letters.List(c, c.by, into[letter.Query](q))
 		}))
-	r.get("/letters/{letter}", "getLetter", letterETag).does("One letter", passID(letters.Get))
-	r.patch("/letters/{letter}", "editLetter", ifMatch, letterETag).does(
+	r.get("/letters/{letter}", "getLetter", casework.ReadCase, or(casework.FollowUp, casework.PrepareAnswer), letterETag).does("One letter", passID(letters.Get))
+	r.patch("/letters/{letter}", "editLetter", casework.PrepareOffer, or(casework.PrepareAnswer), ifMatch, letterETag).does(
 		"Change a draft; parts are named by key, what is left out stays",
 		withBody(func(c call, b letterPatchInput) (letter.View, error) {
 			return letters.Edit(c, c.by, c.letterID(), c.version, into[letter.Patch](b))
 		}))
-	r.post("/letters/{letter}/acts/{act}", "actOnLetter", ifMatch, letterETag).does(
+	r.post("/letters/{letter}/acts/{act}", "actOnLetter", casework.Assign, or(casework.PrepareOffer, casework.Offer, casework.PrepareAnswer, casework.Answer, casework.SetUp), ifMatch, letterETag).does(
 		"submit, check, initial, sign, archive, deliver, back, drop or revoke",
 		withParams(func(c call, in actOnLetterIn) (letter.View, error) {
 			return letters.Act(c, c.by, c.letterID(), c.version, letter.Act(in.Act), in.Body.Words)
 		}))
-	r.post("/letters/{letter}/correction", "correctLetter", created, letterETag, letterURL).does(
+	r.post("/letters/{letter}/correction", "correctLetter", casework.PrepareOffer, created, letterETag, letterURL).does(
 		"Begin a letter that replaces a signed one and names it", passID(letters.Correct))
-	r.post("/letters/{letter}/scan", "attachScan", ifMatch, letterETag).does(
+	r.post("/letters/{letter}/scan", "attachScan", casework.PrepareOffer, ifMatch, letterETag).does(
 		"Say which document of the case is the scan of the signed paper",
 		withBody(func(c call, b attachScanInBody) (letter.View, error) {
 			return letters.Attach(c, c.by, c.letterID(), c.version, casework.DocumentID(b.Document))
 		}))
-	r.get("/letters/{letter}/file", "letterFile", streams).does(
+	r.get("/letters/{letter}/file", "letterFile", casework.ReadCase, or(casework.FollowUp, casework.PrepareAnswer), streams).does(
 		"A signed letter as a text file with its seal, which serasi letter verify reads", noInput(a.letterFile))
-	r.get("/letters/{letter}/braille", "letterBraille", streams).does(
+	r.get("/letters/{letter}/braille", "letterBraille", casework.ReadCase, or(casework.FollowUp, casework.PrepareAnswer), streams).does(
 		"A letter as a BRF file: uncontracted Braille, 40 cells, 25 lines", noInput(a.letterBraille))
-	r.get("/letters/{letter}/text", "letterText", streams).does(
+	r.get("/letters/{letter}/text", "letterText", casework.ReadCase, or(casework.FollowUp, casework.PrepareAnswer), streams).does(
 		"A letter as plain text of so many columns, for a Braille display", withParams(a.letterText))
-	r.post("/verify", "verifyLetter", public, readOnly).does(
+	r.post("/verify", "verifyLetter", noRight, public, readOnly).does(
 		"Is a letter genuine: by its QR code, its file, or its code; the answer names nobody",
 		withBody(func(c call, b verifyLetterInBody) (letter.Verdict, error) {
 			proof := into[letter.Proof](b)
@@ -53,22 +53,22 @@ func (a *API) letterRoutes() {
 		}))
 
 	settingsETag := etag(func(s letter.Settings) uint64 { return s.Version })
-	r.get("/letters/register", "letterRegister").does(
+	r.get("/letters/register", "letterRegister", casework.Find).does(
 		"The numbers of a year without gaps: letters, and what is void with its reason",
 		withParams(func(c call, q registerQuery) ([]letter.RegisterEntry, error) {
 			return letters.Register(c, c.by, q.Year)
 		}))
-	r.get("/letters/register.csv", "letterRegisterCSV", streams).does(
+	r.get("/letters/register.csv", "letterRegisterCSV", casework.Find, streams).does(
 		"The register for a spreadsheet: UTF-8, semicolons, nothing that runs",
 		withParams(func(c call, q registerQuery) (download, error) {
 			var csv bytes.Buffer
 			err := letters.RegisterCSV(c, c.by, q.Year, &csv)
 			return attachment("text/csv; charset=utf-8", "agenda-surat.csv", writeBytes(csv.Bytes())), err
 		}))
-	r.get("/letters/settings", "letterSettings", settingsETag).does(
+	r.get("/letters/settings", "letterSettings", casework.Find, settingsETag).does(
 		"Letterheads, officials, delegations, numbering, classes and copies, with the days they hold",
 		passActor(letters.Settings))
-	r.put("/letters/settings", "setUpLetters", ifMatch, settingsETag).does(
+	r.put("/letters/settings", "setUpLetters", casework.Offer, or(casework.SetUp), ifMatch, settingsETag).does(
 		"Replace the settings of letters; who may sign for the head only the head changes",
 		withBody(func(c call, b letterSettingsInput) (letter.Settings, error) {
 			return letters.SetUp(c, c.by, c.version, into[letter.Settings](b))

@@ -10,42 +10,42 @@ import (
 
 func (a *API) memberRoutes() {
 	r, members, own := a.chapter("members"), a.cfg.Members, a.cfg.Own
-	r.get("/members", "listMembers", folderToken, needs(casework.ReadStatus)).does("The balai of the federation",
+	r.get("/members", "listMembers", casework.ReadStatus, folderToken, checkedHere).does("The balai of the federation",
 		noInput(func(c call) ([]membership.Member, error) { return members.List(c) }))
-	r.post("/invitations", "invite", created, shownOnce, needs(casework.ManageNode)).does(
+	r.post("/invitations", "invite", casework.ManageNode, created, shownOnce, checkedHere).does(
 		"Let one balai ask to join; the text is shown once",
 		withBody(func(c call, b inviteInBody) (membership.Invitation, error) {
 			return members.Invite(c, c.by, casework.BalaiCode(b.Code), b.Hours)
 		}))
-	r.get("/members/{code}/motion", "motion", needs(casework.ManageNode)).does(
+	r.get("/members/{code}/motion", "motion", casework.ManageNode, checkedHere).does(
 		"What an officer signs to activate, suspend or revoke a balai",
 		withParams(func(c call, q motionQuery) (membership.Motion, error) {
 			return members.Motion(c, membership.Matter{Act: q.Act, Code: c.code()})
 		}))
-	r.get("/members/{code}/estate", "estate", needs(casework.ManageNode)).does(
+	r.get("/members/{code}/estate", "estate", casework.ManageNode, checkedHere).does(
 		"What the ledger says a balai answers for",
 		noInput(func(c call) (membership.Estate, error) {
 			e, err := members.Estate(c, c.code())
 			e.Cases, e.Referrals = orEmpty(e.Cases), orEmpty(e.Referrals)
 			return e, err
 		}))
-	r.get("/federation", "federation", folderToken, needs(casework.ReadStatus)).does(
+	r.get("/federation", "federation", casework.ReadStatus, folderToken, checkedHere).does(
 		"Who decides, who votes, what is in force, and which motions wait",
 		noInput(func(c call) (membership.Realm, error) {
 			f, err := members.Realm(c)
 			f.Officers, f.Voters, f.Open = orEmpty(f.Officers), orEmpty(f.Voters), orEmpty(f.Open)
 			return f, err
 		}))
-	r.post("/motions", "prepareMotion", needs(casework.ManageNode)).does(
+	r.post("/motions", "prepareMotion", casework.ManageNode, or(casework.LeaveGroup), checkedHere).does(
 		"What an officer signs to decide any matter, and what would follow from it; nothing is kept",
 		withBody(func(c call, b membership.Matter) (membership.Motion, error) { return members.Motion(c, b) }))
-	r.post("/motions/signatures", "signMotion", accepted, needs(casework.ManageNode)).does(
+	r.post("/motions/signatures", "signMotion", casework.ManageNode, or(casework.LeaveGroup), accepted, checkedHere).does(
 		"Hand in one officer's signature on any matter",
 		withBody(func(c call, b signMotionInBody) (membership.Decision, error) {
 			return members.Sign(c, c.by, b.Matter, b.Signature)
 		}))
 	for verb, act := range map[string]string{"approve": "activate", "suspend": "suspend", "revoke": "revoke"} {
-		r.post("/members/{code}/"+verb, verb+"Member", accepted, needs(casework.ManageNode)).does(
+		r.post("/members/{code}/"+verb, verb+"Member", casework.ManageNode, accepted, checkedHere).does(
 			"Hand in one officer's signature to "+verb+" a balai",
 			withBody(func(c call, b membership.Signature) (membership.Decision, error) {
 				return members.Sign(c, c.by, membership.Matter{Act: act, Code: c.code()}, b)
@@ -56,22 +56,22 @@ func (a *API) memberRoutes() {
 		m.Keys, m.Stays = orEmpty(m.Keys), orEmpty(m.Stays)
 		return m, err
 	}
-	r.get("/membership", "membership", folderToken).does(
+	r.get("/membership", "membership", casework.ManageNode, folderToken).does(
 		"This balai in the federation: address, keys, and what keeps it from leaving",
 		noInput(func(c call) (membership.Membership, error) { return view(own.Membership(c, c.by)) }))
-	r.put("/membership/address", "relocate").does("Tell the federation where others dial this node",
+	r.put("/membership/address", "relocate", casework.ManageNode).does("Tell the federation where others dial this node",
 		withBody(func(c call, b relocateInBody) (membership.Membership, error) {
 			return view(own.Relocate(c, c.by, b.Address))
 		}))
-	r.post("/membership/keys", "rotateKey", accepted).does("Replace a key of this node",
+	r.post("/membership/keys", "rotateKey", casework.ManageNode, accepted).does("Replace a key of this node",
 		withBody(func(c call, b rotateInBody) (membership.Membership, error) { return view(own.Rotate(c, c.by, b.Use)) }))
-	r.post("/membership/leave", "leaveFederation", accepted).does("Leave the federation for good",
+	r.post("/membership/leave", "leaveFederation", casework.LeaveGroup, accepted).does("Leave the federation for good",
 		withBody(func(c call, b leaveFederationInBody) (membership.Membership, error) {
 			return view(own.Leave(c, c.by, casework.BalaiCode(b.Code)))
 		}))
 
 	r = a.chapter("ledger")
-	r.get("/ledger/events", "ledgerEvents", needs(casework.ReadStatus), header("Link", nextEventsLink)).does(
+	r.get("/ledger/events", "ledgerEvents", casework.ReadStatus, checkedHere, header("Link", nextEventsLink)).does(
 		"The history all balai share, oldest first: ids, balai and digests",
 		withParams(func(c call, q eventsQuery) (events, error) {
 			list, err := a.cfg.Ledger.Events(c, q.From, q.Limit)
@@ -80,13 +80,13 @@ func (a *API) memberRoutes() {
 			}
 			return events{Items: list, Next: list[len(list)-1].Index + 1}, err
 		}))
-	r.get("/ledger/time", "ledgerTime").does("The ledger's time beside the clocks",
+	r.get("/ledger/time", "ledgerTime", casework.ManageNode).does("The ledger's time beside the clocks",
 		noInput(func(c call) (membership.LedgerTime, error) { return own.LedgerTime(c, c.by) }))
-	r.post("/ledger/time/confirm", "confirmTime").does("Confirm the clock of the only voter after a leap of more than a day",
+	r.post("/ledger/time/confirm", "confirmTime", casework.ManageNode).does("Confirm the clock of the only voter after a leap of more than a day",
 		withBody(func(c call, b confirmTimeInBody) (membership.LedgerTime, error) {
 			return own.ConfirmTime(c, c.by, b.Now)
 		}))
-	r.get("/ledger/head", "ledgerHead", needs(casework.ReadStatus)).does("How far this node has followed the ledger",
+	r.get("/ledger/head", "ledgerHead", casework.ReadStatus, checkedHere).does("How far this node has followed the ledger",
 		noInput(func(c call) (membership.Head, error) { return a.cfg.Ledger.Head(c) }))
 }
 

@@ -12,36 +12,36 @@ import (
 
 func (a *API) nodeRoutes() {
 	r, node := a.chapter("node"), a.cfg.Node
-	r.get("/node/status", "nodeStatus", folderToken, needs(casework.ReadStatus)).does("How this node is",
+	r.get("/node/status", "nodeStatus", casework.ReadStatus, folderToken, checkedHere).does("How this node is",
 		withParams(func(c call, _ AcceptLanguage) (Status, error) {
 			s, err := node.Status(c)
 			s.Degraded, s.Reached = translateAll(c.lang, s.Degraded), c.lang.Words(s.Reached)
 			return s, err
 		}))
-	r.get("/health", "health", folderToken, needs(casework.ReadStatus)).does(
+	r.get("/health", "health", casework.ReadStatus, folderToken, checkedHere).does(
 		"What is not as it should be: causes, what caseworkers notice, evidence and the first step",
 		withParams(func(c call, _ AcceptLanguage) (health.Checkup, error) { return node.Checkup(c).In(c.lang), nil }))
-	r.get("/node/log", "log", folderToken, needs(casework.ManageNode)).does(
+	r.get("/node/log", "log", casework.ManageNode, folderToken, checkedHere).does(
 		"The last lines of the log, JSON each, oldest first",
 		noInput(func(c call) (logOut, error) { return logOut{orEmpty(node.Tail(c))}, nil }))
-	r.post("/node/backup", "backup", readOnly, streams, needs(casework.ManageNode)).does(
+	r.post("/node/backup", "backup", casework.ManageNode, readOnly, streams, checkedHere).does(
 		"A consistent encrypted copy of this node's store, made while it runs (an age file)",
 		withBody(func(c call, b backupInBody) (download, error) {
 			h := http.Header{"Content-Type": {"application/age"}}
 			h.Set("Content-Disposition", `attachment; filename="serasi-backup.age"`)
 			return download{h, func(w io.Writer) error { return node.Backup(c, c.by, b.Recipient, w) }}, nil
 		}))
-	r.post("/audit/verify", "verifyAudit").does(
+	r.post("/audit/verify", "verifyAudit", casework.ReadAudit, or(casework.ManageNode)).does(
 		"Recompute the chain of the audit trail: whether a line was altered, lost or put in between",
 		noInput(func(c call) (chain, error) {
 			lines, head, err := node.VerifyTrail(c, c.by)
 			return chain{lines, head}, err
 		}))
-	r.get("/node/footprint", "footprint").does("What the node used since it started: processor, disk, lines",
+	r.get("/node/footprint", "footprint", casework.ManageNode).does("What the node used since it started: processor, disk, lines",
 		passActor(node.Footprint))
-	r.get("/node/backups", "backups").does("The backups the node keeps, and when one was last made and tested",
+	r.get("/node/backups", "backups", casework.ManageNode).does("The backups the node keeps, and when one was last made and tested",
 		passActor(node.Backups))
-	r.post("/node/backups", "backUp", created).does(
+	r.post("/node/backups", "backUp", casework.ManageNode, created).does(
 		"Make one more backup in the folder of the node; a copy elsewhere is still needed",
 		noInput(func(c call) (health.Backups, error) {
 			if err := node.BackUp(c, c.by); err != nil {
@@ -49,13 +49,13 @@ func (a *API) nodeRoutes() {
 			}
 			return node.Backups(c, c.by)
 		}))
-	r.get("/openapi.json", "openapi", public).doesHTTP("This document", a.serveSpec)
+	r.get("/openapi.json", "openapi", noRight, public).doesHTTP("This document", a.serveSpec)
 
 	r.prefix = ""
 	// healthz succeeds however the node is, because a restart would mend nothing else.
-	r.get("/healthz", "healthz", public).does("The process answers",
+	r.get("/healthz", "healthz", noRight, public).does("The process answers",
 		withParams(func(c call, _ AcceptLanguage) (Health, error) { return a.health(c), nil }))
-	r.get("/readyz", "readyz", public).does("The node can work",
+	r.get("/readyz", "readyz", noRight, public).does("The node can work",
 		withParams(func(c call, _ AcceptLanguage) (Health, error) {
 			h := a.health(c)
 			if !h.Ready {
@@ -63,7 +63,7 @@ func (a *API) nodeRoutes() {
 			}
 			return h, nil
 		}))
-	r.get("/metrics", "metrics", public, folderToken).doesHTTP(
+	r.get("/metrics", "metrics", casework.ManageNode, public, folderToken).doesHTTP(
 		"Prometheus text; from this machine, or with a token of scope node", a.metrics)
 }
 

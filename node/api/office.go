@@ -9,25 +9,25 @@ func (a *API) officeRoutes() {
 	r, office := a.chapter("office"), a.cfg.Reports
 	staffETag := etag(func(s report.Staff) uint64 { return s.Version })
 	staffURL := location(func(s report.Staff) string { return "/staff/" + s.ID })
-	r.get("/staff", "listStaff").does("Who works at this balai, with their certificates",
+	r.get("/staff", "listStaff", casework.ReadReport).does("Who works at this balai, with their certificates",
 		withParams(func(c call, q staffQuery) ([]report.Staff, error) { return office.Staff(c, c.by, q.Gone != "") }))
-	r.post("/staff", "addStaff", created, staffETag, staffURL).does("Enter somebody who works here",
+	r.post("/staff", "addStaff", casework.WriteReport, created, staffETag, staffURL).does("Enter somebody who works here",
 		passBody(office.AddStaff))
-	r.get("/staff/{staff}", "getStaff", staffETag, staffURL).does("One of them", passID(office.OneOfStaff))
-	r.put("/staff/{staff}", "changeStaff", ifMatch, staffETag, staffURL).does(
+	r.get("/staff/{staff}", "getStaff", casework.ReadReport, staffETag, staffURL).does("One of them", passID(office.OneOfStaff))
+	r.put("/staff/{staff}", "changeStaff", casework.WriteReport, ifMatch, staffETag, staffURL).does(
 		"Change what is known of somebody; who leaves gets a last day", passIDVersionBody(office.ChangeStaff))
 
 	complaintETag := etag(func(c report.Complaint) uint64 { return c.Version })
 	complaintURL := location(func(c report.Complaint) string { return "/complaints/" + c.ID })
-	r.get("/complaints", "listComplaints").does("Complaints about this balai, newest first",
+	r.get("/complaints", "listComplaints", casework.ReadReport).does("Complaints about this balai, newest first",
 		withParams(func(c call, q complaintsQuery) (casework.Page[report.Complaint], error) {
 			return office.Complaints(c, c.by, q.Open != "", q.Cursor)
 		}))
-	r.post("/complaints", "complain", created, complaintETag, complaintURL).does("Record a complaint",
+	r.post("/complaints", "complain", casework.Register, created, complaintETag, complaintURL).does("Record a complaint",
 		passBody(office.Complain))
-	r.get("/complaints/{complaint}", "getComplaint", complaintETag, complaintURL).does("One of them, with its answer",
+	r.get("/complaints/{complaint}", "getComplaint", casework.ReadReport, complaintETag, complaintURL).does("One of them, with its answer",
 		passID(office.Complaint))
-	r.put("/complaints/{complaint}/answer", "answerComplaint", ifMatch, complaintETag, complaintURL).does(
+	r.put("/complaints/{complaint}/answer", "answerComplaint", casework.WriteReport, ifMatch, complaintETag, complaintURL).does(
 		"Say what was answered; the time of the first answer stays",
 		withBody(func(c call, b answerComplaintInBody) (report.Complaint, error) {
 			return office.AnswerComplaint(c, c.by, c.id(), c.version, b.Answer)

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/outreach"
@@ -8,24 +9,24 @@ import (
 
 func (a *API) familyRoutes() {
 	r, cases := a.chapter("care"), a.cfg.Cases
-	recordRoutes(r, a.cfg.Care.Kept().Members, "members", "HouseholdMember", "a member of the household or community")
-	r.get("/cases/{id}/relations", "listRelatives").does("Registered people related to this one, if you may read their cases",
+	recordRoutes(r, a.cfg.Care.Kept().Members, "members", "HouseholdMember", casework.AddToCase, "a member of the household or community")
+	r.get("/cases/{id}/relations", "listRelatives", casework.ReadCase).does("Registered people related to this one, if you may read their cases",
 		noInput(func(c call) (casework.Page[caseload.Relative], error) {
 			return onePage(cases.Relatives(c, c.by, c.caseID()))
 		}))
-	r.get("/cases/{id}/members.csv", "listHouseholdMembersCSV", streams).does("The members as a table, without names",
+	r.get("/cases/{id}/members.csv", "listHouseholdMembersCSV", casework.ReadCase, streams).does("The members as a table, without names",
 		withParams(func(c call, q familyView) (download, error) {
 			return c.takeAway(cases.MembersTable(c, c.by, c.caseID(), q.View, c.lang))
 		}))
-	r.get("/cases/{id}/relations.csv", "listRelativesCSV", streams).does("The relatives as a table, without names",
+	r.get("/cases/{id}/relations.csv", "listRelativesCSV", casework.ReadCase, streams).does("The relatives as a table, without names",
 		withParams(func(c call, q familyView) (download, error) {
 			return c.takeAway(cases.RelativesTable(c, c.by, c.caseID(), q.View, c.lang))
 		}))
-	r.post("/cases/{id}/relations", "relate").does("Say what the person of another case is to this one",
+	r.post("/cases/{id}/relations", "relate", casework.WriteCase).does("Say what the person of another case is to this one",
 		withBody(func(c call, b caseload.Relation) (noContent, error) {
 			return done(cases.Relate(c, c.by, c.caseID(), b))
 		}))
-	r.delete("/cases/{id}/relations/{other}", "unrelate").does("Remove a relation that was a mistake",
+	r.delete("/cases/{id}/relations/{other}", "unrelate", casework.WriteCase).does("Remove a relation that was a mistake",
 		noInput(func(c call) (noContent, error) {
 			return done(cases.Unrelate(c, c.by, c.caseID(), casework.CaseID(c.param("other"))))
 		}))
@@ -35,33 +36,33 @@ func (a *API) outreachRoutes() {
 	r, trips := a.chapter("outreach"), a.cfg.Outreach
 	tripETag := etag(func(t outreach.Trip) uint64 { return t.Version })
 	tripURL := location(func(t outreach.Trip) string { return "/trips/" + t.ID })
-	r.get("/trips", "listTrips").does("Outreach trips and lists after a disaster, open ones first",
+	r.get("/trips", "listTrips", access.Outreach).does("Outreach trips and lists after a disaster, open ones first",
 		withParams(func(c call, q tripsQuery) (outreach.TripList, error) {
 			return trips.Trips(c, c.by, into[outreach.Query](q))
 		}))
-	r.get("/trips.csv", "listTripsCSV", streams).does("The trips as a table",
+	r.get("/trips.csv", "listTripsCSV", access.Outreach, streams).does("The trips as a table",
 		withParams(func(c call, q TripsView) (download, error) {
 			return c.takeAway(trips.TripsTable(c, c.by, q.View, c.lang))
 		}))
-	r.post("/trips", "planTrip", created, tripETag, tripURL).does("Plan a trip", passBody(trips.Plan))
-	r.get("/trips/{id}", "getTrip", tripETag).does("One trip, without its people", passID(trips.Trip))
-	r.put("/trips/{id}", "replanTrip", ifMatch, tripETag).does("Change the plan; an invited balai changes only its team",
+	r.post("/trips", "planTrip", access.Outreach, created, tripETag, tripURL).does("Plan a trip", passBody(trips.Plan))
+	r.get("/trips/{id}", "getTrip", access.Outreach, tripETag).does("One trip, without its people", passID(trips.Trip))
+	r.put("/trips/{id}", "replanTrip", access.Outreach, ifMatch, tripETag).does("Change the plan; an invited balai changes only its team",
 		passIDVersionBody(trips.Replan))
-	r.post("/trips/{id}/close", "closeTrip", tripETag).does("End this balai's part with a report", passIDBody(trips.Close))
-	r.get("/trips/{id}/people", "listPeopleMet").does("For the team: the people met, those who wait first",
+	r.post("/trips/{id}/close", "closeTrip", access.Outreach, tripETag).does("End this balai's part with a report", passIDBody(trips.Close))
+	r.get("/trips/{id}/people", "listPeopleMet", access.Outreach).does("For the team: the people met, those who wait first",
 		withParams(func(c call, q peopleMetQuery) (outreach.PeopleList, error) {
 			return trips.People(c, c.by, c.id(), into[outreach.Query](q))
 		}))
-	r.get("/trips/{id}/people.csv", "listPeopleMetCSV", streams).does("The people met as a table, without names",
+	r.get("/trips/{id}/people.csv", "listPeopleMetCSV", access.Outreach, streams).does("The people met as a table, without names",
 		withParams(func(c call, q PeopleMetView) (download, error) {
 			return c.takeAway(trips.PeopleTable(c, c.by, c.id(), q.View, c.lang))
 		}))
-	r.post("/trips/{id}/people", "meetPerson", created).does("Write somebody on the list", passIDBody(trips.Meet))
-	r.post("/trips/{id}/help", "helpPersonMet").does("Say that somebody was helped without a case, or take that back",
+	r.post("/trips/{id}/people", "meetPerson", access.Outreach, created).does("Write somebody on the list", passIDBody(trips.Meet))
+	r.post("/trips/{id}/help", "helpPersonMet", access.Outreach).does("Say that somebody was helped without a case, or take that back",
 		withBody(func(c call, b helpMetInBody) (noContent, error) {
 			return done(trips.SetHelped(c, c.by, c.id(), b.Number, !b.Undo))
 		}))
-	r.post("/trips/{id}/cases", "registerPersonMet", created).does("Open a case with what the list says of somebody",
+	r.post("/trips/{id}/cases", "registerPersonMet", access.Outreach, created).does("Open a case with what the list says of somebody",
 		withBody(func(c call, b registerMetInBody) (caseload.Registered, error) {
 			return trips.OpenCase(c, c.by, c.id(), b.Number, b.TripIntake)
 		}))

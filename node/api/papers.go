@@ -15,21 +15,21 @@ import (
 
 func (a *API) paperRoutes() {
 	r, cases := a.chapter("papers"), a.cfg.Cases
-	r.post("/cases/{id}/notes", "addNote", created).does("Add a note; while the case is on its way, an addendum",
+	r.post("/cases/{id}/notes", "addNote", casework.AddToCase, created).does("Add a note; while the case is on its way, an addendum",
 		withBody(func(c call, b noteInput) (casework.Note, error) {
 			return cases.AddNote(c, c.by, c.caseID(), into[casework.Note](b))
 		}))
-	r.get("/cases/{id}/notes", "listNotes").does("Notes, newest first",
+	r.get("/cases/{id}/notes", "listNotes", casework.ReadCase).does("Notes, newest first",
 		withParams(func(c call, q Paging) (casework.Page[casework.Note], error) {
 			return cases.Notes(c, c.by, c.caseID(), q.Cursor, q.Limit)
 		}))
-	r.post("/cases/{id}/consents", "addConsent", created).does("Add a consent (one tick of form F4)",
+	r.post("/cases/{id}/consents", "addConsent", casework.WriteCase, or(casework.Offer), created).does("Add a consent (one tick of form F4)",
 		withBody(func(c call, b consentInput) (casework.Consent, error) {
 			return cases.AddConsent(c, c.by, c.caseID(), into[casework.Consent](b))
 		}))
-	r.get("/cases/{id}/consents", "listConsents").does("All consents of a case, with those withdrawn",
+	r.get("/cases/{id}/consents", "listConsents", casework.ReadCase, or(casework.FollowUp)).does("All consents of a case, with those withdrawn",
 		passID(cases.Consents))
-	r.post("/cases/{id}/consents/{consent}/withdraw", "withdrawConsent").does(
+	r.post("/cases/{id}/consents/{consent}/withdraw", "withdrawConsent", casework.WriteCase).does(
 		"End a consent now; possible in every state of a case",
 		noInput(func(c call) (casework.Consent, error) {
 			return cases.WithdrawConsent(c, c.by, c.caseID(), casework.ConsentID(c.param("consent")))
@@ -41,16 +41,16 @@ func (a *API) paperRoutes() {
 		"addendum": {Type: huma.TypeString, Enum: []any{"true", "false"}},
 		"file":     {Type: huma.TypeString, Format: "binary", Description: "The last part"},
 	}, "kind", "title", "file")
-	r.get("/cases/{id}/documents", "listDocuments").does("Documents, newest first, without their contents",
+	r.get("/cases/{id}/documents", "listDocuments", casework.ReadCase).does("Documents, newest first, without their contents",
 		withParams(func(c call, q Paging) (casework.Page[casework.Document], error) {
 			return cases.Documents(c, c.by, c.caseID(), q.Cursor, q.Limit)
 		}))
-	r.post("/cases/{id}/documents", "addDocument", created, streams, documentForm).does(
+	r.post("/cases/{id}/documents", "addDocument", casework.AddToCase, created, streams, documentForm).does(
 		"Add a document of at most 25 MiB. A form with kind, title, perhaps addendum, and file as the last part",
 		noInput(a.addDocument))
-	r.get("/cases/{id}/documents/{document}", "getDocument", streams).does("The content of a document",
+	r.get("/cases/{id}/documents/{document}", "getDocument", casework.ReadCase, streams).does("The content of a document",
 		noInput(a.getDocument))
-	r.post("/cases/{id}/archive", "archiveCase", readOnly, streams).does(
+	r.post("/cases/{id}/archive", "archiveCase", casework.Export, or(casework.KeepPrivacy), readOnly, streams).does(
 		"A case as a ZIP that is readable without this program; an export, recorded as one",
 		withBody(func(c call, b archiveInBody) (download, error) {
 			f, err := a.cfg.Imports.Archive(c, c.by, c.caseID(), b.Kind)

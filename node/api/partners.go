@@ -16,33 +16,33 @@ func (a *API) partnerRoutes() {
 	r, partners := a.chapter("partners"), a.cfg.Partners
 	partnerETag := etag(func(p knownPartner) uint64 { return p.Version })
 	partnerURL := location(func(p knownPartner) string { return "/partners/" + string(p.Code) })
-	r.get("/partners", "listPartners").does("Organisations that run no node",
+	r.get("/partners", "listPartners", casework.Find, or(casework.SetUp)).does("Organisations that run no node",
 		withParams(func(c call, q partnersQuery) ([]partner.Partner, error) {
 			return partners.Partners(c, c.by, q.Q)
 		}))
-	r.get("/partners.csv", "listPartnersCSV", streams).does("The same as a table, without contact persons",
+	r.get("/partners.csv", "listPartnersCSV", casework.Find, or(casework.SetUp), streams).does("The same as a table, without contact persons",
 		withParams(func(c call, q partnersQuery) (download, error) {
 			return c.takeAway(partners.Table(c, c.by, q.Q, c.lang))
 		}))
-	r.post("/partners", "addPartner", created, partnerETag, partnerURL).does(
+	r.post("/partners", "addPartner", casework.SetUp, created, partnerETag, partnerURL).does(
 		"Register one; it gets a code that consents can name",
 		withBody(func(c call, b partnerBody) (knownPartner, error) {
 			p, err := partners.Add(c, c.by, partner.Details(b))
 			return knownPartner{Partner: p}, err
 		}))
-	r.get("/partners/{partner}", "getPartner", partnerETag, partnerURL).does(
+	r.get("/partners/{partner}", "getPartner", casework.Find, or(casework.SetUp), partnerETag, partnerURL).does(
 		"One of them, with what speaks against it today",
 		noInput(func(c call) (knownPartner, error) {
 			p, warnings, err := partners.Partner(c, c.by, c.code())
 			return knownPartner{p, warnings}, err
 		}))
-	r.put("/partners/{partner}", "changePartner", ifMatch, partnerETag, partnerURL).does("Change what is known of it",
+	r.put("/partners/{partner}", "changePartner", casework.SetUp, ifMatch, partnerETag, partnerURL).does("Change what is known of it",
 		withBody(func(c call, b partnerBody) (knownPartner, error) {
 			p, err := partners.Change(c, c.by, c.code(), c.version, partner.Details(b))
 			return knownPartner{Partner: p}, err
 		}))
 
-	r.put("/partners/{partner}/places", "setPartnerPlaces").does("The places of an LKS as of today; all balai see them",
+	r.put("/partners/{partner}/places", "setPartnerPlaces", casework.SetUp).does("The places of an LKS as of today; all balai see them",
 		withBody(func(c call, b partner.FreePlaces) (noContent, error) {
 			return done(partners.SetPlaces(c, c.by, c.code(), b))
 		}))
@@ -50,38 +50,38 @@ func (a *API) partnerRoutes() {
 		"title": {Type: huma.TypeString},
 		"file":  {Type: huma.TypeString, Format: "binary", Description: "The last part"},
 	}, "title", "file")
-	r.post("/partners/{partner}/scans", "addPartnerScan", created, streams, scanForm).does(
+	r.post("/partners/{partner}/scans", "addPartnerScan", casework.SetUp, created, streams, scanForm).does(
 		"Keep the scan of an agreement: a PDF or a picture of at most 25 MiB", noInput(a.addPartnerScan))
-	r.get("/partners/{partner}/scans/{scan}", "getPartnerScan", streams).does("Its content", noInput(a.getPartnerScan))
-	r.delete("/partners/{partner}/scans/{scan}", "dropPartnerScan").does("Remove it",
+	r.get("/partners/{partner}/scans/{scan}", "getPartnerScan", casework.Find, or(casework.SetUp), streams).does("Its content", noInput(a.getPartnerScan))
+	r.delete("/partners/{partner}/scans/{scan}", "dropPartnerScan", casework.SetUp).does("Remove it",
 		noInput(func(c call) (noContent, error) { return done(partners.DropScan(c, c.by, c.code(), c.param("scan"))) }))
 	a.inboundRoutes()
 
 	outsideURL := location(func(o referral.Outside) string { return "/outside/" + string(o.ID) })
-	r.post("/cases/{id}/outside", "referOutside", created, outsideURL).does(
+	r.post("/cases/{id}/outside", "referOutside", casework.Offer, created, outsideURL).does(
 		"Refer somebody to a partner by letter, with a reply code", passIDBody(partners.Refer))
-	r.get("/outside", "listOutside").does("Letters to partners, the overdue first",
+	r.get("/outside", "listOutside", casework.Find, or(casework.SetUp)).does("Letters to partners, the overdue first",
 		withParams(func(c call, q outsidesQuery) (casework.Page[referral.Outside], error) {
 			return partners.Outsides(c, c.by, into[referral.OutsideQuery](q))
 		}))
-	r.get("/outside/{id}", "getOutside", outsideURL).does("One of them, with its reply code", passID(partners.Outside))
-	r.post("/outside/{id}/answer", "answerOutside", outsideURL).does(
+	r.get("/outside/{id}", "getOutside", casework.ReadCase, or(casework.FollowUp), outsideURL).does("One of them, with its reply code", passID(partners.Outside))
+	r.post("/outside/{id}/answer", "answerOutside", casework.PrepareOffer, outsideURL).does(
 		"Enter what the partner answered by letter or phone",
 		withBody(func(c call, b ReplyBody) (referral.Outside, error) {
 			return partners.Answer(c, c.by, c.handoffID(), into[referral.Reply](b))
 		}))
-	r.post("/outside/{id}/close", "closeOutside", outsideURL).does("The answer was read: the loop is closed",
+	r.post("/outside/{id}/close", "closeOutside", casework.PrepareOffer, outsideURL).does("The answer was read: the loop is closed",
 		passID(partners.Close))
-	r.post("/outside/{id}/recall", "recallOutside", outsideURL).does("Take the letter back; its code is void",
+	r.post("/outside/{id}/recall", "recallOutside", casework.PrepareOffer, outsideURL).does("Take the letter back; its code is void",
 		withBody(func(c call, b recallInBody) (referral.Outside, error) {
 			return partners.Recall(c, c.by, c.handoffID(), b.Text)
 		}))
-	r.post("/replies/look", "lookUpReply", public, readOnly).does(
+	r.post("/replies/look", "lookUpReply", noRight, public, readOnly).does(
 		"For a partner: what letter a reply code belongs to; nothing of a person",
 		withBody(func(c call, b lookUpInBody) (referral.OutsideNote, error) {
 			return partners.Note(c, c.from, b.Code)
 		}))
-	r.post("/replies", "reply", public).does("For a partner: answer a letter with its reply code",
+	r.post("/replies", "reply", noRight, public).does("For a partner: answer a letter with its reply code",
 		withBody(func(c call, b replyInBody) (noContent, error) {
 			return done(partners.ReplyTo(c, c.from, b.Code, into[referral.Reply](b.ReplyBody)))
 		}))

@@ -7,37 +7,37 @@ import (
 
 func (a *API) peopleRoutes() {
 	r, people := a.chapter("people"), a.cfg.People
-	r.get("/colleagues", "listColleagues").does("Who works here", passActor(people.Colleagues))
-	r.get("/duty", "getDuty").does("Who is on duty",
+	r.get("/colleagues", "listColleagues", casework.ReadStatus).does("Who works here", passActor(people.Colleagues))
+	r.get("/duty", "getDuty", casework.ReadStatus).does("Who is on duty",
 		noInput(func(c call) (access.Duty, error) {
 			d, err := people.Duty(c, c.by)
 			d.Users = orEmpty(d.Users)
 			return d, err
 		}))
-	r.put("/duty", "setDuty").does(
+	r.put("/duty", "setDuty", casework.SetDuty).does(
 		"Say who is on duty: "+
 			"they see each case that waits for a worker, secret ones without what they are about, and give it one",
 		passBody(people.SetDuty))
-	r.get("/notices", "listNotices").does("What you must know of and have not put aside, newest first",
+	r.get("/notices", "listNotices", noRight).does("What you must know of and have not put aside, newest first",
 		passActor(people.Notices))
-	r.delete("/notices/{notice}", "dropNotice").does("Put a notice aside", passIDNoContent(people.DropNotice))
+	r.delete("/notices/{notice}", "dropNotice", noRight).does("Put a notice aside", passIDNoContent(people.DropNotice))
 
 	r = a.chapter("cases")
-	r.get("/cases/{id}/team", "listTeam").does("Who helps with a case", passID(people.Team))
-	r.post("/cases/{id}/team", "addMember", created).does("Let somebody help with a case; those who assign it",
+	r.get("/cases/{id}/team", "listTeam", casework.ReadCase).does("Who helps with a case", passID(people.Team))
+	r.post("/cases/{id}/team", "addMember", casework.Assign, created).does("Let somebody help with a case; those who assign it",
 		passIDBody(people.AddMember))
-	r.delete("/cases/{id}/team/{user}", "dropMember").does("Take somebody out of the team of a case",
+	r.delete("/cases/{id}/team/{user}", "dropMember", casework.Assign).does("Take somebody out of the team of a case",
 		noInput(func(c call) (noContent, error) {
 			return done(people.DropMember(c, c.by, c.caseID(), casework.UserID(c.param("user"))))
 		}))
-	r.post("/cases/{id}/break-glass", "breakGlass", created).does(
+	r.post("/cases/{id}/break-glass", "breakGlass", casework.BreakGlass, created).does(
 		"Read one case for 30 minutes in an emergency. It needs step-up, tells those who watch, and is reviewed",
 		passIDBody(people.BreakGlass))
 
 	r = a.chapter("privacy")
-	r.get("/emergencies", "listEmergencies").does("Cases opened in an emergency, those to be judged first",
+	r.get("/emergencies", "listEmergencies", casework.Oversee).does("Cases opened in an emergency, those to be judged first",
 		passActor(people.Emergencies))
-	r.post("/cases/{id}/break-glass/{glass}/review", "reviewEmergency").does("Judge whether it was one; not your own",
+	r.post("/cases/{id}/break-glass/{glass}/review", "reviewEmergency", casework.Review).does("Judge whether it was one; not your own",
 		withBody(func(c call, b access.GlassReview) (access.Glass, error) {
 			return people.JudgeEmergency(c, c.by, c.caseID(), c.param("glass"), b)
 		}))

@@ -12,12 +12,12 @@ func (a *API) preparedRoutes() {
 	preparedETag := etag(func(p preparedView) uint64 { return p.Version })
 	preparedURL := location(func(p preparedView) string { return "/prepared/" + p.ID })
 	view := func(p referral.Prepared, err error) (preparedView, error) { return viewPrepared(p), err }
-	r.post("/prepared", "prepare", created, preparedETag, preparedURL).does(
+	r.post("/prepared", "prepare", casework.PrepareOffer, or(casework.PrepareAnswer), created, preparedETag, preparedURL).does(
 		"Prepare an offer, a letter to a partner or an answer for the head to decide; nothing is sent",
 		withBody(func(c call, b preparedBody) (preparedView, error) {
 			return view(handoffs.Prepare(c, c.by, b.prepared()))
 		}))
-	r.get("/prepared", "listPrepared").does("What waits for somebody, oldest first, without its words",
+	r.get("/prepared", "listPrepared", casework.PrepareAnswer).does("What waits for somebody, oldest first, without its words",
 		noInput(func(c call) ([]preparedView, error) {
 			list, err := handoffs.Preparations(c, c.by)
 			var views []preparedView
@@ -26,22 +26,22 @@ func (a *API) preparedRoutes() {
 			}
 			return views, err
 		}))
-	r.get("/prepared/{prepared}", "getPrepared", preparedETag, preparedURL).does("One of them, whole",
+	r.get("/prepared/{prepared}", "getPrepared", casework.PrepareOffer, or(casework.PrepareAnswer), preparedETag, preparedURL).does("One of them, whole",
 		noInput(func(c call) (preparedView, error) { return view(handoffs.Prepared(c, c.by, c.id())) }))
-	r.put("/prepared/{prepared}", "changePrepared", ifMatch, preparedETag, preparedURL).does(
+	r.put("/prepared/{prepared}", "changePrepared", casework.PrepareOffer, or(casework.PrepareAnswer), ifMatch, preparedETag, preparedURL).does(
 		"Change it, or ask the head",
 		withBody(func(c call, b preparedBody) (preparedView, error) {
 			return view(handoffs.ChangePrepared(c, c.by, c.id(), c.version, b.prepared()))
 		}))
-	r.post("/prepared/{prepared}/sign", "signPrepared", accepted, ifMatch, preparedETag, preparedURL).does(
+	r.post("/prepared/{prepared}/sign", "signPrepared", casework.Offer, or(casework.Answer, casework.Arrive), accepted, ifMatch, preparedETag, preparedURL).does(
 		"Send it in the name of the balai; 202, it waits in the outbox",
 		noInput(func(c call) (preparedView, error) { return view(handoffs.SignPrepared(c, c.by, c.id(), c.version)) }))
-	r.post("/prepared/{prepared}/return", "returnPrepared", ifMatch, preparedETag, preparedURL).does(
+	r.post("/prepared/{prepared}/return", "returnPrepared", casework.PrepareOffer, or(casework.PrepareAnswer), ifMatch, preparedETag, preparedURL).does(
 		"Send it back with words to who prepared it",
 		withBody(func(c call, b returnPreparedInBody) (preparedView, error) {
 			return view(handoffs.ReturnPrepared(c, c.by, c.id(), c.version, b.Text))
 		}))
-	r.post("/prepared/{prepared}/drop", "dropPrepared", ifMatch, preparedETag, preparedURL).does("It will not be sent",
+	r.post("/prepared/{prepared}/drop", "dropPrepared", casework.PrepareOffer, or(casework.PrepareAnswer), ifMatch, preparedETag, preparedURL).does("It will not be sent",
 		noInput(func(c call) (preparedView, error) { return view(handoffs.DropPrepared(c, c.by, c.id(), c.version)) }))
 }
 

@@ -7,19 +7,19 @@ import (
 
 func (a *API) privacyRoutes() {
 	r, privacy := a.chapter("privacy"), a.cfg.Privacy
-	r.get("/cases/{id}/looks", "listLooks").does(
+	r.get("/cases/{id}/looks", "listLooks", casework.ReadAudit).does(
 		"What the person is told about who saw their file: day by day, in which role and for what, without names",
 		passID(privacy.Looks))
-	r.post("/cases/{id}/requests", "askRequest", created).does(
+	r.post("/cases/{id}/requests", "askRequest", casework.KeepPrivacy, created).does(
 		"Write down what a person asks of their data; 3x24 hours run from then", passIDBody(privacy.AskRequest))
-	r.post("/cases/{id}/requests/{request}/answer", "answerRequest").does("Say what was done about a request",
+	r.post("/cases/{id}/requests/{request}/answer", "answerRequest", casework.KeepPrivacy).does("Say what was done about a request",
 		withBody(func(c call, b access.SubjectAnswer) (access.SubjectRequest, error) {
 			return privacy.AnswerRequest(c, c.by, c.caseID(), c.param("request"), b)
 		}))
-	r.get("/requests", "listRequests").does("What people asked of their data, the most urgent first",
+	r.get("/requests", "listRequests", casework.Oversee).does("What people asked of their data, the most urgent first",
 		passActor(privacy.Requests))
 
-	r.get("/cases/{id}/restriction", "getRestriction").does(
+	r.get("/cases/{id}/restriction", "getRestriction", casework.ReadCase, or(casework.FollowUp, casework.KeepPrivacy)).does(
 		"Why the use of a case is restricted; not found if it is not",
 		noInput(func(c call) (access.Restriction, error) {
 			restriction, found, err := privacy.Restriction(c, c.by, c.caseID())
@@ -28,11 +28,11 @@ func (a *API) privacyRoutes() {
 			}
 			return restriction, err
 		}))
-	r.put("/cases/{id}/restriction", "restrictCase").does("Stop new offers and exports of a case",
+	r.put("/cases/{id}/restriction", "restrictCase", casework.KeepPrivacy).does("Stop new offers and exports of a case",
 		passIDBody(privacy.Restrict))
-	r.delete("/cases/{id}/restriction", "liftRestriction").does("Let offers and exports of a case be made again",
+	r.delete("/cases/{id}/restriction", "liftRestriction", casework.KeepPrivacy).does("Let offers and exports of a case be made again",
 		passIDNoContent(privacy.Lift))
-	r.get("/cases/{id}/hold", "getHold").does(
+	r.get("/cases/{id}/hold", "getHold", casework.KeepPrivacy).does(
 		"Who still needs a case, so that it is not erased; not found if nobody does",
 		noInput(func(c call) (access.Hold, error) {
 			hold, found, err := privacy.Held(c, c.by, c.caseID())
@@ -41,27 +41,27 @@ func (a *API) privacyRoutes() {
 			}
 			return hold, err
 		}))
-	r.put("/cases/{id}/hold", "holdCase").does("Keep a case from being erased: a court or another authority needs it",
+	r.put("/cases/{id}/hold", "holdCase", casework.KeepPrivacy).does("Keep a case from being erased: a court or another authority needs it",
 		passIDBody(privacy.Hold))
-	r.delete("/cases/{id}/hold", "endHold").does("Let a case be erased again", passIDNoContent(privacy.EndHold))
+	r.delete("/cases/{id}/hold", "endHold", casework.KeepPrivacy).does("Let a case be erased again", passIDNoContent(privacy.EndHold))
 
-	r.post("/cases/{id}/erasure", "askErasure", created).does(
+	r.post("/cases/{id}/erasure", "askErasure", casework.Erase, created).does(
 		"Ask to erase the person of a case with all their cases here; the first of two people, with step-up",
 		passIDBody(privacy.AskErasure))
-	r.post("/erasures/{erasure}/confirm", "confirmErasure").does(
+	r.post("/erasures/{erasure}/confirm", "confirmErasure", casework.Erase).does(
 		"Confirm an erasure and do it; the second person, with step-up", passID(privacy.ConfirmErasure))
-	r.delete("/erasures/{erasure}", "dropErasure").does("Take back an erasure that nobody confirmed",
+	r.delete("/erasures/{erasure}", "dropErasure", casework.Erase).does("Take back an erasure that nobody confirmed",
 		passIDNoContent(privacy.DropErasure))
-	r.get("/erasures", "listErasures").does("All erasures, newest first", passActor(privacy.Erasures))
+	r.get("/erasures", "listErasures", casework.Oversee).does("All erasures, newest first", passActor(privacy.Erasures))
 
 	incidentETag := etag(func(b access.Breach) uint64 { return b.Version })
-	r.post("/incidents", "noteIncident", created, incidentETag).does(
+	r.post("/incidents", "noteIncident", casework.KeepPrivacy, created, incidentETag).does(
 		"Write down that data may have got out; 3x24 hours run from when you came to know",
 		passBody(privacy.NoteIncident))
-	r.patch("/incidents/{incident}", "changeIncident", ifMatch, incidentETag).does("Say how far an incident is",
+	r.patch("/incidents/{incident}", "changeIncident", casework.KeepPrivacy, ifMatch, incidentETag).does("Say how far an incident is",
 		passIDVersionBody(privacy.ChangeIncident))
-	r.get("/incidents", "listIncidents").does("All incidents, newest first", passActor(privacy.Incidents))
-	r.get("/incidents/{incident}/affected", "listAffected").does(
+	r.get("/incidents", "listIncidents", casework.Oversee).does("All incidents, newest first", passActor(privacy.Incidents))
+	r.get("/incidents/{incident}/affected", "listAffected", casework.KeepPrivacy).does(
 		"The cases an incident may concern, computed from the audit trail",
 		noInput(func(c call) (affectedOut, error) {
 			incident, items, err := privacy.Affected(c, c.by, c.id())
@@ -69,7 +69,7 @@ func (a *API) privacyRoutes() {
 		}))
 
 	r = a.chapter("audit")
-	r.get("/audit", "audit").does("Who read or changed a case, or what one account did; newest first",
+	r.get("/audit", "audit", casework.ReadAudit).does("Who read or changed a case, or what one account did; newest first",
 		withParams(func(c call, q auditQuery) (casework.Page[casework.Line], error) {
 			f := LineFilter{Case: casework.CaseID(q.Case), User: casework.UserID(q.User)}
 			if f.Case != "" && f.User == "" { // only caseload knows who may see the trail of one case

@@ -1,35 +1,38 @@
 package api
 
-import "serasi/node/programme"
+import (
+	"serasi/node/casework"
+	"serasi/node/programme"
+)
 
 func (a *API) proposalRoutes() {
 	r, proposals := a.chapter("programmes"), a.cfg.Proposals
 	proposalETag := etag(func(p programme.Proposal) uint64 { return p.Version })
-	r.post("/proposals", "proposePeople", created).does(
+	r.post("/proposals", "proposePeople", casework.PrepareOffer, created).does(
 		"Add people to the draft for a programme and an office; a secret case gets its own", passBody(proposals.Propose))
-	r.get("/proposals", "listProposals").does("Proposals with somebody whose case you may read, the overdue first",
+	r.get("/proposals", "listProposals", casework.Find).does("Proposals with somebody whose case you may read, the overdue first",
 		withParams(func(c call, q proposalsQuery) (programme.ProposalList, error) {
 			return proposals.List(c, c.by, into[programme.Query](q))
 		}))
-	r.get("/proposals.csv", "listProposalsCSV", streams).does("The whole list, a row for each case number",
+	r.get("/proposals.csv", "listProposalsCSV", casework.Find, streams).does("The whole list, a row for each case number",
 		withParams(func(c call, q ProposalFilter) (download, error) {
 			return c.takeAway(proposals.Table(c, c.by, into[programme.Query](q), c.lang))
 		}))
-	r.get("/proposals/{id}", "getProposal", proposalETag).does("One proposal", passID(proposals.Get))
-	r.post("/proposals/{id}/sign", "signProposal", ifMatch, proposalETag).does(
+	r.get("/proposals/{id}", "getProposal", casework.Find, proposalETag).does("One proposal", passID(proposals.Get))
+	r.post("/proposals/{id}/sign", "signProposal", casework.Offer, ifMatch, proposalETag).does(
 		"Make its letter; whoever must not be named any more is left out", passIDVersionBody(proposals.Sign))
-	r.post("/proposals/{id}/answer", "answerProposal").does("Enter what the office decided, or withdraw people",
+	r.post("/proposals/{id}/answer", "answerProposal", casework.AddToCase, or(casework.PrepareOffer)).does("Enter what the office decided, or withdraw people",
 		withBody(func(c call, b programme.ProposalAnswer) (noContent, error) {
 			return done(proposals.Answer(c, c.by, c.id(), b))
 		}))
-	r.get("/proposals/{id}/annex", "getProposalAnnex").does("The names that go with the letter", passID(proposals.Annex))
-	r.get("/proposals/{id}/annex.csv", "getProposalAnnexCSV", streams).does(
+	r.get("/proposals/{id}/annex", "getProposalAnnex", casework.PrepareOffer).does("The names that go with the letter", passID(proposals.Annex))
+	r.get("/proposals/{id}/annex.csv", "getProposalAnnexCSV", casework.Export, streams).does(
 		"The same as a table that the office fills in and that can then be imported",
 		noInput(func(c call) (download, error) { return c.takeAway(proposals.AnnexTable(c, c.by, c.id())) }))
 
 	listsETag := etag(func(l programme.OwnLists) uint64 { return l.Version })
-	r.get("/own-lists", "getOwnLists", listsETag).does("Programmes and laws that this balai added", passActor(proposals.Lists))
-	r.put("/own-lists", "setOwnLists", ifMatch, listsETag).does("Replace them",
+	r.get("/own-lists", "getOwnLists", casework.ReadStatus, listsETag).does("Programmes and laws that this balai added", passActor(proposals.Lists))
+	r.put("/own-lists", "setOwnLists", casework.SetUp, ifMatch, listsETag).does("Replace them",
 		withBody(func(c call, b programme.OwnLists) (programme.OwnLists, error) {
 			return proposals.SetLists(c, c.by, c.version, b)
 		}))

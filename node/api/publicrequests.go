@@ -1,40 +1,45 @@
 package api
 
+import (
+	"serasi/node/access"
+	"serasi/node/casework"
+)
+
 import asking "serasi/node/request"
 
 func (a *API) publicRequestRoutes() {
 	r, requests := a.chapter("public"), a.cfg.Requests
-	r.get("/public-port", "getPublicPort").does("Whether families and partners can reach this balai, and where",
+	r.get("/public-port", "getPublicPort", casework.ReadStatus).does("Whether families and partners can reach this balai, and where",
 		passActor(requests.PublicPort))
-	r.put("/public-port", "switchPublicPort").does("Open or close the public port",
+	r.put("/public-port", "switchPublicPort", access.OpenPublicPort).does("Open or close the public port",
 		withBody(func(c call, b portSwitchBody) (asking.PublicPort, error) { return requests.SwitchPort(c, c.by, b.On) }))
-	r.get("/booking-hours", "getBookingHours").does("The appointments that people can book from home",
+	r.get("/booking-hours", "getBookingHours", casework.ReadStatus).does("The appointments that people can book from home",
 		passActor(requests.Hours))
-	r.put("/booking-hours", "setBookingHours").does("Change them", passBody(requests.SetHours))
+	r.put("/booking-hours", "setBookingHours", casework.SetUp).does("Change them", passBody(requests.SetHours))
 
 	version := etag(func(q asking.PublicRequest) uint64 { return q.Version })
-	r.get("/public-requests", "listPublicRequests").does("Requests and complaints from home, the oldest waiting first",
+	r.get("/public-requests", "listPublicRequests", access.AnswerRequests).does("Requests and complaints from home, the oldest waiting first",
 		withParams(func(c call, q publicRequestsQuery) (asking.PublicRequests, error) {
 			return requests.List(c, c.by, into[asking.Query](q))
 		}))
-	r.get("/public-requests.csv", "listPublicRequestsCSV", streams).does("The whole list, without what people typed",
+	r.get("/public-requests.csv", "listPublicRequestsCSV", access.AnswerRequests, streams).does("The whole list, without what people typed",
 		withParams(func(c call, q PublicRequestFilter) (download, error) {
 			return c.takeAway(requests.Table(c, c.by, into[asking.Query](q), c.lang))
 		}))
-	r.post("/public-requests", "takeDownPublicRequest", created, shownOnce).does(
+	r.post("/public-requests", "takeDownPublicRequest", access.AnswerRequests, created, shownOnce).does(
 		"Enter one that came by telephone or from another system; the answer holds its code", passBody(requests.TakeDown))
-	r.get("/public-requests/{id}", "getPublicRequest", version).does("One of them", passID(requests.Get))
-	r.post("/public-requests/{id}/reply", "replyToPublicRequest", ifMatch, version).does(
+	r.get("/public-requests/{id}", "getPublicRequest", access.AnswerRequests, version).does("One of them", passID(requests.Get))
+	r.post("/public-requests/{id}/reply", "replyToPublicRequest", access.AnswerRequests, ifMatch, version).does(
 		"Write to the asker, or give an appointment", passIDVersionBody(requests.Reply))
-	r.post("/public-requests/{id}/pass", "passPublicRequest", ifMatch, version).does(
+	r.post("/public-requests/{id}/pass", "passPublicRequest", access.AnswerRequests, ifMatch, version).does(
 		"Pass it to another balai", passIDVersionBody(requests.Pass))
-	r.post("/public-requests/{id}/close", "closePublicRequest", ifMatch, version).does(
+	r.post("/public-requests/{id}/close", "closePublicRequest", access.AnswerRequests, ifMatch, version).does(
 		"Answer it without a new case", passIDVersionBody(requests.Close))
-	r.post("/public-requests/{id}/case", "openCaseFromRequest", created, ifMatch).does(
+	r.post("/public-requests/{id}/case", "openCaseFromRequest", access.AnswerRequests, created, ifMatch).does(
 		"Open a case with all that was said", passIDVersionBody(requests.OpenCase))
-	r.post("/public-requests/{id}/consent", "agreeToNews", ifMatch, version).does(
+	r.post("/public-requests/{id}/consent", "agreeToNews", access.AnswerRequests, ifMatch, version).does(
 		"Record that the asker may follow the case", passIDVersionBody(requests.Agree))
-	r.post("/cases/{id}/codes", "giveCaseCode", created, shownOnce).does(
+	r.post("/cases/{id}/codes", "giveCaseCode", access.AnswerRequests, created, shownOnce).does(
 		"Make a code with which somebody follows a case from home", passIDBody(requests.GiveCode))
 }
 

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/exchange"
 	"serasi/node/report"
@@ -9,47 +10,47 @@ import (
 func (a *API) reportRoutes() {
 	r, reports := a.chapter("reports"), a.cfg.Reports
 	entriesETag := etag(func(e report.Entries) uint64 { return e.Version })
-	r.get("/reports", "listReports").does(
+	r.get("/reports", "listReports", casework.ReadReport).does(
 		"Thirteen months up to one, newest first: how they add up, and which are signed",
 		withParams(func(c call, q monthsQuery) ([]report.MonthLine, error) {
 			return reports.Months(c, c.by, report.Month(q.Last))
 		}))
-	r.get("/reports/{month}", "getReport").does(
+	r.get("/reports/{month}", "getReport", casework.ReadReport).does(
 		"The monthly report (form F12): as signed, with corrections since, or live",
 		withParams(func(c call, q Audience) (report.Report, error) {
 			return reports.Get(c, c.by, c.month(), q.outsiders())
 		}))
-	r.get("/reports/{month}/list", "listBehindFigure").does(
+	r.get("/reports/{month}/list", "listBehindFigure", casework.ReadReport).does(
 		"The cases behind a figure, 25 a page; figure is its code, or breakdown/group/column",
 		withParams(func(c call, q behindQuery) (report.Behind, error) {
 			return reports.Behind(c, c.by, c.month(), q.Figure, q.Cursor)
 		}))
-	r.post("/reports/{month}/list/file", "exportBehindFigure", readOnly, streams).does(
+	r.post("/reports/{month}/list/file", "exportBehindFigure", casework.Export, or(casework.ReadReport), readOnly, streams).does(
 		"The cases behind a figure with names and NIK as CSV or XLSX; each of them is recorded as exported",
 		withParams(func(c call, in peopleIn) (download, error) {
 			return sendFile(reports.People(c, c.by, c.month(), in.Body.Figure, in.Body.Format, c.lang))
 		}))
-	r.get("/reports/{month}/file", "downloadReport", streams).does("The report as CSV or XLSX",
+	r.get("/reports/{month}/file", "downloadReport", casework.ReadReport, streams).does("The report as CSV or XLSX",
 		withParams(func(c call, q reportFileQuery) (download, error) {
 			return sendFile(reports.Download(c, c.by, c.month(), q.Format, q.outsiders(), c.lang))
 		}))
-	r.get("/reports/{month}/entries", "getReportEntries", entriesETag).does("What was entered by hand",
+	r.get("/reports/{month}/entries", "getReportEntries", casework.ReadReport, entriesETag).does("What was entered by hand",
 		passID(reports.Entries))
-	r.patch("/reports/{month}/entries", "editReportEntries", ifMatch, entriesETag).does(
+	r.patch("/reports/{month}/entries", "editReportEntries", casework.WriteReport, ifMatch, entriesETag).does(
 		"Enter figures by hand, as people here write them (12, 83,5); those left out stay, an empty one is taken back",
 		withBody(func(c call, b enterInBody) (report.Entries, error) {
 			return reports.Enter(c, c.by, c.version, report.Entries{Month: c.month(), Values: b.Values})
 		}))
-	r.post("/reports/{month}/sign", "signReport").does("Freeze the report; hash is that of the figures that were seen",
+	r.post("/reports/{month}/sign", "signReport", casework.SignReport).does("Freeze the report; hash is that of the figures that were seen",
 		withBody(func(c call, b signReportInBody) (report.Report, error) {
 			return reports.Sign(c, c.by, c.month(), b.Hash)
 		}))
-	r.get("/reports/{month}/companions/{user}", "getCompanionReport").does(
+	r.get("/reports/{month}/companions/{user}", "getCompanionReport", casework.ReadReport, or(access.ReportOwnWork)).does(
 		"The monthly report of one pendamping: one's own, or any for who may read reports",
 		noInput(func(c call) (report.Companion, error) {
 			return reports.Companion(c, c.by, c.month(), casework.UserID(c.param("user")))
 		}))
-	r.put("/reports/{month}/companion", "tellCompanionReport").does(
+	r.put("/reports/{month}/companion", "tellCompanionReport", access.ReportOwnWork).does(
 		"What one says about obstacles in one's own monthly report",
 		withBody(func(c call, b tellInBody) (report.Companion, error) {
 			if err := reports.Tell(c, c.by, c.month(), b.Words); err != nil {
@@ -57,7 +58,7 @@ func (a *API) reportRoutes() {
 			}
 			return reports.Companion(c, c.by, c.month(), c.by.User)
 		}))
-	r.post("/reports/{month}/register", "feedRegister", readOnly, streams).does(
+	r.post("/reports/{month}/register", "feedRegister", casework.ReadReport, or(casework.Export, casework.FeedRegister), readOnly, streams).does(
 		"What a central register is fed with, as CSV or JSON of the layout serasi-register/1: "+
 			"the figures of a month, or with a legal basis its people, each recorded as exported",
 		withBody(func(c call, b feedInBody) (download, error) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"reflect"
+	"slices"
 	"strconv"
 	"time"
 
@@ -54,14 +55,14 @@ func (a *API) addRoutes() {
 type route struct {
 	api          *API
 	method, path string
-	name         string // the operation id
-	tag          string // the chapter of the OpenAPI document
-	status       int    // of success
-	needs        casework.Action
+	name         string            // the operation id
+	tag          string            // the chapter of the OpenAPI document
+	status       int               // of success
+	rights       []casework.Action // it asks for one of them
 	headers      []resultHeader
 	form         *huma.Schema // of a multipart body, which the handler reads itself
 
-	public, readOnly, folderToken, shownOnce, streams, ifMatch bool // see the options of the same names
+	public, checkedHere, readOnly, folderToken, shownOnce, streams, ifMatch bool // see the options of the same names
 }
 
 func (r route) pattern() string { return r.method + " " + r.path }
@@ -83,14 +84,20 @@ type option func(*route)
 func created(r *route)     { r.status = http.StatusCreated }
 func accepted(r *route)    { r.status = http.StatusAccepted }
 func public(r *route)      { r.public = true }      // needs no token
+func checkedHere(r *route) { r.checkedHere = true } // its port does not check the right, as use cases do
 func readOnly(r *route)    { r.readOnly = true }    // changes nothing, although it is a POST
 func folderToken(r *route) { r.folderToken = true } // the token in the data folder will do; never for personal data
 func shownOnce(r *route)   { r.shownOnce = true }   // the answer is a secret, so no Idempotency-Key stores it
 func streams(r *route)     { r.streams = true }     // takes or sends large content, without a time limit
 func ifMatch(r *route)     { r.ifMatch = true }     // an edit: the caller must name the version they saw
 
-// needs checks a permission first. It is for the ports that do not check it themselves, as use cases do.
-func needs(act casework.Action) option { return func(r *route) { r.needs = act } }
+// noRight is the right of a call that is public, or only about the caller's own account.
+const noRight casework.Action = ""
+
+// or names the other rights of a call that asks for one of several, by the request or by the state of the case.
+func or(acts ...casework.Action) option {
+	return func(r *route) { r.rights = append(r.rights, acts...) }
+}
 
 // A chapter makes routes that share a tag in the OpenAPI document.
 type chapter struct {
@@ -100,16 +107,29 @@ type chapter struct {
 
 func (a *API) chapter(tag string) chapter { return chapter{a, tag, prefix} }
 
-func (c chapter) get(path, name string, o ...option) route   { return c.route("GET", path, name, o) }
-func (c chapter) post(path, name string, o ...option) route  { return c.route("POST", path, name, o) }
-func (c chapter) put(path, name string, o ...option) route   { return c.route("PUT", path, name, o) }
-func (c chapter) patch(path, name string, o ...option) route { return c.route("PATCH", path, name, o) }
-func (c chapter) delete(path, name string, o ...option) route {
-	return c.route("DELETE", path, name, o)
+func (c chapter) get(path, name string, right casework.Action, o ...option) route {
+	return c.route("GET", path, name, right, o)
 }
 
-func (c chapter) route(method, path, name string, options []option) route {
+func (c chapter) post(path, name string, right casework.Action, o ...option) route {
+	return c.route("POST", path, name, right, o)
+}
+
+func (c chapter) put(path, name string, right casework.Action, o ...option) route {
+	return c.route("PUT", path, name, right, o)
+}
+
+func (c chapter) patch(path, name string, right casework.Action, o ...option) route {
+	return c.route("PATCH", path, name, right, o)
+}
+
+func (c chapter) delete(path, name string, right casework.Action, o ...option) route {
+	return c.route("DELETE", path, name, right, o)
+}
+
+func (c chapter) route(method, path, name string, right casework.Action, options []option) route {
 	r := route{api: c.api, method: method, path: c.prefix + path, name: name, tag: c.tag, status: http.StatusOK}
+	r.rights = []casework.Action{right}
 	for _, set := range options {
 		set(&r)
 	}
@@ -156,8 +176,8 @@ func (r route) run(c call, h handler, in any) (_ *huma.StreamResponse, err error
 		}
 	}
 	c.ran = true
-	if r.needs != "" {
-		if err := r.api.cfg.Access.Allow(c, c.by, r.needs); err != nil {
+	if r.checkedHere {
+		if err := r.api.cfg.Access.Allow(c, c.by, r.rights[0]); err != nil {
 			return nil, err
 		}
 	}
@@ -195,7 +215,7 @@ func (r route) add(summary string) huma.Operation {
 		BodyReadTimeout: bodyTime,
 		Security:        []map[string][]string{{"token": {}}},
 		Responses:       map[string]*huma.Response{"default": a.problemResponse},
-		Extensions:      map[string]any{"x-right": rightsOf(r.name)},
+		Extensions:      map[string]any{"x-right": slices.Sorted(slices.Values(r.rights))},
 	}
 	if r.public {
 		op.Security = []map[string][]string{}

@@ -11,29 +11,29 @@ import (
 
 func (a *API) signInRoutes() {
 	r, accounts, logins := a.chapter("door"), a.cfg.Access, a.cfg.Logins
-	r.post("/first-admin", "claimFirst", created, public).does("Make the first account, with the code from the console",
+	r.post("/first-admin", "claimFirst", noRight, created, public).does("Make the first account, with the code from the console",
 		withBody(func(c call, b firstInBody) (User, error) {
 			return accounts.ClaimFirst(c, b.Code, b.Login, b.Password)
 		}))
-	r.post("/sign-in", "signIn", created, public).does("Trade login and password for a token that is good for a day",
+	r.post("/sign-in", "signIn", noRight, created, public).does("Trade login and password for a token that is good for a day",
 		withBody(func(c call, b signInInBody) (issuedToken, error) {
 			return issued(accounts.Issue(c, b.from(c), terminalToken(b.StepUp)))
 		}))
-	r.post("/tokens", "createToken", created, public).does(
+	r.post("/tokens", "createToken", noRight, created, public).does(
 		"Make a token for a program. It asks for login and password: no token makes another one",
 		withBody(func(c call, b createTokenInBody) (issuedToken, error) {
 			return issued(accounts.Issue(c, b.from(c), NewToken{Label: b.Label, Scopes: b.Scopes, Days: b.Days}))
 		}))
-	r.get("/tokens", "listTokens").does("Your tokens; admin IT: those of any account",
+	r.get("/tokens", "listTokens", casework.ManageUsers, or(noRight)).does("Your tokens; admin IT: those of any account",
 		withParams(func(c call, q tokensQuery) ([]Token, error) {
 			return accounts.Tokens(c.by, cmp.Or(casework.UserID(q.User), c.by.User))
 		}))
-	r.delete("/tokens/{token}", "revokeToken").does("End a token for good", passIDNoContent(accounts.RevokeToken))
-	r.get("/me", "me").does("Who you are here",
+	r.delete("/tokens/{token}", "revokeToken", casework.ManageUsers, or(noRight)).does("End a token for good", passIDNoContent(accounts.RevokeToken))
+	r.get("/me", "me", noRight).does("Who you are here",
 		noInput(func(c call) (whoYouAre, error) {
 			return whoYouAre{c.by.User, c.by.Name, c.by.Roles, c.by.Unit, c.by.Grants, c.by.Token, c.by.StepUp}, nil
 		}))
-	r.get("/me/display", "getDisplay").does("How you want the pages; 404 if you never said",
+	r.get("/me/display", "getDisplay", noRight).does("How you want the pages; 404 if you never said",
 		noInput(func(c call) (casework.Display, error) {
 			d, err := logins.Display(c, c.by)
 			if err == nil && d == (casework.Display{}) {
@@ -41,37 +41,37 @@ func (a *API) signInRoutes() {
 			}
 			return d, err
 		}))
-	r.put("/me/display", "setDisplay").does("Say how you want the pages, in every browser you sign in with",
+	r.put("/me/display", "setDisplay", noRight).does("Say how you want the pages, in every browser you sign in with",
 		withBody(func(c call, b casework.Display) (casework.Display, error) {
 			return b, logins.KeepDisplay(c, c.by, b)
 		}))
-	r.get("/me/alerts", "getAlerts").does("Where you hear that something urgent waits", passActor(a.cfg.People.Alerts))
-	r.put("/me/alerts", "setAlerts").does("Give your mail address or telephone number for that; with step-up",
+	r.get("/me/alerts", "getAlerts", noRight).does("Where you hear that something urgent waits", passActor(a.cfg.People.Alerts))
+	r.put("/me/alerts", "setAlerts", noRight).does("Give your mail address or telephone number for that; with step-up",
 		passBody(a.cfg.People.SetAlerts))
 
-	r.post("/first-link", "firstLink", created, public, shownOnce).does(
+	r.post("/first-link", "firstLink", noRight, created, public, shownOnce).does(
 		"A link for the first account, for whoever may read the data folder of the node",
 		withBody(func(c call, b firstLinkInBody) (access.AccountLink, error) {
 			return accounts.FirstLink(c, b.Token)
 		}))
-	r.post("/account-link", "behindLink", public, readOnly, shownOnce).does(
+	r.post("/account-link", "behindLink", noRight, public, readOnly, shownOnce).does(
 		"What a link is for, and a secret for the authenticator app. It uses nothing up",
 		withBody(func(c call, b behindLinkInBody) (access.LinkedAccount, error) {
 			return accounts.BehindLink(c, b.Code, c.from)
 		}))
-	r.post("/account-link/claim", "claimLink", created, public, shownOnce).does(
+	r.post("/account-link/claim", "claimLink", noRight, created, public, shownOnce).does(
 		"Set up the account of a link and sign in",
 		withBody(func(c call, b claimLinkInBody) (admitted, error) {
 			b.Source, b.Via = c.from, "api"
 			who, signed, err := accounts.ClaimLink(c, b.LinkClaim, terminalToken(b.StepUp))
 			return admitted{who, signed.issued()}, err
 		}))
-	r.post("/second-factor", "startSecondFactor", created, public).does(
+	r.post("/second-factor", "startSecondFactor", noRight, created, public).does(
 		"Make a secret for an authenticator app. It asks for login and password: a token cannot do this",
 		withBody(func(c call, b startFactorInBody) (access.SecondFactor, error) {
 			return accounts.StartSecondFactor(c, b.from(c))
 		}))
-	r.post("/second-factor/confirm", "confirmSecondFactor", public, shownOnce).does(
+	r.post("/second-factor/confirm", "confirmSecondFactor", noRight, public, shownOnce).does(
 		"Take the first code of the app; from then on sign-in asks for one. Recovery codes are shown this once",
 		withBody(func(c call, b confirmFactorInBody) (recoveryCodes, error) {
 			codes, signed, err := accounts.ConfirmSecondFactor(c, b.from(c), b.First, terminalToken(b.StepUp))

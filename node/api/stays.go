@@ -10,21 +10,21 @@ type stayRecord = care.Record[care.Stay]
 func (a *API) stayRoutes() {
 	r, records := a.chapter("places"), a.cfg.Care
 	stayETag := recordETag[care.Stay]()
-	r.get("/cases/{id}/stays", "getStays", etag(currentStayVersion)).does(
+	r.get("/cases/{id}/stays", "getStays", casework.ReadCase, etag(currentStayVersion)).does(
 		"Where a person lived and lives; the ETag is that of the stay under way", a.carePart(care.PartStay))
-	r.post("/cases/{id}/stays", "admit", created, stayETag).does("Give a person a bed", passIDBody(records.Admit))
-	r.post("/cases/{id}/stays/move", "moveBed", ifMatch, stayETag).does("Another bed from a day on",
+	r.post("/cases/{id}/stays", "admit", casework.AddToCase, created, stayETag).does("Give a person a bed", passIDBody(records.Admit))
+	r.post("/cases/{id}/stays/move", "moveBed", casework.AddToCase, ifMatch, stayETag).does("Another bed from a day on",
 		passIDVersionBody(records.MoveBed))
-	r.post("/cases/{id}/stays/away", "goAway", ifMatch, stayETag).does(
+	r.post("/cases/{id}/stays/away", "goAway", casework.AddToCase, ifMatch, stayETag).does(
 		"Elsewhere for a while, as in a hospital; the bed is kept",
 		withBody(func(c call, b awayInBody) (stayRecord, error) {
 			return records.GoAway(c, c.by, c.caseID(), c.version, into[care.Absence](b))
 		}))
-	r.post("/cases/{id}/stays/back", "comeBack", ifMatch, stayETag).does("Back again",
+	r.post("/cases/{id}/stays/back", "comeBack", casework.AddToCase, ifMatch, stayETag).does("Back again",
 		withBody(func(c call, b backInBody) (stayRecord, error) {
 			return records.ComeBack(c, c.by, c.caseID(), c.version, casework.Day(b.Day))
 		}))
-	r.post("/cases/{id}/stays/leave", "leave", ifMatch, stayETag).does("The stay ends",
+	r.post("/cases/{id}/stays/leave", "leave", casework.AddToCase, ifMatch, stayETag).does("The stay ends",
 		withBody(func(c call, b leaveInBody) (stayRecord, error) {
 			return records.Leave(c, c.by, c.caseID(), c.version, casework.Day(b.Day), b.Left)
 		}))
@@ -35,10 +35,10 @@ func (a *API) stayRoutes() {
 		house.ID = c.row() // a new house has neither id nor version
 		return records.PutHouse(c, c.by, c.version, house)
 	})
-	r.get("/houses", "listHouses").does("Houses, beds, who has them, and who may need one",
+	r.get("/houses", "listHouses", casework.Find).does("Houses, beds, who has them, and who may need one",
 		passActor(records.BoardAndUnhoused))
-	r.post("/houses", "addHouse", created, houseETag).does("Add a house with its beds", putHouse)
-	r.put("/houses/{row}", "editHouse", ifMatch, houseETag).does(
+	r.post("/houses", "addHouse", casework.SetUp, created, houseETag).does("Add a house with its beds", putHouse)
+	r.put("/houses/{row}", "editHouse", casework.SetUp, ifMatch, houseETag).does(
 		"Change a house; beds without an id are new, beds left out are gone", putHouse)
 }
 

@@ -9,19 +9,19 @@ import (
 func (a *API) taskRoutes() {
 	r, records := a.chapter("tasks"), a.cfg.Care
 	taskETag := recordETag[care.Task]()
-	r.get("/tasks", "listTasks").does("What is due in the cases you may read, late first", withParams(a.listTasks))
-	r.get("/cases/{id}/tasks", "getTasks", etag(caseVersion)).does("What is due in a case, and its tasks",
+	r.get("/tasks", "listTasks", casework.Find).does("What is due in the cases you may read, late first", withParams(a.listTasks))
+	r.get("/cases/{id}/tasks", "getTasks", casework.ReadCase, etag(caseVersion)).does("What is due in a case, and its tasks",
 		a.carePart(care.PartTasks))
-	r.post("/cases/{id}/tasks", "addTask", created, taskETag).does("Write down something to be done",
+	r.post("/cases/{id}/tasks", "addTask", casework.AddToCase, created, taskETag).does("Write down something to be done",
 		withBody(func(c call, b taskInBody) (care.Record[care.Task], error) {
 			return records.AddTask(c, c.by, c.caseID(), into[care.Task](b))
 		}))
-	r.post("/cases/{id}/tasks/{task}/done", "finishTask", taskETag).does(
+	r.post("/cases/{id}/tasks/{task}/done", "finishTask", casework.AddToCase, taskETag).does(
 		"Say that something is done, also what came by itself",
 		withBody(func(c call, b taskDoneInBody) (care.Record[care.Task], error) {
 			return records.FinishTask(c, c.by, c.caseID(), care.ID(c.param("task")), b.Result)
 		}))
-	r.get("/errands", "listErrands").does(
+	r.get("/errands", "listErrands", noRight).does(
 		"All that waits for you, what is urgent first and then by deadline: "+
 			"handoffs, cases without a worker, signatures, tasks, notices, drafts",
 		withParams(func(c call, q errandsQuery) (waits.Errands, error) {
@@ -29,9 +29,9 @@ func (a *API) taskRoutes() {
 		}))
 
 	calendarETag := etag(func(c care.Calendar) uint64 { return c.Version })
-	r.get("/calendar", "getCalendar", calendarETag).does("Holidays and deadlines of this balai",
+	r.get("/calendar", "getCalendar", casework.ReadStatus, calendarETag).does("Holidays and deadlines of this balai",
 		passActor(records.Calendar))
-	r.put("/calendar", "setCalendar", ifMatch, calendarETag).does("Replace holidays and deadlines",
+	r.put("/calendar", "setCalendar", casework.SetUp, ifMatch, calendarETag).does("Replace holidays and deadlines",
 		withBody(func(c call, b calendarInBody) (care.Calendar, error) {
 			return records.SetCalendar(c, c.by, c.version, into[care.Calendar](b))
 		}))

@@ -10,53 +10,53 @@ import (
 func (a *API) userRoutes() {
 	r, accounts, logins, people := a.chapter("users"), a.cfg.Access, a.cfg.Logins, a.cfg.People
 	userETag := etag(func(u User) uint64 { return u.Version })
-	r.get("/users", "listUsers").does("All accounts; admin IT", passActor(accounts.Users))
-	r.post("/users", "createUser", created, userETag).does("Make an account; admin IT", passBody(accounts.CreateUser))
-	r.patch("/users/{id}", "changeUser", ifMatch, userETag).does(
+	r.get("/users", "listUsers", casework.ManageUsers).does("All accounts; admin IT", passActor(accounts.Users))
+	r.post("/users", "createUser", casework.ManageUsers, created, userETag).does("Make an account; admin IT", passBody(accounts.CreateUser))
+	r.patch("/users/{id}", "changeUser", casework.ManageUsers, ifMatch, userETag).does(
 		"Change an account; new roles, and disabling, end its tokens", passIDVersionBody(accounts.ChangeUser))
-	r.put("/users/{id}/password", "setPassword").does("Set a password: your own with the old one; admin IT any other",
+	r.put("/users/{id}/password", "setPassword", casework.ManageUsers, or(noRight)).does("Set a password: your own with the old one; admin IT any other",
 		withBody(func(c call, b passwordInBody) (noContent, error) {
 			return done(accounts.SetPassword(c, c.by, c.userID(), b.Old, b.Password))
 		}))
-	r.delete("/users/{id}/second-factor", "dropSecondFactor").does(
+	r.delete("/users/{id}/second-factor", "dropSecondFactor", casework.ManageUsers).does(
 		"Take a lost second factor off another's account; admin IT", passIDNoContent(accounts.DropSecondFactor))
-	r.post("/users/{id}/link", "linkUser", created, shownOnce).does(
+	r.post("/users/{id}/link", "linkUser", casework.ManageUsers, created, shownOnce).does(
 		"A link by which somebody chooses password and second factor anew; admin IT", passID(accounts.LinkFor))
-	r.get("/users/{id}/logins", "listLogins").does("Where an account is signed in: your own; admin IT any",
+	r.get("/users/{id}/logins", "listLogins", casework.ManageUsers, or(noRight)).does("Where an account is signed in: your own; admin IT any",
 		passID(logins.Logins))
-	r.delete("/users/{id}/logins", "endLogins").does("Sign an account out everywhere: your own; admin IT any",
+	r.delete("/users/{id}/logins", "endLogins", casework.ManageUsers, or(noRight)).does("Sign an account out everywhere: your own; admin IT any",
 		passIDNoContent(logins.EndLogins))
-	r.delete("/users/{id}/logins/{login}", "endLogin").does("Sign an account out in one place",
+	r.delete("/users/{id}/logins/{login}", "endLogin", casework.ManageUsers, or(noRight)).does("Sign an account out in one place",
 		noInput(func(c call) (noContent, error) {
 			return done(logins.EndLogin(c, c.by, c.userID(), c.param("login")))
 		}))
 
-	r.get("/seconds", "listSeconds").does(
+	r.get("/seconds", "listSeconds", casework.Confirm).does(
 		"Acts of admin IT that wait for a second person, or did; kepala balai, DPO, admin IT",
 		passActor(accounts.Seconds))
-	r.post("/seconds/{second}/confirm", "confirmSecond", shownOnce).does(
+	r.post("/seconds/{second}/confirm", "confirmSecond", casework.Confirm, shownOnce).does(
 		"Be the second person: who asked may then do it once. "+
 			"If that opens an account, the answer has a code for its owner",
 		noInput(func(c call) (access.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), true) }))
-	r.post("/seconds/{second}/refuse", "refuseSecond").does("Refuse it, or take back what you asked",
+	r.post("/seconds/{second}/refuse", "refuseSecond", casework.Confirm).does("Refuse it, or take back what you asked",
 		noInput(func(c call) (access.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), false) }))
 
-	r.get("/second-factor/policy", "getFactorPolicy").does(
+	r.get("/second-factor/policy", "getFactorPolicy", casework.ManageUsers).does(
 		"Which roles must have a second factor to use the pages and tokens; admin IT",
 		noInput(func(c call) (access.FactorPolicy, error) {
 			p, err := people.FactorPolicy(c, c.by)
 			p.Roles = orEmpty(p.Roles)
 			return p, err
 		}))
-	r.put("/second-factor/policy", "setFactorPolicy").does("Say which roles must; admin IT, with step-up",
+	r.put("/second-factor/policy", "setFactorPolicy", casework.ManageUsers).does("Say which roles must; admin IT, with step-up",
 		withBody(func(c call, b access.FactorPolicy) (noContent, error) {
 			return done(people.SetFactorPolicy(c, c.by, b))
 		}))
-	r.get("/grants", "listGrants").does("Who may see which secrecy group, now and in the past",
+	r.get("/grants", "listGrants", casework.Oversee).does("Who may see which secrecy group, now and in the past",
 		passActor(people.Grants))
-	r.post("/grants", "createGrant", created).does(
+	r.post("/grants", "createGrant", casework.GrantSecrecy, created).does(
 		"Let somebody see the cases of a secrecy group; kepala balai, with step-up", passBody(people.Grant))
-	r.delete("/grants/{grant}", "endGrant").does("Take a grant back", passIDNoContent(people.EndGrant))
+	r.delete("/grants/{grant}", "endGrant", casework.GrantSecrecy).does("Take a grant back", passIDNoContent(people.EndGrant))
 }
 
 // Seconds lets a second person confirm what an admin IT may not do alone.

@@ -1,27 +1,31 @@
 package api
 
-import "serasi/node/workshop"
+import (
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/workshop"
+)
 
 func (a *API) workshopRoutes() {
 	r, w := a.chapter("workshop"), a.cfg.Workshop
 	deviceETag := etag(func(d workshop.Device) uint64 { return d.Version })
-	r.get("/devices", "listDevices").does("The assistive devices of all cases and orders, the longest wait first",
+	r.get("/devices", "listDevices", access.RunWorkshop).does("The assistive devices of all cases and orders, the longest wait first",
 		withParams(func(c call, q deviceQuery) (workshop.DeviceList, error) {
 			return w.List(c, c.by, into[workshop.Query](q))
 		}))
-	r.get("/devices.csv", "listDevicesCSV", streams).does("The same list as a table, without names",
+	r.get("/devices.csv", "listDevicesCSV", access.RunWorkshop, streams).does("The same list as a table, without names",
 		withParams(func(c call, q DeviceFilter) (download, error) { return c.takeAway(w.Table(c, c.by, q.Show, c.lang)) }))
-	r.post("/cases/{id}/devices", "askDevice", created, deviceETag).does("Put a device on the list", passIDBody(w.Ask))
-	r.get("/devices/{row}", "getDevice", deviceETag).does("One device, with the day of each step", passID(w.Device))
-	r.patch("/devices/{row}", "changeDevice", ifMatch, deviceETag).does(
+	r.post("/cases/{id}/devices", "askDevice", access.RunWorkshop, created, deviceETag).does("Put a device on the list", passIDBody(w.Ask))
+	r.get("/devices/{row}", "getDevice", access.RunWorkshop, deviceETag).does("One device, with the day of each step", passID(w.Device))
+	r.patch("/devices/{row}", "changeDevice", access.RunWorkshop, ifMatch, deviceETag).does(
 		"Record a step, an appointment, the day of delivery or the measures", passIDVersionBody(w.Change))
-	r.put("/devices/{row}/order", "orderDevice", ifMatch, deviceETag).does(
+	r.put("/devices/{row}/order", "orderDevice", access.RunWorkshop, ifMatch, deviceETag).does(
 		"Order it from another balai, which learns age band, sex and measures", passIDVersionBody(w.Order))
 
 	promisesETag := etag(func(p workshop.Promises) uint64 { return p.Version })
-	r.get("/workshop/promises", "getPromises", promisesETag).does("What the workshop makes, and in how many days",
+	r.get("/workshop/promises", "getPromises", casework.ReadStatus, promisesETag).does("What the workshop makes, and in how many days",
 		passActor(w.Promises))
-	r.put("/workshop/promises", "setPromises", ifMatch, promisesETag).does("Say it anew; other balai can order these",
+	r.put("/workshop/promises", "setPromises", casework.SetUp, ifMatch, promisesETag).does("Say it anew; other balai can order these",
 		withBody(func(c call, b workshop.Promises) (workshop.Promises, error) {
 			return w.SetPromises(c, c.by, c.version, b)
 		}))
@@ -30,21 +34,21 @@ func (a *API) workshopRoutes() {
 func (a *API) courseRoutes() {
 	r, w := a.chapter("workshop"), a.cfg.Workshop
 	courseETag := etag(func(v workshop.CourseView) uint64 { return v.Version })
-	r.get("/courses", "listCourses").does("The courses, with their free places",
+	r.get("/courses", "listCourses", access.RunCourses).does("The courses, with their free places",
 		withParams(func(c call, q courseQuery) (workshop.CourseList, error) {
 			return w.Courses(c, c.by, into[workshop.Query](q))
 		}))
-	r.get("/courses.csv", "listCoursesCSV", streams).does("The same list as a table",
+	r.get("/courses.csv", "listCoursesCSV", access.RunCourses, streams).does("The same list as a table",
 		withParams(func(c call, q CourseFilter) (download, error) {
 			return c.takeAway(w.CourseTable(c, c.by, q.Show, c.lang))
 		}))
-	r.post("/courses", "addCourse", created, courseETag).does("Open a course", passBody(w.AddCourse))
-	r.get("/courses/{row}", "getCourse", courseETag).does("One course, with its class list", passID(w.Course))
-	r.put("/courses/{row}", "changeCourse", ifMatch, courseETag).does("Change or cancel a course",
+	r.post("/courses", "addCourse", access.RunCourses, created, courseETag).does("Open a course", passBody(w.AddCourse))
+	r.get("/courses/{row}", "getCourse", access.RunCourses, courseETag).does("One course, with its class list", passID(w.Course))
+	r.put("/courses/{row}", "changeCourse", access.RunCourses, ifMatch, courseETag).does("Change or cancel a course",
 		passIDVersionBody(w.ChangeCourse))
-	r.get("/courses/{row}/participants.csv", "listParticipantsCSV", streams).does("The class list as a table, without names",
+	r.get("/courses/{row}/participants.csv", "listParticipantsCSV", access.RunCourses, streams).does("The class list as a table, without names",
 		noInput(func(c call) (download, error) { return c.takeAway(w.ClassTable(c, c.by, c.row(), c.lang)) }))
-	r.put("/cases/{id}/courses/{row}", "setParticipant").does("Give a person a place in a course, or record their result",
+	r.put("/cases/{id}/courses/{row}", "setParticipant", access.RunCourses).does("Give a person a place in a course, or record their result",
 		withBody(func(c call, b workshop.Participation) (workshop.CourseView, error) {
 			return w.SetParticipant(c, c.by, c.caseID(), c.row(), b)
 		}))
@@ -52,13 +56,13 @@ func (a *API) courseRoutes() {
 
 func (a *API) siteCheckRoutes() {
 	r, dir := a.chapter("directory"), a.cfg.Directory
-	r.get("/directory/own/sites.csv", "listSitesCSV", streams).does("The sites and their last checks as a table",
+	r.get("/directory/own/sites.csv", "listSitesCSV", casework.ReadStatus, streams).does("The sites and their last checks as a table",
 		withParams(func(c call, q SiteFilter) (download, error) {
 			return c.takeAway(dir.SiteTable(c, c.by, q.Show, c.lang))
 		}))
-	r.post("/directory/own/sites", "checkSite", created).does(
+	r.post("/directory/own/sites", "checkSite", casework.SetUp, created).does(
 		"Keep the yearly check of a site; it stands in the registers of the profile", passBody(dir.CheckSite))
-	r.delete("/directory/own/sites/{row}", "dropSiteCheck").does("Remove the check of a site that was given up",
+	r.delete("/directory/own/sites/{row}", "dropSiteCheck", casework.SetUp).does("Remove the check of a site that was given up",
 		passIDNoContent(dir.DropSiteCheck))
 }
 

@@ -1,11 +1,14 @@
 package e2e_test
 
 import (
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"serasi/node/nodetest"
 )
 
 // unseen are routes of GET that show no page of their own.
@@ -13,7 +16,6 @@ var unseen = map[string]string{
 	"/aliran":                 "a stream",
 	"/layar/berikut":          "a stream",
 	"/layar/suara/{kata}":     "a sound",
-	"/aset/{name}":            "style and script",
 	"/lapangan/pekerja.js":    "a script",
 	"/masuk/ulang":            "asked for five minutes after signing in; node/web waits with a clock of its own",
 	"/surat/agenda.csv":       "a download",
@@ -31,30 +33,20 @@ var unseen = map[string]string{
 	"/privasi/insiden/{incident}/daftar": "a download",
 }
 
-var pageRoute = regexp.MustCompile(`s\.(?:page|open|withoutSession|add)\("GET (/[^"]*)"`)
-
 // TestEveryPageIsInTheTable finds pages that nobody looks at.
 func TestEveryPageIsInTheTable(t *testing.T) {
-	files, err := filepath.Glob("../web/*.go")
-	if err != nil || len(files) == 0 {
-		t.Fatal(files, err)
-	}
-	flows := sources(t)
-	routes := 0
-	for _, file := range files {
-		src, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
+	t.Parallel()
+	flows, routes := sources(t), 0
+	for _, r := range nodetest.Start(t, nil, "SRK").Of("SRK").Routes() {
+		if r.Method != http.MethodGet {
+			continue
 		}
-		for _, m := range pageRoute.FindAllStringSubmatch(string(src), -1) {
-			routes++
-			route := strings.TrimSuffix(m[1], "{$}")
-			if unseen[route] == "" && !seen(route) && !walked(route, flows) {
-				t.Errorf("%s: neither a row of pages nor a flow shows %s", filepath.Base(file), route)
-			}
+		routes++
+		if route := strings.TrimSuffix(r.Path, "{$}"); unseen[route] == "" && !seen(route) && !walked(route, flows) {
+			t.Errorf("neither a row of pages nor a flow shows %s", route)
 		}
 	}
-	if routes < 20 {
+	if routes < 200 {
 		t.Errorf("found only %d routes", routes)
 	}
 }

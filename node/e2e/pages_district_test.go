@@ -31,6 +31,13 @@ var districtPages = []pageRow{
 		p.becomeAgent("manajer")
 		p.visit("/meja/kirim")
 	}},
+	{name: "partner's places", at: "public", path: "/meja/masuk", says: "Simpan", do: func(p *tab) {
+		var lks client.Partner
+		p.b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "LKS " + rand.Text(), "kind": "lks"}, &lks)
+		p.openLinkOfPartner(lks.Code, "staf")
+		p.chooseAgentPassword()
+		p.visit("/meja/tempat")
+	}},
 	{name: "partner's link", at: "public", path: "/meja/awal", says: "Kode dari tautan"},
 	{name: "partner's set-up", at: "public", path: "/meja/awal", says: "Endah", do: func(p *tab) { p.openAgentLink("staf") }},
 	{name: "partner's password, wrong", at: "public", path: "/meja/masuk", says: "Ada yang perlu diperbaiki", do: func(p *tab) {
@@ -80,11 +87,13 @@ func (p *tab) sendHome(id string) {
 }
 
 // openAgentLink opens the link of a new account of the partner M00001.
-func (p *tab) openAgentLink(role string) {
+func (p *tab) openAgentLink(role string) { p.openLinkOfPartner("M00001", role) }
+
+func (p *tab) openLinkOfPartner(code, role string) {
 	p.t.Helper()
 	var account client.PartnerAccount
 	owner := client.NewPartnerAccount{Login: rand.Text(), Name: "Endah", Role: role}
-	p.b.Must("head", http.MethodPost, "/partners/M00001/accounts", owner, &account)
+	p.b.Must("head", http.MethodPost, "/partners/"+code+"/accounts", owner, &account)
 	p.visit("/meja/awal")
 	p.fill("link", account.Link.Code)
 	p.submit()
@@ -93,6 +102,11 @@ func (p *tab) openAgentLink(role string) {
 func (p *tab) becomeAgent(role string) {
 	p.t.Helper()
 	p.openAgentLink(role)
+	p.chooseAgentPassword()
+}
+
+func (p *tab) chooseAgentPassword() {
+	p.t.Helper()
 	p.fill("password", nodetest.Password)
 	p.fill("again", nodetest.Password)
 	p.submit()

@@ -7,9 +7,8 @@ import (
 	"fmt"
 	"html"
 	"maps"
+	"net/http"
 	"net/url"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -33,7 +32,7 @@ func (at address) isPlain() bool {
 }
 
 // An atlas holds the addresses of one port. It begins with the routes that the document and the
-// source of the pages declare, and grows by the ids in lists and the links on pages.
+// pages declare, and grows by the ids in lists and the links on pages.
 type atlas struct {
 	w         *world
 	addresses []address
@@ -47,7 +46,6 @@ var (
 	anID      = regexp.MustCompile(`[0-9a-f]{32}`)
 	aDay      = regexp.MustCompile(`^\d{4}(-\d\d){0,2}$`)
 	hasDigits = regexp.MustCompile(`/[^/]*\d[^/]*`)
-	pageRoute = regexp.MustCompile(`s\.(\w+)\("GET (/[^"]*)"`)
 )
 
 // notRead are the pages that no reader opens.
@@ -57,28 +55,18 @@ var notRead = patternsOf(strings.Join([]string{
 	"/aliran, /layar/berikut", // they answer only when something happens
 }, ","))
 
-// pageRoutes reads the routes from the source, as the guards of package node do. The routes
-// that the source puts together from parts are found by their links.
-func (w *world) pageRoutes(declaredBy ...string) (routes []string) {
-	files, _ := filepath.Glob(filepath.Join("..", "web", "*.go")) // the pattern is well formed
-	for _, file := range files {
-		src, err := os.ReadFile(file)
-		if err != nil {
-			w.t.Fatal(err)
-		}
-		for _, m := range pageRoute.FindAllStringSubmatch(string(src), -1) {
-			if route := strings.TrimSuffix(m[2], "{$}"); slices.Contains(declaredBy, m[1]) && !notRead.match(route) && !strings.HasSuffix(file, "_test.go") {
-				routes = append(routes, route)
-			}
+// pageRoutes are the pages that can be opened at the public port, or at that of the staff.
+func (w *world) pageRoutes(publicPort bool) (routes []string) {
+	for _, r := range w.pages {
+		if route := strings.TrimSuffix(r.Path, "{$}"); r.Method == http.MethodGet && r.PublicPort == publicPort && !notRead.match(route) {
+			routes = append(routes, route)
 		}
 	}
 	return routes
 }
 
-func (w *world) staffRoutes() []string {
-	return w.pageRoutes("page", "open", "upload", "withoutSession")
-}
-func (w *world) publicRoutes() []string { return w.pageRoutes("open", "agentRoute") }
+func (w *world) staffRoutes() []string  { return w.pageRoutes(false) }
+func (w *world) publicRoutes() []string { return w.pageRoutes(true) }
 
 func (w *world) newAtlas(routes []string) *atlas {
 	a := &atlas{w: w, known: map[string]bool{}, leads: map[string]bool{}}

@@ -31,7 +31,7 @@ func (w *world) unread() (faults []string) {
 	missing = slices.DeleteFunc(missing, func(name string) bool { return slices.Contains(names, name) })
 	pages := slices.Concat(w.staffRoutes(), w.publicRoutes())
 	if len(pages) < 200 {
-		faults = append(faults, "too few pages were found in the source")
+		faults = append(faults, "too few pages were declared")
 	}
 	for _, route := range pages {
 		if !slices.ContainsFunc(paths, regexp.MustCompile("^"+pathHole.ReplaceAllString(route, "[^/]+")+"$").MatchString) {

@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/web"
 )
 
 // The people are registered at home. Away is the other balai, and the only voter, so that home can be restored.
@@ -23,6 +24,7 @@ type world struct {
 	t        *testing.T
 	cluster  *nodetest.Cluster
 	document *document
+	pages    []web.Route
 	story    map[string][]step
 	values   list // for text fields that refuse a marker
 	unmarked list // calls and fields that get none
@@ -59,7 +61,7 @@ func newWorld(t *testing.T) *world {
 		writers: map[string]*account{}, markers: markers{}, caseOf: map[string]*person{}, sideCases: map[string]bool{}, filled: map[string]bool{},
 		ownerOf: map[string]*person{}, cases: map[string][]string{}, readers: map[string][]*account{}, readerIDs: map[string]bool{},
 	}
-	w.document = readDocument(t, w.cluster.Of(home))
+	w.document, w.pages = readDocument(t, w.cluster.Of(home)), w.cluster.Of(home).Routes()
 	now := time.Now().In(time.FixedZone("WIB", 7*60*60))
 	w.begun = now
 	w.common = &person{t: t, name: "the balai", knows: map[string]string{

@@ -45,7 +45,7 @@ func (s *Site) agentRoute(pattern string, right district.Right, p func(*agentVis
 			return err
 		}
 		return v.onceFor(v.agent.ID(), page)
-	}, routeKind{open: true})
+	}, onlyPublic, routeKind{open: true}, noRight)
 }
 
 func (v *agentVisit) agentCookie() string { return v.cookieName() + "-mitra" }

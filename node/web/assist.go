@@ -21,12 +21,12 @@ const (
 )
 
 func (s *Site) assistRoutes() {
-	s.page("GET /dampingan", (*visit).assistedPage)
-	s.page("GET /dampingan/{id}", (*visit).briefPage)
-	s.page("POST /dampingan/{id}", (*visit).addOwnNote)
-	s.page("POST /dampingan/{id}/tugas/{row}", (*visit).finishOwnTask)
-	s.page("GET /ekspedisi", (*visit).dispatchPage)
-	s.page("POST /ekspedisi", (*visit).noteDispatch)
+	s.page("GET /dampingan", (*visit).assistedPage, "listAssisted listAssistedCSV", access.Assist)
+	s.page("GET /dampingan/{id}", (*visit).briefPage, "getBrief", access.Assist)
+	s.page("POST /dampingan/{id}", (*visit).addOwnNote, "addOwnNote", access.Assist)
+	s.page("POST /dampingan/{id}/tugas/{row}", (*visit).finishOwnTask, "finishOwnTask", access.Assist)
+	s.page("GET /ekspedisi", (*visit).dispatchPage, "listDispatches listDispatchesCSV", casework.KeepLetters)
+	s.page("POST /ekspedisi", (*visit).noteDispatch, "noteDispatch", casework.KeepLetters)
 	s.menu(15, assistedPath, "assist.nav", (*visit).onlyAssists)
 	s.menu(15, dispatchPath, "dispatch.nav", (*visit).onlyDispatches)
 	s.menu(61, "/laporan/saya", "report.mine.nav", (*visit).onlyAssists)

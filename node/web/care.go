@@ -19,8 +19,8 @@ func (s *Site) careRoutes() {
 	s.taskRoutes()
 	s.stayRoutes()
 	s.endRoutes()
-	s.page("GET /kalender", (*visit).calendarPage)
-	s.page("POST /kalender", (*visit).saveCalendar)
+	s.page("GET /kalender", (*visit).calendarPage, "getCalendar", casework.ReadStatus)
+	s.page("POST /kalender", (*visit).saveCalendar, "setCalendar", casework.SetUp)
 }
 
 // carePages are the pages that lead to each other, in the order of the work. The

@@ -26,10 +26,10 @@ var endInputs = []careInput{
 }
 
 func (s *Site) endRoutes() {
-	s.page("GET /kasus/{id}/terminasi", func(v *visit) error { return v.endPage(nil, nil) })
-	s.page("POST /kasus/{id}/terminasi", (*visit).endCase)
-	s.page("GET /kasus/{id}/selesai", (*visit).settlePage)
-	s.page("POST /kasus/{id}/selesai", (*visit).settle)
+	s.page("GET /kasus/{id}/terminasi", func(v *visit) error { return v.endPage(nil, nil) }, "getEnding", casework.ReadCase)
+	s.page("POST /kasus/{id}/terminasi", (*visit).endCase, "dischargeCase", casework.WriteCase)
+	s.page("GET /kasus/{id}/selesai", (*visit).settlePage, OnlyForm, casework.WriteCase)
+	s.page("POST /kasus/{id}/selesai", (*visit).settle, "settleCase", casework.WriteCase)
 }
 
 // endPage is the record of termination: the form while the case is open, and

@@ -34,16 +34,16 @@ var resultInputs = []careInput{
 
 func (s *Site) planRoutes() {
 	at := "/kasus/{id}/rencana"
-	s.page("GET "+at, (*visit).planPage)
-	s.page("POST "+at, (*visit).savePlan)
-	s.page("POST "+at+"/setujui", (*visit).approvePlan)
-	s.page("GET "+at+"/tujuan", func(v *visit) error { return v.goalPage(nil, nil) })
-	s.page("POST "+at+"/tujuan", (*visit).saveGoal)
-	s.page("GET "+at+"/tujuan/{row}", func(v *visit) error { return v.goalPage(nil, nil) })
-	s.page("POST "+at+"/tujuan/{row}", (*visit).saveGoal)
-	s.page("POST "+at+"/tujuan/{row}/hapus", (*visit).dropGoal)
-	s.page("GET "+at+"/tujuan/{row}/hasil", func(v *visit) error { return v.resultPage(nil, nil) })
-	s.page("POST "+at+"/tujuan/{row}/hasil", (*visit).saveResult)
+	s.page("GET "+at, (*visit).planPage, "getPlan", casework.ReadCase)
+	s.page("POST "+at, (*visit).savePlan, "editPlan", casework.WriteCase)
+	s.page("POST "+at+"/setujui", (*visit).approvePlan, "approvePlan", casework.Assign)
+	s.page("GET "+at+"/tujuan", func(v *visit) error { return v.goalPage(nil, nil) }, "getPlan", casework.WriteCase)
+	s.page("POST "+at+"/tujuan", (*visit).saveGoal, "addGoal editGoal", casework.WriteCase)
+	s.page("GET "+at+"/tujuan/{row}", func(v *visit) error { return v.goalPage(nil, nil) }, "getPlan", casework.WriteCase)
+	s.page("POST "+at+"/tujuan/{row}", (*visit).saveGoal, "addGoal editGoal", casework.WriteCase)
+	s.page("POST "+at+"/tujuan/{row}/hapus", (*visit).dropGoal, "dropGoal", casework.WriteCase)
+	s.page("GET "+at+"/tujuan/{row}/hasil", func(v *visit) error { return v.resultPage(nil, nil) }, "getPlan", casework.WriteCase)
+	s.page("POST "+at+"/tujuan/{row}/hasil", (*visit).saveResult, "endGoal", casework.WriteCase)
 }
 
 // planBase is the version of the plan that the next change starts from.

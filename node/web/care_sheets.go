@@ -169,13 +169,21 @@ var sheets = []careSheet{
 	}, func(s care.Sheets) care.Sheet[care.Visit] { return s.Visits }, func(c care.Care) []care.Record[care.Visit] { return c.Visits }),
 }
 
+// The calls that do what the pages of the sheets do.
+const (
+	recordLists = `listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers
+		listProgrammes listVisits`
+	recordWrites = `addConference editConference addService editService addProvision editProvision addCaseIncident editCaseIncident
+		addCivilPaper editCivilPaper addHouseholdMember editHouseholdMember addProgramme editProgramme addVisit editVisit`
+)
+
 func (s *Site) sheetRoutes(k careSheet) {
 	at := "/kasus/{id}/" + k.path
-	s.page("GET "+at, func(v *visit) error { return v.recordsPage(k) })
-	s.page("GET "+at+"/baru", func(v *visit) error { return v.recordPage(k, nil, nil) })
-	s.page("POST "+at+"/baru", func(v *visit) error { return v.saveRecord(k) })
-	s.page("GET "+at+"/{row}", func(v *visit) error { return v.recordPage(k, nil, nil) })
-	s.page("POST "+at+"/{row}", func(v *visit) error { return v.saveRecord(k) })
+	s.page("GET "+at, func(v *visit) error { return v.recordsPage(k) }, recordLists, casework.ReadCase)
+	s.page("GET "+at+"/baru", func(v *visit) error { return v.recordPage(k, nil, nil) }, OnlyForm, casework.WriteCase, casework.AddToCase)
+	s.page("POST "+at+"/baru", func(v *visit) error { return v.saveRecord(k) }, recordWrites, casework.WriteCase, casework.AddToCase)
+	s.page("GET "+at+"/{row}", func(v *visit) error { return v.recordPage(k, nil, nil) }, OnlyForm, casework.WriteCase, casework.AddToCase)
+	s.page("POST "+at+"/{row}", func(v *visit) error { return v.saveRecord(k) }, recordWrites, casework.WriteCase, casework.AddToCase)
 }
 
 // recordsPage lists the records of a kind, newest first, 25 a page.

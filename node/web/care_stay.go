@@ -84,18 +84,18 @@ var staySteps = []stayStep{
 }
 
 func (s *Site) stayRoutes() {
-	s.page("GET /kasus/{id}/hunian", (*visit).stayPage)
+	s.page("GET /kasus/{id}/hunian", (*visit).stayPage, "getStays", casework.ReadCase)
 	for _, step := range staySteps {
 		at := "/kasus/{id}/hunian/" + step.path
-		s.page("GET "+at, func(v *visit) error { return v.stayForm(step, nil, nil) })
-		s.page("POST "+at, func(v *visit) error { return v.saveStay(step) })
+		s.page("GET "+at, func(v *visit) error { return v.stayForm(step, nil, nil) }, "getStays", casework.AddToCase)
+		s.page("POST "+at, func(v *visit) error { return v.saveStay(step) }, "admit moveBed goAway comeBack leave", casework.AddToCase)
 	}
-	s.page("GET /hunian", (*visit).boardPage)
-	s.menu(50, "/hunian", "care.board", s.forAnyOf(casework.Find))
-	s.page("GET /hunian/asrama", func(v *visit) error { return v.housePage(nil, nil) })
-	s.page("POST /hunian/asrama", (*visit).saveHouse)
-	s.page("GET /hunian/asrama/{row}", func(v *visit) error { return v.housePage(nil, nil) })
-	s.page("POST /hunian/asrama/{row}", (*visit).saveHouse)
+	s.page("GET /hunian", (*visit).boardPage, "listHouses", casework.Find)
+	s.menu(50, "/hunian", "care.board", nil)
+	s.page("GET /hunian/asrama", func(v *visit) error { return v.housePage(nil, nil) }, "listHouses", casework.Find, casework.SetUp)
+	s.page("POST /hunian/asrama", (*visit).saveHouse, "addHouse editHouse", casework.SetUp)
+	s.page("GET /hunian/asrama/{row}", func(v *visit) error { return v.housePage(nil, nil) }, "listHouses", casework.Find, casework.SetUp)
+	s.page("POST /hunian/asrama/{row}", (*visit).saveHouse, "addHouse editHouse", casework.SetUp)
 }
 
 // stepsFor are the steps that somebody may take from where they are.

@@ -21,11 +21,11 @@ var taskInputs = []careInput{
 }
 
 func (s *Site) taskRoutes() {
-	s.page("GET /tugas", (*visit).tasksPage)
-	s.menu(40, "/tugas", "care.tasks", s.forAnyOf(casework.ReadCase, casework.Find))
-	s.page("GET /kasus/{id}/tugas", func(v *visit) error { return v.caseTasks(nil) })
-	s.page("POST /kasus/{id}/tugas", (*visit).addTask)
-	s.page("POST /kasus/{id}/tugas/{row}/selesai", (*visit).finishTask)
+	s.page("GET /tugas", (*visit).tasksPage, "listTasks", casework.Find)
+	s.menu(40, "/tugas", "care.tasks", nil)
+	s.page("GET /kasus/{id}/tugas", func(v *visit) error { return v.caseTasks(nil) }, "getTasks", casework.ReadCase)
+	s.page("POST /kasus/{id}/tugas", (*visit).addTask, "addTask", casework.AddToCase)
+	s.page("POST /kasus/{id}/tugas/{row}/selesai", (*visit).finishTask, "finishTask", casework.AddToCase)
 }
 
 // tasksPage lists what is due, late first.

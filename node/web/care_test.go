@@ -27,7 +27,9 @@ func newCareWorld(t *testing.T) *careWorld {
 	t.Helper()
 	w := &careWorld{}
 	w.world = newWorld(t, func(c *web.Config) {
-		c.Allowed = func(_ casework.Actor, act casework.Action) bool { return slices.Contains(w.ever, act) }
+		c.Allowed = func(_ casework.Actor, act casework.Action) bool {
+			return slices.Contains(w.ever, act) || act == casework.ReadCase || act == casework.AddToCase || act == casework.WriteCase
+		}
 	})
 	w.signIn()
 	w.c = w.open(casework.NotUrgent, named("Siti <b>Contoh</b>"))

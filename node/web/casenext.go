@@ -90,7 +90,7 @@ func (v *visit) errandTodo(f caseFile, e waits.Errand) caseTodo {
 	if todo.tag, _ = v.errandWhen(e); v.isLate(e) {
 		todo.tagKind = ui.Bad
 	}
-	if path := errandPath(e); f.opens(path) && path != v.casePath() {
+	if path := errandPath(e); v.opensUnder(f, path) && path != v.casePath() {
 		todo.href = path
 	}
 	return todo

@@ -15,19 +15,19 @@ import (
 )
 
 func (s *Site) caseRoutes() {
-	s.page("GET /kasus/{id}", (*visit).casePage)
-	s.page("GET /kasus/{id}/ubah", (*visit).editCasePage)
-	s.page("POST /kasus/{id}/ubah", (*visit).editCase)
-	s.page("GET /kasus/{id}/tugaskan", (*visit).assignPage)
-	s.page("POST /kasus/{id}/tugaskan", (*visit).assign)
-	s.page("GET /kasus/{id}/klaim", (*visit).claimsPage)
-	s.page("POST /kasus/{id}/klaim", (*visit).addClaim)
-	s.page("GET /kasus/{id}/tahap", (*visit).stagePage)
-	s.page("POST /kasus/{id}/tahap", (*visit).moveStage)
-	s.page("GET /kasus/{id}/tanggal", (*visit).datePage)
-	s.page("POST /kasus/{id}/tanggal", (*visit).redate)
-	s.page("GET /kasus/{id}/catatan", (*visit).notePage)
-	s.page("POST /kasus/{id}/catatan", (*visit).addNote)
+	s.page("GET /kasus/{id}", (*visit).casePage, "getCase timeline readiness", casework.ReadCase, casework.FollowUp)
+	s.page("GET /kasus/{id}/ubah", (*visit).editCasePage, "getCase", casework.ReadCase, casework.FollowUp)
+	s.page("POST /kasus/{id}/ubah", (*visit).editCase, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
+	s.page("GET /kasus/{id}/tugaskan", (*visit).assignPage, OnlyForm, casework.Assign)
+	s.page("POST /kasus/{id}/tugaskan", (*visit).assign, "assignCase", casework.Assign)
+	s.page("GET /kasus/{id}/klaim", (*visit).claimsPage, "getCase", casework.ReadCase, casework.FollowUp)
+	s.page("POST /kasus/{id}/klaim", (*visit).addClaim, "addClaims", casework.WriteCase)
+	s.page("GET /kasus/{id}/tahap", (*visit).stagePage, "readiness", casework.ReadCase)
+	s.page("POST /kasus/{id}/tahap", (*visit).moveStage, "moveStage closeCase reopenCase", casework.WriteCase)
+	s.page("GET /kasus/{id}/tanggal", (*visit).datePage, "getCase", casework.ReadCase, casework.FollowUp)
+	s.page("POST /kasus/{id}/tanggal", (*visit).redate, "redateCase", casework.WriteCase)
+	s.page("GET /kasus/{id}/catatan", (*visit).notePage, OnlyForm, casework.AddToCase)
+	s.page("POST /kasus/{id}/catatan", (*visit).addNote, "addNote", casework.AddToCase)
 	s.paperRoutes()
 	s.consentRoutes()
 	s.formRoutes()
@@ -122,7 +122,7 @@ func (v *visit) partLinks(f caseFile, paths []string) (out []ui.NavItem) {
 		if part == "arsip" && !v.may(casework.SignReport) {
 			continue // only a kepala balai may take a case out
 		}
-		if path := v.casePath(part); f.opens(path) && !f.short.hides(part) {
+		if path := v.casePath(part); v.opensUnder(f, path) && !f.short.hides(part) {
 			out = append(out, ui.NavItem{Href: path, Label: v.t("casefile.part." + part)})
 		}
 	}

@@ -14,9 +14,9 @@ import (
 )
 
 func (s *Site) paperRoutes() {
-	s.page("GET /kasus/{id}/dokumen", (*visit).documentsPage)
-	s.upload("POST /kasus/{id}/dokumen", (*visit).addDocument)
-	s.upload("GET /kasus/{id}/dokumen/{doc}", (*visit).openDocument)
+	s.page("GET /kasus/{id}/dokumen", (*visit).documentsPage, "listDocuments", casework.ReadCase)
+	s.upload("POST /kasus/{id}/dokumen", (*visit).addDocument, "addDocument", casework.AddToCase)
+	s.upload("GET /kasus/{id}/dokumen/{doc}", (*visit).openDocument, "getDocument", casework.ReadCase)
 }
 
 // documentsPerPage is small, because the node decodes a picture for each thumbnail.

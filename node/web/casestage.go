@@ -66,7 +66,8 @@ func (v *visit) stageName(s casework.Stage) string { return v.t("stage." + strco
 
 // needHref is where a need of a case is met, if that page is there.
 func (v *visit) needHref(n casework.Need) string {
-	if path := v.casePath(n.Page); v.patternOf(path) != "" {
+	path := v.casePath(n.Page)
+	if _, found := v.routeOf(path); found {
 		return path
 	}
 	return ""

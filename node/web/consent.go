@@ -13,10 +13,10 @@ import (
 )
 
 func (s *Site) consentRoutes() {
-	s.page("GET /kasus/{id}/persetujuan", (*visit).consentPage)
-	s.page("POST /kasus/{id}/persetujuan", (*visit).addConsent)
-	s.page("GET /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdrawPage)
-	s.page("POST /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdraw)
+	s.page("GET /kasus/{id}/persetujuan", (*visit).consentPage, "listConsents", casework.ReadCase, casework.FollowUp)
+	s.page("POST /kasus/{id}/persetujuan", (*visit).addConsent, "addConsent", casework.WriteCase, casework.Offer)
+	s.page("GET /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdrawPage, OnlyForm, casework.WriteCase)
+	s.page("POST /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdraw, "withdrawConsent", casework.WriteCase)
 }
 
 // consentText is the version of the text that people are read out or sign.

@@ -104,7 +104,7 @@ func TestRemindersOfANode(t *testing.T) {
 		Code: "calendar.missing", Severity: health.Mild, By: "SRK", At: noon, Since: noon, Page: "/kalender", Title: "The holidays of 2027 are not entered yet",
 		Step: "Enter the whole list of that year from the joint decree of the three ministers, on the page of the working calendar.",
 	}}
-	w := newWorld(t, func(cfg *web.Config) { cfg.Console = c })
+	w := newWorld(t, forAdmin(c))
 	w.signIn()
 	if a := w.get("/simpul"); !a.has(">Hari libur 2027 belum diisi") || !a.has(`href="/kalender"`) {
 		t.Errorf("%d: the page does not say what is due\n%s", a.StatusCode, a.body)
@@ -115,7 +115,7 @@ func TestRemindersOfANode(t *testing.T) {
 // one press away.
 func TestBackupsPage(t *testing.T) {
 	c := newConsole()
-	w := newWorld(t, func(cfg *web.Config) { cfg.Console = c })
+	w := newWorld(t, forAdmin(c))
 	w.signIn()
 	if a := w.get("/cadangan"); !a.has("Belum ada kunci pemulihan") || !a.has("belum pernah") || a.has("Cadangkan sekarang") {
 		t.Error("a node without a recovery key does not say so")
@@ -167,7 +167,7 @@ func TestTheNetworkIsStreamed(t *testing.T) {
 
 func TestConsolePages(t *testing.T) {
 	c := newConsole()
-	w := newWorld(t, func(cfg *web.Config) { cfg.Console = c })
+	w := newWorld(t, forAdmin(c))
 	w.signIn()
 	for path, want := range map[string][]string{
 		"/simpul": {"Pangudi Luhur tidak menjawab", "Ada 1 peringatan lain", "Rujukan ke balai itu menunggu", "terakhir terdengar 12 detik lalu, lewat kabar antarbalai", "Telepon balai itu", `href="/konsensus"`, "12 ms",
@@ -222,7 +222,7 @@ func TestTheNetworkAnswersFirst(t *testing.T) {
 	c.found.Ailments[0].Silent = []health.Silent{{Balai: "BKS", Phone: "0800 0001"}}
 	c.found.Balais[0], c.found.Balais[1] = c.found.Balais[1], c.found.Balais[0]
 	c.found.RoundTrips = map[casework.BalaiCode][]float64{"MGL": {1, 0, 2}}
-	w := newWorld(t, func(cfg *web.Config) { cfg.Console = c })
+	w := newWorld(t, forAdmin(c))
 	w.signIn()
 	inOrder := func(parts ...string) {
 		t.Helper()
@@ -238,4 +238,14 @@ func TestTheNetworkAnswersFirst(t *testing.T) {
 	inOrder("<h1>Keadaan Pangudi Luhur belum pasti")
 	c.found.Balais[1].Lamp = health.Healthy
 	inOrder("<h1>Semua 3 balai tersambung")
+}
+
+// forAdmin gives the pages a console, and a visitor who sees the links between its pages.
+func forAdmin(c web.Console) func(*web.Config) {
+	return func(cfg *web.Config) {
+		cfg.Console = c
+		cfg.Allowed = func(_ casework.Actor, act casework.Action) bool {
+			return act == casework.ManageNode || act == casework.ReadStatus
+		}
+	}
 }

@@ -3,10 +3,11 @@ package web
 import (
 	"bytes"
 	"embed"
-	"net/http"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/a-h/templ"
 
 	"serasi/node/counter"
 	"serasi/node/web/ui"
@@ -18,14 +19,6 @@ var voice embed.FS
 // screenWait is how long the screen's request waits for a call. It also moves the screen's clock on.
 const screenWait = 20 * time.Second
 
-// withoutSession adds a page that ignores cookies, so that it neither uses nor prolongs a session.
-func (s *Site) withoutSession(pattern string, p func(*visit) error) {
-	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
-		r.Header.Del("Cookie")
-		visitOf(r).serve(w, r, p, routeKind{open: true})
-	})
-}
-
 func (v *visit) screenPage() error {
 	list, _, err := v.cfg.Counter.Announcements()
 	if err != nil {
@@ -35,8 +28,12 @@ func (v *visit) screenPage() error {
 	for i, a := range list {
 		calls[i] = ui.Call{Number: a.Number, Place: a.Place, Serial: serialOf(a), Sounds: strings.Join(a.Sounds(), " ")}
 	}
+	wall := ui.Wall(calls, v.hourAndMinute(v.now()))
+	if v.practises() {
+		wall = templ.Join(ui.PracticeBanner(), wall)
+	}
 	var page bytes.Buffer
-	if err := ui.WriteWallPage(v.ctx, &page, styleFile, ui.Wall(calls, v.hourAndMinute(v.now()))); err != nil {
+	if err := ui.WriteWallPage(v.ctx, &page, styleFile, wall); err != nil {
 		return err
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")

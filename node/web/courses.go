@@ -13,14 +13,14 @@ import (
 )
 
 func (s *Site) courseRoutes() {
-	s.page("GET /kursus", (*visit).coursesPage)
-	s.page("GET /kursus/baru", (*visit).courseFormPage)
-	s.page("POST /kursus/baru", (*visit).saveCourse)
-	s.page("GET /kursus/{row}", (*visit).coursePage)
-	s.page("POST /kursus/{row}", (*visit).setParticipant)
-	s.page("GET /kursus/{row}/ubah", (*visit).courseFormPage)
-	s.page("POST /kursus/{row}/ubah", (*visit).saveCourse)
-	s.menu(55, "/kursus", "course.title", s.forAnyOf(access.RunCourses))
+	s.page("GET /kursus", (*visit).coursesPage, "listCourses listCoursesCSV", access.RunCourses)
+	s.page("GET /kursus/baru", (*visit).courseFormPage, OnlyForm, access.RunCourses)
+	s.page("POST /kursus/baru", (*visit).saveCourse, "addCourse changeCourse", access.RunCourses)
+	s.page("GET /kursus/{row}", (*visit).coursePage, "getCourse listParticipantsCSV", access.RunCourses)
+	s.page("POST /kursus/{row}", (*visit).setParticipant, "setParticipant", access.RunCourses)
+	s.page("GET /kursus/{row}/ubah", (*visit).courseFormPage, OnlyForm, access.RunCourses)
+	s.page("POST /kursus/{row}/ubah", (*visit).saveCourse, "addCourse changeCourse", access.RunCourses)
+	s.menu(55, "/kursus", "course.title", nil)
 }
 
 func (v *visit) courseID() care.ID { return care.ID(v.part("row")) }

@@ -13,14 +13,14 @@ import (
 )
 
 func (s *Site) directoryRoutes() {
-	s.page("GET /direktori", (*visit).directoryPage)
-	s.page("GET /direktori/balai", (*visit).profilePage)
-	s.page("POST /direktori/balai", (*visit).saveProfile)
-	s.page("GET /direktori/lks", (*visit).institutionsPage)
-	s.page("GET /direktori/lokasi", (*visit).sitesPage)
-	s.page("GET /direktori/lokasi/periksa", (*visit).siteCheckPage)
-	s.page("POST /direktori/lokasi/periksa", (*visit).saveSiteCheck)
-	s.page("POST /direktori/lokasi/{row}/hapus", (*visit).dropSiteCheck)
+	s.page("GET /direktori", (*visit).directoryPage, "directory", casework.ReadStatus)
+	s.page("GET /direktori/balai", (*visit).profilePage, "ownProfile", casework.ReadStatus)
+	s.page("POST /direktori/balai", (*visit).saveProfile, "setOwnProfile", casework.SetUp)
+	s.page("GET /direktori/lks", (*visit).institutionsPage, "directory", casework.ReadStatus)
+	s.page("GET /direktori/lokasi", (*visit).sitesPage, "ownProfile listSitesCSV", casework.ReadStatus)
+	s.page("GET /direktori/lokasi/periksa", (*visit).siteCheckPage, OnlyForm, casework.SetUp)
+	s.page("POST /direktori/lokasi/periksa", (*visit).saveSiteCheck, "checkSite", casework.SetUp)
+	s.page("POST /direktori/lokasi/{row}/hapus", (*visit).dropSiteCheck, "dropSiteCheck", casework.SetUp)
 }
 
 // emptyRows are how many places more than there are the form has room for.

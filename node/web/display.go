@@ -9,8 +9,8 @@ import (
 )
 
 func (s *Site) displayRoutes() {
-	s.open("GET /tampilan", (*visit).lookPage)
-	s.open("POST /tampilan", (*visit).saveLook)
+	s.open("GET /tampilan", (*visit).lookPage, "getDisplay")
+	s.open("POST /tampilan", (*visit).saveLook, "setDisplay")
 	s.menu(900, "/tampilan", "look.title", nil)
 }
 

@@ -4,7 +4,8 @@
 //
 // To add a page, with partners.go as the model:
 //
-//  1. Add its routes to the routes function of its file; routes.go calls these.
+//  1. Add its routes to the routes function of its file; routes.go calls these. Each
+//     names the REST calls that do the same, and its right: see Route.
 //  2. Write the handlers as methods of visit. A returned error becomes an error
 //     page. A step-up needs no code: the site asks for the password and repeats
 //     the request.
@@ -12,7 +13,7 @@
 //     visit.show adds the frame, the h1, the summary of faults and the flash.
 //  4. Put every text into words/catalogue, in both languages; a test checks this.
 //  5. Run go generate ./node/web/... and commit what it writes. Add a row to
-//     node/e2e/pages_test.go, and one for TestProgramsCanWhatPagesCan.
+//     node/e2e/pages_test.go.
 //
 // A handler that stores a form looks like this:
 //

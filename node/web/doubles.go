@@ -9,8 +9,8 @@ import (
 )
 
 func (s *Site) doubleRoutes() {
-	s.page("GET /kasus/{id}/ganda", (*visit).doublesPage)
-	s.page("POST /kasus/{id}/ganda", (*visit).judgeDouble)
+	s.page("GET /kasus/{id}/ganda", (*visit).doublesPage, "listDoubles", casework.ReadCase)
+	s.page("POST /kasus/{id}/ganda", (*visit).judgeDouble, "judgeDouble", casework.WriteCase)
 }
 
 func (v *visit) doublesPage() error { return v.showDoubles(v.plain()) }

@@ -9,9 +9,9 @@ import (
 )
 
 func (s *Site) draftRoutes() {
-	s.page("GET /draf", (*visit).draftPage)
-	s.page("POST /draf", (*visit).saveDraft)
-	s.page("POST /draf/buang", (*visit).dropDraft)
+	s.page("GET /draf", (*visit).draftPage, onlyDraft, noRight)
+	s.page("POST /draf", (*visit).saveDraft, onlyDraft, noRight)
+	s.page("POST /draf/buang", (*visit).dropDraft, onlyDraft, noRight)
 }
 
 // fieldPage is the field of a draft with the page that it was typed on.

@@ -12,13 +12,13 @@ import (
 )
 
 func (s *Site) dutyRoutes() {
-	s.page("GET /piket", (*visit).dutyPage)
-	s.page("POST /piket", (*visit).setDuty)
-	s.page("GET /kasus/{id}/piket", (*visit).workerPage)
-	s.page("POST /kasus/{id}/piket", (*visit).giveWorker)
-	s.page("GET /rahasia", (*visit).classesPage)
-	s.page("POST /rahasia", (*visit).classify)
-	s.menu(84, "/piket", "duty.nav", s.forAnyOf(casework.SetDuty))
+	s.page("GET /piket", (*visit).dutyPage, "getDuty", casework.ReadStatus)
+	s.page("POST /piket", (*visit).setDuty, "setDuty", casework.SetDuty)
+	s.page("GET /kasus/{id}/piket", (*visit).workerPage, "listErrands listColleagues", casework.Entrust)
+	s.page("POST /kasus/{id}/piket", (*visit).giveWorker, "giveWorker", casework.Entrust)
+	s.page("GET /rahasia", (*visit).classesPage, "listErrands", noRight)
+	s.page("POST /rahasia", (*visit).classify, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
+	s.menu(84, "/piket", "duty.nav", forThoseWho(casework.SetDuty))
 }
 
 // dutyPage says who is on duty to all who work here.

@@ -15,8 +15,8 @@ import (
 const frontFamily = 6
 
 func (s *Site) familyRoutes() {
-	s.page("GET /kasus/{id}/kerabat", (*visit).relativesPage)
-	s.page("POST /kasus/{id}/kerabat", (*visit).relate)
+	s.page("GET /kasus/{id}/kerabat", (*visit).relativesPage, "listRelatives listRelativesCSV", casework.ReadCase)
+	s.page("POST /kasus/{id}/kerabat", (*visit).relate, "relate unrelate searchCases", casework.WriteCase, casework.ReadCase)
 }
 
 var memberSheet = sheetOf("anggota", "members", care.PartMembers,

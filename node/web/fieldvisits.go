@@ -17,14 +17,14 @@ import (
 const fieldVisitPath = "/lapangan"
 
 func (s *Site) fieldVisitRoutes() {
-	s.page("GET /lapangan", (*visit).fieldVisitPage)
-	s.page("POST /lapangan", (*visit).addFieldVisit)
-	s.page("GET /lapangan/luring", (*visit).offlinePage)
-	s.open("GET /lapangan/pekerja.js", (*visit).offlineWorker)
-	s.page("POST /lapangan/kirim", (*visit).receiveSealedVisit)
-	s.page("POST /lapangan/izin", (*visit).allowOffline)
-	s.page("POST /lapangan/alihkan", (*visit).passVisit)
-	s.menu(58, fieldVisitPath, "offline.nav", s.forAnyOf(access.Assist, access.AllowOffline))
+	s.page("GET /lapangan", (*visit).fieldVisitPage, "listAssisted getOfflineRule listOverdueVisits", access.Assist, access.AllowOffline)
+	s.page("POST /lapangan", (*visit).addFieldVisit, "addOwnNote", access.Assist, access.AllowOffline)
+	s.page("GET /lapangan/luring", (*visit).offlinePage, OnlyForm, noRight)
+	s.open("GET /lapangan/pekerja.js", (*visit).offlineWorker, onlyAsset)
+	s.page("POST /lapangan/kirim", (*visit).receiveSealedVisit, "sendSealedVisit", access.Assist)
+	s.page("POST /lapangan/izin", (*visit).allowOffline, "setOfflineRule", access.AllowOffline)
+	s.page("POST /lapangan/alihkan", (*visit).passVisit, "passVisit", access.AllowOffline)
+	s.menu(58, fieldVisitPath, "offline.nav", nil)
 }
 
 // fieldState is what a page knows about the visits of its reader.

@@ -12,11 +12,11 @@ import (
 )
 
 func (s *Site) findRoutes() {
-	s.page("GET /kasus", (*visit).findPage)
-	s.page("POST /kasus", (*visit).find)
-	s.page("GET /kasus/tugaskan", (*visit).findPage)
-	s.page("POST /kasus/tugaskan", (*visit).giveCases)
-	s.menu(20, "/kasus", "find.title", s.forAnyOf(casework.Find))
+	s.page("GET /kasus", (*visit).findPage, "getWorklist listCases", casework.Find)
+	s.page("POST /kasus", (*visit).find, "searchCases", casework.Find)
+	s.page("GET /kasus/tugaskan", (*visit).findPage, "getWorklist listCases", casework.Assign)
+	s.page("POST /kasus/tugaskan", (*visit).giveCases, "assignCase", casework.Assign)
+	s.menu(20, "/kasus", "find.title", nil)
 }
 
 // find keeps what is looked for with the session: a name must not stand in an

@@ -14,17 +14,17 @@ import (
 )
 
 func (s *Site) formRoutes() {
-	s.page("GET /kasus/{id}/formulir", (*visit).sheetsPage)
-	s.page("POST /kasus/{id}/formulir", (*visit).beginSheet)
-	s.page("GET /kasus/{id}/formulir/{sheet}", (*visit).sheetPage)
-	s.page("GET /kasus/{id}/formulir/{sheet}/{section}", (*visit).sectionPage)
-	s.page("POST /kasus/{id}/formulir/{sheet}/{section}", (*visit).saveSection)
-	s.page("POST /kasus/{id}/formulir/{sheet}/tanda-tangan", (*visit).signSheet)
-	s.page("GET /kasus/{id}/asesmen", (*visit).assessmentPage)
-	s.page("GET /formulir", (*visit).libraryPage)
-	s.menu(70, "/formulir", "form.nav", s.forAnyOf(casework.SetUp))
-	s.page("POST /formulir", (*visit).putForm)
-	s.page("GET /formulir/{code}/{version}", (*visit).downloadForm)
+	s.page("GET /kasus/{id}/formulir", (*visit).sheetsPage, "listSheets", casework.ReadCase)
+	s.page("POST /kasus/{id}/formulir", (*visit).beginSheet, "beginSheet", casework.AddToCase)
+	s.page("GET /kasus/{id}/formulir/{sheet}", (*visit).sheetPage, "getSheet", casework.ReadCase)
+	s.page("GET /kasus/{id}/formulir/{sheet}/{section}", (*visit).sectionPage, "getSheet", casework.ReadCase)
+	s.page("POST /kasus/{id}/formulir/{sheet}/{section}", (*visit).saveSection, "saveSection", casework.AddToCase)
+	s.page("POST /kasus/{id}/formulir/{sheet}/tanda-tangan", (*visit).signSheet, "signSheet", casework.AddToCase)
+	s.page("GET /kasus/{id}/asesmen", (*visit).assessmentPage, "listSheets", casework.ReadCase)
+	s.page("GET /formulir", (*visit).libraryPage, "listForms", casework.ReadStatus)
+	s.menu(70, "/formulir", "form.nav", forThoseWho(casework.SetUp))
+	s.page("POST /formulir", (*visit).putForm, "putForm previewForm", casework.SetUp)
+	s.page("GET /formulir/{code}/{version}", (*visit).downloadForm, "listForms", casework.ReadStatus)
 }
 
 func (v *visit) sheetsPage() error { return v.showSheets(v.plain(), "") }

@@ -10,10 +10,10 @@ import (
 )
 
 func (s *Site) helpRoutes() {
-	s.open("GET /bantuan", (*visit).helpPage)
-	s.open("GET /bantuan/istilah", (*visit).wordsPage)
-	s.open("GET /bantuan/dasar", (*visit).lawsPage)
-	s.open("GET /layanan", (*visit).servicesPage)
+	s.open("GET /bantuan", (*visit).helpPage, onlyHelp)
+	s.open("GET /bantuan/istilah", (*visit).wordsPage, onlyHelp)
+	s.open("GET /bantuan/dasar", (*visit).lawsPage, onlyHelp)
+	s.open("GET /layanan", (*visit).servicesPage, "ownProfile")
 }
 
 func (v *visit) helpPage() error {

@@ -21,14 +21,14 @@ const (
 )
 
 func (s *Site) homeRoutes() {
-	s.open("GET /{$}", (*visit).askFromHomePage)
-	s.open("GET /minta", (*visit).askFromHomePage)
-	s.open("POST /minta", (*visit).askFromHome)
-	s.open("GET /adu", (*visit).askFromHomePage)
-	s.open("POST /adu", (*visit).askFromHome)
-	s.open("GET /status", (*visit).followPage)
-	s.open("POST /status", (*visit).follow)
-	s.open("POST /keluar", (*visit).leavePublic)
+	s.open("GET /{$}", (*visit).askFromHomePage, OnlyForm)
+	s.open("GET /minta", (*visit).askFromHomePage, OnlyForm)
+	s.open("POST /minta", (*visit).askFromHome, "takeDownPublicRequest")
+	s.open("GET /adu", (*visit).askFromHomePage, OnlyForm)
+	s.open("POST /adu", (*visit).askFromHome, "takeDownPublicRequest")
+	s.open("GET /status", (*visit).followPage, "getPublicRequest")
+	s.open("POST /status", (*visit).follow, onlyPublic)
+	s.open("POST /keluar", (*visit).leavePublic, quickExit)
 }
 
 // A code stays in a cookie for a short time, and never in an address: the history of a shared

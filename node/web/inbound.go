@@ -15,12 +15,12 @@ import (
 
 // inboundRoutes are the staff's pages about the people whom partners send.
 func (s *Site) inboundRoutes() {
-	s.page("GET /kiriman", (*visit).inboundListPage)
-	s.page("GET /kiriman/baru", (*visit).paperInboundPage)
-	s.page("POST /kiriman/baru", (*visit).enterInbound)
-	s.page("GET /kiriman/{kiriman}", (*visit).inboundPage)
-	s.page("POST /kiriman/{kiriman}", (*visit).actOnInbound)
-	s.menu(53, "/kiriman", "inbound.menu", s.forAnyOf(access.AnswerRequests))
+	s.page("GET /kiriman", (*visit).inboundListPage, "listInbound listInboundCSV", access.AnswerRequests)
+	s.page("GET /kiriman/baru", (*visit).paperInboundPage, OnlyForm, access.AnswerRequests)
+	s.page("POST /kiriman/baru", (*visit).enterInbound, "enterInbound", access.AnswerRequests)
+	s.page("GET /kiriman/{kiriman}", (*visit).inboundPage, "getInbound", access.AnswerRequests)
+	s.page("POST /kiriman/{kiriman}", (*visit).actOnInbound, "decideInbound consentInbound writeInbound settleInbound", access.AnswerRequests)
+	s.menu(53, "/kiriman", "inbound.menu", nil)
 }
 
 func (v *visit) inboundID() district.ID { return district.ID(v.part("kiriman")) }

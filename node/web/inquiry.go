@@ -12,11 +12,11 @@ import (
 )
 
 func (s *Site) inquiryRoutes() {
-	s.page("GET /kasus/{id}/tanya", (*visit).askAroundPage)
-	s.page("POST /kasus/{id}/tanya", (*visit).askAround)
-	s.page("GET /pertanyaan", (*visit).heardPage)
-	s.page("GET /pertanyaan/{tanya}", (*visit).heardOnePage)
-	s.page("POST /pertanyaan/{tanya}", (*visit).answerHeard)
+	s.page("GET /kasus/{id}/tanya", (*visit).askAroundPage, "listInquiries advice", casework.ReadCase)
+	s.page("POST /kasus/{id}/tanya", (*visit).askAround, "askAround", casework.PrepareOffer)
+	s.page("GET /pertanyaan", (*visit).heardPage, "listHeard", casework.PrepareAnswer)
+	s.page("GET /pertanyaan/{tanya}", (*visit).heardOnePage, "listHeard", casework.PrepareAnswer)
+	s.page("POST /pertanyaan/{tanya}", (*visit).answerHeard, "answerInquiry", casework.PrepareAnswer)
 }
 
 func (v *visit) askAroundPage() error { return v.showAround(v.plain()) }

@@ -16,9 +16,9 @@ import (
 )
 
 func (s *Site) intakeRoutes() {
-	s.page("GET /kasus/baru", (*visit).intakePage)
-	s.page("POST /kasus/baru", (*visit).intake)
-	s.page("GET /kasus/terdaftar", (*visit).registeredPage)
+	s.page("GET /kasus/baru", (*visit).intakePage, OnlyForm, casework.Register)
+	s.page("POST /kasus/baru", (*visit).intake, "register findDoubles announce registerVisitor attachVisitor", casework.Register)
+	s.page("GET /kasus/terdaftar", (*visit).registeredPage, "getCase", casework.Register)
 }
 
 // intakeDraft is the name of the draft of a new case.

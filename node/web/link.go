@@ -15,9 +15,9 @@ import (
 // it is typed. From then on a cookie holds it, so that the page can be loaded again.
 
 func (s *Site) linkRoutes() {
-	s.open("GET /awal", (*visit).linkPage)
-	s.open("POST /awal", (*visit).claimLink)
-	s.open("POST /awal/buka", (*visit).openLink)
+	s.open("GET /awal", (*visit).linkPage, "behindLink")
+	s.open("POST /awal", (*visit).claimLink, "claimLink")
+	s.open("POST /awal/buka", (*visit).openLink, "behindLink")
 }
 
 func (v *visit) linkCookie() string { return v.cookieName() + "-awal" }

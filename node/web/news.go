@@ -12,7 +12,7 @@ import (
 const streamPath = "/aliran"
 
 func (s *Site) newsRoutes() {
-	s.add("GET "+streamPath, (*visit).stream, routeKind{span: streamTime})
+	s.add("GET "+streamPath, (*visit).stream, onlyNews, routeKind{span: streamTime}, noRight)
 }
 
 // A stream sends heartbeats to detect dead connections, and ends after a while so that

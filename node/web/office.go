@@ -14,17 +14,17 @@ import (
 )
 
 func (s *Site) officeRoutes() {
-	s.page("GET /pegawai", (*visit).staffPage)
-	s.page("GET /pegawai/baru", (*visit).newStaffPage)
-	s.page("POST /pegawai/baru", (*visit).addStaff)
-	s.page("GET /pegawai/{pegawai}", (*visit).oneOfStaffPage)
-	s.page("POST /pegawai/{pegawai}", (*visit).changeStaff)
-	s.page("GET /pengaduan", (*visit).complaintsPage)
-	s.page("GET /pengaduan/baru", (*visit).newComplaintPage)
-	s.page("POST /pengaduan/baru", (*visit).complain)
-	s.page("GET /pengaduan/{aduan}", (*visit).complaintPage)
-	s.page("POST /pengaduan/{aduan}", (*visit).answerComplaint)
-	s.menu(62, "/pengaduan", "complaint.nav", s.forAnyOf(casework.ReadReport))
+	s.page("GET /pegawai", (*visit).staffPage, "listStaff", casework.ReadReport)
+	s.page("GET /pegawai/baru", (*visit).newStaffPage, OnlyForm, casework.WriteReport)
+	s.page("POST /pegawai/baru", (*visit).addStaff, "addStaff", casework.WriteReport)
+	s.page("GET /pegawai/{pegawai}", (*visit).oneOfStaffPage, "getStaff", casework.ReadReport)
+	s.page("POST /pegawai/{pegawai}", (*visit).changeStaff, "changeStaff", casework.WriteReport)
+	s.page("GET /pengaduan", (*visit).complaintsPage, "listComplaints", casework.ReadReport)
+	s.page("GET /pengaduan/baru", (*visit).newComplaintPage, OnlyForm, casework.Register)
+	s.page("POST /pengaduan/baru", (*visit).complain, "complain", casework.Register)
+	s.page("GET /pengaduan/{aduan}", (*visit).complaintPage, "getComplaint", casework.ReadReport)
+	s.page("POST /pengaduan/{aduan}", (*visit).answerComplaint, "answerComplaint", casework.WriteReport)
+	s.menu(62, "/pengaduan", "complaint.nav", nil)
 	s.menu(62, "/pengaduan/baru", "complaint.new", func(v *visit) bool { return !v.may(casework.ReadReport) && v.may(casework.Register) })
 }
 

@@ -12,18 +12,18 @@ import (
 )
 
 func (s *Site) outreachRoutes() {
-	s.page("GET /penjangkauan", (*visit).tripsPage)
-	s.page("GET /penjangkauan/baru", (*visit).tripPlanPage)
-	s.page("POST /penjangkauan/baru", (*visit).saveTripPlan)
-	s.page("GET /penjangkauan/{trip}", (*visit).tripPage)
-	s.page("POST /penjangkauan/{trip}", (*visit).meetPerson)
-	s.page("GET /penjangkauan/{trip}/ubah", (*visit).tripPlanPage)
-	s.page("POST /penjangkauan/{trip}/ubah", (*visit).saveTripPlan)
-	s.page("GET /penjangkauan/{trip}/tutup", (*visit).tripReportPage)
-	s.page("POST /penjangkauan/{trip}/tutup", (*visit).closeTrip)
-	s.page("GET /penjangkauan/{trip}/orang/{number}", (*visit).personMetPage)
-	s.page("POST /penjangkauan/{trip}/orang/{number}", (*visit).takePersonOn)
-	s.menu(57, "/penjangkauan", "trip.title", s.forAnyOf(access.Outreach))
+	s.page("GET /penjangkauan", (*visit).tripsPage, "listTrips listTripsCSV", access.Outreach)
+	s.page("GET /penjangkauan/baru", (*visit).tripPlanPage, "getTrip", access.Outreach)
+	s.page("POST /penjangkauan/baru", (*visit).saveTripPlan, "planTrip replanTrip", access.Outreach)
+	s.page("GET /penjangkauan/{trip}", (*visit).tripPage, "getTrip listPeopleMet listPeopleMetCSV", access.Outreach)
+	s.page("POST /penjangkauan/{trip}", (*visit).meetPerson, "meetPerson", access.Outreach)
+	s.page("GET /penjangkauan/{trip}/ubah", (*visit).tripPlanPage, "getTrip", access.Outreach)
+	s.page("POST /penjangkauan/{trip}/ubah", (*visit).saveTripPlan, "planTrip replanTrip", access.Outreach)
+	s.page("GET /penjangkauan/{trip}/tutup", (*visit).tripReportPage, OnlyForm, access.Outreach)
+	s.page("POST /penjangkauan/{trip}/tutup", (*visit).closeTrip, "closeTrip", access.Outreach)
+	s.page("GET /penjangkauan/{trip}/orang/{number}", (*visit).personMetPage, "listPeopleMet", access.Outreach)
+	s.page("POST /penjangkauan/{trip}/orang/{number}", (*visit).takePersonOn, "helpPersonMet registerPersonMet", access.Outreach)
+	s.menu(57, "/penjangkauan", "trip.title", nil)
 }
 
 func tripPath(id string) string { return "/penjangkauan/" + id }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/letter"
@@ -12,27 +13,27 @@ import (
 )
 
 func (s *Site) partnerRoutes() {
-	s.page("GET /mitra", (*visit).partnersPage)
-	s.page("GET /mitra/baru", (*visit).newPartnerPage)
-	s.page("POST /mitra/baru", (*visit).addPartner)
-	s.page("GET /mitra/{mitra}", (*visit).partnerPage)
-	s.page("POST /mitra/{mitra}", (*visit).changePartner)
-	s.page("GET /mitra/{mitra}/berkas", (*visit).partnerScansPage)
-	s.upload("POST /mitra/{mitra}/berkas", (*visit).addPartnerScan)
-	s.page("GET /mitra/{mitra}/berkas/{scan}", (*visit).openPartnerScan)
-	s.page("POST /mitra/{mitra}/berkas/{scan}", (*visit).dropPartnerScan)
-	s.page("GET /mitra/{mitra}/tempat", (*visit).partnerPlacesPage)
-	s.page("POST /mitra/{mitra}/tempat", (*visit).setPartnerPlaces)
-	s.page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage)
-	s.page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount)
+	s.page("GET /mitra", (*visit).partnersPage, "listPartners listPartnersCSV", casework.Find, casework.SetUp)
+	s.page("GET /mitra/baru", (*visit).newPartnerPage, OnlyForm, casework.SetUp)
+	s.page("POST /mitra/baru", (*visit).addPartner, "addPartner", casework.SetUp)
+	s.page("GET /mitra/{mitra}", (*visit).partnerPage, "getPartner", casework.Find, casework.SetUp)
+	s.page("POST /mitra/{mitra}", (*visit).changePartner, "changePartner", casework.SetUp)
+	s.page("GET /mitra/{mitra}/berkas", (*visit).partnerScansPage, "getPartner", casework.Find, casework.SetUp)
+	s.upload("POST /mitra/{mitra}/berkas", (*visit).addPartnerScan, "addPartnerScan", casework.SetUp)
+	s.page("GET /mitra/{mitra}/berkas/{scan}", (*visit).openPartnerScan, "getPartnerScan", casework.Find, casework.SetUp)
+	s.page("POST /mitra/{mitra}/berkas/{scan}", (*visit).dropPartnerScan, "dropPartnerScan", casework.SetUp)
+	s.page("GET /mitra/{mitra}/tempat", (*visit).partnerPlacesPage, "getPartner", casework.Find, casework.SetUp)
+	s.page("POST /mitra/{mitra}/tempat", (*visit).setPartnerPlaces, "setPartnerPlaces", casework.SetUp)
+	s.page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV", access.KeepPartnerAccounts)
+	s.page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount, "addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
 	s.inboundRoutes()
-	s.page("GET /rujukan/luar", (*visit).outsidesPage)
-	s.page("GET /rujukan/luar/{id}", (*visit).outsidePage)
-	s.page("POST /rujukan/luar/{id}", (*visit).outsideAct)
-	s.page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage)
-	s.page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside)
-	s.open("GET /balas", (*visit).replyPage)
-	s.open("POST /balas", (*visit).reply)
+	s.page("GET /rujukan/luar", (*visit).outsidesPage, "listOutside", casework.Find, casework.SetUp)
+	s.page("GET /rujukan/luar/{id}", (*visit).outsidePage, "getOutside", casework.ReadCase, casework.FollowUp)
+	s.page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", casework.PrepareOffer)
+	s.page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage, OnlyForm, casework.PrepareOffer)
+	s.page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside, "referOutside prepare", casework.PrepareOffer, casework.Offer)
+	s.open("GET /balas", (*visit).replyPage, "lookUpReply")
+	s.open("POST /balas", (*visit).reply, "lookUpReply reply")
 }
 
 // outsideTitle is what the timeline of a case calls a letter to a partner, or its

@@ -15,15 +15,15 @@ import (
 )
 
 func (s *Site) proposalRoutes() {
-	s.page("GET /usulan", (*visit).proposalsPage)
-	s.page("GET /usulan/baru", (*visit).newProposalPage)
-	s.page("POST /usulan/baru", (*visit).proposePeople)
-	s.page("GET /usulan/{usulan}", (*visit).proposalPage)
-	s.page("POST /usulan/{usulan}", (*visit).actOnProposal)
-	s.page("GET /usulan/{usulan}/lampiran", (*visit).proposalAnnexPage)
-	s.page("GET /daftar-balai", (*visit).ownListsPage)
-	s.page("POST /daftar-balai", (*visit).changeOwnLists)
-	s.menu(56, "/usulan", "proposal.nav", s.forAnyOf(casework.PrepareOffer))
+	s.page("GET /usulan", (*visit).proposalsPage, "listProposals listProposalsCSV", casework.Find)
+	s.page("GET /usulan/baru", (*visit).newProposalPage, OnlyForm, casework.PrepareOffer)
+	s.page("POST /usulan/baru", (*visit).proposePeople, "proposePeople", casework.PrepareOffer)
+	s.page("GET /usulan/{usulan}", (*visit).proposalPage, "getProposal", casework.Find)
+	s.page("POST /usulan/{usulan}", (*visit).actOnProposal, "signProposal answerProposal", casework.Offer, casework.AddToCase, casework.PrepareOffer)
+	s.page("GET /usulan/{usulan}/lampiran", (*visit).proposalAnnexPage, "getProposalAnnex getProposalAnnexCSV", casework.PrepareOffer)
+	s.page("GET /daftar-balai", (*visit).ownListsPage, "getOwnLists", casework.ReadStatus)
+	s.page("POST /daftar-balai", (*visit).changeOwnLists, "setOwnLists", casework.SetUp)
+	s.menu(56, "/usulan", "proposal.nav", forThoseWho(casework.PrepareOffer))
 }
 
 func (v *visit) proposalsPage() error {

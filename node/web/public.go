@@ -16,16 +16,16 @@ import (
 // never reads the session of a member of staff.
 func (s *Site) publicRoutes() {
 	s.homeRoutes()
-	s.open("GET /tutup", (*visit).closedPage)
+	s.open("GET /tutup", (*visit).closedPage, quickExit)
 
 	// These answer at both ports.
 	s.displayRoutes()
-	s.open("GET /layanan", (*visit).servicesPage)
-	s.open("GET /v", (*visit).verifyPage)
-	s.open("POST /v", (*visit).verify)
-	s.open("GET /v/{kode}", (*visit).verifyCode)
-	s.open("GET /balas", (*visit).replyPage)
-	s.open("POST /balas", (*visit).reply)
+	s.open("GET /layanan", (*visit).servicesPage, "ownProfile")
+	s.open("GET /v", (*visit).verifyPage, OnlyForm)
+	s.open("POST /v", (*visit).verify, "verifyLetter")
+	s.open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")
+	s.open("GET /balas", (*visit).replyPage, "lookUpReply")
+	s.open("POST /balas", (*visit).reply, "lookUpReply reply")
 
 	// The pages of partners.
 	s.agentRoutes()

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/report"
 	"serasi/node/web/ui"
@@ -18,20 +19,20 @@ import (
 )
 
 func (s *Site) reportRoutes() {
-	s.page("GET /laporan", (*visit).reportsPage)
-	s.page("GET /laporan/saya", (*visit).companionPage)
-	s.page("POST /laporan/saya", (*visit).tellObstacles)
-	s.page("GET /laporan/{bulan}", (*visit).reportPage)
-	s.page("GET /laporan/{bulan}/rincian", (*visit).breakdownPage)
-	s.page("GET /laporan/{bulan}/daftar", (*visit).behindPage)
-	s.page("POST /laporan/{bulan}/daftar", (*visit).takePeople)
-	s.page("GET /laporan/{bulan}/isian", (*visit).entriesPage)
-	s.page("POST /laporan/{bulan}/isian", (*visit).saveEntries)
-	s.page("GET /laporan/{bulan}/tandatangan", (*visit).signPage)
-	s.page("POST /laporan/{bulan}/tandatangan", (*visit).sign)
-	s.page("GET /laporan/{bulan}/unduh", (*visit).downloadReport)
+	s.page("GET /laporan", (*visit).reportsPage, "listReports", casework.ReadReport)
+	s.page("GET /laporan/saya", (*visit).companionPage, "getCompanionReport", access.ReportOwnWork)
+	s.page("POST /laporan/saya", (*visit).tellObstacles, "tellCompanionReport", access.ReportOwnWork)
+	s.page("GET /laporan/{bulan}", (*visit).reportPage, "getReport", casework.ReadReport)
+	s.page("GET /laporan/{bulan}/rincian", (*visit).breakdownPage, "getReport", casework.ReadReport)
+	s.page("GET /laporan/{bulan}/daftar", (*visit).behindPage, "listBehindFigure", casework.ReadReport)
+	s.page("POST /laporan/{bulan}/daftar", (*visit).takePeople, "exportBehindFigure", casework.Export, casework.ReadReport)
+	s.page("GET /laporan/{bulan}/isian", (*visit).entriesPage, "getReportEntries", casework.ReadReport)
+	s.page("POST /laporan/{bulan}/isian", (*visit).saveEntries, "editReportEntries", casework.WriteReport)
+	s.page("GET /laporan/{bulan}/tandatangan", (*visit).signPage, "getReport", casework.ReadReport)
+	s.page("POST /laporan/{bulan}/tandatangan", (*visit).sign, "signReport", casework.SignReport)
+	s.page("GET /laporan/{bulan}/unduh", (*visit).downloadReport, "downloadReport", casework.ReadReport)
 	s.officeRoutes()
-	s.menu(60, "/laporan", "report.nav", s.forAnyOf(casework.ReadReport))
+	s.menu(60, "/laporan", "report.nav", nil)
 	s.menu(61, "/laporan/saya", "report.mine.nav", func(v *visit) bool { return !v.may(casework.ReadReport) && v.may(casework.WriteCase) })
 }
 

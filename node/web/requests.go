@@ -18,18 +18,18 @@ import (
 const requestsPath = "/permintaan"
 
 func (s *Site) publicRequestRoutes() {
-	s.page("GET /permintaan", (*visit).publicRequestsPage)
-	s.page("POST /permintaan", (*visit).publicRequestsPage) // a search may hold a code
-	s.page("POST /permintaan/sampah", (*visit).closeAsSpam)
-	s.page("GET /permintaan/baru", (*visit).takeDownPage)
-	s.page("POST /permintaan/baru", (*visit).takeDown)
-	s.page("GET /permintaan/pengaturan", (*visit).publicPortPage)
-	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort)
-	s.page("GET /permintaan/{request}", (*visit).publicRequestPage)
-	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest)
-	s.page("GET /kasus/{id}/kode", (*visit).caseCodePage)
-	s.page("POST /kasus/{id}/kode", (*visit).giveCaseCode)
-	s.menu(52, requestsPath, "requests.menu", s.forAnyOf(access.AnswerRequests))
+	s.page("GET /permintaan", (*visit).publicRequestsPage, "listPublicRequests listPublicRequestsCSV", access.AnswerRequests)
+	s.page("POST /permintaan", (*visit).publicRequestsPage, "listPublicRequests listPublicRequestsCSV", access.AnswerRequests) // a search may hold a code
+	s.page("POST /permintaan/sampah", (*visit).closeAsSpam, "closePublicRequest", access.AnswerRequests)
+	s.page("GET /permintaan/baru", (*visit).takeDownPage, OnlyForm, access.AnswerRequests)
+	s.page("POST /permintaan/baru", (*visit).takeDown, "takeDownPublicRequest", access.AnswerRequests)
+	s.page("GET /permintaan/pengaturan", (*visit).publicPortPage, "getPublicPort getBookingHours", casework.ReadStatus)
+	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort setBookingHours", access.OpenPublicPort, casework.SetUp)
+	s.page("GET /permintaan/{request}", (*visit).publicRequestPage, "getPublicRequest", access.AnswerRequests)
+	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
+	s.page("GET /kasus/{id}/kode", (*visit).caseCodePage, OnlyForm, casework.WriteCase)
+	s.page("POST /kasus/{id}/kode", (*visit).giveCaseCode, "giveCaseCode", access.AnswerRequests)
+	s.menu(52, requestsPath, "requests.menu", nil)
 }
 
 func (v *visit) publicRequestsPage() error {

@@ -1,7 +1,7 @@
 package web
 
-// routes adds the pages of every area, a line each.
-func (s *Site) routes() {
+// addRoutes adds the pages of every area, a line each.
+func (s *Site) addRoutes() {
 	s.signInRoutes()
 	s.displayRoutes()
 	s.draftRoutes()

@@ -13,14 +13,14 @@ import (
 )
 
 func (s *Site) signInRoutes() {
-	s.open("GET /masuk", (*visit).signInPage)
-	s.open("POST /masuk", (*visit).signIn)
-	s.open("GET /masuk/pertama", (*visit).firstPage)
-	s.open("POST /masuk/pertama", (*visit).first)
-	s.page("GET /masuk/ulang", (*visit).againPage)
-	s.page("POST /masuk/ulang", (*visit).again)
-	s.open("POST /keluar", (*visit).leave)
-	s.open("GET /tutup", (*visit).closedPage)
+	s.open("GET /masuk", (*visit).signInPage, OnlyForm)
+	s.open("POST /masuk", (*visit).signIn, "signIn")
+	s.open("GET /masuk/pertama", (*visit).firstPage, OnlyForm)
+	s.open("POST /masuk/pertama", (*visit).first, "claimFirst")
+	s.page("GET /masuk/ulang", (*visit).againPage, OnlyForm, noRight)
+	s.page("POST /masuk/ulang", (*visit).again, "createToken", noRight)
+	s.open("POST /keluar", (*visit).leave, "endLogin")
+	s.open("GET /tutup", (*visit).closedPage, quickExit)
 	s.linkRoutes()
 }
 

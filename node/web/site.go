@@ -26,6 +26,7 @@ type Site struct {
 	books words.Books
 	mux   *http.ServeMux
 	menus []menu
+	pages map[string]Route // by pattern
 	outer http.Handler
 	ended chan struct{} // closed by Stop
 
@@ -59,13 +60,13 @@ func New(cfg Config) (*Site, error) {
 	if cfg.Name == "" {
 		cfg.Name = string(cfg.Balai)
 	}
-	s := &Site{cfg: cfg, mux: http.NewServeMux(), ended: make(chan struct{})}
+	s := &Site{cfg: cfg, mux: http.NewServeMux(), pages: map[string]Route{}, ended: make(chan struct{})}
 	var err error
 	if s.books, err = words.Open(cfg.Zone); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
 	}
-	s.public = &Site{cfg: cfg, books: s.books, mux: http.NewServeMux(), isPublic: true}
-	s.routes()
+	s.public = &Site{cfg: cfg, books: s.books, mux: http.NewServeMux(), pages: map[string]Route{}, isPublic: true}
+	s.addRoutes()
 	s.public.publicRoutes()
 	if err := cmp.Or(s.assets(), s.wrap(), s.public.assets(), s.public.wrap()); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
@@ -107,43 +108,15 @@ func (s *Site) PublicHandler() http.Handler { return s.public.outer }
 // called twice.
 func (s *Site) Stop() { s.end.Do(func() { close(s.ended) }) }
 
-// page adds a page for people who are signed in. The pattern is one of
-// http.ServeMux with a method.
-func (s *Site) page(pattern string, p func(*visit) error) { s.add(pattern, p, routeKind{}) }
-
-// open adds a page for everybody.
-func (s *Site) open(pattern string, p func(*visit) error) { s.add(pattern, p, routeKind{open: true}) }
-
-// upload adds a page that takes files.
-func (s *Site) upload(pattern string, p func(*visit) error) {
-	s.add(pattern, p, routeKind{body: maxUpload, span: noTimeLimit})
-}
-
-// routeKind is what sets a route apart.
-type routeKind struct {
-	open bool
-	body int64         // bytes it takes; zero: maxForm
-	span time.Duration // time it has; zero: pageTime
-}
-
-// noTimeLimit is the span of a file, which takes its time on a poor line.
-const noTimeLimit time.Duration = -1
-
-func (s *Site) add(pattern string, p func(*visit) error, k routeKind) {
-	s.mux.Handle(pattern, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		visitOf(r).serve(w, r, p, k)
-	}))
-}
-
 // menu adds a section of the site to the navigation, for the visitors whom show accepts, or
-// for all if show is nil.
+// for all who have the right of its page if show is nil.
 func (s *Site) menu(order int, href, wordID string, show func(*visit) bool) {
 	s.menus = append(s.menus, menu{order, href, wordID, show})
 }
 
-// forAnyOf is for a menu: those who may do one of acts.
-func (s *Site) forAnyOf(acts ...casework.Action) func(*visit) bool {
-	return func(v *visit) bool { return slices.ContainsFunc(acts, v.may) }
+// forThoseWho is for a menu that is for fewer people than its page.
+func forThoseWho(act casework.Action) func(*visit) bool {
+	return func(v *visit) bool { return v.may(act) }
 }
 
 // assets serves the style and the script. Their names say what is in them, so a

@@ -14,7 +14,7 @@ import (
 )
 
 func (s *Site) todayRoutes() {
-	s.page("GET /{$}", (*visit).todayPage)
+	s.page("GET /{$}", (*visit).todayPage, "getDay listErrands", noRight)
 	s.menu(10, "/", "today.title", nil)
 }
 

@@ -30,9 +30,9 @@ func (s *Site) trainingRoutes() {
 	if s.cfg.Training == nil {
 		return
 	}
-	s.page("GET /latihan", (*visit).trainingPage)
-	s.page("POST /latihan", (*visit).switchTraining)
-	s.page("POST /latihan/peran", (*visit).chooseTrainingRole)
+	s.page("GET /latihan", (*visit).trainingPage, "getTraining", casework.ReadStatus)
+	s.page("POST /latihan", (*visit).switchTraining, "switchTraining resetTraining", access.RunTraining)
+	s.page("POST /latihan/peran", (*visit).chooseTrainingRole, onlyPractice, noRight)
 	s.menu(96, trainingPath, "training.nav", func(v *visit) bool {
 		return s.cfg.Practice || v.may(access.RunTraining) || s.cfg.Training.IsOn()
 	})

@@ -10,21 +10,21 @@ import (
 )
 
 func (s *Site) userRoutes() {
-	s.page("GET /pengguna", (*visit).usersPage)
-	s.page("GET /pengguna/baru", (*visit).newUserPage)
-	s.page("POST /pengguna/baru", (*visit).newUser)
-	s.page("GET /pengguna/kode", (*visit).policyPage)
-	s.page("POST /pengguna/kode", (*visit).policy)
-	s.page("GET /pengguna/{id}", (*visit).userPage)
-	s.page("POST /pengguna/{id}", (*visit).changeUser)
-	s.page("GET /pengguna/{id}/sandi", (*visit).userPage) // an old address: a password is for its owner to choose
-	s.page("POST /pengguna/{id}/kode", (*visit).dropFactor)
-	s.page("POST /pengguna/{id}/tautan", (*visit).giveLink)
-	s.page("POST /pengguna/{id}/sesi", (*visit).endUserLogins)
-	s.page("POST /pengguna/{id}/token", (*visit).revokeUserToken)
-	s.page("GET /penegasan", (*visit).secondsPage)
-	s.page("POST /penegasan/{tegas}", (*visit).answerSecond)
-	s.menu(90, "/pengguna", "user.nav", s.forAnyOf(casework.ManageUsers))
+	s.page("GET /pengguna", (*visit).usersPage, "listUsers", casework.ManageUsers)
+	s.page("GET /pengguna/baru", (*visit).newUserPage, OnlyForm, casework.ManageUsers)
+	s.page("POST /pengguna/baru", (*visit).newUser, "createUser", casework.ManageUsers)
+	s.page("GET /pengguna/kode", (*visit).policyPage, "getFactorPolicy", casework.ManageUsers)
+	s.page("POST /pengguna/kode", (*visit).policy, "setFactorPolicy", casework.ManageUsers)
+	s.page("GET /pengguna/{id}", (*visit).userPage, "listUsers listLogins listTokens", casework.ManageUsers)
+	s.page("POST /pengguna/{id}", (*visit).changeUser, "changeUser", casework.ManageUsers)
+	s.page("GET /pengguna/{id}/sandi", (*visit).userPage, "listUsers listLogins listTokens", casework.ManageUsers) // an old address: a password is for its owner to choose
+	s.page("POST /pengguna/{id}/kode", (*visit).dropFactor, "dropSecondFactor", casework.ManageUsers)
+	s.page("POST /pengguna/{id}/tautan", (*visit).giveLink, "linkUser", casework.ManageUsers)
+	s.page("POST /pengguna/{id}/sesi", (*visit).endUserLogins, "endLogins", casework.ManageUsers)
+	s.page("POST /pengguna/{id}/token", (*visit).revokeUserToken, "revokeToken", casework.ManageUsers)
+	s.page("GET /penegasan", (*visit).secondsPage, "listSeconds", casework.Confirm)
+	s.page("POST /penegasan/{tegas}", (*visit).answerSecond, "confirmSecond refuseSecond", casework.Confirm)
+	s.menu(90, "/pengguna", "user.nav", nil)
 }
 
 // allRoles are all there are, in the order of the page.

@@ -6,14 +6,13 @@ import (
 	"testing"
 
 	"serasi/node/membership"
-	"serasi/node/web"
 )
 
 // A verdict is looked at, taken away to be signed, and handed in by somebody who
 // typed whom it is about; the last signature ends it.
 func TestVerdict(t *testing.T) {
 	c := newConsole()
-	w := newWorld(t, func(cfg *web.Config) { cfg.Console = c })
+	w := newWorld(t, forAdmin(c))
 	w.signIn()
 	if a := w.get("/anggota"); !a.has(`href="/anggota/SRK"`) || a.has(`href="/anggota/GWA"`) {
 		t.Errorf("the list leads nowhere: %s", a.body)

@@ -296,7 +296,7 @@ func (v *visit) nav() (items []ui.NavItem) {
 		v.cfg.Log.Warn("what waits could not be counted", "request", v.id, "err", err)
 	}
 	for _, m := range v.menus {
-		if m.show != nil && !m.show(v) {
+		if !v.opens(m.href) || m.show != nil && !m.show(v) {
 			continue
 		}
 		it := ui.NavItem{

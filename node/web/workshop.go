@@ -16,14 +16,14 @@ import (
 )
 
 func (s *Site) workshopRoutes() {
-	s.page("GET /bengkel", (*visit).workshopPage)
-	s.page("GET /bengkel/janji", (*visit).promisesPage)
-	s.page("POST /bengkel/janji", (*visit).savePromises)
-	s.page("GET /bengkel/baru", (*visit).askDevicePage)
-	s.page("POST /bengkel/baru", (*visit).askDevice)
-	s.page("GET /bengkel/{row}", (*visit).devicePage)
-	s.page("POST /bengkel/{row}", (*visit).changeDevice)
-	s.menu(54, "/bengkel", "workshop.title", s.forAnyOf(access.RunWorkshop))
+	s.page("GET /bengkel", (*visit).workshopPage, "listDevices listDevicesCSV", access.RunWorkshop)
+	s.page("GET /bengkel/janji", (*visit).promisesPage, "getPromises", casework.ReadStatus)
+	s.page("POST /bengkel/janji", (*visit).savePromises, "setPromises", casework.SetUp)
+	s.page("GET /bengkel/baru", (*visit).askDevicePage, OnlyForm, casework.AddToCase, access.Assist)
+	s.page("POST /bengkel/baru", (*visit).askDevice, "askDevice", access.RunWorkshop)
+	s.page("GET /bengkel/{row}", (*visit).devicePage, "getDevice", access.RunWorkshop)
+	s.page("POST /bengkel/{row}", (*visit).changeDevice, "changeDevice orderDevice", access.RunWorkshop)
+	s.menu(54, "/bengkel", "workshop.title", nil)
 }
 
 func (v *visit) workshopQuery() workshop.Query {

@@ -5,9 +5,6 @@ import (
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
-	"os"
-	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -51,12 +48,9 @@ func TestNothingOfStaffAnswersAtThePublicPort(t *testing.T) {
 		t.Fatal("the head is not signed in")
 	}
 	routes := []string{"GET /metrics", "GET /healthz", "GET /api/v1/openapi.json", "GET /masuk", "POST /masuk", "GET /awal"}
-	files, _ := filepath.Glob("../web/*.go")
-	staffRoute, hole := regexp.MustCompile(`s\.(?:page|upload)\("(\w+ /\w[^"]*)"`), regexp.MustCompile(`\{.*?\}`)
-	for _, file := range files {
-		src, _ := os.ReadFile(file)
-		for _, m := range staffRoute.FindAllStringSubmatch(string(src), -1) {
-			routes = append(routes, hole.ReplaceAllString(m[1], "1"))
+	for _, r := range srk.Routes() {
+		if !r.Open && r.Path != "/{$}" { // the public port has a first page of its own
+			routes = append(routes, r.Method+" "+pathPart.ReplaceAllString(r.Path, "1"))
 		}
 	}
 	if len(routes) < 150 {

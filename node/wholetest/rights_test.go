@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
@@ -52,7 +51,6 @@ var rights = []right{
 	{act: casework.ReadCase, rest: "GET /cases/{c}/members", page: "/kasus/{c}/anggota"},
 	{act: casework.ReadCase, rest: "GET /cases/{c}/relations", page: "/kasus/{c}/kerabat"},
 	{act: casework.WriteCase, rest: "DELETE /cases/{c}/relations/" + nobody, page: "/kasus/{c}/kerabat", form: url.Values{"hapus": {nobody}}},
-	{act: access.Outreach, none: true, rest: "GET /trips", page: "/penjangkauan"},
 	{act: access.Outreach, none: true, rest: "POST /trips", body: `{"kind":"visit","place":"Selo","day":"2020-01-02"}`, page: "/penjangkauan/baru"},
 	{act: casework.ReadCase, rest: "GET /cases/{c}/documents"},
 	{act: casework.ReadCase, rest: "GET /cases/{c}/team", page: "/kasus/{c}/tim"},
@@ -65,7 +63,6 @@ var rights = []right{
 	{act: access.AllowOffline, none: true, rest: "PUT /offline", body: `{"allowed":false}`, page: "/lapangan/izin", form: url.Values{"allowed": {"no"}}},
 	{act: access.RunTraining, none: true, rest: "POST /training/reset", page: "/latihan", form: url.Values{"langkah": {"off"}}},
 	{act: access.ReportOwnWork, none: true, rest: "PUT /reports/2026-01/companion", body: `{"words":"hujan"}`, page: "/laporan/saya"},
-	{act: casework.KeepLetters, none: true, rest: "GET /dispatches", page: "/ekspedisi"},
 	{act: casework.SetDuty, none: true, rest: "PUT /duty", body: `{"users":[]}`, page: "/piket", form: url.Values{"users": {""}}},
 	{act: casework.BreakGlass, rest: "POST /cases/{c}/break-glass", body: `{"reason":"lainnya","why":"uji hak akses setiap peran"}`, page: "/kasus/{c}/darurat", form: url.Values{"reason": {"lainnya"}, "why": {"uji hak akses setiap peran"}}},
 	{act: casework.Review, rest: "POST /cases/{c}/break-glass/" + nobody + "/review", body: `{"verdict":"dapat dibenarkan","words":"uji hak akses"}`, page: "/privasi/darurat/{c}/" + nobody, form: url.Values{"verdict": {"dapat dibenarkan"}, "words": {"uji hak akses"}}},
@@ -94,20 +91,15 @@ var rights = []right{
 	{act: access.AnswerRequests, none: true, rest: "GET /inbound", page: "/kiriman"},
 	{act: access.AnswerRequests, none: true, rest: "POST /inbound/" + nobody + "/settle", body: `{"seen":0}`, page: "/kiriman/" + nobody},
 	{act: access.KeepPartnerAccounts, none: true, rest: "POST /partner-accounts/" + nobody + "/link", page: "/mitra/M00001/akun"},
-	{act: casework.PrepareAnswer, none: true, rest: "GET /handoffs", page: "/rujukan"},
 	{act: casework.Export, rest: "POST /cases/{c}/archive", body: `{"kind":"whole"}`, page: "/kasus/{c}/arsip", form: url.Values{"kind": {"whole"}}},
 	{act: casework.ManageNode, none: true, rest: "GET /node/backups", page: "/cadangan"},
 	{act: casework.LeaveGroup, none: true, rest: "POST /membership/leave", body: `{"code":"XYZ"}`, bad: true},
 	{act: casework.ReadStatus, none: true, rest: "GET /members", page: "/antrean"},
-	{act: access.RunWorkshop, none: true, rest: "GET /devices", page: "/bengkel"},
 	{act: access.RunWorkshop, none: true, rest: "PATCH /devices/" + nobody, body: "{}", page: "/bengkel/" + nobody, form: url.Values{"step": {"dibuat"}}},
-	{act: access.RunCourses, none: true, rest: "GET /courses", page: "/kursus"},
-	{act: casework.ReadReport, none: true, rest: "GET /reports", page: "/laporan"},
 	{act: casework.WriteReport, none: true, rest: "PUT /complaints/2026-00009/answer", body: `{"answer":"sudah ditambah petugas"}`, page: "/pegawai/baru", form: url.Values{
 		"name": {"Budi"}, "profession": {"perawat"},
 	}},
 	{act: casework.SignReport, none: true, rest: "POST /reports/2026-01/sign", body: `{"hash":"x"}`, page: "/laporan/2026-01/tandatangan", form: url.Values{"hash": {"x"}}},
-	{act: casework.PrepareImport, none: true, rest: "GET /imports", page: "/impor"},
 	{act: casework.Find, none: true, rest: "GET /proposals", page: "/usulan"},
 	{act: casework.Offer, none: true, rest: "POST /proposals/" + nobody + "/sign", body: "{}"},
 	{act: casework.SetUp, none: true, rest: "PUT /own-lists", body: "{}", page: "/daftar-balai", form: url.Values{"_versi": {"0"}}},
@@ -137,31 +129,43 @@ func only(act casework.Action) right {
 	return elsewhere[slices.IndexFunc(elsewhere, func(r right) bool { return r.act == act })]
 }
 
-// Each right is asked for at every door that has it: by REST, and on a page if there is
-// one that does what a call with that right does. A verb of the command line is a call;
-// TestEveryVerbAsksTheTable looks whether each is refused as the table says.
+// listRights are the rows that need no author: for each right, the first call and the first page
+// that ask for it alone and take neither an id nor a body.
+func (w *bench) listRights() (rows []right) {
+	for _, d := range w.doors() {
+		if d.method != http.MethodGet || len(d.rights) != 1 || d.rights[0] == "" || d.public || d.needsQuery || strings.Contains(d.path, "{") {
+			continue
+		}
+		row := right{act: casework.Action(d.rights[0]), none: true, page: d.path}
+		if d.name != "" {
+			row.rest, row.page = "GET "+strings.TrimPrefix(d.path, "/api/v1"), ""
+		}
+		if !isTried(slices.Concat(rights, rows), row.act, d) {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+// isTried reports whether one of the rows asks for act by REST, if d is a call, or else on a page.
+func isTried(rows []right, act casework.Action, d sweptDoor) bool {
+	return slices.ContainsFunc(rows, func(r right) bool {
+		return r.act == act && (d.name != "" && r.rest != "" || d.name == "" && r.page != "")
+	})
+}
+
+// Each right is asked for by REST, and on a page if one has it. A verb of the command line is a
+// call; TestEveryVerbAsksTheTable looks whether each is refused as the table says.
 func TestEveryDoorOfARightIsTried(t *testing.T) {
-	calls, pages := callRights(t), map[string][]string{}
-	for page, names := range programs {
-		for _, call := range strings.Fields(names) {
-			for _, act := range calls[call] {
-				pages[act] = append(pages[act], page)
+	t.Parallel()
+	w := sharedBench(t)
+	rows := slices.Concat(rights, elsewhere, w.listRights())
+	for _, d := range w.doors() {
+		for _, act := range d.rights {
+			if act != "" && !isTried(rows, casework.Action(act), d) {
+				t.Errorf("no row of rights asks for %q at a door like %s %s", act, d.method, d.path)
 			}
 		}
-	}
-	for act := range meanings(t) {
-		tried := func(door func(right) string) bool {
-			return slices.ContainsFunc(slices.Concat(rights, elsewhere), func(r right) bool { return string(r.act) == act && door(r) != "" })
-		}
-		if !tried(func(r right) string { return r.rest }) {
-			t.Errorf("nobody is asked by REST for the right %q", act)
-		}
-		if len(pages[act]) > 0 && !tried(func(r right) string { return r.page }) {
-			t.Errorf("nobody is asked on a page for the right %q, which %v have", act, pages[act])
-		}
-	}
-	if len(pages) < 25 {
-		t.Errorf("only %d rights were found on pages", len(pages))
 	}
 }
 
@@ -308,19 +312,19 @@ func TestEveryRoleAtEveryDoor(t *testing.T) {
 		w.enter("desk", casework.FrontDesk, access.SameBalai), w.enter("dpo", casework.DPO, access.SameBalai),
 		w.enter("auditor", casework.Auditor, access.SameBalai), w.enter("admin", casework.AdminIT, access.SameBalai),
 	}
-	asked := 0
+	asked, rows := 0, slices.Concat(rights, w.listRights())
 	professions := access.Roles[slices.Index(access.Roles, access.Psychologist):]
 	for i, role := range professions {
 		b.Hire(string(role), role)
 		p := w.enter(string(role), role, access.SameUnit)
-		for n, r := range rights {
+		for n, r := range rows {
 			if os.Getenv("PROOF") != "" || n%len(professions) == i {
 				w.ask(p, r, &asked)
 			}
 		}
 	}
 	for _, p := range people {
-		for _, r := range rights {
+		for _, r := range rows {
 			w.ask(p, r, &asked)
 		}
 	}
@@ -358,40 +362,16 @@ func (w *bench) ask(p *person, r right, asked *int) {
 	}
 }
 
-var casePage = regexp.MustCompile(`"GET (/kasus/\{id\}[^"]*)"`)
-
 // addresses are all of a case that there are, at both doors, to be opened.
 func (w *bench) addresses() (paths []string) {
-	t := w.t
-	t.Helper()
-	var d struct{ Paths map[string]map[string]any }
-	if err := json.Unmarshal(w.b.Page("/api/v1/openapi.json"), &d); err != nil {
-		t.Fatal(err)
-	}
-	part := regexp.MustCompile(`\{[a-z]+\}`)
-	address := func(pattern string) string {
-		return part.ReplaceAllString(strings.Replace(pattern, "{id}", w.fill.Replace("{c}"), 1), nobody)
-	}
-	for _, path := range slices.Sorted(maps.Keys(d.Paths)) {
-		if strings.HasPrefix(path, "/api/v1/cases/{id}") && d.Paths[path]["get"] != nil {
-			paths = append(paths, address(path))
-		}
-	}
-	files, err := filepath.Glob(filepath.Join("..", "web", "*.go"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, name := range files {
-		src, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, m := range casePage.FindAllStringSubmatch(string(src), -1) {
-			paths = append(paths, address(m[1]))
+	w.t.Helper()
+	for _, d := range w.doors() {
+		if d.method == http.MethodGet && d.isOfCase() {
+			paths = append(paths, d.address(w.fill.Replace("{c}")))
 		}
 	}
 	if len(paths) < 30 {
-		t.Errorf("found only %d addresses of a case", len(paths))
+		w.t.Errorf("found only %d addresses of a case", len(paths))
 	}
 	return paths
 }

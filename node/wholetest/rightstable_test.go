@@ -5,7 +5,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,19 +13,15 @@ import (
 	"serasi/node/casework"
 )
 
-// A call asks for a right of the permission table, or stands among those that ask
-// for none. A new one is in no row, and is noticed here.
+// Each door names rights of the permission table, and no right is without a call.
 func TestEveryCallIsInTheTable(t *testing.T) {
-	calls, acts := callRights(t), meanings(t)
-	asked := map[string]bool{}
-	for name, rights := range calls {
-		if len(rights) == 0 {
-			t.Errorf("%s asks for no right: name it in node/api/rights.go", name)
-		}
-		for _, act := range rights {
-			asked[act] = true
+	t.Parallel()
+	acts, asked := meanings(t), map[string]bool{}
+	for _, d := range sharedBench(t).doors() {
+		for _, act := range d.rights {
+			asked[act] = asked[act] || d.name != ""
 			if act != "" && acts[act] == "" {
-				t.Errorf("%s asks for %q, which is no right", name, act)
+				t.Errorf("%s %s asks for %q, which is no right", d.method, d.path, act)
 			}
 		}
 	}
@@ -34,21 +29,6 @@ func TestEveryCallIsInTheTable(t *testing.T) {
 		if !asked[act] {
 			t.Errorf("no call asks for %q", act)
 		}
-	}
-	src, err := os.ReadFile(filepath.Join("..", "api", "rights.go"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	named := 0
-	for _, row := range regexp.MustCompile("(?:(?:casework|access)\\.\\w+:|unasked =)\\s+(\"[^\"]*\"|`[^`]*`)").FindAllStringSubmatch(string(src), -1) {
-		for _, name := range strings.Fields(strings.Trim(row[1], "\"`")) {
-			if named++; calls[name] == nil {
-				t.Errorf("node/api/rights.go names %s, which is no call", name)
-			}
-		}
-	}
-	if named < len(calls) {
-		t.Errorf("only %d names were found for %d calls", named, len(calls))
 	}
 }
 
@@ -147,7 +127,7 @@ A call in several rows asks for one of them, by what is in the request or by how
 
 // The guide says what the program does.
 func TestGuideOfRights(t *testing.T) {
-	acts, calls := meanings(t), callRights(t)
+	acts, calls := meanings(t), sharedBench(t).callRights()
 	roles := access.Roles
 	var b strings.Builder
 	b.WriteString(guideHead + "| right |")

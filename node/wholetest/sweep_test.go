@@ -18,19 +18,24 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/web"
 )
 
 // A sweptDoor is one page or call of the staff's port.
 type sweptDoor struct {
 	method, path, body string
+	name               string   // of a call
 	rights             []string // one of them opens it; "" stands for everybody with an account
 	public             bool
+	emptyForm          bool
+	needsQuery         bool
 }
 
-var (
-	pageDeclaration = regexp.MustCompile(`s\.(page|open|upload)\("(\w+) (/[^"]*)", (?:\(\*visit\)\.|func.* return v\.)(\w+)`)
-	pathPart        = regexp.MustCompile(`\{\w+\}`)
-)
+var pathPart = regexp.MustCompile(`\{\w+\}`)
+
+func (d sweptDoor) isOfCase() bool {
+	return strings.HasPrefix(d.path, "/kasus/{id}") || strings.HasPrefix(d.path, "/api/v1/cases/{id}")
+}
 
 func (d sweptDoor) address(caseID string) string {
 	month := time.Now().Format("2006-01")
@@ -38,44 +43,22 @@ func (d sweptDoor) address(caseID string) string {
 	return pathPart.ReplaceAllString(fill.Replace(d.path), nobody)
 }
 
-// pageDoors reads the routes from the source. A page needs the rights of the calls that do the same.
-func pageDoors(t *testing.T) (doors []sweptDoor) {
-	calls := callRights(t)
-	files, _ := filepath.Glob(filepath.Join("..", "web", "*.go")) // the pattern is well formed
-	for _, file := range files {
-		src, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
+// pageDoors are the pages of the staff's port.
+func (w *bench) pageDoors() (doors []sweptDoor) {
+	for _, r := range w.b.Routes() {
+		d := sweptDoor{method: r.Method, path: r.Path, public: r.Open, emptyForm: r.Calls == web.OnlyForm}
+		for _, act := range r.Rights {
+			d.rights = append(d.rights, string(act))
 		}
-		for _, m := range pageDeclaration.FindAllStringSubmatch(string(src), -1) {
-			d := sweptDoor{method: m[2], path: m[3], public: m[1] == "open"}
-			for _, call := range strings.Fields(programs[m[4]]) {
-				d.rights = append(d.rights, calls[call]...)
-			}
-			if strings.HasPrefix(programs[m[4]], "- ") { // an empty form
-				d.rights = []string{""}
-			}
+		// These answer only when something happens.
+		if !r.PublicPort && r.Path != "/aliran" && r.Path != "/layar/berikut" {
 			doors = append(doors, d)
 		}
 	}
 	return doors
 }
 
-// linkedDoors finds the pages of a case whose routes the source puts together from parts.
-func (w *bench) linkedDoors(reader *person, id string, known []sweptDoor) (doors []sweptDoor) {
-	link := regexp.MustCompile(`"/kasus/` + id + `(/[a-z/-]+)"`)
-	for queue := []string{""}; len(queue) > 0; queue = queue[1:] {
-		_, text := w.send(reader, reader.browser, "", http.MethodGet, "/kasus/"+id+queue[0], "", "")
-		for _, m := range link.FindAllStringSubmatch(text, -1) {
-			path := "/kasus/{id}" + m[1]
-			if !slices.ContainsFunc(slices.Concat(known, doors), func(d sweptDoor) bool { return d.path == path }) {
-				doors = append(doors, sweptDoor{method: "GET", path: path}, sweptDoor{method: "POST", path: path})
-				queue = append(queue, m[1])
-			}
-		}
-	}
-	return doors
-}
+func (w *bench) doors() []sweptDoor { return slices.Concat(w.callDoors(), w.pageDoors()) }
 
 type bodySchema struct {
 	Ref        string `json:"$ref"`
@@ -115,8 +98,13 @@ func (w *bench) callDoors() (doors []sweptDoor) {
 	var document struct {
 		Components struct{ Schemas map[string]bodySchema }
 		Paths      map[string]map[string]struct {
+			OperationID string
 			Rights      []string `json:"x-right"`
 			Security    []map[string]any
+			Parameters  []struct {
+				In       string
+				Required bool
+			}
 			RequestBody struct {
 				Content map[string]struct{ Schema bodySchema }
 			}
@@ -128,9 +116,12 @@ func (w *bench) callDoors() (doors []sweptDoor) {
 	for _, path := range slices.Sorted(maps.Keys(document.Paths)) {
 		for _, method := range slices.Sorted(maps.Keys(document.Paths[path])) {
 			op := document.Paths[path][method]
-			d := sweptDoor{method: strings.ToUpper(method), path: path, rights: op.Rights}
+			d := sweptDoor{method: strings.ToUpper(method), path: path, name: op.OperationID, rights: op.Rights}
 			d.public = len(op.Security) == 0 && slices.Contains(op.Rights, "") ||
 				path == "/metrics" // open to the machine itself, where this test runs
+			for _, p := range op.Parameters {
+				d.needsQuery = d.needsQuery || p.In == "query" && p.Required
+			}
 			if content, found := op.RequestBody.Content["application/json"]; found {
 				body, _ := json.Marshal(content.Schema.least(document.Components.Schemas)) // plain values
 				d.body = string(body)
@@ -165,8 +156,7 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 		b.Must("head", http.MethodPost, "/cases/"+string(cases[access.InTeam])+"/team", member, nil)
 		people = append(people, w.enter(string(role), role, ""))
 	}
-	doors := slices.Concat(w.callDoors(), pageDoors(t))
-	doors = append(doors, w.linkedDoors(w.enter("worker", casework.Worker, ""), string(cases[access.InTeam]), doors)...)
+	doors := w.doors()
 	statuses := map[int]int{}
 	for i, p := range people {
 		p.browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
@@ -196,19 +186,25 @@ func (w *bench) tableLets(role casework.Role, relation access.Relation, act stri
 	return w.truth[act+"|"+string(relation)+"|true|"+string(role)]
 }
 
+// knock sends the least that a door takes.
+func (w *bench) knock(p *person, d sweptDoor, caseID string) (status int, text string) {
+	w.t.Helper()
+	sender, media := p.browser, "application/x-www-form-urlencoded"
+	if d.name != "" {
+		sender, media = http.DefaultClient, "application/json" // REST refuses cookies
+	}
+	return w.send(p, sender, cmp.Or(p.sure, p.plain), d.method, d.address(caseID), d.body, media)
+}
+
 func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id string) int {
 	w.t.Helper()
 	if !strings.Contains(d.path, "{id}") {
 		relation = access.InTeam // lists show the cases that one helps with
 	}
-	may := d.public || p.sure != "" && slices.ContainsFunc(d.rights, func(act string) bool {
+	may := d.public || p.sure != "" && d.emptyForm || p.sure != "" && slices.ContainsFunc(d.rights, func(act string) bool {
 		return act == "" || w.tableLets(p.role, relation, act)
 	})
-	sender, media := p.browser, "application/x-www-form-urlencoded"
-	if strings.HasPrefix(d.path, "/api/") {
-		sender, media = http.DefaultClient, "application/json" // REST refuses cookies
-	}
-	status, text := w.send(p, sender, cmp.Or(p.sure, p.plain), d.method, d.address(id), d.body, media)
+	status, text := w.knock(p, d, id)
 	knowsPaimin := w.tableLets(p.role, access.InTeam, string(access.Assist))
 	leaks := strings.Contains(text, unseenWord) || !knowsPaimin && strings.Contains(text, "Paimin")
 	if leaks || !may && status < 300 || status == http.StatusInternalServerError {

@@ -108,7 +108,7 @@ func TestTrainingStaysApartFromTheRealBalai(t *testing.T) {
 }
 
 func (x *trainee) everyPageIsMarked(id string) {
-	for _, door := range pageDoors(x.t) {
+	for _, door := range x.pageDoors() {
 		if door.method != http.MethodGet || ownAccountPage.MatchString(door.path) {
 			continue
 		}

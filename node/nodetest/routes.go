@@ -1,0 +1,6 @@
+package nodetest
+
+import "serasi/node/web"
+
+// Routes are the pages of the node, which must be running.
+func (b *Balai) Routes() []web.Route { return b.node.Routes() }

@@ -1,0 +1,112 @@
+package web
+
+import (
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// A Route is a page as it was declared. The use case behind it decides and writes the audit
+// line; its rights hide the links to it, and TestEveryDoorAsksItsRight holds them to the truth.
+type Route struct {
+	Method, Path string
+	Calls        string            // the REST calls that do the same; or, after a dash, why there is none
+	Rights       []casework.Action // a visitor needs one of them; "" is everybody's
+	Open         bool              // needs no account of the staff
+	PublicPort   bool
+}
+
+// OnlyForm stands for the calls of a page that shows nothing but a form.
+const OnlyForm = "- an empty form, or a look at one before it is sent"
+
+// Other reasons why a page has no call.
+const (
+	onlyHelp     = "- help for readers"
+	onlyDraft    = "- what is half typed is a matter of a page"
+	onlyAsset    = "- a script or a sound"
+	onlyNews     = "- it keeps an open page up to date"
+	onlyPractice = "- people practise on the pages"
+	onlyPublic   = "- families and partners have the public port only, where REST does not answer"
+	quickExit    = "- the quick exit hides a page from whoever comes in"
+)
+
+// noRight is the right of a page that is for everybody, or only about the visitor's own account.
+const noRight casework.Action = ""
+
+// Routes returns the pages of the staff's port, and then those of the public port.
+func (s *Site) Routes() (all []Route) {
+	for _, site := range []*Site{s, s.public} {
+		for _, pattern := range slices.Sorted(maps.Keys(site.pages)) {
+			all = append(all, site.pages[pattern])
+		}
+	}
+	return all
+}
+
+// page adds a page for people who are signed in. The pattern is one of http.ServeMux with a method.
+func (s *Site) page(pattern string, p func(*visit) error, calls string, right casework.Action, or ...casework.Action) {
+	s.add(pattern, p, calls, routeKind{}, right, or...)
+}
+
+// upload adds a page that takes files.
+func (s *Site) upload(pattern string, p func(*visit) error, calls string, right casework.Action, or ...casework.Action) {
+	s.add(pattern, p, calls, routeKind{body: maxUpload, span: noTimeLimit}, right, or...)
+}
+
+// open adds a page for everybody.
+func (s *Site) open(pattern string, p func(*visit) error, calls string) {
+	s.add(pattern, p, calls, routeKind{open: true}, noRight)
+}
+
+// withoutSession adds a page that ignores cookies, so that it neither uses nor prolongs a session.
+func (s *Site) withoutSession(pattern string, p func(*visit) error, calls string) {
+	s.add(pattern, p, calls, routeKind{open: true, noCookies: true}, noRight)
+}
+
+// routeKind is what sets a route apart.
+type routeKind struct {
+	open, noCookies bool
+	body            int64         // bytes it takes; zero: maxForm
+	span            time.Duration // time it has; zero: pageTime
+}
+
+// noTimeLimit is the span of a file, which takes its time on a poor line.
+const noTimeLimit time.Duration = -1
+
+func (s *Site) add(pattern string, p func(*visit) error, calls string, k routeKind, right casework.Action, or ...casework.Action) {
+	method, path, _ := strings.Cut(pattern, " ")
+	s.pages[pattern] = Route{method, path, calls, append([]casework.Action{right}, or...), k.open, s.isPublic}
+	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
+		if k.noCookies {
+			r.Header.Del("Cookie")
+		}
+		visitOf(r).serve(w, r, p, k)
+	})
+}
+
+// routeOf returns the page that a link leads to, if it is one of ours.
+func (v *visit) routeOf(href string) (Route, bool) {
+	path, _, _ := strings.Cut(href, "?")
+	_, pattern := v.mux.Handler(&http.Request{Method: http.MethodGet, URL: &url.URL{Path: path}, Host: v.r.Host})
+	r, found := v.pages[pattern]
+	return r, found
+}
+
+// opens reports whether a link is of use to the visitor; see ui.WithLeads.
+func (v *visit) opens(href string) bool {
+	r, found := v.routeOf(href)
+	return !found || r.Rights[0] == noRight || slices.ContainsFunc(r.Rights, v.may)
+}
+
+// opensUnder reports whether the reader of f may open a page under it. For the acts that not
+// all readers of a case may do, f knows better than the visitor's roles.
+func (v *visit) opensUnder(f caseFile, href string) bool {
+	byCase := []casework.Action{casework.PrepareOffer, casework.ReadAudit, casework.WriteCase, casework.Assign}
+	r, found := v.routeOf(href)
+	return !found || slices.ContainsFunc(r.Rights, func(act casework.Action) bool { return f.Can(act) || !slices.Contains(byCase, act) })
+}
