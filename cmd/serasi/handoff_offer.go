@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -64,6 +65,13 @@ func (a *app) handoffOffer() *cobra.Command {
 	return cmd
 }
 
+// tellDrops warns of what the other node may drop of the file.
+func (a *app) tellDrops(h client.Handoff) {
+	if len(h.Drops) > 0 {
+		a.tell(a.t("%s: jika simpul %s memakai 0.1.0, ini tidak ikut sampai: %s", "%s: if the node of %s runs 0.1.0, this does not arrive: %s"), h.ID, h.To, strings.Join(h.Drops, ", "))
+	}
+}
+
 func (a *app) offer(ctx context.Context, c *client.Client, l offerTerms, refs []string) error {
 	var ids []string
 	for _, ref := range refs {
@@ -83,6 +91,7 @@ func (a *app) offer(ctx context.Context, c *client.Client, l offerTerms, refs []
 			return err
 		}
 		a.tell("%s", a.t("Masuk kotak keluar; berangkat sendiri begitu ada jaringan.", "It is in the outbox and leaves by itself."))
+		a.tellDrops(h)
 		return a.showHandoff(h, nil)
 	}
 	in, err := convert[client.OfferGroupInput](l.Terms, nil)
@@ -96,6 +105,7 @@ func (a *app) offer(ctx context.Context, c *client.Client, l offerTerms, refs []
 	}
 	var rows [][]string
 	for _, h := range g.Handoffs {
+		a.tellDrops(h)
 		rows = append(rows, []string{h.ID, h.Case, a.stageOf(h)})
 	}
 	return a.show(g, a.columns("ID|KASUS|TAHAP", "ID|CASE|STAGE"), rows)

@@ -13,7 +13,7 @@ import (
 	"serasi/node/nodetest/wait"
 )
 
-// An allergy and a corrected dose go through a node of 0.1.0 to a new one, and by the same way home.
+// An allergy, a corrected dose and the hour of a task go through a node of 0.1.0 to a new one, and by the same way home.
 func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
 	t.Parallel()
 	if !wait.Proof() {
@@ -61,12 +61,6 @@ func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
 
 	_, err = writer.AddTask(ctx, id, client.AddTaskInput{What: "Kontrol", Due: time.Now().AddDate(0, 0, 9).Format(time.DateOnly), At: "09:30"})
 	must(err)
-	wait.For(t, "the offer to say what the old node drops, and only that one", func() bool {
-		advice, err := heads[from].Advice(ctx, id)
-		must(err)
-		told := slices.DeleteFunc(advice.Choices, func(c client.Choice) bool { return len(c.Drops) == 0 })
-		return len(told) == 1 && told[0].Code == "MGL" && slices.Equal(told[0].Drops, []string{"tasks"})
-	})
 
 	for _, to := range []string{"MGL", "BKS", "MGL", "SRK"} {
 		var h client.Handoff
@@ -98,6 +92,11 @@ func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
 		}
 		if len(notes.Items) != 2 || corrected != 1 || (file.Case.Alert == allergy) == (to == "MGL") {
 			t.Errorf("at %s the alert is %q, and the notes are %+v", to, file.Case.Alert, notes.Items)
+		}
+		history, err := heads[to].Timeline(ctx, id, client.TimelineQuery{Limit: new(100)})
+		must(err)
+		if !slices.ContainsFunc(history.Items, func(m client.Moment) bool { return m.Step != nil && strings.Contains(m.Step.Words, "pukul 09:30") }) {
+			t.Errorf("at %s the history lacks the hour of the task", to)
 		}
 	}
 }

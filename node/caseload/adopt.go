@@ -21,7 +21,7 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 	m := &merger{caseTx: f, from: from, blobs: blobs}
 	for _, part := range []func() error{
 		func() error { return m.person(casework.Person{Claims: a.Claims}, false) },
-		func() error { return m.lateNotes(a.Notes) },
+		func() error { return m.lateNotes(a.ownNotes()) },
 		func() error { return m.documents(a.Documents) },
 		func() error { return m.consents(a.Consents) },
 		func() error { return m.filled(a.Filled) },

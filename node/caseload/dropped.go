@@ -1,49 +1,157 @@
 package caseload
 
 import (
+	"cmp"
+	"crypto/sha256"
 	"encoding/json"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
+	"unicode"
+
+	"serasi/node/casework"
 )
 
-// DroppedParts are the fields of a file that a node of 0.1.0 drops and that people would miss, by
-// their paths in JSON, each with the part that whoever offers the case is told of.
-var DroppedParts = map[string]string{
-	"care.members":                   "household",
-	"care.discharges.data.day":       "discharge",
-	"care.plans.data.goals.kind":     "goals",
-	"care.programmes.data.name":      "programmes",
-	"care.provisions.data.continues": "workshop",
-	"care.provisions.data.course":    "workshop",
-	"care.provisions.data.order":     "workshop",
-	"care.provisions.data.workshop":  "workshop",
-	"care.tasks.data.at":             "tasks",
-	"care.tasks.data.place":          "tasks",
+// Dropped names the parts of b that a node of 0.1.0 drops and that cannot travel as words, because
+// they would tell every reader of the history of a secret. Whoever offers the case is told.
+func (b Bundle) Dropped() []string {
+	if len(b.Case.Cleared) > 0 {
+		return []string{"cleared"}
+	}
+	return nil
 }
 
-// Dropped returns those parts of DroppedParts that b has, sorted.
-func (b Bundle) Dropped() (parts []string, err error) {
+// droppedLead begins a text that says what a node of 0.1.0 has no field for.
+const droppedLead = "[Rincian yang tidak punya kolom di SERASI 0.1.0]"
+
+// wordings say such fields in Indonesian, as all of the file is. A row gets a line if it has the
+// field of one of the parts. Every reader of the case reads the lines, so only rows that all of
+// them read anyway may stand here.
+var wordings = []struct {
+	rows  string // path in the JSON of a Bundle
+	head  string
+	parts []string
+}{
+	{"care.members.data", "Anggota keluarga", []string{
+		"{name}", "{role}", "jenis kelamin {sex}", "lahir {born}", "{persons} orang", "kebutuhan {need}", "sejak {since}", "tidak lagi sejak {until}",
+	}},
+	{"care.discharges.data", "Terminasi, menuju {destination}", []string{"tanggal {day}"}},
+	{"care.plans.data.goals", "Tujuan {aim}", []string{"{kind}"}},
+	{"care.programmes.data", "Program {code}, dilihat {seen}", []string{"{name}"}},
+	{"care.provisions.data", "Alat bantu atau kursus {item}", []string{
+		"diukur {workshop.measured}", "ukuran {workshop.measures}", "dibuat {workshop.made}", "dicoba {workshop.fitted}",
+		"dijanjikan {workshop.promised}", "janji temu {workshop.appointment}", "pukul {workshop.hour}", "catatan {workshop.note}",
+		"dipesan di {order.balai}", "pesanan {order.state}",
+	}},
+	{"care.tasks.data", "Tugas {what} {due}", []string{"pukul {at}", "di {place}"}},
+	{"steps", "Baris riwayat {at}", []string{"ditulis {written}", "{clock}"}},
+}
+
+// codeWords are the words for the values of those fields that hold a code.
+var codeWords = map[string]map[string]string{
+	"role": {"head": "kepala keluarga", "spouse": "pasangan", "child": "anak", "parent": "orang tua", "relative": "kerabat", "resident": "warga"},
+	"order.state": {
+		"queued": "belum sampai", "taken": "diterima", "sent": "dikirim", "declined": "ditolak",
+		"unsupported": "tidak sampai", "expired": "tidak dijawab", "withdrawn": "ditarik", "gone": "berakhir",
+	},
+	"clock": {"true": "jam simpul salah, periksa tanggalnya"},
+}
+
+var placeholder = regexp.MustCompile(`\{[\w.]+\}`)
+
+// droppedInWords returns the lines of wordings for b, in texts that fit a note or a step.
+func (b Bundle) droppedInWords() (texts []string) {
 	var file any
-	text, err := json.Marshal(Bundle{Care: b.Care})
-	if err == nil {
-		err = json.Unmarshal(text, &file)
-	}
-	for path, part := range DroppedParts {
-		if hasField(file, strings.Split(path, ".")) {
-			parts = append(parts, part)
+	text, _ := json.Marshal(Bundle{Care: b.Care, Steps: b.Steps}) // rows that were read as JSON can be written
+	_ = json.Unmarshal(text, &file)
+	for _, w := range wordings {
+		for _, row := range valuesAt(file, w.rows) {
+			var parts []string
+			for _, part := range w.parts {
+				if words, whole := fillIn(part, row); whole {
+					parts = append(parts, words)
+				}
+			}
+			if parts == nil {
+				continue
+			}
+			head, _ := fillIn(w.head, row)
+			for line := range slices.Chunk([]rune(head+": "+strings.Join(parts, "; ")), casework.MaxText/2) {
+				if texts == nil || len(texts[len(texts)-1])+len(line) >= casework.MaxText {
+					texts = append(texts, droppedLead)
+				}
+				texts[len(texts)-1] += "\n" + string(line)
+			}
 		}
 	}
-	slices.Sort(parts)
-	return slices.Compact(parts), err
+	return texts
 }
 
-func hasField(v any, path []string) bool {
-	if len(path) == 0 {
-		return v != nil
+// fillIn puts the fields of a row into a wording, on one line. whole is false if one is missing.
+func fillIn(wording string, row any) (words string, whole bool) {
+	whole = true
+	words = placeholder.ReplaceAllStringFunc(wording, func(field string) string {
+		field = strings.Trim(field, "{}")
+		for _, v := range valuesAt(row, field) {
+			value := fmt.Sprint(v)
+			if at, err := time.Parse(time.RFC3339, value); err == nil {
+				return at.UTC().Format(timeInWords)
+			}
+			return cmp.Or(codeWords[field][value], value)
+		}
+		whole = false
+		return ""
+	})
+	return strings.Join(strings.FieldsFunc(words, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }), " "), whole
+}
+
+// valuesAt returns what decoded JSON has at a path, through all lists on the way.
+func valuesAt(v any, path string) (all []any) {
+	switch v := v.(type) {
+	case nil:
+	case []any:
+		for _, item := range v {
+			all = append(all, valuesAt(item, path)...)
+		}
+	default:
+		if path == "" {
+			return []any{v}
+		}
+		object, _ := v.(map[string]any)
+		first, rest, _ := strings.Cut(path, ".")
+		return valuesAt(object[first], rest)
 	}
-	if list, ok := v.([]any); ok {
-		return slices.ContainsFunc(list, func(item any) bool { return hasField(item, path) })
+	return all
+}
+
+// idOfWords is the same whenever c, as it stands, says the same.
+func idOfWords(c casework.Case, at time.Time, words string) string {
+	id := sha256.Sum256(fmt.Append(nil, c.Handle, at.UnixNano(), words))
+	return fmt.Sprintf("%x", id[:16])
+}
+
+// droppedAsNotes is for addenda, which have no history: it says what 0.1.0 drops of their care.
+func (a Addenda) droppedAsNotes(of Bundle) (notes []casework.Note) {
+	for i, text := range (Bundle{Care: a.Care}).droppedInWords() {
+		at := of.Case.Changed.Add(time.Duration(i))
+		notes = append(notes, casework.Note{
+			ID: casework.NoteID(idOfWords(of.Case, at, text)), Case: of.Case.ID, At: at, Written: at, Balai: of.Balai,
+			Kind: "progress", Text: text, Addendum: true, Handoff: a.Handoff, Version: 1,
+		})
 	}
-	object, ok := v.(map[string]any)
-	return ok && hasField(object[path[0]], path[1:])
+	return notes
+}
+
+// ownSteps are the steps of b without those that only repeat fields which came too.
+func (b Bundle) ownSteps() []casework.Step {
+	texts := b.droppedInWords()
+	return slices.DeleteFunc(slices.Clone(b.Steps), func(s casework.Step) bool { return slices.Contains(texts, s.Words) })
+}
+
+// ownNotes is ownSteps for addenda.
+func (a Addenda) ownNotes() []casework.Note {
+	texts := Bundle{Care: a.Care}.droppedInWords()
+	return slices.DeleteFunc(slices.Clone(a.Notes), func(n casework.Note) bool { return n.By == "" && slices.Contains(texts, n.Text) })
 }

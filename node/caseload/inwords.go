@@ -3,7 +3,6 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"regexp"
@@ -17,36 +16,36 @@ import (
 )
 
 // A node of 0.1.0 keeps only the fields that it knows, and hands on only those. What must not
-// get lost there is also written into a text that it keeps. People read it there, and a later node
-// makes a field of it again. The wordings are read by programs: they never change.
+// get lost there is also written into a text that it keeps. People read it there. Of an alert and a
+// correction a later node makes a field again: these wordings are read by programs and never change.
 
 const (
 	alertLead      = alertLabel + ": "
 	correctionLine = "[Ralat: menggantikan catatan %s, %s]\n"
+	timeInWords    = "02-01-2006 15.04 UTC"
 )
 
 var correctionPattern = regexp.MustCompile(`^\[Ralat: menggantikan catatan [^,\n]*, ([0-9a-f]{32})\]\n`)
 
-// InWords returns b as it travels: its history ends with its alert, and each correction says
-// which note it replaces.
+// InWords returns b as it travels: its history ends with its alert and with what else 0.1.0 has no
+// field for, and each correction says which note it replaces.
 func (b Bundle) InWords() Bundle {
-	b.Notes = correctionsInWords(b.Notes)
+	b.Notes, b.Steps = correctionsInWords(b.Notes), b.ownSteps()
+	say := func(at time.Time, words string) {
+		b.Steps = append(b.Steps, casework.Step{
+			ID: idOfWords(b.Case, at, words), Case: b.Case.ID, At: at, Balai: b.Balai, What: casework.WasEdited, Stage: b.Case.Stage, Words: words,
+		})
+	}
 	b.Case.Alert = cmp.Or(b.Case.Alert, alertStillSaid(b.Steps))
 	if said, since, _ := alertInWords(b.Steps); said != b.Case.Alert {
 		at := b.Case.Changed
 		if !at.After(since) { // the newest line counts, whatever the clocks of other balai showed
 			at = since.Add(time.Millisecond)
 		}
-		id := sha256.Sum256(fmt.Append(nil, b.Case.Handle, at.UnixNano(), b.Case.Alert))
-		b.Steps = append(slices.Clone(b.Steps), casework.Step{
-			ID:    fmt.Sprintf("%x", id[:16]),
-			Case:  b.Case.ID,
-			At:    at,
-			Balai: b.Balai,
-			What:  casework.WasEdited,
-			Stage: b.Case.Stage,
-			Words: alertLine(b.Case.Alert),
-		})
+		say(at, alertLine(b.Case.Alert))
+	}
+	for i, text := range b.droppedInWords() {
+		say(b.Case.Changed.Add(time.Duration(i)), text)
 	}
 	return b
 }
@@ -146,7 +145,7 @@ func correctionsInWords(all []casework.Note) []casework.Note {
 		}
 		when := "sebelumnya"
 		if j := slices.IndexFunc(all, func(old casework.Note) bool { return old.ID == n.Corrects }); j >= 0 {
-			when = all[j].At.UTC().Format("02-01-2006 15.04 UTC")
+			when = all[j].At.UTC().Format(timeInWords)
 		}
 		line := fmt.Sprintf(correctionLine, when, n.Corrects)
 		for _, text := range longTexts(&list[i]) {

@@ -12,31 +12,41 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/table"
 )
 
-// dropped says what becomes of each part of a file that a node of 0.1.0 does not know, unless
-// the offer tells of it.
+// dropped says what becomes of each part of a file that a node of 0.1.0 does not know, and that
+// has no wording.
 var dropped = map[string]string{
 	"case.alert":     "in words",
 	"notes.corrects": "in words",
+
+	"case.cleared": "would tell of a secret: the offer says that it is dropped",
+	"claims":       "only in late words, which wait until that node is upgraded",
+
+	"care.provisions.data.continues": "an id; the row that it names travels itself",
+	"care.provisions.data.course":    "an id of that balai; item has the name",
+	"care.provisions.data.order.id":  "an id of that balai",
+
+	"care.members.id": "about the row", "care.members.case": "about the row", "care.members.by": "about the row",
+	"care.members.balai": "about the row", "care.members.written": "about the row",
+	"care.members.handoff": "about the row", "care.members.version": "about the row",
 
 	"keepsAlert":      "about the packet, not the person",
 	"notes.corrected": "never stored",
 	"notes.went":      "never stored",
 	"notes.for":       "names an account, which means nothing at another balai",
 	"case.clock":      "never taken over: each balai opens the case on its own day",
-	"case.cleared":    "lost: a later node puts the case into its secrecy group again, which is the safe side",
-	"claims":          "lost: only in late words",
-	"steps.clock":     "lost",
-	"steps.written":   "lost",
 }
 
 func TestEveryTravellingFieldIsDecided(t *testing.T) {
 	kept, err := os.ReadFile("../../testdata/golden/releases/df4a718.fields")
 	ok(t, err)
 	dropped := maps.Clone(dropped)
-	maps.Copy(dropped, caseload.DroppedParts)
+	for _, path := range caseload.WordedFields() {
+		dropped[path] = "in words"
+	}
 	known, unused := strings.Fields(string(kept)), maps.Clone(dropped)
 	for _, path := range append(fieldsOf(reflect.TypeFor[caseload.Bundle](), "file", nil), fieldsOf(reflect.TypeFor[caseload.Addenda](), "addenda", nil)...) {
 		decided := slices.Contains(known, path)
@@ -48,7 +58,7 @@ func TestEveryTravellingFieldIsDecided(t *testing.T) {
 			}
 		}
 		if !decided {
-			t.Errorf("an older node drops %s: let it travel as words (inwords.go), or let the offer tell of it (dropped.go)", path)
+			t.Errorf("an older node drops %s: give it a wording if all readers of the case may read it, or else name it in Bundle.Dropped", path)
 		}
 	}
 	if len(unused) > 0 {
@@ -132,10 +142,17 @@ func FuzzInWords(f *testing.F) {
 	f.Fuzz(func(t *testing.T, line, text string) {
 		b := caseload.Bundle{
 			Steps: []casework.Step{{What: casework.WasEdited, Words: line}},
+			Care:  care.Care{Tasks: []care.Record[care.Task]{{Data: care.Task{What: line, Place: text}}}},
 			Notes: []casework.Note{{Text: text, Corrects: casework.NoteID(strings.Repeat("1", 32))}},
 		}.InWords()
 		if again := b.InWords(); len([]rune(b.Case.Alert)) > casework.MaxValue || !reflect.DeepEqual(again, b) {
 			t.Errorf("%+v became %+v", b, again)
+		}
+		for _, s := range b.Steps[1:] {
+			var faults casework.Checker
+			if faults.Text("words", s.Words, casework.MaxText); len(faults) > 0 && !strings.HasPrefix(s.Words, "Harus") {
+				t.Errorf("%q: %v", s.Words, faults)
+			}
 		}
 	})
 }

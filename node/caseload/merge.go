@@ -141,7 +141,7 @@ func (m *merger) bundle(b Bundle, fresh bool) error {
 		func() error { return m.notes(b.Notes) },
 		func() error { return m.documents(b.Documents) },
 		func() error { return m.consents(b.Consents) },
-		func() error { return m.steps(b.Steps) },
+		func() error { return m.steps(b.ownSteps()) },
 		func() error { return m.filled(b.Filled) },
 		func() error { return m.care(b.Care) },
 		func() error { return m.letters(b.Letters) },

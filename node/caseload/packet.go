@@ -65,6 +65,7 @@ func (cs *Cases) Addenda(tx casework.Tx, id casework.CaseID, of Owed) (Addenda, 
 		a.Notes = slices.DeleteFunc(b.Notes, func(n casework.Note) bool { return n.Handoff == "" })
 		a.Consents = slices.DeleteFunc(b.Consents, func(c casework.Consent) bool { return c.Handoff == "" })
 		a.Filled, a.Care = b.Filled.Addenda(), b.Care.Addenda()
+		a.Notes = append(a.Notes, a.droppedAsNotes(b)...)
 	}
 	a.Documents = slices.DeleteFunc(b.Documents, func(d casework.Document) bool {
 		switch {

@@ -663,7 +663,7 @@ type Choice struct {
 	Opening   string          `json:"opening,omitempty"`
 	Asks      string          `json:"asks,omitempty"`
 	Workshop  []WorkshopQueue `json:"workshop,omitempty"` // Its lists for what the person waits for, or else all its lists
-	Drops     []string        `json:"drops,omitempty"`    // Its node runs an earlier release; if that is 0.1.0, these parts of the file do not arrive: discharge, goals, household, programmes, tasks, workshop
+	Drops     []string        `json:"drops,omitempty"`    // Its node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared
 	Courses   []OpenCourse    `json:"courses,omitempty"`  // Those with a free place, if the plan asks for training
 }
 
@@ -1757,6 +1757,7 @@ type Handoff struct {
 	Next         string        `json:"next,omitempty"`
 	Aside        time.Time     `json:"aside,omitzero"`
 	Secret       bool          `json:"secret,omitempty"`      // It needs a grant that you do not have, and that you may give: only that it is there is told
+	Drops        []string      `json:"drops,omitempty"`       // Only in the answer to an offer. The other node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared
 	Notes        []HandoffNote `json:"notes,omitempty"`       // What the two ends told each other outside the ledger
 	MayNote      []string      `json:"mayNote,omitempty"`     // Kinds of notes that you may write now
 	Planned      time.Time     `json:"planned,omitzero"`      // When the person is to set out

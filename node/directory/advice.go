@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"slices"
 
 	"serasi/node/caseload"
@@ -129,14 +128,10 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 		said := a.Choices[i]
 		a.Choices = append(slices.Delete(a.Choices, i, i+1), said)
 	}
-	dropped, err := b.Dropped()
-	if err != nil {
-		return Advice{}, fmt.Errorf("find what an earlier release drops: %w", err)
-	}
 	for i, c := range a.Choices {
 		a.Choices[i].Consent = b.SharedWith(c.Code, "", now)
 		if d.cfg.Older != nil && d.cfg.Older(c.Code) {
-			a.Choices[i].Drops = dropped
+			a.Choices[i].Drops = b.Dropped()
 		}
 	}
 	a.Reason, a.Wanted, a.Given = offerTextOf(b)

@@ -47,7 +47,7 @@ type Choice struct {
 	Asks      string             `json:"asks,omitempty"`
 
 	Workshop []WorkshopQueue `json:"workshop,omitempty" doc:"Its lists for what the person waits for, or else all its lists"`
-	Drops    []string        `json:"drops,omitempty" doc:"Its node runs an earlier release; if that is 0.1.0, these parts of the file do not arrive: discharge, goals, household, programmes, tasks, workshop"`
+	Drops    []string        `json:"drops,omitempty" doc:"Its node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared"`
 	Courses  []OpenCourse    `json:"courses,omitempty" doc:"Those with a free place, if the plan asks for training"`
 }
 

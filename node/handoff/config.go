@@ -172,6 +172,8 @@ type Config struct {
 	Courier    *courier.Courier
 	// NoCases reports whether a member only carries and votes; nil means that none does.
 	NoCases func(casework.BalaiCode) bool
+	// Older reports whether a member runs an earlier release; nil means that none does.
+	Older func(casework.BalaiCode) bool
 	// Sign completes a command (version, federation, actor, key) and signs it.
 	Sign  func(ledger.Command) (ledger.Signed, error)
 	Clock func() time.Time // the node's wall clock

@@ -120,7 +120,7 @@ func queuedHandoffs(drafts []draft) []referral.Handoff {
 	out := make([]referral.Handoff, 0, len(drafts))
 	for _, dr := range drafts {
 		h := dr.rec.Handoff
-		h.Summary, h.Pending = &dr.sum, ledger.Offer.String()
+		h.Summary, h.Pending, h.Drops = &dr.sum, ledger.Offer.String(), dr.drops
 		out = append(out, h)
 	}
 	return out
@@ -162,10 +162,11 @@ func (svc *Service) checkDestination(to casework.BalaiCode) error {
 
 // draft is one handoff before it is in the outbox.
 type draft struct {
-	rec  record
-	sum  referral.Summary
-	mark caseload.Mark
-	due  time.Time // when the other balai should have answered, as the letter says it
+	rec   record
+	sum   referral.Summary
+	mark  caseload.Mark
+	drops []string  // not stored: not all who read a handoff may read its case
+	due   time.Time // when the other balai should have answered, as the letter says it
 }
 
 // draft packs one case. No row refers to the packet yet.
@@ -214,6 +215,9 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 		return dr, nil
 	}
 	dr.rec.Handle = b.Case.Handle
+	if svc.cfg.Older != nil && svc.cfg.Older(o.To) {
+		dr.drops = b.Dropped()
+	}
 	p, err := svc.pack(ctx, id, packetLine, travelling(b), b.Documents)
 	if err != nil {
 		return dr, err

@@ -445,6 +445,7 @@ func (b *balai) start() {
 		Peers: peers{b, alive}, Sign: b.signs, Clock: b.now, NewID: newID,
 		NewTimedID: func() ledger.ID { id, _ := ledger.ParseID(newID()); return id },
 		Shred:      b.shredded, Tell: tell, Courier: b.post,
+		Older: func(code casework.BalaiCode) bool { return code == "GWA" },
 		Point: func(name string) {
 			if point != nil && b.armed.Load() && alive.err() == nil && point(name) {
 				alive.dead.Store(true)

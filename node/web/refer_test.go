@@ -36,8 +36,9 @@ func TestAnOfferSaysWhatAnOldNodeDrops(t *testing.T) {
 	if a := w.get(at); a.has("rilis lama") {
 		t.Errorf("a file of which nothing is dropped:\n%s", a.body)
 	}
-	w.put(table.Tasks, string(c.ID), hid, care.Record[care.Task]{ID: hid, Case: c.ID, Data: care.Task{Place: "RSUD"}})
-	if a := w.get(at); strings.Count(a.body, "tidak ikut sampai: jam dan tempat tugas.") != 1 {
+	c.Cleared = []casework.Secrecy{casework.SecretHIV}
+	w.put(table.Cases, string(c.ID), string(c.ID), c)
+	if a := w.get(at); strings.Count(a.body, "tidak ikut sampai: bahwa kasus ini sudah dikeluarkan dari kelompok rahasia.") != 1 {
 		t.Errorf("one of three balai has an old node:\n%s", a.body)
 	}
 }

@@ -75,6 +75,7 @@ type Handoff struct {
 	Next        casework.HandoffID `json:"next,omitempty"`    // the handoff that goes on from this one
 	Aside       time.Time          `json:"aside,omitzero"`    // laid aside here: the other balai is gone and will not end it, or the person stays here
 	Secret      bool               `json:"secret,omitempty" doc:"It needs a grant that you do not have, and that you may give: only that it is there is told"`
+	Drops       []string           `json:"drops,omitempty" doc:"Only in the answer to an offer. The other node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared"`
 
 	Notes        []HandoffNote `json:"notes,omitempty" doc:"What the two ends told each other outside the ledger"`
 	MayNote      []NoteKind    `json:"mayNote,omitempty" doc:"Kinds of notes that you may write now"`
