@@ -267,7 +267,8 @@ func (svc *Service) recordDelivery(tx casework.Tx, m courier.Message, outcome co
 	if err != nil || index >= len(p.Notes) { // forgotten meanwhile
 		return err
 	}
-	if p.Notes[index].Delivery == string(courier.Delivered) { // a refusal to hear it again would tell of an erasure
+	// What was delivered is in doubt only if it did not stay. The refusal of an earlier release may tell of an erasure.
+	if p.Notes[index].Delivery == string(courier.Delivered) && (m.Kind == kindNote || outcome == courier.Gone) {
 		return nil
 	}
 	p.Notes[index].Delivery = string(outcome)

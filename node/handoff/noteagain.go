@@ -31,7 +31,7 @@ func (svc *Service) joinCourier() {
 	svc.post = svc.cfg.Courier.Join("notes", openNotes{svc})
 	stalled := func(tx casework.Tx, m courier.Message) error { return svc.recordDelivery(tx, m, noteStalled) }
 	courier.Handle(svc.post, kindNote, courier.Handler[noteMessage]{Receive: svc.receiveNote, Done: svc.recordDelivery, Stalled: stalled})
-	courier.Handle(svc.post, kindNoteAgain, courier.Handler[noteAgain]{Receive: svc.receiveNoteAgain, Done: svc.noteAgainDone})
+	courier.Handle(svc.post, kindNoteAgain, courier.Handler[noteAgain]{Receive: svc.receiveNoteAgain, Done: svc.noteAgainDone, Stalled: stalled})
 	svc.cfg.Courier.Join("addenda", openAddenda{svc})
 }
 
@@ -151,12 +151,8 @@ func (openNotes) End(casework.Tx, courier.Thing) error { return nil }
 
 // noteAgainDone gives an earlier release the first message once more, which it knows by its receipt.
 func (svc *Service) noteAgainDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
-	switch outcome {
-	case courier.Delivered:
+	if outcome != courier.Unsupported {
 		return svc.recordDelivery(tx, m, outcome)
-	case courier.Unsupported:
-	default:
-		return nil
 	}
 	id, index, err := noteOf(m)
 	if err != nil {
@@ -190,7 +186,9 @@ func (svc *Service) receiveNoteAgain(tx casework.Tx, from casework.BalaiCode, m 
 	if err != nil || rec.Erased || p.indexOf(from, m.noteMessage) >= 0 || p.hasWithoutID(from, m.noteMessage) {
 		return err
 	}
-	if err := svc.receiveNote(tx, from, m.noteMessage); err != nil {
+	if err := svc.receiveNote(tx, from, m.noteMessage); errors.Is(err, casework.NotFound) {
+		return nil // the case was erased, which a refusal would tell
+	} else if err != nil {
 		return err
 	}
 	if rec, p, err = load(); err != nil {

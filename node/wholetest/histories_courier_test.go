@@ -132,21 +132,11 @@ func (p *postman) look(b *nodetest.Balai, sent map[parcel]bool, got map[parcel]i
 			other := map[referral.Box]string{referral.In: string(x.From), referral.Out: string(x.To)}[x.Box]
 			if string(n.By) != b.Code {
 				got[parcel{n.Text, b.Code}]++
-			} else if n.Delivery != "refused" && p.keepsNotes(other, x) {
+			} else if n.Delivery != "refused" {
 				sent[parcel{n.Text, other}] = true
 			}
 		}
 	}
-}
-
-// keepsNotes is false where letter and case were lost with a disk: nobody there knows any more whom
-// a note is about, or who may read it.
-func (p *postman) keepsNotes(at string, x referral.Handoff) bool {
-	if at != p.h.unlucky.Code {
-		return true
-	}
-	there := p.h.unlucky.Handoff(x.ID)
-	return there.Case != "" || there.Summary != nil
 }
 
 // check waits until all that is open at one end is, once, at the other. A machine that was put back
@@ -160,6 +150,7 @@ func (p *postman) check() {
 		b.WaitLevel()
 	}
 	for patience := wait.Patience(30 * time.Second); ; {
+		p.h.watchLamps()
 		asked, sent, got := time.Now(), map[parcel]bool{}, map[parcel]int{}
 		for _, b := range p.h.Balai {
 			p.look(b, sent, got)
