@@ -38,6 +38,10 @@ func (m *Member) Invite(
 	if err != nil {
 		return membership.Invitation{}, err
 	}
+	dialledAt := c.port.Advertised()
+	if c.closed() {
+		dialledAt = ""
+	}
 	inv := rpc.Invitation{
 		Federation: m.id.Federation,
 		Inviter:    string(m.id.Code),
@@ -46,7 +50,7 @@ func (m *Member) Invite(
 		Seed:       rpc.NewSeed(),
 		Code:       string(code),
 		Expires:    expires,
-		Carriers:   c.carriersToName(),
+		Carriers:   carriersToName(c.port.Registry(), dialledAt, c.port.Carriers(), c.gossip.Load().Carriers()),
 	}
 	text, err := inv.Encode()
 	if err != nil {
@@ -94,6 +98,7 @@ func splitJoinEntry(b []byte) (sig [ed25519.SignatureSize]byte, entry ledger.Fou
 type joinService struct {
 	ledger  *replication.Log
 	propose func(context.Context, ledger.Command) (ledger.Result, error)
+	clock   func() time.Time
 }
 
 // Join files a request in the ledger, which judges it. The newcomer gets the same
@@ -153,6 +158,7 @@ func (s joinService) invited(r rpc.JoinRequest) (addr string, ok bool) {
 	_ = s.ledger.View(func(v ledger.View) error { // nothing in it fails
 		m, _ := v.Member(ledger.NodeID(r.Code))
 		_, _, now := v.Head()
+		now = max(now, ledger.At(s.clock())) // the time of a quiet ledger stands still
 		switch code, expires, open := v.Invitation(r.Invitation[:]); {
 		case m.Pending != nil && bytes.Equal(m.Pending.TLS, r.Certificate):
 			addr, ok = m.Pending.Addr, true

@@ -184,7 +184,7 @@ func (c *Connection) serve() (err error) {
 	if err != nil {
 		return fmt.Errorf("serve other balai: %w", err)
 	}
-	gate := joinService{c.ledger, c.propose}
+	gate := joinService{c.ledger, c.propose, c.clock}
 	c.join, err = rpc.ServeJoin(rpc.JoinConfig{
 		Port:    c.port,
 		Gate:    gate,

@@ -132,12 +132,12 @@ func (m *Member) RunsEarlierRelease(code casework.BalaiCode) bool {
 
 // carriersToName are the members through which a newcomer reaches this node: its own carriers,
 // and one on port 443, for lines that let nothing else out. Without any an invitation keeps
-// the form that earlier releases read.
-func (c *Connection) carriersToName() (named []rpc.Carrier) {
+// the form that earlier releases read. dialledAt is empty if nobody can dial this node.
+func carriersToName(members *link.Registry, dialledAt string, own, offered []string) (named []rpc.Carrier) {
 	on443 := func(addr string) bool { _, port, _ := net.SplitHostPort(addr); return port == "443" }
-	own, has443 := c.port.Carriers(), on443(c.port.Advertised()) && !c.closed()
-	for _, code := range slices.Concat(own, c.gossip.Load().Carriers()) {
-		p, member := c.port.Registry().Find(code)
+	has443 := on443(dialledAt)
+	for _, code := range slices.Concat(own, offered) {
+		p, member := members.Find(code)
 		again := slices.ContainsFunc(named, func(n rpc.Carrier) bool { return n.Code == code })
 		if !member || again || len(p.Certs) == 0 || !slices.Contains(own, code) && (has443 || !on443(p.Addr)) {
 			continue

@@ -1,0 +1,113 @@
+package link_test
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/federation/link"
+	"serasi/node/nodetest/wait"
+)
+
+// withLines opens a caller, a carrier, and n members that ask it for a line, one after the other.
+func withLines(t *testing.T, n int) (caller, carrier *node, shut []*node) {
+	t.Helper()
+	all := start(t, "ANT", "SOE")
+	caller, carrier = all[0], all[1]
+	carrier.port.SetOffer(generous)
+	ways := says{}
+	for i := range n {
+		one := &node{id: fmt.Sprintf("B%03d", i), reg: link.NewRegistry()}
+		one.self = identity(t, one.id)
+		one.reopen(t, link.Config{Shut: true})
+		set(t, one, peers([]*node{caller, carrier, one}))
+		shut, ways[one.id] = append(shut, one), link.Way{Closed: true, Carriers: []string{"SOE"}}
+	}
+	for _, end := range all {
+		set(t, end, peers(slices.Concat(all, shut)))
+	}
+	caller.port.SetGuide(ways)
+	for _, one := range shut {
+		one.port.SeekCarriers(true)
+		wait.For(t, "an answer to "+one.id, func() bool { return slices.Contains(append(one.port.Carriers(), one.port.Declined()...), "SOE") })
+	}
+	return caller, carrier, shut
+}
+
+func TestACarrierHoldsSoManyLines(t *testing.T) {
+	_, _, shut := withLines(t, 65)
+	for i, one := range shut {
+		if carried := len(one.port.Carriers()) > 0; carried != (i < 64) {
+			t.Errorf("member %d is carried: %v", i+1, carried)
+		}
+	}
+	if err := shut[0].port.Close(); err != nil {
+		t.Fatal(err)
+	}
+	wait.For(t, "the last to get the line that is free", func() bool { return len(shut[64].port.Carriers()) > 0 })
+}
+
+func TestAMemberHasSoManyCallsAtOnce(t *testing.T) {
+	caller, _, shut := withLines(t, 8) // none of them takes that many from one member
+	for _, one := range shut {
+		echo(t, one, link.GRPC)
+	}
+	var last *link.Conn
+	for i := range 256 {
+		last = dial(t, caller, shut[i%len(shut)].id, link.GRPC)
+	}
+	if _, err := caller.port.Dial(t.Context(), shut[0].id, link.GRPC); !errors.Is(err, link.ErrOverLimit) {
+		t.Errorf("one call more: %v", err)
+	}
+	roundTrip(t, last)
+	_ = last.Close()
+	wait.For(t, "room for a call", func() bool { _, err := caller.port.Dial(t.Context(), shut[0].id, link.GRPC); return err == nil })
+}
+
+// guests returns how a newcomer with a code calls its inviter through a carrier that takes its word.
+func guests(t *testing.T) (join func(code string) (*link.Conn, error), member *node) {
+	t.Helper()
+	member, carrier, shut, _ := carried(t)
+	echo(t, shut, link.Join)
+	carrier.port.SetHosts(func(_ *link.Conn, proof []byte) (string, string, bool) { return string(proof), "", true })
+	return func(code string) (*link.Conn, error) {
+		n := link.Newcomer{Self: identity(t, code), Prove: func(*link.Conn) ([]byte, error) { return []byte(code), nil }}
+		return n.Join(t.Context(), link.Host{ID: shut.id, Pin: shut.self.Key()}, link.Host{ID: carrier.id, Addrs: []string{carrier.port.Advertised()}, Pin: carrier.self.Key()})
+	}, member
+}
+
+func TestANewcomerHasFourCallsAtOnce(t *testing.T) {
+	join, member := guests(t)
+	for i, code := range []string{"BUD", "BUD", "BUD", "BUD", "BUD", "KDR"} {
+		c, err := join(code)
+		if err == nil {
+			defer c.Close()
+		}
+		if i == 4 && !errors.Is(err, link.ErrOverLimit) || i != 4 && err != nil {
+			t.Errorf("call %d, of %s: %v", i+1, code, err)
+		}
+	}
+	roundTrip(t, dial(t, member, "GAU", link.GRPC))
+}
+
+func TestANewcomersCallEndsAfterAMinute(t *testing.T) {
+	t.Parallel()
+	if !wait.Proof() {
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
+	}
+	join, _ := guests(t)
+	c, err := join("BUD")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	begun := time.Now()
+	_ = c.SetReadDeadline(begun.Add(2 * time.Minute))
+	_, err = io.Copy(io.Discard, c)
+	if lasted := time.Since(begun); lasted < 50*time.Second || lasted > 100*time.Second {
+		t.Errorf("it ended after %v: %v", lasted, err)
+	}
+}
