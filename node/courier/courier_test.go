@@ -125,6 +125,19 @@ func TestTheSenderLearnsWhyAMessageDidNotArrive(t *testing.T) {
 	p.deliver("", "unavailable:expired behind:expired")
 }
 
+func TestTheOldestMessageTellsHowLongABalaiIsWaitedFor(t *testing.T) {
+	p := newPair(t)
+	for _, body := range []string{"unavailable", "behind"} {
+		p.must(p.send("SRK", "order", body))
+		p.now = p.now.Add(time.Hour)
+	}
+	p.must(p.send("GWA", "list", "a"))
+	p.deliver("MGL:a", "a:delivered")
+	if got, err := p.mgl.Waiting(); err != nil || len(got) != 1 || got["SRK"] != 2*time.Hour {
+		t.Errorf("waiting: %v, %v", got, err)
+	}
+}
+
 func TestSendIsBounded(t *testing.T) {
 	p := newPair(t)
 	for name, err := range map[string]error{

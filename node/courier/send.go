@@ -195,6 +195,24 @@ func (c *Courier) receivers() (list []casework.BalaiCode, err error) {
 	return slices.Compact(list), err
 }
 
+// Waiting returns for each balai how long its oldest message was seen to wait.
+func (c *Courier) Waiting() (map[casework.BalaiCode]time.Duration, error) {
+	oldest := map[casework.BalaiCode]time.Duration{}
+	return oldest, c.cfg.Store.View(func(tx casework.Tx) error {
+		return tx.Each(table.CourierQueue, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+			to, _, _ := strings.Cut(id, "/")
+			if _, have := oldest[casework.BalaiCode(to)]; have { // the rows of a balai are in order
+				return true, nil
+			}
+			var q queued
+			now, err := c.seenNow(tx)
+			err = errors.Join(err, decode(&q))
+			oldest[casework.BalaiCode(to)] = casework.Since(now, q.At)
+			return true, err
+		})
+	})
+}
+
 func (c *Courier) queueOf(to casework.BalaiCode) (list []queued, err error) {
 	err = c.cfg.Store.View(func(tx casework.Tx) error {
 		list, err = queuedFor(tx, to)

@@ -53,6 +53,30 @@ var workChecks = []check{
 		},
 	},
 	{
+		code:     "courier.old",
+		severity: Mild,
+		after:    15 * time.Minute,
+		causes:   noPeer(),
+		known:    working,
+		impact:   "An order, a passed request, a list or a note has not reached that balai.",
+		step:     "Telephone that balai: say what is urgent, and have serasi doctor run there. This node tries again by itself.",
+		call:     true,
+		find: func(f Facts, _ *History) (out []finding) {
+			for _, p := range f.Peers {
+				age := f.Work.Messages[p.Code]
+				if age <= f.VoterSilence() {
+					continue
+				}
+				x := finding{about: p.Code, title: fmt.Sprintf("Messages for %s do not arrive", p.Code), evidence: fmt.Sprintf("the oldest message has waited for %s", span(age))}
+				if age > waitsTooLong && !p.Silent(f) { // a balai that is off for the weekend is no grave fault here
+					x.severity = Grave
+				}
+				out = append(out, x)
+			}
+			return out
+		},
+	},
+	{
 		code:     "outbox.undecided",
 		severity: Mild,
 		known:    working,

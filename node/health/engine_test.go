@@ -98,6 +98,7 @@ var faulty = map[string]func(*health.Facts){
 	"ledger.behind":     func(f *health.Facts) { f.Group.Newest = 5000 },
 	"ledger.lease":      func(f *health.Facts) { f.Group.Applied = 12 * 24 * time.Hour },
 	"node.restoring":    func(f *health.Facts) { f.Group.Restoring = true },
+	"courier.old":       func(f *health.Facts) { f.Work.Messages = map[casework.BalaiCode]time.Duration{"GWA": time.Hour} },
 	"outbox.old":        func(f *health.Facts) { f.Work.Oldest["GWA"] = 5 * time.Hour },
 	"outbox.undecided":  func(f *health.Facts) { f.Work.Undecided = 2 },
 	"inbox.behind":      func(f *health.Facts) { f.Work.Unread = time.Hour },

@@ -143,6 +143,7 @@ type Group struct {
 // Work is what waits between this node and others.
 type Work struct {
 	Oldest    map[casework.BalaiCode]time.Duration // oldest command that waits, by whom it is for; "" for the federation
+	Messages  map[casework.BalaiCode]time.Duration // oldest message of the courier, by whom it is for
 	Undecided int                                  // commands that a person must decide about
 	Unread    time.Duration                        // how far behind the ledger the inbox is, as age of the first event not pulled; negative: level
 	Fetching  time.Duration                        // oldest packet on its way; negative: none

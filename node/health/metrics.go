@@ -66,6 +66,7 @@ const (
 	OutboxPending  Metric = "serasi_outbox_pending"
 	OutboxAge      Metric = "serasi_outbox_oldest_seconds"
 	OutboxHeld     Metric = "serasi_outbox_undecided"
+	CourierAge     Metric = "serasi_courier_oldest_seconds"
 	AnswersOverdue Metric = "serasi_answers_overdue"
 	Packets        Metric = "serasi_packets_fetching"
 	PacketAge      Metric = "serasi_packets_oldest_seconds"
@@ -119,6 +120,7 @@ var help = map[Metric]string{
 	OutboxPending:  "Commands of this node that the ledger has not answered.",
 	OutboxAge:      "Age of the oldest of them.",
 	OutboxHeld:     "Commands from before a restore that a person must decide about.",
+	CourierAge:     "How long the oldest order, request, list or note for another balai has waited.",
 	AnswersOverdue: "Offers to this balai, unanswered for two working days.",
 	Packets:        "Packets on their way to this node.",
 	PacketAge:      "Since the oldest of them was accepted.",

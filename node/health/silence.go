@@ -113,7 +113,7 @@ func (p Peer) well(f Facts) bool {
 
 // MayBeCalled reports whether a finding may tell people to telephone p, so that its number is needed.
 func (p Peer) MayBeCalled(f Facts) bool {
-	return !p.well(f) || len(p.grave(f)) > 0 || p.Older || p.Leads && f.Group.Unanswered
+	return !p.well(f) || len(p.grave(f)) > 0 || p.Older || p.Leads && f.Group.Unanswered || f.Work != nil && f.Work.Messages[p.Code] > 0
 }
 
 // evidence says how it is known that p is silent.

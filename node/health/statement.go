@@ -63,9 +63,11 @@ func (h *History) Statement(f Facts, c Checkup) Statement {
 	return s
 }
 
-// Same reports whether two statements differ in their time only.
-func (s Statement) Same(other Statement) bool {
-	return s.Term == other.Term && slices.Equal(s.Grave, other.Grave) && slices.Equal(s.Astray, other.Astray)
+// Repeats reports whether s need not be told after last: it says the same within an hour. That is
+// by the node's own clock, by which the others judge whether a statement is outdated.
+func (s Statement) Repeats(last Statement) bool {
+	return s.Term == last.Term && slices.Equal(s.Grave, last.Grave) && slices.Equal(s.Astray, last.Astray) &&
+		casework.Elapsed(s.At, last.At) < time.Hour
 }
 
 // ReadStatement reads what another node signed. It is the word of a stranger: a title

@@ -197,6 +197,31 @@ func TestAMemberWithoutCasesNeedsNoBackups(t *testing.T) {
 	}
 }
 
+func TestAStatementIsToldWhenItChangesAndHourly(t *testing.T) {
+	last := *says("disk.full", "", "The disk is full")
+	for after, want := range map[time.Duration]bool{59 * time.Minute: true, time.Hour: false, -7 * time.Hour: false} {
+		s := last
+		if s.At = noon.Add(after); s.Repeats(last) != want {
+			t.Errorf("the same after %v repeats it: %v", after, !want)
+		}
+	}
+	if (health.Statement{At: noon}).Repeats(last) {
+		t.Error("that it is well again is not told")
+	}
+}
+
+func TestMessagesThatAreStuckForADayAreGraveUnlessThatBalaiIsOff(t *testing.T) {
+	f := well()
+	f.Work.Messages = map[casework.BalaiCode]time.Duration{"LMP": 25 * time.Hour}
+	if c, _ := lasting(t, f, time.Hour); c.Lamp == health.Healthy || !c.Has("courier.old") {
+		t.Errorf("the lamp is %s: %v", c.Lamp, c.Codes())
+	}
+	hush(&f, "LMP")
+	if c, _ := lasting(t, f, time.Hour); c.Lamp != health.Healthy || !slices.Equal(c.Codes(), []string{"peer.silent"}) {
+		t.Errorf("while it is off the lamp is %s: %v", c.Lamp, c.Codes())
+	}
+}
+
 func FuzzReadStatement(f *testing.F) {
 	f.Add(`{"at":"2026-11-22T05:00:00Z","grave":[{"code":"disk.full","about":"BKS","title":"a\u001b[2J\n\u202e”"}],"term":3,"astray":["LMP"]}`)
 	f.Add(`{"grave":[{"code":"a","title":"` + strings.Repeat("é", 300) + `"}]}`)

@@ -35,13 +35,13 @@ func (m *Monitor) gather() health.Facts {
 	f.Store.Stopped, f.Store.Damaged = st.Stopped, int(m.Damage())
 	f.Clock.Moved = folder.ClockOffset(m.Folder.Config)
 	handoffs, err := m.Handoffs.Status()
+	if err == nil {
+		f.Work = m.workFacts(handoffs, f.Now)
+	}
 	if conn := m.Member.Connection(); conn != nil {
 		conn.AddFacts(handoffs, &f)
 	}
 	f.Machine = m.machineFacts(f.Peers)
-	if err == nil {
-		f.Work = m.workFacts(handoffs, f.Now)
-	}
 	f.Backup = m.Keeper.Facts(f.Now)
 	return f
 }
@@ -83,6 +83,7 @@ func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 	for to, at := range handoffs.Waiting {
 		w.Oldest[to] = casework.Since(now, at)
 	}
+	w.Messages, _ = m.Courier.Waiting() // the courier logs a queue that cannot be read
 	for _, sender := range m.Alerts {
 		if cause := sender.Failure(); cause != "" {
 			w.Unsent = append(w.Unsent, health.UnsentAlert{Setting: sender.Setting, Cause: cause})

@@ -2,6 +2,7 @@ package monitor
 
 import (
 	"maps"
+	"time"
 
 	"serasi/federation/link"
 	"serasi/node/casework"
@@ -59,6 +60,13 @@ func one(b bool) float64 {
 	return 0
 }
 
+func longest(ages map[casework.BalaiCode]time.Duration) (seconds float64) {
+	for _, age := range ages {
+		seconds = max(seconds, age.Seconds())
+	}
+	return seconds
+}
+
 // readHandoffs adds the metrics of what waits.
 func (m *Monitor) readHandoffs(facts health.Facts, r *health.Reading) {
 	handoffs, err := m.Handoffs.Status()
@@ -66,13 +74,10 @@ func (m *Monitor) readHandoffs(facts health.Facts, r *health.Reading) {
 		return
 	}
 	w := facts.Work
-	oldest := 0.0
-	for _, age := range w.Oldest {
-		oldest = max(oldest, age.Seconds())
-	}
 	maps.Copy(r.Values, map[health.Metric]float64{
 		health.OutboxPending:  float64(handoffs.Pending),
-		health.OutboxAge:      oldest,
+		health.OutboxAge:      longest(w.Oldest),
+		health.CourierAge:     longest(w.Messages),
 		health.OutboxHeld:     float64(w.Undecided),
 		health.LedgerUnread:   float64(handoffs.Head - min(handoffs.Cursor, handoffs.Head)),
 		health.Packets:        float64(handoffs.Fetching),

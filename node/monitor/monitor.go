@@ -14,6 +14,7 @@ import (
 	"serasi/node/alert"
 	"serasi/node/backup"
 	"serasi/node/caseload"
+	"serasi/node/courier"
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
@@ -32,6 +33,7 @@ type Monitor struct {
 	Index    *search.Index
 	Cases    *caseload.Cases
 	Handoffs *handoff.Service
+	Courier  *courier.Courier
 	Alerts   []*alert.Sender
 	Staff    *port.Staff
 	Public   *port.Public
@@ -119,7 +121,6 @@ func (m *Monitor) Run(ctx context.Context) {
 type toldHealth struct {
 	health.Statement
 	conn *member.Connection
-	when time.Time
 }
 
 // tell signs how the node is for all others, when that changes and hourly.
@@ -131,14 +132,14 @@ func (m *Monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
 	m.mu.Lock()
 	s := m.history.Statement(facts, c)
 	m.mu.Unlock()
-	if conn == told.conn && s.Same(told.Statement) && time.Since(told.when) < time.Hour {
+	if conn == told.conn && s.Repeats(told.Statement) {
 		return
 	}
 	if err := conn.TellHealth(s); err != nil {
 		m.Folder.Log.Warn("the others are not told yet how this node is", "err", err)
 		return
 	}
-	*told = toldHealth{s, conn, time.Now()}
+	*told = toldHealth{s, conn}
 }
 
 // CannotStore reports whether the node could store nothing when it last looked.

@@ -372,3 +372,44 @@ func TestANoteWaitsForItsFile(t *testing.T) {
 	p.mgl.WaitLevel()
 	p.WaitFor("the note", func() bool { return len(p.mgl.Handoff(h).Notes) == 1 })
 }
+
+// Letter and case are both lost, so nobody there knows any more who may read the note.
+func TestANoteThatDidNotStayIsNotDelivered(t *testing.T) {
+	t.Parallel()
+	p := newPostRound(t)
+	saved := p.mgl.Backup()
+	restore := func() {
+		p.mgl.Stop()
+		p.mgl.Restore(saved)
+		p.mgl.Start()
+		p.mgl.WaitLevel()
+		p.srk.WaitLevel()
+	}
+	restore() // draws a sealing key that the backup lacks
+	h := p.offer()
+	p.note(h, "satu")
+	p.WaitFor("the note to be delivered", func() bool { return p.srk.Handoff(h).Notes[0].Delivery == "delivered" })
+	p.srk.Act(h, "withdraw", map[string]any{"reason": "salah kirim"})
+	p.mgl.WaitStage(h, "withdrawn")
+	restore()
+	p.WaitFor("the sender to see it", func() bool { return p.srk.Handoff(h).Notes[0].Delivery == "refused" })
+	if notes := p.mgl.Handoff(h).Notes; len(notes) > 0 {
+		t.Errorf("the receiver has %+v", notes)
+	}
+}
+
+// The other balai is on, and its disk is full.
+func TestDoctorTellsOfAMessageThatIsStuck(t *testing.T) {
+	t.Parallel()
+	s := newScene(t, 0, "SRK", "MGL")
+	p := &postRound{s.Cluster, t, s.Of("SRK"), s.Of("MGL")}
+	s.computer(p.mgl, func(c *computer) { c.free = 0 })
+	s.sees(p.mgl, []string{"disk.full"}, nil)
+	p.pass("kursi roda")
+	s.sees(p.srk, []string{"courier.old"}, nil)
+	if waited := courierWaited(p.srk); waited < time.Second {
+		t.Errorf("by the metrics it has waited for %v", waited)
+	}
+	s.computer(p.mgl, func(c *computer) { c.free = 50e9 })
+	s.forgets(p.srk, []string{"courier.old"})
+}
