@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 )
 
@@ -57,7 +58,7 @@ func (t Trail) List(store casework.Store, f Filter, cursor string, limit int) (l
 		limit = defaultAsk
 	}
 	r := trailPage{f: f, limit: min(limit, maxLines), seen: map[casework.CaseID]bool{}}
-	before, err := parseCursor(cursor)
+	before, err := listing.NumberIn(cursor, 1<<63)
 	if err != nil {
 		return nil, "", err
 	}
@@ -91,18 +92,6 @@ func (t CaseTrail) OfCase(id casework.CaseID, cursor string, limit int) (lines [
 		return nil, "", casework.NotFound.Because("there is no such case")
 	}
 	return t.List(t.Store, Filter{Case: id}, cursor, limit)
-}
-
-// parseCursor returns the number below which the page begins.
-func parseCursor(cursor string) (uint64, error) {
-	if cursor == "" {
-		return 1 << 63, nil
-	}
-	n, err := strconv.ParseUint(cursor, 16, 63)
-	if err != nil || n == 0 || cursor != lineID(n) {
-		return 0, casework.Faulty(casework.Fault{Field: "cursor", Words: "not a cursor of this list"})
-	}
-	return n, nil
 }
 
 // trailPage collects one page.
@@ -154,7 +143,7 @@ func (r *trailPage) ofCase(tx casework.Tx, before uint64) error {
 // A page that is full names the line above which the next one ends.
 func (r *trailPage) take(tx casework.Tx, seq uint64) (more bool, err error) {
 	if len(r.lines) == r.limit || r.looked == maxLooked {
-		r.next = lineID(seq + 1)
+		r.next = listing.CursorAt(seq + 1)
 		return false, nil
 	}
 	r.looked++

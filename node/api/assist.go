@@ -19,7 +19,7 @@ func (a *API) assistRoutes() {
 		}))
 	r.get("/assisted/{id}", "getBrief", access.Assist).does("What the caller's profession needs of a case",
 		withParams(func(c call, q briefQuery) (caseload.Brief, error) {
-			return assistance.Brief(c, c.by, c.caseID(), c.lang, string(q.Cursor))
+			return assistance.Brief(c, c.by, c.caseID(), c.lang, q.Cursor)
 		}))
 	r.post("/assisted/{id}/notes", "addOwnNote", access.Assist, created).does("Write a note under one's own profession",
 		passIDBody(assistance.AddNote))
@@ -75,7 +75,7 @@ func (a *API) trainingRoutes() {
 type trainingSetting training.Setting
 
 type briefQuery struct {
-	Cursor hexID `query:"cursor" doc:"The value of next, for older notes"`
+	Cursor string `query:"cursor" maxLength:"1000" doc:"The value of next, for older notes"`
 }
 
 type offlineSwitch struct {

@@ -17,5 +17,5 @@ func (a *API) dayRoutes() {
 
 type worklistQuery struct {
 	Filter string `query:"filter" enum:"all,mine,urgent,unassigned,late,offered,resident,children,elderly"`
-	Cursor string `query:"cursor" maxLength:"100" doc:"next of the page before"`
+	Cursor string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
 }

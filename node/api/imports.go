@@ -98,7 +98,7 @@ func (b mapImportInBody) mapping() exchange.Mapping {
 type importRowsQuery struct {
 	State  string `query:"state" enum:"good,bad,double,opened,undone,kept,aside,ready,marked"`
 	Limit  int    `query:"limit" minimum:"1" maximum:"1000" doc:"Without it 25"`
-	Cursor string `query:"cursor" maxLength:"20" doc:"next of the page before"`
+	Cursor string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
 }
 
 type mapImportInBody struct {

@@ -40,7 +40,7 @@ type staffQuery struct {
 
 type complaintsQuery struct {
 	Open   string `query:"open" enum:"yes" doc:"Only those without an answer"`
-	Cursor string `query:"cursor" maxLength:"20" doc:"next of the page before"`
+	Cursor string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
 }
 
 type answerComplaintInBody struct {

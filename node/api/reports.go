@@ -89,7 +89,7 @@ type monthsQuery struct {
 
 type behindQuery struct {
 	Figure string `query:"figure" required:"true" maxLength:"200"`
-	Cursor string `query:"cursor" maxLength:"20" doc:"next of the page before"`
+	Cursor string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
 }
 
 type reportFileQuery struct {

@@ -242,26 +242,17 @@ func (b *Brief) addNotes(tx casework.Tx, by casework.Actor, cursor string) error
 	if err != nil {
 		return err
 	}
-	slices.SortStableFunc(notes, func(x, y casework.Note) int { return y.At.Compare(x.At) })
-	corrected := casework.Corrections(notes)
-	from := slices.IndexFunc(notes, func(n casework.Note) bool { return string(n.ID) == cursor })
-	if cursor != "" && from < 0 {
-		return errBadCursor
+	corrected, authors := casework.Corrections(notes), map[casework.UserID]casework.User{}
+	key := func(n casework.Note) listing.Key { return listing.By.Newest(n.At).Text(string(n.ID)) }
+	page, err := listing.CutShown(notes, key, cursor, briefNotes, func(n casework.Note) (_ bool, err error) {
+		authors[n.By], err = accountOf(tx, n.By)
+		return corrected[n.ID] == "" && needsToKnow[b.As].reads(by, n, authors[n.By]), err
+	})
+	for _, n := range page.Items {
+		b.Notes = append(b.Notes, briefNote(n, authors[n.By].Name, by))
 	}
-	for _, n := range notes[max(from, 0):] {
-		author, err := accountOf(tx, n.By)
-		switch {
-		case err != nil:
-			return err
-		case corrected[n.ID] != "" || !needsToKnow[b.As].reads(by, n, author):
-		case len(b.Notes) == briefNotes:
-			b.Next = string(n.ID)
-			return nil
-		default:
-			b.Notes = append(b.Notes, briefNote(n, author.Name, by))
-		}
-	}
-	return nil
+	b.Next = page.Next
+	return err
 }
 
 func briefNote(n casework.Note, author string, reader casework.Actor) BriefNote {

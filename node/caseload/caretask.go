@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 )
 
@@ -180,19 +180,19 @@ func (k *Care) Tasks(ctx context.Context, by casework.Actor, q care.TaskQuery) (
 func (k *Care) TasksAndCounts(
 	ctx context.Context, by casework.Actor, q care.TaskQuery,
 ) (page casework.Page[care.Due], counts TaskCounts, err error) {
-	limit, err := limitOf(q.Limit)
+	limit, err := listing.Limit(q.Limit)
 	if err := errors.Join(err, casework.Faulty(q.Check()...)); err != nil {
 		return page, counts, err
-	}
-	if q.Cursor != "" && !dueCursor.MatchString(q.Cursor) {
-		return page, counts, errBadCursor
 	}
 	d := auditEntry{by, casework.Find, ofTasks}
 	list, err := k.due(ctx, by, care.TaskQuery{Whose: q.Whose, Within: q.Within})
 	if err != nil {
 		return page, counts, k.cs.denied(ctx, d, "", err)
 	}
-	page, counts = narrowTasks(list, q, limit)
+	list, counts = narrowTasks(list, q)
+	if page, err = listing.Cut(list, care.Due.SortKey, q.Cursor, limit); err != nil {
+		return page, TaskCounts{}, err
+	}
 	return page, counts, k.cs.recordSearch(ctx, d, nil)
 }
 
@@ -206,7 +206,7 @@ func (k *Care) Late(ctx context.Context, by casework.Actor) (int, error) {
 	return len(list), err
 }
 
-// due returns what q asks for and by may read, in order.
+// due returns what q asks for and by may read.
 func (k *Care) due(ctx context.Context, by casework.Actor, q care.TaskQuery) ([]care.Due, error) {
 	of := by.User
 	if q.Whose == care.TasksAll || q.Whose == care.TasksUnit {
@@ -245,7 +245,6 @@ func (k *Care) due(ctx context.Context, by casework.Actor, q care.TaskQuery) ([]
 		}
 		return nil
 	})
-	care.SortDues(out)
 	return out, err
 }
 
@@ -276,25 +275,4 @@ func (k *Care) nameFor(tx casework.Tx, by casework.Actor, id casework.CaseID) (s
 	}
 	p, err := casework.PersonOf(tx, c)
 	return p.Name(), err
-}
-
-// pageOfDues returns the page after cursor, which is the place of the last one given.
-func pageOfDues(list []care.Due, cursor string, limit int) casework.Page[care.Due] {
-	place := func(d care.Due) string { return string(d.Due) + "_" + string(d.Case) + "_" + string(d.ID) }
-	if cursor != "" {
-		after := slices.IndexFunc(list, func(d care.Due) bool { return place(d) == cursor })
-		if after < 0 { // it was done meanwhile: go on with the day it was due
-			day, _, _ := strings.Cut(cursor, "_")
-			after = slices.IndexFunc(list, func(d care.Due) bool { return string(d.Due) >= day }) - 1
-			if after < -1 {
-				after = len(list) - 1
-			}
-		}
-		list = list[after+1:]
-	}
-	page := casework.Page[care.Due]{Items: list[:min(limit, len(list))]}
-	if len(list) > limit {
-		page.Next = place(list[limit-1])
-	}
-	return page
 }

@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"serasi/node/casework"
 	"serasi/node/casework/care"
 )
 
@@ -13,7 +12,7 @@ type TaskCounts struct {
 }
 
 // narrowTasks applies the filters Kind and Late of q.
-func narrowTasks(all []care.Due, q care.TaskQuery, limit int) (casework.Page[care.Due], TaskCounts) {
+func narrowTasks(all []care.Due, q care.TaskQuery) ([]care.Due, TaskCounts) {
 	var list []care.Due
 	counts := TaskCounts{Kinds: map[string]int{}}
 	for _, d := range all {
@@ -31,5 +30,5 @@ func narrowTasks(all []care.Due, q care.TaskQuery, limit int) (casework.Page[car
 		}
 	}
 	counts.Listed = len(list)
-	return pageOfDues(list, q.Cursor, limit), counts
+	return list, counts
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 )
 
@@ -67,7 +68,7 @@ func (cs *Cases) Cards(ctx context.Context, by casework.Actor, ids []casework.Ca
 
 // ids asks the index for one page of ids, and sets the default limit in q.
 func (cs *Cases) ids(q *casework.Query) ([]casework.CaseID, string, error) {
-	limit, err := limitOf(q.Limit)
+	limit, err := listing.Limit(q.Limit)
 	if err != nil {
 		return nil, "", err
 	}
@@ -75,7 +76,7 @@ func (cs *Cases) ids(q *casework.Query) ([]casework.CaseID, string, error) {
 	if q.Text == "" {
 		ids, next, err := cs.cfg.Index.List(*q)
 		if errors.Is(err, casework.Invalid) { // the index refuses only cursors, and names no field
-			err = errBadCursor
+			err = listing.ErrCursor
 		}
 		return ids, next, err
 	}

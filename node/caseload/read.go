@@ -5,41 +5,19 @@ import (
 	"context"
 	"errors"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 )
 
-// Limits of a page.
-const (
-	defaultLimit = 50
-	maxLimit     = 100
-)
-
-// The shapes of the cursors that sorted.mark and pageOfDues make. A cursor is a position
-// and stays valid when its row is gone, so only its shape can be checked.
-var (
-	rowCursor = regexp.MustCompile(`^-?\d{4,}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}_.+$`)
-	dueCursor = regexp.MustCompile(`^\d{4}-\d\d-\d\d_.+_.+$`)
-)
-
-var errBadCursor = casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
-
-func limitOf(n int) (int, error) {
-	switch {
-	case n == 0:
-		return defaultLimit, nil
-	case n < 1 || n > maxLimit:
-		return 0, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 100"})
-	}
-	return n, nil
-}
+// maxLimit is the most cases that the index gives at once.
+const maxLimit = 100
 
 // Get returns a case as its page shows it. Of a case that was handed over it says
 // where it went, when, and whom to call. The error is NotFound or Forbidden.
@@ -149,7 +127,8 @@ func (cs *Cases) Notes(ctx context.Context, by casework.Actor, id casework.CaseI
 	if err != nil {
 		return casework.Page[casework.Note]{}, err
 	}
-	return pageOf(ctx, cs, d, id, cursor, limit, func(tx casework.Tx) ([]sorted[casework.Note], error) {
+	key := func(n casework.Note) listing.Key { return newestFirst(n.At, string(n.ID)) }
+	return pageOf(ctx, cs, d, id, cursor, limit, key, func(tx casework.Tx) ([]casework.Note, error) {
 		list, err := cs.notesFor(tx, by, id)
 		if d.act == casework.FollowUp {
 			list = slices.DeleteFunc(list, func(n casework.Note) bool { return !n.Addendum || n.Balai != cs.cfg.Balai })
@@ -157,15 +136,15 @@ func (cs *Cases) Notes(ctx context.Context, by casework.Actor, id casework.CaseI
 				list[i] = n.Veiled()
 			}
 		}
-		return sortable(list, func(n casework.Note) (time.Time, string) { return n.At, string(n.ID) }), err
+		return list, err
 	})
 }
 
 // Documents returns a page of the documents of a case, newest first.
 func (cs *Cases) Documents(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Document], error) {
-	return pageOf(ctx, cs, auditEntry{by, casework.ReadCase, ofDocuments}, id, cursor, limit, func(tx casework.Tx) ([]sorted[casework.Document], error) {
-		list, err := casework.RowsOf[casework.Document](tx, table.Documents, id)
-		return sortable(list, func(d casework.Document) (time.Time, string) { return d.At, string(d.ID) }), err
+	key := func(d casework.Document) listing.Key { return newestFirst(d.At, string(d.ID)) }
+	return pageOf(ctx, cs, auditEntry{by, casework.ReadCase, ofDocuments}, id, cursor, limit, key, func(tx casework.Tx) ([]casework.Document, error) {
+		return casework.RowsOf[casework.Document](tx, table.Documents, id)
 	})
 }
 
@@ -230,15 +209,20 @@ func (cs *Cases) History(ctx context.Context, by casework.Actor, id casework.Cas
 	if kind != "" && !slices.Contains(MomentKinds, kind) {
 		return casework.Page[Moment]{}, casework.Faulty(casework.Fault{Field: "kind", Words: "is not in the list"})
 	}
-	return pageOf(ctx, cs, auditEntry{by, casework.ReadCase, ofTimeline}, id, cursor, limit, func(tx casework.Tx) ([]sorted[Moment], error) {
+	key := func(m placedMoment) listing.Key { return m.key }
+	placed, err := pageOf(ctx, cs, auditEntry{by, casework.ReadCase, ofTimeline}, id, cursor, limit, key, func(tx casework.Tx) ([]placedMoment, error) {
 		all, err := cs.moments(tx, by, id)
-		return slices.DeleteFunc(all, func(m sorted[Moment]) bool { return kind != "" && m.row.Kind() != kind }), err
+		return slices.DeleteFunc(all, func(m placedMoment) bool { return kind != "" && m.Kind() != kind }), err
 	})
+	if err != nil {
+		return casework.Page[Moment]{}, err
+	}
+	return listing.Map(placed, func(m placedMoment) (Moment, error) { return m.Moment, nil })
 }
 
-func (cs *Cases) moments(tx casework.Tx, by casework.Actor, id casework.CaseID) ([]sorted[Moment], error) {
-	var out []sorted[Moment]
-	add := func(id string, m Moment) { out = append(out, sorted[Moment]{m, m.At, id}) }
+func (cs *Cases) moments(tx casework.Tx, by casework.Actor, id casework.CaseID) ([]placedMoment, error) {
+	var out []placedMoment
+	add := func(id string, m Moment) { out = append(out, placedMoment{m, newestFirst(m.At, id)}) }
 	steps, err1 := casework.RowsOf[casework.Step](tx, table.Steps, id)
 	for _, s := range steps {
 		add(s.ID, Moment{At: s.At, Step: &s})
@@ -290,7 +274,7 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, id casework.CaseID) 
 // look itself is the first of them.
 func (cs *Cases) WhoLooked(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Line], error) {
 	var page casework.Page[casework.Line]
-	limit, err := limitOf(limit)
+	limit, err := listing.Limit(limit)
 	if err != nil {
 		return page, err
 	}
@@ -302,56 +286,28 @@ func (cs *Cases) WhoLooked(ctx context.Context, by casework.Actor, id casework.C
 	return page, err
 }
 
-// sorted is a row with what it is ordered by.
-type sorted[T any] struct {
-	row T
-	at  time.Time
-	id  string
+// A placedMoment is a moment with its place in the history.
+type placedMoment struct {
+	Moment
+	key listing.Key
 }
 
-func sortable[T any](list []T, key func(T) (time.Time, string)) []sorted[T] {
-	out := make([]sorted[T], len(list))
-	for i, v := range list {
-		at, id := key(v)
-		out[i] = sorted[T]{v, at, id}
-	}
-	return out
-}
+func newestFirst(at time.Time, id string) listing.Key { return listing.By.Newest(at).TextDown(id) }
 
-// mark is the place of a row in its order; newer times are greater.
-func (s sorted[T]) mark() string {
-	return s.at.UTC().Format("2006-01-02T15:04:05.000000000") + "_" + s.id
-}
-
-// pageOf reads one page of the rows of a case. The cursor is the place of the
-// last row given, so rows that come meanwhile move nothing.
-func pageOf[T any](ctx context.Context, cs *Cases, d auditEntry, id casework.CaseID, cursor string, limit int, all func(casework.Tx) ([]sorted[T], error)) (casework.Page[T], error) {
-	limit, err := limitOf(limit)
-	if err != nil {
-		return casework.Page[T]{}, err
+// pageOf reads one page of the rows of a case.
+func pageOf[T any](
+	ctx context.Context, cs *Cases, d auditEntry, id casework.CaseID, cursor string, limit int, key func(T) listing.Key, all func(casework.Tx) ([]T, error),
+) (page casework.Page[T], err error) {
+	if limit, err = listing.Limit(limit); err != nil {
+		return page, err
 	}
-	if cursor != "" && !rowCursor.MatchString(cursor) {
-		return casework.Page[T]{}, errBadCursor
-	}
-	var list []sorted[T]
+	var list []T
 	err = cs.read(ctx, d, id, func(tx casework.Tx, _ casework.Case) (err error) {
 		list, err = all(tx)
 		return err
 	})
 	if err != nil {
-		return casework.Page[T]{}, err
+		return page, err
 	}
-	slices.SortFunc(list, func(a, b sorted[T]) int { return strings.Compare(b.mark(), a.mark()) })
-	if cursor != "" {
-		list = slices.DeleteFunc(list, func(s sorted[T]) bool { return s.mark() >= cursor })
-	}
-	page := casework.Page[T]{Items: make([]T, 0, min(limit, len(list)))}
-	for i, s := range list {
-		if i == limit {
-			page.Next = list[i-1].mark()
-			break
-		}
-		page.Items = append(page.Items, s.row)
-	}
-	return page, nil
+	return listing.Cut(list, key, cursor, limit)
 }

@@ -47,11 +47,9 @@ func (cs *Cases) Situation(
 		if err != nil {
 			return err
 		}
-		slices.SortFunc(moments, func(a, b sorted[Moment]) int {
-			return cmp.Or(b.at.Compare(a.at), strings.Compare(b.id, a.id))
-		})
+		slices.SortFunc(moments, func(a, b placedMoment) int { return cmp.Compare(a.key, b.key) })
 		for _, m := range moments {
-			s.Moments = append(s.Moments, m.row)
+			s.Moments = append(s.Moments, m.Moment)
 		}
 		if s.Reached, err = cs.milestones(tx, c); err != nil {
 			return err

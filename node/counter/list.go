@@ -106,9 +106,6 @@ func (svc *Service) matching(tx casework.Tx, q Query) (list []Ticket, counts map
 	var f casework.Checker
 	f.Day("day", q.Day)
 	f.OneOfOrEmpty("state", string(q.State), casework.StringsOf(States...)...)
-	if q.Cursor != "" && !ticketShape.MatchString(q.Cursor) {
-		f.Addf("cursor", "is not the id of a queue number")
-	}
 	if err := casework.Faulty(f...); err != nil {
 		return nil, nil, err
 	}
@@ -118,7 +115,7 @@ func (svc *Service) matching(tx casework.Tx, q Query) (list []Ticket, counts map
 	for _, t := range list {
 		counts[t.State]++
 	}
-	unwanted := func(t Ticket) bool { return q.State != "" && t.State != q.State || string(t.ID) <= q.Cursor }
+	unwanted := func(t Ticket) bool { return q.State != "" && t.State != q.State }
 	return slices.DeleteFunc(list, unwanted), counts, err
 }
 
@@ -129,16 +126,11 @@ func (svc *Service) Tickets(ctx context.Context, by casework.Actor, q Query) (pa
 		if list, counts, err = svc.matching(tx, q); err != nil {
 			return err
 		}
-		if limit := cmp.Or(max(q.Limit, 0), 50); len(list) > limit {
-			list, page.Next = list[:limit], string(list[limit-1].ID)
+		cut, err := listing.Cut(list, func(t Ticket) listing.Key { return listing.By.Text(string(t.ID)) }, q.Cursor, cmp.Or(max(q.Limit, 0), 50))
+		if err == nil {
+			page, err = listing.Map(cut, func(t Ticket) (TicketFile, error) { return svc.fileFor(tx, by, t) })
 		}
-		page.Items = make([]TicketFile, len(list))
-		for i, t := range list {
-			if page.Items[i], err = svc.fileFor(tx, by, t); err != nil {
-				return err
-			}
-		}
-		return nil
+		return err
 	})
 	if err != nil {
 		return casework.Page[TicketFile]{}, nil, err
@@ -165,7 +157,6 @@ func (svc *Service) TicketTable(ctx context.Context, by casework.Actor, q Query,
 		}
 		return at.In(svc.cfg.Zone).Format("15:04")
 	}
-	q.Cursor = ""
 	err := svc.view(ctx, by, func(tx casework.Tx) error {
 		desks, err := loadDesks(tx)
 		if err != nil {

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
@@ -235,19 +235,14 @@ func (q Query) page(all []InboundReferral, filters []string) (InboundReferrals, 
 			}
 		}
 	}
-	never := time.Unix(1<<40, 0)
-	slices.SortFunc(out.Items, func(a, b InboundReferral) int {
-		byDue := cmp.Or(a.Due, never).Compare(cmp.Or(b.Due, never))
-		return cmp.Or(byDue, cmp.Or(b.Sent, never).Compare(cmp.Or(a.Sent, never)), cmp.Compare(a.ID, b.ID))
-	})
-	after := slices.IndexFunc(out.Items, func(r InboundReferral) bool { return string(r.ID) == q.Cursor })
-	if q.Cursor != "" && after < 0 {
-		f.Addf("cursor", "is not one that a page before gave")
-	}
-	if out.Items = out.Items[after+1:]; q.Limit > 0 && len(out.Items) > q.Limit {
-		out.Items, out.Next = out.Items[:q.Limit], string(out.Items[q.Limit-1].ID)
-	}
-	return unlessFailed(out, casework.Faulty(f...))
+	page, err := listing.Cut(out.Items, InboundReferral.sortKey, q.Cursor, q.Limit)
+	out.Items, out.Next = page.Items, page.Next
+	return unlessFailed(out, cmp.Or(casework.Faulty(f...), err))
+}
+
+// sortKey puts what is due first, and then the newest.
+func (r InboundReferral) sortKey() listing.Key {
+	return listing.By.First(!r.Due.IsZero()).Oldest(r.Due).First(r.Sent.IsZero()).Newest(r.Sent).Text(string(r.ID))
 }
 
 // unlessFailed returns v only if err is nil: otherwise no audit line says that v was read.

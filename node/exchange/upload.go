@@ -8,11 +8,11 @@ import (
 	"io"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 )
 
@@ -260,9 +260,8 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 			Words: "must be one of: " + strings.Join(states[1:], ", "),
 		})
 	}
-	if cursor != "" && (len(cursor) != 8 || strings.Trim(cursor, "0123456789") != "") {
-		faults = append(faults, casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
-	}
+	from, err := listing.NumberIn(cursor, 0)
+	faults = append(faults, casework.Faults(err)...)
 	if err := casework.Faulty(faults...); err != nil {
 		return page, err
 	}
@@ -271,10 +270,9 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 		if err != nil {
 			return err
 		}
-		from, _ := strconv.Atoi(cursor) // none is 0
-		rows, _, err := svc.rows(tx, id, from, limit+1, func(r ImportRow) bool { return r.is(state) })
+		rows, _, err := svc.rows(tx, id, int(from), limit+1, func(r ImportRow) bool { return r.is(state) })
 		if len(rows) > limit {
-			rows, page.Next = rows[:limit], rowID(rows[limit].No)
+			rows, page.Next = rows[:limit], listing.CursorAt(uint64(rows[limit].No))
 		}
 		svc.hideClosedRows(tx, by, u, rows)
 		reader := svc.reader(u)

@@ -1,7 +1,6 @@
 package exchange
 
 import (
-	"bufio"
 	"cmp"
 	"encoding/csv"
 	"fmt"
@@ -11,7 +10,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/report"
 )
 
@@ -32,36 +31,26 @@ func WriteSheets(w io.Writer, format string, sheets []report.Worksheet) error {
 }
 
 func writeCSV(w io.Writer, separator rune, sheets []report.Worksheet) error {
-	b := bufio.NewWriter(w)
-	if _, err := b.WriteString("\ufeff"); err != nil {
-		return err
-	}
-	c := csv.NewWriter(b)
-	c.Comma, c.UseCRLF = separator, true
+	var rows [][]listing.Cell
 	for i, s := range sheets {
-		var headings []string
-		for _, h := range s.Columns { // they may come from an uploaded file
-			headings = append(headings, casework.SpreadsheetSafe(h))
-		}
-		rows := [][]string{headings}
-		if len(sheets) > 1 {
-			rows = [][]string{{casework.SpreadsheetSafe(s.Title)}, headings}
-		}
 		if i > 0 {
-			rows = append([][]string{{""}}, rows...)
+			rows = append(rows, nil)
 		}
+		if len(sheets) > 1 {
+			rows = append(rows, listing.Texts(s.Title))
+		}
+		rows = append(rows, listing.Texts(s.Columns...))
 		for _, row := range s.Rows {
-			line := make([]string, len(row))
-			for j, cell := range row {
-				line[j] = csvText(cell)
+			line := make([]listing.Cell, len(row))
+			for j, c := range row {
+				if line[j] = listing.Texts(c.Text)[0]; c.IsNum {
+					line[j] = listing.Decimal(c.Number)
+				}
 			}
 			rows = append(rows, line)
 		}
-		if err := c.WriteAll(rows); err != nil {
-			return err
-		}
 	}
-	return b.Flush()
+	return listing.WriteCSV(w, separator, rows)
 }
 
 // writePlainCSV writes for programs (RFC 4180): commas, decimal points, and each value as it is.
@@ -79,13 +68,6 @@ func writePlainCSV(w io.Writer, s report.Worksheet) error {
 	c := csv.NewWriter(w)
 	c.UseCRLF = true
 	return c.WriteAll(rows)
-}
-
-func csvText(c report.Cell) string {
-	if c.IsNum {
-		return strings.Replace(strconv.FormatFloat(c.Number, 'f', -1, 64), ".", ",", 1)
-	}
-	return casework.SpreadsheetSafe(c.Text)
 }
 
 // nowhere is a folder that cannot exist. The library puts large sheets on the disk, where they

@@ -1,11 +1,10 @@
 package handoff
 
 import (
-	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 )
@@ -14,7 +13,7 @@ import (
 // each handoff, so that a list decodes only the rows of its page.
 type listEntry struct {
 	id                 casework.HandoffID
-	sortKey            string
+	sortKey            listing.Key
 	box                referral.Box
 	other              casework.BalaiCode
 	caseID             casework.CaseID
@@ -28,7 +27,7 @@ type listEntry struct {
 func (r record) listEntry() *listEntry {
 	return &listEntry{
 		id:       r.ID,
-		sortKey:  r.sortKey(),
+		sortKey:  listing.By.Newest(r.Created).Text(string(r.ID)),
 		box:      r.Box,
 		other:    r.other(),
 		caseID:   r.Case,
@@ -43,13 +42,9 @@ func (r record) listEntry() *listEntry {
 	}
 }
 
-// listEntries returns the entries that a query asks for, the newest first.
+// listEntries returns the entries that a query asks for.
 func (svc *Service) listEntries(tx casework.Tx, f referral.HandoffQuery, now time.Time) ([]*listEntry, error) {
-	list, err := svc.listed.Select(tx, table.Handoffs, record.listEntry, func(e *listEntry) bool {
-		return e.sortKey > f.Cursor && e.fits(f, now)
-	})
-	slices.SortFunc(list, func(a, b *listEntry) int { return strings.Compare(a.sortKey, b.sortKey) })
-	return list, err
+	return svc.listed.Select(tx, table.Handoffs, record.listEntry, func(e *listEntry) bool { return e.fits(f, now) })
 }
 
 func (e *listEntry) fits(f referral.HandoffQuery, now time.Time) bool {

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
@@ -25,17 +25,8 @@ func wallTime(t ledger.Time) time.Time {
 	return t.Time()
 }
 
-const (
-	usualPage = 50
-	longPage  = 100
-)
-
-func pageSize(asked int) (int, error) {
-	if asked < 0 || asked > longPage {
-		return 0, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 100"})
-	}
-	return cmp.Or(asked, usualPage), nil
-}
+// longPage is the most handoffs on one page of a list.
+const longPage = 100
 
 // stateUnreconciled asks a list for the handoffs whose paper differs, whatever their stage.
 const stateUnreconciled = "unreconciled"
@@ -63,23 +54,13 @@ func checkQuery(f referral.HandoffQuery) error {
 	if f.Within < 0 || f.Within > 365 {
 		faults = append(faults, casework.Fault{Field: "within", Words: "must be 1 to 365 days"})
 	}
-	if err := casework.Faulty(faults...); err != nil || f.Cursor == "" {
-		return err
-	}
-	if len(f.Cursor) != 48 || strings.Trim(f.Cursor, "0123456789abcdef") != "" {
-		return badCursor()
-	}
-	return nil
-}
-
-func badCursor() error {
-	return casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
+	return casework.Faulty(faults...)
 }
 
 // List returns the handoffs that by may read, newest first, with a glance of whom
 // they are about and without what was said in them.
 func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.HandoffQuery) (page casework.Page[referral.Handoff], err error) {
-	limit, err := pageSize(f.Limit)
+	limit, err := listing.Limit(f.Limit)
 	if err = errors.Join(checkQuery(f), err); err != nil {
 		return page, err
 	}
@@ -92,7 +73,7 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.Hand
 		if err != nil {
 			return err
 		}
-		page, err = svc.page(tx, by, wanted, limit)
+		page, err = svc.page(tx, by, wanted, f.Cursor, limit)
 		return err
 	})
 	if err == nil {
@@ -104,40 +85,22 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.Hand
 	return page, nil
 }
 
-// sortKey is where r stands in a list, and its cursor: the newest first.
-func (r record) sortKey() string {
-	return fmt.Sprintf("%016x%s", math.MaxInt64-r.Created.UnixMilli(), r.ID)
-}
-
-// page takes the first handoffs that by may see.
-func (svc *Service) page(tx casework.Tx, by casework.Actor, from []*listEntry, limit int) (page casework.Page[referral.Handoff], err error) {
-	last := ""
-	for _, e := range from {
+// page takes the first handoffs behind a cursor that by may see.
+func (svc *Service) page(tx casework.Tx, by casework.Actor, from []*listEntry, cursor string, limit int) (casework.Page[referral.Handoff], error) {
+	records, seen := map[*listEntry]record{}, map[*listEntry]visibility{}
+	page, err := listing.CutShown(from, func(e *listEntry) listing.Key { return e.sortKey }, cursor, limit, func(e *listEntry) (bool, error) {
 		r, found, err := loadRecord(tx, e.id)
-		if err != nil {
-			return page, err
+		if err != nil || !found { // not found: newer than tx
+			return false, err
 		}
-		if !found { // newer than tx
-			continue
-		}
-		s, err := svc.visibilityInList(tx, by, r)
-		if err != nil {
-			return page, err
-		}
-		if s == hidden {
-			continue
-		}
-		if len(page.Items) == limit {
-			page.Next = last
-			break
-		}
-		h, err := svc.listItem(tx, by, r, s)
-		if err != nil {
-			return page, err
-		}
-		page.Items, last = append(page.Items, h), r.sortKey()
+		records[e] = r
+		seen[e], err = svc.visibilityInList(tx, by, r)
+		return seen[e] != hidden, err
+	})
+	if err != nil {
+		return casework.Page[referral.Handoff]{}, err
 	}
-	return page, nil
+	return listing.Map(page, func(e *listEntry) (referral.Handoff, error) { return svc.listItem(tx, by, records[e], seen[e]) })
 }
 
 // listItem is one handoff in a list, with whom it is about.
@@ -354,17 +317,12 @@ const layAside = "lay-aside"
 // first: those in one state (Pending, Committed, Rejected, Undecided), or all.
 // The cursor is Next of the page before.
 func (svc *Service) Outbox(_ context.Context, by casework.Actor, state, cursor string, limit int) (page casework.Page[referral.Queued], err error) {
-	limit, err = pageSize(limit)
+	limit, err = listing.Limit(limit)
 	if err == nil && !slices.Contains([]string{"", Pending, Committed, Rejected, Undecided}, state) {
 		err = casework.Faulty(casework.Fault{Field: "state", Words: "must be pending, committed, rejected or undecided"})
 	}
-	before := uint64(math.MaxUint64)
-	if err == nil && cursor != "" {
-		if before, err = strconv.ParseUint(cursor, 16, 64); err != nil || len(cursor) != 16 {
-			err = badCursor()
-		}
-	}
-	if err != nil {
+	before, bad := listing.NumberIn(cursor, math.MaxUint64)
+	if err = cmp.Or(err, bad); err != nil {
 		return page, err
 	}
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
@@ -395,7 +353,7 @@ func (svc *Service) outRows(tx casework.Tx, state string, before uint64, limit i
 		case !found || state != "" && r.State != state:
 			continue
 		case len(page.Items) == limit:
-			page.Next = page.Items[limit-1].ID
+			page.Next = listing.CursorAt(n + 1)
 			return page, nil
 		}
 		page.Items = append(page.Items, svc.queued(r))

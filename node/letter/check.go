@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 )
 
 // Limits of a letter.
@@ -41,11 +42,8 @@ func (q Query) Check() []casework.Fault {
 		f.Addf("year", "must be a year of four digits")
 	}
 	f.Text("number", q.Number, casework.MaxValue)
-	f.Text("cursor", q.Cursor, casework.MaxValue)
-	if q.Limit < 0 || q.Limit > 100 {
-		f.Addf("limit", "must be 1 to 100")
-	}
-	return f
+	_, err := listing.Limit(q.Limit)
+	return append(f, casework.Faults(err)...)
 }
 
 // Check returns what is wrong with p.

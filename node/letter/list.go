@@ -1,19 +1,15 @@
 package letter
 
 import (
-	"cmp"
 	"context"
-	"encoding/csv"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 )
-
-const usualPage = 50
 
 // List returns a page of letters, newest change first. Cards hold nothing of a
 // person, so whoever may look for cases may see them; the letters of a secret
@@ -26,7 +22,7 @@ func (svc *Service) list(ctx context.Context, by casework.Actor, q Query, visit 
 	if err := casework.Faulty(q.Check()...); err != nil {
 		return page, err
 	}
-	q.Limit = cmp.Or(q.Limit, usualPage)
+	q.Limit, _ = listing.Limit(q.Limit) // checked above
 	x := auditEntry{by: by, act: casework.Find, what: ofLetters, id: q.Case, handoff: q.Handoff}
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
 		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
@@ -51,7 +47,7 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query, visit cardV
 		if err := decode(&k); err != nil {
 			return false, err
 		}
-		if svc.lists(q, k.Card) && matchesQuery(q, k.Card) && (q.Cursor == "" || sortKey(k.Card) < q.Cursor) {
+		if svc.lists(q, k.Card) && matchesQuery(q, k.Card) {
 			list = append(list, k.Card)
 		}
 		return true, visit(tx, k.Card)
@@ -59,22 +55,8 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query, visit cardV
 	if err != nil {
 		return page, fmt.Errorf("read the letters: %w", err)
 	}
-	slices.SortFunc(list, func(a, b Card) int { return strings.Compare(sortKey(b), sortKey(a)) })
-	page.Items = []Card{}
-	for _, k := range list {
-		if len(page.Items) == q.Limit {
-			page.Next = sortKey(page.Items[len(page.Items)-1])
-			break
-		}
-		shown, err := svc.listed(tx, by, k)
-		if err != nil {
-			return page, err
-		}
-		if shown {
-			page.Items = append(page.Items, k)
-		}
-	}
-	return page, nil
+	key := func(k Card) listing.Key { return listing.By.Newest(k.Changed).TextDown(string(k.ID)) }
+	return listing.CutShown(list, key, q.Cursor, q.Limit, func(k Card) (bool, error) { return svc.listed(tx, by, k) })
 }
 
 // lists shows letters of other balai only in the list of their case or handoff.
@@ -95,11 +77,6 @@ func (svc *Service) listed(tx casework.Tx, by casework.Actor, k Card) (bool, err
 		return false, fmt.Errorf("read case %s: %w", k.Case, err)
 	}
 	return !found || svc.cfg.Gate.Check(tx, by, casework.Find, &c) == nil, nil
-}
-
-// sortKey is where a card stands in the list; newer ones are greater.
-func sortKey(k Card) string {
-	return k.Changed.UTC().Format("2006-01-02T15:04:05.000000000") + "_" + string(k.ID)
 }
 
 func matchesQuery(q Query, k Card) bool {
@@ -152,25 +129,13 @@ func (svc *Service) RegisterCSV(ctx context.Context, by casework.Actor, year str
 	return WriteCSV(w, list)
 }
 
-// WriteCSV writes a register for a spreadsheet: UTF-8 with a byte order mark, semicolons, and
-// nothing that a spreadsheet would run as a formula.
+// WriteCSV writes a register for a spreadsheet.
 func WriteCSV(w io.Writer, list []RegisterEntry) error {
-	if _, err := io.WriteString(w, "\ufeff"); err != nil {
-		return err
-	}
-	out := csv.NewWriter(w)
-	out.Comma = ';'
-	out.UseCRLF = true
-	rows := [][]string{{"Register", "Nomor", "Tanggal", "Jenis", "Kepada", "Penanda tangan", "Kode", "Dicabut atau dibatalkan", "Digantikan oleh"}}
+	rows := [][]listing.Cell{listing.Texts("Register", "Nomor", "Tanggal", "Jenis", "Kepada", "Penanda tangan", "Kode", "Dicabut atau dibatalkan", "Digantikan oleh")}
 	for _, e := range list {
-		rows = append(rows, []string{e.Row, e.Number, e.Date, kindWords[e.Kind], e.To, e.Signer, e.Code, e.Cancelled, e.Replaced})
+		rows = append(rows, listing.Texts(e.Row, e.Number, e.Date, kindWords[e.Kind], e.To, e.Signer, e.Code, e.Cancelled, e.Replaced))
 	}
-	for _, row := range rows {
-		for i, cell := range row {
-			row[i] = casework.SpreadsheetSafe(cell)
-		}
-	}
-	return out.WriteAll(rows)
+	return listing.WriteCSV(w, ';', rows)
 }
 
 var kindWords = map[Kind]string{

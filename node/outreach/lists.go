@@ -1,9 +1,7 @@
 package outreach
 
 import (
-	"cmp"
 	"context"
-	"slices"
 	"strconv"
 
 	"serasi/node/access"
@@ -51,30 +49,25 @@ func (p PersonMet) inView(view string) bool {
 	return (view == "waiting") == p.Waits()
 }
 
-type viewable interface{ inView(string) bool }
+func (t Trip) sortKey() listing.Key {
+	return listing.By.First(t.inView("open")).TextDown(string(t.Day)).Text(t.ID)
+}
 
-// viewFirst sorts what is in a view before what is not.
-func viewFirst[T viewable](view string, a, b T) int {
-	switch {
-	case a.inView(view) == b.inView(view):
-		return 0
-	case a.inView(view):
-		return -1
-	}
-	return 1
+func (p PersonMet) sortKey() listing.Key {
+	return listing.By.First(p.inView("urgent")).First(p.Waits()).Text(p.Number)
+}
+
+type viewable interface {
+	inView(string) bool
+	sortKey() listing.Key
 }
 
 func pageOf[T viewable](all []T, views []string, q Query) (page casework.Page[T], counts map[string]int, err error) {
 	var f casework.Checker
-	f.OneOfOrEmpty("view", q.View, views...)
-	from, err := strconv.Atoi(cmp.Or(q.Cursor, "0"))
-	if err != nil || from < 0 {
-		f.Addf("cursor", "is not a number")
-	}
-	if len(f) > 0 {
+	if f.OneOfOrEmpty("view", q.View, views...); len(f) > 0 {
 		return page, nil, casework.Faulty(f...)
 	}
-	page.Items, counts = []T{}, map[string]int{"all": len(all)}
+	counts = map[string]int{"all": len(all)}
 	for _, item := range all {
 		for _, view := range views {
 			if item.inView(view) {
@@ -85,10 +78,8 @@ func pageOf[T viewable](all []T, views []string, q Query) (page casework.Page[T]
 			page.Items = append(page.Items, item)
 		}
 	}
-	if page.Items = page.Items[min(from, len(page.Items)):]; q.Limit > 0 && len(page.Items) > q.Limit {
-		page.Items, page.Next = page.Items[:q.Limit], strconv.Itoa(from+q.Limit)
-	}
-	return page, counts, nil
+	page, err = listing.Cut(page.Items, T.sortKey, q.Cursor, q.Limit)
+	return page, counts, err
 }
 
 // look gives out what f has read only once the audit line is durable.
@@ -107,7 +98,6 @@ func (s *Service) Trips(ctx context.Context, by casework.Actor, q Query) (TripLi
 		if err != nil {
 			return err
 		}
-		slices.SortStableFunc(all, func(a, b Trip) int { return cmp.Or(viewFirst("open", a, b), cmp.Compare(b.Day, a.Day)) })
 		list.Page, list.Counts, err = pageOf(all, TripViews, q)
 		return err
 	})
@@ -137,7 +127,6 @@ func (s *Service) People(ctx context.Context, by casework.Actor, id string, q Qu
 		for i, p := range rows {
 			all[i] = p.PersonMet
 		}
-		slices.SortStableFunc(all, func(a, b PersonMet) int { return cmp.Or(viewFirst("urgent", a, b), viewFirst("waiting", a, b)) })
 		list.Page, list.Counts, err = pageOf(all, PeopleViews, q)
 		for i := 0; err == nil && i < len(list.Items); i++ {
 			list.Items[i], err = s.shown(tx, by, list.Items[i])

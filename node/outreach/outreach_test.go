@@ -179,8 +179,10 @@ func TestALongListWaitsAsOneMessage(t *testing.T) {
 		t.Errorf("%d messages wait for two balai", n)
 	}
 	d.deliver()
-	list, err := d.at["MGL"].People(t.Context(), head, d.ID, outreach.Query{View: "waiting", Cursor: "200", Limit: 4})
-	if err != nil || list.Counts["waiting"] != 205 || list.Next != "204" || list.Items[0].Number != "SRK-201" {
+	first, err := d.at["MGL"].People(t.Context(), head, d.ID, outreach.Query{View: "waiting", Limit: 200})
+	d.is(err, nil)
+	list, err := d.at["MGL"].People(t.Context(), head, d.ID, outreach.Query{View: "waiting", Cursor: first.Next, Limit: 4})
+	if err != nil || list.Counts["waiting"] != 205 || len(list.Items) != 4 || list.Next == "" || list.Items[0].Number != "SRK-201" {
 		t.Error(list, err)
 	}
 }

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
@@ -188,10 +188,10 @@ func (r *Register) Outsides(ctx context.Context, by casework.Actor, q referral.O
 			Words: "must be open, overdue, sent, answered, closed or recalled",
 		})
 	}
-	if q.Limit < 0 || q.Limit > 100 {
-		return page, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 100"})
+	limit, err := listing.Limit(q.Limit)
+	if err != nil {
+		return page, err
 	}
-	limit := cmp.Or(q.Limit, 50)
 	var all []referral.Outside
 	err = r.cfg.Store.View(func(tx casework.Tx) error {
 		if err := r.mayLook(tx, by); err != nil {
@@ -219,31 +219,10 @@ func (r *Register) Outsides(ctx context.Context, by casework.Actor, q referral.O
 	if err != nil {
 		return page, r.cfg.Deny(ctx, line, err)
 	}
-	slices.SortFunc(all, func(a, b referral.Outside) int {
-		return cmp.Or(-boolOrder(a.Overdue, b.Overdue), b.At.Compare(a.At), strings.Compare(string(a.ID), string(b.ID)))
-	})
-	if q.Cursor != "" {
-		i := slices.IndexFunc(all, func(o referral.Outside) bool { return string(o.ID) == q.Cursor })
-		if i < 0 {
-			return page, casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
-		}
-		all = all[i+1:]
+	key := func(o referral.Outside) listing.Key {
+		return listing.By.First(o.Overdue).Newest(o.At).Text(string(o.ID))
 	}
-	page.Items = all[:min(limit, len(all))]
-	if len(all) > limit {
-		page.Next = string(all[limit-1].ID)
-	}
-	return page, nil
-}
-
-func boolOrder(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a:
-		return 1
-	}
-	return -1
+	return listing.Cut(all, key, q.Cursor, limit)
 }
 
 // visible returns a referral as a list shows it, or none if by may not read its

@@ -171,18 +171,13 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (Proposa
 		}
 		return err
 	})
-	rank := map[string]int{Overdue: -2, Draft: -1, Done: 1}
-	slices.SortStableFunc(out.Items, func(a, b Proposal) int { return cmp.Or(rank[a.State]-rank[b.State], b.At.Compare(a.At)) })
-	after := slices.IndexFunc(out.Items, func(p Proposal) bool { return p.ID == q.Cursor })
-	if q.Cursor != "" && after < 0 {
-		f.Addf("cursor", "is not one that a page before gave")
-	}
-	if err := cmp.Or(err, casework.Faulty(f...)); err != nil {
+	rank := map[string]int64{Overdue: -2, Draft: -1, Done: 1}
+	key := func(p Proposal) listing.Key { return listing.By.Least(rank[p.State]).Newest(p.At).Text(p.ID) }
+	page, bad := listing.Cut(out.Items, key, q.Cursor, q.Limit)
+	if err := cmp.Or(err, casework.Faulty(f...), bad); err != nil {
 		return ProposalList{}, err
 	}
-	if out.Items = out.Items[after+1:]; q.Limit > 0 && len(out.Items) > q.Limit {
-		out.Items, out.Next = out.Items[:q.Limit], out.Items[q.Limit-1].ID
-	}
+	out.Items, out.Next = page.Items, page.Next
 	return out, nil
 }
 

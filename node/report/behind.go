@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 )
 
 // pageSize is how many cases one page of a list behind a figure holds.
@@ -20,27 +20,22 @@ const pageSize = 25
 // The error is NotFound if there is no list behind it, Invalid or Forbidden.
 func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, code, cursor string) (Behind, error) {
 	out := Behind{Code: code}
-	from, err := startOf(cursor)
-	if err := casework.Faulty(append(month.Check(), casework.Faults(err)...)...); err != nil {
+	if err := casework.Faulty(month.Check()...); err != nil {
 		return out, err
 	}
-	err = svc.cfg.Look(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx casework.Tx) error {
+	err := svc.cfg.Look(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx casework.Tx) error {
 		l, err := svc.listed(ctx, tx, month, code)
 		if err != nil {
 			return err
 		}
-		if out.Total = len(l.things); out.Total == 0 {
-			out.Total = len(l.cases)
+		if len(l.things) == 0 {
+			return svc.cards(tx, by, l, cursor, &out)
 		}
-		from, until := min(from, out.Total), min(from+pageSize, out.Total)
-		if until < out.Total {
-			out.Next = strconv.Itoa(until)
+		page, err := listing.CutSorted(l.things, func(t Thing) string { return t.Kind + t.ID }, cursor, pageSize)
+		if out.Total, out.Next = len(l.things), page.Next; err == nil {
+			out.Things, err = withNames(tx, page.Items)
 		}
-		if len(l.things) > 0 {
-			out.Things, err = withNames(tx, l.things[from:until])
-			return err
-		}
-		return svc.cards(tx, by, l, from, until, &out)
+		return err
 	})
 	if err != nil {
 		return Behind{}, err
@@ -49,8 +44,14 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 }
 
 // cards puts a page of the cases of l into out.
-func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, from, until int, out *Behind) error {
-	for i := from; i < until; i++ {
+func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, cursor string, out *Behind) error {
+	places := make([]int, len(l.cases))
+	for i := range places {
+		places[i] = i
+	}
+	page, err := listing.CutSorted(places, func(i int) string { return string(l.cases[i]) }, cursor, pageSize)
+	out.Total, out.Next = len(places), page.Next
+	for _, i := range page.Items {
 		card, err := svc.card(tx, by, l.cases[i])
 		if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
 			out.Hidden++
@@ -65,18 +66,7 @@ func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, from, until
 		}
 		out.Items = append(out.Items, one)
 	}
-	return nil
-}
-
-func startOf(cursor string) (int, error) {
-	if cursor == "" {
-		return 0, nil
-	}
-	n, err := strconv.Atoi(cursor)
-	if err != nil || n < 0 || n > 10_000_000 {
-		return 0, casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
-	}
-	return n, nil
+	return err
 }
 
 // A list is what lies behind one figure: cases, or other things.

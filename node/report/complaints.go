@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 )
 
@@ -32,10 +33,6 @@ func (svc *Service) Complain(ctx context.Context, by casework.Actor, in NewCompl
 //
 // The error is Invalid or Forbidden.
 func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool, cursor string) (out casework.Page[Complaint], err error) {
-	from, err := startOf(cursor)
-	if err != nil {
-		return out, err
-	}
 	err = svc.cfg.Look(ctx, by, casework.ReadReport, "complaints", func(tx casework.Tx) (err error) {
 		out.Items, err = casework.RowsOf[Complaint](tx, table.Complaints, casework.NodeOwner)
 		return err
@@ -44,14 +41,7 @@ func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool
 		return casework.Page[Complaint]{}, err
 	}
 	out.Items = slices.DeleteFunc(out.Items, func(c Complaint) bool { return open && !c.Answered.IsZero() })
-	slices.Reverse(out.Items)
-	from = min(from, len(out.Items))
-	until := min(from+pageSize, len(out.Items))
-	if until < len(out.Items) {
-		out.Next = strconv.Itoa(until)
-	}
-	out.Items = out.Items[from:until]
-	return out, nil
+	return listing.Cut(out.Items, func(c Complaint) listing.Key { return listing.By.TextDown(c.ID) }, cursor, pageSize)
 }
 
 // Complaint returns one complaint.

@@ -3,8 +3,6 @@ package request
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -84,14 +82,11 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (out Pub
 	var f casework.Checker
 	f.OneOfOrEmpty("state", q.State, States...)
 	err = s.look(ctx, by, new(by.Did(access.AnswerRequests, "public requests")), func(tx casework.Tx) error {
-		places, counts, err := s.matches(tx, by, q)
-		if limit := cmp.Or(q.Limit, 50); len(places) > limit {
-			places, out.Next = places[:limit], places[limit-1]
-		}
-		out.Counts = counts
-		for _, place := range places {
-			_, id, _ := strings.Cut(place, ".")
-			r, err := load(tx, ID(id))
+		cards, counts, err := s.matches(tx, by, q)
+		page, bad := listing.Cut(cards, func(c storedCard) listing.Key { return c.sortKey(q.State) }, q.Cursor, cmp.Or(q.Limit, 50))
+		out.Counts, out.Next = counts, page.Next
+		for _, c := range page.Items {
+			r, err := load(tx, c.ID)
 			if err != nil {
 				return err
 			}
@@ -101,7 +96,7 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (out Pub
 			}
 			out.Items = append(out.Items, one)
 		}
-		return cmp.Or(err, casework.Faulty(f...))
+		return cmp.Or(err, casework.Faulty(f...), bad)
 	})
 	if err != nil {
 		return PublicRequests{}, err
@@ -109,8 +104,8 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (out Pub
 	return out, nil
 }
 
-// matches returns the sorted places of the requests that fit q and lie behind its cursor.
-func (s *Service) matches(tx casework.Tx, by casework.Actor, q Query) (places []string, counts map[string]int, err error) {
+// matches returns the requests that fit q.
+func (s *Service) matches(tx casework.Tx, by casework.Actor, q Query) (fitting []storedCard, counts map[string]int, err error) {
 	cards, err := allCards(tx)
 	counts = map[string]int{}
 	now, codeHash := s.now(), hexDigest(normalizeCode(q.Number))
@@ -126,26 +121,20 @@ func (s *Service) matches(tx casework.Tx, by casework.Actor, q Query) (places []
 		for _, state := range states {
 			counts[state]++
 		}
-		if place := c.place(q.State); place > q.Cursor && (q.State == "" || slices.Contains(states, q.State)) {
-			places = append(places, place)
+		if q.State == "" || slices.Contains(states, q.State) {
+			fitting = append(fitting, c)
 		}
 	}
-	slices.Sort(places)
-	return places, counts, err
+	return fitting, counts, err
 }
 
-// place sorts a list and ends in the ID. What one network sent in bulk stands behind all others.
-func (c storedCard) place(view string) string {
-	rank, at := 0, c.WaitsFrom.UnixMilli()
-	switch {
-	case view == Appointed:
-		at = c.Appointment.in(time.UTC).UnixMilli()
-	case !c.Answered.IsZero():
-		rank, at = 2, math.MaxInt64-c.Answered.UnixMilli()
-	case c.Crowded && c.From == "":
-		rank = 1
+// sortKey puts what one network sent in bulk behind all others that wait.
+func (c storedCard) sortKey(view string) listing.Key {
+	key := listing.By.First(c.Answered.IsZero()).Newest(c.Answered).First(!c.Crowded || c.From != "").Oldest(c.WaitsFrom)
+	if view == Appointed {
+		key = listing.By.Oldest(c.Appointment.in(time.UTC))
 	}
-	return fmt.Sprintf("%d%016x.%s", rank, at, c.ID)
+	return key.Text(string(c.ID))
 }
 
 // Table returns the whole list without anything that an asker typed.

@@ -15,6 +15,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -47,9 +48,6 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 	if limit < 1 || limit > usualPage {
 		return page, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 200"})
 	}
-	if len(q.Cursor) > 0 && len(q.Cursor) != cursorSize {
-		return page, errBadCursor
-	}
 	if err := x.Refresh(ctx); err != nil {
 		return page, err
 	}
@@ -66,19 +64,16 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 			list = slices.DeleteFunc(list, func(f candidate) bool { return sectionOf(f.Errand, by, now) != q.Section })
 		}
 		sortByPlace(list)
-		from, _ := slices.BinarySearchFunc(list, q.Cursor, func(f candidate, at string) int {
-			if f.at <= at {
-				return -1
-			}
-			return 1
-		})
-		list = list[from:]
-		if len(list) > limit {
-			page.More, page.Next = len(list)-limit, list[limit-1].at
-			list = list[:limit]
+		cut, err := listing.Cut(list, candidate.sortKey, q.Cursor, limit)
+		if err != nil {
+			return err
 		}
-		private = slices.ContainsFunc(list, candidate.isPrivate)
-		page.Items, err = x.withPersons(tx, by, list)
+		if page.Next = cut.Next; cut.Next != "" {
+			last := cut.Items[len(cut.Items)-1].at
+			page.More = len(list) - slices.IndexFunc(list, func(f candidate) bool { return f.at > last })
+		}
+		private = slices.ContainsFunc(cut.Items, candidate.isPrivate)
+		page.Items, err = x.withPersons(tx, by, cut.Items)
 		return err
 	})
 	if err == nil && private {
@@ -91,7 +86,7 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 	return page, nil
 }
 
-var errBadCursor = casework.Faulty(casework.Fault{Field: "cursor", Words: "is not one that a page before gave"})
+func (f candidate) sortKey() listing.Key { return listing.By.Text(f.at) }
 
 func sortByPlace(list []candidate) {
 	for i, f := range list {
@@ -371,11 +366,7 @@ func (x *Index) task(d care.Due) Wait {
 	return Wait{Errand: e, For: For{May: casework.ReadCase}}
 }
 
-// cursorSize is the length of a place in the list.
-const cursorSize = 1 + 16 + 16 + 16
-
-// place is where f stands in the list, and the cursor of what comes after. It names
-// nobody.
+// place is where f stands in the list. It names nobody.
 func (f candidate) place() string {
 	h := fnv.New64a()
 	_, _ = fmt.Fprint(h, f.Kind, "\x00", f.on.id, "\x00", f.Handoff, "\x00", f.Path, "\x00", f.Words)

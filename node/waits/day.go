@@ -121,7 +121,7 @@ func (x *Index) sections(tx casework.Tx, by casework.Actor, list []candidate) ([
 		}
 		s := DaySection{Name: name, Count: len(group), Items: items}
 		if n < len(group) {
-			s.Next = group[n-1].at
+			s.Next = group[n-1].sortKey().Cursor()
 		}
 		out = append(out, s)
 	}

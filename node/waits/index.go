@@ -74,6 +74,8 @@ type entry struct {
 	at     row
 	isCase bool // it is the row of a case itself
 
+	followsCase bool // it is kept while nothing waits, to be read again with its case
+
 	unclassed bool    // see isUnclassed
 	on        subject // the case it is about
 	waits     []Wait
@@ -168,39 +170,6 @@ var caseTables = map[table.Name]bool{
 	table.CaseHandoffs: true,
 	table.Prepared:     true,
 	table.Outsides:     true,
-}
-
-// standaloneTables are the tables in which each row can wait by itself. The value is true if the rows belong
-// to the balai, false if they belong to a case.
-var standaloneTables = map[table.Name]bool{
-	table.Partners:             true,
-	table.PartnerReferralCards: true,
-
-	table.Handoffs:       true,
-	table.LetterCards:    true,
-	table.OpenTickets:    true,
-	table.HeardInquiries: true,
-	table.InquiryIndex:   true,
-	table.SiteChecks:     true,
-	table.Settings:       true,
-	table.Provisions:     false,
-	table.WorkOrders:     false,
-	table.Complaints:     true,
-	table.RequestCards:   true,
-	table.Imports:        true,
-	table.Proposals:      true,
-	table.Nominees:       false,
-	table.Erasures:       true,
-	table.Incidents:      true,
-	table.Trips:          true,
-	table.Seconds:        true,
-	table.Notices:        true,
-	table.Users:          true,
-	table.Prepared:       false,
-	table.Outsides:       false,
-	table.Requests:       false,
-	table.BreakGlass:     false,
-	table.Drafts:         false,
 }
 
 // Wrote says that a row was written or removed.

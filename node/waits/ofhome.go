@@ -18,10 +18,9 @@ const (
 	ManyRequests     = "home many" // Words holds their number
 )
 
-func (r *reader) ofPublicRequest(t *entry, decode func(any) error) ([]Wait, error) {
-	var q request.Card
-	if err := decode(&q); err != nil || !q.Answered.IsZero() {
-		return nil, err
+func (r *reader) ofPublicRequest(t *entry, q request.Card) ([]Wait, error) {
+	if !q.Answered.IsZero() {
+		return nil, nil
 	}
 	c, err := r.about(t, q.Case)
 	return ofPublicRequest(q, c, r.staff), err

@@ -31,18 +31,14 @@ func (r *reader) ofProposal(t *entry, b programme.Batch) ([]Wait, error) {
 	return []Wait{{Errand: e, For: who}}, nil
 }
 
-// ofNomination returns an entry even after the answer. That answer is a record of the case, and the
+// ofNomination follows the case even after the answer. That answer is a record of the case, and the
 // person waits again if somebody corrects it or undoes its import.
-func (r *reader) ofNomination(decode func(any) error) (*entry, error) {
-	var n programme.Nomination
-	if err := decode(&n); err != nil {
-		return nil, err
-	}
-	t := &entry{}
+func (r *reader) ofNomination(t *entry, n programme.Nomination) ([]Wait, error) {
 	c, err := r.about(t, n.Case)
 	if err != nil || c == nil {
 		return nil, err
 	}
+	t.followsCase = true
 	state, _, err := n.Standing(r.tx)
 	e := Errand{Case: c.ID, Number: c.Number, Words: programme.Title(n.Programme), Path: "/usulan/" + n.Proposal, Since: n.At}
 	switch {
@@ -52,8 +48,8 @@ func (r *reader) ofNomination(decode func(any) error) (*entry, error) {
 	case state == programme.LeftOut:
 		e.Kind = ProposalLeftOut
 	}
-	if e.Kind != "" {
-		t.waits = []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(casework.ReadCase, c.Lead, n.By), From: e.Due}}
+	if e.Kind == "" {
+		return nil, err
 	}
-	return t, err
+	return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(casework.ReadCase, c.Lead, n.By), From: e.Due}}, err
 }

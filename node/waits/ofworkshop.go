@@ -48,20 +48,6 @@ func (r *reader) endOfDay(d casework.Day) time.Time {
 }
 
 // ofWorkshopRow reads a row of one of the tables of this file.
-func (r *reader) ofWorkshopRow(t *entry, at row, decode func(any) error) ([]Wait, error) {
-	switch at.table {
-	case table.Provisions:
-		return decodeWaits(decode, func(p care.Record[care.Provision]) ([]Wait, error) { return r.ofProvision(t, p) })
-	case table.Settings:
-		if at != profileRow {
-			return nil, nil
-		}
-		return decodeWaits(decode, r.ofUncheckedSites)
-	case table.WorkOrders:
-		return decodeWaits(decode, r.ofWorkOrder)
-	}
-	return decodeWaits(decode, withoutError(r.ofSiteCheck))
-}
 
 func (r *reader) ofSiteCheck(c directory.SiteCheck) []Wait {
 	e := Errand{Kind: SiteToCheck, Words: c.Site, Path: "/direktori/lokasi", Due: r.endOfDay(c.Due())}

@@ -6,24 +6,14 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
-	"serasi/node/counter"
-	"serasi/node/district"
-	"serasi/node/exchange"
-	"serasi/node/letter"
-	"serasi/node/outreach"
-	"serasi/node/programme"
-	"serasi/node/report"
 )
 
 // reader reads the rows of one view.
@@ -66,13 +56,13 @@ func (x *Index) readAll(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		for table, ofNode := range standaloneTables {
+		for table, how := range standaloneTables {
 			each := func(owner, id string, decode func(any) error) (bool, error) {
 				r := row{table, owner, id}
 				t, err := read.ofRow(r, decode)
 				return true, keep(r, t, err)
 			}
-			if ofNode {
+			if !how.underCases {
 				err = tx.Each(table, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) { return each(casework.NodeOwner, id, decode) })
 			} else {
 				err = tx.All(table, each)
@@ -353,112 +343,6 @@ func (r *reader) about(t *entry, id casework.CaseID) (*casework.Case, error) {
 	}
 	t.on = subjectOf(c)
 	return &c, err
-}
-
-// decodeWaits decodes a row and says what waits because of it.
-func decodeWaits[T any](decode func(any) error, of func(T) ([]Wait, error)) ([]Wait, error) {
-	var v T
-	if err := decode(&v); err != nil {
-		return nil, err
-	}
-	return of(v)
-}
-
-// withoutError adapts a function that needs nothing but its row.
-func withoutError[T any](of func(T) []Wait) func(T) ([]Wait, error) {
-	return func(v T) ([]Wait, error) { return of(v), nil }
-}
-
-// ofRow reads a row of a table that waits for itself; nil if nothing does.
-func (r *reader) ofRow(at row, decode func(any) error) (*entry, error) {
-	t, err := &entry{}, error(nil)
-	switch at.table {
-	case table.Handoffs:
-		t.waits, err = decodeWaits(decode, func(h notedHandoff) ([]Wait, error) { return r.ofNotedHandoff(t, h) })
-	case table.Prepared:
-		t.waits, err = decodeWaits(decode, func(p referral.Prepared) ([]Wait, error) {
-			c, err := r.about(t, p.Case)
-			if c == nil && err == nil && p.What.Handoff != "" {
-				err = r.applyHandoffSecrecy(t, p.What.Handoff)
-			}
-			return ofPrepared(p, c, r.staff), err
-		})
-	case table.LetterCards:
-		t.waits, err = decodeWaits(decode, func(l letter.Card) ([]Wait, error) {
-			c, err := r.about(t, l.Case)
-			if c == nil && err == nil && l.Handoff != "" {
-				err = r.applyHandoffSecrecy(t, l.Handoff)
-			}
-			if c != nil && err == nil && l.Handoff != "" && l.State.Final() {
-				var o referral.Outside
-				_, err := r.tx.Get(table.Outsides, string(c.ID), string(l.Handoff), &o)
-				return ofLateLetter(l, o, *c, r.staff), err
-			}
-			return ofLetter(l, r.cfg.Balai, c, r.staff), err
-		})
-	case table.Outsides:
-		t.waits, err = decodeWaits(decode, func(o referral.Outside) ([]Wait, error) {
-			c, err := r.about(t, o.Case)
-			return ofOutside(o, c, r.cfg.Zone, r.staff), err
-		})
-	case table.PartnerReferralCards:
-		t.waits, err = decodeWaits(decode, func(k district.Card) ([]Wait, error) { return r.ofInbound(t, k) })
-	case table.Partners:
-		t.waits, err = decodeWaits(decode, withoutError(r.ofPartner))
-	case table.InquiryIndex:
-		t.waits, err = decodeWaits(decode, func(q Echo) ([]Wait, error) {
-			c, err := r.about(t, q.Case)
-			return ofEcho(q, c, r.staff), err
-		})
-	case table.Drafts:
-		if at.owner == casework.NodeOwner && strings.Contains(at.id, " "+caseload.UnfiledVisit) {
-			t.waits, err = decodeWaits(decode, withoutError(r.ofUnfiledVisit))
-			break
-		}
-		if by, form, _ := strings.Cut(at.id, " "); at.owner == casework.NodeOwner || by == "" || strings.HasPrefix(form, "_") {
-			return nil, nil
-		}
-		t.waits, err = decodeWaits(decode, func(d caseload.Draft) ([]Wait, error) {
-			c, err := r.about(t, casework.CaseID(at.owner))
-			return ofDraft(d, c), err
-		})
-	case table.OpenTickets:
-		t.waits, err = decodeWaits(decode, func(k counter.Ticket) ([]Wait, error) { return ofTicket(k, r.staff), nil })
-	case table.Provisions, table.WorkOrders, table.SiteChecks, table.Settings:
-		t.waits, err = r.ofWorkshopRow(t, at, decode)
-	case table.HeardInquiries:
-		t.waits, err = decodeWaits(decode, withoutError(ofHeard))
-	case table.Complaints:
-		t.waits, err = decodeWaits(decode, func(c report.Complaint) ([]Wait, error) { return ofComplaint(c, r.staff), nil })
-	case table.Proposals:
-		t.waits, err = decodeWaits(decode, func(b programme.Batch) ([]Wait, error) { return r.ofProposal(t, b) })
-	case table.Nominees:
-		return r.ofNomination(decode)
-	case table.RequestCards:
-		t.waits, err = r.ofPublicRequest(t, decode)
-	case table.Imports:
-		t.waits, err = decodeWaits(decode, func(u exchange.Upload) ([]Wait, error) { return ofUpload(u, r.staff), nil })
-	case table.BreakGlass:
-		t.waits, err = decodeWaits(decode, withoutError(ofGlass))
-	case table.Requests:
-		t.waits, err = decodeWaits(decode, func(q access.SubjectRequest) ([]Wait, error) { return ofRequest(q, r.staff), nil })
-	case table.Erasures:
-		t.waits, err = decodeWaits(decode, withoutError(ofErasure))
-	case table.Incidents:
-		t.waits, err = decodeWaits(decode, func(b access.Breach) ([]Wait, error) { return ofBreach(b, r.staff), nil })
-	case table.Trips:
-		t.waits, err = decodeWaits(decode, func(x outreach.Trip) ([]Wait, error) { return ofTrip(x, r.cfg.Zone, r.staff), nil })
-	case table.Seconds:
-		t.waits, err = decodeWaits(decode, func(s access.Second) ([]Wait, error) { return ofSecond(s, r.staff), nil })
-	case table.Users:
-		t.waits, err = decodeWaits(decode, withoutError(ofAccount))
-	case table.Notices:
-		t.waits, err = decodeWaits(decode, func(n access.Notice) ([]Wait, error) { return ofNotice(n, r.staff), nil })
-	}
-	if err != nil || len(t.waits)+len(t.news) == 0 {
-		return nil, err
-	}
-	return t, nil
 }
 
 func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {

@@ -4,13 +4,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"math"
 	"slices"
+	"sort"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
 )
 
 // A WorklistQuery asks for a page of the open cases.
@@ -77,7 +78,10 @@ type listPlace struct {
 	id      casework.CaseID
 }
 
-const listCursor = "%d.%d.%d.%d.%s"
+// sortKey has the order of compare, which is quicker.
+func (p listPlace) sortKey() listing.Key {
+	return listing.By.Least(int64(p.rank)).Least(p.next.due).Least(p.next.at).Least(-p.changed).Text(string(p.id))
+}
 
 func (p listPlace) compare(q listPlace) int {
 	if n := cmp.Or(cmp.Compare(p.rank, q.rank), p.next.compare(q.next), cmp.Compare(q.changed, p.changed)); n != 0 {
@@ -99,12 +103,9 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 	if chosen < 0 {
 		return Worklist{}, casework.Faulty(casework.Fault{Field: "filter", Words: "is not one that a page before gave"})
 	}
-	after := listPlace{rank: -1}
-	if q.Cursor != "" {
-		_, err := fmt.Sscanf(q.Cursor, listCursor, &after.rank, &after.next.due, &after.next.at, &after.changed, &after.id)
-		if err != nil {
-			return Worklist{}, errBadCursor
-		}
+	after, err := listing.KeyIn(q.Cursor)
+	if err != nil {
+		return Worklist{}, err
 	}
 	if err := x.Refresh(ctx); err != nil {
 		return Worklist{}, err
@@ -119,7 +120,7 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 		if !caseFilters[chosen].passes(s) {
 			return
 		}
-		before := order.countUpTo(after)
+		before := sort.Search(len(order.cases), func(i int) bool { return after == listing.By || order.place(order.cases[i]).sortKey() > after })
 		list.Before += before
 		for _, t := range order.cases[before:] {
 			at := order.place(t)
@@ -131,8 +132,7 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 		}
 	})
 	if list.Total = list.Filters[chosen].Count; list.Before+len(page) < list.Total {
-		last := page[len(page)-1]
-		list.Next = fmt.Sprintf(listCursor, last.rank, last.next.due, last.next.at, last.changed, last.id)
+		list.Next = page[len(page)-1].sortKey().Cursor()
 	}
 	ids := make([]casework.CaseID, len(page))
 	for i, at := range page {

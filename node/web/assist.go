@@ -112,7 +112,7 @@ func (v *visit) assistedPage() error {
 	if v.wantsTable() {
 		return v.takeAway(caseload.AssistedTable(people, v.display.Lang), nil)
 	}
-	page, next := pageAt(people, v.query("dari"))
+	page, next := pageOf(v, people, func(p caseload.Assisted) string { return string(p.Case) })
 	return v.show(ui.PageProps{Title: v.t("assist.nav")}, assistedBody(v, chips, page, next))
 }
 
@@ -227,7 +227,7 @@ func (v *visit) showDispatches(f *ui.Form) error {
 		{Href: dispatchPath, Label: v.t("dispatch.waiting"), Count: len(waiting), Current: !sent},
 		{Href: dispatchPath + "?saring=terkirim", Label: v.t("dispatch.sent"), Count: len(all) - len(waiting), Current: sent},
 	}
-	page, next := pageAt(dispatchesThat(all, sent), v.query("dari"))
+	page, next := pageOf(v, dispatchesThat(all, sent), func(d letter.Dispatch) string { return string(d.ID) })
 	return v.show(ui.PageProps{Title: v.t("dispatch.title")}, dispatchBody(v, chips, page, next))
 }
 

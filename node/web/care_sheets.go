@@ -196,7 +196,7 @@ func (v *visit) recordsPage(k careSheet) error {
 		return v.showHousehold(k, file)
 	}
 	all := k.rows(file.Care)
-	page, next := pageAfter(all, v.query("dari"), func(r careRow) string { return string(r.id) })
+	page, next := pageOf(v, all, func(r careRow) string { return string(r.id) })
 	return v.show(ui.PageProps{Title: v.t("care." + k.name), OwnHead: true}, recordsBody(v, k, file, page, v.pageURL(next)))
 }
 

@@ -226,7 +226,7 @@ func (v *visit) showGrants(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	page, next := pageAfter(grants, v.query("dari"), func(g access.Grant) string { return g.ID })
+	page, next := pageOf(v, grants, func(g access.Grant) string { return g.ID })
 	return v.show(ui.PageProps{Title: v.t("grant.title"), Form: f}, grantsBody(v, f, page, next, names, v.colleagueOptions(list)))
 }
 
@@ -255,7 +255,7 @@ func (v *visit) noticesPage() error {
 	if err != nil {
 		return err
 	}
-	page, next := pageAfter(all, v.query("dari"), func(n access.Notice) string { return n.ID })
+	page, next := pageOf(v, all, func(n access.Notice) string { return n.ID })
 	return v.show(ui.PageProps{Title: v.t("notice.title")}, noticesBody(v, page, next))
 }
 

@@ -49,7 +49,7 @@ func (v *visit) institutionsPage() error {
 	if v.wantsTable() {
 		return v.takeAway(institutionTable(shown, v.display.Lang), nil)
 	}
-	page, next := pageAt(shown, v.query("dari"))
+	page, next := pageOf(v, shown, func(i sharedInstitution) string { return string(i.balai.Profile.Code) + i.Name })
 	props := ui.PageProps{Title: v.t("institutions.title"), Head: v.t("institutions.heading"), Lead: v.t("institutions.about")}
 	return v.show(props, institutionsBody(v, chips, page, next))
 }

@@ -16,7 +16,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func membersAside(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -98,7 +97,6 @@ func membersAside(v *visit, f caseFile) templ.Component {
 	})
 }
 
-//go:noinline
 func relativesAside(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -170,7 +168,6 @@ func relativesAside(v *visit, f caseFile) templ.Component {
 	})
 }
 
-//go:noinline
 func relativesBody(v *visit, f caseFile, form *ui.Form, found []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -189,7 +186,7 @@ func relativesBody(v *visit, f caseFile, form *ui.Form, found []ui.Option) templ
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		shown, chips := narrowFamily(v, f.Relatives, func(r caseload.Relative) casework.Day { return r.Until })
-		page, next := pageAt(shown, v.query("dari"))
+		page, next := pageOf(v, shown, func(r caseload.Relative) string { return string(r.Other) })
 		templ_7745c5c3_Err = ui.Back("/kasus/"+string(f.Case.ID), v.t("family.back")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -399,7 +396,6 @@ func relativesBody(v *visit, f caseFile, form *ui.Form, found []ui.Option) templ
 	})
 }
 
-//go:noinline
 func householdBody(v *visit, k careSheet, file care.File, rows []careRow, chips []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -417,7 +413,7 @@ func householdBody(v *visit, k careSheet, file care.File, rows []careRow, chips 
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		page, next := pageAt(rows, v.query("dari"))
+		page, next := pageOf(v, rows, func(r careRow) string { return string(r.id) })
 		templ_7745c5c3_Var17 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)

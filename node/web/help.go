@@ -2,7 +2,6 @@ package web
 
 import (
 	"slices"
-	"strconv"
 
 	"serasi/node/casework"
 	"serasi/node/letter"
@@ -24,15 +23,8 @@ func (v *visit) helpPage() error {
 func (v *visit) wordsPage() error {
 	all := slices.Clone(casework.Glossary())
 	slices.SortStableFunc(all, func(a, b casework.Term) int { return min(len(b.Sense.ID), 1) - min(len(a.Sense.ID), 1) })
-	from, err := strconv.Atoi(v.query("dari"))
-	if err != nil || from < 0 || from > len(all) {
-		from = 0
-	}
-	to, next := from+2*perPage, ""
-	if to < len(all) {
-		next = v.pageURL(strconv.Itoa(to))
-	}
-	return v.show(ui.PageProps{Title: v.t("help.words")}, wordsBody(v, all[from:min(to, len(all))], next))
+	page, next := longPageOf(v, all, func(t casework.Term) string { return t.ID }, 2*perPage)
+	return v.show(ui.PageProps{Title: v.t("help.words")}, wordsBody(v, page, v.pageURL(next)))
 }
 
 // lawsPage is every rule the work rests on, those that were replaced too.

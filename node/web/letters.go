@@ -288,16 +288,8 @@ func (v *visit) letterRegisterPage() error {
 		return err
 	}
 	slices.Reverse(list)
-	from := v.query("dari")
-	if at := slices.IndexFunc(list, func(e letter.RegisterEntry) bool { return e.Row == from }); at > 0 {
-		list = list[at:]
-	}
-	next := ""
-	if len(list) > perPage {
-		next = v.pageURL(list[perPage].Row)
-		list = list[:perPage]
-	}
-	return v.show(ui.PageProps{Title: v.t("letter.register"), Form: f}, letterRegisterBody(v, f, list, next))
+	page, next := pageOf(v, list, func(e letter.RegisterEntry) string { return e.Row })
+	return v.show(ui.PageProps{Title: v.t("letter.register"), Form: f}, letterRegisterBody(v, f, page, v.pageURL(next)))
 }
 
 func (v *visit) letterRegisterCSV() error {

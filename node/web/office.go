@@ -36,7 +36,7 @@ func (v *visit) staffPage() error {
 	if err != nil {
 		return err
 	}
-	page, next := pageAt(all, v.query("dari"))
+	page, next := pageOf(v, all, func(s report.Staff) string { return s.ID })
 	return v.show(ui.PageProps{Title: v.t("staff.title"), OwnHead: true}, staffBody(v, page, next))
 }
 

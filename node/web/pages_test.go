@@ -273,7 +273,7 @@ func TestNewsStream(t *testing.T) {
 
 func TestHelp(t *testing.T) {
 	w := newWorld(t)
-	if a := w.get("/bantuan/istilah?dari=50"); !a.has(`rel="next"`) || a.StatusCode != http.StatusOK {
+	if a := w.next(w.get("/bantuan/istilah")); !a.has(`rel="next"`) || a.StatusCode != http.StatusOK {
 		t.Error("no further words")
 	}
 	if a := w.get("/bantuan/istilah?dari=-3"); a.StatusCode != http.StatusOK {

@@ -2,34 +2,25 @@ package web
 
 import (
 	"net/url"
-	"slices"
-	"strconv"
 
+	"serasi/node/casework/listing"
 	"serasi/node/web/ui"
 )
 
 // perPage is how many rows a page of a list has.
 const perPage = 25
 
-// pageAfter cuts a list into pages: those after the one with a mark.
-func pageAfter[T any](all []T, after string, mark func(T) string) (page []T, next string) {
-	if i := slices.IndexFunc(all, func(x T) bool { return mark(x) == after }); after != "" && i >= 0 {
-		all = all[i+1:]
-	}
-	if len(all) > perPage {
-		return all[:perPage], mark(all[perPage-1])
-	}
-	return all, ""
+// pageOf returns the visitor's page of a list that a room gave whole and in order.
+func pageOf[T any](v *visit, all []T, id func(T) string) (rows []T, next string) {
+	return longPageOf(v, all, id, perPage)
 }
 
-// pageAt returns the page of a list that begins at an offset, and the offset of the next.
-func pageAt[T any](all []T, offset string) (page []T, next string) {
-	from, _ := strconv.Atoi(offset)
-	from = min(max(from, 0), len(all))
-	if from+perPage < len(all) {
-		return all[from : from+perPage], strconv.Itoa(from + perPage)
+func longPageOf[T any](v *visit, all []T, id func(T) string, length int) (rows []T, next string) {
+	page, err := listing.CutSorted(all, id, v.query("dari"), length)
+	if err != nil { // an old bookmark leads to the top
+		page, _ = listing.CutSorted(all, id, "", length)
 	}
-	return all[from:], ""
+	return page.Items, page.Next
 }
 
 // filterForm is the filter of a list, with these fields taken from the address.

@@ -54,7 +54,7 @@ func (v *visit) partnersPage() error {
 	if err != nil {
 		return err
 	}
-	page, next := pageAt(all, v.query("dari"))
+	page, next := pageOf(v, all, func(p partner.Partner) string { return string(p.Code) })
 	return v.show(ui.PageProps{Title: v.t("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), next))
 }
 

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"encoding/csv"
 	"net/http"
 	"strconv"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/web/ui"
 )
 
@@ -270,7 +270,7 @@ func (v *visit) showIncident(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	page, next := pageAfter(affected, v.query("dari"), func(a access.Affected) string { return string(a.Case) })
+	page, next := pageOf(v, affected, func(a access.Affected) string { return string(a.Case) })
 	if !f.Bad() {
 		f.Set("measures", i.Measures)
 	}
@@ -306,18 +306,11 @@ func (v *visit) affectedList() error {
 	h.Set("Content-Type", "text/csv; charset=utf-8")
 	h.Set("Content-Disposition", `attachment; filename="terdampak.csv"`)
 	v.w.WriteHeader(http.StatusOK)
-	if _, err := v.w.Write([]byte("\uFEFF")); err != nil { // spreadsheets take it for UTF-8 then
-		return nil // the reader has gone
-	}
-	out := csv.NewWriter(v.w)
-	out.Comma = ';'
-	_ = out.Write([]string{v.t("incident.number"), v.t("incident.name"), v.t("user.unit"), v.t("incident.times"), v.t("incident.first"), v.t("incident.last")})
+	rows := [][]listing.Cell{listing.Texts(v.t("incident.number"), v.t("incident.name"), v.t("user.unit"), v.t("incident.times"), v.t("incident.first"), v.t("incident.last"))}
 	for _, a := range affected {
-		_ = out.Write([]string{
-			casework.SpreadsheetSafe(a.Number), casework.SpreadsheetSafe(a.Name), casework.SpreadsheetSafe(a.Unit), strconv.Itoa(a.Times), v.csvTime(a.First), v.csvTime(a.Last),
-		})
+		rows = append(rows, listing.Texts(a.Number, a.Name, a.Unit, strconv.Itoa(a.Times), v.csvTime(a.First), v.csvTime(a.Last)))
 	}
-	out.Flush()
+	_ = listing.WriteCSV(v.w, ';', rows) // the reader has gone
 	return nil
 }
 

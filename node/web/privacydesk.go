@@ -172,6 +172,6 @@ func (v *visit) privacyPage() error {
 	}
 	slices.SortStableFunc(d.open, func(a, b privacyMatter) int { return a.deadline().Compare(b.deadline()) })
 	slices.SortStableFunc(d.done, func(a, b privacyMatter) int { return b.began.Compare(a.began) })
-	d.done, d.next = pageAfter(d.done, v.query("dari"), func(m privacyMatter) string { return path.Base(m.href) })
+	d.done, d.next = pageOf(v, d.done, func(m privacyMatter) string { return path.Base(m.href) })
 	return v.show(ui.PageProps{Title: v.t("privacy.title"), OwnHead: true}, privacyBody(v, d))
 }

@@ -21,7 +21,7 @@ func (v *visit) secondsPage() error {
 			done = append(done, s)
 		}
 	}
-	done, next := pageAfter(done, v.query("dari"), func(s access.Second) string { return s.ID })
+	done, next := pageOf(v, done, func(s access.Second) string { return s.ID })
 	return v.show(ui.PageProps{Title: v.t("second.title"), Lead: v.t("second.what")}, secondsBody(v, open, done, next))
 }
 

@@ -95,7 +95,7 @@ func (v *visit) usersPage() error {
 			Current: state.query == chosen,
 		})
 	}
-	page, next := pageAfter(shown, v.query("dari"), func(u casework.User) string { return string(u.ID) })
+	page, next := pageOf(v, shown, func(u casework.User) string { return string(u.ID) })
 	return v.show(ui.PageProps{Title: v.t("user.title"), OwnHead: true}, usersBody(v, chips, page, next))
 }
 

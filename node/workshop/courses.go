@@ -152,28 +152,21 @@ func (s *Service) Courses(_ context.Context, by casework.Actor, q Query) (list C
 	return list, err
 }
 
-func (c Course) cursor() string { return string(c.From) + string(c.ID) }
+func (c Course) sortKey() listing.Key { return listing.By.TextDown(string(c.From) + string(c.ID)) }
 
 func (s *Service) courses(tx casework.Tx, q Query) (CourseList, error) {
-	list := CourseList{Counts: map[string]int{}}
+	counts := map[string]int{}
 	all, err := casework.RowsOf[Course](tx, table.Courses, casework.NodeOwner)
-	slices.SortFunc(all, func(a, b Course) int { return cmp.Compare(b.cursor(), a.cursor()) })
-	for _, c := range all {
+	cut, bad := listing.Cut(slices.DeleteFunc(all, func(c Course) bool {
 		phase := c.phase(s.today())
-		list.Counts[phase]++
-		switch wanted := phase == q.Show || q.Show == "" && phase != Over; {
-		case !wanted || q.Cursor != "" && c.cursor() >= q.Cursor:
-		case q.Limit > 0 && len(list.Items) == q.Limit:
-			list.Next = list.Items[q.Limit-1].cursor()
-		default:
-			seats, err := seatsOf(tx, c.ID)
-			if err != nil {
-				return list, err
-			}
-			list.Items = append(list.Items, s.courseView(c, seats))
-		}
-	}
-	return list, err
+		counts[phase]++
+		return phase != q.Show && (q.Show != "" || phase == Over)
+	}), Course.sortKey, q.Cursor, q.Limit)
+	page, unread := listing.Map(cut, func(c Course) (CourseView, error) {
+		seats, err := seatsOf(tx, c.ID)
+		return s.courseView(c, seats), err
+	})
+	return CourseList{Items: page.Items, Next: page.Next, Counts: counts}, cmp.Or(err, bad, unread)
 }
 
 func (s *Service) openCourses(tx casework.Tx) (open []directory.OpenCourse, err error) {

@@ -129,7 +129,9 @@ func (j job) filters(promises Promises, today casework.Day) []string {
 	return append(all, Awaited, j.Data.Device())
 }
 
-func (j job) cursor() string { return string(j.Data.DayOf(care.Asked)) + string(j.ID) }
+func (j job) sortKey() listing.Key {
+	return listing.By.Text(string(j.Data.DayOf(care.Asked))).Text(string(j.ID))
+}
 
 // List returns the devices of all cases that are not secret to by, and those ordered here.
 func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (DeviceList, error) {
@@ -151,23 +153,15 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (DeviceL
 		var shown []job
 		for _, j := range jobs {
 			for _, filter := range j.filters(promises, s.today()) {
-				if list.Counts[filter]++; filter == q.Show && j.cursor() > q.Cursor {
+				if list.Counts[filter]++; filter == q.Show {
 					shown = append(shown, j)
 				}
 			}
 		}
-		slices.SortFunc(shown, func(a, b job) int { return cmp.Compare(a.cursor(), b.cursor()) })
-		if q.Limit > 0 && len(shown) > q.Limit {
-			shown, list.Next = shown[:q.Limit], shown[q.Limit-1].cursor()
-		}
-		for _, j := range shown {
-			d, err := s.device(tx, by, j, promises)
-			if err != nil {
-				return err
-			}
-			list.Items = append(list.Items, d)
-		}
-		return nil
+		cut, bad := listing.Cut(shown, job.sortKey, q.Cursor, q.Limit)
+		page, err := listing.Map(cut, func(j job) (Device, error) { return s.device(tx, by, j, promises) })
+		list.Items, list.Next = page.Items, page.Next
+		return cmp.Or(bad, err)
 	})
 	return list, err
 }

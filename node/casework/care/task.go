@@ -5,10 +5,10 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 )
 
 // The kinds of what must be done by a day. The node derives all but the first from the file of the
@@ -315,12 +315,14 @@ func (b *dueCollector) served() bool {
 	return len(b.d.Care.Discharges) > 0 || PlanOf(b.d.Care.Plans).Current != nil
 }
 
-// SortDues puts what is late before what is not, then sorts by day, urgency and time of day.
+// SortKey orders by day, urgency and time of day.
+func (d Due) SortKey() listing.Key {
+	return listing.By.Text(string(d.Due)).Least(int64(d.Urgency.Rank())).Text(d.At).Text(d.Number).Text(string(d.ID)).Text(string(d.Case))
+}
+
+// SortDues sorts by SortKey, which puts what is late before what is not.
 func SortDues(list []Due) {
-	slices.SortFunc(list, func(a, b Due) int {
-		return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Urgency.Rank(), b.Urgency.Rank()),
-			strings.Compare(a.At, b.At), strings.Compare(a.Number, b.Number), strings.Compare(string(a.ID), string(b.ID)))
-	})
+	slices.SortFunc(list, func(a, b Due) int { return cmp.Compare(a.SortKey(), b.SortKey()) })
 }
 
 // Whose tasks a list shows.

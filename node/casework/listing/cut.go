@@ -1,0 +1,102 @@
+package listing
+
+import (
+	"cmp"
+	"hash/fnv"
+	"slices"
+
+	"serasi/node/casework"
+)
+
+// Limit returns the length of a page for which somebody asked: 1 to 100, and 50 for 0. The error is Invalid.
+func Limit(asked int) (int, error) {
+	if asked < 0 || asked > 100 {
+		return 0, casework.Faulty(casework.Fault{Field: "limit", Words: "must be 1 to 100"})
+	}
+	return cmp.Or(asked, 50), nil
+}
+
+// Cut returns the page of all that follows a cursor, in the order of the keys. A limit of 0 takes
+// the whole rest. The cursor is the key of the last row given, so rows may come and go between two
+// pages, that row too, and no other is skipped. The error is ErrCursor.
+func Cut[T any](all []T, key func(T) Key, cursor string, limit int) (casework.Page[T], error) {
+	return CutShown(all, key, cursor, limit, func(T) (bool, error) { return true, nil })
+}
+
+// CutShown is Cut for a list in which it is costly to learn whether the reader may see a row. It
+// asks about no more rows than the page needs, and no cursor tells of a row that is not shown.
+func CutShown[T any](all []T, key func(T) Key, cursor string, limit int, shown func(T) (bool, error)) (casework.Page[T], error) {
+	last, err := KeyIn(cursor)
+	if err != nil {
+		return casework.Page[T]{}, err
+	}
+	type place struct {
+		key Key
+		row int
+	}
+	var rest []place
+	for i, row := range all {
+		if k := key(row); k > last {
+			rest = append(rest, place{k, i})
+		}
+	}
+	slices.SortFunc(rest, func(a, b place) int { return cmp.Or(cmp.Compare(a.key, b.key), a.row-b.row) })
+	page := casework.Page[T]{Items: []T{}}
+	for _, at := range rest {
+		switch ok, err := shown(all[at.row]); {
+		case err != nil:
+			return casework.Page[T]{}, err
+		case !ok:
+		case limit > 0 && len(page.Items) >= limit && at.key != last: // rows of one key stay together, or the second would be lost
+			page.Next = last.Cursor()
+			return page, nil
+		default:
+			page.Items, last = append(page.Items, all[at.row]), at.key
+		}
+	}
+	return page, nil
+}
+
+// Map returns the same page with what f makes of each row.
+func Map[T, U any](page casework.Page[T], f func(T) (U, error)) (_ casework.Page[U], err error) {
+	items := make([]U, len(page.Items))
+	for i, row := range page.Items {
+		if items[i], err = f(row); err != nil {
+			return casework.Page[U]{}, err
+		}
+	}
+	return casework.Page[U]{Items: items, Next: page.Next, Partial: page.Partial}, nil
+}
+
+// CutSorted is Cut for a list that is in its order already, when no cursor may tell of that order:
+// one by names, or with rows that the reader only gets counted. The cursor holds digests of the ids
+// of the two rows between which the page ended. The next page begins at the earlier of those that
+// are still there, or at the top if both are gone. limit is above zero.
+func CutSorted[T any](all []T, id func(T) string, cursor string, limit int) (casework.Page[T], error) {
+	between, err := KeyIn(cursor)
+	if err != nil || between != By && len(between) != 2*len(digest("")) {
+		return casework.Page[T]{}, ErrCursor
+	}
+	marks, seen := make([]Key, len(all)), map[string]int64{}
+	for i, row := range all {
+		name := id(row)
+		seen[name]++ // a row may stand in the list twice
+		marks[i] = digest(By.Text(name).Least(seen[name]))
+	}
+	from := slices.IndexFunc(marks, func(m Key) bool { return m == between[:len(between)/2] || m == between[len(between)/2:] })
+	if from < 0 || marks[from] == between[:len(between)/2] {
+		from++
+	}
+	until := min(from+limit, len(all))
+	page := casework.Page[T]{Items: append([]T{}, all[from:until]...)}
+	if until < len(all) {
+		page.Next = (marks[until-1] + marks[until]).Cursor()
+	}
+	return page, nil
+}
+
+func digest(k Key) Key {
+	h := fnv.New64a()
+	h.Write([]byte(k))
+	return Key(h.Sum(nil))
+}
