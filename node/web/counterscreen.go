@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/a-h/templ"
-
 	"serasi/node/counter"
 	"serasi/node/web/ui"
 )
@@ -29,11 +27,8 @@ func (v *visit) screenPage() error {
 		calls[i] = ui.Call{Number: a.Number, Place: a.Place, Serial: serialOf(a), Sounds: strings.Join(a.Sounds(), " ")}
 	}
 	wall := ui.Wall(calls, v.hourAndMinute(v.now()))
-	if v.practises() {
-		wall = templ.Join(ui.PracticeBanner(), wall)
-	}
 	var page bytes.Buffer
-	if err := ui.WriteWallPage(v.ctx, &page, styleFile, wall); err != nil {
+	if err := ui.WriteWallPage(v.ctx, &page, styleFile, v.practises(), wall); err != nil {
 		return err
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
