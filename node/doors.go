@@ -21,7 +21,14 @@ import (
 
 // doors is what a node keeps of REST and the pages.
 type doors struct {
-	site *web.Site
+	calls    []api.Calls
+	sections []web.Section
+	site     *web.Site
+}
+
+// add gives a room both its doors, before openDoors.
+func (d *doors) add(calls api.Calls, pages web.Section) {
+	d.calls, d.sections = append(d.calls, calls), append(d.sections, pages)
 }
 
 // Routes are the pages that the node serves, at both ports.
@@ -65,7 +72,7 @@ func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
 		Forms:     n.cases.Forms(),
 		Counter:   n.counter,
 		Care:      n.cases.Care(),
-		Outreach:  n.outreach,
+		Rooms:     n.doors.calls,
 		Handoffs:  n.handoffs,
 		Workshop:  n.workshop,
 		Directory: n.directory,
@@ -106,7 +113,7 @@ func (n *Node) pagesDoor(book *once.Book, ops operations) (*web.Site, error) {
 		Forms:       n.cases.Forms(),
 		Counter:     n.counter,
 		Care:        n.cases.Care(),
-		Outreach:    n.outreach,
+		Sections:    n.doors.sections,
 		News:        inboxNews{f.DB, n.waits},
 		Logins:      n.accounts.Sessions(),
 		People:      n.privacy,

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/alert"
+	"serasi/node/api"
 	"serasi/node/backup"
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -30,6 +31,7 @@ import (
 	"serasi/node/store"
 	"serasi/node/trace"
 	"serasi/node/waits"
+	"serasi/node/web/trips"
 	"serasi/node/workshop"
 )
 
@@ -286,6 +288,7 @@ func (n *Node) openOutreach() (err error) {
 		Zone:    f.Zone,
 		NewID:   folder.NewID,
 	})
+	n.doors.add(api.OutreachCalls(n.outreach), trips.Pages(n.outreach))
 	return inRoom("outreach", err)
 }
 

@@ -15,7 +15,6 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/once"
-	"serasi/node/outreach"
 	"serasi/node/partner"
 	"serasi/node/programme"
 	"serasi/node/report"
@@ -25,13 +24,12 @@ import (
 	"serasi/node/workshop"
 )
 
-// Config is what an API needs. All but Log, Clock and MaxBody is required.
+// Config is what an API needs. All but Rooms, Log, Clock and MaxBody is required.
 type Config struct {
 	Cases     *caseload.Cases
 	Forms     *caseload.Forms
 	Counter   *counter.Service
 	Care      *caseload.Care
-	Outreach  *outreach.Service
 	Workshop  *workshop.Service
 	Handoffs  referral.Service
 	Directory *directory.Directory
@@ -56,11 +54,16 @@ type Config struct {
 	Replays   *once.Book   // remembers the writes that name an Idempotency-Key
 	Metrics   http.Handler // Prometheus text
 
+	Rooms []Calls // of the rooms that are not named above
+
 	Version string           // of the program, for the OpenAPI document
 	Log     *slog.Logger     // nil: discard
 	Clock   func() time.Time // nil: time.Now
 	MaxBody int64            // bytes of a JSON body; 0: 1 MiB. Documents have casework.MaxDocument
 }
+
+// Calls are the calls of one room. A function such as OutreachCalls makes them.
+type Calls func(*API)
 
 const defaultMaxBody = 1 << 20
 
@@ -69,7 +72,7 @@ func (c Config) Check() error {
 	return casework.Lacking("api", map[string]bool{
 		"Counter": c.Counter == nil,
 		"Cases":   c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil, "Workshop": c.Workshop == nil,
-		"Outreach": c.Outreach == nil, "Handoffs": c.Handoffs == nil,
+		"Handoffs":  c.Handoffs == nil,
 		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "District": c.District == nil, "Letters": c.Letters == nil,
 		"Imports": c.Imports == nil, "Access": c.Access == nil, "People": c.People == nil, "Logins": c.Logins == nil,
 		"Proposals": c.Proposals == nil,

@@ -8,6 +8,9 @@
 //	r.post("/cases/{id}/stays/move", "moveBed", casework.AddToCase, ifMatch, stayETag).does(
 //		"Another bed from a day on", passIDVersionBody(care.MoveBed))
 //
+// The rows of a new room make a value of type Calls, as in outreach.go, which the node gives to Config and
+// the tests take from rooms_test.go.
+//
 // A new call also needs a request in TestEveryCall. The names of body and result types
 // are published as the names of schemas: see schemas.go before renaming one.
 package api

@@ -127,7 +127,9 @@ func TestEveryCall(t *testing.T) {
 	t.Run("forms", func(t *testing.T) { everyFormCall(w.in(t), do) })
 	t.Run("counter", func(t *testing.T) { everyCounterCall(w.in(t), do) })
 	t.Run("care", func(t *testing.T) { everyCareCall(w.in(t), do) })
-	t.Run("outreach", func(t *testing.T) { everyOutreachCall(w.in(t), do) })
+	for _, room := range w.addedRooms() {
+		t.Run(room.name, func(t *testing.T) { room.everyCall(w.in(t), do) })
+	}
 	t.Run("workshop", func(t *testing.T) { everyWorkshopCall(w.in(t), do) })
 	t.Run("imports", func(t *testing.T) { everyImportCall(w.in(t), do) })
 	t.Run("reports", func(t *testing.T) { everyReportCall(w.in(t), do) })

@@ -32,8 +32,12 @@ func (a *API) familyRoutes() {
 		}))
 }
 
-func (a *API) outreachRoutes() {
-	r, trips := a.chapter("outreach"), a.cfg.Outreach
+// OutreachCalls returns the calls about trips.
+func OutreachCalls(trips *outreach.Service) Calls {
+	return func(a *API) { outreachRoutes(a.chapter("outreach"), trips) }
+}
+
+func outreachRoutes(r chapter, trips *outreach.Service) {
 	tripETag := etag(func(t outreach.Trip) uint64 { return t.Version })
 	tripURL := location(func(t outreach.Trip) string { return "/trips/" + t.ID })
 	r.get("/trips", "listTrips", access.Outreach).does("Outreach trips and lists after a disaster, open ones first",

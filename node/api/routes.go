@@ -16,7 +16,7 @@ import (
 // prefix begins the path of every call of this version.
 const prefix = "/api/v1"
 
-// addRoutes adds every call. Each subject has its rows in a file of its own.
+// addRoutes adds every call. Each subject has its rows in a file of its own. A new room brings Calls instead.
 func (a *API) addRoutes() {
 	a.signInRoutes()
 	a.userRoutes()
@@ -28,7 +28,6 @@ func (a *API) addRoutes() {
 	a.counterRoutes()
 	a.careRoutes()
 	a.familyRoutes()
-	a.outreachRoutes()
 	a.taskRoutes()
 	a.dayRoutes()
 	a.assistRoutes()
@@ -49,6 +48,9 @@ func (a *API) addRoutes() {
 	a.reportRoutes()
 	a.publicRequestRoutes()
 	a.importRoutes()
+	for _, add := range a.cfg.Rooms {
+		add(a)
+	}
 }
 
 // A route is one call of the API.

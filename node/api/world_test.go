@@ -134,7 +134,6 @@ func newWorld(t testing.TB) *world {
 	w.conf.People, w.conf.Logins, w.conf.Privacy = w.newPrivacy()
 	w.conf.Training = w.newTraining()
 	w.conf.Care = w.cases.Care()
-	w.conf.Outreach = w.newOutreach()
 	w.conf.Workshop = w.newWorkshop()
 	w.conf.Forms = w.cases.Forms()
 	w.conf.Reports = newReports(t, w.store, w.clock)
@@ -143,6 +142,9 @@ func newWorld(t testing.TB) *world {
 	w.conf.Imports = newImports(t, w)
 	w.conf.Proposals = newProposals(t, w)
 	w.conf.Waits = waits.Over(w.cases)
+	for _, room := range w.addedRooms() {
+		w.conf.Rooms = append(w.conf.Rooms, room.calls())
+	}
 	w.restart()
 	w.populate()
 	return w

@@ -34,6 +34,7 @@ var floors = map[string][]string{
 	"node/membership":         {"node/casework"},
 	"node/once":               {"node/casework"},
 	"node/web":                append([]string{"node/web/ui", "node/web/words"}, forDoors...),
+	"node/web/trips":          pagesOf("node/outreach"),
 	"node/web/ui":             {"node/casework", "node/web/words"},
 	"node/web/words":          {"node/casework", "node/waits"},
 	"node/web/gen":            {},
@@ -106,6 +107,11 @@ var floors = map[string][]string{
 		"node/access", "node/caseload", "node/casework", "node/directory", "node/handoff", "node/letter", "node/search",
 		"node/alert", "node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
+}
+
+// pagesOf is what the pages of one room may import. Of node/access they need the name of their right.
+func pagesOf(room string) []string {
+	return []string{room, "node/casework", "node/access", "node/web", "node/web/ui", "node/web/words"}
 }
 
 // forDoors are the rooms that REST and the pages may import. None of them
@@ -197,6 +203,7 @@ func TestFloorsNoticeFaults(t *testing.T) {
 	tests := map[string]struct{ room, src string }{
 		"an arrow up":             {"replication", `package p; import _ "serasi/node/store"`},
 		"an arrow sideways":       {"node/api", `package p; import _ "serasi/node/store"`},
+		"pages of another room":   {"node/web/trips", `package p; import _ "serasi/node/caseload"`},
 		"a library out":           {"node/api", `package p; import _ "go.etcd.io/bbolt"`},
 		"a part of a library out": {"node/api", `package p; import _ "google.golang.org/grpc/codes"`},
 		"a pure room's dice":      {"replication/ledger", `package p; import _ "crypto/rand"`},
@@ -309,6 +316,9 @@ func importFaults(room, imp string, may []string) (all []string) {
 	}
 	if ours, is := strings.CutPrefix(imp, "serasi/"); is && !slices.Contains(may, ours) && !slices.Contains(may, "*") {
 		all = append(all, fmt.Sprintf("%s must not import %s", room, ours))
+	}
+	if slices.Contains(may, "node/web") && strings.HasPrefix(imp, "github.com/a-h/templ") { // the pages of one room
+		return all
 	}
 	for lib, rooms := range fences {
 		if (imp == lib || strings.HasPrefix(imp, lib+"/")) && !slices.Contains(rooms, room) {

@@ -90,7 +90,7 @@ func (v *visit) personHead(f caseFile) ui.PersonProps {
 	initials := []rune(strings.NewReplacer(".", "", " ", "").Replace(f.Person.Initials()))
 	head := ui.PersonProps{
 		Initials: string(firstItems(initials, 2)),
-		About:    asSentences(about),
+		About:    words.Sentences(about...),
 		Care:     f.Case.Alert,
 		Details:  words.Dotted(f.Case.Number, f.Bed, lead),
 	}
@@ -114,16 +114,6 @@ func excerpt(text string, letters int) string {
 func withCapital(text string) string {
 	_, size := utf8.DecodeRuneInString(text)
 	return strings.ToUpper(text[:size]) + text[size:]
-}
-
-func asSentences(parts []string) string {
-	parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" })
-	for i, part := range parts {
-		if strings.TrimRight(part, ".!?…") == part {
-			parts[i] += "."
-		}
-	}
-	return strings.Join(parts, " ")
 }
 
 // stageLine gives each stage the day on which the case last entered it. A case that ended early

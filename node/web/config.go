@@ -14,7 +14,6 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/letter"
 	"serasi/node/once"
-	"serasi/node/outreach"
 	"serasi/node/partner"
 	"serasi/node/programme"
 	"serasi/node/report"
@@ -30,7 +29,6 @@ type Config struct {
 	Forms     *caseload.Forms
 	Counter   *counter.Service
 	Care      *caseload.Care
-	Outreach  *outreach.Service
 	Workshop  *workshop.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
@@ -44,6 +42,8 @@ type Config struct {
 	Logins    *access.Sessions // lists and ends the sessions of an account
 	Waits     *waits.Index
 	Once      *once.Book // remembers the forms that were sent
+
+	Sections []Section // the pages of the rooms that are not named above
 
 	// These are interfaces because the node builds them from parts that the pages
 	// must not import: metrics, the store and the ledger.
@@ -79,7 +79,6 @@ func (c Config) Check() error {
 		"Forms":       c.Forms == nil,
 		"Counter":     c.Counter == nil,
 		"Care":        c.Care == nil,
-		"Outreach":    c.Outreach == nil,
 		"Workshop":    c.Workshop == nil,
 		"Directory":   c.Directory == nil,
 		"Partners":    c.Partners == nil,

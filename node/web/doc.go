@@ -2,7 +2,8 @@
 // script. The package knows no store and no rule: a page calls a use case, which
 // decides and writes the audit line, and shows the answer.
 //
-// To add a page, with partners.go as the model:
+// The pages of a new room get a package of their own: see Section. To add a page
+// to this one, with partners.go as the model:
 //
 //  1. Add its routes to the routes function of its file; routes.go calls these. Each
 //     names the REST calls that do the same, and its right: see Route.

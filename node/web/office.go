@@ -191,7 +191,7 @@ func thingPath(t report.Thing) string {
 		"agreement": "/mitra/" + id,
 		"staff":     "/pegawai/" + id,
 		"complaint": "/pengaduan/" + id,
-		"trip":      tripPath(id),
+		"trip":      "/penjangkauan/" + id,
 		"breach":    "/privasi/insiden/" + id,
 		"handoff":   "/rujukan/" + id,
 	}

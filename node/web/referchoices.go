@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // mostChoices is how many balai stand on the page before the rest is folded.
@@ -94,7 +95,7 @@ func (v *visit) dropsWarning(c directory.Choice) string {
 // letterGist is the text of the letter for whoever signs it here, or "" if it takes over two lines.
 func letterGist(f *ui.Form) string {
 	const twoLines = 200
-	if gist := asSentences([]string{f.Trim("reason"), f.Trim("wanted")}); len(gist) <= twoLines {
+	if gist := words.Sentences(f.Trim("reason"), f.Trim("wanted")); len(gist) <= twoLines {
 		return gist
 	}
 	return ""

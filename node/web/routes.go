@@ -1,6 +1,6 @@
 package web
 
-// addRoutes adds the pages of every area, a line each.
+// addRoutes adds the pages of every area, a line each. A new room brings a Section instead.
 func (s *Site) addRoutes() {
 	s.signInRoutes()
 	s.displayRoutes()
@@ -17,7 +17,6 @@ func (s *Site) addRoutes() {
 	s.partnerRoutes()
 	s.doubleRoutes()
 	s.familyRoutes()
-	s.outreachRoutes()
 	s.accountRoutes()
 	s.userRoutes()
 	s.caseAccessRoutes()
@@ -35,4 +34,9 @@ func (s *Site) addRoutes() {
 	s.helpRoutes()
 	s.reportRoutes()
 	s.importRoutes()
+	for _, section := range s.cfg.Sections {
+		for _, add := range section.adds {
+			add(s)
+		}
+	}
 }

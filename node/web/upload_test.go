@@ -84,7 +84,7 @@ func TestNoFormLiesOnTheDisk(t *testing.T) {
 var spools = regexp.MustCompile(`\.(ParseMultipartForm|FormFile|FormValue|PostFormValue)\(`)
 
 func TestNobodySpools(t *testing.T) {
-	for _, pattern := range []string{"*.go", "../api/*.go"} {
+	for _, pattern := range []string{"*.go", "*/*.go", "../api/*.go"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) < 20 {
 			t.Fatalf("%d files, %v", len(files), err)

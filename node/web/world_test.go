@@ -24,6 +24,7 @@ import (
 	"serasi/node/once"
 	"serasi/node/waits"
 	"serasi/node/web"
+	"serasi/node/web/trips"
 )
 
 var noon = time.Date(2026, 11, 22, 5, 0, 0, 0, time.UTC)
@@ -53,7 +54,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		Cases:       w.load,
 		Forms:       w.load.Forms(),
 		Care:        w.load.Care(),
-		Outreach:    w.newOutreach(),
+		Sections:    []web.Section{trips.Pages(w.newOutreach())},
 		Workshop:    w.newWorkshop(),
 		Waits:       w.waits,
 		People:      w.people,

@@ -49,7 +49,7 @@ func TestProgramsCanWhatPagesCan(t *testing.T) {
 	}
 	for name := range calls {
 		if _, found := reflect.TypeFor[*client.Client]().MethodByName(strings.ToUpper(name[:1]) + name[1:]); !found && name != "openapi" {
-			t.Errorf("package client lacks %s: add its room to the world of the tests of node/api, and generate", name)
+			t.Errorf("package client lacks %s: add its room to node/api/rooms_test.go, and generate", name)
 		}
 	}
 	if len(pages) < 300 || len(calls) < 300 {

@@ -10,7 +10,10 @@ import (
 
 func TestNoPageNamesAClass(t *testing.T) {
 	look := regexp.MustCompile(`.*\s(class|style)=.*`)
-	for path, template := range readFiles(t, "../*.templ") {
+	for path, template := range readFiles(t, "../*.templ", "../*/*.templ") {
+		if filepath.Base(filepath.Dir(path)) == "ui" {
+			continue
+		}
 		for _, line := range look.FindAllString(template, -1) {
 			t.Errorf("%s has a look of its own; make it a component: %s", path, strings.TrimSpace(line))
 		}

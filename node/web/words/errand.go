@@ -50,6 +50,17 @@ func Reason(ctx context.Context, code string) string {
 	return Lang(ctx).Words(code)
 }
 
+// Sentences joins the parts that are not empty, each as a sentence.
+func Sentences(parts ...string) string {
+	parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" })
+	for i, part := range parts {
+		if strings.TrimRight(part, ".!?…") == part {
+			parts[i] += "."
+		}
+	}
+	return strings.Join(parts, " ")
+}
+
 // Dotted joins the parts that are not empty.
 func Dotted(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " · ")

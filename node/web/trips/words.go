@@ -1,15 +1,18 @@
-package web
+package trips
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/outreach"
+	"serasi/node/web"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-func (v *visit) tripLabel(code string) string { return outreach.Label(code).In(v.display.Lang) }
+func (v *visit) tripLabel(code string) string { return outreach.Label(code).In(v.Lang) }
 
 func (v *visit) tripOptions(codes []string) (options []ui.Option) {
 	for _, code := range codes {
@@ -20,9 +23,9 @@ func (v *visit) tripOptions(codes []string) (options []ui.Option) {
 
 func (v *visit) invitationOptions(t outreach.Trip) (options []ui.Option) {
 	seen := map[casework.BalaiCode]bool{}
-	for _, code := range append(v.cfg.Outreach.OtherBalai(), t.Invited...) {
+	for _, code := range append(v.room.OtherBalai(), t.Invited...) {
 		if !seen[code] {
-			seen[code], options = true, append(options, ui.Option{Value: string(code), Label: balaiWords(code)})
+			seen[code], options = true, append(options, ui.Option{Value: string(code), Label: web.BalaiWords(code)})
 		}
 	}
 	return options
@@ -31,7 +34,7 @@ func (v *visit) invitationOptions(t outreach.Trip) (options []ui.Option) {
 func (v *visit) tripChips(views []string, counts map[string]int) (chips []ui.NavItem) {
 	for _, view := range append([]string{""}, views...) {
 		name := cmp.Or(view, "all")
-		chip := v.filterChip("lihat", view, v.t("trip.view."+name))
+		chip := v.FilterChip("lihat", view, v.T("trip.view."+name))
 		chip.Count = counts[name]
 		chips = append(chips, chip)
 	}
@@ -40,48 +43,49 @@ func (v *visit) tripChips(views []string, counts map[string]int) (chips []ui.Nav
 
 func (v *visit) tripDays(t outreach.Trip) string {
 	if t.LastDay() == t.Day {
-		return v.day(t.Day)
+		return v.Day(t.Day)
 	}
-	return v.day(t.Day) + " " + v.t("front.until", "day", v.day(t.Until))
+	return v.Day(t.Day) + " " + v.T("front.until", "day", v.Day(t.Until))
 }
 
 func (v *visit) tripLine(t outreach.Trip) ui.LineProps {
 	line := ui.LineProps{Href: tripPath(t.ID), Note: v.tripLabel(t.Kind), What: v.tripDays(t), Late: t.Urgent}
 	if len(t.Invited) > 0 {
-		line.What = words.Dotted(line.What, v.t("trip.shared", "n", len(t.Invited)+1))
+		line.What = words.Dotted(line.What, v.T("trip.shared", "n", len(t.Invited)+1))
 	}
 	if t.Met > 0 {
-		line.WhenNote = v.t("trip.met", "n", t.Met)
+		line.WhenNote = v.T("trip.met", "n", t.Met)
 	}
 	switch {
 	case t.Waiting > 0:
-		line.When = v.t("trip.waiting", "n", t.Waiting)
+		line.When = v.T("trip.waiting", "n", t.Waiting)
 	case t.Cancelled:
-		line.When = v.t("trip.cancelled")
+		line.When = v.T("trip.cancelled")
 	case t.Closed != "":
-		line.When = v.t("trip.view.closed")
-	case t.Day > v.thisDay():
-		line.When = v.t("trip.planned")
+		line.When = v.T("trip.view.closed")
+	case t.Day > v.Today():
+		line.When = v.T("trip.planned")
 	default:
-		line.When = v.t("trip.view.open")
+		line.When = v.T("trip.view.open")
 	}
 	return line
 }
 
 func (v *visit) tripFacts(t outreach.Trip) []ui.Fact {
-	names, _ := v.people()
+	names := v.ColleagueNames()
 	var team []string
 	for _, id := range t.Team {
 		team = append(team, names[id])
 	}
-	var f facts
-	f.add(v.t("trip.purpose"), t.Purpose)
-	f.add(v.t("trip.team"), words.Dotted(team...))
-	f.add(v.t("trip.with"), t.With)
-	if t.Host != v.cfg.Balai {
-		f.add(v.t("trip.host"), balaiWords(t.Host))
+	facts := []ui.Fact{
+		{Label: v.T("trip.purpose"), Value: t.Purpose},
+		{Label: v.T("trip.team"), Value: words.Dotted(team...)},
+		{Label: v.T("trip.with"), Value: t.With},
 	}
-	return f
+	if t.Host != v.Balai {
+		facts = append(facts, ui.Fact{Label: v.T("trip.host"), Value: web.BalaiWords(t.Host)})
+	}
+	return slices.DeleteFunc(facts, func(f ui.Fact) bool { return f.Value == "" })
 }
 
 // shareTag returns the arguments of ui.Tag, which are empty if nothing is left to send.
@@ -90,34 +94,34 @@ func (v *visit) shareTag(s outreach.TripShare) (kind, text string) {
 	case "":
 		return ui.Plain, ""
 	case outreach.Sending:
-		return ui.Wait, v.t("trip.share." + s.State)
+		return ui.Wait, v.T("trip.share." + s.State)
 	}
-	return ui.Bad, v.t("trip.share." + s.State)
+	return ui.Bad, v.T("trip.share." + s.State)
 }
 
 func takersOf(p outreach.PersonMet) string {
 	var names []string
 	for _, code := range p.TakenBy {
-		names = append(names, spokenBalai(code))
+		names = append(names, web.SpokenBalai(code))
 	}
-	return joinNonEmpty(names...)
+	return strings.Join(names, ", ")
 }
 
 func (v *visit) personMetLine(t outreach.Trip, p outreach.PersonMet) ui.LineProps {
 	line := ui.LineProps{
 		Href: tripPath(t.ID) + "/orang/" + p.Number,
-		Note: v.ageAndSex(casework.Card{Age: p.Age, Sex: p.Sex}),
+		Note: v.AgeAndSex(casework.Card{Age: p.Age, Sex: p.Sex}),
 		What: words.Dotted(p.Number, v.tripLabel(p.Need), p.Where, p.Note),
-		When: v.t("trip.view.taken"),
+		When: v.T("trip.view.taken"),
 	}
 	switch {
 	case p.Waits():
-		line.When, line.WhenNote = v.t("trip.view.waiting"), v.t("today.from", "when", v.nearMoment(p.At))
+		line.When, line.WhenNote = v.T("trip.view.waiting"), v.T("today.from", "when", v.NearMoment(p.At))
 		if line.Late = p.Urgent; p.Urgent {
-			line.When = v.t("trip.view.urgent")
+			line.When = v.T("trip.view.urgent")
 		}
 	case len(p.TakenBy) > 1:
-		line.When, line.WhenNote, line.Late = v.t("trip.twice"), takersOf(p), true
+		line.When, line.WhenNote, line.Late = v.T("trip.twice"), takersOf(p), true
 	case p.CaseNumber != "":
 		line.WhenNote = p.CaseNumber
 	case len(t.Invited) > 0:

@@ -1,0 +1,16 @@
+package api_test
+
+import "serasi/node/api"
+
+// An addedRoom brings its own calls. Package client is generated from them, and TestEveryCall tries each.
+type addedRoom struct {
+	name      string
+	calls     func() api.Calls
+	everyCall func(*world, doer)
+}
+
+func (w *world) addedRooms() []addedRoom {
+	return []addedRoom{
+		{"outreach", func() api.Calls { return api.OutreachCalls(w.newOutreach()) }, everyOutreachCall},
+	}
+}
