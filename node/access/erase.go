@@ -67,6 +67,8 @@ func (p *Privacy) casesWith(tx casework.Tx, by casework.Actor, c casework.Case) 
 		}
 		if h, held, err := holdOf(tx, one.ID); err != nil {
 			return nil, err
+		} else if held && !readsWhy(by, one) {
+			return nil, casework.Conflict.Because("case %s is still needed", one.Number)
 		} else if held {
 			return nil, casework.Conflict.Because("case %s is still needed, by letter %s: %s", one.Number, h.Paper, h.Needed)
 		}

@@ -66,26 +66,15 @@ func (g Gate) judge(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 	if refused != nil {
 		return refused
 	}
-	if err := secrecy(by, act, c); err != nil || tx == nil || c == nil || !goesOut[act] {
-		return err
-	}
-	stopped, err := restricted(tx, c.ID)
-	if err == nil && stopped {
-		err = casework.Forbidden.Because("the use of this case is restricted, as the person asked; lift that first")
-	}
-	return err
+	return secrecy(by, act, c)
 }
-
-// goesOut are the acts by which data leaves the balai. They stop while the use
-// of a case is restricted (UU 27/2022 art. 11).
-var goesOut = map[casework.Action]bool{casework.PrepareOffer: true, casework.Offer: true, casework.Export: true}
 
 // checkHandedOver refuses what ended here when c was handed over.
 func checkHandedOver(act casework.Action, c *casework.Case) error {
 	if c == nil || c.State != casework.HandedOver || !endsWithHandover[act] {
 		return nil
 	}
-	return casework.Forbidden.Because("this case was handed over to %s; ask there", c.To)
+	return casework.Forbidden.Because("this case was handed over to another balai")
 }
 
 // allowedByException looks again at what was refused: whoever is in the team of the case, is on duty, or opened it
@@ -179,10 +168,8 @@ func secrecy(by casework.Actor, act casework.Action, c *casework.Case) error {
 	if c == nil || c.Lead != "" && c.Lead == by.User || c.Lead == "" && openedBy(by, c) || ignoresSecrecy(by, act) {
 		return nil
 	}
-	for _, group := range c.Secrecy {
-		if !slices.Contains(by.Grants, group) {
-			return casework.Forbidden.Because("this case needs a grant that you do not have")
-		}
+	if !c.OpensTo(by.Grants) {
+		return casework.Forbidden.Because("this case needs a grant that you do not have")
 	}
 	return nil
 }

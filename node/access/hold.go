@@ -35,10 +35,12 @@ func (p *Privacy) EndHold(ctx context.Context, by casework.Actor, id casework.Ca
 }
 
 // Held returns why a case must not be erased. Those who keep the privacy of cases
-// may know.
+// may know; without the grant they learn only that it is held.
 func (p *Privacy) Held(ctx context.Context, by casework.Actor, id casework.CaseID) (h Hold, found bool, err error) {
-	err = p.onCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx casework.Tx, _ casework.Case) (err error) {
-		h, found, err = holdOf(tx, id)
+	err = p.onCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx casework.Tx, c casework.Case) (err error) {
+		if h, found, err = holdOf(tx, id); !readsWhy(by, c) {
+			h.NewHold = NewHold{}
+		}
 		return err
 	})
 	if err != nil {

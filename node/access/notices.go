@@ -131,7 +131,7 @@ func (a *Accounts) TellLead(tx casework.Tx, c casework.Case, n Notice, by casewo
 	default:
 		to, err = watchers(tx, c)
 	}
-	if len(c.Secrecy) > 0 && err == nil {
+	if c.NeedsGrant() && err == nil {
 		to, err = a.clearedFor(tx, c, to)
 	}
 	if err != nil {

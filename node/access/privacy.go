@@ -129,27 +129,38 @@ func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []Subje
 	return list, nil
 }
 
-// restricted reports whether the use of a case is restricted.
-func restricted(tx casework.Tx, id casework.CaseID) (bool, error) {
-	if id == "" {
-		return false, nil
+// PassRestriction sets the restriction that the balai before has told of, or lifts it again. One that
+// somebody here has set stays as it is. The caller writes the audit line.
+func PassRestriction(tx casework.Tx, r Restriction, holds bool) error {
+	var was Restriction
+	switch _, err := tx.Get(table.Limits, string(r.Case), string(r.Case), &was); {
+	case err != nil || was.By != "":
+		return err
+	case holds:
+		return tx.Put(table.Limits, string(r.Case), string(r.Case), r)
 	}
-	found, err := tx.Get(table.Limits, string(id), string(id), new(Restriction))
-	return found && err == nil, wrapError("restriction", err)
+	return tx.Delete(table.Limits, string(r.Case), string(r.Case))
 }
 
-// Restrict stops new offers and exports of a case; a second call changes nothing. What was offered
-// before goes on.
+// readsWhy reports whether by may read the words of a restriction or a hold, which may tell the secret.
+func readsWhy(by casework.Actor, c casework.Case) bool {
+	return secrecy(by, casework.ReadCase, &c) == nil
+}
+
+// Restrict lets nothing more of the person of a case leave the balai, and so ends what is under way. A
+// second call changes nothing.
 func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRestriction) (Restriction, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return Restriction{}, err
 	}
 	r := Restriction{Case: id, Since: p.clock().UTC(), By: by.User, Why: in.Why}
-	err := p.onCase(ctx, by, casework.KeepPrivacy, "restriction", id, func(tx casework.Tx, _ casework.Case) error {
+	err := p.onCase(ctx, by, casework.KeepPrivacy, "restriction", id, func(tx casework.Tx, c casework.Case) error {
 		var was Restriction
 		found, err := tx.Get(table.Limits, string(id), string(id), &was)
 		if err != nil || found {
-			r = was
+			if r = was; !readsWhy(by, c) {
+				r.Why = ""
+			}
 			return err
 		}
 		return tx.Put(table.Limits, string(id), string(id), r)
@@ -165,7 +176,7 @@ func (p *Privacy) Lift(ctx context.Context, by casework.Actor, id casework.CaseI
 }
 
 // Restriction returns whether the use of a case is restricted, and why. Those
-// who may read the case or keep its privacy may.
+// who may read the case or keep its privacy may; without the grant they are not told why.
 func (p *Privacy) Restriction(ctx context.Context, by casework.Actor, id casework.CaseID) (r Restriction, found bool, err error) {
 	act := casework.KeepPrivacy
 	err = p.store.View(func(tx casework.Tx) error {
@@ -184,8 +195,10 @@ func (p *Privacy) Restriction(ctx context.Context, by casework.Actor, id casewor
 	if err != nil {
 		return r, false, err
 	}
-	err = p.onCase(ctx, by, act, "restriction", id, func(tx casework.Tx, _ casework.Case) (err error) {
-		found, err = tx.Get(table.Limits, string(id), string(id), &r)
+	err = p.onCase(ctx, by, act, "restriction", id, func(tx casework.Tx, c casework.Case) (err error) {
+		if found, err = tx.Get(table.Limits, string(id), string(id), &r); !readsWhy(by, c) {
+			r.Why = ""
+		}
 		return err
 	})
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -125,11 +126,14 @@ func TestARestrictionStopsWhatGoesOut(t *testing.T) {
 	if _, err := o.Restrict(ctx, o.dpo, wardCase, why); err != nil {
 		t.Fatal(err)
 	}
-	for act, kind := range map[casework.Action]casework.Kind{
-		casework.PrepareOffer: casework.Forbidden, casework.Offer: casework.Forbidden, casework.Export: casework.Forbidden, casework.ReadCase: "",
-	} {
-		wants(t, "restricted: "+string(act), o.may(o.head, act), kind)
+	leaves := func() error {
+		return o.store.View(func(tx casework.Tx) error {
+			_, err := standing.MayLeave(tx, wardCase, standing.CarriedOut(), time.Time{})
+			return err
+		})
 	}
+	wants(t, "restricted", leaves(), casework.Forbidden)
+	wants(t, "the head can still take an offer back", o.may(o.head, casework.Offer), "")
 	wants(t, "the lead works on", o.may(o.budi, casework.WriteCase), "")
 	r, found, err := o.Restriction(ctx, o.budi, wardCase)
 	if err != nil || !found || r.Why != why.Why {
@@ -144,7 +148,39 @@ func TestARestrictionStopsWhatGoesOut(t *testing.T) {
 	for range 2 {
 		wants(t, "lift", o.Lift(ctx, o.dpo, wardCase), "")
 	}
-	wants(t, "after it", o.may(o.head, casework.Export), "")
+	wants(t, "after it", leaves(), "")
+}
+
+func TestWithoutTheGrantNobodyReadsWhyACaseIsHeldOrRestricted(t *testing.T) {
+	o := newOffice(t)
+	ctx := t.Context()
+	_, err := o.Restrict(ctx, o.dpo, wardCase, access.NewRestriction{Why: "takut statusnya diketahui"})
+	wants(t, "restrict", err, "")
+	_, err = o.Hold(ctx, o.dpo, wardCase, access.NewHold{Needed: "sidang perdagangan orang", Paper: "B-12/TPPO"})
+	wants(t, "hold", err, "")
+	wants(t, "secret", o.store.Update(ctx, func(tx casework.Tx) error {
+		c, err := casework.CaseOf(tx, wardCase)
+		c.Secrecy = []casework.Secrecy{casework.SecretTPPO}
+		return errors.Join(err, tx.Put(table.Cases, string(c.ID), string(c.ID), c))
+	}), "")
+	for _, by := range []casework.Actor{o.dpo, o.supervisor, o.head} {
+		for _, granted := range []bool{false, true} {
+			if by.Grants = nil; granted {
+				by.Grants = []casework.Secrecy{casework.SecretTPPO}
+			}
+			r, restricted, err1 := o.Restriction(ctx, by, wardCase)
+			again, err2 := o.Restrict(ctx, by, wardCase, access.NewRestriction{Why: "alasan yang lain"})
+			h, held, err3 := o.Held(ctx, by, wardCase)
+			if err := errors.Join(err1, err2, err3); err != nil || !restricted || !held {
+				t.Fatalf("%v: restricted %v, held %v, %v", by.Roles, restricted, held, err)
+			}
+			for _, words := range []string{r.Why, again.Why, h.Needed, h.Paper} {
+				if (words != "") != granted {
+					t.Errorf("%v with grants %v reads %q", by.Roles, by.Grants, words)
+				}
+			}
+		}
+	}
 }
 
 func TestAPersonIsToldRolesAndPurposes(t *testing.T) {

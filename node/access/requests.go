@@ -85,7 +85,7 @@ func (a SubjectAnswer) Check() []casework.Fault {
 	return f
 }
 
-// A Restriction stops new offers and exports of a case.
+// A Restriction lets nothing of the person of a case leave the balai.
 type Restriction struct {
 	Case  casework.CaseID `json:"case"`
 	Since time.Time       `json:"since"`

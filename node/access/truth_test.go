@@ -117,7 +117,7 @@ func disagreements(all []cell, truth map[cell]bool) []string {
 		case got != want:
 			faults = append(faults, fmt.Sprintf("%v: the program says %v", c, got))
 		}
-		if one, ok := standing(c.rel); ok && (access.Gate{}.Check(nil, by, act, one) == nil) != got {
+		if one, ok := position(c.rel); ok && (access.Gate{}.Check(nil, by, act, one) == nil) != got {
 			faults = append(faults, fmt.Sprintf("%v: Check and Rule differ", c))
 		}
 	}
@@ -129,9 +129,9 @@ func disagreements(all []cell, truth map[cell]bool) []string {
 	return faults
 }
 
-// standing returns a case to which user u1 of unit anak stands like that. Own is
+// position returns a case to which user u1 of unit anak stands like that. Own is
 // not a way to stand to a case: a case does not say who opened it.
-func standing(rel string) (*casework.Case, bool) {
+func position(rel string) (*casework.Case, bool) {
 	switch access.Relation(rel) {
 	case access.NoRelation:
 		return nil, true
@@ -225,7 +225,7 @@ func TestStateAndSecrecyNarrowEveryCell(t *testing.T) {
 	}
 	tried := 0
 	for _, c := range every(t) {
-		one, ok := standing(c.rel)
+		one, ok := position(c.rel)
 		if c.rel == string(access.InTeam) {
 			one, ok = &casework.Case{ID: "c", Lead: "u2", Unit: "lansia"}, true
 		}

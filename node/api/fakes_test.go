@@ -80,7 +80,7 @@ func (d *fakeHandoffs) Offer(ctx context.Context, by casework.Actor, o referral.
 			if err := mayOnCase(tx, by, casework.Offer, id); err != nil || o.Kind != referral.Transfer {
 				return err
 			}
-			b, err := d.cases.Export(tx, id)
+			b, err := d.cases.Export(tx, caseworktest.Release(tx, id))
 			if err != nil {
 				return err
 			}

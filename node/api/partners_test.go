@@ -11,6 +11,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 	"serasi/node/partner"
@@ -42,13 +43,13 @@ func (exporter) HandoffsOf(casework.Tx, casework.CaseID) ([]referral.Handoff, er
 // exporter takes a case out of the store as it lies there.
 type exporter struct{}
 
-func (exporter) Export(tx casework.Tx, id casework.CaseID) (b caseload.Bundle, err error) {
-	_, err = tx.Get(table.Cases, string(id), string(id), &b.Case)
-	return b, err
+func (exporter) Export(_ casework.Tx, r standing.Release) (caseload.Bundle, error) {
+	return caseload.Bundle{Case: r.Case()}, nil
 }
 
-func (exporter) HiddenFromOutsiders(_ casework.Tx, c casework.Case) (bool, error) {
-	return c.Withheld(), nil
+func (exporter) MayRead(tx casework.Tx, id casework.CaseID, named func(casework.Consent) bool) (standing.Release, bool, error) {
+	r, err := standing.MayLeave(tx, id, standing.Outsider(named, nil), time.Now())
+	return r, err == nil, nil
 }
 
 // stored puts a case into the store, where the real rooms look.

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -219,6 +220,17 @@ func (c *cappedReader) Read(b []byte) (int, error) {
 // addendum. Whoever signs an offer may record the consent it rests on, that to
 // share the case with a balai. The errors are those of AddNote, but never Frozen.
 func (cs *Cases) AddConsent(ctx context.Context, by casework.Actor, id casework.CaseID, c casework.Consent) (casework.Consent, error) {
+	return cs.addConsent(ctx, by, id, c, false)
+}
+
+// ConsentOnce is AddConsent for a form that is sent again after a fault or a fresh sign-in: it adds
+// no second consent to share with the same recipient.
+func (cs *Cases) ConsentOnce(ctx context.Context, by casework.Actor, id casework.CaseID, c casework.Consent) error {
+	_, err := cs.addConsent(ctx, by, id, c, true)
+	return err
+}
+
+func (cs *Cases) addConsent(ctx context.Context, by casework.Actor, id casework.CaseID, c casework.Consent, once bool) (casework.Consent, error) {
 	now := cs.now()
 	c.ID, c.Case, c.By, c.Balai = casework.ConsentID(cs.cfg.NewID()), id, by.User, cs.cfg.Balai
 	if c.At.IsZero() {
@@ -239,6 +251,12 @@ func (cs *Cases) AddConsent(ctx context.Context, by casework.Actor, id casework.
 		how, err := cs.addition(f.c, true)
 		if err != nil {
 			return err
+		}
+		if once {
+			s, err := standing.Of(f.tx, id)
+			if err != nil || s.Agreed(standing.Partner(cs.cfg.Balai, c.Recipient, "", casework.ByConsent), now) {
+				return err
+			}
 		}
 		c.Handoff = how.under
 		if err := put(f.tx, table.Consents, id, string(c.ID), c); err != nil {
@@ -270,8 +288,8 @@ func (cs *Cases) consentAct(by casework.Actor, id casework.CaseID, c casework.Co
 }
 
 // WithdrawConsent ends a consent now. It is possible in every state of a case, also after it was
-// handed over; a second call changes nothing. Senders ask ConsentFor first, so nothing more leaves
-// under it. A balai that holds data under it learns of the withdrawal with the open transfer, or
+// handed over; a second call changes nothing. Nothing more leaves under it, and an offer that
+// rests on it ends. A balai that holds data under it learns of the withdrawal with the open transfer, or
 // else from the lead, who gets a task.
 func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id casework.CaseID, consent casework.ConsentID) (casework.Consent, error) {
 	var c casework.Consent

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -168,7 +169,8 @@ func TestConsents(t *testing.T) {
 		t.Helper()
 		var found bool
 		ok(t, d.store.View(func(tx casework.Tx) (err error) {
-			_, found, err = d.ConsentFor(tx, c.ID, to, at)
+			person, err := standing.Of(tx, c.ID)
+			found = person.Agreed(standing.Balai(to, casework.ByConsent), at)
 			return err
 		}))
 		return found

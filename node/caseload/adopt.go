@@ -136,7 +136,7 @@ func arriving(c casework.Case, b Bundle, a Arrival) casework.Case {
 	if alert, said := b.alert(); said {
 		c.Alert = alert
 	}
-	c.Secrecy = union(c.Secrecy, t.Secrecy)
+	c.Secrecy, c.Hidden = union(c.Secrecy, t.Groups()), false
 	c.Cleared, c.Assessed = t.Cleared, t.Assessed
 	c = c.WithSecrecy(casework.Case{})
 	c.Assessed = nil // as stored, or the same packet a second time would count as a change

@@ -71,7 +71,7 @@ func (cs *Cases) EnterArchived(tx casework.Tx, by casework.Actor, a Archived, in
 	f := &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: cs.now()}
 	c := &f.c
 	c.ID, c.NumberThere, c.Opened, c.Stage, c.Mode = a.id, old.Number, cmp.Or(old.Opened, f.now), old.Stage, old.Mode
-	c.Cluster, c.PPKS, c.Ragam, c.Secrecy, c.Assessed = old.Cluster, old.PPKS, old.Ragam, old.Secrecy, old.Assessed
+	c.Cluster, c.PPKS, c.Ragam, c.Secrecy, c.Assessed = old.Cluster, old.PPKS, old.Ragam, old.Groups(), old.Assessed
 	c.Urgency, c.Basis, c.Source, c.Need, c.Alert = old.Urgency, old.Basis, old.Source, old.Need, old.Alert
 	*c = c.WithSecrecy(casework.Case{}) // only the head of this balai takes a case out of a group
 	if old.State == casework.Closed {

@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -194,10 +193,4 @@ func (b Bundle) Summary(at time.Time) referral.Summary {
 func (b Bundle) AssessedCase() casework.Case {
 	b.Case.Assessed = forms.GroupsOfAnswers(b.Filled.Answers)
 	return b.Case
-}
-
-// SharedWith reports whether the person has consented to share the file with a
-// balai, or a partner of this code or name, at the time.
-func (b Bundle) SharedWith(code casework.BalaiCode, name string, at time.Time) bool {
-	return slices.ContainsFunc(b.Consents, func(c casework.Consent) bool { return c.Shares(code, name, at) })
 }

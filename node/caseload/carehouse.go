@@ -138,7 +138,7 @@ func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView,
 		return v, err
 	}
 	card, err := k.cs.cardFor(tx, by, c)
-	if err != nil || card.Initials && len(c.Secrecy) > 0 {
+	if err != nil || card.Initials && c.NeedsGrant() {
 		return v, err
 	}
 	p, err := casework.PersonOf(tx, c)

@@ -295,6 +295,7 @@ func (cs *Cases) TakeBack(tx casework.Tx, id casework.CaseID, h casework.Handoff
 		step:    casework.Step{What: casework.WasReceived, Other: f.c.To},
 		set: func(c *casework.Case) {
 			c.Handoff, c.To, c.Epoch, c.Ended, c.Reason = h, "", max(c.Epoch, epoch), time.Time{}, ""
+			c.Secrecy, c.Hidden = c.Groups(), false // the reason is lost, so the head decides anew
 		},
 	}
 	done, err := f.applyMove(t)
@@ -341,16 +342,4 @@ func (cs *Cases) Link(tx casework.Tx, id casework.CaseID, h casework.HandoffID) 
 		return err
 	}
 	return f.setLink(h, linkNone)
-}
-
-// ConsentFor returns the consent that lets the file of a case be sent to a
-// balai at a time, and false if there is none that holds then.
-func (cs *Cases) ConsentFor(tx casework.Tx, id casework.CaseID, to casework.BalaiCode, at time.Time) (casework.Consent, bool, error) {
-	list, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
-	for _, c := range list {
-		if c.Scope == casework.ForSharing && c.Recipient == to && c.Valid(at) {
-			return c, true, err
-		}
-	}
-	return casework.Consent{}, false, err
 }

@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
 )
 
 // event is something a handoff does to a case inside its own transaction.
@@ -37,7 +38,7 @@ func (d *desk) export(t failer, id casework.CaseID) caseload.Bundle {
 	t.Helper()
 	var b caseload.Bundle
 	ok(t, d.store.View(func(tx casework.Tx) (err error) {
-		b, err = d.Export(tx, id)
+		b, err = d.Export(tx, caseworktest.Release(tx, id))
 		return err
 	}))
 	return b
@@ -211,7 +212,7 @@ func (d *desk) addenda(t failer, id casework.CaseID, h casework.HandoffID) casel
 	t.Helper()
 	var a caseload.Addenda
 	ok(t, d.store.View(func(tx casework.Tx) (err error) {
-		a, err = d.Addenda(tx, id, caseload.Owed{Handoff: h})
+		a, err = d.Addenda(tx, caseworktest.Release(tx, id), caseload.Owed{Handoff: h})
 		return err
 	}))
 	return a

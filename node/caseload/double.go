@@ -99,6 +99,8 @@ func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (ca
 	if !full {
 		if _, err = casework.Sees(tx, cs.cfg.Gate, by, c); errors.Is(err, casework.Forbidden) {
 			card.Shut, err = true, nil
+		} else {
+			card.To = c.To
 		}
 	}
 	return card, err
@@ -237,7 +239,7 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 		if err != nil {
 			return err
 		}
-		if len(f.c.Secrecy) > 0 {
+		if f.c.NeedsGrant() {
 			second, err = cs.findableCase(f.tx, by, other)
 		} else {
 			_, err = casework.Sees(f.tx, cs.cfg.Gate, by, second)

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 )
@@ -79,7 +80,7 @@ func TestLaterVersionsTravel(t *testing.T) {
 	ok(t, err)
 	var b caseload.Bundle
 	ok(t, from.store.View(func(tx casework.Tx) (err error) {
-		b, err = from.Export(tx, c.ID)
+		b, err = from.Export(tx, caseworktest.Release(tx, c.ID))
 		return err
 	}))
 	if faults := b.Check(); len(faults) > 0 || len(b.Filled.Forms) != 1 || b.Filled.Forms[0].Ref() != "F1/2" {

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 )
@@ -212,7 +213,7 @@ func TestFormsTravel(t *testing.T) {
 	s := complete(t, from, c.ID, forms.Rapid)
 	var b caseload.Bundle
 	ok(t, from.store.View(func(tx casework.Tx) (err error) {
-		b, err = from.Export(tx, c.ID)
+		b, err = from.Export(tx, caseworktest.Release(tx, c.ID))
 		return err
 	}))
 	if faults := b.Check(); len(faults) > 0 {

@@ -33,7 +33,7 @@ func (cs *Cases) hiddenMatches(tx casework.Tx, by casework.Actor, matches []Matc
 		if err != nil {
 			return nil, fmt.Errorf("read a possible double: %w", err)
 		}
-		if len(c.Secrecy) > 0 && errors.Is(cs.cfg.Gate.Check(tx, by, casework.Find, &c), casework.Forbidden) {
+		if c.NeedsGrant() && errors.Is(cs.cfg.Gate.Check(tx, by, casework.Find, &c), casework.Forbidden) {
 			list = append(list, c)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -92,7 +93,7 @@ func changeNotes(tx casework.Tx, c casework.Case, h casework.HandoffID) (notes [
 			By:           s.By,
 			Balai:        s.Balai,
 			Kind:         "progress",
-			Confidential: len(c.Secrecy)+len(c.Cleared) > 0, // the case may not be secret there yet
+			Confidential: standing.Secret(c), // the case may not be secret there yet
 			Addendum:     true,
 			Handoff:      h,
 			Version:      1,

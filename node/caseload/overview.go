@@ -1,10 +1,12 @@
 package caseload
 
 import (
+	"errors"
 	"slices"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 )
 
 // An Overview is one case as its page shows it.
@@ -29,6 +31,24 @@ type Overview struct {
 
 // caseActions are the actions that a page of a case offers.
 var caseActions = []casework.Action{casework.WriteCase, casework.AddToCase, casework.Assign, casework.PrepareOffer, casework.Offer, casework.Export, casework.ReadAudit}
+
+// actionsOn returns those of caseActions that are of use to by: nothing can be sent of a restricted person.
+func (cs *Cases) actionsOn(tx casework.Tx, by casework.Actor, c casework.Case) (may []casework.Action, err error) {
+	person, err := standing.Of(tx, c.ID)
+	if err != nil {
+		return nil, err
+	}
+	for _, act := range caseActions {
+		sends := act == casework.PrepareOffer || act == casework.Offer || act == casework.Export
+		switch err := cs.cfg.Gate.Check(tx, withStepUp(by), act, &c); {
+		case err != nil && !errors.Is(err, casework.Forbidden):
+			return nil, err
+		case err == nil && (!sends || !person.Restricted):
+			may = append(may, act)
+		}
+	}
+	return may, nil
+}
 
 // Editable reports whether more than addenda is possible now.
 func (o Overview) Editable() bool { return o.Case.Editable() == nil && o.Held == "" }

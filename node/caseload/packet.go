@@ -5,14 +5,25 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
 
-// Export returns the file of a case as it would travel now: everything but the
-// contents of the documents. The caller has asked the gate. The rows are in a
-// fixed order, so the same case gives the same bundle.
-func (cs *Cases) Export(tx casework.Tx, id casework.CaseID) (Bundle, error) {
+// Export returns the file of the released case as it would travel now: everything but the contents
+// of the documents. The caller has asked the gate.
+func (cs *Cases) Export(tx casework.Tx, r standing.Release) (Bundle, error) {
+	return cs.bundle(tx, r.Case().ID)
+}
+
+// MarkOf returns the mark that the file of a case has now.
+func (cs *Cases) MarkOf(tx casework.Tx, id casework.CaseID) (Mark, error) {
+	b, err := cs.bundle(tx, id)
+	return b.Mark(), err
+}
+
+// bundle has its rows in a fixed order, so the same case gives the same bundle.
+func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	b := Bundle{Format: BundleFormat, Balai: cs.cfg.Balai, KeepsAlert: true}
 	var err error
 	if b.Case, err = casework.CaseOf(tx, id); err != nil {
@@ -53,9 +64,9 @@ func signedLetters(tx casework.Tx, id casework.CaseID) ([]letter.Letter, error) 
 // Addenda returns what another balai may lack of a case: what was written while a
 // transfer of it was under way, here or elsewhere, and the documents that did not go
 // with the file. Some of it may be there already; Attach adds nothing twice.
-func (cs *Cases) Addenda(tx casework.Tx, id casework.CaseID, of Owed) (Addenda, error) {
+func (cs *Cases) Addenda(tx casework.Tx, r standing.Release, of Owed) (Addenda, error) {
 	a := Addenda{Handoff: of.Handoff}
-	b, err := cs.Export(tx, id)
+	b, err := cs.Export(tx, r)
 	if err != nil {
 		return a, err
 	}

@@ -8,7 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/casework/forms"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -71,69 +71,51 @@ type Progress struct {
 // Progress, without an error, if the case is secret, restricted, erased or unknown, or if no consent
 // for this outsider holds now. Callers ask at each look and keep no copy, so that a withdrawal works at once.
 func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (Progress, error) {
-	if id == "" || to.Key == "" {
-		return Progress{}, nil
+	if consent, err := cs.ProgressConsent(tx, id, to); err != nil || consent == "" { // spares the search for doubles
+		return Progress{}, err
 	}
+	r, may, err := cs.MayRead(tx, id, to.isNamedIn)
+	if !may {
+		return Progress{}, err
+	}
+	return zeroOnError(cs.progressOf(tx, r.Case()))
+}
+
+// isNamedIn does not count a consent that an officer gave in the person's place: news is never urgent.
+func (o Outsider) isNamedIn(c casework.Consent) bool {
+	named, ok := outsiderOf(c)
+	return ok && o.Key != "" && named.Key == o.Key && (o.Under == "" || o.Under == c.ID) && c.GivenBy != "officer"
+}
+
+// MayRead asks whether an outsider, whose consents named accepts, may read of a case now. It adds the
+// likely doubles to the question, and turns each refusal into the same silence.
+func (cs *Cases) MayRead(tx casework.Tx, id casework.CaseID, named func(casework.Consent) bool) (r standing.Release, may bool, err error) {
 	c, err := casework.CaseOf(tx, id)
 	if errors.Is(err, casework.NotFound) {
-		return Progress{}, nil
-	} else if err != nil {
-		return Progress{}, err
+		return r, false, nil
 	}
-	if consent, err := cs.ProgressConsent(tx, id, to); err != nil || consent == "" {
-		return Progress{}, err
+	doubles, complete, also := cs.strongDoubles(tx, c)
+	if err = cmp.Or(err, also); err != nil || !complete {
+		return r, false, err
 	}
-	if hidden, err := cs.HiddenFromOutsiders(tx, c); hidden || err != nil {
-		return Progress{}, err
+	if r, err = standing.MayLeave(tx, id, standing.Outsider(named, doubles), cs.now()); standing.ObstacleIn(err) != 0 {
+		return r, false, nil
 	}
-	return zeroOnError(cs.progressOf(tx, c))
+	return r, err == nil, err
 }
 
 // ProgressKnown is false while a node that has just started reads its cases into the index. ProgressFor
 // then says nothing even with a consent, so callers must not send or delete anything because of that.
 func (cs *Cases) ProgressKnown() bool { return cs.isReady() }
 
-// ProgressConsent returns the consent under which an outsider may hear of a case now, or "". It does
-// not count one that an officer gave in the person's place: news is never urgent.
+// ProgressConsent returns the consent under which an outsider may hear of a case now, or "".
 func (cs *Cases) ProgressConsent(tx casework.Tx, id casework.CaseID, to Outsider) (casework.ConsentID, error) {
+	if id == "" {
+		return "", nil
+	}
 	consents, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
-	found, _ := casework.First(consents, func(c casework.Consent) bool {
-		o, ok := outsiderOf(c)
-		return ok && o.Key == to.Key && (to.Under == "" || to.Under == c.ID) && c.GivenBy != "officer" && c.Valid(cs.now())
-	})
+	found, _ := casework.First(consents, func(c casework.Consent) bool { return to.isNamedIn(c) && c.Valid(cs.now()) })
 	return found.ID, err
-}
-
-// HiddenFromOutsiders reports whether any case of the person of c, or of a likely double, is secret or
-// restricted. Otherwise somebody in hiding could be traced through a second, harmless case.
-func (cs *Cases) HiddenFromOutsiders(tx casework.Tx, c casework.Case) (bool, error) {
-	doubles, complete, err := cs.strongDoubles(tx, c)
-	if err != nil || !complete {
-		return true, err
-	}
-	return HasHiddenCase(tx, append(doubles, c.ID)...)
-}
-
-// HasHiddenCase reports whether the person of one of these cases has any case that is secret or restricted.
-func HasHiddenCase(tx casework.Tx, ids ...casework.CaseID) (bool, error) {
-	for _, id := range ids {
-		c, err := casework.CaseOf(tx, id)
-		if errors.Is(err, casework.NotFound) {
-			continue
-		}
-		all, err2 := casework.CasesWithSecret(tx, c)
-		if err := cmp.Or(err, err2); err != nil {
-			return true, err
-		}
-		for _, one := range all {
-			assessed, err := forms.AssessedGroups(tx, one.ID)
-			restricted, err2 := tx.Get(table.Limits, string(one.ID), string(one.ID), new(struct{}))
-			if err := cmp.Or(err, err2); err != nil || restricted || one.Withheld() || len(assessed) > 0 {
-				return true, err
-			}
-		}
-	}
-	return false, nil
 }
 
 // strongDoubles returns the strong matches of the person of c, except those that staff found to be somebody else.

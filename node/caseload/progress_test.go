@@ -6,6 +6,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -35,7 +36,7 @@ func TestOutsidersLearnOnlyWhatWasAgreed(t *testing.T) {
 	if got := heard(c.ID, village); got != (caseload.Progress{Accepted: day, Served: day, Left: day}) {
 		t.Errorf("with consent: %+v", got)
 	}
-	if consent.Shares("M00001", village.Name, d.now()) {
+	if standing.Partner("MGL", "M00001", village.Name, casework.ByConsent).IsNamedIn(consent) {
 		t.Error("a consent to tell progress shares the file")
 	}
 	_, err = d.WithdrawConsent(ctx, worker, c.ID, consent.ID)

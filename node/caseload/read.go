@@ -96,13 +96,8 @@ func (cs *Cases) fillOutline(tx casework.Tx, by casework.Actor, c casework.Case,
 		return err
 	}
 	o.Case, o.Initials = c.Outline(), p.Initials()
-	for _, act := range caseActions {
-		switch err := cs.cfg.Gate.Check(tx, withStepUp(by), act, &c); {
-		case err == nil:
-			o.May = append(o.May, act)
-		case !errors.Is(err, casework.Forbidden):
-			return err
-		}
+	if o.May, err = cs.actionsOn(tx, by, c); err != nil {
+		return err
 	}
 	var s Stub
 	if found, err := tx.Get(table.Stubs, string(c.ID), string(c.ID), &s); err != nil {

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -117,7 +118,8 @@ func TestAConsentEndsByItself(t *testing.T) {
 	for day, want := range map[time.Time]bool{start.AddDate(0, 0, 20): true, start.AddDate(0, 1, 1): false} {
 		var got bool
 		ok(t, d.store.View(func(tx casework.Tx) (err error) {
-			_, got, err = d.ConsentFor(tx, c.ID, "MGL", day)
+			person, err := standing.Of(tx, c.ID)
+			got = person.Agreed(standing.Balai("MGL", casework.ByConsent), day)
 			return err
 		}))
 		if got != want {

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -148,11 +149,11 @@ func (cs *Cases) AddStrangerNote(tx casework.Tx, by casework.Actor, id casework.
 	if err != nil {
 		return err
 	}
-	restricted, err := tx.Get(table.Limits, string(id), string(id), new(struct{}))
+	person, err := standing.Of(tx, id)
 	if err := cmp.Or(err, cs.cfg.Gate.Check(tx, by, casework.WriteCase, &f.c)); err != nil {
 		return err
 	}
-	if restricted || f.c.State == casework.Closed {
+	if person.Restricted || f.c.State == casework.Closed {
 		return casework.Conflict
 	}
 	if err := cs.addOutsideNote(f, casework.Note{Place: source, Text: text, Confidential: true}); err != nil {

@@ -2,7 +2,6 @@ package casework
 
 import (
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -151,7 +150,8 @@ type Case struct {
 	Ragam       []string  `json:"ragam,omitempty"`   // kinds of disability: fisik, intelektual, mental, sensorik
 	Secrecy     []Secrecy `json:"secrecy,omitempty"`
 	Cleared     []Secrecy `json:"cleared,omitempty"` // groups of its categories that it was taken out of, with a reason
-	Assessed    []Secrecy `json:"-"`                 // groups that its assessments call for; not stored: see forms.AssessedGroups
+	Hidden      bool      `json:"hidden,omitempty" doc:"It was handed over, and has become secret since. The reason is not known here, so it needs every grant"`
+	Assessed    []Secrecy `json:"-"` // groups that its assessments call for; not stored: see forms.AssessedGroups
 	Urgency     Urgency   `json:"urgency"`
 	Basis       Basis     `json:"basis"`
 	Source      string    `json:"source,omitempty"` // cara masuk, form F1
@@ -201,6 +201,7 @@ func (c Case) Outline() Case {
 		NumberThere: c.NumberThere,
 		Person:      c.Person,
 		State:       c.State,
+		Hidden:      c.Hidden,
 		Stage:       c.Stage,
 		Lead:        c.Lead,
 		Unit:        c.Unit,
@@ -357,19 +358,7 @@ func (c Consent) Outline() Consent {
 	}
 }
 
-// Shares reports whether c lets the file go at t to a balai, or to a partner of this code
-// or name.
-func (c Consent) Shares(to BalaiCode, name string, t time.Time) bool {
-	return c.Scope == ForSharing && c.Valid(t) && (to != "" && c.Recipient == to || name != "" && strings.EqualFold(strings.TrimSpace(c.Partner), name))
-}
-
 // Valid reports whether c holds at t.
 func (c Consent) Valid(t time.Time) bool {
 	return !c.At.After(t) && (c.Withdrawn.IsZero() || c.Withdrawn.After(t)) && (c.Until.IsZero() || c.Until.After(t))
-}
-
-// Withheld reports whether c never goes to a register: it is of a secrecy group,
-// or of a category that usually is, whether or not anybody has said so.
-func (c Case) Withheld() bool {
-	return len(c.Secrecy)+len(SecrecyOf(c.PPKS)) > 0
 }

@@ -124,7 +124,7 @@ func (p Person) Lacks(claims []Claim) []Claim {
 
 // Covers reports whether c is in every secrecy group that other is in, or waits to be put in.
 func (c Case) Covers(other Case) bool {
-	return !slices.ContainsFunc(slices.Concat(other.Secrecy, other.Undecided()), func(g Secrecy) bool { return !slices.Contains(c.Secrecy, g) })
+	return !slices.ContainsFunc(slices.Concat(other.Groups(), other.Undecided()), func(g Secrecy) bool { return !slices.Contains(c.Groups(), g) })
 }
 
 // Decisions returns the newest verdict about each other person. It counts only those that were

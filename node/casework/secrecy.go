@@ -12,6 +12,23 @@ func SecrecyOf(ppks []string) (groups []Secrecy) {
 	return groups
 }
 
+// Groups are the secrecy groups whose grants it takes to see c. Whether c is secret to somebody
+// outside the staff is another question, which package standing answers.
+func (c Case) Groups() []Secrecy {
+	if c.Hidden {
+		return slices.Clone(Secrecies)
+	}
+	return c.Secrecy
+}
+
+// NeedsGrant reports whether c has any such group.
+func (c Case) NeedsGrant() bool { return c.Hidden || len(c.Secrecy) > 0 }
+
+// OpensTo reports whether grants cover the groups of c.
+func (c Case) OpensTo(grants []Secrecy) bool {
+	return !slices.ContainsFunc(c.Groups(), func(g Secrecy) bool { return !slices.Contains(grants, g) })
+}
+
 // calledFor are the secrecy groups that the categories and the assessments of c call for.
 func (c Case) calledFor() []Secrecy {
 	groups := SecrecyOf(c.PPKS)

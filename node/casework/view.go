@@ -47,7 +47,7 @@ type Card struct {
 	Urgency  Urgency   `json:"urgency"`
 	Lead     UserID    `json:"lead,omitempty"`
 	Unit     string    `json:"unit,omitempty"`
-	To       BalaiCode `json:"to,omitempty"`
+	To       BalaiCode `json:"to,omitempty" doc:"Where the person went or is offered to, if you may follow that up"`
 	Opened   time.Time `json:"opened"`
 	Changed  time.Time `json:"changed"`
 }
@@ -83,7 +83,7 @@ func EntryOf(c Case, p Person) Entry {
 		State:   c.State,
 		Lead:    c.Lead,
 		Unit:    c.Unit,
-		Secrecy: c.Secrecy,
+		Secrecy: c.Groups(),
 		Changed: c.Changed,
 	}
 	e.Born, _ = p.Born()
@@ -149,7 +149,8 @@ func (p Person) letters() string {
 	return strings.Join(parts[:min(len(parts), 4)], " ")
 }
 
-// CardOf makes the card of c and its person. Without full it holds initials.
+// CardOf makes the card of c and its person. Without full it holds initials, and does not
+// say where the person went.
 func CardOf(c Case, p Person, full bool, at time.Time) Card {
 	card := Card{
 		ID:       c.ID,
@@ -163,11 +164,12 @@ func CardOf(c Case, p Person, full bool, at time.Time) Card {
 		Urgency:  c.Urgency,
 		Lead:     c.Lead,
 		Unit:     c.Unit,
-		To:       c.To,
 		Opened:   c.Opened,
 		Changed:  c.Changed,
 	}
-	if !full {
+	if full {
+		card.To = c.To
+	} else {
 		card.Name = p.Initials()
 	}
 	return card

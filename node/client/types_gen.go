@@ -473,7 +473,7 @@ type Card struct {
 	Urgency  string    `json:"urgency"`
 	Lead     string    `json:"lead,omitempty"`
 	Unit     string    `json:"unit,omitempty"`
-	To       string    `json:"to,omitempty"`
+	To       string    `json:"to,omitempty"` // Where the person went or is offered to, if you may follow that up
 	Opened   time.Time `json:"opened"`
 	Changed  time.Time `json:"changed"`
 }
@@ -550,6 +550,7 @@ type Case struct {
 	Ragam       []string  `json:"ragam,omitempty"`
 	Secrecy     []string  `json:"secrecy,omitempty"`
 	Cleared     []string  `json:"cleared,omitempty"`
+	Hidden      bool      `json:"hidden,omitempty"` // It was handed over, and has become secret since. The reason is not known here, so it needs every grant
 	Urgency     string    `json:"urgency"`
 	Basis       string    `json:"basis"`
 	Source      string    `json:"source,omitempty"`
@@ -911,7 +912,7 @@ type Counted struct {
 	Urgency  string    `json:"urgency"`
 	Lead     string    `json:"lead,omitempty"`
 	Unit     string    `json:"unit,omitempty"`
-	To       string    `json:"to,omitempty"`
+	To       string    `json:"to,omitempty"` // Where the person went or is offered to, if you may follow that up
 	Opened   time.Time `json:"opened"`
 	Changed  time.Time `json:"changed"`
 	Value    *float64  `json:"value,omitempty"` // Hours to respond, working days of an assessment, or points of social functioning gained
@@ -1335,7 +1336,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind
+	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind
 	Words   string    `json:"words,omitempty"`   // More about it, as somebody wrote it
 	Reason  string    `json:"reason,omitempty"`  // Coded reason of an offer that came to nothing
 	Case    string    `json:"case,omitempty"`    // Where it leads, if it is about a case
@@ -1762,6 +1763,7 @@ type Handoff struct {
 	MayNote      []string      `json:"mayNote,omitempty"`     // Kinds of notes that you may write now
 	Planned      time.Time     `json:"planned,omitzero"`      // When the person is to set out
 	Arrived      time.Time     `json:"arrived,omitzero"`      // When the person arrived; custody moves only with receive
+	Stopped      time.Time     `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
 	Unreconciled time.Time     `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
 }
 
@@ -1773,7 +1775,7 @@ type HandoffNote struct {
 	Text     string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
 	By       string    `json:"by"`
 	At       time.Time `json:"at"`
-	Delivery string    `json:"delivery,omitempty"` // Of this balai's notes: pending, stalled, delivered, refused, expired, gone, or unsupported if the program there is too old
+	Delivery string    `json:"delivery,omitempty"` // Of this balai's notes: pending, stalled, delivered, refused, expired, gone, stopped by the person, or unsupported if the program there is too old
 }
 
 // Head is the schema Head of the OpenAPI document.

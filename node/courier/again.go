@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -167,7 +168,7 @@ func (c *Courier) work(ctx context.Context, with casework.BalaiCode) (failed err
 	return c.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		was, is := r.from.Ours, r.to.Ours
 		if r.to.Theirs != "" && was.Incarnation == is.Incarnation && was.Disk != is.Disk {
-			if err := c.send(tx, Message{To: with, Kind: kindAgain, About: string(kindAgain), Body: struct{}{}}); err != nil {
+			if err := c.send(tx, standing.NothingOfAPerson(), Message{To: with, Kind: kindAgain, About: string(kindAgain), Body: struct{}{}}); err != nil {
 				return err
 			}
 		}

@@ -8,7 +8,7 @@
 // forgotten what it sent. So each Room says what it has open. When either end has begun anew,
 // all of it is said again; when the other balai is no member any more, all of it ends.
 //
-// The courier reads no body and checks no permission. Custody never depends on it.
+// The courier reads no body, and takes none without a standing.Release. Custody never depends on it.
 package courier
 
 import (
@@ -66,6 +66,7 @@ const (
 	Unsupported Outcome = "unsupported" // the program there is too old for this kind
 	Expired     Outcome = "expired"     // no answer in 30 days, so it may or may not have arrived
 	Gone        Outcome = "gone"        // that balai is no member any more
+	Stopped     Outcome = "stopped"     // it may not leave any more; an earlier try may have arrived
 )
 
 // Config is what a Courier needs. What has no default in its comment is required.

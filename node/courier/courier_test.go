@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -82,7 +83,7 @@ func (p *pair) must(err error) {
 func (p *pair) send(to casework.BalaiCode, kind courier.Kind, bodies ...string) error {
 	return p.sent.Update(p.Context(), func(tx casework.Tx) (err error) {
 		for _, body := range bodies {
-			err = errors.Join(err, p.post.Send(tx, courier.Message{To: to, Kind: kind, About: string(kind), Owner: body, Ref: body, Body: body}))
+			err = errors.Join(err, p.post.Send(tx, standing.NothingOfAPerson(), courier.Message{To: to, Kind: kind, About: string(kind), Owner: body, Ref: body, Body: body}))
 		}
 		return err
 	})

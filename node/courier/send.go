@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -22,6 +23,9 @@ type queued struct {
 	Row string    `json:"row"` // its own id in the table
 	ID  string    `json:"id"`
 	At  time.Time `json:"at"` // by seenTime, as Deferred is
+
+	// Ask is asked again before each try: the person may say "stop" while the line is down.
+	Ask standing.Question `json:"ask,omitzero"`
 
 	Wire     string    `json:"wire,omitempty"`    // Message.ID
 	Deferred time.Time `json:"deferred,omitzero"` // when the other node first said "not yet"
@@ -34,13 +38,18 @@ func (q queued) thing() string {
 	return cmp.Or(q.About, first, q.Owner)
 }
 
-// Send queues a message, which leaves once tx is durable.
+// Send queues a message that r releases. It leaves once tx is durable.
 //
 // The error is Invalid if m.To is no other balai with a node (field "to") or the body is
 // too large, and TooMany if too much waits for that balai.
-func (p *Post) Send(tx casework.Tx, m Message) error { return p.courier.send(tx, m) }
+func (p *Post) Send(tx casework.Tx, r standing.Release, m Message) error {
+	return p.courier.send(tx, r, m)
+}
 
-func (c *Courier) send(tx casework.Tx, m Message) error {
+func (c *Courier) send(tx casework.Tx, r standing.Release, m Message) error {
+	if !r.Reaches(m.To) {
+		return fmt.Errorf("a message of kind %s is not released for its balai", m.Kind)
+	}
 	if known, err := c.mayAddress(tx, m.To); !known {
 		return cmp.Or(err, casework.Faulty(casework.Fault{Field: "to", Words: "is not another balai with a node"}))
 	}
@@ -61,7 +70,7 @@ func (c *Courier) send(tx casework.Tx, m Message) error {
 	if err != nil {
 		return err
 	}
-	q := queued{Message: m, Row: row, ID: c.cfg.NewID(), Wire: m.ID}
+	q := queued{Message: m, Row: row, ID: c.cfg.NewID(), Wire: m.ID, Ask: r.Question()}
 	q.At, err = c.keepTime(tx)
 	tx.After(func() { ring(c.wake) })
 	return errors.Join(
@@ -271,9 +280,14 @@ func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
 		if now, err = c.seenNow(tx); err == nil {
 			_, err = tx.Get(table.CourierBodies, q.Owner, q.ID, &e.Body)
 		}
+		if err == nil && e.Body != nil && q.Ask.Case != "" {
+			_, err = standing.MayLeave(tx, q.Ask.Case, standing.Balai(q.To, q.Ask.Basis), c.cfg.Clock())
+		}
 		return err
 	})
-	if err != nil {
+	if standing.ObstacleIn(err) != 0 || errors.Is(err, casework.NotFound) {
+		return Stopped, nil
+	} else if err != nil {
 		return "", err
 	}
 	if e.Body == nil || now.After(q.At.Add(giveUpAfter)) {

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 )
 
 // All returns every balai there is, connected or not, with what it says of itself and was
@@ -99,6 +100,7 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	}
 	var b caseload.Bundle
 	var before []referral.Handoff
+	var person standing.Standing
 	err = d.audited(ctx, by, casework.PrepareOffer, "where it could go", id, func(tx casework.Tx) error {
 		c, err := casework.CaseOf(tx, id)
 		if err != nil {
@@ -107,7 +109,10 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 		if err := d.cfg.Gate.Check(tx, by, casework.ReadCase, &c); err != nil { // the letter quotes the file
 			return err
 		}
-		if b, err = d.cfg.Files.Export(tx, id); err != nil {
+		if b, err = d.fileToAskWith(tx, id); err != nil {
+			return err
+		}
+		if person, err = standing.Of(tx, id); err != nil {
 			return err
 		}
 		before, err = d.cfg.Files.HandoffsOf(tx, id)
@@ -129,7 +134,7 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 		a.Choices = append(slices.Delete(a.Choices, i, i+1), said)
 	}
 	for i, c := range a.Choices {
-		a.Choices[i].Consent = b.SharedWith(c.Code, "", now)
+		a.Choices[i].Consent = person.Agreed(standing.Balai(c.Code, casework.ByConsent), now)
 		if d.cfg.Older != nil && d.cfg.Older(c.Code) {
 			a.Choices[i].Drops = b.Dropped()
 		}

@@ -10,6 +10,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 )
 
 // An Entry is a profile as it travels: signed by its owner, the highest version
@@ -32,7 +33,7 @@ type Gossip interface {
 // Files give the file of a case.
 type Files interface {
 	// Export returns the file of a case as it would travel now.
-	Export(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error)
+	Export(tx casework.Tx, r standing.Release) (caseload.Bundle, error)
 	// HandoffsOf returns the handoffs of a case, in no order.
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }

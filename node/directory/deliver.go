@@ -3,11 +3,13 @@ package directory
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -100,7 +102,12 @@ func (d *Directory) undelivered(ctx context.Context) (out []outgoing, err error)
 			var q openInquiry
 			err := decode(&q)
 			for _, to := range q.Waits {
-				out = append(out, outgoing{to, message{ID: id, Question: &q.Question}})
+				switch _, refused := standing.MayLeave(tx, q.Case, standing.Balai(to, ""), d.now()); {
+				case refused == nil:
+					out = append(out, outgoing{to, message{ID: id, Question: &q.Question}})
+				case standing.ObstacleIn(refused) == 0 && !errors.Is(refused, casework.NotFound):
+					return false, refused
+				}
 			}
 			return true, err
 		})

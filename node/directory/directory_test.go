@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 )
@@ -70,8 +71,8 @@ func (t trail) Record(_ casework.Tx, l casework.Line) error {
 
 type files struct{}
 
-func (files) Export(tx casework.Tx, id casework.CaseID) (b caseload.Bundle, err error) {
-	_, err = tx.Get(table.Persons, string(id), "bundle", &b)
+func (files) Export(tx casework.Tx, r standing.Release) (b caseload.Bundle, err error) {
+	_, err = tx.Get(table.Persons, string(r.Case().ID), "bundle", &b)
 	return b, err
 }
 
@@ -271,10 +272,11 @@ func TestSuggest(t *testing.T) {
 		Care: care.Care{Plans: []care.Record[care.Plan]{{Data: care.Plan{Number: 1, Goals: []care.Goal{
 			{Problem: "tidak dapat berjalan", Aim: "bergerak sendiri", Component: "K7", Activity: "kursi roda", Base: "residensial"},
 		}}}}},
-		Consents: []casework.Consent{{Scope: casework.ForSharing, Recipient: "SRK", At: start.Add(-time.Hour)}},
 	}
+	consent := casework.Consent{Scope: casework.ForSharing, Recipient: "SRK", At: start.Add(-time.Hour)}
 	err := mgl.store.Update(context.Background(), func(tx casework.Tx) error {
-		return errors.Join(tx.Put(table.Cases, string(id), string(id), b.Case), tx.Put(table.Persons, string(id), "bundle", b))
+		return errors.Join(tx.Put(table.Cases, string(id), string(id), b.Case), tx.Put(table.Persons, string(id), "bundle", b),
+			tx.Put(table.Consents, string(id), "k", consent))
 	})
 	if err != nil {
 		t.Fatal(err)

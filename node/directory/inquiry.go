@@ -8,7 +8,9 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -63,7 +65,7 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 		return q, err
 	}
 	err = d.audited(ctx, by, casework.PrepareOffer, "question without a name", id, func(tx casework.Tx) error {
-		b, err := d.cfg.Files.Export(tx, id)
+		b, err := d.fileToAskWith(tx, id)
 		if err != nil {
 			return err
 		}
@@ -95,6 +97,15 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 	}
 	d.ring()
 	return q, nil
+}
+
+// fileToAskWith returns the file of a case, unless nothing of it may go to any balai.
+func (d *Directory) fileToAskWith(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error) {
+	release, err := standing.MayLeave(tx, id, standing.Balai("", ""), d.now())
+	if err != nil {
+		return caseload.Bundle{}, err
+	}
+	return d.cfg.Files.Export(tx, release)
 }
 
 // Inquiries returns what was asked about a case, newest first, with the answers.

@@ -12,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 	"serasi/node/exchange"
@@ -33,7 +34,7 @@ func (w *world) put(t table.Name, owner casework.CaseID, id string, row any) {
 
 func (w *world) file(id casework.CaseID) (b caseload.Bundle) {
 	w.must(w.db.View(func(tx casework.Tx) (err error) {
-		b, err = w.cases.Export(tx, id)
+		b, err = w.cases.Export(tx, caseworktest.Release(tx, id))
 		return err
 	}))
 	return b

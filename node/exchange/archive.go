@@ -59,7 +59,10 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 		if err := svc.mayTake(tx, by, c, kind); err != nil {
 			return err
 		}
-		b, err = svc.cfg.Copy(tx, id)
+		release, err := svc.releaseArchive(tx, by, id, kind)
+		if err == nil {
+			b, err = svc.cfg.Copy(tx, release)
+		}
 		return err
 	})
 	if err != nil {

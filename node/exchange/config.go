@@ -10,6 +10,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/standing"
 	"serasi/node/report"
 )
 
@@ -46,10 +47,10 @@ type Config struct {
 	casework.Guard
 	Cases   Cases
 	Files   Files
-	Doubles func(p casework.Person, limit int) []caseload.Match         // who may be registered as p already
-	Forget  func(casework.CaseID)                                       // takes a case out of the index
-	Shred   func(ctx context.Context, owners ...string) error           // erases owners for good
-	Copy    func(casework.Tx, casework.CaseID) (caseload.Bundle, error) // all that is kept of a case
+	Doubles func(p casework.Person, limit int) []caseload.Match          // who may be registered as p already
+	Forget  func(casework.CaseID)                                        // takes a case out of the index
+	Shred   func(ctx context.Context, owners ...string) error            // erases owners for good
+	Copy    func(casework.Tx, standing.Release) (caseload.Bundle, error) // all that is kept of a case
 	// Report returns the report of a month, as outsiders may see it if outside, and Served whom it
 	// counts. Both return the errors of report.Service.
 	Report func(ctx context.Context, by casework.Actor, month report.Month, outside bool) (report.Report, error)

@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/report"
 )
 
@@ -193,13 +195,11 @@ func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.Ca
 	if err != nil {
 		return out, err
 	}
-	if c.Withheld() {
-		return out, casework.Forbidden.Because("cases of secrecy groups go to no register")
-	}
-	if err := svc.cfg.Gate.Check(tx, by, casework.Export, &c); err != nil {
+	release, err := standing.MayLeave(tx, id, standing.Register(), svc.now())
+	if err := cmp.Or(svc.cfg.Gate.Check(tx, by, casework.Export, &c), err); err != nil {
 		return out, err
 	}
-	b, err := svc.cfg.Copy(tx, id)
+	b, err := svc.cfg.Copy(tx, release)
 	if err != nil {
 		return out, err
 	}

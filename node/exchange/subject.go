@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -24,12 +25,24 @@ func (svc *Service) mayTake(tx casework.Tx, by casework.Actor, c casework.Case, 
 		return readErr
 	case !asked:
 		return casework.Forbidden.Because("nobody has asked for a copy of this case; write the request down first")
-	case slices.ContainsFunc(c.Secrecy, func(s casework.Secrecy) bool { return !slices.Contains(by.Grants, s) }):
+	case !c.OpensTo(by.Grants):
 		return casework.Forbidden.Because("this case is of a secrecy group; the head makes its copy")
 	case !by.StepUp:
 		return stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
 	}
 	return nil
+}
+
+// releaseArchive lets a restriction stop every archive but the copy that the person has asked the data
+// protection officer for.
+func (svc *Service) releaseArchive(tx casework.Tx, by casework.Actor, id casework.CaseID, kind string) (standing.Release, error) {
+	to := standing.CarriedOut()
+	if asked, err := copyAsked(tx, id); err != nil {
+		return standing.Release{}, err
+	} else if asked && kind == SubjectCopy && slices.Contains(by.Roles, casework.DPO) {
+		to = standing.ThePerson()
+	}
+	return standing.MayLeave(tx, id, to, svc.now())
 }
 
 // copyAsked reports whether an open request of the case asks for a copy of the

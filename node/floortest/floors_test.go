@@ -86,6 +86,7 @@ var floors = map[string][]string{
 	"node/casework/listing":      {"node/casework"},
 	"node/casework/lists":        {},
 	"node/casework/referral":     {"node/casework"},
+	"node/casework/standing":     {"node/casework"},
 	"node/casework/table":        {},
 
 	"node/bench": {
@@ -128,6 +129,7 @@ var forDoors = []string{
 var caseworkParts = []string{
 	"node/casework/listing",
 	"node/casework/follow",
+	"node/casework/standing",
 	"node/casework/care", "node/casework/forms", "node/casework/lists", "node/casework/referral", "node/casework/table",
 }
 

@@ -58,7 +58,8 @@ var gates = map[ledger.Act]casework.Action{
 //   - the ledger of this node has not diverged, and was heard since a restore (else Unavailable)
 //   - the handoff is known here (else NotFound)
 //   - by has the right that gates names for the step (else Forbidden)
-//   - no other step of the handoff waits in the outbox (else Conflict)
+//   - for an answer or a departure, the person has not said "stop" (else Forbidden or Invalid)
+//   - no other step of the handoff waits in the outbox, unless this one takes back (else Conflict)
 //   - the table of moves allows the step to this balai now (else Conflict)
 //   - for a receive, the file is not known to be lost (else Conflict)
 //   - in is well formed, with its day and its worker (else Invalid with the fields)
@@ -87,6 +88,9 @@ func (svc *Service) act(
 	err := svc.withRecord(ctx, id, func(tx casework.Tx, rec record) (err error) {
 		x.on = rec.Case
 		if err := svc.may(tx, by, gate, rec); err != nil {
+			return err
+		}
+		if err := svc.mayTake(tx, rec, a); err != nil {
 			return err
 		}
 		if err := svc.queueAct(tx, by, rec, a, in); err != nil {
@@ -146,7 +150,7 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 		return svc.withdrawQueued(tx, rec, row, in)
 	case busy && waiting.act() == a:
 		return casework.Conflict.Because("this is on its way to the ledger already")
-	case busy:
+	case busy && !waiting.yieldsTo(a):
 		return casework.Conflict.Because("%s is on its way to the ledger; wait for its answer", waiting.Act)
 	case a == ledger.Receive && rec.Packet == packetLost:
 		return errLostThere
@@ -155,6 +159,11 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 	}
 	if err := casework.Faulty(in.Check(a.String(), rec.Handoff)...); err != nil {
 		return err
+	}
+	if busy && waiting.mayWaitForEver() {
+		if err := svc.reject(tx, waiting, "taken back before it was sent"); err != nil {
+			return err
+		}
 	}
 	if in.Worker != "" {
 		if err := svc.entrust(tx, by, rec, in.Worker); err != nil {

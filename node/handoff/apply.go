@@ -155,11 +155,11 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 			return rec, err
 		}
 	}
-	b, err := svc.cfg.Cases.Export(tx, rec.Case)
+	mark, err := svc.cfg.Cases.MarkOf(tx, rec.Case)
 	if err != nil {
 		return rec, err
 	}
-	if _, err = svc.cfg.Cases.Freeze(tx, "", rec.Case, b.Mark(), rec.ID, rec.To); err != nil {
+	if _, err = svc.cfg.Cases.Freeze(tx, "", rec.Case, mark, rec.ID, rec.To); err != nil {
 		if !isRefusal(err) {
 			return rec, err
 		}
@@ -423,14 +423,15 @@ func (svc *Service) surrenderCase(tx casework.Tx, id casework.CaseID, by casewor
 	if err := svc.cfg.Cases.Unclose(tx, id); err != nil {
 		return err
 	}
-	b, err := svc.cfg.Cases.Export(tx, id)
+	before, err := casework.CaseOf(tx, id)
+	if err != nil || before.State == casework.HandedOver {
+		return err
+	}
+	mark, err := svc.cfg.Cases.MarkOf(tx, id)
 	if err != nil {
 		return err
 	}
-	if b.Case.State == casework.HandedOver {
-		return nil
-	}
-	if _, err := svc.cfg.Cases.Freeze(tx, "", id, b.Mark(), by, to); err != nil {
+	if _, err := svc.cfg.Cases.Freeze(tx, "", id, mark, by, to); err != nil {
 		return fmt.Errorf("freeze: %w", err)
 	}
 	c, err := svc.cfg.Cases.HandOver(tx, caseload.Stub{

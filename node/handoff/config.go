@@ -12,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/courier"
 	"serasi/replication/ledger"
 )
@@ -36,13 +37,15 @@ type Ledger interface {
 // Packing takes cases apart and puts them together, inside our transactions.
 type Packing interface {
 	// Export returns the file of a case as it would travel now.
-	Export(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error)
+	Export(tx casework.Tx, r standing.Release) (caseload.Bundle, error)
+	// MarkOf returns the mark that the file of a case has now.
+	MarkOf(tx casework.Tx, id casework.CaseID) (caseload.Mark, error)
 	// Place returns the case here that has a handle, if it ever travelled.
 	Place(tx casework.Tx, handle string) (casework.CaseID, bool, error)
 	// Adopt stores a bundle as an arriving case; again, it adds nothing.
 	Adopt(tx casework.Tx, b caseload.Bundle, a caseload.Arrival) (casework.Case, error)
 	// Addenda returns what another balai may lack of a case.
-	Addenda(tx casework.Tx, id casework.CaseID, of caseload.Owed) (caseload.Addenda, error)
+	Addenda(tx casework.Tx, r standing.Release, of caseload.Owed) (caseload.Addenda, error)
 	// Attach adds what the other end wrote meanwhile; again, it adds nothing.
 	Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, a caseload.Addenda, blobs map[casework.DocumentID]string) error
 }
@@ -82,8 +85,10 @@ type Cases interface {
 	// AnswerIn returns how long another balai has to answer an offer that is made
 	// now of a case so urgent, if the letter does not say it.
 	AnswerIn(tx casework.Tx, u casework.Urgency) (time.Duration, error)
-	// ConsentFor returns the consent to send the file of a case to a balai.
-	ConsentFor(tx casework.Tx, id casework.CaseID, to casework.BalaiCode, at time.Time) (casework.Consent, bool, error)
+	// Hide makes a case that was handed over need every grant.
+	Hide(tx casework.Tx, id casework.CaseID) error
+	// AskLeadToCall has a balai told by telephone what its node did not hear.
+	AskLeadToCall(tx casework.Tx, id casework.CaseID, balai casework.BalaiCode) error
 }
 
 // Trail is the audit trail. access.Trail is one.

@@ -260,10 +260,10 @@ func (svc *Service) applyCustody(tx casework.Tx, c casework.Case, k ledger.Custo
 	if err := svc.cfg.Cases.Revive(tx, c.ID, rec.ID); err != nil {
 		return err
 	}
-	b, err := svc.cfg.Cases.Export(tx, c.ID)
+	mark, err := svc.cfg.Cases.MarkOf(tx, c.ID)
 	if err != nil {
 		return err
 	}
-	_, err = svc.cfg.Cases.Freeze(tx, "", c.ID, b.Mark(), rec.ID, rec.To)
+	_, err = svc.cfg.Cases.Freeze(tx, "", c.ID, mark, rec.ID, rec.To)
 	return err
 }

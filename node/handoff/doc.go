@@ -37,6 +37,9 @@
 // If a transfer ends in any other way, applyAtSource thaws the case. A service referral
 // uses the same outbox and pull, but freezes no case and sends no file.
 //
+// Each step that lets something out asks standing.MayLeave at its own moment. A person's
+// "stop" ends what is under way (stop.go), and a new secret reaches the balai before (hide.go).
+//
 // # Three rules
 //
 //   - What must be true together is one transaction: the freeze of a case with its audit

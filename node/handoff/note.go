@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/courier"
 	"serasi/replication/ledger"
 )
@@ -60,8 +61,19 @@ func (svc *Service) AddNote(
 	return h, nil
 }
 
-// noteGate is the right that a note takes. The rights of an offer stop while the use of a case
-// is restricted; an arrival, like the handover, may be told all the same.
+// releaseNote asks whether a note may leave. An arrival, like the handover, is told to the balai that
+// still answers for the person, whatever they have said since.
+func (svc *Service) releaseNote(tx casework.Tx, rec record, kind referral.NoteKind) (standing.Release, error) {
+	switch {
+	case rec.Case == "":
+		return standing.WithoutCase(), nil
+	case kind == referral.NoteArrived:
+		return svc.toCustodian(tx, rec.Case, rec.other())
+	}
+	return standing.MayLeave(tx, rec.Case, standing.Balai(rec.other(), ""), svc.now())
+}
+
+// noteGate is the right that a note takes.
 func (r record) noteGate(kind referral.NoteKind) casework.Action {
 	switch {
 	case kind == referral.NoteReconciled && r.Case == "":
@@ -116,8 +128,11 @@ func (r record) keepsNotes(p correspondence) bool {
 func (svc *Service) possibleNotes(tx casework.Tx, by casework.Actor, rec record, p correspondence) []referral.NoteKind {
 	by.StepUp = true // one more proof is asked for when the note is written
 	return slices.DeleteFunc(slices.Clone(referral.NoteKinds), func(k referral.NoteKind) bool {
-		return !rec.keepsNotes(p) || !rec.mayAuthor(svc.cfg.Self, k) || !rec.noteFitsStage(k) ||
-			svc.mayNote(tx, by, rec, k) != nil
+		if !rec.keepsNotes(p) || !rec.mayAuthor(svc.cfg.Self, k) || !rec.noteFitsStage(k) {
+			return true
+		}
+		_, refused := svc.releaseNote(tx, rec, k)
+		return refused != nil || svc.mayNote(tx, by, rec, k) != nil
 	})
 }
 
@@ -141,6 +156,10 @@ func (svc *Service) checkOwnNote(rec record, n referral.HandoffNote) error {
 }
 
 func (svc *Service) sendNote(tx casework.Tx, rec record, n referral.HandoffNote) error {
+	release, err := svc.releaseNote(tx, rec, n.Kind)
+	if err != nil {
+		return err
+	}
 	n.Delivery = referral.NotePending
 	id := svc.cfg.NewID()
 	index, err := svc.storeNote(tx, rec, n, id)
@@ -148,7 +167,7 @@ func (svc *Service) sendNote(tx casework.Tx, rec record, n referral.HandoffNote)
 		return err
 	}
 	m := noteLetter(rec, index, noteMessage{n.NewHandoffNote, rec.ID, n.At, id})
-	if err = svc.post.Send(tx, m); errors.Is(err, casework.Invalid) {
+	if err = svc.post.Send(tx, release, m); errors.Is(err, casework.Invalid) {
 		return svc.recordDelivery(tx, m, courier.Gone)
 	}
 	return err

@@ -18,12 +18,14 @@ import (
 
 func (b *balai) newCourier(s casework.Store) *courier.Courier {
 	post, err := courier.New(courier.Config{
-		Self:         b.code,
-		Store:        s,
-		Members:      func() []casework.BalaiCode { return slices.Collect(maps.Keys(b.balai)) },
-		NewID:        newID,
-		Clock:        b.now,
-		Incarnations: func() map[casework.BalaiCode]string { return map[casework.BalaiCode]string{"MGL": "1", "SRK": "1"} },
+		Self:    b.code,
+		Store:   s,
+		Members: func() []casework.BalaiCode { return slices.Collect(maps.Keys(b.balai)) },
+		NewID:   newID,
+		Clock:   b.now,
+		Incarnations: func() map[casework.BalaiCode]string {
+			return map[casework.BalaiCode]string{"MGL": "1", "SRK": "1", "GWA": "1"}
+		},
 		Tell: func(ctx context.Context, to casework.BalaiCode, text []byte) error {
 			_, err := b.balai[to].post.Hear(ctx, b.code, text)
 			return err

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -106,19 +107,10 @@ func notesToRepeat(tx casework.Tx, id casework.HandoffID) (rec record, p corresp
 	}
 	var c casework.Case
 	found, err := tx.Get(table.Cases, string(rec.Case), string(rec.Case), &c)
-	untold := func(g casework.Secrecy) bool { return p.Summary == nil || !slices.Contains(p.Summary.Groups(), g) }
-	if !found || slices.ContainsFunc(c.Secrecy, untold) {
+	if !found || p.hasUntoldSecret(c) {
 		p = correspondence{}
 	}
 	return rec, p, err
-}
-
-// isHeldBack reports whether the case is restricted, and the gate would therefore stop a new note of this kind.
-func (r record) isHeldBack(tx casework.Tx, kind referral.NoteKind) (bool, error) {
-	if r.Case == "" || r.noteGate(kind) == casework.PrepareAnswer {
-		return false, nil
-	}
-	return tx.Get(table.Limits, string(r.Case), string(r.Case), new(struct{}))
 }
 
 func (p correspondence) noteMessage(rec record, index int) noteMessage {
@@ -129,8 +121,11 @@ func (p correspondence) noteMessage(rec record, index int) noteMessage {
 func (svc openNotes) Repeat(tx casework.Tx, t courier.Thing) error {
 	rec, p, err := notesToRepeat(tx, casework.HandoffID(t.ID))
 	for i, n := range p.Notes {
-		held, also := rec.isHeldBack(tx, n.Kind)
-		if err = errors.Join(err, also); also != nil || held || n.By != svc.cfg.Self {
+		release, refused := svc.releaseNote(tx, rec, n.Kind)
+		if standing.ObstacleIn(refused) == 0 {
+			err = errors.Join(err, refused)
+		}
+		if refused != nil || n.By != svc.cfg.Self {
 			continue
 		}
 		again := noteAgain{noteMessage: p.noteMessage(rec, i)}
@@ -141,7 +136,7 @@ func (svc openNotes) Repeat(tx casework.Tx, t courier.Thing) error {
 		}
 		m := noteLetter(rec, i, again.noteMessage)
 		m.Kind, m.ID, m.Body = kindNoteAgain, "", again
-		err = errors.Join(err, svc.post.Send(tx, m))
+		err = errors.Join(err, svc.post.Send(tx, release, m))
 	}
 	return err
 }
@@ -162,10 +157,13 @@ func (svc *Service) noteAgainDone(tx casework.Tx, m courier.Message, outcome cou
 	if err != nil || p.noteID(index) == "" || casework.Elapsed(svc.now(), p.Notes[index].At) > receiptLasts {
 		return err
 	}
-	if held, err := rec.isHeldBack(tx, p.Notes[index].Kind); err != nil || held {
+	release, err := svc.releaseNote(tx, rec, p.Notes[index].Kind)
+	if standing.ObstacleIn(err) != 0 {
+		return nil
+	} else if err != nil {
 		return err
 	}
-	if err := svc.post.Send(tx, noteLetter(rec, index, p.noteMessage(rec, index))); !errors.Is(err, casework.Invalid) {
+	if err := svc.post.Send(tx, release, noteLetter(rec, index, p.noteMessage(rec, index))); !errors.Is(err, casework.Invalid) {
 		return err
 	}
 	return nil

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/replication/ledger"
 )
 
@@ -66,7 +67,7 @@ func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.New
 	group := ""
 	if len(o.Cases) > 1 {
 		group = svc.cfg.NewID()
-		if err := svc.checkLegalBases(by, o); err != nil {
+		if err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.checkLegalBases(tx, by, casework.Offer, o) }); err != nil {
 			return nil, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
 		}
 	}
@@ -176,14 +177,18 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 		if err := svc.check(tx, by, casework.Offer, id); err != nil {
 			return err
 		}
-		var err error
-		if b, err = svc.cfg.Cases.Export(tx, id); err != nil {
+		c, err := casework.CaseOf(tx, id)
+		if err != nil {
 			return err
 		}
-		if o.Kind == referral.Referral && b.Case.State != casework.Open || b.Case.State == casework.Closed {
-			return casework.Conflict.Because("case %s is %s", b.Case.Number, b.Case.State)
+		if o.Kind == referral.Referral && c.State != casework.Open || c.State == casework.Closed {
+			return casework.Conflict.Because("case %s is %s", c.Number, c.State)
 		}
-		return svc.mayShare(tx, o.Ground(id).Basis, id, o.To)
+		release, err := standing.MayLeave(tx, id, standing.Balai(o.To, o.Ground(id).Basis), svc.now())
+		if err == nil {
+			b, err = svc.cfg.Cases.Export(tx, release)
+		}
+		return err
 	})
 	if err != nil {
 		return dr, err
@@ -236,42 +241,23 @@ func newSalt() string {
 	return hex.EncodeToString(b[:])
 }
 
-// mayShare asks for what the sending rests on (UU 27/2022 art. 20): a consent
-// for this recipient, or another basis with its reason.
-func (svc *Service) mayShare(tx casework.Tx, basis casework.Basis, id casework.CaseID, to casework.BalaiCode) error {
-	if basis != casework.ByConsent {
-		return nil
-	}
-	_, ok, err := svc.cfg.Cases.ConsentFor(tx, id, to, svc.now())
-	if err == nil && !ok {
-		err = casework.Faulty(casework.Fault{
-			Field: "basis",
-			Words: "there is no consent to share this case with " + string(to) + "; record one, or name another basis and why",
-		})
-	}
-	return err
-}
-
 // checkLegalBases reports every case of a collective offer that lacks a legal basis for
 // sharing, so that the user can fix all of them at once.
-func (svc *Service) checkLegalBases(by casework.Actor, o referral.NewOffer) error {
+func (svc *Service) checkLegalBases(tx casework.Tx, by casework.Actor, act casework.Action, o referral.NewOffer) error {
 	var faults []casework.Fault
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		for _, id := range o.Cases {
-			if err := svc.check(tx, by, casework.Offer, id); err != nil {
-				return err
-			}
-			err := svc.mayShare(tx, o.Ground(id).Basis, id, o.To)
-			if err != nil && !errors.Is(err, casework.Invalid) {
-				return err
-			}
-			for _, f := range casework.Faults(err) {
-				faults = append(faults, casework.Fault{Field: "grounds." + string(id) + ".basis", Words: f.Words})
-			}
+	for _, id := range o.Cases {
+		if err := svc.check(tx, by, act, id); err != nil {
+			return err
 		}
-		return nil
-	})
-	return errors.Join(err, casework.Faulty(faults...))
+		_, err := standing.MayLeave(tx, id, standing.Balai(o.To, o.Ground(id).Basis), svc.now())
+		if err != nil && !standing.ObstacleIn(err).LacksConsent() {
+			return err
+		}
+		for _, f := range casework.Faults(err) {
+			faults = append(faults, casework.Fault{Field: "grounds." + string(id) + ".basis", Words: f.Words})
+		}
+	}
+	return casework.Faulty(faults...)
 }
 
 // dropDrafts removes packets that no row refers to. One that stays behind because this fails
@@ -291,7 +277,8 @@ func (svc *Service) dropDrafts(drafts []draft) {
 // line.
 func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.NewOffer, dr *draft) error {
 	rec := &dr.rec
-	if err := errors.Join(svc.check(tx, by, casework.Offer, rec.Case), svc.mayShare(tx, rec.Basis, rec.Case, o.To)); err != nil {
+	_, refused := svc.mayLeave(tx, *rec) // again: the person may have said "stop" while the file was packed
+	if err := cmp.Or(svc.check(tx, by, casework.Offer, rec.Case), refused); err != nil {
 		return err
 	}
 	usual, err := svc.cfg.Cases.AnswerIn(tx, dr.sum.Urgency)

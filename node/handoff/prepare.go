@@ -11,6 +11,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 	"serasi/replication/ledger"
@@ -121,6 +122,9 @@ func (svc *Service) keepPrepared(
 			return err
 		}
 		x.on = p.Case
+		if err := svc.couldLeave(tx, by, p, in); err != nil && (in.Complete || !errors.Is(err, casework.Invalid)) {
+			return err
+		}
 		p.What, p.Version, p.Changed, p.State = in, p.Version+1, svc.now(), referral.PreparedDraft
 		if in.Ask {
 			p.State = referral.PreparedWaiting
@@ -131,6 +135,20 @@ func (svc *Service) keepPrepared(
 		return referral.Prepared{}, svc.denied(ctx, x, err)
 	}
 	return p, nil
+}
+
+// couldLeave returns what would refuse an offer or a letter, were it signed now.
+func (svc *Service) couldLeave(tx casework.Tx, by casework.Actor, p referral.Prepared, in referral.NewPrepared) (err error) {
+	switch o := in.Offer; {
+	case o != nil && len(o.Cases) > 1:
+		err = svc.checkLegalBases(tx, by, casework.PrepareOffer, *o)
+	case o != nil:
+		_, err = standing.MayLeave(tx, p.Case, standing.Balai(o.To, o.Ground(p.Case).Basis), svc.now())
+	case in.Outside != nil:
+		to := standing.Partner(svc.cfg.Self, p.To, p.Partner, cmp.Or(in.Outside.Basis, casework.ByConsent))
+		_, err = standing.MayLeave(tx, p.Case, to, svc.now())
+	}
+	return err
 }
 
 // steps are the names of all acts on a handoff that people take.
@@ -198,6 +216,7 @@ func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) 
 		if err := svc.mayPrepare(tx, by, p.What); err != nil {
 			return err
 		}
+		p.LacksConsent = p.Open() && errors.Is(svc.couldLeave(tx, by, p, p.What), casework.Invalid)
 		if p, err = svc.hideHandedOver(tx, by, p); err != nil {
 			return err
 		}

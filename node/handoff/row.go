@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -80,6 +81,11 @@ type record struct {
 	Salt     string                `json:"salt"`               // of staff pseudonyms
 
 	Unheard time.Time `json:"unheard,omitzero"` // since when the newest note of this balai is known not to have arrived
+
+	Stop       standing.Obstacle    `json:"stop,omitempty"`       // that was last followed
+	StopAt     string               `json:"stopAt,omitempty"`     // source: its place then
+	HiddenAt   []casework.BalaiCode `json:"hiddenAt,omitempty"`   // who was told to hide the case
+	HideFailed bool                 `json:"hideFailed,omitempty"` // one of them has not
 }
 
 // Words of record.Follow.

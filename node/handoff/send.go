@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
@@ -278,7 +279,7 @@ func (s *sender) sawMove(r outRow) (saw bool) {
 // sealAndSign returns r with the bytes to send, stored durably, or a sentence on what it waits
 // for.
 func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, error) {
-	if r.stored() {
+	if r.stored() && r.Offer == nil { // it may be in the ledger, and whatever takes it back waits behind it
 		return r, "", nil
 	}
 	var w message
@@ -289,12 +290,14 @@ func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, err
 				return errors.Join(errNotHere, err)
 			}
 		}
-		if r.Offer != nil {
+		if r.Offer != nil || r.act() == ledger.Answer {
 			rec, err := needRecord(tx, r.Handoff)
+			if err == nil {
+				err = s.mayGoOn(tx, rec)
+			}
 			if err != nil {
 				return err
 			}
-			return s.mayShare(tx, rec.Basis, rec.Case, rec.To)
 		}
 		w, err = loadMessage(tx, r)
 		return err
@@ -302,10 +305,10 @@ func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, err
 	switch {
 	case errors.Is(err, errNotHere):
 		return r, "the file is still on its way here", nil
-	case errors.Is(err, casework.Invalid): // withdrawn consents stop what was not sent
-		return r, "the consent to share this case was withdrawn; withdraw the offer, or record another", nil
+	case standing.ObstacleIn(err) != 0:
+		return r, "this may not leave any more; the offer is being withdrawn, or needs a new consent", nil
 	}
-	if err != nil {
+	if err != nil || r.stored() {
 		return r, "", err
 	}
 	cmd, waits, err := s.command(&r, w)

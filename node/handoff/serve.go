@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -61,9 +62,9 @@ func (svc *Service) readyPart(ctx context.Context, caller casework.BalaiCode, na
 		return sealedFile{}, err
 	}
 	if part == partPacket && !rec.ended() {
-		err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.mayShare(tx, rec.Basis, rec.Case, rec.To) })
-		if errors.Is(err, casework.Invalid) {
-			return sealedFile{}, casework.Unavailable.Because("the consent to send this file was withdrawn")
+		err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.mayGoOn(tx, rec) })
+		if standing.ObstacleIn(err) != 0 {
+			return sealedFile{}, casework.Unavailable.Because("this file may not be sent any more")
 		}
 		if err != nil {
 			return sealedFile{}, err
@@ -131,7 +132,7 @@ func (svc *Service) sealPart(ctx context.Context, rec record, part string, to re
 		return sealedFile{}, casework.Unavailable.Because("the packet is being sealed; ask again")
 	}
 	defer svc.sealing.Delete(file)
-	write, err := svc.plainPart(rec, part)
+	write, err := svc.plainPart(rec, part, to.code)
 	if part == partPacket && errors.Is(err, ErrLost) { // a balai without a copy to give has lost nothing
 		err = errors.Join(err, svc.noteLostAtSource(ctx, rec.ID))
 	}
@@ -176,14 +177,14 @@ func (svc *Service) keepReady(ctx context.Context, id casework.HandoffID, part s
 }
 
 // plainPart returns what writes a part in plain.
-func (svc *Service) plainPart(rec record, part string) (func(io.Writer) error, error) {
+func (svc *Service) plainPart(rec record, part string, to casework.BalaiCode) (func(io.Writer) error, error) {
 	switch {
 	case part == partAddenda:
-		return svc.plainAddenda(rec)
+		return svc.plainAddenda(rec, to)
 	case part == partLate:
-		return svc.plainLate(rec)
+		return svc.plainLate(rec, to)
 	case part == partCopy:
-		return svc.plainCopy(rec)
+		return svc.plainCopy(rec, to)
 	case rec.Packed == nil:
 		return nil, ErrLost
 	}
@@ -209,14 +210,14 @@ func (svc *Service) plainPart(rec record, part string) (func(io.Writer) error, e
 
 // plainAddenda writes what was added here while the transfer was under way. It
 // is complete only once this node, too, has seen the transfer end.
-func (svc *Service) plainAddenda(rec record) (func(io.Writer) error, error) {
+func (svc *Service) plainAddenda(rec record, to casework.BalaiCode) (func(io.Writer) error, error) {
 	if !rec.ended() {
 		return nil, casework.Unavailable.Because("this node has not seen the transfer end yet; ask again")
 	}
 	a := caseload.Addenda{Handoff: rec.ID}
 	if rec.Case != "" {
 		err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-			a, err = svc.cfg.Cases.Addenda(tx, rec.Case, caseload.Owed{Handoff: rec.ID, Has: rec.Docs})
+			a, err = svc.addendaFor(tx, rec.Case, to, caseload.Owed{Handoff: rec.ID, Has: rec.Docs})
 			return err
 		})
 		if err != nil {
@@ -226,6 +227,14 @@ func (svc *Service) plainAddenda(rec record) (func(io.Writer) error, error) {
 	return svc.writeAddenda(rec.Case, a), nil
 }
 
+func (svc *Service) addendaFor(tx casework.Tx, id casework.CaseID, to casework.BalaiCode, of caseload.Owed) (caseload.Addenda, error) {
+	release, err := svc.toCustodian(tx, id, to)
+	if err != nil {
+		return caseload.Addenda{}, err
+	}
+	return svc.cfg.Cases.Addenda(tx, release, of)
+}
+
 func (svc *Service) writeAddenda(owner casework.CaseID, a caseload.Addenda) func(io.Writer) error {
 	docs := a.Documents
 	a.Documents = withoutBlobs(docs)
@@ -233,7 +242,7 @@ func (svc *Service) writeAddenda(owner casework.CaseID, a caseload.Addenda) func
 }
 
 // plainLate writes what came to a case after it had left.
-func (svc *Service) plainLate(rec record) (func(io.Writer) error, error) {
+func (svc *Service) plainLate(rec record, to casework.BalaiCode) (func(io.Writer) error, error) {
 	var row lateAddenda
 	var a caseload.Addenda
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
@@ -252,14 +261,14 @@ func (svc *Service) plainLate(rec record) (func(io.Writer) error, error) {
 		if err != nil {
 			return err
 		}
-		a, err = svc.cfg.Cases.Addenda(tx, row.Case, caseload.Owed{Handoff: rec.ID, Has: took.Docs, Since: row.Since})
+		a, err = svc.addendaFor(tx, row.Case, to, caseload.Owed{Handoff: rec.ID, Has: took.Docs, Since: row.Since})
 		return err
 	})
 	return svc.writeAddenda(row.Case, a), err
 }
 
 // plainCopy writes the file of a case as it lies here.
-func (svc *Service) plainCopy(rec record) (func(io.Writer) error, error) {
+func (svc *Service) plainCopy(rec record, to casework.BalaiCode) (func(io.Writer) error, error) {
 	var b caseload.Bundle
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		id, err := svc.caseOf(tx, rec.Handle)
@@ -269,7 +278,10 @@ func (svc *Service) plainCopy(rec record) (func(io.Writer) error, error) {
 		if err != nil {
 			return err
 		}
-		b, err = svc.cfg.Cases.Export(tx, id)
+		release, err := svc.toCustodian(tx, id, to)
+		if err == nil {
+			b, err = svc.cfg.Cases.Export(tx, release)
+		}
 		return err
 	})
 	if err != nil {

@@ -24,10 +24,11 @@ const Lease = ledger.Lease - 24*time.Hour
 // A Service moves cases between this balai and others. All methods may be called concurrently;
 // Run is called once.
 type Service struct {
-	cfg    Config
-	outbox *sender
-	post   *courier.Post
-	listed follow.Extracts[record, listEntry]
+	cfg       Config
+	outbox    *sender
+	post      *courier.Post
+	standings *courier.Post
+	listed    follow.Extracts[record, listEntry]
 
 	arrivals     chan struct{} // rings when there may be a packet to fetch
 	housekeeping chan struct{} // rings when housekeeping cannot wait
@@ -42,6 +43,10 @@ type Service struct {
 	past         *pastHistory  // what was followed before this node returned; nil else. Only Pull uses it once Run began
 
 	sealing sync.Map // parts being sealed for a peer, by packet name
+
+	standingMu    sync.Mutex    // held by FollowStanding, and guards the two below
+	standingSeen  follow.Moment // up to which writes were followed
+	standingBegun bool          // all handoffs were looked at once
 
 	fetchMu sync.Mutex                        // guards the two below
 	wanted  map[casework.HandoffID]fetchState // packets to fetch
@@ -65,6 +70,7 @@ func Open(cfg Config) (*Service, error) {
 	d.misaligned.Store(true)
 	d.outbox = newSender(d)
 	d.joinCourier()
+	d.joinStandings()
 	if err := d.holdRestored(); err != nil {
 		return nil, fmt.Errorf("open the handoff desk: %w", err)
 	}
@@ -85,6 +91,7 @@ func (svc *Service) Run(ctx context.Context) {
 	all.Go(func() { svc.outbox.loop(ctx, rung) })
 	all.Go(func() { svc.fetchLoop(ctx) })
 	all.Go(func() { svc.housekeepingLoop(ctx) })
+	all.Go(func() { svc.standingLoop(ctx) })
 	all.Wait()
 }
 

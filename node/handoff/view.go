@@ -288,8 +288,10 @@ func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record) (
 	switch {
 	case rec.Stage == stageQueued && waiting.act() == ledger.Offer:
 		acts = []ledger.Act{ledger.Withdraw}
-	case !busy:
-		acts = rec.asLedger().Actions(ledger.NodeID(svc.cfg.Self))
+	default:
+		acts = slices.DeleteFunc(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Self)), func(a ledger.Act) bool {
+			return busy && !waiting.yieldsTo(a) || svc.mayTake(tx, rec, a) != nil
+		})
 	}
 	if (svc.orphaned(rec) || rec.needsFollowUp()) && svc.may(tx, by, casework.PrepareOffer, rec) == nil {
 		h.Actions = append(h.Actions, layAside)

@@ -22,7 +22,7 @@ var fates = []*fate{
 	{name: "later secret", before: wholeStory, after: "secrecy, secrecy of the side cases", hiddenFrom: everyReader},
 	{name: "secret episode after an ordinary one", secretAtOnce: true, ordinary: "first", before: "beds, arrival, care", hiddenFrom: everyReader},
 	{name: "secret episode before an ordinary one", secretAtOnce: true, ordinary: "second", before: "beds, arrival, care, ending", hiddenFrom: everyReader},
-	{name: "restricted", before: "beds, arrival, care, offer, restriction", last: "acceptance, receipt", hiddenFrom: whereDataLeaves},
+	{name: "restricted", before: "beds, arrival, care, offer, restriction, stopped", hiddenFrom: whereDataLeaves},
 	{name: "handed over", before: "beds, arrival, care, office, offer, acceptance, journey, receipt", hiddenFrom: readersAtHome},
 	{name: "secret at the next balai", before: "arrival, offer, acceptance, receipt, secrecy there", hiddenFrom: everyReader},
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -141,7 +142,13 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id ID, version u
 // coordinator initials, and the head or a delegate signs.
 func (svc *Service) may(tx casework.Tx, by casework.Actor, f *file, act Act) error {
 	switch act {
-	case Sign, Revoke:
+	case Sign:
+		err := svc.maySign(tx, by, f)
+		if err == nil && f.c != nil {
+			_, err = standing.MayLeave(tx, f.c.ID, standing.CarriedOut(), svc.cfg.Clock())
+		}
+		return err
+	case Revoke:
 		return svc.maySign(tx, by, f)
 	case Initial:
 		if f.c == nil {

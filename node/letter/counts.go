@@ -14,7 +14,7 @@ func (svc *Service) ListAndCount(ctx context.Context, by casework.Actor, q Query
 		if k.State.Final() || !svc.lists(q, k) || !matchesQuery(anyState, k) {
 			return nil
 		}
-		shown, err := svc.listed(tx, by, k)
+		shown, err := svc.listed(tx, by, &k)
 		if shown {
 			counts[k.State]++
 		}

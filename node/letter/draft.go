@@ -186,7 +186,7 @@ func (svc *Service) draft(by casework.Actor, b draftRequest, c *casework.Case, k
 		if c.Urgency == casework.Within24h {
 			l.Nature = UrgentLetter
 		}
-		if len(c.Secrecy) > 0 {
+		if c.NeedsGrant() {
 			l.Nature = SecretLetter
 		}
 	}
@@ -270,7 +270,7 @@ func (svc *Service) patch(f *file, l *Letter, p Patch) error {
 	if p.Nature == nil || *p.Nature == l.Nature {
 		return nil
 	}
-	if f.c != nil && len(f.c.Secrecy) > 0 && *p.Nature != SecretLetter {
+	if f.c != nil && f.c.NeedsGrant() && *p.Nature != SecretLetter {
 		return casework.Faulty(casework.Fault{Field: "nature", Words: "must be secret: the case is"})
 	}
 	l.Nature = *p.Nature

@@ -1,6 +1,7 @@
 package letter
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -56,7 +57,12 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query, visit cardV
 		return page, fmt.Errorf("read the letters: %w", err)
 	}
 	key := func(k Card) listing.Key { return listing.By.Newest(k.Changed).TextDown(string(k.ID)) }
-	return listing.CutShown(list, key, q.Cursor, q.Limit, func(k Card) (bool, error) { return svc.listed(tx, by, k) })
+	page, err = listing.CutShown(list, key, q.Cursor, q.Limit, func(k Card) (bool, error) { return svc.listed(tx, by, &k) })
+	for i := range page.Items {
+		_, also := svc.listed(tx, by, &page.Items[i])
+		err = cmp.Or(err, also)
+	}
+	return page, err
 }
 
 // lists shows letters of other balai only in the list of their case or handoff.
@@ -65,8 +71,9 @@ func (svc *Service) lists(q Query, k Card) bool {
 }
 
 // listed hides the letters of a case that by may not even find, and those about an
-// offer whose secrecy groups are closed to them.
-func (svc *Service) listed(tx casework.Tx, by casework.Actor, k Card) (bool, error) {
+// offer whose secrecy groups are closed to them. It takes out of k where the person went, unless by
+// may follow that up.
+func (svc *Service) listed(tx casework.Tx, by casework.Actor, k *Card) (bool, error) {
 	if k.Case == "" {
 		c, err := unseen(tx, Letter{Handoff: k.Handoff})
 		return c == nil || svc.cfg.Gate.Check(tx, by, casework.Find, c) == nil, err
@@ -76,7 +83,35 @@ func (svc *Service) listed(tx casework.Tx, by casework.Actor, k Card) (bool, err
 	if err != nil {
 		return false, fmt.Errorf("read case %s: %w", k.Case, err)
 	}
+	if k.Handoff != "" && !svc.followsUp(tx, by, c) {
+		if k.To = NotTold; k.Balai != "" && k.Balai != svc.cfg.Balai { // its number names that balai
+			return false, nil
+		}
+	}
 	return !found || svc.cfg.Gate.Check(tx, by, casework.Find, &c) == nil, nil
+}
+
+// followsUp reports whether by may know where the person of c went or is offered to.
+func (svc *Service) followsUp(tx casework.Tx, by casework.Actor, c casework.Case) bool {
+	_, err := casework.Sees(tx, svc.cfg.Gate, by, c)
+	return c.ID != "" && err == nil
+}
+
+// hideDestination takes out of a line of the register what the list of letters would not tell by.
+func (svc *Service) hideDestination(tx casework.Tx, by casework.Actor, e *RegisterEntry) error {
+	if e.Letter == "" {
+		return nil
+	}
+	var k CardRow
+	_, err := tx.Get(table.LetterCards, casework.NodeOwner, string(e.Letter), &k)
+	if err != nil || k.Handoff == "" {
+		return err
+	}
+	shown, err := svc.listed(tx, by, &k.Card)
+	if !shown || k.To == NotTold {
+		e.To = NotTold
+	}
+	return err
 }
 
 func matchesQuery(q Query, k Card) bool {
@@ -106,6 +141,7 @@ func (svc *Service) Register(ctx context.Context, by casework.Actor, year string
 			var e RegisterEntry
 			err := decode(&e)
 			if err == nil && (year == "" || strings.HasPrefix(e.Date, year)) {
+				err = svc.hideDestination(tx, by, &e)
 				list = append(list, e)
 			}
 			return true, err

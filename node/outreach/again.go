@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -49,7 +50,7 @@ func (s openLists) Repeat(tx casework.Tx, x courier.Thing) error {
 
 func (s *Service) probe(tx casework.Tx, m courier.Message) error {
 	m.Body = struct{}{}
-	return s.post.Send(tx, m)
+	return s.post.Send(tx, standing.NothingOfAPerson(), m)
 }
 
 func receiveProbe(casework.Tx, casework.BalaiCode, struct{}) error { return nil }
@@ -99,7 +100,7 @@ func (s *Service) giveBack(tx casework.Tx, id string, to casework.BalaiCode) err
 		back.Lines, lines = lines[:n], lines[n:]
 		// It must not wait behind an update, which a host that has lost the plan cannot take.
 		m := courier.Message{To: to, Kind: returnKind, About: "return of " + id, Owner: t.Key, Body: back}
-		if err := s.post.Send(tx, m); err != nil {
+		if err := s.post.Send(tx, standing.WithoutCase(), m); err != nil {
 			return err
 		}
 		back.Plan = nil

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -99,7 +100,7 @@ func (s *Service) share(tx casework.Tx, t *tripRow, people []personRow) error {
 		}
 		update, upTo := s.updateSince(*t, people, to.Arrived)
 		m := courier.Message{To: to.Balai, Kind: listKind, About: t.ID, Owner: t.Key, Ref: t.ID, Body: update}
-		switch err := s.post.Send(tx, m); {
+		switch err := s.post.Send(tx, standing.WithoutCase(), m); {
 		case err == nil:
 			to.State, to.Sent = Sending, upTo
 		case errors.Is(err, casework.Invalid) && !slices.Contains(s.cfg.Members(), to.Balai):

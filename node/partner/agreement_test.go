@@ -39,7 +39,7 @@ func TestAnAgreementOfSeveralParties(t *testing.T) {
 func TestAConsentForAPartnerOfAnotherBalaiDoesNotCount(t *testing.T) {
 	w := open(t)
 	p, id := w.hospital(), w.theCase(casework.Open)
-	theirs := []casework.Consent{{Scope: casework.ForSharing, Recipient: p.Code, Balai: "MGL"}}
+	theirs := casework.Consent{Scope: casework.ForSharing, Recipient: p.Code, Balai: "MGL"}
 	err := w.store.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Consents, string(id), "all", theirs) })
 	if err == nil {
 		_, err = w.Refer(t.Context(), head, id, referral.NewOutside{Partner: p.Code, Reason: "a", Wanted: "b"})

@@ -6,13 +6,15 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 )
 
 // Cases give the file of a case and the consents in it.
 type Cases interface {
 	// Export returns the file of a case as it would travel now.
-	Export(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error)
-	HiddenFromOutsiders(tx casework.Tx, c casework.Case) (bool, error)
+	Export(tx casework.Tx, r standing.Release) (caseload.Bundle, error)
+	// MayRead asks whether an outsider, whose consents named accepts, may read of a case now.
+	MayRead(tx casework.Tx, id casework.CaseID, named func(casework.Consent) bool) (standing.Release, bool, error)
 }
 
 // Letters writes the official letters, inside our transactions. letter.Service is one.

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -72,18 +73,13 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	if err != nil {
 		return o, err
 	}
-	b, err := r.cfg.Cases.Export(tx, id)
+	release, err := standing.MayLeave(tx, id, standing.Partner(r.cfg.Self, p.Code, p.Name, in.Basis), r.now())
 	if err != nil {
 		return o, err
 	}
-	for i, c := range b.Consents {
-		b.Consents[i] = ConsentAt(r.cfg.Self, c)
-	}
-	if in.Basis == casework.ByConsent && !b.SharedWith(p.Code, p.Name, r.now()) {
-		return o, casework.Faulty(casework.Fault{
-			Field: "basis",
-			Words: "there is no consent to share this case with this partner; record one, or name another basis and why",
-		})
+	b, err := r.cfg.Cases.Export(tx, release)
+	if err != nil {
+		return o, err
 	}
 	code := newCode()
 	o = referral.Outside{

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
@@ -40,16 +41,13 @@ func (t trail) Record(_ casework.Tx, l casework.Line) error {
 
 type cases struct{}
 
-func (cases) Export(tx casework.Tx, id casework.CaseID) (b caseload.Bundle, err error) {
-	if _, err = tx.Get(table.Cases, string(id), string(id), &b.Case); err != nil {
-		return b, err
-	}
-	_, err = tx.Get(table.Consents, string(id), "all", &b.Consents)
-	return b, err
+func (cases) Export(_ casework.Tx, r standing.Release) (caseload.Bundle, error) {
+	return caseload.Bundle{Case: r.Case()}, nil
 }
 
-func (cases) HiddenFromOutsiders(_ casework.Tx, c casework.Case) (bool, error) {
-	return c.Withheld(), nil
+func (cases) MayRead(tx casework.Tx, id casework.CaseID, named func(casework.Consent) bool) (standing.Release, bool, error) {
+	r, err := standing.MayLeave(tx, id, standing.Outsider(named, nil), start)
+	return r, err == nil, nil
 }
 
 var (
@@ -91,15 +89,13 @@ func open(t *testing.T) *world {
 func (w *world) theCase(state casework.State, shared ...casework.BalaiCode) casework.CaseID {
 	w.t.Helper()
 	id := casework.CaseID(strings.Repeat("c", 32))
-	var consents []casework.Consent
-	for _, to := range shared {
-		consents = append(consents, casework.Consent{Scope: casework.ForSharing, Recipient: to, At: start.Add(-time.Hour)})
-	}
 	err := w.store.Update(context.Background(), func(tx casework.Tx) error {
-		return errors.Join(
-			tx.Put(table.Cases, string(id), string(id), casework.Case{ID: id, Number: "SRK-2026-00001", State: state, Lead: worker.User}),
-			tx.Put(table.Consents, string(id), "all", consents),
-		)
+		err := tx.Put(table.Cases, string(id), string(id), casework.Case{ID: id, Number: "SRK-2026-00001", State: state, Lead: worker.User})
+		for _, to := range shared {
+			consent := casework.Consent{Scope: casework.ForSharing, Recipient: to, At: start.Add(-time.Hour)}
+			err = errors.Join(err, tx.Put(table.Consents, string(id), string(to), consent))
+		}
+		return err
 	})
 	if err != nil {
 		w.t.Fatal(err)

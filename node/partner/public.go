@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -114,16 +115,13 @@ func (r *Register) OpenLetterTo(tx casework.Tx, p Partner, id casework.HandoffID
 }
 
 func (r *Register) partnerMayRead(tx casework.Tx, o referral.Outside) (bool, error) {
-	c, err1 := casework.CaseOf(tx, o.Case)
-	hidden, err2 := r.cfg.Cases.HiddenFromOutsiders(tx, c)
-	consents, err3 := casework.RowsOf[casework.Consent](tx, table.Consents, o.Case)
-	letters, err4 := casework.RowsOf[letter.Letter](tx, table.Letters, o.Case)
-	if err := cmp.Or(err1, err2, err3, err4); err != nil || hidden || c.State == casework.HandedOver {
+	release, may, err := r.cfg.Cases.MayRead(tx, o.Case, standing.Partner(r.cfg.Self, o.Partner, o.Name, casework.ByConsent).IsNamedIn)
+	if !may || release.Case().State == casework.HandedOver {
 		return false, err
 	}
-	agreed := func(k casework.Consent) bool { return ConsentAt(r.cfg.Self, k).Shares(o.Partner, o.Name, r.now()) }
+	letters, err := casework.RowsOf[letter.Letter](tx, table.Letters, o.Case)
 	signed := func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() }
-	return slices.ContainsFunc(consents, agreed) && (!o.SignedLater || slices.ContainsFunc(letters, signed)), nil
+	return err == nil && (!o.SignedLater || slices.ContainsFunc(letters, signed)), err
 }
 
 // byCode finds the letter that waits under a code, and counts those that are

@@ -48,8 +48,8 @@ func (s *Service) named(
 		return card, nil, err
 	}
 	for _, m := range members {
-		obstacle, err := s.obstacle(tx, b, m)
-		if err == nil && obstacle == "" && m.State == Sent {
+		release, obstacle, err := s.release(tx, b, m)
+		if m.release = release; err == nil && obstacle == "" && m.State == Sent {
 			named, err = append(named, m), s.cfg.Gate.Check(tx, by, act, &m.c)
 		}
 		if err != nil {
@@ -79,15 +79,11 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 		a = ProposalAnnex{Letter: card.Number, Programme: Title(b.Programme), Secret: b.Secret}
 		for _, m := range named {
 			person, readErr := s.annexPerson(tx, by, m)
-			hidden, hiddenErr := caseload.HasHiddenCase(tx, m.c.ID)
-			if hidden && !b.Secret { // a claim does not say whether it was noted in the secret case
-				person.Address = ""
-			}
 			double := func(p AnnexPerson) bool { return p.NIK != "" && p.NIK == person.NIK && p.Name == person.Name }
 			if !slices.ContainsFunc(a.People, double) {
 				a.People = append(a.People, person)
 			}
-			err = errors.Join(err, readErr, hiddenErr, s.recordFor(tx, line, m.c))
+			err = errors.Join(err, readErr, s.recordFor(tx, line, m.c))
 		}
 		return err
 	})
@@ -98,7 +94,7 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 }
 
 func (s *Service) annexPerson(tx casework.Tx, by casework.Actor, m member) (AnnexPerson, error) {
-	p, err := casework.PersonFor(tx, s.cfg.Gate, by, m.c)
+	p, err := casework.PersonFor(tx, s.cfg.Gate, by, m.release.Case())
 	out := AnnexPerson{
 		Number:     m.c.Number,
 		Name:       p.Name(),

@@ -63,6 +63,7 @@ func TestConsentHoldsForEachPersonAtEachStep(t *testing.T) {
 	w.equal([]any{w.printed(w.sign(p)), w.errands(ani, waits.ProposalLeftOut)}, "[[Citra Dewi] 2]")
 	w.withdrawConsent(ids[2])
 	w.equal([]any{w.printed(p), len(w.file(ids[0]).Care.Tasks), len(w.file(ids[2]).Care.Tasks)}, "[[Dewi] 0 1]")
+	w.equal(w.errands(head, waits.ToStop), "1") // the office has Citra on paper
 	w.is(second(w.AnnexTable(ctx, ani, p.ID)), casework.Forbidden)
 	w.is(w.answer(ani, p, programme.Withdrawn, ids[:2]...), nil)
 	w.is(w.answer(head, p, programme.Granted, ids[3]), nil)
@@ -162,12 +163,8 @@ func TestOtherCasesOfThePersonCountToo(t *testing.T) {
 	w.is(err, nil)
 	unasked := programme.NewProposal{Programme: "PKH", Partner: dinsos, Basis: casework.ByPublicTask, BasisWhy: "tugas"}
 	unasked.Cases = []casework.CaseID{first}
-	err = second(w.Propose(ctx, ani, unasked))
-	w.is(err, casework.Invalid)
-	w.equal(casework.Faults(err)[0].Words, c.Number+" cannot be proposed: there is no consent for this office yet")
-
-	w.put(table.Consents, first, "1", must(w.cases.Consents(ctx, ani, w.agreed(ani, secret.ID)))[0])
-	p := w.sign(must(w.propose(ani, "PKH", first))[0])
+	p := w.sign(must(w.Propose(ctx, ani, unasked))[0]) // a refusal would tell of the secret episode
+	w.agreed(ani, secret.ID)
 	printed := must(w.Annex(ctx, ani, p.ID)).People[0]
 	w.equal([]any{p.Secret, printed.Name, printed.Address}, "[false Siti ]")
 

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/partner"
@@ -96,19 +97,19 @@ func (s *Service) nominateAll(tx casework.Tx, by casework.Actor, in NewProposal)
 		if err != nil {
 			return nil, err
 		}
-		secret, err := isSecret(tx, c)
+		person, err := standing.Of(tx, id)
 		if err := cmp.Or(err, s.cfg.Gate.Check(tx, by, casework.PrepareOffer, &c)); err != nil {
 			return nil, err
 		}
 		b, found := casework.First(batches, hasRoom)
-		if secret || !found {
+		if person.Secret || !found {
 			b = &Batch{
 				ID:        s.cfg.NewID(),
 				Programme: in.Programme,
 				Partner:   in.Partner,
 				Office:    office.Name,
 				State:     Draft,
-				Secret:    secret,
+				Secret:    person.Secret,
 				At:        s.cfg.Clock(),
 			}
 			batches = append(batches, b)
@@ -172,7 +173,7 @@ func (s *Service) nominate(
 		By:        by.User,
 		At:        s.cfg.Clock(),
 	}
-	if obstacle, err = s.obstacle(tx, *b, member{n, c}); err != nil || obstacle != "" {
+	if obstacle, err = s.obstacle(tx, *b, member{Nomination: n, c: c}); err != nil || obstacle != "" {
 		return obstacle, err
 	}
 	earlier, err := casework.RowsOf[Nomination](tx, table.Nominees, c.ID)

@@ -9,7 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/casework/forms"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -102,7 +102,8 @@ func (b *Batch) save(tx casework.Tx) error {
 // A member is a nomination with its case.
 type member struct {
 	Nomination
-	c casework.Case
+	c       casework.Case
+	release standing.Release // of those who are named
 }
 
 // members leaves out those who were erased.
@@ -139,73 +140,34 @@ func (s *Service) may(tx casework.Tx, by casework.Actor, act casework.Action, c 
 	return s.cfg.Gate.Check(tx, by, act, &c) == nil
 }
 
-// isSecret also holds where only a category or an assessment calls for secrecy.
-func isSecret(tx casework.Tx, c casework.Case) (bool, error) {
-	assessed, err := forms.AssessedGroups(tx, c.ID)
-	return c.Withheld() || len(assessed) > 0, err
-}
-
-// wishes are what cases say about naming their person to one office.
-type wishes struct {
-	secret, restricted, agreed bool
-	agreedAt, withdrawnAt      time.Time // the latest of each
-}
-
-func (s *Service) wishesIn(tx casework.Tx, b Batch, cases ...casework.Case) (w wishes, err error) {
-	for _, one := range cases {
-		secret, secretErr := isSecret(tx, one)
-		restricted, limitErr := tx.Get(table.Limits, string(one.ID), string(one.ID), &struct{}{})
-		consents, err := casework.RowsOf[casework.Consent](tx, table.Consents, one.ID)
-		if err := errors.Join(secretErr, limitErr, err); err != nil {
-			return w, err
-		}
-		w.secret, w.restricted = w.secret || secret, w.restricted || restricted
-		for _, c := range consents {
-			if c.Balai != s.cfg.Balai { // each balai numbers its own partners
-				c.Recipient = ""
-			}
-			if c.Shares(b.Partner, b.Office, s.cfg.Clock()) && !c.At.Before(w.agreedAt) {
-				w.agreed, w.agreedAt = true, c.At
-			}
-			withdrawn := c.Withdrawn
-			c.Withdrawn = time.Time{}
-			if withdrawn.After(w.withdrawnAt) && c.Shares(b.Partner, b.Office, c.At) {
-				w.withdrawnAt = withdrawn
-			}
-		}
-	}
-	return w, nil
-}
-
 // obstacle says why a person must not be named to the office now, or returns "". It is asked when the
-// person is proposed, when the head signs, and each time the list is printed. Other cases of the person
-// count too, but the words never say that one of them is secret: the reader may not know of it.
+// person is proposed, when the head signs, and each time the list is printed.
 func (s *Service) obstacle(tx casework.Tx, b Batch, m member) (string, error) {
-	all, err := casework.CasesWithSecret(tx, m.c)
+	_, obstacle, err := s.release(tx, b, m)
+	return obstacle, err
+}
+
+func (s *Service) release(tx casework.Tx, b Batch, m member) (r standing.Release, obstacle string, err error) {
+	person, err := standing.Of(tx, m.c.ID)
 	if err != nil {
-		return "", err
-	}
-	here, hereErr := s.wishesIn(tx, b, m.c)
-	elsewhere, elsewhereErr := s.wishesIn(tx, b, all[1:]...)
-	if err := errors.Join(hereErr, elsewhereErr); err != nil {
-		return "", err
+		return r, "", err
 	}
 	inCare := slices.Contains([]casework.State{casework.Open, casework.OnOffer, casework.Closed}, m.c.State)
 	switch {
 	case !inCare, m.c.Reason == "meninggal dunia":
-		return "the person is no longer with this balai", nil
-	case here.restricted:
-		return "the use of this case is restricted, as the person asked; lift that first", nil
-	case elsewhere.restricted:
-		return "the person asked to restrict the use of their data; ask the head", nil
-	case here.secret && !b.Secret:
-		return "a secret case needs a proposal of its own", nil
-	case here.agreed && !elsewhere.withdrawnAt.After(here.agreedAt):
-		return "", nil
-	case !here.withdrawnAt.IsZero(), !elsewhere.withdrawnAt.IsZero():
-		return "the person withdrew the consent for this office", nil
-	case here.secret, elsewhere.secret, m.Basis == casework.ByConsent:
-		return "there is no consent for this office yet", nil
+		return r, "the person is no longer with this balai", nil
+	case person.Secret && !b.Secret && !person.Restricted:
+		return r, "a secret case needs a proposal of its own", nil
 	}
-	return "", nil
+	r, err = standing.MayLeave(tx, m.c.ID, standing.Office(s.cfg.Balai, b.Partner, b.Office, m.Basis), s.cfg.Clock())
+	switch standing.ObstacleIn(err) {
+	case standing.Restricted:
+		_, words := casework.Explain(err)
+		return r, words, nil
+	case standing.Withdrawn:
+		return r, "the person withdrew the consent for this office", nil
+	case standing.NoConsent:
+		return r, "there is no consent for this office yet", nil
+	}
+	return r, "", err
 }

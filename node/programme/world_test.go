@@ -167,7 +167,7 @@ func (w *world) errands(by casework.Actor, kind string) int {
 
 func (w *world) file(id casework.CaseID) (b caseload.Bundle) {
 	w.is(w.store.View(func(tx casework.Tx) (err error) {
-		b, err = w.cases.Export(tx, id)
+		b, err = w.cases.Export(tx, caseworktest.Release(tx, id))
 		return err
 	}), nil)
 	return b

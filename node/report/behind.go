@@ -24,7 +24,7 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 		return out, err
 	}
 	err := svc.cfg.Look(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx casework.Tx) error {
-		l, err := svc.listed(ctx, tx, month, code)
+		l, err := svc.listed(ctx, tx, by, month, code)
 		if err != nil {
 			return err
 		}
@@ -91,7 +91,7 @@ func (svc *Service) listsOf(ctx context.Context, tx casework.Tx, month Month) (l
 }
 
 // listed returns what lies behind one figure.
-func (svc *Service) listed(ctx context.Context, tx casework.Tx, month Month, code string) (list, error) {
+func (svc *Service) listed(ctx context.Context, tx casework.Tx, by casework.Actor, month Month, code string) (list, error) {
 	s, err := svc.listsOf(ctx, tx, month)
 	if err != nil {
 		return list{}, err
@@ -99,11 +99,11 @@ func (svc *Service) listed(ctx context.Context, tx casework.Tx, month Month, cod
 	if ids, ok := s.Cases[code]; ok {
 		return list{ids, s.Values[code], s.Things[code]}, nil
 	}
-	if by, rest, ok := strings.Cut(code, "/"); ok {
-		if i := slices.Index(Breakdowns, by); i >= 0 {
+	if breakdown, rest, ok := strings.Cut(code, "/"); ok {
+		if i := slices.Index(Breakdowns, breakdown); i >= 0 {
 			at := strings.LastIndex(rest, "/")
 			if at >= 0 && slices.Contains([]string{colOpening, colIn, colOut, colClosing}, rest[at+1:]) {
-				return list{cases: listOf(s.movers, i, rest[:at], rest[at+1:])}, nil
+				return list{cases: listFor(by, s.movers, i, rest[:at], rest[at+1:])}, nil
 			}
 		}
 	}

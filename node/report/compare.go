@@ -30,7 +30,7 @@ func (svc *Service) Compare(ctx context.Context, by casework.Actor, month Month)
 			return err
 		}
 		for _, r := range slices.Backward(list) {
-			c.Before, c.Report = c.Report, r
+			c.Before, c.Report = c.Report, r.forReader(by)
 			if line := c.Report.Line(); len(c.Trend) > 0 || !line.Empty() {
 				c.Trend = append(c.Trend, line)
 			}

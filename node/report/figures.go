@@ -165,6 +165,9 @@ func GroupName(l casework.Language, by, group string) string {
 			return c.Name.In(l)
 		}
 	case ByPPKS:
+		if group == SecretGroup {
+			return casework.Label{ID: "Kategori rahasia", EN: "Secret categories"}.In(l)
+		}
 		if c, ok := casework.CategoryOf(group); ok {
 			return c.Code + " " + c.Name.In(l)
 		}

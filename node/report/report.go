@@ -203,7 +203,7 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, month Month, wha
 		if err != nil {
 			return err
 		}
-		r = list[0]
+		r = list[0].forReader(by)
 		return nil
 	})
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 )
 
 // Formats a report is downloaded in.
@@ -156,7 +157,7 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 	what := "export list " + string(month) + " " + code
 	var lines []casework.Line
 	err := svc.cfg.Look(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
-		behind, err := svc.listed(ctx, tx, month, code)
+		behind, err := svc.listed(ctx, tx, by, month, code)
 		if err != nil {
 			return err
 		}
@@ -210,7 +211,8 @@ func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.Case
 	if err != nil {
 		return nil, err
 	}
-	if err := svc.cfg.Gate.Check(tx, by, casework.Export, &c); err != nil {
+	_, refused := standing.MayLeave(tx, id, standing.CarriedOut(), svc.now())
+	if err := cmp.Or(svc.cfg.Gate.Check(tx, by, casework.Export, &c), refused); err != nil {
 		return nil, err
 	}
 	line := by.Did(casework.Export, "list of a report")

@@ -78,7 +78,7 @@ func (svc *Service) Sign(ctx context.Context, by casework.Actor, month Month, ha
 	if err != nil {
 		return Report{}, err
 	}
-	return signedOrLive(now, &s), nil
+	return signedOrLive(now, &s).forReader(by), nil
 }
 
 // tellAuditors says that the figures of a month are final and can be examined.

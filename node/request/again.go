@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -61,7 +62,7 @@ func (s openRequests) Repeat(tx casework.Tx, t courier.Thing) error {
 			return err
 		}
 		m := courier.Message{To: r.From, Kind: kindCheck, About: t.ID, Ref: t.ID, Body: check{r.Ref, r.Changes}}
-		return cmp.Or(s.post.Send(tx, m), s.relayAgain(r))
+		return cmp.Or(s.post.Send(tx, standing.NothingOfAPerson(), m), s.relayAgain(r))
 	})
 }
 

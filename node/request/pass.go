@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/directory"
@@ -130,7 +131,7 @@ func (s *Service) send(r *record, again bool) error {
 		body.askerPart, body.Bidang = askerPart{Said: Submission{Need: endedNeed}}, ""
 	}
 	id := string(r.ID)
-	return s.post.Send(r.tx, courier.Message{To: r.To, Kind: kindPassed, About: id, Owner: id, Ref: id, Body: body})
+	return s.post.Send(r.tx, standing.WithoutCase(), courier.Message{To: r.To, Kind: kindPassed, About: id, Owner: id, Ref: id, Body: body})
 }
 
 // takeBack recalls a request that has become a case here. The code goes on showing the news of the
@@ -159,7 +160,7 @@ func (s *Service) cancelAppointments(r *record) error {
 func (s *Service) sendRecall(r *record, to casework.BalaiCode, quiet bool) error {
 	body := passed{Ref: r.ID, Recalled: true, Quiet: quiet}
 	m := courier.Message{To: to, Kind: kindPassed, About: string(r.ID), Owner: string(r.ID), Body: body}
-	if err := s.post.Send(r.tx, m); !errors.Is(err, casework.Invalid) { // Invalid: no such balai
+	if err := s.post.Send(r.tx, standing.NothingOfAPerson(), m); !errors.Is(err, casework.Invalid) { // Invalid: no such balai
 		return err
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -61,7 +62,8 @@ func (s *Service) Relay(ctx context.Context) error {
 			if err != nil {
 				return err
 			}
-			if err := s.post.Send(tx, m); err != nil && !errors.Is(err, casework.Invalid) { // Invalid: that balai has left
+			// What it says of a case has passed ProgressFor, and is replaced as soon as that says less.
+			if err := s.post.Send(tx, standing.WithoutCase(), m); err != nil && !errors.Is(err, casework.Invalid) { // Invalid: that balai has left
 				return err
 			}
 			return tx.Put(table.RelayedRequests, casework.NodeOwner, string(id), mark)

@@ -24,6 +24,7 @@ const (
 	Ended      = "ended "      // an offer came to nothing and the person still waits; followed by its stage
 	Serves     = "serves"      // a referral to us whose service is to begin, or to be reported
 	Troubled   = "trouble"     // a handoff that this node could not carry out
+	ToStop     = "stopped"     // the person has said "stop" to something that only people can end
 
 	ToClass = "secrecy" // cases of a secret category that are in no secrecy group
 
@@ -55,7 +56,7 @@ const (
 
 // An Errand is one thing that waits for somebody, for the page of the day.
 type Errand struct {
-	Kind    string             `json:"kind" doc:"answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind"`
+	Kind    string             `json:"kind" doc:"answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind"`
 	Words   string             `json:"words,omitempty" doc:"More about it, as somebody wrote it"`
 	Reason  string             `json:"reason,omitempty" doc:"Coded reason of an offer that came to nothing"`
 	Case    casework.CaseID    `json:"case,omitempty" doc:"Where it leads, if it is about a case"`

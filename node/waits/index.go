@@ -96,7 +96,6 @@ type subject struct {
 	by      casework.UserID // who opened it
 	unit    string
 	cluster string
-	to      casework.BalaiCode
 	secrecy []casework.Secrecy
 	state   casework.State
 	changed time.Time
@@ -109,8 +108,7 @@ func subjectOf(c casework.Case) subject {
 		by:      c.By,
 		unit:    c.Unit,
 		cluster: c.Cluster,
-		to:      c.To,
-		secrecy: c.Secrecy,
+		secrecy: c.Groups(),
 		state:   c.State,
 		changed: c.Changed,
 	}
@@ -121,7 +119,7 @@ func (s subject) asCase() *casework.Case {
 	if s.id == "" && len(s.secrecy) == 0 {
 		return nil
 	}
-	return &casework.Case{ID: s.id, Lead: s.lead, By: s.by, Unit: s.unit, To: s.to, Secrecy: s.secrecy, State: s.state}
+	return &casework.Case{ID: s.id, Lead: s.lead, By: s.by, Unit: s.unit, Secrecy: s.secrecy, State: s.state}
 }
 
 // New returns an index that has read nothing yet.
@@ -163,6 +161,7 @@ var caseTables = map[table.Name]bool{
 	table.Tasks:        true,
 	table.Plans:        true,
 	table.Consents:     true,
+	table.Limits:       true,
 	table.Conferences:  true,
 	table.Discharges:   true,
 	table.Visits:       true,

@@ -52,6 +52,11 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 		trouble.Kind, trouble.Due = Troubled, e.Since
 		list = append(list, Wait{Errand: trouble, For: heads})
 	}
+	if !h.Stopped.IsZero() {
+		stop := e
+		stop.Kind, stop.Since, stop.Due = ToStop, h.Stopped, h.Stopped.Add(within)
+		list = append(list, Wait{Errand: stop, For: heads})
+	}
 	if e.Urgency == casework.Within24h && undelivered(h) {
 		call := e
 		call.Kind, call.Due = ToTelephone, h.Created.Add(telephoneAfter)

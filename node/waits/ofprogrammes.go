@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/programme"
 )
 
@@ -44,6 +45,9 @@ func (r *reader) ofNomination(t *entry, n programme.Nomination) ([]Wait, error) 
 	switch {
 	case c.State == casework.HandedOver:
 	case state == programme.Sent:
+		if stop, err := r.ofPaper(e, standing.Office(r.cfg.Balai, n.Partner, "", n.Basis)); err != nil || stop != nil {
+			return stop, err
+		}
 		e.Kind, e.Due = ProposalSilent, n.Due.Plus(1).In(r.cfg.Zone).Add(-time.Minute)
 	case state == programme.LeftOut:
 		e.Kind = ProposalLeftOut

@@ -134,7 +134,7 @@ func (r *reader) ofProvision(t *entry, p care.Record[care.Provision]) ([]Wait, e
 		e.Kind = DeviceSent
 	case workshop.CameToNothing(order):
 		e.Kind = DeviceUnplaced
-	case order.State != "" || len(makers) == 0 || len(c.Secrecy) > 0:
+	case order.State != "" || len(makers) == 0 || c.NeedsGrant():
 		return r.ofDevice(e, p.Data, lead, false)
 	default:
 		return r.ofDevice(e, p.Data, For{Roles: makers, May: access.RunWorkshop}, isUntouched(p.Data), lead.Users...)

@@ -368,7 +368,7 @@ func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {
 func (r *reader) applyHandoffSecrecy(t *entry, id casework.HandoffID) error {
 	c, err := referral.Unseen(r.tx, id)
 	if c != nil {
-		t.on.secrecy = c.Secrecy
+		t.on.secrecy = c.Groups()
 	}
 	return err
 }

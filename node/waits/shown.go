@@ -102,7 +102,7 @@ func (x *Index) withPerson(tx casework.Tx, by casework.Actor, f candidate) (Erra
 		if f.Name = p.Initials(); reads {
 			f.Name, f.Age = p.Name(), casework.Card{}.Known(p, x.cfg.Clock().In(x.cfg.Zone)).Age
 		}
-		if lacksWorker(f.Kind) && !f.veiled && len(c.Secrecy) == 0 {
+		if lacksWorker(f.Kind) && !f.veiled && !c.NeedsGrant() {
 			f.Version, f.Unit = c.Version, c.Unit
 		}
 		if f.Kind == ToClass {

@@ -6,6 +6,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 	"serasi/node/letter"
@@ -105,6 +106,12 @@ func (r *reader) ofLetterCard(t *entry, l letter.Card) ([]Wait, error) {
 
 func (r *reader) ofOutside(t *entry, o referral.Outside) ([]Wait, error) {
 	c, err := r.about(t, o.Case)
+	if c != nil && err == nil && o.State == referral.OutsideSent {
+		e := Errand{Case: o.Case, Number: o.Number, Words: o.Name, Path: "/rujukan/luar/" + string(o.ID), Since: o.At}
+		if stop, err := r.ofPaper(e, standing.Partner(r.cfg.Balai, o.Partner, o.Name, o.Letter.Basis)); err != nil || stop != nil {
+			return stop, err
+		}
+	}
 	return ofOutside(o, c, r.cfg.Zone, r.staff), err
 }
 

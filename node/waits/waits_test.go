@@ -191,6 +191,14 @@ func TestNobodyWaitsUnseen(t *testing.T) {
 			b.put(table.Outsides, "c1", "x", referral.Outside{ID: "x", State: s, Case: "c1", By: user(casework.Worker), Due: "2026-03-03"})
 		}
 	}
+	states["a stop that only people can carry out"] = func(b *balai) {
+		b.put(table.Outsides, "c1", "x", referral.Outside{ID: "x", State: referral.OutsideSent, Case: "c1", Due: "2099-03-03"})
+		b.put(table.Limits, "c1", "c1", struct{}{})
+		b.put(table.Handoffs, "", "h", referral.Handoff{ID: "h", Box: referral.Out, Case: "c1", Stage: "departed", Stopped: now})
+		if list := b.asks(casework.Head); len(list) != 2 || list[0].Kind != waits.ToStop || list[1].Kind != waits.ToStop {
+			b.t.Errorf("the head reads %+v", list)
+		}
+	}
 	for _, s := range []string{exchange.ImportMapping, exchange.ImportChecked} {
 		states["import "+s] = func(b *balai) {
 			b.put(table.Imports, "", "x", exchange.Upload{ID: "x", State: s, By: user(casework.Supervisor)})

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/standing"
 )
 
 // A WorklistQuery asks for a page of the open cases.
@@ -242,7 +243,7 @@ func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.C
 			}
 			line := CaseLine{Card: card, Urgency: listedUrgency(c)}
 			if !card.Initials && x.allows(by, casework.ReadCase, subjectOf(c).kind()) {
-				if line.Next = x.nextIn(c.ID); len(c.Secrecy)+len(c.Undecided()) == 0 {
+				if line.Next = x.nextIn(c.ID); !standing.Secret(c) {
 					line.Need = c.Need
 				} else if line.Next != nil { // a task may tell the secret, too
 					line.Next.Words, line.Next.Where = "", ""

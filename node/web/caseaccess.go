@@ -212,7 +212,7 @@ func (v *visit) loosen() error {
 
 // isSecretToVisitor reports whether a case is secret to the visitor, who has just changed it.
 func (v *visit) isSecretToVisitor(c casework.Case) bool {
-	return c.Lead != v.by.User && slices.ContainsFunc(c.Secrecy, func(s casework.Secrecy) bool { return !slices.Contains(v.by.Grants, s) })
+	return c.Lead != v.by.User && !c.OpensTo(v.by.Grants)
 }
 
 func (v *visit) grantsPage() error { return v.showGrants(v.plain()) }

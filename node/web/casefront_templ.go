@@ -58,7 +58,7 @@ func caseBody(v *visit, f caseFile, note *ui.Form) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if len(f.Case.Secrecy) > 0 {
+			if f.Case.NeedsGrant() {
 				templ_7745c5c3_Err = ui.Tag(ui.Wait, v.t("casefile.secret")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

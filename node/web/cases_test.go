@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
 	"serasi/node/report"
 	"serasi/node/web"
 )
@@ -317,7 +318,7 @@ func TestACaseThatMayHaveLeftOnItsPages(t *testing.T) {
 func TestAFrozenCaseOnItsPages(t *testing.T) {
 	w := newCaseWorld(t)
 	err := w.shelf.Update(t.Context(), func(tx casework.Tx) error {
-		b, err := w.load.Export(tx, w.c.ID)
+		b, err := w.load.Export(tx, caseworktest.Release(tx, w.c.ID))
 		if err != nil {
 			return err
 		}

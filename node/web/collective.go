@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -75,6 +76,9 @@ func (v *visit) markGroundFaults(f *ui.Form, err error) bool {
 	if !v.markFaults(f, err) {
 		return false
 	}
+	if cases := f.Values["cases"]; standing.ObstacleIn(err).LacksConsent() && len(cases) == 1 {
+		f.Faults = []casework.Fault{{Field: groundField + cases[0], Words: v.t("consent.ask.many")}}
+	}
 	for i, x := range f.Faults {
 		rest, of := strings.CutPrefix(x.Field, "grounds.")
 		id, part, _ := strings.Cut(rest, ".")
@@ -111,17 +115,7 @@ func (v *visit) collective() error {
 		}
 		return v.done(f, path, v.t("refer.sent"))
 	}
-	missing, err := v.casesWithoutConsent(o)
-	if err != nil {
-		return err
-	}
-	for _, id := range missing {
-		f.Faults = append(f.Faults, casework.Fault{Field: groundField + string(id), Words: v.t("consent.ask.many")})
-	}
-	if f.Bad() {
-		return v.showCollective(f)
-	}
-	p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Offer: &o, Ask: true})
+	p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Offer: &o, Ask: true, Complete: true})
 	if v.markGroundFaults(f, err) {
 		return v.showCollective(f)
 	}

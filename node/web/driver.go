@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/web/ui"
 )
 
@@ -39,7 +40,7 @@ func (v *visit) driverPage() error {
 		return err
 	}
 	sheet := driverSheet{handoff: h.ID}
-	if len(seen.Case.Secrecy)+len(seen.Case.Undecided()) > 0 { // a driver has no grant, and any free text may tell the secret
+	if standing.Secret(seen.Case) { // a driver has no grant, and any free text may tell the secret
 		sheet.alert = v.t("driver.ask")
 	} else {
 		sheet.alert = seen.Case.Alert

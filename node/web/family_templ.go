@@ -16,6 +16,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func membersAside(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -97,6 +98,7 @@ func membersAside(v *visit, f caseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func relativesAside(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -168,6 +170,7 @@ func relativesAside(v *visit, f caseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func relativesBody(v *visit, f caseFile, form *ui.Form, found []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -396,6 +399,7 @@ func relativesBody(v *visit, f caseFile, form *ui.Form, found []ui.Option) templ
 	})
 }
 
+//go:noinline
 func householdBody(v *visit, k careSheet, file care.File, rows []careRow, chips []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

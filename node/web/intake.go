@@ -90,7 +90,7 @@ func (v *visit) intake() error {
 		return v.continueWithKnown(form, known)
 	}
 	if known := form.Value("sini"); known != "" {
-		if len(caseFieldsOf(form).Case().Secrecy) == 0 || form.Trim("others") != "" {
+		if !caseFieldsOf(form).Case().NeedsGrant() || form.Trim("others") != "" {
 			return v.announce(form, casework.CaseID(known))
 		}
 		form.Values.Set("_lagi", known) // a note in the known case would be read without a grant
@@ -377,7 +377,7 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered) error {
 			e.Doubts = append(e.Doubts, w.Words)
 		}
 		if len(told) == 0 {
-			e.Secret = len(one.Case.Secrecy) > 0
+			e.Secret = one.Case.NeedsGrant()
 			for _, c := range one.Told {
 				e.Told = append(e.Told, c.Name+" ("+roleWords(v, c.Roles)+")")
 			}

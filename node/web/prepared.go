@@ -16,10 +16,7 @@ func (v *visit) preparedPage() error {
 }
 
 func (v *visit) showPrepared(f *ui.Form, p referral.Prepared) error {
-	lacks, err := v.lacksConsent(p)
-	if err != nil {
-		return err
-	}
+	lacks := p.LacksConsent && len(p.What.About()) == 1 && v.may(casework.Offer)
 	if h, err := v.cfg.Handoffs.Get(v.ctx, v.by, p.What.Handoff); p.What.Handoff != "" && err == nil {
 		v.whose = v.handoffSubject(h)
 	} else if p.Case != "" {
@@ -27,26 +24,6 @@ func (v *visit) showPrepared(f *ui.Form, p referral.Prepared) error {
 	}
 	page := ui.PageProps{Title: v.t("prepared.title"), Head: preparedName(v, p), Form: f}
 	return v.show(page, preparedBody(v, f, p, lacks))
-}
-
-// lacksConsent reports whether whoever signs p has first to say what it rests on.
-func (v *visit) lacksConsent(p referral.Prepared) (bool, error) {
-	about := p.What.About()
-	if len(about) != 1 || !p.Open() || !v.may(casework.Offer) {
-		return false, nil
-	}
-	basis := casework.Basis("")
-	switch w := p.What; {
-	case w.Offer != nil:
-		basis = w.Offer.Basis
-	case w.Outside != nil:
-		basis = w.Outside.Basis
-	}
-	if basis != "" && basis != casework.ByConsent {
-		return false, nil
-	}
-	there, err := v.consented(about[0], p.To)
-	return !there, err
 }
 
 // signPrepared sends what was prepared, once what it rests on is recorded: the
@@ -61,7 +38,7 @@ func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (referral.Pr
 		return p, err
 	}
 	if givesConsent(f) {
-		if err := v.recordConsent(f, about[0], p.To); err != nil {
+		if err := v.recordConsent(f, about[0], p.To, v.t("refer.purpose")); err != nil {
 			return p, err
 		}
 		return v.cfg.Handoffs.SignPrepared(v.ctx, v.by, id, version)

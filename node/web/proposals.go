@@ -230,21 +230,7 @@ func (v *visit) recordProposalConsent(f *ui.Form, in programme.NewProposal) erro
 	if len(in.Cases) != 1 || in.Programme == "" || in.Partner == "" {
 		return nil // Propose says what is missing
 	}
-	given, err := v.cfg.Cases.Consents(v.ctx, v.by, in.Cases[0])
-	holds := func(c casework.Consent) bool { return c.Balai == v.cfg.Balai && c.Shares(in.Partner, "", v.now()) }
-	if err != nil || slices.ContainsFunc(given, holds) {
-		return err
-	}
-	_, err = v.cfg.Cases.AddConsent(v.ctx, v.by, in.Cases[0], casework.Consent{
-		Scope:     casework.ForSharing,
-		Recipient: in.Partner,
-		Purpose:   v.t("proposal.head", "programme", programme.Title(in.Programme)),
-		How:       f.Value("how"),
-		GivenBy:   f.Value("givenBy"),
-		Witness:   f.Trim("witness"),
-		At:        v.now(),
-	})
-	return err
+	return v.recordConsent(f, in.Cases[0], in.Partner, v.t("proposal.head", "programme", programme.Title(in.Programme)))
 }
 
 func (v *visit) proposalPage() error { return v.showProposal(v.plain()) }

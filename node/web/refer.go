@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/directory"
 	"serasi/node/partner"
 	"serasi/node/web/ui"
@@ -245,29 +245,24 @@ func (v *visit) sendOffer(f *ui.Form, again func(*ui.Form) error) error {
 		return v.showFaults(f, err, again)
 	}
 	o := v.offerOf(f)
-	if faults, err := v.casesWithoutConsent(o); err != nil {
-		return err
-	} else if len(faults) > 0 {
-		f.Faults = []casework.Fault{{Field: "givenBy", Words: v.t("consent.ask")}}
-		return again(f)
-	}
+	show := func(err error) error { return v.showConsentFaults(f, err, "consent.ask", again) }
 	if v.signsAtOnce(f) {
 		made, err := v.cfg.Handoffs.Offer(v.ctx, v.by, o)
 		if err != nil {
-			return v.showFaults(f, err, again)
+			return show(err)
 		}
 		return v.done(f, "/rujukan/"+string(made[0].ID), v.t("refer.sent"))
 	}
 	p, err := v.prepare(f, referral.NewPrepared{Offer: &o})
 	if err != nil {
-		return v.showFaults(f, err, again)
+		return show(err)
 	}
 	return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
 }
 
 // prepare asks the head for what stands in a form: once more, if it came back from there.
 func (v *visit) prepare(f *ui.Form, in referral.NewPrepared) (referral.Prepared, error) {
-	in.Note, in.Ask = f.Trim("catatan"), true
+	in.Note, in.Ask, in.Complete = f.Trim("catatan"), true, true
 	if id := f.Value("siapan"); id != "" {
 		version, err := strconv.ParseUint(f.Value("siapanVersi"), 10, 64)
 		if err != nil {
@@ -290,7 +285,7 @@ func (v *visit) consentHere(f *ui.Form, id casework.CaseID, to casework.BalaiCod
 		return nil
 	}
 	f.Values.Set("basis", "")
-	err := v.recordConsent(f, id, to)
+	err := v.recordConsent(f, id, to, v.t("refer.purpose"))
 	if errors.Is(err, casework.Forbidden) && !v.may(casework.Offer) {
 		err = casework.Faulty(casework.Fault{
 			Field: "givenBy",
@@ -300,45 +295,21 @@ func (v *visit) consentHere(f *ui.Form, id casework.CaseID, to casework.BalaiCod
 	return err
 }
 
-// recordConsent stores the consent that was ticked on the review, in place.
-// When a step-up repeats the request, it adds no second consent.
-func (v *visit) recordConsent(f *ui.Form, id casework.CaseID, to casework.BalaiCode) error {
-	if there, err := v.consented(id, to); err != nil || there {
-		return err
-	}
-	_, err := v.cfg.Cases.AddConsent(v.ctx, v.by, id, casework.Consent{
-		Scope: casework.ForSharing, Recipient: to, Purpose: v.t("refer.purpose"),
+// recordConsent stores the consent that was ticked on a form, in place.
+func (v *visit) recordConsent(f *ui.Form, id casework.CaseID, to casework.BalaiCode, purpose string) error {
+	return v.cfg.Cases.ConsentOnce(v.ctx, v.by, id, casework.Consent{
+		Scope: casework.ForSharing, Recipient: to, Purpose: purpose,
 		How: f.Value("how"), GivenBy: f.Value("givenBy"), Witness: f.Trim("witness"), At: v.now(),
 	})
-	return err
 }
 
-// casesWithoutConsent are the cases of o that rest on a consent that nobody has recorded.
-// The page asks whoever met the person, and not the head, who never did.
-func (v *visit) casesWithoutConsent(o referral.NewOffer) (out []casework.CaseID, err error) {
-	o = o.WithDefaults()
-	for _, id := range o.Cases {
-		if o.Ground(id).Basis != casework.ByConsent {
-			continue
-		}
-		there, err := v.consented(id, o.To)
-		if err != nil {
-			return nil, err
-		}
-		if !there {
-			out = append(out, id)
-		}
+// showConsentFaults is showFaults, but asks for a missing consent at the fields that record one.
+func (v *visit) showConsentFaults(f *ui.Form, err error, key string, again func(*ui.Form) error) error {
+	if !standing.ObstacleIn(err).LacksConsent() {
+		return v.showFaults(f, err, again)
 	}
-	return out, nil
-}
-
-// consented reports whether the person has consented to share a case with to.
-func (v *visit) consented(id casework.CaseID, to casework.BalaiCode) (bool, error) {
-	have, err := v.cfg.Cases.Consents(v.ctx, v.by, id)
-	name := v.partnerName(to)
-	return slices.ContainsFunc(have, func(c casework.Consent) bool {
-		return partner.ConsentAt(v.cfg.Balai, c).Shares(to, name, v.now())
-	}), err
+	f.Faults = []casework.Fault{{Field: "givenBy", Words: v.t(key)}}
+	return again(f)
 }
 
 // partnerName is what a partner is called, or "" for a balai.

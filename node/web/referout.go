@@ -116,13 +116,6 @@ func (v *visit) referOutside() error {
 		err = v.consentHere(f, v.caseID(), casework.BalaiCode(f.Value("partner")))
 	}
 	o := ui.Read[referral.NewOutside](f)
-	if err == nil && (o.Basis == "" || o.Basis == casework.ByConsent) {
-		var there bool
-		if there, err = v.consented(v.caseID(), o.Partner); err == nil && !there {
-			f.Faults = []casework.Fault{{Field: "givenBy", Words: v.t("outside.consent.ask")}}
-			return v.showOutsideForm(f)
-		}
-	}
 	if err == nil && v.signsAtOnce(f) {
 		var sent referral.Outside
 		if sent, err = v.cfg.Partners.Refer(v.ctx, v.by, v.caseID(), o); err == nil {
@@ -134,5 +127,5 @@ func (v *visit) referOutside() error {
 			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
 		}
 	}
-	return v.showFaults(f, err, v.showOutsideForm)
+	return v.showConsentFaults(f, err, "outside.consent.ask", v.showOutsideForm)
 }

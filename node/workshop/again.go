@@ -3,9 +3,9 @@ package workshop
 import (
 	"errors"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -60,16 +60,17 @@ func (s *Service) repeatOrder(tx casework.Tx, r provision) error {
 		return err
 	}
 	// What is secret or restricted leaves only through the gate of placeOrder, and nobody stands there now.
-	if hidden, err := caseload.HasHiddenCase(tx, r.Case); err != nil {
+	release, err := s.mayOrder(tx, r.Case, r.Data.Order.Balai)
+	if err != nil && standing.ObstacleIn(err) == 0 {
 		return err
-	} else if hidden {
+	} else if err != nil || standing.Secret(release.Case()) {
 		id := r.Data.Order.ID
 		body := orderCheck{Order: id, HeardOf: placed.Heard, MeasuresAt: placed.MeasuresAt}
-		return s.post.Send(tx, courier.Message{To: r.Data.Order.Balai, Kind: kindCheck, About: id, Ref: id, Body: body})
+		return s.post.Send(tx, standing.NothingOfAPerson(), courier.Message{To: r.Data.Order.Balai, Kind: kindCheck, About: id, Ref: id, Body: body})
 	}
 	m := s.orderMessageOf(r, person, placed)
 	m.Again, m.Heard, m.HeardOf = true, r.Data.Work, placed.Heard
-	return s.sendOrder(tx, r, m)
+	return s.sendOrder(tx, release, r, m)
 }
 
 func (s *Service) receiveCheck(tx casework.Tx, from casework.BalaiCode, m orderCheck) error {

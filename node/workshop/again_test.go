@@ -22,7 +22,8 @@ func TestOnlyAnOrderThatIsNotHiddenIsSaidAgain(t *testing.T) {
 		want string
 	}{
 		"plain and lost":      {func(*balai, casework.Case) {}, true, "true taken 1 []"},
-		"restricted and kept": {restrict, false, "false taken 1 []"},
+		"secret and kept":     {makeSecret, false, "false taken 1 []"},
+		"restricted and kept": {restrict, false, "false withdrawn 1 [Rizal: device unplaced]"},
 		"restricted and lost": {restrict, true, "false withdrawn 0 [Rizal: device unplaced]"},
 		"secret and lost":     {makeSecret, true, "false withdrawn 0 [Rizal: device unplaced]"},
 	} {

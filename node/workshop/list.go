@@ -43,7 +43,7 @@ func Reference(r care.Record[care.Provision]) string {
 }
 
 func (s *Service) sees(tx casework.Tx, by casework.Actor, j job) bool {
-	return j.of == nil || len(j.of.Secrecy) == 0 || s.gate.CheckRead(tx, by, access.RunWorkshop, j.of) == nil
+	return j.of == nil || !j.of.NeedsGrant() || s.gate.CheckRead(tx, by, access.RunWorkshop, j.of) == nil
 }
 
 func (s *Service) device(tx casework.Tx, by casework.Actor, j job, promises Promises) (d Device, err error) {

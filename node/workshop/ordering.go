@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -97,13 +98,17 @@ func (s *Service) placeOrder(tx casework.Tx, by casework.Actor, j job, to casewo
 		*order = care.DeviceOrder{}
 		return s.save(tx, by, &j)
 	}
+	release, err := s.mayOrder(tx, j.Case, to)
+	if err != nil {
+		return Device{}, err
+	}
 	person, err := casework.PersonFor(tx, s.gate, by, *j.of)
 	placed, also := loadPlaced(tx, order.ID)
 	if err = cmp.Or(err, also); err != nil {
 		return Device{}, err
 	}
 	placed.MeasuresAt = s.after(placed.MeasuresAt)
-	if err := s.sendOrder(tx, j.provision, s.orderMessageOf(j.provision, person, placed)); err != nil {
+	if err := s.sendOrder(tx, release, j.provision, s.orderMessageOf(j.provision, person, placed)); err != nil {
 		return Device{}, err
 	}
 	d, err := s.save(tx, by, &j)
@@ -134,8 +139,13 @@ func (s *Service) orderMessageOf(r provision, person casework.Person, placed pla
 	}
 }
 
-func (s *Service) sendOrder(tx casework.Tx, r provision, m orderMessage) error {
-	return s.post.Send(tx, courier.Message{
+// mayOrder needs no consent, because an order names nobody.
+func (s *Service) mayOrder(tx casework.Tx, id casework.CaseID, at casework.BalaiCode) (standing.Release, error) {
+	return standing.MayLeave(tx, id, standing.Balai(at, ""), s.cfg.Clock())
+}
+
+func (s *Service) sendOrder(tx casework.Tx, release standing.Release, r provision, m orderMessage) error {
+	return s.post.Send(tx, release, courier.Message{
 		To:    r.Data.Order.Balai,
 		Kind:  kindOrder,
 		About: m.Order,
@@ -157,12 +167,12 @@ func (s *Service) withdraw(tx casework.Tx, o care.DeviceOrder) error {
 }
 
 func (s *Service) tellWithdrawn(tx casework.Tx, to casework.BalaiCode, id string) error {
-	return s.tell(tx, courier.Message{To: to, Kind: kindOrder, About: id, Ref: id, Body: orderMessage{Order: id, Withdrawn: true}})
+	return s.tell(tx, standing.NothingOfAPerson(), courier.Message{To: to, Kind: kindOrder, About: id, Ref: id, Body: orderMessage{Order: id, Withdrawn: true}})
 }
 
 // tell sends news of an order, unless that balai has left the federation.
-func (s *Service) tell(tx casework.Tx, m courier.Message) error {
-	if err := s.post.Send(tx, m); !errors.Is(err, casework.Invalid) {
+func (s *Service) tell(tx casework.Tx, r standing.Release, m courier.Message) error {
+	if err := s.post.Send(tx, r, m); !errors.Is(err, casework.Invalid) {
 		return err
 	}
 	return nil
@@ -205,7 +215,7 @@ func (s *Service) orderDone(tx casework.Tx, m courier.Message, outcome courier.O
 	}
 	r, err := orderedDevice(tx, m.To, m.Ref)
 	// The workshop may have the order all the same, so a withdrawal that expired is sent again too.
-	if outcome == courier.Expired || r.Data.Order.State == Taken {
+	if outcome == courier.Expired || outcome == courier.Stopped || r.Data.Order.State == Taken {
 		if err := s.tellWithdrawn(tx, m.To, m.Ref); err != nil {
 			return err
 		}
@@ -218,6 +228,8 @@ func (s *Service) orderDone(tx casework.Tx, m courier.Message, outcome courier.O
 	}
 	if r.Data.Order.State = string(outcome); outcome == courier.Refused {
 		r.Data.Order.State = Declined
+	} else if outcome == courier.Stopped {
+		r.Data.Order.State = Withdrawn
 	}
 	return s.saveNews(tx, r)
 }
@@ -231,7 +243,7 @@ func (s *Service) receiveProgress(tx casework.Tx, from casework.BalaiCode, m pro
 	r, err := orderedDevice(tx, from, m.Order)
 	if m.Again && errors.Is(err, casework.NotFound) {
 		body := orderMessage{Order: m.Order, Withdrawn: true, Unknown: true}
-		return s.tell(tx, courier.Message{To: from, Kind: kindOrder, About: m.Order, Body: body})
+		return s.tell(tx, standing.NothingOfAPerson(), courier.Message{To: from, Kind: kindOrder, About: m.Order, Body: body})
 	}
 	placed, also := loadPlaced(tx, m.Order)
 	if err = cmp.Or(err, also); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -82,7 +83,7 @@ func (s *Service) saveOrder(tx casework.Tx, o Order) error {
 }
 
 func (s *Service) tellProgress(tx casework.Tx, o Order, again bool) error {
-	return s.tell(tx, courier.Message{
+	return s.tell(tx, standing.WithoutCase(), courier.Message{
 		To:    o.Balai,
 		Kind:  kindProgress,
 		About: string(o.ID),
@@ -216,15 +217,16 @@ func (s *Service) Run(ctx context.Context) {
 	}
 }
 
-// Tidy withdraws the orders for devices that were ended in their case, erased or handed
-// over with it. It shreds the orders of other balai that ended more than keepDays ago.
+// Tidy withdraws the orders for devices that were ended in their case, or whose case was restricted,
+// erased or handed over. It shreds the orders of other balai that ended more than keepDays ago.
 func (s *Service) Tidy(ctx context.Context) error {
 	var unwanted []placedOrder
 	var old []string
 	err := s.cfg.Store.View(func(tx casework.Tx) error {
 		placed, err := casework.RowsOf[placedOrder](tx, table.PlacedOrders, casework.NodeOwner)
 		for _, p := range placed {
-			if _, err := orderedDevice(tx, p.Order.Balai, p.Order.ID); errors.Is(err, casework.NotFound) {
+			_, stop := s.mayOrder(tx, p.Case, p.Order.Balai)
+			if _, err := orderedDevice(tx, p.Order.Balai, p.Order.ID); errors.Is(err, casework.NotFound) || standing.ObstacleIn(stop).IsStop() {
 				unwanted = append(unwanted, p)
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 )
@@ -131,7 +132,7 @@ func (s *Service) queues(tx casework.Tx, seen uint64) (list []directory.Workshop
 			began = casework.DayOf(j.Written.In(s.cfg.Zone))
 		}
 		switch {
-		case j.of != nil && (len(j.of.Secrecy) > 0 || IsOpen(p.Order) || p.Order.State == Sent):
+		case j.of != nil && (standing.Secret(*j.of) || IsOpen(p.Order) || p.Order.State == Sent):
 		case p.IsAwaited():
 			waited[device] = append(waited[device], began.Until(s.today()))
 		case p.State == care.HandedOver:

@@ -81,6 +81,7 @@ type Handoff struct {
 	MayNote      []NoteKind    `json:"mayNote,omitempty" doc:"Kinds of notes that you may write now"`
 	Planned      time.Time     `json:"planned,omitzero" doc:"When the person is to set out"`
 	Arrived      time.Time     `json:"arrived,omitzero" doc:"When the person arrived; custody moves only with receive"`
+	Stopped      time.Time     `json:"stopped,omitzero" doc:"Since when a restriction or a withdrawn consent stands against it"`
 	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
 }
 
@@ -116,10 +117,11 @@ func (h Handoff) Turn() string {
 }
 
 // CameToNothing reports whether h is an offer of this balai after which it has to look for another
-// way for the person. A withdrawn offer does not count: whoever withdraws it already has another
-// plan.
+// way for the person. An offer that somebody withdrew does not count: they already have another
+// plan. One that the person stopped does.
 func (h Handoff) CameToNothing() bool {
-	return h.Box == Out && slices.Contains([]string{"declined", "redirected", "expired", "cancelled", "lapsed", "rejected"}, h.Stage)
+	ends := []string{"declined", "redirected", "expired", "cancelled", "lapsed", "rejected"}
+	return h.Box == Out && (slices.Contains(ends, h.Stage) || h.Stage == "withdrawn" && !h.Stopped.IsZero())
 }
 
 // A Remark is text that went sealed along with an act: a question, conditions,

@@ -66,7 +66,7 @@ type HandoffNote struct {
 	NewHandoffNote
 	By       casework.BalaiCode `json:"by"`
 	At       time.Time          `json:"at"`
-	Delivery string             `json:"delivery,omitempty" doc:"Of this balai's notes: pending, stalled, delivered, refused, expired, gone, or unsupported if the program there is too old"`
+	Delivery string             `json:"delivery,omitempty" doc:"Of this balai's notes: pending, stalled, delivered, refused, expired, gone, stopped by the person, or unsupported if the program there is too old"`
 }
 
 // NotePending is the Delivery of a note that is still on its way.

@@ -30,6 +30,9 @@ type NewPrepared struct {
 
 	Note string `json:"note,omitempty"` // for the head
 	Ask  bool   `json:"ask,omitempty"`  // it is ready: ask the head
+
+	// Complete refuses what lacks a consent, instead of leaving that to the head, who never met the person.
+	Complete bool `json:"-"`
 }
 
 // About returns the cases that p would send somewhere; none for an answer.
@@ -59,6 +62,8 @@ type Prepared struct {
 	Changed time.Time            `json:"changed"`
 	Talk    []Aside              `json:"talk,omitempty"`
 	Sent    []casework.HandoffID `json:"sent,omitempty"` // handoffs, or the letter to the partner
+
+	LacksConsent bool `json:"lacksConsent,omitempty" doc:"It cannot be signed until a consent is recorded, or another basis is named"`
 }
 
 // An Aside is what two people of one balai said about what was prepared. The

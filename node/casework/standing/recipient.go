@@ -1,0 +1,75 @@
+package standing
+
+import (
+	"strings"
+
+	"serasi/node/casework"
+)
+
+// A Recipient is who is to get something of a case, and on what basis. The zero value gets nothing.
+type Recipient struct {
+	kind    kind
+	code    casework.BalaiCode
+	basis   casework.Basis
+	named   func(casework.Consent) bool // whether a consent is about them
+	doubles []casework.CaseID
+}
+
+type kind uint8
+
+const (
+	toBalai kind = iota + 1
+	toPartner
+	toOffice
+	toRegister
+	toOutsider
+	toStaff
+	toCustodian
+	toPerson
+)
+
+// Balai is another balai. With the basis casework.ByConsent it needs a consent that names it. What
+// names nobody, such as a question for a place, has no basis and ends only with a restriction.
+func Balai(code casework.BalaiCode, basis casework.Basis) Recipient {
+	named := func(c casework.Consent) bool { return c.Recipient == code }
+	return Recipient{kind: toBalai, code: code, basis: basis, named: named}
+}
+
+// Partner is a partner of the balai self that gets a letter. Each balai numbers its own partners,
+// so in a consent from elsewhere only the name counts.
+func Partner(self, code casework.BalaiCode, name string, basis casework.Basis) Recipient {
+	named := func(c casework.Consent) bool {
+		return c.Recipient == code && (c.Balai == "" || c.Balai == self) || name != "" && strings.EqualFold(strings.TrimSpace(c.Partner), name)
+	}
+	return Recipient{kind: toPartner, code: code, basis: basis, named: named}
+}
+
+// Office is a partner that gets names for a programme. That is never urgent, so no other basis
+// overrules a withdrawn consent, and a secret case always needs one.
+func Office(self, code casework.BalaiCode, name string, basis casework.Basis) Recipient {
+	to := Partner(self, code, name, basis)
+	to.kind = toOffice
+	return to
+}
+
+// IsNamedIn reports whether a consent is about this recipient.
+func (to Recipient) IsNamedIn(c casework.Consent) bool { return to.named != nil && to.named(c) }
+
+// Outsider reads by themselves, with a code or an account, under a consent that named accepts. They
+// get nothing while any case of the person, or of these likely doubles, is secret or restricted.
+func Outsider(named func(casework.Consent) bool, doubles []casework.CaseID) Recipient {
+	return Recipient{kind: toOutsider, basis: casework.ByConsent, named: named, doubles: doubles}
+}
+
+// Register is a register of the ministry. It gets no secret case.
+func Register() Recipient { return Recipient{kind: toRegister} }
+
+// CarriedOut is whoever gets what staff carry out of the balai: a signed letter, an archive, a list.
+func CarriedOut() Recipient { return Recipient{kind: toStaff} }
+
+// Custodian is the balai that answers for the case by the ledger. Nothing is kept from it, or a
+// case could be lost.
+func Custodian(code casework.BalaiCode) Recipient { return Recipient{kind: toCustodian, code: code} }
+
+// ThePerson has asked for a copy of their own data. Nothing is kept from them.
+func ThePerson() Recipient { return Recipient{kind: toPerson} }

@@ -1,0 +1,157 @@
+package standing
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// A Release lets something leave the balai. It holds for the moment at which it was made: nobody
+// stores one, and whoever sends later asks again. The zero value releases nothing.
+type Release struct {
+	made bool
+	c    casework.Case
+	to   Recipient
+}
+
+// NothingOfAPerson releases what tells nothing of anybody: an id, a recall, a request to repeat.
+func NothingOfAPerson() Release { return Release{made: true} }
+
+// WithoutCase releases what lies in no case of this balai, so that nobody's standing is known here:
+// a request from home, the list of a trip, the answer to another balai's order or offer.
+func WithoutCase() Release { return Release{made: true} }
+
+// Case is the case that is released, or the zero Case.
+func (r Release) Case() casework.Case { return r.c }
+
+// Reaches reports whether r lets something go to a balai.
+func (r Release) Reaches(to casework.BalaiCode) bool {
+	return r.made && (r.c.ID == "" || r.to.code == to && (r.to.kind == toBalai || r.to.kind == toCustodian))
+}
+
+// A Question is what must be asked again before something that waited leaves for a balai. It may
+// be stored. The zero value has nothing to ask.
+type Question struct {
+	Case  casework.CaseID `json:"case"`
+	Basis casework.Basis  `json:"basis,omitempty"`
+}
+
+// Question returns the question to which r was the answer.
+func (r Release) Question() Question {
+	if r.to.kind != toBalai {
+		return Question{}
+	}
+	return Question{r.c.ID, r.to.basis}
+}
+
+// An Obstacle is why something may not leave.
+type Obstacle uint8
+
+// The obstacles. Zero is none. The numbers are stored: only ever add.
+const (
+	Restricted Obstacle = iota + 1
+	Withdrawn           // the consent
+	NoConsent
+	IsSecret
+)
+
+// IsStop reports whether the person has said "stop", which also ends what is under way.
+func (o Obstacle) IsStop() bool { return o == Restricted || o == Withdrawn }
+
+// LacksConsent reports whether a new consent would remove o.
+func (o Obstacle) LacksConsent() bool { return o == Withdrawn || o == NoConsent }
+
+type refusal struct {
+	error
+	obstacle Obstacle
+}
+
+func (r refusal) Unwrap() error { return r.error }
+
+// ObstacleIn returns why MayLeave refused, or zero for any other error.
+func ObstacleIn(err error) Obstacle {
+	r, _ := errors.AsType[refusal](err)
+	return r.obstacle
+}
+
+// MayLeave says whether something of a case may go to a recipient now. The caller has asked the gate.
+//
+// The error is NotFound, Invalid with the field "basis" if a consent is missing, or Forbidden. The
+// last two have an Obstacle.
+func MayLeave(tx casework.Tx, id casework.CaseID, to Recipient, now time.Time) (Release, error) {
+	s, err := Of(tx, id)
+	if err != nil {
+		return Release{}, err
+	}
+	switch to.kind {
+	case 0:
+		err = errors.New("standing: there is no recipient")
+	case toCustodian, toPerson:
+	case toOutsider:
+		var hidden bool
+		if hidden, err = s.hidden(tx, to.doubles); hidden && err == nil {
+			err = errSecret
+		} else if err == nil {
+			err = s.refusalFor(to, now)
+		}
+	default:
+		err = s.refusalFor(to, now)
+	}
+	if err != nil {
+		return Release{}, err
+	}
+	return Release{true, s.Case, to}, nil
+}
+
+var errSecret error = refusal{casework.Forbidden.Because("cases of secrecy groups go to no register"), IsSecret}
+
+func (s Standing) refusalFor(to Recipient, now time.Time) error {
+	switch {
+	case s.restrictedHere:
+		return refusal{casework.Forbidden.Because("the use of this case is restricted, as the person asked; lift that first"), Restricted}
+	case s.Restricted:
+		return refusal{casework.Forbidden.Because("the person asked to restrict the use of their data; ask the head"), Restricted}
+	case to.kind == toRegister && s.Secret:
+		return errSecret
+	case to.basis != casework.ByConsent && to.kind != toOffice:
+		return nil
+	}
+	obstacle := s.consentTo(to, now)
+	if obstacle == 0 || obstacle == NoConsent && to.basis != casework.ByConsent && !s.Secret {
+		return nil
+	}
+	words := "there is no consent to share this case with this partner; record one, or name another basis and why"
+	if to.kind == toBalai {
+		words = "there is no consent to share this case with " + string(to.code) + "; record one, or name another basis and why"
+	}
+	return refusal{casework.Faulty(casework.Fault{Field: "basis", Words: words}), obstacle}
+}
+
+// Agreed reports whether a consent to share with a recipient holds. It releases nothing.
+func (s Standing) Agreed(to Recipient, now time.Time) bool { return s.consentTo(to, now) == 0 }
+
+// consentTo returns zero if a consent of this case holds, and the person has not said otherwise in
+// another case since. One that has only run out, or waits for a clock that was set back, is no stop.
+func (s Standing) consentTo(to Recipient, now time.Time) Obstacle {
+	about := func(c casework.Consent) bool { return c.Scope == casework.ForSharing && to.IsNamedIn(c) }
+	withdrawn := func(list []casework.Consent) (last time.Time) {
+		for _, c := range list {
+			if about(c) && c.Withdrawn.After(last) {
+				last = c.Withdrawn
+			}
+		}
+		return last
+	}
+	here, elsewhere := withdrawn(s.consents), withdrawn(s.elsewhere)
+	stands := func(c casework.Consent) bool { return about(c) && c.Withdrawn.IsZero() && !elsewhere.After(c.At) }
+	switch {
+	case slices.ContainsFunc(s.consents, func(c casework.Consent) bool { return stands(c) && c.Valid(now) }):
+		return 0
+	case here.IsZero() && elsewhere.IsZero(),
+		slices.ContainsFunc(s.consents, func(c casework.Consent) bool { return stands(c) && c.At.After(here) }):
+		return NoConsent
+	}
+	return Withdrawn
+}

@@ -1,0 +1,84 @@
+// Package standing says how a person stands, and what may leave the balai because of that.
+//
+// [Of] reads secrecy, restriction and consents over all cases of a person. [MayLeave] is the one
+// question "may this leave, to them, now?". Only it makes a [Release] of a case, and whatever packs
+// a file or queues a message takes one.
+//
+// The person's own "stop", a restriction or a withdrawn consent, counts in whichever case it was
+// said. The secrecy of another case never causes a refusal that staff could see, because that would
+// tell them of it. It only silences what outsiders read by themselves.
+//
+// Who may act is the gate's question. Taking back asks only the gate, so no standing can refuse it.
+package standing
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+)
+
+// Secret is the one definition of the word: c needs a grant, or its categories or assessments call
+// for one, whatever the head has decided about that. Nothing that could tell why may reach
+// somebody outside the staff. Assessments that nobody has decided about count only if c.Assessed is
+// filled in, as [Of] does.
+func Secret(c casework.Case) bool {
+	return len(c.Groups())+len(c.Cleared)+len(c.Assessed)+len(casework.SecrecyOf(c.PPKS)) > 0
+}
+
+// A Standing is how a person stands, seen from one of their cases.
+type Standing struct {
+	Case       casework.Case
+	Secret     bool // this case is
+	Restricted bool // any case of the person is
+
+	restrictedHere  bool
+	secretElsewhere bool
+	consents        []casework.Consent // of this case
+	elsewhere       []casework.Consent // of the others
+}
+
+// Of returns how the person of a case stands. The error is NotFound if there is no such case.
+func Of(tx casework.Tx, id casework.CaseID) (Standing, error) {
+	c, err := casework.CaseOf(tx, id)
+	if err != nil {
+		return Standing{}, err
+	}
+	all, err := casework.CasesWithSecret(tx, c)
+	if err != nil {
+		return Standing{}, err
+	}
+	var s Standing
+	for _, one := range all {
+		restricted, err1 := tx.Get(table.Limits, string(one.ID), string(one.ID), new(struct{}))
+		consents, err2 := casework.RowsOf[casework.Consent](tx, table.Consents, one.ID)
+		if one.Assessed, err = forms.AssessedGroups(tx, one.ID); cmp.Or(err, err1, err2) != nil {
+			return Standing{}, cmp.Or(err, err1, err2)
+		}
+		s.Restricted = s.Restricted || restricted
+		if one.ID == id {
+			s.Case, s.Secret, s.restrictedHere, s.consents = one, Secret(one), restricted, consents
+		} else {
+			s.secretElsewhere, s.elsewhere = s.secretElsewhere || Secret(one), slices.Concat(s.elsewhere, consents)
+		}
+	}
+	return s, nil
+}
+
+// hidden reports whether any case of the person, or of one of their likely doubles, is secret or
+// restricted. Otherwise somebody in hiding could be traced through a second, harmless case.
+func (s Standing) hidden(tx casework.Tx, doubles []casework.CaseID) (bool, error) {
+	for _, id := range doubles {
+		double, err := Of(tx, id)
+		if errors.Is(err, casework.NotFound) {
+			continue
+		}
+		if err != nil || double.Secret || double.secretElsewhere || double.Restricted {
+			return true, err
+		}
+	}
+	return s.Secret || s.secretElsewhere || s.Restricted, nil
+}

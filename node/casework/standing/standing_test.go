@@ -1,0 +1,115 @@
+package standing_test
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/table"
+)
+
+var now = time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)
+
+// An episode is one case of a person, with what they said in it about the balai SRK and the partner M00001.
+type episode struct {
+	c                 casework.Case
+	restricted        bool
+	agreed, withdrawn int // days ago
+	until             time.Time
+}
+
+func (e episode) put(tx casework.Tx, id casework.CaseID) error {
+	e.c.ID, e.c.Person, e.c.State = id, "p", casework.Open
+	err := errors.Join(
+		tx.Put(table.Cases, string(id), string(id), e.c),
+		tx.Put(table.Persons, string(id), "p", casework.Person{ID: "p", Cases: []casework.CaseID{"this", "other"}}),
+	)
+	if e.restricted {
+		err = errors.Join(err, tx.Put(table.Limits, string(id), string(id), struct{}{}))
+	}
+	for _, to := range []casework.BalaiCode{"SRK", "M00001"} {
+		c := casework.Consent{Scope: casework.ForSharing, Recipient: to, At: now.AddDate(0, 0, -e.agreed), Until: e.until}
+		if e.withdrawn > 0 {
+			c.Withdrawn = now.AddDate(0, 0, -e.withdrawn)
+		}
+		if e.agreed != 0 {
+			err = errors.Join(err, tx.Put(table.Consents, string(id), string(to), c))
+		}
+	}
+	return err
+}
+
+func TestWhatMayLeave(t *testing.T) {
+	recipients := []standing.Recipient{
+		standing.Balai("SRK", casework.ByConsent),
+		standing.Balai("SRK", casework.ByVitalInterest),
+		standing.Partner("MGL", "M00001", "", casework.ByConsent),
+		standing.Office("MGL", "M00001", "", casework.ByPublicTask),
+		standing.Register(),
+		standing.Outsider(func(casework.Consent) bool { return true }, nil),
+		standing.CarriedOut(),
+		standing.Custodian("SRK"),
+		standing.ThePerson(),
+	}
+	secret := casework.Case{Secrecy: []casework.Secrecy{casework.SecretTPPO}}
+	cleared := casework.Case{PPKS: []string{"16"}, Cleared: []casework.Secrecy{casework.SecretHIV}}
+	// One letter for each recipient: it leaves (.), or is Restricted, Withdrawn, has No consent, is Secret.
+	for name, row := range map[string]struct {
+		this, other episode
+		want        string
+	}{
+		"agreed":                    {episode{agreed: 5}, episode{}, "........."},
+		"never asked":               {episode{}, episode{}, "N.N..N..."},
+		"agreed in another case":    {episode{}, episode{agreed: 5}, "N.N..N..."},
+		"run out":                   {episode{agreed: 5, until: now}, episode{}, "N.N..N..."},
+		"a clock that was set back": {episode{agreed: -1}, episode{agreed: 9, withdrawn: 8}, "N.N..N..."},
+		"withdrawn":                 {episode{agreed: 5, withdrawn: 1}, episode{}, "W.WW.W..."},
+		"withdrawn in another case": {episode{agreed: 5}, episode{agreed: 9, withdrawn: 1}, "W.WW.W..."},
+		"agreed again since":        {episode{agreed: 5}, episode{agreed: 9, withdrawn: 8}, "........."},
+		"restricted":                {episode{agreed: 5, restricted: true}, episode{}, "RRRRRSR.."},
+		"restricted in another":     {episode{agreed: 5}, episode{restricted: true}, "RRRRRSR.."},
+		"secret":                    {episode{c: secret, agreed: 5}, episode{}, "....SS..."},
+		"secret and never asked":    {episode{c: secret}, episode{}, "N.NNSS..."},
+		"taken out of its group":    {episode{c: cleared, agreed: 5}, episode{}, "....SS..."},
+		"hidden for another balai":  {episode{c: casework.Case{Hidden: true}, agreed: 5}, episode{}, "....SS..."},
+		// Staff get the same answers as without it.
+		"a secret episode":              {episode{agreed: 5}, episode{c: secret}, ".....S..."},
+		"a secret episode, never asked": {episode{}, episode{c: secret}, "N.N..S..."},
+	} {
+		got := ""
+		err := new(caseworktest.Store).Update(t.Context(), func(tx casework.Tx) error {
+			err := errors.Join(row.this.put(tx, "this"), row.other.put(tx, "other"))
+			for _, to := range recipients {
+				r, refused := standing.MayLeave(tx, "this", to, now)
+				if got += string(".RWNS"[standing.ObstacleIn(refused)]); (refused == nil) != (r.Case().ID == "this") {
+					t.Errorf("%s: a release of %q with the error %v", name, r.Case().ID, refused)
+				}
+			}
+			return err
+		})
+		if err != nil || got != row.want {
+			t.Errorf("%s: %s, want %s; %v", name, got, row.want, err)
+		}
+	}
+}
+
+func TestAReleaseReachesOnlyWhomItWasAskedFor(t *testing.T) {
+	err := new(caseworktest.Store).Update(t.Context(), func(tx casework.Tx) error {
+		err := episode{agreed: 5}.put(tx, "this")
+		asked, err1 := standing.MayLeave(tx, "this", standing.Balai("SRK", casework.ByConsent), now)
+		paper, err2 := standing.MayLeave(tx, "this", standing.CarriedOut(), now)
+		if !asked.Reaches("SRK") || asked.Reaches("GWA") || paper.Reaches("SRK") || (standing.Release{}).Reaches("SRK") {
+			t.Error("a release reaches another balai than its own")
+		}
+		if _, err := standing.MayLeave(tx, "this", standing.Recipient{}, now); err == nil {
+			t.Error("a case was released for nobody")
+		}
+		return errors.Join(err, err1, err2)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}

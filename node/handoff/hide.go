@@ -1,0 +1,148 @@
+package handoff
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/replication/ledger"
+)
+
+// A balai that handed a case over keeps a card, which would lead to somebody who has gone into hiding
+// since. So whoever has the case tells all balai before to hide it, and not why. Each of them tells
+// those before it too, in case the file names not all of them. Only the secrecy of this very case
+// counts: to hide it because of another episode would tell of that one.
+
+const kindHide courier.Kind = "hide case"
+
+type hideMessage struct {
+	Handle string `json:"handle"`
+	Epoch  uint64 `json:"epoch"` // of the custody, as the sender knows it
+}
+
+// hasUntoldSecret reports whether c needs a grant that the offer did not name.
+func (p correspondence) hasUntoldSecret(c casework.Case) bool {
+	untold := func(g casework.Secrecy) bool { return p.Summary == nil || !slices.Contains(p.Summary.Groups(), g) }
+	return c.Hidden || slices.ContainsFunc(c.Groups(), untold)
+}
+
+// leftCopyBehind reports whether the other end keeps the file of r without answering for it.
+func (r record) leftCopyBehind() bool {
+	return r.Kind == referral.Transfer && r.Accepted && r.ended() && (r.Box == referral.In) == (r.Stage == ledger.Received.String())
+}
+
+// hidingToTell reports whether the balai before rec must be told. What did not arrive is tried once
+// more at each start: that balai may run a newer release by then.
+func (svc *Service) hidingToTell(tx casework.Tx, rec record) (bool, error) {
+	if !rec.leftCopyBehind() || rec.HiddenAt != nil && (!rec.HideFailed || svc.standingBegun) {
+		return false, nil
+	}
+	c, err := casework.CaseOf(tx, rec.Case)
+	if errors.Is(err, casework.NotFound) || err == nil && !standing.Secret(c) {
+		return false, nil
+	}
+	p, also := loadCorrespondence(tx, rec)
+	err = errors.Join(err, also)
+	return err == nil && p.hasUntoldSecret(c), err
+}
+
+func (svc *Service) tellHiding(tx casework.Tx, rec record) error {
+	if due, err := svc.hidingToTell(tx, rec); !due {
+		return err
+	}
+	first := rec.HiddenAt == nil
+	steps, err := casework.RowsOf[casework.Step](tx, table.Steps, rec.Case)
+	before := []casework.BalaiCode{rec.other()}
+	for _, s := range steps {
+		if s.What == casework.WasReceived && s.Other != "" && s.Other != svc.cfg.Self && !slices.Contains(before, s.Other) {
+			before = append(before, s.Other)
+		}
+	}
+	rec.HiddenAt, rec.HideFailed = before, false
+	for _, to := range before {
+		err = errors.Join(err, svc.sendHide(tx, rec, to, first))
+	}
+	return errors.Join(err, putRecord(tx, rec))
+}
+
+// firstTry marks the Ref of a message whose failure people are told of.
+const firstTry = " first"
+
+func (svc *Service) sendHide(tx casework.Tx, rec record, to casework.BalaiCode, first bool) error {
+	known, err := svc.custodies(rec.Handle)
+	if err != nil || casework.BalaiCode(known[rec.Handle].Owner) == to { // it decides for itself
+		return err
+	}
+	m := courier.Message{
+		To: to, Kind: kindHide, About: "hiding of " + rec.Handle, Ref: string(rec.ID),
+		Body: hideMessage{rec.Handle, known[rec.Handle].Epoch},
+	}
+	if first {
+		m.Ref += firstTry
+	}
+	return svc.tell(tx, m)
+}
+
+// hideDone has the lead telephone if the other node has not hidden the case.
+func (svc *Service) hideDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	id, first := strings.CutSuffix(m.Ref, firstTry)
+	rec, found, err := loadRecord(tx, casework.HandoffID(id))
+	if !found || outcome == courier.Delivered || rec.Erased {
+		return err
+	}
+	if rec.HideFailed = true; first {
+		if err := svc.cfg.Cases.AskLeadToCall(tx, rec.Case, m.To); err != nil && !isRefusal(err) {
+			return err
+		}
+	}
+	return putRecord(tx, rec)
+}
+
+// receiveHide hides a case that has left, if a balai says so that has or had it.
+func (svc *Service) receiveHide(tx casework.Tx, from casework.BalaiCode, m hideMessage) error {
+	if !casework.IsID(m.Handle) {
+		return casework.Invalid.Because("this is not the id of a handoff")
+	}
+	notYet := casework.Unavailable.Because("this node has not seen the transfer end yet; ask again")
+	known, err := svc.custodies(m.Handle)
+	if err != nil {
+		return err
+	}
+	custody := known[m.Handle]
+	if svc.writable() != nil || custody.Epoch < m.Epoch {
+		return notYet
+	}
+	id, err := svc.caseOf(tx, m.Handle)
+	if err != nil || id == "" || custody.Owner == ledger.NodeID(svc.cfg.Self) {
+		return err
+	}
+	c, err := casework.CaseOf(tx, id)
+	switch {
+	case errors.Is(err, casework.NotFound): // erased, which the other balai does not learn
+		return nil
+	case err != nil:
+		return err
+	case c.State != casework.HandedOver:
+		return notYet
+	}
+	if had, err := svc.hadCase(tx, from, c); err != nil || !had && custody.Owner != ledger.NodeID(from) {
+		return cmp.Or(err, casework.NotFound.Because("there is no such handoff of this balai"))
+	}
+	return svc.cfg.Cases.Hide(tx, id)
+}
+
+// hadCase reports whether a balai was the other end of a transfer of c that was accepted.
+func (svc *Service) hadCase(tx casework.Tx, balai casework.BalaiCode, c casework.Case) (had bool, err error) {
+	err = tx.Each(table.CaseHandoffs, string(c.ID), "", func(id string, _ func(any) error) (bool, error) {
+		rec, _, err := loadRecord(tx, casework.HandoffID(id))
+		had = rec.Kind == referral.Transfer && rec.Accepted && rec.other() == balai
+		return !had, err
+	})
+	return had, err
+}
