@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"serasi/node/access"
 	"serasi/node/api"
@@ -92,9 +93,23 @@ func (a auth) signIn(ctx context.Context, who access.SignIn) (casework.Actor, er
 
 func (a auth) FirstLink(ctx context.Context, token string) (access.AccountLink, error) {
 	if !a.folder.IsToken(token) { // whoever may read the folder may make the first account
-		return access.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")
+		return access.AccountLink{}, errNotFolderToken
 	}
 	return a.people.Addressed(a.Accounts.FirstLink(ctx))
+}
+
+var errNotFolderToken = casework.Forbidden.Because("this is not the token in the data folder of the node")
+
+func (a auth) ReviewLinks(ctx context.Context, token string, putBack bool) ([]string, error) {
+	if !a.folder.IsToken(token) {
+		return nil, errNotFolderToken
+	}
+	links, err := a.Accounts.ReviewLinks(ctx, putBack)
+	for i, code := range links {
+		l, _ := a.people.Addressed(access.AccountLink{Code: code}, nil) // it only passes an error on
+		links[i] = strings.Replace(l.Address, access.LinkPage+"#", access.ReviewPage+"#", 1)
+	}
+	return links, err
 }
 
 func (a auth) LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (access.AccountLink, error) {

@@ -129,8 +129,7 @@ func (a *app) restoreVerb() *cobra.Command {
 			if !a.dry {
 				a.tell("%s", a.t("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
 					"The node first asks the ledger what became of its cases before it edits them."))
-				a.tell("%s", a.t("Beri tahu kepala balai: penghapusan, penarikan persetujuan, dan kerahasiaan baru sejak cadangan dibuat harus diulangi.",
-					"Tell the head of the balai: erasures, withdrawals of consent and new secrecy since the backup must be repeated."))
+				a.remindOfLostTime()
 			}
 			return a.showMade(made)
 		},

@@ -162,6 +162,8 @@ func (d *demo) bringUp(ctx context.Context) error {
 		}
 	} else if err := errors.Join(d.moveClocks(), d.startAll(ctx)); err != nil {
 		return err
+	} else if err := inParallel(d.state.Nodes, func(n *demoNode) error { return d.passReview(ctx, n) }); err != nil {
+		return err
 	}
 	if err := errors.Join(d.openPublicPorts(ctx), d.askFromHome(ctx), d.publish()); err != nil {
 		return err

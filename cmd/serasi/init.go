@@ -255,6 +255,9 @@ func (a *app) removeCreated() {
 }
 
 func (a *app) showMade(made node.Made) error {
+	if a.dry {
+		made.Review = [2]string{} // they would open nothing
+	}
 	v := struct {
 		Code        string `json:"code"`
 		Federation  string `json:"federation"`
@@ -262,6 +265,8 @@ func (a *app) showMade(made node.Made) error {
 		FirstCode   string `json:"firstCode,omitempty"`
 		Address     string `json:"address,omitempty"`
 		Way         string `json:"way,omitempty"`
+
+		Review [2]string `json:"review,omitzero"`
 	}(made)
 	reached := map[string]string{
 		"direct":  a.t("langsung: balai lain sudah mencoba alamat ini", "directly: another balai has tried this address"),
@@ -280,7 +285,12 @@ func (a *app) showMade(made node.Made) error {
 		a.t("Alamat bagi balai lain", "Address for other balai"), made.Address,
 		a.t("Dihubungi", "Reached"), reached,
 		a.t("Kode akun pertama", "Code of the first account"), made.FirstCode,
+		a.t("Tautan orang pertama", "Link of the first person"), made.Review[0],
+		a.t("Tautan orang kedua", "Link of the second person"), made.Review[1],
 	)
+	if made.Review[0] != "" {
+		a.tellOfReview()
+	}
 	if a.dry {
 		a.tellUnchanged()
 		a.next(a.verb.Name())

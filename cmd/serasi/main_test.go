@@ -80,7 +80,7 @@ func TestScripts(t *testing.T) {
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exitsWith, "until": until, "value": value, "ports": ports, "spoil": spoil, "admit": admit,
-			"approve": approve, "before": before, "onetime": onetime, "traffic": keepTraffic, "disk": disk,
+			"approve": approve, "review": passReview, "before": before, "onetime": onetime, "traffic": keepTraffic, "disk": disk,
 		},
 		Condition: func(name string) (bool, error) {
 			proof := wait.Proof()
@@ -160,6 +160,18 @@ func value(ts *testscript.TestScript, _ bool, args []string) {
 		ts.Fatalf("there is no %s", args[1])
 	}
 	ts.Setenv(args[0], fmt.Sprint(at))
+}
+
+// review DIR PASSFILE: the head kepala, whose password that is, and the admin pass the review of a
+// restored node with links from its machine.
+func passReview(ts *testscript.TestScript, _ bool, args []string) {
+	until(ts, false, []string{"pemulihan", "serasi", "--dir", args[0], "review", "links", "-o", "json"})
+	var given struct{ Links []string }
+	ts.Check(json.Unmarshal([]byte(ts.ReadFile("stdout")), &given))
+	for i, who := range [][2]string{{"kepala", args[1]}, {"admin", "pass"}} {
+		ts.Check(ts.Exec("serasi", "--dir", args[0], "sign-in", "--login", who[0], "--password-file", who[1], "--step-up", "--out", "reviewer.token"))
+		ts.Check(ts.Exec("serasi", "--dir", args[0], "--token-file", "reviewer.token", "review", "confirm", given.Links[i]))
+	}
 }
 
 // spoil FILE OLD NEW: every OLD in the file becomes NEW, of the same length.

@@ -163,7 +163,8 @@ var asking = map[string]struct {
 	"leave":          {casework.LeaveGroup, ""},
 	"member suspend": {casework.ManageNode, "MGL --officer o.key --passphrase-file KEY"},
 
-	"status": {casework.ReadStatus, ""}, "doctor": {casework.ReadStatus, ""}, "outbox": {casework.ReadStatus, ""}, "federation": {casework.ReadStatus, ""},
+	"review show": {casework.ReadStatus, ""},
+	"status":      {casework.ReadStatus, ""}, "doctor": {casework.ReadStatus, ""}, "outbox": {casework.ReadStatus, ""}, "federation": {casework.ReadStatus, ""},
 	"member list": {casework.ReadStatus, ""}, "member show": {casework.ReadStatus, "MGL"}, "ledger head": {casework.ReadStatus, ""}, "ledger log": {casework.ReadStatus, ""},
 }
 
@@ -187,6 +188,7 @@ var aside = map[string]string{
 	"see TestProposalFromTheCommandLine":         "proposal~add proposal~annex proposal~answer proposal~show proposal~sign own~form",
 	"looks its record up in the list first":      "device~show device~change device~order course~change course~show course~enrol site~drop",
 	"reads an import first, as import list does": "import~corrections import~discard import~show import~undo",
+	"takes a link: see the scripts that restore": "review~links review~list review~confirm",
 	"takes two people: see the script of a node": "backup erasure~confirm erasure~drop",
 }
 

@@ -98,6 +98,7 @@ type account struct {
 
 	SoleAdmin     casework.UserID `json:"soleAdmin,omitempty"`     // the admin who alone let its owner in, until a second person confirms
 	GivenPassword bool            `json:"givenPassword,omitempty"` // an admin IT typed its password
+	HadPassword   bool            `json:"hadPassword,omitempty"`   // a review voided it: the account is in use all the same
 
 	Alerts AlertAddress `json:"alerts,omitzero"`
 }

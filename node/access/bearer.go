@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"fmt"
@@ -19,7 +20,7 @@ const idLen = 32
 // now. It is for every request, so it computes one fast hash and no password
 // hash: a token has 256 random bits. The error is Unknown, in the same words for
 // a token that never was, has expired, was revoked, or whose account is
-// disabled; Forbidden if its role must have a second factor and the account has
+// disabled, and in others for one that is suspended; Forbidden if its role must have a second factor and the account has
 // none.
 //
 // bearer is the token itself, without the word Bearer.
@@ -45,7 +46,7 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (casework.Ac
 		if err != nil || row.Disabled {
 			return refused
 		}
-		if err := a.needSecondFactor(tx, row); err != nil {
+		if err := cmp.Or(admitToken(tx, t), a.needSecondFactor(tx, row)); err != nil {
 			return err
 		}
 		by, err = a.actorAt(tx, row, "api")

@@ -4,7 +4,8 @@
 // the trail of who did what.
 //
 // Gate decides, Trail records, Accounts knows people, Sessions their browsers, and Privacy serves
-// the data protection officer. Most callers need Accounts.Authenticate for each request and
+// the data protection officer. After a restore all access is suspended until its review: see suspension.go.
+// Most callers need Accounts.Authenticate for each request and
 // Gate.Check in each use case.
 //
 // The package knows cases only as far as a decision needs: who leads one, which

@@ -54,7 +54,8 @@ func (g Gate) judge(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 	if refused == nil {
 		refused = checkHandedOver(act, c)
 	}
-	if refused != nil && tx != nil && c != nil {
+	byException := refused != nil
+	if byException && tx != nil && c != nil {
 		yet, err := g.allowedByException(tx, by, act, c)
 		if err != nil {
 			return err
@@ -65,6 +66,9 @@ func (g Gate) judge(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 	}
 	if refused != nil {
 		return refused
+	}
+	if err := checkSuspension(tx, by, act, c, byException); err != nil {
+		return err
 	}
 	return secrecy(by, act, c)
 }
@@ -141,7 +145,7 @@ func (g Gate) Ever(by casework.Actor, act casework.Action) bool {
 	by.StepUp = true
 	for _, rel := range []Relation{NoRelation, SameBalai, OnDuty, Assigned, Own} {
 		if g.Rule(by, act, rel) == nil {
-			return true
+			return !by.Suspended || goesOn[act]
 		}
 	}
 	return false
@@ -229,6 +233,11 @@ func NeedsStepUp(err error) bool {
 // lead, and for those who hold a grant for the group; without a group they are
 // as Specific.
 func (g Gate) MaySee(tx casework.Tx, by casework.Actor, c casework.Case, class casework.Class, group casework.Secrecy) error {
+	if class == casework.Secret && group != "" && tx != nil {
+		if err := checkSuspendedSecret(tx, c); err != nil {
+			return err
+		}
+	}
 	lead := c.Lead != "" && c.Lead == by.User
 	if class == "" || class == casework.Common || lead {
 		return nil

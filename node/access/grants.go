@@ -57,11 +57,13 @@ func (n NewGrant) Check(at time.Time, days int) []casework.Fault {
 // maxGrantDays is how long one grant may last; whoever needs a group for longer needs a new grant.
 const maxGrantDays = 366
 
-// actorAt is row as an actor, with the secrecy groups granted to it now.
+// actorAt is row as an actor, with the secrecy groups granted to it now: none while access is suspended.
 func (a *Accounts) actorAt(tx casework.Tx, row account, via string) (casework.Actor, error) {
 	by := row.actor(via)
-	var err error
-	by.Grants, err = GroupsGranted(tx, row.ID, a.clock())
+	_, suspended, err := suspensionOf(tx)
+	if by.Suspended = suspended; err == nil && !suspended {
+		by.Grants, err = GroupsGranted(tx, row.ID, a.clock())
+	}
 	return by, err
 }
 

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"crypto/subtle"
 	"encoding/base32"
@@ -120,10 +121,10 @@ func writeLinks(tx casework.Tx, all []link) error {
 
 // FirstLink returns a link that makes the first account, for whoever sits at the
 // machine or may read its data folder. It is good for an hour and for one account;
-// those given out before go on. The error is Conflict if there is an account.
+// those given out before go on. The error is Conflict if an admin IT can sign in.
 func (a *Accounts) FirstLink(ctx context.Context) (out AccountLink, err error) {
 	err = a.store.Update(ctx, func(tx casework.Tx) error {
-		taken, err := anyAccount(tx)
+		taken, err := anyAdmin(tx)
 		if err != nil {
 			return err
 		}
@@ -153,7 +154,7 @@ func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.U
 		if row.Disabled {
 			return id, casework.Conflict.Because("this account is disabled")
 		}
-		if row.Password != "" || row.SecondFactor {
+		if row.Password != "" || row.HadPassword || row.SecondFactor {
 			s, err := a.useConfirmation(tx, by, Second{Act: SecondLink, About: string(id), Name: row.Name, Roles: row.Roles})
 			if err != nil {
 				return id, err
@@ -215,8 +216,11 @@ func (a *Accounts) findLink(tx casework.Tx, code string) (l link, row account, e
 	if i < 0 {
 		return l, row, casework.Forbidden.Because(deadLink)
 	}
+	if err := NotSuspended(tx); err != nil {
+		return l, row, err
+	}
 	if l = all[i]; l.User == "" {
-		taken, err := anyAccount(tx)
+		taken, err := anyAdmin(tx)
 		if err == nil && taken {
 			err = casework.Forbidden.Because(deadLink)
 		}
@@ -329,6 +333,9 @@ func (a *Accounts) finishLink(tx casework.Tx, l link, in LinkClaim) (by casework
 		return by, out, err
 	}
 	if l.User == "" {
+		if _, taken, err := byLogin(tx, l.Login); err != nil || taken { // by an admin whom a review shut out
+			return by, out, cmp.Or(err, casework.Faulty(casework.Fault{Field: "login", Words: "this login is taken"}))
+		}
 		row.User = casework.User{
 			ID:      casework.UserID(newID()),
 			Login:   l.Login,

@@ -80,14 +80,24 @@ func (p *PartnerAccounts) SetOwnPassword(ctx context.Context, by casework.Actor,
 }
 
 // partnerStore gives out transactions that reach no table of the staff, except the audit trail.
+// While access is suspended it gives out none.
 type partnerStore struct{ store casework.Store }
 
 func (s partnerStore) Update(ctx context.Context, f func(casework.Tx) error) error {
-	return s.store.Update(ctx, func(tx casework.Tx) error { return f(partnerTx{tx}) })
+	return s.store.Update(ctx, asPartner(f))
 }
 
 func (s partnerStore) View(f func(casework.Tx) error) error {
-	return s.store.View(func(tx casework.Tx) error { return f(partnerTx{tx}) })
+	return s.store.View(asPartner(f))
+}
+
+func asPartner(f func(casework.Tx) error) func(casework.Tx) error {
+	return func(tx casework.Tx) error {
+		if err := refuseIfSuspended(tx, suspendedOutside); err != nil {
+			return err
+		}
+		return f(partnerTx{tx})
+	}
 }
 
 // partnerTx does not embed its transaction, so that a new method of casework.Tx cannot bypass it.

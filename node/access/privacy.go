@@ -10,7 +10,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// PrivacyConfig is what Privacy needs. All but Leftovers is required.
+// PrivacyConfig is what Privacy needs. All but Leftovers and Codes is required.
 type PrivacyConfig struct {
 	Accounts *Accounts
 	// Shred erases cases for good, with their keys.
@@ -19,6 +19,8 @@ type PrivacyConfig struct {
 	// sealed copies for instance, and returns whose keys hold the rest. It may be
 	// called again. nil: there is nothing.
 	Leftovers func(ctx context.Context, cases []casework.CaseID) (owners []string, err error)
+	// Codes list the codes that rooms above this one give out, for the review after a restore.
+	Codes []func(casework.Tx) ([]Entrance, error)
 	// Forget takes a case out of the search index.
 	Forget func(id casework.CaseID)
 	Zone   *time.Location // of the balai: days begin at its midnight

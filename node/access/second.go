@@ -41,7 +41,7 @@ func (a *Accounts) ByTwo(ctx context.Context, by casework.Actor, ask Second, f f
 // It is zero in a balai that never had a head.
 func (a *Accounts) useConfirmation(tx casework.Tx, by casework.Actor, ask Second) (found Second, err error) {
 	headed, err := anyHead(tx)
-	if err != nil || !headed {
+	if err = cmp.Or(err, NotSuspended(tx)); err != nil || !headed {
 		return found, err
 	}
 	if !by.StepUp {

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -118,7 +119,7 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 	m := TeamMember{User: in.User, As: in.As, Since: now, Until: in.Until.UTC(), By: by.User}
 	err := a.onCase(ctx, by, casework.Assign, "team", id, func(tx casework.Tx, c casework.Case) error {
 		row, err := getAccount(tx, in.User)
-		if err != nil {
+		if err = cmp.Or(NotSuspended(tx), err); err != nil {
 			return err
 		}
 		if row.Disabled || slices.Contains(row.Roles, casework.AdminIT) {
@@ -145,6 +146,10 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 // DropMember takes somebody out of the team of a case; a second call changes nothing.
 func (a *Accounts) DropMember(ctx context.Context, by casework.Actor, id casework.CaseID, user casework.UserID) error {
 	return a.onCase(ctx, by, casework.Assign, "team", id, func(tx casework.Tx, _ casework.Case) error {
-		return errors.Join(tx.Delete(table.Teams, string(id), string(user)), indexMember(tx, user, id, false))
+		return leaveTeam(tx, user, id)
 	})
+}
+
+func leaveTeam(tx casework.Tx, user casework.UserID, id casework.CaseID) error {
+	return errors.Join(tx.Delete(table.Teams, string(id), string(user)), indexMember(tx, user, id, false))
 }

@@ -79,7 +79,7 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in NewTok
 		if err := a.needSecondFactor(tx, row); err != nil {
 			return err
 		}
-		if err := roomForToken(tx, by.User, now); err != nil {
+		if err := cmp.Or(roomForToken(tx, by.User, now), noteNewToken(tx, t)); err != nil {
 			return err
 		}
 		if err := tx.Put(table.Tokens, casework.NodeOwner, hash, t); err != nil {

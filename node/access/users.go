@@ -205,15 +205,20 @@ func asNew(u casework.User) NewUser {
 
 // adminLeft refuses a change after which nobody could undo it.
 func adminLeft(tx casework.Tx) error {
-	left := false
-	err := eachAccount(tx, func(row account) bool {
-		left = !row.Disabled && row.Password != "" && slices.Contains(row.Roles, casework.AdminIT)
-		return !left
-	})
+	left, err := anyAdmin(tx)
 	if err == nil && !left {
 		return casework.Conflict.Because("nobody would be left who can manage accounts")
 	}
 	return err
+}
+
+// anyAdmin reports whether an admin IT can sign in. Only the review after a restore can shut out the last.
+func anyAdmin(tx casework.Tx) (found bool, err error) {
+	err = eachAccount(tx, func(row account) bool {
+		found = !row.Disabled && row.Password != "" && slices.Contains(row.Roles, casework.AdminIT)
+		return !found
+	})
+	return found, err
 }
 
 // SetPassword gives an account a new password. For one's own account old is the
@@ -254,7 +259,7 @@ func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casewo
 		if own && now.Password != row.Password {
 			return id, casework.Conflict.Because("the password was changed meanwhile")
 		}
-		if !own && (now.Password != "" || len(gainedRoles(nil, now.Roles)) > 0) {
+		if !own && (now.Password != "" || now.HadPassword || len(gainedRoles(nil, now.Roles)) > 0) {
 			headed, err := anyHead(tx)
 			if err == nil && headed {
 				err = casework.Forbidden.Because("only its owner chooses this password; give them a link")

@@ -341,6 +341,16 @@ func everyPeopleCall(w *world, do doer) {
 	do(w, "", "POST", base+"/account-link/claim", `{"code":"`+link.Code+`","second":"`+code+`","password":"gajah mada naik kereta"}`, 201).into(&claimed)
 	w.do("", "GET", base+"/me", "", bearer(claimed.SignedIn.Token)).want(200)
 
+	var review struct{ Links []string }
+	restored := newWorld(t)
+	do(restored, "head", "GET", base+"/restore-review", "", 200)
+	do(restored, "", "POST", base+"/restore-review/links", `{"token":"folder","putBack":true}`, 201).into(&review)
+	restored.do("head", "GET", base+"/restore-review", "").want(401)
+	var again struct{ Token string }
+	restored.do("", "POST", base+"/sign-in", `{"login":"head","password":"`+password+`","stepUp":true}`).want(201).into(&again)
+	do(restored, "", "POST", base+"/restore-review/entrances", `{"code":"`+review.Links[0]+`"}`, 200, bearer(again.Token))
+	do(restored, "", "POST", base+"/restore-review", `{"code":"`+review.Links[0]+`"}`, 200, bearer(again.Token))
+
 	fresh := newWorld(t)
 	fresh.store.Drop(func(caseworktest.Key) bool { return true })
 	code, err := fresh.accounts.FirstCode(t.Context())

@@ -55,6 +55,10 @@ func (d accountsPort) ConfirmSecondFactor(ctx context.Context, who access.SignIn
 	return recovery, in, err
 }
 
+func (d accountsPort) ReviewLinks(ctx context.Context, _ string, putBack bool) ([]string, error) {
+	return d.Accounts.ReviewLinks(ctx, putBack)
+}
+
 func (d accountsPort) FirstLink(ctx context.Context, token string) (access.AccountLink, error) {
 	if token != "folder" {
 		return access.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")

@@ -19,6 +19,7 @@ type Access interface {
 	SecondFactor
 	Links
 	Seconds
+	Reviews
 }
 
 // Permissions decide about acts that concern no case.

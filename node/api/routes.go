@@ -20,6 +20,7 @@ const prefix = "/api/v1"
 func (a *API) addRoutes() {
 	a.signInRoutes()
 	a.userRoutes()
+	a.reviewRoutes()
 	a.peopleRoutes()
 	a.privacyRoutes()
 	a.caseRoutes()

@@ -156,7 +156,7 @@ func (k *Keeper) Facts(now time.Time) *health.Backup {
 // person must confirm a new recipient, because its key opens every case.
 func (k *Keeper) Backup(ctx context.Context, by casework.Actor, recipient string, w io.Writer) error {
 	kept, err := k.recipient()
-	if err != nil {
+	if err = cmp.Or(err, k.folder.DB.View(access.NotSuspended)); err != nil { // a dismissed admin may have that key
 		return err
 	}
 	recipient = strings.TrimSpace(cmp.Or(recipient, kept))

@@ -55,6 +55,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Note{}, err
 	}
+	by.OnlyAdds = true
 	err := cs.write(ctx, auditEntry{by, casework.AddToCase, ofNotes}, id, func(f *caseTx) error {
 		how, err := cs.addition(f.c, n.Addendum)
 		if err != nil {

@@ -76,6 +76,9 @@ type Actor struct {
 	Session string    // id of the login session, if a browser's was used
 	StepUp  bool      // proved again within the last five minutes
 	Via     string    // api, web, cli, node, folder
+
+	Suspended bool // access waits for its review after a restore; for what pages offer, and not for decisions
+	OnlyAdds  bool // set by a use case that adds to a case and gives nothing of it back
 }
 
 // Lacks returns the secrecy groups that a may not see.

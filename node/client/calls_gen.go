@@ -1939,6 +1939,30 @@ func (c *Client) ListRequests(ctx context.Context) (Page[SubjectRequest], error)
 	return call[Page[SubjectRequest]](ctx, c, Request{Method: "GET", Path: "/api/v1/requests"})
 }
 
+// GetRestoreReview calls GET /api/v1/restore-review.
+// Whether access is suspended after a restore, and for which time the node knows nothing.
+func (c *Client) GetRestoreReview(ctx context.Context) (RestoreReview, error) {
+	return call[RestoreReview](ctx, c, Request{Method: "GET", Path: "/api/v1/restore-review"})
+}
+
+// ConfirmReview calls POST /api/v1/restore-review.
+// End what must not come back, and confirm all else; kepala balai, DPO or admin IT, with a link and step-up.
+func (c *Client) ConfirmReview(ctx context.Context, in ReviewAnswer) (RestoreReview, error) {
+	return call[RestoreReview](ctx, c, Request{Method: "POST", Path: "/api/v1/restore-review", Body: in})
+}
+
+// ListEntrances calls POST /api/v1/restore-review/entrances.
+// All that lets somebody in, for one of the two people with a link. It uses nothing up.
+func (c *Client) ListEntrances(ctx context.Context, in BehindLinkInput) (Entrances, error) {
+	return call[Entrances](ctx, c, Request{Method: "POST", Path: "/api/v1/restore-review/entrances", Body: in})
+}
+
+// ReviewLinks calls POST /api/v1/restore-review/links.
+// Two new links for the review, for whoever may read the data folder of the node. Both people begin again.
+func (c *Client) ReviewLinks(ctx context.Context, in ReviewLinksInput) (ReviewLinks, error) {
+	return call[ReviewLinks](ctx, c, Request{Method: "POST", Path: "/api/v1/restore-review/links", Body: in})
+}
+
 // StartSecondFactor calls POST /api/v1/second-factor.
 // Make a secret for an authenticator app. It asks for login and password: a token cannot do this.
 func (c *Client) StartSecondFactor(ctx context.Context, in StartSecondFactorInput) (SecondFactor, error) {

@@ -1309,6 +1309,22 @@ type Effect struct {
 	Handoffs int      `json:"handoffs,omitempty"` // Handoffs with it that are not over
 }
 
+// Entrance is the schema Entrance of the OpenAPI document.
+type Entrance struct {
+	ID    string    `json:"id"`              // Its kind, a colon, and more
+	Kind  string    `json:"kind"`            // account, password, token, link, grant, duty, team, closed-teams, partner-account, partner-password, partner-link, reply-code or request-code
+	Who   string    `json:"who,omitempty"`   // Name and login of whose it is
+	Roles []string  `json:"roles,omitempty"` // Of that account
+	What  string    `json:"what,omitempty"`  // A unit or a partner, a label, a secrecy group, or a number
+	Since time.Time `json:"since,omitzero"`
+	Own   bool      `json:"own,omitempty"` // Your own account or password, which only the other person can end
+}
+
+// Entrances is the schema Entrances of the OpenAPI document.
+type Entrances struct {
+	Entrances []Entrance `json:"entrances"`
+}
+
 // Entries is the schema Entries of the OpenAPI document.
 type Entries struct {
 	Month   string            `json:"month"`
@@ -1336,7 +1352,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, overdue and its kind, or notice and its kind
+	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words   string    `json:"words,omitempty"`   // More about it, as somebody wrote it
 	Reason  string    `json:"reason,omitempty"`  // Coded reason of an offer that came to nothing
 	Case    string    `json:"case,omitempty"`    // Where it leads, if it is about a case
@@ -4167,6 +4183,17 @@ type RequestPassing struct {
 	To     string `json:"to"`
 }
 
+// RestoreReview is the schema RestoreReview of the OpenAPI document.
+type RestoreReview struct {
+	Waits bool         `json:"waits"`           // Access is suspended until two people have gone through it
+	Cause string       `json:"cause,omitempty"` // backup, or copy
+	Known time.Time    `json:"known,omitzero"`  // The node knows nothing of the time from then until since; absent if not even that is known
+	Since time.Time    `json:"since,omitzero"`  // When access was suspended
+	First string       `json:"first,omitempty"` // Name of who has gone through it
+	Alone time.Time    `json:"alone,omitzero"`  // Nobody else could: from then on the first may use the second link too
+	Cases []SecretCase `json:"cases,omitempty"` // The secret cases that you lead
+}
+
 // Restriction is the schema Restriction of the OpenAPI document.
 type Restriction struct {
 	Case  string    `json:"case"`
@@ -4197,6 +4224,23 @@ type Return struct {
 // ReturnPreparedInput is the schema ReturnPreparedInBody of the OpenAPI document.
 type ReturnPreparedInput struct {
 	Text string `json:"text"` // What is to be mended
+}
+
+// ReviewAnswer is the schema ReviewAnswer of the OpenAPI document.
+type ReviewAnswer struct {
+	Code string   `json:"code"`          // Of the link
+	End  []string `json:"end,omitempty"` // Ids of the entrances that end; all others stay
+}
+
+// ReviewLinks is the schema ReviewLinks of the OpenAPI document.
+type ReviewLinks struct {
+	Links []string `json:"links"` // One for each of the two people; the code stands behind the #
+}
+
+// ReviewLinksInput is the schema ReviewLinksInBody of the OpenAPI document.
+type ReviewLinksInput struct {
+	PutBack bool   `json:"putBack,omitempty"` // Suspend access first: the whole machine was put back, which the node cannot notice
+	Token   string `json:"token"`             // From status.token in the data folder
 }
 
 // RotateKeyInput is the schema RotateInBody of the OpenAPI document.
@@ -4286,6 +4330,13 @@ type Second struct {
 type SecondFactor struct {
 	Address string `json:"address"` // otpauth address, as in the QR code
 	Secret  string `json:"secret"`  // The same to type by hand
+}
+
+// SecretCase is the schema SecretCase of the OpenAPI document.
+type SecretCase struct {
+	ID     string `json:"id"` // It takes notes
+	Number string `json:"number"`
+	Alert  string `json:"alert,omitempty"` // What whoever looks after the person must know at once
 }
 
 // Section is the schema Section of the OpenAPI document.

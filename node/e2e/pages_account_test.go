@@ -14,5 +14,7 @@ var accountPages = []pageRow{
 		p.submit()
 	}},
 	{name: "account, alerts", as: "worker", path: "/akun/kabar", says: "tanpa nama atau nomor kasus"},
+	{name: "no review after a restore", as: "head", path: "/pemulihan", says: "Tidak ada pemeriksaan yang menunggu"},
+	{name: "link of a review", path: "/pemulihan/buka", says: "Kode dari tautan"},
 	{name: "second people", as: "head", path: "/penegasan", says: "memerlukan dua orang"},
 }

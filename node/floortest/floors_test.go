@@ -68,7 +68,7 @@ var floors = map[string][]string{
 	"node/counter":   {"node/casework", "node/access", "node/caseload", "node/report", "node/request"},
 	"node/directory": {"node/casework", "node/caseload"},
 	"node/workshop":  {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory"},
-	"node/partner":   {"node/casework", "node/caseload", "node/letter"},
+	"node/partner":   {"node/casework", "node/access", "node/caseload", "node/letter"},
 	"node/training":  {"node/casework", "node/access", "node/caseload", "node/partner"},
 	"node/district":  {"node/casework", "node/access", "node/caseload", "node/partner"},
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/partner", "replication", "replication/ledger"},
@@ -101,7 +101,7 @@ var floors = map[string][]string{
 	"node/port":   {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once"},
 	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership", "node/store", "replication/ledger"},
 	"node/monitor": {
-		"node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/courier", "node/folder", "node/handoff", "node/health", "node/member",
+		"node/access", "node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/courier", "node/folder", "node/handoff", "node/health", "node/member",
 		"node/port", "node/search", "node/store", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
 	"node/folder": {

@@ -38,6 +38,8 @@ type Folder struct {
 	ID   Identity
 	Zone *time.Location
 
+	ReviewCodes []string // of the two links, if Restore opened this folder
+
 	starts []time.Time       // of the node, this one included
 	token  [sha256.Size]byte // hash of the status token; zero without one
 }

@@ -3,13 +3,17 @@ package folder
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/search"
 	"serasi/node/store"
@@ -24,19 +28,33 @@ const (
 )
 
 // Restore fills an empty folder from a backup, which the recovery key opens, and
-// returns the folder open.
+// returns the folder open, with all access suspended.
 func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (*Folder, error) {
 	f, err := unlock(cfg, "make new keys")
 	if err != nil {
 		return nil, err
 	}
-	if _, err := store.Restore(ctx, f.storeConfig(nil), backup, recovery); err != nil {
+	info, err := store.Restore(ctx, f.storeConfig(nil), backup, recovery)
+	if err != nil {
 		return nil, err
 	}
-	if f, err = f.open(nil, func() error { return f.skipNumbers(ctx) }); err != nil {
-		return nil, fmt.Errorf("skip numbers that may have been given: %w", err)
-	}
-	return f, nil
+	return f.open(nil, func() error {
+		if err := f.suspend(ctx, info.Made); err != nil {
+			return fmt.Errorf("suspend access: %w", err)
+		}
+		if err := f.skipNumbers(ctx); err != nil {
+			return fmt.Errorf("skip numbers that may have been given: %w", err)
+		}
+		return nil
+	})
+}
+
+// suspend also forgets the old disk. Else the first start would find a copy, and replace the links.
+func (f *Folder) suspend(ctx context.Context, known time.Time) error {
+	return f.DB.Update(ctx, func(tx casework.Tx) (err error) {
+		f.ReviewCodes, err = f.Trail().Suspend(tx, access.AfterBackup, known)
+		return errors.Join(err, tx.Delete(table.Settings, casework.NodeOwner, diskID))
+	})
 }
 
 func (f *Folder) skipNumbers(ctx context.Context) error {

@@ -2,9 +2,11 @@ package folder
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/handoff"
@@ -18,7 +20,9 @@ const (
 
 // NoticeCopy finds out whether the data folder is a copy. A copy may be of an earlier
 // day, and cases may have left since; package handoff must know before anybody
-// writes. A disk that was set back as a whole looks unchanged: only the ledger shows it.
+// writes. People may have been shut out since, too, so access is suspended as after a restore: nothing
+// in a folder tells a move from last night's copy. A disk that was carried over is no copy.
+// A disk that was set back as a whole looks unchanged: only the ledger shows it.
 func (f *Folder) NoticeCopy() error {
 	mark := f.Config.Tuning.System.Disk
 	if mark == nil {
@@ -35,8 +39,10 @@ func (f *Folder) NoticeCopy() error {
 	}
 	err = f.DB.Update(context.Background(), func(tx casework.Tx) error {
 		if was != "" {
-			f.Log.Warn("the data folder is a copy: what may have left since is not edited until the ledger was heard")
-			if err := handoff.MarkCopied(tx); err != nil {
+			f.Log.Warn("the data folder is a copy: what may have left since is not edited until the ledger was heard, " +
+				"and access is suspended until its review: serasi review links")
+			_, err := f.Trail().Suspend(tx, access.AfterCopy, f.Trail().LastAt(tx))
+			if err := errors.Join(err, handoff.MarkCopied(tx)); err != nil {
 				return err
 			}
 		}

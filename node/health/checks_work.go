@@ -88,6 +88,18 @@ var workChecks = []check{
 		},
 	},
 	{
+		code:     "access.suspended",
+		severity: Mild,
+		known:    working,
+		impact:   "Secret cases, offers, exports, older tokens, partners' accounts and codes are closed.",
+		step:     "Give one link each to the head and to a second person, who check who has access.",
+		command:  "review links",
+		page:     "/pemulihan",
+		find: func(f Facts, _ *History) []finding {
+			return findingIf(f.Work.Suspended, "Access waits for its review", "the node came back from a backup or a copy")
+		},
+	},
+	{
 		code:     "inbox.behind",
 		severity: Mild,
 		after:    time.Minute,

@@ -101,6 +101,7 @@ var faulty = map[string]func(*health.Facts){
 	"courier.old":       func(f *health.Facts) { f.Work.Messages = map[casework.BalaiCode]time.Duration{"GWA": time.Hour} },
 	"outbox.old":        func(f *health.Facts) { f.Work.Oldest["GWA"] = 5 * time.Hour },
 	"outbox.undecided":  func(f *health.Facts) { f.Work.Undecided = 2 },
+	"access.suspended":  func(f *health.Facts) { f.Work.Suspended = true },
 	"inbox.behind":      func(f *health.Facts) { f.Work.Unread = time.Hour },
 	"packet.waiting":    func(f *health.Facts) { f.Work.Fetching = 5 * time.Hour },
 	"handoff.stuck":     func(f *health.Facts) { f.Work.Stuck = map[string]int{"accepted": 2, "offered": 1} },

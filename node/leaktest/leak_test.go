@@ -59,10 +59,12 @@ func TestNoMarkerGetsOut(t *testing.T) {
 	now.searchRows(mgl)
 
 	mgl.Start()
-	srk.Restore(backup)
+	srk.RestoreSuspended(backup)
 	srk.Start()
+	w.readRestored(w.dismissed)
+	srk.PassReview("account:dismissed")
 	srk.WaitLevel()
-	w.readRestored()
+	w.readRestored(w.reader("head"), w.dismissed)
 
 	report(t, w.unfilled(), w.unmarked.stale(), w.values.stale(), w.unread(), w.blindSpots())
 	judge(t, &w.hits, false)
@@ -72,14 +74,14 @@ func TestNoMarkerGetsOut(t *testing.T) {
 
 // readRestored looks whether the three "noes" since the backup still hold: the erasure, the new
 // secrecy, and the end of an account with a grant. A case that opens is back as a whole, so one call is enough.
-func (w *world) readRestored() {
+func (w *world) readRestored(readers ...*account) {
 	restored := round{w, func(p *person, by *account, _ string) string {
 		if p.fate != nil && (p.fate.after != "" || by == w.dismissed && p.fate.name == "secret") {
 			return "restored: " + p.name
 		}
 		return ""
 	}}
-	for _, by := range []*account{w.reader("head"), w.dismissed} {
+	for _, by := range readers {
 		restored.note(by, "listCases", by.get(rest+"/cases?limit=100"))
 		for _, id := range w.cases[home] {
 			restored.note(by, "getCase", by.get(rest+"/cases/"+id))

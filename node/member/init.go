@@ -71,6 +71,8 @@ type Made struct {
 	FirstCode   string // one-time code that makes the first account
 	Address     string // that other balai dial
 	Way         string // Direct or Carried, as a member found it; empty if none could try
+
+	Review [2]string // after a restore, one link for each of the two people who review access
 }
 
 // How a node is reached.

@@ -1,12 +1,15 @@
 package member
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/handoff"
@@ -78,7 +81,7 @@ func initFromBackup(ctx context.Context, cfg folder.Config, founding Founding) (
 	if err := f.SaveIdentity(ctx, id); err != nil {
 		return Made{}, err
 	}
-	made := Made{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise}
+	made := Made{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise, Review: reviewLinks(f)}
 	return made, f.DB.Update(ctx, handoff.BeginNewFederation)
 }
 
@@ -100,7 +103,7 @@ func reincarnate(
 	if err != nil {
 		return made, err
 	}
-	made.Code, made.Federation = string(id.Code), id.Federation.String()
+	made.Code, made.Federation, made.Review = string(id.Code), id.Federation.String(), reviewLinks(f)
 	id.Incarnation++
 	if len(known) > 0 {
 		id.Introduced = known
@@ -132,6 +135,19 @@ func askWithNewKeys(
 	next.Incarnation, next.Overruled = id.Incarnation, id.Overruled
 	made, err = askToJoin(ctx, f, &next, invitation, inv)
 	return next, made, err
+}
+
+// reviewLinks are the links of a folder that was just restored, at the address that its pages will have.
+func reviewLinks(f *folder.Folder) (links [2]string) {
+	for i, code := range f.ReviewCodes {
+		scheme := "https://"
+		if f.Config.InsecureHTTP {
+			scheme = "http://"
+		}
+		pages := scheme + advertised(folder.Config{Listen: f.Config.People})
+		links[i] = cmp.Or(strings.TrimSuffix(f.Config.PeopleURL, "/"), pages) + access.ReviewPage + "#" + code
+	}
+	return links
 }
 
 // recordOffline writes the audit line of a command on a stopped node, which has no user.

@@ -1,9 +1,11 @@
 package monitor
 
 import (
+	"errors"
 	"slices"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/handoff"
@@ -79,6 +81,7 @@ func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 		Unread:    -1,
 		Fetching:  -1,
 		SealKey:   handoffs.KeyAge,
+		Suspended: errors.Is(m.Folder.DB.View(access.NotSuspended), casework.Forbidden),
 	}
 	for to, at := range handoffs.Waiting {
 		w.Oldest[to] = casework.Since(now, at)

@@ -34,6 +34,7 @@ type balaiState struct {
 
 	config node.Config
 	first  string // code for the first account
+	review bool   // the next Start passes the review
 	node   *node.Node
 	life   atomic.Pointer[life] // the last one
 	ghost  atomic.Bool          // killed, and still to be taken out of this process

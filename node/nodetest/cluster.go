@@ -435,6 +435,10 @@ func (b *Balai) Start() {
 	ended := make(chan error, 1)
 	b.node, b.cancel, b.ended = n, stop, ended
 	go func() { ended <- n.Run(ctx) }()
+	if b.review {
+		b.review = false
+		b.PassReview()
+	}
 }
 
 // Stop ends the node as an operator does; a second call does nothing.

@@ -85,8 +85,15 @@ func (b *Balai) Backup() Saved {
 
 // Restore puts a backup in the place of a balai that has stopped, with a new
 // folder and a new root key. What was written after the backup is gone, and Check
-// no longer asks for it.
+// no longer asks for it. The next Start calls PassReview.
 func (b *Balai) Restore(s Saved) {
+	b.c.T.Helper()
+	b.RestoreSuspended(s)
+	b.review = true
+}
+
+// RestoreSuspended is Restore that leaves the review to the test, and returns its links.
+func (b *Balai) RestoreSuspended(s Saved) [2]string {
 	b.c.T.Helper()
 	b.newHome()
 	root := b.Dir + ".root"
@@ -94,10 +101,12 @@ func (b *Balai) Restore(s Saved) {
 		b.c.T.Fatal(err)
 	}
 	b.config.Key = "file:" + root
-	if _, err := node.Restore(b.c.T.Context(), b.config, bytes.NewReader(s.file), s.identity, ""); err != nil {
+	made, err := node.Restore(b.c.T.Context(), b.config, bytes.NewReader(s.file), s.identity, "")
+	if err != nil {
 		b.c.T.Fatalf("restore %s: %v", b.Code, err)
 	}
 	b.c.forget(b.Code, s.papers)
+	return made.Review
 }
 
 // newHome gives a stopped balai an empty folder.

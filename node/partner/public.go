@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
@@ -135,7 +136,7 @@ func (r *Register) byCode(tx casework.Tx, source, code string) (o referral.Outsi
 		r.tries.wrong(source, r.now())
 		return referral.Outside{}, wrongCode()
 	}
-	return o, err
+	return o, cmp.Or(err, access.AdmitCode(tx, o.At))
 }
 
 func findByCode(tx casework.Tx, code string) (o referral.Outside, err error) {

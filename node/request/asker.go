@@ -70,7 +70,7 @@ func (s *Service) recordAsker(r *record, act casework.Action) error {
 // Follow returns what a code shows. It writes nothing. The error is Invalid for a code that opens nothing.
 func (s *Service) Follow(code string) (st Status, err error) {
 	err = s.cfg.Store.View(func(tx casework.Tx) error {
-		r, err := loadByCode(tx, code)
+		r, err := openByCode(tx, code)
 		if err == nil {
 			st, err = s.statusOf(r)
 			st.Code = spell(code)
@@ -147,7 +147,7 @@ var errTooManyChanges = casework.TooMany.Because("nothing more can be added to t
 // changeByCode applies what the asker did, and puts the request before whoever has it now.
 func (s *Service) changeByCode(ctx context.Context, code string, change func(*record) error) error {
 	return s.updateOnce(ctx, func(tx casework.Tx) error {
-		r, err := loadByCode(tx, code)
+		r, err := openByCode(tx, code)
 		if err != nil {
 			return err
 		}

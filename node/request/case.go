@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -188,7 +189,7 @@ func (s *Service) GiveCode(ctx context.Context, by casework.Actor, id casework.C
 	f.Need("holder", in.Holder, MaxLine)
 	return s.issue(ctx, by, Submission{Asker: in.Holder}, func(r *record) error {
 		r.Case, r.Counted = id, true
-		if err := casework.Faulty(f...); err != nil {
+		if err := cmp.Or(access.NotSuspended(r.tx), casework.Faulty(f...)); err != nil {
 			return err
 		}
 		return cmp.Or(s.addConsent(r, by, in.NewsConsent), s.finish(r, BecameCase))

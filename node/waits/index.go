@@ -175,7 +175,7 @@ var caseTables = map[table.Name]bool{
 func (x *Index) Wrote(t table.Name, owner, id string) {
 	_, byItself := standaloneTables[t]
 	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises
-	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id {
+	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id && id != suspensionRow.id {
 		return
 	}
 	x.mu.Lock()

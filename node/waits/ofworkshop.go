@@ -47,14 +47,12 @@ func (r *reader) endOfDay(d casework.Day) time.Time {
 	return d.Plus(1).In(r.cfg.Zone).Add(-time.Minute)
 }
 
-// ofWorkshopRow reads a row of one of the tables of this file.
-
 func (r *reader) ofSiteCheck(c directory.SiteCheck) []Wait {
 	e := Errand{Kind: SiteToCheck, Words: c.Site, Path: "/direktori/lokasi", Due: r.endOfDay(c.Due())}
 	return []Wait{{Errand: e, For: For{Roles: chiefs, May: casework.SetUp}, From: e.Due.AddDate(0, 0, -directory.SiteNoticeDays)}}
 }
 
-// profileRow is the only setting because of which something waits.
+// profileRow is the setting that holds the sites.
 var profileRow = row{table.Settings, casework.NodeOwner, caseload.ProfileRow}
 
 // ofUncheckedSites makes one errand, without a deadline, of all sites that were never checked. A new

@@ -138,6 +138,9 @@ func (r *reader) ofDraft(t *entry, decode func(any) error) ([]Wait, error) {
 }
 
 func (r *reader) ofSetting(t *entry, decode func(any) error) ([]Wait, error) {
+	if t.at == suspensionRow {
+		return rowsAlone(ofSuspension)(r, t, decode)
+	}
 	if t.at != profileRow {
 		return nil, nil
 	}

@@ -30,16 +30,17 @@ const fieldNumber = "_nomor"
 // repeatable are the routes that may be sent as often as one likes: they change nothing
 // of the work, or set what is there already.
 var repeatable = map[string]bool{
-	"POST /draf":      true,
-	"POST /kasus":     true,
-	"POST /v":         true,
-	"POST /minta":     true,
-	"POST /adu":       true,
-	"POST /status":    true,
-	"POST /masuk":     true,
-	"POST /keluar":    true,
-	"POST /awal/buka": true,
-	"POST /tampilan":  true,
+	"POST /draf":           true,
+	"POST /kasus":          true,
+	"POST /v":              true,
+	"POST /minta":          true,
+	"POST /adu":            true,
+	"POST /status":         true,
+	"POST /masuk":          true,
+	"POST /keluar":         true,
+	"POST /awal/buka":      true,
+	"POST /pemulihan/buka": true,
+	"POST /tampilan":       true,
 
 	"POST /meja/masuk":  true,
 	"POST /meja/keluar": true,

@@ -19,6 +19,7 @@ func (s *Site) addRoutes() {
 	s.familyRoutes()
 	s.accountRoutes()
 	s.userRoutes()
+	s.reviewRoutes()
 	s.caseAccessRoutes()
 	s.dutyRoutes()
 	s.assistRoutes()

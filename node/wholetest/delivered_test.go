@@ -327,6 +327,7 @@ func TestACopiedFolderHearsAllAgain(t *testing.T) {
 	p.mgl.PutBack(copied)
 	p.mgl.Adjust(func(cfg *node.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
 	p.mgl.Start()
+	p.mgl.PassReview()
 	p.shows(p.mgl, "none", "90 cm", "kursi waiting")
 }
 
@@ -367,8 +368,8 @@ func TestANoteWaitsForItsFile(t *testing.T) {
 	p.mgl.WaitPacket(h)
 	p.mgl.Act(h, "receive", nil)
 	p.srk.WaitStage(h, "received")
-	restore()
 	p.mgl.At("fetch.unpacked", func() { <-time.After(3 * time.Second) }) // the note is quicker
+	restore()
 	p.mgl.WaitLevel()
 	p.WaitFor("the note", func() bool { return len(p.mgl.Handoff(h).Notes) == 1 })
 }

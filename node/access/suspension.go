@@ -1,0 +1,223 @@
+package access
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// A "no" is a row like any other, and goes back with the disk. So a node that comes back from a backup or a
+// copy trusts nothing that lets somebody in, until two people have gone through it: see review.go. That is
+// one row, which the places ask that let somebody in: the gate, tokens, links, the store of partners'
+// accounts, and the rooms that take a code.
+
+// SuspensionRow is the row of Settings that holds a Suspension. There is none while access is as usual.
+const SuspensionRow = "suspension"
+
+// Why access is suspended. The words are stored.
+const (
+	AfterBackup = "backup" // the node was restored
+	AfterCopy   = "copy"   // its folder is a copy, or its machine was put back
+)
+
+// A Suspension says for which time a node knows nothing.
+type Suspension struct {
+	Cause string    `json:"cause,omitempty" doc:"backup, or copy"`
+	Known time.Time `json:"known,omitzero" doc:"The node knows nothing of the time from then until since; absent if not even that is known"`
+	Since time.Time `json:"since,omitzero" doc:"When access was suspended"`
+}
+
+// suspension is the stored row.
+type suspension struct {
+	Suspension
+	Links  []string `json:"links,omitempty"`  // hashes of the codes that nobody has used
+	Tokens []string `json:"tokens,omitempty"` // ids of those that were made since: no clock decides that
+	First  reviewer `json:"first,omitzero"`
+}
+
+// reviewer is the first of the two.
+type reviewer struct {
+	User casework.UserID `json:"user"`
+	At   time.Time       `json:"at"`
+}
+
+func suspensionOf(tx casework.Tx) (s suspension, on bool, err error) {
+	on, err = tx.Get(table.Settings, casework.NodeOwner, SuspensionRow, &s)
+	return s, on, wrapError("suspension", err)
+}
+
+func (s suspension) put(tx casework.Tx) error {
+	return wrapError("suspension", tx.Put(table.Settings, casework.NodeOwner, SuspensionRow, s))
+}
+
+// Suspend suspends all access, and returns the codes of the two links of the review. known is when the
+// backup was made; zero: not known. A review that was under way begins again, for the longer time.
+// A node without accounts has nothing to suspend, and gets no codes.
+func (t Trail) Suspend(tx casework.Tx, cause string, known time.Time) (codes []string, err error) {
+	if any, err := anyAccount(tx); err != nil || !any {
+		return nil, err
+	}
+	before, again, err := suspensionOf(tx)
+	if err != nil {
+		return nil, err
+	}
+	s := suspension{Suspension: Suspension{Cause: cause, Known: known.UTC(), Since: t.now().UTC()}}
+	if s.Since.Before(known) { // a new machine may not know the time yet, and nothing old may pass for new
+		s.Since = s.Known
+	}
+	if again && before.Known.Before(s.Known) {
+		s.Known = before.Known
+	}
+	for _, of := range []casework.Tx{tx, partnerTx{tx}} { // a backup holds no session, but a copy does
+		var hashes []string
+		if err := eachRow(of, table.Sessions, "", func(hash string, _ session) { hashes = append(hashes, hash) }); err != nil {
+			return nil, err
+		}
+		for _, hash := range hashes {
+			if err := of.Delete(table.Sessions, casework.NodeOwner, hash); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return t.beginReview(tx, s, "suspend access")
+}
+
+// LastAt returns when the last line was written; zero if there is none that can be read.
+func (t Trail) LastAt(tx casework.Tx) time.Time {
+	count, _, _ := t.Head(tx) // the time only informs, and a damaged trail must not keep a node from starting
+	line, _ := getLine(tx, count)
+	return line.At
+}
+
+// beginReview stores s with two new links, and with nobody who has gone through the list.
+func (t Trail) beginReview(tx casework.Tx, s suspension, act string) (codes []string, err error) {
+	codes = []string{newCode(), newCode()}
+	s.Links, s.First = []string{hashOf(foldCode(codes[0])), hashOf(foldCode(codes[1]))}, reviewer{}
+	if err := s.put(tx); err != nil {
+		return nil, err
+	}
+	return codes, t.Record(tx, lineOf(casework.Actor{Via: "machine"}, act, casework.Done, s.Cause))
+}
+
+// The refusals of a suspended node.
+const (
+	suspendedAct     = "this node was restored, and this waits until two people have checked who has access; ask the kepala balai, and see the page Pemulihan"
+	suspendedToken   = "this node was restored, and this token is suspended until two people have checked who has access; sign in with your password, or ask the kepala balai"
+	suspendedOutside = "the balai is checking its system after a fault; try again tomorrow, or call the balai"
+)
+
+// NotSuspended refuses what the gate cannot tell from the daily work, and that must wait for the
+// review all the same: giving somebody a way in, and taking all data out.
+func NotSuspended(tx casework.Tx) error { return refuseIfSuspended(tx, suspendedAct) }
+
+func refuseIfSuspended(tx casework.Tx, words string) error {
+	_, on, err := suspensionOf(tx)
+	if on {
+		return casework.Forbidden.Because("%s", words)
+	}
+	return err
+}
+
+// AdmitCode refuses a code that is right, but was made before access was suspended. The error is
+// Invalid with the field "code".
+func AdmitCode(tx casework.Tx, made time.Time) error {
+	s, on, err := suspensionOf(tx)
+	if on && !made.After(s.Since) {
+		return casework.Faulty(casework.Fault{
+			Field: "code",
+			Words: "is right, but waits while the balai checks its system; keep it and try again tomorrow, or call the balai",
+		})
+	}
+	return err
+}
+
+// admitToken refuses a token from before the suspension.
+func admitToken(tx casework.Tx, t Token) error {
+	s, on, err := suspensionOf(tx)
+	if on && !slices.Contains(s.Tokens, t.ID) {
+		return casework.Unknown.Because(suspendedToken)
+	}
+	return err
+}
+
+// noteNewToken lets a sign-in at a terminal work during a suspension. A token that lasts longer would
+// outlive a review that has not seen it.
+func noteNewToken(tx casework.Tx, t Token) error {
+	s, on, err := suspensionOf(tx)
+	switch {
+	case !on:
+		return err
+	case t.Expires.After(t.Created.AddDate(0, 0, 1)):
+		return casework.Forbidden.Because(suspendedAct)
+	}
+	s.Tokens = append(s.Tokens, t.ID)
+	return s.put(tx)
+}
+
+// goesOn are the acts that people cannot do without for some hours. Any other, also one that is
+// added later, waits for the review.
+var goesOn = map[casework.Action]bool{
+	casework.Register: true, casework.Find: true, ServeCounter: true, AnswerRequests: true, Outreach: true,
+	casework.ReadCase: true, casework.FollowUp: true, casework.AddToCase: true, casework.WriteCase: true, Assist: true,
+	casework.Assign: true, casework.Entrust: true, casework.PrepareAnswer: true, casework.Arrive: true,
+	casework.ReadStatus: true, casework.ManageNode: true, casework.ReadAudit: true,
+}
+
+// checkSuspension narrows what the gate would allow. byException says that only a place in a team,
+// duty or an emergency allows it; of those, the narrow view of a team goes on, for the day's care.
+func checkSuspension(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case, byException bool) error {
+	hides := act == casework.GrantSecrecy && c != nil // whoever went into hiding since must not wait
+	switch {
+	case tx == nil:
+		return nil
+	case !goesOn[act] && !hides, byException && act != Assist:
+		return NotSuspended(tx)
+	case c == nil || len(c.Secrecy) == 0, by.OnlyAdds && c.Lead == by.User:
+		return nil
+	}
+	return checkSuspendedSecret(tx, *c)
+}
+
+// checkSuspendedSecret closes what is secret, also to its lead, unless the person was registered here
+// since the suspension.
+func checkSuspendedSecret(tx casework.Tx, c casework.Case) error {
+	s, on, err := suspensionOf(tx)
+	if !on {
+		return err
+	}
+	if c.Opened.IsZero() && c.ID != "" { // lists ask with a part of the case
+		c, _ = casework.CaseOf(tx, c.ID) // one that cannot be read stays closed
+	}
+	if c.Opened.After(s.Since) && c.From == "" && c.By != "" {
+		return nil
+	}
+	return casework.Forbidden.Because(suspendedAct)
+}
+
+// A SecretCase is all that its lead sees of a secret case while access is suspended.
+type SecretCase struct {
+	ID     casework.CaseID `json:"id" doc:"It takes notes"`
+	Number string          `json:"number"`
+	Alert  string          `json:"alert,omitempty" doc:"What whoever looks after the person must know at once"`
+}
+
+// secretCasesOf returns the open cases that by leads, and that the suspension alone closes to them.
+func (a *Accounts) secretCasesOf(tx casework.Tx, by casework.Actor) (list []SecretCase, err error) {
+	adding := by
+	adding.OnlyAdds = true
+	err = tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		var c casework.Case
+		if err := decode(&c); err != nil || c.Lead != by.User || !teamIsAtWork(c) {
+			return true, err
+		}
+		if a.gate.Check(tx, by, casework.ReadCase, &c) != nil && a.gate.Check(tx, adding, casework.ReadCase, &c) == nil {
+			list = append(list, SecretCase{ID: c.ID, Number: c.Number, Alert: c.Alert})
+		}
+		return true, nil
+	})
+	slices.SortFunc(list, func(x, y SecretCase) int { return strings.Compare(x.Number, y.Number) })
+	return list, err
+}

@@ -1,0 +1,44 @@
+package nodetest
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+
+	"serasi/node/client"
+)
+
+// PassReview has the head and the admin go through a running balai whose access is suspended. The
+// head ends the entrances with these ids, such as "account:budi"; all else works again.
+func (b *Balai) PassReview(end ...string) {
+	b.c.T.Helper()
+	codes := b.ReviewCodes()
+	for i, login := range []string{"head", "admin"} {
+		_, err := b.SignIn(login).ConfirmReview(background, client.ReviewAnswer{Code: codes[i], End: end})
+		b.require(login+" reviews", err)
+		end = nil
+	}
+}
+
+// ReviewCodes replaces the links of the review from the machine, and returns their codes.
+func (b *Balai) ReviewCodes() (codes [2]string) {
+	b.c.T.Helper()
+	token, err := os.ReadFile(filepath.Join(b.Dir, "status.token"))
+	b.require("read the token in the folder", err)
+	given, err := b.As("").ReviewLinks(background, client.ReviewLinksInput{Token: strings.TrimSpace(string(token))})
+	b.require("get the links of the review", err)
+	for i, link := range given.Links {
+		_, codes[i], _ = strings.Cut(link, "#")
+	}
+	return codes
+}
+
+// SignIn returns the client of an account that has just typed its password.
+func (b *Balai) SignIn(login string) *client.Client {
+	b.c.T.Helper()
+	c := b.As("")
+	issued, err := c.SignIn(background, client.SignInInput{Login: login, Password: password, StepUp: true})
+	b.require("sign in as "+login, err)
+	c.Token = issued.Token
+	return c
+}
