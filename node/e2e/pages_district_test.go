@@ -31,7 +31,7 @@ var districtPages = []pageRow{
 		p.becomeAgent("manajer")
 		p.visit("/meja/kirim")
 	}},
-	{name: "partner's places", at: "public", path: "/meja/masuk", says: "Simpan", do: func(p *tab) {
+	{name: "partner's places", at: "public", path: "/meja/masuk", says: "Kosong hari ini", do: func(p *tab) {
 		var lks client.Partner
 		p.b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "LKS " + rand.Text(), "kind": "lks"}, &lks)
 		p.openLinkOfPartner(lks.Code, "staf")
