@@ -16,6 +16,7 @@ import (
 	"serasi/node/district"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/node/outreach"
 	"serasi/node/partner"
@@ -33,6 +34,7 @@ type housekeeper struct {
 	cases    *caseload.Cases
 	counter  *counter.Service
 	outreach *outreach.Service
+	letters  *letter.Service
 	handoffs *handoff.Service
 	privacy  *access.Privacy
 	found    *findings
@@ -73,6 +75,8 @@ func (h housekeeper) run(ctx context.Context) {
 	h.report(ctx, "an erasure could not be finished", h.privacy.FinishErasures(ctx))
 	h.report(ctx, "not every member of a team finds their cases", h.privacy.IndexOldTeams(ctx))
 	h.report(ctx, "an alert may stand in the history of its case only", h.cases.TakeAlertsFromWords(ctx))
+	h.report(ctx, "the register of letters may still hold addressees", h.letters.DropOldWords(ctx))
+	h.report(ctx, "lists of trips may still hold words of cases", h.outreach.DropOldWords(ctx))
 	if h.folder.DB.Stats().Unclean {
 		h.scrub(ctx)
 	} else {

@@ -444,6 +444,7 @@ func (n *Node) housekeeper() housekeeper {
 		reports:  n.reports,
 		folder:   n.folder,
 		outreach: n.outreach,
+		letters:  n.letters,
 		district: n.district,
 		member:   n.member,
 		index:    n.index,

@@ -100,13 +100,21 @@ func TestReleasesSideBySide(t *testing.T) {
 }
 
 // forgetLeft drops what was said about cases that a balai had handed over, and about
-// their handoffs: it tells no more than where they are now.
+// their handoffs and letters: it tells no more than where they are now.
 func (t testimony) forgetLeft() {
 	left := map[string]bool{} // balai and id of the case
 	for question, answer := range t {
 		file, _ := answer.(map[string]any)
 		if c, _ := file["case"].(map[string]any); c["state"] == "handed over" {
 			left[question] = true
+		}
+	}
+	for question, answer := range t { // an answer has no case but that of its handoff
+		balai, _, _ := strings.Cut(question, " ")
+		view, _ := answer.(map[string]any)
+		if l, ok := view["letter"].(map[string]any); ok && strings.Contains(question, " /letters/") {
+			h, _ := t[fmt.Sprint(balai, " /handoffs/", l["handoff"])].(map[string]any)
+			left[question] = left[fmt.Sprint(balai, " /cases/", l["case"])] || left[fmt.Sprint(balai, " /cases/", h["case"])]
 		}
 	}
 	for question, answer := range t {
@@ -117,7 +125,8 @@ func (t testimony) forgetLeft() {
 		}
 		about := func(v any) bool {
 			x, _ := v.(map[string]any)
-			return left[fmt.Sprint(balai, " /cases/", x["id"])] || left[fmt.Sprint(balai, " /cases/", x["case"])]
+			return left[fmt.Sprint(balai, " /cases/", x["id"])] || left[fmt.Sprint(balai, " /cases/", x["case"])] ||
+				left[fmt.Sprint(balai, " /letters/", x["id"])]
 		}
 		if list, ok := answer.([]any); ok {
 			t[question] = slices.DeleteFunc(list, about)

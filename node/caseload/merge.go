@@ -124,7 +124,7 @@ func (m *merger) letters(list []letter.Letter) error {
 		if err := m.addIfMissing(table.Letters, string(l.ID), l); err != nil {
 			return err
 		}
-		shelved := letter.CardRow{Card: l.Card(), Owner: string(m.c.ID)}
+		shelved := letter.CardRow{Filing: l.Filing(), Owner: string(m.c.ID)}
 		if err := m.tx.Put(table.LetterCards, casework.NodeOwner, string(l.ID), shelved); err != nil {
 			return fmt.Errorf("write the card of letter %s: %w", l.ID, err)
 		}

@@ -1216,7 +1216,7 @@ type Dispatch struct {
 	Number string `json:"number"`
 	Date   string `json:"date"`
 	Kind   string `json:"kind"`
-	To     string `json:"to"` // A dash for a private person, and on a secret letter
+	To     string `json:"to"` // A dash for a private person, on a secret letter, and after a handover
 	Sent   bool   `json:"sent,omitempty"`
 	Note   string `json:"note,omitempty"` // How it was sent, if the reader noted that
 }
@@ -2207,12 +2207,12 @@ type LetterCard struct {
 	Balai      string    `json:"balai,omitempty"`
 	Number     string    `json:"number,omitempty"`
 	Date       string    `json:"date,omitempty"`
-	To         string    `json:"to"`
 	Revoked    bool      `json:"revoked,omitempty"`
 	Replaced   bool      `json:"replaced,omitempty"`
 	Scanned    bool      `json:"scanned,omitempty"`
 	By         string    `json:"by"`
 	Changed    time.Time `json:"changed"`
+	To         string    `json:"to"`
 }
 
 // LetterPart is the schema LetterPart of the OpenAPI document.
@@ -2693,7 +2693,7 @@ type Meeting struct {
 	Note   string `json:"note,omitempty"`
 	Sex    string `json:"sex,omitempty"`    // L or P
 	Urgent bool   `json:"urgent,omitempty"` // Needs help within a day
-	Where  string `json:"where,omitempty"`  // Where to find them, such as a tent
+	Where  string `json:"where,omitempty"`  // Where to find them, such as a tent; shown only while they wait
 }
 
 // Member is the schema Member of the OpenAPI document.
@@ -3480,7 +3480,7 @@ type PersonMet struct {
 	Need       string    `json:"need"`
 	Sex        string    `json:"sex,omitempty"`    // L or P
 	Age        string    `json:"age,omitempty"`    // In years, roughly
-	Where      string    `json:"where,omitempty"`  // Where to find them, such as a tent
+	Where      string    `json:"where,omitempty"`  // Where to find them, such as a tent; shown only while they wait
 	Urgent     bool      `json:"urgent,omitempty"` // Needs help within a day
 	Initials   string    `json:"initials"`
 	Name       string    `json:"name,omitempty"` // Only while they wait, at the balai that wrote the line
@@ -4047,13 +4047,13 @@ type RegisterEntry struct {
 	Letter    string    `json:"letter,omitempty"`
 	Code      string    `json:"code,omitempty"`
 	Date      string    `json:"date"`
-	To        string    `json:"to,omitempty"`
 	Hash      string    `json:"hash,omitempty"`
 	Signer    string    `json:"signer,omitempty"`
 	At        time.Time `json:"at"`
-	Cancelled string    `json:"cancelled,omitempty"`
 	Revoked   time.Time `json:"revoked,omitzero"`
 	Replaced  string    `json:"replaced,omitempty"`
+	To        string    `json:"to,omitempty"`
+	Cancelled string    `json:"cancelled,omitempty"`
 }
 
 // RegisterPersonMetInput is the schema RegisterMetInBody of the OpenAPI document.

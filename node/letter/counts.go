@@ -10,11 +10,11 @@ import (
 func (svc *Service) ListAndCount(ctx context.Context, by casework.Actor, q Query) (casework.Page[Card], map[State]int, error) {
 	counts, anyState := map[State]int{}, q
 	anyState.State = ""
-	page, err := svc.list(ctx, by, q, func(tx casework.Tx, k Card) error {
+	page, err := svc.list(ctx, by, q, func(tx casework.Tx, k Filing) error {
 		if k.State.Final() || !svc.lists(q, k) || !matchesQuery(anyState, k) {
 			return nil
 		}
-		shown, err := svc.listed(tx, by, &k)
+		shown, err := svc.listed(tx, by, k)
 		if shown {
 			counts[k.State]++
 		}
@@ -24,4 +24,4 @@ func (svc *Service) ListAndCount(ctx context.Context, by casework.Actor, q Query
 }
 
 // A cardVisitor sees every card while a list is read.
-type cardVisitor func(casework.Tx, Card) error
+type cardVisitor func(casework.Tx, Filing) error

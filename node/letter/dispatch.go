@@ -20,7 +20,7 @@ type Dispatch struct {
 	Number string `json:"number"`
 	Date   string `json:"date"`
 	Kind   Kind   `json:"kind"`
-	To     string `json:"to" doc:"A dash for a private person, and on a secret letter"`
+	To     string `json:"to" doc:"A dash for a private person, on a secret letter, and after a handover"`
 	Sent   bool   `json:"sent,omitempty"`
 	Note   string `json:"note,omitempty" doc:"How it was sent, if the reader noted that"`
 }
@@ -32,7 +32,7 @@ const (
 )
 
 // goesByPost leaves out the letters of handoffs between balai, which travel with them.
-func (svc *Service) goesByPost(tx casework.Tx, k Card) bool {
+func (svc *Service) goesByPost(tx casework.Tx, k Filing) bool {
 	if !k.State.Final() || k.Balai != svc.cfg.Balai || k.Case == "" || k.Revoked || k.Replaced {
 		return false
 	}
@@ -50,11 +50,11 @@ func (svc *Service) Dispatches(ctx context.Context, by casework.Actor) ([]Dispat
 	err := svc.cfg.Look(ctx, by, casework.KeepLetters, ofDispatch, func(tx casework.Tx) error {
 		cards, err := casework.RowsOf[CardRow](tx, table.LetterCards, casework.NodeOwner)
 		for _, k := range cards {
-			if k.State == Delivered && k.Changed.Before(since) || !svc.goesByPost(tx, k.Card) {
+			if k.State == Delivered && k.Changed.Before(since) || !svc.goesByPost(tx, k.Filing) {
 				continue
 			}
 			if f, err := svc.openForDispatch(tx, by, k.ID); err == nil {
-				list = append(list, dispatchOf(f.l, by))
+				list = append(list, svc.dispatchOf(f, by))
 			} else if !errors.Is(err, casework.NotFound) {
 				return err
 			}
@@ -74,14 +74,15 @@ func (svc *Service) openForDispatch(tx casework.Tx, by casework.Actor, id ID) (*
 		return nil, casework.NotFound.Because("there is no such letter")
 	}
 	f, err := svc.open(tx, id)
-	if err == nil && (!svc.goesByPost(tx, f.l.Card()) || svc.cfg.Gate.Check(tx, by, casework.KeepLetters, f.c) != nil) {
+	if err == nil && (!svc.goesByPost(tx, f.l.Filing()) || svc.cfg.Gate.Check(tx, by, casework.KeepLetters, f.c) != nil) {
 		err = casework.NotFound.Because("there is no such letter")
 	}
 	return f, err
 }
 
-func dispatchOf(l Letter, by casework.Actor) Dispatch {
-	d := Dispatch{ID: l.ID, Number: l.Number, Date: l.Date, Kind: l.Kind, To: l.PublicTo(), Sent: l.State == Delivered}
+func (svc *Service) dispatchOf(f *file, by casework.Actor) Dispatch {
+	l := f.l
+	d := Dispatch{ID: l.ID, Number: l.Number, Date: l.Date, Kind: l.Kind, To: svc.addressee(f, by, casework.KeepLetters), Sent: l.State == Delivered}
 	// What a caseworker noted may name the family.
 	if slices.ContainsFunc(l.Steps, func(s Step) bool { return s.Act == Deliver && s.By == by.User }) {
 		d.Note = l.Delivered
@@ -109,7 +110,7 @@ func (svc *Service) NoteDispatch(ctx context.Context, by casework.Actor, id ID, 
 		}
 		svc.addStep(f, by, Deliver, note)
 		f.l.Delivered, f.l.Changed = note, svc.cfg.Clock()
-		d = dispatchOf(f.l, by)
+		d = svc.dispatchOf(f, by)
 		return f.save()
 	})
 	return d, err

@@ -81,8 +81,8 @@ func (f *file) save() error {
 		return fmt.Errorf("write letter %s: %w", f.l.ID, err)
 	}
 	if err := f.tx.Put(table.LetterCards, casework.NodeOwner, string(f.l.ID), CardRow{
-		Card:  f.l.Card(),
-		Owner: f.owner,
+		Filing: f.l.Filing(),
+		Owner:  f.owner,
 	}); err != nil {
 		return fmt.Errorf("write the card of letter %s: %w", f.l.ID, err)
 	}
@@ -99,29 +99,25 @@ func (svc *Service) mayPrepare(by casework.Actor, f *file) error {
 }
 
 // mayRead checks that by may read the case of a letter or, without a case, has the secrecy
-// groups of its handoff. Unsigned letters of a case that was handed over can still be
-// finished.
+// groups of its handoff. A handover closes drafts too, because they quote the case.
 func (svc *Service) mayRead(by casework.Actor, f *file) error {
-	if f.c == nil {
-		c, err := unseen(f.tx, f.l)
-		if err != nil {
-			return err
-		}
-		return svc.cfg.Gate.Check(f.tx, by, casework.PrepareAnswer, c)
+	if f.c != nil {
+		return svc.cfg.Gate.Check(f.tx, by, casework.ReadCase, f.c)
 	}
-	whole, err := casework.Sees(f.tx, svc.cfg.Gate, by, *f.c)
-	if err == nil && !whole && (f.l.ID == "" || f.l.State.Final()) {
-		err = svc.cfg.Gate.Check(f.tx, by, casework.ReadCase, f.c)
+	c, err := f.guarded()
+	if err != nil {
+		return err
 	}
-	return err
+	return svc.cfg.Gate.Check(f.tx, by, casework.PrepareAnswer, c)
 }
 
-// unseen stands in for the case of a letter that has none.
-func unseen(tx casework.Tx, l Letter) (*casework.Case, error) {
-	if l.Handoff == "" {
-		return nil, nil
+// guarded is the case whose secrecy covers the letter: its own, a stand-in for the one that an
+// offer is about, or nil.
+func (f *file) guarded() (*casework.Case, error) {
+	if f.c != nil || f.l.Handoff == "" {
+		return f.c, nil
 	}
-	return referral.Unseen(tx, l.Handoff)
+	return referral.Unseen(f.tx, f.l.Handoff)
 }
 
 func (x auditEntry) line() casework.Line {

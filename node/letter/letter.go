@@ -250,9 +250,12 @@ func (l Letter) parts(annex bool) (out []Part) {
 	return out
 }
 
-// Card is what the list shows of l: nothing of the person.
-func (l Letter) Card() Card {
-	return Card{
+// Card is what a list shows of l to somebody who may read it.
+func (l Letter) Card() Card { return Card{Filing: l.Filing(), To: l.PublicTo()} }
+
+// Filing is what may be kept of l outside its case.
+func (l Letter) Filing() Filing {
+	return Filing{
 		ID:         l.ID,
 		Kind:       l.Kind,
 		State:      l.State,
@@ -263,7 +266,6 @@ func (l Letter) Card() Card {
 		Balai:      l.Balai,
 		Number:     l.Number,
 		Date:       l.Date,
-		To:         l.PublicTo(),
 		Revoked:    !l.Revoked.IsZero(),
 		Replaced:   l.ReplacedBy != "",
 		Scanned:    l.Scan != "",
@@ -286,6 +288,12 @@ const NotTold = "-"
 
 // A Card is one line of the list of letters.
 type Card struct {
+	Filing
+	To string `json:"to"` // "-" if it is not told
+}
+
+// A Filing is what the office keeps of a letter outside its case: no words that somebody typed.
+type Filing struct {
 	ID         ID                 `json:"id"`
 	Kind       Kind               `json:"kind"`
 	State      State              `json:"state"`
@@ -296,7 +304,6 @@ type Card struct {
 	Balai      casework.BalaiCode `json:"balai,omitempty"` // that wrote it
 	Number     string             `json:"number,omitempty"`
 	Date       string             `json:"date,omitempty"`
-	To         string             `json:"to"` // "-" if it is not told
 	Revoked    bool               `json:"revoked,omitempty"`
 	Replaced   bool               `json:"replaced,omitempty"`
 	Scanned    bool               `json:"scanned,omitempty"`
@@ -304,10 +311,9 @@ type Card struct {
 	Changed    time.Time          `json:"changed"`
 }
 
-// A CardRow is a row of LetterCards: the card, and where the letter itself
-// lies.
+// A CardRow is a row of LetterCards. Owner says where the letter itself lies.
 type CardRow struct {
-	Card
+	Filing
 	Owner string `json:"owner"`
 }
 
@@ -336,22 +342,32 @@ type Query struct {
 	Limit   int // 1 to 100; 0: 50
 }
 
-// A RegisterEntry is one number of a register: the letter it was given to, or
-// why it was given to none. It holds nothing of a person.
+// An Issue is one number of a register, and the letter that it was given to.
+type Issue struct {
+	Row      string    `json:"row"` // register/year/serial
+	Number   string    `json:"number"`
+	Kind     Kind      `json:"kind,omitempty"`
+	Letter   ID        `json:"letter,omitempty"`
+	Code     string    `json:"code,omitempty"`
+	Date     string    `json:"date"`
+	Hash     string    `json:"hash,omitempty"` // SHA-256 of the letter, hex
+	Signer   string    `json:"signer,omitempty"`
+	At       time.Time `json:"at"`
+	Revoked  time.Time `json:"revoked,omitzero"`
+	Replaced string    `json:"replaced,omitempty"` // number of the letter that replaces it
+}
+
+// issueRow is a row of LetterNumbers. It outlives the case, so what people typed stays in the letter.
+type issueRow struct {
+	Issue
+	Skipped string `json:"skipped,omitempty"` // why the node gave the number to no letter
+}
+
+// A RegisterEntry is an Issue with the words that its reader may know.
 type RegisterEntry struct {
-	Row       string    `json:"row"` // register/year/serial
-	Number    string    `json:"number"`
-	Kind      Kind      `json:"kind,omitempty"`
-	Letter    ID        `json:"letter,omitempty"`
-	Code      string    `json:"code,omitempty"`
-	Date      string    `json:"date"`
-	To        string    `json:"to,omitempty"`
-	Hash      string    `json:"hash,omitempty"` // SHA-256 of the letter, hex
-	Signer    string    `json:"signer,omitempty"`
-	At        time.Time `json:"at"`
-	Cancelled string    `json:"cancelled,omitempty"` // why the number is void
-	Revoked   time.Time `json:"revoked,omitzero"`
-	Replaced  string    `json:"replaced,omitempty"` // number of the letter that replaces it
+	Issue
+	To        string `json:"to,omitempty"`
+	Cancelled string `json:"cancelled,omitempty"` // why the number is void
 }
 
 // A Patch changes a draft; nil leaves a field as it is.

@@ -236,7 +236,7 @@ func TestCorrectAndRevoke(t *testing.T) {
 	if gone.Letter.Revoked.IsZero() || gone.Letter.Number == "" || !gone.Intact {
 		t.Errorf("revoked: %+v", gone)
 	}
-	list, err := w.Register(t.Context(), desk, "2026")
+	list, err := w.Register(t.Context(), head, "2026")
 	w.ok(err)
 	if len(list) != 2 || list[0].Replaced != fresh.Letter.Number || list[1].Cancelled != "salah orang" {
 		t.Errorf("register: %+v", list)
@@ -462,7 +462,7 @@ func TestAChangedRowIsNoticed(t *testing.T) {
 
 func TestCSVIsInert(t *testing.T) {
 	var b strings.Builder
-	err := letter.WriteCSV(&b, []letter.RegisterEntry{{Row: "surat/2026/000001", Number: "1/x/2026", Date: "2026-11-22", To: `=HYPERLINK("http://x";"y")`}})
+	err := letter.WriteCSV(&b, []letter.RegisterEntry{{Issue: letter.Issue{Row: "surat/2026/000001", Number: "1/x/2026", Date: "2026-11-22"}, To: `=HYPERLINK("http://x";"y")`}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,8 +1,8 @@
 package letter
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -12,11 +12,10 @@ import (
 	"serasi/node/casework/table"
 )
 
-// List returns a page of letters, newest change first. Cards hold nothing of a
-// person, so whoever may look for cases may see them; the letters of a secret
-// case are listed for those who may read it only.
+// List returns a page of letters, newest change first. Whoever may look for cases may see them;
+// the letters of a secret case are listed for those who may read it only.
 func (svc *Service) List(ctx context.Context, by casework.Actor, q Query) (page casework.Page[Card], err error) {
-	return svc.list(ctx, by, q, func(casework.Tx, Card) error { return nil })
+	return svc.list(ctx, by, q, func(casework.Tx, Filing) error { return nil })
 }
 
 func (svc *Service) list(ctx context.Context, by casework.Actor, q Query, visit cardVisitor) (page casework.Page[Card], err error) {
@@ -48,73 +47,47 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query, visit cardV
 		if err := decode(&k); err != nil {
 			return false, err
 		}
-		if svc.lists(q, k.Card) && matchesQuery(q, k.Card) {
-			list = append(list, k.Card)
+		if svc.lists(q, k.Filing) && matchesQuery(q, k.Filing) {
+			list = append(list, Card{Filing: k.Filing})
 		}
-		return true, visit(tx, k.Card)
+		return true, visit(tx, k.Filing)
 	})
 	if err != nil {
 		return page, fmt.Errorf("read the letters: %w", err)
 	}
 	key := func(k Card) listing.Key { return listing.By.Newest(k.Changed).TextDown(string(k.ID)) }
-	page, err = listing.CutShown(list, key, q.Cursor, q.Limit, func(k Card) (bool, error) { return svc.listed(tx, by, &k) })
-	for i := range page.Items {
-		_, also := svc.listed(tx, by, &page.Items[i])
-		err = cmp.Or(err, also)
+	page, err = listing.CutShown(list, key, q.Cursor, q.Limit, func(k Card) (bool, error) { return svc.listed(tx, by, k.Filing) })
+	for i := 0; err == nil && i < len(page.Items); i++ {
+		page.Items[i], err = svc.CardFor(tx, by, page.Items[i].Filing)
 	}
 	return page, err
 }
 
 // lists shows letters of other balai only in the list of their case or handoff.
-func (svc *Service) lists(q Query, k Card) bool {
+func (svc *Service) lists(q Query, k Filing) bool {
 	return k.Balai == "" || k.Balai == svc.cfg.Balai || q.Case != "" || q.Handoff != ""
 }
 
-// listed hides the letters of a case that by may not even find, and those about an
-// offer whose secrecy groups are closed to them. It takes out of k where the person went, unless by
-// may follow that up.
-func (svc *Service) listed(tx casework.Tx, by casework.Actor, k *Card) (bool, error) {
-	if k.Case == "" {
-		c, err := unseen(tx, Letter{Handoff: k.Handoff})
-		return c == nil || svc.cfg.Gate.Check(tx, by, casework.Find, c) == nil, err
+// listed hides the letters of a case that by may not even find, those about an offer whose secrecy
+// groups are closed to them, and drafts that nobody can finish because the case was handed over.
+func (svc *Service) listed(tx casework.Tx, by casework.Actor, k Filing) (shown bool, err error) {
+	f := &file{tx: tx, l: Letter{Case: k.Case, Handoff: k.Handoff}}
+	if f.c, err = caseOf(tx, f.l); errors.Is(err, casework.NotFound) {
+		f.c = nil
+	} else if err != nil {
+		return false, err
 	}
-	var c casework.Case
-	found, err := tx.Get(table.Cases, string(k.Case), string(k.Case), &c)
-	if err != nil {
-		return false, fmt.Errorf("read case %s: %w", k.Case, err)
+	c, err := f.guarded()
+	if c == nil {
+		return true, err
 	}
-	if k.Handoff != "" && !svc.followsUp(tx, by, c) {
-		if k.To = NotTold; k.Balai != "" && k.Balai != svc.cfg.Balai { // its number names that balai
-			return false, nil
-		}
+	if k.Balai != "" && k.Balai != svc.cfg.Balai && svc.hidesDestination(f, by) { // its number names that balai
+		return false, nil
 	}
-	return !found || svc.cfg.Gate.Check(tx, by, casework.Find, &c) == nil, nil
+	return (k.State.Final() || c.State != casework.HandedOver) && svc.cfg.Gate.Check(tx, by, casework.Find, c) == nil, nil
 }
 
-// followsUp reports whether by may know where the person of c went or is offered to.
-func (svc *Service) followsUp(tx casework.Tx, by casework.Actor, c casework.Case) bool {
-	_, err := casework.Sees(tx, svc.cfg.Gate, by, c)
-	return c.ID != "" && err == nil
-}
-
-// hideDestination takes out of a line of the register what the list of letters would not tell by.
-func (svc *Service) hideDestination(tx casework.Tx, by casework.Actor, e *RegisterEntry) error {
-	if e.Letter == "" {
-		return nil
-	}
-	var k CardRow
-	_, err := tx.Get(table.LetterCards, casework.NodeOwner, string(e.Letter), &k)
-	if err != nil || k.Handoff == "" {
-		return err
-	}
-	shown, err := svc.listed(tx, by, &k.Card)
-	if !shown || k.To == NotTold {
-		e.To = NotTold
-	}
-	return err
-}
-
-func matchesQuery(q Query, k Card) bool {
+func matchesQuery(q Query, k Filing) bool {
 	switch {
 	case q.Kind != "" && q.Kind != k.Kind, q.State != "" && q.State != k.State, q.Case != "" && q.Case != k.Case,
 		q.Handoff != "" && q.Handoff != k.Handoff, q.Year != "" && !strings.HasPrefix(k.Date, q.Year):
@@ -138,12 +111,12 @@ func (svc *Service) Register(ctx context.Context, by casework.Actor, year string
 			return err
 		}
 		return tx.Each(table.LetterNumbers, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var e RegisterEntry
-			err := decode(&e)
-			if err == nil && (year == "" || strings.HasPrefix(e.Date, year)) {
-				err = svc.hideDestination(tx, by, &e)
-				list = append(list, e)
+			var row issueRow
+			if err := decode(&row); err != nil || !strings.HasPrefix(row.Date, year) {
+				return true, err
 			}
+			e, err := svc.entryFor(tx, by, row)
+			list = append(list, e)
 			return true, err
 		})
 	})

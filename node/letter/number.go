@@ -124,19 +124,18 @@ func (svc *Service) number(f *file, s Settings) error {
 
 // addToRegister writes the letter into the register.
 func (svc *Service) addToRegister(f *file, signer Signer) error {
-	e := RegisterEntry{
+	e := Issue{
 		Row:    f.l.Register,
 		Number: f.l.Number,
 		Kind:   f.l.Kind,
 		Letter: f.l.ID,
 		Code:   f.l.Code,
 		Date:   f.l.Date,
-		To:     f.l.PublicTo(),
 		Hash:   f.l.Seal.Hash,
 		Signer: signer.Title(),
 		At:     svc.cfg.Clock(),
 	}
-	if err := svc.putEntry(f.tx, e); err != nil {
+	if err := svc.putEntry(f.tx, issueRow{Issue: e}); err != nil {
 		return err
 	}
 	if err := svc.putLookup(f.tx, codeKey(e.Code), e.Row); err != nil {
@@ -145,14 +144,14 @@ func (svc *Service) addToRegister(f *file, signer Signer) error {
 	return svc.putLookup(f.tx, numberKey(e.Number), e.Row)
 }
 
-func (svc *Service) putEntry(tx casework.Tx, e RegisterEntry) error {
+func (svc *Service) putEntry(tx casework.Tx, e issueRow) error {
 	if err := tx.Put(table.LetterNumbers, casework.NodeOwner, e.Row, e); err != nil {
 		return putErr("the register of letters", err)
 	}
 	return nil
 }
 
-func (svc *Service) entry(tx casework.Tx, row string) (e RegisterEntry, found bool, err error) {
+func (svc *Service) entry(tx casework.Tx, row string) (e issueRow, found bool, err error) {
 	if found, err = tx.Get(table.LetterNumbers, casework.NodeOwner, row, &e); err != nil {
 		return e, false, fmt.Errorf("read the register of letters: %w", err)
 	}
@@ -190,7 +189,7 @@ func (svc *Service) revoke(f *file, why string) error {
 	if err != nil || !found {
 		return err
 	}
-	e.Revoked, e.Cancelled = f.l.Revoked, why
+	e.Revoked = f.l.Revoked
 	return svc.putEntry(f.tx, e)
 }
 
@@ -244,14 +243,13 @@ func (svc *Service) skip(tx casework.Tx, all counters, numbering Numbering, n ui
 	at := numbering.Register + "/" + day[:4]
 	for range n {
 		all.Last[at]++
-		e := RegisterEntry{
-			Row:       rowOfSerial(numbering.Register, day[:4], all.Last[at]),
-			Date:      day,
-			At:        svc.cfg.Clock(),
-			Cancelled: reason,
-			Number:    numbering.Write(all.Last[at], numbering.Class, svc.cfg.Balai, day),
+		e := Issue{
+			Row:    rowOfSerial(numbering.Register, day[:4], all.Last[at]),
+			Date:   day,
+			At:     svc.cfg.Clock(),
+			Number: numbering.Write(all.Last[at], numbering.Class, svc.cfg.Balai, day),
 		}
-		if err := svc.putEntry(tx, e); err != nil {
+		if err := svc.putEntry(tx, issueRow{Issue: e, Skipped: reason}); err != nil {
 			return err
 		}
 	}

@@ -58,14 +58,16 @@ func foreignVerdict(v Verdict, p Proof) Verdict {
 
 // compare looks the letter up in the register of this balai.
 func (svc *Service) compare(v Verdict, p Proof) (Verdict, error) {
-	var e RegisterEntry
-	found := false
+	var e issueRow
+	found, to := false, NotTold
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		row, err := svc.lookup(tx, codeKey(p.Code))
 		if err != nil || row == "" {
 			return err
 		}
-		e, found, err = svc.entry(tx, row)
+		if e, found, err = svc.entry(tx, row); found {
+			to, err = svc.addresseeForStranger(tx, e.Letter)
+		}
 		return err
 	})
 	switch {
@@ -80,7 +82,7 @@ func (svc *Service) compare(v Verdict, p Proof) (Verdict, error) {
 		return Verdict{Result: Forged, From: svc.cfg.Balai, Why: "the number does not belong to this code"}, nil
 	}
 	v.Result, v.Why, v.Here = Genuine, "", true
-	v.Kind, v.Number, v.Date, v.From, v.To, v.Code, v.Replaced = e.Kind, e.Number, e.Date, svc.cfg.Balai, e.To, e.Code, e.Replaced
+	v.Kind, v.Number, v.Date, v.From, v.To, v.Code, v.Replaced = e.Kind, e.Number, e.Date, svc.cfg.Balai, to, e.Code, e.Replaced
 	if !e.Revoked.IsZero() {
 		v.Result, v.Why = Revoked, "the balai has revoked this letter"
 	}

@@ -152,7 +152,7 @@ func (s *Service) takeOwnLine(tx casework.Tx, t *tripRow, line lineUpdate) error
 	p, err := s.rowFor(tx, *t, self, line)
 	lost := p.Need == "" && line.Facts != nil
 	later := line.Marked.After(p.Marked[self]) || line.Taken && p.Change == 0
-	another := line.Facts != nil && !lost && *line.Facts != p.SharedFacts && !looksErased(line.Initials, *line.Facts)
+	another := line.Facts != nil && !lost && !p.agrees(*line.Facts) && !looksErased(line.Initials, *line.Facts)
 	if err != nil || another || !lost && !later {
 		return err
 	}
@@ -165,5 +165,5 @@ func (s *Service) takeOwnLine(tx casework.Tx, t *tripRow, line lineUpdate) error
 		t.countMet(casework.DayOf(p.At.In(s.cfg.Zone)), 1)
 	}
 	p.mark(self, line.Taken, line.Marked)
-	return t.putChanged(tx, p)
+	return t.putChanged(tx, p.settled(self))
 }

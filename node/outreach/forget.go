@@ -10,7 +10,7 @@ import (
 )
 
 // Forget removes from all lists what they say of the people of cases that are being erased. A line
-// that only bears the same name loses name and note and stays: it may be a namesake who waits.
+// that only bears the same name loses its words and stays: it may be a namesake who waits.
 func Forget(tx casework.Tx, cases []casework.CaseID) error {
 	names, err := namesIn(tx, cases)
 	if err != nil {
@@ -59,12 +59,12 @@ func namesIn(tx casework.Tx, cases []casework.CaseID) (map[string]bool, error) {
 	return names, nil
 }
 
-// dropNames deletes name and note of the lines that pick accepts. It may change them further.
+// dropNames deletes name, note and whereabouts of the lines that pick accepts. It may change them further.
 func (t tripRow) dropNames(tx casework.Tx, pick func(*personRow) bool) error {
 	people, err := t.people(tx)
 	for _, p := range people {
 		if pick(&p) {
-			p.Name, p.Note = "", ""
+			p.strip()
 			err = errors.Join(err, tx.Put(table.TripPeople, t.Key, p.Number, p))
 		}
 	}

@@ -152,9 +152,7 @@ func (s *Service) Person(ctx context.Context, by casework.Actor, id, number stri
 }
 
 func (s *Service) shown(tx casework.Tx, by casework.Actor, p PersonMet) (PersonMet, error) {
-	if !p.Waits() { // still stored, in case the mark was a mistake
-		p.Name, p.Note = "", ""
-	}
+	p = p.told()
 	if p.Case == "" {
 		return p, nil
 	}

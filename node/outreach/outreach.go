@@ -1,7 +1,7 @@
 // Package outreach keeps the trips on which staff go to people who do not come by themselves,
 // and the list of the people met. After a disaster several balai keep one such list together.
 //
-// A list shows a name only while the person waits, and never sends it. Afterwards the list
+// A list shows name and whereabouts only while the person waits, and never sends a name. Afterwards it
 // says the same of everybody, whether or not a case was opened, so it cannot reveal a secret case.
 package outreach
 

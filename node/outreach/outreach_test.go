@@ -238,6 +238,7 @@ func TestAnInvitedBalaiMayBeADayBehindItsHost(t *testing.T) {
 func FuzzListUpdate(f *testing.F) {
 	f.Add(`"lines":[{"number":"MGL-001","initials":"A.","facts":{"need":"basic"},"taken":true}]`)
 	f.Add(`"lines":[{"number":"BKS-001","initials":"A.","facts":{"need":"basic"}}]`)
+	f.Add(`"lines":[{"number":"SRK-001","where":"Tenda 9"},{"number":"SRK-001","bare":true}]`)
 	f.Add(`"lines":[{"number":"SRK-001","initials":"A.","facts":{"need":"basic"}}]`)
 	f.Add(`"plan":{"kind":"social","place":"Lain","day":"2026-01-01","invited":["SRK","GWA"]}`)
 	f.Fuzz(func(t *testing.T, fields string) {

@@ -30,7 +30,7 @@ type SharedFacts struct {
 	Need   string `json:"need" enum:"basic,shelter,health,psychosocial,device,family,papers,other"`
 	Sex    string `json:"sex,omitempty" doc:"L or P"`
 	Age    string `json:"age,omitempty" doc:"In years, roughly"`
-	Where  string `json:"where,omitempty" doc:"Where to find them, such as a tent"`
+	Where  string `json:"where,omitempty" doc:"Where to find them, such as a tent; shown only while they wait"`
 	Urgent bool   `json:"urgent,omitempty" doc:"Needs help within a day"`
 }
 
@@ -95,6 +95,11 @@ type personRow struct {
 	// Displaced is true if its writer has lost it and given its number again. Only this balai knows
 	// the number that it has now.
 	Displaced bool `json:"displaced,omitempty"`
+
+	// Helper set the mark that this balai has helped without a case: see SetHelped.
+	Helper casework.UserID `json:"helper,omitempty"`
+	// Bare is true once name, note and whereabouts are gone for good.
+	Bare bool `json:"bare,omitempty"`
 }
 
 // mark takes what a balai said at a time, unless it has said something since. Earlier releases
@@ -141,9 +146,9 @@ func (t tripRow) person(tx casework.Tx, number string) (p personRow, err error) 
 
 func (s *Service) putPerson(tx casework.Tx, t *tripRow, p personRow, taken bool) error {
 	if p.mark(s.cfg.Self, taken, s.laterThan(p.Marked[s.cfg.Self])); taken && t.Closed != "" {
-		p.Name, p.Note = "", ""
+		p.strip()
 	}
-	return t.putChanged(tx, p)
+	return t.putChanged(tx, p.settled(s.cfg.Self))
 }
 
 // putChanged stores a line of which the other balai must hear.
@@ -175,7 +180,11 @@ func (s *Service) Meet(ctx context.Context, by casework.Actor, id string, m Meet
 		if p.Number, err = s.nextNumber(tx, t); err != nil {
 			return err
 		}
-		return cmp.Or(s.countInMonth(t, 1), s.putPerson(tx, t, personRow{PersonMet: p}, m.Helped))
+		row := personRow{PersonMet: p}
+		if m.Helped {
+			row.Helper = by.User
+		}
+		return cmp.Or(s.countInMonth(t, 1), s.putPerson(tx, t, row, m.Helped))
 	})
 	if err != nil {
 		return ListNumber{}, err
@@ -187,14 +196,25 @@ var errTaken = casework.Conflict.Because("somebody has taken this person on alre
 
 // SetHelped says that this balai has helped somebody without a case, or takes that back. A line
 // with a case is treated like any other, because a refusal would reveal the case.
+//
+// Name, note and whereabouts come back only if whoever set the mark takes it back. For anybody
+// else they are gone as if they had moved into a case, or their absence would reveal that case.
 func (s *Service) SetHelped(ctx context.Context, by casework.Actor, id, number string, helped bool) error {
 	_, err := s.change(ctx, by, id, "person helped", func(tx casework.Tx, t *tripRow) error {
 		p, err := t.person(tx, number)
 		if err != nil {
 			return err
 		}
-		if helped && !p.Waits() {
+		switch {
+		case helped && !p.Waits():
 			return errTaken
+		case helped:
+			p.Helper = by.User
+		case p.Helper == by.User:
+			p.Helper = ""
+		case slices.Contains(p.TakenBy, s.cfg.Self):
+			p.Helper = ""
+			p.strip()
 		}
 		return s.putPerson(tx, t, p, helped)
 	})
@@ -208,7 +228,8 @@ type TripIntake struct {
 	Category string `json:"category,omitempty" doc:"The main category; that of a disaster is added"`
 }
 
-// OpenCase opens a case for somebody who waits, with all that the list says.
+// OpenCase opens a case for somebody who waits, with all that the list says. Name, note and
+// whereabouts move there.
 func (s *Service) OpenCase(
 	ctx context.Context, by casework.Actor, id, number string, in TripIntake,
 ) (caseload.Registered, error) {

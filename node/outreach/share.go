@@ -66,13 +66,19 @@ type lineUpdate struct {
 	Tag    string    `json:"tag,omitempty"`   // of Number
 	Marked time.Time `json:"marked,omitzero"` // when Taken was said
 	At     time.Time `json:"at,omitzero"`     // of a line that goes back to its writer
+
+	// A mark makes other balai drop the whereabouts. When it is taken back they get them again, or
+	// hear that the sender has no words of the line any more.
+	Where string `json:"where,omitempty"`
+	Bare  bool   `json:"bare,omitempty"`
 }
 
 // lineOf is the part that one balai has in a line.
 func lineOf(p personRow, by casework.BalaiCode) lineUpdate {
 	line := lineUpdate{Taken: slices.Contains(p.TakenBy, by), Marked: p.Marked[by]}
 	if line.Number, line.Tag = splitNumber(p.Number); p.writer() == by {
-		line.Initials, line.Facts = p.Initials, &p.SharedFacts
+		told := p.told()
+		line.Initials, line.Facts = p.Initials, &told.SharedFacts
 	}
 	return line
 }
@@ -134,6 +140,9 @@ func (s *Service) updateSince(t tripRow, people []personRow, known uint64) (u li
 		line := lineOf(p, s.cfg.Self)
 		if p.First != 0 && p.First <= known {
 			line.Initials, line.Facts = "", nil
+		}
+		if line.Bare = p.Bare && !line.Taken; line.Facts == nil {
+			line.Where = p.told().Where
 		}
 		if u.Lines = append(u.Lines, line); len(u.Lines) == linesPerUpdate {
 			return u, due(p)
@@ -254,8 +263,9 @@ func checkRoomForHost(tx casework.Tx, host casework.BalaiCode) error {
 // rowFor checks a line that is the word of one balai, and returns its row here, which may be empty.
 func (s *Service) rowFor(tx casework.Tx, t tripRow, by casework.BalaiCode, line lineUpdate) (personRow, error) {
 	p := personRow{PersonMet: PersonMet{Number: joinNumber(line.Number, line.Tag), At: s.cfg.Clock().UTC()}}
-	switch {
-	case !listNumber.MatchString(p.Number) || line.Marked.Year() > 2999:
+	var f casework.Checker
+	switch f.Text("where", line.Where, maxWhere); {
+	case len(f) > 0 || !listNumber.MatchString(p.Number) || line.Marked.Year() > 2999:
 		return p, errBadUpdate
 	case !slices.Contains(t.allBalai(), p.writer()):
 		return p, errNotYet
@@ -288,14 +298,20 @@ func (s *Service) receiveLine(tx casework.Tx, t tripRow, from casework.BalaiCode
 	switch facts := line.Facts; {
 	case facts == nil:
 	case p.Need == "":
-		p.Initials, p.SharedFacts = line.Initials, *facts
+		p.Initials, p.SharedFacts, line.Where = line.Initials, *facts, cmp.Or(p.Where, line.Where)
 	case looksErased(p.Initials, p.SharedFacts), looksErased(line.Initials, *facts):
-	case p.Initials != line.Initials || p.SharedFacts != *facts:
+	case p.Initials != line.Initials || !p.agrees(*facts):
 		other := PersonMet{Number: p.Number, Initials: line.Initials, SharedFacts: *facts, At: s.cfg.Clock().UTC()}
 		if p, err = t.displace(tx, p, personRow{PersonMet: other}); err != nil {
 			return err
 		}
+	default:
+		line.Where = facts.Where
+	}
+	if !looksErased(p.Initials, p.SharedFacts) {
+		p.Where = cmp.Or(p.Where, line.Where)
 	}
 	p.mark(from, line.Taken, line.Marked)
-	return tx.Put(table.TripPeople, t.Key, p.Number, p)
+	p.Bare = p.Bare || line.Bare
+	return tx.Put(table.TripPeople, t.Key, p.Number, p.settled(s.cfg.Self))
 }

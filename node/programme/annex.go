@@ -43,7 +43,7 @@ type AnnexPerson struct {
 // all of them, because a part of the list would pass for the whole.
 func (s *Service) named(
 	tx casework.Tx, by casework.Actor, act casework.Action, b Batch, members []member,
-) (card letter.Card, named []member, err error) {
+) (card letter.Filing, named []member, err error) {
 	if _, err := tx.Get(table.LetterCards, casework.NodeOwner, b.ID, &card); err != nil {
 		return card, nil, err
 	}

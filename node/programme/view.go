@@ -84,11 +84,12 @@ func (s *Service) view(tx casework.Tx, by casework.Actor, b Batch) (Proposal, er
 	} else if b.State == Sent && b.Due < s.today() {
 		p.State = Overdue
 	}
-	var card letter.Card
-	found, err := tx.Get(table.LetterCards, casework.NodeOwner, b.ID, &card)
-	if found {
-		p.Letter = &card
+	var filed letter.Filing
+	if found, err := tx.Get(table.LetterCards, casework.NodeOwner, b.ID, &filed); err != nil || !found {
+		return p, err
 	}
+	card, err := s.cfg.Letters.CardFor(tx, by, filed)
+	p.Letter = &card
 	return p, err
 }
 

@@ -92,7 +92,13 @@ func (r *reader) ofPrepared(t *entry, p referral.Prepared) ([]Wait, error) {
 }
 
 func (r *reader) ofLetterCard(t *entry, l letter.Card) ([]Wait, error) {
-	c, err := r.about(t, l.Case)
+	h := referral.Handoff{Case: l.Case}
+	if l.Case == "" && l.Handoff != "" && !l.State.Final() { // an answer belongs to the case that has come since
+		if _, err := r.tx.Get(table.Handoffs, casework.NodeOwner, string(l.Handoff), &h); err != nil {
+			return nil, err
+		}
+	}
+	c, err := r.about(t, h.Case)
 	if c == nil && err == nil && l.Handoff != "" {
 		err = r.applyHandoffSecrecy(t, l.Handoff)
 	}

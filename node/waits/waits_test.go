@@ -150,7 +150,7 @@ func TestNobodyWaitsUnseen(t *testing.T) {
 			continue
 		}
 		states["letter "+string(s)] = func(b *balai) {
-			b.put(table.LetterCards, "", "l1", letter.Card{ID: "l1", State: s, Case: "c1", Balai: "SRK", By: user(casework.Worker), Changed: now})
+			b.put(table.LetterCards, "", "l1", letter.Filing{ID: "l1", State: s, Case: "c1", Balai: "SRK", By: user(casework.Worker), Changed: now})
 		}
 	}
 	for _, s := range []casework.State{casework.Open, casework.OnOffer, casework.Arriving} {

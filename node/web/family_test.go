@@ -151,6 +151,9 @@ func TestErasureFindsLinesByEarlierCaseAndByName(t *testing.T) {
 	first, err := trips.OpenCase(ctx, ani, trip.ID, "SRK-001", outreach.TripIntake{Name: "Karto Wiyono"})
 	w.ok(err)
 	w.ok(trips.SetHelped(ctx, ani, trip.ID, "SRK-001", false))
+	if w.shelf.Holds(table.TripPeople, "Mbah") || w.shelf.Holds(table.TripPeople, "Tenda 2") || !w.shelf.Holds(table.Persons, "Tenda 2") {
+		t.Error("the words of the line have not moved into its case")
+	}
 	w.see(w.post(at+"/orang/SRK-001"), "SRK-2026-00002")
 	w.ok(w.shelf.Update(ctx, func(tx casework.Tx) error { return outreach.Forget(tx, []casework.CaseID{first.Case.ID}) }))
 	for _, text := range []string{"arto", "Tenda 2", string(first.Case.ID)} {

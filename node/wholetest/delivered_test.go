@@ -173,8 +173,8 @@ func TestARestoredSenderOverwritesNothing(t *testing.T) {
 	}
 	p.Heal("SRK")
 	p.srk.WaitLevel()
-	p.shows(p.mgl, trip, "90 cm", "95 cm forgotten", "kursi waiting unheard", "tenda A MGL", "tenda B", "tenda C")
-	p.shows(p.srk, trip, "90 cm taken", "tenda A MGL", "tenda B", "tenda C")
+	p.shows(p.mgl, trip, "90 cm", "95 cm forgotten", "kursi waiting unheard", "MGL", "tenda B", "tenda C")
+	p.shows(p.srk, trip, "90 cm taken", "MGL", "tenda B", "tenda C")
 	p.tells(p.mgl, "supervisor", "device stopped")
 	p.Check()
 }
@@ -344,9 +344,9 @@ func TestAStartInTheWrongYearDestroysNothing(t *testing.T) {
 	p.srk.SetClock(farAhead)
 	p.srk.Start()
 	p.Heal("SRK")
-	p.shows(p.mgl, trip, "90 cm", "tenda A SRK")
+	p.shows(p.mgl, trip, "90 cm", "SRK")
 	p.srk.SetClock(0)
-	p.shows(p.srk, trip, "90 cm taken", "tenda A SRK")
+	p.shows(p.srk, trip, "90 cm taken", "SRK")
 }
 
 // The letter was sealed to a key that is lost with the disk, so the note has no place until the file is back.

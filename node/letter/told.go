@@ -1,0 +1,95 @@
+package letter
+
+import (
+	"errors"
+
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+)
+
+// revokedWords stand in the register for a reason that its reader may not know.
+const revokedWords = "Dicabut"
+
+// kept is open for lists, which outlive their letters. It returns nil for one that was erased.
+func (svc *Service) kept(tx casework.Tx, id ID) (*file, error) {
+	f, err := svc.open(tx, id)
+	if errors.Is(err, casework.NotFound) {
+		return nil, nil
+	}
+	return f, err
+}
+
+// addressee is whom a letter is for, as told to by, who reads a list under the right act. After a
+// handover only another balai is named, and only to those who follow the case up.
+func (svc *Service) addressee(f *file, by casework.Actor, act casework.Action) string {
+	if f == nil || act == casework.Find && svc.hidesDestination(f, by) {
+		return NotTold
+	}
+	c, err := f.guarded()
+	if c != nil && c.State == casework.HandedOver {
+		if act = casework.FollowUp; f.l.To.Balai == "" {
+			return NotTold
+		}
+	}
+	if err != nil || svc.cfg.Gate.Check(f.tx, by, act, c) != nil {
+		return NotTold
+	}
+	return f.l.PublicTo()
+}
+
+// hidesDestination reports whether the letter says where a person went or is offered to, and by may
+// not follow that up.
+func (svc *Service) hidesDestination(f *file, by casework.Actor) bool {
+	if f.l.Handoff == "" || f.c == nil {
+		return false
+	}
+	_, err := casework.Sees(f.tx, svc.cfg.Gate, by, *f.c)
+	return err != nil
+}
+
+// addresseeForStranger answers for a case that is secret, handed over or erased as for a letter to
+// a private person.
+func (svc *Service) addresseeForStranger(tx casework.Tx, id ID) (string, error) {
+	f, err := svc.kept(tx, id)
+	if err != nil || f == nil {
+		return NotTold, err
+	}
+	c, err := f.guarded()
+	if err != nil || c != nil && (standing.Secret(*c) || c.State == casework.HandedOver) {
+		return NotTold, err
+	}
+	if f.c != nil { // an assessment may have made it secret before anybody has decided
+		if s, err := standing.Of(tx, f.c.ID); err != nil || s.Secret {
+			return NotTold, err
+		}
+	}
+	return f.l.PublicTo(), nil
+}
+
+// CardFor adds the addressee to k, if by may know it.
+func (svc *Service) CardFor(tx casework.Tx, by casework.Actor, k Filing) (Card, error) {
+	f, err := svc.kept(tx, k.ID)
+	if err != nil {
+		return Card{}, err
+	}
+	return Card{Filing: k, To: svc.addressee(f, by, casework.Find)}, nil
+}
+
+// entryFor adds to a row of the register what by may know of its letter. Why that was revoked is
+// for those who may read it.
+func (svc *Service) entryFor(tx casework.Tx, by casework.Actor, row issueRow) (RegisterEntry, error) {
+	e := RegisterEntry{Issue: row.Issue, Cancelled: row.Skipped}
+	if row.Letter == "" {
+		return e, nil
+	}
+	f, err := svc.kept(tx, row.Letter)
+	if err != nil {
+		return e, err
+	}
+	if e.To = svc.addressee(f, by, casework.Find); !row.Revoked.IsZero() {
+		if e.Cancelled = revokedWords; f != nil && svc.mayRead(by, f) == nil {
+			e.Cancelled = f.l.RevokedWhy
+		}
+	}
+	return e, nil
+}

@@ -1,0 +1,140 @@
+package letter_test
+
+import (
+	"encoding/json"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
+)
+
+const addressee, reason = "Dinas Dukcapil Contoh", "salah orang"
+
+func (w *world) revokedReport(c casework.Case) letter.Letter {
+	w.t.Helper()
+	return w.act(head, w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID})), letter.Revoke, reason).Letter
+}
+
+func (w *world) putCase(c casework.Case) {
+	w.t.Helper()
+	w.ok(w.store.Update(w.t.Context(), func(tx casework.Tx) error { return tx.Put(table.Cases, string(c.ID), string(c.ID), c) }))
+}
+
+func (w *world) handOver(c casework.Case) {
+	c.State, c.To = casework.HandedOver, "SRK"
+	w.putCase(c)
+}
+
+func (w *world) erase(c casework.Case) {
+	w.store.Drop(func(k caseworktest.Key) bool { return k.Owner == string(c.ID) })
+}
+
+func (w *world) register(by casework.Actor) []letter.RegisterEntry {
+	w.t.Helper()
+	list, err := w.Register(w.t.Context(), by, "")
+	w.ok(err)
+	return list
+}
+
+func (w *world) wantNoCopies() {
+	w.t.Helper()
+	for _, name := range []table.Name{table.LetterCards, table.LetterNumbers} {
+		if w.store.Holds(name, addressee) || w.store.Holds(name, reason) {
+			w.t.Errorf("%s holds typed words", name)
+		}
+	}
+}
+
+func TestTheWordsOfALetterShareTheFateOfItsCase(t *testing.T) {
+	for name, fate := range map[string]func(*world, casework.Case){
+		"secret":      func(w *world, c casework.Case) { c.Secrecy = []casework.Secrecy{casework.SecretNAPZA}; w.putCase(c) },
+		"handed over": (*world).handOver,
+		"erased":      (*world).erase,
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			c := w.newCase("Rahmawati Contoh")
+			l := w.revokedReport(c)
+			w.wantNoCopies()
+			want := func(by casework.Actor, to, why string) {
+				t.Helper()
+				if e := w.register(by)[0]; e.Number != l.Number || e.To != to || e.Cancelled != why {
+					t.Errorf("the register of %s: %+v", by.Name, e)
+				}
+				page, err := w.List(t.Context(), by, letter.Query{})
+				if w.ok(err); to == addressee && len(page.Items) == 0 || len(page.Items) > 0 && page.Items[0].To != to {
+					t.Errorf("the list of %s: %+v", by.Name, page)
+				}
+			}
+			want(head, addressee, reason)
+			want(desk, addressee, "Dicabut")
+			verdict, err := w.Verify(letter.Proof{Code: l.Code})
+			if err != nil || verdict.To != addressee {
+				t.Errorf("before: %+v, %v", verdict, err)
+			}
+
+			fate(w, c)
+			want(head, letter.NotTold, "Dicabut")
+			want(desk, letter.NotTold, "Dicabut")
+			verdict.To = letter.NotTold
+			if after, err := w.Verify(letter.Proof{Code: l.Code}); err != nil || after != verdict {
+				t.Errorf("afterwards: %+v, %v", after, err)
+			}
+		})
+	}
+}
+
+func TestAHandoverClosesDraftsAndTellsTheWayOnlyToFollowUp(t *testing.T) {
+	w := newWorld(t)
+	c := w.newCase("Rahmawati Contoh")
+	w.along(head, w.offered(c, referral.Out, "queued"), "offer", referral.Said{})
+	draft := w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID}).Letter
+	w.handOver(c)
+	for _, by := range []casework.Actor{worker, supervisor, head} {
+		_, err := w.Get(t.Context(), by, draft.ID)
+		w.kind(err, casework.Forbidden)
+	}
+	for to, by := range map[string]casework.Actor{"Kepala Sentra SRK": head, letter.NotTold: desk} {
+		page, unsigned, err := w.ListAndCount(t.Context(), by, letter.Query{Case: c.ID})
+		if err != nil || len(page.Items) != 1 || page.Items[0].To != to || len(unsigned) > 0 || w.register(by)[0].To != to {
+			t.Errorf("%s: %+v, %v, %v", by.Name, page, unsigned, err)
+		}
+	}
+}
+
+func TestWhatEarlierReleasesCopiedIsDropped(t *testing.T) {
+	w := newWorld(t)
+	gone := w.newCase("Sari Contoh")
+	w.revokedReport(w.newCase("Rahmawati Contoh"))
+	w.revokedReport(gone)
+	w.ok(w.SkipNumbers(t.Context(), 1, "restored"))
+	before := w.register(head)
+	page, err := w.List(t.Context(), head, letter.Query{})
+	w.ok(err)
+	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error { // they stored what they showed
+		for _, e := range before {
+			w.ok(tx.Put(table.LetterNumbers, casework.NodeOwner, e.Row, e))
+		}
+		for _, k := range page.Items {
+			w.ok(tx.Put(table.LetterCards, casework.NodeOwner, string(k.ID), struct {
+				letter.Card
+				Owner casework.CaseID `json:"owner"`
+			}{k, k.Case}))
+		}
+		return nil
+	}))
+	w.erase(gone)
+	before[1].To, before[1].Cancelled = letter.NotTold, "Dicabut"
+	want, err := json.Marshal(before)
+	w.ok(err)
+	w.ok(w.DropOldWords(t.Context()))
+	w.wantNoCopies()
+	if got, err := json.Marshal(w.register(head)); err != nil || string(got) != string(want) {
+		t.Errorf("the register is\n%s, and was\n%s", got, want)
+	}
+	w.store.Wrote = func(name table.Name, _, id string) { t.Errorf("the next start writes %s %s again", name, id) }
+	w.ok(w.DropOldWords(t.Context()))
+}
