@@ -13,7 +13,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/monitor"
-	"serasi/node/once"
 	"serasi/node/store"
 	"serasi/node/waits"
 	"serasi/node/web"
@@ -37,13 +36,12 @@ func (n *Node) Routes() []web.Route { return n.doors.site.Routes() }
 // openDoors puts REST and the pages on the staff's port, and the public pages on theirs.
 func (n *Node) openDoors() error {
 	n.folder.WriteToken()
-	book := once.New(n.folder.DB, n.folder.Clock, nil)
 	ops := operations{n.monitor, n.backups, n.tail, auditTrail{n.folder}}
-	rest, err := n.restDoor(book, ops)
+	rest, err := n.restDoor(ops)
 	if err != nil {
 		return fmt.Errorf("the people's port: %w", err)
 	}
-	pages, err := n.pagesDoor(book, ops)
+	pages, err := n.pagesDoor(ops)
 	if err != nil {
 		return fmt.Errorf("the people's port: pages: %w", err)
 	}
@@ -54,7 +52,7 @@ func (n *Node) openDoors() error {
 	}
 	count := n.monitor.Meter.CountRequests
 	n.public.Pages = count("public", pages.PublicHandler())
-	return n.people.Open(n.folder, book, route(count("api", rest.Handler()), pages.WithTraining(count("pages", pages.Handler()))), pages.Stop)
+	return n.people.Open(n.folder, n.once, route(count("api", rest.Handler()), pages.WithTraining(count("pages", pages.Handler()))), pages.Stop)
 }
 
 // operations is what both doors offer to whoever runs the node.
@@ -65,7 +63,7 @@ type operations struct {
 	auditTrail
 }
 
-func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
+func (n *Node) restDoor(ops operations) (*api.API, error) {
 	f := n.folder
 	return api.New(api.Config{
 		Cases:     n.cases,
@@ -94,7 +92,7 @@ func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
 		Trail:     ops.auditTrail,
 		Waits:     n.waits,
 		Training:  n.training,
-		Replays:   book,
+		Replays:   n.once,
 		Metrics:   n.monitor.Meter.Handler(n.monitor.Reading),
 		Version:   f.Config.Version,
 		Log:       f.Log,
@@ -102,7 +100,7 @@ func (n *Node) restDoor(book *once.Book, ops operations) (*api.API, error) {
 	})
 }
 
-func (n *Node) pagesDoor(book *once.Book, ops operations) (*web.Site, error) {
+func (n *Node) pagesDoor(ops operations) (*web.Site, error) {
 	f := n.folder
 	return web.New(web.Config{
 		Letters:     n.letters,
@@ -128,7 +126,7 @@ func (n *Node) pagesDoor(book *once.Book, ops operations) (*web.Site, error) {
 		Imports:     n.exchange,
 		Proposals:   n.proposals,
 		Waits:       n.waits,
-		Once:        book,
+		Once:        n.once,
 		Allowed:     f.Gate().Ever,
 		NeedsStepUp: access.NeedsStepUp,
 		Balai:       f.ID.Balai(),

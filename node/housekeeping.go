@@ -11,33 +11,23 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/table"
-	"serasi/node/counter"
-	"serasi/node/district"
 	"serasi/node/folder"
-	"serasi/node/handoff"
-	"serasi/node/letter"
 	"serasi/node/member"
-	"serasi/node/outreach"
-	"serasi/node/partner"
 	"serasi/node/report"
+	"serasi/node/room"
 	"serasi/node/search"
 )
 
 // housekeeper does the slow work in the background of a node.
 type housekeeper struct {
-	reports  *report.Service
-	folder   *folder.Folder
-	district *district.Register
-	member   *member.Member
-	index    *search.Index
-	cases    *caseload.Cases
-	counter  *counter.Service
-	outreach *outreach.Service
-	letters  *letter.Service
-	handoffs *handoff.Service
-	privacy  *access.Privacy
-	found    *findings
+	reports *report.Service
+	folder  *folder.Folder
+	member  *member.Member
+	index   *search.Index
+	cases   *caseload.Cases
+	keepers room.Keepers
+	privacy *access.Privacy
+	found   *findings
 }
 
 // findings are what the housekeeper tells the monitor.
@@ -75,8 +65,7 @@ func (h housekeeper) run(ctx context.Context) {
 	h.report(ctx, "an erasure could not be finished", h.privacy.FinishErasures(ctx))
 	h.report(ctx, "not every member of a team finds their cases", h.privacy.IndexOldTeams(ctx))
 	h.report(ctx, "an alert may stand in the history of its case only", h.cases.TakeAlertsFromWords(ctx))
-	h.report(ctx, "the register of letters may still hold addressees", h.letters.DropOldWords(ctx))
-	h.report(ctx, "lists of trips may still hold words of cases", h.outreach.DropOldWords(ctx))
+	h.report(ctx, "rows of an earlier release may still hold words of cases", h.keepers.Mend(ctx))
 	if h.folder.DB.Stats().Unclean {
 		h.scrub(ctx)
 	} else {
@@ -102,14 +91,10 @@ func (h housekeeper) run(ctx context.Context) {
 func (h housekeeper) destroyOld(ctx context.Context) {
 	for {
 		rest := 10 * time.Second
-		if h.member.LedgerBearsClockOut() {
+		if h.member.LedgerBearsClockOut() && h.found.indexed.Load() { // a request stays while its case goes on
 			rest = orphanAge
 			h.report(ctx, "orphaned files could not be swept", h.sweep())
-			h.report(ctx, "old visits to the counter could not be destroyed", h.counter.Sweep(ctx))
-			_, err := h.cases.SweepDrafts(ctx)
-			h.report(ctx, "old drafts could not be swept", err)
-			h.report(ctx, "old lists of trips could not be erased", h.outreach.Sweep(ctx))
-			h.report(ctx, "old referrals of partners could not be swept", h.district.Sweep(ctx))
+			h.report(ctx, "not all that was kept long enough could be destroyed", h.keepers.Sweep(ctx))
 		}
 		select {
 		case <-ctx.Done():
@@ -153,23 +138,13 @@ func (h housekeeper) checkAltered() {
 func (h housekeeper) sweep() error {
 	// The names are read before the files are listed, and younger files are left
 	// alone, so that a file whose row comes in between is safe.
-	named := map[string]bool{}
-	err := h.folder.DB.View(func(tx casework.Tx) error {
-		if err := partner.MarkBlobs(tx, named); err != nil {
-			return err
-		}
-		return tx.All(table.Documents, func(_, _ string, decode func(any) error) (bool, error) {
-			var d casework.Document
-			err := decode(&d)
-			named[d.Blob] = true
-			return true, err
-		})
+	var named map[string]bool
+	err := h.folder.DB.View(func(tx casework.Tx) (err error) {
+		named, err = h.keepers.Files(tx)
+		return err
 	})
 	if err != nil {
-		return fmt.Errorf("list the documents: %w", err)
-	}
-	if err := h.handoffs.Blobs(func(name string) { named[name] = true }); err != nil {
-		return fmt.Errorf("list the packets: %w", err)
+		return fmt.Errorf("list the files that rows name: %w", err)
 	}
 	gone, err := h.folder.DB.SweepBlobs(func(name string) bool { return named[name] }, orphanAge)
 	if err != nil {

@@ -30,12 +30,14 @@ import (
 	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/node/monitor"
+	"serasi/node/once"
 	"serasi/node/outreach"
 	"serasi/node/partner"
 	"serasi/node/port"
 	"serasi/node/programme"
 	"serasi/node/report"
 	"serasi/node/request"
+	"serasi/node/room"
 	"serasi/node/search"
 	"serasi/node/trace"
 	"serasi/node/training"
@@ -68,7 +70,9 @@ type Node struct {
 	district  *district.Register
 	requests  *request.Service
 	privacy   *access.Privacy
+	once      *once.Book
 	alerts    []*alert.Sender
+	keepers   room.Keepers
 
 	doors   doors
 	backups *backup.Keeper
@@ -125,6 +129,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openPrivacy,
 		n.openRequests,
 		n.openCounter,
+		n.gatherKeepers,
 		n.openAlerts,
 		n.openMonitor,
 		n.openTraining,

@@ -22,11 +22,13 @@ import (
 	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/node/monitor"
+	"serasi/node/once"
 	"serasi/node/outreach"
 	"serasi/node/partner"
 	"serasi/node/programme"
 	"serasi/node/report"
 	"serasi/node/request"
+	"serasi/node/room"
 	"serasi/node/search"
 	"serasi/node/store"
 	"serasi/node/trace"
@@ -248,11 +250,11 @@ func (n *Node) openDirectory() (err error) {
 
 func (n *Node) openPrivacy() (err error) {
 	n.privacy, err = access.NewPrivacy(access.PrivacyConfig{
-		Accounts:  n.accounts,
-		Shred:     n.folder.DB.Shred,
-		Zone:      n.folder.Zone,
-		Codes:     []func(casework.Tx) ([]access.Entrance, error){partner.Entrances, request.Entrances},
-		Leftovers: eraser{n.folder, n.district, n.handoffs, n.exchange}.removeLeftovers,
+		Accounts: n.accounts,
+		Shred:    n.folder.DB.Shred,
+		Zone:     n.folder.Zone,
+		Codes:    []func(casework.Tx) ([]access.Entrance, error){partner.Entrances, request.Entrances},
+		Keepers:  func() room.Keepers { return n.keepers },
 		Forget: func(id casework.CaseID) { // what memory holds of a case goes before its key
 			n.index.Remove(id)
 			n.waits.Changed(id)
@@ -305,8 +307,6 @@ func (n *Node) openWorkshop() (err error) {
 		Clock:   f.Clock,
 		Zone:    f.Zone,
 		Log:     f.Log,
-
-		ClockHolds: n.member.LedgerBearsClockOut,
 	})
 	if err != nil {
 		return err
@@ -369,8 +369,6 @@ func (n *Node) openRequests() (err error) {
 		Zone:    f.Zone,
 		Log:     f.Log,
 		Poll:    2 * f.Config.Tuning.GossipInterval,
-
-		ClockHolds: n.member.LedgerBearsClockOut,
 	})
 	return inRoom("requests", err)
 }
@@ -438,20 +436,24 @@ func (n *Node) openMember() error {
 
 func (n *Node) noteStart() error { return n.monitor.NoteStart() }
 
+// gatherKeepers refuses to start while a table is declared with something that no room does for it.
+func (n *Node) gatherKeepers() error {
+	n.once = once.New(n.folder.DB, n.folder.Clock, nil)
+	n.keepers = room.KeepersOf(n.cases, n.courier, n.handoffs, n.letters, n.outreach, n.reports, n.exchange,
+		n.directory, n.workshop, n.partners, n.district, n.requests, n.counter, n.once)
+	return n.keepers.Check(table.All())
+}
+
 func (n *Node) housekeeper() housekeeper {
 	return housekeeper{
-		counter:  n.counter,
-		reports:  n.reports,
-		folder:   n.folder,
-		outreach: n.outreach,
-		letters:  n.letters,
-		district: n.district,
-		member:   n.member,
-		index:    n.index,
-		cases:    n.cases,
-		handoffs: n.handoffs,
-		privacy:  n.privacy,
-		found:    &n.found,
+		reports: n.reports,
+		folder:  n.folder,
+		member:  n.member,
+		index:   n.index,
+		cases:   n.cases,
+		keepers: n.keepers,
+		privacy: n.privacy,
+		found:   &n.found,
 	}
 }
 

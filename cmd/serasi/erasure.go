@@ -15,7 +15,7 @@ import (
 
 func (a *app) erasureVerb() *cobra.Command {
 	return a.group("erasure", a.t("Hapus data seseorang untuk selamanya; dua orang memutuskan", "Erase a person for good; two people decide"),
-		a.erasureAsk(), a.erasureList(), a.erasureConfirm(), a.erasureDrop())
+		a.erasureAsk(), a.erasureList(), a.erasureSpare(), a.erasureConfirm(), a.erasureDrop())
 }
 
 func (a *app) erasureAsk() *cobra.Command {
@@ -87,6 +87,7 @@ func (a *app) erasureConfirm() *cobra.Command {
 			}
 			cases := strings.Join(e.Numbers, ", ")
 			a.tell(a.t("Yang akan hilang untuk selamanya: %s, dengan semua catatan, dokumen, dan surat.", "Gone for good will be: %s, with all notes, documents and letters."), plainText(cases))
+			a.tellTraces(e)
 			word := cmp.Or(append(slices.Clone(e.Numbers), e.ID)...)
 			if err := a.confirm(word, a.t("Ini tidak dapat dibatalkan.", "This cannot be undone.")); err != nil {
 				return err
@@ -102,6 +103,37 @@ func (a *app) erasureConfirm() *cobra.Command {
 	}
 	a.dryRunFlag(cmd, &dry)
 	return cmd
+}
+
+func (a *app) erasureSpare() *cobra.Command {
+	var in client.SparedTraces
+	cmd := &cobra.Command{
+		Use:     "spare ERASURE",
+		Short:   a.t("Sebutkan jejak yang tentang orang lain, agar tetap disimpan", "Name the traces that are about somebody else, so that they stay"),
+		Args:    cobra.ExactArgs(1),
+		PreRunE: a.checkErasureRef,
+		RunE: onRecord(a, a.findErasure, func(ctx context.Context, c *client.Client, e client.Erasure) (err error) {
+			if e, err = c.SpareTraces(ctx, e.ID, in); err != nil {
+				return err
+			}
+			return a.showErasure(e)
+		}),
+	}
+	cmd.Flags().StringSliceVar(&in.Traces, "trace", []string{}, a.t("id jejak; boleh diulang", "id of a trace; may be repeated"))
+	return cmd
+}
+
+// tellTraces says what only bears the name of the person, and what becomes of it.
+func (a *app) tellTraces(e client.Erasure) {
+	for _, t := range e.Traces {
+		fate := a.t("mungkin orang lain; ikut dihapus", "may be a namesake; is erased too")
+		if t.Waits {
+			fate = a.t("masih menunggu jawaban; tetap disimpan", "still waits for an answer; stays")
+		} else if t.Spared {
+			fate = a.t("orang lain; tetap disimpan", "somebody else; stays")
+		}
+		a.tell("%s  %s %s, %s: %s", t.ID, a.t(t.What.ID, t.What.EN), plainText(t.Number), t.Day, fate)
+	}
 }
 
 func (a *app) erasureDrop() *cobra.Command {
@@ -142,6 +174,7 @@ func (a *app) findErasure(ctx context.Context, c *client.Client, ref string) (no
 }
 
 func (a *app) showErasure(e client.Erasure) error {
+	defer a.tellTraces(e)
 	return a.facts(e, "Id", e.ID, a.t("Kasus", "Cases"), strings.Join(e.Numbers, ", "), a.t("Alasan", "Reason"), e.Reason, a.t("Surat", "Letter"), e.Letter,
 		a.t("Diminta", "Asked"), when(e.Asked), a.t("Keadaan", "State"), a.erasureState(e), a.t("Hilang dari semua cadangan", "Gone from all backups"), when(e.Gone))
 }

@@ -189,7 +189,7 @@ var aside = map[string]string{
 	"looks its record up in the list first":      "device~show device~change device~order course~change course~show course~enrol site~drop",
 	"reads an import first, as import list does": "import~corrections import~discard import~show import~undo",
 	"takes a link: see the scripts that restore": "review~links review~list review~confirm",
-	"takes two people: see the script of a node": "backup erasure~confirm erasure~drop",
+	"takes two people: see the script of a node": "backup erasure~confirm erasure~drop erasure~spare",
 }
 
 // Each verb refuses exactly those who lack the right: the table is the one that

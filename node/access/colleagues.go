@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // Colleagues returns the accounts in use, by name: whom to ask, and whom to
@@ -35,4 +37,20 @@ func (a *Accounts) Self(_ context.Context, by casework.Actor) (u casework.User, 
 	}
 	row, err := a.account(by.User)
 	return row.User, err
+}
+
+// A StaffMember is an account as the node's own work needs it.
+type StaffMember struct {
+	casework.User
+	SignsIn bool      // has a password
+	Left    time.Time // when it was closed or got other roles
+}
+
+// StaffOf reads all accounts.
+func StaffOf(tx casework.Tx) (staff []StaffMember, err error) {
+	all, err := casework.RowsOf[account](tx, table.Users, casework.NodeOwner)
+	for _, a := range all {
+		staff = append(staff, StaffMember{a.User, a.Password != "", a.Left})
+	}
+	return staff, err
 }

@@ -48,6 +48,30 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 		}
 		return p.Tell(tx, Notice{Kind: NoticeErasure, Number: c.Number, About: e.ID, By: by.Name}, to...)
 	})
+	if err == nil {
+		err = p.store.View(func(tx casework.Tx) error { return p.addTraces(tx, by, &e) })
+	}
+	return unlessFailed(e, err)
+}
+
+// addTraces is for those who decide an erasure. It searches anew, for a row may have come since.
+func (p *Privacy) addTraces(tx casework.Tx, by casework.Actor, e *Erasure) (err error) {
+	if e.Open() && p.gate.Ever(by, casework.Erase) {
+		e.Traces, err = p.cfg.Keepers().Traces(tx, e.Cases, e.Spared)
+	}
+	return err
+}
+
+// Spare says which traces of an erasure that waits are about somebody else, in place of what was
+// said before. The error is Invalid, Conflict, NotFound or Forbidden.
+func (p *Privacy) Spare(ctx context.Context, by casework.Actor, id string, in SparedTraces) (e Erasure, err error) {
+	if len(in.Traces) > casework.MaxRows || slices.ContainsFunc(in.Traces, func(s string) bool { return !casework.IsID(s) }) {
+		return e, casework.Faulty(casework.Fault{Field: "traces", Words: "is not in the list"})
+	}
+	err = p.changeErasure(ctx, by, id, "spared", func(stored *Erasure) { stored.Spared = in.Traces; e = *stored })
+	if err == nil {
+		err = p.store.View(func(tx casework.Tx) error { return p.addTraces(tx, by, &e) })
+	}
 	return unlessFailed(e, err)
 }
 
@@ -133,12 +157,9 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 // finishErasure erases what two people decided. It may be done again.
 func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (Erasure, error) {
 	ctx = context.WithoutCancel(ctx) // an erasure must not stop half-way
-	var owners []string
-	if p.cfg.Leftovers != nil {
-		var err error
-		if owners, err = p.cfg.Leftovers(ctx, e.Cases); err != nil {
-			return e, fmt.Errorf("erase what lies beside the cases: %w", err)
-		}
+	owners, err := p.cfg.Keepers().Erase(ctx, p.store, e.Cases, e.Spared)
+	if err != nil {
+		return e, fmt.Errorf("erase what lies beside the cases: %w", err)
 	}
 	for _, id := range e.Cases {
 		owners = append(owners, string(id))
@@ -150,8 +171,8 @@ func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (Erasure, error)
 	for _, id := range e.Cases {
 		p.cfg.Forget(id) // an index being built may have read it before
 	}
-	err := p.store.Update(ctx, func(tx casework.Tx) error {
-		e.Done = p.clock().UTC()
+	err = p.store.Update(ctx, func(tx casework.Tx) error {
+		e.Done, e.Spared = p.clock().UTC(), nil
 		e.Gone = e.Done.Add(BackupsKept)
 		line := casework.Line{
 			Via:     "node",
@@ -184,8 +205,12 @@ func (p *Privacy) FinishErasures(ctx context.Context) error {
 
 // DropErasure takes back what was asked and not confirmed. It needs the right to erase.
 func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string) error {
+	return p.changeErasure(ctx, by, id, "dropped", func(e *Erasure) { e.Dropped, e.Spared = p.clock().UTC(), nil })
+}
+
+func (p *Privacy) changeErasure(ctx context.Context, by casework.Actor, id, what string, change func(*Erasure)) error {
 	line := lineOf(by, string(casework.Erase), casework.Done, "erasure "+id)
-	line.What = "dropped"
+	line.What = what
 	err := p.store.Update(ctx, func(tx casework.Tx) error {
 		e, err := getErasure(tx, id)
 		if err != nil {
@@ -202,7 +227,7 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 		if !e.Open() {
 			return casework.Conflict.Because("this was decided already")
 		}
-		e.Dropped = p.clock().UTC()
+		change(&e)
 		return errors.Join(putErasure(tx, e), p.trail.Record(tx, line))
 	})
 	return p.guard().Deny(ctx, line, err)
@@ -212,6 +237,9 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 func (p *Privacy) Erasures(ctx context.Context, by casework.Actor) (list []Erasure, err error) {
 	err = p.guard().Look(ctx, by, casework.Oversee, "erasures", func(tx casework.Tx) (err error) {
 		list, err = erasures(tx)
+		for i := range list {
+			err = errors.Join(err, p.addTraces(tx, by, &list[i]))
+		}
 		return err
 	})
 	if err != nil {

@@ -8,17 +8,16 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
-// PrivacyConfig is what Privacy needs. All but Leftovers and Codes is required.
+// PrivacyConfig is what Privacy needs. All but Keepers and Codes is required.
 type PrivacyConfig struct {
 	Accounts *Accounts
 	// Shred erases cases for good, with their keys.
 	Shred func(ctx context.Context, owners ...string) error
-	// Leftovers removes what is kept of cases elsewhere than under their own keys,
-	// sealed copies for instance, and returns whose keys hold the rest. It may be
-	// called again. nil: there is nothing.
-	Leftovers func(ctx context.Context, cases []casework.CaseID) (owners []string, err error)
+	// Keepers find what is kept of a person beside their cases. nil: there is nothing.
+	Keepers func() room.Keepers
 	// Codes list the codes that rooms above this one give out, for the review after a restore.
 	Codes []func(casework.Tx) ([]Entrance, error)
 	// Forget takes a case out of the search index.
@@ -45,6 +44,9 @@ type Privacy struct {
 func NewPrivacy(c PrivacyConfig) (*Privacy, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
+	}
+	if c.Keepers == nil {
+		c.Keepers = func() room.Keepers { return nil }
 	}
 	return &Privacy{Accounts: c.Accounts, cfg: c}, nil
 }

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // office is a ward with somebody who keeps its privacy.
@@ -30,13 +31,13 @@ func newOffice(t *testing.T, groups ...casework.Secrecy) *office {
 	var err error
 	o.Privacy, err = access.NewPrivacy(access.PrivacyConfig{
 		Accounts: o.ward.Accounts, Zone: time.FixedZone("WIB", 7*3600), Forget: func(id casework.CaseID) { o.forgot = append(o.forgot, id) }, Shred: o.shred,
-		Leftovers: func(_ context.Context, cases []casework.CaseID) (owners []string, err error) {
-			for _, id := range cases {
-				if owner := o.beside[id]; owner != "" {
-					owners = append(owners, owner)
+		Keepers: func() room.Keepers {
+			return room.Keepers{{Search: func(_ casework.Tx, see func(room.Row)) error {
+				for id, key := range o.beside {
+					see(room.Row{Who: room.Who{Cases: []casework.CaseID{id}}, Key: key})
 				}
-			}
-			return owners, nil
+				return nil
+			}}}
 		},
 	})
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/room"
 )
 
 // SubjectTime is how soon what a person asks of their data must be answered, and
@@ -178,6 +179,14 @@ type Erasure struct {
 	Done      time.Time         `json:"done,omitzero"`
 	Gone      time.Time         `json:"gone,omitzero" doc:"When the last backup that holds it has aged out"`
 	Dropped   time.Time         `json:"dropped,omitzero"` // taken back before it was confirmed
+
+	Traces []room.Trace `json:"traces,omitempty" doc:"While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared"`
+	Spared []string     `json:"spared,omitempty" doc:"Ids of traces"`
+}
+
+// SparedTraces are those that an erasure leaves alone.
+type SparedTraces struct {
+	Traces []string `json:"traces" doc:"Ids of the traces that are about somebody else"`
 }
 
 // Open reports whether e waits for its second person.

@@ -175,7 +175,7 @@ func checkSuspension(tx casework.Tx, by casework.Actor, act casework.Action, c *
 		return nil
 	case !goesOn[act] && !hides, byException && act != Assist:
 		return NotSuspended(tx)
-	case c == nil || len(c.Secrecy) == 0, by.OnlyAdds && c.Lead == by.User:
+	case c == nil || !c.NeedsGrant(), by.OnlyAdds && c.Lead == by.User:
 		return nil
 	}
 	return checkSuspendedSecret(tx, *c)

@@ -41,7 +41,7 @@ func (a *Accounts) IndexOldTeams(ctx context.Context) error {
 	missing := map[casework.CaseID]casework.Case{}
 	err := a.store.View(func(tx casework.Tx) error {
 		return tx.All(table.Teams, func(owner, user string, _ func(any) error) (bool, error) {
-			if listed, err := tx.Get(table.TeamsByUser, casework.NodeOwner, user+" "+owner, new(string)); listed || err != nil {
+			if listed, err := tx.Get(table.TeamsByUser, casework.NodeOwner, user+" "+owner, new(casework.CaseID)); listed || err != nil {
 				return true, err
 			}
 			if c, err := casework.CaseOf(tx, casework.CaseID(owner)); err == nil && teamIsAtWork(c) {

@@ -202,6 +202,7 @@ func everyPrivacyCall(w *world, do doer) {
 	closed := w.row("0000000000000000000000000000c002", casework.Closed, "boss")
 	ask := `{"reason":"permintaan penerima manfaat","letter":"12/2026"}`
 	e := base + "/erasures/" + id(do(w, "head", "POST", closed+"/erasure", ask, 201))
+	do(w, "dpo", "PUT", e+"/spared", `{"traces":[]}`, 200)
 	do(w, "dpo", "DELETE", e, "", 204)
 	e = base + "/erasures/" + id(do(w, "head", "POST", closed+"/erasure", ask, 201))
 	w.do("head", "POST", e+"/confirm", "").want(403)

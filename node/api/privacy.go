@@ -50,6 +50,8 @@ func (a *API) privacyRoutes() {
 		passIDBody(privacy.AskErasure))
 	r.post("/erasures/{erasure}/confirm", "confirmErasure", casework.Erase).does(
 		"Confirm an erasure and do it; the second person, with step-up", passID(privacy.ConfirmErasure))
+	r.put("/erasures/{erasure}/spared", "spareTraces", casework.Erase).does("Say which traces of an erasure are about somebody else, and stay",
+		passIDBody(privacy.Spare))
 	r.delete("/erasures/{erasure}", "dropErasure", casework.Erase).does("Take back an erasure that nobody confirmed",
 		passIDNoContent(privacy.DropErasure))
 	r.get("/erasures", "listErasures", casework.Oversee).does("All erasures, newest first", passActor(privacy.Erasures))

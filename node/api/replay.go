@@ -169,7 +169,7 @@ func (k *answerBuffer) Write(b []byte) (int, error) {
 
 // outcome is what to store of k. It has no state if the key is free again.
 func (k *answerBuffer) outcome(req *request, digest string) once.Outcome {
-	r := once.Outcome{Route: req.route.pattern(), Path: req.url.Path, Digest: digest, Status: k.status}
+	r := once.Outcome{Route: req.route.pattern(), Digest: digest, Status: k.status}
 	switch {
 	case !req.ran || req.refused:
 		return once.Outcome{Route: r.Route}

@@ -23,6 +23,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 	"serasi/node/waits"
 )
 
@@ -239,12 +240,10 @@ func TestALateVisitIsNotLost(t *testing.T) {
 	if len(kept) != 2 || len(passed) != 1 || surely(w.Draft(ctx, by, kept[0].Form, "")).Fields == nil {
 		t.Errorf("after two months the writer has %v, and the worker %v", kept, passed)
 	}
-	ok(t, w.store.View(func(tx casework.Tx) error {
-		if erased := surely(caseload.UnfiledVisitsAbout(tx, []casework.CaseID{w.c.ID})); len(erased) != 2 {
-			t.Errorf("an erasure finds %v, want the visits by number and by name", erased)
-		}
-		return nil
-	}))
+	surely(room.KeepersOf(w.Cases).Erase(ctx, w.store, []casework.CaseID{w.c.ID}, nil))
+	if w.store.Count(table.Drafts) != 1 || !w.store.Holds(table.Drafts, "Karto") {
+		t.Error("an erasure must take the visits by number and by name, and no other")
+	}
 }
 
 func TestTheTeamKnowsWhoHasComeBack(t *testing.T) {

@@ -80,7 +80,7 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 		if slices.ContainsFunc(out, func(x care.Bed) bool { return x.ID == b.ID }) {
 			continue
 		}
-		var use bedUse
+		var use BedUse
 		if found, err := tx.Get(table.Beds, casework.NodeOwner, string(b.ID), &use); err != nil {
 			return nil, err
 		} else if !found {
@@ -123,7 +123,7 @@ func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, 
 
 func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView, error) {
 	v := care.BedView{Bed: b}
-	var use bedUse
+	var use BedUse
 	found, err := tx.Get(table.Beds, casework.NodeOwner, string(b.ID), &use)
 	if err != nil || !found {
 		return v, err

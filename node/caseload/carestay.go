@@ -12,9 +12,9 @@ import (
 	"serasi/node/casework/table"
 )
 
-// bedUse is a row of Beds: who has a bed that is taken. There is one row per bed, so no bed can go
+// BedUse is a row of Beds: who has a bed that is taken. There is one row per bed, so no bed can go
 // to two people.
-type bedUse struct {
+type BedUse struct {
 	Case casework.CaseID `json:"case"`
 	Stay care.ID         `json:"stay"`
 }
@@ -158,7 +158,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err := casework.Faulty(faults...); err != nil {
 		return r, err
 	}
-	var taken bedUse
+	var taken BedUse
 	found, err := f.tx.Get(table.Beds, casework.NodeOwner, string(in.Bed), &taken)
 	switch {
 	case err != nil:
@@ -183,7 +183,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 			})
 		}
 	}
-	if err := put(f.tx, table.Beds, casework.NodeOwner, string(in.Bed), bedUse{f.c.ID, r.ID}); err != nil {
+	if err := put(f.tx, table.Beds, casework.NodeOwner, string(in.Bed), BedUse{f.c.ID, r.ID}); err != nil {
 		return r, err
 	}
 	return r, saveRecord(f, table.Stays, r)

@@ -21,15 +21,15 @@ const (
 	linkBack     = "back"     // ended before it was received
 )
 
-// handoffLink is a row of CaseHandoffs.
-type handoffLink struct {
+// HandoffLink is a row of CaseHandoffs.
+type HandoffLink struct {
 	Handoff casework.HandoffID `json:"handoff"`
 	Stage   string             `json:"stage,omitempty"`
 	At      time.Time          `json:"at"`
 }
 
-func (f *caseTx) linkOf(h casework.HandoffID) (handoffLink, error) {
-	l := handoffLink{Handoff: h, At: f.now}
+func (f *caseTx) linkOf(h casework.HandoffID) (HandoffLink, error) {
+	l := HandoffLink{Handoff: h, At: f.now}
 	if _, err := f.tx.Get(table.CaseHandoffs, string(f.c.ID), string(h), &l); err != nil {
 		return l, fmt.Errorf("read handoffs of case %s: %w", f.c.ID, err)
 	}
@@ -37,7 +37,7 @@ func (f *caseTx) linkOf(h casework.HandoffID) (handoffLink, error) {
 }
 
 func (f *caseTx) setLink(h casework.HandoffID, stage string) error {
-	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), handoffLink{Handoff: h, Stage: stage, At: f.now})
+	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), HandoffLink{Handoff: h, Stage: stage, At: f.now})
 }
 
 // custodyMove is one move of custody at this balai: it applies if the transfer stands
@@ -337,7 +337,7 @@ func (cs *Cases) Link(tx casework.Tx, id casework.CaseID, h casework.HandoffID) 
 	if err != nil {
 		return err
 	}
-	var have handoffLink
+	var have HandoffLink
 	if found, err := tx.Get(table.CaseHandoffs, string(id), string(h), &have); err != nil || found {
 		return err
 	}

@@ -24,10 +24,12 @@ type Draft struct {
 
 // Limits of drafts.
 const (
-	draftAge  = 30 * 24 * time.Hour // how long one is kept after the last keystroke
-	draftSize = 256 << 10           // bytes of one
-	maxDrafts = 200                 // of one person
+	draftSize = 256 << 10 // bytes of one
+	maxDrafts = 200       // of one person
 )
+
+// draftAge is how long one is kept after the last keystroke.
+var draftAge = time.Duration(table.Drafts.Days()) * 24 * time.Hour
 
 var formName = regexp.MustCompile(`^[a-z0-9_./ -]{1,120}$`)
 

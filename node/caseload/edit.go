@@ -327,7 +327,7 @@ func (cs *Cases) HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Hand
 
 // handoffsOf returns the handoffs of a case that the store has a row of.
 func handoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error) {
-	links, err := casework.RowsOf[handoffLink](tx, table.CaseHandoffs, id)
+	links, err := casework.RowsOf[HandoffLink](tx, table.CaseHandoffs, id)
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,7 @@ import (
 // VacantBeds returns the beds of h that are in use and that nobody has.
 func VacantBeds(tx casework.Tx, h care.House) (vacant []care.ID, err error) {
 	for _, bed := range h.Beds {
-		var use bedUse
+		var use BedUse
 		taken, err := tx.Get(table.Beds, casework.NodeOwner, string(bed.ID), &use)
 		if err != nil {
 			return nil, err

@@ -66,7 +66,7 @@ func (cs *Cases) WithdrawBeds(tx casework.Tx, receipt []string) error {
 		return usedSinceImport()
 	}
 	for _, bed := range beds {
-		if taken, err := tx.Get(table.Beds, casework.NodeOwner, bed, &bedUse{}); err != nil {
+		if taken, err := tx.Get(table.Beds, casework.NodeOwner, bed, &BedUse{}); err != nil {
 			return err
 		} else if taken {
 			return usedSinceImport()

@@ -10,11 +10,14 @@ import (
 // ProfileRow is the row of Settings in which package directory keeps this balai's own profile.
 const ProfileRow = "profile"
 
+// DeclaredMode is the part of a balai's profile that this room reads.
+type DeclaredMode struct {
+	Mode casework.Mode `json:"mode,omitempty"` // SRP, SEP or OSS; new cases begin in it
+}
+
 // ModeOfBalai returns the mode that this balai has declared, or "". New cases begin in it.
 func ModeOfBalai(tx casework.Tx) (casework.Mode, error) {
-	var profile struct {
-		Mode casework.Mode `json:"mode"`
-	}
+	var profile DeclaredMode
 	if _, err := tx.Get(table.Settings, casework.NodeOwner, ProfileRow, &profile); err != nil {
 		return "", fmt.Errorf("read the mode of the balai: %w", err)
 	}

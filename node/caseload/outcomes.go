@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -47,9 +48,7 @@ func BuiltInProgrammes() []string {
 
 // OwnProgrammes returns the names of the programmes that this balai added.
 func OwnProgrammes(tx casework.Tx) ([]string, error) {
-	var own struct {
-		Programmes []string `json:"programmes"`
-	}
+	var own letter.OwnLists
 	_, err := tx.Get(table.Settings, casework.NodeOwner, letter.OwnListsRow, &own)
 	return own.Programmes, err
 }
@@ -156,12 +155,24 @@ func (cs *Cases) WithdrawOutcome(tx casework.Tx, by casework.Actor, id casework.
 	})
 }
 
+// A Nomination is a row of table.Nominees: one person in one proposal.
+type Nomination struct {
+	Proposal  string             `json:"proposal"`
+	Case      casework.CaseID    `json:"case"`
+	Programme string             `json:"programme"`
+	Partner   casework.BalaiCode `json:"partner"`
+	State     string             `json:"state"` // Draft, Sent, LeftOut or Withdrawn
+	Basis     casework.Basis     `json:"basis"`
+	BasisWhy  string             `json:"basisWhy,omitempty"`
+	By        casework.UserID    `json:"by"`
+	At        time.Time          `json:"at"`
+	Sent      casework.Day       `json:"sent,omitempty"`
+	Due       casework.Day       `json:"due,omitempty"`
+	Earlier   []care.ID          `json:"earlier,omitempty"` // outcomes from before the letter, which cannot answer it
+}
+
 // proposedTo reports whether a signed proposal named the person to a partner.
 func (f *caseTx) proposedTo(partner casework.BalaiCode) (bool, error) {
-	type nominee struct {
-		Partner casework.BalaiCode `json:"partner"`
-		Sent    casework.Day       `json:"sent"`
-	}
-	all, err := casework.RowsOf[nominee](f.tx, table.Nominees, f.c.ID)
-	return slices.ContainsFunc(all, func(n nominee) bool { return n.Partner == partner && n.Sent != "" }), err
+	all, err := casework.RowsOf[Nomination](f.tx, table.Nominees, f.c.ID)
+	return slices.ContainsFunc(all, func(n Nomination) bool { return n.Partner == partner && n.Sent != "" }), err
 }

@@ -95,34 +95,3 @@ func (a Assistance) PassVisit(ctx context.Context, by casework.Actor, id string,
 			put(tx, table.Drafts, "", draftRow(to, was.Form), passed))
 	})
 }
-
-// UnfiledVisitsAbout returns, for an erasure, the form names of the unfiled visits that were
-// written for the number of one of the cases or for a whole name of its person.
-func UnfiledVisitsAbout(tx casework.Tx, cases []casework.CaseID) (forms []string, err error) {
-	var names []string
-	for _, id := range cases {
-		rows, err1 := casework.RowsOf[casework.Case](tx, table.Cases, id)
-		people, err2 := casework.RowsOf[casework.Person](tx, table.Persons, id)
-		if err := errors.Join(err1, err2); err != nil {
-			return nil, err
-		}
-		for _, c := range rows {
-			names = append(names, c.Number)
-		}
-		for _, p := range people {
-			for _, claim := range p.Claims {
-				if claim.Kind == casework.ClaimName || claim.Kind == casework.ClaimAlias {
-					names = append(names, claim.Value)
-				}
-			}
-		}
-	}
-	visits, err := unfiledVisits(tx)
-	for _, d := range visits {
-		who := strings.Fields(strings.Join(d.Fields["who"], " "))
-		if slices.ContainsFunc(names, func(name string) bool { return slices.EqualFunc(who, strings.Fields(name), strings.EqualFold) }) {
-			forms = append(forms, d.Form)
-		}
-	}
-	return forms, err
-}

@@ -961,6 +961,12 @@ func (c *Client) ConfirmErasure(ctx context.Context, erasure string) (Erasure, e
 	return call[Erasure](ctx, c, Request{Method: "POST", Path: "/api/v1/erasures/" + segment(erasure) + "/confirm"})
 }
 
+// SpareTraces calls PUT /api/v1/erasures/{erasure}/spared.
+// Say which traces of an erasure are about somebody else, and stay.
+func (c *Client) SpareTraces(ctx context.Context, erasure string, in SparedTraces) (Erasure, error) {
+	return call[Erasure](ctx, c, Request{Method: "PUT", Path: "/api/v1/erasures/" + segment(erasure) + "/spared", Body: in})
+}
+
 // ListErrands calls GET /api/v1/errands.
 // All that waits for you, what is urgent first and then by deadline: handoffs, cases without a worker, signatures, tasks, notices, drafts.
 func (c *Client) ListErrands(ctx context.Context, q ListErrandsQuery) (Errands, error) {

@@ -1348,6 +1348,8 @@ type Erasure struct {
 	Done      time.Time `json:"done,omitzero"`
 	Gone      time.Time `json:"gone,omitzero"` // When the last backup that holds it has aged out
 	Dropped   time.Time `json:"dropped,omitzero"`
+	Traces    []Trace   `json:"traces,omitempty"` // While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared
+	Spared    []string  `json:"spared,omitempty"` // Ids of traces
 }
 
 // Errand is the schema Errand of the OpenAPI document.
@@ -4487,6 +4489,11 @@ type SiteReport struct {
 	Site     string        `json:"site"` // Its name; a report replaces the one of the same name
 }
 
+// SparedTraces is the schema SparedTraces of the OpenAPI document.
+type SparedTraces struct {
+	Traces []string `json:"traces"` // Ids of the traces that are about somebody else
+}
+
 // Staff is the schema Staff of the OpenAPI document.
 type Staff struct {
 	ID           string        `json:"id"`
@@ -4776,6 +4783,16 @@ type Token struct {
 	Expires time.Time `json:"expires"`
 	Used    time.Time `json:"used,omitzero"` // Last use, to the minute
 	Revoked bool      `json:"revoked,omitempty"`
+}
+
+// Trace is the schema Trace of the OpenAPI document.
+type Trace struct {
+	ID     string `json:"id"`
+	What   Label  `json:"what"`
+	Number string `json:"number,omitempty"` // By which staff know it
+	Day    string `json:"day,omitempty"`
+	Waits  bool   `json:"waits,omitempty"`  // Somebody waits for an answer, so it stays
+	Spared bool   `json:"spared,omitempty"` // It is about somebody else, and stays
 }
 
 // TrainingSetting is the schema TrainingSetting of the OpenAPI document.

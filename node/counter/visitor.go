@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/request"
+	"serasi/node/room"
 )
 
 // MaxNeed is the length of the longest need or answer, in characters.
@@ -130,36 +131,18 @@ func (svc *Service) Sweep(ctx context.Context) error {
 	})
 }
 
-// OwnersToErase returns the keys that must go when cases are erased: of the visits that belong to
-// them, and of other visits under a name of their people. A visit does not tell namesakes apart.
-func OwnersToErase(tx casework.Tx, cases []casework.CaseID) (owners []string, err error) {
-	fold := func(name string) string { return strings.ToLower(strings.Join(strings.Fields(name), " ")) }
-	names := map[string]bool{}
-	for _, id := range cases {
-		people, err := casework.RowsOf[casework.Person](tx, table.Persons, id)
-		if err != nil {
-			return nil, err
-		}
-		for _, p := range people {
-			for _, c := range p.Claims {
-				if c.Value != "" && (c.Kind == casework.ClaimName || c.Kind == casework.ClaimAlias) {
-					names[fold(c.Value)] = true
-				}
-			}
-		}
-	}
-	requests, err := request.KeysOf(tx, cases)
-	if err != nil {
-		return nil, err
-	}
-	err = tx.All(table.Visitors, func(owner, _ string, decode func(any) error) (bool, error) {
-		var row visitorRow
-		err := decode(&row)
-		ofCase := slices.Contains(cases, row.Case) || slices.Contains(cases, row.Earlier)
-		if ofCase || slices.Contains(requests, string(row.Request)) || names[fold(row.Name)] {
-			owners = append(owners, owner)
-		}
-		return true, err
-	})
-	return owners, err
+// Keepers look after what visitors said.
+func (svc *Service) Keepers() []room.Keeper {
+	return []room.Keeper{{
+		Table: table.Visitors,
+		Label: casework.Label{ID: "Kunjungan ke loket", EN: "A visit at the counter"},
+		Sweep: svc.Sweep,
+		Search: room.Each(table.Visitors, func(tx casework.Tx, v visitorRow, r *room.Row) error {
+			var t Ticket
+			_, err := get(tx, table.Tickets, r.ID, &t)
+			r.Cases, r.Links, r.Names = []casework.CaseID{v.Case, v.Earlier}, []string{string(v.Request)}, []string{v.Name}
+			r.Key, r.Number, r.Day = r.Owner, t.Number, t.Day
+			return err
+		}),
+	}}
 }

@@ -28,10 +28,8 @@ const (
 	maxQueued = 1000 // messages that wait for one balai
 	maxPerDay = 5000 // messages that one balai may bring in a day
 
-	// Both count time that was seen to pass.
+	// It counts time that was seen to pass.
 	giveUpAfter = 30 * 24 * time.Hour
-	// A receipt must outlast every retry, also that of a sender whose clock is wrong.
-	keepReceipts = 3 * giveUpAfter
 )
 
 // Kind names a type of message, such as "workshop order". It travels and is stored.

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // The two final answers. Invalid is what an older node says to every envelope, and
@@ -64,10 +65,7 @@ func (c *Courier) Hear(ctx context.Context, from casework.BalaiCode, text []byte
 
 // countArrival bounds the receipts that one balai can leave here.
 func countArrival(tx casework.Tx, from casework.BalaiCode, now time.Time) error {
-	var count struct {
-		Day      string `json:"day"`
-		Messages int    `json:"messages"`
-	}
+	var count dayCount
 	if _, err := tx.Get(table.CourierCounts, casework.NodeOwner, string(from), &count); err != nil {
 		return err
 	}
@@ -80,7 +78,13 @@ func countArrival(tx casework.Tx, from casework.BalaiCode, now time.Time) error 
 	return tx.Put(table.CourierCounts, casework.NodeOwner, string(from), count)
 }
 
-// Sweep forgets the receipts of messages that cannot come again. Run calls it daily.
+// Keepers look after the receipts.
+func (c *Courier) Keepers() []room.Keeper {
+	return []room.Keeper{{Table: table.CourierReceipts, Sweep: c.Sweep}}
+}
+
+// Sweep forgets the receipts of messages that cannot come again. Their term is three times giveUpAfter,
+// to outlast also the retries of a sender whose clock is wrong.
 func (c *Courier) Sweep(ctx context.Context) error {
 	var old []string
 	err := c.cfg.Store.View(func(tx casework.Tx) error {
@@ -88,7 +92,7 @@ func (c *Courier) Sweep(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		limit := now.Add(-keepReceipts)
+		limit := now.AddDate(0, 0, -table.CourierReceipts.Days())
 		return tx.Each(table.CourierReceipts, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 			var at time.Time
 			err := decode(&at)
@@ -107,4 +111,10 @@ func (c *Courier) Sweep(ctx context.Context) error {
 		}
 		return err
 	})
+}
+
+// dayCount is how many messages of a balai came on one day.
+type dayCount struct {
+	Day      string `json:"day"`
+	Messages int    `json:"messages"`
 }

@@ -123,8 +123,6 @@ func (c *Courier) Run(ctx context.Context) {
 	defer lanes.Wait()
 	poll := time.NewTicker(c.cfg.Poll)
 	defer poll.Stop()
-	daily := time.NewTimer(time.Minute)
-	defer daily.Stop()
 	warn := func(err error) {
 		if err != nil && ctx.Err() == nil {
 			c.cfg.Log.Warn("messages to other balai could not be handled", "err", err)
@@ -153,9 +151,6 @@ func (c *Courier) Run(ctx context.Context) {
 				close(wake)
 			}
 			return
-		case <-daily.C:
-			warn(c.Sweep(ctx))
-			daily.Reset(24 * time.Hour)
 		case <-poll.C:
 		case <-c.wake:
 		}

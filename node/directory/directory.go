@@ -12,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 )
 
@@ -26,7 +27,7 @@ type Directory struct {
 	bell chan struct{} // rings when a question or an answer wants to leave
 
 	sources  []func(*Registers) error
-	promises follow.Extracts[handoffRow, bedPromise]
+	promises follow.Extracts[referral.Stored, bedPromise]
 }
 
 // Open returns the directory of this node. It starts nothing: see Run.

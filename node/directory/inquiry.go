@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // openInquiry is the row of InquiryIndex by which the node finds an Inquiry: what
@@ -185,4 +186,9 @@ func put(tx casework.Tx, t table.Name, owner, id string, v any) error {
 		return fmt.Errorf("write %s: %w", t, err)
 	}
 	return nil
+}
+
+// Keepers look after what points to the case of a question.
+func (*Directory) Keepers() []room.Keeper {
+	return []room.Keeper{room.PointingTo(table.InquiryIndex, func(q openInquiry) []casework.CaseID { return []casework.CaseID{q.Case} })}
 }

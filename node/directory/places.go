@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -31,9 +32,7 @@ func (d *Directory) withBeds(tx casework.Tx, p Profile, readAwaited awaitedReade
 	}
 	taken := map[care.ID]bool{}
 	err = tx.Each(table.Beds, casework.NodeOwner, "", func(bed string, decode func(any) error) (bool, error) {
-		var use struct {
-			Case casework.CaseID `json:"case"`
-		}
+		var use caseload.BedUse
 		if err := decode(&use); err != nil {
 			return false, err
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
@@ -45,23 +46,23 @@ type OldName struct {
 // A Profile is what a balai tells the others about itself: nothing of any
 // person. It is signed by its owner and spreads by gossip.
 type Profile struct {
-	Code         casework.BalaiCode `json:"code"`
-	Name         string             `json:"name"`
-	Mode         casework.Mode      `json:"mode,omitempty"`         // SRP, SEP or OSS; new cases begin in it
-	Earlier      []OldName          `json:"earlier,omitempty"`      // names it gave up, the latest first
-	Sites        []string           `json:"sites,omitempty"`        // further places it works at, in words, and what state they are in
-	Region       string             `json:"region,omitempty"`       // code of the regency it stands in
-	Areas        []string           `json:"areas,omitempty"`        // working area: codes of provinces and regencies
-	Clusters     []string           `json:"clusters,omitempty"`     // whom it serves
-	Components   []string           `json:"components,omitempty"`   // of ATENSI
-	Capabilities []string           `json:"capabilities,omitempty"` // e.g. alat_bantu:kursi_roda
-	Places       []Places           `json:"places,omitempty"`
-	PlacesAt     time.Time          `json:"placesAt,omitzero"` // the day and hour the places were counted
-	Opening      string             `json:"opening,omitempty"`
-	Phone        string             `json:"phone,omitempty"` // of the officer on duty
-	Asks         string             `json:"asks,omitempty"`  // papers and conditions, shown before anything is sent
-	Updated      time.Time          `json:"updated,omitzero"`
-	Version      uint64             `json:"version,omitempty"` // at its owner, for a stale edit
+	Code casework.BalaiCode `json:"code"`
+	Name string             `json:"name"`
+	caseload.DeclaredMode
+	Earlier      []OldName `json:"earlier,omitempty"`      // names it gave up, the latest first
+	Sites        []string  `json:"sites,omitempty"`        // further places it works at, in words, and what state they are in
+	Region       string    `json:"region,omitempty"`       // code of the regency it stands in
+	Areas        []string  `json:"areas,omitempty"`        // working area: codes of provinces and regencies
+	Clusters     []string  `json:"clusters,omitempty"`     // whom it serves
+	Components   []string  `json:"components,omitempty"`   // of ATENSI
+	Capabilities []string  `json:"capabilities,omitempty"` // e.g. alat_bantu:kursi_roda
+	Places       []Places  `json:"places,omitempty"`
+	PlacesAt     time.Time `json:"placesAt,omitzero"` // the day and hour the places were counted
+	Opening      string    `json:"opening,omitempty"`
+	Phone        string    `json:"phone,omitempty"` // of the officer on duty
+	Asks         string    `json:"asks,omitempty"`  // papers and conditions, shown before anything is sent
+	Updated      time.Time `json:"updated,omitzero"`
+	Version      uint64    `json:"version,omitempty"` // at its owner, for a stale edit
 
 	Registers Registers `json:"registers,omitzero" readOnly:"true"`
 }

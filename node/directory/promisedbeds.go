@@ -16,12 +16,6 @@ import (
 // then lives elsewhere, and older transfers need not be read.
 const bedHeldFor = 30 * 24 * time.Hour
 
-// handoffRow is what this room reads of table.Handoffs.
-type handoffRow struct {
-	referral.Handoff
-	Held string `json:"held"` // owner of its correspondence
-}
-
 // A bedPromise is a residential transfer that this balai has accepted.
 type bedPromise struct {
 	handoff          casework.HandoffID
@@ -30,8 +24,8 @@ type bedPromise struct {
 	offered, arrived time.Time
 }
 
-// promise is nil for every other handoff.
-func (h handoffRow) promise() *bedPromise {
+// promiseOf is nil for every other handoff.
+func promiseOf(h referral.Stored) *bedPromise {
 	accepted := slices.Contains([]string{"accepted", "departed", "cancelling", "received"}, h.Stage)
 	if !accepted || h.Box != referral.In || h.Kind != referral.Transfer || !h.Residential || !h.Aside.IsZero() {
 		return nil
@@ -42,18 +36,16 @@ func (h handoffRow) promise() *bedPromise {
 // awaitedResidents returns those who were promised a bed and have none yet, always in the same order.
 func (d *Directory) awaitedResidents(tx casework.Tx) (people []referral.Summary, err error) {
 	oldest := d.now().Add(-bedHeldFor)
-	promises, err := d.promises.Select(tx, table.Handoffs, handoffRow.promise, func(p *bedPromise) bool {
+	promises, err := d.promises.Select(tx, table.Handoffs, promiseOf, func(p *bedPromise) bool {
 		return p != nil && (p.arrived.IsZero() || p.arrived.After(oldest))
 	})
 	slices.SortFunc(promises, func(a, b *bedPromise) int { return cmp.Compare(a.handoff, b.handoff) })
 	for _, p := range promises {
 		needed, err := d.needsBed(tx, p)
 		if err == nil && needed {
-			var offer struct {
-				Summary referral.Summary `json:"summary"`
-			}
+			var offer referral.Told
 			_, err = tx.Get(table.Correspondence, p.held, string(p.handoff), &offer)
-			people = append(people, offer.Summary)
+			people = append(people, *cmp.Or(offer.Summary, &referral.Summary{}))
 		}
 		if err != nil {
 			return nil, err

@@ -117,7 +117,7 @@ func TestSilenceLooksTheSameWhateverItsCause(t *testing.T) {
 			must(w.cases.WithdrawConsent(ctx, worker, c, must(w.cases.Consents(ctx, worker, c))[0].ID))
 		}},
 		"erased": {acceptAndTell, func(w *world, c casework.CaseID) {
-			w.is(nil, w.shred(ctx, append(must(w.Forget(ctx, []string{string(c)})), string(c))...))
+			w.erase(c)
 			if w.store.Count(table.PartnerReferrals) > 0 || w.store.Holds(table.PartnerReferralCards, string(c)) {
 				t.Error("the referral outlives the erasure")
 			}

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/district"
+	"serasi/node/room"
 )
 
 func TestAConsentOpensOnlyItsOwnReferral(t *testing.T) {
@@ -45,13 +46,14 @@ func TestNeitherTheFrontDeskNorARelativeOpensNews(t *testing.T) {
 func TestAnErasureDoesNotShowInAWithdrawnReferral(t *testing.T) {
 	const nik = "3372040101500001"
 	w := newWorld(t)
+	known := must(w.Decide(ctx, worker, w.send(district.ReferralText{NIK: nik}), district.ReferralDecision{Accept: true}))
 	id := w.send(district.ReferralText{NIK: nik})
 	w.is(nil, w.Desk().Withdraw(ctx, w.manager, id))
 	look := func() string {
 		return fmt.Sprint(must(w.Desk().Get(ctx, w.manager, id)), must(w.Desk().Day(ctx, w.manager, district.Query{})))
 	}
 	before := look()
-	w.is(nil, w.shred(ctx, must(w.Forget(ctx, []string{nik}))...))
+	w.erase(known.Case)
 	if after := look(); after != before || w.store.Count(table.PartnerReferrals) > 0 {
 		t.Errorf("before: %s\nafter: %s", before, after)
 	}
@@ -117,4 +119,8 @@ func TestNoNewsUntilDoublesCanBeFound(t *testing.T) {
 		}
 		w.is(nil, w.cases.Rebuild(ctx, nil))
 	}
+}
+
+func (w *world) erase(id casework.CaseID) {
+	w.is(nil, w.shred(ctx, append(must(room.KeepersOf(w).Erase(ctx, w.store, []casework.CaseID{id}, nil)), string(id))...))
 }

@@ -10,13 +10,14 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	rooms "serasi/node/room"
 )
 
-// How long a referral is kept. One that waits for the balai is never deleted.
+// How long a referral is kept. One that waits for the balai is never deleted. The table says how long
+// the file of a draft is, or of one that was declined or withdrawn.
 const (
-	keepUnusedDays = 90  // the file of a draft, or of a referral that was declined or withdrawn
-	keepEndedDays  = 365 // the file of a referral, after its case ended here
-	keepCardYears  = 5   // the number and the dates, after it was sent
+	keepEndedDays = 365 // the file of a referral, after its case ended here
+	keepCardYears = 5   // the number and the dates, after it was sent
 )
 
 // Sweep shreds the files and removes the cards whose time is over. The node calls it daily.
@@ -37,7 +38,7 @@ func (r *Register) Sweep(ctx context.Context) error {
 		return err
 	}
 	// The update decides again, because somebody may have taken up a referral meanwhile.
-	owners, err := r.markShredded(ctx, func(tx casework.Tx) ([]Card, error) { return cardsByID(tx, ids) }, r.fileIsOld)
+	owners, err := r.markShredded(ctx, ids)
 	if err != nil || len(owners) == 0 {
 		return err
 	}
@@ -49,7 +50,7 @@ func (r *Register) fileIsOld(tx casework.Tx, k *Card) (bool, error) {
 		return false, nil
 	}
 	if k.Case == "" {
-		return r.now().After(k.Changed.AddDate(0, 0, keepUnusedDays)), nil
+		return r.now().After(k.Changed.AddDate(0, 0, table.PartnerReferrals.Days())), nil
 	}
 	c, err := casework.CaseOf(tx, k.Case)
 	if errors.Is(err, casework.NotFound) {
@@ -72,33 +73,47 @@ func cardsByID(tx casework.Tx, ids []string) (cards []Card, err error) {
 	return cards, nil
 }
 
-// Forget cuts the referrals of erased cases loose, and returns the owners of keys that the caller
-// must destroy. It also finds the referrals that never became a case, by the NIK among marks.
-func (r *Register) Forget(ctx context.Context, marks []string) ([]string, error) {
-	return r.markShredded(ctx, allCards, func(tx casework.Tx, k *Card) (bool, error) {
-		if k.Case != "" && slices.Contains(marks, string(k.Case)) {
-			k.Case, k.Consent, k.Secrecy, k.Told = "", "", nil, ""
-			return true, nil
-		}
-		if k.State != Declined && k.State != Withdrawn {
-			return false, nil
-		}
-		var file ReferralFile
-		_, err := tx.Get(table.PartnerReferrals, string(k.ID), string(k.ID), &file)
-		nik, _ := casework.ParseNIK(file.NIK)
-		return nik != "" && slices.Contains(marks, string(nik)), err
-	})
+// Keepers look after the files of referrals. An erasure cuts their cards loose from the case.
+func (r *Register) Keepers() []rooms.Keeper {
+	return []rooms.Keeper{{
+		Table: table.PartnerReferrals,
+		Label: casework.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
+		Sweep: r.Sweep,
+		Search: func(tx casework.Tx, see func(rooms.Row)) error {
+			cards, err := allCards(tx)
+			for _, k := range cards {
+				id := string(k.ID)
+				row := rooms.Row{Owner: id, ID: id, Key: id, Number: k.Number, Day: casework.DayOf(k.Changed.In(r.cfg.Zone))}
+				if row.Cases = []casework.CaseID{k.Case}; k.Case == "" {
+					var file ReferralFile
+					_, failed := tx.Get(table.PartnerReferrals, id, id, &file)
+					err = cmp.Or(err, failed)
+					row.Who, row.Waits = rooms.WhoIs(file.claims()...), slices.Contains(Chain[1:], k.State)
+				}
+				see(row)
+			}
+			return err
+		},
+		Erase: func(ctx context.Context, _ rooms.Who, rows []rooms.Row) error {
+			return rooms.Change(ctx, r.cfg.Store, rows, func(tx casework.Tx, row rooms.Row) error {
+				cards, err := cardsByID(tx, []string{row.ID})
+				for _, k := range cards { // after a crash, Sweep finds the file of a card that is marked
+					k.Case, k.Consent, k.Secrecy, k.Told, k.Shredded, k.Unread = "", "", nil, "", true, time.Time{}
+					err = cmp.Or(err, putCard(tx, k))
+				}
+				return err
+			})
+		},
+	}}
 }
 
-// markShredded marks the cards that due picks, and returns all marked ones that still have a file.
+// markShredded marks those of some cards whose time is over, and returns all marked ones that still have a file.
 // After a crash between marking and shredding, the next call returns them again.
-func (r *Register) markShredded(
-	ctx context.Context, read func(casework.Tx) ([]Card, error), due func(casework.Tx, *Card) (bool, error),
-) (owners []string, err error) {
+func (r *Register) markShredded(ctx context.Context, ids []string) (owners []string, err error) {
 	err = r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		cards, err := read(tx)
+		cards, err := cardsByID(tx, ids)
 		for _, k := range cards {
-			picked, err1 := due(tx, &k)
+			picked, err1 := r.fileIsOld(tx, &k)
 			file, err2 := tx.Last(table.PartnerReferrals, string(k.ID))
 			if err = cmp.Or(err, err1, err2); picked {
 				k.Shredded, k.Unread = true, time.Time{}

@@ -3,147 +3,76 @@ package exchange
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // struck replaces a removed row, so that the uploader notices if it was about somebody else.
 const struck = "this row was about somebody who is erased; if it was somebody else, upload them again"
 
-// identifiers are what a table may name a person by.
-type identifiers struct {
-	niks  []casework.NIK
-	names []string
-	born  string
+// Keepers look after the rows of uploads that were never opened as a case.
+func (svc *Service) Keepers() []room.Keeper {
+	return []room.Keeper{{
+		Table:  table.ImportRows,
+		Label:  casework.Label{ID: "Baris dari tabel yang diunggah", EN: "A row of an uploaded table"},
+		Sweep:  svc.sweep,
+		Search: svc.searchRows,
+		Erase: func(ctx context.Context, _ room.Who, rows []room.Row) error {
+			svc.writing.Lock()
+			defer svc.writing.Unlock()
+			return room.Change(ctx, svc.cfg.Store, rows, svc.eraseRow)
+		},
+	}}
 }
 
-// Forget removes the rows about the people of some cases that are about to be erased,
-// and that were never opened as one. Where a row does not tell two people of one name
-// apart it goes, too.
-func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) error {
-	svc.writing.Lock()
-	defer svc.writing.Unlock()
-	due := map[ImportID][]ImportRow{}
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		var who []identifiers
-		numbers := map[string]bool{}
-		for _, id := range cases {
-			if c, err := casework.CaseOf(tx, id); err == nil {
-				numbers[foldKey(c.Number)] = c.Number != ""
-			} else if !errors.Is(err, casework.NotFound) {
-				return err
+func (svc *Service) searchRows(tx casework.Tx, see func(room.Row)) error {
+	all, err := svc.allUploads(tx)
+	for _, u := range all {
+		reader := svc.reader(u)
+		_, _, failed := svc.rows(tx, u.ID, 0, allRows, func(r ImportRow) bool {
+			if len(r.Cells) > 0 {
+				see(room.Row{Who: reader.about(r), Owner: string(u.ID), ID: rowID(r.No), Number: strconv.Itoa(r.No), Day: casework.DayOf(u.At.In(svc.cfg.Zone))})
 			}
-			people, err := casework.RowsOf[casework.Person](tx, table.Persons, id)
-			if err != nil {
-				return err
-			}
-			for _, p := range people {
-				who = append(who, identifiersOf(p))
-			}
-		}
-		all, err := svc.allUploads(tx)
-		for _, u := range all {
-			reader := svc.reader(u)
-			rows, _, failed := svc.rows(tx, u.ID, 0, allRows, func(r ImportRow) bool {
-				if len(r.Cells) == 0 {
-					return false
-				}
-				if slices.Contains(cases, r.For) {
-					return true
-				}
-				if r.Aside != "" && r.Aside != AsideSheet { // it has no columns to go by
-					return slices.ContainsFunc(who, func(one identifiers) bool { return one.namedIn(r.Cells) })
-				}
-				read := reader.read(r)
-				row := identifiersOf(read.person())
-				if numbers[read.caseKeys()[0]] {
-					return true
-				}
-				if reader.OfPeople() && len(row.names)+len(row.niks) == 0 && // these columns are not mapped
-					slices.ContainsFunc(who, func(one identifiers) bool { return one.namedIn(r.Cells) }) {
-					return true
-				}
-				twin := slices.ContainsFunc(r.Twins, func(id casework.CaseID) bool { return slices.Contains(cases, id) })
-				return slices.ContainsFunc(who, func(one identifiers) bool { return one.is(row, twin) })
-			})
-			if err = errors.Join(err, failed); len(rows) > 0 {
-				due[u.ID] = rows
-			}
-		}
-		return err
-	})
-	if err != nil || len(due) == 0 {
-		return err
+			return false
+		})
+		err = errors.Join(err, failed)
 	}
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		for id, rows := range due {
-			if err := svc.eraseRows(tx, id, rows); err != nil {
-				return fmt.Errorf("forget rows of an import: %w", err)
-			}
-		}
-		return nil
-	})
+	return err
 }
 
-func (svc *Service) eraseRows(tx casework.Tx, id ImportID, rows []ImportRow) error {
+// about goes by the words of a row if it has no columns to go by, or they are not mapped.
+func (t *tableReader) about(r ImportRow) (w room.Who) {
+	if r.Aside == "" || r.Aside == AsideSheet {
+		read := t.read(r)
+		w = room.WhoIs(read.person().Claims...)
+		w.Numbers, w.Resembles = []string{read.seek("case")}, r.Twins
+	}
+	if w.Cases = []casework.CaseID{r.For}; w.Numbers == nil || t.OfPeople() && len(w.Names)+len(w.NIKs) == 0 {
+		w.Text = strings.Join(r.Cells, " ")
+	}
+	return w
+}
+
+func (svc *Service) eraseRow(tx casework.Tx, found room.Row) error {
+	id := ImportID(found.Owner)
 	u, err := svc.load(tx, id)
 	if errors.Is(err, casework.NotFound) { // thrown away meanwhile
 		return nil
 	}
-	for _, r := range rows {
-		gone := ImportRow{No: r.No, Sheet: r.Sheet, State: RowBad, Faults: []CellFault{{Column: -1, Words: struck}}}
-		if u.State != ImportMapping {
-			u.count(r, -1)
-			u.count(gone, 1)
-		}
-		err = errors.Join(err, putRow(tx, id, gone), dropFile(tx, id, r))
+	var r ImportRow
+	if there, failed := tx.Get(table.ImportRows, found.Owner, found.ID, &r); err != nil || !there {
+		return errors.Join(err, failed)
+	}
+	gone := ImportRow{No: r.No, Sheet: r.Sheet, State: RowBad, Faults: []CellFault{{Column: -1, Words: struck}}}
+	if u.State != ImportMapping {
+		u.count(r, -1)
+		u.count(gone, 1)
 	}
 	u.Words = slices.DeleteFunc(u.Words, func(w WordMeaning) bool { return w.Code == "" }) // they quote cells
-	return errors.Join(err, svc.save(tx, &u))
-}
-
-// identifiersOf is what tells p from others.
-func identifiersOf(p casework.Person) (e identifiers) {
-	for _, c := range p.Claims {
-		switch c.Kind {
-		case casework.ClaimNIK:
-			if n, err := casework.ParseNIK(c.Value); err == nil && n != "" {
-				e.niks = append(e.niks, n)
-			}
-		case casework.ClaimName, casework.ClaimAlias:
-			e.names = append(e.names, strings.ToLower(strings.Join(strings.Fields(c.Value), " ")))
-		}
-	}
-	e.born = p.Value(casework.ClaimBorn)
-	return e
-}
-
-// is reports whether a row is about e, or may be: the index took them for twins, or they
-// have a name in common, and nothing tells them apart.
-func (e identifiers) is(row identifiers, twin bool) bool {
-	shared := func(a, b []string) bool {
-		return slices.ContainsFunc(a, func(s string) bool { return slices.Contains(b, s) })
-	}
-	switch {
-	case slices.ContainsFunc(row.niks, func(n casework.NIK) bool { return slices.Contains(e.niks, n) }):
-		return true
-	case !twin && !shared(row.names, e.names):
-		return false
-	case row.born != "" && e.born != "": // one may be less exact
-		return strings.HasPrefix(row.born, e.born) || strings.HasPrefix(e.born, row.born)
-	}
-	return len(row.niks) == 0 || len(e.niks) == 0
-}
-
-// namedIn reports whether a name or a NIK of e stands anywhere in some cells.
-func (e identifiers) namedIn(cells []string) bool {
-	spaced := func(s string) string { return " " + strings.Join(foldWords(s), " ") + " " }
-	text := spaced(strings.Join(cells, " "))
-	return slices.ContainsFunc(slices.Concat(e.names, casework.StringsOf(e.niks...)), func(s string) bool {
-		return strings.Contains(text, spaced(s))
-	})
+	return errors.Join(putRow(tx, id, gone), dropFile(tx, id, r), svc.save(tx, &u))
 }

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/exchange"
+	"serasi/node/room"
 )
 
 // Whoever is erased stands in no table any more that was uploaded, run or not, by whatever it names
@@ -26,7 +27,7 @@ Siti Satu;3372046203010002;P;22-03-2001;01-03-2026;;senama
 Wati Empat;;P;1970;01-03-2026;;orang lain
 `)
 	for range 2 { // as after a crash half-way
-		w.must(w.desk.Forget(t.Context(), []casework.CaseID{siti}))
+		w.erase(siti)
 	}
 	left := func(u exchange.Upload) (text string) {
 		for _, r := range w.rows(u, "") {
@@ -73,7 +74,7 @@ func TestWhoeverIsErasedLeavesATableWithTheMonthFirst(t *testing.T) {
 	w.must(err)
 	siti := w.rows(w.wait(ran), exchange.RowOpened)[0].Case
 	american := w.upload("Nama;L/P;Tgl lahir\nSiti Satu;P;03/04/1990\nWati Empat;P;12/31/1970\n")
-	w.must(w.desk.Forget(t.Context(), []casework.CaseID{siti}))
+	w.erase(siti)
 	if rows := w.rows(american, ""); len(rows[0].Cells) != 0 || len(rows[1].Cells) == 0 {
 		t.Errorf("want only the first row gone: %+v", rows)
 	}
@@ -87,10 +88,15 @@ func TestErasureReachesRowsThatGiveOnlyACaseNumber(t *testing.T) {
 	unchecked, err := w.desk.Upload(t.Context(), chief, exchange.OfPlans, "x", strings.NewReader(file))
 	w.must(err)
 	checked := w.uploadOf(exchange.OfPlans, file)
-	w.must(w.desk.Forget(t.Context(), []casework.CaseID{siti}))
+	w.erase(siti)
 	for _, u := range []exchange.Upload{unchecked, checked} {
 		if rows := w.rows(u, ""); rows[0].Cells == nil || rows[1].Cells != nil {
 			t.Errorf("%s: %+v", u.State, rows)
 		}
 	}
+}
+
+func (w *world) erase(id casework.CaseID) {
+	_, err := room.KeepersOf(w.desk).Erase(w.Context(), w.db, []casework.CaseID{id}, nil)
+	w.must(err)
 }

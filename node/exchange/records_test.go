@@ -92,7 +92,7 @@ func TestErasureReachesAFolder(t *testing.T) {
 	w.run()
 	siti := w.rows(w.start(w.upload("Nama\nSiti\n"), exchange.RunChoice{}), "")[0].Case
 	u := w.uploadOf(exchange.OfDocuments, folderOfSiti)
-	w.must(w.desk.Forget(t.Context(), []casework.CaseID{siti}))
+	w.erase(siti)
 	rows := w.rows(u, exchange.RowBad)
 	if len(rows) != 4 || w.count(table.ImportRows) != 1+4 || slices.ContainsFunc(rows, func(r exchange.ImportRow) bool { return r.Cells != nil }) {
 		t.Errorf("%d stored rows; %+v", w.count(table.ImportRows), rows)

@@ -1,11 +1,13 @@
 package exchange_test
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
 
 	"serasi/node/exchange"
+	"serasi/node/room"
 )
 
 func TestAnUploadThatWasNeverRunGoesAfterThirtyDays(t *testing.T) {
@@ -15,7 +17,7 @@ func TestAnUploadThatWasNeverRunGoesAfterThirtyDays(t *testing.T) {
 		w.now = w.now.AddDate(0, 0, day)
 		defer func() { w.now = w.now.AddDate(0, 0, -day) }()
 		u, err := w.desk.Upload(t.Context(), chief, "", "daftar.csv", strings.NewReader(file))
-		w.must(err)
+		w.must(errors.Join(err, room.KeepersOf(w.desk).Sweep(t.Context())))
 		return u
 	}
 	kept := func(u exchange.Upload) bool {

@@ -17,7 +17,7 @@ import (
 )
 
 // uploadKeptFor is how long an upload that nobody runs is kept.
-const uploadKeptFor = 30 * 24 * time.Hour
+var uploadKeptFor = time.Duration(table.ImportRows.Days()) * 24 * time.Hour
 
 func (svc *Service) load(tx casework.Tx, id ImportID) (Upload, error) {
 	var u Upload
@@ -77,9 +77,6 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 	})
 	if err != nil {
 		return Upload{}, svc.cfg.Deny(ctx, by.Did(casework.PrepareImport, "upload"), err)
-	}
-	if err := svc.sweep(ctx); err != nil {
-		return Upload{}, err
 	}
 	content, err := io.ReadAll(io.LimitReader(r, MaxFile+1))
 	switch {

@@ -73,7 +73,7 @@ var floors = map[string][]string{
 	"node/district":  {"node/casework", "node/access", "node/caseload", "node/partner"},
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/partner", "replication", "replication/ledger"},
 	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
-	"node/report":    {"node/casework", "node/access", "node/partner"},
+	"node/report":    {"node/casework", "node/outreach", "node/access", "node/partner"},
 	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory", "node/report"},
 	"node/exchange":  {"node/casework", "node/programme", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
 	"node/waits":     {"node/casework", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
@@ -88,6 +88,7 @@ var floors = map[string][]string{
 	"node/casework/referral":     {"node/casework"},
 	"node/casework/standing":     {"node/casework"},
 	"node/casework/table":        {},
+	"node/room":                  {"node/casework"},
 
 	"node/bench": {
 		"node/waits",

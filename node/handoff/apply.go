@@ -122,7 +122,7 @@ func sameHandoff(s pulledEvent, r outRow) bool { return string(r.Handoff) == s.h
 // of our own that this node forgot because it was restored.
 func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err error) {
 	h := s.h
-	rec = record{Handoff: referral.Handoff{
+	rec = record{Stored: referral.Stored{Handoff: referral.Handoff{
 		ID:          casework.HandoffID(h.ID.String()),
 		Kind:        kindWord(h.Kind),
 		Box:         referral.In,
@@ -131,7 +131,7 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 		Residential: h.Residential,
 		Packet:      packetNone,
 		Created:     h.Offered.Time(),
-	}, Content: h.Content, SealKey: h.SealKey, Salt: newSalt()}
+	}}, Content: h.Content, SealKey: h.SealKey, Salt: newSalt()}
 	if !h.Group.IsZero() {
 		rec.Group = h.Group.String()
 	}

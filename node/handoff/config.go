@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/replication/ledger"
 )
@@ -250,7 +251,7 @@ func (c Config) withDefaults() Config {
 	c.AnswerWithin = cmp.Or(c.AnswerWithin, 20*time.Second)
 	c.RotateEvery = cmp.Or(c.RotateEvery, 7*24*time.Hour)
 	c.AnchorEvery = cmp.Or(c.AnchorEvery, 24*time.Hour)
-	c.KeepSealed = cmp.Or(c.KeepSealed, 90*24*time.Hour)
+	c.KeepSealed = cmp.Or(c.KeepSealed, time.Duration(table.Correspondence.Days())*24*time.Hour)
 	c.KeepHouse = cmp.Or(c.KeepHouse, 10*time.Minute)
 	c.Zone = cmp.Or(c.Zone, time.UTC)
 	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))

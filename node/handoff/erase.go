@@ -12,41 +12,43 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
-// Forget removes the sealed copies of cases that are to be erased, whoever they were
-// sealed to, and returns all handoffs about them: what people wrote in one lies under
-// the case or under the handoff. It may be called again.
-func (svc *Service) Forget(ctx context.Context, cases []casework.CaseID) (about []casework.HandoffID, err error) {
-	var due []record
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		handles := map[string]bool{}
-		for _, id := range cases {
-			c, err := casework.CaseOf(tx, id)
-			if err != nil && !errors.Is(err, casework.NotFound) {
-				return err
-			}
-			handles[c.Handle] = c.Handle != ""
-		}
-		due, err = recordsWhere(tx, func(r record) bool { return slices.Contains(cases, r.Case) || handles[r.Handle] })
-		return err
+// Keepers look after what people wrote in handoffs, which lies under the case or under the handoff,
+// and after the packets.
+func (svc *Service) Keepers() []room.Keeper {
+	search := room.Each(table.Handoffs, func(_ casework.Tx, rec record, r *room.Row) error {
+		r.Cases, r.Links, r.Key = []casework.CaseID{rec.Case}, []string{rec.Handle}, r.ID
+		return nil
 	})
-	if err != nil {
-		return nil, err
+	return []room.Keeper{
+		{Table: table.Correspondence, Search: search, Erase: svc.forget, Sweep: svc.forgetOld},
+		{Table: table.Handoffs, Files: packetFiles},
 	}
-	for _, r := range due {
-		about = append(about, r.ID)
-		if err := svc.withRecord(ctx, r.ID, markErased); err != nil {
-			return nil, err
+}
+
+// forget removes the sealed copies of cases that are to be erased, whoever they were sealed to.
+func (svc *Service) forget(ctx context.Context, erased room.Who, rows []room.Row) error {
+	var due []record
+	for _, row := range rows {
+		var r record
+		err := svc.withRecord(ctx, casework.HandoffID(row.ID), func(tx casework.Tx, now record) error {
+			r = now
+			return markErased(tx, now)
+		})
+		if err != nil {
+			return err
 		}
-		if err := errors.Join(svc.cfg.Files.DropPacket("in-"+string(r.ID)), svc.dropPacket(ctx, r)); err != nil {
-			return nil, err
+		if err := errors.Join(svc.cfg.Files.DropPacket("in-"+row.ID), svc.dropPacket(ctx, r)); err != nil {
+			return err
 		}
+		due = append(due, r)
 	}
-	if err := svc.removeFromPrepared(ctx, cases); err != nil {
-		return nil, err
+	if err := svc.removeFromPrepared(ctx, erased.Cases); err != nil {
+		return err
 	}
-	return about, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.redactCompanions(tx, cases, due) })
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.redactCompanions(tx, erased.Cases, due) })
 }
 
 // removeFromPrepared takes cases out of prepared collective offers that are stored under

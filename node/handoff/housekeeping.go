@@ -63,18 +63,15 @@ func (svc *Service) dropExpired(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	due, err := svc.recordsNow(func(r record) bool { return svc.droppable(r, now) || svc.forgettable(r, now) })
+	due, err := svc.recordsNow(func(r record) bool { return svc.droppable(r, now) })
 	if err != nil {
 		return err
 	}
 	var errs []error
 	for _, r := range due {
-		if svc.droppable(r, now) {
-			errs = append(errs, svc.dropPacket(ctx, r))
-		}
+		errs = append(errs, svc.dropPacket(ctx, r))
 	}
-	errs = append(errs, svc.forgetLate(ctx, now))
-	return errors.Join(append(errs, svc.forgetStrangers(ctx, slices.DeleteFunc(due, func(r record) bool { return !svc.forgettable(r, now) })))...)
+	return errors.Join(append(errs, svc.forgetLate(ctx, now))...)
 }
 
 // forgetLate drops the rows of late addenda that were forwarded long ago.
@@ -187,12 +184,21 @@ func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.Handof
 	})
 }
 
-// Blobs calls f for the name of each blob that handoffs still need. Whoever sweeps blobs that
-// no row refers to must keep these.
-func (svc *Service) Blobs(f func(name string)) error {
-	packed, err := svc.recordsNow(func(r record) bool { return r.Packed != nil })
-	for _, r := range packed {
-		f(r.Packed.Blob)
+func packetFiles(tx casework.Tx, keep func(name string)) error {
+	return eachRecord(tx, func(r record) (bool, error) {
+		if r.Packed != nil {
+			keep(r.Packed.Blob)
+		}
+		return true, nil
+	})
+}
+
+// forgetOld goes by the ledger's time, so it waits for a node that has none yet.
+func (svc *Service) forgetOld(ctx context.Context) error {
+	now, err := svc.ledgerNow()
+	if err != nil {
+		return nil //nolint:nilerr // nothing is due without that time
 	}
-	return err
+	due, err := svc.recordsNow(func(r record) bool { return svc.forgettable(r, now) })
+	return errors.Join(err, svc.forgetStrangers(ctx, due))
 }

@@ -1,6 +1,7 @@
 package handoff_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
+	"serasi/node/room"
 	"serasi/replication/ledger"
 )
 
@@ -80,14 +82,17 @@ func TestPacketsAreDropped(t *testing.T) {
 			t.Errorf("after %s more %d blobs are left, want %d", step.wait, n, step.left)
 		}
 	}
-	named := map[string]bool{}
-	if err := mgl.desk.Blobs(func(name string) { named[name] = true }); err != nil || len(named) != 0 {
-		t.Errorf("%d packets are still named, %v", len(named), err)
-	}
+	mgl.wantError(store{mgl.disk, &life{}}.View(func(tx casework.Tx) error {
+		named, err := room.KeepersOf(mgl.desk).Files(tx)
+		if len(named) != 0 {
+			t.Errorf("%d packets are still named", len(named))
+		}
+		return err
+	}), nil)
 	if srk.get(refused).Summary == nil {
 		t.Fatal("what was told of the declined one is gone too early")
 	}
-	if err := srk.desk.KeepHouse(t.Context()); err != nil {
+	if err := room.KeepersOf(srk.desk).Sweep(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if got := srk.get(refused); got.Summary != nil || got.Stage != "declined" {
@@ -123,8 +128,8 @@ func TestSealedCopiesGoWithTheirCase(t *testing.T) {
 	w.settled()
 	before := mgl.blobCount()
 	for range 2 { // a crash may have it done again
-		about, err := mgl.desk.Forget(t.Context(), []casework.CaseID{left})
-		if err != nil || !slices.Equal(about, []casework.HandoffID{h}) {
+		about, err := mgl.erase(left)
+		if err != nil || !slices.Equal(about, []string{string(h)}) {
 			t.Fatalf("%v, %v", about, err)
 		}
 	}
@@ -137,8 +142,8 @@ func TestSealedCopiesGoWithTheirCase(t *testing.T) {
 	if _, _, _, err := mgl.desk.OpenPacket(t.Context(), "SRK", string(h)); err == nil {
 		t.Error("the sealed copy is still given out")
 	}
-	about, err := srk.desk.Forget(t.Context(), []casework.CaseID{srk.get(h).Case})
-	if err != nil || !slices.Equal(about, []casework.HandoffID{h}) {
+	about, err := srk.erase(srk.get(h).Case)
+	if err != nil || !slices.Equal(about, []string{string(h)}) {
 		t.Errorf("at the destination: %v, %v", about, err)
 	}
 }
@@ -379,4 +384,8 @@ func TestConfigSaysAllThatIsMissing(t *testing.T) {
 	if _, err := handoff.Open(handoff.Config{}); err == nil {
 		t.Error("a desk was opened without anything")
 	}
+}
+
+func (b *balai) erase(id casework.CaseID) (keys []string, err error) {
+	return room.KeepersOf(b.desk).Erase(context.Background(), store{b.disk, &life{}}, []casework.CaseID{id}, nil)
 }

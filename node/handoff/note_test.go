@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/courier"
+	"serasi/node/room"
 )
 
 func (b *balai) newCourier(s casework.Store) *courier.Courier {
@@ -151,8 +152,8 @@ func TestNotesGoWithTheCorrespondence(t *testing.T) {
 	id := mgl.sees(h, "declined").Case
 	mgl.wantError(mgl.sendNote(h, differsNote), nil)
 	srk.pass(100 * 24 * time.Hour)
-	srk.wantError(srk.desk.KeepHouse(t.Context()), nil)
-	_, err := mgl.desk.Forget(t.Context(), []casework.CaseID{id})
+	srk.wantError(room.KeepersOf(srk.desk).Sweep(t.Context()), nil)
+	_, err := mgl.erase(id)
 	mgl.wantError(errors.Join(err, mgl.shredded(t.Context(), string(id), string(h))), nil)
 	for b, other := range map[*balai]*balai{mgl: srk, srk: mgl} {
 		b.wantError(b.hearNote(other.code, h, `"kind":"differs","text":"dua tas"`), casework.NotFound)

@@ -202,7 +202,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 	if err := checkPayloadSize(dr.sum); err != nil {
 		return dr, err
 	}
-	dr.rec = record{Handoff: referral.Handoff{
+	dr.rec = record{Stored: referral.Stored{Handoff: referral.Handoff{
 		ID:          casework.HandoffID(svc.cfg.NewTimedID().String()),
 		Kind:        o.Kind,
 		Box:         referral.Out,
@@ -215,7 +215,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 		Packet:      packetNone,
 		Created:     now,
 		Follows:     o.Follows,
-	}, Held: string(id), Salt: newSalt(), Basis: o.Ground(id).Basis}
+	}, Held: string(id)}, Salt: newSalt(), Basis: o.Ground(id).Basis}
 	if o.Kind == referral.Referral {
 		return dr, nil
 	}
@@ -321,8 +321,8 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.New
 	}
 	row.Staff = staffPseudonym(rec.Salt, by.User)
 	if err := errors.Join(putRecord(tx, *rec), putCorrespondence(tx, *rec, correspondence{
-		Summary: &dr.sum,
-		Terms:   &alone,
+		Told:  referral.Told{Summary: &dr.sum},
+		Terms: &alone,
 	}), svc.enqueue(tx, &row)); err != nil {
 		return err
 	}

@@ -61,8 +61,7 @@ const (
 // record is a row of Handoffs: a referral.Handoff, as other rooms read it, and
 // what only this room needs. Talk and Summary lie in the correspondence.
 type record struct {
-	referral.Handoff
-	Held     string                `json:"held"` // owner of the correspondence
+	referral.Stored
 	Head     ledger.Hash           `json:"head"` // of the handoff, as pulled
 	Last     string                `json:"lastBy,omitempty"`
 	Content  ledger.Hash           `json:"content"`
@@ -76,7 +75,6 @@ type record struct {
 	Follow   string                `json:"follow,omitempty"`   // addenda of the other end: wanted, here
 	Ready    map[string]sealedFile `json:"ready,omitempty"`    // parts sealed for the other end, by name
 	Basis    casework.Basis        `json:"basis,omitempty"`    // source: what the sending rests on
-	Worker   casework.UserID       `json:"worker,omitempty"`   // destination: who looks after the person here
 	Erased   bool                  `json:"erased,omitempty"`   // its person was erased here
 	Salt     string                `json:"salt"`               // of staff pseudonyms
 
@@ -104,9 +102,8 @@ type sealedFile struct {
 
 // correspondence is a row of Correspondence: what people wrote and may read at this end.
 type correspondence struct {
-	Summary *referral.Summary      `json:"summary,omitempty"`
+	referral.Told
 	Terms   *referral.NewOffer     `json:"terms,omitempty"` // source: the offer as it was made
-	Talk    []referral.Remark      `json:"talk,omitempty"`
 	Notes   []referral.HandoffNote `json:"notes,omitempty"`
 	NoteIDs []string               `json:"noteIds,omitempty"` // by the index in Notes: see noteID
 }

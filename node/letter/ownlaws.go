@@ -43,9 +43,7 @@ func (svc *Service) Laws() (all []Law, err error) {
 }
 
 func lawsOfBalai(tx casework.Tx) ([]Law, error) {
-	var own struct {
-		Laws []OwnLaw `json:"laws"`
-	}
+	var own OwnLists
 	_, err := tx.Get(table.Settings, casework.NodeOwner, OwnListsRow, &own)
 	all := Laws()
 	for _, o := range own.Laws {
@@ -67,4 +65,11 @@ func (svc *Service) citedLaws(tx casework.Tx) (string, error) {
 		codes = append(codes, l.Code)
 	}
 	return strings.Join(codes, "; "), err
+}
+
+// OwnLists are what a balai adds to the built-in lists. Records keep the name of a programme that is removed.
+type OwnLists struct {
+	Programmes []string `json:"programmes,omitempty"`
+	Laws       []OwnLaw `json:"laws,omitempty"`
+	Version    uint64   `json:"version,omitempty" doc:"Set by the node"`
 }

@@ -17,7 +17,7 @@ import (
 )
 
 // keptFor is how long a number is remembered.
-const keptFor = 24 * time.Hour
+var keptFor = time.Duration(table.Replays.Days()) * 24 * time.Hour
 
 // States of an Outcome. They are stored.
 const (
@@ -33,9 +33,8 @@ type Outcome struct {
 	At     time.Time   `json:"at"`
 	Lived  int64       `json:"lived,omitempty"` // running time of the node until then, in seconds: see age.go
 	Route  string      `json:"route"`
-	Path   string      `json:"path,omitempty"` // by which it is found when its person is erased
-	Digest string      `json:"digest"`         // of the request
-	Shown  bool        `json:"shown"`          // done, and the answer is not to be kept
+	Digest string      `json:"digest"` // of the request
+	Shown  bool        `json:"shown"`  // done, and the answer is not to be kept
 	Status int         `json:"status"`
 	Header http.Header `json:"header,omitempty"`
 	Body   []byte      `json:"body,omitempty"`

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 const sweepEvery = time.Hour
@@ -28,7 +29,7 @@ func (b *Book) sweepIfDue(ctx context.Context) error {
 }
 
 // Sweep deletes the outcomes that are a day old and returns how many there were. Reserve does it
-// once an hour; a node calls it in its housekeeping, so that it is done on a quiet day too.
+// once an hour; a node calls it too, so that it is done on a quiet day.
 func (b *Book) Sweep(ctx context.Context) (int, error) {
 	n := 0
 	old, err := b.expiredRows()
@@ -74,4 +75,26 @@ func (b *Book) expiredRows() (old []string, err error) {
 		})
 	})
 	return old, err
+}
+
+// Keepers look after the kept answers. Nobody can tell whom one is about, so an erasure takes the
+// words out of all. Each write still counts as done.
+func (b *Book) Keepers() []room.Keeper {
+	return []room.Keeper{{
+		Table:  table.Replays,
+		Sweep:  func(ctx context.Context) error { _, err := b.Sweep(ctx); return err },
+		Search: func(casework.Tx, func(room.Row)) error { return nil },
+		Erase: func(ctx context.Context, _ room.Who, _ []room.Row) error {
+			return b.store.Update(ctx, func(tx casework.Tx) error {
+				return tx.Each(table.Replays, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+					var o Outcome
+					if err := decode(&o); err != nil || len(o.Body) == 0 {
+						return true, err
+					}
+					o.Body, o.Header, o.Shown = nil, nil, true
+					return true, tx.Put(table.Replays, casework.NodeOwner, id, o)
+				})
+			})
+		},
+	}}
 }

@@ -1,34 +1,45 @@
 package outreach
 
 import (
+	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
-// Forget removes from all lists what they say of the people of cases that are being erased. A line
-// that only bears the same name loses its words and stays: it may be a namesake who waits.
-func Forget(tx casework.Tx, cases []casework.CaseID) error {
-	names, err := namesIn(tx, cases)
-	if err != nil {
+// Keepers look after the lists of trips.
+func (s *Service) Keepers() []room.Keeper {
+	return []room.Keeper{{
+		Table: table.TripPeople,
+		Label: casework.Label{ID: "Baris dalam daftar penjangkauan", EN: "A line on the list of a trip"},
+		Sweep: s.Sweep,
+		Mend:  s.DropOldWords,
+		Search: room.Each(table.TripPeople, func(_ casework.Tx, p personRow, r *room.Row) error {
+			r.Cases, r.Names, r.Number, r.Day = append(p.Earlier, p.Case), []string{p.Name}, p.Number, casework.DayOf(p.At.In(s.cfg.Zone))
+			return nil
+		}),
+		Erase: func(ctx context.Context, erased room.Who, rows []room.Row) error {
+			return room.Change(ctx, s.cfg.Store, rows, func(tx casework.Tx, r room.Row) error { return forgetLine(tx, erased.Cases, r) })
+		},
+	}}
+}
+
+// forgetLine keeps the line, which counts. If it only bears the same name it loses only its
+// words: it may be a namesake who waits.
+func forgetLine(tx casework.Tx, cases []casework.CaseID, r room.Row) error {
+	var p personRow
+	if found, err := tx.Get(table.TripPeople, r.Owner, r.ID, &p); err != nil || !found {
 		return err
 	}
-	erased := func(id casework.CaseID) bool { return slices.Contains(cases, id) }
-	trips, err := casework.RowsOf[tripRow](tx, table.Trips, casework.NodeOwner)
-	for _, t := range trips {
-		err = errors.Join(err, t.dropNames(tx, func(p *personRow) bool {
-			if !erased(p.Case) && !slices.ContainsFunc(p.Earlier, erased) {
-				return p.Name != "" && names[plainName(p.Name)]
-			}
-			p.Initials, p.SharedFacts = erasedInitials, erasedFacts
-			p.Case, p.Earlier = "", nil
-			return true
-		}))
+	if slices.ContainsFunc(r.Cases, func(id casework.CaseID) bool { return slices.Contains(cases, id) }) {
+		p.Initials, p.SharedFacts = erasedInitials, erasedFacts
+		p.Case, p.Earlier = "", nil
 	}
-	return err
+	p.strip()
+	return tx.Put(table.TripPeople, r.Owner, r.ID, p)
 }
 
 // What remains of the line of an erased case.
@@ -39,24 +50,6 @@ var (
 
 func looksErased(initials string, facts SharedFacts) bool {
 	return initials == erasedInitials && facts == erasedFacts
-}
-
-func plainName(name string) string { return strings.ToLower(casework.Visible(name)) }
-
-func namesIn(tx casework.Tx, cases []casework.CaseID) (map[string]bool, error) {
-	names := map[string]bool{}
-	for _, id := range cases {
-		people, err := casework.RowsOf[casework.Person](tx, table.Persons, id)
-		if err != nil {
-			return nil, err
-		}
-		for _, p := range people {
-			for _, name := range casework.EntryOf(casework.Case{}, p).Names {
-				names[plainName(name)] = true
-			}
-		}
-	}
-	return names, nil
 }
 
 // dropNames deletes name, note and whereabouts of the lines that pick accepts. It may change them further.

@@ -19,7 +19,7 @@ import (
 )
 
 // KeepDays is how long the list of a trip is kept after the trip was closed.
-const KeepDays = 90
+var KeepDays = table.TripPeople.Days()
 
 // Config is what a Service needs. All of it is required.
 type Config struct {

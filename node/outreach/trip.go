@@ -98,7 +98,6 @@ type tripRow struct {
 	Planned time.Time `json:"planned,omitzero"` // when the host last changed the plan: see laterThan
 	Series  series    `json:"series,omitzero"`
 
-	// Package report reads these two.
 	Began casework.Day         `json:"began,omitempty"` // empty until it is known that the team went
 	MetOn map[casework.Day]int `json:"metOn,omitempty"` // Written, by day
 }

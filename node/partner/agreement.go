@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // A SharedMemo is an agreement of several parties, as each of the further partners shows it.
@@ -156,13 +157,15 @@ func (r *Register) DropScan(ctx context.Context, by casework.Actor, code casewor
 	return r.cfg.Blobs.DropBlob(id)
 }
 
-// MarkBlobs adds the blobs of all scans to named, so that no sweep takes them for orphans.
-func MarkBlobs(tx casework.Tx, named map[string]bool) error {
-	all, err := casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
-	for _, p := range all {
-		for _, s := range p.Scans {
-			named[s.ID] = true
+// Keepers look after the scans of agreements.
+func (*Register) Keepers() []room.Keeper {
+	return []room.Keeper{{Table: table.Partners, Files: func(tx casework.Tx, keep func(string)) error {
+		all, err := casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
+		for _, p := range all {
+			for _, s := range p.Scans {
+				keep(s.ID)
+			}
 		}
-	}
-	return err
+		return err
+	}}}
 }

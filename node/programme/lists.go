@@ -24,16 +24,12 @@ var titles = map[string]string{
 // Title is the official name of a programme or an identity paper.
 func Title(programme string) string { return cmp.Or(titles[programme], programme) }
 
-// OwnLists are what a balai adds to the built-in lists. Records keep the name of a programme that is removed.
-type OwnLists struct {
-	Programmes []string        `json:"programmes,omitempty"`
-	Laws       []letter.OwnLaw `json:"laws,omitempty"`
-	Version    uint64          `json:"version,omitempty" doc:"Set by the node"`
-}
+// OwnLists are what a balai adds to the built-in lists.
+type OwnLists = letter.OwnLists
 
 const maxOwn = 100
 
-func (l OwnLists) check() error {
+func checkOwnLists(l OwnLists) error {
 	var f casework.Checker
 	for field, n := range map[string]int{"programmes": len(l.Programmes), "laws": len(l.Laws)} {
 		if n > maxOwn {
@@ -78,7 +74,7 @@ func (s *Service) SetLists(ctx context.Context, by casework.Actor, version uint6
 	return l, s.cfg.Change(ctx, by, casework.SetUp, ofLists, func(tx casework.Tx) error {
 		var was OwnLists
 		_, err := tx.Get(table.Settings, casework.NodeOwner, letter.OwnListsRow, &was)
-		if err := cmp.Or(err, l.check()); err != nil {
+		if err := cmp.Or(err, checkOwnLists(l)); err != nil {
 			return err
 		}
 		if was.Version != version {

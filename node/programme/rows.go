@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
@@ -43,21 +42,8 @@ type Batch struct {
 	Version   uint64             `json:"version"`
 }
 
-// A Nomination is a row of table.Nominees: one person in one proposal.
-type Nomination struct {
-	Proposal  string             `json:"proposal"`
-	Case      casework.CaseID    `json:"case"`
-	Programme string             `json:"programme"`
-	Partner   casework.BalaiCode `json:"partner"`
-	State     string             `json:"state"` // Draft, Sent, LeftOut or Withdrawn
-	Basis     casework.Basis     `json:"basis"`
-	BasisWhy  string             `json:"basisWhy,omitempty"`
-	By        casework.UserID    `json:"by"`
-	At        time.Time          `json:"at"`
-	Sent      casework.Day       `json:"sent,omitempty"`
-	Due       casework.Day       `json:"due,omitempty"`
-	Earlier   []care.ID          `json:"earlier,omitempty"` // outcomes from before the letter, which cannot answer it
-}
+// A Nomination is one person in one proposal.
+type Nomination caseload.Nomination
 
 var answerStates = map[string]string{
 	caseload.OutcomeGranted:  Granted,

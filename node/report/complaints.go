@@ -4,11 +4,13 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // Complain enters a complaint. Whoever may register people may enter one; reading the register
@@ -95,4 +97,30 @@ func FileAnswered(tx casework.Tx, by casework.UserID, number, topic string, came
 		AnsweredBy:   by,
 		Version:      1,
 	})
+}
+
+// erasedWords stand where a complaint had words of somebody who was erased.
+const erasedWords = "[…]"
+
+// Keepers look after the words of complaints. Number, topic and times stay, for they are counted.
+func (svc *Service) Keepers() []room.Keeper {
+	return []room.Keeper{{
+		Table: table.Complaints,
+		Label: casework.Label{ID: "Pengaduan", EN: "A complaint"},
+		Search: room.Each(table.Complaints, func(_ casework.Tx, c Complaint, r *room.Row) error {
+			r.Text = strings.Join([]string{c.From, c.Words, c.Answer}, " ")
+			r.Number, r.Day, r.Waits = c.ID, casework.DayOf(c.At.In(svc.cfg.Zone)), c.Answered.IsZero()
+			return nil
+		}),
+		Erase: func(ctx context.Context, _ room.Who, rows []room.Row) error {
+			return room.Change(ctx, svc.cfg.Store, rows, func(tx casework.Tx, r room.Row) error {
+				c, err := rowOf[Complaint](tx, table.Complaints, r.ID)
+				if err != nil {
+					return err
+				}
+				c.From, c.Reach, c.Words, c.Answer, c.Version = "", "", erasedWords, erasedWords, c.Version+1
+				return putRow(tx, table.Complaints, r.ID, c)
+			})
+		},
+	}}
 }

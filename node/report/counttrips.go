@@ -6,20 +6,12 @@ import (
 	"slices"
 
 	"serasi/node/casework"
-	"serasi/node/casework/table"
+	"serasi/node/outreach"
 )
-
-// storedTrip is what a month needs of the row that package outreach writes.
-type storedTrip struct {
-	ID    string               `json:"id"`
-	Place string               `json:"place"`
-	Began casework.Day         `json:"began"`
-	MetOn map[casework.Day]int `json:"metOn"`
-}
 
 // countTrips counts the trips that began in the month, and the people whom this balai met in it.
 func (p period) countTrips(tx casework.Tx, t tallies) error {
-	trips, err := casework.RowsOf[storedTrip](tx, table.Trips, casework.NodeOwner)
+	trips, err := outreach.Counted(tx)
 	t.begin(true, "outreach.trips", "outreach.met")
 	for _, trip := range trips {
 		if trip.Began != "" && p.hasDay(trip.Began) {

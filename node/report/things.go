@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/outreach"
 	"serasi/node/partner"
 )
 
@@ -53,7 +54,7 @@ func nameOf(tx casework.Tx, one Thing) (name string, err error) {
 		err = get(table.Complaints, &c)
 		name = strings.TrimSpace(c.ID + " " + c.Topic)
 	case "trip":
-		var trip storedTrip
+		var trip outreach.Trip
 		err = get(table.Trips, &trip)
 		name = trip.Place
 	case "breach":

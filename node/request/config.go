@@ -13,7 +13,7 @@ import (
 	"serasi/node/directory"
 )
 
-// Config is what a Service needs. All but Log, Poll and ClockHolds is required.
+// Config is what a Service needs. All but Log and Poll is required.
 type Config struct {
 	Self    casework.BalaiCode
 	Store   casework.Store
@@ -29,7 +29,6 @@ type Config struct {
 	Log     *slog.Logger  // nil: discard
 	Poll    time.Duration // between two looks for news that another balai should have; 0: 15 s
 
-	ClockHolds func() bool // Run deletes nothing while it says no
 }
 
 // Service holds the requests of one balai.

@@ -2,6 +2,7 @@ package request_test
 
 import (
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -20,7 +21,7 @@ func TestWhatAnotherBalaiAnsweredIsNotSentAgain(t *testing.T) {
 	b.gwa.close(seen)
 	b.pass(0)
 
-	b.pass((request.KeepDays - 1) * day)
+	b.pass(time.Duration(request.KeepDays-1) * day)
 	b.line = casework.Unavailable
 	b.is(b.Add(ctx, code, "halo"), nil)
 	b.pass(day) // GWA destroys its copy

@@ -80,7 +80,10 @@ func load(tx casework.Tx, id ID) (*record, error) {
 	if found, err := tx.Get(table.RequestCards, casework.NodeOwner, string(id), &r.storedCard); !found || err != nil || r.Deleting {
 		return nil, cmp.Or(err, errNoRequest)
 	}
-	if _, err := tx.Get(table.PublicRequests, string(id), string(id), &r.content); err != nil || r.Case == "" {
+	if found, err := tx.Get(table.PublicRequests, string(id), string(id), &r.content); err != nil || r.Case == "" {
+		if !found { // erased by its name
+			r.Said.Need = hiddenNeed
+		}
 		return r, err
 	}
 	if _, err := casework.CaseOf(tx, r.Case); !errors.Is(err, casework.NotFound) {

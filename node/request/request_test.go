@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -64,7 +65,7 @@ func TestARequestClimbsToTheHeadAndIsDeletedOnlyAfterItsAnswer(t *testing.T) {
 	b.pass(400 * day)
 	b.close(request.RequestEnding{Outcome: request.Served, AgreedBy: "person", Bidang: "jaminan"})
 	b.equal(b.errands(head), "[]")
-	b.pass((request.KeepDays - 1) * day)
+	b.pass(time.Duration(request.KeepDays-1) * day)
 	b.equal(must(b.Follow(code)).Progress.Served != "", true)
 	b.pass(day)
 	b.is(errOf(b.Follow(code)), casework.Invalid)

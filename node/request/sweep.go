@@ -4,40 +4,29 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // KeepDays is how long a request stays after its answer. It is the same for every outcome, so the day
 // on which a code stops working tells nothing about the person.
-const KeepDays = 90
+var KeepDays = table.PublicRequests.Days()
 
-// Run relays news and deletes old requests until ctx ends.
+// Run relays news until ctx ends.
 func (s *Service) Run(ctx context.Context) {
-	poll, daily := time.NewTicker(cmp.Or(s.cfg.Poll, 15*time.Second)), time.NewTimer(10*time.Minute)
+	poll := time.NewTicker(cmp.Or(s.cfg.Poll, 15*time.Second))
 	defer poll.Stop()
-	defer daily.Stop()
 	for {
-		var err error
 		select {
 		case <-ctx.Done():
 			return
 		case <-poll.C:
-			err = s.Relay(ctx)
-		case <-daily.C:
-			if !s.cfg.Cases.ProgressKnown() || s.cfg.ClockHolds != nil && !s.cfg.ClockHolds() {
-				daily.Reset(time.Minute)
-				continue
-			}
-			err = s.Sweep(ctx)
-			const night = 2 * time.Hour // shredding holds up other writes
-			daily.Reset(casework.Left(s.now(), s.today().Plus(1).In(s.cfg.Zone).Add(night)))
 		}
-		if err != nil && ctx.Err() == nil && s.cfg.Log != nil {
-			s.cfg.Log.Warn("public requests could not be relayed or swept", "err", err)
+		if err := s.Relay(ctx); err != nil && ctx.Err() == nil && s.cfg.Log != nil {
+			s.cfg.Log.Warn("public requests could not be relayed", "err", err)
 		}
 	}
 }
@@ -126,14 +115,21 @@ func retire(tx casework.Tx, c storedCard) (bool, error) {
 	return true, cmp.Or(err, r.hold(Appointment{}), tx.Delete(table.RelayedRequests, casework.NodeOwner, string(r.ID)), r.save())
 }
 
-// KeysOf returns the owners of the keys that go with erased cases. The cards stay for their usual
-// time: a code that stopped working at once would tell of the erasure.
-func KeysOf(tx casework.Tx, cases []casework.CaseID) (owners []string, err error) {
-	cards, err := allCards(tx)
-	for _, c := range cards {
-		if slices.Contains(cases, c.Case) {
-			owners = append(owners, string(c.ID))
-		}
-	}
-	return owners, err
+// Keepers look after what was asked. An erasure leaves the card for its usual time: a code that
+// stopped working at once would tell of it.
+func (s *Service) Keepers() []room.Keeper {
+	return []room.Keeper{{
+		Table: table.PublicRequests,
+		Label: casework.Label{ID: "Permintaan dari rumah", EN: "A request from home"},
+		Sweep: s.Sweep,
+		Search: room.Each(table.PublicRequests, func(tx casework.Tx, c content, r *room.Row) error {
+			var k storedCard
+			_, err := tx.Get(table.RequestCards, casework.NodeOwner, r.ID, &k)
+			r.Cases, r.Key, r.Number, r.Day = []casework.CaseID{k.Case}, r.Owner, k.ID.Number(), casework.DayOf(k.At.In(s.cfg.Zone))
+			if k.Case == "" {
+				r.Names, r.Waits = []string{c.Said.Name, c.Said.Asker}, k.Answered.IsZero()
+			}
+			return err
+		}),
+	}}
 }

@@ -18,6 +18,7 @@ import (
 	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/request"
+	"serasi/node/room"
 	"serasi/node/waits"
 )
 
@@ -140,9 +141,7 @@ func (b *balai) shred(_ context.Context, owners ...string) error {
 }
 
 func (b *balai) erase(id casework.CaseID) {
-	b.is(b.store.View(func(tx casework.Tx) error {
-		return b.shred(ctx, append(must(request.KeysOf(tx, []casework.CaseID{id})), string(id))...)
-	}), nil)
+	b.is(b.shred(ctx, append(must(room.KeepersOf(b).Erase(ctx, b.store, []casework.CaseID{id}, nil)), string(id))...), nil)
 }
 
 func (b *balai) restore(backup map[caseworktest.Key][]byte) {

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -114,7 +115,7 @@ func (v *view) storedKey(owner string) (dataKey, error) {
 }
 
 func (u *update) Put(t table.Name, owner, id string, value any) error {
-	if err := u.check(t, owner, id); err != nil {
+	if err := cmp.Or(u.check(t, owner, id), t.Admits(owner)); err != nil {
 		return err
 	}
 	if u.group.low && !u.db.cfg.Reserve(t) {

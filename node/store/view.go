@@ -203,6 +203,9 @@ func (v *view) check(t table.Name, owner, id string) error {
 	if v.ended {
 		return errEnded
 	}
+	if t.Table() == nil {
+		return t.Admits(owner)
+	}
 	return checkName(t, owner, id)
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
@@ -38,12 +39,12 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 		if knows, kind, err = x.workerAndCluster(tx, by, id); err != nil {
 			return err
 		}
-		users, err := casework.RowsOf[userRow](tx, table.Users, casework.NodeOwner)
+		users, err := access.StaffOf(tx)
 		for _, u := range users {
 			if !(Staff{u.ID: {Roles: u.Roles, Disabled: u.Disabled}}).Works(u.ID) {
 				continue
 			}
-			for after, yes := range []bool{!slices.Contains(u.Roles, casework.Worker), u.Password == "", u.ID != knows} {
+			for after, yes := range []bool{!slices.Contains(u.Roles, casework.Worker), !u.SignsIn, u.ID != knows} {
 				if yes {
 					order[u.ID] += 1 << after
 				}
@@ -75,11 +76,7 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 
 // workerAndCluster returns who knows the person of a handoff, and of what kind their case is.
 func (x *Index) workerAndCluster(tx casework.Tx, by casework.Actor, id casework.HandoffID) (knows casework.UserID, kind string, err error) {
-	var rec struct {
-		referral.Handoff
-		Held   string          `json:"held"`
-		Worker casework.UserID `json:"worker"`
-	}
+	var rec referral.Stored
 	found, err := tx.Get(table.Handoffs, casework.NodeOwner, string(id), &rec)
 	if err != nil {
 		return "", "", err
@@ -101,9 +98,7 @@ func (x *Index) workerAndCluster(tx casework.Tx, by casework.Actor, id casework.
 	if err != nil {
 		return "", "", err
 	}
-	var p struct {
-		Summary *referral.Summary `json:"summary"`
-	}
+	var p referral.Told
 	if _, err = tx.Get(table.Correspondence, rec.Held, string(id), &p); err == nil && p.Summary != nil {
 		kind = p.Summary.Cluster
 	}

@@ -9,6 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
@@ -184,22 +186,15 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 	return moved, nil
 }
 
-// userRow is the part of a stored account that the index needs.
-type userRow struct {
-	casework.User
-	Password string    `json:"password"`
-	Left     time.Time `json:"left"`
-}
-
 func readStaff(tx casework.Tx, into Staff) error {
-	users, err := casework.RowsOf[userRow](tx, table.Users, casework.NodeOwner)
+	users, err := access.StaffOf(tx)
 	for _, u := range users {
 		into[u.ID] = Account{
 			Name:     u.Name,
 			Roles:    u.Roles,
 			Unit:     u.Unit,
 			Disabled: u.Disabled,
-			SignsIn:  u.Password != "",
+			SignsIn:  u.SignsIn,
 			Left:     u.Left,
 		}
 	}
@@ -255,10 +250,7 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	if f.Plans, err = casework.RowsOf[care.Record[care.Plan]](r.tx, table.Plans, c.ID); err != nil {
 		return nil, err
 	}
-	links, err := casework.RowsOf[struct {
-		Handoff casework.HandoffID `json:"handoff"`
-		At      time.Time          `json:"at"`
-	}](r.tx, table.CaseHandoffs, c.ID)
+	links, err := casework.RowsOf[caseload.HandoffLink](r.tx, table.CaseHandoffs, c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -316,17 +308,11 @@ func (r *reader) underway(id casework.CaseID) (at time.Time, err error) {
 
 // handoff reads a handoff with whom it is about.
 func (r *reader) handoff(id casework.HandoffID) (h referral.Handoff, found bool, err error) {
-	var rec struct {
-		referral.Handoff
-		Held string `json:"held"`
-	}
+	var rec referral.Stored
 	if found, err = r.tx.Get(table.Handoffs, casework.NodeOwner, string(id), &rec); err != nil || !found {
 		return h, found, err
 	}
-	var p struct {
-		Summary *referral.Summary `json:"summary"`
-		Talk    []referral.Remark `json:"talk"`
-	}
+	var p referral.Told
 	_, err = r.tx.Get(table.Correspondence, rec.Held, string(id), &p)
 	rec.Summary, rec.Talk = p.Summary, p.Talk
 	return rec.Handoff, true, err

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/outreach"
+	"serasi/node/room"
 )
 
 func (w *world) newOutreach() *outreach.Service {
@@ -155,7 +156,8 @@ func TestErasureFindsLinesByEarlierCaseAndByName(t *testing.T) {
 		t.Error("the words of the line have not moved into its case")
 	}
 	w.see(w.post(at+"/orang/SRK-001"), "SRK-2026-00002")
-	w.ok(w.shelf.Update(ctx, func(tx casework.Tx) error { return outreach.Forget(tx, []casework.CaseID{first.Case.ID}) }))
+	_, err = room.KeepersOf(trips).Erase(ctx, w.shelf, []casework.CaseID{first.Case.ID}, nil)
+	w.ok(err)
 	for _, text := range []string{"arto", "Tenda 2", string(first.Case.ID)} {
 		if w.shelf.Holds(table.TripPeople, text) {
 			t.Errorf("the list still holds %q", text)

@@ -209,7 +209,7 @@ func (v *visit) runAndRecord(user casework.UserID, number string, s *sending, p 
 	}
 	o, route := once.Outcome{State: once.Unknown}, v.route
 	defer func() { // also if p panics
-		o.Route, o.Path, o.Digest = route, v.r.URL.Path, whole()
+		o.Route, o.Digest = route, whole()
 		if err := v.cfg.Once.Settle(v.ctx, user, number, o); err != nil {
 			v.cfg.Log.Error("what came of a form was not stored", "request", v.id, "err", err)
 		}

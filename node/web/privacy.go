@@ -19,7 +19,7 @@ func (s *Site) privacyRoutes() {
 	s.page("GET /privasi/permintaan/{case}/{request}", (*visit).requestPage, "listRequests", casework.Oversee)
 	s.page("POST /privasi/permintaan/{case}/{request}", (*visit).answerRequest, "answerRequest", casework.KeepPrivacy)
 	s.page("GET /privasi/hapus/{erasure}", (*visit).erasurePage, "listErasures", casework.Oversee)
-	s.page("POST /privasi/hapus/{erasure}", (*visit).decideErasure, "confirmErasure dropErasure", casework.Erase)
+	s.page("POST /privasi/hapus/{erasure}", (*visit).decideErasure, "confirmErasure spareTraces dropErasure", casework.Erase)
 	s.page("GET /privasi/insiden/baru", (*visit).newIncidentPage, OnlyForm, casework.KeepPrivacy)
 	s.page("POST /privasi/insiden/baru", (*visit).newIncident, "noteIncident", casework.KeepPrivacy)
 	s.page("GET /privasi/insiden/{incident}", (*visit).incidentPage, "listIncidents listAffected", casework.KeepPrivacy)
@@ -193,7 +193,19 @@ func (v *visit) erasurePage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("erase.title")}, erasureBody(v, v.plain(), e, names))
+	f := v.plain()
+	f.Values["lain"] = e.Spared
+	return v.show(ui.PageProps{Title: v.t("erase.title")}, erasureBody(v, f, e, names))
+}
+
+// traceOptions are the traces that wait for an answer, or those that do not.
+func (v *visit) traceOptions(e access.Erasure, waiting bool) (list []ui.Option) {
+	for _, t := range e.Traces {
+		if t.Waits == waiting {
+			list = append(list, ui.Option{Value: t.ID, Label: strings.TrimSpace(t.What.In(v.display.Lang) + " " + t.Number), Hint: v.day(t.Day)})
+		}
+	}
+	return list
 }
 
 func (v *visit) decideErasure() error {
@@ -202,6 +214,14 @@ func (v *visit) decideErasure() error {
 			return err
 		}
 		return v.done(nil, "/privasi", v.t("erase.dropped"))
+	}
+	if f := v.plain(); f.Value("jejak") != "" {
+		if _, err := v.cfg.People.Spare(v.ctx, v.by, v.part("erasure"), access.SparedTraces{Traces: f.Values["lain"]}); err != nil {
+			return err
+		}
+		if f.Value("putusan") == "simpan" {
+			return v.done(nil, v.r.URL.Path, v.t("erase.traces.saved"))
+		}
 	}
 	if _, err := v.cfg.People.ConfirmErasure(v.ctx, v.by, v.part("erasure")); err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
@@ -54,7 +55,7 @@ func (w *world) linkUnder(list string) string {
 func TestADeviceFromItsCaseToAnotherWorkshop(t *testing.T) {
 	w := newStrictWorld(t, ani, desks(&tray{}))
 	queues := []directory.WorkshopQueue{{Device: "kursi_roda", Waiting: 4, Days: 30}, {Device: "kruk", Days: 7}}
-	body, err := json.Marshal(directory.Profile{Code: "MGL", Name: "Antasena", Mode: casework.SRP, Registers: directory.Registers{Workshop: queues}})
+	body, err := json.Marshal(directory.Profile{Code: "MGL", Name: "Antasena", DeclaredMode: caseload.DeclaredMode{Mode: casework.SRP}, Registers: directory.Registers{Workshop: queues}})
 	w.ok(err)
 	w.put(table.Directory, casework.NodeOwner, "MGL", directory.Entry{Owner: "MGL", Version: 1, Body: body})
 	c := w.serve("Suparno", "1977")

@@ -5,9 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -136,34 +134,23 @@ func (k keyed) RoundTrip(r *http.Request) (*http.Response, error) {
 	return http.DefaultTransport.RoundTrip(r)
 }
 
-var tableName = regexp.MustCompile(`Name = "([^"]+)"`)
-
 // nothingSays looks for a word in every row there is.
 func (w *bench) nothingSays(tx casework.Tx, word string) error {
-	var src []byte
-	files, _ := filepath.Glob(filepath.Join("..", "casework", "table", "*.go")) // the count of tables is checked below
-	for _, file := range files {
-		part, err := os.ReadFile(file)
-		if err != nil {
-			return err
-		}
-		src = append(src, part...)
-	}
-	tables, rows := tableName.FindAllStringSubmatch(string(src), -1), 0
+	tables, rows := table.All(), 0
 	for _, m := range tables {
-		err := tx.All(table.Name(m[1]), func(owner, id string, decode func(any) error) (bool, error) {
+		err := tx.All(m.Name, func(owner, id string, decode func(any) error) (bool, error) {
 			var text json.RawMessage
 			rows++
 			if err := decode(&text); err != nil {
 				return false, err
 			}
 			if i := strings.Index(strings.ToLower(string(text)), strings.ToLower(word)); i >= 0 {
-				w.t.Errorf("%s, %q of %q, still says %s", m[1], id, owner, text[max(0, i-200):min(len(text), i+100)])
+				w.t.Errorf("%s, %q of %q, still says %s", m.Name, id, owner, text[max(0, i-200):min(len(text), i+100)])
 			}
 			return true, nil
 		})
 		if err != nil {
-			return fmt.Errorf("%s: %w", m[1], err)
+			return fmt.Errorf("%s: %w", m.Name, err)
 		}
 	}
 	if len(tables) < 50 || rows < 50 {

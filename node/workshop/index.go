@@ -12,7 +12,7 @@ import (
 
 // keepDays is how long a device that is done stays on the list, and an order of another
 // balai on this node.
-const keepDays = 90
+var keepDays = table.WorkOrders.Days()
 
 // deviceIndex knows which cases to read for the list, so that a page does not read all
 // that was ever made. It holds IDs only.

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/room"
 )
 
 // maxOrders is how many orders of one balai are kept here, ended ones included.
@@ -218,10 +219,9 @@ func (s *Service) Run(ctx context.Context) {
 }
 
 // Tidy withdraws the orders for devices that were ended in their case, or whose case was restricted,
-// erased or handed over. It shreds the orders of other balai that ended more than keepDays ago.
+// erased or handed over.
 func (s *Service) Tidy(ctx context.Context) error {
 	var unwanted []placedOrder
-	var old []string
 	err := s.cfg.Store.View(func(tx casework.Tx) error {
 		placed, err := casework.RowsOf[placedOrder](tx, table.PlacedOrders, casework.NodeOwner)
 		for _, p := range placed {
@@ -230,19 +230,27 @@ func (s *Service) Tidy(ctx context.Context) error {
 				unwanted = append(unwanted, p)
 			}
 		}
-		return errors.Join(err, eachOrder(tx, func(o Order) {
-			if !o.Data.IsAwaited() && o.Data.Since.Plus(keepDays) < s.today() {
-				old = append(old, string(o.ID))
-			}
-		}))
+		return err
 	})
 	for _, p := range unwanted {
 		err = errors.Join(err, s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return s.withdrawUnwanted(tx, p) }))
 	}
-	if s.cfg.ClockHolds != nil && !s.cfg.ClockHolds() {
-		return err
-	}
-	return errors.Join(err, s.cfg.Shred(ctx, old...))
+	return err
+}
+
+// Keepers shred the orders of other balai that ended more than keepDays ago.
+func (s *Service) Keepers() []room.Keeper {
+	return []room.Keeper{{Table: table.WorkOrders, Sweep: func(ctx context.Context) error {
+		var old []string
+		err := s.cfg.Store.View(func(tx casework.Tx) error {
+			return eachOrder(tx, func(o Order) {
+				if !o.Data.IsAwaited() && o.Data.Since.Plus(keepDays) < s.today() {
+					old = append(old, string(o.ID))
+				}
+			})
+		})
+		return errors.Join(err, s.cfg.Shred(ctx, old...))
+	}}}
 }
 
 // withdrawUnwanted also marks the record, if there still is one. It does so even in a case

@@ -22,7 +22,7 @@ import (
 	"serasi/node/courier"
 )
 
-// Config is what a Service needs. All but Log and ClockHolds is required.
+// Config is what a Service needs. All but Log is required.
 type Config struct {
 	Self casework.BalaiCode
 	casework.Guard
@@ -34,7 +34,6 @@ type Config struct {
 	Zone    *time.Location
 	Log     *slog.Logger // nil: discard
 
-	ClockHolds func() bool // no order is shredded for its age while it says no
 }
 
 // A Service is the workshop and the courses of one balai. All methods may be called

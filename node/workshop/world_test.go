@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/directory"
+	"serasi/node/room"
 	"serasi/node/waits"
 	"serasi/node/workshop"
 )
@@ -143,7 +144,7 @@ func (b *balai) shred(_ context.Context, owners ...string) error {
 // settle does what both nodes do by themselves.
 func (w *world) settle() {
 	for _, b := range []*balai{w.mgl, w.srk} {
-		must(0, errors.Join(b.Tidy(w.ctx), b.cfg.Courier.Deliver(w.ctx)))
+		must(0, errors.Join(b.Tidy(w.ctx), room.KeepersOf(b).Sweep(w.ctx), b.cfg.Courier.Deliver(w.ctx)))
 	}
 }
 

@@ -125,6 +125,9 @@ func (x *tx) Put(t table.Name, owner, id string, v any) error {
 	if x.view {
 		return errView
 	}
+	if err := t.Admits(owner); err != nil {
+		return err
+	}
 	b, err := json.Marshal(v)
 	x.rows[Key{t, owner, id}] = b
 	x.tell(t, owner, id)

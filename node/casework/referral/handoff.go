@@ -203,12 +203,23 @@ type Queued struct {
 	Event   uint64             `json:"event,omitempty"`
 }
 
+// Stored is the part of a row of table.Handoffs that other rooms may read.
+type Stored struct {
+	Handoff
+	Held   string          `json:"held"`             // owner of the correspondence
+	Worker casework.UserID `json:"worker,omitempty"` // destination: who looks after the person here
+}
+
+// Told is the part of a row of table.Correspondence that other rooms may read.
+type Told struct {
+	Summary *Summary `json:"summary,omitempty"`
+	Talk    []Remark `json:"talk,omitempty"`
+}
+
 // Unseen stands in for the case of a handoff that has none here yet, so that its
 // secrecy groups narrow who may do what with it.
 func Unseen(tx casework.Tx, h casework.HandoffID) (*casework.Case, error) {
-	var p struct {
-		Summary *Summary `json:"summary"`
-	}
+	var p Told
 	if _, err := tx.Get(table.Correspondence, string(h), string(h), &p); err != nil {
 		return nil, fmt.Errorf("read what handoff %s is about: %w", h, err)
 	}

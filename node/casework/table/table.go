@@ -1,98 +1,124 @@
-// Package table names the tables of a node's store, and says who owns the rows of
-// each and what their IDs are.
+// Package table declares the tables of a node's store: whose their rows are, what they hold of a
+// person, how long they are kept, and whether they travel. The store refuses any other table, and a
+// node does not start while a declaration asks for something that no room does (see package room).
 package table
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
 
 // Name names one kind of record in the node's store. The names are stored:
 // never rename one, only add.
 type Name string
 
-// The tables of a node. Rows of a case table belong to a case (owner is its
-// CaseID) and are sealed with that case's own key; rows of other tables have
-// the owner NodeOwner.
+// Owner says under which key the rows of a table are sealed. They are gone when it is destroyed.
+type Owner string
+
+// The kinds of owner.
 const (
-	Cases          Name = "cases"     // owner: case; id: the CaseID again
-	Persons        Name = "persons"   // owner: case; id: PersonID; the claims that were written down with this case
-	Notes          Name = "notes"     // owner: case
-	Documents      Name = "documents" // owner: case; the content lies in a blob
-	Consents       Name = "consents"  // owner: case
-	Stubs          Name = "stubs"     // owner: case; what stays after a hand-over
-	Handoffs       Name = "handoffs"  // owner: NodeOwner; id: HandoffID
-	Correspondence Name = "parcels"   // owner: case; sealed summary and packet of a handoff, as its own end may read it
-	Outbox         Name = "outbox"    // owner: NodeOwner; id: sortable
-	Users          Name = "users"     // owner: NodeOwner
-	Tokens         Name = "tokens"    // owner: NodeOwner; id: hash of the token
-	Audit          Name = "audit"     // owner: NodeOwner; id: 16 hex digits, counting up from 1
-	Settings       Name = "settings"  // owner: NodeOwner; cursor, counters, keys of this node
-	Replays        Name = "replays"   // owner: NodeOwner; answers kept for an Idempotency-Key
-	Numbers        Name = "numbers"   // owner: NodeOwner; register numbers given out, without gaps
-
-	Sessions   Name = "sessions"  // owner: NodeOwner; id: hash of the cookie; in no backup
-	Grants     Name = "grants"    // owner: NodeOwner; id: UserID and the grant's own
-	Teams      Name = "teams"     // owner: case; id: UserID of one who helps with it
-	BreakGlass Name = "glass"     // owner: case; id: sortable; who opened it in an emergency
-	Requests   Name = "requests"  // owner: case; id: what the person asked of their data
-	Limits     Name = "limits"    // owner: case; id: the CaseID again; that its use is restricted
-	Holds      Name = "holds"     // owner: case; id: the CaseID again; that a court or another authority still needs it
-	Incidents  Name = "incidents" // owner: NodeOwner; breaches of data
-	Erasures   Name = "erasures"  // owner: NodeOwner; asked for, done, and what stays
-	Notices    Name = "notices"   // owner: NodeOwner; id: UserID and the notice's own
-	Seconds    Name = "seconds"   // owner: NodeOwner; id: sortable; acts that need a second person, as asked and as confirmed
-
-	Conferences   Name = "conferences"    // owner: case; these and those below are records of care
-	Plans         Name = "plans"          // owner: case
-	Services      Name = "services"       // owner: case
-	Provisions    Name = "provisions"     // owner: case
-	Tasks         Name = "tasks"          // owner: case
-	Stays         Name = "stays"          // owner: case
-	Discharges    Name = "discharges"     // owner: case
-	Visits        Name = "visits"         // owner: case
-	CareIncidents Name = "care incidents" // owner: case
-	CivilPapers   Name = "civil papers"   // owner: case
-	Programmes    Name = "programmes"     // owner: case
-	Drafts        Name = "drafts"         // owner: case, or NodeOwner; id: UserID and the form
-	Houses        Name = "houses"         // owner: NodeOwner
-	Beds          Name = "beds"           // owner: NodeOwner; id: bed that is taken, and by which case
-
-	Letters       Name = "letters"        // owner: case, or the letter itself before there is a case; id: ID
-	LetterCards   Name = "letter cards"   // owner: NodeOwner; id: ID; nothing of a person
-	LetterNumbers Name = "letter numbers" // owner: NodeOwner; id: register/year/serial, without gaps
-	LetterLookups Name = "letter lookups" // owner: NodeOwner; id: code, number, or handoff and kind
-
-	Forms       Name = "forms"        // owner: NodeOwner; id: Ref of a form of this balai
-	FormsThere  Name = "case forms"   // owner: case; id: Ref of a form of another balai, as it came with the case
-	FormSheets  Name = "form sheets"  // owner: case; id: SheetID
-	FormAnswers Name = "form answers" // owner: case; id: sheet, section and version; rows are only added
-
-	Reports       Name = "reports"        // owner: NodeOwner; id: month; what was signed
-	ReportEntries Name = "report entries" // owner: NodeOwner; id: month; what was entered by hand
-	Imports       Name = "imports"        // owner: NodeOwner; id: ImportID
-	ImportRows    Name = "import rows"    // owner: ImportID, so that one upload is shredded by itself
-	Staff         Name = "staff"          // owner: NodeOwner; who works here, with certificates
-	Complaints    Name = "complaints"     // owner: NodeOwner; id: year and serial
-
-	AuditByCase  Name = "audit by case" // owner: case; id: that of the line in Audit
-	Steps        Name = "steps"         // owner: case; what became of it, and when
-	Decisions    Name = "decisions"     // owner: case; id: CaseID of another that may be of the same person
-	CaseHandoffs Name = "case handoffs" // owner: case; id: HandoffID; how far it is with this case
-	Handles      Name = "handles"       // owner: NodeOwner; id: handle of a case that travels or travelled
-	Travellers   Name = "travellers"    // owner: NodeOwner; id: PersonID of one who travels or travelled
+	Node   Owner = "the node"
+	Case   Owner = "a case"
+	Own    Owner = "a key of its own"
+	Varies Owner = "varies"
 )
 
-// The tables of handoffs that wait for the head, of the directory and of the
-// partners that run no node.
+// Content says what the rows of a table tell of people.
+type Content string
+
+// What rows may hold. Only the last two may have words that somebody typed about a person.
 const (
-	Prepared      Name = "prepared"       // owner: case, or the handoff that is answered; id: its own
-	PreparedIndex Name = "prepared index" // owner: NodeOwner; id: that of a row in Prepared; where it lies
-	Inquiries     Name = "inquiries"      // owner: case; questions about somebody who is not named
-	InquiryIndex  Name = "inquiry index"  // owner: NodeOwner; id: of the question; its case, and who does not have it yet
-	Directory     Name = "directory"      // owner: NodeOwner; id: code of a balai; what it says about itself
-	Partners      Name = "partners"       // owner: NodeOwner; id: code of a partner that runs no node
-	Outsides      Name = "outsides"       // owner: case; id: HandoffID; referrals to partners
-	OutsideIndex  Name = "outside index"  // owner: NodeOwner; id: HandoffID; where it lies, and until when an answer is due
-	ReplyCodes    Name = "reply codes"    // owner: NodeOwner; id: hash of a reply code
-
-	HeardInquiries Name = "heard inquiries" // owner: NodeOwner; questions of other balai
-
-	LateAddenda Name = "late words"  // owner: NodeOwner; id: handle of a case that is elsewhere; what is to follow it there
-	FilesAsked  Name = "files asked" // owner: NodeOwner; id: part of a case file that another balai is asked for
+	Nothing    Content = "nothing of a person" // ids, codes, days, numbers, and the balai's words about itself
+	Colleagues Content = "staff"
+	Unnamed    Content = "facts without a name"
+	TheCase    Content = "the person of the case"
+	Somebody   Content = "somebody who may have no case"
 )
+
+// A Table is the declaration of one table.
+type Table struct {
+	Name  Name
+	Row   string // the Go types of its rows, divided by commas
+	Owner Owner
+	Holds Content
+	Days  int    // how long a row is kept after its matter has ended; 0: as long as its key
+	Stays string // of a case: why it stays behind; empty: it travels, and is in the person's copy
+
+	Searched bool // an erasure must find rows that the keys of the erased cases do not reach
+	Files    bool // rows name files, which would otherwise be swept away as orphans
+}
+
+// OfPartners stands before the tables of accounts for those of partners.
+const OfPartners Name = "partner "
+
+var declared = map[Name]*Table{}
+
+// All returns the declarations, by name.
+func All() (all []Table) {
+	for _, name := range slices.Sorted(maps.Keys(declared)) {
+		all = append(all, *declared[name])
+	}
+	return all
+}
+
+// Table returns the declaration of t, or nil.
+func (t Name) Table() *Table {
+	if d := declared[t]; d != nil {
+		return d
+	}
+	return declared[Name(strings.TrimPrefix(string(t), string(OfPartners)))]
+}
+
+// Days is how long a row of t is kept after its matter has ended.
+func (t Name) Days() int { return t.Table().Days }
+
+// Admits returns why a row of an owner cannot be written into t, or nil.
+func (t Name) Admits(owner string) error {
+	switch d := t.Table(); {
+	case d == nil:
+		return fmt.Errorf("table %q is not declared in package table", t)
+	case d.Owner != Varies && (d.Owner == Node) != (owner == ""):
+		return fmt.Errorf("the rows of table %q belong to %s", t, d.Owner)
+	}
+	return nil
+}
+
+// Travels reports whether the rows go with a case to another balai, and into the person's copy.
+func (t Table) Travels() bool { return t.Holds == TheCase && t.Stays == "" }
+
+func declare(t Table, more ...func(*Table)) Name {
+	if declared[t.Name] != nil {
+		panic("two tables are called " + t.Name)
+	}
+	for _, f := range more {
+		f(&t)
+	}
+	declared[t.Name] = &t
+	return t.Name
+}
+
+// travels is the alternative to a reason for staying behind.
+const travels = ""
+
+// ofCase declares rows under the key of a case. Only who may see the case gets them.
+func ofCase(name Name, row, stays string, more ...func(*Table)) Name {
+	return declare(Table{Name: name, Row: row, Owner: Case, Holds: TheCase, Stays: stays}, more...)
+}
+
+// ofSomebody declares rows with words about a person that lie beside the cases.
+func ofSomebody(name Name, row string, owner Owner, days int, more ...func(*Table)) Name {
+	return declare(Table{Name: name, Row: row, Owner: owner, Holds: Somebody, Days: days, Searched: true}, more...)
+}
+
+// ofNobody declares rows of the node that hold no word about a person.
+func ofNobody(name Name, row string, more ...func(*Table)) Name {
+	return declare(Table{Name: name, Row: row, Owner: Node, Holds: Nothing}, more...)
+}
+
+func holds(h Content) func(*Table)  { return func(t *Table) { t.Holds = h } }
+func ownedBy(o Owner) func(*Table)  { return func(t *Table) { t.Owner = o } }
+func keptFor(days int) func(*Table) { return func(t *Table) { t.Days = days } }
+func searched(t *Table)             { t.Searched = true }
+func withFiles(t *Table)            { t.Files = true }

@@ -1,0 +1,46 @@
+package caseload
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// Keepers look after drafts, the files of documents, and what points to other cases.
+func (cs *Cases) Keepers() []room.Keeper {
+	return []room.Keeper{
+		{
+			Table:  table.Drafts,
+			Label:  casework.Label{ID: "Isian yang belum disimpan", EN: "A form that was not saved"},
+			Search: room.Each(table.Drafts, aboutDraft),
+			Sweep:  func(ctx context.Context) error { _, err := cs.SweepDrafts(ctx); return err },
+		},
+		{Table: table.Documents, Files: documentFiles},
+		room.PointingTo(table.Decisions, func(d casework.PairDecision) []casework.CaseID { return d.Cases[:] }),
+		room.PointingTo(table.Relations, func(r Relation) []casework.CaseID { return []casework.CaseID{r.Other} }),
+		room.PointingTo(table.SenderNumbers, func(id casework.CaseID) []casework.CaseID { return []casework.CaseID{id} }),
+	}
+}
+
+// aboutDraft does not know the fields of a form, so each may be anything.
+func aboutDraft(_ casework.Tx, d Draft, r *room.Row) error {
+	typed := slices.Concat(slices.Collect(maps.Values(d.Fields))...)
+	r.Links, r.NIKs, r.Day = append(typed, d.Form), typed, casework.DayOf(d.At)
+	if d.Case == "" {
+		r.Names, r.Numbers = typed, d.Fields["who"]
+	}
+	return nil
+}
+
+func documentFiles(tx casework.Tx, keep func(string)) error {
+	return tx.All(table.Documents, func(_, _ string, decode func(any) error) (bool, error) {
+		var d casework.Document
+		err := decode(&d)
+		keep(d.Blob)
+		return true, err
+	})
+}

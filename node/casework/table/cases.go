@@ -1,0 +1,62 @@
+package table
+
+// Why rows stay behind when their case is handed over.
+const (
+	ofThisBalai = "it is about the work and the staff of this balai"
+	ofOthers    = "it tells of other cases of this balai"
+	notApproved = "nobody has approved it yet"
+)
+
+// The file of a case. A comment says what the id of a row is, unless the row has its own.
+var (
+	Cases       = ofCase("cases", "casework.Case", travels)
+	Persons     = ofCase("persons", "casework.Person", travels) // PersonID; the claims that were written down with this case
+	Steps       = ofCase("steps", "caseload.stepRow", travels)
+	Notes       = ofCase("notes", "casework.Note", travels)
+	Documents   = ofCase("documents", "casework.Document", travels, withFiles)
+	Consents    = ofCase("consents", "casework.Consent", travels)
+	FormsThere  = ofCase("case forms", "forms.Form", travels) // Ref of a form of another balai
+	FormSheets  = ofCase("form sheets", "forms.Sheet", travels)
+	FormAnswers = ofCase("form answers", "forms.Answer", travels) // sheet, section and version; rows are only added
+
+	// Letters travel once they are signed. Before there is a case, each has a key of its own.
+	Letters = ofCase("letters", "letter.Letter", travels, searched)
+)
+
+// The records of care.
+var (
+	Conferences   = ofCase("conferences", "care.Conference", travels)
+	Plans         = ofCase("plans", "care.Plan", travels)
+	Services      = ofCase("services", "care.Service", travels)
+	Provisions    = ofCase("provisions", "care.Provision", travels)
+	Tasks         = ofCase("tasks", "care.Task", travels)
+	Stays         = ofCase("stays", "care.Stay", travels)
+	Discharges    = ofCase("discharges", "care.Discharge", travels)
+	Visits        = ofCase("visits", "care.Visit", travels)
+	CareIncidents = ofCase("care incidents", "care.Incident", travels)
+	CivilPapers   = ofCase("civil papers", "care.CivilPaper", travels)
+	Programmes    = ofCase("programmes", "care.Programme", travels)
+	Members       = ofCase("household members", "care.HouseholdMember", travels)
+)
+
+// What a balai keeps about a case for itself.
+var (
+	Stubs        = ofCase("stubs", "caseload.Stub", ofThisBalai)
+	CaseHandoffs = ofCase("case handoffs", "caseload.HandoffLink", ofThisBalai) // HandoffID
+	Teams        = ofCase("teams", "access.TeamMember", ofThisBalai)            // UserID
+	BreakGlass   = ofCase("glass", "access.Glass", ofThisBalai)
+	Requests     = ofCase("requests", "access.SubjectRequest", ofThisBalai)
+	Limits       = ofCase("limits", "access.Restriction", "a restricted case does not leave") // CaseID
+	Holds        = ofCase("holds", "access.Hold", ofThisBalai)                                // CaseID
+	AuditByCase  = ofCase("audit by case", "struct{}", ofThisBalai)                           // that of the line in Audit
+	Inquiries    = ofCase("inquiries", "directory.Inquiry", ofThisBalai)
+	Outsides     = ofCase("outsides", "referral.Outside", ofThisBalai)
+	Nominees     = ofCase("nominees", "caseload.Nomination", ofThisBalai)           // of the proposal
+	Decisions    = ofCase("decisions", "casework.PairDecision", ofOthers, searched) // CaseID of another that may be of the same person
+	Relations    = ofCase("relations", "caseload.Relation", ofOthers, searched)     // the other CaseID; each end has a row
+
+	// These two lie under the key of the handoff as long as its case is not here.
+	Prepared       = ofCase("prepared", "referral.Prepared", notApproved)
+	Correspondence = ofCase("parcels", "handoff.correspondence, handoff.message", "each end of a handoff keeps its own",
+		ownedBy(Varies), keptFor(90), searched)
+)

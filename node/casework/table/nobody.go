@@ -1,0 +1,86 @@
+package table
+
+// The node and its staff. A comment says what the id of a row is, unless the row has its own.
+var (
+	Settings = ofNobody("settings", "any", ownedBy(Varies)) // each sealing key has an owner of its own
+	Users    = ofNobody("users", "access.account", holds(Colleagues))
+	Tokens   = ofNobody("tokens", "access.Token", holds(Colleagues))     // hash of the token
+	Sessions = ofNobody("sessions", "access.session", holds(Colleagues)) // hash of the cookie; in no backup
+	Grants   = ofNobody("grants", "access.Grant", holds(Colleagues))     // UserID and the grant's own
+	Notices  = ofNobody("notices", "access.Notice", holds(Colleagues))   // UserID and the notice's own
+	Seconds  = ofNobody("seconds", "access.Second", holds(Colleagues))   // acts that need a second person
+	Audit    = ofNobody("audit", "casework.Line", holds(Colleagues))     // 16 hex digits, counting up from 1
+	Staff    = ofNobody("staff", "report.Staff", holds(Colleagues))      // who works here, with certificates
+
+	PartnerUsers    = ofNobody(OfPartners+"users", "access.account", holds(Colleagues))
+	PartnerSessions = ofNobody(OfPartners+"sessions", "access.session", holds(Colleagues))
+	PartnerSettings = ofNobody(OfPartners+"settings", "any")
+
+	Incidents = ofNobody("incidents", "access.Breach")
+	Erasures  = ofNobody("erasures", "access.Erasure")
+)
+
+// What points to cases, and what the balai has for them.
+var (
+	Numbers          = ofNobody("numbers", "caseload.registerRow")         // register numbers, without gaps
+	Handles          = ofNobody("handles", "casework.CaseID")              // handle of a case that travels or travelled
+	Travellers       = ofNobody("travellers", "casework.CaseID")           // PersonID of one who travels or travelled
+	TeamsByUser      = ofNobody("teams by user", "casework.CaseID")        // user, a space, case
+	ImportedArchives = ofNobody("imported archives", "casework.CaseID")    // the case in the archive; outlives an erasure
+	VisitReceipts    = ofNobody("visit receipts", "caseload.VisitReceipt") // hash of a sealed visit
+	Houses           = ofNobody("houses", "care.House")
+	Beds             = ofNobody("beds", "caseload.BedUse") // a bed that is taken
+	Forms            = ofNobody("forms", "forms.Form")     // Ref of a form of this balai
+	Proposals        = ofNobody("proposals", "programme.Batch")
+	Imports          = ofNobody("imports", "exchange.Upload")
+	Trips            = ofNobody("trips", "outreach.tripRow")
+
+	LetterCards   = ofNobody("letter cards", "letter.CardRow")
+	LetterNumbers = ofNobody("letter numbers", "letter.RegisterEntry") // register/year/serial, without gaps
+	LetterLookups = ofNobody("letter lookups", "string")               // code, number, or handoff and kind
+
+	Reports       = ofNobody("reports", "report.snapshot")       // month
+	ReportEntries = ofNobody("report entries", "report.Entries") // month
+	MonthCounts   = ofNobody("month counts", "map[string]int")   // month
+
+	WorkshopPromises = ofNobody("workshop promises", "workshop.Promises") // one row
+	PlacedOrders     = ofNobody("placed orders", "workshop.placedOrder")  // of an open order at another balai
+	Courses          = ofNobody("courses", "workshop.Course")
+	Enrolments       = ofNobody("enrolments", "casework.CaseID") // course/provision
+	SiteChecks       = ofNobody("site checks", "directory.SiteCheck")
+)
+
+// The counter, the public page and partners.
+var (
+	Tickets     = ofNobody("tickets", "counter.Ticket")      // day, desk and number
+	OpenTickets = ofNobody("open tickets", "counter.Ticket") // that of a ticket that has not ended
+	DeskMonths  = ofNobody("desk months", "counter.DeskMonth")
+
+	RequestCards    = ofNobody("request cards", "request.storedCard")
+	RequestCodes    = ofNobody("request codes", "request.ID")           // hash of a code
+	RequestLoads    = ofNobody("request loads", "int")                  // keyed hash of a network
+	RelayedRequests = ofNobody("relayed requests", "request.relayMark") // of a request that another balai passed here
+	Appointments    = ofNobody("appointments", "[]request.ID")          // day and time
+
+	Partners             = ofNobody("partners", "partner.Partner", withFiles)
+	OutsideIndex         = ofNobody("outside index", "partner.indexRow") // HandoffID
+	ReplyCodes           = ofNobody("reply codes", "string")             // hash of a reply code
+	PartnerReferralCards = ofNobody("partner referral cards", "district.Card")
+	SenderNumbers        = ofNobody("sender numbers", "casework.CaseID", searched) // hash of a sender's number, and the case
+)
+
+// Between balai.
+var (
+	Handoffs      = ofNobody("handoffs", "handoff.record", withFiles)
+	Outbox        = ofNobody("outbox", "handoff.outRow, ledger.Proposal", ownedBy(Varies))
+	PreparedIndex = ofNobody("prepared index", "handoff.preparedPlace")          // that of a row in Prepared
+	LateAddenda   = ofNobody("late words", "handoff.lateAddenda")                // handle of a case that is elsewhere
+	FilesAsked    = ofNobody("files asked", "handoff.partRequest")               // part of a file that another balai is asked for
+	Directory     = ofNobody("directory", "directory.Entry")                     // code of a balai
+	InquiryIndex  = ofNobody("inquiry index", "directory.openInquiry", searched) // of the question
+
+	CourierQueue    = ofNobody("courier queue", "courier.queued")            // receiver/serial
+	CourierReceipts = ofNobody("courier receipts", "time.Time", keptFor(90)) // sender/message
+	CourierCounts   = ofNobody("courier counts", "courier.dayCount")         // sender
+	CourierPeers    = ofNobody("courier peers", "courier.pairing")           // another balai
+)
