@@ -25,8 +25,8 @@ type Gate struct {
 // tells the refusals that a fresh sign-in would lift. Whoever calls records a refusal with
 // Guard.Deny, because its own transaction ends with the error.
 func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	if err := g.judge(tx, by, act, c); err != nil {
-		return err
+	if err := g.judge(casework.AsNode(tx), by, act, c); err != nil {
+		return hide(err, by, act, c)
 	}
 	return checkScope(tx, by, act)
 }
@@ -35,11 +35,25 @@ func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 // workshop: a token needs the scope "read" for it, and nobody needs a fresh proof.
 func (g Gate) CheckRead(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
 	by.StepUp = true
-	if err := g.judge(tx, by, act, c); err != nil {
-		return err
+	if err := g.judge(casework.AsNode(tx), by, act, c); err != nil {
+		return hide(err, by, act, c)
 	}
 	return checkScope(tx, by, casework.ReadCase)
 }
+
+// hide marks a refusal about a case that is secret to by, whatever else would have refused them.
+func hide(refused error, by casework.Actor, act casework.Action, c *casework.Case) error {
+	if secret := secrecy(by, act, c); secret != nil && errors.Is(refused, casework.Forbidden) {
+		return hiddenError{refused}
+	}
+	return refused
+}
+
+// hiddenError is answered as NotFound by casework.Reader, which asks for its method with errors.As.
+type hiddenError struct{ error }
+
+func (e hiddenError) Unwrap() error { return e.error }
+func (hiddenError) Hidden()         {}
 
 // MayName reports whether by may see the name of the person of c on a list.
 func (g Gate) MayName(tx casework.Tx, by casework.Actor, c *casework.Case) bool {
@@ -248,7 +262,7 @@ func (g Gate) MaySee(tx casework.Tx, by casework.Actor, c casework.Case, class c
 	if g.Rule(by, casework.ReadCase, relation(by, &c)) == nil || tx == nil {
 		return nil
 	}
-	m, found, err := teamMemberOf(tx, by.User, c.ID)
+	m, found, err := teamMemberOf(casework.AsNode(tx), by.User, c.ID)
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
 )
 
@@ -29,7 +30,7 @@ func TestTheFileHasTheTablesThatTravelAndNoOther(t *testing.T) {
 	c := opened(t, d)
 	read := map[table.Name]bool{table.FormsThere: true} // only with a sheet of such a form
 	ok(t, d.store.View(func(tx casework.Tx) error {
-		_, err := d.Export(notingTx{tx, read}, c.ID)
+		_, err := d.Export(notingTx{tx, read}, caseworktest.Release(tx, c.ID))
 		return err
 	}))
 	for _, declared := range table.All() {

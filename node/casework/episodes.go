@@ -62,6 +62,7 @@ func EpisodesWithSecret(tx Tx, c Case) (Episodes, error) {
 		return Episodes{this}, err
 	}
 	var all Episodes
+	tx = AsNode(tx)
 	for _, id := range this.Own.Cases {
 		e := this
 		if id != c.ID {
@@ -130,6 +131,7 @@ func (c Case) Covers(other Case) bool {
 // Decisions returns the newest verdict about each other person. It counts only those that were
 // said of two cases that known accepts; nil accepts all.
 func (all Episodes) Decisions(tx Tx, known func(Case) bool) (newest []PairDecision, err error) {
+	tx = AsNode(tx)
 	for _, e := range all {
 		if known != nil && !known(e.Case) {
 			continue
@@ -160,7 +162,7 @@ func (all Episodes) Decisions(tx Tx, known func(Case) bool) (newest []PairDecisi
 // CasesWithSecret returns c, the other episodes of its person, and those of all records that were
 // joined to theirs. It asks no gate: the caller must not show them, nor how many they are.
 func CasesWithSecret(tx Tx, c Case) ([]Case, error) {
-	cases := []Case{c}
+	cases, tx := []Case{c}, AsNode(tx)
 	for records := []Case{c}; len(records) > 0; records = records[1:] {
 		all, err := EpisodesWithSecret(tx, records[0])
 		if err != nil {

@@ -54,7 +54,7 @@ func CaseOf(tx Tx, id CaseID) (c Case, err error) {
 	case err != nil:
 		return c, fmt.Errorf("read case %s: %w", id, err)
 	case !found:
-		return c, NotFound.Because("there is no such case")
+		return c, errNoCase
 	}
 	return c, nil
 }

@@ -79,6 +79,7 @@ var floors = map[string][]string{
 	"node/waits":     {"node/casework", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
 	"node/casework":              {"node/casework/lists", "node/casework/table"},
+	"node/room/roomtest":         {"node/access", "node/casework", "node/casework/caseworktest"},
 	"node/casework/care":         {"node/casework"},
 	"node/casework/caseworktest": {"node/casework"},
 	"node/casework/follow":       {"node/casework"},
@@ -315,7 +316,7 @@ func faults(room string, file *ast.File) (all []string) {
 
 func importFaults(room, imp string, may []string) (all []string) {
 	if slices.Contains(may, "node/casework") {
-		may = slices.Concat(may, caseworkParts)
+		may = slices.Concat(may, caseworkParts, []string{"node/room"})
 	}
 	if ours, is := strings.CutPrefix(imp, "serasi/"); is && !slices.Contains(may, ours) && !slices.Contains(may, "*") {
 		all = append(all, fmt.Sprintf("%s must not import %s", room, ours))

@@ -15,7 +15,7 @@ import (
 func TestRowsHaveTheirDeclaredType(t *testing.T) {
 	src, seen := typed(t), 0
 	tables := src.tableNames()
-	src.eachCall(func(call *ast.CallExpr, _ string) {
+	src.eachCall(func(call *ast.CallExpr) {
 		for _, arg := range call.Args {
 			sel, ok := arg.(*ast.SelectorExpr)
 			if !ok || types.ExprString(sel.X) != "table" || tables[sel.Sel.Name] == "" {

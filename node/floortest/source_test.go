@@ -36,25 +36,34 @@ func typed(t *testing.T) *source {
 }
 
 var readSource = sync.OnceValues(func() (*source, error) {
-	out, err := exec.CommandContext(context.Background(), "go", "list", "-export", "-deps", "-json=ImportPath,Dir,GoFiles,Export", "serasi/node").Output()
-	if err != nil {
+	list := func(args ...string) ([]byte, error) {
+		return exec.CommandContext(context.Background(), "go", append([]string{"list"}, args...)...).Output()
+	}
+	libraries, err := list("-deps", "-f", "{{if or .Standard (not .Module.Main)}}{{.ImportPath}}{{end}}", "serasi/node")
+	exports, err1 := list(append([]string{"-export", "-f", "{{.ImportPath}} {{.Export}}"}, strings.Fields(string(libraries))...)...)
+	out, err2 := list("-deps", "-json=ImportPath,Dir,GoFiles", "serasi/node")
+	if err := errors.Join(err, err1, err2); err != nil {
 		return nil, err
 	}
 	s := &source{fset: token.NewFileSet(), files: map[string][]*ast.File{}, named: map[string]types.Type{}, info: &types.Info{
 		Types: map[ast.Expr]types.TypeAndValue{}, Instances: map[*ast.Ident]types.Instance{}, Uses: map[*ast.Ident]types.Object{},
 	}}
 	compiled, checked := map[string]string{}, checkedFirst{}
+	for line := range strings.Lines(string(exports)) {
+		path, file, _ := strings.Cut(strings.TrimSpace(line), " ")
+		compiled[path] = file
+	}
 	checked.rest = importer.ForCompiler(s.fset, "gc", func(path string) (io.ReadCloser, error) { return os.Open(compiled[path]) })
 	checked.own = map[string]*types.Package{}
 	for list := json.NewDecoder(strings.NewReader(string(out))); list.More(); { // each package after those that it imports
 		var p struct {
-			ImportPath, Dir, Export string
-			GoFiles                 []string
+			ImportPath, Dir string
+			GoFiles         []string
 		}
 		if err := list.Decode(&p); err != nil {
 			return nil, err
 		}
-		if compiled[p.ImportPath] = p.Export; !strings.HasPrefix(p.ImportPath, "serasi/") {
+		if !strings.HasPrefix(p.ImportPath, "serasi/") {
 			continue
 		}
 		for _, name := range p.GoFiles {
@@ -89,8 +98,24 @@ func (c checkedFirst) Import(path string) (*types.Package, error) {
 	return c.rest.Import(path)
 }
 
-// eachCall gives each call with the function that it stands in, as "caseload.Cases.Export".
-func (s *source) eachCall(f func(call *ast.CallExpr, in string)) {
+func (s *source) eachCall(f func(*ast.CallExpr)) {
+	s.eachNode(func(n ast.Node, _ string, _ ast.Decl) {
+		if call, ok := n.(*ast.CallExpr); ok {
+			f(call)
+		}
+	})
+}
+
+func (s *source) eachUse(f func(used types.Object, in string, decl ast.Decl)) {
+	s.eachNode(func(n ast.Node, in string, decl ast.Decl) {
+		if id, ok := n.(*ast.Ident); ok && s.info.Uses[id] != nil {
+			f(s.info.Uses[id], in, decl)
+		}
+	})
+}
+
+// eachNode gives each piece of syntax with the function that it stands in, as "caseload.Cases.Export".
+func (s *source) eachNode(f func(n ast.Node, in string, decl ast.Decl)) {
 	for _, files := range s.files {
 		for _, file := range files {
 			for _, decl := range file.Decls {
@@ -103,9 +128,7 @@ func (s *source) eachCall(f func(call *ast.CallExpr, in string)) {
 					in += "." + fn.Name.Name
 				}
 				ast.Inspect(decl, func(n ast.Node) bool {
-					if call, ok := n.(*ast.CallExpr); ok {
-						f(call, in)
-					}
+					f(n, in, decl)
 					return true
 				})
 			}

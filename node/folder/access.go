@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/room"
 )
 
 // Gate decides by the permission table and the node's clock.
@@ -23,6 +24,11 @@ func (f *Folder) Trail() access.Trail { return access.Trail{Clock: f.Clock} }
 // Guard runs a use case with its permission check and its audit line.
 func (f *Folder) Guard() casework.Guard {
 	return casework.Guard{Store: f.DB, Gate: f.Gate(), Trail: f.Trail()}
+}
+
+// Base is what every room needs.
+func (f *Folder) Base() room.Base {
+	return room.Base{Guard: f.Guard(), Balai: f.ID.Balai(), Zone: f.Zone, Clock: f.Clock, NewID: NewID, Shred: f.DB.Shred, Log: f.Log}
 }
 
 // Record writes an audit line in a transaction of its own.

@@ -127,7 +127,7 @@ func (f *Folder) open(fatal func(error), first func() error) (_ *Folder, err err
 }
 
 // upgradeRows brings the rows of an older folder or backup to today's store format. It takes the
-// room that is otherwise kept free: a nearly full disk is no reason to keep people from their files.
+// freeSpace that is otherwise kept free: a nearly full disk is no reason to keep people from their files.
 func (f *Folder) upgradeRows() error {
 	f.DB.SetMinFree(1)
 	defer f.DB.SetMinFree(f.Config.Tuning.MinFree)

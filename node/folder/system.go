@@ -27,7 +27,7 @@ type System struct {
 func SystemOf(c Config) System {
 	s := c.Tuning.System
 	if s.Room == nil {
-		s.Room = room
+		s.Room = freeSpace
 	}
 	if s.Memory == nil {
 		s.Memory = memory
@@ -41,9 +41,9 @@ func SystemOf(c Config) System {
 	return s
 }
 
-// room is what an unprivileged process may still write to the disk of dir, and
+// freeSpace is what an unprivileged process may still write to the disk of dir, and
 // the size of that disk.
-func room(dir string) (free, total uint64, err error) {
+func freeSpace(dir string) (free, total uint64, err error) {
 	var fs unix.Statfs_t
 	if err := unix.Statfs(dir, &fs); err != nil {
 		return 0, 0, fmt.Errorf("free space of %s: %w", dir, err)

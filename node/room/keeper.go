@@ -1,4 +1,5 @@
-// Package room is what every room owes the node. The declaration of a table says what has to be
+// Package room is what every room gets from the node, its Base, and what it owes.
+// The declaration of a table says what has to be
 // done for its rows, and a Keeper how its room does it. Erasure, retention and the sweep of files
 // follow from the two, so no room is named in them.
 package room

@@ -47,6 +47,7 @@ func Of(tx casework.Tx, id casework.CaseID) (Standing, error) {
 	if err != nil {
 		return Standing{}, err
 	}
+	tx = casework.AsNode(tx)
 	all, err := casework.CasesWithSecret(tx, c)
 	if err != nil {
 		return Standing{}, err
@@ -72,7 +73,7 @@ func Of(tx casework.Tx, id casework.CaseID) (Standing, error) {
 // restricted. Otherwise somebody in hiding could be traced through a second, harmless case.
 func (s Standing) hidden(tx casework.Tx, doubles []casework.CaseID) (bool, error) {
 	for _, id := range doubles {
-		double, err := Of(tx, id)
+		double, err := Of(casework.AsNode(tx), id)
 		if errors.Is(err, casework.NotFound) {
 			continue
 		}

@@ -1,0 +1,127 @@
+package casework
+
+import (
+	"context"
+	"errors"
+)
+
+// Read runs f on a consistent copy, if by may do act to no case in particular, then records it.
+// What f found may be given out only if Read returns nil, which means that the line is durable.
+func (g Guard) Read(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
+	return g.ReadVia(ctx, by, act, what, onNoCase(act, f))
+}
+
+// Write is Read for a change, which is durable together with its line or not at all.
+func (g Guard) Write(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
+	return g.WriteVia(ctx, by, act, what, onNoCase(act, f))
+}
+
+// ReadCase is Read for one case.
+func (g Guard) ReadCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*Reader, Case) error) error {
+	return g.ReadVia(ctx, by, act, what, onCase(act, id, f))
+}
+
+// WriteCase is Write for one case.
+func (g Guard) WriteCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*Reader, Case) error) error {
+	return g.WriteVia(ctx, by, act, what, onCase(act, id, f))
+}
+
+func onNoCase(act Action, f func(*Reader) error) func(*Reader) error {
+	return func(r *Reader) error {
+		if err := r.May(act, nil); err != nil {
+			return err
+		}
+		return f(r)
+	}
+}
+
+func onCase(act Action, id CaseID, f func(*Reader, Case) error) func(*Reader) error {
+	return func(r *Reader) error {
+		c, err := r.Case(act, id)
+		if err != nil {
+			return err
+		}
+		return f(r, c)
+	}
+}
+
+// ReadVia is Read for an f that first has to find out what to ask the gate. It fails if f never did.
+// The line is written apart, so that reading never holds the store's one writer.
+func (g Guard) ReadVia(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
+	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
+	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
+		return g.refuse(ctx, r, err)
+	}
+	return g.Store.Update(ctx, func(tx Tx) error { return g.recordAll(tx, r) })
+}
+
+// WriteVia is ReadVia for a change.
+func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
+	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
+	return g.refuse(ctx, r, g.Store.Update(ctx, func(tx Tx) error {
+		if err := r.run(tx, f); err != nil {
+			return err
+		}
+		return g.recordAll(tx, r)
+	}))
+}
+
+// Peek is ReadVia that records only a refusal. It is for what gives nothing of a person out, such as
+// a count or a check before long work. A test lists its callers.
+func (g Guard) Peek(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
+	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
+	return g.refuse(ctx, r, g.Store.View(func(tx Tx) error { return r.run(tx, f) }))
+}
+
+// Plain runs f on a consistent copy that gives nothing of a person: settings, lists, accounts.
+func (g Guard) Plain(f func(Tx) error) error {
+	return g.Store.View(func(tx Tx) error { return f(&Reader{tx: tx}) })
+}
+
+// ForReading returns g for use cases that only read what their act is about: a token needs the
+// scope "read" for them, and nobody needs a fresh proof.
+func (g Guard) ForReading() Guard {
+	if gate, ok := g.Gate.(readChecker); ok {
+		g.Gate = readingGate{gate}
+	}
+	return g
+}
+
+type readChecker interface {
+	CheckRead(tx Tx, by Actor, act Action, c *Case) error
+}
+
+type readingGate struct{ readChecker }
+
+func (g readingGate) Check(tx Tx, by Actor, act Action, c *Case) error {
+	return g.CheckRead(tx, by, act, c)
+}
+
+func (r *Reader) run(tx Tx, f func(*Reader) error) error {
+	r.tx = tx
+	if err := f(r); err != nil || r.passed {
+		return err
+	}
+	return errors.New("a use case never asked the gate")
+}
+
+func (g Guard) recordAll(tx Tx, r *Reader) error {
+	err := g.Record(tx, r.Line)
+	for _, l := range r.further {
+		line := r.Line
+		line.Act, line.Case, line.Person, line.Document = l.Act, l.Case, l.Person, ""
+		err = errors.Join(err, g.Record(tx, line))
+	}
+	return err
+}
+
+// refuse records a refusal, also one that whoever asked takes for a missing case.
+func (g Guard) refuse(ctx context.Context, r *Reader, err error) error {
+	if r.hid != nil && errors.Is(err, NotFound) {
+		if failed := g.Deny(ctx, r.Line, r.hid); !errors.Is(failed, Forbidden) {
+			return failed
+		}
+		return err
+	}
+	return g.Deny(ctx, r.Line, err)
+}

@@ -1,0 +1,185 @@
+package casework
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"serasi/node/casework/table"
+)
+
+// A Reader is the transaction of a use case, bound to who asks. It gives the rows of a case only
+// after the gate has opened that case to them, and words about anybody else only after the gate has
+// said yes to something. Any other read of such rows is an error: a room that forgot to ask fails,
+// and never takes a hidden row for a missing one. A Guard makes it, and writes its lines.
+type Reader struct {
+	// Line is the line of the audit trail. A use case may add to it.
+	Line Line
+
+	tx      Tx
+	gate    Gate
+	by      Actor
+	open    map[string]bool // by owner
+	further []Line          // of the cases after the first
+	passed  bool            // the gate has said yes
+	hid     error           // the refusal that was answered as NotFound
+}
+
+var errNoCase = NotFound.Because("there is no such case, or it needs a grant that you do not have")
+
+// May asks the gate. It opens no case.
+func (r *Reader) May(act Action, c *Case) error {
+	err := r.gate.Check(r.tx, r.by, act, c)
+	r.passed = r.passed || err == nil
+	return err
+}
+
+// Case opens a case for act, and names it in the trail. A case that is secret to whoever asks, one
+// that was erased and one that never was give the same NotFound. Else the error is that of the gate.
+func (r *Reader) Case(act Action, id CaseID) (Case, error) { return r.CaseBehind(act, id, errNoCase) }
+
+// CaseBehind is Case for somebody who asked for a thing of the case, such as a letter. missing is
+// what they would hear if there were no such thing.
+func (r *Reader) CaseBehind(act Action, id CaseID, missing error) (Case, error) {
+	c, err := CaseOf(r.tx, id)
+	if errors.Is(err, NotFound) {
+		err = missing
+	}
+	if err != nil {
+		return Case{}, err
+	}
+	if err := r.Admit(act, string(id), &c, missing); err != nil {
+		if r.Line.Case == "" {
+			r.Line.Case = id
+		}
+		return Case{}, err
+	}
+	switch named := func(l Line) bool { return l.Case == id }; {
+	case r.Line.Case == "" || r.Line.Case == id:
+		r.Line.Case, r.Line.Person = id, c.Person
+	case !slices.ContainsFunc(r.further, named):
+		r.further = append(r.further, Line{Act: string(act), Case: id, Person: c.Person})
+	}
+	return c, nil
+}
+
+// Admit opens the rows under a key that stands in for a case, such as that of an offer. The gate
+// judges c, which may be nil. If it is hidden the error is missing.
+func (r *Reader) Admit(act Action, owner string, c *Case, missing error) error {
+	err := r.May(act, c)
+	var hidden interface{ Hidden() } // whoever asks may not even know that it is there
+	if errors.As(err, &hidden) {
+		r.hid = err
+		return missing
+	}
+	if err == nil {
+		r.opens(owner)
+	}
+	return err
+}
+
+// Listed opens a case for a row of a list, if act may be done to it. The trail has one line for the
+// whole list. ok is false of every other case, and of one that is not there.
+func (r *Reader) Listed(act Action, id CaseID) (c Case, ok bool, err error) {
+	if found, err := r.tx.Get(table.Cases, string(id), string(id), &c); err != nil || !found {
+		return Case{}, false, err
+	}
+	if ok, err = r.lists(act, &c); !ok {
+		c = Case{}
+	}
+	return c, ok, err
+}
+
+// EachListed is Listed for all cases, in no order.
+func (r *Reader) EachListed(act Action, f func(Case) error) error {
+	return r.tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		var c Case
+		if err := decode(&c); err != nil {
+			return false, err
+		}
+		if ok, err := r.lists(act, &c); !ok {
+			return true, err
+		}
+		return true, f(c)
+	})
+}
+
+func (r *Reader) lists(act Action, c *Case) (bool, error) {
+	err := r.May(act, c)
+	if err == nil {
+		r.opens(string(c.ID))
+	} else if errors.Is(err, Forbidden) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+func (r *Reader) opens(owner string) {
+	if r.open == nil {
+		r.open = map[string]bool{}
+	}
+	r.open[owner] = true
+}
+
+// AsNode returns the transaction behind a Reader, which gives every row. It is for what the node must
+// know whoever asks, such as whether a bed is taken. Nothing that is read in it may be shown. A test
+// lists its callers, and those of a Store.
+func AsNode(tx Tx) Tx {
+	if r, ok := tx.(*Reader); ok {
+		return r.tx
+	}
+	return tx
+}
+
+func (r *Reader) gives(t table.Name, owner string) error {
+	if d := t.Table(); d != nil && (d.Holds == table.TheCase && !r.open[owner] || d.Holds == table.Somebody && !r.passed) {
+		return fmt.Errorf("table %q was read without the gate", t)
+	}
+	return nil
+}
+
+// Get is that of Tx.
+func (r *Reader) Get(t table.Name, owner, id string, into any) (bool, error) {
+	if err := r.gives(t, owner); err != nil {
+		return false, err
+	}
+	return r.tx.Get(t, owner, id, into)
+}
+
+// Each is that of Tx.
+func (r *Reader) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
+	if err := r.gives(t, owner); err != nil {
+		return err
+	}
+	return r.tx.Each(t, owner, from, f)
+}
+
+// All is that of Tx. It gives no table of cases: see EachListed.
+func (r *Reader) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
+	if err := r.gives(t, "\x00"); err != nil {
+		return err
+	}
+	return r.tx.All(t, f)
+}
+
+// Last is that of Tx.
+func (r *Reader) Last(t table.Name, owner string) (string, error) {
+	if err := r.gives(t, owner); err != nil {
+		return "", err
+	}
+	return r.tx.Last(t, owner)
+}
+
+// Put is that of Tx. Whoever writes a new case has it open.
+func (r *Reader) Put(t table.Name, owner, id string, v any) error {
+	if t == table.Cases {
+		r.opens(owner)
+	}
+	return r.tx.Put(t, owner, id, v)
+}
+
+// Delete is that of Tx.
+func (r *Reader) Delete(t table.Name, owner, id string) error { return r.tx.Delete(t, owner, id) }
+
+// After is that of Tx.
+func (r *Reader) After(f func()) { r.tx.After(f) }

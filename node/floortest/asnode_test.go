@@ -1,0 +1,67 @@
+package floortest_test
+
+import (
+	"go/ast"
+	"go/types"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// ways around the gate, by how the compiler names them. Peek asks the gate but leaves no line.
+var ways = map[string]string{
+	"(serasi/node/casework.Store).View":   "store",
+	"(serasi/node/casework.Store).Update": "store",
+	"(*serasi/node/store.DB).View":        "store",
+	"(*serasi/node/store.DB).Update":      "store",
+	"serasi/node/room.Change":             "store",
+	"serasi/node/casework.AsNode":         "node",
+	"(serasi/node/casework.Guard).Peek":   "peek",
+}
+
+// A use case gets its rows from a casework.Reader. The files in testdata/asnode list each function
+// that takes another way, under a comment that says why.
+func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
+	listed := map[string]bool{}
+	files, _ := filepath.Glob(filepath.Join("testdata", "asnode", "*.txt")) // without them, all is unlisted
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for line := range strings.Lines(string(text)) {
+			if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
+				listed[line] = false
+			}
+		}
+	}
+	src := typed(t)
+	src.eachUse(func(used types.Object, in string, decl ast.Decl) {
+		fn, ok := used.(*types.Func)
+		if !ok || ways[fn.FullName()] == "" || strings.HasPrefix(in, "store.") {
+			return
+		}
+		line := ways[fn.FullName()] + " " + in
+		if ways[fn.FullName()] == "store" && src.takesActor(decl) {
+			line += " with an actor"
+		}
+		if seen, ok := listed[line]; !ok && !seen {
+			t.Errorf("not listed: %s", line)
+		}
+		listed[line] = true
+	})
+	for line, seen := range listed {
+		if !seen {
+			t.Errorf("take it out: %s", line)
+		}
+	}
+}
+
+func (s *source) takesActor(decl ast.Decl) bool {
+	fn, ok := decl.(*ast.FuncDecl)
+	return ok && slices.ContainsFunc(fn.Type.Params.List, func(f *ast.Field) bool {
+		return s.info.TypeOf(f.Type) != nil && s.info.TypeOf(f.Type).String() == "serasi/node/casework.Actor"
+	})
+}

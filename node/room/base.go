@@ -1,0 +1,27 @@
+package room
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// Base is what every room needs. The node's folder makes it, and roomtest for tests.
+type Base struct {
+	casework.Guard
+	Balai casework.BalaiCode
+	Zone  *time.Location // of the balai: its days begin at midnight there
+	Clock func() time.Time
+	NewID func() string // 32 hex digits of 128 random bits
+	// Shred destroys keys, and with them all rows and files under them.
+	Shred func(ctx context.Context, owners ...string) error
+	Log   *slog.Logger
+}
+
+// Now is the time at the balai.
+func (b Base) Now() time.Time { return b.Clock().In(b.Zone) }
+
+// Today is the day at the balai.
+func (b Base) Today() casework.Day { return casework.DayOf(b.Now()) }
