@@ -36,8 +36,8 @@ var (
 	Trips            = ofNobody("trips", "outreach.tripRow")
 
 	LetterCards   = ofNobody("letter cards", "letter.CardRow")
-	LetterNumbers = ofNobody("letter numbers", "letter.RegisterEntry") // register/year/serial, without gaps
-	LetterLookups = ofNobody("letter lookups", "string")               // code, number, or handoff and kind
+	LetterNumbers = ofNobody("letter numbers", "letter.issueRow") // register/year/serial, without gaps
+	LetterLookups = ofNobody("letter lookups", "string")          // code, number, or handoff and kind
 
 	Reports       = ofNobody("reports", "report.snapshot")       // month
 	ReportEntries = ofNobody("report entries", "report.Entries") // month
