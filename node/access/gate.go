@@ -247,6 +247,7 @@ func NeedsStepUp(err error) bool {
 // lead, and for those who hold a grant for the group; without a group they are
 // as Specific.
 func (g Gate) MaySee(tx casework.Tx, by casework.Actor, c casework.Case, class casework.Class, group casework.Secrecy) error {
+	tx = casework.AsNode(tx)
 	if class == casework.Secret && group != "" && tx != nil {
 		if err := checkSuspendedSecret(tx, c); err != nil {
 			return err
@@ -262,7 +263,7 @@ func (g Gate) MaySee(tx casework.Tx, by casework.Actor, c casework.Case, class c
 	if g.Rule(by, casework.ReadCase, relation(by, &c)) == nil || tx == nil {
 		return nil
 	}
-	m, found, err := teamMemberOf(casework.AsNode(tx), by.User, c.ID)
+	m, found, err := teamMemberOf(tx, by.User, c.ID)
 	if err != nil {
 		return err
 	}

@@ -19,7 +19,7 @@ func TeamCases(tx casework.Tx, user casework.UserID) (ids []casework.CaseID, err
 
 // IndexTeam follows the state of a case, so that the lists of its team do not grow with the years.
 func IndexTeam(tx casework.Tx, c casework.Case) error {
-	team, err := casework.RowsOf[TeamMember](tx, table.Teams, c.ID)
+	team, err := casework.RowsOf[TeamMember](casework.AsNode(tx), table.Teams, c.ID)
 	for _, m := range team {
 		if err := indexMember(tx, m.User, c.ID, teamIsAtWork(c)); err != nil {
 			return err
@@ -73,7 +73,7 @@ func onlyAssists(r casework.Role) bool { return allow(r, Assist).may && !readsCa
 // ProfessionIn returns as what by helps with a case, or "". The team and the account must agree:
 // an admin IT alone changes roles, and must not turn a carer's view into a nurse's.
 func ProfessionIn(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Role, error) {
-	m, _, err := teamMemberOf(tx, by.User, id)
+	m, _, err := teamMemberOf(casework.AsNode(tx), by.User, id)
 	if as := casework.Role(m.As); slices.Contains(by.Roles, as) {
 		return as, err
 	}

@@ -69,7 +69,7 @@ func (t Trail) index(tx casework.Tx, line casework.Line) error {
 		return nil
 	}
 	if line.Outcome != casework.Done {
-		found, err := tx.Get(table.Cases, string(line.Case), string(line.Case), new(struct{}))
+		found, err := casework.AsNode(tx).Get(table.Cases, string(line.Case), string(line.Case), new(struct{}))
 		if err != nil || !found {
 			return err
 		}
