@@ -185,3 +185,22 @@ func FuzzStopAndHide(f *testing.F) {
 		}
 	})
 }
+
+func TestWhoPreparesIsAskedForTheConsent(t *testing.T) {
+	mgl := found(t, 42, "MGL", "SRK", "GWA").balai["MGL"]
+	offer := letter("SRK", mgl.open())
+	_, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer, Complete: true})
+	if !standing.ObstacleIn(err).LacksConsent() {
+		t.Errorf("what must be complete, without a consent: %v", err)
+	}
+	p, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
+	mgl.wantError(err, nil)
+	if p, err = mgl.desk.Prepared(t.Context(), head, p.ID); err != nil || !p.LacksConsent {
+		t.Errorf("the head is not told of the missing consent: %+v, %v", p, err)
+	}
+	mgl.restrict(p.Case)
+	_, err = mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
+	mgl.wantError(err, casework.Forbidden)
+	_, err = mgl.desk.DropPrepared(t.Context(), head, p.ID, p.Version)
+	mgl.wantError(err, nil)
+}

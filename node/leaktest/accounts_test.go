@@ -92,6 +92,9 @@ func (a answer) value(place string) (v any) {
 }
 
 func (a answer) text(place string) string {
+	if yes, _ := a.value(place).(bool); yes {
+		return "true"
+	}
 	text, _ := a.value(place).(string)
 	return text
 }

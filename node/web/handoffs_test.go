@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 	"serasi/node/web"
@@ -25,6 +26,8 @@ const (
 // tray is the handoffs of a test: one, which somebody may act on.
 type tray struct {
 	web.Handoffs
+	store     casework.Store // if set, what is prepared needs a consent
+	now       func() time.Time
 	h         referral.Handoff
 	acts      []string
 	said      referral.Said
@@ -72,6 +75,15 @@ func (d *tray) ReturnPrepared(context.Context, casework.Actor, string, uint64, s
 }
 
 func (d *tray) Prepare(_ context.Context, _ casework.Actor, in referral.NewPrepared) (referral.Prepared, error) {
+	if in.Complete && d.store != nil {
+		err := d.store.View(func(tx casework.Tx) error {
+			_, err := standing.MayLeave(tx, in.Offer.Cases[0], standing.Balai(in.Offer.To, casework.ByConsent), d.now())
+			return err
+		})
+		if err != nil {
+			return referral.Prepared{}, err
+		}
+	}
 	d.prepared = in
 	return referral.Prepared{ID: hid}, nil
 }

@@ -126,7 +126,8 @@ func TestACollectiveLetterWithBases(t *testing.T) {
 
 func TestReferringIsOnePage(t *testing.T) {
 	d := &tray{}
-	w := newWorld(t, desks(d))
+	w := newWorld(t, desks(d), func(c *web.Config) { d.now = c.Clock })
+	d.store = w.shelf
 	w.signIn()
 	w.hearOf("MGL", "Sentra Antasena")
 	w.hearOf("BKS", "Sentra Abadi")
