@@ -23,6 +23,7 @@ var dropped = map[string]string{
 	"notes.corrects": "in words",
 
 	"case.cleared": "would tell of a secret: the offer says that it is dropped",
+	"case.hidden":  "would tell of a secret, and is only in the copy for a balai that has lost its file",
 	"claims":       "only in late words, which wait until that node is upgraded",
 
 	"care.provisions.data.continues": "an id; the row that it names travels itself",

@@ -132,6 +132,12 @@ func TestOfACaseThatLeftOnlyTheWayIsTold(t *testing.T) {
 	if got := said(t, d, worker, c.ID, "Rahayu", "Kenari"); len(got) > 0 {
 		t.Errorf("of a case that left is told %v", got)
 	}
+	for user, want := range map[casework.UserID]casework.BalaiCode{worker.User: "SRK", "front desk": ""} {
+		page, err := d.List(ctx, casework.Actor{User: user, Roles: worker.Roles}, casework.Query{})
+		if err != nil || len(page.Items) != 1 || page.Items[0].To != want {
+			t.Errorf("the cards of %s are %+v, want the way %q; %v", user, page.Items, want, err)
+		}
+	}
 	for name, u := range useCases() {
 		if u.act != casework.ReadCase || name == "Get" || name == "Consents" || name == "Notes" {
 			continue
