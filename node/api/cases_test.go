@@ -16,6 +16,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 	"serasi/node/search"
 )
 
@@ -23,15 +24,11 @@ import (
 func (w *world) newCases() *caseload.Cases {
 	w.t.Helper()
 	cases, err := caseload.New(caseload.Config{
-		Store: w.disk,
-		Gate:  access.Gate{Clock: w.clock.now},
-		Trail: access.CaseTrail{Trail: access.Trail{Clock: w.clock.now}, Store: w.store},
-		Index: index{search.New()},
-		Blobs: w.disk,
-		Clock: w.clock.now,
-		Balai: "SRK",
-		Zone:  time.FixedZone("WIB", 7*3600),
-		NewID: w.disk.newID,
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.disk, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+			Clock: w.clock.now, Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600), NewID: w.disk.newID,
+		},
+		Index: index{search.New()}, Blobs: w.disk,
 	})
 	if err != nil {
 		w.t.Fatal(err)

@@ -152,7 +152,7 @@ func (cs *Cases) mayAdd(ctx context.Context, d auditEntry, id casework.CaseID, a
 		if err != nil {
 			return err
 		}
-		if err := cs.cfg.Gate.Check(tx, d.by, d.act, &c); err != nil {
+		if err := cs.gate.Check(tx, d.by, d.act, &c); err != nil {
 			return err
 		}
 		_, err = cs.addition(c, addendum)
@@ -279,8 +279,8 @@ func (cs *Cases) consentAct(by casework.Actor, id casework.CaseID, c casework.Co
 		if err != nil {
 			return err
 		}
-		writes := cs.cfg.Gate.Check(tx, by, casework.WriteCase, &now)
-		if errors.Is(writes, casework.Forbidden) && cs.cfg.Gate.Check(tx, withStepUp(by), casework.Offer, &now) == nil {
+		writes := cs.gate.Check(tx, by, casework.WriteCase, &now)
+		if errors.Is(writes, casework.Forbidden) && cs.gate.Check(tx, withStepUp(by), casework.Offer, &now) == nil {
 			act = casework.Offer
 		}
 		return nil

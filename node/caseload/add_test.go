@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
@@ -247,6 +249,8 @@ func TestTimelineHoldsEverything(t *testing.T) {
 
 func TestWhoLooked(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
+	d.conf.Trail = access.Trail{Clock: d.now}
+	d.Cases = surely(caseload.New(d.conf))
 	c, other := opened(t, d), opened(t, d)
 	for _, id := range []casework.CaseID{c.ID, other.ID} {
 		_, err := d.Get(ctx, worker, id)

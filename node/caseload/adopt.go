@@ -108,7 +108,7 @@ func (cs *Cases) caseForBundle(tx casework.Tx, b Bundle, a Arrival) (*caseTx, bo
 	if !casework.IsID(string(a.Case)) {
 		return nil, false, casework.Invalid.Because("a new case needs an id")
 	}
-	if _, err := casework.CaseOf(tx, a.Case); err == nil {
+	if !caseErased(tx, a.Case) {
 		return nil, false, casework.Conflict.Because("the id of a new case is taken")
 	}
 	f := &caseTx{Cases: cs, tx: tx, now: cs.now()}

@@ -78,7 +78,7 @@ func (cs *Cases) EnterArchived(tx casework.Tx, by casework.Actor, a Archived, in
 		c.State, c.Ended, c.Reason = casework.Closed, cmp.Or(old.Ended, f.now), old.Reason
 	}
 	faults := append(beforeBirthFaults("at", f.day(c.Opened), b.Person), f.futureDayFaults("at", f.day(c.Opened))...)
-	refusal := cmp.Or(cs.cfg.Gate.Check(tx, by, casework.Register, nil), CheckArchived(tx, b), casework.Faulty(faults...))
+	refusal := cmp.Or(cs.unlock(tx, by, casework.Register, c.ID, nil), CheckArchived(tx, b), casework.Faulty(faults...))
 	if err := cmp.Or(refusal, f.checkNewLead()); err != nil { // before the first write: the import goes on after a refusal
 		return *c, Mark{}, err
 	}

@@ -115,7 +115,7 @@ func (a Assistance) open(tx casework.Tx, by casework.Actor, id casework.CaseID) 
 
 // look runs read on a consistent copy, and records it before anything is given out.
 func (a Assistance) look(ctx context.Context, line *casework.Line, read func(casework.Tx) error) error {
-	guard := a.cs.guard()
+	guard := a.cs.cfg.Guard
 	if err := guard.Store.View(read); err != nil {
 		return guard.Deny(ctx, *line, err)
 	}
@@ -182,7 +182,7 @@ func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) 
 		return b, err
 	}
 	b.Assisted = Assisted{Case: c.ID, Number: c.Number, Name: p.Name(), As: as, Alert: c.Alert}
-	b.Age = casework.Card{}.Known(p, a.cs.now().In(a.cs.cfg.Zone)).Age
+	b.Age = casework.Card{}.Known(p, a.cs.cfg.Now()).Age
 	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(casework.ClaimSex), p.Value(casework.ClaimLanguage)
 	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
 		b.Where = stay.Data.Place

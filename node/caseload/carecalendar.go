@@ -31,14 +31,14 @@ func CalendarOf(tx casework.Tx) (care.Calendar, error) {
 // the letter sets a term.
 func (cs *Cases) AnswerIn(tx casework.Tx, u casework.Urgency) (time.Duration, error) {
 	c, err := CalendarOf(tx)
-	return c.AnswerIn(u, cs.today()), err
+	return c.AnswerIn(u, cs.cfg.Today()), err
 }
 
 // Calendar returns the calendar of this balai for whoever works here.
 func (k *Care) Calendar(_ context.Context, by casework.Actor) (care.Calendar, error) {
 	var c care.Calendar
 	err := k.cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if err := k.cs.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
+		if err := k.cs.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
 		}
 		c, err = CalendarOf(tx)
@@ -54,7 +54,7 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 		return care.Calendar{}, err
 	}
 	c = c.Sorted()
-	err := k.cs.guard().Change(ctx, by, casework.SetUp, ofCalendar, func(tx casework.Tx) error {
+	err := k.cs.cfg.Change(ctx, by, casework.SetUp, ofCalendar, func(tx casework.Tx) error {
 		was, err := CalendarOf(tx)
 		if err != nil {
 			return err

@@ -70,8 +70,8 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 		return out, casework.Invalid.Because("there is no such part of a case; there are: %s", casework.Joined(slices.Sorted(maps.Keys(careParts))))
 	}
 	err := k.cs.read(ctx, auditEntry{by, casework.ReadCase, name}, id, func(tx casework.Tx, c casework.Case) (err error) {
-		out.Case, out.Today, out.Here = c, k.cs.today(), k.cs.cfg.Balai
-		if out.Person, err = casework.PersonFor(tx, k.cs.cfg.Gate, by, c); err != nil {
+		out.Case, out.Today, out.Here = c, k.cs.cfg.Today(), k.cs.cfg.Balai
+		if out.Person, err = casework.PersonFor(tx, k.cs.gate, by, c); err != nil {
 			return err
 		}
 		for _, read := range reads {
@@ -81,7 +81,7 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 		}
 		out.Plan = care.PlanOf(out.Care.Plans)
 		out.Write = k.writable(tx, by, c, name)
-		out.Decide = errors.Join(k.cs.cfg.Gate.Check(tx, by, casework.Assign, &c), k.cs.editable(c))
+		out.Decide = errors.Join(k.cs.gate.Check(tx, by, casework.Assign, &c), k.cs.editable(c))
 		if name == care.PartTasks {
 			out.Dues, err = k.duesOf(tx, by, c)
 		}
@@ -103,7 +103,7 @@ func (k *Care) writable(tx casework.Tx, by casework.Actor, c casework.Case, name
 	case care.PartTasks:
 		open = tasksOpen
 	}
-	if err := k.cs.cfg.Gate.Check(tx, by, act, &c); err != nil {
+	if err := k.cs.gate.Check(tx, by, act, &c); err != nil {
 		return err
 	}
 	return open(c)

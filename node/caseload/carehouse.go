@@ -43,7 +43,7 @@ func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, 
 	if err := casework.Faulty(h.Check()...); err != nil {
 		return care.House{}, err
 	}
-	err := k.cs.guard().Change(ctx, by, casework.SetUp, ofHouse, func(tx casework.Tx) error {
+	err := k.cs.cfg.Change(ctx, by, casework.SetUp, ofHouse, func(tx casework.Tx) error {
 		var was care.House
 		if h.ID == "" {
 			h.ID, version = care.ID(k.cs.cfg.NewID()), 0
@@ -102,7 +102,7 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 // a secret case, is only for whoever may read the case.
 func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, error) {
 	var out []care.HouseView
-	err := k.cs.guard().Look(ctx, by, casework.Find, ofBoard, func(tx casework.Tx) error {
+	err := k.cs.cfg.Look(ctx, by, casework.Find, ofBoard, func(tx casework.Tx) error {
 		list, err := readHouses(tx)
 		if err != nil {
 			return err
@@ -134,7 +134,7 @@ func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView,
 		v.Taken = false // the case was erased, and its stay with it
 		return v, nil
 	}
-	if err != nil || !k.cs.readsCases(tx, by) || k.cs.cfg.Gate.Check(tx, by, casework.Find, &c) != nil {
+	if err != nil || !k.cs.readsCases(tx, by) || k.cs.gate.Check(tx, by, casework.Find, &c) != nil {
 		return v, err
 	}
 	card, err := k.cs.cardFor(tx, by, c)

@@ -191,7 +191,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 
 // caseErased reports whether a case was erased, and its stay with it.
 func caseErased(tx casework.Tx, id casework.CaseID) bool {
-	_, err := casework.CaseOf(tx, id)
+	_, err := casework.CaseOf(casework.AsNode(tx), id)
 	return errors.Is(err, casework.NotFound)
 }
 

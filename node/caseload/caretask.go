@@ -112,7 +112,7 @@ func (k *Care) duesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]car
 			list = slices.DeleteFunc(list, asksForDouble)
 		}
 	}
-	today := k.cs.today()
+	today := k.cs.cfg.Today()
 	for i := range list {
 		list[i].Late = max(0, list[i].Due.Until(today))
 	}
@@ -161,7 +161,7 @@ func (cs *Cases) maySeeDue(tx casework.Tx, by casework.Actor, d care.Due) (bool,
 	if !asksForDouble(d) {
 		return true, nil
 	}
-	c, err := casework.CaseOf(tx, d.Case)
+	c, err := casework.CaseOf(casework.AsNode(tx), d.Case)
 	if err != nil {
 		return false, err
 	}
@@ -216,11 +216,11 @@ func (k *Care) due(ctx context.Context, by casework.Actor, q care.TaskQuery) ([]
 	if err != nil {
 		return nil, err
 	}
-	today := k.cs.today()
+	today := k.cs.cfg.Today()
 	list = slices.DeleteFunc(list, func(d care.Due) bool { return !k.wants(by, q, d, today) })
 	var out []care.Due
 	err = k.cs.cfg.Store.View(func(tx casework.Tx) error {
-		if err := k.cs.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
+		if err := k.cs.gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
 		}
 		names := map[casework.CaseID]string{} // "": not to be shown
@@ -270,7 +270,7 @@ func (k *Care) nameFor(tx casework.Tx, by casework.Actor, id casework.CaseID) (s
 	if errors.Is(err, casework.NotFound) {
 		return "", nil
 	}
-	if err != nil || k.cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c) != nil {
+	if err != nil || k.cs.gate.Check(tx, by, casework.ReadCase, &c) != nil {
 		return "", err
 	}
 	p, err := casework.PersonOf(tx, c)

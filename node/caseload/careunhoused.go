@@ -25,7 +25,7 @@ func (k *Care) BoardAndUnhoused(ctx context.Context, by casework.Actor) (board c
 	if err != nil {
 		return care.Board{}, err
 	}
-	today := k.cs.today()
+	today := k.cs.cfg.Today()
 	rank := func(d care.Due) int { return slices.Index(care.BedReasons, d.BedReason(today)) }
 	dues = slices.DeleteFunc(dues, func(d care.Due) bool { return rank(d) < 0 })
 	slices.SortFunc(dues, func(a, b care.Due) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.Number, b.Number)) })
@@ -56,7 +56,7 @@ func (k *Care) unhoused(tx casework.Tx, by casework.Actor, id casework.CaseID) (
 	if errors.Is(err, casework.NotFound) {
 		return nil, nil
 	}
-	if err != nil || !k.cs.readsCases(tx, by) || k.cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c) != nil {
+	if err != nil || !k.cs.readsCases(tx, by) || k.cs.gate.Check(tx, by, casework.ReadCase, &c) != nil {
 		return nil, err
 	}
 	stays, err := records[care.Stay](tx, table.Stays, id)

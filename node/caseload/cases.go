@@ -10,23 +10,15 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/room"
 )
 
-// Gate decides who may do what.
+// Gate is what the gate of Config must be: it also judges the parts of a case.
 type Gate interface {
 	casework.Gate
 	// MaySee returns nil if by, who may read c, may see a part of it that is of
 	// a class and a secrecy group; "" is none. The error is Forbidden.
 	MaySee(tx casework.Tx, by casework.Actor, c casework.Case, class casework.Class, group casework.Secrecy) error
-}
-
-// Trail is the audit trail.
-type Trail interface {
-	casework.Trail
-	// OfCase returns a page of the lines about one case, newest first, and the
-	// cursor of the next page, or "". A cursor it did not give is Invalid. It
-	// asks no permission.
-	OfCase(id casework.CaseID, cursor string, limit int) ([]casework.Line, string, error)
 }
 
 // Index finds cases by name, number and place in the lists. It lives in memory and may be behind
@@ -60,18 +52,11 @@ type Blobs interface {
 	DropBlob(name string) error
 }
 
-// Config is what Cases needs. All but Log, Tell, Lets, Off and Went is required.
+// Config is what Cases needs. Base, Index and Blobs are required.
 type Config struct {
-	Store casework.Store
-	Gate  Gate
-	Trail Trail
+	room.Base
 	Index Index
 	Blobs Blobs
-	Clock func() time.Time // the node's clock
-	NewID func() string    // a new random id: 32 hex digits of 128 bits
-	Balai casework.BalaiCode
-	Zone  *time.Location // of the balai: the year of a case number turns at its midnight
-	Log   *slog.Logger   // nil: discard
 
 	// Tell gives a notice to the lead of a case or, without one, to those who oversee it; never to by.
 	// nil: nobody is told.
@@ -95,25 +80,11 @@ type Config struct {
 	Went func(tx casework.Tx, c casework.Case) casework.BalaiCode
 }
 
-// Check returns all that is wrong with c.
-func (c Config) Check() error {
-	return casework.Lacking("caseload", map[string]bool{
-		"Store": c.Store == nil,
-		"Gate":  c.Gate == nil,
-		"Trail": c.Trail == nil,
-		"Index": c.Index == nil,
-		"Blobs": c.Blobs == nil,
-		"Clock": c.Clock == nil,
-		"NewID": c.NewID == nil,
-		"Zone":  c.Zone == nil,
-		"Balai": !casework.IsBalai(c.Balai),
-	})
-}
-
 // Cases holds the use cases on the cases of this balai. It starts no goroutine; all methods may be
 // called concurrently.
 type Cases struct {
-	cfg Config
+	cfg  Config
+	gate Gate
 
 	rebuildMu sync.Mutex // held by the one Rebuild that runs
 
@@ -128,13 +99,15 @@ type Cases struct {
 
 // New returns the use cases, with nothing in the index yet: see Rebuild.
 func New(c Config) (*Cases, error) {
-	if err := c.Check(); err != nil {
+	gate, _ := c.Gate.(Gate)
+	lacks := map[string]bool{"Gate": gate == nil, "Index": c.Index == nil, "Blobs": c.Blobs == nil}
+	if err := casework.Lacking("caseload", lacks); err != nil {
 		return nil, err
 	}
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Cases{cfg: c, waits: noWaits{}, decoding: make(chan struct{}, 1)}, nil
+	return &Cases{cfg: c, gate: gate, waits: noWaits{}, decoding: make(chan struct{}, 1)}, nil
 }
 
 // now is the time that goes into rows: in UTC, without a monotonic reading.

@@ -2,6 +2,7 @@ package caseload
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"reflect"
 	"time"
@@ -52,12 +53,64 @@ type caseTx struct {
 	own *casework.Person // the row under the case as written in this transaction; nil: as stored
 }
 
+func (cs *Cases) caseIn(tx casework.Tx, c casework.Case, by casework.UserID) *caseTx {
+	return &caseTx{Cases: cs, tx: tx, by: by, was: c, c: c, now: cs.now()}
+}
+
+// loadCase is for a caller who has asked the gate, or is the node.
 func (cs *Cases) loadCase(tx casework.Tx, id casework.CaseID, by casework.UserID) (*caseTx, error) {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return nil, err
 	}
-	return &caseTx{Cases: cs, tx: tx, by: by, was: c, c: c, now: cs.now()}, nil
+	return cs.caseIn(tx, c, by), nil
+}
+
+// errNoCase is all that is heard of a case that is secret, erased or unknown.
+var errNoCase = casework.NotFound.Because("there is no such case, or it needs a grant that you do not have")
+
+// Other rooms bring their own transaction. If that is a Reader, listed and unlock open cases in it.
+// They leave its line alone.
+
+// listed is Reader.Listed for any transaction.
+func (cs *Cases) listed(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) (casework.Case, bool, error) {
+	if r, ok := tx.(*casework.Reader); ok {
+		return r.Listed(act, id)
+	}
+	c, err := cs.permitted(tx, by, act, id)
+	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Forbidden) {
+		return casework.Case{}, false, nil
+	}
+	return c, err == nil, err
+}
+
+// unlock is Reader.Admit for any transaction. c is nil for a case that is being opened.
+func (cs *Cases) unlock(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID, c *casework.Case) error {
+	if r, ok := tx.(*casework.Reader); ok {
+		return r.Admit(act, string(id), c, errNoCase)
+	}
+	return cs.gate.Check(tx, by, act, c)
+}
+
+// permitted returns a case if by may do act to it, and else the refusal.
+func (cs *Cases) permitted(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) (casework.Case, error) {
+	c, err := casework.CaseOf(casework.AsNode(tx), id)
+	if err == nil {
+		err = cs.unlock(tx, by, act, id, &c)
+	}
+	return zeroOnError(c, err)
+}
+
+// writeIn is write inside the caller's transaction. The caller records a refusal.
+func (cs *Cases) writeIn(tx casework.Tx, by casework.Actor, act casework.Action, what string, id casework.CaseID, f func(*caseTx) error) error {
+	c, err := cs.permitted(tx, by, act, id)
+	if err != nil {
+		return err
+	}
+	if err := f(cs.caseIn(tx, c, by.User)); err != nil {
+		return err
+	}
+	return cs.record(tx, auditEntry{by, act, what}, id, c.Person)
 }
 
 func put(tx casework.Tx, t table.Name, owner casework.CaseID, id string, v any) error {
@@ -142,7 +195,7 @@ func (cs *Cases) write(ctx context.Context, d auditEntry, id casework.CaseID, f 
 		if err != nil {
 			return err
 		}
-		if err := cs.cfg.Gate.Check(tx, d.by, d.act, &fl.c); err != nil {
+		if err := cs.gate.Check(tx, d.by, d.act, &fl.c); err != nil {
 			return err
 		}
 		if err := f(fl); err != nil {
@@ -169,7 +222,7 @@ func (cs *Cases) readPart(ctx context.Context, d auditEntry, id casework.CaseID,
 			return err
 		}
 		who = c.Person
-		if err := cs.cfg.Gate.Check(tx, d.by, d.act, &c); err != nil {
+		if err := cs.gate.Check(tx, d.by, d.act, &c); err != nil {
 			return err
 		}
 		return f(tx, c)
@@ -179,11 +232,11 @@ func (cs *Cases) readPart(ctx context.Context, d auditEntry, id casework.CaseID,
 	}
 	line := d.line(id, who)
 	line.Document = doc
-	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error { return cs.guard().Record(tx, line) })
+	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error { return cs.cfg.Record(tx, line) })
 }
 
 func (cs *Cases) record(tx casework.Tx, d auditEntry, id casework.CaseID, who casework.PersonID) error {
-	return cs.guard().Record(tx, d.line(id, who))
+	return cs.cfg.Record(tx, d.line(id, who))
 }
 
 func (d auditEntry) line(id casework.CaseID, who casework.PersonID) casework.Line {
@@ -192,12 +245,8 @@ func (d auditEntry) line(id casework.CaseID, who casework.PersonID) casework.Lin
 	return line
 }
 
-func (cs *Cases) guard() casework.Guard {
-	return casework.Guard{Store: cs.cfg.Store, Gate: cs.cfg.Gate, Trail: cs.cfg.Trail}
-}
-
 func (cs *Cases) denied(ctx context.Context, d auditEntry, id casework.CaseID, err error) error {
-	return cs.guard().Deny(ctx, d.line(id, ""), err)
+	return cs.cfg.Deny(ctx, d.line(id, ""), err)
 }
 
 // zeroOnError ends a use case. After an error the caller must not get v: it was not

@@ -32,7 +32,7 @@ func (cs *Cases) notesFor(tx casework.Tx, by casework.Actor, id casework.CaseID)
 		if !n.Confidential || n.By == by.User {
 			continue
 		}
-		switch err := cs.cfg.Gate.MaySee(tx, by, c, casework.Secret, ""); {
+		switch err := cs.gate.MaySee(tx, by, c, casework.Secret, ""); {
 		case errors.Is(err, casework.Forbidden):
 			list[i] = n.Veiled()
 		case err != nil:

@@ -60,7 +60,7 @@ func (cs *Cases) TellWorkerIn(tx casework.Tx, by casework.Actor, id casework.Cas
 	if err := casework.Faulty(m.check()...); err != nil {
 		return card, err
 	}
-	if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
+	if err := cs.gate.Check(tx, by, casework.Register, nil); err != nil {
 		return card, err
 	}
 	c, err := cs.findableCase(tx, by, id)
@@ -97,7 +97,7 @@ func (cs *Cases) FindCard(tx casework.Tx, by casework.Actor, id casework.CaseID)
 // KeepMessage adds a note of by to a case. The caller has asked the gate. The audit line is in the
 // node's name: people read their own lines, and by need not be allowed to know of this case.
 func (cs *Cases) KeepMessage(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) error {
-	return cs.keepMessage(tx, by, casework.Actor{Via: "node"}, id, m)
+	return cs.keepMessage(casework.AsNode(tx), by, casework.Actor{Via: "node"}, id, m)
 }
 
 // keepMessage writes the text into the case and not into the notice: there it is sealed,

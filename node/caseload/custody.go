@@ -95,7 +95,7 @@ func (cs *Cases) applyLedgerMove(tx casework.Tx, id casework.CaseID, t custodyMo
 func (cs *Cases) recordCustody(tx casework.Tx, c casework.Case, t custodyMove) error {
 	line := auditEntry{casework.Actor{Via: "node"}, casework.Action(t.step.What), ofCustody}.line(c.ID, c.Person)
 	line.Handoff = t.handoff
-	return cs.guard().Record(tx, line)
+	return cs.cfg.Record(tx, line)
 }
 
 // Freeze puts a case on offer to another balai, inside the transaction that

@@ -32,9 +32,6 @@ func (f *caseTx) futureDayFaults(field string, d casework.Day) []casework.Fault 
 	return nil
 }
 
-// today is the day it is at this balai.
-func (cs *Cases) today() casework.Day { return cs.day(cs.now()) }
-
 func dayFaults(f *caseTx, field string, d casework.Day) []casework.Fault {
 	switch {
 	case d == "":

@@ -38,14 +38,14 @@ const ofDoubles = "doubles"
 func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casework.Claim) ([]Double, error) {
 	d := auditEntry{by, casework.Find, ofDoubles}
 	claims, _ = casework.ResolveRegions(claims)
-	faults := append(casework.CheckClaims("claims", cs.stampClaims(claims, by.User, cs.now())), casework.CheckBirths("claims", claims, cs.today())...)
+	faults := append(casework.CheckClaims("claims", cs.stampClaims(claims, by.User, cs.now())), casework.CheckBirths("claims", claims, cs.cfg.Today())...)
 	if err := casework.Faulty(faults...); err != nil {
 		return nil, err
 	}
 	var out []Double
 	var unseen []casework.Case
 	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if err := cs.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
+		if err := cs.gate.Check(tx, by, casework.Find, nil); err != nil {
 			return err
 		}
 		matches := cs.cfg.Index.Doubles(casework.Person{Claims: claims}, 4*maxDoubles)
@@ -64,15 +64,12 @@ func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casew
 func (cs *Cases) visibleDoubles(tx casework.Tx, by casework.Actor, matches []Match) ([]Double, error) {
 	var out []Double
 	for _, m := range matches {
-		c, err := casework.CaseOf(tx, m.Case)
-		if errors.Is(err, casework.NotFound) {
-			continue // erased since
-		}
+		c, ok, err := cs.listed(tx, by, casework.Find, m.Case)
 		if err != nil {
 			return nil, fmt.Errorf("read a possible double: %w", err)
 		}
-		if cs.cfg.Gate.Check(tx, by, casework.Find, &c) != nil {
-			continue // not theirs to know of
+		if !ok {
+			continue // erased since, or not theirs to know of
 		}
 		card, err := cs.cardFor(tx, by, c)
 		if err != nil {
@@ -83,21 +80,37 @@ func (cs *Cases) visibleDoubles(tx casework.Tx, by casework.Actor, matches []Mat
 	return out, nil
 }
 
+// findableMatches returns the first cases of matches that by may find. It makes no cards, and reads
+// no case beyond the most.
+func (cs *Cases) findableMatches(tx casework.Tx, by casework.Actor, matches []Match, most int) (ids []casework.CaseID, err error) {
+	for _, m := range matches {
+		if len(ids) == most {
+			break
+		}
+		if _, ok, err := cs.listed(tx, by, casework.Find, m.Case); err != nil {
+			return nil, fmt.Errorf("read a possible double: %w", err)
+		} else if ok {
+			ids = append(ids, m.Case)
+		}
+	}
+	return ids, nil
+}
+
 func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (casework.Card, error) {
-	read, full := casework.PersonOf, cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil
+	read, full := casework.PersonOf, cs.gate.Check(tx, by, casework.ReadCase, &c) == nil
 	if full {
 		read = func(tx casework.Tx, c casework.Case) (casework.Person, error) {
-			return casework.PersonFor(tx, cs.cfg.Gate, by, c)
+			return casework.PersonFor(tx, cs.gate, by, c)
 		}
 	}
 	p, err := read(tx, c)
 	if err != nil {
 		return casework.Card{}, err
 	}
-	at := cs.now().In(cs.cfg.Zone)
+	at := cs.cfg.Now()
 	card := casework.CardOf(c, p, full, at).Known(p, at)
 	if !full {
-		if _, err = casework.Sees(tx, cs.cfg.Gate, by, c); errors.Is(err, casework.Forbidden) {
+		if _, err = casework.Sees(tx, cs.gate, by, c); errors.Is(err, casework.Forbidden) {
 			card.Shut, err = true, nil
 		} else {
 			card.To = c.To
@@ -163,7 +176,7 @@ func (cs *Cases) decisionsFor(tx casework.Tx, by casework.Actor, c casework.Case
 		return nil, nil, err
 	}
 	decisions, err := all.Decisions(tx, func(one casework.Case) bool {
-		return one.ID == c.ID || cs.cfg.Gate.Check(tx, by, casework.Find, &one) == nil
+		return one.ID == c.ID || cs.gate.Check(tx, by, casework.Find, &one) == nil
 	})
 	return all, decisions, err
 }
@@ -175,6 +188,7 @@ func (cs *Cases) likelyDoubles(tx casework.Tx, c casework.Case) ([]Match, error)
 	if c.From == "" || c.State != casework.Arriving && c.State != casework.Open {
 		return nil, nil
 	}
+	tx = casework.AsNode(tx)
 	all, err := casework.EpisodesWithSecret(tx, c)
 	if err != nil {
 		return nil, err
@@ -214,7 +228,7 @@ func (cs *Cases) countLikelyDoubles(tx casework.Tx, by casework.Actor, c casewor
 	if err != nil || len(matches) == 0 {
 		return 0, err
 	}
-	found, err := cs.visibleDoubles(tx, by, matches)
+	found, err := cs.findableMatches(tx, by, matches, len(matches))
 	return len(found), err
 }
 
@@ -242,7 +256,7 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 		if f.c.NeedsGrant() {
 			second, err = cs.findableCase(f.tx, by, other)
 		} else {
-			_, err = casework.Sees(f.tx, cs.cfg.Gate, by, second)
+			_, err = casework.Sees(f.tx, cs.gate, by, second)
 		}
 		if err != nil {
 			return err
@@ -283,7 +297,7 @@ func (cs *Cases) relatedCards(tx casework.Tx, by casework.Actor, c casework.Case
 			continue
 		}
 		id, who := d.Other(c.Person)
-		joined, err := casework.EpisodesWithSecret(tx, casework.Case{ID: id, Person: who})
+		joined, err := casework.EpisodesWithSecret(casework.AsNode(tx), casework.Case{ID: id, Person: who})
 		if err != nil {
 			return nil, err
 		}

@@ -206,5 +206,5 @@ func (cs *Cases) mayDraft(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	if err != nil {
 		return err
 	}
-	return cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c)
+	return cs.gate.Check(tx, by, casework.ReadCase, &c)
 }

@@ -42,7 +42,7 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 	}
 	return cs.change(ctx, d, id, version, open, func(f *caseTx) error {
 		if p.Assigns() && p.Writes() {
-			if err := f.cfg.Gate.Check(f.tx, by, casework.Assign, &f.was); err != nil {
+			if err := f.gate.Check(f.tx, by, casework.Assign, &f.was); err != nil {
 				return err
 			}
 		}
@@ -77,8 +77,8 @@ func (cs *Cases) needsSecrecyRight(by casework.Actor, id casework.CaseID, p case
 			yes = err == nil
 			return err
 		}
-		yes = p.OnlySecrecy() && errors.Is(cs.cfg.Gate.Check(tx, by, casework.WriteCase, &c), casework.Forbidden) &&
-			cs.cfg.Gate.Check(tx, withStepUp(by), casework.GrantSecrecy, &c) == nil
+		yes = p.OnlySecrecy() && errors.Is(cs.gate.Check(tx, by, casework.WriteCase, &c), casework.Forbidden) &&
+			cs.gate.Check(tx, withStepUp(by), casework.GrantSecrecy, &c) == nil
 		return nil
 	})
 	return yes, err
@@ -180,7 +180,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 		c casework.Case
 	)
 	claims = cs.stampClaims(claims, by.User, cs.now())
-	faults := append(casework.CheckClaims("claims", claims), casework.CheckBirths("claims", claims, cs.today())...)
+	faults := append(casework.CheckClaims("claims", claims), casework.CheckBirths("claims", claims, cs.cfg.Today())...)
 	if len(claims) == 0 {
 		faults = append(faults, casework.Fault{Field: "claims", Words: "is missing"})
 	}
@@ -195,13 +195,13 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 			return err
 		}
 		c = f.c
-		p, err = casework.PersonFor(f.tx, cs.cfg.Gate, by, f.c)
+		p, err = casework.PersonFor(f.tx, cs.gate, by, f.c)
 		return err
 	})
 	if err != nil {
 		return casework.Person{}, nil, err
 	}
-	return p, casework.Doubts(c, p, cs.now().In(cs.cfg.Zone)), nil
+	return p, casework.Doubts(c, p, cs.cfg.Now()), nil
 }
 
 // MoveStage takes a case to another of the seven stages. What a stage must have before it is left

@@ -20,6 +20,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 	"serasi/node/waits"
 )
 
@@ -82,16 +83,6 @@ func (t *trail) lines() []casework.Line {
 		panic(err)
 	}
 	return out
-}
-
-func (t *trail) OfCase(id casework.CaseID, _ string, limit int) ([]casework.Line, string, error) {
-	var out []casework.Line
-	for _, l := range slices.Backward(t.lines()) {
-		if l.Case == id && len(out) < limit {
-			out = append(out, l)
-		}
-	}
-	return out, "", nil
 }
 
 // index finds by substring.
@@ -281,20 +272,30 @@ func newDesk(t failer, code casework.BalaiCode, zone *time.Location) *desk {
 	ids := 0
 	var idsMu sync.Mutex
 	d.conf = caseload.Config{
-		Store: store, Trail: d.trail, Index: d.index, Blobs: d.blobs, Clock: d.now, Balai: code, Zone: zone,
-		Gate: gate(func(by casework.Actor, act casework.Action, c *casework.Case) bool {
-			d.mu.Lock()
-			may := d.may
-			d.mu.Unlock()
-			return may(by, act, c)
-		}),
-		NewID: func() string {
-			idsMu.Lock()
-			defer idsMu.Unlock()
-			ids++
-			sum := sha256.Sum256(fmt.Appendf(nil, "%s %d", code, ids))
-			return hex.EncodeToString(sum[:16])
+		Base: room.Base{
+			Guard: casework.Guard{
+				Store: store,
+				Trail: d.trail,
+				Gate: gate(func(by casework.Actor, act casework.Action, c *casework.Case) bool {
+					d.mu.Lock()
+					may := d.may
+					d.mu.Unlock()
+					return may(by, act, c)
+				}),
+			},
+			Clock: d.now,
+			Balai: code,
+			Zone:  zone,
+			NewID: func() string {
+				idsMu.Lock()
+				defer idsMu.Unlock()
+				ids++
+				sum := sha256.Sum256(fmt.Appendf(nil, "%s %d", code, ids))
+				return hex.EncodeToString(sum[:16])
+			},
 		},
+		Index: d.index,
+		Blobs: d.blobs,
 		Lets: func(c casework.Case) error {
 			d.mu.Lock()
 			lets := d.lets

@@ -28,7 +28,7 @@ func (cs *Cases) MembersTable(
 		if m.Born != 0 {
 			born = strconv.Itoa(m.Born)
 		}
-		if InFamilyView(view, m.Until, cs.today()) {
+		if InFamilyView(view, m.Until, cs.cfg.Today()) {
 			people := strconv.Itoa(max(m.Persons, 1))
 			t.Rows = append(t.Rows, []string{kinWord(m.Role, lang), m.Sex, born, people, string(m.Since), string(m.Until)})
 		}
@@ -43,7 +43,7 @@ func (cs *Cases) RelativesTable(
 	list, err := cs.Relatives(ctx, by, id)
 	t := listing.New("kerabat", lang, "Kasus|Hubungan|Sejak|Sampai", "Case|Relation|From|Until")
 	for _, r := range list {
-		if InFamilyView(view, r.Until, cs.today()) {
+		if InFamilyView(view, r.Until, cs.cfg.Today()) {
 			t.Rows = append(t.Rows, []string{r.Card.Number, kinWord(r.Kind, lang), string(r.From), string(r.Until)})
 		}
 	}

@@ -30,7 +30,7 @@ func (cs *Cases) Forms() *Forms { return &Forms{cs} }
 func (fs *Forms) Library(ctx context.Context, by casework.Actor) ([]forms.Form, error) {
 	var out []forms.Form
 	err := fs.cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if err := fs.cs.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
+		if err := fs.cs.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
 		}
 		out, err = library(tx)
@@ -64,7 +64,7 @@ func (fs *Forms) PutForm(ctx context.Context, by casework.Actor, form forms.Form
 	if err := casework.Faulty(form.CheckUnnumbered()...); err != nil {
 		return forms.Form{}, err
 	}
-	err := fs.cs.guard().Change(ctx, by, casework.SetUp, ofForms, func(tx casework.Tx) error {
+	err := fs.cs.cfg.Change(ctx, by, casework.SetUp, ofForms, func(tx casework.Tx) error {
 		if err := numberForm(tx, &form); err != nil {
 			return err
 		}
@@ -82,7 +82,7 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form
 	}
 	out := forms.Preview{From: form.From, Title: form.Title}
 	err := fs.cs.cfg.Store.View(func(tx casework.Tx) error {
-		if err := fs.cs.cfg.Gate.Check(tx, by, casework.SetUp, nil); err != nil {
+		if err := fs.cs.gate.Check(tx, by, casework.SetUp, nil); err != nil {
 			return err
 		}
 		if err := numberForm(tx, &form); err != nil {
@@ -93,7 +93,7 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form
 			return err
 		}
 		out.Form = form.Ref()
-		if was, ok := forms.Current(all, form.Code, fs.cs.now().In(fs.cs.cfg.Zone)); ok {
+		if was, ok := forms.Current(all, form.Code, fs.cs.cfg.Now()); ok {
 			out.Was, out.Changes = was.Ref(), form.Changes(was)
 		}
 		return nil
@@ -143,7 +143,7 @@ func (fs *Forms) Sheets(ctx context.Context, by casework.Actor, id casework.Case
 
 // offered are the forms in force today, without their questions.
 func (fs *Forms) offered(all []forms.Form) []forms.Card {
-	today := fs.cs.now().In(fs.cs.cfg.Zone)
+	today := fs.cs.cfg.Now()
 	var out []forms.Card
 	for _, f := range all {
 		now, ok := forms.Current(all, f.Code, today)

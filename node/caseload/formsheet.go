@@ -48,7 +48,7 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 		Open:    s.Ended().IsZero() && fs.writable(c, s) == nil,
 		Domains: form.DomainsOf(latest),
 	}
-	v.Form.Sections = askedOf(form, c, p, fs.cs.now().In(fs.cs.cfg.Zone), latest)
+	v.Form.Sections = askedOf(form, c, p, fs.cs.cfg.Now(), latest)
 	for _, g := range s.Signatures {
 		if g.Profession != forms.SocialWorker {
 			v.Team++
@@ -101,7 +101,7 @@ func (fs *Forms) maySee(tx casework.Tx, by casework.Actor, c casework.Case, s fo
 	if group == "" && a.Secrecy != "" {
 		class, group = casework.Secret, a.Secrecy
 	}
-	return fs.cs.cfg.Gate.MaySee(tx, by, c, class, group)
+	return fs.cs.gate.MaySee(tx, by, c, class, group)
 }
 
 // writable returns nil if s may be written on: of a case on offer only what was

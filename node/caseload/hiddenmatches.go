@@ -17,7 +17,7 @@ import (
 
 // readsCases reports whether by reads cases at all. Front desk staff do not.
 func (cs *Cases) readsCases(tx casework.Tx, by casework.Actor) bool {
-	return cs.cfg.Gate.Check(tx, by, casework.ReadCase, &casework.Case{Lead: by.User}) == nil
+	return cs.gate.Check(tx, by, casework.ReadCase, &casework.Case{Lead: by.User}) == nil
 }
 
 // hiddenMatches returns the cases of matches that by may not find.
@@ -26,14 +26,14 @@ func (cs *Cases) hiddenMatches(tx casework.Tx, by casework.Actor, matches []Matc
 		if m.Plain {
 			continue
 		}
-		c, err := casework.CaseOf(tx, m.Case)
+		c, err := casework.CaseOf(casework.AsNode(tx), m.Case)
 		if errors.Is(err, casework.NotFound) {
 			continue // erased since
 		}
 		if err != nil {
 			return nil, fmt.Errorf("read a possible double: %w", err)
 		}
-		if c.NeedsGrant() && errors.Is(cs.cfg.Gate.Check(tx, by, casework.Find, &c), casework.Forbidden) {
+		if c.NeedsGrant() && errors.Is(cs.gate.Check(tx, by, casework.Find, &c), casework.Forbidden) {
 			list = append(list, c)
 		}
 	}
@@ -56,7 +56,7 @@ func (cs *Cases) notifyOfSearch(tx casework.Tx, by casework.Actor, unseen []case
 	}
 	for _, c := range unseen {
 		n := access.Notice{Kind: access.NoticeAsked, Case: c.ID, Number: c.Number, About: string(opened), By: by.Name}
-		if err := cs.cfg.Tell(tx, c, n, by.User); err != nil {
+		if err := cs.cfg.Tell(casework.AsNode(tx), c, n, by.User); err != nil {
 			return err
 		}
 	}

@@ -43,10 +43,10 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Case{}, Mark{}, err
 	}
-	if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
+	f, err := cs.beginCase(tx, by, cs.newCase(by, in), now)
+	if err != nil {
 		return casework.Case{}, Mark{}, err
 	}
-	f := &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: now}
 	if l.Stage.Valid() {
 		f.c.Stage = l.Stage
 	}
@@ -129,6 +129,7 @@ const (
 // number stays, as cancelled. The caller shreds what is left of the case, and
 // takes it out of the index, once the transaction is durable.
 func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID, mark Mark) (why string, err error) {
+	tx = casework.AsNode(tx) // a case that somebody has made secret since is one that was changed
 	var c casework.Case
 	found, err := tx.Get(table.Cases, string(id), string(id), &c)
 	if err != nil || !found {
@@ -146,7 +147,7 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	case len(all) > 1, mark != Mark{Case: c.Revision, Person: p.Version}: // a secret episode rests on its claims, and is not told of
 		return keptChanged, nil
 	}
-	f := &caseTx{Cases: cs, tx: tx, by: by.User, was: c, c: c, now: cs.now()}
+	f := cs.caseIn(tx, c, by.User)
 	if err := f.freeImportedBed(); err != nil {
 		return "", err
 	}

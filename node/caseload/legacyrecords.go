@@ -80,22 +80,17 @@ func (cs *Cases) WithdrawBeds(tx casework.Tx, receipt []string) error {
 	return put(tx, table.Houses, casework.NodeOwner, id, house)
 }
 
-// changeForImport is write for a transaction that is open already. It returns the number of the case.
-func (cs *Cases) changeForImport(tx casework.Tx, entry auditEntry, id casework.CaseID, change func(*caseTx) error) (string, error) {
-	f, err := cs.loadCase(tx, id, entry.by.User)
-	if err != nil {
-		return "", err
-	}
-	if err := cs.cfg.Gate.Check(tx, entry.by, entry.act, &f.c); err != nil {
-		return "", err
-	}
-	if cs.editable(f.c) != nil {
-		return "", casework.Conflict.Because(keptMoved)
-	}
-	if err := change(f); err != nil {
-		return "", err
-	}
-	return f.c.Number, cs.record(tx, entry, id, f.c.Person)
+// changeForImport is writeIn for a case that may be edited. It returns the number of the case.
+func (cs *Cases) changeForImport(
+	tx casework.Tx, by casework.Actor, act casework.Action, what string, id casework.CaseID, change func(*caseTx) error,
+) (number string, err error) {
+	err = cs.writeIn(tx, by, act, what, id, func(f *caseTx) error {
+		if number = f.c.Number; cs.editable(f.c) != nil {
+			return casework.Conflict.Because(keptMoved)
+		}
+		return change(f)
+	})
+	return zeroOnError(number, err)
 }
 
 func goalDigest(g care.Goal) string {
@@ -106,7 +101,7 @@ func goalDigest(g care.Goal) string {
 // EnterGoal adds a goal to the draft of a case's plan. A table approves nothing: that stays with a person.
 func (cs *Cases) EnterGoal(tx casework.Tx, by casework.Actor, id casework.CaseID, g care.Goal) (number string, receipt []string, err error) {
 	g.ID = care.ID(cs.cfg.NewID())
-	number, err = cs.changeForImport(tx, auditEntry{by, casework.WriteCase, ofPlan}, id, func(f *caseTx) error {
+	number, err = cs.changeForImport(tx, by, casework.WriteCase, ofPlan, id, func(f *caseTx) error {
 		draft, own, err := f.planDraft()
 		if err != nil {
 			return err
@@ -127,7 +122,7 @@ func (cs *Cases) EnterGoal(tx casework.Tx, by casework.Actor, id casework.CaseID
 // WithdrawGoal removes a goal that was neither changed nor approved, and a draft that then holds nothing new.
 func (cs *Cases) WithdrawGoal(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error {
 	entered := func(g care.Goal) bool { return goalDigest(g) == receipt[0] }
-	_, err := cs.changeForImport(tx, auditEntry{by, casework.WriteCase, ofPlan}, id, func(f *caseTx) error {
+	_, err := cs.changeForImport(tx, by, casework.WriteCase, ofPlan, id, func(f *caseTx) error {
 		all, err := records[care.Plan](tx, table.Plans, id)
 		if err != nil {
 			return err
@@ -169,7 +164,7 @@ func (cs *Cases) EnterDocument(tx casework.Tx, by casework.Actor, d casework.Doc
 	if err := casework.Faulty(d.Check()...); err != nil {
 		return "", nil, err
 	}
-	number, err = cs.changeForImport(tx, auditEntry{by, casework.AddToCase, ofDocuments}, d.Case, func(f *caseTx) error {
+	number, err = cs.changeForImport(tx, by, casework.AddToCase, ofDocuments, d.Case, func(f *caseTx) error {
 		how, err := cs.addition(f.c, d.Addendum)
 		if err != nil {
 			return err
@@ -186,7 +181,7 @@ func (cs *Cases) EnterDocument(tx casework.Tx, by casework.Actor, d casework.Doc
 
 // WithdrawDocument removes an entered document unless its case has moved on since: a stage or an offer may rest on it.
 func (cs *Cases) WithdrawDocument(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error {
-	_, err := cs.changeForImport(tx, auditEntry{by, casework.AddToCase, ofImport + " undone"}, id, func(f *caseTx) error {
+	_, err := cs.changeForImport(tx, by, casework.AddToCase, ofImport+" undone", id, func(f *caseTx) error {
 		var d casework.Document
 		if found, err := tx.Get(table.Documents, string(id), receipt[0], &d); err != nil || !found {
 			return err

@@ -25,7 +25,7 @@ func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) 
 		if !cs.readsCases(tx, by) { // by leads no secret case, and a short page would reveal one
 			q.Hide = by.Lacks()
 		}
-		return cs.cfg.Gate.Check(tx, by, casework.Find, nil)
+		return cs.gate.Check(tx, by, casework.Find, nil)
 	}); err != nil {
 		return page, cs.denied(ctx, d, "", err)
 	}
@@ -56,7 +56,7 @@ func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) 
 // cases. The error is Forbidden for whoever may find no case.
 func (cs *Cases) Cards(ctx context.Context, by casework.Actor, ids []casework.CaseID) ([]casework.Card, error) {
 	d := auditEntry{by, casework.Find, ofList}
-	err := cs.cfg.Store.View(func(tx casework.Tx) error { return cs.cfg.Gate.Check(tx, by, casework.Find, nil) })
+	err := cs.cfg.Store.View(func(tx casework.Tx) error { return cs.gate.Check(tx, by, casework.Find, nil) })
 	if err != nil {
 		return nil, cs.denied(ctx, d, "", err)
 	}
@@ -107,7 +107,7 @@ func (cs *Cases) cards(by casework.Actor, q casework.Query, ids []casework.CaseI
 			if !q.Wants(c) {
 				continue
 			}
-			if err := cs.cfg.Gate.Check(tx, by, casework.Find, &c); errors.Is(err, casework.Forbidden) {
+			if err := cs.gate.Check(tx, by, casework.Find, &c); errors.Is(err, casework.Forbidden) {
 				continue
 			} else if err != nil {
 				return err

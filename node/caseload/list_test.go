@@ -153,8 +153,8 @@ func TestListIsPartialUntilRebuilt(t *testing.T) {
 }
 
 func TestConfigNamesEveryFault(t *testing.T) {
-	_, err := caseload.New(caseload.Config{Balai: "srk"})
-	for _, part := range []string{"Store", "Gate", "Trail", "Index", "Blobs", "Clock", "NewID", "Zone", "Balai"} {
+	_, err := caseload.New(caseload.Config{})
+	for _, part := range []string{"Gate", "Index", "Blobs"} {
 		if err == nil || !strings.Contains(err.Error(), part) {
 			t.Errorf("%s is not in %v", part, err)
 		}

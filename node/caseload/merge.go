@@ -181,11 +181,12 @@ func (m *merger) traveller(id casework.PersonID) (casework.Episodes, error) {
 	if found, err := m.tx.Get(table.Travellers, casework.NodeOwner, string(id), &at); err != nil || !found {
 		return nil, err
 	}
-	c, err := casework.CaseOf(m.tx, at)
+	tx := casework.AsNode(m.tx)
+	c, err := casework.CaseOf(tx, at)
 	if errors.Is(err, casework.NotFound) {
 		return nil, nil // erased since
 	} else if err != nil {
 		return nil, err
 	}
-	return casework.EpisodesWithSecret(m.tx, c)
+	return casework.EpisodesWithSecret(tx, c)
 }

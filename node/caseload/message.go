@@ -53,7 +53,7 @@ func (cs *Cases) otherReaders(
 		return nil, err
 	}
 	grants, err := casework.RowsOf[access.Grant](tx, table.Grants, casework.NodeOwner)
-	gate := cs.cfg.Gate
+	gate := cs.gate
 	for _, u := range users {
 		reader := casework.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit}
 		for _, g := range grants {

@@ -74,7 +74,7 @@ func (row offlineRow) rule() (OfflineRule, error) {
 // Offline returns the rule of the balai to anybody who works there.
 func (a Assistance) Offline(_ context.Context, by casework.Actor) (rule OfflineRule, err error) {
 	err = a.cs.cfg.Store.View(func(tx casework.Tx) error {
-		if err := a.cs.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
+		if err := a.cs.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
 		}
 		row, err := readOfflineRow(tx)
@@ -92,7 +92,7 @@ func (a Assistance) AllowOffline(ctx context.Context, by casework.Actor, allowed
 	if allowed {
 		what = "on"
 	}
-	err = a.cs.guard().Change(ctx, by, access.AllowOffline, what, func(tx casework.Tx) error {
+	err = a.cs.cfg.Change(ctx, by, access.AllowOffline, what, func(tx casework.Tx) error {
 		row, err := readOfflineRow(tx)
 		if err != nil {
 			return err

@@ -38,7 +38,7 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 	f := &caseTx{Cases: cs, by: by.User, c: cs.newCase(by, in), now: now}
 	d := auditEntry{by, casework.Register, ofCase}
 	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
+		if err := cs.gate.Check(tx, by, casework.Register, nil); err != nil {
 			return err
 		}
 		f.tx = tx
@@ -84,6 +84,11 @@ func (cs *Cases) newCase(by casework.Actor, in casework.Intake) casework.Case {
 	return c
 }
 
+// beginCase asks the gate for a new case, which is not stored yet.
+func (cs *Cases) beginCase(tx casework.Tx, by casework.Actor, c casework.Case, now time.Time) (*caseTx, error) {
+	return &caseTx{Cases: cs, tx: tx, by: by.User, c: c, now: now}, cs.unlock(tx, by, casework.Register, c.ID, nil)
+}
+
 // enrol makes the person of a new case, or adds the case to a person who is
 // registered here already.
 func (f *caseTx) enrol(by casework.Actor, in casework.Intake) (casework.Person, error) {
@@ -120,7 +125,7 @@ func (f *caseTx) enrolAgain(by casework.Actor, in casework.Intake) (casework.Per
 	if err := f.tellAgain(by, former); err != nil {
 		return casework.Person{}, err
 	}
-	switch err := f.cfg.Gate.Check(f.tx, by, casework.ReadCase, &former); {
+	switch err := f.gate.Check(f.tx, by, casework.ReadCase, &former); {
 	case errors.Is(err, casework.Forbidden) && (former.Lead == "" || former.Lead != f.c.Lead || former.State == casework.HandedOver):
 		return f.enrolBeside(in, former)
 	case err != nil && !errors.Is(err, casework.Forbidden):
@@ -141,14 +146,14 @@ func (f *caseTx) enrolAgain(by casework.Actor, in casework.Intake) (casework.Per
 	if err := f.putEpisode(own, earlier); err != nil {
 		return typed, err
 	}
-	if err := f.cfg.Gate.Check(f.tx, by, casework.ReadCase, &f.c); errors.Is(err, casework.Forbidden) {
+	if err := f.gate.Check(f.tx, by, casework.ReadCase, &f.c); errors.Is(err, casework.Forbidden) {
 		// Whoever may open a case but not read it is shown what was typed, and not what others have learnt
 		// about the person.
 		return typed, nil
 	} else if err != nil {
 		return typed, err
 	}
-	return casework.PersonFor(f.tx, f.cfg.Gate, by, f.c)
+	return casework.PersonFor(f.tx, f.gate, by, f.c)
 }
 
 // enrolBeside makes a record of its own for a person who is registered here.
@@ -179,13 +184,9 @@ func (f *caseTx) tellAgain(by casework.Actor, former casework.Case) error {
 // findableCase returns a case that by may find. Any other case gives the same error as one that does not
 // exist.
 func (cs *Cases) findableCase(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Case, error) {
-	c, err := casework.CaseOf(tx, id)
-	if err != nil {
-		return c, err
-	}
-	err = cs.cfg.Gate.Check(tx, by, casework.Find, &c)
-	if errors.Is(err, casework.Forbidden) && cs.cfg.Gate.Check(tx, by, casework.Find, nil) == nil {
-		return casework.Case{}, casework.NotFound.Because("there is no such case")
+	c, ok, err := cs.listed(tx, by, casework.Find, id)
+	if !ok {
+		err = cmp.Or(err, cs.gate.Check(tx, by, casework.Find, nil), errNoCase)
 	}
 	return c, err
 }
@@ -279,7 +280,7 @@ func (cs *Cases) doubleWarnings(by casework.Actor, in casework.Intake) (told []c
 	}
 	var may []casework.CaseID
 	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if may, err = cs.findableMatches(tx, by, matches); err != nil {
+		if may, err = cs.findableMatches(tx, by, matches, maxDoubles); err != nil {
 			return err
 		}
 		unseen, err = cs.hiddenMatches(tx, by, matches)

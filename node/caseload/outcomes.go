@@ -88,18 +88,13 @@ func OutcomesOf(tx casework.Tx, id casework.CaseID, programme string) (out []Out
 }
 
 // changeOutcomes also works on a closed case: offices often answer after the person has gone home.
-func (cs *Cases) changeOutcomes(tx casework.Tx, entry auditEntry, id casework.CaseID, change func(*caseTx) error) error {
-	f, err := cs.loadCase(tx, id, entry.by.User)
-	if err != nil {
-		return err
-	}
-	if err := cmp.Or(cs.cfg.Gate.Check(tx, entry.by, entry.act, &f.c), cs.checkInCareOrClosed(f.c)); err != nil {
-		return err
-	}
-	if err := change(f); err != nil {
-		return err
-	}
-	return cs.record(tx, entry, id, f.c.Person)
+func (cs *Cases) changeOutcomes(tx casework.Tx, by casework.Actor, act casework.Action, what string, id casework.CaseID, change func(*caseTx) error) error {
+	return cs.writeIn(tx, by, act, what, id, func(f *caseTx) error {
+		if err := cs.checkInCareOrClosed(f.c); err != nil {
+			return err
+		}
+		return change(f)
+	})
 }
 
 // EnterOutcome adds o to a case, if by may do act to it. The receipt is for WithdrawOutcome.
@@ -109,7 +104,7 @@ func (cs *Cases) EnterOutcome(
 	if source := []rune(o.Source); len(source) > casework.MaxValue {
 		o.Source = string(source[:casework.MaxValue])
 	}
-	err = cs.changeOutcomes(tx, auditEntry{by, act, ofProgramme}, id, func(f *caseTx) (err error) {
+	err = cs.changeOutcomes(tx, by, act, ofProgramme, id, func(f *caseTx) (err error) {
 		if err := casework.Faulty(f.futureDayFaults("day", o.Day)...); err != nil {
 			return err
 		}
@@ -143,7 +138,7 @@ func addWithReceipt[T care.Checked](f *caseTx, t table.Name, data T) ([]string, 
 
 // WithdrawOutcome removes an entered outcome, unless it was edited or its case is on offer.
 func (cs *Cases) WithdrawOutcome(tx casework.Tx, by casework.Actor, id casework.CaseID, receipt []string) error {
-	return cs.changeOutcomes(tx, auditEntry{by, casework.AddToCase, ofImport + " undone"}, id, func(f *caseTx) error {
+	return cs.changeOutcomes(tx, by, casework.AddToCase, ofImport+" undone", id, func(f *caseTx) error {
 		var r care.Record[struct{}]
 		if found, err := tx.Get(table.Name(receipt[0]), string(id), receipt[1], &r); err != nil || !found {
 			return err

@@ -40,7 +40,7 @@ func (cs *Cases) actionsOn(tx casework.Tx, by casework.Actor, c casework.Case) (
 	}
 	for _, act := range caseActions {
 		sends := act == casework.PrepareOffer || act == casework.Offer || act == casework.Export
-		switch err := cs.cfg.Gate.Check(tx, withStepUp(by), act, &c); {
+		switch err := cs.gate.Check(tx, withStepUp(by), act, &c); {
 		case err != nil && !errors.Is(err, casework.Forbidden):
 			return nil, err
 		case err == nil && (!sends || !person.Restricted):

@@ -78,7 +78,7 @@ func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (P
 	if !may {
 		return Progress{}, err
 	}
-	return zeroOnError(cs.progressOf(tx, r.Case()))
+	return zeroOnError(cs.progressOf(casework.AsNode(tx), r.Case()))
 }
 
 // isNamedIn does not count a consent that an officer gave in the person's place: news is never urgent.
@@ -90,6 +90,7 @@ func (o Outsider) isNamedIn(c casework.Consent) bool {
 // MayRead asks whether an outsider, whose consents named accepts, may read of a case now. It adds the
 // likely doubles to the question, and turns each refusal into the same silence.
 func (cs *Cases) MayRead(tx casework.Tx, id casework.CaseID, named func(casework.Consent) bool) (r standing.Release, may bool, err error) {
+	tx = casework.AsNode(tx)
 	c, err := casework.CaseOf(tx, id)
 	if errors.Is(err, casework.NotFound) {
 		return r, false, nil
@@ -113,7 +114,7 @@ func (cs *Cases) ProgressConsent(tx casework.Tx, id casework.CaseID, to Outsider
 	if id == "" {
 		return "", nil
 	}
-	consents, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
+	consents, err := casework.RowsOf[casework.Consent](casework.AsNode(tx), table.Consents, id)
 	found, _ := casework.First(consents, func(c casework.Consent) bool { return to.isNamedIn(c) && c.Valid(cs.now()) })
 	return found.ID, err
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/listing"
@@ -32,7 +33,7 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 			return err
 		}
 		o.Case, o.Initials = c, ""
-		if cs.cfg.Gate.MaySee(tx, by, c, casework.Specific, "") == nil { // the class of the section that tells it
+		if cs.gate.MaySee(tx, by, c, casework.Specific, "") == nil { // the class of the section that tells it
 			if o.Case.Assessed, err = forms.AssessedGroups(tx, id); err != nil {
 				return err
 			}
@@ -40,7 +41,7 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 		if err := cs.ledgerAllows(c); err != nil && c.State == casework.Open {
 			_, o.Held = casework.Explain(err)
 		}
-		if o.Person, err = casework.PersonFor(tx, cs.cfg.Gate, by, c); err != nil {
+		if o.Person, err = casework.PersonFor(tx, cs.gate, by, c); err != nil {
 			return err
 		}
 		if o.Also, err = cs.relatedCards(tx, by, c); err != nil {
@@ -80,7 +81,7 @@ func (cs *Cases) readOrFollowUp(by casework.Actor, id casework.CaseID, what stri
 		if err != nil || c.State != casework.HandedOver {
 			return err
 		}
-		if whole, err := casework.Sees(tx, cs.cfg.Gate, by, c); err == nil && !whole {
+		if whole, err := casework.Sees(tx, cs.gate, by, c); err == nil && !whole {
 			d.act = casework.FollowUp
 		}
 		return nil
@@ -277,7 +278,7 @@ func (cs *Cases) WhoLooked(ctx context.Context, by casework.Actor, id casework.C
 	if err != nil {
 		return page, err
 	}
-	page.Items, page.Next, err = cs.cfg.Trail.OfCase(id, cursor, limit)
+	page.Items, page.Next, err = access.CaseTrail{Store: cs.cfg.Store}.OfCase(id, cursor, limit)
 	return page, err
 }
 

@@ -139,7 +139,7 @@ func (fs *Forms) RegisterWith(
 	var out []Registered
 	d := auditEntry{by, casework.Register, ofCase}
 	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := cs.cfg.Gate.Check(tx, by, casework.Register, nil); err != nil {
+		if err := cs.gate.Check(tx, by, casework.Register, nil); err != nil {
 			return err
 		}
 		form, err := fs.intakeForm(tx, r)
@@ -215,7 +215,7 @@ func (fs *Forms) intakeForm(tx casework.Tx, r Registration) (forms.Form, error) 
 	if err != nil {
 		return forms.Form{}, err
 	}
-	today := fs.cs.now().In(fs.cs.cfg.Zone)
+	today := fs.cs.cfg.Now()
 	form, ok := forms.Current(all, forms.Intake, today)
 	if !ok {
 		return form, errors.New("no form F1 is in force")

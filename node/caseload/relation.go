@@ -83,7 +83,7 @@ func (cs *Cases) changeRelation(
 		if err != nil {
 			return err
 		}
-		if err := cmp.Or(cs.cfg.Gate.Check(tx, by, casework.WriteCase, &c), cs.checkInCareOrClosed(c)); err != nil {
+		if err := cmp.Or(cs.gate.Check(tx, by, casework.WriteCase, &c), cs.checkInCareOrClosed(c)); err != nil {
 			return err
 		}
 		other, readable, err := cs.ReadableCase(tx, by, otherID)
@@ -104,14 +104,7 @@ func (cs *Cases) changeRelation(
 // ReadableCase returns a case if by may read it. A forbidden case and a missing one give the
 // same answer. The caller writes the audit line.
 func (cs *Cases) ReadableCase(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Case, bool, error) {
-	c, err := casework.CaseOf(tx, id)
-	if err == nil {
-		err = cs.cfg.Gate.Check(tx, by, casework.ReadCase, &c)
-	}
-	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Forbidden) {
-		return casework.Case{}, false, nil
-	}
-	return c, err == nil, err
+	return cs.listed(tx, by, casework.ReadCase, id)
 }
 
 // Relatives returns the relations of a person from all of their cases and joined records, as far

@@ -110,10 +110,10 @@ func (cs *Cases) OpenFrom(tx casework.Tx, by casework.Actor, in casework.Intake,
 	}}
 	all, err := library(tx)
 	faults := in.Check(casework.Listed(in.At.In(cs.cfg.Zone)))
-	if err := cmp.Or(err, cs.cfg.Gate.Check(tx, by, casework.Register, nil), casework.Faulty(faults...)); err != nil {
+	f, refused := cs.beginCase(tx, by, cs.newCase(by, in), in.At)
+	if err := cmp.Or(err, refused, casework.Faulty(faults...)); err != nil {
 		return casework.Case{}, err
 	}
-	f := &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: in.At}
 	p, err := f.enrol(by, in)
 	if err == nil {
 		err = f.saveNew()
@@ -145,21 +145,12 @@ func (cs *Cases) AddSenderNote(tx casework.Tx, by casework.UserID, id casework.C
 //
 // The error is Forbidden, NotFound, or Conflict if the case is restricted, closed or elsewhere.
 func (cs *Cases) AddStrangerNote(tx casework.Tx, by casework.Actor, id casework.CaseID, source, text string) error {
-	f, err := cs.loadCase(tx, id, by.User)
-	if err != nil {
-		return err
-	}
-	person, err := standing.Of(tx, id)
-	if err := cmp.Or(err, cs.cfg.Gate.Check(tx, by, casework.WriteCase, &f.c)); err != nil {
-		return err
-	}
-	if person.Restricted || f.c.State == casework.Closed {
-		return casework.Conflict
-	}
-	if err := cs.addOutsideNote(f, casework.Note{Place: source, Text: text, Confidential: true}); err != nil {
-		return err
-	}
-	return cs.record(tx, auditEntry{by, casework.WriteCase, ofNotes}, id, f.c.Person)
+	return cs.writeIn(tx, by, casework.WriteCase, ofNotes, id, func(f *caseTx) error {
+		if person, err := standing.Of(tx, id); err != nil || person.Restricted || f.c.State == casework.Closed {
+			return cmp.Or(err, error(casework.Conflict))
+		}
+		return cs.addOutsideNote(f, casework.Note{Place: source, Text: text, Confidential: true})
+	})
 }
 
 func (cs *Cases) addOutsideNote(f *caseTx, n casework.Note) (err error) {

@@ -66,7 +66,7 @@ func (a Assistance) OverdueVisits(ctx context.Context, by casework.Actor) ([]Ove
 // PassVisit gives an overdue visit to a social worker or a supervisor, who then reads and files it.
 // The error is Invalid with the field "to", NotFound or Forbidden.
 func (a Assistance) PassVisit(ctx context.Context, by casework.Actor, id string, to casework.UserID) error {
-	return a.cs.guard().Change(ctx, by, access.AllowOffline, ofNotes, func(tx casework.Tx) error {
+	return a.cs.cfg.Change(ctx, by, access.AllowOffline, ofNotes, func(tx casework.Tx) error {
 		nobody := casework.Faulty(casework.Fault{Field: "to", Words: "is missing"})
 		if !casework.IsID(string(to)) {
 			return nobody

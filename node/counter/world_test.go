@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
+	"serasi/node/room"
 	"serasi/node/waits"
 )
 
@@ -61,15 +62,12 @@ func newWorld(t *testing.T) *world {
 	trail := caseTrail{access.Trail{Clock: clock}}
 	var ids atomic.Uint64
 	w.cases = must(caseload.New(caseload.Config{
-		Store: w.store,
-		Gate:  access.Gate{},
-		Trail: trail,
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: trail},
+			Clock: clock, NewID: func() string { return fmt.Sprintf("%08x%024x", ids.Add(1), ids.Add(1)) }, Balai: "SRK", Zone: wib,
+		},
 		Index: noIndex{},
 		Blobs: struct{ caseload.Blobs }{},
-		Clock: clock,
-		NewID: func() string { return fmt.Sprintf("%08x%024x", ids.Add(1), ids.Add(1)) },
-		Balai: "SRK",
-		Zone:  wib,
 		Tell: func(_ casework.Tx, _ casework.Case, n access.Notice, _ casework.UserID) error {
 			w.told = append(w.told, string(n.Kind))
 			return nil

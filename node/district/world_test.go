@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/district"
 	"serasi/node/partner"
+	"serasi/node/room"
 	"serasi/node/waits"
 )
 
@@ -95,8 +96,11 @@ func newWorldWithoutIndex(t testing.TB) *world {
 	w.accounts = must(access.New(access.Config{Store: w.store, Clock: clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
 	must(w.accounts.ClaimFirst(ctx, must(w.accounts.FirstCode(ctx)), "admin", password))
 	w.cases = must(caseload.New(caseload.Config{
-		Store: w.store, Gate: access.Gate{}, Trail: trail{}, Index: index{}, Blobs: struct{ caseload.Blobs }{},
-		Clock: clock, NewID: newID, Balai: "SRK", Zone: time.UTC,
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: trail{}},
+			Clock: clock, NewID: newID, Balai: "SRK", Zone: time.UTC,
+		},
+		Index: index{}, Blobs: struct{ caseload.Blobs }{},
 	}))
 	w.waits = waits.Over(w.cases)
 	w.store.Wrote = w.waits.Wrote

@@ -20,6 +20,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/exchange"
 	"serasi/node/report"
+	"serasi/node/room"
 	"serasi/node/store"
 	"serasi/node/vault"
 )
@@ -65,8 +66,11 @@ func newWorld(t *testing.T) *world {
 	trail := access.Trail{Clock: clock}
 	var err error
 	w.cases, err = caseload.New(caseload.Config{
-		Store: w.db, Gate: access.Gate{}, Trail: access.CaseTrail{Trail: trail, Store: w.db}, Index: w.index, Blobs: w.db, Clock: clock, NewID: w.id,
-		Balai: "SRK", Zone: w.now.Location(),
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.db, Gate: access.Gate{}, Trail: trail},
+			Clock: clock, NewID: w.id, Balai: "SRK", Zone: w.now.Location(),
+		},
+		Index: w.index, Blobs: w.db,
 	})
 	w.must(err)
 	w.must(w.cases.Rebuild(t.Context(), nil))

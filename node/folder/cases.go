@@ -3,7 +3,6 @@ package folder
 import (
 	"iter"
 
-	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/search"
@@ -12,18 +11,7 @@ import (
 // CaseConfig returns what package caseload needs to work on this folder alone. A
 // running node adds its other rooms.
 func (f *Folder) CaseConfig(index *search.Index) caseload.Config {
-	return caseload.Config{
-		Store: f.DB,
-		Gate:  f.Gate(),
-		Trail: access.CaseTrail{Trail: f.Trail(), Store: f.DB},
-		Index: caseIndex{index},
-		Blobs: f.DB,
-		Clock: f.Clock,
-		NewID: NewID,
-		Balai: f.ID.Balai(),
-		Zone:  f.Zone,
-		Log:   f.Log,
-	}
+	return caseload.Config{Base: f.Base(), Index: caseIndex{index}, Blobs: f.DB}
 }
 
 // caseIndex adapts the search index to package caseload.

@@ -26,6 +26,7 @@ import (
 	"serasi/node/courier"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
+	"serasi/node/room"
 	"serasi/replication/ledger"
 )
 
@@ -421,7 +422,12 @@ func (b *balai) start() {
 	s := caseworktest.NoScans(store{b.disk, alive}, append(b.noScans, table.PreparedIndex)...)
 	f := files{b.drawer, alive}
 	cases, err := caseload.New(caseload.Config{
-		Store: s, Gate: gate{}, Trail: trail{}, Index: index{}, Blobs: f, Clock: b.now, NewID: newID, Balai: b.code, Zone: time.UTC,
+		Base: room.Base{
+			Guard: casework.Guard{Store: s, Gate: gate{}, Trail: trail{}},
+			Clock: b.now, NewID: newID, Balai: b.code, Zone: time.UTC,
+		},
+		Index: index{},
+		Blobs: f,
 		Lets: func(c casework.Case) error {
 			desk, _ := b.current()
 			return desk.Editable(c)

@@ -17,6 +17,7 @@ import (
 	"serasi/node/letter"
 	"serasi/node/partner"
 	"serasi/node/programme"
+	"serasi/node/room"
 	"serasi/node/waits"
 )
 
@@ -67,15 +68,11 @@ func newWorld(t *testing.T) *world {
 	trail, key := access.Trail{Clock: clock}, ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	guard := casework.Guard{Store: caseworktest.NoScans(w.store, table.Proposals), Gate: access.Gate{Clock: clock}, Trail: trail}
 	w.cases = must(caseload.New(caseload.Config{
-		Store: w.store,
-		Gate:  access.Gate{Clock: clock},
-		Trail: access.CaseTrail{Trail: trail, Store: w.store},
-		Index: noIndex{},
-		Blobs: struct{ caseload.Blobs }{},
-		Clock: clock,
-		NewID: newID,
-		Balai: "SRK",
-		Zone:  time.UTC,
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: clock}, Trail: trail},
+			Clock: clock, NewID: newID, Balai: "SRK", Zone: time.UTC,
+		},
+		Index: noIndex{}, Blobs: struct{ caseload.Blobs }{},
 	}))
 	w.letters = must(letter.New(letter.Config{
 		Balai:    "SRK",

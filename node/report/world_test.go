@@ -20,6 +20,7 @@ import (
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 	"serasi/node/report"
+	"serasi/node/room"
 	"serasi/node/store"
 	"serasi/node/vault"
 )
@@ -69,8 +70,11 @@ func newWorld(t testing.TB) *world {
 	trail := access.Trail{Clock: clock}
 	var err error
 	w.cases, err = caseload.New(caseload.Config{
-		Store: w.db, Gate: access.Gate{}, Trail: access.CaseTrail{Trail: trail, Store: w.db}, Index: noIndex{}, Blobs: w.db, Clock: clock,
-		NewID: w.id, Balai: "SRK", Zone: w.zone,
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.db, Gate: access.Gate{}, Trail: trail},
+			Clock: clock, NewID: w.id, Balai: "SRK", Zone: w.zone,
+		},
+		Index: noIndex{}, Blobs: w.db,
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -78,7 +78,7 @@ func (silentIndex) Doubles(p casework.Person, _ int) []caseload.Match {
 	return nil
 }
 
-type noTrail struct{ caseload.Trail }
+type noTrail struct{ casework.Trail }
 
 func (noTrail) Record(casework.Tx, casework.Line) error { return nil }
 
@@ -101,8 +101,11 @@ func (b *balai) startWithoutIndex(self casework.BalaiCode) {
 	newID := func() string { w.ids++; return fmt.Sprintf("%032x", w.ids) }
 	gate := access.Gate{Clock: clock}
 	b.cases = must(caseload.New(caseload.Config{
-		Store: b.store, Gate: gate, Trail: noTrail{}, Index: silentIndex{}, Blobs: struct{ caseload.Blobs }{},
-		Clock: clock, NewID: newID, Balai: self, Zone: wib,
+		Base: room.Base{
+			Guard: casework.Guard{Store: b.store, Gate: gate, Trail: noTrail{}},
+			Clock: clock, NewID: newID, Balai: self, Zone: wib,
+		},
+		Index: silentIndex{}, Blobs: struct{ caseload.Blobs }{},
 	}))
 	b.waits = waits.Over(b.cases)
 	b.store.Wrote = b.waits.Wrote

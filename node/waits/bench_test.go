@@ -12,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 	"serasi/node/store"
 	"serasi/node/vault"
 	"serasi/node/waits"
@@ -83,9 +84,12 @@ func crowd(b *testing.B, n int) *waits.Index {
 	b.Cleanup(func() { must(db.Close()) })
 	clock := func() time.Time { return now }
 	trail := access.Trail{Clock: clock}
-	room, err := caseload.New(caseload.Config{
-		Store: db, Gate: access.Gate{Clock: clock}, Trail: access.CaseTrail{Trail: trail, Store: db}, Index: nobody{}, Blobs: db,
-		Clock: clock, NewID: func() string { return "" }, Balai: "SRK", Zone: time.UTC,
+	load, err := caseload.New(caseload.Config{
+		Base: room.Base{
+			Guard: casework.Guard{Store: db, Gate: access.Gate{Clock: clock}, Trail: trail},
+			Clock: clock, NewID: func() string { return "" }, Balai: "SRK", Zone: time.UTC,
+		},
+		Index: nobody{}, Blobs: db,
 	})
 	must(err)
 	staff := []casework.UserID{user(casework.Worker), "other"}
@@ -112,7 +116,7 @@ func crowd(b *testing.B, n int) *waits.Index {
 			return nil
 		}))
 	}
-	return waits.Over(room)
+	return waits.Over(load)
 }
 
 func upTo(n int) iter.Seq[int] {

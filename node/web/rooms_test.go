@@ -23,6 +23,7 @@ import (
 	"serasi/node/letter"
 	"serasi/node/partner"
 	"serasi/node/report"
+	"serasi/node/room"
 	"serasi/node/search"
 	"serasi/node/waits"
 )
@@ -101,17 +102,11 @@ func (r *rooms) openCases() {
 	})
 	r.ok(err)
 	r.load, err = caseload.New(caseload.Config{
-		Store: r.shelf,
-		Gate:  r.gate,
-		Trail: noTrail{},
-		Index: finder{search.New()},
-		Blobs: pile{},
-		Clock: r.clock,
-		NewID: r.newID,
-		Balai: "SRK",
-		Zone:  wib,
-		Tell:  accounts.TellLead,
-		Lets:  func(casework.Case) error { return r.gate.held },
+		Base: room.Base{
+			Guard: casework.Guard{Store: r.shelf, Gate: r.gate, Trail: noTrail{}},
+			Clock: r.clock, NewID: r.newID, Balai: "SRK", Zone: wib,
+		},
+		Index: finder{search.New()}, Blobs: pile{}, Tell: accounts.TellLead, Lets: func(casework.Case) error { return r.gate.held },
 	})
 	r.ok(err)
 	r.waits = waits.Over(r.load)

@@ -57,7 +57,7 @@ type noIndex struct{ caseload.Index }
 
 func (noIndex) Put(casework.Entry) error { return nil }
 
-type trail struct{ caseload.Trail }
+type trail struct{ casework.Trail }
 
 func (trail) Record(tx casework.Tx, line casework.Line) error { return access.Trail{}.Record(tx, line) }
 
@@ -90,15 +90,11 @@ func (w *world) newBalai(self casework.BalaiCode) *balai {
 	store := caseworktest.NoScans(&b.store, table.WorkOrders, table.Provisions)
 	b.cfg.Guard = casework.Guard{Store: store, Gate: gate, Trail: trail{}}
 	b.cfg.Cases = must(caseload.New(caseload.Config{
-		Store: &b.store,
-		Gate:  gate,
-		Trail: trail{},
-		Index: noIndex{},
-		Blobs: struct{ caseload.Blobs }{},
-		Clock: w.clock,
-		NewID: w.newID,
-		Balai: self,
-		Zone:  time.UTC,
+		Base: room.Base{
+			Guard: casework.Guard{Store: &b.store, Gate: gate, Trail: trail{}},
+			Clock: w.clock, NewID: w.newID, Balai: self, Zone: time.UTC,
+		},
+		Index: noIndex{}, Blobs: struct{ caseload.Blobs }{},
 	}))
 	b.cfg.Courier = must(courier.New(courier.Config{
 		Self:    self,
