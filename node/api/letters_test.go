@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
+	"serasi/node/room"
 )
 
 // newLetters returns the real use cases of letters on the store of the test.
@@ -18,7 +19,9 @@ func (w *world) newLetters() *letter.Service {
 	w.t.Helper()
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	d, err := letter.New(letter.Config{
-		Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600), Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}, Handoffs: w.handoffs, Clock: w.clock.now, NewID: w.disk.newID, Sign: func(b []byte) []byte { return ed25519.Sign(key, b) },
+		Base:     room.Base{Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600), Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}, Clock: w.clock.now, NewID: w.disk.newID},
+		Handoffs: w.handoffs,
+		Sign:     func(b []byte) []byte { return ed25519.Sign(key, b) },
 		Keys: func(casework.BalaiCode) []ed25519.PublicKey {
 			return []ed25519.PublicKey{key.Public().(ed25519.PublicKey)}
 		},

@@ -15,12 +15,8 @@ import (
 // running node adds its handoffs and the keys of other balai.
 func (f *Folder) LetterConfig() letter.Config {
 	return letter.Config{
-		Balai:    f.ID.Balai(),
-		Zone:     f.Zone,
-		Guard:    f.Guard(),
+		Base:     f.Base(),
 		Handoffs: noHandoffs{},
-		Clock:    f.Clock,
-		NewID:    NewID,
 		Sign:     f.ID.SignBytes,
 		Keys:     func(casework.BalaiCode) []ed25519.PublicKey { return nil },
 		Name:     balaiNameOn,

@@ -25,18 +25,14 @@ func (svc *Service) Print(ctx context.Context, by casework.Actor, id ID) (View, 
 
 func (svc *Service) get(ctx context.Context, by casework.Actor, id ID, why string) (View, error) {
 	var view View
-	x := auditEntry{by: by, act: casework.ReadCase, what: ofLetter, why: why}
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		f, err := svc.open(tx, id)
+	err := svc.cfg.ReadVia(ctx, by, casework.ReadCase, ofLetter, func(r *casework.Reader) error {
+		r.Line.Why = why
+		f, err := open(r, id)
 		if err != nil {
 			return err
 		}
-		x.about(f)
-		if err := svc.mayRead(by, f); err != nil {
-			return err
-		}
 		if f.l.Head == nil { // a draft shows how it would look today
-			s, err := svc.settings(tx)
+			s, err := svc.settings(r)
 			if err != nil {
 				return err
 			}
@@ -47,42 +43,45 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id ID, why strin
 		view = svc.view(f, by)
 		return nil
 	})
-	if err == nil {
-		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, x.line()) })
-	}
 	if err != nil {
-		return View{}, svc.cfg.Deny(ctx, x.line(), err)
+		return View{}, err
+	}
+	return view, nil
+}
+
+// writeAndShow runs a use case that writes, and returns the letter that it ends with.
+func (svc *Service) writeAndShow(ctx context.Context, by casework.Actor, why string, do func(*casework.Reader) (*file, error)) (View, error) {
+	var view View
+	err := svc.cfg.WriteVia(ctx, by, casework.PrepareOffer, ofLetter, func(r *casework.Reader) error {
+		r.Line.Why = why
+		f, err := do(r)
+		if err == nil {
+			view = svc.view(f, by)
+		}
+		return err
+	})
+	if err != nil {
+		return View{}, err
 	}
 	return view, nil
 }
 
 // write changes a letter as one use case and returns it as it is then.
 func (svc *Service) write(ctx context.Context, by casework.Actor, id ID, why string, change func(*file) error) (View, error) {
-	var view View
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: why}
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		f, err := svc.open(tx, id)
+	return svc.writeAndShow(ctx, by, why, func(r *casework.Reader) (*file, error) {
+		f, err := open(r, id)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		x.about(f)
-		if err := errors.Join(svc.mayRead(by, f), svc.checkIssuer(f.l)); err != nil {
-			return err
+		if err := svc.checkIssuer(f.l); err != nil {
+			return nil, err
 		}
 		if err := change(f); err != nil {
-			return err
+			return nil, err
 		}
 		f.l.Changed = svc.cfg.Clock()
-		if err := f.save(); err != nil {
-			return err
-		}
-		view = svc.view(f, by)
-		return svc.cfg.Record(tx, x.line())
+		return f, f.save()
 	})
-	if err != nil {
-		return View{}, svc.cfg.Deny(ctx, x.line(), err)
-	}
-	return view, nil
 }
 
 func (svc *Service) addStep(f *file, by casework.Actor, act Act, words string) {

@@ -4,10 +4,10 @@ import (
 	"context"
 	"crypto/ed25519"
 	"errors"
-	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/room"
 )
 
 // Handoffs tells what is known of a handoff. handoff.Service is one.
@@ -19,12 +19,8 @@ type Handoffs interface {
 
 // Config is what a Service needs; all of it is required but Defaults.
 type Config struct {
-	Balai casework.BalaiCode
-	Zone  *time.Location
-	casework.Guard
+	room.Base
 	Handoffs Handoffs
-	Clock    func() time.Time
-	NewID    func() string // a new random id: 32 hex digits of 128 bits
 	// Sign signs bytes, which say what they are for, with the key that the
 	// ledger lists of this balai.
 	Sign func([]byte) []byte
@@ -41,17 +37,10 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	errs := []error{casework.Lacking("letter", map[string]bool{
-		"Zone":     c.Zone == nil,
-		"Store":    c.Store == nil,
-		"Gate":     c.Gate == nil,
-		"Trail":    c.Trail == nil,
 		"Handoffs": c.Handoffs == nil,
-		"Clock":    c.Clock == nil,
-		"NewID":    c.NewID == nil,
 		"Sign":     c.Sign == nil,
 		"Keys":     c.Keys == nil,
 		"Name":     c.Name == nil,
-		"Balai":    !casework.IsBalai(c.Balai),
 	})}
 	if err := casework.Faulty(c.Defaults.Check()...); err != nil {
 		errs = append(errs, errors.Join(errors.New("letter: the usual settings"), err))
@@ -79,4 +68,4 @@ func New(c Config) (*Service, error) {
 	return &Service{cfg: c, kinds: k}, nil
 }
 
-func (svc *Service) today() string { return svc.cfg.Clock().In(svc.cfg.Zone).Format("2006-01-02") }
+func (svc *Service) today() string { return string(svc.cfg.Today()) }

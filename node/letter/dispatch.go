@@ -31,29 +31,17 @@ const (
 	sentDays = 90
 )
 
-// goesByPost leaves out the letters of handoffs between balai, which travel with them.
-func (svc *Service) goesByPost(tx casework.Tx, k Filing) bool {
-	if !k.State.Final() || k.Balai != svc.cfg.Balai || k.Case == "" || k.Revoked || k.Replaced {
-		return false
-	}
-	if k.Handoff == "" {
-		return true
-	}
-	toPartner, err := tx.Get(table.Outsides, string(k.Case), string(k.Handoff), &referral.Outside{})
-	return toPartner && err == nil
-}
-
 // Dispatches returns the signed letters that wait to be sent, and those sent lately, newest first.
 func (svc *Service) Dispatches(ctx context.Context, by casework.Actor) ([]Dispatch, error) {
 	list := []Dispatch{}
 	since := svc.cfg.Clock().AddDate(0, 0, -sentDays)
-	err := svc.cfg.Look(ctx, by, casework.KeepLetters, ofDispatch, func(tx casework.Tx) error {
-		cards, err := casework.RowsOf[CardRow](tx, table.LetterCards, casework.NodeOwner)
+	err := svc.cfg.Read(ctx, by, casework.KeepLetters, ofDispatch, func(r *casework.Reader) error {
+		cards, err := casework.RowsOf[CardRow](r, table.LetterCards, casework.NodeOwner)
 		for _, k := range cards {
-			if k.State == Delivered && k.Changed.Before(since) || !svc.goesByPost(tx, k.Filing) {
+			if k.State == Delivered && k.Changed.Before(since) {
 				continue
 			}
-			if f, err := svc.openForDispatch(tx, by, k.ID); err == nil {
+			if f, err := svc.openForDispatch(r, k); err == nil {
 				list = append(list, svc.dispatchOf(f, by))
 			} else if !errors.Is(err, casework.NotFound) {
 				return err
@@ -68,16 +56,23 @@ func (svc *Service) Dispatches(ctx context.Context, by casework.Actor) ([]Dispat
 	return list, nil
 }
 
-// openForDispatch answers for the letter of a secret case as for one that does not exist.
-func (svc *Service) openForDispatch(tx casework.Tx, by casework.Actor, id ID) (*file, error) {
-	if !casework.IsID(string(id)) {
-		return nil, casework.NotFound.Because("there is no such letter")
+// openForDispatch answers for the letter of a secret case as for one that does not exist, and so for
+// the letters of handoffs between balai, which travel with them.
+func (svc *Service) openForDispatch(r *casework.Reader, k CardRow) (*file, error) {
+	if !k.State.Final() || k.Balai != svc.cfg.Balai || k.Case == "" || k.Revoked || k.Replaced {
+		return nil, errNoLetter
 	}
-	f, err := svc.open(tx, id)
-	if err == nil && (!svc.goesByPost(tx, f.l.Filing()) || svc.cfg.Gate.Check(tx, by, casework.KeepLetters, f.c) != nil) {
-		err = casework.NotFound.Because("there is no such letter")
+	c, byPost, err := r.Listed(casework.KeepLetters, k.Case)
+	if byPost && k.Handoff != "" {
+		byPost, err = r.Get(table.Outsides, string(k.Case), string(k.Handoff), &referral.Outside{})
 	}
-	return f, err
+	if err != nil || !byPost {
+		return nil, cmp.Or(err, errNoLetter)
+	}
+	if err := r.Admit(casework.KeepLetters, k.Owner, &c, errNoLetter); err != nil {
+		return nil, err
+	}
+	return load(r, k.ID)
 }
 
 func (svc *Service) dispatchOf(f *file, by casework.Actor) Dispatch {
@@ -94,11 +89,15 @@ func (svc *Service) dispatchOf(f *file, by casework.Actor) Dispatch {
 // Forbidden, or Conflict if it was sent already.
 func (svc *Service) NoteDispatch(ctx context.Context, by casework.Actor, id ID, note string) (d Dispatch, err error) {
 	note = strings.TrimSpace(note)
-	err = svc.cfg.Change(ctx, by, casework.KeepLetters, ofDispatch, func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, casework.KeepLetters, ofDispatch, func(r *casework.Reader) error {
 		var faults casework.Checker
 		faults.Need("note", note, casework.MaxValue)
-		f, err := svc.openForDispatch(tx, by, id)
+		k, err := cardOf(r, id)
 		if err := cmp.Or(casework.Faulty(faults...), err); err != nil {
+			return err
+		}
+		f, err := svc.openForDispatch(r, k)
+		if err != nil {
 			return err
 		}
 		if filed, err := f.l.Take(Archive); err == nil {

@@ -60,23 +60,32 @@ func (svc *Service) Begin(ctx context.Context, by casework.Actor, in NewLetter) 
 		}
 		b.h = &h
 	}
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, id: b.in.Case, handoff: in.Handoff}
-	if x.id == "" {
-		x.act = casework.PrepareAnswer
-	}
-	var view View
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
-		var f *file
-		if f, err = svc.begin(tx, by, b); err != nil {
-			return err
+	return svc.writeAndShow(ctx, by, "", func(r *casework.Reader) (*file, error) {
+		r.Line.Case, r.Line.Handoff = b.in.Case, in.Handoff
+		if b.in.Case == "" {
+			r.Line.Act = string(casework.PrepareAnswer)
 		}
-		view = svc.view(f, by)
-		return svc.cfg.Record(tx, x.line())
+		switch have, err := svc.existingLetter(r, b); {
+		case err != nil:
+			return nil, err
+		case have != "":
+			return open(r, have)
+		}
+		if err := openSubject(r, b.in); err != nil {
+			return nil, err
+		}
+		return svc.begin(r, by, b)
 	})
-	if err != nil {
-		return View{}, svc.cfg.Deny(ctx, x.line(), err)
+}
+
+// openSubject opens the case that a new letter is about. Without one, begin asks about the offer.
+func openSubject(r *casework.Reader, in NewLetter) error {
+	if in.Case == "" {
+		return r.May(casework.PrepareAnswer, nil)
 	}
-	return view, nil
+	_, err := r.Case(casework.ReadCase, in.Case)
+	r.Line.Person = "" // the lines of letters name the case alone
+	return err
 }
 
 // checkHandoff says whether this balai writes such a letter of a handoff.
@@ -101,30 +110,23 @@ func checkHandoff(in NewLetter, h referral.Handoff) error {
 	return nil
 }
 
-// existingLetter returns the letter of a handoff that was begun before and still holds, or
-// nil.
-func (svc *Service) existingLetter(tx casework.Tx, b draftRequest) (*file, error) {
+// existingLetter returns the letter of a handoff that was begun before and still holds, or "".
+func (svc *Service) existingLetter(tx casework.Tx, b draftRequest) (ID, error) {
 	if b.h == nil {
-		return nil, nil
+		return "", nil
 	}
 	have, err := svc.lookup(tx, b.key())
 	if err != nil || have == "" {
-		return nil, err
+		return "", err
 	}
-	f, err := svc.open(tx, ID(have))
-	if err != nil || f.l.State == Dropped || !f.l.Revoked.IsZero() {
-		return nil, err
+	k, err := cardOf(tx, ID(have))
+	if err != nil || k.State == Dropped || k.Revoked {
+		return "", err
 	}
-	return f, nil
+	return k.ID, nil
 }
 
 func (svc *Service) begin(tx casework.Tx, by casework.Actor, b draftRequest) (*file, error) {
-	if f, err := svc.existingLetter(tx, b); err != nil || f != nil {
-		if err == nil {
-			err = svc.mayRead(by, f)
-		}
-		return f, err
-	}
 	var c *casework.Case
 	if b.in.Case != "" {
 		here, err := casework.CaseOf(tx, b.in.Case)
@@ -300,34 +302,20 @@ func (svc *Service) initials(f *file) (string, error) {
 // The error is NotFound, Forbidden, or Conflict if it is not signed or was
 // replaced before.
 func (svc *Service) Correct(ctx context.Context, by casework.Actor, id ID) (View, error) {
-	var view View
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(Correct)}
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		f, err := svc.open(tx, id)
+	return svc.writeAndShow(ctx, by, string(Correct), func(r *casework.Reader) (*file, error) {
+		f, err := open(r, id)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		x.about(f)
-		if err := cmp.Or(svc.mayPrepare(by, f), f.l.checkRewritable()); err != nil {
-			return err
+		if err := cmp.Or(svc.mayPrepare(by, f), f.l.checkRewritable(), svc.checkIssuer(f.l)); err != nil {
+			return nil, err
 		}
-		fresh, err := svc.correct(f, by)
-		if err != nil {
-			return err
-		}
-		view = svc.view(fresh, by)
-		return svc.cfg.Record(tx, x.line())
+		return svc.correct(r, f, by)
 	})
-	if err != nil {
-		return View{}, svc.cfg.Deny(ctx, x.line(), err)
-	}
-	return view, nil
 }
 
-func (svc *Service) correct(f *file, by casework.Actor) (*file, error) {
+func (svc *Service) correct(r *casework.Reader, f *file, by casework.Actor) (*file, error) {
 	switch {
-	case svc.checkIssuer(f.l) != nil:
-		return nil, svc.checkIssuer(f.l)
 	case !f.l.State.Final():
 		return nil, casework.Conflict.Because("this letter is not signed yet; change the draft")
 	case f.l.ReplacedBy != "":
@@ -339,7 +327,7 @@ func (svc *Service) correct(f *file, by casework.Actor) (*file, error) {
 		return nil, err
 	}
 	if have != "" {
-		old, err := svc.open(f.tx, ID(have))
+		old, err := open(r, ID(have))
 		if err != nil || old.l.State != Dropped {
 			return old, err
 		}

@@ -65,7 +65,7 @@ var basisWords = map[casework.Basis]string{
 }
 
 func (svc *Service) ofCase(f facts, c casework.Case, p casework.Person) {
-	now := svc.cfg.Clock().In(svc.cfg.Zone) // people grow older at midnight here
+	now := svc.cfg.Now() // people grow older at midnight here
 	for name, v := range map[string]string{
 		"name":        p.Name(),
 		"initials":    p.Initials(),

@@ -1,6 +1,7 @@
 package letter
 
 import (
+	"errors"
 	"fmt"
 
 	"serasi/node/casework"
@@ -17,15 +18,7 @@ const (
 	ofSettings = "letter settings"
 )
 
-// An auditEntry is who does what, as the gate judges it and the trail records it.
-type auditEntry struct {
-	by      casework.Actor
-	act     casework.Action
-	what    string
-	why     string
-	id      casework.CaseID
-	handoff casework.HandoffID
-}
+var errNoLetter = casework.NotFound.Because("there is no such letter")
 
 // file is one letter inside one transaction, with the case it is about if that
 // is here.
@@ -36,24 +29,53 @@ type file struct {
 	c     *casework.Case
 }
 
-func (svc *Service) open(tx casework.Tx, id ID) (*file, error) {
-	var k CardRow
-	found, err := tx.Get(table.LetterCards, casework.NodeOwner, string(id), &k)
+func cardOf(tx casework.Tx, id ID) (k CardRow, err error) {
+	switch found, err := tx.Get(table.LetterCards, casework.NodeOwner, string(id), &k); {
+	case err != nil:
+		return k, fmt.Errorf("read the card of letter %s: %w", id, err)
+	case !found:
+		return k, errNoLetter
+	}
+	return k, nil
+}
+
+// load reads a letter and its case. One that was erased is like one that never was.
+func load(tx casework.Tx, id ID) (*file, error) {
+	k, err := cardOf(tx, id)
 	if err != nil {
-		return nil, fmt.Errorf("read the card of letter %s: %w", id, err)
+		return nil, err
 	}
 	f := &file{tx: tx, owner: k.Owner}
-	if found {
-		found, err = tx.Get(table.Letters, k.Owner, string(id), &f.l)
-	}
-	switch {
-	case err != nil:
+	found, err := tx.Get(table.Letters, k.Owner, string(id), &f.l)
+	if err != nil {
 		return nil, fmt.Errorf("read letter %s: %w", id, err)
-	case !found:
-		return nil, casework.NotFound.Because("there is no such letter")
 	}
-	f.c, err = caseOf(tx, f.l)
+	if f.c, err = caseOf(tx, f.l); !found || errors.Is(err, casework.NotFound) {
+		return nil, errNoLetter
+	}
 	return f, err
+}
+
+// open returns a letter if the gate lets the reader read it, and names its case and handoff in the
+// trail. One that is secret to them is like one that never was.
+func open(r *casework.Reader, id ID) (*file, error) {
+	f, err := load(casework.AsNode(r), id) // it says what the gate has to judge
+	if err != nil {
+		return nil, err
+	}
+	f.tx = r
+	f.nameIn(&r.Line)
+	c, err := f.guarded()
+	if err == nil {
+		err = r.Admit(f.rightToRead(), f.owner, c, errNoLetter)
+	}
+	if err == nil && f.c != nil && string(f.c.ID) != f.owner {
+		err = r.Admit(casework.ReadCase, string(f.c.ID), c, errNoLetter)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return f, nil
 }
 
 // caseOf is the case a letter is about: its own, or the one that its handoff has
@@ -101,14 +123,18 @@ func (svc *Service) mayPrepare(by casework.Actor, f *file) error {
 // mayRead checks that by may read the case of a letter or, without a case, has the secrecy
 // groups of its handoff. A handover closes drafts too, because they quote the case.
 func (svc *Service) mayRead(by casework.Actor, f *file) error {
-	if f.c != nil {
-		return svc.cfg.Gate.Check(f.tx, by, casework.ReadCase, f.c)
-	}
 	c, err := f.guarded()
 	if err != nil {
 		return err
 	}
-	return svc.cfg.Gate.Check(f.tx, by, casework.PrepareAnswer, c)
+	return svc.cfg.Gate.Check(f.tx, by, f.rightToRead(), c)
+}
+
+func (f *file) rightToRead() casework.Action {
+	if f.c == nil {
+		return casework.PrepareAnswer
+	}
+	return casework.ReadCase
 }
 
 // guarded is the case whose secrecy covers the letter: its own, a stand-in for the one that an
@@ -120,16 +146,10 @@ func (f *file) guarded() (*casework.Case, error) {
 	return referral.Unseen(f.tx, f.l.Handoff)
 }
 
-func (x auditEntry) line() casework.Line {
-	line := x.by.Did(x.act, x.what)
-	line.Case, line.Handoff, line.Why = x.id, x.handoff, x.why
-	return line
-}
-
-// about notes in x what f is about.
-func (x *auditEntry) about(f *file) {
-	x.handoff = f.l.Handoff
+// nameIn notes in a line of the trail what f is about.
+func (f *file) nameIn(line *casework.Line) {
+	line.Handoff = f.l.Handoff
 	if f.c != nil {
-		x.id = f.c.ID
+		line.Case = f.c.ID
 	}
 }

@@ -48,7 +48,7 @@ func (svc *Service) ToPartner(tx casework.Tx, by casework.Actor, o referral.Outs
 }
 
 func (svc *Service) along(tx casework.Tx, by casework.Actor, b draftRequest) error {
-	if there, err := svc.existingLetter(tx, b); err != nil || there != nil {
+	if there, err := svc.existingLetter(tx, b); err != nil || there != "" {
 		return err
 	}
 	if err := checkHandoff(b.in, *b.h); err != nil {
@@ -58,15 +58,16 @@ func (svc *Service) along(tx casework.Tx, by casework.Actor, b draftRequest) err
 	if err != nil {
 		return err
 	}
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: ofLetter, why: string(Write)}
-	x.about(f)
+	line := by.Did(casework.PrepareOffer, ofLetter) // beside that of the act
+	line.Why = string(Write)
+	f.nameIn(&line)
 	s, err := svc.settings(tx)
 	if err == nil && !slices.Contains(s.Checked, b.in.Kind) {
 		if err = svc.signNow(f, by); err == nil {
-			x.why = string(Sign)
+			line.Why = string(Sign)
 		}
 	}
-	if lost := svc.cfg.Record(tx, x.line()); lost != nil {
+	if lost := svc.cfg.Record(tx, line); lost != nil {
 		return lost
 	}
 	return err
@@ -92,10 +93,11 @@ func (svc *Service) Void(tx casework.Tx, id casework.HandoffID, act, why string)
 	if !wanted {
 		return nil
 	}
-	f, err := svc.existingLetter(tx, draftRequest{in: NewLetter{Kind: kind, Handoff: id}, h: &referral.Handoff{}, act: act})
-	if errors.Is(err, casework.NotFound) { // erased with its case
-		return nil
+	have, err := svc.existingLetter(tx, draftRequest{in: NewLetter{Kind: kind, Handoff: id}, h: &referral.Handoff{}, act: act})
+	if have == "" && !errors.Is(err, casework.NotFound) {
+		return err
 	}
+	f, err := kept(tx, have)
 	if err != nil || f == nil || !Revoke.Fits(f.l) {
 		return err
 	}

@@ -23,19 +23,16 @@ func (svc *Service) list(ctx context.Context, by casework.Actor, q Query, visit 
 		return page, err
 	}
 	q.Limit, _ = listing.Limit(q.Limit) // checked above
-	x := auditEntry{by: by, act: casework.Find, what: ofLetters, id: q.Case, handoff: q.Handoff}
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
+	err = svc.cfg.ReadVia(ctx, by, casework.Find, ofLetters, func(r *casework.Reader) error {
+		r.Line.Case, r.Line.Handoff = q.Case, q.Handoff
+		if err := r.May(casework.Find, nil); err != nil {
 			return err
 		}
-		page, err = svc.page(tx, by, q, visit)
+		page, err = svc.page(r, by, q, visit)
 		return err
 	})
-	if err == nil {
-		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, x.line()) })
-	}
 	if err != nil {
-		return casework.Page[Card]{}, svc.cfg.Deny(ctx, x.line(), err)
+		return casework.Page[Card]{}, err
 	}
 	return page, nil
 }
@@ -72,7 +69,7 @@ func (svc *Service) lists(q Query, k Filing) bool {
 // groups are closed to them, and drafts that nobody can finish because the case was handed over.
 func (svc *Service) listed(tx casework.Tx, by casework.Actor, k Filing) (shown bool, err error) {
 	f := &file{tx: tx, l: Letter{Case: k.Case, Handoff: k.Handoff}}
-	if f.c, err = caseOf(tx, f.l); errors.Is(err, casework.NotFound) {
+	if f.c, err = caseOf(casework.AsNode(tx), f.l); errors.Is(err, casework.NotFound) {
 		f.c = nil
 	} else if err != nil {
 		return false, err
@@ -105,26 +102,23 @@ func (svc *Service) Register(ctx context.Context, by casework.Actor, year string
 		return nil, err
 	}
 	var list []RegisterEntry
-	x := auditEntry{by: by, act: casework.Find, what: ofRegister, why: year}
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
+	err := svc.cfg.ReadVia(ctx, by, casework.Find, ofRegister, func(r *casework.Reader) error {
+		r.Line.Why = year
+		if err := r.May(casework.Find, nil); err != nil {
 			return err
 		}
-		return tx.Each(table.LetterNumbers, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return r.Each(table.LetterNumbers, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 			var row issueRow
 			if err := decode(&row); err != nil || !strings.HasPrefix(row.Date, year) {
 				return true, err
 			}
-			e, err := svc.entryFor(tx, by, row)
+			e, err := svc.entryFor(r, by, row)
 			list = append(list, e)
 			return true, err
 		})
 	})
-	if err == nil {
-		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, x.line()) })
-	}
 	if err != nil {
-		return nil, svc.cfg.Deny(ctx, x.line(), err)
+		return nil, err
 	}
 	return list, nil
 }

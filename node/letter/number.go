@@ -163,7 +163,7 @@ func (svc *Service) supersede(f *file) error {
 	if f.l.Replaces == "" {
 		return nil
 	}
-	old, err := svc.open(f.tx, f.l.Replaces)
+	old, err := load(casework.AsNode(f.tx), f.l.Replaces) // it may lie under another key
 	if err != nil {
 		return err
 	}

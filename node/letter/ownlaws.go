@@ -35,7 +35,7 @@ func (l OwnLaw) Check() []casework.Fault {
 
 // Laws returns the built-in rules and those of this balai. Anybody may read them.
 func (svc *Service) Laws() (all []Law, err error) {
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+	err = svc.cfg.Plain(func(tx casework.Tx) error {
 		all, err = lawsOfBalai(tx)
 		return err
 	})

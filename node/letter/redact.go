@@ -1,8 +1,6 @@
 package letter
 
 import (
-	"errors"
-
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 )
@@ -25,14 +23,11 @@ func (svc *Service) Redact(tx casework.Tx, id casework.HandoffID, redact func(te
 		if card.Handoff != id {
 			continue
 		}
-		f, err := svc.open(tx, card.ID)
-		if errors.Is(err, casework.NotFound) { // erased with its case
-			continue
-		}
+		f, err := kept(tx, card.ID)
 		if err != nil {
 			return err
 		}
-		if !redact(typedTexts(&f.l)...) {
+		if f == nil || !redact(typedTexts(&f.l)...) {
 			continue
 		}
 		svc.addStep(f, casework.Actor{Name: "SERASI"}, Write, redactedWords)

@@ -10,7 +10,6 @@ import (
 )
 
 // settings returns the stored settings, or the defaults.
-
 func (svc *Service) settings(tx casework.Tx) (Settings, error) {
 	var s Settings
 	found, err := tx.Get(table.Settings, casework.NodeOwner, SettingsRow, &s)
@@ -25,18 +24,14 @@ func (svc *Service) settings(tx casework.Tx) (Settings, error) {
 
 // Settings returns letterheads, officials, delegations, numbering and the rest.
 func (svc *Service) Settings(ctx context.Context, by casework.Actor) (s Settings, err error) {
-	x := auditEntry{by: by, act: casework.Find, what: ofSettings}
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		if err := svc.cfg.Gate.Check(tx, by, casework.Find, nil); err != nil {
+	err = svc.cfg.Peek(ctx, by, casework.Find, ofSettings, func(r *casework.Reader) error {
+		if err := r.May(casework.Find, nil); err != nil {
 			return err
 		}
-		s, err = svc.settings(tx)
+		s, err = svc.settings(r)
 		return err
 	})
-	if err != nil {
-		return Settings{}, svc.cfg.Deny(ctx, x.line(), err)
-	}
-	return s, nil
+	return s, err
 }
 
 // SetUp replaces the settings that were read at version. Letters that are signed
@@ -48,12 +43,8 @@ func (svc *Service) SetUp(ctx context.Context, by casework.Actor, version uint64
 	if err := casework.Faulty(s.Check()...); err != nil {
 		return s, err
 	}
-	x := auditEntry{by: by, act: casework.SetUp, what: ofSettings}
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := svc.cfg.Gate.Check(tx, by, casework.SetUp, nil); err != nil {
-			return err
-		}
-		was, err := svc.settings(tx)
+	err := svc.cfg.Write(ctx, by, casework.SetUp, ofSettings, func(r *casework.Reader) error {
+		was, err := svc.settings(r)
 		if err != nil {
 			return err
 		}
@@ -62,18 +53,18 @@ func (svc *Service) SetUp(ctx context.Context, by casework.Actor, version uint64
 		}
 		// Only the head decides who may sign for the head.
 		if !reflect.DeepEqual(was.Delegations, s.Delegations) {
-			if err := svc.cfg.Gate.Check(tx, by, casework.Offer, nil); err != nil {
+			if err := r.May(casework.Offer, nil); err != nil {
 				return err
 			}
 		}
 		s.Version = was.Version + 1
-		if err := tx.Put(table.Settings, casework.NodeOwner, SettingsRow, s); err != nil {
+		if err := r.Put(table.Settings, casework.NodeOwner, SettingsRow, s); err != nil {
 			return putErr("the settings of letters", err)
 		}
-		return svc.cfg.Record(tx, x.line())
+		return nil
 	})
 	if err != nil {
-		return Settings{}, svc.cfg.Deny(ctx, x.line(), err)
+		return Settings{}, err
 	}
 	return s, nil
 }

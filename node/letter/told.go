@@ -10,9 +10,10 @@ import (
 // revokedWords stand in the register for a reason that its reader may not know.
 const revokedWords = "Dicabut"
 
-// kept is open for lists, which outlive their letters. It returns nil for one that was erased.
-func (svc *Service) kept(tx casework.Tx, id ID) (*file, error) {
-	f, err := svc.open(tx, id)
+// kept loads a letter whoever asks, for the register and the lists, which outlive their letters. It
+// returns nil for one that was erased. Callers ask the gate for each word of it that they tell.
+func kept(tx casework.Tx, id ID) (*file, error) {
+	f, err := load(casework.AsNode(tx), id)
 	if errors.Is(err, casework.NotFound) {
 		return nil, nil
 	}
@@ -50,7 +51,7 @@ func (svc *Service) hidesDestination(f *file, by casework.Actor) bool {
 // addresseeForStranger answers for a case that is secret, handed over or erased as for a letter to
 // a private person.
 func (svc *Service) addresseeForStranger(tx casework.Tx, id ID) (string, error) {
-	f, err := svc.kept(tx, id)
+	f, err := kept(tx, id)
 	if err != nil || f == nil {
 		return NotTold, err
 	}
@@ -59,7 +60,7 @@ func (svc *Service) addresseeForStranger(tx casework.Tx, id ID) (string, error) 
 		return NotTold, err
 	}
 	if f.c != nil { // an assessment may have made it secret before anybody has decided
-		if s, err := standing.Of(tx, f.c.ID); err != nil || s.Secret {
+		if s, err := standing.Of(f.tx, f.c.ID); err != nil || s.Secret {
 			return NotTold, err
 		}
 	}
@@ -68,7 +69,7 @@ func (svc *Service) addresseeForStranger(tx casework.Tx, id ID) (string, error) 
 
 // CardFor adds the addressee to k, if by may know it.
 func (svc *Service) CardFor(tx casework.Tx, by casework.Actor, k Filing) (Card, error) {
-	f, err := svc.kept(tx, k.ID)
+	f, err := kept(tx, k.ID)
 	if err != nil {
 		return Card{}, err
 	}
@@ -82,7 +83,7 @@ func (svc *Service) entryFor(tx casework.Tx, by casework.Actor, row issueRow) (R
 	if row.Letter == "" {
 		return e, nil
 	}
-	f, err := svc.kept(tx, row.Letter)
+	f, err := kept(tx, row.Letter)
 	if err != nil {
 		return e, err
 	}

@@ -60,7 +60,7 @@ func foreignVerdict(v Verdict, p Proof) Verdict {
 func (svc *Service) compare(v Verdict, p Proof) (Verdict, error) {
 	var e issueRow
 	found, to := false, NotTold
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
+	err := svc.cfg.Plain(func(tx casework.Tx) error {
 		row, err := svc.lookup(tx, codeKey(p.Code))
 		if err != nil || row == "" {
 			return err

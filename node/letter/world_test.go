@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
+	"serasi/node/room"
 )
 
 // handoffs are those that this balai knows.
@@ -68,8 +69,10 @@ func newWorld(t *testing.T) *world {
 func (w *world) open() *letter.Service {
 	w.t.Helper()
 	d, err := letter.New(letter.Config{
-		Balai: "MGL", Zone: time.FixedZone("WIB", 7*3600), Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock}}, Handoffs: w.handoffs, Clock: w.clock, NewID: w.newID, Sign: func(b []byte) []byte { return ed25519.Sign(w.key, b) },
-		Keys: func(c casework.BalaiCode) []ed25519.PublicKey { return w.keys[c] }, Defaults: defaults(),
+		Base:     room.Base{Balai: "MGL", Zone: time.FixedZone("WIB", 7*3600), Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock}}, Clock: w.clock, NewID: w.newID},
+		Handoffs: w.handoffs,
+		Sign:     func(b []byte) []byte { return ed25519.Sign(w.key, b) },
+		Keys:     func(c casework.BalaiCode) []ed25519.PublicKey { return w.keys[c] }, Defaults: defaults(),
 		Name: func(c casework.BalaiCode, _ string) string { return "Sentra " + string(c) },
 	})
 	if err != nil {

@@ -75,12 +75,8 @@ func newWorld(t *testing.T) *world {
 		Index: noIndex{}, Blobs: struct{ caseload.Blobs }{},
 	}))
 	w.letters = must(letter.New(letter.Config{
-		Balai:    "SRK",
-		Zone:     time.UTC,
-		Guard:    guard,
+		Base:     room.Base{Balai: "SRK", Zone: time.UTC, Guard: guard, Clock: clock, NewID: newID},
 		Handoffs: struct{ letter.Handoffs }{},
-		Clock:    clock,
-		NewID:    newID,
 		Sign:     func(b []byte) []byte { return ed25519.Sign(key, b) },
 		Keys:     func(casework.BalaiCode) []ed25519.PublicKey { return nil },
 		Name:     func(casework.BalaiCode, string) string { return "Sentra" },

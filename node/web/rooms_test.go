@@ -118,12 +118,8 @@ func (r *rooms) openLetters(guard casework.Guard) {
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	var err error
 	r.letters, err = letter.New(letter.Config{
-		Balai:    "SRK",
-		Zone:     wib,
-		Guard:    guard,
+		Base:     room.Base{Balai: "SRK", Zone: wib, Guard: guard, Clock: r.clock, NewID: r.newID},
 		Handoffs: &tray{},
-		Clock:    r.clock,
-		NewID:    r.newID,
 		Sign:     func(b []byte) []byte { return ed25519.Sign(key, b) },
 		Keys: func(casework.BalaiCode) []ed25519.PublicKey {
 			return []ed25519.PublicKey{key.Public().(ed25519.PublicKey)}

@@ -217,10 +217,10 @@ type Told struct {
 }
 
 // Unseen stands in for the case of a handoff that has none here yet, so that its
-// secrecy groups narrow who may do what with it.
+// secrecy groups narrow who may do what with it. It is for the gate, and holds nothing else.
 func Unseen(tx casework.Tx, h casework.HandoffID) (*casework.Case, error) {
 	var p Told
-	if _, err := tx.Get(table.Correspondence, string(h), string(h), &p); err != nil {
+	if _, err := casework.AsNode(tx).Get(table.Correspondence, string(h), string(h), &p); err != nil {
 		return nil, fmt.Errorf("read what handoff %s is about: %w", h, err)
 	}
 	if p.Summary == nil {
