@@ -95,21 +95,8 @@ type auditTrail struct{ folder *folder.Folder }
 // Lines returns the lines that by may see, after the line about this read is durable.
 func (t auditTrail) Lines(
 	ctx context.Context, by casework.Actor, f api.LineFilter, cursor string, limit int,
-) (page casework.Page[casework.Line], err error) {
-	look := by.Did(casework.ReadAudit, "")
-	look.Case = f.Case
-	narrow := access.Filter{Case: f.Case, User: f.User}
-	err = t.folder.DB.Update(ctx, func(tx casework.Tx) error {
-		if narrow, err = t.folder.Gate().Narrow(tx, by, narrow); err != nil {
-			return err
-		}
-		return t.folder.Trail().Record(tx, look)
-	})
-	if err != nil {
-		return page, t.folder.Guard().Deny(ctx, look, err)
-	}
-	page.Items, page.Next, err = t.folder.Trail().List(t.folder.DB, narrow, cursor, limit)
-	return page, err
+) (casework.Page[casework.Line], error) {
+	return t.folder.Trail().ListFor(ctx, t.folder.DB, by, access.Filter{Case: f.Case, User: f.User}, cursor, limit)
 }
 
 // VerifyTrail recomputes the chain of the audit trail.

@@ -14,7 +14,7 @@ import (
 // purposes, no names. It needs the right to read the trail of the case, and is recorded there.
 func (p *Privacy) Looks(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Look, error) {
 	times := map[Look]int{}
-	err := p.onCase(ctx, by, casework.ReadAudit, "printout", id, func(tx casework.Tx, _ casework.Case) error {
+	err := p.guard.ReadCase(ctx, by, casework.ReadAudit, "printout", id, func(tx *casework.Reader, _ casework.Case) error {
 		return tx.Each(table.AuditByCase, string(id), "", func(row string, _ func(any) error) (bool, error) {
 			seq, err := strconv.ParseUint(row, 16, 64)
 			if err != nil {

@@ -55,6 +55,7 @@ type Accounts struct {
 	log       *slog.Logger
 	trail     Trail
 	gate      Gate
+	guard     casework.Guard
 	passwords *passwords
 	throttle  throttle
 	hung      atomic.Pointer[chan struct{}] // closed when the note that took too long is written
@@ -71,9 +72,10 @@ func New(c Config) (*Accounts, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
+	trail, gate := Trail{Clock: c.Clock}, Gate{Clock: c.Clock}
 	return &Accounts{
 		store: c.Store, clock: c.Clock, issuer: cmp.Or(c.Issuer, "SERASI"), demand: c.SecondFactor, log: c.Log,
-		trail: Trail{Clock: c.Clock}, gate: Gate{Clock: c.Clock},
+		trail: trail, gate: gate, guard: casework.Guard{Store: c.Store, Gate: gate, Trail: trail},
 		passwords: newPasswords(cmp.Or(c.Cost, DefaultCost), cmp.Or(c.AtOnce, 2)),
 		alertWays: c.AlertWays,
 		throttle:  throttle{tries: map[string]tries{}},
@@ -114,7 +116,7 @@ func (a account) actor(via string) casework.Actor {
 func (a *Accounts) Actor(id casework.UserID, via string) (casework.Actor, error) {
 	var row account
 	var by casework.Actor
-	err := a.store.View(func(tx casework.Tx) error {
+	err := a.guard.Plain(func(tx casework.Tx) error {
 		var err error
 		if row, err = getAccount(tx, id); err != nil {
 			return err
@@ -134,10 +136,7 @@ func (a *Accounts) Actor(id casework.UserID, via string) (casework.Actor, error)
 // List returns all accounts in order of id. Only admin IT may.
 func (a *Accounts) List(by casework.Actor) ([]casework.User, error) {
 	var users []casework.User
-	err := a.store.View(func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.ManageUsers, nil); err != nil {
-			return err
-		}
+	err := a.view(by, a.right(casework.ManageUsers), func(tx casework.Tx) error {
 		return eachAccount(tx, func(row account) bool {
 			users = append(users, row.User)
 			return true
@@ -146,50 +145,14 @@ func (a *Accounts) List(by casework.Actor) ([]casework.User, error) {
 	return users, err
 }
 
-// manage runs f in a transaction if by may manage accounts, and records it; a
-// refusal is recorded too.
-func (a *Accounts) manage(ctx context.Context, by casework.Actor, act string, f func(casework.Tx) (casework.UserID, error)) error {
-	err := a.store.Update(ctx, func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.ManageUsers, nil); err != nil {
-			return err
-		}
-		id, err := f(tx)
-		if err != nil {
-			return err
-		}
-		return a.trail.Record(tx, lineOf(by, act, casework.Done, "account "+string(id)))
-	})
-	return a.denied(ctx, by, act, err)
-}
-
-// denied records err if it is a denial, and returns it; if recording fails, it returns that
-// failure. If only a second person is missing, it asks for one.
-func (a *Accounts) denied(ctx context.Context, by casework.Actor, act string, err error) error {
-	var waits secondError
-	if errors.As(err, &waits) {
-		return errors.Join(err, a.AskSecond(ctx, waits.ask))
-	}
-	return a.guard().Deny(ctx, lineOf(by, act, casework.Denied, ""), err)
-}
-
-func (a *Accounts) guard() casework.Guard {
-	return casework.Guard{Store: a.store, Gate: a.gate, Trail: a.trail}
-}
+var errNoAccount = casework.NotFound.Because("there is no such account")
 
 func getAccount(tx casework.Tx, id casework.UserID) (account, error) {
-	var row account
-	found, err := tx.Get(table.Users, casework.NodeOwner, string(id), &row)
-	switch {
-	case err != nil:
-		return row, fmt.Errorf("account: %w", err)
-	case !found:
-		return row, casework.NotFound.Because("there is no such account")
-	}
-	return row, nil
+	return needRow[account](tx, table.Users, string(id), errNoAccount)
 }
 
 func putAccount(tx casework.Tx, row account) error {
-	return wrapError("account", tx.Put(table.Users, casework.NodeOwner, string(row.ID), row))
+	return putRow(tx, table.Users, string(row.ID), row)
 }
 
 // eachAccount calls f for each account until it returns false.

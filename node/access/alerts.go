@@ -69,33 +69,24 @@ func (a *Accounts) Alerts(_ context.Context, by casework.Actor) (Alerts, error) 
 // SetAlerts replaces the address of by's own account. The error is Invalid, or Forbidden without
 // step-up: whoever finds an open browser must not redirect the alerts.
 func (a *Accounts) SetAlerts(ctx context.Context, by casework.Actor, to AlertAddress) (Alerts, error) {
-	const act = "set alerts"
 	to, err := to.normalized()
-	switch {
-	case by.User == "":
-		return Alerts{}, casework.Unknown.Because("sign in first")
-	case err != nil:
+	if err != nil && by.User != "" {
 		return Alerts{}, err
-	case !by.StepUp:
-		return Alerts{}, a.denied(ctx, by, act, stepUpError{casework.Forbidden.Because("sign in again to confirm this")})
 	}
-	err = a.store.Update(ctx, func(tx casework.Tx) error {
-		row, err := getAccount(tx, by.User)
+	err = a.write(ctx, by, steppedUp, "set alerts", func(r *casework.Reader) error {
+		row, err := getAccount(r, by.User)
 		if err != nil {
 			return err
 		}
 		row.Alerts = to
-		if err := putAccount(tx, row); err != nil {
-			return err
-		}
-		return a.trail.Record(tx, lineOf(by, act, casework.Done, ""))
+		return putAccount(r, row)
 	})
 	return unlessFailed(Alerts{Address: to, Ways: a.alertWays}, err)
 }
 
 // AlertRecipients returns whom the node may alert. It is for the node itself; no door offers it.
 func (a *Accounts) AlertRecipients() (list []AlertRecipient, err error) {
-	err = a.store.View(func(tx casework.Tx) error {
+	err = a.guard.Plain(func(tx casework.Tx) error {
 		var rows []account
 		err := eachAccount(tx, func(row account) bool {
 			if !row.Disabled && row.Alerts != (AlertAddress{}) {

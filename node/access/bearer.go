@@ -34,7 +34,7 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (casework.Ac
 	hash, now := hashOf(bearer), a.clock()
 	var t Token
 	var by casework.Actor
-	err := a.store.View(func(tx casework.Tx) error {
+	err := a.guard.Plain(func(tx casework.Tx) error {
 		found, err := tx.Get(table.Tokens, casework.NodeOwner, hash, &t)
 		if err != nil {
 			return err

@@ -109,8 +109,8 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 		ID: sortableID(now), Case: id, User: by.User, Name: by.Name, Reason: in.Reason, Why: in.Why,
 		At: now, Until: now.Add(GlassFor), Due: now.Add(ReviewFor),
 	}
-	err := a.onCase(ctx, by, casework.BreakGlass, in.Reason, id, func(tx casework.Tx, c casework.Case) error {
-		if a.gate.Check(tx, by, casework.ReadCase, &c) == nil {
+	err := a.guard.WriteCase(ctx, by, casework.BreakGlass, in.Reason, id, func(tx *casework.Reader, c casework.Case) error {
+		if tx.May(casework.ReadCase, &c) == nil {
 			return casework.Conflict.Because("you may read this case already")
 		}
 		if err := needConfirmedOwner(tx, by.User); err != nil {
@@ -125,33 +125,13 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 	if waits := (secondError{}); errors.As(err, &waits) {
 		err = errors.Join(err, a.AskSecond(ctx, waits.ask))
 	}
-	if err != nil {
-		return Glass{}, err
-	}
-	return g, nil
+	return unlessFailed(g, err)
 }
 
 // Emergencies returns the cases that were opened in an emergency: those not judged yet first, by
 // when they are due, then the others, newest first. It needs the right to oversee the balai.
 func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass, error) {
-	var list []Glass
-	err := a.guard().Look(ctx, by, casework.Oversee, "emergencies", func(tx casework.Tx) error {
-		return tx.All(table.BreakGlass, func(_, _ string, decode func(any) error) (bool, error) {
-			var g Glass
-			if err := decode(&g); err != nil {
-				return false, err
-			}
-			shut, err := a.secrecyHides(tx, by, g.Case)
-			if shut {
-				g.Why, g.Words = "", ""
-			}
-			list = append(list, g)
-			return true, err
-		})
-	})
-	if err != nil {
-		return nil, err
-	}
+	list, err := oversee(ctx, a.guard, by, "emergencies", table.BreakGlass, func(g *Glass) { g.Why, g.Words = "", "" })
 	slices.SortFunc(list, func(x, y Glass) int {
 		if (x.Verdict == "") != (y.Verdict == "") {
 			return cmp.Compare(len(x.Verdict), len(y.Verdict))
@@ -161,21 +141,7 @@ func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass,
 		}
 		return y.At.Compare(x.At)
 	})
-	return list, nil
-}
-
-// secrecyHides reports whether the secrecy groups of a case keep by from what people wrote about it.
-// Overseers may know that the case exists; the data protection officer answers for all cases and
-// reads the words.
-func (a *Accounts) secrecyHides(tx casework.Tx, by casework.Actor, id casework.CaseID) (bool, error) {
-	if slices.Contains(by.Roles, casework.DPO) {
-		return false, nil
-	}
-	c, err := casework.CaseOf(tx, id)
-	if errors.Is(err, casework.NotFound) {
-		return false, nil // erased, and this row with it
-	}
-	return err == nil && secrecy(by, casework.ReadCase, &c) != nil, err
+	return list, err
 }
 
 // JudgeEmergency records whether an emergency access was justified. Nobody judges their own. A
@@ -184,7 +150,7 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id cas
 	if err := casework.Faulty(v.Check()...); err != nil {
 		return g, err
 	}
-	err = a.onCase(ctx, by, casework.Review, "emergency", id, func(tx casework.Tx, c casework.Case) error {
+	err = a.guard.WriteCase(ctx, by, casework.Review, "emergency", id, func(tx *casework.Reader, c casework.Case) error {
 		found, err := tx.Get(table.BreakGlass, string(id), glass, &g)
 		switch {
 		case err != nil:
@@ -195,11 +161,8 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id cas
 			return casework.Forbidden.Because("somebody else has to judge what you did")
 		case g.Verdict != "":
 			return casework.Conflict.Because("this has been judged already")
-		}
-		if shut, err := a.secrecyHides(tx, by, id); err != nil {
-			return err
-		} else if shut {
-			return casework.Forbidden.Because("this case needs a grant that you do not have")
+		case secrecyHides(by, c): // the list of emergencies shows that it is there
+			return errNeedsGrant
 		}
 		g.Verdict, g.Words, g.Reviewer, g.Reviewed = v.Verdict, v.Words, by.User, a.clock().UTC()
 		if err := tx.Put(table.BreakGlass, string(id), g.ID, g); err != nil {

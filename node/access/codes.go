@@ -24,8 +24,8 @@ const period = 30 // seconds a one-time code is for (RFC 6238, 5.2)
 // otpauth:// address that an authenticator app reads, and the secret itself. Nothing is asked for at
 // sign-in until ConfirmSecondFactor. The error is Forbidden without step-up.
 func (a *Accounts) StartSecondFactor(ctx context.Context, by casework.Actor) (out SecondFactor, err error) {
-	if err := provenNow(by); err != nil {
-		return out, a.denied(ctx, by, "set second factor", err)
+	if err := a.ask(ctx, by, provenNow, "set second factor"); err != nil {
+		return out, err
 	}
 	err = a.store.Update(ctx, func(tx casework.Tx) error {
 		row, err := getAccount(tx, by.User)
@@ -44,10 +44,7 @@ func (a *Accounts) StartSecondFactor(ctx context.Context, by casework.Actor) (ou
 // they are shown once and stored hashed. The error is Invalid with the field
 // "first", or Forbidden without step-up.
 func (a *Accounts) ConfirmSecondFactor(ctx context.Context, by casework.Actor, code string) (recovery []string, err error) {
-	if err := provenNow(by); err != nil {
-		return nil, a.denied(ctx, by, "set second factor", err)
-	}
-	err = a.store.Update(ctx, func(tx casework.Tx) error {
+	err = a.write(ctx, by, provenNow, "set second factor", func(tx *casework.Reader) error {
 		row, err := getAccount(tx, by.User)
 		if err != nil {
 			return err
@@ -58,10 +55,7 @@ func (a *Accounts) ConfirmSecondFactor(ctx context.Context, by casework.Actor, c
 		}
 		row.Secret, row.Pending, row.Step, row.SecondFactor = row.Pending, "", step, true
 		recovery = row.newRecovery()
-		if err := putAccount(tx, row); err != nil {
-			return err
-		}
-		return a.trail.Record(tx, lineOf(by, "set second factor", casework.Done, ""))
+		return putAccount(tx, row)
 	})
 	return unlessFailed(recovery, err)
 }
@@ -98,19 +92,6 @@ func (a *Accounts) DropSecondFactor(ctx context.Context, by casework.Actor, id c
 		}
 		return id, revokeAll(tx, id)
 	})
-}
-
-// provenNow refuses what a stolen token or an open screen must not do.
-func provenNow(by casework.Actor) error {
-	switch {
-	case by.User == "":
-		return casework.Unknown.Because("sign in first")
-	case by.Token != "":
-		return casework.Forbidden.Because("a token cannot do this; sign in with your password")
-	case !by.StepUp:
-		return stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
-	}
-	return nil
 }
 
 // takeCode uses up a code: a one-time code newer than the last one taken, or a

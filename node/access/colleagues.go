@@ -13,10 +13,7 @@ import (
 // Colleagues returns the accounts in use, by name: whom to ask, and whom to
 // choose for a case. Everybody who works here may know.
 func (a *Accounts) Colleagues(_ context.Context, by casework.Actor) (list []casework.Colleague, err error) {
-	err = a.store.View(func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
-			return err
-		}
+	err = a.view(by, a.right(casework.ReadStatus), func(tx casework.Tx) error {
 		return eachAccount(tx, func(row account) bool {
 			if !row.Disabled {
 				list = append(list, casework.Colleague{ID: row.ID, Name: row.Name, Roles: row.Roles, Unit: row.Unit})

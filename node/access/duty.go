@@ -28,7 +28,7 @@ func DutyOf(tx casework.Tx) (d Duty, err error) {
 
 // Put writes who is on duty.
 func (d Duty) Put(tx casework.Tx) error {
-	return wrapError("write who is on duty", tx.Put(table.Settings, casework.NodeOwner, dutyRow, d))
+	return putRow(tx, table.Settings, dutyRow, d)
 }
 
 // maxDuty is how many may be on duty at once.
@@ -37,10 +37,7 @@ const maxDuty = 50
 // Duty returns who is on duty. Everybody who works here may know whom to call. Whoever
 // has left is not on duty any more.
 func (a *Accounts) Duty(_ context.Context, by casework.Actor) (d Duty, err error) {
-	err = a.store.View(func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
-			return err
-		}
+	err = a.view(by, a.right(casework.ReadStatus), func(tx casework.Tx) error {
 		if d, err = DutyOf(tx); err != nil {
 			return err
 		}
@@ -58,7 +55,7 @@ func (a *Accounts) SetDuty(ctx context.Context, by casework.Actor, d Duty) (Duty
 	if len(d.Users) > maxDuty {
 		return d, fault("are more than 50")
 	}
-	err := a.guard().Change(ctx, by, casework.SetDuty, "duty", func(tx casework.Tx) error {
+	err := a.guard.Write(ctx, by, casework.SetDuty, "duty", func(tx *casework.Reader) error {
 		able, err := activeAccounts(tx, func(row account) bool {
 			return a.gate.Rule(casework.Actor{User: row.ID, Roles: row.Roles}, casework.Entrust, OnDuty) == nil
 		})

@@ -62,7 +62,7 @@ func (l *entranceList) add(kind string, of casework.UserID, key, what string, si
 }
 
 func (p *Privacy) entrances(tx casework.Tx, by casework.Actor, s suspension) ([]Entrance, error) {
-	now := p.clock().UTC()
+	now, tx := p.clock().UTC(), casework.AsNode(tx)
 	staff := entranceList{by: by, now: now, within: func(tx casework.Tx) casework.Tx { return tx }}
 	partners := entranceList{now: now, prefix: "partner-", within: func(tx casework.Tx) casework.Tx { return partnerTx{tx} }}
 	err := errors.Join(

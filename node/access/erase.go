@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,8 +21,8 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 	}
 	now := p.clock().UTC()
 	e := Erasure{ID: sortableID(now), Reason: in.Reason, Letter: in.Letter, Asked: now, AskedBy: by.User}
-	err := p.onCase(ctx, by, casework.Erase, "asked", id, func(tx casework.Tx, c casework.Case) error {
-		all, err := p.casesWith(tx, by, c)
+	err := p.guard.WriteCase(ctx, by, casework.Erase, "asked", id, func(tx *casework.Reader, c casework.Case) error {
+		all, err := casesWith(tx, by, id)
 		if err != nil {
 			return err
 		}
@@ -41,7 +42,7 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 			return err
 		}
 		to, err := activeAccounts(tx, func(row account) bool {
-			return row.ID != by.User && (slices.Contains(row.Roles, casework.Head) || slices.Contains(row.Roles, casework.DPO))
+			return row.ID != by.User && row.answersForPrivacy()
 		})
 		if err != nil {
 			return err
@@ -49,7 +50,7 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 		return p.Tell(tx, Notice{Kind: NoticeErasure, Number: c.Number, About: e.ID, By: by.Name}, to...)
 	})
 	if err == nil {
-		err = p.store.View(func(tx casework.Tx) error { return p.addTraces(tx, by, &e) })
+		err = p.view(by, p.mayErase, func(tx casework.Tx) error { return p.addTraces(tx, by, &e) })
 	}
 	return unlessFailed(e, err)
 }
@@ -57,7 +58,7 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 // addTraces is for those who decide an erasure. It searches anew, for a row may have come since.
 func (p *Privacy) addTraces(tx casework.Tx, by casework.Actor, e *Erasure) (err error) {
 	if e.Open() && p.gate.Ever(by, casework.Erase) {
-		e.Traces, err = p.cfg.Keepers().Traces(tx, e.Cases, e.Spared)
+		e.Traces, err = p.cfg.Keepers().Traces(casework.AsNode(tx), e.Cases, e.Spared)
 	}
 	return err
 }
@@ -70,26 +71,37 @@ func (p *Privacy) Spare(ctx context.Context, by casework.Actor, id string, in Sp
 	}
 	err = p.changeErasure(ctx, by, id, "spared", func(stored *Erasure) { stored.Spared = in.Traces; e = *stored })
 	if err == nil {
-		err = p.store.View(func(tx casework.Tx) error { return p.addTraces(tx, by, &e) })
+		err = p.view(by, p.mayErase, func(tx casework.Tx) error { return p.addTraces(tx, by, &e) })
 	}
 	return unlessFailed(e, err)
 }
 
-// casesWith returns all cases of the person of c, if by may erase them all, nobody
+// mayErase is the right to erase without a case and without a fresh proof: enough for what erases nothing.
+func (p *Privacy) mayErase(tx casework.Tx, by casework.Actor) error {
+	by.StepUp = true
+	return cmp.Or(p.gate.Rule(by, casework.Erase, SameBalai), checkScope(tx, by, casework.Erase))
+}
+
+// casesWith returns all cases of the person of one, if by may erase them all, nobody
 // works with one, and no court needs one.
-func (p *Privacy) casesWith(tx casework.Tx, by casework.Actor, c casework.Case) ([]casework.Case, error) {
-	all, err := casework.CasesWithSecret(tx, c)
+func casesWith(r *casework.Reader, by casework.Actor, id casework.CaseID) ([]casework.Case, error) {
+	c, err := casework.CaseOf(casework.AsNode(r), id)
+	if err != nil {
+		return nil, err
+	}
+	all, err := casework.CasesWithSecret(r, c)
 	if err != nil {
 		return nil, err
 	}
 	for _, one := range all {
-		if err := p.gate.Check(tx, by, casework.Erase, &one); err != nil {
+		// Whoever erases must hear that a grant is missing, or the person would never be erased.
+		if err := r.Admit(casework.Erase, string(one.ID), &one, errNeedsGrant); err != nil {
 			return nil, err
 		}
 		if one.State != casework.Closed && one.State != casework.HandedOver {
 			return nil, casework.Conflict.Because("case %s is %s; only what is closed or handed over can be erased", one.Number, one.State)
 		}
-		if h, held, err := holdOf(tx, one.ID); err != nil {
+		if h, held, err := holdOf(r, one.ID); err != nil {
 			return nil, err
 		} else if held && !readsWhy(by, one) {
 			return nil, casework.Conflict.Because("case %s is still needed", one.Number)
@@ -109,7 +121,7 @@ func getErasure(tx casework.Tx, id string) (e Erasure, err error) {
 }
 
 func putErasure(tx casework.Tx, e Erasure) error {
-	return wrapError("erasure", tx.Put(table.Erasures, casework.NodeOwner, e.ID, e))
+	return putRow(tx, table.Erasures, e.ID, e)
 }
 
 // ConfirmErasure is the second of the two people. The cases are erased with
@@ -118,10 +130,12 @@ func putErasure(tx casework.Tx, e Erasure) error {
 // FinishErasures. The error is Conflict, NotFound or Forbidden.
 func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id string) (Erasure, error) {
 	var e Erasure
-	line := lineOf(by, string(casework.Erase), casework.Done, "erasure "+id)
-	line.What = "confirmed"
-	err := p.store.Update(ctx, func(tx casework.Tx) (err error) {
-		if e, err = getErasure(tx, id); err != nil {
+	err := p.guard.WriteVia(ctx, by, casework.Erase, "confirmed", func(r *casework.Reader) (err error) {
+		r.Line.Why = "erasure " + id
+		if err := p.mayErase(r, by); err != nil {
+			return err
+		}
+		if e, err = getErasure(r, id); err != nil {
 			return err
 		}
 		if !e.Open() {
@@ -133,11 +147,7 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 		if len(e.Cases) == 0 {
 			return casework.Conflict.Because("there is nothing left to erase")
 		}
-		c, err := casework.CaseOf(tx, e.Cases[0])
-		if err != nil {
-			return err
-		}
-		all, err := p.casesWith(tx, by, c)
+		all, err := casesWith(r, by, e.Cases[0])
 		if err != nil {
 			return err
 		}
@@ -146,10 +156,10 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 			return casework.Conflict.Because("the person has other cases than when this was asked; ask again")
 		}
 		e.Confirmed, e.Second = p.clock().UTC(), by.User
-		return errors.Join(putErasure(tx, e), p.trail.Record(tx, line))
+		return putErasure(r, e)
 	})
 	if err != nil {
-		return Erasure{}, p.guard().Deny(ctx, line, err)
+		return Erasure{}, err
 	}
 	return p.finishErasure(ctx, e)
 }
@@ -190,7 +200,7 @@ func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (Erasure, error)
 // calls it when it starts.
 func (p *Privacy) FinishErasures(ctx context.Context) error {
 	var all []Erasure
-	err := p.store.View(func(tx casework.Tx) (err error) {
+	err := p.guard.Plain(func(tx casework.Tx) (err error) {
 		all, err = erasures(tx)
 		return err
 	})
@@ -209,42 +219,29 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 }
 
 func (p *Privacy) changeErasure(ctx context.Context, by casework.Actor, id, what string, change func(*Erasure)) error {
-	line := lineOf(by, string(casework.Erase), casework.Done, "erasure "+id)
-	line.What = what
-	err := p.store.Update(ctx, func(tx casework.Tx) error {
-		e, err := getErasure(tx, id)
+	return p.guardBy(p.mayErase).Write(ctx, by, casework.Erase, what, func(r *casework.Reader) error {
+		e, err := getErasure(r, id)
 		if err != nil {
-			return err
-		}
-		proven := by
-		proven.StepUp = true // nothing is lost by it
-		if err := p.gate.Rule(proven, casework.Erase, SameBalai); err != nil {
-			return err
-		}
-		if err := checkScope(tx, by, casework.Erase); err != nil {
 			return err
 		}
 		if !e.Open() {
 			return casework.Conflict.Because("this was decided already")
 		}
 		change(&e)
-		return errors.Join(putErasure(tx, e), p.trail.Record(tx, line))
+		r.Line.Why = "erasure " + id
+		return putErasure(r, e)
 	})
-	return p.guard().Deny(ctx, line, err)
 }
 
 // Erasures returns all erasures, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Erasures(ctx context.Context, by casework.Actor) (list []Erasure, err error) {
-	err = p.guard().Look(ctx, by, casework.Oversee, "erasures", func(tx casework.Tx) (err error) {
+	err = p.guard.Read(ctx, by, casework.Oversee, "erasures", func(tx *casework.Reader) (err error) {
 		list, err = erasures(tx)
 		for i := range list {
 			err = errors.Join(err, p.addTraces(tx, by, &list[i]))
 		}
 		return err
 	})
-	if err != nil {
-		return nil, err
-	}
 	slices.Reverse(list)
-	return list, nil
+	return unlessFailed(list, err)
 }

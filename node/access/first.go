@@ -57,8 +57,8 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 	if err := a.countTry(counter{key: firstCodeID}); err != nil {
 		return casework.User{}, err
 	}
-	if err := a.store.View(func(tx casework.Tx) error { return a.firstFits(tx, code) }); err != nil {
-		return casework.User{}, a.denied(ctx, casework.Actor{}, "claim first account", err)
+	if err := a.guard.Plain(func(tx casework.Tx) error { return a.firstFits(tx, code) }); err != nil {
+		return casework.User{}, a.guard.Deny(ctx, casework.Line{Act: "claim first account"}, err)
 	}
 	row, err := a.newAccount(ctx, in)
 	if err != nil {
@@ -77,7 +77,7 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 		return a.trail.Record(tx, lineOf(row.actor(""), "claim first account", casework.Done, ""))
 	})
 	if err != nil {
-		return casework.User{}, a.denied(ctx, casework.Actor{}, "claim first account", err)
+		return casework.User{}, a.guard.Deny(ctx, casework.Line{Act: "claim first account"}, err)
 	}
 	a.throttle.good(firstCodeID, "")
 	return row.User, nil
@@ -103,7 +103,7 @@ func (a *Accounts) firstFits(tx casework.Tx, code string) error {
 
 // Any reports whether the balai has an account.
 func (a *Accounts) Any() (any bool) {
-	err := a.store.View(func(tx casework.Tx) (err error) {
+	err := a.guard.Plain(func(tx casework.Tx) (err error) {
 		any, err = anyAccount(tx)
 		return err
 	})

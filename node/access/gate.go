@@ -22,8 +22,7 @@ type Gate struct {
 // so that a token revoked a moment ago decides nothing any more).
 //
 // The error is Unknown if nobody is asking, else Forbidden with words for the person. NeedsStepUp
-// tells the refusals that a fresh sign-in would lift. Whoever calls records a refusal with
-// Guard.Deny, because its own transaction ends with the error.
+// tells the refusals that a fresh sign-in would lift. A casework.Guard records a refusal.
 func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
 	if err := g.judge(casework.AsNode(tx), by, act, c); err != nil {
 		return hide(err, by, act, c)
@@ -148,7 +147,7 @@ func (Gate) Rule(by casework.Actor, act casework.Action, rel Relation) error {
 	case may:
 		return nil
 	case confirm:
-		return stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
+		return errStepUp
 	}
 	return casework.Forbidden.Because("%s", words)
 }
@@ -179,6 +178,8 @@ func relation(by casework.Actor, c *casework.Case) Relation {
 	}
 }
 
+var errNeedsGrant = casework.Forbidden.Because("this case needs a grant that you do not have")
+
 // secrecy narrows every cell: whoever lacks a group of the case is refused, whatever the role. The
 // lead works with the case and needs no further grant; nor does whoever opened it, as long as it
 // has no lead. The words do not name the group.
@@ -187,7 +188,7 @@ func secrecy(by casework.Actor, act casework.Action, c *casework.Case) error {
 		return nil
 	}
 	if !c.OpensTo(by.Grants) {
-		return casework.Forbidden.Because("this case needs a grant that you do not have")
+		return errNeedsGrant
 	}
 	return nil
 }

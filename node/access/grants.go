@@ -2,7 +2,6 @@ package access
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -90,40 +89,27 @@ func (a *Accounts) Grant(ctx context.Context, by casework.Actor, in NewGrant) (G
 	if err != nil {
 		return Grant{}, err
 	}
-	err = a.store.Update(ctx, func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.GrantSecrecy, nil); err != nil {
-			return err
-		}
-		row, err := getAccount(tx, in.User)
+	err = a.guard.Write(ctx, by, casework.GrantSecrecy, "", func(r *casework.Reader) error {
+		row, err := getAccount(r, in.User)
 		if err != nil {
 			return err
 		}
 		if slices.Contains(row.Roles, casework.AdminIT) {
 			return casework.Faulty(casework.Fault{Field: "user", Words: "an admin it never sees a case"})
 		}
-		if err := tx.Put(table.Grants, casework.NodeOwner, grantRow(g), g); err != nil {
-			return fmt.Errorf("grant: %w", err)
-		}
-		return a.trail.Record(tx, lineOf(by, string(casework.GrantSecrecy), casework.Done, "account "+string(g.User)))
+		r.Line.Why = "account " + string(g.User)
+		return putRow(r, table.Grants, grantRow(g), g)
 	})
-	if err != nil {
-		return Grant{}, a.denied(ctx, by, string(casework.GrantSecrecy), err)
-	}
-	return g, nil
+	return unlessFailed(g, err)
 }
 
 // EndGrant takes a grant back; a second call changes nothing. Only the kepala balai may, and needs
 // no fresh proof to let somebody see less.
 func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) error {
-	const act = "end grant"
-	err := a.store.Update(ctx, func(tx casework.Tx) error {
-		proven := by
-		proven.StepUp = true
-		if err := a.gate.Check(tx, proven, casework.GrantSecrecy, nil); err != nil {
-			return err
-		}
+	by.StepUp = true
+	return a.write(ctx, by, a.right(casework.GrantSecrecy), "end grant", func(r *casework.Reader) error {
 		var g Grant
-		err := eachRow(tx, table.Grants, "", func(_ string, one Grant) {
+		err := eachRow(r, table.Grants, "", func(_ string, one Grant) {
 			if one.ID == id {
 				g = one
 			}
@@ -134,34 +120,22 @@ func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) e
 		case g.ID == "":
 			return casework.NotFound.Because("there is no such grant")
 		case !g.Ended.IsZero():
-			return nil
+			return errUndone
 		}
 		g.Ended, g.EndedBy = a.clock().UTC(), by.User
-		if err := tx.Put(table.Grants, casework.NodeOwner, grantRow(g), g); err != nil {
-			return fmt.Errorf("grant: %w", err)
-		}
-		return a.trail.Record(tx, lineOf(by, act, casework.Done, "account "+string(g.User)))
+		r.Line.Why = "account " + string(g.User)
+		return putRow(r, table.Grants, grantRow(g), g)
 	})
-	return a.denied(ctx, by, act, err)
 }
 
 // Grants returns who may see which secrecy group, now and in the past, newest first. It needs the
 // right to oversee the balai.
 func (a *Accounts) Grants(ctx context.Context, by casework.Actor) ([]Grant, error) {
-	const act = "read grants"
 	var list []Grant
-	err := a.store.View(func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.Oversee, nil); err != nil {
-			return err
-		}
-		return eachRow(tx, table.Grants, "", func(_ string, g Grant) { list = append(list, g) })
+	err := a.guardBy(a.right(casework.Oversee)).Read(ctx, by, "read grants", "", func(r *casework.Reader) (err error) {
+		list, err = casework.RowsOf[Grant](r, table.Grants, casework.NodeOwner)
+		return err
 	})
-	if err == nil {
-		err = a.store.Update(ctx, func(tx casework.Tx) error { return a.trail.Record(tx, lineOf(by, act, casework.Done, "")) })
-	}
-	if err != nil {
-		return nil, a.denied(ctx, by, act, err)
-	}
 	slices.SortFunc(list, func(x, y Grant) int { return y.From.Compare(x.From) })
-	return list, nil
+	return unlessFailed(list, err)
 }

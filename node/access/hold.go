@@ -21,7 +21,7 @@ func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseI
 		return Hold{}, err
 	}
 	h := Hold{Case: id, Since: p.clock().UTC(), By: by.User, NewHold: in}
-	err := p.onCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx casework.Tx, _ casework.Case) error {
+	err := p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx *casework.Reader, _ casework.Case) error {
 		return tx.Put(table.Holds, string(id), string(id), h)
 	})
 	return unlessFailed(h, err)
@@ -29,7 +29,7 @@ func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseI
 
 // EndHold lets a case be erased again; a second call changes nothing.
 func (p *Privacy) EndHold(ctx context.Context, by casework.Actor, id casework.CaseID) error {
-	return p.onCase(ctx, by, casework.KeepPrivacy, "hold ended", id, func(tx casework.Tx, _ casework.Case) error {
+	return p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "hold ended", id, func(tx *casework.Reader, _ casework.Case) error {
 		return tx.Delete(table.Holds, string(id), string(id))
 	})
 }
@@ -37,7 +37,7 @@ func (p *Privacy) EndHold(ctx context.Context, by casework.Actor, id casework.Ca
 // Held returns why a case must not be erased. Those who keep the privacy of cases
 // may know; without the grant they learn only that it is held.
 func (p *Privacy) Held(ctx context.Context, by casework.Actor, id casework.CaseID) (h Hold, found bool, err error) {
-	err = p.onCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx casework.Tx, c casework.Case) (err error) {
+	err = p.guard.ReadCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx *casework.Reader, c casework.Case) (err error) {
 		if h, found, err = holdOf(tx, id); !readsWhy(by, c) {
 			h.NewHold = NewHold{}
 		}

@@ -2,7 +2,6 @@ package access
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -23,26 +22,24 @@ func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in NewBre
 	}
 	in.Known, in.From, in.To = in.Known.UTC(), in.From.UTC(), in.To.UTC()
 	i := Breach{ID: sortableID(now), NewBreach: in, By: by.User, Due: in.Known.Add(SubjectTime), Version: 1}
-	var copies map[casework.CaseID][]casework.DocumentID
-	err := p.guard().Store.View(func(tx casework.Tx) (err error) {
-		if err = p.guard().Gate.Check(tx, by, casework.KeepPrivacy, nil); err == nil {
-			copies, err = copiesOf(tx, in.Digest)
+	err := p.guard.Peek(ctx, by, casework.KeepPrivacy, "incident", func(r *casework.Reader) error { // no writer waits for the search
+		if err := r.May(casework.KeepPrivacy, nil); err != nil {
+			return err
+		}
+		copies, err := copiesOf(r, in.Digest)
+		if err == nil && in.Digest != "" && len(copies) == 0 {
+			return casework.Faulty(casework.Fault{Field: "digest", Words: "is of no document here"})
 		}
 		return err
 	})
 	if err != nil {
-		return Breach{}, p.guard().Deny(ctx, by.Did(casework.KeepPrivacy, "incident"), err)
+		return Breach{}, err
 	}
-	if in.Digest != "" && len(copies) == 0 {
-		return Breach{}, casework.Faulty(casework.Fault{Field: "digest", Words: "is of no document here"})
-	}
-	err = p.guard().Change(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
+	err = p.guard.Write(ctx, by, casework.KeepPrivacy, "incident", func(tx *casework.Reader) error {
 		if err := putIncident(tx, i); err != nil {
 			return err
 		}
-		to, err := activeAccounts(tx, func(row account) bool {
-			return slices.Contains(row.Roles, casework.Head) || slices.Contains(row.Roles, casework.DPO)
-		})
+		to, err := activeAccounts(tx, account.answersForPrivacy)
 		if err != nil {
 			return err
 		}
@@ -52,7 +49,7 @@ func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in NewBre
 }
 
 func putIncident(tx casework.Tx, i Breach) error {
-	return wrapError("incident", tx.Put(table.Incidents, casework.NodeOwner, i.ID, i))
+	return putRow(tx, table.Incidents, i.ID, i)
 }
 
 func getIncident(tx casework.Tx, id string) (i Breach, err error) {
@@ -65,7 +62,7 @@ func (p *Privacy) ChangeIncident(
 	ctx context.Context, by casework.Actor, id string, version uint64, in BreachPatch,
 ) (out Breach, err error) {
 	now := p.clock().UTC()
-	err = p.guard().Change(ctx, by, casework.KeepPrivacy, "incident", func(tx casework.Tx) error {
+	err = p.guard.Write(ctx, by, casework.KeepPrivacy, "incident", func(tx *casework.Reader) error {
 		was, err := getIncident(tx, id)
 		if err != nil {
 			return err
@@ -117,31 +114,27 @@ func patchFaults(i Breach, now time.Time) []casework.Fault {
 
 // Incidents returns all incidents, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Incidents(ctx context.Context, by casework.Actor) (list []Breach, err error) {
-	err = p.guard().Look(ctx, by, casework.Oversee, "incidents", func(tx casework.Tx) error {
+	err = p.guard.Read(ctx, by, casework.Oversee, "incidents", func(tx *casework.Reader) error {
 		list, err = casework.RowsOf[Breach](tx, table.Incidents, casework.NodeOwner)
 		return err
 	})
-	if err != nil {
-		return nil, err
-	}
 	slices.Reverse(list)
-	return list, nil
+	return unlessFailed(list, err)
 }
 
 // Affected returns an incident and the cases it may concern: those that the
 // trail says were read or changed in its time, by its account and token if it
 // names them. The newest comes first.
 func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i Breach, list []Affected, err error) {
-	err = p.guard().Change(ctx, by, casework.KeepPrivacy, "people affected", func(tx casework.Tx) (err error) {
-		i, err = getIncident(tx, id)
-		return err
-	})
-	if err != nil {
-		return i, nil, err
-	}
-	s := incidentSearch{i: i, found: map[casework.CaseID]*Affected{}}
-	err = p.store.View(func(tx casework.Tx) (err error) {
-		s.copies, err = copiesOf(tx, i.Digest)
+	const what = "people affected"
+	s := incidentSearch{found: map[casework.CaseID]*Affected{}}
+	err = p.guard.Peek(ctx, by, casework.KeepPrivacy, what, func(r *casework.Reader) (err error) {
+		if err := r.May(casework.KeepPrivacy, nil); err != nil {
+			return err
+		}
+		if s.i, err = getIncident(r, id); err == nil {
+			s.copies, err = copiesOf(r, s.i.Digest)
+		}
 		return err
 	})
 	if err != nil {
@@ -150,35 +143,35 @@ func (p *Privacy) Affected(ctx context.Context, by casework.Actor, id string) (i
 	if err := s.walk(p.store, p.trail); err != nil {
 		return i, nil, fmt.Errorf("look for the people affected: %w", err)
 	}
-	err = p.store.View(func(tx casework.Tx) error {
+	err = p.guard.Read(ctx, by, casework.KeepPrivacy, what, func(r *casework.Reader) error {
 		for _, a := range s.found {
-			if err := p.describeAffected(tx, by, a); err != nil {
+			if err := a.describe(r); err != nil {
 				return err
 			}
 			list = append(list, *a)
 		}
 		return nil
 	})
+	if err != nil {
+		return i, nil, err
+	}
 	slices.SortFunc(list, func(x, y Affected) int { return y.Last.Compare(x.Last) })
-	return i, list, err
+	return s.i, list, nil
 }
 
-// describeAffected fills in what by may know of the case of a.
-func (p *Privacy) describeAffected(tx casework.Tx, by casework.Actor, a *Affected) error {
-	c, err := casework.CaseOf(tx, a.Case)
-	if errors.Is(err, casework.NotFound) {
-		return nil
-	}
-	if err != nil {
+// describe fills in what the reader may know of the case of a.
+func (a *Affected) describe(r *casework.Reader) error {
+	c, ok, err := r.Listed(casework.KeepPrivacy, a.Case)
+	if !ok {
 		return err
 	}
-	all, err := casework.EpisodesWithSecret(tx, c)
+	all, err := casework.EpisodesWithSecret(r, c)
 	if err != nil {
 		return err
 	}
 	who := all.PersonOf(c.ID)
 	a.Number, a.Unit, a.Lead = c.Number, c.Unit, c.Lead
-	if a.Name = who.Initials(); p.gate.Check(tx, by, casework.ReadCase, &c) == nil {
+	if a.Name = who.Initials(); r.May(casework.ReadCase, &c) == nil {
 		a.Name = who.Name()
 	}
 	return nil
@@ -191,7 +184,7 @@ func copiesOf(tx casework.Tx, digest string) (map[casework.CaseID][]casework.Doc
 		return nil, nil
 	}
 	copies := map[casework.CaseID][]casework.DocumentID{}
-	err := tx.All(table.Documents, func(_, _ string, decode func(any) error) (bool, error) {
+	err := casework.AsNode(tx).All(table.Documents, func(_, _ string, decode func(any) error) (bool, error) {
 		var d casework.Document
 		if err := decode(&d); err != nil {
 			return false, err

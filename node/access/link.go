@@ -116,7 +116,7 @@ func replaceLink(tx casework.Tx, now time.Time, l link) error {
 }
 
 func writeLinks(tx casework.Tx, all []link) error {
-	return wrapError("account links", tx.Put(table.Settings, casework.NodeOwner, linksID, all[max(0, len(all)-maxLinks):]))
+	return putRow(tx, table.Settings, linksID, all[max(0, len(all)-maxLinks):])
 }
 
 // FirstLink returns a link that makes the first account, for whoever sits at the
@@ -239,7 +239,7 @@ func (a *Accounts) lookUpLink(code, source string) (l link, row account, err err
 	if err := a.countTry(counter{key: key, source: from}); err != nil {
 		return l, row, err
 	}
-	err = a.store.View(func(tx casework.Tx) error {
+	err = a.guard.Plain(func(tx casework.Tx) error {
 		l, row, err = a.findLink(tx, code)
 		return err
 	})
@@ -264,7 +264,7 @@ func (a *Accounts) BehindLink(_ context.Context, code, source string) (LinkedAcc
 		Factor:  l.Factor,
 		Expires: l.Until,
 	}
-	err = a.store.View(func(tx casework.Tx) (err error) {
+	err = a.guard.Plain(func(tx casework.Tx) (err error) {
 		if _, out.Second, err = secondOf(tx, row); err != nil {
 			return err
 		}
@@ -298,7 +298,7 @@ func (a *Accounts) ClaimLink(ctx context.Context, in LinkClaim) (by casework.Act
 		err = mistyped
 	}
 	if err != nil {
-		return casework.Actor{}, Admitted{}, a.denied(ctx, casework.Actor{Via: in.Via}, claimAccount, err)
+		return casework.Actor{}, Admitted{}, a.guard.Deny(ctx, casework.Line{Via: in.Via, Act: claimAccount}, err)
 	}
 	return by, out, nil
 }

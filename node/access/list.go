@@ -1,6 +1,7 @@
 package access
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strconv"
@@ -30,8 +31,7 @@ const (
 
 // Narrow returns f cut down to what by may see of the trail: everything, or the
 // lines about the cases by stands near enough to, and always what one did
-// oneself. The error is Forbidden, or Unknown if nobody is asking. Whoever shows
-// lines to a person calls Narrow first, and records the look as one more line.
+// oneself. The error is Forbidden, or Unknown if nobody is asking.
 func (g Gate) Narrow(tx casework.Tx, by casework.Actor, f Filter) (Filter, error) {
 	if err := checkScope(tx, by, casework.ReadAudit); err != nil {
 		return f, err
@@ -52,7 +52,7 @@ func (g Gate) Narrow(tx casework.Tx, by casework.Actor, f Filter) (Filter, error
 // hold fewer lines than limit, even none, and still have a next one. The error
 // is Invalid if the cursor was not made here.
 //
-// List asks no permission: use Gate.Narrow.
+// List asks no permission: see ListFor.
 func (t Trail) List(store casework.Store, f Filter, cursor string, limit int) (lines []casework.Line, next string, err error) {
 	if limit <= 0 {
 		limit = defaultAsk
@@ -76,6 +76,24 @@ func (t Trail) List(store casework.Store, f Filter, cursor string, limit int) (l
 		return nil, "", fmt.Errorf("list the audit trail: %w", err)
 	}
 	return r.lines, r.next, nil
+}
+
+// ListFor is List of the lines that by may see, after the line about this look is durable.
+func (t Trail) ListFor(
+	ctx context.Context, store casework.Store, by casework.Actor, f Filter, cursor string, limit int,
+) (page casework.Page[casework.Line], err error) {
+	guard := casework.Guard{Store: store, Trail: t, Gate: rule(func(tx casework.Tx, by casework.Actor) (err error) {
+		f, err = Gate{}.Narrow(tx, by, f)
+		return err
+	})}
+	err = guard.WriteVia(ctx, by, casework.ReadAudit, "", func(r *casework.Reader) error {
+		r.Line.Case = f.Case
+		return r.May(casework.ReadAudit, nil)
+	})
+	if err == nil {
+		page.Items, page.Next, err = t.List(store, f, cursor, limit)
+	}
+	return page, err
 }
 
 // CaseTrail is a Trail with its store at hand, for those who show who looked at

@@ -22,10 +22,7 @@ func (k storedSession) loginID() string {
 // own, or for an admin IT anybody's.
 func (s *Sessions) Logins(_ context.Context, by casework.Actor, of casework.UserID) (list []LoginSession, err error) {
 	now := s.a.clock().UTC()
-	err = s.a.store.View(func(tx casework.Tx) error {
-		if err := s.a.needOwnerOrAdmin(tx, by, of); err != nil {
-			return err
-		}
+	err = s.a.view(by, s.a.ownerOrAdmin(of), func(tx casework.Tx) error {
 		row, err := getAccount(tx, of)
 		if err != nil {
 			return err
@@ -54,12 +51,9 @@ func (s *Sessions) EndLogins(ctx context.Context, by casework.Actor, of casework
 }
 
 func (s *Sessions) end(ctx context.Context, by casework.Actor, of casework.UserID, which func(storedSession) bool) error {
-	const act = "end session"
-	err := s.a.store.Update(ctx, func(tx casework.Tx) error {
-		if err := s.a.needOwnerOrAdmin(tx, by, of); err != nil {
-			return err
-		}
-		live, _, err := sessionsOf(tx, of, s.a.clock().UTC())
+	return s.a.write(ctx, by, s.a.ownerOrAdmin(of), "end session", func(r *casework.Reader) error {
+		r.Line.Why = "account " + string(of)
+		live, _, err := sessionsOf(r, of, s.a.clock().UTC())
 		if err != nil {
 			return err
 		}
@@ -67,13 +61,12 @@ func (s *Sessions) end(ctx context.Context, by casework.Actor, of casework.UserI
 			if !which(k) {
 				continue
 			}
-			if err := tx.Delete(table.Sessions, casework.NodeOwner, k.hash); err != nil {
+			if err := r.Delete(table.Sessions, casework.NodeOwner, k.hash); err != nil {
 				return err
 			}
 		}
-		return s.a.trail.Record(tx, lineOf(by, act, casework.Done, "account "+string(of)))
+		return nil
 	})
-	return s.a.denied(ctx, by, act, err)
 }
 
 // keepOwnSession lets the session that asks live on when a new Era of its account ends all others.

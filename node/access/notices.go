@@ -93,9 +93,14 @@ func activeAccounts(tx casework.Tx, wanted func(account) bool) (ids []casework.U
 // protection officers.
 func watchers(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
 	return activeAccounts(tx, func(row account) bool {
-		return row.ID == c.Lead || slices.Contains(row.Roles, casework.Head) || slices.Contains(row.Roles, casework.DPO) ||
+		return row.ID == c.Lead || row.answersForPrivacy() ||
 			slices.Contains(row.Roles, casework.Supervisor) && row.Unit != "" && row.Unit == c.Unit
 	})
+}
+
+// answersForPrivacy reports whether an account is that of a kepala balai or a data protection officer.
+func (a account) answersForPrivacy() bool {
+	return slices.Contains(a.Roles, casework.Head) || slices.Contains(a.Roles, casework.DPO)
 }
 
 func (a *Accounts) tellWatchers(tx casework.Tx, c casework.Case, n Notice) error {
@@ -163,7 +168,7 @@ func (a *Accounts) Notices(_ context.Context, by casework.Actor) (list []Notice,
 	if by.User == "" {
 		return nil, casework.Unknown.Because("sign in first")
 	}
-	err = a.store.View(func(tx casework.Tx) error {
+	err = a.guard.Plain(func(tx casework.Tx) error {
 		return eachRow(tx, table.Notices, string(by.User), func(_ string, n Notice) { list = append(list, n) })
 	})
 	slices.Reverse(list)

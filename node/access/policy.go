@@ -46,10 +46,7 @@ func (a *Accounts) needSecondFactor(tx casework.Tx, row account) error {
 
 // FactorPolicy returns who must have a second factor. Only admin IT may.
 func (a *Accounts) FactorPolicy(_ context.Context, by casework.Actor) (p FactorPolicy, err error) {
-	err = a.store.View(func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.ManageUsers, nil); err != nil {
-			return err
-		}
+	err = a.view(by, a.right(casework.ManageUsers), func(tx casework.Tx) error {
 		p.Roles, err = a.policyAt(tx)
 		return err
 	})
@@ -62,7 +59,6 @@ func (a *Accounts) FactorPolicy(_ context.Context, by casework.Actor) (p FactorP
 // IT may, after a fresh proof. The error is Invalid with the field "roles", or
 // Forbidden.
 func (a *Accounts) SetFactorPolicy(ctx context.Context, by casework.Actor, p FactorPolicy) error {
-	const act = "set second factor policy"
 	for i, r := range p.Roles {
 		if !knownRole(r) || slices.Contains(p.Roles[:i], r) {
 			return casework.Faulty(casework.Fault{
@@ -71,17 +67,10 @@ func (a *Accounts) SetFactorPolicy(ctx context.Context, by casework.Actor, p Fac
 			})
 		}
 	}
-	err := a.store.Update(ctx, func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.ManageUsers, nil); err != nil {
-			return err
-		}
+	return a.write(ctx, by, a.right(casework.ManageUsers), "set second factor policy", func(r *casework.Reader) error {
 		if !by.StepUp {
-			return stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
+			return errStepUp
 		}
-		if err := tx.Put(table.Settings, casework.NodeOwner, policyID, p); err != nil {
-			return fmt.Errorf("second factor: %w", err)
-		}
-		return a.trail.Record(tx, lineOf(by, act, casework.Done, ""))
+		return putRow(r, table.Settings, policyID, p)
 	})
-	return a.denied(ctx, by, act, err)
 }

@@ -66,7 +66,7 @@ func (p *Privacy) AskRequest(ctx context.Context, by casework.Actor, id casework
 		ID: sortableID(now), Case: id, Kind: in.Kind, From: in.From, Words: in.Words, At: in.At.UTC(), By: by.User,
 		Due: in.At.UTC().Add(SubjectTime),
 	}
-	err := p.onCase(ctx, by, casework.KeepPrivacy, "request", id, func(tx casework.Tx, c casework.Case) error {
+	err := p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "request", id, func(tx *casework.Reader, c casework.Case) error {
 		r.Number = c.Number
 		if err := tx.Put(table.Requests, string(id), r.ID, r); err != nil {
 			return fmt.Errorf("request: %w", err)
@@ -83,7 +83,7 @@ func (p *Privacy) AnswerRequest(
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return r, err
 	}
-	err = p.onCase(ctx, by, casework.KeepPrivacy, "request", id, func(tx casework.Tx, _ casework.Case) error {
+	err = p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "request", id, func(tx *casework.Reader, _ casework.Case) error {
 		found, err := tx.Get(table.Requests, string(id), request, &r)
 		switch {
 		case err != nil:
@@ -102,23 +102,7 @@ func (p *Privacy) AnswerRequest(
 // Requests returns what people asked: those not answered yet first, by when they are due, then the
 // others, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []SubjectRequest, err error) {
-	err = p.guard().Look(ctx, by, casework.Oversee, "requests", func(tx casework.Tx) error {
-		return tx.All(table.Requests, func(_, _ string, decode func(any) error) (bool, error) {
-			var r SubjectRequest
-			if err := decode(&r); err != nil {
-				return false, err
-			}
-			shut, err := p.secrecyHides(tx, by, r.Case)
-			if shut {
-				r.Words, r.Answer = "", ""
-			}
-			list = append(list, r)
-			return true, err
-		})
-	})
-	if err != nil {
-		return nil, err
-	}
+	list, err = oversee(ctx, p.guard, by, "requests", table.Requests, func(r *SubjectRequest) { r.Words, r.Answer = "", "" })
 	slices.SortFunc(list, func(x, y SubjectRequest) int {
 		switch {
 		case x.Done.IsZero() && y.Done.IsZero():
@@ -130,7 +114,7 @@ func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []Subje
 		}
 		return y.Done.Compare(x.Done)
 	})
-	return list, nil
+	return list, err
 }
 
 // PassRestriction sets the restriction that the balai before has told of, or lifts it again. One that
@@ -158,7 +142,7 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 		return Restriction{}, err
 	}
 	r := Restriction{Case: id, Since: p.clock().UTC(), By: by.User, Why: in.Why}
-	err := p.onCase(ctx, by, casework.KeepPrivacy, "restriction", id, func(tx casework.Tx, c casework.Case) error {
+	err := p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "restriction", id, func(tx *casework.Reader, c casework.Case) error {
 		var was Restriction
 		found, err := tx.Get(table.Limits, string(id), string(id), &was)
 		if err != nil || found {
@@ -174,7 +158,7 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 
 // Lift ends the restriction of a case; a second call changes nothing.
 func (p *Privacy) Lift(ctx context.Context, by casework.Actor, id casework.CaseID) error {
-	return p.onCase(ctx, by, casework.KeepPrivacy, "restriction lifted", id, func(tx casework.Tx, _ casework.Case) error {
+	return p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "restriction lifted", id, func(tx *casework.Reader, _ casework.Case) error {
 		return tx.Delete(table.Limits, string(id), string(id))
 	})
 }
@@ -182,24 +166,20 @@ func (p *Privacy) Lift(ctx context.Context, by casework.Actor, id casework.CaseI
 // Restriction returns whether the use of a case is restricted, and why. Those
 // who may read the case or keep its privacy may; without the grant they are not told why.
 func (p *Privacy) Restriction(ctx context.Context, by casework.Actor, id casework.CaseID) (r Restriction, found bool, err error) {
-	act := casework.KeepPrivacy
-	err = p.store.View(func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, id)
+	err = p.guard.ReadVia(ctx, by, casework.KeepPrivacy, "restriction", func(tx *casework.Reader) error {
+		act := casework.KeepPrivacy
+		for _, nearer := range []casework.Action{casework.FollowUp, casework.ReadCase} {
+			if _, ok, err := tx.Listed(nearer, id); err != nil {
+				return err
+			} else if ok {
+				act = nearer
+			}
+		}
+		tx.Line.Act = string(act)
+		c, err := tx.Case(act, id)
 		if err != nil {
 			return err
 		}
-		switch whole, err := casework.Sees(tx, p.gate, by, c); {
-		case whole:
-			act = casework.ReadCase
-		case err == nil:
-			act = casework.FollowUp
-		}
-		return nil
-	})
-	if err != nil {
-		return r, false, err
-	}
-	err = p.onCase(ctx, by, act, "restriction", id, func(tx casework.Tx, c casework.Case) (err error) {
 		if found, err = tx.Get(table.Limits, string(id), string(id), &r); !readsWhy(by, c) {
 			r.Why = ""
 		}

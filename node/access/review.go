@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -56,25 +57,28 @@ func (a *Accounts) ReviewLinks(ctx context.Context, putBack bool) (codes []strin
 
 // RestoreReview tells everybody who works here whether access is suspended.
 func (a *Accounts) RestoreReview(ctx context.Context, by casework.Actor) (out RestoreReview, err error) {
-	err = a.store.View(func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
-			return err
-		}
+	var secret []casework.CaseID
+	err = a.view(by, a.right(casework.ReadStatus), func(tx casework.Tx) error {
 		if out, err = reviewOf(tx); err == nil && out.Waits {
-			out.Cases, err = a.secretCasesOf(tx, by)
+			secret, err = a.secretCasesOf(tx, by)
 		}
 		return err
 	})
-	if err == nil && len(out.Cases) > 0 {
-		err = a.store.Update(ctx, func(tx casework.Tx) (err error) {
-			for _, c := range out.Cases {
-				line := by.Did(casework.ReadCase, "alert")
-				line.Case = c.ID
-				err = errors.Join(err, a.trail.Record(tx, line))
-			}
-			return err
-		})
+	if err != nil || len(secret) == 0 {
+		return unlessFailed(out, err)
 	}
+	by.OnlyAdds = true
+	err = a.guard.ReadVia(ctx, by, casework.ReadCase, "alert", func(r *casework.Reader) error {
+		for _, id := range secret {
+			c, err := r.Case(casework.ReadCase, id)
+			if err != nil {
+				return err
+			}
+			out.Cases = append(out.Cases, SecretCase{ID: id, Number: c.Number, Alert: c.Alert})
+		}
+		return nil
+	})
+	slices.SortFunc(out.Cases, func(x, y SecretCase) int { return cmp.Compare(x.Number, y.Number) })
 	return unlessFailed(out, err)
 }
 
@@ -101,14 +105,13 @@ func (first account) mayBeFollowedBy(next account) bool {
 	return next.ID != first.ID && next.Password != "" && mayConfirm(next.Roles) && !admins
 }
 
+// mayReview is the right to confirm. The gate would refuse it, because it is suspended too.
+func (a *Accounts) mayReview(tx casework.Tx, by casework.Actor) error {
+	return cmp.Or(a.gate.Rule(by, casework.Confirm, NoRelation), checkScope(tx, by, casework.Confirm))
+}
+
 // openReview returns the suspension without the link of a code, if by may use that link.
 func (a *Accounts) openReview(tx casework.Tx, by casework.Actor, code string) (s suspension, err error) {
-	if err := a.gate.Rule(by, casework.Confirm, NoRelation); err != nil { // Check would refuse: Confirm is suspended
-		return s, err
-	}
-	if err := checkScope(tx, by, casework.Confirm); err != nil {
-		return s, err
-	}
 	s, on, err := suspensionOf(tx)
 	i := slices.Index(s.Links, hashOf(foldCode(code)))
 	switch {
@@ -137,17 +140,15 @@ func (a *Accounts) openReview(tx casework.Tx, by casework.Actor, code string) (s
 // error is Forbidden, or Conflict if access is not suspended.
 func (p *Privacy) Entrances(ctx context.Context, by casework.Actor, code string) (list []Entrance, err error) {
 	by.StepUp = true // to look takes no proof
-	err = p.store.View(func(tx casework.Tx) error {
-		s, err := p.openReview(tx, by, code)
+	err = p.guardBy(p.mayReview).Read(ctx, by, reviewAct, "", func(r *casework.Reader) error {
+		s, err := p.openReview(r, by, code)
 		if err == nil {
-			list, err = p.entrances(tx, by, s)
+			r.Line.What = "list"
+			list, err = p.entrances(r, by, s)
 		}
 		return err
 	})
-	if err == nil {
-		err = p.store.Update(ctx, func(tx casework.Tx) error { return p.trail.Record(tx, by.Did(reviewAct, "list")) })
-	}
-	return unlessFailed(list, p.denied(ctx, by, reviewAct, err))
+	return unlessFailed(list, err)
 }
 
 // ConfirmReview ends at once what by has named, and uses their link up. With the second person all else
@@ -156,35 +157,32 @@ func (p *Privacy) Entrances(ctx context.Context, by casework.Actor, code string)
 //
 // The error is Invalid with the field "end", Forbidden, or Conflict if access is not suspended.
 func (p *Privacy) ConfirmReview(ctx context.Context, by casework.Actor, in ReviewAnswer) (out RestoreReview, err error) {
-	err = p.store.Update(ctx, func(tx casework.Tx) error {
-		s, err := p.openReview(tx, by, in.Code)
+	err = p.write(ctx, by, p.mayReview, reviewAct, func(r *casework.Reader) error {
+		s, err := p.openReview(r, by, in.Code)
 		if err != nil {
 			return err
 		}
-		if err := p.endEntrances(tx, by, s, in.End); err != nil {
+		if err := p.endEntrances(r, by, s, in.End); err != nil {
 			return err
 		}
-		if err := p.trail.Record(tx, lineOf(by, reviewAct, casework.Done, s.Cause)); err != nil {
-			return err
-		}
-		done, err := reviewIsDone(tx, s)
+		r.Line.Why = s.Cause
+		done, err := reviewIsDone(r, s)
 		switch {
 		case err != nil:
 			return err
-		case done:
-			return errors.Join(
-				tx.Delete(table.Settings, casework.NodeOwner, SuspensionRow),
-				p.trail.Record(tx, lineOf(by, "resume access", casework.Done, s.Cause)),
-			)
+		case done: // the line of the review, then that of its end
+			err = p.trail.Record(r, r.Line)
+			r.Line.Act = "resume access"
+			return errors.Join(err, r.Delete(table.Settings, casework.NodeOwner, SuspensionRow))
 		}
 		s.First = reviewer{User: by.User, At: p.clock().UTC()}
-		if err := s.put(tx); err != nil {
+		if err := s.put(r); err != nil {
 			return err
 		}
-		out, err = reviewOf(tx)
+		out, err = reviewOf(r)
 		return err
 	})
-	return unlessFailed(out, p.denied(ctx, by, reviewAct, err))
+	return unlessFailed(out, err)
 }
 
 // reviewIsDone reports whether one more person ends the review of s. The first does not count if the

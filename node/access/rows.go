@@ -17,6 +17,11 @@ func needRow[T any](tx casework.Tx, t table.Name, id string, missing error) (row
 	return row, wrapError(string(t), err)
 }
 
+// putRow writes a row of the node.
+func putRow(tx casework.Tx, t table.Name, id string, row any) error {
+	return wrapError(string(t), tx.Put(t, casework.NodeOwner, id, row))
+}
+
 // eachRow calls f for the rows of the node whose ids begin with prefix, in order of id.
 func eachRow[T any](tx casework.Tx, t table.Name, prefix string, f func(id string, row T)) error {
 	return tx.Each(t, casework.NodeOwner, prefix, func(id string, decode func(any) error) (bool, error) {

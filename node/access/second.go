@@ -24,17 +24,16 @@ func (e secondError) Second() bool  { return true }
 
 const askSecond = "a second person has to confirm this first, the kepala balai, the data protection officer or another admin IT: on the page Penegasan, or with serasi second confirm. Then do it again"
 
-// ByTwo runs f in a transaction, if by proved just now who it is and a second person
-// confirmed what ask says. Until the balai has its first head by may do it alone. Else
-// the error is Forbidden, and the second person is asked.
-func (a *Accounts) ByTwo(ctx context.Context, by casework.Actor, ask Second, f func(casework.Tx) error) error {
-	err := a.store.Update(ctx, func(tx casework.Tx) error {
-		if _, err := a.useConfirmation(tx, by, ask); err != nil {
+// ByTwo runs f in a transaction with its line, if by may manage the node, proved just now who it is,
+// and a second person confirmed what ask says. Until the balai has its first head by may do it
+// alone. Else the error is Forbidden, and the second person is asked.
+func (a *Accounts) ByTwo(ctx context.Context, by casework.Actor, ask Second, f func(*casework.Reader) error) error {
+	return a.write(ctx, by, a.right(casework.ManageNode), casework.Action(ask.Act), func(r *casework.Reader) error {
+		if _, err := a.useConfirmation(r, by, ask); err != nil {
 			return err
 		}
-		return f(tx)
+		return f(r)
 	})
-	return a.denied(ctx, by, ask.Act, err)
 }
 
 // useConfirmation returns the confirmation by which by may do now what ask says, and uses it up.
@@ -45,7 +44,7 @@ func (a *Accounts) useConfirmation(tx casework.Tx, by casework.Actor, ask Second
 		return found, err
 	}
 	if !by.StepUp {
-		return found, stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
+		return found, errStepUp
 	}
 	now := a.clock().UTC()
 	err = eachRow(tx, table.Seconds, "", func(_ string, s Second) {
@@ -129,7 +128,7 @@ func secondOf(tx casework.Tx, row account) (s Second, who string, err error) {
 }
 
 func putSecond(tx casework.Tx, s Second) error {
-	return wrapError("what waits for a second person", tx.Put(table.Seconds, casework.NodeOwner, s.ID, s))
+	return putRow(tx, table.Seconds, s.ID, s)
 }
 
 // AskSecond asks for a second person, unless the same request is open already.
@@ -153,7 +152,7 @@ func (a *Accounts) askSecond(tx casework.Tx, ask Second) error {
 
 // AskedSecond reports whether a second person was ever asked about something.
 func (a *Accounts) AskedSecond(about string) (asked bool, err error) {
-	err = a.store.View(func(tx casework.Tx) error {
+	err = a.guard.Plain(func(tx casework.Tx) error {
 		if headed, err := anyHead(tx); err != nil || !headed {
 			asked = true // there is nobody to be asked yet
 			return err
@@ -167,10 +166,7 @@ func (a *Accounts) AskedSecond(about string) (asked bool, err error) {
 // those who may confirm.
 func (a *Accounts) Seconds(_ context.Context, by casework.Actor) (list []Second, err error) {
 	by.StepUp = true // to look takes no proof
-	err = a.store.View(func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.Confirm, nil); err != nil {
-			return err
-		}
+	err = a.view(by, a.right(casework.Confirm), func(tx casework.Tx) error {
 		return eachRow(tx, table.Seconds, "", func(_ string, s Second) {
 			if s.Second != by.User {
 				s.Code = ""
@@ -185,20 +181,14 @@ func (a *Accounts) Seconds(_ context.Context, by casework.Actor) (list []Second,
 // AnswerSecond confirms or refuses what somebody else asked. The error is NotFound,
 // Conflict if it does not wait any more, or Forbidden.
 func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (s Second, err error) {
-	now, act := a.clock().UTC(), "refuse"
+	now, act := a.clock().UTC(), casework.Action("refuse")
 	if yes {
 		act = "confirm"
 	}
-	err = a.store.Update(ctx, func(tx casework.Tx) error {
-		if err := a.gate.Check(tx, by, casework.Confirm, nil); err != nil {
-			return err
-		}
-		found, err := tx.Get(table.Seconds, casework.NodeOwner, id, &s)
-		switch {
+	err = a.write(ctx, by, a.right(casework.Confirm), act, func(r *casework.Reader) (err error) {
+		switch s, err = needRow[Second](r, table.Seconds, id, casework.NotFound.Because("nobody asked for this")); {
 		case err != nil:
-			return fmt.Errorf("what waits for a second person: %w", err)
-		case !found:
-			return casework.NotFound.Because("nobody asked for this")
+			return err
 		case !s.Open(now):
 			return casework.Conflict.Because("this does not wait any more")
 		case yes && s.AskedBy == by.User:
@@ -208,7 +198,7 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id strin
 		}
 		if yes && s.Act == SecondOwner {
 			s.Used = now // nobody has to do anything again
-			if err := confirmOwner(tx, by, casework.UserID(s.About)); err != nil {
+			if err := confirmOwner(r, by, casework.UserID(s.About)); err != nil {
 				return err
 			}
 		}
@@ -219,7 +209,8 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id strin
 		} else {
 			s.Refused = now
 		}
-		return errors.Join(putSecond(tx, s), a.trail.Record(tx, lineOf(by, act, casework.Done, s.Act+" "+s.ID)))
+		r.Line.Why = s.Act + " " + s.ID
+		return putSecond(r, s)
 	})
-	return s, a.denied(ctx, by, act, err)
+	return unlessFailed(s, err)
 }

@@ -66,7 +66,7 @@ func (w *two) deeds() map[string]func(context.Context, casework.Actor) error {
 			return err
 		},
 		"a key": func(ctx context.Context, by casework.Actor) error {
-			return w.ByTwo(ctx, by, access.Second{Act: access.SecondKey, About: "age1"}, func(casework.Tx) error { return nil })
+			return w.ByTwo(ctx, by, access.Second{Act: access.SecondKey, About: "age1"}, func(*casework.Reader) error { return nil })
 		},
 	}
 }

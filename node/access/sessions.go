@@ -128,7 +128,7 @@ func credentialsOf(in SignIn) Credentials {
 func (s *Sessions) Session(ctx context.Context, cookie string) (by casework.Actor, out Session, err error) {
 	now := s.a.clock().UTC()
 	var one session
-	err = s.a.store.View(func(tx casework.Tx) error {
+	err = s.a.guard.Plain(func(tx casework.Tx) error {
 		found, row, err := s.find(withTx(ctx, tx), tx, cookie, now)
 		if err != nil {
 			return err
@@ -230,7 +230,7 @@ func (s *Sessions) changeIn(ctx context.Context, tx casework.Tx, cookie string, 
 // was wrong, or TooMany.
 func (s *Sessions) StepUp(ctx context.Context, cookie string, in SignIn) error {
 	var row account
-	err := s.a.store.View(func(tx casework.Tx) (err error) {
+	err := s.a.guard.Plain(func(tx casework.Tx) (err error) {
 		_, row, err = s.find(withTx(ctx, tx), tx, cookie, s.a.clock().UTC())
 		return err
 	})
@@ -338,7 +338,7 @@ func (s *Sessions) Put(ctx context.Context, cookie, key, value string) error {
 // Pop returns what Put kept under key and forgets it; "" if there is nothing.
 func (s *Sessions) Pop(ctx context.Context, cookie, key string) (value string, err error) {
 	var there bool
-	err = s.a.store.View(func(tx casework.Tx) error {
+	err = s.a.guard.Plain(func(tx casework.Tx) error {
 		one, _, err := s.find(withTx(ctx, tx), tx, cookie, s.a.clock().UTC())
 		_, there = one.Kept[key]
 		return err

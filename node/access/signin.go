@@ -45,7 +45,7 @@ func (a *Accounts) SignIn(ctx context.Context, in Credentials) (casework.Actor, 
 func (a *Accounts) prove(ctx context.Context, in Credentials, act string) (casework.Actor, account, error) {
 	login := foldLogin(in.Login)
 	var row account
-	err := a.store.View(func(tx casework.Tx) error {
+	err := a.guard.Plain(func(tx casework.Tx) error {
 		var err error
 		row, _, err = byLogin(tx, login)
 		return err
@@ -239,7 +239,7 @@ func (a *Accounts) reprove(ctx context.Context, by casework.Actor, row account, 
 		a.throttle.good(at.key, at.source)
 		return nil
 	}
-	if err := a.guard().Refused(ctx, by.Did("set password", "")); err != nil {
+	if err := a.guard.Refused(ctx, by.Did("set password", "")); err != nil {
 		return err
 	}
 	return casework.Faulty(casework.Fault{Field: "old", Words: "is not the present password"})

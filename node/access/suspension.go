@@ -2,7 +2,6 @@ package access
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -50,7 +49,7 @@ func suspensionOf(tx casework.Tx) (s suspension, on bool, err error) {
 }
 
 func (s suspension) put(tx casework.Tx) error {
-	return wrapError("suspension", tx.Put(table.Settings, casework.NodeOwner, SuspensionRow, s))
+	return putRow(tx, table.Settings, SuspensionRow, s)
 }
 
 // Suspend suspends all access, and returns the codes of the two links of the review. known is when the
@@ -205,19 +204,18 @@ type SecretCase struct {
 }
 
 // secretCasesOf returns the open cases that by leads, and that the suspension alone closes to them.
-func (a *Accounts) secretCasesOf(tx casework.Tx, by casework.Actor) (list []SecretCase, err error) {
+func (a *Accounts) secretCasesOf(tx casework.Tx, by casework.Actor) (ids []casework.CaseID, err error) {
 	adding := by
 	adding.OnlyAdds = true
-	err = tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err = casework.AsNode(tx).All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		if err := decode(&c); err != nil || c.Lead != by.User || !teamIsAtWork(c) {
 			return true, err
 		}
 		if a.gate.Check(tx, by, casework.ReadCase, &c) != nil && a.gate.Check(tx, adding, casework.ReadCase, &c) == nil {
-			list = append(list, SecretCase{ID: c.ID, Number: c.Number, Alert: c.Alert})
+			ids = append(ids, c.ID)
 		}
 		return true, nil
 	})
-	slices.SortFunc(list, func(x, y SecretCase) int { return strings.Compare(x.Number, y.Number) })
-	return list, err
+	return ids, err
 }

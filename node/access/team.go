@@ -74,34 +74,10 @@ func teamMemberOf(tx casework.Tx, user casework.UserID, id casework.CaseID) (m T
 	return m, found && err == nil, wrapError("team", err)
 }
 
-// onCase runs f in a transaction on a case that by may do act to, and records
-// it; a refusal is recorded too.
-func (a *Accounts) onCase(
-	ctx context.Context, by casework.Actor, act casework.Action, what string, id casework.CaseID, f func(casework.Tx, casework.Case) error,
-) error {
-	line := by.Did(act, what)
-	line.Case = id
-	err := a.store.Update(ctx, func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, id)
-		if err != nil {
-			return err
-		}
-		line.Person = c.Person
-		if err := a.gate.Check(tx, by, act, &c); err != nil {
-			return err
-		}
-		if err := f(tx, c); err != nil {
-			return err
-		}
-		return a.trail.Record(tx, line)
-	})
-	return a.guard().Deny(ctx, line, err)
-}
-
 // Team returns who helps with a case, in order of account.
 func (a *Accounts) Team(ctx context.Context, by casework.Actor, id casework.CaseID) ([]TeamMember, error) {
 	var list []TeamMember
-	err := a.onCase(ctx, by, casework.ReadCase, "team", id, func(tx casework.Tx, _ casework.Case) (err error) {
+	err := a.guard.ReadCase(ctx, by, casework.ReadCase, "team", id, func(tx *casework.Reader, _ casework.Case) (err error) {
 		list, err = casework.RowsOf[TeamMember](tx, table.Teams, id)
 		return err
 	})
@@ -117,7 +93,7 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 		return TeamMember{}, err
 	}
 	m := TeamMember{User: in.User, As: in.As, Since: now, Until: in.Until.UTC(), By: by.User}
-	err := a.onCase(ctx, by, casework.Assign, "team", id, func(tx casework.Tx, c casework.Case) error {
+	err := a.guard.WriteCase(ctx, by, casework.Assign, "team", id, func(tx *casework.Reader, c casework.Case) error {
 		row, err := getAccount(tx, in.User)
 		if err = cmp.Or(NotSuspended(tx), err); err != nil {
 			return err
@@ -145,7 +121,7 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 
 // DropMember takes somebody out of the team of a case; a second call changes nothing.
 func (a *Accounts) DropMember(ctx context.Context, by casework.Actor, id casework.CaseID, user casework.UserID) error {
-	return a.onCase(ctx, by, casework.Assign, "team", id, func(tx casework.Tx, _ casework.Case) error {
+	return a.guard.WriteCase(ctx, by, casework.Assign, "team", id, func(tx *casework.Reader, _ casework.Case) error {
 		return leaveTeam(tx, user, id)
 	})
 }

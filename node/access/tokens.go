@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/base64"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -58,9 +57,6 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in NewTok
 	if err := casework.Faulty(newTokenFaults(in)...); err != nil {
 		return "", Token{}, err
 	}
-	if err := provenNow(by); err != nil {
-		return "", Token{}, a.denied(ctx, by, "create token", err)
-	}
 	now := a.clock().UTC()
 	bearer = prefix + base64.RawURLEncoding.EncodeToString(random(32))
 	hash := hashOf(bearer)
@@ -68,27 +64,25 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in NewTok
 		ID: hash[:idLen], User: by.User, Label: in.Label, Scopes: in.Scopes,
 		Created: now, Expires: now.AddDate(0, 0, cmp.Or(in.Days, tokenDays)),
 	}
-	err = a.store.Update(ctx, func(tx casework.Tx) error {
-		row, err := getAccount(tx, by.User)
+	err = a.write(ctx, by, provenNow, "create token", func(r *casework.Reader) error {
+		row, err := getAccount(r, by.User)
 		if err != nil {
 			return err
 		}
 		if row.Disabled {
 			return casework.Unknown.Because("this account is disabled")
 		}
-		if err := a.needSecondFactor(tx, row); err != nil {
+		if err := a.needSecondFactor(r, row); err != nil {
 			return err
 		}
-		if err := cmp.Or(roomForToken(tx, by.User, now), noteNewToken(tx, t)); err != nil {
+		if err := cmp.Or(roomForToken(r, by.User, now), noteNewToken(r, t)); err != nil {
 			return err
 		}
-		if err := tx.Put(table.Tokens, casework.NodeOwner, hash, t); err != nil {
-			return fmt.Errorf("token: %w", err)
-		}
-		return a.trail.Record(tx, lineOf(by, "create token", casework.Done, "token "+t.ID))
+		r.Line.Why = "token " + t.ID
+		return putRow(r, table.Tokens, hash, t)
 	})
 	if err != nil {
-		return "", Token{}, a.denied(ctx, by, "create token", err)
+		return "", Token{}, err
 	}
 	return bearer, t, nil
 }
@@ -97,10 +91,7 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in NewTok
 // account.
 func (a *Accounts) Tokens(by casework.Actor, of casework.UserID) ([]Token, error) {
 	var list []Token
-	err := a.store.View(func(tx casework.Tx) error {
-		if err := a.needOwnerOrAdmin(tx, by, of); err != nil {
-			return err
-		}
+	err := a.view(by, a.ownerOrAdmin(of), func(tx casework.Tx) error {
 		return eachRow(tx, table.Tokens, "", func(_ string, t Token) {
 			if t.User == of {
 				list = append(list, t)
@@ -114,30 +105,18 @@ func (a *Accounts) Tokens(by casework.Actor, of casework.UserID) ([]Token, error
 // admin IT may. To revoke it twice is to revoke it once. The error is NotFound or
 // Forbidden.
 func (a *Accounts) RevokeToken(ctx context.Context, by casework.Actor, id string) error {
-	err := a.store.Update(ctx, func(tx casework.Tx) error {
-		t, hash, err := tokenByID(tx, id)
-		switch {
-		case errors.Is(err, casework.Unknown):
+	var t Token
+	var hash string
+	may := func(tx casework.Tx, by casework.Actor) (err error) {
+		if t, hash, err = tokenByID(tx, id); errors.Is(err, casework.Unknown) {
 			return casework.NotFound.Because("there is no such token")
-		case err != nil:
+		} else if err != nil {
 			return err
 		}
-		if err := a.needOwnerOrAdmin(tx, by, t.User); err != nil {
-			return err
-		}
-		t.Revoked = true
-		if err := tx.Put(table.Tokens, casework.NodeOwner, hash, t); err != nil {
-			return fmt.Errorf("token: %w", err)
-		}
-		return a.trail.Record(tx, lineOf(by, "revoke token", casework.Done, "token "+t.ID))
-	})
-	return a.denied(ctx, by, "revoke token", err)
-}
-
-// needOwnerOrAdmin refuses whoever is neither the owner nor an admin IT.
-func (a *Accounts) needOwnerOrAdmin(tx casework.Tx, by casework.Actor, owner casework.UserID) error {
-	if by.User != "" && by.User == owner {
-		return nil
+		return a.ownerOrAdmin(t.User)(tx, by)
 	}
-	return a.gate.Check(tx, by, casework.ManageUsers, nil)
+	return a.write(ctx, by, may, "revoke token", func(r *casework.Reader) error {
+		t.Revoked, r.Line.Why = true, "token "+t.ID
+		return putRow(r, table.Tokens, hash, t)
+	})
 }

@@ -55,7 +55,7 @@ func (t Trail) Record(tx casework.Tx, line casework.Line) error {
 		return fmt.Errorf("audit line of a case: %w", err)
 	}
 	head = trailHead{Count: line.Seq, Hash: line.Hash}
-	return wrapError("audit head", tx.Put(table.Settings, casework.NodeOwner, trailHeadID, head))
+	return putRow(tx, table.Settings, trailHeadID, head)
 }
 
 // CopyOfRow lets the store keep the head decoded: nearly every update reads it.

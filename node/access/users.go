@@ -33,8 +33,8 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 	if err := casework.Faulty(newUserFaults(in)...); err != nil {
 		return casework.User{}, err
 	}
-	if err := a.mayManage(by); err != nil { // before the hash, which costs much
-		return casework.User{}, a.denied(ctx, by, "create account", err)
+	if err := a.ask(ctx, by, a.right(casework.ManageUsers), SecondAccount); err != nil { // before the hash, which costs much
+		return casework.User{}, err
 	}
 	row, err := a.newAccount(ctx, in)
 	if err != nil {
@@ -71,11 +71,6 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 		return row.ID, addAccount(tx, row)
 	})
 	return unlessFailed(row.User, err)
-}
-
-// mayManage asks the gate without doing anything.
-func (a *Accounts) mayManage(by casework.Actor) error {
-	return a.store.View(func(tx casework.Tx) error { return a.gate.Check(tx, by, casework.ManageUsers, nil) })
 }
 
 // newAccount makes the row of an account that is not stored yet.
@@ -230,10 +225,8 @@ func anyAdmin(tx casework.Tx) (found bool, err error) {
 // after wrong tries, NotFound, or Forbidden.
 func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casework.UserID, old, password string) error {
 	own := by.User == id
-	if !own {
-		if err := a.mayManage(by); err != nil {
-			return a.denied(ctx, by, "set password", err)
-		}
+	if err := a.ask(ctx, by, a.ownerOrAdmin(id), "set password"); err != nil {
+		return err
 	}
 	row, err := a.account(id)
 	if err != nil {
@@ -289,16 +282,14 @@ func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casewo
 	if !own {
 		return a.manage(ctx, by, "set password", set)
 	}
-	return a.store.Update(ctx, func(tx casework.Tx) error {
-		if _, err := set(tx); err != nil {
-			return err
-		}
-		return a.trail.Record(tx, lineOf(by, "set password", casework.Done, ""))
+	return a.write(ctx, by, a.ownerOrAdmin(id), "set password", func(r *casework.Reader) error {
+		_, err := set(r)
+		return err
 	})
 }
 
 func (a *Accounts) account(id casework.UserID) (row account, err error) {
-	err = a.store.View(func(tx casework.Tx) error {
+	err = a.guard.Plain(func(tx casework.Tx) error {
 		row, err = getAccount(tx, id)
 		return err
 	})

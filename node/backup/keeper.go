@@ -156,7 +156,7 @@ func (k *Keeper) Facts(now time.Time) *health.Backup {
 // person must confirm a new recipient, because its key opens every case.
 func (k *Keeper) Backup(ctx context.Context, by casework.Actor, recipient string, w io.Writer) error {
 	kept, err := k.recipient()
-	if err = cmp.Or(err, k.folder.DB.View(access.NotSuspended)); err != nil { // a dismissed admin may have that key
+	if err = cmp.Or(err, k.folder.Guard().Plain(access.NotSuspended)); err != nil { // a dismissed admin may have that key
 		return err
 	}
 	recipient = strings.TrimSpace(cmp.Or(recipient, kept))
@@ -180,15 +180,12 @@ func (k *Keeper) Backup(ctx context.Context, by casework.Actor, recipient string
 	if err := k.save(ctx, w, recipient); err != nil {
 		return err
 	}
-	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
-		tx.After(func() {
-			select {
-			case k.bell <- struct{}{}:
-			default:
-			}
-		})
-		return tx.Put(table.Settings, casework.NodeOwner, backedUpID, k.folder.Clock().UTC())
-	})
+	err = k.folder.SaveSetting(ctx, backedUpID, k.folder.Clock().UTC())
+	select {
+	case k.bell <- struct{}{}:
+	default:
+	}
+	return err
 }
 
 // chooseKey sets the recovery key of all later backups.
@@ -196,15 +193,11 @@ func (k *Keeper) chooseKey(ctx context.Context, by casework.Actor, recipient str
 	if err := store.CheckRecipients(recipient); err != nil {
 		return err
 	}
-	line := by.Did("set backup key", "")
-	line.Why = KeyFingerprint(recipient)
-	ask := access.Second{Act: access.SecondKey, About: line.Why}
-	return k.accounts.ByTwo(ctx, by, ask, func(tx casework.Tx) error {
+	ask := access.Second{Act: access.SecondKey, About: KeyFingerprint(recipient)}
+	return k.accounts.ByTwo(ctx, by, ask, func(r *casework.Reader) error {
+		r.Line.Act, r.Line.Why = "set backup key", ask.About
 		// The backup itself has to know: a restored node goes on making them.
-		if err := tx.Put(table.Settings, casework.NodeOwner, recipientID, recipient); err != nil {
-			return err
-		}
-		return k.folder.Trail().Record(tx, line)
+		return r.Put(table.Settings, casework.NodeOwner, recipientID, recipient)
 	})
 }
 

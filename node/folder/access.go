@@ -42,8 +42,7 @@ func (f *Folder) Allow(ctx context.Context, by casework.Actor, act casework.Acti
 	if by.Via == casework.ViaFolder && (act == casework.ReadStatus || act == casework.ManageNode) {
 		return nil // REST takes the status token only for calls that change nothing
 	}
-	err := f.DB.View(func(tx casework.Tx) error { return f.Gate().Check(tx, by, act, nil) })
-	return f.Guard().Deny(ctx, by.Did(act, ""), err)
+	return f.Guard().Peek(ctx, by, act, "", func(r *casework.Reader) error { return r.May(act, nil) })
 }
 
 // tokenFile holds the status token. Whoever may read the data folder may ask how the
