@@ -56,7 +56,7 @@ var gates = map[ledger.Act]casework.Action{
 //
 //   - act is a step that people take (else Invalid)
 //   - the ledger of this node has not diverged, and was heard since a restore (else Unavailable)
-//   - the handoff is known here (else NotFound)
+//   - the handoff is known here, and not secret to by (else NotFound)
 //   - by has the right that gates names for the step (else Forbidden)
 //   - for an answer or a departure, the person has not said "stop" (else Forbidden or Invalid)
 //   - no other step of the handoff waits in the outbox, unless this one takes back (else Conflict)
@@ -64,12 +64,12 @@ var gates = map[ledger.Act]casework.Action{
 //   - for a receive, the file is not known to be lost (else Conflict)
 //   - in is well formed, with its day and its worker (else Invalid with the fields)
 func (svc *Service) Act(ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in referral.Said) (referral.Handoff, error) {
-	return svc.act(ctx, by, id, act, in, func(casework.Tx) error { return nil })
+	return svc.act(ctx, by, id, act, in, func(*casework.Reader) error { return nil })
 }
 
 // act is Act with more to write in its transaction.
 func (svc *Service) act(
-	ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in referral.Said, also func(casework.Tx) error,
+	ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in referral.Said, also func(*casework.Reader) error,
 ) (referral.Handoff, error) {
 	a, ok := ledger.ParseAct(act)
 	gate, mine := gates[a]
@@ -82,31 +82,33 @@ func (svc *Service) act(
 	if err := svc.waitUntilPulled(ctx, id); err != nil {
 		return referral.Handoff{}, err
 	}
-	x := auditEntry{by: by, act: gate, what: act, handoff: id}
 	var out referral.Handoff
 	end := svc.cfg.Step(id, "decide "+act)
-	err := svc.withRecord(ctx, id, func(tx casework.Tx, rec record) (err error) {
-		x.on = rec.Case
-		if err := svc.may(tx, by, gate, rec); err != nil {
+	err := svc.cfg.WriteVia(ctx, by, gate, act, func(r *casework.Reader) error {
+		rec, err := namedRecord(r, id)
+		if err != nil {
 			return err
 		}
-		if err := svc.mayTake(tx, rec, a); err != nil {
+		if err := svc.open(r, by, gate, rec); err != nil {
 			return err
 		}
-		if err := svc.queueAct(tx, by, rec, a, in); err != nil {
+		if err := svc.mayTake(r, rec, a); err != nil {
 			return err
 		}
-		if err := errors.Join(svc.audit(tx, x), also(tx)); err != nil {
+		if err := svc.queueAct(r, by, rec, a, in); err != nil {
 			return err
 		}
-		if out, err = svc.view(tx, by, id); err != nil {
+		if err := also(r); err != nil {
 			return err
 		}
-		return svc.writeLetter(tx, by, out, act, in)
+		if out, err = svc.view(r, by, id); err != nil {
+			return err
+		}
+		return svc.writeLetter(r, by, out, act, in)
 	})
 	end(err)
 	if err != nil {
-		return referral.Handoff{}, svc.denied(ctx, x, err)
+		return referral.Handoff{}, err
 	}
 	svc.cfg.Point("act.queued")
 	return out, nil
@@ -154,7 +156,7 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 		return casework.Conflict.Because("%s is on its way to the ledger; wait for its answer", waiting.Act)
 	case a == ledger.Receive && rec.Packet == packetLost:
 		return errLostThere
-	case !slices.Contains(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Self)), a):
+	case !slices.Contains(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Balai)), a):
 		return casework.Conflict.Because("%s is not possible now: the handoff is %s", a, rec.Stage)
 	}
 	if err := casework.Faulty(in.Check(a.String(), rec.Handoff)...); err != nil {
@@ -190,7 +192,7 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 // setMessageDay puts into w the day on which the person left or arrived: both balai count by
 // it. A handover that waits for the network keeps the day on which it was written.
 func (svc *Service) setMessageDay(w *message, day casework.Day, a ledger.Act, rec record) error {
-	today := casework.DayOf(svc.now().In(svc.cfg.Zone))
+	today := svc.cfg.Today()
 	switch {
 	case day == "" && a == ledger.Receive && w.said():
 		day = today

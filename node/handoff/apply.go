@@ -35,7 +35,7 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 	default:
 		// Both acts may put a sealing key in force that is not here: the node was put back to
 		// an earlier day, or it replaced the key of its restore before the renewal arrived.
-		if (s.Act == ledger.Rotate || s.Act == ledger.Renew) && s.Actor == ledger.NodeID(svc.cfg.Self) {
+		if (s.Act == ledger.Rotate || s.Act == ledger.Renew) && s.Actor == ledger.NodeID(svc.cfg.Balai) {
 			tx.After(func() { ring(svc.housekeeping) })
 		}
 		return nil
@@ -75,7 +75,7 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 // closeAnsweredRows closes the outbox rows that an event of this balai answers, and
 // returns what was written on them.
 func (svc *Service) closeAnsweredRows(tx casework.Tx, s pulledEvent) (w message, mine bool, err error) {
-	if s.Actor != ledger.NodeID(svc.cfg.Self) {
+	if s.Actor != ledger.NodeID(svc.cfg.Balai) {
 		return w, false, nil
 	}
 	rows, err := pendingOf(tx, func(r outRow) bool { return answers(s, r) || overtakes(s, r) })
@@ -139,7 +139,7 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 		rec.Handle = h.Case.String()
 	}
 	rec.Held = string(rec.ID)
-	if h.Side(ledger.NodeID(svc.cfg.Self)) == ledger.Destination {
+	if h.Side(ledger.NodeID(svc.cfg.Balai)) == ledger.Destination {
 		return rec, nil
 	}
 	rec.Box, rec.Forgot = referral.Out, true
@@ -379,11 +379,11 @@ func (svc *Service) applyReassignment(tx casework.Tx, s pulledEvent) error {
 	// The command of the officers is the transfer that moved the case.
 	by := casework.HandoffID(s.cmd.ID.String())
 	switch {
-	case to == svc.cfg.Self && c.State != casework.Open:
+	case to == svc.cfg.Balai && c.State != casework.Open:
 		if err = svc.endOpen(tx, &c, s); err == nil {
 			_, err = svc.cfg.Cases.TakeBack(tx, id, by, s.Outcome.Epoch)
 		}
-	case to == svc.cfg.Self || c.State == casework.HandedOver:
+	case to == svc.cfg.Balai || c.State == casework.HandedOver:
 		return svc.cfg.Cases.SawEpoch(tx, id, s.Outcome.Epoch)
 	default:
 		if err = svc.endOpen(tx, &c, s); err == nil {

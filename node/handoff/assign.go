@@ -23,28 +23,28 @@ func (svc *Service) Assign(ctx context.Context, by casework.Actor, ids []casewor
 	if err := casework.Faulty(f...); err != nil {
 		return err
 	}
-	x := auditEntry{by: by, act: casework.PrepareAnswer, what: "assign handoff"}
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if _, faults, err := casework.MayWork(tx, "to", to, false); err != nil || len(faults) > 0 {
+	return svc.cfg.WriteVia(ctx, by, casework.PrepareAnswer, "assign handoff", func(r *casework.Reader) error {
+		if _, faults, err := casework.MayWork(r, "to", to, false); err != nil || len(faults) > 0 {
 			return errors.Join(casework.Faulty(faults...), err)
 		}
 		for _, id := range ids {
-			rec, err := needRecord(tx, id)
+			if err := svc.endLine(r); err != nil {
+				return err
+			}
+			rec, err := namedRecord(r, id)
 			if err != nil {
 				return err
 			}
-			x.handoff, x.on = id, rec.Case
-			if err := errors.Join(svc.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil), svc.mayRead(tx, by, rec)); err != nil {
+			if err := svc.openToPrepare(r, by, rec); err != nil {
 				return err
 			}
 			rec.Staff = to
-			if err := errors.Join(putRecord(tx, rec), svc.audit(tx, x)); err != nil {
+			if err := putRecord(r, rec); err != nil {
 				return err
 			}
 		}
 		return nil
 	})
-	return svc.denied(ctx, x, err)
 }
 
 // LayAside ends a service referral for this balai alone, when the other one has
@@ -52,27 +52,17 @@ func (svc *Service) Assign(ctx context.Context, by casework.Actor, ids []casewor
 // because what the other side does not say cannot be said for it. Should it
 // come back and report after all, the handoff goes on. An offer that came to
 // nothing is laid aside when the person stays here.
-func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (h referral.Handoff, err error) {
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: "lay aside", handoff: id}
-	err = svc.withRecord(ctx, id, func(tx casework.Tx, rec record) (err error) {
-		x.on = rec.Case
-		if err := svc.may(tx, by, casework.PrepareOffer, rec); err != nil {
+func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
+	return svc.writeAndShow(ctx, by, casework.PrepareOffer, "lay aside", id, func(r *casework.Reader, rec record) error {
+		if err := svc.open(r, by, casework.PrepareOffer, rec); err != nil {
 			return err
 		}
 		if !svc.orphaned(rec) && !rec.needsFollowUp() {
 			return casework.Conflict.Because("only an offer that came to nothing, or a service referral to a balai that has left, can be laid aside")
 		}
 		rec.Aside = svc.now()
-		if err := errors.Join(putRecord(tx, rec), svc.audit(tx, x)); err != nil {
-			return err
-		}
-		h, err = svc.view(tx, by, id)
-		return err
+		return putRecord(r, rec)
 	})
-	if err != nil {
-		return referral.Handoff{}, svc.denied(ctx, x, err)
-	}
-	return h, nil
 }
 
 // needsFollowUp reports whether r is an offer that came to nothing, after which nobody has said

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"log/slog"
 	"time"
 
 	"serasi/node/access"
@@ -15,6 +14,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/room"
 	"serasi/replication/ledger"
 )
 
@@ -92,13 +92,6 @@ type Cases interface {
 	AskLeadToCall(tx casework.Tx, id casework.CaseID, balai casework.BalaiCode) error
 }
 
-// Trail is the audit trail. access.Trail is one.
-type Trail interface {
-	casework.Trail
-	// Head returns how many lines there are and the hash of the last, in hex.
-	Head(tx casework.Tx) (count uint64, hash string, err error)
-}
-
 // Files keeps large content outside the rows.
 type Files interface {
 	// PutBlob stores all of r durably, encrypted with the key of owner, under a
@@ -166,13 +159,10 @@ type Partners interface {
 
 // Config is what a Service needs. What has no default in its comment is required.
 type Config struct {
-	Self       casework.BalaiCode
+	room.Base
 	Federation ledger.Hash
-	Store      casework.Store
 	Ledger     Ledger
 	Cases      Cases
-	Gate       casework.Gate
-	Trail      Trail
 	Files      Files
 	Peers      Peers
 	Courier    *courier.Courier
@@ -181,11 +171,9 @@ type Config struct {
 	// Older reports whether a member runs an earlier release; nil means that none does.
 	Older func(casework.BalaiCode) bool
 	// Sign completes a command (version, federation, actor, key) and signs it.
-	Sign  func(ledger.Command) (ledger.Signed, error)
-	Clock func() time.Time // the node's wall clock
-	Zone  *time.Location   // of the balai: people grow older at its midnight; nil: UTC
-	NewID func() string    // a new random id: 32 hex digits of 128 bits
-
+	Sign func(ledger.Command) (ledger.Signed, error)
+	// TrailHead returns how many lines the audit trail has and the hash of the last, in hex.
+	TrailHead func(tx casework.Tx) (count uint64, hash string, err error)
 	// NewTimedID draws the id of a handoff or a command, which begins with the time.
 	NewTimedID func() ledger.ID
 
@@ -194,11 +182,7 @@ type Config struct {
 	Letters  func() Letters
 	Partners func() Partners
 	// Tell writes a notice to people here, inside our transactions; nil: nobody is told.
-	Tell func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
-	// Shred destroys all rows of the owners and their keys for good. It may take
-	// long; nil leaves that to the operator's nightly work.
-	Shred func(ctx context.Context, owners ...string) error
-	Log   *slog.Logger      // nil: discard
+	Tell  func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
 	Point func(name string) // named fail points, for tests; nil: none
 	// Step is told when a step of a handoff begins, and what it returns when that
 	// ends, with its error; nil: nobody is told. Neither may wait. The first step
@@ -219,19 +203,14 @@ type Config struct {
 func (c Config) Check() error {
 	errs := []error{casework.Lacking("handoff", map[string]bool{
 		"Federation": c.Federation.IsZero(),
-		"Store":      c.Store == nil,
 		"Ledger":     c.Ledger == nil,
 		"Cases":      c.Cases == nil,
-		"Gate":       c.Gate == nil,
-		"Trail":      c.Trail == nil,
+		"TrailHead":  c.TrailHead == nil,
 		"Courier":    c.Courier == nil,
 		"Files":      c.Files == nil,
 		"Peers":      c.Peers == nil,
 		"Sign":       c.Sign == nil,
-		"Clock":      c.Clock == nil,
-		"NewID":      c.NewID == nil,
 		"NewTimedID": c.NewTimedID == nil,
-		"Self":       !ledger.NodeID(c.Self).Valid(),
 	})}
 	for name, d := range map[string]time.Duration{
 		"Poll": c.Poll, "Backoff": c.Backoff, "MaxBackoff": c.MaxBackoff, "AnswerWithin": c.AnswerWithin,
@@ -253,8 +232,6 @@ func (c Config) withDefaults() Config {
 	c.AnchorEvery = cmp.Or(c.AnchorEvery, 24*time.Hour)
 	c.KeepSealed = cmp.Or(c.KeepSealed, time.Duration(table.Correspondence.Days())*24*time.Hour)
 	c.KeepHouse = cmp.Or(c.KeepHouse, 10*time.Minute)
-	c.Zone = cmp.Or(c.Zone, time.UTC)
-	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
 	if c.Point == nil {
 		c.Point = func(string) {}
 	}

@@ -51,7 +51,7 @@ func (svc *Service) Editable(c casework.Case) error {
 	}
 	switch k, there := known[c.Handle]; {
 	case !there: // it never left
-	case k.Owner != ledger.NodeID(svc.cfg.Self):
+	case k.Owner != ledger.NodeID(svc.cfg.Balai):
 		return casework.Frozen.Because("%s has this case now; write an addendum, which follows the case", k.Owner)
 	case !k.Open.IsZero():
 		return casework.Frozen.Because("this case is on offer to another balai; write an addendum, which follows the case")
@@ -123,7 +123,7 @@ func (svc *Service) custodyOf(tx casework.Tx, handle string) (k ledger.Custody, 
 // the ledger.
 func (svc *Service) contradictsLedger(here casework.State, k ledger.Custody) bool {
 	held := here == casework.Open || here == casework.OnOffer || here == casework.Closed
-	return held != (k.Owner == ledger.NodeID(svc.cfg.Self)) && here != casework.Arriving || here == casework.Open && !k.Open.IsZero()
+	return held != (k.Owner == ledger.NodeID(svc.cfg.Balai)) && here != casework.Arriving || here == casework.Open && !k.Open.IsZero()
 }
 
 // alignIfNeeded corrects the cases that contradict the ledger, once Pull has caught up: after
@@ -239,7 +239,7 @@ func (svc *Service) correctCustody(tx casework.Tx, c casework.Case, k ledger.Cus
 // applyCustody hands a case over, takes it back or freezes it, as k requires.
 func (svc *Service) applyCustody(tx casework.Tx, c casework.Case, k ledger.Custody) error {
 	by := casework.HandoffID(ledger.ID(k.Head[:len(ledger.ID{})]).String()) // this state of the ledger moved it
-	if k.Owner != ledger.NodeID(svc.cfg.Self) {
+	if k.Owner != ledger.NodeID(svc.cfg.Balai) {
 		s := pulledEvent{Event: ledger.Event{Time: k.Since, Outcome: ledger.Outcome{Epoch: k.Epoch}}}
 		if c.State == casework.OnOffer {
 			if _, err := svc.cfg.Cases.Thaw(tx, c.ID, c.Handoff); err != nil {

@@ -17,6 +17,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -307,11 +308,17 @@ func hexSum(b []byte) string {
 // gate lets everybody do everything but for those who have no role.
 type gate struct{}
 
+// byTheTable marks somebody whom the real gate judges.
+const byTheTable = "table"
+
 func (gate) MaySee(casework.Tx, casework.Actor, casework.Case, casework.Class, casework.Secrecy) error {
 	return nil
 }
 
-func (gate) Check(_ casework.Tx, by casework.Actor, _ casework.Action, _ *casework.Case) error {
+func (gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
+	if by.Via == byTheTable {
+		return access.Gate{}.Check(tx, by, act, c)
+	}
 	if len(by.Roles) == 0 {
 		return casework.Forbidden.Because("your role may not do this")
 	}

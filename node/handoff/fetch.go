@@ -198,7 +198,7 @@ func (svc *Service) unpack(ctx context.Context, rec record, sealed io.Reader) (b
 		Epoch:   rec.Epoch,
 		Blobs:   map[casework.DocumentID]string{},
 	}
-	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(rec.id(), rec.other(), svc.cfg.Self, partPacket))
+	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(rec.id(), rec.other(), svc.cfg.Balai, partPacket))
 	if err != nil {
 		return b, a, err
 	}
@@ -286,7 +286,7 @@ func (svc *Service) takeFile(tx casework.Tx, b caseload.Bundle, a caseload.Arriv
 	if err != nil {
 		return casework.Case{}, err
 	}
-	ours := k.Owner == ledger.NodeID(svc.cfg.Self)
+	ours := k.Owner == ledger.NodeID(svc.cfg.Balai)
 	if here, known, err := svc.cfg.Cases.Place(tx, b.Case.Handle); err != nil {
 		return casework.Case{}, err
 	} else if known {
@@ -348,7 +348,7 @@ func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
 	}
 	var a caseload.Addenda
 	blobs := map[casework.DocumentID]string{}
-	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(rec.id(), rec.other(), svc.cfg.Self, partAddenda))
+	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(rec.id(), rec.other(), svc.cfg.Balai, partAddenda))
 	if err == nil {
 		docs := func() ([]casework.Document, error) {
 			if a.Handoff != rec.ID {

@@ -162,7 +162,7 @@ func (svc *Service) retryFetches(which func(fetchState) bool) {
 // way to the ledger, and packets on their way here. It does nothing that the node
 // would not do by itself, so whoever may see the outbox may ask for it.
 func (svc *Service) TryNow(ctx context.Context, by casework.Actor) error {
-	err := svc.guard().Change(ctx, by, casework.ReadStatus, "try now", func(casework.Tx) error { return nil })
+	err := svc.cfg.Write(ctx, by, casework.ReadStatus, "try now", func(*casework.Reader) error { return nil })
 	if err != nil {
 		return err
 	}

@@ -48,7 +48,7 @@ func (svc *Service) findCases(tx casework.Tx, events []pulledEvent) (err error) 
 		case s.Act == ledger.Approve:
 		case s.Subject.Kind == ledger.OfCase:
 			handle = s.Subject.ID()
-		case !s.h.Case.IsZero() && s.h.Side(ledger.NodeID(svc.cfg.Self)) != ledger.Destination:
+		case !s.h.Case.IsZero() && s.h.Side(ledger.NodeID(svc.cfg.Balai)) != ledger.Destination:
 			if _, known, err := loadRecord(tx, casework.HandoffID(s.h.ID.String())); err != nil {
 				return err
 			} else if !known {

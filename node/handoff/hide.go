@@ -60,7 +60,7 @@ func (svc *Service) tellHiding(tx casework.Tx, rec record) error {
 	steps, err := casework.RowsOf[casework.Step](tx, table.Steps, rec.Case)
 	before := []casework.BalaiCode{rec.other()}
 	for _, s := range steps {
-		if s.What == casework.WasReceived && s.Other != "" && s.Other != svc.cfg.Self && !slices.Contains(before, s.Other) {
+		if s.What == casework.WasReceived && s.Other != "" && s.Other != svc.cfg.Balai && !slices.Contains(before, s.Other) {
 			before = append(before, s.Other)
 		}
 	}
@@ -119,7 +119,7 @@ func (svc *Service) receiveHide(tx casework.Tx, from casework.BalaiCode, m hideM
 		return notYet
 	}
 	id, err := svc.caseOf(tx, m.Handle)
-	if err != nil || id == "" || custody.Owner == ledger.NodeID(svc.cfg.Self) {
+	if err != nil || id == "" || custody.Owner == ledger.NodeID(svc.cfg.Balai) {
 		return err
 	}
 	c, err := casework.CaseOf(tx, id)

@@ -23,7 +23,7 @@ type anchored struct {
 // anchorIfDue queues the head of the audit trail for the ledger, where this node
 // cannot change it any more.
 func (svc *Service) anchorIfDue(ctx context.Context) error {
-	self, ok, err := svc.member(svc.cfg.Self)
+	self, ok, err := svc.member(svc.cfg.Balai)
 	if err != nil || !ok || self.Standing != ledger.Active {
 		return err
 	}
@@ -39,7 +39,7 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 		if err != nil || len(waiting) > 0 {
 			return err
 		}
-		count, hash, err := svc.cfg.Trail.Head(tx)
+		count, hash, err := svc.cfg.TrailHead(tx)
 		if err != nil || count <= self.Audit.Count {
 			return err
 		}
@@ -108,10 +108,8 @@ func (svc *Service) forgetStrangers(ctx context.Context, due []record) error {
 	for i, r := range due {
 		owners[i] = r.Held
 	}
-	if svc.cfg.Shred != nil {
-		if err := svc.cfg.Shred(ctx, owners...); err != nil {
-			return fmt.Errorf("destroy what was told of people who never came: %w", err)
-		}
+	if err := svc.cfg.Shred(ctx, owners...); err != nil {
+		return fmt.Errorf("destroy what was told of people who never came: %w", err)
 	}
 	var errs []error
 	for _, r := range due {

@@ -376,7 +376,7 @@ func TestReassignedBackToTheSender(t *testing.T) {
 
 func TestConfigSaysAllThatIsMissing(t *testing.T) {
 	err := handoff.Config{Poll: -1}.Check()
-	for _, want := range []string{"Federation", "Store", "Ledger", "Cases", "Gate", "Trail", "Files", "Peers", "Sign", "Clock", "NewID", "Self", "Poll"} {
+	for _, want := range []string{"Federation", "Ledger", "Cases", "TrailHead", "Files", "Peers", "Sign", "Poll"} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s is not named in: %v", want, err)
 		}

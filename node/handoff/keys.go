@@ -95,7 +95,7 @@ func (svc *Service) keys() keyring {
 // rotateIfOld queues a new sealing key for the ledger if the one in force is old,
 // or is not here because this node was restored from a backup.
 func (svc *Service) rotateIfOld(ctx context.Context) error {
-	self, ok, err := svc.member(svc.cfg.Self)
+	self, ok, err := svc.member(svc.cfg.Balai)
 	if err != nil || !ok || self.Standing != ledger.Active {
 		return err
 	}
@@ -109,7 +109,7 @@ func (svc *Service) rotateIfOld(ctx context.Context) error {
 // RotateKey queues a new sealing key for the ledger, however old the one in
 // force is. What was sealed to that one can still be opened while it is needed.
 func (svc *Service) RotateKey(ctx context.Context) error {
-	self, ok, err := svc.member(svc.cfg.Self)
+	self, ok, err := svc.member(svc.cfg.Balai)
 	if err == nil && (!ok || self.Standing != ledger.Active) {
 		err = casework.Conflict.Because("this balai is no active member")
 	}
@@ -152,8 +152,8 @@ func (svc *Service) newSealKey(ctx context.Context, self ledger.Member, here boo
 // in the ledger, and used by no handoff whose packet may yet come. What was
 // sealed to them, on whatever disk a copy lies, cannot be opened from then on.
 func (svc *Service) destroyOldKeys(ctx context.Context) error {
-	self, ok, err := svc.member(svc.cfg.Self)
-	if err != nil || !ok || svc.cfg.Shred == nil {
+	self, ok, err := svc.member(svc.cfg.Balai)
+	if err != nil || !ok {
 		return err
 	}
 	if behind, err := svc.behind(); err != nil || behind {

@@ -79,7 +79,7 @@ func (svc *Service) forwardAddenda(tx casework.Tx, c casework.Case, at time.Time
 func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 	known, err := svc.custodies(c.Handle)
 	owner := casework.BalaiCode(known[c.Handle].Owner)
-	if err != nil || c.State != casework.HandedOver || owner == svc.cfg.Self {
+	if err != nil || c.State != casework.HandedOver || owner == svc.cfg.Balai {
 		return ""
 	}
 	var row lateAddenda
@@ -120,7 +120,7 @@ func (svc *Service) tellLate(ctx context.Context, handle string) (to casework.Ba
 	if err != nil || !found || row.To == to {
 		return to, err
 	}
-	if to != svc.cfg.Self {
+	if to != svc.cfg.Balai {
 		text, err := json.Marshal(lateNotice{Late: row.Handoff})
 		if err == nil {
 			err = svc.cfg.Peers.Tell(ctx, to, text)
@@ -138,7 +138,7 @@ func (svc *Service) tellLate(ctx context.Context, handle string) (to casework.Ba
 		switch {
 		case err != nil || !found:
 			return err
-		case to == svc.cfg.Self: // the case came back, and what was written is with it
+		case to == svc.cfg.Balai: // the case came back, and what was written is with it
 			return tx.Delete(table.LateAddenda, casework.NodeOwner, handle)
 		case now != row: // there is more since
 			return nil

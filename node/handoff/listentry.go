@@ -42,9 +42,10 @@ func (r record) listEntry() *listEntry {
 	}
 }
 
-// listEntries returns the entries that a query asks for.
+// listEntries returns the entries that a query asks for. All readers share them, so the caller asks
+// the gate about each.
 func (svc *Service) listEntries(tx casework.Tx, f referral.HandoffQuery, now time.Time) ([]*listEntry, error) {
-	return svc.listed.Select(tx, table.Handoffs, record.listEntry, func(e *listEntry) bool { return e.fits(f, now) })
+	return svc.listed.Select(casework.AsNode(tx), table.Handoffs, record.listEntry, func(e *listEntry) bool { return e.fits(f, now) })
 }
 
 func (e *listEntry) fits(f referral.HandoffQuery, now time.Time) bool {

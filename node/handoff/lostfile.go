@@ -100,7 +100,7 @@ func (svc *Service) askAgain(ctx context.Context, id casework.HandoffID) (from c
 // returns what people read meanwhile.
 func (svc *Service) recoverLostFile(tx casework.Tx, rec record) (string, error) {
 	known, err := svc.custodies(rec.Handle)
-	if err != nil || known[rec.Handle].Owner != ledger.NodeID(svc.cfg.Self) {
+	if err != nil || known[rec.Handle].Owner != ledger.NodeID(svc.cfg.Balai) {
 		return "", err // it has moved on, and what is lost is old
 	}
 	n, err := svc.requestCopies(tx, rec)

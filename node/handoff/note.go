@@ -1,6 +1,7 @@
 package handoff
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -35,30 +36,22 @@ var errNoteNotNow = casework.Conflict.Because("this note is not possible now: lo
 // possible now.
 func (svc *Service) AddNote(
 	ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewHandoffNote,
-) (h referral.Handoff, err error) {
-	note := referral.HandoffNote{NewHandoffNote: in, By: svc.cfg.Self, At: svc.now()}
+) (referral.Handoff, error) {
+	note := referral.HandoffNote{NewHandoffNote: in, By: svc.cfg.Balai, At: svc.now()}
 	if in.Kind == referral.NoteArrived && in.When.IsZero() {
 		note.When = note.At
 	}
-	x := auditEntry{by: by, what: "handoff note", handoff: id}
-	err = svc.withRecord(ctx, id, func(tx casework.Tx, rec record) (err error) {
-		x.on, x.act = rec.Case, rec.noteGate(in.Kind)
-		if err := svc.mayNote(tx, by, rec, in.Kind); err != nil {
+	return svc.writeAndShow(ctx, by, casework.PrepareAnswer, "handoff note", id, func(r *casework.Reader, rec record) error {
+		act := rec.noteGate(in.Kind)
+		r.Line.Act = string(act)
+		if err := svc.openToRead(r, by, rec); err != nil {
 			return err
 		}
-		if err := svc.checkOwnNote(rec, note); err != nil {
+		if err := cmp.Or(svc.may(r, by, act, rec), svc.checkOwnNote(rec, note)); err != nil {
 			return err
 		}
-		if err := svc.sendNote(tx, rec, note); err != nil {
-			return err
-		}
-		h, err = svc.view(tx, by, id)
-		return errors.Join(err, svc.audit(tx, x))
+		return svc.sendNote(r, rec, note)
 	})
-	if err != nil {
-		return referral.Handoff{}, svc.denied(ctx, x, err)
-	}
-	return h, nil
 }
 
 // releaseNote asks whether a note may leave. An arrival, like the handover, is told to the balai that
@@ -84,13 +77,6 @@ func (r record) noteGate(kind referral.NoteKind) casework.Action {
 		return casework.PrepareAnswer
 	}
 	return casework.PrepareOffer
-}
-
-func (svc *Service) mayNote(tx casework.Tx, by casework.Actor, rec record, kind referral.NoteKind) error {
-	if err := svc.mayRead(tx, by, rec); err != nil {
-		return err
-	}
-	return svc.may(tx, by, rec.noteGate(kind), rec)
 }
 
 // mayAuthor reports whether a kind of note on r can come from a balai.
@@ -128,11 +114,11 @@ func (r record) keepsNotes(p correspondence) bool {
 func (svc *Service) possibleNotes(tx casework.Tx, by casework.Actor, rec record, p correspondence) []referral.NoteKind {
 	by.StepUp = true // one more proof is asked for when the note is written
 	return slices.DeleteFunc(slices.Clone(referral.NoteKinds), func(k referral.NoteKind) bool {
-		if !rec.keepsNotes(p) || !rec.mayAuthor(svc.cfg.Self, k) || !rec.noteFitsStage(k) {
+		if !rec.keepsNotes(p) || !rec.mayAuthor(svc.cfg.Balai, k) || !rec.noteFitsStage(k) {
 			return true
 		}
 		_, refused := svc.releaseNote(tx, rec, k)
-		return refused != nil || svc.mayNote(tx, by, rec, k) != nil
+		return refused != nil || svc.mayRead(tx, by, rec) != nil || svc.may(tx, by, rec.noteGate(k), rec) != nil
 	})
 }
 
@@ -221,7 +207,7 @@ func (svc *Service) storeNote(tx casework.Tx, rec record, n referral.HandoffNote
 		rec.Arrived = n.When
 	case n.Kind == referral.NoteDiffers && rec.Unreconciled.IsZero():
 		rec.Unreconciled = svc.now()
-	case n.Kind == referral.NoteReconciled && n.By == svc.cfg.Self: // no balai settles it for the other
+	case n.Kind == referral.NoteReconciled && n.By == svc.cfg.Balai: // no balai settles it for the other
 		rec.Unreconciled = time.Time{}
 	}
 	p.Notes = append(p.Notes, n)
@@ -263,13 +249,7 @@ func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m noteM
 	if _, err := svc.storeNote(tx, rec, note, m.ID); err != nil {
 		return err
 	}
-	return svc.audit(tx, auditEntry{
-		by:      casework.Actor{Via: "node"},
-		act:     casework.PrepareAnswer,
-		what:    "handoff note",
-		handoff: rec.ID,
-		on:      rec.Case,
-	})
+	return svc.audit(tx, casework.PrepareAnswer, "handoff note", rec)
 }
 
 // recordDelivery writes beside a note of this balai how its message ended.
@@ -298,7 +278,7 @@ func (svc *Service) recordDelivery(tx casework.Tx, m courier.Message, outcome co
 func (svc *Service) putDeliveries(tx casework.Tx, rec record, p correspondence) error {
 	unheard := false
 	for _, n := range p.Notes {
-		if n.By == svc.cfg.Self && n.Delivery != referral.NotePending {
+		if n.By == svc.cfg.Balai && n.Delivery != referral.NotePending {
 			unheard = n.Undelivered()
 		}
 	}

@@ -86,7 +86,7 @@ func (svc openNotes) Open(tx casework.Tx) (open []courier.Thing, err error) {
 			return true, nil
 		}
 		p, err := loadCorrespondence(tx, r)
-		if slices.ContainsFunc(p.Notes, func(n referral.HandoffNote) bool { return n.By == svc.cfg.Self }) {
+		if slices.ContainsFunc(p.Notes, func(n referral.HandoffNote) bool { return n.By == svc.cfg.Balai }) {
 			open = append(open, courier.Thing{With: r.other(), ID: string(r.ID)})
 		}
 		return true, err
@@ -125,7 +125,7 @@ func (svc openNotes) Repeat(tx casework.Tx, t courier.Thing) error {
 		if standing.ObstacleIn(refused) == 0 {
 			err = errors.Join(err, refused)
 		}
-		if refused != nil || n.By != svc.cfg.Self {
+		if refused != nil || n.By != svc.cfg.Balai {
 			continue
 		}
 		again := noteAgain{noteMessage: p.noteMessage(rec, i)}

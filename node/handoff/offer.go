@@ -44,21 +44,22 @@ const (
 //   - o is well formed, and its text fits beside a command (else Invalid)
 //   - the ledger of this node has not diverged, and was heard since a restore (else Unavailable)
 //   - the destination, or its successor, is a member (else Invalid)
+//   - each case is here, and not secret to by (else NotFound)
 //   - by may offer each case, and none is restricted (else Forbidden)
 //   - each case has a consent for this destination, or another basis (else Invalid)
 //   - each case is open here, and did not change while it was packed (else Conflict or Frozen)
 func (svc *Service) Offer(ctx context.Context, by casework.Actor, o referral.NewOffer) ([]referral.Handoff, error) {
-	return svc.offer(ctx, by, o, func(casework.Tx, []referral.Handoff) error { return nil })
+	return svc.offer(ctx, by, o, func(*casework.Reader, []referral.Handoff) error { return nil })
 }
 
 // offer is Offer with more to write in its transaction.
-func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.NewOffer, also func(casework.Tx, []referral.Handoff) error) ([]referral.Handoff, error) {
+func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.NewOffer, also func(*casework.Reader, []referral.Handoff) error) ([]referral.Handoff, error) {
 	o = o.WithDefaults()
 	var err error
 	if o.To, err = svc.successorOf(o.To); err != nil {
 		return nil, err
 	}
-	if err := errors.Join(casework.Faulty(o.Check(svc.cfg.Self)...), svc.writable()); err != nil {
+	if err := errors.Join(casework.Faulty(o.Check(svc.cfg.Balai)...), svc.writable()); err != nil {
 		return nil, err
 	}
 	if err := svc.checkDestination(o.To); err != nil {
@@ -67,8 +68,15 @@ func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.New
 	group := ""
 	if len(o.Cases) > 1 {
 		group = svc.cfg.NewID()
-		if err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.checkLegalBases(tx, by, casework.Offer, o) }); err != nil {
-			return nil, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
+		err := svc.cfg.Peek(ctx, by, casework.Offer, string(o.Kind), func(r *casework.Reader) error {
+			r.Line.Case = o.Cases[0]
+			if err := openCases(r, casework.Offer, o.Cases...); err != nil {
+				return err
+			}
+			return svc.checkLegalBases(r, o)
+		})
+		if err != nil {
+			return nil, err
 		}
 	}
 	drafts := make([]draft, 0, len(o.Cases))
@@ -76,7 +84,7 @@ func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.New
 		dr, err := svc.draft(ctx, by, o, id)
 		if err != nil {
 			svc.dropDrafts(drafts)
-			return nil, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: id}, err)
+			return nil, err
 		}
 		dr.rec.Group = group
 		drafts = append(drafts, dr)
@@ -86,34 +94,50 @@ func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.New
 	for _, dr := range drafts {
 		ends = append(ends, svc.cfg.Step(dr.rec.ID, ledger.Offer.String()))
 	}
-	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.WriteVia(ctx, by, casework.Offer, string(o.Kind), func(r *casework.Reader) error {
+		r.Line.Case = o.Cases[0]
+		if err := openCases(r, casework.Offer, o.Cases...); err != nil {
+			return err
+		}
 		for i := range drafts {
-			if err := svc.queueOffer(tx, by, o, &drafts[i]); err != nil {
+			if err := svc.queueOffer(r, by, o, &drafts[i]); err != nil {
 				return err
 			}
 		}
 		list := queuedHandoffs(drafts)
+		if err := also(r, list); err != nil {
+			return err
+		}
 		for i, h := range list {
 			h.Deadline = drafts[i].due
-			if err := svc.writeLetter(tx, by, h, ledger.Offer.String(), referral.Said{}); err != nil {
+			if err := svc.nameOffer(r, drafts[i].rec); err != nil {
+				return err
+			}
+			if err := svc.writeLetter(r, by, h, ledger.Offer.String(), referral.Said{}); err != nil {
 				return err
 			}
 		}
-		today := casework.DayOf(svc.now().In(svc.cfg.Zone))
-		if err := care.CountInMonth(tx, today, len(list), o.Bidang.ReferredFigure()); err != nil {
-			return err
-		}
-		return also(tx, list)
+		return care.CountInMonth(r, svc.cfg.Today(), len(list), o.Bidang.ReferredFigure())
 	})
 	for _, end := range ends {
 		end(err)
 	}
 	if err != nil {
 		svc.dropDrafts(drafts)
-		return nil, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: string(o.Kind), on: o.Cases[0]}, err)
+		return nil, err
 	}
 	svc.cfg.Point("offer.queued")
 	return queuedHandoffs(drafts), nil
+}
+
+// nameOffer gives an offer its line in the trail.
+func (svc *Service) nameOffer(r *casework.Reader, rec record) error {
+	err := svc.endLine(r)
+	r.Line.Case, r.Line.Handoff, r.Line.What = rec.Case, rec.ID, string(rec.Kind)
+	if rec.Basis != casework.ByConsent {
+		r.Line.What += ", basis " + string(rec.Basis)
+	}
+	return err
 }
 
 // queuedHandoffs returns the handoffs of drafts as they wait in the outbox.
@@ -173,20 +197,18 @@ type draft struct {
 // draft packs one case. No row refers to the packet yet.
 func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.NewOffer, id casework.CaseID) (dr draft, err error) {
 	var b caseload.Bundle
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		if err := svc.check(tx, by, casework.Offer, id); err != nil {
-			return err
-		}
-		c, err := casework.CaseOf(tx, id)
+	err = svc.cfg.Peek(ctx, by, casework.Offer, string(o.Kind), func(r *casework.Reader) error {
+		c, err := r.Case(casework.Offer, id)
 		if err != nil {
 			return err
 		}
+		r.Line.Person = "" // the lines of handoffs name the case alone
 		if o.Kind == referral.Referral && c.State != casework.Open || c.State == casework.Closed {
 			return casework.Conflict.Because("case %s is %s", c.Number, c.State)
 		}
-		release, err := standing.MayLeave(tx, id, standing.Balai(o.To, o.Ground(id).Basis), svc.now())
+		release, err := standing.MayLeave(r, id, standing.Balai(o.To, o.Ground(id).Basis), svc.now())
 		if err == nil {
-			b, err = svc.cfg.Cases.Export(tx, release)
+			b, err = svc.cfg.Cases.Export(r, release)
 		}
 		return err
 	})
@@ -206,7 +228,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 		ID:          casework.HandoffID(svc.cfg.NewTimedID().String()),
 		Kind:        o.Kind,
 		Box:         referral.Out,
-		From:        svc.cfg.Self,
+		From:        svc.cfg.Balai,
 		To:          o.To,
 		Case:        id,
 		Stage:       stageQueued,
@@ -243,12 +265,9 @@ func newSalt() string {
 
 // checkLegalBases reports every case of a collective offer that lacks a legal basis for
 // sharing, so that the user can fix all of them at once.
-func (svc *Service) checkLegalBases(tx casework.Tx, by casework.Actor, act casework.Action, o referral.NewOffer) error {
+func (svc *Service) checkLegalBases(tx casework.Tx, o referral.NewOffer) error {
 	var faults []casework.Fault
 	for _, id := range o.Cases {
-		if err := svc.check(tx, by, act, id); err != nil {
-			return err
-		}
 		_, err := standing.MayLeave(tx, id, standing.Balai(o.To, o.Ground(id).Basis), svc.now())
 		if err != nil && !standing.ObstacleIn(err).LacksConsent() {
 			return err
@@ -273,15 +292,13 @@ func (svc *Service) dropDrafts(drafts []draft) {
 	}
 }
 
-// queueOffer writes all of one offer: freeze, handoff, correspondence, outbox row, audit
-// line.
-func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.NewOffer, dr *draft) error {
+// queueOffer writes all of one offer: freeze, handoff, correspondence, outbox row.
+func (svc *Service) queueOffer(r *casework.Reader, by casework.Actor, o referral.NewOffer, dr *draft) error {
 	rec := &dr.rec
-	_, refused := svc.mayLeave(tx, *rec) // again: the person may have said "stop" while the file was packed
-	if err := cmp.Or(svc.check(tx, by, casework.Offer, rec.Case), refused); err != nil {
+	if _, err := svc.mayLeave(r, *rec); err != nil { // again: the person may have said "stop" while the file was packed
 		return err
 	}
-	usual, err := svc.cfg.Cases.AnswerIn(tx, dr.sum.Urgency)
+	usual, err := svc.cfg.Cases.AnswerIn(r, dr.sum.Urgency)
 	if err != nil {
 		return err
 	}
@@ -303,13 +320,13 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.New
 		terms.Group = group
 	}
 	if o.Kind == referral.Transfer {
-		if err := svc.freeze(tx, by, dr, terms); err != nil {
+		if err := svc.freeze(r, by, dr, terms); err != nil {
 			return err
 		}
-	} else if err := svc.cfg.Cases.Link(tx, rec.Case, rec.ID); err != nil {
+	} else if err := svc.cfg.Cases.Link(r, rec.Case, rec.ID); err != nil {
 		return err
 	}
-	if err := linkToPrevious(tx, *rec); err != nil {
+	if err := svc.linkToPrevious(r, by, *rec); err != nil {
 		return err
 	}
 	alone := o.Alone(rec.Case) // what is said of one person is not kept with another
@@ -320,17 +337,10 @@ func (svc *Service) queueOffer(tx casework.Tx, by casework.Actor, o referral.New
 		By:     by.User,
 	}
 	row.Staff = staffPseudonym(rec.Salt, by.User)
-	if err := errors.Join(putRecord(tx, *rec), putCorrespondence(tx, *rec, correspondence{
+	return errors.Join(putRecord(r, *rec), putCorrespondence(r, *rec, correspondence{
 		Told:  referral.Told{Summary: &dr.sum},
 		Terms: &alone,
-	}), svc.enqueue(tx, &row)); err != nil {
-		return err
-	}
-	x := auditEntry{by: by, act: casework.Offer, what: string(o.Kind), handoff: rec.ID, on: rec.Case}
-	if rec.Basis != casework.ByConsent {
-		x.what += ", basis " + string(rec.Basis)
-	}
-	return svc.audit(tx, x)
+	}), svc.enqueue(r, &row))
 }
 
 // freeze freezes the case as packed and notes the custody the offer rests on:

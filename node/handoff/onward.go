@@ -3,6 +3,7 @@ package handoff
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"serasi/node/casework"
@@ -17,20 +18,18 @@ func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.H
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return o, err
 	}
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: "onward", handoff: id}
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		rec, err := needRecord(tx, id)
+	err = svc.cfg.Peek(ctx, by, casework.PrepareOffer, "onward", func(r *casework.Reader) error {
+		rec, err := namedRecord(r, id)
 		if err != nil {
 			return err
 		}
-		x.on = rec.Case
-		if err := svc.may(tx, by, casework.PrepareOffer, rec); err != nil {
+		if err := svc.open(r, by, casework.PrepareOffer, rec); err != nil {
 			return err
 		}
 		if rec.Box != referral.In || rec.Stage != ledger.Received.String() || rec.Case == "" {
 			return casework.Conflict.Because("only somebody who was received here can be sent back or on")
 		}
-		if err := notSentOn(tx, rec); err != nil {
+		if err := notSentOn(r, rec); err != nil {
 			return err
 		}
 		o = referral.NewOffer{
@@ -44,14 +43,14 @@ func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.H
 			Basis:       in.Basis,
 			BasisWhy:    in.BasisWhy,
 		}
-		came, err := loadCorrespondence(tx, rec)
+		came, err := loadCorrespondence(r, rec)
 		if came.Summary != nil && slices.Contains(referral.AllBidang, came.Summary.Bidang) { // a newer node may know more fields
 			o.Bidang = came.Summary.Bidang
 		}
 		return err
 	})
 	if err != nil {
-		return referral.NewOffer{}, svc.denied(ctx, x, err)
+		return referral.NewOffer{}, err
 	}
 	return o.WithDefaults(), nil
 }
@@ -82,20 +81,23 @@ func notSentOn(tx casework.Tx, rec record) error {
 }
 
 // linkToPrevious ties a new handoff to the one it goes on from.
-func linkToPrevious(tx casework.Tx, rec record) error {
+func (svc *Service) linkToPrevious(r *casework.Reader, by casework.Actor, rec record) error {
 	if rec.Follows == "" {
 		return nil
 	}
-	old, err := needRecord(tx, rec.Follows)
+	old, err := needRecord(r, rec.Follows)
 	if err != nil {
 		return err
+	}
+	if old.Case != rec.Case && errors.Is(svc.openToRead(r, by, old), casework.NotFound) {
+		return errNoHandoff
 	}
 	if old.Case != rec.Case || old.Box != referral.In || old.Stage != ledger.Received.String() {
 		return casework.Conflict.Because("only somebody who was received here can be sent back or on")
 	}
-	if err := notSentOn(tx, old); err != nil {
+	if err := notSentOn(r, old); err != nil {
 		return err
 	}
 	old.Next = rec.ID
-	return putRecord(tx, old)
+	return putRecord(r, old)
 }

@@ -173,7 +173,7 @@ func (svc *Service) reject(tx casework.Tx, r outRow, words string) error {
 		if _, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID); err != nil && !isRefusal(err) {
 			return fmt.Errorf("thaw case %s: %w", rec.Case, err)
 		}
-		if err := svc.alignCase(tx, rec.Case); err != nil { // perhaps it was refused because the case is elsewhere
+		if err := svc.alignCase(casework.AsNode(tx), rec.Case); err != nil { // perhaps it was refused because the case is elsewhere
 			return err
 		}
 	}

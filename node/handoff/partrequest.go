@@ -62,7 +62,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 		return a.From, fmt.Errorf("%s of a case: %w", a.Part, err)
 	}
 	hid, _ := ledger.ParseID(string(a.Handoff)) // checked when it was asked for
-	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(hid, a.From, svc.cfg.Self, a.Part))
+	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(hid, a.From, svc.cfg.Balai, a.Part))
 	if err == nil {
 		if a.Part == partLate {
 			err = svc.takeLate(ctx, a, plain)
@@ -173,7 +173,7 @@ func (svc *Service) requestCopies(tx casework.Tx, lost ...record) (n int, err er
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
 			for _, code := range []ledger.NodeID{h.From, h.To} {
-				if by := had[h.Case.String()]; by != nil && code != ledger.NodeID(svc.cfg.Self) && hadFile(v, h, code) {
+				if by := had[h.Case.String()]; by != nil && code != ledger.NodeID(svc.cfg.Balai) && hadFile(v, h, code) {
 					by[code] = h.ID
 				}
 			}

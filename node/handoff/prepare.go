@@ -20,6 +20,8 @@ import (
 // maxPrepared is how many things may wait for the head at once.
 const maxPrepared = 500
 
+var errNoPrepared = casework.NotFound.Because("there is nothing prepared under this number")
+
 // preparedPlace says where a row of Prepared lies. It holds nothing of the case.
 type preparedPlace struct {
 	Owner string `json:"owner"`
@@ -33,10 +35,9 @@ type preparedPlace struct {
 // The error is Invalid with the fields, Forbidden, NotFound, or Conflict if the
 // step is not possible now.
 func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in referral.NewPrepared) (referral.Prepared, error) {
-	p := referral.Prepared{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.now()}
 	var waiting []string
 	var before int
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err := svc.cfg.Plain(func(tx casework.Tx) (err error) {
 		if waiting, err = openPreparedIDs(tx); err == nil {
 			_, err = tx.Get(table.Settings, casework.NodeOwner, preparedRow, &before)
 		}
@@ -45,53 +46,40 @@ func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in referral.
 	if err != nil {
 		return referral.Prepared{}, err
 	}
-	return svc.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
+	return svc.keepPrepared(ctx, by, in, func(r *casework.Reader) (referral.Prepared, error) {
+		p := referral.Prepared{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.now()}
 		var made int
-		if _, err := tx.Get(table.Settings, casework.NodeOwner, preparedRow, &made); err != nil {
-			return err
+		if _, err := r.Get(table.Settings, casework.NodeOwner, preparedRow, &made); err != nil {
+			return p, err
 		}
 		if len(waiting)+made-before >= maxPrepared { // what others prepared since the view counts, too
-			return casework.TooMany.Because("too much waits for the head already; have some of it decided first")
+			return p, casework.TooMany.Because("too much waits for the head already; have some of it decided first")
 		}
-		return tx.Put(table.Settings, casework.NodeOwner, preparedRow, made+1)
+		return p, r.Put(table.Settings, casework.NodeOwner, preparedRow, made+1)
 	})
 }
 
 // ChangePrepared replaces what was prepared and was seen at version. The error
 // is that of Prepare, or Conflict with both versions if the edit was stale.
 func (svc *Service) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in referral.NewPrepared) (referral.Prepared, error) {
-	var p referral.Prepared
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		p, err = loadPrepared(tx, id)
-		return err
-	})
-	if err != nil {
-		return referral.Prepared{}, err
-	}
-	return svc.keepPrepared(ctx, by, p, in, func(tx casework.Tx) error {
-		now, err := loadPrepared(tx, id)
-		if err != nil {
-			return err
-		}
+	return svc.keepPrepared(ctx, by, in, func(r *casework.Reader) (referral.Prepared, error) {
+		now, err := svc.openPrepared(r, by, id)
 		changed := now
 		changed.What = in
 		switch {
+		case err != nil:
 		case now.Version != version:
-			return casework.Stale(now, changed)
+			err = casework.Stale(now, changed)
 		case !now.Open():
-			return casework.Conflict.Because("this was decided already")
+			err = casework.Conflict.Because("this was decided already")
 		}
-		if err := svc.mayPrepare(tx, by, now.What); err != nil {
-			return err
-		}
-		p.Version, p.Talk = now.Version, now.Talk
-		return nil
+		return now, err
 	})
 }
 
-// keepPrepared checks and writes one preparation.
+// keepPrepared checks in, and writes it into the preparation that target returns.
 func (svc *Service) keepPrepared(
-	ctx context.Context, by casework.Actor, p referral.Prepared, in referral.NewPrepared, first func(casework.Tx) error,
+	ctx context.Context, by casework.Actor, in referral.NewPrepared, target func(*casework.Reader) (referral.Prepared, error),
 ) (referral.Prepared, error) {
 	if in.Offer != nil {
 		whole := in.Offer.WithDefaults()
@@ -101,7 +89,7 @@ func (svc *Service) keepPrepared(
 		}
 		in.Offer = &whole
 	}
-	if err := casework.Faulty(in.Check(svc.cfg.Self)...); err != nil {
+	if err := casework.Faulty(in.Check(svc.cfg.Balai)...); err != nil {
 		return referral.Prepared{}, err
 	}
 	if in.Offer != nil {
@@ -109,43 +97,48 @@ func (svc *Service) keepPrepared(
 			return referral.Prepared{}, err
 		}
 	}
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: "prepare", handoff: in.Handoff}
+	act := casework.PrepareOffer
 	if in.Handoff != "" {
-		x.act = casework.PrepareAnswer
+		act = casework.PrepareAnswer
 	}
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := errors.Join(first(tx), svc.mayPrepare(tx, by, in)); err != nil {
+	var p referral.Prepared
+	err := svc.cfg.WriteVia(ctx, by, act, "prepare", func(r *casework.Reader) (err error) {
+		if p, err = target(r); err != nil {
 			return err
 		}
-		owner, err := svc.locatePrepared(tx, &p, in)
+		r.Line.Handoff = in.Handoff
+		if err := svc.openAbout(r, by, in); err != nil {
+			return err
+		}
+		owner, err := svc.locatePrepared(r, &p, in)
 		if err != nil {
 			return err
 		}
-		x.on = p.Case
-		if err := svc.couldLeave(tx, by, p, in); err != nil && (in.Complete || !errors.Is(err, casework.Invalid)) {
+		r.Line.Case = p.Case
+		if err := svc.couldLeave(r, p, in); err != nil && (in.Complete || !errors.Is(err, casework.Invalid)) {
 			return err
 		}
 		p.What, p.Version, p.Changed, p.State = in, p.Version+1, svc.now(), referral.PreparedDraft
 		if in.Ask {
 			p.State = referral.PreparedWaiting
 		}
-		return errors.Join(putPrepared(tx, owner, p), svc.audit(tx, x))
+		return putPrepared(r, owner, p)
 	})
 	if err != nil {
-		return referral.Prepared{}, svc.denied(ctx, x, err)
+		return referral.Prepared{}, err
 	}
 	return p, nil
 }
 
 // couldLeave returns what would refuse an offer or a letter, were it signed now.
-func (svc *Service) couldLeave(tx casework.Tx, by casework.Actor, p referral.Prepared, in referral.NewPrepared) (err error) {
+func (svc *Service) couldLeave(tx casework.Tx, p referral.Prepared, in referral.NewPrepared) (err error) {
 	switch o := in.Offer; {
 	case o != nil && len(o.Cases) > 1:
-		err = svc.checkLegalBases(tx, by, casework.PrepareOffer, *o)
+		err = svc.checkLegalBases(tx, *o)
 	case o != nil:
 		_, err = standing.MayLeave(tx, p.Case, standing.Balai(o.To, o.Ground(p.Case).Basis), svc.now())
 	case in.Outside != nil:
-		to := standing.Partner(svc.cfg.Self, p.To, p.Partner, cmp.Or(in.Outside.Basis, casework.ByConsent))
+		to := standing.Partner(svc.cfg.Balai, p.To, p.Partner, cmp.Or(in.Outside.Basis, casework.ByConsent))
 		_, err = standing.MayLeave(tx, p.Case, to, svc.now())
 	}
 	return err
@@ -180,50 +173,54 @@ func (svc *Service) locatePrepared(tx casework.Tx, p *referral.Prepared, in refe
 	if _, mine := gates[a]; !ok || !mine {
 		return "", casework.Faulty(casework.Fault{Field: "act", Words: "must be one of: " + strings.Join(steps(), ", ")})
 	}
-	if !slices.Contains(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Self)), a) {
+	if !slices.Contains(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Balai)), a) {
 		return "", casework.Conflict.Because("%s is not possible now: the handoff is %s", a, rec.Stage)
 	}
 	p.Case, p.To = rec.Case, rec.other()
 	return rec.Held, casework.Faulty(in.Said.Check(in.Act, rec.Handoff)...)
 }
 
-// mayPrepare asks the gate about each case of an offer, or about the handoff
-// that is answered.
-func (svc *Service) mayPrepare(tx casework.Tx, by casework.Actor, in referral.NewPrepared) error {
-	if in.Handoff != "" {
-		rec, err := needRecord(tx, in.Handoff)
-		if err != nil {
-			return err
-		}
-		return errors.Join(svc.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil), svc.mayRead(tx, by, rec))
+// openAbout opens each case of an offer, or the handoff that is answered.
+func (svc *Service) openAbout(r *casework.Reader, by casework.Actor, in referral.NewPrepared) error {
+	if in.Handoff == "" {
+		return openCases(r, casework.PrepareOffer, in.About()...)
 	}
-	for _, id := range in.About() {
-		if err := svc.check(tx, by, casework.PrepareOffer, id); err != nil {
-			return err
-		}
+	rec, err := needRecord(r, in.Handoff)
+	if err != nil {
+		return err
 	}
-	return nil
+	return svc.openToPrepare(r, by, rec)
+}
+
+// openPrepared returns a preparation to somebody who could have made it, and names it in the trail.
+// One that is secret to them is like one that never was.
+func (svc *Service) openPrepared(r *casework.Reader, by casework.Actor, id string) (referral.Prepared, error) {
+	p, err := loadPrepared(r, id)
+	if err == nil {
+		r.Line.Case, r.Line.Handoff = p.Case, p.What.Handoff
+		err = svc.openAbout(r, by, p.What)
+	}
+	if errors.Is(err, casework.NotFound) {
+		err = errNoPrepared
+	}
+	if err != nil {
+		return referral.Prepared{}, err
+	}
+	return p, nil
 }
 
 // Prepared returns one preparation. It audits the read before it returns.
 func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) (p referral.Prepared, err error) {
-	x := auditEntry{by: by, act: casework.ReadCase, what: "prepared handoff"}
-	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if p, err = loadPrepared(tx, id); err != nil {
+	err = svc.cfg.WriteVia(ctx, by, casework.ReadCase, "prepared handoff", func(r *casework.Reader) error {
+		if p, err = svc.openPrepared(r, by, id); err != nil {
 			return err
 		}
-		x.on, x.handoff = p.Case, p.What.Handoff
-		if err := svc.mayPrepare(tx, by, p.What); err != nil {
-			return err
-		}
-		p.LacksConsent = p.Open() && errors.Is(svc.couldLeave(tx, by, p, p.What), casework.Invalid)
-		if p, err = svc.hideHandedOver(tx, by, p); err != nil {
-			return err
-		}
-		return svc.audit(tx, x)
+		p.LacksConsent = p.Open() && errors.Is(svc.couldLeave(r, p, p.What), casework.Invalid)
+		p, err = svc.hideHandedOver(r, by, p)
+		return err
 	})
 	if err != nil {
-		return referral.Prepared{}, svc.denied(ctx, x, err)
+		return referral.Prepared{}, err
 	}
 	return p, nil
 }
@@ -235,7 +232,7 @@ func (svc *Service) hideHandedOver(tx casework.Tx, by casework.Actor, p referral
 		about = []casework.CaseID{p.Case}
 	}
 	for _, id := range about {
-		c, err := casework.CaseOf(tx, id)
+		c, err := caseForGate(tx, id)
 		if errors.Is(err, casework.NotFound) { // erased
 			continue
 		}
@@ -262,29 +259,22 @@ func (svc *Service) hideHandedOver(tx casework.Tx, by casework.Actor, p referral
 
 // Preparations returns what waits for somebody and by may see, oldest first,
 // without what was written in it.
-func (svc *Service) Preparations(_ context.Context, by casework.Actor) (list []referral.Prepared, err error) {
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		if err := svc.mayList(tx, by); err != nil {
+func (svc *Service) Preparations(ctx context.Context, by casework.Actor) (list []referral.Prepared, err error) {
+	err = svc.cfg.Peek(ctx, by, rightToList, "prepared handoff", func(r *casework.Reader) error {
+		if err := r.May(rightToList, nil); err != nil {
 			return err
 		}
-		ids, err := openPreparedIDs(tx)
-		if err != nil {
-			return err
-		}
+		ids, err := openPreparedIDs(r)
 		for _, id := range ids {
-			p, err := loadPrepared(tx, id)
-			if errors.Is(err, casework.NotFound) { // erased with its case
-				continue
-			}
-			if err != nil {
-				return err
-			}
-			if svc.mayPrepare(tx, by, p.What) == nil {
+			switch p, err := svc.openPrepared(r, by, id); {
+			case err == nil:
 				p.What, p.Talk = referral.NewPrepared{Handoff: p.What.Handoff, Act: p.What.Act}, nil
 				list = append(list, p)
+			case !errors.Is(err, casework.NotFound) && !errors.Is(err, casework.Forbidden):
+				return err
 			}
 		}
-		return nil
+		return err
 	})
 	slices.SortFunc(list, func(a, b referral.Prepared) int {
 		return cmp.Or(a.Created.Compare(b.Created), strings.Compare(a.ID, b.ID))
@@ -297,31 +287,29 @@ func (svc *Service) Preparations(_ context.Context, by casework.Actor) (list []r
 // Offer and Act.
 func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (referral.Prepared, error) {
 	var p referral.Prepared
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if p, err = loadPrepared(tx, id); err == nil {
-			err = svc.mayPrepare(tx, by, p.What)
-		}
+	err := svc.cfg.Peek(ctx, by, casework.Offer, "sign", func(r *casework.Reader) (err error) {
+		p, err = svc.openPrepared(r, by, id)
 		return err
 	})
 	if err != nil {
-		return referral.Prepared{}, svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
+		return referral.Prepared{}, err
 	}
-	done := func(tx casework.Tx, sent ...casework.HandoffID) error {
-		return svc.decidePrepared(tx, &p, version, referral.PreparedSent, sent)
+	done := func(r *casework.Reader, sent ...casework.HandoffID) error {
+		return svc.decidePrepared(r, by, &p, version, referral.PreparedSent, sent)
 	}
 	switch w := p.What; {
 	case w.Offer != nil:
-		_, err = svc.offer(ctx, by, *w.Offer, func(tx casework.Tx, made []referral.Handoff) error {
+		_, err = svc.offer(ctx, by, *w.Offer, func(r *casework.Reader, made []referral.Handoff) error {
 			ids := make([]casework.HandoffID, 0, len(made))
 			for _, h := range made {
 				ids = append(ids, h.ID)
 			}
-			return done(tx, ids...)
+			return done(r, ids...)
 		})
 	case w.Outside != nil:
 		err = svc.sendOutside(ctx, by, p, done)
 	default:
-		_, err = svc.act(ctx, by, w.Handoff, w.Act, w.Said, func(tx casework.Tx) error { return done(tx, w.Handoff) })
+		_, err = svc.act(ctx, by, w.Handoff, w.Act, w.Said, func(r *casework.Reader) error { return done(r, w.Handoff) })
 	}
 	if err != nil {
 		return referral.Prepared{}, err
@@ -331,9 +319,13 @@ func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id stri
 
 // sendOutside sends a letter to a partner, and tells its author: the letter is on paper, and
 // somebody has to bring it there.
-func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p referral.Prepared, done func(casework.Tx, ...casework.HandoffID) error) error {
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		o, err := svc.cfg.Partners().Send(tx, by, p.Case, *p.What.Outside)
+func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p referral.Prepared, done func(*casework.Reader, ...casework.HandoffID) error) error {
+	return svc.cfg.WriteVia(ctx, by, casework.Offer, "sign", func(r *casework.Reader) error {
+		r.Line.Case = p.Case
+		if err := openCases(r, casework.Offer, p.Case); err != nil {
+			return err
+		}
+		o, err := svc.cfg.Partners().Send(r, by, p.Case, *p.What.Outside)
 		if err != nil {
 			return err
 		}
@@ -345,18 +337,22 @@ func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p referr
 				About:  string(o.ID),
 				By:     o.Name,
 			}
-			if err := svc.cfg.Tell(tx, n, p.By); err != nil {
+			if err := svc.cfg.Tell(r, n, p.By); err != nil {
 				return err
 			}
 		}
-		return done(tx, o.ID)
+		return done(r, o.ID)
 	})
-	return svc.denied(ctx, auditEntry{by: by, act: casework.Offer, what: "sign", on: p.Case}, err)
 }
 
 // decidePrepared notes what became of a preparation that was seen at version.
-func (svc *Service) decidePrepared(tx casework.Tx, p *referral.Prepared, version uint64, state string, sent []casework.HandoffID) error {
-	now, err := loadPrepared(tx, p.ID)
+func (svc *Service) decidePrepared(
+	r *casework.Reader, by casework.Actor, p *referral.Prepared, version uint64, state string, sent []casework.HandoffID,
+) error {
+	now, err := loadPrepared(r, p.ID)
+	if err == nil && now.Version != p.Version { // it may be about somebody else by now
+		now, err = svc.openPrepared(r, by, p.ID)
+	}
 	if err != nil {
 		return err
 	}
@@ -368,11 +364,11 @@ func (svc *Service) decidePrepared(tx casework.Tx, p *referral.Prepared, version
 	}
 	now.State, now.Version, now.Changed, now.Sent, now.Talk = state, now.Version+1, svc.now(), sent, append(now.Talk, p.Talk[min(len(now.Talk), len(p.Talk)):]...)
 	*p = now
-	owner, err := preparedPlaceOf(tx, p.ID)
+	owner, err := preparedPlaceOf(r, p.ID)
 	if err != nil {
 		return err
 	}
-	return putPrepared(tx, owner.Owner, now)
+	return putPrepared(r, owner.Owner, now)
 }
 
 // ReturnPrepared sends back what waits, with a note for its author. Authors cannot send back
@@ -387,13 +383,8 @@ func (svc *Service) DropPrepared(ctx context.Context, by casework.Actor, id stri
 }
 
 func (svc *Service) returnOrDropPrepared(ctx context.Context, by casework.Actor, id string, version uint64, state, text string) (p referral.Prepared, err error) {
-	x := auditEntry{by: by, act: casework.PrepareOffer, what: "prepared " + state}
-	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if p, err = loadPrepared(tx, id); err != nil {
-			return err
-		}
-		x.on, x.handoff = p.Case, p.What.Handoff
-		if err := svc.mayPrepare(tx, by, p.What); err != nil {
+	err = svc.cfg.WriteVia(ctx, by, casework.PrepareOffer, "prepared "+state, func(r *casework.Reader) error {
+		if p, err = svc.openPrepared(r, by, id); err != nil {
 			return err
 		}
 		if state == referral.PreparedReturned {
@@ -406,10 +397,10 @@ func (svc *Service) returnOrDropPrepared(ctx context.Context, by casework.Actor,
 			}
 			p.Talk = append(p.Talk, word)
 		}
-		return errors.Join(svc.decidePrepared(tx, &p, version, state, nil), svc.audit(tx, x))
+		return svc.decidePrepared(r, by, &p, version, state, nil)
 	})
 	if err != nil {
-		return referral.Prepared{}, svc.denied(ctx, x, err)
+		return referral.Prepared{}, err
 	}
 	return p, nil
 }
@@ -420,22 +411,24 @@ func preparedPlaceOf(tx casework.Tx, id string) (m preparedPlace, err error) {
 		return m, fmt.Errorf("read where prepared %s lies: %w", id, err)
 	}
 	if !found {
-		return m, casework.NotFound.Because("there is nothing prepared under this number")
+		return m, errNoPrepared
 	}
 	return m, nil
 }
 
+// loadPrepared reads a preparation whoever asks, because only it says what the gate has to judge.
+// See openPrepared.
 func loadPrepared(tx casework.Tx, id string) (p referral.Prepared, err error) {
 	mark, err := preparedPlaceOf(tx, id)
 	if err != nil {
 		return p, err
 	}
-	found, err := tx.Get(table.Prepared, mark.Owner, id, &p)
+	found, err := casework.AsNode(tx).Get(table.Prepared, mark.Owner, id, &p)
 	if err != nil {
 		return p, fmt.Errorf("read prepared %s: %w", id, err)
 	}
 	if !found {
-		return p, casework.NotFound.Because("there is nothing prepared under this number")
+		return p, errNoPrepared
 	}
 	return p, nil
 }

@@ -153,7 +153,7 @@ func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Ev
 // relevantEvents picks the events that concern this balai and copies what they need out
 // of the ledger in one short view.
 func (svc *Service) relevantEvents(events []ledger.Event) (ours []pulledEvent, err error) {
-	self := ledger.NodeID(svc.cfg.Self)
+	self := ledger.NodeID(svc.cfg.Balai)
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		for _, e := range events {
 			s := pulledEvent{Event: e}
@@ -202,7 +202,7 @@ func (svc *Service) openPayload(keys keyring, s *pulledEvent) {
 		s.closed = true
 		return
 	}
-	at := svc.addressOf(s.h.ID, casework.BalaiCode(s.Actor), svc.cfg.Self, s.Act.String())
+	at := svc.addressOf(s.h.ID, casework.BalaiCode(s.Actor), svc.cfg.Balai, s.Act.String())
 	var err error
 	if s.Act == ledger.Offer {
 		at.Part, s.summary = partSummary, new(referral.Summary)

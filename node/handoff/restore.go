@@ -1,6 +1,7 @@
 package handoff
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -204,7 +205,7 @@ func (svc *Service) allCustodies() (map[string]ledger.Custody, error) {
 // is left is told to people.
 func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custody, report *Reconciled) error {
 	here := map[string]bool{}
-	self := ledger.NodeID(svc.cfg.Self)
+	self := ledger.NodeID(svc.cfg.Balai)
 	err := eachCase(tx, func(c casework.Case) {
 		report.Cases++
 		custody, known := theirs[c.Handle]
@@ -252,35 +253,28 @@ func (svc *Service) LastReconciled() (r Reconciled, ok bool, err error) {
 // after all, or dropped and what was done here because of it undone. The error
 // is NotFound if no such row is undecided.
 func (svc *Service) Decide(ctx context.Context, by casework.Actor, outID string, send bool) error {
-	x := auditEntry{by: by, act: casework.Offer, what: "undecided command"}
-	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		r, waiting, err := loadOut(tx, outID)
-		if err != nil {
+	missing := casework.NotFound.Because("no such command waits for a decision")
+	return svc.cfg.WriteVia(ctx, by, casework.Offer, "undecided command", func(r *casework.Reader) error {
+		row, waiting, err := loadOut(r, outID)
+		if err != nil || !waiting || row.State != Undecided {
+			return cmp.Or(err, missing)
+		}
+		act := cmp.Or(gates[row.act()], casework.Offer)
+		r.Line.Act = string(act)
+		rec, err := namedRecord(r, row.Handoff)
+		if err == nil {
+			err = svc.open(r, by, act, rec)
+		}
+		switch {
+		case errors.Is(err, casework.NotFound):
+			return missing
+		case err != nil:
 			return err
+		case !send:
+			return svc.reject(r, row, "dropped after this node was restored from a backup")
 		}
-		if !waiting || r.State != Undecided {
-			return casework.NotFound.Because("no such command waits for a decision")
-		}
-		rec, err := needRecord(tx, r.Handoff)
-		if err != nil {
-			return err
-		}
-		if gate, ok := gates[r.act()]; ok {
-			x.act = gate
-		}
-		x.handoff, x.on = r.Handoff, rec.Case
-		if err := svc.may(tx, by, x.act, rec); err != nil {
-			return err
-		}
-		if err := svc.audit(tx, x); err != nil {
-			return err
-		}
-		if !send {
-			return svc.reject(tx, r, "dropped after this node was restored from a backup")
-		}
-		r.State = Pending
-		tx.After(svc.outbox.kick)
-		return putOut(tx, r)
+		row.State = Pending
+		r.After(svc.outbox.kick)
+		return putOut(r, row)
 	})
-	return svc.denied(ctx, x, err)
 }

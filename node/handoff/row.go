@@ -165,7 +165,7 @@ func loadRecord(tx casework.Tx, id casework.HandoffID) (r record, found bool, er
 func needRecord(tx casework.Tx, id casework.HandoffID) (record, error) {
 	r, found, err := loadRecord(tx, id)
 	if err == nil && !found {
-		err = casework.NotFound.Because("there is no such handoff")
+		err = errNoHandoff
 	}
 	return r, err
 }

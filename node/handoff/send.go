@@ -228,7 +228,7 @@ func (s *sender) handleRefusal(ctx context.Context, r outRow, why ledger.Reason)
 			return err // the pull was quicker
 		}
 		if what == onward {
-			if what, err = now.remedyAfterMove(tx, s.cfg.Self); err != nil {
+			if what, err = now.remedyAfterMove(tx, s.cfg.Balai); err != nil {
 				return err
 			}
 		}
@@ -356,7 +356,7 @@ func (s *sender) storeBytes(tx casework.Tx, r outRow) error {
 // is in force now.
 func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
 	cmd := ledger.Command{ID: s.cfg.NewTimedID(), Act: r.act(), Prev: r.Prev, Staff: r.Staff, Minute: s.now().Unix() / 60}
-	switch self := ledger.MemberOf(ledger.NodeID(s.cfg.Self)); {
+	switch self := ledger.MemberOf(ledger.NodeID(s.cfg.Balai)); {
 	case r.Anchor != nil:
 		cmd.Subject, cmd.Body = self, r.Anchor
 		return s.atCurrentHead(cmd)
@@ -390,7 +390,7 @@ func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
 	if !ok || len(to.Seal) == 0 {
 		return cmd, "the other balai has published no key yet", nil
 	}
-	if r.Payload, err = sealText(text, to.Seal, s.addressOf(hid, s.cfg.Self, r.To, part)); err != nil {
+	if r.Payload, err = sealText(text, to.Seal, s.addressOf(hid, s.cfg.Balai, r.To, part)); err != nil {
 		return cmd, "", err
 	}
 	cmd.Payload = sha256.Sum256(r.Payload)

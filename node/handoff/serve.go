@@ -105,7 +105,7 @@ func (svc *Service) mayFetch(caller casework.BalaiCode, id ledger.ID, part strin
 	if err != nil {
 		return r, fmt.Errorf("read the ledger: %w", err)
 	}
-	self, other := ledger.NodeID(svc.cfg.Self), ledger.NodeID(caller)
+	self, other := ledger.NodeID(svc.cfg.Balai), ledger.NodeID(caller)
 	ok := false
 	switch h.Stage {
 	case ledger.Accepted, ledger.Departed, ledger.Cancelling:
@@ -139,7 +139,7 @@ func (svc *Service) sealPart(ctx context.Context, rec record, part string, to re
 	if err != nil {
 		return sealedFile{}, err
 	}
-	at := svc.addressOf(rec.id(), svc.cfg.Self, to.code, part)
+	at := svc.addressOf(rec.id(), svc.cfg.Balai, to.code, part)
 	plain, plainW := io.Pipe()
 	sealed, sealedW := io.Pipe()
 	done := make(chan struct{}, 2)
@@ -170,8 +170,7 @@ func (svc *Service) keepReady(ctx context.Context, id casework.HandoffID, part s
 			rec.Ready = map[string]sealedFile{}
 		}
 		rec.Ready[part] = ready
-		x := auditEntry{by: casework.Actor{Via: "node"}, act: "send file", what: part, handoff: id, on: rec.Case}
-		return errors.Join(svc.audit(tx, x), putRecord(tx, rec))
+		return errors.Join(svc.audit(tx, "send file", part, rec), putRecord(tx, rec))
 	})
 	return ready, err
 }

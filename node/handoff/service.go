@@ -11,7 +11,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
-	"serasi/node/casework/referral"
 	"serasi/node/courier"
 	"serasi/replication/ledger"
 )
@@ -211,51 +210,11 @@ func (svc *Service) writable() error {
 	return nil
 }
 
-// auditEntry is who does what, as the gate judges it and the trail records it.
-type auditEntry struct {
-	by      casework.Actor
-	act     casework.Action
-	what    string
-	handoff casework.HandoffID
-	on      casework.CaseID
+// audit records what the node did by itself with a handoff.
+func (svc *Service) audit(tx casework.Tx, act casework.Action, what string, rec record) error {
+	line := theNode.Did(act, what)
+	line.Case, line.Handoff = rec.Case, rec.ID
+	return svc.cfg.Record(tx, line)
 }
 
-func (x auditEntry) line() casework.Line {
-	line := x.by.Did(x.act, x.what)
-	line.Case, line.Handoff = x.on, x.handoff
-	return line
-}
-
-func (svc *Service) guard() casework.Guard {
-	return casework.Guard{Store: svc.cfg.Store, Gate: svc.cfg.Gate, Trail: svc.cfg.Trail}
-}
-
-func (svc *Service) audit(tx casework.Tx, x auditEntry) error {
-	return svc.guard().Record(tx, x.line())
-}
-
-func (svc *Service) denied(ctx context.Context, x auditEntry, err error) error {
-	return svc.guard().Deny(ctx, x.line(), err)
-}
-
-// check asks the gate about a case.
-func (svc *Service) check(tx casework.Tx, by casework.Actor, act casework.Action, on casework.CaseID) error {
-	c, err := casework.CaseOf(tx, on)
-	if err != nil {
-		return err
-	}
-	return svc.cfg.Gate.Check(tx, by, act, &c)
-}
-
-// may asks the gate about the case of a handoff. If it is not here, the secrecy
-// groups that came with the offer speak for it.
-func (svc *Service) may(tx casework.Tx, by casework.Actor, act casework.Action, r record) error {
-	if r.Case != "" {
-		return svc.check(tx, by, act, r.Case)
-	}
-	c, err := referral.Unseen(tx, r.ID)
-	if err != nil {
-		return err
-	}
-	return svc.cfg.Gate.Check(tx, by, act, c)
-}
+var theNode = casework.Actor{Via: "node"}

@@ -2,6 +2,7 @@ package handoff
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -14,21 +15,20 @@ import (
 // Strong first waits until this node has applied all that was committed when it
 // was asked; the error is then Unavailable if no leader can be reached.
 func (svc *Service) Custody(ctx context.Context, by casework.Actor, id casework.CaseID, strong bool) (c referral.Custody, err error) {
-	x := auditEntry{by: by, act: casework.ReadCase, what: "custody", on: id}
-	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		local, err := casework.CaseOf(tx, id)
-		if err != nil {
-			return err
+	err = svc.cfg.WriteVia(ctx, by, casework.ReadCase, "custody", func(r *casework.Reader) error {
+		local, err := r.Case(casework.ReadCase, id)
+		if errors.Is(err, casework.Forbidden) {
+			if left, ok, failed := r.Listed(casework.FollowUp, id); failed != nil || ok && left.State == casework.HandedOver {
+				local, err = left, failed
+			}
 		}
-		if _, err := casework.Sees(tx, svc.cfg.Gate, by, local); err != nil {
-			return err
-		}
-		c = referral.Custody{Case: id, Handle: local.Handle, Owner: svc.cfg.Self, Strong: strong}
+		r.Line.Person = "" // the lines of handoffs name the case alone
+		c = referral.Custody{Case: id, Handle: local.Handle, Owner: svc.cfg.Balai, Strong: strong}
 		c.Missing = local.State == casework.HandedOver
-		return svc.audit(tx, x)
+		return err
 	})
 	if err != nil {
-		return referral.Custody{}, svc.denied(ctx, x, err)
+		return referral.Custody{}, err
 	}
 	if strong {
 		if _, err := svc.cfg.Ledger.Fresh(ctx); err != nil {
@@ -50,7 +50,7 @@ func (svc *Service) Custody(ctx context.Context, by casework.Actor, id casework.
 		}
 		return nil
 	})
-	c.Missing = c.Missing && c.Owner == svc.cfg.Self
+	c.Missing = c.Missing && c.Owner == svc.cfg.Balai
 	return c, err
 }
 
@@ -75,7 +75,7 @@ func (svc *Service) Status() (s Status, err error) {
 	s.Diverged, s.Restoring = svc.diverged.Load(), svc.restored.Load()
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		s.Head, _, _ = v.Head()
-		if m, ok := v.Member(ledger.NodeID(svc.cfg.Self)); ok {
+		if m, ok := v.Member(ledger.NodeID(svc.cfg.Balai)); ok {
 			s.KeyAge = casework.Since(svc.now(), m.SealSince.Time())
 		}
 		return nil

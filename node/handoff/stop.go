@@ -99,11 +99,10 @@ func (svc *Service) followStop(tx casework.Tx, rec record) error {
 	if *stop == standing.Restricted { // every member reads the code, and only the other end the text
 		said = referral.Said{Reason: "lainnya", Text: restrictedWords}
 	}
-	node := casework.Actor{Via: "node"}
-	if err := svc.queueAct(tx, node, rec, act, said); err != nil {
+	if err := svc.queueAct(tx, theNode, rec, act, said); err != nil {
 		return err
 	}
-	return svc.audit(tx, auditEntry{by: node, act: casework.Offer, what: act.String(), handoff: rec.ID, on: rec.Case})
+	return svc.audit(tx, casework.Offer, act.String(), rec)
 }
 
 // restrictedWords go into the file, which is Indonesian.
@@ -174,10 +173,10 @@ func (svc *Service) passRestriction(tx casework.Tx, rec record) error {
 	if _, err := casework.CaseOf(tx, rec.Case); rec.Case == "" || errors.Is(err, casework.NotFound) {
 		return nil
 	}
-	x := auditEntry{by: casework.Actor{Via: "node"}, act: casework.KeepPrivacy, what: "restriction", handoff: rec.ID, on: rec.Case}
+	what := "restriction"
 	if rec.Stop != standing.Restricted {
-		x.what = "restriction lifted"
+		what = "restriction lifted"
 	}
 	r := access.Restriction{Case: rec.Case, Since: svc.now(), Why: string(rec.From) + ": " + restrictedWords}
-	return errors.Join(access.PassRestriction(tx, r, rec.Stop == standing.Restricted), svc.audit(tx, x))
+	return errors.Join(access.PassRestriction(tx, r, rec.Stop == standing.Restricted), svc.audit(tx, casework.KeepPrivacy, what, rec))
 }

@@ -8,8 +8,8 @@ import (
 // CountTurns counts the open handoffs that List would show to by, by whose turn it is.
 func (svc *Service) CountTurns(by casework.Actor) (map[string]int, error) {
 	counts := map[string]int{}
-	return counts, svc.cfg.Store.View(func(tx casework.Tx) error {
-		if err := svc.mayList(tx, by); err != nil {
+	return counts, svc.cfg.Plain(func(tx casework.Tx) error {
+		if err := svc.cfg.Gate.Check(tx, by, rightToList, nil); err != nil {
 			return err
 		}
 		open, err := svc.listEntries(tx, referral.HandoffQuery{State: "open"}, svc.now())

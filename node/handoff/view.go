@@ -64,57 +64,56 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.Hand
 	if err = errors.Join(checkQuery(f), err); err != nil {
 		return page, err
 	}
-	x, now := auditEntry{by: by, act: casework.ReadCase, what: "handoffs"}, svc.now()
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		if err := svc.mayList(tx, by); err != nil {
+	err = svc.cfg.ReadVia(ctx, by, casework.ReadCase, "handoffs", func(r *casework.Reader) error {
+		if err := r.May(rightToList, nil); err != nil {
 			return err
 		}
-		wanted, err := svc.listEntries(tx, f, now)
+		wanted, err := svc.listEntries(r, f, svc.now())
 		if err != nil {
 			return err
 		}
-		page, err = svc.page(tx, by, wanted, f.Cursor, limit)
+		page, err = svc.page(r, by, wanted, f.Cursor, limit)
 		return err
 	})
-	if err == nil {
-		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.audit(tx, x) })
-	}
 	if err != nil {
-		return casework.Page[referral.Handoff]{}, svc.denied(ctx, x, err)
+		return casework.Page[referral.Handoff]{}, err
 	}
 	return page, nil
 }
 
 // page takes the first handoffs behind a cursor that by may see.
-func (svc *Service) page(tx casework.Tx, by casework.Actor, from []*listEntry, cursor string, limit int) (casework.Page[referral.Handoff], error) {
+func (svc *Service) page(r *casework.Reader, by casework.Actor, from []*listEntry, cursor string, limit int) (casework.Page[referral.Handoff], error) {
 	records, seen := map[*listEntry]record{}, map[*listEntry]visibility{}
 	page, err := listing.CutShown(from, func(e *listEntry) listing.Key { return e.sortKey }, cursor, limit, func(e *listEntry) (bool, error) {
-		r, found, err := loadRecord(tx, e.id)
-		if err != nil || !found { // not found: newer than tx
+		rec, found, err := loadRecord(r, e.id)
+		if err != nil || !found { // not found: newer than this view
 			return false, err
 		}
-		records[e] = r
-		seen[e], err = svc.visibilityInList(tx, by, r)
+		records[e] = rec
+		seen[e], err = svc.visibilityInList(r, by, rec)
 		return seen[e] != hidden, err
 	})
 	if err != nil {
 		return casework.Page[referral.Handoff]{}, err
 	}
-	return listing.Map(page, func(e *listEntry) (referral.Handoff, error) { return svc.listItem(tx, by, records[e], seen[e]) })
+	return listing.Map(page, func(e *listEntry) (referral.Handoff, error) { return svc.listItem(r, by, records[e], seen[e]) })
 }
 
 // listItem is one handoff in a list, with whom it is about.
-func (svc *Service) listItem(tx casework.Tx, by casework.Actor, r record, s visibility) (referral.Handoff, error) {
+func (svc *Service) listItem(r *casework.Reader, by casework.Actor, rec record, s visibility) (referral.Handoff, error) {
 	if s == veiled {
-		h := r.Handoff
+		h := rec.Handoff
 		h.Handle, h.Secret = "", true
 		return h, nil
 	}
-	h, err := svc.withActions(tx, by, r)
+	if err := svc.open(r, by, s.right(rec), rec); err != nil {
+		return referral.Handoff{}, err
+	}
+	h, err := svc.withActions(r, by, rec)
 	if err != nil {
 		return h, err
 	}
-	p, err := loadCorrespondence(tx, r)
+	p, err := loadCorrespondence(r, rec)
 	switch {
 	case p.Summary == nil:
 	case s == outline:
@@ -125,10 +124,8 @@ func (svc *Service) listItem(tx casework.Tx, by casework.Actor, r record, s visi
 	return h, err
 }
 
-// mayList lets in whoever may prepare an answer: the others read no handoff.
-func (svc *Service) mayList(tx casework.Tx, by casework.Actor) error {
-	return svc.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil)
-}
+// rightToList lets in whoever may prepare an answer: the others read no handoff.
+const rightToList = casework.PrepareAnswer
 
 // visibility is how much somebody sees of a handoff.
 type visibility uint8
@@ -140,6 +137,17 @@ const (
 	whole
 )
 
+// right is what it takes to see so much of a handoff.
+func (s visibility) right(r record) casework.Action {
+	switch {
+	case r.Case == "":
+		return casework.PrepareAnswer
+	case s == outline:
+		return casework.FollowUp
+	}
+	return casework.ReadCase
+}
+
 // visibilityOf returns how much by may see of r, and the refusal if that is nothing. Of an
 // offer that has only come in there is no case yet: whoever may prepare an answer
 // may read it, if they have the grants of its secrecy groups.
@@ -150,7 +158,7 @@ func (svc *Service) visibilityOf(tx casework.Tx, by casework.Actor, r record) (v
 		}
 		return whole, nil
 	}
-	c, err := casework.CaseOf(tx, r.Case)
+	c, err := caseForGate(tx, r.Case)
 	if err != nil {
 		return hidden, err
 	}
@@ -168,8 +176,7 @@ func (svc *Service) mayRead(tx casework.Tx, by casework.Actor, r record) error {
 	return err
 }
 
-// visibilityInList is visibilityOf for a list, where a refusal is no error. Whoever gives
-// grants sees that an offer needs one: otherwise nobody might answer it.
+// visibilityInList is visibilityOf for a list, where a refusal is no error.
 func (svc *Service) visibilityInList(tx casework.Tx, by casework.Actor, r record) (visibility, error) {
 	s, err := svc.visibilityOf(tx, by, r)
 	switch {
@@ -177,12 +184,16 @@ func (svc *Service) visibilityInList(tx casework.Tx, by casework.Actor, r record
 		return s, nil
 	case !errors.Is(err, casework.Forbidden):
 		return s, err
+	case svc.showsVeiled(tx, by, r):
+		return veiled, nil
 	}
+	return hidden, nil
+}
+
+// showsVeiled lets whoever gives grants see that an offer needs one: otherwise nobody might answer it.
+func (svc *Service) showsVeiled(tx casework.Tx, by casework.Actor, r record) bool {
 	by.StepUp = true // one more proof is asked for when the grant is given
-	if r.Case == "" && svc.mayList(tx, by) == nil && svc.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil {
-		s = veiled
-	}
-	return s, nil
+	return r.Case == "" && svc.cfg.Gate.Check(tx, by, rightToList, nil) == nil && svc.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil
 }
 
 // Get returns one handoff with what was said in it and the acts that by may take now. It
@@ -197,28 +208,13 @@ func (svc *Service) Read(ctx context.Context, by casework.Actor, id casework.Han
 	return svc.get(ctx, by, id, true)
 }
 
-func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.HandoffID, opened bool) (h referral.Handoff, err error) {
-	x := auditEntry{by: by, act: casework.ReadCase, what: "handoff", handoff: id}
-	err = svc.withRecord(ctx, id, func(tx casework.Tx, rec record) (err error) {
-		x.on = rec.Case
-		if err := svc.mayRead(tx, by, rec); err != nil {
+func (svc *Service) get(ctx context.Context, by casework.Actor, id casework.HandoffID, opened bool) (referral.Handoff, error) {
+	return svc.writeAndShow(ctx, by, casework.ReadCase, "handoff", id, func(r *casework.Reader, rec record) error {
+		if err := svc.openToRead(r, by, rec); err != nil || !opened {
 			return err
 		}
-		if opened {
-			if err := svc.tellRead(tx, rec); err != nil {
-				return err
-			}
-		}
-		if err := svc.audit(tx, x); err != nil {
-			return err
-		}
-		h, err = svc.view(tx, by, id)
-		return err
+		return svc.tellRead(r, rec)
 	})
-	if err != nil {
-		return referral.Handoff{}, svc.denied(ctx, x, err)
-	}
-	return h, nil
 }
 
 // tellRead queues the receipt that the last message of the other side was read, if the ledger
@@ -289,16 +285,24 @@ func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record) (
 	case rec.Stage == stageQueued && waiting.act() == ledger.Offer:
 		acts = []ledger.Act{ledger.Withdraw}
 	default:
-		acts = slices.DeleteFunc(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Self)), func(a ledger.Act) bool {
+		acts = slices.DeleteFunc(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Balai)), func(a ledger.Act) bool {
 			return busy && !waiting.yieldsTo(a) || svc.mayTake(tx, rec, a) != nil
 		})
 	}
-	if (svc.orphaned(rec) || rec.needsFollowUp()) && svc.may(tx, by, casework.PrepareOffer, rec) == nil {
+	mayLayAside := svc.orphaned(rec) || rec.needsFollowUp()
+	if len(acts) == 0 && !mayLayAside {
+		return h, nil
+	}
+	c, err := judged(tx, rec)
+	if err != nil {
+		return h, err
+	}
+	if mayLayAside && svc.cfg.Gate.Check(tx, by, casework.PrepareOffer, c) == nil {
 		h.Actions = append(h.Actions, layAside)
 	}
 	by.StepUp = true // one more proof is asked for when the act is done
 	for _, a := range acts {
-		if svc.may(tx, by, gates[a], rec) == nil {
+		if svc.cfg.Gate.Check(tx, by, gates[a], c) == nil {
 			h.Actions = append(h.Actions, a.String())
 		} else if svc.mayPrepareAct(tx, by, rec) {
 			h.Prepares = append(h.Prepares, a.String())
@@ -327,7 +331,7 @@ func (svc *Service) Outbox(_ context.Context, by casework.Actor, state, cursor s
 	if err = cmp.Or(err, bad); err != nil {
 		return page, err
 	}
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+	err = svc.cfg.Plain(func(tx casework.Tx) error {
 		if err := svc.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"maps"
 	mathrand "math/rand/v2"
 	"slices"
@@ -447,10 +448,13 @@ func (b *balai) start() {
 	}
 	b.post = b.newCourier(s)
 	desk, err := handoff.Open(handoff.Config{
-		Self: b.code, Federation: b.fed, Store: s, Ledger: port{b, alive}, Cases: cases, Gate: gate{}, Trail: trail{}, Files: f,
-		Peers: peers{b, alive}, Sign: b.signs, Clock: b.now, NewID: newID,
+		Base: room.Base{
+			Guard: casework.Guard{Store: s, Gate: gate{}, Trail: trail{}},
+			Balai: b.code, Zone: time.UTC, Clock: b.now, NewID: newID, Shred: b.shredded, Log: slog.New(slog.DiscardHandler),
+		},
+		Federation: b.fed, Ledger: port{b, alive}, Cases: cases, TrailHead: trail{}.Head, Files: f, Peers: peers{b, alive}, Sign: b.signs,
 		NewTimedID: func() ledger.ID { id, _ := ledger.ParseID(newID()); return id },
-		Shred:      b.shredded, Tell: tell, Courier: b.post,
+		Tell:       tell, Courier: b.post,
 		Older: func(code casework.BalaiCode) bool { return code == "GWA" },
 		Point: func(name string) {
 			if point != nil && b.armed.Load() && alive.err() == nil && point(name) {

@@ -138,3 +138,22 @@ func TestWhatEarlierReleasesCopiedIsDropped(t *testing.T) {
 	w.store.Wrote = func(name table.Name, _, id string) { t.Errorf("the next start writes %s %s again", name, id) }
 	w.ok(w.DropOldWords(t.Context()))
 }
+
+func TestALetterOfASecretCaseIsLikeOneThatNeverWas(t *testing.T) {
+	w := newWorld(t)
+	c := w.newCase("Sari Contoh", casework.SecretTPPO)
+	secret := w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID}).Letter
+	ask := func(of casework.CaseID, l letter.ID) []error {
+		_, begin := w.Begin(t.Context(), head, letter.NewLetter{Kind: letter.ReportLetter, Case: of})
+		_, get := w.Get(t.Context(), head, l)
+		_, act := w.Act(t.Context(), head, l, 99, letter.Sign, "")
+		_, correct := w.Correct(t.Context(), head, l)
+		return []error{begin, get, act, correct}
+	}
+	unknown := ask(casework.CaseID(id(998)), letter.ID(id(999)))
+	for i, err := range ask(c.ID, secret.ID) {
+		if w.kind(err, casework.NotFound); err.Error() != unknown[i].Error() {
+			t.Errorf("call %d: %v, and of an unknown id: %v", i, err, unknown[i])
+		}
+	}
+}
